@@ -39,7 +39,7 @@ func table() map[string]row {
 		txtar     = "golang.org/x/tools/txtar"
 	)
 	return map[string]row{
-		"engine/trace": {0, nil}, "render/draw": {0, nil}, "assets": {0, nil},
+		"engine/trace": {0, nil}, "render/draw": {0, nil}, "assets": {0, nil}, "wasm/tune": {0, nil},
 
 		"engine/sim": {1, nil}, "engine/catalog": {1, nil}, "engine/check": {1, []string{porcupine}},
 		"replay/text": {1, nil}, "replay/source/unpack": {1, []string{compress}}, "replay/clock": {1, nil},

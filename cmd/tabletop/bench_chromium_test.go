@@ -36,7 +36,7 @@ func BenchmarkChromium(b *testing.B) {
 	tools, err := build.toolchain(b.Context())
 	require.NoError(b, err)
 	wasm := filepath.Join(b.TempDir(), "bench.wasm")
-	require.NoError(b, buildForScripts(build.root, wasm))
+	require.NoError(b, build.compile(b.Context(), tools, wasm, "./cmd/tabletop"))
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch r.URL.Path {
 		case "/bench.wasm":

@@ -5,12 +5,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 )
 
-// benchNode runs the rows that need neither processes nor files as WebAssembly: this very command, built for js/wasm, in
+// benchNode runs the rows that need neither processes nor files as WebAssembly: this very command, built as the page is, in
 // node, which has the same engine for it as Chromium. Where it cannot run it says why.
 func benchNode(b *bencher) ([]figure, error) {
 	skip := func(why string, args ...any) ([]figure, error) {
@@ -20,7 +21,7 @@ func benchNode(b *bencher) ([]figure, error) {
 	if err != nil {
 		return skip("there is no node on PATH")
 	}
-	build, err := newBuilder(b.err)
+	build, err := newBuilder(io.Discard)
 	if err != nil {
 		return skip("%v", err)
 	}
@@ -35,20 +36,10 @@ func benchNode(b *bencher) ([]figure, error) {
 	defer os.RemoveAll(dir)
 	wasm := filepath.Join(dir, "bench.wasm")
 	b.say("node: building this command for js/wasm, which takes a minute or two the first time")
-	if err := buildForScripts(build.root, wasm); err != nil {
+	if err := build.compile(context.Background(), tools, wasm, "./cmd/tabletop"); err != nil {
 		return nil, err
 	}
 	return b.inNode(node, filepath.Join(tools.GOROOT, "lib", "wasm", "wasm_exec_node.js"), wasm)
-}
-
-// buildForScripts writes this command as WebAssembly.
-func buildForScripts(root, to string) error {
-	cmd := exec.Command("go", "build", "-ldflags=-s -w", "-o", to, "./cmd/tabletop")
-	cmd.Dir, cmd.Env = root, append(os.Environ(), "GOOS=js", "GOARCH=wasm")
-	if out, err := cmd.CombinedOutput(); err != nil {
-		return fmt.Errorf("building for js/wasm: %w: %s", err, bytes.TrimSpace(out))
-	}
-	return nil
 }
 
 func (b *bencher) inNode(node, script, wasm string) ([]figure, error) {

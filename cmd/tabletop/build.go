@@ -16,6 +16,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"tabletop/wasm/tune"
 )
 
 // keptBuilds is how many builds stay in the cache: the current one and those of the branches just left.
@@ -24,10 +26,11 @@ const keptBuilds = 3
 // buildFlags make the wasm small. Inlining is off in packages that are linked because others mention them, or that the page
 // calls now and then and not in every frame: it makes the packed file 8 % smaller.
 func buildFlags() []string {
-	flags := []string{"-ldflags=-s -w", "-trimpath", "-buildvcs=false"} // equal sources make equal bytes, whatever the commit
+	flags := []string{"-trimpath", "-buildvcs=false"} // equal sources make equal bytes, whatever the commit
 	for _, pattern := range []string{"google.golang.org/protobuf/...", "golang.org/x/tools/...", "golang.org/x/image/...",
 		"golang.org/x/sync/...", "github.com/hajimehoshi/ebiten/v2/...", "github.com/golang/freetype/...",
-		"github.com/anishathalye/...", "archive/zip", "bufio", "container/...", "context", "crypto/...", "embed", "encoding/...",
+		"github.com/anishathalye/...", "archive/zip", "bufio", "container/...", "context", "crypto/...", "embed",
+		"encoding/base...", "encoding/csv", "encoding/gob", "encoding/hex", "encoding/json", // not binary, by which logs are read
 		"fmt", "go/...", "hash/...", "html", "image/...", "io/...", "iter", "log/...", "math/big", "math/rand/...", "net", "net/netip", "net/url",
 		"os/...", "path/...", "reflect", "regexp/...", "syscall", "syscall/js", "text/...", "unique", "weak"} {
 		flags = append(flags, "-gcflags="+pattern+"=-l")
@@ -158,7 +161,7 @@ func (b *builder) fill(ctx context.Context, dir string, tools toolchain) error {
 	}
 	for _, p := range programs() {
 		wasm := filepath.Join(dir, p.file)
-		if err := b.compile(ctx, wasm, p.path, overlay); err != nil {
+		if err := b.compile(ctx, tools, wasm, p.path, "-overlay="+overlay); err != nil {
 			return err
 		}
 		if err := b.compress(wasm); err != nil {
@@ -202,8 +205,13 @@ func noMethodsByName(dir string, tools toolchain) (overlay string, err error) {
 	return overlay, os.WriteFile(overlay, text, 0o644)
 }
 
-func (b *builder) compile(ctx context.Context, out, path, overlay string) error {
-	args := append([]string{"build", "-v", "-overlay=" + overlay}, buildFlags()...)
+// compile writes a package as a program in WebAssembly. With a version of Go that package tune does not know it is half as fast.
+func (b *builder) compile(ctx context.Context, tools toolchain, out, path string, flags ...string) error {
+	args := slices.Concat([]string{"build", "-v"}, flags, buildFlags())
+	tunes := tune.Knows(tools.GOVERSION)
+	if !tunes {
+		args = append(args, "-ldflags=-s -w") // else tuning needs the names, and omits them
+	}
 	cmd := exec.CommandContext(ctx, "go", append(args, "-o", out, path)...)
 	cmd.Dir = b.root
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
@@ -228,7 +236,22 @@ func (b *builder) compile(ctx context.Context, out, path, overlay string) error 
 		}
 		return fmt.Errorf("build the wasm: %w", err)
 	}
-	return nil
+	if !tunes {
+		return nil
+	}
+	at.Store("tuning the wasm")
+	return tuneFile(out)
+}
+
+func tuneFile(path string) error {
+	program, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	if program, err = tune.Program(program); err != nil {
+		return fmt.Errorf("tune %s: %w", filepath.Base(path), err)
+	}
+	return os.WriteFile(path, program, 0o644)
 }
 
 // watchBuild follows `go build -v`: it prints the packages it compiles, and what it complains of below a # line.
