@@ -218,11 +218,13 @@ func (l *log) rename() {
 	}
 }
 
-// expect makes room for the lines of the whole log when its first region tells how many they are: to make room by and by
-// would leave as much garbage again.
+// expect makes room for the lines of the whole log, by how many there were so far, when that for another region is running out: to
+// make room by and by would leave as much garbage again.
 func (l *log) expect(p source.Piece) {
-	if p.First && p.Own > 0 {
-		expected := float64(len(l.sink.Keys)) * max(1, float64(l.entry.Size)/float64(p.Own))
-		l.sink.Keys = append(make([]uint64, 0, int(1.05*expected)), l.sink.Keys...)
+	keys := l.sink.Keys
+	perByte := float64(len(keys)) / float64(p.Offset+int64(p.Own))
+	left := l.entry.Size - p.Offset - int64(p.Own)
+	if float64(cap(keys)-len(keys)) < perByte*float64(min(left, int64(p.Own))) {
+		l.sink.Keys = append(make([]uint64, 0, int(1.125*perByte*float64(l.entry.Size))), keys...)
 	}
 }

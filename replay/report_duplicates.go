@@ -105,7 +105,8 @@ func newSieve(logs []*log, homes []int) sieve {
 	if n == 0 {
 		return nil
 	}
-	words := 1
+	const least = 1 << 10 // words: in fewer, one key in twenty would pass for one of a few suspects
+	words := least
 	for words < n/4 {
 		words *= 2
 	}
@@ -115,6 +116,12 @@ func newSieve(logs []*log, homes []int) sieve {
 			word, bits := s.place(k)
 			s[word].suspect |= bits
 		}
+	}
+	if n < least { // a map takes them sooner than all keys are gone through once more
+		for i := range s {
+			s[i].twice = s[i].suspect
+		}
+		return s
 	}
 	for _, l := range logs {
 		for _, k := range l.sink.Keys {

@@ -43,6 +43,16 @@ func TestDuplicatesAreCountedAsByAMap(t *testing.T) {
 	})
 }
 
+// Many suspects go through the sieve once more than few.
+func TestManyDuplicatesAmongManyLateLines(t *testing.T) {
+	l := &log{sink: text.NewSink(), ids: []string{"a"}}
+	l.sink.Exact = true
+	for i := range uint64(8000) {
+		l.sink.Header(1, 1, i%5000*0x9e3779b97f4a7c15, 0, 0)
+	}
+	require.Equal(t, 3000, duplicateLines([]*log{l}, &cast{index: map[string]int{"a": 0}}))
+}
+
 // A copied line is one whatever becomes of its stamp: here the node's clock was set back by 100 s behind it.
 func TestDuplicatesInFrontOfASetback(t *testing.T) {
 	const who = "T 137a2f619c48470a9850f8721140418f P 970fd8fe25324713bd7fb8132488a89f"

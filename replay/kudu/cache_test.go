@@ -42,7 +42,8 @@ func TestCacheMakesNoDifference(t *testing.T) {
 			clock := rapid.SampledFrom([]string{"05:04:17", "05:04:18", "24:00:00", "05:04:1x"}).Draw(t, "clock")
 			site := rapid.OneOf(rapid.StringMatching(`[ab]{1,70}\.cc:[12]{1,20}`),
 				rapid.SampledFrom([]string{"raft_consensus.cc:3037", "raft_consensus.cc:3038", "raft_consensux.cc:3037"})).Draw(t, "site")
-			fmt.Fprintf(&log, "I%s %s.000001 7 %s] T %032d P %032x [term 3 FOLLOWER]: Advancing to term 4\n", day, clock, site,
+			thread := rapid.StringMatching(` ?[0-9]{1,9}`).Draw(t, "thread")
+			fmt.Fprintf(&log, "I%s %s.000001 %s %s] T %032d P %032x [term 3 FOLLOWER]: Advancing to term 4\n", day, clock, thread, site,
 				rapid.IntRange(0, 3000).Draw(t, "tablet"), rapid.IntRange(0, 3000).Draw(t, "node"))
 		}
 		same(t, log.Bytes())

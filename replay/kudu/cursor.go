@@ -6,8 +6,6 @@ import (
 	"strconv"
 	"strings"
 	"unicode/utf8"
-
-	"tabletop/replay/text"
 )
 
 // cursor reads a message from its beginning on.
@@ -23,7 +21,7 @@ func (c *cursor) lit(words string) bool {
 }
 
 func (c *cursor) past(words string) bool {
-	if !text.Is(c.b[:len(words)], words) {
+	if string(c.b[:len(words)]) != words {
 		return false
 	}
 	c.b = c.b[len(words):]
@@ -99,7 +97,7 @@ func (c *cursor) address() []byte {
 	if !c.lit(" (") {
 		return nil
 	}
-	n := text.IndexByte(c.b, ')')
+	n := bytes.IndexByte(c.b, ')')
 	if n < 0 {
 		return nil
 	}

@@ -2,8 +2,6 @@ package kudu
 
 import (
 	"bytes"
-
-	"tabletop/replay/text"
 )
 
 // maxPrefix is how far into a line a header is looked for.
@@ -13,12 +11,12 @@ const maxPrefix = 96
 // returns where the header may begin, -1 for nowhere.
 func foreign(line []byte) int {
 	window := line[:min(len(line), maxPrefix+20)]
-	for i := 0; i < len(window); i++ {
-		n := text.IndexByte(window[i:], '.')
+	for i := len(">I1121 05:04:17"); i < len(window); i++ {
+		n := bytes.IndexByte(window[i:], '.')
 		if n < 0 {
 			return -1
 		}
-		if i += n; i > 9 && window[i-3] == ':' && window[i-6] == ':' { // 05:04:17.
+		if i += n; window[i-3] == ':' && window[i-6] == ':' { // 05:04:17.
 			if at := dateBefore(window, i-9); at > 0 && separates(window[:at]) {
 				return at
 			}

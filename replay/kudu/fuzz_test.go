@@ -30,6 +30,8 @@ func FuzzHeader(f *testing.F) {
 		}
 		s := parse([]byte(line + "\n"))
 		require.Equal(t, 1, s.Lines)
+		twice := parse([]byte(line + "\n" + line + "\n")) // the second one is compared, not read
+		require.Equal(t, slices.Concat(s.Keys, s.Keys), twice.Keys)
 		if !headerAnywhere.MatchString(line) {
 			require.Zero(t, s.Headers)
 			return

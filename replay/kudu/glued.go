@@ -1,12 +1,12 @@
 package kudu
 
-import "tabletop/replay/text"
+import "bytes"
 
 // glued finds another header in a message, whose own end was lost: -1 if there is none. The place is cheap to
 // rule out: a header has a bracket behind a digit.
 func (r *headers) glued(msg []byte) int {
 	for from := 0; ; {
-		n := text.IndexByte(msg[from:], ']')
+		n := bytes.IndexByte(msg[from:], ']')
 		if n < 0 {
 			return -1
 		}

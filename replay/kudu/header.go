@@ -1,7 +1,9 @@
 package kudu
 
 import (
+	"bytes"
 	"encoding/binary"
+	"math/bits"
 	"strings"
 	"time"
 )
@@ -27,6 +29,7 @@ func (h *header) compiled() bool {
 type headers struct {
 	date, clock uint64 // the last second as it was written, 20261121 and 05:04:17
 	second      int64  // when it began, in microseconds since 1970
+	width       int    // how many digits the last thread had: a processor that expects as many reads on before they are counted
 	sites       sites
 }
 
@@ -48,17 +51,24 @@ func (r *headers) read(b []byte, h *header) bool {
 		clock = 6
 		date &= 1<<32 - 1
 	}
-	us, ok := micros(binary.LittleEndian.Uint64(b[clock+8:]))
-	written := binary.LittleEndian.Uint64(b[clock:])
+	us, ok := micros(binary.LittleEndian.Uint64(b[clock+8 : clock+16]))
+	written := binary.LittleEndian.Uint64(b[clock : clock+8])
 	if !ok || (date != r.date || written != r.clock || written == 0) && !r.at(date, written, b[1:clock-1], b[clock:clock+8]) {
 		return false
 	}
 	h.at, h.severity, h.yearless = r.second+us, b[0], clock == 6
 	i := clock + 16
-	for i < len(b) && b[i] == ' ' {
-		i++
+	if n := r.width; len(b) >= i+8 && n > 0 && leadingDigits(binary.LittleEndian.Uint64(b[i:i+8])) == n {
+		h.tid, i = fewDigits(binary.LittleEndian.Uint64(b[i:i+8]), n), i+n
+	} else {
+		for i < len(b) && b[i] == ' ' {
+			i++
+		}
+		from := i
+		h.tid, i, ok = digits(b, i)
+		r.width = min(i-from, 7) // behind eight digits of a word there may be more
 	}
-	if h.tid, i, ok = digits(b, i); !ok || i >= len(b) || b[i] != ' ' {
+	if !ok || i >= len(b) || b[i] != ' ' {
 		return false
 	}
 	if h.site, i = r.sites.before(b, i+1); h.site == nil {
@@ -87,6 +97,20 @@ func digits(b []byte, i int) (v uint64, end int, ok bool) {
 
 // everyByte times a byte is a word of eight of them.
 const everyByte = 0x0101010101010101
+
+// leadingDigits returns how many digits a word begins with.
+func leadingDigits(word uint64) int {
+	d := word ^ everyByte*'0'
+	return bits.TrailingZeros64((d|(d+everyByte*(0x80-10)))&(everyByte*0x80)) / 8
+}
+
+// fewDigits reads the n digits that a word begins with: pairs of them at a time, then fours, then all.
+func fewDigits(word uint64, n int) uint64 {
+	ones := (word << (-8 * n & 63)) & (everyByte * 0x0f)
+	pairs := (ones*10 + ones>>8) & 0x00ff00ff00ff00ff
+	fours := (pairs*100 + pairs>>16) & 0x0000ffff0000ffff
+	return (fours*10000 + fours>>32) & 0xffffffff
+}
 
 // micros reads the word ".972628 ": all six digits at a time, as they differ in every line.
 func micros(word uint64) (int64, bool) {
@@ -161,11 +185,10 @@ func midnight(year int, month, day byte) (int64, bool) {
 
 // created reads the line that a file begins with: Log file created at: 2026/11/21 05:04:17.
 func created(b []byte) (int64, bool) {
-	const words = "Log file created at: "
-	if len(b) < len(words)+19 || string(b[:len(words)]) != words {
+	b, ok := bytes.CutPrefix(b, []byte(fileCreated))
+	if !ok || len(b) < 19 {
 		return 0, false
 	}
-	b = b[len(words):]
 	if b[4] != '/' || b[7] != '/' || b[10] != ' ' {
 		return 0, false
 	}
@@ -179,7 +202,7 @@ func created(b []byte) (int64, bool) {
 
 // isPreamble reports whether the line is one of those that glog begins a file with.
 func isPreamble(line []byte) bool {
-	for _, words := range [...]string{"Log file created at: ", "Running on machine: ", "Log line format: [IWEF]"} {
+	for _, words := range [...]string{fileCreated, "Running on machine: ", "Log line format: [IWEF]"} {
 		if len(line) >= len(words) && string(line[:len(words)]) == words {
 			return true
 		}

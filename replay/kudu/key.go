@@ -9,9 +9,9 @@ func (h *header) key() uint64 {
 	if len(h.msg) < 32 {
 		return hash(k, h.msg)
 	}
-	first, last := h.msg[:32], h.msg[len(h.msg)-32:]
-	return fold(k, low(first)*mix0+low(first[8:])*mix1+low(first[16:])*mix2+low(first[24:])*mix3+ // no product waits for another one
-		low(last)*mix4+low(last[8:])*mix5+low(last[16:])*mix6+low(last[24:])*mix7)
+	first, last := (*[32]byte)(h.msg), (*[32]byte)(h.msg[len(h.msg)-32:])
+	return fold(k, low(first[:])*mix0+low(first[8:])*mix1+low(first[16:])*mix2+low(first[24:])*mix3+ // no product waits for another one
+		low(last[:])*mix4+low(last[8:])*mix5+low(last[16:])*mix6+low(last[24:])*mix7)
 }
 
 // Any odd numbers whose bits look like chance.

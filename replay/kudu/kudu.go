@@ -89,7 +89,7 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 	}
 	p.begin(r, s)
 	s.Exact = true // microseconds and a thread
-	for p.scan.Next() {
+	for p.scan.More() {
 		p.line()
 	}
 }
@@ -97,7 +97,7 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 // parser is at one header of a region.
 type parser struct {
 	sink *text.Sink
-	scan *text.Scanner
+	scan text.Scanner
 	headers
 	// Strings and configurations that were met before: they repeat all the time.
 	strings map[string]string
@@ -120,7 +120,7 @@ type parser struct {
 	cut bool
 	// last says that no other header follows in the line, so that the lines behind it belong to this one.
 	last bool
-	// behind is where the lines end, in the region, that were found to belong to a message when it was read.
+	// behind is where the lines end, in the region, that were found to belong to a message and to say nothing of their own.
 	behind int
 	// What the message's own prefix tells.
 	node, group string
@@ -136,35 +136,68 @@ func (p *parser) begin(r text.Region, s *text.Sink) {
 	} else if p.retold == nil || r.First || p.sink != s { // what another log has told is news in this one
 		p.retold = &retold{}
 	}
-	p.sink, p.scan, p.behind = s, text.NewScanner(r), 0
+	p.sink, p.scan, p.behind = s, *text.NewScanner(r), 0
 	if len(p.strings) > maxStrings {
 		clear(p.strings)
 	}
 }
 
-// line reads the line that the scanner is at.
+// line reads the next line. Its end is looked for behind what is known of it, which is all of the longest lines.
 func (p *parser) line() {
-	line := p.scan.Line()
 	p.sink.Lines++
-	p.cut = p.scan.Cut()
-	p.prefix = nil
-	p.offset, p.number = int64(p.scan.Offset()), p.scan.Number()
-	if p.scan.Offset() < p.behind {
-		p.preamble(line)
+	if p.scan.Behind() < p.behind {
+		p.scan.Advance(0)
 		return
 	}
+	p.prefix, p.offset, p.number = p.prefix[:0], int64(p.scan.Behind()), p.scan.Number()+1
+	ahead := p.scan.Ahead()
+	if !p.headers.read(ahead, &p.h) {
+		p.odd()
+		return
+	}
+	head := len(ahead) - len(p.h.msg)
+	known, dull := p.familiar()
+	p.scan.Advance(head + known)
+	line := p.scan.Line()
+	p.h.msg = p.h.msg[:len(line)-head]
+	p.message(line, known, dull)
+}
+
+// odd reads a line that does not begin with a header and a message.
+func (p *parser) odd() {
+	p.scan.Advance(0)
+	line := p.scan.Line()
 	if !p.headers.read(line, &p.h) {
 		at := foreign(line)
 		if at < 0 || !p.headers.read(line[at:], &p.h) {
 			p.preamble(line)
 			return
 		}
-		p.prefix = line[:at]
-		line = uncoloured(line)
-		p.h.msg = uncoloured(p.h.msg)
+		p.prefix, p.h.msg, line = line[:at], uncoloured(p.h.msg), uncoloured(line)
 	}
-	p.open, p.last = p.cut, !p.cut
-	if p.h.site.retells != 0 && p.again() { // whole, as it was when it had no other header in it and told nothing
+	known, dull := p.familiar()
+	p.message(line, known, dull)
+}
+
+// familiar returns how many bytes the message begins with that were read before, said nothing and hold no header. If it is dull,
+// what stands behind them says nothing either.
+func (p *parser) familiar() (known int, dull bool) {
+	switch s := p.h.site; {
+	case p.h.severity == 'F':
+	case s.says == nil:
+		return 0, true
+	case s.retells != 0:
+		return p.again(), false
+	case s.dull != nil && bytes.HasPrefix(p.h.msg, s.dull):
+		return len(s.dull) - 1, true // the last byte may end a header, or the line
+	}
+	return 0, false
+}
+
+// message reads what stands behind the header of a line, unless it is familiar enough.
+func (p *parser) message(line []byte, known int, dull bool) {
+	p.cut = p.scan.Cut()
+	if !p.cut && (dull && bytes.IndexByte(p.h.msg[known:], ']') < 0 || known > 0 && known == len(p.h.msg)) {
 		p.headed()
 		return
 	}
@@ -203,34 +236,45 @@ func (p *parser) headed() {
 		p.writer = writerOf(p.prefix, p.h.tid)
 	}
 	p.key = p.h.key()
-	p.sink.Yearless = p.sink.Yearless || p.h.yearless
-	p.sink.Info = p.sink.Info || p.h.severity == 'I'
+	if p.h.yearless {
+		p.sink.Yearless = true
+	}
+	if !p.sink.Info {
+		p.sink.Info = p.h.severity == 'I'
+	}
 	p.sink.Header(p.h.at, p.writer, p.key, p.offset, p.number)
 }
+
+// How the lines begin that say something without a header.
+const (
+	fileCreated = "Log file created at: "
+	noSuchTable = `Bad status: Not found: Unable to open table: the table does not exist: table_name: "`
+)
 
 // preamble takes in a line that is no header.
 func (p *parser) preamble(line []byte) {
 	const longest = 128 // with the name of a container or a host in front
 	head := line[:min(len(line), longest)]
-	if text.IndexByte(head, 'L') >= 0 { // most have none, which takes less to see than that the words are missing
-		start := max(0, bytes.Index(head, []byte("Log file created at: ")))
+	if bytes.IndexByte(head, 'L') >= 0 { // most have none, which takes less to see than that the words are missing
+		start := max(0, bytes.Index(head, []byte(fileCreated)))
 		if at, ok := created(line[start:]); ok {
 			p.add(text.Statement{At: at, Kind: text.FileDate, Offset: p.offset, Line: p.number, Length: -1, Told: start > 0,
 				Key: hash(0, line)})
 		}
 	}
 	p.answered(line)
+	p.cut = p.scan.Cut()
 	p.counted()
 }
 
 // answered reads what a test prints of a client's error, without a header: `Bad status: Not found: Unable to open table:
 // the table does not exist: table_name: "table-1"`. Before the first header of a file nothing tells when.
 func (p *parser) answered(line []byte) {
-	const words = `Bad status: Not found: Unable to open table: the table does not exist: table_name: "`
-	if len(line) < len(words) || line[0] != words[0] || string(line[:len(words)]) != words || p.sink.Headers == 0 {
+	rest, ok := bytes.CutPrefix(line, []byte(noSuchTable))
+	if !ok || p.sink.Headers == 0 {
 		return
 	}
-	table, _, whole := bytes.Cut(line[len(words):], []byte{'"'})
+	table, _, whole := bytes.Cut(rest, []byte{'"'})
 	if !whole {
 		return
 	}
@@ -240,19 +284,11 @@ func (p *parser) answered(line []byte) {
 	p.add(st)
 }
 
-// say turns the message into statements. Most messages end at the name of their source file: nothing of interest is
-// written there.
+// say turns the message into statements.
 func (p *parser) say() {
-	if p.h.site.says != nil || p.h.severity == 'F' {
-		p.hear()
-	}
-}
-
-// hear has a message read that may say something.
-func (p *parser) hear() {
 	s := p.h.site
 	p.node, p.group = "", ""
-	if s.says != nil && (s.dull == nil || !begins(p.h.msg, s.dull) || p.h.severity == 'F') {
+	if s.says != nil {
 		s.says(p, cursor{p.h.msg, p.open})
 	}
 	switch {
@@ -300,7 +336,7 @@ func (p *parser) body() []byte {
 	}
 	if len(p.prefix) == 0 {
 		body := p.scan.Body(p.headers.begins)
-		if len(body) < text.MaxBody { // else its last line may be cut
+		if mute(body) {
 			p.behind = p.scan.Behind() + len(body)
 		}
 		return body
@@ -310,6 +346,11 @@ func (p *parser) body() []byte {
 		rest, own := bytes.CutPrefix(line, prefix)
 		return own && p.headers.begins(rest)
 	})
+}
+
+// mute reports whether lines without a header are whole, and none of those that preamble takes in.
+func mute(lines []byte) bool {
+	return bytes.HasSuffix(lines, []byte{'\n'}) && !bytes.Contains(lines, []byte(fileCreated)) && !bytes.Contains(lines, []byte(noSuchTable))
 }
 
 // bodyLine returns what stands behind words at the beginning of one of the first lines of the body.

@@ -274,7 +274,7 @@ func (p *parser) reported(m cursor) {
 		p.placed(diff, c)
 		p.membersOf(c, true)
 	} else if p.retold != nil && !p.open && len(p.sink.Statements) == stated {
-		p.retold.keep(whole)
+		p.retold.keep(whole.b)
 	}
 }
 

@@ -215,7 +215,11 @@ func lastStep(trace []byte) (int64, bool) {
 // of 4 requested bytes". Until it is accepted it says "Timeout exceeded waiting to connect".
 func (p *parser) negotiated() {
 	m := cursor{p.body(), false}
-	before, ok := m.to("Negotiation complete: Timed out:")
+	const timedOut = "Negotiation complete: Timed out:"
+	if !bytes.Contains(m.b, []byte(timedOut[len("Negotiation co"):])) { // a search halts at each N, and a trace is full of them
+		return
+	}
+	before, ok := m.to(timedOut)
 	if !ok || !m.skip("client connection to ") {
 		return
 	}

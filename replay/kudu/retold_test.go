@@ -22,9 +22,23 @@ func TestWhatIsToldAgainIsLeftOutTheSame(t *testing.T) {
 		for _, i := range rapid.SliceOfN(rapid.IntRange(0, len(lines)-1), 0, 3).Draw(t, "fatal") {
 			lines[i] = append([]byte{'F'}, lines[i][1:]...)
 		}
+		for _, i := range rapid.SliceOfN(rapid.IntRange(0, len(lines)-1), 0, 8).Draw(t, "changed") {
+			lines[i] = almost(t, lines[i])
+		}
 		passed += leftOut(t, lines)
 	})
 	require.Greater(t, passed, 100)
+}
+
+// almost returns a line with another number, thread or end.
+func almost(t *rapid.T, line []byte) []byte {
+	number := rapid.SampledFrom([]string{"", "3", "x", "1234567", "12345678", "123456789", "12345678901234567890"}).Draw(t, "number")
+	change := rapid.SampledFrom([][2]string{
+		{"from 1", "from " + number}, {"to 2", "to " + number}, {"current_term: 1", "current_term: " + number},
+		{" 7 ", " 7" + number + " "}, {" 7 ", "   7 "},
+		{"\n", "\r\n"}, {"\n", " pending_config {\n"}, {"\n", "I20261121 05:04:17.000002 8 flags.cc:1] Enabled unsafe flag: x\n"},
+	}).Draw(t, "change")
+	return bytes.Replace(line, []byte(change[0]), []byte(change[1]), 1)
 }
 
 // leftOut compares what is kept both ways and returns how many statements are not.
@@ -116,7 +130,8 @@ func masterLine(t *rapid.T) []byte {
 	case 9:
 		site = "negotiation.cc:331"
 		message = "Failed RPC negotiation. Trace:\n1121 05:04:46.025208 (+     9us) negotiation.cc:322] " + rapid.SampledFrom([]string{
-			"Beginning negotiation", "Negotiation complete: Timed out: client connection to 127.0.2.12:7051: received 0 of 4",
+			"Begin\nLog file created at: 2026/11/21 05:04:17", "Beginning negotiation",
+			"Negotiation complete: Timed out: client connection to 127.0.2.12:7051: received 0 of 4",
 			"Beginning\nI20261121 05:04:17.000001 8 sys_catalog.cc:454] x", "Begin\r\nI20261121 05:04:17.000001 8 flags.cc:1]\r",
 			"Begin\n1121 05:04:46.025208 (+ 9us) a.cc:1] I20261121 05:04:17.000001 8 sys_catalog.cc:454] x"}).Draw(t, "trace")
 	case 10: // another header in the same line

@@ -1,10 +1,9 @@
 package kudu
 
 import (
+	"bytes"
 	"encoding/binary"
 	"strings"
-
-	"tabletop/replay/text"
 )
 
 // site is a place in the source that lines are written from: file.cc:381.
@@ -26,9 +25,9 @@ type site struct {
 // takes less than to look for the end of a name.
 type sites struct {
 	lately [1024]struct {
-		first [firstBytes / 8]uint64
-		last  [lastBytes / 8]uint64 // of a name that is longer than those
-		name  int                   // its length
+		first words
+		last  words // of a name that is longer than those
+		name  int   // its length
 		*site
 	}
 	all map[string]*site
@@ -37,38 +36,40 @@ type sites struct {
 const (
 	maxFile  = 64      // the longest name of a source file
 	maxSites = 1 << 12 // of a server there are a few hundred
-	// A name of at most both together has no byte that is in neither.
-	firstBytes, lastBytes = 24, 16
+	// So many bytes are compared at each end of a name, which is all of one that is twice as long.
+	compared = 24
 )
 
 // before reads "file.cc:381]" from i on and returns what is behind it; nil if it is not one.
 func (l *sites) before(b []byte, i int) (*site, int) {
-	if len(b)-i < firstBytes {
+	if len(b)-i < compared {
 		return l.search(b, i)
 	}
-	first := [...]uint64{binary.LittleEndian.Uint64(b[i:]), binary.LittleEndian.Uint64(b[i+8:]), binary.LittleEndian.Uint64(b[i+16:])}
-	known := &l.lately[(first[0]*mix0+first[1]*mix1+first[2]*mix2)>>32%uint64(len(l.lately))]
+	first := wordsOf((*[compared]byte)(b[i:]))
+	known := &l.lately[(first.a*mix0+first.b*mix1+first.c*mix2)>>32%uint64(len(l.lately))]
 	if end := i + known.name; known.first == first && known.site != nil &&
-		(known.name < firstBytes || end < len(b) && b[end] == ']' && lastOf(b[:end]) == known.last) {
+		(known.name < compared || end < len(b) && b[end] == ']' && wordsOf((*[compared]byte)(b[end-compared:])) == known.last) {
 		return known.site, end + 1
 	}
 	s, behind := l.search(b, i)
-	if n := behind - 1 - i; s != nil && n <= firstBytes+lastBytes {
+	if n := behind - 1 - i; s != nil && n <= 2*compared {
 		known.first, known.name, known.site = first, n, s
-		if n >= firstBytes {
-			known.last = lastOf(b[:i+n])
+		if n >= compared {
+			known.last = wordsOf((*[compared]byte)(b[i+n-compared:]))
 		}
 	}
 	return s, behind
 }
 
-func lastOf(b []byte) [lastBytes / 8]uint64 {
-	b = b[len(b)-lastBytes:]
-	return [...]uint64{binary.LittleEndian.Uint64(b), binary.LittleEndian.Uint64(b[8:])}
+// words are some bytes in registers, where Go keeps a struct but no array.
+type words struct{ a, b, c uint64 }
+
+func wordsOf(b *[compared]byte) words {
+	return words{binary.LittleEndian.Uint64(b[:]), binary.LittleEndian.Uint64(b[8:]), binary.LittleEndian.Uint64(b[16:])}
 }
 
 func (l *sites) search(b []byte, i int) (*site, int) {
-	n := text.IndexByte(b[i:min(len(b), i+maxFile+maxDigits+1)], ']')
+	n := bytes.IndexByte(b[i:min(len(b), i+maxFile+maxDigits+1)], ']')
 	if n < 0 {
 		return nil, 0
 	}

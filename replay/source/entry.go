@@ -11,7 +11,7 @@ import (
 
 // RegionSize is the usual size of a region in bytes: small enough that what was read is still in the processor's cache when
 // it is parsed, big enough that what lies behind it is a small part.
-const RegionSize = 256 << 10
+const RegionSize = 1 << 20
 
 // Entry is one log: a file, or a member of an archive, unpacked, without a byte order mark, in UTF-8 if it was UTF-16, and
 // without what Docker or Kubernetes keep with each line of a container. Offsets are those of this text; lines have the

@@ -1,5 +1,7 @@
 package text
 
+import "bytes"
+
 // Region is a piece of a file, beginning at the start of a line. Its lines are those that start before Own; the bytes
 // behind belong to the next region and are there so that the last message can be read to its end.
 type Region struct {
@@ -41,27 +43,41 @@ func NewScanner(r Region) *Scanner { return &Scanner{region: r, number: -1} }
 
 // Next moves to the next line that the region owns.
 func (s *Scanner) Next() bool {
-	if s.next >= s.region.Own {
+	if !s.More() {
 		return false
 	}
-	s.start = s.next
-	s.number++
-	b := s.region.Bytes
-	n := IndexByte(b[s.start:], '\n')
-	if n < 0 {
-		s.end, s.next = len(b), len(b)
-		s.cut = true // longer than the overhang; or the file was cut, or is still being written
-	} else {
-		s.end, s.next = s.start+n, s.start+n+1
-		s.cut = false
-	}
-	if s.end-s.start > MaxLine {
-		s.end, s.cut = s.start+MaxLine, true
-	}
-	if s.end > s.start && b[s.end-1] == '\r' && !s.cut {
-		s.end--
-	}
+	s.Advance(0)
 	return true
+}
+
+// More reports whether the region owns another line.
+func (s *Scanner) More() bool { return s.next < s.region.Own }
+
+// Ahead returns the bytes that the next line begins with, and those behind it, at most MaxLine.
+func (s *Scanner) Ahead() []byte {
+	return s.region.Bytes[s.next:min(len(s.region.Bytes), s.next+MaxLine)]
+}
+
+// Advance is Next for a caller that knows that there is More, and that so many bytes of Ahead hold no newline.
+func (s *Scanner) Advance(known int) {
+	b, start := s.region.Bytes, s.next
+	end := start + known
+	s.start, s.cut = start, false
+	s.number++
+	if end < len(b) && b[end] == '\n' {
+		s.next = end + 1
+	} else if n := bytes.IndexByte(b[end:], '\n'); n >= 0 {
+		end += n
+		s.next = end + 1
+	} else {
+		end, s.next, s.cut = len(b), len(b), true // longer than the overhang; or the file was cut, or is still being written
+	}
+	if end-start > MaxLine {
+		end, s.cut = start+MaxLine, true
+	} else if end > start && b[end-1] == '\r' && !s.cut {
+		end--
+	}
+	s.end = end
 }
 
 // Line returns the line without its end. It is valid as long as the region's bytes are.
@@ -87,7 +103,7 @@ func (s *Scanner) Body(isHeader func(line []byte) bool) []byte {
 	limit := min(len(b), from+MaxBody)
 	at := from
 	for at < limit {
-		n := IndexByte(b[at:limit], '\n')
+		n := bytes.IndexByte(b[at:limit], '\n')
 		end := limit
 		if n >= 0 {
 			end = at + n

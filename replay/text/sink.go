@@ -41,8 +41,9 @@ type Sink struct {
 	Zone      int64
 	ZoneKnown bool
 
-	begins int64 // where the region begins in the file
-	before int   // how many lines were before it
+	begins   int64 // where the region begins in the file
+	before   int   // how many lines were before it
+	nextMark int64 // from where on in the file
 	// oldest and newest are the first and the latest stamp as the lines have them, which may be corrected in Parts later.
 	oldest, newest int64
 	late           []uint64 // a bit for each of Keys: its stamp is not later than all before
@@ -98,13 +99,33 @@ func (s *Sink) Begin(offset int64) { s.begins, s.before = offset, s.Lines }
 
 // Header counts a header line: its stamp, who wrote it, a key of its content, and where it stands in the region.
 func (s *Sink) Header(at int64, writer, key uint64, offset int64, line int) {
-	s.header(at, at, writer, key, offset, line)
+	n, w := len(s.Keys), &s.recent[(writer+uint64(len(s.Stacks)))%uint64(len(s.recent))]
+	if s.begins+offset >= s.nextMark || n == cap(s.Keys) || at <= s.newest || w.activity == nil || w.id != writer+uint64(len(s.Stacks)) ||
+		!w.activity.goesOn(at) || !s.Parts[len(s.Parts)-1].goesOn(at) {
+		s.header(at, at, writer, key, offset, line)
+		return
+	}
+	// Nearly every line follows the one before it, and needs none of the rest.
+	part := &s.Parts[len(s.Parts)-1]
+	s.Headers++
+	s.newest, part.To = at, s.before+line
+	s.Keys = s.Keys[:n+1]
+	s.Keys[n] = stamped(key, at)
+	part.extend(at)
+	w.activity.extend(at)
 }
+
+func stamped(key uint64, stamp int64) uint64 { return key ^ uint64(stamp)*0x9E3779B97F4A7C15 }
+
+// goesOn reports whether a stamp is the latest, and ends no silence.
+func (a *Activity) goesOn(at int64) bool { return a.Lines > 0 && at >= a.Last && at-a.end < MinGap }
+
+// extend is Touch for a stamp with which it goesOn.
+func (a *Activity) extend(at int64) { a.ahead, a.end, a.Last, a.Lines = a.end, at, at, a.Lines+1 }
 
 // header counts a line that was written at a time, or later in the second that its stamp names.
 func (s *Sink) header(at, stamp int64, writer, key uint64, offset int64, line int) {
 	s.Headers++
-	key ^= uint64(stamp) * 0x9E3779B97F4A7C15
 	switch {
 	case len(s.Keys) == 0:
 		s.oldest, s.newest = stamp, stamp
@@ -114,14 +135,14 @@ func (s *Sink) header(at, stamp int64, writer, key uint64, offset int64, line in
 		s.oldest = min(s.oldest, stamp)
 		s.setLate(len(s.Keys))
 	}
-	s.Keys = append(s.Keys, key)
+	s.Keys = append(s.Keys, stamped(key, stamp))
 	offset, line = s.begins+offset, s.before+line
 	part := s.part(at, line)
 	part.To = line
 	part.Touch(at)
 	s.activity(writer + uint64(len(s.Stacks))).Touch(at)
-	if n := len(s.Marks); n == 0 || offset-s.Marks[n-1].Offset >= MarkEvery {
-		s.Marks = append(s.Marks, Mark{offset, line, at})
+	if offset >= s.nextMark {
+		s.Marks, s.nextMark = append(s.Marks, Mark{offset, line, at}), offset+MarkEvery
 	}
 }
 
