@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -70,10 +71,7 @@ type benchLogs struct {
 }
 
 func newBenchLogs(b *bencher) (*benchLogs, error) {
-	size := b.size(256<<20, 1<<20)
-	if runtime.GOOS == "js" {
-		size = b.size(160<<20, 1<<20)
-	}
+	size := b.size(1<<30, 1<<20)
 	l := &benchLogs{cluster: glogtext.New(glogtext.Options{Seed: 7, Bytes: int64(size),
 		Clocks: [glogtext.Masters]glogtext.Clock{{}, {OffsetUS: 850_100, DriftPPM: 25}, {OffsetUS: -41_000, DriftPPM: -40}}})}
 	var err error
@@ -96,11 +94,15 @@ func newBenchLogs(b *bencher) (*benchLogs, error) {
 // keep generates the files in memory.
 func (l *benchLogs) keep() error {
 	for _, f := range l.cluster.Files() {
-		var text bytes.Buffer
-		if _, err := f.WriteTo(&text); err != nil {
+		size, err := f.WriteTo(io.Discard) // a buffer that grows would take all the memory that WebAssembly has
+		if err != nil {
 			return err
 		}
-		l.files = append(l.files, source.File{Name: f.Name, Size: int64(text.Len()), ReaderAt: bytes.NewReader(text.Bytes())})
+		text := bytes.NewBuffer(make([]byte, 0, size))
+		if _, err := f.WriteTo(text); err != nil {
+			return err
+		}
+		l.files = append(l.files, source.File{Name: f.Name, Size: size, ReaderAt: bytes.NewReader(text.Bytes())})
 	}
 	return nil
 }
