@@ -183,17 +183,16 @@ func (m *importing) progress() func(int64) {
 // scan reads a log with its dialect.
 func (l *log) scan(o Options, d *desk, progress func(int64)) {
 	l.sink.Brief, l.sink.Cache = true, d.cache
-	for p, err := range l.entry.Regions(o.RegionSize, &d.window) {
-		if err != nil {
-			l.err = err
-			break
-		}
+	err := l.entry.Scan(o.RegionSize, &d.window, func(p source.Piece) {
 		l.sink.Begin(p.Offset)
 		l.dialect.Parse(p.Region, l.sink)
 		l.expect(p)
 		progress(int64(p.Own))
-	}
+	})
 	d.cache, l.sink.Cache = l.sink.Cache, nil
+	if err != nil {
+		l.err, d.cache = err, nil // the dialect may have been broken off
+	}
 	l.sink.Exact = l.sink.Exact && !l.sink.Coarse
 	l.statements, l.sink.Statements = slices.Clone(l.sink.Statements), nil // they grew into room for a quarter more
 	l.rename()

@@ -2,7 +2,6 @@ package main
 
 import (
 	"errors"
-	"io"
 	"io/fs"
 	"os"
 	"slices"
@@ -38,7 +37,7 @@ func (h *heldFile) ReadAt(p []byte, offset int64) (int, error) {
 }
 
 // take returns the open file, which stays open until it is left.
-func (h *heldFile) take() (io.ReaderAt, error) {
+func (h *heldFile) take() (*os.File, error) {
 	h.all.mu.Lock()
 	defer h.all.mu.Unlock()
 	if h.handle == nil {

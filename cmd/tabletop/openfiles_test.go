@@ -1,14 +1,20 @@
 package main
 
 import (
+	"bytes"
+	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"sync"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/replay"
+	"tabletop/replay/kudu/glogtext"
 	"tabletop/replay/source"
 )
 
@@ -57,4 +63,59 @@ func TestAFileThatIsReplaced(t *testing.T) {
 	closeAll([]source.File{f})
 	_, err = f.ReadAt(b, 0)
 	require.ErrorContains(t, err, "it has been replaced by another file")
+}
+
+// bigLog writes a log that is mapped in several parts where files are mapped, behind a byte order mark.
+func bigLog(t *testing.T) (path string, f source.File) {
+	log := bytes.NewBufferString("\uFEFF")
+	_, err := glogtext.New(glogtext.Options{Seed: 1, Bytes: 60 << 20}).Files()[0].WriteTo(log)
+	require.NoError(t, err)
+	path = filepath.Join(t.TempDir(), "big.log")
+	require.NoError(t, os.WriteFile(path, log.Bytes(), 0o644))
+	f, err = (&openFiles{}).file(path)
+	require.NoError(t, err)
+	t.Cleanup(func() { closeAll([]source.File{f}) })
+	return path, f
+}
+
+// unmappable is a file on a file system that maps nothing.
+type unmappable struct {
+	io.ReaderAt
+	asked int
+}
+
+func (u *unmappable) Map(int64, int64) ([]byte, func(), error) {
+	u.asked++
+	return nil, nil, errors.ErrUnsupported
+}
+
+func TestAMappedFileTellsTheSameAsOneThatIsRead(t *testing.T) {
+	_, f := bigLog(t)
+	mapped, err := replay.Read([]source.File{f}, reading())
+	require.NoError(t, err)
+	plain := &unmappable{ReaderAt: f.ReaderAt}
+	f.ReaderAt = plain
+	read, err := replay.Read([]source.File{f}, reading())
+	require.NoError(t, err)
+	require.Equal(t, 1, plain.asked)
+	require.Equal(t, read.Report, mapped.Report)
+}
+
+// What was read before logrotate's copytruncate is kept, and the report says that the rest is missing.
+func TestAFileThatIsCutShortWhileItIsRead(t *testing.T) {
+	for _, lost := range []int64{1, 7_000_000, 1 << 30} {
+		path, f := bigLog(t)
+		o := reading()
+		o.Progress = func(int64, int64) { assert.NoError(t, os.Truncate(path, max(0, f.Size-lost))) }
+		done, err := replay.Read([]source.File{f}, o)
+		require.NoError(t, err)
+		require.NotEmpty(t, done.Report.Files[0].Error, "%d bytes are lost", lost)
+		require.Greater(t, done.Report.Lines.Matched, 1000)
+	}
+}
+
+func TestADefectIsNotBlamedOnAMappedFile(t *testing.T) {
+	_, f := bigLog(t)
+	entries, _ := source.Open([]source.File{f}, source.Options{})
+	require.PanicsWithValue(t, "ours", func() { _ = entries[0].Scan(0, new(source.Window), func(source.Piece) { panic("ours") }) })
 }

@@ -55,9 +55,10 @@ func (e *Entry) NumRegions(size int) int {
 // Window is what was read last of an entry. The region behind it begins there, and its first bytes are not read again. The zero
 // value is ready to use, by one goroutine.
 type Window struct {
-	of    *Entry
-	from  int64
-	bytes []byte
+	of      *Entry
+	from    int64
+	bytes   []byte
+	mapping mapping // during a Scan
 }
 
 // Region returns the lines that begin in the i-th piece of a size, 0 meaning RegionSize. It owns nothing when it lies
@@ -95,6 +96,9 @@ func endsWell(tail []byte) bool {
 func (w *Window) move(e *Entry, from, to int64) ([]byte, error) {
 	if m, ok := e.at.(memory); ok {
 		return m[from:to:to], nil
+	}
+	if b := w.mapping.move(from, to, e.Size); b != nil {
+		return b, nil
 	}
 	size, kept := int(to-from), 0
 	if w.of == e && w.from <= from && from < w.from+int64(len(w.bytes)) {

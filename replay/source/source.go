@@ -5,9 +5,9 @@
 // a log for its size alone. What it could not read it says, with the reason.
 //
 //	entries, skipped := source.Open(files, source.Options{Decoders: source.Decoders{Gzip: unpack.Gzip}, Tar: source.Tar()})
-//	for p, err := range entries[0].Regions(0, new(source.Window)) {
+//	err := entries[0].Scan(0, new(source.Window), func(p source.Piece) {
 //		dialect.Parse(p.Region, sink) // p.Offset is where p.Bytes begin in the log
-//	}
+//	})
 //
 // # Memory
 //
