@@ -229,7 +229,8 @@ func TestThePackingDoesNotMatter(t *testing.T) {
 			})
 			for _, pieces := range []int{2, 7} {
 				t.Run(fmt.Sprintf("%d pieces", pieces), func(t *testing.T) {
-					same(t, read(t, eachLog(all, func(c captured) []captured { return cut(c, pieces) }), options()))
+					same(t, read(t, eachLog(all, func(c captured) []captured { return cut(c, pieces, false) }), options()))
+					same(t, read(t, eachLog(all, func(c captured) []captured { return cut(c, pieces, true) }), options()))
 				})
 			}
 			for _, prefix := range []string{"m1 | ", "\x1b[36mm1-1  |\x1b[0m "} {
@@ -343,8 +344,8 @@ func warnings(b []byte) (out []byte) {
 	return out
 }
 
-// cut makes pieces of a log that begin with a header, named as log rotation names them.
-func cut(c captured, pieces int) (out []captured) {
+// cut makes pieces of a log that begin with a header, named as its own rotation names them, or as logrotate does.
+func cut(c captured, pieces int, logrotate bool) (out []captured) {
 	at := headers(c.data)
 	if len(at) < pieces {
 		return []captured{c}
@@ -356,7 +357,7 @@ func cut(c captured, pieces int) (out []captured) {
 			to = at[(i+1)*len(at)/pieces]
 		}
 		name := fmt.Sprintf("%s.%d", c.name, pieces-1-i)
-		if glog := strings.Split(c.name, "."); len(glog) > 2 && strings.Contains(c.name, ".log.INFO.") {
+		if glog := strings.Split(c.name, "."); !logrotate && len(glog) > 2 && strings.Contains(c.name, ".log.INFO.") {
 			glog[len(glog)-2] = fmt.Sprintf("20261121-%06d", 50417+i) // it names its pieces by their time
 			name = strings.Join(glog, ".")
 		} else if i == pieces-1 {

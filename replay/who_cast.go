@@ -3,10 +3,10 @@ package replay
 import (
 	"cmp"
 	"maps"
-	"path"
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
 
@@ -160,18 +160,17 @@ func (c *casting) prefixes() {
 }
 
 // pieces gives a piece of a rotated log that names nobody the node of the others: of those of the same process, which a
-// name of glog ends with, else of all. Pieces of a log of several nodes share its threads instead.
+// name of glog holds, else of all. Pieces of a log of several nodes share its threads instead.
 func (c *casting) pieces() {
 	for _, set := range sets(c.logs) {
-		processes := map[string][]int{}
+		processes := map[int][]int{}
 		for _, i := range set {
-			process := path.Ext(c.logs[i].path)
-			processes[process] = append(processes[process], i)
-		}
-		if len(processes) < len(set) {
-			for _, process := range slices.Sorted(maps.Keys(processes)) {
-				c.lend(processes[process])
+			if process := source.Process(c.logs[i].path); process != 0 {
+				processes[process] = append(processes[process], i)
 			}
+		}
+		for _, process := range slices.Sorted(maps.Keys(processes)) {
+			c.lend(processes[process])
 		}
 		c.lend(set)
 	}

@@ -39,12 +39,14 @@ type piece struct {
 	log    string
 	stamp  string // digits alone
 	number int    // -1: none
+	part   *piece // of a file of glog, which logrotate may have cut again: what stands behind its name
 }
 
 // Process returns the number of the process that wrote a file, as glog puts it behind the level and the date of a name, 0 if
 // the name has none.
-func Process(name string) int {
-	p := pieceOf(name)
+func Process(name string) int { return pieceOf(name).process() }
+
+func (p piece) process() int {
 	level := path.Ext(p.log)
 	if p.stamp == "" || p.number <= 0 || level != ".INFO" && level != ".WARNING" && level != ".ERROR" && level != ".FATAL" {
 		return 0
@@ -67,6 +69,9 @@ func (p piece) compare(q piece) int {
 	if p.stamp == "" && q.stamp == "" {
 		return cmp.Compare(q.number, p.number)
 	}
+	if p.part != nil && q.part != nil && p.stamp == q.stamp && p.number == q.number {
+		return p.part.compare(*q.part)
+	}
 	return cmp.Or(strings.Compare(p.stamp, q.stamp), cmp.Compare(p.number, q.number))
 }
 
@@ -85,6 +90,20 @@ func pieceOf(p string) piece {
 	if log, stamp, ok := lumberjack(base); ok {
 		return piece{log: dir + log, stamp: stamp, number: -1}
 	}
+	for end := len(base); end > max(0, len(base)-len("-2006-01-02.999999999")); end-- {
+		if glog, part := numbered(dir, base[:end]), numbered("", "x"+base[end:]); glog.process() != 0 && part.log == "x" {
+			glog.part = &part
+			return glog
+		}
+	}
+	if found := numbered(dir, base); found.log != "" {
+		return found
+	}
+	return piece{log: p, number: -1}
+}
+
+// numbered reads the stamp and the number that a name may end in. The piece is of no log if they belong to the name.
+func numbered(dir, base string) piece {
 	found := piece{number: -1}
 	if rest, last, ok := cutLast(base, "."); ok && len(last) <= 9 && stampOf(last) == "" {
 		if n, err := strconv.Atoi(last); err == nil && n >= 0 && last[0] != '+' {
@@ -103,7 +122,7 @@ func pieceOf(p string) piece {
 	}
 	// 10.0.0.1 is no first piece of 10.0.0, and 2024-01-01 none of an empty name.
 	if base == "" || found.stamp == "" && base[len(base)-1] >= '0' && base[len(base)-1] <= '9' {
-		return piece{log: p, number: -1}
+		return piece{}
 	}
 	found.log = dir + base
 	return found

@@ -18,6 +18,8 @@ func TestSets(t *testing.T) {
 			"m1/k.vm.root.log.WARNING.20261121-052753.25156 m2/k.vm.root.log.INFO.20261121-052753.1",
 			"1 0|2|3"},
 		{"glog, packed, by process", "k.log.INFO.20261121-052804.99.gz k.log.INFO.20261121-052804.100.gz", "0 1"},
+		{"glog, cut by logrotate", "k.INFO.20261121-052804.99 k.INFO.20261121-052804.99.1 k.INFO.20261121-052804.99.2.gz " +
+			"k.INFO.20261120-052804.7 k.INFO.20261120-052804.7-20261121 k.INFO.20261120-052804.7-2026-11-20", "5 4 3 2 1 0"},
 		{"odd glog", "NING..vm.root.log.INFO.20261121-052834.26826 NING..vm.root.log.INFO.20261121-052804.25527", "1 0"},
 		{"logback", "system.log system.log.1 system.log.10 system.log.2.gz debug.log debug.log.3.gz", "2 3 1 0|5 4"},
 		{"logback by day", "system.log system.log.2024-01-02.0.zip system.log.2024-01-01.1.zip system.log.2024-01-01.0.zip", "3 2 1 0"},
@@ -72,6 +74,7 @@ func TestProcess(t *testing.T) {
 		"kudu-master.vm.root.log.INFO.20261121-050551.16730":       16730,
 		"m1/kudu-master.vm.root.log.WARNING.20261121-050551.16730": 16730,
 		"kudu-master.vm.root.log.INFO.20261121-050551.16730.gz":    16730,
+		"kudu-master.vm.root.log.INFO.20261121-050551.16730.2.gz":  16730,
 		"a.tgz/kudu-tserver.h.u.log.FATAL.20261121-050551.7":       7,
 		"kudu-master.INFO": 0, "debug.log.3": 0, "system.log.2024-01-01.0.zip": 0, "x.log-20240101": 0, "0.log.20210101-000000.gz": 0, "": 0,
 	} {
