@@ -17,9 +17,7 @@ func small(keep int64) source.Limits {
 func check(t *testing.T, b []byte) {
 	for _, keep := range []int64{1 << 20, 1} {
 		entries, skipped := open(small(keep), file("x", b))
-		if len(b) > 0 {
-			require.NotZero(t, len(entries)+len(skipped)+1)
-		}
+		require.NotZero(t, len(entries)+len(skipped), "a file is read, or it is said why not")
 		require.LessOrEqual(t, len(entries), 50)
 		seen := map[string]bool{}
 		for i := range entries {

@@ -139,7 +139,11 @@ func (w *walker) contain(b blob, k kind, c Container, depth int) {
 		w.lacks(b.path, k.String())
 		return
 	}
+	before := len(w.entries) + len(w.skipped)
 	c.walk(w, b, depth)
+	if len(w.entries)+len(w.skipped) == before {
+		w.skip(b.path, "a %s with no file in it", k)
+	}
 }
 
 // add makes an entry of a text.
