@@ -224,6 +224,7 @@ func (l *log) expect(p source.Piece) {
 	perByte := float64(len(keys)) / float64(p.Offset+int64(p.Own))
 	left := l.entry.Size - p.Offset - int64(p.Own)
 	if float64(cap(keys)-len(keys)) < perByte*float64(min(left, int64(p.Own))) {
-		l.sink.Keys = append(make([]uint64, 0, int(1.125*perByte*float64(l.entry.Size))), keys...)
+		most := max(1<<22, 4*len(keys)) // the rest may be a hole of a terabyte
+		l.sink.Keys = append(make([]uint64, 0, int(min(1.125*perByte*float64(l.entry.Size), float64(most)))), keys...)
 	}
 }
