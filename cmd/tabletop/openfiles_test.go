@@ -78,27 +78,40 @@ func bigLog(t *testing.T) (path string, f source.File) {
 	return path, f
 }
 
-// unmappable is a file on a file system that maps nothing.
-type unmappable struct {
+// counted is a file that counts what is mapped of it, and maps no more than so many parts.
+type counted struct {
 	io.ReaderAt
-	asked int
+	most, mapped, unmapped int
 }
 
-func (u *unmappable) Map(int64, int64) ([]byte, func(), error) {
-	u.asked++
-	return nil, nil, errors.ErrUnsupported
+func (c *counted) Map(from, to int64) ([]byte, func(), error) {
+	if c.mapped == c.most {
+		return nil, nil, errors.ErrUnsupported
+	}
+	b, unmap, err := c.ReaderAt.(source.Mapper).Map(from, to)
+	if err == nil {
+		c.mapped++
+	}
+	return b, func() { c.unmapped++; unmap() }, err
 }
 
 func TestAMappedFileTellsTheSameAsOneThatIsRead(t *testing.T) {
-	_, f := bigLog(t)
-	mapped, err := replay.Read([]source.File{f}, reading())
+	path, f := bigLog(t)
+	if _, ok := f.ReaderAt.(source.Mapper); !ok {
+		t.Skip("files are mapped only on Linux with 64 bits")
+	}
+	var reports []any
+	for parts := range 4 { // none, some, and all three
+		file := &counted{ReaderAt: f.ReaderAt, most: parts}
+		done, err := replay.Read([]source.File{{Name: f.Name, Size: f.Size, ReaderAt: file}}, reading())
+		require.NoError(t, err)
+		require.Equal(t, []int{parts, parts}, []int{file.mapped, file.unmapped})
+		reports = append(reports, done.Report)
+		require.Equal(t, reports[0], done.Report)
+	}
+	mappings, err := os.ReadFile("/proc/self/maps")
 	require.NoError(t, err)
-	plain := &unmappable{ReaderAt: f.ReaderAt}
-	f.ReaderAt = plain
-	read, err := replay.Read([]source.File{f}, reading())
-	require.NoError(t, err)
-	require.Equal(t, 1, plain.asked)
-	require.Equal(t, read.Report, mapped.Report)
+	require.NotContains(t, string(mappings), path)
 }
 
 // What was read before logrotate's copytruncate is kept, and the report says that the rest is missing.

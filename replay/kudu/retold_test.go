@@ -98,6 +98,12 @@ func TestWhatIsAlmostToldAgain(t *testing.T) {
 	require.Equal(t, 3, leftOut(t, [][]byte{endless, endless, endless, endless}))
 }
 
+// The byte that made a message dull is a carriage return, and ends the next line.
+func TestADullBeginningThatIsLongerThanTheMessage(t *testing.T) {
+	const begins = "I20261121 05:04:12.000000 1 consensus_queue.cc:3] T t P p [LEADER]: \r"
+	require.Zero(t, leftOut(t, [][]byte{[]byte(begins + "x\n"), []byte(begins + "\n")}))
+}
+
 // masterLine draws a line of a master's: reports of a few tablets and dumps of its own group, some of them odd.
 func masterLine(t *rapid.T) []byte {
 	const one, other = "77cdf8ff9ea64dc1b1ef747d764d7080", "8326fd6e78e84f4bb9efad9554a558a6"

@@ -9,8 +9,8 @@ import (
 	"tabletop/replay/text"
 )
 
-// RegionSize is the usual size of a region in bytes: small enough that what was read is still in the processor's cache when
-// it is parsed, big enough that what lies behind it is a small part.
+// RegionSize is the usual size of a region in bytes: small enough that what was read is still in the processor's last cache
+// when it is parsed, big enough that what lies behind it is a small part.
 const RegionSize = 1 << 20
 
 // Entry is one log: a file, or a member of an archive, unpacked, without a byte order mark, in UTF-8 if it was UTF-16, and
