@@ -29,7 +29,7 @@ type reel struct {
 }
 
 // Play plays a recorded scene on the trace that its logs were made into, or on that of one cluster in them, as the variant
-// chooses.
+// chooses. The hash of the run is that of all the logs, as their report has it.
 func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 	if s.Kind != Recorded {
 		return nil, usage("%s is a simulation: it is run, not played", s.ID)
@@ -38,6 +38,7 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
+	hash := trace.Hash(t)
 	if t.Clusters() > 1 || variant.cluster > 0 {
 		t, _ = t.OfCluster(variant.cluster)
 	}
@@ -57,7 +58,7 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 	inOrder(r.stops)
 	report := check.Check(t)
 	run := &Run{Scene: s, Variant: variant, Settings: []trace.Setting{}, Trace: t, Stops: r.stops, Expectations: r.expects,
-		Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings), Linearizable: report.Linearizable, Hash: trace.Hash(t)}
+		Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings), Linearizable: report.Linearizable, Hash: hash}
 	if len(r.ops) == 0 {
 		run.Linearizable = new(true) // nobody was told anything
 	}

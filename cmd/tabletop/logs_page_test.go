@@ -28,10 +28,10 @@ func recordedScenes(t *testing.T, browser context.Context, base string) {
 			continue
 		}
 		for _, v := range sc.Variants {
-			run, _, err := playRecorded(sc, v.ID)
+			run, imported, err := playRecorded(sc, v.ID)
 			require.NoError(t, err)
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q, variant: %q}`, sc.ID, v.ID)))
-			assert.Equal(t, run.Hash, p.state().TraceHash)
+			assert.Equal(t, imported.Report.TraceHash, p.state().TraceHash)
 			for i, stop := range run.Stops {
 				p.click(`button[aria-label="Step"]`)
 				p.until(fmt.Sprintf(`tabletop.state().step === %d && !tabletop.state().moving`, i+1))

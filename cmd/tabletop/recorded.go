@@ -56,7 +56,7 @@ func reportRecorded(sc *scenes.Scene, f runFlags, s streams) error {
 	if err != nil {
 		return asUsage(err)
 	}
-	if err := writeTrace(f.trace, run.Trace); err != nil {
+	if err := writeTrace(f.trace, imported.Trace); err != nil {
 		return err
 	}
 	if f.asJSON {
