@@ -23,7 +23,7 @@ export class Stage {
     for (const part of [$("picture"), this.box, this.lanes.box]) sizes.observe(part);
     // on another screen pixels may have another size
     window.addEventListener("resize", () => this.resized());
-    if (!app.host.webgl) this.notice("This browser has no WebGL 2: the processor draws the stage, at most ten times a second.");
+    if (!app.host.webgl) this.notice("This browser has no WebGL 2: the stage is drawn at most ten times a second.");
   }
 
   // resized tells how large the canvas is, and where stage and lanes lie on it, in the pixels that it is drawn in.
