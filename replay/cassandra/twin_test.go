@@ -58,7 +58,7 @@ var (
 func twinParse(line string) (h twinHeader, ok bool) {
 	runes := []rune(line)
 	for i := 0; i < len(runes) && i <= 128; i++ {
-		if i == 1 && runes[0] == '\t' {
+		if i == 1 && (runes[0] == '\t' || strings.HasPrefix(line, "    Row: ")) { // a client may write anything into a row
 			break
 		}
 		if !strings.ContainsRune("TDIWE", runes[i]) || !twinBefore.MatchString(string(runes[:i])) {
