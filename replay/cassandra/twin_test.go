@@ -42,9 +42,14 @@ type twinHeader struct {
 
 const twinBlank = `(?: |\x1b\[[0-9;]{0,29}m)`
 
-// twinStamp leaves out what is no time, but for days that a month does not have: a thread's name may go on behind such a thing.
-const twinStamp = `(?:[1-9][0-9]{3}|0[1-9][0-9]{2}|00[1-9][0-9]|000[1-9])-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12][0-9]|3[01])[ T]` +
-	`(?:[01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9][,.][0-9]{3}`
+// twinStamp leaves out what is no time: a thread's name may go on behind such a thing.
+const (
+	twinYear   = `(?:[1-9][0-9]{3}|0[1-9][0-9]{2}|00[1-9][0-9]|000[1-9])`
+	twinDay    = `(?:(?:0[1-9]|1[0-2])-(?:0[1-9]|1[0-9]|2[0-8])|(?:0[13-9]|1[0-2])-(?:29|30)|(?:0[13578]|1[02])-31)`
+	twinFourth = `(?:0[48]|[2468][048]|[13579][26])`
+	twinLeap   = `(?:[0-9]{2}` + twinFourth + `|` + twinFourth + `00)-02-29`
+	twinStamp  = `(?:` + twinYear + `-` + twinDay + `|` + twinLeap + `)[ T](?:[01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9][,.][0-9]{3}`
+)
 
 var (
 	twinLine = regexp.MustCompile(`(?s)^(TRACE|DEBUG|INFO|WARN|ERROR)` + twinBlank + `+\[(.{0,255}?)\]` + twinBlank +
@@ -70,7 +75,7 @@ func twinParse(line string) (h twinHeader, ok bool) {
 		}
 		stamp := strings.Replace(strings.Replace(m[4], "T", " ", 1), ".", ",", 1)
 		at, err := time.Parse("2006-01-02 15:04:05,000", stamp)
-		if err != nil || at.Year() == 0 {
+		if err != nil {
 			continue
 		}
 		h = twinHeader{at: at.UnixMicro(), level: m[1], thread: m[2], named: m[3], place: m[5], file: m[6], message: m[7]}
