@@ -89,7 +89,7 @@ func twinParse(line string) (h twinHeader, ok bool) {
 }
 
 var (
-	twinEndpoint = `(?:[^ ]*/)?(?:[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?::[0-9]{1,5})?|\[[0-9A-Fa-f:.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*` +
+	twinEndpoint = `(?:[^ ]*?/)??(?:[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?::[0-9]{1,5})?|\[[0-9A-Fa-f:.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*` +
 		`(?:%[0-9A-Za-z]*)?\](?::[0-9]{1,5})?|[0-9A-Fa-f:.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*(?:%[0-9A-Za-z]*)?)`
 	twinWhole   = regexp.MustCompile(`(?s)^` + twinEndpoint + `$`)
 	twinAddress = regexp.MustCompile(`^(?:.*/)?(?:([0-9.]+)|\[(.*)\]|([^/\]]*:[^/\]]*:[^/\]]*))(?::([0-9]+))?$`)
