@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -92,6 +93,7 @@ var (
 	twinEndpoint = `(?:[^ ]*?/)??(?:[0-9]{1,3}(?:\.[0-9]{1,3}){3}(?::[0-9]{1,5})?|\[[0-9A-Fa-f:.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*` +
 		`(?:%[0-9A-Za-z]*)?\](?::[0-9]{1,5})?|[0-9A-Fa-f:.]*:[0-9A-Fa-f.]*:[0-9A-Fa-f:.]*(?:%[0-9A-Za-z]*)?)`
 	twinWhole   = regexp.MustCompile(`(?s)^` + twinEndpoint + `$`)
+	twinTooLong = regexp.MustCompile(`(?:^|/)\[?[0-9A-Fa-f:.]{46}[^/]*$`) // for IPv6
 	twinAddress = regexp.MustCompile(`^(?:.*/)?(?:([0-9.]+)|\[(.*)\]|([^/\]]*:[^/\]]*:[^/\]]*))(?::([0-9]+))?$`)
 )
 
@@ -203,7 +205,7 @@ func (t *twin) statements(h twinHeader, below func() string) []text.Statement {
 			continue
 		}
 		m := t.res[i].FindStringSubmatch(message)
-		if m == nil {
+		if m == nil || slices.ContainsFunc(twinEnds(r.re, m), twinTooLong.MatchString) {
 			continue
 		}
 		st := text.Statement{Kind: r.kind, Node: twinNode(h.named), Length: -1, Text: r.text}
@@ -321,8 +323,11 @@ func (t *twin) special(r twinRule, st text.Statement, m []string, h twinHeader, 
 		st.Text, st.Length = "gc", number(2, 1000, 1)
 	case "!disk":
 		st.Text = clip([]byte(unlatin(m[0])))
-		f, _ := strconv.ParseFloat(m[3], 64)
-		st.Length = int64(f*1000 + 1e-6)
+		if ms, decimals, _ := strings.Cut(m[3], "."); !strings.Contains(decimals, ".") {
+			decimals = decimals[:min(len(decimals), 3)]
+			m[3] = "0" + ms + decimals
+			st.Length = number(3, 1000, int64(math.Pow10(len(decimals))))
+		}
 	case "!dropped":
 		st.Text, st.Length = clip([]byte(unlatin(m[1])))+" messages were dropped", max(number(5, 1000, 1), number(6, 1000, 1))
 	case "!promise":
