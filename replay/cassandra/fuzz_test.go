@@ -52,6 +52,11 @@ func whole(all []text.Statement) (kept []text.Statement) {
 // FuzzTwin holds the fast reader to the slow one, and to its own promises.
 func FuzzTwin(f *testing.F) {
 	seeds(f)
+	for _, message := range []string{"marking /10.0.0.1 as DOWN", "Error while decommissioning node", "DRAINING",
+		"Node /10.0.0.1 state a, tokens b, token c", "[repair #1] session completed successfully",
+		"Token metadata: Normal Tokens:\n/ /10.0.0.1:[1]", "marking as alive /::" + strings.Repeat("1", 44)} {
+		f.Add([]byte("INFO  [StorageServiceShutdownHook] 2026-11-21 05:18:42,549 " + message))
+	}
 	slow := newTwin()
 	f.Fuzz(func(t *testing.T, b []byte) {
 		fast := parse(b)

@@ -215,7 +215,7 @@ func (t *twin) statements(h twinHeader, below func() string) []text.Statement {
 		for k := len(m) - 1; k >= 0; k-- {
 			st.Text = strings.ReplaceAll(st.Text, "$"+strconv.Itoa(k), clip([]byte(unlatin(m[k]))))
 		}
-		if h.thread == "StorageServiceShutdownHook" && strings.HasPrefix(st.Text, "DRAIN") {
+		if h.thread == "StorageServiceShutdownHook" && (strings.HasPrefix(message, "DRAINING: ") || message == "DRAINED") {
 			st.Kind = text.Note
 		}
 		ends := twinEnds(r.re, m)
@@ -361,7 +361,7 @@ func (t *twin) special(r twinRule, st text.Statement, m []string, h twinHeader, 
 		}
 	case "!tokens":
 		st.Text = "token metadata"
-		for _, found := range regexp.MustCompile(`(?m)(/[^ \n]*?):\[`).FindAllStringSubmatch(below(), -1) {
+		for _, found := range regexp.MustCompile(`(?m)^[^/\n]*(/[^ \n]*?):\[`).FindAllStringSubmatch(below(), -1) {
 			if twinWhole.MatchString(found[1]) {
 				id, _ := twinID(found[1])
 				st.Yes = append(st.Yes, id)
