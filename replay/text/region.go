@@ -78,6 +78,7 @@ func (s *Scanner) Advance(known int) {
 		end--
 	}
 	s.end = end
+	prefetch(b[start:end])
 }
 
 // Line returns the line without its end. It is valid as long as the region's bytes are.
