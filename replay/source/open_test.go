@@ -133,16 +133,17 @@ func TestNotText(t *testing.T) {
 		file("random", random), file("random.gz", gz(random)), file("zeros.gz", gz(make([]byte, 1<<20))),
 		file("empty", nil), file("nul in a line", append(log(100), 0, 0, 1, 2, '\n')), source.File{Name: "nothing", Size: 5},
 		file("BZh.log", []byte("BZh is how bzip2 begins\n")), file("latin1", []byte("I0101 gr\xfc\xdfe aus M\xfcnchen\n")),
-		file("in.tar", tarred(item{"a.class", random})))
+		file("in.tar", tarred(item{"a.class", random})), file("truncated", append(make([]byte, 4000), log(100)...)))
 	var got []string
 	for _, e := range entries {
 		got = append(got, e.Path)
 	}
 	assert.Equal(t, []string{"BZh.log", "empty", "latin1", "nul in a line"}, got)
 	const not = ": not text: it begins like neither a log nor a supported archive\n"
+	const hole = ": not text: it begins with NULs. If logrotate's copytruncate left them, tr -d '\\0' takes them out\n"
 	assert.Equal(t, "! bzip2: bzip2, which is not supported: unpack it first\n"+
-		"! in.tar/a.class"+not+"! nothing: it has no content\n! random"+not+"! random.gz"+not+
-		"! xz: xz, which is not supported: unpack it first\n! zeros.gz"+not, report(t, nil, skipped))
+		"! in.tar/a.class"+not+"! nothing: it has no content\n! random"+not+"! random.gz"+not+"! truncated"+hole+
+		"! xz: xz, which is not supported: unpack it first\n! zeros.gz"+hole, report(t, nil, skipped))
 }
 
 func TestWithoutDecoders(t *testing.T) {

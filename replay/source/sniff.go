@@ -69,6 +69,9 @@ func sniff(head []byte) (kind, string) {
 		k, content = utf16Big, fromUTF16(head[2:], binary.BigEndian)
 	}
 	if binaryLike(content) {
+		if !binaryLike(bytes.TrimLeft(content, "\x00")) {
+			return otherKind, `not text: it begins with NULs. If logrotate's copytruncate left them, tr -d '\0' takes them out`
+		}
 		return otherKind, "not text: it begins like neither a log nor a supported archive"
 	}
 	if k == textKind && wrapped(content) {
