@@ -39,6 +39,7 @@ type capture struct {
 	logs
 	number int // under which it was received
 	whole  *trace.Trace
+	begins map[int]trace.Time // by cluster
 	found  []placed
 }
 
@@ -50,11 +51,7 @@ type placed struct {
 
 // place finds the place of each finding.
 func (c *capture) place() error {
-	begins := map[int]int64{}
 	for _, f := range c.Findings {
-		if _, ok := begins[f.Cluster]; !ok {
-			begins[f.Cluster] = c.whole.Header.Origin.At + int64(c.whole.Begins(f.Cluster))
-		}
 		from, err := time.Parse(time.RFC3339Nano, f.From)
 		if err != nil {
 			return err
@@ -63,7 +60,7 @@ func (c *capture) place() error {
 		if err != nil {
 			return err
 		}
-		begin := begins[f.Cluster]
+		begin := c.whole.Header.Origin.At + int64(c.begins[f.Cluster])
 		c.found = append(c.found, placed{f, trace.Time(from.UnixMicro() - begin), trace.Time(to.UnixMicro() - begin)})
 	}
 	return nil
@@ -101,7 +98,7 @@ func (s *session) receive(l logs, r io.Reader) (int, error) {
 	}
 	l.Name = cmp.Or(l.Name, unnamed)
 	s.imports++
-	c := &capture{logs: l, number: s.imports, whole: t}
+	c := &capture{logs: l, number: s.imports, whole: t, begins: t.Begins()}
 	if err := c.place(); err != nil {
 		return 0, err
 	}
@@ -206,46 +203,6 @@ func (s *session) firstSight() trace.Time {
 	return 0
 }
 
-// clusters names the clusters of an import by what runs in them, their servers, and when their logs begin.
-func (c *capture) clusters() []scenes.Variant {
-	out := make([]scenes.Variant, c.whole.Clusters())
-	for i := range out {
-		text := c.system(i)
-		if who := serversOf(c.whole, i, 3); who != "" {
-			text += ": " + who
-		}
-		if len(out) > 1 {
-			o, at := c.whole.Header.Origin, c.whole.Begins(i)
-			day, _, _ := strings.Cut(dateOf(o, at), ",")
-			text += ", " + day + " " + trace.TimeOfDay(o.At + int64(at))[:len("15:04")]
-		}
-		out[i] = scenes.Variant{ID: fmt.Sprintf("cluster %d", i), Text: text}
-	}
-	return out
-}
-
-// system names what runs in a cluster, by the files of its nodes; of nodes that others mention, by what they are.
-func (c *capture) system(cluster int) string {
-	names := map[string]string{"kudu-glog": "Kudu", "etcd-zap": "etcd", "etcd-capnslog": "etcd", "cassandra-logback": "Cassandra"}
-	for _, f := range c.Files {
-		in := func(id string) bool {
-			return slices.ContainsFunc(c.whole.Nodes(), func(n trace.Node) bool { return n.ID == id && n.Cluster == cluster })
-		}
-		if name := names[f.Dialect]; name != "" && slices.ContainsFunc(f.Nodes, in) {
-			return name
-		}
-	}
-	for _, n := range c.whole.Nodes() {
-		if n.Cluster == cluster && (n.Kind == trace.Master || n.Kind == trace.TabletServer) {
-			return "Kudu"
-		}
-	}
-	if serversOf(c.whole, cluster, 1) == "" {
-		return "Clients only"
-	}
-	return "Nodes"
-}
-
 // dateOf writes the day of an instant: 2026-11-21, or 17 March when the year is not known.
 func dateOf(o trace.Origin, at trace.Time) string {
 	year, month, day := time.UnixMicro(o.At + int64(at)).UTC().Date()
@@ -253,21 +210,6 @@ func dateOf(o trace.Origin, at trace.Time) string {
 		return fmt.Sprintf("%d %s, year unknown", day, month)
 	}
 	return fmt.Sprintf("%04d-%02d-%02d", year, month, day)
-}
-
-// serversOf names the servers of a cluster, its masters alone where it has any; empty for none.
-func serversOf(t *trace.Trace, cluster, most int) string {
-	var names []string
-	masters := slices.ContainsFunc(t.Nodes(), func(n trace.Node) bool { return n.Cluster == cluster && n.Kind == trace.Master })
-	for _, n := range t.Nodes() {
-		if n.Cluster == cluster && n.Kind != trace.Client && (!masters || n.Kind == trace.Master) {
-			names = append(names, n.Name)
-		}
-	}
-	if more := len(names) - most; more > 1 { // one more name is no longer than to say so
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:most], ", "), more)
-	}
-	return strings.Join(names, ", ")
 }
 
 // otherCluster shows another cluster of the logs.
@@ -301,7 +243,7 @@ func (s *session) mark() {
 	if s.model.Marks = nil; !s.marked || c == nil {
 		return
 	}
-	t, begin := s.run().Trace, c.whole.Begins(s.cluster())
+	t, begin := s.run().Trace, c.begins[s.cluster()]
 	for _, k := range c.Marks {
 		at := k.AtUs - begin
 		if n := t.Lookup(k.Node); at >= 0 && at <= t.End() && (n != 0 || k.Node == "") {

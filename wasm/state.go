@@ -220,7 +220,7 @@ func (s *session) about(step int) string {
 func (s *session) opening() string {
 	switch {
 	case s.traced() && s.capture() != nil:
-		if who := serversOf(s.capture().whole, s.cluster(), 12); who != "" {
+		if who := serversOf(s.run().Trace.Nodes(), 12); who != "" {
 			return "Logs of " + who + "."
 		}
 		return "What clients did. There is no log from any node."

@@ -55,6 +55,25 @@ func largeFiles(t *testing.T, browser context.Context, base string) {
 	p.quiet()
 }
 
+// crowdOfNodes drops a log of more nodes than are told apart, each a cluster of its own. The page opens it and says what was cut.
+func crowdOfNodes(t *testing.T, browser context.Context, base string) {
+	const line = `{"level":"info","ts":"2026-11-21T01:50:59.376891Z","logger":"raft","caller":"v3/raft.go:1","msg":"4%015x became leader at term 2"}`
+	var log []byte
+	for i := range 5000 {
+		log = fmt.Appendf(log, line+"\n", i)
+	}
+	path := filepath.Join(t.TempDir(), "crowd.log")
+	require.NoError(t, os.WriteFile(path, log, 0o600))
+
+	p := openTab(t, browser, base, "#scene=kudu-3266", 1280, 720)
+	p.ready()
+	p.drop(path)
+	for _, says := range []string{"4,096 clusters were opened", "and 4,084 more", "more than 4096 nodes: 904 left out"} {
+		p.until(fmt.Sprintf(`document.querySelector("#pane-lesson").textContent.includes(%q)`, says))
+	}
+	p.quiet()
+}
+
 // hold has the page hold files above itself: a script can come by files of the disk through an input alone.
 func (p *tab) hold(paths ...string) {
 	p.t.Helper()

@@ -64,6 +64,7 @@ func TestPageWithFiles(t *testing.T) {
 	t.Run("files", func(t *testing.T) { ownFiles(t, browser, base) })
 	t.Run("recorded", func(t *testing.T) { recordedScenes(t, browser, base) })
 	t.Run("logs", func(t *testing.T) { droppedLogs(t, browser, base) })
+	t.Run("a crowd of nodes", func(t *testing.T) { crowdOfNodes(t, browser, base) })
 	t.Run("large files", func(t *testing.T) { largeFiles(t, browser, base) })
 	t.Run("history and clusters", func(t *testing.T) { ownHistory(t, browser, base) })
 	t.Run("script", func(t *testing.T) { malformed(t, browser, base) })

@@ -12,7 +12,7 @@ func OfCluster(whole *trace.Trace, findings []Finding, cluster int) (part *trace
 		return whole, findings
 	}
 	part, was := whole.OfCluster(cluster)
-	begin := whole.Begins(cluster)
+	begin := whole.Begins()[cluster]
 	for _, f := range findings {
 		if f.Cluster != cluster {
 			continue

@@ -24,15 +24,20 @@ func (t *Trace) OfCluster(cluster int) (*Trace, []EventID) {
 	return x.done()
 }
 
-// Begins returns when a cluster's own part of the trace begins, which is its first event.
-func (t *Trace) Begins(cluster int) Time {
+// Begins returns by cluster when its own part of the trace begins, which is its first event. A cluster that is alone begins at 0.
+func (t *Trace) Begins() map[int]Time {
+	begins := map[int]Time{}
 	if t.Clusters() < 2 {
-		return 0
+		return begins
 	}
+	met := make([]bool, 1+len(t.nodes))
 	for i := range t.Events {
-		if e := &t.Events[i]; e.Node != 0 && t.Node(e.Node).Cluster == cluster {
-			return e.At
+		if e := &t.Events[i]; e.Node != 0 && !met[e.Node] {
+			met[e.Node] = true
+			if _, ok := begins[t.Node(e.Node).Cluster]; !ok {
+				begins[t.Node(e.Node).Cluster] = e.At
+			}
 		}
 	}
-	return 0
+	return begins
 }

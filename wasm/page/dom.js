@@ -41,8 +41,8 @@ export function fill(element, ...children) {
 export function options(select, list, value) {
   const have = JSON.stringify(list);
   if (select.dataset.have !== have) {
-    const groups = new Map();
-    for (const [id, text, title, group] of list) groups.set(group, [...(groups.get(group) ?? []), el("option", { value: id, title }, text)]);
+    const groups = new Map(list.map(([, , , group]) => [group, []]));
+    for (const [id, text, title, group] of list) groups.get(group).push(el("option", { value: id, title }, text));
     select.replaceChildren(...[...groups].flatMap(([label, all]) => (label ? el("optgroup", { label }, ...all) : all)));
     select.dataset.have = have;
   }

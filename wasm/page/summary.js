@@ -20,7 +20,8 @@ function extent(lesson, report, nodes) {
   const clients = nodes.size - servers.length;
   const files = report.files.filter((f) => f.nodes.some((id) => nodes.has(id)));
   const lines = files.reduce((sum, f) => sum + f.lines, 0);
-  const silent = servers.filter((n) => !files.some((f) => f.nodes.includes(n.id)));
+  const writers = new Set(files.flatMap((f) => f.nodes));
+  const silent = servers.filter((n) => !writers.has(n.id));
   return [`${count(servers.length, "node")}, ${clients ? `${count(clients, "client")}, ` : ""}${count(lines, "line")} in ${count(files.length, "file")}, ${duration(lesson.end_us)} from `,
     el("span", { class: "name" }, lesson.date), ` ${clockAt(lesson, 0)} to ${clockAt(lesson, lesson.end_us)} UTC.`,
     silent.length > 0 && ` There is no log from ${list(few(silent.map((n) => n.name)))}: what you see of ${silent.length > 1 ? "them" : "it"} is what others say.`].filter(Boolean);
@@ -42,6 +43,7 @@ function doubts(report, nodes) {
     whose(report, nodes),
     off.length > 0 && `Wrong clocks are corrected: ${list(few(off.map((n) => `${n.name} was ${ahead(n.offset_us)}`)))}.`,
     unread.length > 0 && `Not read: ${list(few(unread))}. The Files tab says why.`,
+    ...(report.limits ?? []).map((text) => `Cut short: ${text}.`),
     adrift > 0 && `The lines ${adrift === here.length ? "" : `of ${count(adrift, "file")} `}name no time zone: UTC is assumed.`,
     report.raw_clocks && "The clocks are shown uncorrected: what stands first need not have happened first.",
   ].filter(Boolean).map((text) => el("p", { class: "small muted" }, text));
@@ -50,9 +52,11 @@ function doubts(report, nodes) {
 // clusters offers what else was opened: nothing is compared across clusters, and one is shown at a time.
 function clusters(app, lesson) {
   if (lesson.variants.length < 2) return [];
-  return [el("h3", {}, `${lesson.variants.length} clusters were opened`), el("ul", { class: "choices", role: "radiogroup", "aria-label": "Cluster" }, ...lesson.variants.map((v) =>
+  const left = lesson.variants.length - most.rows;
+  return [el("h3", {}, `${thousands(lesson.variants.length)} clusters were opened`), el("ul", { class: "choices", role: "radiogroup", "aria-label": "Cluster" }, ...lesson.variants.slice(0, most.rows).map((v) =>
     el("li", {}, el("label", {}, el("input", { type: "radio", name: "cluster", value: v.id, checked: v.id === lesson.variant, "data-key": `cluster-${v.id}`,
-      onchange: () => app.act({ type: "variant", variant: v.id }) }), el("span", {}, v.text)))))];
+      onchange: () => app.act({ type: "variant", variant: v.id }) }), el("span", {}, v.text))))),
+    left > 0 && el("p", { class: "small muted" }, `and ${thousands(left)} more, in the menu at the top`)];
 }
 
 // matters: what somebody meant to be so, and what only explains a line, does not.
@@ -65,20 +69,20 @@ function findings(app, lesson) {
 }
 
 // folded lists the first rows, and the others when they are asked for.
-function folded(title, rows) {
-  if (!rows.length) return [];
-  const [first, rest] = [rows.slice(0, most.rows), rows.slice(most.rows)];
-  const left = rest.length - most.unfolded;
-  return [el("h3", {}, title), el("ul", { class: "rows" }, ...first), rest.length > 0 && el("details", {}, el("summary", {}, `and ${thousands(rest.length)} more`),
-    el("ul", { class: "rows" }, ...rest.slice(0, most.unfolded)), left > 0 && el("p", { class: "small muted" }, `and ${thousands(left)} more, which the lanes show`))];
+function folded(title, items, row) {
+  if (!items.length) return [];
+  const rest = items.slice(most.rows), left = rest.length - most.unfolded;
+  const rows = (some, n) => el("ul", { class: "rows" }, ...some.slice(0, n).map(row));
+  return [el("h3", {}, title), rows(items, most.rows), rest.length > 0 && el("details", {}, el("summary", {}, `and ${thousands(rest.length)} more`),
+    rows(rest, most.unfolded), left > 0 && el("p", { class: "small muted" }, `and ${thousands(left)} more, which the lanes show`))];
 }
 
 // accidents tells who stood still and who started anew, in the words of the terminal's summary.
 export function accidents(app, lesson, report) {
   const here = new Set(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => n.id));
-  return folded("Pauses and restarts", report.accidents.filter((a) => here.has(a.node)).map((a) => el("li", {},
+  return folded("Pauses and restarts", report.accidents.filter((a) => here.has(a.node)), (a) => el("li", {},
     el("span", { class: "muted", "aria-hidden": "true" }, a.kind === "pause" ? el("b", {}, "II") : a.kind === "restart" ? "↻" : "×"),
-    el("div", { class: "what" }, place(app, lesson, Math.max(0, since(lesson, a.at))), el("b", { title: a.off }, a.what), el("span", { class: "muted" }, a.why)))));
+    el("div", { class: "what" }, place(app, lesson, Math.max(0, since(lesson, a.at))), el("b", { title: a.off }, a.what), el("span", { class: "muted" }, a.why))));
 }
 
 // reigns lists who believed to lead the group that the stage shows, and who the other groups.
@@ -88,8 +92,8 @@ function reigns(app, lesson, report, nodes) {
     el("span", {}, el("b", {}, nodes.get(r.node).name), " ", r.term ? tag(r.term) : "", ` ${r.group === lesson.group ? "" : `${tablet(r.group)} `}`, el("span", { class: "muted" }, lasted(lesson, r))),
     place(app, lesson, Math.max(0, since(lesson, r.from))));
   const all = report.leaders.filter((r) => nodes.has(r.node));
-  return [...folded(`Who led ${tablet(lesson.group)}`.trim(), all.filter((r) => r.group === lesson.group).map(row)),
-    ...folded(tablet(lesson.group) ? "Who led other tablets" : "Who led the tablets", all.filter((r) => r.group !== lesson.group).map(row))];
+  return [...folded(`Who led ${tablet(lesson.group)}`.trim(), all.filter((r) => r.group === lesson.group), row),
+    ...folded(tablet(lesson.group) ? "Who led other tablets" : "Who led the tablets", all.filter((r) => r.group !== lesson.group), row)];
 }
 
 // tablet names a raft group; that of Kudu's masters, and the only one of a system that has one, has no name.
@@ -97,11 +101,11 @@ const tablet = (group) => (/[1-9a-f]/.test(group) ? `tablet ${group.slice(0, 8)}
 
 // cast tells who is who: the addresses of nodes, and the files in which they write.
 function cast(report, nodes) {
-  return folded("Nodes", [...nodes.values()].filter((n) => n.kind !== "client").map((n) => {
+  return folded("Nodes", [...nodes.values()].filter((n) => n.kind !== "client"), (n) => {
     const [first, ...more] = report.files.filter((f) => f.nodes.includes(n.id)).map((f) => f.path);
     return el("li", {}, el("span", { class: "muted", "aria-hidden": "true" }, "◆"),
       el("span", { class: "what", title: n.id }, el("b", {}, n.name), " ", n.address, el("span", { class: "muted" }, first ? `${first}${more.length ? ` and ${more.length} more` : ""}` : "no log")));
-  }));
+  });
 }
 
 // lasted says for how long; of an end that no line states it is known only that it came later.

@@ -132,7 +132,7 @@ func (d *desk) lines(x request) string {
 	if d.made == nil {
 		return encode(lines)
 	}
-	origin := d.made.Origin + int64(d.made.Trace.Begins(x.Cluster))
+	origin := d.made.Origin + int64(d.made.Trace.Begins()[x.Cluster])
 	for _, l := range d.made.Lines(replay.Around{At: origin + x.AtUS, Before: min(x.Before, 200), After: min(x.After, 200),
 		Match: x.Match, Node: x.Node, Cluster: x.Cluster}) {
 		lines = append(lines, lineJSON{l.File, l.Number, l.At - origin, l.Node, l.Text, l.Copies})
