@@ -172,6 +172,28 @@ func limitGroups(facts []fact) (kept []fact, beyond int) {
 	return kept, beyond
 }
 
+// maxReplicas is how many raft groups of one node are told apart. Each takes two cells, other nodes one each, and trace.Read, by which
+// the page gets an import, refuses a node with more than 16,384.
+const maxReplicas = 6000
+
+// limitReplicas drops the facts of groups that are too many for one of their nodes, in the order of time. Those of the other replicas
+// go too: they would tell of a peer that says nothing.
+func limitReplicas(facts []fact) (kept []fact, beyond int) {
+	held, out := map[int]map[string]bool{}, map[string]bool{}
+	for i := range facts {
+		switch f := &facts[i]; {
+		case f.st == nil || f.st.Told || f.st.Group == "" || f.st.Group == trace.SysCatalog || held[f.node][f.st.Group]:
+		case held[f.node] == nil:
+			held[f.node] = map[string]bool{f.st.Group: true}
+		case len(held[f.node]) < maxReplicas:
+			held[f.node][f.st.Group] = true
+		default:
+			out[f.st.Group] = true
+		}
+	}
+	return slices.DeleteFunc(facts, func(f fact) bool { return f.st != nil && out[f.st.Group] }), len(out)
+}
+
 // order sorts facts by time, at equal times by node, then as they stand in its files. The logs are in an order that does
 // not depend on how they were given.
 func order(facts []fact, c *cast) {

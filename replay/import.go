@@ -40,9 +40,9 @@ type importing struct {
 	woke     map[instant]int64 // the stamps of the first lines behind pauses, by node and when it was awake again
 	anew     []generation
 	origin   int64
-	// groupsBeyond is how many raft groups were left out.
-	groupsBeyond int
-	tooMuch      []string // what the findings left out
+	// groupsBeyond is how many raft groups were left out as too many of all nodes, replicasBeyond as too many of one.
+	groupsBeyond, replicasBeyond int
+	tooMuch                      []string // what the findings left out
 }
 
 // Read makes a trace of files. It fails with ErrNothing when no file yields a node; the Import then holds the report.
@@ -59,6 +59,7 @@ func Read(files []source.File, o Options) (*Import, error) {
 	m.cast, m.owners = newCast(m.logs)
 	m.timing = newTiming(m.cast, m.logs)
 	m.facts, m.groupsBeyond = limitGroups(gather(m.logs, m.cast, m.owners))
+	m.facts, m.replicasBeyond = limitReplicas(m.facts)
 	m.generations()
 	if besides := sequels(m.facts, m.cast); len(besides) > 0 {
 		m.facts = append(m.facts, besides...)

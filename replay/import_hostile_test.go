@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -39,6 +40,18 @@ func repeated(n int, line func(i int) string) captured {
 	return captured{"x.log", []byte(out.String())}
 }
 
+// The page gets an import as a trace file, of which one node may hold only so much.
+func TestANodeOfVeryManyGroupsIsCutToWhatCanBeReadBack(t *testing.T) {
+	log := repeated(17_000, func(i int) string { return leads(int64(i), uuid(i+7), uuid(0), 1) })
+	m := read(t, []captured{log}, options())
+	var file strings.Builder
+	require.NoError(t, trace.Write(&file, m.Trace))
+	_, err := trace.Read(strings.NewReader(file.String()))
+	require.NoError(t, err)
+	require.Equal(t, []string{"more than 6000 raft groups of one node: 11000 left out"}, m.Report.Limits)
+	require.Len(t, m.Report.Leaders, 6000)
+}
+
 // More nodes and groups than a trace can hold are left out, and the report says how many.
 func TestLimitsOfNodesAndGroups(t *testing.T) {
 	const n, crowd = 70_000, text.MaxNames + 1000
@@ -52,9 +65,9 @@ func TestLimitsOfNodesAndGroups(t *testing.T) {
 		{n, func(i int) string {
 			return dated(int64(i), 1, masters, uuid(0), "[term 1 FOLLOWER]: Starting pre-election (detected failure of leader "+uuid(i+1)+")")
 		}, "more than 4096 nodes: 65905 left out, with their lines"},
-		{n, func(i int) string { return leads(int64(i), uuid(i+7), uuid(0), 1) }, "more than 60000 raft groups: 10002 left out"},
+		{n, func(i int) string { return leads(int64(i), uuid(i+7), uuid(i%12), 1) }, "more than 60000 raft groups: 10002 left out"},
 		{crowd, func(i int) string { return leads(int64(i), masters, uuid(i), 1) }, "more than 4096 nodes: at least 95904 left out, with their lines"},
-		{crowd, func(i int) string { return leads(int64(i), uuid(i+7), uuid(0), 1) }, "more than 60000 raft groups: at least 40001 left out"},
+		{crowd, func(i int) string { return leads(int64(i), uuid(i+7), uuid(i%12), 1) }, "more than 60000 raft groups: at least 40001 left out"},
 	}
 	if !long() {
 		limits = limits[1:4] // one of each kind

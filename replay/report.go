@@ -78,6 +78,9 @@ func (m *importing) limits() (all []string) {
 	if n := m.groupsBeyond; n > 0 {
 		all = append(all, fmt.Sprintf("more than %d raft groups: %s%d left out", maxGroups, atLeast, n))
 	}
+	if n := m.replicasBeyond; n > 0 {
+		all = append(all, fmt.Sprintf("more than %d raft groups of one node: %d left out", maxReplicas, n))
+	}
 	if n := len(m.cast.beyondClients); n > 0 {
 		all = append(all, fmt.Sprintf("more than %d clients: the operations of the other %d are shown as those of one client", maxClients, n))
 	}
