@@ -96,6 +96,9 @@ func TestReadLimits(t *testing.T) {
 	_, err = trace.Read(strings.NewReader(strings.Replace(header, "}]}", "}"+nodes.String()+"]}", 1)))
 	require.ErrorContains(t, err, "line 1: expected at most 65535 nodes")
 
+	_, err = trace.Read(strings.NewReader(strings.Replace(header, "}]}", `},{"id":"B","kind":"master","cluster":2000000000}]}`, 1)))
+	require.ErrorContains(t, err, "line 1: node 2: expected a cluster less than 65535")
+
 	var cells strings.Builder
 	for i := range 1<<14 + 1 {
 		fmt.Fprintf(&cells, `,{"field":"cell","shelf":"disk","key":"%d","value":""}`, i)

@@ -121,6 +121,9 @@ func (d *decoder) header(line []byte) error {
 		if err != nil {
 			return fmt.Errorf("node %d: %w", i+1, err)
 		}
+		if uint(n.Cluster-least) >= MaxNodes { // readers make room for each number
+			return fmt.Errorf("node %d: expected a cluster less than %d above the lowest, found %d", i+1, MaxNodes, n.Cluster)
+		}
 		ref := n.Ref
 		if ref == "" {
 			ref = n.ID
