@@ -234,7 +234,7 @@ func (f *exportFlags) recorded(sc *scenes.Scene) (*exported, error) {
 	}
 	story := storyOf(run, logs.Illegal)
 	story.Trace = logs.Trace // the same events, with the time of the day
-	return &exported{trace: run.Trace, story: story, scene: run}, nil
+	return &exported{trace: imported.Trace, story: story, scene: run}, nil
 }
 
 func storyOf(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {

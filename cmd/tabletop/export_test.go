@@ -44,6 +44,15 @@ func TestExportTellsItsInputsApart(t *testing.T) {
 	}
 }
 
+func TestExportOfARecordedSceneHasAllItsClusters(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "trace.ndjson")
+	require.Equal(t, exitOK, first(call("run", "kudu-3266-log", "--trace", file)))
+	written, err := os.ReadFile(file)
+	require.NoError(t, err)
+	_, exported, _ := call("export", "kudu-3266-log", "--to", "ndjson", "--out", "-")
+	require.Equal(t, string(written), exported)
+}
+
 // TestExportSparesWhatItReads: neither an input nor what stood in a file before is lost to an export that fails.
 func TestExportSparesWhatItReads(t *testing.T) {
 	dir := t.TempDir()
