@@ -65,14 +65,14 @@ func webFiles(root, dir string) ([]siteFile, error) {
 	return files, err
 }
 
-// slim returns what a browser gets of a file: the comments of the page's own are for the readers of the checkout, and would be
-// a seventh of what is loaded first.
+// slim returns what a browser gets of a file: the page's comments and the indentation of its scripts are for the readers of the
+// checkout, and would be a seventh of what is loaded first.
 func slim(url string, text []byte) []byte {
 	switch {
 	case !strings.HasPrefix(url, pageDir):
 		return text
 	case path.Ext(url) == ".js":
-		return regexp.MustCompile(`(?m)^ *//.*\n`).ReplaceAll(text, nil)
+		return regexp.MustCompile(`(?m)^ *//.*\n|^ +`).ReplaceAll(text, nil)
 	case path.Ext(url) == ".css":
 		return regexp.MustCompile(`(?s)/\*.*?\*/\n?`).ReplaceAll(text, nil)
 	}

@@ -111,9 +111,9 @@ func TestOwnScenes(t *testing.T) {
 	}
 }
 
-// TestCommentsStay: what a browser runs is what stands in the checkout, without the comments.
+// TestCommentsStay: what a browser runs is what stands in the checkout, without comments and indentation.
 func TestCommentsStay(t *testing.T) {
-	assert.Equal(t, "let a = 1; // kept: code stands before it\n", string(slim("wasm/page/x.js", []byte("// why\n  // and how\nlet a = 1; // kept: code stands before it\n"))))
+	assert.Equal(t, "let a = 1; // kept: code stands before it\n", string(slim("wasm/page/x.js", []byte("// why\n  // and how\n  let a = 1; // kept: code stands before it\n"))))
 	assert.Equal(t, "b{}\n", string(slim("wasm/page/x.css", []byte("/* of\n   two lines */\nb{}\n"))))
 	assert.Equal(t, "// licence\n", string(slim("wasm_exec.js", []byte("// licence\n"))))
 	files, err := filepath.Glob("../../wasm/page/*.js")
@@ -121,7 +121,9 @@ func TestCommentsStay(t *testing.T) {
 	for _, file := range files {
 		text, err := os.ReadFile(file)
 		require.NoError(t, err)
-		assert.Zero(t, strings.Count(string(slim("wasm/page/"+filepath.Base(file), text)), "`")%2, file)
+		for line := range strings.Lines(string(slim("wasm/page/"+filepath.Base(file), text))) {
+			assert.Zero(t, strings.Count(line, "`")%2, "%s: a string of several lines would be changed: %s", file, line)
+		}
 	}
 }
 
