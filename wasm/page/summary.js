@@ -104,7 +104,7 @@ function cast(report, nodes) {
   return folded("Nodes", [...nodes.values()].filter((n) => n.kind !== "client"), (n) => {
     const [first, ...more] = report.files.filter((f) => f.nodes.includes(n.id)).map((f) => f.path);
     return el("li", {}, el("span", { class: "muted", "aria-hidden": "true" }, "◆"),
-      el("span", { class: "what", title: n.id }, el("b", {}, n.name), " ", n.address, el("span", { class: "muted" }, first ? `${first}${more.length ? ` and ${more.length} more` : ""}` : "no log")));
+      el("span", { class: "what", title: n.id }, el("b", {}, n.name), " ", n.address, " ", el("span", { class: "muted" }, first ? `${first}${more.length ? ` and ${more.length} more` : ""}` : "no log")));
   });
 }
 
