@@ -48,8 +48,8 @@ func (n *Node) Handle(from trace.NodeID, r Request) (Answer, bool) {
 	}
 	if n.withheld(r.Message) {
 		n.emit(trace.Event{Kind: trace.VoteDenied, Peer: from, Term: uint32(r.Message.GetTerm()),
-			Text: n.Record.Intern("leader is alive")})
-		return Answer{}, true
+			Text: n.Record.Intern(string(n.withholding()))})
+		return Answer{restarted: n.withholding() == justRestarted}, true
 	}
 	m := n.nod(r.Message)
 	if m == nil {
@@ -70,7 +70,7 @@ func (n *Node) Handle(from trace.NodeID, r Request) (Answer, bool) {
 	case pb.MsgVote, pb.MsgPreVote:
 		if m.GetReject() {
 			n.emit(trace.Event{Kind: trace.VoteDenied, Peer: from, Term: uint32(r.Message.GetTerm()),
-				Text: n.Record.Intern("already voted")})
+				Text: n.Record.Intern(string(n.rejection(r.Message)))})
 		} else if n.detecting {
 			n.armElection(n.backoff()) // granting even a pre-vote snoozes the voter's own detector, if it runs
 		}
@@ -90,7 +90,7 @@ func (n *Node) ask(m *pb.Message) *pb.Message {
 // quiet reports whether a message is a heartbeat, or the answer to one, of the present term that confirms no read, and
 // raft's own clock, which each of them winds, stands still. Most messages of a cluster with many tablets are such.
 func (n *Node) quiet(m *pb.Message) bool {
-	return m.GetTerm() == n.term && len(m.GetContext()) == 0 && !n.Etcd && !n.CheckQuorum
+	return heartbeatFastPath && m.GetTerm() == n.term && len(m.GetContext()) == 0 && !n.Etcd && !n.CheckQuorum
 }
 
 // nod answers a heartbeat that tells raft nothing: it comes from the leader that it follows, and what is committed it
@@ -233,8 +233,11 @@ func (a Answer) Describe(r Request) (kind trace.Kind, name string, term uint32) 
 	if a.Stranger {
 		return trace.Refusal, "wrong uuid", 0
 	}
+	if a.restarted {
+		return trace.Refusal, string(justRestarted), 0
+	}
 	if a.Message == nil {
-		return trace.Refusal, "leader is alive", 0
+		return trace.Refusal, string(leaderAlive), 0
 	}
 	m := a.Message
 	term = uint32(m.GetTerm())

@@ -37,7 +37,7 @@ func (n *Node) backoff() trace.Time {
 // lead is the moment of becoming leader: no failure detection, no vote for anybody, heartbeats to each peer in a phase
 // of its own.
 func (n *Node) lead() {
-	n.offered = false
+	n.offered, n.abstains = false, false
 	if !n.Etcd {
 		n.withhold = forever
 		n.failed = 0
@@ -72,7 +72,7 @@ func (n *Node) follow() {
 
 // accepted is called for every update of the present leader: the failure detector starts anew.
 func (n *Node) accepted(from trace.NodeID) {
-	n.heard = n.host.Now()
+	n.heard, n.abstains = n.host.Now(), false
 	if !n.Etcd || n.Reads == ReadClockLease { // under etcd's timers only a lease needs the promise
 		n.withhold = n.heard + n.timeout()
 	}

@@ -51,7 +51,8 @@ type Request struct{ Message *pb.Message }
 type Answer struct {
 	Message *pb.Message
 	// Stranger is true when the call was for a member that lived on the node before: Kudu's WRONG_SERVER_UUID.
-	Stranger bool
+	Stranger  bool
+	restarted bool // the vote is withheld because the voter has just restarted
 }
 
 // Timer names a timer of a node.
@@ -133,6 +134,7 @@ type Node struct {
 	tail     uint64 // last log index, as raft has it
 	commit   uint64
 	withhold trace.Time // no vote before this time
+	abstains bool       // withhold was set at the start, not by a leader
 	heard    trace.Time // last accepted update
 	hearsay  hearsay    // what is recorded of it
 	// detecting is false for a leader and for a candidate whose election is undecided.
@@ -229,6 +231,7 @@ func Start(disk *Disk, o Options, h Host, cause trace.EventID) *Node {
 func (n *Node) abstain() {
 	if n.Reads == ReadClockLease && n.term > 0 {
 		n.withhold = n.host.Now() + n.timeout()
+		n.abstains = true
 	}
 }
 

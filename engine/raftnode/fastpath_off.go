@@ -1,0 +1,5 @@
+//go:build nofastpath
+
+package raftnode
+
+const heartbeatFastPath = false
