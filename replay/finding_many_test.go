@@ -295,9 +295,13 @@ func peerThings() []many {
 
 // What happens again and again is told in a report of a size that can be read, and what was left out is said.
 func TestManyThings(t *testing.T) {
+	times := 120
+	if long() {
+		times = 300
+	}
 	for _, c := range manyThings() {
 		t.Run(c.name, func(t *testing.T) {
-			r := read(t, c.log(300), options()).Report
+			r := read(t, c.log(times), options()).Report
 			kinds := map[string]int{}
 			for _, f := range r.Findings {
 				kinds[f.Kind]++
@@ -341,7 +345,7 @@ func TestTooManyFindings(t *testing.T) {
 			require.Len(t, r.Findings, 10_000)
 			require.True(t, slices.IsSortedFunc(r.Findings, func(a, b report.Finding) int { return strings.Compare(a.From, b.From) }))
 		case "pre-elections":
-			r := read(t, c.log(300), options()).Report
+			r := read(t, c.log(times), options()).Report
 			require.Equal(t, []string{"more than 100 lines support 1 finding: the rest are left out"}, r.Limits)
 			require.Contains(t, r.Findings[0].Text, "campaigned 300 times")
 		}

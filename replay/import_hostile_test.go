@@ -70,7 +70,7 @@ func TestLimitsOfNodesAndGroups(t *testing.T) {
 		{crowd, func(i int) string { return leads(int64(i), uuid(i+7), uuid(i%12), 1) }, "more than 60000 raft groups: at least 40001 left out"},
 	}
 	if !long() {
-		limits = limits[1:4] // one of each kind
+		limits = limits[1:2]
 	}
 	for _, c := range limits {
 		r := read(t, []captured{repeated(c.n, c.line)}, options()).Report

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/replay"
+	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 )
@@ -38,8 +39,7 @@ func recordings(t *testing.T) map[string][]captured {
 		all[id] = capturedBelow(t, filepath.Join("..", "scenes", "recorded", id))
 	}
 	for _, path := range []string{"kudu/run1-3266", "kudu/run2-ddl", "etcd/run1", "cassandra/run2-trace"} {
-		dir := filepath.Join("..", "..", "shared", "captures", path)
-		if _, err := os.Stat(dir); err == nil {
+		if dir, ok := capturetest.Find(t, "captures/"+path); ok {
 			all[path] = capturedBelow(t, dir)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/replay"
+	"tabletop/replay/capturetest"
 	"tabletop/replay/source"
 )
 
@@ -51,8 +52,8 @@ func TestImportsOfMutatedLogs(t *testing.T) {
 		sets = append(sets, capturedBelow(t, filepath.Join("..", "scenes", "recorded", id)))
 	}
 	for _, path := range []string{"etcd/run3-debug", "cassandra/run2-trace"} {
-		if all, err := filepath.Glob(filepath.Join("..", "..", "shared", "captures", path, "groundtruth.ndjson")); err == nil && len(all) > 0 {
-			set := capturedBelow(t, filepath.Dir(all[0]))
+		if dir, ok := capturetest.Find(t, "captures/"+path); ok {
+			set := capturedBelow(t, dir)
 			for i := range set {
 				set[i].data = set[i].data[:min(len(set[i].data), 60_000)]
 			}

@@ -58,7 +58,11 @@ func table() map[string]row {
 
 		"engine": {5, nil},
 		"scenes": {6, []string{txtar}},
-		"wasm":   {7, []string{ebiten}}, "wasm/worker": {7, nil}, "cmd/tabletop": {7, nil},
+		"wasm":   {7, []string{ebiten}}, "wasm/worker": {7, nil},
+
+		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {7, nil}, "cmd/tabletop/internal/logfs": {7, nil}, "cmd/tabletop/internal/hunt": {7, nil},
+		"cmd/tabletop/internal/site": {8, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {8, nil},
+		"cmd/tabletop": {9, nil}, "cmd/tabletop/release": {9, nil}, "cmd/tabletop/internal/e2e": {9, nil},
 	}
 }
 
@@ -192,6 +196,8 @@ func pure(own string) bool {
 	switch own {
 	case "engine", "replay", "render/draw", "render/view", "render/player":
 		return true
+	case "replay/capturetest": // only tests import it
+		return false
 	}
 	return strings.HasPrefix(own, "engine/") || strings.HasPrefix(own, "replay/")
 }
@@ -216,7 +222,7 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 }
 
 func TestClocksAndGoroutines(t *testing.T) {
-	goroutines := []string{"replay", "wasm", "wasm/worker", "cmd/tabletop"}
+	goroutines := []string{"replay", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/wasmbuild"}
 	clocks := []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
 	everyPlatform(t, func(p listed) (found []string) {
 		own := p.own()

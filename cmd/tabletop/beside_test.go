@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/replay"
@@ -406,9 +407,9 @@ func milliseconds(d trace.Time) float64 { return float64(d) / 1000 }
 
 // replayedCapture reads a recording.
 func replayedCapture(t *testing.T, dir string) (story, trace.Time) {
-	files, _, err := collect([]string{dir}, nil)
+	files, _, err := logfs.Collect([]string{dir}, nil)
 	require.NoError(t, err)
-	defer closeAll(files)
+	defer logfs.Close(files)
 	imported, err := replay.Read(files, reading())
 	require.NoError(t, err)
 	return told(imported.Trace), trace.Time(imported.Trace.Header.Origin.At)

@@ -13,6 +13,8 @@ import (
 	"strings"
 
 	"tabletop/assets"
+	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/export"
@@ -42,7 +44,7 @@ type exported struct {
 	theme assets.Palette
 	scene *scenes.Run // nil for a trace and for logs
 	// source is the file that the scene is from, nil for one of the program's own.
-	source   *openedFile
+	source   *site.OpenedFile
 	progress io.Writer
 }
 
@@ -162,11 +164,11 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 			return f.logs(path.Base(targets[0]), t, check.Findings(t))
 		}
 	}
-	files, unread, err := collect(targets, s.in)
+	files, unread, err := logfs.Collect(targets, s.in)
 	if err != nil {
 		return nil, err
 	}
-	defer closeAll(files)
+	defer logfs.Close(files)
 	if err := spares("--out", f.out, files, s.in); err != nil {
 		return nil, err
 	}
@@ -214,7 +216,7 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 		if err != nil {
 			return nil, err
 		}
-		x.source = &openedFile{name: path.Base(target), text: text}
+		x.source = &site.OpenedFile{Name: path.Base(target), Text: text}
 	}
 	return x, nil
 }

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
@@ -18,11 +19,7 @@ import (
 func writePage(w io.Writer, x *exported) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
-	b, err := newBuilder(x.progress)
-	if err != nil {
-		return err
-	}
-	done, err := b.build(ctx)
+	page, err := site.Load(ctx, x.progress)
 	if err != nil {
 		return err
 	}
@@ -30,30 +27,30 @@ func writePage(w io.Writer, x *exported) error {
 	if err != nil {
 		return err
 	}
-	open.heading, open.text = x.story.Title, x.story.Opening
-	return writeSingle(w, b.root, done, open)
+	open.Heading, open.Text = x.story.Title, x.story.Opening
+	return page.WriteSingle(w, open)
 }
 
 // opening says what the page opens with: a scene that it knows by its address, another one and a trace as a file.
-func (x *exported) opening() (opening, error) {
+func (x *exported) opening() (site.Opening, error) {
 	at := x.story.Address(x.place)
 	switch {
 	case x.scene != nil && x.source == nil:
-		return opening{hash: addressOf(x.scene, at)}, nil
+		return site.Opening{Hash: addressOf(x.scene, at)}, nil
 	case x.scene != nil:
 		settings := map[string]string{}
 		for _, set := range x.scene.Changed() {
 			settings[set.Key] = set.Value
 		}
-		x.source.options = map[string]any{"variant": x.scene.Variant.ID, "seed": x.scene.Seed, "settings": settings}
-		x.source.seek = x.seek()
-		return opening{file: x.source}, nil
+		x.source.Options = map[string]any{"variant": x.scene.Variant.ID, "seed": x.scene.Seed, "settings": settings}
+		x.source.Seek = x.seek()
+		return site.Opening{File: x.source}, nil
 	}
 	var text bytes.Buffer
 	if err := trace.Write(&text, x.story.Trace); err != nil {
-		return opening{}, err
+		return site.Opening{}, err
 	}
-	return opening{file: &openedFile{name: x.story.Title, text: text.Bytes(), options: map[string]any{}, seek: x.seek()}}, nil
+	return site.Opening{File: &site.OpenedFile{Name: x.story.Title, Text: text.Bytes(), Options: map[string]any{}, Seek: x.seek()}}, nil
 }
 
 // seek is the place as an intent of the page.

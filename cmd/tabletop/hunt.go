@@ -1,23 +1,20 @@
 package main
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
-	"runtime/debug"
 	"time"
 
+	"tabletop/cmd/tabletop/internal/hunt"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
 
 // huntFlags are what a hunt can be told.
 type huntFlags struct {
-	options     scenes.Options
-	from, seeds uint64
-	check       bool
-	asJSON      bool
-	part        bool // of a hunt that runs in several processes: print the tally, with progress in between
+	hunt.Job
+	asJSON bool
+	part   bool // of a hunt that runs in several processes: print the tally, with progress in between
 }
 
 // maxSeeds bounds a hunt: more would not fit in memory, and no one would wait for it.
@@ -38,18 +35,22 @@ func huntScene(args []string, s streams) error {
 	case sc.Kind == scenes.Recorded:
 		return usagef("hunt: %s is recorded: it has no seeds", target)
 	}
-	if _, err := sc.Measure(f.options); err != nil {
+	if _, err := sc.Measure(f.Options); err != nil {
 		return asUsage(err)
 	}
 	if f.part {
-		return huntPart(sc, f, s.out)
+		return hunt.Part(sc, f.Job, s.out)
 	}
 	start := time.Now()
-	tally, err := huntAll(sc, f, target, s)
+	terminal := io.Discard
+	if isTerminal(s.err) {
+		terminal = s.err
+	}
+	tally, err := hunt.All(sc, f.Job, target, terminal)
 	if err != nil {
 		return err
 	}
-	report, err := tally.Report(sc, f.options)
+	report, err := tally.Report(sc, f.Options)
 	if err != nil {
 		return err
 	}
@@ -64,11 +65,11 @@ func huntScene(args []string, s streams) error {
 func huntArgs(args []string) (huntFlags, string, error) {
 	set := flags("hunt")
 	var f huntFlags
-	set.StringVar(&f.options.Variant, "variant", "", "variant of the scene")
-	set.Func("set", "KEY=VALUE", setting(&f.options))
-	set.Uint64Var(&f.seeds, "seeds", 1000, "how many seeds")
-	set.Uint64Var(&f.from, "from", 1, "the first seed")
-	set.BoolVar(&f.check, "check", false, "judge raft's invariants too")
+	set.StringVar(&f.Options.Variant, "variant", "", "variant of the scene")
+	set.Func("set", "KEY=VALUE", setting(&f.Options))
+	set.Uint64Var(&f.Seeds, "seeds", 1000, "how many seeds")
+	set.Uint64Var(&f.From, "from", 1, "the first seed")
+	set.BoolVar(&f.Check, "check", false, "judge raft's invariants too")
 	set.BoolVar(&f.asJSON, "json", false, "print JSON")
 	set.BoolVar(&f.part, "part", false, "")
 	rest, err := parse(set, args)
@@ -78,53 +79,13 @@ func huntArgs(args []string) (huntFlags, string, error) {
 	if len(rest) != 1 {
 		return f, "", usagef("hunt: one scene or file is expected, not %d; valid scenes: %s", len(rest), sceneIDs())
 	}
-	if f.seeds == 0 || f.seeds > maxSeeds {
-		return f, "", usagef("hunt: --seeds %d: a number from 1 to %d is expected", f.seeds, maxSeeds)
+	if f.Seeds == 0 || f.Seeds > maxSeeds {
+		return f, "", usagef("hunt: --seeds %d: a number from 1 to %d is expected", f.Seeds, maxSeeds)
 	}
-	if last := uint64(scenes.MaxSeed - maxSeeds); f.from == 0 || f.from > last {
-		return f, "", usagef("hunt: --from %d: a seed from 1 to %d is expected", f.from, last)
+	if last := uint64(scenes.MaxSeed - maxSeeds); f.From == 0 || f.From > last {
+		return f, "", usagef("hunt: --from %d: a seed from 1 to %d is expected", f.From, last)
 	}
 	return f, rest[0], nil
-}
-
-// huntPart runs some seeds of a hunt and prints a line for every hundred, then the tally.
-func huntPart(sc *scenes.Scene, f huntFlags, out io.Writer) error {
-	tally, err := huntSeeds(sc, f, func(runs int) { fmt.Fprintln(out, runs) })
-	if err != nil {
-		return err
-	}
-	return json.NewEncoder(out).Encode(tally)
-}
-
-func huntSeeds(sc *scenes.Scene, f huntFlags, progress func(runs int)) (scenes.Tally, error) {
-	// A run leaves a few hundred kilobytes of garbage and nothing else: collecting it eight times less often costs a few
-	// megabytes and saves a fifth of the time.
-	defer debug.SetGCPercent(debug.SetGCPercent(800))
-	var tally scenes.Tally
-	for i := range f.seeds {
-		o := f.options
-		o.Seed = f.from + i
-		if !f.check {
-			sample, err := sc.Measure(o)
-			if err != nil {
-				return tally, err
-			}
-			tally.Add(sample)
-		} else {
-			sample, violated, err := sc.Judge(o)
-			if err != nil {
-				return tally, err
-			}
-			tally.Add(sample)
-			for _, v := range violated {
-				tally.Violations = append(tally.Violations, fmt.Sprintf("seed %d: %s: %s", o.Seed, v.Kind, v.Text))
-			}
-		}
-		if i%100 == 99 {
-			progress(int(i + 1))
-		}
-	}
-	return tally, nil
 }
 
 // summarizeHunt prints a hunt for people.

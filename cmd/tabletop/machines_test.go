@@ -13,6 +13,9 @@ import (
 
 // Engine and import are bit-for-bit reproducible: their recorded hashes are those of a 32-bit build and of wasm under node too.
 func TestTheEngineIsTheSameOnOtherMachines(t *testing.T) {
+	if os.Getenv("TABLETOP_LONG") == "" {
+		t.Skip("it compiles the engine three more times: set TABLETOP_LONG=1")
+	}
 	t.Parallel()
 	goroot, err := exec.Command("go", "env", "GOROOT").Output()
 	require.NoError(t, err)
@@ -23,7 +26,8 @@ func TestTheEngineIsTheSameOnOtherMachines(t *testing.T) {
 		needs string
 		can   func() bool
 	}{
-		"386": {[]string{"GOARCH=386"}, nil, "Linux on amd64", func() bool { return runtime.GOOS == "linux" && runtime.GOARCH == "amd64" }},
+		"without the heartbeat fast path": {nil, []string{"-tags=nofastpath"}, "", func() bool { return true }},
+		"386":                             {[]string{"GOARCH=386"}, nil, "Linux on amd64", func() bool { return runtime.GOOS == "linux" && runtime.GOARCH == "amd64" }},
 		"node": {[]string{"GOOS=js", "GOARCH=wasm", "GOMAXPROCS=1"}, []string{"-exec=" + wasm}, "node on PATH", func() bool {
 			_, err := exec.LookPath("node")
 			return err == nil

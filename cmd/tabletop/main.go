@@ -41,6 +41,7 @@ type subcommand struct {
 func subcommands() []subcommand {
 	return []subcommand{
 		{"serve", "serve [--addr 127.0.0.1:8080] [--open] [--scenes DIR]", "serve the page (the default)", serve},
+		{"view", "view PATH… [--addr 127.0.0.1:8080] [--open]", "serve the page with these logs, this trace or this scene open", viewFiles},
 		{"scenes", "scenes [--json]", "list the lessons with their variants and settings", listScenes},
 		{"run", "run SCENE|FILE [--variant V] [--seed N] [--set KEY=VALUE]… [--json] [--trace FILE]",
 			"run a scene, a scene file or a trace and say how it ended", runScene},
@@ -57,6 +58,7 @@ func subcommands() []subcommand {
 		{"bundle", "bundle --out DIR", "write the static site, and tabletop.html: everything in one file, which opens without a server", bundle},
 		{"bench", "bench [NAME]… [--list] [--json]",
 			"the project's own benchmarks, one line each, with the ratio that matters", benchmark},
+		{"version", "version", "print the version; so does --version", printVersion},
 	}
 }
 
@@ -92,6 +94,8 @@ func dispatch(args []string, s streams) error {
 	case "help", "-h", "-help", "--help":
 		printHelp(s.out)
 		return nil
+	case "-version", "--version":
+		return printVersion(args[1:], s)
 	}
 	if strings.HasPrefix(args[0], "-") {
 		return serve(args, s)

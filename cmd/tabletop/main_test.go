@@ -182,12 +182,3 @@ func TestRunFile(t *testing.T) {
 	_, stdout, _ := call("run", file)
 	assert.Contains(t, stdout, "Refused commands\n       0.000000 s  resume C: C is not paused\n")
 }
-
-func TestOutsideACheckout(t *testing.T) {
-	t.Chdir(t.TempDir())
-	status, stdout, stderr := call("bundle", "--out", t.TempDir())
-	assert.Equal(t, exitFail, status)
-	assert.Empty(t, stdout)
-	assert.Contains(t, stderr, "checkout")
-	assert.Equal(t, 1, strings.Count(stderr, "\n"))
-}

@@ -1,27 +1,22 @@
 package main
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"flag"
-	"fmt"
 	"io"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"runtime"
 	"runtime/debug"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
 
+	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
-	"tabletop/scenes"
 )
 
 // replayFlags are what a replay can be told.
@@ -49,11 +44,11 @@ func replayLogs(args []string, s streams) error {
 	if o := f.options; o.Since != nil && o.Until != nil && *o.Since > *o.Until {
 		return usagef("replay: --since is later than --until")
 	}
-	files, unread, err := collect(rest, s.in)
+	files, unread, err := logfs.Collect(rest, s.in)
 	if err != nil {
 		return err
 	}
-	defer closeAll(files)
+	defer logfs.Close(files)
 	if err := spares("--trace", f.trace, files, s.in); err != nil {
 		return err
 	}
@@ -178,63 +173,6 @@ func moment(us **int64) func(string) error {
 	}
 }
 
-// collect makes sources of paths: files, folders with all that lies in them, patterns, and - for the standard input.
-// What cannot be opened, or is not there at all, is returned by name, with the reason.
-func collect(paths []string, stdin io.Reader) (files []source.File, unread []source.Skipped, err error) {
-	opened := &openFiles{}
-	for _, path := range paths {
-		if path == "-" {
-			f, err := spool(stdin)
-			if err != nil {
-				closeAll(files)
-				return nil, nil, fmt.Errorf("standard input: %w", err)
-			}
-			files = append(files, f)
-			continue
-		}
-		found := []string{path}
-		if _, err := os.Stat(path); err != nil {
-			found, _ = filepath.Glob(path)
-			if len(found) == 0 {
-				unread = append(unread, source.Skipped{Path: filepath.ToSlash(path), Reason: absent(path, err)})
-			}
-		}
-		for _, root := range found {
-			more, not := opened.below(root)
-			if len(more)+len(not) == 0 {
-				not = append(not, source.Skipped{Path: filepath.ToSlash(root), Reason: "contains no files"})
-			}
-			files, unread = append(files, more...), append(unread, not...)
-		}
-	}
-	return unique(files), unread, nil
-}
-
-// below returns a file, or all files of a folder. A folder that is named may be a link; those within it are not followed,
-// as they may lead in a circle.
-func (o *openFiles) below(root string) (files []source.File, unread []source.Skipped) {
-	if info, err := os.Stat(root); err == nil && info.IsDir() && !os.IsPathSeparator(root[len(root)-1]) {
-		root += string(filepath.Separator) // else a link is taken for a file
-	}
-	_ = filepath.WalkDir(root, func(path string, d fs.DirEntry, err error) error {
-		name := filepath.ToSlash(path)
-		switch {
-		case err != nil:
-			unread = append(unread, source.Skipped{Path: filepath.ToSlash(filepath.Clean(path)), Reason: reason(err)})
-		case d.IsDir():
-		default:
-			f, err := o.file(path)
-			if err != nil {
-				unread = append(unread, source.Skipped{Path: name, Reason: reason(err)})
-				return nil
-			}
-			files = append(files, f)
-		}
-		return nil
-	})
-	return files, unread
-}
-
 // withoutScenes sorts out the scenes, which are run and not read.
 func withoutScenes(files []source.File, unread []source.Skipped) ([]source.File, []source.Skipped) {
 	var logs []source.File
@@ -244,97 +182,9 @@ func withoutScenes(files []source.File, unread []source.Skipped) ([]source.File,
 			continue
 		}
 		unread = append(unread, source.Skipped{Path: f.Name, Reason: "is a scene: tabletop run " + f.Name})
-		closeAll([]source.File{f})
+		logfs.Close([]source.File{f})
 	}
 	return logs, unread
-}
-
-// absent says why nothing is read under a name.
-func absent(name string, err error) string {
-	if sc, _ := scenes.Find(name); sc != nil {
-		return "is a scene: tabletop run " + sc.ID
-	}
-	return reason(err)
-}
-
-// reason is an error without the name of the file, which stands before it.
-func reason(err error) string {
-	if at := (*fs.PathError)(nil); errors.As(err, &at) {
-		return at.Err.Error()
-	}
-	return err.Error()
-}
-
-// file is a file that can be read. One that nobody may read fails at once.
-func (o *openFiles) file(path string) (source.File, error) {
-	info, err := os.Stat(path)
-	switch {
-	case err != nil:
-		return source.File{}, err
-	case info.IsDir():
-		return source.File{}, errors.New("is a link to a folder: name it to read its files")
-	case !info.Mode().IsRegular():
-		return source.File{}, errors.New("is not a regular file: expected a log, or - to read from a pipe")
-	}
-	h := &heldFile{path: path, info: info, all: o}
-	if _, err := h.take(); err != nil {
-		return source.File{}, err
-	}
-	h.leave()
-	return source.File{Name: filepath.ToSlash(path), Size: info.Size(), Modified: info.ModTime().UnixMicro(), ReaderAt: h}, nil
-}
-
-// unique drops files that were named twice, if under other names.
-func unique(files []source.File) []source.File {
-	clean := func(f source.File) string { return filepath.Clean(f.Name) }
-	slices.SortStableFunc(files, func(a, b source.File) int {
-		return cmp.Or(strings.Compare(clean(a), clean(b)), strings.Compare(a.Name, b.Name))
-	})
-	met := map[int64][]fs.FileInfo{} // by size
-	return slices.DeleteFunc(files, func(f source.File) bool {
-		held, ok := f.ReaderAt.(*heldFile)
-		if !ok {
-			return false
-		}
-		again := slices.ContainsFunc(met[f.Size], func(o fs.FileInfo) bool { return os.SameFile(o, held.info) })
-		if met[f.Size] = append(met[f.Size], held.info); again {
-			held.Close()
-		}
-		return again
-	})
-}
-
-// spoolAbove is how much of the standard input is kept in memory, in bytes; more goes to a file that has no name.
-const spoolAbove = 64 << 20
-
-// spool reads a stream to its end, so that it can be read again. One that begins without a line, as /dev/zero does, is
-// not read further: it may have no end.
-func spool(in io.Reader) (source.File, error) {
-	const sample = 1 << 20
-	head, err := io.ReadAll(io.LimitReader(in, sample))
-	if err != nil {
-		return source.File{}, err
-	}
-	if len(head) < sample || len(bytes.Trim(head, "\x00")) == 0 {
-		return source.File{Name: "-", Size: int64(len(head)), ReaderAt: bytes.NewReader(head)}, nil
-	}
-	rest, err := io.ReadAll(io.LimitReader(in, spoolAbove-sample))
-	if err != nil {
-		return source.File{}, err
-	}
-	if head = append(head, rest...); len(head) < spoolAbove {
-		return source.File{Name: "-", Size: int64(len(head)), ReaderAt: bytes.NewReader(head)}, nil
-	}
-	f, err := os.CreateTemp("", "tabletop-*.log")
-	if err != nil {
-		return source.File{}, err
-	}
-	_ = os.Remove(f.Name()) // where an open file cannot be removed it stays in the folder for temporary files
-	n, err := io.Copy(f, io.MultiReader(bytes.NewReader(head), in))
-	if err != nil {
-		f.Close()
-	}
-	return source.File{Name: "-", Size: n, ReaderAt: f}, err
 }
 
 // spares refuses to write to a file that is read.
@@ -353,12 +203,4 @@ func spares(flag, output string, files []source.File, stdin io.Reader) error {
 		}
 	}
 	return nil
-}
-
-func closeAll(files []source.File) {
-	for _, f := range files {
-		if c, ok := f.ReaderAt.(io.Closer); ok {
-			c.Close()
-		}
-	}
 }

@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
-
-	"tabletop/replay/source"
 )
 
 // replayed is what tests read of `replay --json`.
@@ -86,39 +84,6 @@ func TestLinesOfAHistoryThatCannotBeRead(t *testing.T) {
 	_, stdout, stderr = call("replay", file)
 	require.Empty(t, stderr)
 	require.NotContains(t, stdout, "could not be read")
-}
-
-// zeros has no end.
-type zeros struct{ read int }
-
-func (z *zeros) Read(b []byte) (int, error) {
-	clear(b)
-	z.read += len(b)
-	return len(b), nil
-}
-
-// A stream can be read again, one without an end or a line is let go, and a long one is not kept in memory.
-func TestSpool(t *testing.T) {
-	endless := &zeros{}
-	f, err := spool(endless)
-	require.NoError(t, err)
-	require.Less(t, endless.read, 4<<20)
-	require.Positive(t, f.Size)
-
-	line := strings.Repeat("x", 99) + "\n"
-	for _, n := range []int{1, 20_000, 700_000} { // 100 B, 2 MB, 70 MB
-		long := strings.NewReader(strings.Repeat(line, n))
-		f, err := spool(long)
-		require.NoError(t, err)
-		require.Equal(t, int64(100*n), f.Size)
-		b := make([]byte, 100)
-		_, err = f.ReadAt(b, f.Size-100)
-		require.NoError(t, err)
-		require.Equal(t, line, string(b))
-		_, held := f.ReaderAt.(*bytes.Reader)
-		require.Equal(t, n < 700_000, held)
-		closeAll([]source.File{f})
-	}
 }
 
 // How far an import is shows on a terminal alone.

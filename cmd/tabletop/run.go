@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay"
@@ -105,11 +106,11 @@ func sceneOf(target string) (*scenes.Scene, *trace.Trace, error) {
 	case !info.Mode().IsRegular(): // some have no end
 		return nil, nil, fmt.Errorf("%s: is not a regular file: expected a scene or a trace", target)
 	}
-	f, err := (&openFiles{}).file(target)
+	f, err := logfs.Open(target)
 	if err != nil {
 		return nil, nil, err
 	}
-	defer closeAll([]source.File{f})
+	defer logfs.Close([]source.File{f})
 	text := io.NewSectionReader(f, 0, f.Size)
 	const most = 64 << 20 // far more than a scene may have, which says so itself
 	switch kind := replay.Kind(f, reading()); {

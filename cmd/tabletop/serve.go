@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"flag"
 	"fmt"
 	"net"
 	"net/http"
@@ -13,6 +14,8 @@ import (
 	"strconv"
 	"syscall"
 	"time"
+
+	"tabletop/cmd/tabletop/internal/site"
 )
 
 // ports is how many ports above the wanted one are tried when it is taken.
@@ -20,8 +23,7 @@ const ports = 50
 
 func serve(args []string, s streams) error {
 	fs := flags("serve")
-	addr := fs.String("addr", "127.0.0.1:8080", "host:port to listen on")
-	open := fs.Bool("open", false, "open the page in the browser")
+	o := serverFlags(fs)
 	scenesDir := fs.String("scenes", "", "directory of more scene files")
 	rest, err := parse(fs, args)
 	if err != nil {
@@ -30,51 +32,55 @@ func serve(args []string, s streams) error {
 	if err := noArguments(fs, rest); err != nil {
 		return err
 	}
-	host, port, err := splitAddr(*addr)
-	if err != nil {
+	if o.host, o.port, err = splitAddr("serve", o.addr); err != nil {
 		return err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	err = serveUntil(ctx, s, serveOptions{host: host, port: port, open: *open, scenesDir: *scenesDir})
-	if cancelled(err) {
-		return nil
+	if info, err := os.Stat(*scenesDir); *scenesDir != "" && (err != nil || !info.IsDir()) {
+		return fmt.Errorf("read the scenes: %s is not a directory", *scenesDir)
 	}
-	return err
+	return servePage(s, o, func(page *site.Page) (http.Handler, string, error) {
+		handler, problems, err := page.Handler(*scenesDir)
+		for _, problem := range problems {
+			say(s.err, "tabletop: %s\n", problem)
+		}
+		return handler, "", err
+	})
 }
 
 type serveOptions struct {
-	host      string
-	port      int
-	open      bool
-	scenesDir string
+	addr, host string
+	port       int
+	open       bool
 }
 
-// serveUntil builds the page and serves it until the context ends. The only line on standard output is the URL.
-func serveUntil(ctx context.Context, s streams, o serveOptions) error {
-	if o.scenesDir != "" && !isDir(o.scenesDir) {
-		return fmt.Errorf("read the scenes: %s is not a directory", o.scenesDir)
+// serverFlags adds the flags that serve and view share.
+func serverFlags(fs *flag.FlagSet) *serveOptions {
+	var o serveOptions
+	fs.StringVar(&o.addr, "addr", "127.0.0.1:8080", "host:port to listen on")
+	fs.BoolVar(&o.open, "open", false, "open the page in the browser")
+	return &o
+}
+
+// servePage serves the page until it is interrupted. The only line on standard output is the URL, which ends in the path from mount.
+func servePage(s streams, o *serveOptions, mount func(*site.Page) (http.Handler, string, error)) error {
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	page, err := site.Load(ctx, s.err)
+	if ctx.Err() != nil {
+		return nil
 	}
-	b, err := newBuilder(s.err)
 	if err != nil {
 		return err
 	}
-	done, err := b.build(ctx)
+	pages, path, err := mount(page)
 	if err != nil {
 		return err
-	}
-	pages, err := newSite(b.root, done, o.scenesDir)
-	if err != nil {
-		return err
-	}
-	for _, problem := range pages.problems {
-		fmt.Fprintln(s.err, "tabletop:", problem)
 	}
 	l, err := listen(o.host, o.port)
 	if err != nil {
 		return err
 	}
-	url := "http://" + l.Addr().String() + "/"
+	url := "http://" + l.Addr().String() + "/" + path
 	fmt.Fprintln(s.out, url)
 	if o.open {
 		openBrowser(url, s)
@@ -95,14 +101,14 @@ func serveUntil(ctx context.Context, s streams, o serveOptions) error {
 	return nil
 }
 
-func splitAddr(addr string) (host string, port int, err error) {
+func splitAddr(command, addr string) (host string, port int, err error) {
 	host, text, err := net.SplitHostPort(addr)
 	if err != nil {
-		return "", 0, usagef("serve: --addr %q is not host:port", addr)
+		return "", 0, usagef("%s: --addr %q is not host:port", command, addr)
 	}
 	port, err = strconv.Atoi(text)
 	if err != nil || port < 0 || port > 65535 {
-		return "", 0, usagef("serve: --addr %q: the port must be a number from 0 to 65535", addr)
+		return "", 0, usagef("%s: --addr %q: the port must be a number from 0 to 65535", command, addr)
 	}
 	if host == "" {
 		host = "127.0.0.1" // other machines see the page only when an address is named
@@ -121,7 +127,8 @@ func listen(host string, port int) (net.Listener, error) {
 		if err == nil {
 			return l, nil
 		}
-		if p >= last || !errors.Is(err, syscall.EADDRINUSE) {
+		const windowsAddrInUse = syscall.Errno(10048)
+		if p >= last || !errors.Is(err, syscall.EADDRINUSE) && !errors.Is(err, windowsAddrInUse) {
 			return nil, fmt.Errorf("listen on %s port %d: %w", host, p, err)
 		}
 	}

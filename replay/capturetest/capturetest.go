@@ -7,12 +7,24 @@
 package capturetest
 
 import (
+	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
 // Path returns a file or folder below shared, and skips the test where there is none.
 func Path(t testing.TB, below string) string {
+	t.Helper()
+	found, ok := Find(t, below)
+	if !ok {
+		t.Skipf("this test reads a real cluster's logs, which are not part of the project: there is no shared/%s beside the checkout", below)
+	}
+	return found
+}
+
+// Find is Path for a test that has other inputs too. Both fail the test if TABLETOP_REQUIRE names captures and this one is missing.
+func Find(t testing.TB, below string) (string, bool) {
 	t.Helper()
 	dir, err := filepath.Abs(".")
 	if err != nil {
@@ -20,10 +32,13 @@ func Path(t testing.TB, below string) string {
 	}
 	for ; ; dir = filepath.Dir(dir) {
 		if found, err := filepath.EvalSymlinks(filepath.Join(dir, "shared", below)); err == nil {
-			return found
+			return found, true
 		}
 		if dir == filepath.Dir(dir) {
-			t.Skipf("this test reads a real cluster's logs, which are not part of the project: there is no shared/%s beside the checkout", below)
+			if strings.Contains(os.Getenv("TABLETOP_REQUIRE"), "captures") {
+				t.Fatalf("TABLETOP_REQUIRE demands captures, and there is no shared/%s beside the checkout", below)
+			}
+			return "", false
 		}
 	}
 }

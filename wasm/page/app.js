@@ -35,7 +35,7 @@ export class App {
     this.archive = new Archive(go);
   }
 
-  async start(extra) {
+  async start(extra, viewed) {
     const problems = this.offer(extra);
     this.call({ type: "theme", theme: currentTheme() });
     this.call({ type: "motion", reduced: this.host.reduced });
@@ -48,6 +48,10 @@ export class App {
     this.parts = [new Header(this), new Caption(this), new Tape(this), new Transport(this), new Stage(this),
       new LessonPane(this), new NodePane(this), new ChecksPane(this), new SetupPane(this), new LogPane(this), new FilesPane(this),
       new Census(this), this.tabs, this.toast, this.menu];
+    this.viewed = await viewed().catch((error) => {
+      problems.push(error.message);
+      return [];
+    });
     await this.restore(problems);
     this.host.onChange = () => this.schedule();
     this.host.onFailure = (why) => this.broken(why);
@@ -79,6 +83,7 @@ export class App {
     if (innerWidth <= 700) delete open.beside; // a phone has room for one run
     if (!open.scene && this.traces.has(open.file)) open.files = [this.traces.get(open.file)];
     try {
+      if (this.viewed.length && !this.lesson && (open.file || !open.scene)) Object.assign(open, await this.viewedIntent());
       open.logs = await this.logsOf(open);
     } catch (error) {
       problems.push(error.message);
@@ -97,6 +102,7 @@ export class App {
     });
     if (done?.scene === open.scene && done?.file === open.file && seek) {
       try {
+        if (open.logs && !open.scene && open.variant) this.call({ type: "variant", variant: open.variant });
         this.call({ type: "seek", ...seek });
       } catch (error) {
         problems.push(error.message);
@@ -106,6 +112,21 @@ export class App {
     // of the address, until something is done
     this.problem = problems.join(" · ");
     if (this.problem) this.toast.alert(this.problem);
+  }
+
+  // viewedIntent reads the files of `tabletop view` and returns what opens them.
+  async viewedIntent() {
+    if ((await Promise.all(this.viewed.map(isLog))).includes(true)) {
+      return { scene: undefined, logs: await this.openLogs(this.viewed.map((blob) => ({ name: blob.name, blob }))) };
+    }
+    return { files: await this.texts(this.viewed) };
+  }
+
+  // texts reads scenes and traces, and keeps them for the browser's Back.
+  async texts(all) {
+    const files = await Promise.all(all.map(async (f) => ({ name: f.name, text: await f.text() })));
+    for (const f of files) this.traces.set(f.name, f);
+    return files;
   }
 
   // followLink opens a link pasted into this tab, or what Back and Forward lead to. Until it is open the address is ahead of what is
@@ -271,9 +292,7 @@ export class App {
         return;
       }
       this.leaves = true;
-      const files = await Promise.all(all.map(async (f) => ({ name: f.name, text: await f.text() })));
-      for (const f of files) this.traces.set(f.name, f);
-      this.act({ type: "open", files });
+      this.act({ type: "open", files: await this.texts(all) });
     } catch (error) { // a directory, a file that is gone, or no log
       if (!error.cancelled) this.toast.alert(error instanceof DOMException ? `The file cannot be read: ${error.message}` : error.message);
     }

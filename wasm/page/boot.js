@@ -3,6 +3,7 @@
 import { $ } from "./dom.js";
 import { addFonts, load } from "./load.js";
 import { applyLayout, applyTheme } from "./look.js";
+import { viewedFiles } from "./viewed.js";
 
 let app;
 let opened, failed;
@@ -38,7 +39,7 @@ async function start() {
     const go = await load(showProgress);
     const [{ App }] = await Promise.all([code, addFonts(go)]);
     app = new App(go);
-    await app.start(await extra);
+    await app.start(await extra, () => viewedFiles(showProgress));
     performance.mark("interactive");
     opened();
   } catch (error) {

@@ -1,0 +1,146 @@
+package e2e
+
+import (
+	"bufio"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/cmd/tabletop/internal/site"
+)
+
+const (
+	root   = "../../../.."
+	exitOK = 0
+)
+
+var (
+	turn sync.Mutex // engines of one process take turns (see raftnode)
+	work string     // holds the command and its bundle
+)
+
+func TestMain(m *testing.M) {
+	var err error
+	if work, err = os.MkdirTemp("", "tabletop-e2e-"); err != nil {
+		panic(err)
+	}
+	defer os.RemoveAll(work)
+	m.Run()
+}
+
+// buildOnce compiles the command and its page, so that parallel tests find both.
+var buildOnce = sync.OnceValues(func() ([]byte, error) {
+	// Reading the folders makes go test's cache notice an edit of the command. The page's sources come with package site.
+	_, _ = filepath.Glob(root + "/cmd/tabletop/*/*.go")
+	if out, err := exec.Command("go", "build", "-buildvcs=false", "-o", work, root+"/cmd/tabletop").CombinedOutput(); err != nil {
+		return out, err
+	}
+	return exec.Command(filepath.Join(work, "tabletop"), "bundle", "--out", filepath.Join(work, "site")).CombinedOutput()
+})
+
+// command prepares a call of this checkout's command.
+func command(t testing.TB, args ...string) *exec.Cmd {
+	t.Helper()
+	out, err := buildOnce()
+	require.NoError(t, err, "%s", out)
+	return exec.Command(filepath.Join(work, "tabletop"), args...)
+}
+
+func call(t testing.TB, args ...string) (status int, stdout, stderr string) {
+	t.Helper()
+	var out, complaints strings.Builder
+	cmd := command(t, args...)
+	cmd.Stdout, cmd.Stderr = &out, &complaints
+	_ = cmd.Run() // the status tells
+	return cmd.ProcessState.ExitCode(), out.String(), complaints.String()
+}
+
+// serving starts a server on a free port and returns the URL that it prints. It must print nothing else, and end well on Ctrl-C.
+func serving(t testing.TB, cmd *exec.Cmd) string {
+	t.Helper()
+	var stderr strings.Builder
+	cmd.Args, cmd.Stderr = append(cmd.Args, "--addr", "127.0.0.1:0"), &stderr
+	pipe, err := cmd.StdoutPipe()
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
+	stdout := bufio.NewReader(pipe)
+	t.Cleanup(func() {
+		if runtime.GOOS == "windows" { // it has no signal to send
+			_, _ = cmd.Process.Kill(), cmd.Wait()
+			return
+		}
+		_ = cmd.Process.Signal(os.Interrupt)
+		rest, _ := io.ReadAll(stdout)
+		assert.Empty(t, rest)
+		assert.NoError(t, cmd.Wait(), &stderr)
+	})
+	line, err := stdout.ReadString('\n')
+	require.NoError(t, err)
+	return strings.TrimSpace(line)
+}
+
+func startServe(t testing.TB, scenesDir string) string {
+	t.Helper()
+	return serving(t, command(t, "serve", "--scenes", scenesDir))
+}
+
+// long skips a test that only CI has time for.
+func long(t *testing.T) {
+	t.Helper()
+	if os.Getenv("TABLETOP_LONG") == "" {
+		t.Skip("a long run: set TABLETOP_LONG=1")
+	}
+}
+
+func TestServePrintsItsAddress(t *testing.T) {
+	assert.Regexp(t, `^http://127\.0\.0\.1:\d+/$`, startServe(t, ""))
+}
+
+func TestBundle(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "site")
+	status, stdout, stderr := call(t, "bundle", "--out", dir)
+	require.Equal(t, exitOK, status, stderr)
+	assert.Empty(t, stdout)
+	for _, name := range []string{"index.html", "main.wasm", "worker.wasm", "wasm_exec.js", "wasm/page/boot.js", "wasm/page/tokens.css",
+		"assets/fonts/inter-OFL.txt", "extra/scenes.json", site.SingleName} {
+		assert.FileExists(t, filepath.Join(dir, filepath.FromSlash(name)))
+	}
+	assert.NoFileExists(t, filepath.Join(dir, "assets", "assets.go"))
+}
+
+// TestBudget measures what the server sends; .ci/payload measures the static site.
+func TestBudget(t *testing.T) {
+	command(t)
+	page, err := site.Load(t.Context(), io.Discard)
+	require.NoError(t, err)
+	handler, _, err := page.Handler("")
+	require.NoError(t, err)
+	first, rest, worker := 0, 0, 0
+	for name := range page.Files {
+		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/"+name, nil)
+		r.Header.Set("Accept-Encoding", "gzip")
+		handler.ServeHTTP(w, r)
+		switch {
+		case strings.HasSuffix(name, ".txt"): // licences are not loaded
+		case strings.Contains(name, "worker"):
+			worker += w.Body.Len()
+		case name == "main.wasm" || name == "wasm_exec.js":
+			rest += w.Body.Len()
+		default:
+			first += w.Body.Len()
+		}
+	}
+	assert.LessOrEqual(t, first, 90_000)
+	assert.LessOrEqual(t, first+rest, 5_200_000)
+	assert.LessOrEqual(t, worker, 4_200_000)
+}

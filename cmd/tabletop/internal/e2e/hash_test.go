@@ -1,0 +1,76 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+// simulations are the scenes that run; the recorded ones are played.
+func simulations() []*scenes.Scene {
+	return slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return sc.Kind == scenes.Recorded })
+}
+
+// sampled returns one of so many, the first included, unless TABLETOP_LONG asks for all.
+func sampled[T any](all []T, of int) (some []T) {
+	if os.Getenv("TABLETOP_LONG") != "" {
+		return all
+	}
+	for i := 0; i < len(all); i += of {
+		some = append(some, all[i])
+	}
+	return some
+}
+
+func ran(t *testing.T, sc *scenes.Scene, o scenes.Options) *scenes.Run {
+	t.Helper()
+	turn.Lock()
+	defer turn.Unlock()
+	run, err := sc.Run(o)
+	require.NoError(t, err)
+	return run
+}
+
+// sameEngine compares runs in the browser with those of this process, bit for bit.
+func sameEngine(t *testing.T, browser context.Context, base string) {
+	p := openTab(t, browser, base, "", 1280, 720)
+	p.ready()
+	for _, sc := range simulations() {
+		for _, v := range sampled(sc.Variants, 3) {
+			for _, seed := range sampled([]uint64{sc.Seed, 1, 17}, 3) {
+				run := ran(t, sc, scenes.Options{Variant: v.ID, Seed: seed})
+				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q, variant: %q, seed: %d}`, sc.ID, v.ID, seed)))
+				assert.Equal(t, run.Hash, p.state().TraceHash, "%s %s seed %d", sc.ID, v.ID, seed)
+			}
+		}
+	}
+	p.quiet()
+}
+
+// everyVariant walks through each variant of each scene with real clicks: every caption is the one this process fills,
+// and none is struck through.
+func everyVariant(t *testing.T, browser context.Context, base string) {
+	p := openTab(t, browser, base, "", 1280, 720)
+	p.ready()
+	for _, sc := range sampled(simulations(), 5) {
+		for _, v := range sampled(sc.Variants, len(sc.Variants)) {
+			run := ran(t, sc, scenes.Options{Variant: v.ID})
+			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q, variant: %q, settings: {}}`, sc.ID, v.ID)))
+			p.until(fmt.Sprintf(`tabletop.state().variant === %q && tabletop.state().step === 0`, v.ID))
+			for i, stop := range run.Stops {
+				p.click(`button[aria-label="Step"]`)
+				p.until(fmt.Sprintf(`tabletop.state().step === %d`, i+1))
+				p.until(fmt.Sprintf(`document.querySelector("#caption").textContent.includes(%q)`, stop.Caption))
+				p.holds(`!document.querySelector("#caption").classList.contains("missed")`)
+			}
+		}
+	}
+	p.quiet()
+}

@@ -1,0 +1,95 @@
+package e2e
+
+import (
+	"context"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// inFolder prepares a program to run in a folder, with more environment.
+func inFolder(dir string, env []string, program string, args ...string) *exec.Cmd {
+	cmd := exec.Command(program, args...)
+	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), env...)
+	return cmd
+}
+
+func output(t *testing.T, cmd *exec.Cmd) string {
+	t.Helper()
+	out, err := cmd.CombinedOutput()
+	require.NoError(t, err, "%v: %s", cmd.Args, out)
+	return strings.TrimSpace(string(out))
+}
+
+// doesEverything uses a binary from an empty folder.
+func doesEverything(t *testing.T, browser context.Context, binary string, env []string) {
+	empty := t.TempDir()
+	walk(t, browser, serving(t, inFolder(empty, env, binary, "serve")))
+	assert.NotContains(t, output(t, inFolder(empty, env, binary, "bundle", "--out", "site")), "building", "the page is built once")
+	assert.FileExists(t, filepath.Join(empty, "site", "main.wasm"))
+	output(t, inFolder(empty, env, binary, "export", "kudu-3266", "--to", "html", "--at", "2", "--out", "page.html"))
+	assert.Equal(t, 2, openFile(t, browser, filepath.Join(empty, "page.html")).state().Step)
+}
+
+// It installs what is committed.
+func TestInstalledFromAClone(t *testing.T) {
+	long(t)
+	browser, dir := startBrowser(t), t.TempDir()
+	checkout, err := filepath.Abs(root)
+	require.NoError(t, err)
+	clone := filepath.Join(dir, "clone")
+	env := []string{"GOBIN=" + dir, "XDG_CACHE_HOME=" + t.TempDir(), "GOCACHE=" + output(t, exec.Command("go", "env", "GOCACHE"))}
+	output(t, exec.Command("git", "clone", "--depth=1", "file://"+filepath.ToSlash(checkout), clone))
+	output(t, inFolder(clone, env, "go", "install", "./cmd/tabletop"))
+	require.NoError(t, os.RemoveAll(clone))
+	doesEverything(t, browser, filepath.Join(dir, "tabletop"), env)
+}
+
+func TestPackageWithoutGo(t *testing.T) {
+	long(t)
+	if runtime.GOOS != "linux" {
+		t.Skip("it runs the package for Linux")
+	}
+	browser, dist := startBrowser(t), t.TempDir()
+	output(t, inFolder(root, nil, "go", "run", "./cmd/tabletop/release", "--out", dist, "--version", "v9", "--platforms", "linux/"+runtime.GOARCH))
+	output(t, inFolder(dist, nil, "sha256sum", "--check", "SHA256SUMS"))
+	output(t, inFolder(dist, nil, "tar", "xzf", "tabletop-v9-linux-"+runtime.GOARCH+".tar.gz"))
+	binary, env := filepath.Join(dist, "tabletop"), []string{"PATH=", "XDG_CACHE_HOME=" + t.TempDir()}
+	assert.Contains(t, output(t, inFolder(dist, env, binary, "version")), "tabletop v9 ")
+	doesEverything(t, browser, binary, env)
+	logs := t.TempDir()
+	require.NoError(t, os.CopyFS(logs, os.DirFS(root+"/scenes/recorded/kudu-3266-recorded")))
+	p := openTab(t, browser, serving(t, inFolder(logs, env, binary, "view", ".")), "", 1280, 720)
+	p.ready()
+	assert.Equal(t, importRecorded(t, "kudu-3266-recorded").Report.TraceHash, p.state().TraceHash)
+	p.quiet()
+}
+
+// What view opens is what the command line reads, and a reload stays at the place.
+func TestView(t *testing.T) {
+	t.Parallel()
+	browser := startBrowser(t)
+	for _, c := range sampled([][2]string{{"replay", root + "/scenes/recorded/kudu-3266-recorded"}, {"run", released + "small.scene"},
+		{"run", released + "small.ndjson"}, {"run", "failover"}}, 4) {
+		_, printed, _ := call(t, c[0], c[1], "--json")
+		p := openTab(t, browser, serving(t, command(t, "view", c[1])), "", 1280, 720)
+		p.ready()
+		require.Empty(t, p.do(`{type: "seek", event: 20}`))
+		p.shot("view-" + filepath.Base(c[1]))
+		p.run(chromedp.Reload())
+		p.ready()
+		assert.Contains(t, printed, strconv.Quote(p.state().TraceHash), c)
+		assert.Equal(t, 20, p.state().Event, c)
+		assert.Empty(t, p.text("#alert"), c)
+		p.quiet()
+	}
+}

@@ -1,0 +1,51 @@
+package e2e
+
+import (
+	"bytes"
+	"image/png"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+)
+
+// choose presses a button of the menu under Share.
+func (p *tab) choose(words string) {
+	p.t.Helper()
+	p.click("#share")
+	p.until(`!document.querySelector("#menu").hidden`)
+	p.shot("desktop-share")
+	p.run(chromedp.Click(`//*[@id="menu"]//button[contains(., "`+words+`")]`, chromedp.BySearch))
+}
+
+// takeAlong saves what is shown through the page's menu: its picture, as wide as a slide for each run, and its trace.
+func takeAlong(t *testing.T, p *tab, runs int) {
+	t.Helper()
+	dir := t.TempDir()
+	p.run(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	save := func(kind string) []byte {
+		p.choose(kind)
+		p.until(`document.querySelector("#toast").textContent.startsWith("Saved as ")`)
+		path := filepath.Join(dir, p.text("#toast")[len("Saved as "):len(p.text("#toast"))-1])
+		var saved []byte
+		require.Eventually(t, func() (done bool) {
+			saved, _ = os.ReadFile(path)
+			return len(saved) > 0
+		}, patience, patience/500, path)
+		require.NoError(t, os.Remove(path))
+		p.run(chromedp.Evaluate(`Object.assign(document.querySelector("#toast"), {textContent: "", hidden: true})`, nil))
+		return saved
+	}
+	slide, err := png.Decode(bytes.NewReader(save("PNG")))
+	require.NoError(t, err)
+	assert.Equal(t, [2]int{runs * 1920, 1080}, [2]int{slide.Bounds().Dx(), slide.Bounds().Dy()})
+	saved, err := trace.Read(bytes.NewReader(save("NDJSON")))
+	require.NoError(t, err)
+	assert.Equal(t, p.state().TraceHash, trace.Hash(saved))
+}

@@ -1,0 +1,58 @@
+package site
+
+import (
+	"fmt"
+	"io/fs"
+	"path"
+	"strconv"
+	"strings"
+
+	"github.com/evanw/esbuild/pkg/api"
+)
+
+// bundler joins and minifies scripts and styles with esbuild.
+type bundler struct {
+	sources fs.FS
+	runtime []byte // wasm_exec.js, which comes from the Go installation
+	inline  bool   // make a classic script that imports nothing: a page opened from a file cannot load modules
+}
+
+func (b bundler) bundle(entry string) ([]byte, error) {
+	options := api.BuildOptions{
+		EntryPoints: []string{entry}, Bundle: true, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
+		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true,
+		Plugins: []api.Plugin{{Name: "sources", Setup: func(build api.PluginBuild) {
+			build.OnResolve(api.OnResolveOptions{Filter: "."}, b.resolve)
+			build.OnLoad(api.OnLoadOptions{Filter: "."}, b.load)
+		}}},
+	}
+	if b.inline {
+		options.Format, options.Banner = api.FormatIIFE, map[string]string{"js": `"use strict";`}
+		options.Define = map[string]string{"import.meta.url": strconv.Quote("file:///" + entry)} // single.js answers for these addresses
+	}
+	result := api.Build(options)
+	if len(result.Errors) == 0 {
+		return result.OutputFiles[0].Contents, nil
+	}
+	first := result.Errors[0]
+	if at := first.Location; at != nil {
+		return nil, fmt.Errorf("%s:%d: %s", strings.TrimPrefix(at.File, "page:"), at.Line, first.Text)
+	}
+	return nil, fmt.Errorf("%s: %s", entry, first.Text)
+}
+
+func (b bundler) resolve(args api.OnResolveArgs) (api.OnResolveResult, error) {
+	name := path.Join(path.Dir(args.Importer), args.Path)
+	if name == runtimeScript && !b.inline || args.Kind == api.ResolveCSSURLToken {
+		return api.OnResolveResult{Path: args.Path, External: true}, nil
+	}
+	return api.OnResolveResult{Path: name, Namespace: "page"}, nil
+}
+
+func (b bundler) load(args api.OnLoadArgs) (api.OnLoadResult, error) {
+	if args.Path == runtimeScript {
+		return api.OnLoadResult{Contents: new(string(b.runtime))}, nil
+	}
+	text, err := fs.ReadFile(b.sources, args.Path)
+	return api.OnLoadResult{Contents: new(string(text)), Loader: api.LoaderDefault}, err
+}

@@ -1,0 +1,142 @@
+package site
+
+import (
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"io"
+	"maps"
+	"net/http"
+	"os"
+	"path"
+	"strconv"
+	"strings"
+	"time"
+
+	"tabletop/replay/source"
+)
+
+// contentPolicy lets the page load its own files and run its own wasm, and nothing else: logs cannot leave the machine
+// even if a lesson's text tried to make them.
+const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self'; " +
+	"font-src 'self'; connect-src 'self'; worker-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'"
+
+// server answers the requests of the page.
+type server struct {
+	files  map[string][]byte
+	scenes map[string]string // read at each request, so that an author sees edits on reload
+	viewed map[string]source.File
+}
+
+// Handler serves the page with the scene files of a directory, if one is named. It returns their problems, one line each.
+func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err error) {
+	own, err := extraScenes(scenesDir)
+	if err != nil {
+		return nil, nil, err
+	}
+	s := &server{files: maps.Clone(p.Files), scenes: own.files}
+	s.files[sceneList], err = json.Marshal(own.list)
+	return s, own.problems, err
+}
+
+// ServeHTTP serves one file; anything else does not exist.
+func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	h := w.Header()
+	h.Set("Content-Security-Policy", contentPolicy)
+	h.Set("Cross-Origin-Opener-Policy", "same-origin")
+	h.Set("Cross-Origin-Embedder-Policy", "require-corp")
+	h.Set("Cross-Origin-Resource-Policy", "same-origin")
+	h.Set("X-Content-Type-Options", "nosniff")
+	h.Set("Referrer-Policy", "no-referrer")
+	h.Set("Cache-Control", "no-cache")
+	if r.Method != http.MethodGet && r.Method != http.MethodHead {
+		h.Set("Allow", "GET, HEAD")
+		http.Error(w, "this site is only read", http.StatusMethodNotAllowed)
+		return
+	}
+	name := cmp.Or(strings.TrimPrefix(r.URL.Path, "/"), "index.html")
+	kind, known := mediaType(name)
+	if !known {
+		kind = "text/plain; charset=utf-8"
+	}
+	h.Set("Content-Type", kind)
+	if f, ok := s.viewed[name]; ok {
+		h.Set("Cache-Control", "no-store") // no copy of a log stays in the browser's cache
+		http.ServeContent(w, r, "", time.Time{}, io.NewSectionReader(f, 0, f.Size))
+		return
+	}
+	body, ok := s.files[name]
+	if file, own := s.scenes[name]; own {
+		text, err := os.ReadFile(file)
+		body, ok = text, err == nil
+	}
+	if !ok {
+		http.Error(w, "no such file", http.StatusNotFound)
+		return
+	}
+	send(w, r, body, gzipped(name))
+}
+
+// send sends a body in the encoding that the client takes.
+func send(w http.ResponseWriter, r *http.Request, body []byte, packed bool) {
+	sum := sha256.Sum256(body)
+	tag := hex.EncodeToString(sum[:12])
+	if packed {
+		w.Header().Set("X-Size", strconv.Itoa(plainSize(body))) // for the progress bar: a packed length tells nothing
+	}
+	switch {
+	case takesGzip(r) && (packed || len(body) > 1024):
+		if !packed {
+			body = pack(body)
+		}
+		tag += "-gz"
+		w.Header().Set("Content-Encoding", "gzip")
+	case packed:
+		var err error
+		if body, err = gunzip(body); err != nil {
+			http.Error(w, "the build is damaged: "+err.Error(), http.StatusInternalServerError)
+			return
+		}
+	}
+	w.Header().Set("Vary", "Accept-Encoding")
+	w.Header().Set("Etag", `"`+tag+`"`)
+	http.ServeContent(w, r, "", time.Time{}, bytes.NewReader(body))
+}
+
+func pack(body []byte) []byte {
+	var out bytes.Buffer
+	z := gzip.NewWriter(&out)
+	if _, err := z.Write(body); err != nil || z.Close() != nil {
+		return nil
+	}
+	return out.Bytes()
+}
+
+func takesGzip(r *http.Request) bool {
+	return strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") && r.Header.Get("Range") == ""
+}
+
+// mediaType returns the type a file is served with. The table is our own: what the operating system believes of .js and
+// .wasm varies.
+func mediaType(name string) (string, bool) {
+	switch path.Ext(name) {
+	case ".html":
+		return "text/html; charset=utf-8", true
+	case ".js":
+		return "text/javascript; charset=utf-8", true
+	case ".css":
+		return "text/css; charset=utf-8", true
+	case ".json":
+		return "application/json", true
+	case ".wasm":
+		return "application/wasm", true
+	case ".txt":
+		return "text/plain; charset=utf-8", true
+	case ".svg":
+		return "image/svg+xml", true
+	}
+	return "", false
+}

@@ -1,0 +1,97 @@
+// Package site assembles the page, and serves it or writes it as a folder or as one file.
+package site
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/binary"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+
+	"tabletop/cmd/tabletop/internal/wasmbuild"
+)
+
+const (
+	pageDir       = "wasm/page"
+	bootScript    = pageDir + "/boot.js"
+	workerScript  = pageDir + "/worker.js"
+	runtimeScript = "wasm_exec.js"
+)
+
+// Page is the finished page. Its fields are exported for encoding/gob, in which a packaged binary carries it.
+type Page struct {
+	Files  map[string][]byte // by path relative to index.html; .wasm files are gzipped
+	Inline map[string][]byte // the two scripts without any import, for the page in one file
+}
+
+// Assemble makes the page of its sources and its compiled programs. The fonts are in the wasm; their licences lie beside it.
+func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
+	p := &Page{Inline: map[string][]byte{}, Files: map[string][]byte{
+		"main.wasm": programs.Main, "worker.wasm": programs.Worker, runtimeScript: programs.Runtime, sceneList: []byte("[]\n"),
+	}}
+	b := bundler{sources: sources, runtime: programs.Runtime}
+	var err error
+	for _, pattern := range []string{"index.html", "assets/fonts/*.txt", pageDir + "/*.svg", pageDir + "/*.css", bootScript, workerScript} {
+		names, _ := fs.Glob(sources, pattern) // the patterns are well-formed
+		if len(names) == 0 {
+			return nil, fmt.Errorf("build the page: %s is missing", pattern)
+		}
+		for _, name := range names {
+			if ext := path.Ext(name); ext == ".js" || ext == ".css" {
+				p.Files[name], err = b.bundle(name)
+			} else {
+				p.Files[name], err = fs.ReadFile(sources, name)
+			}
+			if err != nil {
+				return nil, fmt.Errorf("build the page: %w", err)
+			}
+		}
+	}
+	b.inline = true
+	for _, name := range []string{bootScript, workerScript} {
+		if p.Inline[name], err = b.bundle(name); err != nil {
+			return nil, fmt.Errorf("build the page: %w", err)
+		}
+	}
+	return p, nil
+}
+
+// WriteDir writes the files of the static site.
+func (p *Page) WriteDir(dir string) error {
+	for name, data := range p.Files {
+		file := filepath.Join(dir, filepath.FromSlash(name))
+		err := os.MkdirAll(filepath.Dir(file), 0o755)
+		if err == nil && gzipped(name) {
+			data, err = gunzip(data)
+		}
+		if err == nil {
+			err = os.WriteFile(file, data, 0o644)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func gzipped(name string) bool { return path.Ext(name) == ".wasm" }
+
+func gunzip(data []byte) ([]byte, error) {
+	z, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(z)
+}
+
+// plainSize returns the uncompressed size, with which a gzip stream ends.
+func plainSize(data []byte) int {
+	if len(data) < 4 {
+		return 0
+	}
+	return int(binary.LittleEndian.Uint32(data[len(data)-4:]))
+}

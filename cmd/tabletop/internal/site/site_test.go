@@ -1,0 +1,136 @@
+package site
+
+import (
+	"bytes"
+	"compress/gzip"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/assets"
+	"tabletop/cmd/tabletop/internal/wasmbuild"
+)
+
+// testPage is the page of this checkout around stand-ins for the compiled programs.
+func testPage(t *testing.T) *Page {
+	t.Helper()
+	p, err := Assemble(os.DirFS("../../../../"), wasmbuild.Programs{Main: pack([]byte("main")), Worker: pack([]byte("worker"))})
+	require.NoError(t, err)
+	return p
+}
+
+func testSite(t *testing.T, scenesDir string) http.Handler {
+	t.Helper()
+	h, _, err := testPage(t).Handler(scenesDir)
+	require.NoError(t, err)
+	return h
+}
+
+func get(s http.Handler, path string, header ...string) *httptest.ResponseRecorder {
+	r := httptest.NewRequest(http.MethodGet, path, nil)
+	for i := 0; i+1 < len(header); i += 2 {
+		r.Header.Set(header[i], header[i+1])
+	}
+	w := httptest.NewRecorder()
+	s.ServeHTTP(w, r)
+	return w
+}
+
+func TestSite(t *testing.T) {
+	dir := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "mine.scene"), []byte("-- scene --\n"), 0o600))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "secret.key"), []byte("x"), 0o600))
+	s := testSite(t, dir)
+	for path, kind := range map[string]string{
+		"/": "text/html; charset=utf-8", "/main.wasm": "application/wasm", "/wasm_exec.js": "text/javascript; charset=utf-8",
+		"/wasm/page/boot.js": "text/javascript; charset=utf-8", "/wasm/page/layout.css": "text/css; charset=utf-8",
+		"/assets/fonts/inter-OFL.txt": "text/plain; charset=utf-8",
+		"/extra/scenes.json":          "application/json",
+		"/extra/mine.scene":           "text/plain; charset=utf-8", "/wasm/page/icon.svg": "image/svg+xml",
+	} {
+		w := get(s, path)
+		assert.Equal(t, http.StatusOK, w.Code, path)
+		assert.Equal(t, kind, w.Header().Get("Content-Type"), path)
+		assert.Equal(t, "nosniff", w.Header().Get("X-Content-Type-Options"))
+		assert.Equal(t, "same-origin", w.Header().Get("Cross-Origin-Opener-Policy"))
+		assert.Equal(t, "require-corp", w.Header().Get("Cross-Origin-Embedder-Policy"))
+		assert.Contains(t, w.Header().Get("Content-Security-Policy"), "script-src 'self' 'wasm-unsafe-eval';")
+		again := get(s, path, "If-None-Match", w.Header().Get("Etag"))
+		assert.Equal(t, http.StatusNotModified, again.Code, path)
+	}
+	for _, path := range []string{"/go.mod", "/../go.mod", "/cmd/tabletop/main.go", "/extra/secret.key", "/assets/assets.go", "/nothing"} {
+		assert.Equal(t, http.StatusNotFound, get(s, path).Code, path)
+	}
+	r := httptest.NewRequest(http.MethodPost, "/", strings.NewReader("x"))
+	w := httptest.NewRecorder()
+	s.ServeHTTP(w, r)
+	assert.Equal(t, http.StatusMethodNotAllowed, w.Code)
+	var list []extraScene
+	require.NoError(t, json.Unmarshal(get(s, "/extra/scenes.json").Body.Bytes(), &list))
+	assert.Equal(t, []extraScene{{"mine.scene", "extra/mine.scene"}}, list)
+}
+
+// TestOwnScenes: what cannot be offered is named, one line each, and takes nobody's place.
+func TestOwnScenes(t *testing.T) {
+	source, err := os.ReadFile("../../../../scenes/kudu-3266.scene")
+	require.NoError(t, err)
+	text := func(id string) []byte { return bytes.Replace(source, []byte("id      kudu-3266\n"), []byte(id), 1) }
+	dir := t.TempDir()
+	for name, content := range map[string][]byte{"a.scene": text("id mine\n"), "b.scene": text("id mine\n"), "c 1.scene": text("id other\n"),
+		"known.scene": source, "nameless.scene": text(""), "broken.scene": []byte("-- scene --\nnonsense here\n"), "notes.md": nil} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
+	}
+	got, err := extraScenes(dir)
+	require.NoError(t, err)
+	var names []string
+	for _, sc := range got.list {
+		names = append(names, sc.Name)
+	}
+	assert.Equal(t, []string{"a.scene", "broken.scene", "c 1.scene", "nameless.scene"}, names)
+	assert.Equal(t, "extra/c%201.scene", got.list[2].URL)
+	require.Len(t, got.problems, 4)
+	for i, want := range []string{"b.scene: left out: a.scene has the id mine already", "broken.scene:2:",
+		"known.scene: left out: a scene of Tabletop has the id kudu-3266 already", "nameless.scene:"} {
+		assert.Contains(t, got.problems[i], want)
+		assert.NotContains(t, got.problems[i], "\n")
+	}
+}
+
+func TestPackedFilesAreTheFiles(t *testing.T) {
+	s := testSite(t, "")
+	for _, path := range []string{"/", "/main.wasm"} {
+		packed := get(s, path, "Accept-Encoding", "gzip")
+		assert.Equal(t, "gzip", packed.Header().Get("Content-Encoding"))
+		z, err := gzip.NewReader(packed.Body)
+		require.NoError(t, err)
+		text, err := io.ReadAll(z)
+		require.NoError(t, err)
+		assert.True(t, bytes.Equal(get(s, path).Body.Bytes(), text), path)
+	}
+}
+
+// TestTokens: the page's colours are those that the stage is drawn with.
+func TestTokens(t *testing.T) {
+	css, err := os.ReadFile("../../../../wasm/page/tokens.css")
+	require.NoError(t, err)
+	dark, light, found := strings.Cut(string(css), "[data-theme=light]{")
+	require.True(t, found)
+	light, _, _ = strings.Cut(light, "}")
+	for i, name := range assets.Names() {
+		if value := assets.Hex(assets.Dark()[i]); strings.Contains(dark, "--"+name+":") {
+			assert.Contains(t, dark, fmt.Sprintf("--%s:%s;", name, value))
+		}
+		if value := assets.Hex(assets.Light()[i]); strings.Contains(light, "--"+name+":") {
+			assert.Contains(t, light, fmt.Sprintf("--%s:%s;", name, value))
+		}
+	}
+}

@@ -1,0 +1,63 @@
+package site
+
+import (
+	"crypto/rand"
+	"crypto/subtle"
+	"encoding/json"
+	"maps"
+	"net"
+	"net/http"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"tabletop/replay/source"
+)
+
+// viewedFile is an entry of the list that wasm/page/viewed.js reads.
+type viewedFile struct {
+	Name     string `json:"name"`
+	URL      string `json:"url"`
+	Modified int64  `json:"modified_ms"`
+}
+
+// View serves the page with files open in it, below an unguessable path, which it returns. Files are addressed by number, so no
+// request can name another one.
+func (p *Page) View(title string, files []source.File) (h http.Handler, prefix string, err error) {
+	const listName = "view/files.json"
+	s := &server{files: maps.Clone(p.Files), viewed: map[string]source.File{}}
+	var list []viewedFile
+	for i, f := range files {
+		name := "view/" + strconv.Itoa(i)
+		s.viewed[name] = f
+		list = append(list, viewedFile{Name: f.Name, URL: name, Modified: f.Modified / 1000})
+	}
+	if s.files[listName], err = json.Marshal(list); err != nil {
+		return nil, "", err
+	}
+	page := Opening{Heading: title, Text: "The files are read in this browser."}.readable(string(p.Files["index.html"]))
+	s.files["index.html"] = []byte(strings.Replace(page, "<html ", `<html data-view="`+listName+`" `, 1))
+	token := rand.Text()
+	return private(token, s), token + "/", nil
+}
+
+// private refuses a request without the token, and one for another host, as DNS rebinding would make it.
+func private(token string, next http.Handler) http.Handler {
+	next = http.StripPrefix("/"+token, next)
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		given, _, slash := strings.Cut(strings.TrimPrefix(r.URL.Path, "/"), "/")
+		switch {
+		case !Loopback((&url.URL{Host: r.Host}).Hostname()) || subtle.ConstantTimeCompare([]byte(given), []byte(token)) != 1:
+			http.Error(w, "open the whole address that tabletop view printed", http.StatusForbidden)
+		case !slash:
+			http.Redirect(w, r, "/"+token+"/", http.StatusFound)
+		default:
+			next.ServeHTTP(w, r)
+		}
+	})
+}
+
+// Loopback reports whether a host is this machine, without asking DNS.
+func Loopback(host string) bool {
+	return strings.EqualFold(host, "localhost") || net.ParseIP(host).IsLoopback()
+}

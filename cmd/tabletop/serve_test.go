@@ -1,0 +1,64 @@
+package main
+
+import (
+	"net"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestTakenPort(t *testing.T) {
+	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	require.NoError(t, err)
+	defer taken.Close()
+	port := taken.Addr().(*net.TCPAddr).Port
+	next, err := listen("127.0.0.1", port)
+	require.NoError(t, err)
+	defer next.Close()
+	assert.Greater(t, next.Addr().(*net.TCPAddr).Port, port)
+}
+
+func TestWithoutGoOneLinePointsToThePackage(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{"PATH", "HOME", "XDG_CACHE_HOME", "LocalAppData"} {
+		t.Setenv(name, t.TempDir())
+	}
+	for _, args := range []string{"serve", "bundle --out site", "export kudu-3266 --to html --out page.html"} {
+		status, stdout, stderr := call(strings.Fields(args)...)
+		assert.Equal(t, exitFail, status)
+		assert.Empty(t, stdout)
+		assert.Regexp(t, `^tabletop: .*Go, which is not on PATH.*package.*\n$`, stderr)
+	}
+}
+
+func TestVersion(t *testing.T) {
+	for _, arg := range []string{"version", "--version"} {
+		status, stdout, _ := call(arg)
+		assert.Equal(t, exitOK, status)
+		assert.Regexp(t, `^tabletop \S+ go.+ \w+/\w+\n$`, stdout)
+	}
+}
+
+func TestViewRefusesBeforeItServes(t *testing.T) {
+	t.Chdir(t.TempDir())
+	put(t, ".", "notes.txt", []byte("no log\n"))
+	put(t, ".", "bad.scene", []byte("-- scene --\nnonsense here\n"))
+	for _, c := range []struct {
+		args, says string
+		status     int
+	}{
+		{"view", "expected logs", exitUsage},
+		{"view notes.txt --addr 0.0.0.0:0", "this machine only", exitUsage},
+		{"view missing.log", "missing.log: ", exitFail},
+		{"view notes.txt", "notes.txt: ", exitFail},
+		{"view bad.scene", "bad.scene:2: ", exitFail},
+	} {
+		status, stdout, stderr := call(strings.Fields(c.args)...)
+		assert.Equal(t, c.status, status, c.args)
+		assert.Empty(t, stdout)
+		assert.Contains(t, stderr, c.says)
+		assert.Equal(t, 1, strings.Count(stderr, "\n"), stderr)
+	}
+}

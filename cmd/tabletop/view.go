@@ -1,0 +1,97 @@
+package main
+
+import (
+	"io"
+	"net/http"
+	"os"
+	"slices"
+	"strings"
+
+	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/cmd/tabletop/internal/site"
+	"tabletop/engine/trace"
+	"tabletop/replay"
+	"tabletop/replay/source"
+	"tabletop/scenes"
+)
+
+// viewFiles serves the page with logs, a trace or a scene open in it.
+func viewFiles(args []string, s streams) error {
+	fs := flags("view")
+	o := serverFlags(fs)
+	paths, err := parse(fs, args)
+	if err != nil {
+		return err
+	}
+	if len(paths) == 0 {
+		return usagef("view: expected logs, a trace or a scene: files, folders or patterns, or - for standard input")
+	}
+	if o.host, o.port, err = splitAddr("view", o.addr); err != nil {
+		return err
+	}
+	if !site.Loopback(o.host) {
+		return usagef("view: --addr %s: your files are served to this machine only; use 127.0.0.1, [::1] or localhost", o.addr)
+	}
+	if _, missing := os.Stat(paths[0]); missing != nil && len(paths) == 1 {
+		if sc, _ := scenes.Find(paths[0]); sc != nil {
+			return servePage(s, o, func(page *site.Page) (http.Handler, string, error) {
+				handler, _, err := page.Handler("")
+				return handler, "#scene=" + sc.ID, err
+			})
+		}
+	}
+	files, unread, err := logfs.Collect(paths, s.in)
+	if err != nil {
+		return err
+	}
+	defer logfs.Close(files)
+	for _, f := range unread {
+		say(s.err, "tabletop: %s: %s\n", f.Path, f.Reason)
+	}
+	if len(files) == 0 {
+		return deviation{}
+	}
+	if files, err = viewable(files); err != nil {
+		return err
+	}
+	return servePage(s, o, func(page *site.Page) (http.Handler, string, error) {
+		return page.View(strings.Join(paths[:min(len(paths), 3)], ", "), files)
+	})
+}
+
+// viewable returns the files to show, or why the page could show none: the terminal is the better place for that error.
+// Logs win over scenes that lie among them.
+func viewable(files []source.File) ([]source.File, error) {
+	if f := files[0]; len(files) == 1 && trace.Begins(head(f)) {
+		_, err := readTrace(f.Name, io.NewSectionReader(f, 0, f.Size))
+		return files, err
+	}
+	var lessons, others []source.File
+	for _, f := range files {
+		if holdsScene(f) {
+			lessons = append(lessons, f)
+		} else {
+			others = append(others, f)
+		}
+	}
+	if slices.ContainsFunc(others, func(f source.File) bool {
+		kind := replay.Kind(f, reading())
+		return kind != "unknown" && kind != "members"
+	}) {
+		return others, nil
+	}
+	if len(lessons) == 0 { // Kind looks at the beginning only; the import has the last word, and the reason
+		imported, err := replay.Read(others, reading())
+		return others, complain(imported, err, io.Discard)
+	}
+	for _, f := range lessons {
+		text, err := io.ReadAll(io.NewSectionReader(f, 0, f.Size))
+		if err == nil {
+			_, err = scenes.Parse(f.Name, text)
+		}
+		if err != nil {
+			return nil, err
+		}
+	}
+	return lessons, nil
+}
