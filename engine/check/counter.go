@@ -35,15 +35,30 @@ func climbs(part []action) *bool {
 	if uint64(last-first) > uint64(len(part)) { // the difference may be more than an int64 holds
 		return new(false)
 	}
-	c := newClimb(int(last-first) + len(unanswered) + 2)
-	if first == 0 { // there is nothing below
-		c.latest[0] = math.MinInt64
-	}
 	slices.Sort(unanswered)
+	rounds := 1 + most/(len(part)+int(last-first)+len(unanswered)+2)
+	// Unanswered updates may have raised the counter to the first number that was seen. Starting lower helps only to
+	// explain why an update from that number failed.
+	for start := first; ; start-- {
+		ok := climbsFrom(part, unanswered, start, last, &rounds)
+		failedHere := func(a action) bool { return a.answer == notApplied && a.number-1 == start }
+		if ok == nil || *ok || start <= 0 || first-start >= int64(len(unanswered)) || !slices.ContainsFunc(part, failedHere) {
+			return ok
+		}
+	}
+}
+
+// climbsFrom is climbs for a given initial value. It returns nil when it has used up the rounds.
+func climbsFrom(part []action, unanswered []int64, first, last int64, rounds *int) *bool {
+	if *rounds--; *rounds < 0 {
+		return nil
+	}
+	c := newClimb(int(last-first) + len(unanswered) + 2)
+	c.latest[0] = math.MinInt64
 	if !c.hear(part, first) || !c.guess(unanswered, int(last-first)) {
 		return new(false)
 	}
-	for range 1 + most/(len(part)+len(c.earliest)) {
+	for ; *rounds >= 0; *rounds-- {
 		if !c.settle() {
 			return new(false)
 		}
@@ -56,7 +71,7 @@ func climbs(part []action) *bool {
 
 func newClimb(numbers int) *climb {
 	c := &climb{earliest: slices.Repeat([]int64{math.MinInt64}, numbers), latest: slices.Repeat([]int64{never}, numbers), claimed: make([]bool, numbers)}
-	c.claimed[0] = true // what was there before the first operation may be of any time
+	c.claimed[0] = true // the initial value needs no operation
 	return c
 }
 

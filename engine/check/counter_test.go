@@ -3,6 +3,7 @@ package check_test
 import (
 	"fmt"
 	"math"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,25 +13,22 @@ import (
 	"tabletop/engine/trace"
 )
 
-// unset is what a counter stands at that did not begin at 0, before an operation tells.
-const unset = -1
-
 func count(v int, o trace.Operation) (after int, ok bool) {
 	if !definite(o) {
-		return v + min(1, v+1), true
+		return v + 1, true
 	}
 	var n int
 	if _, err := fmt.Sscanf(o.Result, "read %d", &n); err == nil {
-		return n, v == n || v == unset && n > 0
+		return n, v == n
 	}
 	var how string
 	if _, err := fmt.Sscanf(o.Result, "cas %d %s", &n, &how); err != nil {
 		panic(err)
 	}
 	if how == "applied" {
-		return n, v == n-1 || v == unset && n > 1
+		return n, v == n-1
 	}
-	return v, v != n-1 || v == unset
+	return v, v != n-1
 }
 
 func TestACounterClimbsAsInSomeOrder(t *testing.T) {
@@ -58,7 +56,8 @@ func requireClimbs(t *rapid.T) {
 	h := history(lines...)
 	got := check.Linearizable(h)
 	require.NotNil(t, got)
-	require.Equal(t, inSomeOrder(0, h, count) || inSomeOrder(unset, h, count), *got, "%v", h)
+	want := slices.ContainsFunc([]int{0, 1, 2, 3, 4}, func(initial int) bool { return inSomeOrder(initial, h, count) })
+	require.Equal(t, want, *got, "%v", h)
 }
 
 // Numbers that no operations lie between cannot both have been reached.
@@ -76,9 +75,7 @@ func TestManyRefusals(t *testing.T) {
 	lines := []line{{op: "key 1", call: end, ret: end, result: fmt.Sprintf("cas %d applied", steps+1)}}
 	for i := range trace.Time(steps) {
 		lines = append(lines, line{op: "key 1", call: 10 * i, ret: 10*i + 5, result: fmt.Sprintf("cas %d not applied", i+2)})
-		if i > 0 {
-			lines = append(lines, line{op: "key 1", call: 0, ret: end, result: fmt.Sprintf("cas %d applied", i+1)})
-		}
+		lines = append(lines, line{op: "key 1", call: 0, ret: end, result: fmt.Sprintf("cas %d applied", i+1)})
 	}
 	got := check.Linearizable(history(lines...))
 	require.NotNil(t, got)
@@ -90,6 +87,12 @@ func TestARefusedCreate(t *testing.T) {
 	refused := line{op: "key 1", call: 1, ret: 2, result: "cas 1 not applied"}
 	require.False(t, *check.Linearizable(history(refused, line{op: "key 1", call: 3, ret: 4, result: "read 0"})))
 	require.True(t, *check.Linearizable(history(refused, line{op: "key 1", call: 3, ret: 4, result: "read 1"})))
+}
+
+func TestACounterDoesNotRiseByItself(t *testing.T) {
+	failed, read := line{op: "key 1", call: 1, ret: 2, result: "cas 3 not applied"}, line{op: "key 1", call: 3, ret: 4, result: "read 2"}
+	require.False(t, *check.Linearizable(history(failed, read)))
+	require.True(t, *check.Linearizable(history(line{op: "key 1", ret: -1}, failed, read)))
 }
 
 // An update without an answer may have raised a counter, and excuses no older value.
