@@ -40,8 +40,10 @@ type Finding struct {
 // Report is what Check found.
 type Report struct {
 	Findings []Finding // by From, then by Kind
-	// Linearizable is nil when there is nothing to check or the checker gave up.
+	// Linearizable is nil when there is nothing to check, an unchecked operation could change it, or the checker gave up.
 	Linearizable *bool
+	// Caveats say what Linearizable assumes, or why it is nil. Show them wherever it is shown.
+	Caveats []Caveat
 }
 
 // Check looks for everything this package knows of in a trace whose times are by one clock.
@@ -56,7 +58,8 @@ func oneClock(trace.EventID, trace.EventID) (off trace.Time, known bool) { retur
 // CheckBy is Check for a trace of several clocks, which may not know of every pause.
 func CheckBy(t *trace.Trace, clocks Clocks, atWork AtWork) Report {
 	all := histories(t)
-	return Report{Findings: findings(t, all, clocks, atWork), Linearizable: Linearizable(all...)}
+	verdict, checked := checkHistories(all)
+	return Report{Findings: findings(t, all, clocks, atWork), Linearizable: verdict, Caveats: caveats(verdict, checked)}
 }
 
 // Findings looks for everything but whether one order explains all answers, which can take long.

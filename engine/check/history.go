@@ -28,7 +28,7 @@ const (
 	unchecked family = iota
 	names            // create, open, rename, delete: a name exists or not
 	counters         // key K: read V, cas V applied, cas V not applied
-	values           // put, get; create and delete with a value
+	values           // put, get, write, read, cas; create and delete with a value
 )
 
 // never is the return of an operation of unknown effect.
@@ -43,16 +43,24 @@ type action struct {
 	answer    answer
 	value     string // what was written or read
 	number    int64  // the same for counters
+	expected  string // what a cas, or a create with a value, must find
+	ignored   bool   // it has no model, and is known to change nothing that has one
 	call, ret int64
 }
 
 // actions translates a history. Of an operation that took more than one attempt the last got the answer, if there was one,
 // and each of those before it is one more operation of unknown effect.
-func actions(history []trace.Operation) []action {
+func actions(history []trace.Operation) []action { return actionsOf(history, parseAll(history)) }
+
+func actionsOf(history []trace.Operation, parsed []action) []action {
+	standIns, ok := anyWrites(history, parsed)
+	if !ok {
+		return nil // without them no violation is certain
+	}
 	clock := clockOf(history)
 	var all []action
 	for i, o := range history {
-		a := parse(o)
+		a := parsed[i]
 		if a.family == unchecked {
 			continue
 		}
@@ -76,7 +84,7 @@ func actions(history []trace.Operation) []action {
 		}
 		all = append(all, a)
 	}
-	return append(all, strangers(all)...)
+	return append(all, standIns...)
 }
 
 // mostAttempts bounds how many effects a retried operation is taken to may have had: the more, the longer the search.
@@ -93,29 +101,6 @@ func clockOf(history []trace.Operation) func(trace.Operation) (call, ret int64) 
 		}
 	}
 	return func(o trace.Operation) (int64, int64) { return int64(o.Invoke), int64(o.End) }
-}
-
-// strangers returns a put for every value that was read and that no recorded operation wrote: it was there before, or a
-// client outside the history wrote it at a time we do not know.
-func strangers(all []action) []action {
-	type cell struct{ register, value string }
-	written, added := map[cell]bool{}, []action(nil)
-	for _, a := range all {
-		if a.family == values && mayWrite(a) {
-			written[cell{a.registers[0], a.value}] = true
-		}
-	}
-	for _, a := range all {
-		if a.family != values || a.verb != "get" || a.value == notFound {
-			continue
-		}
-		if c := (cell{a.registers[0], a.value}); !written[c] {
-			written[c] = true
-			added = append(added, action{operation: -1, family: values, verb: "put", registers: a.registers, value: a.value,
-				call: math.MinInt64, ret: never})
-		}
-	}
-	return added
 }
 
 // notFound is the value of an absent key.
@@ -143,30 +128,26 @@ func parse(o trace.Operation) action {
 		}
 		a.family, a.registers = counters, words
 		a.answer, a.number = counterAnswer(o)
-	case "put", "get":
-		if len(words) == 0 {
-			return action{}
-		}
-		a.family, a.registers, a.value = values, words[:1], o.Value
-		if !o.Open() && !endless(o.Result) {
-			a.answer = done
-		}
-		if o.Verb == "get" {
-			a.value = o.Result
-		}
+	case "get", "read":
+		return parseRead(o, words)
+	case "put", "write":
+		return parseWrite(o)
+	case "cas":
+		return parseCAS(o)
 	}
 	return a
 }
 
-// parseRegister reads "create k = v", a put that only succeeds on an absent key, and "delete k = <not found>". That a
-// create was refused says nothing about a key whose beginning is not known.
+// parseRegister reads "create k = v", a put that only succeeds on an absent key, and "delete k = <not found>". A create
+// that was refused is a failed compare-and-set.
 func parseRegister(o trace.Operation, words []string) action {
-	refused := !o.Open() && nameAnswer(o) == present
-	if len(words) == 0 || refused {
+	if len(words) == 0 {
 		return action{}
 	}
-	a := action{verb: o.Verb, family: values, registers: words[:1], value: o.Value}
-	if !o.Open() && !endless(o.Result) {
+	a := action{verb: o.Verb, family: values, registers: words[:1], value: o.Value, expected: notFound}
+	if nameAnswer(o) == present {
+		a.verb, a.answer = "cas", notApplied
+	} else if !o.Open() && !endless(o.Result) {
 		a.answer = done
 	}
 	return a
@@ -228,11 +209,11 @@ func endless(result string) bool {
 }
 
 // definite reports whether a client knows what became of its operation.
-func definite(o trace.Operation) bool {
+func definite(o trace.Operation, a action) bool {
 	if o.Open() {
 		return false
 	}
-	if a := parse(o); a.family != unchecked {
+	if a.family != unchecked {
 		return a.answer != unknown
 	}
 	return !endless(o.Result)

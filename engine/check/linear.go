@@ -12,30 +12,13 @@ import (
 // between its call and its return. It is nil when no operation has a model, or when the search was given up: a history
 // that is not linearizable can take for ever, and only a limit in steps gives the same answer everywhere.
 //
-// What was there before the first operation is not known and any beginning will do.
+// What was there before the first operation is not known and any beginning will do. An operation without a model may have
+// written anything to the keys it names, and its answer may be wrong: where that matters the result is nil too.
 //
 // Several histories are told apart: nobody in one can have seen what was done in another.
 func Linearizable(histories ...[]trace.Operation) *bool {
-	var parts [][]action
-	for _, h := range histories {
-		parts = append(parts, partitions(actions(h))...)
-	}
-	if len(parts) == 0 {
-		return nil
-	}
-	gaveUp := false
-	for _, p := range parts {
-		ok := linearizable(p)
-		if ok != nil && !*ok {
-			return ok
-		}
-		gaveUp = gaveUp || ok == nil
-	}
-	if gaveUp {
-		return nil
-	}
-	yes := true
-	return &yes
+	verdict, _ := checkHistories(histories)
+	return verdict
 }
 
 // maxNames is how many names renames may join before a partition is given up: the model has two bits for each.
@@ -45,10 +28,13 @@ const maxNames = 32
 // linearizable if the whole is, and a stale read shows at once where porcupine would try all orders of the reads around it.
 func linearizable(part []action) *bool {
 	if part[0].family == counters {
+		if slices.ContainsFunc(part, isAnyWrite) {
+			return search(part)
+		}
 		return climbs(part)
 	}
 	const few = 8
-	if len(part) > few {
+	if len(part) > few && !oneByOne(part) {
 		for i, a := range part {
 			if mayWrite(a) {
 				continue
@@ -203,16 +189,22 @@ const (
 
 func initial(f family) func() any {
 	return func() any {
-		if f == values {
-			return notFound
+		switch f {
+		case values:
+			return registerState{}
+		case counters:
+			return anyCount
 		}
 		return uint64(anything)
 	}
 }
 
 func step(state any, a *action, registers map[string]int) (bool, any) {
-	if a.family == values {
-		return stepValue(state.(string), a)
+	switch a.family {
+	case values:
+		return stepValue(state.(registerState), a)
+	case counters:
+		return stepCounter(state.(int64), a)
 	}
 	s := nameState{bits: state.(uint64), ok: true}
 	from := registers[a.registers[0]]
@@ -222,17 +214,6 @@ func step(state any, a *action, registers map[string]int) (bool, any) {
 		s.single(from, a)
 	}
 	return s.ok, s.bits
-}
-
-// stepValue lets a create of unknown effect do nothing where the key is there.
-func stepValue(v string, a *action) (bool, any) {
-	switch {
-	case a.verb == "get":
-		return v == a.value, v
-	case a.verb == "create" && v != notFound:
-		return a.answer == unknown, v
-	}
-	return true, a.value
 }
 
 // nameState is what the names of one partition are, and whether the operations so far were possible.
@@ -261,6 +242,8 @@ func (s *nameState) single(name int, a *action) {
 		before, after = after, before
 	}
 	switch {
+	case a.verb == anyWrite:
+		s.set(name, anything)
 	case a.answer == absent:
 		s.need(name, isAbsent)
 	case a.answer == present || a.verb == "open":

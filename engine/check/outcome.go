@@ -41,8 +41,8 @@ func OutcomeOfOperations(history []trace.Operation) Outcome {
 
 // unlessAnomaly judges a history without contradictions.
 func unlessAnomaly(history []trace.Operation) Outcome {
-	for _, o := range history {
-		if !o.MayTimeOut && !definite(o) {
+	for i, a := range parseAll(history) {
+		if o := history[i]; !o.MayTimeOut && !definite(o, a) {
 			return Timeout
 		}
 	}
@@ -113,16 +113,19 @@ func accesses(all []action) [][]access {
 func accessOf(a action, i int) access {
 	x := access{operation: a.operation, verb: a.verb, answer: a.answer, call: a.call, ret: a.ret}
 	switch {
+	case a.verb == anyWrite:
+		x.write = anyWrite
 	case a.family == names:
 		x.name(a, i)
 	case a.family == counters:
 		x.counter(a)
+	case a.answer == notApplied: // it tells only what was not there
 	case mayWrite(a):
 		x.write = "=" + a.value
-		if a.answer == done {
+		if a.answer != unknown {
 			x.after = x.write
-			if a.verb == "create" {
-				x.need = "=" + notFound
+			if a.verb == "create" || a.verb == "cas" {
+				x.need = "=" + a.expected
 			}
 		}
 	default:
@@ -189,7 +192,8 @@ func judge(all []access) []contradiction {
 	}
 	between := func(y, x access) bool {
 		can := func(w access) bool { return w.ret >= y.call && w.call <= x.ret }
-		return slices.ContainsFunc(writers[x.need], can) || x.needed >= y.left && slices.ContainsFunc(writers[""], can)
+		return slices.ContainsFunc(writers[x.need], can) || slices.ContainsFunc(writers[anyWrite], can) ||
+			x.needed >= y.left && slices.ContainsFunc(writers[""], can)
 	}
 	var found []contradiction
 	for _, x := range all {

@@ -1,0 +1,139 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// CaveatKind says how a caveat bears on the verdict.
+type CaveatKind string
+
+// The first three kinds say why a verdict is unknown. The others are assumptions of a verdict.
+const (
+	UncheckedOperation CaveatKind = "unchecked-operation"
+	UncheckedAnswer    CaveatKind = "unchecked-answer"
+	SearchLimit        CaveatKind = "search-limit"
+	InitialValue       CaveatKind = "initial-value"
+	NoOtherWriter      CaveatKind = "no-other-writer"
+	NamedKeysOnly      CaveatKind = "named-keys-only"
+	TableOperation     CaveatKind = "table-operation"
+	// UnreadLine and MissingField are about the lines of a history file, which a trace does not hold.
+	UnreadLine   CaveatKind = "unread-line"
+	MissingField CaveatKind = "missing-field"
+)
+
+// Caveat is an assumption behind the linearizability verdict, or a reason why there is no verdict.
+type Caveat struct {
+	Kind CaveatKind `json:"kind"`
+	Text string     `json:"text"`
+	// Events are the calls of the operations that it is about.
+	Events []trace.EventID `json:"events"`
+}
+
+// String returns the text and the first few events.
+func (c Caveat) String() string {
+	var places []string
+	for _, e := range c.Events {
+		places = append(places, "event "+strconv.Itoa(int(e)))
+	}
+	return c.At(places)
+}
+
+// At returns the text and the first few of the given places, for a caller that knows files and lines.
+func (c Caveat) At(places []string) string { return c.Text + " (" + firstFew(places) + ")" }
+
+func firstFew(items []string) string {
+	const most = 3
+	if len(items) <= most {
+		return strings.Join(items, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:most], ", "), len(items)-most)
+}
+
+// caveats returns at most one caveat of each kind, so that a long history does not bury its verdict.
+func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
+	about := map[CaveatKind][]trace.Operation{}
+	for _, h := range histories {
+		h.explain(verdict, func(kind CaveatKind, i int) { about[kind] = append(about[kind], h.operations[i]) })
+	}
+	for _, form := range []struct {
+		kind CaveatKind
+		text string
+	}{
+		{UncheckedOperation, "not checked, and could change the verdict: %s; the checked forms are read K, get K, write K = V, " +
+			"put K = V, cas K OLD NEW, key K, create T, open T, rename T U and delete T"},
+		{UncheckedAnswer, "the answer is missing or not understood, and could change the verdict: %s"},
+		{SearchLimit, "the search reached its limit on the key of %s"},
+		{InitialValue, "assuming that the key or table existed before the history began: %s"},
+		{NoOtherWriter, "assuming that no client outside the history wrote while it ran: nothing in it writes the value returned by %s"},
+		{NamedKeysOnly, "assuming that an unchecked operation touches no key but those it names: %s"},
+		{TableOperation, "assuming right answers to table operations, which are not checked: %s"},
+	} {
+		c := Caveat{Kind: form.kind}
+		var texts []string
+		seen := map[string]bool{}
+		for _, o := range about[form.kind] {
+			c.Events = append(c.Events, o.Invoke)
+			if !seen[o.Op] {
+				seen[o.Op] = true
+				texts = append(texts, quoteShort(o.Op))
+			}
+		}
+		if len(texts) > 0 {
+			c.Text = fmt.Sprintf(form.text, firstFew(texts))
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+func quoteShort(text string) string {
+	const most = 40
+	if runes := []rune(text); len(runes) > most {
+		text = string(runes[:most]) + "…"
+	}
+	return strconv.Quote(text)
+}
+
+// explain calls add for each operation that qualifies the verdict.
+func (h checkedHistory) explain(verdict *bool, add func(kind CaveatKind, operation int)) {
+	yes := verdict != nil && *verdict
+	for i, a := range h.parsed {
+		switch {
+		case verdict == nil && h.decisive[i] && a.unmodelled():
+			add(UncheckedOperation, i)
+		case verdict == nil && h.decisive[i]:
+			add(UncheckedAnswer, i)
+		case verdict != nil && a.unmodelled() && len(arguments(h.operations[i])) > 0:
+			add(NamedKeysOnly, i)
+		case yes && a.ignored:
+			add(TableOperation, i)
+		}
+	}
+	switch {
+	case verdict == nil:
+		for _, part := range h.gaveUp {
+			add(SearchLimit, part[0].operation)
+		}
+	case yes:
+		for _, part := range h.passed {
+			if !passesFromEmpty(part) {
+				first := slices.IndexFunc(part, func(a action) bool { return a.answer != unknown })
+				add(InitialValue, part[max(first, 0)].operation)
+			}
+		}
+	default:
+		for _, part := range h.failed {
+			written := writtenValues(part)
+			for _, a := range part {
+				if a.verb == "get" && a.value != notFound && !written[keyValue{a.registers[0], a.value}] {
+					add(NoOtherWriter, a.operation)
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,187 @@
+package check
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// NoValue stands in a trace for the value of a read or write whose history line has none.
+const NoValue = "<no value>"
+
+// parseRead reads "get K" and "read K".
+func parseRead(o trace.Operation, words []string) action {
+	if len(words) == 0 {
+		return action{}
+	}
+	a := action{family: values, verb: "get", registers: words[:1], value: o.Result}
+	// Any other argument, such as a revision or a range, may change what the answer means.
+	plain := len(words) == 1 || len(words) == 2 && (words[1] == "serializable" || words[1] == "linearizable")
+	if plain && !o.Open() && !endless(o.Result) && o.Result != NoValue {
+		a.answer = done
+	}
+	return a
+}
+
+// parseWrite reads "put K = V", "write K = V" and "write K V".
+func parseWrite(o trace.Operation) action {
+	key, args := keyAndValues(o.Target)
+	a := action{family: values, verb: "put", registers: []string{key}, value: o.Value}
+	switch {
+	case key == "" || o.Value == NoValue, o.Verb == "write" && o.Value == "" && len(args) == 0:
+		return action{}
+	case len(args) == 1 && o.Value == "":
+		a.value = args[0]
+	case len(args) > 0:
+		return action{}
+	}
+	if got := nameAnswer(o); !o.Open() && !endless(o.Result) && (got == done || got == unknown) {
+		a.answer = done
+	}
+	return a
+}
+
+// parseCAS reads "cas K OLD NEW".
+func parseCAS(o trace.Operation) action {
+	key, args := keyAndValues(o.Target)
+	if len(args) != 2 || o.Value != "" {
+		return action{}
+	}
+	a := action{family: values, verb: "cas", registers: []string{key}, expected: args[0], value: args[1]}
+	if o.Open() {
+		return a
+	}
+	switch strings.ToLower(o.Result) {
+	case "ok", "applied", "true":
+		a.answer = applied
+	case "not applied", "false":
+		a.answer = notApplied
+	case "notfound":
+		a.verb, a.answer, a.value = "get", done, notFound
+	}
+	return a
+}
+
+// keyAndValues splits arguments at spaces. A value may be in double quotes.
+func keyAndValues(target string) (key string, args []string) {
+	key, rest, _ := strings.Cut(strings.TrimSpace(target), " ")
+	for rest = strings.TrimSpace(rest); rest != ""; rest = strings.TrimSpace(rest) {
+		var value string
+		if quoted, err := strconv.QuotedPrefix(rest); err == nil && rest[0] == '"' {
+			value, _ = strconv.Unquote(quoted) // QuotedPrefix has validated it
+			rest = rest[len(quoted):]
+		} else if after, ok := strings.CutPrefix(rest, notFound); ok {
+			value, rest = notFound, after
+		} else {
+			value, rest, _ = strings.Cut(rest, " ")
+		}
+		args = append(args, value)
+	}
+	return key, args
+}
+
+type keyValue struct{ key, value string }
+
+// writtenValues returns every value that some operation tried to write.
+func writtenValues(all []action) map[keyValue]bool {
+	written := map[keyValue]bool{}
+	for _, a := range all {
+		if a.family == values && mayWrite(a) {
+			written[keyValue{a.registers[0], a.value}] = true
+		}
+	}
+	return written
+}
+
+// resolveValues decides whether words such as "null" and "timeout" are data: they are if the history writes them to the key.
+func resolveValues(history []trace.Operation, parsed []action) {
+	written := writtenValues(parsed)
+	resolve := func(key, value string) string {
+		switch whole := strings.TrimSuffix(value, ".0"); {
+		case written[keyValue{key, value}]:
+		case slices.Contains([]string{"NotFound", "null", "nil", "None"}, value):
+			return notFound
+		case whole == "" || strings.Trim(whole, "-0123456789") != "":
+		case written[keyValue{key, whole + ".0"}]: // some serializers write every number as a float
+			return whole + ".0"
+		default:
+			return whole
+		}
+		return value
+	}
+	for i := range parsed {
+		a := &parsed[i]
+		if a.family != values {
+			continue
+		}
+		key := a.registers[0]
+		a.value, a.expected = resolve(key, a.value), resolve(key, a.expected)
+		if a.verb == "get" && !history[i].Open() && endless(a.value) && written[keyValue{key, a.value}] {
+			a.answer = done
+		}
+	}
+}
+
+// registerState is what is known of a register. The zero value allows any content.
+type registerState struct {
+	known bool
+	value string
+	// excluded holds the values that failed compare-and-sets rule out while the value is unknown: quoted, sorted and one
+	// a line, because porcupine compares states with ==.
+	excluded string
+}
+
+func (s registerState) mayHold(value string) bool {
+	if s.known {
+		return s.value == value
+	}
+	return s.excluded == "" || !slices.Contains(strings.Split(s.excluded, "\n"), strconv.Quote(value))
+}
+
+func (s registerState) without(value string) (bool, registerState) {
+	if s.known {
+		return s.value != value, s
+	}
+	all := append(strings.Split(s.excluded, "\n"), strconv.Quote(value))
+	slices.Sort(all)
+	return true, registerState{excluded: strings.Join(slices.Compact(all), "\n")}
+}
+
+// stepValue applies an unanswered write whenever it can: the order in which it comes last covers the case that it was lost.
+func stepValue(s registerState, a *action) (bool, registerState) {
+	after := registerState{known: true, value: a.value}
+	switch {
+	case a.verb == anyWrite:
+		return true, registerState{}
+	case a.verb == "get":
+		return s.mayHold(a.value), after
+	case a.answer == notApplied:
+		return s.without(a.expected)
+	case (a.verb == "cas" || a.verb == "create") && !s.mayHold(a.expected):
+		return a.answer == unknown, s
+	}
+	return true, after
+}
+
+// anyCount is the state of a counter whose value is unknown.
+const anyCount int64 = -1
+
+// stepCounter is for counters that an unchecked operation may have reset, which climbs cannot express. It learns nothing
+// from a failed update of an unknown value, so only its "no" is exact; no more is needed there.
+func stepCounter(n int64, a *action) (bool, int64) {
+	switch {
+	case a.verb == anyWrite:
+		return true, anyCount
+	case a.answer == done:
+		return n == anyCount || n == a.number, a.number
+	case a.answer == applied:
+		return n == anyCount || n == a.number-1, a.number
+	case n == anyCount:
+		return true, n
+	case a.answer == notApplied:
+		return n != a.number-1, n
+	}
+	return true, n + 1
+}

@@ -1,0 +1,169 @@
+package check
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"tabletop/engine/trace"
+)
+
+// anyWrite is the verb of an action that stands in for an operation without a model: it leaves any value in its key.
+// A violation that remains with these in place holds whatever the operations really did.
+const anyWrite = "*"
+
+// maxAnyWrites bounds memory: an operation without arguments needs a stand-in for every key.
+const maxAnyWrites = 200_000
+
+// parseAll returns one action for each operation. It settles what parse cannot tell from one operation alone.
+func parseAll(history []trace.Operation) []action {
+	parsed := make([]action, len(history))
+	tables, keys := map[string]bool{}, map[string]bool{}
+	for i, o := range history {
+		a := parse(o)
+		parsed[i] = a
+		for _, r := range a.registers {
+			if a.family == names {
+				tables[r] = true
+			} else if a.family == values && !mayInsertRows(o) {
+				keys[r] = true
+			}
+		}
+	}
+	for i, o := range history {
+		a := &parsed[i]
+		first, _, _ := strings.Cut(o.Target, " ")
+		switch {
+		case mayInsertRows(o) && !keys[first] && (tables[first] || len(keys) == 0),
+			a.family == unchecked && isTableOperation(o) && len(keys) == 0:
+			*a = action{ignored: true}
+		case a.family != names || len(keys) == 0:
+		case a.verb == "delete" && keys[first]:
+			a.family, a.value = values, notFound
+			if a.answer == absent {
+				a.verb, a.answer = "get", done
+			}
+		case slices.ContainsFunc(arguments(o), func(word string) bool { return keys[word] }):
+			*a = action{} // the model of names would miss its effect on the register
+		}
+	}
+	resolveValues(history, parsed)
+	return parsed
+}
+
+// mayInsertRows reports whether a write has the form of Kudu's "write TABLE ROWS".
+func mayInsertRows(o trace.Operation) bool { return o.Verb == "write" && o.Value == "" }
+
+// isTableOperation knows the operations of Kudu and Cassandra clients that change neither a name nor a counter.
+func isTableOperation(o trace.Operation) bool {
+	switch o.Verb {
+	case "list", "alter", "created", "altered", "addcol", "scan", "locate", "add-master", "remove-master":
+		return true
+	case "CREATE":
+		return strings.HasPrefix(o.Target, "KEYSPACE ") || strings.HasPrefix(o.Target, "TABLE ")
+	}
+	return false
+}
+
+// arguments returns every word of an operation that may be a key, also from within "k=1" and "incr(k)".
+func arguments(o trace.Operation) []string {
+	words := strings.FieldsFunc(o.Op+" "+o.Value, func(r rune) bool {
+		return unicode.IsSpace(r) || strings.ContainsRune(`=,;()[]{}<>"'`, r)
+	})
+	words = append(words[min(1, len(words)):], strings.Fields(o.Target)...)
+	for _, word := range words {
+		words = append(words, strings.FieldsFunc(word, func(r rune) bool { return r == ':' })...)
+	}
+	slices.Sort(words)
+	return slices.Compact(words)
+}
+
+func (a action) unmodelled() bool { return a.family == unchecked && !a.ignored }
+
+// anyWrites returns the stand-ins for the operations without a model: one for each key that an operation names, or for
+// every key if it has no arguments. It returns false if they are too many.
+func anyWrites(history []trace.Operation, parsed []action) (all []action, ok bool) {
+	if !slices.ContainsFunc(parsed, action.unmodelled) {
+		return nil, true
+	}
+	var keys []string
+	families := map[string][]family{}
+	for _, a := range parsed {
+		for _, key := range a.registers {
+			if families[key] == nil {
+				keys = append(keys, key)
+			}
+			if !slices.Contains(families[key], a.family) {
+				families[key] = append(families[key], a.family)
+			}
+		}
+	}
+	clock := clockOf(history)
+	for i, o := range history {
+		if !parsed[i].unmodelled() {
+			continue
+		}
+		call, ret := clock(o)
+		if !hasAnswer(o) || o.Attempts > 1 {
+			ret = never
+		}
+		named := arguments(o)
+		if len(named) == 0 {
+			named = keys
+		}
+		for _, key := range named {
+			for _, f := range families[key] {
+				all = append(all, action{operation: i, family: f, verb: anyWrite, registers: []string{key}, call: call, ret: ret})
+			}
+		}
+		if len(all) > maxAnyWrites {
+			return nil, false
+		}
+	}
+	return all, true
+}
+
+func isAnyWrite(a action) bool { return a.verb == anyWrite }
+
+func hasAnswer(o trace.Operation) bool { return !o.Open() && !endless(o.Result) }
+
+// unreadAnswer reports whether a modelled operation in a client history got an answer that its model does not understand.
+func unreadAnswer(o trace.Operation, a action) bool {
+	if a.family == unchecked || a.answer != unknown || !o.Logged || o.Open() {
+		return false
+	}
+	if a.verb == "get" {
+		return o.Result != "TimedOut"
+	}
+	got := nameAnswer(trace.Operation{Result: o.Result, Logged: true})
+	return hasAnswer(o) && got != absent && got != present // a known error leaves the effect open, like any other error
+}
+
+// uncheckedAnswers marks the operations whose answers are not checked and might be wrong. An operation that shares no key
+// with another is not among them: some initial value explains whatever it was told.
+func uncheckedAnswers(history []trace.Operation, parsed []action) []bool {
+	marked := make([]bool, len(history))
+	for i, o := range history {
+		marked[i] = unreadAnswer(o, parsed[i])
+	}
+	if !slices.ContainsFunc(parsed, action.unmodelled) {
+		return marked
+	}
+	uses := map[string]int{}
+	for i, a := range parsed {
+		keys := a.registers
+		if a.family == unchecked {
+			keys = arguments(history[i])
+		}
+		for _, key := range keys {
+			uses[key]++
+		}
+	}
+	for i, o := range history {
+		if parsed[i].unmodelled() && hasAnswer(o) {
+			keys := arguments(o)
+			marked[i] = len(keys) == 0 || slices.ContainsFunc(keys, func(key string) bool { return uses[key] > 1 })
+		}
+	}
+	return marked
+}

@@ -1,0 +1,106 @@
+package check
+
+import (
+	"math"
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// checkedHistory is one history with the verdict on each of its partitions.
+type checkedHistory struct {
+	operations []trace.Operation
+	parsed     []action // by operation
+	decisive   []bool   // by operation: it is not checked, and stands in the way of a "yes"
+
+	passed, failed, gaveUp [][]action
+}
+
+// checkHistory stops at the first partition that fails, since one decides the verdict.
+func checkHistory(history []trace.Operation) checkedHistory {
+	h := checkedHistory{operations: history, parsed: parseAll(history)}
+	h.decisive = uncheckedAnswers(history, h.parsed)
+	parts := partitions(actionsOf(history, h.parsed))
+	if len(parts) == 0 {
+		for i, a := range h.parsed {
+			h.decisive[i] = h.decisive[i] || a.unmodelled()
+		}
+	}
+	for _, part := range parts {
+		ok := linearizable(part)
+		switch {
+		case ok != nil && !*ok:
+			h.failed = append(h.failed, part)
+			return h
+		case slices.ContainsFunc(part, isAnyWrite):
+			h.checkWithoutStandIns(part)
+		case ok == nil:
+			h.gaveUp = append(h.gaveUp, part)
+		default:
+			h.passed = append(h.passed, part)
+		}
+	}
+	return h
+}
+
+// checkWithoutStandIns keeps a partition from passing only because of what an unchecked operation might have written.
+func (h *checkedHistory) checkWithoutStandIns(part []action) {
+	rest := slices.DeleteFunc(slices.Clone(part), isAnyWrite)
+	if len(rest) == 0 {
+		return
+	}
+	if ok := linearizable(rest); ok != nil && *ok {
+		h.passed = append(h.passed, rest)
+		return
+	}
+	for _, a := range part {
+		if isAnyWrite(a) {
+			h.decisive[a.operation] = true
+		}
+	}
+}
+
+// checkHistories returns the verdict on all histories together, and the histories that it rests on.
+func checkHistories(histories [][]trace.Operation) (*bool, []checkedHistory) {
+	var all []checkedHistory
+	passed, undecided := false, false
+	for _, history := range histories {
+		h := checkHistory(history)
+		if len(h.failed) > 0 {
+			return new(false), []checkedHistory{h}
+		}
+		all = append(all, h)
+		passed = passed || len(h.passed) > 0
+		undecided = undecided || len(h.gaveUp) > 0 || slices.Contains(h.decisive, true)
+	}
+	if undecided || !passed {
+		return nil, all
+	}
+	return new(true), all
+}
+
+// passesFromEmpty reports whether a partition is known to be linearizable with all its keys absent at the start.
+func passesFromEmpty(part []action) bool {
+	var reads []action
+	seen := map[string]bool{}
+	for _, a := range part {
+		for _, key := range a.registers {
+			if seen[key] {
+				continue
+			}
+			seen[key] = true
+			at := math.MinInt64 + int64(len(seen))
+			read := action{operation: -1, family: a.family, verb: "get", registers: []string{key}, answer: done, value: notFound, call: at, ret: at}
+			if a.family == names {
+				read.verb, read.answer = "open", absent
+			}
+			reads = append(reads, read)
+		}
+	}
+	checker := search
+	if part[0].family == counters {
+		checker = climbs
+	}
+	ok := checker(append(reads, part...))
+	return ok != nil && *ok
+}
