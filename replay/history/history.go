@@ -49,6 +49,8 @@ type Operation struct {
 	Error  string
 	Line   int // from 1
 	Offset int64
+	// MissingField says that it is open only because its line lacks "ok" or "time".
+	MissingField bool
 }
 
 // Exact reports whether its stamps are finer than a millisecond.
@@ -63,6 +65,8 @@ type Mark struct {
 	Text   string
 	Line   int // from 1
 	Offset int64
+	// Incomplete says that it looks like an operation but lacks a field that one needs.
+	Incomplete bool
 }
 
 // Span returns when the first and the last of its lines were, false when none has a time.

@@ -212,6 +212,9 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte(`{"op":"client","client":"c","node":"m1","what":"key 1","begin":"2026-11-21T05:04:17.1Z","time":"2026-11-21T05:04:18Z","result":"read 7"}`))
 	f.Add([]byte(`{"kind":"op","op":"put","key":"a b","val":"v","start_ms":1,"t_ms":2.5,"ts":"2026-11-21T05:04:18Z","result":"","err":""}`))
 	f.Add([]byte("\xef\xbb\xbf{}\n\x00\n[]\n{\"kind\":1e999}"))
+	for _, c := range verdictCases() {
+		f.Add([]byte(sequence(c.lines)))
+	}
 	f.Fuzz(func(t *testing.T, b []byte) {
 		h := read(t, "h", string(b))
 		history.Score(b)
@@ -226,7 +229,7 @@ func FuzzRead(f *testing.F) {
 		}
 		_, _ = history.ReadMembers("m", b)
 		if len(h.Operations) > 0 && len(h.Operations) < 8 {
-			check.Check(traceOf(h))
+			requireConsistent(t, check.Check(traceOf(h)))
 		}
 	})
 }

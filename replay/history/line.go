@@ -128,6 +128,8 @@ func (l *reading) read(line []byte) {
 // marked keeps a line for the viewer: its kind and the first of its fields that says more.
 func (l *reading) marked() {
 	m := Mark{At: l.last, Node: l.loose("node"), Line: l.line, Offset: l.offset}
+	m.Incomplete = l.has("what") && l.has("begin") || l.loose("kind") == "op" ||
+		l.loose("op") == "client" && l.has("ok") && (l.has("what") || l.has("begin"))
 	for _, name := range []string{"time", "ts"} {
 		if l.has(name) {
 			m.At, m.Timed = l.stamp(name), true
@@ -178,54 +180,13 @@ func (l *reading) ours() {
 		l.fail("what is empty", "an operation as in open table-1")
 		return
 	}
-	o.Text = strings.Join(words, " ")
-	verb := words[0]
-	switch {
-	case verb == "put":
-		if o.Text = l.put(words); o.Text == "" {
-			return
-		}
-	default:
-		o.Text = strings.ReplaceAll(o.Text, " = ", "=") // which would begin a value
-	}
-	result, told := l.text("result"), l.text("error")
-	ok, there := l.flag("ok")
-	switch {
-	case there && !ok:
-		if told == "" {
-			told = result
-		}
-		result = definite(told)
-	case there:
-		if result == "" && verb != "get" {
-			result = "OK"
-		}
-	case told != "":
-		result = definite(told)
-	case !recognized(verb, result):
-		told, result = result, definite(result)
-	}
-	if o.Error = told; result != "" && o.Until >= 0 {
+	o.Text = l.operationText(words)
+	if result, answered := l.answer(words[0], &o); answered && o.Until >= 0 {
 		o.Result, o.Return = result, 0
+	} else if answered {
+		o.MissingField = true
 	}
 	l.keep(o)
-}
-
-// put returns the text of a put, whose value may stand in a field of its own.
-func (l *reading) put(words []string) string {
-	text := strings.Join(words, " ")
-	if len(words) > 1 && !strings.Contains(text, " = ") {
-		for _, name := range []string{"val", "value"} {
-			if l.has(name) {
-				return text + " = " + l.text(name)
-			}
-		}
-	}
-	if !strings.Contains(text, " = ") {
-		l.fail(sample([]byte(strconv.Quote(text))), "the value that is put, as in put k = v")
-		return ""
-	}
-	return text
 }
 
 // definite turns what a client was told into an answer, if it is one.
@@ -244,6 +205,8 @@ func recognized(verb, result string) bool {
 	switch verb {
 	case "create", "open", "rename", "delete":
 		return result == "OK" || result == "NotFound" || result == "AlreadyPresent"
+	case "cas":
+		return result == "applied" || result == "not applied"
 	case "key":
 		words := strings.Fields(result)
 		if len(words) < 2 {
@@ -268,10 +231,10 @@ func (l *reading) etcd() {
 	verb, key, result := l.text("op"), escape(l.text("key")), l.text("result")
 	serializable, _ := l.flag("serializable")
 	switch o.Text = verb + " " + key; verb {
-	case "put":
+	case "put", "write":
 		o.Text += " = " + l.text("val")
 		result = "OK"
-	case "get":
+	case "get", "read":
 		if serializable {
 			o.Text += " serializable"
 		}
@@ -287,6 +250,9 @@ func (l *reading) etcd() {
 	case "delete":
 		o.Text += " = " + absent
 		result = "OK"
+	}
+	if result == "" && verb != "get" && verb != "read" {
+		result = "OK" // an empty result would count as no answer
 	}
 	if o.Error == "" {
 		o.Result, o.Return = result, 0
