@@ -182,7 +182,7 @@ func (m *importing) finish() (*Import, error) {
 	for _, f := range m.findings(n.refs, judged.Findings) {
 		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.refs)
 	}
-	done.Report = m.report(done, judged.Linearizable)
+	done.Report = m.report(done, judged)
 	done.narrow(m.Options)
 	done.Report.Restamp(unyeared)
 	if len(m.cast.players) == 0 {

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/clock"
 	"tabletop/replay/history"
@@ -15,7 +16,7 @@ import (
 )
 
 // report tells of an import, without the bounds that were asked for.
-func (m *importing) report(done *Import, linearizable *bool) report.Report {
+func (m *importing) report(done *Import, judged check.Report) report.Report {
 	r := report.Report{Files: m.files(), Nodes: m.nodes(m.origin), Elections: m.elections(), Pauses: []report.Pause{}, Restarts: []report.Restart{},
 		Leaders:  m.toLastLines(report.Leaders(done.Trace, m.lastLine(done.Trace))),
 		Findings: m.findingReports(done), RawClocks: m.left, Events: len(done.Trace.Events), TraceHash: trace.Hash(done.Trace)}
@@ -61,7 +62,7 @@ func (m *importing) report(done *Import, linearizable *bool) report.Report {
 		r.Lines.Duplicates += l.repeated
 	}
 	if ops := m.operationReports(done); len(ops) > 0 {
-		r.Operations, r.Linearizable = ops, linearizable
+		r.Operations, r.Linearizable, r.Caveats = ops, judged.Linearizable, caveatReports(done, judged.Caveats)
 	}
 	return r
 }

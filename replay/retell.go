@@ -59,7 +59,7 @@ func (m *importing) retell(l *log) *Import {
 		done.refs = append(done.refs, ref{number, at})
 	}
 	m.cast = &cast{}
-	done.Report = m.retold(done, judged.Linearizable)
+	done.Report = m.retold(done, judged)
 	done.narrow(m.Options)
 	done.Report.Restamp(unyeared)
 	return done
@@ -104,9 +104,9 @@ func (l *log) holds(t *trace.Trace, r io.Reader) error {
 }
 
 // retold is the report of a trace.
-func (m *importing) retold(done *Import, linearizable *bool) report.Report {
+func (m *importing) retold(done *Import, judged check.Report) report.Report {
 	t := done.Trace
-	r := m.report(done, linearizable)
+	r := m.report(done, judged)
 	r.Pauses, r.Restarts, r.Ends, r.Elections = report.Pauses(t), report.Restarts(t), report.Ends(t, restartsWithin), report.Elections(t)
 	ids := []string{}
 	for _, n := range t.Nodes() {

@@ -58,7 +58,7 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 	inOrder(r.stops)
 	report := check.Check(t)
 	run := &Run{Scene: s, Variant: variant, Settings: []trace.Setting{}, Trace: t, Stops: r.stops, Expectations: r.expects,
-		Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings), Linearizable: report.Linearizable, Hash: hash}
+		Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings), Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: hash}
 	if len(r.ops) == 0 {
 		run.Linearizable = new(true) // nobody was told anything
 	}

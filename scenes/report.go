@@ -15,6 +15,7 @@ type Report struct {
 	Verdict      string            `json:"verdict"`
 	Outcome      check.Outcome     `json:"outcome"`
 	Linearizable *bool             `json:"linearizable"`
+	Caveats      []check.Caveat    `json:"caveats,omitempty"`
 	Operations   []OperationReport `json:"operations"`
 	Expectations []ExpectReport    `json:"expectations"`
 	Refused      []RefusalReport   `json:"refused"`
@@ -129,7 +130,7 @@ func (r *Run) Report() Report {
 		verdict = "as-documented"
 	}
 	report := Report{Scene: r.Scene.ID, Variant: r.Variant.ID, Seed: r.Seed, Settings: map[string]string{},
-		Verdict: verdict, Outcome: r.Outcome, Linearizable: r.Linearizable, Operations: Operations(r.Trace),
+		Verdict: verdict, Outcome: r.Outcome, Linearizable: r.Linearizable, Caveats: r.Caveats, Operations: Operations(r.Trace),
 		Expectations: []ExpectReport{}, Refused: []RefusalReport{}, Findings: Findings(r.Trace, r.Findings),
 		Questions: r.questions(), Events: len(r.Trace.Events), TraceHash: r.Hash, SimUS: r.Trace.End()}
 	for _, s := range r.Settings {

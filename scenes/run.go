@@ -34,7 +34,8 @@ type Run struct {
 	Refused      []Refusal
 	Findings     []check.Finding
 	Outcome      check.Outcome
-	Linearizable *bool // nil: the checker gave up
+	Linearizable *bool          // nil: unknown
+	Caveats      []check.Caveat // what Linearizable assumes, or why it is nil
 	AsDocumented bool
 	Hash         string
 }
@@ -417,7 +418,7 @@ func (r *runner) finish(seed uint64) *Run {
 	}
 	run := &Run{Scene: r.scene, Variant: r.variant, Seed: seed, Settings: r.settings, Trace: t, Stops: r.stops,
 		Expectations: r.expectations, Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings),
-		Linearizable: report.Linearizable, Hash: trace.Hash(t)}
+		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
 	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)
 	return run
 }

@@ -81,7 +81,7 @@ func (s *session) openTrace(f file) error {
 	run := &scenes.Run{
 		Scene:   &scenes.Scene{ID: h.Scene, Title: f.Name, System: h.System, Source: f.Name},
 		Variant: scenes.Variant{ID: h.Variant}, Seed: h.Seed, Settings: h.Settings, Trace: t,
-		Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings), Linearizable: report.Linearizable, Hash: trace.Hash(t),
+		Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings), Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t),
 	}
 	logged := slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Prov != trace.Simulated })
 	s.captures = nil

@@ -42,6 +42,7 @@ type lessonJSON struct {
 	Verdict      string                `json:"verdict"` // empty where nothing is expected of a trace
 	Outcome      check.Outcome         `json:"outcome"`
 	Linearizable *bool                 `json:"linearizable"`
+	Caveats      []string              `json:"caveats"`
 	Expectations []scenes.ExpectReport `json:"expectations"`
 	Operations   int                   `json:"operations"` // how many the state lists
 	Checkable    int                   `json:"checkable"`  // how many of them have a model that they can be checked by
@@ -124,7 +125,7 @@ func (s *session) lesson() lessonJSON {
 		Variant: run.Variant.ID, Seed: run.Seed, EndUs: s.end(), Terms: terms(run.Trace, s.model.Group),
 		Marks: s.marks(), Branch: b.id, BranchName: b.name, Verdict: report.Verdict, Outcome: report.Outcome,
 		Linearizable: report.Linearizable, Expectations: report.Expectations, Operations: len(report.Operations), Checkable: check.Checkable(run.Trace),
-		Units: s.units(), Acts: []actJSON{}, Stops: []stopJSON{}, Findings: []findingJSON{},
+		Caveats: s.caveats(), Units: s.units(), Acts: []actJSON{}, Stops: []stopJSON{}, Findings: []findingJSON{},
 		Variants: []variantJSON{}, Settings: []settingJSON{}, File: s.fileOf(), Trace: s.traced(),
 		LanesHeight: s.lanes.Height(), LanesText: strings.Join(s.lanes.Sentences(0), " "),
 	}

@@ -21,6 +21,7 @@ type logs struct {
 	Files        []report.File    `json:"files"` // of each its dialect and its nodes
 	Findings     []report.Finding `json:"findings"`
 	Linearizable *bool            `json:"linearizable"`
+	Caveats      []report.Caveat  `json:"caveats,omitempty"`
 	Hash         string           `json:"trace_hash"`
 	Marks        []historyMark    `json:"marks"`
 	// Illegal are the wrong answers by cluster, as events of its own part of the trace.

@@ -89,6 +89,7 @@ func summarizeReplay(w io.Writer, m *replay.Import, o replay.Options) {
 	writeFindings(w, r)
 	if len(r.Operations) > 0 {
 		say(w, "\n%s, linearizable: %s%s\n", trace.Counted(len(r.Operations), "client operation"), verdictWord(r.Linearizable), missingWords(r))
+		writeCaveats(w, r.Caveats)
 	}
 	say(w, "\n%s, trace %s\n", trace.Counted(r.Events, "event"), r.TraceHash)
 }

@@ -19,6 +19,7 @@ func summarize(w io.Writer, run *scenes.Run) {
 	}
 	say(w, "%s  %s\n%s, seed %d: %s, outcome %s, linearizable %s\n", run.Scene.ID, run.Scene.Title,
 		run.Variant.ID, run.Seed, verdict, run.Outcome, verdictWord(run.Linearizable))
+	writeCaveats(w, run.Caveats)
 	say(w, "\nStops\n")
 	for i, stop := range run.Stops {
 		at := run.Trace.TimeOf(stop.Event)
@@ -67,6 +68,7 @@ func summarizeTrace(w io.Writer, t *trace.Trace, report check.Report) {
 		say(w, " of scene %s, %s, seed %d", t.Header.Scene, t.Header.Variant, t.Header.Seed)
 	}
 	say(w, "\noutcome %s, linearizable %s\n", check.OutcomeOf(t, report.Findings), verdictWord(report.Linearizable))
+	writeCaveats(w, report.Caveats)
 	operations(w, t)
 	findings(w, report.Findings)
 	say(w, "\n%d events in %s, trace %s\n", len(t.Events), trace.Duration(t.End()), trace.Hash(t))
@@ -105,6 +107,13 @@ func findings(w io.Writer, list []check.Finding) {
 
 func seconds(at trace.Time) string { return fmt.Sprintf("%10.6f s", float64(at)/1e6) }
 
+// writeCaveats prints, below a verdict, what it assumes or why it is unknown.
+func writeCaveats[C fmt.Stringer](w io.Writer, caveats []C) {
+	for _, c := range caveats {
+		say(w, "  %s\n", c.String())
+	}
+}
+
 func verdictWord(ok *bool) string {
 	switch {
 	case ok == nil:
@@ -122,6 +131,7 @@ type traceJSON struct {
 	Seed         uint64                   `json:"seed"`
 	Outcome      check.Outcome            `json:"outcome"`
 	Linearizable *bool                    `json:"linearizable"`
+	Caveats      []check.Caveat           `json:"caveats,omitempty"`
 	Operations   []scenes.OperationReport `json:"operations"`
 	Findings     []scenes.FindingReport   `json:"findings"`
 	Events       int                      `json:"events"`
@@ -132,6 +142,6 @@ type traceJSON struct {
 func traceReport(t *trace.Trace, report check.Report) traceJSON {
 	h := t.Header
 	return traceJSON{Scene: h.Scene, Variant: h.Variant, Seed: h.Seed, Outcome: check.OutcomeOf(t, report.Findings),
-		Linearizable: report.Linearizable, Operations: scenes.Operations(t), Findings: scenes.Findings(t, report.Findings),
+		Linearizable: report.Linearizable, Caveats: report.Caveats, Operations: scenes.Operations(t), Findings: scenes.Findings(t, report.Findings),
 		Events: len(t.Events), TraceHash: trace.Hash(t), SimUs: t.End()}
 }

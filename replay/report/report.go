@@ -32,6 +32,7 @@ type Report struct {
 	Limits       []string    `json:"limits,omitempty"` // what was left out because there was too much of it
 	Operations   []Operation `json:"operations,omitempty"`
 	Linearizable *bool       `json:"linearizable"`
+	Caveats      []Caveat    `json:"caveats,omitempty"`
 	Events       int         `json:"events"`
 	TraceHash    string      `json:"trace_hash"`
 }

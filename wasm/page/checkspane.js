@@ -31,9 +31,8 @@ export class ChecksPane {
     // no client told what it was told
     const silent = lesson.recorded && !lesson.operations;
     const mute = !silent && lesson.operations > 0 && !lesson.checkable;
-    const legal = { true: "one order explains all answers", false: "no order explains the wrong answer", null: lesson.operations ? "the checker gave up" : "no client did anything" };
     const outcomes = { anomaly: "it contradicts what was acknowledged before", timeout: "an operation ended without a definite answer",
-      clean: "every answer was definite, and none contradicts an earlier one" };
+      clean: lesson.linearizable === null && lesson.operations ? "no contradiction was found among the answers that were checked" : "every answer was definite, and none contradicts an earlier one" };
     return [
       el("h2", {}, lesson.recorded ? "These logs" : lesson.trace ? "This trace" : lesson.branch === "main" ? "This run" : `Branch ${lesson.branch_name}`),
       el("div", { class: "verdict" },
@@ -43,8 +42,9 @@ export class ChecksPane {
         !lesson.recorded && el("span", { class: "muted small" }, `seed ${state.seed_text}`)),
       !silent && !mute && el("div", { class: lesson.linearizable === false ? "ribbon bad" : "ribbon", "aria-hidden": "true" }),
       el("p", { class: "small" }, silent ? "There is no client history, so what clients were told cannot be judged."
-        : mute ? "Nothing here can be checked: the checker has models for operations such as create, open, put, get and key, and for none of these."
-        : `Linearizability: ${legal[String(lesson.linearizable)]}.`),
+        : mute ? "Nothing here can be checked: the checker has models for operations such as create, open, read, write and cas, and for none of these."
+        : linearizability(lesson)),
+      ...caveats(lesson).map((text) => el("p", { class: "small" }, text)),
       el("p", { class: "small muted", id: "census-line" }),
     ];
   }
@@ -81,6 +81,18 @@ export class ChecksPane {
         el("td", {}, o.result || "open"),
         el("td", { class: "num" }, o.return_us == null ? "–" : duration(o.return_us - o.call_us)))))), this.asked.foot(all.length)];
   }
+}
+
+function linearizability(lesson) {
+  const words = { true: "one order explains all answers", false: "no order explains the wrong answer", null: lesson.operations ? "unknown" : "no client did anything" };
+  return `Linearizability: ${words[String(lesson.linearizable)]}.`;
+}
+
+const caveats = (lesson) => (lesson.operations ? lesson.caveats ?? [] : []).map((text) => `${text[0].toUpperCase()}${text.slice(1)}.`);
+
+// verdictLines returns the verdict on a client history together with its caveats, so that neither is shown alone.
+export function verdictLines(lesson) {
+  return lesson.operations ? [linearizability(lesson), ...caveats(lesson)] : [];
 }
 
 // place leads to an instant.

@@ -1,7 +1,7 @@
 // What logs tell, in short: how much was read, what stands out, who stood still or started anew, who led from when to when.
 // Every row leads to its place.
 
-import { kinds, place } from "./checkspane.js";
+import { kinds, place, verdictLines } from "./checkspane.js";
 import { el, svg, tag } from "./dom.js";
 import { ahead, duration, since, thousands, when } from "./format.js";
 
@@ -11,7 +11,8 @@ export function summary(app, lesson, report) {
   const nodes = new Map(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => [n.id, n]));
   return [el("h2", {}, lesson.variants.find((v) => v.id === lesson.variant).text), el("p", {}, ...extent(lesson, report, nodes)),
     el("p", { class: "small muted" }, `Opened at ${lesson.findings.some(matters) || report.accidents.some((a) => nodes.has(a.node)) ? "what stands out" : "the first sign of a node"}. Reset goes back to the beginning.`), ...doubts(report, nodes), ...clusters(app, lesson),
-    ...findings(app, lesson), ...accidents(app, lesson, report), ...reigns(app, lesson, report, nodes), ...cast(report, nodes), ...legend(report)];
+    ...findings(app, lesson), ...verdictLines(lesson).map((text) => el("p", { class: "small" }, text)),
+    ...accidents(app, lesson, report), ...reigns(app, lesson, report, nodes), ...cast(report, nodes), ...legend(report)];
 }
 
 // extent says how much there is: nodes, lines and from when to when.

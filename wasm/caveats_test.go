@@ -1,0 +1,31 @@
+package main
+
+import (
+	"bytes"
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+)
+
+func TestThePageGetsTheCaveats(t *testing.T) {
+	b := trace.NewBuilder(trace.Header{Producer: "test"})
+	client := b.AddNode(trace.Node{ID: "c", Kind: trace.Client})
+	call := b.EmitText(trace.Event{Kind: trace.Invoke, Node: client, Cause: trace.NoEvent}, "read k")
+	b.EmitText(trace.Event{At: 1, Kind: trace.Return, Node: client, Cause: call}, "7")
+	var text bytes.Buffer
+	require.NoError(t, trace.Write(&text, b.Trace()))
+
+	s := newSession()
+	require.NoError(t, s.openTrace(file{Name: "t.ndjson", Text: text.String()}))
+	require.Equal(t, []string{`assuming that the key or table existed before the history began: "read k" (event 0)`}, s.caveats())
+
+	var l logs
+	require.NoError(t, json.Unmarshal([]byte(`{"caveats":[{"text":"assuming","refs":[{"file":"h","line":3}]}]}`), &l))
+	number, err := s.receive(l, &text)
+	require.NoError(t, err)
+	require.NoError(t, s.openLogs(intent{Logs: &number}))
+	require.Equal(t, []string{"assuming (h:3)"}, s.caveats())
+}
