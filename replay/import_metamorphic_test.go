@@ -75,6 +75,10 @@ func essence(t testing.TB, m *replay.Import) string {
 	t.Helper()
 	r := m.Report
 	r.Files, r.Lines = nil, report.Lines{}
+	r.Caveats = slices.Clone(r.Caveats)
+	for i := range r.Caveats {
+		r.Caveats[i].Refs = nil
+	}
 	r.Findings = slices.DeleteFunc(slices.Clone(r.Findings), func(f report.Finding) bool {
 		return !f.Exact // rests on a line without a header, which takes its time from those beside it in its file
 	})

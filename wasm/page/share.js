@@ -1,6 +1,7 @@
 // What can be taken along: a link to an instant, its picture, the trace, what logs tell as text. The browser copies or saves it;
 // nothing is sent.
 
+import { verdictLines } from "./checkspane.js";
 import { el } from "./dom.js";
 import { since, when } from "./format.js";
 import { writeHash } from "./hash.js";
@@ -96,6 +97,6 @@ function account({ lesson, archive }) {
     ...lesson.findings.map((f) => ({ at: f.from_us, text: `${f.title}: ${f.text}`, refs: f.refs })),
   ].sort((a, b) => a.at - b.at);
   return [`${lesson.heading}: ${lesson.variants.find((v) => v.id === lesson.variant).text}. ${lesson.date}, times in UTC`,
-    ...[whose(report, here)].filter(Boolean),
+    ...[whose(report, here)].filter(Boolean), ...verdictLines(lesson),
     ...told.flatMap(({ at, text, refs = [] }) => [`${when(lesson, at)}  ${text}`, ...(refs.length ? [`    ${refs.slice(0, 3).join(", ")}${refs.length > 3 ? ` and ${refs.length - 3} more` : ""}`] : [])]), ""].join("\n");
 }
