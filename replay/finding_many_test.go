@@ -345,7 +345,7 @@ func TestTooManyFindings(t *testing.T) {
 			require.Len(t, r.Findings, 10_000)
 			require.True(t, slices.IsSortedFunc(r.Findings, func(a, b report.Finding) int { return strings.Compare(a.From, b.From) }))
 		case "pre-elections":
-			r := read(t, c.log(times), options()).Report
+			r := read(t, c.log(300), options()).Report
 			require.Equal(t, []string{"more than 100 lines support 1 finding: the rest are left out"}, r.Limits)
 			require.Contains(t, r.Findings[0].Text, "campaigned 300 times")
 		}
