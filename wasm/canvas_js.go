@@ -10,6 +10,7 @@ import (
 	"tabletop/assets"
 	"tabletop/render/draw"
 	"tabletop/render/raster"
+	"tabletop/wasm/internal/protocol"
 )
 
 // statFrames is over how many pictures the figures go.
@@ -57,7 +58,7 @@ func (c *canvas) run() error {
 func (c *canvas) paint() {
 	began := time.Now()
 	c.list.Reset()
-	c.page.session.draw(&c.list)
+	c.page.session.Draw(&c.list)
 	picture := c.painter.Render(&c.list, int(c.width), int(c.height), float32(c.ratio))
 	if c.pixels.IsUndefined() || c.pixels.Get("length").Int() != len(picture.Pix) {
 		c.pixels = js.Global().Get("Uint8ClampedArray").New(len(picture.Pix))
@@ -71,8 +72,8 @@ func (c *canvas) paint() {
 	}
 }
 
-func (c *canvas) stats() frameJSON {
-	out := frameJSON{Frames: c.frames, Backend: "raster"}
+func (c *canvas) stats() protocol.Frame {
+	out := protocol.Frame{Frames: c.frames, Backend: "raster"}
 	if n := len(c.took); n > 0 {
 		sorted := slices.Sorted(slices.Values(c.took))
 		out.DrawP50, out.DrawP95 = sorted[n/2], sorted[n*95/100]

@@ -15,6 +15,9 @@ import (
 	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/session"
+	"tabletop/wasm/internal/workerproto"
 )
 
 // picture is what paints the stage: the graphics card, or the processor where there is none.
@@ -27,12 +30,12 @@ type picture interface {
 	// one of them.
 	resize(width, height, ratio float64)
 	paintWith(p assets.Palette)
-	stats() frameJSON
+	stats() protocol.Frame
 }
 
 // page is the boundary to the browser: one object each way.
 type page struct {
-	session *session
+	session *session.Session
 	host    js.Value
 	picture picture
 	palette assets.Palette
@@ -41,7 +44,7 @@ type page struct {
 func main() {
 	debug.SetGCPercent(300) // a collection takes as long as a frame, and the page holds some ten megabytes
 	runtime.GC()            // the first takes as long as five others, for the browser has to compile it: better now than in front of logs
-	p := &page{session: newSession(), host: js.Global().Get("tabletopHost"), palette: assets.Dark()}
+	p := &page{session: session.New(), host: js.Global().Get("tabletopHost"), palette: assets.Dark()}
 	defer p.recover()
 	if p.host.Get("webgl").Bool() {
 		p.picture = newScreen(p)
@@ -68,14 +71,14 @@ func (p *page) object() js.Value {
 		go p.receive(args[0].String(), args[1], args[2])
 		return nil
 	}))
-	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.lesson()) }))
-	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.entries()) }))
-	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.count(now, censusSlice)) }))
+	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Lesson()) }))
+	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Entries()) }))
+	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Count(now, censusSlice)) }))
 	object.Set("hit", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return p.session.hit(float32(args[0].Float()), float32(args[1].Float()))
+		return p.session.Hit(float32(args[0].Float()), float32(args[1].Float()))
 	}))
 	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		node, at := p.session.lane(float32(args[0].Float()), float32(args[1].Float()))
+		node, at := p.session.Lane(float32(args[0].Float()), float32(args[1].Float()))
 		if node != "" {
 			return node
 		}
@@ -101,7 +104,7 @@ func given(kind string, b []byte) js.Value {
 // slides returns what is shown as pictures: their pixels, width and height.
 func (p *page) slides() js.Value {
 	var all []any
-	for _, slide := range p.session.slides(p.palette) {
+	for _, slide := range p.session.Slides(p.palette) {
 		all = append(all, []any{given("Uint8ClampedArray", slide.Pix), slide.Rect.Dx(), slide.Rect.Dy()})
 	}
 	return js.ValueOf(all)
@@ -110,7 +113,7 @@ func (p *page) slides() js.Value {
 // write calls back with the trace that is shown, as a file.
 func (p *page) write(answered js.Value) {
 	var text bytes.Buffer
-	if err := trace.Write(&unhurried{to: &text}, p.session.run().Trace); err != nil {
+	if err := trace.Write(&unhurried{to: &text}, p.session.Trace()); err != nil {
 		answered.Invoke(nil, err.Error())
 		return
 	}
@@ -134,8 +137,8 @@ func faces() []faceJSON {
 	return list
 }
 
-func (p *page) state() stateJSON {
-	state := p.session.state()
+func (p *page) state() protocol.State {
+	state := p.session.State()
 	state.Frame = p.picture.stats()
 	return state
 }
@@ -143,14 +146,14 @@ func (p *page) state() stateJSON {
 // receive reads what the worker made of logs and calls back with their number or an error.
 func (p *page) receive(report string, ndjson, answered js.Value) {
 	breathe() // the page has just read the worker's answer
-	var l logs
+	var l workerproto.Logs
 	if err := json.Unmarshal([]byte(report), &l); err != nil {
 		answered.Invoke(0, err.Error())
 		return
 	}
 	text := make([]byte, ndjson.Length())
 	js.CopyBytesToGo(text, ndjson)
-	n, err := p.session.receive(l, &unhurried{rest: text})
+	n, err := p.session.Receive(l, &unhurried{rest: text})
 	breathe()
 	runtime.GC() // of what reading left: else it comes in the middle of the first frame
 	breathe()
@@ -217,13 +220,13 @@ func (p *page) call(text string) (answer string) {
 	if p.arrange(text) {
 		return "{}"
 	}
-	err := p.session.ask([]byte(text))
+	err := p.session.Ask([]byte(text))
 	p.picture.wake()
 	if err != nil {
 		return encode(map[string]string{"error": err.Error()})
 	}
-	if p.session.notice != "" {
-		return encode(map[string]string{"notice": p.session.notice})
+	if p.session.Notice() != "" {
+		return encode(map[string]string{"notice": p.session.Notice()})
 	}
 	return "{}"
 }
@@ -247,8 +250,7 @@ func (p *page) arrange(text string) bool {
 	}
 	switch {
 	case x.Type == "size" && x.Width > 0 && x.Height > 0 && x.Ratio > 0:
-		p.session.resize(x.Stage.W, x.Stage.H)
-		p.session.area = draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H)
+		p.session.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
 		p.picture.resize(x.Width, x.Height, x.Ratio)
 	case x.Type == "theme":
 		if palette, known := assets.Theme(x.Theme); known {
@@ -264,7 +266,7 @@ func (p *page) arrange(text string) bool {
 
 // tick lets time pass, tells the page when the picture changed, and reports that.
 func (p *page) tick() bool {
-	if !p.session.tick(now()) {
+	if !p.session.Tick(now()) {
 		return false
 	}
 	p.host.Call("onChange")

@@ -6,6 +6,7 @@ import (
 	"tabletop/assets"
 	"tabletop/render/draw"
 	"tabletop/render/ebitengine"
+	"tabletop/wasm/internal/protocol"
 )
 
 // screen paints the stage with the graphics card.
@@ -39,14 +40,13 @@ func (s *screen) frame(l *draw.List, _, _ float32) bool {
 		return false
 	}
 	l.Reset()
-	s.page.session.draw(l)
+	s.page.session.Draw(l)
 	return true
 }
 
 // pace lets frames come by themselves only while something moves.
 func (s *screen) pace() {
-	player := s.page.session.player
-	moving := player != nil && player.Moving()
+	moving := s.page.session.Moving()
 	if moving != s.moving {
 		s.moving = moving
 		s.game.Playing(moving)
@@ -64,7 +64,7 @@ func (s *screen) resize(_, _, ratio float64) { s.ratio = float32(ratio) }
 
 func (s *screen) paintWith(p assets.Palette) { s.game.SetPalette(p) }
 
-func (s *screen) stats() frameJSON {
+func (s *screen) stats() protocol.Frame {
 	stats := s.game.Stats()
-	return frameJSON{DrawP50: stats.P50, DrawP95: stats.P95, Frames: stats.Frames, Backend: "ebitengine"}
+	return protocol.Frame{DrawP50: stats.P50, DrawP95: stats.P95, Frames: stats.Frames, Backend: "ebitengine"}
 }

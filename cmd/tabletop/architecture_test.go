@@ -56,9 +56,10 @@ func table() map[string]row {
 
 		"render/slide": {4, nil}, "render/export": {5, nil}, "replay/formats": {4, nil}, "engine/kudu": {4, nil}, "render/ebitengine": {4, []string{ebiten}},
 
-		"engine": {5, nil},
-		"scenes": {6, []string{txtar}},
-		"wasm":   {7, []string{ebiten}}, "wasm/worker": {7, nil},
+		"engine":                    {5, nil},
+		"scenes":                    {6, []string{txtar}},
+		"wasm/internal/workerproto": {3, nil}, "wasm/internal/protocol": {7, nil}, "wasm/internal/session": {9, nil},
+		"wasm": {10, []string{ebiten}}, "wasm/worker": {7, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {7, nil}, "cmd/tabletop/internal/logfs": {7, nil}, "cmd/tabletop/internal/hunt": {7, nil},
 		"cmd/tabletop/internal/site": {8, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {8, nil},

@@ -32,8 +32,7 @@ export class Archive {
     const desk = (this.reading = new Desk());
     try {
       const { answer, trace } = await desk.ask(wish.request, wish.files, progress);
-      const { report: { files, findings, linearizable, trace_hash }, marks, illegal } = answer;
-      const logs = { name: wish.name, files: files.map(({ dialect, nodes }) => ({ dialect, nodes })), findings, linearizable, caveats: answer.report.caveats, trace_hash, marks, illegal };
+      const logs = { ...answer.logs, name: wish.name };
       const number = await new Promise((resolve, reject) => {
         this.go.receive(JSON.stringify(logs), trace, (n, error) => (error ? reject(new Error(`${wish.name}: ${error}`)) : resolve(n)));
       });

@@ -20,61 +20,15 @@ import (
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/scenes/recorded"
+	"tabletop/wasm/internal/workerproto"
 )
-
-// request is what the page asks for.
-type request struct {
-	Type    string `json:"type"`
-	Scene   string `json:"scene"`
-	Year    int    `json:"year"`
-	Raw     bool   `json:"raw_clocks"`
-	AtUS    int64  `json:"at_us"` // since the origin of the trace shown
-	Before  int    `json:"before"`
-	After   int    `json:"after"`
-	Match   string `json:"match"`
-	Node    string `json:"node"`
-	Cluster int    `json:"cluster"`
-}
-
-// imported is the answer to an open, beside the trace: what the import reports.
-type imported struct {
-	Report reported   `json:"report"`
-	Marks  []markJSON `json:"marks"`
-	// Illegal are the wrong answers, as Import.Illegal returns them.
-	Illegal map[int][]trace.EventID `json:"illegal"`
-}
-
-// reported is the report, and in words what the terminal tells as well.
-type reported struct {
-	report.Report
-	Accidents []report.Accident `json:"accidents"`
-	Places    map[string]string `json:"places"`
-}
-
-// markJSON is a line of a client history that is no operation.
-type markJSON struct {
-	AtUS int64  `json:"at_us"` // since the origin of the trace
-	Node string `json:"node"`
-	Text string `json:"text"`
-}
-
-// lineJSON is a log line.
-type lineJSON struct {
-	File string `json:"file"`
-	Line int    `json:"line"`
-	AtUS int64  `json:"at_us"` // since the origin asked for
-	Node string `json:"node"`
-	Text string `json:"text"`
-	// Copies are its other places, in files of the same node.
-	Copies []report.Ref `json:"copies,omitempty"`
-}
 
 // desk answers the page.
 type desk struct {
 	made *replay.Import
 }
 
-func (d *desk) options(x request, progress func(done, all int64)) replay.Options {
+func (d *desk) options(x workerproto.Request, progress func(done, all int64)) replay.Options {
 	o := formats.All()
 	o.Year, o.RawClocks, o.Progress = x.Year, x.Raw, progress
 	return o
@@ -83,7 +37,7 @@ func (d *desk) options(x request, progress func(done, all int64)) replay.Options
 // answer does what is asked and returns it as JSON, and the NDJSON form of the trace where one was made; what cannot be
 // done is an object with the field error.
 func (d *desk) answer(text string, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
-	var x request
+	var x workerproto.Request
 	if err := json.Unmarshal([]byte(text), &x); err != nil {
 		return failed(err), nil
 	}
@@ -104,7 +58,7 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 	return failed(fmt.Errorf("worker: unknown request %q: recorded, open or lines is expected", x.Type)), nil
 }
 
-func (d *desk) open(x request, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
+func (d *desk) open(x workerproto.Request, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
 	made, err := replay.Read(files, d.options(x, progress))
 	if err != nil {
 		var why []string
@@ -120,22 +74,27 @@ func (d *desk) open(x request, files []source.File, progress func(done, all int6
 	if err := trace.Write(&b, made.Trace); err != nil {
 		return failed(err), nil
 	}
-	marks := []markJSON{}
+	marks := []workerproto.Mark{}
 	for _, k := range made.Marks() {
-		marks = append(marks, markJSON{k.At - made.Origin, k.Node, k.Text})
+		marks = append(marks, workerproto.Mark{AtUs: trace.Time(k.At - made.Origin), Node: k.Node, Text: k.Text})
 	}
-	return encode(imported{reported{made.Report, made.Report.Accidents(), made.Report.Places()}, marks, made.Illegal()}), b.Bytes()
+	r := made.Report
+	logs := workerproto.Logs{Findings: r.Findings, Linearizable: r.Linearizable, Caveats: r.Caveats, Hash: r.TraceHash, Marks: marks, Illegal: made.Illegal()}
+	for _, f := range r.Files {
+		logs.Files = append(logs.Files, report.File{Dialect: f.Dialect, Nodes: f.Nodes})
+	}
+	return encode(workerproto.Imported{Report: workerproto.Report{Report: r, Accidents: r.Accidents(), Places: r.Places()}, Logs: logs}), b.Bytes()
 }
 
-func (d *desk) lines(x request) string {
-	lines := []lineJSON{}
+func (d *desk) lines(x workerproto.Request) string {
+	lines := []workerproto.Line{}
 	if d.made == nil {
 		return encode(lines)
 	}
 	origin := d.made.Origin + int64(d.made.Trace.Begins()[x.Cluster])
 	for _, l := range d.made.Lines(replay.Around{At: origin + x.AtUS, Before: min(x.Before, 200), After: min(x.After, 200),
 		Match: x.Match, Node: x.Node, Cluster: x.Cluster}) {
-		lines = append(lines, lineJSON{l.File, l.Number, l.At - origin, l.Node, l.Text, l.Copies})
+		lines = append(lines, workerproto.Line{File: l.File, Line: l.Number, AtUS: l.At - origin, Node: l.Node, Text: l.Text, Copies: l.Copies})
 	}
 	return encode(lines)
 }

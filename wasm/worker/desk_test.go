@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/source"
+	"tabletop/wasm/internal/workerproto"
 )
 
 func ask(t *testing.T, d *desk, text string, files []source.File, answer any) {
@@ -20,7 +21,7 @@ func ask(t *testing.T, d *desk, text string, files []source.File, answer any) {
 
 func TestARecordedSceneAndItsLines(t *testing.T) {
 	d := &desk{}
-	var a imported
+	var a workerproto.Imported
 	text, ndjson := d.answer(`{"type":"recorded","scene":"kudu-3266-log"}`, nil, func(int64, int64) {})
 	require.NoError(t, json.Unmarshal([]byte(text), &a), text)
 	read, err := trace.Read(bytes.NewReader(ndjson))
@@ -28,7 +29,7 @@ func TestARecordedSceneAndItsLines(t *testing.T) {
 	require.Equal(t, a.Report.TraceHash, trace.Hash(read))
 	require.False(t, read.Header.Origin.YearKnown)
 
-	var lines []lineJSON
+	var lines []workerproto.Line
 	ask(t, d, `{"type":"lines","at_us":0,"before":2,"after":3,"cluster":1}`, nil, &lines)
 	require.NotEmpty(t, lines)
 	require.LessOrEqual(t, len(lines), 5)

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"errors"
@@ -13,6 +13,7 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 // beside is a run of another variant that is shown next to the current one: with the same seed, settings and commands, at the
@@ -25,16 +26,8 @@ type beside struct {
 	drawn
 }
 
-// besideJSON is what the page tells of it.
-type besideJSON struct {
-	Variant   string     `json:"variant"`
-	Caption   string     `json:"caption"`
-	PartedUs  trace.Time `json:"parted_us"` // when the first event happened that is not the same in both
-	TraceHash string     `json:"trace_hash"`
-}
-
 // compare shows another variant beside the run, or with none the run alone.
-func (s *session) compare(x intent) error {
+func (s *Session) compare(x protocol.Intent) error {
 	if x.Variant != "" {
 		if s.finished() != nil {
 			return errors.New("beside: this is a recording: only simulated runs can be compared")
@@ -52,7 +45,7 @@ func (s *session) compare(x intent) error {
 }
 
 // accompany runs what is to be shown beside the current run, unless it has.
-func (s *session) accompany() error {
+func (s *Session) accompany() error {
 	if s.other == "" || s.beside != nil {
 		return nil
 	}
@@ -80,7 +73,7 @@ func (s *session) accompany() error {
 func headed(run *scenes.Run) string { return strings.TrimSuffix(run.Variant.Text, ".") }
 
 // keepPace has the player halt where either run has a stop, and go on to the end of the longer one.
-func (s *session) keepPace() {
+func (s *Session) keepPace() {
 	if b := s.beside; b != nil {
 		s.player.Accompany(halts(s.run(), b.run), b.run.Trace.End())
 	} else {
@@ -105,7 +98,7 @@ func halts(own, other *scenes.Run) []trace.Time {
 }
 
 // end is when the longer of what is shown ends.
-func (s *session) end() trace.Time {
+func (s *Session) end() trace.Time {
 	end := s.run().Trace.End()
 	if s.beside != nil {
 		end = max(end, s.beside.run.Trace.End())
@@ -115,7 +108,7 @@ func (s *session) end() trace.Time {
 
 // alike runs the other variant with the commands of the current branch, each where it was given. Behind the first difference
 // its event has another number, and the instant counts.
-func (s *session) alike() (*scenes.Run, error) {
+func (s *Session) alike() (*scenes.Run, error) {
 	o, own := s.options, s.run().Trace
 	o.Variant, o.Acts = s.other, nil
 	run, err := s.scene.Run(o)
@@ -133,7 +126,7 @@ func (s *session) alike() (*scenes.Run, error) {
 }
 
 // follow brings the other run to where the current one is.
-func (b *beside) follow(s *session) {
+func (b *beside) follow(s *Session) {
 	b.player.Follow(s.player, b.parted)
 	m := &b.model
 	m.Cursor, m.At, m.Flights = b.player.Cursor(), s.player.At(), b.player.Flights()
@@ -155,8 +148,8 @@ func over(m *view.Model, run *scenes.Run) {
 	}
 }
 
-func (b *beside) state() *besideJSON {
-	out := besideJSON{Variant: b.run.Variant.ID, Caption: b.run.Variant.Text, PartedUs: b.run.Trace.TimeOf(b.parted),
+func (b *beside) state() *protocol.Beside {
+	out := protocol.Beside{Variant: b.run.Variant.ID, Caption: b.run.Variant.Text, PartedUs: b.run.Trace.TimeOf(b.parted),
 		TraceHash: b.run.Hash}
 	if n := b.player.StopNumber(); n > 0 {
 		out.Caption = told(b.run.Stops[n-1])
@@ -165,7 +158,7 @@ func (b *beside) state() *besideJSON {
 }
 
 // middle is where the second of two runs begins, 0 for one alone.
-func (s *session) middle() float32 {
+func (s *Session) middle() float32 {
 	if s.beside == nil {
 		return 0
 	}
@@ -173,7 +166,7 @@ func (s *session) middle() float32 {
 }
 
 // half is where the lanes of one run lie on the canvas.
-func (s *session) half() draw.Rect {
+func (s *Session) half() draw.Rect {
 	area := s.area
 	if middle := s.middle(); middle > 0 {
 		area.Max.X = middle
@@ -182,7 +175,7 @@ func (s *session) half() draw.Rect {
 }
 
 // folded returns a place of the other half as that of the first.
-func (s *session) folded(x float32) float32 {
+func (s *Session) folded(x float32) float32 {
 	if middle := s.middle(); middle > 0 && x >= middle {
 		return x - middle
 	}

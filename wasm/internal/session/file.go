@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"cmp"
@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 // entry is a scene that can be opened.
@@ -28,7 +29,7 @@ func isTrace(text string) bool {
 const unnamed = "a file without a name"
 
 // offer adds the scene files that the server was given; none takes the place of another scene.
-func (s *session) offer(x intent) error {
+func (s *Session) offer(x protocol.Intent) error {
 	for _, f := range x.Files {
 		sc, err := scenes.Parse(f.Name, []byte(f.Text))
 		if err != nil {
@@ -45,7 +46,7 @@ func (s *session) offer(x intent) error {
 
 // openFiles opens files that a person gave; the last one is shown. A scene with a known id takes its place, so that a
 // file can be changed and opened again; the list of scenes says that it is from a file.
-func (s *session) openFiles(x intent) error {
+func (s *Session) openFiles(x protocol.Intent) error {
 	for _, f := range x.Files {
 		f.Name = cmp.Or(f.Name, unnamed)
 		if isTrace(f.Text) {
@@ -72,7 +73,7 @@ func (s *session) openFiles(x intent) error {
 }
 
 // openTrace shows a trace that was written earlier. It is finished: nothing in it can be changed.
-func (s *session) openTrace(f file) error {
+func (s *Session) openTrace(f protocol.File) error {
 	t, err := trace.Read(strings.NewReader(f.Text))
 	if err != nil {
 		return fmt.Errorf("%s: %w", f.Name, err)
@@ -90,10 +91,10 @@ func (s *session) openTrace(f file) error {
 }
 
 // traced reports whether a trace from a file is shown, and not a run of a scene.
-func (s *session) traced() bool { return s.file != "" }
+func (s *Session) traced() bool { return s.file != "" }
 
 // finished refuses what only a run of a scene can do.
-func (s *session) finished() error {
+func (s *Session) finished() error {
 	if s.scene != nil && s.scene.Kind == scenes.Recorded {
 		return fmt.Errorf("%s is recorded: it takes no commands", s.scene.ID)
 	}
@@ -107,7 +108,7 @@ func (s *session) finished() error {
 }
 
 // fileOf returns the file that what is shown was opened from, empty if there was none.
-func (s *session) fileOf() string {
+func (s *Session) fileOf() string {
 	if s.traced() {
 		return s.file
 	}

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"bytes"
@@ -7,8 +7,12 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"reflect"
 	"slices"
 	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/wasm/internal/protocol"
 )
 
 // maxSafe is the largest whole number that a script can hold exactly.
@@ -60,7 +64,7 @@ func records(v any, fields map[string]func(any) bool) bool {
 	return ok
 }
 
-// shapes is the table of what the fields of an intent must look like.
+// shapes says what the fields of an intent must look like, by their declared types.
 func shapes() map[string]shape {
 	text, number := shape{"text", isText}, shape{"a whole number", whole}
 	flag, choice := shape{"true or false", isBool}, shape{"text or a number", scalar}
@@ -70,39 +74,54 @@ func shapes() map[string]shape {
 		return len(list) > 0 && records(v, map[string]func(any) bool{"name": isText, "text": isText})
 	}
 	acts := func(v any) bool { return records(v, map[string]func(any) bool{"after": whole, "text": isText}) }
-	return map[string]shape{
-		"scene": text, "variant": text, "beside": text, "seed": choice, "key": text, "value": choice, "text": text, "node": text, "id": choice,
-		"unit": text, "file": text, "settings": {"an object of keys and values", scalars},
-		"files": {"a list of one or more {name, bytes}", files}, "acts": {"a list of {after, text}", acts},
-		"at_us": number, "step": number, "event": number, "logs": number, "slider": amount, "speed": amount,
-		"factor": amount, "by": amount,
-		"reduced": flag, "on": flag, "animate": flag,
+	all := map[string]shape{}
+	for field := range reflect.TypeFor[protocol.Intent]().Fields() {
+		name := field.Tag.Get("json")
+		switch reflect.Zero(field.Type).Interface().(type) {
+		case string:
+			all[name] = text
+		case bool:
+			all[name] = flag
+		case *int, *trace.Time:
+			all[name] = number
+		case *float64:
+			all[name] = amount
+		case nil:
+			all[name] = choice
+		case map[string]any:
+			all[name] = shape{"an object of keys and values", scalars}
+		case []protocol.File:
+			all[name] = shape{"a list of one or more {name, bytes}", files}
+		case []protocol.Act:
+			all[name] = shape{"a list of {after, text}", acts}
+		}
 	}
+	return all
 }
 
 // parseIntent reads what the page or a script asks for. Its errors are sentences for whoever wrote the script.
-func parseIntent(source []byte) (intent, error) {
+func parseIntent(source []byte) (protocol.Intent, error) {
 	var fields map[string]any
 	err := json.Unmarshal(source, &fields)
 	name, named := fields["type"].(string)
 	if err != nil || !named {
-		return intent{}, fmt.Errorf("do: a type is expected: one of %s", strings.Join(typeNames(), ", "))
+		return protocol.Intent{}, fmt.Errorf("do: a type is expected: one of %s", strings.Join(typeNames(), ", "))
 	}
 	if !slices.Contains(typeNames(), name) {
-		return intent{}, unknownType(name)
+		return protocol.Intent{}, unknownType(name)
 	}
 	all := shapes()
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
 		want, known := all[key]
 		if known && fields[key] != nil && !want.fits(fields[key]) {
-			return intent{}, fmt.Errorf("%s: %s: %s is expected", name, key, want.words)
+			return protocol.Intent{}, fmt.Errorf("%s: %s: %s is expected", name, key, want.words)
 		}
 	}
-	var x intent
+	var x protocol.Intent
 	read := json.NewDecoder(bytes.NewReader(source))
 	read.UseNumber() // a seed keeps all its digits until it is judged
 	if err := read.Decode(&x); err != nil {
-		return intent{}, errors.New(name + ": a field has an unexpected form")
+		return protocol.Intent{}, errors.New(name + ": a field has an unexpected form")
 	}
 	return x, nil
 }

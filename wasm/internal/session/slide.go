@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"image"
@@ -9,11 +9,11 @@ import (
 	"tabletop/scenes"
 )
 
-// slides returns what is shown as pictures for somebody who does not have the page: the stage, what is said there, and what it is
+// Slides returns what is shown as pictures for somebody who does not have the page: the stage, what is said there, and what it is
 // from. Two runs that are compared are two pictures.
-func (s *session) slides(p assets.Palette) []*image.RGBA {
-	state, event := s.state(), s.player.Cursor().Event()
-	title := s.lesson().Heading
+func (s *Session) Slides(p assets.Palette) []*image.RGBA {
+	state, event := s.State(), s.player.Cursor().Event()
+	title := s.Lesson().Heading
 	if !s.traced() {
 		title = s.run().Heading()
 	} else if len(s.scene.Variants) > 1 {

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"bytes"
@@ -11,6 +11,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 // bare is a scene without settings and notes.
@@ -53,18 +54,18 @@ func requireLists(t *testing.T, v reflect.Value, path string) {
 	}
 }
 
-func requireShown(t *testing.T, s *session) {
+func requireShown(t *testing.T, s *Session) {
 	t.Helper()
-	requireLists(t, reflect.ValueOf(s.lesson()), "lesson")
-	requireLists(t, reflect.ValueOf(s.state()), "state")
-	requireLists(t, reflect.ValueOf(s.entries()), "entries")
+	requireLists(t, reflect.ValueOf(s.Lesson()), "lesson")
+	requireLists(t, reflect.ValueOf(s.State()), "state")
+	requireLists(t, reflect.ValueOf(s.Entries()), "entries")
 }
 
 func TestListsAreNeverNull(t *testing.T) {
-	s := newSession()
-	requireLists(t, reflect.ValueOf(s.state()), "state")
+	s := New()
+	requireLists(t, reflect.ValueOf(s.State()), "state")
 	for _, e := range s.catalogue {
-		x := intent{Type: "open", Scene: e.ID}
+		x := protocol.Intent{Type: "open", Scene: e.ID}
 		if e.Kind == scenes.Recorded {
 			require.ErrorContains(t, s.perform(x), "not read yet")
 			x.Logs = read(t, s, e.ID)
@@ -72,27 +73,27 @@ func TestListsAreNeverNull(t *testing.T) {
 		require.NoError(t, s.perform(x))
 		requireShown(t, s)
 	}
-	require.NoError(t, s.perform(intent{Type: "open", Files: []file{{Name: "bare.scene", Text: bare}}}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "bare.scene", Text: bare}}}))
 	requireShown(t, s)
-	require.NoError(t, s.perform(intent{Type: "step"}))
-	assert.Equal(t, 1, s.state().Step)
+	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	assert.Equal(t, 1, s.State().Step)
 }
 
 // traceOf returns the file form of the run shown.
-func traceOf(t *testing.T, s *session) file {
+func traceOf(t *testing.T, s *Session) protocol.File {
 	t.Helper()
 	var text bytes.Buffer
 	require.NoError(t, trace.Write(&text, s.run().Trace))
-	return file{Name: "mine.ndjson", Text: text.String()}
+	return protocol.File{Name: "mine.ndjson", Text: text.String()}
 }
 
 func TestTraceFile(t *testing.T) {
 	s := opened(t)
-	want, findings := s.state(), len(s.run().Findings)
+	want, findings := s.State(), len(s.run().Findings)
 	f := traceOf(t, s)
-	require.NoError(t, s.perform(intent{Type: "open", Files: []file{f}}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{f}}))
 	requireShown(t, s)
-	got := s.state()
+	got := s.State()
 	assert.Equal(t, "simulation", got.Source)
 	assert.Equal(t, want.TraceHash, got.TraceHash)
 	assert.Equal(t, got.Events, got.Steps)
@@ -100,25 +101,25 @@ func TestTraceFile(t *testing.T) {
 	assert.True(t, got.Trace)
 	assert.Equal(t, want.SeedText, got.SeedText)
 	assert.Equal(t, "mine.ndjson", got.File)
-	assert.NotEmpty(t, s.lesson().Findings)
+	assert.NotEmpty(t, s.Lesson().Findings)
 	assert.LessOrEqual(t, len(s.run().Findings), findings)
 	for n := range got.Events {
-		require.NoError(t, s.perform(intent{Type: "step"}))
-		require.Equal(t, n+1, s.state().Step)
-		require.NotEmpty(t, s.state().Caption)
+		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+		require.Equal(t, n+1, s.State().Step)
+		require.NotEmpty(t, s.State().Caption)
 	}
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(7)}))
-	assert.Equal(t, 7, s.state().Event)
-	for _, x := range []intent{{Type: "command", Text: "pause A"}, {Type: "set", Key: "machine", Value: "idle"},
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(7)}))
+	assert.Equal(t, 7, s.State().Event)
+	for _, x := range []protocol.Intent{{Type: "command", Text: "pause A"}, {Type: "set", Key: "machine", Value: "idle"},
 		{Type: "seed", Seed: "2"}, {Type: "variant", Variant: "default"}, {Type: "undo"},
-		{Type: "open", Files: []file{f}, Acts: []actJSON{{After: 1, Text: "pause A"}}}} {
+		{Type: "open", Files: []protocol.File{f}, Acts: []protocol.Act{{After: 1, Text: "pause A"}}}} {
 		require.Error(t, s.perform(x), "%+v", x)
 	}
-	assert.Equal(t, 7, s.state().Event)
-	require.NoError(t, s.perform(intent{Type: "open", File: "mine.ndjson"}), "it is still there")
-	require.NoError(t, s.perform(intent{Type: "open"}))
-	assert.Equal(t, want.TraceHash, s.state().TraceHash)
-	assert.False(t, s.state().Trace)
+	assert.Equal(t, 7, s.State().Event)
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", File: "mine.ndjson"}), "it is still there")
+	require.NoError(t, s.perform(protocol.Intent{Type: "open"}))
+	assert.Equal(t, want.TraceHash, s.State().TraceHash)
+	assert.False(t, s.State().Trace)
 }
 
 func TestForeignTrace(t *testing.T) {
@@ -127,53 +128,53 @@ func TestForeignTrace(t *testing.T) {
 	b.Emit(trace.Event{Kind: trace.Start, Node: a, Cause: trace.NoEvent, Prov: trace.Logged})
 	var text bytes.Buffer
 	require.NoError(t, trace.Write(&text, b.Trace()))
-	s := newSession()
-	require.NoError(t, s.perform(intent{Type: "open", Files: []file{{Name: "empty.ndjson", Text: text.String()}}}))
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "empty.ndjson", Text: text.String()}}}))
 	requireShown(t, s)
-	assert.Equal(t, "18446744073709551615", s.state().SeedText)
-	assert.Equal(t, "log", s.state().Source, "its event was logged")
+	assert.Equal(t, "18446744073709551615", s.State().SeedText)
+	assert.Equal(t, "log", s.State().Source, "its event was logged")
 	for _, name := range []string{"step", "back", "play", "stop", "reset"} {
-		require.NoError(t, s.perform(intent{Type: name}))
+		require.NoError(t, s.perform(protocol.Intent{Type: name}))
 	}
-	require.GreaterOrEqual(t, len(s.lesson().Axis), 2, "a scale has two ends")
+	require.GreaterOrEqual(t, len(s.Lesson().Axis), 2, "a scale has two ends")
 }
 
 // TestOfferedScenes: what the server was given replaces nothing.
 func TestOfferedScenes(t *testing.T) {
-	builtIn, err := os.ReadFile("../scenes/kudu-3266.scene")
+	builtIn, err := os.ReadFile("../../../scenes/kudu-3266.scene")
 	require.NoError(t, err)
 	s := opened(t)
 	known := len(s.catalogue)
 	for name, text := range map[string]string{"known id": string(builtIn), "broken": "nonsense",
 		"no id": "-- scene --\ntitle x\n" + bare[len("-- scene --\nid      bare\ntitle   Two words\n"):]} {
-		require.Error(t, s.perform(intent{Type: "offer", Files: []file{{Name: "a.scene", Text: text}}}), name)
+		require.Error(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: text}}}), name)
 	}
 	require.Len(t, s.catalogue, known)
-	require.NoError(t, s.perform(intent{Type: "offer", Files: []file{{Name: "a.scene", Text: bare}}}))
-	require.Error(t, s.perform(intent{Type: "offer", Files: []file{{Name: "b.scene", Text: bare}}}))
-	require.NoError(t, s.perform(intent{Type: "open", Scene: "bare"}))
-	assert.Empty(t, s.state().File, "the server has it after a reload, too")
+	require.NoError(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: bare}}}))
+	require.Error(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "b.scene", Text: bare}}}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "bare"}))
+	assert.Empty(t, s.State().File, "the server has it after a reload, too")
 }
 
 // TestReloadLosesFiles: an address can name a file, but not hold it.
 func TestReloadLosesFiles(t *testing.T) {
-	s := newSession()
-	require.NoError(t, s.perform(intent{Type: "open", Files: []file{{Name: "bare.scene", Text: bare}}}))
-	require.NoError(t, s.perform(intent{Type: "open", Scene: "bare", File: "bare.scene"}), "in the same visit it is there")
-	again := newSession()
-	err := again.perform(intent{Type: "open", Scene: "bare", File: "bare.scene"})
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "bare.scene", Text: bare}}}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "bare", File: "bare.scene"}), "in the same visit it is there")
+	again := New()
+	err := again.perform(protocol.Intent{Type: "open", Scene: "bare", File: "bare.scene"})
 	require.EqualError(t, err, "the page keeps no files when it is reloaded: open bare.scene again")
 }
 
 // TestActsBeforeTheFirstEvent: a command may be given at the very start.
 func TestActsBeforeTheFirstEvent(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(intent{Type: "command", Text: "pause C"}))
-	acts := s.lesson().Acts
+	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause C"}))
+	acts := s.Lesson().Acts
 	require.Zero(t, acts[0].After)
-	again := newSession()
-	require.NoError(t, again.perform(intent{Type: "open", Acts: acts}))
-	assert.Equal(t, s.state().TraceHash, again.state().TraceHash)
+	again := New()
+	require.NoError(t, again.perform(protocol.Intent{Type: "open", Acts: acts}))
+	assert.Equal(t, s.State().TraceHash, again.State().TraceHash)
 }
 
 func TestTraceWithoutEvents(t *testing.T) {
@@ -181,11 +182,11 @@ func TestTraceWithoutEvents(t *testing.T) {
 	b.AddNode(trace.Node{ID: "A", Name: "A", Kind: trace.Master})
 	var text bytes.Buffer
 	require.NoError(t, trace.Write(&text, b.Trace()))
-	s := newSession()
-	require.NoError(t, s.perform(intent{Type: "open", Files: []file{{Name: "empty.ndjson", Text: text.String()}}}))
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "empty.ndjson", Text: text.String()}}}))
 	requireShown(t, s)
 	for _, name := range []string{"step", "back", "play", "stop", "reset"} {
-		require.NoError(t, s.perform(intent{Type: name}))
+		require.NoError(t, s.perform(protocol.Intent{Type: name}))
 	}
-	require.GreaterOrEqual(t, len(s.lesson().Axis), 2, "a scale has two ends")
+	require.GreaterOrEqual(t, len(s.Lesson().Axis), 2, "a scale has two ends")
 }

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"encoding/json"
@@ -13,62 +13,23 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
-// intent is what the page asks for. Which fields count depends on Type.
-type intent struct {
-	Type     string         `json:"type"`
-	Scene    string         `json:"scene"`
-	Variant  string         `json:"variant"`
-	Beside   string         `json:"beside"` // the variant shown next to it
-	Seed     any            `json:"seed"`   // a number, or text from a field or an address
-	Settings map[string]any `json:"settings"`
-	Acts     []actJSON      `json:"acts"`
-	Files    []file         `json:"files"`
-	Logs     *int           `json:"logs"` // the number under which they were received
-	File     string         `json:"file"` // that an address says the scene was opened from
-	AtUs     *trace.Time    `json:"at_us"`
-	Step     *int           `json:"step"`
-	Event    *int           `json:"event"`
-	Key      string         `json:"key"`
-	Value    any            `json:"value"`
-	Text     string         `json:"text"`
-	Node     string         `json:"node"`
-	ID       any            `json:"id"`
-	Unit     string         `json:"unit"`
-	Slider   *float64       `json:"slider"`
-	Speed    *float64       `json:"speed"`
-	Factor   *float64       `json:"factor"`
-	By       *float64       `json:"by"`
-	Reduced  bool           `json:"reduced"`
-	On       bool           `json:"on"`
-	Animate  bool           `json:"animate"` // show the movement instead of completing it
-}
-
-type file struct {
-	Name string `json:"name"`
-	Text string `json:"text"`
-}
-
-type actJSON struct {
-	After int    `json:"after"` // the number of an event
-	Text  string `json:"text"`
-}
-
 // deeds is the table of intents.
-func deeds() map[string]func(*session, intent) error {
-	return map[string]func(*session, intent) error{
-		"open": (*session).openIntent, "offer": (*session).offer,
-		"step": (*session).step, "back": (*session).step,
-		"play":   func(s *session, _ intent) error { s.player.Play(); return nil },
-		"stop":   func(s *session, _ intent) error { s.player.Stop(); return nil },
-		"reset":  (*session).reset,
-		"seek":   (*session).seek,
-		"zoom":   (*session).magnify,
-		"set":    (*session).set,
-		"seed":   (*session).seed,
-		"select": (*session).choose,
-		"variant": func(s *session, x intent) error {
+func deeds() map[string]func(*Session, protocol.Intent) error {
+	return map[string]func(*Session, protocol.Intent) error{
+		"open": (*Session).openIntent, "offer": (*Session).offer,
+		"step": (*Session).step, "back": (*Session).step,
+		"play":   func(s *Session, _ protocol.Intent) error { s.player.Play(); return nil },
+		"stop":   func(s *Session, _ protocol.Intent) error { s.player.Stop(); return nil },
+		"reset":  (*Session).reset,
+		"seek":   (*Session).seek,
+		"zoom":   (*Session).magnify,
+		"set":    (*Session).set,
+		"seed":   (*Session).seed,
+		"select": (*Session).choose,
+		"variant": func(s *Session, x protocol.Intent) error {
 			if s.traced() {
 				return s.otherCluster(x.Variant)
 			}
@@ -79,22 +40,22 @@ func deeds() map[string]func(*session, intent) error {
 			o.Variant = x.Variant
 			return s.rerun(o)
 		},
-		"beside":  (*session).compare,
-		"command": func(s *session, x intent) error { return s.command(x.Text) },
-		"branch":  func(s *session, x intent) error { return s.enter(text(x.ID)) },
-		"undo":    func(s *session, _ intent) error { return s.undo() },
-		"unit":    (*session).unit,
-		"speed":   (*session).speed,
-		"faster":  func(s *session, _ intent) error { s.player.Faster(); return nil },
-		"slower":  func(s *session, _ intent) error { s.player.Slower(); return nil },
-		"motion":  (*session).motion,
-		"belief":  (*session).belief,
-		"marks":   func(s *session, x intent) error { s.marked = x.On; s.mark(); return nil },
+		"beside":  (*Session).compare,
+		"command": func(s *Session, x protocol.Intent) error { return s.command(x.Text) },
+		"branch":  func(s *Session, x protocol.Intent) error { return s.enter(text(x.ID)) },
+		"undo":    func(s *Session, _ protocol.Intent) error { return s.undo() },
+		"unit":    (*Session).unit,
+		"speed":   (*Session).speed,
+		"faster":  func(s *Session, _ protocol.Intent) error { s.player.Faster(); return nil },
+		"slower":  func(s *Session, _ protocol.Intent) error { s.player.Slower(); return nil },
+		"motion":  (*Session).motion,
+		"belief":  (*Session).belief,
+		"marks":   func(s *Session, x protocol.Intent) error { s.marked = x.On; s.mark(); return nil },
 	}
 }
 
-// ask does what a text in the form of the page's intents says.
-func (s *session) ask(source []byte) error {
+// Ask does what a text in the form of the page's intents says.
+func (s *Session) Ask(source []byte) error {
 	x, err := parseIntent(source)
 	if err != nil {
 		s.err = err.Error()
@@ -104,7 +65,7 @@ func (s *session) ask(source []byte) error {
 }
 
 // perform does what the page asks for. An error leaves everything as it was.
-func (s *session) perform(x intent) error {
+func (s *Session) perform(x protocol.Intent) error {
 	s.notice = ""
 	if err := s.attempt(x); err != nil {
 		s.err = err.Error()
@@ -117,7 +78,7 @@ func (s *session) perform(x intent) error {
 	return nil
 }
 
-func (s *session) attempt(x intent) error {
+func (s *Session) attempt(x protocol.Intent) error {
 	deed, ok := deeds()[x.Type]
 	if !ok {
 		return unknownType(x.Type)
@@ -146,7 +107,7 @@ func (s *session) attempt(x intent) error {
 }
 
 // openIntent opens a scene or files. What was open comes back when anything in the intent cannot be done.
-func (s *session) openIntent(x intent) (err error) {
+func (s *Session) openIntent(x protocol.Intent) (err error) {
 	before := *s
 	defer func() {
 		if err != nil {
@@ -163,11 +124,11 @@ func (s *session) openIntent(x intent) (err error) {
 	if err := s.openRun(x); err != nil || x.Beside == "" {
 		return err
 	}
-	return s.compare(intent{Variant: x.Beside})
+	return s.compare(protocol.Intent{Variant: x.Beside})
 }
 
 // openRun opens logs, or a scene at the end of the commands that were given by hand.
-func (s *session) openRun(x intent) error {
+func (s *Session) openRun(x protocol.Intent) error {
 	if x.Logs != nil {
 		return s.openLogs(x)
 	}
@@ -185,7 +146,7 @@ func (s *session) openRun(x intent) error {
 	return s.redo(x.Acts)
 }
 
-func optionsOf(x intent) (o scenes.Options, err error) {
+func optionsOf(x protocol.Intent) (o scenes.Options, err error) {
 	o.Variant = x.Variant
 	if x.Seed != nil {
 		if o.Seed, err = seedOf(x.Seed); err != nil {
@@ -200,7 +161,7 @@ func optionsOf(x intent) (o scenes.Options, err error) {
 
 // wanted returns the scene to open: by id, the one that is open, or that of index.html. A scene that a person opened from a file
 // is gone when the page is loaded again: files are never kept.
-func (s *session) wanted(x intent) (*scenes.Scene, error) {
+func (s *Session) wanted(x protocol.Intent) (*scenes.Scene, error) {
 	if x.File != "" {
 		for _, e := range s.catalogue {
 			if e.ID == x.Scene && e.file == x.File {
@@ -222,7 +183,7 @@ func (s *session) wanted(x intent) (*scenes.Scene, error) {
 const mostActs = 100
 
 // redo repeats the commands given by hand that a link holds, each in a branch of its own as when they were given.
-func (s *session) redo(acts []actJSON) error {
+func (s *Session) redo(acts []protocol.Act) error {
 	if len(acts) > mostActs {
 		return fmt.Errorf("acts: %d commands: at most %d are expected", len(acts), mostActs)
 	}
@@ -255,7 +216,7 @@ func (s *session) redo(acts []actJSON) error {
 	return nil
 }
 
-func (s *session) step(x intent) error {
+func (s *Session) step(x protocol.Intent) error {
 	was := s.player.Unit()
 	if x.Unit != "" {
 		if err := s.unit(x); err != nil {
@@ -275,7 +236,7 @@ func (s *session) step(x intent) error {
 }
 
 // reset goes back to the start of the original run.
-func (s *session) reset(intent) error {
+func (s *Session) reset(protocol.Intent) error {
 	if s.current != 0 {
 		if err := s.enter(s.branches[0].id); err != nil {
 			return err
@@ -288,7 +249,7 @@ func (s *session) reset(intent) error {
 }
 
 // seek jumps to a place. Whatever names it, a place outside the run is refused with the range that there is.
-func (s *session) seek(x intent) error {
+func (s *Session) seek(x protocol.Intent) error {
 	t := s.run().Trace
 	switch {
 	case x.Step != nil:
@@ -321,7 +282,7 @@ func (s *session) seek(x intent) error {
 }
 
 // steps returns how many steps have been reached and how many there are: the stops of a lesson, the events of a trace.
-func (s *session) steps() (reached, all int) {
+func (s *Session) steps() (reached, all int) {
 	if s.traced() {
 		event, _ := s.player.Position()
 		return int(event) + 1, len(s.run().Trace.Events)
@@ -329,14 +290,14 @@ func (s *session) steps() (reached, all int) {
 	return s.player.StopNumber(), len(s.run().Stops)
 }
 
-func (s *session) set(x intent) error {
+func (s *Session) set(x protocol.Intent) error {
 	o := s.options
 	o.Settings = slices.DeleteFunc(slices.Clone(o.Settings), func(have trace.Setting) bool { return have.Key == x.Key })
 	o.Settings = append(o.Settings, trace.Setting{Key: x.Key, Value: text(x.Value)})
 	return s.rerun(o)
 }
 
-func (s *session) seed(x intent) error {
+func (s *Session) seed(x protocol.Intent) error {
 	seed, err := seedOf(x.Seed)
 	if err != nil {
 		return err
@@ -346,7 +307,7 @@ func (s *session) seed(x intent) error {
 	return s.rerun(o)
 }
 
-func (s *session) choose(x intent) error {
+func (s *Session) choose(x protocol.Intent) error {
 	if x.Node == "" {
 		s.model.Selected = 0
 		return nil
@@ -364,7 +325,7 @@ func (s *session) choose(x intent) error {
 	return nil
 }
 
-func (s *session) unit(x intent) error {
+func (s *Session) unit(x protocol.Intent) error {
 	u, err := unitOf(x.Unit)
 	if err != nil {
 		return err
@@ -376,7 +337,7 @@ func (s *session) unit(x intent) error {
 	return nil
 }
 
-func (s *session) speed(x intent) error {
+func (s *Session) speed(x protocol.Intent) error {
 	switch {
 	case x.Slider != nil:
 		s.player.SetSlider(*x.Slider)
@@ -387,7 +348,7 @@ func (s *session) speed(x intent) error {
 }
 
 // belief shows the stage as the selected node believes it to be.
-func (s *session) belief(x intent) error {
+func (s *Session) belief(x protocol.Intent) error {
 	s.model.Mode = view.Omniscient
 	if x.On && s.model.Selected != 0 {
 		s.model.Mode = view.Belief
@@ -395,7 +356,7 @@ func (s *session) belief(x intent) error {
 	return nil
 }
 
-func (s *session) motion(x intent) error {
+func (s *Session) motion(x protocol.Intent) error {
 	s.reduced = x.Reduced
 	s.model.ReducedMotion = x.Reduced
 	if s.player != nil {
@@ -413,7 +374,7 @@ func unitOf(name string) (player.Unit, error) {
 }
 
 // units are those of which what is shown has one: no logs have stops.
-func (s *session) units() []string {
+func (s *Session) units() []string {
 	b, _ := s.player.Branch()
 	return slices.DeleteFunc(unitNames(), func(name string) bool {
 		return name == player.UnitStop.String() && len(b.Stops) == 0 || name == player.UnitFinding.String() && len(b.Findings) == 0

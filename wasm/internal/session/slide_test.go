@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"testing"
@@ -6,17 +6,18 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/assets"
+	"tabletop/wasm/internal/protocol"
 )
 
 // TestSlides: whatever is shown can be saved as a picture, two runs that are compared as two.
 func TestSlides(t *testing.T) {
 	s := opened(t)
-	require.Len(t, s.slides(assets.Dark()), 1)
+	require.Len(t, s.Slides(assets.Dark()), 1)
 	f := traceOf(t, s)
-	require.NoError(t, s.perform(intent{Type: "beside", Variant: "read-index"}))
-	require.Len(t, s.slides(assets.Light()), 2)
-	require.NoError(t, s.perform(intent{Type: "open", Files: []file{f}}))
-	slides := s.slides(assets.Dark())
+	require.NoError(t, s.perform(protocol.Intent{Type: "beside", Variant: "read-index"}))
+	require.Len(t, s.Slides(assets.Light()), 2)
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{f}}))
+	slides := s.Slides(assets.Dark())
 	require.Len(t, slides, 1)
 	require.Equal(t, [2]int{1920, 1080}, [2]int{slides[0].Rect.Dx(), slides[0].Rect.Dy()})
 }

@@ -1,4 +1,6 @@
-package main
+// Package session is the page without the browser: a scene, its branches and a place in one of them. Intents come in and state goes
+// out as package protocol declares them, so all of it is tested as ordinary Go.
+package session
 
 import (
 	"errors"
@@ -14,6 +16,7 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 // branch is one run: the original, or a re-execution with commands given by hand.
@@ -27,8 +30,8 @@ type branch struct {
 	run    *scenes.Run
 }
 
-// session is what a page holds: a scene, its branches and a place in one of them.
-type session struct {
+// Session is what a page holds: a scene, its branches and a place in one of them.
+type Session struct {
 	catalogue []entry
 	scene     *scenes.Scene
 	origin
@@ -43,10 +46,10 @@ type session struct {
 	drawn
 	size     draw.Point // of the stage, CSS pixels
 	zoom     view.Zoom
-	area     draw.Rect     // of the lanes on the canvas that they share with the stage; empty where they have no room
-	report   scenes.Report // of the run shown, as `run --json` prints it
-	found    []findingJSON // of logs
-	version  int           // counts whatever makes the lesson on the page out of date
+	area     draw.Rect          // of the lanes on the canvas that they share with the stage; empty where they have no room
+	report   scenes.Report      // of the run shown, as `run --json` prints it
+	found    []protocol.Finding // of logs
+	version  int                // counts whatever makes the lesson on the page out of date
 	censuses map[string]*census
 	err      string
 	notice   string // what came of the last intent beside what it asked for
@@ -75,8 +78,9 @@ func (d *drawn) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
 // firstScene is what a page without an address shows; its first step stands in index.html.
 const firstScene = "kudu-3266"
 
-func newSession() *session {
-	s := &session{size: draw.Point{X: 860, Y: 568}}
+// New returns a session with nothing open.
+func New() *Session {
+	s := &Session{size: draw.Point{X: 860, Y: 568}}
 	for _, sc := range scenes.Outlines() {
 		s.catalogue = append(s.catalogue, entry{Scene: sc, outline: true})
 	}
@@ -84,7 +88,7 @@ func newSession() *session {
 }
 
 // find returns a scene of the catalogue or one that the page was given.
-func (s *session) find(id string) (*scenes.Scene, error) {
+func (s *Session) find(id string) (*scenes.Scene, error) {
 	for i := range s.catalogue {
 		e := &s.catalogue[i]
 		if e.ID != id {
@@ -107,7 +111,7 @@ func (s *session) find(id string) (*scenes.Scene, error) {
 }
 
 // open runs a scene and stands at its start. What was open stays when it cannot.
-func (s *session) open(sc *scenes.Scene, o scenes.Options) error {
+func (s *Session) open(sc *scenes.Scene, o scenes.Options) error {
 	if sc.Kind == scenes.Recorded {
 		run, err := s.play(sc, o)
 		if err == nil {
@@ -130,7 +134,7 @@ type origin struct {
 }
 
 // show makes a run the original one and stands at its start.
-func (s *session) show(sc *scenes.Scene, o scenes.Options, run *scenes.Run, from origin) {
+func (s *Session) show(sc *scenes.Scene, o scenes.Options, run *scenes.Run, from origin) {
 	main := branch{id: "main", name: "main", parent: -1, from: trace.NoEvent, run: run}
 	selected := ""
 	if s.scene != nil && s.scene.ID == sc.ID && s.file == from.file {
@@ -145,7 +149,7 @@ func (s *session) show(sc *scenes.Scene, o scenes.Options, run *scenes.Run, from
 }
 
 // rerun runs the open scene with other options and stays at the same stop.
-func (s *session) rerun(o scenes.Options) error {
+func (s *Session) rerun(o scenes.Options) error {
 	if s.traced() {
 		return s.finished()
 	}
@@ -167,7 +171,7 @@ type left struct {
 }
 
 // switchBack shows again what was left last, and stays at the same stop.
-func (s *session) switchBack() {
+func (s *Session) switchBack() {
 	last := len(s.before) - 1
 	l, before, stop := s.before[last], s.player, s.player.StopNumber()
 	s.options, s.branches, s.current, s.before = l.options, l.branches, l.current, s.before[:last]
@@ -183,7 +187,7 @@ func (s *session) switchBack() {
 }
 
 // command re-executes the run with one more command at the current place, as a branch named by it.
-func (s *session) command(text string) error {
+func (s *Session) command(text string) error {
 	if err := s.finished(); err != nil {
 		return err
 	}
@@ -205,7 +209,7 @@ func (s *session) command(text string) error {
 }
 
 // fork adds a branch with the given acts and goes to where the last of them took effect.
-func (s *session) fork(acts []engine.Act, event trace.EventID, at trace.Time) error {
+func (s *Session) fork(acts []engine.Act, event trace.EventID, at trace.Time) error {
 	o := s.options
 	o.Acts = acts
 	run, err := s.scene.Run(o)
@@ -253,7 +257,7 @@ func actName(a engine.Act, at trace.Time) string {
 }
 
 // enter goes on in another branch at the same instant.
-func (s *session) enter(id string) error {
+func (s *Session) enter(id string) error {
 	n := slices.IndexFunc(s.branches, func(b branch) bool { return b.id == id })
 	if n < 0 {
 		var ids []string
@@ -270,7 +274,7 @@ func (s *session) enter(id string) error {
 
 // undo returns to the branch point in the branch that was left; the branch is kept. Of the original it takes back the last
 // switch.
-func (s *session) undo() error {
+func (s *Session) undo() error {
 	b := s.branches[s.current]
 	if b.parent < 0 && len(s.before) > 0 {
 		s.switchBack()
@@ -290,7 +294,7 @@ func (s *session) undo() error {
 }
 
 // shown makes the model that of the current branch.
-func (s *session) shown() {
+func (s *Session) shown() {
 	s.version++
 	s.beside, s.seen = nil, 0
 	run := s.run()
@@ -313,7 +317,7 @@ func (s *session) shown() {
 }
 
 // stopTimes returns what gives the scale of tape and lanes its intervals.
-func (s *session) stopTimes() []trace.Time { return timesOf(s.run()) }
+func (s *Session) stopTimes() []trace.Time { return timesOf(s.run()) }
 
 // timesOf returns when a run reaches its stops.
 func timesOf(run *scenes.Run) []trace.Time {
@@ -325,7 +329,7 @@ func timesOf(run *scenes.Run) []trace.Time {
 }
 
 // resize gives the stage another size.
-func (s *session) resize(width, height float32) {
+func (s *Session) resize(width, height float32) {
 	s.size = draw.Point{X: width, Y: height}
 	if s.beside != nil {
 		width = s.middle()
@@ -336,8 +340,8 @@ func (s *session) resize(width, height float32) {
 	}
 }
 
-// draw writes stage and lanes into a list, those of a run beside this one into its right half.
-func (s *session) draw(l *draw.List) {
+// Draw writes stage and lanes into a list, those of a run beside this one into its right half.
+func (s *Session) Draw(l *draw.List) {
 	if s.player == nil {
 		return
 	}
@@ -353,8 +357,8 @@ func (s *session) draw(l *draw.List) {
 	l.Rect(draw.Box(middle, s.area.Min.Y, 1, s.area.Max.Y-s.area.Min.Y), 0, line)
 }
 
-// hit returns the id of the node under a point, empty for none.
-func (s *session) hit(x, y float32) string {
+// Hit returns the id of the node under a point, empty for none.
+func (s *Session) Hit(x, y float32) string {
 	if s.player == nil {
 		return ""
 	}
@@ -366,7 +370,7 @@ func (s *session) hit(x, y float32) string {
 }
 
 // follow brings the model to where the player is.
-func (s *session) follow() {
+func (s *Session) follow() {
 	if at := s.player.At(); at != s.model.At {
 		s.zoom = s.zoom.Follow(s.lanes.Whole().X(at))
 	}
@@ -385,8 +389,8 @@ func (s *session) follow() {
 	}
 }
 
-// tick lets time pass and reports whether the picture changed; now is the wall clock in microseconds.
-func (s *session) tick(now int64) bool {
+// Tick lets time pass and reports whether the picture changed; now is the wall clock in microseconds.
+func (s *Session) Tick(now int64) bool {
 	if s.player == nil || !s.player.Tick(now) {
 		return false
 	}
@@ -394,9 +398,9 @@ func (s *session) tick(now int64) bool {
 	return true
 }
 
-func (s *session) run() *scenes.Run { return s.branches[s.current].run }
+func (s *Session) run() *scenes.Run { return s.branches[s.current].run }
 
-func (s *session) selectedID() string {
+func (s *Session) selectedID() string {
 	n := int(s.model.Selected)
 	if len(s.branches) == 0 || n == 0 || n > len(s.run().Trace.Nodes()) {
 		return ""
@@ -406,7 +410,7 @@ func (s *session) selectedID() string {
 
 // playable is a branch as the player has it. A step by finding goes to where a run has shown it, and to where the report
 // on logs says that it began.
-func (s *session) playable(b branch) player.Branch {
+func (s *Session) playable(b branch) player.Branch {
 	p := player.Branch{Name: b.name, Trace: b.run.Trace, Stops: b.run.StopEvents()}
 	if c := s.capture(); c != nil {
 		for _, f := range c.about(s.cluster()) {
@@ -433,7 +437,7 @@ func firstFrom(t *trace.Trace, from trace.Time) trace.EventID {
 
 // illegal returns the answers that contradict an acknowledged operation. Of logs, whose clocks may leave room for doubt,
 // these are the answers that the report names.
-func (s *session) illegal() map[trace.EventID]bool {
+func (s *Session) illegal() map[trace.EventID]bool {
 	c := s.capture()
 	if c == nil {
 		return check.Illegal(s.run().Trace, s.run().Findings)
@@ -444,3 +448,18 @@ func (s *session) illegal() map[trace.EventID]bool {
 	}
 	return found
 }
+
+// Arrange gives the stage its size and the lanes their place on the canvas.
+func (s *Session) Arrange(stage draw.Point, lanes draw.Rect) {
+	s.resize(stage.X, stage.Y)
+	s.area = lanes
+}
+
+// Moving reports whether the picture changes by itself.
+func (s *Session) Moving() bool { return s.player != nil && s.player.Moving() }
+
+// Notice returns what came of the last intent beside what it asked for.
+func (s *Session) Notice() string { return s.notice }
+
+// Trace returns the trace that is shown.
+func (s *Session) Trace() *trace.Trace { return s.run().Trace }

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"fmt"
@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 // censusSeeds is how many seeds the share beside the seed speaks of: 1 to this.
@@ -50,18 +51,9 @@ func (c *census) key() string {
 	return fmt.Sprint(c.scene.ID, c.options.Variant, c.options.Settings, c.outcome, c.linearizable, c.documented)
 }
 
-// censusJSON is how far a census has come.
-type censusJSON struct {
-	Same     int    `json:"same"`
-	Done     int    `json:"done"`
-	Of       int    `json:"of"`
-	Outcome  string `json:"outcome"`
-	Settings string `json:"settings"` // a share is never shown without them
-}
-
-// count goes on with the census of the original run until a time limit, in microseconds, has passed. It is nil for a
+// Count goes on with the census of the original run until a time limit, in microseconds, has passed. It is nil for a
 // trace, which has no other seeds.
-func (s *session) count(now func() int64, limit int64) *censusJSON {
+func (s *Session) Count(now func() int64, limit int64) *protocol.Census {
 	if s.file != "" || s.captured || len(s.branches) == 0 {
 		return nil
 	}
@@ -82,5 +74,5 @@ func (s *session) count(now func() int64, limit int64) *censusJSON {
 			words = append(words, k.Key+" "+k.Value)
 		}
 	}
-	return &censusJSON{c.same, c.done, censusSeeds, string(c.outcome), strings.Join(words, ", ")}
+	return &protocol.Census{c.same, c.done, censusSeeds, string(c.outcome), strings.Join(words, ", ")}
 }

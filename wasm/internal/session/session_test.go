@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"encoding/json"
@@ -11,13 +11,14 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 // opened returns a session with the first scene open.
-func opened(t *testing.T) *session {
+func opened(t *testing.T) *Session {
 	t.Helper()
-	s := newSession()
-	require.NoError(t, s.perform(intent{Type: "open"}))
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open"}))
 	return s
 }
 
@@ -25,12 +26,12 @@ func number[T any](v T) *T { return &v }
 
 func TestWalkThereAndBack(t *testing.T) {
 	s := opened(t)
-	at := s.state()
+	at := s.State()
 	require.Zero(t, at.Step)
 	var events []int
 	for n := 1; n <= at.Steps; n++ {
-		require.NoError(t, s.perform(intent{Type: "step"}))
-		at = s.state()
+		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+		at = s.State()
 		require.Equal(t, n, at.Step)
 		assert.False(t, at.Moving, "without animate a step is complete at once")
 		assert.NotEmpty(t, at.Caption)
@@ -38,52 +39,52 @@ func TestWalkThereAndBack(t *testing.T) {
 		events = append(events, at.Event)
 	}
 	for n := at.Steps - 1; n > 0; n-- {
-		require.NoError(t, s.perform(intent{Type: "back"}))
-		assert.Equal(t, events[n-1], s.state().Event)
+		require.NoError(t, s.perform(protocol.Intent{Type: "back"}))
+		assert.Equal(t, events[n-1], s.State().Event)
 	}
-	require.NoError(t, s.perform(intent{Type: "reset"}))
-	assert.Zero(t, s.state().Event)
+	require.NoError(t, s.perform(protocol.Intent{Type: "reset"}))
+	assert.Zero(t, s.State().Event)
 }
 
 // TestAShorterStepTellsItsEvent: between two stops the caption of the last one tells what is over.
 func TestAShorterStepTellsItsEvent(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(8)}))
-	stop := s.state()
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(8)}))
+	stop := s.State()
 	require.False(t, stop.Between)
-	require.NoError(t, s.perform(intent{Type: "unit", Unit: "event"}))
-	require.NoError(t, s.perform(intent{Type: "step"}))
-	at := s.state()
+	require.NoError(t, s.perform(protocol.Intent{Type: "unit", Unit: "event"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	at := s.State()
 	assert.True(t, at.Between)
 	assert.Equal(t, 8, at.Step)
 	assert.Equal(t, view.Sentence(s.run().Trace, numbered(stop.Event+1)), at.Caption)
-	require.NoError(t, s.perform(intent{Type: "back"}))
-	assert.Equal(t, stop.Caption, s.state().Caption)
-	require.NoError(t, s.perform(intent{Type: "step", Unit: "role change"}))
-	assert.True(t, s.state().Between || s.state().Step == 9)
-	require.NoError(t, s.perform(intent{Type: "step", Unit: "stop"}))
-	assert.False(t, s.state().Between)
-	require.NoError(t, s.perform(intent{Type: "seek", AtUs: number(s.run().Trace.End())}))
-	assert.Equal(t, s.run().Stops[9].Caption, s.state().Caption, "the end of the run is the end of the lesson")
+	require.NoError(t, s.perform(protocol.Intent{Type: "back"}))
+	assert.Equal(t, stop.Caption, s.State().Caption)
+	require.NoError(t, s.perform(protocol.Intent{Type: "step", Unit: "role change"}))
+	assert.True(t, s.State().Between || s.State().Step == 9)
+	require.NoError(t, s.perform(protocol.Intent{Type: "step", Unit: "stop"}))
+	assert.False(t, s.State().Between)
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(s.run().Trace.End())}))
+	assert.Equal(t, s.run().Stops[9].Caption, s.State().Caption, "the end of the run is the end of the lesson")
 }
 
 // TestAStopIsAboutANode: the page shows that node's memory beside the stage.
 func TestAStopIsAboutANode(t *testing.T) {
-	s := newSession()
-	require.NoError(t, s.perform(intent{Type: "open", Scene: "hard-soft"}))
-	assert.Empty(t, s.state().About)
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(4)}))
-	assert.Equal(t, "M3", s.state().About)
-	require.NoError(t, s.perform(intent{Type: "open", Scene: "failover"}))
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(7)}))
-	leader := s.state().About
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "hard-soft"}))
+	assert.Empty(t, s.State().About)
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(4)}))
+	assert.Equal(t, "M3", s.State().About)
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "failover"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(7)}))
+	leader := s.State().About
 	assert.NotEqual(t, "M1", leader, "which is paused")
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(8)}))
-	assert.Equal(t, leader, s.state().About, "rows are counted, whoever leads")
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(8)}))
+	assert.Equal(t, leader, s.State().About, "rows are counted, whoever leads")
 }
 
 func TestWhatHasNotStartedHasNotCrashed(t *testing.T) {
-	s := newSession()
+	s := New()
 	sc, err := s.find("one-to-three")
 	require.NoError(t, err)
 	require.NoError(t, s.open(sc, scenes.Options{}))
@@ -99,75 +100,75 @@ func TestWhatHasNotStartedHasNotCrashed(t *testing.T) {
 
 func TestAnimatedStepTakesTime(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(intent{Type: "step", Animate: true}))
-	assert.True(t, s.tick(1_000_000))
-	assert.Zero(t, s.state().Step)
+	require.NoError(t, s.perform(protocol.Intent{Type: "step", Animate: true}))
+	assert.True(t, s.Tick(1_000_000))
+	assert.Zero(t, s.State().Step)
 	for now := int(1_100_000); s.player.Moving(); now += 100_000 {
-		s.tick(int64(now))
+		s.Tick(int64(now))
 	}
-	assert.Equal(t, 1, s.state().Step)
-	assert.False(t, s.tick(9_000_000), "nothing moves, so no frame is drawn")
+	assert.Equal(t, 1, s.State().Step)
+	assert.False(t, s.Tick(9_000_000), "nothing moves, so no frame is drawn")
 }
 
 // TestARefusedCommand: the run plays on as if nobody had said anything.
 func TestARefusedCommand(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(intent{Type: "play"}))
-	require.Error(t, s.perform(intent{Type: "command", Text: "crash nobody"}))
-	assert.True(t, s.state().Playing)
+	require.NoError(t, s.perform(protocol.Intent{Type: "play"}))
+	require.Error(t, s.perform(protocol.Intent{Type: "command", Text: "crash nobody"}))
+	assert.True(t, s.State().Playing)
 }
 
 // TestUndoOfASwitch: what was chosen last is taken back first, and the place stays.
 func TestUndoOfASwitch(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(3)}))
-	require.NoError(t, s.perform(intent{Type: "command", Text: "crash C"}))
-	crashed := s.state()
-	require.NoError(t, s.perform(intent{Type: "variant", Variant: "read-index"}))
-	require.NoError(t, s.perform(intent{Type: "set", Key: "machine", Value: "idle"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(3)}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "crash C"}))
+	crashed := s.State()
+	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "read-index"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "set", Key: "machine", Value: "idle"}))
 	for _, want := range []string{"read-index slow-build", "default slow-build"} {
-		require.NoError(t, s.perform(intent{Type: "undo"}))
-		now := s.state()
+		require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
+		now := s.State()
 		assert.Equal(t, want, now.Variant+" "+now.Settings["machine"])
 		assert.Equal(t, 3, now.Step)
 	}
-	assert.Equal(t, []any{crashed.TraceHash, crashed.Branch}, []any{s.state().TraceHash, s.state().Branch}, "what was done by hand is there again")
-	require.NoError(t, s.perform(intent{Type: "undo"}))
-	require.Error(t, s.perform(intent{Type: "undo"}))
+	assert.Equal(t, []any{crashed.TraceHash, crashed.Branch}, []any{s.State().TraceHash, s.State().Branch}, "what was done by hand is there again")
+	require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
+	require.Error(t, s.perform(protocol.Intent{Type: "undo"}))
 }
 
 // TestBranch: a command by hand changes what follows and nothing before; the original is kept.
 func TestBranch(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(1)}))
-	before := s.state()
-	require.NoError(t, s.perform(intent{Type: "command", Text: "pause C"}))
-	after := s.state()
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(1)}))
+	before := s.State()
+	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause C"}))
+	after := s.State()
 	assert.Len(t, after.Branches, 2)
 	assert.NotEqual(t, before.TraceHash, after.TraceHash)
 	original, branch := s.branches[0].run.Trace, s.branches[1].run.Trace
 	assert.Equal(t, original.PrefixHash(numbered(before.Event)), branch.PrefixHash(numbered(before.Event)))
-	require.NoError(t, s.perform(intent{Type: "undo"}))
-	undone := s.state()
+	require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
+	undone := s.State()
 	assert.Equal(t, before.TraceHash, undone.TraceHash)
 	assert.Equal(t, before.Event, undone.Event)
 	assert.Equal(t, before.AtUs, undone.AtUs)
-	require.Error(t, s.perform(intent{Type: "undo"}))
-	require.NoError(t, s.perform(intent{Type: "branch", ID: "1"}))
-	assert.Equal(t, after.TraceHash, s.state().TraceHash)
+	require.Error(t, s.perform(protocol.Intent{Type: "undo"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "branch", ID: "1"}))
+	assert.Equal(t, after.TraceHash, s.State().TraceHash)
 }
 
 // TestErrorsChangeNothing: what cannot be done leaves the page where it was and says why.
 func TestErrorsChangeNothing(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(2)}))
-	before := s.state()
-	for _, x := range []intent{
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(2)}))
+	before := s.State()
+	for _, x := range []protocol.Intent{
 		{Type: "nonsense"}, {Type: ""},
 		{Type: "open", Scene: "no-such-scene"},
 		{Type: "open", Variant: "none"},
 		{Type: "open", Seed: "many"},
-		{Type: "open", Files: []file{{Name: "mine.scene", Text: "nonsense"}}},
+		{Type: "open", Files: []protocol.File{{Name: "mine.scene", Text: "nonsense"}}},
 		{Type: "variant", Variant: "none"},
 		{Type: "set", Key: "none", Value: "1"},
 		{Type: "set", Key: "machine", Value: "none"},
@@ -184,13 +185,13 @@ func TestErrorsChangeNothing(t *testing.T) {
 		{Type: "open", Seed: json.Number("9007199254740992")},
 		{Type: "open", Seed: json.Number("-1")},
 		{Type: "open", Seed: json.Number("1.5")},
-		{Type: "open", Acts: []actJSON{{After: -1, Text: "pause A"}}},
-		{Type: "open", Acts: []actJSON{{After: 1 << 30, Text: "pause A"}}},
-		{Type: "open", Acts: []actJSON{{After: 9, Text: "pause A"}, {After: 8, Text: "pause B"}}},
-		{Type: "open", Acts: []actJSON{{After: 9, Text: "pause Z"}}},
-		{Type: "open", Acts: make([]actJSON, mostActs+1)},
+		{Type: "open", Acts: []protocol.Act{{After: -1, Text: "pause A"}}},
+		{Type: "open", Acts: []protocol.Act{{After: 1 << 30, Text: "pause A"}}},
+		{Type: "open", Acts: []protocol.Act{{After: 9, Text: "pause A"}, {After: 8, Text: "pause B"}}},
+		{Type: "open", Acts: []protocol.Act{{After: 9, Text: "pause Z"}}},
+		{Type: "open", Acts: make([]protocol.Act, mostActs+1)},
 		{Type: "open", Scene: "mine", File: "mine.scene"},
-		{Type: "open", Files: []file{{Name: "mine.ndjson", Text: "{}"}}},
+		{Type: "open", Files: []protocol.File{{Name: "mine.ndjson", Text: "{}"}}},
 		{Type: "select", Node: "Z"},
 		{Type: "branch", ID: "7"},
 		{Type: "unit", Unit: "none"},
@@ -200,34 +201,34 @@ func TestErrorsChangeNothing(t *testing.T) {
 	} {
 		err := s.perform(x)
 		require.Error(t, err, "%+v", x)
-		after := s.state()
+		after := s.State()
 		assert.Equal(t, err.Error(), after.Error)
 		after.Error = ""
 		assert.Equal(t, before, after, "%+v", x)
 	}
-	require.NoError(t, s.perform(intent{Type: "step"}))
-	assert.Empty(t, s.state().Error)
+	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	assert.Empty(t, s.State().Error)
 }
 
 // TestLinkRestoresBranches: what an address holds leads to the very same state.
 func TestLinkRestoresBranches(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(1)}))
-	require.NoError(t, s.perform(intent{Type: "command", Text: "pause C"}))
-	require.NoError(t, s.perform(intent{Type: "step"}))
-	require.NoError(t, s.perform(intent{Type: "command", Text: "crash B"}))
-	want := s.state()
-	again := newSession()
-	require.NoError(t, again.perform(intent{Type: "open", Scene: want.Scene, Acts: s.lesson().Acts}))
-	require.NoError(t, again.perform(intent{Type: "seek", Event: &want.Event}))
-	assert.Equal(t, want.TraceHash, again.state().TraceHash)
-	assert.Equal(t, want.Event, again.state().Event)
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(1)}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause C"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "crash B"}))
+	want := s.State()
+	again := New()
+	require.NoError(t, again.perform(protocol.Intent{Type: "open", Scene: want.Scene, Acts: s.Lesson().Acts}))
+	require.NoError(t, again.perform(protocol.Intent{Type: "seek", Event: &want.Event}))
+	assert.Equal(t, want.TraceHash, again.State().TraceHash)
+	assert.Equal(t, want.Event, again.State().Event)
 }
 
 // TestStateHasTheContractsFields guards the names that scripts rely on.
 func TestStateHasTheContractsFields(t *testing.T) {
 	s := opened(t)
-	text, err := json.Marshal(s.state())
+	text, err := json.Marshal(s.State())
 	require.NoError(t, err)
 	var fields map[string]any
 	require.NoError(t, json.Unmarshal(text, &fields))
@@ -244,18 +245,18 @@ func TestStateHasTheContractsFields(t *testing.T) {
 }
 
 func TestOwnSceneFile(t *testing.T) {
-	source, err := os.ReadFile("../scenes/kudu-3266.scene")
+	source, err := os.ReadFile("../../../scenes/kudu-3266.scene")
 	require.NoError(t, err)
 	s := opened(t)
-	want := s.state().TraceHash
+	want := s.State().TraceHash
 	known := len(s.catalogue)
-	require.NoError(t, s.perform(intent{Type: "open", Files: []file{{Name: "mine.scene", Text: string(source)}}}))
-	assert.Equal(t, want, s.state().TraceHash)
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "mine.scene", Text: string(source)}}}))
+	assert.Equal(t, want, s.State().TraceHash)
 	assert.Len(t, s.catalogue, known, "a scene with a known id takes its place")
-	assert.Equal(t, "mine.scene", s.state().File)
-	assert.Contains(t, s.entries()[known-1].Heading, "mine.scene", "and the list says so")
-	assert.Equal(t, "Your scenes", s.entries()[known-1].Chapter)
-	assert.Equal(t, "A stale leader", s.entries()[0].Chapter)
+	assert.Equal(t, "mine.scene", s.State().File)
+	assert.Contains(t, s.Entries()[known-1].Heading, "mine.scene", "and the list says so")
+	assert.Equal(t, "Your scenes", s.Entries()[known-1].Chapter)
+	assert.Equal(t, "A stale leader", s.Entries()[0].Chapter)
 }
 
 // TestStopsOfOneInstant: several stops may be met by one event; each is a step of its own.

@@ -1,10 +1,10 @@
-package main
+package session
 
 import "tabletop/engine/check"
 
 // foundHere tells the finding of the logs that a step by finding would have led here for, the alarming one first; empty for
 // none.
-func (s *session) foundHere() string {
+func (s *Session) foundHere() string {
 	event, at := s.player.Position()
 	if s.player.Moving() || event != s.run().Trace.At(at) {
 		return ""

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"cmp"
@@ -13,31 +13,13 @@ import (
 	"tabletop/render/view"
 	"tabletop/replay/report"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/workerproto"
 )
-
-// logs are what the worker made of log files, beside their trace.
-type logs struct {
-	Name         string           `json:"name"`  // of the files, for who looks at them
-	Files        []report.File    `json:"files"` // of each its dialect and its nodes
-	Findings     []report.Finding `json:"findings"`
-	Linearizable *bool            `json:"linearizable"`
-	Caveats      []report.Caveat  `json:"caveats,omitempty"`
-	Hash         string           `json:"trace_hash"`
-	Marks        []historyMark    `json:"marks"`
-	// Illegal are the wrong answers by cluster, as events of its own part of the trace.
-	Illegal map[int][]trace.EventID `json:"illegal"`
-}
-
-// historyMark is a line of a client history that is no operation, by the whole import's clock.
-type historyMark struct {
-	AtUs trace.Time `json:"at_us"`
-	Node string     `json:"node"`
-	Text string     `json:"text"`
-}
 
 // capture is an import that the page holds.
 type capture struct {
-	logs
+	workerproto.Logs
 	number int // under which it was received
 	whole  *trace.Trace
 	begins map[int]trace.Time // by cluster
@@ -91,15 +73,15 @@ func (c *capture) reported(cluster int) []scenes.FindingReport {
 	return out
 }
 
-// receive reads a trace that the worker made and returns the number under which the logs can be opened.
-func (s *session) receive(l logs, r io.Reader) (int, error) {
+// Receive reads a trace that the worker made and returns the number under which the logs can be opened.
+func (s *Session) Receive(l workerproto.Logs, r io.Reader) (int, error) {
 	t, err := trace.Read(r)
 	if err != nil {
 		return 0, err
 	}
 	l.Name = cmp.Or(l.Name, unnamed)
 	s.imports++
-	c := &capture{logs: l, number: s.imports, whole: t, begins: t.Begins()}
+	c := &capture{Logs: l, number: s.imports, whole: t, begins: t.Begins()}
 	if err := c.place(); err != nil {
 		return 0, err
 	}
@@ -109,7 +91,7 @@ func (s *session) receive(l logs, r io.Reader) (int, error) {
 
 // openLogs shows what the worker made of files, or plays a recorded scene on it. The whole import is kept, so that another
 // cluster of it can be shown.
-func (s *session) openLogs(x intent) error {
+func (s *Session) openLogs(x protocol.Intent) error {
 	c := s.received[*x.Logs]
 	if c == nil {
 		return fmt.Errorf("open: no logs were received as number %d", *x.Logs)
@@ -130,7 +112,7 @@ func (s *session) openLogs(x intent) error {
 }
 
 // play plays a recorded scene on its logs, which the worker has read before.
-func (s *session) play(sc *scenes.Scene, o scenes.Options) (*scenes.Run, error) {
+func (s *Session) play(sc *scenes.Scene, o scenes.Options) (*scenes.Run, error) {
 	c := s.captures[sc.ID]
 	switch {
 	case c == nil:
@@ -142,7 +124,7 @@ func (s *session) play(sc *scenes.Scene, o scenes.Options) (*scenes.Run, error) 
 }
 
 // showLogs shows one cluster of an import. Its clusters are offered as variants are: nothing is compared across them.
-func (s *session) showLogs(c *capture, cluster int) error {
+func (s *Session) showLogs(c *capture, cluster int) error {
 	t := c.whole
 	sc := &scenes.Scene{ID: "", Title: c.Name, System: t.Header.System, Source: c.Name}
 	sc.Variants = c.clusters()
@@ -165,7 +147,7 @@ func (s *session) showLogs(c *capture, cluster int) error {
 // firstSight returns where logs are opened: at what misled somebody, else at the first finding that matters, both the longest of their
 // kind, as the summary has them; else at the first accident, else at what goes along with one, else where a node is first seen to run or
 // to have a role. Before that the stage is empty.
-func (s *session) firstSight() trace.Time {
+func (s *Session) firstSight() trace.Time {
 	t := s.run().Trace
 	event := func(is func(trace.EventID) bool) trace.Time {
 		for e := range trace.EventID(len(t.Events)) {
@@ -176,7 +158,7 @@ func (s *session) firstSight() trace.Time {
 		return -1
 	}
 	finding := func(rank int) trace.Time {
-		i := slices.IndexFunc(s.found, func(f findingJSON) bool { return f.Rank == rank })
+		i := slices.IndexFunc(s.found, func(f protocol.Finding) bool { return f.Rank == rank })
 		if i < 0 {
 			return -1
 		}
@@ -214,7 +196,7 @@ func dateOf(o trace.Origin, at trace.Time) string {
 }
 
 // otherCluster shows another cluster of the logs.
-func (s *session) otherCluster(id string) error {
+func (s *Session) otherCluster(id string) error {
 	i := slices.IndexFunc(s.scene.Variants, func(v scenes.Variant) bool { return v.ID == id })
 	if c := s.capture(); c != nil && i >= 0 {
 		return s.showLogs(c, i)
@@ -223,7 +205,7 @@ func (s *session) otherCluster(id string) error {
 }
 
 // capture returns the import that is shown, nil if none is.
-func (s *session) capture() *capture {
+func (s *Session) capture() *capture {
 	if s.scene == nil || !s.captured {
 		return nil
 	}
@@ -231,7 +213,7 @@ func (s *session) capture() *capture {
 }
 
 // cluster is that of the import which is shown.
-func (s *session) cluster() int {
+func (s *Session) cluster() int {
 	if s.traced() {
 		return max(0, slices.IndexFunc(s.scene.Variants, func(v scenes.Variant) bool { return v.ID == s.run().Variant.ID }))
 	}
@@ -239,7 +221,7 @@ func (s *session) cluster() int {
 }
 
 // mark gives the model the marks of the client history, if they were asked for.
-func (s *session) mark() {
+func (s *Session) mark() {
 	c := s.capture()
 	if s.model.Marks = nil; !s.marked || c == nil {
 		return
@@ -253,25 +235,19 @@ func (s *session) mark() {
 	}
 }
 
-// wallJSON is where logs lie in time.
-type wallJSON struct {
-	Clock string `json:"clock"` // at the cursor, 17:04:19.645200
-	Date  string `json:"date"`  // 2026-11-21, or 17 March when the year is not known
-}
-
-func (s *session) wall(at trace.Time) *wallJSON {
+func (s *Session) wall(at trace.Time) *protocol.Wall {
 	o := s.run().Trace.Header.Origin
 	if !o.Known {
 		return nil
 	}
-	return &wallJSON{Clock: trace.TimeOfDay(o.At + int64(at)), Date: dateOf(o, at)}
+	return &protocol.Wall{Clock: trace.TimeOfDay(o.At + int64(at)), Date: dateOf(o, at)}
 }
 
 // logFindings are the import's findings about the cluster shown.
-func (s *session) logFindings(c *capture) []findingJSON {
-	t, out := s.run().Trace, []findingJSON{}
+func (s *Session) logFindings(c *capture) []protocol.Finding {
+	t, out := s.run().Trace, []protocol.Finding{}
 	for _, f := range c.about(s.cluster()) {
-		j := findingJSON{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.from, ToUs: f.to, AtUs: t.TimeOf(firstFrom(t, f.from)),
+		j := protocol.Finding{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.from, ToUs: f.to, AtUs: t.TimeOf(firstFrom(t, f.from)),
 			Alarm: check.Contradicts(f.Kind), About: !f.Exact, Scene: f.Scene, Like: "As in", Refs: []string{}}
 		if strings.HasPrefix(f.Scene, s.scene.System) && check.OfGroup(f.Group) == "" { // that ticket is about the masters
 			j.Like = "This is"

@@ -1,22 +1,16 @@
-package main
+package session
 
 import (
 	"fmt"
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/wasm/internal/protocol"
 )
-
-// lanesJSON is what the page tells of the lanes' scale.
-type lanesJSON struct {
-	Zoom   float64    `json:"zoom"`
-	FromUs trace.Time `json:"from_us"`
-	ToUs   trace.Time `json:"to_us"`
-}
 
 // magnify changes what part of the run the lanes show: by a factor about a place or the cursor, by a part of their width,
 // or, with neither, back to the whole.
-func (s *session) magnify(x intent) error {
+func (s *Session) magnify(x protocol.Intent) error {
 	whole := s.lanes.Whole()
 	switch {
 	case x.Factor != nil && *x.Factor <= 0:
@@ -36,14 +30,14 @@ func (s *session) magnify(x intent) error {
 }
 
 // scale tells what part of the run the lanes show.
-func (s *session) scale() lanesJSON {
+func (s *Session) scale() protocol.Lanes {
 	whole := s.lanes.Whole()
 	from, width := s.zoom.From, s.zoom.Width()
-	return lanesJSON{1 / width, whole.Time(from), whole.Time(from + width)}
+	return protocol.Lanes{1 / width, whole.Time(from), whole.Time(from + width)}
 }
 
-// lane returns what lies under a point of the lanes: a node's id over its name, else an instant.
-func (s *session) lane(x, y float32) (node string, at trace.Time) {
+// Lane returns what lies under a point of the lanes: a node's id over its name, else an instant.
+func (s *Session) Lane(x, y float32) (node string, at trace.Time) {
 	if s.player == nil || s.area.Empty() {
 		return "", 0
 	}

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"testing"
@@ -31,20 +31,20 @@ func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
 }
 
 func TestASessionCountsInSlices(t *testing.T) {
-	s := newSession()
+	s := New()
 	sc, err := s.find("kudu-3266")
 	require.NoError(t, err)
 	require.NoError(t, s.open(sc, scenes.Options{}))
 	clock := int64(0)
 	tick := func() int64 { clock += 1000; return clock } // each look at the clock takes a millisecond
-	first := s.count(tick, 5000)
+	first := s.Count(tick, 5000)
 	require.Positive(t, first.Done)
 	require.Less(t, first.Done, 10)
 	require.Contains(t, first.Settings, "machine slow-build")
-	second := s.count(tick, 5000)
+	second := s.Count(tick, 5000)
 	require.Greater(t, second.Done, first.Done, "it goes on where it stopped")
 	require.NoError(t, s.open(sc, scenes.Options{Variant: "read-index"}))
-	require.LessOrEqual(t, s.count(tick, 5000).Done, first.Done+1, "another variant has a count of its own")
+	require.LessOrEqual(t, s.Count(tick, 5000).Done, first.Done+1, "another variant has a count of its own")
 	require.NoError(t, s.open(sc, scenes.Options{}))
-	require.Greater(t, s.count(tick, 5000).Done, second.Done)
+	require.Greater(t, s.Count(tick, 5000).Done, second.Done)
 }

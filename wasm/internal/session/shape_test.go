@@ -1,8 +1,10 @@
-package main
+package session
 
 import (
 	"encoding/json"
 	"testing"
+
+	"tabletop/wasm/internal/protocol"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -59,8 +61,8 @@ func FuzzIntent(f *testing.F) {
 	f.Fuzz(func(t *testing.T, source []byte) {
 		x, err := parseIntent(source)
 		if err == nil && x.Type != "open" && x.Type != "command" {
-			s := newSession()
-			if s.perform(intent{Type: "open"}) == nil {
+			s := New()
+			if s.perform(protocol.Intent{Type: "open"}) == nil {
 				_ = s.perform(x) // an error is fine, a panic is not
 			}
 		}

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"testing"
@@ -9,44 +9,45 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 // besides returns a session that shows a variant of the first scene beside its default.
-func besides(t *testing.T, variant string) *session {
+func besides(t *testing.T, variant string) *Session {
 	t.Helper()
-	s := newSession()
-	require.NoError(t, s.perform(intent{Type: "open", Beside: variant}))
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Beside: variant}))
 	return s
 }
 
 // TestTheFailureVanishes: the same run with one switch, at the same instant.
 func TestTheFailureVanishes(t *testing.T) {
 	s := besides(t, "read-index")
-	alone := newSession()
-	require.NoError(t, alone.perform(intent{Type: "open", Variant: "read-index"}))
-	at := s.state()
+	alone := New()
+	require.NoError(t, alone.perform(protocol.Intent{Type: "open", Variant: "read-index"}))
+	at := s.State()
 	assert.Equal(t, "default", at.Variant)
 	assert.Equal(t, "read-index", at.Beside.Variant)
-	assert.Equal(t, alone.state().TraceHash, at.Beside.TraceHash)
+	assert.Equal(t, alone.State().TraceHash, at.Beside.TraceHash)
 
 	parted := at.Beside.PartedUs
 	require.Positive(t, parted)
-	require.NoError(t, s.perform(intent{Type: "seek", AtUs: number(parted - 1)}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(parted - 1)}))
 	assert.Equal(t, s.player.Cursor().Event(), s.beside.player.Cursor().Event())
 	assert.Equal(t, "the same so far", s.beside.model.Hint)
-	require.NoError(t, s.perform(intent{Type: "seek", AtUs: number(parted)}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(parted)}))
 	assert.Contains(t, s.beside.model.Hint, "parted at")
 
 	for want := 3; want <= 7; want++ { // the runs have parted, and reach the same stops milliseconds after each other
-		require.NoError(t, s.perform(intent{Type: "step"}))
+		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
 		assert.Equal(t, want, s.player.StopNumber())
 		assert.Equal(t, want, s.beside.player.StopNumber())
 	}
 	told := map[string]bool{}
-	for !s.state().AtEnd {
-		require.NoError(t, s.perform(intent{Type: "step"}))
+	for !s.State().AtEnd {
+		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
 		assert.Equal(t, s.player.At(), s.beside.model.At)
-		told[s.state().Beside.Caption] = true
+		told[s.State().Beside.Caption] = true
 	}
 	for _, stop := range s.beside.run.Stops[7:] {
 		assert.True(t, told[stop.Caption], "passed by: %s", stop.Caption)
@@ -61,28 +62,28 @@ func TestTheFailureVanishes(t *testing.T) {
 
 func TestWhatCanStandBeside(t *testing.T) {
 	s := besides(t, "read-index")
-	require.ErrorContains(t, s.perform(intent{Type: "beside", Variant: "nothing"}), "want one of default")
-	require.ErrorContains(t, s.perform(intent{Type: "beside", Variant: "default"}), "is already shown")
-	assert.Equal(t, "read-index", s.state().Beside.Variant, "what was shown stays")
-	require.NoError(t, s.perform(intent{Type: "set", Key: "pause", Value: "7s"}))
+	require.ErrorContains(t, s.perform(protocol.Intent{Type: "beside", Variant: "nothing"}), "want one of default")
+	require.ErrorContains(t, s.perform(protocol.Intent{Type: "beside", Variant: "default"}), "is already shown")
+	assert.Equal(t, "read-index", s.State().Beside.Variant, "what was shown stays")
+	require.NoError(t, s.perform(protocol.Intent{Type: "set", Key: "pause", Value: "7s"}))
 	assert.Equal(t, s.run().Settings, s.beside.run.Settings)
-	require.NoError(t, s.perform(intent{Type: "variant", Variant: "read-index"}))
-	assert.Equal(t, "default", s.state().Beside.Variant, "they change places")
-	require.NoError(t, s.perform(intent{Type: "beside"}))
-	assert.Nil(t, s.state().Beside)
-	assert.Equal(t, s.run().Trace.End(), s.lesson().EndUs)
-	require.NoError(t, s.perform(intent{Type: "beside", Variant: "retry"}))
-	require.NoError(t, s.perform(intent{Type: "open", Scene: "hard-soft"}))
-	assert.Nil(t, s.state().Beside, "another lesson begins alone")
+	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "read-index"}))
+	assert.Equal(t, "default", s.State().Beside.Variant, "they change places")
+	require.NoError(t, s.perform(protocol.Intent{Type: "beside"}))
+	assert.Nil(t, s.State().Beside)
+	assert.Equal(t, s.run().Trace.End(), s.Lesson().EndUs)
+	require.NoError(t, s.perform(protocol.Intent{Type: "beside", Variant: "retry"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "hard-soft"}))
+	assert.Nil(t, s.State().Beside, "another lesson begins alone")
 }
 
 // TestBothTakeTheCommand: what the viewer does to one run happens to the other at the same instant.
 func TestBothTakeTheCommand(t *testing.T) {
 	s := besides(t, "read-index")
 	const late = 5_000_000 // behind the first difference
-	require.Greater(t, trace.Time(late), s.state().Beside.PartedUs)
-	require.NoError(t, s.perform(intent{Type: "seek", AtUs: number[trace.Time](late)}))
-	require.NoError(t, s.perform(intent{Type: "command", Text: "crash C"}))
+	require.Greater(t, trace.Time(late), s.State().Beside.PartedUs)
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "crash C"}))
 	crashed := func(run *scenes.Run) trace.Time {
 		for _, e := range run.Trace.Events {
 			if e.Kind == trace.Crash && e.Node == 3 {
@@ -93,7 +94,7 @@ func TestBothTakeTheCommand(t *testing.T) {
 	}
 	require.Positive(t, crashed(s.run()))
 	assert.InDelta(t, int64(crashed(s.run())), int64(crashed(s.beside.run)), 1000, "behind the event that was the last by then")
-	require.NoError(t, s.perform(intent{Type: "undo"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
 	assert.Zero(t, crashed(s.beside.run))
 }
 
@@ -101,12 +102,12 @@ func TestBothTakeTheCommand(t *testing.T) {
 func TestACommandThatTheOtherRunCannotTake(t *testing.T) {
 	s := besides(t, "read-index")
 	const late = 9_800_000 // B runs here, and is paused there
-	require.NoError(t, s.perform(intent{Type: "seek", AtUs: number[trace.Time](late)}))
-	require.NoError(t, s.perform(intent{Type: "command", Text: "pause B"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause B"}))
 	require.Len(t, s.branches, 2)
-	require.Nil(t, s.state().Beside)
+	require.Nil(t, s.State().Beside)
 	require.Contains(t, s.notice, "the comparison ends here: with read-index, ")
-	require.Error(t, s.perform(intent{Type: "beside", Variant: "read-index"}))
+	require.Error(t, s.perform(protocol.Intent{Type: "beside", Variant: "read-index"}))
 	require.Len(t, s.branches, 2, "what was shown stays")
 	require.Empty(t, s.notice)
 }
@@ -116,9 +117,9 @@ func TestHalves(t *testing.T) {
 	s := besides(t, "read-index")
 	s.area = draw.Box(0, 445, 1280, 172)
 	s.resize(1280, 396)
-	require.NoError(t, s.perform(intent{Type: "seek", Step: number(8)}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(8)}))
 	var l draw.List
-	s.draw(&l)
+	s.Draw(&l)
 	var names []float32
 	for _, op := range l.Ops {
 		if op.Kind == draw.TextOp && op.String == "B" && op.At.Y < 396 {
@@ -127,11 +128,11 @@ func TestHalves(t *testing.T) {
 	}
 	require.Len(t, names, 2)
 	assert.Equal(t, names[0]+640, names[1])
-	for _, n := range s.state().Nodes {
-		assert.Equal(t, n.ID, s.hit(n.X, n.Y))
-		assert.Equal(t, n.ID, s.hit(n.X+640, n.Y))
+	for _, n := range s.State().Nodes {
+		assert.Equal(t, n.ID, s.Hit(n.X, n.Y))
+		assert.Equal(t, n.ID, s.Hit(n.X+640, n.Y))
 	}
-	_, left := s.lane(400, 520)
-	_, right := s.lane(1040, 520)
+	_, left := s.Lane(400, 520)
+	_, right := s.Lane(1040, 520)
 	assert.Equal(t, left, right)
 }

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"testing"
@@ -11,7 +11,7 @@ import (
 
 func TestACommandAtTheStartIsSeenAtOnce(t *testing.T) {
 	for _, at := range []trace.EventID{-1, 0, 1, 2, 3} {
-		s := newSession()
+		s := New()
 		sc, err := s.find("kudu-3266")
 		require.NoError(t, err)
 		require.NoError(t, s.open(sc, scenes.Options{}))
@@ -19,6 +19,6 @@ func TestACommandAtTheStartIsSeenAtOnce(t *testing.T) {
 			s.player.SeekEvent(at)
 		}
 		require.NoError(t, s.command("crash A"))
-		require.Equal(t, "crashed", s.state().Nodes[0].Process, "after event %d", at)
+		require.Equal(t, "crashed", s.State().Nodes[0].Process, "after event %d", at)
 	}
 }

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"slices"
@@ -10,100 +10,8 @@ import (
 	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
-
-// stateJSON is what window.tabletop.state() answers. Fields are added, never renamed.
-type stateJSON struct {
-	Source     string                   `json:"source"`
-	Scene      string                   `json:"scene"`
-	File       string                   `json:"file"`  // it was opened from
-	Trace      bool                     `json:"trace"` // a finished trace is shown, and not a run
-	Variant    string                   `json:"variant"`
-	Seed       uint64                   `json:"seed"`
-	SeedText   string                   `json:"seed_text"` // with all its digits: a trace of another producer may have more than a script can hold
-	Settings   map[string]string        `json:"settings"`
-	Unit       string                   `json:"unit"`
-	Step       int                      `json:"step"`
-	Steps      int                      `json:"steps"`
-	Event      int                      `json:"event"` // the number of the last one that happened
-	Events     int                      `json:"events"`
-	AtUs       trace.Time               `json:"at_us"`
-	EventAtUs  trace.Time               `json:"event_at_us"`
-	Playing    bool                     `json:"playing"`
-	Moving     bool                     `json:"moving"`
-	AtEnd      bool                     `json:"at_end"`
-	Caption    string                   `json:"caption"`
-	Between    bool                     `json:"between"` // the caption tells an event between two stops
-	Twin       string                   `json:"twin"`
-	Branch     string                   `json:"branch"`
-	Branches   []branchJSON             `json:"branches"`
-	TraceHash  string                   `json:"trace_hash"`
-	Error      string                   `json:"error"`
-	Cluster    int                      `json:"cluster"`
-	Selected   string                   `json:"selected"`
-	About      string                   `json:"about"` // the node that the stop last reached is about, empty for none
-	Nodes      []nodeJSON               `json:"nodes"`
-	Operations []scenes.OperationReport `json:"operations"`
-	Findings   []scenes.FindingReport   `json:"findings"`
-	Questions  []scenes.QuestionReport  `json:"questions"`
-	LanesText  string                   `json:"lanes_text,omitempty"` // what the lanes show, while they keep to themselves what comes
-	Asked      bool                     `json:"asked"`                // a question waits for its answer; what comes is not shown
-	Slider     float64                  `json:"slider"`
-	SpeedWords string                   `json:"speed_words"`
-	Version    int                      `json:"version"`
-	Lanes      lanesJSON                `json:"lanes"`
-	Wall       *wallJSON                `json:"wall"`   // nil for a simulation
-	Marked     bool                     `json:"marked"` // the marks of the client history are shown
-	Beside     *besideJSON              `json:"beside"` // nil for a run alone
-	Frame      frameJSON                `json:"frame"`
-}
-
-type branchJSON struct {
-	ID     string     `json:"id"`
-	Name   string     `json:"name"`
-	Parent string     `json:"parent"`
-	AtUs   trace.Time `json:"at_us"`
-}
-
-type frameJSON struct {
-	DrawP50 float64 `json:"draw_ms_p50"`
-	DrawP95 float64 `json:"draw_ms_p95"`
-	Frames  int     `json:"frames"`
-	Backend string  `json:"backend"`
-}
-
-type nodeJSON struct {
-	ID      string     `json:"id"`
-	Name    string     `json:"name"`
-	Kind    string     `json:"kind"`
-	Role    string     `json:"role"`
-	Term    *uint64    `json:"term"`
-	Leader  *string    `json:"leader"` // whom it believes to lead, empty for nobody; nil when it is not known
-	Process string     `json:"process"`
-	Cells   []cellJSON `json:"cells"`
-	// Groups are the raft groups of the selected node beside the one whose roles are shown.
-	Groups []groupJSON `json:"groups"`
-	X      float32     `json:"x"` // on the stage, CSS pixels from its upper left corner
-	Y      float32     `json:"y"`
-}
-
-// groupJSON is what a node is in a raft group.
-type groupJSON struct {
-	Group string  `json:"group"`
-	Role  string  `json:"role"`
-	Term  *uint64 `json:"term"`
-}
-
-type cellJSON struct {
-	Group       string     `json:"group"`
-	Shelf       string     `json:"shelf"`
-	Key         string     `json:"key"`
-	Value       string     `json:"value"`
-	SourceEvent int        `json:"source_event"`
-	SinceUs     trace.Time `json:"since_us"`
-	From        string     `json:"from"`   // the source in words
-	Needed      bool       `json:"needed"` // a task of the node waits for this value
-}
 
 // ordinal counts events as the page does: the first one is 1, and 0 is the start.
 func ordinal(e trace.EventID) int { return int(e) + 1 }
@@ -111,9 +19,9 @@ func ordinal(e trace.EventID) int { return int(e) + 1 }
 // numbered returns the event that has a number.
 func numbered(n int) trace.EventID { return trace.EventID(n - 1) }
 
-// state describes the place shown.
-func (s *session) state() stateJSON {
-	out := stateJSON{Source: "simulation", Settings: map[string]string{}, Branches: []branchJSON{}, Nodes: []nodeJSON{},
+// State describes the place shown.
+func (s *Session) State() protocol.State {
+	out := protocol.State{Source: "simulation", Settings: map[string]string{}, Branches: []protocol.Branch{}, Nodes: []protocol.Node{},
 		Operations: []scenes.OperationReport{}, Findings: []scenes.FindingReport{}, Questions: []scenes.QuestionReport{}, Error: s.err,
 		Version: s.version, Selected: s.selectedID()}
 	if s.player == nil {
@@ -147,7 +55,7 @@ func (s *session) state() stateJSON {
 		if b.parent >= 0 {
 			parent = s.branches[b.parent].id
 		}
-		out.Branches = append(out.Branches, branchJSON{b.id, b.name, parent, b.at})
+		out.Branches = append(out.Branches, protocol.Branch{b.id, b.name, parent, b.at})
 	}
 	out.Nodes = s.nodes()
 	out.About = s.about(out.Step)
@@ -170,7 +78,7 @@ func (s *session) state() stateJSON {
 }
 
 // ahead is from when on the lanes tell nothing, 0 for never.
-func (s *session) ahead() trace.Time {
+func (s *Session) ahead() trace.Time {
 	if s.model.Asked {
 		return s.player.At() + 1
 	}
@@ -179,7 +87,7 @@ func (s *session) ahead() trace.Time {
 
 // caption is the sentence of the stop last reached; a stop that did not occur tells what happened instead. An event that was
 // stepped to behind it has a sentence of its own.
-func (s *session) caption(st stateJSON) string {
+func (s *Session) caption(st protocol.State) string {
 	switch {
 	case st.Between:
 		return view.Sentence(s.run().Trace, numbered(st.Event))
@@ -196,7 +104,7 @@ func (s *session) caption(st stateJSON) string {
 
 // between reports whether an event is shown that is no stop: where a step shorter than from stop to stop has led to, or what
 // a command given by hand did.
-func (s *session) between(st stateJSON) bool {
+func (s *Session) between(st protocol.State) bool {
 	if s.beside != nil && s.player.Unit() == player.UnitStop {
 		return false // the other run may have a stop there
 	}
@@ -204,7 +112,7 @@ func (s *session) between(st stateJSON) bool {
 }
 
 // about returns the id of the node that a stop is about; one that names nobody goes on with the node before.
-func (s *session) about(step int) string {
+func (s *Session) about(step int) string {
 	if s.traced() {
 		return ""
 	}
@@ -217,7 +125,7 @@ func (s *session) about(step int) string {
 }
 
 // opening is the caption before the first stop.
-func (s *session) opening() string {
+func (s *Session) opening() string {
 	switch {
 	case s.traced() && s.capture() != nil:
 		if who := serversOf(s.run().Trace.Nodes(), 12); who != "" {
@@ -230,15 +138,15 @@ func (s *session) opening() string {
 	return strings.TrimSuffix(s.run().Variant.Text, ".") + "."
 }
 
-func (s *session) nodes() []nodeJSON {
+func (s *Session) nodes() []protocol.Node {
 	t, cursor := s.run().Trace, s.player.Cursor()
-	nodes, places := make([]nodeJSON, 0, len(t.Nodes())), map[trace.NodeID]draw.Point{}
+	nodes, places := make([]protocol.Node, 0, len(t.Nodes())), map[trace.NodeID]draw.Point{}
 	for _, place := range s.layout.Places {
 		places[place.Node] = place.At
 	}
 	for i, n := range t.Nodes() {
 		state := cursor.Node(trace.NodeID(i + 1))
-		out := nodeJSON{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown", Cells: []cellJSON{}, Groups: []groupJSON{}}
+		out := protocol.Node{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown", Cells: []protocol.Cell{}, Groups: []protocol.Group{}}
 		runs := true // logs end with the roles that nodes had when they did
 		if v, ok := state.Process.Get(); ok {
 			out.Process, runs = trace.Process(v).String(), trace.Process(v) != trace.Crashed
@@ -265,7 +173,7 @@ func (s *session) nodes() []nodeJSON {
 		}
 		needed := view.Needed(t, state)
 		for _, c := range state.Cells {
-			cell := cellJSON{Group: t.Group(c.Group), Shelf: c.Shelf.String(), Key: t.Text(c.Key), Value: t.Text(c.Text),
+			cell := protocol.Cell{Group: t.Group(c.Group), Shelf: c.Shelf.String(), Key: t.Text(c.Key), Value: t.Text(c.Text),
 				SourceEvent: ordinal(c.Source), From: view.Source(t, c.Source)}
 			cell.Needed = c.Shelf == trace.Memory && slices.Contains(needed, cell.Key)
 			if c.Source >= 0 {
@@ -281,14 +189,14 @@ func (s *session) nodes() []nodeJSON {
 }
 
 // groups tells what a node is in the raft groups that the stage does not show.
-func (s *session) groups(state *trace.NodeState) []groupJSON {
-	all := []groupJSON{}
+func (s *Session) groups(state *trace.NodeState) []protocol.Group {
+	all := []protocol.Group{}
 	for i := range state.Groups {
 		g := &state.Groups[i]
 		if g.Group == s.model.Group {
 			continue
 		}
-		j := groupJSON{Group: s.run().Trace.Group(g.Group)}
+		j := protocol.Group{Group: s.run().Trace.Group(g.Group)}
 		if v, ok := g.Role.Get(); ok {
 			j.Role = trace.Role(v).String()
 		}

@@ -1,4 +1,4 @@
-package main
+package session
 
 import (
 	"bytes"
@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/workerproto"
 )
 
 func TestThePageGetsTheCaveats(t *testing.T) {
@@ -18,14 +20,14 @@ func TestThePageGetsTheCaveats(t *testing.T) {
 	var text bytes.Buffer
 	require.NoError(t, trace.Write(&text, b.Trace()))
 
-	s := newSession()
-	require.NoError(t, s.openTrace(file{Name: "t.ndjson", Text: text.String()}))
+	s := New()
+	require.NoError(t, s.openTrace(protocol.File{Name: "t.ndjson", Text: text.String()}))
 	require.Equal(t, []string{`assuming that the key or table existed before the history began: "read k" (event 0)`}, s.caveats())
 
-	var l logs
+	var l workerproto.Logs
 	require.NoError(t, json.Unmarshal([]byte(`{"caveats":[{"text":"assuming","refs":[{"file":"h","line":3}]}]}`), &l))
-	number, err := s.receive(l, &text)
+	number, err := s.Receive(l, &text)
 	require.NoError(t, err)
-	require.NoError(t, s.openLogs(intent{Logs: &number}))
+	require.NoError(t, s.openLogs(protocol.Intent{Logs: &number}))
 	require.Equal(t, []string{"assuming (h:3)"}, s.caveats())
 }

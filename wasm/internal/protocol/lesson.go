@@ -1,0 +1,119 @@
+package protocol
+
+import (
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+)
+
+// Lesson is what the page shows of a run and what does not change while it is played.
+type Lesson struct {
+	Version      int                   `json:"version"`
+	Title        string                `json:"title"`
+	Heading      string                `json:"heading"`
+	Story        string                `json:"story"` // what it is about, empty where the scene does not say
+	Intro        string                `json:"intro"`
+	Source       string                `json:"source"`
+	Notes        string                `json:"notes"`
+	System       string                `json:"system"`
+	File         string                `json:"file"`  // it was opened from
+	Trace        bool                  `json:"trace"` // a finished trace: nothing can be switched or commanded
+	Variant      string                `json:"variant"`
+	Variants     []Variant             `json:"variants"`
+	Seed         uint64                `json:"seed"`
+	Settings     []Setting             `json:"settings"`
+	Stops        []Stop                `json:"stops"`
+	EndUs        trace.Time            `json:"end_us"`
+	Axis         []Knot                `json:"axis"`
+	LanesHeight  float32               `json:"lanes_height"` // that they want
+	LanesText    string                `json:"lanes_text"`   // what they show, for who cannot see it
+	Terms        []Term                `json:"terms"`
+	Marks        []Mark                `json:"marks"`
+	Acts         []Act                 `json:"acts"`
+	Branch       string                `json:"branch"`
+	BranchName   string                `json:"branch_name"`
+	Verdict      string                `json:"verdict"` // empty where nothing is expected of a trace
+	Outcome      check.Outcome         `json:"outcome"`
+	Linearizable *bool                 `json:"linearizable"`
+	Caveats      []string              `json:"caveats"`
+	Expectations []scenes.ExpectReport `json:"expectations"`
+	Operations   int                   `json:"operations"` // how many the state lists
+	Checkable    int                   `json:"checkable"`  // how many of them have a model that they can be checked by
+	Findings     []Finding             `json:"findings"`
+	Units        []string              `json:"units"`
+	Recorded     bool                  `json:"recorded"` // played from logs: no seed, no settings, no commands
+	Import       int                   `json:"import"`   // the number that the logs were received as, 0 for a simulation
+	Cluster      int                   `json:"cluster"`
+	Group        string                `json:"group"`         // the raft group whose roles are shown
+	BeginsUs     string                `json:"begins_us"`     // logs: when the trace began, in microseconds since 1970 UTC; empty for a simulation
+	Date         string                `json:"date"`          // logs: the day on which it began, 2026-11-21
+	HistoryMarks int                   `json:"history_marks"` // how many marks of a client history can be shown
+}
+
+type Variant struct {
+	ID      string `json:"id"`
+	Text    string `json:"text"`
+	Outcome string `json:"outcome"`
+}
+
+type Setting struct {
+	Key     string   `json:"key"`
+	Type    string   `json:"type"`
+	Default string   `json:"default"`
+	Value   string   `json:"value"`
+	Values  []string `json:"values"`
+	Help    string   `json:"help"`
+}
+
+type Stop struct {
+	Event    int        `json:"event"`
+	AtUs     trace.Time `json:"at_us"`
+	Caption  string     `json:"caption"`
+	Note     string     `json:"note"`
+	Occurred bool       `json:"occurred"`
+	Instead  string     `json:"instead"`
+}
+
+// Knot is a point of the tape's scale: a time and its place from 0 to 1.
+type Knot struct {
+	AtUs trace.Time `json:"at_us"`
+	X    float64    `json:"x"`
+}
+
+type Term struct {
+	AtUs trace.Time `json:"at_us"`
+	Term uint64     `json:"term"`
+}
+
+// Mark is a glyph below the tape.
+type Mark struct {
+	AtUs  trace.Time `json:"at_us"`
+	Kind  string     `json:"kind"` // pause, crash, election, finding, hand
+	Text  string     `json:"text"`
+	Title string     `json:"title"`
+}
+
+type Finding struct {
+	Kind   string     `json:"kind"`
+	Title  string     `json:"title"` // the kind in words
+	Text   string     `json:"text"`
+	FromUs trace.Time `json:"from_us"`
+	ToUs   trace.Time `json:"to_us"`
+	AtUs   trace.Time `json:"at_us"` // where a step by finding goes
+	Alarm  bool       `json:"alarm"` // somebody was misled or a rule of raft is broken; the others are circumstances
+	Rank   int        `json:"rank"`  // see check.Rank
+	About  bool       `json:"about"` // its time is that of its neighbours
+	Refs   []string   `json:"refs"`  // lines, as file:number
+	Scene  string     `json:"scene"` // that teaches it
+	Like   string     `json:"like"`  // how that stands to it
+}
+
+// CatalogueEntry is one entry of the scene picker.
+type CatalogueEntry struct {
+	ID      string `json:"id"`
+	Heading string `json:"heading"`
+	Kind    string `json:"kind"`
+	Title   string `json:"title"`
+	Source  string `json:"source"`
+	Chapter string `json:"chapter"`
+}

@@ -1,0 +1,129 @@
+package protocol
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+)
+
+// State is what window.tabletop.state() answers. Fields are added, never renamed.
+type State struct {
+	Source     string                   `json:"source"`
+	Scene      string                   `json:"scene"`
+	File       string                   `json:"file"`  // it was opened from
+	Trace      bool                     `json:"trace"` // a finished trace is shown, and not a run
+	Variant    string                   `json:"variant"`
+	Seed       uint64                   `json:"seed"`
+	SeedText   string                   `json:"seed_text"` // with all its digits: a trace of another producer may have more than a script can hold
+	Settings   map[string]string        `json:"settings"`
+	Unit       string                   `json:"unit"`
+	Step       int                      `json:"step"`
+	Steps      int                      `json:"steps"`
+	Event      int                      `json:"event"` // the number of the last one that happened
+	Events     int                      `json:"events"`
+	AtUs       trace.Time               `json:"at_us"`
+	EventAtUs  trace.Time               `json:"event_at_us"`
+	Playing    bool                     `json:"playing"`
+	Moving     bool                     `json:"moving"`
+	AtEnd      bool                     `json:"at_end"`
+	Caption    string                   `json:"caption"`
+	Between    bool                     `json:"between"` // the caption tells an event between two stops
+	Twin       string                   `json:"twin"`
+	Branch     string                   `json:"branch"`
+	Branches   []Branch                 `json:"branches"`
+	TraceHash  string                   `json:"trace_hash"`
+	Error      string                   `json:"error"`
+	Cluster    int                      `json:"cluster"`
+	Selected   string                   `json:"selected"`
+	About      string                   `json:"about"` // the node that the stop last reached is about, empty for none
+	Nodes      []Node                   `json:"nodes"`
+	Operations []scenes.OperationReport `json:"operations"`
+	Findings   []scenes.FindingReport   `json:"findings"`
+	Questions  []scenes.QuestionReport  `json:"questions"`
+	LanesText  string                   `json:"lanes_text,omitempty"` // what the lanes show, while they keep to themselves what comes
+	Asked      bool                     `json:"asked"`                // a question waits for its answer; what comes is not shown
+	Slider     float64                  `json:"slider"`
+	SpeedWords string                   `json:"speed_words"`
+	Version    int                      `json:"version"`
+	Lanes      Lanes                    `json:"lanes"`
+	Wall       *Wall                    `json:"wall"`   // nil for a simulation
+	Marked     bool                     `json:"marked"` // the marks of the client history are shown
+	Beside     *Beside                  `json:"beside"` // nil for a run alone
+	Frame      Frame                    `json:"frame"`
+}
+
+type Branch struct {
+	ID     string     `json:"id"`
+	Name   string     `json:"name"`
+	Parent string     `json:"parent"`
+	AtUs   trace.Time `json:"at_us"`
+}
+
+type Frame struct {
+	DrawP50 float64 `json:"draw_ms_p50"`
+	DrawP95 float64 `json:"draw_ms_p95"`
+	Frames  int     `json:"frames"`
+	Backend string  `json:"backend"`
+}
+
+type Node struct {
+	ID      string  `json:"id"`
+	Name    string  `json:"name"`
+	Kind    string  `json:"kind"`
+	Role    string  `json:"role"`
+	Term    *uint64 `json:"term"`
+	Leader  *string `json:"leader"` // whom it believes to lead, empty for nobody; nil when it is not known
+	Process string  `json:"process"`
+	Cells   []Cell  `json:"cells"`
+	// Groups are the raft groups of the selected node beside the one whose roles are shown.
+	Groups []Group `json:"groups"`
+	X      float32 `json:"x"` // on the stage, CSS pixels from its upper left corner
+	Y      float32 `json:"y"`
+}
+
+// Group is what a node is in a raft group.
+type Group struct {
+	Group string  `json:"group"`
+	Role  string  `json:"role"`
+	Term  *uint64 `json:"term"`
+}
+
+type Cell struct {
+	Group       string     `json:"group"`
+	Shelf       string     `json:"shelf"`
+	Key         string     `json:"key"`
+	Value       string     `json:"value"`
+	SourceEvent int        `json:"source_event"`
+	SinceUs     trace.Time `json:"since_us"`
+	From        string     `json:"from"`   // the source in words
+	Needed      bool       `json:"needed"` // a task of the node waits for this value
+}
+
+// Lanes is what the page tells of the lanes' scale.
+type Lanes struct {
+	Zoom   float64    `json:"zoom"`
+	FromUs trace.Time `json:"from_us"`
+	ToUs   trace.Time `json:"to_us"`
+}
+
+// Wall is where logs lie in time.
+type Wall struct {
+	Clock string `json:"clock"` // at the cursor, 17:04:19.645200
+	Date  string `json:"date"`  // 2026-11-21, or 17 March when the year is not known
+}
+
+// Beside is what the page tells of it.
+type Beside struct {
+	Variant   string     `json:"variant"`
+	Caption   string     `json:"caption"`
+	PartedUs  trace.Time `json:"parted_us"` // when the first event happened that is not the same in both
+	TraceHash string     `json:"trace_hash"`
+}
+
+// Census is how far a census has come.
+type Census struct {
+	Same     int    `json:"same"`
+	Done     int    `json:"done"`
+	Of       int    `json:"of"`
+	Outcome  string `json:"outcome"`
+	Settings string `json:"settings"` // a share is never shown without them
+}

@@ -1,0 +1,199 @@
+package session
+
+import (
+	"bytes"
+	"encoding/json"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/replay"
+	"tabletop/replay/formats"
+	"tabletop/replay/source"
+	"tabletop/scenes/recorded"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/workerproto"
+)
+
+// read does the worker's part, hands over what it made, which edit may change, and returns the number of that.
+func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs)) *int {
+	t.Helper()
+	var files []source.File
+	for _, f := range recorded.Files(scene) {
+		files = append(files, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
+	}
+	m, err := replay.Read(files, formats.All())
+	require.NoError(t, err)
+	var b strings.Builder
+	require.NoError(t, trace.Write(&b, m.Trace))
+	l := workerproto.Logs{Name: "my logs", Illegal: m.Illegal()}
+	report, err := json.Marshal(m.Report)
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(report, &l)) // findings and verdict have the same names in both
+	for _, k := range m.Marks() {
+		l.Marks = append(l.Marks, workerproto.Mark{trace.Time(k.At - m.Origin), k.Node, k.Text})
+	}
+	for _, change := range edit {
+		change(&l)
+	}
+	number, err := s.Receive(l, strings.NewReader(b.String()))
+	require.NoError(t, err)
+	return &number
+}
+
+func TestARecordedSceneIsWalkedAsOthersAre(t *testing.T) {
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
+	st := s.State()
+	require.Equal(t, "log", st.Source)
+	require.Equal(t, 8, st.Steps)
+	for range st.Steps {
+		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	}
+	require.Contains(t, s.State().Caption, "there it is")
+	require.Equal(t, "2026-11-21", s.State().Wall.Date)
+	require.Regexp(t, `^05:05:1`, s.State().Wall.Clock)
+	require.ErrorContains(t, s.perform(protocol.Intent{Type: "command", Text: "pause m1"}), "is recorded")
+	again := protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded"), Beside: "recorded"}
+	require.ErrorContains(t, s.perform(again), "only simulated runs can be compared")
+	require.ErrorContains(t, s.perform(protocol.Intent{Type: "set", Key: "rtt", Value: "1ms"}), "is recorded")
+	require.Nil(t, s.Count(func() int64 { return 0 }, 1))
+	found := 0
+	for _, f := range s.Lesson().Findings {
+		require.NotEmpty(t, f.Refs)
+		if f.Alarm {
+			found++
+		}
+	}
+	require.Equal(t, 12, found)
+}
+
+// What a client history says beside its operations is drawn when the viewer asks for it.
+func TestMarksOfAHistoryAreShownOnDemand(t *testing.T) {
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.Equal(t, 2, s.Lesson().HistoryMarks)
+	require.Empty(t, s.model.Marks)
+	require.NoError(t, s.perform(protocol.Intent{Type: "marks", On: true}))
+	require.True(t, s.State().Marked)
+	require.Len(t, s.model.Marks, 2)
+	require.Equal(t, "m1", s.run().Trace.Node(s.model.Marks[0].Node).Name)
+	require.NoError(t, s.perform(protocol.Intent{Type: "marks"}))
+	require.Empty(t, s.model.Marks)
+}
+
+func TestTheTwoClustersOfTheTicket(t *testing.T) {
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266-log", Logs: read(t, s, "kudu-3266-log")}))
+	require.Len(t, s.State().Nodes, 3)
+	require.Regexp(t, "year unknown", s.State().Wall.Date)
+	first := s.State().Nodes[0].Name
+	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "second"}))
+	require.NotEqual(t, first, s.State().Nodes[0].Name)
+	require.Len(t, s.State().Nodes, 3)
+}
+
+func TestLogsThatSomebodyDropped(t *testing.T) {
+	s := opened(t)
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log")}))
+	st := s.State()
+	require.Equal(t, "log", st.Source)
+	require.True(t, st.Trace)
+	require.Equal(t, []protocol.Variant{{"cluster 0", "Kudu: cd7, cba, 6fb, 17 March 09:18", ""},
+		{"cluster 1", "Kudu: B, A, C, 17 March 17:04", ""}}, s.Lesson().Variants)
+	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "cluster 1"}))
+	require.Equal(t, 1, s.State().Cluster)
+	require.Contains(t, s.Lesson().Date, "year unknown")
+	require.NoError(t, s.perform(protocol.Intent{Type: "reset"}))
+	require.Equal(t, "Logs of B, A, C.", s.State().Caption, "the caption names the servers of every cluster")
+	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	require.NotEmpty(t, s.State().Caption)
+	_, err := s.Receive(workerproto.Logs{}, strings.NewReader("{"))
+	require.Error(t, err)
+	require.ErrorContains(t, s.perform(protocol.Intent{Type: "open", Logs: new(99)}), "no logs were received as number 99")
+	require.Equal(t, 1, s.State().Cluster, "what was open stays")
+}
+
+// What the page's state, its checks and a step by finding know of logs is what their report says.
+func TestFindingsOfLogsAreThoseOfTheReport(t *testing.T) {
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	l := s.capture().Logs
+	st, shown := s.State(), s.Lesson().Findings
+	require.Len(t, st.Findings, len(l.Findings))
+	require.Len(t, shown, len(l.Findings))
+	var at []trace.Time
+	for i, f := range l.Findings {
+		require.Equal(t, f.Text, st.Findings[i].Text)
+		require.Equal(t, f.Text, shown[i].Text)
+		require.Len(t, st.Findings[i].Refs, len(f.Refs))
+		require.NotEmpty(t, shown[i].Title)
+		at = append(at, shown[i].AtUs)
+	}
+	slices.Sort(at)
+	at = slices.Compact(at)
+	require.NoError(t, s.perform(protocol.Intent{Type: "reset"}))
+	for _, want := range at {
+		require.NoError(t, s.perform(protocol.Intent{Type: "step", Unit: "finding"}))
+		require.Equal(t, want, s.State().AtUs)
+		require.Contains(t, s.State().Caption, ": ", "the caption tells the finding")
+	}
+	require.NotContains(t, s.Lesson().Units, "stop")
+	require.ErrorContains(t, s.perform(protocol.Intent{Type: "step", Unit: "stop"}), "there is no stop here; valid: event")
+	require.ErrorContains(t, s.perform(protocol.Intent{Type: "unit", Unit: "stop"}), "there is no stop here")
+}
+
+// Logs open at what stands out first: what misled somebody, and not the late line before it.
+func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
+	s := New()
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	first := slices.IndexFunc(s.found, func(f protocol.Finding) bool { return f.Alarm })
+	require.Positive(t, first)
+	require.Equal(t, s.found[first].AtUs, s.State().AtUs)
+	what, why, _ := strings.Cut(s.found[first].Text, ": ")
+	require.Equal(t, s.found[first].Title+": "+what+".", s.State().Caption, "the panel has the rest: %s", why)
+	routine := func(l *logs) {
+		for i := range l.Findings {
+			l.Findings[i].Kind, l.Findings[i].Routine = "peer-view", true
+		}
+	}
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", routine)}))
+	require.Equal(t, trace.Pause, s.run().Trace.Events[numbered(s.State().Event)].Kind, "what was done on purpose does not stand out; an accident does")
+	require.Equal(t, "m3 is paused (begun up to 4 s earlier).", s.State().Caption)
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *logs) { l.Findings = nil })}))
+	require.True(t, slices.ContainsFunc(s.State().Nodes, func(n protocol.Node) bool { return n.Role != "" || n.Process != "unknown" }),
+		"without findings at the first sign of a node")
+}
+
+// A node that was selected before is not the one with its number in other logs; in the same logs read again it is.
+func TestASelectionEndsWithItsLogs(t *testing.T) {
+	s := opened(t)
+	require.NoError(t, s.perform(protocol.Intent{Type: "select", Node: "B"}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.Empty(t, s.State().Selected)
+	second := s.State().Nodes[1].ID
+	require.NoError(t, s.perform(protocol.Intent{Type: "select", Node: second}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.Equal(t, second, s.State().Selected)
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log")}))
+	require.Empty(t, s.State().Selected)
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266"}))
+	require.Empty(t, s.State().Selected)
+}
+
+// Where logs of Kudu are opened with others, those show their own groups.
+func TestTheMainGroupIsOneOfTheClusterShown(t *testing.T) {
+	b := trace.NewBuilder(trace.Header{})
+	master := b.AddNode(trace.Node{ID: "m", Kind: trace.Master})
+	member := b.AddNode(trace.Node{ID: "e", Kind: trace.Member, Cluster: 1})
+	b.Emit(trace.Event{Kind: trace.Elected, Node: master, Group: b.Group("00000000000000000000000000000000"), Term: 1, Cause: trace.NoEvent})
+	b.Emit(trace.Event{Kind: trace.Elected, Node: member, Group: b.Group("other"), Term: 1, Cause: trace.NoEvent})
+	whole := b.Trace()
+	part, _ := whole.OfCluster(1)
+	require.Equal(t, "other", part.Group(part.MainGroup()))
+	part, _ = whole.OfCluster(0)
+	require.Equal(t, "00000000000000000000000000000000", part.Group(part.MainGroup()))
+}

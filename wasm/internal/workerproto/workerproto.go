@@ -1,0 +1,66 @@
+// Package workerproto declares the messages between the page and the worker that reads logs. It stands apart from package protocol
+// so that the worker does not link the engine.
+package workerproto
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/replay/report"
+)
+
+// Imported is the answer to an open, beside the trace.
+type Imported struct {
+	Report Report `json:"report"` // for the side panel
+	Logs   Logs   `json:"logs"`   // for the session, which has no time to parse a whole report
+}
+
+// Request is what the page asks for.
+type Request struct {
+	Type    string `json:"type"`
+	Scene   string `json:"scene"`
+	Year    int    `json:"year"`
+	Raw     bool   `json:"raw_clocks"`
+	AtUS    int64  `json:"at_us"` // since the origin of the trace shown
+	Before  int    `json:"before"`
+	After   int    `json:"after"`
+	Match   string `json:"match"`
+	Node    string `json:"node"`
+	Cluster int    `json:"cluster"`
+}
+
+// Report is the report, and in words what the terminal tells as well.
+type Report struct {
+	report.Report
+	Accidents []report.Accident `json:"accidents"`
+	Places    map[string]string `json:"places"`
+}
+
+// Line is a log line.
+type Line struct {
+	File string `json:"file"`
+	Line int    `json:"line"`
+	AtUS int64  `json:"at_us"` // since the origin asked for
+	Node string `json:"node"`
+	Text string `json:"text"`
+	// Copies are its other places, in files of the same node.
+	Copies []report.Ref `json:"copies,omitempty"`
+}
+
+// Logs are what the worker made of log files, beside their trace.
+type Logs struct {
+	Name         string           `json:"name"`  // of the files, for who looks at them
+	Files        []report.File    `json:"files"` // of each its dialect and its nodes
+	Findings     []report.Finding `json:"findings"`
+	Linearizable *bool            `json:"linearizable"`
+	Caveats      []report.Caveat  `json:"caveats,omitempty"`
+	Hash         string           `json:"trace_hash"`
+	Marks        []Mark           `json:"marks"`
+	// Illegal are the wrong answers by cluster, as events of its own part of the trace.
+	Illegal map[int][]trace.EventID `json:"illegal"`
+}
+
+// Mark is a line of a client history that is no operation, by the whole import's clock.
+type Mark struct {
+	AtUs trace.Time `json:"at_us"`
+	Node string     `json:"node"`
+	Text string     `json:"text"`
+}
