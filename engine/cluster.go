@@ -27,6 +27,7 @@ type Config struct {
 	Header   trace.Header
 	Settings Settings
 	Outline  bool // keep an outline of the run only
+	Details  bool // keep message fields and reasons
 }
 
 // Cluster is a running simulation.
@@ -48,6 +49,7 @@ type system interface {
 	Network() *netsim.Network
 	Process(trace.NodeID) *proc.Process
 	Verbs(sim.Resolver) []sim.Verb
+	Menus() map[string]sim.Menu
 	MayTimeOut(bool)
 }
 
@@ -60,6 +62,8 @@ func New(c Config) (*Cluster, error) {
 	cluster.hand = cluster.kernel.Stream("hand")
 	if c.Outline {
 		cluster.record = trace.NewOutline(c.Header)
+	} else if c.Details {
+		cluster.record.KeepDetails()
 	}
 	options, err := c.Settings.kudu()
 	if err != nil {
@@ -68,7 +72,7 @@ func New(c Config) (*Cluster, error) {
 	options.Masters, options.Joining, options.Servers, options.Clients = c.Masters, c.Joining, c.Servers, c.Clients
 	cluster.system = kudu.New(cluster.kernel, cluster.record, options)
 	cluster.group = cluster.record.Group(trace.SysCatalog)
-	cluster.verbs = append(cluster.faults(), cluster.system.Verbs(cluster.Resolve)...)
+	cluster.verbs = slices.Concat(cluster.faults(), cluster.system.Verbs(cluster.Resolve), cluster.messageVerbs())
 	cluster.system.Start()
 	return cluster, nil
 }
@@ -139,7 +143,7 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 		_, err = trace.ParseDuration(arg)
 	case "PERCENT":
 		err = setShare(new(int), arg)
-	case "NODE", "MASTER":
+	case "NODE", "MASTER", "SENDER", "RECEIVER":
 		if IsRole(arg) {
 			return nil
 		}
@@ -188,7 +192,12 @@ func (c *Cluster) Do(cmd Command) error {
 		return err
 	}
 	c.system.MayTimeOut(cmd.MayTimeOut)
-	return v.Do(cmd.Args, trace.NoEvent)
+	first := c.last() + 1
+	err = v.Do(cmd.Args, trace.NoEvent)
+	if c.last() >= first && c.record.Events()[first].Kind == trace.Command {
+		c.record.Explain(first, nil, "“%s”: %s.", cmd, v.Help)
+	}
+	return err
 }
 
 // Resolve finds a node by its id, or by its role now: leader, the last elected node that still believes to lead;

@@ -43,3 +43,6 @@ type Act struct {
 	After   trace.EventID
 	Command Command
 }
+
+// Annotation returns the command that writes a text into the trace. It is never refused.
+func Annotation(text string) Command { return Command{Verb: "annotate", Args: strings.Fields(text)} }

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -26,6 +27,11 @@ func (c *Cluster) faults() []sim.Verb {
 		{Name: "isolate", Usage: "NODE", Help: "cut a node off from all others", Args: node, Do: c.isolate},
 		{Name: "partition", Usage: "NODE NODE", Help: "cut the link between two nodes", Args: [2]int{2, 2},
 			Do: c.links("partition", 2, func(l *netsim.Link, _ string) error { l.Cut = true; return nil })},
+		{Name: "cut", Usage: "NODE NODE", Help: "cut the link from the first node to the second; the way back stays", Args: [2]int{2, 2},
+			Do: c.links(oneWay, 2, func(l *netsim.Link, _ string) error { l.Cut = true; return nil })},
+		{Name: "split", Usage: "NODE…", Help: "cut off from the other servers; clients reach both sides", Args: [2]int{1, -1}, Do: c.split},
+		{Name: "heal-link", Usage: "NODE NODE", Help: "make the link between two nodes healthy again", Args: [2]int{2, 2},
+			Do: c.links("heal-link", 2, func(l *netsim.Link, _ string) error { *l = netsim.Link{}; return nil })},
 		{Name: "heal", Help: "make every link healthy again", Do: c.heal},
 		{Name: "delay", Usage: "NODE NODE DURATION", Help: "add to the latency between two nodes", Args: [2]int{3, 3},
 			Do: c.links("delay", 3, setDelay)},
@@ -37,6 +43,8 @@ func (c *Cluster) faults() []sim.Verb {
 			Do: c.links("clog", 2, func(l *netsim.Link, _ string) error { l.Clogged = true; return nil })},
 		{Name: "unclog", Usage: "NODE NODE", Help: "deliver what a clogged link has kept, in order", Args: [2]int{2, 2},
 			Do: c.links("unclog", 2, func(l *netsim.Link, _ string) error { l.Clogged = false; return nil })},
+		{Name: "annotate", Usage: "TEXT", Help: "write a note into the trace", Args: [2]int{0, -1},
+			Do: func(args []string, _ trace.EventID) error { c.Note(trace.Note, strings.Join(args, " ")); return nil }},
 	}
 }
 
@@ -66,8 +74,46 @@ func (c *Cluster) isolate(args []string, _ trace.EventID) error {
 	c.Note(trace.Command, "isolate "+c.record.Info(id).ID)
 	for i := range c.record.Nodes() {
 		if other := trace.NodeID(i + 1); other != id {
-			c.system.Network().Link(id, other).Cut = true
-			c.system.Network().Link(other, id).Cut = true
+			c.sever(id, other)
+		}
+	}
+	return nil
+}
+
+// oneWay is the link verb that changes one direction only.
+const oneWay = "cut"
+
+func (c *Cluster) last() trace.EventID { return trace.EventID(c.record.Len() - 1) }
+
+// sever cuts both directions because of the command just noted.
+func (c *Cluster) sever(a, b trace.NodeID) {
+	for _, l := range []*netsim.Link{c.system.Network().Link(a, b), c.system.Network().Link(b, a)} {
+		l.Cut, l.Fault = true, c.last()
+	}
+}
+
+func (c *Cluster) split(args []string, _ trace.EventID) error {
+	var inside, outside []trace.NodeID
+	text := "split"
+	for _, name := range args {
+		id, err := c.Resolve(name)
+		if err != nil {
+			return err
+		}
+		inside, text = append(inside, id), text+" "+c.record.Info(id).ID
+	}
+	for i, n := range c.record.Nodes() {
+		if id := trace.NodeID(i + 1); n.Kind != trace.Client && !slices.Contains(inside, id) {
+			outside = append(outside, id)
+		}
+	}
+	if len(outside) == 0 {
+		return fmt.Errorf("%s: no server is left on the other side", text)
+	}
+	c.Note(trace.Command, text)
+	for _, a := range inside {
+		for _, b := range outside {
+			c.sever(a, b)
 		}
 	}
 	return nil
@@ -102,8 +148,15 @@ func (c *Cluster) links(verb string, n int, set func(*netsim.Link, string) error
 		done := Command{Verb: verb, Args: append([]string{c.record.Info(a).ID, c.record.Info(b).ID}, args[2:]...)}
 		c.Note(trace.Command, done.String())
 		for _, l := range []*netsim.Link{c.system.Network().Link(a, b), c.system.Network().Link(b, a)} {
+			before := *l
 			if err := set(l, value); err != nil {
 				return err
+			}
+			if !before.Cut && (l.Cut || l.Lose != before.Lose) {
+				l.Fault = c.last()
+			}
+			if verb == oneWay {
+				break
 			}
 		}
 		c.system.Network().Release()

@@ -60,6 +60,8 @@ func Knobs() []Setting {
 			"how long a client waits for one answer before it looks for the leader again; the Java client waits as long as the whole operation may take"},
 		{"considered-failed", "duration", "5m", nil,
 			"Kudu's follower_unavailable_considered_failed_sec: how long a tablet's leader waits for a silent replica before it has it replaced"},
+		{"workload", "enum", "off", []string{"off", "light", "busy"},
+			"one more client that keeps opening, renaming, writing and scanning a table of its own: every 2 s, or every 250 ms"},
 	}
 }
 
@@ -164,6 +166,7 @@ func (s Settings) kudu() (kudu.Options, error) {
 		Readers: s.Int("clients"), Connected: s.Get("client") == "connected",
 		LoseSockets: s.Get("sockets") == "reset", Behaviour: s.behaviour(), SerialDiscovery: s.Get("discovery") == "serial",
 		ResultCache: s.Get("result-cache") == "true", ConsideredFailed: s.Duration("considered-failed"),
+		Workload:   map[string]trace.Time{"light": 2_000_000, "busy": 250_000}[s.Get("workload")],
 		RPCTimeout: s.Duration("rpc-timeout")}, nil
 }
 

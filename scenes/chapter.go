@@ -17,6 +17,7 @@ func chapters() []chapter {
 		{"Several masters", []string{"first-start", "failover", "create-through-failover", "alter-delete-through-failover", "wrong-master-write",
 			"one-to-three", "recover-dead-master"}},
 		{"Who has a vote", []string{"cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
+		{"Hands on", []string{"sandbox"}},
 	}
 }
 

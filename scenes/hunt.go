@@ -83,21 +83,14 @@ func (s *Scene) runner(o Options, outline bool) (*runner, uint64, error) {
 	}
 	config := s.config(variant, seed, settings)
 	config.Outline = outline && !s.traced(variant.ID)
+	config.Details = o.Details
 	cluster, err := engine.New(config)
 	if err != nil {
 		return nil, 0, &UsageError{err.Error()}
 	}
-	return &runner{scene: s, variant: variant, settings: settings, cluster: cluster, acts: o.Acts,
+	return &runner{config: config, scene: s, variant: variant, settings: settings, cluster: cluster, acts: o.Acts,
 		marks: map[string]trace.Time{}, names: map[string]trace.NodeID{}, lookout: lookout{}, hunted: outline,
 		ready: map[trace.NodeID]uint64{}, readyAt: map[trace.NodeID]trace.EventID{}}, seed, nil
-}
-
-// config returns the engine's configuration for a run.
-func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.Config {
-	return engine.Config{System: s.System, Masters: s.Masters, Joining: s.Joining, Servers: s.Servers, Clients: s.Clients,
-		Settings: append(engine.Settings(settings), v.set...),
-		Header: trace.Header{Producer: "tabletop", System: s.System, Scene: s.ID, Variant: v.ID, Seed: seed,
-			Settings: settings}}
 }
 
 // failover is a leader's first silence and what followed.

@@ -21,6 +21,7 @@ type line struct {
 	variants []string
 	command  *engine.Command
 	wait     *wait
+	until    *engine.Position
 	mark     string
 	let      *let
 	expect   *expect
@@ -159,7 +160,7 @@ func (p *parser) complete(at int) error {
 		return p.errorf(at, "the scene has no title: a line such as \"title Two leaders\" is expected in its section scene")
 	case len(p.scene.Variants) == 0:
 		return p.errorf(at, "the scene has no variant")
-	case len(p.scene.script) == 0:
+	case len(p.scene.script) == 0 && !p.scene.Sandbox:
 		return p.errorf(at, "the script is empty: want a command, a wait, a stop or an expectation")
 	}
 	return p.captioned()
@@ -199,6 +200,10 @@ func (p *parser) header(at int, text string) error {
 		p.scene.Kind = value
 	case key == "kind":
 		return p.errorf(at, "kind %q: want %s, or no such line for a simulation", value, Recorded)
+	case key == "mode":
+		if p.scene.Sandbox = value == "sandbox"; !p.scene.Sandbox {
+			return p.errorf(at, "mode %q: want sandbox, or no such line for a lesson", value)
+		}
 	case key == "seed":
 		seed, err := strconv.ParseUint(value, 10, 64)
 		if err != nil || seed == 0 || seed > MaxSeed {
@@ -206,7 +211,7 @@ func (p *parser) header(at int, text string) error {
 		}
 		p.scene.Seed = seed
 	default:
-		return p.errorf(at, "unknown key %q: want id, title, system, source, story, seed or kind", key)
+		return p.errorf(at, "unknown key %q: want id, title, system, source, story, seed, mode or kind", key)
 	}
 	return nil
 }
@@ -295,7 +300,7 @@ func (p *parser) variant(at int, text string) error {
 
 func knob(key string) (engine.Setting, error) {
 	var keys []string
-	for _, k := range engine.Knobs() {
+	for _, k := range append(engine.Knobs(), sizes()...) {
 		if k.Key == key {
 			return k, nil
 		}
@@ -310,7 +315,7 @@ func (p *parser) setting(at int, text string) error {
 	var s engine.Setting
 	if len(words) > 2 && words[1] == "=" {
 		s = engine.Setting{Key: words[0], Type: "duration", Default: words[2], Help: strings.Join(words[3:], " ")}
-		if _, err := knob(s.Key); err == nil {
+		if _, err := knob(s.Key); err == nil && !sandboxOnly(s.Key) { // scene files older than the sandbox may use its keys
 			return p.errorf(at, "setting %s is the engine's: want %s DEFAULT", s.Key, s.Key)
 		}
 	} else {
@@ -346,7 +351,7 @@ func (p *parser) probe(at int) error {
 	case len(p.scene.Masters) == 0:
 		return p.errorf(at, "the script stands before any master: want them in section %q above", "-- cluster --")
 	}
-	c, err := engine.New(p.scene.config(Variant{}, 1, nil))
+	c, err := engine.New(p.scene.config(Variant{}, 1, p.scene.nodeSettings()))
 	if err != nil {
 		return p.errorf(at, "%s", err)
 	}
@@ -428,6 +433,9 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 	switch key {
 	case "wait":
 		l.wait, err = p.wait(rest)
+	case "until":
+		l.until = new(engine.Position)
+		*l.until, err = engine.ParsePosition(rest)
 	case "mark":
 		l.mark = rest
 		if len(strings.Fields(rest)) != 1 || p.marked(rest) {

@@ -20,6 +20,7 @@ type Options struct {
 	Seed     uint64 // 0: the scene's own
 	Settings []trace.Setting
 	Acts     []engine.Act // commands given by hand, by ascending After: the run is executed anew with each at its place
+	Details  bool         // keep message fields and reasons in the trace
 }
 
 // Run is one finished run of a scene.
@@ -38,6 +39,18 @@ type Run struct {
 	Caveats      []check.Caveat // what Linearizable assumes, or why it is nil
 	AsDocumented bool
 	Hash         string
+	// Config, Journal and End reproduce a simulated run without its script.
+	Config  engine.Config
+	Journal []Action
+	End     engine.Position
+}
+
+// Action is a command at its exact place in a run.
+type Action struct {
+	engine.Position
+	Command engine.Command
+	// Before and After count the events of the trace around it.
+	Before, After int
 }
 
 // Stop is a place at which the lesson holds, with its caption.
@@ -129,7 +142,7 @@ func (s *Scene) Run(o Options) (*Run, error) {
 		return nil, err
 	}
 	run := r.finish(seed)
-	run.Refused = r.refused
+	run.Refused, run.Config, run.Journal, run.End = r.refused, r.config, r.journal, r.cluster.Position()
 	return run, nil
 }
 
@@ -160,6 +173,8 @@ type runner struct {
 	variant      Variant
 	settings     []trace.Setting
 	cluster      *engine.Cluster
+	config       engine.Config
+	journal      []Action
 	acts         []engine.Act
 	acted        trace.Time // when the last act was carried out
 	marks        map[string]trace.Time
@@ -237,8 +252,8 @@ func (r *runner) line(l line) error {
 			return err
 		}
 		r.asked, r.eventually = r.cluster.Record().Len(), l.command.Verb == "open-table-eventually"
-		if err := r.cluster.Do(r.bound(*l.command)); err != nil {
-			r.cluster.Note(trace.Note, l.command.String()+": "+err.Error()) // as when a hand has crashed the node before
+		if err := r.do(r.bound(*l.command)); err != nil {
+			_ = r.do(engine.Annotation(l.command.String() + ": " + err.Error())) // as when a hand has crashed the node before
 			r.refused = append(r.refused, Refusal{r.cluster.Now(), l.command.String(), err.Error()})
 		}
 	case l.wait != nil:
@@ -251,6 +266,8 @@ func (r *runner) line(l line) error {
 			d = r.cluster.Between(d, r.duration(l.wait.to))
 		}
 		return r.until(from+d, func() bool { return false })
+	case l.until != nil:
+		return r.reach(*l.until)
 	case l.let != nil:
 		r.names[l.let.name], _ = r.resolve(l.let.node) // 0 if nobody has the role now
 	case l.mark != "":
@@ -265,6 +282,25 @@ func (r *runner) line(l line) error {
 		return r.stop(l.stop)
 	}
 	return nil
+}
+
+// do carries out a command and writes it into the journal.
+func (r *runner) do(c engine.Command) error {
+	a := Action{Position: r.cluster.Position(), Command: c, Before: r.cluster.Record().Len()}
+	err := r.cluster.Do(c)
+	if a.After = r.cluster.Record().Len(); err == nil && !r.hunted {
+		r.journal = append(r.journal, a)
+	}
+	return err
+}
+
+// reach runs the cluster to an exact position.
+func (r *runner) reach(p engine.Position) error {
+	err := r.until(p.At-1, func() bool { return false })
+	for err == nil && r.cluster.StepTowards(p) {
+		r.quiz.watch(r)
+	}
+	return err
 }
 
 func (r *runner) stop(s *stop) error {
@@ -358,7 +394,7 @@ func (r *runner) act() error {
 		a := r.acts[0]
 		r.acts = r.acts[1:]
 		r.acted = max(r.cluster.Now(), 1)
-		if err := r.cluster.Do(a.Command); err != nil {
+		if err := r.do(a.Command); err != nil {
 			return &UsageError{err.Error()}
 		}
 	}
@@ -413,7 +449,7 @@ func (r *runner) finish(seed uint64) *Run {
 	filler{r.names, r.marks, r.cluster.Group()}.fill(t, r.stops, r.expectations)
 	inOrder(r.stops)
 	report := check.Check(t)
-	if len(r.ops) == 0 {
+	if len(r.ops) == 0 && report.Linearizable == nil {
 		report.Linearizable = new(true) // nobody was told anything
 	}
 	run := &Run{Scene: r.scene, Variant: r.variant, Seed: seed, Settings: r.settings, Trace: t, Stops: r.stops,

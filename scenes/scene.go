@@ -38,6 +38,7 @@ type Scene struct {
 	DefaultVariant string
 	Settings       []engine.Setting
 	Notes          string // what is modelled and what is not
+	Sandbox        bool   // the page runs on after the script, for as long as it is played
 	script         []line
 }
 

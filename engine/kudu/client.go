@@ -28,6 +28,7 @@ type Client struct {
 	located  map[string]located // by table
 	ops      []*operation
 	orders   []order // that begin later
+	result   string  // of the last operation
 }
 
 // The client's defaults: operations of administration end after 30 s, one RPC after 10 s.
@@ -79,7 +80,7 @@ func (c *Client) begin(what order, cause trace.EventID) bool {
 		invoke.Digest = trace.MayTimeOut
 	}
 	o.invoke = c.record.EmitText(invoke, what.text)
-	o.step = c.firstStep(o)
+	o.step, o.heard = c.firstStep(o), trace.NoEvent
 	c.ops = append(c.ops, o)
 	c.process.Arm(proc.Timer{Kind: deadlineTimer, Arg: o.number}, o.deadline)
 	c.ask(o, o.invoke)
@@ -158,6 +159,7 @@ func (c *Client) answered(m *netsim.Message, at trace.EventID) {
 		return // the first LEADER has won; this is a later answer of its round
 	}
 	r := m.Body.(reply)
+	o.heard = at
 	if m.Call == o.sent {
 		c.concluded(o, r, m.From, at)
 		return
@@ -292,8 +294,10 @@ func (c *Client) Fire(t proc.Timer) {
 }
 
 func (c *Client) finish(o *operation, result string, server trace.NodeID) {
-	c.record.EmitText(trace.Event{At: c.process.Now(), Kind: trace.Return, Node: c.id, Peer: server, Index: o.number,
+	end := c.record.EmitText(trace.Event{At: c.process.Now(), Kind: trace.Return, Node: c.id, Peer: server, Index: o.number,
 		Digest: uint64(o.attempts), Cause: o.invoke}, result)
+	c.result = result
+	c.explainResult(end, o, server)
 	c.ops = slices.DeleteFunc(c.ops, func(other *operation) bool { return other == o })
 	c.roster.follow(o.body, result)
 	c.mislay(changedTable(o.body))

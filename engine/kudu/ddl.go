@@ -62,12 +62,14 @@ func (m *Master) connect(in *netsim.Message, at trace.EventID) {
 		name = "LEADER"
 	}
 	m.reply(in, trace.Answer, name, 0, r, at)
+	m.explainRole()
 }
 
 // serve answers the requests that only a leader answers.
 func (m *Master) serve(in *netsim.Message, at trace.EventID) {
 	if !m.serves() {
 		m.refuse(in, catalog.NotTheLeader, at)
+		m.explainRole()
 		return
 	}
 	switch body := in.Body.(type) {
@@ -114,6 +116,7 @@ func (m *Master) conclude(in *netsim.Message, turn catalog.Status, w catalog.Wri
 		return
 	}
 	m.answer(in, r, m.raft.Cause())
+	m.explainWrite(in, turn)
 }
 
 func (m *Master) listTables(in *netsim.Message, at trace.EventID) {
@@ -145,6 +148,7 @@ func (m *Master) createTable(in *netsim.Message, c createTable, at trace.EventID
 	}
 	if !m.image.Reserve(c.Name) {
 		m.refuse(in, catalog.ServiceUnavailable, at)
+		m.explainReply(in.Sent, "An earlier request to create %s is still waiting for a majority.", c.Name)
 		return
 	}
 	image, table, status := m.image, catalog.Table{}, catalog.OK
@@ -232,6 +236,7 @@ func (m *Master) deleteTable(in *netsim.Message, d deleteTable, _ trace.EventID)
 func (m *Master) answerOpen(in *netsim.Message, at trace.EventID) {
 	if !m.serves() {
 		m.refuse(in, catalog.NotTheLeader, at)
+		m.explainRole()
 		return
 	}
 	table, ok := m.image.Find(in.Body.(openTable).name)

@@ -151,6 +151,7 @@ func (m *Master) Receive(in *netsim.Message, at trace.EventID) {
 		m.heartbeat(in, body, at)
 	default:
 		m.serve(in, at)
+		m.explainWait(in, at)
 	}
 	m.settle()
 }
@@ -279,6 +280,7 @@ func (m *Master) Changed() {
 	}
 	for _, r := range m.reads {
 		m.refuse(r.from, catalog.NotTheLeader, m.raft.Cause())
+		m.explainRole()
 	}
 	m.reads = nil
 	m.abandon()
@@ -352,7 +354,8 @@ func (m *Master) ReadReady(read uint64) {
 	if i < 0 {
 		return
 	}
-	answer := m.reads[i].answer
+	answer, request := m.reads[i].answer, m.reads[i].from
 	m.reads = slices.Delete(m.reads, i, i+1)
 	answer(m.raft.Cause())
+	m.explainRead(request)
 }

@@ -15,6 +15,7 @@ type operation struct {
 	number   uint64
 	session  uint64
 	invoke   trace.EventID
+	heard    trace.EventID // the last answer that was read
 	deadline trace.Time
 	attempts int          // how often the first request was sent
 	leader   trace.NodeID // believed

@@ -56,6 +56,8 @@ type Options struct {
 	// general one was wished for in KUDU-422 and never made for masters.
 	ResultCache bool
 	Behaviour   Behaviour
+	// Workload is the interval between the operations of a background client, 0 for no such client.
+	Workload trace.Time
 }
 
 // whole reports whether there are tablet servers. Without any, a table is created when its row is committed.
@@ -95,6 +97,9 @@ func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	for n := len(o.Clients); n > 0 && n < o.Readers; n++ {
 		o.Clients = append(slices.Clip(o.Clients), fmt.Sprintf("%s-%d", o.Clients[0], n+1))
 	}
+	if o.Workload > 0 && !slices.Contains(o.Clients, WorkloadClient) {
+		o.Clients = append(slices.Clip(o.Clients), WorkloadClient)
+	}
 	nodes := len(o.Masters) + len(o.Joining) + len(o.Servers) + len(o.Clients)
 	env.network = netsim.New(k, record, netsim.Options{Nodes: nodes, Latency: o.Machine.Wire})
 	s := &System{options: o, record: record, network: env.network, roster: env.roster}
@@ -116,6 +121,10 @@ func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	}
 	for _, id := range o.Clients {
 		s.clients = append(s.clients, newClient(record.AddNode(trace.Node{ID: id, Kind: trace.Client}), o, env))
+	}
+	env.network.Describe = describer{env.tablets, env.group}.describe
+	if o.Workload > 0 {
+		startWorkload(k, s)
 	}
 	return s
 }

@@ -33,6 +33,9 @@ type Message struct {
 	Kind  trace.Kind
 	// Handshake marks the messages that set up a connection: handling them costs cryptography.
 	Handshake bool
+	withdrawn bool   // taken off the wire; its place in the pipe is skipped
+	serial    uint32 // order of sending
+	due       trace.Time
 	behind    *Message // the next one on its way
 }
 
@@ -47,15 +50,20 @@ type Options struct {
 
 // Link is the state of one direction between two nodes; the zero value is a healthy link.
 type Link struct {
-	Cut       bool       // everything is lost
-	Delay     trace.Time // added to the latency
-	Lose      int        // parts per million lost
-	Duplicate int        // parts per million sent twice
-	Clogged   bool       // what arrives waits for Release
+	Cut       bool          // everything is lost
+	Delay     trace.Time    // added to the latency
+	Lose      int           // parts per million lost
+	Duplicate int           // parts per million sent twice
+	Clogged   bool          // what arrives waits for Release
+	Fault     trace.EventID // the command that last made the link lose messages
 }
 
 // Network carries messages. It owns their arrival events.
 type Network struct {
+	// Describe names a message's type and fields, if the trace keeps details.
+	Describe func(*Message) trace.Message
+
+	sent    uint32
 	kernel  *sim.Kernel
 	record  *trace.Builder
 	options Options
@@ -152,12 +160,18 @@ func (n *Network) dispatch(l *link, sent *Message, cause trace.EventID) {
 		m.Sent = n.record.Emit(trace.Event{At: n.kernel.Now(), Kind: m.Kind, Node: m.From, Peer: m.To, Group: m.Group,
 			Term: m.Term, Index: m.Index, Cause: cause, Text: m.Text})
 	}
+	n.sent++
+	m.serial, m.behind = n.sent, nil
+	if n.record.Detailed() {
+		n.describe(m)
+	}
 	way := 2 * int(m.Conn)
 	if m.From > m.To {
 		way++
 	}
 	p := &n.pipes[way]
 	p.last = max(p.last, n.kernel.Now()+n.options.Latency.Draw(l.stream)+l.Delay)
+	m.due = p.last
 	if p.first == nil {
 		p.first = m
 	} else {
@@ -182,8 +196,11 @@ func (n *Network) Handle(e sim.Event) {
 	p := &n.pipes[e.Arg]
 	m := p.first
 	p.first, m.behind = m.behind, nil
+	if m.withdrawn {
+		return
+	}
 	if e.Kind == lost {
-		n.Drop(m)
+		n.lose(m, "loses a share of its messages")
 		return
 	}
 	n.deliver(m)
@@ -192,7 +209,7 @@ func (n *Network) Handle(e sim.Event) {
 func (n *Network) deliver(m *Message) {
 	switch l := n.link(m.From, m.To); {
 	case l.Cut:
-		n.Drop(m)
+		n.lose(m, "is cut")
 	case l.Clogged:
 		n.kept = append(n.kept, m)
 	default:

@@ -284,7 +284,7 @@ func (p *Process) next() uint64 {
 
 func (p *Process) drop(m *netsim.Message) {
 	if m != nil && m.Sent != trace.NoEvent {
-		p.network.Drop(m)
+		p.explainDrop(p.network.Drop(m))
 	}
 }
 

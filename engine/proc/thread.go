@@ -32,6 +32,7 @@ func (p *Process) Handle(e sim.Event) {
 func (p *Process) Arrive(m *netsim.Message) {
 	if p.state == trace.Crashed {
 		drop := p.network.Drop(m)
+		p.explainDrop(drop)
 		if m.Kind == trace.Request || m.Kind == trace.Heartbeat {
 			p.reset(m.Conn, m.From, m.Call, "connection refused", drop)
 		}

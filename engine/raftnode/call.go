@@ -43,6 +43,14 @@ func (n *Node) push(to Member, m *pb.Message) {
 
 // Handle handles an RPC of a peer. It returns false when raft has no answer to it.
 func (n *Node) Handle(from trace.NodeID, r Request) (Answer, bool) {
+	a, ok := n.handle(from, r)
+	if ok && n.Record.Detailed() {
+		n.explainAnswer(r.Message, a)
+	}
+	return a, ok
+}
+
+func (n *Node) handle(from trace.NodeID, r Request) (Answer, bool) {
 	if Member(r.Message.GetTo()) != n.me {
 		return Answer{Stranger: true}, true
 	}
@@ -107,8 +115,13 @@ func (n *Node) nod(m *pb.Message) *pb.Message {
 }
 
 func (n *Node) step(m *pb.Message) {
+	if n.Record.Detailed() {
+		n.countVote(m)
+	}
+	n.evidence.stepping = m
 	n.inside(func() { _ = n.raft.Step(m) }) // it only reports messages that raft ignores
 	n.advance()
+	n.evidence.stepping = nil
 }
 
 // Answered ends a call with its answer.

@@ -73,6 +73,7 @@ func (n *Node) follow() {
 // accepted is called for every update of the present leader: the failure detector starts anew.
 func (n *Node) accepted(from trace.NodeID) {
 	n.heard, n.abstains = n.host.Now(), false
+	n.evidence.update = n.cause
 	if !n.Etcd || n.Reads == ReadClockLease { // under etcd's timers only a lease needs the promise
 		n.withhold = n.heard + n.timeout()
 	}

@@ -145,6 +145,8 @@ type Node struct {
 	asked     []voteCall
 	reads     []raft.ReadState // confirmed, waiting for their index to be applied
 
+	evidence evidence
+
 	advancing bool        // in the Ready loop: what the host proposes there, the loop takes with its next turn
 	caller    Member      // whose request is being handled
 	answer    *pb.Message // raft's answer to it
@@ -181,6 +183,7 @@ type voteCall struct {
 // Start brings a member up on its disk.
 func Start(disk *Disk, o Options, h Host, cause trace.EventID) *Node {
 	n := &Node{Options: o, host: h, disk: disk, cause: cause, me: NewMember(o.ID, o.Generation)}
+	n.evidence.update = trace.NoEvent
 	n.votes = disk.members.Votes(n.me)
 	n.regroup()
 	var err error
@@ -355,11 +358,14 @@ func (n *Node) Campaign() {
 		n.disarmElection()
 	}
 	n.asked = nil
+	n.evidence.newCampaign()
+	n.evidence.forced = n.cause == trace.NoEvent
 	var err error
 	if n.inside(func() { err = n.raft.Campaign() }); err != nil {
 		panic("raftnode: campaign: " + err.Error())
 	}
 	n.advance()
+	n.evidence.forced = false
 }
 
 // Fire handles a timer.

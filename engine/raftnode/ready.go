@@ -181,7 +181,11 @@ func (n *Node) roleOf(s raft.StateType) trace.Role {
 
 func (n *Node) emit(e trace.Event) trace.EventID {
 	e.At, e.Node, e.Group, e.Cause = n.host.Now(), n.ID, n.Group, n.cause
-	return n.Record.Emit(e)
+	id := n.Record.Emit(e)
+	if n.Record.Detailed() {
+		n.explainEvent(id, e)
+	}
+	return id
 }
 
 // tell records what became of an entry.

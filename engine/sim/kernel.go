@@ -33,6 +33,7 @@ type Kernel struct {
 	now    trace.Time
 	seed   uint64
 	seq    uint64
+	steps  int // events handled at the present instant
 	owners []Owner
 	agenda agenda
 }
@@ -72,7 +73,10 @@ func (k *Kernel) Step() bool {
 		return false
 	}
 	e := k.agenda.near.pop()
-	k.now = e.At
+	if e.At > k.now {
+		k.now, k.steps = e.At, 0
+	}
+	k.steps++
 	k.owners[e.Proc].Handle(e)
 	return true
 }
@@ -82,5 +86,10 @@ func (k *Kernel) Advance(to trace.Time) {
 	if next, ok := k.Next(); ok && next < to {
 		panic("sim: advancing over an event that is due")
 	}
-	k.now = max(k.now, to)
+	if to > k.now {
+		k.now, k.steps = to, 0
+	}
 }
+
+// Steps returns how many events were handled at the present instant.
+func (k *Kernel) Steps() int { return k.steps }

@@ -1,6 +1,10 @@
 package sim
 
-import "tabletop/engine/trace"
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
 
 // Verb is something that can be done to a simulation from outside. Whoever can do it registers it; nobody else knows
 // the list.
@@ -13,6 +17,30 @@ type Verb struct {
 	// Check reports arguments that could never be right, beyond what Usage says; nil for none.
 	Check func(args []string) error
 	Do    func(args []string, cause trace.EventID) error
+}
+
+// Menu says how a verb is offered to a viewer. Without one it is still offered, by its name and usage. Its functions read a
+// cursor because the viewer may stand in the past, where no engine is.
+type Menu struct {
+	Label string // a verb with a label stands in the first level of its menu
+	// Unavailable returns why the verb cannot be used on a node now, or "".
+	Unavailable func(c *trace.Cursor, node trace.NodeID) string
+	// Suggest returns values for a word of the usage, the default first.
+	Suggest func(c *trace.Cursor, word string) []string
+}
+
+// While returns an Unavailable for a verb that needs its node's process in one of some states.
+func While(states ...trace.Process) func(*trace.Cursor, trace.NodeID) string {
+	return func(c *trace.Cursor, node trace.NodeID) string {
+		state, known := c.Node(node).Process.Get()
+		if !known {
+			state = uint64(trace.Running) // before the first event; a command takes effect after the start
+		}
+		if slices.Contains(states, trace.Process(state)) {
+			return ""
+		}
+		return c.Trace().Node(node).Name + " is not " + states[0].String()
+	}
 }
 
 // Resolver finds a node by its id or by its role at that moment ("leader", "old-leader").

@@ -17,6 +17,8 @@ type Trace struct {
 	keys    []keyframe
 	ends    []EventID // for a send: its Arrive, Drop or Receive, whichever came first, else NoEvent
 	orders  []EventID // the Commands
+	until   Time      // the end of a snapshot
+	details details
 }
 
 // Nodes returns the nodes in the order of their ids; NodeID n stands at n-1.
@@ -66,7 +68,12 @@ func (t *Trace) Changes(e EventID) []Change {
 
 // Arrival returns the event in which a sent message reached its receiver's socket or was lost, or was read where nothing
 // tells of its arrival, as in a log. It is NoEvent if none of that happened before the trace ends.
-func (t *Trace) Arrival(send EventID) EventID { return t.ends[send] }
+func (t *Trace) Arrival(send EventID) EventID {
+	if end := t.ends[send]; int(end) < len(t.Events) { // a snapshot sees what its builder writes later
+		return end
+	}
+	return NoEvent
+}
 
 // Commands returns the events of the kind Command, in order: they are few, and each stays in force until another ends it.
 func (t *Trace) Commands() []EventID { return t.orders }
@@ -84,10 +91,10 @@ func (t *Trace) TimeOf(e EventID) Time {
 	return t.Events[e].At
 }
 
-// End returns the time of the last event.
+// End returns the time of the last event, or the time at which a snapshot was taken.
 func (t *Trace) End() Time {
 	if len(t.Events) == 0 {
 		return 0
 	}
-	return t.Events[len(t.Events)-1].At
+	return max(t.until, t.Events[len(t.Events)-1].At)
 }

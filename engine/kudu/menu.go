@@ -1,0 +1,160 @@
+package kudu
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// Menus says how the verbs are offered to a viewer, by name.
+func (s *System) Menus() map[string]sim.Menu {
+	o := menus{s.options, s.masters[0].group}
+	running, crashed := sim.While(trace.Running), sim.While(trace.Crashed)
+	table := func(label string, more ...condition) sim.Menu {
+		return sim.Menu{Label: label, Unavailable: firstOf(append(more, running)...), Suggest: suggestExisting}
+	}
+	all := map[string]sim.Menu{
+		"create-table":        {Label: "Create table", Unavailable: running, Suggest: o.suggestNew},
+		"open-table":          table("Open table"),
+		"alter-table":         table("Alter table"),
+		"delete-table":        table("Delete table"),
+		"write":               table("Write rows", o.hasServers),
+		"scan":                table("Scan table", o.hasServers),
+		"campaign":            {Label: "Time out now", Unavailable: firstOf(running, o.notLeader, o.member)},
+		"transfer-leadership": {Label: "Transfer leadership here", Unavailable: firstOf(running, o.notLeader, o.member, o.hasLeader)},
+		"add-master":          {Label: "Add as a master", Unavailable: firstOf(o.dynamic, running, o.notMember)},
+		"remove-master":       {Label: "Remove as a master", Unavailable: firstOf(o.dynamic, o.notLeader, o.member)},
+		"wipe":                {Label: "Wipe the disk", Unavailable: crashed},
+	}
+	for _, name := range []string{"open-table-eventually", "wait-created", "wait-altered", "list-tables", "list-masters", "lead", "fail-tasks", "collect-log"} {
+		all[name] = table("")
+	}
+	for _, name := range []string{"restore", "copy-catalog", "rewrite-config", "master-addresses"} {
+		all[name] = sim.Menu{Unavailable: crashed}
+	}
+	return all
+}
+
+// condition returns why a verb cannot be used on a node, or "".
+type condition = func(*trace.Cursor, trace.NodeID) string
+
+func firstOf(conditions ...condition) condition {
+	return func(c *trace.Cursor, node trace.NodeID) (why string) {
+		for _, unmet := range conditions {
+			why = cmp.Or(why, unmet(c, node))
+		}
+		return why
+	}
+}
+
+func unless(ok bool, why string) string {
+	if ok {
+		return ""
+	}
+	return why
+}
+
+type menus struct {
+	Options
+	group trace.GroupID
+}
+
+func (o menus) hasServers(*trace.Cursor, trace.NodeID) string {
+	return unless(o.whole(), "no tablet servers")
+}
+
+func (o menus) dynamic(*trace.Cursor, trace.NodeID) string {
+	return unless(!o.Behaviour.StaticMasters, "not in this version")
+}
+
+// leader returns who believes to lead the highest term, 0 for nobody.
+func (o menus) leader(c *trace.Cursor) (leader trace.NodeID) {
+	var term uint64
+	for i := range c.Trace().Nodes() {
+		if id := trace.NodeID(i + 1); o.notLeader(c, id) != "" && c.Node(id).In(o.group).Term.V > term {
+			leader, term = id, c.Node(id).In(o.group).Term.V
+		}
+	}
+	return leader
+}
+
+func (o menus) notLeader(c *trace.Cursor, node trace.NodeID) string {
+	g := c.Node(node).In(o.group)
+	return unless(g == nil || !g.Role.Known() || trace.Role(g.Role.V) != trace.Leader, c.Trace().Node(node).Name+" leads")
+}
+
+func (o menus) hasLeader(c *trace.Cursor, _ trace.NodeID) string {
+	if leader := o.leader(c); leader != 0 {
+		return sim.While(trace.Running)(c, leader)
+	}
+	return "nobody leads"
+}
+
+// inConfig reports whether a master's address is in the configuration of the leader, or without one in its own.
+func (o menus) inConfig(c *trace.Cursor, node trace.NodeID) bool {
+	t := c.Trace()
+	for _, cell := range c.Node(cmp.Or(o.leader(c), node)).Cells {
+		if t.Text(cell.Key) == "config" {
+			return slices.Contains(strings.FieldsFunc(t.Text(cell.Text), func(r rune) bool { return strings.ContainsRune(" ()#", r) }), t.Node(node).ID)
+		}
+	}
+	return slices.Contains(o.Masters, t.Node(node).ID) // the cell appears with the first change
+}
+
+func (o menus) member(c *trace.Cursor, node trace.NodeID) string {
+	return unless(o.inConfig(c, node), "not a member")
+}
+
+func (o menus) notMember(c *trace.Cursor, node trace.NodeID) string {
+	return unless(!o.inConfig(c, node), "already a member")
+}
+
+// tableNames returns the names that clients have asked to give to tables, the latest first. Whether one exists is for the cluster
+// to answer.
+func tableNames(c *trace.Cursor) (names []string) {
+	for _, op := range slices.Backward(trace.Operations(c.Trace())) {
+		name := op.Target[strings.LastIndex(op.Target, " ")+1:]
+		if (op.Verb == "create" || op.Verb == "rename") && op.Invoke <= c.Event() && !slices.Contains(names, name) &&
+			c.Trace().Node(op.Client).ID != WorkloadClient {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+func unusedName(c *trace.Cursor) string {
+	used := tableNames(c)
+	for n := 1; ; n++ {
+		if name := "table-" + strconv.Itoa(n); !slices.Contains(used, name) {
+			return name
+		}
+	}
+}
+
+func (o menus) suggestNew(c *trace.Cursor, word string) []string {
+	switch {
+	case word == "NAME":
+		return []string{unusedName(c)}
+	case word == "replicas" && len(o.Servers) >= 3:
+		return []string{"3", "1"}
+	case word == "replicas" && o.whole():
+		return []string{"1"}
+	case word == "hash" && o.whole():
+		return []string{"", "2", "4", "8"}
+	}
+	return nil
+}
+
+func suggestExisting(c *trace.Cursor, word string) []string {
+	switch word {
+	case "NAME", "TABLE":
+		return append(tableNames(c), unusedName(c))
+	case "CHANGE":
+		return []string{"add-column note STRING", "drop-column note", "rename-to " + unusedName(c)}
+	}
+	return nil
+}

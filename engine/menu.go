@@ -1,0 +1,41 @@
+package engine
+
+import (
+	"maps"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// Offer is a verb as menus and the command line see it. It holds no reference to a cluster.
+type Offer struct {
+	Name, Usage, Help string
+	sim.Menu
+}
+
+// Offers returns the cluster's verb table.
+func (c *Cluster) Offers() []Offer {
+	menus := map[string]sim.Menu{
+		"pause":             {Label: "Pause", Unavailable: sim.While(trace.Running)},
+		"resume":            {Label: "Resume", Unavailable: sim.While(trace.Paused)},
+		"crash":             {Label: "Crash", Unavailable: sim.While(trace.Running, trace.Paused)},
+		"restart":           {Label: "Restart", Unavailable: sim.While(trace.Crashed)},
+		"isolate":           {Label: "Isolate"},
+		"split":             {Label: "Cut off from the servers"},
+		"heal":              {Label: "Heal all links"},
+		"partition":         {Label: "Cut both ways"},
+		"cut":               {Label: "Cut one way"},
+		"heal-link":         {Label: "Heal"},
+		"delay":             {Label: "Delay"},
+		"drop":              {Label: "Lose a share"},
+		"drop-message":      {Label: "Drop"},
+		"delay-message":     {Label: "Delay"},
+		"duplicate-message": {Label: "Duplicate"},
+	}
+	maps.Copy(menus, c.system.Menus())
+	offers := make([]Offer, len(c.verbs))
+	for i, v := range c.verbs {
+		offers[i] = Offer{Name: v.Name, Usage: v.Usage, Help: v.Help, Menu: menus[v.Name]}
+	}
+	return offers
+}

@@ -1,0 +1,58 @@
+package netsim
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// Pending returns the unread messages from one node to another in the order of sending: those that the network has, and those of
+// arrived, which the receiver has.
+func (n *Network) Pending(from, to trace.NodeID, arrived []*Message) []*Message {
+	all := slices.Concat(arrived, n.kept)
+	for _, p := range n.pipes {
+		for m := p.first; m != nil; m = m.behind {
+			all = append(all, m)
+		}
+	}
+	all = slices.DeleteFunc(all, func(m *Message) bool { return m.withdrawn || m.serial == 0 || m.From != from || m.To != to })
+	slices.SortFunc(all, func(a, b *Message) int { return cmp.Compare(a.serial, b.serial) })
+	return all
+}
+
+// Withdraw takes a message off the wire, so that it never arrives.
+func (n *Network) Withdraw(m *Message) {
+	m.withdrawn = true
+	n.kept = slices.DeleteFunc(n.kept, func(k *Message) bool { return k == m })
+}
+
+// Delay has a message on the wire arrive later. It gets a pipe of its own, so later messages of its connection overtake it.
+func (n *Network) Delay(m *Message, by trace.Time) {
+	late := n.copy(m)
+	n.Withdraw(m)
+	late.behind, late.due = nil, max(m.due, n.kernel.Now())+by
+	way := 2 * int(n.Connect())
+	n.pipes[way] = pipe{first: late, final: late}
+	n.describe(late)
+	n.kernel.Schedule(sim.Event{At: late.due, Proc: n.proc, Kind: arrives, Arg: uint64(way)})
+}
+
+func (n *Network) describe(m *Message) {
+	if describe := n.Describe; describe != nil {
+		n.record.Describe(m.Sent, func() trace.Message {
+			d := describe(m)
+			d.Due = m.due
+			return d
+		})
+	}
+}
+
+// lose drops a message because of its link.
+func (n *Network) lose(m *Message, fault string) {
+	if drop := n.Drop(m); n.record.Detailed() {
+		n.record.Explain(drop, []trace.EventID{n.link(m.From, m.To).Fault}, "The link from %s to %s %s.",
+			n.record.Info(m.From).Name, n.record.Info(m.To).Name, fault)
+	}
+}

@@ -1,0 +1,131 @@
+package raftnode
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"tabletop/engine/trace"
+)
+
+// evidence is what a node remembers only to explain its decisions.
+type evidence struct {
+	update          trace.EventID   // reading the last accepted update
+	stepping        *pb.Message     // what raft is handling
+	forced          bool            // a command, not a timer, starts the campaign
+	grants, denials []string        // who has answered the present campaign
+	answers         []trace.EventID // its start, and reading each answer
+}
+
+// explainAnswer records what was decided about a request, on the event of reading it.
+func (n *Node) explainAnswer(request *pb.Message, a Answer) {
+	m, me, from := a.Message, n.name(n.me), n.name(Member(request.GetFrom()))
+	say := func(cause trace.EventID, format string, args ...any) {
+		n.Record.Explain(n.cause, []trace.EventID{cause}, "%s "+format, append([]any{me}, args...)...)
+	}
+	const none = trace.NoEvent
+	switch {
+	case a.Stranger:
+		say(none, "refuses: the call is for the identity that it had before its disk was wiped.")
+	case a.restarted:
+		say(none, "refuses: it restarted less than %s ago, and may have promised a leader's lease before that.", trace.Duration(n.timeout()))
+	case m == nil && n.role == trace.Leader:
+		say(none, "refuses: it leads term %d itself.", n.term)
+	case m == nil:
+		say(n.evidence.update, "refuses: it heard from a leader %s ago, and withholds its vote for %s after that.",
+			trace.Duration(n.host.Now()-n.heard), trace.Duration(n.timeout()))
+	case request.GetTerm() < n.term:
+		say(n.recorded().Term.Source, "refuses: its term %d is newer than %s's %d.", n.term, from, request.GetTerm())
+	case isUpdate(request):
+		if m.GetReject() {
+			say(none, "refuses: its log ends at %s and lacks %s, on which the update builds.", entryID(n.disk.lastEntry()),
+				entryID(request.GetIndex(), request.GetLogTerm()))
+		}
+	case !m.GetReject():
+		verb := "votes"
+		if request.GetType() == pb.MsgPreVote {
+			verb = "would vote"
+		}
+		say(none, "%s for %s: it has voted for nobody else in term %d, and %s's last entry %s is at least as new as its own %s.", verb, from,
+			request.GetTerm(), from, entryID(request.GetIndex(), request.GetLogTerm()), entryID(n.disk.lastEntry()))
+	case n.rejection(request) == alreadyVoted:
+		say(n.recorded().Vote.Source, "refuses: it has already voted for %s in term %d.", n.name(Member(n.vote)), n.term)
+	case n.rejection(request) == followsLeader:
+		say(n.evidence.update, "refuses: it follows %s in term %d.", n.name(Member(n.leader)), n.term)
+	default:
+		say(none, "refuses: its last entry %s is newer than %s's %s.", entryID(n.disk.lastEntry()), from,
+			entryID(request.GetIndex(), request.GetLogTerm()))
+	}
+}
+
+func (n *Node) recorded() *trace.GroupState { return n.Record.Node(n.ID).In(n.Group) }
+
+// countVote notes an answer to the present campaign, before raft counts it.
+func (n *Node) countVote(m *pb.Message) {
+	counts := m.GetType() == pb.MsgVoteResp && n.role == trace.Candidate || m.GetType() == pb.MsgPreVoteResp && n.role == trace.PreCandidate
+	if !counts {
+		return
+	}
+	e, voter := &n.evidence, n.name(Member(m.GetFrom()))
+	if slices.Contains(e.grants, voter) || slices.Contains(e.denials, voter) {
+		return
+	}
+	if e.answers = append(e.answers, n.cause); m.GetReject() {
+		e.denials = append(e.denials, voter)
+	} else {
+		e.grants = append(e.grants, voter)
+	}
+}
+
+func (e *evidence) newCampaign() { e.grants, e.denials, e.answers = nil, nil, nil }
+
+// explainEvent records the rule behind a change of role or a timeout.
+func (n *Node) explainEvent(id trace.EventID, event trace.Event) {
+	e, me, voters := &n.evidence, n.name(n.me), len(n.disk.members.Voters)
+	tally := func() string {
+		return fmt.Sprintf("%s: %d of %d voters, a majority", strings.Join(append([]string{me}, e.grants...), ", "), len(e.grants)+1, voters)
+	}
+	switch event.Kind {
+	case trace.Timer:
+		n.Record.Explain(id, []trace.EventID{e.update}, "%s.", n.silence())
+	case trace.PreCampaign, trace.Campaign:
+		switch {
+		case e.stepping.GetType() == pb.MsgPreVoteResp:
+			n.Record.Explain(id, e.answers, "%s has the pre-votes of %s. It raises its term to %d and votes for itself.", me, tally(), event.Term)
+		case e.stepping.GetType() == pb.MsgTimeoutNow:
+			n.Record.Explain(id, nil, "The leader is handing over, and told %s to campaign at once.", me)
+		case e.forced:
+			n.Record.Explain(id, nil, "A command ended the election timeout of %s.", me)
+		case n.Etcd:
+			n.Record.Explain(id, []trace.EventID{e.update}, "%s.", n.silence())
+		default:
+			n.Record.Explain(id, nil, "A voter campaigns when its election timer runs out.")
+		}
+		e.newCampaign()
+		e.answers = append(e.answers, id)
+	case trace.Elected:
+		n.Record.Explain(id, e.answers, "%s has the votes of %s.", me, tally())
+	case trace.ElectionLost:
+		n.Record.Explain(id, e.answers, "%s needs %d of %d voters. Refused or not reached: %s.", me, voters/2+1, voters, strings.Join(e.denials, ", "))
+	case trace.StepDown:
+		switch m := e.stepping; {
+		case m.GetTerm() > uint64(event.Term):
+			n.Record.Explain(id, nil, "%s led term %d and hears of term %d from %s. A higher term ends a leadership.", me, event.Term,
+				m.GetTerm(), n.name(Member(m.GetFrom())))
+		case !n.votes:
+			n.Record.Explain(id, nil, "%s is no longer a voter.", me)
+		default:
+			n.Record.Explain(id, nil, "With check-quorum, %s steps down: no majority has answered it for %s.", me, trace.Duration(n.timeout()))
+		}
+	}
+}
+
+func (n *Node) silence() string {
+	if n.evidence.update == trace.NoEvent {
+		return n.name(n.me) + " has heard from no leader since it started"
+	}
+	return fmt.Sprintf("%s has heard from no leader for %s; the election timeout is at least %s", n.name(n.me),
+		trace.Duration(n.host.Now()-n.heard), trace.Duration(n.timeout()))
+}
