@@ -62,11 +62,8 @@ func (p *page) object() js.Value {
 	object := js.Global().Get("Object").New()
 	object.Set("call", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.call(args[0].String()) }))
 	object.Set("state", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.state()) }))
-	object.Set("place", js.FuncOf(func(js.Value, []js.Value) any {
-		state := p.state()
-		state.Operations, state.Findings = nil, nil // the lesson has them, and here they would be written for every frame
-		return encode(state)
-	}))
+	object.Set("place", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Place()) }))
+	p.addQueries(object)
 	object.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go p.receive(args[0].String(), args[1], args[2])
 		return nil
@@ -74,9 +71,6 @@ func (p *page) object() js.Value {
 	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Lesson()) }))
 	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Entries()) }))
 	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Count(now, censusSlice)) }))
-	object.Set("hit", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		return p.session.Hit(float32(args[0].Float()), float32(args[1].Float()))
-	}))
 	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		node, at := p.session.Lane(float32(args[0].Float()), float32(args[1].Float()))
 		if node != "" {

@@ -58,7 +58,8 @@ func table() map[string]row {
 
 		"engine":                    {5, nil},
 		"scenes":                    {6, []string{txtar}},
-		"wasm/internal/workerproto": {3, nil}, "wasm/internal/protocol": {7, nil}, "wasm/internal/session": {9, nil},
+		"wasm/internal/workerproto": {3, nil}, "wasm/internal/protocol": {7, nil}, "wasm/internal/live": {7, nil},
+		"wasm/internal/menu": {8, nil}, "wasm/internal/inspect": {8, nil}, "wasm/internal/session": {9, nil},
 		"wasm": {10, []string{ebiten}}, "wasm/worker": {7, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {7, nil}, "cmd/tabletop/internal/logfs": {7, nil}, "cmd/tabletop/internal/hunt": {7, nil},
@@ -195,7 +196,7 @@ func allowed(p string, by []string) bool {
 // pure reports whether a package must give the same result for the same input on every machine.
 func pure(own string) bool {
 	switch own {
-	case "engine", "replay", "render/draw", "render/view", "render/player":
+	case "engine", "replay", "render/draw", "render/view", "render/player", "wasm/internal/live":
 		return true
 	case "replay/capturetest": // only tests import it
 		return false

@@ -36,6 +36,9 @@ type Branch struct {
 	Trace    *trace.Trace
 	Stops    []trace.EventID
 	Findings []trace.EventID
+	// Extend, if set, is called when playing passes the end, and answers with Grow. Such a branch plays in real time and does not
+	// halt at its stops.
+	Extend func(to trace.Time)
 }
 
 // movement is a step under way.
@@ -130,7 +133,7 @@ func (p *Player) next(u Unit) (trace.EventID, trace.Time, bool) {
 // Play lets time run from here; from the end it starts over.
 func (p *Player) Play() {
 	p.complete()
-	if p.atEnd() {
+	if p.atEnd() && p.branch().Extend == nil {
 		p.jump(trace.NoEvent, 0)
 	}
 	p.playing = true
@@ -224,6 +227,9 @@ func (p *Player) Tick(now int64) (changed bool) {
 	switch {
 	case p.move != nil:
 		p.advanceMove(now)
+		p.changed = true
+	case p.playing && elapsed > 0 && p.branch().Extend != nil:
+		p.advanceLive(elapsed)
 		p.changed = true
 	case p.playing && elapsed > 0:
 		p.advancePlay(float64(elapsed) * p.Speed())

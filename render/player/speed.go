@@ -28,7 +28,7 @@ func (p *Player) pace() float64 {
 	const shortest, longest = 2_000_000, 4_000_000
 	b := p.branch()
 	n := p.StopNumber()
-	if len(b.Stops) == 0 {
+	if len(b.Stops) == 0 || b.Extend != nil {
 		return 1
 	}
 	from, to := trace.Time(0), p.end()

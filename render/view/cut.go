@@ -42,6 +42,21 @@ func faults(t *trace.Trace, behind trace.EventID) []fault {
 				}
 			}
 			continue
+		case "split":
+			all = append(all, splitLinks(t, f, args[1:])...)
+			continue
+		case "heal-link":
+			all = slices.DeleteFunc(all, func(o fault) bool { return o.links(f.a, f.b) })
+			continue
+		case "cut":
+			f.words = "cut from " + args[1] + " to " + args[2]
+			if slices.ContainsFunc(all, func(o fault) bool { return o.verb == f.verb && o.links(f.a, f.b) && o.words != f.words }) {
+				f.words = severed
+			}
+		case "delay":
+			if f.words = "delays " + args[3]; strings.Trim(args[3], "0.mµus") == "" {
+				args[0] = "undelay"
+			}
 		case "partition":
 		case "clog":
 			f.words = "clogged"
@@ -79,7 +94,7 @@ func (s *scene) cuts() {
 	for _, f := range s.faults {
 		from, ok := s.layout.place(f.a)
 		to, known := s.layout.place(f.b)
-		if !ok || !known || f.verb == "isolate" && to.Kind != trace.Master {
+		if !ok || !known || f.verb == "split" || f.verb == "isolate" && to.Kind != trace.Master {
 			continue
 		}
 		v := moving{send: f.since, event: trace.Event{Node: f.a, Peer: f.b}, text: f.words, form: broken, left: 1, route: s.route(from, to, trace.Request)}

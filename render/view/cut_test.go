@@ -32,7 +32,13 @@ func TestFaultyLinks(t *testing.T) {
 		{"heal", "", ""},
 		{"drop A client 30%", "A-Client loses 30%", ""},
 		{"drop A client 0%", "", ""},
-		{"delay A B 20ms", "", ""},
+		{"delay A B 20ms", "A-B delays 20ms", ""},
+		{"delay A B 0s", "", ""},
+		{"split B", "B-A cut, B-C cut", "B"},
+		{"heal-link A B", "B-C cut", ""},
+		{"heal", "", ""},
+		{"cut A C", "A-C cut from A to C", ""},
+		{"cut C A", "C-A cut", ""},
 	}
 	for i, s := range steps {
 		f.event(trace.Time(i+1)*1_000_000, trace.Command, "", "", s.command, 0, trace.NoEvent)

@@ -93,6 +93,8 @@ func (s *scene) progress(send trace.EventID) float32 {
 	from, to := s.trace.Events[send].At, s.trace.End()
 	if end := s.trace.Arrival(send); end != trace.NoEvent {
 		to = s.trace.Events[end].At
+	} else if m, ok := s.trace.Message(send); ok { // a live run ends at the present
+		to = m.Due
 	}
 	switch at := s.model.At; { // not min and max: WebAssembly has them as calls
 	case to <= from || at >= to:

@@ -236,6 +236,9 @@ func (l *Lanes) At(node trace.NodeID, when trace.Time) (Interval, bool) {
 	return list[i], true
 }
 
+// Grow lets the bars run on to the end of a longer trace with the same beginning. Its new events show only in new lanes.
+func (l *Lanes) Grow(t *trace.Trace) { l.trace = t }
+
 // Rows returns how many lanes there are.
 func (l *Lanes) Rows() int { return len(l.rows) }
 

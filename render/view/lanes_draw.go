@@ -20,6 +20,8 @@ type laneFrame struct {
 	pitch, narrow       float32 // the height of a row, and of a client's
 	// tick writes a time at its place, if there is room.
 	tick func(at float32, text string) bool
+	// pick, if set, is told where each message is drawn.
+	pick func(send trace.EventID, from, to draw.Point)
 }
 
 // Lanes draws the space-time lanes of the model's trace into an area of the canvas.

@@ -122,6 +122,9 @@ func (f *laneFrame) message(send trace.EventID) {
 		return
 	}
 	p0, p1 := f.cut(a, b), f.cut(b, a)
+	if f.pick != nil {
+		f.pick(send, p0, p1)
+	}
 	f.pen.stroke(e, p0, p1)
 	if e.Kind == trace.Refusal && a[0] >= float64(f.left) {
 		f.pen.l.Circle(draw.Point{X: p0.X, Y: y0}, 4.5, draw.Style{Fill: draw.Solid(draw.Background),

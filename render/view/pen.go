@@ -11,15 +11,17 @@ import (
 
 // pen writes to a display list and remembers where words stand.
 type pen struct {
-	l     *draw.List
-	size  draw.Point
-	taken grid
-	lines []segment // that words should not cross
+	l      *draw.List
+	size   draw.Point
+	taken  grid
+	lines  []segment // that words should not cross
+	queued []queued  // where unread messages were drawn
 }
 
 // reset takes up another list and keeps the memory of the last one's words.
 func (p *pen) reset(l *draw.List, size draw.Point) {
 	p.l, p.size, p.lines = l, size, p.lines[:0]
+	p.queued = p.queued[:0]
 	p.taken.reset()
 }
 

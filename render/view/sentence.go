@@ -51,6 +51,8 @@ func Sentence(t *trace.Trace, id trace.EventID) string {
 		told = "$node is " + unstarted
 	case t.ShutDown(id):
 		told = "$node shuts down"
+	case e.Kind == trace.VoteDenied && e.Cause >= 0 && t.Text(t.Events[e.Cause].Text) == "pre-vote":
+		told = "$node refuses $peer a pre-vote$in$why"
 	case e.Kind == trace.LeaderKnown && e.Peer == 0:
 		told = "$node knows of no leader$in"
 	case e.Kind == trace.Timer && strings.HasSuffix(text, "timer"):

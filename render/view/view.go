@@ -35,7 +35,9 @@ type Model struct {
 	Group trace.GroupID
 	// Selected is the node with the focus ring, 0 for none.
 	Selected trace.NodeID
-	Mode     Mode
+	// Inspected is the send of the message with a ring around it, nil for none.
+	Inspected *trace.EventID
+	Mode      Mode
 	// Name stands in place of the mode's where two stages are drawn beside each other.
 	Name string
 	// Hint stands muted behind the name, as "hold V to see what A believes".
@@ -86,9 +88,11 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 	s, p := m.scene(layout), &m.memory().pen
 	p.reset(l, layout.Size)
 	s.links(p)
+	s.walls(p)
 	s.trails(p)
 	s.cards(p)
 	s.heads(p)
+	s.inspected(p)
 	for i := range s.nodes[:s.masters] {
 		s.nodes[i].silhouette(p)
 	}

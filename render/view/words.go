@@ -146,7 +146,9 @@ func (n *node) slivers(p *pen, left, bottom float32) {
 		if e.Term != 0 {
 			s.Fill = draw.Solid(draw.Term(e.Term))
 		}
-		p.l.Rect(draw.Box(left, top+float32(i)*(sliverHeight+sliverGap), wide, sliverHeight), 1, s)
+		box := draw.Box(left, top+float32(i)*(sliverHeight+sliverGap), wide, sliverHeight)
+		p.l.Rect(box, 1, s)
+		p.queued = append(p.queued, queued{id, box})
 	}
 }
 

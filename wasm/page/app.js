@@ -15,6 +15,8 @@ import { Opener } from "./opener.js";
 import { LogPane } from "./logpane.js";
 import { FilesPane } from "./filespane.js";
 import { Archive, isLog } from "./archive.js";
+import { Actions } from "./actions.js";
+import { Inspector } from "./inspector.js";
 import { Keys } from "./keys.js";
 import { Menu } from "./menu.js";
 import { Share } from "./share.js";
@@ -45,9 +47,11 @@ export class App {
     this.opener = new Opener(this);
     this.menu = new Menu(this);
     this.share = new Share(this);
+    this.actions = new Actions(this);
+    this.inspector = new Inspector(this);
     this.parts = [new Header(this), new Caption(this), new Tape(this), new Transport(this), new Stage(this),
       new LessonPane(this), new NodePane(this), new ChecksPane(this), new SetupPane(this), new LogPane(this), new FilesPane(this),
-      new Census(this), this.tabs, this.toast, this.menu];
+      new Census(this), this.actions, this.inspector, this.tabs, this.toast, this.menu];
     this.viewed = await viewed().catch((error) => {
       problems.push(error.message);
       return [];
@@ -89,11 +93,12 @@ export class App {
       problems.push(error.message);
     }
     const tries = [open];
-    if (open.acts || open.beside) tries.push({ ...open, acts: undefined, beside: undefined });
+    if (open.acts || open.beside || open.do || open.until) tries.push({ ...open, acts: undefined, do: undefined, until: undefined, beside: undefined });
     if (!this.lesson) tries.push({}); // something must be shown
     const done = tries.find((x) => {
       try {
-        this.call({ type: "open", ...x });
+        const { notice } = this.call({ type: "open", ...x });
+        if (notice) problems.push(notice);
         return true;
       } catch (error) {
         if (!problems.includes(error.message)) problems.push(error.message);
@@ -352,7 +357,7 @@ export class App {
   *renewal() {
     const turn = ++this.turn;
     const state = JSON.parse(this.go.place());
-    if (state.version !== this.lesson?.version) {
+    if (state.revision !== this.lesson?.revision) {
       this.lesson = JSON.parse(this.go.lesson());
       this.evidence = undefined;
       const names = new Set(state.nodes.map((n) => n.name));
@@ -369,7 +374,10 @@ export class App {
       }
     }
     document.body.classList.toggle("playing", state.playing);
-    if (!state.playing && !state.moving && !this.following) {
+    // An action in a run that plays on must survive a reload too.
+    const acted = state.live && state.version !== this.linked;
+    if ((acted || (!state.playing && !state.moving)) && !this.following) {
+      this.linked = state.version;
       const hash = writeHash(state, this.lesson);
       if (hash !== this.hash) history[this.leaves ? "pushState" : "replaceState"](null, "", hash);
       this.hash = hash;

@@ -15,7 +15,7 @@ const ready = new Promise((resolve, reject) => {
 ready.catch(() => {});
 
 const waiting = { source: "simulation", scene: "", variant: "", seed: 0, settings: {}, unit: "stop", step: 0, steps: 0, event: 0, events: 0,
-  at_us: 0, playing: false, caption: "", branch: "main", branches: [], trace_hash: "", cluster: 0, nodes: [], operations: [], findings: [],
+  at_us: 0, playing: false, caption: "", branch: "main", branches: [], trace_hash: "", cluster: 0, nodes: [], messages: [], operations: [], findings: [],
   frame: { draw_ms_p50: 0, draw_ms_p95: 0 }, error: "" };
 
 window.tabletop = {
@@ -29,6 +29,7 @@ window.tabletop = {
 
 applyLayout();
 applyTheme();
+$("sandbox").addEventListener("click", () => ready.then(() => app.openScene("sandbox")).then(() => $("stage").focus(), () => {}));
 
 async function start() {
   try {

@@ -19,8 +19,9 @@ export class ChecksPane {
       this.bad = bad;
       $("tab-checks").replaceChildren("Checks", ...(bad ? [el("sup", { "aria-label": `${bad} alarming`, title: `${bad} of ${lesson.findings.length} findings: somebody was misled` }, String(bad))] : []));
     }
-    if (lesson.version === this.version || this.pane.hidden) return; // it may be long
-    this.version = lesson.version;
+    const shown = state.playing ? `${lesson.version} ${lesson.stops.length} ${lesson.operations}` : lesson.revision;
+    if (shown === this.version || this.pane.hidden) return; // it may be long
+    this.version = shown;
     fill(this.pane, ...this.verdict(state, lesson), ...this.findings(lesson), ...this.expectations(lesson), ...this.operations(lesson));
   }
 
@@ -126,6 +127,7 @@ function told(app, lesson, f, title) {
   };
   return [place(app, lesson, f.from_us), title, ...withTags(f.text.replace(/(\d) (?=[µm]?s\b)/g, "$1\u00a0"), lesson.nodes),
     f.refs?.length > 0 && el("button", { type: "button", class: "link refs", title: `Show these lines\n${f.refs.join("\n")}`, onclick: lines }, `${f.refs.slice(0, 3).map(short).join(", ")}${more}`),
+    f.event > 0 && el("button", { type: "button", class: "link refs", onclick: () => app.inspector.show(f.event) }, "Why?"),
     title && f.scene && el("button", { type: "button", class: "link", onclick: () => app.openScene(f.scene) }, `${f.like} ${app.catalogue.find((s) => s.id === f.scene).source}`)].filter(Boolean);
 }
 

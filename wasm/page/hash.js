@@ -13,7 +13,7 @@ export function readHash(hash) {
   };
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
   const open = {};
-  for (const name of ["scene", "variant", "beside", "seed", "file"]) if (fields.get(name)) open[name] = fields.get(name);
+  for (const name of ["scene", "variant", "beside", "seed", "file", "from", "until"]) if (fields.get(name)) open[name] = fields.get(name);
   if (fields.get("set")) {
     open.settings = Object.fromEntries(fields.get("set").split(",").filter(Boolean).map((pair) => {
       const colon = pair.indexOf(":");
@@ -21,6 +21,7 @@ export function readHash(hash) {
     }));
   }
   if (fields.get("acts")) open.acts = reading((acts) => acts.split(";").map(readAct), fields.get("acts"));
+  if (fields.has("do")) open.do = fields.getAll("do");
   const at = fields.get("at");
   return { open, seek: at ? reading(readPlace, at) : undefined, problems };
 }
@@ -48,17 +49,19 @@ export function writeHash(state, lesson) {
   const changed = state.trace ? [] : lesson.settings.filter((s) => s.value !== s.default).map((s) => `${s.key}:${s.value}`);
   if (changed.length) fields.push(["set", changed.join(",")]);
   if (lesson.acts.length) fields.push(["acts", lesson.acts.map((a) => `${a.after}:${a.text}`).join(";")]);
+  if (state.live?.from) fields.push(["from", state.live.from]);
+  if (state.live) fields.push(...lesson.do.map((action) => ["do", action]), ["until", state.live.until]);
   fields.push(["at", place(state, lesson)]);
   return "#" + fields.map(([k, v]) => `${k}=${encode(v)}`).join("&");
 }
 
 function encode(value) {
-  return encodeURIComponent(value).replace(/%2C/g, ",").replace(/%3A/g, ":").replace(/%3B/g, ";");
+  return encodeURIComponent(value).replace(/%2C/g, ",").replace(/%3A/g, ":").replace(/%3B/g, ";").replace(/%40/g, "@");
 }
 
 function place(state, lesson) {
   if (!state.event && !state.at_us) return "0";
-  const stop = lesson.stops[state.step - 1];
+  const stop = !state.live && lesson.stops[state.step - 1];
   if (stop && stop.event === state.event && stop.at_us === state.at_us) return String(state.step);
   if (state.event_at_us === state.at_us) return `e${state.event}`;
   return `${(state.at_us / 1e6).toFixed(6)}s`;

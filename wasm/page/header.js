@@ -49,9 +49,9 @@ export class Header {
       : lesson.variants.map((v) => [v.id, own ? v.text : spoken(v.id), v.text]);
     options($("variant"), variants, state.variant);
     $("variant").disabled = lesson.trace && lesson.variants.length < 2;
-    $("variant").parentElement.hidden = own && lesson.variants.length < 2;
+    $("variant").parentElement.hidden = (own || !!state.live) && lesson.variants.length < 2;
     $("variant").title = lesson.variants.find((v) => v.id === state.variant)?.text ?? "";
-    const others = this.app.finished ? [] : variants.filter(([id]) => id !== state.variant);
+    const others = this.app.finished || state.live ? [] : variants.filter(([id]) => id !== state.variant);
     options($("beside"), [["", "compare"], ...others.map(([id, name, text]) => [id, `beside ${name}`, text])], state.beside?.variant ?? "");
     $("beside").parentElement.hidden = !others.length;
     document.body.classList.toggle("two", !!state.beside);

@@ -2,6 +2,7 @@
 
 import { $, el } from "./dom.js";
 import { currentLayout } from "./look.js";
+import { commandLine } from "./prompt.js";
 
 // Each row: the keys, what they do in words, the deed, and for what alone it is: a run that takes commands, what has stops,
 // logs, a room. A row with a letter can be switched off. Two rows that belong together follow each other: they stand side by
@@ -34,6 +35,11 @@ function table(app) {
     [["Shift+Z"], "lanes: zoom out", act({ type: "zoom", factor: 0.5 })],
     [["P"], "pause or resume the selected node", () => fault(app, ["pause", "resume"]), "run"],
     [["X"], "crash or restart the selected node", () => fault(app, ["crash", "restart"]), "run"],
+    [["M"], "menu of all actions", () => app.actions.open({}), "run"],
+    [["C"], "command line", () => commandLine(app), "run"],
+    [["W"], "why did this happen?", () => app.inspector.show(), "simulation"],
+    [["I"], "messages in flight", () => app.inspector.show(0), "simulation"],
+    [["L"], "back to the lesson", act({ type: "lesson" }), "run"],
     [["V"], "hold: see what the selected node believes", act({ type: "belief", on: true })],
     [["U", "Ctrl+Z"], "undo what was done by hand, or the last switch", act({ type: "undo" }), "run"],
     [["A"], "open the checks", () => app.tabs.open("checks")],
@@ -60,7 +66,7 @@ export class Keys {
   }
 
   key(event) {
-    if (event.defaultPrevented || $("keys").open || $("opener").open || typing(event)) return;
+    if (event.defaultPrevented || document.querySelector("dialog[open]") || typing(event)) return;
     const name = nameOf(event);
     if (!this.letters && /^(Shift\+)?[A-Z]$/.test(name)) return;
     // who presses a key there means to see what is behind
@@ -90,7 +96,7 @@ export class Keys {
   // has reports whether what is shown has what a row is for.
   has([, , , what]) {
     const { lesson, finished } = this.app;
-    return { run: !finished, stops: lesson.stops.length > 0, logs: lesson.recorded, room: currentLayout() === "present" }[what] ?? true;
+    return { run: !finished, simulation: !lesson.recorded, stops: lesson.stops.length > 0, logs: lesson.recorded, room: currentLayout() === "present" }[what] ?? true;
   }
 
   // refuse says once why a key that changes a run does nothing.
@@ -135,7 +141,8 @@ function pressable(target) {
 }
 
 function shift(app, by) {
-  app.act({ type: "seek", at_us: Math.max(0, Math.min(app.lesson.end_us, app.state().at_us + by)) });
+  const { live, at_us } = app.state();
+  app.act({ type: "seek", at_us: Math.max(0, Math.min(live ? Infinity : app.lesson.end_us, at_us + by)) });
 }
 
 function jump(app, kind, by) {
@@ -153,5 +160,5 @@ function fault(app, [stop, start]) {
   const node = state.nodes.find((n) => n.id === state.selected);
   if (!node) return app.toast.say("Select a node first: click it, or press its number.");
   const verb = stop === "pause" ? (node.process === "paused" ? start : stop) : (node.process === "crashed" ? start : stop);
-  app.act({ type: "command", text: `${verb} ${node.id}` });
+  app.actions.command(`${verb} ${node.id}`);
 }

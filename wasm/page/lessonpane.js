@@ -1,6 +1,7 @@
 // The lesson: the note to the current stop, what is asked there, and the shelves of the node it is about.
 
 import { $, el, fill, paragraphs, setText } from "./dom.js";
+import { feed } from "./feed.js";
 import { Quiz } from "./quiz.js";
 import { summary } from "./summary.js";
 import { lookOf, shelves, subject } from "./nodepane.js";
@@ -20,17 +21,17 @@ export class LessonPane {
   }
 
   render(state, lesson) {
-    const shown = `${lesson.version} ${lesson.trace || state.step}`;
+    const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ${lesson.findings.length}`;
     const fresh = shown !== this.shown;
     if (fresh) {
       this.shown = shown;
       this.pane.classList.toggle("lesson", !lesson.trace);
-      setText($("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : "Lesson");
+      setText($("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : state.live ? "Live" : "Lesson");
       this.tell(state, lesson);
     }
     this.quiz.render(state, lesson);
     this.hold(state);
-    this.fresh ||= fresh;
+    this.fresh ||= fresh && !(state.live && state.playing);
   }
 
   // settle scrolls, when the whole page is written: a browser lays it out for that.
@@ -46,13 +47,14 @@ export class LessonPane {
   tell(state, lesson) {
     const stop = lesson.stops[state.step - 1];
     const missed = "This did not happen in this run, so the lesson's note does not apply. What happened instead is told below the stage.";
-    if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.app, lesson, this.app.archive.report(lesson.import)));
+    if (state.live) fill(this.note, ...feed(this.app, state, lesson));
+    else if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.app, lesson, this.app.archive.report(lesson.import)));
     else if (lesson.trace) fill(this.note, el("h2", {}, lesson.title), el("p", {}, lesson.intro));
     else if (!stop) {
       fill(this.note, el("h2", {}, lesson.title), ...paragraphs(lesson.story, lesson.nodes), source(lesson.source), ...this.app.legend);
     }
     else fill(this.note, ...paragraphs(stop.occurred ? stop.note : missed, lesson.nodes));
-    fill(this.ending, ...(stop && state.step === lesson.stops.length ? [this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
+    fill(this.ending, ...(stop && !state.live && state.step === lesson.stops.length ? [this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
   }
 
   // onward leads from a lesson's end to the others about the same ticket: the engine, the ticket, a real cluster.
@@ -64,7 +66,7 @@ export class LessonPane {
 
   // hold shows what the node of the story holds in memory and on disk.
   hold(state) {
-    const node = subject(state);
+    const node = state.live ? undefined : subject(state);
     const shown = lookOf(node, state);
     if (shown === this.holding) return;
     this.holding = shown;

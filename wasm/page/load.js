@@ -21,6 +21,7 @@ function run(go, instance) {
   const host = prepareStage();
   return new Promise((resolve, reject) => {
     globalThis.tabletopHost = Object.assign(host, {
+      memory: instance.exports.mem, // for benchmarks
       attach: (object) => resolve(object),
       fail: (why) => {
         reject(new Error(why));

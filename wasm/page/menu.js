@@ -1,6 +1,6 @@
 // A menu at a place of the page: the arrow keys choose in it, Escape closes it and gives the focus back.
 
-import { $, el } from "./dom.js";
+import { $, el, fill } from "./dom.js";
 
 export class Menu {
   constructor(app) {
@@ -42,10 +42,10 @@ export class Menu {
     if (shown === this.shown) return;
     this.shown = shown;
     this.box.setAttribute("aria-label", menu.label);
-    this.box.replaceChildren(
+    fill(this.box,
       el("div", { class: "title" }, el("b", {}, menu.name), menu.more ?? ""),
-      ...menu.items.map((item) => el("button", { role: "menuitem", type: "button", disabled: !item.on, title: item.title, "data-verb": item.verb,
-        onclick: () => this.run(item) }, item.name, el("kbd", {}, item.key))),
+      ...menu.items.map((item) => el("button", { role: "menuitem", type: "button", disabled: !item.on, title: item.title, "data-verb": item.verb, "data-key": item.name,
+        onclick: () => this.run(item) }, el("span", {}, item.name, item.why ? el("small", {}, item.why) : null), el("kbd", {}, item.key))),
     );
   }
 
@@ -57,7 +57,7 @@ export class Menu {
   key(event) {
     const items = [...this.box.querySelectorAll("button:not(:disabled)")];
     const at = items.indexOf(document.activeElement);
-    const to = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: items.length - 1 }[event.key];
+    const to = { ArrowDown: at + 1, ArrowRight: at + 1, ArrowUp: at - 1, ArrowLeft: at - 1, Home: 0, End: items.length - 1 }[event.key];
     if (event.key === "Escape" || event.key === "Tab") this.close();
     else if (to !== undefined) items[(to + items.length) % items.length]?.focus();
     else return;

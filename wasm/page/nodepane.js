@@ -2,7 +2,6 @@
 
 import { age, freshness, grid } from "./cells.js";
 import { $, Pages, el, fill, svg, tag } from "./dom.js";
-import { faultsOf } from "./faults.js";
 
 export class NodePane {
   constructor(app) {
@@ -52,7 +51,8 @@ export class NodePane {
   details(n, state) {
     return [
       ...this.identity(n),
-      state.source !== "log" && el("div", { class: "faults", role: "group", "aria-label": `Faults of ${n.name}` }, ...faultsOf(n, state).map((f) => this.button(n, f))),
+      state.source !== "log" && el("div", { class: "faults", role: "group", "aria-label": `Faults of ${n.name}` }, ...this.app.actions.buttons({ node: n.id }).slice(0, 4),
+        !this.app.finished && el("button", { type: "button", class: "small-btn", "data-key": "all-actions", onclick: () => this.app.actions.open({ node: n.id }) }, "All…")),
       ...groups(n),
       ...shelves(n, state, false),
       state.source === "log" && n.kind !== "client" && !n.cells.length && el("p", { class: "small muted" }, `No line so far says what ${n.name} holds in memory or on disk.`),
@@ -66,11 +66,6 @@ export class NodePane {
     if (!told) return [];
     const former = told.former_ids?.length ? `, before that ${told.former_ids.join(", ")}` : "";
     return [el("p", { class: "small" }, el("b", {}, n.name), " is ", el("code", {}, told.id), former, told.address && told.address !== told.id ? `, at ${told.address}` : "")];
-  }
-
-  button(n, f) {
-    return el("button", { type: "button", class: "small-btn", disabled: !f.on, "data-key": `${f.verb}-${n.id}`,
-      onclick: () => this.app.act({ type: "command", text: `${f.verb} ${n.id}` }) }, f.name);
   }
 }
 

@@ -20,7 +20,7 @@ export class SetupPane {
     this.version = lesson.version;
     fill(this.pane,
       el("h2", {}, "Setup"),
-      ...(lesson.trace ? this.finished(lesson) : this.switches(lesson)),
+      ...(lesson.trace ? this.finished(lesson) : this.switches(lesson, state.live?.sandbox)),
       el("p", { class: "faults" },
         el("button", { type: "button", class: "small-btn", "data-key": "open-file", onclick: () => this.app.opener.show() }, "Open logs, a scene or a trace…"),
         el("button", { type: "button", class: "small-btn phone-only", onclick: () => $("theme").click() }, "Theme"),
@@ -32,11 +32,12 @@ export class SetupPane {
     return [el("p", { class: "small muted" }, `${lesson.file} is a finished trace: its variant, seed and settings are fixed, and it takes no commands.`)];
   }
 
-  switches(lesson) {
+  switches(lesson, sandbox) {
+    const choice = !sandbox || lesson.variants.length > 1;
     return [
-      el("p", { class: "small muted" }, "Change one switch, and the run is computed again from the start."),
-      el("h3", { id: "variants" }, "Variant"),
-      el("ul", { class: "choices", role: "radiogroup", "aria-labelledby": "variants" }, ...lesson.variants.map((v) => this.variant(v, lesson))),
+      el("p", { class: "small muted" }, `Change one switch, and the run is computed again from the start${sandbox ? ", with your actions at their times" : ""}.`),
+      choice && el("h3", { id: "variants" }, "Variant"),
+      choice && el("ul", { class: "choices", role: "radiogroup", "aria-labelledby": "variants" }, ...lesson.variants.map((v) => this.variant(v, lesson))),
       lesson.settings.length ? el("h3", {}, "Settings") : null,
       ...lesson.settings.map((s) => this.setting(s)),
       el("h3", {}, "The model"),

@@ -24,6 +24,7 @@ export class Share {
       { name: "Copy a link to this instant", key: "Y", on: !trace, title: trace ? local : undefined, run: () => this.link() },
       recorded && { name: "Copy what the logs tell", key: "text", on: true, run: () => this.copy(account(this.app), "What the logs tell is copied as text.") },
       { name: "Save this instant as a picture", key: "PNG", on: true, run: () => this.picture() },
+      !this.app.finished && { name: "Save as scene", key: "text", on: true, title: "tabletop run reproduces it, and this page opens it", run: () => this.scene() },
       { name: "Save the trace", key: "NDJSON", on: true, title: "Tabletop opens it here and on the command line", run: () => this.trace() },
     ].filter(Boolean) };
   }
@@ -55,6 +56,10 @@ export class Share {
       x += width;
     }
     canvas.toBlob((blob) => this.save(blob, `${this.name()}-${this.place()}.png`));
+  }
+
+  scene() {
+    this.save(new Blob([JSON.parse(this.app.go.sceneFile())]), `${this.name()}.scene`);
   }
 
   trace() {

@@ -4,7 +4,7 @@
 import { $, setText } from "./dom.js";
 import { instant } from "./format.js";
 import { magnified } from "./look.js";
-import { nodeMenu } from "./faults.js";
+import { watchDrags } from "./wall.js";
 
 export class Stage {
   constructor(app) {
@@ -18,6 +18,7 @@ export class Stage {
       if (e.key === "Enter" && this.entered) this.openSelected();
       this.entered = false;
     });
+    watchDrags(app, this.box, () => this.scale);
     this.lanes = new Lanes(app, () => this.resized());
     const sizes = new ResizeObserver(() => this.resized());
     for (const part of [$("picture"), this.box, this.lanes.box]) sizes.observe(part);
@@ -40,18 +41,19 @@ export class Stage {
 
   hit(event) {
     const box = this.box.getBoundingClientRect();
-    return this.app.go.hit((event.clientX - box.left) / this.scale, (event.clientY - box.top) / this.scale);
+    return JSON.parse(this.app.go.hit((event.clientX - box.left) / this.scale, (event.clientY - box.top) / this.scale));
   }
 
   hover(event) {
-    this.box.classList.toggle("over", this.hit(event) !== "");
+    this.box.classList.toggle("over", Object.keys(this.hit(event)).length > 0);
   }
 
   click(event) {
-    const node = this.hit(event);
-    this.app.act({ type: "select", node });
+    const { node, peer, message } = this.hit(event);
+    if (message) return this.app.inspector.show(message);
+    this.app.act({ type: "select", node: peer ? "" : node });
     this.app.menu.close();
-    if (node) this.offer(node, event.clientX, event.clientY);
+    if (node) this.app.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });
   }
 
   // openSelected opens the menu of the selected node from the keyboard.
@@ -59,16 +61,7 @@ export class Stage {
     const state = this.app.state();
     const node = state.nodes.find((n) => n.id === state.selected);
     const box = this.box.getBoundingClientRect();
-    if (node) this.offer(node.id, box.left + node.x * this.scale, box.top + node.y * this.scale);
-  }
-
-  // offer opens the menu of a node, where there is something that can be done to it.
-  offer(node, x, y) {
-    if (this.app.finished) return;
-    // the caption below it stays readable
-    const { right, bottom } = this.box.getBoundingClientRect();
-    this.app.menu.open(nodeMenu(this.app, node), ({ width, height }) =>
-      [x + 24 + width > right ? x - width - 48 : x + 24, Math.min(y + 8, bottom - height - 8)]);
+    if (node) this.app.actions.open({ node: node.id }, { x: box.left + node.x * this.scale, y: box.top + node.y * this.scale });
   }
 
   // lost: the browser took the graphics away. The place is in the address; nothing reloads by itself.
@@ -148,6 +141,12 @@ class Lanes {
     const click = this.held !== undefined && !this.moved;
     this.held = undefined;
     if (!click) return;
+    const canvas = $("picture").getBoundingClientRect();
+    const message = Number(this.app.go.laneMessage(event.clientX - canvas.x, event.clientY - canvas.y));
+    if (message) {
+      this.app.act({ type: "seek", event: message });
+      return this.app.inspector.show(message);
+    }
     const at = this.under(event);
     this.app.act(typeof at === "number" ? { type: "seek", at_us: at } : { type: "select", node: at });
   }

@@ -27,7 +27,7 @@ export class Tabs {
   // render leaves a tab that what is shown, or the page in its present size, does not have.
   render() {
     const now = this.tabs.find((t) => t.getAttribute("aria-selected") === "true");
-    if (now !== this.tabs[0] && !now?.offsetParent) this.show(this.tabs[0]);
+    if (now !== this.tabs[0] && !now?.offsetParent && (now.hidden || now.id !== "tab-inspect")) this.show(this.tabs[0]);
   }
 
   // open shows a tab by name, "node", and goes to a part of it.

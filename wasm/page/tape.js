@@ -25,6 +25,7 @@ export class Tape {
   grab(event) {
     if (event.button !== 0) return;
     this.dragging = true;
+    this.held = this.scale; // that of a live run grows under the pointer
     this.box.setPointerCapture(event.pointerId);
     const stop = event.target.closest?.("[data-stop]");
     if (stop) this.app.act({ type: "seek", step: Number(stop.dataset.stop) });
@@ -34,7 +35,7 @@ export class Tape {
   seek(event) {
     const { left, width } = this.box.getBoundingClientRect();
     const x = ((event.clientX - left) * this.box.clientWidth) / width; // it may be magnified
-    this.app.act({ type: "seek", at_us: Math.round(this.scale.time(x)) });
+    this.app.act({ type: "seek", at_us: Math.round(this.held.time(x)) });
   }
 
   resized() {
@@ -48,10 +49,11 @@ export class Tape {
     this.seen = Math.max(this.seen, state.at_us);
     this.state = state;
     this.lesson = lesson;
-    if (lesson.version !== this.version) {
-      this.version = lesson.version;
+    if (lesson.revision !== this.version) {
+      this.version = lesson.revision;
       this.scale = makeScale(lesson, Math.max(60, this.box.clientWidth));
-      this.root.replaceChildren(...this.bars(), ...this.numbers(), ...this.marks());
+      const future = state.live ? [svg("rect", { class: "none", x: 8, y: bar + 3, width: this.scale.width - 8, height: 2 })] : [];
+      this.root.replaceChildren(...future, ...this.bars(), ...(state.live ? [] : this.numbers()), ...this.marks());
       this.cursor = svg("circle", { class: "knob", r: 8, cy: bar + 4 });
       this.cover = svg("g", {}, svg("rect", { class: "cover", y: bar - 2, height: 32 }), svg("rect", { class: "none", y: bar, height: 8 }));
       this.root.append(this.cover, this.cursor);
@@ -76,7 +78,7 @@ export class Tape {
     const parts = [{ at_us: 0, term: null }, ...this.lesson.terms];
     return parts.flatMap((p, i) => {
       const from = this.scale.x(p.at_us);
-      const to = i + 1 < parts.length ? this.scale.x(parts[i + 1].at_us) - 2 : this.scale.width;
+      const to = i + 1 < parts.length ? this.scale.x(parts[i + 1].at_us) - 2 : this.state.live ? this.scale.x(this.lesson.end_us) : this.scale.width;
       if (to - from < 1) return [];
       const bit = svg("rect", { class: p.term == null ? "none" : `seg f${p.term % 6}`, x: from, y: bar, width: to - from, height: 8 });
       if (p.term != null) bit.append(svg("title", {}, `term ${p.term}`));

@@ -50,7 +50,7 @@ export class Toast {
 
   render(state) {
     const branches = state.branches.length;
-    if (this.branches !== undefined && branches > this.branches && state.branch !== "main") {
+    if (this.branches !== undefined && branches > this.branches && state.branch !== "main" && !state.live) {
       const name = state.branches.find((b) => b.id === state.branch)?.name;
       this.say(`Branch: ${name}. The original is kept.`, { name: "Undo", run: () => this.undo() });
       this.undoes = state.branch;

@@ -25,7 +25,7 @@ export class Transport {
     $("step").disabled = state.at_end;
     $("back").disabled = $("reset").disabled = atStart;
     $("play").disabled = state.playing;
-    $("play").title = state.step < lesson.stops.length ? "Play to the next stop (Space)" : "Play (Space)";
+    $("play").title = !state.live && state.step < lesson.stops.length ? "Play to the next stop (Space)" : "Play (Space)";
     $("stop").disabled = !state.playing;
     this.keepFocus();
     options($("unit"), lesson.units.map((u) => [u, u]), state.unit);

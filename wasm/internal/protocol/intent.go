@@ -12,6 +12,9 @@ type Intent struct {
 	Seed     any            `json:"seed"`   // a number, or text from a field or an address
 	Settings map[string]any `json:"settings"`
 	Acts     []Act          `json:"acts"`
+	From     string         `json:"from"`  // where a live run left its script: 276@3.2s
+	Do       []string       `json:"do"`    // its actions: 3.2s+1 crash A
+	Until    string         `json:"until"` // its present
 	Files    []File         `json:"files"`
 	Logs     *int           `json:"logs"` // the number under which they were received
 	File     string         `json:"file"` // that an address says the scene was opened from

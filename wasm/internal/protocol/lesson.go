@@ -9,6 +9,8 @@ import (
 // Lesson is what the page shows of a run and what does not change while it is played.
 type Lesson struct {
 	Version      int                   `json:"version"`
+	Revision     int                   `json:"revision"`
+	Do           []string              `json:"do"` // the actions of a live run, as in Intent
 	Title        string                `json:"title"`
 	Heading      string                `json:"heading"`
 	Story        string                `json:"story"` // what it is about, empty where the scene does not say
@@ -66,6 +68,7 @@ type Setting struct {
 }
 
 type Stop struct {
+	Subject  int        `json:"subject"` // the event that a live run made the caption from, 0 for a stop of a script
 	Event    int        `json:"event"`
 	AtUs     trace.Time `json:"at_us"`
 	Caption  string     `json:"caption"`
@@ -94,6 +97,7 @@ type Mark struct {
 }
 
 type Finding struct {
+	Event  int        `json:"event"` // its last evidence in a run, 0 for none
 	Kind   string     `json:"kind"`
 	Title  string     `json:"title"` // the kind in words
 	Text   string     `json:"text"`

@@ -49,6 +49,10 @@ type State struct {
 	Marked     bool                     `json:"marked"` // the marks of the client history are shown
 	Beside     *Beside                  `json:"beside"` // nil for a run alone
 	Frame      Frame                    `json:"frame"`
+	Revision   int                      `json:"revision"`  // like Version, but also counts when a live run has grown
+	Live       *Live                    `json:"live"`      // nil for a run that has an end
+	Messages   []Message                `json:"messages"`  // in flight or queued
+	Inspected  int                      `json:"inspected"` // the number of the event in the inspector, 0 for none
 }
 
 type Branch struct {
@@ -126,4 +130,14 @@ type Census struct {
 	Of       int    `json:"of"`
 	Outcome  string `json:"outcome"`
 	Settings string `json:"settings"` // a share is never shown without them
+}
+
+// Live describes a run that goes on for as long as it is played. From and Until are parts of its link.
+type Live struct {
+	Sandbox   bool       `json:"sandbox"` // false: a lesson was taken over
+	From      string     `json:"from"`
+	Until     string     `json:"until"`
+	PresentUs trace.Time `json:"present_us"`
+	Stopped   string     `json:"stopped"` // why it cannot go on
+	Limit     string     `json:"limit"`
 }

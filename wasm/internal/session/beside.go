@@ -109,6 +109,9 @@ func (s *Session) end() trace.Time {
 // alike runs the other variant with the commands of the current branch, each where it was given. Behind the first difference
 // its event has another number, and the instant counts.
 func (s *Session) alike() (*scenes.Run, error) {
+	if s.engine != nil {
+		return nil, errors.New("a live run cannot be compared")
+	}
 	o, own := s.options, s.run().Trace
 	o.Variant, o.Acts = s.other, nil
 	run, err := s.scene.Run(o)

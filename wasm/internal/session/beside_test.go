@@ -129,8 +129,8 @@ func TestHalves(t *testing.T) {
 	require.Len(t, names, 2)
 	assert.Equal(t, names[0]+640, names[1])
 	for _, n := range s.State().Nodes {
-		assert.Equal(t, n.ID, s.Hit(n.X, n.Y))
-		assert.Equal(t, n.ID, s.Hit(n.X+640, n.Y))
+		assert.Equal(t, n.ID, s.Hit(n.X, n.Y).Node)
+		assert.Equal(t, n.ID, s.Hit(n.X+640, n.Y).Node)
 	}
 	_, left := s.Lane(400, 520)
 	_, right := s.Lane(1040, 520)

@@ -25,7 +25,7 @@ type census struct {
 
 // newCensus returns the census that belongs to a run without commands by hand.
 func newCensus(run *scenes.Run, o scenes.Options) *census {
-	o.Acts = nil
+	o.Acts, o.Details = nil, false
 	return &census{scene: run.Scene, options: o, outcome: run.Outcome,
 		linearizable: run.Linearizable != nil && *run.Linearizable, documented: run.AsDocumented}
 }
@@ -54,7 +54,7 @@ func (c *census) key() string {
 // Count goes on with the census of the original run until a time limit, in microseconds, has passed. It is nil for a
 // trace, which has no other seeds.
 func (s *Session) Count(now func() int64, limit int64) *protocol.Census {
-	if s.file != "" || s.captured || len(s.branches) == 0 {
+	if s.file != "" || s.captured || s.engine != nil || len(s.branches) == 0 {
 		return nil
 	}
 	fresh := newCensus(s.branches[0].run, s.options)
@@ -74,5 +74,5 @@ func (s *Session) Count(now func() int64, limit int64) *protocol.Census {
 			words = append(words, k.Key+" "+k.Value)
 		}
 	}
-	return &protocol.Census{c.same, c.done, censusSeeds, string(c.outcome), strings.Join(words, ", ")}
+	return &protocol.Census{Same: c.same, Done: c.done, Of: censusSeeds, Outcome: string(c.outcome), Settings: strings.Join(words, ", ")}
 }

@@ -41,6 +41,7 @@ func (s *Session) offer(x protocol.Intent) error {
 		s.catalogue = append(slices.Clone(s.catalogue), entry{Scene: sc})
 	}
 	s.version++
+	s.revision++
 	return nil
 }
 
@@ -69,7 +70,7 @@ func (s *Session) openFiles(x protocol.Intent) error {
 			return fmt.Errorf("%s: %w", f.Name, err)
 		}
 	}
-	return s.redo(x.Acts)
+	return s.followLink(x)
 }
 
 // openTrace shows a trace that was written earlier. It is finished: nothing in it can be changed.

@@ -40,17 +40,21 @@ func deeds() map[string]func(*Session, protocol.Intent) error {
 			o.Variant = x.Variant
 			return s.rerun(o)
 		},
-		"beside":  (*Session).compare,
-		"command": func(s *Session, x protocol.Intent) error { return s.command(x.Text) },
-		"branch":  func(s *Session, x protocol.Intent) error { return s.enter(text(x.ID)) },
-		"undo":    func(s *Session, _ protocol.Intent) error { return s.undo() },
-		"unit":    (*Session).unit,
-		"speed":   (*Session).speed,
-		"faster":  func(s *Session, _ protocol.Intent) error { s.player.Faster(); return nil },
-		"slower":  func(s *Session, _ protocol.Intent) error { s.player.Slower(); return nil },
-		"motion":  (*Session).motion,
-		"belief":  (*Session).belief,
-		"marks":   func(s *Session, x protocol.Intent) error { s.marked = x.On; s.mark(); return nil },
+		"beside":    (*Session).compare,
+		"command":   func(s *Session, x protocol.Intent) error { return s.command(x.Text) },
+		"act":       func(s *Session, x protocol.Intent) error { return s.act(x.Text) },
+		"lesson":    (*Session).backToLesson,
+		"next-send": (*Session).nextSend,
+		"inspect":   (*Session).inspect,
+		"branch":    func(s *Session, x protocol.Intent) error { return s.enter(text(x.ID)) },
+		"undo":      func(s *Session, _ protocol.Intent) error { return s.undo() },
+		"unit":      (*Session).unit,
+		"speed":     (*Session).speed,
+		"faster":    func(s *Session, _ protocol.Intent) error { s.player.Faster(); return nil },
+		"slower":    func(s *Session, _ protocol.Intent) error { s.player.Slower(); return nil },
+		"motion":    (*Session).motion,
+		"belief":    (*Session).belief,
+		"marks":     func(s *Session, x protocol.Intent) error { s.marked = x.On; s.mark(); return nil },
 	}
 }
 
@@ -73,6 +77,7 @@ func (s *Session) perform(x protocol.Intent) error {
 	}
 	s.err = ""
 	if s.player != nil {
+		s.review()
 		s.follow()
 	}
 	return nil
@@ -143,7 +148,7 @@ func (s *Session) openRun(x protocol.Intent) error {
 	if err := s.open(sc, o); err != nil {
 		return err
 	}
-	return s.redo(x.Acts)
+	return s.followLink(x)
 }
 
 func optionsOf(x protocol.Intent) (o scenes.Options, err error) {
@@ -190,6 +195,9 @@ func (s *Session) redo(acts []protocol.Act) error {
 	if len(acts) > 0 && s.traced() {
 		return s.finished()
 	}
+	if s.engine != nil {
+		return s.redoInSandbox(acts)
+	}
 	var done []engine.Act
 	for _, a := range acts {
 		events := s.run().Trace.Events
@@ -228,6 +236,7 @@ func (s *Session) step(x protocol.Intent) error {
 		s.player.Back()
 		return nil
 	}
+	s.prepareStep()
 	s.player.Step()
 	if !x.Animate {
 		s.player.Stop() // completes the movement
@@ -250,6 +259,9 @@ func (s *Session) reset(protocol.Intent) error {
 
 // seek jumps to a place. Whatever names it, a place outside the run is refused with the range that there is.
 func (s *Session) seek(x protocol.Intent) error {
+	if s.engine != nil && x.Step == nil {
+		s.runTo(&x)
+	}
 	t := s.run().Trace
 	switch {
 	case x.Step != nil:
@@ -377,7 +389,7 @@ func unitOf(name string) (player.Unit, error) {
 func (s *Session) units() []string {
 	b, _ := s.player.Branch()
 	return slices.DeleteFunc(unitNames(), func(name string) bool {
-		return name == player.UnitStop.String() && len(b.Stops) == 0 || name == player.UnitFinding.String() && len(b.Findings) == 0
+		return name == player.UnitStop.String() && len(b.Stops) == 0 && s.engine == nil || name == player.UnitFinding.String() && len(b.Findings) == 0
 	})
 }
 

@@ -33,7 +33,7 @@ func (s *Session) magnify(x protocol.Intent) error {
 func (s *Session) scale() protocol.Lanes {
 	whole := s.lanes.Whole()
 	from, width := s.zoom.From, s.zoom.Width()
-	return protocol.Lanes{1 / width, whole.Time(from), whole.Time(from + width)}
+	return protocol.Lanes{Zoom: 1 / width, FromUs: whole.Time(from), ToUs: whole.Time(from + width)}
 }
 
 // Lane returns what lies under a point of the lanes: a node's id over its name, else an instant.

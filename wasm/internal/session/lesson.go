@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/view"
+	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -18,7 +19,7 @@ func (s *Session) Lesson() protocol.Lesson {
 	run, report := s.run(), s.report
 	b := s.branches[s.current]
 	out := protocol.Lesson{
-		Version: s.version, Title: s.scene.Title, Heading: s.scene.Heading(), Story: s.scene.Story, Intro: s.opening(),
+		Version: s.version, Revision: s.revision, Do: []string{}, Title: s.scene.Title, Heading: s.scene.Heading(), Story: s.scene.Story, Intro: s.opening(),
 		Source: s.scene.Source, Notes: s.scene.Notes, System: s.scene.System, Group: run.Trace.Group(s.model.Group),
 		Variant: run.Variant.ID, Seed: run.Seed, EndUs: s.end(), Terms: terms(run.Trace, s.model.Group),
 		Marks: s.marks(), Branch: b.id, BranchName: b.name, Verdict: report.Verdict, Outcome: report.Outcome,
@@ -40,24 +41,29 @@ func (s *Session) Lesson() protocol.Lesson {
 		}
 	}
 	for _, v := range s.scene.Variants {
-		out.Variants = append(out.Variants, protocol.Variant{v.ID, v.Text, fmt.Sprint(v.Outcome)})
+		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)})
 	}
 	values := map[string]string{}
 	for _, set := range run.Settings {
 		values[set.Key] = set.Value
 	}
 	for _, set := range s.scene.Settings {
-		out.Settings = append(out.Settings, protocol.Setting{set.Key, fmt.Sprint(set.Type), set.Default, values[set.Key],
-			append([]string{}, set.Values...), set.Help})
+		out.Settings = append(out.Settings, protocol.Setting{Key: set.Key, Type: fmt.Sprint(set.Type), Default: set.Default, Value: values[set.Key],
+			Values: append([]string{}, set.Values...), Help: set.Help})
 	}
 	events := run.StopEvents()
 	for i, stop := range run.Stops {
-		out.Stops = append(out.Stops, protocol.Stop{ordinal(events[i]), run.Trace.TimeOf(events[i]), stop.Caption, stop.Note,
-			stop.Occurred, stop.Instead})
+		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(s.subject(i)), Event: ordinal(events[i]), AtUs: run.Trace.TimeOf(events[i]), Caption: stop.Caption, Note: stop.Note,
+			Occurred: stop.Occurred, Instead: stop.Instead})
 	}
-	out.Axis = axis(out)
+	if b.live == nil {
+		out.Axis = axis(out)
+	} else {
+		out.Axis, out.Verdict = []protocol.Knot{{}, {AtUs: s.horizon, X: 1}}, ""
+		out.Do, out.Outcome = live.FormatActions(b.live.journal[b.live.scripted:]), s.outcomeSoFar()
+	}
 	for _, a := range b.acts {
-		out.Acts = append(out.Acts, protocol.Act{ordinal(a.After), a.Command.String()})
+		out.Acts = append(out.Acts, protocol.Act{After: ordinal(a.After), Text: a.Command.String()})
 	}
 	if s.capture() != nil {
 		out.Findings = s.found
@@ -68,6 +74,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		j.Rank = check.Rank(j.Kind, j.Alarm)
 		if len(f.Events) > 0 {
 			j.AtUs = run.Trace.TimeOf(f.Events[len(f.Events)-1])
+			j.Event = ordinal(f.Events[len(f.Events)-1])
 		}
 		out.Findings = append(out.Findings, j)
 	}
@@ -85,7 +92,7 @@ func axis(l protocol.Lesson) []protocol.Knot {
 	slices.Sort(times)
 	knots := []protocol.Knot{}
 	for _, at := range slices.Compact(times) {
-		knots = append(knots, protocol.Knot{at, scale.X(at)})
+		knots = append(knots, protocol.Knot{AtUs: at, X: scale.X(at)})
 	}
 	return knots
 }
@@ -116,7 +123,7 @@ func terms(t *trace.Trace, g trace.GroupID) []protocol.Term {
 			term, ok := cursor.Node(c.Node).In(g).Term.Get()
 			if ok && term > highest {
 				highest = term
-				out = append(out, protocol.Term{t.Events[e].At, term})
+				out = append(out, protocol.Term{AtUs: t.Events[e].At, Term: term})
 			}
 		}
 	}
@@ -136,20 +143,20 @@ func (s *Session) marks() []protocol.Mark {
 		name := func() string { return t.Node(e.Node).Name }
 		switch {
 		case e.Kind == trace.Pause && e.Node != 0:
-			out = append(out, protocol.Mark{e.At, "pause", name(), name() + " is paused"})
+			out = append(out, protocol.Mark{AtUs: e.At, Kind: "pause", Text: name(), Title: name() + " is paused"})
 		case e.Kind == trace.Crash && e.Node != 0 && !view.Absent(t, trace.Crashed, e.At):
 			if !t.ShutDown(trace.EventID(i)) {
-				out = append(out, protocol.Mark{e.At, "crash", name(), name() + " crashes"})
+				out = append(out, protocol.Mark{AtUs: e.At, Kind: "crash", Text: name(), Title: name() + " crashes"})
 			}
 		case e.Kind == trace.Elected && e.Group == s.model.Group:
-			out = append(out, protocol.Mark{e.At, "election", fmt.Sprintf(term, e.Term), fmt.Sprintf("%s is elected in term %d", name(), e.Term)})
+			out = append(out, protocol.Mark{AtUs: e.At, Kind: "election", Text: fmt.Sprintf(term, e.Term), Title: fmt.Sprintf("%s is elected in term %d", name(), e.Term)})
 		}
 	}
 	for e := range s.model.Illegal {
-		out = append(out, protocol.Mark{t.Events[e].At, "finding", "wrong answer", "a wrong answer"})
+		out = append(out, protocol.Mark{AtUs: t.Events[e].At, Kind: "finding", Text: "wrong answer", Title: "a wrong answer"})
 	}
 	for _, a := range s.branches[s.current].acts {
-		out = append(out, protocol.Mark{t.TimeOf(a.After), "hand", a.Command.Verb, "by hand: " + a.Command.String()})
+		out = append(out, protocol.Mark{AtUs: t.TimeOf(a.After), Kind: "hand", Text: a.Command.Verb, Title: "by hand: " + a.Command.String()})
 	}
 	slices.SortStableFunc(out, func(a, b protocol.Mark) int { return int(a.AtUs - b.AtUs) })
 	return out
@@ -162,7 +169,7 @@ func (s *Session) Entries() []protocol.CatalogueEntry {
 		if e.file != "" {
 			words += " (" + e.file + ")"
 		}
-		out = append(out, protocol.CatalogueEntry{e.ID, words, e.Kind, e.Title, e.Source, cmp.Or(e.Chapter, "Your scenes")})
+		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, Title: e.Title, Source: e.Source, Chapter: cmp.Or(e.Chapter, "Your scenes")})
 	}
 	return out
 }

@@ -34,7 +34,7 @@ func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs
 	require.NoError(t, err)
 	require.NoError(t, json.Unmarshal(report, &l)) // findings and verdict have the same names in both
 	for _, k := range m.Marks() {
-		l.Marks = append(l.Marks, workerproto.Mark{trace.Time(k.At - m.Origin), k.Node, k.Text})
+		l.Marks = append(l.Marks, workerproto.Mark{AtUs: trace.Time(k.At - m.Origin), Node: k.Node, Text: k.Text})
 	}
 	for _, change := range edit {
 		change(&l)
@@ -102,8 +102,8 @@ func TestLogsThatSomebodyDropped(t *testing.T) {
 	st := s.State()
 	require.Equal(t, "log", st.Source)
 	require.True(t, st.Trace)
-	require.Equal(t, []protocol.Variant{{"cluster 0", "Kudu: cd7, cba, 6fb, 17 March 09:18", ""},
-		{"cluster 1", "Kudu: B, A, C, 17 March 17:04", ""}}, s.Lesson().Variants)
+	require.Equal(t, []protocol.Variant{{ID: "cluster 0", Text: "Kudu: cd7, cba, 6fb, 17 March 09:18", Outcome: ""},
+		{ID: "cluster 1", Text: "Kudu: B, A, C, 17 March 17:04", Outcome: ""}}, s.Lesson().Variants)
 	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "cluster 1"}))
 	require.Equal(t, 1, s.State().Cluster)
 	require.Contains(t, s.Lesson().Date, "year unknown")
@@ -155,7 +155,7 @@ func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 	require.Equal(t, s.found[first].AtUs, s.State().AtUs)
 	what, why, _ := strings.Cut(s.found[first].Text, ": ")
 	require.Equal(t, s.found[first].Title+": "+what+".", s.State().Caption, "the panel has the rest: %s", why)
-	routine := func(l *logs) {
+	routine := func(l *workerproto.Logs) {
 		for i := range l.Findings {
 			l.Findings[i].Kind, l.Findings[i].Routine = "peer-view", true
 		}
@@ -163,7 +163,7 @@ func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", routine)}))
 	require.Equal(t, trace.Pause, s.run().Trace.Events[numbered(s.State().Event)].Kind, "what was done on purpose does not stand out; an accident does")
 	require.Equal(t, "m3 is paused (begun up to 4 s earlier).", s.State().Caption)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *logs) { l.Findings = nil })}))
+	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *workerproto.Logs) { l.Findings = nil })}))
 	require.True(t, slices.ContainsFunc(s.State().Nodes, func(n protocol.Node) bool { return n.Role != "" || n.Process != "unknown" }),
 		"without findings at the first sign of a node")
 }

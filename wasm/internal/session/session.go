@@ -27,7 +27,8 @@ type branch struct {
 	from   trace.EventID
 	at     trace.Time // where it left its parent
 	acts   []engine.Act
-	run    *scenes.Run
+	run    *scenes.Run // nil for a live branch that is not shown
+	live   *liveBranch // nil for a run of the script
 }
 
 // Session is what a page holds: a scene, its branches and a place in one of them.
@@ -44,7 +45,10 @@ type Session struct {
 	current  int
 	player   *player.Player
 	drawn
-	size     draw.Point // of the stage, CSS pixels
+	liveState
+	offers   []engine.Offer // the verb table, once a menu has needed it
+	revision int            // counts what version does, and the growth of a live run
+	size     draw.Point     // of the stage, CSS pixels
 	zoom     view.Zoom
 	area     draw.Rect          // of the lanes on the canvas that they share with the stage; empty where they have no room
 	report   scenes.Report      // of the run shown, as `run --json` prints it
@@ -119,11 +123,15 @@ func (s *Session) open(sc *scenes.Scene, o scenes.Options) error {
 		}
 		return err
 	}
+	o.Details = true
 	run, err := sc.Run(o)
 	if err != nil {
 		return err
 	}
 	s.show(sc, o, run, origin{})
+	if sc.Sandbox {
+		s.openSandbox()
+	}
 	return nil
 }
 
@@ -141,6 +149,7 @@ func (s *Session) show(sc *scenes.Scene, o scenes.Options, run *scenes.Run, from
 		selected = s.selectedID()
 	}
 	s.scene, s.origin, s.options, s.branches, s.current = sc, from, o, []branch{main}, 0
+	s.liveState = liveState{}
 	s.model.Selected = run.Trace.Lookup(selected)
 	s.player = player.New(s.playable(main))
 	s.zoom, s.before = view.Zoom{}, nil
@@ -153,14 +162,31 @@ func (s *Session) rerun(o scenes.Options) error {
 	if s.traced() {
 		return s.finished()
 	}
-	before, stop, all := s.player, s.player.StopNumber(), append(s.before, left{s.options, s.branches, s.current})
+	before, stop, all := s.player, s.player.StopNumber(), append(s.before, left{options: s.options, branches: s.branches, current: s.current})
 	if err := s.open(s.scene, o); err != nil {
 		return err
 	}
 	s.before = all
-	s.player.Adopt(before)
-	s.player.SeekStop(stop)
+	was := &all[len(all)-1].branches[all[len(all)-1].current]
+	if b := was.live; b != nil {
+		if was.run = nil; s.scene.Sandbox { // what the viewer did takes the place of a script
+			s.redoLive(b.from, b.journal[b.scripted:], b.present)
+		} else {
+			stop = len(b.emptyRun().Stops)
+		}
+	}
+	all[len(all)-1].became = s.current
+	s.resume(before, stop)
 	return nil
+}
+
+// resume goes to where another player was: to its stop in a lesson, to its time in a live run.
+func (s *Session) resume(before *player.Player, stop int) {
+	if s.player.Adopt(before); s.engine != nil {
+		s.player.SeekTime(before.At())
+	} else {
+		s.player.SeekStop(stop)
+	}
 }
 
 // left is what was shown before another variant, seed or setting was chosen: a run with its branches.
@@ -168,6 +194,7 @@ type left struct {
 	options  scenes.Options
 	branches []branch
 	current  int
+	became   int // the branch that the change led to
 }
 
 // switchBack shows again what was left last, and stays at the same stop.
@@ -175,19 +202,16 @@ func (s *Session) switchBack() {
 	last := len(s.before) - 1
 	l, before, stop := s.before[last], s.player, s.player.StopNumber()
 	s.options, s.branches, s.current, s.before = l.options, l.branches, l.current, s.before[:last]
-	s.player = player.New(s.playable(l.branches[0]))
-	for _, b := range l.branches[1:] {
-		s.player.AddBranch(s.playable(b))
-	}
-	s.player.EnterBranch(l.current)
-	s.player.SetReducedMotion(s.reduced)
-	s.player.Adopt(before)
-	s.shown()
-	s.player.SeekStop(stop)
+	s.player.Stop()
+	s.load(l.current, nil)
+	s.resume(before, stop)
 }
 
 // command re-executes the run with one more command at the current place, as a branch named by it.
 func (s *Session) command(text string) error {
+	if s.engine != nil {
+		return s.act(text)
+	}
 	if err := s.finished(); err != nil {
 		return err
 	}
@@ -219,13 +243,10 @@ func (s *Session) fork(acts []engine.Act, event trace.EventID, at trace.Time) er
 	b := branch{id: strconv.Itoa(len(s.branches)), name: actName(acts[len(acts)-1], at), parent: s.current,
 		from: event, at: at, acts: acts, run: run}
 	s.branches = append(s.branches, b)
-	n := s.player.AddBranch(s.playable(b))
-	s.player.EnterBranch(n)
-	s.current = n
+	s.load(len(s.branches)-1, nil)
 	if next := differs(s.branches[b.parent].run.Trace, run.Trace, event+1); int(next) < len(run.Trace.Events) {
 		s.player.SeekEvent(next)
 	}
-	s.shown()
 	return nil
 }
 
@@ -266,9 +287,7 @@ func (s *Session) enter(id string) error {
 		}
 		return fmt.Errorf("unknown branch %q; valid: %v", id, ids)
 	}
-	s.player.EnterBranch(n)
-	s.current = n
-	s.shown()
+	s.load(n, nil)
 	return nil
 }
 
@@ -276,7 +295,7 @@ func (s *Session) enter(id string) error {
 // switch.
 func (s *Session) undo() error {
 	b := s.branches[s.current]
-	if b.parent < 0 && len(s.before) > 0 {
+	if len(s.before) > 0 && (b.parent < 0 || s.current == s.before[len(s.before)-1].became) {
 		s.switchBack()
 		return nil
 	}
@@ -286,17 +305,15 @@ func (s *Session) undo() error {
 	if err := s.enter(s.branches[b.parent].id); err != nil {
 		return err
 	}
-	s.player.SeekTime(b.at)
-	if event, _ := s.player.Position(); event != b.from {
-		s.player.SeekEvent(b.from)
-	}
+	s.seekCursor(b.from, b.at)
 	return nil
 }
 
 // shown makes the model that of the current branch.
 func (s *Session) shown() {
 	s.version++
-	s.beside, s.seen = nil, 0
+	s.revision++
+	s.beside, s.seen, s.offers = nil, 0, nil
 	run := s.run()
 	selected := s.model.Selected
 	if s.selectedID() == "" {
@@ -312,7 +329,7 @@ func (s *Session) shown() {
 	}
 	s.mark()
 	s.layout = view.NewLayout(s.size, run.Trace, 0)
-	s.lanes = view.NewLanes(run.Trace, s.model.Group, s.stopTimes())
+	s.layLanes()
 	s.follow()
 }
 
@@ -357,18 +374,6 @@ func (s *Session) Draw(l *draw.List) {
 	l.Rect(draw.Box(middle, s.area.Min.Y, 1, s.area.Max.Y-s.area.Min.Y), 0, line)
 }
 
-// Hit returns the id of the node under a point, empty for none.
-func (s *Session) Hit(x, y float32) string {
-	if s.player == nil {
-		return ""
-	}
-	at := s.model.Hit(s.layout, draw.Point{X: s.folded(x), Y: y})
-	if at.Node == 0 {
-		return ""
-	}
-	return s.run().Trace.Node(at.Node).ID
-}
-
 // follow brings the model to where the player is.
 func (s *Session) follow() {
 	if at := s.player.At(); at != s.model.At {
@@ -377,11 +382,11 @@ func (s *Session) follow() {
 	s.model.Cursor, s.model.At, s.model.Flights = s.player.Cursor(), s.player.At(), s.player.Flights()
 	s.model.Asked = s.run().Asks(s.player.Cursor().Event())
 	s.seen, s.model.Ahead = max(s.seen, s.player.At()), 0
-	if !s.traced() && s.seen < s.end() {
+	if !s.traced() && s.engine == nil && s.seen < s.end() {
 		s.model.Ahead = s.seen + 1
 	}
 	s.model.Hint = ""
-	if id := s.selectedID(); id != "" && s.model.Mode == view.Omniscient {
+	if id := s.selectedID(); id != "" && s.model.Mode == view.Omniscient && s.captured { // a run has its buttons there
 		s.model.Hint = "hold V to see what " + s.run().Trace.Node(s.model.Selected).Name + " believes"
 	}
 	if s.beside != nil {
@@ -394,6 +399,7 @@ func (s *Session) Tick(now int64) bool {
 	if s.player == nil || !s.player.Tick(now) {
 		return false
 	}
+	s.reviewWhilePlaying(now)
 	s.follow()
 	return true
 }
@@ -412,6 +418,9 @@ func (s *Session) selectedID() string {
 // on logs says that it began.
 func (s *Session) playable(b branch) player.Branch {
 	p := player.Branch{Name: b.name, Trace: b.run.Trace, Stops: b.run.StopEvents()}
+	if b.live != nil {
+		p.Extend = s.extend
+	}
 	if c := s.capture(); c != nil {
 		for _, f := range c.about(s.cluster()) {
 			p.Findings = append(p.Findings, firstFrom(b.run.Trace, f.from))

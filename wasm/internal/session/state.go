@@ -19,11 +19,20 @@ func ordinal(e trace.EventID) int { return int(e) + 1 }
 // numbered returns the event that has a number.
 func numbered(n int) trace.EventID { return trace.EventID(n - 1) }
 
-// State describes the place shown.
+// State describes the place shown, with the lists that are too long for every frame.
 func (s *Session) State() protocol.State {
+	out := s.Place()
+	if s.player != nil {
+		out.Operations, out.Findings, out.Messages = s.report.Operations, s.report.Findings, s.Messages()
+	}
+	return out
+}
+
+// Place is State without operations, findings and messages.
+func (s *Session) Place() protocol.State {
 	out := protocol.State{Source: "simulation", Settings: map[string]string{}, Branches: []protocol.Branch{}, Nodes: []protocol.Node{},
 		Operations: []scenes.OperationReport{}, Findings: []scenes.FindingReport{}, Questions: []scenes.QuestionReport{}, Error: s.err,
-		Version: s.version, Selected: s.selectedID()}
+		Version: s.version, Revision: s.revision, Messages: []protocol.Message{}, Selected: s.selectedID()}
 	if s.player == nil {
 		return out
 	}
@@ -47,7 +56,8 @@ func (s *Session) State() protocol.State {
 	out.Events = len(run.Trace.Events)
 	out.EventAtUs = run.Trace.TimeOf(event)
 	out.Playing, out.Moving = p.Playing(), p.Moving()
-	out.AtEnd = out.Event == out.Events && out.AtUs >= s.end()
+	out.Live = s.describeLive()
+	out.AtEnd = out.Event == out.Events && out.AtUs >= s.end() && (out.Live == nil || out.Live.Stopped != "")
 	out.TraceHash = run.Hash
 	out.Branch = s.branches[s.current].id
 	for _, b := range s.branches {
@@ -55,14 +65,17 @@ func (s *Session) State() protocol.State {
 		if b.parent >= 0 {
 			parent = s.branches[b.parent].id
 		}
-		out.Branches = append(out.Branches, protocol.Branch{b.id, b.name, parent, b.at})
+		out.Branches = append(out.Branches, protocol.Branch{ID: b.id, Name: b.name, Parent: parent, AtUs: b.at})
 	}
 	out.Nodes = s.nodes()
 	out.About = s.about(out.Step)
 	out.Between = !s.traced() && s.between(out)
 	out.Caption = s.caption(out)
 	out.Twin = strings.Join(s.model.Sentences(s.layout), " ")
-	out.Operations, out.Findings, out.Questions = s.report.Operations, s.report.Findings, s.report.Questions
+	out.Questions = s.report.Questions
+	if e := s.model.Inspected; e != nil {
+		out.Inspected = ordinal(*e)
+	}
 	out.Asked = s.model.Asked
 	if ahead := s.ahead(); ahead > 0 {
 		out.LanesText = strings.Join(s.lanes.Sentences(ahead), " ") + " What comes is hidden."
@@ -89,6 +102,8 @@ func (s *Session) ahead() trace.Time {
 // stepped to behind it has a sentence of its own.
 func (s *Session) caption(st protocol.State) string {
 	switch {
+	case st.AtEnd && st.Live != nil:
+		return strings.ToUpper(st.Live.Stopped[:1]) + st.Live.Stopped[1:] + "."
 	case st.Between:
 		return view.Sentence(s.run().Trace, numbered(st.Event))
 	case st.Step == 0:
@@ -107,6 +122,9 @@ func (s *Session) caption(st protocol.State) string {
 func (s *Session) between(st protocol.State) bool {
 	if s.beside != nil && s.player.Unit() == player.UnitStop {
 		return false // the other run may have a stop there
+	}
+	if s.engine != nil && s.end() == 0 {
+		return false
 	}
 	return st.Event > 0 && st.AtUs == st.EventAtUs && !st.Playing && !st.AtEnd && !slices.Contains(s.run().StopEvents(), numbered(st.Event))
 }

@@ -110,7 +110,9 @@ func durations(t *testing.T, p *tab) {
 	for _, d := range spans {
 		want = append(want, trace.Duration(d))
 	}
-	p.run(chromedp.Evaluate(fmt.Sprintf(`import(new URL("wasm/page/format.js", location)).then((m) => %s.map(m.duration))`, list), &got, awaited))
+	module, err := os.ReadFile(root + "/wasm/page/format.js")
+	require.NoError(t, err)
+	p.run(chromedp.Evaluate(fmt.Sprintf(`(() => { %s; return %s.map(duration) })()`, strings.ReplaceAll(string(module), "export ", ""), list), &got))
 	assert.Equal(t, want, got)
 }
 

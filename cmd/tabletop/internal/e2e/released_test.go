@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -16,6 +17,12 @@ import (
 
 // released holds what the release d374058 wrote. These files are never written again.
 const released = "testdata/d374058/"
+
+// corrected maps the hashes of released runs that had a wrong result to today's.
+var corrected = map[string]string{
+	// Event 717 denied a vote as "already voted"; the voter's log was newer.
+	"t1-a83b41c9909cc0569867f5bb2eeb7edc17bdb0d714d1d637d7250b00aed55eb9": "t1-0b355360e94235c2fee791352642b35eb2cdd667d06310fac77b357fcfb21f71",
+}
 
 func readJSON(t *testing.T, file string, into any) {
 	t.Helper()
@@ -39,6 +46,8 @@ func keeps(t *testing.T, where string, want, got any) {
 		for i, value := range want {
 			keeps(t, fmt.Sprintf("%s[%d]", where, i), value, got.([]any)[i])
 		}
+	case string:
+		assert.Equal(t, cmp.Or(corrected[want], want), got, where)
 	default:
 		assert.Equal(t, want, got, where)
 	}

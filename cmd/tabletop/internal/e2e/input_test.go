@@ -1,0 +1,101 @@
+package e2e
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/require"
+)
+
+// person uses the page with one device. Scripts only read the page; every change comes from an input event.
+type person struct {
+	*tab
+	device string // mouse, touch or keyboard
+}
+
+func (p person) is(expression string) (ok bool) {
+	p.run(chromedp.Evaluate(expression, &ok))
+	return ok
+}
+
+// stroke presses at the first point and lets go at the last.
+func (p person) stroke(points ...[2]float64) {
+	for i, at := range points {
+		if p.device == "touch" {
+			p.run(input.DispatchTouchEvent([]input.TouchType{input.TouchStart, input.TouchMove}[min(i, 1)], []*input.TouchPoint{{X: at[0], Y: at[1]}}))
+		} else {
+			p.run(chromedp.MouseEvent([]input.MouseType{input.MousePressed, input.MouseMoved}[min(i, 1)], at[0], at[1], chromedp.ButtonLeft, chromedp.ClickCount(1)))
+		}
+	}
+	if at := points[len(points)-1]; p.device == "touch" {
+		p.run(input.DispatchTouchEvent(input.TouchEnd, []*input.TouchPoint{}))
+	} else {
+		p.run(chromedp.MouseEvent(input.MouseReleased, at[0], at[1], chromedp.ButtonLeft, chromedp.ClickCount(1)))
+	}
+}
+
+// press activates a control.
+func (p person) press(selector string) {
+	p.t.Helper()
+	element := fmt.Sprintf("document.querySelector(%q)", selector)
+	p.until(element + "?.checkVisibility()")
+	if p.device != "keyboard" {
+		var at [2]float64
+		p.run(chromedp.Evaluate(element+`.scrollIntoView({block: "nearest"}); (r => [r.x + r.width / 2, r.y + r.height / 2])(`+element+`.getBoundingClientRect())`, &at))
+		p.stroke(at)
+		return
+	}
+	p.tabTo(selector)
+	p.run(chromedp.KeyEvent(kb.Enter))
+}
+
+func (p person) tabTo(selector string) {
+	p.t.Helper()
+	key := kb.Tab
+	if p.is(`!document.querySelector("#menu").hidden`) {
+		key = kb.ArrowDown
+	}
+	for i := 0; !p.is(fmt.Sprintf("document.activeElement.matches(%q)", selector)); i++ {
+		require.Less(p.t, i, 150, "the keyboard does not reach %s", selector)
+		p.run(chromedp.KeyEvent(key))
+	}
+}
+
+// pick chooses in a list by typing: a headless browser shows no native popup.
+func (p person) pick(selector, letters string) {
+	p.tabTo(selector)
+	p.run(chromedp.KeyEvent(letters))
+}
+
+// verb chooses from a node's menu.
+func (p person) verb(node, verb string) {
+	p.t.Helper()
+	if p.device == "keyboard" {
+		p.run(chromedp.KeyEvent("m"))
+		p.press(fmt.Sprintf("#menu [data-key=%q]", node))
+	} else {
+		x, y := p.nodeOnStage(node)
+		p.stroke([2]float64{x, y})
+	}
+	p.press(fmt.Sprintf("#menu [data-verb=%q]", verb))
+	p.until(`document.querySelector("#menu").hidden`)
+}
+
+// stepTo steps until the caption has a text, and returns it. No caption on the way is struck out.
+func (p person) stepTo(text string) string {
+	p.t.Helper()
+	for range 30 {
+		before := p.state().Event
+		p.press("#step")
+		p.until(fmt.Sprintf("tabletop.state().event > %d && !tabletop.state().moving", before))
+		p.holds(`!document.querySelector("#caption s")`)
+		if caption := p.state().Caption; strings.Contains(caption, text) {
+			return caption
+		}
+	}
+	p.t.Fatalf("no caption has %q", text)
+	return ""
+}

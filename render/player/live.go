@@ -1,0 +1,38 @@
+package player
+
+import "tabletop/engine/trace"
+
+// Grow replaces the current branch by a longer one with the same beginning. What moves goes on moving.
+func (p *Player) Grow(b Branch) {
+	event := p.cursor.Event()
+	*p.branch(), p.cursor = b, b.Trace.Cursor()
+	p.cursor.Seek(event)
+}
+
+// Switch enters a branch and forgets all others, so that their traces can be freed.
+func (p *Player) Switch(b Branch) {
+	p.EnterBranch(p.AddBranch(b))
+	p.branches, p.current = []Branch{b}, 0
+}
+
+func (p *Player) advanceLive(elapsed int64) {
+	const longest = 250_000 // a tab that was hidden does not catch up
+	p.exact += float64(min(elapsed, longest)) * p.Speed()
+	at := trace.Time(p.exact)
+	if at > p.end() {
+		p.branch().Extend(at)
+	}
+	if at > p.end() {
+		at, p.playing = p.end(), false
+	}
+	p.show(p.branch().Trace.At(at), at)
+}
+
+// HasNext reports whether the branch has another place of the step unit.
+func (p *Player) HasNext() bool {
+	_, _, ok := p.next(p.unit)
+	return ok
+}
+
+// Ends reports whether an event of the kind ends a step by event, message or role change.
+func (u Unit) Ends(k trace.Kind) bool { return u.holds(k) }

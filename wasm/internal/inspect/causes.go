@@ -1,0 +1,124 @@
+package inspect
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+)
+
+// causes returns an event and the nearest events that led to it, nearest first. Messages on which nothing was decided are followed
+// but left out.
+func causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
+	const mostShown, mostVisited = 10, 80
+	queue := []trace.EventID{id}
+	for i := 0; i < min(len(queue), mostVisited) && len(found) < mostShown; i++ {
+		at := queue[i]
+		if e := t.Events[at]; i == 0 || t.Reason(at).Rule != "" || !e.Kind.IsSend() && e.Kind != trace.Receive {
+			found = append(found, at)
+		}
+		for _, cause := range parents(t, at) {
+			if cause >= 0 && !slices.Contains(queue, cause) {
+				queue = append(queue, cause)
+			}
+		}
+	}
+	return found
+}
+
+const (
+	lastMoment = 10_000    // a retry this close to a client's deadline says nothing about why it waited
+	recent     = 5_000_000 // how far back a loss can explain a timeout
+)
+
+func parents(t *trace.Trace, id trace.EventID) []trace.EventID {
+	e, recorded := t.Events[id], t.Reason(id).Causes
+	switch {
+	case e.Kind == trace.Timer || (e.Kind == trace.PreCampaign || e.Kind == trace.Campaign) && e.Cause < 0:
+		if len(recorded) > 0 && recorded[0] >= 0 { // the last update from a leader
+			return []trace.EventID{silenced(t, id, t.Events[t.Events[recorded[0]].Cause].Node, e.Node, t.Events[recorded[0]].Cause)}
+		}
+		return nil
+	case e.Kind == trace.Drop && len(recorded) > 0:
+		return recorded // why it was sent does not explain its loss
+	case e.Kind == trace.Ready:
+		return []trace.EventID{latest(t, id, 0, func(o trace.Event) bool { return o.Kind == trace.Elected && o.Node == e.Node })}
+	case e.Kind == trace.Return && e.Peer == 0 && e.Cause >= 0: // no answer: what became of the last request?
+		last := latest(t, id, e.Cause, func(o trace.Event) bool {
+			return (o.Kind == trace.Receive || o.Kind == trace.Drop) && o.Peer == e.Node && o.At < e.At-lastMoment && descends(t, o, e.Cause)
+		})
+		return slices.Concat([]trace.EventID{last, e.Cause}, recorded)
+	case e.Kind == trace.StepDown && e.Cause < 0: // check-quorum
+		return []trace.EventID{latest(t, id, t.At(e.At-recent), func(o trace.Event) bool {
+			return o.Kind == trace.Drop && (o.Node == e.Node || o.Peer == e.Node)
+		})}
+	case e.Kind == trace.Request: // the trace gives a change of role and the requests that it sends the same cause
+		return []trace.EventID{e.Cause, latest(t, id, t.At(e.At-1)+1, func(o trace.Event) bool {
+			return o.Node == e.Node && o.Cause == e.Cause && (o.Kind == trace.PreCampaign || o.Kind == trace.Campaign || o.Kind == trace.Elected)
+		})}
+	case e.Kind == trace.Heartbeat:
+		return nil // its timer sent it
+	}
+	return append(slices.Clone(recorded), e.Cause)
+}
+
+func descends(t *trace.Trace, e trace.Event, from trace.EventID) bool {
+	for e.Cause > from {
+		e = t.Events[e.Cause]
+	}
+	return e.Cause == from
+}
+
+// silenced returns the last fault, between two events, that kept one node from hearing another.
+func silenced(t *trace.Trace, before trace.EventID, from, to trace.NodeID, since trace.EventID) trace.EventID {
+	return latest(t, before, since, func(e trace.Event) bool {
+		ends := e.Node == from || e.Node == to
+		lost := e.Kind == trace.Drop && (e.Peer == from || e.Peer == to) // a leader sends nothing while it waits for a lost reply
+		return ends && (lost || e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.StepDown)
+	})
+}
+
+// latest returns the last event between two that matches, NoEvent for none.
+func latest(t *trace.Trace, before, since trace.EventID, matches func(trace.Event) bool) trace.EventID {
+	for id := before - 1; id >= max(since, 0); id-- {
+		if matches(t.Events[id]) {
+			return id
+		}
+	}
+	return trace.NoEvent
+}
+
+// decisive returns the nearest rule of the node that decided an event: for a client's result, the server that answered.
+func decisive(t *trace.Trace, id trace.EventID, nearest []trace.EventID) string {
+	e := t.Events[id]
+	node := e.Node
+	if e.Kind == trace.Return && e.Peer != 0 {
+		node = e.Peer
+	}
+	for _, cause := range nearest {
+		c := t.Events[cause]
+		if rule := t.Reason(cause).Rule; rule != "" && c.Node == node && (c.At == e.At || e.Kind == trace.Return || e.Kind == trace.Ready) {
+			return rule
+		}
+	}
+	return t.Reason(id).Rule
+}
+
+// missed returns what the server of a wrong answer did not know of: the acknowledged operation, the election of the leader that
+// acknowledged it, and the fault that kept the news away.
+func missed(t *trace.Trace, id trace.EventID, f check.Finding) (events []trace.EventID) {
+	for _, other := range f.Events {
+		done := t.Events[other]
+		if done.Kind != trace.Return || other >= id {
+			continue
+		}
+		elected := latest(t, other, 0, func(e trace.Event) bool { return e.Kind == trace.Elected && e.Node == done.Peer })
+		events = append(events, other, elected)
+		if fault := silenced(t, id, done.Peer, t.Events[id].Peer, 0); fault >= 0 && t.Events[fault].Kind == trace.Drop {
+			events = append(events, t.Reason(fault).Causes...)
+		} else {
+			events = append(events, latest(t, elected, 0, func(e trace.Event) bool { return e.Kind == trace.Pause && e.Node == t.Events[id].Peer }))
+		}
+	}
+	return slices.DeleteFunc(events, func(e trace.EventID) bool { return e < 0 })
+}

@@ -1,0 +1,103 @@
+// Package inspect tells of one event of a trace: a message's fields and fate, and the events and rules that led to it. The rules
+// are those that the engine recorded; this package only follows causes.
+package inspect
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/render/view"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Event inspects an event. A finding that names it as a wrong answer becomes part of the explanation.
+func Event(t *trace.Trace, findings []check.Finding, id trace.EventID) protocol.Inspection {
+	out := protocol.Inspection{Event: step(t, id), Fate: []protocol.Step{}, Rules: []string{}}
+	if t.Events[id].Kind.IsSend() {
+		out.Message = new(Message(t, id))
+		for _, e := range fate(t, id) {
+			out.Fate = append(out.Fate, step(t, e))
+		}
+	}
+	events := causes(t, id)
+	if rule := decisive(t, id, events); rule != "" && rule != out.Event.Text {
+		out.Rules = append(out.Rules, rule)
+	}
+	for _, f := range findings {
+		if check.Contradicts(f.Kind) && check.Illegal(t, []check.Finding{f})[id] {
+			out.Rules = append(out.Rules, check.Caption(f.Kind, f.Text))
+			events = append(events, missed(t, id, f)...)
+		}
+	}
+	slices.Sort(events)
+	for _, e := range slices.Compact(events) {
+		out.Chain = append(out.Chain, step(t, e))
+	}
+	return out
+}
+
+// Message returns the message that an event sent. A trace from a file has only what stands in the event.
+func Message(t *trace.Trace, send trace.EventID) protocol.Message {
+	e := t.Events[send]
+	details, _ := t.Message(send)
+	m := protocol.Message{ID: int(send) + 1, Type: cmp.Or(details.Type, e.Kind.String()), Label: t.Text(e.Text), Fields: map[string]string{}}
+	if e.Node != 0 && e.Peer != 0 {
+		m.From, m.To = t.Node(e.Node).ID, t.Node(e.Peer).ID
+	}
+	if e.Term != 0 {
+		m.Fields["term"] = fmt.Sprint(e.Term)
+	}
+	if group := t.Group(e.Group); group != "" && group != trace.SysCatalog {
+		m.Fields["raft group"] = group
+	}
+	for _, a := range details.Attributes {
+		m.Fields[a.Name] = a.Value
+	}
+	return m
+}
+
+// fate returns a message's arrival, its reading or loss, and the reply to it.
+func fate(t *trace.Trace, send trace.EventID) (events []trace.EventID) {
+	read := trace.NoEvent
+	for id := t.Arrival(send); id >= 0 && int(id) < len(t.Events); id++ {
+		switch e := t.Events[id]; {
+		case read >= 0 && e.At > t.TimeOf(read):
+			return events
+		case e.Cause == send:
+			if events = append(events, id); e.Kind != trace.Arrive {
+				read = id
+			}
+		case read >= 0 && e.Cause == read && (e.Kind == trace.Answer || e.Kind == trace.Refusal) && e.Peer == t.Events[send].Node:
+			return append(events, id)
+		}
+	}
+	return events
+}
+
+func step(t *trace.Trace, id trace.EventID) protocol.Step {
+	s := protocol.Step{Event: int(id) + 1, AtUs: t.TimeOf(id), Text: Caption(t, id)}
+	if rule := t.Reason(id).Rule; rule != s.Text {
+		s.Rule = rule
+	}
+	return s
+}
+
+// Caption tells an event to somebody who has not seen those just before it.
+func Caption(t *trace.Trace, id trace.EventID) string {
+	switch e := t.Events[id]; {
+	case e.Kind == trace.Command && t.Reason(id).Rule != "":
+		return t.Reason(id).Rule
+	case e.Node == 0:
+	case e.Kind == trace.Ready:
+		return fmt.Sprintf("%s is elected in term %d and serves the catalog.", t.Node(e.Node).Name, e.Term)
+	case e.Kind == trace.ElectionLost: // after a pre-vote the event has the node's old term
+		return t.Node(e.Node).Name + " finds no majority and is a follower again."
+	case e.Kind == trace.Return && e.Peer != 0:
+		return strings.TrimSuffix(view.Sentence(t, id), ".") + " from " + t.Node(e.Peer).Name + "."
+	}
+	return view.Sentence(t, id)
+}

@@ -1,0 +1,46 @@
+package live
+
+import (
+	"slices"
+
+	"tabletop/engine/catalog"
+	"tabletop/engine/kudu"
+	"tabletop/engine/trace"
+)
+
+// Highlight is an event that deserves a caption. A step of the engine has one at most.
+type Highlight struct {
+	Event trace.EventID
+	End   trace.EventID // the last event of its step, when the messages that it caused are on the wire
+}
+
+// observe looks at the events of the last step or command.
+func (r *Run) observe(commanded bool) {
+	events := r.Events()
+	if r.seen == len(events) {
+		return
+	}
+	best, top := r.seen, 0
+	for i := r.seen; i < len(events) && !commanded; i++ {
+		if rank := r.rank(events[i]); rank > top {
+			best, top = i, rank
+		}
+	}
+	if top > 0 || commanded {
+		r.Highlights = append(r.Highlights, Highlight{Event: trace.EventID(best), End: trace.EventID(len(events) - 1)})
+	}
+	r.lastStep, r.seen = r.seen, len(events)
+}
+
+// rank says how much an event matters, 0 for not at all. The elections of tablets and a healthy workload would drown the rest.
+func (r *Run) rank(e trace.Event) int {
+	b := r.cluster.Record()
+	switch {
+	case e.Kind == trace.Return && e.Peer != 0 && b.Info(e.Node).ID == kudu.WorkloadClient && b.Text(e.Text) != catalog.NotFound.String():
+		return 0
+	case e.Group != 0 && e.Group != r.cluster.Group():
+		return 0
+	}
+	return 1 + slices.Index([]trace.Kind{trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign, trace.ElectionLost, trace.Ready,
+		trace.StepDown, trace.Elected, trace.Return, trace.Crash}, e.Kind)
+}

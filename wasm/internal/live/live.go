@@ -1,0 +1,165 @@
+// Package live runs a cluster without a script, for as long as a viewer plays it.
+//
+// A run is a configuration and a journal of commands at exact positions. The engine stands at the present and is only ever moved
+// forward; acting in the past replays part of the journal on a new one. Links and saved scenes hold the same journal.
+package live
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+)
+
+// The limits of a run. They keep a browser tab's memory, and the time that a replay takes, in bounds.
+const (
+	MaxTime    trace.Time = 30 * 60e6
+	MaxEvents             = 500_000
+	MaxActions            = 900 // a saved scene takes two lines for each
+)
+
+// Run is a running cluster and its history.
+type Run struct {
+	Journal    []scenes.Action
+	Highlights []Highlight
+	Refused    []string // commands of the journal that this replay could not carry out, each with its reason
+
+	cluster  *engine.Cluster
+	hasher   *trace.Hasher
+	seen     int // events that were searched for highlights
+	lastStep int // events before the last step or command that made any
+	failure  error
+}
+
+// Cursor is a place as a viewer sees it: so many events have happened, and the clock shows a time.
+type Cursor struct {
+	Events int
+	At     trace.Time
+}
+
+// Before returns the actions of a journal that have happened at a cursor.
+func (c Cursor) Before(journal []scenes.Action) []scenes.Action {
+	n := slices.IndexFunc(journal, func(a scenes.Action) bool {
+		return a.At > c.At || a.At == c.At && a.Before >= c.Events && a.After > c.Events
+	})
+	if n < 0 {
+		n = len(journal)
+	}
+	return journal[:n:n]
+}
+
+// Replay runs a journal and stands behind its last action. A command that the cluster refuses leaves a note, as in a script. One
+// that names a node which this configuration lacks is left out.
+func Replay(config engine.Config, journal []scenes.Action) (*Run, error) {
+	config.Details = true
+	cluster, err := engine.New(config)
+	if err != nil {
+		return nil, err
+	}
+	r := &Run{cluster: cluster, seen: cluster.Record().Len()}
+	r.hasher = r.Trace().Hasher()
+	for _, a := range journal {
+		r.Redo(a)
+	}
+	return r, nil
+}
+
+// Redo runs to an action of another run and repeats it.
+func (r *Run) Redo(a scenes.Action) {
+	r.Reach(a.Position)
+	err := r.Do(a.Command)
+	if err == nil {
+		return
+	}
+	text := a.Command.String() + ": " + err.Error()
+	r.Refused = append(r.Refused, text)
+	if r.Stopped() == nil && r.cluster.Validate(a.Command) == nil {
+		before := r.events()
+		r.cluster.Note(trace.Note, text)
+		r.record(a.Command, before)
+	}
+}
+
+// Do carries out a command at the present. One that is refused changes nothing.
+func (r *Run) Do(c engine.Command) (err error) {
+	if err := r.Stopped(); err != nil {
+		return err
+	}
+	if len(r.Journal) >= MaxActions {
+		return fmt.Errorf("a run takes at most %d actions", MaxActions)
+	}
+	before := r.events()
+	if r.guarded(func() { err = r.cluster.Do(c) }); err == nil {
+		r.record(c, before)
+	}
+	return err
+}
+
+func (r *Run) record(c engine.Command, before int) {
+	r.Journal = append(r.Journal, scenes.Action{Position: r.Present(), Command: c, Before: before, After: r.events()})
+	r.observe(true)
+}
+
+// Reach runs to a position, or to the limit.
+func (r *Run) Reach(p engine.Position) { r.Until(p, func() bool { return false }) }
+
+// Until is Reach, but ends early after a step that makes done true.
+func (r *Run) Until(p engine.Position, done func() bool) {
+	p.At = min(p.At, MaxTime)
+	r.guarded(func() {
+		for r.Stopped() == nil && !done() && r.cluster.StepTowards(p) {
+			r.observe(false)
+		}
+	})
+}
+
+// ReachEvents runs until so many events have happened.
+func (r *Run) ReachEvents(n int) {
+	r.Until(engine.Position{At: MaxTime}, func() bool { return r.events() >= n })
+}
+
+// Events returns the events so far.
+func (r *Run) Events() []trace.Event { return r.cluster.Record().Events() }
+
+func (r *Run) events() int { return r.cluster.Record().Len() }
+
+// guarded ends the run when raft panics, as it does by design after unsafe surgery on a disk.
+func (r *Run) guarded(work func()) {
+	defer func() {
+		failure := recover()
+		if text, ok := failure.(string); ok && strings.HasPrefix(text, "raft: ") {
+			r.failure = fmt.Errorf("the run ends here and is kept, because a check inside raft failed (%s)", text)
+		} else if failure != nil {
+			panic(failure)
+		}
+	}()
+	work()
+}
+
+// Stopped returns why the run cannot go on, nil if it can.
+func (r *Run) Stopped() error {
+	if r.cluster.Now() >= MaxTime || r.events() >= MaxEvents {
+		return fmt.Errorf("the run has reached its limit of %s; it is kept, and you can rewind and act earlier", Limit())
+	}
+	return r.failure
+}
+
+// Limit states the limits.
+func Limit() string {
+	return fmt.Sprintf("%s or %d,000 events", trace.Duration(MaxTime), MaxEvents/1000)
+}
+
+// Present returns where the engine stands.
+func (r *Run) Present() engine.Position { return r.cluster.Position() }
+
+// IsPresent reports whether a cursor is at the present. The events of one step count as one: nothing can come between them.
+func (r *Run) IsPresent(c Cursor) bool { return c.At == r.cluster.Now() && c.Events > r.lastStep }
+
+// Trace returns the run so far.
+func (r *Run) Trace() *trace.Trace { return r.cluster.Record().Snapshot(r.cluster.Now()) }
+
+// Hash returns the hash of the run so far.
+func (r *Run) Hash() string { return r.hasher.Extend(r.Trace()) }

@@ -1,0 +1,186 @@
+// Package menu makes menus and command-line completions of a system's verb table. It reads each verb's usage, so a new verb needs
+// no code here or in the page.
+package menu
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Table is the verbs of a cluster at a place in its run.
+type Table struct {
+	Offers []engine.Offer
+	Cursor *trace.Cursor
+	Group  trace.GroupID // whose roles are named
+}
+
+// parameter is a word of a usage: NODE, [SCHEMA] or [by=CLIENT].
+type parameter struct {
+	kind, key string
+	optional  bool
+}
+
+func parameters(usage string) (all []parameter) {
+	for word := range strings.FieldsSeq(usage) {
+		p := parameter{kind: strings.Trim(word, "[],…"), optional: word[0] == '['}
+		if key, kind, ok := strings.Cut(p.kind, "="); ok {
+			p.key, p.kind = key, kind
+		}
+		all = append(all, p)
+	}
+	return all
+}
+
+func (p parameter) prefix() string {
+	if p.key == "" {
+		return ""
+	}
+	return p.key + "="
+}
+
+// accepts reports whether the parameter takes a node of a kind.
+func (p parameter) accepts(kind trace.NodeKind) bool {
+	return p.kind == "NODE" || p.kind == "SENDER" || p.kind == "RECEIVER" || p.kind == strings.ToUpper(kind.String())
+}
+
+// For returns the menu of a target.
+func (t Table) For(target protocol.Target) []protocol.Action {
+	actions := []protocol.Action{}
+	node := t.Cursor.Trace().Lookup(target.Node)
+	for _, o := range t.Offers {
+		a := protocol.Action{Verb: o.Name, Label: o.Label, Help: o.Help, Args: []protocol.Argument{}}
+		if a.Label == "" {
+			a.Label, a.Submenu = sentenceCase(o.Name), "More"
+		}
+		params := parameters(o.Usage)
+		fixed, applies := t.bind(&a, o.Usage, target)
+		if !applies {
+			continue
+		}
+		if o.Unavailable != nil && node != 0 {
+			a.Unavailable = o.Unavailable(t.Cursor, node)
+		}
+		for i, p := range params {
+			if value, ok := fixed[i]; ok {
+				a.Args = append(a.Args, protocol.Argument{Prefix: p.prefix(), Value: value})
+			} else if arg := t.argument(o, p, target.Node); !p.optional || len(arg.Choices) > 0 && p.kind != "CLIENT" && fixed[0] == "" {
+				a.Args = append(a.Args, arg)
+			}
+		}
+		actions = append(actions, a)
+	}
+	slices.SortStableFunc(actions, func(a, b protocol.Action) int { return cmp.Compare(menuOrder(a), menuOrder(b)) })
+	return actions
+}
+
+func menuOrder(a protocol.Action) int {
+	return slices.Index([]string{"", "Process", "Links", "More"}, a.Submenu)
+}
+
+// bind returns the parameters that a target fills, by index, and whether the verb belongs in its menu.
+func (t Table) bind(a *protocol.Action, usage string, target protocol.Target) (map[int]string, bool) {
+	tr, params := t.Cursor.Trace(), parameters(usage)
+	node := tr.Lookup(target.Node)
+	client := slices.IndexFunc(params, func(p parameter) bool { return p.kind == "CLIENT" })
+	switch {
+	case strings.HasPrefix(usage, "SENDER RECEIVER"):
+		if target.Message < 1 || target.Message > len(tr.Events) || !tr.Events[target.Message-1].Kind.IsSend() {
+			return nil, false
+		}
+		return t.bindMessage(a, params, trace.EventID(target.Message-1)), true
+	case strings.HasPrefix(usage, "NODE NODE"):
+		if target.Peer != "" {
+			return map[int]string{0: target.Node, 1: target.Peer}, true
+		}
+		a.Submenu = "Links"
+		return map[int]string{0: target.Node}, node != 0
+	case target.Peer != "" || target.Message != 0:
+		return nil, false
+	case len(params) > 0 && slices.ContainsFunc(tr.Nodes(), func(n trace.Node) bool { return params[0].accepts(n.Kind) }):
+		if node != 0 && tr.Node(node).Kind == trace.Client {
+			a.Submenu = "Process"
+		}
+		return map[int]string{0: target.Node}, node != 0 && params[0].accepts(tr.Node(node).Kind)
+	case client >= 0:
+		return map[int]string{client: target.Node}, node != 0 && tr.Node(node).Kind == trace.Client
+	}
+	return nil, node == 0
+}
+
+func (t Table) bindMessage(a *protocol.Action, params []parameter, send trace.EventID) map[int]string {
+	tr := t.Cursor.Trace()
+	e, nth := tr.Events[send], 0
+	a.Unavailable = "not in flight at this instant"
+	for _, f := range t.Cursor.Flights() {
+		if other := tr.Events[f.Send]; f.Send <= send && other.Node == e.Node && other.Peer == e.Peer && other.Text == e.Text {
+			nth++
+		}
+		if f.Send != send {
+			continue
+		}
+		if a.Unavailable = ""; f.Arrive != trace.NoEvent && slices.Contains(params, parameter{kind: "DURATION"}) {
+			a.Unavailable = "it has arrived already"
+		}
+	}
+	values := map[string]string{"SENDER": tr.Node(e.Node).ID, "RECEIVER": tr.Node(e.Peer).ID, "LABEL": tr.Text(e.Text), "N": ""}
+	if nth > 1 {
+		values["N"] = strconv.Itoa(nth)
+	}
+	fixed := map[int]string{}
+	for i, p := range params {
+		if value, ok := values[p.kind]; ok {
+			fixed[i] = value
+		}
+	}
+	return fixed
+}
+
+// argument offers values for a parameter: the nodes that it takes but one, or what the verb suggests, or usual ones.
+func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Argument {
+	arg := protocol.Argument{Label: sentenceCase(cmp.Or(p.key, p.kind)), Prefix: p.prefix(), Optional: p.optional, Choices: []protocol.Choice{}}
+	for i, n := range t.Cursor.Trace().Nodes() {
+		if p.accepts(n.Kind) && n.ID != except {
+			arg.Choices = append(arg.Choices, protocol.Choice{Value: n.ID, Label: t.describe(trace.NodeID(i + 1))})
+		}
+	}
+	if arg.Closed = len(arg.Choices) > 0; arg.Closed && p.optional {
+		arg.Label = "At " + strings.ToLower(p.kind)
+		arg.Choices = slices.Insert(arg.Choices, 0, protocol.Choice{Label: "whichever says that it leads"})
+	} else if arg.Closed {
+		arg.Label = "Other " + strings.ToLower(p.kind)
+	}
+	word := cmp.Or(p.key, p.kind)
+	values := map[string][]string{"DURATION": {"500ms", "50ms", "2s"}, "PERCENT": {"30%", "10%", "100%"}, "COUNT": {"10", "100"}, "within": {"5s", "30s"}}[word]
+	if o.Suggest != nil {
+		values = append(o.Suggest(t.Cursor, word), values...)
+	}
+	for _, v := range values {
+		arg.Choices = append(arg.Choices, protocol.Choice{Value: v, Label: v})
+	}
+	if len(arg.Choices) > 0 {
+		arg.Value = arg.Choices[0].Value
+	}
+	return arg
+}
+
+func (t Table) describe(node trace.NodeID) string {
+	name, state := t.Cursor.Trace().Node(node).Name, t.Cursor.Node(node)
+	if p, ok := state.Process.Get(); ok && trace.Process(p) != trace.Running {
+		return name + ", " + trace.Process(p).String()
+	}
+	if g := state.In(t.Group); g != nil && g.Role.Known() {
+		return fmt.Sprintf("%s, %s in term %d", name, trace.Role(g.Role.V), g.Term.V)
+	}
+	return name
+}
+
+func sentenceCase(word string) string {
+	return strings.ToUpper(word[:1]) + strings.ToLower(strings.ReplaceAll(word[1:], "-", " "))
+}

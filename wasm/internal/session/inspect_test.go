@@ -1,0 +1,71 @@
+package session
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/render/draw"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Each case plays its lines in a sandbox with its arguments as settings. "why" then inspects the caption, and "message" the last
+// message whose label is the last line. Rewrite with -rewrite.
+func TestInspector(t *testing.T) {
+	datadriven.RunTest(t, "testdata/inspector.txt", func(t *testing.T, d *datadriven.TestData) string {
+		settings := map[string]any{}
+		for _, arg := range d.CmdArgs {
+			settings[arg.Key] = arg.Vals[0]
+		}
+		v, lines := sandbox(t, settings), strings.Split(d.Input, "\n")
+		var out strings.Builder
+		list := func(steps []protocol.Step) {
+			for _, s := range steps {
+				fmt.Fprintln(&out, strings.TrimSuffix(fmt.Sprintf("%9d %s | %s", s.AtUs, s.Text, s.Rule), " | "))
+			}
+		}
+		if d.Cmd == "why" {
+			v.script(lines...)
+			v.do(protocol.Intent{Type: "inspect"})
+			fmt.Fprintln(&out, strings.Join(v.Inspection().Rules, "\n"))
+			list(v.Inspection().Chain)
+			return out.String()
+		}
+		v.script(lines[:len(lines)-1]...)
+		for i, e := range v.Trace().Events {
+			if e.Kind.IsSend() && v.Trace().Text(e.Text) == lines[len(lines)-1] {
+				v.do(protocol.Intent{Type: "inspect", Event: new(i + 1)})
+			}
+		}
+		require.NotNil(t, v.Inspection())
+		fmt.Fprintf(&out, "%+v\n", *v.Inspection().Message)
+		list(v.Inspection().Fate)
+		return out.String()
+	})
+}
+
+func TestMessagesAndLinksCanBeHit(t *testing.T) {
+	v := sandbox(t, nil)
+	v.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
+	v.script("1s", "pause A", "delay B C 400ms", "create-table t", "700ms")
+	hits, inLanes := map[protocol.Target]bool{}, false
+	for x := float32(0); x < 860; x += 8 {
+		for y := float32(0); y < 396; y += 8 {
+			hits[v.Hit(x, y)] = true
+		}
+		inLanes = inLanes || v.LaneMessage(x, 585) > 0
+	}
+	assert.True(t, inLanes)
+	assert.True(t, hits[protocol.Target{Node: "A", Peer: "C"}])
+	queued := map[bool]bool{}
+	for _, m := range v.Messages() {
+		queued[m.Queued] = queued[m.Queued] || hits[protocol.Target{Message: m.ID}]
+	}
+	assert.Equal(t, map[bool]bool{false: true, true: true}, queued)
+	assert.Equal(t, "split B", v.Split(draw.Point{Y: 190}, draw.Point{X: 800, Y: 190}))
+	assert.Empty(t, v.Split(draw.Point{X: 200}, draw.Point{X: 200, Y: 300}))
+}

@@ -1,0 +1,269 @@
+package session
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine"
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+)
+
+// viewer drives a session as the page does.
+type viewer struct {
+	*Session
+	t testing.TB
+}
+
+func open(t testing.TB, x protocol.Intent) viewer {
+	t.Helper()
+	v := viewer{New(), t}
+	x.Type = "open"
+	v.do(x)
+	return v
+}
+
+func sandbox(t testing.TB, settings map[string]any) viewer {
+	return open(t, protocol.Intent{Scene: "sandbox", Settings: settings})
+}
+
+func (v viewer) do(x protocol.Intent) {
+	v.t.Helper()
+	require.NoError(v.t, v.perform(x))
+}
+
+func (v viewer) wait(d trace.Time) { v.do(protocol.Intent{Type: "seek", AtUs: new(v.player.At() + d)}) }
+
+// script gives commands; "2s" waits, and "→ text" steps to the caption that has the text.
+func (v viewer) script(lines ...string) {
+	v.t.Helper()
+	for _, line := range lines {
+		if d, err := trace.ParseDuration(line); err == nil {
+			v.wait(d)
+		} else if want, ok := strings.CutPrefix(line, "→ "); ok {
+			for i := 0; i == 0 || i < 40 && !strings.Contains(v.Place().Caption, want); i++ {
+				v.do(protocol.Intent{Type: "step"})
+			}
+			require.Contains(v.t, v.Place().Caption, want)
+		} else {
+			v.do(protocol.Intent{Type: "act", Text: line})
+		}
+	}
+}
+
+// reproduces asserts that the link and the saved scene give the run that is shown.
+func (v viewer) reproduces() {
+	v.t.Helper()
+	state, lesson := v.State(), v.Lesson()
+	require.Equal(v.t, trace.Hash(v.Trace()), state.TraceHash)
+	link := protocol.Intent{Scene: state.Scene, Seed: state.Seed, Settings: map[string]any{}, Acts: lesson.Acts, Do: lesson.Do}
+	for key, value := range state.Settings {
+		link.Settings[key] = value
+	}
+	if state.Live != nil {
+		link.From, link.Until = state.Live.From, state.Live.Until
+	}
+	again := open(v.t, link)
+	require.Equal(v.t, state.TraceHash, again.State().TraceHash, "%+v", link)
+	require.Equal(v.t, lesson.Stops, again.Lesson().Stops)
+	text := v.SceneFile()
+	scene, err := scenes.Parse("saved.scene", []byte(text))
+	require.NoError(v.t, err)
+	run, err := scene.Run(scenes.Options{})
+	require.NoError(v.t, err)
+	require.Equal(v.t, state.TraceHash, run.Hash, text)
+	require.True(v.t, run.AsDocumented, text)
+	require.Equal(v.t, state.TraceHash, open(v.t, protocol.Intent{Files: []protocol.File{{Name: "saved.scene", Text: text}}}).State().TraceHash)
+}
+
+// randomAction does something that a menu offers. If the cluster refuses it, nothing may change.
+func (v viewer) randomAction(random *rand.Rand) {
+	state := v.State()
+	target := protocol.Target{Node: state.Nodes[random.IntN(len(state.Nodes))].ID}
+	if n := len(state.Messages); n > 0 && random.IntN(2) == 0 {
+		target = protocol.Target{Message: state.Messages[random.IntN(n)].ID}
+	} else if random.IntN(8) == 0 {
+		target = protocol.Target{}
+	}
+	// More has surgery on disks, which raft is not meant to survive.
+	menu := slices.DeleteFunc(v.Menus().For(target), func(a protocol.Action) bool { return a.Unavailable != "" || a.Submenu == "More" })
+	action := menu[random.IntN(len(menu))]
+	text := action.Verb
+	for _, arg := range action.Args {
+		if len(arg.Choices) > 0 {
+			arg.Value = arg.Choices[random.IntN(len(arg.Choices))].Value
+		}
+		if arg.Value != "" {
+			text += " " + arg.Prefix + arg.Value
+		}
+	}
+	if err := v.perform(protocol.Intent{Type: "act", Text: text}); err != nil {
+		require.Equal(v.t, state.TraceHash, v.State().TraceHash, "%s: %v", text, err)
+	}
+}
+
+func TestRandomActionsSeeksAndUndos(t *testing.T) {
+	seeds := uint64(16)
+	if os.Getenv("TABLETOP_LONG") != "" {
+		seeds = 400
+	}
+	for seed := range seeds {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			x := []protocol.Intent{
+				{Scene: "sandbox"}, {Scene: "kudu-3266"}, {Scene: "kudu-1353"}, {Scene: "recover-dead-master"},
+				{Scene: "sandbox", Settings: map[string]any{"tablet-servers": 3, "workload": "busy", "read": "read-index"}},
+				{Scene: "sandbox", Settings: map[string]any{"master-count": 5, "spare-masters": 1, "clients": 2, "read": "clock-lease"}},
+				{Scene: "sandbox", Settings: map[string]any{"profile": "etcd", "check-quorum": true, "sockets": "reset"}},
+				{Scene: "sandbox", Settings: map[string]any{"master-count": 1, "spare-masters": 2, "tablet-servers": 1, "masters": "unmet"}},
+			}[seed%8]
+			x.Seed = seed + 1
+			v, random := open(t, x), rand.New(rand.NewPCG(seed, 0))
+			v.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
+			v.wait(trace.Time(random.Int64N(int64(v.end()) + 1)))
+			for range 80 {
+				switch n, events := random.IntN(24), len(v.Trace().Events); {
+				case n < 10:
+					v.randomAction(random)
+				case n == 10:
+					v.do(protocol.Intent{Type: "seek", Event: new(events - random.IntN(events/2+1))})
+				case n == 11 && v.current > 0:
+					v.do(protocol.Intent{Type: "undo"})
+				case n == 12 && v.scene.Sandbox:
+					v.do(protocol.Intent{Type: "seed", Seed: 1 + random.IntN(99)})
+				case n < 17 && v.engine != nil:
+					v.wait(trace.Time(random.IntN(3_000_000)))
+				default:
+					v.do(protocol.Intent{Type: []string{"step", "step", "next-send"}[n%3]})
+				}
+				v.do(protocol.Intent{Type: "inspect"})
+				v.Inspection()
+				v.Draw(&draw.List{})
+				require.Empty(t, check.Invariants(v.Trace()), v.SceneFile())
+				require.True(t, v.engine == nil || v.engine.Stopped() == nil, v.SceneFile())
+			}
+			v.reproduces()
+		})
+	}
+}
+
+func TestPlayingAndActingExtendOneEngine(t *testing.T) {
+	v := sandbox(t, nil)
+	running := v.engine
+	v.do(protocol.Intent{Type: "play"})
+	for frame := range int64(400) {
+		if v.Tick(frame * 16_667); frame == 100 {
+			v.script("crash leader")
+		}
+	}
+	assert.True(t, v.State().Playing)
+	assert.Contains(t, v.State().Caption, "is elected in term 2")
+	assert.Same(t, running, v.engine)
+	v.reproduces()
+}
+
+func TestARunStopsAtItsLimitAndIsKept(t *testing.T) {
+	v := sandbox(t, nil)
+	v.wait(2 * live.MaxTime)
+	assert.Equal(t, live.MaxTime, v.State().AtUs)
+	assert.Contains(t, v.State().Caption, "limit of 30 min")
+	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "act", Text: "crash A"}), "limit")
+	v.reproduces()
+	v.wait(5e6 - live.MaxTime)
+	v.script("crash leader", "→ is elected in term 2")
+}
+
+func TestEveryLessonCanBeTakenOverAndResumed(t *testing.T) {
+	for _, sc := range scenes.Catalogue() {
+		if sc.Kind == scenes.Recorded || sc.Sandbox {
+			continue
+		}
+		v := open(t, protocol.Intent{Scene: sc.ID})
+		v.reproduces()
+		v.do(protocol.Intent{Type: "seek", Step: new(sc.Steps() - 1)})
+		before, lesson := v.State(), v.Trace()
+		v.script("heal", "5s")
+		assert.Equal(t, lesson.PrefixHash(numbered(before.Event-1)), v.Trace().PrefixHash(numbered(before.Event-1)), sc.ID)
+		assert.Equal(t, "heal", v.run().Journal[len(v.run().Journal)-1].Command.Verb, "the script has stopped")
+		v.do(protocol.Intent{Type: "lesson"})
+		after := v.State()
+		assert.Equal(t, []any{before.TraceHash, before.Event, before.Caption}, []any{after.TraceHash, after.Event, after.Caption})
+	}
+}
+
+func TestASettingKeepsTheActionsAndCanBeUndone(t *testing.T) {
+	v := sandbox(t, nil)
+	v.script("1s", "crash C", "create-table t", "1s")
+	before := v.State().TraceHash
+	v.do(protocol.Intent{Type: "set", Key: "master-count", Value: 2})
+	assert.Contains(t, v.Notice(), `crash C: unknown node "C"`)
+	assert.Equal(t, []string{"1s create-table t"}, v.Lesson().Do)
+	v.do(protocol.Intent{Type: "undo"})
+	assert.Equal(t, before, v.State().TraceHash)
+}
+
+func TestTheSandboxHasEverySettingAndVerb(t *testing.T) {
+	v := sandbox(t, map[string]any{"tablet-servers": 3, "workload": "busy"})
+	for _, k := range engine.Knobs() {
+		assert.Contains(t, v.State().Settings, k.Key)
+	}
+	offered := map[string]bool{}
+	for _, target := range []protocol.Target{{}, {Node: "A"}, {Node: "client"}, {Message: v.Messages()[0].ID}} {
+		for _, a := range v.Menus().For(target) {
+			offered[a.Verb] = true
+		}
+	}
+	assert.Len(t, offered, len(v.offers))
+	v.script("10s")
+	for _, o := range v.State().Operations[:20] {
+		assert.Contains(t, []string{"OK", "10 rows"}, o.Result, o)
+	}
+}
+
+func TestMenusFollowTheCursorAndTheVerbTable(t *testing.T) {
+	v := sandbox(t, map[string]any{"spare-masters": 1})
+	unavailable := func(node, verb string) string {
+		table := v.Menus()
+		table.Offers = append(table.Offers, engine.Offer{Name: "slow-disk", Usage: "MASTER DURATION"})
+		menu := table.For(protocol.Target{Node: node})
+		return menu[slices.IndexFunc(menu, func(a protocol.Action) bool { return a.Verb == verb })].Unavailable
+	}
+	assert.Empty(t, unavailable("A", "slow-disk"))
+	assert.Equal(t, "nobody leads", unavailable("A", "transfer-leadership"))
+	assert.Equal(t, "no tablet servers", unavailable("client", "scan"))
+	v.script("1s", "restart D", "create-table orders")
+	assert.Empty(t, unavailable("D", "add-master"))
+	v.script("add-master D", "5s")
+	assert.Equal(t, "already a member", unavailable("D", "add-master"))
+	for line, want := range map[string]string{"cra": "crash ", "crash ": "crash A ", "open-table ": "open-table orders ",
+		"open-table x m": "open-table x masters=A ", "drop A B ": "drop A B 30% ", "split A C": "split A C "} {
+		assert.Equal(t, want, v.Menus().Complete(line).Choices[0].Value)
+	}
+	v.wait(-5_500_000)
+	assert.Equal(t, "D is not running", unavailable("D", "add-master"))
+}
+
+func FuzzLinkAndCommandLine(f *testing.F) {
+	f.Add("276@3.2s", "3.3s+1 crash A", "4s")
+	f.Add("0@0s", "0s drop-message A B nth=2", "")
+	f.Add("", "1s split", "-1s+x")
+	f.Fuzz(func(t *testing.T, from, action, until string) {
+		v := open(t, protocol.Intent{})
+		before := v.State().TraceHash
+		v.Menus().Complete(action)
+		if v.perform(protocol.Intent{Type: "open", From: from, Do: []string{action}, Until: until}) != nil {
+			require.Equal(t, before, v.State().TraceHash)
+		}
+		require.Equal(t, trace.Hash(v.Trace()), v.State().TraceHash)
+	})
+}

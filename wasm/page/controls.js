@@ -1,0 +1,44 @@
+// What the hands-on controls share: their view of the app, and typed calls into the session.
+
+import { el } from "./dom.js";
+
+/** @import { Action, Completion, Inspection, Intent, Lesson, Message, State, Target } from "./protocol.js" */
+
+/**
+ * @typedef {object} App
+ * @property {Record<string, (...args: (string | number)[]) => string>} go
+ * @property {(intent: Partial<Intent>) => object | undefined} act shows an error, and then returns nothing
+ * @property {Lesson} lesson
+ * @property {boolean} finished what is shown takes no commands
+ * @property {import("./actions.js").Actions} actions
+ * @property {import("./inspector.js").Inspector} inspector
+ * @property {import("./menu.js").Menu} menu
+ * @property {import("./tabs.js").Tabs} tabs
+ * @property {import("./toast.js").Toast} toast
+ * @property {import("./share.js").Share} share
+ */
+
+/**
+ * @typedef {{place: State, hit: Target, split: string, complete: Completion, menu: Action[], messages: Message[],
+ *   inspection: Inspection | null}} Answers
+ */
+
+/**
+ * @template {keyof Answers} Name
+ * @param {App} app
+ * @param {Name} name
+ * @param {(string | number)[]} args
+ * @returns {Answers[Name]}
+ */
+export const query = (app, name, ...args) => JSON.parse(app.go[name](...args));
+
+/** @param {string} id of an element that index.html has */
+export const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/**
+ * @param {string} name
+ * @param {(event: MouseEvent) => void} onclick
+ * @param {object} [attributes]
+ * @returns {HTMLButtonElement}
+ */
+export const button = (name, onclick, attributes) => el("button", { type: "button", class: "small-btn", "data-key": name, onclick, ...attributes }, name);

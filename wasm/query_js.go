@@ -1,0 +1,32 @@
+//go:build js && wasm
+
+package main
+
+import (
+	"syscall/js"
+
+	"tabletop/render/draw"
+	"tabletop/wasm/internal/protocol"
+)
+
+// addQueries adds what the controls ask of the session. None changes it, and each answers in JSON.
+func (p *page) addQueries(object js.Value) {
+	s := p.session
+	point := func(args []js.Value) draw.Point {
+		return draw.Point{X: float32(args[0].Float()), Y: float32(args[1].Float())}
+	}
+	for name, query := range map[string]func(args []js.Value) any{
+		"hit":         func(args []js.Value) any { return s.Hit(point(args).X, point(args).Y) },
+		"laneMessage": func(args []js.Value) any { return s.LaneMessage(point(args).X, point(args).Y) },
+		"split":       func(args []js.Value) any { return s.Split(point(args), point(args[2:])) },
+		"complete":    func(args []js.Value) any { return s.Menus().Complete(args[0].String()) },
+		"messages":    func([]js.Value) any { return s.Messages() },
+		"inspection":  func([]js.Value) any { return s.Inspection() },
+		"sceneFile":   func([]js.Value) any { return s.SceneFile() },
+		"menu": func(args []js.Value) any {
+			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
+		},
+	} {
+		object.Set(name, js.FuncOf(func(_ js.Value, args []js.Value) any { return encode(query(args)) }))
+	}
+}
