@@ -69,6 +69,11 @@ type account struct {
 	name string
 }
 
+// player returns the client as one of the cast, first seen at a time.
+func (a account) player(at int64) player {
+	return player{id: clientID(a), name: a.name, kind: trace.Client, cluster: a.cluster, history: a.history, spoken: true, first: at, last: at}
+}
+
 // clients adds the clients of the histories to the cast, in the cluster of the server they asked or in that of their
 // history. One that asks in several is one in each.
 func (c *casting) clients() {
@@ -89,8 +94,13 @@ func (c *casting) clients() {
 			}
 		}
 		met[a] = true
-		p := player{id: clientID(a), name: a.name, kind: trace.Client, cluster: a.cluster, history: a.history, spoken: true, first: o.Call, last: o.Call}
-		all = append(all, p)
+		all = append(all, a.player(o.Call))
+	}
+	for _, u := range unreadLines(c.logs, c.cast) {
+		if !met[u.account] {
+			met[u.account] = true
+			all = append(all, u.player(u.at))
+		}
 	}
 	slices.SortStableFunc(all, func(a, b player) int { // c2 before c10
 		return cmp.Or(cmp.Compare(len(a.name), len(b.name)), cmp.Compare(a.name, b.name), cmp.Compare(a.cluster, b.cluster), cmp.Compare(a.history, b.history))
@@ -197,6 +207,9 @@ func operations(logs []*log, c *cast) (facts []fact) {
 			f.at, f.raw, f.infer = max(o.Return, o.Call), o.Return, trace.Return
 			facts = append(facts, f)
 		}
+	}
+	for _, u := range unreadLines(logs, c) {
+		facts = append(facts, u.fact(c))
 	}
 	return facts
 }

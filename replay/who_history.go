@@ -30,12 +30,17 @@ func (c *casting) placeHistories() {
 			continue
 		}
 		from, to, ok := l.history.Span()
-		if !ok {
+		if !ok && len(l.history.Unread) == 0 {
 			continue
+		}
+		if !ok {
+			from, to = 0, 0
 		}
 		folder, clusters := beside(folders, l.path)
 		at := shelf{c.closest(from, to, c.calledBy(l.history, clusters)), folder}
-		shelves[i] = at
+		if shelves[i] = at; !ok {
+			continue
+		}
 		if g, ok := told[at]; ok {
 			from, to = min(from, g.From), max(to, g.To)
 		}

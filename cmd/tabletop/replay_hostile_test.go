@@ -63,7 +63,7 @@ func TestReplayOfFilesThatCannotBeRead(t *testing.T) {
 	}
 }
 
-// Each line of a history that does not parse is named, and the verdict says that they are missing from it.
+// Each line of a history that does not parse is named, and leaves the verdict open.
 func TestLinesOfAHistoryThatCannotBeRead(t *testing.T) {
 	const good = `{"op":"client","client":"c","node":"m1","what":"create t","begin":"2026-11-21T05:04:17Z","time":"2026-11-21T05:04:18Z","ok":true}` + "\n"
 	file := filepath.Join(t.TempDir(), "clients.ndjson")
@@ -78,7 +78,7 @@ func TestLinesOfAHistoryThatCannotBeRead(t *testing.T) {
 	require.NotContains(t, stderr, "clients.ndjson:23: ")
 	require.Contains(t, stderr, "and 2 more lines of ")
 	_, stdout, _ := call("replay", file)
-	require.Contains(t, stdout, "1 client operation, linearizable: yes, without 22 lines that could not be read")
+	require.Contains(t, stdout, "1 client operation, linearizable: unknown\n  a line could not be read")
 
 	require.NoError(t, os.WriteFile(file, []byte(good), 0o644))
 	_, stdout, stderr = call("replay", file)

@@ -88,22 +88,10 @@ func summarizeReplay(w io.Writer, m *replay.Import, o replay.Options) {
 	}
 	writeFindings(w, r)
 	if len(r.Operations) > 0 {
-		say(w, "\n%s, linearizable: %s%s\n", trace.Counted(len(r.Operations), "client operation"), verdictWord(r.Linearizable), missingWords(r))
+		say(w, "\n%s, linearizable: %s\n", trace.Counted(len(r.Operations), "client operation"), verdictWord(r.Linearizable))
 		writeCaveats(w, r.Caveats)
 	}
 	say(w, "\n%s, trace %s\n", trace.Counted(r.Events, "event"), r.TraceHash)
-}
-
-// missingWords says that a verdict on a history lacks the lines of it that could not be read.
-func missingWords(r report.Report) string {
-	n := 0
-	for _, f := range r.Files {
-		n += len(f.Errors)
-	}
-	if n == 0 {
-		return ""
-	}
-	return ", without " + trace.Counted(n, "line") + " that could not be read"
 }
 
 // stillAndAnew lists pauses and restarts by time.

@@ -12,17 +12,18 @@ import (
 // CaveatKind says how a caveat bears on the verdict.
 type CaveatKind string
 
-// The first three kinds say why a verdict is unknown. The others are assumptions of a verdict.
+// The first five kinds say why a verdict is unknown. The others are assumptions of a verdict.
 const (
 	UncheckedOperation CaveatKind = "unchecked-operation"
 	UncheckedAnswer    CaveatKind = "unchecked-answer"
 	SearchLimit        CaveatKind = "search-limit"
+	UnreadLine         CaveatKind = "unread-line"
+	NothingToCheck     CaveatKind = "nothing-to-check"
 	InitialValue       CaveatKind = "initial-value"
 	NoOtherWriter      CaveatKind = "no-other-writer"
 	NamedKeysOnly      CaveatKind = "named-keys-only"
 	TableOperation     CaveatKind = "table-operation"
-	// UnreadLine and MissingField are about the lines of a history file, which a trace does not hold.
-	UnreadLine   CaveatKind = "unread-line"
+	// MissingField is about the lines of a history file, which a trace does not hold.
 	MissingField CaveatKind = "missing-field"
 )
 
@@ -30,7 +31,7 @@ const (
 type Caveat struct {
 	Kind CaveatKind `json:"kind"`
 	Text string     `json:"text"`
-	// Events are the calls of the operations that it is about.
+	// Events are the calls of the operations that it is about, or the notes that stand for unread lines.
 	Events []trace.EventID `json:"events"`
 }
 
@@ -60,6 +61,11 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 	for _, h := range histories {
 		h.explain(verdict, func(kind CaveatKind, i int) { about[kind] = append(about[kind], h.operations[i]) })
 	}
+	if verdict == nil && len(about) == 0 {
+		for _, h := range histories {
+			about[NothingToCheck] = append(about[NothingToCheck], h.operations...)
+		}
+	}
 	for _, form := range []struct {
 		kind CaveatKind
 		text string
@@ -68,6 +74,9 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 			"put K = V, cas K OLD NEW, key K, create T, open T, rename T U and delete T"},
 		{UncheckedAnswer, "the answer is missing or not understood, and could change the verdict: %s"},
 		{SearchLimit, "the search reached its limit on the key of %s"},
+		{UnreadLine, "a line could not be read, and could change the verdict: %s"},
+		{NothingToCheck, "nothing to check: there are only unanswered reads, refusals or table operations, " +
+			"which include write K V where no key is read: %s"},
 		{InitialValue, "assuming that the key or table existed before the history began: %s"},
 		{NoOtherWriter, "assuming that no client outside the history wrote while it ran: nothing in it writes the value returned by %s"},
 		{NamedKeysOnly, "assuming that an unchecked operation touches no key but those it names: %s"},
@@ -93,6 +102,9 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 
 func quoteShort(text string) string {
 	const most = 40
+	if text == "" {
+		return "an unknown operation"
+	}
 	if runes := []rune(text); len(runes) > most {
 		text = string(runes[:most]) + "…"
 	}
@@ -104,6 +116,8 @@ func (h checkedHistory) explain(verdict *bool, add func(kind CaveatKind, operati
 	yes := verdict != nil && *verdict
 	for i, a := range h.parsed {
 		switch {
+		case verdict == nil && h.decisive[i] && isUnread(h.operations[i]):
+			add(UnreadLine, i)
 		case verdict == nil && h.decisive[i] && a.unmodelled():
 			add(UncheckedOperation, i)
 		case verdict == nil && h.decisive[i]:

@@ -42,8 +42,12 @@ func linearizable(part []action) *bool {
 			alone := slices.DeleteFunc(slices.Clone(part), func(b action) bool {
 				return !mayWrite(b) && b.operation != part[i].operation
 			})
-			if ok := search(alone); ok != nil && !*ok {
+			ok := search(alone)
+			if ok != nil && !*ok {
 				return ok
+			}
+			if ok == nil && slices.ContainsFunc(part, isAnyWrite) {
+				break // the same stand-ins would run read after read into the limit
 			}
 		}
 	}

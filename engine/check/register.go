@@ -37,10 +37,15 @@ func parseWrite(o trace.Operation) action {
 	case len(args) > 0:
 		return action{}
 	}
-	if got := nameAnswer(o); !o.Open() && !endless(o.Result) && (got == done || got == unknown) {
+	if hasAnswer(o) && (succeeded(o.Result) || o.Result == a.value && nameAnswer(o) == unknown) { // some clients echo the value
 		a.answer = done
 	}
 	return a
+}
+
+// succeeded reports whether the answer to a write or a cas says that it took effect.
+func succeeded(result string) bool {
+	return slices.Contains([]string{"ok", "applied", "true"}, strings.ToLower(result))
 }
 
 // parseCAS reads "cas K OLD NEW".
@@ -53,12 +58,12 @@ func parseCAS(o trace.Operation) action {
 	if o.Open() {
 		return a
 	}
-	switch strings.ToLower(o.Result) {
-	case "ok", "applied", "true":
+	switch result := strings.ToLower(o.Result); {
+	case succeeded(result):
 		a.answer = applied
-	case "not applied", "false":
+	case result == "not applied", result == "false":
 		a.answer = notApplied
-	case "notfound":
+	case result == "notfound":
 		a.verb, a.answer, a.value = "get", done, notFound
 	}
 	return a

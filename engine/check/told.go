@@ -90,7 +90,16 @@ func contradictionText(t *trace.Trace, x, y trace.Operation, c contradiction, cl
 	}
 	off, known := clocks(y.End, x.Invoke)
 	return fmt.Sprintf("%s began %s after %s %s, but %s%s answered %s",
-		x.Op, Roughly(x.Call-y.Return, off, known, false), y.Op, ended(y), nodeName(t, x.Server), believedBy(t, x), said(x))
+		x.Op, Roughly(x.Call-y.Return, off, known, false), withValue(y, x), ended(y), nodeName(t, x.Server), believedBy(t, x), said(x))
+}
+
+// withValue names an operation with the value that it wrote, where the wrong answer is about another value. It is quoted as
+// answers are, so that a difference in quotes or spaces shows.
+func withValue(o, wrong trace.Operation) string {
+	if o.Value == "" || o.Value == notFound || wrong.Result == notFound || nameAnswer(wrong) == absent {
+		return o.Op
+	}
+	return o.Op + " = " + strconv.Quote(o.Value)
 }
 
 // believedBy says what the log of the server of a wrong answer has it believe while it was asked: a leader that has been

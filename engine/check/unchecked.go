@@ -100,7 +100,7 @@ func anyWrites(history []trace.Operation, parsed []action) (all []action, ok boo
 	}
 	clock := clockOf(history)
 	for i, o := range history {
-		if !parsed[i].unmodelled() {
+		if !parsed[i].unmodelled() || onlyReads(o) {
 			continue
 		}
 		call, ret := clock(o)
@@ -160,7 +160,7 @@ func uncheckedAnswers(history []trace.Operation, parsed []action) []bool {
 		}
 	}
 	for i, o := range history {
-		if parsed[i].unmodelled() && hasAnswer(o) {
+		if parsed[i].unmodelled() && (hasAnswer(o) || isUnread(o)) {
 			keys := arguments(o)
 			marked[i] = len(keys) == 0 || slices.ContainsFunc(keys, func(key string) bool { return uses[key] > 1 })
 		}

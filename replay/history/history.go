@@ -27,6 +27,8 @@ type History struct {
 	Marks      []Mark
 	Errors     []LineError
 	Lines      int
+	// Unread are the faulty lines and incomplete marks that may be operations. A verdict must allow for them.
+	Unread []Unread
 }
 
 // Operation is one call of a client. Times are microseconds since 1970 UTC by the client's clock.
@@ -109,6 +111,7 @@ func Read(file string, r io.Reader) (History, error) {
 	h := History{}
 	in := bufio.NewReaderSize(r, 64<<10)
 	at, offset := int64(0), int64(0)
+	junk := 0
 	for {
 		line, size, err := nextLine(in)
 		if err != nil && size == 0 {
@@ -124,6 +127,14 @@ func Read(file string, r io.Reader) (History, error) {
 			l.fail("a line of "+fmt.Sprint(size)+" bytes", fmt.Sprintf("at most %d", MaxLine))
 		} else {
 			l.read(line)
+		}
+		if u, ok := l.unread(at); ok {
+			if u.Text == "" && !u.Timed {
+				junk++
+			}
+			if junk <= MaxErrors { // so many that may have done anything at any time leave nothing more to doubt
+				h.Unread = append(h.Unread, u)
+			}
 		}
 		if l.wrong != nil {
 			if l.wrong.File = file; len(h.Errors) < MaxErrors {

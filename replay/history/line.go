@@ -48,6 +48,15 @@ func (l *reading) text(name string) (s string) {
 	return s
 }
 
+// name returns a field that names a client or a node. Many drivers number them.
+func (l *reading) name(field string) string {
+	var number json.Number
+	if json.Unmarshal(l.fields[field], &number) == nil {
+		return number.String()
+	}
+	return l.text(field)
+}
+
 // flag returns a field that must be true or false where it is there.
 func (l *reading) flag(name string) (yes, there bool) {
 	if !l.has(name) {
@@ -106,6 +115,7 @@ func (l *reading) read(line []byte) {
 	}
 	if !l.decode(line) {
 		l.fail(sample(line), "a JSON object")
+		l.fields = fieldsBeforeCut(line)
 		return
 	}
 	kind := ""
@@ -171,7 +181,7 @@ func (l *reading) keep(o Operation) {
 
 // ours reads {"op":"client","client","node","what","begin","time","ok","error","result"}.
 func (l *reading) ours() {
-	o := Operation{Client: l.text("client"), Server: l.text("node"), Call: l.stamp("begin"), Until: -1, Return: -1}
+	o := Operation{Client: l.name("client"), Server: l.name("node"), Call: l.stamp("begin"), Until: -1, Return: -1}
 	if l.has("time") {
 		o.Until = l.stamp("time")
 	}
@@ -225,7 +235,7 @@ const absent = "<not found>"
 
 // etcd reads {"kind":"op","op","key","val","start_ms","t_ms","ts","result","err","serializable"}.
 func (l *reading) etcd() {
-	o := Operation{Client: l.text("client"), Server: l.text("node"), Until: l.stamp("ts"), Return: -1, Error: l.text("err")}
+	o := Operation{Client: l.name("client"), Server: l.name("node"), Until: l.stamp("ts"), Return: -1, Error: l.text("err")}
 	took := l.span("t_ms") - l.span("start_ms")
 	o.Call = o.Until - took
 	verb, key, result := l.text("op"), escape(l.text("key")), l.text("result")

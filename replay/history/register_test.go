@@ -61,6 +61,12 @@ func verdictCases() []verdictCase {
 		{`key 1|"result":"read 4"; reset 1; key 1|"result":"read 0"`, "null unchecked-operation"},
 		{`write k 1; read k`, "null unchecked-answer"},
 		{`write k 1; cas k 1 2|"result":"maybe"`, "null unchecked-answer"},
+		{`write k 1; write k 2|"result":"rejected"; read k|"result":1`, "null unchecked-answer"},
+		{`put k = 1; put k = 2|"result":false; get k|"result":2`, "null unchecked-answer"},
+		{`write k 1|"result":true; write k 2|"result":2; read k|"result":1`, "false"},
+		{`write k 1; write k 2`, "null nothing-to-check"},
+		{`read k|"ok":false`, "null nothing-to-check"},
+		{`write k 1|"client":1; write k 2|"client":2; read k|"result":1,"client":1,"node":3`, "false"},
 		{`create t; write t 100|"value":"errors=0"; list`, "true table-operation"},
 	}
 }
@@ -82,6 +88,12 @@ func TestVerdictsAndCaveats(t *testing.T) {
 			requireConsistent(t, report)
 		})
 	}
+}
+
+func TestAStaleReadShowsBothValues(t *testing.T) {
+	found := check.Findings(traceOf(read(t, "h", sequence(`write k = "a b"; read k|"result":"a b"`))))
+	require.Len(t, found, 1)
+	require.Contains(t, found[0].Text, `write k = "\"a b\"" was acknowledged, but the cluster answered "a b"`)
 }
 
 // requireConsistent holds for any history that is too short to reach the search limit.

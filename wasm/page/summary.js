@@ -19,11 +19,14 @@ export function summary(app, lesson, report) {
 function extent(lesson, report, nodes) {
   const servers = [...nodes.values()].filter((n) => n.kind !== "client");
   const clients = nodes.size - servers.length;
-  const files = report.files.filter((f) => f.nodes.some((id) => nodes.has(id)));
+  // No node writes a history, so without logs it is found by its dialect.
+  const logs = report.files.filter((f) => f.nodes.some((id) => nodes.has(id)));
+  const files = logs.length ? logs : report.files.filter((f) => f.dialect === "history" || f.dialect === "trace");
+  const counts = [[servers.length, "node"], [clients, "client"], [logs.length ? 0 : lesson.operations, "client operation"]].filter(([n]) => n > 0);
   const lines = files.reduce((sum, f) => sum + f.lines, 0);
   const writers = new Set(files.flatMap((f) => f.nodes));
   const silent = servers.filter((n) => !writers.has(n.id));
-  return [`${count(servers.length, "node")}, ${clients ? `${count(clients, "client")}, ` : ""}${count(lines, "line")} in ${count(files.length, "file")}, ${duration(lesson.end_us)} from `,
+  return [`${counts.map(([n, what]) => `${count(n, what)}, `).join("")}${count(lines, "line")} in ${count(files.length, "file")}, ${duration(lesson.end_us)} from `,
     el("span", { class: "name" }, lesson.date), ` ${clockAt(lesson, 0)} to ${clockAt(lesson, lesson.end_us)} UTC.`,
     silent.length > 0 && ` There is no log from ${list(few(silent.map((n) => n.name)))}: what you see of ${silent.length > 1 ? "them" : "it"} is what others say.`].filter(Boolean);
 }

@@ -1,0 +1,60 @@
+package check
+
+import (
+	"math"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// A line that could not be read stands in a trace as a Note of a client, which every reader of the format accepts and none
+// takes for a call. Saved traces hold these texts, so they must not change.
+const (
+	unreadTimed   = "unreadable line"
+	unreadUntimed = "unreadable line, time unknown"
+)
+
+// UnreadNote returns the text of the Note by which a client in a trace says that a line of its history could not be read.
+// The checker counts it as an unchecked operation. What is the operation, empty if unknown; timed says that it began no earlier
+// than the Note.
+func UnreadNote(what string, timed bool) string {
+	text := unreadUntimed
+	if timed {
+		text = unreadTimed
+	}
+	if what == "" {
+		return text
+	}
+	return text + ": " + what
+}
+
+// unreadVerb has a space, so that no real operation has it.
+const unreadVerb = "not read"
+
+func isUnread(o trace.Operation) bool { return o.Verb == unreadVerb }
+
+// unreadLines returns an open operation without a model for each line that could not be read.
+func unreadLines(t *trace.Trace) (all []trace.Operation) {
+	for i := range t.Events {
+		e := &t.Events[i]
+		if e.Kind != trace.Note || e.Node == 0 || t.Node(e.Node).Kind != trace.Client {
+			continue
+		}
+		form, what, _ := strings.Cut(t.Text(e.Text), ": ")
+		if form != unreadTimed && form != unreadUntimed {
+			continue
+		}
+		o := trace.ParseOperation(what)
+		o.Verb, o.Client, o.Call, o.Invoke, o.Logged = unreadVerb, e.Node, e.At, trace.EventID(i), true
+		if form == unreadUntimed {
+			o.Call = math.MinInt64
+		}
+		all = append(all, o)
+	}
+	return all
+}
+
+// onlyReads reports whether enough of an unread line is known to rule out a write.
+func onlyReads(o trace.Operation) bool {
+	return isUnread(o) && !mayWrite(parse(trace.ParseOperation(o.Op)))
+}
