@@ -123,6 +123,7 @@ func (b *Builder) Emit(e Event) EventID {
 	if b.outline {
 		return id
 	}
+	t.starts = append(room(t.starts), uint32(len(t.changes)))
 	t.ends = append(room(t.ends), NoEvent)
 	if (e.Kind == Arrive || e.Kind == Drop || e.Kind == Receive) && e.Cause >= 0 && t.Events[e.Cause].Kind.IsSend() &&
 		t.ends[e.Cause] == NoEvent {

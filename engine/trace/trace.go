@@ -14,6 +14,7 @@ type Trace struct {
 	groups  []string // GroupID g is groups[g-1]
 	strings []string
 	changes []Change
+	starts  []uint32 // where the changes of each event begin
 	keys    []keyframe
 	ends    []EventID // for a send: its Arrive, Drop or Receive, whichever came first, else NoEvent
 	orders  []EventID // the Commands
@@ -58,7 +59,10 @@ func (t *Trace) Doubtful(e EventID) bool {
 
 // Changes returns what an event changed, in order.
 func (t *Trace) Changes(e EventID) []Change {
-	from := sort.Search(len(t.changes), func(i int) bool { return t.changes[i].Event >= e })
+	if e < 0 || int(e) >= len(t.starts) {
+		return nil
+	}
+	from := int(t.starts[e])
 	to := from
 	for to < len(t.changes) && t.changes[to].Event == e {
 		to++

@@ -19,6 +19,11 @@ func (m *Model) Sentences(layout Layout) []string {
 			out = append(out, t)
 		}
 	}
+	for _, f := range s.faults {
+		if f.verb == "split" && !m.lens() {
+			out = append(out, "The link between "+s.name(f.a)+" and "+s.name(f.b)+": "+f.words+".")
+		}
+	}
 	for i := range s.moving {
 		v := &s.moving[i]
 		text := v.text
