@@ -65,7 +65,7 @@ func TestFaultyLinks(t *testing.T) {
 		m.Mode, m.Selected = view.Omniscient, 0
 	}
 	var l draw.List
-	m.Lanes(&l, view.NewLanes(tr, 1, nil), draw.Box(0, 0, 1280, 172), view.Zoom{})
+	m.Lanes(&l, view.NewLanes(tr, 1, nil), draw.Box(0, 0, 2560, 172), view.Zoom{})
 	require.Contains(t, written(&l), "cut off 1 s")
 	require.Contains(t, written(&l), "cut off 3 s")
 	require.Equal(t, 2, strings.Count(written(&l), "cut off"))
