@@ -68,7 +68,7 @@ func TestFaultyLinks(t *testing.T) {
 	m.Lanes(&l, view.NewLanes(tr, 1, nil), draw.Box(0, 0, 2560, 172), view.Zoom{})
 	require.Contains(t, written(&l), "cut off 1 s")
 	require.Contains(t, written(&l), "cut off 3 s")
-	require.Equal(t, 2, strings.Count(written(&l), "cut off"))
+	require.Equal(t, 3, strings.Count(written(&l), "cut off"))
 }
 
 // written returns all words of a list.
