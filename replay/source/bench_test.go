@@ -18,7 +18,7 @@ import (
 func TestCaptures(t *testing.T) {
 	var files []source.File
 	var items []item
-	dir := capturetest.Path(t, "captures")
+	dir, sizes := capturetest.Path(t, "captures"), map[string]int{}
 	require.NoError(t, filepath.WalkDir(dir, func(p string, d os.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
@@ -26,7 +26,7 @@ func TestCaptures(t *testing.T) {
 		b, err := os.ReadFile(p)
 		name, _ := filepath.Rel(dir, p)
 		files = append(files, file(filepath.ToSlash(name), b))
-		items = append(items, item{filepath.ToSlash(name), b})
+		items, sizes[filepath.ToSlash(name)] = append(items, item{filepath.ToSlash(name), b}), len(b)
 		return err
 	}))
 	plain, skipped := open(source.Limits{}, files...)
@@ -41,7 +41,7 @@ func TestCaptures(t *testing.T) {
 		want := split(content(t, plain[i]))
 		require.Equal(t, "all/"+plain[i].Path, packed[i].Path)
 		require.Equal(t, packed[i].Path, stream[i].Path)
-		require.True(t, len(want) > 0)
+		require.Equal(t, sizes[plain[i].Path] > 0, len(want) > 0, plain[i].Path) // one capture is an empty file
 		for _, e := range []source.Entry{plain[i], packed[i], stream[i]} {
 			require.Equal(t, want, inOrder(t, &e, 30_000), e.Path)
 		}

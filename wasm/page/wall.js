@@ -48,6 +48,8 @@ export function watchDrags(app, stage, scale) {
     }
     cancel();
   });
+  // Chromium takes a quick drag for a fling even where nothing scrolls, and spends the next tap on stopping it.
+  stage.addEventListener("touchmove", (event) => dragged && event.cancelable && event.preventDefault(), { passive: false });
   stage.addEventListener("pointercancel", cancel);
   stage.addEventListener("keydown", (event) => event.key === "Escape" && cancel());
   stage.addEventListener("click", (event) => dragged && event.stopImmediatePropagation(), { capture: true });
