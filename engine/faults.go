@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // faults returns the verbs that any cluster knows: what happens to processes and to the network between them.
@@ -26,23 +27,23 @@ func (c *Cluster) faults() []sim.Verb {
 			Do: c.process("has not crashed", (*proc.Process).Restart)},
 		{Name: "isolate", Usage: "NODE", Help: "cut a node off from all others", Args: node, Do: c.isolate},
 		{Name: "partition", Usage: "NODE NODE", Help: "cut the link between two nodes", Args: [2]int{2, 2},
-			Do: c.links("partition", 2, func(l *netsim.Link, _ string) error { l.Cut = true; return nil })},
+			Do: c.links(vocab.Partition, 2, func(l *netsim.Link, _ string) error { l.Cut = true; return nil })},
 		{Name: "cut", Usage: "NODE NODE", Help: "cut the link from the first node to the second; the way back stays", Args: [2]int{2, 2},
 			Do: c.links(oneWay, 2, func(l *netsim.Link, _ string) error { l.Cut = true; return nil })},
 		{Name: "split", Usage: "NODE…", Help: "cut off from the other servers; clients reach both sides", Args: [2]int{1, -1}, Do: c.split},
 		{Name: "heal-link", Usage: "NODE NODE", Help: "make the link between two nodes healthy again", Args: [2]int{2, 2},
-			Do: c.links("heal-link", 2, func(l *netsim.Link, _ string) error { *l = netsim.Link{}; return nil })},
+			Do: c.links(vocab.HealLink, 2, func(l *netsim.Link, _ string) error { *l = netsim.Link{}; return nil })},
 		{Name: "heal", Help: "make every link healthy again", Do: c.heal},
 		{Name: "delay", Usage: "NODE NODE DURATION", Help: "add to the latency between two nodes", Args: [2]int{3, 3},
-			Do: c.links("delay", 3, setDelay)},
+			Do: c.links(vocab.Delay, 3, setDelay)},
 		{Name: "drop", Usage: "NODE NODE PERCENT", Help: "lose messages between two nodes", Args: [2]int{3, 3},
-			Do: c.links("drop", 3, func(l *netsim.Link, p string) error { return setShare(&l.Lose, p) })},
+			Do: c.links(vocab.Drop, 3, func(l *netsim.Link, p string) error { return setShare(&l.Lose, p) })},
 		{Name: "duplicate", Usage: "NODE NODE PERCENT", Help: "send messages between two nodes twice", Args: [2]int{3, 3},
-			Do: c.links("duplicate", 3, func(l *netsim.Link, p string) error { return setShare(&l.Duplicate, p) })},
+			Do: c.links(vocab.Duplicate, 3, func(l *netsim.Link, p string) error { return setShare(&l.Duplicate, p) })},
 		{Name: "clog", Usage: "NODE NODE", Help: "keep messages between two nodes waiting; none is lost", Args: [2]int{2, 2},
-			Do: c.links("clog", 2, func(l *netsim.Link, _ string) error { l.Clogged = true; return nil })},
+			Do: c.links(vocab.Clog, 2, func(l *netsim.Link, _ string) error { l.Clogged = true; return nil })},
 		{Name: "unclog", Usage: "NODE NODE", Help: "deliver what a clogged link has kept, in order", Args: [2]int{2, 2},
-			Do: c.links("unclog", 2, func(l *netsim.Link, _ string) error { l.Clogged = false; return nil })},
+			Do: c.links(vocab.Unclog, 2, func(l *netsim.Link, _ string) error { l.Clogged = false; return nil })},
 		{Name: "annotate", Usage: "TEXT", Help: "write a note into the trace", Args: [2]int{0, -1},
 			Do: func(args []string, _ trace.EventID) error { c.Note(trace.Note, strings.Join(args, " ")); return nil }},
 	}
@@ -71,7 +72,7 @@ func (c *Cluster) isolate(args []string, _ trace.EventID) error {
 	if err != nil {
 		return err
 	}
-	c.Note(trace.Command, "isolate "+c.record.Info(id).ID)
+	c.Note(trace.Command, vocab.LinkCommand{Verb: vocab.Isolate, Nodes: []string{c.record.Info(id).ID}}.String())
 	for i := range c.record.Nodes() {
 		if other := trace.NodeID(i + 1); other != id {
 			c.sever(id, other)
@@ -81,7 +82,7 @@ func (c *Cluster) isolate(args []string, _ trace.EventID) error {
 }
 
 // oneWay is the link verb that changes one direction only.
-const oneWay = "cut"
+const oneWay = vocab.Cut
 
 func (c *Cluster) last() trace.EventID { return trace.EventID(c.record.Len() - 1) }
 
@@ -94,13 +95,13 @@ func (c *Cluster) sever(a, b trace.NodeID) {
 
 func (c *Cluster) split(args []string, _ trace.EventID) error {
 	var inside, outside []trace.NodeID
-	text := "split"
+	done := vocab.LinkCommand{Verb: vocab.Split}
 	for _, name := range args {
 		id, err := c.Resolve(name)
 		if err != nil {
 			return err
 		}
-		inside, text = append(inside, id), text+" "+c.record.Info(id).ID
+		inside, done.Nodes = append(inside, id), append(done.Nodes, c.record.Info(id).ID)
 	}
 	for i, n := range c.record.Nodes() {
 		if id := trace.NodeID(i + 1); n.Kind != trace.Client && !slices.Contains(inside, id) {
@@ -108,9 +109,9 @@ func (c *Cluster) split(args []string, _ trace.EventID) error {
 		}
 	}
 	if len(outside) == 0 {
-		return fmt.Errorf("%s: no server is left on the other side", text)
+		return fmt.Errorf("%s: no server is left on the other side", done)
 	}
-	c.Note(trace.Command, text)
+	c.Note(trace.Command, done.String())
 	for _, a := range inside {
 		for _, b := range outside {
 			c.sever(a, b)
@@ -120,14 +121,14 @@ func (c *Cluster) split(args []string, _ trace.EventID) error {
 }
 
 func (c *Cluster) heal(_ []string, _ trace.EventID) error {
-	c.Note(trace.Command, "heal")
+	c.Note(trace.Command, string(vocab.Heal))
 	c.system.Network().Heal()
 	return nil
 }
 
 // links returns a verb on both directions between two nodes, with the last of its n arguments as its value if there are
 // three.
-func (c *Cluster) links(verb string, n int, set func(*netsim.Link, string) error) func([]string, trace.EventID) error {
+func (c *Cluster) links(verb vocab.LinkVerb, n int, set func(*netsim.Link, string) error) func([]string, trace.EventID) error {
 	return func(args []string, _ trace.EventID) error {
 		a, err := c.Resolve(args[0])
 		if err != nil {
@@ -145,7 +146,7 @@ func (c *Cluster) links(verb string, n int, set func(*netsim.Link, string) error
 		if err := set(&trial, value); err != nil {
 			return err
 		}
-		done := Command{Verb: verb, Args: append([]string{c.record.Info(a).ID, c.record.Info(b).ID}, args[2:]...)}
+		done := vocab.LinkCommand{Verb: verb, Nodes: []string{c.record.Info(a).ID, c.record.Info(b).ID}, Value: strings.Join(args[2:], "")}
 		c.Note(trace.Command, done.String())
 		for _, l := range []*netsim.Link{c.system.Network().Link(a, b), c.system.Network().Link(b, a)} {
 			before := *l

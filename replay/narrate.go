@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/replay/history"
 	"tabletop/replay/text"
 )
@@ -276,9 +277,9 @@ func term32(term uint64) uint32 { return uint32(min(term, math.MaxUint32)) }
 
 func vote(pre bool) string {
 	if pre {
-		return "pre-vote"
+		return vocab.PreVote.String()
 	}
-	return "vote"
+	return vocab.Vote.String()
 }
 
 // wasAsked reads a call for a vote. One that matches no candidacy of the logs is a note: its candidate's log is missing.
@@ -475,7 +476,7 @@ func (n *narrator) termTalk(i int, f *fact, e trace.Event) {
 
 // note tells what has no place of its own.
 func (n *narrator) note(f *fact, e trace.Event) {
-	if f.what == text.PeerUp && (n.sees(f, "UP") || n.sees(f, "REMOVED")) || f.what == text.PeerDown && n.sees(f, "DOWN") {
+	if f.what == text.PeerUp && (n.sees(f, vocab.PeerUp) || n.sees(f, vocab.PeerRemoved)) || f.what == text.PeerDown && n.sees(f, vocab.PeerDown) {
 		return // said before, in other words; or a test marks as alive whom it has made its node forget
 	}
 	e.Kind = trace.Note
@@ -494,27 +495,31 @@ func (n *narrator) note(f *fact, e trace.Event) {
 	node := n.ids[f.node]
 	switch f.what {
 	case text.PeerUp:
-		n.b.SetCell(node, 0, trace.Memory, "sees "+n.name(f.peer), "UP")
+		n.setPeer(f, vocab.PeerUp)
 	case text.PeerDown:
-		n.b.SetCell(node, 0, trace.Memory, "sees "+n.name(f.peer), "DOWN")
+		n.setPeer(f, vocab.PeerDown)
 	case text.Unreachable:
-		if down, _ := marks(f); down && f.peer != none && !n.sees(f, "DOWN") {
-			n.b.SetCell(node, 0, trace.Memory, "sees "+n.name(f.peer), "DOWN")
+		if down, _ := marks(f); down && f.peer != none && !n.sees(f, vocab.PeerDown) {
+			n.setPeer(f, vocab.PeerDown)
 		}
 	case text.Phase:
 		if f.peer == none {
-			n.b.SetCell(node, 0, trace.Memory, "phase", f.st.Text)
+			n.b.SetCell(node, 0, trace.Memory, vocab.KeyPhase, f.st.Text)
 		} else if f.st.Text == "removed from gossip" {
-			n.b.SetCell(node, 0, trace.Memory, "sees "+n.name(f.peer), "REMOVED")
-		} else if becomesPart(f) || n.sees(f, "REMOVED") && !strings.Contains(f.st.Text, "left") { // it counts as down until it has answered
-			n.b.SetCell(node, 0, trace.Memory, "sees "+n.name(f.peer), "DOWN")
+			n.setPeer(f, vocab.PeerRemoved)
+		} else if becomesPart(f) || n.sees(f, vocab.PeerRemoved) && !strings.Contains(f.st.Text, "left") { // it counts as down until it has answered
+			n.setPeer(f, vocab.PeerDown)
 		}
 	}
 }
 
 // sees reports whether a node holds a peer to be in a state already.
-func (n *narrator) sees(f *fact, state string) bool {
-	return n.b.HasCell(n.ids[f.node], 0, trace.Memory, "sees "+n.name(f.peer), state)
+func (n *narrator) sees(f *fact, state vocab.PeerState) bool {
+	return n.b.HasCell(n.ids[f.node], 0, trace.Memory, vocab.Sees.Key(n.name(f.peer)), string(state))
+}
+
+func (n *narrator) setPeer(f *fact, state vocab.PeerState) {
+	n.b.SetCell(n.ids[f.node], 0, trace.Memory, vocab.Sees.Key(n.name(f.peer)), string(state))
 }
 
 // words says in a few words what a note states.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/replay/text"
 )
 
@@ -17,10 +18,10 @@ import (
 
 // Keys of cells, and the texts of some.
 const (
-	tableCell   = "table/"
-	serverCell  = "server/"
-	moreCell    = "further tables" // there may be others than those in cells
-	softDeleted = "SOFT_DELETED"   // as Kudu calls a deleted table that can be recalled
+	tableCell   = string(vocab.Table)
+	serverCell  = string(vocab.Server)
+	moreCell    = vocab.KeyMoreTables       // there may be others than those in cells
+	softDeleted = string(vocab.SoftDeleted) // as Kudu calls a deleted table that can be recalled
 	// mostCells is how many cells a node may have before further tables stay out of them.
 	mostCells = 1024
 )

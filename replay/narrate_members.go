@@ -6,19 +6,20 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Where a node's disk shows who votes in a raft group, as it last said, for who has crashed still belongs to it; and the
 // place of that configuration in its log, as ksck lists it.
 const (
-	votersCell = "voters"
-	indexCell  = "config index"
+	votersCell = vocab.KeyVoters
+	indexCell  = vocab.KeyConfigIndex
 )
 
 // members tells a configuration that differs from the one before. A member of Kudu that joins goes through all those that
 // led to the last one, as it reads them in the log that it is sent.
 func (n *narrator) members(f *fact) {
-	voters := trimmed(strings.Join(n.namesOf(f.st.Yes), ", "))
+	voters := trimmed(vocab.VoterList(n.namesOf(f.st.Yes)).String())
 	node, group := n.ids[f.node], n.group(f)
 	index := strconv.FormatUint(f.st.Index, 10)
 	same := n.b.HasCell(node, group, trace.Disk, votersCell, voters)

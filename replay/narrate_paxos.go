@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/replay/text"
 )
 
@@ -75,22 +76,18 @@ func (n *narrator) replies(at int64, c *paxosCall) {
 func (n *narrator) keeps(c *paxosCall) {
 	for _, committed := range []paxosUpdate{c.had, c.brings} {
 		if committed.row != "" && committed.row != unchanged {
-			n.keep(c, "committed", committed, n.describe(committed, c))
+			n.keep(c, vocab.KeyCommitted, committed, n.describe(committed, c))
 		}
 	}
 	number := n.ballots[c.change.ballot]
 	switch {
 	case c.refused:
 	case c.phase == phasePrepare && number > 0:
-		words := fmt.Sprintf("ballot %d", number)
-		if c.change.key != "" {
-			words += " for " + c.change.key
-		}
-		n.keep(c, "promised", c.change, words)
+		n.keep(c, vocab.KeyPromised, c.change, vocab.Promise{Ballot: number, Partition: c.change.key}.String())
 	case c.phase == phasePropose:
-		n.keep(c, "accepted", c.change, n.describe(c.change, c))
+		n.keep(c, vocab.KeyAccepted, c.change, n.describe(c.change, c))
 	case c.phase == phaseCommit:
-		n.keep(c, "committed", c.change, n.describe(c.change, c))
+		n.keep(c, vocab.KeyCommitted, c.change, n.describe(c.change, c))
 	}
 }
 
@@ -126,7 +123,7 @@ func (n *narrator) keep(c *paxosCall, cell string, of paxosUpdate, words string)
 }
 
 // unchanged is the row of a proposal that changes nothing: of a write that was refused, or of a read.
-const unchanged = "no change"
+const unchanged = vocab.NoChange
 
 // describe says what was agreed upon, and in brackets where and with which ballot. The first version of Paxos logs none of that.
 func (n *narrator) describe(a paxosUpdate, c *paxosCall) string {
@@ -134,10 +131,7 @@ func (n *narrator) describe(a paxosUpdate, c *paxosCall) string {
 		return n.name(c.from) + "'s proposal"
 	}
 	cells, place := a.cells()
-	if number := n.ballots[a.ballot]; number > 0 {
-		place += fmt.Sprintf(", ballot %d", number)
-	}
-	return cells + " (" + place + ")"
+	return vocab.Proposal{Values: cells, Row: place, Ballot: n.ballots[a.ballot]}.String()
 }
 
 // cells returns the new values of the first row, and which row that is.

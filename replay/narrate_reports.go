@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/replay/text"
 )
 
@@ -50,11 +51,11 @@ func registrations(facts []fact) map[*fact]*registration {
 func (n *narrator) registers(f *fact, r *registration) {
 	e := trace.Event{Kind: trace.Request, Cause: trace.NoEvent, Group: n.catalog(), Peer: n.ids[f.peer]}
 	if f == r.sent {
-		r.call = n.emit(f, e, "register")
+		r.call = n.emit(f, e, vocab.Register.String())
 		return
 	}
 	e.Kind, e.Cause = trace.Receive, r.call
-	n.emit(f, e, "register")
+	n.emit(f, e, vocab.Register.String())
 	n.hasServer(f, "registered")
 }
 
@@ -63,7 +64,7 @@ func (n *narrator) reportsAll(f *fact) {
 	if f.peer == none || !n.runs(f.peer) {
 		return // it has died, and the server does not know yet
 	}
-	call := n.emit(f, trace.Event{Kind: trace.Request, Cause: trace.NoEvent, Group: n.catalog(), Peer: n.ids[f.peer]}, "full report")
+	call := n.emit(f, trace.Event{Kind: trace.Request, Cause: trace.NoEvent, Group: n.catalog(), Peer: n.ids[f.peer]}, vocab.FullReport.String())
 	n.expect(f.at+flies, func() { n.readsReport(f, call) })
 }
 
@@ -74,7 +75,7 @@ func (n *narrator) readsReport(sent *fact, call trace.EventID) {
 	if !n.runs(f.node) {
 		e.Kind = trace.Drop
 	}
-	if n.emit(&f, e, "full report"); e.Kind == trace.Receive && n.leads(n.ids[f.node], trace.SysCatalog) { // others do not read it
+	if n.emit(&f, e, vocab.FullReport.String()); e.Kind == trace.Receive && n.leads(n.ids[f.node], trace.SysCatalog) { // others do not read it
 		n.hasServer(&f, "reported all")
 	}
 }
@@ -97,7 +98,7 @@ func (n *narrator) placed(f *fact, tablet string) {
 	if len(now)+len(before) == 0 {
 		return // and perhaps no group of those that are told apart
 	}
-	group, key := n.b.Group(tablet), "replica/"+shortID(tablet)
+	group, key := n.b.Group(tablet), vocab.Replica.Key(shortID(tablet))
 	for _, i := range before {
 		if !slices.Contains(now, i) {
 			n.b.RemoveCell(n.ids[i], group, trace.Disk, key)

@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/catalog"
 	"tabletop/engine/proc"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // The background task of a leader runs every second, and at once after a change
@@ -61,6 +62,6 @@ func (m *Master) deleted(tablets []catalog.Tablet) {
 		for _, task := range t.Deletions() {
 			m.start(task)
 		}
-		m.record.RemoveCell(m.id, m.group, trace.Memory, "reported/"+m.names.of(t.ID))
+		m.record.RemoveCell(m.id, m.group, trace.Memory, vocab.Reported.Key(m.names.of(t.ID)))
 	}
 }

@@ -1,15 +1,14 @@
 package kudu
 
 import (
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // beat is a heartbeat thread of a tablet server: of one master, or of whichever leads. One heartbeat is under way at a
@@ -140,13 +139,13 @@ func (h tsHeartbeat) describe(names tabletNames) (trace.Kind, string) {
 	}
 	switch {
 	case h.registers:
-		return trace.Request, "register"
+		return trace.Request, vocab.Register.String()
 	case h.report.Full:
-		return trace.Request, "full report"
+		return trace.Request, vocab.FullReport.String()
 	case len(changed) > 0:
-		return trace.Request, "report " + names.list(changed)
+		return trace.Request, vocab.Report.With(names.list(changed))
 	}
-	return trace.Heartbeat, "heartbeat"
+	return trace.Heartbeat, vocab.EmptyReport.String()
 }
 
 // owns reports whether a call is this thread's.
@@ -219,7 +218,7 @@ func (b *beat) failed(c call, timedOut bool, at trace.EventID) {
 		at = s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Timer, Node: s.id, Peer: c.request.To,
 			Cause: c.cause}, c.request.Name+" timed out")
 	}
-	b.believe(c.request.To, "no answer")
+	b.believe(c.request.To, vocab.MasterSilent)
 	if c.request.Call != b.call {
 		b.unfound(c.request.Call, at)
 		return
@@ -248,16 +247,16 @@ func (b *beat) end(at trace.EventID) {
 	}
 }
 
-func belief(leader bool) string {
+func belief(leader bool) vocab.MasterState {
 	if leader {
-		return "leads"
+		return vocab.MasterLeads
 	}
-	return "follows"
+	return vocab.MasterFollows
 }
 
-func (b *beat) believe(master trace.NodeID, text string) {
+func (b *beat) believe(master trace.NodeID, state vocab.MasterState) {
 	s := b.server
-	s.record.SetCell(s.id, 0, trace.Memory, "master/"+s.record.Info(master).ID, text)
+	s.record.SetCell(s.id, 0, trace.Memory, vocab.Master.Key(s.record.Info(master).ID), string(state))
 }
 
 // show writes the dirty set down.
@@ -266,12 +265,9 @@ func (b *beat) show() {
 	if s.record.Outline() {
 		return
 	}
-	key, text := "dirty", "nothing"
+	key, text := vocab.DirtyKey(""), s.tablets.list(slices.Sorted(maps.Keys(b.dirty)))
 	if s.options.Behaviour.HeartbeatAll {
-		key += "/" + s.record.Info(b.master).ID
-	}
-	if len(b.dirty) > 0 {
-		text = s.tablets.list(slices.Sorted(maps.Keys(b.dirty)))
+		key = vocab.DirtyKey(s.record.Info(b.master).ID)
 	}
 	if !s.record.HasCell(s.id, 0, trace.Memory, key, text) {
 		s.record.SetCell(s.id, 0, trace.Memory, key, text)
@@ -280,13 +276,11 @@ func (b *beat) show() {
 
 // list names some tablets, or says how many there are where the names would not fit into a cell.
 func (n tabletNames) list(ids []string) string {
-	const fit = 5
-	if len(ids) > fit {
-		return fmt.Sprintf("%d tablets", len(ids))
+	l := vocab.TabletList{Count: len(ids)}
+	if len(ids) <= vocab.MostListed {
+		for _, id := range ids {
+			l.Names = append(l.Names, n.of(id))
+		}
 	}
-	names := make([]string, 0, fit)
-	for _, id := range ids {
-		names = append(names, n.of(id))
-	}
-	return strings.Join(names, " ")
+	return l.String()
 }

@@ -1,12 +1,9 @@
 package kudu
 
 import (
-	"fmt"
-	"strconv"
-	"strings"
-
 	"tabletop/engine/catalog"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // What a master has on disk and in memory, as cells: what is on screen.
@@ -17,7 +14,7 @@ func (m *Master) shelve(s trace.Shelf, w catalog.Write) {
 		return
 	}
 	for _, t := range w.Tables {
-		key := "table/" + t.Name
+		key := vocab.Table.Key(t.Name)
 		if was, ok := m.shelved[s][t.ID]; ok && was != key {
 			m.record.RemoveCell(m.id, m.group, s, was)
 		}
@@ -25,10 +22,10 @@ func (m *Master) shelve(s trace.Shelf, w catalog.Write) {
 		m.record.SetCell(m.id, m.group, s, key, tableText(t))
 	}
 	for _, t := range w.Tablets {
-		m.record.SetCell(m.id, m.group, s, "tablet/"+m.names.of(t.ID), tabletText(t))
+		m.record.SetCell(m.id, m.group, s, vocab.Tablet.Key(m.names.of(t.ID)), tabletText(t))
 	}
 	if w.Cluster != "" && s == trace.Disk {
-		m.record.SetCell(m.id, m.group, s, "cluster id", w.Cluster[:8])
+		m.record.SetCell(m.id, m.group, s, vocab.KeyClusterID, w.Cluster[:8])
 	}
 }
 
@@ -40,7 +37,7 @@ func (m *Master) reshelve(before *catalog.Image) {
 	if before != nil {
 		for _, t := range before.Tables() {
 			if _, ok := m.image.Table(t.ID); !ok {
-				m.record.RemoveCell(m.id, m.group, trace.Memory, "table/"+t.Name)
+				m.record.RemoveCell(m.id, m.group, trace.Memory, vocab.Table.Key(t.Name))
 			}
 		}
 	}
@@ -61,56 +58,30 @@ func (m *Master) showReported(tablet string) {
 	}
 	text := unknown
 	if v, ok := m.image.Reported(tablet); ok {
-		text = "v" + strconv.Itoa(v)
+		text = vocab.Version(v).String()
 	}
-	m.record.SetCell(m.id, m.group, trace.Memory, "reported/"+m.names.of(tablet), text)
+	m.record.SetCell(m.id, m.group, trace.Memory, vocab.Reported.Key(m.names.of(tablet)), text)
 	if m.options.Behaviour.ReplicaMap {
-		m.record.SetCell(m.id, m.group, trace.Memory, "replicas/"+m.names.of(tablet), membersText(m.replicas[tablet]))
+		m.record.SetCell(m.id, m.group, trace.Memory, vocab.Replicas.Key(m.names.of(tablet)), placement(m.replicas[tablet]).String())
 	}
 }
 
 func (m *Master) showRebuilt() {
 	if known, of := m.image.Rebuilt(); of > 0 && !m.record.Outline() {
-		m.record.SetCell(m.id, m.group, trace.Memory, "rebuilt", fmt.Sprintf("%d of %d tablets", known, of))
+		m.record.SetCell(m.id, m.group, trace.Memory, vocab.KeyRebuilt, vocab.Rebuilt{Known: known, Of: of}.String())
 	}
 }
 
-// unknown is the text of a cell whose value nobody has told yet.
-const unknown = "unknown"
+const unknown = vocab.Unknown
 
-// tableText leaves out what holds for a table that was never changed.
 func tableText(t catalog.Table) string {
-	text := t.Schema.String()
-	if t.Version > 0 || t.State != catalog.TableRunning {
-		text += " · v" + strconv.Itoa(t.Version)
-	}
-	if t.State != catalog.TableRunning {
-		text += " " + t.State.String()
-	}
-	return text
+	return vocab.TableRow{Schema: t.Schema.String(), Version: vocab.Version(t.Version), State: vocab.State(t.State.String())}.String()
 }
 
 func tabletText(t catalog.Tablet) string {
-	if t.State != catalog.TabletRunning {
-		return t.State.String()
-	}
-	return t.State.String() + " " + membersText(t.Consensus)
+	return vocab.TabletRow{State: vocab.State(t.State.String()), Placement: placement(t.Consensus)}.String()
 }
 
-// membersText lists the members, the leader with a star as in ksck, non-voters with a tilde.
-func membersText(c catalog.Consensus) string {
-	if len(c.Voters) == 0 {
-		return unknown
-	}
-	parts := make([]string, 0, len(c.Voters)+len(c.NonVoters))
-	for _, v := range c.Voters {
-		if v == c.Leader {
-			v += "*"
-		}
-		parts = append(parts, v)
-	}
-	for _, v := range c.NonVoters {
-		parts = append(parts, v+"~")
-	}
-	return strings.Join(parts, " ")
+func placement(c catalog.Consensus) vocab.Placement {
+	return vocab.Placement{Voters: c.Voters, NonVoters: c.NonVoters, Leader: c.Leader}
 }

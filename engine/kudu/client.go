@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Client is a process that uses the C++ client: it finds the leader by asking every master at once and believes the
@@ -180,7 +181,7 @@ func (c *Client) believe(o *operation, leader trace.NodeID) {
 	if o.session == 0 {
 		c.leader = leader
 	}
-	c.record.SetCell(c.id, 0, trace.Memory, "leader", c.record.Info(leader).ID)
+	c.record.SetCell(c.id, 0, trace.Memory, vocab.KeyLeader, c.record.Info(leader).ID)
 }
 
 // configurationError is the end of an operation whose client knows fewer masters than there are, none of which leads

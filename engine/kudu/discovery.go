@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/proc"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // nodeInstance asks another master for its permanent uuid.
@@ -79,7 +80,7 @@ func (m *Master) acquainted(cause trace.EventID) {
 }
 
 func (m *Master) showPeer(peer trace.NodeID, uuid string) {
-	m.record.SetCell(m.id, m.group, trace.Disk, "uuid/"+m.record.Info(peer).ID, uuid)
+	m.record.SetCell(m.id, m.group, trace.Disk, vocab.UUID.Key(m.record.Info(peer).ID), uuid)
 }
 
 // undiscovered ends a master that has not learnt in time who the others are.
@@ -92,5 +93,5 @@ func (m *Master) undiscovered() {
 func (m *Master) startRaft(cause trace.EventID) {
 	m.raft = raftnode.Start(m.disk, raftnode.Options{ID: m.id, Generation: m.generation, Group: m.group, Heartbeat: m.options.Heartbeat,
 		UpdateTimeout: m.options.UpdateTimeout, PreVote: m.options.PreVote, CheckQuorum: m.options.CheckQuorum, Etcd: m.options.Etcd,
-		Reads: m.options.Reads, Random: m.random.elections, Phases: m.random.phases, Record: m.record}, m, cause)
+		Reads: m.options.Reads, Random: m.random.elections, Phases: m.random.phases, Record: m.record, NameEntry: m.nameWrite}, m, cause)
 }

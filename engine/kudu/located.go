@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // located is where the tablets of a table are, as a master has said: the client's meta cache. Rows need no master as long
@@ -55,7 +56,7 @@ func (c *Client) locate(o *operation, table string, tablets []catalog.Location) 
 	if len(leaders) > 5 {
 		text = fmt.Sprintf("%d servers", len(leaders))
 	}
-	c.record.SetCell(c.id, 0, trace.Memory, "tablets/"+table, "led by "+text)
+	c.record.SetCell(c.id, 0, trace.Memory, vocab.Locations.Key(table), "led by "+text)
 }
 
 // leaderless reports whether a master does not know who leads one of the tablets: there is nobody to ask yet.
@@ -67,7 +68,7 @@ func leaderless(tablets []catalog.Location) bool {
 func (c *Client) mislay(table string) {
 	if _, ok := c.located[table]; ok {
 		delete(c.located, table)
-		c.record.RemoveCell(c.id, 0, trace.Memory, "tablets/"+table)
+		c.record.RemoveCell(c.id, 0, trace.Memory, vocab.Locations.Key(table))
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Master is one master: a member of the sys catalog's raft group, the catalog in memory, and the RPCs it answers.
@@ -94,6 +95,7 @@ func newMaster(id trace.NodeID, peers []trace.NodeID, o Options, env environment
 
 // Start brings the master up on its disk.
 func (m *Master) Start(cause trace.EventID) {
+	m.annotateIdentity()
 	m.shelve(trace.Disk, catalog.Write{Tables: m.rows.Tables, Tablets: m.rows.Tablets, Cluster: m.rows.Cluster})
 	if why := m.mistake(); why != "" {
 		m.doomed = why
@@ -319,7 +321,7 @@ func (m *Master) loaded() {
 	m.readyTerm = term
 	m.emit(trace.Ready, "ready to serve")
 	m.reshelve(before)
-	m.record.SetCell(m.id, m.group, trace.Memory, "ready", "t"+strconv.FormatUint(term, 10))
+	m.record.SetCell(m.id, m.group, trace.Memory, vocab.KeyReady, "t"+strconv.FormatUint(term, 10))
 	if m.options.whole() {
 		m.process.Disarm(proc.Timer{Kind: catchUpTimer})
 		m.remember()

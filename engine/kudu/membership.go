@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Masters come and go: AddMaster and RemoveMaster (KUDU-2181) change the configuration of the sys catalog's raft group,
@@ -193,6 +194,8 @@ func (m *Master) copyFrom(other *Master, cause trace.EventID) error {
 		"the sys catalog is copied from "+other.name)
 	m.record.LoseDisk(m.id)
 	m.shelve(trace.Disk, catalog.Write{Tables: m.rows.Tables, Tablets: m.rows.Tablets, Cluster: m.rows.Cluster})
+	m.annotateIdentity()
+	m.disk.Annotate(m.record, m.id, m.group)
 	return nil
 }
 
@@ -231,7 +234,7 @@ func (s *System) administration(resolve sim.Resolver) []sim.Verb {
 // collect drops the applied part of the log (WAL GC).
 func (m *Master) collect() {
 	m.disk.Collect(m.raft.Applied() + 1)
-	m.emit(trace.Note, "the log up to entry "+fmt.Sprint(m.raft.Applied())+" is dropped")
+	m.emit(trace.Note, vocab.CompactionNote(m.raft.Applied()))
 }
 
 // admin completes a verb of an administrator, who is a client too, about a master.
@@ -315,6 +318,7 @@ func (s *System) rewrite(resolve sim.Resolver) func([]string, trace.EventID) err
 			}
 			m.record.EmitText(trace.Event{At: m.Now(), Kind: trace.Note, Node: m.id, Cause: cause},
 				"the configuration is rewritten by hand")
+			m.disk.Annotate(m.record, m.id, m.group)
 			return nil
 		})(args[:1], cause)
 	}

@@ -2,7 +2,6 @@ package kudu
 
 import (
 	"encoding/json"
-	"fmt"
 	"slices"
 
 	"tabletop/engine/catalog"
@@ -11,6 +10,7 @@ import (
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // tabletDisk is what a tablet server keeps of a replica through a crash.
@@ -58,7 +58,7 @@ func (r *replica) open(cause trace.EventID) {
 	o := r.server.options
 	r.raft = raftnode.Start(r.tabletDisk.raft, raftnode.Options{ID: r.server.id, Group: r.group, Heartbeat: o.Heartbeat,
 		UpdateTimeout: o.UpdateTimeout, PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, Etcd: o.Etcd,
-		Random: r.elections, Phases: r.phases, Record: r.server.record}, r, cause)
+		Random: r.elections, Phases: r.phases, Record: r.server.record, NameEntry: nameTabletEntry}, r, cause)
 	r.config = r.raft.Members().Index
 	r.dirty()
 }
@@ -231,11 +231,8 @@ func (r *replica) show() {
 	if s.record.Outline() {
 		return
 	}
-	text := fmt.Sprintf("v%d, %s", r.table.Version, trace.Counted(len(r.rows), "row"))
-	if r.tombstone {
-		text = "tombstone"
-	}
-	s.record.SetCell(s.id, r.group, trace.Disk, "replica/"+s.tablets.of(r.tablet), text)
+	data := vocab.ReplicaData{Version: vocab.Version(r.table.Version), Rows: len(r.rows), Tombstone: r.tombstone}
+	s.record.SetCell(s.id, r.group, trace.Disk, vocab.Replica.Key(s.tablets.of(r.tablet)), data.String())
 }
 
 // vanish removes what the trace shows of the replica's memory, and with the disk what it shows of that.

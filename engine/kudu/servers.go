@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/catalog"
 	"tabletop/engine/netsim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // descriptor is what a master knows of a tablet server: TSDescriptor. It is made by a registration, lost in a crash, and
@@ -24,7 +25,7 @@ type descriptor struct {
 
 // A server that was not heard of for a minute is presumed dead (tserver_unresponsive_timeout_ms).
 const (
-	unresponsive = 60_000_000
+	unresponsive = vocab.Unresponsive
 	halfLife     = 60_000_000
 )
 
@@ -64,7 +65,7 @@ func (m *Master) remember() {
 
 func (m *Master) showServer(server, text string) {
 	if !m.record.Outline() {
-		m.record.SetCell(m.id, m.group, trace.Memory, "server/"+server, text)
+		m.record.SetCell(m.id, m.group, trace.Memory, vocab.Server.Key(server), text)
 	}
 }
 

@@ -1,13 +1,13 @@
 package kudu
 
 import (
-	"fmt"
 	"slices"
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // task is an asynchronous RPC of a master to a tablet server, with its retries. A master that stops leading goes on with
@@ -75,15 +75,15 @@ func (m *Master) try(k *task, cause trace.EventID) {
 	}
 	switch {
 	case server == "":
-		m.later(k, "no leader known", cause)
+		m.later(k, vocab.Attempt{Obstacle: vocab.NoLeaderKnown}, cause)
 	case !ok || m.descriptor(server) == nil:
-		m.later(k, server+" is not registered", cause)
+		m.later(k, vocab.Attempt{Obstacle: vocab.NotRegistered, Server: server}, cause)
 	case k.Kind == catalog.AddReplica && order.Member == "":
-		m.later(k, "no server to spare", cause)
+		m.later(k, vocab.Attempt{Obstacle: vocab.NoSpareServer}, cause)
 	default:
 		k.call = m.call(&netsim.Message{To: to, Kind: trace.Request, Name: taskName(order, m.names), Body: order}, 0,
 			min(tryLimit, max(1, k.deadline-m.Now())), cause)
-		m.showTask(k, "sent to "+server)
+		m.showTask(k, vocab.Attempt{Try: k.attempt, Result: "sent to " + server})
 	}
 }
 
@@ -112,11 +112,11 @@ func taskName(t catalog.Task, n tabletNames) string {
 }
 
 // later tries a task again after a while: 16 ms, doubled with every try up to 32.8 s, then every minute.
-func (m *Master) later(k *task, why string, cause trace.EventID) {
-	k.call = 0
+func (m *Master) later(k *task, a vocab.Attempt, cause trace.EventID) {
+	k.call, a.Try = 0, k.attempt
 	k.waits = m.record.EmitText(trace.Event{At: m.Now(), Kind: trace.Note, Node: m.id, Group: m.group, Cause: cause},
-		fmt.Sprintf("%s, try %d: %s", taskName(k.Task, m.names), k.attempt, why))
-	m.showTask(k, why)
+		a.Note(taskName(k.Task, m.names)))
+	m.showTask(k, a)
 	delay := trace.Time(60_000_000)
 	if k.attempt <= 12 {
 		delay = 1000 << (k.attempt + 3)
@@ -129,14 +129,14 @@ func (m *Master) later(k *task, why string, cause trace.EventID) {
 	m.process.Arm(proc.Timer{Kind: taskTimer, Arg: k.number}, at)
 }
 
-func (m *Master) showTask(k *task, text string) {
+func (m *Master) showTask(k *task, a vocab.Attempt) {
 	if !m.record.Outline() {
-		m.record.SetCell(m.id, m.group, trace.Memory, k.cell(m.names), fmt.Sprintf("try %d: %s", k.attempt, text))
+		m.record.SetCell(m.id, m.group, trace.Memory, k.cell(m.names), a.String())
 	}
 }
 
 func (k *task) cell(n tabletNames) string {
-	key := "task/" + taskName(k.Task, n)
+	key := vocab.Tasks.Key(taskName(k.Task, n))
 	if k.Server != "" {
 		key += " " + k.Server
 	}
@@ -165,13 +165,13 @@ func (m *Master) taskAnswered(call uint64, r reply, at trace.EventID) {
 	case k.over(r.status) && !(k.renewed && r.status == catalog.NotFound):
 		m.end(k)
 	default:
-		m.later(k, r.status.String(), at)
+		m.later(k, vocab.Attempt{Result: r.status.String()}, at)
 	}
 }
 
 func (m *Master) taskFailed(call uint64) {
 	if k := m.byCall(call); k != nil {
-		m.later(k, "no answer", trace.NoEvent)
+		m.later(k, vocab.Attempt{Result: "no answer"}, trace.NoEvent)
 	}
 }
 

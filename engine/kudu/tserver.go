@@ -12,6 +12,7 @@ import (
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // TabletServer hosts replicas of tablets, does what masters order and tells them what it has.
@@ -74,7 +75,7 @@ func (s *TabletServer) Start(cause trace.EventID) {
 		s.beats = []*beat{newBeat(s, 0, 0)}
 	}
 	for _, m := range s.masters {
-		s.record.SetCell(s.id, 0, trace.Memory, "master/"+s.record.Info(m).ID, "unknown")
+		s.record.SetCell(s.id, 0, trace.Memory, vocab.Master.Key(s.record.Info(m).ID), unknown)
 	}
 	for _, d := range s.disks {
 		s.host(d)

@@ -143,6 +143,7 @@ func (m *Master) Apply(e raftnode.Entry) {
 	}
 	m.rows.Apply(w)
 	m.shelve(trace.Disk, w)
+	m.annotateTablets(w)
 	if m.serves() {
 		m.image.Commit(w)
 		m.shelve(trace.Memory, w)

@@ -7,6 +7,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 func utoa(v uint64) string { return strconv.FormatUint(v, 10) }
@@ -120,6 +121,9 @@ func (n *Node) step(m *pb.Message) {
 	}
 	n.evidence.stepping = m
 	n.inside(func() { _ = n.raft.Step(m) }) // it only reports messages that raft ignores
+	if n.Record.Detailed() {
+		n.annotateMatch(m)
+	}
 	n.advance()
 	n.evidence.stepping = nil
 }
@@ -230,11 +234,11 @@ func (r Request) Describe() (kind trace.Kind, name string, term uint32, index ui
 			return trace.Heartbeat, "heartbeat", term, m.GetCommit()
 		}
 		last := m.Entries[len(m.Entries)-1]
-		return trace.Request, "append " + utoa(last.GetTerm()) + "." + utoa(last.GetIndex()), term, last.GetIndex()
+		return trace.Request, vocab.Append.With(entryID(last.GetIndex(), last.GetTerm())), term, last.GetIndex()
 	case pb.MsgPreVote:
-		return trace.Request, "pre-vote", term, index
+		return trace.Request, vocab.PreVote.String(), term, index
 	case pb.MsgVote:
-		return trace.Request, "vote", term, index
+		return trace.Request, vocab.Vote.String(), term, index
 	case pb.MsgTimeoutNow:
 		return trace.Request, "lead now", term, index
 	}
@@ -262,9 +266,9 @@ func (a Answer) Describe(r Request) (kind trace.Kind, name string, term uint32) 
 	case m.GetReject():
 		return trace.Refusal, "vote denied", term
 	case m.GetType() == pb.MsgVoteResp:
-		return trace.Answer, "vote", term
+		return trace.Answer, vocab.Vote.String(), term
 	case m.GetType() == pb.MsgPreVoteResp:
-		return trace.Answer, "pre-vote", term
+		return trace.Answer, vocab.PreVote.String(), term
 	}
 	return trace.Answer, "ok", term
 }

@@ -103,6 +103,9 @@ func (n *Node) reconfigure(e *pb.Entry) {
 	if n.pending.index <= e.GetIndex() {
 		n.pending = pendingChange{}
 	}
+	if n.Record.Detailed() {
+		n.Record.Annotate(n.ID, n.Group, n.disk.members.named(n.Record))
+	}
 	n.recordConfig()
 	n.regroup()
 	n.observe()

@@ -2,12 +2,12 @@ package raftnode
 
 import (
 	"slices"
-	"strconv"
 
 	pb "go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Member is an identity in a group: a node, and which of the disks that it has had. A process that comes back on an empty
@@ -177,13 +177,7 @@ func findPending(d *Disk) (found pendingChange) {
 }
 
 // name returns how a member is shown: its node's name, with its number when it is not the node's first.
-func (n *Node) name(m Member) string {
-	name := n.Record.Info(m.Node()).ID
-	if g := m.Generation(); g > 0 {
-		name += "#" + strconv.Itoa(int(g)+1)
-	}
-	return name
-}
+func (n *Node) name(m Member) string { return m.named(n.Record).String() }
 
 // recordConfig records the committed configuration, from its first change on, and the pending one.
 func (n *Node) recordConfig() {
@@ -191,18 +185,11 @@ func (n *Node) recordConfig() {
 		return
 	}
 	if c := n.disk.members; c.Index > 0 {
-		text := utoa(c.Index) + ":"
-		for _, m := range c.Voters {
-			text += " " + n.name(m)
-		}
-		for _, l := range c.NonVoters {
-			text += " (" + n.name(l.Member) + ")"
-		}
-		n.cell(trace.Disk, "config", text)
+		n.cell(trace.Disk, vocab.KeyConfig, c.named(n.Record).String())
 	}
 	if p := n.pending; p.index > 0 {
-		n.cell(trace.Disk, "pending config", utoa(p.index)+": "+p.Kind.String()+" "+n.name(p.Member))
+		n.cell(trace.Disk, vocab.KeyPendingConfig, utoa(p.index)+": "+p.Kind.String()+" "+n.name(p.Member))
 	} else {
-		n.Record.RemoveCell(n.ID, n.Group, trace.Disk, "pending config")
+		n.Record.RemoveCell(n.ID, n.Group, trace.Disk, vocab.KeyPendingConfig)
 	}
 }

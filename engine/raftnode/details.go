@@ -9,6 +9,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Details returns a request's fields for the inspector. The host names the data of an entry.
@@ -59,4 +60,4 @@ func details(m *pb.Message, pairs ...string) trace.Message {
 	return d
 }
 
-func entryID(index, term uint64) string { return utoa(term) + "." + utoa(index) }
+func entryID(index, term uint64) string { return vocab.EntryID{Term: term, Index: index}.String() }

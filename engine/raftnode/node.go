@@ -89,6 +89,8 @@ type Options struct {
 	Random *sim.Stream // elections
 	Phases *sim.Stream // heartbeats
 	Record *trace.Builder
+	// NameEntry says what the data of a new entry does, for the stage. It may be nil.
+	NameEntry func(data []byte) string
 }
 
 // ReadMode says what a leader makes sure of before it reads locally.
@@ -211,6 +213,7 @@ func Start(disk *Disk, o Options, h Host, cause trace.EventID) *Node {
 	n.tail = n.last
 	n.pending = findPending(disk)
 	n.recordCopy()
+	disk.Annotate(n.Record, n.ID, n.Group)
 	n.recordDisk()
 	if disk.members.Index > 0 || n.pending.index > 0 {
 		n.recordConfig()

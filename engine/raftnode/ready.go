@@ -9,6 +9,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // advance runs raft's Ready loop: persist, record what changed, send, apply.
@@ -60,6 +61,7 @@ func (n *Node) recordLog(rd raft.Ready) {
 		}
 		for _, e := range rd.Entries {
 			n.tell(trace.Append, e)
+			n.annotateEntry(e)
 			n.last = e.GetIndex()
 		}
 		n.appended(rd.Entries)
@@ -228,13 +230,13 @@ func (n *Node) recordDisk() {
 		return
 	}
 	index, term := n.disk.lastEntry()
-	n.cell(trace.Disk, "term", strconv.FormatUint(n.term, 10))
+	n.cell(trace.Disk, vocab.KeyTerm, strconv.FormatUint(n.term, 10))
 	vote := "–"
 	if n.vote != 0 {
 		vote = n.Record.Info(nodeOf(n.vote)).ID
 	}
-	n.cell(trace.Disk, "voted for", vote)
-	n.cell(trace.Disk, "log", strconv.FormatUint(term, 10)+"."+strconv.FormatUint(index, 10))
+	n.cell(trace.Disk, vocab.KeyVote, vote)
+	n.cell(trace.Disk, vocab.KeyLastEntry, entryID(index, term))
 }
 
 // recordBelief records what the node holds to be true, in memory.
@@ -246,12 +248,12 @@ func (n *Node) recordBelief() {
 	if !n.disk.members.Has(n.me) {
 		role = "not a member"
 	}
-	n.cell(trace.Memory, "role", role)
+	n.cell(trace.Memory, vocab.KeyRole, role)
 	lead := "–"
 	if n.leader != 0 {
 		lead = n.Record.Info(n.Leader()).ID
 	}
-	n.cell(trace.Memory, "leader", lead)
+	n.cell(trace.Memory, vocab.KeyLeader, lead)
 }
 
 // hearsay is the cell that tells of which leader, of which term, a node heard last.
@@ -267,7 +269,7 @@ func (n *Node) recordHeard(from trace.NodeID) {
 	}
 	h := &n.hearsay
 	if h.from != from || h.term != n.term {
-		*h = hearsay{from, n.term, n.Record.Intern("heard " + n.Record.Info(from).ID), n.Record.Intern("t" + utoa(n.term))}
+		*h = hearsay{from, n.term, n.Record.Intern(vocab.Heard.Key(n.Record.Info(from).ID)), n.Record.Intern("t" + utoa(n.term))}
 	}
 	n.Record.Refresh(n.ID, n.Group, trace.Memory, h.key, h.text)
 }

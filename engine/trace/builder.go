@@ -28,7 +28,7 @@ type Builder struct {
 // NewBuilder returns a builder for an empty trace.
 func NewBuilder(h Header) *Builder {
 	return &Builder{
-		trace:    &Trace{Header: h, strings: []string{""}},
+		trace:    &Trace{Header: h, strings: []string{""}, builder: new(int)},
 		interned: map[string]StringID{"": 0},
 		groups:   map[string]GroupID{},
 	}

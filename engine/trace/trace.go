@@ -20,6 +20,9 @@ type Trace struct {
 	orders  []EventID // the Commands
 	until   Time      // the end of a snapshot
 	details details
+
+	annotations []Annotation
+	builder     *int // tells the traces of one builder from those of another
 }
 
 // Nodes returns the nodes in the order of their ids; NodeID n stands at n-1.

@@ -1,0 +1,97 @@
+package kudu
+
+import (
+	"encoding/json"
+	"slices"
+	"strconv"
+
+	"tabletop/engine/catalog"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+func (m *Master) annotateIdentity() {
+	if m.record.Detailed() {
+		m.record.Annotate(m.id, m.group, vocab.Identity{Member: vocab.Member{Node: m.name, Generation: int(m.generation)}, UUID: m.uuid()})
+	}
+}
+
+// annotateTablets names the tablets that an applied write creates or renames. Only a leader does: a follower that catches up would
+// bring back old names.
+func (m *Master) annotateTablets(w catalog.Write) {
+	if !m.record.Detailed() || m.raft.Role() != trace.Leader {
+		return
+	}
+	for _, t := range m.rows.Tablets {
+		if slices.ContainsFunc(w.Tables, func(table catalog.Table) bool { return table.ID == t.Table }) ||
+			slices.ContainsFunc(w.Tablets, func(written catalog.Tablet) bool { return written.ID == t.ID }) {
+			if table, number := m.placeOf(t); table != "" {
+				m.record.Annotate(m.id, m.group, vocab.TabletName{Tablet: m.names.of(t.ID), Table: table, Number: number})
+			}
+		}
+	}
+}
+
+// placeOf returns the name of a tablet's table, "" before its row is written, and the tablet's number in it.
+func (m *Master) placeOf(t catalog.Tablet) (table string, number int) {
+	if i := slices.IndexFunc(m.rows.Tables, func(table catalog.Table) bool { return table.ID == t.Table }); i >= 0 {
+		table = m.rows.Tables[i].Name
+	}
+	for _, other := range m.rows.Tablets {
+		if other.ID == t.ID {
+			break
+		}
+		if other.Table == t.Table {
+			number++
+		}
+	}
+	return table, number + 1
+}
+
+// nameWrite says what a write to the sys catalog does to the rows that it has not been applied to yet.
+func (m *Master) nameWrite(data []byte) string {
+	w, err := m.decoder.Decode(data)
+	switch {
+	case err != nil:
+		return ""
+	case len(w.Tables) > 0:
+		return m.tableChange(w.Tables[0])
+	case len(w.Tablets) > 0:
+		subject := trace.Counted(len(w.Tablets), "tablet")
+		if table, number := m.placeOf(w.Tablets[0]); table != "" && len(w.Tablets) == 1 {
+			subject = table + " #" + strconv.Itoa(number)
+		}
+		return [...]string{catalog.TabletPreparing: "add ", catalog.TabletCreating: "place ", catalog.TabletRunning: "update ",
+			catalog.TabletReplaced: "replace ", catalog.TabletDeleted: "delete "}[w.Tablets[0].State] + subject
+	case len(w.Servers) > 0:
+		return "register " + w.Servers[0]
+	}
+	return "cluster id"
+}
+
+func (m *Master) tableChange(t catalog.Table) string {
+	i := slices.IndexFunc(m.rows.Tables, func(have catalog.Table) bool { return have.ID == t.ID })
+	switch {
+	case i < 0:
+		return "create " + t.Name
+	case t.State == catalog.TableRemoved:
+		return "delete " + t.Name
+	case t.Name != m.rows.Tables[i].Name:
+		return "rename to " + t.Name
+	case t.Version > m.rows.Tables[i].Version:
+		return "alter " + t.Name
+	}
+	return t.Name + " altered"
+}
+
+// nameTabletEntry says what an entry of a tablet's log does.
+func nameTabletEntry(data []byte) string {
+	var e entry
+	switch {
+	case json.Unmarshal(data, &e) != nil:
+		return ""
+	case e.Alter != nil:
+		return "alter to " + vocab.Version(e.Alter.Version).String()
+	}
+	return "write " + trace.Counted(len(e.Rows), "row")
+}

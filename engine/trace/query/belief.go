@@ -1,0 +1,216 @@
+package query
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Topic is what a belief is about.
+type Topic uint8
+
+// The topics. A master that has not loaded the catalog has its tables on disk alone.
+const (
+	TheLeader Topic = iota
+	TheVoters
+	LiveServers
+	TablesInMemory
+	TablesOnDisk
+	LivePeers
+)
+
+// Belief is what a node holds to be true of a topic, beside what is.
+type Belief struct {
+	Topic Topic
+	Held  []string // names of nodes or tables
+	// Wrong is what it holds that is not so, and Missing what is so that it does not hold. From logs only what they prove is listed.
+	Wrong, Missing   []string
+	Term, ActualTerm uint64 // of TheLeader
+}
+
+// Beliefs returns the cluster as a node sees it at an instant. The group is that of the masters or members. A crashed node believes
+// nothing.
+func (s State) Beliefs(n trace.NodeID, g trace.GroupID, now trace.Time) (all []Belief) {
+	if p, _ := s.Process(n); p == trace.Crashed {
+		return nil
+	}
+	if leader, known := s.BelievedLeader(n, g); known {
+		b := Belief{Topic: TheLeader}
+		actual, term := s.Leader(g)
+		_, b.Term, _ = s.Role(n, g)
+		b.ActualTerm = term
+		b.judge(s.names(leader), s.names(actual), actual != 0 || !s.Logged())
+		all = append(all, b)
+	}
+	if c, _ := s.Config(n, g); len(c.Voters) > 0 {
+		b := Belief{Topic: TheVoters}
+		b.judge(s.MemberNames(c.Voters), s.MemberNames(s.LatestConfig(g).Voters), true)
+		all = append(all, b)
+	}
+	if b, ok := s.liveness(n, now); ok {
+		all = append(all, b)
+	}
+	if s.Trace().Node(n).Kind == trace.Master {
+		all = append(all, s.tableBeliefs(n, g)...)
+	}
+	return all
+}
+
+func (b *Belief) judge(held, actual []string, actualKnown bool) {
+	b.Held = held
+	if actualKnown {
+		b.Wrong, b.Missing = without(held, actual), without(actual, held)
+	}
+}
+
+func without(all, some []string) []string {
+	return slices.DeleteFunc(slices.Clone(all), func(name string) bool { return slices.Contains(some, name) })
+}
+
+func (s State) names(n trace.NodeID) []string {
+	if n == 0 {
+		return nil
+	}
+	return []string{s.Trace().Node(n).Name}
+}
+
+// MemberNames returns members by their nodes' names.
+func (s State) MemberNames(members []vocab.Member) (names []string) {
+	for _, m := range members {
+		if id := s.named(m.Node); id != 0 {
+			m.Node = s.Trace().Node(id).Name
+		}
+		names = append(names, m.String())
+	}
+	return names
+}
+
+// BelievedLeader returns whom a node takes for the leader of a group, 0 for nobody, and whether the trace tells. Clients and tablet
+// servers have that from the masters' answers.
+func (s State) BelievedLeader(n trace.NodeID, g trace.GroupID) (leader trace.NodeID, known bool) {
+	if in := s.Node(n).In(g); in != nil {
+		if role, _, ok := s.Role(n, g); ok && role == trace.Leader {
+			return n, true
+		}
+		return trace.NodeID(in.Leader.V), in.Leader.Known()
+	}
+	if s.Trace().Node(n).Kind == trace.Client {
+		c, ok := Find(s.Trace(), s.Node(n), trace.Memory, vocab.KeyLeader)
+		return s.named(c.Text), ok || !s.Logged()
+	}
+	newest := trace.NoEvent
+	for c := range s.cells(n, trace.Memory, vocab.Master) {
+		if known = true; vocab.MasterState(c.Text) == vocab.MasterLeads && c.Source > newest {
+			leader, newest = s.named(c.Name), c.Source
+		}
+	}
+	return leader, known
+}
+
+// Opinion is what one node holds of another.
+type Opinion uint8
+
+// The opinions. NoOpinion is all that logs allow where no line tells.
+const (
+	NoOpinion Opinion = iota
+	Unaware
+	PresumedAlive
+	PresumedDown
+)
+
+// Opinion returns what a node holds of another at an instant, and the event that told it.
+func (s State) Opinion(n, of trace.NodeID, g trace.GroupID, now trace.Time) (Opinion, trace.EventID) {
+	t, other := s.Trace(), s.Trace().Node(of)
+	find := func(f vocab.Family) (Cell, bool) { return Find(t, s.Node(n), trace.Memory, f.Key(other.Name)) }
+	if c, ok := find(vocab.Sees); ok {
+		return map[vocab.PeerState]Opinion{vocab.PeerUp: PresumedAlive, vocab.PeerDown: PresumedDown, vocab.PeerRemoved: Unaware}[vocab.PeerState(c.Text)], c.Source
+	}
+	if c, ok := find(vocab.Master); ok && c.Text != vocab.Unknown {
+		if vocab.MasterState(c.Text) == vocab.MasterSilent {
+			return PresumedDown, c.Source
+		}
+		return PresumedAlive, c.Source
+	}
+	if t.Node(n).Kind == trace.Master && other.Kind == trace.TabletServer {
+		switch c, ok := find(vocab.Server); {
+		case !ok && s.Logged():
+			return NoOpinion, trace.NoEvent
+		case !ok:
+			return Unaware, trace.NoEvent
+		case !s.Logged() && (t.Events[c.Source].Kind != trace.Receive || now-t.TimeOf(c.Source) >= vocab.Unresponsive):
+			return PresumedDown, c.Source
+		default:
+			return PresumedAlive, c.Source
+		}
+	}
+	if c, _ := s.Config(n, g); len(c.Voters) > 0 && other.Kind == t.Node(n).Kind &&
+		!slices.ContainsFunc(c.Members(), func(m vocab.Member) bool { return m.Node == other.ID }) {
+		return Unaware, trace.NoEvent
+	}
+	heard, _ := find(vocab.Heard)
+	return NoOpinion, heard.Source
+}
+
+// liveness returns which tablet servers a master, or which peers a Cassandra node, holds to be alive.
+func (s State) liveness(n trace.NodeID, now trace.Time) (b Belief, any bool) {
+	var others []trace.NodeID
+	switch s.Trace().Node(n).Kind {
+	case trace.Master:
+		b.Topic, others = LiveServers, s.NodesOf(trace.TabletServer)
+	case trace.Member:
+		b.Topic, others = LivePeers, s.NodesOf(trace.Member)
+	}
+	for _, other := range others {
+		opinion, _ := s.Opinion(n, other, 0, now)
+		if other == n || opinion == NoOpinion {
+			continue
+		}
+		any = true
+		process, started := s.Process(other)
+		name, runs := s.Trace().Node(other).Name, started && process == trace.Running
+		switch {
+		case opinion == PresumedAlive:
+			if b.Held = append(b.Held, name); started && !runs {
+				b.Wrong = append(b.Wrong, name)
+			}
+		case runs:
+			b.Missing = append(b.Missing, name)
+		}
+	}
+	return b, any
+}
+
+// Tables returns the names of the tables on a master's shelf that clients can see.
+func (s State) Tables(n trace.NodeID, shelf trace.Shelf) (names []string) {
+	for c := range s.cells(n, shelf, vocab.Table) {
+		if !vocab.ParseTableRow(c.Text).State.Gone() {
+			names = append(names, c.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// tableBeliefs judges a master's tables by the master that has applied the most.
+func (s State) tableBeliefs(n trace.NodeID, g trace.GroupID) []Belief {
+	b, shelf := Belief{Topic: TablesInMemory}, trace.Memory
+	if s.Logged() {
+		if b.Held = s.Tables(n, shelf); b.Held == nil {
+			return nil
+		}
+		return []Belief{b}
+	}
+	_, loaded := Find(s.Trace(), s.Node(n), trace.Memory, vocab.KeyReady)
+	if role, _, _ := s.Role(n, g); !loaded || role != trace.Leader {
+		b.Topic, shelf = TablesOnDisk, trace.Disk
+	}
+	latest := n
+	for _, other := range s.Hosts(g) {
+		if s.Log(other, g).Applied > s.Log(latest, g).Applied {
+			latest = other
+		}
+	}
+	b.judge(s.Tables(n, shelf), s.Tables(latest, trace.Disk), true)
+	return []Belief{b}
+}

@@ -1,0 +1,71 @@
+package query
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// Diagram is one of this package's answers, as the stage draws it beside the nodes.
+type Diagram string
+
+// The diagrams. The zero value draws the nodes alone.
+const (
+	NoDiagram      Diagram = ""
+	MapDiagram     Diagram = "map"
+	LogDiagram     Diagram = "log"
+	MembersDiagram Diagram = "members"
+	BeliefsDiagram Diagram = "beliefs"
+)
+
+// Focus is what a viewer is to look at.
+type Focus struct {
+	Diagram Diagram
+	Nodes   []trace.NodeID // the first is the subject; a map compares it with the second
+	Tablet  string         // whose log or members are meant, by its name or id; empty for the main group
+}
+
+// Show is a Focus as scenes and links write it: "map M1 M2", "log A", "members of orders #1", "nodes A B".
+type Show struct {
+	Diagram Diagram
+	Nodes   []string
+	Tablet  string
+}
+
+// ParseShow reads a Show.
+func ParseShow(text string) (Show, error) {
+	words := append(strings.Fields(text), "")
+	s, names := Show{Diagram: Diagram(words[0])}, words[min(1, len(words)-1):len(words)-1]
+	switch s.Diagram {
+	case "nodes":
+		s.Diagram = NoDiagram
+	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram:
+	default:
+		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs or nodes", words[0])
+	}
+	if i := slices.Index(names, "of"); i >= 0 {
+		if names, s.Tablet = names[:i], strings.Join(names[i+1:], " "); s.Tablet == "" || s.Diagram != LogDiagram && s.Diagram != MembersDiagram {
+			return s, fmt.Errorf("%q: want a tablet after log or members, as in: log of orders #1", text)
+		}
+	}
+	if s.Diagram == MapDiagram && len(names) > 2 {
+		return s, fmt.Errorf("a map of %d masters: want one, or two to compare", len(names))
+	}
+	if len(names) > 0 {
+		s.Nodes = names
+	}
+	return s, nil
+}
+
+func (s Show) String() string {
+	words := append([]string{string(s.Diagram)}, s.Nodes...)
+	if s.Diagram == NoDiagram {
+		words[0] = "nodes"
+	}
+	if s.Tablet != "" {
+		words = append(words, "of", s.Tablet)
+	}
+	return strings.Join(words, " ")
+}

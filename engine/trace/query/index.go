@@ -1,0 +1,185 @@
+// Package query answers typed questions about a trace at a cursor: a member's log, a group's membership, what a master knows of
+// tablets, what a node believes, and which links are faulty.
+//
+// It reads events, cells and annotations. Where a trace lacks them, as one from logs does, the answer says that it is not known;
+// nothing is guessed.
+//
+//	var index query.Index
+//	log := index.At(cursor).Log(node, group)
+package query
+
+import (
+	"slices"
+	"sort"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// history is a value over time.
+type history[T any] []version[T]
+
+type version[T any] struct {
+	since trace.EventID
+	value T
+}
+
+func (h *history[T]) set(e trace.EventID, value T) {
+	if n := len(*h); n > 0 && (*h)[n-1].since == e {
+		*h = (*h)[:n-1]
+	}
+	*h = append(*h, version[T]{e, value})
+}
+
+// upTo returns the versions that an event has seen.
+func (h history[T]) upTo(e trace.EventID) history[T] {
+	return h[:sort.Search(len(h), func(i int) bool { return h[i].since > e })]
+}
+
+// last returns the latest value, and the event that set it or NoEvent.
+func (h history[T]) last() (value T, since trace.EventID) {
+	if len(h) == 0 {
+		return value, trace.NoEvent
+	}
+	return h[len(h)-1].value, h[len(h)-1].since
+}
+
+func (h history[T]) at(e trace.EventID) (T, trace.EventID) { return h.upTo(e).last() }
+
+// member is the history of one node in one raft group.
+type member struct {
+	log        history[Log]
+	configs    history[vocab.Config]
+	identities history[vocab.Identity]
+	campaigns  history[campaign]
+	matches    map[trace.NodeID]history[vocab.Match]
+	reports    map[string]history[[]report] // by tablet
+}
+
+type memberKey struct {
+	node  trace.NodeID
+	group trace.GroupID
+}
+
+type entryKey struct {
+	group trace.GroupID
+	vocab.EntryID
+}
+
+// Index holds what a cursor cannot tell, so that a question costs no search through the trace. The zero value is ready. It follows
+// a live run as that grows, and starts over on another trace.
+type Index struct {
+	trace               *trace.Trace
+	events, annotations int // read so far
+	members             map[memberKey]*member
+	entries             map[entryKey]string
+	tablets             map[string]history[vocab.TabletName]
+	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
+}
+
+// State is a trace at a cursor. It is valid until the cursor moves.
+type State struct {
+	*trace.Cursor
+	index *Index
+}
+
+// At returns the state at a cursor.
+func (x *Index) At(c *trace.Cursor) State {
+	t := c.Trace()
+	if !t.Extends(x.trace) {
+		*x = Index{members: map[memberKey]*member{}, entries: map[entryKey]string{}, tablets: map[string]history[vocab.TabletName]{},
+			elections: map[trace.GroupID]history[trace.EventID]{}}
+	}
+	x.trace = t
+	for annotations := t.Annotations(); ; x.events++ {
+		for ; x.annotations < len(annotations) && int(annotations[x.annotations].Event) < x.events; x.annotations++ {
+			x.readAnnotation(annotations[x.annotations])
+		}
+		if x.events == len(t.Events) {
+			return State{c, x}
+		}
+		x.readEvent(trace.EventID(x.events))
+	}
+}
+
+// member returns a history to write to.
+func (x *Index) member(n trace.NodeID, g trace.GroupID) *member {
+	m := x.members[memberKey{n, g}]
+	if m == nil {
+		m = &member{matches: map[trace.NodeID]history[vocab.Match]{}, reports: map[string]history[[]report]{}}
+		x.members[memberKey{n, g}] = m
+	}
+	return m
+}
+
+// member returns a history to read, an empty one for a node that was never in the group.
+func (s State) member(n trace.NodeID, g trace.GroupID) member {
+	if m := s.index.members[memberKey{n, g}]; m != nil {
+		return *m
+	}
+	return member{}
+}
+
+func (x *Index) readEvent(id trace.EventID) {
+	e := &x.trace.Events[id]
+	if e.Node == 0 {
+		return
+	}
+	switch e.Kind {
+	case trace.Append, trace.Truncate, trace.Commit, trace.Apply:
+		x.member(e.Node, e.Group).changeLog(id, e)
+	case trace.Wipe:
+		x.wipe(id, e)
+	case trace.PreCampaign, trace.Campaign, trace.Elected, trace.Receive:
+		x.readElection(id, e)
+	case trace.Note:
+		if index, ok := vocab.ParseCompactionNote(x.trace.Text(e.Text)); ok {
+			x.member(e.Node, e.Group).compact(id, index)
+		}
+	}
+	if x.trace.Node(e.Node).Kind == trace.Master {
+		x.readReports(id, e)
+	}
+}
+
+func (x *Index) wipe(id trace.EventID, e *trace.Event) {
+	for g := range trace.GroupID(len(x.trace.Groups())) {
+		if m := x.members[memberKey{e.Node, g + 1}]; m != nil && (e.Group == 0 || e.Group == g+1) {
+			m.log.set(id, Log{Known: true})
+			m.configs.set(id, vocab.Config{})
+			if e.Group == 0 {
+				m.identities.set(id, vocab.Identity{})
+			}
+		}
+	}
+}
+
+func (x *Index) readAnnotation(a trace.Annotation) {
+	m := x.member(a.Node, a.Group)
+	switch v := a.Value.(type) {
+	case vocab.DiskLog:
+		m.replaceLog(a.Event, v)
+	case vocab.Config:
+		if had, _ := m.configs.last(); had.Index != v.Index || !slices.Equal(had.Members(), v.Members()) {
+			m.configs.set(a.Event, v)
+		}
+	case vocab.EntryName:
+		x.entries[entryKey{a.Group, v.EntryID}] = v.Name
+	case vocab.Identity:
+		setIfChanged(&m.identities, a.Event, v)
+	case vocab.Match:
+		h := m.matches[v.Follower]
+		setIfChanged(&h, a.Event, v)
+		m.matches[v.Follower] = h
+	case vocab.TabletName:
+		h := x.tablets[v.Tablet]
+		setIfChanged(&h, a.Event, v)
+		x.tablets[v.Tablet] = h
+	}
+}
+
+func setIfChanged[T comparable](h *history[T], e trace.EventID, value T) {
+	if had, _ := h.last(); had != value {
+		h.set(e, value)
+	}
+}

@@ -1,0 +1,136 @@
+package query
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Log is one member's raft log. It is on disk, so a crash changes nothing of it.
+type Log struct {
+	Known           bool   // the trace tells of it at all
+	Compacted       uint64 // the entries up to this index are dropped
+	Last            uint64
+	Commit, Applied uint64
+	Truncated       Truncation // the last one
+
+	tail  *link
+	group trace.GroupID
+	names map[entryKey]string
+}
+
+// Truncation is the removal of entries that conflicted with a leader's. To is 0 for none.
+type Truncation struct {
+	From, To, Term uint64 // Term is that of the first entry
+	Event          trace.EventID
+}
+
+// Entry is an entry of a log.
+type Entry struct {
+	vocab.EntryID
+	Name               string // empty if the trace does not say
+	Committed, Applied bool   // as far as this member knows
+	Source             trace.EventID
+}
+
+// link is an entry in a list that the versions of a log share.
+type link struct {
+	vocab.EntryID
+	source   trace.EventID
+	previous *link
+}
+
+// upTo returns the last link that is not behind an index.
+func (l *link) upTo(index uint64) *link {
+	for l != nil && l.Index > index {
+		l = l.previous
+	}
+	return l
+}
+
+// Entries returns the entries from an index on. A trace from a file lacks those that came with a copy of another's disk.
+func (l Log) Entries(from uint64) (all []Entry) {
+	for e := l.tail; e != nil && e.Index >= from && e.Index > l.Compacted; e = e.previous {
+		all = append(all, Entry{e.EntryID, l.names[entryKey{l.group, e.EntryID}], e.Index <= l.Commit, e.Index <= l.Applied, e.source})
+	}
+	slices.Reverse(all)
+	return all
+}
+
+// Log returns a member's log.
+func (s State) Log(n trace.NodeID, g trace.GroupID) Log { return s.LogAt(s.Event(), n, g) }
+
+// LogAt returns a member's log as of another event.
+func (s State) LogAt(e trace.EventID, n trace.NodeID, g trace.GroupID) Log {
+	l, _ := s.member(n, g).log.at(e)
+	l.Known = l.Known || !s.Logged()
+	l.group, l.names = g, s.index.entries
+	return l
+}
+
+func (m *member) changeLog(id trace.EventID, e *trace.Event) {
+	l, _ := m.log.last()
+	l.Known = true
+	switch before := max(e.Index, 1) - 1; e.Kind {
+	case trace.Append:
+		l.tail, l.Last = &link{vocab.EntryID{Term: uint64(e.Term), Index: e.Index}, id, l.tail.upTo(before)}, e.Index
+	case trace.Truncate:
+		if first := l.tail.upTo(e.Index); first != nil && first.Index == e.Index {
+			l.Truncated = Truncation{e.Index, l.Last, first.Term, id}
+		}
+		l.tail, l.Last = l.tail.upTo(before), min(l.Last, before)
+	case trace.Commit:
+		l.Commit, l.Last = e.Index, max(l.Last, e.Index)
+	case trace.Apply:
+		l.Applied = e.Index
+	}
+	m.log.set(id, l)
+}
+
+func (m *member) compact(id trace.EventID, index uint64) {
+	l, _ := m.log.last()
+	l.Compacted = min(index, l.Last)
+	m.log.set(id, l)
+}
+
+// replaceLog keeps the links of entries that are the same, so that a restart makes none look new.
+func (m *member) replaceLog(id trace.EventID, disk vocab.DiskLog) {
+	had, _ := m.log.last()
+	l := Log{Known: true, Compacted: disk.Compacted, Last: disk.Compacted + uint64(len(disk.Terms)), Commit: disk.Commit, Applied: disk.Applied}
+	entries := had.Entries(disk.Compacted + 1)
+	for i, term := range disk.Terms {
+		e := &link{vocab.EntryID{Term: uint64(term), Index: disk.Compacted + 1 + uint64(i)}, id, l.tail}
+		if i < len(entries) && entries[i].EntryID == e.EntryID {
+			e.source = entries[i].Source
+		}
+		l.tail = e
+	}
+	m.log.set(id, l)
+}
+
+// Match returns how far a leader knows a member's log to agree with its own, and whether the trace tells.
+func (s State) Match(leader, follower trace.NodeID, g trace.GroupID) (index uint64, known bool) {
+	role, term, ok := s.Role(leader, g)
+	switch {
+	case !ok || role != trace.Leader || len(s.Trace().Annotations()) == 0:
+		return 0, false
+	case follower == leader:
+		return s.Log(leader, g).Last, true
+	}
+	// Raft forgets a member's progress when it is removed, so what was acknowledged before it was last added does not count.
+	m, id, added := s.member(leader, g), s.Trace().Node(follower).ID, trace.NoEvent
+	var listed vocab.Member
+	for _, v := range slices.Backward(m.configs.upTo(s.Event())) {
+		members := v.value.Members()
+		i := slices.IndexFunc(members, func(m vocab.Member) bool { return m.Node == id })
+		if i < 0 || known && members[i] != listed {
+			break
+		}
+		listed, added, known = members[i], v.since, true
+	}
+	if match, since := m.matches[follower].at(s.Event()); known && match.Term == term && since > added {
+		index = match.Index
+	}
+	return index, known
+}

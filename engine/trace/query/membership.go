@@ -1,0 +1,205 @@
+package query
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Config returns the committed configuration on a member's disk and the event that set it, NoEvent if it has none or the trace does
+// not tell.
+func (s State) Config(n trace.NodeID, g trace.GroupID) (vocab.Config, trace.EventID) {
+	if c, since := s.member(n, g).configs.at(s.Event()); len(c.Voters) > 0 {
+		return c, since
+	}
+	if cell, ok := s.diskCell(n, g, vocab.KeyConfig); ok {
+		if c, ok := vocab.ParseConfig(cell.Text); ok {
+			return c, cell.Source
+		}
+	}
+	var c vocab.Config
+	voters, _ := s.diskCell(n, g, vocab.KeyVoters)
+	for _, name := range vocab.ParseVoterList(voters.Text) {
+		if id := s.named(name); id != 0 {
+			name = s.Trace().Node(id).ID
+		}
+		c.Voters = append(c.Voters, vocab.Member{Node: name})
+	}
+	if index, ok := s.diskCell(n, g, vocab.KeyConfigIndex); ok {
+		c.Index, _ = strconv.ParseUint(index.Text, 10, 64)
+	}
+	return c, voters.Source
+}
+
+// LatestConfig returns the configuration with the highest index that any member has.
+func (s State) LatestConfig(g trace.GroupID) (latest vocab.Config) {
+	newest := trace.NoEvent
+	for _, n := range s.Hosts(g) {
+		if c, since := s.Config(n, g); len(c.Voters) > 0 && cmp.Or(cmp.Compare(c.Index, latest.Index), cmp.Compare(since, newest)) > 0 {
+			latest, newest = c, since
+		}
+	}
+	return latest
+}
+
+// Hosts returns the nodes that have a replica of a group. Every master that has ever started counts for the masters' group.
+func (s State) Hosts(g trace.GroupID) (all []trace.NodeID) {
+	catalog := s.Trace().Group(g) == trace.SysCatalog
+	for i, node := range s.Trace().Nodes() {
+		n := trace.NodeID(i + 1)
+		_, started := s.Process(n)
+		hosts := s.Node(n).In(g) != nil || catalog && started
+		switch node.Kind {
+		case trace.Master:
+			hosts = hosts && catalog
+		case trace.Client:
+			hosts = false
+		case trace.TabletServer:
+			_, _, hosts = s.Role(n, g)
+			for c := range s.cells(n, trace.Disk, vocab.Replica) {
+				if c.Group == g {
+					data, _ := vocab.ParseReplicaData(c.Text)
+					hosts = !data.Tombstone
+				}
+			}
+		}
+		if hosts {
+			all = append(all, n)
+		}
+	}
+	return all
+}
+
+// Leader returns the node that won the highest term, while it still believes that it leads; else 0.
+func (s State) Leader(g trace.GroupID) (leader trace.NodeID, term uint64) {
+	if election, since := s.index.elections[g].at(s.Event()); since != trace.NoEvent {
+		term = uint64(s.Trace().Events[election].Term)
+	}
+	for i := range s.Trace().Nodes() {
+		if role, own, ok := s.Role(trace.NodeID(i+1), g); ok && role == trace.Leader && own >= term {
+			leader, term = trace.NodeID(i+1), own
+		}
+	}
+	return leader, term
+}
+
+// Standing is what one master holds of a member.
+type Standing uint8
+
+// The standings. At its first start a master has no configuration: it has an address, and asks for the uuid.
+const (
+	Unlisted Standing = iota
+	UUIDMissing
+	UUIDKnown
+	Voter
+	NonVoter
+	Removed
+)
+
+// Membership is every node's view of a raft group's members.
+type Membership struct {
+	Members []vocab.Identity // past and present; the uuid is empty where the trace does not tell
+	Views   []View
+}
+
+// View is one node's configuration.
+type View struct {
+	Node      trace.NodeID
+	Self      vocab.Member
+	Config    vocab.Config    // without voters if it has none
+	Standings []Standing      // by member
+	Sources   []trace.EventID // of each standing
+}
+
+// Membership returns who holds whom to be a member.
+func (s State) Membership(g trace.GroupID) (m Membership) {
+	type held struct {
+		standing Standing
+		source   trace.EventID
+	}
+	var views []map[vocab.Member]held
+	uuids := map[vocab.Member]string{}
+	for _, n := range s.Hosts(g) {
+		view := map[vocab.Member]held{}
+		hold := func(member vocab.Member, standing Standing, source trace.EventID) {
+			if _, ok := uuids[member]; !ok {
+				uuids[member], m.Members = "", append(m.Members, vocab.Identity{Member: member})
+			}
+			if view[member].standing != standing {
+				view[member] = held{standing, source}
+			}
+		}
+		self := s.eachStanding(n, g, hold)
+		for _, v := range s.member(n, g).identities.upTo(s.Event()) {
+			if _, listed := uuids[v.value.Member]; listed {
+				uuids[v.value.Member] = v.value.UUID
+			}
+		}
+		config, _ := s.Config(n, g)
+		m.Views, views = append(m.Views, View{Node: n, Self: self, Config: config}), append(views, view)
+	}
+	slices.SortStableFunc(m.Members, func(a, b vocab.Identity) int {
+		return cmp.Or(cmp.Compare(s.named(a.Node), s.named(b.Node)), cmp.Compare(a.Generation, b.Generation))
+	})
+	for i, member := range m.Members {
+		m.Members[i].UUID = uuids[member.Member]
+		for k := range m.Views {
+			h, v := views[k][member.Member], &m.Views[k]
+			v.Standings, v.Sources = append(v.Standings, h.standing), append(v.Sources, h.source)
+		}
+	}
+	return m
+}
+
+// eachStanding tells what a node has held of members since its disk was made, in order, and returns who it is itself.
+func (s State) eachStanding(n trace.NodeID, g trace.GroupID, hold func(vocab.Member, Standing, trace.EventID)) vocab.Member {
+	m := s.member(n, g)
+	self, made := m.identities.at(s.Event())
+	configs := m.configs.upTo(s.Event())
+	for i, v := range slices.Backward(configs) {
+		if len(v.value.Voters) == 0 { // wiped
+			configs = configs[i+1:]
+			break
+		}
+	}
+	if c, since := s.Config(n, g); len(configs) == 0 && len(c.Voters) > 0 {
+		configs = history[vocab.Config]{{since, c}}
+	}
+	var before []vocab.Member
+	for _, v := range configs {
+		now := v.value.Members()
+		for _, member := range before {
+			if !slices.Contains(now, member) {
+				hold(member, Removed, v.since)
+			}
+		}
+		for _, member := range v.value.Voters {
+			hold(member, Voter, v.since)
+		}
+		for _, member := range v.value.NonVoters {
+			hold(member, NonVoter, v.since)
+		}
+		before = now
+	}
+	if self.Node != "" && !slices.ContainsFunc(configs, func(v version[vocab.Config]) bool { return slices.Contains(v.value.Members(), self.Member) }) {
+		hold(self.Member, UUIDKnown, made)
+	}
+	if len(configs) == 0 {
+		for c := range s.cells(n, trace.Disk, vocab.UUID) {
+			peer, standing := vocab.Member{Node: c.Name}, UUIDMissing
+			if c.Text != vocab.Unknown {
+				standing = UUIDKnown
+			}
+			for _, v := range s.member(s.named(c.Name), g).identities.upTo(s.Event()) {
+				if v.value.UUID == c.Text {
+					peer = v.value.Member
+				}
+			}
+			hold(peer, standing, c.Source)
+		}
+	}
+	return self.Member
+}

@@ -1,0 +1,109 @@
+package query
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// campaign is an election as its candidate has seen it so far.
+type campaign struct {
+	term    uint64
+	pre     bool
+	granted []trace.NodeID
+}
+
+func (x *Index) readElection(id trace.EventID, e *trace.Event) {
+	switch e.Kind {
+	case trace.PreCampaign, trace.Campaign:
+		x.member(e.Node, e.Group).campaigns.set(id, campaign{uint64(e.Term), e.Kind == trace.PreCampaign, []trace.NodeID{e.Node}})
+	case trace.Elected:
+		h := x.elections[e.Group]
+		if last, since := h.last(); since == trace.NoEvent || x.trace.Events[last].Term <= e.Term {
+			h.set(id, id)
+			x.elections[e.Group] = h
+		}
+	case trace.Receive:
+		if e.Cause < 0 || x.trace.Events[e.Cause].Kind != trace.Answer {
+			return
+		}
+		answer := &x.trace.Events[e.Cause]
+		kind := vocab.KindOf(x.trace, answer)
+		if kind != vocab.Vote && kind != vocab.PreVote {
+			return
+		}
+		m := x.member(e.Node, answer.Group)
+		if c, _ := m.campaigns.last(); c.term == uint64(answer.Term) && c.pre == (kind == vocab.PreVote) && !slices.Contains(c.granted, answer.Node) {
+			c.granted = append(slices.Clip(c.granted), answer.Node)
+			m.campaigns.set(id, c)
+		}
+	}
+}
+
+// TallyKind says what a tally counts.
+type TallyKind uint8
+
+// The kinds of tally.
+const (
+	PreVotes TallyKind = iota
+	Votes
+	Acknowledgements
+)
+
+// Tally is the voters that a candidate or a leader can count, itself included.
+type Tally struct {
+	Kind     TallyKind
+	Node     trace.NodeID
+	Term     uint64
+	Index    uint64 // of the entry that is acknowledged
+	Have     []trace.NodeID
+	Voters   int
+	Majority int
+}
+
+// Reached reports whether the tally is a majority.
+func (t Tally) Reached() bool { return len(t.Have) >= t.Majority }
+
+func (s State) tally(kind TallyKind, n trace.NodeID, g trace.GroupID, counts func(trace.NodeID) bool) Tally {
+	config, _ := s.Config(n, g)
+	t := Tally{Kind: kind, Node: n, Voters: len(config.Voters), Majority: config.Majority()}
+	for _, m := range config.Voters {
+		if id := s.named(m.Node); id != 0 && counts(id) {
+			t.Have = append(t.Have, id)
+		}
+	}
+	return t
+}
+
+// Votes returns the votes that a candidate has read, or that a leader has read for its term. Logs tell of only some, so a leader's
+// tally from logs is left out unless it is a majority.
+func (s State) Votes(n trace.NodeID, g trace.GroupID) (Tally, bool) {
+	role, term, known := s.Role(n, g)
+	c, since := s.member(n, g).campaigns.at(s.Event())
+	if !known || role < trace.PreCandidate || since == trace.NoEvent || c.pre != (role == trace.PreCandidate) || !c.pre && c.term != term {
+		return Tally{}, false
+	}
+	t := s.tally(Votes, n, g, func(voter trace.NodeID) bool { return slices.Contains(c.granted, voter) })
+	if t.Term = c.term; c.pre {
+		t.Kind = PreVotes
+	}
+	_, changed := s.Config(n, g)
+	return t, t.Voters > 0 && (role != trace.Leader || t.Reached() && (changed < since || s.Logged()))
+}
+
+// Acknowledgements returns which voters a leader knows to have its first uncommitted entry, or its last one if all are committed.
+func (s State) Acknowledgements(n trace.NodeID, g trace.GroupID) (Tally, bool) {
+	log := s.Log(n, g)
+	if _, known := s.Match(n, n, g); !known || log.Last == 0 {
+		return Tally{}, false
+	}
+	index := min(log.Commit+1, log.Last)
+	t := s.tally(Acknowledgements, n, g, func(voter trace.NodeID) bool {
+		match, _ := s.Match(n, voter, g)
+		return match >= index
+	})
+	_, t.Term, _ = s.Role(n, g)
+	t.Index = index
+	return t, t.Voters > 0
+}

@@ -1,0 +1,36 @@
+package vocab
+
+import "tabletop/engine/trace"
+
+// A simulation annotates its events with the values below, and with a Config when a member applies one. See trace.Annotation.
+
+// DiskLog is all of a member's log, given whenever it changed other than by raft: at a start, a copy or a compaction.
+type DiskLog struct {
+	Compacted       uint64   // the last index that the log no longer holds
+	Terms           []uint32 // of the entries behind it
+	Commit, Applied uint64
+}
+
+// EntryName says what a log entry does: "create table-1".
+type EntryName struct {
+	EntryID
+	Name string
+}
+
+// Match is how far a leader knows a follower's log to agree with its own.
+type Match struct {
+	Follower    trace.NodeID
+	Term, Index uint64
+}
+
+// Identity is who a master is on its present disk.
+type Identity struct {
+	Member
+	UUID string
+}
+
+// TabletName places a tablet in its table, where it is numbered from 1.
+type TabletName struct {
+	Tablet, Table string
+	Number        int
+}

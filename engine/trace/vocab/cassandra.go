@@ -1,0 +1,98 @@
+package vocab
+
+import (
+	"strconv"
+	"strings"
+)
+
+// PeerState is what a Cassandra node holds of a peer.
+type PeerState string
+
+// The states of a peer.
+const (
+	PeerUp      PeerState = "UP"
+	PeerDown    PeerState = "DOWN"
+	PeerRemoved PeerState = "REMOVED" // from gossip: the node no longer knows of it
+)
+
+// Promise is the ballot that a replica has promised: "ballot 3 for key=0". Ballots are numbered in their order.
+type Promise struct {
+	Ballot    uint32
+	Partition string
+}
+
+func (p Promise) String() string {
+	text := "ballot " + strconv.FormatUint(uint64(p.Ballot), 10)
+	if p.Partition != "" {
+		text += " for " + p.Partition
+	}
+	return text
+}
+
+// ParsePromise reads a Promise.
+func ParsePromise(text string) (Promise, bool) {
+	number, rest, _ := strings.Cut(strings.TrimPrefix(text, "ballot "), " ")
+	ballot, err := strconv.ParseUint(number, 10, 32)
+	return Promise{uint32(ballot), strings.TrimPrefix(rest, "for ")}, err == nil
+}
+
+// NoChange is the Values of a proposal that changes nothing: of a refused write, or of a read.
+const NoChange = "no change"
+
+// Proposal is what a replica has accepted or committed: "v=1 (key=0, ballot 3)". Paxos v1 logs neither row nor ballot.
+type Proposal struct {
+	Values, Row string
+	Ballot      uint32
+}
+
+const ballotSeparator = ", ballot "
+
+func (p Proposal) String() string {
+	switch {
+	case p.Row == "":
+		return p.Values
+	case p.Ballot == 0:
+		return p.Values + " (" + p.Row + ")"
+	}
+	return p.Values + " (" + p.Row + ballotSeparator + strconv.FormatUint(uint64(p.Ballot), 10) + ")"
+}
+
+// ParseProposal reads a Proposal. Any text is one.
+func ParseProposal(text string) Proposal {
+	i := strings.LastIndex(text, " (")
+	if i < 0 {
+		return Proposal{Values: text}
+	}
+	row, number, _ := strings.Cut(strings.TrimSuffix(text[i+2:], ")"), ballotSeparator)
+	ballot, _ := strconv.ParseUint(number, 10, 32)
+	return Proposal{text[:i], row, uint32(ballot)}
+}
+
+// Phase is where a Cassandra node stands in its ring.
+type Phase uint8
+
+// The phases.
+const (
+	Normal Phase = iota
+	Joining
+	Leaving
+	Left
+	Drained
+	GossipStopped
+)
+
+// ParsePhase classifies what a node last logged of its phase.
+func ParsePhase(text string) Phase {
+	for _, p := range [...]struct {
+		words string
+		phase Phase
+	}{
+		{"Finish joining", Normal}, {"JOINING", Joining}, {"DECOMMISSIONED", Left}, {"LEAVING", Leaving}, {"decommission", Leaving},
+		{"left the ring", Leaving}, {"DRAIN", Drained}, {"gossip stopped", GossipStopped},
+	} {
+		if strings.Contains(text, p.words) {
+			return p.phase
+		}
+	}
+	return Normal
+}

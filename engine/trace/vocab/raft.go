@@ -1,0 +1,112 @@
+package vocab
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// EntryID names a log entry: "2.7" is index 7 of term 2.
+type EntryID struct{ Term, Index uint64 }
+
+func (e EntryID) String() string {
+	return strconv.FormatUint(e.Term, 10) + "." + strconv.FormatUint(e.Index, 10)
+}
+
+// ParseEntryID reads an EntryID.
+func ParseEntryID(text string) (EntryID, bool) {
+	before, after, _ := strings.Cut(text, ".")
+	term, errTerm := strconv.ParseUint(before, 10, 64)
+	index, errIndex := strconv.ParseUint(after, 10, 64)
+	return EntryID{term, index}, errTerm == nil && errIndex == nil
+}
+
+// Member is an identity in a raft group. A node that comes back on an empty disk is another member: "M3#2" is M3 on its second disk.
+type Member struct {
+	Node       string // its id
+	Generation int    // how many disks it had before
+}
+
+func (m Member) String() string {
+	if m.Generation == 0 {
+		return m.Node
+	}
+	return m.Node + "#" + strconv.Itoa(m.Generation+1)
+}
+
+func parseMember(text string) Member {
+	node, disk, _ := strings.Cut(text, "#")
+	if n, err := strconv.ParseUint(disk, 10, 16); err == nil && n > 1 {
+		return Member{node, int(n) - 1}
+	}
+	return Member{Node: text}
+}
+
+// Config is a committed configuration of a raft group: "7: M1 M2 (M3#2)". Index is that of its log entry, 0 for the founders.
+type Config struct {
+	Index             uint64
+	Voters, NonVoters []Member
+}
+
+func (c Config) String() string {
+	text := strconv.FormatUint(c.Index, 10) + ":"
+	for _, m := range c.Voters {
+		text += " " + m.String()
+	}
+	for _, m := range c.NonVoters {
+		text += " (" + m.String() + ")"
+	}
+	return text
+}
+
+// Members returns the voters, then the non-voters.
+func (c Config) Members() []Member { return slices.Concat(c.Voters, c.NonVoters) }
+
+// Majority returns how many voters make one.
+func (c Config) Majority() int { return len(c.Voters)/2 + 1 }
+
+// ParseConfig reads a Config.
+func ParseConfig(text string) (Config, bool) {
+	number, members, found := strings.Cut(text, ":")
+	index, err := strconv.ParseUint(number, 10, 64)
+	c := Config{Index: index}
+	for word := range strings.FieldsSeq(members) {
+		if name, ok := strings.CutPrefix(word, "("); ok {
+			c.NonVoters = append(c.NonVoters, parseMember(strings.TrimSuffix(name, ")")))
+		} else {
+			c.Voters = append(c.Voters, parseMember(word))
+		}
+	}
+	return c, found && err == nil
+}
+
+// VoterList is the voters that a log line names, by the nodes' names: "m1, m2, m3".
+type VoterList []string
+
+func (l VoterList) String() string { return strings.Join(l, ", ") }
+
+// ParseVoterList reads a VoterList.
+func ParseVoterList(text string) VoterList {
+	if text == "" {
+		return nil
+	}
+	return strings.Split(text, ", ")
+}
+
+const compactionNote = "the log up to entry %d is dropped"
+
+// CompactionNote returns the text of the note that a member's log has lost its entries up to an index.
+func CompactionNote(index uint64) string { return fmt.Sprintf(compactionNote, index) }
+
+// ParseCompactionNote reads a CompactionNote.
+func ParseCompactionNote(text string) (index uint64, ok bool) {
+	before, after, _ := strings.Cut(compactionNote, "%d")
+	text, begins := strings.CutPrefix(text, before)
+	text, ends := strings.CutSuffix(text, after)
+	if !begins || !ends {
+		return 0, false
+	}
+	index, err := strconv.ParseUint(text, 10, 64)
+	return index, err == nil
+}
