@@ -40,31 +40,33 @@ func table() map[string]row {
 	)
 	return map[string]row{
 		"engine/trace": {0, nil}, "render/draw": {0, nil}, "assets": {0, nil}, "wasm/tune": {0, nil},
+		"engine/trace/vocab": {1, nil}, "engine/trace/query": {2, nil}, "render/view/internal/paint": {1, nil},
+		"render/view/internal/lanes": {3, nil}, "render/view/internal/kudu": {3, nil}, "render/view/internal/cassandra": {3, nil},
 
-		"engine/sim": {1, nil}, "engine/catalog": {1, nil}, "engine/check": {1, []string{porcupine}},
-		"replay/text": {1, nil}, "replay/source/unpack": {1, []string{compress}}, "replay/clock": {1, nil},
-		"scenes/recorded": {1, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {1, nil},
+		"engine/sim": {4, nil}, "engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
+		"replay/text": {4, nil}, "replay/source/unpack": {4, []string{compress}}, "replay/clock": {4, nil},
+		"scenes/recorded": {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
-		"engine/netsim": {2, nil}, "replay/source": {2, nil}, "replay/kudu": {2, nil}, "replay/etcd": {2, nil},
-		"replay/cassandra": {2, nil}, "replay/history": {2, nil}, "replay/report": {2, nil}, "render/view": {2, nil},
-		"render/draw/glyph": {2, []string{image, freetype}}, "render/draw/drawtest": {1, nil},
+		"engine/netsim": {5, nil}, "replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
+		"replay/cassandra": {5, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {5, nil},
+		"render/draw/glyph": {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.
-		"engine/proc": {3, nil}, "engine/raftnode": {3, []string{raft, protobuf}}, "replay": {3, nil},
-		"render/raster": {3, []string{image, freetype}}, "render/mesh": {3, []string{image, freetype}},
+		"engine/proc": {6, nil}, "engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
+		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
-		"render/slide": {4, nil}, "render/export": {5, nil}, "replay/formats": {4, nil}, "engine/kudu": {4, nil}, "render/ebitengine": {4, []string{ebiten}},
+		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
-		"engine":                    {5, nil},
-		"scenes":                    {6, []string{txtar}},
-		"wasm/internal/workerproto": {3, nil}, "wasm/internal/protocol": {7, nil}, "wasm/internal/live": {7, nil},
-		"wasm/internal/menu": {8, nil}, "wasm/internal/inspect": {8, nil}, "wasm/internal/session": {9, nil},
-		"wasm": {10, []string{ebiten}}, "wasm/worker": {7, nil},
+		"engine":                    {8, nil},
+		"scenes":                    {9, []string{txtar}},
+		"wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
+		"wasm/internal/menu": {11, nil}, "wasm/internal/inspect": {11, nil}, "wasm/internal/session": {12, nil},
+		"wasm": {13, []string{ebiten}}, "wasm/worker": {10, nil},
 
-		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {7, nil}, "cmd/tabletop/internal/logfs": {7, nil}, "cmd/tabletop/internal/hunt": {7, nil},
-		"cmd/tabletop/internal/site": {8, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {8, nil},
-		"cmd/tabletop": {9, nil}, "cmd/tabletop/release": {9, nil}, "cmd/tabletop/internal/e2e": {9, nil},
+		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
+		"cmd/tabletop/internal/site": {11, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
+		"cmd/tabletop": {12, nil}, "cmd/tabletop/release": {12, nil}, "cmd/tabletop/internal/e2e": {12, nil},
 	}
 }
 
@@ -175,9 +177,9 @@ func TestImportsPointDownwards(t *testing.T) {
 func strangers(from, to string) bool {
 	side := func(p string) string {
 		switch top, _, _ := strings.Cut(p, "/"); {
-		case p == "engine/trace" || p == "engine/check":
+		case allowed(p, []string{"engine/trace"}) || p == "engine/check":
 			return ""
-		case p == "render/view":
+		case allowed(p, []string{"render/view"}):
 			return "view"
 		default:
 			return top
@@ -201,7 +203,7 @@ func pure(own string) bool {
 	case "replay/capturetest": // only tests import it
 		return false
 	}
-	return strings.HasPrefix(own, "engine/") || strings.HasPrefix(own, "replay/")
+	return strings.HasPrefix(own, "engine/") || strings.HasPrefix(own, "replay/") || strings.HasPrefix(own, "render/view/")
 }
 
 func TestPurePackagesKnowNoMachine(t *testing.T) {

@@ -5,7 +5,9 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // client is one client with its last operation.
@@ -34,7 +36,7 @@ func (s *scene) client(p Place) client {
 	if p.Node == 0 {
 		return client{scene: s, place: p, name: strconv.Itoa(s.layout.crowd) + " clients", invoke: trace.NoEvent, answer: trace.NoEvent}
 	}
-	c := client{scene: s, place: p, name: clientName(s.trace.Node(p.Node).Name), invoke: trace.NoEvent,
+	c := client{scene: s, place: p, name: paint.ClientName(s.trace.Node(p.Node).Name), invoke: trace.NoEvent,
 		answer: trace.NoEvent}
 	process := trace.Process(s.model.Cursor.Node(p.Node).Process.V)
 	c.paused, c.dead = process == trace.Paused, process == trace.Crashed
@@ -59,14 +61,6 @@ func (s *scene) client(p Place) client {
 	return c
 }
 
-// clientName writes the name of an only client as a word.
-func clientName(name string) string {
-	if strings.EqualFold(name, "client") {
-		return "Client"
-	}
-	return name
-}
-
 func (l *Layout) pill() (w, h float32) {
 	if l.Phone {
 		clients := 0
@@ -75,7 +69,7 @@ func (l *Layout) pill() (w, h float32) {
 				clients++
 			}
 		}
-		return min(pillWidthPhone, (l.Size.X-2*edge)/float32(max(1, clients))-edge), l.high
+		return min(pillWidthPhone, (l.Size.X-2*paint.Edge)/float32(max(1, clients))-paint.Edge), l.high
 	}
 	if l.dense {
 		return pillDense, l.high
@@ -83,14 +77,14 @@ func (l *Layout) pill() (w, h float32) {
 	return pillWidth, l.high
 }
 
-func (c *client) pill(p *pen) {
+func (c *client) pill(p *paint.Pen) {
 	w, h := c.scene.layout.pill()
 	at := c.place.At
 	area := draw.Box(at.X-w/2, at.Y-h/2, w, h)
 	if c.place.Node != 0 && c.place.Node == c.scene.model.Selected {
-		p.l.Rect(inset(area, -3.5), h/2+3.5, draw.Style{Stroke: draw.Solid(draw.Text), Width: strokeArc})
+		p.List.Rect(paint.Inset(area, -3.5), h/2+3.5, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc})
 	}
-	s := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: strokeChip}
+	s := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
 	ink := draw.Text
 	switch {
 	case c.dead:
@@ -98,73 +92,65 @@ func (c *client) pill(p *pen) {
 	case c.paused:
 		s.Hatch = draw.Fade(draw.Muted, 0.55)
 	}
-	p.l.Rect(area, h/2, s)
-	size := float32(sizePill)
+	p.List.Rect(area, h/2, s)
+	size := float32(paint.SizePill)
 	if c.scene.layout.Phone {
-		size = sizeBubble
+		size = paint.SizeBubble
 	}
-	switch name := clip(c.name, 14); {
+	switch name := paint.Clip(c.name, 14); {
 	case c.scene.layout.dense:
 		c.inside(p, area, ink)
-	case c.scene.layout.Phone && width(draw.SansSemi, size, name) > w-6: // many clients: the table has their names
+	case c.scene.layout.Phone && paint.Width(draw.SansSemi, size, name) > w-6: // many clients: the table has their names
 		if c.answer != trace.NoEvent && c.scene.model.Illegal[c.answer] {
-			p.cross(at, 4, 2, draw.AlarmGlyph)
+			p.Cross(at, 4, 2, draw.AlarmGlyph)
 		}
 	default:
-		p.l.Text(draw.Point{X: at.X, Y: at.Y + 5}, name, draw.TextStyle{Font: draw.SansSemi, Size: size,
+		p.List.Text(draw.Point{X: at.X, Y: at.Y + 5}, name, draw.TextStyle{Font: draw.SansSemi, Size: size,
 			Align: draw.Center, Color: draw.Solid(ink)})
 	}
 	if c.paused {
 		badge := draw.Point{X: at.X + w/2 - 8, Y: at.Y - h/2 + 2}
-		p.l.Circle(badge, 11, draw.Style{Fill: draw.Solid(draw.Background)})
-		p.l.Circle(badge, 9.3, draw.Style{Fill: draw.Solid(draw.Muted)})
-		p.pause(badge, draw.Background)
+		p.List.Circle(badge, 11, draw.Style{Fill: draw.Solid(draw.Background)})
+		p.List.Circle(badge, 9.3, draw.Style{Fill: draw.Solid(draw.Muted)})
+		p.Pause(badge, draw.Background)
 	}
 }
 
 // inside writes a client's name and its last answer into the pill, when there is no room for words under it.
-func (c *client) inside(p *pen, area draw.Rect, ink draw.Token) {
-	top := (area.Min.Y+area.Max.Y)/2 - lineHeight/2
-	p.line(area.Min.X+pillPadding, top, []word{say(draw.SansSemi, ink, clip(c.name, 9))})
-	var last []word
+func (c *client) inside(p *paint.Pen, area draw.Rect, ink draw.Token) {
+	top := (area.Min.Y+area.Max.Y)/2 - paint.LineHeight/2
+	p.Line(area.Min.X+pillPadding, top, []paint.Word{paint.Say(draw.SansSemi, ink, paint.Clip(c.name, 9))})
+	var last []paint.Word
 	switch {
 	case c.strange():
 		return
 	case c.answer != trace.NoEvent:
-		last = []word{say(draw.SansMedium, draw.Text, clip(c.scene.text(c.answer), 9))}
+		last = []paint.Word{paint.Say(draw.SansMedium, draw.Text, paint.Clip(c.scene.text(c.answer), 9))}
 		if c.scene.model.Illegal[c.answer] {
-			last = append([]word{{glyph: crossGlyph, gap: rowGap / 2}}, last...)
+			last = append([]paint.Word{{Glyph: paint.CrossGlyph, Gap: paint.RowGap / 2}}, last...)
 		}
 	case c.invoke != trace.NoEvent:
-		last = []word{say(draw.SansMedium, draw.Muted, elapsed(c.scene.now()-c.scene.trace.TimeOf(c.invoke)))}
+		last = []paint.Word{paint.Say(draw.SansMedium, draw.Muted, paint.Elapsed(c.scene.now()-c.scene.trace.TimeOf(c.invoke)))}
 	default:
 		return
 	}
-	p.line(area.Max.X-pillPadding-lineWidth(last), top, last)
+	p.Line(area.Max.X-pillPadding-paint.LineWidth(last), top, last)
 }
 
 // waiting returns the words of an open operation, nil if there is none.
-func (c *client) waiting() []word {
+func (c *client) waiting() []paint.Word {
 	if c.invoke == trace.NoEvent || c.answer != trace.NoEvent {
 		return nil
 	}
 	s := c.scene
-	return []word{say(draw.MonoMedium, draw.Text, clip(asked(s.text(c.invoke)), 18)),
-		say(draw.SansMedium, draw.Muted, elapsed(s.now()-s.trace.TimeOf(c.invoke)))}
-}
-
-// asked writes an operation as it is to be read: of a table's two names the first one is the old one.
-func asked(text string) string {
-	if words := strings.Fields(text); len(words) == 3 && words[0] == "rename" {
-		return words[1] + " → " + words[2]
-	}
-	return text
+	return []paint.Word{paint.Say(draw.MonoMedium, draw.Text, paint.Clip(paint.Asked(s.text(c.invoke)), 18)),
+		paint.Say(draw.SansMedium, draw.Muted, paint.Elapsed(s.now()-s.trace.TimeOf(c.invoke)))}
 }
 
 func (s *scene) text(e trace.EventID) string { return s.trace.Text(s.trace.Events[e].Text) }
 
 // words draws under the pill what the client waits for or what it concluded; on a phone they stand beside it.
-func (c *client) words(p *pen) {
+func (c *client) words(p *paint.Pen) {
 	if c.strange() || c.scene.layout.dense {
 		return
 	}
@@ -176,37 +162,37 @@ func (c *client) words(p *pen) {
 	}
 	text, wait := c.says(), c.waiting()
 	illegal := c.answer != trace.NoEvent && c.scene.model.Illegal[c.answer]
-	alarm := []word{{glyph: crossGlyph, gap: tagGap}, say(draw.SansSemi, draw.Text, "Wrong answer")}
-	place := func(span float32) float32 { return p.within(at.X-span/2, span) }
+	alarm := []paint.Word{{Glyph: paint.CrossGlyph, Gap: paint.TagGap}, paint.Say(draw.SansSemi, draw.Text, "Wrong answer")}
+	place := func(span float32) float32 { return p.Within(at.X-span/2, span) }
 	if c.scene.layout.Phone {
-		alarm[1].text = clip(c.scene.text(max(c.answer, 0)), 12) + ": wrong answer"
+		alarm[1].Text = paint.Clip(c.scene.text(max(c.answer, 0)), 12) + ": wrong answer"
 		if illegal {
 			text = ""
 		}
-		top = at.Y - bubbleHeight/2
+		top = at.Y - paint.BubbleHeight/2
 		if len(c.scene.clients) > 1 { // only an alarm finds room, above the pill
-			wait, text, top = nil, "", at.Y-h/2-chipHeight-6
-			alarm[1].text = "Wrong answer"
+			wait, text, top = nil, "", at.Y-h/2-paint.ChipHeight-6
+			alarm[1].Text = "Wrong answer"
 			w = -w - 16
 		}
-		place = func(span float32) float32 { return p.within(at.X+w/2+16, span) }
+		place = func(span float32) float32 { return p.Within(at.X+w/2+16, span) }
 	}
 	step := float32(belowMemory - belowBubble)
 	if c.scene.layout.narrow && len(c.scene.clients) == 1 { // the row of the bubbles has no room beside A's
-		top, step = at.Y+belowMemory-4, bubbleHeight+4
+		top, step = at.Y+belowMemory-4, paint.BubbleHeight+4
 		if c.scene.layout.cards() { // and the one below it none beside what stands under a bubble
 			top = at.Y + h/2 + 6
 		}
 	}
 	if wait != nil {
-		p.label(place(lineWidth(wait)), top+4, wait)
+		p.Label(place(paint.LineWidth(wait)), top+4, wait)
 	}
 	if text != "" {
-		p.bubble(place(bubbleWidth(text)), top, text)
+		p.Bubble(place(paint.BubbleWidth(text)), top, text)
 		top += step
 	}
 	if illegal {
-		p.chip(place(chipWidth(alarm)), top+1, alarm, true)
+		p.Chip(place(paint.ChipWidth(alarm)), top+1, alarm, true)
 	}
 }
 
@@ -225,21 +211,21 @@ func (c *client) says() string {
 	verb, what, _ := strings.Cut(c.scene.text(c.invoke), " ")
 	switch {
 	case what == "":
-		return clip(result, 24)
-	case result == "NotFound":
-		return "No " + clip(what, 14) + " here."
-	case result == "AlreadyPresent":
-		return clip(what, 14) + " exists."
-	case result == "TimedOut":
+		return paint.Clip(result, 24)
+	case result == vocab.ResultNotFound:
+		return "No " + paint.Clip(what, 14) + " here."
+	case result == vocab.ResultAlreadyPresent:
+		return paint.Clip(what, 14) + " exists."
+	case result == vocab.ResultTimedOut:
 		return "No answer in time."
-	case result == "OK" && verb == "create":
-		return clip(what, 12) + " is created."
-	case result == "OK" && verb == "open":
-		return "I have " + clip(what, 14) + "."
+	case result == vocab.ResultOK && verb == "create":
+		return paint.Clip(what, 12) + " is created."
+	case result == vocab.ResultOK && verb == "open":
+		return "I have " + paint.Clip(what, 14) + "."
 	}
 	const most = 24
 	if len(verb)+len(": ")+len(result) > most { // what it was told matters more than what it asked for
-		return clip(result, most)
+		return paint.Clip(result, most)
 	}
 	return verb + ": " + result
 }

@@ -1,12 +1,12 @@
 package view
 
 import (
-	"math"
 	"sort"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // moving is a message between two rims.
@@ -53,7 +53,7 @@ const mostCorners = 4
 func (w way) length() float32 {
 	sum := float32(0)
 	for i := 1; i < len(w); i++ {
-		sum += distance(w[i-1], w[i])
+		sum += paint.Distance(w[i-1], w[i])
 	}
 	return sum
 }
@@ -62,20 +62,15 @@ func (w way) length() float32 {
 func (w way) upTo(out []draw.Point, length float32) way {
 	out = append(out, w[0])
 	for i := 1; i < len(w); i++ {
-		d := distance(w[i-1], w[i])
+		d := paint.Distance(w[i-1], w[i])
 		if d >= length {
-			dir := direction(w[i-1], w[i])
+			dir := paint.Direction(w[i-1], w[i])
 			return append(out, w[i-1].Add(dir.X*length, dir.Y*length))
 		}
 		length -= d
 		out = append(out, w[i])
 	}
 	return out
-}
-
-func distance(a, b draw.Point) float32 {
-	x, y := float64(b.X-a.X), float64(b.Y-a.Y)
-	return float32(math.Sqrt(x*x + y*y)) // places on a canvas: math.Hypot, which minds overflow, takes longer
 }
 
 // lingering returns the progress of a message that is shown longer than it was under way, negative for others.
@@ -189,9 +184,9 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	v := &s.moving[len(s.moving)-1]
 	v.send, v.event, v.text, v.done = send, e, s.trace.Text(e.Text), done
 	v.lane = from.Kind == trace.Client || to.Kind == trace.Client
-	v.form = formOf(e.Kind, v.text, from.Kind == trace.Client)
-	if reported(e.Kind, v.text, from.Kind, to.Kind) {
-		v.form, v.count = sheet, s.carried(e, v.text)
+	kind := vocab.KindOf(s.trace, &v.event)
+	if v.form = formOf(e.Kind, kind, from.Kind == trace.Client); kind.IsReport() {
+		v.form, v.count = sheet, s.server(e.Node).Carried(&v.event)
 	}
 	v.route = s.route(from, to, e.Kind)
 	v.way = s.ways[v.route]
@@ -214,19 +209,19 @@ func end(w way) draw.Point { return w[len(w)-1] }
 // at returns the point at a length and the direction in which the path comes there.
 func (w way) at(length float32) (at, d draw.Point) {
 	if len(w) == 2 { // nearly all are straight
-		d = direction(w[0], w[1])
+		d = paint.Direction(w[0], w[1])
 		return w[0].Add(d.X*length, d.Y*length), d
 	}
 	var room [mostCorners]draw.Point
 	gone := w.upTo(room[:0], length)
 	at = end(gone)
 	if len(gone) < 2 || gone[len(gone)-2] == at {
-		return at, direction(w[0], w[1])
+		return at, paint.Direction(w[0], w[1])
 	}
-	return at, direction(gone[len(gone)-2], at)
+	return at, paint.Direction(gone[len(gone)-2], at)
 }
 
-func formOf(kind trace.Kind, text string, client bool) form {
+func formOf(kind trace.Kind, message vocab.MessageKind, client bool) form {
 	switch {
 	case kind == trace.Heartbeat:
 		return dot
@@ -236,14 +231,12 @@ func formOf(kind trace.Kind, text string, client bool) form {
 		return refusal
 	case client:
 		return arrow
-	}
-	switch lower := strings.ToLower(text); {
-	case !strings.Contains(lower, "vote"):
-		return box
-	case strings.Contains(lower, "pre"):
+	case message == vocab.PreVote:
 		return hollow
+	case message == vocab.Vote:
+		return triangle
 	}
-	return triangle
+	return box
 }
 
 // tailed reports whether a message has a tail that tells where it comes from.
@@ -295,14 +288,14 @@ func (s *scene) lay(from, to Place, answer bool) way {
 		room = s.layout.over(from, to)
 		points = room[:]
 	}
-	first, last := direction(points[0], points[1]), direction(points[len(points)-1], points[len(points)-2])
+	first, last := paint.Direction(points[0], points[1]), paint.Direction(points[len(points)-1], points[len(points)-2])
 	points[0] = s.rim(from, first)
 	points[len(points)-1] = s.rim(to, last)
 	if from.Kind != trace.Client && to.Kind != trace.Client && !answer {
 		return s.keep(points)
 	}
 	// The side is that of the client's outward way, so that the lanes of both directions differ.
-	d := direction(points[0], points[len(points)-1])
+	d := paint.Direction(points[0], points[len(points)-1])
 	side := float32(laneOffset)
 	if to.Kind == trace.Client || from.Kind != trace.Client {
 		side = -side
@@ -326,7 +319,7 @@ func (s *scene) keep(w way) way {
 // bend leads a path around the masters in its way: above them, or beside them if it is steep.
 func (s *scene) bend(points way, from, to Place) way {
 	a, b := points[0], points[1]
-	d := direction(a, b)
+	d := paint.Direction(a, b)
 	for _, pl := range s.layout.Places {
 		if pl.Node == from.Node || pl.Node == to.Node || pl.Radius == 0 {
 			continue
@@ -334,10 +327,10 @@ func (s *scene) bend(points way, from, to Place) way {
 		along := (pl.At.X-a.X)*d.X + (pl.At.Y-a.Y)*d.Y
 		off := (pl.At.X-a.X)*d.Y - (pl.At.Y-a.Y)*d.X
 		clear := pl.Radius + plateOutset + laneOffset
-		if along <= 0 || along >= distance(a, b) || off > clear || off < -clear {
+		if along <= 0 || along >= paint.Distance(a, b) || off > clear || off < -clear {
 			continue
 		}
-		if abs(d.Y) > abs(d.X) {
+		if paint.Abs(d.Y) > paint.Abs(d.X) {
 			side := clear
 			if off*d.Y > 0 { // the master stands at the right of the path
 				side = -side
@@ -366,19 +359,17 @@ func (s *scene) rim(p Place, d draw.Point) draw.Point {
 	w, h := area.Max.X-area.Min.X, area.Max.Y-area.Min.Y
 	reach := float32(1e6)
 	if d.X != 0 {
-		reach = min(reach, w/2/abs(d.X))
+		reach = min(reach, w/2/paint.Abs(d.X))
 	}
 	if d.Y != 0 {
-		reach = min(reach, h/2/abs(d.Y))
+		reach = min(reach, h/2/paint.Abs(d.Y))
 	}
 	return p.At.Add(d.X*reach, d.Y*reach)
 }
 
-func abs(x float32) float32 { return float32(math.Abs(float64(x))) }
-
 // trails draws what the messages have behind them, but for those of old terms. Of messages one behind the other only the
 // first has a trail of its own: the others' would lie on it.
-func (s *scene) trails(p *pen) {
+func (s *scene) trails(p *paint.Pen) {
 	for i := range s.moving {
 		v := &s.moving[i]
 		far := int(s.farthest[v.route])
@@ -389,7 +380,7 @@ func (s *scene) trails(p *pen) {
 }
 
 // heads draws the messages and, because nothing may hide these, those of old terms with their trails last.
-func (s *scene) heads(p *pen) {
+func (s *scene) heads(p *paint.Pen) {
 	tails := 2 - float32(len(s.moving))/crowded
 	for i := range s.moving {
 		if v := &s.moving[i]; !v.stale && v.left == 0 {
@@ -411,10 +402,10 @@ func (v *moving) color() draw.Token {
 	return draw.Term(v.event.Term)
 }
 
-func (v *moving) trail(p *pen) {
+func (v *moving) trail(p *paint.Pen) {
 	var room [mostCorners]draw.Point
 	trail := v.way.upTo(room[:0], v.gone)
-	opacity, stroke := float32(0.7), float32(strokeLink)
+	opacity, stroke := float32(0.7), float32(paint.StrokeLink)
 	if v.lane {
 		opacity = 1
 	}
@@ -422,18 +413,18 @@ func (v *moving) trail(p *pen) {
 		trail, opacity = v.way, opacity*v.seen()
 	}
 	if v.event.Term == 0 {
-		stroke = strokeChip
+		stroke = paint.StrokeChip
 	} else {
-		p.l.Polyline(draw.Style{Stroke: draw.Fade(draw.NodeLine, opacity), Width: stroke + casing}, trail...)
+		p.List.Polyline(draw.Style{Stroke: draw.Fade(draw.NodeLine, opacity), Width: stroke + paint.Casing}, trail...)
 	}
-	p.l.Polyline(draw.Style{Stroke: draw.Fade(v.color(), opacity), Width: stroke}, trail...)
+	p.List.Polyline(draw.Style{Stroke: draw.Fade(v.color(), opacity), Width: stroke}, trail...)
 }
 
 // crowded is how many messages may be under way before their tails shrink. Of twice as many none has one: they would smear the stage.
 const crowded = 1000
 
 // head draws a message; tail is which part of its tail is to be seen, none if it is not positive.
-func (v *moving) head(p *pen, tail float32) {
+func (v *moving) head(p *paint.Pen, tail float32) {
 	d := v.toward
 	fill := draw.Style{Fill: draw.Solid(v.color()), Stroke: draw.Solid(draw.NodeLine), Width: 2}
 	if v.event.Term == 0 {
@@ -445,23 +436,23 @@ func (v *moving) head(p *pen, tail float32) {
 	}
 	if v.tailed() && tail > 0 {
 		long := min(3.5*r*min(tail, 1), v.gone)
-		p.l.Polygon(draw.Style{Fill: draw.Fade(v.color(), 0.55)},
-			turned(v.at, d, []draw.Point{{Y: -0.8 * r}, {X: -long}, {Y: 0.8 * r}})...)
+		p.List.Polygon(draw.Style{Fill: draw.Fade(v.color(), 0.55)},
+			paint.Turned(v.at, d, []draw.Point{{Y: -0.8 * r}, {X: -long}, {Y: 0.8 * r}})...)
 	}
 	switch v.form {
 	case sheet:
 		v.report(p)
 	case dot:
-		p.l.Circle(v.at, r, fill)
+		p.List.Circle(v.at, r, fill)
 	case box:
-		p.l.Polygon(fill, turned(v.at, d, []draw.Point{{X: -7, Y: -7}, {X: 7, Y: -7}, {X: 7, Y: 7}, {X: -7, Y: 7}})...)
+		p.List.Polygon(fill, paint.Turned(v.at, d, []draw.Point{{X: -7, Y: -7}, {X: 7, Y: -7}, {X: 7, Y: 7}, {X: -7, Y: 7}})...)
 	case triangle:
-		p.l.Polygon(fill, turned(v.at, d, []draw.Point{{X: -7, Y: -8}, {X: 9}, {X: -7, Y: 8}})...)
+		p.List.Polygon(fill, paint.Turned(v.at, d, []draw.Point{{X: -7, Y: -8}, {X: 9}, {X: -7, Y: 8}})...)
 	case hollow:
-		p.l.Polygon(draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(v.color()), Width: 2},
-			turned(v.at, d, []draw.Point{{X: -7, Y: -8}, {X: 9}, {X: -7, Y: 8}})...)
+		p.List.Polygon(draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(v.color()), Width: 2},
+			paint.Turned(v.at, d, []draw.Point{{X: -7, Y: -8}, {X: 9}, {X: -7, Y: 8}})...)
 	case arrow:
-		p.l.Polygon(draw.Style{Fill: draw.Solid(v.color())}, turned(v.at, d, []draw.Point{{X: 5}, {X: -4, Y: -4.5},
+		p.List.Polygon(draw.Style{Fill: draw.Solid(v.color())}, paint.Turned(v.at, d, []draw.Point{{X: 5}, {X: -4, Y: -4.5},
 			{X: -4, Y: 4.5}})...)
 	case answer, refusal:
 		v.capsule(p, d)
@@ -469,9 +460,9 @@ func (v *moving) head(p *pen, tail float32) {
 }
 
 // capsule draws an answer: hollow, with an ✗ if it refuses.
-func (v *moving) capsule(p *pen, d draw.Point) {
+func (v *moving) capsule(p *paint.Pen, d draw.Point) {
 	w, h := float32(answerWidth), float32(answerHeight)
-	if abs(d.Y) > abs(d.X) {
+	if paint.Abs(d.Y) > paint.Abs(d.X) {
 		w, h = h, w
 	}
 	if !v.lane {
@@ -484,15 +475,15 @@ func (v *moving) capsule(p *pen, d draw.Point) {
 	}
 	area := draw.Box(v.at.X-w/2, v.at.Y-h/2, w, h)
 	s := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(v.color()), Width: 2}
-	p.l.Rect(area, min(w, h)/2, s)
+	p.List.Rect(area, min(w, h)/2, s)
 	if v.event.Term != 0 {
-		p.l.Rect(area, min(w, h)/2, draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 2})
+		p.List.Rect(area, min(w, h)/2, draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 2})
 	}
 	if v.form == refusal {
 		half := float32(3.5)
 		if !v.lane {
 			half = 2.5
 		}
-		p.cross(v.at, half, 2.4, draw.Alarm)
+		p.Cross(v.at, half, 2.4, draw.Alarm)
 	}
 }

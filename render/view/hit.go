@@ -3,6 +3,7 @@ package view
 import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // Target is what lies under a point: a node, a message, or nothing.
@@ -16,7 +17,7 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 	hit := Target{Message: trace.NoEvent}
 	nearest := float32(1e9)
 	for _, p := range layout.Places {
-		d := distance(p.At, at)
+		d := paint.Distance(p.At, at)
 		if p.Radius == 0 {
 			area := layout.area(p)
 			more := max(0, hitRadius-(area.Max.Y-area.Min.Y)/2)
@@ -32,7 +33,7 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 		}
 	}
 	for _, v := range m.scene(layout).moving {
-		if d := distance(v.at, at); d <= hitRadius && d < nearest && v.form != broken {
+		if d := paint.Distance(v.at, at); d <= hitRadius && d < nearest && v.form != broken {
 			hit, nearest = Target{Message: v.send}, d
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // label is what the labels of a batch of messages have in common: it is written once.
@@ -20,7 +21,7 @@ const mostMisses = 16
 // messageLabels names the messages where there is room; the same words from the same node are written once. Old terms
 // come first, then what the selected node sends and is sent, then answers that refuse and what clients send and are sent;
 // heartbeats give way.
-func (s *scene) messageLabels(p *pen) {
+func (s *scene) messageLabels(p *paint.Pen) {
 	for i := range s.moving {
 		v := &s.moving[i]
 		if v.left > 0 {
@@ -29,7 +30,7 @@ func (s *scene) messageLabels(p *pen) {
 		if v.form == sheet {
 			v.number(p)
 		}
-		p.take(v.area())
+		p.Take(v.area())
 		v.rank = v.rankFor(s.model.Selected)
 	}
 	for rank := range ranks {
@@ -43,7 +44,11 @@ func (s *scene) messageLabels(p *pen) {
 			if !ok || s.written[l] {
 				continue
 			}
-			if s.written[l] = v.placeLabel(p, l); s.written[l] {
+			named := l
+			if !v.lane {
+				named.text = s.withTabletNames(l.text)
+			}
+			if s.written[l] = v.placeLabel(p, named); s.written[l] {
 				continue
 			}
 			if misses++; misses == mostMisses {
@@ -75,7 +80,7 @@ func (v *moving) rankFor(selected trace.NodeID) int {
 func (v *moving) label() (label, bool) {
 	text := "heartbeat"
 	if v.form != dot || v.text != "" && len(v.text) <= 12 {
-		text = clip(v.text, 24)
+		text = paint.Clip(v.text, 24)
 	}
 	if text == "" || v.form == answer && strings.EqualFold(text, "ok") || v.left > 0 && v.left < 1 {
 		return label{}, false // that an answer is positive can be seen, and what fades is not new
@@ -94,36 +99,36 @@ func (v *moving) label() (label, bool) {
 }
 
 // words appends a label's words.
-func (v *moving) words(words []word, l label) []word {
-	w := say(draw.SansMedium, draw.Text, l.text)
+func (v *moving) words(words []paint.Word, l label) []paint.Word {
+	w := paint.Say(draw.SansMedium, draw.Text, l.text)
 	switch {
 	case v.form == arrow:
-		w.font = draw.MonoMedium
+		w.Font = draw.MonoMedium
 	case v.lane:
-		w.font = draw.SansSemi
+		w.Font = draw.SansSemi
 	}
-	w.gap = tagGap
+	w.Gap = paint.TagGap
 	if l.term == 0 {
 		return append(words, w)
 	}
-	return append(words, w, numberTag(l.term, v.event.Group))
+	return append(words, w, paint.NumberTag(l.term, v.event.Group))
 }
 
 // placeLabel tries places around the head, those of a client's message around the middle of its way.
-func (v *moving) placeLabel(p *pen, l label) bool {
-	var wordRoom [2]word
+func (v *moving) placeLabel(p *paint.Pen, l label) bool {
+	var wordRoom [2]paint.Word
 	var spotRoom [20]draw.Point
 	words := v.words(wordRoom[:0], l)
-	span := lineWidth(words)
+	span := paint.LineWidth(words)
 	spots := v.spots(spotRoom[:0], span)
 	best, found := draw.Point{}, false
 	for _, at := range spots {
-		at = draw.Point{X: round(at.X), Y: round(at.Y)}
-		area := draw.Box(at.X-4, at.Y, span+8, lineHeight)
-		if !p.free(area) {
+		at = draw.Point{X: paint.Round(at.X), Y: paint.Round(at.Y)}
+		area := draw.Box(at.X-4, at.Y, span+8, paint.LineHeight)
+		if !p.Free(area) {
 			continue
 		}
-		crossed := p.crossed(area)
+		crossed := p.Crossed(area)
 		if !crossed || !found { // at worst on a line
 			best, found = at, true
 		}
@@ -132,14 +137,14 @@ func (v *moving) placeLabel(p *pen, l label) bool {
 		}
 	}
 	if found {
-		p.label(best.X, best.Y, words)
+		p.Label(best.X, best.Y, words)
 	}
 	return found
 }
 
 // spots appends where the upper left corner of a message's label may stand, the best first.
 func (v *moving) spots(out []draw.Point, span float32) []draw.Point {
-	d := direction(v.way[0], end(v.way))
+	d := paint.Direction(v.way[0], end(v.way))
 	anchor := v.at
 	tops := []float32{-30, 12, -48, 30}
 	if v.lane {
@@ -150,15 +155,15 @@ func (v *moving) spots(out []draw.Point, span float32) []draw.Point {
 			tops = []float32{10, 28, -30}
 		}
 	}
-	if v.lane && abs(d.Y) > 0.8 { // outside of the two lanes
+	if v.lane && paint.Abs(d.Y) > 0.8 { // outside of the two lanes
 		side := float32(-14) - span
 		if v.form == answer || v.form == refusal {
 			side = 14
 		}
-		return append(out, anchor.Add(side, -lineHeight/2), anchor.Add(side, -lineHeight*1.5), anchor.Add(side, lineHeight/2))
+		return append(out, anchor.Add(side, -paint.LineHeight/2), anchor.Add(side, -paint.LineHeight*1.5), anchor.Add(side, paint.LineHeight/2))
 	}
 	shifts := []float32{-0.5, -0.75, -0.25, -1, 0}
-	if abs(d.Y) > 0.4 { // beside a steep way
+	if paint.Abs(d.Y) > 0.4 { // beside a steep way
 		shifts = []float32{-1.1, 0.1, -1.3, 0.3}
 	}
 	for _, top := range tops {

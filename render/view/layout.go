@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // Side says where a node's words stand: away from the middle of the stage.
@@ -55,7 +56,7 @@ type Layout struct {
 // NewLayout places the masters and clients of one cluster, 0 for that of the first node. Up to 480 px wide the phone's
 // layout holds; 860×396 is the reference of the wide one.
 func NewLayout(size draw.Point, t *trace.Trace, cluster int) Layout {
-	l := Layout{Size: size, Phone: size.X <= phoneWidth, floor: size.Y, middle: size.X/2 + 90}
+	l := Layout{Size: size, Phone: size.X <= paint.PhoneWidth, floor: size.Y, middle: size.X/2 + 90}
 	if cluster == 0 && len(t.Nodes()) > 0 {
 		cluster = t.Nodes()[0].Cluster
 	}
@@ -118,7 +119,7 @@ func NewLayout(size draw.Point, t *trace.Trace, cluster int) Layout {
 func (l *Layout) crowded(clients int) bool {
 	least, room := float32(pillLeast+pillGap), l.floor-80
 	if l.Phone {
-		least, room = leastNamed, l.Size.X-2*edge
+		least, room = leastNamed, l.Size.X-2*paint.Edge
 	}
 	return clients > 1 && room/float32(clients) < least
 }
@@ -169,7 +170,7 @@ func (l *Layout) centre(masters []Place) {
 	}
 	l.middle = l.Size.X / 2
 	for i := range masters {
-		masters[i].At.X += round(l.middle - (left+right)/2)
+		masters[i].At.X += paint.Round(l.middle - (left+right)/2)
 	}
 }
 
@@ -188,9 +189,9 @@ func (l *Layout) ring(masters []Place) {
 	}
 	high := wide
 	if !l.Phone { // a bubble stands below the lowest
-		bottom := l.Size.Y - edge - bubbleHeight - 8 - r
-		high = min(wide, (bottom-edge-r)/(1+lowest))
-		center.Y = max(edge+r+high, min(center.Y, bottom-high*lowest))
+		bottom := l.Size.Y - paint.Edge - paint.BubbleHeight - 8 - r
+		high = min(wide, (bottom-paint.Edge-r)/(1+lowest))
+		center.Y = max(paint.Edge+r+high, min(center.Y, bottom-high*lowest))
 	}
 	for i := range masters {
 		a := 2 * math.Pi * (start + float64(i)/float64(n))
@@ -215,9 +216,9 @@ func (l *Layout) stack(clients, masters []Place) {
 	l.high = pillHeight
 	if l.Phone {
 		l.high = pillHeightPhone
-		pitch := (l.Size.X - 2*edge) / float32(max(1, len(clients)))
+		pitch := (l.Size.X - 2*paint.Edge) / float32(max(1, len(clients)))
 		for i := range clients {
-			clients[i].At = draw.Point{X: edge + (float32(i)+0.5)*pitch, Y: l.floor - 27}
+			clients[i].At = draw.Point{X: paint.Edge + (float32(i)+0.5)*pitch, Y: l.floor - 27}
 		}
 		if len(clients) == 1 {
 			clients[0].At.X = 92
@@ -234,11 +235,11 @@ func (l *Layout) stack(clients, masters []Place) {
 		return
 	}
 	pitch := min(128, (l.floor-80)/float32(max(1, len(clients))))
-	l.dense = pitch < pillHeight+belowMemory-belowBubble+chipHeight+8 // with a bubble and an alarm under each pill
+	l.dense = pitch < pillHeight+belowMemory-belowBubble+paint.ChipHeight+8 // with a bubble and an alarm under each pill
 	l.high = max(pillLeast, min(pillHeight, pitch-pillGap))
 	first := (l.floor-pitch*float32(len(clients)-1))/2 + 8
 	if l.dense && l.narrow {
-		x = edge + pillDense/2
+		x = paint.Edge + pillDense/2
 	}
 	for i := range clients {
 		clients[i].At = draw.Point{X: x, Y: first + float32(i)*pitch}

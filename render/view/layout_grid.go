@@ -1,6 +1,9 @@
 package view
 
-import "tabletop/render/draw"
+import (
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
 
 // ringMost is how many members stand on a ring with words beside them.
 const ringMost = 8
@@ -14,9 +17,9 @@ const (
 
 // grid places many members in rows and returns those that it has room for; the others have their lanes.
 func (l *Layout) grid(members []Place) []Place {
-	left, top, right, bottom := float32(gridLeft), float32(gridTop), l.Size.X-margin-radiusMany, l.Size.Y-margin-radiusMany
+	left, top, right, bottom := float32(gridLeft), float32(gridTop), l.Size.X-paint.Margin-radiusMany, l.Size.Y-paint.Margin-radiusMany
 	if l.Phone {
-		left, top, right = edge+radiusMany, edge+radiusMany, l.Size.X-edge-radiusMany
+		left, top, right = paint.Edge+radiusMany, paint.Edge+radiusMany, l.Size.X-paint.Edge-radiusMany
 		bottom -= pillHeightPhone
 	}
 	columns := 1 + max(0, int((right-left)/gridPitch))
@@ -29,8 +32,8 @@ func (l *Layout) grid(members []Place) []Place {
 	for i := range members[:n] {
 		row, column := i/columns, i%columns
 		inRow := min(columns, n-row*columns)
-		members[i].At = draw.Point{X: round((left+right)/2 + (float32(column)-float32(inRow-1)/2)*gridPitch),
-			Y: round(down + float32(row)*gridPitch)}
+		members[i].At = draw.Point{X: paint.Round((left+right)/2 + (float32(column)-float32(inRow-1)/2)*gridPitch),
+			Y: paint.Round(down + float32(row)*gridPitch)}
 		members[i].Radius, members[i].Words = radiusMany, Silent
 	}
 	return members[:n]

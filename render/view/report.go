@@ -3,10 +3,12 @@ package view
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // Measures of a tablet server's report.
@@ -24,19 +26,20 @@ const reportRests = 0.25
 func (s *scene) reports() {
 	for i := range s.nodes[:s.masters] {
 		leads := s.nodes[i].leads() && !s.nodes[i].stale
-		for _, c := range s.nodes[i].state.Cells {
-			if c.Shelf != trace.Memory || !strings.HasPrefix(s.trace.Text(c.Key), "server/") || c.Source < 0 {
+		for c := range query.Cells(s.trace, s.nodes[i].state, trace.Memory, vocab.Server) {
+			if c.Source < 0 {
 				continue
 			}
 			read := s.trace.Events[c.Source]
 			n, left := s.member(read.Peer), float32(reportStays+reportFades+read.At-s.model.At)/reportFades
-			if n == nil || read.Kind != trace.Receive || left <= 0 || !leads && s.text(read.Cause) != "register" {
+			if n == nil || read.Kind != trace.Receive || read.Cause < 0 || left <= 0 ||
+				!leads && vocab.KindOf(s.trace, &s.trace.Events[read.Cause]) != vocab.Register {
 				continue
 			}
 			if leads {
 				n.told = read.Cause
 			}
-			cut := slices.ContainsFunc(s.faults, func(f fault) bool { return f.links(read.Node, read.Peer) })
+			cut := slices.ContainsFunc(s.faults, func(f query.LinkFault) bool { return f.Links(read.Node, read.Peer) })
 			if s.layout.card.Y == cardHeight && !cut && s.fly(read.Cause, reportRests) { // smaller cards are many
 				v := &s.moving[len(s.moving)-1]
 				if v.left = min(left, 1); int(s.farthest[v.route]) != len(s.moving)-1 { // the next one is under way
@@ -47,36 +50,10 @@ func (s *scene) reports() {
 	}
 }
 
-// reported reports whether a message tells a master of a server's tablets: every heartbeat carries a report, an empty one
-// most of the time.
-func reported(kind trace.Kind, text string, from, to trace.NodeKind) bool {
-	if from != trace.TabletServer || to != trace.Master {
-		return false
-	}
-	return kind == trace.Heartbeat || kind == trace.Request &&
-		(text == "full report" || text == "register" || strings.HasPrefix(text, "report "))
-}
-
-// carried returns how many tablets a report tells of, -1 where the trace does not say. A full report tells of all that the
-// server has.
-func (s *scene) carried(e trace.Event, text string) int {
-	switch list, ok := strings.CutPrefix(text, "report "); {
-	case e.Kind == trace.Heartbeat:
-		return 0
-	case ok:
-		return tabletsIn(list)
-	case text == "full report":
-		if n := s.member(e.Node); n != nil && !(s.model.Wall && len(n.replicas()) == 0) { // a log may not name them
-			return len(n.replicas())
-		}
-	}
-	return -1
-}
-
 // rest draws a report that has arrived, or the mark of a link, moved along its way if words stand there.
-func (v *moving) rest(p *pen) {
+func (v *moving) rest(p *paint.Pen) {
 	for _, part := range []float32{0.15, 0.35, 0.45, 0.6} {
-		if p.free(v.area()) {
+		if p.Free(v.area()) {
 			break
 		}
 		v.at, _ = v.way.at(part * v.way.length())
@@ -97,14 +74,14 @@ func (v *moving) seen() float32 {
 }
 
 // report draws a report: a parallelogram, hollow when it is empty.
-func (v *moving) report(p *pen) {
+func (v *moving) report(p *paint.Pen) {
 	line := draw.Fade(draw.Text, v.seen())
 	fill := line
 	if v.count == 0 {
 		fill = draw.Solid(draw.Background)
 	}
 	w, h := float32(reportWidth)/2, float32(reportHeight)/2
-	p.l.Polygon(draw.Style{Fill: fill, Stroke: line, Width: strokeChip}, v.at.Add(-w+reportSlant, -h), v.at.Add(w, -h),
+	p.List.Polygon(draw.Style{Fill: fill, Stroke: line, Width: paint.StrokeChip}, v.at.Add(-w+reportSlant, -h), v.at.Add(w, -h),
 		v.at.Add(w-reportSlant, h), v.at.Add(-w, h))
 }
 
@@ -118,14 +95,14 @@ func (v *moving) area() draw.Rect {
 }
 
 // number writes into a report how many tablets it tells of, unless other words stand there.
-func (v *moving) number(p *pen) {
-	if v.count < 0 || !p.free(v.area()) {
+func (v *moving) number(p *paint.Pen) {
+	if v.count < 0 || !p.Free(v.area()) {
 		return
 	}
 	ink := draw.Solid(draw.Background)
 	if v.count == 0 {
 		ink = draw.Fade(draw.Text, v.seen())
 	}
-	p.l.Text(v.at.Add(0, 4), strconv.Itoa(v.count), draw.TextStyle{Font: draw.MonoSemi, Size: sizeSmall, Align: draw.Center,
+	p.List.Text(v.at.Add(0, 4), strconv.Itoa(v.count), draw.TextStyle{Font: draw.MonoSemi, Size: paint.SizeSmall, Align: draw.Center,
 		Color: ink})
 }

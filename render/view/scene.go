@@ -4,10 +4,13 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/cassandra"
+	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/paint"
 )
 
 // lookBack bounds how many events before the cursor a frame may search for open operations, votes and last roles.
@@ -22,7 +25,7 @@ type scene struct {
 	nodes   []node
 	clients []client
 	moving  []moving
-	faults  []fault
+	faults  []query.LinkFault
 	low     uint32 // the range of terms any node knows
 	high    uint32
 	masters int     // how many of the nodes are; tablet servers follow
@@ -33,8 +36,7 @@ type scene struct {
 	farthest []int32
 	lengths  []float32      // of the ways
 	written  map[label]bool // the labels that have found room
-	// replicas is room for the tablets of one server.
-	replicas []replica
+	queued   []queued       // where unread messages were drawn
 }
 
 // node is one master or tablet server as it is drawn.
@@ -58,8 +60,7 @@ type node struct {
 	timer   float32 // what is left of the election timer, 0 to 1; negative when stopped
 	pile    []trace.EventID
 	told    trace.EventID // the last report of a tablet server that the leading master took in, NoEvent if that was long ago
-	tasks   []task        // of a master
-	retry   int           // which of them never leaves it, -1 for none
+	tasks   kudu.Tasks    // of a master
 }
 
 func (m *Model) scene(layout Layout) *scene {
@@ -72,7 +73,7 @@ func (m *Model) scene(layout Layout) *scene {
 		s.group = 1
 	}
 	if !m.lens() {
-		s.faults = faults(s.trace, m.Cursor.Event())
+		s.faults = query.LinkFaults(s.trace, m.Cursor.Event())
 	}
 	for _, p := range layout.Places {
 		if p.Kind == trace.Client {
@@ -96,7 +97,7 @@ func (m *Model) scene(layout Layout) *scene {
 func (s *scene) reset() {
 	clear(s.written)
 	*s = scene{nodes: s.nodes[:0], clients: s.clients[:0], moving: s.moving[:0], ways: s.ways[:0], corners: s.corners[:0],
-		routes: s.routes, written: s.written, replicas: s.replicas, farthest: s.farthest[:0], lengths: s.lengths[:0]}
+		routes: s.routes, written: s.written, queued: s.queued[:0], farthest: s.farthest[:0], lengths: s.lengths[:0]}
 	if s.written == nil {
 		s.written = map[label]bool{}
 	}
@@ -107,7 +108,7 @@ func (s *scene) now() trace.Time { return min(s.model.At, s.trace.End()) }
 
 func (s *scene) node(p Place) node {
 	c := s.model.Cursor
-	n := node{scene: s, place: p, id: s.trace.Node(p.Node).Name, state: c.Node(p.Node), timer: -1, retry: -1, told: trace.NoEvent}
+	n := node{scene: s, place: p, id: s.trace.Node(p.Node).Name, state: c.Node(p.Node), timer: -1, told: trace.NoEvent}
 	n.group = n.state.In(s.group)
 	n.process = trace.Process(n.state.Process.V)
 	if n.state.Process.Known() {
@@ -122,7 +123,7 @@ func (s *scene) node(p Place) node {
 		n.term, n.known = uint32(term), ok
 		n.timer = n.timerLeft()
 	} else if p.Kind == trace.Member {
-		n.term, n.ballot = n.promised()
+		n.term, n.ballot = cassandra.Promised(s.trace, n.state)
 		n.known = n.ballot
 	}
 	if Absent(s.trace, n.process, n.since) {
@@ -132,7 +133,7 @@ func (s *scene) node(p Place) node {
 		n.process = trace.Running
 	}
 	if !p.tabletServer() {
-		n.readTasks()
+		n.tasks = kudu.ReadTasks(s.trace, n.state, s.group)
 	}
 	if n.process == trace.Crashed {
 		n.role = s.roleBefore(p.Node, n.state.Process.Source)
@@ -142,7 +143,7 @@ func (s *scene) node(p Place) node {
 
 // Absent reports whether a process has not been started: a script of a simulation says so by a crash at its very beginning.
 func Absent(t *trace.Trace, p trace.Process, since trace.Time) bool {
-	return p == trace.Crashed && since == 0 && !t.Header.Origin.Known
+	return query.Absent(t, p, since)
 }
 
 // timerLeft returns the part of the election timer that is left; a paused node's timer stands still.
@@ -219,68 +220,7 @@ func (s *scene) name(id trace.NodeID) string {
 	if id == 0 || int(id) > len(s.trace.Nodes()) {
 		return ""
 	}
-	return clientName(s.trace.Node(id).Name)
-}
-
-// promised returns the ballot of Paxos that a node has promised to keep to, false if it has promised none.
-func (n *node) promised() (uint32, bool) {
-	promise, _ := n.cell(trace.Disk, "promised")
-	first, _, _ := strings.Cut(strings.TrimPrefix(promise, "ballot "), " ") // behind it is the partition
-	number, err := strconv.ParseUint(first, 10, 32)
-	return uint32(number), err == nil
-}
-
-// cell returns a cell's text.
-func (n *node) cell(shelf trace.Shelf, key string) (string, bool) {
-	for _, c := range n.state.Cells {
-		if c.Shelf == shelf && n.scene.trace.Text(c.Key) == key {
-			return n.scene.trace.Text(c.Text), true
-		}
-	}
-	return "", false
-}
-
-// deleted reports whether a cell is about a table that clients no longer see, though Kudu keeps its row.
-func deleted(table string) bool {
-	return strings.HasSuffix(table, "REMOVED") || strings.HasSuffix(table, "SOFT_DELETED")
-}
-
-// tables returns the names of the tables in memory and which of them was written last, -1 for none.
-func (n *node) tables() (names []string, newest int) {
-	newest = -1
-	last := trace.NoEvent
-	type table struct {
-		name   string
-		source trace.EventID
-	}
-	var all []table
-	for _, c := range n.state.Cells {
-		name, ok := strings.CutPrefix(n.scene.trace.Text(c.Key), "table/")
-		if ok && c.Shelf == trace.Memory && !deleted(n.scene.trace.Text(c.Text)) {
-			all = append(all, table{name, c.Source})
-		}
-	}
-	slices.SortStableFunc(all, func(a, b table) int { return strings.Compare(a.name, b.name) })
-	for i, t := range all {
-		names = append(names, t.name)
-		if t.source >= last { // of tables written at once the last name counts as the newest
-			newest, last = i, t.source
-		}
-	}
-	return names, newest
-}
-
-// diskWords returns what the disk shelf says in short: term and last log index.
-func (n *node) diskWords() (term, log string) {
-	term, ok := n.cell(trace.Disk, "term")
-	if !ok && n.known {
-		term = strconv.FormatUint(uint64(n.term), 10)
-	}
-	log, _ = n.cell(trace.Disk, "log")
-	if i := strings.LastIndexByte(log, '.'); i >= 0 {
-		log = log[i+1:]
-	}
-	return term, log
+	return paint.ClientName(s.trace.Node(id).Name)
 }
 
 // member returns a master or a tablet server on the stage, nil for other nodes.
@@ -296,76 +236,76 @@ func (s *scene) member(id trace.NodeID) *node {
 
 // links draws the idle links between the masters, unless they are so many that the links would be all there is to see, or
 // stand in a row.
-func (s *scene) links(p *pen) {
+func (s *scene) links(p *paint.Pen) {
 	if s.masters > ringMost || s.layout.row() {
 		return
 	}
 	for i := range s.masters {
 		for j := range i {
-			p.l.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: strokeLink},
+			p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: paint.StrokeLink},
 				s.nodes[j].place.At, s.nodes[i].place.At)
-			p.lines = append(p.lines, segment{s.nodes[j].place.At, s.nodes[i].place.At})
+			p.Lines = append(p.Lines, paint.Segment{From: s.nodes[j].place.At, To: s.nodes[i].place.At})
 		}
 	}
 }
 
 // obstacles keeps words off nodes and the ways of messages.
-func (s *scene) obstacles(p *pen) {
+func (s *scene) obstacles(p *paint.Pen) {
 	for _, w := range s.ways {
 		for i := 1; i < len(w); i++ {
-			p.lines = append(p.lines, segment{w[i-1], w[i]})
+			p.Lines = append(p.Lines, paint.Segment{From: w[i-1], To: w[i]})
 		}
 	}
 	for _, pl := range s.layout.Places {
 		if pl.Radius == 0 {
-			p.take(s.layout.area(pl))
+			p.Take(s.layout.area(pl))
 			continue
 		}
 		r := pl.Radius + plateOutset
-		p.take(draw.Box(pl.At.X-r, pl.At.Y-r, 2*r, 2*r))
+		p.Take(draw.Box(pl.At.X-r, pl.At.Y-r, 2*r, 2*r))
 	}
 }
 
 // title draws the name of the mode.
-func (s *scene) title(p *pen) {
+func (s *scene) title(p *paint.Pen) {
 	if s.layout.Phone {
 		return
 	}
-	words := []word{say(draw.SansSemi, draw.Text, cmp.Or(s.model.Name, "Omniscient view"))}
+	words := []paint.Word{paint.Say(draw.SansSemi, draw.Text, cmp.Or(s.model.Name, "Omniscient view"))}
 	if s.model.lens() {
-		words[0].text = "What " + s.name(s.model.Selected) + " believes"
+		words[0].Text = "What " + s.name(s.model.Selected) + " believes"
 	}
 	elsewhere := ": see the lanes"
 	if s.model.Alone {
 		elsewhere = ""
 	}
 	if s.layout.crowd > 0 {
-		words = append(words, say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.crowd)+" clients"+elsewhere))
+		words = append(words, paint.Say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.crowd)+" clients"+elsewhere))
 	}
 	if s.layout.more > 0 {
-		words = append(words, say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.more)+" more nodes"+elsewhere))
+		words = append(words, paint.Say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.more)+" more nodes"+elsewhere))
 	}
 	if s.model.Hint != "" {
-		words = append(words, say(draw.SansMedium, draw.Muted, s.model.Hint))
+		words = append(words, paint.Say(draw.SansMedium, draw.Muted, s.model.Hint))
 	}
 	top := float32(titleTop)
 	if s.model.Name != "" {
 		top = titleTopLong
 	}
-	p.label(stageInset, top, fitting(words, p.size.X-stageInset-margin))
+	p.Label(stageInset, top, paint.Fitting(words, p.Size.X-stageInset-paint.Margin))
 }
 
 // heading names the cards.
-func (s *scene) heading(p *pen) {
-	words := []word{say(draw.SansMedium, draw.Muted, "Tablet servers")}
-	top := s.layout.floor - lineHeight - 12
-	if s.masters > 0 && s.masters < len(s.nodes) && p.free(draw.Box(stageInset, top, lineWidth(words), lineHeight)) {
-		p.label(stageInset, top, words)
+func (s *scene) heading(p *paint.Pen) {
+	words := []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "Tablet servers")}
+	top := s.layout.floor - paint.LineHeight - 12
+	if s.masters > 0 && s.masters < len(s.nodes) && p.Free(draw.Box(stageInset, top, paint.LineWidth(words), paint.LineHeight)) {
+		p.Label(stageInset, top, words)
 	}
 }
 
 // legend draws the terms alive, where there is room: none beside a stage's own name.
-func (s *scene) legend(p *pen) {
+func (s *scene) legend(p *paint.Pen) {
 	if s.layout.Phone || s.low == 0 || s.model.lens() || s.model.Name != "" {
 		return
 	}
@@ -374,15 +314,15 @@ func (s *scene) legend(p *pen) {
 	if slices.ContainsFunc(s.nodes, func(n node) bool { return n.ballot }) {
 		title, group = "Ballots", 0
 	}
-	words := []word{say(draw.SansMedium, draw.Muted, title)}
+	words := []paint.Word{paint.Say(draw.SansMedium, draw.Muted, title)}
 	for t := max(s.low, s.high-min(s.high, most-1)); t <= s.high; t++ {
-		w := numberTag(t, group)
-		w.gap = wordGap
+		w := paint.NumberTag(t, group)
+		w.Gap = paint.WordGap
 		words = append(words, w)
 	}
-	span := lineWidth(words)
-	if left := p.size.X - margin - span; p.free(draw.Box(left, titleTop, span, lineHeight)) {
-		p.label(left, titleTop, words)
+	span := paint.LineWidth(words)
+	if left := p.Size.X - paint.Margin - span; p.Free(draw.Box(left, titleTop, span, paint.LineHeight)) {
+		p.Label(left, titleTop, words)
 	}
 }
 
@@ -392,12 +332,12 @@ func (n *node) belief() string {
 		return ""
 	}
 	if n.group == nil || !n.group.Role.Known() {
-		return cmp.Or(n.phase(), n.misses(), n.holds())
+		return cassandra.Says(n.scene.trace, n.state)
 	}
 	term := strconv.FormatUint(uint64(n.term), 10)
 	short := n.scene.layout.short
 	if k, ok := n.retrying(); ok {
-		return k.question(n.scene.layout.Phone)
+		return k.Question(n.scene.tabletName(k.Tablet()), n.scene.layout.Phone)
 	}
 	switch n.role {
 	case trace.Leader:
@@ -426,53 +366,4 @@ func (n *node) belief() string {
 		return "I follow " + n.scene.name(leader) + "."
 	}
 	return "I follow " + n.scene.name(leader) + " in term " + term + "."
-}
-
-// misses says which others a node of Cassandra holds for down.
-func (n *node) misses() string {
-	var down []string
-	for _, c := range n.state.Cells {
-		if peer, ok := strings.CutPrefix(n.scene.trace.Text(c.Key), "sees "); ok && n.scene.trace.Text(c.Text) == "DOWN" {
-			down = append(down, peer)
-		}
-	}
-	switch len(down) {
-	case 0:
-		return ""
-	case 1:
-		return down[0] + " is down."
-	}
-	return strconv.Itoa(len(down)) + " nodes are down."
-}
-
-// holds says what a replica of Paxos has agreed to last: what was committed is not to be undone. That nothing changes says nothing.
-func (n *node) holds() string {
-	accepted, _ := n.cell(trace.Disk, "accepted")
-	committed, _ := n.cell(trace.Disk, "committed")
-	if accepted != committed && accepted != "" && !strings.HasPrefix(accepted, "no change (") {
-		return "I accepted " + values(accepted) + "."
-	}
-	return ifAny(committed != "", values(committed)+" is committed.")
-}
-
-// values cuts the row and the ballot from the end of a cell: v=1 (key=0, ballot 3).
-func values(cell string) string {
-	if i := strings.LastIndex(cell, " ("); i >= 0 {
-		return cell[:i]
-	}
-	return cell
-}
-
-// phase says what a node of Cassandra is about, by the last of its own words on that; nothing while it is an ordinary member of its ring.
-func (n *node) phase() string {
-	is, _ := n.cell(trace.Memory, "phase")
-	for _, p := range [...][2]string{
-		{"Finish joining", ""}, {"JOINING", "I join the ring."}, {"DECOMMISSIONED", "I have left the ring."}, {"LEAVING", "I leave the ring."}, {"decommission", "I leave the ring."},
-		{"left the ring", "I leave the ring."}, {"DRAIN", "I serve nobody."}, {"gossip stopped", "I do not gossip."},
-	} {
-		if strings.Contains(is, p[0]) {
-			return p[1]
-		}
-	}
-	return ""
 }

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/paint"
 )
 
 // sentences tells an event of each kind; a kind without one is told by the event's text. What an event may lack begins with
@@ -48,10 +50,10 @@ func Sentence(t *trace.Trace, id trace.EventID) string {
 	text, told := t.Text(e.Text), sentences()[e.Kind]
 	switch {
 	case e.Kind == trace.Crash && Absent(t, trace.Crashed, e.At):
-		told = "$node is " + unstarted
+		told = "$node is " + paint.Unstarted
 	case t.ShutDown(id):
 		told = "$node shuts down"
-	case e.Kind == trace.VoteDenied && e.Cause >= 0 && t.Text(t.Events[e.Cause].Text) == "pre-vote":
+	case e.Kind == trace.VoteDenied && e.Cause >= 0 && t.Text(t.Events[e.Cause].Text) == vocab.PreVote.String():
 		told = "$node refuses $peer a pre-vote$in$why"
 	case e.Kind == trace.LeaderKnown && e.Peer == 0:
 		told = "$node knows of no leader$in"
@@ -91,15 +93,7 @@ func wordOf(t *trace.Trace, e trace.Event, name string) string {
 	case "term":
 		return ifAny(e.Term != 0, fmt.Sprintf(" term %d", e.Term))
 	}
-	return ifAny(e.Term != 0, fmt.Sprintf(" %s %s %d", name, order(e.Group), e.Term)) // of, in
-}
-
-// order names what orders the messages of a group: terms in raft, ballots in Paxos, which has no groups.
-func order(g trace.GroupID) string {
-	if g == 0 {
-		return "ballot"
-	}
-	return "term"
+	return ifAny(e.Term != 0, fmt.Sprintf(" %s %s %d", name, paint.OrderWord(e.Group), e.Term)) // of, in
 }
 
 func ifAny(any bool, words string) string {
@@ -113,5 +107,5 @@ func nameOf(t *trace.Trace, n trace.NodeID) string {
 	if n == 0 || int(n) > len(t.Nodes()) {
 		return "the cluster"
 	}
-	return clientName(t.Node(n).Name)
+	return paint.ClientName(t.Node(n).Name)
 }

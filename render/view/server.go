@@ -6,7 +6,11 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/paint"
 )
 
 // Measures of the stage with tablet servers: a row of masters above rows of cards.
@@ -57,29 +61,29 @@ func (l *Layout) rows(masters, servers []Place, clients int) {
 		if len(masters) > 2 {
 			part = float32(i) / float32(len(masters)-1)
 		}
-		masters[i].At = draw.Point{X: round(left + (right-left)*part), Y: round(y)}
+		masters[i].At = draw.Point{X: paint.Round(left + (right-left)*part), Y: paint.Round(y)}
 		masters[i].Radius, masters[i].Words = r, words
 	}
-	n, wide := len(servers), l.Size.X-2*margin+cardGap
+	n, wide := len(servers), l.Size.X-2*paint.Margin+cardGap
 	columns, height, widest := n, float32(cardHeight), cardPitch*max(1, l.Size.X/860)
 	if n > fewServers {
 		columns, height = min(n, max(1, int(wide/(cardLeast+cardGap)))), cardLow
-		tall := l.Size.Y - margin - y - belowMasters
+		tall := l.Size.Y - paint.Margin - y - belowMasters
 		lines := max(1, min((n+columns-1)/columns, int((tall+cardGap)/(cardLow+cardGap))))
 		columns = (n + lines - 1) / lines
 	}
 	pitch := min(widest, wide/float32(columns))
-	l.card = draw.Point{X: round(min(cardWidth, pitch-cardGap)), Y: height}
+	l.card = draw.Point{X: paint.Round(min(cardWidth, pitch-cardGap)), Y: height}
 	lines := (n + columns - 1) / columns
-	l.floor = l.Size.Y - margin - float32(lines)*(height+cardGap) + cardGap
+	l.floor = l.Size.Y - paint.Margin - float32(lines)*(height+cardGap) + cardGap
 	if len(masters) == 0 { // logs of servers alone
 		l.floor = min(l.floor, max(l.floor/2, clientRoom+70))
 	}
 	for i := range servers {
 		row, column := i/columns, i%columns
 		inRow := min(columns, n-row*columns)
-		servers[i].At = draw.Point{X: round(l.Size.X/2 + (float32(column)-float32(inRow-1)/2)*pitch),
-			Y: round(l.floor + float32(row)*(height+cardGap) + height/2)}
+		servers[i].At = draw.Point{X: paint.Round(l.Size.X/2 + (float32(column)-float32(inRow-1)/2)*pitch),
+			Y: paint.Round(l.floor + float32(row)*(height+cardGap) + height/2)}
 	}
 }
 
@@ -96,11 +100,11 @@ func (l *Layout) serversShown() int {
 
 // strip places the servers of a phone below everything else.
 func (l *Layout) strip(servers []Place) {
-	pitch := (l.Size.X - edge) / float32(len(servers))
-	l.card = draw.Point{X: round(pitch - edge), Y: cardLow}
-	l.floor = l.Size.Y - edge - cardLow
+	pitch := (l.Size.X - paint.Edge) / float32(len(servers))
+	l.card = draw.Point{X: paint.Round(pitch - paint.Edge), Y: cardLow}
+	l.floor = l.Size.Y - paint.Edge - cardLow
 	for i := range servers {
-		servers[i].At = draw.Point{X: round(edge/2 + (float32(i)+0.5)*pitch), Y: l.floor + cardLow/2}
+		servers[i].At = draw.Point{X: paint.Round(paint.Edge/2 + (float32(i)+0.5)*pitch), Y: l.floor + cardLow/2}
 	}
 }
 
@@ -133,7 +137,7 @@ func (l *Layout) over(from, to Place) [mostCorners]draw.Point {
 }
 
 // cards draws the tablet servers.
-func (s *scene) cards(p *pen) {
+func (s *scene) cards(p *paint.Pen) {
 	for i := range s.nodes {
 		if n := &s.nodes[i]; n.place.tabletServer() {
 			n.card(p)
@@ -141,12 +145,12 @@ func (s *scene) cards(p *pen) {
 	}
 }
 
-func (n *node) card(p *pen) {
+func (n *node) card(p *paint.Pen) {
 	area := n.scene.layout.area(n.place)
 	if n.place.Node == n.scene.model.Selected {
-		p.l.Rect(inset(area, -3.5), cardRadius+3.5, draw.Style{Stroke: draw.Solid(draw.Text), Width: strokeArc})
+		p.List.Rect(paint.Inset(area, -3.5), cardRadius+3.5, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc})
 	}
-	s := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: strokeChip}
+	s := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
 	ink := draw.Text
 	switch {
 	case n.strange() || !n.born:
@@ -156,68 +160,55 @@ func (n *node) card(p *pen) {
 	case n.process == trace.Paused:
 		s.Hatch = draw.Fade(draw.Muted, 0.2) // words stand on it
 	}
-	p.l.Rect(area, cardRadius, s)
-	name := word{text: n.id, font: draw.SansSemi, size: sizeBubble, color: ink, gap: wordGap}
+	p.List.Rect(area, cardRadius, s)
+	name := paint.Word{Text: n.id, Font: draw.SansSemi, Size: paint.SizeBubble, Color: ink, Gap: paint.WordGap}
 	if area.Max.Y-area.Min.Y < cardHeight {
 		room := area.Max.X - area.Min.X - 2*cardPaddingSmall
-		p.line(area.Min.X+cardPaddingSmall, area.Min.Y+4, fitting([]word{name}, room))
+		p.Line(area.Min.X+cardPaddingSmall, area.Min.Y+4, paint.Fitting([]paint.Word{name}, room))
 		state := n.stateWords()
-		if lineWidth(state) > room && n.process == trace.Running {
+		if paint.LineWidth(state) > room && n.process == trace.Running {
 			state = n.signs(state)
 		}
-		p.line(area.Min.X+cardPaddingSmall, area.Min.Y+4+lineHeight, fitting(state, room))
+		p.Line(area.Min.X+cardPaddingSmall, area.Min.Y+4+paint.LineHeight, paint.Fitting(state, room))
 		return
 	}
 	room := area.Max.X - area.Min.X - 2*cardPadding
-	title := fitting([]word{name}, room)
-	p.line(area.Min.X+cardPadding, area.Min.Y+8, title)
+	title := paint.Fitting([]paint.Word{name}, room)
+	p.Line(area.Min.X+cardPadding, area.Min.Y+8, title)
 	state := n.stateWords()
-	if rest := room - lineWidth(title) - wordGap; len(state) > 0 && lineWidth(state) > rest {
-		state[0].text, _, _ = strings.Cut(state[0].text, " to ") // "nothing new to report", "reports 1 tablet to M2"
-		state = fitting(state, rest)
+	if rest := room - paint.LineWidth(title) - paint.WordGap; len(state) > 0 && paint.LineWidth(state) > rest {
+		state[0].Text, _, _ = strings.Cut(state[0].Text, " to ") // "nothing new to report", "reports 1 tablet to M2"
+		state = paint.Fitting(state, rest)
 	}
-	p.line(round(area.Max.X-cardPadding-lineWidth(state)), area.Min.Y+8, state)
+	p.Line(paint.Round(area.Max.X-cardPadding-paint.LineWidth(state)), area.Min.Y+8, state)
 	if !n.strange() {
-		n.tablets(p, area)
+		n.server().DrawTablets(p, kudu.Card{Area: draw.Rect{Min: area.Min.Add(cardPadding, 0), Max: area.Max.Add(-cardPadding, 0)}, Heading: n.doing(),
+			Name: n.scene.tabletName, Questioned: n.scene.questioned})
 	}
 }
 
 // signs says with signs and numbers what has no room in words: what a server has to report, or how many of its tablets lead
 // and follow.
-func (n *node) signs(words []word) []word {
+func (n *node) signs(words []paint.Word) []paint.Word {
 	if n.strange() || n.group != nil && n.group.Role.Known() {
 		return words
 	}
-	number := func(g glyph, count int) []word {
-		w := say(draw.SansMedium, draw.Text, strconv.Itoa(count))
-		return []word{{glyph: g, gap: 3}, w}
+	number := func(g paint.Glyph, count int) []paint.Word {
+		w := paint.Say(draw.SansMedium, draw.Text, strconv.Itoa(count))
+		return []paint.Word{{Glyph: g, Gap: 3}, w}
 	}
-	if _, most, _ := n.dirty(); most > 0 {
-		return number(sheetGlyph, most)
+	if _, most, _ := n.server().Dirty(); most > 0 {
+		return number(paint.SheetGlyph, most)
 	}
-	all, led := n.replicated()
-	return append(number(leaderGlyph, led), number(followerGlyph, all-led)...)
-}
-
-// fitting returns words that are no wider than a room: the first one shortened, or none.
-func fitting(words []word, room float32) []word {
-	if len(words) == 0 || lineWidth(words) <= room {
-		return words
-	}
-	for most := len([]rune(words[0].text)) - 1; most > 1 && words[0].glyph == noGlyph; most-- {
-		words[0].text = clip(words[0].text, most)
-		if lineWidth(words) <= room {
-			return words
-		}
-	}
-	return nil
+	all, led := n.server().Replicated()
+	return append(number(paint.LeaderGlyph, led), number(paint.FollowerGlyph, all-led)...)
 }
 
 // doing says in short what a server has to tell, on a small card only if that is something; else what tablets it has.
 func (n *node) doing() string {
 	small := n.scene.layout.card.Y < cardHeight
-	switch reports, tablets := n.reports(), n.counted(); {
-	case reports != "" && (!small || reports != idle && tablets != ""):
+	switch reports, tablets := n.server().Reports(n.told), n.server().Counted(); {
+	case reports != "" && (!small || reports != kudu.Idle && tablets != ""):
 		return reports
 	case tablets != "":
 		return tablets
@@ -229,12 +220,12 @@ func (n *node) doing() string {
 // may tell that it has registered.
 func (n *node) unborn() string {
 	if !n.scene.model.Wall {
-		return unstarted
+		return paint.Unstarted
 	}
 	with, count := "", 0
 	for i := range n.scene.nodes[:n.scene.masters] {
 		m := &n.scene.nodes[i]
-		if _, ok := m.cell(trace.Memory, "server/"+n.id); ok && n.place.tabletServer() {
+		if _, ok := query.Find(n.scene.trace, m.state, trace.Memory, vocab.Server.Key(n.id)); ok && n.place.tabletServer() {
 			with, count = m.id, count+1
 		}
 	}
@@ -249,7 +240,7 @@ func (n *node) unborn() string {
 
 // stateWords is the line of a card: what became of the process, else what the server is in the group shown, else what
 // tablets it has.
-func (n *node) stateWords() []word {
+func (n *node) stateWords() []paint.Word {
 	life := n.life()
 	switch {
 	case n.strange():
@@ -257,20 +248,46 @@ func (n *node) stateWords() []word {
 	case life != nil:
 		return life
 	case n.group == nil || !n.group.Role.Known():
-		return []word{say(draw.SansMedium, draw.Muted, n.doing())}
+		return []paint.Word{paint.Say(draw.SansMedium, draw.Muted, n.doing())}
 	}
-	w := say(draw.SansMedium, draw.Muted, n.role.String())
-	w.gap = tagGap
+	w := paint.Say(draw.SansMedium, draw.Muted, n.role.String())
+	w.Gap = paint.TagGap
 	switch leader, ok := n.believed(); {
 	case n.stale:
-		w = say(draw.SansSemi, draw.Text, "STALE")
+		w = paint.Say(draw.SansSemi, draw.Text, "STALE")
 	case n.role == trace.Leader:
-		w.text, w.font, w.color = "leads", draw.SansSemi, draw.Text
+		w.Text, w.Font, w.Color = "leads", draw.SansSemi, draw.Text
 	case n.role == trace.Follower && ok:
-		w.text = "follows " + n.scene.name(leader)
+		w.Text = "follows " + n.scene.name(leader)
 	}
 	if !n.known {
-		return []word{w}
+		return []paint.Word{w}
 	}
-	return []word{w, tagOf(n.term)}
+	return []paint.Word{w, paint.TermTag(n.term)}
+}
+
+func (n *node) server() kudu.TabletServer { return n.scene.server(n.place.Node) }
+
+func (s *scene) server(id trace.NodeID) kudu.TabletServer {
+	out := kudu.TabletServer{Cursor: s.model.Cursor, Node: id, Main: s.group}
+	if n := s.member(id); n != nil {
+		out.Process = n.process
+	}
+	return out
+}
+
+// tabletName returns a tablet's place in its table, as far as the trace has it.
+func (s *scene) tabletName(id string) vocab.TabletName {
+	if len(s.trace.Annotations()) == 0 {
+		return vocab.TabletName{Tablet: id}
+	}
+	return s.model.State().TabletName(id)
+}
+
+// withTabletNames puts the name of the tablet that a task or a report is about in place of its id.
+func (s *scene) withTabletNames(text string) string {
+	if id := vocab.TaskTablet(text); id != "" {
+		return strings.Replace(text, id, s.tabletName(id).String(), 1)
+	}
+	return text
 }

@@ -1,9 +1,9 @@
 package view
 
 import (
-	"strings"
-
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // Source says in words what a value came from, given the event that set it: "t2's report", "its election".
@@ -47,37 +47,27 @@ func message(t *trace.Trace, received *trace.Event) string {
 		return "message"
 	}
 	sent := &t.Events[received.Cause]
-	switch word, _, _ := strings.Cut(t.Text(sent.Text), " "); {
-	case sent.Kind == trace.Answer || sent.Kind == trace.Refusal:
+	switch sent.Kind {
+	case trace.Answer, trace.Refusal:
 		return "answer"
-	case sent.Kind == trace.Heartbeat:
+	case trace.Heartbeat:
 		return "heartbeat"
-	case word == "report":
-		return "report"
-	case word == "full":
-		return "full report"
-	case word == "register":
-		return "registration"
-	case word == "append":
-		return "log entry"
 	}
-	return "request"
+	return [...]string{vocab.OtherMessage: "request", vocab.Vote: "request", vocab.PreVote: "request", vocab.Append: "log entry",
+		vocab.Report: "report", vocab.FullReport: "full report", vocab.Register: "registration"}[vocab.KindOf(t, sent)]
 }
 
 // Needed returns the keys of the cells without which a master's tasks do not leave it: who leads a tablet was to be told
 // by a report, or by the tablet's row.
 func Needed(t *trace.Trace, n *trace.NodeState) []string {
 	var needed []string
-	for i := range n.Cells {
-		k, ok := readTask(t.Text(n.Cells[i].Key), t.Text(n.Cells[i].Text))
-		if !ok || n.Cells[i].Shelf != trace.Memory || k.why != noLeader {
+	for c := range query.Cells(t, n, trace.Memory, vocab.Tasks) {
+		if a, ok := vocab.ParseAttempt(c.Text); !ok || a.Obstacle != vocab.NoLeaderKnown {
 			continue
 		}
-		key := "tablet/" + k.tablet()
-		for j := range n.Cells {
-			if t.Text(n.Cells[j].Key) == "replicas/"+k.tablet() {
-				key = "replicas/" + k.tablet()
-			}
+		key := vocab.Replicas.Key(vocab.TaskTablet(c.Name))
+		if _, ok := query.Find(t, n, trace.Memory, key); !ok {
+			key = vocab.Tablet.Key(vocab.TaskTablet(c.Name))
 		}
 		needed = append(needed, key)
 	}

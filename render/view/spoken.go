@@ -5,6 +5,9 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/paint"
 )
 
 // Sentences returns what the stage shows as one sentence per node, open operation and message.
@@ -20,8 +23,8 @@ func (m *Model) Sentences(layout Layout) []string {
 		}
 	}
 	for _, f := range s.faults {
-		if f.verb == "split" && !m.lens() {
-			out = append(out, "The link between "+s.name(f.a)+" and "+s.name(f.b)+": "+f.words+".")
+		if f.Verb == vocab.Split && !m.lens() {
+			out = append(out, "The link between "+s.name(f.A)+" and "+s.name(f.B)+": "+s.faultWords(f)+".")
 		}
 	}
 	for i := range s.moving {
@@ -47,7 +50,7 @@ func (m *Model) Sentences(layout Layout) []string {
 			t += " is under way"
 		}
 		if v.event.Term != 0 {
-			t += ", " + order(v.event.Group) + " " + strconv.FormatUint(uint64(v.event.Term), 10)
+			t += ", " + paint.OrderWord(v.event.Group) + " " + strconv.FormatUint(uint64(v.event.Term), 10)
 		}
 		if v.stale {
 			t += ", older than its receiver's term"
@@ -65,7 +68,7 @@ func (n *node) sentence() string {
 		return n.id + ": " + n.unborn() + "."
 	}
 	t := n.id
-	span := elapsed(max(0, n.scene.now()-n.since))
+	span := paint.Elapsed(max(0, n.scene.now()-n.since))
 	switch {
 	case n.process == trace.Crashed:
 		if n.ended {
@@ -80,21 +83,21 @@ func (n *node) sentence() string {
 	}
 	switch b := n.belief(); {
 	case b != "" && n.process == trace.Paused:
-		t += " and says: " + quoted(b)
+		t += " and says: " + paint.Quoted(b)
 	case b != "":
-		t += " says: " + quoted(b)
+		t += " says: " + paint.Quoted(b)
 	case n.process == trace.Paused:
 		t += "."
-	case n.counted() != "":
-		t += " runs: " + n.counted() + "."
-		if reports := n.reports(); reports != "" {
+	case n.server().Counted() != "":
+		t += " runs: " + n.server().Counted() + "."
+		if reports := n.server().Reports(n.told); reports != "" {
 			t = strings.TrimSuffix(t, ".") + "; " + reports + "."
 		}
 	default:
 		t += " runs."
 	}
-	if known, of, ok := n.rebuilt(); ok && known < of {
-		t += " It has heard of " + strconv.Itoa(known) + " of " + trace.Counted(of, "tablet") + " since it was elected."
+	if r, ok := kudu.Rebuilding(n.scene.trace, n.state); ok && n.leads() {
+		t += " It has heard of " + strconv.Itoa(r.Known) + " of " + trace.Counted(r.Of, "tablet") + " since it was elected."
 	}
 	if n.ballot {
 		t += " It has promised ballot " + strconv.FormatUint(uint64(n.term), 10) + "."
@@ -117,9 +120,9 @@ func (n *node) tries() string {
 	if !ok {
 		return ""
 	}
-	t := " Its task to " + k.what + " was tried " + trace.Counted(k.try, "time") + " and never left it: " + k.why
-	if at, ok := n.next(k); ok {
-		t += "; next try in " + elapsed(max(0, at-n.scene.now()))
+	t := " Its task to " + n.scene.withTabletNames(k.What) + " was tried " + trace.Counted(k.Try, "time") + " and never left it: " + k.Outcome()
+	if at, ok := k.Next(n.scene.model.Cursor, n.place.Node); ok {
+		t += "; next try in " + paint.Elapsed(max(0, at-n.scene.now()))
 	}
 	return t + "."
 }

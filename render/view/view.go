@@ -13,8 +13,11 @@ package view
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/player"
+	"tabletop/render/view/internal/lanes"
+	"tabletop/render/view/internal/paint"
 )
 
 // Mode says whose view is drawn.
@@ -47,7 +50,7 @@ type Model struct {
 	// Illegal holds the Return events of answers that a checker found illegal.
 	Illegal map[trace.EventID]bool
 	// Marks is what somebody beside the logs says happened, in the order of time.
-	Marks []HistoryMark
+	Marks []lanes.HistoryMark
 	// Asked says that the viewer is to guess what comes: the lanes keep it to themselves.
 	Asked bool
 	// Ahead is from when on the viewer has seen nothing yet: the lanes keep that to themselves too. 0 for all seen.
@@ -64,13 +67,12 @@ type Model struct {
 	kept *kept
 }
 
-// kept is what a frame leaves to the next one: room, nothing that would be read.
+// kept is what a frame leaves to the next one: buffers, and an index of the trace. Neither changes what is drawn.
 type kept struct {
 	scene scene
-	pen   pen
+	pen   paint.Pen
+	index query.Index
 }
-
-const unstarted = "not started"
 
 // memory returns the room that earlier frames made.
 func (m *Model) memory() *kept {
@@ -86,7 +88,7 @@ func (m *Model) lens() bool { return m.Mode == Belief && m.Selected != 0 }
 // Stage draws the stage into a list.
 func (m *Model) Stage(l *draw.List, layout Layout) {
 	s, p := m.scene(layout), &m.memory().pen
-	p.reset(l, layout.Size)
+	p.Reset(l, layout.Size)
 	s.links(p)
 	s.walls(p)
 	s.trails(p)
@@ -114,3 +116,6 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 	s.heading(p)
 	s.messageLabels(p)
 }
+
+// State returns the trace at the cursor, to be asked about logs, members and beliefs.
+func (m *Model) State() query.State { return m.memory().index.At(m.Cursor) }

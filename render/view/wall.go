@@ -4,29 +4,18 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
-// splitLinks returns the links that a split cuts: from the named nodes to every other server.
-func splitLinks(t *trace.Trace, f fault, names []string) (all []fault) {
-	for i, inside := range t.Nodes() {
-		for k, outside := range t.Nodes() {
-			if slices.Contains(names, inside.ID) && !slices.Contains(names, outside.ID) && outside.Kind != trace.Client {
-				f.a, f.b = trace.NodeID(i+1), trace.NodeID(k+1)
-				all = append(all, f)
-			}
-		}
-	}
-	return all
-}
-
 // walls draws partitions. A wall is the border between the Voronoi cells of the two sides, so it fits any layout and any set of nodes.
-func (s *scene) walls(p *pen) {
+func (s *scene) walls(p *paint.Pen) {
 	var cut [][2]trace.NodeID
 	inside := map[trace.NodeID]bool{}
 	for _, f := range s.faults {
-		if f.verb == "split" {
-			cut, inside[f.a] = append(cut, [2]trace.NodeID{f.a, f.b}), true
+		if f.Verb == vocab.Split {
+			cut, inside[f.A] = append(cut, [2]trace.NodeID{f.A, f.B}), true
 		}
 	}
 	if len(cut) == 0 || s.model.lens() {
@@ -36,7 +25,7 @@ func (s *scene) walls(p *pen) {
 	for i, a := range s.layout.Places[:s.masters] {
 		for _, b := range s.layout.Places[:i] {
 			if !inside[a.Node] && !inside[b.Node] && s.masters <= ringMost && !s.layout.row() {
-				sites = append(sites, Place{Node: a.Node, At: midpoint(a.At, b.At)}) // keeps the wall off a healthy link
+				sites = append(sites, Place{Node: a.Node, At: paint.Midpoint(a.At, b.At)}) // keeps the wall off a healthy link
 			}
 		}
 	}
@@ -47,8 +36,8 @@ func (s *scene) walls(p *pen) {
 				continue
 			}
 			if from, to, touch := s.layout.border(a, b, sites); touch {
-				p.l.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, from, to)
-				p.l.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, from, to)
+				p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, from, to)
+				p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, from, to)
 			}
 		}
 	}
@@ -57,7 +46,7 @@ func (s *scene) walls(p *pen) {
 // border returns the part of the bisector of two places that is on the stage and nearer to them than to any other.
 func (l *Layout) border(a, b Place, sites []Place) (from, to draw.Point, ok bool) {
 	const inside = 8
-	middle, d := midpoint(a.At, b.At), direction(a.At, b.At)
+	middle, d := paint.Midpoint(a.At, b.At), paint.Direction(a.At, b.At)
 	along := draw.Point{X: -d.Y, Y: d.X}
 	low, high := float32(-1e4), float32(1e4)
 	clip := func(through, outward draw.Point) {
@@ -73,7 +62,7 @@ func (l *Layout) border(a, b Place, sites []Place) (from, to draw.Point, ok bool
 	}
 	for _, other := range sites {
 		if other.At != a.At && other.At != b.At {
-			clip(midpoint(a.At, other.At), direction(a.At, other.At))
+			clip(paint.Midpoint(a.At, other.At), paint.Direction(a.At, other.At))
 		}
 	}
 	clip(draw.Point{X: inside}, draw.Point{X: -1})
@@ -82,5 +71,3 @@ func (l *Layout) border(a, b Place, sites []Place) (from, to draw.Point, ok bool
 	clip(l.Size.Add(0, -inside), draw.Point{Y: 1})
 	return middle.Add(along.X*low, along.Y*low), middle.Add(along.X*high, along.Y*high), low < high
 }
-
-func midpoint(a, b draw.Point) draw.Point { return draw.Point{X: (a.X + b.X) / 2, Y: (a.Y + b.Y) / 2} }

@@ -3,7 +3,6 @@ package query
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -54,21 +53,11 @@ const NoVersion vocab.Version = -1
 
 // Tablet is a column of a replica map.
 type Tablet struct {
-	ID     string // as cells name it
-	Table  string // empty if the trace does not tell
-	Number int
-	Group  trace.GroupID // 0 before a server has a replica
-	State  vocab.State   // of its row on the master's disk, empty without one
+	vocab.TabletName
+	Group trace.GroupID // 0 before a server has a replica
+	State vocab.State   // of its row on the master's disk, empty without one
 	// The schema versions on the master's disk, in its memory, and the lowest and highest on the servers.
 	Disk, Reported, Lowest, Highest vocab.Version
-}
-
-// Name returns "orders #1", or the id where the table is not known.
-func (t Tablet) Name() string {
-	if t.Table == "" {
-		return t.ID
-	}
-	return t.Table + " #" + strconv.Itoa(t.Number)
 }
 
 // Square is one tablet on one server: as the master has it on disk and in memory, and as it is.
@@ -106,7 +95,9 @@ func (m ReplicaMap) DiskDiffers(q Square) bool {
 }
 
 // MemoryDiffers reports whether the master remembers something of a square that is wrong.
-func (m ReplicaMap) MemoryDiffers(q Square) bool { return q.Memory != NoReplica && differs(q.Memory, q.Actual) }
+func (m ReplicaMap) MemoryDiffers(q Square) bool {
+	return q.Memory != NoReplica && differs(q.Memory, q.Actual)
+}
 
 // mapBuilder collects tablets and squares by name.
 type mapBuilder struct {
@@ -120,9 +111,8 @@ type mapBuilder struct {
 func (b *mapBuilder) tablet(id string) int {
 	i, ok := b.tablets[id]
 	if !ok {
-		name, _ := b.index.tablets[id].at(b.Event())
 		i, b.tablets[id] = len(b.Tablets), len(b.Tablets)
-		b.Tablets = append(b.Tablets, Tablet{ID: id, Table: name.Table, Number: name.Number, Disk: NoVersion, Reported: NoVersion,
+		b.Tablets = append(b.Tablets, Tablet{TabletName: b.TabletName(id), Disk: NoVersion, Reported: NoVersion,
 			Lowest: NoVersion, Highest: NoVersion})
 	}
 	return i
@@ -268,9 +258,9 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 		at = b.Node(b.Master).Process.Source - 1
 	}
 	for i, tablet := range b.Tablets {
-		told, _ := reports[tablet.ID].at(at)
+		told, _ := reports[tablet.Tablet].at(at)
 		for _, r := range told {
-			server, p := b.Trace().Node(r.server).Name, placements[tablet.ID]
+			server, p := b.Trace().Node(r.server).Name, placements[tablet.Tablet]
 			switch role := roleIn(p, server); {
 			case process == trace.Crashed:
 				b.square(i, server).Lost = true
@@ -287,14 +277,21 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 
 func (b *mapBuilder) sorted() ReplicaMap {
 	slices.SortFunc(b.Tablets, func(x, y Tablet) int {
-		return cmp.Or(cmp.Compare(x.Table, y.Table), cmp.Compare(x.Number, y.Number), cmp.Compare(x.ID, y.ID))
+		return cmp.Or(cmp.Compare(x.Table, y.Table), cmp.Compare(x.Number, y.Number), cmp.Compare(x.Tablet, y.Tablet))
 	})
 	places := make([]int, len(b.Tablets))
 	for i, t := range b.Tablets {
-		places[b.tablets[t.ID]] = i
+		places[b.tablets[t.Tablet]] = i
 	}
 	for i := range b.Squares {
 		b.Squares[i].Tablet = places[b.Squares[i].Tablet]
 	}
 	return b.ReplicaMap
+}
+
+// TabletName returns a tablet's place in its table at the cursor, or only its id where the trace does not tell.
+func (s State) TabletName(id string) vocab.TabletName {
+	name, _ := s.index.tablets[id].at(s.Event())
+	name.Tablet = id
+	return name
 }

@@ -1,6 +1,10 @@
 package vocab
 
-import "tabletop/engine/trace"
+import (
+	"strconv"
+
+	"tabletop/engine/trace"
+)
 
 // A simulation annotates its events with the values below, and with a Config when a member applies one. See trace.Annotation.
 
@@ -33,4 +37,12 @@ type Identity struct {
 type TabletName struct {
 	Tablet, Table string
 	Number        int
+}
+
+// String returns "orders #1", or the tablet's id where its table is not known.
+func (n TabletName) String() string {
+	if n.Table == "" {
+		return n.Tablet
+	}
+	return n.Table + " #" + strconv.Itoa(n.Number)
 }

@@ -1,4 +1,4 @@
-package view
+package lanes
 
 import (
 	"math"
@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // Zoom is the part of the whole run that the lanes show, in places on the whole scale from 0 to 1. The zero value is
@@ -75,7 +76,7 @@ const (
 // Axis returns the scale of the lanes in an area, where a zoom shows a part of the run. Times out of sight have places
 // out of sight.
 func (l *Lanes) Axis(area draw.Rect, z Zoom) Axis {
-	left, right := float64(area.Min.X+laneLeft), float64(area.Max.X-margin)
+	left, right := float64(area.Min.X+laneLeft), float64(area.Max.X-paint.Margin)
 	if z.whole() {
 		z = Zoom{0, 1}
 	}
@@ -89,16 +90,16 @@ func (l *Lanes) Axis(area draw.Rect, z Zoom) Axis {
 // scale draws the ticks, the borders between the intervals of the scale and the plate of the cursor.
 func (f *laneFrame) scale() {
 	p, base := f.pen, f.area.Min.Y+17
-	muted := draw.TextStyle{Font: draw.MonoMedium, Size: sizeSmall, Color: draw.Solid(draw.Muted)}
+	muted := draw.TextStyle{Font: draw.MonoMedium, Size: paint.SizeSmall, Color: draw.Solid(draw.Muted)}
 	words := "Time"
 	if !f.zoom.whole() {
 		words = ratio(f.zoom)
 	}
-	p.l.Rect(draw.Box(f.left, f.area.Min.Y+laneAxis-1, f.right-f.left, 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+	p.List.Rect(draw.Box(f.left, f.area.Min.Y+laneAxis-1, f.right-f.left, 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
 	f.plate(base)
-	if name := draw.Box(f.area.Min.X+laneNames, f.area.Min.Y+4, width(muted.Font, muted.Size, words)+6, 16); p.free(name) {
-		p.take(name)
-		p.l.Text(draw.Point{X: name.Min.X, Y: base}, words, muted)
+	if name := draw.Box(f.area.Min.X+laneNames, f.area.Min.Y+4, paint.Width(muted.Font, muted.Size, words)+6, 16); p.Free(name) {
+		p.Take(name)
+		p.List.Text(draw.Point{X: name.Min.X, Y: base}, words, muted)
 	}
 	f.tick = func(x float32, text string) bool { return f.tickAbove(x, base, text) }
 	f.ticks(laneTicks)
@@ -121,12 +122,12 @@ func (f *laneFrame) plate(base float32) {
 		digits = 6
 	}
 	text := f.clock(float64(f.model.At), digits)
-	s := draw.TextStyle{Font: draw.MonoSemi, Size: sizeSmall, Align: draw.Center, Color: draw.Solid(draw.Background)}
-	span := max(60, ceil(width(s.Font, s.Size, text))+16)
-	box := draw.Box(f.pen.within(f.cursor-span/2, span), f.area.Min.Y+3, span, 18)
-	f.pen.l.Rect(box, 3, draw.Style{Fill: draw.Solid(draw.Text)})
-	f.pen.l.Text(draw.Point{X: (box.Min.X + box.Max.X) / 2, Y: base}, text, s)
-	f.pen.take(box)
+	s := draw.TextStyle{Font: draw.MonoSemi, Size: paint.SizeSmall, Align: draw.Center, Color: draw.Solid(draw.Background)}
+	span := max(60, paint.Ceil(paint.Width(s.Font, s.Size, text))+16)
+	box := draw.Box(f.pen.Within(f.cursor-span/2, span), f.area.Min.Y+3, span, 18)
+	f.pen.List.Rect(box, 3, draw.Style{Fill: draw.Solid(draw.Text)})
+	f.pen.List.Text(draw.Point{X: (box.Min.X + box.Max.X) / 2, Y: base}, text, s)
+	f.pen.Take(box)
 }
 
 // ticks draws the borders between the intervals of the scale, and ticks as far apart as a place is wide.
@@ -137,7 +138,7 @@ func (f *laneFrame) ticks(apart float64) {
 			continue
 		}
 		if x0 > float64(f.left) && x0 < float64(f.right) {
-			f.pen.l.Rect(draw.Box(round(float32(x0)), f.area.Min.Y+laneAxis, 1, f.bottom-f.area.Min.Y-laneAxis), 0,
+			f.pen.List.Rect(draw.Box(paint.Round(float32(x0)), f.area.Min.Y+laneAxis, 1, f.bottom-f.area.Min.Y-laneAxis), 0,
 				draw.Style{Fill: draw.Fade(draw.Rule, 0.6)})
 		}
 		for room := apart; room >= apart/8; room /= 2 { // a narrow interval still gets one tick
@@ -171,15 +172,15 @@ func (f *laneFrame) steps(t0, t1, x0, x1, room float64) (drawn bool) {
 
 // tickAbove draws a tick of the axis above the lanes.
 func (f *laneFrame) tickAbove(x, base float32, text string) bool {
-	s := draw.TextStyle{Font: draw.MonoMedium, Size: sizeSmall, Align: draw.Center, Color: draw.Solid(draw.Muted)}
-	half := width(s.Font, s.Size, text)/2 + 6
+	s := draw.TextStyle{Font: draw.MonoMedium, Size: paint.SizeSmall, Align: draw.Center, Color: draw.Solid(draw.Muted)}
+	half := paint.Width(s.Font, s.Size, text)/2 + 6
 	box := draw.Box(x-half, f.area.Min.Y+4, 2*half, 16)
-	if box.Max.X > f.area.Max.X || !f.pen.free(box) {
+	if box.Max.X > f.area.Max.X || !f.pen.Free(box) {
 		return false
 	}
-	f.pen.take(box)
-	f.pen.l.Rect(draw.Box(round(x)-0.5, f.area.Min.Y+laneAxis-5, 1, 4), 0, draw.Style{Fill: draw.Solid(draw.Hair)})
-	f.pen.l.Text(draw.Point{X: round(x), Y: base}, text, s)
+	f.pen.Take(box)
+	f.pen.List.Rect(draw.Box(paint.Round(x)-0.5, f.area.Min.Y+laneAxis-5, 1, 4), 0, draw.Style{Fill: draw.Solid(draw.Hair)})
+	f.pen.List.Text(draw.Point{X: paint.Round(x), Y: base}, text, s)
 	return true
 }
 

@@ -1,17 +1,19 @@
-package view
+package lanes
 
 import (
 	"strconv"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // laneFrame is one picture of the lanes.
 type laneFrame struct {
 	*Lanes
-	model               *Model
-	pen                 *pen
+	model               *Instant
+	pen                 *paint.Pen
 	area                draw.Rect
 	zoom                Zoom
 	axis                Axis
@@ -24,17 +26,17 @@ type laneFrame struct {
 	pick func(send trace.EventID, from, to draw.Point)
 }
 
-// Lanes draws the space-time lanes of the model's trace into an area of the canvas.
-func (m *Model) Lanes(list *draw.List, l *Lanes, area draw.Rect, z Zoom) {
+// Draw draws the space-time lanes of the model's trace into an area of the canvas.
+func (m *Instant) Draw(list *draw.List, l *Lanes, area draw.Rect, z Zoom) {
 	if Down(area) {
 		m.down(list, l, area)
 		return
 	}
 	f := laneFrame{Lanes: l, model: m, area: area, zoom: z, axis: l.Axis(area, z), left: area.Min.X + laneLeft,
-		right: area.Max.X - margin, pen: &pen{l: list, size: area.Max}}
+		right: area.Max.X - paint.Margin, pen: &paint.Pen{List: list, Size: area.Max}}
 	f.narrow, f.pitch = l.pitches(area)
 	f.bottom = min(area.Max.Y, f.top(len(l.rows)))
-	f.cursor = round(float32(f.axis.X(m.At)))
+	f.cursor = paint.Round(float32(f.axis.X(m.At)))
 	list.Clip(area)
 	f.windows()
 	f.scale()
@@ -68,7 +70,7 @@ func (f *laneFrame) traffic() {
 	for i := f.clients; i < len(f.rows); i++ {
 		f.bars(i)
 	}
-	if !f.model.lens() {
+	if !f.model.Lens {
 		f.messages()
 	}
 	f.reports()
@@ -89,7 +91,7 @@ func (l *Lanes) pitches(area draw.Rect) (client, other float32) {
 // Height returns how high the lanes want to be.
 func (l *Lanes) Height() float32 {
 	const enough = 4 // clients that want a row of their own
-	return ceil(laneAxis + laneRest + laneMost*(float32(len(l.rows)-l.clients)+laneClient*float32(min(enough, l.clients))))
+	return paint.Ceil(laneAxis + laneRest + laneMost*(float32(len(l.rows)-l.clients)+laneClient*float32(min(enough, l.clients))))
 }
 
 // top returns where a row begins.
@@ -102,9 +104,9 @@ func (f *laneFrame) top(row int) float32 {
 func (f *laneFrame) middle(row int) float32 {
 	top, next := f.top(row), f.top(row+1)
 	if f.rows[row].client && !f.low() {
-		return round(top + (next-top)*0.72)
+		return paint.Round(top + (next-top)*0.72)
 	}
-	return round((top + next) / 2)
+	return paint.Round((top + next) / 2)
 }
 
 // low reports whether a client's row has no room for words above its bars.
@@ -121,7 +123,7 @@ func (f *laneFrame) thin() float32 { return max(1.5, min(10, f.narrow-4, 0.6*f.n
 
 // hidden reports whether the lens of another node is on.
 func (f *laneFrame) hidden(row int) bool {
-	return f.model.lens() && f.rows[row].node != f.model.Selected
+	return f.model.Lens && f.rows[row].node != f.model.Selected
 }
 
 // x returns the place of an instant, at the edge where it is out of sight.
@@ -139,47 +141,47 @@ func (f *laneFrame) names() {
 		top, next := f.top(i), f.top(i+1)
 		if i < f.clients && (f.narrow < laneLeast || f.asked > f.clients) {
 			if i == 0 {
-				f.pen.l.Text(draw.Point{X: f.area.Min.X + laneNames, Y: baseline(top, f.top(f.clients)-top, sizeSmall)},
-					strconv.Itoa(f.asked)+" clients", draw.TextStyle{Font: draw.SansSemi, Size: sizeSmall, Color: draw.Solid(draw.Text)})
+				f.pen.List.Text(draw.Point{X: f.area.Min.X + laneNames, Y: paint.Baseline(top, f.top(f.clients)-top, paint.SizeSmall)},
+					strconv.Itoa(f.asked)+" clients", draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeSmall, Color: draw.Solid(draw.Text)})
 			}
 			continue
 		}
 		if i > 0 && next-top >= nameLeast {
-			f.pen.l.Rect(draw.Box(f.area.Min.X+laneNames, round(top), f.right-f.area.Min.X-laneNames, 1), 0,
+			f.pen.List.Rect(draw.Box(f.area.Min.X+laneNames, paint.Round(top), f.right-f.area.Min.X-laneNames, 1), 0,
 				draw.Style{Fill: draw.Fade(draw.Rule, 0.6)})
 		}
-		s := draw.TextStyle{Font: draw.SansSemi, Size: sizeBubble, Color: draw.Solid(draw.Text)}
+		s := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}
 		if top < last+nameLeast && i >= f.clients {
 			continue // the names of some tell where the others are
 		}
 		last = top
 		if f.pitch < 18 {
-			s.Size = sizeSmall
+			s.Size = paint.SizeSmall
 		}
 		if f.hidden(i) {
 			s.Color = draw.Solid(draw.Muted)
 		}
 		if f.rows[i].node == f.model.Selected && f.model.Selected != 0 {
-			f.pen.l.Rect(draw.Box(f.area.Min.X+12, round(top)+4, 4, next-top-8), 0, draw.Style{Fill: draw.Solid(draw.Text)})
+			f.pen.List.Rect(draw.Box(f.area.Min.X+12, paint.Round(top)+4, 4, next-top-8), 0, draw.Style{Fill: draw.Solid(draw.Text)})
 		}
 		name := f.rows[i].name
-		for runes := 12; width(s.Font, s.Size, name) > laneLeft-laneNames-8 && runes > 1; runes-- {
-			name = clip(name, runes)
+		for runes := 12; paint.Width(s.Font, s.Size, name) > laneLeft-laneNames-8 && runes > 1; runes-- {
+			name = paint.Clip(name, runes)
 		}
-		f.pen.l.Text(draw.Point{X: f.area.Min.X + laneNames, Y: baseline(top, next-top, s.Size)}, name, s)
+		f.pen.List.Text(draw.Point{X: f.area.Min.X + laneNames, Y: paint.Baseline(top, next-top, s.Size)}, name, s)
 	}
 }
 
 // windows lays the times with a stale leader behind all lanes.
 func (f *laneFrame) windows() {
-	if f.model.lens() {
+	if f.model.Lens {
 		return
 	}
 	for i := range f.rows {
 		f.visible(i, func(v Interval, from, to float32, _ trace.Time) {
 			if v.Stale && to-from >= 1 {
 				from, to = max(from, f.left), min(to, f.right)
-				f.pen.l.Rect(draw.Box(from, f.area.Min.Y+laneAxis, to-from, f.bottom-f.area.Min.Y-laneAxis), 0,
+				f.pen.List.Rect(draw.Box(from, f.area.Min.Y+laneAxis, to-from, f.bottom-f.area.Min.Y-laneAxis), 0,
 					draw.Style{Fill: draw.Solid(draw.Panel)})
 			}
 		})
@@ -216,7 +218,7 @@ func (f *laneFrame) within(list []Interval, each func(v Interval, from, to float
 
 // seen returns what is to be seen of an interval: in its own lens a node knows neither that it was paused nor that it is stale.
 func (f *laneFrame) seen(v Interval) Interval {
-	if f.model.lens() {
+	if f.model.Lens {
 		v.Stale = false
 		if v.Process == trace.Paused {
 			v.Process, v.GuessedProcess = trace.Running, false
@@ -241,15 +243,15 @@ func (f *laneFrame) bars(row int) {
 	y := f.middle(row)
 	f.visible(row, func(v Interval, from, to float32, _ trace.Time) {
 		switch {
-		case v.HasProcess && Absent(f.trace, v.Process, v.From):
+		case v.HasProcess && query.Absent(f.trace, v.Process, v.From):
 		case v.HasProcess && v.Process == trace.Crashed:
 			if !v.ShutDown {
-				f.pen.cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
+				f.pen.Cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
 			}
 		case v.HasProcess && v.Process == trace.Paused:
 			f.paused(v, from, to, y)
 		case !v.HasRole && v.HasProcess && !f.rows[row].client:
-			f.pen.l.Rect(draw.Box(from, y-0.75, max(to-from, 1), 1.5), 0, draw.Style{Fill: draw.Solid(draw.Muted)})
+			f.pen.List.Rect(draw.Box(from, y-0.75, max(to-from, 1), 1.5), 0, draw.Style{Fill: draw.Solid(draw.Muted)})
 		case !v.HasRole:
 		case v.Role == trace.Leader:
 			f.leader(v, from, to, y)
@@ -274,9 +276,9 @@ func (f *laneFrame) bar(from, to, y, height float32, s draw.Style, guessed bool)
 		}
 	}
 	box := draw.Box(from, y-height/2, max(to-from, 1), height)
-	f.pen.l.Rect(box, 0, s)
+	f.pen.List.Rect(box, 0, s)
 	if guessed { // pale colours need it on a white ground
-		f.pen.l.Rect(box, 0, draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 1, Dash: s.Dash})
+		f.pen.List.Rect(box, 0, draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 1, Dash: s.Dash})
 	}
 }
 
@@ -294,12 +296,12 @@ func (f *laneFrame) leader(v Interval, from, to, y float32) {
 	case v.GuessedRole:
 		f.bar(from, to, y, f.thick(), s, true)
 	case v.Stale:
-		f.pen.l.Polygon(s, ragged(from, to, y)...)
+		f.pen.List.Polygon(s, ragged(from, to, y)...)
 	default:
 		f.bar(from, to, y, f.thick(), s, false)
 	}
 	if v.HasTerm && v.Term/6%2 == 1 && !v.GuessedRole {
-		f.pen.l.Rect(draw.Box(from, y-1, max(to-from, 1), 1.25), 0, draw.Style{Fill: draw.Fade(draw.Ink, 0.7)})
+		f.pen.List.Rect(draw.Box(from, y-1, max(to-from, 1), 1.25), 0, draw.Style{Fill: draw.Fade(draw.Ink, 0.7)})
 	}
 }
 
@@ -325,12 +327,12 @@ func (f *laneFrame) follower(v Interval, from, to, y float32) {
 	case v.GuessedRole:
 		s.Dash = draw.Dash{On: 2.5, Off: 2.5}
 	default:
-		f.bar(from, to, y, 3+casing, draw.Style{Fill: draw.Solid(draw.NodeLine)}, false)
+		f.bar(from, to, y, 3+paint.Casing, draw.Style{Fill: draw.Solid(draw.NodeLine)}, false)
 		f.bar(from, to, y, 3, draw.Style{Fill: s.Stroke}, false)
 		return
 	}
-	for _, line := range []draw.Style{{Stroke: draw.Solid(draw.NodeLine), Width: s.Width + casing, Dash: s.Dash}, s} {
-		f.pen.l.Polyline(line, draw.Point{X: from, Y: y}, draw.Point{X: max(to, from+1), Y: y})
+	for _, line := range []draw.Style{{Stroke: draw.Solid(draw.NodeLine), Width: s.Width + paint.Casing, Dash: s.Dash}, s} {
+		f.pen.List.Polyline(line, draw.Point{X: from, Y: y}, draw.Point{X: max(to, from+1), Y: y})
 	}
 }
 
@@ -351,8 +353,8 @@ func (f *laneFrame) candidate(v Interval, from, to, y float32) {
 	if v.GuessedRole {
 		s.Dash = draw.Dash{On: 2.5, Off: 2.5}
 	}
-	f.pen.l.Polyline(draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 2.5 + casing}, points...)
-	f.pen.l.Polyline(s, points...)
+	f.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 2.5 + paint.Casing}, points...)
+	f.pen.List.Polyline(s, points...)
 }
 
 // veil dims what lies in the future.
@@ -361,23 +363,37 @@ func (f *laneFrame) veil() { f.cover(f.cursor, draw.Fade(draw.Background, 0.42))
 // hide covers what nobody is to know yet: all that comes for who is asked or looks through a node's eyes, else what has not been seen.
 func (f *laneFrame) hide() {
 	switch m := f.model; {
-	case m.Asked || m.lens():
+	case m.Asked || m.Lens:
 		f.cover(f.cursor, draw.Solid(draw.Background))
 	case m.Ahead > 0:
 		f.cover(max(f.cursor, f.x(m.Ahead)), draw.Solid(draw.Background))
 	}
 }
 
-func (f *laneFrame) cover(from float32, paint draw.Color) {
+func (f *laneFrame) cover(from float32, fill draw.Color) {
 	if from = max(from, f.left); from < f.right {
-		f.pen.l.Rect(draw.Box(from, f.area.Min.Y+laneAxis, f.right-from, f.bottom-f.area.Min.Y-laneAxis), 0, draw.Style{Fill: paint})
+		f.pen.List.Rect(draw.Box(from, f.area.Min.Y+laneAxis, f.right-from, f.bottom-f.area.Min.Y-laneAxis), 0, draw.Style{Fill: fill})
 	}
 }
 
 // line draws the cursor through all lanes.
 func (f *laneFrame) line() {
 	if f.cursor >= f.left-1 && f.cursor <= f.right+1 {
-		f.pen.l.Rect(draw.Box(f.cursor-1, f.area.Min.Y+21, 2, f.bottom-f.area.Min.Y-21), 0,
+		f.pen.List.Rect(draw.Box(f.cursor-1, f.area.Min.Y+21, 2, f.bottom-f.area.Min.Y-21), 0,
 			draw.Style{Fill: draw.Solid(draw.Text)})
 	}
+}
+
+// Instant is the place in a trace from which the lanes are drawn. The fields mean what those of view.Model do.
+type Instant struct {
+	Cursor   *trace.Cursor
+	At       trace.Time
+	Selected trace.NodeID
+	Lens     bool // only what the selected node knows is drawn
+	Illegal  map[trace.EventID]bool
+	Marks    []HistoryMark
+	Asked    bool
+	Ahead    trace.Time
+	Wall     bool
+	Begins   int64
 }

@@ -1,4 +1,4 @@
-package view
+package lanes
 
 import (
 	"maps"
@@ -6,12 +6,15 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // labels prints the terms beside their colours and says what is not a mere role.
 func (f *laneFrame) labels(row int) {
-	if f.hidden(row) || f.pitch < lineHeight {
+	if f.hidden(row) || f.pitch < paint.LineHeight {
 		return
 	}
 	y, last := f.middle(row), uint32(0)
@@ -29,27 +32,27 @@ func (f *laneFrame) labels(row int) {
 			} else if v.GuessedProcess {
 				words += ", inferred"
 			}
-			if Absent(f.trace, v.Process, v.From) {
-				words = unstarted
+			if query.Absent(f.trace, v.Process, v.From) {
+				words = paint.Unstarted
 			}
-			if known := f.rows[row].forgot[v.From]; known != "" {
-				words += ", forgot " + known
+			if known, ok := f.rows[row].forgot[v.From]; ok {
+				words += ", forgot " + known.String()
 			}
 			f.remark(draw.Point{X: from + 12, Y: y}, to, words)
 			last = 0
 			return
 		}
-		if v.HasRole && v.HasTerm && v.Term != 0 && v.Term != last && to-from >= lineHeight {
-			if t := tagOf(v.Term); to-from >= t.width()+10 {
-				from = f.aside(from, t.width(), to)
-				f.pen.tag(from, y-lineHeight/2, t)
-				last, edge = v.Term, from+t.width()+4
+		if v.HasRole && v.HasTerm && v.Term != 0 && v.Term != last && to-from >= paint.LineHeight {
+			if t := paint.TermTag(v.Term); to-from >= t.Width()+10 {
+				from = f.aside(from, t.Width(), to)
+				f.pen.Tag(from, y-paint.LineHeight/2, t)
+				last, edge = v.Term, from+t.Width()+4
 				from = edge
 			}
 		}
 		switch {
 		case v.HasProcess && v.Process == trace.Paused:
-			words := "paused " + elapsed(span)
+			words := "paused " + paint.Elapsed(span)
 			if v.Doubtful {
 				words = "perhaps " + words
 			} else if v.GuessedProcess {
@@ -57,22 +60,22 @@ func (f *laneFrame) labels(row int) {
 			}
 			f.plaque(from, to, y, words)
 		case v.Stale && f.roomy():
-			f.dimension(from, to, y, "stale "+elapsed(span))
+			f.dimension(from, to, y, "stale "+paint.Elapsed(span))
 		}
 	})
 }
 
 func laneStyle(color draw.Token) draw.TextStyle {
-	return draw.TextStyle{Font: draw.SansMedium, Size: sizeSmall, Color: draw.Solid(color)}
+	return draw.TextStyle{Font: draw.SansMedium, Size: paint.SizeSmall, Color: draw.Solid(color)}
 }
 
 // remark writes muted words where they end before the given place.
 func (f *laneFrame) remark(at draw.Point, to float32, words string) {
 	s := laneStyle(draw.Muted)
-	span := width(s.Font, s.Size, words)
+	span := paint.Width(s.Font, s.Size, words)
 	if at.X = f.aside(at.X, span, f.right); at.X+span <= to {
-		f.pen.l.Rect(draw.Box(at.X-2, at.Y-7.5, span+4, 15), 0, draw.Style{Fill: draw.Solid(draw.Background)})
-		f.pen.l.Text(draw.Point{X: at.X, Y: at.Y + 4}, words, s)
+		f.pen.List.Rect(draw.Box(at.X-2, at.Y-7.5, span+4, 15), 0, draw.Style{Fill: draw.Solid(draw.Background)})
+		f.pen.List.Text(draw.Point{X: at.X, Y: at.Y + 4}, words, s)
 	}
 }
 
@@ -89,49 +92,49 @@ func (f *laneFrame) aside(left, span, to float32) float32 {
 func (f *laneFrame) beside(from, to, span float32) float32 {
 	const gap = 3
 	middle := (from + to) / 2
-	if abs(middle-f.cursor) < span/2+gap {
+	if paint.Abs(middle-f.cursor) < span/2+gap {
 		for _, m := range []float32{f.cursor - span/2 - gap, f.cursor + span/2 + gap} {
 			if m-span/2 >= from && m+span/2 <= to {
-				return round(m)
+				return paint.Round(m)
 			}
 		}
 	}
-	return round(middle)
+	return paint.Round(middle)
 }
 
 // plaque writes words into the middle of a bar, on a ground of their own.
 func (f *laneFrame) plaque(from, to, y float32, words string) {
 	s := laneStyle(draw.Text)
 	s.Font, s.Align = draw.SansSemi, draw.Center
-	span := width(s.Font, s.Size, words) + 10
+	span := paint.Width(s.Font, s.Size, words) + 10
 	if to-from < span+16 {
 		return
 	}
 	middle := f.beside(from, to, span)
-	f.pen.l.Rect(draw.Box(middle-span/2, y-7.5, span, 15), 0, draw.Style{Fill: draw.Solid(draw.Background)})
-	f.pen.l.Text(draw.Point{X: middle, Y: y + 4}, words, s)
+	f.pen.List.Rect(draw.Box(middle-span/2, y-7.5, span, 15), 0, draw.Style{Fill: draw.Solid(draw.Background)})
+	f.pen.List.Text(draw.Point{X: middle, Y: y + 4}, words, s)
 }
 
 // dimension writes how long something was so above a bar, between two arrows, where nothing else stands.
 func (f *laneFrame) dimension(from, to, y float32, words string) {
 	s := laneStyle(draw.Text)
 	s.Font, s.Align = draw.SansSemi, draw.Center
-	w := width(s.Font, s.Size, words) + 12
+	w := paint.Width(s.Font, s.Size, words) + 12
 	y -= 11
 	middle, line := f.beside(from, to, w), draw.Style{Stroke: draw.Solid(draw.Muted), Width: 1}
 	box, arrows := draw.Box(middle-w/2, y-6, w, 12), draw.Box(from, y-2, to-from, 4)
-	if to-from < w+24 || !f.pen.free(box) || !f.pen.free(arrows) {
+	if to-from < w+24 || !f.pen.Free(box) || !f.pen.Free(arrows) {
 		return
 	}
-	f.pen.take(box)
-	f.pen.take(arrows)
+	f.pen.Take(box)
+	f.pen.Take(arrows)
 	for _, side := range []float32{-1, 1} {
 		tip := (from+to)/2 + side*(to-from)/2
-		f.pen.l.Polyline(line, draw.Point{X: middle + side*w/2, Y: y}, draw.Point{X: tip, Y: y})
-		f.pen.l.Polyline(line, draw.Point{X: tip - side*5, Y: y - 3}, draw.Point{X: tip, Y: y}, draw.Point{X: tip - side*5, Y: y + 3})
+		f.pen.List.Polyline(line, draw.Point{X: middle + side*w/2, Y: y}, draw.Point{X: tip, Y: y})
+		f.pen.List.Polyline(line, draw.Point{X: tip - side*5, Y: y - 3}, draw.Point{X: tip, Y: y}, draw.Point{X: tip - side*5, Y: y + 3})
 	}
-	f.pen.l.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Panel)})
-	f.pen.l.Text(draw.Point{X: round(middle), Y: y + 4}, words, s)
+	f.pen.List.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Panel)})
+	f.pen.List.Text(draw.Point{X: paint.Round(middle), Y: y + 4}, words, s)
 }
 
 // client draws the operations of a client, its verdict and its pauses.
@@ -146,7 +149,7 @@ func (f *laneFrame) client(row int) {
 			f.bar(from, to, y, max(1, min(16, f.narrow-2)), draw.Style{Fill: draw.Solid(draw.Panel), Hatch: draw.Fade(draw.Muted, 0.55),
 				Stroke: draw.Solid(draw.Hair), Width: 1}, v.GuessedProcess)
 		case v.HasProcess && v.Process == trace.Crashed:
-			f.pen.cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
+			f.pen.Cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
 		}
 	})
 	f.verdict(row, y)
@@ -178,7 +181,7 @@ func (f *laneFrame) said(row int) {
 	if f.low() {
 		y += 14
 	}
-	f.pen.take(draw.Box(f.cursor-2, y-22, 4, 15)) // words do not stand on the cursor's line
+	f.pen.Take(draw.Box(f.cursor-2, y-22, 4, 15)) // words do not stand on the cursor's line
 	for _, o := range f.wrong(row) {
 		f.opWords(ops, o, y)
 	}
@@ -214,21 +217,21 @@ func (f *laneFrame) firstOp(ops []operation) int {
 
 // unanswered draws what begins with the first operation without an answer and never ends.
 func (f *laneFrame) unanswered(from, y float32) {
-	f.pen.l.Rect(draw.Box(from, y-f.thin()/2, f.right+laneOut-from, f.thin()), 0,
-		draw.Style{Stroke: draw.Solid(draw.Muted), Width: strokeChip, Dash: draw.Dash{On: 5, Off: 4}})
+	f.pen.List.Rect(draw.Box(from, y-f.thin()/2, f.right+laneOut-from, f.thin()), 0,
+		draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip, Dash: draw.Dash{On: 5, Off: 4}})
 }
 
 // operation draws a bar from call to return, or only the call, and returns where it ends.
 func (f *laneFrame) operation(o operation, from, y float32) float32 {
 	if o.end == trace.NoEvent {
-		f.pen.l.Rect(draw.Box(from, y-f.thin()/2, strokeChip, f.thin()), 0, draw.Style{Fill: draw.Solid(draw.Muted)})
+		f.pen.List.Rect(draw.Box(from, y-f.thin()/2, paint.StrokeChip, f.thin()), 0, draw.Style{Fill: draw.Solid(draw.Muted)})
 		return from
 	}
 	s, to := draw.Style{Fill: draw.Solid(draw.Muted)}, f.x(o.done)
 	if f.misled(o.end) {
 		s.Fill = draw.Solid(draw.Alarm)
 	}
-	f.pen.l.Rect(draw.Box(from, y-f.thin()/2, max(2, to-from-1), f.thin()), 0, s)
+	f.pen.List.Rect(draw.Box(from, y-f.thin()/2, max(2, to-from-1), f.thin()), 0, s)
 	return to
 }
 
@@ -243,13 +246,13 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 	}
 	s := laneStyle(draw.Text)
 	words, result := f.told(o)
-	words = clip(words, 24)
+	words = paint.Clip(words, 24)
 	done := o.end != trace.NoEvent && o.done <= f.model.At
 	switch {
-	case done && result == "OK":
+	case done && result == vocab.ResultOK:
 		words += " ✓"
 	case done:
-		words += ": " + clip(result, 20)
+		words += ": " + paint.Clip(result, 20)
 	default:
 		s.Color = draw.Solid(draw.Muted)
 	}
@@ -257,7 +260,7 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 	if wrong {
 		s.Font = draw.SansSemi
 	}
-	span := width(s.Font, s.Size, words)
+	span := paint.Width(s.Font, s.Size, words)
 	least, most := f.left, f.right-span
 	i := sort.Search(len(ops), func(i int) bool { return ops[i].call >= o.call })
 	if i > 0 {
@@ -278,7 +281,7 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 			continue
 		}
 		if after := max(to, left+span) + 12; wrong && f.label(after+14, y, "Wrong answer", s) {
-			f.pen.cross(draw.Point{X: after + 5, Y: y - 14}, 3.5, 2, draw.AlarmGlyph)
+			f.pen.Cross(draw.Point{X: after + 5, Y: y - 14}, 3.5, 2, draw.AlarmGlyph)
 		}
 		return
 	}
@@ -286,15 +289,15 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 
 // label writes words at a bar if nothing stands there.
 func (f *laneFrame) label(left, y float32, words string, s draw.TextStyle) bool {
-	box := draw.Box(left-5, y-22, width(s.Font, s.Size, words)+10, 15)
-	if box.Max.X > f.right+6 || !f.pen.free(box) {
+	box := draw.Box(left-5, y-22, paint.Width(s.Font, s.Size, words)+10, 15)
+	if box.Max.X > f.right+6 || !f.pen.Free(box) {
 		return false
 	}
-	f.pen.take(box)
+	f.pen.Take(box)
 	if f.low() { // the client's line runs there
-		f.pen.l.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Background)})
+		f.pen.List.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Background)})
 	}
-	f.pen.l.Text(draw.Point{X: round(left), Y: y - 10}, words, s)
+	f.pen.List.Text(draw.Point{X: paint.Round(left), Y: y - 10}, words, s)
 	return true
 }
 
@@ -319,8 +322,8 @@ func (f *laneFrame) verdict(row int, y float32) {
 			wrong = min(wrong, f.x(f.trace.Events[e].At))
 		}
 	}
-	f.pen.l.Rect(draw.Box(first, y-1, max(0, wrong-first), 2), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+	f.pen.List.Rect(draw.Box(first, y-1, max(0, wrong-first), 2), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
 	for _, by := range []float32{-3, 1} {
-		f.pen.l.Rect(draw.Box(wrong, y+by, max(0, f.right-wrong), 2), 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
+		f.pen.List.Rect(draw.Box(wrong, y+by, max(0, f.right-wrong), 2), 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
 	}
 }

@@ -1,11 +1,13 @@
-package view
+package lanes
 
 import (
 	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // On a phone time runs down, and each node has a column. The shapes are those of the lanes, turned; words are set anew, for they
@@ -22,16 +24,16 @@ const (
 )
 
 // Down reports whether an area is so narrow that time runs down in it.
-func Down(area draw.Rect) bool { return area.Max.X-area.Min.X <= phoneWidth }
+func Down(area draw.Rect) bool { return area.Max.X-area.Min.X <= paint.PhoneWidth }
 
 // swapped swaps the axes.
 func swapped(p draw.Point) draw.Point { return draw.Point{X: p.Y, Y: p.X} }
 
 // lying returns the frame whose picture, turned, fills a phone's area.
-func (l *Lanes) lying(m *Model, area draw.Rect, shapes *draw.List) laneFrame {
+func (l *Lanes) lying(m *Instant, area draw.Rect, shapes *draw.List) laneFrame {
 	lies := draw.Rect{
 		Min: draw.Point{X: area.Min.Y + downNames - laneLeft, Y: area.Min.X + downTimes - laneAxis},
-		Max: draw.Point{X: area.Max.Y - downRest + margin, Y: area.Max.X},
+		Max: draw.Point{X: area.Max.Y - downRest + paint.Margin, Y: area.Max.X},
 	}
 	width := 1.0
 	if n := len(l.whole.times) - 1; n > downShown {
@@ -39,20 +41,20 @@ func (l *Lanes) lying(m *Model, area draw.Rect, shapes *draw.List) laneFrame {
 	}
 	z := place(l.whole.X(m.At)-width/2, width)
 	f := laneFrame{Lanes: l, model: m, area: lies, zoom: z, axis: l.Axis(lies, z), left: lies.Min.X + laneLeft, right: area.Max.Y - downRest,
-		pen: &pen{l: shapes, size: lies.Max}}
-	high, others := area.Max.X-edge-area.Min.X-downTimes, float32(len(l.rows)-l.clients)
+		pen: &paint.Pen{List: shapes, Size: lies.Max}}
+	high, others := area.Max.X-paint.Edge-area.Min.X-downTimes, float32(len(l.rows)-l.clients)
 	f.narrow = min(downClient, high/2/float32(max(1, l.clients)))
 	f.pitch = (high - f.narrow*float32(l.clients)) / max(1, others)
 	f.bottom = f.top(len(l.rows))
-	f.cursor = round(float32(f.axis.X(m.At)))
+	f.cursor = paint.Round(float32(f.axis.X(m.At)))
 	return f
 }
 
 // down draws the lanes of a phone.
-func (m *Model) down(list *draw.List, l *Lanes, area draw.Rect) {
+func (m *Instant) down(list *draw.List, l *Lanes, area draw.Rect) {
 	var shapes draw.List
 	f := l.lying(m, area, &shapes)
-	p := &pen{l: list, size: area.Max}
+	p := &paint.Pen{List: list, Size: area.Max}
 	f.windows()
 	f.tick = func(y float32, text string) bool { return f.tickBeside(p, area, y, text) }
 	f.plateBeside(p, area)
@@ -93,13 +95,13 @@ func turn(list, shapes *draw.List) {
 }
 
 // plateBeside writes the time of the cursor beside its line.
-func (f *laneFrame) plateBeside(p *pen, area draw.Rect) {
+func (f *laneFrame) plateBeside(p *paint.Pen, area draw.Rect) {
 	box := draw.Box(area.Min.X+4, max(f.cursor-9, area.Min.Y+downNames), downTimes-8, 18)
-	p.take(box)
-	p.l.Rect(box, 3, draw.Style{Fill: draw.Solid(draw.Text)})
+	p.Take(box)
+	p.List.Rect(box, 3, draw.Style{Fill: draw.Solid(draw.Text)})
 	text := short(f.clock(float64(f.model.At), 3))
-	p.l.Text(draw.Point{X: box.Min.X + (downTimes-8)/2, Y: box.Min.Y + 13}, text,
-		draw.TextStyle{Font: draw.MonoSemi, Size: sizeSmall, Align: draw.Center, Color: draw.Solid(draw.Background)})
+	p.List.Text(draw.Point{X: box.Min.X + (downTimes-8)/2, Y: box.Min.Y + 13}, text,
+		draw.TextStyle{Font: draw.MonoSemi, Size: paint.SizeSmall, Align: draw.Center, Color: draw.Solid(draw.Background)})
 }
 
 // short cuts hours and minutes from a time of day that has no room for them.
@@ -114,72 +116,72 @@ func short(text string) string {
 	return text
 }
 
-func (f *laneFrame) tickBeside(p *pen, area draw.Rect, y float32, text string) bool {
+func (f *laneFrame) tickBeside(p *paint.Pen, area draw.Rect, y float32, text string) bool {
 	box := draw.Box(area.Min.X+4, y-8, downTimes-10, 16)
-	if y < area.Min.Y+downNames+8 || !p.free(box) {
+	if y < area.Min.Y+downNames+8 || !p.Free(box) {
 		return false
 	}
-	p.take(box)
-	p.l.Text(draw.Point{X: box.Max.X - 4, Y: round(y) + 4}, short(text),
-		draw.TextStyle{Font: draw.MonoMedium, Size: sizeSmall, Align: draw.Right, Color: draw.Solid(draw.Muted)})
+	p.Take(box)
+	p.List.Text(draw.Point{X: box.Max.X - 4, Y: paint.Round(y) + 4}, short(text),
+		draw.TextStyle{Font: draw.MonoMedium, Size: paint.SizeSmall, Align: draw.Right, Color: draw.Solid(draw.Muted)})
 	return true
 }
 
 // namesAbove writes whose column each is; the names of some tell where the others are.
-func (f *laneFrame) namesAbove(p *pen, area draw.Rect) {
-	s := draw.TextStyle{Font: draw.SansSemi, Size: sizeLabel, Align: draw.Center, Color: draw.Solid(draw.Text)}
+func (f *laneFrame) namesAbove(p *paint.Pen, area draw.Rect) {
+	s := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeLabel, Align: draw.Center, Color: draw.Solid(draw.Text)}
 	for i, r := range f.rows {
 		name, x := r.name, f.middle(i)
 		if i < f.clients && f.clients > 1 {
 			name, x = strconv.Itoa(f.asked)+" clients", (f.top(0)+f.top(f.clients))/2
 		}
-		for runes := 12; width(s.Font, s.Size, name) > max(f.pitch-4, downTimes) && runes > 1; runes-- {
-			name = clip(name, runes)
+		for runes := 12; paint.Width(s.Font, s.Size, name) > max(f.pitch-4, downTimes) && runes > 1; runes-- {
+			name = paint.Clip(name, runes)
 		}
-		half := width(s.Font, s.Size, name)/2 + 2
-		if box := draw.Box(x-half, area.Min.Y+4, 2*half, 16); p.free(box) {
-			p.take(box)
-			p.l.Text(draw.Point{X: x, Y: area.Min.Y + 17}, name, s)
+		half := paint.Width(s.Font, s.Size, name)/2 + 2
+		if box := draw.Box(x-half, area.Min.Y+4, 2*half, 16); p.Free(box) {
+			p.Take(box)
+			p.List.Text(draw.Point{X: x, Y: area.Min.Y + 17}, name, s)
 		}
 		if r.node == f.model.Selected && r.node != 0 {
-			p.l.Rect(draw.Box(x-10, area.Min.Y+22, 20, 3), 0, draw.Style{Fill: draw.Solid(draw.Text)})
+			p.List.Rect(draw.Box(x-10, area.Min.Y+22, 20, 3), 0, draw.Style{Fill: draw.Solid(draw.Text)})
 		}
 	}
 }
 
 // wordsDown prints terms, and how long something was so, at the right of a column's bar.
-func (f *laneFrame) wordsDown(p *pen, row int) {
+func (f *laneFrame) wordsDown(p *paint.Pen, row int) {
 	if f.hidden(row) || f.pitch < 2*downClient {
 		return
 	}
 	x, last := f.middle(row)+12, uint32(0)
 	f.visible(row, func(v Interval, from, to float32, span trace.Time) {
 		from, to = max(from, f.left), min(to, f.right)
-		if v.HasTerm && v.HasRole && v.Term != 0 && v.Term != last && to-from >= lineHeight {
-			p.tag(x, from, tagOf(v.Term))
-			last, from = v.Term, from+lineHeight+2
+		if v.HasTerm && v.HasRole && v.Term != 0 && v.Term != last && to-from >= paint.LineHeight {
+			p.Tag(x, from, paint.TermTag(v.Term))
+			last, from = v.Term, from+paint.LineHeight+2
 		}
 		words := ""
 		switch {
-		case v.HasProcess && Absent(f.trace, v.Process, v.From):
-			words = unstarted
+		case v.HasProcess && query.Absent(f.trace, v.Process, v.From):
+			words = paint.Unstarted
 		case v.HasProcess && v.Process != trace.Running:
 			words = v.Process.String()
 		case v.Stale:
 			words = "stale"
 		}
-		lines := []string{words, elapsed(span)}
+		lines := []string{words, paint.Elapsed(span)}
 		if v.Process == trace.Crashed {
 			lines = lines[:1]
 		}
 		for _, text := range lines {
 			s := laneStyle(draw.Text)
-			box := draw.Box(x-2, from+2, width(s.Font, s.Size, text)+4, 15)
+			box := draw.Box(x-2, from+2, paint.Width(s.Font, s.Size, text)+4, 15)
 			if words == "" || box.Max.Y > to || box.Max.X > f.middle(row)+f.pitch-6 {
 				return
 			}
-			p.l.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.7)}) // messages pass below
-			p.l.Text(draw.Point{X: x, Y: from + 13}, text, s)
+			p.List.Rect(box, 0, draw.Style{Fill: draw.Fade(draw.Background, 0.7)}) // messages pass below
+			p.List.Text(draw.Point{X: x, Y: from + 13}, text, s)
 			from += 15
 		}
 	})

@@ -1,10 +1,11 @@
-package view
+package lanes
 
 import (
 	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 const (
@@ -125,28 +126,28 @@ func (f *laneFrame) message(send trace.EventID) {
 	if f.pick != nil {
 		f.pick(send, p0, p1)
 	}
-	f.pen.stroke(e, p0, p1)
+	stroke(f.pen, e, p0, p1)
 	if e.Kind == trace.Refusal && a[0] >= float64(f.left) {
-		f.pen.l.Circle(draw.Point{X: p0.X, Y: y0}, 4.5, draw.Style{Fill: draw.Solid(draw.Background),
-			Stroke: draw.Solid(termColor(e)), Width: strokeLink})
+		f.pen.List.Circle(draw.Point{X: p0.X, Y: y0}, 4.5, draw.Style{Fill: draw.Solid(draw.Background),
+			Stroke: draw.Solid(termColor(e)), Width: paint.StrokeLink})
 	}
 	if lost && b[0] <= float64(f.right) {
-		f.pen.cross(p1, 3.5, 2, draw.Muted)
+		f.pen.Cross(p1, 3.5, 2, draw.Muted)
 	}
 }
 
 // stroke draws the way of a message: answers and what was inferred are dashed.
-func (p *pen) stroke(e *trace.Event, from, to draw.Point) {
-	s := draw.Style{Stroke: draw.Solid(termColor(e)), Width: strokeLink}
+func stroke(p *paint.Pen, e *trace.Event, from, to draw.Point) {
+	s := draw.Style{Stroke: draw.Solid(termColor(e)), Width: paint.StrokeLink}
 	if e.Term == 0 {
-		s.Width = strokeChip
+		s.Width = paint.StrokeChip
 	}
 	if e.Kind == trace.Answer || e.Kind == trace.Refusal || e.Prov == trace.Inferred {
 		s.Dash = draw.Dash{On: 4, Off: 3}
 	} else if e.Term != 0 {
-		p.l.Polyline(draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: strokeLink + casing}, from, to)
+		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: paint.StrokeLink + paint.Casing}, from, to)
 	}
-	p.l.Polyline(s, from, to)
+	p.List.Polyline(s, from, to)
 }
 
 // termColor returns the colour of the term that a message carries.
@@ -177,4 +178,24 @@ func (f *laneFrame) cut(a, b [2]float64) draw.Point {
 		y += (b[1] - a[1]) * (x - a[0]) / (b[0] - a[0])
 	}
 	return draw.Point{X: float32(x), Y: float32(y)}
+}
+
+// MessageAt returns the message whose line in the lanes lies under a point, NoEvent for none.
+func (m *Instant) MessageAt(l *Lanes, area draw.Rect, z Zoom, at draw.Point) trace.EventID {
+	f := laneFrame{Lanes: l, model: m, area: area, axis: l.Axis(area, z), left: area.Min.X + laneLeft, right: area.Max.X - paint.Margin,
+		pen: &paint.Pen{List: &draw.List{}}}
+	f.narrow, f.pitch = l.pitches(area)
+	if Down(area) {
+		f, at = l.lying(m, area, &draw.List{}), swapped(at)
+	}
+	found, nearest := trace.NoEvent, float32(5)
+	f.pick = func(send trace.EventID, from, to draw.Point) {
+		sent := l.trace.TimeOf(send)
+		hidden := m.Ahead > 0 && sent >= m.Ahead || m.Asked && sent > m.At
+		if d := (paint.Segment{From: from, To: to}).Distance(at); d < nearest && !hidden {
+			found, nearest = send, d
+		}
+	}
+	f.messages()
+	return found
 }

@@ -1,13 +1,14 @@
-package view
+package lanes
 
 import (
 	"slices"
 	"sort"
 	"strconv"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // server is one of the tablet servers that share a row.
@@ -87,8 +88,7 @@ func (b *laneBuilder) report(id trace.EventID, e *trace.Event) bool {
 
 // reported reports whether a message is the report of a tablet server.
 func (l *Lanes) reported(e *trace.Event) bool {
-	nodes := l.trace.Nodes()
-	return e.Kind.IsSend() && e.Node != 0 && e.Peer != 0 && reported(e.Kind, l.trace.Text(e.Text), nodes[e.Node-1].Kind, nodes[e.Peer-1].Kind)
+	return vocab.KindOf(l.trace, e).IsReport()
 }
 
 // remember notes the tries of tasks that stay at their master, and what a leader had been told when it crashed.
@@ -97,11 +97,11 @@ func (b *laneBuilder) remember(c trace.Change, e *trace.Event) {
 	if row < 0 || c.Shelf != trace.Memory || c.Field != trace.FieldCell {
 		return
 	}
-	switch key, text := t.Text(c.Key), t.Text(trace.StringID(c.Value)); {
-	case key == "rebuilt":
-		b.rebuilt[c.Node] = text
-	case strings.HasPrefix(key, "task/"):
-		if k, ok := readTask(key, text); ok && k.kept() {
+	key, text := t.Text(c.Key), t.Text(trace.StringID(c.Value))
+	if key == vocab.KeyRebuilt {
+		b.rebuilt[c.Node], _ = vocab.ParseRebuilt(text)
+	} else if _, task := vocab.Tasks.Name(key); task {
+		if a, ok := vocab.ParseAttempt(text); ok && a.Obstacle != vocab.NoObstacle {
 			b.lanes.rows[row].tries = append(b.lanes.rows[row].tries, attempt{e.At, c.Key})
 		}
 	}
@@ -109,10 +109,9 @@ func (b *laneBuilder) remember(c trace.Change, e *trace.Event) {
 
 // lose notes what a crash took from a leader's memory.
 func (b *laneBuilder) lose(node trace.NodeID, at trace.Time) {
-	known, _, _ := strings.Cut(b.rebuilt[node], " ")
-	if row := b.lanes.row(node); row >= 0 && known != "" && known != "0" && b.now[node-1].Role == trace.Leader {
+	if row := b.lanes.row(node); row >= 0 && b.rebuilt[node].Known > 0 && b.now[node-1].Role == trace.Leader {
 		if b.lanes.rows[row].forgot == nil {
-			b.lanes.rows[row].forgot = map[trace.Time]string{}
+			b.lanes.rows[row].forgot = map[trace.Time]vocab.Rebuilt{}
 		}
 		b.lanes.rows[row].forgot[at] = b.rebuilt[node]
 	}
@@ -120,10 +119,9 @@ func (b *laneBuilder) lose(node trace.NodeID, at trace.Time) {
 }
 
 const (
-	sheetWidth, sheetHeight = 11, 10
-	sheetPitch              = 15 // from one empty report to the next
-	toldPitch               = 4  // and from one that is not
-	notchPitch              = 3
+	sheetPitch = 15 // from one empty report to the next
+	toldPitch  = 4  // and from one that is not
+	notchPitch = 3
 )
 
 // reports draws a parallelogram for each report, hollow when it was empty. Of those that would lie on one another only the
@@ -154,8 +152,8 @@ func (f *laneFrame) sparse(list []trace.EventID, pitch float64, each func(x floa
 
 func (f *laneFrame) sheet(x, y float32, fill, line draw.Token) {
 	const slant = 4
-	w, h := float32(sheetWidth)/2, min(sheetHeight, f.pitch-6)/2
-	f.pen.l.Polygon(draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(line), Width: 1.25}, draw.Point{X: x - w + slant, Y: y - h},
+	w, h := float32(paint.SheetWidth)/2, min(paint.SheetHeight, f.pitch-6)/2
+	f.pen.List.Polygon(draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(line), Width: 1.25}, draw.Point{X: x - w + slant, Y: y - h},
 		draw.Point{X: x + w, Y: y - h}, draw.Point{X: x + w - slant, Y: y + h}, draw.Point{X: x - w, Y: y + h})
 }
 
@@ -165,11 +163,11 @@ func (f *laneFrame) fate(s *server, y float32) {
 		switch {
 		case v.ShutDown:
 		case v.HasProcess && v.Process == trace.Crashed:
-			f.pen.l.Circle(draw.Point{X: from, Y: y}, 8, draw.Style{Fill: draw.Solid(draw.Background)})
-			f.pen.cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
+			f.pen.List.Circle(draw.Point{X: from, Y: y}, 8, draw.Style{Fill: draw.Solid(draw.Background)})
+			f.pen.Cross(draw.Point{X: from, Y: y}, 5, 2.4, draw.AlarmGlyph)
 			f.named(from+10, y, s.name)
 		case v.HasProcess && v.Process == trace.Paused:
-			f.bar(from, to, y, sheetHeight, draw.Style{Fill: draw.Solid(draw.Panel), Hatch: draw.Fade(draw.Muted, 0.55), Stroke: draw.Solid(draw.Hair),
+			f.bar(from, to, y, paint.SheetHeight, draw.Style{Fill: draw.Solid(draw.Panel), Hatch: draw.Fade(draw.Muted, 0.55), Stroke: draw.Solid(draw.Hair),
 				Width: 1}, v.GuessedProcess)
 			f.named(from+5, y, s.name)
 		}
@@ -179,13 +177,13 @@ func (f *laneFrame) fate(s *server, y float32) {
 // named writes a server's name on a ground of its own.
 func (f *laneFrame) named(x, y float32, name string) {
 	s := laneStyle(draw.Text)
-	box := draw.Box(x-3, y-7.5, width(s.Font, s.Size, name)+6, 15)
-	if box.Min.X < f.left || box.Max.X > f.right || f.pitch < lineHeight || !f.pen.free(box) {
+	box := draw.Box(x-3, y-7.5, paint.Width(s.Font, s.Size, name)+6, 15)
+	if box.Min.X < f.left || box.Max.X > f.right || f.pitch < paint.LineHeight || !f.pen.Free(box) {
 		return
 	}
-	f.pen.take(box)
-	f.pen.l.Rect(box, 2, draw.Style{Fill: draw.Solid(draw.Background)})
-	f.pen.l.Text(draw.Point{X: round(x), Y: y + 4}, name, s)
+	f.pen.Take(box)
+	f.pen.List.Rect(box, 2, draw.Style{Fill: draw.Solid(draw.Background)})
+	f.pen.List.Text(draw.Point{X: paint.Round(x), Y: y + 4}, name, s)
 }
 
 // notches cuts the tries that never left a master into its bar, and says how many there have been.
@@ -204,7 +202,7 @@ func (f *laneFrame) notches(row int) {
 		if x > float64(f.right) {
 			break
 		}
-		f.pen.l.Rect(draw.Box(float32(x)-1, y-high/2, 2, high), 0, draw.Style{Fill: draw.Solid(draw.Ink)})
+		f.pen.List.Rect(draw.Box(float32(x)-1, y-high/2, 2, high), 0, draw.Style{Fill: draw.Solid(draw.Ink)})
 		i = max(i+1, at(x+notchPitch))
 	}
 }
@@ -228,15 +226,15 @@ func (f *laneFrame) tried(row int) {
 	y, s := f.middle(row), laneStyle(draw.Text)
 	for _, a := range tasks[:min(len(tasks), most)] {
 		x, words := f.x(a.at), tryWords(count[a.task], f.rows[row].name)
-		span := width(s.Font, s.Size, words)
+		span := paint.Width(s.Font, s.Size, words)
 		if x >= f.left && x < f.cursor && x+span > f.cursor-6 { // they do not stand on the cursor's line
 			x = max(f.left, f.cursor-6-span)
 		}
 		box := draw.Box(x-2, y+6, span+4, 15)
-		if x >= f.left && box.Max.X <= f.right && f.pen.free(box) {
-			f.pen.take(box)
-			f.pen.l.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Background)})
-			f.pen.l.Text(draw.Point{X: round(x), Y: y + 18}, words, s)
+		if x >= f.left && box.Max.X <= f.right && f.pen.Free(box) {
+			f.pen.Take(box)
+			f.pen.List.Rect(box, 0, draw.Style{Fill: draw.Solid(draw.Background)})
+			f.pen.List.Text(draw.Point{X: paint.Round(x), Y: y + 18}, words, s)
 		}
 	}
 }
@@ -270,7 +268,7 @@ func (l *Lanes) tellTries(r *lane) []string {
 	}
 	for _, a := range r.tries {
 		if n := count[a.task]; n > 0 {
-			what := strings.TrimPrefix(l.trace.Text(a.task), "task/")
+			what, _ := vocab.Tasks.Name(l.trace.Text(a.task))
 			parts = append(parts, "from "+seconds(a.at, 3)+" s "+tryWords(n, r.name)+": "+what)
 			count[a.task] = 0
 		}

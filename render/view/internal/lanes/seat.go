@@ -1,9 +1,10 @@
-package view
+package lanes
 
 import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/render/view/internal/paint"
 )
 
 // ownRows is how many clients have a row each. A history that does not name its clients has one for every operation.
@@ -40,7 +41,7 @@ func (l *Lanes) own(kind trace.NodeKind) {
 		}
 		row := lane{node: trace.NodeID(i + 1), client: kind == trace.Client, name: n.Name}
 		if row.client {
-			row.name = clientName(n.Name)
+			row.name = paint.ClientName(n.Name)
 		}
 		l.place[i] = len(l.rows)
 		l.rows = append(l.rows, row)
@@ -65,7 +66,7 @@ func (l *Lanes) share(ops []trace.Operation) {
 		case len(free) < mostRows:
 			row = len(free)
 			free = append(free, 0)
-			l.rows = append(l.rows, lane{client: true, node: o.Client, name: clientName(l.trace.Node(o.Client).Name)})
+			l.rows = append(l.rows, lane{client: true, node: o.Client, name: paint.ClientName(l.trace.Node(o.Client).Name)})
 		default:
 			row = slices.Index(free, slices.Min(free))
 		}

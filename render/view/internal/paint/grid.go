@@ -1,4 +1,4 @@
-package view
+package paint
 
 import "tabletop/render/draw"
 

@@ -1,0 +1,37 @@
+package lanes
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/view/internal/paint"
+)
+
+// cut notes from when to when each master was cut off.
+func (b *laneBuilder) cut(id trace.EventID, at trace.Time) {
+	t := b.lanes.trace
+	all := query.LinkFaults(t, id)
+	for i := range b.lanes.rows {
+		r := &b.lanes.rows[i]
+		if r.node == 0 || t.Node(r.node).Kind != trace.Master {
+			continue
+		}
+		_, off := query.CutOff(t, all, r.node)
+		switch open := len(r.cuts) > 0 && r.cuts[len(r.cuts)-1][1] == t.End(); {
+		case off && !open:
+			r.cuts = append(r.cuts, [2]trace.Time{at, t.End()})
+		case !off && open:
+			r.cuts[len(r.cuts)-1][1] = at
+		}
+	}
+}
+
+// cuts says above a master's bar when it was cut off.
+func (f *laneFrame) cuts(row int) {
+	const least = 26 // the height that words above a bar need
+	if f.model.Lens || f.pitch < least {
+		return
+	}
+	for _, c := range f.rows[row].cuts {
+		f.dimension(max(f.x(c[0]), f.left), min(f.x(c[1]), f.right), f.middle(row), "cut off "+paint.Elapsed(c[1]-c[0]))
+	}
+}

@@ -1,0 +1,256 @@
+// Package paint is what the stage, the lanes and the diagrams draw with: words, signs and shapes, and a pen that remembers where
+// words stand so that no others cover them. It knows nothing of clusters.
+package paint
+
+import (
+	"math"
+	"strconv"
+
+	"tabletop/assets"
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+)
+
+// Pen writes to a display list and remembers where words stand.
+type Pen struct {
+	List  *draw.List
+	Size  draw.Point
+	taken grid
+	Lines []Segment // that words should not cross
+}
+
+// Reset takes up another list and keeps the memory of the last one's words.
+func (p *Pen) Reset(l *draw.List, size draw.Point) {
+	p.List, p.Size, p.Lines = l, size, p.Lines[:0]
+	p.taken.reset()
+}
+
+type Segment struct{ From, To draw.Point }
+
+// Crossed reports whether a rectangle is crossed by one of the lines.
+func (p *Pen) Crossed(r draw.Rect) bool {
+	for _, s := range p.Lines {
+		if s.crosses(r) {
+			return true
+		}
+	}
+	return false
+}
+
+// crosses reports whether no line parts the segment from the rectangle: none that is upright, none that is level, and none
+// along the segment.
+func (s Segment) crosses(r draw.Rect) bool {
+	width, height := r.Max.X-r.Min.X, r.Max.Y-r.Min.Y // as all that follows, twice what it stands for
+	dx, dy := s.To.X-s.From.X, s.To.Y-s.From.Y
+	x, y := s.From.X+s.To.X-r.Min.X-r.Max.X, s.From.Y+s.To.Y-r.Min.Y-r.Max.Y
+	return Abs(x) <= width+Abs(dx) && Abs(y) <= height+Abs(dy) && Abs(x*dy-y*dx) <= width*Abs(dy)+height*Abs(dx)
+}
+
+func (p *Pen) Take(r draw.Rect) { p.taken.add(r) }
+
+// Free reports whether a rectangle lies on the canvas and on no words or nodes.
+func (p *Pen) Free(r draw.Rect) bool {
+	if r.Min.X < Edge/2 || r.Min.Y < Edge/2 || r.Max.X > p.Size.X-Edge/2 || r.Max.Y > p.Size.Y-Edge/2 {
+		return false
+	}
+	return !p.taken.covers(r)
+}
+
+// Word is a piece of a line: text, a term tag or a glyph, with the gap before the next piece.
+type Word struct {
+	Text  string
+	Font  draw.Font
+	Size  float32
+	Color draw.Token
+	tag   bool
+	term  uint32
+	Glyph Glyph
+	Gap   float32
+}
+
+type Glyph uint8
+
+const (
+	NoGlyph Glyph = iota
+	TrayGlyph
+	LockGlyph
+	CrossGlyph
+	KnownGlyph // a value that was told
+	HollowGlyph
+	LeaderGlyph   // tablets that lead
+	FollowerGlyph // and that do not
+	SheetGlyph    // tablets to report
+)
+
+func Say(font draw.Font, color draw.Token, text string) Word {
+	return Word{Text: text, Font: font, Size: SizeLabel, Color: color, Gap: WordGap}
+}
+
+func TermTag(term uint32) Word {
+	return Word{Text: "t" + strconv.FormatUint(uint64(term), 10), Font: draw.MonoSemi, Size: SizeSmall, tag: true,
+		term: term, Color: draw.TermInk(term), Gap: TagGap}
+}
+
+// NumberTag tags a term, or a ballot of Paxos, which belongs to no raft group.
+func NumberTag(number uint32, group trace.GroupID) Word {
+	w := TermTag(number)
+	w.Text = OrderWord(group)[:1] + w.Text[1:]
+	return w
+}
+
+func Width(font draw.Font, size float32, text string) float32 {
+	return assets.Width(int(font), size, text)
+}
+
+func (w Word) Width() float32 {
+	switch {
+	case w.Glyph == TrayGlyph:
+		return 14
+	case w.Glyph == LockGlyph:
+		return 12
+	case w.Glyph == CrossGlyph:
+		return 9
+	case w.Glyph == KnownGlyph || w.Glyph == HollowGlyph || w.Glyph == LeaderGlyph || w.Glyph == FollowerGlyph:
+		return SquareSize
+	case w.Glyph == SheetGlyph:
+		return SheetWidth
+	case w.tag:
+		return Width(w.Font, w.Size, w.Text) + 2*tagPadding
+	}
+	return Width(w.Font, w.Size, w.Text)
+}
+
+func LineWidth(words []Word) float32 {
+	sum := float32(0)
+	for i, w := range words {
+		sum += w.Width()
+		if i < len(words)-1 {
+			sum += w.Gap
+		}
+	}
+	return sum
+}
+
+// Baseline returns where text of a size stands in a line box, as browsers place it, on a whole pixel.
+func Baseline(top, height, size float32) float32 {
+	const ascent, content = 0.969, 1.21 // of Inter; JetBrains Mono lands on the same pixel
+	return float32(math.Round(float64(top + (height-content*size)/2 + ascent*size)))
+}
+
+// Line sets words from left to right in a line box of lineHeight.
+func (p *Pen) Line(left, top float32, words []Word) {
+	x := left
+	for _, w := range words {
+		switch {
+		case w.Glyph != NoGlyph:
+			p.Glyph(draw.Point{X: x, Y: top + LineHeight/2}, w.Glyph)
+		case w.tag:
+			p.Tag(x, top, w)
+		default:
+			p.List.Text(draw.Point{X: x, Y: Baseline(top, LineHeight, w.Size)}, w.Text,
+				draw.TextStyle{Font: w.Font, Size: w.Size, Color: draw.Solid(w.Color)})
+		}
+		x += w.Width() + w.Gap
+	}
+}
+
+func (p *Pen) Tag(x, top float32, w Word) {
+	box := draw.Box(x, top+0.5, w.Width(), tagHeight)
+	p.List.Rect(box, tagRadius, draw.Style{Fill: draw.Solid(draw.Term(w.term)), Stroke: draw.Solid(draw.NodeLine), Width: 1})
+	p.List.Text(draw.Point{X: (box.Min.X + box.Max.X) / 2, Y: Baseline(top, LineHeight, w.Size)}, w.Text,
+		draw.TextStyle{Font: w.Font, Size: w.Size, Align: draw.Center, Color: draw.Solid(w.Color)})
+}
+
+// Glyph draws a sign whose left edge and middle are given.
+func (p *Pen) Glyph(at draw.Point, g Glyph) {
+	muted := draw.Solid(draw.Muted)
+	switch g {
+	case TrayGlyph:
+		o := at.Add(0, -6)
+		p.List.Polyline(draw.Style{Stroke: muted, Width: 1.6}, o.Add(1.5, 2), o.Add(1.5, 10.5), o.Add(12.5, 10.5),
+			o.Add(12.5, 2))
+		p.List.Rect(draw.Box(o.X+4, o.Y+4, 2.6, 4), 0, draw.Style{Fill: muted})
+		p.List.Rect(draw.Box(o.X+7.6, o.Y+4, 2.6, 4), 0, draw.Style{Fill: muted})
+	case LockGlyph:
+		o := at.Add(0, -6.5)
+		p.List.Rect(draw.Box(o.X+1.5, o.Y+5.5, 9, 6.5), 1.2, draw.Style{Fill: muted})
+		p.List.Polyline(draw.Style{Stroke: muted, Width: 1.5}, o.Add(3.5, 5.5), o.Add(3.5, 3.8))
+		p.List.Arc(o.Add(6, 3.8), 2.5, 0.75, 1.25, draw.Style{Stroke: muted, Width: 1.5})
+		p.List.Polyline(draw.Style{Stroke: muted, Width: 1.5}, o.Add(8.5, 3.8), o.Add(8.5, 5.5))
+	case CrossGlyph:
+		p.Cross(at.Add(4.5, 0), 3.5, 2, draw.AlarmGlyph)
+	case KnownGlyph:
+		p.List.Rect(draw.Box(at.X, at.Y-SquareSize/2, SquareSize, SquareSize), 2, draw.Style{Fill: draw.Solid(draw.Text)})
+	case LeaderGlyph:
+		p.List.Polygon(draw.Style{Fill: muted}, Hexagon(at.Add(SquareSize/2, 0), SquareSize/2+0.5)...)
+	case FollowerGlyph:
+		p.List.Circle(at.Add(SquareSize/2, 0), SquareSize/2-1, draw.Style{Stroke: muted, Width: 1.5})
+	case SheetGlyph:
+		p.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, at.Add(4, -4.5), at.Add(SheetWidth, -4.5), at.Add(SheetWidth-4, 4.5), at.Add(0, 4.5))
+	case HollowGlyph:
+		p.List.Rect(Inset(draw.Box(at.X, at.Y-SquareSize/2, SquareSize, SquareSize), 0.5), 2, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1})
+	}
+}
+
+// Cross draws an ✗.
+func (p *Pen) Cross(at draw.Point, half, stroke float32, color draw.Token) {
+	s := draw.Style{Stroke: draw.Solid(color), Width: stroke}
+	p.List.Polyline(s, at.Add(-half, -half), at.Add(half, half))
+	p.List.Polyline(s, at.Add(half, -half), at.Add(-half, half))
+}
+
+// Inset returns a rectangle whose stroke of the given width ends at the edge of r, as CSS borders do.
+func Inset(r draw.Rect, by float32) draw.Rect {
+	return draw.Rect{Min: r.Min.Add(by, by), Max: r.Max.Add(-by, -by)}
+}
+
+// Bubble draws words in quotation marks.
+func (p *Pen) Bubble(left, top float32, text string) {
+	box := draw.Box(left, top, BubbleWidth(text), BubbleHeight)
+	p.List.Rect(Inset(box, strokeRule/2.0), bubbleRadius, draw.Style{Fill: draw.Solid(draw.Panel),
+		Stroke: draw.Solid(draw.Rule), Width: strokeRule})
+	p.List.Text(draw.Point{X: left + bubblePadding + 1, Y: Baseline(top+4, LineHeight, SizeBubble)}, Quoted(text),
+		draw.TextStyle{Font: draw.SansMedium, Size: SizeBubble, Color: draw.Solid(draw.Text)})
+	p.Take(box)
+}
+
+func Quoted(text string) string { return "“" + text + "”" }
+
+func BubbleWidth(text string) float32 {
+	return Ceil(Width(draw.SansMedium, SizeBubble, Quoted(text)) + 2*bubblePadding + 2)
+}
+
+// Chip draws words in a frame; an alarm has a double one.
+func (p *Pen) Chip(left, top float32, words []Word, alarm bool) {
+	box := draw.Box(left, top, ChipWidth(words), ChipHeight)
+	if alarm {
+		frame := draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 1, Fill: draw.Solid(draw.Background)}
+		p.List.Rect(Inset(box, 0.5), chipRadius, frame)
+		p.List.Rect(Inset(box, 2.5), chipRadius-2, frame)
+	} else {
+		p.List.Rect(Inset(box, StrokeChip/2), chipRadius, draw.Style{Fill: draw.Solid(draw.Background),
+			Stroke: draw.Solid(draw.Hair), Width: StrokeChip})
+	}
+	p.Line(left+chipPadding+StrokeChip, top+3, words)
+	p.Take(box)
+}
+
+func ChipWidth(words []Word) float32 { return Ceil(LineWidth(words) + 2*chipPadding + 2*StrokeChip) }
+
+// Label sets free words and takes their place. Lines end before them.
+func (p *Pen) Label(left, top float32, words []Word) {
+	box := draw.Box(left, top, LineWidth(words), LineHeight)
+	if p.Crossed(box) {
+		p.List.Rect(draw.Box(left-2, top+1, LineWidth(words)+4, LineHeight-2), 0, draw.Style{Fill: draw.Solid(draw.Background)})
+	}
+	p.Line(left, top, words)
+	p.Take(box)
+}
+
+// Within moves a span of a width so that it lies on the canvas.
+func (p *Pen) Within(left, span float32) float32 {
+	return Round(max(Edge, min(left, p.Size.X-Edge-span)))
+}
+
+func Ceil(x float32) float32  { return float32(math.Ceil(float64(x))) }
+func Round(x float32) float32 { return float32(math.Round(float64(x))) }

@@ -1,0 +1,61 @@
+package paint
+
+import (
+	"math"
+
+	"tabletop/render/draw"
+)
+
+func Hexagon(at draw.Point, r float32) []draw.Point {
+	const half = 0.8660254 // of the width
+	return []draw.Point{at.Add(0, -r), at.Add(half*r, -r/2), at.Add(half*r, r/2), at.Add(0, r), at.Add(-half*r, r/2),
+		at.Add(-half*r, -r/2)}
+}
+
+// Pause draws the ‖ sign.
+func (p *Pen) Pause(at draw.Point, color draw.Token) {
+	for _, x := range []float32{-3, 3} {
+		p.List.Rect(draw.Box(at.X+x-1.3, at.Y-4.5, 2.6, 9), 0, draw.Style{Fill: draw.Solid(color)})
+	}
+}
+
+func (p *Pen) Crown(at draw.Point, scale float32, color draw.Token) {
+	shape := []draw.Point{{X: -8, Y: 5}, {X: -8, Y: -4}, {X: -3.6, Y: -0.4}, {Y: -6}, {X: 3.6, Y: -0.4}, {X: 8, Y: -4},
+		{X: 8, Y: 5}}
+	for i, q := range shape {
+		shape[i] = at.Add(q.X*scale, q.Y*scale)
+	}
+	p.List.Polygon(draw.Style{Fill: draw.Solid(color)}, shape...)
+}
+
+// Direction returns the unit vector from a to b.
+func Direction(a, b draw.Point) draw.Point {
+	d := Distance(a, b)
+	if d == 0 {
+		return draw.Point{X: 1}
+	}
+	return draw.Point{X: (b.X - a.X) / d, Y: (b.Y - a.Y) / d}
+}
+
+// Turned moves a shape that points to the right to a place and direction.
+func Turned(at, d draw.Point, shape []draw.Point) []draw.Point {
+	for i, q := range shape {
+		shape[i] = at.Add(q.X*d.X-q.Y*d.Y, q.X*d.Y+q.Y*d.X)
+	}
+	return shape
+}
+
+func Distance(a, b draw.Point) float32 {
+	x, y := float64(b.X-a.X), float64(b.Y-a.Y)
+	return float32(math.Sqrt(x*x + y*y)) // places on a canvas: math.Hypot, which minds overflow, takes longer
+}
+
+func Abs(x float32) float32 { return float32(math.Abs(float64(x))) }
+
+func Midpoint(a, b draw.Point) draw.Point { return draw.Point{X: (a.X + b.X) / 2, Y: (a.Y + b.Y) / 2} }
+
+func (s Segment) Distance(p draw.Point) float32 {
+	d := Direction(s.From, s.To)
+	along := max(0, min((p.X-s.From.X)*d.X+(p.Y-s.From.Y)*d.Y, Distance(s.From, s.To)))
+	return Distance(p, s.From.Add(d.X*along, d.Y*along))
+}
