@@ -273,15 +273,19 @@ func (m *importing) findingReports(done *Import) []report.Finding {
 // them if no log shows them.
 func (m *importing) operationReports(done *Import) []report.Operation {
 	t, all, asked := done.Trace, []report.Operation{}, map[ref]string{}
+	gaveUp := map[ref]*report.GaveUp{}
 	for _, o := range invocations(m.logs, m.cast) {
 		at := ref{int32(o.log), int32(o.Line - 1)}
+		if o.Return < 0 && o.Until >= o.Call && o.Error != "" {
+			gaveUp[at] = &report.GaveUp{WaitedUS: trace.Time(o.Until - o.Call), Error: trimmed(o.Error)}
+		}
 		if asked[at] = o.Server; o.server != none {
 			asked[at] = m.cast.players[o.server].id
 		}
 	}
 	for _, o := range trace.Operations(t) {
 		r := report.Operation{Client: t.Node(o.Client).Name, Op: o.Verb, Target: o.Target, CallUS: o.Call, Result: o.Result,
-			Call: done.stamp(o.Call), Server: asked[done.refs[o.Invoke]]}
+			Call: done.stamp(o.Call), Server: asked[done.refs[o.Invoke]], GaveUp: gaveUp[done.refs[o.Invoke]]}
 		if o.Server != 0 {
 			r.Server = t.Node(o.Server).ID
 		}

@@ -130,6 +130,7 @@ func TestRetell(t *testing.T) {
 				if o.Server == "" { // only the history tells whom it asked
 					want.Operations[i].Server = ""
 				}
+				want.Operations[i].GaveUp = nil // nor when it gave up
 			}
 			require.Equal(t, want.Operations, got.Operations)
 			require.Equal(t, want.Linearizable, got.Linearizable)

@@ -61,6 +61,7 @@ type stop struct {
 	within     trace.Time
 	caption    string
 	note       []prose
+	shows      []show
 	questions  []*question // one in each variant
 }
 
@@ -380,7 +381,7 @@ func (p *parser) script(at int, text string) error {
 	}
 	p.present = l.variants
 	switch key {
-	case "caption", "note", "ask", "option", "because":
+	case "caption", "note", "show", "ask", "option", "because":
 		if len(l.variants) == 0 {
 			p.present = p.lasts
 		}
@@ -400,6 +401,9 @@ func (p *parser) script(at int, text string) error {
 }
 
 func (p *parser) prose(l line, key, text string) error {
+	if key == "show" {
+		return p.show(l, text)
+	}
 	if err := p.placeholders(text); err != nil {
 		return p.errorf(l.at, "%s: %s", key, err)
 	}

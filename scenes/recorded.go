@@ -119,7 +119,8 @@ func (r *reel) stop(s *stop) error {
 		r.cursor.Seek(next)
 	}
 	r.reached = r.cursor.Event()
-	stop := Stop{Event: r.cursor.Event(), Caption: s.caption, Note: told(s.note, r.variant), Occurred: ok, Node: r.scene.about(s.conditions, r.resolve)}
+	stop := Stop{Event: r.cursor.Event(), Caption: s.caption, Note: told(s.note, r.variant), Occurred: ok}
+	stop.Node, stop.Focus = r.scene.focus(s, r.variant, r.resolve)
 	r.quiz.close(r, stop.Event, false)
 	if ok {
 		stop.Question = r.quiz.ask(s, r.variant, stop.Event, r.now())

@@ -35,6 +35,9 @@ type OperationReport struct {
 	CallUS   trace.Time  `json:"call_us"`
 	ReturnUS *trace.Time `json:"return_us"`
 	Result   string      `json:"result"`
+	// Of an open operation of a client history: how it ended for its client, "timed out" or "failed", and after how long.
+	GaveUp   string     `json:"gave_up,omitempty"`
+	WaitedUS trace.Time `json:"waited_us,omitempty"`
 }
 
 // ExpectReport is an expectation, judged.

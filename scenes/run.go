@@ -9,6 +9,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 )
 
 // MaxSeed is the largest seed: the largest whole number that a browser's numbers hold exactly.
@@ -63,7 +64,8 @@ type Stop struct {
 	Occurred bool
 	Instead  string
 	Question *Question    // nil: nothing is asked
-	Node     trace.NodeID // whose cells or role the stop is about, 0 for none: its memory and disk are shown beside the stage
+	Node     trace.NodeID // that the stop is about, 0 for none
+	Focus    query.Focus  // what the stage shows large; its first node is Node
 }
 
 // Heading names a run by its scene and by what was chosen for it, as far as that is not the scene's own choice:
@@ -321,7 +323,8 @@ func (r *runner) stop(s *stop) error {
 		at = min(at, r.metByAll(s.conditions))
 	}
 	r.expectations = append(r.expectations, Expectation{OK: v == met, stop: len(r.stops)})
-	stop := Stop{Line: s.at, Event: at, Caption: s.caption, Note: told(s.note, r.variant.ID), Occurred: v == met, Node: r.scene.about(s.conditions, r.resolve)}
+	stop := Stop{Line: s.at, Event: at, Caption: s.caption, Note: told(s.note, r.variant.ID), Occurred: v == met}
+	stop.Node, stop.Focus = r.scene.focus(s, r.variant.ID, r.resolve)
 	if !stop.Occurred {
 		stop.Instead = r.insteadOf(s.conditions)
 	}

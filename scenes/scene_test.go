@@ -55,10 +55,10 @@ func TestEveryVariantOfEverySceneEndsAsItSays(t *testing.T) {
 	}
 }
 
-// A stop is about the node whose cells or role it waits for, whoever else leads or believes to lead.
+// A stop is about the node that it shows first, whoever else leads or believes to lead.
 func TestAStopIsAboutTheNodeItJudges(t *testing.T) {
 	for id, want := range map[string]string{
-		"hard-soft": "M1 M1 M3 M3 M3 M1",
+		"hard-soft": "M1 M1 M1 M3 M3 M1 M3 M2 M3 M3 ts-1",
 		"kudu-1353": "M1 M1",
 		"kudu-3266": "A - A A B B A A A",
 	} {

@@ -22,6 +22,9 @@ func (p *page) addQueries(object js.Value) {
 		"complete":    func(args []js.Value) any { return s.Menus().Complete(args[0].String()) },
 		"messages":    func([]js.Value) any { return s.Messages() },
 		"inspection":  func([]js.Value) any { return s.Inspection() },
+		"diagrams":    func([]js.Value) any { return s.Diagrams() },
+		"diagramText": func([]js.Value) any { return s.DiagramText() },
+		"legend":      func([]js.Value) any { return s.Legend() },
 		"sceneFile":   func([]js.Value) any { return s.SceneFile() },
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})

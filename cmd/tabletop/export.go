@@ -205,6 +205,7 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 	if sc.Kind == scenes.Recorded {
 		return f.recorded(sc)
 	}
+	f.run.Details = true // the diagrams name entries and tablets by them
 	run, err := sc.Run(f.run)
 	if err != nil {
 		return nil, asUsage(err)
@@ -243,7 +244,8 @@ func storyOf(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {
 	story := slide.Story{Trace: run.Trace, Title: run.Heading(), Illegal: illegal,
 		Opening: strings.TrimSuffix(run.Variant.Text, ".") + "."}
 	for i, event := range run.StopEvents() {
-		story.Stops = append(story.Stops, slide.Stop{Event: event, Caption: run.Stops[i].Caption, Instead: run.Stops[i].Instead})
+		story.Stops = append(story.Stops, slide.Stop{Event: event, Caption: run.Stops[i].Caption, Instead: run.Stops[i].Instead,
+			Focus: run.Stops[i].Focus})
 	}
 	return story
 }

@@ -226,3 +226,19 @@ func (l *List) Clip(r Rect) { l.Ops = append(l.Ops, Op{Kind: ClipOp, Rect: r}) }
 
 // Unclip ends the clip.
 func (l *List) Unclip() { l.Ops = append(l.Ops, Op{Kind: UnclipOp}) }
+
+// Scale magnifies what was added behind the first operations, about the origin.
+func (l *List) Scale(behind int, factor float32) {
+	scaled := func(p Point) Point { return Point{p.X * factor, p.Y * factor} }
+	for i := range l.Ops[behind:] {
+		op := &l.Ops[behind+i]
+		op.At, op.Rect = scaled(op.At), Rect{scaled(op.Rect.Min), scaled(op.Rect.Max)}
+		op.Radius *= factor
+		op.Text.Size *= factor
+		op.Style.Width *= factor
+		op.Style.Dash = Dash{op.Style.Dash.On * factor, op.Style.Dash.Off * factor}
+		for k := range op.Count {
+			l.Points[op.First+k] = scaled(l.Points[op.First+k])
+		}
+	}
+}

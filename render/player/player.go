@@ -216,6 +216,15 @@ func (p *Player) StopNumber() int {
 	return sort.Search(len(stops), func(i int) bool { return stops[i] > p.cursor.Event() })
 }
 
+// StopInSight is StopNumber, but counts the stop that the player is on its way to: what happens on the way belongs to that one.
+func (p *Player) StopInSight() int {
+	n, stops := p.StopNumber(), p.branch().Stops
+	if onward := p.playing || p.move != nil && p.unit == UnitStop; onward && n < len(stops) && (n == 0 || p.cursor.Event() > stops[n-1]) {
+		return n + 1
+	}
+	return n
+}
+
 // Tick brings the player to an instant of the wall clock, in microseconds, and reports whether anything to be drawn
 // has changed since the Tick before.
 func (p *Player) Tick(now int64) (changed bool) {

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/assets"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/raster"
@@ -32,17 +33,18 @@ func Picture(s *Story, at Place, p assets.Palette) *image.RGBA {
 
 // Camera draws the frames of a story. Its Player says where it stands.
 type Camera struct {
-	Player *player.Player
-	story  *Story
-	says   string // instead of what the story's stops say
-	layout view.Layout
-	model  view.Model
-	list   draw.List
+	Player  *player.Player
+	story   *Story
+	says    string         // instead of what the story's stops say
+	layouts [2]view.Layout // without a diagram, and with one
+	model   view.Model
+	list    draw.List
 }
 
 // NewCamera returns a camera that stands before the first event.
 func NewCamera(s *Story) *Camera {
-	return &Camera{story: s, says: s.Says, Player: s.player(), layout: view.NewLayout(draw.Point{X: Width, Y: stageHeight}, s.Trace, 0),
+	size := draw.Point{X: Width, Y: stageHeight}
+	return &Camera{story: s, says: s.Says, Player: s.player(), layouts: [...]view.Layout{view.NewLayout(size, s.Trace, 0), view.NewDiagramLayout(size, s.Trace, 0)},
 		model: view.Model{Group: s.Trace.MainGroup(), Illegal: s.Illegal,
 			Wall: s.Trace.Header.Origin.Known, Alone: true}}
 }
@@ -64,11 +66,33 @@ func (c *Camera) At(p Place) *draw.List {
 func (c *Camera) Frame() *draw.List {
 	c.list.Reset()
 	c.model.Cursor, c.model.At, c.model.Flights = c.Player.Cursor(), c.Player.At(), c.Player.Flights()
-	c.model.Stage(&c.list, c.layout)
+	c.look()
+	layout := c.layouts[0]
+	if c.model.HasDiagram() {
+		layout = c.layouts[1]
+	}
+	c.model.Stage(&c.list, layout)
 	c.list.Rect(draw.Box(0, stageHeight, Width, Height-stageHeight), 0, draw.Style{Fill: draw.Solid(draw.Panel)})
 	c.caption()
 	c.foot()
 	return &c.list
+}
+
+// look has the stage show what the stop in sight says.
+func (c *Camera) look() {
+	stops, n := c.story.Stops, c.Player.StopInSight()
+	c.model.Focus, c.model.Since = query.Focus{}, nil
+	switch {
+	case c.story.Focus != nil:
+		c.model.Focus = *c.story.Focus
+	case n > 0:
+		c.model.Focus = stops[n-1].Focus
+	case len(stops) > 0:
+		c.model.Focus.Diagram = stops[0].Focus.Diagram
+	}
+	if n > 1 {
+		c.model.Since = &stops[n-2].Event
+	}
 }
 
 // caption sets what is said there, at the last stop, or what the last event was where nothing is said.

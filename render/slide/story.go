@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/player"
 )
 
@@ -25,7 +26,9 @@ type Story struct {
 	// Opening is said before the first stop.
 	Opening string
 	// Says is said at every place instead, where whoever shows the story knows better than its stops.
-	Says  string
+	Says string
+	// Focus is shown at every place instead of what its stops show, if it is not nil.
+	Focus *query.Focus
 	Stops []Stop // by ascending event
 	// Illegal holds the Return events of answers that a checker found illegal.
 	Illegal map[trace.EventID]bool
@@ -35,6 +38,7 @@ type Story struct {
 type Stop struct {
 	Event            trace.EventID
 	Caption, Instead string
+	Focus            query.Focus
 }
 
 // Place is an instant of a trace: the last event that has happened, and the time, which may lie behind it.

@@ -62,6 +62,9 @@ func (s *scene) client(p Place) client {
 }
 
 func (l *Layout) pill() (w, h float32) {
+	if l.arrangement == band {
+		return bandPill, l.high
+	}
 	if l.Phone {
 		clients := 0
 		for _, p := range l.Places {
@@ -152,6 +155,10 @@ func (s *scene) text(e trace.EventID) string { return s.trace.Text(s.trace.Event
 // words draws under the pill what the client waits for or what it concluded; on a phone they stand beside it.
 func (c *client) words(p *paint.Pen) {
 	if c.strange() || c.scene.layout.dense {
+		return
+	}
+	if c.scene.layout.arrangement == band {
+		c.wordsInBand(p)
 		return
 	}
 	w, h := c.scene.layout.pill()

@@ -5,6 +5,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -25,6 +26,7 @@ func (s *scene) cuts() {
 
 // gap draws the mark of a faulty link.
 func (v *moving) gap(p *paint.Pen) {
+	p.Marks.Add(legend.FaultyLink)
 	p.List.Circle(v.at, 11, draw.Style{Fill: draw.Solid(draw.Background)})
 	p.Cross(v.at, 5.5, 2.6, draw.Text)
 }

@@ -6,6 +6,8 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -425,6 +427,9 @@ const crowded = 1000
 
 // head draws a message; tail is which part of its tail is to be seen, none if it is not positive.
 func (v *moving) head(p *paint.Pen, tail float32) {
+	if v.form != sheet {
+		p.Marks.Add(legend.Message)
+	}
 	d := v.toward
 	fill := draw.Style{Fill: draw.Solid(v.color()), Stroke: draw.Solid(draw.NodeLine), Width: 2}
 	if v.event.Term == 0 {
@@ -441,7 +446,7 @@ func (v *moving) head(p *paint.Pen, tail float32) {
 	}
 	switch v.form {
 	case sheet:
-		v.report(p)
+		kudu.DrawReport(p, v.at, v.count, v.seen())
 	case dot:
 		p.List.Circle(v.at, r, fill)
 	case box:

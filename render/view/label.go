@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -27,8 +28,8 @@ func (s *scene) messageLabels(p *paint.Pen) {
 		if v.left > 0 {
 			v.rest(p)
 		}
-		if v.form == sheet {
-			v.number(p)
+		if v.form == sheet && p.Free(v.area()) {
+			kudu.DrawReportCount(p, v.at, v.count, v.seen())
 		}
 		p.Take(v.area())
 		v.rank = v.rankFor(s.model.Selected)

@@ -17,6 +17,8 @@ type (
 	Zoom = lanes.Zoom
 	// HistoryMark is what somebody beside the logs says happened. Nothing is inferred from it.
 	HistoryMark = lanes.HistoryMark
+	// GaveUp is when and how the client of an open operation stopped waiting.
+	GaveUp = lanes.GaveUp
 )
 
 // Even is the part of an axis that its intervals share equally.
@@ -36,7 +38,7 @@ func NewAxis(end trace.Time, stops []trace.Time, left, right float32) Axis {
 func Down(area draw.Rect) bool { return lanes.Down(area) }
 
 func (m *Model) instant() *lanes.Instant {
-	return &lanes.Instant{Cursor: m.Cursor, At: m.At, Selected: m.Selected, Lens: m.lens(), Illegal: m.Illegal, Marks: m.Marks,
+	return &lanes.Instant{Cursor: m.Cursor, At: m.At, Selected: m.Selected, Lens: m.lens(), Illegal: m.Illegal, Marks: m.Marks, GaveUp: m.GaveUp,
 		Asked: m.Asked, Ahead: m.Ahead, Wall: m.Wall, Begins: m.Begins}
 }
 

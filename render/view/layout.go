@@ -38,12 +38,16 @@ type Layout struct {
 	Size   draw.Point
 	Phone  bool
 	Places []Place
-	short  bool    // words have no room for "in term 6"
-	narrow bool    // a client and the first master have no room for their words side by side
-	dense  bool    // the clients stand closer than their words are high
-	middle float32 // of the masters: their words stand at the outer sides
-	crowd  int     // clients that are too many for a place each: the one that acted last has theirs, the lanes show all
-	more   int     // members and tablet servers that have none
+	// Diagram is the room for one, beside or below the nodes' part of the stage, which has the size above. It is empty for none.
+	Diagram     draw.Rect
+	titled      bool // a band has room for the title above it
+	arrangement arrangement
+	short       bool    // words have no room for "in term 6"
+	narrow      bool    // a client and the first master have no room for their words side by side
+	dense       bool    // the clients stand closer than their words are high
+	middle      float32 // of the masters: their words stand at the outer sides
+	crowd       int     // clients that are too many for a place each: the one that acted last has theirs, the lanes show all
+	more        int     // members and tablet servers that have none
 	// high is the height of a client's pill.
 	high float32
 	// card is the size of a tablet server's card, and floor the upper edge of the cards, the lower one of the stage without.
@@ -56,7 +60,11 @@ type Layout struct {
 // NewLayout places the masters and clients of one cluster, 0 for that of the first node. Up to 480 px wide the phone's
 // layout holds; 860×396 is the reference of the wide one.
 func NewLayout(size draw.Point, t *trace.Trace, cluster int) Layout {
-	l := Layout{Size: size, Phone: size.X <= paint.PhoneWidth, floor: size.Y, middle: size.X/2 + 90}
+	return newLayout(size, t, cluster, alone)
+}
+
+func newLayout(size draw.Point, t *trace.Trace, cluster int, a arrangement) Layout {
+	l := Layout{Size: size, Phone: size.X <= paint.PhoneWidth || a != alone, arrangement: a, floor: size.Y, middle: size.X/2 + 90}
 	if cluster == 0 && len(t.Nodes()) > 0 {
 		cluster = t.Nodes()[0].Cluster
 	}
@@ -77,15 +85,24 @@ func NewLayout(size draw.Point, t *trace.Trace, cluster int) Layout {
 	}
 	l.narrow = !l.Phone && size.X < narrowWidth
 	l.short = l.Phone || len(masters) > 3 || len(servers) > 0 || size.X < 800
+	if a == band {
+		if len(clients) > 1 {
+			l.crowd, clients = len(clients), []Place{{Kind: trace.Client}}
+		}
+		l.list(t, l.bandPlaces(masters, servers, clients), servers, clients)
+		return l
+	}
 	if l.Phone && len(servers) > 0 {
 		l.strip(servers)
 	}
 	switch {
 	case len(servers) > 0 && !l.Phone:
-		most := max(5, int((l.Size.X*0.64-84)/(2*radiusMany))) // without words
+		most := max(5, 1+int((l.Size.X-rowLeft-rowRight)/(2*radiusMany+2))) // without words
 		l.more += max(0, len(masters)-most)
 		masters = masters[:min(len(masters), most)]
 		l.rows(masters, servers, len(clients))
+	case a == column && len(masters) <= 3:
+		l.triangle(masters, draw.Point{X: size.X/2 - 103, Y: max(l.floor-152, min(columnTop+100, l.floor-128))}, size.X-78, columnTop)
 	case l.Phone && len(masters) <= 3:
 		l.triangle(masters, draw.Point{X: size.X/2 - 103, Y: l.floor - 152}, size.X-78, 74*l.floor/330)
 	case len(masters) <= 3:
@@ -106,13 +123,18 @@ func NewLayout(size draw.Point, t *trace.Trace, cluster int) Layout {
 		}
 	}
 	l.stack(clients, masters)
+	l.list(t, masters, servers, clients)
+	return l
+}
+
+// list keeps the places, and where each node's stands.
+func (l *Layout) list(t *trace.Trace, masters, servers, clients []Place) {
 	l.Places = append(append(masters, servers...), clients...)
 	l.index = make([]int, len(t.Nodes())+1)
 	for i, p := range l.Places {
 		l.index[p.Node] = i + 1
 	}
 	l.index[0] = 0
-	return l
 }
 
 // crowded reports whether clients are too many for a pill each.
@@ -182,6 +204,10 @@ func (l *Layout) ring(masters []Place) {
 	if l.Phone {
 		wide, center.X = min(l.Size.X/2-74, l.Size.Y*0.3), l.Size.X/2
 		center.Y = wide + r + 14
+		if l.arrangement == column { // below the title
+			wide = min(wide, (l.floor-diagramTop-2*r-64)/2)
+			center.Y = diagramTop + wide + r + 4
+		}
 	}
 	start, lowest := 0.5+0.5/float64(n), float32(math.Cos(math.Pi/float64(n))) // in turns from the top: the first one left of the bottom
 	if n%2 == 0 {

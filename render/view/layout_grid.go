@@ -20,7 +20,10 @@ func (l *Layout) grid(members []Place) []Place {
 	left, top, right, bottom := float32(gridLeft), float32(gridTop), l.Size.X-paint.Margin-radiusMany, l.Size.Y-paint.Margin-radiusMany
 	if l.Phone {
 		left, top, right = paint.Edge+radiusMany, paint.Edge+radiusMany, l.Size.X-paint.Edge-radiusMany
-		bottom -= pillHeightPhone
+		bottom = min(bottom, l.floor-radiusMany) - pillHeightPhone
+		if l.arrangement == column {
+			top += diagramTop
+		}
 	}
 	columns := 1 + max(0, int((right-left)/gridPitch))
 	lines := 1 + max(0, int((bottom-top)/gridPitch))

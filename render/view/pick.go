@@ -32,7 +32,7 @@ func (m *Model) LinkAt(layout Layout, at draw.Point) (a, b trace.NodeID) {
 			return v.event.Node, v.event.Peer
 		}
 	}
-	if s.masters > ringMost || layout.row() {
+	if s.masters > ringMost || layout.row() || layout.arrangement == band {
 		return 0, 0
 	}
 	for i, to := range layout.Places[:s.masters] {

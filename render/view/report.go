@@ -2,17 +2,14 @@ package view
 
 import (
 	"slices"
-	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/paint"
 )
-
-// Measures of a tablet server's report.
-const reportWidth, reportHeight, reportSlant = 34, 18, 7
 
 // A server reports once a second. What it said last stays on the stage for one and a half, then fades within another.
 const reportStays, reportFades = 1_500_000, 1_000_000
@@ -62,7 +59,7 @@ func (v *moving) rest(p *paint.Pen) {
 		v.gap(p)
 		return
 	}
-	v.report(p)
+	kudu.DrawReport(p, v.at, v.count, v.seen())
 }
 
 // seen is the opacity of a report.
@@ -73,36 +70,11 @@ func (v *moving) seen() float32 {
 	return 1
 }
 
-// report draws a report: a parallelogram, hollow when it is empty.
-func (v *moving) report(p *paint.Pen) {
-	line := draw.Fade(draw.Text, v.seen())
-	fill := line
-	if v.count == 0 {
-		fill = draw.Solid(draw.Background)
-	}
-	w, h := float32(reportWidth)/2, float32(reportHeight)/2
-	p.List.Polygon(draw.Style{Fill: fill, Stroke: line, Width: paint.StrokeChip}, v.at.Add(-w+reportSlant, -h), v.at.Add(w, -h),
-		v.at.Add(w-reportSlant, h), v.at.Add(-w, h))
-}
-
 // area is what the head of a message takes.
 func (v *moving) area() draw.Rect {
 	w, h := float32(heartbeatRadius), float32(heartbeatRadius)
 	if v.form == sheet {
-		w, h = reportWidth/2-2, reportHeight/2
+		w, h = kudu.ReportWidth/2-2, kudu.ReportHeight/2
 	}
 	return draw.Box(v.at.X-w, v.at.Y-h, 2*w, 2*h)
-}
-
-// number writes into a report how many tablets it tells of, unless other words stand there.
-func (v *moving) number(p *paint.Pen) {
-	if v.count < 0 || !p.Free(v.area()) {
-		return
-	}
-	ink := draw.Solid(draw.Background)
-	if v.count == 0 {
-		ink = draw.Fade(draw.Text, v.seen())
-	}
-	p.List.Text(v.at.Add(0, 4), strconv.Itoa(v.count), draw.TextStyle{Font: draw.MonoSemi, Size: paint.SizeSmall, Align: draw.Center,
-		Color: ink})
 }

@@ -24,7 +24,7 @@ func (s *scene) questioned(tablet string) bool {
 // circles draws the arrow of a task that never leaves the master.
 func (n *node) circles(p *paint.Pen) {
 	k, ok := n.retrying()
-	if !ok {
+	if !ok || n.scene.layout.arrangement == band {
 		return
 	}
 	r := kudu.Retry{Task: k, Master: n.id, More: n.tasks.Stuck - 1, At: n.place.At, Radius: n.place.Radius, Scale: n.place.Radius / radius,

@@ -237,11 +237,14 @@ func (s *scene) member(id trace.NodeID) *node {
 // links draws the idle links between the masters, unless they are so many that the links would be all there is to see, or
 // stand in a row.
 func (s *scene) links(p *paint.Pen) {
-	if s.masters > ringMost || s.layout.row() {
+	if s.masters > ringMost || s.layout.row() || s.layout.arrangement == band {
 		return
 	}
 	for i := range s.masters {
 		for j := range i {
+			if !s.believesLinked(&s.nodes[i], &s.nodes[j]) {
+				continue
+			}
 			p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: paint.StrokeLink},
 				s.nodes[j].place.At, s.nodes[i].place.At)
 			p.Lines = append(p.Lines, paint.Segment{From: s.nodes[j].place.At, To: s.nodes[i].place.At})
@@ -268,7 +271,7 @@ func (s *scene) obstacles(p *paint.Pen) {
 
 // title draws the name of the mode.
 func (s *scene) title(p *paint.Pen) {
-	if s.layout.Phone {
+	if s.layout.Phone && s.layout.arrangement != column && !s.layout.titled {
 		return
 	}
 	words := []paint.Word{paint.Say(draw.SansSemi, draw.Text, cmp.Or(s.model.Name, "Omniscient view"))}
@@ -279,26 +282,34 @@ func (s *scene) title(p *paint.Pen) {
 	if s.model.Alone {
 		elsewhere = ""
 	}
+	var absent []paint.Word
 	if s.layout.crowd > 0 {
-		words = append(words, paint.Say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.crowd)+" clients"+elsewhere))
+		absent = append(absent, paint.Say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.crowd)+" clients"+elsewhere))
 	}
 	if s.layout.more > 0 {
-		words = append(words, paint.Say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.more)+" more nodes"+elsewhere))
+		absent = append(absent, paint.Say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.more)+" more nodes"+elsewhere))
 	}
 	if s.model.Hint != "" {
 		words = append(words, paint.Say(draw.SansMedium, draw.Muted, s.model.Hint))
 	}
 	top := float32(titleTop)
-	if s.model.Name != "" {
+	if s.model.Name != "" || s.layout.titled {
 		top = titleTopLong
 	}
-	p.Label(stageInset, top, paint.Fitting(words, p.Size.X-stageInset-paint.Margin))
+	room := max(p.Size.X, s.layout.Diagram.Max.X) - stageInset - paint.Margin
+	p.Label(stageInset, top, paint.Fitting(words, room))
+	if absent != nil && !s.layout.titled { // on a line of its own: the page's buttons follow the title
+		p.Label(stageInset, top+paint.LineHeight, paint.Fitting(absent, p.Size.X-stageInset))
+	}
 }
 
 // heading names the cards.
 func (s *scene) heading(p *paint.Pen) {
 	words := []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "Tablet servers")}
 	top := s.layout.floor - paint.LineHeight - 12
+	if !s.layout.Diagram.Empty() {
+		return
+	}
 	if s.masters > 0 && s.masters < len(s.nodes) && p.Free(draw.Box(stageInset, top, paint.LineWidth(words), paint.LineHeight)) {
 		p.Label(stageInset, top, words)
 	}

@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -24,13 +25,14 @@ const (
 	cardGap, cardRadius   = 10, 10
 	cardPadding           = 14
 	cardPaddingSmall      = 8
-	cardPitch             = 260 // of large cards
-	masterRow             = 158 // the height of masters with shelf rows in the reference, clear of the legend above
-	masterRowMany         = 112 // and of those without
-	belowMasters          = 100 // words below the masters end here, from their centres
-	clientRoom            = 120 // from a client's centre to the cards: its words
-	bubbleRoom            = 112 // from one master to the next, if both say something
-	rowLift               = 10  // how much higher than elsewhere their shelf rows stand: messages pass under them
+	cardPitch             = 260     // of large cards
+	masterRow             = 158     // the height of masters with shelf rows in the reference, clear of the legend above
+	masterRowMany         = 112     // and of those without
+	belowMasters          = 100     // words below the masters end here, from their centres
+	clientRoom            = 120     // from a client's centre to the cards: its words
+	bubbleRoom            = 112     // from one master to the next, if both say something
+	rowLeft, rowRight     = 218, 50 // from the stage's edges to the outer masters of a full row
+	rowLift               = 10      // how much higher than elsewhere their shelf rows stand: messages pass under them
 )
 
 // tabletServer reports whether a node is drawn as a card.
@@ -49,9 +51,12 @@ func (l *Layout) rows(masters, servers []Place, clients int) {
 		r, y, words = radiusMany, masterRowMany, Under
 	}
 	y += max(0, l.Size.Y-396) * 0.25
-	left, right := max(218, l.Size.X*0.36), l.Size.X-84
+	left, right := max(rowLeft, l.Size.X*0.36), l.Size.X-84
 	if clients == 0 {
 		left = l.Size.X - right
+	}
+	if float32(len(masters)-1)*2*r > right-left {
+		left, right = min(left, rowLeft), l.Size.X-rowRight
 	}
 	if float32(len(masters)-1)*bubbleRoom > right-left {
 		words = Silent
@@ -92,7 +97,7 @@ func (l *Layout) serversShown() int {
 	switch {
 	case !l.Phone:
 		return mostServers
-	case l.Size.Y < highPhone:
+	case l.Size.Y < highPhone && l.arrangement == alone:
 		return 0
 	}
 	return 4
@@ -153,15 +158,23 @@ func (n *node) card(p *paint.Pen) {
 	s := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}
 	ink := draw.Text
 	switch {
-	case n.strange() || !n.born:
+	case n.strange():
+		s, ink = n.strangerStyle()
+	case !n.born:
 		s.Fill, ink = draw.Solid(draw.Background), draw.Muted
 	case n.process == trace.Crashed:
 		s.Fill, s.Width, s.Dash, ink = draw.Solid(draw.Background), 2, draw.Dash{On: 5, Off: 4}, draw.Muted
+		p.Marks.Add(legend.Crashed)
 	case n.process == trace.Paused:
 		s.Hatch = draw.Fade(draw.Muted, 0.2) // words stand on it
+		p.Marks.Add(legend.Paused)
 	}
 	p.List.Rect(area, cardRadius, s)
 	name := paint.Word{Text: n.id, Font: draw.SansSemi, Size: paint.SizeBubble, Color: ink, Gap: paint.WordGap}
+	if area.Max.Y-area.Min.Y < cardLow {
+		p.Line(area.Min.X+cardPaddingSmall, area.Min.Y+3, paint.Fitting([]paint.Word{name}, area.Max.X-area.Min.X-2*cardPaddingSmall))
+		return
+	}
 	if area.Max.Y-area.Min.Y < cardHeight {
 		room := area.Max.X - area.Min.X - 2*cardPaddingSmall
 		p.Line(area.Min.X+cardPaddingSmall, area.Min.Y+4, paint.Fitting([]paint.Word{name}, room))
@@ -244,7 +257,7 @@ func (n *node) stateWords() []paint.Word {
 	life := n.life()
 	switch {
 	case n.strange():
-		return nil
+		return n.opinionWords()
 	case life != nil:
 		return life
 	case n.group == nil || !n.group.Role.Known():

@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -44,12 +45,15 @@ func (n *node) row(p *paint.Pen, top float32, words []paint.Word, memory bool) {
 	left := p.Within(n.place.At.X-span/2, span)
 	area := draw.Box(left, top, span, paint.RowHeight)
 	s := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeShelf}
+	mark := legend.Disk
 	if memory {
+		mark = legend.Memory
 		s.Width, s.Dash = paint.StrokeChip, draw.Dash{On: 4, Off: 3}
 	}
 	p.List.Rect(paint.Inset(area, s.Width/2), paint.RowRadius, s)
 	p.Line(left+paint.RowPadding, top+2, words)
 	p.Take(area)
+	p.Marks.Add(mark)
 }
 
 // memoryWords lists the tables in memory, or the believed leader, or says that there is nothing.

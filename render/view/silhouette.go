@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -17,6 +18,7 @@ func (n *node) silhouette(p *paint.Pen) {
 		return
 	}
 	n.plate(p, r+plateOutset)
+	n.addToLegend(&p.Marks)
 	if n.place.Node == n.scene.model.Selected {
 		p.List.Circle(at, r+focusGap, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Text),
 			Width: paint.StrokeArc})
@@ -268,27 +270,6 @@ func (n *node) crashed(p *paint.Pen) {
 	}
 }
 
-// stranger draws a node as another one believes it to be: an outline, with a crown if that one follows it.
-func (n *node) stranger(p *paint.Pen) {
-	at, r := n.place.At, n.place.Radius
-	s := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: 2}
-	for i := range n.scene.nodes {
-		by := &n.scene.nodes[i]
-		if by.place.Node != n.scene.model.Selected {
-			continue
-		}
-		if leader, ok := by.believed(); ok && leader == n.place.Node && by.known {
-			s.Stroke, s.Width = draw.Solid(draw.Term(by.term)), paint.StrokeArc
-			p.List.Polygon(s, paint.Hexagon(at, r-ringInset)...)
-			p.Crown(at.Add(0, -17*r/radius), 0.9*r/radius, draw.Text)
-			n.letter(p, draw.Text, 8)
-			return
-		}
-	}
-	p.List.Circle(at, r-fillInset, s)
-	n.letter(p, draw.Muted, 8)
-}
-
 // badge marks a paused node.
 func (n *node) badge(p *paint.Pen) {
 	r := n.place.Radius
@@ -342,4 +323,33 @@ func (n *node) termWord(p *paint.Pen, below float32) {
 	}
 	p.List.Text(n.place.At.Add(x, below*n.place.Radius/radius), text,
 		draw.TextStyle{Font: draw.MonoSemi, Size: size, Align: draw.Center, Color: draw.Solid(n.ink())})
+}
+
+// addToLegend adds the marks of the node's silhouette.
+func (n *node) addToLegend(marks *legend.Set) {
+	switch {
+	case !n.born:
+		return
+	case n.process == trace.Crashed:
+		marks.Add(legend.Crashed)
+		return
+	case n.stale:
+		marks.Add(legend.StaleLeader)
+	case n.group == nil && !n.ballot:
+		marks.Add(legend.Member)
+	case n.group != nil:
+		marks.Add([...]legend.Mark{trace.Follower: legend.Follower, trace.Learner: legend.Learner, trace.PreCandidate: legend.PreCandidate,
+			trace.Candidate: legend.Candidate, trace.Leader: legend.Leader}[n.role])
+	}
+	if n.ballot {
+		marks.Add(legend.Ballot)
+	} else if n.known {
+		marks.Add(legend.Term)
+	}
+	if n.process == trace.Paused {
+		marks.Add(legend.Paused)
+	}
+	if n.timer > 0 && n.role == trace.Follower {
+		marks.Add(legend.Timer)
+	}
 }

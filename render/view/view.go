@@ -1,5 +1,5 @@
-// Package view turns an instant of a trace into a display list: masters, clients and messages on the stage, the
-// space-time lanes, and the same content as text for screen readers. It also says what lies under a point.
+// Package view turns an instant of a trace into a display list: masters, clients and messages on the stage, a diagram of their
+// state, the space-time lanes, and the same content as text for screen readers. It also says what lies under a point.
 //
 // It never changes a trace, keeps no state between frames, reads no clock and knows no renderer: equal arguments give
 // equal lists.
@@ -41,6 +41,10 @@ type Model struct {
 	// Inspected is the send of the message with a ring around it, nil for none.
 	Inspected *trace.EventID
 	Mode      Mode
+	// Focus is what to look at. Its diagram is drawn where the layout has room for one.
+	Focus query.Focus
+	// Since is the event of the stop before: what changed after it is marked. Nil marks nothing.
+	Since *trace.EventID
 	// Name stands in place of the mode's where two stages are drawn beside each other.
 	Name string
 	// Hint stands muted behind the name, as "hold V to see what A believes".
@@ -49,6 +53,8 @@ type Model struct {
 	Flights []player.Flight
 	// Illegal holds the Return events of answers that a checker found illegal.
 	Illegal map[trace.EventID]bool
+	// GaveUp holds, by their Invoke, the open operations whose clients have stopped waiting.
+	GaveUp map[trace.EventID]GaveUp
 	// Marks is what somebody beside the logs says happened, in the order of time.
 	Marks []lanes.HistoryMark
 	// Asked says that the viewer is to guess what comes: the lanes keep it to themselves.
@@ -104,6 +110,8 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 	for i := range s.clients {
 		s.clients[i].pill(p)
 	}
+	s.subjects(p)
+	s.mistakes(p)
 	s.obstacles(p)
 	s.title(p)
 	for i := range s.clients {
@@ -115,6 +123,9 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 	s.legend(p)
 	s.heading(p)
 	s.messageLabels(p)
+	if m.HasDiagram() && !layout.Diagram.Empty() {
+		s.diagram().Draw(p, layout.Diagram)
+	}
 }
 
 // State returns the trace at the cursor, to be asked about logs, members and beliefs.

@@ -1,6 +1,15 @@
 package view
 
-import "tabletop/engine/trace"
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
 
 // vote is what became of a candidate's call for one vote.
 type vote uint8
@@ -47,5 +56,39 @@ func (n *node) votes() []vote {
 			votes[i] = voteRefused
 		}
 	}
-	return votes
+	return n.votersOnly(votes)
+}
+
+// votersOnly leaves out the masters that have no vote in the candidate's configuration, where a run tells it.
+func (n *node) votersOnly(votes []vote) []vote {
+	s := n.scene
+	if len(s.trace.Annotations()) == 0 {
+		return votes
+	}
+	config, _ := s.model.State().Config(n.place.Node, s.group)
+	kept := votes[:0]
+	for i, v := range votes {
+		if slices.ContainsFunc(config.Voters, func(m vocab.Member) bool { return m.Node == s.trace.Node(s.nodes[i].place.Node).ID }) {
+			kept = append(kept, v)
+		}
+	}
+	return kept
+}
+
+// tallyWords counts the votes that a candidate has, or the copies of the entry that a leader waits for; nil for neither.
+func (n *node) tallyWords() []paint.Word {
+	s := n.scene
+	if n.role < trace.PreCandidate || len(s.trace.Annotations()) == 0 {
+		return nil
+	}
+	state := s.model.State()
+	t, ok := state.Votes(n.place.Node, s.group)
+	if n.role == trace.Leader {
+		t, ok = state.Acknowledgements(n.place.Node, s.group)
+	}
+	if !ok || t.Reached() && n.role == trace.Leader {
+		return nil
+	}
+	what := [...]string{query.PreVotes: "pre-votes", query.Votes: "votes", query.Acknowledgements: "acks"}[t.Kind]
+	return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
 }

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -36,6 +37,7 @@ func (s *scene) walls(p *paint.Pen) {
 				continue
 			}
 			if from, to, touch := s.layout.border(a, b, sites); touch {
+				p.Marks.Add(legend.Wall)
 				p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, from, to)
 				p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, from, to)
 			}

@@ -5,8 +5,8 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -17,6 +17,9 @@ func (n *node) words(p *paint.Pen) {
 		return
 	case n.strange():
 		n.heard(p)
+		return
+	case n.scene.layout.arrangement == band:
+		n.wordsInBand(p)
 		return
 	case n.place.Words == Silent || n.scene.layout.Phone && n.scene.masters > 3: // the table has the words
 		return
@@ -29,20 +32,6 @@ func (n *node) words(p *paint.Pen) {
 		n.wordsBelow(p, lines)
 	default:
 		n.wordsBeside(p, lines)
-	}
-}
-
-// heard says when the believer last heard of this node, all it knows of it.
-func (n *node) heard(p *paint.Pen) {
-	s := n.scene
-	for _, c := range s.model.Cursor.Node(s.model.Selected).Cells {
-		if s.trace.Text(c.Key) != vocab.Heard.Key(n.id) || c.Shelf != trace.Memory {
-			continue
-		}
-		words := []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "heard "+paint.Elapsed(max(0, s.now()-s.trace.TimeOf(c.Source)))+" ago")}
-		span := paint.LineWidth(words)
-		p.Label(p.Within(n.place.At.X-span/2, span), n.place.At.Y+n.place.Radius+6, words)
-		return
 	}
 }
 
@@ -85,6 +74,9 @@ func (n *node) life() []paint.Word {
 
 func (n *node) lines() lines {
 	l := lines{state: n.life(), belief: n.belief()}
+	if l.state == nil {
+		l.state = n.tallyWords()
+	}
 	if n.stale {
 		less := paint.Say(draw.SansSemi, draw.Text, "<")
 		less.Gap = paint.TagGap
@@ -127,6 +119,7 @@ func (n *node) doorWords(brief bool) []paint.Word {
 
 // slivers draws the pile with its lower edge at a height.
 func (n *node) slivers(p *paint.Pen, left, bottom float32) {
+	p.Marks.Add(legend.Unread)
 	shown := n.pile[:n.shown()]
 	wide := n.sliverWidth()
 	top := bottom - float32(len(shown))*(sliverHeight+sliverGap) + sliverGap

@@ -11,6 +11,8 @@ package report
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 )
@@ -189,4 +191,20 @@ type Operation struct {
 	CallUS   trace.Time  `json:"call_us"`
 	ReturnUS *trace.Time `json:"return_us"`
 	Result   string      `json:"result"`
+	GaveUp   *GaveUp     `json:"gave_up,omitempty"`
+}
+
+// GaveUp is how an operation ended for its client that got no definite answer. For the checker it stays open.
+type GaveUp struct {
+	WaitedUS trace.Time `json:"waited_us"`
+	Error    string     `json:"error"` // the client's own words
+}
+
+// Words says in short how it ended.
+func (g GaveUp) Words() string {
+	lower := strings.ToLower(g.Error)
+	if slices.ContainsFunc([]string{"timeout", "timed out", "timedout", "deadline"}, func(word string) bool { return strings.Contains(lower, word) }) {
+		return "timed out"
+	}
+	return "failed"
 }

@@ -72,13 +72,13 @@ export class Actions {
     if (this.app.finished) return;
     const stage = element("stage").getBoundingClientRect(), tools = element("tools").getBoundingClientRect();
     const name = nameOf(target);
-    const hint = at && !target.peer && matchMedia("(hover: hover)").matches ? " · hold V to see what it believes" : "";
-    const more = submenu ? ` › ${submenu}` : hint;
+    const more = submenu && ` › ${submenu}`;
     this.app.menu.open(
       (/** @type {State} */ state) => ({ label: `Actions: ${name}`, name, more, items: this.items(state, target, at, submenu) }),
       (/** @type {DOMRect} */ { width, height }) => {
         if (!at) return [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)];
-        const left = at.x + 44 + width > innerWidth ? at.x - width - 44 : at.x + 44;
+        // clear of the node's words where there is room, else of the node
+        const left = [170, 44].flatMap((gap) => [at.x + gap, at.x - gap - width]).find((x) => x >= 8 && x + width <= innerWidth - 8) ?? 8;
         return [left, Math.min(at.y + 8, stage.bottom - height - 8)]; // the caption stays readable
       });
   }
@@ -101,7 +101,8 @@ export class Actions {
     if (submenu) return [...verbs, { ...leadTo("Back", target), key: "‹" }];
     const more = [...new Set(all.map((a) => a.submenu))].filter(Boolean).map((name) => leadTo(name, target, name));
     if (target.peer) return [...verbs, ...more, leadTo("Other direction", { node: target.peer, peer: target.node })];
-    if (target.node) return [...verbs, ...more];
+    const { node } = target;
+    if (node) return [...verbs, ...more, { name: "See what it believes", key: "V", on: true, run: () => this.app.diagram.lens(node) }];
     return [
       ...state.nodes.map((n) => leadTo(n.name, { node: n.id })), ...verbs, ...more,
       { name: "Messages in flight", key: "I", on: true, run: () => this.app.inspector.show(0) },
@@ -119,10 +120,10 @@ export class Actions {
    * @param {Lesson} lesson
    */
   render(state, lesson) {
-    element("tools").hidden = lesson.recorded;
+    element("tools").hidden = false;
     element("actions").hidden = this.app.finished;
-    element("why").hidden = !state.step && !state.between;
-    element("undo").hidden = state.branch === "main";
+    element("why").hidden = lesson.recorded || (!state.step && !state.between);
+    element("undo").hidden = !state.undoable;
     element("to-lesson").hidden = !state.live || state.live.sandbox;
     document.body.classList.toggle("commands", !this.app.finished);
   }

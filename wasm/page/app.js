@@ -16,6 +16,7 @@ import { LogPane } from "./logpane.js";
 import { FilesPane } from "./filespane.js";
 import { Archive, isLog } from "./archive.js";
 import { Actions } from "./actions.js";
+import { Diagram } from "./diagram.js";
 import { Inspector } from "./inspector.js";
 import { Keys } from "./keys.js";
 import { Menu } from "./menu.js";
@@ -48,10 +49,11 @@ export class App {
     this.menu = new Menu(this);
     this.share = new Share(this);
     this.actions = new Actions(this);
+    this.diagram = new Diagram(this);
     this.inspector = new Inspector(this);
     this.parts = [new Header(this), new Caption(this), new Tape(this), new Transport(this), new Stage(this),
       new LessonPane(this), new NodePane(this), new ChecksPane(this), new SetupPane(this), new LogPane(this), new FilesPane(this),
-      new Census(this), this.actions, this.inspector, this.tabs, this.toast, this.menu];
+      new Census(this), this.actions, this.diagram, this.inspector, this.tabs, this.toast, this.menu];
     this.viewed = await viewed().catch((error) => {
       problems.push(error.message);
       return [];
@@ -93,7 +95,7 @@ export class App {
       problems.push(error.message);
     }
     const tries = [open];
-    if (open.acts || open.beside || open.do || open.until) tries.push({ ...open, acts: undefined, do: undefined, until: undefined, beside: undefined });
+    if (open.acts || open.beside || open.do || open.until || open.show) tries.push({ ...open, show: undefined, acts: undefined, do: undefined, until: undefined, beside: undefined });
     if (!this.lesson) tries.push({}); // something must be shown
     const done = tries.find((x) => {
       try {

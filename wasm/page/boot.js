@@ -1,6 +1,6 @@
 // The first script of the page: it defines window.tabletop at once, then loads the simulator and hands over to the app.
 
-import { $ } from "./dom.js";
+import { $, el } from "./dom.js";
 import { addFonts, load } from "./load.js";
 import { applyLayout, applyTheme } from "./look.js";
 import { viewedFiles } from "./viewed.js";
@@ -15,7 +15,7 @@ const ready = new Promise((resolve, reject) => {
 ready.catch(() => {});
 
 const waiting = { source: "simulation", scene: "", variant: "", seed: 0, settings: {}, unit: "stop", step: 0, steps: 0, event: 0, events: 0,
-  at_us: 0, playing: false, caption: "", branch: "main", branches: [], trace_hash: "", cluster: 0, nodes: [], messages: [], operations: [], findings: [],
+  at_us: 0, playing: false, caption: "", branch: "main", branches: [], trace_hash: "", cluster: 0, nodes: [], messages: [], operations: [], findings: [], focus: [],
   frame: { draw_ms_p50: 0, draw_ms_p95: 0 }, error: "" };
 
 window.tabletop = {
@@ -29,7 +29,21 @@ window.tabletop = {
 
 applyLayout();
 applyTheme();
+introduceLink();
 $("sandbox").addEventListener("click", () => ready.then(() => app.openScene("sandbox")).then(() => $("stage").focus(), () => {}));
+
+// introduceLink takes away what index.html says of the first lesson, if the address leads elsewhere.
+function introduceLink() {
+  const fields = new URLSearchParams(location.hash.slice(1));
+  const name = fields.get("file") ?? fields.get("scene");
+  const introduced = $("first").querySelector("h1")?.dataset.scene; // none on a page that was made for its own files
+  if (!name || !introduced || name === introduced) return;
+  $("first").replaceChildren(el("p", { class: "kind" }, "Opening"), el("h1", {}, name), $("load"));
+  $("scene").options[0].text = name;
+  $("variant").options[0].text = fields.get("variant") ?? "";
+  $("caption").textContent = $("stop-number").textContent = "";
+  document.title = `Tabletop · ${name}`;
+}
 
 async function start() {
   try {

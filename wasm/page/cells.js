@@ -13,11 +13,11 @@ const meterMost = 30; // segments
 const kinds = ["task", "replicas", "reported", "dirty", "server", "master", "table", "tablet", "replica"];
 
 // grid lays the cells out in two columns, with the measure of what has been rebuilt; in brief only some of them, and no sources.
-export function grid(cells, state, brief) {
-  const sorted = cells.filter((c) => c.key !== "rebuilt").sort((a, b) => rank(a) - rank(b) || (a.key < b.key ? -1 : 1));
+export function grid(cells, state, brief, rebuilt) {
+  const sorted = cells.filter((c) => c.key !== "rebuilt").sort((a, b) => rank(a) - rank(b) || ((a.tablet ?? a.key) < (b.tablet ?? b.key) ? -1 : 1));
   const shown = sorted.slice(0, brief ? few : most);
   const rest = sorted.length - shown.length;
-  return [el("div", { class: "cells" }, ...[meter(cells.find((c) => c.key === "rebuilt"))].filter(Boolean), ...shown.map((c) => cell(c, state, brief))),
+  return [el("div", { class: "cells" }, rebuilt && meter(rebuilt), ...shown.map((c) => cell(c, state, brief))),
     rest > 0 && el("p", { class: "more" }, `and ${rest} more${brief ? " under Node" : ""}`)].filter(Boolean);
 }
 
@@ -47,10 +47,10 @@ function cell(c, state, brief) {
   const [, kind, name] = c.key.match(/^([a-z]+)\/(.*)$/s) ?? [];
   const hollow = unknown(c);
   const source = hollow ? ["never told"] : [`from ${c.from}, `, el("span", { class: "age-words" }, `${age(c, state)} ago`)];
-  const wide = c.key.length + (hollow ? 1 : c.value.length) > 20;
+  const wide = c.key.length + (c.tablet ? c.tablet.length - 4 : 0) + (hollow ? 1 : c.value.length) > 20;
   const look = ["cell", wide && "wide", hollow && "hollow", c.needed && "needed", !hollow && c.source_event === state.event && "new"].filter(Boolean).join(" ");
   const made = el("div", { class: look, title: `${hollow ? "unknown since" : "set by"} event ${c.source_event} at ${instant(c.since_us)}` },
-    el("span", { class: "k" }, ...(name ? [el("small", {}, `${kind} `), el("span", { class: "name" }, name)] : [c.key]), c.needed && el("span", { class: "sr" }, ", needed now")),
+    el("span", { class: "k" }, ...(name ? [el("small", {}, `${kind} `), el("span", { class: "name", title: c.tablet && name }, c.tablet ?? name)] : [c.key]), c.needed && el("span", { class: "sr" }, ", needed now")),
     el("span", { class: "v" }, hollow ? "–" : c.value));
   if (c.shelf !== "memory") return made;
   if (!brief) made.append(el("span", { class: "from" }, ...source));
@@ -62,10 +62,8 @@ function cell(c, state, brief) {
 }
 
 // meter tells how much of what was lost has been told again: "3 of 7 tablets".
-function meter(rebuilt) {
-  const [, known, of] = rebuilt?.value.match(/^(\d+) of (\d+)/) ?? [];
-  if (!of) return false;
-  const segments = Math.min(Number(of), meterMost);
+function meter({ known, of }) {
+  const segments = Math.min(of, meterMost);
   const on = Math.floor((known * segments) / of);
   return el("div", { class: "meter" }, `rebuilt ${known} of ${of}`,
     el("span", { "aria-hidden": "true" }, ...Array.from({ length: segments }, (_, i) => el("i", { class: i < on ? "on" : "" }))));

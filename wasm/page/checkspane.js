@@ -1,7 +1,8 @@
-// What was judged: the verdict of this run, its expectations, findings and operations.
+// What was judged up to the cursor: the verdict of this run, its expectations, findings and operations.
 
 import { $, Pages, el, fill, withTags } from "./dom.js";
 import { duration, ending, when } from "./format.js";
+import { complete, findingsSoFar, operationsSoFar } from "./sofar.js";
 
 export class ChecksPane {
   constructor(app) {
@@ -13,16 +14,26 @@ export class ChecksPane {
   }
 
   render(state, lesson) {
-    // a lesson does not tell how it ends
-    const bad = lesson.findings.filter((f) => f.alarm && (!lesson.stops.length || f.at_us <= state.at_us)).length;
+    const findings = findingsSoFar(state, lesson), bad = findings.filter((f) => f.alarm).length;
+    const now = complete(state, lesson) ? Infinity : state.at_us;
     if (bad !== this.bad) {
       this.bad = bad;
-      $("tab-checks").replaceChildren("Checks", ...(bad ? [el("sup", { "aria-label": `${bad} alarming`, title: `${bad} of ${lesson.findings.length} findings: somebody was misled` }, String(bad))] : []));
+      $("tab-checks").replaceChildren("Checks", ...(bad ? [el("sup", { "aria-label": `${bad} alarming`, title: `${bad} of ${findings.length} findings: somebody was misled` }, String(bad))] : []));
     }
-    const shown = state.playing ? `${lesson.version} ${lesson.stops.length} ${lesson.operations}` : lesson.revision;
+    const shown = state.playing ? `${lesson.version} ${lesson.stops.length} ${lesson.operations} ${state.step} ${findings.length} ${now === Infinity}`
+      : `${lesson.revision} ${now} ${findings.length}`;
     if (shown === this.version || this.pane.hidden) return; // it may be long
     this.version = shown;
-    fill(this.pane, ...this.verdict(state, lesson), ...this.findings(lesson), ...this.expectations(lesson), ...this.operations(lesson));
+    fill(this.pane, ...(now === Infinity ? this.verdict(state, lesson) : this.interim(state, lesson, bad)), ...this.findings(lesson, findings),
+      ...this.expectations(lesson, now), ...this.operations(lesson, now));
+  }
+
+  // interim stands in place of the verdict before the run's end.
+  interim(state, lesson, bad) {
+    const end = () => this.app.act({ type: "seek", at_us: state.live?.present_us ?? lesson.end_us });
+    return [el("h2", {}, `Up to ${when(lesson, state.at_us)}`),
+      el("div", { class: "verdict" }, el("span", { class: bad ? "chip bad" : "chip" }, bad ? "somebody was misled" : "nobody was misled so far")),
+      el("p", { class: "small" }, "The verdict on the whole run comes at its end. ", el("button", { type: "button", class: "link", "data-key": "to-end", onclick: end }, "Go there"))];
   }
 
   verdict(state, lesson) {
@@ -50,27 +61,29 @@ export class ChecksPane {
     ];
   }
 
-  findings(lesson) {
-    if (!lesson.findings.length) return [];
-    const shown = this.found.of(lesson.findings.toSorted((a, b) => a.rank - b.rank));
+  findings(lesson, findings) {
+    if (!findings.length) return [];
+    const shown = this.found.of(findings.toSorted((a, b) => a.rank - b.rank));
     return [el("h3", {}, "Findings"), ...heads.flatMap((head, i) => {
       const some = shown.filter((f) => f.rank === i);
       return some.length ? [el("p", { class: "small muted" }, head), kinds(this.app, lesson, some)] : [];
-    }), this.found.foot(lesson.findings.length)];
+    }), this.found.foot(findings.length)];
   }
 
-  expectations(lesson) {
-    if (!lesson.expectations.length) return [];
-    return [el("h3", {}, "Expectations of the scene"), el("ul", { class: "rows" }, ...lesson.expectations.map((e) => el("li", {},
+  expectations(lesson, now) {
+    const settled = lesson.expectations.filter((e) => now === Infinity || (e.ok && e.at_us > 0 && e.at_us < now));
+    if (!settled.length) return [];
+    return [el("h3", {}, "Expectations of the scene"), el("ul", { class: "rows" }, ...settled.map((e) => el("li", {},
       el("span", { class: e.ok ? "" : "x" }, e.ok ? "✓" : "✗"),
       el("span", {}, ...withTags(e.text, lesson.nodes), el("span", { class: "sr" }, e.ok ? " held" : " did not hold")),
       e.at_us != null && place(this.app, lesson, e.at_us))))];
   }
 
-  operations(lesson) {
+  operations(lesson, now) {
     if (!lesson.operations) return [];
     // too many to come with every state
-    const { operations: all, nodes } = JSON.parse(this.app.go.state());
+    const { operations, nodes } = JSON.parse(this.app.go.state()), all = operationsSoFar(operations, now);
+    if (!all.length) return [];
     const names = new Map(nodes.map((n) => [n.id, n.name]));
     const name = (id) => names.get(id) ?? id;
     const head = ["Client", "Operation", "Server", "Result", "Took"];
@@ -79,8 +92,8 @@ export class ChecksPane {
         el("td", {}, name(o.client)),
         el("td", {}, ...withTags(`${o.op} ${o.target}`, lesson.nodes)),
         el("td", { title: o.server }, name(o.server) || "–"),
-        el("td", {}, o.result || "open"),
-        el("td", { class: "num" }, o.return_us == null ? "–" : duration(o.return_us - o.call_us)))))), this.asked.foot(all.length)];
+        el("td", {}, o.result || o.gave_up || "open"),
+        el("td", { class: "num" }, o.return_us != null ? duration(o.return_us - o.call_us) : o.gave_up ? duration(o.waited_us ?? 0) : "–"))))), this.asked.foot(all.length)];
   }
 }
 

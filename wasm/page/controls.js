@@ -2,7 +2,7 @@
 
 import { el } from "./dom.js";
 
-/** @import { Action, Completion, Inspection, Intent, Lesson, Message, State, Target } from "./protocol.js" */
+/** @import { Action, Completion, DiagramChoice, Inspection, Intent, LegendEntry, Lesson, Message, State, Target } from "./protocol.js" */
 
 /**
  * @typedef {object} App
@@ -11,6 +11,7 @@ import { el } from "./dom.js";
  * @property {Lesson} lesson
  * @property {boolean} finished what is shown takes no commands
  * @property {import("./actions.js").Actions} actions
+ * @property {import("./diagram.js").Diagram} diagram
  * @property {import("./inspector.js").Inspector} inspector
  * @property {import("./menu.js").Menu} menu
  * @property {import("./tabs.js").Tabs} tabs
@@ -20,7 +21,7 @@ import { el } from "./dom.js";
 
 /**
  * @typedef {{place: State, hit: Target, split: string, complete: Completion, menu: Action[], messages: Message[],
- *   inspection: Inspection | null}} Answers
+ *   inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[]}} Answers
  */
 
 /**

@@ -13,7 +13,7 @@ export function readHash(hash) {
   };
   const fields = new URLSearchParams(hash.replace(/^#/, ""));
   const open = {};
-  for (const name of ["scene", "variant", "beside", "seed", "file", "from", "until"]) if (fields.get(name)) open[name] = fields.get(name);
+  for (const name of ["scene", "variant", "beside", "seed", "file", "from", "until", "show"]) if (fields.get(name)) open[name] = fields.get(name);
   if (fields.get("set")) {
     open.settings = Object.fromEntries(fields.get("set").split(",").filter(Boolean).map((pair) => {
       const colon = pair.indexOf(":");
@@ -51,6 +51,7 @@ export function writeHash(state, lesson) {
   if (lesson.acts.length) fields.push(["acts", lesson.acts.map((a) => `${a.after}:${a.text}`).join(";")]);
   if (state.live?.from) fields.push(["from", state.live.from]);
   if (state.live) fields.push(...lesson.do.map((action) => ["do", action]), ["until", state.live.until]);
+  if (state.show) fields.push(["show", state.show]);
   fields.push(["at", place(state, lesson)]);
   return "#" + fields.map(([k, v]) => `${k}=${encode(v)}`).join("&");
 }

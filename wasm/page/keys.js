@@ -1,6 +1,7 @@
 // The keyboard: one table, from which both the keys and the help dialog are made.
 
 import { $, el } from "./dom.js";
+import { legendList, legendTitle } from "./legend.js";
 import { currentLayout } from "./look.js";
 import { commandLine } from "./prompt.js";
 
@@ -40,6 +41,7 @@ function table(app) {
     [["W"], "why did this happen?", () => app.inspector.show(), "simulation"],
     [["I"], "messages in flight", () => app.inspector.show(0), "simulation"],
     [["L"], "back to the lesson", act({ type: "lesson" }), "run"],
+    [["D"], "menu of diagrams", () => app.diagram.open()],
     [["V"], "hold: see what the selected node believes", act({ type: "belief", on: true })],
     [["U", "Ctrl+Z"], "undo what was done by hand, or the last switch", act({ type: "undo" }), "run"],
     [["A"], "open the checks", () => app.tabs.open("checks")],
@@ -110,7 +112,7 @@ export class Keys {
   help() {
     const box = $("keys");
     const letters = el("input", { type: "checkbox", id: "letters", checked: this.letters, onchange: (e) => (this.letters = e.target.checked) });
-    box.replaceChildren(...this.app.legend.map((e) => e.cloneNode(true)), el("h2", {}, "Keys"),
+    box.replaceChildren(el("h2", {}, legendTitle), legendList(this.app), el("h2", {}, "Keys"),
       el("dl", {}, ...this.rows.filter((row) => this.has(row)).flatMap(([keys, words]) => [el("dt", {}, ...keys.map((k) => el("kbd", {}, k))), el("dd", {}, words)])),
       el("div", { class: "foot" }, el("label", {}, letters, " use letter keys"),
         el("button", { type: "button", class: "small-btn main", onclick: () => box.close() }, "Close")));
@@ -127,11 +129,11 @@ function nameOf(event) {
   return event.shiftKey && (letter || named[event.key]) ? `Shift+${name}` : name;
 }
 
-// typing: no key of ours while a text field or a control with keys of its own has the focus. The page keys of a clicker go to the
-// next stop, and never to the next lesson.
+// typing: no key of ours while a text field or a control with keys of its own has the focus. In lists and radio groups up and down
+// choose; left, right and a clicker's page keys always step, so that they never change a guess or the lesson.
 function typing(event) {
   const t = event.target;
-  if (t.matches?.("select") && /^Page/.test(event.key)) return false;
+  if (t.matches?.("select, input[type=radio], input[type=checkbox]") && /^(Page|Arrow(Left|Right))/.test(event.key)) return false;
   if (t.matches?.("select, textarea, input:not([type=radio]):not([type=checkbox])")) return true;
   return t.matches?.("input") && event.key.startsWith("Arrow");
 }

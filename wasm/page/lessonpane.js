@@ -2,6 +2,7 @@
 
 import { $, el, fill, paragraphs, setText } from "./dom.js";
 import { feed } from "./feed.js";
+import { Legend } from "./legend.js";
 import { Quiz } from "./quiz.js";
 import { summary } from "./summary.js";
 import { lookOf, shelves, subject } from "./nodepane.js";
@@ -11,12 +12,13 @@ export class LessonPane {
   constructor(app) {
     this.app = app;
     this.pane = $("pane-lesson");
-    app.legend = [...this.pane.children]; // that index.html begins with
+    this.howToStep = [...this.pane.children]; // that index.html begins with
+    this.legend = new Legend(app);
     this.note = el("div");
     this.quiz = new Quiz(app, this.pane);
     this.ending = el("div", { class: "ending" });
-    this.read = el("div", { class: "read" }, this.note, this.quiz.box, this.ending);
-    this.held = el("div", { class: "held" });
+    this.read = el("div", { class: "read", tabindex: 0, role: "group", "aria-label": "Note" }, this.note, this.quiz.box, this.ending, this.legend.box);
+    this.held = el("div", { class: "held", tabindex: 0, role: "group", "aria-label": "Memory and disk" });
     this.pane.replaceChildren(this.read, this.held);
   }
 
@@ -31,6 +33,7 @@ export class LessonPane {
     }
     this.quiz.render(state, lesson);
     this.hold(state);
+    if (!this.pane.hidden) this.legend.render(state, lesson);
     this.fresh ||= fresh && !(state.live && state.playing);
   }
 
@@ -51,7 +54,7 @@ export class LessonPane {
     else if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.app, lesson, this.app.archive.report(lesson.import)));
     else if (lesson.trace) fill(this.note, el("h2", {}, lesson.title), el("p", {}, lesson.intro));
     else if (!stop) {
-      fill(this.note, el("h2", {}, lesson.title), ...paragraphs(lesson.story, lesson.nodes), source(lesson.source), ...this.app.legend);
+      fill(this.note, el("h2", {}, lesson.title), ...paragraphs(lesson.story, lesson.nodes), source(lesson.source), ...this.howToStep);
     }
     else fill(this.note, ...paragraphs(stop.occurred ? stop.note : missed, lesson.nodes));
     fill(this.ending, ...(stop && !state.live && state.step === lesson.stops.length ? [this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
@@ -71,6 +74,7 @@ export class LessonPane {
     if (shown === this.holding) return;
     this.holding = shown;
     fill(this.held, ...(node && node.cells.length ? shelves(node, state) : []));
+    this.held.hidden = !this.held.firstChild;
   }
 }
 

@@ -13,7 +13,7 @@ export class NodePane {
   }
 
   render(state) {
-    const selected = subject(state) ?? state.nodes[0];
+    const selected = state.nodes.find((n) => n.id === state.selected) ?? subject(state) ?? state.nodes[0];
     const tab = `Node ${selected?.name ?? ""}`.trim();
     if ($("tab-node").textContent !== tab) $("tab-node").textContent = tab;
     if (this.pane.hidden) return;
@@ -35,9 +35,9 @@ export class NodePane {
     const raft = state.source !== "log" || state.nodes.some((n) => n.role || n.term != null);
     const columns = [
       ["Role", "", (n) => n.role || (n.kind === "client" ? "client" : "–")],
-      ["Voters, leader*", "view", (n) => view(n, group, members)],
+      ["Voters, leader*", "view", (n) => view(n, members)],
       ["Term", "num", (n) => (n.term == null ? "–" : tag(n.term))],
-      ["Config index", "num", (n) => cell(n, "config index", group)?.value ?? cell(n, "config", group)?.value.split(":")[0] ?? "–"],
+      ["Config index", "num", (n) => n.config_index || "–"],
       ["Process", "", (n) => (n.kind === "client" && n.process === "unknown" ? "–" : n.process)],
     ].slice(raft ? 0 : -1);
     const row = (n) => el("tr", { "aria-selected": String(n === selected), "data-node": n.id, onclick: () => this.app.act({ type: "select", node: n.id }) },
@@ -71,11 +71,9 @@ export class NodePane {
 
 // view is one row of the matrix that operators know from ksck: the voters of a node's configuration, as its log tells or
 // since the first change of it, else all members; the leader with a star.
-function view(n, group, members) {
+function view(n, members) {
   if (n.leader == null || n.kind === "client") return "–";
-  const told = cell(n, "voters", group)?.value.split(", ");
-  const changed = cell(n, "config", group)?.value.split(" ").slice(1).filter((v) => !v.startsWith("(")).map((v) => v.split("#")[0]);
-  const voters = told ?? changed ?? members.map((v) => v.name);
+  const voters = n.voters.length ? n.voters : members.map((v) => v.name);
   if (voters.length > 5) return n.leader ? `${n.leader}*` : "none";
   return voters.map((v) => (v === n.leader ? `${v}*` : v)).join(" ");
 }
@@ -84,11 +82,11 @@ function cell(n, key, group) {
   return n.cells.find((c) => c.key === key && c.group === group);
 }
 
-// subject is the node that the story is about: the selected one; else that of the stop; else a leader whom another has
+// subject is the node that the story is about: the one selected at this stop; else that of the stop; else a leader whom another has
 // overtaken; else the leader.
 export function subject(state) {
   const leaders = state.nodes.filter((n) => n.role === "leader" && n.term != null).sort((a, b) => a.term - b.term);
-  return state.nodes.find((n) => n.id === (state.selected || state.about)) ?? leaders[0];
+  return state.nodes.find((n) => n.id === state.subject) ?? leaders[0];
 }
 
 // groups lists what a node is in each of its raft groups, where it is in several: Kudu's tablets.
@@ -110,7 +108,7 @@ export function shelves(n, state, brief = true) {
 
 function shelf(kind, title, what, cells, node, state, brief) {
   const glyph = kind === "memory" ? tray() : lock();
-  const list = cells.length ? grid(cells, state, brief)
+  const list = cells.length ? grid(cells, state, brief, kind === "memory" && node.rebuilt)
     : [el("p", { class: "empty" }, node.process === "crashed" && kind === "memory" ? "empty: lost in the crash" : "empty")];
   return el("section", { class: `shelf ${kind}`, "aria-label": title },
     el("div", { class: "t" }, glyph, title, el("span", {}, what)), ...list);

@@ -46,6 +46,7 @@ export interface Cell {
   since_us: number;
   from: string;
   needed: boolean;
+  tablet?: string;
 }
 
 export interface Choice {
@@ -56,6 +57,12 @@ export interface Choice {
 export interface Completion {
   usage: string;
   choices: Choice[];
+}
+
+export interface DiagramChoice {
+  label: string;
+  submenu: string;
+  show: string;
 }
 
 export interface ExpectReport {
@@ -132,6 +139,7 @@ export interface Intent {
   from: string;
   do: string[];
   until: string;
+  show: string;
   files: File[];
   logs: number | null;
   file: string;
@@ -162,6 +170,11 @@ export interface Lanes {
   zoom: number;
   from_us: number;
   to_us: number;
+}
+
+export interface LegendEntry {
+  shape: string;
+  meaning: string;
 }
 
 export interface Lesson {
@@ -218,6 +231,14 @@ export interface Live {
   limit: string;
 }
 
+export interface LogEntry {
+  index: number;
+  term: number;
+  text: string;
+  committed: boolean;
+  applied: boolean;
+}
+
 export interface Mark {
   at_us: number;
   kind: string;
@@ -245,6 +266,10 @@ export interface Node {
   process: string;
   cells: Cell[];
   groups: Group[];
+  log: LogEntry[];
+  voters: string[];
+  config_index: number;
+  rebuilt: Rebuilt | null;
   x: number;
   y: number;
 }
@@ -257,6 +282,8 @@ export interface OperationReport {
   call_us: number;
   return_us: number | null;
   result: string;
+  gave_up?: string;
+  waited_us?: number;
 }
 
 export interface OptionReport {
@@ -273,6 +300,11 @@ export interface QuestionReport {
   asked_us: number;
   decided_us: number;
   event: number;
+}
+
+export interface Rebuilt {
+  known: number;
+  of: number;
 }
 
 export interface Setting {
@@ -331,6 +363,12 @@ export interface State {
   live: Live | null;
   messages: Message[];
   inspected: number;
+  undoable: boolean;
+  focus: string[];
+  subject: string;
+  diagram: string;
+  show: string;
+  lens: boolean;
 }
 
 export interface Step {
@@ -354,6 +392,7 @@ export interface Target {
   node?: string;
   peer?: string;
   message?: number;
+  text?: string;
 }
 
 export interface Term {

@@ -40,15 +40,16 @@ export class Quiz {
     if (news && currentLayout() === "present") this.app.toast.say(`${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
   }
 
-  // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is.
+  // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is,
+  // and so does a pane that is too low for both, as on a phone: the note is read first.
   reveal() {
-    if (!this.box.firstChild) return;
+    if (!this.box.firstChild || (this.pane.clientHeight < 280 && !currentLayout())) return;
     const { scrollX, scrollY } = window;
     this.box.scrollIntoView({ block: "nearest" });
     scrollTo(scrollX, scrollY);
   }
 
-  // question offers the options, as a group of radio buttons. Enter goes on; arrows choose.
+  // question offers the options, as a group of radio buttons. Enter goes on; up and down choose.
   question(q, lesson) {
     const id = `ask-${q.stop}`;
     return [

@@ -11,6 +11,7 @@ export class Stage {
     this.app = app;
     this.box = $("stage");
     this.box.addEventListener("click", (e) => this.click(e));
+    this.box.addEventListener("pointerdown", () => (this.closesMenu = !app.menu.box.hidden));
     this.box.addEventListener("pointermove", (e) => this.hover(e));
     this.box.addEventListener("stagelost", () => this.lost());
     this.box.addEventListener("keydown", (e) => (this.entered = e.key === "Enter"));
@@ -24,7 +25,7 @@ export class Stage {
     for (const part of [$("picture"), this.box, this.lanes.box]) sizes.observe(part);
     // on another screen pixels may have another size
     window.addEventListener("resize", () => this.resized());
-    if (!app.host.webgl) this.notice("This browser has no WebGL 2: the stage is drawn at most ten times a second.");
+    if (!app.host.webgl) this.notice("No WebGL 2: at most ten pictures a second.");
   }
 
   // resized tells how large the canvas is, and where stage and lanes lie on it, in the pixels that it is drawn in.
@@ -45,12 +46,16 @@ export class Stage {
   }
 
   hover(event) {
-    this.box.classList.toggle("over", Object.keys(this.hit(event)).length > 0);
+    const target = this.hit(event);
+    this.box.classList.toggle("over", Object.keys(target).length > 0);
+    this.box.title = target.text ?? "";
   }
 
   click(event) {
-    const { node, peer, message } = this.hit(event);
+    const { node, peer, message, text } = this.hit(event);
+    if (text) return this.app.toast.say(text);
     if (message) return this.app.inspector.show(message);
+    if (!node && this.closesMenu) return; // the node's diagram, which the menu has covered, stays
     this.app.act({ type: "select", node: peer ? "" : node });
     this.app.menu.close();
     if (node) this.app.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });

@@ -2,7 +2,7 @@
 // Every row leads to its place.
 
 import { kinds, place, verdictLines } from "./checkspane.js";
-import { el, svg, tag } from "./dom.js";
+import { el, tag } from "./dom.js";
 import { ahead, duration, since, thousands, when } from "./format.js";
 
 const most = { rows: 12, unfolded: 200 };
@@ -12,7 +12,7 @@ export function summary(app, lesson, report) {
   return [el("h2", {}, lesson.variants.find((v) => v.id === lesson.variant).text), el("p", {}, ...extent(lesson, report, nodes)),
     el("p", { class: "small muted" }, `Opened at ${lesson.findings.some(matters) || report.accidents.some((a) => nodes.has(a.node)) ? "what stands out" : "the first sign of a node"}. Reset goes back to the beginning.`), ...doubts(report, nodes), ...clusters(app, lesson),
     ...findings(app, lesson), ...verdictLines(lesson).map((text) => el("p", { class: "small" }, text)),
-    ...accidents(app, lesson, report), ...reigns(app, lesson, report, nodes), ...cast(report, nodes), ...legend(report)];
+    ...accidents(app, lesson, report), ...reigns(app, lesson, report, nodes), ...cast(report, nodes)];
 }
 
 // extent says how much there is: nodes, lines and from when to when.
@@ -117,23 +117,6 @@ function lasted(lesson, r) {
   if (r.to == null) return "to the end";
   const us = since(lesson, r.heard_until ?? r.to) - since(lesson, r.from);
   return `${r.from_known && r.to_known ? "" : "at least "}${duration(Math.max(0, us))}`;
-}
-
-// legend explains the lanes' strokes, as far as only logs have them.
-function legend({ leaders, elections }) {
-  const sample = (words, ...shapes) => el("li", {}, svg("svg", { width: 36, height: 16, viewBox: "0 0 36 16", "aria-hidden": "true" }, ...shapes), words);
-  const line = (d, width, rest = {}) => svg("path", { d, fill: "none", stroke: "currentColor", "stroke-width": width, ...rest });
-  return [el("h3", {}, "How to read the lanes"),
-    el("p", { class: "small muted narrow-only" }, "They need a window of at least 1024 by 600 pixels; here they are not shown."),
-    el("ul", { class: "legend small" },
-      ...(leaders.length || elections.length ? [ // Cassandra has neither
-        sample("leads, in the colour of its term", line("M0 8h36", 10)),
-        sample("follows", line("M0 8h36", 3)),
-        sample("stands for election", line("M0 8l4.500 -5l9 10l9 -10l9 10l4.500 -5", 2.5))] : []),
-      sample("dots: inferred, no line says so", line("M3 8h33", 4, { "stroke-dasharray": "0 6", "stroke-linecap": "round" })),
-      sample("hatched: paused; dashed: inferred from its silence", line("M1 2h34v12h-34z", 1.2, { "stroke-dasharray": "3 2" }), line("M6 14l12 -12M16 14l12 -12M26 14l9 -9M1 9l7 -7", 2)),
-      sample("crashed", line("M13 3l10 10M23 3l-10 10", 2.4, { class: "x" })),
-      sample("a message, from its sender to whoever logged it", line("M6 1l24 14", 2)))];
 }
 
 // clockAt writes an instant in seconds.

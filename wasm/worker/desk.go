@@ -80,6 +80,12 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 	}
 	r := made.Report
 	logs := workerproto.Logs{Findings: r.Findings, Linearizable: r.Linearizable, Caveats: r.Caveats, Hash: r.TraceHash, Marks: marks, Illegal: made.Illegal()}
+	logs.GaveUp = map[uint64]report.GaveUp{}
+	for i, o := range trace.Operations(made.Trace) {
+		if i < len(r.Operations) && r.Operations[i].GaveUp != nil {
+			logs.GaveUp[made.Trace.Events[o.Invoke].Index] = *r.Operations[i].GaveUp
+		}
+	}
 	for _, f := range r.Files {
 		logs.Files = append(logs.Files, report.File{Dialect: f.Dialect, Nodes: f.Nodes})
 	}

@@ -18,6 +18,8 @@ const (
 	TablesInMemory
 	TablesOnDisk
 	LivePeers
+	DownPeers
+	UnknownPeers
 )
 
 // Belief is what a node holds to be true of a topic, beside what is.
@@ -28,6 +30,9 @@ type Belief struct {
 	Wrong, Missing   []string
 	Term, ActualTerm uint64 // of TheLeader
 }
+
+// AboutNodes reports whether the names are those of nodes.
+func (b Belief) AboutNodes() bool { return b.Topic != TablesInMemory && b.Topic != TablesOnDisk }
 
 // Beliefs returns the cluster as a node sees it at an instant. The group is that of the masters or members. A crashed node believes
 // nothing.
@@ -48,11 +53,11 @@ func (s State) Beliefs(n trace.NodeID, g trace.GroupID, now trace.Time) (all []B
 		b.judge(s.MemberNames(c.Voters), s.MemberNames(s.LatestConfig(g).Voters), true)
 		all = append(all, b)
 	}
-	if b, ok := s.liveness(n, now); ok {
-		all = append(all, b)
-	}
-	if s.Trace().Node(n).Kind == trace.Master {
-		all = append(all, s.tableBeliefs(n, g)...)
+	switch s.Trace().Node(n).Kind {
+	case trace.Master:
+		all = slices.Concat(all, s.serverBeliefs(n, now), s.tableBeliefs(n, g))
+	case trace.Member:
+		all = append(all, s.peerBeliefs(n, now)...)
 	}
 	return all
 }
@@ -152,23 +157,17 @@ func (s State) Opinion(n, of trace.NodeID, g trace.GroupID, now trace.Time) (Opi
 	return NoOpinion, heard.Source
 }
 
-// liveness returns which tablet servers a master, or which peers a Cassandra node, holds to be alive.
-func (s State) liveness(n trace.NodeID, now trace.Time) (b Belief, any bool) {
-	var others []trace.NodeID
-	switch s.Trace().Node(n).Kind {
-	case trace.Master:
-		b.Topic, others = LiveServers, s.NodesOf(trace.TabletServer)
-	case trace.Member:
-		b.Topic, others = LivePeers, s.NodesOf(trace.Member)
-	}
-	for _, other := range others {
-		opinion, _ := s.Opinion(n, other, 0, now)
-		if other == n || opinion == NoOpinion {
+// serverBeliefs returns which tablet servers a master holds to be alive.
+func (s State) serverBeliefs(n trace.NodeID, now trace.Time) []Belief {
+	b, told := Belief{Topic: LiveServers}, false
+	for _, server := range s.NodesOf(trace.TabletServer) {
+		opinion, _ := s.Opinion(n, server, 0, now)
+		if opinion == NoOpinion {
 			continue
 		}
-		any = true
-		process, started := s.Process(other)
-		name, runs := s.Trace().Node(other).Name, started && process == trace.Running
+		told = true
+		process, started := s.Process(server)
+		name, runs := s.Trace().Node(server).Name, started && process == trace.Running
 		switch {
 		case opinion == PresumedAlive:
 			if b.Held = append(b.Held, name); started && !runs {
@@ -178,7 +177,27 @@ func (s State) liveness(n trace.NodeID, now trace.Time) (b Belief, any bool) {
 			b.Missing = append(b.Missing, name)
 		}
 	}
-	return b, any
+	if !told {
+		return nil
+	}
+	return []Belief{b}
+}
+
+// peerBeliefs sorts the peers of a Cassandra node by what it holds of them. Logs tell that of some peers only, so no list is complete.
+func (s State) peerBeliefs(n trace.NodeID, now trace.Time) []Belief {
+	all := []Belief{Unaware: {Topic: UnknownPeers}, PresumedAlive: {Topic: LivePeers}, PresumedDown: {Topic: DownPeers}}
+	for _, peer := range s.NodesOf(trace.Member) {
+		opinion, _ := s.Opinion(n, peer, 0, now)
+		if peer == n || opinion == NoOpinion {
+			continue
+		}
+		b, name := &all[opinion], s.Trace().Node(peer).Name
+		b.Held = append(b.Held, name)
+		if process, started := s.Process(peer); started && (process == trace.Running) != (opinion == PresumedAlive) {
+			b.Wrong = append(b.Wrong, name)
+		}
+	}
+	return slices.DeleteFunc(all, func(b Belief) bool { return b.Held == nil })
 }
 
 // Tables returns the names of the tables on a master's shelf that clients can see.

@@ -23,7 +23,7 @@ const (
 // Focus is what a viewer is to look at.
 type Focus struct {
 	Diagram Diagram
-	Nodes   []trace.NodeID // the first is the subject; a map compares it with the second
+	Nodes   []trace.NodeID // the first is the subject; a map compares the first two masters
 	Tablet  string         // whose log or members are meant, by its name or id; empty for the main group
 }
 
@@ -50,9 +50,6 @@ func ParseShow(text string) (Show, error) {
 			return s, fmt.Errorf("%q: want a tablet after log or members, as in: log of orders #1", text)
 		}
 	}
-	if s.Diagram == MapDiagram && len(names) > 2 {
-		return s, fmt.Errorf("a map of %d masters: want one, or two to compare", len(names))
-	}
 	if len(names) > 0 {
 		s.Nodes = names
 	}
@@ -68,4 +65,15 @@ func (s Show) String() string {
 		words = append(words, "of", s.Tablet)
 	}
 	return strings.Join(words, " ")
+}
+
+// Resolve returns the focus with its nodes looked up. Those that the lookup does not find, as a role that nobody has, are left out.
+func (s Show) Resolve(lookup func(string) trace.NodeID) Focus {
+	f := Focus{Diagram: s.Diagram, Tablet: s.Tablet}
+	for _, name := range s.Nodes {
+		if id := lookup(name); id != 0 && !slices.Contains(f.Nodes, id) {
+			f.Nodes = append(f.Nodes, id)
+		}
+	}
+	return f
 }

@@ -111,6 +111,9 @@ func (m *member) replaceLog(id trace.EventID, disk vocab.DiskLog) {
 
 // Match returns how far a leader knows a member's log to agree with its own, and whether the trace tells.
 func (s State) Match(leader, follower trace.NodeID, g trace.GroupID) (index uint64, known bool) {
+	if leader == 0 {
+		return 0, false
+	}
 	role, term, ok := s.Role(leader, g)
 	switch {
 	case !ok || role != trace.Leader || len(s.Trace().Annotations()) == 0:

@@ -125,8 +125,8 @@ func (s State) Membership(g trace.GroupID) (m Membership) {
 	for _, n := range s.Hosts(g) {
 		view := map[vocab.Member]held{}
 		hold := func(member vocab.Member, standing Standing, source trace.EventID) {
-			if _, ok := uuids[member]; !ok {
-				uuids[member], m.Members = "", append(m.Members, vocab.Identity{Member: member})
+			if !slices.Contains(m.Members, vocab.Identity{Member: member}) {
+				m.Members = append(m.Members, vocab.Identity{Member: member})
 			}
 			if view[member].standing != standing {
 				view[member] = held{standing, source}
@@ -134,9 +134,7 @@ func (s State) Membership(g trace.GroupID) (m Membership) {
 		}
 		self := s.eachStanding(n, g, hold)
 		for _, v := range s.member(n, g).identities.upTo(s.Event()) {
-			if _, listed := uuids[v.value.Member]; listed {
-				uuids[v.value.Member] = v.value.UUID
-			}
+			uuids[v.value.Member] = v.value.UUID
 		}
 		config, _ := s.Config(n, g)
 		m.Views, views = append(m.Views, View{Node: n, Self: self, Config: config}), append(views, view)
@@ -202,4 +200,16 @@ func (s State) eachStanding(n trace.NodeID, g trace.GroupID, hold func(vocab.Mem
 		}
 	}
 	return self.Member
+}
+
+// DefaultSubject returns whom to look at where nobody is named: the node that was elected last, even if it has crashed since; else the
+// first master or member; else 0.
+func (s State) DefaultSubject(g trace.GroupID) trace.NodeID {
+	if leader, _ := s.Leader(g); leader != 0 {
+		return leader
+	}
+	if election, since := s.index.elections[g].at(s.Event()); since != trace.NoEvent {
+		return s.Trace().Events[election].Node
+	}
+	return append(s.NodesOf(trace.Master, trace.Member), 0)[0]
 }

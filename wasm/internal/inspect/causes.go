@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 )
 
 // causes returns an event and the nearest events that led to it, nearest first. Messages on which nothing was decided are followed
@@ -121,4 +122,32 @@ func missed(t *trace.Trace, id trace.EventID, f check.Finding) (events []trace.E
 		}
 	}
 	return slices.DeleteFunc(events, func(e trace.EventID) bool { return e < 0 })
+}
+
+// faultsDuring returns the latest pauses, crashes and link faults that were in force at some time between two events.
+func faultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventID) {
+	const most = 4
+	stopped := func(id trace.EventID) bool {
+		e := t.Events[id]
+		return e.Kind == trace.Pause || e.Kind == trace.Crash && !query.Absent(t, trace.Crashed, e.At)
+	}
+	cursor := t.Cursor()
+	cursor.Seek(from)
+	for i, n := range t.Nodes() {
+		if since := cursor.Node(trace.NodeID(i + 1)).Process.Source; n.Kind != trace.Client && since >= 0 && stopped(since) {
+			faults = append(faults, since)
+		}
+	}
+	for id := from; id < to; id++ {
+		if stopped(id) {
+			faults = append(faults, id)
+		} else if id == from || t.Events[id].Kind == trace.Command {
+			for _, f := range query.LinkFaults(t, id) {
+				faults = append(faults, f.Since)
+			}
+		}
+	}
+	slices.Sort(faults)
+	faults = slices.Compact(faults)
+	return faults[max(0, len(faults)-most):]
 }

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/protocol"
 )
@@ -26,6 +27,9 @@ func Event(t *trace.Trace, findings []check.Finding, id trace.EventID) protocol.
 	events := causes(t, id)
 	if rule := decisive(t, id, events); rule != "" && rule != out.Event.Text {
 		out.Rules = append(out.Rules, rule)
+	}
+	if e := t.Events[id]; e.Kind == trace.Return && e.Peer == 0 && e.Cause >= 0 && t.Text(e.Text) == vocab.ResultTimedOut {
+		events = append(events, faultsDuring(t, e.Cause, id)...)
 	}
 	for _, f := range findings {
 		if check.Contradicts(f.Kind) && check.Illegal(t, []check.Finding{f})[id] {

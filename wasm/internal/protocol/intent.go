@@ -15,6 +15,7 @@ type Intent struct {
 	From     string         `json:"from"`  // where a live run left its script: 276@3.2s
 	Do       []string       `json:"do"`    // its actions: 3.2s+1 crash A
 	Until    string         `json:"until"` // its present
+	Show     string         `json:"show"`  // the diagram that the viewer has chosen: map M1 M2
 	Files    []File         `json:"files"`
 	Logs     *int           `json:"logs"` // the number under which they were received
 	File     string         `json:"file"` // that an address says the scene was opened from

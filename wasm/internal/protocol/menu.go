@@ -5,6 +5,7 @@ type Target struct {
 	Node    string `json:"node,omitempty"`
 	Peer    string `json:"peer,omitempty"`
 	Message int    `json:"message,omitempty"` // the number of its send event
+	Text    string `json:"text,omitempty"`    // what a part of a diagram shows
 }
 
 // Action is an entry of a menu. Its command is the verb and, of each argument that has a value, prefix and value.

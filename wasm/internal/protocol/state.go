@@ -53,6 +53,12 @@ type State struct {
 	Live       *Live                    `json:"live"`      // nil for a run that has an end
 	Messages   []Message                `json:"messages"`  // in flight or queued
 	Inspected  int                      `json:"inspected"` // the number of the event in the inspector, 0 for none
+	Undoable   bool                     `json:"undoable"`
+	Focus      []string                 `json:"focus"`   // the ids of the nodes that the stop is about
+	Subject    string                   `json:"subject"` // the node that was selected at this stop, else About
+	Diagram    string                   `json:"diagram"` // on the stage: map, log, members, beliefs, or empty
+	Show       string                   `json:"show"`    // what the viewer has chosen in place of the lesson's diagrams, empty for nothing
+	Lens       bool                     `json:"lens"`    // the stage shows what the selected node believes
 }
 
 type Branch struct {
@@ -79,9 +85,19 @@ type Node struct {
 	Process string  `json:"process"`
 	Cells   []Cell  `json:"cells"`
 	// Groups are the raft groups of the selected node beside the one whose roles are shown.
-	Groups []Group `json:"groups"`
-	X      float32 `json:"x"` // on the stage, CSS pixels from its upper left corner
-	Y      float32 `json:"y"`
+	Groups      []Group    `json:"groups"`
+	Log         []LogEntry `json:"log"`    // in the group whose roles are shown, without what is compacted
+	Voters      []string   `json:"voters"` // of its configuration there, by name; empty if the trace does not tell
+	ConfigIndex uint64     `json:"config_index"`
+	Rebuilt     *Rebuilt   `json:"rebuilt"` // nil for a node that has not loaded a catalog with tablets
+	X           float32    `json:"x"`       // on the stage, CSS pixels from its upper left corner
+	Y           float32    `json:"y"`
+}
+
+// Rebuilt is of how many tablets a master has had a report.
+type Rebuilt struct {
+	Known int `json:"known"`
+	Of    int `json:"of"`
 }
 
 // Group is what a node is in a raft group.
@@ -98,8 +114,9 @@ type Cell struct {
 	Value       string     `json:"value"`
 	SourceEvent int        `json:"source_event"`
 	SinceUs     trace.Time `json:"since_us"`
-	From        string     `json:"from"`   // the source in words
-	Needed      bool       `json:"needed"` // a task of the node waits for this value
+	From        string     `json:"from"`             // the source in words
+	Needed      bool       `json:"needed"`           // a task of the node waits for this value
+	Tablet      string     `json:"tablet,omitempty"` // the name of the tablet that it is about: orders #1
 }
 
 // Lanes is what the page tells of the lanes' scale.

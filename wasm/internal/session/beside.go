@@ -39,7 +39,7 @@ func (s *Session) compare(x protocol.Intent) error {
 			return fmt.Errorf("beside: %s is already shown", x.Variant)
 		}
 	}
-	s.other = x.Variant
+	s.other, s.zoom = x.Variant, view.Zoom{}
 	s.shown()
 	return nil
 }
@@ -61,6 +61,7 @@ func (s *Session) accompany() error {
 	if int(b.parted) < len(t.Events) {
 		b.model.Marks = []view.HistoryMark{{At: t.Events[b.parted].At, Words: "the runs part"}}
 	}
+	s.zoom = view.Zoom{} // it was a part of another scale
 	s.beside, s.model.Name, s.model.Marks = b, headed(s.run()), b.model.Marks
 	scale := view.NewAxis(s.end(), s.stopTimes(), 0, 1)
 	b.lanes.Rescale(scale)
@@ -135,6 +136,7 @@ func (b *beside) follow(s *Session) {
 	m.Cursor, m.At, m.Flights = b.player.Cursor(), s.player.At(), b.player.Flights()
 	m.Ahead = s.model.Ahead
 	m.Mode, m.Selected = s.model.Mode, b.run.Trace.Lookup(s.selectedID())
+	s.look(&b.drawn, b.run, b.player)
 	s.model.Asked = false // there is no room for the question
 	m.Hint = "the same so far"
 	if b.player.Cursor().Event() >= b.parted {

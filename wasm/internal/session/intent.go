@@ -53,6 +53,7 @@ func deeds() map[string]func(*Session, protocol.Intent) error {
 		"faster":    func(s *Session, _ protocol.Intent) error { s.player.Faster(); return nil },
 		"slower":    func(s *Session, _ protocol.Intent) error { s.player.Slower(); return nil },
 		"motion":    (*Session).motion,
+		"show":      (*Session).showIntent,
 		"belief":    (*Session).belief,
 		"marks":     func(s *Session, x protocol.Intent) error { s.marked = x.On; s.mark(); return nil },
 	}
@@ -126,7 +127,10 @@ func (s *Session) openIntent(x protocol.Intent) (err error) {
 	if s.traced() && x.File == s.file && x.Logs == nil {
 		return nil
 	}
-	if err := s.openRun(x); err != nil || x.Beside == "" {
+	if err := s.openRun(x); err != nil {
+		return err
+	}
+	if err := s.showIntent(protocol.Intent{Text: x.Show}); err != nil || x.Beside == "" {
 		return err
 	}
 	return s.compare(protocol.Intent{Variant: x.Beside})
@@ -244,9 +248,9 @@ func (s *Session) step(x protocol.Intent) error {
 	return nil
 }
 
-// reset goes back to the start of the original run.
+// reset goes back to the start of the original run. A sandbox has no original, so it rewinds and keeps the actions.
 func (s *Session) reset(protocol.Intent) error {
-	if s.current != 0 {
+	if s.current != 0 && !s.scene.Sandbox {
 		if err := s.enter(s.branches[0].id); err != nil {
 			return err
 		}
@@ -321,7 +325,7 @@ func (s *Session) seed(x protocol.Intent) error {
 
 func (s *Session) choose(x protocol.Intent) error {
 	if x.Node == "" {
-		s.model.Selected = 0
+		s.model.Selected, s.model.Mode = 0, view.Omniscient
 		return nil
 	}
 	t := s.run().Trace
@@ -333,7 +337,7 @@ func (s *Session) choose(x protocol.Intent) error {
 		}
 		return fmt.Errorf("unknown node %q; valid: %s", x.Node, strings.Join(ids, ", "))
 	}
-	s.model.Selected = n
+	s.model.Selected, s.selectedAt = n, s.player.StopInSight()
 	return nil
 }
 

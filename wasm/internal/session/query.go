@@ -17,12 +17,18 @@ func (s *Session) Hit(x, y float32) (target protocol.Target) {
 	if s.player == nil {
 		return target
 	}
-	t, at := s.Trace(), draw.Point{X: s.folded(x), Y: y}
-	hit := s.model.Hit(s.layout, at)
+	t, at, d := s.Trace(), s.unscaled(draw.Point{X: s.folded(x), Y: y}), &s.drawn
+	if s.folded(x) != x {
+		d = &s.beside.drawn
+	}
+	if d.layout.Diagram.Contains(at) {
+		return protocol.Target{Text: d.model.DiagramAt(d.layout, at)}
+	}
+	hit := d.model.Hit(d.layout, at)
 	switch {
 	case hit.Node != 0:
 		return protocol.Target{Node: t.Node(hit.Node).ID}
-	case at.X != x || s.captured: // the run beside this one has other messages, and logs have no inspector
+	case d != &s.drawn || s.captured: // the run beside this one has other messages, and logs have no inspector
 		return target
 	case hit.Message == trace.NoEvent:
 		hit.Message = s.model.QueuedAt(s.layout, at)
@@ -44,7 +50,8 @@ func (s *Session) LaneMessage(x, y float32) int {
 // Split returns the command for a line drawn across the stage, "" if all servers are on one side of it.
 func (s *Session) Split(from, to draw.Point) string {
 	var left, right []string
-	shift := from.X - s.folded(from.X)
+	shift := (from.X - s.folded(from.X)) / s.magnified
+	from, to = s.unscaled(from), s.unscaled(to)
 	for _, p := range s.layout.Places {
 		switch {
 		case p.Kind == trace.Client:

@@ -46,6 +46,7 @@ type Session struct {
 	player   *player.Player
 	drawn
 	liveState
+	attention
 	offers   []engine.Offer // the verb table, once a menu has needed it
 	revision int            // counts what version does, and the growth of a live run
 	size     draw.Point     // of the stage, CSS pixels
@@ -66,14 +67,18 @@ type Session struct {
 
 // drawn is what stage and lanes show of a run.
 type drawn struct {
-	model  view.Model
-	layout view.Layout
-	lanes  *view.Lanes
+	model     view.Model
+	layout    view.Layout
+	magnified float32 // by which the layout is magnified
+	lanes     *view.Lanes
 }
 
 func (d *drawn) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
 	d.model.Alone = lanes.Empty()
-	d.model.Stage(l, d.layout)
+	first := len(l.Ops)
+	if d.model.Stage(l, d.layout); d.magnified != 1 {
+		l.Scale(first, d.magnified)
+	}
 	if !d.model.Alone {
 		d.model.Lanes(l, d.lanes, lanes, zoom)
 	}
@@ -147,6 +152,8 @@ func (s *Session) show(sc *scenes.Scene, o scenes.Options, run *scenes.Run, from
 	selected := ""
 	if s.scene != nil && s.scene.ID == sc.ID && s.file == from.file {
 		selected = s.selectedID()
+	} else {
+		s.attention, s.model.Mode = attention{}, view.Omniscient
 	}
 	s.scene, s.origin, s.options, s.branches, s.current = sc, from, o, []branch{main}, 0
 	s.liveState = liveState{}
@@ -176,6 +183,9 @@ func (s *Session) rerun(o scenes.Options) error {
 		}
 	}
 	all[len(all)-1].became = s.current
+	if left := len(all[len(all)-1].branches) - len(s.branches); left > 0 && s.notice == "" {
+		s.notice = "This is a new run. Undo (U) brings back the one before, with your actions and branches."
+	}
 	s.resume(before, stop)
 	return nil
 }
@@ -320,15 +330,16 @@ func (s *Session) shown() {
 		selected = 0
 	}
 	begins := run.Trace.Header.Origin
-	s.model = view.Model{Group: run.Trace.MainGroup(), Selected: selected, Illegal: s.illegal(),
+	s.model = view.Model{Group: run.Trace.MainGroup(), Selected: selected, Mode: s.model.Mode, Illegal: s.illegal(),
 		Wall: begins.Known, Begins: begins.At, ReducedMotion: s.reduced}
 	s.report, s.found = run.Report(), nil
 	if c := s.capture(); c != nil {
 		s.found = s.logFindings(c)
 		s.report.Findings = c.reported(s.cluster())
+		s.giveUp(c)
 	}
 	s.mark()
-	s.layout = view.NewLayout(s.size, run.Trace, 0)
+	s.arrange(&s.drawn, run.Trace)
 	s.layLanes()
 	s.follow()
 }
@@ -349,11 +360,10 @@ func timesOf(run *scenes.Run) []trace.Time {
 func (s *Session) resize(width, height float32) {
 	s.size = draw.Point{X: width, Y: height}
 	if s.beside != nil {
-		width = s.middle()
-		s.beside.layout = view.NewLayout(draw.Point{X: width, Y: height}, s.beside.run.Trace, 0)
+		s.arrange(&s.beside.drawn, s.beside.run.Trace)
 	}
 	if s.player != nil {
-		s.layout = view.NewLayout(draw.Point{X: width, Y: height}, s.run().Trace, 0)
+		s.arrange(&s.drawn, s.run().Trace)
 	}
 }
 
@@ -386,9 +396,7 @@ func (s *Session) follow() {
 		s.model.Ahead = s.seen + 1
 	}
 	s.model.Hint = ""
-	if id := s.selectedID(); id != "" && s.model.Mode == view.Omniscient && s.captured { // a run has its buttons there
-		s.model.Hint = "hold V to see what " + s.run().Trace.Node(s.model.Selected).Name + " believes"
-	}
+	s.look(&s.drawn, s.run(), s.player)
 	if s.beside != nil {
 		s.beside.follow(s)
 	}

@@ -4,8 +4,8 @@ import (
 	"image"
 
 	"tabletop/assets"
-	"tabletop/engine/trace"
 	"tabletop/render/slide"
+	"tabletop/render/view"
 	"tabletop/scenes"
 )
 
@@ -22,16 +22,16 @@ func (s *Session) Slides(p assets.Palette) []*image.RGBA {
 	if b := s.branches[s.current]; b.parent >= 0 {
 		title += " · " + b.name
 	}
-	all := []*image.RGBA{slideOf(s.run(), s.model.Illegal, title, state.Caption, slide.Place{Event: event, At: state.AtUs}, p)}
+	all := []*image.RGBA{slideOf(s.run(), &s.model, title, state.Caption, slide.Place{Event: event, At: state.AtUs}, p)}
 	if b := s.beside; b != nil {
 		at := slide.Place{Event: b.player.Cursor().Event(), At: b.player.At()}
-		all = append(all, slideOf(b.run, b.model.Illegal, b.run.Heading(), state.Beside.Caption, at, p))
+		all = append(all, slideOf(b.run, &b.model, b.run.Heading(), state.Beside.Caption, at, p))
 	}
 	return all
 }
 
-func slideOf(run *scenes.Run, illegal map[trace.EventID]bool, title, caption string, at slide.Place, p assets.Palette) *image.RGBA {
-	story := slide.Story{Trace: run.Trace, Title: title, Says: caption, Illegal: illegal}
+func slideOf(run *scenes.Run, m *view.Model, title, caption string, at slide.Place, p assets.Palette) *image.RGBA {
+	story := slide.Story{Trace: run.Trace, Title: title, Says: caption, Illegal: m.Illegal, Focus: &m.Focus}
 	for _, e := range run.StopEvents() {
 		story.Stops = append(story.Stops, slide.Stop{Event: e})
 	}

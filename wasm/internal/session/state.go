@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/view"
@@ -24,15 +25,18 @@ func (s *Session) State() protocol.State {
 	out := s.Place()
 	if s.player != nil {
 		out.Operations, out.Findings, out.Messages = s.report.Operations, s.report.Findings, s.Messages()
+		for i := range out.Nodes {
+			out.Nodes[i].Log = s.logOf(trace.NodeID(i + 1))
+		}
 	}
 	return out
 }
 
-// Place is State without operations, findings and messages.
+// Place is State without operations, findings, messages and logs.
 func (s *Session) Place() protocol.State {
 	out := protocol.State{Source: "simulation", Settings: map[string]string{}, Branches: []protocol.Branch{}, Nodes: []protocol.Node{},
 		Operations: []scenes.OperationReport{}, Findings: []scenes.FindingReport{}, Questions: []scenes.QuestionReport{}, Error: s.err,
-		Version: s.version, Revision: s.revision, Messages: []protocol.Message{}, Selected: s.selectedID()}
+		Version: s.version, Revision: s.revision, Messages: []protocol.Message{}, Focus: []string{}, Selected: s.selectedID()}
 	if s.player == nil {
 		return out
 	}
@@ -69,6 +73,8 @@ func (s *Session) Place() protocol.State {
 	}
 	out.Nodes = s.nodes()
 	out.About = s.about(out.Step)
+	s.describeFocus(&out)
+	out.Undoable = s.branches[s.current].parent >= 0 || len(s.before) > 0 && len(s.before[len(s.before)-1].branches) > 1
 	out.Between = !s.traced() && s.between(out)
 	out.Caption = s.caption(out)
 	out.Twin = strings.Join(s.model.Sentences(s.layout), " ")
@@ -164,7 +170,8 @@ func (s *Session) nodes() []protocol.Node {
 	}
 	for i, n := range t.Nodes() {
 		state := cursor.Node(trace.NodeID(i + 1))
-		out := protocol.Node{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown", Cells: []protocol.Cell{}, Groups: []protocol.Group{}}
+		out := protocol.Node{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown", Cells: []protocol.Cell{}, Groups: []protocol.Group{},
+			Log: []protocol.LogEntry{}, Voters: []string{}}
 		runs := true // logs end with the roles that nodes had when they did
 		if v, ok := state.Process.Get(); ok {
 			out.Process, runs = trace.Process(v).String(), trace.Process(v) != trace.Crashed
@@ -189,21 +196,39 @@ func (s *Session) nodes() []protocol.Node {
 		if s.model.Selected == trace.NodeID(i+1) {
 			out.Groups = s.groups(state)
 		}
-		needed := view.Needed(t, state)
-		for _, c := range state.Cells {
-			cell := protocol.Cell{Group: t.Group(c.Group), Shelf: c.Shelf.String(), Key: t.Text(c.Key), Value: t.Text(c.Text),
-				SourceEvent: ordinal(c.Source), From: view.Source(t, c.Source)}
-			cell.Needed = c.Shelf == trace.Memory && slices.Contains(needed, cell.Key)
-			if c.Source >= 0 {
-				cell.SinceUs = t.Events[c.Source].At
-			}
-			out.Cells = append(out.Cells, cell)
-		}
+		s.describeCells(trace.NodeID(i+1), &out)
 		at := places[trace.NodeID(i+1)]
-		out.X, out.Y = at.X, at.Y
+		out.X, out.Y = at.X*s.magnified, at.Y*s.magnified
 		nodes = append(nodes, out)
 	}
 	return nodes
+}
+
+// describeCells adds a node's cells, and what the page needs of them as values.
+func (s *Session) describeCells(n trace.NodeID, out *protocol.Node) {
+	t, at := s.Trace(), s.model.State()
+	state := at.Node(n)
+	needed := view.Needed(t, state)
+	for _, c := range state.Cells {
+		cell := protocol.Cell{Group: t.Group(c.Group), Shelf: c.Shelf.String(), Key: t.Text(c.Key), Value: t.Text(c.Text),
+			SourceEvent: ordinal(c.Source), SinceUs: t.TimeOf(c.Source), From: view.Source(t, c.Source)}
+		cell.Needed = c.Shelf == trace.Memory && slices.Contains(needed, cell.Key)
+		for _, family := range [...]vocab.Family{vocab.Tablet, vocab.Reported, vocab.Replicas, vocab.Replica} {
+			if id, ok := family.Name(cell.Key); ok && at.TabletName(id).Table != "" {
+				cell.Tablet = at.TabletName(id).String()
+			}
+		}
+		if cell.Key == vocab.KeyRebuilt {
+			if r, ok := vocab.ParseRebuilt(cell.Value); ok {
+				out.Rebuilt = new(protocol.Rebuilt(r))
+			}
+		}
+		out.Cells = append(out.Cells, cell)
+	}
+	if state.In(s.model.Group) != nil {
+		config, _ := at.Config(n, s.model.Group)
+		out.Voters, out.ConfigIndex = append(out.Voters, at.MemberNames(config.Voters)...), config.Index
+	}
 }
 
 // groups tells what a node is in the raft groups that the stage does not show.

@@ -56,6 +56,8 @@ type Logs struct {
 	Marks        []Mark           `json:"marks"`
 	// Illegal are the wrong answers by cluster, as events of its own part of the trace.
 	Illegal map[int][]trace.EventID `json:"illegal"`
+	// GaveUp has the operations that ended without a definite answer, by the Index of their Invoke.
+	GaveUp map[uint64]report.GaveUp `json:"gave_up"`
 }
 
 // Mark is a line of a client history that is no operation, by the whole import's clock.

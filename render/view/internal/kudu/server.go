@@ -12,6 +12,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -49,6 +50,7 @@ func (n TabletServer) replica(name string, g *trace.GroupState) replica {
 
 // tablet draws one replica: a hexagon for a leader, a ring for a follower, in the tablet's own term.
 func (n TabletServer) tablet(p *paint.Pen, at draw.Point, r replica) {
+	p.Marks.Add(legend.Tablets)
 	fill, ink := draw.Hair, draw.Text
 	if term, ok := r.term.Get(); ok {
 		fill, ink = draw.Term(uint32(term)), draw.TermInk(uint32(term))

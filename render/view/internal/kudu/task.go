@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -102,6 +103,7 @@ type Retry struct {
 
 // Draw draws the arrow, with a pip and words for its tries where there is room.
 func (n Retry) Draw(p *paint.Pen) {
+	p.Marks.Add(legend.Retry)
 	n.loop(p)
 	above, below := n.words()
 	if len(above) == 0 {

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -51,7 +52,7 @@ func (l *Lanes) lying(m *Instant, area draw.Rect, shapes *draw.List) laneFrame {
 }
 
 // down draws the lanes of a phone.
-func (m *Instant) down(list *draw.List, l *Lanes, area draw.Rect) {
+func (m *Instant) down(list *draw.List, l *Lanes, area draw.Rect) legend.Set {
 	var shapes draw.List
 	f := l.lying(m, area, &shapes)
 	p := &paint.Pen{List: list, Size: area.Max}
@@ -77,6 +78,7 @@ func (m *Instant) down(list *draw.List, l *Lanes, area draw.Rect) {
 	turn(list, &shapes)
 	list.Unclip()
 	f.namesAbove(p, area)
+	return f.pen.Marks
 }
 
 // turn moves shapes to a list, with their axes swapped and without their words.

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -26,11 +27,10 @@ type laneFrame struct {
 	pick func(send trace.EventID, from, to draw.Point)
 }
 
-// Draw draws the space-time lanes of the model's trace into an area of the canvas.
-func (m *Instant) Draw(list *draw.List, l *Lanes, area draw.Rect, z Zoom) {
+// Draw draws the space-time lanes of the model's trace into an area of the canvas, and returns the marks that can be seen.
+func (m *Instant) Draw(list *draw.List, l *Lanes, area draw.Rect, z Zoom) legend.Set {
 	if Down(area) {
-		m.down(list, l, area)
-		return
+		return m.down(list, l, area)
 	}
 	f := laneFrame{Lanes: l, model: m, area: area, zoom: z, axis: l.Axis(area, z), left: area.Min.X + laneLeft,
 		right: area.Max.X - paint.Margin, pen: &paint.Pen{List: list, Size: area.Max}}
@@ -63,6 +63,7 @@ func (m *Instant) Draw(list *draw.List, l *Lanes, area draw.Rect, z Zoom) {
 	f.hide()
 	list.Unclip()
 	f.line()
+	return f.pen.Marks
 }
 
 // traffic draws what the nodes were and what they told one another.
@@ -242,6 +243,7 @@ func (f *laneFrame) bars(row int) {
 	}
 	y := f.middle(row)
 	f.visible(row, func(v Interval, from, to float32, _ trace.Time) {
+		f.addToLegend(v)
 		switch {
 		case v.HasProcess && query.Absent(f.trace, v.Process, v.From):
 		case v.HasProcess && v.Process == trace.Crashed:
@@ -392,8 +394,42 @@ type Instant struct {
 	Lens     bool // only what the selected node knows is drawn
 	Illegal  map[trace.EventID]bool
 	Marks    []HistoryMark
+	GaveUp   map[trace.EventID]GaveUp
 	Asked    bool
 	Ahead    trace.Time
 	Wall     bool
 	Begins   int64
+}
+
+// covered reports whether an instant lies in the future that the viewer is not to see.
+func (f *laneFrame) covered(at trace.Time) bool {
+	m := f.model
+	return at > m.At && (m.Asked || m.Lens || m.Ahead > 0 && at >= m.Ahead)
+}
+
+// addToLegend adds the marks of an interval's bar.
+func (f *laneFrame) addToLegend(v Interval) {
+	if f.covered(v.From + 1) {
+		return
+	}
+	switch marks := &f.pen.Marks; {
+	case v.HasProcess && v.Process == trace.Crashed:
+		if !v.ShutDown && !query.Absent(f.trace, v.Process, v.From) {
+			marks.Add(legend.LaneCrashed)
+		}
+		return
+	case v.HasProcess && v.Process == trace.Paused:
+		marks.Add(legend.LanePaused)
+	case !v.HasRole:
+		return
+	case v.Role == trace.Leader:
+		marks.Add(legend.LaneLeader)
+	case v.Role == trace.Candidate:
+		marks.Add(legend.LaneCandidate)
+	default:
+		marks.Add(legend.LaneFollower)
+	}
+	if v.GuessedRole || v.GuessedProcess && v.Process == trace.Paused {
+		f.pen.Marks.Add(legend.LaneInferred)
+	}
 }

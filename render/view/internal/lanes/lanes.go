@@ -30,6 +30,7 @@ type Lanes struct {
 	servers         int   // the row that they share, -1 for none
 	clients         int   // how many rows are clients'; they come first
 	asked           int   // how many clients there are
+	lesson          bool  // the trace has stops, so it does not tell how it ends
 	place           []int // the row of each node, -1 for none
 }
 
@@ -68,7 +69,7 @@ type Interval struct {
 
 // NewLanes reads a trace in one pass. Stops are those of the tape, whose scale the lanes share.
 func NewLanes(t *trace.Trace, group trace.GroupID, stops []trace.Time) *Lanes {
-	l := &Lanes{trace: t, group: group, whole: NewAxis(t.End(), stops, 0, 1)}
+	l := &Lanes{trace: t, group: group, whole: NewAxis(t.End(), stops, 0, 1), lesson: len(stops) > 0}
 	b := laneBuilder{lanes: l, now: make([]Interval, len(t.Nodes())), intervals: make([][]Interval, len(t.Nodes())),
 		high: map[int]uint32{}, rebuilt: map[trace.NodeID]vocab.Rebuilt{}}
 	ops := trace.Operations(t)

@@ -116,8 +116,8 @@ func (f *laneFrame) message(send trace.EventID) {
 		side = -rim
 	}
 	a, b := [2]float64{f.axis.X(e.At), float64(y0 + side)}, [2]float64{f.axis.X(end), float64(y1 - side)}
-	if lost || arrival == trace.NoEvent { // it never came: the way ends between the lanes
-		b[1] = (a[1] + b[1]) / 2
+	if lost || arrival == trace.NoEvent { // it never came: the way ends at the edge of the receiver's row
+		b[1] = float64(y1 - side/rim*max(rim, (f.top(to+1)-f.top(to))/2-4))
 	}
 	if b[0] < float64(f.left) || a[0] > float64(f.right) {
 		return
@@ -191,8 +191,7 @@ func (m *Instant) MessageAt(l *Lanes, area draw.Rect, z Zoom, at draw.Point) tra
 	found, nearest := trace.NoEvent, float32(5)
 	f.pick = func(send trace.EventID, from, to draw.Point) {
 		sent := l.trace.TimeOf(send)
-		hidden := m.Ahead > 0 && sent >= m.Ahead || m.Asked && sent > m.At
-		if d := (paint.Segment{From: from, To: to}).Distance(at); d < nearest && !hidden {
+		if d := (paint.Segment{From: from, To: to}).Distance(at); d < nearest && !f.covered(sent) {
 			found, nearest = send, d
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -145,7 +146,9 @@ func (f *laneFrame) sparse(list []trace.EventID, pitch float64, each func(x floa
 		if x > float64(f.right) {
 			return
 		}
-		each(float32(x))
+		if each(float32(x)); !f.covered(f.trace.Events[list[i]].At) {
+			f.pen.Marks.Add(legend.Report)
+		}
 		i = max(i+1, f.sent(list, f.axis.Time(x+pitch)))
 	}
 }

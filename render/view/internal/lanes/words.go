@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -223,9 +224,16 @@ func (f *laneFrame) unanswered(from, y float32) {
 
 // operation draws a bar from call to return, or only the call, and returns where it ends.
 func (f *laneFrame) operation(o operation, from, y float32) float32 {
+	if !f.covered(o.call) {
+		f.pen.Marks.Add(legend.LaneOperation)
+	}
 	if o.end == trace.NoEvent {
-		f.pen.List.Rect(draw.Box(from, y-f.thin()/2, paint.StrokeChip, f.thin()), 0, draw.Style{Fill: draw.Solid(draw.Muted)})
-		return from
+		to := from
+		if g, ok := f.model.GaveUp[o.invoke]; ok {
+			to = f.x(g.At)
+		}
+		f.pen.List.Rect(draw.Box(from, y-f.thin()/2, max(paint.StrokeChip, to-from), f.thin()), 0, draw.Style{Fill: draw.Solid(draw.Muted)})
+		return to
 	}
 	s, to := draw.Style{Fill: draw.Solid(draw.Muted)}, f.x(o.done)
 	if f.misled(o.end) {
@@ -237,8 +245,12 @@ func (f *laneFrame) operation(o operation, from, y float32) float32 {
 
 // opWords writes an operation and, once it is known, what became of it, where there is room and never above the bar before it.
 func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
-	from, to := max(f.x(o.call), f.left), f.right
-	if o.end != trace.NoEvent {
+	from := max(f.x(o.call), f.left)
+	to := from // the words of an operation without an end stand at its call
+	gaveUp, ended := f.model.GaveUp[o.invoke]
+	if ended {
+		to = f.x(gaveUp.At)
+	} else if o.end != trace.NoEvent {
 		to = f.x(o.done)
 	}
 	if to < f.left || from >= f.right {
@@ -248,6 +260,9 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 	words, result := f.told(o)
 	words = paint.Clip(words, 24)
 	done := o.end != trace.NoEvent && o.done <= f.model.At
+	if ended && gaveUp.At <= f.model.At {
+		done, result = true, gaveUp.Words
+	}
 	switch {
 	case done && result == vocab.ResultOK:
 		words += " ✓"
@@ -303,7 +318,7 @@ func (f *laneFrame) label(left, y float32, words string, s draw.TextStyle) bool 
 
 // misled reports whether an answer is known to be illegal: a lesson does not tell how it ends, logs do.
 func (f *laneFrame) misled(answer trace.EventID) bool {
-	return f.model.Illegal[answer] && (f.model.Wall || f.trace.Events[answer].At <= f.model.At)
+	return f.model.Illegal[answer] && (f.model.Wall && !f.lesson || f.trace.Events[answer].At <= f.model.At)
 }
 
 // verdict draws the line that ties the operations of one client together: one as long as every answer was legal, two after one
@@ -326,4 +341,10 @@ func (f *laneFrame) verdict(row int, y float32) {
 	for _, by := range []float32{-3, 1} {
 		f.pen.List.Rect(draw.Box(wrong, y+by, max(0, f.right-wrong), 2), 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
 	}
+}
+
+// GaveUp is when and how the client of an open operation stopped waiting.
+type GaveUp struct {
+	At    trace.Time
+	Words string // "timed out"
 }

@@ -9,6 +9,7 @@ import (
 	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
 )
 
 // Pen writes to a display list and remembers where words stand.
@@ -16,15 +17,17 @@ type Pen struct {
 	List  *draw.List
 	Size  draw.Point
 	taken grid
-	Lines []Segment // that words should not cross
+	Lines []Segment  // that words should not cross
+	Marks legend.Set // that were drawn
 }
 
 // Reset takes up another list and keeps the memory of the last one's words.
 func (p *Pen) Reset(l *draw.List, size draw.Point) {
-	p.List, p.Size, p.Lines = l, size, p.Lines[:0]
+	p.List, p.Size, p.Lines, p.Marks = l, size, p.Lines[:0], 0
 	p.taken.reset()
 }
 
+// Segment is a straight line.
 type Segment struct{ From, To draw.Point }
 
 // Crossed reports whether a rectangle is crossed by one of the lines.
@@ -68,8 +71,10 @@ type Word struct {
 	Gap   float32
 }
 
+// Glyph is a small sign that stands among words.
 type Glyph uint8
 
+// The glyphs.
 const (
 	NoGlyph Glyph = iota
 	TrayGlyph

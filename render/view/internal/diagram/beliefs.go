@@ -1,0 +1,136 @@
+package diagram
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+func topicName(t query.Topic) string {
+	return [...]string{query.TheLeader: "Leader", query.TheVoters: "Voters", query.LiveServers: "Live tablet servers",
+		query.TablesInMemory: "Tables in memory", query.TablesOnDisk: "Tables on disk", query.LivePeers: "Counts as up",
+		query.DownPeers: "Counts as down", query.UnknownPeers: "Not in its ring"}[t]
+}
+
+func (d *Diagram) beliefs() (all []query.Belief, title, nothing string) {
+	n := d.subject()
+	if n == 0 {
+		return nil, "Beliefs", "There is no node."
+	}
+	all, title = d.Beliefs(n, d.Main, d.Now), "What "+d.name(n)+" believes"
+	if process, _ := d.Process(n); process == trace.Crashed {
+		nothing = "Nothing: it does not run."
+	} else if len(all) == 0 {
+		nothing = "Nothing so far tells what it believes."
+	}
+	return all, title, nothing
+}
+
+// held returns what is believed, as it is written.
+func held(b query.Belief) []string {
+	if b.Topic == query.TheLeader && len(b.Held) == 1 && b.Term > 0 {
+		return []string{b.Held[0] + ", term " + number(b.Term)}
+	}
+	return b.Held
+}
+
+// correction says what is so where a belief is wrong, "" where it is not.
+func (d *Diagram) correction(b query.Belief) string {
+	if len(b.Wrong)+len(b.Missing) == 0 {
+		return ""
+	}
+	if b.Topic == query.TheLeader {
+		if len(b.Missing) == 0 {
+			return "In fact nobody leads."
+		}
+		return "In fact " + b.Missing[0] + " leads term " + number(b.ActualTerm) + "."
+	}
+	wrong, missing := "Not running: ", "Running, but not counted: "
+	switch b.Topic {
+	case query.DownPeers, query.UnknownPeers:
+		wrong = "In fact running: "
+	case query.TheVoters:
+		wrong, missing = "No longer a voter: ", "Also a voter: "
+	case query.TablesInMemory, query.TablesOnDisk:
+		wrong, missing = "Deleted or renamed since: ", "It does not know of "
+	}
+	var parts []string
+	if len(b.Wrong) > 0 {
+		parts = append(parts, wrong+list(b.Wrong)+".")
+	}
+	if len(b.Missing) > 0 {
+		parts = append(parts, missing+list(b.Missing)+".")
+	}
+	return strings.Join(parts, " ")
+}
+
+func (d *Diagram) drawBeliefs(area draw.Rect) {
+	all, title, nothing := d.beliefs()
+	remark := ""
+	if n := d.subject(); n != 0 {
+		remark = d.condition(n)
+	}
+	body := d.title(area, title, remark)
+	d.paragraph(body, strong(draw.Muted), nothing)
+	names := min(128, paint.Round(width(body)*0.34))
+	for i, b := range all {
+		each := min(78, height(body)/float32(len(all)-i))
+		if each < paint.ChipHeight+gap {
+			return
+		}
+		d.pen.List.Rect(draw.Box(body.Min.X, body.Min.Y, width(body), 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+		row := draw.Box(body.Min.X+names, body.Min.Y+gap, width(body)-names, each-gap)
+		d.write(draw.Box(body.Min.X, row.Min.Y, names-gap, paint.ChipHeight), small(draw.Muted), topicName(b.Topic))
+		d.chips(b, row)
+		bottom := row.Min.Y + paint.ChipHeight
+		if words := d.correction(b); words != "" {
+			bottom = d.paragraph(draw.Rect{Min: draw.Point{X: row.Min.X, Y: bottom + 2}, Max: row.Max}, strong(draw.AlarmGlyph), words)
+		}
+		if d.probed(row) {
+			d.found = d.beliefText(b)
+		}
+		body.Min.Y = bottom + gap
+	}
+}
+
+// chips draws a line of what is believed, the wrong first where not all have room.
+func (d *Diagram) chips(b query.Belief, row draw.Rect) {
+	x, shown := row.Min.X, held(b)
+	if len(shown) == 0 {
+		d.write(draw.Box(x, row.Min.Y, width(row), paint.ChipHeight), strong(draw.Text), "none")
+	}
+	if len(shown) > 3 {
+		shown = slices.Concat(b.Wrong, slices.DeleteFunc(slices.Clone(shown), func(name string) bool { return slices.Contains(b.Wrong, name) }))
+	}
+	for i, name := range shown {
+		words := []paint.Word{paint.Say(draw.SansSemi, draw.Text, paint.Clip(name, 18))}
+		wrong := slices.Contains(b.Wrong, name) || b.Topic == query.TheLeader && len(b.Wrong) > 0
+		if wrong {
+			words = slices.Insert(words, 0, paint.Word{Glyph: paint.CrossGlyph, Gap: paint.TagGap})
+		}
+		if span := paint.ChipWidth(words); x+span > row.Max.X || i < len(shown)-1 && x+span > row.Max.X-32 {
+			d.write(draw.Box(x, row.Min.Y, row.Max.X-x, paint.ChipHeight), small(draw.Muted), "+"+number(len(shown)-i))
+			return
+		}
+		d.pen.Chip(x, row.Min.Y, words, wrong)
+		x += paint.ChipWidth(words) + gap
+	}
+}
+
+func (d *Diagram) beliefText(b query.Belief) string {
+	return strings.TrimSpace(topicName(b.Topic) + ": " + cmp.Or(list(held(b)), "none") + ". " + d.correction(b))
+}
+
+func (d *Diagram) beliefsText() []string {
+	all, title, nothing := d.beliefs()
+	lines := []string{strings.TrimSpace(title + ". " + nothing)}
+	for _, b := range all {
+		lines = append(lines, d.beliefText(b))
+	}
+	return lines
+}

@@ -1,0 +1,150 @@
+package diagram
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+func (d *Diagram) membership() (m query.Membership, g trace.GroupID, title string) {
+	g, name := d.group()
+	if g != 0 {
+		m = d.Membership(g)
+	}
+	return m, g, "Members of " + name
+}
+
+const noMembers = "Nothing here tells the members."
+
+// memberName tells a master on a new disk from the one before it.
+func (d *Diagram) memberName(m vocab.Identity) []string {
+	name := d.MemberNames([]vocab.Member{{Node: m.Node}})[0]
+	if m.Generation == 0 {
+		return []string{name}
+	}
+	return []string{fmt.Sprintf("%s, disk %d", name, m.Generation+1), d.MemberNames([]vocab.Member{m.Member})[0]}
+}
+
+// drawMembers draws a row for what each node has on disk and a column for each member, as Kudu's ksck does.
+func (d *Diagram) drawMembers(area draw.Rect) (bottom float32) {
+	const head = 34
+	m, group, title := d.membership()
+	body := d.title(area, title, "as each has them on disk", "")
+	if len(m.Members) == 0 {
+		return d.drawTallies(draw.Rect{Min: body.Min.Add(0, d.paragraph(body, strong(draw.Muted), noMembers)-body.Min.Y+gap), Max: body.Max}, group)
+	}
+	names := min(124, paint.Round(width(body)*0.3))
+	columns := min(len(m.Members), int((width(body)-names)/26))
+	wide := float32(int(min(112, (width(body)-names)/float32(columns))))
+	room := height(body) - head - 3*paint.LineHeight
+	rows := min(len(m.Views), int(room/paint.LineHeight))
+	pitch := float32(int(min(50, room/float32(max(1, rows)))))
+	for i, member := range m.Members[:columns] {
+		box := draw.Box(body.Min.X+names+float32(i)*wide, body.Min.Y, wide-gap, paint.LineHeight)
+		d.write(box, centred(draw.TextStyle{Font: draw.SansBold, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}), d.memberName(member)...)
+		if member.UUID != "" {
+			d.write(draw.Box(box.Min.X, box.Max.Y-1, width(box), smallLine), centred(mono(draw.Muted)), member.UUID, query.ShortID(member.UUID), "")
+		}
+	}
+	for row, v := range m.Views[:rows] {
+		top := body.Min.Y + head + float32(row)*pitch
+		d.pen.List.Rect(draw.Box(body.Min.X, top, names+float32(columns)*wide-gap, 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+		d.viewName(v, draw.Box(body.Min.X, top, names-gap, pitch))
+		for i, member := range m.Members[:columns] {
+			high := min(28, pitch-4)
+			box := draw.Box(body.Min.X+names+float32(i)*wide, paint.Round(top+(pitch-high)/2), wide-gap, high)
+			if d.standingBox(v.Standings[i], member, box); v.Standings[i] != query.Unlisted && d.changed(v.Sources[i]) {
+				d.markChanged(box)
+			}
+			if d.probed(box) {
+				d.found = d.name(v.Node) + " has " + d.standingText(v.Standings[i], member) + "."
+			}
+		}
+	}
+	body.Min.Y += head + float32(rows)*pitch + gap
+	body.Max.Y -= paint.LineHeight // for the key
+	return d.drawTallies(body, group)
+}
+
+// majority says what a node's configuration asks for, in full and in short.
+func (d *Diagram) majority(v query.View) []string {
+	switch {
+	case len(v.Config.Voters) > 0:
+		count := fmt.Sprintf("%d of %d", v.Config.Majority(), len(v.Config.Voters))
+		return []string{"majority: " + count, count}
+	case d.Logged():
+		return []string{"no line tells"}
+	case v.Self.Node == "" && len(d.Trace().Annotations()) > 0:
+		return []string{"empty disk"}
+	}
+	return []string{"no configuration", "no config"}
+}
+
+func (d *Diagram) viewName(v query.View, box draw.Rect) {
+	line := box
+	if height(box) >= 34 {
+		line = draw.Box(box.Min.X, centre(box).Y-paint.LineHeight+1, width(box), paint.LineHeight)
+		d.write(draw.Box(box.Min.X, line.Max.Y, width(box), smallLine), small(draw.Muted), d.majority(v)...)
+	}
+	name := d.name(v.Node)
+	words := []string{name + " has", name}
+	if condition := d.condition(v.Node); condition != "" {
+		words[0] = name + ", " + condition
+	}
+	if d.write(line, strong(draw.Text), words...); d.focused(v.Node) {
+		d.pen.List.Rect(draw.Box(line.Min.X, centre(line).Y+7, min(width(line), measure(strong(draw.Text), name)), 2), 0, draw.Style{Fill: draw.Solid(draw.Text)})
+	}
+}
+
+func (d *Diagram) standingBox(s query.Standing, member vocab.Identity, box draw.Rect) {
+	style, ink, words := draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}, draw.Text, []string{"–"}
+	switch s {
+	case query.Unlisted:
+		style, ink = draw.Style{}, draw.Muted
+	case query.UUIDMissing:
+		style.Stroke, style.Dash, ink, words = draw.Solid(draw.Alarm), dashed, draw.AlarmGlyph, []string{"uuid missing", "uuid ?", "?"}
+	case query.UUIDKnown:
+		words = []string{cmp.Or(member.UUID, "uuid known"), cmp.Or(query.ShortID(member.UUID), "uuid"), "✓"}
+	case query.Voter:
+		style, ink, words = draw.Style{Fill: draw.Solid(draw.Muted)}, draw.Background, []string{"voter", "V"}
+	case query.NonVoter:
+		words = []string{"non-voter", "no vote", "N"}
+	case query.Removed:
+		style.Stroke, style.Dash, ink, words = draw.Solid(draw.Hair), dashed, draw.Muted, []string{"removed", "out", "×"}
+	}
+	d.pen.List.Rect(box, 4, style)
+	d.write(draw.Rect{Min: box.Min.Add(2, 0), Max: box.Max.Add(-2, 0)}, centred(strong(ink)), words...)
+}
+
+func (d *Diagram) standingText(s query.Standing, member vocab.Identity) string {
+	name := d.memberName(member)[0]
+	if member.UUID != "" && s != query.UUIDMissing {
+		name += " (uuid " + member.UUID + ")"
+	}
+	return fmt.Sprintf([...]string{query.Unlisted: "nothing on %s", query.UUIDMissing: "no uuid for %s", query.UUIDKnown: "the uuid of %s",
+		query.Voter: "%s as a voter", query.NonVoter: "%s as a non-voter", query.Removed: "%s as removed"}[s], name)
+}
+
+func (d *Diagram) membersText() []string {
+	m, group, title := d.membership()
+	lines := []string{title + "."}
+	if len(m.Members) == 0 {
+		return append(lines, noMembers)
+	}
+	for _, v := range m.Views {
+		var parts []string
+		for i, member := range m.Members {
+			if v.Standings[i] != query.Unlisted {
+				parts = append(parts, d.standingText(v.Standings[i], member))
+			}
+		}
+		lines = append(lines, d.name(v.Node)+" has "+cmp.Or(strings.Join(parts, "; "), "no members")+" ("+d.majority(v)[0]+").")
+	}
+	return append(lines, d.talliesText(group)...)
+}

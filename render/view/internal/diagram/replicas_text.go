@@ -1,0 +1,159 @@
+package diagram
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+)
+
+// mapRemark says what the master is, and how far a leader has come.
+func (d *Diagram) mapRemark(m query.ReplicaMap) string {
+	words := d.standing(m.Master, d.Main)
+	cell, _ := query.Find(d.Trace(), d.Node(m.Master), trace.Memory, vocab.KeyRebuilt)
+	if r, ok := vocab.ParseRebuilt(cell.Text); ok && len(m.Tablets) > 0 {
+		if role, _, _ := d.Role(m.Master, d.Main); role == trace.Leader {
+			words += fmt.Sprintf(" · %d of %s reported", r.Known, trace.Counted(r.Of, "tablet"))
+		}
+	}
+	return words
+}
+
+// messageBehind names the message that an event read, or made something of.
+func (d *Diagram) messageBehind(id trace.EventID, read bool) string {
+	t := d.Trace()
+	e := &t.Events[id]
+	for range 2 { // from the note to the reading, and on to the sending
+		if !e.Kind.IsSend() && e.Cause >= 0 {
+			e = &t.Events[e.Cause]
+		}
+	}
+	switch kind := vocab.KindOf(t, e); {
+	case kind == vocab.Register:
+		return "registration"
+	case !kind.IsReport() && d.Logged():
+		return "registration"
+	case !kind.IsReport():
+		return "list on disk"
+	case !read:
+		return "heartbeat"
+	case kind == vocab.EmptyReport:
+		return "empty report"
+	case kind == vocab.FullReport && t.Events[id].Prov == trace.Inferred:
+		return "full report (inferred)"
+	case kind == vocab.FullReport:
+		return "full report"
+	}
+	return "report"
+}
+
+// lastWord returns the last message that filled a square of a server, else the last one heard of it, with its event. Without an
+// event the words stand alone.
+func (d *Diagram) lastWord(m query.ReplicaMap, server int) (string, trace.EventID) {
+	latest := trace.NoEvent
+	for _, q := range m.Squares {
+		if q.Server == server {
+			latest = max(latest, q.Report)
+		}
+	}
+	heard := m.Servers[server].Heard
+	switch process, _ := d.Process(m.Master); {
+	case latest != trace.NoEvent:
+		return d.messageBehind(latest, true), latest
+	case heard != trace.NoEvent:
+		return d.messageBehind(heard, m.Logged || d.readAsLeader(m.Master, heard)), heard
+	case process == trace.Crashed:
+		return "", trace.NoEvent
+	case m.Logged:
+		return "no line tells", trace.NoEvent
+	}
+	return "not registered", trace.NoEvent
+}
+
+// readAsLeader reports whether a master led already at an event. Any other master ignores the report in a heartbeat.
+func (d *Diagram) readAsLeader(master trace.NodeID, e trace.EventID) bool {
+	role, _, known := d.Role(master, d.Main)
+	return known && role == trace.Leader && d.Node(master).In(d.Main).Role.Source < e
+}
+
+func roleWords(role query.ReplicaRole) string {
+	return [...]string{query.NoReplica: "no replica", query.Stored: "a replica", query.NonVoting: "non-voter", query.Following: "follower",
+		query.Leading: "leader"}[role]
+}
+
+// squareText says what is known of one tablet on one server, from where and since when.
+func (d *Diagram) squareText(m query.ReplicaMap, q query.Square) string {
+	tablet, server, master := m.Tablets[q.Tablet], d.name(m.Servers[q.Server].Node), d.name(m.Master)
+	text := fmt.Sprintf("%s on %s: %s.", tablet, server, roleWords(q.Actual))
+	if m.Logged {
+		return text
+	}
+	onDisk := roleWords(q.Disk)
+	switch {
+	case tablet.State == "":
+		onDisk = "no row"
+	case tablet.State != vocab.Running:
+		onDisk = string(tablet.State)
+	case q.DiskSource != trace.NoEvent:
+		onDisk += ", from " + map[bool]string{true: "its log ", false: "its start "}[d.Trace().Events[q.DiskSource].Kind == trace.Apply] + d.ago(q.DiskSource)
+	}
+	inMemory := "not reported"
+	switch {
+	case q.Report != trace.NoEvent:
+		inMemory = fmt.Sprintf("%s, from the %s of %s %s", roleWords(q.Memory), d.messageBehind(q.Report, true), server, d.ago(q.Report))
+	case q.Memory != query.NoReplica:
+		inMemory = roleWords(q.Memory) + ", from another server's report"
+	case q.Lost:
+		inMemory = "lost in the crash"
+	}
+	wrong := map[bool]string{true: " That is wrong."}
+	return fmt.Sprintf("%s Disk of %s: %s.%s Memory of %s: %s.%s", text, master, onDisk, wrong[m.DiskDiffers(q)], master, inMemory, wrong[m.MemoryDiffers(q)])
+}
+
+func (g *mapGrid) countText(c count, column, row span) string {
+	tablets, hosts := g.m.Tablets[column.from].String(), g.name(g.m.Servers[row.from].Node)
+	if column.to-column.from > 1 {
+		tablets += " to " + g.m.Tablets[column.to-1].String()
+	}
+	if row.to-row.from > 1 {
+		hosts += " to " + g.name(g.m.Servers[row.to-1].Node)
+	}
+	text := fmt.Sprintf("%s on %s: %s.", tablets, hosts, trace.Counted(c.have[servers], "replica"))
+	if g.m.Logged {
+		return text
+	}
+	text += fmt.Sprintf(" Disk of %s: %d, wrong about %d. Memory: %d, wrong about %d.", g.name(g.m.Master), c.have[disk], c.differ[disk], c.have[memory], c.differ[memory])
+	if c.reported != trace.NoEvent {
+		text += " The last " + g.messageBehind(c.reported, true) + " came " + g.ago(c.reported) + "."
+	}
+	return text
+}
+
+func (d *Diagram) mapText(m query.ReplicaMap) []string {
+	lines := []string{"What " + d.name(m.Master) + " knows: " + d.mapRemark(m) + "."}
+	for i, server := range m.Servers {
+		what, event := d.lastWord(m, i)
+		if event != trace.NoEvent {
+			what += ", " + d.ago(event)
+		} else if what == "" {
+			what = "its registration is lost"
+		}
+		lines = append(lines, d.name(server.Node)+": "+what+".")
+	}
+	// A long text is cut, so what is wrong or missing comes first.
+	rank := func(q query.Square) int {
+		if m.DiskDiffers(q) || m.MemoryDiffers(q) || q.Memory == query.NoReplica {
+			return q.Tablet - len(m.Tablets)
+		}
+		return q.Tablet
+	}
+	squares := slices.SortedStableFunc(slices.Values(m.Squares), func(a, b query.Square) int { return rank(a) - rank(b) })
+	for i, q := range squares {
+		if lines = append(lines, ""); i < mostLines {
+			lines[len(lines)-1] = d.squareText(m, q)
+		}
+	}
+	return lines
+}

@@ -1,0 +1,86 @@
+package diagram
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// tallies returns what the candidates and leaders of a group count, the undecided first. Beside logs, an election that is won is
+// left out.
+func (d *Diagram) tallies(g trace.GroupID) (all []query.Tally) {
+	if g == 0 {
+		return nil
+	}
+	for _, n := range d.Hosts(g) {
+		if t, ok := d.Acknowledgements(n, g); ok {
+			all = append(all, t)
+		}
+		if t, ok := d.Votes(n, g); ok && (d.Diagram != query.LogDiagram || !t.Reached()) {
+			all = append(all, t)
+		}
+	}
+	decided := map[bool]int{true: 1}
+	slices.SortStableFunc(all, func(a, b query.Tally) int {
+		return cmp.Or(decided[a.Reached()]-decided[b.Reached()], cmp.Compare(b.Term, a.Term))
+	})
+	return all
+}
+
+// tallyWords returns a tally in full and in short.
+func (d *Diagram) tallyWords(t query.Tally) []string {
+	count := fmt.Sprintf("%d of %d", len(t.Have), t.Voters)
+	short := fmt.Sprintf("%s has %s votes in term %d", d.name(t.Node), count, t.Term)
+	switch t.Kind {
+	case query.PreVotes:
+		short = fmt.Sprintf("%s has %s pre-votes for term %d", d.name(t.Node), count, t.Term)
+	case query.Acknowledgements:
+		short = fmt.Sprintf("%s has %s acknowledgements for entry %d", d.name(t.Node), count, t.Index)
+	}
+	verdict := ": a majority"
+	if !t.Reached() {
+		verdict = fmt.Sprintf(": it needs %d", t.Majority)
+	}
+	brief := strings.Replace(short, "acknowledgements", "acks", 1)
+	who := " (" + list(d.names(t.Have)) + ")"
+	return []string{short + who + verdict, brief + who + verdict, brief + verdict, brief}
+}
+
+// drawTallies draws a pip for each voter before each tally, and returns where they end.
+func (d *Diagram) drawTallies(area draw.Rect, g trace.GroupID) float32 {
+	y := area.Min.Y
+	for _, t := range d.tallies(g) {
+		if y+paint.LineHeight > area.Max.Y+2 {
+			break
+		}
+		x := area.Min.X
+		for i := range min(t.Voters, 9) {
+			glyph := paint.HollowGlyph
+			if i < len(t.Have) {
+				glyph = paint.KnownGlyph
+			}
+			d.pen.Glyph(draw.Point{X: x, Y: y + paint.LineHeight/2}, glyph)
+			x += paint.SquareSize + paint.SquareGap
+		}
+		style := strong(draw.Text)
+		if t.Reached() {
+			style.Font = draw.SansMedium
+		}
+		d.write(draw.Box(x+4, y, area.Max.X-x-4, paint.LineHeight), style, d.tallyWords(t)...)
+		y += paint.LineHeight
+	}
+	return y
+}
+
+func (d *Diagram) talliesText(g trace.GroupID) (lines []string) {
+	for _, t := range d.tallies(g) {
+		lines = append(lines, d.tallyWords(t)[0]+".")
+	}
+	return lines
+}

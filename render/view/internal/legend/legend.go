@@ -1,0 +1,135 @@
+// Package legend names the marks of the picture. Whatever draws a mark adds it to a Set, so a legend lists what is on screen and
+// nothing else.
+package legend
+
+import "iter"
+
+// Mark is a shape with a meaning.
+type Mark uint8
+
+// The marks, in the order in which a legend lists them.
+const (
+	Leader Mark = iota
+	StaleLeader
+	Follower
+	Learner
+	PreCandidate
+	Candidate
+	Member
+	Term
+	Ballot
+	Timer
+	Paused
+	Crashed
+	Subject
+	BelievedLeader
+	Mistaken
+	Memory
+	Disk
+	Tablets
+	Report
+	Message
+	Unread
+	Retry
+	FaultyLink
+	Wall
+
+	ReplicaLeads
+	ReplicaFollows
+	ReplicaNonVoter
+	ReplicaStored
+	NotReported
+	Lost
+	Differs
+	Applied
+	Committed
+	Uncommitted
+	EntryMissing
+	Conflict
+	Match
+	Truncated
+	Changed
+
+	LaneLeader
+	LaneFollower
+	LaneCandidate
+	LanePaused
+	LaneCrashed
+	LaneInferred
+	LaneOperation
+	marks
+)
+
+// Entry says what a mark looks like and what it means.
+type Entry struct{ Shape, Meaning string }
+
+// Entry returns the mark's line of a legend. The meanings of a diagram's marks are short, as they also stand below it.
+func (m Mark) Entry() Entry {
+	return [marks]Entry{
+		Leader:         {"Hexagon", "believes that it leads"},
+		StaleLeader:    {"Torn hexagon", "believes that it leads, but another node knows a higher term"},
+		Follower:       {"Disc", "a follower; its dart points to its leader"},
+		Learner:        {"Small disc", "receives the log, but has no vote"},
+		PreCandidate:   {"Dashed ring", "asks whether it would win an election"},
+		Candidate:      {"Diamond", "a candidate, with a pip for each vote"},
+		Member:         {"Grey disc", "a node that runs"},
+		Term:           {"Colour, t1", "a term; each has at most one leader"},
+		Ballot:         {"Colour, b1", "the ballot that a node has promised"},
+		Timer:          {"Arc", "what is left of the election timeout"},
+		Paused:         {"Hatching", "paused: it keeps its memory and hears nothing"},
+		Crashed:        {"Dashed outline", "not running: its memory is gone, its disk is kept"},
+		Subject:        {"Corners", "the node to look at"},
+		BelievedLeader: {"Outlined hexagon", "whom the node of the lens takes for the leader"},
+		Mistaken:       {"Cross in a ring", "the node of the lens is wrong about this one"},
+		Memory:         {"Tray", "memory, which survives a pause but not a crash"},
+		Disk:           {"Lock", "disk, which survives both"},
+		Tablets:        {"Small hexagon or ring", "a tablet's replica that leads or follows"},
+		Report:         {"Parallelogram", "a tablet server's report, with the number of tablets in it"},
+		Message:        {"Shape on a line", "a message; an answer is hollow"},
+		Unread:         {"Stack", "messages that have arrived and are not read yet"},
+		Retry:          {"Loop", "a task that a master cannot send"},
+		FaultyLink:     {"Cross on a link", "the link is cut, slow or loses messages"},
+		Wall:           {"Wall", "a partition"},
+
+		ReplicaLeads:    {"Crown in the map", "leader"},
+		ReplicaFollows:  {"Filled square", "follower"},
+		ReplicaNonVoter: {"Ring in the map", "non-voter"},
+		ReplicaStored:   {"Outlined square", "role unknown"},
+		NotReported:     {"Question mark", "not reported"},
+		Lost:            {"Crossed square", "lost"},
+		Differs:         {"Double outline", "differs from the servers"},
+		Applied:         {"Entry with a tick", "applied"},
+		Committed:       {"Filled entry", "committed"},
+		Uncommitted:     {"Dashed entry", "uncommitted"},
+		EntryMissing:    {"Entry with a cross", "missing"},
+		Conflict:        {"Entry with a double outline", "conflicts"},
+		Match:           {"Triangle", "match index"},
+		Truncated:       {"Zigzag in a log", "truncated"},
+		Changed:         {"Dot", "new since last stop"},
+
+		LaneLeader:    {"Thick bar in the lanes", "a leader; torn while it is stale"},
+		LaneFollower:  {"Thin bar in the lanes", "a follower"},
+		LaneCandidate: {"Zigzag in the lanes", "a candidate"},
+		LanePaused:    {"Hatched bar in the lanes", "a pause"},
+		LaneCrashed:   {"Cross in the lanes", "a crash"},
+		LaneInferred:  {"Dots and dashes in the lanes", "inferred: no line says so"},
+		LaneOperation: {"Bar in a client's lane", "an operation, from call to answer"},
+	}[m]
+}
+
+// Set is a set of marks.
+type Set uint64
+
+// Add adds a mark.
+func (s *Set) Add(m Mark) { *s |= 1 << m }
+
+// All yields the marks in the order of a legend.
+func (s Set) All() iter.Seq[Mark] {
+	return func(yield func(Mark) bool) {
+		for m := range marks {
+			if s&(1<<m) != 0 && !yield(m) {
+				return
+			}
+		}
+	}
+}

@@ -1,0 +1,23 @@
+package protocol
+
+// DiagramChoice is an entry of the Show menu.
+type DiagramChoice struct {
+	Label   string `json:"label"`
+	Submenu string `json:"submenu"`
+	Show    string `json:"show"` // the text of the intent that shows it
+}
+
+// LegendEntry is a mark that is on screen.
+type LegendEntry struct {
+	Shape   string `json:"shape"`
+	Meaning string `json:"meaning"`
+}
+
+// LogEntry is an entry of a node's raft log. It is committed and applied as far as that node knows.
+type LogEntry struct {
+	Index     uint64 `json:"index"`
+	Term      uint64 `json:"term"`
+	Text      string `json:"text"` // empty in a trace from a file
+	Committed bool   `json:"committed"`
+	Applied   bool   `json:"applied"`
+}
