@@ -63,6 +63,9 @@ func (d *Disk) Copy(over *Disk) *Disk {
 	return c
 }
 
+// Applied returns the index of the last entry that was applied.
+func (d *Disk) Applied() uint64 { return d.applied }
+
 // Members returns the committed configuration. It must not be changed.
 func (d *Disk) Members() Membership { return d.members }
 

@@ -51,7 +51,7 @@ func (l *Layout) bandPlaces(masters, servers, clients []Place) []Place {
 		left += bandPill
 	}
 	room := l.Size.X - paint.Edge - left
-	shown := min(len(masters), int(room/(2*bandLeast+4)))
+	shown := max(0, min(len(masters), int(room/(2*bandLeast+4))))
 	l.more += len(masters) - shown
 	pitch := room / float32(max(1, shown))
 	y := float32(bandRadius + 5)
@@ -92,6 +92,9 @@ func (s *scene) belowInBand(p *paint.Pen, at Place, words []paint.Word) {
 	room := (s.layout.Size.X-bandPill)/float32(max(1, s.masters)) - 4
 	if at.Kind == trace.Client {
 		room = bandPill + 20
+		if !p.Free(draw.Box(0, s.layout.floor-paint.LineHeight-2, room+paint.Edge, paint.LineHeight)) {
+			room = bandPill
+		}
 	}
 	for i := range words {
 		words[i].Size = paint.SizeSmall

@@ -20,6 +20,14 @@ func (x *Index) readReports(id trace.EventID, e *trace.Event) {
 		if c.Shelf != trace.Memory || c.Field != trace.FieldCell && c.Field != trace.FieldCellGone {
 			continue
 		}
+		if c.Field == trace.FieldCell && x.trace.Text(c.Key) == vocab.KeyReady {
+			// Loading the catalog forgets every report, though the cells of tablets that are no longer in it stay.
+			m := x.member(c.Node, c.Group)
+			for tablet, h := range m.reports {
+				h.set(id, nil)
+				m.reports[tablet] = h
+			}
+		}
 		tablet, ok := vocab.Reported.Name(x.trace.Text(c.Key))
 		if !ok {
 			continue
@@ -233,8 +241,9 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 			b.Servers[i].Heard = c.Source
 		}
 	}
+	loaded, _ := Find(b.Trace(), b.Node(b.Master), trace.Memory, vocab.KeyReady)
 	for c := range b.cells(b.Master, trace.Memory, vocab.Reported) {
-		if v, known := vocab.ParseVersion(c.Text); known {
+		if v, known := vocab.ParseVersion(c.Text); known && c.Source >= loaded.Source {
 			if i, ok := b.tablets[c.Name]; ok {
 				b.Tablets[i].Reported = v
 			}
@@ -247,7 +256,7 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 	}
 	for c := range b.cells(b.Master, trace.Memory, vocab.Replicas) {
 		p := vocab.ParsePlacement(c.Text)
-		if i, ok := b.tablets[c.Name]; ok && p.Leader != "" {
+		if i, ok := b.tablets[c.Name]; ok && p.Leader != "" && c.Source >= loaded.Source {
 			b.square(i, p.Leader).Memory = Leading
 		}
 		placements[c.Name] = p

@@ -26,7 +26,7 @@ func (s *Session) showIntent(x protocol.Intent) error {
 	if x.Text != "" {
 		show, err := query.ParseShow(x.Text)
 		for _, id := range show.Nodes {
-			if err == nil && s.Trace().Lookup(id) == 0 {
+			if err == nil && nodeNamed(s.Trace(), id) == 0 {
 				err = fmt.Errorf("unknown node %q", id)
 			}
 		}
@@ -37,6 +37,14 @@ func (s *Session) showIntent(x protocol.Intent) error {
 	}
 	s.chosen, s.model.Mode = chosen, view.Omniscient
 	return nil
+}
+
+// nodeNamed finds a node by its id, or by its name, which in logs is easier to write. It returns 0 for none.
+func nodeNamed(t *trace.Trace, name string) trace.NodeID {
+	if id := t.Lookup(name); id != 0 {
+		return id
+	}
+	return trace.NodeID(1 + slices.IndexFunc(t.Nodes(), func(n trace.Node) bool { return n.Name == name }))
 }
 
 // lessonFocus returns what a run's own stops say to look at, and the event from which on changes are marked.
@@ -73,7 +81,7 @@ func (s *Session) look(d *drawn, run *scenes.Run, p *player.Player) {
 	f, since := lessonFocus(run, p)
 	var pinned []trace.NodeID
 	if s.chosen != nil {
-		chosen := s.chosen.Resolve(run.Trace.Lookup)
+		chosen := s.chosen.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
 		f.Diagram, f.Tablet, pinned = chosen.Diagram, chosen.Tablet, chosen.Nodes
 	}
 	switch selected := s.selection(); {

@@ -34,6 +34,8 @@ type Report struct {
 }
 
 const (
+	leastWidth, leastHeight = 240, 120 // of an area in which anything could be read
+
 	titleHeight = 24
 	smallLine   = 15
 	gap         = 6
@@ -41,6 +43,9 @@ const (
 
 // Draw draws the diagram into an area, with a key to its marks along the lower edge.
 func (d *Diagram) Draw(p *paint.Pen, area draw.Rect) {
+	if width(area) < leastWidth || height(area) < leastHeight {
+		return
+	}
 	d.pen = p
 	stage := p.Marks
 	p.Marks = 0

@@ -217,8 +217,8 @@ func (l *logs) entry(e query.Entry, box draw.Rect) {
 	l.mark(mark, box, draw.Term(term))
 	inside := draw.Rect{Min: box.Min.Add(4, 0), Max: box.Max.Add(-3, 0)}
 	if e.Applied && width(box) >= 34 {
-		inside.Max.X -= 10
-		l.write(draw.Box(inside.Max.X-1, box.Min.Y, 13, height(box)), small(ink), "✓")
+		inside.Max.X -= 11
+		l.write(draw.Box(inside.Max.X, box.Min.Y, 13, height(box)), small(ink), "✓")
 	}
 	// The name matters more than the term, which the colour tells too.
 	label, style := paint.TermTag(term).Text, draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeSmall, Color: draw.Solid(ink)}

@@ -43,7 +43,7 @@ func (d *Diagram) drawMembers(area draw.Rect) (bottom float32) {
 	columns := min(len(m.Members), int((width(body)-names)/26))
 	wide := float32(int(min(112, (width(body)-names)/float32(columns))))
 	room := height(body) - head - 3*paint.LineHeight
-	rows := min(len(m.Views), int(room/paint.LineHeight))
+	rows := max(0, min(len(m.Views), int(room/paint.LineHeight)))
 	pitch := float32(int(min(50, room/float32(max(1, rows)))))
 	for i, member := range m.Members[:columns] {
 		box := draw.Box(body.Min.X+names+float32(i)*wide, body.Min.Y, wide-gap, paint.LineHeight)

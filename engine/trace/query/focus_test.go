@@ -1,0 +1,35 @@
+package query
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+func TestParseShow(t *testing.T) {
+	for text, want := range map[string]Show{
+		"nodes":                 {},
+		" map  M1 M2":           {Diagram: MapDiagram, Nodes: []string{"M1", "M2"}},
+		"log ts-1 of orders #1": {Diagram: LogDiagram, Nodes: []string{"ts-1"}, Tablet: "orders #1"},
+	} {
+		got, err := ParseShow(text)
+		require.NoError(t, err, text)
+		assert.Equal(t, want, got, text)
+	}
+	for text, want := range map[string]string{"": "want map, log", "tree A": `unknown diagram "tree"`, "log of": "want a tablet", "map of t #1": "after log or members"} {
+		_, err := ParseShow(text)
+		assert.ErrorContains(t, err, want, text)
+	}
+}
+
+func FuzzParseShow(f *testing.F) {
+	f.Add("members A B of orders #1")
+	f.Fuzz(func(t *testing.T, text string) {
+		if s, err := ParseShow(text); err == nil {
+			again, err := ParseShow(s.String())
+			require.NoError(t, err)
+			require.Equal(t, s, again)
+		}
+	})
+}

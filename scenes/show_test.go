@@ -1,0 +1,38 @@
+package scenes
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+)
+
+func withShow(t *testing.T, line string) (*Scene, error) {
+	file, err := os.ReadFile("kudu-3266.scene")
+	require.NoError(t, err)
+	source := string(file)
+	require.Contains(t, source, "show     members leader")
+	return Parse("own.scene", []byte(strings.Replace(source, "show     members leader", line, 1)))
+}
+
+func TestShowNamesNodesByTheirRoleAtTheStop(t *testing.T) {
+	s, err := withShow(t, "show log B leader paused\n  [read-index] show beliefs C")
+	require.NoError(t, err)
+	r := run(t, s, Options{})
+	assert.Equal(t, query.Focus{Diagram: query.LogDiagram, Nodes: []trace.NodeID{r.Trace.Lookup("B"), r.Trace.Lookup("A")}}, r.Stops[0].Focus, "nobody is paused")
+	assert.Equal(t, query.BeliefsDiagram, run(t, s, Options{Variant: "read-index"}).Stops[0].Focus.Diagram)
+	assert.Equal(t, run(t, find(t, "kudu-3266"), Options{}).Hash, r.Hash, "what is shown changes no run")
+}
+
+func TestABadShowLineIsExplained(t *testing.T) {
+	for line, want := range map[string]string{"show": "want map, log", "show tree": `unknown diagram "tree"`, "show map Z": `"Z"`, "show log of": "want a tablet"} {
+		_, err := withShow(t, line)
+		assert.ErrorContains(t, err, want, line)
+		assert.ErrorContains(t, err, "own.scene:37", line)
+	}
+}

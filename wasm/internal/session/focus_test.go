@@ -1,0 +1,174 @@
+package session
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/draw/drawtest"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+// lesson opens a scene of any kind on a laptop's stage.
+func lesson(t *testing.T, scene, variant string) viewer {
+	v := viewer{New(), t}
+	x := protocol.Intent{Type: "open", Scene: scene, Variant: variant}
+	if slices.ContainsFunc(v.catalogue, func(s entry) bool { return s.ID == scene && s.Kind == scenes.Recorded }) {
+		x.Logs = read(t, v.Session, scene)
+	}
+	v.do(x)
+	v.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
+	return v
+}
+
+func (v viewer) stop(n int) { v.do(protocol.Intent{Type: "seek", Step: &n}) }
+
+// Each case gives the text form of a stop's diagram, or of the one that its input chooses. Rewrite with -rewrite.
+func TestDiagramText(t *testing.T) {
+	datadriven.RunTest(t, "testdata/diagrams.txt", func(t *testing.T, d *datadriven.TestData) string {
+		var scene, variant string
+		var at int
+		d.ScanArgs(t, "scene", &scene)
+		d.ScanArgs(t, "at", &at)
+		d.MaybeScanArgs(t, "variant", &variant)
+		v := lesson(t, scene, variant)
+		v.stop(at)
+		v.do(protocol.Intent{Type: "show", Text: d.Input})
+		return strings.Join(v.DiagramText(), "\n")
+	})
+}
+
+// Every stop says what to look at, and all its words can be read: on a laptop, a wall, half a screen and phones.
+func TestEveryStopShowsItsSubject(t *testing.T) {
+	for _, sc := range scenes.Catalogue() {
+		for _, variant := range sc.Variants {
+			t.Run(sc.ID+" "+variant.ID, func(t *testing.T) {
+				v := lesson(t, sc.ID, variant.ID)
+				for _, size := range []draw.Point{{X: 860, Y: 396}, {X: 1500, Y: 756}, {X: 760, Y: 396}, {X: 640, Y: 396}, {X: 671, Y: 396}, {X: 390, Y: 390}, {X: 360, Y: 330}} {
+					v.Arrange(size, draw.Rect{})
+					for n := range v.run().Stops {
+						v.stop(n + 1)
+						state, where := v.Place(), fmt.Sprintf("stop %d at %v", n+1, size)
+						assert.True(t, state.Diagram != "" || len(state.Focus) > 0, where)
+						if state.Diagram == "" {
+							continue
+						}
+						var l draw.List
+						v.Draw(&l)
+						assert.Empty(t, drawtest.Unreadable(&l, size), where)
+					}
+				}
+			})
+		}
+	}
+}
+
+func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
+	for seed, settings := range []map[string]any{
+		{"tablet-servers": 4, "workload": "busy", "spare-masters": 1},
+		{"master-count": 9, "tablet-servers": 20, "clients": 5},
+		{"master-count": 1, "spare-masters": 2, "tablet-servers": 1, "masters": "unmet"},
+		{},
+	} {
+		v, random := sandbox(t, settings), rand.New(rand.NewPCG(uint64(seed), 1))
+		for range 40 {
+			v.randomAction(random)
+			v.wait(trace.Time(random.IntN(800_000)))
+			v.Arrange(draw.Point{X: float32(1 + random.IntN(1400)), Y: float32(1 + random.IntN(700))}, draw.Rect{})
+			nodes, choices := v.Place().Nodes, v.Diagrams()
+			node := nodes[random.IntN(len(nodes))].ID
+			for _, show := range []string{choices[random.IntN(len(choices))].Show, "map " + node, "log " + node, "members", "beliefs " + node, "log of nothing"} {
+				v.do(protocol.Intent{Type: "show", Text: show})
+				v.Draw(&draw.List{})
+				require.Equal(t, show != "nodes", len(v.DiagramText()) > 0, show)
+				v.Hit(float32(random.IntN(1400)), float32(random.IntN(700)))
+			}
+		}
+	}
+}
+
+func TestManyTabletsAreCounted(t *testing.T) {
+	v := sandbox(t, map[string]any{"tablet-servers": 10})
+	v.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
+	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s", "create-table d hash=50", "4s")
+	v.do(protocol.Intent{Type: "show", Text: "map"})
+	require.Contains(t, v.DiagramText()[0], "200 of 200 tablets reported")
+	var l draw.List
+	v.Draw(&l)
+	assert.Less(t, len(l.Ops), 900, "600 replicas in three blocks")
+	assert.Empty(t, drawtest.Unreadable(&l, draw.Point{X: 860, Y: 396}))
+}
+
+func TestASquareTellsItsSourceAndAge(t *testing.T) {
+	v := lesson(t, "hard-soft", "")
+	v.stop(5)
+	var told []string
+	for x := float32(380); x < 860; x += 10 {
+		told = append(told, v.Hit(x, 135).Text)
+	}
+	assert.Regexp(t, `orders #1 on ts-1: follower\. Disk of M3: follower, from its log [\d.]+ s ago\. Memory of M3: follower, from the full report of ts-1 17 ms ago`, strings.Join(told, "\n"))
+}
+
+func TestASelectionIsTheSubjectOfItsOwnStopOnly(t *testing.T) {
+	v := lesson(t, "kudu-1353", "")
+	v.stop(5)
+	v.do(protocol.Intent{Type: "select", Node: "M3"})
+	assert.Equal(t, "M3", v.Place().Subject)
+	assert.Contains(t, v.DiagramText()[0], "What M3 knows")
+	v.stop(7)
+	assert.Equal(t, "M1", v.Place().Subject)
+	assert.Contains(t, v.DiagramText()[0], "What M1 knows")
+}
+
+func TestAChosenDiagramStaysUntilTheLessonChoosesAgain(t *testing.T) {
+	v := lesson(t, "hard-soft", "")
+	v.do(protocol.Intent{Type: "show", Text: "log of orders #2"})
+	v.stop(4)
+	assert.Equal(t, "log of orders #2", v.Place().Show)
+	assert.Contains(t, v.DiagramText()[0], "Log of orders #2")
+	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "show", Text: "map M9"}), `unknown node "M9"`)
+	v.do(protocol.Intent{Type: "show"})
+	assert.Equal(t, "map", v.Place().Diagram)
+}
+
+func TestTheLegendHasWhatIsOnScreen(t *testing.T) {
+	shapes := func(v viewer, stop int) (all []string) {
+		v.stop(stop)
+		for _, e := range v.Legend() {
+			all = append(all, e.Shape)
+		}
+		return all
+	}
+	v := lesson(t, "hard-soft", "")
+	assert.NotContains(t, shapes(v, 2), "Hatching")
+	assert.Subset(t, shapes(v, 3), []string{"Hatching", "Torn hexagon", "Question mark", "Hatched bar in the lanes"})
+	assert.Contains(t, shapes(v, 7), "Crossed square")
+	assert.NotContains(t, shapes(lesson(t, "cassandra-17461-v1", ""), 3), "Hexagon")
+}
+
+func TestComparingShowsTheWholeRunAgain(t *testing.T) {
+	v := lesson(t, "kudu-3266", "")
+	v.stop(9)
+	v.do(protocol.Intent{Type: "zoom", Factor: new(25.0)})
+	v.do(protocol.Intent{Type: "beside", Variant: "read-index"})
+	lanes := v.Place().Lanes
+	assert.Zero(t, lanes.FromUs)
+	assert.GreaterOrEqual(t, lanes.ToUs, v.Place().AtUs)
+}
+
+func TestResetKeepsASandboxsActions(t *testing.T) {
+	v := sandbox(t, nil)
+	v.script("2s", "crash A", "1s")
+	v.do(protocol.Intent{Type: "reset"})
+	assert.Zero(t, v.Place().AtUs)
+	assert.Len(t, v.Lesson().Do, 1)
+}
