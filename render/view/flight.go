@@ -179,6 +179,9 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	if !ok || !known || e.Node == e.Peer {
 		return false
 	}
+	if from.Kind == trace.TabletServer && to.Kind == trace.TabletServer && !s.layout.Diagram.Empty() && s.model.Focus.Tablet == "" {
+		return false // the tablets' own raft groups are not what the diagram is about
+	}
 	if s.model.ReducedMotion && done < 1 {
 		done = 0.5
 	}

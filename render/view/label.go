@@ -19,6 +19,9 @@ type label struct {
 // mostMisses is how many labels of one rank may find no room before no more are tried: the stage is full.
 const mostMisses = 16
 
+// mostBesideDiagram is how many labels are written beside a diagram, from which more would draw the eye away.
+const mostBesideDiagram = 2
+
 // messageLabels names the messages where there is room; the same words from the same node are written once. Old terms
 // come first, then what the selected node sends and is sent, then answers that refuse and what clients send and are sent;
 // heartbeats give way.
@@ -34,11 +37,15 @@ func (s *scene) messageLabels(p *paint.Pen) {
 		p.Take(v.area())
 		v.rank = v.rankFor(s.model.Selected)
 	}
+	room := len(s.moving)
+	if !s.layout.Diagram.Empty() {
+		room = mostBesideDiagram
+	}
 	for rank := range ranks {
 		misses := 0
 		for i := range s.moving {
 			v := &s.moving[i]
-			if v.rank != rank {
+			if v.rank != rank || room == 0 {
 				continue
 			}
 			l, ok := v.label()
@@ -50,6 +57,7 @@ func (s *scene) messageLabels(p *paint.Pen) {
 				named.text = s.withTabletNames(l.text)
 			}
 			if s.written[l] = v.placeLabel(p, named); s.written[l] {
+				room--
 				continue
 			}
 			if misses++; misses == mostMisses {
