@@ -287,7 +287,7 @@ func (s *scene) title(p *paint.Pen) {
 		absent = append(absent, paint.Say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.crowd)+" clients"+elsewhere))
 	}
 	if s.layout.more > 0 {
-		absent = append(absent, paint.Say(draw.SansMedium, draw.Muted, strconv.Itoa(s.layout.more)+" more nodes"+elsewhere))
+		absent = append(absent, paint.Say(draw.SansMedium, draw.Muted, trace.Counted(s.layout.more, "more node")+elsewhere))
 	}
 	if s.model.Hint != "" {
 		words = append(words, paint.Say(draw.SansMedium, draw.Muted, s.model.Hint))
@@ -298,8 +298,10 @@ func (s *scene) title(p *paint.Pen) {
 	}
 	room := max(p.Size.X, s.layout.Diagram.Max.X) - stageInset - paint.Margin
 	p.Label(stageInset, top, paint.Fitting(words, room))
-	if absent != nil && !s.layout.titled { // on a line of its own: the page's buttons follow the title
-		p.Label(stageInset, top+paint.LineHeight, paint.Fitting(absent, p.Size.X-stageInset))
+	// On a line of its own: the page's buttons follow the title.
+	absent = paint.Fitting(absent, p.Size.X-stageInset)
+	if absent != nil && !s.layout.titled && (s.layout.arrangement == alone || p.Free(draw.Box(stageInset, top+paint.LineHeight, paint.LineWidth(absent), paint.LineHeight))) {
+		p.Label(stageInset, top+paint.LineHeight, absent)
 	}
 }
 

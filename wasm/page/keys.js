@@ -133,6 +133,7 @@ function nameOf(event) {
 // choose; left, right and a clicker's page keys always step, so that they never change a guess or the lesson.
 function typing(event) {
   const t = event.target;
+  if (t.closest?.("dialog:not([open])")) return false; // it keeps the focus until the next frame
   if (t.matches?.("select, input[type=radio], input[type=checkbox]") && /^(Page|Arrow(Left|Right))/.test(event.key)) return false;
   if (t.matches?.("select, textarea, input:not([type=radio]):not([type=checkbox])")) return true;
   return t.matches?.("input") && event.key.startsWith("Arrow");

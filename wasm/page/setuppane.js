@@ -48,7 +48,7 @@ export class SetupPane {
   variant(v, lesson) {
     const input = el("input", { type: "radio", name: "variant-choice", value: v.id, checked: v.id === lesson.variant, "data-key": `variant-${v.id}`,
       onchange: () => this.app.act({ type: "variant", variant: v.id }) });
-    return el("li", {}, el("label", {}, input, el("span", {}, el("b", {}, spoken(v.id)), el("span", { class: "small" }, ` · ${ending(v.outcome)}`), el("span", { class: "help" }, v.text))));
+    return el("li", { role: "none" }, el("label", {}, input, el("span", {}, el("b", {}, spoken(v.id)), el("span", { class: "small" }, ` · ${ending(v.outcome)}`), el("span", { class: "help" }, v.text))));
   }
 
   setting(s) {

@@ -30,7 +30,7 @@ func besideTheStage(t *testing.T, browser context.Context, base string) {
 
 	require.Empty(t, p.do(`{type: "seek", step: 4}`))
 	assert.Contains(t, p.text(".held"), "Memory of M3") // M1 believes to lead as well
-	assert.NotContains(t, p.text("#pane-lesson"), legend)
+	p.holds(`!document.querySelector("#pane-lesson .marks").open`)
 	assert.NotContains(t, p.text(".read"), p.text("#caption"))
 	require.Empty(t, p.do(`{type: "select", node: "M1"}`))
 	assert.Contains(t, p.text(".held"), "Memory of M1")

@@ -87,6 +87,7 @@ func logPanes(t *testing.T, p *tab) {
 	p.until(`tabletop.state().marked`)
 	p.shot("desktop-files")
 	p.click("#tab-checks")
+	p.click(`#pane-checks [data-key="to-end"]`)
 	assert.Contains(t, p.text("#pane-checks"), "m1.log:")
 	p.holds(`document.querySelector("#tab-setup").hidden`)
 	p.holds(`document.querySelectorAll("#pane-checks .rows > li > .x").length === 1`) // twelve clients were told the same
@@ -229,7 +230,6 @@ func ownHistory(t *testing.T, browser context.Context, base string) {
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "ticket.log", bytes: new TextEncoder().encode(%q)}]}`, b)))
 	p.click("#tab-lesson")
 	assert.Contains(t, p.text("#pane-lesson"), "2 clusters were opened")
-	assert.Contains(t, p.text("#pane-lesson"), "here they are not shown")
 	first := p.state().Nodes[0].ID
 	p.click(`#pane-lesson [data-key="cluster-cluster 1"]`)
 	p.until(fmt.Sprintf(`tabletop.state().cluster === 1 && tabletop.state().nodes[0].id !== %q`, first))

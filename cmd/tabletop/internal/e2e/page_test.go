@@ -404,7 +404,7 @@ func narrow(t *testing.T, browser context.Context, base string) {
 	p.until(`document.querySelector("#stage").clientHeight > 400`)
 	p.shot("laptop")
 	p.run(chromedp.EmulateViewport(640, 360)) // 1280 × 720 at 200 %
-	p.until(`document.documentElement.scrollHeight > innerHeight`)
+	p.until(`document.querySelector("#step").getBoundingClientRect().bottom <= innerHeight`)
 	p.shot("enlarged")
 	p.quiet()
 }

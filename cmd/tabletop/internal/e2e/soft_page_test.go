@@ -30,7 +30,7 @@ func softState(t *testing.T, browser context.Context, base string) {
 			p.shot(size.name)
 			p.click("#tab-node")
 			p.until(`!document.querySelector("#pane-node").hidden`)
-			p.holds(`document.querySelector(".memory .cell.needed .name").textContent === "44d2"`)
+			p.holds(`document.querySelector(".memory .cell.needed .name").textContent === "purchases #1"`)
 			p.holds(`document.querySelector(".memory .cell.needed .v").textContent === "–"`)
 			p.holds(`document.querySelector(".meter").textContent === "rebuilt 0 of 1"`)
 			p.holds(`[...document.querySelectorAll(".memory .cell .from")].some((e) => /^from ts-2's heartbeat, [0-9.]+ (ms|s) ago$/.test(e.textContent))`)

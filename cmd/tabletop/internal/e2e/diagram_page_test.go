@@ -1,0 +1,149 @@
+package e2e
+
+import (
+	"fmt"
+	"net/http/httptest"
+	"os"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/cmd/tabletop/internal/site"
+	"tabletop/cmd/tabletop/internal/wasmbuild"
+	"tabletop/scenes"
+)
+
+// unseen walks through the stops of the lesson that is open, and names what is not in the window, covered or cut off.
+const unseen = `(async () => {
+	const all = [], byId = (id) => document.getElementById(id);
+	const shows = (part, x, y) => part.contains(document.elementFromPoint(x, y));
+	for (let step = 1; step <= tabletop.state().steps; step++) {
+		const state = await tabletop.do({type: "seek", step}), miss = (what) => all.push(step + ": " + what);
+		for (const id of ["caption", "step"]) {
+			const box = byId(id).getBoundingClientRect(), around = byId(id).parentElement.getBoundingClientRect();
+			if (!shows(byId(id), box.left + box.width / 2, box.top + box.height / 2)) miss(id + " is covered");
+			if (box.bottom > Math.min(innerHeight, around.bottom + 1) || box.right > innerWidth || box.top < around.top - 1) miss(id + " is cut off");
+		}
+		if (byId("caption").scrollHeight > byId("caption").clientHeight + 2) miss("the caption is shortened");
+		const stage = byId("stage").getBoundingClientRect();
+		const scale = innerHeight < 560 ? Math.max(0.85, Math.min(1, stage.height / 396)) : 1;
+		if (stage.bottom > innerHeight || scrollY > 0) miss("the stage is cut off");
+		if (!state.focus.length && !state.diagram) miss("no subject");
+		for (const n of state.nodes.filter((n) => state.focus.includes(n.id) && n.kind !== "client")) {
+			if (!n.x || !shows(byId("stage"), stage.left + n.x * scale, stage.top + n.y * scale)) miss(n.name + " is not in view");
+		}
+		if (!!state.diagram !== byId("diagram-text").children.length > 0) miss("the diagram has no text form");
+	}
+	return all;
+})()`
+
+func TestEveryStopFitsTheWindow(t *testing.T) {
+	t.Parallel()
+	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
+	for _, size := range sampled([][2]int64{{844, 390}, {1280, 720}, {1920, 1080}, {390, 844}}, 4) {
+		t.Run(fmt.Sprint(size), func(t *testing.T) {
+			p := openTab(t, browser, base, "", size[0], size[1])
+			p.ready()
+			for _, scene := range sampled(scenes.Catalogue(), 9) {
+				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, scene.ID)))
+				var missing []string
+				p.run(chromedp.Evaluate(unseen, &missing, awaited))
+				assert.Empty(t, missing, scene.ID)
+			}
+			p.quiet()
+		})
+	}
+}
+
+func TestDiagramsAndTabsAreAccessible(t *testing.T) {
+	long(t)
+	t.Parallel()
+	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
+	for _, size := range [][2]int64{{1280, 720}, {390, 844}, {844, 390}} {
+		p := openTab(t, browser, base, "#scene=hard-soft&at=2", size[0], size[1])
+		p.ready()
+		for _, tab := range []string{"lesson", "node", "inspect", "checks", "setup"} {
+			p.run(chromedp.Evaluate(`document.getElementById("tab-`+tab+`").click()`, nil))
+			p.accessible()
+		}
+		p.click("#show")
+		p.accessible()
+	}
+}
+
+// Without the simulator the page stays as it is while it loads.
+func TestALinkIsNotIntroducedAsAnotherLesson(t *testing.T) {
+	t.Parallel()
+	page, err := site.Assemble(os.DirFS(root), wasmbuild.Programs{})
+	require.NoError(t, err)
+	delete(page.Files, "main.wasm")
+	handler, _, err := page.Handler("")
+	require.NoError(t, err)
+	server := httptest.NewServer(handler)
+	defer server.Close()
+	p := openTab(t, startBrowser(t), server.URL+"/", "#scene=hard-soft&at=4", 1280, 720)
+	p.until(`document.querySelector("#loading").textContent.includes("did not start")`)
+	assert.Equal(t, "hard-soft", p.text("#first h1"))
+	assert.NotContains(t, p.text("html"), "stale leader")
+}
+
+func TestATimeoutIsNoOpenOperation(t *testing.T) {
+	t.Parallel()
+	const history = `{"op":"client","what":"create orders","begin":"2026-01-01T00:00:00Z","time":"2026-01-01T00:00:20Z","ok":false,"error":"timed out"}
+{"op":"client","what":"open orders","begin":"2026-01-01T00:02:00Z","time":"2026-01-01T00:02:01Z","ok":true}
+`
+	p := openTab(t, startBrowser(t), startServe(t, ""), "", 1280, 720)
+	p.ready()
+	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "ops.ndjson", text: %q}]}`, history)))
+	p.click("#tab-checks")
+	assert.Regexp(t, `create orders.*timed out20 s`, p.text("#pane-checks tbody tr"))
+}
+
+func TestChoosingWhatIsShown(t *testing.T) {
+	t.Parallel()
+	p := openTab(t, startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, ""), "#scene=hard-soft&at=7", 1280, 720)
+	p.ready()
+	pick := func(entries ...string) {
+		p.click("#show")
+		for _, entry := range entries {
+			p.click(fmt.Sprintf(`#menu [data-key=%q]`, entry))
+		}
+	}
+	assert.Contains(t, p.text("#diagram-text"), "Memory of M3: lost in the crash")
+	assert.Contains(t, p.text(".held"), "Memory of M3")
+
+	p.run(chromedp.MouseClickXY(526, 170))
+	p.until(`document.getElementById("toast").textContent.includes("orders #1 on ts-1")`)
+
+	pick("Log of a tablet", "orders #2")
+	p.until(`location.hash.includes("show=log%20of%20orders%20%232")`)
+	p.run(chromedp.Reload())
+	p.ready()
+	assert.Contains(t, p.text("#diagram-text"), "Log of orders #2")
+
+	pick("What a node believes", "ts-1")
+	assert.Contains(t, p.text("#diagram-text"), "In fact M2 leads term 3")
+	p.click("#lens-off")
+	pick("As the lesson says")
+	p.until(`tabletop.state().diagram === "map" && !location.hash.includes("show=")`)
+
+	// The right arrow steps, and leaves the guess that has the focus as it is.
+	require.Empty(t, p.do(`{type: "seek", step: 2}`))
+	p.click(`.quiz input[value="1"]`)
+	p.run(chromedp.KeyEvent(kb.ArrowRight))
+	p.until(`tabletop.state().step === 3`)
+	assert.Contains(t, p.text(".quiz"), "Not what you expected")
+
+	// Checks does not tell the answer of a question that is open.
+	require.Empty(t, p.do(`{type: "open", scene: "cassandra-17461-v1"}`))
+	require.Empty(t, p.do(`{type: "seek", step: 3}`))
+	p.click("#tab-checks")
+	assert.Equal(t, "Checks", p.text("#tab-checks"))
+	assert.Contains(t, p.text("#pane-checks"), "nobody was misled so far")
+	p.click("#step")
+	p.until(`document.getElementById("pane-checks").textContent.includes("no order explains")`)
+	p.quiet()
+}
