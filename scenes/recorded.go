@@ -120,7 +120,7 @@ func (r *reel) stop(s *stop) error {
 	}
 	r.reached = r.cursor.Event()
 	stop := Stop{Event: r.cursor.Event(), Caption: s.caption, Note: told(s.note, r.variant), Occurred: ok}
-	stop.Node, stop.Focus = r.scene.focus(s, r.variant, r.resolve)
+	stop.look(r.scene.focus(s, r.variant, r.resolve))
 	r.quiz.close(r, stop.Event, false)
 	if ok {
 		stop.Question = r.quiz.ask(s, r.variant, stop.Event, r.now())

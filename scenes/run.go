@@ -9,7 +9,6 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
 )
 
 // MaxSeed is the largest seed: the largest whole number that a browser's numbers hold exactly.
@@ -65,7 +64,7 @@ type Stop struct {
 	Instead  string
 	Question *Question    // nil: nothing is asked
 	Node     trace.NodeID // that the stop is about, 0 for none
-	Focus    query.Focus  // what the stage shows large; its first node is Node
+	shown    shown
 }
 
 // Heading names a run by its scene and by what was chosen for it, as far as that is not the scene's own choice:
@@ -324,7 +323,7 @@ func (r *runner) stop(s *stop) error {
 	}
 	r.expectations = append(r.expectations, Expectation{OK: v == met, stop: len(r.stops)})
 	stop := Stop{Line: s.at, Event: at, Caption: s.caption, Note: told(s.note, r.variant.ID), Occurred: v == met}
-	stop.Node, stop.Focus = r.scene.focus(s, r.variant.ID, r.resolve)
+	stop.look(r.scene.focus(s, r.variant.ID, r.resolve))
 	if !stop.Occurred {
 		stop.Instead = r.insteadOf(s.conditions)
 	}

@@ -1,6 +1,8 @@
 package scenes
 
 import (
+	"fmt"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 )
@@ -11,11 +13,35 @@ type show struct {
 	query.Show
 }
 
+const mostShown = 9 // nodes of one line
+
+// shown is a query.Focus without a slice, since programs compare stops.
+type shown struct {
+	diagram query.Diagram
+	tablet  string
+	nodes   [mostShown]trace.NodeID
+	count   int
+}
+
+// Focus returns what the stage shows large at the stop. Its first node is Node.
+func (s Stop) Focus() query.Focus {
+	return query.Focus{Diagram: s.shown.diagram, Tablet: s.shown.tablet, Nodes: s.shown.nodes[:s.shown.count]}
+}
+
+func (s *Stop) look(f query.Focus) {
+	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet}
+	s.shown.count = copy(s.shown.nodes[:], f.Nodes)
+	s.Node = s.shown.nodes[0]
+}
+
 func (p *parser) show(l line, text string) error {
 	if p.last == nil {
 		return p.errorf(l.at, "show: there is no stop above it")
 	}
 	s, err := query.ParseShow(text)
+	if len(s.Nodes) > mostShown {
+		err = fmt.Errorf("want at most %d nodes", mostShown)
+	}
 	for _, node := range s.Nodes {
 		if err == nil {
 			err = p.known(node)
@@ -28,24 +54,23 @@ func (p *parser) show(l line, text string) error {
 	return nil
 }
 
-// focus returns the node that a stop is about and what it shows. The last show line for the variant counts; one that names no node
+// focus returns what a stop shows. The last show line for the variant counts; one that names no node
 // is about the node of the stop's conditions.
-func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.NodeID, error)) (trace.NodeID, query.Focus) {
+func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.NodeID, error)) query.Focus {
 	var f query.Focus
-	for _, shown := range at.shows {
-		if (line{variants: shown.variants}).in(variant) {
-			f = shown.Resolve(func(name string) trace.NodeID {
+	for _, show := range at.shows {
+		if (line{variants: show.variants}).in(variant) {
+			f = show.Resolve(func(name string) trace.NodeID {
 				id, _ := resolve(name) // 0 if nobody has the role now
 				return id
 			})
 		}
 	}
 	if len(f.Nodes) > 0 {
-		return f.Nodes[0], f
+		return f
 	}
-	about := s.about(at.conditions, resolve)
-	if about != 0 {
+	if about := s.about(at.conditions, resolve); about != 0 {
 		f.Nodes = []trace.NodeID{about}
 	}
-	return about, f
+	return f
 }

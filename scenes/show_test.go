@@ -24,8 +24,8 @@ func TestShowNamesNodesByTheirRoleAtTheStop(t *testing.T) {
 	s, err := withShow(t, "show log B leader paused\n  [read-index] show beliefs C")
 	require.NoError(t, err)
 	r := run(t, s, Options{})
-	assert.Equal(t, query.Focus{Diagram: query.LogDiagram, Nodes: []trace.NodeID{r.Trace.Lookup("B"), r.Trace.Lookup("A")}}, r.Stops[0].Focus, "nobody is paused")
-	assert.Equal(t, query.BeliefsDiagram, run(t, s, Options{Variant: "read-index"}).Stops[0].Focus.Diagram)
+	assert.Equal(t, query.Focus{Diagram: query.LogDiagram, Nodes: []trace.NodeID{r.Trace.Lookup("B"), r.Trace.Lookup("A")}}, r.Stops[0].Focus(), "nobody is paused")
+	assert.Equal(t, query.BeliefsDiagram, run(t, s, Options{Variant: "read-index"}).Stops[0].Focus().Diagram)
 	assert.Equal(t, run(t, find(t, "kudu-3266"), Options{}).Hash, r.Hash, "what is shown changes no run")
 }
 

@@ -244,8 +244,8 @@ func storyOf(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {
 	story := slide.Story{Trace: run.Trace, Title: run.Heading(), Illegal: illegal,
 		Opening: strings.TrimSuffix(run.Variant.Text, ".") + "."}
 	for i, event := range run.StopEvents() {
-		story.Stops = append(story.Stops, slide.Stop{Event: event, Caption: run.Stops[i].Caption, Instead: run.Stops[i].Instead,
-			Focus: run.Stops[i].Focus})
+		story.Stops = append(story.Stops, slide.Stop{Event: event, Caption: run.Stops[i].Caption, Instead: run.Stops[i].Instead})
+		story.Shown = append(story.Shown, run.Stops[i].Focus())
 	}
 	return story
 }

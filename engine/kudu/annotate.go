@@ -48,8 +48,8 @@ func (m *Master) placeOf(t catalog.Tablet) (table string, number int) {
 	return table, number + 1
 }
 
-// nameWrite says what a write to the sys catalog does to the rows that it has not been applied to yet.
-func (m *Master) nameWrite(data []byte) string {
+// NameEntry says what a write to the sys catalog does to the rows that it has not been applied to yet.
+func (m *Master) NameEntry(data []byte) string {
 	w, err := m.decoder.Decode(data)
 	switch {
 	case err != nil:
@@ -84,8 +84,8 @@ func (m *Master) tableChange(t catalog.Table) string {
 	return t.Name + " altered"
 }
 
-// nameTabletEntry says what an entry of a tablet's log does.
-func nameTabletEntry(data []byte) string {
+// NameEntry says what an entry of a tablet's log does.
+func (*replica) NameEntry(data []byte) string {
 	var e entry
 	switch {
 	case json.Unmarshal(data, &e) != nil:

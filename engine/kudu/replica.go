@@ -58,7 +58,7 @@ func (r *replica) open(cause trace.EventID) {
 	o := r.server.options
 	r.raft = raftnode.Start(r.tabletDisk.raft, raftnode.Options{ID: r.server.id, Group: r.group, Heartbeat: o.Heartbeat,
 		UpdateTimeout: o.UpdateTimeout, PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, Etcd: o.Etcd,
-		Random: r.elections, Phases: r.phases, Record: r.server.record, NameEntry: nameTabletEntry}, r, cause)
+		Random: r.elections, Phases: r.phases, Record: r.server.record}, r, cause)
 	r.config = r.raft.Members().Index
 	r.dirty()
 }

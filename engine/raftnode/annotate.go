@@ -48,11 +48,15 @@ func (n *Node) entryName(e *pb.Entry) string {
 		return [...]string{AddNonVoter: "add ", Promote: "promote ", Remove: "remove "}[change.Kind] + n.name(change.Member)
 	case len(e.GetData()) == 0:
 		return "no-op"
-	case n.NameEntry == nil:
-		return ""
 	}
-	return n.NameEntry(e.GetData())
+	if namer, ok := n.host.(EntryNamer); ok {
+		return namer.NameEntry(e.GetData())
+	}
+	return ""
 }
+
+// EntryNamer is a Host that can say what the data of a new entry does, for the stage.
+type EntryNamer interface{ NameEntry(data []byte) string }
 
 // annotateEntry names an entry once, where it is made.
 func (n *Node) annotateEntry(e *pb.Entry) {

@@ -89,8 +89,6 @@ type Options struct {
 	Random *sim.Stream // elections
 	Phases *sim.Stream // heartbeats
 	Record *trace.Builder
-	// NameEntry says what the data of a new entry does, for the stage. It may be nil.
-	NameEntry func(data []byte) string
 }
 
 // ReadMode says what a leader makes sure of before it reads locally.

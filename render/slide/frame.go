@@ -85,10 +85,11 @@ func (c *Camera) look() {
 	switch {
 	case c.story.Focus != nil:
 		c.model.Focus = *c.story.Focus
+	case max(n, 1) > len(c.story.Shown):
 	case n > 0:
-		c.model.Focus = stops[n-1].Focus
-	case len(stops) > 0:
-		c.model.Focus.Diagram = stops[0].Focus.Diagram
+		c.model.Focus = c.story.Shown[n-1]
+	default:
+		c.model.Focus.Diagram = c.story.Shown[0].Diagram
 	}
 	if n > 1 {
 		c.model.Since = &stops[n-2].Event

@@ -27,6 +27,8 @@ type Story struct {
 	Opening string
 	// Says is said at every place instead, where whoever shows the story knows better than its stops.
 	Says string
+	// Shown is what the stage shows large at each stop. It may be empty.
+	Shown []query.Focus
 	// Focus is shown at every place instead of what its stops show, if it is not nil.
 	Focus *query.Focus
 	Stops []Stop // by ascending event
@@ -38,7 +40,6 @@ type Story struct {
 type Stop struct {
 	Event            trace.EventID
 	Caption, Instead string
-	Focus            query.Focus
 }
 
 // Place is an instant of a trace: the last event that has happened, and the time, which may lie behind it.

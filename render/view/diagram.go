@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/diagram"
+	"tabletop/render/view/internal/lanes"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 )
@@ -77,7 +78,7 @@ func (m *Model) Legend(layout Layout, l *Lanes, area draw.Rect, z Zoom) (entries
 	m.Stage(&scratch, layout)
 	marks := m.memory().pen.Marks
 	if !area.Empty() {
-		marks |= m.instant().Draw(&scratch, l, area, z)
+		marks |= m.instant().Draw(&scratch, l.inner(), area, lanes.Zoom(z))
 	}
 	for mark := range marks.All() {
 		entries = append(entries, mark.Entry())

@@ -16,7 +16,6 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/player"
-	"tabletop/render/view/internal/lanes"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -56,7 +55,7 @@ type Model struct {
 	// GaveUp holds, by their Invoke, the open operations whose clients have stopped waiting.
 	GaveUp map[trace.EventID]GaveUp
 	// Marks is what somebody beside the logs says happened, in the order of time.
-	Marks []lanes.HistoryMark
+	Marks []HistoryMark
 	// Asked says that the viewer is to guess what comes: the lanes keep it to themselves.
 	Asked bool
 	// Ahead is from when on the viewer has seen nothing yet: the lanes keep that to themselves too. 0 for all seen.

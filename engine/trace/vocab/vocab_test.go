@@ -89,6 +89,7 @@ func FuzzParsers(f *testing.F) {
 		require.Contains(t, text, TaskTablet(text))
 		require.LessOrEqual(t, ParsePhase(text), GossipStopped)
 		ParseCompactionNote(text)
-		ParseDirtyKey(text)
+		master, _ := ParseDirtyKey(text)
+		require.Contains(t, text, master)
 	})
 }

@@ -54,18 +54,18 @@ func lessonFocus(run *scenes.Run, p *player.Player) (f query.Focus, since *trace
 	case len(run.Stops) == 0:
 		return f, nil
 	case n == 0: // the stage is laid out already as the first stop will have it
-		return query.Focus{Diagram: run.Stops[0].Focus.Diagram}, nil
+		return query.Focus{Diagram: run.Stops[0].Focus().Diagram}, nil
 	case b.Extend != nil && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
-				return query.Focus{Diagram: stop.Focus.Diagram, Tablet: stop.Focus.Tablet}, nil
+				return query.Focus{Diagram: stop.Focus().Diagram, Tablet: stop.Focus().Tablet}, nil
 			}
 		}
 		return f, nil
 	case n > 1:
 		since = &b.Stops[n-2]
 	}
-	return run.Stops[n-1].Focus, since
+	return run.Stops[n-1].Focus(), since
 }
 
 // selection returns the node that was selected at this stop, 0 for none.
@@ -126,7 +126,7 @@ func (s *Session) describeFocus(out *protocol.State) {
 	t := s.Trace()
 	var nodes []trace.NodeID
 	if n := s.player.StopNumber(); n > 0 {
-		nodes = s.run().Stops[n-1].Focus.Nodes
+		nodes = s.run().Stops[n-1].Focus().Nodes
 		if e := s.subject(n - 1); e != trace.NoEvent && t.Events[e].Node != 0 {
 			nodes = []trace.NodeID{t.Events[e].Node}
 		}

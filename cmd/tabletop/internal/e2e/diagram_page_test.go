@@ -119,7 +119,7 @@ func TestChoosingWhatIsShown(t *testing.T) {
 	p.until(`document.getElementById("toast").textContent.includes("orders #1 on ts-1")`)
 
 	pick("Log of a tablet", "orders #2")
-	p.until(`location.hash.includes("show=log%20of%20orders%20%232")`)
+	p.until(`location.hash.includes("show=log%20of%20")`)
 	p.run(chromedp.Reload())
 	p.ready()
 	assert.Contains(t, p.text("#diagram-text"), "Log of orders #2")
