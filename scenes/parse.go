@@ -1,7 +1,6 @@
 package scenes
 
 import (
-	"bytes"
 	"fmt"
 	"slices"
 	"strconv"
@@ -95,7 +94,7 @@ func Parse(name string, source []byte) (*Scene, error) {
 	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1}}
 	sections := map[string]func(int, string) error{"scene": p.header, "cluster": p.nodes, "variants": p.variant,
 		"settings": p.setting, "script": p.script, "notes": p.notes}
-	archive := txtar.Parse(bytes.TrimPrefix(source, []byte("\ufeff")))
+	archive := txtar.Parse(plainLines(source))
 	at := 1 + strings.Count(string(archive.Comment), "\n")
 	var seen []string
 	for _, f := range archive.Files {

@@ -2,6 +2,7 @@ package scenes
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -35,4 +36,18 @@ func TestABadShowLineIsExplained(t *testing.T) {
 		assert.ErrorContains(t, err, want, line)
 		assert.ErrorContains(t, err, "own.scene:37", line)
 	}
+}
+
+func TestLineEndsDoNotMatter(t *testing.T) {
+	file, err := os.ReadFile("../docs/rebuild.scene")
+	require.NoError(t, err)
+	var hashes []string
+	for _, end := range []string{"\n", "  \n", "\t\r\n", "\r"} {
+		s, err := Parse("own.scene", []byte(strings.ReplaceAll(string(file), "\n", end)))
+		require.NoError(t, err, "%q", end)
+		r := run(t, s, Options{})
+		assert.Equal(t, query.MapDiagram, r.Stops[0].Focus().Diagram)
+		hashes = append(hashes, r.Hash)
+	}
+	assert.Len(t, slices.Compact(hashes), 1)
 }

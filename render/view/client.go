@@ -43,7 +43,7 @@ func (s *scene) client(p Place) client {
 	now := s.model.Cursor.Event()
 	last := trace.NoEvent
 	for e := now; e >= max(0, now-lookBack); e-- {
-		ev := s.trace.Events[e]
+		ev := &s.trace.Events[e]
 		if ev.Node != p.Node {
 			continue
 		}

@@ -75,6 +75,7 @@ type Index struct {
 	entries             map[entryKey]string
 	tablets             map[string]history[vocab.TabletName]
 	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
+	cache               mapCache
 }
 
 // State is a trace at a cursor. It is valid until the cursor moves.
@@ -122,6 +123,7 @@ func (s State) member(n trace.NodeID, g trace.GroupID) member {
 
 func (x *Index) readEvent(id trace.EventID) {
 	e := &x.trace.Events[id]
+	x.noteMapChanges(id)
 	if e.Node == 0 {
 		return
 	}
@@ -175,6 +177,7 @@ func (x *Index) readAnnotation(a trace.Annotation) {
 		h := x.tablets[v.Tablet]
 		setIfChanged(&h, a.Event, v)
 		x.tablets[v.Tablet] = h
+		x.cache.changes.set(a.Event, struct{}{})
 	}
 }
 

@@ -162,16 +162,19 @@ func (s State) newMapBuilder() *mapBuilder {
 	return b
 }
 
-// HostedTablets returns the tablets that any server has.
-func (s State) HostedTablets() []Tablet { return s.newMapBuilder().sorted().Tablets }
+// HostedTablets returns the tablets that any server has. They must not be changed.
+func (s State) HostedTablets() []Tablet { return s.cachedMap(0, 0).Tablets }
 
-// ReplicaMap returns what a master knows of tablets. The group is that of the masters.
+// ReplicaMap returns what a master knows of tablets. The group is that of the masters. Its tablets and squares must not be changed.
 func (s State) ReplicaMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
-	b := s.newMapBuilder()
-	b.Master = master
-	b.readDisk()
-	b.readMemory(g)
-	return b.sorted()
+	m := s.cachedMap(master, g)
+	m.Servers = slices.Clone(m.Servers)
+	for c := range s.cells(master, trace.Memory, vocab.Server) {
+		if i := slices.IndexFunc(m.Servers, func(server Server) bool { return s.Trace().Node(server.Node).Name == c.Name }); i >= 0 {
+			m.Servers[i].Heard = c.Source
+		}
+	}
+	return m
 }
 
 func (b *mapBuilder) readServer(n trace.NodeID) {
@@ -236,11 +239,6 @@ func (b *mapBuilder) readDisk() {
 }
 
 func (b *mapBuilder) readMemory(g trace.GroupID) {
-	for c := range b.cells(b.Master, trace.Memory, vocab.Server) {
-		if i, ok := b.servers[c.Name]; ok {
-			b.Servers[i].Heard = c.Source
-		}
-	}
 	loaded, _ := Find(b.Trace(), b.Node(b.Master), trace.Memory, vocab.KeyReady)
 	for c := range b.cells(b.Master, trace.Memory, vocab.Reported) {
 		if v, known := vocab.ParseVersion(c.Text); known && c.Source >= loaded.Source {

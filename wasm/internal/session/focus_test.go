@@ -172,3 +172,20 @@ func TestResetKeepsASandboxsActions(t *testing.T) {
 	assert.Zero(t, v.Place().AtUs)
 	assert.Len(t, v.Lesson().Do, 1)
 }
+
+// BenchmarkDiagram makes the display list of a stage with 5 masters, 20 tablet servers and 200 tablets.
+func BenchmarkDiagram(b *testing.B) {
+	v := sandbox(b, map[string]any{"master-count": 5, "tablet-servers": 20})
+	v.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
+	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s", "create-table d hash=50", "4s")
+	for _, show := range []string{"nodes", "map", "log", "log of a #1", "members", "beliefs"} {
+		b.Run(show, func(b *testing.B) {
+			v.do(protocol.Intent{Type: "show", Text: show})
+			var l draw.List
+			for b.Loop() {
+				l.Reset()
+				v.Draw(&l)
+			}
+		})
+	}
+}

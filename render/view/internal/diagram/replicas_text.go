@@ -53,8 +53,8 @@ func (d *Diagram) messageBehind(id trace.EventID, read bool) string {
 // event the words stand alone.
 func (d *Diagram) lastWord(m query.ReplicaMap, server int) (string, trace.EventID) {
 	latest := trace.NoEvent
-	for _, q := range m.Squares {
-		if q.Server == server {
+	for i := range m.Squares {
+		if q := &m.Squares[i]; q.Server == server {
 			latest = max(latest, q.Report)
 		}
 	}
