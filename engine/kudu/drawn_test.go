@@ -191,7 +191,7 @@ func (w *watcher) drawnSquares(m *Master) (blocks [3]string) {
 			symbol, op.At.Y = "L", op.At.Y+10 // from its upper corner into the row
 		case op.Kind == draw.CircleOp && op.Radius > 8:
 			symbol = "N"
-		case op.Kind != draw.RectOp || op.Radius != 3 || side < 20 || side > 26:
+		case op.Kind != draw.RectOp || op.Radius != 3 || side < 20 || side > 26 || op.Style.Stroke == draw.Solid(draw.Alarm):
 		case op.Style.Dash != (draw.Dash{}):
 			symbol = "?"
 		case op.Style.Fill == draw.Solid(draw.Muted):
@@ -284,9 +284,12 @@ func actual(s *TabletServer, tablet string) string {
 func (w *watcher) remembered(m *Master, tablet string, s *TabletServer, q query.Square) string {
 	placement, byReports := m.replicas[tablet], m.options.Behaviour.ReplicaMap
 	if q.Report == trace.NoEvent {
+		gone := slices.ContainsFunc(m.rows.Tablets, func(t catalog.Tablet) bool {
+			return t.ID == tablet && (t.State == catalog.TabletDeleted || t.State == catalog.TabletReplaced)
+		})
 		if process, _ := w.model.State().Process(m.id); byReports && placement.Leader == s.name {
 			return "L"
-		} else if q.Lost || actual(s, tablet) != "" && process != trace.Crashed {
+		} else if q.Lost || actual(s, tablet) != "" && process != trace.Crashed && !gone {
 			return "?"
 		}
 		return ""

@@ -88,20 +88,24 @@ func (n *node) wordsInBand(p *paint.Pen) {
 	n.scene.belowInBand(p, n.place, words)
 }
 
+// belowInBand writes words below a node. A client's are wider than its pill and come first, so the master beside it gives way.
 func (s *scene) belowInBand(p *paint.Pen, at Place, words []paint.Word) {
+	const clientRoom = bandPill + 20
 	room := (s.layout.Size.X-bandPill)/float32(max(1, s.masters)) - 4
 	if at.Kind == trace.Client {
-		room = bandPill + 20
-		if !p.Free(draw.Box(0, s.layout.floor-paint.LineHeight-2, room+paint.Edge, paint.LineHeight)) {
-			room = bandPill
-		}
+		room = clientRoom
 	}
 	for i := range words {
 		words[i].Size = paint.SizeSmall
 	}
-	if words = paint.Fitting(words, room); words != nil {
-		span := paint.LineWidth(words)
-		p.Label(p.Within(at.At.X-span/2, span), s.layout.floor-paint.LineHeight-2, words)
+	words = paint.Fitting(words, room)
+	span, top := paint.LineWidth(words), s.layout.floor-paint.LineHeight-2
+	left := p.Within(at.At.X-span/2, span)
+	if behind := float32(clientRoom + paint.Edge + 4); at.Kind != trace.Client && left < behind && !p.Free(draw.Box(left, top+paint.LineHeight-6, behind-left, 2)) {
+		left, words = behind, paint.Fitting(words, at.At.X+room/2-behind)
+	}
+	if words != nil {
+		p.Label(left, top, words)
 	}
 }
 

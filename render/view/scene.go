@@ -300,7 +300,10 @@ func (s *scene) title(p *paint.Pen) {
 	p.Label(stageInset, top, paint.Fitting(words, room))
 	// On a line of its own: the page's buttons follow the title.
 	absent = paint.Fitting(absent, p.Size.X-stageInset)
-	if absent != nil && !s.layout.titled && (s.layout.arrangement == alone || p.Free(draw.Box(stageInset, top+paint.LineHeight, paint.LineWidth(absent), paint.LineHeight))) {
+	if s.layout.arrangement == column && !p.Free(draw.Box(stageInset, top+paint.LineHeight, paint.LineWidth(absent), paint.LineHeight)) && absent != nil {
+		absent = []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "+"+trace.Counted(s.layout.more+s.layout.crowd, "node"))}
+	}
+	if absent != nil && !s.layout.titled {
 		p.Label(stageInset, top+paint.LineHeight, absent)
 	}
 }

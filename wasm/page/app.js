@@ -23,7 +23,7 @@ import { Menu } from "./menu.js";
 import { Share } from "./share.js";
 import { Toast } from "./toast.js";
 import { readHash, writeHash } from "./hash.js";
-import { currentTheme } from "./look.js";
+import { currentTheme, lowWindow } from "./look.js";
 
 export class App {
   constructor(go) {
@@ -86,7 +86,10 @@ export class App {
     this.catalogue = JSON.parse(this.go.catalogue());
     const { open, seek, problems } = readHash(location.hash);
     problems.unshift(...told);
-    if (innerWidth <= 700) delete open.beside; // a phone has room for one run
+    if (open.beside && (innerWidth <= 700 || lowWindow())) {
+      delete open.beside;
+      this.toast.say("This window has room for one run only. Setup has the other variants.");
+    }
     if (!open.scene && this.traces.has(open.file)) open.files = [this.traces.get(open.file)];
     try {
       if (this.viewed.length && !this.lesson && (open.file || !open.scene)) Object.assign(open, await this.viewedIntent());

@@ -21,11 +21,11 @@ export class ChecksPane {
       $("tab-checks").replaceChildren("Checks", ...(bad ? [el("sup", { "aria-label": `${bad} alarming`, title: `${bad} of ${findings.length} findings: somebody was misled` }, String(bad))] : []));
     }
     const shown = state.playing ? `${lesson.version} ${lesson.stops.length} ${lesson.operations} ${state.step} ${findings.length} ${now === Infinity}`
-      : `${lesson.revision} ${now} ${findings.length}`;
+      : `${lesson.revision} ${now} ${state.step} ${findings.length}`;
     if (shown === this.version || this.pane.hidden) return; // it may be long
     this.version = shown;
     fill(this.pane, ...(now === Infinity ? this.verdict(state, lesson) : this.interim(state, lesson, bad)), ...this.findings(lesson, findings),
-      ...this.expectations(lesson, now), ...this.operations(lesson, now));
+      ...this.expectations(lesson, now, lesson.stops[state.step]?.at_us ?? Infinity), ...this.operations(lesson, now));
   }
 
   // interim stands in place of the verdict before the run's end.
@@ -70,8 +70,8 @@ export class ChecksPane {
     }), this.found.foot(findings.length)];
   }
 
-  expectations(lesson, now) {
-    const settled = lesson.expectations.filter((e) => now === Infinity || (e.ok && e.at_us > 0 && e.at_us < now));
+  expectations(lesson, now, next) {
+    const settled = lesson.expectations.filter((e) => now === Infinity || (e.ok && e.at_us > 0 && e.at_us <= now && e.at_us < next));
     if (!settled.length) return [];
     return [el("h3", {}, "Expectations of the scene"), el("ul", { class: "rows" }, ...settled.map((e) => el("li", {},
       el("span", { class: e.ok ? "" : "x" }, e.ok ? "✓" : "✗"),

@@ -47,10 +47,12 @@ export function togglePresent() {
   if (screen) screen.catch(() => {});
 }
 
+// lowWindow reports whether landscape.css applies.
+export const lowWindow = () => !currentLayout() && matchMedia("(max-height: 559px) and (min-width: 560px)").matches;
+
 // magnified is how many times its usual size the stage is drawn: for a room as large as the whole of it can be, and smaller where
 // another page or a phone held across leaves it little room. Two stages take less room each.
 export function magnified({ width, height }) {
   const fits = Math.min(width / (document.body.classList.contains("two") ? 1280 : 860), height / 396);
-  const across = matchMedia("(max-height: 559px) and (min-width: 560px)").matches;
-  return { present: Math.max(1, fits), embed: Math.max(0.7, Math.min(1, fits)) }[currentLayout()] ?? (across ? Math.max(0.85, Math.min(1, height / 396)) : 1);
+  return { present: Math.max(1, fits), embed: Math.max(0.7, Math.min(1, fits)) }[currentLayout()] ?? (lowWindow() ? Math.max(0.85, Math.min(1, height / 396)) : 1);
 }

@@ -37,7 +37,8 @@ export class Quiz {
     const news = decided && !this.told.has(q.stop) && q.answer !== null;
     if (!decided && this.told.has(q.stop)) this.app.toast.hide(); // it is asked again
     this.told[decided ? "add" : "delete"](q.stop);
-    if (news && currentLayout() === "present") this.app.toast.say(`${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
+    const { version } = this;
+    if (news && currentLayout() === "present") this.app.toast.sayWhile((state) => state.version === version, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
   }
 
   // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is,

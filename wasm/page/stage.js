@@ -53,7 +53,10 @@ export class Stage {
 
   click(event) {
     const { node, peer, message, text } = this.hit(event);
-    if (text) return this.app.toast.say(text);
+    if (text) {
+      const picture = (s) => [s.version, s.event, s.diagram, s.show, s.selected].join(), now = picture(JSON.parse(this.app.go.place()));
+      return this.app.toast.sayWhile((state) => picture(state) === now, text);
+    }
     if (message) return this.app.inspector.show(message);
     if (!node && this.closesMenu) return; // the node's diagram, which the menu has covered, stays
     this.app.act({ type: "select", node: peer ? "" : node });

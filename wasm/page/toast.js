@@ -13,13 +13,19 @@ export class Toast {
   say(text, action) {
     const box = $("toast");
     clearTimeout(this.timer);
-    this.undoes = undefined;
+    this.undoes = this.holds = undefined;
     this.words = text;
     this.more = el("span", { "aria-hidden": "true" });
     box.replaceChildren(el("span", {}, el("span", { role: "status" }, text), this.more));
     if (action) box.append(el("button", { type: "button", onclick: action.run }, action.name));
     box.hidden = false;
     this.later();
+  }
+
+  // sayWhile takes the words away as soon as a state comes for which they no longer hold.
+  sayWhile(holds, text) {
+    this.say(text);
+    this.holds = holds;
   }
 
   // progress changes what stands behind the words, and nothing else: the button stays under the finger.
@@ -56,6 +62,7 @@ export class Toast {
       this.undoes = state.branch;
     }
     if (this.undoes && state.branch !== this.undoes) this.hide(); // it has been undone
+    if (this.holds && !this.holds(state)) this.hide();
     this.branches = branches;
   }
 

@@ -153,6 +153,9 @@ func (s State) Opinion(n, of trace.NodeID, g trace.GroupID, now trace.Time) (Opi
 		!slices.ContainsFunc(c.Members(), func(m vocab.Member) bool { return m.Node == other.ID }) {
 		return Unaware, trace.NoEvent
 	}
+	if leader, _ := s.BelievedLeader(n, g); leader != of { // a trace tells only when a node has heard from its leader
+		return NoOpinion, trace.NoEvent
+	}
 	heard, _ := find(vocab.Heard)
 	return NoOpinion, heard.Source
 }

@@ -50,6 +50,9 @@ func ParseShow(text string) (Show, error) {
 			return s, fmt.Errorf("%q: want a tablet after log or members, as in: log of orders #1", text)
 		}
 	}
+	if s.Diagram == BeliefsDiagram && len(names) > 1 {
+		return s, fmt.Errorf("%q: want the beliefs of one node", text)
+	}
 	if len(names) > 0 {
 		s.Nodes = names
 	}

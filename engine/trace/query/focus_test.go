@@ -17,7 +17,7 @@ func TestParseShow(t *testing.T) {
 		require.NoError(t, err, text)
 		assert.Equal(t, want, got, text)
 	}
-	for text, want := range map[string]string{"": "want map, log", "tree A": `unknown diagram "tree"`, "log of": "want a tablet", "map of t #1": "after log or members"} {
+	for text, want := range map[string]string{"": "want map, log", "tree A": `unknown diagram "tree"`, "log of": "want a tablet", "beliefs A B": "one node", "map of t #1": "after log or members"} {
 		_, err := ParseShow(text)
 		assert.ErrorContains(t, err, want, text)
 	}

@@ -213,3 +213,21 @@ func (s State) DefaultSubject(g trace.GroupID) trace.NodeID {
 	}
 	return append(s.NodesOf(trace.Master, trace.Member), 0)[0]
 }
+
+// Generation returns how many disks a master had before its present one.
+func (s State) Generation(n trace.NodeID, g trace.GroupID) int {
+	self, _ := s.member(n, g).identities.at(s.Event())
+	return self.Generation
+}
+
+// ListsFormer reports whether a node's configuration lists another with a disk that this one has lost since. What it knows of that
+// member says nothing of the node as it is now.
+func (s State) ListsFormer(n, other trace.NodeID, g trace.GroupID) bool {
+	self, since := s.member(other, g).identities.at(s.Event())
+	if n == 0 || since == trace.NoEvent {
+		return false
+	}
+	config, _ := s.Config(n, g)
+	members, id := config.Members(), s.Trace().Node(other).ID
+	return !slices.Contains(members, self.Member) && slices.ContainsFunc(members, func(m vocab.Member) bool { return m.Node == id })
+}

@@ -68,6 +68,11 @@ type Tablet struct {
 	Disk, Reported, Lowest, Highest vocab.Version
 }
 
+// VersionDiffers reports whether a schema version of the master's is not that of every replica.
+func (t Tablet) VersionDiffers(v vocab.Version) bool {
+	return v != NoVersion && t.Highest != NoVersion && (v != t.Lowest || v != t.Highest)
+}
+
 // Square is one tablet on one server: as the master has it on disk and in memory, and as it is.
 type Square struct {
 	Tablet, Server       int // places in the map's lists
@@ -96,10 +101,27 @@ type ReplicaMap struct {
 	Logged  bool     // from logs, which tell neither the master's disk nor what each report carried
 }
 
+// LeftOver reports whether a server still has a replica of a tablet that the master's disk has as deleted or replaced.
+func (m ReplicaMap) LeftOver(q Square) bool {
+	return m.Tablets[q.Tablet].State.Gone() && q.Actual != NoReplica
+}
+
+// Rebuilt returns of how many running tablets the master has had a report.
+func (m ReplicaMap) Rebuilt() (r vocab.Rebuilt) {
+	for _, t := range m.Tablets {
+		if t.State == vocab.Running {
+			if r.Of++; t.Reported != NoVersion {
+				r.Known++
+			}
+		}
+	}
+	return r
+}
+
 // DiskDiffers reports whether the row of a running tablet is wrong about a square.
 func (m ReplicaMap) DiskDiffers(q Square) bool {
 	state := m.Tablets[q.Tablet].State
-	return !m.Logged && (state == vocab.Running || state == "" || state.Gone()) && differs(q.Disk, q.Actual)
+	return !m.Logged && (state == vocab.Running || state == "") && differs(q.Disk, q.Actual)
 }
 
 // MemoryDiffers reports whether the master remembers something of a square that is wrong.

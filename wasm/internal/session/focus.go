@@ -58,7 +58,10 @@ func lessonFocus(run *scenes.Run, p *player.Player) (f query.Focus, since *trace
 	case b.Extend != nil && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
-				return query.Focus{Diagram: stop.Focus().Diagram, Tablet: stop.Focus().Tablet}, nil
+				if f = stop.Focus(); f.Diagram == query.BeliefsDiagram { // they were one node's, at one moment
+					f.Diagram = query.LogDiagram
+				}
+				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet}, nil
 			}
 		}
 		return f, nil

@@ -189,3 +189,18 @@ func BenchmarkDiagram(b *testing.B) {
 		})
 	}
 }
+
+func TestWhatIsGoneIsNotTakenForWhatIsThere(t *testing.T) {
+	text := func(v viewer, show string) string {
+		v.do(protocol.Intent{Type: "show", Text: show})
+		return strings.Join(v.DiagramText(), "\n")
+	}
+	v := sandbox(t, map[string]any{"tablet-servers": 4})
+	v.script("4s", "create-table orders hash=3", "4s", "crash ts-1", "6s", "delete-table orders", "3s")
+	assert.Contains(t, text(v, "map"), "on ts-1: a replica. It is left over")
+	assert.NotRegexp(t, "reported|wrong", text(v, "map"))
+
+	v.script("crash A", "wipe A", "restart A", "5s")
+	assert.Contains(t, text(v, "log"), "A's lost disk")
+	assert.NotRegexp(t, "(?m)^A: .*match index", text(v, "log"))
+}

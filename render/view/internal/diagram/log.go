@@ -58,7 +58,7 @@ func (d *Diagram) readLogs(rows int) logs {
 func (l *logs) nothing() string {
 	switch {
 	case len(l.hosts) == 0:
-		return "No node has a replica of it now."
+		return "No server has a tablet of this name now. Tablets are named like orders #1."
 	case !slices.ContainsFunc(l.logs, func(log query.Log) bool { return log.Known }):
 		return "The logs name no entries. They tell each member's role and term."
 	}
@@ -135,6 +135,9 @@ func (l *logs) head(n trace.NodeID, box draw.Rect) {
 			ink = draw.Text
 		}
 	}
+	if l.ListsFormer(l.leader, n, l.group) {
+		words, ink = "new disk, no member", draw.AlarmGlyph
+	}
 	l.write(draw.Box(box.Min.X, line.Max.Y+1, width(box)+matchRoom-2, smallLine), small(ink), strings.Trim(words+", "+condition, ", "), cmp.Or(condition, words))
 }
 
@@ -180,13 +183,19 @@ func (l *logs) column(i int, first draw.Rect, pitch float32) {
 		box := boxAt(l.row(log.Truncated.From))
 		l.mark(legend.Truncated, draw.Box(box.Min.X, box.Min.Y-4, width(box), 5), 0)
 	}
-	if match, ok := l.Match(l.leader, n, l.group); ok && n != l.leader && match > 0 {
+	if match, ok := l.match(n); ok && match > 0 {
 		box := boxAt(0)
 		if match >= l.from {
 			box = boxAt(l.row(match))
 		}
 		l.mark(legend.Match, draw.Box(box.Max.X+1, box.Min.Y, matchRoom-2, height(box)), 0)
 	}
+}
+
+// match returns the leader's match index of a follower. That of a disk which it has lost is not its own.
+func (l *logs) match(n trace.NodeID) (uint64, bool) {
+	index, known := l.Match(l.leader, n, l.group)
+	return index, known && n != l.leader && !l.ListsFormer(l.leader, n, l.group)
 }
 
 func (l *logs) showsTruncation(log query.Log) bool {
@@ -234,7 +243,7 @@ func (l *logs) entry(e query.Entry, box draw.Rect) {
 func (l *logs) foot(i int, box draw.Rect) {
 	n, log := l.hosts[i], l.logs[i]
 	commit := "commit " + number(log.Commit)
-	if match, ok := l.Match(l.leader, n, l.group); ok && n != l.leader {
+	if match, ok := l.match(n); ok {
 		l.write(box, small(draw.Muted), commit+" · match "+number(match), "match "+number(match), number(match))
 	} else {
 		l.write(box, small(draw.Muted), commit, "")
@@ -289,7 +298,7 @@ func (d *Diagram) logText() []string {
 		if l.showsTruncation(log) {
 			parts = append(parts, "dropped its entry "+truncationText(log.Truncated))
 		}
-		if match, ok := d.Match(l.leader, n, l.group); ok && n != l.leader {
+		if match, ok := l.match(n); ok {
 			parts = append(parts, "match index "+number(match)+" at "+d.name(l.leader))
 		}
 		lines = append(lines, d.name(n)+": "+strings.Join(parts, "; ")+".")

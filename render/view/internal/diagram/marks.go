@@ -31,6 +31,8 @@ func (d *Diagram) mark(m legend.Mark, box draw.Rect, color draw.Token) {
 	case legend.Lost:
 		p.List.Rect(paint.Inset(box, size*0.08), 3, line(draw.Hair, dashed))
 		p.Cross(at, size*0.2, 2.2, draw.AlarmGlyph)
+	case legend.LeftOver:
+		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 2.5}, draw.Point{X: box.Min.X, Y: box.Max.Y}, draw.Point{X: box.Max.X, Y: box.Min.Y})
 	case legend.Differs, legend.Conflict:
 		p.List.Rect(paint.Inset(box, -1), 4, draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 1})
 		p.List.Rect(paint.Inset(box, 1), 3, draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 1})
@@ -63,9 +65,9 @@ func (d *Diagram) markChanged(box draw.Rect) {
 // keyHeight is the room for a key: two lines where one would not hold the marks.
 func keyHeight(area draw.Rect) float32 {
 	if width(area) < 520 && height(area) > 300 {
-		return 2*paint.LineHeight + 2
+		return 2*paint.LineHeight + 4
 	}
-	return paint.LineHeight + 2
+	return paint.LineHeight + 4
 }
 
 // drawKey lists the marks that were drawn, as far as there is room. The page's legend has them all.

@@ -3,6 +3,7 @@ package diagram
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -94,6 +95,9 @@ func (d *Diagram) viewName(v query.View, box draw.Rect) {
 	}
 	name := d.name(v.Node)
 	words := []string{name + " has", name}
+	if generation := d.Generation(v.Node, d.Main); generation > 0 {
+		words = slices.Insert(words, 0, fmt.Sprintf("%s, disk %d, has", name, generation+1))
+	}
 	if condition := d.condition(v.Node); condition != "" {
 		words[0] = name + ", " + condition
 	}

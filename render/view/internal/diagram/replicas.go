@@ -51,7 +51,7 @@ const (
 	servers
 )
 
-const blockPadding = 7
+const blockPadding, leastBlock = 7, 62
 
 // span is the tablets of a column, or the servers of a row: one, unless they are too many to be drawn each.
 type span struct{ from, to int }
@@ -105,6 +105,9 @@ func (g *mapGrid) lay(area draw.Rect) {
 	}
 	across := width(area) - 2*gap - 6*blockPadding - g.nameWidth
 	each := min((across-48)/3, (across+2*blockPadding-wordsRoom)/2)
+	if g.m.Logged { // only the servers have squares
+		each = across - leastBlock - wordsRoom
+	}
 	g.columns = spans(len(g.m.Tablets), len(g.m.Tablets))
 	if n := float32(len(g.columns)); each < n*leastPitch || len(g.rows) < len(g.m.Servers) && each < n*countPitch {
 		if g.columns = g.tables(); each < float32(len(g.columns))*countPitch {
@@ -129,10 +132,13 @@ func (g *mapGrid) lay(area draw.Rect) {
 	if g.versions {
 		high += smallLine
 	}
-	side := max(n*g.pitch, 62) + 2*blockPadding
+	side := max(n*g.pitch, leastBlock) + 2*blockPadding
 	g.blocks[disk] = draw.Box(area.Min.X, area.Min.Y, side, high)
+	if g.m.Logged {
+		g.blocks[disk].Max.X = area.Min.X + leastBlock + 3*blockPadding
+	}
 	g.blocks[servers] = draw.Box(area.Max.X-side-g.nameWidth, area.Min.Y, side+g.nameWidth, high)
-	g.blocks[memory] = draw.Box(area.Min.X+side+gap, area.Min.Y, width(area)-2*side-2*gap-g.nameWidth, high)
+	g.blocks[memory] = draw.Rect{Min: draw.Point{X: g.blocks[disk].Max.X + gap, Y: area.Min.Y}, Max: draw.Point{X: g.blocks[servers].Min.X - gap, Y: area.Min.Y + high}}
 }
 
 func (g *mapGrid) aggregated() bool {
@@ -233,7 +239,7 @@ func (g *mapGrid) columnHeads(block int) {
 		case t.Table == "":
 			label = t.Tablet
 		}
-		if box := g.columnBox(block, i, i+1, top+smallLine-1, smallLine); measure(mono(draw.Muted), label) <= g.pitch {
+		if box := g.columnBox(block, i, i+1, top+smallLine-1, smallLine); measure(mono(draw.Muted), label)+2 <= g.pitch {
 			g.write(box, centred(mono(draw.Muted)), label)
 		}
 		if i+1 == len(g.columns) || g.m.Tablets[g.columns[i+1].from].Table != last.Table || t.Table != last.Table {
@@ -245,7 +251,12 @@ func (g *mapGrid) columnHeads(block int) {
 			first = i + 1
 		}
 		if g.versions && !g.aggregated() {
-			g.write(g.columnBox(block, i, i+1, g.rowTop(len(g.rows))-3, smallLine), centred(mono(draw.Text)), versionIn(block, t))
+			box, ink := g.columnBox(block, i, i+1, g.rowTop(len(g.rows))-3, smallLine), draw.Text
+			if block == disk && t.VersionDiffers(t.Disk) || block == memory && t.VersionDiffers(t.Reported) {
+				ink = draw.AlarmGlyph
+				g.mark(legend.Differs, draw.Box(centre(box).X-min(13, g.pitch/2), box.Min.Y, min(26, g.pitch), smallLine+1), 0)
+			}
+			g.write(box, centred(mono(ink)), versionIn(block, t))
 		}
 	}
 	if g.versions && !g.aggregated() && block == memory {
@@ -257,6 +268,9 @@ func (g *mapGrid) columnHeads(block int) {
 // freeBox returns a band of the memory block behind its squares.
 func (g *mapGrid) freeBox(top, high float32) draw.Rect {
 	box := g.columnBox(memory, len(g.columns), len(g.columns), top, high)
+	if g.m.Logged {
+		box = g.columnBox(memory, 0, 0, top, high)
+	}
 	box.Min.X, box.Max.X = box.Min.X+4, g.blocks[memory].Max.X-4
 	return box
 }
@@ -300,7 +314,7 @@ func (g *mapGrid) square(q query.Square) {
 			g.pen.Marks.Add(legend.ReplicaLeads)
 		case q.Lost:
 			g.mark(legend.Lost, box, 0)
-		case q.Actual == query.NoReplica || process == trace.Crashed:
+		case q.Actual == query.NoReplica || process == trace.Crashed || g.m.LeftOver(q):
 		case g.reads():
 			g.mark(legend.NotReported, box, draw.AlarmGlyph)
 		default:
@@ -308,6 +322,9 @@ func (g *mapGrid) square(q query.Square) {
 		}
 		if block == disk && g.m.DiskDiffers(q) || block == memory && g.m.MemoryDiffers(q) {
 			g.mark(legend.Differs, paint.Inset(box, -1), 0)
+		}
+		if block == servers && g.m.LeftOver(q) {
+			g.mark(legend.LeftOver, box, 0)
 		}
 		if role != query.NoReplica && g.changed([...]trace.EventID{q.DiskSource, q.Report, q.ActualSource}[block]) {
 			g.markChanged(box)
@@ -342,7 +359,7 @@ func (g *mapGrid) counts() {
 		}
 		add(&c.have[disk], q.Disk != query.NoReplica)
 		add(&c.have[memory], q.Report != trace.NoEvent)
-		add(&c.have[servers], q.Actual != query.NoReplica)
+		add(&c.have[servers], q.Actual != query.NoReplica && !g.m.LeftOver(q))
 		add(&c.differ[disk], g.m.DiskDiffers(q))
 		add(&c.differ[memory], g.m.MemoryDiffers(q))
 		add(&c.lost, q.Lost)
@@ -413,6 +430,8 @@ func (g *mapGrid) rowWords(i int, row span, covered bool) {
 	case covered:
 	case event == trace.NoEvent:
 		g.write(source, small(draw.Muted), what)
+	case event < g.m.Servers[row.from].Heard && g.reads() && !g.m.Logged: // later reports have carried nothing
+		g.write(source, small(draw.Text), "filled by "+what+", "+g.ago(event), "filled "+g.ago(event), g.ago(event))
 	case g.twoLines:
 		g.write(source, small(draw.Text), what+" of "+words+", "+g.ago(event), what+", "+g.ago(event), what)
 	case g.rowHeight >= smallLine:

@@ -12,8 +12,7 @@ import (
 // mapRemark says what the master is, and how far a leader has come.
 func (d *Diagram) mapRemark(m query.ReplicaMap) string {
 	words := d.standing(m.Master, d.Main)
-	cell, _ := query.Find(d.Trace(), d.Node(m.Master), trace.Memory, vocab.KeyRebuilt)
-	if r, ok := vocab.ParseRebuilt(cell.Text); ok && len(m.Tablets) > 0 {
+	if r := m.Rebuilt(); r.Of > 0 {
 		if role, _, _ := d.Role(m.Master, d.Main); role == trace.Leader {
 			words += fmt.Sprintf(" · %d of %s reported", r.Known, trace.Counted(r.Of, "tablet"))
 		}
@@ -90,6 +89,9 @@ func (d *Diagram) squareText(m query.ReplicaMap, q query.Square) string {
 	if m.Logged {
 		return text
 	}
+	if m.LeftOver(q) {
+		return fmt.Sprintf("%s It is left over: the disk of %s has the tablet as %s.", text, master, tablet.State)
+	}
 	onDisk := roleWords(q.Disk)
 	switch {
 	case tablet.State == "":
@@ -141,6 +143,11 @@ func (d *Diagram) mapText(m query.ReplicaMap) []string {
 			what = "its registration is lost"
 		}
 		lines = append(lines, d.name(server.Node)+": "+what+".")
+	}
+	for _, t := range m.Tablets {
+		if t.VersionDiffers(t.Disk) {
+			lines = append(lines, fmt.Sprintf("The schema of %s is %s on the disk, and %s on the servers.", t, t.Disk, versionIn(servers, t)))
+		}
 	}
 	// A long text is cut, so what is wrong or missing comes first.
 	rank := func(q query.Square) int {

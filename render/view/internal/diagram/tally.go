@@ -34,7 +34,7 @@ func (d *Diagram) tallies(g trace.GroupID) (all []query.Tally) {
 }
 
 // tallyWords returns a tally in full and in short.
-func (d *Diagram) tallyWords(t query.Tally) []string {
+func (d *Diagram) tallyWords(t query.Tally, g trace.GroupID) []string {
 	count := fmt.Sprintf("%d of %d", len(t.Have), t.Voters)
 	short := fmt.Sprintf("%s has %s votes in term %d", d.name(t.Node), count, t.Term)
 	switch t.Kind {
@@ -48,7 +48,13 @@ func (d *Diagram) tallyWords(t query.Tally) []string {
 		verdict = fmt.Sprintf(": it needs %d", t.Majority)
 	}
 	brief := strings.Replace(short, "acknowledgements", "acks", 1)
-	who := " (" + list(d.names(t.Have)) + ")"
+	names := d.names(t.Have)
+	for i, voter := range t.Have {
+		if d.ListsFormer(t.Node, voter, g) {
+			names[i] += "'s lost disk"
+		}
+	}
+	who := " (" + list(names) + ")"
 	return []string{short + who + verdict, brief + who + verdict, brief + verdict, brief}
 }
 
@@ -72,7 +78,7 @@ func (d *Diagram) drawTallies(area draw.Rect, g trace.GroupID) float32 {
 		if t.Reached() {
 			style.Font = draw.SansMedium
 		}
-		d.write(draw.Box(x+4, y, area.Max.X-x-4, paint.LineHeight), style, d.tallyWords(t)...)
+		d.write(draw.Box(x+4, y, area.Max.X-x-4, paint.LineHeight), style, d.tallyWords(t, g)...)
 		y += paint.LineHeight
 	}
 	return y
@@ -80,7 +86,7 @@ func (d *Diagram) drawTallies(area draw.Rect, g trace.GroupID) float32 {
 
 func (d *Diagram) talliesText(g trace.GroupID) (lines []string) {
 	for _, t := range d.tallies(g) {
-		lines = append(lines, d.tallyWords(t)[0]+".")
+		lines = append(lines, d.tallyWords(t, g)[0]+".")
 	}
 	return lines
 }

@@ -41,6 +41,7 @@ const (
 	NotReported
 	Lost
 	Differs
+	LeftOver
 	Applied
 	Committed
 	Uncommitted
@@ -98,6 +99,7 @@ func (m Mark) Entry() Entry {
 		NotReported:     {"Question mark", "not reported"},
 		Lost:            {"Crossed square", "lost"},
 		Differs:         {"Double outline", "differs from the servers"},
+		LeftOver:        {"Struck square", "deleted, still there"},
 		Applied:         {"Entry with a tick", "applied"},
 		Committed:       {"Filled entry", "committed"},
 		Uncommitted:     {"Dashed entry", "uncommitted"},
