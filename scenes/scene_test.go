@@ -60,7 +60,7 @@ func TestAStopIsAboutTheNodeItJudges(t *testing.T) {
 	for id, want := range map[string]string{
 		"hard-soft": "M1 M1 M1 M3 M3 M1 M3 M2 M3 M3 ts-1",
 		"kudu-1353": "M1 M1",
-		"kudu-3266": "A - A A B B A A A",
+		"kudu-3266": "A A A A A A A A A B",
 	} {
 		r := run(t, find(t, id), Options{})
 		for i, name := range strings.Fields(want) {
