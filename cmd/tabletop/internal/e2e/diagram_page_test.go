@@ -2,8 +2,6 @@ package e2e
 
 import (
 	"fmt"
-	"net/http/httptest"
-	"os"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -11,8 +9,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/cmd/tabletop/internal/site"
-	"tabletop/cmd/tabletop/internal/wasmbuild"
 	"tabletop/scenes"
 )
 
@@ -77,14 +73,7 @@ func TestDiagramsAndTabsAreAccessible(t *testing.T) {
 // Without the simulator the page stays as it is while it loads.
 func TestALinkIsNotIntroducedAsAnotherLesson(t *testing.T) {
 	t.Parallel()
-	page, err := site.Assemble(os.DirFS(root), wasmbuild.Programs{})
-	require.NoError(t, err)
-	delete(page.Files, "main.wasm")
-	handler, _, err := page.Handler("")
-	require.NoError(t, err)
-	server := httptest.NewServer(handler)
-	defer server.Close()
-	p := openTab(t, startBrowser(t), server.URL+"/", "#scene=hard-soft&at=4", 1280, 720)
+	p := openTab(t, startBrowser(t), serveWithoutSimulator(t), "#scene=hard-soft&at=4", 1280, 720)
 	p.until(`document.querySelector("#loading").textContent.includes("did not start")`)
 	assert.Equal(t, "hard-soft", p.text("#first h1"))
 	assert.NotContains(t, p.text("html"), "stale leader")

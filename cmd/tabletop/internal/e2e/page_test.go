@@ -554,16 +554,20 @@ func contextLoss(t *testing.T, browser context.Context, base string) {
 	assert.Equal(t, 5, p.state().Step)
 }
 
-// brokenWasm: when the simulator cannot be loaded, the first step stays readable and the page says why.
-func brokenWasm(t *testing.T, browser context.Context) {
+func serveWithoutSimulator(t *testing.T) string {
 	page, err := site.Assemble(os.DirFS(root), wasmbuild.Programs{})
 	require.NoError(t, err)
 	delete(page.Files, "main.wasm")
 	whole, _, err := page.Handler("")
 	require.NoError(t, err)
 	server := httptest.NewServer(whole)
-	defer server.Close()
-	p := openTab(t, browser, server.URL+"/", "", 1280, 720)
+	t.Cleanup(server.Close)
+	return server.URL + "/"
+}
+
+// brokenWasm: when the simulator cannot be loaded, the first step stays readable and the page says why.
+func brokenWasm(t *testing.T, browser context.Context) {
+	p := openTab(t, browser, serveWithoutSimulator(t), "", 1280, 720)
 	p.until(`document.querySelector("#loading").textContent.includes("did not start")`)
 	assert.Contains(t, p.text("#first"), "Three Kudu masters")
 	assert.NotEmpty(t, p.text("#caption"))
