@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"net/http/httptest"
 	"net/url"
 	"os"
 	"os/exec"
@@ -11,6 +12,9 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"tabletop/cmd/tabletop/internal/site"
+	"tabletop/cmd/tabletop/internal/wasmbuild"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
@@ -280,4 +284,15 @@ func (p *tab) nodeOnStage(id string) (x, y float64) {
 		return {X: box.x + n.x, Y: box.y + n.y};
 	})()`, id), &at))
 	return at.X, at.Y
+}
+
+func serveWithoutSimulator(t *testing.T) string {
+	page, err := site.Assemble(os.DirFS(root), wasmbuild.Programs{})
+	require.NoError(t, err)
+	delete(page.Files, "main.wasm")
+	whole, _, err := page.Handler("")
+	require.NoError(t, err)
+	server := httptest.NewServer(whole)
+	t.Cleanup(server.Close)
+	return server.URL + "/"
 }

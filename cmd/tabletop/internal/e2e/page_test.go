@@ -4,14 +4,10 @@ import (
 	"bytes"
 	"context"
 	"fmt"
-	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"tabletop/cmd/tabletop/internal/site"
-	"tabletop/cmd/tabletop/internal/wasmbuild"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
@@ -552,17 +548,6 @@ func contextLoss(t *testing.T, browser context.Context, base string) {
 	p.run(chromedp.Evaluate(`window.kept === true`, &kept))
 	assert.True(t, kept, "the page has reloaded itself")
 	assert.Equal(t, 5, p.state().Step)
-}
-
-func serveWithoutSimulator(t *testing.T) string {
-	page, err := site.Assemble(os.DirFS(root), wasmbuild.Programs{})
-	require.NoError(t, err)
-	delete(page.Files, "main.wasm")
-	whole, _, err := page.Handler("")
-	require.NoError(t, err)
-	server := httptest.NewServer(whole)
-	t.Cleanup(server.Close)
-	return server.URL + "/"
 }
 
 // brokenWasm: when the simulator cannot be loaded, the first step stays readable and the page says why.
