@@ -24,8 +24,9 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// patience bounds every wait for the page; a shared machine without a graphics card is slow.
-const patience = 15 * time.Second
+// patience bounds every wait for the page. It tells a hang from slowness, so it is ten times the longest wait on an idle machine:
+// several browsers share two cores here, without a graphics card.
+const patience = 60 * time.Second
 
 // findChromium returns the browser, or skips the test unless the environment demands one.
 func findChromium(t testing.TB) string {
@@ -215,7 +216,7 @@ func (p *tab) until(expression string) {
 	p.t.Helper()
 	ctx, cancel := context.WithTimeout(p.ctx, patience)
 	defer cancel()
-	if err := chromedp.Run(ctx, chromedp.Poll(expression, nil, chromedp.WithPollingInterval(30*time.Millisecond))); err != nil {
+	if err := chromedp.Run(ctx, chromedp.Poll(expression, nil, chromedp.WithPollingInterval(30*time.Millisecond), chromedp.WithPollingTimeout(0))); err != nil {
 		p.t.Fatalf("waiting for %s: %v; the page says %+v", expression, err, p.state())
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
@@ -37,7 +38,7 @@ func takeAlong(t *testing.T, p *tab, runs int) {
 		require.Eventually(t, func() (done bool) {
 			saved, _ = os.ReadFile(path)
 			return len(saved) > 0
-		}, patience, patience/500, path)
+		}, patience, 30*time.Millisecond, path)
 		require.NoError(t, os.Remove(path))
 		p.run(chromedp.Evaluate(`Object.assign(document.querySelector("#toast"), {textContent: "", hidden: true})`, nil))
 		return saved
