@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/engine/kudu"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
@@ -19,11 +18,13 @@ import (
 
 // Config says what to run.
 type Config struct {
-	System   string
-	Masters  []string
-	Joining  []string // masters that are no members yet, and do not run
-	Servers  []string // tablet servers
-	Clients  []string
+	System  string
+	Masters []string
+	Joining []string // masters that are no members yet, and do not run
+	Servers []string // tablet servers
+	Clients []string
+	// Nodes has the nodes by the names of the system's kinds. The four fields above are shorthand for the kinds of their names.
+	Nodes    map[string][]string
 	Header   trace.Header
 	Settings Settings
 	Outline  bool // keep an outline of the run only
@@ -35,6 +36,7 @@ type Cluster struct {
 	kernel  *sim.Kernel
 	record  *trace.Builder
 	system  system
+	roles   []string
 	group   trace.GroupID
 	verbs   []sim.Verb
 	elected []trace.NodeID // in the order of their terms
@@ -55,23 +57,23 @@ type system interface {
 
 // New returns a cluster whose processes have just been started.
 func New(c Config) (*Cluster, error) {
-	if c.System != "kudu" {
-		return nil, fmt.Errorf("unknown system %q: want kudu", c.System)
+	entry, err := FindSystem(c.System)
+	if err != nil {
+		return nil, err
 	}
-	cluster := &Cluster{kernel: sim.New(c.Header.Seed), record: trace.NewBuilder(c.Header)}
+	cluster := &Cluster{kernel: sim.New(c.Header.Seed), record: trace.NewBuilder(c.Header), roles: entry.Roles}
 	cluster.hand = cluster.kernel.Stream("hand")
 	if c.Outline {
 		cluster.record = trace.NewOutline(c.Header)
 	} else if c.Details {
 		cluster.record.KeepDetails()
 	}
-	options, err := c.Settings.kudu()
-	if err != nil {
+	if cluster.system, err = entry.start(cluster.kernel, cluster.record, c); err != nil {
 		return nil, err
 	}
-	options.Masters, options.Joining, options.Servers, options.Clients = c.Masters, c.Joining, c.Servers, c.Clients
-	cluster.system = kudu.New(cluster.kernel, cluster.record, options)
-	cluster.group = cluster.record.Group(trace.SysCatalog)
+	if entry.Group != "" {
+		cluster.group = cluster.record.Group(entry.Group)
+	}
 	cluster.verbs = slices.Concat(cluster.faults(), cluster.system.Verbs(cluster.Resolve), cluster.messageVerbs())
 	cluster.system.Start()
 	return cluster, nil
@@ -83,8 +85,19 @@ func (c *Cluster) Now() trace.Time { return c.kernel.Now() }
 // Record returns what has been recorded so far.
 func (c *Cluster) Record() *trace.Builder { return c.record }
 
-// Group returns the main raft group.
+// Group returns the main raft group, 0 for a system without one.
 func (c *Cluster) Group() trace.GroupID { return c.group }
+
+// Durations returns what the run has measured under the key of one of its system's Measures.
+func (c *Cluster) Durations(key string) []trace.Time {
+	if s, ok := c.system.(interface{ Durations(string) []trace.Time }); ok {
+		return s.Durations(key)
+	}
+	return nil
+}
+
+// HasRole reports whether a name is a role of this cluster's system.
+func (c *Cluster) HasRole(name string) bool { return slices.Contains(c.roles, name) }
 
 // Step handles the next event. It returns false when there is none.
 func (c *Cluster) Step() bool { return c.kernel.Step() }
@@ -143,13 +156,16 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 		_, err = trace.ParseDuration(arg)
 	case "PERCENT":
 		err = setShare(new(int), arg)
-	case "NODE", "MASTER", "SENDER", "RECEIVER":
-		if IsRole(arg) {
+	case "NODE", "MASTER", "MEMBER", "SENDER", "RECEIVER":
+		if c.HasRole(arg) {
 			return nil
 		}
 		id, err := c.Resolve(arg)
 		if err == nil && what == "MASTER" && c.record.Info(id).Kind != trace.Master {
 			return fmt.Errorf("%s: %s is not a master", cmd, arg)
+		}
+		if err == nil && what == "MEMBER" && c.record.Info(id).Kind != trace.Member {
+			return fmt.Errorf("%s: %s is not a node of the ring", cmd, arg)
 		}
 		return err
 	}
@@ -166,7 +182,7 @@ const (
 	paused    = "paused"
 )
 
-// IsRole reports whether a name is that of a role and not of a node.
+// IsRole reports whether a name is that of a role, in any system, and not of a node.
 func IsRole(name string) bool { return name == leader || name == oldLeader || name == paused }
 
 func (c *Cluster) verb(cmd Command) (sim.Verb, error) {
@@ -204,20 +220,21 @@ func (c *Cluster) Do(cmd Command) error {
 // old-leader, who was elected before it; paused, the node that was paused last and still is.
 func (c *Cluster) Resolve(name string) (trace.NodeID, error) {
 	c.scan()
-	switch name {
-	case leader:
+	switch {
+	case !c.HasRole(name):
+	case name == leader:
 		if n := len(c.elected); n > 0 && c.leads(c.elected[n-1]) {
 			return c.elected[n-1], nil
 		}
 		return 0, fmt.Errorf("nobody leads now")
-	case oldLeader:
+	case name == oldLeader:
 		for i := len(c.elected) - 2; i >= 0; i-- {
 			if c.elected[i] != c.elected[len(c.elected)-1] {
 				return c.elected[i], nil
 			}
 		}
 		return 0, fmt.Errorf("no leader has been followed by another yet")
-	case paused:
+	case name == paused:
 		if id := c.pausedLast(); id != 0 {
 			return id, nil
 		}
@@ -230,7 +247,7 @@ func (c *Cluster) Resolve(name string) (trace.NodeID, error) {
 		}
 		ids = append(ids, n.ID)
 	}
-	return 0, fmt.Errorf("unknown node %q: want one of %s, leader, old-leader, paused", name, strings.Join(ids, ", "))
+	return 0, fmt.Errorf("unknown node %q: want one of %s", name, strings.Join(append(ids, c.roles...), ", "))
 }
 
 func (c *Cluster) leads(id trace.NodeID) bool {

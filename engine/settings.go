@@ -21,7 +21,7 @@ type Setting struct {
 	Help    string   `json:"help"`
 }
 
-// Knobs returns every setting the engine itself understands. A scene offers those it names; variants may set any.
+// Knobs returns the settings of Kudu; Systems has those of every system. A scene offers those it names; variants may set any.
 func Knobs() []Setting {
 	return []Setting{
 		{"machine", "enum", "slow-build", []string{"slow-build", "idle", "loaded"},
@@ -94,7 +94,7 @@ func (s Setting) Check(value string) error {
 // Settings are the values of a run, by key. A missing one has its default.
 type Settings []trace.Setting
 
-// Get returns a value, the default if the settings do not name it.
+// Get returns a value, Kudu's default if the settings do not name it.
 func (s Settings) Get(key string) string {
 	for i := len(s) - 1; i >= 0; i-- {
 		if s[i].Key == key {
@@ -107,22 +107,6 @@ func (s Settings) Get(key string) string {
 		}
 	}
 	return ""
-}
-
-// complete returns the settings behind the defaults of all, or the error of the first that does not fit.
-func (s Settings) complete() (Settings, error) {
-	knobs := Knobs()
-	all := make(Settings, 0, len(knobs)+len(s))
-	for _, k := range knobs {
-		all = append(all, trace.Setting{Key: k.Key, Value: k.Default})
-	}
-	all = append(all, s...)
-	for _, k := range knobs {
-		if err := k.Check(all.Get(k.Key)); err != nil {
-			return nil, err
-		}
-	}
-	return all, nil
 }
 
 // Duration returns a value as a duration, 0 when it is empty or none.
@@ -139,7 +123,7 @@ func (s Settings) Int(key string) int {
 
 // kudu returns the options of a Kudu cluster. The ticket's tests set consensus_rpc_timeout_ms to 2 s.
 func (s Settings) kudu() (kudu.Options, error) {
-	s, err := s.complete()
+	s, err := completeSettings(Knobs(), s)
 	if err != nil {
 		return kudu.Options{}, err
 	}

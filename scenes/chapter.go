@@ -16,8 +16,8 @@ func chapters() []chapter {
 		{"Hard and soft state", []string{"hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
 		{"Several masters", []string{"first-start", "failover", "create-through-failover", "alter-delete-through-failover", "wrong-master-write",
 			"one-to-three", "recover-dead-master"}},
-		{"Who has a vote", []string{"cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
-		{"Hands on", []string{"sandbox"}},
+		{"Who has a vote", []string{"paxos-basics", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
+		{"Hands on", []string{"sandbox", "sandbox-cassandra"}},
 	}
 }
 

@@ -140,28 +140,27 @@ func (p *parser) cell(c *condition, words []string) error {
 	return nil
 }
 
-// targets says how many words of an operation's text follow its verb in a condition.
-func targets(verb string) (int, bool) {
-	switch verb {
-	case "list":
-		return 0, true
-	case "create", "open", "alter", "delete", "write", "scan", "locate", "add-master", "remove-master", "key":
-		return 1, true
-	case "rename":
-		return 2, true
+// operation finds one of the system's operations, or that of a client history's counters.
+func (p *parser) operation(verb string) (engine.Operation, error) {
+	var verbs []string
+	for _, o := range append(slices.Clone(p.scene.system().Operations), engine.Operation{Verb: "key", Targets: 1, Phrase: true}) {
+		if o.Verb == verb {
+			return o, nil
+		}
+		verbs = append(verbs, o.Verb)
 	}
-	return 0, false
+	return engine.Operation{}, fmt.Errorf("answered: unknown operation %q: want %s", verb, oneOf(verbs))
 }
 
 func (p *parser) answered(c *condition, words []string) error {
 	if len(words) == 0 {
 		return c.malformed()
 	}
-	verb := words[0]
-	n, ok := targets(verb)
-	if !ok {
-		return fmt.Errorf("answered: unknown operation %q: want create, open, alter, rename, delete, list, write, scan, locate, add-master, remove-master or key", verb)
+	operation, err := p.operation(words[0])
+	if err != nil {
+		return err
 	}
+	verb, n := operation.Verb, operation.Targets
 	if len(words) <= n {
 		return fmt.Errorf("answered: %s: want its %s", verb, []string{"", "target", "name and its new name"}[n])
 	}
@@ -181,7 +180,7 @@ func (p *parser) answered(c *condition, words []string) error {
 		}
 		c.node, words = words[i+1], words[:i]
 	}
-	if len(words) > 1 && verb != "scan" && verb != "key" { // which are answered with the number of rows, and with what was done
+	if len(words) > 1 && !operation.Phrase {
 		return c.malformed()
 	}
 	c.want = strings.Join(words, " ")
@@ -229,6 +228,8 @@ func (p *parser) since(c *condition, words []string) ([]string, error) {
 // member reports a node that is not in the masters' raft group.
 func (p *parser) member(c *condition) error {
 	switch {
+	case p.scene.system().Group == "":
+		return fmt.Errorf("%s: the nodes of %s have no raft roles: want process, cell, answered, sent, received or noted", c.kind, p.scene.System)
 	case slices.Contains(p.scene.Clients, c.node):
 		return fmt.Errorf("%s: %s is a client and has no role: want a master", c.kind, c.node)
 	case slices.Contains(p.scene.Servers, c.node):
@@ -238,7 +239,7 @@ func (p *parser) member(c *condition) error {
 }
 
 func (p *parser) known(node string) error {
-	if node == "" || engine.IsRole(node) || p.named(node) || p.recorded() { // only the logs tell who there is
+	if node == "" || p.named(node) || p.recorded() || p.cluster.HasRole(node) { // only the logs tell who there is
 		return nil
 	}
 	_, err := p.cluster.Resolve(node)

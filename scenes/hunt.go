@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"maps"
 	"slices"
 
 	"tabletop/engine"
@@ -29,6 +30,8 @@ type Measures struct {
 	StaleReads     int
 	LastWon        int // failovers won by the follower whose detector fired last, of
 	Detected       int // those in which two detectors fired
+	// Durations are those that the system measures itself, by the keys of its engine.Measures.
+	Durations map[string][]trace.Time
 }
 
 // Measure runs the scene once and keeps an outline only.
@@ -50,7 +53,12 @@ func (r *runner) sample(t *trace.Trace, seed uint64) Sample {
 		s.Linearizable = new(true)
 	}
 	s.AsDocumented = r.variant.documented(r.stops, r.broken, s.Outcome, s.Linearizable)
-	s.measure(t, r.cluster.Group(), ops)
+	if r.cluster.Group() != 0 {
+		s.measure(t, r.cluster.Group(), ops)
+	}
+	for _, m := range r.scene.system().Measures {
+		s.addDurations(m.Key, r.cluster.Durations(m.Key))
+	}
 	return s
 }
 
@@ -73,7 +81,7 @@ func (s *Scene) runner(o Options, outline bool) (*runner, uint64, error) {
 	if err != nil {
 		return nil, 0, err
 	}
-	settings, err := s.settings(o.Settings)
+	settings, err := s.settings(variant, o.Settings)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -205,4 +213,17 @@ func (m *Measures) Add(o Measures) {
 	m.StaleReads += o.StaleReads
 	m.LastWon += o.LastWon
 	m.Detected += o.Detected
+	for _, key := range slices.Sorted(maps.Keys(o.Durations)) {
+		m.addDurations(key, o.Durations[key])
+	}
+}
+
+func (m *Measures) addDurations(key string, more []trace.Time) {
+	if len(more) == 0 {
+		return
+	}
+	if m.Durations == nil {
+		m.Durations = map[string][]trace.Time{}
+	}
+	m.Durations[key] = append(m.Durations[key], more...)
 }

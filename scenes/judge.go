@@ -203,7 +203,7 @@ func (r *runner) madeBy(c condition) trace.EventID {
 
 // answers reports whether an operation ended as a condition says.
 func (r *runner) answers(op *operation, c condition) bool {
-	return op.end != trace.NoEvent && (c.want == "" || op.result == c.want) && r.isNode(op.server, c.node)
+	return op.end != trace.NoEvent && (c.want == "" || matches(c.want, op.result)) && r.isNode(op.server, c.node)
 }
 
 // answeredBy returns the event in which a client was told, or that in which the server answered if the server has

@@ -81,6 +81,7 @@ type parser struct {
 	file    string
 	scene   *Scene
 	cluster *engine.Cluster // knows verbs and nodes
+	lines   map[string]int  // where the system, each kind of nodes, each variant and each setting stands
 	last    *stop           // what caption and note lines belong to
 	// The variants of the line being read, and of the last stop, empty for all.
 	present, lasts []string
@@ -91,7 +92,7 @@ func Parse(name string, source []byte) (*Scene, error) {
 	if len(source) > maxFile {
 		return nil, fmt.Errorf("%s:1: the file has %d bytes: want at most %d", name, len(source), maxFile)
 	}
-	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1}}
+	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1}, lines: map[string]int{}}
 	sections := map[string]func(int, string) error{"scene": p.header, "cluster": p.nodes, "variants": p.variant,
 		"settings": p.setting, "script": p.script, "notes": p.notes}
 	archive := txtar.Parse(plainLines(source))
@@ -136,7 +137,7 @@ func Parse(name string, source []byte) (*Scene, error) {
 
 // outline reads the first section of a scene that comes with the program.
 func outline(name string, source []byte) *Scene {
-	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1}}
+	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1}, lines: map[string]int{}}
 	for i, text := range strings.Split(string(txtar.Parse(source).Files[0].Data), "\n") {
 		if text = strings.TrimSpace(text); text == "" || strings.HasPrefix(text, "#") {
 			continue
@@ -195,7 +196,7 @@ func (p *parser) header(at int, text string) error {
 	case strings.ContainsFunc(value, unicode.IsControl):
 		return p.errorf(at, "%q has a control character", key)
 	case field != nil:
-		*field = value
+		*field, p.lines[key] = value, at
 	case key == "kind" && value == Recorded:
 		p.scene.Kind = value
 	case key == "kind":
@@ -212,42 +213,6 @@ func (p *parser) header(at int, text string) error {
 		p.scene.Seed = seed
 	default:
 		return p.errorf(at, "unknown key %q: want id, title, system, source, story, seed, mode or kind", key)
-	}
-	return nil
-}
-
-// The most nodes that a scene may have of a kind.
-const (
-	mostMasters = 9
-	mostServers = 40
-	mostClients = 32
-)
-
-func (p *parser) nodes(at int, text string) error {
-	words := strings.Fields(text)
-	kinds := map[string]struct {
-		ids  *[]string
-		most int
-	}{"masters": {&p.scene.Masters, mostMasters}, "joining": {&p.scene.Joining, mostMasters}, "servers": {&p.scene.Servers, mostServers},
-		"clients": {&p.scene.Clients, mostClients}}
-	kind, ok := kinds[words[0]]
-	switch {
-	case !ok:
-		return p.errorf(at, "unknown kind of node %q: want masters, joining, servers or clients", words[0])
-	case len(*kind.ids) > 0:
-		return p.errorf(at, "%s stand twice", words[0])
-	case len(words) == 1 || len(words)-1 > kind.most:
-		return p.errorf(at, "%s: want 1 to %d nodes", words[0], kind.most)
-	}
-	*kind.ids = words[1:]
-	all := slices.Concat(p.scene.Masters, p.scene.Joining, p.scene.Servers, p.scene.Clients)
-	if i := slices.IndexFunc(all, engine.IsRole); i >= 0 {
-		return p.errorf(at, "%s is a role and cannot be a node's name", all[i])
-	}
-	n := len(all)
-	slices.Sort(all)
-	if len(slices.Compact(all)) != n {
-		return p.errorf(at, "%s: a name stands twice", words[0])
 	}
 	return nil
 }
@@ -278,7 +243,7 @@ func (p *parser) variant(at int, text string) error {
 	}
 	for ; len(words) > 0 && strings.Contains(words[0], "="); words = words[1:] {
 		key, value, _ := strings.Cut(words[0], "=")
-		knob, err := knob(key)
+		knob, err := p.knob(key)
 		if p.recorded() {
 			err = fmt.Errorf("a recorded scene has no settings: want cluster=N or none")
 		}
@@ -294,19 +259,8 @@ func (p *parser) variant(at int, text string) error {
 	if len(p.scene.Variants) == 0 {
 		p.scene.DefaultVariant = v.ID
 	}
-	p.scene.Variants = append(p.scene.Variants, v)
+	p.scene.Variants, p.lines["variant "+v.ID] = append(p.scene.Variants, v), at
 	return nil
-}
-
-func knob(key string) (engine.Setting, error) {
-	var keys []string
-	for _, k := range append(engine.Knobs(), sizes()...) {
-		if k.Key == key {
-			return k, nil
-		}
-		keys = append(keys, k.Key)
-	}
-	return engine.Setting{}, fmt.Errorf("unknown setting %q: want one of %s", key, strings.Join(keys, ", "))
 }
 
 // setting reads "KEY DEFAULT" for one of the engine's, or "KEY = DURATION HELP" for one of the script's own.
@@ -315,11 +269,11 @@ func (p *parser) setting(at int, text string) error {
 	var s engine.Setting
 	if len(words) > 2 && words[1] == "=" {
 		s = engine.Setting{Key: words[0], Type: "duration", Default: words[2], Help: strings.Join(words[3:], " ")}
-		if _, err := knob(s.Key); err == nil && !sandboxOnly(s.Key) { // scene files older than the sandbox may use its keys
+		if _, err := p.knob(s.Key); err == nil && !p.scene.sandboxOnly(s.Key) { // scene files older than the sandbox may use its keys
 			return p.errorf(at, "setting %s is the engine's: want %s DEFAULT", s.Key, s.Key)
 		}
 	} else {
-		k, err := knob(words[0])
+		k, err := p.knob(words[0])
 		if err != nil {
 			return p.errorf(at, "%s", err)
 		}
@@ -334,28 +288,12 @@ func (p *parser) setting(at int, text string) error {
 	if slices.ContainsFunc(p.scene.Settings, func(o engine.Setting) bool { return o.Key == s.Key }) {
 		return p.errorf(at, "setting %s stands twice", s.Key)
 	}
-	p.scene.Settings = append(p.scene.Settings, s)
+	p.scene.Settings, p.lines["setting "+s.Key] = append(p.scene.Settings, s), at
 	return nil
 }
 
 func (p *parser) notes(_ int, text string) error {
 	p.scene.Notes += text + "\n"
-	return nil
-}
-
-// probe starts the scene's cluster, to know which verbs and nodes there are.
-func (p *parser) probe(at int) error {
-	switch {
-	case p.scene.System == "":
-		return p.errorf(at, "the script stands before the scene's system is known: want it in section %q above", "-- scene --")
-	case len(p.scene.Masters) == 0:
-		return p.errorf(at, "the script stands before any master: want them in section %q above", "-- cluster --")
-	}
-	c, err := engine.New(p.scene.config(Variant{}, 1, p.scene.nodeSettings()))
-	if err != nil {
-		return p.errorf(at, "%s", err)
-	}
-	p.cluster = c
 	return nil
 }
 
@@ -506,7 +444,7 @@ func (p *parser) bound(c engine.Command) engine.Command {
 	c.Args = slices.Clone(c.Args)
 	for i, a := range c.Args {
 		if p.named(a) {
-			c.Args[i] = p.scene.Masters[0]
+			c.Args[i] = p.cluster.Record().Nodes()[0].ID
 		}
 	}
 	return c

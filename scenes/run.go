@@ -84,10 +84,10 @@ func (r *Run) Heading() string {
 	return words
 }
 
-// Changed returns the settings that are not the scene's defaults.
+// Changed returns the settings that are not the defaults of the scene and its variant.
 func (r *Run) Changed() (settings []trace.Setting) {
 	for i, set := range r.Settings {
-		if set.Value != r.Scene.Settings[i].Default {
+		if set.Value != r.Variant.Default(r.Scene.Settings[i]) {
 			settings = append(settings, set)
 		}
 	}
@@ -148,12 +148,12 @@ func (s *Scene) Run(o Options) (*Run, error) {
 }
 
 // settings returns all settings of the scene with the given values in place of defaults.
-func (s *Scene) settings(given []trace.Setting) ([]trace.Setting, error) {
+func (s *Scene) settings(v Variant, given []trace.Setting) ([]trace.Setting, error) {
 	keys := make([]string, 0, len(s.Settings))
 	all := make([]trace.Setting, 0, len(s.Settings))
 	for _, k := range s.Settings {
 		keys = append(keys, k.Key)
-		all = append(all, trace.Setting{Key: k.Key, Value: k.Default})
+		all = append(all, trace.Setting{Key: k.Key, Value: v.Default(k)})
 	}
 	for _, g := range given {
 		i := slices.Index(keys, g.Key)

@@ -34,6 +34,7 @@ type Scene struct {
 	Joining        []string // masters that are no members yet, and do not run
 	Servers        []string // tablet servers
 	Clients        []string
+	Nodes          map[string][]string // of the system's other kinds, as in engine.Config
 	Variants       []Variant
 	DefaultVariant string
 	Settings       []engine.Setting

@@ -80,6 +80,8 @@ type HuntReport struct {
 	Violations         []string          `json:"violations,omitempty"`
 	WallUS             int64             `json:"wall_us"`
 	Measures           MeasuresReport    `json:"measures"`
+	// Durations are the system's own measures, by their keys.
+	Durations map[string]*Distribution `json:"durations,omitempty"`
 }
 
 // MeasuresReport are the measures of a hunt.
@@ -122,7 +124,7 @@ func (t *Tally) Report(s *Scene, o Options) (HuntReport, error) {
 	if err != nil {
 		return HuntReport{}, err
 	}
-	settings, err := s.settings(o.Settings)
+	settings, err := s.settings(variant, o.Settings)
 	if err != nil {
 		return HuntReport{}, err
 	}
@@ -137,6 +139,14 @@ func (t *Tally) Report(s *Scene, o Options) (HuntReport, error) {
 			BurntFailovers: len(m.BurntFailovers), BurntFailoverUS: Distribute(m.BurntFailovers), BurntTerms: m.BurntTerms,
 			StepDownUS: Distribute(m.StepDowns), Reads: m.Reads, StaleReads: m.StaleReads,
 			StaleWindowUS: Distribute(m.StaleWindows), TwoDetected: m.Detected, LastToNoticeWon: m.LastWon}}
+	for _, measure := range s.system().Measures {
+		if d := Distribute(m.Durations[measure.Key]); d != nil {
+			if r.Durations == nil {
+				r.Durations = map[string]*Distribution{}
+			}
+			r.Durations[measure.Key] = d
+		}
+	}
 	for _, k := range settings {
 		r.Settings[k.Key] = k.Value
 	}

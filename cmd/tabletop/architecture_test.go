@@ -57,7 +57,7 @@ func table() map[string]row {
 		"engine/proc": {6, nil}, "engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
 		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
-		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
+		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
 		"engine":                    {8, nil},
 		"scenes":                    {9, []string{txtar}},

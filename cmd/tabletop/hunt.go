@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tabletop/cmd/tabletop/internal/hunt"
+	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
@@ -58,7 +59,7 @@ func huntScene(args []string, s streams) error {
 	if f.asJSON {
 		return printJSON(s.out, report)
 	}
-	summarizeHunt(s.out, report)
+	summarizeHunt(s.out, sc, report)
 	return nil
 }
 
@@ -89,7 +90,7 @@ func huntArgs(args []string) (huntFlags, string, error) {
 }
 
 // summarizeHunt prints a hunt for people.
-func summarizeHunt(w io.Writer, r scenes.HuntReport) {
+func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	share := func(n int) string { return fmt.Sprintf("%d (%.1f %%)", n, 100*float64(n)/float64(r.Runs)) }
 	fmt.Fprintf(w, "%s  %s, %d runs in %s\n", r.Scene, r.Variant, r.Runs, time.Duration(r.WallUS)*time.Microsecond)
 	fmt.Fprintf(w, "  anomalies %s, time-outs %s, clean %s\n", share(r.Anomalies), share(r.Timeouts), share(r.Clean))
@@ -100,7 +101,13 @@ func summarizeHunt(w io.Writer, r scenes.HuntReport) {
 	distribution(w, "failover with burnt terms", m.BurntFailoverUS)
 	distribution(w, "resume to step-down", m.StepDownUS)
 	distribution(w, "resume to last stale answer", m.StaleWindowUS)
-	fmt.Fprintf(w, "  reads after the resume %d, of them stale %d\n", m.Reads, m.StaleReads)
+	system, _ := engine.FindSystem(sc.System) // it has run
+	if system.Group != "" {
+		fmt.Fprintf(w, "  reads after the resume %d, of them stale %d\n", m.Reads, m.StaleReads)
+	}
+	for _, measure := range system.Measures {
+		distribution(w, measure.Label, r.Durations[measure.Key])
+	}
 	for _, v := range r.Violations {
 		fmt.Fprintf(w, "  VIOLATED %s\n", v)
 	}

@@ -129,11 +129,13 @@ func parse(o trace.Operation) action {
 		a.family, a.registers = counters, words
 		a.answer, a.number = counterAnswer(o)
 	case "get", "read":
-		return parseRead(o, words)
+		return withSimulatedAnswer(o, parseRead(o, words))
 	case "put", "write":
 		return parseWrite(o)
 	case "cas":
-		return parseCAS(o)
+		return withSimulatedAnswer(o, parseCAS(o))
+	case "insert":
+		return parseInsert(o)
 	}
 	return a
 }

@@ -149,7 +149,7 @@ func partitions(all []action) [][]action {
 		parts[i] = append(parts[i], a)
 	}
 	for i := range parts {
-		parts[i] = withoutIdle(parts[i])
+		parts[i] = withoutUnobserved(withoutIdle(parts[i]))
 	}
 	return parts
 }

@@ -65,6 +65,7 @@ type access struct {
 	need      string // the value that was there when it took effect; empty: any
 	after     string // the value that was there right afterwards; empty: not known
 	write     string // the value it may have written; empty: none
+	condition string // the value without which it writes nothing; empty: none
 	anyValue  bool   // it may have written we do not know what
 	// needed and left are need and after of a counter, which only goes up.
 	needed, left int64
@@ -121,12 +122,11 @@ func accessOf(a action, i int) access {
 		x.counter(a)
 	case a.answer == notApplied: // it tells only what was not there
 	case mayWrite(a):
-		x.write = "=" + a.value
+		if x.write = "=" + a.value; a.verb == "create" || a.verb == "cas" {
+			x.condition = "=" + a.expected
+		}
 		if a.answer != unknown {
-			x.after = x.write
-			if a.verb == "create" || a.verb == "cas" {
-				x.need = "=" + a.expected
-			}
+			x.need, x.after = x.condition, x.write
 		}
 	default:
 		x.need, x.after = "="+a.value, "="+a.value
@@ -191,7 +191,11 @@ func judge(all []access) []contradiction {
 		}
 	}
 	between := func(y, x access) bool {
-		can := func(w access) bool { return w.ret >= y.call && w.call <= x.ret }
+		can := func(w access) bool {
+			// Behind y, a conditional write finds its value only if y left it or somebody writes it.
+			met := w.condition == "" || w.condition == y.after || len(writers[w.condition]) > 0
+			return met && w.ret >= y.call && w.call <= x.ret
+		}
 		return slices.ContainsFunc(writers[x.need], can) || slices.ContainsFunc(writers[anyWrite], can) ||
 			x.needed >= y.left && slices.ContainsFunc(writers[""], can)
 	}

@@ -23,6 +23,7 @@ type Message struct {
 	Name  string         // what the stage writes beside it
 	Index uint64         // raft: last log index it carries
 	Call  uint64         // the sender's number of the call that a request opens and an answer closes
+	Hold  trace.Time     // added to the latency of this one message
 	Sent  trace.EventID  // NoEvent in an outline
 	Text  trace.StringID // Name as interned, once it is sent
 	Conn  Conn
@@ -55,6 +56,7 @@ type Link struct {
 	Lose      int           // parts per million lost
 	Duplicate int           // parts per million sent twice
 	Clogged   bool          // what arrives waits for Release
+	Filtered  uint64        // a system's set of message types that the receiver discards
 	Fault     trace.EventID // the command that last made the link lose messages
 }
 
@@ -170,7 +172,7 @@ func (n *Network) dispatch(l *link, sent *Message, cause trace.EventID) {
 		way++
 	}
 	p := &n.pipes[way]
-	p.last = max(p.last, n.kernel.Now()+n.options.Latency.Draw(l.stream)+l.Delay)
+	p.last = max(p.last, n.kernel.Now()+n.options.Latency.Draw(l.stream)+l.Delay+m.Hold)
 	m.due = p.last
 	if p.first == nil {
 		p.first = m

@@ -45,6 +45,8 @@ type Options struct {
 	Machine Machine
 	// LoseSockets resets the process's connections at a resume, with all that waited in them.
 	LoseSockets bool
+	// Executors has the threads of each executor, for a Program that is a Router.
+	Executors []int
 }
 
 // Process is one process. It owns the kernel events of its threads and timers.
@@ -68,6 +70,10 @@ type Process struct {
 	timers   []armed
 	reactors [reactors]bool // asleep after a resume
 	resumed  uint64         // counts resumes; reactors woken by an earlier one sleep on
+
+	router    Router   // the program, if it has executors
+	queues    [][]work // of the executors
+	finishing bool     // an executor's job is taking effect
 }
 
 // Kudu's num_reactor_threads is 4. Connections and timers are spread over them; after a resume each is scheduled anew.
@@ -89,10 +95,13 @@ type armed struct {
 	queued  bool
 }
 
-// work is a message that was read or a timer that ran out.
+// work is a message that was read, a timer that ran out, or an executor's task.
 type work struct {
-	message *netsim.Message
-	timer   uint64 // the armed timer's seq
+	message  *netsim.Message
+	timer    uint64 // the armed timer's seq
+	task     func()
+	service  sim.Table // on an executor
+	executor Executor  // 0: the machine's threads
 }
 
 type job struct {
@@ -108,7 +117,7 @@ func New(k *sim.Kernel, n *netsim.Network, record *trace.Builder, id trace.NodeI
 	p := &Process{ID: id, kernel: k, network: n, record: record, options: o, state: trace.Crashed,
 		service: k.Stream("service " + name), waking: k.Stream("wake " + name),
 		sockets: make([]socket, 0, usual), queue: make([]work, 0, usual), setups: make([]work, 0, usual),
-		busy: make([]job, 0, usual), timers: make([]armed, 0, 2*usual)}
+		busy: make([]job, 0, usual), timers: make([]armed, 0, 2*usual), queues: make([][]work, len(o.Executors))}
 	p.proc = k.Own(p)
 	n.Attach(id, p)
 	return p
@@ -117,18 +126,22 @@ func New(k *sim.Kernel, n *netsim.Network, record *trace.Builder, id trace.NodeI
 // State returns whether the process runs, is paused or has crashed (or not started yet).
 func (p *Process) State() trace.Process { return p.state }
 
+func (p *Process) running() bool { return p.state == trace.Running }
+
 // Now returns the virtual time.
 func (p *Process) Now() trace.Time { return p.kernel.Now() }
 
 // Run starts the process with its program, now and at each Restart.
 func (p *Process) Run(program Program) {
 	p.program = program
+	p.router, _ = program.(Router)
 	p.start(trace.Start, trace.NoEvent)
 }
 
 // Install gives a process its program without starting it: Restart does.
 func (p *Process) Install(program Program) {
 	p.program = program
+	p.router, _ = program.(Router)
 	p.event(trace.Crash, trace.NoEvent)
 }
 
@@ -193,7 +206,7 @@ func (p *Process) Crash(cause trace.EventID) bool {
 	p.state = trace.Crashed
 	at := p.event(trace.Crash, cause)
 	p.record.LoseMemory(p.ID)
-	for _, w := range slices.Concat(p.queue, p.setups) {
+	for _, w := range p.queued() {
 		p.drop(w.message)
 	}
 	for _, j := range p.busy {
@@ -203,8 +216,11 @@ func (p *Process) Crash(cause trace.EventID) bool {
 		for _, m := range s.waiting {
 			p.drop(m)
 		}
-		p.reset(s.conn, s.peer, 0, "connection reset", at)
+		if s.peer != p.ID {
+			p.reset(s.conn, s.peer, 0, "connection reset", at)
+		}
 	}
+	clear(p.queues)
 	p.queue, p.setups, p.busy, p.timers, p.sockets = nil, nil, nil, nil, nil
 	p.reactors = [reactors]bool{}
 	p.seq++

@@ -33,7 +33,7 @@ func (p *Process) Arrive(m *netsim.Message) {
 	if p.state == trace.Crashed {
 		drop := p.network.Drop(m)
 		p.explainDrop(drop)
-		if m.Kind == trace.Request || m.Kind == trace.Heartbeat {
+		if (m.Kind == trace.Request || m.Kind == trace.Heartbeat) && m.From != p.ID {
 			p.reset(m.Conn, m.From, m.Call, "connection refused", drop)
 		}
 		return
@@ -52,7 +52,9 @@ func (p *Process) Arrive(m *netsim.Message) {
 }
 
 func (p *Process) read(m *netsim.Message) {
-	if m.Handshake {
+	if p.router != nil {
+		p.route(m)
+	} else if m.Handshake {
 		p.setups = append(p.setups, work{message: m})
 	} else {
 		p.queue = append(p.queue, work{message: m})
@@ -128,6 +130,7 @@ func (p *Process) serve() {
 			p.begin(w, m.Timer)
 		}
 	}
+	p.serveExecutors()
 }
 
 func (p *Process) begin(w work, table sim.Table) {
@@ -139,7 +142,7 @@ func (p *Process) begin(w work, table sim.Table) {
 // working counts the threads at work: those that set up connections, or the others.
 func (p *Process) working(setups bool) (n int) {
 	for i := range p.busy {
-		if m := p.busy[i].message; (m != nil && m.Handshake) == setups {
+		if m := p.busy[i].message; (m != nil && m.Handshake) == setups && p.busy[i].executor == 0 {
 			n++
 		}
 	}
@@ -156,7 +159,9 @@ func (p *Process) finish(seq uint64) {
 	}
 	w := p.busy[i].work
 	p.busy = remove(p.busy, i)
-	if w.message != nil {
+	if w.executor != 0 {
+		p.execute(w)
+	} else if w.message != nil {
 		p.receive(w.message)
 	} else if k := p.timer(w.timer); k >= 0 {
 		t := p.timers[k].Timer

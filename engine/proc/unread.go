@@ -12,7 +12,7 @@ func (p *Process) Unread() (all []*netsim.Message) {
 	for _, s := range p.sockets {
 		all = append(all, s.waiting...)
 	}
-	for _, w := range slices.Concat(p.queue, p.setups) {
+	for _, w := range p.queued() {
 		all = append(all, w.message)
 	}
 	for _, j := range p.busy {
@@ -28,6 +28,9 @@ func (p *Process) Discard(m *netsim.Message) {
 	}
 	is := func(w work) bool { return w.message == m }
 	p.queue, p.setups = slices.DeleteFunc(p.queue, is), slices.DeleteFunc(p.setups, is)
+	for i := range p.queues {
+		p.queues[i] = slices.DeleteFunc(p.queues[i], is)
+	}
 	p.busy = slices.DeleteFunc(p.busy, func(j job) bool { return is(j.work) })
 	p.serve()
 }

@@ -10,7 +10,7 @@ import (
 // the list.
 type Verb struct {
 	Name string
-	// Usage names the arguments. NODE, MASTER, DURATION and PERCENT are checked by it; one with … behind it is all the rest.
+	// Usage names the arguments. NODE, MASTER, MEMBER, DURATION and PERCENT are checked by it; one with … behind it is all the rest.
 	Usage string
 	Help  string
 	Args  [2]int // least and most arguments; a most of -1 is no limit

@@ -150,7 +150,12 @@ func (c *client) waiting() []paint.Word {
 		paint.Say(draw.SansMedium, draw.Muted, paint.Elapsed(s.now()-s.trace.TimeOf(c.invoke)))}
 }
 
-func (s *scene) text(e trace.EventID) string { return s.trace.Text(s.trace.Events[e].Text) }
+func (s *scene) text(e trace.EventID) string {
+	if s.model.Wall { // a logged result is shown as it was written
+		return s.trace.Text(s.trace.Events[e].Text)
+	}
+	return vocab.ShortResult(s.trace.Text(s.trace.Events[e].Text))
+}
 
 // words draws under the pill what the client waits for or what it concluded; on a phone they stand beside it.
 func (c *client) words(p *paint.Pen) {
@@ -231,7 +236,7 @@ func (c *client) says() string {
 		return "I have " + paint.Clip(what, 14) + "."
 	}
 	const most = 24
-	if len(verb)+len(": ")+len(result) > most { // what it was told matters more than what it asked for
+	if len(verb)+len(": ")+len(result) > most || verb == "insert" || verb == "cas" { // what it was told matters more than what it asked for
 		return paint.Clip(result, most)
 	}
 	return verb + ": " + result

@@ -14,7 +14,7 @@ func (s *scene) cuts() {
 	for _, f := range s.faults {
 		from, ok := s.layout.place(f.A)
 		to, known := s.layout.place(f.B)
-		if !ok || !known || f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master {
+		if !ok || !known || f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master && to.Kind != trace.Member {
 			continue
 		}
 		v := moving{send: f.Since, event: trace.Event{Node: f.A, Peer: f.B}, text: s.faultWords(f), form: broken, left: 1, route: s.route(from, to, trace.Request)}
@@ -38,6 +38,8 @@ func (s *scene) faultWords(f query.LinkFault) string {
 		return "cut"
 	case f.Verb == vocab.Cut:
 		return "cut from " + s.name(f.A) + " to " + s.name(f.B)
+	case f.Verb == vocab.Filter:
+		return "drops from " + s.name(f.A)
 	case f.Verb == vocab.Delay:
 		return "delays " + f.Value
 	case f.Verb == vocab.Drop:

@@ -187,7 +187,7 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	}
 	s.moving = append(s.moving, moving{}) // filled in place: thousands of them may be under way
 	v := &s.moving[len(s.moving)-1]
-	v.send, v.event, v.text, v.done = send, e, s.trace.Text(e.Text), done
+	v.send, v.event, v.text, v.done = send, e, vocab.WithoutVerb(s.trace.Text(e.Text)), done
 	v.lane = from.Kind == trace.Client || to.Kind == trace.Client
 	kind := vocab.KindOf(s.trace, &v.event)
 	if v.form = formOf(e.Kind, kind, from.Kind == trace.Client); kind.IsReport() {

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
@@ -102,7 +103,7 @@ func (n *node) doorWords(brief bool) []paint.Word {
 			top = e
 		}
 	}
-	text := n.scene.trace.Text(top.Text)
+	text := vocab.WithoutVerb(n.scene.trace.Text(top.Text))
 	if brief || top.Term == 0 || n.scene.layout.Phone || n.place.Words == InRow {
 		return []paint.Word{paint.Say(draw.SansMedium, draw.Muted, count+" unread")}
 	}

@@ -20,6 +20,7 @@ const (
 	LivePeers
 	DownPeers
 	UnknownPeers
+	TheReplicas // of the key of the latest ballot
 )
 
 // Belief is what a node holds to be true of a topic, beside what is.
@@ -57,7 +58,7 @@ func (s State) Beliefs(n trace.NodeID, g trace.GroupID, now trace.Time) (all []B
 	case trace.Master:
 		all = slices.Concat(all, s.serverBeliefs(n, now), s.tableBeliefs(n, g))
 	case trace.Member:
-		all = append(all, s.peerBeliefs(n, now)...)
+		all = slices.Concat(all, s.replicaBelief(n, now), s.peerBeliefs(n, now))
 	}
 	return all
 }

@@ -53,6 +53,9 @@ func applyLinkCommand(t *trace.Trace, all []LinkFault, c vocab.LinkCommand, id t
 		f.Verb = vocab.Clog
 	}
 	f.A, f.B = t.Lookup(c.Nodes[0]), t.Lookup(c.Nodes[1])
+	if c.Verb == vocab.Filter { // filters add up
+		return append(all, f)
+	}
 	replaced := func(o LinkFault) bool { return o.Links(f.A, f.B) && (o.Verb == f.Verb || c.Verb == vocab.HealLink) }
 	f.Severed = c.Verb == vocab.Partition ||
 		c.Verb == vocab.Cut && slices.ContainsFunc(all, func(o LinkFault) bool { return replaced(o) && (o.Severed || o.A != f.A) })
@@ -62,11 +65,11 @@ func applyLinkCommand(t *trace.Trace, all []LinkFault, c vocab.LinkCommand, id t
 	return append(all, f)
 }
 
-// CutOff returns since when a node has reached no master but itself, false if it reaches one.
+// CutOff returns since when a node has reached no master or member but itself, false if it reaches one.
 func CutOff(t *trace.Trace, faults []LinkFault, node trace.NodeID) (since trace.Time, ok bool) {
 	for i, other := range t.Nodes() {
 		id := trace.NodeID(i + 1)
-		if id == node || other.Kind != trace.Master {
+		if id == node || other.Kind != trace.Master && other.Kind != trace.Member {
 			continue
 		}
 		cut := slices.IndexFunc(faults, func(f LinkFault) bool { return f.Severed && f.Links(node, id) })

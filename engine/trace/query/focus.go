@@ -18,13 +18,14 @@ const (
 	LogDiagram     Diagram = "log"
 	MembersDiagram Diagram = "members"
 	BeliefsDiagram Diagram = "beliefs"
+	RingDiagram    Diagram = "ring"
 )
 
 // Focus is what a viewer is to look at.
 type Focus struct {
 	Diagram Diagram
 	Nodes   []trace.NodeID // the first is the subject; a map compares the first two masters
-	Tablet  string         // whose log or members are meant, by its name or id; empty for the main group
+	Tablet  string         // whose log or members are meant, by its name or id; empty for the main group. Of a ring: the key
 }
 
 // Show is a Focus as scenes and links write it: "map M1 M2", "log A", "members of orders #1", "nodes A B".
@@ -41,13 +42,13 @@ func ParseShow(text string) (Show, error) {
 	switch s.Diagram {
 	case "nodes":
 		s.Diagram = NoDiagram
-	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram:
+	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram:
 	default:
-		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs or nodes", words[0])
+		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs, ring or nodes", words[0])
 	}
 	if i := slices.Index(names, "of"); i >= 0 {
-		if names, s.Tablet = names[:i], strings.Join(names[i+1:], " "); s.Tablet == "" || s.Diagram != LogDiagram && s.Diagram != MembersDiagram {
-			return s, fmt.Errorf("%q: want a tablet after log or members, as in: log of orders #1", text)
+		if names, s.Tablet = names[:i], strings.Join(names[i+1:], " "); s.Tablet == "" || s.Diagram != LogDiagram && s.Diagram != MembersDiagram && s.Diagram != RingDiagram {
+			return s, fmt.Errorf("%q: want a tablet after log or members, or a key after ring, as in: log of orders #1", text)
 		}
 	}
 	if s.Diagram == BeliefsDiagram && len(names) > 1 {

@@ -76,6 +76,8 @@ type Index struct {
 	tablets             map[string]history[vocab.TabletName]
 	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
 	cache               mapCache
+	rounds              []*round // of Paxos, in the order in which they began
+	ballots             map[uint32]*round
 }
 
 // State is a trace at a cursor. It is valid until the cursor moves.
@@ -89,7 +91,7 @@ func (x *Index) At(c *trace.Cursor) State {
 	t := c.Trace()
 	if !t.Extends(x.trace) {
 		*x = Index{members: map[memberKey]*member{}, entries: map[entryKey]string{}, tablets: map[string]history[vocab.TabletName]{},
-			elections: map[trace.GroupID]history[trace.EventID]{}}
+			elections: map[trace.GroupID]history[trace.EventID]{}, ballots: map[uint32]*round{}}
 	}
 	x.trace = t
 	for annotations := t.Annotations(); ; x.events++ {
@@ -139,8 +141,10 @@ func (x *Index) readEvent(id trace.EventID) {
 			x.member(e.Node, e.Group).compact(id, index)
 		}
 	}
-	if x.trace.Node(e.Node).Kind == trace.Master {
+	if kind := x.trace.Node(e.Node).Kind; kind == trace.Master {
 		x.readReports(id, e)
+	} else if kind == trace.Member && e.Group == 0 {
+		x.readPaxos(id, e)
 	}
 }
 

@@ -21,6 +21,7 @@ const (
 	Duplicate LinkVerb = "duplicate"
 	Clog      LinkVerb = "clog"
 	Unclog    LinkVerb = "unclog"
+	Filter    LinkVerb = "filter" // the second node discards some messages of the first
 	HealLink  LinkVerb = "heal-link"
 	Heal      LinkVerb = "heal"
 )
@@ -29,7 +30,7 @@ const (
 type LinkCommand struct {
 	Verb  LinkVerb
 	Nodes []string // ids
-	Value string   // a duration or a percentage
+	Value string   // a duration, a percentage, or the messages of a Filter
 }
 
 func (c LinkCommand) String() string {
@@ -58,7 +59,7 @@ func ParseLinkCommand(text string) (LinkCommand, bool) {
 		return c, n > 0
 	case Partition, Cut, Clog, Unclog, HealLink:
 		return c, n == 2
-	case Delay, Drop, Duplicate:
+	case Delay, Drop, Duplicate, Filter:
 		if n == 3 {
 			c.Nodes, c.Value = words[1:3], words[3]
 		}

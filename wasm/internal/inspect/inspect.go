@@ -53,7 +53,11 @@ func Message(t *trace.Trace, send trace.EventID) protocol.Message {
 		m.From, m.To = t.Node(e.Node).ID, t.Node(e.Peer).ID
 	}
 	if e.Term != 0 {
-		m.Fields["term"] = fmt.Sprint(e.Term)
+		order := "term"
+		if len(t.Groups()) == 0 {
+			order = "ballot"
+		}
+		m.Fields[order] = fmt.Sprint(e.Term)
 	}
 	if group := t.Group(e.Group); group != "" && group != trace.SysCatalog {
 		m.Fields["raft group"] = group

@@ -38,6 +38,8 @@ func (r *Run) rank(e trace.Event) int {
 	switch {
 	case e.Kind == trace.Return && e.Peer != 0 && b.Info(e.Node).ID == kudu.WorkloadClient && b.Text(e.Text) != catalog.NotFound.String():
 		return 0
+	case e.Kind == trace.Note && e.Node != 0 && b.Info(e.Node).Kind == trace.Member: // a Cassandra node notes its decisions only
+		return 1
 	case e.Group != 0 && e.Group != r.cluster.Group():
 		return 0
 	}

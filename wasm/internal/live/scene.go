@@ -21,9 +21,10 @@ func Scene(run *scenes.Run) string {
 	line("seed   ", run.Seed)
 	line("mode    sandbox")
 	line("\n-- cluster --")
-	for i, ids := range [][]string{c.Masters, c.Joining, c.Servers, c.Clients} {
-		if len(ids) > 0 {
-			line([]string{"masters", "joining", "servers", "clients"}[i], strings.Join(ids, " "))
+	system, _ := engine.FindSystem(c.System) // it has run
+	for _, kind := range system.Kinds {
+		if ids := c.Of(kind.Name); len(ids) > 0 {
+			line(kind.Name, strings.Join(ids, " "))
 		}
 	}
 	verdict := "linearizable"
@@ -33,8 +34,8 @@ func Scene(run *scenes.Run) string {
 	line("\n-- variants --")
 	line("default", run.Outcome, verdict, "As it was saved.")
 	line("\n-- settings --")
-	for _, k := range engine.Knobs() {
-		line(strings.TrimSpace(k.Key + " " + c.Settings.Get(k.Key)))
+	for _, k := range system.Settings {
+		line(strings.TrimSpace(k.Key + " " + system.Value(c.Settings, k.Key)))
 	}
 	line("\n-- script --")
 	for _, a := range run.Journal {

@@ -150,11 +150,12 @@ func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Arg
 			arg.Choices = append(arg.Choices, protocol.Choice{Value: n.ID, Label: t.describe(trace.NodeID(i + 1))})
 		}
 	}
+	noun := strings.Replace(strings.ToLower(p.kind), "member", "node", 1)
 	if arg.Closed = len(arg.Choices) > 0; arg.Closed && p.optional {
-		arg.Label = "At " + strings.ToLower(p.kind)
-		arg.Choices = slices.Insert(arg.Choices, 0, protocol.Choice{Label: "whichever says that it leads"})
+		arg.Label = "At " + noun
+		arg.Choices = slices.Insert(arg.Choices, 0, protocol.Choice{Label: map[string]string{"MASTER": "whichever says that it leads", "MEMBER": "the first that is not down"}[p.kind]})
 	} else if arg.Closed {
-		arg.Label = "Other " + strings.ToLower(p.kind)
+		arg.Label = "Other " + noun
 	}
 	word := cmp.Or(p.key, p.kind)
 	values := map[string][]string{"DURATION": {"500ms", "50ms", "2s"}, "PERCENT": {"30%", "10%", "100%"}, "COUNT": {"10", "100"}, "within": {"5s", "30s"}}[word]

@@ -59,7 +59,9 @@ func lessonFocus(run *scenes.Run, p *player.Player) (f query.Focus, since *trace
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
 				if f = stop.Focus(); f.Diagram == query.BeliefsDiagram { // they were one node's, at one moment
-					f.Diagram = query.LogDiagram
+					if f.Diagram = query.LogDiagram; len(run.Trace.Groups()) == 0 {
+						f.Diagram = query.RingDiagram
+					}
 				}
 				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet}, nil
 			}
@@ -82,6 +84,9 @@ func (s *Session) selection() trace.NodeID {
 // look gives a stage its focus, and a layout that has room for it.
 func (s *Session) look(d *drawn, run *scenes.Run, p *player.Player) {
 	f, since := lessonFocus(run, p)
+	if s.scene.Sandbox && run.Trace.Header.System == "cassandra" { // it has no stops to ask for its picture
+		f.Diagram = query.RingDiagram
+	}
 	var pinned []trace.NodeID
 	if s.chosen != nil {
 		chosen := s.chosen.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
@@ -186,6 +191,18 @@ func (s *Session) Diagrams() []protocol.DiagramChoice {
 		for i, a := range masters[:min(len(masters), 9)] {
 			for _, b := range masters[:i] {
 				offer("Compare two masters", t.Node(b).Name+" and "+t.Node(a).Name, query.Show{Diagram: query.MapDiagram, Nodes: []string{t.Node(b).ID, t.Node(a).ID}})
+			}
+		}
+	}
+	if state.HasRing() {
+		offer("", "Ring", query.Show{Diagram: query.RingDiagram})
+		members := state.NodesOf(trace.Member)
+		for _, id := range members[:min(len(members), 12)] {
+			offer("Ring of a node", t.Node(id).Name, query.Show{Diagram: query.RingDiagram, Nodes: []string{t.Node(id).ID}})
+		}
+		if keys := state.Keys(); len(keys) > 1 {
+			for _, key := range keys {
+				offer("Ring for a key", "Key "+key, query.Show{Diagram: query.RingDiagram, Tablet: key})
 			}
 		}
 	}

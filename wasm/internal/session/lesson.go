@@ -48,7 +48,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		values[set.Key] = set.Value
 	}
 	for _, set := range s.scene.Settings {
-		out.Settings = append(out.Settings, protocol.Setting{Key: set.Key, Type: fmt.Sprint(set.Type), Default: set.Default, Value: values[set.Key],
+		out.Settings = append(out.Settings, protocol.Setting{Key: set.Key, Type: fmt.Sprint(set.Type), Default: run.Variant.Default(set), Value: values[set.Key],
 			Values: append([]string{}, set.Values...), Help: set.Help})
 	}
 	events := run.StopEvents()

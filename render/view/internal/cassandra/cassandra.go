@@ -12,9 +12,8 @@ import (
 
 // Promised returns the ballot that a node has promised to keep to, false if it has promised none.
 func Promised(t *trace.Trace, n *trace.NodeState) (uint32, bool) {
-	cell, _ := query.Find(t, n, trace.Disk, vocab.KeyPromised)
-	promise, ok := vocab.ParsePromise(cell.Text)
-	return promise.Ballot, ok
+	promised, _, _ := query.Acceptor(t, n, "")
+	return promised.Ballot, promised.Ballot != 0
 }
 
 // Says returns what a node says of itself: its phase, else whom it misses, else what it has agreed to. It may be nothing.
@@ -47,13 +46,11 @@ func misses(t *trace.Trace, n *trace.NodeState) string {
 
 // holds says what a replica has agreed to last: what was committed is not to be undone. That nothing changes says nothing.
 func holds(t *trace.Trace, n *trace.NodeState) string {
-	accepted, _ := query.Find(t, n, trace.Disk, vocab.KeyAccepted)
-	committed, _ := query.Find(t, n, trace.Disk, vocab.KeyCommitted)
-	switch values := vocab.ParseProposal(accepted.Text).Values; {
-	case accepted.Text != committed.Text && values != "" && values != vocab.NoChange:
-		return "I accepted " + values + "."
-	case committed.Text != "":
-		return vocab.ParseProposal(committed.Text).Values + " is committed."
+	switch _, accepted, committed := query.Acceptor(t, n, ""); {
+	case accepted.Value != "" && accepted.Value != vocab.NoChange:
+		return "I accepted " + accepted.Value + "."
+	case committed.Value != "":
+		return committed.Value + " is committed."
 	}
 	return ""
 }

@@ -14,7 +14,7 @@ import (
 func topicName(t query.Topic) string {
 	return [...]string{query.TheLeader: "Leader", query.TheVoters: "Voters", query.LiveServers: "Live tablet servers",
 		query.TablesInMemory: "Tables in memory", query.TablesOnDisk: "Tables on disk", query.LivePeers: "Counts as up",
-		query.DownPeers: "Counts as down", query.UnknownPeers: "Not in its ring"}[t]
+		query.DownPeers: "Counts as down", query.UnknownPeers: "Not in its ring", query.TheReplicas: "Replicas"}[t]
 }
 
 func (d *Diagram) beliefs() (all []query.Belief, title, nothing string) {
@@ -54,6 +54,8 @@ func (d *Diagram) correction(b query.Belief) string {
 	switch b.Topic {
 	case query.DownPeers, query.UnknownPeers:
 		wrong = "In fact running: "
+	case query.TheReplicas:
+		wrong, missing = "Not a replica: ", "Also a replica: "
 	case query.TheVoters:
 		wrong, missing = "No longer a voter: ", "Also a voter: "
 	case query.TablesInMemory, query.TablesOnDisk:
@@ -77,6 +79,12 @@ func (d *Diagram) drawBeliefs(area draw.Rect) {
 	}
 	body := d.title(area, title, remark)
 	d.paragraph(body, strong(draw.Muted), nothing)
+	if side := min(height(body)-paint.LineHeight, width(body)*0.42); d.HasRing() && len(all) > 0 && d.Trace().Node(d.subject()).Kind == trace.Member {
+		ring := d.ring()
+		ring.Quorums = nil // no node sees what the others have accepted
+		d.drawCircle(ring, draw.Box(body.Min.X, body.Min.Y, side, side))
+		body.Min.X += paint.Round(side) + gap
+	}
 	names := min(128, paint.Round(width(body)*0.34))
 	for i, b := range all {
 		each := min(78, height(body)/float32(len(all)-i))

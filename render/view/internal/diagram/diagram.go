@@ -1,5 +1,5 @@
 // Package diagram draws one piece of state large beside the nodes: a master's replica map, the members' logs, a group's membership,
-// or a node's beliefs. Each also has a text form. The content comes from package query; nothing is decided here.
+// a node's beliefs, or its Cassandra ring. Each also has a text form. The content comes from package query; nothing is decided here.
 package diagram
 
 import (
@@ -62,6 +62,9 @@ func (d *Diagram) Draw(p *paint.Pen, area draw.Rect) {
 		body.Max.Y = d.drawMembers(body)
 	case query.BeliefsDiagram:
 		d.drawBeliefs(body)
+	case query.RingDiagram:
+		body.Max.Y -= paint.LineHeight
+		body.Max.Y = d.drawRing(body)
 	}
 	d.drawKey(draw.Rect{Min: draw.Point{X: area.Min.X, Y: body.Max.Y + 2}, Max: area.Max})
 	p.Marks |= stage
@@ -93,6 +96,8 @@ func (d *Diagram) Text() (lines []string) {
 		lines = d.membersText()
 	case query.BeliefsDiagram:
 		lines = d.beliefsText()
+	case query.RingDiagram:
+		lines = d.ringText()
 	}
 	return bounded(lines, mostLines+2)
 }

@@ -52,6 +52,15 @@ func (d *Diagram) mark(m legend.Mark, box draw.Rect, color draw.Token) {
 			points = append(points, draw.Point{X: x, Y: at.Y + up})
 		}
 		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.AlarmGlyph), Width: 2}, points...)
+	case legend.NaturalReplica:
+		p.List.Circle(at, size/2, draw.Style{Fill: draw.Solid(draw.Text)})
+	case legend.PendingReplica:
+		p.List.Circle(at, size/2, line(draw.Text, dashed))
+	case legend.OutsideRing:
+		p.List.Circle(at, size/2, line(draw.Hair, draw.Dash{On: 2, Off: 3}))
+	case legend.CountsAsDown:
+		p.List.Circle(at, size/2, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip})
+		p.List.Polygon(draw.Style{Fill: draw.Solid(draw.AlarmGlyph)}, at.Add(-size*0.28, -size*0.19), at.Add(size*0.28, -size*0.19), at.Add(0, size*0.31))
 	case legend.Changed:
 		p.Changed(at)
 	}

@@ -357,7 +357,7 @@ func (l *Lanes) Sentences(ahead trace.Time) []string {
 func (l *Lanes) told(o operation) (op, result string) {
 	op = paint.Asked(trace.ParseOperation(l.trace.Text(l.trace.Events[o.invoke].Text)).Op)
 	if o.end != trace.NoEvent {
-		result = l.trace.Text(l.trace.Events[o.end].Text)
+		result = vocab.ShortResult(l.trace.Text(l.trace.Events[o.end].Text))
 	}
 	return op, result
 }

@@ -33,6 +33,8 @@ const (
 	Retry
 	FaultyLink
 	Wall
+	RingKey
+	Quorum
 
 	ReplicaLeads
 	ReplicaFollows
@@ -49,6 +51,10 @@ const (
 	Conflict
 	Match
 	Truncated
+	NaturalReplica
+	PendingReplica
+	OutsideRing
+	CountsAsDown
 	Changed
 
 	LaneLeader
@@ -107,6 +113,12 @@ func (m Mark) Entry() Entry {
 		Conflict:        {"Entry with a double outline", "conflicts"},
 		Match:           {"Triangle", "match index"},
 		Truncated:       {"Zigzag in a log", "truncated"},
+		NaturalReplica:  {"Filled disc on the ring", "replica"},
+		PendingReplica:  {"Dashed disc on the ring", "pending"},
+		OutsideRing:     {"Dotted disc on the ring", "not in this ring"},
+		CountsAsDown:    {"Arrow down", "counts as down"},
+		RingKey:         {"Pointer in the ring", "the key's token"},
+		Quorum:          {"Outline around nodes", "who has promised or accepted a ballot; dashed until they are a quorum"},
 		Changed:         {"Dot", "new since last stop"},
 
 		LaneLeader:    {"Thick bar in the lanes", "a leader; torn while it is stale"},

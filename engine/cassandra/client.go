@@ -1,0 +1,146 @@
+package cassandra
+
+import (
+	"slices"
+
+	"tabletop/engine/netsim"
+	"tabletop/engine/proc"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// consistency is how many replicas must have a commit before the client is answered. Pending replicas come on top.
+type consistency string
+
+const (
+	quorum     consistency = "quorum"
+	oneReplica consistency = "one"
+	anyReplica consistency = "any"
+)
+
+// query is a lightweight transaction: a SERIAL read, or a write if the row is as expected.
+type query struct {
+	key      key
+	write    bool
+	expected string // "" for IF NOT EXISTS
+	value    string
+	commit   consistency
+}
+
+func (q *query) label() string {
+	switch {
+	case !q.write:
+		return "read " + q.key.String()
+	case q.expected == "":
+		return "insert " + q.key.String() + " " + q.value
+	}
+	return "cas " + q.key.String() + " " + q.expected + " " + q.value
+}
+
+func (q *query) describe(d *description) {
+	switch where := " WHERE pk = " + q.key.String(); {
+	case !q.write:
+		d.add("statement", "SELECT v FROM t"+where)
+		d.add("consistency", "serial")
+		return
+	case q.expected == "":
+		d.add("statement", "INSERT INTO t (pk, v) VALUES ("+q.key.String()+", '"+q.value+"') IF NOT EXISTS")
+	default:
+		d.add("statement", "UPDATE t SET v = '"+q.value+"'"+where+" IF v = '"+q.expected+"'")
+	}
+	d.add("consistency of the commit", q.commit)
+}
+
+// result is a coordinator's answer, in the words of package vocab.
+type result string
+
+func (r result) label() string           { return vocab.ShortResult(string(r)) }
+func (r result) describe(d *description) { d.add("result", string(r)) }
+
+func (r result) refuses() bool {
+	_, failed := vocab.ParseException(string(r))
+	return failed
+}
+
+// retryDelay is that of the test's executeWithRetry.
+const retryDelay trace.Time = 100_000
+
+// call is a query that a client has begun. Each try is an operation of its own, as each may take effect.
+type call struct {
+	*query
+	coordinator trace.NodeID
+	tries       int // left, this one included
+	mayTimeOut  bool
+	number      uint64
+	invoke      trace.EventID
+	retrying    bool
+}
+
+type client struct {
+	system  *System
+	process *proc.Process
+	calls   []*call
+}
+
+func newClient(s *System, id trace.NodeID) *client {
+	return &client{system: s, process: proc.New(s.kernel, s.network, s.record, id, s.options.Machine.process(nil))}
+}
+
+// Start has nothing to load.
+func (*client) Start(trace.EventID) {}
+
+// Crash leaves the client's operations open for ever.
+func (c *client) Crash() { c.calls = nil }
+
+func (c *client) begin(k *call, cause trace.EventID) {
+	s := c.system
+	s.calls++
+	k.number, k.retrying = s.calls, false
+	e := trace.Event{At: c.process.Now(), Kind: trace.Invoke, Node: c.process.ID, Index: k.number, Cause: cause}
+	if k.mayTimeOut || k.tries > 1 {
+		e.Digest = trace.MayTimeOut
+	}
+	k.invoke = s.record.EmitText(e, k.label())
+	s.use(k.key)
+	s.send(c.process, netsim.Message{To: k.coordinator, Call: k.number, Kind: trace.Request}, clientQuery, k.query, k.invoke)
+	c.process.Arm(proc.Timer{Arg: k.number}, c.process.Now()+clientTimeout)
+}
+
+// Receive ends the calls that a message answers. A broken connection ends all that were sent on it.
+func (c *client) Receive(m *netsim.Message, at trace.EventID) {
+	e, answered := m.Body.(*envelope)
+	for _, k := range slices.Clone(c.calls) {
+		switch name := c.system.name(m.From); {
+		case k.retrying || k.coordinator != m.From || m.Call != 0 && m.Call != k.number:
+		case answered:
+			c.end(k, m.From, string(e.body.(result)), at)
+		case m.Call != 0 && c.system.network.Link(c.process.ID, m.From).Duplicate == 0:
+			c.end(k, 0, vocab.NoHost.With(name+" refused the connection"), at)
+		default:
+			c.end(k, 0, vocab.ConnectionLost.With("the connection to "+name+" was reset"), at)
+		}
+	}
+}
+
+// Fire begins the next try, or gives up on a coordinator that is silent.
+func (c *client) Fire(t proc.Timer) {
+	k := c.calls[slices.IndexFunc(c.calls, func(k *call) bool { return k.number == t.Arg })]
+	if k.retrying {
+		c.begin(k, trace.NoEvent)
+	} else {
+		c.end(k, 0, vocab.ResultTimedOut, trace.NoEvent)
+	}
+}
+
+func (c *client) end(k *call, server trace.NodeID, text string, at trace.EventID) {
+	record, timer := c.system.record, proc.Timer{Arg: k.number}
+	end := record.EmitText(trace.Event{At: c.process.Now(), Kind: trace.Return, Node: c.process.ID, Peer: server, Index: k.number, Digest: 1, Cause: k.invoke}, text)
+	record.Explain(end, []trace.EventID{at}, "")
+	if exception, _ := vocab.ParseException(text); exception == vocab.CASWriteTimeout && k.tries > 1 {
+		k.tries, k.retrying = k.tries-1, true
+		c.process.Arm(timer, c.process.Now()+retryDelay)
+		return
+	}
+	c.process.Disarm(timer)
+	c.calls = slices.DeleteFunc(c.calls, func(other *call) bool { return other == k })
+}

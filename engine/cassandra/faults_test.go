@@ -1,0 +1,135 @@
+package cassandra
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/check"
+	"tabletop/engine/netsim"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// randomRun has three clients contend for one row while nodes crash and pause and links fail. The ring does not change.
+func randomRun(t testing.TB, seed uint64, o Options) []trace.Operation {
+	kernel, record := sim.New(seed), trace.NewOutline(trace.Header{})
+	random := kernel.Stream("schedule")
+	pick := func(n int) int { return int(random.Below(int64(n))) }
+	count := 3 + pick(3)
+	for i := range count {
+		o.Nodes = append(o.Nodes, Member{ID: fmt.Sprint("node", i+1), Token: EvenToken(i, count)})
+	}
+	o.Clients, o.Machine, o.Gossip, o.ReplicationFactor = []string{"a", "b", "c"}, Idle(), true, []int{3, 3, count}[pick(3)]
+	o.WriteTimeout, o.ContentionTimeout = 200_000, 200_000
+	s := New(kernel, record, o)
+	s.Start()
+	verbs := s.Verbs(nil)
+	run := func(d trace.Time) {
+		to := kernel.Now() + d
+		for next, ok := kernel.Next(); ok && next <= to; next, ok = kernel.Next() {
+			kernel.Step()
+		}
+		kernel.Advance(to)
+	}
+	node := func() trace.NodeID { return trace.NodeID(1 + pick(count)) }
+	ask := func(verb int, args ...string) {
+		by := pick(3)
+		if len(s.clients[by].calls) < 2 {
+			require.NoError(t, verbs[verb].Do(append(args, "at="+s.name(node()), "by="+o.Clients[by]), trace.NoEvent))
+		}
+	}
+	for step := range 60 {
+		switch value, link := fmt.Sprint("v", step), s.network.Link(node(), node()); pick(14) {
+		case 0, 1, 2, 3, 4: // one or two clients write behind the value that some replica has
+			level := "commit=" + []string{"quorum", "one", "any"}[pick(3)]
+			seen := s.nodes[node()-1].disk.rows[0].value
+			for _, value := range []string{value, value + "0000"}[:1+pick(2)] {
+				if seen == "" {
+					ask(0, "0", value, level)
+				} else {
+					ask(1, "0", seen, value, level)
+				}
+			}
+		case 5, 6:
+			ask(2, "0")
+		case 7, 8:
+			p := s.Process(node())
+			p.Crash(trace.NoEvent)
+			run(random.Between(0, 2_000))
+			p.Restart(trace.NoEvent)
+		case 9:
+			if p := s.Process(node()); !p.Resume(trace.NoEvent) && pick(2) == 0 {
+				p.Pause(trace.NoEvent)
+			}
+		case 10:
+			*link = []netsim.Link{{Cut: true}, {Lose: 400_000}, {Duplicate: 500_000}, {Filtered: 1 << commitRequest}}[pick(4)]
+		case 11, 12: // a slow node keeps its rounds open while others begin theirs
+			slow, delay := node(), random.Between(1_000, 20_000)
+			for _, n := range s.nodes {
+				s.network.Link(slow, n.id).Delay = delay
+			}
+		default:
+			s.network.Heal()
+			s.Process(node()).Resume(trace.NoEvent)
+		}
+		run(random.Between(0, []trace.Time{2_000, 8_000, 60_000}[pick(3)]))
+	}
+	s.network.Heal()
+	for _, n := range s.nodes {
+		n.process.Resume(trace.NoEvent)
+	}
+	run(clientTimeout)
+	ask(2, "0")
+	run(clientTimeout)
+	return trace.Operations(record.Trace())
+}
+
+func TestRandomFaultsLeaveAStableRingLinearizable(t *testing.T) {
+	runs := uint64(300)
+	if os.Getenv("TABLETOP_LONG") != "" {
+		runs = 10_000
+	}
+	for _, version := range []Version{V1, V2} {
+		t.Run(fmt.Sprint("v", version), func(t *testing.T) {
+			t.Parallel()
+			applied := uint64(0)
+			for seed := range runs {
+				history := randomRun(t, seed+1, Options{Paxos: version})
+				require.Equal(t, new(true), check.Linearizable(history), "seed %d", seed+1)
+				require.NotEqual(t, check.Anomaly, check.OutcomeOfOperations(history), "seed %d", seed+1)
+				require.False(t, slices.ContainsFunc(history, trace.Operation.Open), "seed %d", seed+1)
+				require.Regexp(t, `^(v\d+|<not found>)$`, history[len(history)-1].Result, "a healed ring answers; seed %d", seed+1)
+				for _, o := range history {
+					if o.Result == "applied" {
+						applied++
+					}
+				}
+			}
+			require.Greater(t, applied, 2*runs, "the faults must leave writes to check")
+		})
+	}
+}
+
+func TestAPromiseThatIsNotPersistedIsCaught(t *testing.T) {
+	for _, version := range []Version{V1, V2} {
+		caught := false
+		for seed := uint64(1); !caught && seed <= 10_000; seed++ {
+			verdict := check.Linearizable(randomRun(t, seed, Options{Paxos: version, volatilePromises: true}))
+			if caught = verdict != nil && !*verdict; caught {
+				t.Logf("v%d: seed %d", version, seed)
+			}
+		}
+		require.True(t, caught, "v%d", version)
+	}
+}
+
+func TestTokensAreCassandras(t *testing.T) {
+	require.Equal(t, int64(-3485513579396041028), key(0).token())
+	require.Equal(t, []int64{-4611686018427387905, -3, 4611686018427387899, 9223372036854775801},
+		[]int64{EvenToken(0, 4), EvenToken(1, 4), EvenToken(2, 4), EvenToken(3, 4)})
+	require.Equal(t, int64(3074457345618258601), EvenToken(1, 3))
+}

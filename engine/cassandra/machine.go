@@ -1,0 +1,85 @@
+package cassandra
+
+import (
+	"tabletop/engine/proc"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// The executors of a node, which Cassandra calls stages.
+const (
+	mutationStage proc.Executor = iota + 1
+	readStage
+	responseStage
+	gossipStage
+	rangeCalculator
+	requestThreads // run the coordinators
+)
+
+// threads returns how many each executor has, as in Cassandra's in-JVM tests. The race of CASSANDRA-17461 needs gossip to have one.
+func threads() []int { return []int{2, 2, 4, 1, 1, 16} }
+
+// Machine is a preset of service times in microseconds. docs/calibration.md says what they were fitted to.
+type Machine struct {
+	Wire       sim.Table // one way between two processes
+	Replica    sim.Table // a replica handles a request, its write to system.paxos included
+	Response   sim.Table // a response's callback
+	Wake       sim.Table // a coordinator's thread goes on after it was signalled
+	Gossip     sim.Table // a gossip message, or the states that came with a promise
+	Echo       sim.Table // each of ECHO_REQ and ECHO_RSP
+	PeersWrite sim.Table // the status handler with its write to system.peers; the gossip stage does nothing else meanwhile
+	Ranges     sim.Table // one calculation of pending ranges
+}
+
+// Idle is a warm JVM on a quiet machine.
+func Idle() Machine {
+	return Machine{
+		Wire:       sim.Table{20, 25, 30, 32, 35, 38, 42, 48, 55, 70, 200},
+		Replica:    sim.Table{250, 400, 500, 600, 700, 850, 1000, 1300, 1800, 2800, 8000},
+		Response:   sim.Table{40, 60, 80, 100, 120, 150, 190, 250, 350, 600, 2500},
+		Wake:       sim.Table{100, 150, 200, 280, 380, 500, 700, 1000, 1500, 2500, 6000},
+		Gossip:     sim.Table{80, 120, 150, 180, 220, 270, 330, 420, 600, 1000, 3000},
+		Echo:       sim.Table{100, 200, 300, 420, 560, 750, 1000, 1400, 2000, 3200, 8000},
+		PeersWrite: sim.Table{900, 1300, 1700, 2100, 2500, 3000, 3600, 4400, 5500, 7500, 14000},
+		Ranges:     sim.Table{200, 300, 380, 460, 560, 680, 850, 1100, 1500, 2300, 5000},
+	}
+}
+
+// Loaded is the same beside busy loops: every thread waits longer for a core.
+func Loaded() Machine {
+	m := Idle()
+	for _, t := range []*sim.Table{&m.Replica, &m.Response, &m.Wake, &m.Gossip, &m.PeersWrite, &m.Ranges} {
+		*t = scaled(*t, 200)
+	}
+	m.Echo = scaled(m.Echo, 250)
+	return m
+}
+
+// FreshJVM runs most code for the first time. Paxos is slowed more than the few lines of an echo, so the echo loses less often.
+func FreshJVM() Machine {
+	m := Idle()
+	m.Replica, m.Response, m.Wake, m.Gossip = scaled(m.Replica, 1500), scaled(m.Response, 1500), scaled(m.Wake, 800), scaled(m.Gossip, 1500)
+	m.PeersWrite, m.Ranges, m.Echo = scaled(m.PeersWrite, 280), scaled(m.Ranges, 500), scaled(m.Echo, 250)
+	return m
+}
+
+// EchoAhead returns the machine with an echo that wins the race by construction: its round trip is shorter than the least that the
+// status handler takes, and marking the node alive is shorter than calculating ranges.
+func (m Machine) EchoAhead() Machine {
+	m.Echo = sim.Constant(20)
+	return m
+}
+
+func scaled(t sim.Table, percent trace.Time) sim.Table {
+	out := make(sim.Table, len(t))
+	for i, d := range t {
+		out[i] = d * percent / 100
+	}
+	return out
+}
+
+// process returns what the machine means for timers and for waking from a pause.
+func (m Machine) process(executors []int) proc.Options {
+	return proc.Options{Executors: executors,
+		Machine: proc.Machine{Threads: 2, Service: m.Response, Timer: sim.Constant(20), Turn: sim.Constant(0), Wake: m.Wake}}
+}

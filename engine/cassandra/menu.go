@@ -1,0 +1,77 @@
+package cassandra
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	tracequery "tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+)
+
+// Menus says how the verbs are offered to a viewer, by name.
+func (s *System) Menus() map[string]sim.Menu {
+	running := sim.While(trace.Running)
+	return map[string]sim.Menu{
+		"insert":       {Label: "Insert if absent", Unavailable: running, Suggest: suggest},
+		"cas":          {Label: "Compare and set", Unavailable: running, Suggest: suggest},
+		"read":         {Label: "Read", Unavailable: running, Suggest: suggest},
+		"filter":       {Label: "Drop some messages", Suggest: suggest},
+		"forget":       {Label: "Forget a node", Unavailable: running},
+		"learn":        {Label: "Learn of a node", Unavailable: running, Suggest: suggest},
+		"join":         {Label: "Join the ring", Unavailable: withStatus(vocab.StatusNew, "it has been started before", nil)},
+		"decommission": {Label: "Leave the ring", Unavailable: withStatus(vocab.StatusNormal, "it is not NORMAL", running)},
+	}
+}
+
+func withStatus(want vocab.RingStatus, otherwise string, next func(*trace.Cursor, trace.NodeID) string) func(*trace.Cursor, trace.NodeID) string {
+	return func(c *trace.Cursor, id trace.NodeID) string {
+		cell, _ := tracequery.Find(c.Trace(), c.Node(id), trace.Disk, vocab.KeyToken)
+		if token, ok := vocab.ParseToken(cell.Text); ok && token.Status != want {
+			return otherwise
+		}
+		if next == nil {
+			return ""
+		}
+		return next(c, id)
+	}
+}
+
+func suggest(c *trace.Cursor, word string) []string {
+	var keys, values []string // that clients have named, the latest first
+	for _, o := range slices.Backward(trace.Operations(c.Trace())) {
+		if words := strings.Fields(o.Target); o.Invoke <= c.Event() {
+			if keys = append(keys, words[0]); len(words) > 1 && o.Result == vocab.ResultApplied {
+				values = append(values, words[len(words)-1])
+			}
+		}
+	}
+	switch word {
+	case "KEY":
+		return distinct(append(keys, "0", "1", "3"))
+	case "OLD":
+		return distinct(append(values, "red"))
+	case "VALUE", "NEW":
+		colours := []string{"red", "green", "blue", "yellow", "purple"}
+		n := len(keys) % len(colours)
+		return slices.Concat(colours[n:], colours[:n])
+	case "MESSAGES":
+		names, _ := filterGroups()
+		return append([]string{"prepare,propose,commit"}, names...)
+	case "STATUS":
+		return []string{string(vocab.StatusNormal), string(vocab.StatusBoot), string(vocab.StatusLeft)}
+	case "commit":
+		return []string{string(quorum), string(oneReplica), string(anyReplica)}
+	}
+	return nil
+}
+
+func distinct(all []string) (out []string) {
+	for _, s := range all {
+		if !slices.Contains(out, s) {
+			out = append(out, s)
+		}
+	}
+	return out
+}

@@ -1,0 +1,86 @@
+package cassandra
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// ringDelay is how long a node lets its new status spread before it streams. Cassandra's default is 30 s.
+const ringDelay trace.Time = 5_000_000
+
+// setStatus changes the node's own status, for gossip to spread.
+func (n *node) setStatus(status vocab.RingStatus, cause trace.EventID) {
+	own := *n.endpoint(n.id)
+	own.status, own.version, n.disk.status = status, own.version+1, status
+	n.setView(own, cause)
+	n.recordStatus()
+}
+
+// resumeMovement goes on with joining or leaving, after the ring delay.
+func (n *node) resumeMovement() {
+	if status := n.disk.status; status == vocab.StatusBoot || status == vocab.StatusLeaving {
+		n.at(n.now()+ringDelay, func() {
+			if n.disk.status == status {
+				n.streamRows(status)
+			}
+		})
+	}
+}
+
+// streamRows exchanges rows with every node of the ring, and ends the movement when all have answered. Paxos state is not streamed.
+func (n *node) streamRows(status vocab.RingStatus) {
+	peers := slices.DeleteFunc(slices.Clone(n.system.byToken), func(id trace.NodeID) bool { return id == n.id || !n.ring[id-1].OwnsTokens() })
+	if len(peers) == 0 {
+		n.resumeMovement()
+		return
+	}
+	var failed []trace.NodeID
+	left := len(peers)
+	for _, peer := range peers {
+		n.ask(peer, streamRequest, n.rowsFor(peer), 0, trace.NoEvent, func(r response) {
+			if r.body == nil {
+				failed = append(failed, peer)
+			} else {
+				n.store(r.body.(stream))
+			}
+			switch left--; {
+			case left > 0 || n.disk.status != status:
+			case failed != nil:
+				n.note(failed[0], 0, r.at, "cannot stream with "+n.system.list(failed)+", and will try again")
+				n.resumeMovement()
+			case status == vocab.StatusBoot:
+				n.setStatus(vocab.StatusNormal, r.at)
+			default:
+				n.setStatus(vocab.StatusLeft, r.at)
+			}
+		})
+	}
+}
+
+func (n *node) receiveStream(r request, rows stream) {
+	n.store(rows)
+	if n.ring[r.From-1] == "" { // it does not write to the joining node yet, which would miss those writes
+		n.respond(r, notReplica{})
+		return
+	}
+	n.respond(r, n.rowsFor(r.From))
+}
+
+// rowsFor returns the rows of which a node is about to become a replica.
+func (n *node) rowsFor(id trace.NodeID) stream {
+	rows := stream{}
+	for _, k := range n.system.keys {
+		if r, ok := n.disk.rows[k]; ok && slices.Contains(n.electorate(k).pending, id) {
+			rows[k] = r
+		}
+	}
+	return rows
+}
+
+func (n *node) store(rows stream) {
+	for _, k := range n.system.keys {
+		n.writeRow(k, rows[k])
+	}
+}

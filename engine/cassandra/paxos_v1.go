@@ -1,0 +1,188 @@
+package cassandra
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Paxos v1 takes four round trips for a write: prepare, read, propose, commit. Replicas never learn whom the coordinator takes for
+// the replicas, so nothing corrects a stale ring.
+
+func (o *operation) beginV1() {
+	o.begin("promises", 0)
+	o.expireAt(o.start + o.system.options.WriteTimeout)
+	o.prepareV1()
+}
+
+func (o *operation) prepareV1() {
+	if o.now()-o.start >= o.system.options.ContentionTimeout {
+		o.begin("promises", o.quorum)
+		o.timeOut()
+		return
+	}
+	if !o.choose(func(e electorate) int { return len(e.all())/2 + 1 }) {
+		return
+	}
+	if pending := o.participants.electorate.pending; len(pending) > 1 {
+		o.finish(vocab.Unavailable.With("more than one pending range movement"), nil, "Paxos v1 allows one pending replica, and %s are pending.", o.system.list(pending))
+		return
+	}
+	o.newBallot()
+	p := o.phase
+	var accepted, committed proposal
+	var commits []ballot // of those that agreed
+	o.poll(o.polled, prepareV1, &prepare{key: o.key, ballot: o.ballot, write: true}, func(r response) {
+		answer, ok := r.body.(*promise)
+		switch {
+		case !ok: // v1 waits for its deadline
+			return
+		case answer.refuses():
+			o.backOffV1(answer.supersededBy)
+			return
+		}
+		p.agreed, commits = append(p.agreed, r.from), append(commits, answer.committed.ballot)
+		accepted, committed = later(accepted, answer.accepted), later(committed, answer.committed)
+		if len(p.agreed) < p.required {
+			return
+		}
+		var stale []trace.NodeID
+		for i, b := range commits {
+			if b != committed.ballot {
+				stale = append(stale, p.agreed[i])
+			}
+		}
+		o.signal(func() { o.promisedV1(accepted, committed, stale) })
+	})
+}
+
+func later(a, b proposal) proposal {
+	if b.ballot > a.ballot {
+		return b
+	}
+	return a
+}
+
+// promisedV1 ends what earlier rounds have left open, each time starting over, before it turns to its own work.
+func (o *operation) promisedV1(accepted, committed proposal, stale []trace.NodeID) {
+	switch {
+	case accepted.value != "" && accepted.ballot > committed.ballot:
+		o.tellUnfinished(accepted)
+		again := proposal{o.ballot, accepted.value, o.ballot}
+		o.proposeV1(again, false, func() { o.commitAt(o.query.commit, again, o.prepareV1) })
+	case stale != nil:
+		o.tell("sends the last commit to " + o.system.list(stale) + ", and starts again")
+		o.poll(stale, commitRequest, &update{step: "commit", key: o.key, proposal: committed}, func(response) {})
+		o.prepareV1()
+	case !o.write:
+		o.proposeV1(proposal{ballot: o.ballot}, false, func() { o.readV1(o.answerRow) })
+	default:
+		o.readV1(func(found row) {
+			p := o.proposalFor(found)
+			o.proposeV1(p, true, func() {
+				if p.value == "" {
+					o.answerRow(found)
+				} else {
+					o.commitAt(o.query.commit, p, func() { o.answerApplied(found) })
+				}
+			})
+		})
+	}
+}
+
+func (o *operation) tellUnfinished(accepted proposal) {
+	o.tell("finds " + accepted.value + " accepted but not committed, and proposes it again")
+	o.system.record.Explain(o.cause, nil, "A quorum may have accepted %s, and %s cannot tell. So it finishes that round before its own.", accepted, o.name())
+}
+
+// readV1 is an ordinary quorum read, which asks no more replicas than it needs unless it speculates.
+func (o *operation) readV1(then func(row)) {
+	s, natural := o.system, o.participants.electorate.natural
+	live := o.byProximity(slices.DeleteFunc(slices.Clone(natural), func(id trace.NodeID) bool { return !o.isAlive(id) }))
+	p := o.begin("rows", len(natural)/2+1)
+	if p.timeout = vocab.ReadTimeout; len(live) < p.required {
+		o.timeOut()
+		return
+	}
+	o.expireAt(o.start + readTimeout)
+	var found row
+	ask := func(ids []trace.NodeID) {
+		o.poll(ids, readRequest, o.key, func(r response) {
+			if r.body == nil {
+				return
+			}
+			if p.agreed, found = append(p.agreed, r.from), newer(found, r.body.(row)); len(p.agreed) == p.required {
+				o.signal(func() {
+					if o.write {
+						o.expireAt(o.start + s.options.WriteTimeout)
+					}
+					then(found)
+				})
+			}
+		})
+	}
+	ask(live[:p.required])
+	switch spare := live[p.required:min(len(live), p.required+1)]; s.options.Speculation {
+	case SpeculateAlways:
+		ask(spare)
+	case SpeculateLate:
+		o.at(o.now()+readTimeout/2, o.unlessDone(func() {
+			if o.phase == p {
+				ask(spare)
+			}
+		}))
+	}
+}
+
+// byProximity orders replicas as the dynamic snitch might: the node itself, then by latencies that depend on the JVM's history.
+func (n *node) byProximity(ids []trace.NodeID) []trace.NodeID {
+	for i := len(ids) - 1; i > 0; i-- {
+		k := n.random.Below(int64(i + 1))
+		ids[i], ids[k] = ids[k], ids[i]
+	}
+	if i := slices.Index(ids, n.id); i > 0 {
+		ids[0], ids[i] = ids[i], ids[0]
+	}
+	return ids
+}
+
+// proposeV1 tries again after a refusal. The client's own proposal is tried again only if all have refused it: once one replica has
+// it, any coordinator may finish it, and a second try could apply it twice.
+func (o *operation) proposeV1(proposed proposal, own bool, then func()) {
+	p := o.begin("acceptances", o.quorum)
+	p.reportsOf = len(o.polled)
+	o.poll(o.polled, proposeV1, &update{step: "propose", key: o.key, proposal: proposed}, func(r response) {
+		answer, ok := r.body.(verdict)
+		switch {
+		case !ok:
+			return
+		case answer.refuses():
+			p.refused = append(p.refused, r.from)
+		default:
+			p.agreed = append(p.agreed, r.from)
+		}
+		switch {
+		case len(p.agreed) == p.required:
+			o.decided(proposed)
+			o.signal(then)
+		case len(p.refused) == len(p.sent), !own && len(p.sent)-len(p.refused) < p.required:
+			o.backOffV1(answer.supersededBy)
+		case len(p.agreed)+len(p.refused) == len(p.sent):
+			o.finish(vocab.CASWriteUnknown.With(fmt.Sprintf("proposal accepted by %d but not a quorum of %d", len(p.agreed), p.required)), []trace.EventID{o.chosen},
+				"%s accepted %s and %s refused. A later coordinator may find it and finish it, or not.", o.system.list(p.agreed), proposed, o.system.list(p.refused))
+		}
+	})
+}
+
+func (o *operation) backOffV1(by ballot) { o.backOff(by, 99_000, o.prepareV1) }
+
+// backOff waits for a random time, so that two coordinators do not keep outbidding each other.
+func (o *operation) backOff(by ballot, most trace.Time, then func()) {
+	o.contentions++
+	wait := o.random.Between(0, most)
+	o.tell(o.ballot.String() + " is superseded by " + by.String() + "; it tries again in " + trace.Duration(wait))
+	o.begin("promises", o.quorum)
+	o.at(o.now()+wait, o.unlessDone(then))
+}

@@ -1,0 +1,118 @@
+package cassandra
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// queryVerb returns the verb of a client's query, with the options that all take.
+func (c commands) queryVerb(name, usage, help string) sim.Verb {
+	fixed := len(strings.Fields(usage))
+	if usage += " [at=MEMBER]"; fixed > 1 {
+		usage += " [commit=LEVEL] [tries=N]"
+	}
+	return sim.Verb{Name: name, Usage: usage + " [by=CLIENT]", Help: help, Args: [2]int{fixed, -1},
+		Check: func(args []string) error {
+			_, _, err := c.parseCall(args, fixed)
+			return err
+		},
+		Do: func(args []string, cause trace.EventID) error {
+			k, by, err := c.parseCall(args, fixed)
+			if err != nil {
+				return err
+			}
+			if by.process.State() != trace.Running {
+				return fmt.Errorf("%s is not running", c.name(by.process.ID))
+			}
+			by.calls = append(by.calls, k)
+			by.begin(k, cause)
+			return nil
+		}}
+}
+
+func (c commands) parseCall(args []string, fixed int) (k *call, by *client, err error) {
+	if len(c.clients) == 0 {
+		return nil, nil, fmt.Errorf("the cluster has no client")
+	}
+	k, by = &call{tries: 1, mayTimeOut: c.lenient, coordinator: c.defaultCoordinator()}, c.clients[0]
+	if k.query, err = parseQuery(args[:fixed]); err != nil {
+		return nil, nil, err
+	}
+	for _, option := range args[fixed:] {
+		switch name, value, _ := strings.Cut(option, "="); {
+		case name == "at":
+			i := slices.IndexFunc(c.nodes, func(n *node) bool { return n.name() == value })
+			if k.coordinator = trace.NodeID(i + 1); i < 0 {
+				err = fmt.Errorf("%s: want one of %s", option, strings.Join(c.names(c.byToken), ", "))
+			}
+		case name == "by":
+			i := slices.IndexFunc(c.clients, func(cl *client) bool { return c.name(cl.process.ID) == value })
+			if by = c.clients[max(i, 0)]; i < 0 {
+				err = fmt.Errorf("%s: want a client", option)
+			}
+		case name == "commit" && k.write:
+			if k.commit = consistency(value); !slices.Contains([]consistency{quorum, oneReplica, anyReplica}, k.commit) {
+				err = fmt.Errorf("%s: want quorum, one or any", option)
+			}
+		case name == "tries" && k.write:
+			if k.tries, err = strconv.Atoi(value); err != nil || k.tries < 1 || k.tries > 9 {
+				err = fmt.Errorf("%s: want a number from 1 to 9", option)
+			}
+		default:
+			err = fmt.Errorf("unknown option %q: want at= or by=, and for a write commit= or tries=", option)
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+	return k, by, nil
+}
+
+// defaultCoordinator is the first node of the ring that would take a connection. A driver cannot tell one that is paused.
+func (s *System) defaultCoordinator() trace.NodeID {
+	i := slices.IndexFunc(s.nodes, func(n *node) bool { return n.process.State() != trace.Crashed && n.disk.status.OwnsTokens() })
+	return trace.NodeID(max(i, 0) + 1)
+}
+
+// parseQuery reads KEY, KEY VALUE or KEY OLD NEW.
+func parseQuery(words []string) (*query, error) {
+	number, err := strconv.Atoi(words[0])
+	if err != nil || number < 0 || number > mostKey || strconv.Itoa(number) != words[0] {
+		return nil, fmt.Errorf("key %q: want a number from 0 to %d", words[0], mostKey)
+	}
+	q := &query{key: key(number), write: len(words) > 1, commit: quorum}
+	for _, value := range words[1:] {
+		if err := checkValue(value); err != nil {
+			return nil, err
+		}
+		q.expected, q.value = q.value, value
+	}
+	return q, nil
+}
+
+// checkValue keeps values to what no reader of a trace can take for something else: an absent row, or a forgotten argument.
+func checkValue(value string) error {
+	const most = 16
+	name, _, isOption := strings.Cut(value, "=")
+	switch {
+	case isOption && slices.Contains([]string{"at", "by", "commit", "tries"}, name):
+		return fmt.Errorf("want a value before the option %s", value)
+	case len(value) > most || !IsWord(strings.ReplaceAll(value, "=", "_")):
+		return fmt.Errorf("value %q: want up to %d letters, digits and = - _", value, most)
+	case slices.Contains([]string{"null", "nil", "None", "NotFound", "TimedOut"}, value):
+		return fmt.Errorf("value %q is reserved: want another", value)
+	}
+	return nil
+}
+
+// IsWord reports whether a text has only ASCII letters, digits, - and _, so that it can stand in a cell's list.
+func IsWord(text string) bool {
+	return text != "" && !strings.ContainsFunc(text, func(r rune) bool {
+		return (r < 'a' || r > 'z') && (r < 'A' || r > 'Z') && (r < '0' || r > '9') && r != '-' && r != '_'
+	})
+}

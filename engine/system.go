@@ -1,0 +1,141 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// System is one entry of the table of systems: all that scenes and the page must know of it without running it. Its verbs come
+// with the running cluster, see Cluster.Offers.
+type System struct {
+	Name       string
+	Kinds      []NodeKind // a cluster needs a node of the first
+	Settings   []Setting
+	Operations []Operation
+	Roles      []string // stand for a node in commands and conditions
+	// Group is the main raft group, "" without one. Its members have roles and terms, and its failovers are measured.
+	Group    string
+	Measures []Measure
+
+	// check reports what is wrong with nodes and settings together; nil if each is checked alone.
+	check func(Config) error
+	start func(*sim.Kernel, *trace.Builder, Config) (system, error)
+}
+
+// NodeKind is a list of nodes in a configuration.
+type NodeKind struct {
+	Name string // "masters"
+	Most int
+	// Count is the setting with which a scene lets its viewer choose how many there are, the zero value for none. Nodes that it adds
+	// are named by NameOf, from 0 on.
+	Count  Setting
+	NameOf func(i int) string
+	Tokens bool // a node may be written with its token: "node1=-3"
+}
+
+// ID returns the id of a node as it is written in the kind's list.
+func (k NodeKind) ID(word string) string {
+	if k.Tokens {
+		word, _, _ = strings.Cut(word, "=")
+	}
+	return word
+}
+
+// Operation is something that clients do, as its text begins in a trace.
+type Operation struct {
+	Verb    string
+	Targets int  // how many words behind the verb tell which one it is
+	Phrase  bool // its result may have several words
+}
+
+// Measure is a duration that a run measures, any number of times.
+type Measure struct{ Key, Label string }
+
+// SettingError is a setting whose value does not fit the rest of a configuration.
+type SettingError struct{ Key, Problem string }
+
+func (e *SettingError) Error() string { return "setting " + e.Key + ": " + e.Problem }
+
+// Systems returns the table of systems. It is shared, and must not be changed.
+func Systems() []System { return systems }
+
+var systems = []System{kuduSystem(), cassandraSystem()}
+
+// FindSystem returns the system with a name.
+func FindSystem(name string) (System, error) {
+	var names []string
+	for _, s := range systems {
+		if s.Name == name {
+			return s, nil
+		}
+		names = append(names, s.Name)
+	}
+	return System{}, fmt.Errorf("unknown system %q: want %s", name, strings.Join(names, " or "))
+}
+
+// Check reports what is wrong with a configuration, as far as it goes: one without all its nodes may still pass.
+func (s System) Check(c Config) error {
+	if s.check == nil {
+		return nil
+	}
+	return s.check(c)
+}
+
+// Value returns a setting's last value, or the system's default.
+func (s System) Value(given Settings, key string) string {
+	for _, set := range slices.Backward(given) {
+		if set.Key == key {
+			return set.Value
+		}
+	}
+	if i := slices.IndexFunc(s.Settings, func(k Setting) bool { return k.Key == key }); i >= 0 {
+		return s.Settings[i].Default
+	}
+	return ""
+}
+
+// Of returns the nodes of a kind: those in Nodes, else those in the field of that name.
+func (c Config) Of(kind string) []string {
+	if words, ok := c.Nodes[kind]; ok {
+		return words
+	}
+	switch kind {
+	case "masters":
+		return c.Masters
+	case "joining":
+		return c.Joining
+	case "servers":
+		return c.Servers
+	case "clients":
+		return c.Clients
+	}
+	return nil
+}
+
+func countSetting(key string, preset, least, most int, help string) Setting {
+	s := Setting{Key: key, Type: "enum", Default: strconv.Itoa(preset), Help: help}
+	for n := least; n <= most; n++ {
+		s.Values = append(s.Values, strconv.Itoa(n))
+	}
+	return s
+}
+
+// completeSettings returns settings behind the defaults of all knobs, or the error of the first that does not fit.
+func completeSettings(knobs []Setting, given Settings) (Settings, error) {
+	all := make(Settings, 0, len(knobs)+len(given))
+	for _, k := range knobs {
+		all = append(all, trace.Setting{Key: k.Key, Value: k.Default})
+	}
+	all = append(all, given...)
+	for _, k := range knobs {
+		if err := k.Check(all.Get(k.Key)); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}

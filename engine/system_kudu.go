@@ -1,0 +1,45 @@
+package engine
+
+import (
+	"strconv"
+	"strings"
+
+	"tabletop/engine/kudu"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+const mostClients = 32
+
+func kuduSystem() System {
+	const mostMasters, mostServers = 9, 40
+	letter := func(i int) string { return strings.Repeat(string(rune('A'+i%26)), 1+i/26) }
+	return System{
+		Name: "kudu",
+		Kinds: []NodeKind{
+			{Name: "masters", Most: mostMasters, NameOf: letter,
+				Count: countSetting("master-count", 3, 1, mostMasters, "how many masters the cluster starts with")},
+			{Name: "joining", Most: mostMasters, NameOf: letter,
+				Count: countSetting("spare-masters", 0, 0, mostMasters, "masters that are not members and do not run: restart one, then add it")},
+			{Name: "servers", Most: mostServers, NameOf: func(i int) string { return "ts-" + strconv.Itoa(i+1) },
+				Count: countSetting("tablet-servers", 0, 0, mostServers, "with tablet servers, tables have tablets, and rows can be written and scanned")},
+			{Name: "clients", Most: mostClients},
+		},
+		Settings: Knobs(),
+		Operations: []Operation{{Verb: "create", Targets: 1}, {Verb: "open", Targets: 1}, {Verb: "alter", Targets: 1}, {Verb: "rename", Targets: 2},
+			{Verb: "delete", Targets: 1}, {Verb: "list"}, {Verb: "write", Targets: 1}, {Verb: "scan", Targets: 1, Phrase: true},
+			{Verb: "locate", Targets: 1}, {Verb: "add-master", Targets: 1}, {Verb: "remove-master", Targets: 1}},
+		Roles: []string{leader, oldLeader, paused},
+		Group: trace.SysCatalog,
+		start: startKudu,
+	}
+}
+
+func startKudu(k *sim.Kernel, record *trace.Builder, c Config) (system, error) {
+	options, err := c.Settings.kudu()
+	if err != nil {
+		return nil, err
+	}
+	options.Masters, options.Joining, options.Servers, options.Clients = c.Of("masters"), c.Of("joining"), c.Of("servers"), c.Of("clients")
+	return kudu.New(k, record, options), nil
+}

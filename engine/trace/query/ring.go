@@ -1,0 +1,153 @@
+package query
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Ring is a key on a Cassandra ring as one node sees it, with the Paxos state that the replicas really have.
+type Ring struct {
+	Key     string
+	Viewer  trace.NodeID
+	Tokens  bool // Token and the nodes' tokens are known, and so are the replicas; logs tell none of these
+	Token   int64
+	Nodes   []RingNode // in the order of their tokens
+	Natural []trace.NodeID
+	Pending []trace.NodeID
+	Quorums []Quorum // at most two, the earlier first
+}
+
+// RingNode is a node in a Ring.
+type RingNode struct {
+	Node    trace.NodeID
+	Token   int64
+	Own     vocab.RingStatus // as it says itself
+	Seen    vocab.RingStatus // in the viewer's ring; "" if it is not in it
+	Opinion Opinion
+	// What it has on disk for the key; a Source is NoEvent where there is nothing.
+	Promised, Accepted, Committed PaxosCell
+}
+
+// PaxosCell is one column of a replica's Paxos state.
+type PaxosCell struct {
+	Ballot uint32
+	Value  string
+	Source trace.EventID
+}
+
+// HasRing reports whether the trace is of Cassandra.
+func (s State) HasRing() bool {
+	return s.Trace().Header.System == "cassandra" && len(s.NodesOf(trace.Member)) > 0
+}
+
+// Ring returns the ring of a viewer for a key. The defaults of both are those of the latest ballot, else the first node that runs
+// and key 0.
+func (s State) Ring(viewer trace.NodeID, key string, now trace.Time) Ring {
+	t, members := s.Trace(), s.NodesOf(trace.Member)
+	for _, r := range slices.Backward(s.recentRounds()) {
+		key = cmp.Or(key, r.key)
+	}
+	ring := Ring{Key: cmp.Or(key, "0"), Viewer: viewer}
+	ring.Quorums = s.quorums(ring.Key)
+	if !slices.Contains(members, viewer) {
+		ring.Viewer = s.defaultViewer(members, ring.Quorums)
+	}
+	for _, id := range members {
+		n := RingNode{Node: id}
+		cell, _ := Find(t, s.Node(id), trace.Disk, vocab.KeyToken)
+		if token, ok := vocab.ParseToken(cell.Text); ok {
+			n.Token, n.Own, ring.Tokens = token.Token, token.Status, true
+		}
+		cell, _ = Find(t, s.Node(ring.Viewer), trace.Memory, vocab.Ring.Key(t.Node(id).ID))
+		n.Seen = vocab.RingStatus(cell.Text)
+		n.Opinion, _ = s.Opinion(ring.Viewer, id, 0, now)
+		n.Promised, n.Accepted, n.Committed = Acceptor(t, s.Node(id), ring.Key)
+		ring.Nodes = append(ring.Nodes, n)
+	}
+	slices.SortStableFunc(ring.Nodes, func(a, b RingNode) int { return cmp.Compare(a.Token, b.Token) })
+	for _, id := range members { // the key's token is the same for all, and the viewer may have crashed
+		cell, _ := Find(t, s.Node(id), trace.Memory, vocab.Owners.Key(ring.Key))
+		if e, ok := vocab.ParseElectorate(cell.Text); ok {
+			if ring.Token = e.Token; id == ring.Viewer {
+				ring.Natural, ring.Pending = s.allNamed(e.Natural), s.allNamed(e.Pending)
+			}
+		}
+	}
+	return ring
+}
+
+func (s State) defaultViewer(members []trace.NodeID, quorums []Quorum) trace.NodeID {
+	if len(quorums) > 0 {
+		members = slices.Insert(slices.Clone(members), 0, quorums[len(quorums)-1].Coordinator)
+	}
+	for _, id := range members {
+		if process, _ := s.Process(id); process != trace.Crashed {
+			return id
+		}
+	}
+	return append(members, 0)[0]
+}
+
+func (s State) allNamed(names []string) (ids []trace.NodeID) {
+	for _, name := range names {
+		if id := s.named(name); id != 0 {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// Acceptor returns a node's Paxos state for a key, or with "" the cells that were written last for any. What was accepted is left
+// out once a commit is as new.
+func Acceptor(t *trace.Trace, n *trace.NodeState, key string) (promised, accepted, committed PaxosCell) {
+	promised.Source, accepted.Source, committed.Source = trace.NoEvent, trace.NoEvent, trace.NoEvent
+	for _, c := range n.Cells {
+		state, ok := vocab.ParseAcceptorCell(t.Text(c.Key), t.Text(c.Text))
+		if !ok || key != "" && state.Key != "" && state.Key != key {
+			continue
+		}
+		cell := &committed
+		switch state.Family {
+		case vocab.Promised:
+			cell = &promised
+		case vocab.Accepted:
+			cell = &accepted
+		}
+		if c.Source > cell.Source {
+			*cell = PaxosCell{state.Ballot, state.Value, c.Source}
+		}
+	}
+	if accepted.Ballot == committed.Ballot && accepted.Value == committed.Value {
+		accepted = PaxosCell{Source: trace.NoEvent}
+	}
+	return promised, accepted, committed
+}
+
+// replicaBelief judges whom a node takes for a key's natural replicas by what every node says of itself.
+func (s State) replicaBelief(n trace.NodeID, now trace.Time) []Belief {
+	ring, count := s.Ring(n, "", now), 0
+	if ring.Natural == nil {
+		return nil
+	}
+	for _, other := range ring.Nodes { // a ring that lacks nodes may have fewer replicas than the factor
+		cell, _ := Find(s.Trace(), s.Node(other.Node), trace.Memory, vocab.Owners.Key(ring.Key))
+		e, _ := vocab.ParseElectorate(cell.Text)
+		count = max(count, len(e.Natural))
+	}
+	var held, actual []string
+	for _, id := range ring.Natural {
+		held = append(held, s.Trace().Node(id).Name)
+	}
+	first := max(0, slices.IndexFunc(ring.Nodes, func(o RingNode) bool { return o.Token >= ring.Token }))
+	for _, o := range slices.Concat(ring.Nodes[first:], ring.Nodes[:first]) {
+		if o.Own.OwnsTokens() && len(actual) < count {
+			actual = append(actual, s.Trace().Node(o.Node).Name)
+		}
+	}
+	b := Belief{Topic: TheReplicas}
+	b.judge(held, actual, true)
+	return []Belief{b}
+}

@@ -1,0 +1,209 @@
+package vocab
+
+import (
+	"strconv"
+	"strings"
+)
+
+// The families of a simulated Cassandra node. Logs have one cell for all keys instead: KeyPromised, KeyAccepted and KeyCommitted.
+const (
+	Promised  Family = "promised/"  // a key: a Promise
+	Accepted  Family = "accepted/"  // a key: a Proposal
+	Committed Family = "committed/" // a key: a Proposal
+	Row       Family = "row/"       // a key: its value
+	Ring      Family = "ring/"      // a node: its RingStatus, as this node's ring has it
+	Owners    Family = "owners/"    // a key: its Electorate, by this node's ring
+	Rounds    Family = "round/"     // a key: the last Round that this node coordinated
+)
+
+// The keys of cells on a simulated Cassandra node's disk.
+const (
+	KeyToken      = "token" // a Token
+	KeyGeneration = "generation"
+	KeyPeers      = "peers" // the nodes of its ring, for the next start
+)
+
+// RingStatus is a node's gossip status.
+type RingStatus string
+
+// The statuses. A node is StatusNew until it first starts; that one is not Cassandra's.
+const (
+	StatusNew     RingStatus = "NEW"
+	StatusBoot    RingStatus = "BOOT"
+	StatusNormal  RingStatus = "NORMAL"
+	StatusLeaving RingStatus = "LEAVING"
+	StatusLeft    RingStatus = "LEFT"
+)
+
+// OwnsTokens reports whether a node of this status is a natural replica of some keys.
+func (s RingStatus) OwnsTokens() bool { return s == StatusNormal || s == StatusLeaving }
+
+// Phase returns what a node of this status writes under KeyPhase, "" for nothing.
+func (s RingStatus) Phase() string {
+	return map[RingStatus]string{StatusBoot: "JOINING", StatusLeaving: "LEAVING", StatusLeft: "DECOMMISSIONED"}[s]
+}
+
+// Token is a node's own place in the ring: "NORMAL at -3".
+type Token struct {
+	Status RingStatus
+	Token  int64
+}
+
+func (t Token) String() string { return string(t.Status) + " at " + strconv.FormatInt(t.Token, 10) }
+
+// ParseToken reads a Token.
+func ParseToken(text string) (Token, bool) {
+	status, number, _ := strings.Cut(text, " at ")
+	token, err := strconv.ParseInt(number, 10, 64)
+	return Token{RingStatus(status), token}, err == nil
+}
+
+// Electorate is the replicas of a key, by node id, and the key's token: "node2 node3 node1 + node4 (token -34)". Pending replicas
+// stand behind the plus.
+type Electorate struct {
+	Natural, Pending []string
+	Token            int64
+}
+
+func (e Electorate) String() string {
+	text := strings.Join(e.Natural, " ")
+	if len(e.Pending) > 0 {
+		text += " + " + strings.Join(e.Pending, " ")
+	}
+	return strings.TrimSpace(text + " (token " + strconv.FormatInt(e.Token, 10) + ")")
+}
+
+// ParseElectorate reads an Electorate.
+func ParseElectorate(text string) (Electorate, bool) {
+	nodes, number, _ := strings.Cut(text, "(token ")
+	token, err := strconv.ParseInt(strings.TrimSuffix(number, ")"), 10, 64)
+	natural, pending, _ := strings.Cut(nodes, "+")
+	return Electorate{strings.Fields(natural), strings.Fields(pending), token}, err == nil
+}
+
+// Round is whom a coordinator asked to promise a ballot, and how many it needs: "ballot 2: 2 of node2 node3".
+type Round struct {
+	Ballot uint32
+	Quorum int
+	Asked  []string
+}
+
+func (r Round) String() string {
+	return Promise{Ballot: r.Ballot}.String() + ": " + strconv.Itoa(r.Quorum) + " of " + strings.Join(r.Asked, " ")
+}
+
+// ParseRound reads a Round.
+func ParseRound(text string) (Round, bool) {
+	ballot, rest, _ := strings.Cut(text, ": ")
+	count, asked, _ := strings.Cut(rest, " of ")
+	promise, ok := ParsePromise(ballot)
+	quorum, err := strconv.Atoi(count)
+	return Round{promise.Ballot, quorum, strings.Fields(asked)}, ok && err == nil
+}
+
+// WithVerb returns the label of a Cassandra message: "prepare (PAXOS2_PREPARE_REQ)".
+func WithVerb(words, verb string) string { return words + " (" + verb + ")" }
+
+// WithoutVerb returns a label without Cassandra's verb, for where room is short.
+func WithoutVerb(label string) string {
+	words, verb, ok := strings.Cut(label, " (")
+	if verb, closed := strings.CutSuffix(verb, ")"); ok && closed && strings.Contains(verb, "_") && verb == strings.ToUpper(verb) {
+		return words
+	}
+	return label
+}
+
+// The results of a simulated Cassandra client, beside a row's value and ResultTimedOut.
+const (
+	ResultApplied = "applied"
+	ResultNoRow   = "<not found>"
+)
+
+const notAppliedPrefix = "not applied: "
+
+// NotApplied returns the result of a conditional write that found another row: "not applied: v1=1".
+func NotApplied(row string) string { return notAppliedPrefix + row }
+
+// ParseNotApplied returns the row that a conditional write found, false for any other result.
+func ParseNotApplied(result string) (row string, ok bool) {
+	return strings.CutPrefix(result, notAppliedPrefix)
+}
+
+// Exception is an error that a Cassandra client is given.
+type Exception string
+
+// The exceptions.
+const (
+	CASWriteTimeout Exception = "CasWriteTimeoutException"
+	CASWriteUnknown Exception = "CasWriteUnknownResultException"
+	WriteTimeout    Exception = "WriteTimeoutException"
+	WriteFailure    Exception = "WriteFailureException"
+	ReadTimeout     Exception = "ReadTimeoutException"
+	ReadFailure     Exception = "ReadFailureException"
+	Unavailable     Exception = "UnavailableException"
+	NoHost          Exception = "NoHostAvailableException"
+	ConnectionLost  Exception = "ConnectionException"
+)
+
+// With returns the result of an operation that ended in the exception.
+func (e Exception) With(details string) string { return string(e) + ": " + details }
+
+// NoEffect reports whether the operation certainly changed nothing. After any other exception it may take effect later.
+func (e Exception) NoEffect() bool { return e == Unavailable || e == NoHost }
+
+// Short returns the exception in a word or two.
+func (e Exception) Short() string {
+	switch e {
+	case CASWriteTimeout, WriteTimeout, ReadTimeout:
+		return "timed out"
+	case Unavailable, NoHost:
+		return "unavailable"
+	}
+	return "result unknown"
+}
+
+// ParseException returns the exception that a result begins with.
+func ParseException(result string) (Exception, bool) {
+	name, _, ok := strings.Cut(result, ": ")
+	return Exception(name), ok && strings.HasSuffix(name, "Exception") && !strings.Contains(name, " ")
+}
+
+// ShortResult returns a result for where room is short.
+func ShortResult(result string) string {
+	if e, ok := ParseException(result); ok {
+		return e.Short()
+	}
+	return result
+}
+
+// PrepareLabel is the label of a prepare in a trace of logs.
+const PrepareLabel = "prepare"
+
+// AcceptorCell is a cell of a replica's Paxos state, of a simulation or from logs.
+type AcceptorCell struct {
+	Family Family // Promised, Accepted or Committed
+	Key    string // "" and Ballot 0 where the logs name none
+	Ballot uint32
+	Value  string
+}
+
+// ParseAcceptorCell reads a cell, false if it is none of these.
+func ParseAcceptorCell(key, text string) (AcceptorCell, bool) {
+	for _, f := range [...]Family{Promised, Accepted, Committed} {
+		name, ok := f.Name(key)
+		if !ok && key != string(f[:len(f)-1]) {
+			continue
+		}
+		p := ParseProposal(text)
+		if f == Promised {
+			promise, _ := ParsePromise(text)
+			p = Proposal{Row: promise.Partition, Ballot: promise.Ballot}
+		}
+		if !ok {
+			partition, _, _ := strings.Cut(p.Row, " ")
+			name = strings.TrimPrefix(partition, "key=")
+		}
+		return AcceptorCell{f, name, p.Ballot, p.Values}, true
+	}
+	return AcceptorCell{}, false
+}

@@ -1,0 +1,111 @@
+package scenes
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+)
+
+// nodes reads a line of the section cluster: a kind of the scene's system, and its nodes.
+func (p *parser) nodes(at int, text string) error {
+	if _, err := engine.FindSystem(p.scene.System); err != nil && p.scene.System != "" {
+		return p.errorf(p.lines["system"], "%s", err)
+	}
+	system, words := p.scene.system(), strings.Fields(text)
+	i := slices.IndexFunc(system.Kinds, func(k engine.NodeKind) bool { return k.Name == words[0] })
+	if i < 0 {
+		var names []string
+		for _, k := range system.Kinds {
+			names = append(names, k.Name)
+		}
+		return p.errorf(at, "unknown kind of node %q: want %s", words[0], oneOf(names))
+	}
+	switch most := system.Kinds[i].Most; {
+	case len(p.scene.cluster().Of(words[0])) > 0:
+		return p.errorf(at, "%s stand twice", words[0])
+	case len(words) == 1 || len(words)-1 > most:
+		return p.errorf(at, "%s: want 1 to %d nodes", words[0], most)
+	}
+	p.scene.setNodes(words[0], words[1:])
+	p.lines[words[0]] = at
+	all := nodeIDs(system, p.scene.cluster())
+	if i := slices.IndexFunc(all, engine.IsRole); i >= 0 {
+		return p.errorf(at, "%s is a role and cannot be a node's name", all[i])
+	}
+	n := len(all)
+	slices.Sort(all)
+	if len(slices.Compact(all)) != n {
+		return p.errorf(at, "%s: a name stands twice", words[0])
+	}
+	if err := system.Check(p.scene.cluster()); err != nil && !errors.As(err, new(*engine.SettingError)) { // settings come later
+		return p.errorf(at, "%s", err)
+	}
+	return nil
+}
+
+func oneOf(names []string) string {
+	last := len(names) - 1
+	if last < 1 {
+		return strings.Join(names, "")
+	}
+	return strings.Join(names[:last], ", ") + " or " + names[last]
+}
+
+func (p *parser) knob(key string) (engine.Setting, error) {
+	var keys []string
+	for _, k := range p.scene.knobs() {
+		if k.Key == key {
+			return k, nil
+		}
+		keys = append(keys, k.Key)
+	}
+	return engine.Setting{}, fmt.Errorf("unknown setting %q: want one of %s", key, strings.Join(keys, ", "))
+}
+
+// probe starts the scene's cluster, to know which verbs and nodes there are.
+func (p *parser) probe(at int) error {
+	s := p.scene
+	if s.System == "" {
+		return p.errorf(at, "the script stands before the scene's system is known: want it in section %q above", "-- scene --")
+	}
+	system, err := engine.FindSystem(s.System)
+	if err != nil {
+		return p.errorf(p.lines["system"], "%s", err)
+	}
+	first := system.Kinds[0].Name
+	if len(s.cluster().Of(first)) == 0 {
+		return p.errorf(at, "the script stands before any %s: want them in section %q above", strings.TrimSuffix(first, "s"), "-- cluster --")
+	}
+	probed := s.config(Variant{}, 1, s.nodeSettings())
+	for _, v := range s.Variants {
+		settings, _ := s.settings(v, nil) // the defaults are checked
+		config := s.config(v, 1, settings)
+		if err := system.Check(config); err != nil {
+			return p.errorf(p.lineOf(err, v, first), "%s", err)
+		}
+		if system.Check(probed) != nil { // only the variants make it whole
+			probed = config
+		}
+	}
+	if p.cluster, err = engine.New(probed); err != nil {
+		return p.errorf(at, "%s", err)
+	}
+	return nil
+}
+
+// lineOf returns the line that a configuration's error is about: where the setting got its value, else that of the nodes.
+func (p *parser) lineOf(err error, v Variant, nodes string) int {
+	e, ok := errors.AsType[*engine.SettingError](err)
+	switch {
+	case !ok:
+	case slices.ContainsFunc(v.set, func(set trace.Setting) bool { return set.Key == e.Key }):
+		return p.lines["variant "+v.ID]
+	case p.lines["setting "+e.Key] > 0:
+		return p.lines["setting "+e.Key]
+	}
+	return p.lines[nodes]
+}
