@@ -94,11 +94,12 @@ func (c condition) insteadOfCell(name string, n *trace.NodeState, text func(trac
 
 // matches reports whether a text is a pattern, in which * stands for any characters.
 func matches(pattern, text string) bool {
-	parts := strings.Split(pattern, "*")
-	rest, ok := strings.CutPrefix(text, parts[0])
-	if !ok || len(parts) == 1 {
+	first, _, wild := strings.Cut(pattern, "*")
+	rest, ok := strings.CutPrefix(text, first)
+	if !ok || !wild {
 		return ok && rest == ""
 	}
+	parts := strings.Split(pattern, "*")
 	last := parts[len(parts)-1]
 	for _, part := range parts[1 : len(parts)-1] {
 		_, after, ok := strings.Cut(rest, part)

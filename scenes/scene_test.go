@@ -247,7 +247,7 @@ func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene"} {
+	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-17461.scene", "sandbox-cassandra.scene"} {
 		source, err := files.ReadFile(s)
 		require.NoError(f, err)
 		f.Add(source)

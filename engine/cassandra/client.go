@@ -135,7 +135,12 @@ func (c *client) Fire(t proc.Timer) {
 func (c *client) end(k *call, server trace.NodeID, text string, at trace.EventID) {
 	record, timer := c.system.record, proc.Timer{Arg: k.number}
 	end := record.EmitText(trace.Event{At: c.process.Now(), Kind: trace.Return, Node: c.process.ID, Peer: server, Index: k.number, Digest: 1, Cause: k.invoke}, text)
-	record.Explain(end, []trace.EventID{at}, "")
+	if at == trace.NoEvent {
+		record.Explain(end, nil, "%s has not answered for %s, so the client gives up. It cannot tell what became of its query.",
+			c.system.name(k.coordinator), trace.Duration(clientTimeout))
+	} else {
+		record.Explain(end, []trace.EventID{at}, "")
+	}
 	if exception, _ := vocab.ParseException(text); exception == vocab.CASWriteTimeout && k.tries > 1 {
 		k.tries, k.retrying = k.tries-1, true
 		c.process.Arm(timer, c.process.Now()+retryDelay)

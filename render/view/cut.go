@@ -1,6 +1,9 @@
 package view
 
 import (
+	"strconv"
+	"strings"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -14,12 +17,15 @@ func (s *scene) cuts() {
 	for _, f := range s.faults {
 		from, ok := s.layout.place(f.A)
 		to, known := s.layout.place(f.B)
-		if !ok || !known || f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master && to.Kind != trace.Member {
+		crowded := f.Verb == vocab.Filter && s.layout.arrangement == band // in a row its mark would lie on a node
+		if !ok || !known || crowded || f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master && to.Kind != trace.Member {
 			continue
 		}
 		v := moving{send: f.Since, event: trace.Event{Node: f.A, Peer: f.B}, text: s.faultWords(f), form: broken, left: 1, route: s.route(from, to, trace.Request)}
 		v.way = s.ways[v.route]
-		v.at, v.toward = v.way.at(v.way.length() / 2)
+		if v.at, v.toward = v.way.at(v.way.length() / 2); f.Verb == vocab.Filter { // where the messages are discarded
+			v.at, v.toward = v.way.at(v.way.length() * 0.8)
+		}
 		s.moving = append(s.moving, v)
 	}
 }
@@ -39,7 +45,8 @@ func (s *scene) faultWords(f query.LinkFault) string {
 	case f.Verb == vocab.Cut:
 		return "cut from " + s.name(f.A) + " to " + s.name(f.B)
 	case f.Verb == vocab.Filter:
-		return "drops from " + s.name(f.A)
+		first, _, _ := strings.Cut(f.Value, ",")
+		return "drops " + first + ifAny(first != f.Value, " +"+strconv.Itoa(strings.Count(f.Value, ",")))
 	case f.Verb == vocab.Delay:
 		return "delays " + f.Value
 	case f.Verb == vocab.Drop:

@@ -28,7 +28,7 @@ func (n *node) opinionWords() []paint.Word {
 		}
 	case opinion == query.PresumedDown:
 		text = "counts as down"
-	case opinion == query.PresumedAlive && s.model.Wall:
+	case opinion == query.PresumedAlive && (s.model.Wall || n.place.Kind == trace.Member):
 		text = "counts as up"
 	case since != trace.NoEvent && n.place.Kind == trace.TabletServer:
 		text = "up " + paint.Elapsed(max(0, s.now()-s.trace.TimeOf(since))) + " ago"

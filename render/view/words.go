@@ -425,8 +425,8 @@ func (n *node) wordsOnPhone(p *paint.Pen, l lines) {
 			state = 0
 		}
 	}
-	if l.belief != "" {
-		p.Bubble(p.Within(s.x, paint.BubbleWidth(l.belief)), at.Y+s.bubble, l.belief)
+	if left := p.Within(s.x, paint.BubbleWidth(l.belief)); l.belief != "" && (!top || left > at.X+n.place.Radius/2) { // else it would hide the name
+		p.Bubble(left, at.Y+s.bubble, l.belief)
 	}
 	if l.state != nil {
 		p.Label(p.Within(state, paint.LineWidth(l.state)), at.Y+s.state, l.state)

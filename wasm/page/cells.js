@@ -10,7 +10,7 @@ const few = 8; // and in the lesson
 const meterMost = 30; // segments
 
 // In the order in which they matter to the story: what a master wants and what it needs for that come first.
-const kinds = ["task", "replicas", "reported", "dirty", "server", "master", "table", "tablet", "replica"];
+const kinds = ["task", "replicas", "reported", "dirty", "server", "master", "table", "tablet", "replica", "row", "promised", "accepted", "committed", "round", "owners"];
 
 // grid lays the cells out in two columns, with the measure of what has been rebuilt; in brief only some of them, and no sources.
 export function grid(cells, state, brief, rebuilt) {

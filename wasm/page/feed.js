@@ -26,7 +26,7 @@ export function feed(app, state, lesson) {
       "Play runs the cluster; Step runs to the next thing that happens.",
       "Click a node, a link or a message. Requests are in the client's menu.",
       "Drag a line across the stage to partition the servers.",
-      "Setup has the number of nodes, read-index and a workload.",
+      lesson.system === "cassandra" ? "Setup has the version of Paxos, the number of nodes, and gossip." : "Setup has the number of nodes, read-index and a workload.",
     ].map((hint) => el("li", {}, hint))),
     el("ol", { class: "steps", "aria-label": "What has happened, latest first" }, ...stops.map((s) => el("li", {},
       el("button", { type: "button", "data-key": `stop-${s.event}`, title: "Go to this event", onclick: () => app.act({ type: "seek", event: s.event }) },

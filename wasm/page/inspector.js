@@ -87,10 +87,10 @@ export class Inspector {
     const all = query(this.app, "messages");
     const row = (/** @type {Message} */ m) => el("tr", {},
       el("td", {}, button(m.label, () => this.show(m.id), { class: "link", "data-key": `message-${m.id}`, "aria-label": `${m.label} from ${m.from} to ${m.to}` })),
-      ...[m.from, m.to, m.fields.term ?? "–", m.queued ? "queued" : "on the wire"].map((text) => el("td", {}, text)));
+      ...[m.from, m.to, m.fields.term ?? m.fields.ballot ?? "–", m.queued ? "queued" : "on the wire"].map((text) => el("td", {}, text)));
     fill(this.table,
       el("table", { "aria-rowcount": all.length + 1 }, el("caption", {}, "Messages in flight"),
-        el("thead", {}, el("tr", {}, ...["Message", "From", "To", "Term", "Where"].map((name) => el("th", { scope: "col" }, name)))),
+        el("thead", {}, el("tr", {}, ...["Message", "From", "To", this.app.lesson.system === "cassandra" ? "Ballot" : "Term", "Where"].map((name) => el("th", { scope: "col" }, name)))),
         el("tbody", {}, ...this.pages.of(all).map(row))),
       this.pages.foot(all.length),
       !all.length && el("p", { class: "small muted" }, "None at this instant."),

@@ -32,7 +32,7 @@ export class NodePane {
     // who has crashed is a member all the same
     const members = state.nodes.filter((n) => n.role || cell(n, "term", group));
     // Cassandra has neither roles nor terms
-    const raft = state.source !== "log" || state.nodes.some((n) => n.role || n.term != null);
+    const raft = (state.source !== "log" && this.app.lesson.system !== "cassandra") || state.nodes.some((n) => n.role || n.term != null);
     const columns = [
       ["Role", "", (n) => n.role || (n.kind === "client" ? "client" : "–")],
       ["Voters, leader*", "view", (n) => view(n, members)],

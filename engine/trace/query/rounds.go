@@ -111,8 +111,8 @@ func (s State) recentRounds() []*round {
 	return all[max(0, len(all)-most):]
 }
 
-// quorums returns the latest ballot of a key, and before it the last earlier one under which a value was accepted: safety rests on
-// their having a node in common.
+// quorums returns the latest ballot of a key, and before it the last one under which a value was accepted: safety rests on their
+// having a node in common. That of another coordinator is preferred, since only that one may have had another ring.
 func (s State) quorums(key string) (all []Quorum) {
 	for _, r := range slices.Backward(s.recentRounds()) {
 		if r.key != key && r.key != "" {
@@ -123,10 +123,14 @@ func (s State) quorums(key string) (all []Quorum) {
 		if q.Nodes == nil {
 			q.Nodes, q.Value, q.Accepted = nodesUpTo(r.promised, s.Event()), "", false
 		}
-		if all == nil {
+		switch {
+		case all == nil:
 			all = []Quorum{q}
-		} else if q.Accepted && q.Value != vocab.NoChange {
-			return []Quorum{q, all[0]}
+		case !q.Accepted || q.Value == vocab.NoChange:
+		case q.Coordinator != all[len(all)-1].Coordinator:
+			return []Quorum{q, all[len(all)-1]}
+		case len(all) == 1:
+			all = []Quorum{q, all[0]}
 		}
 	}
 	return all

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -21,7 +22,10 @@ func TestInspector(t *testing.T) {
 		for _, arg := range d.CmdArgs {
 			settings[arg.Key] = arg.Vals[0]
 		}
-		v, lines := sandbox(t, settings), strings.Split(d.Input, "\n")
+		v, lines := sandbox(t, nil), strings.Split(d.Input, "\n")
+		scene := cmp.Or(settings["scene"], "sandbox").(string)
+		delete(settings, "scene")
+		v.do(protocol.Intent{Type: "open", Scene: scene, Settings: settings})
 		var out strings.Builder
 		list := func(steps []protocol.Step) {
 			for _, s := range steps {

@@ -18,7 +18,7 @@ const benchScene = "kudu-3266"
 
 // benchHunt measures how many runs a hunt does in a second, and how many the raft in them would take alone.
 func benchHunt(b *bencher) ([]Figure, error) {
-	const wanted = 2000
+	const wanted, ringScene = 2000, "cassandra-17461"
 	sc, err := scenes.Find(benchScene)
 	if err != nil {
 		return nil, err
@@ -41,6 +41,16 @@ func benchHunt(b *bencher) ([]Figure, error) {
 		}
 	}
 	onAll := fastest(b.size(5, 1), runs(many, true))[0]
+	ring, err := scenes.Find(ringScene)
+	if err != nil {
+		return nil, err
+	}
+	b.say("hunt: %d runs of %s on all cores, five times", many, ringScene)
+	onRing := fastest(b.size(5, 1), func() {
+		if _, err := hunt.All(ring, hunt.Job{From: 1, Seeds: uint64(many)}, ringScene, io.Discard); err != nil {
+			failed = err
+		}
+	})[0]
 	b.say("hunt: %d runs on one core and the raft in them alone, in turns, %d times", few, rounds)
 	work, err := raftWork(sc, few)
 	if err != nil {
@@ -59,6 +69,7 @@ func benchHunt(b *bencher) ([]Figure, error) {
 		measured("hunt-one-core", single, "runs/s", "the same in one process on one core").against(bare, "bare raft"),
 		measured("hunt-bare-raft", bare, "runs/s", "%s", averageWork(work)),
 		measured("hunt-share", single/bare, "×", "hunt-one-core over hunt-bare-raft: what the simulator costs on top of raft"),
+		measured("hunt-cassandra", rate(many, onRing), "runs/s", "runs of %s, on %d cores", ringScene, runtime.NumCPU()).least(wanted),
 	}, nil
 }
 

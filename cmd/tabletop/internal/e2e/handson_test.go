@@ -31,6 +31,7 @@ func TestHandsOn(t *testing.T) {
 		{"take over", "touch", "#scene=kudu-3266&at=3", takeOver},
 		{"wall", "touch", "#scene=sandbox&at=1s", func(p person) { p.cutOffB(); p.stepTo("elected in term 2") }},
 		{"command line", "keyboard", "#scene=sandbox&at=1s", commandLine},
+		{"two inserts", "mouse", "#scene=sandbox-cassandra&set=paxos:v1,gossip:off", twoInserts},
 	}, 8) {
 		t.Run(c.name+" by "+c.device, func(t *testing.T) {
 			width, height := int64(1280), int64(720)

@@ -85,15 +85,22 @@ func (d *Diagram) drawBeliefs(area draw.Rect) {
 		d.drawCircle(ring, draw.Box(body.Min.X, body.Min.Y, side, side))
 		body.Min.X += paint.Round(side) + gap
 	}
-	names := min(128, paint.Round(width(body)*0.34))
+	names, above := min(128, paint.Round(width(body)*0.34)), float32(0)
+	if width(body) < 300 { // no room for a topic beside its names
+		names, above = 0, smallLine
+	}
 	for i, b := range all {
 		each := min(78, height(body)/float32(len(all)-i))
-		if each < paint.ChipHeight+gap {
+		if each += above; min(each, height(body)) < paint.ChipHeight+gap+above {
 			return
 		}
 		d.pen.List.Rect(draw.Box(body.Min.X, body.Min.Y, width(body), 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
-		row := draw.Box(body.Min.X+names, body.Min.Y+gap, width(body)-names, each-gap)
-		d.write(draw.Box(body.Min.X, row.Min.Y, names-gap, paint.ChipHeight), small(draw.Muted), topicName(b.Topic))
+		row := draw.Box(body.Min.X+names, body.Min.Y+gap+above, width(body)-names, min(each, height(body))-gap-above)
+		topic := draw.Box(body.Min.X, row.Min.Y, names-gap, paint.ChipHeight)
+		if names == 0 {
+			topic = draw.Box(body.Min.X, body.Min.Y+gap/2, width(body), above)
+		}
+		d.write(topic, small(draw.Muted), topicName(b.Topic))
 		d.chips(b, row)
 		bottom := row.Min.Y + paint.ChipHeight
 		if words := d.correction(b); words != "" {

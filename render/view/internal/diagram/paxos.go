@@ -78,7 +78,7 @@ func (d *Diagram) drawPaxosCell(c query.PaxosCell, box draw.Rect) {
 		d.write(text, small(draw.Text), c.Value)
 	}
 	if d.changed(c.Source) {
-		d.pen.Changed(box.Min)
+		d.pen.Changed(box.Min.Add(-1.5, -1.5))
 	}
 }
 
@@ -107,7 +107,7 @@ func (d *Diagram) ringTitle(r query.Ring) (title string, remarks []string) {
 	case !r.Tokens:
 		return title, []string{"tokens and replicas are not logged", "tokens not logged"}
 	case r.Natural == nil && condition != "":
-		return title, []string{condition + ": it has none in memory", condition}
+		return title, []string{"not in memory while it is " + condition, condition}
 	case r.Natural == nil:
 		return title, []string{"it knows no replica of key " + r.Key, "no replicas"}
 	}
@@ -135,14 +135,18 @@ func (d *Diagram) quorumText(q query.Quorum) []string {
 	}
 	count, did := "", "promised"
 	if q.Needed > 0 {
-		count = " (" + number(len(q.Nodes)) + " of " + number(q.Needed) + " needed)"
+		count = " (needs " + number(q.Needed) + ")"
 	}
 	if q.Accepted && q.Ballot == 0 {
 		did = "accepted"
 	} else if q.Accepted {
 		did = "accepted " + q.Value
 	}
-	nodes, asked := cmp.Or(list(d.names(q.Nodes)), "nobody yet"), ""
+	nodes, asked := list(d.names(q.Nodes)), ""
+	if len(q.Nodes) == 0 {
+		asked = "asks " + list(d.names(q.Asked))
+		return []string{who + ": " + asked + " to promise" + count, who + ": " + asked, tag + asked}
+	}
 	if !q.Reached() && !q.Accepted {
 		asked = "; asked " + list(d.names(q.Asked))
 	}
@@ -174,7 +178,7 @@ func (d *Diagram) ringNodeText(r query.Ring, n query.RingNode) string {
 		parts = append(parts, "a pending replica")
 	case outsideRing(r, n):
 		parts = append(parts, "not in this ring")
-	case r.Tokens:
+	case r.Natural != nil:
 		parts = append(parts, "not a replica")
 	}
 	if n.Opinion == query.PresumedDown {
@@ -197,7 +201,7 @@ func (d *Diagram) ringNodeText(r query.Ring, n query.RingNode) string {
 	if r.Tokens {
 		name += ", at token " + strconv.FormatInt(n.Token, 10)
 	}
-	return name + ": " + cmp.Or(strings.Join(parts, "; "), "no line tells of it") + "."
+	return name + ": " + cmp.Or(strings.Join(parts, "; "), "nothing for this key") + "."
 }
 
 func (d *Diagram) ringText() []string {

@@ -144,7 +144,7 @@ func (d *Diagram) drawRingNode(r query.Ring, n query.RingNode, at draw.Point, ra
 	case outsideRing(r, n):
 		d.pen.Marks.Add(legend.OutsideRing)
 		style.Dash = draw.Dash{On: 2, Off: 4}
-	case !r.Tokens:
+	case r.Natural == nil: // from logs, or the viewer does not run
 		style.Fill, ink = draw.Solid(draw.Raise), draw.Text
 	}
 	d.pen.List.Circle(at, radius, style)
@@ -161,7 +161,7 @@ func (d *Diagram) drawRingNode(r query.Ring, n query.RingNode, at draw.Point, ra
 }
 
 func outsideRing(r query.Ring, n query.RingNode) bool {
-	return n.Opinion == query.Unaware || r.Tokens && (n.Seen == "" || n.Seen == vocab.StatusLeft)
+	return n.Opinion == query.Unaware || r.Natural != nil && (n.Seen == "" || n.Seen == vocab.StatusLeft)
 }
 
 // shortName returns the number that a name ends in, else its first letters.

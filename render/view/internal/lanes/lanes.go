@@ -18,10 +18,11 @@ import (
 // by how soon they may be left out, and the operations of the clients. It is made once per trace; a frame looks up only
 // what is in sight.
 type Lanes struct {
-	trace *trace.Trace
-	group trace.GroupID
-	whole Axis // the tape's scale, from 0 to 1
-	rows  []lane
+	trace    *trace.Trace
+	group    trace.GroupID
+	whole    Axis // the tape's scale, from 0 to 1
+	rows     []lane
+	filtered map[trace.EventID]bool // sends that a member discarded after they had arrived
 	// Sends in the order of time. Heartbeats and what only acknowledges them are thinned first; messages older than
 	// their receiver's term never.
 	calls, beats, stale []trace.EventID
@@ -119,6 +120,12 @@ func (b *laneBuilder) read(id trace.EventID) {
 		} else {
 			b.lanes.calls = append(b.lanes.calls, id)
 		}
+	}
+	if t := b.lanes.trace; e.Kind == trace.Drop && e.Cause >= 0 && e.Node != 0 && t.Node(e.Node).Kind == trace.Member && t.Arrival(e.Cause) != id {
+		if b.lanes.filtered == nil {
+			b.lanes.filtered = map[trace.EventID]bool{}
+		}
+		b.lanes.filtered[e.Cause] = true
 	}
 	if e.Kind == trace.Command {
 		b.cut(id, e.At)

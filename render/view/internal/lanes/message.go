@@ -107,7 +107,7 @@ func (f *laneFrame) message(send trace.EventID) {
 	end, lost := f.trace.End(), false
 	arrival := f.trace.Arrival(send)
 	if arrival != trace.NoEvent {
-		end, lost = f.trace.Events[arrival].At, f.trace.Events[arrival].Kind == trace.Drop
+		end, lost = f.trace.Events[arrival].At, f.trace.Events[arrival].Kind == trace.Drop || f.filtered[send]
 	}
 	const rim = 5 // half a leader's bar
 	y0, y1 := f.middle(from), f.middle(to)
