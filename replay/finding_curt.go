@@ -10,7 +10,7 @@ import (
 // curt reports whether a log has no line below level warn, as etcd's with --log-level=warn, or glog's file of warnings: elections, starts,
 // shutdowns and connections that are back leave nothing there.
 func (l *log) curt() bool {
-	return (l.system() == "etcd" || l.system() == "kudu") && l.sink.Headers > 0 && !l.sink.Info
+	return l.profile().ElectionsAtInfo && l.sink.Headers > 0 && !l.sink.Info
 }
 
 // curt reports whether a player has lines, and all of them are in such logs. One piece of a rotated log may have warnings only.

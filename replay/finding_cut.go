@@ -214,8 +214,8 @@ func (j *judging) partings() {
 	slices.SortStableFunc(j.seenDown, func(a, b seenDown) int { return cmp.Compare(a.from, b.from) })
 	views := map[seeing][]int{} // that nothing explains
 	for i, s := range j.seenDown {
-		_, woke := j.woke(s.by, s.from)                      // and has heard of nobody for long
-		if !s.known && !woke && !j.etcd(s.verdict.refs[0]) { // a member of etcd that is cut off campaigns; see isolated
+		_, woke := j.woke(s.by, s.from)                                     // and has heard of nobody for long
+		if !s.known && !woke && !j.profile(s.verdict.refs[0]).PeerStreams { // a member of etcd that is cut off campaigns; see isolated
 			views[s.seeing] = append(views[s.seeing], i)
 		}
 	}

@@ -24,7 +24,7 @@ func (j *judging) rebuilt(cluster int, from, to int64) bool {
 // identities finds nodes that came back at the same address with another identity: they lost their disks. Where the log went with
 // the disk, the masters tell with whom they had to do. A node of Cassandra is known by its address, and its host ID lies on its disk.
 func (j *judging) identities(n int) {
-	if lives := j.cast.players[n].lives; j.cast.players[n].system == "cassandra" {
+	if lives := j.cast.players[n].lives; j.cast.players[n].profile.AddressIsIdentity {
 		facts := j.byNode[n]
 		if lives[0].unheard && len(lives) > 1 {
 			ups := j.pasts[n].ups

@@ -83,7 +83,7 @@ const standsAgain = 5_000_000
 // calm returns when a candidate had a leader again: behind a candidacy in vain it did not stand any more, though it ran. 0 if that is not
 // known. When it stood next, and what held then, is given.
 func (j *judging) calm(k *contest, again, next int64) int64 {
-	if k.decided < 0 || k.won || j.etcd(j.facts[k.start].ref) {
+	if k.decided < 0 || k.won || j.profile(j.facts[k.start].ref).VotersIgnoreCalls {
 		return 0
 	}
 	end := j.facts[k.decided].at

@@ -488,7 +488,7 @@ func (j *judging) silent(k *contest, voter int, start, end int64, gaveUp bool) (
 		return stand.ref, true
 	}
 	life, ok := j.lifeAt(k.node, stand.raw)
-	return stand.ref, j.etcd(stand.ref) && (gaveUp || ok && life.to > stand.raw+tooLate && end > start+tooLate)
+	return stand.ref, j.profile(stand.ref).VotersIgnoreCalls && (gaveUp || ok && life.to > stand.raw+tooLate && end > start+tooLate)
 }
 
 // unreachable returns the first line in a time in which a candidate says that it cannot reach a voter.

@@ -40,7 +40,7 @@ func (j *judging) sights(c *council) {
 // one: that they are at work on another call.
 func (j *judging) withheld(c *council, k *contest, v *message) bool {
 	stand := &j.facts[k.start]
-	if v.received < 0 || j.facts[v.received].at > stand.at+atOnce || j.etcd(stand.ref) || !j.cast.lists(j.facts[k.decided].st.No, v.to) {
+	if v.received < 0 || j.facts[v.received].at > stand.at+atOnce || j.profile(stand.ref).VotersIgnoreCalls || !j.cast.lists(j.facts[k.decided].st.No, v.to) {
 		return false
 	}
 	if v.answered >= 0 {

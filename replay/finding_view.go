@@ -78,13 +78,13 @@ func (j *judging) views(n int) {
 			} else if !up {
 				until = " until it removed " + j.name(f.peer) + " from its ring"
 			}
-			if (f.at-v.from >= tooLate || !j.etcd(f.ref)) && !j.glimpsed(n, v, f.at) {
+			if (f.at-v.from >= tooLate || !j.profile(f.ref).PeerStreams) && !j.glimpsed(n, v, f.at) {
 				j.viewed(n, v.ended(f.at), f.at, until)
 			}
 		}
 	}
 	for _, v := range all {
-		if end := j.corrected(n, j.cast.players[n].last); len(v.refs) > 0 && (!j.etcd(v.refs[0]) || end-v.from >= tooLate) && !j.glimpsed(n, v, v.from) &&
+		if end := j.corrected(n, j.cast.players[n].last); len(v.refs) > 0 && (!j.profile(v.refs[0]).PeerStreams || end-v.from >= tooLate) && !j.glimpsed(n, v, v.from) &&
 			!j.expelled(v.observed, v.from) {
 			j.viewed(n, v.ended(end), j.end(n), " until the end of the log")
 		}
@@ -108,7 +108,7 @@ func (j *judging) meetings() {
 	for i := range j.facts {
 		f := &j.facts[i]
 		s := pair{f.node, f.peer}
-		if !f.says(text.PeerUp) || f.peer == none || first[s] != nil || j.etcd(f.ref) {
+		if !f.says(text.PeerUp) || f.peer == none || first[s] != nil || j.profile(f.ref).PeerStreams {
 			continue
 		}
 		first[s] = f
@@ -188,7 +188,7 @@ func (j *judging) replacement(f *fact) (by int, ok bool) {
 	return by, ok
 }
 
-func (j *judging) etcd(r ref) bool { return j.logs[r.log].system() == "etcd" }
+func (j *judging) profile(r ref) *text.Profile { return j.logs[r.log].profile() }
 
 func (j *judging) viewed(n int, v view, to int64, until string) {
 	words := j.name(n) + " saw " + j.name(v.observed)
@@ -309,7 +309,7 @@ func (j *judging) sinceEnd(v view, end, before int64) string {
 	if all := j.from(j.pasts[v.observed].refused, end); len(all) > 0 && j.facts[all[0]].at < before {
 		f := &j.facts[all[0]]
 		words := span(f.at, v.from) + " after " + j.name(f.node) + " first failed to reach it"
-		if !j.etcd(f.ref) && j.cast.players[v.observed].spoken && f.at-end > tooLate { // such a line is written once in half a minute
+		if !j.profile(f.ref).PeerStreams && j.cast.players[v.observed].spoken && f.at-end > tooLate { // such a line is written once in half a minute
 			words += " and " + span(end, v.from) + " after its last line"
 		}
 		return words

@@ -200,7 +200,7 @@ func (m *importing) zonesKnown() bool {
 func (m *importing) system() string {
 	for _, l := range m.logs {
 		if len(l.statements) > 0 {
-			return l.system()
+			return l.profile().System
 		}
 	}
 	return ""

@@ -96,7 +96,7 @@ func (m *importing) comebacks() (all []comeback) {
 		case f.st.Group != "" || f.st.Term == 0 || f.what != text.RoleIs && f.what != text.TermIs:
 		case highest[f.node] == nil || f.st.Term >= highest[f.node].st.Term:
 			highest[f.node] = f
-		case f.st.Term == 1 && m.logs[f.ref.log].system() == "etcd":
+		case f.st.Term == 1 && m.logs[f.ref.log].profile().BootstrapsInTermOne:
 			c := comeback{f.node, f.raw, *highest[f.node], *f}
 			if s := starts[f.node]; s != nil && s.raw > c.last.raw {
 				c.from = s.raw

@@ -71,7 +71,7 @@ func (p *pausing) aftermath(n int, from int64, runs bool) (ended int64, back boo
 	if missed == nil {
 		return 0, back
 	}
-	if by := &p.cast.players[missed.node]; by.system == "kudu" && p.corrected(missed.node, by.last)-missed.at >= 3*repeats { // it does not say that the node is back
+	if by := &p.cast.players[missed.node]; by.profile.RepeatsFailures && p.corrected(missed.node, by.last)-missed.at >= 3*repeats { // it does not say that the node is back
 		return 0, back
 	}
 	return ended, back

@@ -283,7 +283,7 @@ func (p *pausing) started(n int, g text.Gap) bool {
 
 // secluded reports whether a member of etcd had no connection yet from the start of its process until a moment, both of its own clock.
 func (p *pausing) secluded(n int, start, until int64) bool {
-	if p.cast.players[n].system != "etcd" {
+	if !p.cast.players[n].profile.PeerStreams {
 		return false
 	}
 	for _, i := range p.since(p.byNode[n], p.corrected(n, start)-1) {
@@ -427,7 +427,7 @@ func (p *pausing) woke(n int, g text.Gap, found *pause, start *window) {
 			found.evidence, found.doubtful = report.ByStatement, doubtful
 			start.stated(f, began, doubtful)
 		case text.Late: // it was due when the node slept already
-			if witnessed() || p.cast.players[n].system == "kudu" { // whose timers wait for no disk
+			if witnessed() || p.cast.players[n].profile.TimersNeedNoDisk {
 				found.evidence = cmp.Or(found.evidence, report.ByLateness)
 			} else if alone := len(p.logged[p.cast.players[n].cluster]) == 1; f.wouldBeMissed() && (alone || p.frozen(n, began, hi)) {
 				found.evidence, found.alone, found.whole = cmp.Or(found.evidence, report.ByLateness), alone, found.whole || p.allPatient(n, f)

@@ -159,7 +159,7 @@ const complains = 32_000_000
 // own do as well, and if that was to its leader, it stands before. It also stands where none of the others can reach it.
 func (p *pausing) mute(n int, lo, hi int64, start *window) bool {
 	cluster := p.cast.players[n].cluster
-	if p.cast.players[n].system != "etcd" || len(p.logged[cluster]) > maxVoters {
+	if !p.cast.players[n].profile.PeerStreams || len(p.logged[cluster]) > maxVoters {
 		return false
 	}
 	who, others := map[int]bool{}, len(p.logged[cluster])-1

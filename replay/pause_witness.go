@@ -96,7 +96,7 @@ func (p *pausing) successor(r reign, lo, hi int64) (reign, bool) {
 
 // followed returns when another one last learnt within a silence that the silent member of etcd leads: it ran until then. Lo if nobody did.
 func (p *pausing) followed(n int, lo, hi int64) (at int64) {
-	if at = lo; p.cast.players[n].system != "etcd" {
+	if at = lo; !p.cast.players[n].profile.FollowersLogLeader {
 		return lo
 	}
 	for _, i := range p.since(p.about[n], lo) {

@@ -7,7 +7,10 @@ import (
 	"strings"
 	"sync"
 
+	"tabletop/replay/cassandra"
+	"tabletop/replay/etcd"
 	"tabletop/replay/history"
+	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
@@ -68,19 +71,6 @@ func choose(dialects []Dialect, sample []byte) (best Dialect, most int) {
 		}
 	}
 	return best, most
-}
-
-// system names the system that wrote a log, as scenes do; empty where no dialect knows it.
-func (l *log) system() string {
-	if l.dialect == nil {
-		return ""
-	}
-	return systemOf(l.dialect)
-}
-
-func systemOf(d Dialect) string {
-	name, _, _ := strings.Cut(d.ID(), "-")
-	return name
 }
 
 // unknown is the dialect of what cannot be read.
@@ -193,6 +183,7 @@ func (l *log) scan(o Options, d *desk, progress func(int64)) {
 	if err != nil {
 		l.err, d.cache = err, nil // the dialect may have been broken off
 	}
+	l.sink.Profile = profileOf(l.dialect, l.sink.Profile, knownProfiles())
 	l.sink.Exact = l.sink.Exact && !l.sink.Coarse
 	l.statements, l.sink.Statements = slices.Clone(l.sink.Statements), nil // they grew into room for a quarter more
 	l.rename()
@@ -227,4 +218,24 @@ func (l *log) expect(p source.Piece) {
 		most := max(1<<22, 4*len(keys)) // the rest may be a hole of a terabyte
 		l.sink.Keys = append(make([]uint64, 0, int(min(1.125*perByte*float64(l.entry.Size), float64(most)))), keys...)
 	}
+}
+
+// profile returns what is known of the system that wrote a log, nothing where no dialect knows it.
+func (l *log) profile() *text.Profile { return &l.sink.Profile }
+
+// profileOf returns the profile that a dialect has set, else the fallback's for the system that its ID names.
+func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profile {
+	if set != (text.Profile{}) {
+		return set
+	}
+	set.System, _, _ = strings.Cut(d.ID(), "-")
+	if i := slices.IndexFunc(fallback, func(p text.Profile) bool { return p.System == set.System }); i >= 0 {
+		return fallback[i]
+	}
+	return set
+}
+
+// knownProfiles are for dialects that set none: another format of one of these systems is read as that system.
+func knownProfiles() []text.Profile {
+	return []text.Profile{kudu.Profile(), etcd.Profile(), cassandra.Profile()}
 }

@@ -115,7 +115,7 @@ func (c *casting) readmitted() (all []held) {
 	var told []telling
 	for i, l := range c.logs {
 		for k := range l.statements {
-			if st := &l.statements[k]; l.system() == "etcd" && (st.Kind == text.Note && st.Text == text.Removed ||
+			if st := &l.statements[k]; l.profile().IdentityFromCluster && (st.Kind == text.Note && st.Text == text.Removed ||
 				st.Kind == text.Named && st.Told && strings.Contains(st.Text, ":") && !anywhere(st.Text)) {
 				told = append(told, telling{i, st})
 			}
@@ -213,7 +213,7 @@ func (l *log) reaches(tell func(id, address string, at int64)) {
 		if st.Peer != "" && st.PeerAddress != "" {
 			tell(st.Peer, st.PeerAddress, st.At)
 		}
-		if l.system() != "kudu" || st.Kind != text.Members && st.Kind != text.AsksVotes {
+		if !l.profile().AddressesInConfigs || st.Kind != text.Members && st.Kind != text.AsksVotes {
 			continue
 		}
 		for pair := range strings.FieldsSeq(st.Text) {

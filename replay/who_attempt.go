@@ -78,7 +78,7 @@ func attempted(st *text.Statement) *text.Statement {
 func (c *casting) stillborn() {
 	var at map[string][]tenant // made for the first of them: few logs have any
 	for i, l := range c.logs {
-		if l.system() != "etcd" || len(l.ids) > 0 {
+		if !l.profile().IdentityFromCluster || len(l.ids) > 0 {
 			continue
 		}
 		address, when, several := "", int64(0), false

@@ -17,7 +17,7 @@ type player struct {
 	name    string
 	address string
 	kind    trace.NodeKind
-	system  string // that wrote its lines
+	profile text.Profile // of the system that wrote its lines
 	cluster int
 	history int // of a client: to which of its cluster's accounts it belongs
 	// first and last bound the stamps of its own lines; silences are where none of its files has a line.
@@ -368,7 +368,7 @@ func (c *casting) wrote(id string, log int, spans []text.Gap) {
 		first, last = min(first, s.From), max(last, s.To)
 	}
 	if !p.spoken {
-		p.first, p.last, p.spoken, p.system = first, last, true, c.logs[log].system()
+		p.first, p.last, p.spoken, p.profile = first, last, true, *c.logs[log].profile()
 	}
 	p.first, p.last = min(p.first, first), max(p.last, last)
 	if opens, ok := p.opens[log]; !ok || first < opens {

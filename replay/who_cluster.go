@@ -36,7 +36,7 @@ func (c *casting) join() {
 				c.unite(at, other)
 			}
 		}
-		if l.system() == "kudu" {
+		if l.profile().TabletServers {
 			c.servers(l)
 		}
 	}

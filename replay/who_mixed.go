@@ -90,10 +90,10 @@ func (l *log) alsoHolds(dialects []Dialect) error {
 	for _, at := range places {
 		n, _ := l.entry.ReadAt(b, at)
 		for i, d := range dialects {
-			if systemOf(d) == l.system() {
+			if d.ID() == l.dialect.ID() {
 				continue
 			}
-			if known[i] += d.Score(b[:n]); known[i] >= some {
+			if known[i] += d.Score(b[:n]); known[i] >= some && systemIn(d, b[:n]) != l.profile().System {
 				return fmt.Errorf("has lines of both %s and %s, and only the latter are read: put each in its own file", d.ID(), l.dialect.ID())
 			}
 		}
@@ -128,4 +128,11 @@ func (c *casting) scattered(log int) {
 			c.lines(id, log, *a)
 		}
 	}
+}
+
+// systemIn returns the system of a dialect, which it tells when it parses.
+func systemIn(d Dialect, sample []byte) string {
+	s := text.NewSink()
+	d.Parse(text.Region{Bytes: sample, Own: len(sample), First: true}, s)
+	return profileOf(d, s.Profile, nil).System
 }

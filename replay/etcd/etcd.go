@@ -62,6 +62,7 @@ func newParser(r text.Region, s *text.Sink) *parser {
 // parse states what lines say, each in the form that it has: a member that was upgraded, or given another --log-format, goes on
 // in the same log.
 func parse(r text.Region, s *text.Sink) {
+	s.Profile = Profile()
 	p := newParser(r, s)
 	z, c := zapParser{parser: p}, capnslogParser{p}
 	for p.next() {

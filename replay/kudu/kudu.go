@@ -82,6 +82,7 @@ func isDiagnostic(line []byte) bool {
 
 // Parse reads the lines that the region owns.
 func (Dialect) Parse(r text.Region, s *text.Sink) {
+	s.Profile = Profile()
 	p, ok := s.Cache.(*parser)
 	if !ok {
 		p = &parser{}

@@ -9,6 +9,8 @@ import (
 // Sink takes what a dialect finds in the regions of a file, one behind the other.
 type Sink struct {
 	Statements []Statement
+	// Profile is that of the system that wrote the lines.
+	Profile Profile
 	// Lines counts all lines, Headers those that the dialect knows as its own, Cut those that had no end or were too long.
 	Lines, Headers, Cut int
 	// Yearless says that the stamps lie in the year 0, Zoned that they carry a zone, Local that some of them do not.

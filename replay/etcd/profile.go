@@ -1,0 +1,9 @@
+package etcd
+
+import "tabletop/replay/text"
+
+// Profile returns what both forms of etcd's logs allow to infer.
+func Profile() text.Profile {
+	return text.Profile{System: "etcd", ElectionsAtInfo: true, IdentityFromCluster: true, BootstrapsInTermOne: true, PeerStreams: true,
+		VotersIgnoreCalls: true, FollowersLogLeader: true}
+}

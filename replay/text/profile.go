@@ -1,0 +1,33 @@
+package text
+
+// Profile is what a dialect knows of its system beyond single lines: how its logs may be read between the lines. A dialect sets it
+// on the Sink in Parse. The zero value claims nothing, and switches off every inference that would need it.
+type Profile struct {
+	// System names the system in a trace, and tells which dialects may share a file.
+	System string
+
+	// ElectionsAtInfo: starts, elections and recoveries are logged below level warn, so a log of warnings has none of them.
+	ElectionsAtInfo bool
+	// TabletServers: nodes that are not in the raft group trace.SysCatalog are tablet servers.
+	TabletServers bool
+	// AddressesInConfigs: the Text of Members and AsksVotes lists members as ID=ADDRESS.
+	AddressesInConfigs bool
+	// AddressIsIdentity: a node is known by its address, which stays when its disk is lost.
+	AddressIsIdentity bool
+	// IdentityFromCluster: a member gets its identity by joining. One that fails to join has none, and one that is removed and
+	// added again has a new one.
+	IdentityFromCluster bool
+	// BootstrapsInTermOne: a member in term 1 after a higher one has a new or restored disk.
+	BootstrapsInTermOne bool
+	// PeerStreams: members keep a stream to each peer and log when it breaks and when it is back, in place of a failure detector's
+	// verdicts. A process asks its peers before it takes part in raft.
+	PeerStreams bool
+	// VotersIgnoreCalls: a voter that has a leader does not answer a candidate, and no campaign ends for lack of answers.
+	VotersIgnoreCalls bool
+	// FollowersLogLeader: a follower logs a new leader as soon as it hears from it, which shows that the leader ran then.
+	FollowersLogLeader bool
+	// RepeatsFailures: a node logs again and again that it cannot reach a peer, and does not log when it can again.
+	RepeatsFailures bool
+	// TimersNeedNoDisk: a timer that is late cannot have waited for a slow disk.
+	TimersNeedNoDisk bool
+}
