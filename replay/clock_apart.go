@@ -13,9 +13,9 @@ import (
 
 // apart returns how far two moments may be from as long apart as they seem, each by the clock of a player: false if no
 // messages went between the two clocks both ways. One clock says how long something took, whatever time it shows.
-func (m *importing) apart(a int, at int64, b int, bt int64) (off int64, known bool) {
-	off, known = m.clocksApart(a, at, b, bt)
-	return off + m.blurs[instant{a, at}] + m.blurs[instant{b, bt}], known
+func (c *clockSet) apart(a int, at int64, b int, bt int64) (off int64, known bool) {
+	off, known = c.clocksApart(a, at, b, bt)
+	return off + c.blurs[instant{a, at}] + c.blurs[instant{b, bt}], known
 }
 
 // instant is a corrected time of a player.
@@ -25,7 +25,7 @@ type instant struct {
 }
 
 // blur takes down how much later what was written in whole seconds may have been written.
-func (m *importing) blur() {
+func (m *aligning) blur() {
 	m.blurs = map[instant]int64{}
 	for i := range m.facts {
 		if f := &m.facts[i]; f.blur() > 0 {
@@ -36,21 +36,21 @@ func (m *importing) blur() {
 }
 
 // clocksApart is apart as far as the clocks are to blame.
-func (m *importing) clocksApart(a int, at int64, b int, bt int64) (off int64, known bool) {
+func (c *clockSet) clocksApart(a int, at int64, b int, bt int64) (off int64, known bool) {
 	if a == b {
 		return 0, true
 	}
 	if a == none || b == none {
 		return 0, false
 	}
-	if m.cast.players[a].kind == trace.Client || m.cast.players[b].kind == trace.Client {
+	if c.cast.players[a].kind == trace.Client || c.cast.players[b].kind == trace.Client {
 		return 0, false
 	}
-	x, y := m.fit.Lines[m.clock(a, at)], m.fit.Lines[m.clock(b, bt)]
+	x, y := c.fit.Lines[c.clock(a, at)], c.fit.Lines[c.clock(b, bt)]
 	if x.Component < 0 || x.Component != y.Component {
 		return 0, false
 	}
-	sum := m.off(a, at) + m.off(b, bt)
+	sum := c.off(a, at) + c.off(b, bt)
 	if sum > 1e15 {
 		return 0, false
 	}
@@ -58,14 +58,14 @@ func (m *importing) clocksApart(a int, at int64, b int, bt int64) (off int64, kn
 }
 
 // factsApart is apart for two facts.
-func (m *importing) factsApart(a, b *fact) (off int64, known bool) {
-	return m.apart(a.node, a.at, b.node, b.at)
+func (c *clockSet) factsApart(a, b *fact) (off int64, known bool) {
+	return c.apart(a.node, a.at, b.node, b.at)
 }
 
 // between is the same, 0 where nothing is known: their clocks are then taken as they are.
-func (m *importing) between(a, b *fact) (off int64) {
-	if m.fit.Lines != nil {
-		off, _ = m.clocksApart(a.node, a.at, b.node, b.at)
+func (c *clockSet) between(a, b *fact) (off int64) {
+	if c.fit.Lines != nil {
+		off, _ = c.clocksApart(a.node, a.at, b.node, b.at)
 	}
 	return off + a.blur() + b.blur()
 }
@@ -77,15 +77,15 @@ func (j *judging) later(early int, from int64, late int, to int64) string {
 }
 
 // off returns how far a corrected time of a player may be from that of the reference. Behind the last message it grows.
-func (m *importing) off(player int, at int64) float64 {
-	raw := m.stamp(player, at)
-	r := m.clock(player, raw)
-	if l := m.fit.Lines[r]; l.Evidence != clock.TwoSided {
+func (c *clockSet) off(player int, at int64) float64 {
+	raw := c.stamp(player, at)
+	r := c.clock(player, raw)
+	if l := c.fit.Lines[r]; l.Evidence != clock.TwoSided {
 		return math.Inf(1)
 	}
-	off := m.fit.Bound(r, raw)
-	if m.trusted[m.fit.Lines[r].Component] {
-		off += math.Abs(float64(m.fit.Correct(r, raw) - raw))
+	off := c.fit.Bound(r, raw)
+	if c.trusted[c.fit.Lines[r].Component] {
+		off += math.Abs(float64(c.fit.Correct(r, raw) - raw))
 	}
 	return off
 }
@@ -93,37 +93,37 @@ func (m *importing) off(player int, at int64) float64 {
 // betweenEvents is apart for the events of a trace. That a process ran again may have been seen by another clock: by who
 // refused what it sent.
 // A history is by one clock, whoever its clients are.
-func (m *importing) betweenEvents(t *trace.Trace, refs []ref) check.Clocks {
+func (j *judging) betweenEvents(t *trace.Trace, refs []ref) check.Clocks {
 	return func(a, b trace.EventID) (trace.Time, bool) {
 		x, y := &t.Events[a], &t.Events[b]
 		if x.Node == 0 || y.Node == 0 {
 			return 0, true
 		}
-		if l := refs[a].log; l >= 0 && l == refs[b].log && m.logs[l].history != nil {
+		if l := refs[a].log; l >= 0 && l == refs[b].log && j.cast.logs[l].history != nil {
 			return 0, true
 		}
-		from, to := m.origin+int64(x.At), m.origin+int64(y.At)
+		from, to := j.origin+int64(x.At), j.origin+int64(y.At)
 		by := int(x.Node) - 1
 		if x.Kind == trace.Resume && x.Prov == trace.Inferred {
-			by = m.awoken(by, from+1)
+			by = j.awoken(by, from+1)
 		}
-		off, known := m.apart(by, from, int(y.Node)-1, to)
+		off, known := j.apart(by, from, int(y.Node)-1, to)
 		return trace.Time(off), known
 	}
 }
 
 // atWork returns the parts of a time in which a node is known to have run: of one without a log none, of others those in
 // which it wrote, or was silent for a reason that is known. What others tell of it before its log begins does not show that.
-func (m *importing) atWork(n trace.NodeID, from, to trace.Time) (parts []check.Span) {
+func (j *judging) atWork(n trace.NodeID, from, to trace.Time) (parts []check.Span) {
 	player := int(n) - 1
-	p := &m.cast.players[player]
+	p := &j.cast.players[player]
 	if !p.spoken {
 		return nil
 	}
-	by := func(raw int64) trace.Time { return trace.Time(m.corrected(player, raw) - m.origin) }
+	by := func(raw int64) trace.Time { return trace.Time(j.corrected(player, raw) - j.origin) }
 	awake := by(p.first)
 	if p.seen != 0 {
-		awake = trace.Time(p.seen-m.origin) - 1
+		awake = trace.Time(p.seen-j.origin) - 1
 	}
 	from, to = max(from, awake), min(to, by(p.last)+1)
 	first, _ := slices.BinarySearchFunc(p.unexplained, from, func(g text.Gap, at trace.Time) int { return cmp.Compare(by(g.To), at) })
@@ -143,13 +143,13 @@ func (m *importing) atWork(n trace.NodeID, from, to trace.Time) (parts []check.S
 }
 
 // awoken returns by whose clock a player was awake again at a time: its own, but if the first sign of it was a refusal.
-func (m *importing) awoken(player int, at int64) int {
-	if last, ok := m.woke[instant{player, at}]; ok && m.corrected(player, last) == at {
+func (j *judging) awoken(player int, at int64) int {
+	if last, ok := j.awake[instant{player, at}]; ok && j.corrected(player, last) == at {
 		return player
 	}
-	i, _ := slices.BinarySearchFunc(m.facts, at, func(f fact, at int64) int { return cmp.Compare(f.at, at) })
-	for ; i < len(m.facts) && m.facts[i].at == at; i++ {
-		if f := &m.facts[i]; f.what == text.RefusesOld && f.peer == player {
+	i, _ := slices.BinarySearchFunc(j.facts, at, func(f fact, at int64) int { return cmp.Compare(f.at, at) })
+	for ; i < len(j.facts) && j.facts[i].at == at; i++ {
+		if f := &j.facts[i]; f.what == text.RefusesOld && f.peer == player {
 			return f.node
 		}
 	}

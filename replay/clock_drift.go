@@ -149,19 +149,19 @@ func successions(facts []fact) (all []edge) {
 	return all
 }
 
-// clocks estimates how far the nodes' clocks stood apart and corrects the facts by it. Clocks that no message proves
+// fitClocks estimates how far the nodes' clocks stood apart and corrects the facts by it. Clocks that no message proves
 // wrong are left alone.
 //
 // Where clocks are far apart, lines can be matched only once that is known: what a repeated call was answered, what was
 // refused within a minute. So the estimate is made again with the clocks as the first one has them.
-func (m *importing) clocks() {
+func (m *aligning) fitClocks(raw bool) {
 	all := edges(m.facts, contests(m.facts, m.cast, m.between))
 	if m.estimate(all); slices.Contains(slices.Collect(maps.Values(m.trusted)), false) {
 		order(m.facts, m.cast)
 		all = edges(m.facts, contests(m.facts, m.cast, m.between))
 		m.estimate(all)
 	}
-	if m.RawClocks {
+	if raw {
 		m.leave()
 	} else {
 		m.repair(all)
@@ -170,7 +170,7 @@ func (m *importing) clocks() {
 }
 
 // leave puts every line back to its own stamp.
-func (m *importing) leave() {
+func (m *aligning) leave() {
 	m.left = true
 	for i := range m.facts {
 		m.facts[i].at = m.facts[i].raw
@@ -178,7 +178,7 @@ func (m *importing) leave() {
 }
 
 // estimate finds the clocks by pairs of lines, and corrects the facts.
-func (m *importing) estimate(all []edge) {
+func (m *aligning) estimate(all []edge) {
 	messages := make([]clock.Edge, len(all))
 	for i, e := range all {
 		a, b := &m.facts[e.before], &m.facts[e.after]
@@ -204,7 +204,7 @@ func (m *importing) estimate(all []edge) {
 // step back its node was silent for as long, whatever its stamps say: that is known to be so if it wrote nothing in all that
 // time. Else a clock is set where its machine starts, or the longest hole is the likeliest place, and all times beside it stay as
 // unsure as the step is large.
-func (m *importing) placeSteps() {
+func (m *aligning) placeSteps() {
 	if len(m.fit.Steps) == 0 {
 		return
 	}
@@ -222,8 +222,8 @@ func (m *importing) placeSteps() {
 }
 
 // placeStep finds when a player's clock was set, by silences of a length at least, and by when its processes began.
-func (m *importing) placeStep(step int, p *player, births []int64, shortest float64) {
-	s := m.fit.Steps[step]
+func (c *clockSet) placeStep(step int, p *player, births []int64, shortest float64) {
+	s := c.fit.Steps[step]
 	var holes []text.Gap
 	for _, g := range p.silences {
 		if g.From >= s.After && g.To <= s.At+opens && float64(g.To-g.From) >= shortest {
@@ -238,16 +238,16 @@ func (m *importing) placeStep(step int, p *player, births []int64, shortest floa
 	}
 	switch {
 	case len(holes) == 1 && (s.JumpUS > 0 || holes[0].From == s.After && holes[0].To >= s.At):
-		m.fit.Narrow(step, holes[0].From, holes[0].To)
+		c.fit.Narrow(step, holes[0].From, holes[0].To)
 	case len(born) == 1:
-		m.fit.Place(step, born[0])
+		c.fit.Place(step, born[0])
 	case len(holes) > 0 && s.JumpUS < 0:
-		m.fit.Place(step, slices.MaxFunc(holes, func(a, b text.Gap) int { return cmp.Compare(a.To-a.From, b.To-b.From) }).To)
+		c.fit.Place(step, slices.MaxFunc(holes, func(a, b text.Gap) int { return cmp.Compare(a.To-a.From, b.To-b.From) }).To)
 	}
 }
 
 // births returns the first stamps of each node's processes, of those that say that they start.
-func (m *importing) births() [][]int64 {
+func (m *aligning) births() [][]int64 {
 	all, boots, begun := make([][]int64, len(m.cast.players)), make([]int64, len(m.cast.players)), map[place]bool{}
 	for i := range m.facts {
 		f := &m.facts[i]
@@ -274,7 +274,7 @@ type wish struct {
 }
 
 // makes returns of which table a tablet server's line makes a tablet, and that table's identity.
-func (m *importing) makes(f *fact) (w wish, id string, ok bool) {
+func (m *aligning) makes(f *fact) (w wish, id string, ok bool) {
 	if f.st == nil || f.what != text.Note {
 		return wish{}, "", false
 	}
@@ -287,7 +287,7 @@ func (m *importing) makes(f *fact) (w wish, id string, ok bool) {
 // told returns what Kudu's masters and tablet servers show of one another's clocks: a tablet is made after a master was
 // asked for its table, and a leader's election is reported to a master after it. A table that was asked for or made more than
 // once shows nothing: the first request may be missing.
-func (m *importing) told() (all []clock.Edge) {
+func (m *aligning) told() (all []clock.Edge) {
 	elected, made := map[claim]int64{}, map[replica]bool{}
 	asked, tables := map[wish][]*fact{}, map[wish]map[string]bool{}
 	for i := range m.facts {
@@ -325,13 +325,13 @@ func (m *importing) told() (all []clock.Edge) {
 }
 
 // reported returns the pairs of a tablet leader's election and a master's first line that says it was reported.
-func (m *importing) reported(elected map[claim]int64) (all []clock.Edge) {
+func (m *aligning) reported(elected map[claim]int64) (all []clock.Edge) {
 	type report struct {
 		claim
 		master int
 	}
 	seen := map[report]int{}
-	for i, l := range m.logs {
+	for i, l := range m.cast.logs {
 		for k := range l.statements {
 			st := &l.statements[k]
 			if !st.Told || st.Kind != text.LeaderIs || st.Peer == "" || st.Term == 0 {
@@ -339,7 +339,7 @@ func (m *importing) reported(elected map[claim]int64) (all []clock.Edge) {
 			}
 			by := *st
 			by.Told, by.Node = false, ""
-			master, known := m.cast.index[m.owners(i, &by)]
+			master, known := m.cast.index[m.cast.owners(i, &by)]
 			leader, ok := m.cast.index[st.Peer]
 			r := report{claim{leader, st.Group, st.Term}, master}
 			at, was := elected[r.claim]
@@ -358,8 +358,8 @@ func (m *importing) reported(elected map[claim]int64) (all []clock.Edge) {
 }
 
 // resolution is the unit of the coarsest stamps, in microseconds: Cassandra's are cut to milliseconds.
-func (m *importing) resolution() int64 {
-	for _, l := range m.logs {
+func (c *clockSet) resolution() int64 {
+	for _, l := range c.cast.logs {
 		if l.dialect != nil && !l.sink.Exact && len(l.statements) > 0 {
 			return 1000
 		}
@@ -369,44 +369,44 @@ func (m *importing) resolution() int64 {
 
 // trustworthy returns for each component of the fit whether its clocks contradict no message as they stand: then there is
 // no reason to change them.
-func (m *importing) trustworthy(messages []clock.Edge) map[int]bool {
+func (c *clockSet) trustworthy(messages []clock.Edge) map[int]bool {
 	ok := map[int]bool{}
-	for _, l := range m.fit.Lines {
+	for _, l := range c.fit.Lines {
 		ok[l.Component] = true
 	}
 	for i, e := range messages {
-		if e.Received < e.Sent && !slices.Contains(m.fit.Suspects, i) {
-			ok[m.fit.Lines[e.From].Component] = false
+		if e.Received < e.Sent && !slices.Contains(c.fit.Suspects, i) {
+			ok[c.fit.Lines[e.From].Component] = false
 		}
 	}
 	return ok
 }
 
 // corrected turns a stamp of a node into the time of the reference.
-func (m *importing) corrected(node int, raw int64) int64 {
-	r := m.clock(node, raw)
-	if m.left || r >= len(m.fit.Lines) || m.trusted[m.fit.Lines[r].Component] {
+func (c *clockSet) corrected(node int, raw int64) int64 {
+	r := c.clock(node, raw)
+	if c.left || r >= len(c.fit.Lines) || c.trusted[c.fit.Lines[r].Component] {
 		return raw
 	}
-	return m.fit.Correct(r, raw)
+	return c.fit.Correct(r, raw)
 }
 
 // halfWidth returns how far off the corrected time of a stamp may be: 0 where nothing was corrected, or nothing binds the
 // node's clock to others. It is false for a clock that was set, and that nothing binds to what it showed before.
-func (m *importing) halfWidth(node int, raw int64) (off int64, known bool) {
-	r := m.clock(node, raw)
-	b := m.fit.Bound(r, raw)
+func (c *clockSet) halfWidth(node int, raw int64) (off int64, known bool) {
+	r := c.clock(node, raw)
+	b := c.fit.Bound(r, raw)
 	switch bound := !math.IsInf(b, 0) && !math.IsNaN(b); {
 	case !bound:
-		return 0, len(m.timing.steps[node]) == 0
-	case m.trusted[m.fit.Lines[r].Component]:
+		return 0, len(c.timing.steps[node]) == 0
+	case c.trusted[c.fit.Lines[r].Component]:
 		return 0, true
 	}
 	return int64(math.Ceil(b)), true
 }
 
 // repair moves what still comes before its cause just behind it, with what its node wrote next.
-func (m *importing) repair(all []edge) {
+func (m *aligning) repair(all []edge) {
 	slices.SortStableFunc(all, func(a, b edge) int { return cmp.Compare(m.facts[a.before].at, m.facts[b.before].at) })
 	byNode := make([][]int, len(m.cast.players))
 	place := make([]int, len(m.facts))
@@ -428,4 +428,31 @@ func (m *importing) repair(all []edge) {
 			m.facts[i].at, m.facts[i].prov = at, trace.Repaired
 		}
 	}
+}
+
+// clockSet is what is known of the nodes' clocks: how to correct a stamp, and how sure the result is.
+type clockSet struct {
+	cast     *cast
+	timing   *timing
+	fit      clock.Fit
+	trusted  map[int]bool // components of fit whose clocks need no correction
+	left     bool         // the clocks are judged, and left as they stand
+	doubtful []doubt      // lines that the clocks could not explain
+	blurs    map[instant]int64
+}
+
+// aligning is the estimation of the clocks.
+type aligning struct {
+	*clockSet
+	facts []fact
+}
+
+// alignClocks estimates the clocks from matched messages. It corrects the times of the facts unless they are to stay raw, sorts
+// them by these, and measures the nodes' silences anew.
+func alignClocks(nodes *cast, facts []fact, raw bool) *clockSet {
+	a := aligning{&clockSet{cast: nodes, timing: newTiming(nodes, nodes.logs)}, facts}
+	a.fitClocks(raw)
+	a.blur()
+	a.remeasure()
+	return a.clockSet
 }

@@ -344,36 +344,36 @@ func (t *timing) adopt(fit clock.Fit) {
 }
 
 // clock returns by which clock a player wrote a stamp.
-func (m *importing) clock(n int, raw int64) int {
-	i, _ := slices.BinarySearch(m.timing.set[n], raw+1)
+func (c *clockSet) clock(n int, raw int64) int {
+	i, _ := slices.BinarySearch(c.timing.set[n], raw+1)
 	if i == 0 {
-		return m.cast.players[n].rank
+		return c.cast.players[n].rank
 	}
-	return m.timing.later[n] + i - 1
+	return c.timing.later[n] + i - 1
 }
 
 // passing returns what is known of a clock that was set back: what is written behind was written later.
-func (m *importing) passing() (all []clock.Edge) {
-	for n, set := range m.timing.set {
+func (c *clockSet) passing() (all []clock.Edge) {
+	for n, set := range c.timing.set {
 		for _, at := range set {
-			all = append(all, clock.Edge{From: m.clock(n, at-1), To: m.clock(n, at), Sent: at - 1, Received: at})
+			all = append(all, clock.Edge{From: c.clock(n, at-1), To: c.clock(n, at), Sent: at - 1, Received: at})
 		}
 	}
 	return all
 }
 
 // idleAt returns how long a process was silent where its clock was set back, and how sure that is; false if nothing tells.
-func (m *importing) idleAt(n int, at int64) (us, off int64, ok bool) {
+func (c *clockSet) idleAt(n int, at int64) (us, off int64, ok bool) {
 	bound := 0.0
 	for _, k := range []struct {
 		clock int
 		at    int64
-	}{{m.clock(n, at-1), at - 1}, {m.clock(n, at), at}} {
-		l := m.fit.Lines[k.clock]
-		if l.Evidence != clock.TwoSided || m.trusted[l.Component] {
+	}{{c.clock(n, at-1), at - 1}, {c.clock(n, at), at}} {
+		l := c.fit.Lines[k.clock]
+		if l.Evidence != clock.TwoSided || c.trusted[l.Component] {
 			return 0, 0, false
 		}
-		bound += m.fit.Bound(k.clock, k.at)
+		bound += c.fit.Bound(k.clock, k.at)
 	}
-	return m.corrected(n, at) - m.corrected(n, at-1), int64(math.Ceil(bound)), true
+	return c.corrected(n, at) - c.corrected(n, at-1), int64(math.Ceil(bound)), true
 }

@@ -333,3 +333,23 @@ func namelessTerms(facts []fact) (inferred []fact) {
 	}
 	return inferred
 }
+
+// clockSource is what this stage needs of the clocks. They are estimated from its campaigns, and so come later.
+type clockSource interface {
+	corrected(node int, raw int64) int64
+	between(a, b *fact) int64
+	factsApart(a, b *fact) (int64, bool)
+}
+
+// leaderFindings is what others' lines show of leaders and of the calls for votes.
+type leaderFindings struct {
+	heard map[claim]*testimony
+	calls [][]reading // for the votes of each node, as it read them
+}
+
+// inferLeaders adds who led by what others say. The facts must have their corrected times and the nodes' crashes.
+func inferLeaders(nodes *cast, clocks clockSource, facts []fact) ([]fact, leaderFindings) {
+	calls := readings(facts, contests(facts, nodes, clocks.between), nodes, clocks.factsApart)
+	led, heard := claims(facts, calls, nodes, clocks.corrected)
+	return merge(nodes, facts, led, namelessTerms(facts)), leaderFindings{heard, calls}
+}

@@ -74,21 +74,21 @@ func reigns(facts []fact) (all []reign) {
 
 // endings finds leaders whose log ends while they lead, and whose place another took later: killed, cut off or collected
 // too early. Their belief is told as far as their lines go, or those of others who heard of them later. Facts are in the order of time.
-func (m *importing) endings() (inferred []fact) {
-	all := reigns(m.facts)
+func endings(nodes *cast, clocks clockSource, facts []fact, heard map[claim]*testimony) (inferred []fact) {
+	all := reigns(facts)
 	heirs := map[throne][]int{} // the reigns of a group, in the order in which they began
 	for i, r := range all {
-		t := throne{m.cast.players[r.node].cluster, r.group}
+		t := throne{nodes.players[r.node].cluster, r.group}
 		heirs[t] = append(heirs[t], i)
 	}
 	for _, r := range all {
-		p := &m.cast.players[r.node]
+		p := &nodes.players[r.node]
 		if r.ended {
 			continue
 		}
 		last := r.from
 		if p.spoken {
-			last = max(last, m.corrected(r.node, p.last))
+			last = max(last, clocks.corrected(r.node, p.last))
 		}
 		list := heirs[throne{p.cluster, r.group}]
 		next, _ := slices.BinarySearchFunc(list, last+1, func(i int, at int64) int { return cmp.Compare(all[i].from, at) })
@@ -96,7 +96,7 @@ func (m *importing) endings() (inferred []fact) {
 		if heir < 0 {
 			continue
 		}
-		if t := m.heard[claim{r.node, r.group, r.term}]; t != nil && t.until(nil) > last {
+		if t := heard[claim{r.node, r.group, r.term}]; t != nil && t.until(nil) > last {
 			inferred = append(inferred, t.ends(min(t.until(nil), all[list[next+heir]].from-1)))
 		} else {
 			inferred = append(inferred, fact{at: last + 1, raw: last + 1, node: r.node, peer: none, infer: trace.Note, ends: true,
@@ -107,52 +107,52 @@ func (m *importing) endings() (inferred []fact) {
 }
 
 // outlive finds leaders of whom others heard longer than their processes are known to have run: an idle one writes nothing.
-func (m *importing) outlive() {
+func outlive(nodes *cast, clocks *clockSet, facts []fact, heard map[claim]*testimony, still []spans) []fact {
 	var ends []fact
-	order(m.facts, m.cast)
-	for _, r := range reigns(m.facts) {
-		t := m.heard[claim{r.node, r.group, r.term}]
+	order(facts, nodes)
+	for _, r := range reigns(facts) {
+		t := heard[claim{r.node, r.group, r.term}]
 		if r.crash == 0 || t == nil {
 			continue
 		}
-		f := &m.facts[r.crash-1]
-		lives := m.cast.players[r.node].lives
+		f := &facts[r.crash-1]
+		lives := nodes.players[r.node].lives
 		next := slices.IndexFunc(lives, func(l life) bool { return l.from > f.raw })
 		if next < 0 {
 			continue
 		}
-		last := t.missed(m.still)
-		if r.to <= last && last+2 < m.corrected(r.node, lives[next].from) {
+		last := t.missed(still)
+		if r.to <= last && last+2 < clocks.corrected(r.node, lives[next].from) {
 			ends = append(ends, t.ends(last))
 			f.at = max(f.at, last+2)
 		}
 	}
-	m.facts = append(m.facts, ends...)
-	order(m.facts, m.cast)
+	return merge(nodes, facts, ends)
 }
 
 // rest notes when nodes may have been paused.
-func (m *importing) rest() {
-	gaps := make([][]text.Gap, len(m.cast.players))
-	for _, p := range m.pauses {
+func rest(nodes *cast, pauses []pause) []spans {
+	gaps := make([][]text.Gap, len(nodes.players))
+	for _, p := range pauses {
 		gaps[p.node] = append(gaps[p.node], text.Gap{From: p.from - p.fromBound, To: p.to})
 	}
-	m.still = make([]spans, len(gaps))
+	still := make([]spans, len(gaps))
 	for n := range gaps {
-		m.still[n] = newSpans(gaps[n])
+		still[n] = newSpans(gaps[n])
 	}
+	return still
 }
 
 // unheard takes back what those told of leaders who slept when they should have heard of them.
-func (m *importing) unheard() {
-	for i := range m.facts {
-		f := &m.facts[i]
+func unheard(nodes *cast, clocks *clockSet, facts []fact, still []spans) {
+	for i := range facts {
+		f := &facts[i]
 		if f.unstated == nil || f.unstated.told == nil {
 			continue
 		}
-		last := f.unstated.told.until(m.still)
-		if p := &m.cast.players[f.node]; p.spoken { // until there its own lines tell more exactly
-			last = max(last, m.corrected(f.node, p.last))
+		last := f.unstated.told.until(still)
+		if p := &nodes.players[f.node]; p.spoken { // until there its own lines tell more exactly
+			last = max(last, clocks.corrected(f.node, p.last))
 		}
 		f.at = min(f.at, last+1)
 		f.raw = f.at

@@ -68,7 +68,8 @@ type moment struct {
 // gather makes facts of all statements of nodes that are known, in the order of their nodes' stamps. A line that was
 // copied counts once, where it stands among most of what its node wrote at that stamp: the lines of a millisecond have an
 // order only within a file, and Cassandra's debug.log has all that its system.log has.
-func gather(logs []*log, c *cast, owners func(log int, st *text.Statement) string) (facts []fact) {
+func gather(c *cast) (facts []fact) {
+	logs, owners := c.logs, c.owners
 	wrote := map[moment]int{}
 	stated := 0
 	for _, l := range logs {
@@ -203,4 +204,23 @@ func order(facts []fact, c *cast) {
 			cmp.Compare(a.ref.log, b.ref.log),
 			cmp.Compare(a.ref.line, b.ref.line))
 	})
+}
+
+// omitted counts the raft groups that were left out: as too many of all nodes, and as too many of one.
+type omitted struct{ groups, replicas int }
+
+// gatherFacts makes facts of the statements of all known nodes, in the order of their own stamps.
+func gatherFacts(c *cast) (facts []fact, left omitted) {
+	facts, left.groups = limitGroups(gather(c))
+	facts, left.replicas = limitReplicas(facts)
+	return facts, left
+}
+
+// merge adds facts to others and restores the order. Places in the old order mean nothing afterwards.
+func merge(c *cast, facts []fact, more ...[]fact) []fact {
+	for _, some := range more {
+		facts = append(facts, some...)
+	}
+	order(facts, c)
+	return facts
 }

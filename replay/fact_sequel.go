@@ -121,3 +121,11 @@ func (f *fact) loses(leader string, c *cast) {
 		f.peer = p
 	}
 }
+
+// joinSequels completes the facts that only the next lines of the same node explain.
+func joinSequels(nodes *cast, facts []fact) []fact {
+	if besides := sequels(facts, nodes); len(besides) > 0 {
+		return merge(nodes, facts, besides)
+	}
+	return facts
+}

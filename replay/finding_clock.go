@@ -22,7 +22,7 @@ type doubt struct {
 }
 
 // doubts returns the pairs of lines that the estimate of the clocks could not explain.
-func (m *importing) doubts(all []edge, messages []clock.Edge) (found []doubt) {
+func (m *aligning) doubts(all []edge, messages []clock.Edge) (found []doubt) {
 	suspects := map[int]bool{}
 	for _, i := range m.fit.Suspects {
 		suspects[i] = true
@@ -171,7 +171,7 @@ func (j *judging) slewed(n int, steps []clock.Step) {
 
 // setBack tells of the steps back that a file shows by itself. How long its process was silent there messages may tell.
 func (j *judging) setBack() {
-	for i, l := range j.logs {
+	for i, l := range j.cast.logs {
 		n, ok := j.cast.index[l.sole]
 		for _, s := range l.setbacks {
 			if !ok || s.by == 0 || s.again {
@@ -180,7 +180,7 @@ func (j *judging) setBack() {
 			at := j.corrected(n, s.at)
 			last, next := i, "line"
 			if s.from != nil {
-				last, next = slices.Index(j.logs, s.from), "process"
+				last, next = slices.Index(j.cast.logs, s.from), "process"
 			}
 			v := verdict{kind: check.ClockStep, from: at, to: at, nodes: []int{n},
 				refs: []ref{{int32(last), int32(s.before)}, {int32(i), int32(s.line)}}}
@@ -297,7 +297,7 @@ func (j *judging) rivals(v verdict) string {
 // between the lines around them. If the log shows that the table was deleted before, the answer was right.
 func (j *judging) undated() {
 	var a *undating // made for the first of them: few logs have any
-	for i, l := range j.logs {
+	for i, l := range j.cast.logs {
 		for k := range l.statements {
 			st := &l.statements[k]
 			table, ok := strings.CutPrefix(st.Text, "open ")

@@ -14,10 +14,10 @@ func (l *log) curt() bool {
 }
 
 // curt reports whether a player has lines, and all of them are in such logs. One piece of a rotated log may have warnings only.
-func (m *importing) curt(player int) bool {
-	p := &m.cast.players[player]
+func (c *cast) curt(player int) bool {
+	p := &c.players[player]
 	for i := range p.opens {
-		if !m.logs[i].curt() {
+		if !c.logs[i].curt() {
 			return false
 		}
 	}
@@ -25,9 +25,9 @@ func (m *importing) curt(player int) bool {
 }
 
 // curtBeside reports whether another member of a node's cluster has warnings only.
-func (m *importing) curtBeside(n int) bool {
-	for i := range m.cast.players {
-		if i != n && m.cast.players[i].cluster == m.cast.players[n].cluster && m.curt(i) {
+func (c *cast) curtBeside(n int) bool {
+	for i := range c.players {
+		if i != n && c.players[i].cluster == c.players[n].cluster && c.curt(i) {
 			return true
 		}
 	}
@@ -35,17 +35,17 @@ func (m *importing) curtBeside(n int) bool {
 }
 
 // curtness says once that logs tell little because they have warnings only.
-func (m *importing) curtness() []string {
+func (c *cast) curtness() []string {
 	told := map[int]bool{} // logs of members that wrote more elsewhere
-	for n := range m.cast.players {
-		if !m.curt(n) {
-			for i := range m.cast.players[n].opens {
+	for n := range c.players {
+		if !c.curt(n) {
+			for i := range c.players[n].opens {
 				told[i] = true
 			}
 		}
 	}
 	few, all := 0, 0
-	for i, l := range m.logs {
+	for i, l := range c.logs {
 		if l.dialect != nil && l.sink.Headers > 0 {
 			few, all = few+b2i(l.curt() && !told[i]), all+1
 		}
@@ -62,7 +62,7 @@ func (m *importing) curtness() []string {
 
 // glimpsed tells of a view in a log that does not say when the other node was back. It was so at a moment, if that is not the view's first.
 func (j *judging) glimpsed(n int, v view, by int64) bool {
-	if !j.curt(n) {
+	if !j.cast.curt(n) {
 		return false
 	}
 	_, said := j.announced(n, v)

@@ -35,7 +35,7 @@ func (j *judging) identities(n int) {
 	if len(j.cast.players[n].former) == 0 {
 		return
 	}
-	if !j.changes(n, j.byNode[n], func(f *fact) string { return j.owners(int(f.ref.log), f.st) }) {
+	if !j.changes(n, j.byNode[n], func(f *fact) string { return j.cast.owners(int(f.ref.log), f.st) }) {
 		j.changes(n, j.pasts[n].arrivals, func(f *fact) string { return f.st.Peer })
 	}
 }

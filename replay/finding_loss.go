@@ -146,12 +146,12 @@ func (j *judging) returned(c *council, at int64) *fact {
 
 // writer returns the player that wrote a line, none where nothing tells.
 func (j *judging) writer(r ref) int {
-	all := j.logs[r.log].statements
+	all := j.cast.logs[r.log].statements
 	i, ok := slices.BinarySearchFunc(all, int(r.line), func(st text.Statement, line int) int { return cmp.Compare(st.Line, line) })
 	if !ok {
 		return none
 	}
-	if n, ok := j.cast.index[j.owners(int(r.log), &all[i])]; ok {
+	if n, ok := j.cast.index[j.cast.owners(int(r.log), &all[i])]; ok {
 		return n
 	}
 	return none

@@ -345,7 +345,7 @@ func (j *judging) quorum(c *council, s stretch) {
 		slices.Sort(s.mute)
 		why = append(why, "there is no log of "+j.names(s.mute))
 	}
-	if v.text += ": " + strings.Join(why, "; "); s.told != "" && j.curt(s.nodes[0]) {
+	if v.text += ": " + strings.Join(why, "; "); s.told != "" && j.cast.curt(s.nodes[0]) {
 		v.to = v.from
 		v.text = strings.Join(why, "; ") + "; when there was a leader again is not in the logs, which have warnings only"
 	}

@@ -37,7 +37,7 @@ func (r *request) then(o *request) int {
 }
 
 func (j *judging) around() *undating {
-	a := &undating{byLog: make([][]*fact, len(j.logs)), tables: map[table][]request{}}
+	a := &undating{byLog: make([][]*fact, len(j.cast.logs)), tables: map[table][]request{}}
 	for i := range j.facts {
 		if f := &j.facts[i]; f.st != nil && f.ref.log >= 0 {
 			a.byLog[f.ref.log] = append(a.byLog[f.ref.log], f)
@@ -46,7 +46,7 @@ func (j *judging) around() *undating {
 	for _, facts := range a.byLog {
 		slices.SortStableFunc(facts, func(a, b *fact) int { return cmp.Compare(a.ref.line, b.ref.line) })
 	}
-	for i, l := range j.logs {
+	for i, l := range j.cast.logs {
 		for k := range l.statements {
 			j.requested(a, i, &l.statements[k])
 		}
@@ -76,7 +76,7 @@ func (j *judging) requested(a *undating, log int, st *text.Statement) {
 		return
 	}
 	t, node, at := table{name, none, log}, none, st.At
-	if n, ok := j.cast.index[j.owners(log, st)]; ok {
+	if n, ok := j.cast.index[j.cast.owners(log, st)]; ok {
 		t.cluster, t.log = j.cast.players[n].cluster, 0
 		node, at = n, j.corrected(n, at)
 	}

@@ -60,7 +60,7 @@ func (j *judging) views(n int) {
 			open[f.peer] = len(all)
 		case f.what == text.PeerRestart && at >= 0:
 			all[at].anew = f.at
-		case down && f.what == text.Unreachable && j.curt(n): // etcd says so only of a peer that was back
+		case down && f.what == text.Unreachable && j.cast.curt(n): // etcd says so only of a peer that was back
 			if v := all[at]; f.at-v.from >= tooLate {
 				v.refs = append(v.refs, f.ref)
 				j.glimpsed(n, v, f.at)
@@ -188,7 +188,7 @@ func (j *judging) replacement(f *fact) (by int, ok bool) {
 	return by, ok
 }
 
-func (j *judging) profile(r ref) *text.Profile { return j.logs[r.log].profile() }
+func (j *judging) profile(r ref) *text.Profile { return j.cast.logs[r.log].profile() }
 
 func (j *judging) viewed(n int, v view, to int64, until string) {
 	words := j.name(n) + " saw " + j.name(v.observed)

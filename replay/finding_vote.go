@@ -47,7 +47,7 @@ func (j *judging) oaths() {
 		if !ofRaft(f.what) {
 			continue
 		}
-		r := replicaOf{f.node, j.owners(int(f.ref.log), f.st), f.st.Group}
+		r := replicaOf{f.node, j.cast.owners(int(f.ref.log), f.st), f.st.Group}
 		o := held[r]
 		if o == nil {
 			o = &oath{}

@@ -72,7 +72,17 @@ type unreached struct {
 
 // judging is the search for findings in facts that are in their final order.
 type judging struct {
-	*importing
+	*clockSet
+	cast      *cast
+	facts     []fact
+	contests  []contest
+	pauses    []pause
+	still     []spans
+	awake     map[instant]int64
+	anew      []generation
+	heard     map[claim]*testimony
+	origin    int64
+	tooMuch   []string              // what the findings left out
 	events    map[ref]trace.EventID // the first event of a line
 	byNode    [][]int               // facts with a statement, by player
 	pasts     []past                // by player
@@ -108,13 +118,12 @@ func (d *drawer) tidy() {
 
 // findings are what an import can tell beside what package check finds in its trace, and that, in the order of time. Refs
 // are the lines of the trace's events.
-func (m *importing) findings(refs []ref, judged []check.Finding) []finding {
-	j := &judging{importing: m, events: map[ref]trace.EventID{}, severed: map[*contest]bool{}, byNode: make([][]int, len(m.cast.players)),
-		judged: judged, doubted: map[ref]bool{}, ends: map[int]int64{}, found: map[string]*drawer{}}
-	if len(m.facts) > 0 {
-		j.last = m.facts[len(m.facts)-1].at
-		for i := range m.facts {
-			j.ends[m.cast.players[m.facts[i].node].cluster] = m.facts[i].at
+func (j *judging) findings(refs []ref, judged []check.Finding) []finding {
+	j.judged = judged
+	if len(j.facts) > 0 {
+		j.last = j.facts[len(j.facts)-1].at
+		for i := range j.facts {
+			j.ends[j.cast.players[j.facts[i].node].cluster] = j.facts[i].at
 		}
 		for i, r := range refs {
 			if _, ok := j.events[r]; !ok && r.log >= 0 {
@@ -308,3 +317,34 @@ func byTime(a, b finding) int {
 func (f *fact) says(k text.Kind) bool { return f.st != nil && f.what == k && f.prov != trace.Inferred }
 
 func (j *judging) inferred(i int) bool { return j.facts[i].prov == trace.Inferred }
+
+// analysisInput is what the stages before have made. Facts are in their final order, and Refs are the lines of the trace's events.
+type analysisInput struct {
+	Nodes       *cast
+	Clocks      *clockSet
+	Facts       []fact
+	Campaigns   []contest
+	Leaders     map[claim]*testimony
+	Generations []generation
+	Pauses      foundPauses
+	Trace       *trace.Trace
+	Refs        []ref
+}
+
+// analysisResult is what was found.
+type analysisResult struct {
+	Findings []finding    // in the order of time
+	Checked  check.Report // what package check says of the trace alone
+	Limits   []string     // what was left out
+}
+
+// analyze finds what somebody should look at.
+func analyze(in analysisInput) analysisResult {
+	j := &judging{clockSet: in.Clocks, cast: in.Nodes, facts: in.Facts, contests: in.Campaigns, pauses: in.Pauses.all, still: in.Pauses.still,
+		awake: in.Pauses.awake, anew: in.Generations, heard: in.Leaders, origin: in.Trace.Header.Origin.At,
+		events: map[ref]trace.EventID{}, severed: map[*contest]bool{}, byNode: make([][]int, len(in.Nodes.players)),
+		doubted: map[ref]bool{}, ends: map[int]int64{}, found: map[string]*drawer{}}
+	checked := check.CheckBy(in.Trace, j.betweenEvents(in.Trace, in.Refs), j.atWork)
+	findings := j.findings(in.Refs, checked.Findings)
+	return analysisResult{findings, checked, j.tooMuch}
+}

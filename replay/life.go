@@ -54,23 +54,23 @@ type run struct {
 }
 
 // crashes finds each node's processes, and returns where those ended that did not say so.
-func (m *importing) crashes() []fact {
-	numbers := make([]int, len(m.logs))
-	for i, l := range m.logs {
+func crashes(nodes *cast, clocks *clockSet, facts []fact) []fact {
+	numbers := make([]int, len(nodes.logs))
+	for i, l := range nodes.logs {
 		if !l.attempt {
 			numbers[i] = source.Process(l.path)
 		}
 	}
 	moved := map[instant]int64{} // by stamps: the lines that were put behind their causes
-	for i := range m.facts {
-		if f := &m.facts[i]; f.prov == trace.Repaired {
+	for i := range facts {
+		if f := &facts[i]; f.prov == trace.Repaired {
 			moved[instant{f.node, f.raw}] = f.at
 		}
 	}
-	all := lives(m.facts, m.cast, numbers)
+	all := lives(facts, nodes, numbers)
 	for i := range all {
 		f := &all[i] // by the clock of the line behind which it is: the next stamp may be by another one
-		f.at += m.corrected(f.node, f.raw) - f.raw
+		f.at += clocks.corrected(f.node, f.raw) - f.raw
 		if at, ok := moved[instant{f.node, f.raw}]; ok {
 			f.at = max(f.at, at+1)
 		}
@@ -205,17 +205,17 @@ func (l *living) starts(f *fact) {
 }
 
 // wipes finds the crashes behind which a node came back as another. Facts are in the order of time.
-func (m *importing) wipes() {
-	was, crashed := make([]string, len(m.cast.players)), make([]*fact, len(m.cast.players))
-	for i := range m.facts {
-		f := &m.facts[i]
+func wipes(nodes *cast, facts []fact) {
+	was, crashed := make([]string, len(nodes.players)), make([]*fact, len(nodes.players))
+	for i := range facts {
+		f := &facts[i]
 		if f.infer == trace.Crash {
 			crashed[f.node] = f
 		}
-		if f.st == nil || len(m.cast.players[f.node].former) == 0 {
+		if f.st == nil || len(nodes.players[f.node].former) == 0 {
 			continue
 		}
-		id := m.owners(int(f.ref.log), f.st)
+		id := nodes.owners(int(f.ref.log), f.st)
 		if c := crashed[f.node]; c != nil && id != "" && was[f.node] != "" && id != was[f.node] {
 			c.wiped = true
 		}

@@ -52,9 +52,9 @@ const (
 
 // unclaimed returns, by log, when processes said that they stop of which nothing tells whose they were, as where logs were merged by
 // time. One that somebody confirms soon after was his: "closed etcd server" gives an address.
-func (m *importing) unclaimed() [][]int64 {
-	all := make([][]int64, len(m.logs))
-	for i, l := range m.logs {
+func unclaimed(nodes *cast) [][]int64 {
+	all := make([][]int64, len(nodes.logs))
+	for i, l := range nodes.logs {
 		if len(l.ids) < 2 {
 			continue
 		}
@@ -64,7 +64,7 @@ func (m *importing) unclaimed() [][]int64 {
 			if st.Kind != text.Stop || st.Group != "" {
 				continue
 			}
-			if m.owners(i, st) == "" {
+			if nodes.owners(i, st) == "" {
 				open = append(open, st.At)
 				continue
 			}

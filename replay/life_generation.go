@@ -56,24 +56,24 @@ func groupOf(key string) string {
 
 // generations finds the clusters that began anew, and has their facts say to which raft group they belong: terms of two of them are
 // never compared. Facts are in the order of their nodes' stamps.
-func (m *importing) generations() {
-	m.anew = m.sharedBy(m.comebacks())
-	if len(m.anew) == 0 {
-		return
+func generations(nodes *cast, facts []fact) []generation {
+	anew := sharedBy(nodes, facts, comebacks(nodes, facts))
+	if len(anew) == 0 {
+		return nil
 	}
 	of := map[int][]*generation{} // by cluster
-	for i := range m.anew {
-		g := &m.anew[i]
+	for i := range anew {
+		g := &anew[i]
 		of[g.cluster] = append(of[g.cluster], g)
 		g.key = strings.Repeat("0", len(of[g.cluster]))
 	}
-	for i := range m.facts {
-		f := &m.facts[i]
+	for i := range facts {
+		f := &facts[i]
 		if f.st.Group != "" || !ofRaft(f.what) && f.what != text.Tally && f.what != text.Urged {
 			continue
 		}
 		key := ""
-		for _, g := range of[m.cast.players[f.node].cluster] {
+		for _, g := range of[nodes.players[f.node].cluster] {
 			if g.has(f.node, f.raw) {
 				key = g.key
 			}
@@ -83,20 +83,21 @@ func (m *importing) generations() {
 			st.Group, f.st = key, &st
 		}
 	}
+	return anew
 }
 
 // comebacks finds where members begin with term 1 again. A term is on the disk before anybody hears of it.
-func (m *importing) comebacks() (all []comeback) {
-	highest, starts := make([]*fact, len(m.cast.players)), make([]*fact, len(m.cast.players))
-	for i := range m.facts {
-		f := &m.facts[i]
+func comebacks(nodes *cast, facts []fact) (all []comeback) {
+	highest, starts := make([]*fact, len(nodes.players)), make([]*fact, len(nodes.players))
+	for i := range facts {
+		f := &facts[i]
 		switch {
 		case f.what == text.Start:
 			starts[f.node] = f
 		case f.st.Group != "" || f.st.Term == 0 || f.what != text.RoleIs && f.what != text.TermIs:
 		case highest[f.node] == nil || f.st.Term >= highest[f.node].st.Term:
 			highest[f.node] = f
-		case f.st.Term == 1 && m.logs[f.ref.log].profile().BootstrapsInTermOne:
+		case f.st.Term == 1 && nodes.logs[f.ref.log].profile().BootstrapsInTermOne:
 			c := comeback{f.node, f.raw, *highest[f.node], *f}
 			if s := starts[f.node]; s != nil && s.raw > c.last.raw {
 				c.from = s.raw
@@ -108,13 +109,13 @@ func (m *importing) comebacks() (all []comeback) {
 }
 
 // sharedBy returns the times at which all members of a cluster came back so. One that alone lost its disk joins the others again.
-func (m *importing) sharedBy(all []comeback) (found []generation) {
+func sharedBy(nodes *cast, facts []fact, all []comeback) (found []generation) {
 	if len(all) == 0 {
 		return nil
 	}
 	open, count := map[int]int{}, map[int]int{} // by cluster: 1 + the place of the last one, and how many there are
 	for _, c := range all {
-		cluster := m.cast.players[c.node].cluster
+		cluster := nodes.players[c.node].cluster
 		at := open[cluster] - 1
 		if at < 0 || found[at].lists(c.node) {
 			if count[cluster]++; count[cluster] > maxGenerations {
@@ -130,29 +131,29 @@ func (m *importing) sharedBy(all []comeback) (found []generation) {
 			g.from, g.first = c.from, c.node
 		}
 	}
-	began := make([]int64, len(m.cast.players)) // when each showed a term first
-	for i := range m.facts {
-		if f := &m.facts[i]; began[f.node] == 0 && f.st.Term > 0 && ofRaft(f.what) {
+	began := make([]int64, len(nodes.players)) // when each showed a term first
+	for i := range facts {
+		if f := &facts[i]; began[f.node] == 0 && f.st.Term > 0 && ofRaft(f.what) {
 			began[f.node] = f.raw
 		}
 	}
-	clusters := m.cast.clusters()
+	clusters := nodes.clusters()
 	return slices.DeleteFunc(found, func(g generation) bool {
 		return slices.ContainsFunc(clusters[g.cluster], func(n int) bool {
-			goesOn := 0 < began[n] && began[n] < g.from && m.cast.players[n].last > g.members[len(g.members)-1].now.raw
+			goesOn := 0 < began[n] && began[n] < g.from && nodes.players[n].last > g.members[len(g.members)-1].now.raw
 			return goesOn && !g.lists(n)
 		})
 	})
 }
 
 // otherDisks finds the crashes behind which a node came back in a cluster that had begun anew. Facts are in the order of time.
-func (m *importing) otherDisks() {
-	if len(m.anew) == 0 {
+func otherDisks(nodes *cast, facts []fact, anew []generation) {
+	if len(anew) == 0 {
 		return
 	}
-	key, crashed := make([]string, len(m.cast.players)), make([]*fact, len(m.cast.players))
-	for i := range m.facts {
-		f := &m.facts[i]
+	key, crashed := make([]string, len(nodes.players)), make([]*fact, len(nodes.players))
+	for i := range facts {
+		f := &facts[i]
 		if f.infer == trace.Crash {
 			crashed[f.node] = f
 		}
@@ -176,15 +177,15 @@ func (c *cast) clusters() map[int][]int {
 }
 
 // forgotten returns, for members of clusters that began anew whose own lines do not show it, that nothing of before holds any more.
-func (m *importing) forgotten() (inferred []fact) {
-	if len(m.anew) == 0 {
+func forgotten(nodes *cast, clocks *clockSet, anew []generation) (inferred []fact) {
+	if len(anew) == 0 {
 		return nil
 	}
-	clusters := m.cast.clusters()
-	for _, g := range m.anew {
-		at := m.corrected(g.first, g.from)
+	clusters := nodes.clusters()
+	for _, g := range anew {
+		at := clocks.corrected(g.first, g.from)
 		for _, n := range clusters[g.cluster] {
-			if m.cast.players[n].kind == trace.Member && !g.lists(n) {
+			if nodes.players[n].kind == trace.Member && !g.lists(n) {
 				inferred = append(inferred, fact{at: at, raw: at, node: n, peer: none, infer: trace.Note, first: true, wiped: true,
 					unstated: &unstated{words: "its cluster began anew"}, prov: trace.Inferred, ref: ref{-1, 0}})
 			}

@@ -56,7 +56,7 @@ func (p *pausing) aftermath(n int, from int64, runs bool) (ended int64, back boo
 		f := &p.facts[i]
 		announced = announced || f.what == text.PeerDown && f.st.Text == "shutdown" || f.what == text.Phase && f.st.Text == "state jump to shutdown"
 		switch {
-		case p.curt(f.node): // it would not say that the node is back
+		case p.cast.curt(f.node): // it would not say that the node is back
 		case cameFrom(f), registers(f.st):
 			ended, missed, runs, back = 0, nil, true, back || f.at-text.MinGap > from
 		case !runs:
@@ -78,17 +78,18 @@ func (p *pausing) aftermath(n int, from int64, runs bool) (ended int64, back boo
 }
 
 // addEnds tells of the nodes' last processes that ended. One that was drained runs on, and serves nobody.
-func (m *importing) addEnds() {
-	for n := range m.cast.players {
-		if e := m.cast.players[n].end; e != nil && !e.drained {
-			m.facts = append(m.facts, fact{at: e.at, raw: e.at, node: n, peer: none, infer: trace.Crash, unstated: endedBy(e.stopped), ends: true,
+func addEnds(nodes *cast) (facts []fact) {
+	for n := range nodes.players {
+		if e := nodes.players[n].end; e != nil && !e.drained {
+			facts = append(facts, fact{at: e.at, raw: e.at, node: n, peer: none, infer: trace.Crash, unstated: endedBy(e.stopped), ends: true,
 				ref: ref{-1, 0}, prov: trace.Inferred})
 		}
 	}
+	return facts
 }
 
 // ends lists the nodes without which their clusters went on. That all end together is the end of a test, not an accident.
-func (m *importing) ends() []report.End {
+func (m *inference) ends() []report.End {
 	all, last := []report.End{}, map[int]int64{}
 	for n, p := range m.cast.players {
 		if p.spoken {
@@ -107,4 +108,27 @@ func (m *importing) ends() []report.End {
 	}
 	slices.SortStableFunc(all, func(a, b report.End) int { return cmp.Compare(a.At, b.At) })
 	return all
+}
+
+// addCrashes finds each node's processes, and adds the ends that no line states. It moves starts to where their processes began to
+// write, so it comes before all that looks at who ran when. The facts are left unsorted for the matching of campaigns that follows.
+func addCrashes(nodes *cast, clocks *clockSet, facts []fact) []fact {
+	return append(facts, crashes(nodes, clocks, facts)...)
+}
+
+// addLosses marks the crashes in which a disk was lost, and adds what ended with a log or with a cluster. It needs all crashes and
+// leaders.
+func addLosses(nodes *cast, clocks *clockSet, facts []fact, anew []generation, heard map[claim]*testimony) []fact {
+	wipes(nodes, facts)
+	otherDisks(nodes, facts, anew)
+	return merge(nodes, facts, endings(nodes, clocks, facts, heard), forgotten(nodes, clocks, anew))
+}
+
+// settleEnds corrects when processes and leaderships ended, now that pauses are known: killed has when a process was killed by its
+// last line, and still when each node may have been paused. The facts are left unsorted.
+func settleEnds(nodes *cast, clocks *clockSet, facts []fact, heard map[claim]*testimony, killed map[instant]int64, still []spans) []fact {
+	dieAt(facts, killed)
+	facts = append(outlive(nodes, clocks, facts, heard, still), addEnds(nodes)...)
+	unheard(nodes, clocks, facts, still)
+	return facts
 }

@@ -59,13 +59,12 @@ type arrival struct {
 const flies = 300
 
 // newNarrator returns a narrator for the facts of an import in their final order.
-func newNarrator(b *trace.Builder, m *importing) *narrator {
-	c, facts, contests := m.cast, m.facts, m.contests
-	n := &narrator{b: b, cast: c, facts: facts, contests: contests, origin: m.origin,
+func newNarrator(b *trace.Builder, origin int64, c *cast, facts []fact, contests []contest, calls []*paxosCall) *narrator {
+	n := &narrator{b: b, cast: c, facts: facts, contests: contests, origin: origin,
 		starts: map[int]int{}, ends: map[int]int{}, received: map[int]*message{}, heard: map[int][]*message{},
 		sends: map[*message]sending{}, refusals: map[int]int{}, hears: map[int]trace.EventID{},
 		calls: map[*history.Operation]trace.EventID{},
-		asked: byLine(m.calls), ballots: ballotNumbers(m.calls, c), kept: map[kept]uint64{},
+		asked: byLine(calls), ballots: ballotNumbers(calls, c), kept: map[kept]uint64{},
 		catalogs: map[int]*catalogLog{}, greets: registrations(facts), holders: map[string][]int{}}
 	for i := range c.players {
 		p := &c.players[i]

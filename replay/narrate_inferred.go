@@ -1,6 +1,10 @@
 package replay
 
-import "tabletop/engine/trace"
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
 
 // inferred tells what no line states.
 func (n *narrator) inferred(f *fact) {
@@ -83,4 +87,22 @@ func (n *narrator) operation(f *fact) {
 		e.Peer = n.ids[f.peer]
 	}
 	n.emit(f, e, op.Result)
+}
+
+// tellTrace writes facts, which are in their final order, as a trace that begins with the first. It also returns each event's line.
+func tellTrace(nodes *cast, facts []fact, contests []contest, calls []*paxosCall) (*trace.Trace, []ref) {
+	header := trace.Header{Producer: "tabletop replay", Origin: trace.Origin{Known: true, YearKnown: true, ZoneKnown: true}}
+	for _, l := range slices.Backward(nodes.logs) {
+		header.Origin.YearKnown = header.Origin.YearKnown && (l.yearKnown || len(l.ids) == 0)
+		if len(l.statements) > 0 { // the first log that says anything names the system
+			header.System, header.Origin.ZoneKnown = l.profile().System, header.Origin.ZoneKnown && l.zoneKnown
+		}
+	}
+	if len(facts) > 0 {
+		header.Origin.At = facts[0].at
+	}
+	b := trace.NewBuilder(header)
+	n := newNarrator(b, header.Origin.At, nodes, facts, contests, calls)
+	n.tell()
+	return b.Trace(), n.refs
 }

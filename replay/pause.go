@@ -64,7 +64,10 @@ const (
 
 // pausing is the search for pauses.
 type pausing struct {
-	*importing
+	*clockSet
+	cast  *cast
+	facts []fact
+
 	byNode   [][]int             // facts of each node, and
 	about    [][]int             // of others about it, in order
 	starts   [][]int64           // of each node's processes by their first stamps, in order
@@ -91,10 +94,8 @@ type pausing struct {
 
 // standstills finds the pauses that there is evidence for: a silence of all of a node's threads, which the node itself
 // explains afterwards, or which others noticed and from which a leader woke to find another in its place. Silences that
-// nothing explains are left to the players. Killed are the processes that were, by their last lines, and when. The calls for votes are
-// given as each node read them.
-func (m *importing) standstills(calls [][]reading) (all []pause, killed map[instant]int64) {
-	p := m.newPausing(calls)
+// nothing explains are left to the players.
+func (p *pausing) standstills() (all []pause) {
 	silences := p.silences()
 	for range 2 { // that others slept explains what the first time is not explained
 		for n := range silences {
@@ -112,22 +113,22 @@ func (m *importing) standstills(calls [][]reading) (all []pause, killed map[inst
 		p.findEnd(n)
 		for _, g := range silences[n] {
 			if !p.cutOff(n, p.corrected(n, g.From), p.corrected(n, g.To)) {
-				m.cast.players[n].unexplained = append(m.cast.players[n].unexplained, g)
+				p.cast.players[n].unexplained = append(p.cast.players[n].unexplained, g)
 			}
 		}
 	}
 	slices.SortStableFunc(all, func(a, b pause) int { return cmp.Compare(a.from, b.from) })
-	return all, p.deaths
+	return all
 }
 
-func (m *importing) newPausing(calls [][]reading) *pausing {
-	n := len(m.cast.players)
-	p := &pausing{importing: m, calls: calls, logged: m.cast.logged(), timeouts: make([]int64, n), beats: make([]int64, n),
+func newPausing(nodes *cast, clocks *clockSet, facts []fact, calls [][]reading) *pausing {
+	n := len(nodes.players)
+	p := &pausing{cast: nodes, clockSet: clocks, facts: facts, calls: calls, logged: nodes.logged(), timeouts: make([]int64, n), beats: make([]int64, n),
 		learners: make([]bool, n), found: make([][]pause, n),
 		byNode: make([][]int, n), about: make([][]int, n), sent: make([][]int64, n), unsent: make([][]int64, n),
 		late: make([][]int, n), cut: make([][]int, n), missing: make([][]int, n), stuck: make([][]int, n),
 		granted: map[throne][]int64{}, stood: map[stander][]int64{}, deaths: map[instant]int64{}}
-	p.lead(reigns(m.facts))
+	p.lead(reigns(facts))
 	for n := range calls {
 		for _, r := range calls[n] {
 			if r.unsent {
@@ -349,7 +350,7 @@ func (p *pausing) judge(n int, g text.Gap) (pause, bool) {
 // proved reports whether what a node did not do in a silence, and what it read behind it, shows that it did not run.
 func (p *pausing) proved(g text.Gap, lo, missed, still int64, found *pause, start *window) bool {
 	n, hi := found.node, p.corrected(found.node, g.To)
-	if p.curt(n) { // who writes warnings only is silent for no reason
+	if p.cast.curt(n) { // who writes warnings only is silent for no reason
 		return false
 	}
 	found.evidence = report.BySilence

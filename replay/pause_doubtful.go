@@ -117,7 +117,7 @@ func (j *judging) freezes(n int) {
 			why := ", but no other node had noticed: either the whole cluster was paused, as when its machine is suspended, or the others wait longer than that for a leader"
 			if slow := ": either it was paused, or its disk was slow; whether other nodes noticed "; p.alone {
 				why = slow + "would be in their logs, which are missing"
-			} else if j.curtBeside(n) {
+			} else if j.cast.curtBeside(n) {
 				why = slow + "is not in their logs, which have warnings only"
 			}
 			j.add(verdict{kind: check.DoubtfulPause, from: p.from, to: p.to, nodes: []int{n}, refs: p.refs,

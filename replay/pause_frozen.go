@@ -35,7 +35,7 @@ func (c *cast) logged() [][]int {
 func (p *pausing) allPatient(n int, late *fact) bool {
 	cluster, members := p.cast.players[n].cluster, p.cast.members(n)
 	known := p.timeouts[cluster]
-	return known > 0 && late.st.Length >= known*21/10 && members > 1 && len(p.logged[cluster]) == members && !p.learners[cluster] && !p.curtBeside(n)
+	return known > 0 && late.st.Length >= known*21/10 && members > 1 && len(p.logged[cluster]) == members && !p.learners[cluster] && !p.cast.curtBeside(n)
 }
 
 // members returns how many members the cluster of a node has.

@@ -103,9 +103,9 @@ func (p *pausing) missedAt(n int, lo, next int64) (gone int64) {
 }
 
 // dieAt puts the crashes of processes, which were taken to have come with their last lines, where they were killed.
-func (m *importing) dieAt(killed map[instant]int64) {
-	for i := range m.facts {
-		f := &m.facts[i]
+func dieAt(facts []fact, killed map[instant]int64) {
+	for i := range facts {
+		f := &facts[i]
 		if at, ok := killed[instant{f.node, f.raw}]; ok && f.infer == trace.Crash {
 			f.at = max(f.at, at)
 		}

@@ -3,14 +3,14 @@ package replay
 import (
 	"bytes"
 	"cmp"
+	"errors"
+	"io"
 	"slices"
 	"strings"
 	"sync"
 
-	"tabletop/replay/cassandra"
-	"tabletop/replay/etcd"
+	"tabletop/engine/trace"
 	"tabletop/replay/history"
-	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
@@ -19,7 +19,7 @@ import (
 type log struct {
 	path       string
 	entry      *source.Entry
-	dialect    Dialect // nil for what no dialect knows
+	dialect    fileDialect // nil for what no dialect knows
 	sink       *text.Sink
 	statements []text.Statement
 	ids        []string // of the nodes whose lines it holds
@@ -64,7 +64,7 @@ func sample(e *source.Entry) ([]byte, error) {
 }
 
 // choose returns the dialect that knows most lines of a sample and how many, nil when none knows any.
-func choose(dialects []Dialect, sample []byte) (best Dialect, most int) {
+func choose(dialects []fileDialect, sample []byte) (best fileDialect, most int) {
 	for _, d := range dialects {
 		if s := d.Score(sample); s > most {
 			best, most = d, s
@@ -89,22 +89,6 @@ func (l *log) kind() string {
 	return unknown
 }
 
-// Kind tells by its content what a file is, as reports name it, and members for a list of nodes; of an archive what the first of its files is that anything
-// is known of.
-func Kind(f source.File, o Options) string {
-	m := &importing{Options: o}
-	m.open([]source.File{f})
-	for _, l := range m.logs {
-		if l.members != nil {
-			return "members"
-		}
-		if k := l.kind(); k != unknown {
-			return k
-		}
-	}
-	return unknown
-}
-
 // desk is what reading a log takes and leaves for the next one: to have new memory for each costs a tenth of the time.
 type desk struct {
 	window source.Window
@@ -112,18 +96,18 @@ type desk struct {
 }
 
 // scan reads the logs with their dialects, as many side by side as there are workers.
-func (m *importing) scan() {
-	turns, progress := m.turns(), m.progress()
+func (r *reader) scan() {
+	turns, progress := r.turns(), r.progress()
 	read := func() {
 		var d desk
 		for turn := range turns {
 			for _, l := range turn {
-				l.scan(m.Options, &d, progress)
+				l.scan(r.readOptions, &d, progress)
 			}
 		}
 	}
 	var wait sync.WaitGroup
-	for range m.Workers - 1 {
+	for range r.Workers - 1 {
 		wait.Go(read)
 	}
 	read()
@@ -131,9 +115,9 @@ func (m *importing) scan() {
 }
 
 // turns returns the logs to read, those of one stream together: to read them side by side would unpack it for each.
-func (m *importing) turns() <-chan []*log {
+func (r *reader) turns() <-chan []*log {
 	var all [][]*log
-	for _, l := range m.logs {
+	for _, l := range r.logs {
 		if l.dialect == nil {
 			continue
 		}
@@ -155,23 +139,23 @@ func (m *importing) turns() <-chan []*log {
 }
 
 // progress returns what is to be called with how many bytes more were read, by any worker.
-func (m *importing) progress() func(int64) {
+func (r *reader) progress() func(int64) {
 	var done, all int64
-	for _, l := range m.logs {
+	for _, l := range r.logs {
 		all += max(l.entry.Size, 0)
 	}
 	var mu sync.Mutex
 	return func(n int64) {
 		mu.Lock()
 		defer mu.Unlock()
-		if done += n; m.Progress != nil {
-			m.Progress(done, max(all, done))
+		if done += n; r.Progress != nil {
+			r.Progress(done, max(all, done))
 		}
 	}
 }
 
 // scan reads a log with its dialect.
-func (l *log) scan(o Options, d *desk, progress func(int64)) {
+func (l *log) scan(o readOptions, d *desk, progress func(int64)) {
 	l.sink.Brief, l.sink.Cache = true, d.cache
 	err := l.entry.Scan(o.RegionSize, &d.window, func(p source.Piece) {
 		l.sink.Begin(p.Offset)
@@ -183,7 +167,7 @@ func (l *log) scan(o Options, d *desk, progress func(int64)) {
 	if err != nil {
 		l.err, d.cache = err, nil // the dialect may have been broken off
 	}
-	l.sink.Profile = profileOf(l.dialect, l.sink.Profile, knownProfiles())
+	l.sink.Profile = profileOf(l.dialect, l.sink.Profile, o.Fallback)
 	l.sink.Exact = l.sink.Exact && !l.sink.Coarse
 	l.statements, l.sink.Statements = slices.Clone(l.sink.Statements), nil // they grew into room for a quarter more
 	l.rename()
@@ -224,7 +208,7 @@ func (l *log) expect(p source.Piece) {
 func (l *log) profile() *text.Profile { return &l.sink.Profile }
 
 // profileOf returns the profile that a dialect has set, else the fallback's for the system that its ID names.
-func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profile {
+func profileOf(d fileDialect, set text.Profile, fallback []text.Profile) text.Profile {
 	if set != (text.Profile{}) {
 		return set
 	}
@@ -235,7 +219,88 @@ func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profil
 	return set
 }
 
-// knownProfiles are for dialects that set none: another format of one of these systems is read as that system.
-func knownProfiles() []text.Profile {
-	return []text.Profile{kudu.Profile(), etcd.Profile(), cassandra.Profile()}
+func (r *reader) open(files []source.File) {
+	var entries []source.Entry
+	entries, r.skipped = source.Open(files, r.Source)
+	for i := range entries {
+		l := &log{path: entries[i].Path, entry: &entries[i], sink: r.sink()}
+		b, err := sample(l.entry)
+		if l.err = err; errors.Is(err, io.EOF) && len(b) == 0 {
+			l.err = errEmpty
+		} else if err == nil {
+			r.tell(l, b)
+		}
+		r.logs = append(r.logs, l)
+	}
+}
+
+// tell finds out what a log is by what is in it.
+func (r *reader) tell(l *log, sample []byte) {
+	var known int
+	l.dialect, known = choose(r.Dialects, sample)
+	if trace.Begins(sample) {
+		l.dialect, l.trace, l.err = nil, true, errNotAlone
+	} else if history.Score(sample) > known {
+		l.dialect = nil
+		h, err := history.Read(l.path, io.NewSectionReader(l.entry, 0, max(l.entry.Size, 1<<40)))
+		l.history, l.err = &h, err
+	} else if members, ok := asMembers(l.entry, sample); ok && known == 0 {
+		l.members = members
+	}
+}
+
+var errEmpty = errors.New("it is empty")
+
+// errNotAlone says why a trace is left out: its nodes are named, its clocks repaired, it has been judged already.
+var errNotAlone = errors.New("is a trace: only one is read at a time, and none together with logs")
+
+// sink returns an empty sink for a log of which some stamps may have no zone.
+func (o readOptions) sink() *text.Sink {
+	s := text.NewSink()
+	s.Zone, s.ZoneKnown = o.Zone, o.ZoneKnown
+	return s
+}
+
+// ref is a line of a log, log -1 for none.
+type ref struct{ log, line int32 }
+
+// fileDialect reads one form of log. Package replay documents it.
+type fileDialect interface {
+	ID() string
+	Score(sample []byte) int
+	Parse(r text.Region, s *text.Sink)
+}
+
+// readOptions are those of package replay that concern single files.
+type readOptions struct {
+	Year                int
+	Zone                int64
+	ZoneKnown           bool
+	RegionSize, Workers int
+	Dialects            []fileDialect
+	Fallback            []text.Profile // for dialects that set none
+	Source              source.Options
+	Progress            func(done, all int64)
+}
+
+// reader is the reading of a set of files.
+type reader struct {
+	readOptions
+	logs    []*log
+	skipped []source.Skipped
+}
+
+// openLogs unpacks files and tells what each is, in an order that does not depend on how they were given. It reads histories and
+// lists of members whole.
+func openLogs(files []source.File, o readOptions) ([]*log, []source.Skipped) {
+	r := reader{readOptions: o}
+	r.open(files)
+	return r.logs, r.skipped
+}
+
+// parseLogs has each dialect read its logs, gives all stamps their year and zone, and sorts the logs by their first lines.
+func parseLogs(logs []*log, o readOptions) {
+	r := reader{readOptions: o, logs: logs}
+	r.scan()
+	r.stamps()
 }

@@ -16,17 +16,17 @@ const halfYear = 183 * 86400_000000
 
 // stamps gives all stamps their year and zone, as far as the files tell, and puts the logs into an order that does not
 // depend on how they were given.
-func (m *importing) stamps() {
-	for _, l := range m.logs {
+func (r *reader) stamps() {
+	for _, l := range r.logs {
 		l.yearKnown, l.zoneKnown = !l.sink.Yearless, l.sink.Zoned && !l.sink.Local
-		if !l.sink.Zoned && m.ZoneKnown {
-			l.zone, l.zoneKnown = m.Zone, true
+		if !l.sink.Zoned && r.ZoneKnown {
+			l.zone, l.zoneKnown = r.Zone, true
 		}
 	}
-	straighten(m.logs)
-	m.years()
-	for _, l := range m.logs {
-		l.err = cmp.Or(l.err, l.alsoHolds(m.Dialects), l.leapless())
+	straighten(r.logs)
+	r.years()
+	for _, l := range r.logs {
+		l.err = cmp.Or(l.err, l.alsoHolds(r.Dialects), l.leapless())
 		for i := range l.statements {
 			l.statements[i].At = l.stamp(l.statements[i].At)
 		}
@@ -35,10 +35,10 @@ func (m *importing) stamps() {
 		}
 	}
 	firsts := map[*log]int64{}
-	for _, l := range m.logs {
+	for _, l := range r.logs {
 		firsts[l], _ = l.ends(l.sink.All())
 	}
-	slices.SortStableFunc(m.logs, func(a, b *log) int {
+	slices.SortStableFunc(r.logs, func(a, b *log) int {
 		return cmp.Or(cmp.Compare(firsts[a], firsts[b]), cmp.Compare(a.path, b.path))
 	})
 }
@@ -46,15 +46,15 @@ func (m *importing) stamps() {
 // years finds the years of stamps without one: as it was given, else from the file's preamble or name, else from the
 // pieces of the same log before and behind, else from the other logs. A log that runs over New Year begins in that year and
 // ends in the next.
-func (m *importing) years() {
+func (r *reader) years() {
 	var rest, rolled []*log
-	for _, set := range sets(m.logs) {
+	for _, set := range sets(r.logs) {
 		var pieces []*log
 		known := false
 		for _, i := range set {
-			if l := m.logs[i]; l.sink.Yearless && l.sink.Headers > 0 {
+			if l := r.logs[i]; l.sink.Yearless && l.sink.Headers > 0 {
 				l.roll()
-				if m.Year == 0 {
+				if r.Year == 0 {
 					l.year, l.yearKnown = l.statedYear()
 				}
 				pieces = append(pieces, l)
@@ -62,9 +62,9 @@ func (m *importing) years() {
 			}
 		}
 		if !known && len(pieces) > 0 {
-			pieces[0].year, pieces[0].yearKnown = m.Year, m.Year > 0
+			pieces[0].year, pieces[0].yearKnown = r.Year, r.Year > 0
 		}
-		spreadYears(pieces, known || m.Year > 0)
+		spreadYears(pieces, known || r.Year > 0)
 		for _, l := range pieces {
 			if l.rolls || l.year > pieces[0].year {
 				rolled = append(rolled, l)
@@ -74,7 +74,7 @@ func (m *importing) years() {
 			rest = append(rest, pieces...)
 		}
 	}
-	if m.besides(rest) || len(rolled) == 0 {
+	if r.besides(rest) || len(rolled) == 0 {
 		return
 	}
 	year := rolled[0].year + b2i(rolled[0].rolls)
@@ -87,9 +87,9 @@ func (m *importing) years() {
 }
 
 // besides gives logs of which nothing tells the year that in which they lie nearest to the others, false if there are none.
-func (m *importing) besides(logs []*log) bool {
+func (r *reader) besides(logs []*log) bool {
 	var latest int64
-	for _, l := range m.logs {
+	for _, l := range r.logs {
 		if l.yearKnown && l.sink.Headers > 0 {
 			_, end := l.ends(l.sink.All())
 			latest = max(latest, end)

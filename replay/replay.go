@@ -67,13 +67,6 @@ type Options struct {
 	Progress func(done, all int64)
 }
 
-// sink returns an empty sink for a log of which some stamps may have no zone.
-func (o Options) sink() *text.Sink {
-	s := text.NewSink()
-	s.Zone, s.ZoneKnown = o.Zone, o.ZoneKnown
-	return s
-}
-
 // Import is what was made of a set of files.
 type Import struct {
 	Trace *trace.Trace
@@ -84,14 +77,12 @@ type Import struct {
 	Report    report.Report
 	Findings  []check.Finding
 
-	refs  []ref   // for each event the line it came from
-	shown [][]ref // for each finding the lines that show it, beside those of its events
-	logs  []*log
-	made  *importing
+	refs    []ref   // for each event the line it came from
+	shown   [][]ref // for each finding the lines that show it, beside those of its events
+	logs    []*log
+	made    *inference // nil for a trace that was read again
+	options readOptions
 }
-
-// ref is a line of a log, log -1 for none.
-type ref struct{ log, line int32 }
 
 // Ref returns the line that an event came from, false for one that no line states.
 func (m *Import) Ref(e trace.EventID) (report.Ref, bool) {

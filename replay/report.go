@@ -16,7 +16,7 @@ import (
 )
 
 // report tells of an import, without the bounds that were asked for.
-func (m *importing) report(done *Import, judged check.Report) report.Report {
+func (m *inference) report(done *Import, judged check.Report) report.Report {
 	r := report.Report{Files: m.files(), Nodes: m.nodes(m.origin), Elections: m.elections(), Pauses: []report.Pause{}, Restarts: []report.Restart{},
 		Leaders:  m.toLastLines(report.Leaders(done.Trace, m.lastLine(done.Trace))),
 		Findings: m.findingReports(done), RawClocks: m.left, Events: len(done.Trace.Events), TraceHash: trace.Hash(done.Trace)}
@@ -33,14 +33,14 @@ func (m *importing) report(done *Import, judged check.Report) report.Report {
 		}
 		r.Pauses = append(r.Pauses, told)
 	}
-	unclaimed := m.unclaimed()
+	stops := unclaimed(m.cast)
 	for n := range m.cast.players {
 		p := &m.cast.players[n]
 		for i, l := range p.lives {
 			if at := m.corrected(n, l.from); i > 0 && l.started {
 				before := p.lives[i-1]
 				s := report.Restart{Node: p.id, At: report.Stamp(at), Earlier: l.headless, Unheard: before.unheard,
-					Abrupt: !before.stopped && !before.unheard && !m.curt(n) && !p.mayHaveStopped(unclaimed, before.to, l.from)}
+					Abrupt: !before.stopped && !before.unheard && !m.cast.curt(n) && !p.mayHaveStopped(stops, before.to, l.from)}
 				if before.died != nil {
 					s.LastWords = before.died.words
 				}
@@ -50,14 +50,14 @@ func (m *importing) report(done *Import, judged check.Report) report.Report {
 	}
 	r.Ends = m.ends()
 	slices.SortStableFunc(r.Restarts, func(a, b report.Restart) int { return cmp.Compare(a.At, b.At) })
-	r.Lines.Duplicates = duplicateLines(m.logs, m.cast)
+	r.Lines.Duplicates = duplicateLines(m.cast.logs, m.cast)
 	r.Limits = m.limits()
 	for _, f := range r.Files {
 		r.Lines.Total += f.Lines
 		r.Lines.Matched += f.Matched
 		r.Lines.Skipped += f.Skipped
 	}
-	for _, l := range m.logs {
+	for _, l := range m.cast.logs {
 		r.Lines.Truncated += l.sink.Cut
 		r.Lines.Duplicates += l.repeated
 	}
@@ -68,36 +68,36 @@ func (m *importing) report(done *Import, judged check.Report) report.Report {
 }
 
 // limits says what was left out.
-func (m *importing) limits() (all []string) {
+func (m *inference) limits() (all []string) {
 	atLeast := ""
-	if m.cast.crowded || slices.ContainsFunc(m.logs, func(l *log) bool { return l.sink.Crowded }) {
+	if m.cast.crowded || slices.ContainsFunc(m.cast.logs, func(l *log) bool { return l.sink.Crowded }) {
 		atLeast = "at least "
 	}
 	if n := len(m.cast.beyond); n > 0 {
 		all = append(all, fmt.Sprintf("more than %d nodes: %s%d left out, with their lines", maxNodes, atLeast, n))
 	}
-	if n := m.groupsBeyond; n > 0 {
+	if n := m.omitted.groups; n > 0 {
 		all = append(all, fmt.Sprintf("more than %d raft groups: %s%d left out", maxGroups, atLeast, n))
 	}
-	if n := m.replicasBeyond; n > 0 {
+	if n := m.omitted.replicas; n > 0 {
 		all = append(all, fmt.Sprintf("more than %d raft groups of one node: %d left out", maxReplicas, n))
 	}
 	if n := len(m.cast.beyondClients); n > 0 {
 		all = append(all, fmt.Sprintf("more than %d clients: the operations of the other %d are shown as those of one client", maxClients, n))
 	}
-	return append(append(append(all, m.curtness()...), m.nobodys()...), m.tooMuch...)
+	return append(append(append(all, m.cast.curtness()...), m.cast.nobodys()...), m.tooMuch...)
 }
 
 // nobodys names the logs of which more than a tenth is nobody's: nothing tells which node wrote it.
-func (m *importing) nobodys() (all []string) {
+func (c *cast) nobodys() (all []string) {
 	const few = 3
 	more := 0
-	for i, l := range m.logs {
+	for i, l := range c.logs {
 		lost, said := 0, 0
 		for k := range l.statements {
 			if st := &l.statements[k]; !st.Told && st.Kind != text.FileDate {
 				said++
-				lost += b2i(m.owners(i, st) == "")
+				lost += b2i(c.owners(i, st) == "")
 			}
 		}
 		switch {
@@ -114,9 +114,9 @@ func (m *importing) nobodys() (all []string) {
 	return all
 }
 
-func (m *importing) files() []report.File {
+func (m *inference) files() []report.File {
 	all := []report.File{}
-	for _, l := range m.logs {
+	for _, l := range m.cast.logs {
 		f := report.File{Path: l.path, Dialect: l.kind(), Nodes: []string{}, Lines: l.sink.Lines, Matched: l.sink.Headers,
 			Skipped: l.sink.Lines - l.sink.Headers, YearKnown: l.yearKnown, ZoneKnown: l.zoneKnown, OnlyWarnings: l.curt()}
 		switch {
@@ -185,7 +185,7 @@ func withUnread(files []report.File, unread []source.Skipped) []report.File {
 
 // nodes tells of the nodes, and of their clocks when a trace begins: for each cluster its own part of it. What lies between
 // that and the first event of all says nothing of its clocks, and they would be the less certain the longer it is.
-func (m *importing) nodes(origin int64) []report.Node {
+func (m *inference) nodes(origin int64) []report.Node {
 	all := []report.Node{}
 	begins := m.begins()
 	for i := range m.cast.players {
@@ -217,7 +217,7 @@ func (m *importing) nodes(origin int64) []report.Node {
 }
 
 // begins returns when the first event of each cluster is.
-func (m *importing) begins() map[int]int64 {
+func (m *inference) begins() map[int]int64 {
 	first := map[int]int64{}
 	for i := range m.facts {
 		cluster := m.cast.players[m.facts[i].node].cluster
@@ -228,7 +228,7 @@ func (m *importing) begins() map[int]int64 {
 	return first
 }
 
-func (m *importing) elections() []report.Election {
+func (m *inference) elections() []report.Election {
 	all := []report.Election{}
 	for i := range m.contests {
 		c := &m.contests[i]
@@ -246,7 +246,7 @@ func (m *importing) elections() []report.Election {
 	return all
 }
 
-func (m *importing) findingReports(done *Import) []report.Finding {
+func (m *inference) findingReports(done *Import) []report.Finding {
 	all := []report.Finding{}
 	for i, f := range done.Findings {
 		r := report.Finding{Scene: lesson(f), Routine: f.Routine, Kind: f.Kind, Cluster: f.Cluster, Group: f.Group, From: done.stamp(f.From),
@@ -257,7 +257,7 @@ func (m *importing) findingReports(done *Import) []report.Finding {
 			}
 		}
 		for _, s := range done.shown[i] {
-			r.Refs = append(r.Refs, report.Ref{File: m.logs[s.log].path, Line: int(s.line) + 1})
+			r.Refs = append(r.Refs, report.Ref{File: m.cast.logs[s.log].path, Line: int(s.line) + 1})
 		}
 		for _, e := range f.Events {
 			if ref, ok := done.Ref(e); ok && !slices.Contains(r.Refs, ref) {
@@ -271,10 +271,10 @@ func (m *importing) findingReports(done *Import) []report.Finding {
 
 // operationReports tells what clients did. A trace has only servers that answered: whom others asked the history tells, as it calls
 // them if no log shows them.
-func (m *importing) operationReports(done *Import) []report.Operation {
+func (m *inference) operationReports(done *Import) []report.Operation {
 	t, all, asked := done.Trace, []report.Operation{}, map[ref]string{}
 	gaveUp := map[ref]*report.GaveUp{}
-	for _, o := range invocations(m.logs, m.cast) {
+	for _, o := range invocations(m.cast.logs, m.cast) {
 		at := ref{int32(o.log), int32(o.Line - 1)}
 		if o.Return < 0 && o.Until >= o.Call && o.Error != "" {
 			gaveUp[at] = &report.GaveUp{WaitedUS: trace.Time(o.Until - o.Call), Error: trimmed(o.Error)}
@@ -296,4 +296,32 @@ func (m *importing) operationReports(done *Import) []report.Operation {
 		all = append(all, r)
 	}
 	return all
+}
+
+// inference is what reports and the view of lines need of the stages' results.
+type inference struct {
+	*clockSet
+	cast     *cast
+	facts    []fact
+	contests []contest
+	pauses   []pause
+	origin   int64
+	skipped  []source.Skipped
+	omitted  omitted
+	tooMuch  []string // what the findings left out
+}
+
+// finish returns the import, with its report, cut to the bounds that were asked for.
+func (m *inference) finish(t *trace.Trace, refs []ref, found analysisResult, o Options) (*Import, error) {
+	done := &Import{Trace: t, Origin: m.origin, YearKnown: t.Header.Origin.YearKnown, refs: refs, logs: m.cast.logs, made: m, options: o.reading()}
+	for _, f := range found.Findings {
+		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.refs)
+	}
+	done.Report = m.report(done, found.Checked)
+	done.narrow(o)
+	done.Report.Restamp(unyeared)
+	if len(m.cast.players) == 0 {
+		return done, ErrNothing
+	}
+	return done, nil
 }

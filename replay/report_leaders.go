@@ -9,7 +9,7 @@ import (
 )
 
 // lastLine returns when a process wrote its last line that ended with an event: it may have hung until then.
-func (m *importing) lastLine(t *trace.Trace) func(*trace.Event) trace.Time {
+func (m *inference) lastLine(t *trace.Trace) func(*trace.Event) trace.Time {
 	return func(crash *trace.Event) trace.Time {
 		last := crash.At - 1
 		if n, ok := m.cast.index[t.Node(crash.Node).ID]; ok && crash.Kind == trace.Crash {
@@ -25,7 +25,7 @@ func (m *importing) lastLine(t *trace.Trace) func(*trace.Event) trace.Time {
 
 // toLastLines ends the reigns whose end no line states with the last line of their process. An idle leader writes nothing: until when
 // others heard of it is told beside that.
-func (m *importing) toLastLines(all []report.Leader) []report.Leader {
+func (m *inference) toLastLines(all []report.Leader) []report.Leader {
 	for i := range all {
 		l := &all[i]
 		n, ok := m.cast.index[l.Node] // not in a trace that is told again

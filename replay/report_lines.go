@@ -46,7 +46,7 @@ func (m *Import) Lines(q Around) []Line {
 		if l.dialect == nil || l.sink.Headers == 0 {
 			continue
 		}
-		v := &viewing{Import: m, log: l, number: i, query: q, sink: m.made.sink()}
+		v := &viewing{Import: m, log: l, number: i, query: q, sink: m.options.sink()}
 		all = append(all, v.around()...)
 	}
 	slices.SortStableFunc(all, func(a, b Line) int {
@@ -195,7 +195,7 @@ func (v *viewing) header(line []byte, number int) (Line, bool) {
 	}
 	l := Line{File: v.log.path, Text: shown(line)}
 	node := none
-	if id := v.made.owners(v.number, &st); id != "" {
+	if id := v.made.cast.owners(v.number, &st); id != "" {
 		if i, ok := v.made.cast.index[id]; ok {
 			node, l.Node = i, v.made.cast.players[i].id
 		}

@@ -9,16 +9,14 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/report"
+	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
 
-// errNotAlone says why a trace is left out: its nodes are named, its clocks repaired, it has been judged already.
-var errNotAlone = errors.New("is a trace: only one is read at a time, and none together with logs")
-
 // loneTrace returns the trace among the logs, nil when there is none, or when anything else is to be read as well.
-func (m *importing) loneTrace() *log {
+func loneTrace(logs []*log) *log {
 	var found *log
-	for _, l := range m.logs {
+	for _, l := range logs {
 		if l.trace && found == nil {
 			found = l
 		} else if l.trace || l.dialect != nil || l.history != nil {
@@ -31,7 +29,7 @@ func (m *importing) loneTrace() *log {
 // retell reads a trace that was written earlier and reports as far as a trace tells: not the evidence of pauses, not the
 // clocks that were repaired, and of the findings those that package check makes. It returns nil for one that breaks a rule
 // of the format, which its log then holds.
-func (m *importing) retell(l *log) *Import {
+func retell(logs []*log, skipped []source.Skipped, o Options, l *log) *Import {
 	read := func() io.Reader { return io.NewSectionReader(l.entry, 0, max(l.entry.Size, 1<<40)) }
 	t, err := trace.Read(read())
 	var line *trace.LineError
@@ -47,20 +45,20 @@ func (m *importing) retell(l *log) *Import {
 	if l.err = err; err != nil {
 		return nil
 	}
-	number := int32(slices.Index(m.logs, l))
+	number := int32(slices.Index(logs, l))
 	judged := check.CheckBy(t, agreeing(t), check.Shown(t))
 	for i := range judged.Findings {
 		f := &judged.Findings[i]
 		f.Events = f.Events[:min(len(f.Events), maxRefs)]
 	}
-	done := &Import{Trace: t, Origin: report.Origin(t), YearKnown: l.yearKnown, logs: m.logs,
+	done := &Import{Trace: t, Origin: report.Origin(t), YearKnown: l.yearKnown, logs: logs,
 		Findings: judged.Findings, shown: make([][]ref, len(judged.Findings))}
 	for _, at := range l.places[1:] { // behind the header
 		done.refs = append(done.refs, ref{number, at})
 	}
-	m.cast = &cast{}
+	m := &inference{cast: &cast{logs: logs}, clockSet: &clockSet{}, skipped: skipped}
 	done.Report = m.retold(done, judged)
-	done.narrow(m.Options)
+	done.narrow(o)
 	done.Report.Restamp(unyeared)
 	return done
 }
@@ -104,7 +102,7 @@ func (l *log) holds(t *trace.Trace, r io.Reader) error {
 }
 
 // retold is the report of a trace.
-func (m *importing) retold(done *Import, judged check.Report) report.Report {
+func (m *inference) retold(done *Import, judged check.Report) report.Report {
 	t := done.Trace
 	r := m.report(done, judged)
 	r.Pauses, r.Restarts, r.Ends, r.Elections = report.Pauses(t), report.Restarts(t), report.Ends(t, restartsWithin), report.Elections(t)

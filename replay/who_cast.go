@@ -47,6 +47,10 @@ type life struct {
 
 // cast is everybody who takes part, and who wrote which line.
 type cast struct {
+	logs []*log
+	// owners returns the id of the node that wrote a statement's line, empty when nothing tells.
+	owners func(log int, st *text.Statement) string
+
 	players  []player
 	index    map[string]int  // by id, former ones too
 	parent   []int           // of a union-find over players: those of one cluster
@@ -71,7 +75,6 @@ const (
 // casting is the making of a cast.
 type casting struct {
 	*cast
-	logs    []*log
 	single  []string // the one node of each log, empty if there is none or more than one
 	writers []map[uint64]string
 	turns   map[hand][]turn     // of processes of several nodes, one behind the other
@@ -82,9 +85,9 @@ type casting struct {
 
 // newCast finds the nodes in what the logs state. Identity comes from content alone: from the lines that name their own
 // node, from the threads that wrote such lines, and from copies of such lines.
-func newCast(logs []*log) (found *cast, owner func(log int, st *text.Statement) string) {
-	c := &casting{cast: &cast{index: map[string]int{}, left: map[left]int64{}, beyond: map[string]bool{}, beyondClients: map[account]bool{}},
-		logs: logs, single: make([]string, len(logs)), writers: make([]map[uint64]string, len(logs)),
+func newCast(logs []*log) *cast {
+	c := &casting{cast: &cast{logs: logs, index: map[string]int{}, left: map[left]int64{}, beyond: map[string]bool{}, beyondClients: map[account]bool{}},
+		single: make([]string, len(logs)), writers: make([]map[uint64]string, len(logs)),
 		holders: map[string][]string{}, home: map[string]string{}, placed: map[spot]string{}, turns: map[hand][]turn{}}
 	for i := range logs {
 		c.attribute(i)
@@ -106,7 +109,8 @@ func newCast(logs []*log) (found *cast, owner func(log int, st *text.Statement) 
 	c.christen()
 	c.clients()
 	c.rank()
-	return c.cast, c.owner
+	c.owners = c.owner
+	return c.cast
 }
 
 // attribute finds whose lines a log holds.

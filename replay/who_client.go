@@ -194,7 +194,8 @@ func (c *cast) named(server string, cluster int) (int, bool) {
 }
 
 // operations makes facts of the calls and returns of clients. Their clock is taken for the reference.
-func operations(logs []*log, c *cast) (facts []fact) {
+func operations(c *cast) (facts []fact) {
+	logs := c.logs
 	for a, o := range invocations(logs, c) {
 		by, ok := c.accounts[a]
 		if !ok {

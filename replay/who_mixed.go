@@ -73,7 +73,7 @@ func (c *casting) tenants() map[string][]tenant {
 
 // alsoHolds is the error of a log in which another system writes as well, as in what docker compose joins: a log is read with one
 // dialect. It looks at the beginning, the middle and the end.
-func (l *log) alsoHolds(dialects []Dialect) error {
+func (l *log) alsoHolds(dialects []fileDialect) error {
 	if l.dialect == nil {
 		return nil
 	}
@@ -131,7 +131,7 @@ func (c *casting) scattered(log int) {
 }
 
 // systemIn returns the system of a dialect, which it tells when it parses.
-func systemIn(d Dialect, sample []byte) string {
+func systemIn(d fileDialect, sample []byte) string {
 	s := text.NewSink()
 	d.Parse(text.Region{Bytes: sample, Own: len(sample), First: true}, s)
 	return profileOf(d, s.Profile, nil).System
