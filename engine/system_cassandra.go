@@ -95,19 +95,20 @@ func cassandraOptions(c Config) (cassandra.Options, error) {
 	return o, nil
 }
 
-// ringMembers reads nodes as "ID" or "ID=TOKEN". Those without a token get one of an even spread.
+// ringMembers reads nodes as "ID" or "ID=TOKEN". Those without a token are spread evenly.
 func ringMembers(nodes, joining []string) (members []cassandra.Member, err error) {
 	words := slices.Concat(nodes, joining)
+	spread, next := len(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return strings.Contains(w, "=") })), 0
 	for i, word := range words {
 		id, token, given := strings.Cut(word, "=")
-		m := cassandra.Member{ID: id, Token: cassandra.EvenToken(i, len(words)), Joining: i >= len(nodes)}
+		m := cassandra.Member{ID: id, Joining: i >= len(nodes)}
 		if !cassandra.IsWord(id) {
 			return nil, fmt.Errorf("node %q: want a name of letters, digits, - and _", id)
 		}
-		if given {
-			if m.Token, err = strconv.ParseInt(token, 10, 64); err != nil {
-				return nil, fmt.Errorf("token %q of %s: want a whole number from %d to %d", token, id, int64(math.MinInt64), int64(math.MaxInt64))
-			}
+		if !given {
+			m.Token, next = cassandra.EvenToken(next, spread), next+1
+		} else if m.Token, err = strconv.ParseInt(token, 10, 64); err != nil {
+			return nil, fmt.Errorf("token %q of %s: want a whole number from %d to %d", token, id, int64(math.MinInt64), int64(math.MaxInt64))
 		}
 		if k := slices.IndexFunc(members, func(other cassandra.Member) bool { return other.Token == m.Token }); k >= 0 {
 			return nil, fmt.Errorf("token %d of %s: %s has it already, want another", m.Token, id, members[k].ID)

@@ -3,6 +3,7 @@ package scenes
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -100,5 +101,24 @@ func BenchmarkMeasureCassandra(b *testing.B) {
 	for seed := uint64(1); b.Loop(); seed++ {
 		_, err := s.Measure(Options{Seed: seed})
 		require.NoError(b, err)
+	}
+}
+
+// With gossip on, node1 may know of node4 while its ring does not have it yet.
+func TestPaxosV2IsSafeWhileGossipChangesTheRing(t *testing.T) {
+	tally := hunt(t, find(t, "cassandra-17461"), Options{Settings: set("gossip", "on")}, seedsOf(50, 2000))
+	assert.Zero(t, tally.Anomalies+tally.NotLinearizable)
+}
+
+func TestCaptionsOfTheEchoRaceAreStruckWhereTheyAreFalse(t *testing.T) {
+	s := find(t, "cassandra-17461")
+	for caption, o := range map[string]Options{
+		"Nobody asks it":           {Settings: set("echo", "ahead")},
+		"the test tries again":     {Variant: "v2-retry", Settings: set("echo", "ahead")},
+		"Both inserts are applied": {Variant: "v1", Settings: set("speculative-retry", "99p")},
+	} {
+		stops := run(t, s, o).Stops
+		i := slices.IndexFunc(stops, func(stop Stop) bool { return strings.Contains(stop.Caption, caption) })
+		assert.False(t, stops[i].Occurred, caption)
 	}
 }

@@ -36,15 +36,16 @@ type participants struct {
 
 // phase is one kind of request to several replicas.
 type phase struct {
-	awaits    string // "promises"
-	required  int
-	timeout   vocab.Exception
-	sent      []sentRequest
-	agreed    []trace.NodeID
-	refused   []trace.NodeID
-	failed    []trace.NodeID // by a failure response, or by the sweep
-	expired   int
-	reportsOf int // the count that a timeout names, where Cassandra's is not the required one
+	awaits       string // "promises"
+	required     int
+	timeout      vocab.Exception
+	sent         []sentRequest
+	agreed       []trace.NodeID
+	refused      []trace.NodeID
+	supersededBy ballot         // as the last of these said
+	failed       []trace.NodeID // by a failure response, or by the sweep
+	expired      int
+	reportsOf    int // the count that a timeout names, where Cassandra's is not the required one
 }
 
 type sentRequest struct {
@@ -145,14 +146,13 @@ func (o *operation) markedDown() (events []trace.EventID) {
 // newBallot begins a round with the present participants.
 func (o *operation) newBallot() {
 	s := o.system
-	s.ballots++
-	o.ballot, o.prepared = s.ballots, o.now()
+	o.ballot, o.prepared = ballot(len(s.ballots)+1), o.now()
 	text := "asks " + s.list(o.polled) + " to promise " + o.ballot.String()
 	if down := without(o.participants.electorate.all(), o.polled); len(down) > 0 {
 		text += ", but not " + s.list(down) + " (down)"
 	}
 	o.tell(text)
-	o.chosen = o.cause
+	o.chosen, s.ballots = o.cause, append(s.ballots, o.cause)
 	s.record.Explain(o.chosen, append(o.markedDown(), o.ringChanged), "By the ring of %s, key %s belongs to %s. It asks those that count as alive now, and needs %d.",
 		o.name(), o.key, s.electorateText(o.participants.electorate), o.quorum)
 	o.setCell(trace.Memory, vocab.Rounds.Key(o.key.String()), vocab.Round{Ballot: uint32(o.ballot), Quorum: o.quorum, Asked: s.names(o.polled)}.String())
@@ -243,10 +243,11 @@ func (o *operation) timeOut() {
 	if p.timeout == vocab.CASWriteTimeout {
 		result += " after " + strconv.Itoa(o.contentions) + " contention retries"
 	}
-	rule := fmt.Sprintf("After %s, %s has %s from %s, and needs %d.", trace.Duration(o.now()-o.start), o.name(), p.awaits, s.list(p.agreed), p.required)
 	if len(p.refused) > 0 {
-		rule += " Refused by " + s.list(p.refused) + "."
+		o.finish(result, []trace.EventID{o.chosen, s.ballots[p.supersededBy-1]}, "%s Cassandra reports that as a timeout.", o.refusedInPart())
+		return
 	}
+	rule := fmt.Sprintf("After %s, %s has %d of the %d %s that it needs, from %s.", trace.Duration(o.now()-o.start), o.name(), len(p.agreed), p.required, p.awaits, s.list(p.agreed))
 	if down := without(o.participants.electorate.all(), o.polled); len(down) > 0 {
 		rule += " It did not ask " + s.list(down) + ", which counted as down when it chose whom to ask."
 	}
@@ -254,6 +255,13 @@ func (o *operation) timeOut() {
 		rule += " The client cannot tell whether the write takes effect."
 	}
 	o.finish(result, append(o.silences(), o.chosen), "%s", rule)
+}
+
+// refusedInPart explains a proposal that another ballot has overtaken at some replicas.
+func (o *operation) refusedInPart() string {
+	p, s := o.phase, o.system
+	return fmt.Sprintf("%s refused %s, having seen %s of %s. Another replica has accepted it, or may have, so a later coordinator may finish it or not. "+
+		"%s must not try again, and cannot tell the result.", s.list(p.refused), o.ballot, p.supersededBy, s.name(s.record.Events()[s.ballots[p.supersededBy-1]].Node), o.name())
 }
 
 // silences returns why the phase's requests got no response: the loss of a message, else the state of the replica's process.

@@ -130,6 +130,12 @@ func (n *node) isNews(s endpointState) bool {
 	return s.node != n.id && s.newerThan(n.endpoint(s.node).endpointState)
 }
 
+// ringSettled reports whether ring and pending ranges have caught up with the endpoint states. Until then, that a promise brings no
+// news does not show that the electorate stands.
+func (n *node) ringSettled() bool {
+	return !slices.ContainsFunc(n.endpoints, func(e endpoint) bool { return e.known && e.status != n.calculated[e.node-1] })
+}
+
 // applyStates takes in what another node knows. It runs on the gossip stage, and calls done once pending ranges are up to date.
 //
 // A node that is new, or has restarted, counts as down until its echo has been handled. The reply queues behind this very task,

@@ -159,7 +159,7 @@ func (o *operation) proposeV1(proposed proposal, own bool, then func()) {
 		case !ok:
 			return
 		case answer.refuses():
-			p.refused = append(p.refused, r.from)
+			p.refused, p.supersededBy = append(p.refused, r.from), answer.supersededBy
 		default:
 			p.agreed = append(p.agreed, r.from)
 		}
@@ -170,8 +170,8 @@ func (o *operation) proposeV1(proposed proposal, own bool, then func()) {
 		case len(p.refused) == len(p.sent), !own && len(p.sent)-len(p.refused) < p.required:
 			o.backOffV1(answer.supersededBy)
 		case len(p.agreed)+len(p.refused) == len(p.sent):
-			o.finish(vocab.CASWriteUnknown.With(fmt.Sprintf("proposal accepted by %d but not a quorum of %d", len(p.agreed), p.required)), []trace.EventID{o.chosen},
-				"%s accepted %s and %s refused. A later coordinator may find it and finish it, or not.", o.system.list(p.agreed), proposed, o.system.list(p.refused))
+			o.finish(vocab.CASWriteUnknown.With(fmt.Sprintf("proposal accepted by %d but not a quorum of %d", len(p.agreed), p.required)),
+				[]trace.EventID{o.chosen, o.system.ballots[p.supersededBy-1]}, "%s", o.refusedInPart())
 		}
 	})
 }

@@ -68,7 +68,7 @@ func (o *operation) prepareV2(commit *proposal) {
 			o.backOffV2(answer.supersededBy)
 		case answer.states == nil:
 			g.count(r.from, answer)
-		case !slices.ContainsFunc(answer.states, o.isNews):
+		case !slices.ContainsFunc(answer.states, o.isNews) && o.ringSettled():
 			g.countUnlessMoved(r, answer)
 		default:
 			o.process.Submit(gossipStage, o.system.options.Machine.Gossip, func() {
@@ -207,7 +207,7 @@ func (o *operation) proposeV2(proposed proposal, own bool, then func()) {
 	o.poll(o.polled, proposeV2, &update{step: "propose", key: o.key, proposal: proposed}, func(r response) {
 		answer, ok := r.body.(verdict)
 		if answer.refuses() {
-			p.refused = append(p.refused, r.from)
+			p.refused, p.supersededBy = append(p.refused, r.from), answer.supersededBy
 		} else if ok {
 			p.agreed = append(p.agreed, r.from)
 		}

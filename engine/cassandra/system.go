@@ -87,10 +87,10 @@ type System struct {
 	byToken []trace.NodeID
 	conns   []netsim.Conn // see conn
 
-	ballots   ballot // the last one made
-	calls     uint64 // numbers requests across restarts, so that no late response meets a new callback
-	keys      []key  // that have been used, for the cells
-	lenient   bool   // what clients are asked to do now may end without an answer
+	ballots   []trace.EventID // in which each was made
+	calls     uint64          // numbers requests across restarts, so that no late response meets a new callback
+	keys      []key           // that have been used, for the cells
+	lenient   bool            // what clients are asked to do now may end without an answer
 	durations map[string][]trace.Time
 }
 

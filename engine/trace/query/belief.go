@@ -197,7 +197,9 @@ func (s State) peerBeliefs(n trace.NodeID, now trace.Time) []Belief {
 		}
 		b, name := &all[opinion], s.Trace().Node(peer).Name
 		b.Held = append(b.Held, name)
-		if process, started := s.Process(peer); started && (process == trace.Running) != (opinion == PresumedAlive) {
+		own, _ := Find(s.Trace(), s.Node(peer), trace.Disk, vocab.KeyToken)
+		token, _ := vocab.ParseToken(own.Text)
+		if process, started := s.Process(peer); started && token.Status != vocab.StatusLeft && (process == trace.Running) != (opinion == PresumedAlive) {
 			b.Wrong = append(b.Wrong, name)
 		}
 	}

@@ -21,21 +21,29 @@ type round struct {
 
 // Quorum is how far a ballot has come with its replicas.
 type Quorum struct {
-	Ballot      uint32 // 0 if it is not logged
-	Coordinator trace.NodeID
-	Asked       []trace.NodeID
-	Nodes       []trace.NodeID // that have accepted it; before any has, those that have promised it
-	Accepted    bool
-	Value       string // that was accepted
-	Needed      int    // by the coordinator's ring; 0 if it is not logged
+	Ballot             uint32 // 0 if it is not logged
+	Coordinator        trace.NodeID
+	Asked              []trace.NodeID
+	Promised, Accepted []trace.NodeID
+	Value              string // that was accepted
+	// Nodes are the one of these two sets that counts: those that have promised, for the later of two ballots and until any accepts.
+	Nodes  []trace.NodeID
+	Needed int // by the coordinator's ring; 0 if it is not logged
 }
 
 // Reached reports whether the nodes are enough. Logs do not tell how many are, so there two acceptances count.
 func (q Quorum) Reached() bool {
 	if q.Needed == 0 {
-		return q.Accepted && len(q.Nodes) > 1
+		return len(q.Accepted) > 1
 	}
 	return len(q.Nodes) >= q.Needed
+}
+
+func (q Quorum) asLater() Quorum {
+	if q.Promised != nil { // the logs of Paxos v1 do not tell
+		q.Nodes = q.Promised
+	}
+	return q
 }
 
 // Shares returns the nodes that are in both quorums.
@@ -111,26 +119,26 @@ func (s State) recentRounds() []*round {
 	return all[max(0, len(all)-most):]
 }
 
-// quorums returns the latest ballot of a key, and before it the last one under which a value was accepted: safety rests on their
-// having a node in common. That of another coordinator is preferred, since only that one may have had another ring.
+// quorums returns the latest ballot of a key, and before it the last one under which a value was accepted: safety rests on one
+// node having accepted that and promised this. That of another coordinator is preferred, since only that one may have had another ring.
 func (s State) quorums(key string) (all []Quorum) {
 	for _, r := range slices.Backward(s.recentRounds()) {
 		if r.key != key && r.key != "" {
 			continue
 		}
 		q := Quorum{Ballot: r.ballot, Coordinator: r.coordinator, Asked: nodesUpTo(r.asked, s.Event()), Needed: r.needed,
-			Nodes: nodesUpTo(r.accepted, s.Event()), Value: r.value, Accepted: true}
-		if q.Nodes == nil {
-			q.Nodes, q.Value, q.Accepted = nodesUpTo(r.promised, s.Event()), "", false
+			Promised: nodesUpTo(r.promised, s.Event()), Accepted: nodesUpTo(r.accepted, s.Event()), Value: r.value}
+		if q.Nodes = q.Accepted; q.Nodes == nil {
+			q.Nodes, q.Value = q.Promised, ""
 		}
 		switch {
 		case all == nil:
 			all = []Quorum{q}
-		case !q.Accepted || q.Value == vocab.NoChange:
+		case q.Accepted == nil || q.Value == vocab.NoChange:
 		case q.Coordinator != all[len(all)-1].Coordinator:
-			return []Quorum{q, all[len(all)-1]}
+			return []Quorum{q, all[len(all)-1].asLater()}
 		case len(all) == 1:
-			all = []Quorum{q, all[0]}
+			all = []Quorum{q, all[0].asLater()}
 		}
 	}
 	return all

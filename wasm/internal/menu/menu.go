@@ -11,6 +11,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -174,6 +175,9 @@ func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Arg
 func (t Table) describe(node trace.NodeID) string {
 	name, state := t.Cursor.Trace().Node(node).Name, t.Cursor.Node(node)
 	if p, ok := state.Process.Get(); ok && trace.Process(p) != trace.Running {
+		if query.Absent(t.Cursor.Trace(), trace.Process(p), t.Cursor.Trace().TimeOf(state.Process.Source)) {
+			return name + ", not started"
+		}
 		return name + ", " + trace.Process(p).String()
 	}
 	if g := state.In(t.Group); g != nil && g.Role.Known() {

@@ -71,7 +71,7 @@ func (d *Diagram) drawPaxosCell(c query.PaxosCell, box draw.Rect) {
 	}
 	switch {
 	case c.Value == vocab.NoChange:
-		d.write(text, small(draw.Muted), c.Value, "empty", "")
+		d.write(text, small(draw.Muted), c.Value, "no-op", "")
 	case c.Ballot == 0: // "node4's proposal"
 		d.write(text, small(draw.Text), c.Value, strings.Fields(c.Value + " ?")[0])
 	default:
@@ -133,25 +133,27 @@ func (d *Diagram) quorumText(q query.Quorum) []string {
 		tag = "b" + number(int(q.Ballot)) + " "
 		who = tag + "of " + who
 	}
-	count, did := "", "promised"
+	count, asked := "", "asks "+list(d.names(q.Asked))
 	if q.Needed > 0 {
 		count = " (needs " + number(q.Needed) + ")"
 	}
-	if q.Accepted && q.Ballot == 0 {
-		did = "accepted"
-	} else if q.Accepted {
-		did = "accepted " + q.Value
-	}
-	nodes, asked := list(d.names(q.Nodes)), ""
 	if len(q.Nodes) == 0 {
-		asked = "asks " + list(d.names(q.Asked))
 		return []string{who + ": " + asked + " to promise" + count, who + ": " + asked, tag + asked}
 	}
-	if !q.Reached() && !q.Accepted {
-		asked = "; asked " + list(d.names(q.Asked))
+	accepted := list(d.names(q.Accepted)) + " accepted"
+	if q.Ballot != 0 {
+		accepted += " " + q.Value
 	}
-	return []string{who + ": " + nodes + " " + did + count + asked, who + ": " + nodes + " " + did + asked, who + ": " + nodes + " " + did + count,
-		who + ": " + nodes + " " + did, tag + nodes + " " + did}
+	did, more := list(d.names(q.Promised))+" promised", ""
+	switch {
+	case slices.Equal(q.Nodes, q.Accepted):
+		did = accepted
+	case q.Accepted != nil:
+		more = "; " + accepted
+	case !q.Reached():
+		more = "; asked " + list(d.names(q.Asked))
+	}
+	return []string{who + ": " + did + count + more, who + ": " + did + more, who + ": " + did + count, who + ": " + did, tag + did}
 }
 
 // overlapText says what the two quorums share. That they share nothing is an alarm once both are reached.
@@ -181,7 +183,10 @@ func (d *Diagram) ringNodeText(r query.Ring, n query.RingNode) string {
 	case r.Natural != nil:
 		parts = append(parts, "not a replica")
 	}
-	if n.Opinion == query.PresumedDown {
+	if moving := movement(n); moving != "" {
+		parts = append(parts, moving)
+	}
+	if n.Opinion == query.PresumedDown && n.Seen != vocab.StatusLeft {
 		parts = append(parts, "counts as down")
 	}
 	for i, cell := range paxosCells(n) {

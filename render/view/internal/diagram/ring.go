@@ -109,6 +109,13 @@ func (d *Diagram) drawCircle(r query.Ring, box draw.Rect) {
 	}
 	for i, n := range r.Nodes {
 		d.drawRingNode(r, n, c.at(c.angles[i], 0), c.disc)
+		if word := movement(n); word != "" {
+			span := measure(small(draw.Text), word)
+			at := c.at(c.angles[i], 0)
+			inward := paint.Direction(at, c.centre)
+			at = at.Add(inward.X*(c.disc+4+span/2), inward.Y*(c.disc+4+smallLine/2))
+			d.write(draw.Box(at.X-span/2-2, at.Y-smallLine/2, span+4, smallLine), centred(small(draw.Text)), word)
+		}
 	}
 	if r.Natural != nil {
 		d.drawRingKey(r, c)
@@ -152,12 +159,17 @@ func (d *Diagram) drawRingNode(r query.Ring, n query.RingNode, at draw.Point, ra
 	text := centred(strong(ink))
 	text.Size = paint.SizeSmall
 	d.write(paint.Inset(box, 1), text, name, shortName(name))
-	if n.Opinion == query.PresumedDown {
+	if n.Opinion == query.PresumedDown && n.Seen != vocab.StatusLeft {
 		d.mark(legend.CountsAsDown, draw.Box(at.X+radius*0.75-8, at.Y-radius*0.75-8, 16, 16), draw.None)
 	}
 	if d.probed(box) {
 		d.found = d.ringNodeText(r, n)
 	}
+}
+
+// movement says that a node joins or leaves in the viewer's ring, "" for neither.
+func movement(n query.RingNode) string {
+	return map[vocab.RingStatus]string{vocab.StatusBoot: "joining", vocab.StatusLeaving: "leaving"}[n.Seen]
 }
 
 func outsideRing(r query.Ring, n query.RingNode) bool {
