@@ -5,6 +5,16 @@ import (
 
 	"tabletop/replay/cassandra"
 	"tabletop/replay/etcd"
+	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/lifecycle"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/pause"
+	"tabletop/replay/internal/paxos"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/tracegen"
 	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -14,56 +24,58 @@ import (
 var ErrNothing = errors.New("no node found in any file: expected logs of Kudu, etcd or Cassandra, or a trace")
 
 // Read makes a trace of files. It fails with ErrNothing when no file yields a node; the Import then holds the report.
-func Read(files []source.File, o Options) (*Import, error) {
+func Read(files []source.File, o Options) (*Import, error) { return read(files, o, analyze.All()) }
+
+func read(files []source.File, o Options, analyzers []*analyze.Analyzer) (*Import, error) {
 	// 1. Log files: what each is, and what its lines state.
-	logs, skipped := openLogs(files, o.reading())
+	logs, skipped := logfile.Open(files, o.reading())
 	if l := loneTrace(logs); l != nil {
-		if done := retell(logs, skipped, o, l); done != nil {
+		if done := readTrace(logs, skipped, o, l); done != nil {
 			return done, nil
 		}
 	}
-	parseLogs(logs, o.reading())
+	logfile.Parse(logs, o.reading())
 
 	// 2. Roster: who wrote which line, and which identities are one node.
-	nodes := newCast(logs)
+	nodes := roster.Build(logs)
 
 	// 3. Timeline: all statements in one order, as yet by their own clocks.
-	facts, left := gatherFacts(nodes)
-	anew := generations(nodes, facts) // before any two terms are compared
+	facts, left := timeline.Gather(nodes)
+	generations := lifecycle.FindGenerations(nodes, facts) // before any two terms are compared
 
 	// 4. Elections, as far as one node's lines tell; their messages are what ties the clocks together.
-	facts = joinSequels(nodes, facts)
+	facts = election.JoinDecisions(nodes, facts)
 
 	// 5. Clocks.
-	clocks := alignClocks(nodes, facts, o.RawClocks)
+	clocks := align.Estimate(nodes, facts, o.RawClocks)
 
 	// 6. Lifecycles of processes, and of the leaderships within them.
-	facts = addCrashes(nodes, clocks, facts)
-	facts, leaders := inferLeaders(nodes, clocks, facts)
-	facts = addLosses(nodes, clocks, facts, anew, leaders.heard)
+	facts = lifecycle.AddCrashes(nodes, clocks, facts)
+	facts, leaders := election.InferLeaders(nodes, clocks, facts)
+	facts = lifecycle.AddLosses(nodes, clocks, facts, generations, leaders.Evidence)
 
 	// 7. Pauses, which in turn move some of those ends.
-	pauses := findPauses(nodes, clocks, facts, leaders.calls)
-	facts = settleEnds(nodes, clocks, facts, leaders.heard, pauses.killed, pauses.still)
+	pauses := pause.Find(nodes, clocks, facts, leaders.Calls)
+	facts = lifecycle.SettleEnds(nodes, clocks, facts, leaders.Evidence, pauses.Killed, pauses.Still)
 
 	// 8. Trace. The order of the facts is final from here on, so campaigns can refer to their places.
-	calls := paxosCalls(facts)
-	facts = merge(nodes, facts, operations(nodes), stillness(pauses.all), unloggedCalls(calls))
-	campaigns := contests(facts, nodes, clocks.between)
-	t, refs := tellTrace(nodes, facts, campaigns, calls)
+	calls := paxos.Calls(facts)
+	facts = timeline.Merge(nodes, facts, timeline.Operations(nodes), pause.Facts(pauses.All), paxos.UnloggedFacts(calls))
+	campaigns := election.Campaigns(facts, nodes, clocks.Between)
+	t, refs := tracegen.Build(nodes, facts, campaigns, calls)
 
 	// 9. Findings.
-	found := analyze(analysisInput{Nodes: nodes, Clocks: clocks, Facts: facts, Campaigns: campaigns, Leaders: leaders.heard,
-		Generations: anew, Pauses: pauses, Trace: t, Refs: refs})
+	found := analyze.Run(analyze.Input{Nodes: nodes, Clocks: clocks, Facts: facts, Campaigns: campaigns, Leaders: leaders.Evidence,
+		Generations: generations, Pauses: pauses, Trace: t, Refs: refs}, analyzers)
 
-	made := &inference{clockSet: clocks, cast: nodes, facts: facts, contests: campaigns, pauses: pauses.all, origin: t.Header.Origin.At,
-		skipped: skipped, omitted: left, tooMuch: found.Limits}
+	made := &inference{Clocks: clocks, roster: nodes, facts: facts, campaigns: campaigns, pauses: pauses.All, origin: t.Header.Origin.At,
+		skipped: skipped, omitted: left, findingLimits: found.Limits}
 	return made.finish(t, refs, found, o)
 }
 
 // reading returns the options that concern single files.
-func (o Options) reading() readOptions {
-	r := readOptions{Year: o.Year, Zone: o.Zone, ZoneKnown: o.ZoneKnown, RegionSize: o.RegionSize, Workers: o.Workers, Source: o.Source,
+func (o Options) reading() logfile.Options {
+	r := logfile.Options{Year: o.Year, Zone: o.Zone, ZoneKnown: o.ZoneKnown, RegionSize: o.RegionSize, Workers: o.Workers, Source: o.Source,
 		Progress: o.Progress, Fallback: []text.Profile{kudu.Profile(), etcd.Profile(), cassandra.Profile()}}
 	for _, d := range o.Dialects {
 		r.Dialects = append(r.Dialects, d)
@@ -74,14 +86,14 @@ func (o Options) reading() readOptions {
 // Kind tells by its content what a file is, as reports name it, and members for a list of nodes; of an archive what the first of its files is that anything
 // is known of.
 func Kind(f source.File, o Options) string {
-	logs, _ := openLogs([]source.File{f}, o.reading())
+	logs, _ := logfile.Open([]source.File{f}, o.reading())
 	for _, l := range logs {
-		if l.members != nil {
+		if l.Members != nil {
 			return "members"
 		}
-		if k := l.kind(); k != unknown {
+		if k := l.Kind(); k != logfile.Unknown {
 			return k
 		}
 	}
-	return unknown
+	return logfile.Unknown
 }

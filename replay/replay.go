@@ -9,21 +9,8 @@
 //	imported.Trace          // as from a simulation
 //	imported.Report.Leaders // who believed to lead, when
 //
-// Read and infer in import.go call the stages. Files are named after theirs:
-//
-//	read_      what a file is and what its lines state, with year and zone
-//	who_       whose lines are whose, which identities are one node, names, clusters, clients
-//	fact_      what was stated, by whom, in one order
-//	clock_     where clocks were set back, how far they are apart, and how sure that is
-//	life_      when processes began and ended
-//	election_  who was asked for a vote, when that was read, and who led
-//	pause_     which silences were pauses
-//	paxos_     what coordinators asked of replicas
-//	narrate_   the facts as a trace
-//	finding_   what somebody should look at
-//	report_    what is told of an import: its report, lines, a part of the time
-//
-// What a report is, and what a trace alone tells of it, is in package report. A trace that is read again takes a short way: retell.go.
+// Read, in import.go, calls the stages, which are the packages under internal. This package makes the report of their results; what a
+// report is stands in package report. A trace that is read again takes a short way: retell.go.
 package replay
 
 import (
@@ -32,6 +19,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/logfile"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -77,20 +65,20 @@ type Import struct {
 	Report    report.Report
 	Findings  []check.Finding
 
-	refs    []ref   // for each event the line it came from
-	shown   [][]ref // for each finding the lines that show it, beside those of its events
-	logs    []*log
+	refs    []logfile.Ref   // for each event the line it came from
+	shown   [][]logfile.Ref // for each finding the lines that show it, beside those of its events
+	logs    []*logfile.Log
 	made    *inference // nil for a trace that was read again
-	options readOptions
+	options logfile.Options
 }
 
 // Ref returns the line that an event came from, false for one that no line states.
 func (m *Import) Ref(e trace.EventID) (report.Ref, bool) {
-	if e < 0 || int(e) >= len(m.refs) || m.refs[e].log < 0 {
+	if e < 0 || int(e) >= len(m.refs) || m.refs[e].Log < 0 {
 		return report.Ref{}, false
 	}
 	r := m.refs[e]
-	return report.Ref{File: m.logs[r.log].path, Line: int(r.line) + 1}, true
+	return report.Ref{File: m.logs[r.Log].Path, Line: int(r.Line) + 1}, true
 }
 
 // Illegal returns the answers that the findings call wrong, by cluster, as events of its own part of the trace.

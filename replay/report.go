@@ -10,39 +10,70 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/clock"
 	"tabletop/replay/history"
+	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/lifecycle"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/pause"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
-	"tabletop/replay/text"
 )
+
+// ends lists the nodes without which their clusters went on. That all end together is the end of a test, not an accident.
+func (m *inference) ends() []report.End {
+	all, last := []report.End{}, map[int]int64{}
+	for n, p := range m.roster.Nodes {
+		if p.HasLines {
+			last[p.Cluster] = max(last[p.Cluster], m.Corrected(n, p.Last))
+		}
+	}
+	for _, p := range m.roster.Nodes {
+		if p.End == nil || last[p.Cluster]-p.End.At < threshold.ClusterRestart {
+			continue
+		}
+		e := report.End{Node: p.ID, At: report.Stamp(p.End.At), Abrupt: !p.End.Stopped, Drained: p.End.Drained}
+		if p.End.Died != nil {
+			e.LastWords = p.End.Died.Words
+		}
+		all = append(all, e)
+	}
+	slices.SortStableFunc(all, func(a, b report.End) int { return cmp.Compare(a.At, b.At) })
+	return all
+}
 
 // report tells of an import, without the bounds that were asked for.
 func (m *inference) report(done *Import, judged check.Report) report.Report {
 	r := report.Report{Files: m.files(), Nodes: m.nodes(m.origin), Elections: m.elections(), Pauses: []report.Pause{}, Restarts: []report.Restart{},
 		Leaders:  m.toLastLines(report.Leaders(done.Trace, m.lastLine(done.Trace))),
-		Findings: m.findingReports(done), RawClocks: m.left, Events: len(done.Trace.Events), TraceHash: trace.Hash(done.Trace)}
-	for _, p := range m.cast.players {
-		r.Clusters = max(r.Clusters, p.cluster+1)
+		Findings: m.findingReports(done), RawClocks: m.Raw, Events: len(done.Trace.Events), TraceHash: trace.Hash(done.Trace)}
+	for _, p := range m.roster.Nodes {
+		r.Clusters = max(r.Clusters, p.Cluster+1)
 	}
 	for _, p := range m.pauses {
-		to := report.Stamp(p.to)
-		told := report.Pause{Node: m.cast.players[p.node].id, From: report.Stamp(p.from), To: &to,
-			FromBoundUS: &p.fromBound, ToBoundUS: &p.toBound, FromKnown: true, Evidence: p.evidence, Whole: p.whole, Witnesses: p.witnesses,
-			Doubtful: p.doubtful, AtLeast: p.least, Killed: p.killed}
-		if p.unbound {
+		to := report.Stamp(p.To)
+		told := report.Pause{Node: m.roster.Nodes[p.Node].ID, From: report.Stamp(p.From), To: &to,
+			FromBoundUS: &p.FromBound, ToBoundUS: &p.ToBound, FromKnown: true, Evidence: p.Evidence, Whole: p.Whole, Witnesses: p.Witnesses,
+			Doubtful: p.Doubtful, AtLeast: p.Least, Killed: p.Killed}
+		if p.Unbound {
 			told.FromBoundUS, told.ToBoundUS = nil, nil
 		}
 		r.Pauses = append(r.Pauses, told)
 	}
-	stops := unclaimed(m.cast)
-	for n := range m.cast.players {
-		p := &m.cast.players[n]
-		for i, l := range p.lives {
-			if at := m.corrected(n, l.from); i > 0 && l.started {
-				before := p.lives[i-1]
-				s := report.Restart{Node: p.id, At: report.Stamp(at), Earlier: l.headless, Unheard: before.unheard,
-					Abrupt: !before.stopped && !before.unheard && !m.cast.curt(n) && !p.mayHaveStopped(stops, before.to, l.from)}
-				if before.died != nil {
-					s.LastWords = before.died.words
+	stops := lifecycle.UnattributedStops(m.roster)
+	for n := range m.roster.Nodes {
+		p := &m.roster.Nodes[n]
+		for i, l := range p.Incarnations {
+			if at := m.Corrected(n, l.From); i > 0 && l.Started {
+				before := p.Incarnations[i-1]
+				s := report.Restart{Node: p.ID, At: report.Stamp(at), Earlier: l.StartMissing, Unheard: before.ReportedOnly,
+					Abrupt: !before.Stopped && !before.ReportedOnly && !m.roster.WarningsOnly(n) && !lifecycle.MayHaveStopped(p, stops, before.To, l.From)}
+				if before.Died != nil {
+					s.LastWords = before.Died.Words
 				}
 				r.Restarts = append(r.Restarts, s)
 			}
@@ -50,16 +81,16 @@ func (m *inference) report(done *Import, judged check.Report) report.Report {
 	}
 	r.Ends = m.ends()
 	slices.SortStableFunc(r.Restarts, func(a, b report.Restart) int { return cmp.Compare(a.At, b.At) })
-	r.Lines.Duplicates = duplicateLines(m.cast.logs, m.cast)
+	r.Lines.Duplicates = duplicateLines(m.roster.Logs, m.roster)
 	r.Limits = m.limits()
 	for _, f := range r.Files {
 		r.Lines.Total += f.Lines
 		r.Lines.Matched += f.Matched
 		r.Lines.Skipped += f.Skipped
 	}
-	for _, l := range m.cast.logs {
-		r.Lines.Truncated += l.sink.Cut
-		r.Lines.Duplicates += l.repeated
+	for _, l := range m.roster.Logs {
+		r.Lines.Truncated += l.Sink.Cut
+		r.Lines.Duplicates += l.Repeated
 	}
 	if ops := m.operationReports(done); len(ops) > 0 {
 		r.Operations, r.Linearizable, r.Caveats = ops, judged.Linearizable, caveatReports(done, judged.Caveats)
@@ -70,63 +101,37 @@ func (m *inference) report(done *Import, judged check.Report) report.Report {
 // limits says what was left out.
 func (m *inference) limits() (all []string) {
 	atLeast := ""
-	if m.cast.crowded || slices.ContainsFunc(m.cast.logs, func(l *log) bool { return l.sink.Crowded }) {
+	if m.roster.Crowded || slices.ContainsFunc(m.roster.Logs, func(l *logfile.Log) bool { return l.Sink.Crowded }) {
 		atLeast = "at least "
 	}
-	if n := len(m.cast.beyond); n > 0 {
-		all = append(all, fmt.Sprintf("more than %d nodes: %s%d left out, with their lines", maxNodes, atLeast, n))
+	if n := len(m.roster.Beyond); n > 0 {
+		all = append(all, fmt.Sprintf("more than %d nodes: %s%d left out, with their lines", roster.MaxNodes, atLeast, n))
 	}
-	if n := m.omitted.groups; n > 0 {
-		all = append(all, fmt.Sprintf("more than %d raft groups: %s%d left out", maxGroups, atLeast, n))
+	if n := m.omitted.Groups; n > 0 {
+		all = append(all, fmt.Sprintf("more than %d raft groups: %s%d left out", timeline.MaxGroups, atLeast, n))
 	}
-	if n := m.omitted.replicas; n > 0 {
-		all = append(all, fmt.Sprintf("more than %d raft groups of one node: %d left out", maxReplicas, n))
+	if n := m.omitted.Replicas; n > 0 {
+		all = append(all, fmt.Sprintf("more than %d raft groups of one node: %d left out", timeline.MaxReplicas, n))
 	}
-	if n := len(m.cast.beyondClients); n > 0 {
-		all = append(all, fmt.Sprintf("more than %d clients: the operations of the other %d are shown as those of one client", maxClients, n))
+	if n := len(m.roster.BeyondClients); n > 0 {
+		all = append(all, fmt.Sprintf("more than %d clients: the operations of the other %d are shown as those of one client", roster.MaxClients, n))
 	}
-	return append(append(append(all, m.cast.curtness()...), m.cast.nobodys()...), m.tooMuch...)
-}
-
-// nobodys names the logs of which more than a tenth is nobody's: nothing tells which node wrote it.
-func (c *cast) nobodys() (all []string) {
-	const few = 3
-	more := 0
-	for i, l := range c.logs {
-		lost, said := 0, 0
-		for k := range l.statements {
-			if st := &l.statements[k]; !st.Told && st.Kind != text.FileDate {
-				said++
-				lost += b2i(c.owners(i, st) == "")
-			}
-		}
-		switch {
-		case 10*lost <= said, lost < few: // a tool that stood in the folder wrote a line or two
-		case len(all) == maxNames:
-			more++
-		default:
-			all = append(all, fmt.Sprintf("%s: %d of %d statements are left out: no line shows which node wrote them", l.path, lost, said))
-		}
-	}
-	if more > 0 {
-		all = append(all, "the same in "+trace.Counted(more, "more file"))
-	}
-	return all
+	return append(append(append(all, m.roster.WarningsOnlyLimits()...), m.roster.UnattributedLimits()...), m.findingLimits...)
 }
 
 func (m *inference) files() []report.File {
 	all := []report.File{}
-	for _, l := range m.cast.logs {
-		f := report.File{Path: l.path, Dialect: l.kind(), Nodes: []string{}, Lines: l.sink.Lines, Matched: l.sink.Headers,
-			Skipped: l.sink.Lines - l.sink.Headers, YearKnown: l.yearKnown, ZoneKnown: l.zoneKnown, OnlyWarnings: l.curt()}
+	for _, l := range m.roster.Logs {
+		f := report.File{Path: l.Path, Dialect: l.Kind(), Nodes: []string{}, Lines: l.Sink.Lines, Matched: l.Sink.Headers,
+			Skipped: l.Sink.Lines - l.Sink.Headers, YearKnown: l.YearKnown, ZoneKnown: l.ZoneKnown, OnlyWarnings: l.WarningsOnly()}
 		switch {
-		case l.history != nil:
-			f.Lines = l.history.Lines
-			f.Matched = len(l.history.Operations) + len(l.history.Marks) + l.repeated
+		case l.History != nil:
+			f.Lines = l.History.Lines
+			f.Matched = len(l.History.Operations) + len(l.History.Marks) + l.Repeated
 			f.Skipped = f.Lines - f.Matched
 			f.YearKnown, f.ZoneKnown = true, true
-			f.First, f.Last = spanned(l.history)
-			for _, e := range l.history.Errors {
+			f.First, f.Last = spanned(l.History)
+			for _, e := range l.History.Errors {
 				f.Errors = append(f.Errors, e.Error())
 			}
 			if n := len(f.Errors); n == 1 {
@@ -134,25 +139,25 @@ func (m *inference) files() []report.File {
 			} else if n > 1 {
 				f.Error = f.Errors[0] + "; and " + trace.Counted(n-1, "more line")
 			}
-		case f.Dialect == unknown:
+		case f.Dialect == logfile.Unknown:
 			f.Error = "unknown format: expected a log of Kudu, etcd or Cassandra, a client history or a trace"
 		}
-		if l.err != nil {
-			f.Error = l.err.Error()
+		if l.Err != nil {
+			f.Error = l.Err.Error()
 		}
 		shown := map[string]bool{}
-		for _, id := range l.ids {
-			i, ok := m.cast.index[id]
+		for _, id := range l.IDs {
+			i, ok := m.roster.Index[id]
 			if !ok {
 				continue
 			}
-			if latest := m.cast.players[i].id; !shown[latest] {
+			if latest := m.roster.Nodes[i].ID; !shown[latest] {
 				shown[latest] = true
 				f.Nodes = append(f.Nodes, latest)
 			}
 		}
-		if l.sink.Headers > 0 {
-			from, to := l.ends(l.sink.All())
+		if l.Sink.Headers > 0 {
+			from, to := l.Ends(l.Sink.All())
 			first, last := report.Stamp(from), report.Stamp(to)
 			f.First, f.Last = &first, &last
 		}
@@ -177,7 +182,7 @@ func (m *Import) Unread(all []source.Skipped) { m.Report.Files = withUnread(m.Re
 // withUnread adds files that could not be read to others, in the order of their paths.
 func withUnread(files []report.File, unread []source.Skipped) []report.File {
 	for _, s := range unread {
-		files = append(files, report.File{Path: s.Path, Dialect: unknown, Nodes: []string{}, Error: s.Reason})
+		files = append(files, report.File{Path: s.Path, Dialect: logfile.Unknown, Nodes: []string{}, Error: s.Reason})
 	}
 	slices.SortStableFunc(files, func(a, b report.File) int { return cmp.Compare(a.Path, b.Path) })
 	return files
@@ -188,17 +193,17 @@ func withUnread(files []report.File, unread []source.Skipped) []report.File {
 func (m *inference) nodes(origin int64) []report.Node {
 	all := []report.Node{}
 	begins := m.begins()
-	for i := range m.cast.players {
-		p := &m.cast.players[i]
-		if p.kind == trace.Client {
+	for i := range m.roster.Nodes {
+		p := &m.roster.Nodes[i]
+		if p.Kind == trace.Client {
 			continue
 		}
-		r := report.Node{ID: p.id, Name: p.name, Kind: p.kind.String(), Cluster: p.cluster, Address: p.address,
-			FormerIDs: append([]string{}, p.former...)}
-		if k := p.rank; k < len(m.fit.Lines) && m.fit.Lines[k].Evidence != clock.None {
-			l := m.fit.LineAt(k, max(origin, begins[p.cluster])) // that may be before the first line by which clocks were judged
+		r := report.Node{ID: p.ID, Name: p.Name, Kind: p.Kind.String(), Cluster: p.Cluster, Address: p.Address,
+			FormerIDs: append([]string{}, p.FormerIDs...)}
+		if k := p.Rank; k < len(m.Fit.Lines) && m.Fit.Lines[k].Evidence != clock.None {
+			l := m.Fit.LineAt(k, max(origin, begins[p.Cluster])) // that may be before the first line by which clocks were judged
 			r.Pairs = l.Edges
-			if m.trusted[l.Component] {
+			if m.Trusted[l.Component] {
 				l.BoundUS, l.OffsetUS, l.DriftPPM = l.BoundUS+math.Abs(l.OffsetUS), 0, 0
 			}
 			if l.OffsetUS != 0 || l.BoundUS != 0 { // but for the reference
@@ -220,9 +225,9 @@ func (m *inference) nodes(origin int64) []report.Node {
 func (m *inference) begins() map[int]int64 {
 	first := map[int]int64{}
 	for i := range m.facts {
-		cluster := m.cast.players[m.facts[i].node].cluster
+		cluster := m.roster.Nodes[m.facts[i].Node].Cluster
 		if _, ok := first[cluster]; !ok {
-			first[cluster] = m.facts[i].at
+			first[cluster] = m.facts[i].At
 		}
 	}
 	return first
@@ -230,16 +235,16 @@ func (m *inference) begins() map[int]int64 {
 
 func (m *inference) elections() []report.Election {
 	all := []report.Election{}
-	for i := range m.contests {
-		c := &m.contests[i]
-		e := report.Election{Cluster: m.cast.players[c.node].cluster, Group: groupOf(c.group), Node: m.cast.players[c.node].id,
-			Term: c.term, Kind: "real", At: report.Stamp(m.facts[c.start].at)}
-		if c.pre {
+	for i := range m.campaigns {
+		c := &m.campaigns[i]
+		e := report.Election{Cluster: m.roster.Nodes[c.Node].Cluster, Group: timeline.GroupOf(c.Group), Node: m.roster.Nodes[c.Node].ID,
+			Term: c.Term, Kind: "real", At: report.Stamp(m.facts[c.Start].At)}
+		if c.Pre {
 			e.Kind = "pre"
 		}
-		if c.decided >= 0 {
-			at := report.Stamp(m.facts[c.decided].at)
-			e.Decided, e.Won = &at, &c.won
+		if c.Decided >= 0 {
+			at := report.Stamp(m.facts[c.Decided].At)
+			e.Decided, e.Won = &at, &c.Won
 		}
 		all = append(all, e)
 	}
@@ -249,7 +254,7 @@ func (m *inference) elections() []report.Election {
 func (m *inference) findingReports(done *Import) []report.Finding {
 	all := []report.Finding{}
 	for i, f := range done.Findings {
-		r := report.Finding{Scene: lesson(f), Routine: f.Routine, Kind: f.Kind, Cluster: f.Cluster, Group: f.Group, From: done.stamp(f.From),
+		r := report.Finding{Scene: analyze.LessonOf(f), Routine: f.Routine, Kind: f.Kind, Cluster: f.Cluster, Group: f.Group, From: done.stamp(f.From),
 			To: done.stamp(f.To), Exact: f.Exact, Nodes: []string{}, Text: f.Text, Refs: []report.Ref{}}
 		for _, n := range f.Nodes {
 			if n != 0 {
@@ -257,7 +262,7 @@ func (m *inference) findingReports(done *Import) []report.Finding {
 			}
 		}
 		for _, s := range done.shown[i] {
-			r.Refs = append(r.Refs, report.Ref{File: m.cast.logs[s.log].path, Line: int(s.line) + 1})
+			r.Refs = append(r.Refs, report.Ref{File: m.roster.Logs[s.Log].Path, Line: int(s.Line) + 1})
 		}
 		for _, e := range f.Events {
 			if ref, ok := done.Ref(e); ok && !slices.Contains(r.Refs, ref) {
@@ -272,15 +277,15 @@ func (m *inference) findingReports(done *Import) []report.Finding {
 // operationReports tells what clients did. A trace has only servers that answered: whom others asked the history tells, as it calls
 // them if no log shows them.
 func (m *inference) operationReports(done *Import) []report.Operation {
-	t, all, asked := done.Trace, []report.Operation{}, map[ref]string{}
-	gaveUp := map[ref]*report.GaveUp{}
-	for _, o := range invocations(m.cast.logs, m.cast) {
-		at := ref{int32(o.log), int32(o.Line - 1)}
+	t, all, asked := done.Trace, []report.Operation{}, map[logfile.Ref]string{}
+	gaveUp := map[logfile.Ref]*report.GaveUp{}
+	for _, o := range roster.Invocations(m.roster.Logs, m.roster) {
+		at := logfile.Ref{Log: int32(o.Log), Line: int32(o.Line - 1)}
 		if o.Return < 0 && o.Until >= o.Call && o.Error != "" {
-			gaveUp[at] = &report.GaveUp{WaitedUS: trace.Time(o.Until - o.Call), Error: trimmed(o.Error)}
+			gaveUp[at] = &report.GaveUp{WaitedUS: trace.Time(o.Until - o.Call), Error: format.Clip(o.Error)}
 		}
-		if asked[at] = o.Server; o.server != none {
-			asked[at] = m.cast.players[o.server].id
+		if asked[at] = o.Server; o.ServerNode != roster.None {
+			asked[at] = m.roster.Nodes[o.ServerNode].ID
 		}
 	}
 	for _, o := range trace.Operations(t) {
@@ -300,27 +305,27 @@ func (m *inference) operationReports(done *Import) []report.Operation {
 
 // inference is what reports and the view of lines need of the stages' results.
 type inference struct {
-	*clockSet
-	cast     *cast
-	facts    []fact
-	contests []contest
-	pauses   []pause
-	origin   int64
-	skipped  []source.Skipped
-	omitted  omitted
-	tooMuch  []string // what the findings left out
+	*align.Clocks
+	roster        *roster.Roster
+	facts         []timeline.Fact
+	campaigns     []election.Campaign
+	pauses        []pause.Pause
+	origin        int64
+	skipped       []source.Skipped
+	omitted       timeline.Omitted
+	findingLimits []string // what the findings left out
 }
 
 // finish returns the import, with its report, cut to the bounds that were asked for.
-func (m *inference) finish(t *trace.Trace, refs []ref, found analysisResult, o Options) (*Import, error) {
-	done := &Import{Trace: t, Origin: m.origin, YearKnown: t.Header.Origin.YearKnown, refs: refs, logs: m.cast.logs, made: m, options: o.reading()}
+func (m *inference) finish(t *trace.Trace, refs []logfile.Ref, found analyze.Result, o Options) (*Import, error) {
+	done := &Import{Trace: t, Origin: m.origin, YearKnown: t.Header.Origin.YearKnown, refs: refs, logs: m.roster.Logs, made: m, options: o.reading()}
 	for _, f := range found.Findings {
-		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.refs)
+		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.Refs)
 	}
 	done.Report = m.report(done, found.Checked)
 	done.narrow(o)
 	done.Report.Restamp(unyeared)
-	if len(m.cast.players) == 0 {
+	if len(m.roster.Nodes) == 0 {
 		return done, ErrNothing
 	}
 	return done, nil

@@ -18,12 +18,12 @@ func caveatReports(done *Import, caveats []check.Caveat) (all []report.Caveat) {
 	}
 	missing := report.Caveat{Kind: check.MissingField, Text: `assuming that operations without "ok" or without "time" got no answer`}
 	for _, l := range done.logs {
-		if l.history == nil {
+		if l.History == nil {
 			continue
 		}
-		for _, o := range l.history.Operations {
+		for _, o := range l.History.Operations {
 			if o.MissingField {
-				missing.Refs = append(missing.Refs, report.Ref{File: l.path, Line: o.Line})
+				missing.Refs = append(missing.Refs, report.Ref{File: l.Path, Line: o.Line})
 			}
 		}
 	}

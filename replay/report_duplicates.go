@@ -3,13 +3,16 @@ package replay
 import (
 	"iter"
 	"slices"
+
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
 )
 
 // duplicateLines counts the lines that stand twice: in two files of a node, as those of a WARNING file do, or twice in a
 // file whose stamps are fine enough to tell that it is one line.
-func duplicateLines(logs []*log, c *cast) (n int) {
-	logs = slices.DeleteFunc(slices.Clone(logs), func(l *log) bool {
-		return l.sink == nil || len(l.ids) == 0 || !l.sink.Exact && !slices.ContainsFunc(logs, func(o *log) bool { return o != l && l.overlaps(o) })
+func duplicateLines(logs []*logfile.Log, c *roster.Roster) (n int) {
+	logs = slices.DeleteFunc(slices.Clone(logs), func(l *logfile.Log) bool {
+		return l.Sink == nil || len(l.IDs) == 0 || !l.Sink.Exact && !slices.ContainsFunc(logs, func(o *logfile.Log) bool { return o != l && logsOverlap(l, o) })
 	})
 	type line struct {
 		key  uint64
@@ -22,14 +25,14 @@ func duplicateLines(logs []*log, c *cast) (n int) {
 	}
 	seen := map[line]int{} // 1 + the log that has it
 	for i, l := range logs {
-		for _, k := range l.sink.Keys {
+		for _, k := range l.Sink.Keys {
 			if !met.again(k) {
 				continue
 			}
 			at := line{k, homes[i]}
 			if was := seen[at]; was == 0 {
 				seen[at] = i + 1
-			} else if was != i+1 || l.sink.Exact {
+			} else if was != i+1 || l.Sink.Exact {
 				n++
 			}
 		}
@@ -39,17 +42,17 @@ func duplicateLines(logs []*log, c *cast) (n int) {
 
 // suspects returns keys among which is that of each line that stands twice: of two logs that a node wrote at the same time the shorter
 // one has them all, of a log alone they are late.
-func suspects(logs []*log, homes []int) (all []iter.Seq[uint64]) {
+func suspects(logs []*logfile.Log, homes []int) (all []iter.Seq[uint64]) {
 	for i, l := range logs {
 		shorter := false
 		for j, o := range logs {
-			longer := len(o.sink.Keys) > len(l.sink.Keys) || len(o.sink.Keys) == len(l.sink.Keys) && j < i
-			shorter = shorter || longer && homes[i] == homes[j] && l.sink.Overlaps(o.sink)
+			longer := len(o.Sink.Keys) > len(l.Sink.Keys) || len(o.Sink.Keys) == len(l.Sink.Keys) && j < i
+			shorter = shorter || longer && homes[i] == homes[j] && l.Sink.Overlaps(o.Sink)
 		}
 		if shorter {
-			all = append(all, slices.Values(l.sink.Keys))
-		} else if l.sink.Exact {
-			all = append(all, l.sink.Late)
+			all = append(all, slices.Values(l.Sink.Keys))
+		} else if l.Sink.Exact {
+			all = append(all, l.Sink.Late)
 		}
 	}
 	return all
@@ -57,7 +60,7 @@ func suspects(logs []*log, homes []int) (all []iter.Seq[uint64]) {
 
 // homes numbers logs so that those of the same node have the same number: what another node writes is no copy, if it is ever
 // so alike.
-func homes(logs []*log, c *cast) []int {
+func homes(logs []*logfile.Log, c *roster.Roster) []int {
 	parent := make([]int, len(logs))
 	root := func(i int) int {
 		for parent[i] != i {
@@ -66,11 +69,11 @@ func homes(logs []*log, c *cast) []int {
 		}
 		return i
 	}
-	first := map[int]int{} // by player
+	first := map[int]int{} // by node
 	for i, l := range logs {
 		parent[i] = i
-		for _, id := range l.ids {
-			n := c.index[id]
+		for _, id := range l.IDs {
+			n := c.Index[id]
 			if o, ok := first[n]; ok {
 				parent[root(i)] = root(o)
 			} else {
@@ -84,10 +87,10 @@ func homes(logs []*log, c *cast) []int {
 	return parent
 }
 
-func (l *log) overlaps(o *log) bool {
-	return o.sink != nil && len(o.sink.Keys) > 0 &&
-		l.sink.All().First <= o.sink.All().Last && o.sink.All().First <= l.sink.All().Last &&
-		slices.ContainsFunc(l.ids, func(id string) bool { return slices.Contains(o.ids, id) })
+func logsOverlap(l *logfile.Log, o *logfile.Log) bool {
+	return o.Sink != nil && len(o.Sink.Keys) > 0 &&
+		l.Sink.All().First <= o.Sink.All().Last && o.Sink.All().First <= l.Sink.All().Last &&
+		slices.ContainsFunc(l.IDs, func(id string) bool { return slices.Contains(o.IDs, id) })
 }
 
 // sieve tells the few keys that may come twice from the many that come once, so that only those few need a map. Each key has
@@ -95,7 +98,7 @@ func (l *log) overlaps(o *log) bool {
 type sieve []struct{ suspect, once, twice uint64 }
 
 // newSieve returns nil where no line can stand twice.
-func newSieve(logs []*log, homes []int) sieve {
+func newSieve(logs []*logfile.Log, homes []int) sieve {
 	suspects, n := suspects(logs, homes), 0
 	for _, some := range suspects {
 		for range some {
@@ -124,7 +127,7 @@ func newSieve(logs []*log, homes []int) sieve {
 		return s
 	}
 	for _, l := range logs {
-		for _, k := range l.sink.Keys {
+		for _, k := range l.Sink.Keys {
 			word, bits := s.place(k)
 			if at := &s[word]; at.suspect&bits != bits {
 				continue

@@ -7,6 +7,8 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -15,7 +17,7 @@ import (
 // The sieve only spares work: lines are counted as if each of them had gone into a map.
 func TestDuplicatesAreCountedAsByAMap(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		var logs []*log
+		var logs []*logfile.Log
 		want := 0
 		type line struct {
 			key  uint64
@@ -23,34 +25,34 @@ func TestDuplicatesAreCountedAsByAMap(t *testing.T) {
 		}
 		seen := map[line]int{}
 		for i := range rapid.IntRange(1, 4).Draw(t, "logs") {
-			l := &log{sink: text.NewSink(), ids: []string{rapid.SampledFrom([]string{"a", "b"}).Draw(t, "node")}}
-			l.sink.Exact = rapid.Bool().Draw(t, "exact")
+			l := &logfile.Log{Sink: text.NewSink(), IDs: []string{rapid.SampledFrom([]string{"a", "b"}).Draw(t, "node")}}
+			l.Sink.Exact = rapid.Bool().Draw(t, "exact")
 			for range rapid.IntRange(0, 30).Draw(t, "lines") {
 				at, key := rapid.Int64Range(1, 9).Draw(t, "at"), rapid.Uint64Range(0, 5).Draw(t, "key")
-				l.sink.Header(at*text.MinGap, 1, key*0x9e3779b97f4a7c15, 0, 0)
+				l.Sink.Header(at*text.MinGap, 1, key*0x9e3779b97f4a7c15, 0, 0)
 			}
 			logs = append(logs, l)
-			for _, k := range l.sink.Keys {
-				at := line{k, l.ids[0]}
+			for _, k := range l.Sink.Keys {
+				at := line{k, l.IDs[0]}
 				if was, ok := seen[at]; !ok {
 					seen[at] = i
-				} else if was != i || l.sink.Exact {
+				} else if was != i || l.Sink.Exact {
 					want++
 				}
 			}
 		}
-		require.Equal(t, want, duplicateLines(logs, &cast{index: map[string]int{"a": 0, "b": 1}}))
+		require.Equal(t, want, duplicateLines(logs, &roster.Roster{Index: map[string]int{"a": 0, "b": 1}}))
 	})
 }
 
 // Many suspects go through the sieve once more than few.
 func TestManyDuplicatesAmongManyLateLines(t *testing.T) {
-	l := &log{sink: text.NewSink(), ids: []string{"a"}}
-	l.sink.Exact = true
+	l := &logfile.Log{Sink: text.NewSink(), IDs: []string{"a"}}
+	l.Sink.Exact = true
 	for i := range uint64(8000) {
-		l.sink.Header(1, 1, i%5000*0x9e3779b97f4a7c15, 0, 0)
+		l.Sink.Header(1, 1, i%5000*0x9e3779b97f4a7c15, 0, 0)
 	}
-	require.Equal(t, 3000, duplicateLines([]*log{l}, &cast{index: map[string]int{"a": 0}}))
+	require.Equal(t, 3000, duplicateLines([]*logfile.Log{l}, &roster.Roster{Index: map[string]int{"a": 0}}))
 }
 
 // A copied line is one whatever becomes of its stamp: here the node's clock was set back by 100 s behind it.

@@ -5,8 +5,17 @@ import (
 	"math"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/logfile"
 	"tabletop/replay/report"
 )
+
+// unyeared gives a time whose year nobody knows the year 0000, also one behind a New Year.
+func unyeared(at string) string {
+	if at < report.Stamp(logfile.FirstYears) {
+		return "0000" + at[4:]
+	}
+	return at
+}
 
 // narrow leaves what lies between the bounds that were asked for. All that was read has been judged before: what begins outside of them
 // keeps its beginning, and a silence at their edge is no pause.
@@ -24,9 +33,9 @@ func (m *Import) narrow(o Options) {
 	}
 	part, was := whole.Between(from, to)
 	place := make(map[trace.EventID]trace.EventID, len(was))
-	refs := make([]ref, len(was))
+	refs := make([]logfile.Ref, len(was))
 	for i, e := range was {
-		if refs[i] = (ref{-1, 0}); e != trace.NoEvent {
+		if refs[i] = (logfile.Ref{Log: -1, Line: 0}); e != trace.NoEvent {
 			place[e], refs[i] = trace.EventID(i), m.refs[e]
 		}
 	}

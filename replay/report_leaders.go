@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/report"
 )
 
@@ -12,9 +13,9 @@ import (
 func (m *inference) lastLine(t *trace.Trace) func(*trace.Event) trace.Time {
 	return func(crash *trace.Event) trace.Time {
 		last := crash.At - 1
-		if n, ok := m.cast.index[t.Node(crash.Node).ID]; ok && crash.Kind == trace.Crash {
-			for _, l := range m.cast.players[n].lives {
-				if at := trace.Time(m.corrected(n, l.to) - m.origin); at < crash.At {
+		if n, ok := m.roster.Index[t.Node(crash.Node).ID]; ok && crash.Kind == trace.Crash {
+			for _, l := range m.roster.Nodes[n].Incarnations {
+				if at := trace.Time(m.Corrected(n, l.To) - m.origin); at < crash.At {
 					last = at
 				}
 			}
@@ -23,23 +24,23 @@ func (m *inference) lastLine(t *trace.Trace) func(*trace.Event) trace.Time {
 	}
 }
 
-// toLastLines ends the reigns whose end no line states with the last line of their process. An idle leader writes nothing: until when
+// toLastLines ends the leaderships whose end no line states with the last line of their process. An idle leader writes nothing: until when
 // others heard of it is told beside that.
 func (m *inference) toLastLines(all []report.Leader) []report.Leader {
 	for i := range all {
 		l := &all[i]
-		n, ok := m.cast.index[l.Node] // not in a trace that is told again
+		n, ok := m.roster.Index[l.Node] // not in a trace that is told again
 		if !ok || l.To == nil || l.ToKnown {
 			continue
 		}
-		lives := m.cast.players[n].lives
-		next, _ := slices.BinarySearchFunc(lives, *l.To, func(process life, at string) int {
-			return cmp.Or(cmp.Compare(report.Stamp(m.corrected(n, process.from)), at), -1) // the one that begins then too
+		incarnations := m.roster.Nodes[n].Incarnations
+		next, _ := slices.BinarySearchFunc(incarnations, *l.To, func(process roster.Incarnation, at string) int {
+			return cmp.Or(cmp.Compare(report.Stamp(m.Corrected(n, process.From)), at), -1) // the one that begins then too
 		})
-		if next == 0 || lives[next-1].unheard {
+		if next == 0 || incarnations[next-1].ReportedOnly {
 			continue
 		}
-		if last := report.Stamp(m.corrected(n, lives[next-1].to)); l.From <= last && last < *l.To {
+		if last := report.Stamp(m.Corrected(n, incarnations[next-1].To)); l.From <= last && last < *l.To {
 			l.To, l.HeardUntil = &last, l.To
 		}
 	}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -43,10 +45,10 @@ const (
 func (m *Import) Lines(q Around) []Line {
 	var all []Line
 	for i, l := range m.logs {
-		if l.dialect == nil || l.sink.Headers == 0 {
+		if l.Dialect == nil || l.Sink.Headers == 0 {
 			continue
 		}
-		v := &viewing{Import: m, log: l, number: i, query: q, sink: m.options.sink()}
+		v := &viewing{Import: m, log: l, number: i, query: q, sink: m.options.Sink()}
 		all = append(all, v.around()...)
 	}
 	slices.SortStableFunc(all, func(a, b Line) int {
@@ -86,19 +88,19 @@ func joinCopies(lines []Line) []Line {
 // viewing reads the lines of one log.
 type viewing struct {
 	*Import
-	log    *log
+	log    *logfile.Log
 	number int
 	query  Around
 	sink   *text.Sink // of the line that is looked at
 }
 
 func (v *viewing) around() []Line {
-	marks := v.log.sink.Marks
+	marks := v.log.Sink.Marks
 	at, _ := slices.BinarySearchFunc(marks, v.query.At, func(k text.Mark, at int64) int {
 		return cmp.Compare(v.time(v.first(), k.At), at+1)
 	})
 	var before, after []Line
-	small := v.log.entry.Size <= smallLog
+	small := v.log.Entry.Size <= smallLog
 	if small {
 		at = len(marks)
 	}
@@ -120,24 +122,24 @@ func (v *viewing) around() []Line {
 
 // first is the node whose clock a log's marks are taken to be by.
 func (v *viewing) first() int {
-	if len(v.log.ids) > 0 {
-		return v.made.cast.index[v.log.ids[0]]
+	if len(v.log.IDs) > 0 {
+		return v.made.roster.Index[v.log.IDs[0]]
 	}
-	return none
+	return roster.None
 }
 
 func (v *viewing) time(node int, raw int64) int64 {
-	at := v.log.stamp(raw)
-	if node == none {
+	at := v.log.Stamp(raw)
+	if node == roster.None {
 		return at
 	}
-	return v.made.corrected(node, at)
+	return v.made.Corrected(node, at)
 }
 
 // page returns the lines from one mark to the next that the query wants.
 func (v *viewing) page(i int) (lines []Line) {
-	marks := v.log.sink.Marks
-	from, to := marks[i].Offset, v.log.entry.Size
+	marks := v.log.Sink.Marks
+	from, to := marks[i].Offset, v.log.Entry.Size
 	if i == 0 {
 		from = 0
 	}
@@ -148,7 +150,7 @@ func (v *viewing) page(i int) (lines []Line) {
 		to = from + 4<<20
 	}
 	b := make([]byte, to-from)
-	n, _ := v.log.entry.ReadAt(b, from)
+	n, _ := v.log.Entry.ReadAt(b, from)
 	number := marks[i].Line
 	if i == 0 {
 		number = 0
@@ -172,15 +174,15 @@ func (v *viewing) wanted(l Line) bool {
 	if q.Node != "" && l.Node != q.Node || q.Match != "" && !strings.Contains(strings.ToLower(l.Text), strings.ToLower(q.Match)) {
 		return false
 	}
-	i, ok := v.made.cast.index[l.Node]
-	return !ok || v.made.cast.players[i].cluster == q.Cluster
+	i, ok := v.made.roster.Index[l.Node]
+	return !ok || v.made.roster.Nodes[i].Cluster == q.Cluster
 }
 
 // header reads one line as its dialect does.
 func (v *viewing) header(line []byte, number int) (Line, bool) {
 	s := v.sink
 	s.Reset()
-	v.log.dialect.Parse(text.Region{Bytes: line, Own: len(line), First: true, Last: true}, s)
+	v.log.Dialect.Parse(text.Region{Bytes: line, Own: len(line), First: true, Last: true}, s)
 	if s.Headers == 0 {
 		return Line{}, false
 	}
@@ -193,14 +195,14 @@ func (v *viewing) header(line []byte, number int) (Line, bool) {
 			st.Node = s.Statements[k].Node
 		}
 	}
-	l := Line{File: v.log.path, Text: shown(line)}
-	node := none
-	if id := v.made.cast.owners(v.number, &st); id != "" {
-		if i, ok := v.made.cast.index[id]; ok {
-			node, l.Node = i, v.made.cast.players[i].id
+	l := Line{File: v.log.Path, Text: shown(line)}
+	node := roster.None
+	if id := v.made.roster.Owner(v.number, &st); id != "" {
+		if i, ok := v.made.roster.Index[id]; ok {
+			node, l.Node = i, v.made.roster.Nodes[i].ID
 		}
 	}
-	l.At = v.time(node, s.All().First+v.log.setBack(number))
+	l.At = v.time(node, s.All().First+v.log.SteppedBack(number))
 	return l, true
 }
 
@@ -224,16 +226,16 @@ type Mark struct {
 // is left out.
 func (m *Import) Marks() (all []Mark) {
 	for i, l := range m.logs {
-		if l.history == nil {
+		if l.History == nil {
 			continue
 		}
-		for _, k := range l.history.Marks {
+		for _, k := range l.History.Marks {
 			if !k.Timed || len(all) == maxMarks {
 				continue
 			}
-			mark := Mark{At: k.At, Text: k.Text, Ref: report.Ref{File: l.path, Line: k.Line}}
-			if n, ok := m.made.cast.named(k.Node, m.made.cast.homes[i].cluster); ok {
-				mark.Node = m.made.cast.players[n].id
+			mark := Mark{At: k.At, Text: k.Text, Ref: report.Ref{File: l.Path, Line: k.Line}}
+			if n, ok := m.made.roster.Named(k.Node, m.made.roster.Histories[i].Cluster); ok {
+				mark.Node = m.made.roster.Nodes[n].ID
 			}
 			all = append(all, mark)
 		}

@@ -38,7 +38,7 @@ func table() map[string]row {
 		ebiten    = "github.com/hajimehoshi/ebiten/v2"
 		txtar     = "golang.org/x/tools/txtar"
 	)
-	return map[string]row{
+	rows := map[string]row{
 		"engine/trace": {0, nil}, "render/draw": {0, nil}, "assets": {0, nil}, "wasm/tune": {0, nil},
 		"engine/trace/vocab": {1, nil}, "engine/trace/query": {2, nil}, "render/view/internal/legend": {0, nil}, "render/view/internal/paint": {1, nil},
 		"render/view/internal/lanes": {3, nil}, "render/view/internal/kudu": {3, nil}, "render/view/internal/cassandra": {3, nil},
@@ -69,6 +69,18 @@ func table() map[string]row {
 		"cmd/tabletop/internal/site": {11, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {12, nil}, "cmd/tabletop/release": {12, nil}, "cmd/tabletop/internal/e2e": {12, nil},
 	}
+	for _, stage := range stages() {
+		rows[stage] = rows["replay"]
+	}
+	return rows
+}
+
+// stages are the packages of an import, which share a layer. Each may import those before it, and nothing else of that layer.
+func stages() (all []string) {
+	for name := range strings.FieldsSeq("numeric format threshold logfile roster timeline election align lifecycle pause paxos tracegen analyze") {
+		all = append(all, "replay/internal/"+name)
+	}
+	return append(all, "replay")
 }
 
 const module = "tabletop"
@@ -160,6 +172,10 @@ func TestImportsPointDownwards(t *testing.T) {
 		for _, path := range p.Imports {
 			to, own := strings.CutPrefix(path, module+"/")
 			switch {
+			case slices.Contains(stages(), from) && slices.Contains(stages(), to):
+				if slices.Index(stages(), to) > slices.Index(stages(), from) {
+					found = append(found, fmt.Sprintf("%s imports %s, a later stage", from, to))
+				}
 			case own && rows[to].layer >= r.layer:
 				found = append(found, fmt.Sprintf("%s (layer %d) imports %s (layer %d): imports point downwards only",
 					from, r.layer, to, rows[to].layer))
@@ -227,7 +243,7 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 }
 
 func TestClocksAndGoroutines(t *testing.T) {
-	goroutines := []string{"replay", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/wasmbuild"}
+	goroutines := []string{"replay/internal/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/wasmbuild"}
 	clocks := []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
 	everyPlatform(t, func(p listed) (found []string) {
 		own := p.own()

@@ -1,0 +1,119 @@
+package analyze
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/replay/internal/election"
+)
+
+// All returns every analyzer that reports findings. Of findings of one kind and time, that of the earlier analyzer comes first.
+func All() []*Analyzer {
+	return []*Analyzer{
+		cutOff,
+		{"storm", "Three rounds of campaigns or more without a winner, within 30 s.", kinds(check.ElectionStorm), []*Analyzer{groups, cutOff}, func(p *pass) any {
+			explained := resultOf[map[*election.Campaign]bool](p, cutOff)
+			return eachGroup(func(p *pass, g *raftGroup) { p.storms(g, explained) })(p)
+		}},
+		ofGroups("quorum", "A group had no leader, as a majority did not answer or did not run.", (*pass).quorums, check.LostQuorum),
+		ofGroups("leader-alone", "A leader could not reach a majority of its followers.", (*pass).leaderAlone, check.LostQuorum),
+		ofGroups("late-decision", "A campaign was decided long after another had settled the term.", (*pass).lateDecisions, check.LateElection),
+		ofGroups("late-line", "A node read calls for votes long after they were sent.", (*pass).lateLines, check.LateLine, check.CutOff),
+		ofGroups("late-term", "A node learnt of a term long after the others.", (*pass).lateTerms, check.LateTerm),
+		ofAll("other-explanation", "A silence of Kudu's servers that the network explains as well as a pause.", (*pass).otherExplanations, check.DoubtfulPause),
+		peerViews,
+		ofNodes("handover", "A leader told a follower to campaign at once.", (*pass).handovers, check.Handover),
+		ofNodes("false-restart", "A node says that a peer has restarted, which ran on.", (*pass).falseRestarts, check.FalseRestart),
+		ofNodes("stated-pause", "A node states a pause that its own lines contradict or do not show.", (*pass).falsePauses, check.FalsePause, check.DoubtfulPause),
+		ofNodes("ring-movement", "The phases in which a node joined or left a ring.", (*pass).joins, check.JoinPhase),
+		ofNodes("electorate", "A Paxos promise told a coordinator of a replica that it did not know.", (*pass).electorates, check.ElectorateMismatch),
+		ofNodes("slow-disk", "A node warns that its disk was slow.", (*pass).slowDisks, check.SlowDisk),
+		ofNodes("late-heartbeats", "A leader was late with its heartbeats again and again.", (*pass).lateHeartbeats, check.SlowDisk),
+		identities,
+		ofNodes("fatal-error", "A process ended by an error of its own.", (*pass).fatalErrors, check.FatalError),
+		ofNodes("unnoticed-pause", "Only a leader's own late heartbeats tell of its pause.", (*pass).lateHeartbeatPauses, check.DoubtfulPause),
+		ofNodes("held-back", "A silence that a network which held data back explains as well as a pause.", (*pass).heldBackPauses, check.DoubtfulPause),
+		{"partition", "Nodes held others to be down; where one and all others lost each other, it was cut off.", kinds(check.CutOff, check.PeerView),
+			[]*Analyzer{peerViews}, func(p *pass) any {
+				(&partitionSearch{p, slices.Clone(resultOf[[]seenDown](p, peerViews))}).partitions()
+				return nil
+			}},
+		ofAll("no-space", "A database reached its quota.", (*pass).noSpace, check.NoSpace),
+		ofAll("membership", "A member was added, promoted or removed.", (*pass).memberships, check.JoinPhase),
+		ofAll("late-view", "A node saw a peer come up long after that saw it.", (*pass).lateViews, check.LateView),
+		ofAll("unreachable", "A leader lost a follower and did not hear of it again.", (*pass).lostForGood, check.PeerView),
+		ofAll("hard-state", "A node voted twice in a term, or its term went back.", (*pass).hardStates, check.DoubleVote, check.TermRegression),
+		ofAll("clock-error", "Pairs of lines that no offset, drift or step of the clocks explains.", (*pass).clockDoubts, check.ClockUnrepairable),
+		ofAll("clock-set-back", "A log's own stamps go back.", (*pass).backSteps, check.ClockStep),
+		ofAll("cluster-recreated", "All members began again in term 1.", (*pass).clusterRecreated, check.ClusterRecreated),
+		ofAll("clock-step", "Messages between nodes show that a clock was set.", (*pass).clockSteps, check.ClockStep),
+		ofAll("undated-answer", "A line without a stamp says that a table which was created does not exist.", (*pass).undated, check.NotFoundAfterCreate),
+		{"trace", "What package check finds in the trace alone: wrong answers, two leaders, burnt terms and raft's safety rules.",
+			kinds(check.NotFoundAfterCreate, check.StaleRead, check.Contradiction, check.DualLeader, check.StaleLeader, check.BurntTerm, check.ElectionSafety),
+			[]*Analyzer{groups, identities}, func(p *pass) any {
+				p.reportChecked(resultOf[[]*raftGroup](p, groups), resultOf[[]diskLoss](p, identities))
+				return nil
+			}},
+	}
+}
+
+// The analyzers that others require.
+var (
+	groups = &Analyzer{Name: "groups", Doc: "Indexes the facts by raft group.", run: func(p *pass) any { return p.raftGroups() }}
+
+	cutOff = &Analyzer{"cut-off", "A node campaigned unheard while the others had a leader.", kinds(check.CutOff), []*Analyzer{groups}, func(p *pass) any {
+		search := cutOffSearch{p, map[*election.Campaign]bool{}}
+		eachGroup(func(_ *pass, g *raftGroup) { search.isolated(g) })(p)
+		return search.cutOffCampaigns
+	}}
+
+	peerViews = &Analyzer{"peer-view", "A node held a peer to be down; its result is reported by partition, unless the log has warnings only.",
+		kinds(check.PeerView), nil, func(p *pass) any {
+			search := viewSearch{pass: p}
+			for n := range p.roster.Nodes {
+				search.views(n)
+			}
+			return search.seenDown
+		}}
+
+	identities = &Analyzer{"identity", "A node came back with another identity, or at another address.", kinds(check.IdentityChanged, check.AddressChanged), nil,
+		func(p *pass) any {
+			search := identitySearch{pass: p}
+			for n := range p.roster.Nodes {
+				search.identities(n)
+			}
+			return search.diskLosses
+		}}
+)
+
+func kinds(all ...string) []string { return all }
+
+func eachGroup(look func(*pass, *raftGroup)) func(*pass) any {
+	return func(p *pass) any {
+		for _, g := range resultOf[[]*raftGroup](p, groups) {
+			look(p, g)
+		}
+		return nil
+	}
+}
+
+// ofGroups returns an analyzer that looks at one raft group at a time.
+func ofGroups(name, doc string, look func(*pass, *raftGroup), kinds ...string) *Analyzer {
+	return &Analyzer{name, doc, kinds, []*Analyzer{groups}, eachGroup(look)}
+}
+
+// ofNodes returns an analyzer that looks at one node at a time.
+func ofNodes(name, doc string, look func(*pass, int), kinds ...string) *Analyzer {
+	return ofAll(name, doc, func(p *pass) {
+		for n := range p.roster.Nodes {
+			look(p, n)
+		}
+	}, kinds...)
+}
+
+func ofAll(name, doc string, look func(*pass), kinds ...string) *Analyzer {
+	return &Analyzer{name, doc, kinds, nil, func(p *pass) any {
+		look(p)
+		return nil
+	}}
+}

@@ -1,0 +1,128 @@
+// Package analyze is the last stage of an import: analyzers that turn what the other stages have found into findings.
+//
+// As in go/analysis, an analyzer has a name, a sentence of documentation and the analyzers whose results it needs. It reads a pass and
+// reports to it. analyzers.go lists them all.
+package analyze
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/lifecycle"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/pause"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/timeline"
+)
+
+// Analyzer is one rule for findings.
+type Analyzer struct {
+	Name     string
+	Doc      string
+	Kinds    []string    // of the findings that it reports; none for one that only has a result
+	Requires []*Analyzer // run before it, and the only ones whose results it can read
+	run      func(*pass) any
+}
+
+// Input is what the stages before have made. Facts are in their final order, and Refs are the lines of the trace's events.
+type Input struct {
+	Nodes       *roster.Roster
+	Clocks      *align.Clocks
+	Facts       []timeline.Fact
+	Campaigns   []election.Campaign
+	Leaders     map[timeline.LeaderClaim]*timeline.LeaderEvidence
+	Generations []lifecycle.Generation
+	Pauses      pause.Result
+	Trace       *trace.Trace
+	Refs        []logfile.Ref
+}
+
+// Result is what was found.
+type Result struct {
+	Findings []Finding    // in the order of time
+	Checked  check.Report // what package check says of the trace alone
+	Limits   []string     // what was left out
+}
+
+// shared is what every analyzer may read. None changes it, but for indexes that are filled on first use.
+type shared struct {
+	*align.Clocks
+	roster      *roster.Roster
+	facts       []timeline.Fact
+	campaigns   []election.Campaign
+	pauses      []pause.Pause
+	still       []timeline.Spans
+	awake       map[timeline.Instant]int64
+	generations []lifecycle.Generation
+	evidence    map[timeline.LeaderClaim]*timeline.LeaderEvidence
+	origin      int64
+	events      map[logfile.Ref]trace.EventID    // the first event of a line
+	byNode      [][]int                          // facts with a statement, by node
+	indexes     []nodeIndex                      // by node
+	checked     []check.Finding                  // what package check finds in the trace
+	doubted     map[logfile.Ref]bool             // the lines of Clocks.Outliers
+	answers     map[answer][]int64               // when
+	unreached   map[unreached][]int              // facts
+	restarted   map[timeline.Observation][]int64 // when one said that the other had restarted
+	last        int64                            // the last moment that the trace tells of
+	ends        map[int]int64                    // the same of each cluster
+}
+
+// pass is one analyzer's run.
+type pass struct {
+	*shared
+	results map[*Analyzer]any // of those that it requires
+	found   map[string]*kindFindings
+}
+
+// resultOf returns the result of a required analyzer. It panics for any other.
+func resultOf[T any](p *pass, a *Analyzer) T { return p.results[a].(T) }
+
+// Run runs some analyzers, and those that they require. Only the findings of the former are returned.
+func Run(in Input, analyzers []*Analyzer) Result {
+	setup := newPass(in)
+	checked := check.CheckBy(in.Trace, setup.betweenEvents(in.Trace, in.Refs), setup.atWork)
+	if setup.checked = checked.Findings; len(in.Facts) == 0 {
+		return Result{Checked: checked}
+	}
+	setup.buildIndex()
+	found, results := map[string]*kindFindings{}, map[*Analyzer]any{}
+	var run func(a *Analyzer) any
+	run = func(a *Analyzer) any {
+		if result, done := results[a]; done {
+			return result
+		}
+		p := &pass{shared: setup.shared, results: map[*Analyzer]any{}, found: found}
+		if !slices.Contains(analyzers, a) {
+			p.found = map[string]*kindFindings{}
+		}
+		for _, required := range a.Requires {
+			p.results[required] = run(required)
+		}
+		results[a] = a.run(p)
+		return results[a]
+	}
+	for _, a := range analyzers {
+		run(a)
+	}
+	findings, limits := sorted(found)
+	return Result{findings, checked, limits}
+}
+
+func newPass(in Input) *pass {
+	b := &shared{Clocks: in.Clocks, roster: in.Nodes, facts: in.Facts, campaigns: in.Campaigns, pauses: in.Pauses.All, still: in.Pauses.Still,
+		awake: in.Pauses.Awake, generations: in.Generations, evidence: in.Leaders, origin: in.Trace.Header.Origin.At,
+		events: map[logfile.Ref]trace.EventID{}, byNode: make([][]int, len(in.Nodes.Nodes)), doubted: map[logfile.Ref]bool{}, ends: map[int]int64{}}
+	for i := range b.facts {
+		b.last, b.ends[b.roster.Nodes[b.facts[i].Node].Cluster] = b.facts[i].At, b.facts[i].At
+	}
+	for i, r := range in.Refs {
+		if _, ok := b.events[r]; !ok && r.Log >= 0 {
+			b.events[r] = trace.EventID(i)
+		}
+	}
+	return &pass{shared: b}
+}

@@ -1,0 +1,73 @@
+package election
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/text"
+)
+
+// Leadership is a time in which a node believed to lead a group.
+type Leadership struct {
+	Node     int
+	Group    string
+	Term     uint64
+	From, To int64 // to is the end of all if nobody says so
+	Ended    bool
+	Resigned bool // it ended because its node missed the others
+	Own      bool // its node says so itself
+	Crash    int  // 1 + the fact by which its process ended, 0 if that did not end it
+}
+
+// Resigns reports whether a leader steps down because it has not heard from a majority for some time. It ran in that time.
+func Resigns(f *timeline.Fact) bool {
+	return f.Kind == text.StepsDown && strings.Contains(f.Statement.Text, "quorum is not active")
+}
+
+// Leaderships finds who believed to lead, when, in facts that are in the order of time.
+func Leaderships(facts []timeline.Fact) (all []Leadership) {
+	open := map[Replica]int{}   // 1 + leadership
+	held := map[Replica][]int{} // the leaderships of a node in a group; without one those in all, since its process began
+	for i := range facts {
+		f := &facts[i]
+		if f.InferredKind == trace.Crash || f.Ends {
+			group := ""
+			if f.Ends {
+				group = f.Detail.Group
+			}
+			for _, k := range held[Replica{f.Node, group}] {
+				if !all[k].Ended {
+					all[k].To, all[k].Ended, all[k].Crash = f.At, true, (i+1)*numeric.Bit(f.InferredKind == trace.Crash)
+					delete(open, Replica{f.Node, all[k].Group})
+				}
+			}
+			if group == "" {
+				delete(held, Replica{f.Node, ""})
+			}
+		}
+		if f.Statement == nil || f.Kind != text.RoleIs && f.Kind != text.StepsDown {
+			continue
+		}
+		s := Replica{f.Node, f.Statement.Group}
+		at := open[s] - 1
+		leads := f.Kind == text.RoleIs && f.Statement.Role == trace.Leader
+		switch {
+		case leads && at >= 0 && (f.Statement.Term == 0 || all[at].Term == 0 || f.Statement.Term == all[at].Term):
+			all[at].Term, all[at].Own = max(all[at].Term, f.Statement.Term), all[at].Own || f.Provenance != trace.Inferred
+		case leads:
+			held[Replica{f.Node, ""}] = append(held[Replica{f.Node, ""}], len(all))
+			if s.Group != "" {
+				held[s] = append(held[s], len(all))
+			}
+			all = append(all, Leadership{Node: f.Node, Group: f.Statement.Group, Term: f.Statement.Term, From: f.At, To: 1<<62 - 1, Own: f.Provenance != trace.Inferred})
+			open[s] = len(all)
+		case at >= 0 && (f.Kind == text.StepsDown || f.Statement.Term >= all[at].Term):
+			all[at].To, all[at].Ended, all[at].Resigned = f.At, true, Resigns(f)
+			all[at].Own = all[at].Own || f.Kind == text.StepsDown
+			delete(open, s)
+		}
+	}
+	return all
+}

@@ -1,0 +1,42 @@
+// Package format writes numbers, durations and cut lines for the texts of events and findings.
+package format
+
+import (
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// Number writes a number.
+func Number(v uint64) string { return strconv.FormatUint(v, 10) }
+
+// Clip cuts what a log says to a length that can be shown in one line.
+func Clip(s string) string {
+	const most = 160
+	s = strings.TrimSpace(s)
+	if len(s) <= most {
+		return s
+	}
+	return strings.ToValidUTF8(s[:most], "") + "…"
+}
+
+// TabletID is as much of a tablet's id as the stage has.
+func TabletID(tablet string) string { return tablet[:min(len(tablet), 4)] }
+
+// Duration writes how long something lasted.
+func Duration(from, to int64) string { return trace.Duration(trace.Time(max(0, to-from))) }
+
+// BoundedDuration writes how long something lasted that is known up to a half-width.
+func BoundedDuration(length, bound int64) string {
+	if length <= bound {
+		return "at most " + Duration(0, length+bound)
+	}
+	if bound < 1000 { // the unit of the stamps
+		return Duration(0, length)
+	}
+	return Duration(0, length) + " (" + HalfWidth(bound) + ")"
+}
+
+// HalfWidth writes a half-width.
+func HalfWidth(bound int64) string { return "± " + Duration(0, bound) }

@@ -1,0 +1,61 @@
+package lifecycle
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/timeline"
+)
+
+// endedBy says how a process ended, for the trace.
+func endedBy(stopped bool) *timeline.InferredDetail {
+	if stopped {
+		return &timeline.InferredDetail{Words: trace.ShutDown}
+	}
+	return &timeline.InferredDetail{}
+}
+
+// addEnds tells of the nodes' last processes that ended. One that was drained runs on, and serves nobody.
+func addEnds(ro *roster.Roster) (facts []timeline.Fact) {
+	for n := range ro.Nodes {
+		if e := ro.Nodes[n].End; e != nil && !e.Drained {
+			facts = append(facts, timeline.Fact{At: e.At, Raw: e.At, Node: n, Peer: roster.None, InferredKind: trace.Crash, Detail: endedBy(e.Stopped), Ends: true,
+				Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
+		}
+	}
+	return facts
+}
+
+// AddCrashes finds each node's processes, and adds the ends that no line states. It moves starts to where their processes began to
+// write, so it comes before all that looks at who ran when. The facts are left unsorted for the matching of campaigns that follows.
+func AddCrashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []timeline.Fact {
+	return append(facts, crashes(ro, clocks, facts)...)
+}
+
+// AddLosses marks the crashes in which a disk was lost, and adds what ended with a log or with a cluster. It needs all crashes and
+// leaders.
+func AddLosses(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, generations []Generation, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) []timeline.Fact {
+	markWipes(ro, facts)
+	markGenerationWipes(ro, facts, generations)
+	return timeline.Merge(ro, facts, endsOfLogs(ro, clocks, facts, heard), generationResets(ro, clocks, generations))
+}
+
+// SettleEnds corrects when processes and leaderships ended, now that pauses are known: killed has when a process was killed by its
+// last line, and still when each node may have been paused. The facts are left unsorted.
+func SettleEnds(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence, killed map[timeline.Instant]int64, still []timeline.Spans) []timeline.Fact {
+	moveCrashes(facts, killed)
+	facts = append(extendByEvidence(ro, clocks, facts, heard, still), addEnds(ro)...)
+	discountPausedWitnesses(ro, clocks, facts, still)
+	return facts
+}
+
+// moveCrashes puts the crashes of processes, which were taken to have come with their last lines, where they were killed.
+func moveCrashes(facts []timeline.Fact, killed map[timeline.Instant]int64) {
+	for i := range facts {
+		f := &facts[i]
+		if at, ok := killed[timeline.Instant{Node: f.Node, At: f.Raw}]; ok && f.InferredKind == trace.Crash {
+			f.At = max(f.At, at)
+		}
+	}
+}

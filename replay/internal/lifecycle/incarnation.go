@@ -1,0 +1,221 @@
+// Package lifecycle is the sixth stage of an import. It finds each node's processes, the crashes and lost disks that no line states,
+// and clusters that began anew.
+package lifecycle
+
+import (
+	"cmp"
+	"math"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/source"
+	"tabletop/replay/text"
+)
+
+// tracker is the search for processes.
+type tracker struct {
+	*roster.Roster
+	begun    map[timeline.NodeLog]bool // a start was seen in the log
+	runs     []processState            // by node
+	numbers  []int                     // of the processes that wrote the logs, 0 where their names do not tell
+	known    map[process]bool
+	former   []priorProcess                 // by node: what others have told of it so far
+	met      map[timeline.Observation]int64 // when one was last told that another is new to its cluster
+	inferred []timeline.Fact
+}
+
+// process is one of a node's, by the number that its files bear in their names.
+type process struct{ node, number int }
+
+// processState is what was seen of a node's process so far.
+type processState struct {
+	seen, stopped bool
+	drained       bool  // by `nodetool drain`, behind which the process runs on
+	number        int   // of the process
+	last          int64 // its last line
+	voted         bool  // it took part in raft, which no process does before it says that it starts
+	// boots is the line that may be the first one of the next process, behind the longest silence, and before the last one
+	// ahead of it.
+	boots, silence, before int64
+	thread                 uint64 // that wrote it
+	// fresh is what others had told of the node when the first process of its log began, until that names its term.
+	fresh     *priorProcess
+	died      *roster.FatalError
+	announced bool // a start was seen, and not yet that its raft begins
+	burst     burst
+}
+
+// crashes finds each node's processes, and returns where those ended that did not say so.
+func crashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []timeline.Fact {
+	numbers := make([]int, len(ro.Logs))
+	for i, l := range ro.Logs {
+		if !l.SecondProcess {
+			numbers[i] = source.Process(l.Path)
+		}
+	}
+	moved := map[timeline.Instant]int64{} // by stamps: the lines that were put behind their causes
+	for i := range facts {
+		if f := &facts[i]; f.Provenance == trace.Repaired {
+			moved[timeline.Instant{Node: f.Node, At: f.Raw}] = f.At
+		}
+	}
+	all := findIncarnations(facts, ro, numbers)
+	for i := range all {
+		f := &all[i] // by the clock of the line behind which it is: the next stamp may be by another one
+		f.At += clocks.Corrected(f.Node, f.Raw) - f.Raw
+		if at, ok := moved[timeline.Instant{Node: f.Node, At: f.Raw}]; ok {
+			f.At = max(f.At, at+1)
+		}
+	}
+	return all
+}
+
+// findIncarnations finds each node's processes, and the ends that no line tells of: a killed process writes nothing. It returns
+// what is inferred, and gives the nodes their incarnations. Facts are in the order of time. Numbers are those of the processes
+// that wrote the logs.
+func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (inferred []timeline.Fact) {
+	l := &tracker{Roster: c, begun: map[timeline.NodeLog]bool{}, runs: make([]processState, len(c.Nodes)), numbers: numbers, known: map[process]bool{},
+		met: map[timeline.Observation]int64{}, former: make([]priorProcess, len(c.Nodes))}
+	for i := range facts {
+		if f := &facts[i]; f.Says(text.Start) {
+			l.known[process{f.Node, numbers[f.Ref.Log]}] = true
+		}
+	}
+	for i := range facts {
+		f := &facts[i]
+		if f.Statement == nil {
+			continue
+		}
+		p, r := &c.Nodes[f.Node], &l.runs[f.Node]
+		if !r.seen && f.Kind != text.Start {
+			p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
+		}
+		l.otherFile(f)
+		l.unannounced(f)
+		switch {
+		case f.Kind == text.Start:
+			l.starts(f)
+		case f.Kind == text.Boot:
+			if s := p.SilenceUntil(f.Raw); s > r.silence || r.boots < f.Raw-threshold.BootTime || r.thread != f.Statement.Writer {
+				r.boots, r.silence, r.before, r.thread = f.Raw, s, r.last, f.Statement.Writer
+			}
+		case f.Kind == text.Phase && f.Statement.Peer == "" && strings.HasPrefix(f.Statement.Text, "DRAINING"):
+			r.drained = true
+		case f.Kind == text.Stop && f.Statement.Group == "": // with a group only that replica ends
+			r.stopped, r.boots, r.silence = true, 0, 0 // what booted before is what stops
+		case f.OfGossip(timeline.GossipStarted): // from which others will say that it has restarted
+			r.fresh = nil
+		case r.fresh != nil && (f.Kind == text.RoleIs || f.Kind == text.TermIs || f.Kind == text.Reuses):
+			l.returns(f)
+		}
+		if r.dies(f); f.Peer != roster.None && f.Peer != f.Node {
+			l.former[f.Peer].heard(f)
+			l.heardOfRestart(f)
+			if timeline.IsNewPeer(f) {
+				l.met[timeline.Observation{By: f.Node, Of: f.Peer}] = f.At
+			}
+		}
+		if f.Kind == text.Decided {
+			l.answered(f)
+		}
+		r.seen, r.last, r.voted = true, f.Raw, r.voted || timeline.IsRaft(f.Kind)
+	}
+	for n := range l.runs {
+		// Another process may have begun, and its log end before it says so.
+		if r := &l.runs[n]; r.boots > 0 && (r.stopped || r.died != nil && r.died.At < r.boots) {
+			l.headless(n, r.boots, r.before)
+			incarnations := c.Nodes[n].Incarnations
+			incarnations[len(incarnations)-1].StartMissing = false
+		}
+		if incarnations := c.Nodes[n].Incarnations; len(incarnations) > 0 {
+			last, r := &incarnations[len(incarnations)-1], &l.runs[n]
+			last.Died, last.Stopped, last.Drained = r.died, r.stopped, r.drained
+		}
+	}
+	return l.inferred
+}
+
+// otherFile notices a file of another process, of which no line says that it starts: its head is missing.
+func (l *tracker) otherFile(f *timeline.Fact) {
+	r, number := &l.runs[f.Node], l.numbers[f.Ref.Log]
+	if number == 0 || number == r.number {
+		return
+	}
+	other := r.number != 0
+	r.number = number
+	if is := (process{f.Node, number}); !l.known[is] {
+		l.known[is] = true
+		if first := l.opened(is); other && first > r.last {
+			l.headless(f.Node, first, r.last)
+		}
+	}
+}
+
+// opened returns the first stamp in the files of a process.
+func (l *tracker) opened(is process) int64 {
+	first := int64(math.MaxInt64)
+	for log, number := range l.numbers {
+		if at, ok := l.Nodes[is.node].FirstInLog[log]; ok && number == is.number {
+			first = min(first, at)
+		}
+	}
+	return first
+}
+
+// restarts ends a node's process and begins its next one.
+func (l *tracker) restarts(node int, at, last int64) {
+	p := &l.Nodes[node]
+	last = max(p.LastLineBefore(at), last)
+	if n := len(p.Incarnations); n > 0 {
+		p.Incarnations[n-1].To, p.Incarnations[n-1].Stopped, p.Incarnations[n-1].Died = last, l.runs[node].stopped, l.runs[node].died
+		l.runs[node].died, l.runs[node].fresh = nil, nil
+	}
+	l.inferred = append(l.inferred, timeline.Fact{At: min(last+1, at), Raw: last, Node: node, Peer: roster.None, InferredKind: trace.Crash,
+		Detail: endedBy(l.runs[node].stopped), Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
+	p.Incarnations = append(p.Incarnations, roster.Incarnation{From: at, To: p.Last, Started: true})
+}
+
+// starts takes in the line that says that a process starts, and puts it where the process began to write.
+func (l *tracker) starts(f *timeline.Fact) {
+	p, r, at := &l.Nodes[f.Node], &l.runs[f.Node], timeline.NodeLog{Node: f.Node, Log: int(f.Ref.Log)}
+	last := r.last
+	if f.Raw-r.boots < threshold.BootTime && r.thread == f.Statement.Writer {
+		f.At, f.Raw, last = f.At-(f.Raw-r.boots), r.boots, r.before
+	} else if first, ok := p.FirstInLog[at.Log]; ok && !l.begun[at] && f.Raw-first < threshold.StartBanner {
+		f.At, f.Raw = f.At-(f.Raw-first), first
+	}
+	l.begun[at] = true
+	if banner := len(p.Incarnations) == 1 && !p.Incarnations[0].Started && f.Raw-p.First < threshold.StartBanner && !r.voted; r.seen && !banner {
+		l.restarts(f.Node, f.Raw, last)
+	} else {
+		p.Incarnations = append(p.Incarnations[:0], roster.Incarnation{From: f.Raw, To: p.Last, Started: true})
+		fresh := l.former[f.Node]
+		fresh.ahead = f.Raw - f.At
+		r.fresh = &fresh
+	}
+	r.stopped, r.drained, r.boots, r.silence = false, false, 0, 0
+}
+
+// markWipes finds the crashes behind which a node came back as another. Facts are in the order of time.
+func markWipes(ro *roster.Roster, facts []timeline.Fact) {
+	was, crashed := make([]string, len(ro.Nodes)), make([]*timeline.Fact, len(ro.Nodes))
+	for i := range facts {
+		f := &facts[i]
+		if f.InferredKind == trace.Crash {
+			crashed[f.Node] = f
+		}
+		if f.Statement == nil || len(ro.Nodes[f.Node].FormerIDs) == 0 {
+			continue
+		}
+		id := ro.Owner(int(f.Ref.Log), f.Statement)
+		if c := crashed[f.Node]; c != nil && id != "" && was[f.Node] != "" && id != was[f.Node] {
+			c.Wiped = true
+		}
+		was[f.Node] = cmp.Or(id, was[f.Node])
+	}
+}

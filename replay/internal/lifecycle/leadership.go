@@ -1,0 +1,87 @@
+package lifecycle
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/timeline"
+)
+
+// endsOfLogs finds leaders whose log ends while they lead, and whose place another took later: killed, cut off or collected
+// too early. Their belief is told as far as their lines go, or those of others who heard of them later. Facts are in the order of time.
+func endsOfLogs(ro *roster.Roster, clocks election.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) (inferred []timeline.Fact) {
+	all := election.Leaderships(facts)
+	successors := map[election.GroupKey][]int{} // the leaderships of a group, in the order in which they began
+	for i, r := range all {
+		t := election.GroupKey{Cluster: ro.Nodes[r.Node].Cluster, Group: r.Group}
+		successors[t] = append(successors[t], i)
+	}
+	for _, r := range all {
+		p := &ro.Nodes[r.Node]
+		if r.Ended {
+			continue
+		}
+		last := r.From
+		if p.HasLines {
+			last = max(last, clocks.Corrected(r.Node, p.Last))
+		}
+		list := successors[election.GroupKey{Cluster: p.Cluster, Group: r.Group}]
+		next, _ := slices.BinarySearchFunc(list, last+1, func(i int, at int64) int { return cmp.Compare(all[i].From, at) })
+		successor := slices.IndexFunc(list[next:], func(i int) bool { return all[i].Node != r.Node })
+		if successor < 0 {
+			continue
+		}
+		if t := heard[timeline.LeaderClaim{Node: r.Node, Group: r.Group, Term: r.Term}]; t != nil && t.Until(nil) > last {
+			inferred = append(inferred, t.EndFact(min(t.Until(nil), all[list[next+successor]].From-1)))
+		} else {
+			inferred = append(inferred, timeline.Fact{At: last + 1, Raw: last + 1, Node: r.Node, Peer: roster.None, InferredKind: trace.Note, Ends: true,
+				Detail: &timeline.InferredDetail{Group: r.Group, Words: "its log ends here"}, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}})
+		}
+	}
+	return inferred
+}
+
+// extendByEvidence finds leaders of whom others heard longer than their processes are known to have run: an idle one writes nothing.
+func extendByEvidence(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence, still []timeline.Spans) []timeline.Fact {
+	var ends []timeline.Fact
+	timeline.Sort(facts, ro)
+	for _, r := range election.Leaderships(facts) {
+		t := heard[timeline.LeaderClaim{Node: r.Node, Group: r.Group, Term: r.Term}]
+		if r.Crash == 0 || t == nil {
+			continue
+		}
+		f := &facts[r.Crash-1]
+		incarnations := ro.Nodes[r.Node].Incarnations
+		next := slices.IndexFunc(incarnations, func(l roster.Incarnation) bool { return l.From > f.Raw })
+		if next < 0 {
+			continue
+		}
+		last := t.Missed(still)
+		if r.To <= last && last+2 < clocks.Corrected(r.Node, incarnations[next].From) {
+			ends = append(ends, t.EndFact(last))
+			f.At = max(f.At, last+2)
+		}
+	}
+	return timeline.Merge(ro, facts, ends)
+}
+
+// discountPausedWitnesses takes back what those told of leaders who slept when they should have heard of them.
+func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, still []timeline.Spans) {
+	for i := range facts {
+		f := &facts[i]
+		if f.Detail == nil || f.Detail.Evidence == nil {
+			continue
+		}
+		last := f.Detail.Evidence.Until(still)
+		if p := &ro.Nodes[f.Node]; p.HasLines { // until there its own lines tell more exactly
+			last = max(last, clocks.Corrected(f.Node, p.Last))
+		}
+		f.At = min(f.At, last+1)
+		f.Raw = f.At
+	}
+}

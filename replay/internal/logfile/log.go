@@ -1,0 +1,71 @@
+// Package logfile is the first stage of an import. It tells what each file is, has a dialect parse it, and puts its stamps on one
+// scale: with year and zone, and without the steps where its clock was set back. It knows nothing of nodes beyond their ids.
+package logfile
+
+import (
+	"bytes"
+	"fmt"
+
+	"tabletop/replay/history"
+	"tabletop/replay/source"
+	"tabletop/replay/text"
+)
+
+// WarningsOnly reports whether a log has no line below level warn, as etcd's with --log-level=warn, or glog's file of warnings: elections, starts,
+// shutdowns and connections that are back leave nothing there.
+func (l *Log) WarningsOnly() bool {
+	return l.Profile().ElectionsAtInfo && l.Sink.Headers > 0 && !l.Sink.Info
+}
+
+// maxMembers is how long a file with the names of nodes may be.
+const maxMembers = 1 << 20
+
+// asMembers reads an entry that gives nodes their names, false when it is none.
+func asMembers(e *source.Entry, sample []byte) ([]history.Member, bool) {
+	if e.Size > maxMembers || !bytes.HasPrefix(bytes.TrimSpace(sample), []byte("{")) {
+		return nil, false
+	}
+	b := make([]byte, max(e.Size, 0))
+	if _, err := e.ReadAt(b, 0); err != nil {
+		b = sample
+	}
+	found, err := history.ReadMembers(e.Path, b)
+	return found, err == nil && len(found) > 0
+}
+
+// alsoHolds is the error of a log in which another system writes as well, as in what docker compose joins: a log is read with one
+// dialect. It looks at the beginning, the middle and the end.
+func (l *Log) alsoHolds(dialects []Dialect) error {
+	if l.Dialect == nil {
+		return nil
+	}
+	const (
+		some  = 10       // lines: a few may be quoted
+		piece = 16 << 10 // of each place: more would take longer than to read the log
+	)
+	places := []int64{0}
+	if l.Entry.Random() && l.Entry.Size > piece {
+		places = append(places, l.Entry.Size/2, l.Entry.Size-piece)
+	}
+	known := make([]int, len(dialects))
+	b := make([]byte, piece)
+	for _, at := range places {
+		n, _ := l.Entry.ReadAt(b, at)
+		for i, d := range dialects {
+			if d.ID() == l.Dialect.ID() {
+				continue
+			}
+			if known[i] += d.Score(b[:n]); known[i] >= some && systemIn(d, b[:n]) != l.Profile().System {
+				return fmt.Errorf("has lines of both %s and %s, and only the latter are read: put each in its own file", d.ID(), l.Dialect.ID())
+			}
+		}
+	}
+	return nil
+}
+
+// systemIn returns the system of a dialect, which it tells when it parses.
+func systemIn(d Dialect, sample []byte) string {
+	s := text.NewSink()
+	d.Parse(text.Region{Bytes: sample, Own: len(sample), First: true}, s)
+	return profileOf(d, s.Profile, nil).System
+}

@@ -1,0 +1,306 @@
+package logfile
+
+import (
+	"bytes"
+	"cmp"
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"sync"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/history"
+	"tabletop/replay/source"
+	"tabletop/replay/text"
+)
+
+// Log is one file, or one member of an archive, as a dialect has read it.
+type Log struct {
+	Path       string
+	Entry      *source.Entry
+	Dialect    Dialect // nil for what no dialect knows
+	Sink       *text.Sink
+	Statements []text.Statement
+	IDs        []string // of the nodes whose lines it holds
+	Err        error
+	History    *history.History // of clients, for a file that is one
+	Repeated   int              // how many of its lines only repeat others
+	Members    []history.Member // names of nodes, for a file that gives them
+	Trace      bool             // it is one that was written earlier
+	TraceLines []int32          // of a trace: the lines that are not empty
+	// year is that of stamps without one, zone how far ahead of UTC stamps without one are.
+	year                 int
+	zone                 int64
+	YearKnown, ZoneKnown bool
+	// rolls says that stamps without a year run over New Year; begins is the first of them, in year 0.
+	rolls  bool
+	begins int64
+	// SoleWriter is the node that alone names itself in it, empty if none does or several do.
+	SoleWriter string
+	// BackSteps are where its node's clock was set back, in order; behind is by how much it had been when the log began.
+	BackSteps     []BackStep
+	behind        int64
+	SecondProcess bool // its process was started beside the running one of its node, and ended at once
+}
+
+// sampleSize is how much of a file is looked at to tell its dialect.
+const sampleSize = 64 << 10
+
+// sample returns the beginning of an entry up to the end of a line.
+func sample(e *source.Entry) ([]byte, error) {
+	b := make([]byte, sampleSize)
+	n, err := e.ReadAt(b, 0)
+	b = b[:n]
+	if n == sampleSize {
+		if i := bytes.LastIndexByte(b, '\n'); i >= 0 {
+			b = b[:i+1]
+		}
+	}
+	if n > 0 {
+		err = nil
+	}
+	return b, err
+}
+
+// choose returns the dialect that knows most lines of a sample and how many, nil when none knows any.
+func choose(dialects []Dialect, sample []byte) (best Dialect, most int) {
+	for _, d := range dialects {
+		if s := d.Score(sample); s > most {
+			best, most = d, s
+		}
+	}
+	return best, most
+}
+
+// Unknown is the dialect of what cannot be read.
+const Unknown = "unknown"
+
+// Kind is the dialect of a log as reports name it.
+func (l *Log) Kind() string {
+	switch {
+	case l.Dialect != nil:
+		return l.Dialect.ID()
+	case l.History != nil, l.Members != nil:
+		return "history"
+	case l.Trace:
+		return "trace"
+	}
+	return Unknown
+}
+
+// scratch is what reading a log takes and leaves for the next one: to have new memory for each costs a tenth of the time.
+type scratch struct {
+	window source.Window
+	cache  any // of the dialect
+}
+
+// scan reads the logs with their dialects, as many side by side as there are workers.
+func (r *reader) scan() {
+	turns, progress := r.turns(), r.progress()
+	read := func() {
+		var d scratch
+		for turn := range turns {
+			for _, l := range turn {
+				l.scan(r.Options, &d, progress)
+			}
+		}
+	}
+	var wait sync.WaitGroup
+	for range r.Workers - 1 {
+		wait.Go(read)
+	}
+	read()
+	wait.Wait()
+}
+
+// turns returns the logs to read, those of one stream together: to read them side by side would unpack it for each.
+func (r *reader) turns() <-chan []*Log {
+	var all [][]*Log
+	for _, l := range r.logs {
+		if l.Dialect == nil {
+			continue
+		}
+		if last := len(all) - 1; last >= 0 && l.Entry.Shares(all[last][0].Entry) {
+			all[last] = append(all[last], l)
+		} else {
+			all = append(all, []*Log{l})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b []*Log) int { // the biggest first, so that none is left for one worker at the end
+		return cmp.Compare(uint64(b[0].Entry.Size), uint64(a[0].Entry.Size)) // -1, a stream whose end was not seen, is big
+	})
+	turns := make(chan []*Log, len(all))
+	for _, turn := range all {
+		turns <- turn
+	}
+	close(turns)
+	return turns
+}
+
+// progress returns what is to be called with how many bytes more were read, by any worker.
+func (r *reader) progress() func(int64) {
+	var done, all int64
+	for _, l := range r.logs {
+		all += max(l.Entry.Size, 0)
+	}
+	var mu sync.Mutex
+	return func(n int64) {
+		mu.Lock()
+		defer mu.Unlock()
+		if done += n; r.Progress != nil {
+			r.Progress(done, max(all, done))
+		}
+	}
+}
+
+// scan reads a log with its dialect.
+func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
+	l.Sink.Brief, l.Sink.Cache = true, d.cache
+	err := l.Entry.Scan(o.RegionSize, &d.window, func(p source.Piece) {
+		l.Sink.Begin(p.Offset)
+		l.Dialect.Parse(p.Region, l.Sink)
+		l.expect(p)
+		progress(int64(p.Own))
+	})
+	d.cache, l.Sink.Cache = l.Sink.Cache, nil
+	if err != nil {
+		l.Err, d.cache = err, nil // the dialect may have been broken off
+	}
+	l.Sink.Profile = profileOf(l.Dialect, l.Sink.Profile, o.Fallback)
+	l.Sink.Exact = l.Sink.Exact && !l.Sink.Coarse
+	l.Statements, l.Sink.Statements = slices.Clone(l.Sink.Statements), nil // they grew into room for a quarter more
+	l.rename()
+}
+
+// rename gives nodes that have a name within the log alone the one by which all others call them.
+func (l *Log) rename() {
+	called := map[string]string{}
+	for i := range l.Statements {
+		if st := &l.Statements[i]; st.Kind == text.Alias {
+			called[st.Node] = st.Peer
+		}
+	}
+	for i := range l.Statements {
+		st := &l.Statements[i]
+		if id, ok := called[st.Node]; ok {
+			st.Node = id
+		}
+		if id, ok := called[st.Peer]; ok && st.Kind == text.Discards { // the line of a test, which calls nodes by their numbers
+			st.Peer = id
+		}
+	}
+}
+
+// expect makes room for the lines of the whole log, by how many there were so far, when that for another region is running out: to
+// make room by and by would leave as much garbage again.
+func (l *Log) expect(p source.Piece) {
+	keys := l.Sink.Keys
+	perByte := float64(len(keys)) / float64(p.Offset+int64(p.Own))
+	left := l.Entry.Size - p.Offset - int64(p.Own)
+	if float64(cap(keys)-len(keys)) < perByte*float64(min(left, int64(p.Own))) {
+		most := max(1<<22, 4*len(keys)) // the rest may be a hole of a terabyte
+		l.Sink.Keys = append(make([]uint64, 0, int(min(1.125*perByte*float64(l.Entry.Size), float64(most)))), keys...)
+	}
+}
+
+// Profile returns what is known of the system that wrote a log, nothing where no dialect knows it.
+func (l *Log) Profile() *text.Profile { return &l.Sink.Profile }
+
+// profileOf returns the profile that a dialect has set, else the fallback's for the system that its ID names.
+func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profile {
+	if set != (text.Profile{}) {
+		return set
+	}
+	set.System, _, _ = strings.Cut(d.ID(), "-")
+	if i := slices.IndexFunc(fallback, func(p text.Profile) bool { return p.System == set.System }); i >= 0 {
+		return fallback[i]
+	}
+	return set
+}
+
+func (r *reader) open(files []source.File) {
+	var entries []source.Entry
+	entries, r.skipped = source.Open(files, r.Source)
+	for i := range entries {
+		l := &Log{Path: entries[i].Path, Entry: &entries[i], Sink: r.Sink()}
+		b, err := sample(l.Entry)
+		if l.Err = err; errors.Is(err, io.EOF) && len(b) == 0 {
+			l.Err = errEmpty
+		} else if err == nil {
+			r.tell(l, b)
+		}
+		r.logs = append(r.logs, l)
+	}
+}
+
+// tell finds out what a log is by what is in it.
+func (r *reader) tell(l *Log, sample []byte) {
+	var known int
+	l.Dialect, known = choose(r.Dialects, sample)
+	if trace.Begins(sample) {
+		l.Dialect, l.Trace, l.Err = nil, true, errNotAlone
+	} else if history.Score(sample) > known {
+		l.Dialect = nil
+		h, err := history.Read(l.Path, io.NewSectionReader(l.Entry, 0, max(l.Entry.Size, 1<<40)))
+		l.History, l.Err = &h, err
+	} else if members, ok := asMembers(l.Entry, sample); ok && known == 0 {
+		l.Members = members
+	}
+}
+
+var errEmpty = errors.New("it is empty")
+
+// errNotAlone says why a trace is left out: its nodes are named, its clocks repaired, it has been judged already.
+var errNotAlone = errors.New("is a trace: only one is read at a time, and none together with logs")
+
+// Sink returns an empty sink for a log of which some stamps may have no zone.
+func (o Options) Sink() *text.Sink {
+	s := text.NewSink()
+	s.Zone, s.ZoneKnown = o.Zone, o.ZoneKnown
+	return s
+}
+
+// Ref is a line of a log, log -1 for none.
+type Ref struct{ Log, Line int32 }
+
+// Dialect reads one form of log. Package replay documents it.
+type Dialect interface {
+	ID() string
+	Score(sample []byte) int
+	Parse(r text.Region, s *text.Sink)
+}
+
+// Options are those of package replay that concern single files.
+type Options struct {
+	Year                int
+	Zone                int64
+	ZoneKnown           bool
+	RegionSize, Workers int
+	Dialects            []Dialect
+	Fallback            []text.Profile // for dialects that set none
+	Source              source.Options
+	Progress            func(done, all int64)
+}
+
+// reader is the reading of a set of files.
+type reader struct {
+	Options
+	logs    []*Log
+	skipped []source.Skipped
+}
+
+// Open unpacks files and tells what each is, in an order that does not depend on how they were given. It reads histories and
+// lists of members whole.
+func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
+	r := reader{Options: o}
+	r.open(files)
+	return r.logs, r.skipped
+}
+
+// Parse has each dialect read its logs, gives all stamps their year and zone, and sorts the logs by their first lines.
+func Parse(logs []*Log, o Options) {
+	r := reader{Options: o, logs: logs}
+	r.scan()
+	r.stamps()
+}

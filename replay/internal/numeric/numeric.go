@@ -1,0 +1,19 @@
+// Package numeric has two helpers on numbers that the stages of an import share.
+package numeric
+
+import (
+	"slices"
+)
+
+// AnyBetween reports whether one of some moments lies behind a first one and not behind a second.
+func AnyBetween(moments []int64, from, to int64) bool {
+	i, _ := slices.BinarySearch(moments, from+1)
+	return i < len(moments) && moments[i] <= to
+}
+
+func Bit(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
+}

@@ -1,0 +1,170 @@
+package roster
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/numeric"
+)
+
+// join makes clusters: nodes joined by a shared configuration, a vote or any other mention, by whoever writes it. Clusters
+// are numbered by the time of their first line, nodes are put into their final order.
+func (c *resolver) join() {
+	strays := make([][]int, len(c.Logs)) // whom lines mention of which nothing tells who wrote them
+	for i, l := range c.Logs {
+		for k := range l.Statements {
+			st := &l.Statements[k]
+			by, known := c.Index[c.teller(i, st)]
+			if known && !st.Told && st.Group == trace.SysCatalog {
+				c.Nodes[by].Kind = trace.Master
+			}
+			at := by
+			for _, id := range append(mentioned(st), st.Node) {
+				other, ok := c.Index[id]
+				if !ok {
+					continue
+				}
+				if st.Group == trace.SysCatalog {
+					c.Nodes[other].Kind = trace.Master
+				}
+				if !known {
+					if n := len(strays[i]); n == 0 || c.root(strays[i][n-1]) != c.root(other) {
+						strays[i] = append(strays[i], other)
+					}
+					at, known = other, true
+				}
+				c.unite(at, other)
+			}
+		}
+		if l.Profile().TabletServers {
+			c.servers(l)
+		}
+	}
+	for i, l := range c.Logs {
+		c.joinMentioned(strays[i], l.IDs)
+	}
+	c.number()
+}
+
+// joinMentioned puts nodes into the cluster of those that wrote the log in which they are mentioned, if these are of one. Where
+// nobody is known to have written it, it is taken for the log of one process.
+func (c *resolver) joinMentioned(strays []int, writers []string) {
+	at := None
+	for _, id := range writers {
+		n, ok := c.Index[id]
+		if ok && at != None && c.root(n) != c.root(at) {
+			return
+		}
+		if ok {
+			at = n
+		}
+	}
+	for _, n := range strays {
+		if at == None {
+			at = n
+		}
+		c.unite(at, n)
+	}
+}
+
+// servers makes tablet servers of those in a Kudu log that are no masters.
+func (c *resolver) servers(l *logfile.Log) {
+	for k := range l.Statements {
+		for _, id := range append(mentioned(&l.Statements[k]), l.Statements[k].Node) {
+			if i, ok := c.Index[id]; ok && id != "" && c.Nodes[i].Kind == trace.Member {
+				c.Nodes[i].Kind = trace.TabletServer
+			}
+		}
+	}
+}
+
+func (c *Roster) root(i int) int {
+	for c.parent[i] != i {
+		c.parent[i] = c.parent[c.parent[i]]
+		i = c.parent[i]
+	}
+	return i
+}
+
+func (c *Roster) unite(a, b int) { c.parent[c.root(a)] = c.root(b) }
+
+// number numbers the clusters by the first line of any of their nodes, and sorts the nodes: by cluster, masters before
+// servers, then by address where all have one, else by id.
+func (c *Roster) number() {
+	first := map[int]int64{}
+	for i, p := range c.Nodes {
+		if at, ok := first[c.root(i)]; p.HasLines && (!ok || p.First < at) {
+			first[c.root(i)] = p.First
+		}
+	}
+	var roots []int
+	lowest := map[int]string{}
+	for i, p := range c.Nodes {
+		if c.root(i) == i {
+			roots = append(roots, i)
+		}
+		if low, ok := lowest[c.root(i)]; !ok || p.ID < low {
+			lowest[c.root(i)] = p.ID
+		}
+	}
+	slices.SortStableFunc(roots, func(a, b int) int {
+		_, okA := first[a]
+		_, okB := first[b]
+		if okA != okB { // a cluster that nobody speaks of comes last
+			return cmp.Compare(numeric.Bit(okB), numeric.Bit(okA))
+		}
+		return cmp.Or(cmp.Compare(first[a], first[b]), cmp.Compare(lowest[a], lowest[b]))
+	})
+	numbers := map[int]int{}
+	for number, root := range roots {
+		numbers[root] = number
+	}
+	homeless := map[int]bool{} // clusters of which a node's address is not known
+	for i := range c.Nodes {
+		p := &c.Nodes[i]
+		p.Cluster = numbers[c.root(i)]
+		homeless[p.Cluster] = homeless[p.Cluster] || p.Address == ""
+	}
+	order := make([]int, len(c.Nodes))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortFunc(order, func(a, b int) int {
+		p, q := &c.Nodes[a], &c.Nodes[b]
+		byAddress := 0
+		if !homeless[p.Cluster] {
+			byAddress = cmp.Compare(p.Address, q.Address)
+		}
+		return cmp.Or(cmp.Compare(p.Cluster, q.Cluster), cmp.Compare(p.Kind, q.Kind), byAddress, cmp.Compare(p.ID, q.ID))
+	})
+	c.reorder(order)
+}
+
+func (c *Roster) reorder(order []int) {
+	nodeIndexes := make([]Node, len(order))
+	place := make([]int, len(order))
+	for to, from := range order {
+		nodeIndexes[to], place[from] = c.Nodes[from], to
+	}
+	c.Nodes = nodeIndexes
+	for id, i := range c.Index {
+		c.Index[id] = place[i]
+	}
+}
+
+// rank numbers the nodes by cluster and id.
+func (c *Roster) rank() {
+	byID := make([]int, len(c.Nodes))
+	for i := range byID {
+		byID[i] = i
+	}
+	slices.SortFunc(byID, func(a, b int) int {
+		p, q := &c.Nodes[a], &c.Nodes[b]
+		return cmp.Or(cmp.Compare(p.Cluster, q.Cluster), cmp.Compare(p.ID, q.ID))
+	})
+	for rank, i := range byID {
+		c.Nodes[i].Rank = rank
+	}
+}

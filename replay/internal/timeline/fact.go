@@ -1,0 +1,354 @@
+// Package timeline is the third stage of an import: the statements of all logs as facts in one order, each line once. It also has the
+// records that later stages attach to facts.
+package timeline
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/history"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/text"
+)
+
+// Fact is a statement that knows whose it is, or something inferred from others. There may be as many as lines.
+type Fact struct {
+	At        int64 // by the corrected clock, microseconds since 1970
+	Raw       int64 // by the node's own
+	Node      int   // node
+	Peer      int   // node, -1 for none
+	Statement *text.Statement
+	Ref       logfile.Ref
+	// Exchange is the message that a vote answers, or that arrives.
+	Exchange     *VoteExchange
+	Detail       *InferredDetail // for some of the facts without a statement
+	Kind         text.Kind
+	Provenance   trace.Provenance
+	InferredKind trace.Kind // what is inferred, for facts without a statement
+	First        bool       // goes before what the node states at the same time
+	Ends         bool       // what is known of the node's roles ends here
+	Wiped        bool       // a crash: the node came back as another, without what was on its disk
+}
+
+// InferredDetail is what a fact without a statement tells beside what is inferred.
+type InferredDetail struct {
+	Words    string
+	Group    string             // the only one whose role ends, empty for all
+	Op       *history.Operation // called or returned
+	Evidence *LeaderEvidence    // what others told of a leader until then
+	Paxos    *PaxosCall         // sent or read
+}
+
+// copied is what the copies of a line in several files of a node have in common.
+type copied struct {
+	node int
+	at   int64
+	key  uint64
+	kind text.Kind
+}
+
+// Blur is how much later a fact may have been, as its line's stamp has whole seconds.
+func (f *Fact) Blur() int64 {
+	if f.Statement == nil {
+		return 0
+	}
+	return f.Statement.Blur
+}
+
+func (f *Fact) copied() copied { return copied{f.Node, f.Raw, f.Statement.Key, f.Statement.Kind} }
+
+// moment is a stamp of a node in one of its logs.
+type moment struct {
+	node int
+	at   int64
+	log  int32
+}
+
+// statedFacts makes facts of all statements of nodes that are known, in the order of their nodes' stamps. A line that was
+// copied counts once, where it stands among most of what its node wrote at that stamp: the lines of a millisecond have an
+// order only within a file, and Cassandra's debug.log has all that its system.log has.
+func statedFacts(c *roster.Roster) (facts []Fact) {
+	logs, owners := c.Logs, c.Owner
+	wrote := map[moment]int{}
+	stated := 0
+	for _, l := range logs {
+		stated += len(l.Statements)
+	}
+	facts = make([]Fact, 0, stated+stated/16) // and what is inferred
+	for i, l := range logs {
+		for k := range l.Statements {
+			st := &l.Statements[k]
+			id := owners(i, st)
+			if st.Told || st.Kind == text.FileDate {
+				continue
+			}
+			n, ok := c.Index[id]
+			if id == "" || !ok {
+				continue
+			}
+			if l.SecondProcess {
+				if st = roster.SecondProcessNote(st); st == nil {
+					continue
+				}
+			}
+			f := Fact{At: st.At, Raw: st.At, Node: n, Peer: roster.None, Kind: st.Kind, Statement: st, Provenance: trace.Logged,
+				Ref: logfile.Ref{Log: int32(i), Line: int32(st.Line)}}
+			if gone := c.AddressLeft[roster.AddressLeft{By: id, ID: st.Peer}]; gone != 0 && st.At > gone {
+				continue
+			}
+			if p, ok := c.Index[st.Peer]; ok && st.Peer != "" {
+				f.Peer = p
+			} else if p, ok := c.ByName[roster.NameKey{Cluster: c.Nodes[n].Cluster, Name: st.PeerAddress}]; ok && st.Peer == "" && st.PeerAddress != "" {
+				f.Peer = p
+			}
+			if facts = append(facts, f); !l.Sink.Exact {
+				wrote[moment{n, st.At, int32(i)}]++
+			}
+		}
+	}
+	homes := map[copied]int32{}
+	for i := range facts {
+		f := &facts[i]
+		home, ok := homes[f.copied()]
+		if !ok || wrote[moment{f.Node, f.Raw, f.Ref.Log}] > wrote[moment{f.Node, f.Raw, home}] {
+			homes[f.copied()] = f.Ref.Log
+		}
+	}
+	const taken = -1 // stamps that are fine enough tell that two lines of one file are one
+	facts = slices.DeleteFunc(facts, func(f Fact) bool {
+		if homes[f.copied()] != f.Ref.Log {
+			return true
+		}
+		if logs[f.Ref.Log].Sink.Exact {
+			homes[f.copied()] = taken
+		}
+		return false
+	})
+	Sort(facts, c)
+	return gossipOnly(facts)
+}
+
+// gossipOnly drops the shutdowns that nodes of Cassandra announce when an operator stops their gossip alone.
+func gossipOnly(facts []Fact) []Fact {
+	stopped := map[int]int64{}
+	return slices.DeleteFunc(facts, func(f Fact) bool {
+		if f.OfGossip(GossipStopped) {
+			stopped[f.Node] = f.Raw
+		}
+		at, ok := stopped[f.Node]
+		return ok && f.Kind == text.Stop && f.Raw-at < threshold.LinesAfterStop
+	})
+}
+
+// What an operator does to a node's gossip.
+const (
+	GossipStopped = "gossip stopped"
+	GossipStarted = "gossip started"
+)
+
+// OfGossip reports whether a node says that an operator has done that to its gossip.
+func (f *Fact) OfGossip(done string) bool {
+	return f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Text == done
+}
+
+// MaxGroups is how many raft groups of all nodes are told apart. A trace can hold trace.MaxGroups.
+const MaxGroups = 60_000
+
+// limitGroups drops the facts of groups beyond those that a trace can hold, in the order of time. The masters' group stays.
+func limitGroups(facts []Fact) (kept []Fact, beyond int) {
+	groups := map[string]bool{"": true, trace.SysCatalog: true} // false: left out
+	kept = slices.DeleteFunc(facts, func(f Fact) bool {
+		if f.Statement == nil {
+			return false
+		}
+		keep, met := groups[f.Statement.Group]
+		if !met {
+			keep = len(groups)-beyond < MaxGroups
+			groups[f.Statement.Group] = keep
+			beyond += numeric.Bit(!keep)
+		}
+		return !keep
+	})
+	return kept, beyond
+}
+
+// MaxReplicas is how many raft groups of one node are told apart. Each takes two cells, other nodes one each, and trace.Read, by which
+// the page gets an import, refuses a node with more than 16,384.
+const MaxReplicas = 6000
+
+// limitReplicas drops the facts of groups that are too many for one of their nodes, in the order of time. Those of the other replicas
+// go too: they would tell of a peer that says nothing.
+func limitReplicas(facts []Fact) (kept []Fact, beyond int) {
+	held, out := map[int]map[string]bool{}, map[string]bool{}
+	for i := range facts {
+		switch f := &facts[i]; {
+		case f.Statement == nil || f.Statement.Told || f.Statement.Group == "" || f.Statement.Group == trace.SysCatalog || held[f.Node][f.Statement.Group]:
+		case held[f.Node] == nil:
+			held[f.Node] = map[string]bool{f.Statement.Group: true}
+		case len(held[f.Node]) < MaxReplicas:
+			held[f.Node][f.Statement.Group] = true
+		default:
+			out[f.Statement.Group] = true
+		}
+	}
+	return slices.DeleteFunc(facts, func(f Fact) bool { return f.Statement != nil && out[f.Statement.Group] }), len(out)
+}
+
+// Sort sorts facts by time, at equal times by node, then as they stand in its files. The logs are in an order that does
+// not depend on how they were given.
+func Sort(facts []Fact, c *roster.Roster) {
+	slices.SortStableFunc(facts, func(a, b Fact) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(c.Nodes[a.Node].Rank, c.Nodes[b.Node].Rank),
+			cmp.Compare(numeric.Bit(b.First), numeric.Bit(a.First)),
+			cmp.Compare(a.Ref.Log, b.Ref.Log),
+			cmp.Compare(a.Ref.Line, b.Ref.Line))
+	})
+}
+
+// Omitted counts the raft groups that were left out: as too many of all nodes, and as too many of one.
+type Omitted struct{ Groups, Replicas int }
+
+// Gather makes facts of the statements of all known nodes, in the order of their own stamps.
+func Gather(c *roster.Roster) (facts []Fact, left Omitted) {
+	facts, left.Groups = limitGroups(statedFacts(c))
+	facts, left.Replicas = limitReplicas(facts)
+	return facts, left
+}
+
+// Merge adds facts to others and restores the order. Places in the old order mean nothing afterwards.
+func Merge(c *roster.Roster, facts []Fact, more ...[]Fact) []Fact {
+	for _, some := range more {
+		facts = append(facts, some...)
+	}
+	Sort(facts, c)
+	return facts
+}
+
+// Observation is who sees whom.
+type Observation struct{ By, Of int }
+
+// OwnTerm returns the term that a statement shows its node to be in, 0 for none.
+func OwnTerm(f *Fact) uint64 {
+	if f.Provenance == trace.Inferred {
+		return 0
+	}
+	switch f.Kind {
+	case text.TermIs, text.RoleIs, text.StepsDown, text.LeaderIs, text.HearsTerm:
+		return f.Statement.Term
+	case text.RefusesOld:
+		return f.Statement.Index
+	case text.Stands, text.Votes:
+		if !f.Statement.Pre && (f.Kind == text.Stands || f.Statement.Won) {
+			return f.Statement.Term
+		}
+	}
+	return 0
+}
+
+func IsNewPeer(f *Fact) bool {
+	return f.Kind == text.Phase && f.Statement.Text == "is now part of the cluster"
+}
+
+// Win is the first that anybody shows of a term's leader.
+type Win struct {
+	Term uint64
+	Node int
+	At   int64
+	By   logfile.Ref
+}
+
+// IsRaft reports whether a statement is about a raft group: only these have one, and etcd's is not named.
+func IsRaft(k text.Kind) bool {
+	switch k {
+	case text.Members, text.RoleIs, text.TermIs, text.Stands, text.AsksVotes, text.WasAsked, text.Votes, text.HearsVote,
+		text.Decided, text.LeaderIs, text.StepsDown, text.RefusesOld, text.HearsTerm:
+		return true
+	}
+	return false
+}
+
+func WinOf(f *Fact) (Win, bool) {
+	w := Win{Term: f.Statement.Term, Node: f.Node, At: f.At, By: f.Ref}
+	switch {
+	case w.Term == 0:
+		return w, false
+	case f.Kind == text.RoleIs:
+		return w, f.Statement.Role == trace.Leader
+	case f.Kind == text.Decided:
+		return w, f.Statement.Won && !f.Statement.Pre
+	case f.Kind == text.LeaderIs && f.Peer != roster.None:
+		w.Node = f.Peer
+		return w, true
+	}
+	return w, false
+}
+
+// MarksPeer reports whether a statement says that a peer is down or up. Cassandra's gossip says both; that it convicts a
+// peer says nothing, for it convicts one that is down as well. An etcd member that loses its last stream to a peer states
+// the stream's failure.
+func MarksPeer(f *Fact) (down, up bool) {
+	switch f.Kind {
+	case text.PeerDown:
+		return f.Statement.Text != "convicting", false
+	case text.PeerUp:
+		return false, true
+	case text.Unreachable:
+		return strings.HasPrefix(f.Statement.Text, "failed to ") && strings.Contains(f.Statement.Text, " on stream "), false
+	}
+	return false, false
+}
+
+// Says reports whether a fact is a node's own statement of a kind.
+func (f *Fact) Says(k text.Kind) bool {
+	return f.Statement != nil && f.Kind == k && f.Provenance != trace.Inferred
+}
+
+type NodeLog struct{ Node, Log int }
+
+// MaxGenerations is how often a cluster may begin anew and be told from what it was: its groups are then known by less than
+// the zeros of the sys catalog.
+const MaxGenerations = len(trace.SysCatalog) - 1
+
+// GroupOf returns the raft group that a key means. That of etcd has no name; where it began anew, its key is a few zeros,
+// which name no group either.
+func GroupOf(key string) string {
+	if len(key) <= MaxGenerations && strings.Trim(key, "0") == "" {
+		return ""
+	}
+	return key
+}
+
+// RaftBegins is how etcd names the term that it finds on its disk: once in the life of a process.
+const RaftBegins = "newRaft"
+
+// ShowsPeerRan reports whether a statement shows that its peer ran: it led, stood, answered, or took part in a connection.
+func ShowsPeerRan(f *Fact) bool {
+	switch f.Kind {
+	case text.LeaderIs, text.HearsVote, text.WasAsked, text.Votes, text.RefusesOld, text.HearsTerm, text.AckLate, text.PeerUp,
+		text.Accepts, text.Connects, text.Urged:
+		return true
+	}
+	return false
+}
+
+func MissesPeer(f *Fact) bool {
+	switch f.Kind {
+	case text.Stands, text.Unreachable, text.PeerSilent, text.PeerDown:
+		return true
+	}
+	return false
+}
+
+// Thread is one of a node's.
+type Thread struct {
+	node   int
+	writer uint64
+}
+
+// Thread returns the one that wrote the line of a fact, in whichever of the node's files.
+func (f *Fact) Thread() Thread { return Thread{f.Node, f.Statement.Writer} }

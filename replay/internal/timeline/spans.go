@@ -1,0 +1,51 @@
+package timeline
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/replay/text"
+)
+
+// Instant is a corrected time of a node.
+type Instant struct {
+	Node int
+	At   int64
+}
+
+// Spans are times by their beginning, with the latest end of those up to each.
+type Spans struct{ From, Reach []int64 }
+
+// NewSpans takes times in any order.
+func NewSpans(all []text.Gap) (s Spans) {
+	slices.SortStableFunc(all, func(a, b text.Gap) int { return cmp.Compare(a.From, b.From) })
+	for i, g := range all {
+		if i > 0 {
+			g.To = max(g.To, s.Reach[i-1])
+		}
+		s.From, s.Reach = append(s.From, g.From), append(s.Reach, g.To)
+	}
+	return s
+}
+
+// Begun returns how many had begun at a moment.
+func (s Spans) Begun(at int64) int {
+	n, _ := slices.BinarySearch(s.From, at+1)
+	return n
+}
+
+// Ended returns how many had ended at a moment, and all before them.
+func (s Spans) Ended(at int64) int {
+	n, _ := slices.BinarySearch(s.Reach, at+1)
+	return n
+}
+
+// Open returns the first of those begun at a moment that ended behind another, false if there is none.
+func (s Spans) Open(at, end int64) (int, bool) {
+	n := s.Begun(at)
+	i, _ := slices.BinarySearch(s.Reach[:n], end+1)
+	return i, i < n
+}
+
+// Forever is a moment behind all others.
+const Forever = 1<<62 - 1

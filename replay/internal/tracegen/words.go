@@ -1,0 +1,57 @@
+package tracegen
+
+import (
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"tabletop/replay/internal/format"
+	"tabletop/replay/text"
+)
+
+// about names the peer, whom a note leaves out.
+func about(st *text.Statement, peer string) string {
+	note := st.Text
+	if again, ok := strings.CutPrefix(note, text.Registers); ok {
+		return text.Registers + " " + peer + again
+	}
+	switch {
+	case note == text.Runs:
+		return peer + " " + note + " " + format.TabletID(st.Group)
+	case note == text.UnknownServer:
+		return "gets a heartbeat of " + peer + ", which it does not know"
+	case note == text.FindsMaster, note == text.RegistersWith:
+		return note + " " + peer
+	case strings.HasPrefix(note, "does not have the latest schema"):
+		return peer + " " + note
+	}
+	for _, words := range []string{"new peer", "the peer", "a peer", "the master"} {
+		if before, after, ok := strings.Cut(note, words); ok {
+			return before + peer + after
+		}
+	}
+	if after, ok := strings.CutPrefix(note, "peer"); ok {
+		return peer + after
+	}
+	return note
+}
+
+// MidSentence begins what stands within a sentence.
+func MidSentence(s string) string {
+	first, size := utf8.DecodeRuneInString(s)
+	if size == 0 {
+		return s
+	}
+	return string(unicode.ToLower(first)) + s[size:]
+}
+
+// Times writes how often.
+func Times(n int) string {
+	switch n {
+	case 1:
+		return "once"
+	case 2:
+		return "twice"
+	}
+	return format.Number(uint64(n)) + " times"
+}
