@@ -4,6 +4,6 @@ import "tabletop/replay/text"
 
 // Profile returns what both forms of etcd's logs allow to infer.
 func Profile() text.Profile {
-	return text.Profile{System: "etcd", ElectionsAtInfo: true, IdentityFromCluster: true, BootstrapsInTermOne: true, PeerStreams: true,
+	return text.Profile{System: "etcd", Classify: classify, ElectionsAtInfo: true, IdentityFromCluster: true, BootstrapsInTermOne: true, PeerStreams: true,
 		VotersIgnoreCalls: true, FollowersLogLeader: true}
 }

@@ -25,9 +25,7 @@ func (z *zapParser) server(l *zapLine) {
 	case "message exceeded backend quota; raising alarm":
 		z.state(text.Statement{Kind: text.Full, Text: z.keep(field(l.object, "quota-size"))})
 	case "apply request took too long":
-		what := append([]byte(nil), field(l.object, "prefix")...)
-		z.state(text.Statement{Kind: text.Slow, Length: z.length(l, "took"),
-			Text: z.keep(append(what, field(l.object, "request")...))})
+		z.slowRequest(l)
 	case "waiting for ReadIndex response took too long, retrying":
 		z.state(text.Statement{Kind: text.Slow, Length: z.length(l, "retry-timeout"), Text: "waiting for ReadIndex response"})
 	case "timed out waiting for read index response (local node might have slow network)":
@@ -46,6 +44,23 @@ func (z *zapParser) server(l *zapLine) {
 	default:
 		z.byPrefix(l)
 	}
+}
+
+// slowRequest goes through the fields once: on a bad day most lines are of this kind.
+func (z *zapParser) slowRequest(l *zapLine) {
+	var took, prefix, request []byte
+	for f := newFields(l.object); (took == nil || prefix == nil || request == nil) && f.next(); {
+		switch key := string(f.key); {
+		case key == "took" && took == nil:
+			took = f.value
+		case key == "prefix" && prefix == nil:
+			prefix = f.value
+		case key == "request" && request == nil:
+			request = f.value
+		}
+	}
+	what := append(append(make([]byte, 0, maxText), decoded(prefix)...), decoded(request)...)
+	z.state(text.Statement{Kind: text.Slow, Length: duration(decoded(took)), Text: z.keep(what)})
 }
 
 func (z *zapParser) byPrefix(l *zapLine) {

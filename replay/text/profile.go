@@ -5,6 +5,9 @@ package text
 type Profile struct {
 	// System names the system in a trace, and tells which dialects may share a file.
 	System string
+	// Classify sets the Reason of a statement that Parse has left without one, with what belongs to it. Where it sets none, or is
+	// nil, CommonReason is asked.
+	Classify func(*Statement)
 
 	// ElectionsAtInfo: starts, elections and recoveries are logged below level warn, so a log of warnings has none of them.
 	ElectionsAtInfo bool

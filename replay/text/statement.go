@@ -36,6 +36,11 @@ type Statement struct {
 	// Length is the duration that the line states, in microseconds; -1 when it states none.
 	Length int64
 	Kind   Kind
+	Reason Reason
+	// Ticks is for how many more heartbeat intervals a voter believes in its leader, 0 if the line does not say.
+	Ticks int32
+	// Stream says that the line is about a stream that is kept open to Peer, and is opened again under the same name.
+	Stream bool
 	Role   trace.Role
 	Pre    bool // of a pre-election
 	// Told says that the line is another node's, about Node: as a Kudu master's line about a tablet that Node reported.

@@ -80,7 +80,7 @@ func connections(facts []timeline.Fact) (all []edge) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(sockets)) {
 		s := sockets[name]
-		if again := strings.HasPrefix(name, "stream "); len(s.accepted) != len(s.opened) || s.headless && (again || len(s.opened) > 1) {
+		if again := len(s.opened) > 0 && facts[s.opened[0]].Statement.Stream; len(s.accepted) != len(s.opened) || s.headless && (again || len(s.opened) > 1) {
 			continue
 		}
 		for k, i := range s.opened {
@@ -118,7 +118,7 @@ func allowBusy(facts []timeline.Fact, all []edge) []edge {
 	for i, e := range all {
 		p, by := late(e)
 		l := pairs[p]
-		if stream := strings.HasPrefix(facts[e.after].Statement.Text, "stream "); !stream && by > AcceptDelay && l.most <= busyDelay && (l.least <= AcceptDelay || l.last-l.first <= busyDelay) {
+		if !facts[e.after].Statement.Stream && by > AcceptDelay && l.most <= busyDelay && (l.least <= AcceptDelay || l.last-l.first <= busyDelay) {
 			all[i].slack = busyDelay
 		}
 	}

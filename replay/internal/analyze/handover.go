@@ -15,7 +15,7 @@ func (j *pass) handovers(n int) {
 	stops := j.indexes[n].stops
 	for _, i := range j.byNode[n] {
 		f := &j.facts[i]
-		if f.Kind != text.Note || f.Statement.Text != "leadership transfer finished" && f.Statement.Text != "leadership transfer failed" {
+		if f.Statement.Reason != text.ReasonTransferEnded {
 			continue
 		}
 		if i, _ := slices.BinarySearch(stops, f.At-threshold.ShutdownTime); i < len(stops) && stops[i] <= f.At {

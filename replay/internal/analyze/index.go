@@ -153,9 +153,9 @@ func (j *pass) buildIndex() {
 		if f.Says(text.Stop) && f.Statement.Group == "" {
 			j.indexes[f.Node].stops = append(j.indexes[f.Node].stops, f.At)
 		}
-		if f.OfGossip(timeline.GossipStopped) {
+		if f.OfGossip(text.ReasonGossipStopped) {
 			j.indexes[f.Node].muted = append(j.indexes[f.Node].muted, f.At)
-		} else if f.OfGossip(timeline.GossipStarted) {
+		} else if f.OfGossip(text.ReasonGossipStarted) {
 			j.indexes[f.Node].unmuted = append(j.indexes[f.Node].unmuted, f.At)
 		}
 		if f.Peer != roster.None && f.Peer != f.Node && timeline.ShowsPeerRan(f) {
@@ -168,7 +168,7 @@ func (j *pass) buildIndex() {
 			j.answers[a] = append(j.answers[a], f.At)
 		case roster.Registers(f.Statement):
 			j.indexes[f.Peer].arrivals = append(j.indexes[f.Peer].arrivals, i)
-		case f.Kind == text.Phase && f.Statement.Text == "removing tokens":
+		case f.Kind == text.Phase && f.Statement.Reason == text.ReasonTokensRemoved:
 			j.indexes[f.Peer].expelled = append(j.indexes[f.Peer].expelled, i)
 		case f.Kind == text.PeerRestart:
 			j.restarted[timeline.Observation{By: f.Node, Of: f.Peer}] = append(j.restarted[timeline.Observation{By: f.Node, Of: f.Peer}], f.At)
@@ -178,7 +178,7 @@ func (j *pass) buildIndex() {
 			u := unreached{f.Node, f.Peer, f.Statement.Term}
 			j.unreached[u] = append(j.unreached[u], i)
 			j.indexes[f.Peer].refused = append(j.indexes[f.Peer].refused, i)
-			if pause.HangsUp(f) || f.Statement.Text == text.Refused {
+			if pause.HangsUp(f) || f.Statement.Reason == text.ReasonCallRefused {
 				j.indexes[f.Peer].ended = append(j.indexes[f.Peer].ended, i)
 			}
 		}

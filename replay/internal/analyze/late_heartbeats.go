@@ -25,7 +25,7 @@ func (j *pass) lateHeartbeats(n int) {
 	}
 	for _, i := range j.byNode[n] {
 		f := &j.facts[i]
-		if !f.Says(text.Late) || f.Statement.Text != "heartbeat" || f.Statement.Length < little || j.paused(n, f.At-f.Statement.Length, f.At) {
+		if !f.Says(text.Late) || f.Statement.Reason != text.ReasonHeartbeat || f.Statement.Length < little || j.paused(n, f.At-f.Statement.Length, f.At) {
 			continue
 		}
 		if moments > 0 && f.At-last > apart {

@@ -49,7 +49,7 @@ func (j *pass) withheld(c *raftGroup, k *election.Campaign, v *timeline.VoteExch
 		return false
 	}
 	if v.Answered >= 0 {
-		return j.facts[v.Answered].Statement.Text == text.Led
+		return j.facts[v.Answered].Statement.Reason == text.ReasonHasLeader
 	}
 	return j.unreachable(k, v.To, stand.At, j.facts[k.Decided].At) == nil && j.idle(c, v)
 }

@@ -37,7 +37,7 @@ func (j *pass) memberships() {
 		if f.Statement == nil {
 			continue
 		}
-		if f.Statement.Text == text.Forced {
+		if f.Statement.Reason == text.ReasonForcedCluster {
 			j.add(draft{kind: check.JoinPhase, from: f.At, to: f.At, nodes: []int{f.Node}, refs: []logfile.Ref{f.Ref}, text: j.name(f.Node) + " was " + text.Forced})
 		}
 		if caughtUp(f) {
@@ -56,7 +56,7 @@ func (j *pass) memberships() {
 
 // caughtUp reports whether a node says that it takes part: an etcd member publishes its name through raft, behind all that was before.
 func caughtUp(f *timeline.Fact) bool {
-	return f.Kind == text.Named && f.Statement.Node != "" && !strings.Contains(f.Statement.Text, ":") || f.Kind == text.Phase && f.Statement.Text == "startup complete"
+	return f.Kind == text.Named && f.Statement.Node != "" && !strings.Contains(f.Statement.Text, ":") || f.Kind == text.Phase && f.Statement.Reason == text.ReasonStartupComplete
 }
 
 // changed returns who became a member or is none any more by a statement. Who leaves the ring tells that itself; see joins.
@@ -74,16 +74,16 @@ func (r *membershipLog) changed(f *timeline.Fact) (id, what string) {
 		l := r.learners[f.Node]
 		r.learners[f.Node] = nil
 		return l.Statement.Peer, " was a learner and has a vote now"
-	case f.Statement.Text == text.Removed:
+	case f.Statement.Reason == text.ReasonMemberRemoved:
 		return f.Statement.Peer, " was removed from the cluster"
 	case f.Kind != text.Phase:
 	case f.Peer == roster.None || f.Peer == f.Node:
-		if way, _, _ := stage(f); way == "leave" {
+		if way, _, _ := stage(f); way == text.ReasonLeaving {
 			r.told[r.leaves(f.Node)] = &draft{}
 		}
-	case f.Statement.Text == "removing tokens":
+	case f.Statement.Reason == text.ReasonTokensRemoved:
 		return r.roster.Nodes[f.Peer].ID, leftRing
-	case timeline.IsNewPeer(f), f.Statement.Text == "state jump to NORMAL":
+	case timeline.IsNewPeer(f), f.Statement.Reason == text.ReasonNormal:
 		if v := r.told[r.leaves(f.Peer)]; v != nil {
 			v.refs = nil // it is back
 			delete(r.told, r.leaves(f.Peer))

@@ -70,7 +70,7 @@ func (j *pass) falsePauses(n int) {
 				met[l.From] = f.Raw
 			}
 		}
-		if !f.Says(text.Paused) || f.Statement.Text != pause.LocalPause || f.Statement.Length < threshold.GossipInterval {
+		if !f.Says(text.Paused) || f.Statement.Reason != text.ReasonFailureDetector || f.Statement.Length < threshold.GossipInterval {
 			continue
 		}
 		told := j.Corrected(n, f.Raw)
@@ -120,7 +120,7 @@ const asks = 5_000_000
 
 // skipsRound reports whether a Cassandra node is too busy to ask its failure detector in a round of gossip.
 func skipsRound(f *timeline.Fact) bool {
-	return f.Kind == text.Note && strings.HasPrefix(f.Statement.Text, "Gossip stage has ")
+	return f.Kind == text.Note && f.Statement.Reason == text.ReasonGossipBacklog
 }
 
 // hiddenPause tells of a stated pause that the stamps leave no room for, although the failure detector did not count from the
@@ -149,7 +149,7 @@ func (j *pass) pausedBy(n int, line logfile.Ref) (pause.Pause, bool) {
 
 // joining is a node on its way into the ring, out of it or to another place in it.
 type joining struct {
-	what        string
+	what        text.Reason
 	phases      []string // maxPhases at most
 	shown       map[string]bool
 	at          []int64 // when each began, and the first one that there was no room for
@@ -166,7 +166,7 @@ const maxPhases = 40
 func (j *pass) joins(n int) {
 	var open *joining
 	finish := func(at int64, whole bool) {
-		if o := open; o != nil && (o.what != "join" || slices.ContainsFunc(o.phases, joins)) {
+		if o := open; o != nil && (o.what != text.ReasonJoining || slices.ContainsFunc(o.phases, joins)) {
 			j.joined(n, o, at, whole)
 		}
 		open = nil
@@ -181,18 +181,18 @@ func (j *pass) joins(n int) {
 			continue
 		}
 		what, phase, ends := stage(f)
-		if open != nil && what != "" && what != open.what {
+		if open != nil && what != text.NoReason && what != open.what {
 			finish(f.At, false)
 		}
 		switch {
-		case open == nil && what != "":
+		case open == nil && what != text.NoReason:
 			open = &joining{what: what, incarnation: l.From, shown: map[string]bool{}}
 		case open == nil || f.Statement.Peer != "" && !ends:
 			continue
 		case ends:
 			open.refs = append(open.refs, f.Ref)
-			open.failed = phase == text.LeavesNot
-			finish(f.At, phase != "DRAINING" && !open.failed)
+			open.failed = f.Statement.Reason == text.ReasonLeaveFailed
+			finish(f.At, f.Statement.Reason != text.ReasonDraining && !open.failed)
 			continue
 		}
 		open.enters(format.Clip(phase), f)
@@ -202,19 +202,15 @@ func (j *pass) joins(n int) {
 
 // stage returns which way a node is by a phase, what it does there, and whether that is the end of the way. That a node is
 // NORMAL again stands in its debug.log alone; its system.log has what its gossip says of itself, and that it is complete.
-func stage(f *timeline.Fact) (what, phase string, ends bool) {
-	verb, rest, _ := strings.Cut(f.Statement.Text, ": ")
-	switch verb {
-	case "JOINING":
-		return "join", rest, false
-	case "LEAVING":
-		return "leave", rest, false
-	case "MOVING":
-		return "move", rest, false
-	case "NORMAL", "DECOMMISSIONED", "DRAINING", "state jump to NORMAL", "startup complete", text.LeavesNot:
-		return "", verb, true
+func stage(f *timeline.Fact) (what text.Reason, phase string, ends bool) {
+	switch r := f.Statement.Reason; r {
+	case text.ReasonJoining, text.ReasonLeaving, text.ReasonMoving:
+		_, step, _ := strings.Cut(f.Statement.Text, ": ")
+		return r, step, false
+	case text.ReasonSettled, text.ReasonDraining, text.ReasonNormal, text.ReasonStartupComplete, text.ReasonLeaveFailed:
+		return text.NoReason, "", true
 	}
-	return "", f.Statement.Text, false
+	return text.NoReason, f.Statement.Text, false
 }
 
 func (o *joining) enters(phase string, f *timeline.Fact) {
@@ -236,9 +232,9 @@ func replaces(phase string) bool { return strings.HasPrefix(phase, "Replacing a 
 func (j *pass) joined(n int, o *joining, to int64, whole bool) {
 	was, began := " joined the ring", " began to join the ring"
 	switch {
-	case o.what == "leave":
+	case o.what == text.ReasonLeaving:
 		was, began = " left the ring", " began to leave the ring"
-	case o.what == "move":
+	case o.what == text.ReasonMoving:
 		was, began = " moved within the ring", " began to move within the ring"
 	case slices.ContainsFunc(o.phases, replaces):
 		was, began = " replaced a node of the ring", " began to replace a node of the ring"
@@ -267,7 +263,7 @@ func (j *pass) joined(n int, o *joining, to int64, whole bool) {
 	if len(o.at) > maxPhases {
 		words += "; more phases followed"
 	}
-	if o.what == "join" {
+	if o.what == text.ReasonJoining {
 		words += j.seenUp(n, o, to)
 	}
 	j.add(draft{kind: check.JoinPhase, from: o.at[0], to: to, nodes: []int{n}, refs: o.refs, text: j.name(n) + words, routine: whole})
@@ -280,7 +276,7 @@ func (j *pass) unstreamed(n int, from, to int64) string {
 		if f.At > to {
 			break
 		}
-		if f.Kind == text.Note && f.Peer != roster.None && strings.Contains(f.Statement.Text, "Streaming error occurred") {
+		if f.Kind == text.Note && f.Peer != roster.None && f.Statement.Reason == text.ReasonStreamingFailed {
 			return ", as it could not stream its data to " + j.name(f.Peer)
 		}
 	}

@@ -70,14 +70,14 @@ func (j *viewSearch) views(n int) {
 			continue
 		}
 		if f.Kind == text.Phase {
-			left[f.Peer] = strings.HasPrefix(f.Statement.Text, "state left") || removed(f) || left[f.Peer] && !timeline.IsNewPeer(f) && f.Statement.Text != "state jump to NORMAL"
+			left[f.Peer] = f.Statement.Reason == text.ReasonLeft || removed(f) || left[f.Peer] && !timeline.IsNewPeer(f) && f.Statement.Reason != text.ReasonNormal
 		}
 		at := open[f.Peer] - 1
 		down, up := timeline.MarksPeer(f)
 		switch {
 		case down && at < 0 && left[f.Peer]:
 		case down && at < 0:
-			all = append(all, view{observed: f.Peer, from: f.At, refs: []logfile.Ref{f.Ref}, orderly: f.Statement.Text == "shutdown"})
+			all = append(all, view{observed: f.Peer, from: f.At, refs: []logfile.Ref{f.Ref}, orderly: f.Statement.Reason == text.ReasonShutdown})
 			open[f.Peer] = len(all)
 		case f.Kind == text.PeerRestart && at >= 0:
 			all[at].generations = f.At
@@ -88,7 +88,7 @@ func (j *viewSearch) views(n int) {
 			}
 			all[at] = view{observed: f.Peer, from: f.At, refs: []logfile.Ref{f.Ref}}
 		case down:
-			all[at].orderly = all[at].orderly || f.Statement.Text == "shutdown"
+			all[at].orderly = all[at].orderly || f.Statement.Reason == text.ReasonShutdown
 		case at >= 0 && (up || removed(f)):
 			v, until := all[at], ""
 			all[at].refs = nil
@@ -171,20 +171,9 @@ func (j *pass) lostForGood() {
 	}
 }
 
-// removed reports whether a node forgets a peer: it left the ring, was removed or replaced, or was never in it.
-func removed(f *timeline.Fact) bool {
-	switch f.Statement.Text {
-	case "removed from gossip":
-		return f.Kind == text.Phase || f.Kind == text.PeerSilent
-	case "removing tokens", "replaced":
-		return f.Kind == text.Phase
-	}
-	return false
-}
-
 // replacement returns the node that takes the place of another, if that is what a statement says.
 func (j *pass) replacement(f *timeline.Fact) (by int, ok bool) {
-	if f.Kind != text.Phase || f.Statement.Text != "replaced" || len(f.Statement.Yes) == 0 {
+	if f.Kind != text.Phase || f.Statement.Reason != text.ReasonReplaced || len(f.Statement.Yes) == 0 {
 		return 0, false
 	}
 	by, ok = j.roster.Index[f.Statement.Yes[0]]
@@ -323,4 +312,10 @@ func (j *pass) sinceEnd(v view, end, before int64) string {
 type viewSearch struct {
 	*pass
 	seenDown []seenDown
+}
+
+// removed reports whether a node forgets a peer: it left the ring, was removed or replaced, or was never in it.
+func removed(f *timeline.Fact) bool {
+	r := f.Statement.Reason
+	return r == text.ReasonForgotten || r == text.ReasonTokensRemoved || r == text.ReasonReplaced
 }

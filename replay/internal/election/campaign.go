@@ -110,8 +110,8 @@ func (m *matching) candidate(i int) {
 			return
 		}
 		if v := m.all[at].Voter(f.Peer); v != nil {
-			v.Refused = v.Refused || f.Statement.Text == text.Refused && f.At < m.facts[m.all[at].Start].At+threshold.PromptRead
-			v.Unsent = v.Unsent || f.Statement.Text == text.Unanswered || f.Statement.Text == text.Unconnected
+			v.Refused = v.Refused || f.Statement.Reason == text.ReasonCallRefused && f.At < m.facts[m.all[at].Start].At+threshold.PromptRead
+			v.Unsent = v.Unsent || f.Statement.Reason == text.ReasonSilentProcess || f.Statement.Reason == text.ReasonConnectTimeout
 		}
 	case text.HearsVote:
 		if at >= 0 && f.Peer != roster.None {

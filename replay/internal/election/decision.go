@@ -79,7 +79,7 @@ func (s *pendingLines) read(facts []timeline.Fact, i int, c *roster.Roster) (bes
 		if f.Statement.Node != "" {
 			s.tally = -1
 		}
-		if s.leads != nil && f.Statement.Text == text.Removed && f.Peer == f.Node {
+		if s.leads != nil && f.Statement.Reason == text.ReasonMemberRemoved && f.Peer == f.Node {
 			s.stepsDown(f)
 		}
 	}

@@ -137,7 +137,7 @@ func (h *leaderInference) still(f *timeline.Fact, t GroupKey) {
 	case f.Kind == text.Start:
 		h.misses[t.Cluster] = max(h.misses[t.Cluster], 2*f.Statement.Length)
 		h.followed(f.Node, h.roster.Nodes[f.Node].LastLineBefore(f.Raw))
-	case f.Kind == text.TermIs && f.Statement.Text == timeline.RaftBegins:
+	case f.Kind == text.TermIs && f.Statement.Reason == text.ReasonFromDisk:
 		delete(h.follows, by)
 	case f.Kind == text.Stands:
 		h.stands[by] = true
@@ -179,7 +179,7 @@ func (h *leaderInference) followed(node int, last int64) {
 func (h *leaderInference) holds(f *timeline.Fact, c timeline.LeaderClaim, t GroupKey) bool {
 	switch f.Kind {
 	case text.RefusesOld:
-		late := slices.ContainsFunc(ReadBetween(h.calls[f.Node], f.At-threshold.WakeWindow, f.At+threshold.WakeWindow), func(r VoteRead) bool { return r.Late() >= threshold.TooLate })
+		late := slices.ContainsFunc(readBetween(h.calls[f.Node], f.At-threshold.WakeWindow, f.At+threshold.WakeWindow), func(r VoteRead) bool { return r.Late() >= threshold.TooLate })
 		was := h.denied[c]
 		h.denied[c] = true
 		return !was && !late

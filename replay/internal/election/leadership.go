@@ -1,8 +1,6 @@
 package election
 
 import (
-	"strings"
-
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/timeline"
@@ -23,7 +21,7 @@ type Leadership struct {
 
 // Resigns reports whether a leader steps down because it has not heard from a majority for some time. It ran in that time.
 func Resigns(f *timeline.Fact) bool {
-	return f.Kind == text.StepsDown && strings.Contains(f.Statement.Text, "quorum is not active")
+	return f.Kind == text.StepsDown && f.Statement.Reason == text.ReasonNoQuorum
 }
 
 // Leaderships finds who believed to lead, when, in facts that are in the order of time.

@@ -3,7 +3,6 @@ package election
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
@@ -101,7 +100,7 @@ func unlogged(facts []timeline.Fact, c *roster.Roster) (all []sharedRead) {
 			continue
 		}
 		name := CampaignKey{f.Peer, f.Statement.Group, f.Statement.Term, f.Statement.Pre}
-		if f.Kind == text.Votes && f.Statement.Text != text.Led {
+		if f.Kind == text.Votes && f.Statement.Reason != text.ReasonHasLeader {
 			if f.Statement.Won && f.Statement.Pre { // the line has the voter's own term
 				name.Term = f.Statement.Index + 1
 			}
@@ -129,8 +128,8 @@ func wasRead(v *timeline.VoteExchange, facts []timeline.Fact, before int64) bool
 	return v.Heard >= 0 && v.Granted && facts[v.Heard].At < before
 }
 
-// ReadBetween returns the readings of a list, by the time of reading, from one moment to another.
-func ReadBetween(all []VoteRead, from, to int64) []VoteRead {
+// readBetween returns the readings of a list, by the time of reading, from one moment to another.
+func readBetween(all []VoteRead, from, to int64) []VoteRead {
 	lo, _ := slices.BinarySearchFunc(all, from, func(r VoteRead, at int64) int { return cmp.Compare(r.Read, at) })
 	hi, _ := slices.BinarySearchFunc(all, to+1, func(r VoteRead, at int64) int { return cmp.Compare(r.Read, at) })
 	return all[lo:max(lo, hi)]
@@ -188,10 +187,10 @@ func withheld(v *timeline.VoteExchange, facts []timeline.Fact, before int64) boo
 	if v.Received < 0 || facts[v.Received].Kind != text.WasAsked || facts[v.Received].At >= before {
 		return false
 	}
-	return v.Answered < 0 && !v.Granted || v.Answered >= 0 && facts[v.Answered].Statement.Text == text.Led
+	return v.Answered < 0 && !v.Granted || v.Answered >= 0 && facts[v.Answered].Statement.Reason == text.ReasonHasLeader
 }
 
 // IgnoresVoteRequest reports whether a node ignores a call for its vote because it has heard of a leader lately.
 func IgnoresVoteRequest(f *timeline.Fact) bool {
-	return f.Statement != nil && f.Kind == text.Votes && f.Peer != roster.None && !f.Statement.Won && f.Statement.Term == 0 && strings.HasPrefix(f.Statement.Text, "lease ")
+	return f.Statement != nil && f.Kind == text.Votes && f.Peer != roster.None && !f.Statement.Won && f.Statement.Term == 0 && f.Statement.Reason == text.ReasonLease
 }

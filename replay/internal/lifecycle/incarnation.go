@@ -5,7 +5,6 @@ package lifecycle
 import (
 	"cmp"
 	"math"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
@@ -104,11 +103,11 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 			if s := p.SilenceUntil(f.Raw); s > r.silence || r.boots < f.Raw-threshold.BootTime || r.thread != f.Statement.Writer {
 				r.boots, r.silence, r.before, r.thread = f.Raw, s, r.last, f.Statement.Writer
 			}
-		case f.Kind == text.Phase && f.Statement.Peer == "" && strings.HasPrefix(f.Statement.Text, "DRAINING"):
+		case f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Reason == text.ReasonDraining:
 			r.drained = true
 		case f.Kind == text.Stop && f.Statement.Group == "": // with a group only that replica ends
 			r.stopped, r.boots, r.silence = true, 0, 0 // what booted before is what stops
-		case f.OfGossip(timeline.GossipStarted): // from which others will say that it has restarted
+		case f.OfGossip(text.ReasonGossipStarted): // from which others will say that it has restarted
 			r.fresh = nil
 		case r.fresh != nil && (f.Kind == text.RoleIs || f.Kind == text.TermIs || f.Kind == text.Reuses):
 			l.returns(f)

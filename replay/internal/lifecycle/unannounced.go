@@ -27,7 +27,7 @@ func (b *burst) touch(at int64) {
 // that line is: its raft begins anew.
 func (l *tracker) unannounced(f *timeline.Fact) {
 	p, r := &l.Nodes[f.Node], &l.runs[f.Node]
-	begins := f.Kind == text.TermIs && f.Statement.Text == timeline.RaftBegins
+	begins := f.Kind == text.TermIs && f.Statement.Reason == text.ReasonFromDisk
 	switch {
 	case f.Kind == text.Start:
 		r.announced = true

@@ -160,7 +160,7 @@ func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
 	err := l.Entry.Scan(o.RegionSize, &d.window, func(p source.Piece) {
 		l.Sink.Begin(p.Offset)
 		l.Dialect.Parse(p.Region, l.Sink)
-		l.expect(p)
+		l.Sink.Keys, l.Sink.Statements = expect(l.Sink.Keys, p, l.Entry.Size, 1<<22), expect(l.Sink.Statements, p, l.Entry.Size, 0)
 		progress(int64(p.Own))
 	})
 	d.cache, l.Sink.Cache = l.Sink.Cache, nil
@@ -169,8 +169,25 @@ func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
 	}
 	l.Sink.Profile = profileOf(l.Dialect, l.Sink.Profile, o.Fallback)
 	l.Sink.Exact = l.Sink.Exact && !l.Sink.Coarse
-	l.Statements, l.Sink.Statements = slices.Clone(l.Sink.Statements), nil // they grew into room for a quarter more
+	if l.Statements, l.Sink.Statements = l.Sink.Statements, nil; cap(l.Statements) > len(l.Statements)+len(l.Statements)/16 {
+		l.Statements = slices.Clone(l.Statements)
+	}
 	l.rename()
+	l.classify()
+}
+
+// classify gives reasons to the statements that have none yet.
+func (l *Log) classify() {
+	own := l.Profile().Classify
+	for i := range l.Statements {
+		st := &l.Statements[i]
+		if st.Reason == text.NoReason && own != nil {
+			own(st)
+		}
+		if st.Reason == text.NoReason {
+			st.Reason = text.CommonReason(st)
+		}
+	}
 }
 
 // rename gives nodes that have a name within the log alone the one by which all others call them.
@@ -192,16 +209,16 @@ func (l *Log) rename() {
 	}
 }
 
-// expect makes room for the lines of the whole log, by how many there were so far, when that for another region is running out: to
-// make room by and by would leave as much garbage again.
-func (l *Log) expect(p source.Piece) {
-	keys := l.Sink.Keys
-	perByte := float64(len(keys)) / float64(p.Offset+int64(p.Own))
-	left := l.Entry.Size - p.Offset - int64(p.Own)
-	if float64(cap(keys)-len(keys)) < perByte*float64(min(left, int64(p.Own))) {
-		most := max(1<<22, 4*len(keys)) // the rest may be a hole of a terabyte
-		l.Sink.Keys = append(make([]uint64, 0, int(min(1.125*perByte*float64(l.Entry.Size), float64(most)))), keys...)
+// expect returns a list of what was read so far with room for that of the whole log, when the room for another region is running out:
+// to make room by and by would leave several times as much garbage. It makes room for no more than most, or eight times what there is:
+// the rest may be a hole of a terabyte.
+func expect[T any](read []T, p source.Piece, size int64, most int) []T {
+	done := p.Offset + int64(p.Own)
+	perByte := float64(len(read)) / float64(done)
+	if float64(cap(read)-len(read)) >= perByte*float64(min(size-done, int64(p.Own))) || done == 0 {
+		return read
 	}
+	return append(make([]T, 0, int(min(1.05*perByte*float64(size), float64(max(most, 8*len(read)))))), read...)
 }
 
 // Profile returns what is known of the system that wrote a log, nothing where no dialect knows it.
@@ -209,7 +226,7 @@ func (l *Log) Profile() *text.Profile { return &l.Sink.Profile }
 
 // profileOf returns the profile that a dialect has set, else the fallback's for the system that its ID names.
 func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profile {
-	if set != (text.Profile{}) {
+	if set.System != "" {
 		return set
 	}
 	set.System, _, _ = strings.Cut(d.ID(), "-")

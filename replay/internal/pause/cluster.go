@@ -3,7 +3,6 @@ package pause
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/numeric"
@@ -75,7 +74,7 @@ func (p *detector) frozen(n int, from, to int64) bool {
 const streamTimeout, streamBeats = 5_000_000, 1_700_000
 
 func streamTimedOut(f *timeline.Fact) bool {
-	return f.Kind == text.Unreachable && strings.HasPrefix(f.Statement.Text, "failed to read ") && strings.Contains(f.Statement.Text, "i/o timeout")
+	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReadTimeout
 }
 
 // clusterResumed returns the leader's late heartbeats where a node woke with its whole cluster. One that ran would have logged within streamTimeout
@@ -86,7 +85,7 @@ func (p *detector) clusterResumed(n int, lo, hi int64) *timeline.Fact {
 		return nil
 	}
 	cluster := p.roster.Nodes[n].Cluster
-	late, lost := p.near(p.late[cluster], hi), p.near(p.cut[cluster], hi)
+	late, lost := p.near(&p.late[cluster], hi), p.near(&p.cut[cluster], hi)
 	if late == nil || lost == nil || !wouldBeMissed(late) {
 		return nil
 	}
@@ -100,13 +99,14 @@ func (p *detector) clusterResumed(n int, lo, hi int64) *timeline.Fact {
 // leader at the same moment. Where several leaders are missed at once, which write too, the network may also have held back everything. One
 // leader alone may be to blame: it could hear and not be heard.
 func (p *detector) resumedWithOthers(n int, lo, hi int64, found *Pause, start *window) {
-	if found.Evidence != "" || !p.frozen(n, hi-threshold.ElectionTimeout, hi) {
+	kind, cluster := p.roster.Nodes[n].Kind, p.roster.Nodes[n].Cluster
+	missing, stuck := p.missing[cluster].waking(hi), p.stuck[cluster].waking(hi)
+	if found.Evidence != "" || len(missing)+len(stuck) == 0 || !p.frozen(n, hi-threshold.ElectionTimeout, hi) {
 		return
 	}
-	kind, cluster := p.roster.Nodes[n].Kind, p.roster.Nodes[n].Cluster
 	missed, by := map[int]int{}, map[int]bool{} // leaders by how many miss them, and who slept
 	told := map[[2]int]bool{}                   // a server misses one in many tablets
-	for _, i := range p.waking(p.missing[cluster], hi) {
+	for _, i := range missing {
 		if f := &p.facts[i]; p.writes(f.Peer, hi) {
 			if miss := [2]int{f.Node, f.Peer}; !told[miss] {
 				told[miss] = true
@@ -119,7 +119,7 @@ func (p *detector) resumedWithOthers(n int, lo, hi int64, found *Pause, start *w
 		}
 	}
 	calls := 0
-	for _, i := range p.waking(p.stuck[cluster], hi) {
+	for _, i := range stuck {
 		if f := &p.facts[i]; p.roster.Nodes[f.Node].Kind == kind && f.Statement.Length >= 2*threshold.ElectionTimeout { // a machine short of time holds up calls as well
 			by[f.Node] = true
 			calls++
@@ -152,7 +152,7 @@ func (p *detector) asleep(n int, hi int64, start *window) {
 			start.lo = max(start.lo, p.Corrected(i, o.Silences[last].From)-threshold.WakeWindow)
 		}
 	}
-	for _, i := range p.waking(p.stuck[cluster], hi) {
+	for _, i := range p.stuck[cluster].waking(hi) {
 		f := &p.facts[i]
 		if began := f.At - f.Statement.Length; p.roster.Nodes[f.Node].Kind == kind && began >= start.lo {
 			start.lo, start.hi = max(start.lo, began-threshold.WakeWindow), min(start.hi, began+threshold.WakeWindow)
@@ -162,18 +162,12 @@ func (p *detector) asleep(n int, hi int64, start *window) {
 }
 
 // writes reports whether a node writes at a moment.
-func (p *detector) writes(n int, at int64) bool { return len(p.waking(p.byNode[n], at)) > 0 }
+func (p *detector) writes(n int, at int64) bool { return len(p.byNode[n].waking(at)) > 0 }
 
 // near returns the first of some facts that come as a node wakes, nil if none does.
-func (p *detector) near(facts []int, woke int64) *timeline.Fact {
-	if all := p.waking(facts, woke); len(all) > 0 {
+func (p *detector) near(facts *series, woke int64) *timeline.Fact {
+	if all := facts.waking(woke); len(all) > 0 {
 		return &p.facts[all[0]]
 	}
 	return nil
-}
-
-// waking returns those of some facts, in the order of time, that come as a node wakes.
-func (p *detector) waking(facts []int, woke int64) []int {
-	all := p.since(facts, woke-threshold.WakeWindow-1)
-	return all[:len(all)-len(p.since(all, woke+threshold.WakeWindow))]
 }

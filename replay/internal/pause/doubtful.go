@@ -4,7 +4,6 @@ import (
 	"cmp"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
@@ -42,7 +41,7 @@ func (p *detector) timeout(n int) int64 {
 
 // led returns when another still had a leader as it read a call that a silent node read late: the last such call.
 func (p *detector) led(n int, lo, hi int64) (at int64, ok bool) {
-	for _, r := range election.ReadBetween(p.calls[n], hi-threshold.ReorderWindow, hi+threshold.WakeWindow) {
+	for _, r := range p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.WakeWindow) {
 		if r.Led && lo < r.Sent && r.Sent < hi-threshold.PromptRead { // one who wakes as well ignores the last call as if it had just come
 			at, ok = max(at, r.Sent), true
 		}

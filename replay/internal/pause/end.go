@@ -35,9 +35,9 @@ func (p *detector) findEnd(n int) {
 func (p *detector) seenDeadAfter(n int, from int64, runs bool) (ended int64, back bool) {
 	var missed *timeline.Fact
 	announced := false
-	for _, i := range p.since(p.about[n], from) {
+	for _, i := range p.about[n].since(from) {
 		f := &p.facts[i]
-		announced = announced || f.Kind == text.PeerDown && f.Statement.Text == "shutdown" || f.Kind == text.Phase && f.Statement.Text == "state jump to shutdown"
+		announced = announced || f.Kind == text.PeerDown && f.Statement.Reason == text.ReasonShutdown || f.Kind == text.Phase && f.Statement.Reason == text.ReasonShutdown
 		switch {
 		case p.roster.WarningsOnly(f.Node): // it would not say that the node is back
 		case timeline.ShowsPeerRan(f), roster.Registers(f.Statement):
@@ -47,7 +47,7 @@ func (p *detector) seenDeadAfter(n int, from int64, runs bool) (ended int64, bac
 			if timeline.MissesPeer(f) {
 				missed = f
 			}
-		case f.Kind == text.HangsUp, HangsUp(f), f.Kind == text.Unreachable && f.Statement.Text == text.Refused && !announced:
+		case f.Kind == text.HangsUp, HangsUp(f), f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonCallRefused && !announced:
 			ended = f.At
 		}
 	}

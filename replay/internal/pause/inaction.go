@@ -3,8 +3,6 @@ package pause
 import (
 	"cmp"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 
 	"tabletop/engine/trace"
@@ -37,7 +35,7 @@ func (p *detector) slept(n int, lo, hi, missed int64, found *Pause, start *windo
 	first, earliest, deaf, overdue := hi, hi, p.heardNothing(n, lo, hi), p.overdue(n, lo, hi)
 	off, bound := p.HalfWidth(n, found.last)
 	owed := sync.OnceValue(func() bool { return p.owed(n, lo, hi) })
-	for _, r := range election.ReadBetween(p.calls[n], hi-threshold.ReorderWindow, hi+threshold.RetryTime) {
+	for _, r := range p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.RetryTime) {
 		heard := r.Heard || deaf || r.Refused && owed() || bound && r.Late() >= threshold.ElectionTimeout+off && (overdue || p.readAfterPause(n, r)) // its sender was not cut off
 		switch {
 		case r.Sent < lo, r.Sent > hi-threshold.WakeWindow, !heard, p.absent(n, r.Group, found.last):
@@ -71,12 +69,12 @@ func CallFailed(f *timeline.Fact) bool {
 // it did not run. Where that follower is gone only one is left to call the leader, and cannot show by itself that it was not cut off.
 func (p *detector) owed(n int, lo, hi int64) bool {
 	last := hi
-	for _, i := range p.since(p.byNode[n], lo-FailureRepeat) {
+	for _, i := range p.byNode[n].since(lo - FailureRepeat) {
 		f := &p.facts[i]
 		if f.At > lo {
 			break
 		}
-		if CallFailed(f) && (f.Statement.Text == text.Refused || strings.Contains(f.Statement.Text, "not connected")) { // which it is told at once
+		if CallFailed(f) && (f.Statement.Reason == text.ReasonCallRefused || f.Statement.Reason == text.ReasonNotConnected) { // which it is told at once
 			last = f.At
 		}
 	}
@@ -90,7 +88,7 @@ func (p *detector) absent(n int, group string, raw int64) bool {
 	if i == 0 {
 		return false
 	}
-	for _, k := range p.since(p.byNode[n], p.Corrected(n, p.starts[n][i-1])-1) {
+	for _, k := range p.byNode[n].since(p.Corrected(n, p.starts[n][i-1]) - 1) {
 		if f := &p.facts[k]; f.Raw >= raw {
 			break
 		} else if f.Kind == text.RoleIs && f.Statement.Group == group {
@@ -98,6 +96,13 @@ func (p *detector) absent(n int, group string, raw int64) bool {
 		}
 	}
 	return true
+}
+
+// readsLate reports whether a node reads a call behind a silence that had been sent an election timeout before.
+func (p *detector) readsLate(n int, hi int64) bool {
+	return slices.ContainsFunc(p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.RetryTime), func(r election.VoteRead) bool {
+		return r.Late() >= threshold.ElectionTimeout
+	})
 }
 
 // readAfterPause reports whether all others who were called with a node slept as well: that none of them got the call at once does not
@@ -111,7 +116,7 @@ func (p *detector) readAfterPause(n int, r election.VoteRead) bool {
 // cutOff reports whether a node that had been silent read a call of that time, which others had read at once, only long
 // after it wrote again: the call was tried again and again, and the node ran.
 func (p *detector) cutOff(n int, lo, hi int64) bool {
-	return slices.ContainsFunc(election.ReadBetween(p.calls[n], hi+threshold.WakeWindow+1, hi+threshold.RetryTime), func(r election.VoteRead) bool {
+	return slices.ContainsFunc(p.readBetween(n, hi+threshold.WakeWindow+1, hi+threshold.RetryTime), func(r election.VoteRead) bool {
 		return r.Heard && lo <= r.Sent && r.Sent <= hi-threshold.WakeWindow
 	})
 }
@@ -120,7 +125,7 @@ func (p *detector) cutOff(n int, lo, hi int64) bool {
 // either.
 func (p *detector) overdue(n int, lo, hi int64) bool {
 	other := roster.None
-	for _, i := range p.since(p.byNode[n], hi-1) {
+	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
 		if f.At > hi+threshold.WakeWindow {
 			break
@@ -138,7 +143,7 @@ func (p *detector) overdue(n int, lo, hi int64) bool {
 
 // missedBefore reports whether another one than a node stood for somebody's place from a moment until a second before another.
 func (p *detector) missedBefore(peer, but int, from, at int64) bool {
-	for _, i := range p.since(p.about[peer], from) {
+	for _, i := range p.about[peer].since(from) {
 		f := &p.facts[i]
 		if f.At > at-threshold.ShortestPause {
 			break
@@ -168,7 +173,7 @@ func (p *detector) missedButInactive(n int, lo, hi int64, start *window) bool {
 		return false
 	}
 	who, others := map[int]bool{}, len(p.logged[cluster])-1
-	for _, i := range p.since(p.about[n], lo) {
+	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		if f.At > hi-threshold.WakeWindow { // the other one has slept too
 			break
@@ -208,12 +213,12 @@ const negotiationTimeout = 3_000_000
 // callUnanswered reports whether a server of Kudu waited in vain for a word on a connection that it had made. One that waited for much longer than
 // that takes has slept itself, and may have read what was there too late.
 func callUnanswered(f *timeline.Fact) bool {
-	return f.Kind == text.Unreachable && f.Statement.Text == text.Unanswered && f.Statement.Length < negotiationTimeout+threshold.ShortestPause
+	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonSilentProcess && f.Statement.Length < negotiationTimeout+threshold.ShortestPause
 }
 
 // hung reports whether others could connect to a silent node's machine, and its process did not answer.
 func (p *detector) hung(n int, lo, hi int64, start *window) bool {
-	for _, i := range p.since(p.about[n], lo) {
+	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		if f.At > hi {
 			break
@@ -233,7 +238,7 @@ func (p *detector) calledAtOnce(n int, hi int64) bool {
 	const apart = 50_000
 	var first int64
 	refusers := map[int]bool{}
-	for _, i := range p.since(p.about[n], hi-threshold.WakeWindow) {
+	for _, i := range p.about[n].since(hi - threshold.WakeWindow) {
 		f := &p.facts[i]
 		if f.At > hi+negotiationTimeout {
 			break
@@ -251,7 +256,7 @@ func (p *detector) calledAtOnce(n int, hi int64) bool {
 
 // troubled reports whether nodes of Kudu missed others than a silent one meanwhile. A network that loses packets holds back a call for seconds.
 func (p *detector) troubled(n int, lo, hi int64) bool {
-	for _, i := range p.since(p.missing[p.roster.Nodes[n].Cluster], lo) {
+	for _, i := range p.missing[p.roster.Nodes[n].Cluster].since(lo) {
 		f := &p.facts[i]
 		if f.At > hi-threshold.WakeWindow {
 			break
@@ -270,7 +275,7 @@ func (p *detector) called(n int, lo, hi int64) bool { return numeric.AnyBetween(
 // ignoresWinner reports whether a node that wakes ignores the call for its vote of one who has long won without it: a leader
 // of etcd that was stopped still thinks that it leads when it reads it, and does not write for which term it was asked.
 func (p *detector) ignoresWinner(n int, lo, hi int64) bool {
-	for _, i := range p.since(p.byNode[n], hi-1) {
+	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
 		if f.At > hi+threshold.WakeWindow {
 			break
@@ -294,7 +299,7 @@ func (p *detector) ignoresWinner(n int, lo, hi int64) bool {
 
 // heardNothing reports whether a node says that it had not heard a peer for most of a silence of its own.
 func (p *detector) heardNothing(n int, lo, hi int64) bool {
-	for _, i := range p.since(p.byNode[n], hi-1) {
+	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
 		if f.At > hi+threshold.WakeWindow {
 			break
@@ -382,7 +387,7 @@ func (p *detector) leased(n int, lo, hi int64, start *window) int64 {
 // hears of it until the silence ends.
 func (p *detector) killedBefore(n, but int, lo, hi int64) int64 {
 	lost, by := election.Never, roster.None
-	for _, i := range p.since(p.about[n], lo) {
+	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		switch {
 		case f.At > hi:
@@ -415,7 +420,7 @@ func (p *detector) between(n int, at int64) bool {
 
 // heardOf reports whether others show that a node ran behind a moment and until another.
 func (p *detector) heardOf(n int, at, until int64) bool {
-	for _, i := range p.since(p.about[n], at+threshold.WakeWindow) {
+	for _, i := range p.about[n].since(at + threshold.WakeWindow) {
 		if f := &p.facts[i]; f.At > until {
 			break
 		} else if timeline.ShowsPeerRan(f) {
@@ -429,9 +434,8 @@ func (p *detector) heardOf(n int, at, until int64) bool {
 // expired (remaining ticks: 9)".
 func (p *detector) heard(n int, ignores *timeline.Fact) (ago int64, exact bool) {
 	beat := p.beats[p.roster.Nodes[n].Cluster]
-	_, words, _ := strings.Cut(ignores.Statement.Text, "remaining ticks: ")
-	left, err := strconv.Atoi(strings.TrimSuffix(words, ")"))
-	if beat == 0 || err != nil {
+	left := ignores.Statement.Ticks
+	if beat == 0 || left == 0 {
 		return p.timeout(n), false
 	}
 	return max(0, min(p.timeout(n)-int64(left-1)*beat, p.timeout(n))), true
@@ -439,7 +443,7 @@ func (p *detector) heard(n int, ignores *timeline.Fact) (ago int64, exact bool) 
 
 // ignored returns the first call that a member of etcd ignored when it broke a silence, and how many it then did of that sender and kind.
 func (p *detector) ignored(n int, hi int64) (first *timeline.Fact, read int) {
-	for _, i := range p.since(p.byNode[n], hi-1) {
+	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
 		if f.At > hi+threshold.WakeWindow {
 			break

@@ -3,7 +3,6 @@ package pause
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/threshold"
@@ -43,12 +42,12 @@ func (p *detector) untilKilled(n int) (all []Pause) {
 // killedAt returns when connections to a silent node ended, false if they did not, and narrows the window in which it fell silent by the calls that
 // it had not answered.
 func (p *detector) killedAt(n int, lo, next int64, start *window) (int64, bool) {
-	for _, i := range p.since(p.about[n], lo) {
+	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		switch {
 		case f.At >= next:
 			return 0, false
-		case f.Kind == text.Unreachable && strings.HasSuffix(f.Statement.Text, "connection refused"): // so does a machine that has lost power and booted
+		case f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonDialRefused: // so does a machine that has lost power and booted
 			return 0, false
 		case f.Kind == text.HangsUp, HangsUp(f):
 			return f.At, true
@@ -59,7 +58,7 @@ func (p *detector) killedAt(n int, lo, next int64, start *window) (int64, bool) 
 		case f.Kind != text.Unreachable:
 		case callUnanswered(f):
 			start.hi = min(start.hi, max(lo, f.At-negotiationTimeout))
-		case f.Statement.Text == text.Unreplied:
+		case f.Statement.Reason == text.ReasonReplyTimeout:
 			start.hi = min(start.hi, max(lo, f.At-max(f.Statement.Length, 0)))
 		}
 	}
@@ -70,12 +69,12 @@ func (p *detector) killedAt(n int, lo, next int64, start *window) (int64, bool) 
 // others let pass between two calls, or wait for a leader.
 func (p *detector) missedAt(n int, lo, next int64) (gone int64) {
 	refused := false
-	for _, i := range p.since(p.about[n], lo) {
+	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		if f.At >= next {
 			break
 		}
-		refused = refused || f.Kind == text.Unreachable && f.Statement.Text == text.Refused
+		refused = refused || f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonCallRefused
 		switch {
 		case timeline.ShowsPeerRan(f):
 			gone = 0
@@ -106,6 +105,5 @@ func (p *detector) missedAt(n int, lo, next int64) (gone int64) {
 
 // HangsUp reports whether a member of etcd or a node of Cassandra says that a peer, or its machine, has ended a connection or refuses one.
 func HangsUp(f *timeline.Fact) bool {
-	return f.Kind == text.Unreachable && (strings.HasSuffix(strings.TrimSuffix(f.Statement.Text, ")"), "EOF") ||
-		strings.HasSuffix(f.Statement.Text, "connection reset by peer") || strings.HasSuffix(f.Statement.Text, "connection refused") || f.Statement.Text == "channel closed")
+	return f.Kind == text.Unreachable && (f.Statement.Reason == text.ReasonConnectionEnded || f.Statement.Reason == text.ReasonDialRefused)
 }

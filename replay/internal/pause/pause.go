@@ -40,23 +40,21 @@ type Pause struct {
 	Otherwise          string // what else explains the silence of a leader of Kudu
 }
 
-// LocalPause is how Cassandra's failure detector names what it states.
-const LocalPause = "local pause"
-
 // detector is the search for pauses.
 type detector struct {
 	*align.Clocks
 	roster *roster.Roster
 	facts  []timeline.Fact
 
-	byNode      [][]int                                     // facts of each node, and
-	about       [][]int                                     // of others about it, in order
+	byNode      []series                                    // facts of each node, and
+	about       []series                                    // of others about it, in order
 	starts      [][]int64                                   // of each node's processes by their first stamps, in order
 	lost        [][]election.Leadership                     // of each node those that ended, by their ends
 	rose        [][]int64                                   // when each node began to lead anything, in order
 	left        map[replicaKey][]int64                      // when it stepped down in a group, in order
 	leaderships map[election.GroupKey][]election.Leadership // of each group, by their beginnings
 	calls       [][]election.VoteRead                       // for the votes of each node
+	callAt      []numeric.Finger                            // into those
 	sent        [][]int64                                   // when those were sent, in order
 	unsent      [][]int64                                   // when others could not connect to call, in order
 	granted     map[election.GroupKey][]int64               // when votes were granted, of each group
@@ -65,10 +63,10 @@ type detector struct {
 	beats       []int64                                     // between heartbeats, likewise
 	learners    []bool                                      // whether there are members without a vote, by cluster
 	logged      [][]int                                     // the members that have logs, by cluster
-	late        [][]int                                     // facts in which a leader is later with its heartbeats than streams wait, by cluster
-	cut         [][]int                                     // facts in which a stream timed out, by cluster
-	missing     [][]int                                     // facts in which a leader of Kudu is missed, by cluster
-	stuck       [][]int                                     // facts in which something took long that takes no time, by cluster
+	late        []series                                    // facts in which a leader is later with its heartbeats than streams wait, by cluster
+	cut         []series                                    // facts in which a stream timed out, by cluster
+	missing     []series                                    // facts in which a leader of Kudu is missed, by cluster
+	stuck       []series                                    // facts in which something took long that takes no time, by cluster
 	stood       map[candidateKey][]int64                    // when, in order
 	deaths      map[timeline.Instant]int64                  // by the last line of a killed process: when its connections ended
 }
@@ -78,9 +76,12 @@ type detector struct {
 // nothing explains are left to the nodes.
 func (p *detector) search() (all []Pause) {
 	silences := p.silences()
-	for range 2 { // that others slept explains what the first time is not explained
+	for _, again := range []bool{false, true} { // that others slept explains a late call that the first time is not explained
 		for n := range silences {
 			silences[n] = slices.DeleteFunc(silences[n], func(g text.Gap) bool {
+				if again && !p.readsLate(n, p.Corrected(n, g.To)) {
+					return false
+				}
 				found, ok := p.judge(n, g)
 				if ok {
 					p.found[n] = append(p.found[n], found)
@@ -104,10 +105,10 @@ func (p *detector) search() (all []Pause) {
 
 func newDetector(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, calls [][]election.VoteRead) *detector {
 	n := len(ro.Nodes)
-	p := &detector{roster: ro, Clocks: clocks, facts: facts, calls: calls, logged: loggedNodes(ro), timeouts: make([]int64, n), beats: make([]int64, n),
+	p := &detector{roster: ro, Clocks: clocks, facts: facts, calls: calls, callAt: make([]numeric.Finger, n), logged: loggedNodes(ro), timeouts: make([]int64, n), beats: make([]int64, n),
 		learners: make([]bool, n), found: make([][]Pause, n),
-		byNode: make([][]int, n), about: make([][]int, n), sent: make([][]int64, n), unsent: make([][]int64, n),
-		late: make([][]int, n), cut: make([][]int, n), missing: make([][]int, n), stuck: make([][]int, n),
+		byNode: make([]series, n), about: make([]series, n), sent: make([][]int64, n), unsent: make([][]int64, n),
+		late: make([]series, n), cut: make([]series, n), missing: make([]series, n), stuck: make([]series, n),
 		granted: map[election.GroupKey][]int64{}, stood: map[candidateKey][]int64{}, deaths: map[timeline.Instant]int64{}}
 	p.lead(election.Leaderships(facts))
 	for n := range calls {
@@ -132,31 +133,31 @@ func (p *detector) index() {
 		if f.Statement == nil {
 			continue
 		}
-		p.byNode[f.Node] = append(p.byNode[f.Node], i)
+		p.byNode[f.Node].add(i, f)
 		if cluster := p.roster.Nodes[f.Node].Cluster; f.Kind == text.Start && f.Statement.Length > 0 {
 			p.timeouts[cluster], p.beats[cluster] = max(p.timeouts[cluster], f.Statement.Length), int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval))
 		}
 		switch cluster := p.roster.Nodes[f.Node].Cluster; {
 		case f.Kind == text.Late && f.Statement.Length > streamTimeout:
-			p.late[cluster] = append(p.late[cluster], i)
+			p.late[cluster].add(i, f)
 		case streamTimedOut(f):
-			p.cut[cluster] = append(p.cut[cluster], i)
+			p.cut[cluster].add(i, f)
 		case f.Kind == text.Votes && f.Statement.Won:
 			t := p.groupKey(f.Node, f.Statement.Group)
 			p.granted[t] = append(p.granted[t], f.At)
 		case f.Kind == text.Members && len(f.Statement.No) > 0:
 			p.learners[cluster] = true
 		case f.Kind == text.Stuck:
-			p.stuck[cluster] = append(p.stuck[cluster], i)
+			p.stuck[cluster].add(i, f)
 		case f.Kind == text.Stands:
 			s := candidateKey{f.Node, f.Statement.Group, f.Statement.Pre}
 			p.stood[s] = append(p.stood[s], f.At)
 			if f.Peer != roster.None && f.Statement.Pre && p.roster.Nodes[f.Node].Kind != trace.Member {
-				p.missing[cluster] = append(p.missing[cluster], i)
+				p.missing[cluster].add(i, f)
 			}
 		}
 		if f.Peer != roster.None && f.Peer != f.Node {
-			p.about[f.Peer] = append(p.about[f.Peer], i)
+			p.about[f.Peer].add(i, f)
 		}
 	}
 }
@@ -215,19 +216,13 @@ func (p *detector) groupKey(n int, group string) election.GroupKey {
 	return election.GroupKey{Cluster: p.roster.Nodes[n].Cluster, Group: group}
 }
 
-// since returns those of some facts, in the order of time, that lie behind a moment.
-func (p *detector) since(facts []int, at int64) []int {
-	n, _ := slices.BinarySearchFunc(facts, at+1, func(i int, at int64) int { return cmp.Compare(p.facts[i].At, at) })
-	return facts[n:]
-}
-
 // before returns the silence before the first line of a node that begins by stating a pause, or that others had known to lead: what
 // came before is not in the log, as in a ticket that quotes a few lines, or when older files are gone. Who began to lead was awake, and
 // so was whoever others heard of.
 func (p *detector) before(n int) (text.Gap, bool) {
 	first := p.roster.Nodes[n].First
 	woke := p.Corrected(n, first)
-	for _, i := range p.since(p.byNode[n], woke-1) {
+	for _, i := range p.byNode[n].since(woke - 1) {
 		if f := &p.facts[i]; f.Raw > first+threshold.WakeWindow {
 			break
 		} else if f.Says(text.Paused) {
@@ -239,7 +234,7 @@ func (p *detector) before(n int) (text.Gap, bool) {
 		return text.Gap{}, false
 	}
 	awake := p.rose[n][last-1] - 2*threshold.ElectionTimeout
-	for _, i := range p.since(p.about[n], awake) {
+	for _, i := range p.about[n].since(awake) {
 		if f := &p.facts[i]; f.At >= woke-threshold.WakeWindow {
 			break
 		} else if p.ran(f) {
@@ -270,7 +265,7 @@ func (p *detector) unconnected(n int, start, until int64) bool {
 	if !p.roster.Nodes[n].Profile.PeerStreams {
 		return false
 	}
-	for _, i := range p.since(p.byNode[n], p.Corrected(n, start)-1) {
+	for _, i := range p.byNode[n].since(p.Corrected(n, start) - 1) {
 		if f := &p.facts[i]; f.Raw >= until {
 			break
 		} else if f.Peer != roster.None && timeline.ShowsPeerRan(f) || f.Statement.Role == trace.Leader {
@@ -285,7 +280,7 @@ func (p *detector) joinsBehind(n int, raw int64) bool {
 	if !p.absent(n, "", raw) {
 		return false
 	}
-	for _, i := range p.since(p.byNode[n], p.Corrected(n, raw)-1) {
+	for _, i := range p.byNode[n].since(p.Corrected(n, raw) - 1) {
 		if f := &p.facts[i]; f.Raw > raw+threshold.ShortestPause {
 			break
 		} else if f.Kind == text.RoleIs && f.Statement.Group == "" {
@@ -321,7 +316,7 @@ func (p *detector) judge(n int, g text.Gap) (Pause, bool) {
 		}
 	}
 	found.Doubtful = found.Doubtful || found.Otherwise != ""
-	for _, r := range election.ReadBetween(p.calls[n], hi-threshold.ReorderWindow, hi+threshold.WakeWindow) {
+	for _, r := range p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.WakeWindow) {
 		if lo < r.Sent && r.Sent < hi-threshold.WakeWindow { // it lay unread since
 			start.hi = min(start.hi, r.Sent)
 		}
@@ -367,7 +362,7 @@ func (p *Pause) begins(start window) {
 
 // seen returns when a node was first seen to be awake again: by its own next line, or by others who refused what it sent.
 func (p *detector) seen(n int, lo, hi int64) int64 {
-	for _, i := range p.since(p.about[n], max(lo, hi-1_000_000)) {
+	for _, i := range p.about[n].since(max(lo, hi-1_000_000)) {
 		f := &p.facts[i]
 		if f.At >= hi {
 			break
@@ -386,7 +381,7 @@ type window struct{ lo, hi, guess int64 }
 func (p *detector) woke(n int, g text.Gap, found *Pause, start *window) {
 	witnessed := sync.OnceValue(func() bool { return p.noticed(n, g) })
 	lo, hi := p.Corrected(n, g.From), p.Corrected(n, g.To)
-	for _, i := range p.since(p.byNode[n], hi-1) {
+	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
 		if f.Raw > g.To+2_000_000 {
 			break
@@ -399,7 +394,7 @@ func (p *detector) woke(n int, g text.Gap, found *Pause, start *window) {
 		// A stated pause is overstated by up to a round of gossip; one without the silence never was: Cassandra's failure
 		// detector counts from the start of its process, and calls that a pause when it is first asked.
 		overlap := min(hi, told) - max(lo, began)
-		if f.Kind == text.Paused && GossipStood(p.facts, p.since(p.byNode[n], began-threshold.GossipInterval), told) != "" {
+		if f.Kind == text.Paused && GossipStood(p.facts, p.byNode[n].since(began-threshold.GossipInterval), told) != "" {
 			continue
 		}
 		doubtful := f.Kind == text.Paused && overlap < f.Statement.Length-threshold.PauseOverstatement
@@ -423,7 +418,7 @@ func (p *detector) woke(n int, g text.Gap, found *Pause, start *window) {
 				found.Evidence = cmp.Or(found.Evidence, report.ByLateness)
 			}
 			start.lo = max(start.lo, began)
-			if start.guess = start.lo; f.Statement.Text == text.Queued { // the node was awake as it took the call in
+			if start.guess = start.lo; f.Statement.Reason == text.ReasonQueued { // the node was awake as it took the call in
 				start.hi = min(start.hi, began+threshold.WakeWindow)
 			}
 		default:
@@ -440,7 +435,7 @@ func (p *detector) woke(n int, g text.Gap, found *Pause, start *window) {
 func (w *window) stated(f *timeline.Fact, began int64, doubtful bool) {
 	switch w.guess = w.lo; {
 	case doubtful: // it may have begun at any time of the silence
-	case f.Statement.Text != LocalPause: // a collection of garbage, whose length is exact, and which is told somewhat later
+	case f.Statement.Reason != text.ReasonFailureDetector: // a collection of garbage, whose length is exact, and which is told somewhat later
 		w.lo, w.hi, w.guess = max(w.lo, began-threshold.GcReportDelay), max(w.lo, began), began
 	default:
 		w.lo = max(w.lo, began)
@@ -454,7 +449,7 @@ func (w *window) stated(f *timeline.Fact, began int64, doubtful bool) {
 // brief returns the longest delay that a node states when it wakes, of those that are too short to prove a pause. If there was one it
 // tells when that began.
 func (p *detector) brief(n int, g text.Gap) (longest *timeline.Fact) {
-	for _, i := range p.since(p.byNode[n], p.Corrected(n, g.To)-1) {
+	for _, i := range p.byNode[n].since(p.Corrected(n, g.To) - 1) {
 		f := &p.facts[i]
 		if f.Raw > g.To+threshold.WakeWindow {
 			break
@@ -483,9 +478,9 @@ func GossipStood(facts []timeline.Fact, own []int, until int64) string {
 		switch {
 		case f.At > until:
 			return ""
-		case f.OfGossip(timeline.GossipStarted):
+		case f.OfGossip(text.ReasonGossipStarted):
 			return "an operator had stopped its gossip"
-		case f.Kind == text.Note && strings.HasPrefix(f.Statement.Text, "Assassinating "):
+		case f.Kind == text.Note && f.Statement.Reason == text.ReasonForcedRemoval:
 			return "it was removing a node by force, which holds up its gossip"
 		}
 	}
@@ -496,7 +491,7 @@ func GossipStood(facts []timeline.Fact, own []int, until int64) string {
 // that is alone in its ring has nothing to write, and nobody to ask its failure detector about until the next one joins. In a
 // recording of DSE a node says so after 49 minutes of silence.
 func mayBePause(f *timeline.Fact, silent int64) bool {
-	return f.Statement.Text == LocalPause && silent >= threshold.StartupTime && silent >= f.Statement.Length*9/10
+	return f.Statement.Reason == text.ReasonFailureDetector && silent >= threshold.StartupTime && silent >= f.Statement.Length*9/10
 }
 
 // Facts makes facts of pauses, each with how exactly its moment is known.

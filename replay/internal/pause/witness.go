@@ -34,7 +34,7 @@ func (p *detector) lostBehind(n int, at, within int64) []election.Leadership {
 // witnesses looks at what others wrote of the node while it was silent.
 func (p *detector) witnesses(n int, lo, hi int64, found *Pause, start *window) (missed int64) {
 	who, missed := map[int]bool{}, election.Never
-	for _, i := range p.since(p.about[n], lo) {
+	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		if f.At > hi+threshold.WakeWindow {
 			break
@@ -103,7 +103,7 @@ func (p *detector) followed(n int, lo, hi int64) (at int64) {
 	if at = lo; !p.roster.Nodes[n].Profile.FollowersLogLeader {
 		return lo
 	}
-	for _, i := range p.since(p.about[n], lo) {
+	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		if f.At > hi-threshold.WakeWindow {
 			break

@@ -58,7 +58,7 @@ func anywhere(address string) bool {
 
 // Registers reports whether a master says under which identity and address a tablet server has registered with it.
 func Registers(st *text.Statement) bool {
-	return st.Kind == text.Note && st.Peer != "" && st.PeerAddress != "" && strings.HasPrefix(st.Text, text.Registers)
+	return st.Kind == text.Note && st.Peer != "" && st.PeerAddress != "" && st.Reason == text.ReasonRegisters
 }
 
 // registered returns the tablet servers that registered with one master at the same address, one behind the other: what has lost its
@@ -116,7 +116,7 @@ func (c *resolver) readmitted() (all []addressUse) {
 	var told []telling
 	for i, l := range c.Logs {
 		for k := range l.Statements {
-			if st := &l.Statements[k]; l.Profile().IdentityFromCluster && (st.Kind == text.Note && st.Text == text.Removed ||
+			if st := &l.Statements[k]; l.Profile().IdentityFromCluster && (st.Kind == text.Note && st.Reason == text.ReasonMemberRemoved ||
 				st.Kind == text.Named && st.Told && strings.Contains(st.Text, ":") && !anywhere(st.Text)) {
 				told = append(told, telling{i, st})
 			}

@@ -3,7 +3,6 @@
 package timeline
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -44,14 +43,6 @@ type InferredDetail struct {
 	Paxos    *PaxosCall         // sent or read
 }
 
-// copied is what the copies of a line in several files of a node have in common.
-type copied struct {
-	node int
-	at   int64
-	key  uint64
-	kind text.Kind
-}
-
 // Blur is how much later a fact may have been, as its line's stamp has whole seconds.
 func (f *Fact) Blur() int64 {
 	if f.Statement == nil {
@@ -60,21 +51,9 @@ func (f *Fact) Blur() int64 {
 	return f.Statement.Blur
 }
 
-func (f *Fact) copied() copied { return copied{f.Node, f.Raw, f.Statement.Key, f.Statement.Kind} }
-
-// moment is a stamp of a node in one of its logs.
-type moment struct {
-	node int
-	at   int64
-	log  int32
-}
-
-// statedFacts makes facts of all statements of nodes that are known, in the order of their nodes' stamps. A line that was
-// copied counts once, where it stands among most of what its node wrote at that stamp: the lines of a millisecond have an
-// order only within a file, and Cassandra's debug.log has all that its system.log has.
+// statedFacts makes facts of all statements of nodes that are known, in the order of their nodes' stamps.
 func statedFacts(c *roster.Roster) (facts []Fact) {
 	logs, owners := c.Logs, c.Owner
-	wrote := map[moment]int{}
 	stated := 0
 	for _, l := range logs {
 		stated += len(l.Statements)
@@ -106,38 +85,63 @@ func statedFacts(c *roster.Roster) (facts []Fact) {
 			} else if p, ok := c.ByName[roster.NameKey{Cluster: c.Nodes[n].Cluster, Name: st.PeerAddress}]; ok && st.Peer == "" && st.PeerAddress != "" {
 				f.Peer = p
 			}
-			if facts = append(facts, f); !l.Sink.Exact {
-				wrote[moment{n, st.At, int32(i)}]++
+			facts = append(facts, f)
+		}
+	}
+	Sort(facts, c)
+	return gossipOnly(withoutCopies(facts, logs))
+}
+
+// withoutCopies keeps one of each line of sorted facts. A line that was copied counts where it stands among most of what its node wrote at
+// that stamp: the lines of a millisecond have an order only within a file, and Cassandra's debug.log has all that its system.log has.
+func withoutCopies(facts []Fact, logs []*logfile.Log) []Fact {
+	kept := facts[:0]
+	for len(facts) > 0 {
+		n := 1
+		for n < len(facts) && facts[n].Node == facts[0].Node && facts[n].Raw == facts[0].Raw {
+			n++
+		}
+		if n == 1 {
+			kept = append(kept, facts[0])
+		} else {
+			kept = appendOnce(kept, facts[:n], logs)
+		}
+		facts = facts[n:]
+	}
+	return kept
+}
+
+// appendOnce is withoutCopies for the facts of one node at one stamp.
+func appendOnce(kept, facts []Fact, logs []*logfile.Log) []Fact {
+	type content struct {
+		key  uint64
+		kind text.Kind
+	}
+	wrote, homes := map[int32]int{}, map[content]int32{}
+	for _, f := range facts {
+		wrote[f.Ref.Log] += numeric.Bit(!logs[f.Ref.Log].Sink.Exact)
+	}
+	for _, f := range facts {
+		line := content{f.Statement.Key, f.Kind}
+		if home, ok := homes[line]; !ok || wrote[f.Ref.Log] > wrote[home] {
+			homes[line] = f.Ref.Log
+		}
+	}
+	for _, f := range facts {
+		if line := (content{f.Statement.Key, f.Kind}); homes[line] == f.Ref.Log {
+			if kept = append(kept, f); logs[f.Ref.Log].Sink.Exact { // stamps that are fine enough tell that two lines of one file are one
+				homes[line] = -1
 			}
 		}
 	}
-	homes := map[copied]int32{}
-	for i := range facts {
-		f := &facts[i]
-		home, ok := homes[f.copied()]
-		if !ok || wrote[moment{f.Node, f.Raw, f.Ref.Log}] > wrote[moment{f.Node, f.Raw, home}] {
-			homes[f.copied()] = f.Ref.Log
-		}
-	}
-	const taken = -1 // stamps that are fine enough tell that two lines of one file are one
-	facts = slices.DeleteFunc(facts, func(f Fact) bool {
-		if homes[f.copied()] != f.Ref.Log {
-			return true
-		}
-		if logs[f.Ref.Log].Sink.Exact {
-			homes[f.copied()] = taken
-		}
-		return false
-	})
-	Sort(facts, c)
-	return gossipOnly(facts)
+	return kept
 }
 
 // gossipOnly drops the shutdowns that nodes of Cassandra announce when an operator stops their gossip alone.
 func gossipOnly(facts []Fact) []Fact {
 	stopped := map[int]int64{}
 	return slices.DeleteFunc(facts, func(f Fact) bool {
-		if f.OfGossip(GossipStopped) {
+		if f.OfGossip(text.ReasonGossipStopped) {
 			stopped[f.Node] = f.Raw
 		}
 		at, ok := stopped[f.Node]
@@ -145,15 +149,9 @@ func gossipOnly(facts []Fact) []Fact {
 	})
 }
 
-// What an operator does to a node's gossip.
-const (
-	GossipStopped = "gossip stopped"
-	GossipStarted = "gossip started"
-)
-
 // OfGossip reports whether a node says that an operator has done that to its gossip.
-func (f *Fact) OfGossip(done string) bool {
-	return f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Text == done
+func (f *Fact) OfGossip(done text.Reason) bool {
+	return f.Kind == text.Phase && f.Statement.Peer == "" && f.Statement.Reason == done
 }
 
 // MaxGroups is how many raft groups of all nodes are told apart. A trace can hold trace.MaxGroups.
@@ -199,17 +197,6 @@ func limitReplicas(facts []Fact) (kept []Fact, beyond int) {
 	return slices.DeleteFunc(facts, func(f Fact) bool { return f.Statement != nil && out[f.Statement.Group] }), len(out)
 }
 
-// Sort sorts facts by time, at equal times by node, then as they stand in its files. The logs are in an order that does
-// not depend on how they were given.
-func Sort(facts []Fact, c *roster.Roster) {
-	slices.SortStableFunc(facts, func(a, b Fact) int {
-		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(c.Nodes[a.Node].Rank, c.Nodes[b.Node].Rank),
-			cmp.Compare(numeric.Bit(b.First), numeric.Bit(a.First)),
-			cmp.Compare(a.Ref.Log, b.Ref.Log),
-			cmp.Compare(a.Ref.Line, b.Ref.Line))
-	})
-}
-
 // Omitted counts the raft groups that were left out: as too many of all nodes, and as too many of one.
 type Omitted struct{ Groups, Replicas int }
 
@@ -218,15 +205,6 @@ func Gather(c *roster.Roster) (facts []Fact, left Omitted) {
 	facts, left.Groups = limitGroups(statedFacts(c))
 	facts, left.Replicas = limitReplicas(facts)
 	return facts, left
-}
-
-// Merge adds facts to others and restores the order. Places in the old order mean nothing afterwards.
-func Merge(c *roster.Roster, facts []Fact, more ...[]Fact) []Fact {
-	for _, some := range more {
-		facts = append(facts, some...)
-	}
-	Sort(facts, c)
-	return facts
 }
 
 // Observation is who sees whom.
@@ -251,7 +229,7 @@ func OwnTerm(f *Fact) uint64 {
 }
 
 func IsNewPeer(f *Fact) bool {
-	return f.Kind == text.Phase && f.Statement.Text == "is now part of the cluster"
+	return f.Kind == text.Phase && f.Statement.Reason == text.ReasonNewPeer
 }
 
 // Win is the first that anybody shows of a term's leader.
@@ -294,11 +272,11 @@ func WinOf(f *Fact) (Win, bool) {
 func MarksPeer(f *Fact) (down, up bool) {
 	switch f.Kind {
 	case text.PeerDown:
-		return f.Statement.Text != "convicting", false
+		return f.Statement.Reason != text.ReasonConvicted, false
 	case text.PeerUp:
 		return false, true
 	case text.Unreachable:
-		return strings.HasPrefix(f.Statement.Text, "failed to ") && strings.Contains(f.Statement.Text, " on stream "), false
+		return f.Statement.Stream, false
 	}
 	return false, false
 }
@@ -322,9 +300,6 @@ func GroupOf(key string) string {
 	}
 	return key
 }
-
-// RaftBegins is how etcd names the term that it finds on its disk: once in the life of a process.
-const RaftBegins = "newRaft"
 
 // ShowsPeerRan reports whether a statement shows that its peer ran: it led, stood, answered, or took part in a connection.
 func ShowsPeerRan(f *Fact) bool {

@@ -61,33 +61,33 @@ func (n *emitter) catalogOf(nodeIndex int) *catalogLog {
 
 // remembers has a master's memory follow one of its notes, which is the last event.
 func (n *emitter) remembers(f *timeline.Fact) {
-	words := f.Statement.Text
+	words, reason := f.Statement.Text, f.Statement.Reason
 	switch {
 	case f.Kind == text.Catalog:
 		n.changes(f)
 	case f.Kind != text.Note:
-	case strings.HasPrefix(words, text.Registers):
+	case reason == text.ReasonRegisters:
 		n.hasServer(f, "registered")
-	case words == text.LoadsCatalog:
+	case reason == text.ReasonLoadsCatalog:
 		n.forgetTables(n.ids[f.Node])
 		delete(n.catalogs, f.Node)
 		n.catalogOf(f.Node).whole = true
-	case strings.HasPrefix(words, text.LoadsTable):
-		n.hasTable(f, words[len(text.LoadsTable):], "loaded")
-	case words == text.Placed:
+	case reason == text.ReasonLoadsTable:
+		n.hasTable(f, strings.TrimPrefix(words, text.LoadsTable), "loaded")
+	case reason == text.ReasonTabletPlaced:
 		n.placed(f, f.Statement.Group)
-	case words == text.Runs:
+	case reason == text.ReasonTabletRuns:
 		n.placed(f, f.Statement.Group)
 		if _, known := n.b.Cell(n.ids[f.Node], n.catalog(), trace.Memory, serverCell+n.name(f.Peer)); !known {
 			n.hasServer(f, "registered") // else it would not have been listened to
 		}
 		n.runsTablet(f)
-	case strings.HasPrefix(words, text.DeletesTablet):
-		n.placed(f, words[len(text.DeletesTablet):])
+	case reason == text.ReasonTabletDeleted:
+		n.placed(f, strings.TrimPrefix(words, text.DeletesTablet))
 		if d := n.catalogOf(f.Node).asked[f.Thread()]; d.verb == "delete" {
 			n.lacksTable(f, d.table)
 		}
-	case strings.Contains(words, text.FailedChange):
+	case reason == text.ReasonChangeFailed:
 		n.failed(f)
 	}
 }

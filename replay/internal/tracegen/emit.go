@@ -495,7 +495,7 @@ func (n *emitter) note(f *timeline.Fact, e trace.Event) {
 	}
 	n.emit(f, e, n.words(f))
 	n.remembers(f)
-	if f.Statement.Text == text.ReportsAll {
+	if f.Statement.Reason == text.ReasonFullReport {
 		n.reportsAll(f)
 	}
 	node := n.ids[f.Node]
@@ -511,9 +511,9 @@ func (n *emitter) note(f *timeline.Fact, e trace.Event) {
 	case text.Phase:
 		if f.Peer == roster.None {
 			n.b.SetCell(node, 0, trace.Memory, vocab.KeyPhase, f.Statement.Text)
-		} else if f.Statement.Text == "removed from gossip" {
+		} else if f.Statement.Reason == text.ReasonForgotten {
 			n.setPeer(f, vocab.PeerRemoved)
-		} else if timeline.IsNewPeer(f) || n.sees(f, vocab.PeerRemoved) && !strings.Contains(f.Statement.Text, "left") { // it counts as down until it has answered
+		} else if timeline.IsNewPeer(f) || n.sees(f, vocab.PeerRemoved) && f.Statement.Reason != text.ReasonLeft { // it counts as down until it has answered
 			n.setPeer(f, vocab.PeerDown)
 		}
 	}
@@ -551,13 +551,13 @@ func (n *emitter) stating(f *timeline.Fact) string {
 	case text.PeerSilent:
 		return fmt.Sprintf("has not heard from %s for %s", peer, length)
 	case text.Late:
-		return fmt.Sprintf("late by %s: %s", length, st.Text)
+		return "late by " + length + ": " + st.Text
 	case text.Stuck:
-		return fmt.Sprintf("took %s: %s", length, st.Text)
+		return "took " + length + ": " + st.Text
 	case text.Paused:
 		return fmt.Sprintf("says it was paused for %s", length)
 	case text.SlowDisk:
-		return fmt.Sprintf("the disk took %s: %s", length, st.Text)
+		return "the disk took " + length + ": " + st.Text
 	case text.PeerUp:
 		return peer + " is up"
 	case text.PeerDown:
@@ -572,14 +572,14 @@ func (n *emitter) stating(f *timeline.Fact) string {
 		return "hears of term " + format.Number(st.Term)
 	case text.Slow:
 		if st.Length > 0 {
-			return fmt.Sprintf("took %s: %s", length, st.Text)
+			return "took " + length + ": " + st.Text
 		}
 	case text.Catalog:
 		if !strings.Contains(st.Text, " ") {
 			return st.Text + " a table" // the line with its name is missing
 		}
 	case text.Note:
-		if st.Text == text.Placed {
+		if st.Reason == text.ReasonTabletPlaced {
 			return "tablet " + format.TabletID(st.Group) + " is on " + strings.Join(n.namesOf(slices.Concat(st.Yes, st.No)), ", ")
 		}
 		if f.Peer != roster.None || st.PeerAddress != "" {

@@ -2,7 +2,6 @@ package tracegen
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -33,14 +32,14 @@ func registrations(facts []timeline.Fact) map[*timeline.Fact]*registration {
 		f := &facts[i]
 		switch {
 		case f.Statement == nil || f.Kind != text.Note:
-		case f.Statement.Text == text.FindsMaster:
+		case f.Statement.Reason == text.ReasonFindsMaster:
 			masters[f.Thread()] = f.Peer
-		case f.Statement.Text == text.RegistersWith:
+		case f.Statement.Reason == text.ReasonRegistersWith:
 			if master, ok := masters[f.Thread()]; ok && master != roster.None {
 				f.Peer = master
 				open[pair{f.Node, master}] = f
 			}
-		case strings.HasPrefix(f.Statement.Text, text.Registers):
+		case f.Statement.Reason == text.ReasonRegisters:
 			p := pair{f.Peer, f.Node}
 			if sent := open[p]; sent != nil && f.At-sent.At < longest {
 				r := &registration{sent: sent, read: f, call: trace.NoEvent}

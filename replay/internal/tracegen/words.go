@@ -16,11 +16,11 @@ func about(st *text.Statement, peer string) string {
 		return text.Registers + " " + peer + again
 	}
 	switch {
-	case note == text.Runs:
+	case st.Reason == text.ReasonTabletRuns:
 		return peer + " " + note + " " + format.TabletID(st.Group)
-	case note == text.UnknownServer:
+	case st.Reason == text.ReasonUnknownServer:
 		return "gets a heartbeat of " + peer + ", which it does not know"
-	case note == text.FindsMaster, note == text.RegistersWith:
+	case st.Reason == text.ReasonFindsMaster, st.Reason == text.ReasonRegistersWith:
 		return note + " " + peer
 	case strings.HasPrefix(note, "does not have the latest schema"):
 		return peer + " " + note

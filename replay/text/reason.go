@@ -1,0 +1,131 @@
+package text
+
+import "strings"
+
+// Reason tells statements of one Kind apart: why it happened, or which note it is. The stages of an import judge by Kind and Reason,
+// so that the words in Text may change.
+type Reason uint8
+
+// The reasons, by the kinds that have them.
+const (
+	NoReason Reason = iota
+
+	// Unreachable.
+	ReasonCallRefused     // its machine refused a call, for a process that was gone
+	ReasonDialRefused     // the same of a connection that is dialled again and again
+	ReasonNotConnected    // a connection failed at once in another way
+	ReasonConnectTimeout  // no connection could be made in time
+	ReasonReplyTimeout    // the call was sent, and not answered in time
+	ReasonReadTimeout     // nothing came on a connection on which the peer writes regularly
+	ReasonSilentProcess   // its machine accepts connections, and its process says nothing on them
+	ReasonConnectionEnded // the peer or its machine closed or reset the connection
+
+	// Votes that are denied, StepsDown, TermIs.
+	ReasonHasLeader // the voter has a leader, and answers so
+	ReasonLease     // the voter has a leader, and does not answer; see Statement.Ticks
+	ReasonNoQuorum  // a majority did not answer the leader
+	ReasonFromDisk  // the term that a process finds as it starts, once in its life
+
+	// PeerDown, Paused, Late, Stuck.
+	ReasonShutdown        // the peer announced that it stops; also a Phase
+	ReasonConvicted       // said of a peer that was down before as well
+	ReasonFailureDetector // the pause is the time for which the detector was not asked; any other is measured exactly
+	ReasonHeartbeat       // a leader's heartbeat was late
+	ReasonQueued          // a call lay from the moment in which it had arrived
+
+	// Phase, of the node itself or of Peer. The first three have the step behind ": " in Text.
+	ReasonJoining
+	ReasonLeaving
+	ReasonMoving
+	ReasonSettled // the node says that it has joined, moved or left
+	ReasonNormal  // gossip says that the node is a full member
+	ReasonStartupComplete
+	ReasonLeaveFailed
+	ReasonDraining
+	ReasonNewPeer
+	ReasonLeft // gossip says that Peer has left
+	ReasonTokensRemoved
+	ReasonReplaced  // by Yes[0]
+	ReasonForgotten // Peer is removed from gossip; also a PeerSilent
+	ReasonGossipStopped
+	ReasonGossipStarted
+
+	// Note.
+	ReasonForcedCluster // the member goes on as a cluster of its own
+	ReasonMemberRemoved
+	ReasonTransferEnded // leadership went to Peer, or without one the transfer failed
+	ReasonForcedRemoval // of a node, which holds up gossip
+	ReasonGossipBacklog
+	ReasonStreamingFailed
+	ReasonRegisters     // a tablet server, with a master
+	ReasonFindsMaster   // the same, as the tablet server tells it
+	ReasonRegistersWith // likewise
+	ReasonFullReport
+	ReasonUnknownServer
+	ReasonLoadsCatalog
+	ReasonLoadsTable
+	ReasonTabletRuns
+	ReasonTabletPlaced
+	ReasonTabletDeleted
+	ReasonChangeFailed
+)
+
+// CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.
+func CommonReason(st *Statement) Reason {
+	switch st.Kind {
+	case Unreachable:
+		return whyUnreachable(st.Text)
+	case Note:
+		return whichNote(st.Text)
+	case Votes:
+		return reasonIf(st.Text == Led, ReasonHasLeader)
+	case Stuck, SlowDisk:
+		return reasonIf(st.Text == Queued, ReasonQueued)
+	case Phase:
+		return reasonIf(st.Text == LeavesNot, ReasonLeaveFailed)
+	}
+	return NoReason
+}
+
+func reasonIf(holds bool, r Reason) Reason {
+	if holds {
+		return r
+	}
+	return NoReason
+}
+
+func whyUnreachable(why string) Reason {
+	switch {
+	case why == Refused:
+		return ReasonCallRefused
+	case why == Unconnected:
+		return ReasonConnectTimeout
+	case why == Unreplied:
+		return ReasonReplyTimeout
+	case why == Unanswered:
+		return ReasonSilentProcess
+	case strings.HasSuffix(why, "connection refused"):
+		return ReasonDialRefused
+	case strings.HasSuffix(strings.TrimSuffix(why, ")"), "EOF"), strings.HasSuffix(why, "connection reset by peer"):
+		return ReasonConnectionEnded
+	}
+	return reasonIf(strings.Contains(why, "not connected"), ReasonNotConnected)
+}
+
+var notes = map[string]Reason{Forced: ReasonForcedCluster, Removed: ReasonMemberRemoved, FindsMaster: ReasonFindsMaster,
+	RegistersWith: ReasonRegistersWith, ReportsAll: ReasonFullReport, UnknownServer: ReasonUnknownServer, LoadsCatalog: ReasonLoadsCatalog,
+	Runs: ReasonTabletRuns, Placed: ReasonTabletPlaced}
+
+func whichNote(note string) Reason {
+	switch {
+	case strings.HasPrefix(note, Registers):
+		return ReasonRegisters
+	case strings.HasPrefix(note, LoadsTable):
+		return ReasonLoadsTable
+	case strings.HasPrefix(note, DeletesTablet):
+		return ReasonTabletDeleted
+	case strings.Contains(note, FailedChange):
+		return ReasonChangeFailed
+	}
+	return notes[note]
+}
