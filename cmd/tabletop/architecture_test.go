@@ -45,7 +45,7 @@ func table() map[string]row {
 		"render/view/internal/diagram": {4, nil},
 
 		"engine/sim": {4, nil}, "engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
-		"replay/text": {4, nil}, "replay/source/unpack": {4, []string{compress}}, "replay/clock": {4, nil},
+		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/source/unpack": {4, []string{compress}}, "replay/clock": {4, nil},
 		"scenes/recorded": {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.

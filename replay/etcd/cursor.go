@@ -199,3 +199,14 @@ func hexadecimal(own []byte, sets ...[][]byte) {
 		}
 	}
 }
+
+// hexDigit returns the value of a lower-case digit, or -1.
+func hexDigit(c byte) int {
+	switch {
+	case c >= '0' && c <= '9':
+		return int(c - '0')
+	case c >= 'a' && c <= 'f':
+		return int(c-'a') + 10
+	}
+	return -1
+}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/jsonscan"
 	"tabletop/replay/text"
 )
 
@@ -23,7 +24,7 @@ func (z *zapParser) server(l *zapLine) {
 	case "slow fdatasync":
 		z.state(text.Statement{Kind: text.SlowDisk, Length: z.length(l, "took")})
 	case "message exceeded backend quota; raising alarm":
-		z.state(text.Statement{Kind: text.Full, Text: z.keep(field(l.object, "quota-size"))})
+		z.state(text.Statement{Kind: text.Full, Text: z.keep(jsonscan.Field(l.object, "quota-size"))})
 	case "apply request took too long":
 		z.slowRequest(l)
 	case "waiting for ReadIndex response took too long, retrying":
@@ -38,7 +39,7 @@ func (z *zapParser) server(l *zapLine) {
 		z.unreachable(l)
 	case "prober found high clock drift":
 		z.state(text.Statement{Kind: text.Note, Peer: z.peer(l),
-			Text: "clock drift of the peer: " + z.keep(field(l.object, "clock-drift"))})
+			Text: "clock drift of the peer: " + z.keep(jsonscan.Field(l.object, "clock-drift"))})
 	case "leadership transfer starting", "leadership transfer finished", "leadership transfer failed":
 		z.transfer(l)
 	default:
@@ -49,18 +50,18 @@ func (z *zapParser) server(l *zapLine) {
 // slowRequest goes through the fields once: on a bad day most lines are of this kind.
 func (z *zapParser) slowRequest(l *zapLine) {
 	var took, prefix, request []byte
-	for f := newFields(l.object); (took == nil || prefix == nil || request == nil) && f.next(); {
-		switch key := string(f.key); {
+	for f := jsonscan.Object(l.object); (took == nil || prefix == nil || request == nil) && f.Next(); {
+		switch key := string(f.Key); {
 		case key == "took" && took == nil:
-			took = f.value
+			took = f.Value
 		case key == "prefix" && prefix == nil:
-			prefix = f.value
+			prefix = f.Value
 		case key == "request" && request == nil:
-			request = f.value
+			request = f.Value
 		}
 	}
-	what := append(append(make([]byte, 0, maxText), decoded(prefix)...), decoded(request)...)
-	z.state(text.Statement{Kind: text.Slow, Length: duration(decoded(took)), Text: z.keep(what)})
+	what := append(append(make([]byte, 0, maxText), jsonscan.Decoded(prefix)...), jsonscan.Decoded(request)...)
+	z.state(text.Statement{Kind: text.Slow, Length: duration(jsonscan.Decoded(took)), Text: z.keep(what)})
 }
 
 func (z *zapParser) byPrefix(l *zapLine) {
@@ -73,8 +74,8 @@ func (z *zapParser) byPrefix(l *zapLine) {
 	case bytes.HasPrefix(m, []byte("skipped leadership transfer")):
 		z.state(text.Statement{Kind: text.Stop, Node: z.local(l), Text: z.keep(m)})
 	case string(l.level) == "fatal", string(l.level) == "panic":
-		words := z.keep(l.level) + ": " + z.keep(unescaped(m))
-		if why := field(l.object, "error"); len(why) > 0 {
+		words := z.keep(l.level) + ": " + z.keep(jsonscan.Unescaped(m))
+		if why := jsonscan.Field(l.object, "error"); len(why) > 0 {
 			words += ": " + z.keep(why)
 		}
 		z.state(text.Statement{Kind: text.Dies, Node: z.local(l), Yes: z.refusedBy(l), Text: words})
@@ -84,7 +85,7 @@ func (z *zapParser) byPrefix(l *zapLine) {
 // refusedBy returns the members of the cluster that a member was not let into, as its last error lists them: "discovery failed",
 // "error validating peerURLs {ClusterID:… Members:[&{ID:… RaftAttributes:…} …]}: member count is unequal".
 func (z *zapParser) refusedBy(l *zapLine) (members []string) {
-	c := cursor{field(l.object, "error")}
+	c := cursor{jsonscan.Field(l.object, "error")}
 	for len(members) < maxMembers {
 		if _, ok := c.until("&{ID:"); !ok {
 			break
@@ -101,44 +102,44 @@ func (z *zapParser) refusedBy(l *zapLine) (members []string) {
 func (z *zapParser) life(l *zapLine) {
 	switch string(l.message) {
 	case "starting an etcd server":
-		z.state(text.Statement{Kind: text.Start, Text: "etcd " + z.keep(field(l.object, "etcd-version")),
+		z.state(text.Statement{Kind: text.Start, Text: "etcd " + z.keep(jsonscan.Field(l.object, "etcd-version")),
 			Length: max(0, z.length(l, "election-timeout")), Index: uint64(max(0, z.length(l, "heartbeat-interval")))})
-		z.named(nil, field(l.object, "name"), false)
+		z.named(nil, jsonscan.Field(l.object, "name"), false)
 		z.addresses(l, nil, "initial-advertise-peer-urls")
-		z.called(field(l.object, "initial-cluster"))
+		z.called(jsonscan.Field(l.object, "initial-cluster"))
 	case "received signal; shutting down":
-		z.state(text.Statement{Kind: text.Stop, Text: "signal: " + z.keep(field(l.object, "signal"))})
+		z.state(text.Statement{Kind: text.Stop, Text: "signal: " + z.keep(jsonscan.Field(l.object, "signal"))})
 	case "closed etcd server":
 		z.state(text.Statement{Kind: text.Stop, Text: "closed"})
 		z.addresses(l, nil, "advertise-peer-urls")
 	case "server error":
-		if expelled(field(l.object, "error")) {
+		if expelled(jsonscan.Field(l.object, "error")) {
 			z.state(text.Statement{Kind: text.Stop, Text: "removed from the cluster"})
 		}
 	case "forcing restart member":
 		z.state(text.Statement{Kind: text.Note, Node: z.local(l), Text: text.Forced})
 	default:
 		z.state(text.Statement{Kind: text.Note, Node: z.local(l),
-			Text: z.keep(l.message) + " of cluster " + z.keep(field(l.object, "cluster-id"))})
+			Text: z.keep(l.message) + " of cluster " + z.keep(jsonscan.Field(l.object, "cluster-id"))})
 	}
 }
 
 // member reads the lines that say under which names and addresses a member is known. etcdctl's "snapshot restore" writes
 // "added member" too, of a cluster that does not run, with a local member 0.
 func (z *zapParser) member(l *zapLine) {
-	local := field(l.object, "local-member-id")
+	local := jsonscan.Field(l.object, "local-member-id")
 	if len(local) == 0 || string(local) == "0" {
 		return
 	}
 	switch string(l.message) {
 	case "published local member to cluster through raft":
-		z.attributes(local, field(l.object, "local-member-attributes"))
+		z.attributes(local, jsonscan.Field(l.object, "local-member-attributes"))
 	case "now serving peer/client/metrics":
 		z.addresses(l, local, "initial-advertise-peer-urls")
 	case "added member":
 		z.peerAddresses(l, local, "added-peer-id", "added-peer-peer-urls")
-		st := text.Statement{Kind: text.Admits, Node: z.keep(local), Peer: z.keep(field(l.object, "added-peer-id"))}
-		if string(field(l.object, "added-peer-is-learner")) == "true" {
+		st := text.Statement{Kind: text.Admits, Node: z.keep(local), Peer: z.keep(jsonscan.Field(l.object, "added-peer-id"))}
+		if string(jsonscan.Field(l.object, "added-peer-is-learner")) == "true" {
 			st.Role = trace.Learner
 		}
 		z.state(st)
@@ -149,7 +150,7 @@ func (z *zapParser) member(l *zapLine) {
 	case "added remote peer":
 		z.peerAddresses(l, local, "remote-peer-id", "remote-peer-urls")
 	case "removed member":
-		z.state(text.Statement{Kind: text.Note, Node: z.keep(local), Peer: z.keep(field(l.object, "removed-remote-peer-id")),
+		z.state(text.Statement{Kind: text.Note, Node: z.keep(local), Peer: z.keep(jsonscan.Field(l.object, "removed-remote-peer-id")),
 			Text: text.Removed})
 	}
 }
@@ -168,17 +169,17 @@ func (p *parser) attributes(node, b []byte) {
 
 // addresses names the local node after the URLs in a field.
 func (z *zapParser) addresses(l *zapLine, local []byte, name string) {
-	each(rawField(l.object, name), func(url []byte) { z.named(local, hostPort(url), false) })
+	jsonscan.Each(jsonscan.RawField(l.object, name), func(url []byte) { z.named(local, hostPort(url), false) })
 }
 
 // peerAddresses names the node in one field after the URLs in another.
 func (z *zapParser) peerAddresses(l *zapLine, local []byte, id, name string) {
-	node := field(l.object, id)
+	node := jsonscan.Field(l.object, id)
 	if len(node) == 0 {
 		return
 	}
 	told := !bytes.Equal(node, local)
-	each(rawField(l.object, name), func(url []byte) { z.named(node, hostPort(url), told) })
+	jsonscan.Each(jsonscan.RawField(l.object, name), func(url []byte) { z.named(node, hostPort(url), told) })
 }
 
 // called reads who is to found a cluster: "n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380".
@@ -204,7 +205,7 @@ func hostPort(url []byte) []byte {
 // unreachable reads the lines of failed calls. One that this process cancelled itself, when it closes, says nothing of the
 // peer, nor does one that the peer refused because this member was removed.
 func (z *zapParser) unreachable(l *zapLine) {
-	why := field(l.object, "error")
+	why := jsonscan.Field(l.object, "error")
 	if cancelled(why) || expelled(why) {
 		return
 	}
@@ -217,9 +218,9 @@ func (z *zapParser) unreachable(l *zapLine) {
 // stream states which end of a stream a node is. One that reads dials, and the other accepts it.
 func (z *zapParser) stream(l *zapLine) {
 	local, peer := z.local(l), z.peer(l)
-	if reads := field(l.object, "stream-reader-type"); len(reads) > 0 {
+	if reads := jsonscan.Field(l.object, "stream-reader-type"); len(reads) > 0 {
 		z.state(text.Statement{Kind: text.Connects, Node: local, Peer: peer, Text: z.keep(reads) + " of " + peer + " to " + local})
-	} else if writes := field(l.object, "stream-writer-type"); len(writes) > 0 {
+	} else if writes := jsonscan.Field(l.object, "stream-writer-type"); len(writes) > 0 {
 		z.state(text.Statement{Kind: text.Accepts, Node: local, Peer: peer, Text: z.keep(writes) + " of " + local + " to " + peer})
 	}
 }
@@ -235,7 +236,7 @@ func (z *zapParser) transfer(l *zapLine) {
 	var peer []byte
 	for _, name := range [...]string{"transferee-member-id", "new-leader-member-id"} {
 		if len(peer) == 0 {
-			peer = field(l.object, name)
+			peer = jsonscan.Field(l.object, name)
 		}
 	}
 	z.state(text.Statement{Kind: text.Note, Node: z.local(l), Peer: z.keep(peer), Text: z.keep(l.message)})
@@ -243,7 +244,7 @@ func (z *zapParser) transfer(l *zapLine) {
 
 // local returns the line's own identity, if it has one.
 func (z *zapParser) local(l *zapLine) string {
-	id := field(l.object, "local-member-id")
+	id := jsonscan.Field(l.object, "local-member-id")
 	if string(id) == "0" {
 		return ""
 	}
@@ -252,14 +253,16 @@ func (z *zapParser) local(l *zapLine) string {
 
 // peer returns the other node. The names of the field differ by the part of etcd that writes.
 func (z *zapParser) peer(l *zapLine) string {
-	for f := newFields(l.object); f.next(); {
-		switch string(f.key) {
+	for f := jsonscan.Object(l.object); f.Next(); {
+		switch string(f.Key) {
 		case "peer-id", "remote-peer-id", "remote-member-id", "to":
-			return z.keep(decoded(f.value))
+			return z.keep(jsonscan.Decoded(f.Value))
 		}
 	}
 	return ""
 }
 
 // length returns the duration in a field in microseconds, or -1.
-func (z *zapParser) length(l *zapLine, name string) int64 { return duration(field(l.object, name)) }
+func (z *zapParser) length(l *zapLine, name string) int64 {
+	return duration(jsonscan.Field(l.object, name))
+}

@@ -1,5 +1,7 @@
 package etcd
 
+import "tabletop/replay/internal/jsonscan"
+
 // stamp is when a line was written.
 type stamp struct {
 	at int64 // microseconds since 1970 UTC
@@ -21,7 +23,7 @@ const (
 // zapStamp reads the value of "ts": an ISO time in quotes, or seconds since 1970 as a number, which etcd writes before
 // its logger is configured (and ISO times behind it in the same file).
 func zapStamp(value []byte) (stamp, bool) {
-	if in := inner(value); in != nil {
+	if in := jsonscan.Inner(value); in != nil {
 		return isoStamp(in)
 	}
 	at, ok := decimal(value)

@@ -3,6 +3,7 @@ package etcd
 import (
 	"bytes"
 
+	"tabletop/replay/internal/jsonscan"
 	"tabletop/replay/text"
 )
 
@@ -169,7 +170,7 @@ func (l *zapLine) scanInOrder(object []byte) (ok bool) {
 	if !c.lit(`,"msg":"`) {
 		return false
 	}
-	end := stringEnd(c.b, 0)
+	end := jsonscan.StringEnd(c.b, 0)
 	if end < 0 {
 		return false
 	}
@@ -182,17 +183,17 @@ func (l *zapLine) scanInOrder(object []byte) (ok bool) {
 func (l *zapLine) scanAnyOrder(object []byte) bool {
 	*l = zapLine{object: object}
 	stamped := false
-	for f := newFields(object); f.next(); {
-		switch string(f.key) {
+	for f := jsonscan.Object(object); f.Next(); {
+		switch string(f.Key) {
 		case "level":
-			l.level = inner(f.value)
+			l.level = jsonscan.Inner(f.Value)
 		case "ts":
-			if l.stamp, stamped = zapStamp(f.value); !stamped {
+			if l.stamp, stamped = zapStamp(f.Value); !stamped {
 				return false
 			}
-			l.rest = object[f.at:]
+			l.rest = f.Rest()
 		case "msg":
-			l.message = inner(f.value)
+			l.message = jsonscan.Inner(f.Value)
 		}
 		if stamped && l.level != nil && l.message != nil {
 			return true

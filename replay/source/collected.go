@@ -3,6 +3,8 @@ package source
 import (
 	"bytes"
 	"strings"
+
+	"tabletop/replay/internal/jsonscan"
 )
 
 // place is where a collected line comes from, as the collector names it.
@@ -19,27 +21,23 @@ func ofCollector(line []byte) (w wrapping, ok bool) {
 		return w, false
 	}
 	w.escaped, w.output = true, stderr
-	var path [4][]byte // the names of the objects that are open
-	depth := 0
-	for rest := line[1:]; ; {
-		name, value, after, closed := pair(rest)
-		depth = max(0, depth-closed)
-		var within []byte
-		if 0 < depth && depth <= len(path) {
-			within = path[depth-1]
+	w.collect(line, nil, 0)
+	return w, w.text != nil && (w.place.pod != nil || w.place.host != nil)
+}
+
+// collect takes the text and the place from an object, which is the value of the member within of another, and from those in it.
+func (w *wrapping) collect(object, within []byte, depth int) {
+	const deepest = 8
+	f := jsonscan.Object(object)
+	for f.Lenient = true; f.Next(); {
+		if f.Value[0] == '{' && depth < deepest {
+			w.collect(f.Value, f.Key, depth+1)
 		}
-		if name == nil {
-			return w, w.text != nil && (w.place.pod != nil || w.place.host != nil)
-		}
-		rest = after
-		if value == nil {
-			if depth < len(path) {
-				path[depth] = name
-			}
-			depth++
+		if f.Value[0] != '"' {
 			continue
 		}
-		switch string(name) {
+		value := f.Value[1 : 1+quote(f.Value[1:])]
+		switch string(f.Key) {
 		case "MESSAGE", "message", "log", "line", "textPayload":
 			if depth == 0 || string(within) == "_source" { // "error" has a message too
 				w.text = bytes.TrimSuffix(value, []byte(`\n`))
@@ -58,32 +56,6 @@ func ofCollector(line []byte) (w wrapping, ok bool) {
 			} else if string(within) == "host" {
 				w.place.host = value
 			}
-		}
-	}
-}
-
-// pair returns the next name in JSON whose value is a string or an object, and the string. Both are nil at the end.
-func pair(b []byte) (name, value, rest []byte, closed int) {
-	for {
-		before, after, found := bytes.Cut(b, []byte{'"'})
-		if !found {
-			return nil, nil, nil, 0
-		}
-		closed += bytes.Count(before, []byte{'}'})
-		end := quote(after)
-		name, b = after[:end], bytes.TrimLeft(after[min(end+1, len(after)):], " ")
-		if len(b) == 0 || b[0] != ':' {
-			continue // a string in a list
-		}
-		if b = bytes.TrimLeft(b[1:], " "); len(b) == 0 {
-			return nil, nil, nil, 0
-		}
-		switch b[0] {
-		case '{':
-			return name, nil, b[1:], closed
-		case '"':
-			end := quote(b[1:])
-			return name, b[1 : 1+end], b[min(2+end, len(b)):], closed
 		}
 	}
 }

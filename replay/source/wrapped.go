@@ -2,9 +2,8 @@ package source
 
 import (
 	"bytes"
-	"strconv"
-	"unicode/utf16"
-	"unicode/utf8"
+
+	"tabletop/replay/internal/jsonscan"
 )
 
 // output is where a container wrote a line; the lines of one are cut and go on apart from the other's.
@@ -90,77 +89,25 @@ func ofDocker(rest []byte) wrapping {
 
 // quote returns where the quote is that ends a string of JSON, or all that there is of it.
 func quote(b []byte) int {
-	for at := 0; ; at++ {
-		n := bytes.IndexByte(b[at:], '"')
-		if n < 0 {
-			return len(b)
-		}
-		at += n
-		escapes := at
-		for escapes > 0 && b[escapes-1] == '\\' {
-			escapes--
-		}
-		if (at-escapes)%2 == 0 {
-			return at
-		}
+	if end := jsonscan.StringEnd(b, 0); end >= 0 {
+		return end
 	}
+	return len(b)
 }
 
 // appendTo appends the text as the container wrote it.
 func (w *wrapping) appendTo(out []byte) []byte {
 	out = w.place.appendTo(out)
-	rest := w.text
-	for w.escaped {
-		n := bytes.IndexByte(rest, '\\')
+	if !w.escaped {
+		return append(out, w.text...)
+	}
+	from := len(out)
+	out = jsonscan.AppendUnescaped(out, w.text)
+	for rest := out[from:]; ; { // a newline would make two lines of one
+		n := bytes.IndexByte(rest, '\n')
 		if n < 0 {
-			break
+			return out
 		}
-		out = append(out, rest[:n]...)
-		out, rest = unescape(out, rest[n+1:])
+		rest[n], rest = ' ', rest[n+1:]
 	}
-	return append(out, rest...)
-}
-
-// unescape appends what stands behind a backslash and returns the rest. A line that is cut there ends there.
-func unescape(out, b []byte) (longer, rest []byte) {
-	if len(b) == 0 {
-		return out, nil
-	}
-	switch c := b[0]; c {
-	case 'n': // a newline would make two lines of one
-		return append(out, ' '), b[1:]
-	case 'r':
-		return append(out, '\r'), b[1:]
-	case 't':
-		return append(out, '\t'), b[1:]
-	case 'b':
-		return append(out, '\b'), b[1:]
-	case 'f':
-		return append(out, '\f'), b[1:]
-	case 'u':
-		r, n := codeUnit(b[1:])
-		b = b[1+n:]
-		if utf16.IsSurrogate(r) && len(b) > 1 && b[0] == '\\' && b[1] == 'u' {
-			second, n := codeUnit(b[2:])
-			if pair := utf16.DecodeRune(r, second); pair != utf8.RuneError {
-				return utf8.AppendRune(out, pair), b[2+n:]
-			}
-		}
-		if r == '\n' {
-			r = ' '
-		}
-		return utf8.AppendRune(out, r), b
-	default:
-		return append(out, c), b[1:]
-	}
-}
-
-// codeUnit reads four hexadecimal digits and returns how many there are if there are fewer.
-func codeUnit(b []byte) (rune, int) {
-	n := min(4, len(b))
-	v, err := strconv.ParseUint(string(b[:n]), 16, 16)
-	if err != nil || n < 4 {
-		return utf8.RuneError, n
-	}
-	return rune(v), n
 }
