@@ -41,14 +41,14 @@ func All() []*Analyzer {
 		ofAll("no-space", "A database reached its quota.", (*pass).noSpace, check.NoSpace),
 		ofAll("membership", "A member was added, promoted or removed.", (*pass).memberships, check.JoinPhase),
 		ofAll("late-view", "A node saw a peer come up long after that saw it.", (*pass).lateViews, check.LateView),
-		ofAll("unreachable", "A leader lost a follower and did not hear of it again.", (*pass).lostForGood, check.PeerView),
+		ofAll("unreachable", "A node fell silent when others missed it, and never wrote again.", (*pass).lostForGood, check.PeerView),
 		ofAll("hard-state", "A node voted twice in a term, or its term went back.", (*pass).hardStates, check.DoubleVote, check.TermRegression),
 		ofAll("clock-error", "Pairs of lines that no offset, drift or step of the clocks explains.", (*pass).clockDoubts, check.ClockUnrepairable),
 		ofAll("clock-set-back", "A log's own stamps go back.", (*pass).backSteps, check.ClockStep),
 		ofAll("cluster-recreated", "All members began again in term 1.", (*pass).clusterRecreated, check.ClusterRecreated),
 		ofAll("clock-step", "Messages between nodes show that a clock was set.", (*pass).clockSteps, check.ClockStep),
 		ofAll("undated-answer", "A line without a stamp says that a table which was created does not exist.", (*pass).undated, check.NotFoundAfterCreate),
-		{"trace", "What package check finds in the trace alone: wrong answers, two leaders, burnt terms and raft's safety rules.",
+		{"trace", "What the trace alone shows: wrong answers, two leaders, and terms without a leader.",
 			kinds(check.NotFoundAfterCreate, check.StaleRead, check.Contradiction, check.DualLeader, check.StaleLeader, check.BurntTerm, check.ElectionSafety),
 			[]*Analyzer{groups, identities}, func(p *pass) any {
 				p.reportChecked(resultOf[[]*raftGroup](p, groups), resultOf[[]diskLoss](p, identities))
@@ -61,13 +61,13 @@ func All() []*Analyzer {
 var (
 	groups = &Analyzer{Name: "groups", Doc: "Indexes the facts by raft group.", run: func(p *pass) any { return p.raftGroups() }}
 
-	cutOff = &Analyzer{"cut-off", "A node campaigned unheard while the others had a leader.", kinds(check.CutOff), []*Analyzer{groups}, func(p *pass) any {
+	cutOff = &Analyzer{"cut-off", "Nobody answered a node's campaigns while another node led.", kinds(check.CutOff), []*Analyzer{groups}, func(p *pass) any {
 		search := cutOffSearch{p, map[*election.Campaign]bool{}}
 		eachGroup(func(_ *pass, g *raftGroup) { search.isolated(g) })(p)
 		return search.cutOffCampaigns
 	}}
 
-	peerViews = &Analyzer{"peer-view", "A node held a peer to be down; its result is reported by partition, unless the log has warnings only.",
+	peerViews = &Analyzer{"peer-view", "A node whose log has warnings only held a peer to be down. Other such views are passed on to partition.",
 		kinds(check.PeerView), nil, func(p *pass) any {
 			search := viewSearch{pass: p}
 			for n := range p.roster.Nodes {
