@@ -50,7 +50,7 @@ func TestBenchOfSomeRows(t *testing.T) {
 	lines := strings.Split(strings.TrimSpace(stdout), "\n")
 	require.Len(t, lines, 8)
 	assert.Regexp(t, `^hunt +[\d,.]+ runs/s  ≥ 2,000 . +[\d.]+ × one core +runs of kudu-3266`, lines[0])
-	assert.Regexp(t, `^seek-memory +[\d,.]+ B/event  ≤ 150 `, lines[6])
+	assert.Regexp(t, `^seek-memory +[\d,.]+ B/event  ≤ 150 `, lines[7])
 	assert.Contains(t, stderr, "bench: seek:")
 
 	status, stdout, _ = call("bench", "--list")
