@@ -7,6 +7,7 @@ import (
 	"tabletop/replay/etcd"
 	"tabletop/replay/internal/align"
 	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/lifecycle"
 	"tabletop/replay/internal/logfile"
@@ -68,8 +69,8 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer) (*Impor
 	found := analyze.Run(analyze.Input{Nodes: nodes, Clocks: clocks, Facts: facts, Campaigns: campaigns, Leaders: leaders.Evidence,
 		Generations: generations, Pauses: pauses, Trace: t, Refs: refs}, analyzers)
 
-	made := &inference{Clocks: clocks, roster: nodes, facts: facts, campaigns: campaigns, pauses: pauses.All, origin: t.Header.Origin.At,
-		skipped: skipped, omitted: left, findingLimits: found.Limits}
+	made := &inference{Clocks: clocks, roster: nodes, facts: facts, campaigns: campaigns, pauses: pauses.All,
+		origin: corrected.Time(t.Header.Origin.At), skipped: skipped, omitted: left, findingLimits: found.Limits}
 	return made.finish(t, refs, found, o)
 }
 

@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/history"
 	"tabletop/replay/internal/align"
 	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/lifecycle"
@@ -26,17 +27,17 @@ import (
 
 // ends lists the nodes without which their clusters went on. That all end together is the end of a test, not an accident.
 func (m *inference) ends() []report.End {
-	all, last := []report.End{}, map[int]int64{}
-	for n, p := range m.roster.Nodes {
+	all, last := []report.End{}, map[int]corrected.Time{}
+	for n, p := range roster.ByNode(m.roster.Nodes) {
 		if p.HasLines {
 			last[p.Cluster] = max(last[p.Cluster], m.Corrected(n, p.Last))
 		}
 	}
 	for _, p := range m.roster.Nodes {
-		if p.End == nil || last[p.Cluster]-p.End.At < threshold.ClusterRestart {
+		if p.End == nil || last[p.Cluster].Sub(p.End.At) < threshold.ClusterRestart {
 			continue
 		}
-		e := report.End{Node: p.ID, At: report.Stamp(p.End.At), Abrupt: !p.End.Stopped, Drained: p.End.Drained}
+		e := report.End{Node: p.ID, At: stamp(p.End.At), Abrupt: !p.End.Stopped, Drained: p.End.Drained}
 		if p.End.Died != nil {
 			e.LastWords = p.End.Died.Words
 		}
@@ -55,8 +56,8 @@ func (m *inference) report(done *Import, judged check.Report) report.Report {
 		r.Clusters = max(r.Clusters, p.Cluster+1)
 	}
 	for _, p := range m.pauses {
-		to := report.Stamp(p.To)
-		told := report.Pause{Node: m.roster.Nodes[p.Node].ID, From: report.Stamp(p.From), To: &to,
+		to := stamp(p.To)
+		told := report.Pause{Node: m.roster.Nodes[p.Node].ID, From: stamp(p.From), To: &to,
 			FromBoundUS: &p.FromBound, ToBoundUS: &p.ToBound, FromKnown: true, Evidence: p.Evidence, Whole: p.Whole, Witnesses: p.Witnesses,
 			Doubtful: p.Doubtful, AtLeast: p.Least, Killed: p.Killed}
 		if p.Unbound {
@@ -65,12 +66,12 @@ func (m *inference) report(done *Import, judged check.Report) report.Report {
 		r.Pauses = append(r.Pauses, told)
 	}
 	stops := lifecycle.UnattributedStops(m.roster)
-	for n := range m.roster.Nodes {
+	for n := range roster.ByNode(m.roster.Nodes) {
 		p := &m.roster.Nodes[n]
 		for i, l := range p.Incarnations {
 			if at := m.Corrected(n, l.From); i > 0 && l.Started {
 				before := p.Incarnations[i-1]
-				s := report.Restart{Node: p.ID, At: report.Stamp(at), Earlier: l.StartMissing, Unheard: before.ReportedOnly,
+				s := report.Restart{Node: p.ID, At: stamp(at), Earlier: l.StartMissing, Unheard: before.ReportedOnly,
 					Abrupt: !before.Stopped && !before.ReportedOnly && !m.roster.WarningsOnly(n) && !lifecycle.MayHaveStopped(p, stops, before.To, l.From)}
 				if before.Died != nil {
 					s.LastWords = before.Died.Words
@@ -190,10 +191,10 @@ func withUnread(files []report.File, unread []source.Skipped) []report.File {
 
 // nodes tells of the nodes, and of their clocks when a trace begins: for each cluster its own part of it. What lies between
 // that and the first event of all says nothing of its clocks, and they would be the less certain the longer it is.
-func (m *inference) nodes(origin int64) []report.Node {
+func (m *inference) nodes(origin corrected.Time) []report.Node {
 	all := []report.Node{}
 	begins := m.begins()
-	for i := range m.roster.Nodes {
+	for i := range roster.ByNode(m.roster.Nodes) {
 		p := &m.roster.Nodes[i]
 		if p.Kind == trace.Client {
 			continue
@@ -201,7 +202,7 @@ func (m *inference) nodes(origin int64) []report.Node {
 		r := report.Node{ID: p.ID, Name: p.Name, Kind: p.Kind.String(), Cluster: p.Cluster, Address: p.Address,
 			FormerIDs: append([]string{}, p.FormerIDs...)}
 		if k := p.Rank; k < len(m.Fit.Lines) && m.Fit.Lines[k].Evidence != clock.None {
-			l := m.Fit.LineAt(k, max(origin, begins[p.Cluster])) // that may be before the first line by which clocks were judged
+			l := m.Fit.LineAt(k, int64(max(origin, begins[p.Cluster]))) // that may be before the first line by which clocks were judged
 			r.Pairs = l.Edges
 			if m.Trusted[l.Component] {
 				l.BoundUS, l.OffsetUS, l.DriftPPM = l.BoundUS+math.Abs(l.OffsetUS), 0, 0
@@ -222,8 +223,8 @@ func (m *inference) nodes(origin int64) []report.Node {
 }
 
 // begins returns when the first event of each cluster is.
-func (m *inference) begins() map[int]int64 {
-	first := map[int]int64{}
+func (m *inference) begins() map[int]corrected.Time {
+	first := map[int]corrected.Time{}
 	for i := range m.facts {
 		cluster := m.roster.Nodes[m.facts[i].Node].Cluster
 		if _, ok := first[cluster]; !ok {
@@ -238,12 +239,12 @@ func (m *inference) elections() []report.Election {
 	for i := range m.campaigns {
 		c := &m.campaigns[i]
 		e := report.Election{Cluster: m.roster.Nodes[c.Node].Cluster, Group: timeline.GroupOf(c.Group), Node: m.roster.Nodes[c.Node].ID,
-			Term: c.Term, Kind: "real", At: report.Stamp(m.facts[c.Start].At)}
+			Term: c.Term, Kind: "real", At: stamp(m.facts[c.Start].At)}
 		if c.Pre {
 			e.Kind = "pre"
 		}
 		if c.Decided >= 0 {
-			at := report.Stamp(m.facts[c.Decided].At)
+			at := stamp(m.facts[c.Decided].At)
 			e.Decided, e.Won = &at, &c.Won
 		}
 		all = append(all, e)
@@ -310,7 +311,7 @@ type inference struct {
 	facts         []timeline.Fact
 	campaigns     []election.Campaign
 	pauses        []pause.Pause
-	origin        int64
+	origin        corrected.Time
 	skipped       []source.Skipped
 	omitted       timeline.Omitted
 	findingLimits []string // what the findings left out
@@ -318,7 +319,7 @@ type inference struct {
 
 // finish returns the import, with its report, cut to the bounds that were asked for.
 func (m *inference) finish(t *trace.Trace, refs []logfile.Ref, found analyze.Result, o Options) (*Import, error) {
-	done := &Import{Trace: t, Origin: m.origin, YearKnown: t.Header.Origin.YearKnown, refs: refs, logs: m.roster.Logs, made: m, options: o.reading()}
+	done := &Import{Trace: t, Origin: t.Header.Origin.At, YearKnown: t.Header.Origin.YearKnown, refs: refs, logs: m.roster.Logs, made: m, options: o.reading()}
 	for _, f := range found.Findings {
 		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.Refs)
 	}
@@ -330,3 +331,5 @@ func (m *inference) finish(t *trace.Trace, refs []logfile.Ref, found analyze.Res
 	}
 	return done, nil
 }
+
+func stamp(at corrected.Time) string { return report.Stamp(int64(at)) }

@@ -69,7 +69,7 @@ func homes(logs []*logfile.Log, c *roster.Roster) []int {
 		}
 		return i
 	}
-	first := map[int]int{} // by node
+	first := map[roster.NodeIndex]int{} // by node
 	for i, l := range logs {
 		parent[i] = i
 		for _, id := range l.IDs {

@@ -41,7 +41,7 @@ func TestDuplicatesAreCountedAsByAMap(t *testing.T) {
 				}
 			}
 		}
-		require.Equal(t, want, duplicateLines(logs, &roster.Roster{Index: map[string]int{"a": 0, "b": 1}}))
+		require.Equal(t, want, duplicateLines(logs, &roster.Roster{Index: map[string]roster.NodeIndex{"a": 0, "b": 1}}))
 	})
 }
 
@@ -52,7 +52,7 @@ func TestManyDuplicatesAmongManyLateLines(t *testing.T) {
 	for i := range uint64(8000) {
 		l.Sink.Header(1, 1, i%5000*0x9e3779b97f4a7c15, 0, 0)
 	}
-	require.Equal(t, 3000, duplicateLines([]*logfile.Log{l}, &roster.Roster{Index: map[string]int{"a": 0}}))
+	require.Equal(t, 3000, duplicateLines([]*logfile.Log{l}, &roster.Roster{Index: map[string]roster.NodeIndex{"a": 0}}))
 }
 
 // A copied line is one whatever becomes of its stamp: here the node's clock was set back by 100 s behind it.

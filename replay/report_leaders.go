@@ -15,7 +15,7 @@ func (m *inference) lastLine(t *trace.Trace) func(*trace.Event) trace.Time {
 		last := crash.At - 1
 		if n, ok := m.roster.Index[t.Node(crash.Node).ID]; ok && crash.Kind == trace.Crash {
 			for _, l := range m.roster.Nodes[n].Incarnations {
-				if at := trace.Time(m.Corrected(n, l.To) - m.origin); at < crash.At {
+				if at := trace.Time(m.Corrected(n, l.To).Sub(m.origin)); at < crash.At {
 					last = at
 				}
 			}
@@ -35,12 +35,12 @@ func (m *inference) toLastLines(all []report.Leader) []report.Leader {
 		}
 		incarnations := m.roster.Nodes[n].Incarnations
 		next, _ := slices.BinarySearchFunc(incarnations, *l.To, func(process roster.Incarnation, at string) int {
-			return cmp.Or(cmp.Compare(report.Stamp(m.Corrected(n, process.From)), at), -1) // the one that begins then too
+			return cmp.Or(cmp.Compare(stamp(m.Corrected(n, process.From)), at), -1) // the one that begins then too
 		})
 		if next == 0 || incarnations[next-1].ReportedOnly {
 			continue
 		}
-		if last := report.Stamp(m.Corrected(n, incarnations[next-1].To)); l.From <= last && last < *l.To {
+		if last := stamp(m.Corrected(n, incarnations[next-1].To)); l.From <= last && last < *l.To {
 			l.To, l.HeardUntil = &last, l.To
 		}
 	}

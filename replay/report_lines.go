@@ -121,19 +121,19 @@ func (v *viewing) around() []Line {
 }
 
 // first is the node whose clock a log's marks are taken to be by.
-func (v *viewing) first() int {
+func (v *viewing) first() roster.NodeIndex {
 	if len(v.log.IDs) > 0 {
 		return v.made.roster.Index[v.log.IDs[0]]
 	}
 	return roster.None
 }
 
-func (v *viewing) time(node int, raw int64) int64 {
+func (v *viewing) time(node roster.NodeIndex, raw int64) int64 {
 	at := v.log.Stamp(raw)
 	if node == roster.None {
 		return at
 	}
-	return v.made.Corrected(node, at)
+	return int64(v.made.Corrected(node, at))
 }
 
 // page returns the lines from one mark to the next that the query wants.

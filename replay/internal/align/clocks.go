@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/clock"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
@@ -17,7 +18,7 @@ import (
 
 // Apart returns how far two moments may be from as long apart as they seem, each by the clock of a node: false if no
 // messages went between the two clocks both ways. One clock says how long something took, whatever time it shows.
-func (c *Clocks) Apart(a int, at int64, b int, bt int64) (off int64, known bool) {
+func (c *Clocks) Apart(a roster.NodeIndex, at corrected.Time, b roster.NodeIndex, bt corrected.Time) (off int64, known bool) {
 	off, known = c.clocksApart(a, at, b, bt)
 	return off + c.Resolutions[timeline.Instant{Node: a, At: at}] + c.Resolutions[timeline.Instant{Node: b, At: bt}], known
 }
@@ -34,7 +35,7 @@ func (m *estimator) noteResolutions() {
 }
 
 // clocksApart is apart as far as the clocks are to blame.
-func (c *Clocks) clocksApart(a int, at int64, b int, bt int64) (off int64, known bool) {
+func (c *Clocks) clocksApart(a roster.NodeIndex, at corrected.Time, b roster.NodeIndex, bt corrected.Time) (off int64, known bool) {
 	if a == b {
 		return 0, true
 	}
@@ -44,7 +45,7 @@ func (c *Clocks) clocksApart(a int, at int64, b int, bt int64) (off int64, known
 	if c.roster.Nodes[a].Kind == trace.Client || c.roster.Nodes[b].Kind == trace.Client {
 		return 0, false
 	}
-	x, y := c.Fit.Lines[c.Clock(a, at)], c.Fit.Lines[c.Clock(b, bt)]
+	x, y := c.Fit.Lines[c.Clock(a, int64(at))], c.Fit.Lines[c.Clock(b, int64(bt))] // not the stamps, which matters only within an offset of a step
 	if x.Component < 0 || x.Component != y.Component {
 		return 0, false
 	}
@@ -69,7 +70,7 @@ func (c *Clocks) Between(a, b *timeline.Fact) (off int64) {
 }
 
 // off returns how far a corrected time of a node may be from that of the reference. Behind the last message it grows.
-func (c *Clocks) off(nodeIndex int, at int64) float64 {
+func (c *Clocks) off(nodeIndex roster.NodeIndex, at corrected.Time) float64 {
 	raw := c.stamp(nodeIndex, at)
 	r := c.Clock(nodeIndex, raw)
 	if l := c.Fit.Lines[r]; l.Evidence != clock.TwoSided {
@@ -133,17 +134,17 @@ func (c *Clocks) trustworthy(messages []clock.Edge) map[int]bool {
 }
 
 // Corrected turns a stamp of a node into the time of the reference.
-func (c *Clocks) Corrected(node int, raw int64) int64 {
+func (c *Clocks) Corrected(node roster.NodeIndex, raw int64) corrected.Time {
 	r := c.Clock(node, raw)
 	if c.Raw || r >= len(c.Fit.Lines) || c.Trusted[c.Fit.Lines[r].Component] {
-		return raw
+		return corrected.Time(raw)
 	}
-	return c.Fit.Correct(r, raw)
+	return corrected.Time(c.Fit.Correct(r, raw))
 }
 
 // HalfWidth returns how far off the corrected time of a stamp may be: 0 where nothing was corrected, or nothing binds the
 // node's clock to others. It is false for a clock that was set, and that nothing binds to what it showed before.
-func (c *Clocks) HalfWidth(node int, raw int64) (off int64, known bool) {
+func (c *Clocks) HalfWidth(node roster.NodeIndex, raw int64) (off int64, known bool) {
 	r := c.Clock(node, raw)
 	b := c.Fit.Bound(r, raw)
 	switch bound := !math.IsInf(b, 0) && !math.IsNaN(b); {
@@ -167,16 +168,16 @@ type Clocks struct {
 }
 
 // lasted returns how long a time lasted of which a node's stamps tell.
-func (c *Clocks) lasted(n int, g text.Gap) int64 {
-	return c.Corrected(n, g.To) - c.Corrected(n, g.From)
+func (c *Clocks) lasted(n roster.NodeIndex, g text.Gap) int64 {
+	return c.Corrected(n, g.To).Sub(c.Corrected(n, g.From))
 }
 
 // stamp returns what a node's clock showed at a corrected time. Where it was set in a silence, that was at the end of it.
-func (c *Clocks) stamp(n int, at int64) (raw int64) {
-	raw, end := at, election.Never
+func (c *Clocks) stamp(n roster.NodeIndex, at corrected.Time) (raw int64) {
+	raw, end := int64(at), int64(election.Never)
 	if steps := c.Timing.steps[n]; len(steps) > 0 {
 		raw = c.roster.Nodes[n].First
-		i, _ := slices.BinarySearchFunc(steps, at+1, func(step, at int64) int { return cmp.Compare(c.Corrected(n, step), at) })
+		i, _ := slices.BinarySearchFunc(steps, at+1, func(step int64, at corrected.Time) int { return cmp.Compare(c.Corrected(n, step), at) })
 		if i > 0 {
 			raw = steps[i-1]
 		}
@@ -185,7 +186,7 @@ func (c *Clocks) stamp(n int, at int64) (raw int64) {
 		}
 	}
 	for range 2 { // a drift moves the stamp that belongs to a time by next to nothing the second time
-		raw = min(raw+at-c.Corrected(n, raw), end-1)
+		raw = min(raw+at.Sub(c.Corrected(n, raw)), end-1)
 	}
 	return raw
 }
@@ -193,7 +194,7 @@ func (c *Clocks) stamp(n int, at int64) (raw int64) {
 // remeasure takes silences, which were found between stamps, by the clocks as they are known now: one that was set forward in
 // a silence made it look longer, and one that was set back hid it.
 func (c *Clocks) remeasure() {
-	for n := range c.roster.Nodes {
+	for n := range roster.ByNode(c.roster.Nodes) {
 		p := &c.roster.Nodes[n]
 		for _, at := range c.Timing.set[n] {
 			p.Silences = append(p.Silences, text.Gap{From: at - 1, To: at})
@@ -216,7 +217,7 @@ func ByEnd(a, b text.Gap) int { return cmp.Or(cmp.Compare(a.To, b.To), cmp.Compa
 func hides(s clock.Step) bool { return s.JumpUS < 0 && !s.Idle }
 
 // MayHideSilence reports whether a node may have been silent within a time, without its stamps showing it.
-func (c *Clocks) MayHideSilence(n int, from, to int64) bool {
+func (c *Clocks) MayHideSilence(n roster.NodeIndex, from, to corrected.Time) bool {
 	return slices.ContainsFunc(c.Fit.Steps, func(s clock.Step) bool {
 		return hides(s) && c.Timing.NodeOf[s.Node] == n && c.Corrected(n, s.After) < to && c.Corrected(n, s.At) > from
 	})

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/clock"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
@@ -58,7 +59,7 @@ func connections(facts []timeline.Fact) (all []edge) {
 		accepted, opened []int
 		headless         bool
 	}
-	sockets, started := map[string]*ends{}, map[int]bool{}
+	sockets, started := map[string]*ends{}, map[roster.NodeIndex]bool{}
 	for i := range facts {
 		f := &facts[i]
 		if f.Kind == text.Start || f.Kind == text.Boot {
@@ -99,7 +100,7 @@ const busyDelay = 1_000_000
 // allowBusy gives more slack to connections of Cassandra nodes that were accepted late, if a busy machine explains it: none of the same two nodes
 // is later than that, and some are in time, or all are of one moment.
 func allowBusy(facts []timeline.Fact, all []edge) []edge {
-	type pair struct{ from, to int }
+	type pair struct{ from, to roster.NodeIndex }
 	type lateness struct{ least, most, first, last int64 }
 	pairs := map[pair]*lateness{}
 	late := func(e edge) (pair, int64) {
@@ -129,7 +130,7 @@ func allowBusy(facts []timeline.Fact, all []edge) []edge {
 func successions(facts []timeline.Fact) (all []edge) {
 	type subject struct {
 		timeline.LeaderClaim
-		by int
+		by roster.NodeIndex
 	}
 	elected, seen := map[timeline.LeaderClaim]int{}, map[subject]bool{}
 	for i := range facts {
@@ -178,7 +179,7 @@ func (m *estimator) fitClocks(raw bool) {
 func (m *estimator) keepRaw() {
 	m.Raw = true
 	for i := range m.facts {
-		m.facts[i].At = m.facts[i].Raw
+		m.facts[i].At = corrected.Time(m.facts[i].Raw)
 	}
 }
 
@@ -190,11 +191,11 @@ func (m *estimator) estimate(all []edge) {
 		messages[i] = clock.Edge{From: m.Clock(a.Node, a.Raw), To: m.Clock(b.Node, b.Raw), Sent: a.Raw - e.slack, Received: b.Raw + b.Blur()}
 	}
 	messages = append(append(messages, m.catalogEdges()...), m.passing()...)
-	origin := int64(0)
+	origin := corrected.Time(0)
 	if len(m.facts) > 0 {
 		origin = m.facts[0].At
 	}
-	m.Fit = clock.Estimate(len(m.Timing.NodeOf), messages, origin, clock.Options{ResolutionUS: m.resolution()})
+	m.Fit = clock.Estimate(len(m.Timing.NodeOf), messages, int64(origin), clock.Options{ResolutionUS: m.resolution()})
 	m.placeSteps()
 	m.Timing.adopt(m.Fit)
 	m.Trusted = m.trustworthy(messages)
@@ -308,7 +309,7 @@ func (m *estimator) catalogEdges() (all []clock.Edge) {
 func (m *estimator) reported(elected map[timeline.LeaderClaim]int64) (all []clock.Edge) {
 	type report struct {
 		timeline.LeaderClaim
-		master int
+		master roster.NodeIndex
 	}
 	seen := map[report]int{}
 	for i, l := range m.roster.Logs {
@@ -348,9 +349,9 @@ func (m *estimator) repair(all []edge) {
 		byNode[n] = append(byNode[n], i)
 	}
 	for _, e := range all {
-		at := m.facts[e.before].At + 1 - e.slack
+		at := (m.facts[e.before].At + 1).Add(-e.slack)
 		late := &m.facts[e.after]
-		if late.At >= at || at-late.At > 1_000_000 { // a wrong match is no reason to move a line by a second
+		if late.At >= at || at.Sub(late.At) > 1_000_000 { // a wrong match is no reason to move a line by a second
 			continue
 		}
 		for _, i := range byNode[late.Node][place[e.after]:] {
@@ -382,7 +383,7 @@ func Estimate(ro *roster.Roster, facts []timeline.Fact, raw bool) *Clocks {
 // set aside, or one of a contradiction.
 type Outlier struct {
 	Before, After logfile.Ref
-	Nodes         [2]int
+	Nodes         [2]roster.NodeIndex
 	Raw           [2]int64
 	Component     int
 	Contradictory bool
@@ -401,7 +402,7 @@ func (m *estimator) findOutliers(all []edge, messages []clock.Edge) (found []Out
 			continue
 		}
 		a, b := &m.facts[e.before], &m.facts[e.after]
-		found = append(found, Outlier{a.Ref, b.Ref, [2]int{a.Node, b.Node}, [2]int64{a.Raw, b.Raw}, l.Component, contradictory})
+		found = append(found, Outlier{a.Ref, b.Ref, [2]roster.NodeIndex{a.Node, b.Node}, [2]int64{a.Raw, b.Raw}, l.Component, contradictory})
 	}
 	return found
 }

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/roster"
 )
 
 // All returns every analyzer that reports findings. Of findings of one kind and time, that of the earlier analyzer comes first.
@@ -70,7 +71,7 @@ var (
 	peerViews = &Analyzer{"peer-view", "A node whose log has warnings only held a peer to be down. Other such views are passed on to partition.",
 		kinds(check.PeerView), nil, func(p *pass) any {
 			search := viewSearch{pass: p}
-			for n := range p.roster.Nodes {
+			for n := range roster.ByNode(p.roster.Nodes) {
 				search.views(n)
 			}
 			return search.seenDown
@@ -79,7 +80,7 @@ var (
 	identities = &Analyzer{"identity", "A node came back with another identity, or at another address.", kinds(check.IdentityChanged, check.AddressChanged), nil,
 		func(p *pass) any {
 			search := identitySearch{pass: p}
-			for n := range p.roster.Nodes {
+			for n := range roster.ByNode(p.roster.Nodes) {
 				search.identities(n)
 			}
 			return search.diskLosses
@@ -103,9 +104,9 @@ func ofGroups(name, doc string, look func(*pass, *raftGroup), kinds ...string) *
 }
 
 // ofNodes returns an analyzer that looks at one node at a time.
-func ofNodes(name, doc string, look func(*pass, int), kinds ...string) *Analyzer {
+func ofNodes(name, doc string, look func(*pass, roster.NodeIndex), kinds ...string) *Analyzer {
 	return ofAll(name, doc, func(p *pass) {
-		for n := range p.roster.Nodes {
+		for n := range roster.ByNode(p.roster.Nodes) {
 			look(p, n)
 		}
 	}, kinds...)

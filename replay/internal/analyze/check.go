@@ -6,8 +6,10 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
@@ -25,12 +27,12 @@ func (j *pass) betweenEvents(t *trace.Trace, refs []logfile.Ref) check.Clocks {
 		if l := refs[a].Log; l >= 0 && l == refs[b].Log && j.roster.Logs[l].History != nil {
 			return 0, true
 		}
-		from, to := j.origin+int64(x.At), j.origin+int64(y.At)
-		by := int(x.Node) - 1
+		from, to := j.origin.Add(int64(x.At)), j.origin.Add(int64(y.At))
+		by := roster.NodeIndex(x.Node) - 1
 		if x.Kind == trace.Resume && x.Prov == trace.Inferred {
 			by = j.awoken(by, from+1)
 		}
-		off, known := j.Apart(by, from, int(y.Node)-1, to)
+		off, known := j.Apart(by, from, roster.NodeIndex(y.Node)-1, to)
 		return trace.Time(off), known
 	}
 }
@@ -38,15 +40,15 @@ func (j *pass) betweenEvents(t *trace.Trace, refs []logfile.Ref) check.Clocks {
 // atWork returns the parts of a time in which a node is known to have run: of one without a log none, of others those in
 // which it wrote, or was silent for a reason that is known. What others tell of it before its log begins does not show that.
 func (j *pass) atWork(n trace.NodeID, from, to trace.Time) (parts []check.Span) {
-	nodeIndex := int(n) - 1
+	nodeIndex := roster.NodeIndex(n) - 1
 	p := &j.roster.Nodes[nodeIndex]
 	if !p.HasLines {
 		return nil
 	}
-	by := func(raw int64) trace.Time { return trace.Time(j.Corrected(nodeIndex, raw) - j.origin) }
+	by := func(raw int64) trace.Time { return trace.Time(j.Corrected(nodeIndex, raw).Sub(j.origin)) }
 	awake := by(p.First)
 	if p.AwakeAt != 0 {
-		awake = trace.Time(p.AwakeAt-j.origin) - 1
+		awake = trace.Time(p.AwakeAt.Sub(j.origin)) - 1
 	}
 	from, to = max(from, awake), min(to, by(p.Last)+1)
 	first, _ := slices.BinarySearchFunc(p.Unexplained, from, func(g text.Gap, at trace.Time) int { return cmp.Compare(by(g.To), at) })
@@ -66,11 +68,11 @@ func (j *pass) atWork(n trace.NodeID, from, to trace.Time) (parts []check.Span) 
 }
 
 // awoken returns by whose clock a node was awake again at a time: its own, but if the first sign of it was a refusal.
-func (j *pass) awoken(nodeIndex int, at int64) int {
+func (j *pass) awoken(nodeIndex roster.NodeIndex, at corrected.Time) roster.NodeIndex {
 	if last, ok := j.awake[timeline.Instant{Node: nodeIndex, At: at}]; ok && j.Corrected(nodeIndex, last) == at {
 		return nodeIndex
 	}
-	i, _ := slices.BinarySearchFunc(j.facts, at, func(f timeline.Fact, at int64) int { return cmp.Compare(f.At, at) })
+	i, _ := slices.BinarySearchFunc(j.facts, at, func(f timeline.Fact, at corrected.Time) int { return cmp.Compare(f.At, at) })
 	for ; i < len(j.facts) && j.facts[i].At == at; i++ {
 		if f := &j.facts[i]; f.Kind == text.RefusesOld && f.Peer == nodeIndex {
 			return f.Node
@@ -89,7 +91,7 @@ func (j *pass) reportChecked(all []*raftGroup, losses []diskLoss) {
 		if f.Kind == check.DoubleVote || f.Kind == check.TermRegression {
 			continue // see hardStates: a trace cannot tell a line that was written late
 		}
-		if f.Kind == check.ElectionSafety && rebuilt(losses, f.Cluster, j.origin+int64(f.From), j.origin+int64(f.To)) {
+		if f.Kind == check.ElectionSafety && rebuilt(losses, f.Cluster, j.origin.Add(int64(f.From)), j.origin.Add(int64(f.To))) {
 			continue
 		}
 		f.Routine = f.Routine || j.burntAfterShutdown(f, groups)

@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/clock"
 	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
@@ -19,9 +20,9 @@ import (
 )
 
 // later writes how much later one node was than another, "about" where their clocks tell no more.
-func (j *pass) later(early int, from int64, late int, to int64) string {
+func (j *pass) later(early roster.NodeIndex, from corrected.Time, late roster.NodeIndex, to corrected.Time) string {
 	off, known := j.Apart(early, from, late, to)
-	return check.Roughly(trace.Time(max(0, to-from)), trace.Time(off), known, false)
+	return check.Roughly(trace.Time(max(0, to.Sub(from))), trace.Time(off), known, false)
 }
 
 // clockDoubts finds the groups of nodes whose clocks could not be brought together without setting lines aside, or not
@@ -59,18 +60,18 @@ func (j *pass) clockDoubts() {
 }
 
 // doubtText says of pairs of lines that the clocks do not explain what is wrong with them, how far, and whose clock it may be.
-func (j *pass) doubtText(all []align.Outlier, nodes []int) string {
+func (j *pass) doubtText(all []align.Outlier, nodes []roster.NodeIndex) string {
 	worst, far, contradictory := all[0], int64(0), false
 	for _, d := range all {
 		contradictory = contradictory || d.Contradictory
-		if by := j.Corrected(d.Nodes[0], d.Raw[0]) - j.Corrected(d.Nodes[1], d.Raw[1]); by > far {
+		if by := j.Corrected(d.Nodes[0], d.Raw[0]).Sub(j.Corrected(d.Nodes[1], d.Raw[1])); by > far {
 			worst, far = d, by
 		}
 	}
 	asked, answered := j.name(worst.Nodes[0]), j.name(worst.Nodes[1])
 	before := "before"
 	if far > 0 {
-		before = format.Duration(0, far) + " before"
+		before = format.Duration(far) + " before"
 	}
 	words := "by its timestamp, a line of " + answered + " was written " + before + " the line of " + asked + " that led to it"
 	if n := len(all); n > 1 {
@@ -90,7 +91,7 @@ func (j *pass) doubtText(all []align.Outlier, nodes []int) string {
 }
 
 // suspect returns the one node that is in all of several pairs of lines.
-func suspect(all []align.Outlier) (node int, ok bool) {
+func suspect(all []align.Outlier) (node roster.NodeIndex, ok bool) {
 	for _, n := range all[0].Nodes {
 		if !slices.ContainsFunc(all, func(d align.Outlier) bool { return d.Nodes[0] != n && d.Nodes[1] != n }) {
 			if ok {
@@ -113,17 +114,17 @@ func (j *pass) clockSteps() {
 			j.slewed(n, j.Fit.Steps[i:last+1])
 			continue
 		}
-		v := draft{kind: check.ClockStep, from: j.Fit.Correct(s.Node, s.After), to: j.Fit.Correct(s.Node, s.At), nodes: []int{n},
+		v := draft{kind: check.ClockStep, from: corrected.Time(j.Fit.Correct(s.Node, s.After)), to: corrected.Time(j.Fit.Correct(s.Node, s.At)), nodes: []roster.NodeIndex{n},
 			refs: j.beside(n, s.After, s.At)}
 		way := "forward"
 		if s.JumpUS < 0 {
 			way = "back"
 		}
-		v.text = "the clock of " + j.name(n) + " was set " + way + " by " + format.Duration(0, int64(math.Abs(s.JumpUS)))
+		v.text = "the clock of " + j.name(n) + " was set " + way + " by " + format.Duration(int64(math.Abs(s.JumpUS)))
 		if !math.IsInf(s.BoundUS, 0) {
-			v.text += " (± " + format.Duration(0, int64(math.Ceil(s.BoundUS))) + ")"
+			v.text += " (± " + format.Duration(int64(math.Ceil(s.BoundUS))) + ")"
 		}
-		v.text += " at some point within " + format.Duration(v.from, v.to) + "; what it logged after that time is corrected by as much"
+		v.text += " at some point within " + format.Duration(v.to.Sub(v.from)) + "; what it logged after that time is corrected by as much"
 		j.add(v)
 	}
 }
@@ -137,7 +138,7 @@ func (j *pass) slewEnd(step int) int {
 }
 
 // slewed tells of a clock that went the same way again and again.
-func (j *pass) slewed(n int, steps []clock.Step) {
+func (j *pass) slewed(n roster.NodeIndex, steps []clock.Step) {
 	first, last, by, most := steps[0], steps[len(steps)-1], 0.0, 0.0
 	for _, s := range steps {
 		by, most = by+s.JumpUS, max(most, math.Abs(s.JumpUS))
@@ -146,11 +147,11 @@ func (j *pass) slewed(n int, steps []clock.Step) {
 	if by < 0 {
 		way = "back"
 	}
-	v := draft{kind: check.ClockStep, from: j.Fit.Correct(first.Node, first.After), to: j.Fit.Correct(last.Node, last.At), nodes: []int{n},
+	v := draft{kind: check.ClockStep, from: corrected.Time(j.Fit.Correct(first.Node, first.After)), to: corrected.Time(j.Fit.Correct(last.Node, last.At)), nodes: []roster.NodeIndex{n},
 		refs: append(j.beside(n, first.After, first.At), j.beside(n, last.After, last.At)...)}
-	v.text = "the clock of " + j.name(n) + " went " + way + " by about " + format.Duration(0, int64(math.Abs(by))) + " in all within " + format.Duration(v.from, v.to) +
+	v.text = "the clock of " + j.name(n) + " went " + way + " by about " + format.Duration(int64(math.Abs(by))) + " in all within " + format.Duration(v.to.Sub(v.from)) +
 		": little by little, as NTP does, or in " + trace.Counted(len(steps), "step") + "; what it logged in that time is corrected, but may still be off by up to " +
-		format.Duration(0, int64(most))
+		format.Duration(int64(most))
 	j.add(v)
 }
 
@@ -167,13 +168,13 @@ func (j *pass) backSteps() {
 			if s.From != nil {
 				last, next = slices.Index(j.roster.Logs, s.From), "process"
 			}
-			v := draft{kind: check.ClockStep, from: at, to: at, nodes: []int{n},
+			v := draft{kind: check.ClockStep, from: at, to: at, nodes: []roster.NodeIndex{n},
 				refs: []logfile.Ref{{Log: int32(last), Line: int32(s.Before)}, {Log: int32(i), Line: int32(s.Line)}}}
 			v.text = "the clock of " + j.name(n) + " was set back by "
 			idle, off, known := j.IdleAt(n, s.At)
-			v.from = min(at, at-idle)
-			if v.text += format.Duration(0, s.By+idle); known && !s.Whole {
-				v.text += " (± " + format.Duration(0, off) + ")"
+			v.from = min(at, at.Add(-idle))
+			if v.text += format.Duration(s.By + idle); known && !s.Whole {
+				v.text += " (± " + format.Duration(off) + ")"
 			} else if !s.Whole {
 				v.text += " or more"
 			}
@@ -184,7 +185,7 @@ func (j *pass) backSteps() {
 }
 
 // beside returns the last line of a node by which its clock was judged up to a stamp, and the first one from another on.
-func (j *pass) beside(n int, after, at int64) (refs []logfile.Ref) {
+func (j *pass) beside(n roster.NodeIndex, after, at int64) (refs []logfile.Ref) {
 	var last, first *timeline.Fact
 	for _, i := range j.byNode[n] {
 		f := &j.facts[i]
@@ -213,27 +214,27 @@ func stepTime(f *timeline.Fact) int64 {
 
 // slowDisks finds disks that were slow in a process that ran: a write that spans a pause took long for another reason. What
 // is slow is what the system itself warns of. Warnings that follow each other within 30 s are one finding.
-func (j *pass) slowDisks(n int) {
+func (j *pass) slowDisks(n roster.NodeIndex) {
 	const together = 30_000_000
 	var run []*timeline.Fact
 	flush := func() {
 		if len(run) == 0 {
 			return
 		}
-		v := draft{kind: check.SlowDisk, from: run[0].At - run[0].Statement.Length, to: run[len(run)-1].At, nodes: []int{n}}
+		v := draft{kind: check.SlowDisk, from: run[0].At.Add(-run[0].Statement.Length), to: run[len(run)-1].At, nodes: []roster.NodeIndex{n}}
 		worst := run[0]
 		for _, f := range run {
 			v.refs = append(v.refs, f.Ref)
-			v.from = min(v.from, f.At-f.Statement.Length)
+			v.from = min(v.from, f.At.Add(-f.Statement.Length))
 			if f.Statement.Length > worst.Statement.Length {
 				worst = f
 			}
 		}
 		v.from = max(v.from, j.facts[0].At)
-		v.text = "the disk of " + j.name(n) + " took " + format.Duration(0, worst.Statement.Length)
+		v.text = "the disk of " + j.name(n) + " took " + format.Duration(worst.Statement.Length)
 		if len(run) > 1 {
-			v.text = "the disk of " + j.name(n) + " was slow " + tracegen.Times(len(run)) + " within " + format.Duration(v.from, v.to) +
-				" and took up to " + format.Duration(0, worst.Statement.Length)
+			v.text = "the disk of " + j.name(n) + " was slow " + tracegen.Times(len(run)) + " within " + format.Duration(v.to.Sub(v.from)) +
+				" and took up to " + format.Duration(worst.Statement.Length)
 		}
 		if worst.Statement.Text != "" {
 			v.text += " (" + format.Clip(worst.Statement.Text) + ")"
@@ -246,10 +247,10 @@ func (j *pass) slowDisks(n int) {
 	}
 	for _, i := range j.byNode[n] {
 		f := &j.facts[i]
-		if !f.Says(text.SlowDisk) || f.Statement.Length <= 0 || j.paused(n, f.At-f.Statement.Length, f.At) {
+		if !f.Says(text.SlowDisk) || f.Statement.Length <= 0 || j.paused(n, f.At.Add(-f.Statement.Length), f.At) {
 			continue
 		}
-		if len(run) > 0 && f.At-f.Statement.Length-run[len(run)-1].At > together {
+		if len(run) > 0 && f.At.Add(-f.Statement.Length).Sub(run[len(run)-1].At) > together {
 			flush()
 		}
 		run = append(run, f)
@@ -260,17 +261,17 @@ func (j *pass) slowDisks(n int) {
 // mute reports whether a node was silent for most of the second or more that a line says something took.
 func (j *pass) mute(f *timeline.Fact) bool {
 	at := j.Corrected(f.Node, f.Raw)
-	return f.Statement.Length >= threshold.ShortestPause && j.longest(f.Node, at-f.Statement.Length, at) >= f.Statement.Length*8/10
+	return f.Statement.Length >= threshold.ShortestPause && j.longest(f.Node, at.Add(-f.Statement.Length), at) >= f.Statement.Length*8/10
 }
 
 // rivals says who led a verdict's cluster at once in its time, if any did.
 func (j *pass) rivals(v draft) string {
-	from, to := trace.Time(v.from-j.origin), trace.Time(v.to-j.origin)
+	from, to := trace.Time(v.from.Sub(j.origin)), trace.Time(v.to.Sub(j.origin))
 	for _, f := range j.checked {
 		if f.Kind == check.DualLeader && check.OfGroup(f.Group) == "" && f.Cluster == v.cluster && f.From <= to && from <= f.To {
-			var all []int
+			var all []roster.NodeIndex
 			for _, n := range f.Nodes {
-				all = append(all, int(n)-1)
+				all = append(all, roster.NodeIndex(n)-1)
 			}
 			return check.AllLed(j.names(all), len(all))
 		}
@@ -296,7 +297,7 @@ func (j *pass) undated() {
 			if before == nil || j.Corrected(before.Node, st.At) > j.last {
 				continue
 			}
-			v := draft{kind: check.NotFoundAfterCreate, from: st.At, to: st.At, inexact: true,
+			v := draft{kind: check.NotFoundAfterCreate, from: corrected.Time(st.At), to: corrected.Time(st.At), inexact: true,
 				cluster: j.roster.Nodes[before.Node].Cluster, refs: []logfile.Ref{{Log: int32(i), Line: int32(st.Line)}}}
 			v.from = max(j.facts[0].At, j.Corrected(before.Node, st.At))
 			v.to = v.from

@@ -6,19 +6,20 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
 
 // heldBackPauses tells what else than a pause explains a silence.
-func (j *pass) heldBackPauses(n int) {
+func (j *pass) heldBackPauses(n roster.NodeIndex) {
 	for _, p := range j.indexes[n].pauses {
 		if !p.Doubtful || p.Evidence != report.BySilence || p.Otherwise != "" {
 			continue
 		}
-		v := draft{kind: check.DoubtfulPause, from: p.From, to: p.To, nodes: []int{n}, refs: slices.Clone(p.Refs),
-			text: j.name(n) + " was silent and then read at once what others had sent it in the last " + format.Duration(0, p.Unread) +
-				": either it was paused, or its network held that back; only after " + format.Duration(0, p.Patience) + " would it have logged that it missed the others"}
+		v := draft{kind: check.DoubtfulPause, from: p.From, to: p.To, nodes: []roster.NodeIndex{n}, refs: slices.Clone(p.Refs),
+			text: j.name(n) + " was silent and then read at once what others had sent it in the last " + format.Duration(p.Unread) +
+				": either it was paused, or its network held that back; only after " + format.Duration(p.Patience) + " would it have logged that it missed the others"}
 		if own := j.from(j.byNode[n], p.To); len(own) > 0 {
 			v.refs = append(v.refs, j.facts[own[0]].Ref)
 		}
@@ -35,7 +36,7 @@ func (j *pass) otherExplanations() {
 			continue
 		}
 		v := latest[p.Otherwise]
-		if v == nil || max(v.to-p.To, p.To-v.to) > threshold.WakeWindow {
+		if v == nil || max(v.to.Sub(p.To), p.To.Sub(v.to)) > threshold.WakeWindow {
 			v = &draft{kind: check.DoubtfulPause, from: p.From, to: p.To, text: p.Otherwise}
 			all, latest[p.Otherwise] = append(all, v), v
 		}
@@ -47,7 +48,7 @@ func (j *pass) otherExplanations() {
 		if len(v.nodes) > 1 {
 			was, or, v.text = " were silent for at least ", ": either they were paused, or ", strings.NewReplacer("its ", "their ", "it ran", "they ran").Replace(v.text)
 		}
-		v.text = j.names(v.nodes) + was + format.Duration(v.from, v.to) + or + v.text
+		v.text = j.names(v.nodes) + was + format.Duration(v.to.Sub(v.from)) + or + v.text
 		j.add(*v)
 	}
 }
@@ -57,20 +58,20 @@ func (j *pass) perhapsAwake(f check.Finding) string {
 	if f.Kind != check.StaleLeader {
 		return ""
 	}
-	n, from := f.Nodes[0], j.origin+int64(f.From)
-	if p, ok := j.woke(int(n)-1, from+2); !ok || !p.Doubtful || p.Evidence != report.BySilence || from < p.To-1 || from > p.To {
+	n, from := f.Nodes[0], j.origin.Add(int64(f.From))
+	if p, ok := j.woke(roster.NodeIndex(n)-1, from+2); !ok || !p.Doubtful || p.Evidence != report.BySilence || from < p.To-1 || from > p.To {
 		return ""
 	}
 	for _, dual := range j.checked {
 		if dual.Kind == check.DualLeader && dual.Group == f.Group && dual.To == f.To && dual.From < f.From && slices.Contains(dual.Nodes, n) {
-			return "; it may have been awake for the " + format.Duration(int64(dual.From), int64(f.From)) + " before that too, as it may not have been paused"
+			return "; it may have been awake for the " + format.Duration(int64(f.From)-int64(dual.From)) + " before that too, as it may not have been paused"
 		}
 	}
 	return ""
 }
 
 // lateHeartbeatPauses tells why nothing but a leader's late heartbeats is known of a pause.
-func (j *pass) lateHeartbeatPauses(n int) {
+func (j *pass) lateHeartbeatPauses(n roster.NodeIndex) {
 	for _, p := range j.indexes[n].pauses {
 		if p.Doubtful && p.Evidence == report.ByLateness {
 			why := ", but no other node had noticed: either the whole cluster was paused, as when its machine is suspended, or the others wait longer than that for a leader"
@@ -79,8 +80,8 @@ func (j *pass) lateHeartbeatPauses(n int) {
 			} else if j.roster.PeerHasWarningsOnly(n) {
 				why = slow + "is not in their logs, which have warnings only"
 			}
-			j.add(draft{kind: check.DoubtfulPause, from: p.From, to: p.To, nodes: []int{n}, refs: p.Refs,
-				text: j.name(n) + " was leader, was silent for " + format.Duration(p.From, p.To) + " and then logged that its heartbeats were late" + why})
+			j.add(draft{kind: check.DoubtfulPause, from: p.From, to: p.To, nodes: []roster.NodeIndex{n}, refs: p.Refs,
+				text: j.name(n) + " was leader, was silent for " + format.Duration(p.To.Sub(p.From)) + " and then logged that its heartbeats were late" + why})
 		}
 	}
 }

@@ -4,10 +4,11 @@ import (
 	"tabletop/engine/check"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
 )
 
 // fatalErrors tells of a node's processes that ended by themselves, and why.
-func (j *pass) fatalErrors(n int) {
+func (j *pass) fatalErrors(n roster.NodeIndex) {
 	incarnations := j.roster.Nodes[n].Incarnations
 	for i, l := range incarnations {
 		if l.Died == nil {
@@ -15,9 +16,9 @@ func (j *pass) fatalErrors(n int) {
 		}
 		at, again := j.Corrected(n, l.Died.At), ""
 		if i+1 < len(incarnations) {
-			again = " and restarted " + format.Duration(at, j.Corrected(n, incarnations[i+1].From)) + " later"
+			again = " and restarted " + format.Duration(j.Corrected(n, incarnations[i+1].From).Sub(at)) + " later"
 		}
-		j.add(draft{kind: check.FatalError, from: at, to: at, nodes: []int{n}, refs: []logfile.Ref{l.Died.Ref},
+		j.add(draft{kind: check.FatalError, from: at, to: at, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{l.Died.Ref},
 			text: j.name(n) + " exited with an error" + again + ": " + l.Died.Words})
 	}
 }

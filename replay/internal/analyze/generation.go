@@ -28,7 +28,7 @@ func (j *pass) clusterRecreated() {
 func (j *pass) keyAt(f check.Finding) string {
 	key := f.Group
 	for _, g := range j.generations {
-		if f.Group == "" && g.Cluster == f.Cluster && j.Corrected(g.First, g.From) <= j.origin+int64(f.From) {
+		if f.Group == "" && g.Cluster == f.Cluster && j.Corrected(g.First, g.From) <= j.origin.Add(int64(f.From)) {
 			key = g.Key
 		}
 	}

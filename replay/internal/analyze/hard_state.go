@@ -13,7 +13,7 @@ import (
 
 // replicaOf is a node's part in a raft group under one of its identities: what it promised under another does not bind it.
 type replicaOf struct {
-	node      int
+	node      roster.NodeIndex
 	id, group string
 }
 
@@ -22,7 +22,7 @@ type hardState struct {
 	term   uint64
 	by     *timeline.Fact // shows the term; nil once another process runs
 	vote   uint64
-	to     int // the candidate it voted for in that term
+	to     roster.NodeIndex // the candidate it voted for in that term
 	roster *timeline.Fact
 }
 
@@ -78,7 +78,7 @@ func (j *pass) inTerm(o *hardState, f *timeline.Fact) {
 		return
 	}
 	if was := o.by; was != nil && 1 < term && term < o.term && was.Ref.Log == f.Ref.Log && was.Ref.Line < f.Ref.Line && was.Raw <= f.Raw {
-		j.add(draft{kind: check.TermRegression, group: f.Statement.Group, from: was.At, to: f.At, nodes: []int{f.Node}, refs: []logfile.Ref{was.Ref, f.Ref},
+		j.add(draft{kind: check.TermRegression, group: f.Statement.Group, from: was.At, to: f.At, nodes: []roster.NodeIndex{f.Node}, refs: []logfile.Ref{was.Ref, f.Ref},
 			text: j.name(f.Node) + " went back from term " + format.Number(o.term) + " to term " + format.Number(term) + check.OfGroup(f.Statement.Group)})
 	} else if term < o.term && (o.by == nil || term <= 1) {
 		o.vote = 0
@@ -89,19 +89,19 @@ func (j *pass) inTerm(o *hardState, f *timeline.Fact) {
 }
 
 // votesFor takes in a vote.
-func (j *pass) votesFor(o *hardState, f *timeline.Fact, candidate int, term uint64) {
+func (j *pass) votesFor(o *hardState, f *timeline.Fact, candidate roster.NodeIndex, term uint64) {
 	if term < o.vote {
 		return
 	}
 	if term == o.vote && candidate != o.to {
-		name := func(n int) string {
+		name := func(n roster.NodeIndex) string {
 			if n == f.Node {
 				return "itself"
 			}
 			return j.name(n)
 		}
-		j.add(draft{kind: check.DoubleVote, group: f.Statement.Group, from: o.roster.At, to: f.At, nodes: []int{f.Node, o.to, candidate},
-			refs: []logfile.Ref{o.roster.Ref, f.Ref}, text: j.name(f.Node) + " voted for " + name(o.to) + " and " + format.Duration(o.roster.At, f.At) +
+		j.add(draft{kind: check.DoubleVote, group: f.Statement.Group, from: o.roster.At, to: f.At, nodes: []roster.NodeIndex{f.Node, o.to, candidate},
+			refs: []logfile.Ref{o.roster.Ref, f.Ref}, text: j.name(f.Node) + " voted for " + name(o.to) + " and " + format.Duration(f.At.Sub(o.roster.At)) +
 				" later for " + name(candidate) + " in term " + format.Number(term) + check.OfGroup(f.Statement.Group)})
 	}
 	o.vote, o.to, o.roster = term, candidate, f

@@ -6,8 +6,10 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
 )
@@ -15,18 +17,18 @@ import (
 // diskLoss is when a node of a cluster came back with another identity.
 type diskLoss struct {
 	cluster int
-	at      int64
+	at      corrected.Time
 }
 
 // rebuilt reports whether a node of a cluster came back as another between two moments: one that is set up anew at the same
 // addresses counts its terms from the beginning.
-func rebuilt(losses []diskLoss, cluster int, from, to int64) bool {
+func rebuilt(losses []diskLoss, cluster int, from, to corrected.Time) bool {
 	return slices.ContainsFunc(losses, func(b diskLoss) bool { return b.cluster == cluster && from < b.at && b.at <= to })
 }
 
 // identities finds nodes that came back at the same address with another identity: they lost their disks. Where the log went with
 // the disk, the masters tell with whom they had to do. A node of Cassandra is known by its address, and its host ID lies on its disk.
-func (j *identitySearch) identities(n int) {
+func (j *identitySearch) identities(n roster.NodeIndex) {
 	if incarnations := j.roster.Nodes[n].Incarnations; j.roster.Nodes[n].Profile.AddressIsIdentity {
 		facts := j.byNode[n]
 		if incarnations[0].ReportedOnly && len(incarnations) > 1 {
@@ -62,7 +64,7 @@ func hostIDs() func(f *timeline.Fact) string {
 }
 
 // changes finds where a node's identity changed from one fact to the next, and reports whether it did.
-func (j *identitySearch) changes(n int, facts []int, identity func(*timeline.Fact) string) (found bool) {
+func (j *identitySearch) changes(n roster.NodeIndex, facts []int, identity func(*timeline.Fact) string) (found bool) {
 	p := &j.roster.Nodes[n]
 	last, seen := (*timeline.Fact)(nil), map[string]bool{}
 	was := ""
@@ -78,14 +80,14 @@ func (j *identitySearch) changes(n int, facts []int, identity func(*timeline.Fac
 		if was != "" && id != was && !seen[id] {
 			found = true
 			ended, began := j.cameBack(n, last, f)
-			v := draft{kind: check.AddressChanged, from: began, to: f.At, nodes: []int{n}, refs: []logfile.Ref{last.Ref, f.Ref},
-				text: j.name(n) + " came back at another address after at most " + format.Duration(ended, began) + ": " + was + " before, now " + id}
+			v := draft{kind: check.AddressChanged, from: began, to: f.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{last.Ref, f.Ref},
+				text: j.name(n) + " came back at another address after at most " + format.Duration(began.Sub(ended)) + ": " + was + " before, now " + id}
 			if f.Kind == text.NewIdentity || !strings.HasPrefix(p.Address, p.ID) { // else the address is all its identity
 				j.diskLosses = append(j.diskLosses, diskLoss{p.Cluster, f.At})
 				v.kind = check.IdentityChanged
-				v.text = j.name(n) + " at " + p.Address + " came back with another identity after at most " + format.Duration(ended, began) + ": it was " + was + " and is now " + id
+				v.text = j.name(n) + " at " + p.Address + " came back with another identity after at most " + format.Duration(began.Sub(ended)) + ": it was " + was + " and is now " + id
 				if f.Kind == text.NewIdentity { // which it gives up again if it is told to replace itself
-					v.text = j.name(n) + " at " + p.Address + " came back with an empty disk after at most " + format.Duration(ended, began)
+					v.text = j.name(n) + " at " + p.Address + " came back with an empty disk after at most " + format.Duration(began.Sub(ended))
 				}
 			}
 			j.add(v)
@@ -98,7 +100,7 @@ func (j *identitySearch) changes(n int, facts []int, identity func(*timeline.Fac
 
 // cameBack returns when the process ended in which a node had its former identity, and when the one began in which it has another, by
 // its last fact of the one and its first of the other. Of a node without such lines the facts are all that is known.
-func (j *pass) cameBack(n int, last, f *timeline.Fact) (ended, began int64) {
+func (j *pass) cameBack(n roster.NodeIndex, last, f *timeline.Fact) (ended, began corrected.Time) {
 	incarnations := j.roster.Nodes[n].Incarnations
 	i, _ := slices.BinarySearch(j.indexes[n].earliest, f.Raw+1)
 	if f.Node != n || i < 2 || incarnations[i-1].From <= last.Raw {

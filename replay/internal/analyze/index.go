@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/pause"
 	"tabletop/replay/internal/roster"
@@ -15,7 +16,7 @@ import (
 // peak is the highest of some heights, whose it is, and the highest that is somebody else's.
 type peak struct {
 	height, other uint64
-	node          int
+	node          roster.NodeIndex
 }
 
 func (a peak) and(b peak) peak {
@@ -30,7 +31,7 @@ func (a peak) and(b peak) peak {
 	return a
 }
 
-func (a peak) exceeds(height uint64, but int) bool {
+func (a peak) exceeds(height uint64, but roster.NodeIndex) bool {
 	if a.node == but {
 		return a.other > height
 	}
@@ -44,7 +45,7 @@ type peaks struct {
 	tree []peak // the root is 1, the children of i are 2i and 2i+1, the row begins at size
 }
 
-func newPeaks(n int, at func(i int) (height uint64, node int)) peaks {
+func newPeaks(n int, at func(i int) (height uint64, node roster.NodeIndex)) peaks {
 	p := peaks{size: 1}
 	for p.size < n {
 		p.size *= 2
@@ -64,7 +65,7 @@ func newPeaks(n int, at func(i int) (height uint64, node int)) peaks {
 }
 
 // first returns the first place from one on that is higher than a height and not a given node's, -1 if there is none.
-func (p peaks) first(from int, height uint64, but int) int {
+func (p peaks) first(from int, height uint64, but roster.NodeIndex) int {
 	if from >= p.size {
 		return -1
 	}
@@ -103,26 +104,26 @@ func (p peaks) highest(from, to int) (height uint64) {
 
 // nodeIndex is what is known of a node's processes and pauses, by time.
 type nodeIndex struct {
-	earliest []int64         // raw: the earliest beginning of each incarnation and those behind it
-	ends     map[int64]int64 // raw beginning to corrected end
-	starts   []int64         // corrected
-	again    []int64         // starts that were not the first incarnation's
-	stops    []int64         // when it said that it stops
-	muted    []int64         // when its gossip was stopped, and
-	unmuted  []int64         // started again
-	down     timeline.Spans  // between its processes
-	gone     timeline.Spans  // behind each of its processes, the last one too
-	refused  []int           // facts: others could not connect to it
-	ended    []int           // those of them in which its machine said that the process was gone
-	ups      []int           // facts in which others say that it is up
-	heard    []int           // facts in which it heard of others
-	arrivals []int           // facts in which masters register it
-	expelled []int           // facts in which others take it out of their ring
-	still    timeline.Spans  // its pauses
+	earliest []int64                  // raw: the earliest beginning of each incarnation and those behind it
+	ends     map[int64]corrected.Time // raw beginning to corrected end
+	starts   []corrected.Time         // corrected
+	again    []corrected.Time         // starts that were not the first incarnation's
+	stops    []corrected.Time         // when it said that it stops
+	muted    []corrected.Time         // when its gossip was stopped, and
+	unmuted  []corrected.Time         // started again
+	down     timeline.Spans           // between its processes
+	gone     timeline.Spans           // behind each of its processes, the last one too
+	refused  []int                    // facts: others could not connect to it
+	ended    []int                    // those of them in which its machine said that the process was gone
+	ups      []int                    // facts in which others say that it is up
+	heard    []int                    // facts in which it heard of others
+	arrivals []int                    // facts in which masters register it
+	expelled []int                    // facts in which others take it out of their ring
+	still    timeline.Spans           // its pauses
 	pauses   []pause.Pause
-	quiet    []text.Gap // its silences, and
-	silent   peaks      // how long they lasted
-	stated   []int      // facts that the node itself stated, once they have been asked for
+	quiet    []corrected.Span // its silences, and
+	silent   peaks            // how long they lasted
+	stated   []int            // facts that the node itself stated, once they have been asked for
 }
 
 func (j *pass) buildIndex() {
@@ -136,7 +137,7 @@ func (j *pass) buildIndex() {
 	for _, d := range j.Outliers {
 		j.doubted[d.Before], j.doubted[d.After] = true, true
 	}
-	j.answers, j.unreached, j.restarted = map[answer][]int64{}, map[unreached][]int{}, map[timeline.Observation][]int64{}
+	j.answers, j.unreached, j.restarted = map[answer][]corrected.Time{}, map[unreached][]int{}, map[timeline.Observation][]corrected.Time{}
 	stated := make([]int, len(j.byNode))
 	for i := range j.facts {
 		stated[j.facts[i].Node] += numeric.Bit(j.facts[i].Statement != nil)
@@ -183,23 +184,23 @@ func (j *pass) buildIndex() {
 			}
 		}
 	}
-	for n := range j.indexes {
+	for n := range roster.ByNode(j.indexes) {
 		j.live(n)
 	}
 }
 
-func gapsOf(all []pause.Pause) (gaps []text.Gap) {
+func gapsOf(all []pause.Pause) (gaps []corrected.Span) {
 	for _, p := range all {
-		gaps = append(gaps, text.Gap{From: p.From, To: p.To})
+		gaps = append(gaps, corrected.Span{From: p.From, To: p.To})
 	}
 	return gaps
 }
 
 // live takes in a node's processes and silences.
-func (j *pass) live(n int) {
+func (j *pass) live(n roster.NodeIndex) {
 	p, incarnations, silences := &j.indexes[n], j.roster.Nodes[n].Incarnations, j.roster.Nodes[n].Silences
-	p.earliest, p.ends = make([]int64, len(incarnations)), make(map[int64]int64, len(incarnations))
-	var down, gone []text.Gap
+	p.earliest, p.ends = make([]int64, len(incarnations)), make(map[int64]corrected.Time, len(incarnations))
+	var down, gone []corrected.Span
 	for i, l := range slices.Backward(incarnations) {
 		begin, end := j.Corrected(n, l.From), j.Corrected(n, l.To)
 		if p.earliest[i] = l.From; i+1 < len(incarnations) {
@@ -210,11 +211,11 @@ func (j *pass) live(n int) {
 				from = j.firstOf(j.indexes[n].refused, from)
 			}
 			if from < next {
-				down = append(down, text.Gap{From: from, To: next})
+				down = append(down, corrected.Span{From: from, To: next})
 			}
-			gone = append(gone, text.Gap{From: end, To: next})
-		} else if gone = append(gone, text.Gap{From: end, To: timeline.Forever}); l.Stopped {
-			down = append(down, text.Gap{From: end + 1, To: timeline.Forever})
+			gone = append(gone, corrected.Span{From: end, To: next})
+		} else if gone = append(gone, corrected.Span{From: end, To: timeline.Forever}); l.Stopped {
+			down = append(down, corrected.Span{From: end + 1, To: timeline.Forever})
 		}
 		p.ends[l.From] = end
 		if l.Started {
@@ -232,13 +233,13 @@ func (j *pass) live(n int) {
 		p.gone = timeline.NewSpans(gone)
 	}
 	for _, g := range silences {
-		p.quiet = append(p.quiet, text.Gap{From: j.Corrected(n, g.From), To: j.Corrected(n, g.To)})
+		p.quiet = append(p.quiet, corrected.Span{From: j.Corrected(n, g.From), To: j.Corrected(n, g.To)})
 	}
-	p.silent = newPeaks(len(p.quiet), func(i int) (uint64, int) { return uint64(p.quiet[i].To - p.quiet[i].From), n })
+	p.silent = newPeaks(len(p.quiet), func(i int) (uint64, roster.NodeIndex) { return uint64(p.quiet[i].To.Sub(p.quiet[i].From)), n })
 }
 
 // lifeAt returns the process of a node that wrote at a moment by its own clock.
-func (j *pass) lifeAt(n int, raw int64) (roster.Incarnation, bool) {
+func (j *pass) lifeAt(n roster.NodeIndex, raw int64) (roster.Incarnation, bool) {
 	i, _ := slices.BinarySearch(j.indexes[n].earliest, raw+1)
 	if i == 0 {
 		return roster.Incarnation{}, false
@@ -247,7 +248,7 @@ func (j *pass) lifeAt(n int, raw int64) (roster.Incarnation, bool) {
 }
 
 // lifeEnd returns when the process of a node ended that began at a moment by its own clock.
-func (j *pass) lifeEnd(n int, from int64) int64 {
+func (j *pass) lifeEnd(n roster.NodeIndex, from int64) corrected.Time {
 	if end, ok := j.indexes[n].ends[from]; ok {
 		return end
 	}
@@ -255,35 +256,35 @@ func (j *pass) lifeEnd(n int, from int64) int64 {
 }
 
 // end returns the last moment that the trace tells of a node's cluster.
-func (j *pass) end(n int) int64 { return j.ends[j.roster.Nodes[n].Cluster] }
+func (j *pass) end(n roster.NodeIndex) corrected.Time { return j.ends[j.roster.Nodes[n].Cluster] }
 
 // restartedWithin reports whether a node's process started in a time.
-func (j *pass) restartedWithin(n int, from, to int64) bool {
+func (j *pass) restartedWithin(n roster.NodeIndex, from, to corrected.Time) bool {
 	return numeric.AnyBetween(j.indexes[n].starts, from, to)
 }
 
 // startedSince reports whether a node's own log shows that it came back in a time.
-func (j *pass) startedSince(n int, from, to int64) bool {
+func (j *pass) startedSince(n roster.NodeIndex, from, to corrected.Time) bool {
 	return numeric.AnyBetween(j.indexes[n].again, from, to)
 }
 
 // downAt reports whether a node's process is known not to have run at a moment.
-func (j *pass) downAt(n int, at int64) bool {
+func (j *pass) downAt(n roster.NodeIndex, at corrected.Time) bool {
 	_, ok := j.indexes[n].down.Open(at, at)
 	return ok
 }
 
 // stillAt reports whether a node was paused at a moment.
-func (j *pass) stillAt(n int, at int64) bool {
+func (j *pass) stillAt(n roster.NodeIndex, at corrected.Time) bool {
 	_, ok := j.indexes[n].still.Open(at, at)
 	return ok
 }
 
 // paused reports whether a pause of a node covers most of a time. Such a pause holds its middle.
-func (j *pass) paused(n int, from, to int64) bool {
-	p, middle := &j.indexes[n], from+(to-from)/2
+func (j *pass) paused(n roster.NodeIndex, from, to corrected.Time) bool {
+	p, middle := &j.indexes[n], from.Add((to.Sub(from))/2)
 	for i := p.still.Begun(middle) - 1; i >= 0 && p.still.Reach[i] > middle; i-- {
-		if 2*(min(p.pauses[i].To, to)-max(p.pauses[i].From, from)) > to-from {
+		if 2*(min(p.pauses[i].To, to).Sub(max(p.pauses[i].From, from))) > to.Sub(from) {
 			return true
 		}
 	}
@@ -291,7 +292,7 @@ func (j *pass) paused(n int, from, to int64) bool {
 }
 
 // woke returns the pause of a node that had just ended at a moment, if one had: what comes then has waited for it.
-func (j *pass) woke(n int, at int64) (pause.Pause, bool) {
+func (j *pass) woke(n roster.NodeIndex, at corrected.Time) (pause.Pause, bool) {
 	i, ok := j.indexes[n].still.Open(at-1, at-threshold.TooLate-1)
 	if !ok {
 		return pause.Pause{}, false
@@ -300,14 +301,14 @@ func (j *pass) woke(n int, at int64) (pause.Pause, bool) {
 }
 
 // longest returns the longest silence of a node within a time, 0 if there is none.
-func (j *pass) longest(n int, from, to int64) int64 {
+func (j *pass) longest(n roster.NodeIndex, from, to corrected.Time) int64 {
 	all := j.indexes[n].quiet
-	lo, _ := slices.BinarySearchFunc(all, from, func(g text.Gap, at int64) int { return cmp.Compare(g.To, at) })
-	hi, _ := slices.BinarySearchFunc(all, to, func(g text.Gap, at int64) int { return cmp.Compare(g.From, at) })
+	lo, _ := slices.BinarySearchFunc(all, from, func(g corrected.Span, at corrected.Time) int { return cmp.Compare(g.To, at) })
+	hi, _ := slices.BinarySearchFunc(all, to, func(g corrected.Span, at corrected.Time) int { return cmp.Compare(g.From, at) })
 	if lo >= hi {
 		return 0
 	}
-	within := func(g text.Gap) int64 { return min(g.To, to) - max(g.From, from) }
+	within := func(g corrected.Span) int64 { return min(g.To, to).Sub(max(g.From, from)) }
 	ends := max(0, within(all[lo]), within(all[hi-1]))
 	if hi-lo < 3 {
 		return ends
@@ -316,7 +317,7 @@ func (j *pass) longest(n int, from, to int64) int64 {
 }
 
 // stated returns the facts of a node that it stated itself.
-func (j *pass) stated(n int) []int {
+func (j *pass) stated(n roster.NodeIndex) []int {
 	p := &j.indexes[n]
 	if p.stated == nil {
 		p.stated = slices.DeleteFunc(slices.Clone(j.byNode[n]), func(i int) bool { return j.inferred(i) })
@@ -325,7 +326,7 @@ func (j *pass) stated(n int) []int {
 }
 
 // from returns those of some facts, in the order of time, that are not before a moment.
-func (j *pass) from(facts []int, at int64) []int {
-	n, _ := slices.BinarySearchFunc(facts, at, func(i int, at int64) int { return cmp.Compare(j.facts[i].At, at) })
+func (j *pass) from(facts []int, at corrected.Time) []int {
+	n, _ := slices.BinarySearchFunc(facts, at, func(i int, at corrected.Time) int { return cmp.Compare(j.facts[i].At, at) })
 	return facts[n:]
 }

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
@@ -35,7 +36,7 @@ func (j *pass) lateDecisions(c *raftGroup) {
 			continue
 		}
 		decided := &j.facts[k.Decided]
-		if decided.At-j.facts[k.Start].At < threshold.TooLate || decided.At-by.At < threshold.TooLate {
+		if decided.At.Sub(j.facts[k.Start].At) < threshold.TooLate || decided.At.Sub(by.At) < threshold.TooLate {
 			continue
 		}
 		what, result := "election", "lost"
@@ -45,7 +46,7 @@ func (j *pass) lateDecisions(c *raftGroup) {
 		if k.Won {
 			result = "won"
 		}
-		j.add(draft{kind: check.LateElection, group: c.group, from: j.facts[k.Start].At, to: decided.At, nodes: []int{k.Node, by.Node},
+		j.add(draft{kind: check.LateElection, group: c.group, from: j.facts[k.Start].At, to: decided.At, nodes: []roster.NodeIndex{k.Node, by.Node},
 			refs: []logfile.Ref{decided.Ref, j.facts[k.Start].Ref, by.By},
 			text: j.name(k.Node) + " did not learn until " + j.later(by.Node, by.At, k.Node, decided.At) + " after " + j.name(by.Node) + " became leader of term " +
 				format.Number(by.Term) + check.OfGroup(c.group) + " that it had " + result + " its " + what + " for term " + format.Number(k.Term) +
@@ -72,7 +73,7 @@ func (j *pass) lateLines(c *raftGroup) {
 		if k.Decided >= 0 && (!done || j.facts[k.Decided].At < by.At) {
 			by.At, done = j.facts[k.Decided].At, true
 		}
-		if done && f.At > by.At && f.At-j.facts[k.Start].At >= threshold.TooLate && j.comparable(f, &j.facts[k.Start]) {
+		if done && f.At > by.At && f.At.Sub(j.facts[k.Start].At) >= threshold.TooLate && j.comparable(f, &j.facts[k.Start]) {
 			all = append(all, late{i, k})
 		}
 	}
@@ -87,7 +88,7 @@ func (j *pass) lateLines(c *raftGroup) {
 	for _, together := range j.grouped(all) {
 		first := slices.MinFunc(together, func(a, b late) int { return cmp.Compare(a.fact, b.fact) })
 		from := &j.facts[first.fact]
-		v := draft{kind: check.LateLine, group: c.group, from: from.At, to: from.At, nodes: []int{from.Node}}
+		v := draft{kind: check.LateLine, group: c.group, from: from.At, to: from.At, nodes: []roster.NodeIndex{from.Node}}
 		for _, l := range together {
 			f := &j.facts[l.fact]
 			v.to = max(v.to, f.At)
@@ -108,15 +109,15 @@ func (j *pass) grouped(all []late) (groups [][]late) {
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(all[a].fact, all[b].fact) })
 	type group struct {
-		from   int64
+		from   corrected.Time
 		places []int
 	}
 	var met []*group
-	open := map[int]*group{} // by node
+	open := map[roster.NodeIndex]*group{} // by node
 	for _, i := range order {
 		f := &j.facts[all[i].fact]
 		g := open[f.Node]
-		if g == nil || f.At-g.from >= threshold.TooLate {
+		if g == nil || f.At.Sub(g.from) >= threshold.TooLate {
 			g = &group{from: f.At}
 			open[f.Node] = g
 			met = append(met, g)
@@ -163,9 +164,9 @@ func (j *pass) lateTerms(c *raftGroup) {
 			terms = append(terms, f)
 		}
 	}
-	heights := newPeaks(len(terms), func(i int) (uint64, int) { return timeline.OwnTerm(terms[i]), terms[i].Node })
-	own := map[int]uint64{} // by node, 0 when it is not known
-	since, spoke := map[int]int64{}, map[int]int64{}
+	heights := newPeaks(len(terms), func(i int) (uint64, roster.NodeIndex) { return timeline.OwnTerm(terms[i]), terms[i].Node })
+	own := map[roster.NodeIndex]uint64{} // by node, 0 when it is not known
+	since, spoke := map[roster.NodeIndex]corrected.Time{}, map[roster.NodeIndex]corrected.Time{}
 	shown := 0 // how many of terms so far
 	for _, i := range c.facts {
 		f := &j.facts[i]
@@ -194,7 +195,7 @@ func (j *pass) lateTerms(c *raftGroup) {
 		}
 		first := terms[at]
 		missed := timeline.OwnTerm(first)
-		if f.At-max(first.At, began) < threshold.TooLate || !j.comparable(f, first) || j.restartedWithin(f.Node, first.At, f.At) {
+		if f.At.Sub(max(first.At, began)) < threshold.TooLate || !j.comparable(f, first) || j.restartedWithin(f.Node, first.At, f.At) {
 			continue
 		}
 		how := " had moved on to term "
@@ -203,7 +204,7 @@ func (j *pass) lateTerms(c *raftGroup) {
 		}
 		words := j.name(f.Node) + " stayed in term " + format.Number(was) + check.OfGroup(c.group) + " for " + j.later(first.Node, first.At, f.Node, f.At) + " after " +
 			j.name(first.Node) + how + format.Number(missed) + j.because(f.Node, f.At)
-		j.add(draft{kind: check.LateTerm, group: c.group, from: first.At, to: f.At, nodes: []int{f.Node, first.Node},
+		j.add(draft{kind: check.LateTerm, group: c.group, from: first.At, to: f.At, nodes: []roster.NodeIndex{f.Node, first.Node},
 			refs: []logfile.Ref{f.Ref, first.Ref}, text: words})
 	}
 }

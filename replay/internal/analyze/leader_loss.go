@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
@@ -16,11 +17,12 @@ import (
 
 // loss is when a group lost its leader, by whose clock that is told, how far off it may be, and a line that shows it, if one does.
 type loss struct {
-	at, off int64
-	least   bool // it may have been long before
-	paused  bool // it is still leader, as far as it knows
-	by      int
-	ref     logfile.Ref
+	at     corrected.Time
+	off    int64
+	least  bool // it may have been long before
+	paused bool // it is still leader, as far as it knows
+	by     roster.NodeIndex
+	ref    logfile.Ref
 }
 
 // lost returns when a group lost the leader that it had before nobody led: where he was paused, gone or gave up. Candidates stand
@@ -35,7 +37,7 @@ func (j *pass) lost(c *raftGroup, s stretch) (loss, bool) {
 }
 
 // latest returns who began last to lead before a moment, and which of its leaderships that was; nil if nobody did.
-func (c *raftGroup) latest(at int64) (last *led, which int) {
+func (c *raftGroup) latest(at corrected.Time) (last *led, which int) {
 	for _, l := range c.led {
 		if i := l.Begun(at) - 1; i >= 0 && (last == nil || l.leaderships[i].From > last.leaderships[which].From) {
 			last, which = l, i
@@ -45,7 +47,7 @@ func (c *raftGroup) latest(at int64) (last *led, which int) {
 }
 
 // left returns when a leader whose leadership ended at a moment was no longer there, for those who missed him at another.
-func (j *pass) left(leader int, ended, missed int64) (loss, bool) {
+func (j *pass) left(leader roster.NodeIndex, ended, missed corrected.Time) (loss, bool) {
 	if i, ok := j.indexes[leader].still.Open(missed, missed); ok {
 		p := j.indexes[leader].pauses[i]
 		return loss{at: p.From, off: p.FromBound, least: p.Least, paused: true, by: leader, ref: logfile.Ref{Log: -1, Line: 0}}, true
@@ -71,14 +73,14 @@ func (j *pass) leaderless(c *raftGroup, s stretch) (since loss, words string) {
 	case s.told != "" && (!ok || l.at > s.from-threshold.TooLate): // the first of it is that a leader steps down
 		l = loss{at: s.from, by: s.nodes[0], ref: logfile.Ref{Log: -1, Line: 0}}
 	case !ok:
-		return loss{at: s.from, ref: logfile.Ref{Log: -1, Line: 0}}, check.Roughly(trace.Time(s.to-s.from), 0, false, true)
+		return loss{at: s.from, ref: logfile.Ref{Log: -1, Line: 0}}, check.Roughly(trace.Time(s.to.Sub(s.from)), 0, false, true)
 	}
 	by := l.by
 	if s.by.Log >= 0 {
 		by = j.writer(s.by)
 	}
 	off, known := j.Apart(l.by, l.at, by, s.to)
-	return l, check.Roughly(trace.Time(s.to-l.at), trace.Time(off+l.off), known, l.least || s.least)
+	return l, check.Roughly(trace.Time(s.to.Sub(l.at)), trace.Time(off+l.off), known, l.least || s.least)
 }
 
 // standsAgain is within which time a follower of Kudu that stood in vain stands again: the election timeout is 1.5 s, and a tenth is
@@ -87,7 +89,7 @@ const standsAgain = 5_000_000
 
 // calm returns when a candidate had a leader again: behind a campaign in vain it did not stand any more, though it ran. 0 if that is not
 // known. When it stood next, and what held then, is given.
-func (j *pass) calm(k *election.Campaign, again, next int64) int64 {
+func (j *pass) calm(k *election.Campaign, again, next corrected.Time) corrected.Time {
 	if k.Decided < 0 || k.Won || j.profile(j.facts[k.Start].Ref).VotersIgnoreCalls {
 		return 0
 	}
@@ -104,7 +106,7 @@ func (j *pass) calm(k *election.Campaign, again, next int64) int64 {
 
 // ledAgain returns when somebody led again behind a moment at which nobody did who was awake: he won, or he was the
 // leader that had not been reached and wrote his next line, or a voter had heard of him. The end of the trace if nobody did.
-func (j *pass) ledAgain(c *raftGroup, at int64) (int64, logfile.Ref) {
+func (j *pass) ledAgain(c *raftGroup, at corrected.Time) (corrected.Time, logfile.Ref) {
 	until, by := j.ends[c.cluster], logfile.Ref{Log: -1, Line: 0}
 	if w, ok := c.nextWin(at); ok {
 		until, by = w.At, w.By
@@ -131,9 +133,9 @@ func (j *pass) ledAgain(c *raftGroup, at int64) (int64, logfile.Ref) {
 }
 
 // returned returns the first line in which a node that came back behind a moment finds a leader, nil if there is none.
-func (j *pass) returned(c *raftGroup, at int64) *timeline.Fact {
+func (j *pass) returned(c *raftGroup, at corrected.Time) *timeline.Fact {
 	if c.back.tree == nil {
-		c.back = newPeaks(len(c.follows), func(i int) (uint64, int) {
+		c.back = newPeaks(len(c.follows), func(i int) (uint64, roster.NodeIndex) {
 			f := &j.facts[c.follows[i]]
 			again := j.indexes[f.Node].again
 			n, _ := slices.BinarySearch(again, f.At+1)
@@ -150,7 +152,7 @@ func (j *pass) returned(c *raftGroup, at int64) *timeline.Fact {
 }
 
 // writer returns the node that wrote a line, none where nothing tells.
-func (j *pass) writer(r logfile.Ref) int {
+func (j *pass) writer(r logfile.Ref) roster.NodeIndex {
 	all := j.roster.Logs[r.Log].Statements
 	i, ok := slices.BinarySearchFunc(all, int(r.Line), func(st text.Statement, line int) int { return cmp.Compare(st.Line, line) })
 	if !ok {

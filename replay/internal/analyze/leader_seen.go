@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
@@ -14,14 +15,14 @@ import (
 
 // leaderSeen is that a voter still had a leader when somebody stood: it heard of it at some time from since to at.
 type leaderSeen struct {
-	since, at int64
-	voter     int
+	since, at corrected.Time
+	voter     roster.NodeIndex
 	by        logfile.Ref
 }
 
 // leadersSeen finds when voters had a leader, in campaigns by their start. That tells of leaders without a log.
 func (j *pass) leadersSeen(c *raftGroup) {
-	missed := int64(0) // when one stood for whom another voted: neither had a leader
+	missed := corrected.Time(0) // when one stood for whom another voted: neither had a leader
 	for _, k := range c.campaigns {
 		if k.Decided < 0 {
 			continue
@@ -70,8 +71,8 @@ func (j *pass) idle(c *raftGroup, v *timeline.VoteExchange) bool {
 }
 
 // seenBetween returns the first time between two moments at which a voter, or any if it is none, is known to have heard of a leader.
-func (c *raftGroup) seenBetween(from, to int64, voter int) (leaderSeen, bool) {
-	first, _ := slices.BinarySearchFunc(c.seen, from, func(s leaderSeen, at int64) int { return cmp.Compare(s.at, at) })
+func (c *raftGroup) seenBetween(from, to corrected.Time, voter roster.NodeIndex) (leaderSeen, bool) {
+	first, _ := slices.BinarySearchFunc(c.seen, from, func(s leaderSeen, at corrected.Time) int { return cmp.Compare(s.at, at) })
 	for _, s := range c.seen[first:] {
 		if s.at > to {
 			break

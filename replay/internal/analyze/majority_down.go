@@ -5,6 +5,7 @@ import (
 	"sort"
 
 	"tabletop/engine/check"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -20,13 +21,13 @@ func (j *pass) majorityDown(c *raftGroup) (all []stretch) {
 	}
 	for _, w := range c.wins {
 		leader, last := j.lastSign(c, w.At)
-		if leader == roster.None || w.At-last < threshold.TooLate {
+		if leader == roster.None || w.At.Sub(last) < threshold.TooLate {
 			continue
 		}
 		voters := j.voters(c, &election.Campaign{Node: w.Node, Start: j.from(c.facts, w.At)[0], Asks: -1})
 		gone := j.gone(leader, last)
 		// Not who was restarted at once, nor who was back long before the leader went.
-		down := slices.DeleteFunc(slices.Clone(voters), func(v int) bool {
+		down := slices.DeleteFunc(slices.Clone(voters), func(v roster.NodeIndex) bool {
 			return !j.startedSince(v, max(last+threshold.TooLate, gone-threshold.ClusterRestart), w.At) && !j.downAt(v, w.At) || j.startedSince(v, last, last+threshold.TooLate)
 		})
 		if gone = max(gone, j.majorityLeft(down, len(voters), w.At)); len(down) > len(voters)/2 && gone < w.At {
@@ -37,8 +38,8 @@ func (j *pass) majorityDown(c *raftGroup) (all []stretch) {
 }
 
 // majorityLeft returns when a majority of some voters had written their last lines before they started again for a moment: until then they ran.
-func (j *pass) majorityLeft(down []int, voters int, before int64) int64 {
-	var left []int64
+func (j *pass) majorityLeft(down []roster.NodeIndex, voters int, before corrected.Time) corrected.Time {
+	var left []corrected.Time
 	for _, n := range down {
 		incarnations := j.roster.Nodes[n].Incarnations
 		i := sort.Search(len(incarnations), func(i int) bool { return j.Corrected(n, incarnations[i].From) > before }) - 1
@@ -54,7 +55,7 @@ func (j *pass) majorityLeft(down []int, voters int, before int64) int64 {
 }
 
 // lastSign returns who led last before a moment, and when that shows last: none if he still does then, or if nobody did.
-func (j *pass) lastSign(c *raftGroup, before int64) (leader int, at int64) {
+func (j *pass) lastSign(c *raftGroup, before corrected.Time) (leader roster.NodeIndex, at corrected.Time) {
 	leader = roster.None
 	for _, l := range c.led {
 		if i := l.Begun(before-1) - 1; i >= 0 && l.Reach[i] > at {
@@ -74,7 +75,7 @@ func (j *pass) lastSign(c *raftGroup, before int64) (leader int, at int64) {
 
 // gone returns from when on a node whose last sign is from a moment is known not to have run as it did: its connections ended or
 // were refused, or it started.
-func (j *pass) gone(n int, last int64) int64 {
+func (j *pass) gone(n roster.NodeIndex, last corrected.Time) corrected.Time {
 	at := j.firstOf(j.indexes[n].ended, last)
 	if i, _ := slices.BinarySearch(j.indexes[n].starts, last+1); i < len(j.indexes[n].starts) {
 		at = min(at, j.indexes[n].starts[i])
@@ -86,7 +87,7 @@ func (j *pass) gone(n int, last int64) int64 {
 }
 
 // firstOf returns when the first of some facts from a moment on was, forever if there is none.
-func (j *pass) firstOf(facts []int, from int64) int64 {
+func (j *pass) firstOf(facts []int, from corrected.Time) corrected.Time {
 	if all := j.from(facts, from); len(all) > 0 {
 		return j.facts[all[0]].At
 	}

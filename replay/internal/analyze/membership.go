@@ -38,7 +38,7 @@ func (j *pass) memberships() {
 			continue
 		}
 		if f.Statement.Reason == text.ReasonForcedCluster {
-			j.add(draft{kind: check.JoinPhase, from: f.At, to: f.At, nodes: []int{f.Node}, refs: []logfile.Ref{f.Ref}, text: j.name(f.Node) + " was " + text.Forced})
+			j.add(draft{kind: check.JoinPhase, from: f.At, to: f.At, nodes: []roster.NodeIndex{f.Node}, refs: []logfile.Ref{f.Ref}, text: j.name(f.Node) + " was " + text.Forced})
 		}
 		if caughtUp(f) {
 			l, _ := j.lifeAt(f.Node, f.Raw)
@@ -92,7 +92,7 @@ func (r *membershipLog) changed(f *timeline.Fact) (id, what string) {
 	return "", ""
 }
 
-func (r *membershipLog) leaves(n int) change {
+func (r *membershipLog) leaves(n roster.NodeIndex) change {
 	return change{r.roster.Nodes[n].Cluster, r.roster.Nodes[n].ID, leftRing}
 }
 
@@ -104,7 +104,7 @@ func (r *membershipLog) says(f *timeline.Fact, id, what string) {
 	c := change{r.roster.Nodes[f.Node].Cluster, id, what}
 	v := r.told[c]
 	if v == nil {
-		v = &draft{kind: check.JoinPhase, from: f.At, nodes: []int{n}, text: r.name(n) + what, routine: true}
+		v = &draft{kind: check.JoinPhase, from: f.At, nodes: []roster.NodeIndex{n}, text: r.name(n) + what, routine: true}
 		r.told[c], r.all = v, append(r.all, v)
 	}
 	v.to, v.refs = f.At, append(v.refs, f.Ref)

@@ -6,10 +6,12 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/lifecycle"
 	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/tracegen"
@@ -19,18 +21,18 @@ import (
 // isolation is a run of campaigns of a node that nobody answered while another one led.
 type isolation struct {
 	run     []*election.Campaign
-	leaders []int
+	leaders []roster.NodeIndex
 }
 
 // isolated finds nodes whose network was cut off: they ran, for they stood, and nobody answered them, while another node led the rest.
 func (j *cutOffSearch) isolated(c *raftGroup) {
-	open := map[int]*isolation{}
+	open := map[roster.NodeIndex]*isolation{}
 	for _, k := range c.campaigns {
 		if !c.attempt(k) {
 			continue
 		}
 		start := j.facts[k.Start].At
-		leader, ok := j.leading(c, start, []int{k.Node})
+		leader, ok := j.leading(c, start, []roster.NodeIndex{k.Node})
 		s := open[k.Node]
 		if !ok || k.Won || !j.unheard(c, k) {
 			j.reportCutOff(c, s)
@@ -74,7 +76,7 @@ func (j *pass) unheard(c *raftGroup, k *election.Campaign) bool {
 }
 
 // heardAgain returns when a candidate heard of anybody again, the end of its process or of the trace if it did not.
-func (j *pass) heardAgain(k *election.Campaign) int64 {
+func (j *pass) heardAgain(k *election.Campaign) corrected.Time {
 	incarnation, _ := j.lifeAt(k.Node, j.facts[k.Start].Raw)
 	end := j.Corrected(k.Node, incarnation.To)
 	if heard := j.from(j.indexes[k.Node].heard, j.facts[k.Start].At+1); len(heard) > 0 {
@@ -84,9 +86,9 @@ func (j *pass) heardAgain(k *election.Campaign) int64 {
 }
 
 // wrote reports whether a node wrote within a time.
-func (j *pass) wrote(n int, from, to int64) bool {
+func (j *pass) wrote(n roster.NodeIndex, from, to corrected.Time) bool {
 	p := &j.roster.Nodes[n]
-	i, _ := slices.BinarySearchFunc(p.Silences, from+1, func(g text.Gap, at int64) int { return cmp.Compare(j.Corrected(n, g.To), at) })
+	i, _ := slices.BinarySearchFunc(p.Silences, from+1, func(g text.Gap, at corrected.Time) int { return cmp.Compare(j.Corrected(n, g.To), at) })
 	return i == len(p.Silences) || j.Corrected(n, p.Silences[i].From) > from || j.Corrected(n, p.Silences[i].To) < to
 }
 
@@ -104,15 +106,15 @@ func (j *cutOffSearch) reportCutOff(c *raftGroup, s *isolation) {
 	if j.running(c, s, until) < 2 { // it may be the other one that was cut off
 		return
 	}
-	long := until-first.At >= 2*threshold.TooLate
-	if !(long && slices.ContainsFunc(s.leaders, func(l int) bool { return j.wrote(l, first.At, until) })) && !j.heldUp(c, s) { // else the others may have stood still
+	long := until.Sub(first.At) >= 2*threshold.TooLate
+	if !(long && slices.ContainsFunc(s.leaders, func(l roster.NodeIndex) bool { return j.wrote(l, first.At, until) })) && !j.heldUp(c, s) { // else the others may have stood still
 		return
 	}
 	if len(s.run) > 1 { // of the last one the decision may have come after the cut
 		until = j.facts[last.Start].At
 	}
-	v := draft{kind: check.CutOff, group: c.group, from: first.At, to: until, nodes: []int{n}, routine: j.planned(j.voters(c, s.run[0]), first.At)}
-	v.text = j.name(n) + " was cut off from the others" + check.OfGroup(c.group) + " for at least " + format.Duration(first.At, until) + ": it campaigned " +
+	v := draft{kind: check.CutOff, group: c.group, from: first.At, to: until, nodes: []roster.NodeIndex{n}, routine: j.planned(j.voters(c, s.run[0]), first.At)}
+	v.text = j.name(n) + " was cut off from the others" + check.OfGroup(c.group) + " for at least " + format.Duration(until.Sub(first.At)) + ": it campaigned " +
 		tracegen.Times(len(s.run)) + ", and nobody answered; " + j.names(s.leaders) + " led meanwhile"
 	for _, k := range s.run {
 		v.refs = append(v.refs, j.facts[k.Start].Ref)
@@ -123,7 +125,7 @@ func (j *cutOffSearch) reportCutOff(c *raftGroup, s *isolation) {
 
 // running returns how many others ran who could answer a candidate, or led without being known to vote. Who stood and was not answered
 // either may be the one that was cut off.
-func (j *pass) running(c *raftGroup, s *isolation, until int64) (many int) {
+func (j *pass) running(c *raftGroup, s *isolation, until corrected.Time) (many int) {
 	first, voters := s.run[0], j.voters(c, s.run[0])
 	start := j.facts[first.Start].At
 	for _, v := range voters {
@@ -136,8 +138,8 @@ func (j *pass) running(c *raftGroup, s *isolation, until int64) (many int) {
 }
 
 // campaignsFailed reports whether a node stood within a time and nobody answered it.
-func (j *pass) campaignsFailed(c *raftGroup, n int, from, to int64) bool {
-	i, _ := slices.BinarySearchFunc(c.campaigns, from, func(k *election.Campaign, at int64) int { return cmp.Compare(j.facts[k.Start].At, at) })
+func (j *pass) campaignsFailed(c *raftGroup, n roster.NodeIndex, from, to corrected.Time) bool {
+	i, _ := slices.BinarySearchFunc(c.campaigns, from, func(k *election.Campaign, at corrected.Time) int { return cmp.Compare(j.facts[k.Start].At, at) })
 	for _, k := range c.campaigns[i:] {
 		if j.facts[k.Start].At > to {
 			break
@@ -150,7 +152,7 @@ func (j *pass) campaignsFailed(c *raftGroup, n int, from, to int64) bool {
 }
 
 // mayRun reports whether nothing shows that a node's process was gone at a moment.
-func (j *pass) mayRun(n int, at int64) bool {
+func (j *pass) mayRun(n roster.NodeIndex, at corrected.Time) bool {
 	end := j.roster.Nodes[n].End
 	return (end == nil || end.At > at) && !j.downAt(n, at)
 }
@@ -166,7 +168,7 @@ func (j *pass) heldUp(c *raftGroup, s *isolation) bool {
 		}
 		read := j.answers[answer{v, first.Node, first.Pre}]
 		i, _ := slices.BinarySearch(read, start)
-		if last < 2 || i+last >= len(read) || read[i+last]-read[i] > threshold.ReorderWindow || !j.stood(first.Node, read[i]-threshold.WakeWindow, read[i]+threshold.ReorderWindow) {
+		if last < 2 || i+last >= len(read) || read[i+last].Sub(read[i]) > threshold.ReorderWindow || !j.stood(first.Node, read[i]-threshold.WakeWindow, read[i]+threshold.ReorderWindow) {
 			return false
 		}
 		others++
@@ -175,7 +177,7 @@ func (j *pass) heldUp(c *raftGroup, s *isolation) bool {
 }
 
 // stood reports whether a node stood for any group within a time.
-func (j *pass) stood(n int, from, to int64) bool {
+func (j *pass) stood(n roster.NodeIndex, from, to corrected.Time) bool {
 	for _, i := range j.from(j.byNode[n], from) {
 		if f := &j.facts[i]; f.At > to || f.Kind == text.Stands {
 			return f.At <= to
@@ -186,10 +188,10 @@ func (j *pass) stood(n int, from, to int64) bool {
 
 // outOfReach tells of a node that was cut off while it called nobody, as Kudu's leaders do: it read at once what several others had sent it over
 // seconds, although it wrote meanwhile: a machine that stood still reads as late.
-func (j *pass) outOfReach(c *raftGroup, n int, calls []late) {
-	v := draft{kind: check.CutOff, group: c.group, from: timeline.Forever, nodes: []int{n}}
-	var callers []int
-	first, last := int64(timeline.Forever), int64(0)
+func (j *pass) outOfReach(c *raftGroup, n roster.NodeIndex, calls []late) {
+	v := draft{kind: check.CutOff, group: c.group, from: timeline.Forever, nodes: []roster.NodeIndex{n}}
+	var callers []roster.NodeIndex
+	first, last := corrected.Time(timeline.Forever), corrected.Time(0)
 	for _, l := range calls {
 		sent, read := &j.facts[l.k.Start], &j.facts[l.fact]
 		v.from, v.to, v.refs = min(v.from, sent.At), max(v.to, sent.At), append(v.refs, sent.Ref, read.Ref)
@@ -197,11 +199,11 @@ func (j *pass) outOfReach(c *raftGroup, n int, calls []late) {
 			callers = append(callers, l.k.Node)
 		}
 	}
-	if len(callers) < 2 || v.to-v.from < threshold.TooLate || last-first > threshold.WakeWindow || j.paused(n, v.from, v.to) || !j.wrote(n, v.from, v.to) {
+	if len(callers) < 2 || v.to.Sub(v.from) < threshold.TooLate || last.Sub(first) > threshold.WakeWindow || j.paused(n, v.from, v.to) || !j.wrote(n, v.from, v.to) {
 		return
 	}
 	slices.Sort(callers)
-	v.text = j.name(n) + " was cut off from the others" + check.OfGroup(c.group) + " for at least " + format.Duration(v.from, v.to) + ": calls of " + j.names(callers) +
+	v.text = j.name(n) + " was cut off from the others" + check.OfGroup(c.group) + " for at least " + format.Duration(v.to.Sub(v.from)) + ": calls of " + j.names(callers) +
 		" did not reach it, although it ran"
 	j.add(v)
 }
@@ -223,9 +225,9 @@ func (j *partitionSearch) partitions() {
 			views[s.Observation] = append(views[s.Observation], i)
 		}
 	}
-	told, until, clusters := map[int]bool{}, make([]int64, len(j.roster.Nodes)), lifecycle.ByCluster(j.roster)
+	told, until, clusters := map[int]bool{}, make([]corrected.Time, len(j.roster.Nodes)), lifecycle.ByCluster(j.roster)
 	for _, s := range j.seenDown {
-		for _, n := range [...]int{s.By, s.Of} {
+		for _, n := range [...]roster.NodeIndex{s.By, s.Of} {
 			if s.from < until[n] {
 				continue
 			}
@@ -246,16 +248,16 @@ func (j *partitionSearch) partitions() {
 }
 
 // parted returns what shows that a node and all others that ran, two at least, held each other to be down at a moment; nothing if they did not.
-func (j *partitionSearch) parted(n int, cluster []int, at int64, views map[timeline.Observation][]int) (shown []int) {
-	down := func(by, of int) int { // where that is told, -1 if it is not
+func (j *partitionSearch) parted(n roster.NodeIndex, cluster []roster.NodeIndex, at corrected.Time, views map[timeline.Observation][]int) (shown []int) {
+	down := func(by, of roster.NodeIndex) int { // where that is told, -1 if it is not
 		all := views[timeline.Observation{By: by, Of: of}]
-		i, _ := slices.BinarySearchFunc(all, at+1, func(i int, at int64) int { return cmp.Compare(j.seenDown[i].from, at) })
+		i, _ := slices.BinarySearchFunc(all, at+1, func(i int, at corrected.Time) int { return cmp.Compare(j.seenDown[i].from, at) })
 		if i == 0 || j.seenDown[all[i-1]].to <= at {
 			return -1
 		}
 		return all[i-1]
 	}
-	var mute []int
+	var mute []roster.NodeIndex
 	for _, p := range cluster {
 		o := &j.roster.Nodes[p]
 		if p == n || o.Kind != j.roster.Nodes[n].Kind || !j.mayRun(p, at) || j.stillAt(p, at) {
@@ -271,8 +273,8 @@ func (j *partitionSearch) parted(n int, cluster []int, at int64, views map[timel
 		}
 		shown = append(shown, here, there)
 	}
-	split := func(p int) bool { // those without a log may be on its side
-		return down(n, p) < 0 && slices.ContainsFunc(cluster, func(other int) bool { return down(other, p) >= 0 })
+	split := func(p roster.NodeIndex) bool { // those without a log may be on its side
+		return down(n, p) < 0 && slices.ContainsFunc(cluster, func(other roster.NodeIndex) bool { return down(other, p) >= 0 })
 	}
 	if len(shown) < 4 || slices.ContainsFunc(mute, split) {
 		return nil
@@ -281,9 +283,9 @@ func (j *partitionSearch) parted(n int, cluster []int, at int64, views map[timel
 }
 
 // cutBy tells of a node that was cut off from all others at once.
-func (j *partitionSearch) cutBy(n int, shown []int) draft {
-	v := draft{kind: check.CutOff, to: timeline.Forever, nodes: []int{n}}
-	var others []int
+func (j *partitionSearch) cutBy(n roster.NodeIndex, shown []int) draft {
+	v := draft{kind: check.CutOff, to: timeline.Forever, nodes: []roster.NodeIndex{n}}
+	var others []roster.NodeIndex
 	for _, i := range shown {
 		s := &j.seenDown[i]
 		v.from, v.to, v.refs = max(v.from, s.from), min(v.to, s.to, j.Corrected(s.By, j.roster.Nodes[s.By].Last)), append(v.refs, s.refs...)
@@ -291,7 +293,7 @@ func (j *partitionSearch) cutBy(n int, shown []int) draft {
 			others = append(others, s.Of)
 		}
 	}
-	v.text = j.name(n) + " was cut off from the others for at least " + format.Duration(v.from, v.to) + ": it saw " + j.names(others) + " as down, and they saw it as down"
+	v.text = j.name(n) + " was cut off from the others for at least " + format.Duration(v.to.Sub(v.from)) + ": it saw " + j.names(others) + " as down, and they saw it as down"
 	j.add(v)
 	return v
 }

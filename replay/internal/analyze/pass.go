@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/lifecycle"
 	"tabletop/replay/internal/logfile"
@@ -58,17 +59,17 @@ type shared struct {
 	awake       map[timeline.Instant]int64
 	generations []lifecycle.Generation
 	evidence    map[timeline.LeaderClaim]*timeline.LeaderEvidence
-	origin      int64
-	events      map[logfile.Ref]trace.EventID    // the first event of a line
-	byNode      [][]int                          // facts with a statement, by node
-	indexes     []nodeIndex                      // by node
-	checked     []check.Finding                  // what package check finds in the trace
-	doubted     map[logfile.Ref]bool             // the lines of Clocks.Outliers
-	answers     map[answer][]int64               // when
-	unreached   map[unreached][]int              // facts
-	restarted   map[timeline.Observation][]int64 // when one said that the other had restarted
-	last        int64                            // the last moment that the trace tells of
-	ends        map[int]int64                    // the same of each cluster
+	origin      corrected.Time
+	events      map[logfile.Ref]trace.EventID             // the first event of a line
+	byNode      [][]int                                   // facts with a statement, by node
+	indexes     []nodeIndex                               // by node
+	checked     []check.Finding                           // what package check finds in the trace
+	doubted     map[logfile.Ref]bool                      // the lines of Clocks.Outliers
+	answers     map[answer][]corrected.Time               // when
+	unreached   map[unreached][]int                       // facts
+	restarted   map[timeline.Observation][]corrected.Time // when one said that the other had restarted
+	last        corrected.Time                            // the last moment that the trace tells of
+	ends        map[int]corrected.Time                    // the same of each cluster
 }
 
 // pass is one analyzer's run.
@@ -114,8 +115,8 @@ func Run(in Input, analyzers []*Analyzer) Result {
 
 func newPass(in Input) *pass {
 	b := &shared{Clocks: in.Clocks, roster: in.Nodes, facts: in.Facts, campaigns: in.Campaigns, pauses: in.Pauses.All, still: in.Pauses.Still,
-		awake: in.Pauses.Awake, generations: in.Generations, evidence: in.Leaders, origin: in.Trace.Header.Origin.At,
-		events: map[logfile.Ref]trace.EventID{}, byNode: make([][]int, len(in.Nodes.Nodes)), doubted: map[logfile.Ref]bool{}, ends: map[int]int64{}}
+		awake: in.Pauses.Awake, generations: in.Generations, evidence: in.Leaders, origin: corrected.Time(in.Trace.Header.Origin.At),
+		events: map[logfile.Ref]trace.EventID{}, byNode: make([][]int, len(in.Nodes.Nodes)), doubted: map[logfile.Ref]bool{}, ends: map[int]corrected.Time{}}
 	for i := range b.facts {
 		b.last, b.ends[b.roster.Nodes[b.facts[i].Node].Cluster] = b.facts[i].At, b.facts[i].At
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tabletop/engine/check"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
@@ -19,14 +20,14 @@ import (
 // falseRestarts finds "Node X has restarted" printed by a node that had not heard of X in its own life: Cassandra
 // compares with what it has on its disk, so a node that restarted itself says so of all its peers. It is true all the same
 // where X's own log shows that it started since.
-func (j *pass) falseRestarts(n int) {
+func (j *pass) falseRestarts(n roster.NodeIndex) {
 	incarnations := j.roster.Nodes[n].Incarnations
-	heard := map[int][]int64{} // by peer: when it was heard of, by the node's own clock, in order
-	var ran []text.Gap
+	heard := map[roster.NodeIndex][]int64{} // by peer: when it was heard of, by the node's own clock, in order
+	var ran []corrected.Span
 	for _, l := range incarnations {
-		ran = append(ran, text.Gap{From: l.From, To: l.To})
+		ran = append(ran, corrected.Span{From: corrected.Time(l.From), To: corrected.Time(l.To)})
 	}
-	processes := timeline.NewSpans(ran)
+	processes := timeline.NewSpans(ran) // by the node's own clock, as is what is looked up
 	for _, i := range j.byNode[n] {
 		f := &j.facts[i]
 		if f.Peer == roster.None {
@@ -40,7 +41,7 @@ func (j *pass) falseRestarts(n int) {
 		if !f.Says(text.PeerRestart) {
 			continue
 		}
-		at, ok := processes.Open(f.Raw, f.Raw-1)
+		at, ok := processes.Open(corrected.Time(f.Raw), corrected.Time(f.Raw-1))
 		if !ok || !incarnations[at].Started {
 			continue // the beginning of its incarnation is not in the log
 		}
@@ -51,16 +52,16 @@ func (j *pass) falseRestarts(n int) {
 		if numeric.AnyBetween(heard[f.Peer], incarnations[at].From-1, f.Raw-1) || !j.roster.Nodes[f.Peer].HasLines || j.startedSince(f.Peer, since, f.At) {
 			continue
 		}
-		j.add(draft{kind: check.FalseRestart, from: f.At, to: f.At, nodes: []int{n, f.Peer}, refs: []logfile.Ref{f.Ref},
+		j.add(draft{kind: check.FalseRestart, from: f.At, to: f.At, nodes: []roster.NodeIndex{n, f.Peer}, refs: []logfile.Ref{f.Ref},
 			text: j.name(n) + " says that " + j.name(f.Peer) + " has restarted, but it was " + j.name(n) + " itself that had started " +
-				format.Duration(j.Corrected(n, incarnations[at].From), f.At) + " earlier, and this was the first it heard of " + j.name(f.Peer)})
+				format.Duration(f.At.Sub(j.Corrected(n, incarnations[at].From))) + " earlier, and this was the first it heard of " + j.name(f.Peer)})
 	}
 }
 
 // falsePauses finds stated pauses without the silence that a pause is: Cassandra's failure detector counts from
 // the start of its process, and takes the time until it is first asked for a pause. It overstates a true one by up to a
 // round of gossip. Where the log does not reach back far enough, nothing can be said.
-func (j *pass) falsePauses(n int) {
+func (j *pass) falsePauses(n roster.NodeIndex) {
 	met := map[int64]int64{} // by the beginning of a process: when it had heard of a peer, and was not too busy to ask for it, by the node's own clock
 	for _, i := range j.byNode[n] {
 		f := &j.facts[i]
@@ -74,7 +75,7 @@ func (j *pass) falsePauses(n int) {
 			continue
 		}
 		told := j.Corrected(n, f.Raw)
-		began := told - f.Statement.Length
+		began := told.Add(-f.Statement.Length)
 		l, ok := j.lifeAt(n, f.Raw)
 		start := j.Corrected(n, l.From)
 		first, asked := met[l.From]
@@ -84,8 +85,8 @@ func (j *pass) falsePauses(n int) {
 			continue
 		}
 		if why := pause.GossipStood(j.facts, j.from(j.byNode[n], began-threshold.GossipInterval), told); why != "" {
-			j.add(draft{kind: check.FalsePause, from: max(j.facts[0].At, began), to: f.At, nodes: []int{n}, refs: []logfile.Ref{f.Ref},
-				text: j.name(n) + " says it was paused for " + format.Duration(0, f.Statement.Length) + ", but it was not: " + why})
+			j.add(draft{kind: check.FalsePause, from: max(j.facts[0].At, began), to: f.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{f.Ref},
+				text: j.name(n) + " says it was paused for " + format.Duration(f.Statement.Length) + ", but it was not: " + why})
 			continue
 		}
 		longest := j.longest(n, max(began, start), told)
@@ -93,23 +94,23 @@ func (j *pass) falsePauses(n int) {
 			continue
 		}
 		if p, ok := j.pausedBy(n, f.Ref); ok {
-			j.add(draft{kind: check.DoubtfulPause, from: p.From, to: f.At, nodes: []int{n}, refs: []logfile.Ref{f.Ref},
-				text: j.name(n) + " says it was paused for " + format.Duration(0, f.Statement.Length) + ". It still logged lines early in that time, but was then silent for " +
-					format.Duration(0, longest) + ": either it really was paused, or it was alone, with nothing to log and no other node to watch"})
+			j.add(draft{kind: check.DoubtfulPause, from: p.From, to: f.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{f.Ref},
+				text: j.name(n) + " says it was paused for " + format.Duration(f.Statement.Length) + ". It still logged lines early in that time, but was then silent for " +
+					format.Duration(longest) + ": either it really was paused, or it was alone, with nothing to log and no other node to watch"})
 			continue
 		}
 		if asked {
 			j.hiddenPause(n, f, longest, set)
 			continue
 		}
-		why := "its log is never silent for longer than " + format.Duration(0, longest) + " in that time"
+		why := "its log is never silent for longer than " + format.Duration(longest) + " in that time"
 		if start > began {
-			why = "it counts from the start of its process, which logged its first line " + format.Duration(start, told) + " earlier"
-		} else if l.Started && start > began-2*f.Statement.Length {
-			why += "; the count began at its start, " + format.Duration(start, told) + " earlier"
+			why = "it counts from the start of its process, which logged its first line " + format.Duration(told.Sub(start)) + " earlier"
+		} else if l.Started && start > began.Add(-2*f.Statement.Length) {
+			why += "; the count began at its start, " + format.Duration(told.Sub(start)) + " earlier"
 		}
-		j.add(draft{kind: check.FalsePause, from: max(j.facts[0].At, began), to: f.At, nodes: []int{n},
-			refs: []logfile.Ref{f.Ref}, text: j.name(n) + " says it was paused for " + format.Duration(0, f.Statement.Length) +
+		j.add(draft{kind: check.FalsePause, from: max(j.facts[0].At, began), to: f.At, nodes: []roster.NodeIndex{n},
+			refs: []logfile.Ref{f.Ref}, text: j.name(n) + " says it was paused for " + format.Duration(f.Statement.Length) +
 				", but it was not: " + why})
 	}
 }
@@ -125,20 +126,20 @@ func skipsRound(f *timeline.Fact) bool {
 
 // hiddenPause tells of a stated pause that the stamps leave no room for, although the failure detector did not count from the
 // start: it goes by a clock that nobody sets.
-func (j *pass) hiddenPause(n int, f *timeline.Fact, longest int64, set bool) {
+func (j *pass) hiddenPause(n roster.NodeIndex, f *timeline.Fact, longest int64, set bool) {
 	told := j.Corrected(n, f.Raw)
-	words := ", but by its timestamps it was never silent for longer than " + format.Duration(0, longest) + " in that time: "
+	words := ", but by its timestamps it was never silent for longer than " + format.Duration(longest) + " in that time: "
 	if set {
 		words += "its clock was set back at about that time, which hides when the pause was"
 	} else {
-		words += "its clock was set back by " + format.Duration(0, f.Statement.Length-threshold.PauseOverstatement-longest) + " or more while it was paused, or it ran and only its gossip stalled"
+		words += "its clock was set back by " + format.Duration(f.Statement.Length-threshold.PauseOverstatement-longest) + " or more while it was paused, or it ran and only its gossip stalled"
 	}
-	j.add(draft{kind: check.DoubtfulPause, from: max(j.facts[0].At, told-f.Statement.Length), to: f.At, nodes: []int{n}, refs: []logfile.Ref{f.Ref},
-		text: j.name(n) + " says it was paused for " + format.Duration(0, f.Statement.Length) + words})
+	j.add(draft{kind: check.DoubtfulPause, from: max(j.facts[0].At, told.Add(-f.Statement.Length)), to: f.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{f.Ref},
+		text: j.name(n) + " says it was paused for " + format.Duration(f.Statement.Length) + words})
 }
 
 // pausedBy returns the pause of a node that a line is evidence for.
-func (j *pass) pausedBy(n int, line logfile.Ref) (pause.Pause, bool) {
+func (j *pass) pausedBy(n roster.NodeIndex, line logfile.Ref) (pause.Pause, bool) {
 	all := j.indexes[n].pauses
 	i := slices.IndexFunc(all, func(p pause.Pause) bool { return slices.Contains(p.Refs, line) })
 	if i < 0 {
@@ -152,7 +153,7 @@ type joining struct {
 	what        text.Reason
 	phases      []string // maxPhases at most
 	shown       map[string]bool
-	at          []int64 // when each began, and the first one that there was no room for
+	at          []corrected.Time // when each began, and the first one that there was no room for
 	refs        []logfile.Ref
 	incarnation int64
 	failed      bool
@@ -163,9 +164,9 @@ const maxPhases = 40
 
 // joins finds how nodes join, leave and move: one finding each, with the phases and how long each took. A node that only
 // takes up its old place when it starts does not join.
-func (j *pass) joins(n int) {
+func (j *pass) joins(n roster.NodeIndex) {
 	var open *joining
-	finish := func(at int64, whole bool) {
+	finish := func(at corrected.Time, whole bool) {
 		if o := open; o != nil && (o.what != text.ReasonJoining || slices.ContainsFunc(o.phases, joins)) {
 			j.joined(n, o, at, whole)
 		}
@@ -229,7 +230,7 @@ func joins(phase string) bool { return !strings.HasPrefix(phase, "Finish joining
 // replaces reports whether a phase is that of a node that takes the place of one that is lost, which may be itself with another disk.
 func replaces(phase string) bool { return strings.HasPrefix(phase, "Replacing a node") }
 
-func (j *pass) joined(n int, o *joining, to int64, whole bool) {
+func (j *pass) joined(n roster.NodeIndex, o *joining, to corrected.Time, whole bool) {
 	was, began := " joined the ring", " began to join the ring"
 	switch {
 	case o.what == text.ReasonLeaving:
@@ -239,13 +240,13 @@ func (j *pass) joined(n int, o *joining, to int64, whole bool) {
 	case slices.ContainsFunc(o.phases, replaces):
 		was, began = " replaced a node of the ring", " began to replace a node of the ring"
 	}
-	words := was + " in " + format.Duration(o.at[0], to)
+	words := was + " in " + format.Duration(to.Sub(o.at[0]))
 	switch {
 	case o.failed:
-		words = began + " and failed " + format.Duration(o.at[0], to) + " later" + j.unstreamed(n, o.at[0], to)
+		words = began + " and failed " + format.Duration(to.Sub(o.at[0])) + " later" + j.unstreamed(n, o.at[0], to)
 	case !whole:
-		words = began + " and had not finished " + format.Duration(o.at[0], to) + " later"
-		if to == j.Corrected(n, j.roster.Nodes[n].Last) && j.end(n)-to >= threshold.ShortestPause {
+		words = began + " and had not finished " + format.Duration(to.Sub(o.at[0])) + " later"
+		if to == j.Corrected(n, j.roster.Nodes[n].Last) && j.end(n).Sub(to) >= threshold.ShortestPause {
 			words += ", when its log ends"
 		}
 	}
@@ -256,8 +257,8 @@ func (j *pass) joined(n int, o *joining, to int64, whole bool) {
 		}
 		first, _, _ := strings.Cut(phase, ". ") // what follows explains it
 		words += [...]string{": ", "; "}[min(i, 1)] + tracegen.MidSentence(strings.TrimRight(first, "."))
-		if end-o.at[i] >= 1000 { // the unit of the stamps
-			words += " (" + format.Duration(o.at[i], end) + ")"
+		if end.Sub(o.at[i]) >= 1000 { // the unit of the stamps
+			words += " (" + format.Duration(end.Sub(o.at[i])) + ")"
 		}
 	}
 	if len(o.at) > maxPhases {
@@ -266,11 +267,11 @@ func (j *pass) joined(n int, o *joining, to int64, whole bool) {
 	if o.what == text.ReasonJoining {
 		words += j.seenUp(n, o, to)
 	}
-	j.add(draft{kind: check.JoinPhase, from: o.at[0], to: to, nodes: []int{n}, refs: o.refs, text: j.name(n) + words, routine: whole})
+	j.add(draft{kind: check.JoinPhase, from: o.at[0], to: to, nodes: []roster.NodeIndex{n}, refs: o.refs, text: j.name(n) + words, routine: whole})
 }
 
 // unstreamed says to whom a node that could not leave failed to hand its data.
-func (j *pass) unstreamed(n int, from, to int64) string {
+func (j *pass) unstreamed(n roster.NodeIndex, from, to corrected.Time) string {
 	for _, i := range j.from(j.byNode[n], from) {
 		f := &j.facts[i]
 		if f.At > to {
@@ -284,10 +285,10 @@ func (j *pass) unstreamed(n int, from, to int64) string {
 }
 
 // seenUp says who saw a node come up that joins, and how late.
-func (j *pass) seenUp(n int, o *joining, to int64) string {
-	var who []int
-	var first, last int64
-	met := map[int]bool{}
+func (j *pass) seenUp(n roster.NodeIndex, o *joining, to corrected.Time) string {
+	var who []roster.NodeIndex
+	var first, last corrected.Time
+	met := map[roster.NodeIndex]bool{}
 	for _, i := range j.from(j.indexes[n].ups, o.at[0]) {
 		f := &j.facts[i]
 		if f.At > to {
@@ -305,9 +306,9 @@ func (j *pass) seenUp(n int, o *joining, to int64) string {
 	if len(who) == 0 {
 		return ""
 	}
-	words := ". " + j.names(who) + " saw it as up " + format.Duration(o.at[0], first)
+	words := ". " + j.names(who) + " saw it as up " + format.Duration(first.Sub(o.at[0]))
 	if last > first {
-		words += " to " + format.Duration(o.at[0], last)
+		words += " to " + format.Duration(last.Sub(o.at[0]))
 	}
 	return words + " after it began to join"
 }
@@ -316,7 +317,7 @@ func (j *pass) seenUp(n int, o *joining, to int64) string {
 // the gossip of the electorate to nearly every promise, so that alone means nothing. It does if one of these nodes was not
 // asked to prepare that ballot, and the coordinator's next word about it is that it is now part of the cluster: it then
 // prepares again, with a new ballot and without waiting.
-func (j *pass) electorates(n int) {
+func (j *pass) electorates(n roster.NodeIndex) {
 	l := j.learn(n)
 	if len(l.fresh) == 0 || len(l.promises) == 0 {
 		return
@@ -353,7 +354,7 @@ type learning struct {
 	prepares []int            // the first of each run of the same ballot
 }
 
-func (j *pass) learn(n int) *learning {
+func (j *pass) learn(n roster.NodeIndex) *learning {
 	l := &learning{fresh: map[string]bool{}, of: map[string][]int{}, promises: map[string][]int{}}
 	for _, i := range j.byNode[n] {
 		if f := &j.facts[i]; timeline.IsNewPeer(f) {
@@ -384,7 +385,7 @@ func prepared(f *timeline.Fact) (ballot string, ok bool) {
 }
 
 // joinsTheCluster returns the next of a node's lines about a peer if that is that it is now part of the cluster.
-func (j *pass) joinsTheCluster(n int, about []int, after int) (*timeline.Fact, bool) {
+func (j *pass) joinsTheCluster(n roster.NodeIndex, about []int, after int) (*timeline.Fact, bool) {
 	i, _ := slices.BinarySearch(about, after+1)
 	if i == len(about) {
 		return nil, false
@@ -393,8 +394,8 @@ func (j *pass) joinsTheCluster(n int, about []int, after int) (*timeline.Fact, b
 	return f, timeline.IsNewPeer(f)
 }
 
-func (j *pass) mismatch(n int, f *timeline.Fact, id string, learnt *timeline.Fact, l *learning) {
-	v := draft{kind: check.ElectorateMismatch, from: f.At, to: learnt.At, nodes: []int{n}, refs: []logfile.Ref{f.Ref, learnt.Ref}}
+func (j *pass) mismatch(n roster.NodeIndex, f *timeline.Fact, id string, learnt *timeline.Fact, l *learning) {
+	v := draft{kind: check.ElectorateMismatch, from: f.At, to: learnt.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{f.Ref, learnt.Ref}}
 	for _, i := range l.promises[f.Statement.Text] { // the others of that ballot
 		if o := &j.facts[i]; o.At > learnt.At || len(v.refs) > 2*threshold.MaxRefs {
 			break

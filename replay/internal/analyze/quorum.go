@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
@@ -23,39 +24,39 @@ import (
 type raftGroup struct {
 	cluster   int
 	group     string
-	campaigns []*election.Campaign         // by their start
-	wins      []timeline.Win               // by time
-	terms     map[uint64]bool              // of wins
-	heights   peaks                        // the same of wins
-	real      map[election.CampaignKey]int // the last start of each real election, by node and term
-	facts     []int                        // those with a statement about it
-	follows   []int                        // those of them in which a node finds a leader
-	back      peaks                        // by follows: when the node had come back last, once that has been asked for
-	naming    map[int][]int                // by node: facts with a configuration that names it
-	voterSets map[int][]int                // by fact: the voters of that configuration, once they have been asked for
-	led       []*led                       // in the order in which they first led
-	stops     map[int][]int64              // by node: when its replica was shut down
-	seen      []leaderSeen                 // by time
-	failed    []int                        // facts: a leader could not reach a follower
+	campaigns []*election.Campaign                  // by their start
+	wins      []timeline.Win                        // by time
+	terms     map[uint64]bool                       // of wins
+	heights   peaks                                 // the same of wins
+	real      map[election.CampaignKey]int          // the last start of each real election, by node and term
+	facts     []int                                 // those with a statement about it
+	follows   []int                                 // those of them in which a node finds a leader
+	back      peaks                                 // by follows: when the node had come back last, once that has been asked for
+	naming    map[roster.NodeIndex][]int            // by node: facts with a configuration that names it
+	voterSets map[int][]roster.NodeIndex            // by fact: the voters of that configuration, once they have been asked for
+	led       []*led                                // in the order in which they first led
+	stops     map[roster.NodeIndex][]corrected.Time // by node: when its replica was shut down
+	seen      []leaderSeen                          // by time
+	failed    []int                                 // facts: a leader could not reach a follower
 }
 
 // led is when a node led a group.
 type led struct {
-	node        int
-	leaderships []text.Gap
-	places      []int   // of the leaderships among those of all
-	signs       []int64 // until when lines tell of them: its own, or those of others
+	node        roster.NodeIndex
+	leaderships []corrected.Span
+	places      []int            // of the leaderships among those of all
+	signs       []corrected.Time // until when lines tell of them: its own, or those of others
 	timeline.Spans
 }
 
 // raftGroups returns the raft groups that elect, in the order in which they show.
 func (j *pass) raftGroups() (all []*raftGroup) {
 	at := map[election.GroupKey]*raftGroup{}
-	in := func(node int, group string) *raftGroup {
+	in := func(node roster.NodeIndex, group string) *raftGroup {
 		p := election.GroupKey{Cluster: j.roster.Nodes[node].Cluster, Group: group}
 		if at[p] == nil {
 			at[p] = &raftGroup{cluster: p.Cluster, group: p.Group, real: map[election.CampaignKey]int{}, terms: map[uint64]bool{},
-				naming: map[int][]int{}, voterSets: map[int][]int{}, stops: map[int][]int64{}}
+				naming: map[roster.NodeIndex][]int{}, voterSets: map[int][]roster.NodeIndex{}, stops: map[roster.NodeIndex][]corrected.Time{}}
 			all = append(all, at[p])
 		}
 		return at[p]
@@ -96,7 +97,7 @@ func (j *pass) raftGroups() (all []*raftGroup) {
 		}
 	}
 	for i, r := range election.Leaderships(j.facts) {
-		last := int64(0)
+		last := corrected.Time(0)
 		if t := j.evidence[timeline.LeaderClaim{Node: r.Node, Group: r.Group, Term: r.Term}]; t != nil {
 			if last = t.Until(j.still); !r.Own {
 				r.To = min(r.To, last)
@@ -109,7 +110,7 @@ func (j *pass) raftGroups() (all []*raftGroup) {
 	}
 	for _, c := range all {
 		j.leadersSeen(c)
-		c.heights = newPeaks(len(c.wins), func(i int) (uint64, int) { return c.wins[i].Term, c.wins[i].Node })
+		c.heights = newPeaks(len(c.wins), func(i int) (uint64, roster.NodeIndex) { return c.wins[i].Term, c.wins[i].Node })
 		for _, l := range c.led {
 			l.Spans = timeline.NewSpans(l.leaderships)
 		}
@@ -128,7 +129,7 @@ func (j *pass) named(c *raftGroup, i int) {
 }
 
 // addLeadership takes in a leadership, those of maxVoters nodes at most.
-func (c *raftGroup) addLeadership(place int, r election.Leadership, last int64) {
+func (c *raftGroup) addLeadership(place int, r election.Leadership, last corrected.Time) {
 	i := slices.IndexFunc(c.led, func(l *led) bool { return l.node == r.Node })
 	if i < 0 && len(c.led) == threshold.MaxVoters {
 		return
@@ -138,17 +139,17 @@ func (c *raftGroup) addLeadership(place int, r election.Leadership, last int64) 
 		c.led = append(c.led, &led{node: r.Node})
 	}
 	l := c.led[i]
-	l.leaderships, l.places, l.signs = append(l.leaderships, text.Gap{From: r.From, To: r.To}), append(l.places, place), append(l.signs, last)
+	l.leaderships, l.places, l.signs = append(l.leaderships, corrected.Span{From: r.From, To: r.To}), append(l.places, place), append(l.signs, last)
 }
 
 // behind returns the place of the first win behind a moment.
-func (c *raftGroup) behind(at int64) int {
-	i, _ := slices.BinarySearchFunc(c.wins, at+1, func(w timeline.Win, at int64) int { return cmp.Compare(w.At, at) })
+func (c *raftGroup) behind(at corrected.Time) int {
+	i, _ := slices.BinarySearchFunc(c.wins, at+1, func(w timeline.Win, at corrected.Time) int { return cmp.Compare(w.At, at) })
 	return i
 }
 
 // nextWin returns the first win behind a moment.
-func (c *raftGroup) nextWin(at int64) (timeline.Win, bool) {
+func (c *raftGroup) nextWin(at corrected.Time) (timeline.Win, bool) {
 	i := c.behind(at)
 	if i == len(c.wins) {
 		return timeline.Win{}, false
@@ -165,7 +166,7 @@ func (c *raftGroup) attempt(k *election.Campaign) bool {
 
 // leading returns a node that led and was awake at a moment, among those that a list does not exclude: of several the one
 // that began first.
-func (j *pass) leading(c *raftGroup, at int64, but []int) (int, bool) {
+func (j *pass) leading(c *raftGroup, at corrected.Time, but []roster.NodeIndex) (roster.NodeIndex, bool) {
 	best, place := roster.None, 0
 	for _, l := range c.led {
 		i, ok := l.Open(at, at)
@@ -178,39 +179,39 @@ func (j *pass) leading(c *raftGroup, at int64, but []int) (int, bool) {
 
 // stretch is a time without a quorum.
 type stretch struct {
-	from, to int64
-	calm     int64 // the end of a campaign behind which its candidate had a leader again; 0 for none
-	since    int64 // the last sign of a leader, where he may have been gone since then; 0 where that is known better
-	nodes    []int
-	stood    []int // who campaigned, each as often as it did
-	voters   []int
+	from, to corrected.Time
+	calm     corrected.Time // the end of a campaign behind which its candidate had a leader again; 0 for none
+	since    corrected.Time // the last sign of a leader, where he may have been gone since then; 0 where that is known better
+	nodes    []roster.NodeIndex
+	stood    []roster.NodeIndex // who campaigned, each as often as it did
+	voters   []roster.NodeIndex
 	refs     []logfile.Ref
-	mute     []int       // those of them who did not answer and of whom there is no log
-	told     string      // the leader that stepped down for it
-	down     []int       // the voters that did not run, where they were a majority
-	silent   []int       // those of them who are known not to have answered anybody; nil where that is not known
-	by       logfile.Ref // the line that ends it
-	least    bool        // it may have gone on
+	mute     []roster.NodeIndex // those of them who did not answer and of whom there is no log
+	told     string             // the leader that stepped down for it
+	down     []roster.NodeIndex // the voters that did not run, where they were a majority
+	silent   []roster.NodeIndex // those of them who are known not to have answered anybody; nil where that is not known
+	by       logfile.Ref        // the line that ends it
+	least    bool               // it may have gone on
 }
 
 // silentTo returns who did not answer a leader that heard no majority: of three voters neither of the others, as one would have made it.
 // Of more nobody knows which.
-func silentTo(leader int, voters []int) []int {
+func silentTo(leader roster.NodeIndex, voters []roster.NodeIndex) []roster.NodeIndex {
 	if len(voters) > 3 || !slices.Contains(voters, leader) {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(voters), func(v int) bool { return v == leader })
+	return slices.DeleteFunc(slices.Clone(voters), func(v roster.NodeIndex) bool { return v == leader })
 }
 
 // bothSilent returns who is known not to have answered in either of two times, as far as that is known of each.
-func bothSilent(a, b []int) []int {
+func bothSilent(a, b []roster.NodeIndex) []roster.NodeIndex {
 	switch {
 	case a == nil:
 		return b
 	case b == nil:
 		return a
 	}
-	return slices.DeleteFunc(slices.Clone(a), func(v int) bool { return !slices.Contains(b, v) })
+	return slices.DeleteFunc(slices.Clone(a), func(v roster.NodeIndex) bool { return !slices.Contains(b, v) })
 }
 
 // quorums finds times without a quorum: nobody leads who is awake, a candidate gets no answer from a majority of the
@@ -260,9 +261,9 @@ func (j *pass) resigned(c *raftGroup) (found []stretch) {
 		if !election.Resigns(f) {
 			continue
 		}
-		if _, ok := j.leading(c, f.At, []int{f.Node}); !ok { // else it is a minority that lost it
+		if _, ok := j.leading(c, f.At, []roster.NodeIndex{f.Node}); !ok { // else it is a minority that lost it
 			voters := j.voters(c, &election.Campaign{Node: f.Node, Start: i, Asks: -1})
-			found = append(found, stretch{from: f.At, nodes: []int{f.Node}, refs: []logfile.Ref{f.Ref}, voters: voters, told: j.name(f.Node),
+			found = append(found, stretch{from: f.At, nodes: []roster.NodeIndex{f.Node}, refs: []logfile.Ref{f.Ref}, voters: voters, told: j.name(f.Node),
 				silent: silentTo(f.Node, voters)})
 		}
 	}
@@ -271,7 +272,7 @@ func (j *pass) resigned(c *raftGroup) (found []stretch) {
 
 // failedCampaigns finds the times that begin with a campaign that too few answered.
 func (j *pass) failedCampaigns(c *raftGroup) (found []stretch) {
-	again, calm := map[int]int64{}, map[int]int64{} // by node: when it stood next, and when it had a leader again
+	again, calm := map[roster.NodeIndex]corrected.Time{}, map[roster.NodeIndex]corrected.Time{} // by node: when it stood next, and when it had a leader again
 	for _, k := range slices.Backward(c.campaigns) {
 		calm[k.Node] = j.calm(k, again[k.Node], calm[k.Node])
 		if s, ok := j.unanswered(c, k, again[k.Node]); ok {
@@ -287,8 +288,8 @@ func (j *pass) quorum(c *raftGroup, s stretch) {
 	since, lasted := j.leaderless(c, s)
 	v := draft{kind: check.LostQuorum, group: c.group, from: since.at, to: s.to, nodes: s.nodes, refs: append([]logfile.Ref{since.ref}, s.refs...),
 		routine: j.planned(s.voters, s.from) && s.by.Log < 0} // a cluster that was started again had an outage all the same
-	if s.since > 0 && since.at-s.since > threshold.TooLate {
-		lasted = check.Roughly(trace.Time(s.to-since.at), 0, false, true) + " and at most " + format.Duration(s.since, s.to)
+	if s.since > 0 && since.at.Sub(s.since) > threshold.TooLate {
+		lasted = check.Roughly(trace.Time(s.to.Sub(since.at)), 0, false, true) + " and at most " + format.Duration(s.to.Sub(s.since))
 	}
 	if s.by.Log < 0 && s.to == j.ends[c.cluster] {
 		lasted += ", until the end of the log"
@@ -366,7 +367,7 @@ func (j *pass) mayLead(c *raftGroup, s stretch) bool {
 
 // unanswered reports whether a campaign failed because too few voters answered, while nobody led who was awake. Who
 // stands again has given up waiting for answers; again is when, 0 for never.
-func (j *pass) unanswered(c *raftGroup, k *election.Campaign, again int64) (stretch, bool) {
+func (j *pass) unanswered(c *raftGroup, k *election.Campaign, again corrected.Time) (stretch, bool) {
 	start := j.facts[k.Start].At
 	if k.Won {
 		return stretch{}, false
@@ -385,8 +386,8 @@ func (j *pass) unanswered(c *raftGroup, k *election.Campaign, again int64) (stre
 	if len(voters) < 2 {
 		return stretch{}, false
 	}
-	silent := []int{k.Node} // and he himself, who does not lead
-	s := stretch{from: start, nodes: []int{k.Node}, stood: []int{k.Node}, voters: voters, refs: []logfile.Ref{j.facts[k.Start].Ref}}
+	silent := []roster.NodeIndex{k.Node} // and he himself, who does not lead
+	s := stretch{from: start, nodes: []roster.NodeIndex{k.Node}, stood: []roster.NodeIndex{k.Node}, voters: voters, refs: []logfile.Ref{j.facts[k.Start].Ref}}
 	for _, v := range voters {
 		if v == k.Node {
 			continue
@@ -400,7 +401,7 @@ func (j *pass) unanswered(c *raftGroup, k *election.Campaign, again int64) (stre
 		}
 	}
 	s.silent = silent[1:]
-	if _, ok := j.leading(c, start, []int{k.Node}); ok { // it leads on, though this one cannot reach it
+	if _, ok := j.leading(c, start, []roster.NodeIndex{k.Node}); ok { // it leads on, though this one cannot reach it
 		return stretch{}, false
 	}
 	return s, len(voters)+1-len(silent) < len(voters)/2+1
@@ -408,7 +409,7 @@ func (j *pass) unanswered(c *raftGroup, k *election.Campaign, again int64) (stre
 
 // voters returns who may vote in a campaign: the group's last configuration before it that names the candidate, or else
 // the first one behind it, or else those who were asked. Nobody if the log does not tell.
-func (j *pass) voters(c *raftGroup, k *election.Campaign) (all []int) {
+func (j *pass) voters(c *raftGroup, k *election.Campaign) (all []roster.NodeIndex) {
 	if named := c.naming[k.Node]; len(named) > 0 {
 		i, _ := slices.BinarySearch(named, k.Start+1)
 		return j.votersAt(c, named[max(0, i-1)])
@@ -426,7 +427,7 @@ func (j *pass) voters(c *raftGroup, k *election.Campaign) (all []int) {
 }
 
 // votersAt returns the voters of a configuration, in order.
-func (j *pass) votersAt(c *raftGroup, i int) []int {
+func (j *pass) votersAt(c *raftGroup, i int) []roster.NodeIndex {
 	crew, ok := c.voterSets[i]
 	if ok {
 		return crew
@@ -444,7 +445,7 @@ func (j *pass) votersAt(c *raftGroup, i int) []int {
 // silent reports whether a voter gave a candidate no answer, and the line that shows it: the candidate could not reach
 // it, or it is known not to have run. An etcd candidate writes down each answer, so none written is none if it waited for
 // an election timeout, or gave up.
-func (j *pass) silent(k *election.Campaign, voter int, start, end int64, gaveUp bool) (logfile.Ref, bool) {
+func (j *pass) silent(k *election.Campaign, voter roster.NodeIndex, start, end corrected.Time, gaveUp bool) (logfile.Ref, bool) {
 	m := k.Voter(voter)
 	if m != nil {
 		heard := m.Heard >= 0 && (m.Granted || j.facts[m.Heard].Kind == text.HearsVote)
@@ -467,7 +468,7 @@ func (j *pass) silent(k *election.Campaign, voter int, start, end int64, gaveUp 
 }
 
 // unreachable returns the first line in a time in which a candidate says that it cannot reach a voter.
-func (j *pass) unreachable(k *election.Campaign, voter int, from, to int64) (first *timeline.Fact) {
+func (j *pass) unreachable(k *election.Campaign, voter roster.NodeIndex, from, to corrected.Time) (first *timeline.Fact) {
 	found := len(j.facts)
 	for _, term := range [...]uint64{0, k.Term} {
 		if all := j.from(j.unreached[unreached{k.Node, voter, term}], from); len(all) > 0 && all[0] < found && j.facts[all[0]].At <= to {

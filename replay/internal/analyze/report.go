@@ -10,9 +10,11 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/clock"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 )
@@ -40,23 +42,23 @@ type Finding struct {
 type draft struct {
 	kind, group, text string
 	cluster           int
-	from, to          int64 // corrected, microseconds since 1970
+	from, to          corrected.Time // corrected, microseconds since 1970
 	inexact           bool
 	beside            bool // a wrong answer while two led
 	routine           bool // somebody meant it to be so
-	nodes             []int
+	nodes             []roster.NodeIndex
 	refs              []logfile.Ref
 }
 
 // answer is whose answers to whose calls for a vote are looked for.
 type answer struct {
-	voter, candidate int
+	voter, candidate roster.NodeIndex
 	pre              bool
 }
 
 // unreached is who could not reach whom, in a term.
 type unreached struct {
-	node, peer int
+	node, peer roster.NodeIndex
 	term       uint64
 }
 
@@ -112,7 +114,7 @@ func (j *pass) keep(f Finding) {
 // add takes up a verdict. One that no line shows is none.
 func (j *pass) add(v draft) {
 	f := Finding{Finding: check.Finding{Kind: v.kind, Cluster: v.cluster, Group: timeline.GroupOf(v.group), Exact: !v.inexact,
-		Text: v.text, Beside: v.beside, Routine: v.routine, From: trace.Time(v.from - j.origin), To: trace.Time(max(v.from, v.to) - j.origin)}}
+		Text: v.text, Beside: v.beside, Routine: v.routine, From: trace.Time(v.from.Sub(j.origin)), To: trace.Time(max(v.from, v.to).Sub(j.origin))}}
 	for _, r := range v.refs {
 		if r.Log < 0 || slices.Contains(f.Refs, r) {
 			continue
@@ -142,10 +144,10 @@ func (j *pass) add(v draft) {
 	j.keep(f)
 }
 
-func (j *pass) name(nodeIndex int) string { return j.roster.Nodes[nodeIndex].Name }
+func (j *pass) name(nodeIndex roster.NodeIndex) string { return j.roster.Nodes[nodeIndex].Name }
 
 // names lists nodes as people do: "A, B and C".
-func (j *pass) names(nodeIndexes []int) string {
+func (j *pass) names(nodeIndexes []roster.NodeIndex) string {
 	var all []string
 	met := map[string]bool{}
 	for _, p := range nodeIndexes {
@@ -184,13 +186,13 @@ func (j *pass) comparable(late, early *timeline.Fact) bool {
 }
 
 // because says why a node is late.
-func (j *pass) because(n int, at int64) string {
+func (j *pass) because(n roster.NodeIndex, at corrected.Time) string {
 	if p, ok := j.woke(n, at); ok {
 		had := ": it had been paused for "
 		if p.Doubtful {
 			had = ": it may have been paused for "
 		}
-		return had + check.Roughly(trace.Time(p.To-p.From), trace.Time(p.FromBound+p.ToBound), true, p.Least)
+		return had + check.Roughly(trace.Time(p.To.Sub(p.From)), trace.Time(p.FromBound+p.ToBound), true, p.Least)
 	}
 	return ""
 }

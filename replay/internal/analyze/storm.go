@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/numeric"
@@ -17,8 +18,8 @@ import (
 // storm is a run of attempts without a winner between.
 type storm struct {
 	run    []*election.Campaign
-	rounds []int64 // the beginnings
-	leader int     // who led meanwhile, or none
+	rounds []corrected.Time // the beginnings
+	leader roster.NodeIndex // who led meanwhile, or none
 }
 
 // storms finds times in which nodes stood again and again: at least three rounds, of which each three in a row lie within
@@ -50,11 +51,11 @@ func (j *pass) storms(c *raftGroup, cutOff map[*election.Campaign]bool) {
 				flush()
 			}
 		}
-		if n := len(s.rounds); n > 0 && at-s.rounds[n-1] < threshold.TooLate {
+		if n := len(s.rounds); n > 0 && at.Sub(s.rounds[n-1]) < threshold.TooLate {
 			s.run = append(s.run, k)
 			continue
 		}
-		if n := len(s.rounds); n+1 >= threshold.StormRounds && at-s.rounds[n+1-threshold.StormRounds] > threshold.StormWindow {
+		if n := len(s.rounds); n+1 >= threshold.StormRounds && at.Sub(s.rounds[n+1-threshold.StormRounds]) > threshold.StormWindow {
 			last := s.last(j)
 			if flush(); n < threshold.StormRounds {
 				s = last
@@ -67,7 +68,7 @@ func (j *pass) storms(c *raftGroup, cutOff map[*election.Campaign]bool) {
 
 // follows reports whether one who stood found somebody to follow before a later attempt: a pre-election leaves the leader
 // of the term in his place, and he may be heard again.
-func (j *pass) follows(c *raftGroup, k *election.Campaign, before int64) bool {
+func (j *pass) follows(c *raftGroup, k *election.Campaign, before corrected.Time) bool {
 	stood := j.facts[k.Start].At
 	if _, ok := c.seenBetween(stood, before, k.Node); ok {
 		return true
@@ -83,8 +84,8 @@ func (j *pass) follows(c *raftGroup, k *election.Campaign, before int64) bool {
 // last returns the last round.
 func (s *storm) last(j *pass) storm {
 	n := len(s.rounds) - 1
-	i, _ := slices.BinarySearchFunc(s.run, s.rounds[n], func(k *election.Campaign, at int64) int { return cmp.Compare(j.facts[k.Start].At, at) })
-	return storm{run: slices.Clone(s.run[i:]), rounds: []int64{s.rounds[n]}, leader: s.leader}
+	i, _ := slices.BinarySearchFunc(s.run, s.rounds[n], func(k *election.Campaign, at corrected.Time) int { return cmp.Compare(j.facts[k.Start].At, at) })
+	return storm{run: slices.Clone(s.run[i:]), rounds: []corrected.Time{s.rounds[n]}, leader: s.leader}
 }
 
 func (j *pass) storm(c *raftGroup, s storm) {
@@ -102,7 +103,7 @@ func (j *pass) storm(c *raftGroup, s storm) {
 			v.refs = append(v.refs, j.facts[k.Decided].Ref)
 		}
 	}
-	v.text = j.names(v.nodes) + " campaigned " + tracegen.Times(len(s.run)) + " within " + format.Duration(first, last)
+	v.text = j.names(v.nodes) + " campaigned " + tracegen.Times(len(s.run)) + " within " + format.Duration(last.Sub(first))
 	if group := check.OfGroup(c.group); group != "" {
 		v.text += " for leader" + group
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
@@ -26,8 +27,8 @@ type table struct {
 
 // request is a request to create or to delete a table, with the last ones of those up to it: 1 + their places.
 type request struct {
-	at   int64
-	node int // node, none if the line does not tell
+	at   corrected.Time
+	node roster.NodeIndex // node, none if the line does not tell
 	ref  logfile.Ref
 	made bool
 	// creation and deletion lead to the last of either up to this one, 1 + the place.
@@ -78,10 +79,10 @@ func (j *pass) requested(a *undatedIndex, log int, st *text.Statement) {
 	if !ok || verb != "create" && verb != "delete" && verb != "soft-delete" {
 		return
 	}
-	t, node, at := table{name, roster.None, log}, roster.None, st.At
+	t, node, at := table{name, roster.NoCluster, log}, roster.None, corrected.Time(st.At)
 	if n, ok := j.roster.Index[j.roster.Owner(log, st)]; ok {
 		t.cluster, t.log = j.roster.Nodes[n].Cluster, 0
-		node, at = n, j.Corrected(n, at)
+		node, at = n, j.Corrected(n, st.At)
 	}
 	a.tables[t] = append(a.tables[t], request{at: at, node: node, ref: logfile.Ref{Log: int32(log), Line: int32(st.Line)}, made: verb == "create"})
 }
@@ -103,11 +104,11 @@ func (a *undatedIndex) beside(log, line int) (before, after *timeline.Fact) {
 }
 
 // created returns the last request to create a table before a moment, and whether the table was deleted since.
-func (a *undatedIndex) created(log, cluster int, name string, before int64) (asked *request, deleted bool) {
+func (a *undatedIndex) created(log, cluster int, name string, before corrected.Time) (asked *request, deleted bool) {
 	var gone *request
-	for _, t := range [...]table{{name, cluster, 0}, {name, roster.None, log}} {
+	for _, t := range [...]table{{name, cluster, 0}, {name, roster.NoCluster, log}} {
 		all := a.tables[t]
-		n, _ := slices.BinarySearchFunc(all, before+1, func(r request, at int64) int { return cmp.Compare(r.at, at) })
+		n, _ := slices.BinarySearchFunc(all, before+1, func(r request, at corrected.Time) int { return cmp.Compare(r.at, at) })
 		if n == 0 {
 			continue
 		}

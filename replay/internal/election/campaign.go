@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
@@ -15,7 +16,7 @@ import (
 
 // Campaign is one campaign: an election or pre-election that one node started.
 type Campaign struct {
-	Node    int
+	Node    roster.NodeIndex
 	Group   string
 	Term    uint64
 	Pre     bool
@@ -41,14 +42,14 @@ func Campaigns(facts []timeline.Fact, c *roster.Roster, off func(a, b *timeline.
 }
 
 type CampaignKey struct {
-	Node  int
+	Node  roster.NodeIndex
 	group string
 	Term  uint64
 	pre   bool
 }
 
 type voteRequestKey struct {
-	voter, candidate int
+	voter, candidate roster.NodeIndex
 	group            string
 	pre              bool
 }
@@ -148,14 +149,14 @@ func (m *matching) leaderAsDecision(i int) {
 func BoundedVoters(voters []string) []string { return voters[:min(len(voters), threshold.MaxVoters)] }
 
 // ListsNode reports whether a node is among some voters.
-func ListsNode(c *roster.Roster, voters []string, nodeIndex int) bool {
+func ListsNode(c *roster.Roster, voters []string, nodeIndex roster.NodeIndex) bool {
 	return slices.ContainsFunc(BoundedVoters(voters), func(id string) bool {
 		n, ok := c.Index[id]
 		return ok && n == nodeIndex
 	})
 }
 
-func (c *Campaign) Voter(nodeIndex int) *timeline.VoteExchange {
+func (c *Campaign) Voter(nodeIndex roster.NodeIndex) *timeline.VoteExchange {
 	i := slices.IndexFunc(c.Voters, func(v timeline.VoteExchange) bool { return v.To == nodeIndex })
 	if i < 0 {
 		return nil
@@ -213,7 +214,7 @@ func (m *matching) learnt(f *timeline.Fact) bool {
 // began reports whether a campaign can have begun before a voter's line.
 func (m *matching) began(campaignIndex int, f *timeline.Fact) bool {
 	start := &m.facts[m.all[campaignIndex].Start]
-	return start.At-f.At <= m.off(start, f)
+	return start.At.Sub(f.At) <= m.off(start, f)
 }
 
 // call finds the call that a voter's line speaks of: of the campaigns of that name the last one that can have begun before.
@@ -224,10 +225,10 @@ func (m *matching) call(i int, k CampaignKey) *timeline.VoteExchange {
 	if len(all) == 0 {
 		return nil
 	}
-	behind, _ := slices.BinarySearchFunc(all, f.At+1, func(j int, at int64) int { return cmp.Compare(m.facts[m.all[j].Start].At, at) })
+	behind, _ := slices.BinarySearchFunc(all, f.At+1, func(j int, at corrected.Time) int { return cmp.Compare(m.facts[m.all[j].Start].At, at) })
 	for behind < len(all) {
 		start := &m.facts[m.all[all[behind]].Start]
-		if start.At-f.At > m.off(start, f) {
+		if start.At.Sub(f.At) > m.off(start, f) {
 			break
 		}
 		behind++
@@ -270,7 +271,7 @@ type TermRefusal struct{ Refuses, Hears int }
 // TermRefusals matches refusals with the next line of the refused that hears of a term from the refuser.
 func TermRefusals(facts []timeline.Fact) (all []TermRefusal) {
 	type pair struct {
-		refuser, refused int
+		refuser, refused roster.NodeIndex
 		group            string
 	}
 	waiting := map[pair][]int{}
@@ -287,7 +288,7 @@ func TermRefusals(facts []timeline.Fact) (all []TermRefusal) {
 		case text.HearsTerm:
 			p := pair{f.Peer, f.Node, f.Statement.Group}
 			w := waiting[p]
-			for len(w) > 0 && f.At-facts[w[0]].At >= longest { // nobody heard of that one
+			for len(w) > 0 && f.At.Sub(facts[w[0]].At) >= longest { // nobody heard of that one
 				w = w[1:]
 			}
 			if len(w) > 0 {

@@ -20,7 +20,7 @@ type pendingLines struct {
 
 // joinPending finds what only the next lines of the same node tell, and returns what they tell besides. Facts are in the order of time.
 func joinPending(facts []timeline.Fact, c *roster.Roster) (besides []timeline.Fact) {
-	open := map[int]*pendingLines{}
+	open := map[roster.NodeIndex]*pendingLines{}
 	for i := range facts {
 		f := &facts[i]
 		if f.Kind == text.Tally {

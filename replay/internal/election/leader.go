@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
@@ -13,23 +14,23 @@ import (
 // leaderInference is the search for leaders in what others state of them.
 type leaderInference struct {
 	roster  *roster.Roster
-	clock   func(node int, raw int64) int64
+	clock   func(node roster.NodeIndex, raw int64) corrected.Time
 	calls   [][]VoteRead // for the votes of each node
 	all     []timeline.LeaderEvidence
-	places  map[timeline.LeaderClaim]int  // 1 + place in all
-	led     map[GroupKey]uint64           // the highest term so far that had a leader
-	known   map[GroupKey]uint64           // the highest term that anybody shows
-	stood   map[CampaignKey]int64         // when last
-	denied  map[timeline.LeaderClaim]bool // refused by somebody
-	shown   map[timeline.LeaderClaim]bool // by a line of its own
-	follows map[Replica]int               // 1 + place in all
-	groups  map[int][]string              // those in which a node has followed somebody since its process began
-	stands  map[Replica]bool              // since it followed somebody
-	latest  map[Replica]int               // 1 + place in all of the last one about a node
-	since   map[int]*timeline.Fact        // the first of each node's own
-	serves  map[Replica]uint64            // the term in which a node last became a follower: it does not lead that one
-	misses  map[int]int64                 // by cluster: two election timeouts of etcd's, within which a member stands that misses its leader
-	heads   map[term]int                  // the one leader of a term: who says so himself, or else whom others name first
+	places  map[timeline.LeaderClaim]int        // 1 + place in all
+	led     map[GroupKey]uint64                 // the highest term so far that had a leader
+	known   map[GroupKey]uint64                 // the highest term that anybody shows
+	stood   map[CampaignKey]corrected.Time      // when last
+	denied  map[timeline.LeaderClaim]bool       // refused by somebody
+	shown   map[timeline.LeaderClaim]bool       // by a line of its own
+	follows map[Replica]int                     // 1 + place in all
+	groups  map[roster.NodeIndex][]string       // those in which a node has followed somebody since its process began
+	stands  map[Replica]bool                    // since it followed somebody
+	latest  map[Replica]int                     // 1 + place in all of the last one about a node
+	since   map[roster.NodeIndex]*timeline.Fact // the first of each node's own
+	serves  map[Replica]uint64                  // the term in which a node last became a follower: it does not lead that one
+	misses  map[int]int64                       // by cluster: two election timeouts of etcd's, within which a member stands that misses its leader
+	heads   map[term]roster.NodeIndex           // the one leader of a term: who says so himself, or else whom others name first
 }
 
 // term is one of a group of a cluster.
@@ -40,7 +41,7 @@ type term struct {
 
 // Replica is a node's part in a raft group.
 type Replica struct {
-	Node  int
+	Node  roster.NodeIndex
 	Group string
 }
 
@@ -54,16 +55,16 @@ type GroupKey struct {
 // that quotes a few lines, shows the leader late, a log that is missing not at all; others knew it. It returns the roles to
 // be inferred, and what others state of the leaders. Leaderships of which no own line tells end with that if the group
 // went on to a higher term. Facts are in the order of time.
-func inferFromClaims(facts []timeline.Fact, calls [][]VoteRead, c *roster.Roster, clock func(node int, raw int64) int64) (inferred []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) {
-	h := &leaderInference{roster: c, clock: clock, calls: calls, places: map[timeline.LeaderClaim]int{}, led: map[GroupKey]uint64{}, known: map[GroupKey]uint64{}, stood: map[CampaignKey]int64{},
-		denied: map[timeline.LeaderClaim]bool{}, shown: map[timeline.LeaderClaim]bool{}, heads: map[term]int{}, follows: map[Replica]int{}, groups: map[int][]string{}, stands: map[Replica]bool{},
-		misses: map[int]int64{}, latest: map[Replica]int{}, since: map[int]*timeline.Fact{}, serves: map[Replica]uint64{}}
+func inferFromClaims(facts []timeline.Fact, calls [][]VoteRead, c *roster.Roster, clock func(node roster.NodeIndex, raw int64) corrected.Time) (inferred []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) {
+	h := &leaderInference{roster: c, clock: clock, calls: calls, places: map[timeline.LeaderClaim]int{}, led: map[GroupKey]uint64{}, known: map[GroupKey]uint64{}, stood: map[CampaignKey]corrected.Time{},
+		denied: map[timeline.LeaderClaim]bool{}, shown: map[timeline.LeaderClaim]bool{}, heads: map[term]roster.NodeIndex{}, follows: map[Replica]int{}, groups: map[roster.NodeIndex][]string{}, stands: map[Replica]bool{},
+		misses: map[int]int64{}, latest: map[Replica]int{}, since: map[roster.NodeIndex]*timeline.Fact{}, serves: map[Replica]uint64{}}
 	for i := range facts {
 		if f := &facts[i]; f.Statement != nil {
 			h.hear(f, GroupKey{c.Nodes[f.Node].Cluster, f.Statement.Group})
 		}
 	}
-	for n := range c.Nodes {
+	for n := range roster.ByNode(c.Nodes) {
 		h.followed(n, c.Nodes[n].Last)
 	}
 	inferred, heard = h.earlier(facts), map[timeline.LeaderClaim]*timeline.LeaderEvidence{}
@@ -160,12 +161,12 @@ func (h *leaderInference) still(f *timeline.Fact, t GroupKey) {
 }
 
 // followed extends what is known of leaderships to the last line of a process that followed them to its end: who misses a leader says so.
-func (h *leaderInference) followed(node int, last int64) {
+func (h *leaderInference) followed(node roster.NodeIndex, last int64) {
 	for _, group := range h.groups[node] {
 		by := Replica{node, group}
 		if at := h.follows[by] - 1; at >= 0 && !h.stands[by] {
 			if t := &h.all[at]; t.Term >= h.led[GroupKey{h.roster.Nodes[node].Cluster, group}] {
-				t.Contacts = append(t.Contacts, timeline.LastContact{Node: node, At: h.clock(node, last) - t.Timeout})
+				t.Contacts = append(t.Contacts, timeline.LastContact{Node: node, At: h.clock(node, last).Add(-t.Timeout)})
 			}
 		}
 		delete(h.follows, by)
@@ -187,7 +188,7 @@ func (h *leaderInference) holds(f *timeline.Fact, c timeline.LeaderClaim, t Grou
 		k := CampaignKey{Node: f.Node, group: c.Group, Term: f.Statement.Term}
 		was, again := h.stood[k]
 		h.stood[k] = f.At
-		return !again || f.At-was > threshold.StormWindow
+		return !again || f.At.Sub(was) > threshold.StormWindow
 	}
 	return c.Term >= h.led[t]
 }
@@ -230,9 +231,9 @@ func claimed(f *timeline.Fact) (timeline.LeaderClaim, bool) {
 const misses = threshold.ElectionTimeout + 500_000
 
 // leads is the role that a claim proves, as a statement of the node itself.
-func leads(by *timeline.Fact, c timeline.LeaderClaim, at int64) timeline.Fact {
+func leads(by *timeline.Fact, c timeline.LeaderClaim, at corrected.Time) timeline.Fact {
 	st := &text.Statement{Kind: text.RoleIs, Group: c.Group, Term: c.Term, Role: trace.Leader}
-	return timeline.Fact{At: at, Raw: at, Node: c.Node, Peer: roster.None, Kind: text.RoleIs, Statement: st, Ref: by.Ref, Provenance: trace.Inferred}
+	return timeline.Fact{At: at, Raw: int64(at), Node: c.Node, Peer: roster.None, Kind: text.RoleIs, Statement: st, Ref: by.Ref, Provenance: trace.Inferred}
 }
 
 // namelessTerms finds the terms of leaders whose first line as such gives none, as the sys catalog's "current role is:
@@ -281,7 +282,7 @@ func namelessTerms(facts []timeline.Fact) (inferred []timeline.Fact) {
 
 // Clocks is what this stage needs of the clocks. They are estimated from its campaigns, and so come later.
 type Clocks interface {
-	Corrected(node int, raw int64) int64
+	Corrected(node roster.NodeIndex, raw int64) corrected.Time
 	Between(a, b *timeline.Fact) int64
 	FactsApart(a, b *timeline.Fact) (int64, bool)
 }

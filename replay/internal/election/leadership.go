@@ -2,17 +2,19 @@ package election
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
 )
 
 // Leadership is a time in which a node believed to lead a group.
 type Leadership struct {
-	Node     int
+	Node     roster.NodeIndex
 	Group    string
 	Term     uint64
-	From, To int64 // to is the end of all if nobody says so
+	From, To corrected.Time // to is the end of all if nobody says so
 	Ended    bool
 	Resigned bool // it ended because its node missed the others
 	Own      bool // its node says so itself

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -13,13 +14,13 @@ import (
 
 // VoteRead is a call for a vote as it was read: what lies between sent and read, either its way took or its reader slept.
 type VoteRead struct {
-	Sent, Read int64
-	Since      int64 // when its sender stood for that term first: what it read may be that call
-	Heard      bool  // others got the same call at once: its sender was not cut off
-	Led        bool  // another one ignored it at once, as it had a leader
-	Refused    bool  // the machine of another one refused it at once
-	Unsent     bool  // its sender could not connect in time
-	Called     []int // all who were called
+	Sent, Read corrected.Time
+	Since      corrected.Time     // when its sender stood for that term first: what it read may be that call
+	Heard      bool               // others got the same call at once: its sender was not cut off
+	Led        bool               // another one ignored it at once, as it had a leader
+	Refused    bool               // the machine of another one refused it at once
+	Unsent     bool               // its sender could not connect in time
+	Called     []roster.NodeIndex // all who were called
 	Group      string
 }
 
@@ -28,20 +29,20 @@ type VoteRead struct {
 const distinct = 500_000
 
 // Late is how long a call lay before it was read.
-func (r VoteRead) Late() int64 { return r.Read - r.Sent }
+func (r VoteRead) Late() int64 { return r.Read.Sub(r.Sent) }
 
 // Never is when a call was read of which no line says that it was.
-const Never int64 = 1 << 62
+const Never corrected.Time = 1 << 62
 
 // voteReads returns for each node the calls for its vote, in the order in which it read them. Facts are in the order
 // of time; off tells how far apart the clocks of two of them may be, false where nothing does.
 func voteReads(facts []timeline.Fact, campaigns []Campaign, c *roster.Roster, off func(a, b *timeline.Fact) (int64, bool)) [][]VoteRead {
 	calls := make([][]VoteRead, len(c.Nodes))
-	since := map[CampaignKey]int64{}
+	since := map[CampaignKey]corrected.Time{}
 	ignored := ignored(facts, campaigns, off)
 	for i, k := range campaigns {
-		sent, name := facts[k.Start].At+facts[k.Start].Blur(), CampaignKey{k.Node, k.Group, k.Term, k.Pre}
-		if at, ok := since[name]; !ok || sent-at > threshold.StormWindow {
+		sent, name := facts[k.Start].At.Add(facts[k.Start].Blur()), CampaignKey{k.Node, k.Group, k.Term, k.Pre}
+		if at, ok := since[name]; !ok || sent.Sub(at) > threshold.StormWindow {
 			since[name] = sent
 		}
 		ignores := func(v *timeline.VoteExchange) int {
@@ -51,7 +52,7 @@ func voteReads(facts []timeline.Fact, campaigns []Campaign, c *roster.Roster, of
 		prompt := func(v *timeline.VoteExchange) int {
 			return max(ignores(v), numeric.Bit(wasRead(v, facts, sent+threshold.PromptRead)))
 		}
-		all, led, refused, called := 0, 0, false, make([]int, len(k.Voters))
+		all, led, refused, called := 0, 0, false, make([]roster.NodeIndex, len(k.Voters))
 		for n := range k.Voters {
 			called[n] = k.Voters[n].To
 			all += prompt(&k.Voters[n])
@@ -65,7 +66,7 @@ func voteReads(facts []timeline.Fact, campaigns []Campaign, c *roster.Roster, of
 				Unsent: v.Unsent && v.Received < 0, Called: called, Group: k.Group}
 			if v.Received >= 0 {
 				r.Read = facts[v.Received].At
-				r.Heard = r.Heard || slices.ContainsFunc(k.Voters, func(o timeline.VoteExchange) bool { return o.To != v.To && wasRead(&o, facts, sent+r.Late()/4) })
+				r.Heard = r.Heard || slices.ContainsFunc(k.Voters, func(o timeline.VoteExchange) bool { return o.To != v.To && wasRead(&o, facts, sent.Add(r.Late()/4)) })
 			} else if at, ok := ignored[call{i, v.To}]; ok {
 				r.Read = at
 			}
@@ -119,7 +120,7 @@ func unlogged(facts []timeline.Fact, c *roster.Roster) (all []sharedRead) {
 }
 
 // wasRead reports whether a call is known to have been read before a moment.
-func wasRead(v *timeline.VoteExchange, facts []timeline.Fact, before int64) bool {
+func wasRead(v *timeline.VoteExchange, facts []timeline.Fact, before corrected.Time) bool {
 	for _, i := range [...]int{v.Received, v.Answered} {
 		if i >= 0 && facts[i].At < before {
 			return true
@@ -129,19 +130,22 @@ func wasRead(v *timeline.VoteExchange, facts []timeline.Fact, before int64) bool
 }
 
 // readBetween returns the readings of a list, by the time of reading, from one moment to another.
-func readBetween(all []VoteRead, from, to int64) []VoteRead {
-	lo, _ := slices.BinarySearchFunc(all, from, func(r VoteRead, at int64) int { return cmp.Compare(r.Read, at) })
-	hi, _ := slices.BinarySearchFunc(all, to+1, func(r VoteRead, at int64) int { return cmp.Compare(r.Read, at) })
+func readBetween(all []VoteRead, from, to corrected.Time) []VoteRead {
+	lo, _ := slices.BinarySearchFunc(all, from, func(r VoteRead, at corrected.Time) int { return cmp.Compare(r.Read, at) })
+	hi, _ := slices.BinarySearchFunc(all, to+1, func(r VoteRead, at corrected.Time) int { return cmp.Compare(r.Read, at) })
 	return all[lo:max(lo, hi)]
 }
 
 // call is that of a campaign, by its place, for the vote of a node.
-type call struct{ campaignIndex, voter int }
+type call struct {
+	campaignIndex int
+	voter         roster.NodeIndex
+}
 
 // ignored returns when calls were read that their readers ignored because they had a leader. etcd does not write for which term they
 // were, nor which of several: what is read at once has lain in the sockets, and the last of it is the last that was sent. That only
 // clocks can tell which are known.
-func ignored(facts []timeline.Fact, campaigns []Campaign, off func(a, b *timeline.Fact) (int64, bool)) map[call]int64 {
+func ignored(facts []timeline.Fact, campaigns []Campaign, off func(a, b *timeline.Fact) (int64, bool)) map[call]corrected.Time {
 	started := map[CampaignKey][]int{}
 	for i := range campaigns {
 		k := &campaigns[i]
@@ -149,14 +153,14 @@ func ignored(facts []timeline.Fact, campaigns []Campaign, off func(a, b *timelin
 		started[name] = append(started[name], i)
 	}
 	type reader struct {
-		voter int
+		voter roster.NodeIndex
 		of    CampaignKey
 	}
-	runs, read := map[reader][]int{}, map[call]int64{}
+	runs, read := map[reader][]int{}, map[call]corrected.Time{}
 	settle := func(r reader) {
 		all, lines := started[r.of], runs[r]
 		last := &facts[lines[len(lines)-1]]
-		sent, _ := slices.BinarySearchFunc(all, last.At+1, func(i int, at int64) int { return cmp.Compare(facts[campaigns[i].Start].At, at) })
+		sent, _ := slices.BinarySearchFunc(all, last.At+1, func(i int, at corrected.Time) int { return cmp.Compare(facts[campaigns[i].Start].At, at) })
 		for i := range min(sent, len(lines)) {
 			if by, known := off(&facts[campaigns[all[sent-1-i]].Start], last); known && by < distinct {
 				read[call{all[sent-1-i], r.voter}] = facts[lines[len(lines)-1-i]].At
@@ -169,7 +173,7 @@ func ignored(facts []timeline.Fact, campaigns []Campaign, off func(a, b *timelin
 			continue
 		}
 		r := reader{f.Node, CampaignKey{f.Peer, f.Statement.Group, f.Statement.Index + 1, f.Statement.Pre}}
-		if lines := runs[r]; len(lines) > 0 && f.At-facts[lines[len(lines)-1]].At > threshold.WakeWindow {
+		if lines := runs[r]; len(lines) > 0 && f.At.Sub(facts[lines[len(lines)-1]].At) > threshold.WakeWindow {
 			settle(r)
 			runs[r] = lines[:0]
 		}
@@ -183,7 +187,7 @@ func ignored(facts []timeline.Fact, campaigns []Campaign, off func(a, b *timelin
 
 // withheld reports whether a voter of Kudu read a call before a moment and denied its vote, as it does that still has a leader. Unless it is
 // verbose it writes nothing then.
-func withheld(v *timeline.VoteExchange, facts []timeline.Fact, before int64) bool {
+func withheld(v *timeline.VoteExchange, facts []timeline.Fact, before corrected.Time) bool {
 	if v.Received < 0 || facts[v.Received].Kind != text.WasAsked || facts[v.Received].At >= before {
 		return false
 	}

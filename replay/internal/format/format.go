@@ -25,18 +25,18 @@ func Clip(s string) string {
 func TabletID(tablet string) string { return tablet[:min(len(tablet), 4)] }
 
 // Duration writes how long something lasted.
-func Duration(from, to int64) string { return trace.Duration(trace.Time(max(0, to-from))) }
+func Duration(us int64) string { return trace.Duration(trace.Time(max(0, us))) }
 
 // BoundedDuration writes how long something lasted that is known up to a half-width.
 func BoundedDuration(length, bound int64) string {
 	if length <= bound {
-		return "at most " + Duration(0, length+bound)
+		return "at most " + Duration(length+bound)
 	}
 	if bound < 1000 { // the unit of the stamps
-		return Duration(0, length)
+		return Duration(length)
 	}
-	return Duration(0, length) + " (" + HalfWidth(bound) + ")"
+	return Duration(length) + " (" + HalfWidth(bound) + ")"
 }
 
 // HalfWidth writes a half-width.
-func HalfWidth(bound int64) string { return "± " + Duration(0, bound) }
+func HalfWidth(bound int64) string { return "± " + Duration(bound) }

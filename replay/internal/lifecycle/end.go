@@ -3,6 +3,7 @@ package lifecycle
 import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
@@ -18,9 +19,9 @@ func endedBy(stopped bool) *timeline.InferredDetail {
 
 // addEnds tells of the nodes' last processes that ended. One that was drained runs on, and serves nobody.
 func addEnds(ro *roster.Roster) (facts []timeline.Fact) {
-	for n := range ro.Nodes {
+	for n := range roster.ByNode(ro.Nodes) {
 		if e := ro.Nodes[n].End; e != nil && !e.Drained {
-			facts = append(facts, timeline.Fact{At: e.At, Raw: e.At, Node: n, Peer: roster.None, InferredKind: trace.Crash, Detail: endedBy(e.Stopped), Ends: true,
+			facts = append(facts, timeline.Fact{At: e.At, Raw: int64(e.At), Node: n, Peer: roster.None, InferredKind: trace.Crash, Detail: endedBy(e.Stopped), Ends: true,
 				Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
 		}
 	}
@@ -43,7 +44,7 @@ func AddLosses(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, g
 
 // SettleEnds corrects when processes and leaderships ended, now that pauses are known: killed has when a process was killed by its
 // last line, and still when each node may have been paused. The facts are left unsorted.
-func SettleEnds(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence, killed map[timeline.Instant]int64, still []timeline.Spans) []timeline.Fact {
+func SettleEnds(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence, killed map[timeline.Stamp]corrected.Time, still []timeline.Spans) []timeline.Fact {
 	moveCrashes(facts, killed)
 	facts = append(extendByEvidence(ro, clocks, facts, heard, still), addEnds(ro)...)
 	discountPausedWitnesses(ro, clocks, facts, still)
@@ -51,10 +52,10 @@ func SettleEnds(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, 
 }
 
 // moveCrashes puts the crashes of processes, which were taken to have come with their last lines, where they were killed.
-func moveCrashes(facts []timeline.Fact, killed map[timeline.Instant]int64) {
+func moveCrashes(facts []timeline.Fact, killed map[timeline.Stamp]corrected.Time) {
 	for i := range facts {
 		f := &facts[i]
-		if at, ok := killed[timeline.Instant{Node: f.Node, At: f.Raw}]; ok && f.InferredKind == trace.Crash {
+		if at, ok := killed[timeline.Stamp{Node: f.Node, Raw: f.Raw}]; ok && f.InferredKind == trace.Crash {
 			f.At = max(f.At, at)
 		}
 	}

@@ -15,7 +15,7 @@ import (
 
 // TermReset is where a member of etcd begins with term 1 again: it has another disk than before.
 type TermReset struct {
-	Node      int
+	Node      roster.NodeIndex
 	From      int64         // the first stamp of that process
 	Last, Now timeline.Fact // the line that shows its highest term before, and the one that shows term 1
 }
@@ -23,15 +23,15 @@ type TermReset struct {
 // Generation is a raft group that began anew: all members of a cluster came back with term 1, from a snapshot or with empty disks.
 type Generation struct {
 	Cluster int
-	Key     string // how facts know its group
-	From    int64  // the first stamp of the first process that took part
-	First   int    // whose that was
+	Key     string           // how facts know its group
+	From    int64            // the first stamp of the first process that took part
+	First   roster.NodeIndex // whose that was
 	Members []TermReset
-	places  map[int]int // of nodes among them
+	places  map[roster.NodeIndex]int // of nodes among them
 }
 
 // has reports whether what a node wrote at a stamp is of the generation, or of a later one.
-func (g *Generation) has(node int, raw int64) bool {
+func (g *Generation) has(node roster.NodeIndex, raw int64) bool {
 	if i, ok := g.places[node]; ok {
 		return raw >= g.Members[i].From
 	}
@@ -39,7 +39,7 @@ func (g *Generation) has(node int, raw int64) bool {
 }
 
 // lists reports whether a node's own lines show that it came back.
-func (g *Generation) lists(node int) bool {
+func (g *Generation) lists(node roster.NodeIndex) bool {
 	_, ok := g.places[node]
 	return ok
 }
@@ -111,7 +111,7 @@ func sharedBy(ro *roster.Roster, facts []timeline.Fact, all []TermReset) (found 
 			if count[cluster]++; count[cluster] > timeline.MaxGenerations {
 				continue
 			}
-			found = append(found, Generation{Cluster: cluster, From: math.MaxInt64, places: map[int]int{}})
+			found = append(found, Generation{Cluster: cluster, From: math.MaxInt64, places: map[roster.NodeIndex]int{}})
 			at = len(found) - 1
 			open[cluster] = at + 1
 		}
@@ -129,7 +129,7 @@ func sharedBy(ro *roster.Roster, facts []timeline.Fact, all []TermReset) (found 
 	}
 	clusters := ByCluster(ro)
 	return slices.DeleteFunc(found, func(g Generation) bool {
-		return slices.ContainsFunc(clusters[g.Cluster], func(n int) bool {
+		return slices.ContainsFunc(clusters[g.Cluster], func(n roster.NodeIndex) bool {
 			goesOn := 0 < began[n] && began[n] < g.From && ro.Nodes[n].Last > g.Members[len(g.Members)-1].Now.Raw
 			return goesOn && !g.lists(n)
 		})
@@ -158,9 +158,9 @@ func markGenerationWipes(ro *roster.Roster, facts []timeline.Fact, generations [
 }
 
 // ByCluster returns the nodes of each cluster.
-func ByCluster(c *roster.Roster) map[int][]int {
-	all := map[int][]int{}
-	for n := range c.Nodes {
+func ByCluster(c *roster.Roster) map[int][]roster.NodeIndex {
+	all := map[int][]roster.NodeIndex{}
+	for n := range roster.ByNode(c.Nodes) {
 		all[c.Nodes[n].Cluster] = append(all[c.Nodes[n].Cluster], n)
 	}
 	return all
@@ -176,7 +176,7 @@ func generationResets(ro *roster.Roster, clocks *align.Clocks, generations []Gen
 		at := clocks.Corrected(g.First, g.From)
 		for _, n := range clusters[g.Cluster] {
 			if ro.Nodes[n].Kind == trace.Member && !g.lists(n) {
-				inferred = append(inferred, timeline.Fact{At: at, Raw: at, Node: n, Peer: roster.None, InferredKind: trace.Note, First: true, Wiped: true,
+				inferred = append(inferred, timeline.Fact{At: at, Raw: int64(at), Node: n, Peer: roster.None, InferredKind: trace.Note, First: true, Wiped: true,
 					Detail: &timeline.InferredDetail{Words: "its cluster began anew"}, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}})
 			}
 		}

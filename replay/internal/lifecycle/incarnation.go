@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -23,13 +24,16 @@ type tracker struct {
 	runs     []processState            // by node
 	numbers  []int                     // of the processes that wrote the logs, 0 where their names do not tell
 	known    map[process]bool
-	former   []priorProcess                 // by node: what others have told of it so far
-	met      map[timeline.Observation]int64 // when one was last told that another is new to its cluster
+	former   []priorProcess                          // by node: what others have told of it so far
+	met      map[timeline.Observation]corrected.Time // when one was last told that another is new to its cluster
 	inferred []timeline.Fact
 }
 
 // process is one of a node's, by the number that its files bear in their names.
-type process struct{ node, number int }
+type process struct {
+	node   roster.NodeIndex
+	number int
+}
 
 // processState is what was seen of a node's process so far.
 type processState struct {
@@ -57,17 +61,17 @@ func crashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []t
 			numbers[i] = source.Process(l.Path)
 		}
 	}
-	moved := map[timeline.Instant]int64{} // by stamps: the lines that were put behind their causes
+	moved := map[timeline.Stamp]corrected.Time{} // by stamps: the lines that were put behind their causes
 	for i := range facts {
 		if f := &facts[i]; f.Provenance == trace.Repaired {
-			moved[timeline.Instant{Node: f.Node, At: f.Raw}] = f.At
+			moved[timeline.Stamp{Node: f.Node, Raw: f.Raw}] = f.At
 		}
 	}
 	all := findIncarnations(facts, ro, numbers)
 	for i := range all {
 		f := &all[i] // by the clock of the line behind which it is: the next stamp may be by another one
-		f.At += clocks.Corrected(f.Node, f.Raw) - f.Raw
-		if at, ok := moved[timeline.Instant{Node: f.Node, At: f.Raw}]; ok {
+		f.At = f.At.Add(int64(clocks.Corrected(f.Node, f.Raw)) - f.Raw)
+		if at, ok := moved[timeline.Stamp{Node: f.Node, Raw: f.Raw}]; ok {
 			f.At = max(f.At, at+1)
 		}
 	}
@@ -75,11 +79,11 @@ func crashes(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []t
 }
 
 // findIncarnations finds each node's processes, and the ends that no line tells of: a killed process writes nothing. It returns
-// what is inferred, and gives the nodes their incarnations. Facts are in the order of time. Numbers are those of the processes
+// what is inferred, with times as yet uncorrected, and gives the nodes their incarnations. Facts are in the order of time. Numbers are those of the processes
 // that wrote the logs.
 func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (inferred []timeline.Fact) {
 	l := &tracker{Roster: c, begun: map[timeline.NodeLog]bool{}, runs: make([]processState, len(c.Nodes)), numbers: numbers, known: map[process]bool{},
-		met: map[timeline.Observation]int64{}, former: make([]priorProcess, len(c.Nodes))}
+		met: map[timeline.Observation]corrected.Time{}, former: make([]priorProcess, len(c.Nodes))}
 	for i := range facts {
 		if f := &facts[i]; f.Says(text.Start) {
 			l.known[process{f.Node, numbers[f.Ref.Log]}] = true
@@ -124,7 +128,7 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 		}
 		r.seen, r.last, r.voted = true, f.Raw, r.voted || timeline.IsRaft(f.Kind)
 	}
-	for n := range l.runs {
+	for n := range roster.ByNode(l.runs) {
 		// Another process may have begun, and its log end before it says so.
 		if r := &l.runs[n]; r.boots > 0 && (r.stopped || r.died != nil && r.died.At < r.boots) {
 			l.headless(n, r.boots, r.before)
@@ -167,14 +171,14 @@ func (l *tracker) opened(is process) int64 {
 }
 
 // restarts ends a node's process and begins its next one.
-func (l *tracker) restarts(node int, at, last int64) {
+func (l *tracker) restarts(node roster.NodeIndex, at, last int64) {
 	p := &l.Nodes[node]
 	last = max(p.LastLineBefore(at), last)
 	if n := len(p.Incarnations); n > 0 {
 		p.Incarnations[n-1].To, p.Incarnations[n-1].Stopped, p.Incarnations[n-1].Died = last, l.runs[node].stopped, l.runs[node].died
 		l.runs[node].died, l.runs[node].fresh = nil, nil
 	}
-	l.inferred = append(l.inferred, timeline.Fact{At: min(last+1, at), Raw: last, Node: node, Peer: roster.None, InferredKind: trace.Crash,
+	l.inferred = append(l.inferred, timeline.Fact{At: corrected.Time(min(last+1, at)), Raw: last, Node: node, Peer: roster.None, InferredKind: trace.Crash,
 		Detail: endedBy(l.runs[node].stopped), Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
 	p.Incarnations = append(p.Incarnations, roster.Incarnation{From: at, To: p.Last, Started: true})
 }
@@ -184,9 +188,9 @@ func (l *tracker) starts(f *timeline.Fact) {
 	p, r, at := &l.Nodes[f.Node], &l.runs[f.Node], timeline.NodeLog{Node: f.Node, Log: int(f.Ref.Log)}
 	last := r.last
 	if f.Raw-r.boots < threshold.BootTime && r.thread == f.Statement.Writer {
-		f.At, f.Raw, last = f.At-(f.Raw-r.boots), r.boots, r.before
+		f.At, f.Raw, last = f.At.Add(-(f.Raw - r.boots)), r.boots, r.before
 	} else if first, ok := p.FirstInLog[at.Log]; ok && !l.begun[at] && f.Raw-first < threshold.StartBanner {
-		f.At, f.Raw = f.At-(f.Raw-first), first
+		f.At, f.Raw = f.At.Add(-(f.Raw - first)), first
 	}
 	l.begun[at] = true
 	if banner := len(p.Incarnations) == 1 && !p.Incarnations[0].Started && f.Raw-p.First < threshold.StartBanner && !r.voted; r.seen && !banner {
@@ -194,7 +198,7 @@ func (l *tracker) starts(f *timeline.Fact) {
 	} else {
 		p.Incarnations = append(p.Incarnations[:0], roster.Incarnation{From: f.Raw, To: p.Last, Started: true})
 		fresh := l.former[f.Node]
-		fresh.ahead = f.Raw - f.At
+		fresh.ahead = f.Raw - int64(f.At)
 		r.fresh = &fresh
 	}
 	r.stopped, r.drained, r.boots, r.silence = false, false, 0, 0

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
@@ -31,7 +32,7 @@ func endsOfLogs(ro *roster.Roster, clocks election.Clocks, facts []timeline.Fact
 			last = max(last, clocks.Corrected(r.Node, p.Last))
 		}
 		list := successors[election.GroupKey{Cluster: p.Cluster, Group: r.Group}]
-		next, _ := slices.BinarySearchFunc(list, last+1, func(i int, at int64) int { return cmp.Compare(all[i].From, at) })
+		next, _ := slices.BinarySearchFunc(list, last+1, func(i int, at corrected.Time) int { return cmp.Compare(all[i].From, at) })
 		successor := slices.IndexFunc(list[next:], func(i int) bool { return all[i].Node != r.Node })
 		if successor < 0 {
 			continue
@@ -39,7 +40,7 @@ func endsOfLogs(ro *roster.Roster, clocks election.Clocks, facts []timeline.Fact
 		if t := heard[timeline.LeaderClaim{Node: r.Node, Group: r.Group, Term: r.Term}]; t != nil && t.Until(nil) > last {
 			inferred = append(inferred, t.EndFact(min(t.Until(nil), all[list[next+successor]].From-1)))
 		} else {
-			inferred = append(inferred, timeline.Fact{At: last + 1, Raw: last + 1, Node: r.Node, Peer: roster.None, InferredKind: trace.Note, Ends: true,
+			inferred = append(inferred, timeline.Fact{At: last + 1, Raw: int64(last + 1), Node: r.Node, Peer: roster.None, InferredKind: trace.Note, Ends: true,
 				Detail: &timeline.InferredDetail{Group: r.Group, Words: "its log ends here"}, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}})
 		}
 	}
@@ -82,6 +83,6 @@ func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []ti
 			last = max(last, clocks.Corrected(f.Node, p.Last))
 		}
 		f.At = min(f.At, last+1)
-		f.Raw = f.At
+		f.Raw = int64(f.At)
 	}
 }

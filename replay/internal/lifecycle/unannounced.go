@@ -2,6 +2,7 @@ package lifecycle
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -36,7 +37,7 @@ func (l *tracker) unannounced(f *timeline.Fact) {
 	case begins && r.burst.before == 0 && len(p.Incarnations) == 1: // it is the first one that is there
 		if !p.Incarnations[0].Started {
 			fresh := l.former[f.Node]
-			fresh.ahead = f.Raw - f.At
+			fresh.ahead = f.Raw - int64(f.At)
 			r.fresh, p.Incarnations[0].Started = &fresh, true
 		}
 	case begins:
@@ -53,11 +54,11 @@ func (l *tracker) unannounced(f *timeline.Fact) {
 }
 
 // headless begins a node's next process, of which the first lines are missing.
-func (l *tracker) headless(node int, at, last int64) {
+func (l *tracker) headless(node roster.NodeIndex, at, last int64) {
 	l.restarts(node, at, last)
 	incarnations, r := l.Nodes[node].Incarnations, &l.runs[node]
 	incarnations[len(incarnations)-1].StartMissing = true
-	l.inferred = append(l.inferred, timeline.Fact{At: at, Raw: at, Node: node, Peer: roster.None, InferredKind: trace.Start, First: true,
+	l.inferred = append(l.inferred, timeline.Fact{At: corrected.Time(at), Raw: at, Node: node, Peer: roster.None, InferredKind: trace.Start, First: true,
 		Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
 	r.stopped, r.drained, r.boots, r.silence = false, false, 0, 0
 }
@@ -65,12 +66,15 @@ func (l *tracker) headless(node int, at, last int64) {
 // priorProcess is what others tell of a node before the first process that its log shows: a container that starts anew often leaves
 // only the log of its last process.
 type priorProcess struct {
-	first  int64 // when something came from it
-	missed int64 // when it was first missed behind the last that came, 0 if nobody did
-	ahead  int64 // by how much its own clock shows more, when its log begins
-	failed bool  // a call to it failed since, or it was silent: more than that somebody stood for its place
-	reuses bool  // the process that its log begins with found its disk in use
+	first  corrected.Time // when something came from it
+	missed corrected.Time // when it was first missed behind the last that came, 0 if nobody did
+	ahead  int64          // by how much its own clock shows more, when its log begins
+	failed bool           // a call to it failed since, or it was silent: more than that somebody stood for its place
+	reuses bool           // the process that its log begins with found its disk in use
 }
+
+// stamp returns what the node's own clock showed at a time.
+func (o *priorProcess) stamp(at corrected.Time) int64 { return int64(at) + o.ahead }
 
 // heard takes in what a statement shows of another node.
 func (o *priorProcess) heard(f *timeline.Fact) {
@@ -108,7 +112,7 @@ func (l *tracker) returns(f *timeline.Fact) {
 	if r.fresh = nil; f.Statement.Term < 2 && !fresh.reuses {
 		return
 	}
-	if fresh.missed > 0 || fresh.first > 0 && l.Nodes[f.Node].Incarnations[0].From-fresh.first-fresh.ahead >= threshold.StartupTime {
+	if fresh.missed > 0 || fresh.first > 0 && l.Nodes[f.Node].Incarnations[0].From-fresh.stamp(fresh.first) >= threshold.StartupTime {
 		l.ranBefore(f.Node, fresh)
 	} else if fresh.reuses {
 		r.fresh = fresh // others may yet say that it has restarted
@@ -120,13 +124,13 @@ func (l *tracker) returns(f *timeline.Fact) {
 func (l *tracker) heardOfRestart(f *timeline.Fact) {
 	fresh := l.runs[f.Peer].fresh
 	if fresh == nil || f.Kind != text.PeerRestart || len(l.Nodes[f.Node].Incarnations) == 0 ||
-		f.At-l.Nodes[f.Peer].Incarnations[0].From+fresh.ahead > 2*threshold.StartupTime || // so late it is the observer whose gossip had stopped
-		f.At-l.Nodes[f.Peer].Last+fresh.ahead > threshold.RejoinTime { // or a later process, behind the end of the other's log
+		fresh.stamp(f.At)-l.Nodes[f.Peer].Incarnations[0].From > 2*threshold.StartupTime || // so late it is the observer whose gossip had stopped
+		fresh.stamp(f.At)-l.Nodes[f.Peer].Last > threshold.RejoinTime { // or a later process, behind the end of the other's log
 		return
 	}
 	began, incarnations := l.Nodes[f.Peer].Incarnations[0].From-fresh.ahead, l.Nodes[f.Node].Incarnations
 	ranBefore := incarnations[len(incarnations)-1].From < began
-	if ranBefore && l.met[timeline.Observation{By: f.Node, Of: f.Peer}] > began { // it had not known the one before, so it speaks of a later process
+	if ranBefore && l.met[timeline.Observation{By: f.Node, Of: f.Peer}] > corrected.Time(began) { // it had not known the one before, so it speaks of a later process
 		return
 	}
 	if fresh.reuses || ranBefore {
@@ -136,17 +140,17 @@ func (l *tracker) heardOfRestart(f *timeline.Fact) {
 }
 
 // ranBefore gives a node the process that it had before the first one in its log, of which others tell.
-func (l *tracker) ranBefore(n int, fresh *priorProcess) {
+func (l *tracker) ranBefore(n roster.NodeIndex, fresh *priorProcess) {
 	p := &l.Nodes[n]
 	ended := p.Incarnations[0].From - 1 // nobody missed it: it was soon back
 	if fresh.missed > 0 {
-		ended = min(ended, fresh.missed+fresh.ahead)
+		ended = min(ended, fresh.stamp(fresh.missed))
 	}
 	began := ended - 1
 	if fresh.first > 0 {
-		began = min(began, fresh.first+fresh.ahead)
+		began = min(began, fresh.stamp(fresh.first))
 	}
 	p.Incarnations = append([]roster.Incarnation{{From: began, To: ended - 1, ReportedOnly: true}}, p.Incarnations...)
-	l.inferred = append(l.inferred, timeline.Fact{At: ended, Raw: ended, Node: n, Peer: roster.None, InferredKind: trace.Crash, First: true, Detail: endedBy(false),
+	l.inferred = append(l.inferred, timeline.Fact{At: corrected.Time(ended), Raw: ended, Node: n, Peer: roster.None, InferredKind: trace.Crash, First: true, Detail: endedBy(false),
 		Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
 }

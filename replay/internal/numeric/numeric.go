@@ -6,7 +6,7 @@ import (
 )
 
 // AnyBetween reports whether one of some moments lies behind a first one and not behind a second.
-func AnyBetween(moments []int64, from, to int64) bool {
+func AnyBetween[T ~int64](moments []T, from, to T) bool {
 	i, _ := slices.BinarySearch(moments, from+1)
 	return i < len(moments) && moments[i] <= to
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -23,9 +24,9 @@ func wouldBeMissed(f *timeline.Fact) bool {
 }
 
 // loggedNodes returns the members that have logs, by cluster.
-func loggedNodes(c *roster.Roster) [][]int {
-	all := make([][]int, len(c.Nodes))
-	for i := range c.Nodes {
+func loggedNodes(c *roster.Roster) [][]roster.NodeIndex {
+	all := make([][]roster.NodeIndex, len(c.Nodes))
+	for i := range roster.ByNode(c.Nodes) {
 		if p := &c.Nodes[i]; p.HasLines && p.Kind != trace.Client {
 			all[p.Cluster] = append(all[p.Cluster], i)
 		}
@@ -35,15 +36,15 @@ func loggedNodes(c *roster.Roster) [][]int {
 
 // allPatient reports whether all members of a cluster have logs and a vote, and none stood for the place of a leader whose heartbeats were late for
 // longer than members that run wait.
-func (p *detector) allPatient(n int, late *timeline.Fact) bool {
+func (p *detector) allPatient(n roster.NodeIndex, late *timeline.Fact) bool {
 	cluster, members := p.roster.Nodes[n].Cluster, memberCount(p.roster, n)
 	known := p.timeouts[cluster]
 	return known > 0 && late.Statement.Length >= known*21/10 && members > 1 && len(p.logged[cluster]) == members && !p.learners[cluster] && !p.roster.PeerHasWarningsOnly(n)
 }
 
 // memberCount returns how many members the cluster of a node has.
-func memberCount(c *roster.Roster, n int) (all int) {
-	for i := range c.Nodes {
+func memberCount(c *roster.Roster, n roster.NodeIndex) (all int) {
+	for i := range roster.ByNode(c.Nodes) {
 		all += numeric.Bit(c.Nodes[i].Cluster == c.Nodes[n].Cluster && c.Nodes[i].Kind == trace.Member)
 	}
 	return all
@@ -51,7 +52,7 @@ func memberCount(c *roster.Roster, n int) (all int) {
 
 // frozen reports whether a whole cluster may have stood still with a node, as where its machine was suspended: no other one of its kind wrote
 // anything in that time.
-func (p *detector) frozen(n int, from, to int64) bool {
+func (p *detector) frozen(n roster.NodeIndex, from, to corrected.Time) bool {
 	silent, logged := 0, p.logged[p.roster.Nodes[n].Cluster]
 	if len(logged) > threshold.MaxVoters {
 		return false
@@ -61,7 +62,7 @@ func (p *detector) frozen(n int, from, to int64) bool {
 		if i == n || o.Kind != p.roster.Nodes[n].Kind || p.Corrected(i, o.First) > to-threshold.WakeWindow || p.Corrected(i, o.Last) < from {
 			continue
 		}
-		k, _ := slices.BinarySearchFunc(o.Silences, to-threshold.WakeWindow, func(g text.Gap, at int64) int { return cmp.Compare(p.Corrected(i, g.To), at) })
+		k, _ := slices.BinarySearchFunc(o.Silences, to-threshold.WakeWindow, func(g text.Gap, at corrected.Time) int { return cmp.Compare(p.Corrected(i, g.To), at) })
 		if silent++; k == len(o.Silences) || p.Corrected(i, o.Silences[k].From) > from+threshold.WakeWindow {
 			return false
 		}
@@ -80,7 +81,7 @@ func streamTimedOut(f *timeline.Fact) bool {
 // clusterResumed returns the leader's late heartbeats where a node woke with its whole cluster. One that ran would have logged within streamTimeout
 // that it had lost the others. That a stream timed out at that moment tells the pause from a slow disk of the leader. A log that begins with
 // that moment does not show that its node was silent.
-func (p *detector) clusterResumed(n int, lo, hi int64) *timeline.Fact {
+func (p *detector) clusterResumed(n roster.NodeIndex, lo, hi corrected.Time) *timeline.Fact {
 	if p.Corrected(n, p.roster.Nodes[n].First) >= hi {
 		return nil
 	}
@@ -89,7 +90,7 @@ func (p *detector) clusterResumed(n int, lo, hi int64) *timeline.Fact {
 	if late == nil || lost == nil || !wouldBeMissed(late) {
 		return nil
 	}
-	if due := late.At - late.Statement.Length; lo > due+threshold.WakeWindow || !p.frozen(n, due, hi) {
+	if due := late.At.Add(-late.Statement.Length); lo > due+threshold.WakeWindow || !p.frozen(n, due, hi) {
 		return nil
 	}
 	return late
@@ -98,17 +99,17 @@ func (p *detector) clusterResumed(n int, lo, hi int64) *timeline.Fact {
 // resumedWithOthers looks at whether a node of Kudu woke with others. A call that lay with one of them shows that it slept, and so did those who miss a
 // leader at the same moment. Where several leaders are missed at once, which write too, the network may also have held back everything. One
 // leader alone may be to blame: it could hear and not be heard.
-func (p *detector) resumedWithOthers(n int, lo, hi int64, found *Pause, start *window) {
+func (p *detector) resumedWithOthers(n roster.NodeIndex, lo, hi corrected.Time, found *Pause, start *window) {
 	kind, cluster := p.roster.Nodes[n].Kind, p.roster.Nodes[n].Cluster
 	missing, stuck := p.missing[cluster].waking(hi), p.stuck[cluster].waking(hi)
 	if found.Evidence != "" || len(missing)+len(stuck) == 0 || !p.frozen(n, hi-threshold.ElectionTimeout, hi) {
 		return
 	}
-	missed, by := map[int]int{}, map[int]bool{} // leaders by how many miss them, and who slept
-	told := map[[2]int]bool{}                   // a server misses one in many tablets
+	missed, by := map[roster.NodeIndex]int{}, map[roster.NodeIndex]bool{} // leaders by how many miss them, and who slept
+	told := map[[2]roster.NodeIndex]bool{}                                // a server misses one in many tablets
 	for _, i := range missing {
 		if f := &p.facts[i]; p.writes(f.Peer, hi) {
-			if miss := [2]int{f.Node, f.Peer}; !told[miss] {
+			if miss := [2]roster.NodeIndex{f.Node, f.Peer}; !told[miss] {
 				told[miss] = true
 				missed[f.Peer]++
 			}
@@ -125,7 +126,7 @@ func (p *detector) resumedWithOthers(n int, lo, hi int64, found *Pause, start *w
 			calls++
 		}
 	}
-	all := !slices.ContainsFunc(p.logged[cluster], func(i int) bool { return p.roster.Nodes[i].Kind == kind && !by[i] && missed[i] < 2 })
+	all := !slices.ContainsFunc(p.logged[cluster], func(i roster.NodeIndex) bool { return p.roster.Nodes[i].Kind == kind && !by[i] && missed[i] < 2 })
 	if calls == 0 && len(missed) < 2 || !by[n] && !all {
 		return
 	}
@@ -143,18 +144,18 @@ func (p *detector) resumedWithOthers(n int, lo, hi int64, found *Pause, start *w
 
 // asleep narrows a window by what shows when others of a node's kind fell asleep, who did so with it: their last lines, and a call that lay
 // with one of them.
-func (p *detector) asleep(n int, hi int64, start *window) {
+func (p *detector) asleep(n roster.NodeIndex, hi corrected.Time, start *window) {
 	kind, cluster := p.roster.Nodes[n].Kind, p.roster.Nodes[n].Cluster
 	for _, i := range p.logged[cluster] {
 		o := &p.roster.Nodes[i]
-		last, _ := slices.BinarySearchFunc(o.Silences, hi-threshold.WakeWindow, func(g text.Gap, at int64) int { return cmp.Compare(p.Corrected(i, g.To), at) })
+		last, _ := slices.BinarySearchFunc(o.Silences, hi-threshold.WakeWindow, func(g text.Gap, at corrected.Time) int { return cmp.Compare(p.Corrected(i, g.To), at) })
 		if o.Kind == kind && last < len(o.Silences) {
 			start.lo = max(start.lo, p.Corrected(i, o.Silences[last].From)-threshold.WakeWindow)
 		}
 	}
 	for _, i := range p.stuck[cluster].waking(hi) {
 		f := &p.facts[i]
-		if began := f.At - f.Statement.Length; p.roster.Nodes[f.Node].Kind == kind && began >= start.lo {
+		if began := f.At.Add(-f.Statement.Length); p.roster.Nodes[f.Node].Kind == kind && began >= start.lo {
 			start.lo, start.hi = max(start.lo, began-threshold.WakeWindow), min(start.hi, began+threshold.WakeWindow)
 			start.guess = began
 		}
@@ -162,10 +163,12 @@ func (p *detector) asleep(n int, hi int64, start *window) {
 }
 
 // writes reports whether a node writes at a moment.
-func (p *detector) writes(n int, at int64) bool { return len(p.byNode[n].waking(at)) > 0 }
+func (p *detector) writes(n roster.NodeIndex, at corrected.Time) bool {
+	return len(p.byNode[n].waking(at)) > 0
+}
 
 // near returns the first of some facts that come as a node wakes, nil if none does.
-func (p *detector) near(facts *series, woke int64) *timeline.Fact {
+func (p *detector) near(facts *series, woke corrected.Time) *timeline.Fact {
 	if all := facts.waking(woke); len(all) > 0 {
 		return &p.facts[all[0]]
 	}

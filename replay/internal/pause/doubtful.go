@@ -4,6 +4,8 @@ import (
 	"cmp"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
@@ -16,18 +18,18 @@ const defaultElection = 1_000_000
 // election timeout, less a tick of a tenth; a member that runs then stands, or steps down if it led, at the latest two timeouts after
 // it last heard of the others. Where another still heard the leader only one link may be to blame: then it runs on, and who cannot
 // reach it calls again within two timeouts.
-func (p *detector) held(found *Pause, lo, hi, missed, still int64) {
+func (p *detector) held(found *Pause, lo, hi, missed corrected.Time, still int64) {
 	n := found.Node
 	if found.Evidence != report.BySilence || p.roster.Nodes[n].Kind != trace.Member {
 		return
 	}
 	timeout := p.timeout(n)
-	found.Unread, found.Patience = max(still, hi-missed), timeout*11/10
+	found.Unread, found.Patience = max(still, hi.Sub(missed)), timeout*11/10
 	if at, ok := p.led(n, lo, hi); ok {
-		found.Unread, found.Patience = hi-at, timeout*21/10
+		found.Unread, found.Patience = hi.Sub(at), timeout*21/10
 	}
 	for _, r := range p.lostBehind(n, hi, 2_000_000) {
-		if s, ok := p.successor(r, lo, hi); ok && hi-s.From >= timeout*11/10 {
+		if s, ok := p.successor(r, lo, hi); ok && hi.Sub(s.From) >= timeout*11/10 {
 			return
 		}
 	}
@@ -35,12 +37,12 @@ func (p *detector) held(found *Pause, lo, hi, missed, still int64) {
 }
 
 // timeout returns for how long at least a member waits for its leader before it stands.
-func (p *detector) timeout(n int) int64 {
+func (p *detector) timeout(n roster.NodeIndex) int64 {
 	return cmp.Or(p.timeouts[p.roster.Nodes[n].Cluster], defaultElection)
 }
 
 // led returns when another still had a leader as it read a call that a silent node read late: the last such call.
-func (p *detector) led(n int, lo, hi int64) (at int64, ok bool) {
+func (p *detector) led(n roster.NodeIndex, lo, hi corrected.Time) (at corrected.Time, ok bool) {
 	for _, r := range p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.WakeWindow) {
 		if r.Led && lo < r.Sent && r.Sent < hi-threshold.PromptRead { // one who wakes as well ignores the last call as if it had just come
 			at, ok = max(at, r.Sent), true

@@ -3,6 +3,7 @@ package pause
 import (
 	"math"
 
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
@@ -10,13 +11,13 @@ import (
 
 // findEnd finds the end of a node's last process, if the logs tell: it said so and nobody heard of another, or others found it dead. Its log
 // may have been collected before that, or be missing.
-func (p *detector) findEnd(n int) {
+func (p *detector) findEnd(n roster.NodeIndex) {
 	o := &p.roster.Nodes[n]
 	var last roster.Incarnation
 	if len(o.Incarnations) > 0 {
 		last = o.Incarnations[len(o.Incarnations)-1]
 	}
-	from := int64(math.MinInt64)
+	from := corrected.Time(math.MinInt64)
 	if o.HasLines {
 		from = p.Corrected(n, last.To)
 	}
@@ -32,7 +33,7 @@ func (p *detector) findEnd(n int) {
 // seenDeadAfter returns when others found a node dead behind a moment: a connection to it ended or was refused, they missed it from then on,
 // and did not hear of it again. Back says that they did hear of it behind that moment. Who was not known to run cannot be missed. A Cassandra node
 // that announces its shutdown may only be drained: then it refuses connections, and runs on.
-func (p *detector) seenDeadAfter(n int, from int64, runs bool) (ended int64, back bool) {
+func (p *detector) seenDeadAfter(n roster.NodeIndex, from corrected.Time, runs bool) (ended corrected.Time, back bool) {
 	var missed *timeline.Fact
 	announced := false
 	for _, i := range p.about[n].since(from) {
@@ -54,7 +55,7 @@ func (p *detector) seenDeadAfter(n int, from int64, runs bool) (ended int64, bac
 	if missed == nil {
 		return 0, back
 	}
-	if by := &p.roster.Nodes[missed.Node]; by.Profile.RepeatsFailures && p.Corrected(missed.Node, by.Last)-missed.At >= 3*FailureRepeat { // it does not say that the node is back
+	if by := &p.roster.Nodes[missed.Node]; by.Profile.RepeatsFailures && p.Corrected(missed.Node, by.Last).Sub(missed.At) >= 3*FailureRepeat { // it does not say that the node is back
 		return 0, back
 	}
 	return ended, back

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -14,9 +15,9 @@ import (
 
 // pauseSpans notes when nodes may have been paused.
 func pauseSpans(ro *roster.Roster, pauses []Pause) []timeline.Spans {
-	gaps := make([][]text.Gap, len(ro.Nodes))
+	gaps := make([][]corrected.Span, len(ro.Nodes))
 	for _, p := range pauses {
-		gaps[p.Node] = append(gaps[p.Node], text.Gap{From: p.From - p.FromBound, To: p.To})
+		gaps[p.Node] = append(gaps[p.Node], corrected.Span{From: p.From.Add(-p.FromBound), To: p.To})
 	}
 	still := make([]timeline.Spans, len(gaps))
 	for n := range gaps {
@@ -57,10 +58,10 @@ func joined(gaps []text.Gap) (all []text.Gap) {
 
 // Result is what the search for pauses finds.
 type Result struct {
-	All    []Pause                    // by their beginnings
-	Killed map[timeline.Instant]int64 // when processes were killed, by their last lines
-	Awake  map[timeline.Instant]int64 // the stamps of the first lines behind pauses, by node and when it was awake again
-	Still  []timeline.Spans           // by node: when it may have been paused
+	All    []Pause                           // by their beginnings
+	Killed map[timeline.Stamp]corrected.Time // when processes were killed, by their last lines
+	Awake  map[timeline.Instant]int64        // the stamps of the first lines behind pauses, by node and when it was awake again
+	Still  []timeline.Spans                  // by node: when it may have been paused
 }
 
 // Find finds the pauses, with how exactly their ends are known. It leaves to each node the times in which it is not known to
@@ -69,7 +70,7 @@ func Find(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, calls 
 	search := newDetector(ro, clocks, facts, calls)
 	found := Result{All: search.search(), Killed: search.deaths, Awake: map[timeline.Instant]int64{}}
 	addIdleTimes(ro, facts)
-	for n := range ro.Nodes {
+	for n := range roster.ByNode(ro.Nodes) {
 		ro.Nodes[n].Unexplained = joined(ro.Nodes[n].Unexplained)
 	}
 	for i := range found.All {

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
@@ -16,7 +17,7 @@ import (
 
 // lingered reports whether a node that had lost its place went on as leader after its silence: who wakes calls its followers
 // at once, and is told within 45 ms where that was recorded; who was cut off tries again by and by.
-func (p *detector) lingered(n int, lo, hi int64) bool {
+func (p *detector) lingered(n roster.NodeIndex, lo, hi corrected.Time) bool {
 	const told = 250_000
 	return slices.ContainsFunc(p.lostBehind(n, hi+told, threshold.RetryTime-told), func(r election.Leadership) bool {
 		_, ok := p.successor(r, lo, hi)
@@ -27,7 +28,7 @@ func (p *detector) lingered(n int, lo, hi int64) bool {
 // slept returns how long calls for a node's vote lay before it read them all when it woke, 0 if that is not what happened.
 // Who was cut off gets them one by one, as each sender tries again; and a sender that was cut off reaches nobody, then some
 // before others. So those who first missed the node must be among the senders.
-func (p *detector) slept(n int, lo, hi, missed int64, found *Pause, start *window) (still int64) {
+func (p *detector) slept(n roster.NodeIndex, lo, hi, missed corrected.Time, found *Pause, start *window) (still int64) {
 	const others = 500_000 // after the first to miss a leader
 	if p.lingered(n, lo, hi) {
 		return 0
@@ -67,7 +68,7 @@ func CallFailed(f *timeline.Fact) bool {
 
 // owed reports whether a leader that could not connect to a follower wrote no more of it when it was due, in a silence twice as long:
 // it did not run. Where that follower is gone only one is left to call the leader, and cannot show by itself that it was not cut off.
-func (p *detector) owed(n int, lo, hi int64) bool {
+func (p *detector) owed(n roster.NodeIndex, lo, hi corrected.Time) bool {
 	last := hi
 	for _, i := range p.byNode[n].since(lo - FailureRepeat) {
 		f := &p.facts[i]
@@ -78,12 +79,12 @@ func (p *detector) owed(n int, lo, hi int64) bool {
 			last = f.At
 		}
 	}
-	return hi-last >= 2*FailureRepeat
+	return hi.Sub(last) >= 2*FailureRepeat
 }
 
 // absent reports whether a process had not yet begun to take part in a group at a moment of its own clock: calls lie until it
 // does. At their first start Kudu's masters wait for each other before.
-func (p *detector) absent(n int, group string, raw int64) bool {
+func (p *detector) absent(n roster.NodeIndex, group string, raw int64) bool {
 	i, _ := slices.BinarySearch(p.starts[n], raw)
 	if i == 0 {
 		return false
@@ -99,7 +100,7 @@ func (p *detector) absent(n int, group string, raw int64) bool {
 }
 
 // readsLate reports whether a node reads a call behind a silence that had been sent an election timeout before.
-func (p *detector) readsLate(n int, hi int64) bool {
+func (p *detector) readsLate(n roster.NodeIndex, hi corrected.Time) bool {
 	return slices.ContainsFunc(p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.RetryTime), func(r election.VoteRead) bool {
 		return r.Late() >= threshold.ElectionTimeout
 	})
@@ -107,15 +108,15 @@ func (p *detector) readsLate(n int, hi int64) bool {
 
 // readAfterPause reports whether all others who were called with a node slept as well: that none of them got the call at once does not
 // mean that its sender was cut off.
-func (p *detector) readAfterPause(n int, r election.VoteRead) bool {
-	return len(r.Called) > 1 && !slices.ContainsFunc(r.Called, func(m int) bool {
-		return m != n && !slices.ContainsFunc(p.found[m], func(q Pause) bool { return q.From-q.FromBound <= r.Sent && r.Sent < q.To })
+func (p *detector) readAfterPause(n roster.NodeIndex, r election.VoteRead) bool {
+	return len(r.Called) > 1 && !slices.ContainsFunc(r.Called, func(m roster.NodeIndex) bool {
+		return m != n && !slices.ContainsFunc(p.found[m], func(q Pause) bool { return q.From.Add(-q.FromBound) <= r.Sent && r.Sent < q.To })
 	})
 }
 
 // cutOff reports whether a node that had been silent read a call of that time, which others had read at once, only long
 // after it wrote again: the call was tried again and again, and the node ran.
-func (p *detector) cutOff(n int, lo, hi int64) bool {
+func (p *detector) cutOff(n roster.NodeIndex, lo, hi corrected.Time) bool {
 	return slices.ContainsFunc(p.readBetween(n, hi+threshold.WakeWindow+1, hi+threshold.RetryTime), func(r election.VoteRead) bool {
 		return r.Heard && lo <= r.Sent && r.Sent <= hi-threshold.WakeWindow
 	})
@@ -123,7 +124,7 @@ func (p *detector) cutOff(n int, lo, hi int64) bool {
 
 // overdue reports whether a node misses a leader only when it breaks its silence whom others had missed long before: its timers have not run
 // either.
-func (p *detector) overdue(n int, lo, hi int64) bool {
+func (p *detector) overdue(n roster.NodeIndex, lo, hi corrected.Time) bool {
 	other := roster.None
 	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
@@ -142,7 +143,7 @@ func (p *detector) overdue(n int, lo, hi int64) bool {
 }
 
 // missedBefore reports whether another one than a node stood for somebody's place from a moment until a second before another.
-func (p *detector) missedBefore(peer, but int, from, at int64) bool {
+func (p *detector) missedBefore(peer, but roster.NodeIndex, from, at corrected.Time) bool {
 	for _, i := range p.about[peer].since(from) {
 		f := &p.facts[i]
 		if f.At > at-threshold.ShortestPause {
@@ -156,9 +157,9 @@ func (p *detector) missedBefore(peer, but int, from, at int64) bool {
 }
 
 // vacant reports whether a group had lost its leader by more than one candidate's word: somebody got a vote within a time, or led.
-func (p *detector) vacant(t election.GroupKey, from, to int64) bool {
+func (p *detector) vacant(t election.GroupKey, from, to corrected.Time) bool {
 	all := p.leaderships[t]
-	i, _ := slices.BinarySearchFunc(all, from, func(r election.Leadership, at int64) int { return cmp.Compare(r.From, at) })
+	i, _ := slices.BinarySearchFunc(all, from, func(r election.Leadership, at corrected.Time) int { return cmp.Compare(r.From, at) })
 	return i < len(all) && all[i].From < to || numeric.AnyBetween(p.granted[t], from, to)
 }
 
@@ -167,12 +168,12 @@ const callTimeout = 32_000_000
 
 // missedButInactive reports whether a silent member of etcd was missed, and did none of what one that runs does then. Where a stream from it timed out its
 // own do as well, and if that was to its leader, it stands before. It also stands where none of the others can reach it.
-func (p *detector) missedButInactive(n int, lo, hi int64, start *window) bool {
+func (p *detector) missedButInactive(n roster.NodeIndex, lo, hi corrected.Time, start *window) bool {
 	cluster := p.roster.Nodes[n].Cluster
 	if !p.roster.Nodes[n].Profile.PeerStreams || len(p.logged[cluster]) > threshold.MaxVoters {
 		return false
 	}
-	who, others := map[int]bool{}, len(p.logged[cluster])-1
+	who, others := map[roster.NodeIndex]bool{}, len(p.logged[cluster])-1
 	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		if f.At > hi-threshold.WakeWindow { // the other one has slept too
@@ -181,18 +182,18 @@ func (p *detector) missedButInactive(n int, lo, hi int64, start *window) bool {
 		if f.Kind != text.Unreachable || HangsUp(f) {
 			continue
 		}
-		if who[f.Node] = true; len(who) == others && others > 1 && hi-f.At >= p.timeout(n)*21/10 {
+		if who[f.Node] = true; len(who) == others && others > 1 && hi.Sub(f.At) >= p.timeout(n)*21/10 {
 			start.hi = min(start.hi, f.At)
 			start.guess = start.hi
 			return true
 		}
-		last := f.At + f.Blur() - streamTimeout // it ran then
+		last := f.At.Add(f.Blur()) - streamTimeout // it ran then
 		patience := int64(streamTimeout + streamBeats)
 		if p.leads(f.Node, f.Statement.Group, last) {
 			patience = p.timeout(n) * 21 / 10
 		}
-		if streamTimedOut(f) && hi-last >= patience && last >= lo-streamBeats {
-			start.lo, start.hi = max(start.lo, last-f.Blur()-threshold.WakeWindow), min(start.hi, last+streamBeats+threshold.WakeWindow)
+		if streamTimedOut(f) && hi.Sub(last) >= patience && last >= lo-streamBeats {
+			start.lo, start.hi = max(start.lo, last.Add(-f.Blur())-threshold.WakeWindow), min(start.hi, last+streamBeats+threshold.WakeWindow)
 			start.guess = last + streamBeats/2
 			return true
 		}
@@ -201,9 +202,9 @@ func (p *detector) missedButInactive(n int, lo, hi int64, start *window) bool {
 }
 
 // leads reports whether a node was the last to begin to lead a group before a moment.
-func (p *detector) leads(n int, group string, at int64) bool {
+func (p *detector) leads(n roster.NodeIndex, group string, at corrected.Time) bool {
 	all := p.leaderships[p.groupKey(n, group)]
-	i, _ := slices.BinarySearchFunc(all, at, func(r election.Leadership, at int64) int { return cmp.Compare(r.From, at) })
+	i, _ := slices.BinarySearchFunc(all, at, func(r election.Leadership, at corrected.Time) int { return cmp.Compare(r.From, at) })
 	return i > 0 && all[i-1].Node == n
 }
 
@@ -217,7 +218,7 @@ func callUnanswered(f *timeline.Fact) bool {
 }
 
 // hung reports whether others could connect to a silent node's machine, and its process did not answer.
-func (p *detector) hung(n int, lo, hi int64, start *window) bool {
+func (p *detector) hung(n roster.NodeIndex, lo, hi corrected.Time, start *window) bool {
 	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		if f.At > hi {
@@ -234,10 +235,10 @@ func (p *detector) hung(n int, lo, hi int64, start *window) bool {
 // calledAtOnce reports whether all followers that refuse a leader of an old term are called by it at the same moment: one that wakes calls them
 // at once, within 24 ms where that was recorded. One that was cut off reaches them as its connections try again, up to 0.26 s apart, but
 // sometimes together.
-func (p *detector) calledAtOnce(n int, hi int64) bool {
+func (p *detector) calledAtOnce(n roster.NodeIndex, hi corrected.Time) bool {
 	const apart = 50_000
-	var first int64
-	refusers := map[int]bool{}
+	var first corrected.Time
+	refusers := map[roster.NodeIndex]bool{}
 	for _, i := range p.about[n].since(hi - threshold.WakeWindow) {
 		f := &p.facts[i]
 		if f.At > hi+negotiationTimeout {
@@ -255,7 +256,7 @@ func (p *detector) calledAtOnce(n int, hi int64) bool {
 }
 
 // troubled reports whether nodes of Kudu missed others than a silent one meanwhile. A network that loses packets holds back a call for seconds.
-func (p *detector) troubled(n int, lo, hi int64) bool {
+func (p *detector) troubled(n roster.NodeIndex, lo, hi corrected.Time) bool {
 	for _, i := range p.missing[p.roster.Nodes[n].Cluster].since(lo) {
 		f := &p.facts[i]
 		if f.At > hi-threshold.WakeWindow {
@@ -270,11 +271,13 @@ func (p *detector) troubled(n int, lo, hi int64) bool {
 
 // called reports whether a node is known to have been called while it was silent: what became of that tells more than that
 // it lost its place.
-func (p *detector) called(n int, lo, hi int64) bool { return numeric.AnyBetween(p.sent[n], lo-1, hi) }
+func (p *detector) called(n roster.NodeIndex, lo, hi corrected.Time) bool {
+	return numeric.AnyBetween(p.sent[n], lo-1, hi)
+}
 
 // ignoresWinner reports whether a node that wakes ignores the call for its vote of one who has long won without it: a leader
 // of etcd that was stopped still thinks that it leads when it reads it, and does not write for which term it was asked.
-func (p *detector) ignoresWinner(n int, lo, hi int64) bool {
+func (p *detector) ignoresWinner(n roster.NodeIndex, lo, hi corrected.Time) bool {
 	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
 		if f.At > hi+threshold.WakeWindow {
@@ -284,7 +287,7 @@ func (p *detector) ignoresWinner(n int, lo, hi int64) bool {
 			continue
 		}
 		all := p.leaderships[p.groupKey(n, f.Statement.Group)]
-		from, _ := slices.BinarySearchFunc(all, lo+1, func(r election.Leadership, at int64) int { return cmp.Compare(r.From, at) })
+		from, _ := slices.BinarySearchFunc(all, lo+1, func(r election.Leadership, at corrected.Time) int { return cmp.Compare(r.From, at) })
 		for _, r := range all[from:] {
 			if r.From > hi-threshold.ShortestDelay {
 				break
@@ -298,13 +301,13 @@ func (p *detector) ignoresWinner(n int, lo, hi int64) bool {
 }
 
 // heardNothing reports whether a node says that it had not heard a peer for most of a silence of its own.
-func (p *detector) heardNothing(n int, lo, hi int64) bool {
+func (p *detector) heardNothing(n roster.NodeIndex, lo, hi corrected.Time) bool {
 	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
 		if f.At > hi+threshold.WakeWindow {
 			break
 		}
-		if f.Kind == text.PeerSilent && f.Statement.Length >= threshold.ShortestPause && f.At-f.Statement.Length < hi-threshold.ShortestPause {
+		if f.Kind == text.PeerSilent && f.Statement.Length >= threshold.ShortestPause && f.At.Add(-f.Statement.Length) < hi-threshold.ShortestPause {
 			return true
 		}
 	}
@@ -313,7 +316,7 @@ func (p *detector) heardNothing(n int, lo, hi int64) bool {
 
 // candidateKey is who stands for a group's place.
 type candidateKey struct {
-	node  int
+	node  roster.NodeIndex
 	group string
 	pre   bool
 }
@@ -321,23 +324,23 @@ type candidateKey struct {
 // abandoned returns for how long a member of etcd had no leader and did not stand, 0 if it may have run: one that ran would have stood within
 // two election timeouts. When it wakes it still thinks that it has that leader, and ignores what that one has sent since as a candidate. Calls
 // of one sender are read in their order, so the last of several tells how long ago it gave up, whatever the clocks say.
-func (p *detector) abandoned(n int, lo, hi int64, start *window) int64 {
+func (p *detector) abandoned(n roster.NodeIndex, lo, hi corrected.Time, start *window) int64 {
 	first, read := p.ignored(n, hi)
 	if read < 2 { // by the second call twice the time has passed after which a member stands, whatever that is set to
 		return 0
 	}
 	patience := p.timeout(n) * 21 / 10
-	for _, r := range p.lostBehind(first.Peer, lo, hi-lo) {
+	for _, r := range p.lostBehind(first.Peer, lo, hi.Sub(lo)) {
 		if r.Group != first.Statement.Group || r.Term != first.Statement.Index {
 			continue
 		}
 		sent := p.stood[candidateKey{r.Node, r.Group, first.Statement.Pre}]
 		from, _ := slices.BinarySearch(sent, r.To+1)
 		to, _ := slices.BinarySearch(sent, hi+threshold.WakeWindow+1)
-		if sent = sent[from:max(from, to)]; len(sent) >= read && min(sent[read-1]-r.To, hi-lo) >= patience {
+		if sent = sent[from:max(from, to)]; len(sent) >= read && min(sent[read-1].Sub(r.To), hi.Sub(lo)) >= patience {
 			start.hi = min(start.hi, sent[len(sent)-read])
 			start.guess = start.hi
-			return sent[read-1] - r.To
+			return sent[read-1].Sub(r.To)
 		}
 	}
 	return 0
@@ -345,7 +348,7 @@ func (p *detector) abandoned(n int, lo, hi int64, start *window) int64 {
 
 // leased returns for how much longer a member of etcd had had no leader than it believed when it woke and ignored a call because it had just
 // heard of one: that had stepped down for want of a majority, or been killed, and what it had sent before was read late.
-func (p *detector) leased(n int, lo, hi int64, start *window) int64 {
+func (p *detector) leased(n roster.NodeIndex, lo, hi corrected.Time, start *window) int64 {
 	first, read := p.ignored(n, hi)
 	if first == nil {
 		return 0
@@ -353,11 +356,11 @@ func (p *detector) leased(n int, lo, hi int64, start *window) int64 {
 	heard, exact := p.heard(n, first)
 	sent := p.stood[candidateKey{first.Peer, first.Statement.Group, first.Statement.Pre}]
 	calls, _ := slices.BinarySearch(sent, hi+threshold.WakeWindow+1)
-	if !exact && (calls < read || hi-sent[calls-read] < threshold.WakeWindow) {
+	if !exact && (calls < read || hi.Sub(sent[calls-read]) < threshold.WakeWindow) {
 		return 0
 	}
 	all := p.leaderships[p.groupKey(n, first.Statement.Group)]
-	last, _ := slices.BinarySearchFunc(all, hi, func(r election.Leadership, at int64) int { return cmp.Compare(r.From, at) })
+	last, _ := slices.BinarySearchFunc(all, hi, func(r election.Leadership, at corrected.Time) int { return cmp.Compare(r.From, at) })
 	if last == 0 || all[last-1].Node == n || all[last-1].Term != first.Statement.Index {
 		return 0
 	}
@@ -366,12 +369,12 @@ func (p *detector) leased(n int, lo, hi int64, start *window) int64 {
 	if !leader.Resigned {
 		ended = p.killedBefore(leader.Node, n, lo, hi)
 	}
-	still := hi - ended - heard
+	still := hi.Sub(ended) - heard
 	if ended < lo || still < threshold.ShortestDelay {
 		return 0
 	}
-	if start.hi = min(start.hi, hi-still); leader.Resigned { // for want of answers
-		start.guess = ended - p.timeout(n)
+	if start.hi = min(start.hi, hi.Add(-still)); leader.Resigned { // for want of answers
+		start.guess = ended.Add(-p.timeout(n))
 		if memberCount(p.roster, n) <= 3 { // neither of the others had answered since
 			start.hi = min(start.hi, start.guess)
 		}
@@ -385,7 +388,7 @@ func (p *detector) leased(n int, lo, hi int64, start *window) int64 {
 // killedBefore returns when connections to a member of etcd ended as its process did, by others than a silent node; never if that is not known. A
 // connection alone may break as well: the member's log shows that it started again, or, where it has none, two others lose it at once and nobody
 // hears of it until the silence ends.
-func (p *detector) killedBefore(n, but int, lo, hi int64) int64 {
+func (p *detector) killedBefore(n, but roster.NodeIndex, lo, hi corrected.Time) corrected.Time {
 	lost, by := election.Never, roster.None
 	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
@@ -400,7 +403,7 @@ func (p *detector) killedBefore(n, but int, lo, hi int64) int64 {
 			if p.between(n, f.At) {
 				return f.At
 			}
-		case by != roster.None && by != f.Node && f.At-lost <= threshold.WakeWindow && !p.heardOf(n, f.At, hi):
+		case by != roster.None && by != f.Node && f.At.Sub(lost) <= threshold.WakeWindow && !p.heardOf(n, f.At, hi):
 			return lost
 		default:
 			lost, by = f.At, f.Node
@@ -410,8 +413,8 @@ func (p *detector) killedBefore(n, but int, lo, hi int64) int64 {
 }
 
 // between reports whether a moment lies between two processes of a node.
-func (p *detector) between(n int, at int64) bool {
-	next, _ := slices.BinarySearch(p.starts[n], at-threshold.WakeWindow)
+func (p *detector) between(n roster.NodeIndex, at corrected.Time) bool {
+	next, _ := slices.BinarySearch(p.starts[n], int64(at)-threshold.WakeWindow) // takes the node's clock to be about right
 	if next == len(p.starts[n]) {
 		return false
 	}
@@ -419,7 +422,7 @@ func (p *detector) between(n int, at int64) bool {
 }
 
 // heardOf reports whether others show that a node ran behind a moment and until another.
-func (p *detector) heardOf(n int, at, until int64) bool {
+func (p *detector) heardOf(n roster.NodeIndex, at, until corrected.Time) bool {
 	for _, i := range p.about[n].since(at + threshold.WakeWindow) {
 		if f := &p.facts[i]; f.At > until {
 			break
@@ -432,7 +435,7 @@ func (p *detector) heardOf(n int, at, until int64) bool {
 
 // heard returns how long ago at most a member of etcd that ignores a call had heard of its leader, and whether its line tells: "lease is not
 // expired (remaining ticks: 9)".
-func (p *detector) heard(n int, ignores *timeline.Fact) (ago int64, exact bool) {
+func (p *detector) heard(n roster.NodeIndex, ignores *timeline.Fact) (ago int64, exact bool) {
 	beat := p.beats[p.roster.Nodes[n].Cluster]
 	left := ignores.Statement.Ticks
 	if beat == 0 || left == 0 {
@@ -442,7 +445,7 @@ func (p *detector) heard(n int, ignores *timeline.Fact) (ago int64, exact bool) 
 }
 
 // ignored returns the first call that a member of etcd ignored when it broke a silence, and how many it then did of that sender and kind.
-func (p *detector) ignored(n int, hi int64) (first *timeline.Fact, read int) {
+func (p *detector) ignored(n roster.NodeIndex, hi corrected.Time) (first *timeline.Fact, read int) {
 	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
 		if f.At > hi+threshold.WakeWindow {

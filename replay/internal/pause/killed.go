@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/report"
@@ -13,7 +15,7 @@ import (
 
 // untilKilled finds the processes of a node that stood still until they were killed: others who called them were not answered, and then all
 // connections to them ended. It notes when those of any killed process did.
-func (p *detector) untilKilled(n int) (all []Pause) {
+func (p *detector) untilKilled(n roster.NodeIndex) (all []Pause) {
 	incarnations := p.roster.Nodes[n].Incarnations
 	for i, l := range incarnations[:max(0, len(incarnations)-1)] { // the last one may have written more than is here
 		if l.Stopped || l.ReportedOnly || l.Died != nil {
@@ -23,17 +25,17 @@ func (p *detector) untilKilled(n int) (all []Pause) {
 		start := window{lo, next, lo}
 		killed, ok := p.killedAt(n, lo, next, &start)
 		if ok { // its peers notice it some milliseconds later, and it led no longer than it lived
-			p.deaths[timeline.Instant{Node: n, At: l.To}] = max(lo, killed-threshold.WakeWindow)
+			p.deaths[timeline.Stamp{Node: n, Raw: l.To}] = max(lo, killed-threshold.WakeWindow)
 		} else if gone := p.missedAt(n, lo, next); gone > lo {
-			p.deaths[timeline.Instant{Node: n, At: l.To}] = gone
+			p.deaths[timeline.Stamp{Node: n, Raw: l.To}] = gone
 		}
-		if !ok || killed-lo < threshold.ShortestPause || start.hi == next {
+		if !ok || killed.Sub(lo) < threshold.ShortestPause || start.hi == next {
 			continue
 		}
 		found := Pause{Node: n, first: l.To, last: l.To, To: killed, ToBound: threshold.WakeWindow, Evidence: report.BySilence, Killed: true}
 		p.witnesses(n, lo, killed, &found, &start)
 		found.begins(start)
-		p.deaths[timeline.Instant{Node: n, At: l.To}] = killed
+		p.deaths[timeline.Stamp{Node: n, Raw: l.To}] = killed
 		all = append(all, found)
 	}
 	return all
@@ -41,7 +43,7 @@ func (p *detector) untilKilled(n int) (all []Pause) {
 
 // killedAt returns when connections to a silent node ended, false if they did not, and narrows the window in which it fell silent by the calls that
 // it had not answered.
-func (p *detector) killedAt(n int, lo, next int64, start *window) (int64, bool) {
+func (p *detector) killedAt(n roster.NodeIndex, lo, next corrected.Time, start *window) (corrected.Time, bool) {
 	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		switch {
@@ -59,7 +61,7 @@ func (p *detector) killedAt(n int, lo, next int64, start *window) (int64, bool) 
 		case callUnanswered(f):
 			start.hi = min(start.hi, max(lo, f.At-negotiationTimeout))
 		case f.Statement.Reason == text.ReasonReplyTimeout:
-			start.hi = min(start.hi, max(lo, f.At-max(f.Statement.Length, 0)))
+			start.hi = min(start.hi, max(lo, f.At.Add(-max(f.Statement.Length, 0))))
 		}
 	}
 	return 0, false
@@ -67,7 +69,7 @@ func (p *detector) killedAt(n int, lo, next int64, start *window) (int64, bool) 
 
 // missedAt returns when a silent node was gone whose machine refused a connection later, 0 if it did not. It cannot have been gone for longer than
 // others let pass between two calls, or wait for a leader.
-func (p *detector) missedAt(n int, lo, next int64) (gone int64) {
+func (p *detector) missedAt(n roster.NodeIndex, lo, next corrected.Time) (gone corrected.Time) {
 	refused := false
 	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
@@ -89,7 +91,7 @@ func (p *detector) missedAt(n int, lo, next int64) (gone int64) {
 		return 0
 	}
 	lost := p.lost[n]
-	i, _ := slices.BinarySearchFunc(lost, lo+1, func(r election.Leadership, at int64) int { return cmp.Compare(r.To, at) })
+	i, _ := slices.BinarySearchFunc(lost, lo+1, func(r election.Leadership, at corrected.Time) int { return cmp.Compare(r.To, at) })
 	for _, r := range lost[i:] {
 		if r.To >= next {
 			break

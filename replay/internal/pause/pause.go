@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
@@ -23,10 +24,10 @@ import (
 
 // Pause is a time in which a process stood still. No line tells of it but those written after it or by others.
 type Pause struct {
-	Node               int
-	From, To           int64 // corrected, microseconds since 1970
-	FromBound, ToBound int64 // half-widths
-	Unbound            bool  // they do not hold: its clock was set meanwhile, and by how much nothing bounds
+	Node               roster.NodeIndex
+	From, To           corrected.Time // corrected, microseconds since 1970
+	FromBound, ToBound int64          // half-widths
+	Unbound            bool           // they do not hold: its clock was set meanwhile, and by how much nothing bounds
 	Evidence           string
 	Whole              bool // all of its cluster stood still
 	Alone              bool // no other member of its cluster has a log
@@ -50,25 +51,25 @@ type detector struct {
 	about       []series                                    // of others about it, in order
 	starts      [][]int64                                   // of each node's processes by their first stamps, in order
 	lost        [][]election.Leadership                     // of each node those that ended, by their ends
-	rose        [][]int64                                   // when each node began to lead anything, in order
-	left        map[replicaKey][]int64                      // when it stepped down in a group, in order
+	rose        [][]corrected.Time                          // when each node began to lead anything, in order
+	left        map[replicaKey][]corrected.Time             // when it stepped down in a group, in order
 	leaderships map[election.GroupKey][]election.Leadership // of each group, by their beginnings
 	calls       [][]election.VoteRead                       // for the votes of each node
 	callAt      []numeric.Finger                            // into those
-	sent        [][]int64                                   // when those were sent, in order
-	unsent      [][]int64                                   // when others could not connect to call, in order
-	granted     map[election.GroupKey][]int64               // when votes were granted, of each group
+	sent        [][]corrected.Time                          // when those were sent, in order
+	unsent      [][]corrected.Time                          // when others could not connect to call, in order
+	granted     map[election.GroupKey][]corrected.Time      // when votes were granted, of each group
 	found       [][]Pause                                   // of each node
 	timeouts    []int64                                     // for elections, by cluster, 0 where no member gives it
 	beats       []int64                                     // between heartbeats, likewise
 	learners    []bool                                      // whether there are members without a vote, by cluster
-	logged      [][]int                                     // the members that have logs, by cluster
+	logged      [][]roster.NodeIndex                        // the members that have logs, by cluster
 	late        []series                                    // facts in which a leader is later with its heartbeats than streams wait, by cluster
 	cut         []series                                    // facts in which a stream timed out, by cluster
 	missing     []series                                    // facts in which a leader of Kudu is missed, by cluster
 	stuck       []series                                    // facts in which something took long that takes no time, by cluster
-	stood       map[candidateKey][]int64                    // when, in order
-	deaths      map[timeline.Instant]int64                  // by the last line of a killed process: when its connections ended
+	stood       map[candidateKey][]corrected.Time           // when, in order
+	deaths      map[timeline.Stamp]corrected.Time           // by the last line of a killed process: when its connections ended
 }
 
 // search finds the pauses that there is evidence for: a silence of all of a node's threads, which the node itself
@@ -77,7 +78,7 @@ type detector struct {
 func (p *detector) search() (all []Pause) {
 	silences := p.silences()
 	for _, again := range []bool{false, true} { // that others slept explains a late call that the first time is not explained
-		for n := range silences {
+		for n := range roster.ByNode(silences) {
 			silences[n] = slices.DeleteFunc(silences[n], func(g text.Gap) bool {
 				if again && !p.readsLate(n, p.Corrected(n, g.To)) {
 					return false
@@ -90,7 +91,7 @@ func (p *detector) search() (all []Pause) {
 			})
 		}
 	}
-	for n := range silences {
+	for n := range roster.ByNode(silences) {
 		all = append(append(all, p.found[n]...), p.untilKilled(n)...)
 		p.findEnd(n)
 		for _, g := range silences[n] {
@@ -107,9 +108,9 @@ func newDetector(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact,
 	n := len(ro.Nodes)
 	p := &detector{roster: ro, Clocks: clocks, facts: facts, calls: calls, callAt: make([]numeric.Finger, n), logged: loggedNodes(ro), timeouts: make([]int64, n), beats: make([]int64, n),
 		learners: make([]bool, n), found: make([][]Pause, n),
-		byNode: make([]series, n), about: make([]series, n), sent: make([][]int64, n), unsent: make([][]int64, n),
+		byNode: make([]series, n), about: make([]series, n), sent: make([][]corrected.Time, n), unsent: make([][]corrected.Time, n),
 		late: make([]series, n), cut: make([]series, n), missing: make([]series, n), stuck: make([]series, n),
-		granted: map[election.GroupKey][]int64{}, stood: map[candidateKey][]int64{}, deaths: map[timeline.Instant]int64{}}
+		granted: map[election.GroupKey][]corrected.Time{}, stood: map[candidateKey][]corrected.Time{}, deaths: map[timeline.Stamp]corrected.Time{}}
 	p.lead(election.Leaderships(facts))
 	for n := range calls {
 		for _, r := range calls[n] {
@@ -165,13 +166,13 @@ func (p *detector) index() {
 // silences returns those of each node that may be pauses.
 func (p *detector) silences() [][]text.Gap {
 	all := make([][]text.Gap, len(p.roster.Nodes))
-	for n := range all {
+	for n := range roster.ByNode(all) {
 		silences := p.roster.Nodes[n].Silences
 		if g, ok := p.before(n); ok {
 			silences = append([]text.Gap{g}, silences...)
 		}
 		for _, g := range silences {
-			if p.Corrected(n, g.To)-p.Corrected(n, g.From) >= threshold.ShortestPause && !p.started(n, g) {
+			if p.Corrected(n, g.To).Sub(p.Corrected(n, g.From)) >= threshold.ShortestPause && !p.started(n, g) {
 				all[n] = append(all[n], g)
 			}
 		}
@@ -182,9 +183,9 @@ func (p *detector) silences() [][]text.Gap {
 // lead keeps who led, and when processes started, so that they are found by time.
 func (p *detector) lead(all []election.Leadership) {
 	n := len(p.roster.Nodes)
-	p.starts, p.lost, p.rose, p.leaderships = make([][]int64, n), make([][]election.Leadership, n), make([][]int64, n), map[election.GroupKey][]election.Leadership{}
-	p.left = map[replicaKey][]int64{}
-	for i := range n {
+	p.starts, p.lost, p.rose, p.leaderships = make([][]int64, n), make([][]election.Leadership, n), make([][]corrected.Time, n), map[election.GroupKey][]election.Leadership{}
+	p.left = map[replicaKey][]corrected.Time{}
+	for i := range roster.ByNode(p.roster.Nodes) {
 		for _, l := range p.roster.Nodes[i].Incarnations {
 			if l.Started {
 				p.starts[i] = append(p.starts[i], l.From)
@@ -200,7 +201,7 @@ func (p *detector) lead(all []election.Leadership) {
 			p.lost[r.Node] = append(p.lost[r.Node], r)
 		}
 	}
-	for i := range n {
+	for i := range roster.ByNode(p.roster.Nodes) {
 		slices.Sort(p.rose[i])
 		slices.SortFunc(p.lost[i], func(a, b election.Leadership) int { return cmp.Compare(a.To, b.To) })
 		for _, r := range p.lost[i] {
@@ -212,14 +213,14 @@ func (p *detector) lead(all []election.Leadership) {
 }
 
 // groupKey returns the group that a node names: other clusters may have one of the same name.
-func (p *detector) groupKey(n int, group string) election.GroupKey {
+func (p *detector) groupKey(n roster.NodeIndex, group string) election.GroupKey {
 	return election.GroupKey{Cluster: p.roster.Nodes[n].Cluster, Group: group}
 }
 
 // before returns the silence before the first line of a node that begins by stating a pause, or that others had known to lead: what
 // came before is not in the log, as in a ticket that quotes a few lines, or when older files are gone. Who began to lead was awake, and
 // so was whoever others heard of.
-func (p *detector) before(n int) (text.Gap, bool) {
+func (p *detector) before(n roster.NodeIndex) (text.Gap, bool) {
 	first := p.roster.Nodes[n].First
 	woke := p.Corrected(n, first)
 	for _, i := range p.byNode[n].since(woke - 1) {
@@ -241,7 +242,7 @@ func (p *detector) before(n int) (text.Gap, bool) {
 			awake = f.At
 		}
 	}
-	return text.Gap{From: first - (woke - awake), To: first}, true
+	return text.Gap{From: first - (woke.Sub(awake)), To: first}, true
 }
 
 // ran reports whether a line shows that its peer ran when it was written. Who had just been silent may read what lay since before; but a
@@ -254,14 +255,14 @@ func (p *detector) ran(f *timeline.Fact) bool {
 
 // started reports whether a silence ends because a process starts, or lies between that and its first part in raft: a member of etcd asks the
 // others for the cluster's version before, and waits for up to 7 s. Since 3.6 it says before that which term it found, and hears of nobody yet.
-func (p *detector) started(n int, g text.Gap) bool {
+func (p *detector) started(n roster.NodeIndex, g text.Gap) bool {
 	i, _ := slices.BinarySearch(p.starts[n], g.From+1)
 	return i < len(p.starts[n]) && p.starts[n][i] <= g.To+threshold.WakeWindow ||
 		i > 0 && g.To-p.starts[n][i-1] < threshold.StartupTime && (p.joinsBehind(n, g.To) || p.unconnected(n, p.starts[n][i-1], g.To))
 }
 
 // unconnected reports whether a member of etcd had no connection yet from the start of its process until a moment, both of its own clock.
-func (p *detector) unconnected(n int, start, until int64) bool {
+func (p *detector) unconnected(n roster.NodeIndex, start, until int64) bool {
 	if !p.roster.Nodes[n].Profile.PeerStreams {
 		return false
 	}
@@ -276,7 +277,7 @@ func (p *detector) unconnected(n int, start, until int64) bool {
 }
 
 // joinsBehind reports whether a process begins to take part in the raft of etcd within a second behind a moment of its own clock.
-func (p *detector) joinsBehind(n int, raw int64) bool {
+func (p *detector) joinsBehind(n roster.NodeIndex, raw int64) bool {
 	if !p.absent(n, "", raw) {
 		return false
 	}
@@ -290,19 +291,19 @@ func (p *detector) joinsBehind(n int, raw int64) bool {
 	return false
 }
 
-func (p *detector) judge(n int, g text.Gap) (Pause, bool) {
+func (p *detector) judge(n roster.NodeIndex, g text.Gap) (Pause, bool) {
 	found := Pause{Node: n, first: g.From, last: g.To, ToBound: threshold.WakeWindow}
 	lo, hi := p.Corrected(n, g.From), p.Corrected(n, g.To)
 	found.To = p.seen(n, lo, hi)
-	start := window{lo, hi, lo + (hi-lo)/2}
+	start := window{lo, hi, lo.Add((hi.Sub(lo)) / 2)}
 	p.woke(n, g, &found, &start)
-	lo += p.Resolutions[timeline.Instant{Node: n, At: lo}] // from then on it was surely silent
+	lo = lo.Add(p.Resolutions[timeline.Instant{Node: n, At: lo}]) // from then on it was surely silent
 	missed := p.witnesses(n, lo, hi, &found, &start)
 	still := max(p.slept(n, lo, hi, missed, &found, &start), p.abandoned(n, lo, hi, &start), p.leased(n, lo, hi, &start))
 	if f := p.clusterResumed(n, lo, hi); f != nil && found.Evidence != report.ByStatement {
 		found.Evidence, found.Whole, found.Doubtful, found.Witnesses = report.ByLateness, true, false, 0
 		found.Refs = append(found.Refs, f.Ref)
-		start.late(f, f.At-f.Statement.Length)
+		start.late(f, f.At.Add(-f.Statement.Length))
 		start.lo, start.hi = max(lo, start.lo-threshold.WakeWindow), start.hi+threshold.WakeWindow // they fell asleep as they woke: not all at once
 	}
 	p.resumedWithOthers(n, lo, hi, &found, &start)
@@ -311,7 +312,7 @@ func (p *detector) judge(n int, g text.Gap) (Pause, bool) {
 	}
 	if led := p.followed(n, lo, hi); found.Evidence == report.BySilence && led > start.lo {
 		start.lo, start.hi = led, max(start.hi, led)
-		if hi-led < threshold.ShortestPause {
+		if hi.Sub(led) < threshold.ShortestPause {
 			return Pause{}, false
 		}
 	}
@@ -326,7 +327,7 @@ func (p *detector) judge(n int, g text.Gap) (Pause, bool) {
 }
 
 // proved reports whether what a node did not do in a silence, and what it read behind it, shows that it did not run.
-func (p *detector) proved(g text.Gap, lo, missed, still int64, found *Pause, start *window) bool {
+func (p *detector) proved(g text.Gap, lo, missed corrected.Time, still int64, found *Pause, start *window) bool {
 	n, hi := found.Node, p.Corrected(found.Node, g.To)
 	if p.roster.WarningsOnly(n) { // who writes warnings only is silent for no reason
 		return false
@@ -356,12 +357,12 @@ func (p *detector) proved(g text.Gap, lo, missed, still int64, found *Pause, sta
 func (p *Pause) begins(start window) {
 	start.hi = max(start.lo, start.hi)
 	p.From = max(start.lo, min(start.guess, start.hi))
-	p.FromBound = max(p.From-start.lo, start.hi-p.From)
+	p.FromBound = max(p.From.Sub(start.lo), start.hi.Sub(p.From))
 	p.Least = p.From == start.hi && p.FromBound >= threshold.TooLate
 }
 
 // seen returns when a node was first seen to be awake again: by its own next line, or by others who refused what it sent.
-func (p *detector) seen(n int, lo, hi int64) int64 {
+func (p *detector) seen(n roster.NodeIndex, lo, hi corrected.Time) corrected.Time {
 	for _, i := range p.about[n].since(max(lo, hi-1_000_000)) {
 		f := &p.facts[i]
 		if f.At >= hi {
@@ -375,10 +376,10 @@ func (p *detector) seen(n int, lo, hi int64) int64 {
 }
 
 // window is where a pause began: from lo to hi, most likely at guess.
-type window struct{ lo, hi, guess int64 }
+type window struct{ lo, hi, guess corrected.Time }
 
 // woke looks at what the node itself wrote when it woke.
-func (p *detector) woke(n int, g text.Gap, found *Pause, start *window) {
+func (p *detector) woke(n roster.NodeIndex, g text.Gap, found *Pause, start *window) {
 	witnessed := sync.OnceValue(func() bool { return p.noticed(n, g) })
 	lo, hi := p.Corrected(n, g.From), p.Corrected(n, g.To)
 	for _, i := range p.byNode[n].since(hi - 1) {
@@ -390,15 +391,15 @@ func (p *detector) woke(n int, g text.Gap, found *Pause, start *window) {
 			continue
 		}
 		told := p.Corrected(n, f.Raw)
-		began := told - f.Statement.Length // whatever time its clock was set to meanwhile
+		began := told.Add(-f.Statement.Length) // whatever time its clock was set to meanwhile
 		// A stated pause is overstated by up to a round of gossip; one without the silence never was: Cassandra's failure
 		// detector counts from the start of its process, and calls that a pause when it is first asked.
-		overlap := min(hi, told) - max(lo, began)
+		overlap := min(hi, told).Sub(max(lo, began))
 		if f.Kind == text.Paused && GossipStood(p.facts, p.byNode[n].since(began-threshold.GossipInterval), told) != "" {
 			continue
 		}
 		doubtful := f.Kind == text.Paused && overlap < f.Statement.Length-threshold.PauseOverstatement
-		if doubtful && !mayBePause(f, overlap) || overlap < f.Statement.Length*8/10 && overlap < (hi-lo)*8/10 {
+		if doubtful && !mayBePause(f, overlap) || overlap < f.Statement.Length*8/10 && overlap < (hi.Sub(lo))*8/10 {
 			continue
 		}
 		switch f.Kind {
@@ -427,12 +428,12 @@ func (p *detector) woke(n int, g text.Gap, found *Pause, start *window) {
 		found.Refs = append(found.Refs, f.Ref)
 	}
 	if f := p.brief(n, g); f != nil && len(found.Refs) == 0 {
-		start.late(f, p.Corrected(n, f.Raw)-f.Statement.Length)
+		start.late(f, p.Corrected(n, f.Raw).Add(-f.Statement.Length))
 	}
 }
 
 // stated narrows a window by a pause that a node states, which began at a moment by its count.
-func (w *window) stated(f *timeline.Fact, began int64, doubtful bool) {
+func (w *window) stated(f *timeline.Fact, began corrected.Time, doubtful bool) {
 	switch w.guess = w.lo; {
 	case doubtful: // it may have begun at any time of the silence
 	case f.Statement.Reason != text.ReasonFailureDetector: // a collection of garbage, whose length is exact, and which is told somewhat later
@@ -442,13 +443,13 @@ func (w *window) stated(f *timeline.Fact, began int64, doubtful bool) {
 		if w.hi = min(w.hi, began+threshold.GossipInterval); w.hi < w.lo {
 			w.hi = began + threshold.PauseOverstatement
 		}
-		w.guess = w.lo + (w.hi-w.lo)/2
+		w.guess = w.lo.Add((w.hi.Sub(w.lo)) / 2)
 	}
 }
 
 // brief returns the longest delay that a node states when it wakes, of those that are too short to prove a pause. If there was one it
 // tells when that began.
-func (p *detector) brief(n int, g text.Gap) (longest *timeline.Fact) {
+func (p *detector) brief(n roster.NodeIndex, g text.Gap) (longest *timeline.Fact) {
 	for _, i := range p.byNode[n].since(p.Corrected(n, g.To) - 1) {
 		f := &p.facts[i]
 		if f.Raw > g.To+threshold.WakeWindow {
@@ -462,9 +463,9 @@ func (p *detector) brief(n int, g text.Gap) (longest *timeline.Fact) {
 }
 
 // late narrows a window by what was due at a moment at which its node slept already, and had been done once before.
-func (w *window) late(f *timeline.Fact, due int64) {
+func (w *window) late(f *timeline.Fact, due corrected.Time) {
 	if f.Statement.Index > 0 {
-		w.lo = max(w.lo, due-int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval)))
+		w.lo = max(w.lo, due.Add(-int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval))))
 	}
 	w.hi = min(w.hi, due)
 	w.guess = w.hi
@@ -472,7 +473,7 @@ func (w *window) late(f *timeline.Fact, due int64) {
 
 // GossipStood says what a Cassandra node did while its gossip stood still, of which its failure detector knows as little as of a
 // pause; empty if none of its facts up to a moment shows anything.
-func GossipStood(facts []timeline.Fact, own []int, until int64) string {
+func GossipStood(facts []timeline.Fact, own []int, until corrected.Time) string {
 	for _, i := range own {
 		f := &facts[i]
 		switch {
@@ -497,10 +498,10 @@ func mayBePause(f *timeline.Fact, silent int64) bool {
 // Facts makes facts of pauses, each with how exactly its moment is known.
 func Facts(all []Pause) (inferred []timeline.Fact) {
 	for _, p := range all {
-		inferred = append(inferred, timeline.Fact{At: p.From, Raw: p.From, Node: p.Node, Peer: roster.None, InferredKind: trace.Pause, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0},
+		inferred = append(inferred, timeline.Fact{At: p.From, Raw: int64(p.From), Node: p.Node, Peer: roster.None, InferredKind: trace.Pause, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0},
 			Detail: &timeline.InferredDetail{Words: p.began()}})
 		if !p.Killed {
-			inferred = append(inferred, timeline.Fact{At: max(p.To-1, p.From), Raw: p.To - 1, Node: p.Node, Peer: roster.None, InferredKind: trace.Resume, Provenance: trace.Inferred,
+			inferred = append(inferred, timeline.Fact{At: max(p.To-1, p.From), Raw: int64(p.To - 1), Node: p.Node, Peer: roster.None, InferredKind: trace.Resume, Provenance: trace.Inferred,
 				Ref: logfile.Ref{Log: -1, Line: 0}, Detail: &timeline.InferredDetail{Words: p.within(p.ToBound)}})
 		}
 	}
@@ -510,8 +511,8 @@ func Facts(all []Pause) (inferred []timeline.Fact) {
 // began writes how exactly a pause's beginning is known, and whether it was one.
 func (p *Pause) began() string {
 	exact := p.within(p.FromBound)
-	if exact != "" && (p.Least || p.To-p.From < p.FromBound) { // and not behind its end
-		exact = "begun up to " + format.Duration(0, p.FromBound) + " earlier"
+	if exact != "" && (p.Least || p.To.Sub(p.From) < p.FromBound) { // and not behind its end
+		exact = "begun up to " + format.Duration(p.FromBound) + " earlier"
 	}
 	if p.Doubtful {
 		exact = strings.TrimSuffix(trace.Doubtful+", "+exact, ", ")

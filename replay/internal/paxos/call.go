@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -61,7 +62,7 @@ func StepOf(st *text.Statement) (s Step, ok bool) {
 
 // asked is from whom to whom calls of a phase go.
 type asked struct {
-	from, to int
+	from, to roster.NodeIndex
 	phase    timeline.PaxosPhase
 }
 
@@ -69,13 +70,13 @@ type asked struct {
 type matcher struct {
 	all      []*timeline.PaxosCall
 	waiting  map[asked][]*timeline.PaxosCall
-	unlogged []*timeline.PaxosCall         // commits
-	accepted map[int][]*timeline.PaxosCall // by coordinator: the proposals that were, in the order of their answers
+	unlogged []*timeline.PaxosCall                      // commits
+	accepted map[roster.NodeIndex][]*timeline.PaxosCall // by coordinator: the proposals that were, in the order of their answers
 }
 
 // Calls finds what coordinators asked of replicas, in facts that are in the order of time.
 func Calls(facts []timeline.Fact) []*timeline.PaxosCall {
-	a := &matcher{waiting: map[asked][]*timeline.PaxosCall{}, accepted: map[int][]*timeline.PaxosCall{}}
+	a := &matcher{waiting: map[asked][]*timeline.PaxosCall{}, accepted: map[roster.NodeIndex][]*timeline.PaxosCall{}}
 	for i := range facts {
 		f := &facts[i]
 		if f.Statement == nil || f.Peer == roster.None {
@@ -122,7 +123,7 @@ func (a *matcher) coordinator(f *timeline.Fact, s Step) {
 	}
 }
 
-func (a *matcher) call(w asked, c timeline.PaxosUpdate, at int64) *timeline.PaxosCall {
+func (a *matcher) call(w asked, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
 	r := &timeline.PaxosCall{Phase: w.phase, From: w.from, To: w.to, Change: c, Left: at, Call: trace.NoEvent, Answer: trace.NoEvent}
 	a.all = append(a.all, r)
 	return r
@@ -130,10 +131,10 @@ func (a *matcher) call(w asked, c timeline.PaxosUpdate, at int64) *timeline.Paxo
 
 // open returns the last call for a ballot that waits for an answer at a time, and waits no longer then; nil if there is none. A line
 // without a ballot is about the last one of all.
-func (a *matcher) open(w asked, c timeline.PaxosUpdate, at int64) *timeline.PaxosCall {
+func (a *matcher) open(w asked, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
 	const longest, most = 30_000_000, 1000 // nobody waits that long, and for that many
 	open := a.waiting[w]
-	for i := len(open) - 1; i >= max(0, len(open)-most) && at-open[i].Left < longest; i-- {
+	for i := len(open) - 1; i >= max(0, len(open)-most) && at.Sub(open[i].Left) < longest; i-- {
 		if r := open[i]; c.Ballot == "" || r.Change.Ballot == c.Ballot {
 			a.waiting[w] = slices.Delete(open, i, i+1)
 			return r
@@ -143,7 +144,7 @@ func (a *matcher) open(w asked, c timeline.PaxosUpdate, at int64) *timeline.Paxo
 }
 
 // meant returns the call that an answer is to. One that no line tells of was sent just before.
-func (a *matcher) meant(w asked, c timeline.PaxosUpdate, at int64) *timeline.PaxosCall {
+func (a *matcher) meant(w asked, c timeline.PaxosUpdate, at corrected.Time) *timeline.PaxosCall {
 	if r := a.open(w, c, at); r != nil {
 		return r
 	}
@@ -157,10 +158,10 @@ func (a *matcher) meant(w asked, c timeline.PaxosUpdate, at int64) *timeline.Pax
 // commits finds when commits were sent: to all replicas at once, when enough had accepted, which was before the first of them answered.
 func (a *matcher) commits() {
 	const most = 1000 // proposals of others in between
-	sent := map[timeline.PaxosUpdate]int64{}
+	sent := map[timeline.PaxosUpdate]corrected.Time{}
 	for _, r := range a.unlogged {
 		all := a.accepted[r.From]
-		last, _ := slices.BinarySearchFunc(all, r.Back+1, func(p *timeline.PaxosCall, at int64) int { return cmp.Compare(p.Back, at) })
+		last, _ := slices.BinarySearchFunc(all, r.Back+1, func(p *timeline.PaxosCall, at corrected.Time) int { return cmp.Compare(p.Back, at) })
 		for i := last - 1; i >= max(0, last-most); i-- {
 			if p := all[i]; r.Change.Ballot == "" || p.Change.Ballot == r.Change.Ballot {
 				r.Left, r.Change = p.Back+1, p.Change // lines of a millisecond have no order between files
@@ -180,7 +181,7 @@ func (a *matcher) commits() {
 // read another call for the same partition with a higher ballot, or they would have refused.
 func (a *matcher) reads() {
 	type register struct {
-		replica int
+		replica roster.NodeIndex
 		key     string
 	}
 	of := map[register][]*timeline.PaxosCall{}
@@ -188,7 +189,7 @@ func (a *matcher) reads() {
 		if r.Heard == nil {
 			continue
 		}
-		r.Read = max((r.Left+r.Back)/2, r.Back-threshold.CallLatency)
+		r.Read = max(corrected.Time((int64(r.Left)+int64(r.Back))/2), r.Back-threshold.CallLatency)
 		if k := (register{r.To, r.Change.Key}); k.key != "" && r.Change.Ballot != "" && r.Phase != timeline.PhaseCommit && !r.Refused {
 			of[k] = append(of[k], r)
 		}
@@ -209,8 +210,8 @@ func UnloggedFacts(all []*timeline.PaxosCall) (facts []timeline.Fact) {
 		if r.From == r.To {
 			continue
 		}
-		add := func(at int64, node, peer int, k trace.Kind) {
-			facts = append(facts, timeline.Fact{At: at, Raw: at, Node: node, Peer: peer, InferredKind: k, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}, Detail: &timeline.InferredDetail{Paxos: r}})
+		add := func(at corrected.Time, node, peer roster.NodeIndex, k trace.Kind) {
+			facts = append(facts, timeline.Fact{At: at, Raw: int64(at), Node: node, Peer: peer, InferredKind: k, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}, Detail: &timeline.InferredDetail{Paxos: r}})
 		}
 		if r.Sent == nil {
 			add(r.Left, r.From, r.To, trace.Request)

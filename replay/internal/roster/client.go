@@ -64,7 +64,7 @@ func (c *resolver) clients() {
 	c.call()
 	c.placeHistories()
 	c.onceOnly()
-	c.Clients = map[ClientKey]int{}
+	c.Clients = map[ClientKey]NodeIndex{}
 	var all []Node
 	met := map[ClientKey]bool{}
 	for a, o := range Invocations(c.Logs, c.Roster) {
@@ -90,8 +90,8 @@ func (c *resolver) clients() {
 		return cmp.Or(cmp.Compare(len(a.Name), len(b.Name)), cmp.Compare(a.Name, b.Name), cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(a.History, b.History))
 	})
 	for _, p := range all {
-		c.Clients[ClientKey{HistoryKey{p.Cluster, p.History}, p.Name}] = len(c.Nodes)
-		c.parent = append(c.parent, len(c.Nodes))
+		c.Clients[ClientKey{HistoryKey{p.Cluster, p.History}, p.Name}] = NodeIndex(len(c.Nodes))
+		c.parent = append(c.parent, NodeIndex(len(c.Nodes)))
 		c.Nodes = append(c.Nodes, p)
 	}
 }
@@ -122,7 +122,8 @@ func Invocations(logs []*logfile.Log, c *Roster) iter.Seq2[ClientKey, invocation
 // invocation is an operation, the log it stands in and whom it asks.
 type invocation struct {
 	*history.Operation
-	Log, ServerNode int
+	Log        int
+	ServerNode NodeIndex
 }
 
 // OtherClients is who calls for all clients beyond maxClients.
@@ -146,10 +147,10 @@ type NameKey struct {
 // call takes down under which names and addresses servers are known, in their own cluster and, of those that no two
 // clusters have, in all.
 func (c *Roster) call() {
-	c.ByName = map[NameKey]int{}
-	for i, p := range c.Nodes {
+	c.ByName = map[NameKey]NodeIndex{}
+	for i, p := range ByNode(c.Nodes) {
 		for _, name := range []string{p.Name, p.Address} {
-			own, anywhere := NameKey{p.Cluster, name}, NameKey{None, name}
+			own, anywhere := NameKey{p.Cluster, name}, NameKey{NoCluster, name}
 			if _, ok := c.ByName[own]; !ok {
 				c.ByName[own] = i
 			}
@@ -163,7 +164,7 @@ func (c *Roster) call() {
 }
 
 // Named finds a server by its id, its name or its address, in a cluster before the others.
-func (c *Roster) Named(server string, cluster int) (int, bool) {
+func (c *Roster) Named(server string, cluster int) (NodeIndex, bool) {
 	if server == "" {
 		return 0, false
 	}
@@ -173,6 +174,6 @@ func (c *Roster) Named(server string, cluster int) (int, bool) {
 	if i, ok := c.ByName[NameKey{cluster, server}]; ok {
 		return i, true
 	}
-	i, ok := c.ByName[NameKey{None, server}]
+	i, ok := c.ByName[NameKey{NoCluster, server}]
 	return i, ok && i != None
 }

@@ -12,7 +12,7 @@ import (
 // join makes clusters: nodes joined by a shared configuration, a vote or any other mention, by whoever writes it. Clusters
 // are numbered by the time of their first line, nodes are put into their final order.
 func (c *resolver) join() {
-	strays := make([][]int, len(c.Logs)) // whom lines mention of which nothing tells who wrote them
+	strays := make([][]NodeIndex, len(c.Logs)) // whom lines mention of which nothing tells who wrote them
 	for i, l := range c.Logs {
 		for k := range l.Statements {
 			st := &l.Statements[k]
@@ -50,7 +50,7 @@ func (c *resolver) join() {
 
 // joinMentioned puts nodes into the cluster of those that wrote the log in which they are mentioned, if these are of one. Where
 // nobody is known to have written it, it is taken for the log of one process.
-func (c *resolver) joinMentioned(strays []int, writers []string) {
+func (c *resolver) joinMentioned(strays []NodeIndex, writers []string) {
 	at := None
 	for _, id := range writers {
 		n, ok := c.Index[id]
@@ -80,7 +80,7 @@ func (c *resolver) servers(l *logfile.Log) {
 	}
 }
 
-func (c *Roster) root(i int) int {
+func (c *Roster) root(i NodeIndex) NodeIndex {
 	for c.parent[i] != i {
 		c.parent[i] = c.parent[c.parent[i]]
 		i = c.parent[i]
@@ -88,20 +88,20 @@ func (c *Roster) root(i int) int {
 	return i
 }
 
-func (c *Roster) unite(a, b int) { c.parent[c.root(a)] = c.root(b) }
+func (c *Roster) unite(a, b NodeIndex) { c.parent[c.root(a)] = c.root(b) }
 
 // number numbers the clusters by the first line of any of their nodes, and sorts the nodes: by cluster, masters before
 // servers, then by address where all have one, else by id.
 func (c *Roster) number() {
-	first := map[int]int64{}
-	for i, p := range c.Nodes {
+	first := map[NodeIndex]int64{}
+	for i, p := range ByNode(c.Nodes) {
 		if at, ok := first[c.root(i)]; p.HasLines && (!ok || p.First < at) {
 			first[c.root(i)] = p.First
 		}
 	}
-	var roots []int
-	lowest := map[int]string{}
-	for i, p := range c.Nodes {
+	var roots []NodeIndex
+	lowest := map[NodeIndex]string{}
+	for i, p := range ByNode(c.Nodes) {
 		if c.root(i) == i {
 			roots = append(roots, i)
 		}
@@ -109,7 +109,7 @@ func (c *Roster) number() {
 			lowest[c.root(i)] = p.ID
 		}
 	}
-	slices.SortStableFunc(roots, func(a, b int) int {
+	slices.SortStableFunc(roots, func(a, b NodeIndex) int {
 		_, okA := first[a]
 		_, okB := first[b]
 		if okA != okB { // a cluster that nobody speaks of comes last
@@ -117,21 +117,21 @@ func (c *Roster) number() {
 		}
 		return cmp.Or(cmp.Compare(first[a], first[b]), cmp.Compare(lowest[a], lowest[b]))
 	})
-	numbers := map[int]int{}
+	numbers := map[NodeIndex]int{}
 	for number, root := range roots {
 		numbers[root] = number
 	}
 	homeless := map[int]bool{} // clusters of which a node's address is not known
-	for i := range c.Nodes {
+	for i := range ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		p.Cluster = numbers[c.root(i)]
 		homeless[p.Cluster] = homeless[p.Cluster] || p.Address == ""
 	}
-	order := make([]int, len(c.Nodes))
-	for i := range order {
+	order := make([]NodeIndex, len(c.Nodes))
+	for i := range ByNode(order) {
 		order[i] = i
 	}
-	slices.SortFunc(order, func(a, b int) int {
+	slices.SortFunc(order, func(a, b NodeIndex) int {
 		p, q := &c.Nodes[a], &c.Nodes[b]
 		byAddress := 0
 		if !homeless[p.Cluster] {
@@ -142,10 +142,10 @@ func (c *Roster) number() {
 	c.reorder(order)
 }
 
-func (c *Roster) reorder(order []int) {
+func (c *Roster) reorder(order []NodeIndex) {
 	nodeIndexes := make([]Node, len(order))
-	place := make([]int, len(order))
-	for to, from := range order {
+	place := make([]NodeIndex, len(order))
+	for to, from := range ByNode(order) {
 		nodeIndexes[to], place[from] = c.Nodes[from], to
 	}
 	c.Nodes = nodeIndexes
@@ -156,11 +156,11 @@ func (c *Roster) reorder(order []int) {
 
 // rank numbers the nodes by cluster and id.
 func (c *Roster) rank() {
-	byID := make([]int, len(c.Nodes))
-	for i := range byID {
+	byID := make([]NodeIndex, len(c.Nodes))
+	for i := range ByNode(byID) {
 		byID[i] = i
 	}
-	slices.SortFunc(byID, func(a, b int) int {
+	slices.SortFunc(byID, func(a, b NodeIndex) int {
 		p, q := &c.Nodes[a], &c.Nodes[b]
 		return cmp.Or(cmp.Compare(p.Cluster, q.Cluster), cmp.Compare(p.ID, q.ID))
 	})

@@ -143,7 +143,7 @@ func (c *resolver) closest(from, to int64, clusters []int) int {
 		return 0
 	}
 	ran := map[int]text.Gap{}
-	for i := range c.Nodes {
+	for i := range ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		if !p.HasLines {
 			continue

@@ -29,7 +29,7 @@ func (c *resolver) members() {
 // for their address. Whom nobody has named is called "default": of several that are, that tells none.
 func (c *resolver) ownNames() {
 	const longest = 64
-	bearers, called := map[NameKey][]int{}, map[string]string{} // by address
+	bearers, called := map[NameKey][]NodeIndex{}, map[string]string{} // by address
 	for i, l := range c.Logs {
 		for k := range l.Statements {
 			st := &l.Statements[k]
@@ -54,7 +54,7 @@ func (c *resolver) ownNames() {
 			}
 		}
 	}
-	for i := range c.Nodes {
+	for i := range ByNode(c.Nodes) {
 		if p := &c.Nodes[i]; p.Name == "" && !p.HasLines && len(called[p.Address]) <= longest {
 			p.Name = called[p.Address]
 		}
@@ -67,7 +67,7 @@ func (c *Roster) tellApart() {
 	for _, p := range c.Nodes {
 		bearers[NameKey{p.Cluster, p.Name}]++
 	}
-	for i := range c.Nodes {
+	for i := range ByNode(c.Nodes) {
 		if p := &c.Nodes[i]; p.Name != "" && bearers[NameKey{p.Cluster, p.Name}] > 1 {
 			p.Name += " (" + p.ID + ")"
 		}
@@ -82,7 +82,7 @@ func (c *Roster) nameByLetters() {
 	for _, p := range c.Nodes {
 		taken[p.Name] = true
 	}
-	for i := range c.Nodes {
+	for i := range ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		if p.Cluster != cluster {
 			cluster, letters, servers = p.Cluster, 0, 0

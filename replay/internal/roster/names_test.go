@@ -9,7 +9,7 @@ import (
 func TestNamesForIds(t *testing.T) {
 	const id, tablet = "57cd36bdc6624b698d77adb52b7dc2eb", "4fe6f222fe6f404fa36d44d5bd522665"
 	c := &Roster{Nodes: []Node{{Name: "m3"}, {Name: "m1"}, {Name: "n1"}},
-		Index: map[string]int{id: 0, "8211f1d0f64f3269": 1, "/10.0.0.1:7000": 2}}
+		Index: map[string]NodeIndex{id: 0, "8211f1d0f64f3269": 1, "/10.0.0.1:7000": 2}}
 	for words, want := range map[string]string{
 		"":                            "",
 		"stops":                       "stops",

@@ -9,13 +9,11 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
-
-// None is the node that is nobody.
-const None = -1
 
 // FatalError is what a process wrote when an error of its own ended it.
 type FatalError struct {
@@ -26,7 +24,7 @@ type FatalError struct {
 
 // ProcessEnd is when and how a node's last process ended.
 type ProcessEnd struct {
-	At               int64
+	At               corrected.Time
 	Stopped, Drained bool // as it had said
 	Died             *FatalError
 }
@@ -48,11 +46,11 @@ type Node struct {
 	Unexplained  []text.Gap // silences in which it may have been paused or not, by their order; see pauses
 	Rank         int        // of its id among all, by which equal times are ordered
 	Incarnations []Incarnation
-	End          *ProcessEnd   // of the last one; nil if it may run on
-	spans        []text.Gap    // from the first to the last line of a file or thread without a silence, by their beginning
-	reach        []int64       // the latest end of the spans up to each
-	FirstInLog   map[int]int64 // by log: the stamp of its first line there
-	AwakeAt      int64         // when it was awake again if it was paused before its first line, else 0
+	End          *ProcessEnd    // of the last one; nil if it may run on
+	spans        []text.Gap     // from the first to the last line of a file or thread without a silence, by their beginning
+	reach        []int64        // the latest end of the spans up to each
+	FirstInLog   map[int]int64  // by log: the stamp of its first line there
+	AwakeAt      corrected.Time // when it was awake again if it was paused before its first line, else 0
 }
 
 // Incarnation is one process of a node, from its first line to its last.
@@ -73,12 +71,12 @@ type Roster struct {
 	Owner func(log int, st *text.Statement) string
 
 	Nodes       []Node
-	Index       map[string]int        // by id, former ones too
-	parent      []int                 // of a union-find over nodes: those of one cluster
-	ByName      map[NameKey]int       // servers by name and by address, the first of several
-	Histories   []HistoryKey          // of histories, by log
-	AddressLeft map[AddressLeft]int64 // since when, by the clock of who noted it
-	Clients     map[ClientKey]int     // clients
+	Index       map[string]NodeIndex    // by id, former ones too
+	parent      []NodeIndex             // of a union-find over nodes: those of one cluster
+	ByName      map[NameKey]NodeIndex   // servers by name and by address, the first of several
+	Histories   []HistoryKey            // of histories, by log
+	AddressLeft map[AddressLeft]int64   // since when, by the clock of who noted it
+	Clients     map[ClientKey]NodeIndex // clients
 	// Beyond are the nodes and clients that were met when there were maxNodes or maxClients.
 	Beyond        map[string]bool
 	BeyondClients map[ClientKey]bool
@@ -107,7 +105,7 @@ type resolver struct {
 // Build finds the nodes in what the logs state. Identity comes from content alone: from the lines that name their own
 // node, from the threads that wrote such lines, and from copies of such lines.
 func Build(logs []*logfile.Log) *Roster {
-	c := &resolver{Roster: &Roster{Logs: logs, Index: map[string]int{}, AddressLeft: map[AddressLeft]int64{}, Beyond: map[string]bool{}, BeyondClients: map[ClientKey]bool{}},
+	c := &resolver{Roster: &Roster{Logs: logs, Index: map[string]NodeIndex{}, AddressLeft: map[AddressLeft]int64{}, Beyond: map[string]bool{}, BeyondClients: map[ClientKey]bool{}},
 		single: make([]string, len(logs)), writers: make([]map[uint64]string, len(logs)),
 		holders: map[string][]string{}, home: map[string]string{}, placed: map[lineKey]string{}, turns: map[writerKey][]processPart{}}
 	for i := range logs {
@@ -324,7 +322,7 @@ func (c *resolver) addNode(id string) {
 		return
 	}
 	p := Node{ID: id, Kind: trace.Member, FirstInLog: map[int]int64{}}
-	i := len(c.Nodes)
+	i := NodeIndex(len(c.Nodes))
 	c.parent = append(c.parent, i)
 	c.Index[id] = i
 	if address, ok := c.home[id]; ok {
@@ -373,7 +371,7 @@ func (c *resolver) addNodes() {
 		}
 		c.scattered(i)
 	}
-	for i := range c.Nodes {
+	for i := range ByNode(c.Nodes) {
 		c.Nodes[i].joinSpans()
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // WarningsOnly reports whether a node has lines, and all of them are in such logs. One piece of a rotated log may have warnings only.
-func (c *Roster) WarningsOnly(nodeIndex int) bool {
+func (c *Roster) WarningsOnly(nodeIndex NodeIndex) bool {
 	p := &c.Nodes[nodeIndex]
 	for i := range p.FirstInLog {
 		if !c.Logs[i].WarningsOnly() {
@@ -21,8 +21,8 @@ func (c *Roster) WarningsOnly(nodeIndex int) bool {
 }
 
 // PeerHasWarningsOnly reports whether another member of a node's cluster has warnings only.
-func (c *Roster) PeerHasWarningsOnly(n int) bool {
-	for i := range c.Nodes {
+func (c *Roster) PeerHasWarningsOnly(n NodeIndex) bool {
+	for i := range ByNode(c.Nodes) {
 		if i != n && c.Nodes[i].Cluster == c.Nodes[n].Cluster && c.WarningsOnly(i) {
 			return true
 		}
@@ -33,7 +33,7 @@ func (c *Roster) PeerHasWarningsOnly(n int) bool {
 // WarningsOnlyLimits says once that logs tell little because they have warnings only.
 func (c *Roster) WarningsOnlyLimits() []string {
 	told := map[int]bool{} // logs of members that wrote more elsewhere
-	for n := range c.Nodes {
+	for n := range ByNode(c.Nodes) {
 		if !c.WarningsOnly(n) {
 			for i := range c.Nodes[n].FirstInLog {
 				told[i] = true

@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 )
@@ -14,11 +15,11 @@ func Operations(c *roster.Roster) (facts []Fact) {
 		if !ok {
 			by = c.Clients[roster.ClientKey{HistoryKey: a.HistoryKey, Name: roster.OtherClients}]
 		}
-		f := Fact{At: o.Call, Raw: o.Call, Node: by, Peer: o.ServerNode, InferredKind: trace.Invoke, Provenance: trace.Logged,
+		f := Fact{At: corrected.Time(o.Call), Raw: o.Call, Node: by, Peer: o.ServerNode, InferredKind: trace.Invoke, Provenance: trace.Logged,
 			Ref: logfile.Ref{Log: int32(o.Log), Line: int32(o.Line - 1)}, Detail: &InferredDetail{Op: o.Operation}}
 		facts = append(facts, f)
 		if o.Return >= 0 {
-			f.At, f.Raw, f.InferredKind = max(o.Return, o.Call), o.Return, trace.Return
+			f.At, f.Raw, f.InferredKind = corrected.Time(max(o.Return, o.Call)), o.Return, trace.Return
 			facts = append(facts, f)
 		}
 	}
@@ -30,6 +31,6 @@ func Operations(c *roster.Roster) (facts []Fact) {
 
 // fact puts the line in the trace, so that whoever checks a saved or exported one has the same doubt.
 func fact(u roster.UnreadLine, c *roster.Roster) Fact {
-	return Fact{At: u.At, Raw: u.At, Node: c.Clients[u.ClientKey], Peer: roster.None, InferredKind: trace.Note, Provenance: trace.Logged, Ref: u.Ref,
+	return Fact{At: corrected.Time(u.At), Raw: u.At, Node: c.Clients[u.ClientKey], Peer: roster.None, InferredKind: trace.Note, Provenance: trace.Logged, Ref: u.Ref,
 		Detail: &InferredDetail{Words: u.Note}}
 }

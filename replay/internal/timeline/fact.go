@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/history"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
@@ -17,10 +18,10 @@ import (
 
 // Fact is a statement that knows whose it is, or something inferred from others. There may be as many as lines.
 type Fact struct {
-	At        int64 // by the corrected clock, microseconds since 1970
-	Raw       int64 // by the node's own
-	Node      int   // node
-	Peer      int   // node, -1 for none
+	At        corrected.Time   // by the corrected clock, microseconds since 1970
+	Raw       int64            // by the node's own
+	Node      roster.NodeIndex // node
+	Peer      roster.NodeIndex // node, -1 for none
 	Statement *text.Statement
 	Ref       logfile.Ref
 	// Exchange is the message that a vote answers, or that arrives.
@@ -75,7 +76,7 @@ func statedFacts(c *roster.Roster) (facts []Fact) {
 					continue
 				}
 			}
-			f := Fact{At: st.At, Raw: st.At, Node: n, Peer: roster.None, Kind: st.Kind, Statement: st, Provenance: trace.Logged,
+			f := Fact{At: corrected.Time(st.At), Raw: st.At, Node: n, Peer: roster.None, Kind: st.Kind, Statement: st, Provenance: trace.Logged,
 				Ref: logfile.Ref{Log: int32(i), Line: int32(st.Line)}}
 			if gone := c.AddressLeft[roster.AddressLeft{By: id, ID: st.Peer}]; gone != 0 && st.At > gone {
 				continue
@@ -139,7 +140,7 @@ func appendOnce(kept, facts []Fact, logs []*logfile.Log) []Fact {
 
 // gossipOnly drops the shutdowns that nodes of Cassandra announce when an operator stops their gossip alone.
 func gossipOnly(facts []Fact) []Fact {
-	stopped := map[int]int64{}
+	stopped := map[roster.NodeIndex]int64{}
 	return slices.DeleteFunc(facts, func(f Fact) bool {
 		if f.OfGossip(text.ReasonGossipStopped) {
 			stopped[f.Node] = f.Raw
@@ -182,7 +183,7 @@ const MaxReplicas = 6000
 // limitReplicas drops the facts of groups that are too many for one of their nodes, in the order of time. Those of the other replicas
 // go too: they would tell of a peer that says nothing.
 func limitReplicas(facts []Fact) (kept []Fact, beyond int) {
-	held, out := map[int]map[string]bool{}, map[string]bool{}
+	held, out := map[roster.NodeIndex]map[string]bool{}, map[string]bool{}
 	for i := range facts {
 		switch f := &facts[i]; {
 		case f.Statement == nil || f.Statement.Told || f.Statement.Group == "" || f.Statement.Group == trace.SysCatalog || held[f.Node][f.Statement.Group]:
@@ -208,7 +209,7 @@ func Gather(c *roster.Roster) (facts []Fact, left Omitted) {
 }
 
 // Observation is who sees whom.
-type Observation struct{ By, Of int }
+type Observation struct{ By, Of roster.NodeIndex }
 
 // OwnTerm returns the term that a statement shows its node to be in, 0 for none.
 func OwnTerm(f *Fact) uint64 {
@@ -235,8 +236,8 @@ func IsNewPeer(f *Fact) bool {
 // Win is the first that anybody shows of a term's leader.
 type Win struct {
 	Term uint64
-	Node int
-	At   int64
+	Node roster.NodeIndex
+	At   corrected.Time
 	By   logfile.Ref
 }
 
@@ -286,7 +287,10 @@ func (f *Fact) Says(k text.Kind) bool {
 	return f.Statement != nil && f.Kind == k && f.Provenance != trace.Inferred
 }
 
-type NodeLog struct{ Node, Log int }
+type NodeLog struct {
+	Node roster.NodeIndex
+	Log  int
+}
 
 // MaxGenerations is how often a cluster may begin anew and be told from what it was: its groups are then known by less than
 // the zeros of the sys catalog.
@@ -321,7 +325,7 @@ func MissesPeer(f *Fact) bool {
 
 // Thread is one of a node's.
 type Thread struct {
-	node   int
+	node   roster.NodeIndex
 	writer uint64
 }
 

@@ -2,14 +2,16 @@ package timeline
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/text"
 )
 
 // PaxosCall is what a coordinator of Paxos asks of a replica. Coordinators alone log it, so when a replica read it is inferred.
 type PaxosCall struct {
 	Phase    PaxosPhase
-	From, To int // nodes
+	From, To roster.NodeIndex // nodes
 	Refused  bool
 	Change   PaxosUpdate // what is prepared, proposed or committed
 	Brings   PaxosUpdate // what a replica is told on the way that was committed, as it may have missed it
@@ -17,10 +19,10 @@ type PaxosCall struct {
 	// The lines in which it was sent, in which its answer was heard or its time ran out, and in which a test threw it away; nil for
 	// those that do not exist. Cassandra does not log when it sends a commit, nor when its first version of Paxos sends anything.
 	Sent, Heard, Expired, Discarded *text.Statement
-	Line                            logfile.Ref // that in which it was sent
-	Left, Back                      int64       // when it was sent, and when it was answered or thrown away, as far as is known
-	Read                            int64       // when the replica read it, if it answered
-	Lost                            *Fact       // the line of discarded
+	Line                            logfile.Ref    // that in which it was sent
+	Left, Back                      corrected.Time // when it was sent, and when it was answered or thrown away, as far as is known
+	Read                            corrected.Time // when the replica read it, if it answered
+	Lost                            *Fact          // the line of discarded
 	Call, Answer                    trace.EventID
 }
 

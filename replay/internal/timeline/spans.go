@@ -4,21 +4,28 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/replay/text"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/roster"
 )
 
 // Instant is a corrected time of a node.
 type Instant struct {
-	Node int
-	At   int64
+	Node roster.NodeIndex
+	At   corrected.Time
+}
+
+// Stamp is a raw stamp of a node.
+type Stamp struct {
+	Node roster.NodeIndex
+	Raw  int64
 }
 
 // Spans are times by their beginning, with the latest end of those up to each.
-type Spans struct{ From, Reach []int64 }
+type Spans struct{ From, Reach []corrected.Time }
 
 // NewSpans takes times in any order.
-func NewSpans(all []text.Gap) (s Spans) {
-	slices.SortStableFunc(all, func(a, b text.Gap) int { return cmp.Compare(a.From, b.From) })
+func NewSpans(all []corrected.Span) (s Spans) {
+	slices.SortStableFunc(all, func(a, b corrected.Span) int { return cmp.Compare(a.From, b.From) })
 	for i, g := range all {
 		if i > 0 {
 			g.To = max(g.To, s.Reach[i-1])
@@ -29,19 +36,19 @@ func NewSpans(all []text.Gap) (s Spans) {
 }
 
 // Begun returns how many had begun at a moment.
-func (s Spans) Begun(at int64) int {
+func (s Spans) Begun(at corrected.Time) int {
 	n, _ := slices.BinarySearch(s.From, at+1)
 	return n
 }
 
 // Ended returns how many had ended at a moment, and all before them.
-func (s Spans) Ended(at int64) int {
+func (s Spans) Ended(at corrected.Time) int {
 	n, _ := slices.BinarySearch(s.Reach, at+1)
 	return n
 }
 
 // Open returns the first of those begun at a moment that ended behind another, false if there is none.
-func (s Spans) Open(at, end int64) (int, bool) {
+func (s Spans) Open(at, end corrected.Time) (int, bool) {
 	n := s.Begun(at)
 	i, _ := slices.BinarySearch(s.Reach[:n], end+1)
 	return i, i < n

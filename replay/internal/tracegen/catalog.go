@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
@@ -34,7 +35,7 @@ type ddl struct {
 	verb, table string
 	to          string // its new name
 	was         string // what was known of the table
-	at          int64
+	at          corrected.Time
 	burst       int // those with the same number were asked for at once
 }
 
@@ -43,14 +44,14 @@ type catalogLog struct {
 	asked map[timeline.Thread]ddl // by thread: the last request
 	// creations and renames are requests of which nothing came yet. A new partition is a creation without a table.
 	creations, renames []ddl
-	latest             int64 // when the last creation was asked for
+	latest             corrected.Time // when the last creation was asked for
 	burst              int
 	// whole says that all tables were loaded before, exact that the log has the lines of the debug levels, which tell what was done.
 	whole, exact bool
 }
 
 // catalogOf returns what a node's log has told.
-func (n *emitter) catalogOf(nodeIndex int) *catalogLog {
+func (n *emitter) catalogOf(nodeIndex roster.NodeIndex) *catalogLog {
 	c := n.catalogs[nodeIndex]
 	if c == nil {
 		c = &catalogLog{asked: map[timeline.Thread]ddl{}}
@@ -128,7 +129,7 @@ func (n *emitter) asksFor(f *timeline.Fact, c *catalogLog, verb, table string) {
 	d.was = n.knownTable(f, d.table)
 	switch {
 	case verb == "create" && d.was == "", verb == "alter" && f.Statement.Index > 0:
-		if d.at-c.latest > atOnce {
+		if d.at.Sub(c.latest) > atOnce {
 			c.burst++
 		}
 		c.latest, d.burst = d.at, c.burst

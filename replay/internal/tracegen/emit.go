@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/replay/history"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
@@ -28,7 +29,7 @@ type emitter struct {
 	facts         []timeline.Fact
 	campaigns     []election.Campaign
 	ids           []trace.NodeID // of the nodes
-	origin        int64
+	origin        corrected.Time
 	refs          []logfile.Ref
 	starts        map[int]int                        // fact to 1 + campaign
 	ends          map[int]int                        // fact to 1 + campaign
@@ -42,9 +43,9 @@ type emitter struct {
 	asked         map[*text.Statement]*timeline.PaxosCall // in Paxos, by the lines about that
 	ballots       map[string]uint32                       // their numbers
 	kept          map[kept]uint64                         // the latest ballot of each
-	catalogs      map[int]*catalogLog                     // by node
+	catalogs      map[roster.NodeIndex]*catalogLog        // by node
 	registrations map[*timeline.Fact]*registration        // by what either side says
-	holders       map[string][]int                        // by tablet: the nodes that have it, of those without logs
+	holders       map[string][]roster.NodeIndex           // by tablet: the nodes that have it, of those without logs
 }
 
 type sending struct{ call, answer trace.EventID }
@@ -59,19 +60,19 @@ func (n *emitter) sent(v *timeline.VoteExchange) sending {
 
 // arrival is the moment at which something must have reached its receiver: soon after it was sent. No line says so.
 type arrival struct {
-	at   int64
+	at   corrected.Time
 	tell func()
 }
 
 // newEmitter returns a narrator for the facts of an import in their final order.
-func newEmitter(b *trace.Builder, origin int64, c *roster.Roster, facts []timeline.Fact, campaigns []election.Campaign, calls []*timeline.PaxosCall) *emitter {
+func newEmitter(b *trace.Builder, origin corrected.Time, c *roster.Roster, facts []timeline.Fact, campaigns []election.Campaign, calls []*timeline.PaxosCall) *emitter {
 	n := &emitter{b: b, roster: c, facts: facts, campaigns: campaigns, origin: origin,
 		starts: map[int]int{}, ends: map[int]int{}, received: map[int]*timeline.VoteExchange{}, heard: map[int][]*timeline.VoteExchange{},
 		sends: map[*timeline.VoteExchange]sending{}, refusals: map[int]int{}, hears: map[int]trace.EventID{},
 		calls: map[*history.Operation]trace.EventID{},
 		asked: byLine(calls), ballots: paxos.BallotNumbers(calls, c), kept: map[kept]uint64{},
-		catalogs: map[int]*catalogLog{}, registrations: registrations(facts), holders: map[string][]int{}}
-	for i := range c.Nodes {
+		catalogs: map[roster.NodeIndex]*catalogLog{}, registrations: registrations(facts), holders: map[string][]roster.NodeIndex{}}
+	for i := range roster.ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		n.ids = append(n.ids, b.AddNode(trace.Node{ID: p.ID, Name: p.Name, Kind: p.Kind, Cluster: p.Cluster, History: p.History}))
 	}
@@ -120,13 +121,13 @@ func (n *emitter) emitAll() {
 }
 
 // expect has something arrive at a moment.
-func (n *emitter) expect(at int64, tell func()) {
-	k, _ := slices.BinarySearchFunc(n.arrivals, at, func(a arrival, at int64) int { return cmp.Compare(a.at, at+1) })
+func (n *emitter) expect(at corrected.Time, tell func()) {
+	k, _ := slices.BinarySearchFunc(n.arrivals, at, func(a arrival, at corrected.Time) int { return cmp.Compare(a.at, at+1) })
 	n.arrivals = slices.Insert(n.arrivals, k, arrival{at, tell})
 }
 
 // arrive tells of all that arrived before a moment.
-func (n *emitter) arrive(before int64) {
+func (n *emitter) arrive(before corrected.Time) {
 	for len(n.arrivals) > 0 && n.arrivals[0].at < before {
 		a := n.arrivals[0]
 		n.arrivals = n.arrivals[1:]
@@ -135,7 +136,7 @@ func (n *emitter) arrive(before int64) {
 }
 
 // reaches has a call for a vote arrive at its receiver's socket.
-func (n *emitter) reaches(v *timeline.VoteExchange, at int64) {
+func (n *emitter) reaches(v *timeline.VoteExchange, at corrected.Time) {
 	f := timeline.Fact{At: at, Node: v.To, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}}
 	n.emit(&f, trace.Event{Kind: trace.Arrive, Cause: n.sent(v).call, Term: term32(v.Term), Group: n.b.Group(timeline.GroupOf(v.Group)),
 		Peer: n.ids[v.From]}, vote(v.Pre))
@@ -143,7 +144,7 @@ func (n *emitter) reaches(v *timeline.VoteExchange, at int64) {
 
 // emit appends an event of a fact.
 func (n *emitter) emit(f *timeline.Fact, e trace.Event, words string) trace.EventID {
-	e.At = trace.Time(f.At - n.origin)
+	e.At = trace.Time(f.At.Sub(n.origin))
 	e.Node = n.ids[f.Node]
 	if e.Prov == trace.Simulated {
 		e.Prov = f.Provenance
@@ -156,7 +157,7 @@ func (n *emitter) emit(f *timeline.Fact, e trace.Event, words string) trace.Even
 func (n *emitter) said(f *timeline.Fact) string { return n.roster.WithNames(f.Statement.Text) }
 
 // name returns how a node is called in texts.
-func (n *emitter) name(nodeIndex int) string {
+func (n *emitter) name(nodeIndex roster.NodeIndex) string {
 	if nodeIndex == roster.None {
 		return "nobody"
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
@@ -103,10 +104,10 @@ func Build(ro *roster.Roster, facts []timeline.Fact, campaigns []election.Campai
 		}
 	}
 	if len(facts) > 0 {
-		header.Origin.At = facts[0].At
+		header.Origin.At = int64(facts[0].At)
 	}
 	b := trace.NewBuilder(header)
-	n := newEmitter(b, header.Origin.At, ro, facts, campaigns, calls)
+	n := newEmitter(b, corrected.Time(header.Origin.At), ro, facts, campaigns, calls)
 	events := len(facts) // and for each call for a vote its sending, its arrival and its answer
 	for i := range campaigns {
 		events += 3 * len(campaigns[i].Voters)

@@ -6,8 +6,10 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/paxos"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
 )
@@ -38,7 +40,7 @@ func (n *emitter) paxos(f *timeline.Fact, c *timeline.PaxosCall) {
 }
 
 // asks sends a call, once. Of one that nobody is known to have read or lost nothing tells where it was.
-func (n *emitter) asks(at int64, c *timeline.PaxosCall) {
+func (n *emitter) asks(at corrected.Time, c *timeline.PaxosCall) {
 	if c.Call != trace.NoEvent || c.From == c.To {
 		return
 	}
@@ -55,7 +57,7 @@ func (n *emitter) asks(at int64, c *timeline.PaxosCall) {
 }
 
 // replies has a replica read a call and answer it, once.
-func (n *emitter) replies(at int64, c *timeline.PaxosCall) {
+func (n *emitter) replies(at corrected.Time, c *timeline.PaxosCall) {
 	if c.Answer != trace.NoEvent {
 		return
 	}
@@ -108,7 +110,7 @@ func (n *emitter) unanswered(f *timeline.Fact) (string, bool) {
 
 // kept is what a replica has on its disk of a partition.
 type kept struct {
-	node      int
+	node      roster.NodeIndex
 	cell, key string
 }
 

@@ -25,9 +25,9 @@ type registration struct {
 // registrations finds them, by each of the two facts. The server's line does not name the master: its thread serves one, and
 // has said which when it connected.
 func registrations(facts []timeline.Fact) map[*timeline.Fact]*registration {
-	type pair struct{ server, master int }
+	type pair struct{ server, master roster.NodeIndex }
 	const longest = 1_000_000 // until the next heartbeat
-	found, masters, open := map[*timeline.Fact]*registration{}, map[timeline.Thread]int{}, map[pair]*timeline.Fact{}
+	found, masters, open := map[*timeline.Fact]*registration{}, map[timeline.Thread]roster.NodeIndex{}, map[pair]*timeline.Fact{}
 	for i := range facts {
 		f := &facts[i]
 		switch {
@@ -41,7 +41,7 @@ func registrations(facts []timeline.Fact) map[*timeline.Fact]*registration {
 			}
 		case f.Statement.Reason == text.ReasonRegisters:
 			p := pair{f.Peer, f.Node}
-			if sent := open[p]; sent != nil && f.At-sent.At < longest {
+			if sent := open[p]; sent != nil && f.At.Sub(sent.At) < longest {
 				r := &registration{sent: sent, read: f, call: trace.NoEvent}
 				found[sent], found[f] = r, r
 			}
@@ -85,14 +85,14 @@ func (n *emitter) readsReport(sent *timeline.Fact, call trace.EventID) {
 }
 
 // runs reports whether a node's process is not known to be paused or gone.
-func (n *emitter) runs(nodeIndex int) bool {
+func (n *emitter) runs(nodeIndex roster.NodeIndex) bool {
 	process, ok := n.b.Node(n.ids[nodeIndex]).Process.Get()
 	return !ok || trace.Process(process) == trace.Running
 }
 
 // placed shows a tablet on the servers that have it now, as far as they have no log of their own to tell that.
 func (n *emitter) placed(f *timeline.Fact, tablet string) {
-	var now []int
+	var now []roster.NodeIndex
 	for _, id := range slices.Concat(f.Statement.Yes, f.Statement.No) {
 		if i, ok := n.roster.Index[id]; ok && !n.roster.Nodes[i].HasLines {
 			now = append(now, i)
