@@ -85,8 +85,8 @@ func (tally) Parse(r text.Region, s *text.Sink) {
 	}
 }
 
-func TestADialectOfAnInventedSystemGetsLeadersAndAPause(t *testing.T) {
-	const start = 1_800_000_000_000
+// tallyLogs has a, the leader, fall silent at 5 s. b misses it at 6.5 s and leads, and a is back at 12 s.
+func tallyLogs() []source.File {
 	events := map[string]map[int]string{
 		"a": {0: "campaigns 1", 100: "leads 1", 12_000: "resigns 1", 12_100: "follows 2 b"},
 		"b": {200: "follows 1 a", 6_500: "campaigns 2 a", 6_600: "leads 2"},
@@ -97,14 +97,20 @@ func TestADialectOfAnInventedSystemGetsLeadersAndAPause(t *testing.T) {
 		var log strings.Builder
 		for ms := 0; ms < 15_000; ms += 100 {
 			if event := events[node][ms]; event != "" {
-				fmt.Fprintln(&log, "tally", start+ms, node, event)
+				fmt.Fprintln(&log, "tally", tallyStart+ms, node, event)
 			} else if node != "a" || ms <= 5_000 || ms > 12_000 {
-				fmt.Fprintln(&log, "tally", start+ms, node, "ticks")
+				fmt.Fprintln(&log, "tally", tallyStart+ms, node, "ticks")
 			}
 		}
 		logs = append(logs, source.File{Name: node + ".log", Size: int64(log.Len()), ReaderAt: strings.NewReader(log.String())})
 	}
-	got, err := replay.Read(logs, replay.Options{Dialects: []replay.Dialect{tally{}}})
+	return logs
+}
+
+const tallyStart = 1_800_000_000_000
+
+func TestADialectOfAnInventedSystemGetsLeadersAndAPause(t *testing.T) {
+	got, err := replay.Read(tallyLogs(), replay.Options{Dialects: []replay.Dialect{tally{}}})
 	require.NoError(t, err)
 	assert.Equal(t, "tally", got.Trace.Header.System)
 	var leaders []string
@@ -114,7 +120,37 @@ func TestADialectOfAnInventedSystemGetsLeadersAndAPause(t *testing.T) {
 	assert.Equal(t, []string{"a1", "b2"}, leaders)
 	require.Len(t, got.Report.Pauses, 1)
 	pause := got.Report.Pauses[0]
-	assert.Equal(t, []string{"a", report.Stamp((start + 12_000) * 1000)}, []string{pause.Node, *pause.To})
-	assert.GreaterOrEqual(t, pause.From, report.Stamp((start+5_000)*1000))
-	assert.LessOrEqual(t, pause.From, report.Stamp((start+6_500)*1000))
+	assert.Equal(t, []string{"a", report.Stamp((tallyStart + 12_000) * 1000)}, []string{pause.Node, *pause.To})
+	assert.GreaterOrEqual(t, pause.From, report.Stamp((tallyStart+5_000)*1000))
+	assert.LessOrEqual(t, pause.From, report.Stamp((tallyStart+6_500)*1000))
+}
+
+// profiled is tally under another id, with another profile.
+type profiled struct {
+	renamed
+	profile text.Profile
+}
+
+func (p profiled) Parse(r text.Region, s *text.Sink) {
+	p.Dialect.Parse(r, s)
+	s.Profile = p.profile
+}
+
+func TestAProfilesTimeoutTellsWhenAPauseBegan(t *testing.T) {
+	from := func(missed int64) string {
+		d := profiled{renamed{tally{}, "etcd-tally"}, text.Profile{Timeouts: text.Timeouts{Missed: missed}}} // and none of etcd's habits
+		got, err := replay.Read(tallyLogs(), replay.Options{Dialects: []replay.Dialect{d}})
+		require.NoError(t, err)
+		require.Len(t, got.Report.Pauses, 1)
+		return got.Report.Pauses[0].From
+	}
+	assert.Less(t, from(1_400_000), from(700_000), "followers that wait longer had lost their leader earlier")
+}
+
+func TestACallForAVoteFromNobodyIsANote(t *testing.T) {
+	const line = `I20261121 05:04:18.226552 15435 tablet_service.cc:1796] Received RequestConsensusVote() RPC: tablet_id: "00000000000000000000000000000000" ` +
+		`candidate_uuid: "" candidate_term: 1 dest_uuid: "8326fd6e78e84f4bb9efad9554a558a6" is_pre_election: true` + "\n"
+	got := read(t, []captured{{"a.log", []byte(line)}}, options())
+	require.Len(t, got.Trace.Events, 1)
+	assert.Equal(t, trace.Note, got.Trace.Events[0].Kind)
 }

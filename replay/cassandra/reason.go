@@ -6,7 +6,7 @@ import (
 	"tabletop/replay/text"
 )
 
-// reasons tell statements apart by their texts. One that ends with * stands for all that begin so.
+// reasons tell statements apart by their texts. One that ends with * stands for all that begin so; the last that fits counts.
 var reasons = map[text.Kind][]struct {
 	says   string
 	reason text.Reason
@@ -21,6 +21,8 @@ var reasons = map[text.Kind][]struct {
 	},
 	text.Phase: {
 		{"JOINING*", text.ReasonJoining},
+		{"JOINING: Finish joining ring*", text.ReasonFinishesJoining},
+		{"JOINING: Replacing a node*", text.ReasonReplacing},
 		{"LEAVING*", text.ReasonLeaving},
 		{"MOVING*", text.ReasonMoving},
 		{"NORMAL*", text.ReasonSettled},

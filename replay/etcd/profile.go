@@ -5,5 +5,6 @@ import "tabletop/replay/text"
 // Profile returns what both forms of etcd's logs allow to infer.
 func Profile() text.Profile {
 	return text.Profile{System: "etcd", Classify: classify, ElectionsAtInfo: true, IdentityFromCluster: true, BootstrapsInTermOne: true, PeerStreams: true,
-		VotersIgnoreCalls: true, FollowersLogLeader: true}
+		VotersIgnoreCalls: true, FollowersLogLeader: true,
+		Timeouts: text.Timeouts{LeastElection: 1_000_000, Stream: 5_000_000, StreamBeat: 1_700_000}}
 }

@@ -33,6 +33,11 @@ func (w *wrapping) collect(object, within []byte, depth int) {
 		if f.Value[0] == '{' && depth < deepest {
 			w.collect(f.Value, f.Key, depth+1)
 		}
+		if f.Value[0] == '[' && depth < deepest {
+			for element := range jsonscan.Objects(f.Value) {
+				w.collect(element, f.Key, depth+1)
+			}
+		}
 		if f.Value[0] != '"' {
 			continue
 		}

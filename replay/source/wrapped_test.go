@@ -57,6 +57,8 @@ func TestWrappedLines(t *testing.T) {
 		{"Fluent Bit", `{"log":"a\n","stream":"stderr","kubernetes":{"pod_name":"etcd-0","host":"n1"}}` + "\n", "etcd-0 | a\n"},
 		{"logcli -o jsonl", `{"labels":{"host":"n1"},"line":"{\"msg\":\"a\"}","timestamp":"2026-11-21T05:04:17Z"}` + "\n", "n1 | {\"msg\":\"a\"}\n"},
 		{"cut short", `{"host":"n1","message":"a"}` + "\n" + `{"host":"n1","message":"b`, "n1 | a\nn1 | b"},
+		{"tabs", "{\"host\":\t\"n1\",\t\"message\":\"a\"}\n", "n1 | a\n"},
+		{"a place in a list", `{"resources":["}",{"host":"n1"}],"message":"a","errors":[{"message":"b"}]}` + "\n", "n1 | a\n"},
 		{"etcd's own", `{"level":"info","msg":"a","host":"n1"}` + "\n", `{"level":"info","msg":"a","host":"n1"}` + "\n"},
 		{"one line of somebody else", "rotated\n2026-11-21T05:04:17.97Z stderr F a\n2026-11-21T05:04:17.97Z stderr F b\n", "rotated\na\nb\n"},
 		{"no container's", "2026-11-21T05:04:17.97Z I1121 a\n", "2026-11-21T05:04:17.97Z I1121 a\n"},

@@ -1,15 +1,19 @@
 package text
 
 // Profile is what a dialect knows of its system beyond single lines: how its logs may be read between the lines. A dialect sets it
-// on the Sink in Parse. The zero value claims nothing, and switches off every inference that would need it.
+// on the Sink in Parse. A switch that is off rules out every inference that would need it. A dialect that sets no
+// profile at all gets that of the built-in system with which its ID begins, if any.
 type Profile struct {
 	// System names the system in a trace, and tells which dialects may share a file.
 	System string
 	// Classify sets the Reason of a statement that Parse has left without one, with what belongs to it. Where it sets none, or is
 	// nil, CommonReason is asked.
 	Classify func(*Statement)
+	// Timeouts that are left zero are taken from the first of Kudu, etcd and Cassandra that has such a timer.
+	Timeouts Timeouts
 
-	// ElectionsAtInfo: starts, elections and recoveries are logged below level warn, so a log of warnings has none of them.
+	// ElectionsAtInfo: starts, elections and recoveries are logged below level warn, so a log of warnings has none of them. A dialect
+	// that says so must set Sink.Info when it meets such a line.
 	ElectionsAtInfo bool
 	// TabletServers: nodes that are not in the raft group trace.SysCatalog are tablet servers.
 	TabletServers bool

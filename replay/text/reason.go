@@ -3,7 +3,7 @@ package text
 import "strings"
 
 // Reason tells statements of one Kind apart: why it happened, or which note it is. The stages of an import judge by Kind and Reason,
-// so that the words in Text may change.
+// so that the words in Text may change. Text is data, in a fixed form, only where it is an address, an operation on a table or a tablet, or a step of Paxos.
 type Reason uint8
 
 // The reasons, by the kinds that have them.
@@ -33,8 +33,10 @@ const (
 	ReasonHeartbeat       // a leader's heartbeat was late
 	ReasonQueued          // a call lay from the moment in which it had arrived
 
-	// Phase, of the node itself or of Peer. The first three have the step behind ": " in Text.
+	// Phase, of the node itself or of Peer. The first five have the step behind ": " in Text.
 	ReasonJoining
+	ReasonFinishesJoining // as every start does
+	ReasonReplacing       // joins in the place of a node that is lost
 	ReasonLeaving
 	ReasonMoving
 	ReasonSettled // the node says that it has joined, moved or left

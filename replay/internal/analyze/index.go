@@ -282,7 +282,7 @@ func (j *pass) stillAt(n roster.NodeIndex, at corrected.Time) bool {
 
 // paused reports whether a pause of a node covers most of a time. Such a pause holds its middle.
 func (j *pass) paused(n roster.NodeIndex, from, to corrected.Time) bool {
-	p, middle := &j.indexes[n], from.Add((to.Sub(from))/2)
+	p, middle := &j.indexes[n], from.Add(to.Sub(from)/2)
 	for i := p.still.Begun(middle) - 1; i >= 0 && p.still.Reach[i] > middle; i-- {
 		if 2*(min(p.pauses[i].To, to).Sub(max(p.pauses[i].From, from))) > to.Sub(from) {
 			return true

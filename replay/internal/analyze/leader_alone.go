@@ -8,7 +8,6 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
-	"tabletop/replay/internal/pause"
 	"tabletop/replay/internal/roster"
 )
 
@@ -44,7 +43,7 @@ func (j *pass) broken(c *raftGroup) map[link][]corrected.Span {
 	for _, i := range c.failed {
 		f := &j.facts[i]
 		k := link{f.Node, f.Peer}
-		if n := len(all[k]); n > 0 && f.At.Sub(all[k][n-1].To) < 2*pause.FailureRepeat && !j.restartedWithin(f.Peer, all[k][n-1].To, f.At) {
+		if n := len(all[k]); n > 0 && f.At.Sub(all[k][n-1].To) < 2*j.roster.Timeouts(f.Node).FailureRepeat && !j.restartedWithin(f.Peer, all[k][n-1].To, f.At) {
 			all[k][n-1].To = f.At
 		} else {
 			all[k] = append(all[k], corrected.Span{From: f.At, To: f.At})

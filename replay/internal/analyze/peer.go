@@ -62,6 +62,7 @@ func (j *pass) falseRestarts(n roster.NodeIndex) {
 // the start of its process, and takes the time until it is first asked for a pause. It overstates a true one by up to a
 // round of gossip. Where the log does not reach back far enough, nothing can be said.
 func (j *pass) falsePauses(n roster.NodeIndex) {
+	timers := j.roster.Timeouts(n)
 	met := map[int64]int64{} // by the beginning of a process: when it had heard of a peer, and was not too busy to ask for it, by the node's own clock
 	for _, i := range j.byNode[n] {
 		f := &j.facts[i]
@@ -71,7 +72,7 @@ func (j *pass) falsePauses(n roster.NodeIndex) {
 				met[l.From] = f.Raw
 			}
 		}
-		if !f.Says(text.Paused) || f.Statement.Reason != text.ReasonFailureDetector || f.Statement.Length < threshold.GossipInterval {
+		if !f.Says(text.Paused) || f.Statement.Reason != text.ReasonFailureDetector || f.Statement.Length < timers.Gossip {
 			continue
 		}
 		told := j.Corrected(n, f.Raw)
@@ -84,13 +85,13 @@ func (j *pass) falsePauses(n roster.NodeIndex) {
 		if !ok || !l.Started && start > began || set && !asked {
 			continue
 		}
-		if why := pause.GossipStood(j.facts, j.from(j.byNode[n], began-threshold.GossipInterval), told); why != "" {
+		if why := pause.GossipStood(j.facts, j.from(j.byNode[n], began.Add(-timers.Gossip)), told); why != "" {
 			j.add(draft{kind: check.FalsePause, from: max(j.facts[0].At, began), to: f.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{f.Ref},
 				text: j.name(n) + " says it was paused for " + format.Duration(f.Statement.Length) + ", but it was not: " + why})
 			continue
 		}
 		longest := j.longest(n, max(began, start), told)
-		if longest >= f.Statement.Length-threshold.PauseOverstatement {
+		if longest >= f.Statement.Length-timers.Overstatement() {
 			continue
 		}
 		if p, ok := j.pausedBy(n, f.Ref); ok {
@@ -132,7 +133,7 @@ func (j *pass) hiddenPause(n roster.NodeIndex, f *timeline.Fact, longest int64, 
 	if set {
 		words += "its clock was set back at about that time, which hides when the pause was"
 	} else {
-		words += "its clock was set back by " + format.Duration(f.Statement.Length-threshold.PauseOverstatement-longest) + " or more while it was paused, or it ran and only its gossip stalled"
+		words += "its clock was set back by " + format.Duration(f.Statement.Length-j.roster.Timeouts(n).Overstatement()-longest) + " or more while it was paused, or it ran and only its gossip stalled"
 	}
 	j.add(draft{kind: check.DoubtfulPause, from: max(j.facts[0].At, told.Add(-f.Statement.Length)), to: f.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{f.Ref},
 		text: j.name(n) + " says it was paused for " + format.Duration(f.Statement.Length) + words})
@@ -150,6 +151,8 @@ func (j *pass) pausedBy(n roster.NodeIndex, line logfile.Ref) (pause.Pause, bool
 
 // joining is a node on its way into the ring, out of it or to another place in it.
 type joining struct {
+	isNew       bool // it had a phase that not every start has
+	replaces    bool // a node that is lost, which may be itself with another disk
 	what        text.Reason
 	phases      []string // maxPhases at most
 	shown       map[string]bool
@@ -167,7 +170,7 @@ const maxPhases = 40
 func (j *pass) joins(n roster.NodeIndex) {
 	var open *joining
 	finish := func(at corrected.Time, whole bool) {
-		if o := open; o != nil && (o.what != text.ReasonJoining || slices.ContainsFunc(o.phases, joins)) {
+		if o := open; o != nil && (o.what != text.ReasonJoining || o.isNew) {
 			j.joined(n, o, at, whole)
 		}
 		open = nil
@@ -204,9 +207,11 @@ func (j *pass) joins(n roster.NodeIndex) {
 // stage returns which way a node is by a phase, what it does there, and whether that is the end of the way. That a node is
 // NORMAL again stands in its debug.log alone; its system.log has what its gossip says of itself, and that it is complete.
 func stage(f *timeline.Fact) (what text.Reason, phase string, ends bool) {
+	_, step, _ := strings.Cut(f.Statement.Text, ": ")
 	switch r := f.Statement.Reason; r {
-	case text.ReasonJoining, text.ReasonLeaving, text.ReasonMoving:
-		_, step, _ := strings.Cut(f.Statement.Text, ": ")
+	case text.ReasonJoining, text.ReasonFinishesJoining, text.ReasonReplacing:
+		return text.ReasonJoining, step, false
+	case text.ReasonLeaving, text.ReasonMoving:
 		return r, step, false
 	case text.ReasonSettled, text.ReasonDraining, text.ReasonNormal, text.ReasonStartupComplete, text.ReasonLeaveFailed:
 		return text.NoReason, "", true
@@ -221,14 +226,10 @@ func (o *joining) enters(phase string, f *timeline.Fact) {
 	o.shown[phase] = true
 	if o.at = append(o.at, f.At); len(o.phases) < maxPhases {
 		o.phases, o.refs = append(o.phases, phase), append(o.refs, f.Ref)
+		o.isNew = o.isNew || f.Statement.Reason != text.ReasonFinishesJoining
+		o.replaces = o.replaces || f.Statement.Reason == text.ReasonReplacing
 	}
 }
-
-// joins reports whether a phase is one that only a node has that joins: every start finishes joining.
-func joins(phase string) bool { return !strings.HasPrefix(phase, "Finish joining ring") }
-
-// replaces reports whether a phase is that of a node that takes the place of one that is lost, which may be itself with another disk.
-func replaces(phase string) bool { return strings.HasPrefix(phase, "Replacing a node") }
 
 func (j *pass) joined(n roster.NodeIndex, o *joining, to corrected.Time, whole bool) {
 	was, began := " joined the ring", " began to join the ring"
@@ -237,7 +238,7 @@ func (j *pass) joined(n roster.NodeIndex, o *joining, to corrected.Time, whole b
 		was, began = " left the ring", " began to leave the ring"
 	case o.what == text.ReasonMoving:
 		was, began = " moved within the ring", " began to move within the ring"
-	case slices.ContainsFunc(o.phases, replaces):
+	case o.replaces:
 		was, began = " replaced a node of the ring", " began to replace a node of the ring"
 	}
 	words := was + " in " + format.Duration(to.Sub(o.at[0]))

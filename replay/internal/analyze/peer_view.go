@@ -162,7 +162,7 @@ func (j *pass) lostForGood() {
 		}
 		lost := &j.roster.Nodes[f.Peer]
 		last := j.Corrected(f.Peer, lost.Last)
-		if !lost.HasLines || last > f.At.Add(-f.Statement.Length)+threshold.TwoHeartbeats || j.startedSince(f.Peer, last, j.end(f.Peer)) {
+		if !lost.HasLines || last > f.At.Add(2*j.roster.Timeouts(f.Node).Heartbeat-f.Statement.Length) || j.startedSince(f.Peer, last, j.end(f.Peer)) {
 			continue
 		}
 		said[f.Peer] = true
@@ -221,7 +221,7 @@ func (j *pass) downLate(n roster.NodeIndex, v view) (late, before string) {
 	switch {
 	case gone >= 0 && p.gone.Reach[gone] > v.from && j.restartedWithin(n, p.gone.From[gone], v.from):
 		return "", "" // it began to look behind that
-	case still >= 0 && v.from-threshold.GossipInterval <= p.still.Reach[still]:
+	case still >= 0 && v.from.Add(-j.roster.Timeouts(n).Gossip) <= p.still.Reach[still]:
 		was := p.pauses[still]
 		return ", from " + format.BoundedDuration(v.from.Sub(was.From), was.FromBound) + " after " + name + " was paused", ""
 	case muted && quiet <= v.from:

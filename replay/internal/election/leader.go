@@ -106,7 +106,8 @@ func (h *leaderInference) hear(f *timeline.Fact, t GroupKey) {
 	at := h.places[c] - 1
 	if at < 0 {
 		at = len(h.all)
-		h.all = append(h.all, timeline.LeaderEvidence{LeaderClaim: c, First: f, Timeout: max(misses, h.misses[t.Cluster])})
+		usual := h.roster.Timeouts(f.Node)
+		h.all = append(h.all, timeline.LeaderEvidence{LeaderClaim: c, First: f, Timeout: max(usual.Missed+usual.Heartbeat, h.misses[t.Cluster])})
 		h.all[at].Last = h.all[at].When(f)
 		h.places[c] = at + 1
 	}
@@ -226,9 +227,6 @@ func claimed(f *timeline.Fact) (timeline.LeaderClaim, bool) {
 	}
 	return timeline.LeaderClaim{}, false
 }
-
-// misses is how long ago who misses a leader may have heard of it at most, but where members of etcd say that they wait longer.
-const misses = threshold.ElectionTimeout + 500_000
 
 // leads is the role that a claim proves, as a statement of the node itself.
 func leads(by *timeline.Fact, c timeline.LeaderClaim, at corrected.Time) timeline.Fact {

@@ -4,6 +4,7 @@ package jsonscan
 
 import (
 	"bytes"
+	"iter"
 	"strconv"
 	"unicode/utf16"
 	"unicode/utf8"
@@ -26,7 +27,7 @@ func Object(b []byte) Fields { return Fields{b: b, at: 1} }
 // Next goes on to the next member, and reports whether there is one.
 func (f *Fields) Next() bool {
 	b, i := f.b, f.at
-	for i < len(b) && (b[i] == ',' || b[i] == ' ') {
+	for i < len(b) && (b[i] == ',' || isSpace(b[i])) {
 		i++
 	}
 	if i >= len(b) || b[i] != '"' {
@@ -38,14 +39,14 @@ func (f *Fields) Next() bool {
 	}
 	f.Key = b[i+1 : end]
 	i = end + 1
-	for i < len(b) && b[i] == ' ' {
+	for i < len(b) && isSpace(b[i]) {
 		i++
 	}
 	if i >= len(b) || b[i] != ':' {
 		return false
 	}
 	i++
-	for i < len(b) && b[i] == ' ' {
+	for i < len(b) && isSpace(b[i]) {
 		i++
 	}
 	end = valueEnd(b, i)
@@ -57,6 +58,8 @@ func (f *Fields) Next() bool {
 	f.Value, f.at = b[i:end], end
 	return true
 }
+
+func isSpace(c byte) bool { return c == ' ' || c == '\t' || c == '\r' }
 
 // Rest returns what stands behind the current member.
 func (f *Fields) Rest() []byte { return f.b[f.at:] }
@@ -98,7 +101,7 @@ func valueEnd(b []byte, i int) int {
 		return nestedEnd(b, i)
 	}
 	for k := i; k < len(b); k++ {
-		if b[k] == ',' || b[k] == '}' || b[k] == ']' || b[k] == ' ' {
+		if b[k] == ',' || b[k] == '}' || b[k] == ']' || isSpace(b[k]) {
 			if k == i {
 				return -1
 			}
@@ -161,6 +164,25 @@ func Each(array []byte, do func([]byte)) {
 	}
 }
 
+// Objects yields the objects that are elements of an array, the last one as far as it is there.
+func Objects(array []byte) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) {
+		for i := 1; i < len(array); i++ {
+			if array[i] != '{' && array[i] != '"' {
+				continue
+			}
+			end := valueEnd(array, i)
+			if end < 0 {
+				end = len(array)
+			}
+			if array[i] == '{' && !yield(array[i:end]) {
+				return
+			}
+			i = end - 1
+		}
+	}
+}
+
 // Inner returns what stands between the quotes of a string value, nil for other values.
 func Inner(value []byte) []byte {
 	if len(value) < 2 || value[0] != '"' {
@@ -186,7 +208,7 @@ func Unescaped(in []byte) []byte {
 	return AppendUnescaped(make([]byte, 0, len(in)), in)
 }
 
-// AppendUnescaped appends what the content of a string stands for. An escape that the end cuts off is left out.
+// AppendUnescaped appends what the content of a string stands for. A \u without its four digits becomes U+FFFD.
 func AppendUnescaped(out, in []byte) []byte {
 	for i := 0; i < len(in); {
 		plain := bytes.IndexByte(in[i:], '\\')

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"io"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -224,18 +225,6 @@ func expect[T any](read []T, p source.Piece, size int64, most int) []T {
 // Profile returns what is known of the system that wrote a log, nothing where no dialect knows it.
 func (l *Log) Profile() *text.Profile { return &l.Sink.Profile }
 
-// profileOf returns the profile that a dialect has set, else the fallback's for the system that its ID names.
-func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profile {
-	if set.System != "" {
-		return set
-	}
-	set.System, _, _ = strings.Cut(d.ID(), "-")
-	if i := slices.IndexFunc(fallback, func(p text.Profile) bool { return p.System == set.System }); i >= 0 {
-		return fallback[i]
-	}
-	return set
-}
-
 func (r *reader) open(files []source.File) {
 	var entries []source.Entry
 	entries, r.skipped = source.Open(files, r.Source)
@@ -320,4 +309,17 @@ func Parse(logs []*Log, o Options) {
 	r := reader{Options: o, logs: logs}
 	r.scan()
 	r.stamps()
+}
+
+// profileOf returns the profile that a dialect has set, else the fallback's for the system that its ID names, with all timeouts.
+func profileOf(d Dialect, set text.Profile, fallback []text.Profile) text.Profile {
+	system, _, _ := strings.Cut(d.ID(), "-")
+	if i := slices.IndexFunc(fallback, func(p text.Profile) bool { return p.System == system }); i >= 0 && reflect.ValueOf(set).IsZero() {
+		set = fallback[i]
+	}
+	set.System = cmp.Or(set.System, system)
+	for _, p := range fallback {
+		set.Timeouts = set.Timeouts.Or(p.Timeouts)
+	}
+	return set
 }

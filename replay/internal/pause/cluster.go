@@ -70,15 +70,11 @@ func (p *detector) frozen(n roster.NodeIndex, from, to corrected.Time) bool {
 	return silent > 0
 }
 
-// streamTimeout is how long a member of etcd waits for something on a stream of a peer, which writes at least every streamBeats. It then logs
-// "i/o timeout".
-const streamTimeout, streamBeats = 5_000_000, 1_700_000
-
 func streamTimedOut(f *timeline.Fact) bool {
 	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReadTimeout
 }
 
-// clusterResumed returns the leader's late heartbeats where a node woke with its whole cluster. One that ran would have logged within streamTimeout
+// clusterResumed returns the leader's late heartbeats where a node woke with its whole cluster. One that ran would have logged within the stream timeout
 // that it had lost the others. That a stream timed out at that moment tells the pause from a slow disk of the leader. A log that begins with
 // that moment does not show that its node was silent.
 func (p *detector) clusterResumed(n roster.NodeIndex, lo, hi corrected.Time) *timeline.Fact {
@@ -100,9 +96,10 @@ func (p *detector) clusterResumed(n roster.NodeIndex, lo, hi corrected.Time) *ti
 // leader at the same moment. Where several leaders are missed at once, which write too, the network may also have held back everything. One
 // leader alone may be to blame: it could hear and not be heard.
 func (p *detector) resumedWithOthers(n roster.NodeIndex, lo, hi corrected.Time, found *Pause, start *window) {
+	timers := p.roster.Timeouts(n)
 	kind, cluster := p.roster.Nodes[n].Kind, p.roster.Nodes[n].Cluster
 	missing, stuck := p.missing[cluster].waking(hi), p.stuck[cluster].waking(hi)
-	if found.Evidence != "" || len(missing)+len(stuck) == 0 || !p.frozen(n, hi-threshold.ElectionTimeout, hi) {
+	if found.Evidence != "" || len(missing)+len(stuck) == 0 || !p.frozen(n, hi.Add(-timers.Missed), hi) {
 		return
 	}
 	missed, by := map[roster.NodeIndex]int{}, map[roster.NodeIndex]bool{} // leaders by how many miss them, and who slept
@@ -121,7 +118,7 @@ func (p *detector) resumedWithOthers(n roster.NodeIndex, lo, hi corrected.Time, 
 	}
 	calls := 0
 	for _, i := range stuck {
-		if f := &p.facts[i]; p.roster.Nodes[f.Node].Kind == kind && f.Statement.Length >= 2*threshold.ElectionTimeout { // a machine short of time holds up calls as well
+		if f := &p.facts[i]; p.roster.Nodes[f.Node].Kind == kind && f.Statement.Length >= 2*timers.Missed { // a machine short of time holds up calls as well
 			by[f.Node] = true
 			calls++
 		}
@@ -136,7 +133,7 @@ func (p *detector) resumedWithOthers(n roster.NodeIndex, lo, hi corrected.Time, 
 	case calls == 0:
 		found.Otherwise = "its network held back everything"
 	}
-	start.hi = min(start.hi, hi-threshold.ElectionTimeout)
+	start.hi = min(start.hi, hi.Add(-timers.Missed))
 	if start.guess = start.hi; all {
 		p.asleep(n, hi, start)
 	}

@@ -10,9 +10,6 @@ import (
 	"tabletop/replay/report"
 )
 
-// defaultElection is etcd's election timeout where no line gives it.
-const defaultElection = 1_000_000
-
 // held marks a pause of a member of etcd that a network which holds data back, as TCP does behind a lost packet, explains as well: the
 // member finds the same calls at once when that ends. Only time tells the two apart. Whoever misses a leader has not heard it for an
 // election timeout, less a tick of a tenth; a member that runs then stands, or steps down if it led, at the latest two timeouts after
@@ -38,7 +35,7 @@ func (p *detector) held(found *Pause, lo, hi, missed corrected.Time, still int64
 
 // timeout returns for how long at least a member waits for its leader before it stands.
 func (p *detector) timeout(n roster.NodeIndex) int64 {
-	return cmp.Or(p.timeouts[p.roster.Nodes[n].Cluster], defaultElection)
+	return cmp.Or(p.timeouts[p.roster.Nodes[n].Cluster], p.roster.Timeouts(n).LeastElection)
 }
 
 // led returns when another still had a leader as it read a call that a silent node read late: the last such call.

@@ -55,7 +55,7 @@ func (p *detector) seenDeadAfter(n roster.NodeIndex, from corrected.Time, runs b
 	if missed == nil {
 		return 0, back
 	}
-	if by := &p.roster.Nodes[missed.Node]; by.Profile.RepeatsFailures && p.Corrected(missed.Node, by.Last).Sub(missed.At) >= 3*FailureRepeat { // it does not say that the node is back
+	if by := &p.roster.Nodes[missed.Node]; by.Profile.RepeatsFailures && p.Corrected(missed.Node, by.Last).Sub(missed.At) >= 3*p.roster.Timeouts(n).FailureRepeat { // it does not say that the node is back
 		return 0, back
 	}
 	return ended, back

@@ -37,7 +37,7 @@ func (p *detector) slept(n roster.NodeIndex, lo, hi, missed corrected.Time, foun
 	off, bound := p.HalfWidth(n, found.last)
 	owed := sync.OnceValue(func() bool { return p.owed(n, lo, hi) })
 	for _, r := range p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.RetryTime) {
-		heard := r.Heard || deaf || r.Refused && owed() || bound && r.Late() >= threshold.ElectionTimeout+off && (overdue || p.readAfterPause(n, r)) // its sender was not cut off
+		heard := r.Heard || deaf || r.Refused && owed() || bound && r.Late() >= p.roster.Timeouts(n).Missed+off && (overdue || p.readAfterPause(n, r)) // its sender was not cut off
 		switch {
 		case r.Sent < lo, r.Sent > hi-threshold.WakeWindow, !heard, p.absent(n, r.Group, found.last):
 		case r.Read > hi+threshold.PromptRead, r.Read > hi+threshold.WakeWindow && p.roster.Nodes[n].Kind == trace.Member:
@@ -57,10 +57,6 @@ func (p *detector) slept(n roster.NodeIndex, lo, hi, missed corrected.Time, foun
 	return still
 }
 
-// FailureRepeat is how often a leader of Kudu writes that it cannot reach a follower: "This is attempt 6: this message will repeat every 5th
-// retry", and it tries with each heartbeat, every 500 ms by default.
-const FailureRepeat = 2_500_000
-
 // CallFailed reports whether a leader of Kudu says that it cannot reach a follower.
 func CallFailed(f *timeline.Fact) bool {
 	return f.Statement != nil && f.Kind == text.Unreachable && f.Statement.Group != "" && f.Statement.Term == 0 && f.Peer != roster.None
@@ -70,7 +66,7 @@ func CallFailed(f *timeline.Fact) bool {
 // it did not run. Where that follower is gone only one is left to call the leader, and cannot show by itself that it was not cut off.
 func (p *detector) owed(n roster.NodeIndex, lo, hi corrected.Time) bool {
 	last := hi
-	for _, i := range p.byNode[n].since(lo - FailureRepeat) {
+	for _, i := range p.byNode[n].since(lo.Add(-p.roster.Timeouts(n).FailureRepeat)) {
 		f := &p.facts[i]
 		if f.At > lo {
 			break
@@ -79,7 +75,7 @@ func (p *detector) owed(n roster.NodeIndex, lo, hi corrected.Time) bool {
 			last = f.At
 		}
 	}
-	return hi.Sub(last) >= 2*FailureRepeat
+	return hi.Sub(last) >= 2*p.roster.Timeouts(n).FailureRepeat
 }
 
 // absent reports whether a process had not yet begun to take part in a group at a moment of its own clock: calls lie until it
@@ -102,7 +98,7 @@ func (p *detector) absent(n roster.NodeIndex, group string, raw int64) bool {
 // readsLate reports whether a node reads a call behind a silence that had been sent an election timeout before.
 func (p *detector) readsLate(n roster.NodeIndex, hi corrected.Time) bool {
 	return slices.ContainsFunc(p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.RetryTime), func(r election.VoteRead) bool {
-		return r.Late() >= threshold.ElectionTimeout
+		return r.Late() >= p.roster.Timeouts(n).Missed
 	})
 }
 
@@ -163,12 +159,10 @@ func (p *detector) vacant(t election.GroupKey, from, to corrected.Time) bool {
 	return i < len(all) && all[i].From < to || numeric.AnyBetween(p.granted[t], from, to)
 }
 
-// callTimeout is after how long a leader of Kudu that runs has written that its followers do not answer: a call times out after 30 s.
-const callTimeout = 32_000_000
-
 // missedButInactive reports whether a silent member of etcd was missed, and did none of what one that runs does then. Where a stream from it timed out its
 // own do as well, and if that was to its leader, it stands before. It also stands where none of the others can reach it.
 func (p *detector) missedButInactive(n roster.NodeIndex, lo, hi corrected.Time, start *window) bool {
+	timers := p.roster.Timeouts(n)
 	cluster := p.roster.Nodes[n].Cluster
 	if !p.roster.Nodes[n].Profile.PeerStreams || len(p.logged[cluster]) > threshold.MaxVoters {
 		return false
@@ -187,14 +181,14 @@ func (p *detector) missedButInactive(n roster.NodeIndex, lo, hi corrected.Time, 
 			start.guess = start.hi
 			return true
 		}
-		last := f.At.Add(f.Blur()) - streamTimeout // it ran then
-		patience := int64(streamTimeout + streamBeats)
+		last := f.At.Add(f.Blur() - timers.Stream) // it ran then
+		patience := timers.Stream + timers.StreamBeat
 		if p.leads(f.Node, f.Statement.Group, last) {
 			patience = p.timeout(n) * 21 / 10
 		}
-		if streamTimedOut(f) && hi.Sub(last) >= patience && last >= lo-streamBeats {
-			start.lo, start.hi = max(start.lo, last.Add(-f.Blur())-threshold.WakeWindow), min(start.hi, last+streamBeats+threshold.WakeWindow)
-			start.guess = last + streamBeats/2
+		if streamTimedOut(f) && hi.Sub(last) >= patience && last >= lo.Add(-timers.StreamBeat) {
+			start.lo, start.hi = max(start.lo, last.Add(-f.Blur())-threshold.WakeWindow), min(start.hi, last.Add(timers.StreamBeat)+threshold.WakeWindow)
+			start.guess = last.Add(timers.StreamBeat / 2)
 			return true
 		}
 	}
@@ -208,13 +202,10 @@ func (p *detector) leads(n roster.NodeIndex, group string, at corrected.Time) bo
 	return i > 0 && all[i-1].Node == n
 }
 
-// negotiationTimeout is how long Kudu's servers wait for a word on a connection that they have made.
-const negotiationTimeout = 3_000_000
-
 // callUnanswered reports whether a server of Kudu waited in vain for a word on a connection that it had made. One that waited for much longer than
 // that takes has slept itself, and may have read what was there too late.
-func callUnanswered(f *timeline.Fact) bool {
-	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonSilentProcess && f.Statement.Length < negotiationTimeout+threshold.ShortestPause
+func (p *detector) callUnanswered(f *timeline.Fact) bool {
+	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonSilentProcess && f.Statement.Length < p.roster.Timeouts(f.Node).Negotiation+threshold.ShortestPause
 }
 
 // hung reports whether others could connect to a silent node's machine, and its process did not answer.
@@ -224,8 +215,8 @@ func (p *detector) hung(n roster.NodeIndex, lo, hi corrected.Time, start *window
 		if f.At > hi {
 			break
 		}
-		if callUnanswered(f) && f.At-negotiationTimeout >= lo-threshold.WakeWindow {
-			start.hi = min(start.hi, max(lo, f.At-negotiationTimeout))
+		if p.callUnanswered(f) && f.At.Add(-p.roster.Timeouts(n).Negotiation) >= lo-threshold.WakeWindow {
+			start.hi = min(start.hi, max(lo, f.At.Add(-p.roster.Timeouts(n).Negotiation)))
 			return true
 		}
 	}
@@ -241,7 +232,7 @@ func (p *detector) calledAtOnce(n roster.NodeIndex, hi corrected.Time) bool {
 	refusers := map[roster.NodeIndex]bool{}
 	for _, i := range p.about[n].since(hi - threshold.WakeWindow) {
 		f := &p.facts[i]
-		if f.At > hi+negotiationTimeout {
+		if f.At > hi.Add(p.roster.Timeouts(n).Negotiation) {
 			break
 		}
 		if f.Kind != text.RefusesOld || refusers[f.Node] {

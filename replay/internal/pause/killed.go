@@ -44,6 +44,7 @@ func (p *detector) untilKilled(n roster.NodeIndex) (all []Pause) {
 // killedAt returns when connections to a silent node ended, false if they did not, and narrows the window in which it fell silent by the calls that
 // it had not answered.
 func (p *detector) killedAt(n roster.NodeIndex, lo, next corrected.Time, start *window) (corrected.Time, bool) {
+	timers := p.roster.Timeouts(n)
 	for _, i := range p.about[n].since(lo) {
 		f := &p.facts[i]
 		switch {
@@ -56,10 +57,10 @@ func (p *detector) killedAt(n roster.NodeIndex, lo, next corrected.Time, start *
 		case f.Kind == text.Stands:
 			start.hi = min(start.hi, f.At)
 		case streamTimedOut(f):
-			start.hi = min(start.hi, max(lo, f.At-streamTimeout+streamBeats))
+			start.hi = min(start.hi, max(lo, f.At.Add(timers.StreamBeat-timers.Stream)))
 		case f.Kind != text.Unreachable:
-		case callUnanswered(f):
-			start.hi = min(start.hi, max(lo, f.At-negotiationTimeout))
+		case p.callUnanswered(f):
+			start.hi = min(start.hi, max(lo, f.At.Add(-timers.Negotiation)))
 		case f.Statement.Reason == text.ReasonReplyTimeout:
 			start.hi = min(start.hi, max(lo, f.At.Add(-max(f.Statement.Length, 0))))
 		}
@@ -82,9 +83,9 @@ func (p *detector) missedAt(n roster.NodeIndex, lo, next corrected.Time) (gone c
 			gone = 0
 		case gone > 0 || !timeline.MissesPeer(f):
 		case f.Kind == text.Stands:
-			gone = f.At - threshold.ElectionTimeout
+			gone = f.At.Add(-p.roster.Timeouts(n).Missed)
 		default:
-			gone = f.At - threshold.TwoHeartbeats/2
+			gone = f.At.Add(-p.roster.Timeouts(n).Heartbeat)
 		}
 	}
 	if !refused {

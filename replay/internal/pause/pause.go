@@ -139,7 +139,7 @@ func (p *detector) index() {
 			p.timeouts[cluster], p.beats[cluster] = max(p.timeouts[cluster], f.Statement.Length), int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval))
 		}
 		switch cluster := p.roster.Nodes[f.Node].Cluster; {
-		case f.Kind == text.Late && f.Statement.Length > streamTimeout:
+		case f.Kind == text.Late && f.Statement.Length > p.roster.Timeouts(f.Node).Stream:
 			p.late[cluster].add(i, f)
 		case streamTimedOut(f):
 			p.cut[cluster].add(i, f)
@@ -234,7 +234,7 @@ func (p *detector) before(n roster.NodeIndex) (text.Gap, bool) {
 	if !p.roster.Nodes[n].HasLines || last == 0 {
 		return text.Gap{}, false
 	}
-	awake := p.rose[n][last-1] - 2*threshold.ElectionTimeout
+	awake := p.rose[n][last-1].Add(-2 * p.roster.Timeouts(n).Missed)
 	for _, i := range p.about[n].since(awake) {
 		if f := &p.facts[i]; f.At >= woke-threshold.WakeWindow {
 			break
@@ -242,7 +242,7 @@ func (p *detector) before(n roster.NodeIndex) (text.Gap, bool) {
 			awake = f.At
 		}
 	}
-	return text.Gap{From: first - (woke.Sub(awake)), To: first}, true
+	return text.Gap{From: first - woke.Sub(awake), To: first}, true
 }
 
 // ran reports whether a line shows that its peer ran when it was written. Who had just been silent may read what lay since before; but a
@@ -295,7 +295,7 @@ func (p *detector) judge(n roster.NodeIndex, g text.Gap) (Pause, bool) {
 	found := Pause{Node: n, first: g.From, last: g.To, ToBound: threshold.WakeWindow}
 	lo, hi := p.Corrected(n, g.From), p.Corrected(n, g.To)
 	found.To = p.seen(n, lo, hi)
-	start := window{lo, hi, lo.Add((hi.Sub(lo)) / 2)}
+	start := window{lo, hi, lo.Add(hi.Sub(lo) / 2)}
 	p.woke(n, g, &found, &start)
 	lo = lo.Add(p.Resolutions[timeline.Instant{Node: n, At: lo}]) // from then on it was surely silent
 	missed := p.witnesses(n, lo, hi, &found, &start)
@@ -328,6 +328,7 @@ func (p *detector) judge(n roster.NodeIndex, g text.Gap) (Pause, bool) {
 
 // proved reports whether what a node did not do in a silence, and what it read behind it, shows that it did not run.
 func (p *detector) proved(g text.Gap, lo, missed corrected.Time, still int64, found *Pause, start *window) bool {
+	timers := p.roster.Timeouts(found.Node)
 	n, hi := found.Node, p.Corrected(found.Node, g.To)
 	if p.roster.WarningsOnly(n) { // who writes warnings only is silent for no reason
 		return false
@@ -339,9 +340,9 @@ func (p *detector) proved(g text.Gap, lo, missed corrected.Time, still int64, fo
 	}
 	unreached := numeric.AnyBetween(p.unsent[n], lo-1, hi)
 	switch {
-	case still >= threshold.ShortestDelay, still > 0 && missed < hi, logged && missed <= hi-threshold.ElectionTimeout && p.overdue(n, lo, hi),
-		logged && missed <= hi-callTimeout && p.wasReplaced(n, lo, hi):
-		if still < 2*threshold.ElectionTimeout && p.troubled(n, max(lo, hi-threshold.StartupTime), hi) {
+	case still >= threshold.ShortestDelay, still > 0 && missed < hi, logged && missed <= hi.Add(-timers.Missed) && p.overdue(n, lo, hi),
+		logged && missed <= hi.Add(-timers.Call) && p.wasReplaced(n, lo, hi):
+		if still < 2*timers.Missed && p.troubled(n, max(lo, hi-threshold.StartupTime), hi) {
 			found.Otherwise = "its network lost what was sent, as others were missed too"
 		}
 	case found.Witnesses == 0 || p.called(n, lo, hi) && !p.ignoresWinner(n, lo, hi) || !p.wasReplaced(n, lo, hi) || unreached && !p.calledAtOnce(n, hi):
@@ -380,6 +381,7 @@ type window struct{ lo, hi, guess corrected.Time }
 
 // woke looks at what the node itself wrote when it woke.
 func (p *detector) woke(n roster.NodeIndex, g text.Gap, found *Pause, start *window) {
+	timers := p.roster.Timeouts(n)
 	witnessed := sync.OnceValue(func() bool { return p.noticed(n, g) })
 	lo, hi := p.Corrected(n, g.From), p.Corrected(n, g.To)
 	for _, i := range p.byNode[n].since(hi - 1) {
@@ -395,17 +397,17 @@ func (p *detector) woke(n roster.NodeIndex, g text.Gap, found *Pause, start *win
 		// A stated pause is overstated by up to a round of gossip; one without the silence never was: Cassandra's failure
 		// detector counts from the start of its process, and calls that a pause when it is first asked.
 		overlap := min(hi, told).Sub(max(lo, began))
-		if f.Kind == text.Paused && GossipStood(p.facts, p.byNode[n].since(began-threshold.GossipInterval), told) != "" {
+		if f.Kind == text.Paused && GossipStood(p.facts, p.byNode[n].since(began.Add(-timers.Gossip)), told) != "" {
 			continue
 		}
-		doubtful := f.Kind == text.Paused && overlap < f.Statement.Length-threshold.PauseOverstatement
-		if doubtful && !mayBePause(f, overlap) || overlap < f.Statement.Length*8/10 && overlap < (hi.Sub(lo))*8/10 {
+		doubtful := f.Kind == text.Paused && overlap < f.Statement.Length-timers.Overstatement()
+		if doubtful && !mayBePause(f, overlap) || overlap < f.Statement.Length*8/10 && overlap < hi.Sub(lo)*8/10 {
 			continue
 		}
 		switch f.Kind {
 		case text.Paused:
 			found.Evidence, found.Doubtful = report.ByStatement, doubtful
-			start.stated(f, began, doubtful)
+			start.stated(f, began, doubtful, timers)
 		case text.Late: // it was due when the node slept already
 			if witnessed() || p.roster.Nodes[n].Profile.TimersNeedNoDisk {
 				found.Evidence = cmp.Or(found.Evidence, report.ByLateness)
@@ -433,17 +435,17 @@ func (p *detector) woke(n roster.NodeIndex, g text.Gap, found *Pause, start *win
 }
 
 // stated narrows a window by a pause that a node states, which began at a moment by its count.
-func (w *window) stated(f *timeline.Fact, began corrected.Time, doubtful bool) {
+func (w *window) stated(f *timeline.Fact, began corrected.Time, doubtful bool, t *text.Timeouts) {
 	switch w.guess = w.lo; {
 	case doubtful: // it may have begun at any time of the silence
 	case f.Statement.Reason != text.ReasonFailureDetector: // a collection of garbage, whose length is exact, and which is told somewhat later
-		w.lo, w.hi, w.guess = max(w.lo, began-threshold.GcReportDelay), max(w.lo, began), began
+		w.lo, w.hi, w.guess = max(w.lo, began.Add(-t.GCReport)), max(w.lo, began), began
 	default:
 		w.lo = max(w.lo, began)
-		if w.hi = min(w.hi, began+threshold.GossipInterval); w.hi < w.lo {
-			w.hi = began + threshold.PauseOverstatement
+		if w.hi = min(w.hi, began.Add(t.Gossip)); w.hi < w.lo {
+			w.hi = began.Add(t.Overstatement())
 		}
-		w.guess = w.lo.Add((w.hi.Sub(w.lo)) / 2)
+		w.guess = w.lo.Add(w.hi.Sub(w.lo) / 2)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
+	"tabletop/replay/text"
 )
 
 // join makes clusters: nodes joined by a shared configuration, a vote or any other mention, by whoever writes it. Clusters
@@ -168,3 +169,19 @@ func (c *Roster) rank() {
 		c.Nodes[i].Rank = rank
 	}
 }
+
+// shareTimeouts gives a node without a log the timeouts of its cluster's system.
+func (c *resolver) shareTimeouts() {
+	of := map[int]text.Timeouts{}
+	for i := range c.Nodes {
+		p := &c.Nodes[i]
+		of[p.Cluster] = of[p.Cluster].Or(p.Profile.Timeouts)
+	}
+	for i := range c.Nodes {
+		p := &c.Nodes[i]
+		p.Profile.Timeouts = p.Profile.Timeouts.Or(of[p.Cluster])
+	}
+}
+
+// Timeouts returns those of a node's system.
+func (c *Roster) Timeouts(n NodeIndex) *text.Timeouts { return &c.Nodes[n].Profile.Timeouts }

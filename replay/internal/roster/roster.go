@@ -128,6 +128,7 @@ func Build(logs []*logfile.Log) *Roster {
 	c.nameByLetters()
 	c.clients()
 	c.rank()
+	c.shareTimeouts()
 	c.Owner = c.owner
 	return c.Roster
 }

@@ -14,9 +14,6 @@ const (
 	StormWindow = 30_000_000
 )
 
-// TwoHeartbeats is how long before its end a Kudu follower may have answered last: a leader writes to it every half second.
-const TwoHeartbeats = 1_000_000
-
 // TooLate is how long after its time a line, a term or a decision counts as late, in microseconds. It is the shortest
 // election timeout of the systems that are read (etcd's; Kudu's followers wait 1.5 s): who waited longer would have
 // stood again. Answers that nothing holds up take milliseconds.

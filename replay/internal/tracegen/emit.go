@@ -292,7 +292,10 @@ func vote(pre bool) string {
 // wasAsked reads a call for a vote. One that matches no campaign of the logs is a note: its candidate's log is missing.
 func (n *emitter) wasAsked(i int, f *timeline.Fact) {
 	v := n.received[i]
-	e := trace.Event{Kind: trace.Receive, Cause: trace.NoEvent, Term: term32(f.Statement.Term), Group: n.group(f), Peer: n.ids[f.Peer]}
+	e := trace.Event{Kind: trace.Receive, Cause: trace.NoEvent, Term: term32(f.Statement.Term), Group: n.group(f)}
+	if f.Peer != roster.None {
+		e.Peer = n.ids[f.Peer]
+	}
 	if v == nil {
 		e.Kind = trace.Note
 		n.emit(f, e, "asked for its "+vote(f.Statement.Pre)+" for term "+format.Number(f.Statement.Term))
