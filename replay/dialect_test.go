@@ -97,9 +97,9 @@ func tallyLogs() []source.File {
 		var log strings.Builder
 		for ms := 0; ms < 15_000; ms += 100 {
 			if event := events[node][ms]; event != "" {
-				fmt.Fprintln(&log, "tally", tallyStart+ms, node, event)
+				fmt.Fprintln(&log, "tally", tallyStart+int64(ms), node, event)
 			} else if node != "a" || ms <= 5_000 || ms > 12_000 {
-				fmt.Fprintln(&log, "tally", tallyStart+ms, node, "ticks")
+				fmt.Fprintln(&log, "tally", tallyStart+int64(ms), node, "ticks")
 			}
 		}
 		logs = append(logs, source.File{Name: node + ".log", Size: int64(log.Len()), ReaderAt: strings.NewReader(log.String())})
@@ -107,7 +107,7 @@ func tallyLogs() []source.File {
 	return logs
 }
 
-const tallyStart = 1_800_000_000_000
+const tallyStart int64 = 1_800_000_000_000
 
 func TestADialectOfAnInventedSystemGetsLeadersAndAPause(t *testing.T) {
 	got, err := replay.Read(tallyLogs(), replay.Options{Dialects: []replay.Dialect{tally{}}})

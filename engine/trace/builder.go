@@ -100,11 +100,6 @@ func (b *Builder) Intern(s string) StringID {
 	return id
 }
 
-// Reserve makes room for so many more events at once, for a producer that knows how many are to come.
-func (b *Builder) Reserve(events int) {
-	t := b.trace
-	t.Events, t.starts, t.ends = slices.Grow(t.Events, events), slices.Grow(t.starts, events), slices.Grow(t.ends, events)
-}
 
 // Len returns the number of events so far.
 func (b *Builder) Len() int { return len(b.trace.Events) }

@@ -264,7 +264,7 @@ func (j *pass) mute(f *timeline.Fact) bool {
 	return f.Statement.Length >= threshold.ShortestPause && j.longest(f.Node, at.Add(-f.Statement.Length), at) >= f.Statement.Length*8/10
 }
 
-// rivals says who led a verdict's cluster at once in its time, if any did.
+// rivals says who led a draft's cluster at once in its time, if any did.
 func (j *pass) rivals(v draft) string {
 	from, to := trace.Time(v.from.Sub(j.origin)), trace.Time(v.to.Sub(j.origin))
 	for _, f := range j.checked {

@@ -353,7 +353,7 @@ func (j *pass) nobody(c *raftGroup, s stretch, since loss) string {
 }
 
 // mayLead reports whether the last leader that anybody followed has no log of that time and is not known to have ended, and no majority
-// stood for his place: he may have led on.
+// campaigned against it: it may have led on.
 func (j *pass) mayLead(c *raftGroup, s stretch) bool {
 	before := len(c.follows) - len(j.from(c.follows, s.from))
 	if before == 0 {

@@ -111,7 +111,7 @@ func (j *pass) keep(f Finding) {
 	}
 }
 
-// add takes up a verdict. One that no line shows is none.
+// add takes up a draft. One that no line shows is none.
 func (j *pass) add(v draft) {
 	f := Finding{Finding: check.Finding{Kind: v.kind, Cluster: v.cluster, Group: timeline.GroupOf(v.group), Exact: !v.inexact,
 		Text: v.text, Beside: v.beside, Routine: v.routine, From: trace.Time(v.from.Sub(j.origin)), To: trace.Time(max(v.from, v.to).Sub(j.origin))}}

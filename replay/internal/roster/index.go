@@ -3,7 +3,7 @@ package roster
 import "iter"
 
 // NodeIndex is a node's place in Roster.Nodes, and in every list that is kept by node.
-type NodeIndex int
+type NodeIndex int32
 
 // None is the node that is nobody.
 const None NodeIndex = -1

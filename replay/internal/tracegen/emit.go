@@ -64,7 +64,7 @@ type arrival struct {
 	tell func()
 }
 
-// newEmitter returns a narrator for the facts of an import in their final order.
+// newEmitter returns an emitter for the facts of an import in their final order.
 func newEmitter(b *trace.Builder, origin corrected.Time, c *roster.Roster, facts []timeline.Fact, campaigns []election.Campaign, calls []*timeline.PaxosCall) *emitter {
 	n := &emitter{b: b, roster: c, facts: facts, campaigns: campaigns, origin: origin,
 		starts: map[int]int{}, ends: map[int]int{}, received: map[int]*timeline.VoteExchange{}, heard: map[int][]*timeline.VoteExchange{},

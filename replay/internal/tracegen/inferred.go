@@ -108,12 +108,6 @@ func Build(ro *roster.Roster, facts []timeline.Fact, campaigns []election.Campai
 	}
 	b := trace.NewBuilder(header)
 	n := newEmitter(b, corrected.Time(header.Origin.At), ro, facts, campaigns, calls)
-	events := len(facts) // and for each call for a vote its sending, its arrival and its answer
-	for i := range campaigns {
-		events += 3 * len(campaigns[i].Voters)
-	}
-	b.Reserve(events)
-	n.refs = make([]logfile.Ref, 0, events)
 	n.emitAll()
 	return b.Trace(), n.refs
 }
