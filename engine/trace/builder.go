@@ -100,7 +100,6 @@ func (b *Builder) Intern(s string) StringID {
 	return id
 }
 
-
 // Len returns the number of events so far.
 func (b *Builder) Len() int { return len(b.trace.Events) }
 
