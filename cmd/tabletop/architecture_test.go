@@ -77,7 +77,7 @@ func table() map[string]row {
 
 // stages are the packages of an import, which share a layer. Each may import those before it, and nothing else of that layer.
 func stages() (all []string) {
-	for name := range strings.FieldsSeq("numeric format threshold logfile roster timeline election align lifecycle pause paxos tracegen analyze") {
+	for name := range strings.FieldsSeq("numeric corrected format threshold logfile roster timeline election align lifecycle pause paxos tracegen analyze") {
 		all = append(all, "replay/internal/"+name)
 	}
 	return append(all, "replay")
