@@ -138,7 +138,7 @@ func (p profiled) Parse(r text.Region, s *text.Sink) {
 
 func TestAProfilesTimeoutTellsWhenAPauseBegan(t *testing.T) {
 	from := func(missed int64) string {
-		d := profiled{renamed{tally{}, "etcd-tally"}, text.Profile{Timeouts: text.Timeouts{Missed: missed}}} // and none of etcd's habits
+		d := profiled{renamed{tally{}, "etcd-tally"}, text.Profile{Timeouts: text.Timeouts{LeaderFailure: missed}}} // and none of etcd's habits
 		got, err := replay.Read(tallyLogs(), replay.Options{Dialects: []replay.Dialect{d}})
 		require.NoError(t, err)
 		require.Len(t, got.Report.Pauses, 1)

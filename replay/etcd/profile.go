@@ -6,5 +6,5 @@ import "tabletop/replay/text"
 func Profile() text.Profile {
 	return text.Profile{System: "etcd", Classify: classify, ElectionsAtInfo: true, IdentityFromCluster: true, BootstrapsInTermOne: true, PeerStreams: true,
 		VotersIgnoreCalls: true, FollowersLogLeader: true,
-		Timeouts: text.Timeouts{LeastElection: 1_000_000, Stream: 5_000_000, StreamBeat: 1_700_000}}
+		Timeouts: text.Timeouts{Election: 1_000_000, Stream: 5_000_000, StreamHeartbeat: 1_700_000}}
 }

@@ -7,7 +7,7 @@ func Profile() text.Profile {
 	return text.Profile{System: "kudu", ElectionsAtInfo: true, TabletServers: true, AddressesInConfigs: true, RepeatsFailures: true,
 		TimersNeedNoDisk: true,
 		Timeouts: text.Timeouts{
-			Missed:        1_500_000,
+			LeaderFailure: 1_500_000,
 			Heartbeat:     500_000,
 			Call:          32_000_000, // a call times out after 30 s
 			Negotiation:   3_000_000,

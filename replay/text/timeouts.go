@@ -4,22 +4,22 @@ import "cmp"
 
 // Timeouts are a system's timers at their default settings, in microseconds. The stages judge by them what a node that ran would have done.
 type Timeouts struct {
-	Missed        int64 // after a leader's last message, when its followers campaign
-	LeastElection int64 // the shortest that a member waits for its leader, where no Start gives it
-	Heartbeat     int64 // between two calls of a leader to a follower, at most
-	Call          int64 // until a leader has logged that a follower does not answer
-	Negotiation   int64 // how long a node waits for the first word on a connection that it has made
-	FailureRepeat int64 // between two lines that say that a peer cannot be reached
-	Stream        int64 // how long a node waits for something on a stream of a peer
-	StreamBeat    int64 // between two writes to a stream, at most
-	Gossip        int64 // a round of gossip, at most
-	GCReport      int64 // from the end of a garbage collection to its line, at most
+	LeaderFailure   int64 // after a leader's last message, when its followers campaign
+	Election        int64 // the shortest that a member waits for its leader, where no Start gives it
+	Heartbeat       int64 // between two calls of a leader to a follower, at most
+	Call            int64 // until a leader has logged that a follower does not answer
+	Negotiation     int64 // how long a node waits for the first word on a connection that it has made
+	FailureRepeat   int64 // between two lines that say that a peer cannot be reached
+	Stream          int64 // how long a node waits for something on a stream of a peer
+	StreamHeartbeat int64 // between two writes to a stream, at most
+	Gossip          int64 // a round of gossip, at most
+	GCReport        int64 // from the end of a garbage collection to its line, at most
 }
 
 // Or returns the timeouts, with those of another system for the ones that are zero.
 func (t Timeouts) Or(o Timeouts) Timeouts {
-	return Timeouts{cmp.Or(t.Missed, o.Missed), cmp.Or(t.LeastElection, o.LeastElection), cmp.Or(t.Heartbeat, o.Heartbeat), cmp.Or(t.Call, o.Call),
-		cmp.Or(t.Negotiation, o.Negotiation), cmp.Or(t.FailureRepeat, o.FailureRepeat), cmp.Or(t.Stream, o.Stream), cmp.Or(t.StreamBeat, o.StreamBeat),
+	return Timeouts{cmp.Or(t.LeaderFailure, o.LeaderFailure), cmp.Or(t.Election, o.Election), cmp.Or(t.Heartbeat, o.Heartbeat), cmp.Or(t.Call, o.Call),
+		cmp.Or(t.Negotiation, o.Negotiation), cmp.Or(t.FailureRepeat, o.FailureRepeat), cmp.Or(t.Stream, o.Stream), cmp.Or(t.StreamHeartbeat, o.StreamHeartbeat),
 		cmp.Or(t.Gossip, o.Gossip), cmp.Or(t.GCReport, o.GCReport)}
 }
 

@@ -31,7 +31,7 @@ func (j *pass) leadersSeen(c *raftGroup) {
 		for i := range k.Voters {
 			v := &k.Voters[i]
 			if j.withheld(c, k, v) {
-				c.seen = append(c.seen, leaderSeen{max(missed, at.Add(-j.roster.Timeouts(v.To).Missed)), at, v.To, j.facts[v.Received].Ref})
+				c.seen = append(c.seen, leaderSeen{max(missed, at.Add(-j.roster.Timeouts(v.To).LeaderFailure)), at, v.To, j.facts[v.Received].Ref})
 			}
 			agreed = agreed || v.To != k.Node && election.ListsNode(j.roster, j.facts[k.Decided].Statement.Yes, v.To)
 		}

@@ -107,7 +107,7 @@ func (h *leaderInference) hear(f *timeline.Fact, t GroupKey) {
 	if at < 0 {
 		at = len(h.all)
 		usual := h.roster.Timeouts(f.Node)
-		h.all = append(h.all, timeline.LeaderEvidence{LeaderClaim: c, First: f, Timeout: max(usual.Missed+usual.Heartbeat, h.misses[t.Cluster])})
+		h.all = append(h.all, timeline.LeaderEvidence{LeaderClaim: c, First: f, Timeout: max(usual.LeaderFailure+usual.Heartbeat, h.misses[t.Cluster])})
 		h.all[at].Last = h.all[at].When(f)
 		h.places[c] = at + 1
 	}

@@ -99,7 +99,7 @@ func (p *detector) resumedWithOthers(n roster.NodeIndex, lo, hi corrected.Time, 
 	timers := p.roster.Timeouts(n)
 	kind, cluster := p.roster.Nodes[n].Kind, p.roster.Nodes[n].Cluster
 	missing, stuck := p.missing[cluster].waking(hi), p.stuck[cluster].waking(hi)
-	if found.Evidence != "" || len(missing)+len(stuck) == 0 || !p.frozen(n, hi.Add(-timers.Missed), hi) {
+	if found.Evidence != "" || len(missing)+len(stuck) == 0 || !p.frozen(n, hi.Add(-timers.LeaderFailure), hi) {
 		return
 	}
 	missed, by := map[roster.NodeIndex]int{}, map[roster.NodeIndex]bool{} // leaders by how many miss them, and who slept
@@ -118,7 +118,7 @@ func (p *detector) resumedWithOthers(n roster.NodeIndex, lo, hi corrected.Time, 
 	}
 	calls := 0
 	for _, i := range stuck {
-		if f := &p.facts[i]; p.roster.Nodes[f.Node].Kind == kind && f.Statement.Length >= 2*timers.Missed { // a machine short of time holds up calls as well
+		if f := &p.facts[i]; p.roster.Nodes[f.Node].Kind == kind && f.Statement.Length >= 2*timers.LeaderFailure { // a machine short of time holds up calls as well
 			by[f.Node] = true
 			calls++
 		}
@@ -133,7 +133,7 @@ func (p *detector) resumedWithOthers(n roster.NodeIndex, lo, hi corrected.Time, 
 	case calls == 0:
 		found.Otherwise = "its network held back everything"
 	}
-	start.hi = min(start.hi, hi.Add(-timers.Missed))
+	start.hi = min(start.hi, hi.Add(-timers.LeaderFailure))
 	if start.guess = start.hi; all {
 		p.asleep(n, hi, start)
 	}

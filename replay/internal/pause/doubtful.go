@@ -35,7 +35,7 @@ func (p *detector) held(found *Pause, lo, hi, missed corrected.Time, still int64
 
 // timeout returns for how long at least a member waits for its leader before it stands.
 func (p *detector) timeout(n roster.NodeIndex) int64 {
-	return cmp.Or(p.timeouts[p.roster.Nodes[n].Cluster], p.roster.Timeouts(n).LeastElection)
+	return cmp.Or(p.timeouts[p.roster.Nodes[n].Cluster], p.roster.Timeouts(n).Election)
 }
 
 // led returns when another still had a leader as it read a call that a silent node read late: the last such call.

@@ -37,7 +37,7 @@ func (p *detector) slept(n roster.NodeIndex, lo, hi, missed corrected.Time, foun
 	off, bound := p.HalfWidth(n, found.last)
 	owed := sync.OnceValue(func() bool { return p.owed(n, lo, hi) })
 	for _, r := range p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.RetryTime) {
-		heard := r.Heard || deaf || r.Refused && owed() || bound && r.Late() >= p.roster.Timeouts(n).Missed+off && (overdue || p.readAfterPause(n, r)) // its sender was not cut off
+		heard := r.Heard || deaf || r.Refused && owed() || bound && r.Late() >= p.roster.Timeouts(n).LeaderFailure+off && (overdue || p.readAfterPause(n, r)) // its sender was not cut off
 		switch {
 		case r.Sent < lo, r.Sent > hi-threshold.WakeWindow, !heard, p.absent(n, r.Group, found.last):
 		case r.Read > hi+threshold.PromptRead, r.Read > hi+threshold.WakeWindow && p.roster.Nodes[n].Kind == trace.Member:
@@ -98,7 +98,7 @@ func (p *detector) absent(n roster.NodeIndex, group string, raw int64) bool {
 // readsLate reports whether a node reads a call behind a silence that had been sent an election timeout before.
 func (p *detector) readsLate(n roster.NodeIndex, hi corrected.Time) bool {
 	return slices.ContainsFunc(p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.RetryTime), func(r election.VoteRead) bool {
-		return r.Late() >= p.roster.Timeouts(n).Missed
+		return r.Late() >= p.roster.Timeouts(n).LeaderFailure
 	})
 }
 
@@ -182,13 +182,13 @@ func (p *detector) missedButInactive(n roster.NodeIndex, lo, hi corrected.Time, 
 			return true
 		}
 		last := f.At.Add(f.Blur() - timers.Stream) // it ran then
-		patience := timers.Stream + timers.StreamBeat
+		patience := timers.Stream + timers.StreamHeartbeat
 		if p.leads(f.Node, f.Statement.Group, last) {
 			patience = p.timeout(n) * 21 / 10
 		}
-		if streamTimedOut(f) && hi.Sub(last) >= patience && last >= lo.Add(-timers.StreamBeat) {
-			start.lo, start.hi = max(start.lo, last.Add(-f.Blur())-threshold.WakeWindow), min(start.hi, last.Add(timers.StreamBeat)+threshold.WakeWindow)
-			start.guess = last.Add(timers.StreamBeat / 2)
+		if streamTimedOut(f) && hi.Sub(last) >= patience && last >= lo.Add(-timers.StreamHeartbeat) {
+			start.lo, start.hi = max(start.lo, last.Add(-f.Blur())-threshold.WakeWindow), min(start.hi, last.Add(timers.StreamHeartbeat)+threshold.WakeWindow)
+			start.guess = last.Add(timers.StreamHeartbeat / 2)
 			return true
 		}
 	}

@@ -57,7 +57,7 @@ func (p *detector) killedAt(n roster.NodeIndex, lo, next corrected.Time, start *
 		case f.Kind == text.Stands:
 			start.hi = min(start.hi, f.At)
 		case streamTimedOut(f):
-			start.hi = min(start.hi, max(lo, f.At.Add(timers.StreamBeat-timers.Stream)))
+			start.hi = min(start.hi, max(lo, f.At.Add(timers.StreamHeartbeat-timers.Stream)))
 		case f.Kind != text.Unreachable:
 		case p.callUnanswered(f):
 			start.hi = min(start.hi, max(lo, f.At.Add(-timers.Negotiation)))
@@ -83,7 +83,7 @@ func (p *detector) missedAt(n roster.NodeIndex, lo, next corrected.Time) (gone c
 			gone = 0
 		case gone > 0 || !timeline.MissesPeer(f):
 		case f.Kind == text.Stands:
-			gone = f.At.Add(-p.roster.Timeouts(n).Missed)
+			gone = f.At.Add(-p.roster.Timeouts(n).LeaderFailure)
 		default:
 			gone = f.At.Add(-p.roster.Timeouts(n).Heartbeat)
 		}

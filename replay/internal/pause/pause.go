@@ -234,7 +234,7 @@ func (p *detector) before(n roster.NodeIndex) (text.Gap, bool) {
 	if !p.roster.Nodes[n].HasLines || last == 0 {
 		return text.Gap{}, false
 	}
-	awake := p.rose[n][last-1].Add(-2 * p.roster.Timeouts(n).Missed)
+	awake := p.rose[n][last-1].Add(-2 * p.roster.Timeouts(n).LeaderFailure)
 	for _, i := range p.about[n].since(awake) {
 		if f := &p.facts[i]; f.At >= woke-threshold.WakeWindow {
 			break
@@ -340,9 +340,9 @@ func (p *detector) proved(g text.Gap, lo, missed corrected.Time, still int64, fo
 	}
 	unreached := numeric.AnyBetween(p.unsent[n], lo-1, hi)
 	switch {
-	case still >= threshold.ShortestDelay, still > 0 && missed < hi, logged && missed <= hi.Add(-timers.Missed) && p.overdue(n, lo, hi),
+	case still >= threshold.ShortestDelay, still > 0 && missed < hi, logged && missed <= hi.Add(-timers.LeaderFailure) && p.overdue(n, lo, hi),
 		logged && missed <= hi.Add(-timers.Call) && p.wasReplaced(n, lo, hi):
-		if still < 2*timers.Missed && p.troubled(n, max(lo, hi-threshold.StartupTime), hi) {
+		if still < 2*timers.LeaderFailure && p.troubled(n, max(lo, hi-threshold.StartupTime), hi) {
 			found.Otherwise = "its network lost what was sent, as others were missed too"
 		}
 	case found.Witnesses == 0 || p.called(n, lo, hi) && !p.ignoresWinner(n, lo, hi) || !p.wasReplaced(n, lo, hi) || unreached && !p.calledAtOnce(n, hi):

@@ -54,7 +54,7 @@ func (p *detector) witnesses(n roster.NodeIndex, lo, hi corrected.Time, found *P
 			missed = f.At.Add(f.Blur())
 			start.hi = min(start.hi, missed)
 			if found.Evidence != report.ByStatement {
-				if start.guess = f.At.Add(-p.roster.Timeouts(n).Missed); p.roster.Nodes[n].Kind != trace.Member { // it may have called once more until then
+				if start.guess = f.At.Add(-p.roster.Timeouts(n).LeaderFailure); p.roster.Nodes[n].Kind != trace.Member { // it may have called once more until then
 					start.guess = start.guess.Add(p.roster.Timeouts(n).Heartbeat)
 				}
 			}
@@ -66,7 +66,7 @@ func (p *detector) witnesses(n roster.NodeIndex, lo, hi corrected.Time, found *P
 
 // gaveUp reports whether a leader is missed because it had stepped down: that it did not call its followers is no wonder then.
 func (p *detector) gaveUp(n roster.NodeIndex, missed *timeline.Fact) bool {
-	return numeric.AnyBetween(p.left[replicaKey{n, missed.Statement.Group}], missed.At.Add(-2*p.roster.Timeouts(n).Missed)-1, missed.At)
+	return numeric.AnyBetween(p.left[replicaKey{n, missed.Statement.Group}], missed.At.Add(-2*p.roster.Timeouts(n).LeaderFailure)-1, missed.At)
 }
 
 // replicaKey is a node's place in a group.

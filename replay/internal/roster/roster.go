@@ -77,14 +77,14 @@ type Roster struct {
 	Histories   []HistoryKey            // of histories, by log
 	AddressLeft map[AddressLeft]int64   // since when, by the clock of who noted it
 	Clients     map[ClientKey]NodeIndex // clients
-	// Beyond are the nodes and clients that were met when there were maxNodes or maxClients.
+	// Beyond are the nodes and clients that were met when there were MaxNodes or MaxClients.
 	Beyond        map[string]bool
 	BeyondClients map[ClientKey]bool
 	Crowded       bool // there were more than beyond tells
 }
 
-// maxNodes is how many servers of all files are told apart: far more than any cluster of the systems read here has, and
-// little enough for a trace and a page. The lines of others are left out. maxClients is the same for clients; those
+// MaxNodes is how many servers of all files are told apart: far more than any cluster of the systems read here has, and
+// little enough for a trace and a page. The lines of others are left out. MaxClients is the same for clients; those
 // beyond are shown as one.
 const (
 	MaxNodes   = 4096
