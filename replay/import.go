@@ -16,6 +16,7 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/tracegen"
+	"tabletop/replay/internal/warning"
 	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -65,12 +66,14 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer) (*Impor
 	campaigns := election.Campaigns(facts, nodes, clocks.Between)
 	t, refs := tracegen.Build(nodes, facts, campaigns, calls)
 
-	// 9. Findings.
+	// 9. Findings, and the warnings that they leave unexplained.
+	warnings := warning.Gather(nodes, clocks)
 	found := analyze.Run(analyze.Input{Nodes: nodes, Clocks: clocks, Facts: facts, Campaigns: campaigns, Leaders: leaders.Evidence,
-		Generations: generations, Pauses: pauses, Trace: t, Refs: refs}, analyzers)
+		Generations: generations, Pauses: pauses, Warnings: warnings, Trace: t, Refs: refs}, analyzers)
 
 	made := &inference{Clocks: clocks, roster: nodes, facts: facts, campaigns: campaigns, pauses: pauses.All,
-		origin: corrected.Time(t.Header.Origin.At), skipped: skipped, omitted: left, findingLimits: found.Limits}
+		origin: corrected.Time(t.Header.Origin.At), skipped: skipped, omitted: left, findingLimits: found.Limits,
+		warnings: warnings.Groups, unexplained: found.Unexplained}
 	return made.finish(t, refs, found, o)
 }
 

@@ -61,20 +61,23 @@ func capturedBelow(t testing.TB, dir string) (all []captured) {
 
 func read(t testing.TB, all []captured, o replay.Options) *replay.Import {
 	t.Helper()
-	var in []source.File
+	m, err := replay.Read(sources(all), o)
+	require.NoError(t, err)
+	return m
+}
+
+func sources(all []captured) (in []source.File) {
 	for _, c := range all {
 		in = append(in, c.file())
 	}
-	m, err := replay.Read(in, o)
-	require.NoError(t, err)
-	return m
+	return in
 }
 
 // essence is a report without what depends on how the lines were packed: the files, the places of lines, and their counts.
 func essence(t testing.TB, m *replay.Import) string {
 	t.Helper()
 	r := m.Report
-	r.Files, r.Lines = nil, report.Lines{}
+	r.Files, r.Lines, r.Summary, r.Warnings = nil, report.Lines{}, nil, nil // they name files; see TestWarningsInCopiesAndPieces
 	r.Caveats = slices.Clone(r.Caveats)
 	for i := range r.Caveats {
 		r.Caveats[i].Refs = nil

@@ -118,7 +118,7 @@ func TestRing(t *testing.T) {
 			requireSignals(t, r, g.nodes)
 			requireViews(t, r, g.nodes)
 			for _, f := range r.Findings {
-				require.Contains(t, []string{"peer-view", "late-view", "false-pause", "false-restart"}, f.Kind)
+				require.Contains(t, []string{"peer-view", "late-view", "false-pause", "false-restart", "slow-requests"}, f.Kind)
 			}
 		})
 	}

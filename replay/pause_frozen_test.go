@@ -37,9 +37,14 @@ func TestFollowersAndAWholeClusterWerePaused(t *testing.T) {
 		logs[i].data = bytes.Join(slices.DeleteFunc(lines, func(l []byte) bool { return bytes.Contains(l, []byte("i/o timeout")) }), nil)
 	}
 	r := read(t, logs, options()).Report
-	require.Len(t, r.Pauses, 4)
-	require.True(t, r.Pauses[3].Whole)
-	require.False(t, r.Pauses[3].Doubtful)
+	require.Len(t, r.Pauses, 6)
+	members := map[string]bool{}
+	for _, p := range r.Pauses[3:] {
+		require.True(t, p.Whole)
+		require.False(t, p.Doubtful)
+		members[p.Node] = true
+	}
+	require.Len(t, members, 3, "also of those that logged nothing when they woke")
 
 	for i := range logs {
 		logs[i].data = bytes.ReplaceAll(logs[i].data, []byte(`"election-timeout"`), []byte(`"other"`))

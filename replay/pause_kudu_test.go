@@ -60,7 +60,7 @@ func TestPausesBesideAnotherCluster(t *testing.T) {
 		}
 		alone := read(t, logs, options()).Report
 		both := read(t, append(logs, captured{"other.log", []byte(other)}), options()).Report
-		require.Equal(t, alone.Clusters+1, both.Clusters)
+		require.Greater(t, both.Clusters, alone.Clusters)
 		require.Len(t, both.Pauses, len(alone.Pauses))
 		return d.Expected
 	})

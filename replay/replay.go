@@ -20,6 +20,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/summary"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -64,12 +65,15 @@ type Import struct {
 	YearKnown bool
 	Report    report.Report
 	Findings  []check.Finding
+	// Headlines are the summary of each cluster, with the moments and lines that it is about.
+	Headlines []report.Headline
 
-	refs    []logfile.Ref   // for each event the line it came from
-	shown   [][]logfile.Ref // for each finding the lines that show it, beside those of its events
-	logs    []*logfile.Log
-	made    *inference // nil for a trace that was read again
-	options logfile.Options
+	refs     []logfile.Ref   // for each event the line it came from
+	shown    [][]logfile.Ref // for each finding the lines that show it, beside those of its events
+	logs     []*logfile.Log
+	made     *inference // nil for a trace that was read again
+	options  logfile.Options
+	evidence summary.Evidence
 }
 
 // Ref returns the line that an event came from, false for one that no line states.

@@ -15,12 +15,13 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/format"
-	"tabletop/replay/internal/lifecycle"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/pause"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/summary"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/warning"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 )
@@ -49,7 +50,8 @@ func (m *inference) ends() []report.End {
 
 // report tells of an import, without the bounds that were asked for.
 func (m *inference) report(done *Import, judged check.Report) report.Report {
-	r := report.Report{Files: m.files(), Nodes: m.nodes(m.origin), Elections: m.elections(), Pauses: []report.Pause{}, Restarts: []report.Restart{},
+	done.evidence = summary.Evidence{}
+	r := report.Report{Files: m.files(), Nodes: m.nodes(m.origin), Elections: m.elections(), Pauses: []report.Pause{},
 		Leaders:  m.toLastLines(report.Leaders(done.Trace, m.lastLine(done.Trace))),
 		Findings: m.findingReports(done), RawClocks: m.Raw, Events: len(done.Trace.Events), TraceHash: trace.Hash(done.Trace)}
 	for _, p := range m.roster.Nodes {
@@ -59,37 +61,24 @@ func (m *inference) report(done *Import, judged check.Report) report.Report {
 		to := stamp(p.To)
 		told := report.Pause{Node: m.roster.Nodes[p.Node].ID, From: stamp(p.From), To: &to,
 			FromBoundUS: &p.FromBound, ToBoundUS: &p.ToBound, FromKnown: true, Evidence: p.Evidence, Whole: p.Whole, Witnesses: p.Witnesses,
-			Doubtful: p.Doubtful, AtLeast: p.Least, Killed: p.Killed}
+			Doubtful: p.Doubtful, AtLeast: p.Least, Killed: p.Killed, GC: p.Garbage}
 		if p.Unbound {
 			told.FromBoundUS, told.ToBoundUS = nil, nil
 		}
 		r.Pauses = append(r.Pauses, told)
+		done.evidence[summary.Moment{Node: told.Node, At: unyeared(told.From)}] = m.refReports(p.Refs)
 	}
-	stops := lifecycle.UnattributedStops(m.roster)
-	for n := range roster.ByNode(m.roster.Nodes) {
-		p := &m.roster.Nodes[n]
-		for i, l := range p.Incarnations {
-			if at := m.Corrected(n, l.From); i > 0 && l.Started {
-				before := p.Incarnations[i-1]
-				s := report.Restart{Node: p.ID, At: stamp(at), Earlier: l.StartMissing, Unheard: before.ReportedOnly,
-					Abrupt: !before.Stopped && !before.ReportedOnly && !m.roster.WarningsOnly(n) && !lifecycle.MayHaveStopped(p, stops, before.To, l.From)}
-				if before.Died != nil {
-					s.LastWords = before.Died.Words
-				}
-				r.Restarts = append(r.Restarts, s)
-			}
-		}
-	}
-	r.Ends = m.ends()
-	slices.SortStableFunc(r.Restarts, func(a, b report.Restart) int { return cmp.Compare(a.At, b.At) })
+	r.Restarts, r.Downtimes, r.Ends = m.restarts(), m.downtimes(done.evidence), m.ends()
 	r.Lines.Duplicates = duplicateLines(m.roster.Logs, m.roster)
-	r.Limits = m.limits()
+	r.Warnings, r.Limits = m.warningReports()
+	r.Limits = append(m.limits(), r.Limits...)
 	for _, f := range r.Files {
 		r.Lines.Total += f.Lines
 		r.Lines.Matched += f.Matched
 		r.Lines.Skipped += f.Skipped
 	}
 	for _, l := range m.roster.Logs {
+		r.Lines.Understood += l.StatedLines()
 		r.Lines.Truncated += l.Sink.Cut
 		r.Lines.Duplicates += l.Repeated
 	}
@@ -117,6 +106,11 @@ func (m *inference) limits() (all []string) {
 	if n := len(m.roster.BeyondClients); n > 0 {
 		all = append(all, fmt.Sprintf("more than %d clients: the operations of the other %d are shown as those of one client", roster.MaxClients, n))
 	}
+	if slices.ContainsFunc(m.roster.Logs, func(l *logfile.Log) bool {
+		return l.History != nil && l.History.Undated && len(l.History.Operations) > 0
+	}) {
+		all = append(all, "a Jepsen history has no dates: its times count from 1970-01-01, and where it has none they only keep the order of its lines")
+	}
 	return append(append(append(all, m.roster.WarningsOnlyLimits()...), m.roster.UnattributedLimits()...), m.findingLimits...)
 }
 
@@ -130,7 +124,7 @@ func (m *inference) files() []report.File {
 			f.Lines = l.History.Lines
 			f.Matched = len(l.History.Operations) + len(l.History.Marks) + l.Repeated
 			f.Skipped = f.Lines - f.Matched
-			f.YearKnown, f.ZoneKnown = true, true
+			f.YearKnown, f.ZoneKnown = !l.History.Undated, true
 			f.First, f.Last = spanned(l.History)
 			for _, e := range l.History.Errors {
 				f.Errors = append(f.Errors, e.Error())
@@ -141,7 +135,7 @@ func (m *inference) files() []report.File {
 				f.Error = f.Errors[0] + "; and " + trace.Counted(n-1, "more line")
 			}
 		case f.Dialect == logfile.Unknown:
-			f.Error = "unknown format: expected a log of Kudu, etcd or Cassandra, a client history or a trace"
+			f.Error = logfile.UnknownFormat
 		}
 		if l.Err != nil {
 			f.Error = l.Err.Error()
@@ -159,7 +153,7 @@ func (m *inference) files() []report.File {
 		}
 		if l.Sink.Headers > 0 {
 			from, to := l.Ends(l.Sink.All())
-			first, last := report.Stamp(from), report.Stamp(to)
+			first, last := report.Stamp(logfile.Shown(from)), report.Stamp(logfile.Shown(to))
 			f.First, f.Last = &first, &last
 		}
 		all = append(all, f)
@@ -279,11 +273,11 @@ func (m *inference) findingReports(done *Import) []report.Finding {
 // them if no log shows them.
 func (m *inference) operationReports(done *Import) []report.Operation {
 	t, all, asked := done.Trace, []report.Operation{}, map[logfile.Ref]string{}
-	gaveUp := map[logfile.Ref]*report.GaveUp{}
+	gaveUp, failed := map[logfile.Ref]*report.GaveUp{}, map[logfile.Ref]string{}
 	for _, o := range roster.Invocations(m.roster.Logs, m.roster) {
 		at := logfile.Ref{Log: int32(o.Log), Line: int32(o.Line - 1)}
-		if o.Return < 0 && o.Until >= o.Call && o.Error != "" {
-			gaveUp[at] = &report.GaveUp{WaitedUS: trace.Time(o.Until - o.Call), Error: format.Clip(o.Error)}
+		if failed[at] = format.Clip(o.Error); o.Return < 0 && o.Until >= o.Call && o.Error != "" {
+			gaveUp[at] = &report.GaveUp{WaitedUS: trace.Time(o.Until - o.Call), Error: failed[at]}
 		}
 		if asked[at] = o.Server; o.ServerNode != roster.None {
 			asked[at] = m.roster.Nodes[o.ServerNode].ID
@@ -291,7 +285,8 @@ func (m *inference) operationReports(done *Import) []report.Operation {
 	}
 	for _, o := range trace.Operations(t) {
 		r := report.Operation{Client: t.Node(o.Client).Name, Op: o.Verb, Target: o.Target, CallUS: o.Call, Result: o.Result,
-			Call: done.stamp(o.Call), Server: asked[done.refs[o.Invoke]], GaveUp: gaveUp[done.refs[o.Invoke]]}
+			Call: done.stamp(o.Call), Server: asked[done.refs[o.Invoke]], GaveUp: gaveUp[done.refs[o.Invoke]],
+			Error: failed[done.refs[o.Invoke]], Cluster: t.Node(o.Client).Cluster}
 		if o.Server != 0 {
 			r.Server = t.Node(o.Server).ID
 		}
@@ -307,29 +302,52 @@ func (m *inference) operationReports(done *Import) []report.Operation {
 // inference is what reports and the view of lines need of the stages' results.
 type inference struct {
 	*align.Clocks
-	roster        *roster.Roster
-	facts         []timeline.Fact
-	campaigns     []election.Campaign
-	pauses        []pause.Pause
-	origin        corrected.Time
-	skipped       []source.Skipped
-	omitted       timeline.Omitted
-	findingLimits []string // what the findings left out
+	roster                *roster.Roster
+	facts                 []timeline.Fact
+	campaigns             []election.Campaign
+	pauses                []pause.Pause
+	origin                corrected.Time
+	skipped               []source.Skipped
+	omitted               timeline.Omitted
+	findingLimits         []string // what the findings left out
+	warnings, unexplained []*warning.Group
 }
 
 // finish returns the import, with its report, cut to the bounds that were asked for.
 func (m *inference) finish(t *trace.Trace, refs []logfile.Ref, found analyze.Result, o Options) (*Import, error) {
+	t.Header.Origin.At = logfile.Shown(t.Header.Origin.At)
 	done := &Import{Trace: t, Origin: t.Header.Origin.At, YearKnown: t.Header.Origin.YearKnown, refs: refs, logs: m.roster.Logs, made: m, options: o.reading()}
 	for _, f := range found.Findings {
 		done.Findings, done.shown = append(done.Findings, f.Finding), append(done.shown, f.Refs)
 	}
 	done.Report = m.report(done, found.Checked)
-	done.narrow(o)
-	done.Report.Restamp(unyeared)
+	done.conclude(o)
 	if len(m.roster.Nodes) == 0 {
 		return done, ErrNothing
 	}
 	return done, nil
 }
 
-func stamp(at corrected.Time) string { return report.Stamp(int64(at)) }
+// conclude cuts the report to the bounds that were asked for, and sums up what is left.
+func (m *Import) conclude(o Options) {
+	m.narrow(o)
+	m.Report.Restamp(unyeared)
+	m.Headlines = summary.Headlines(&m.Report, m.evidence)
+	m.Report.Summary = summary.Lines(&m.Report, m.Headlines)
+}
+
+// refReports names the first few of some lines.
+func (m *inference) refReports(refs []logfile.Ref) (all []report.Ref) {
+	const most = 5
+	for _, r := range refs {
+		if r.Log < 0 {
+			continue
+		}
+		if ref := (report.Ref{File: m.roster.Logs[r.Log].Path, Line: int(r.Line) + 1}); len(all) < most && !slices.Contains(all, ref) {
+			all = append(all, ref)
+		}
+	}
+	return all
+}
+
+func stamp(at corrected.Time) string { return report.Stamp(logfile.Shown(int64(at))) }

@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/report"
 )
@@ -64,7 +63,7 @@ func (m *Import) narrow(o Options) {
 		part.Header.Origin = trace.Origin{Known: true, At: m.Origin}
 	}
 	if m.made != nil {
-		m.Report.Nodes = m.made.nodes(corrected.Time(m.Origin))
+		m.Report.Nodes = m.made.nodes(m.made.origin.Add(int64(by)))
 	}
 }
 

@@ -131,9 +131,9 @@ func (v *viewing) first() roster.NodeIndex {
 func (v *viewing) time(node roster.NodeIndex, raw int64) int64 {
 	at := v.log.Stamp(raw)
 	if node == roster.None {
-		return at
+		return logfile.Shown(at)
 	}
-	return int64(v.made.Corrected(node, at))
+	return logfile.Shown(int64(v.made.Corrected(node, at)))
 }
 
 // page returns the lines from one mark to the next that the query wants.

@@ -62,8 +62,7 @@ func readTrace(logs []*logfile.Log, skipped []source.Skipped, o Options, l *logf
 	}
 	m := &inference{roster: &roster.Roster{Logs: logs}, Clocks: &align.Clocks{}, skipped: skipped}
 	done.Report = m.traceReport(done, judged)
-	done.narrow(o)
-	done.Report.Restamp(unyeared)
+	done.conclude(o)
 	return done
 }
 
@@ -110,6 +109,7 @@ func (m *inference) traceReport(done *Import, judged check.Report) report.Report
 	t := done.Trace
 	r := m.report(done, judged)
 	r.Pauses, r.Restarts, r.Ends, r.Elections = report.Pauses(t), report.Restarts(t), report.Ends(t, threshold.ClusterRestart), report.Elections(t)
+	r.Downtimes = report.Downtimes(t)
 	ids := []string{}
 	for _, n := range t.Nodes() {
 		if n.Kind != trace.Client {

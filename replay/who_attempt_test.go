@@ -35,7 +35,7 @@ func TestMemberThatIsNotLetIn(t *testing.T) {
 	require.Empty(t, r.Limits)
 	dies := texts(r, "fatal-error")
 	require.Len(t, dies, 1)
-	require.Contains(t, dies[0], "n4 exited with an error: fatal: discovery failed")
+	require.Contains(t, dies[0], "n4 failed to start: fatal: discovery failed")
 	for _, n := range r.Nodes {
 		require.Zero(t, n.Cluster, n.Name)
 		require.Equal(t, n.Name == "n4", n.ID == "127.0.0.1:22041")

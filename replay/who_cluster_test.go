@@ -24,7 +24,7 @@ func TestServersBelongToTheirMaster(t *testing.T) {
 		nodes     int
 	}{
 		{"one that names itself", becomes(1, master, 1) + reports(2, server) + reports(3, other), 3},
-		{"one that is not named", reports(2, server) + reports(3, other), 2},
+		{"one that is not named", reports(2, server) + reports(3, other), 3},
 	} {
 		r := read(t, []captured{{"master", []byte(x.log)}}, options()).Report
 		require.Len(t, r.Nodes, x.nodes, x.what)

@@ -32,6 +32,6 @@ func TestNamesThatAreTaken(t *testing.T) {
 func TestALogThatNamesOnlyPeers(t *testing.T) {
 	line := "INFO  [GossipStage:1] 2026-11-21 05:00:00,000 Gossiper.java:1253 - InetAddress /10.0.0.5:7000 is now DOWN\n"
 	r := read(t, []captured{{"system.log", []byte(line)}}, options()).Report
-	require.Len(t, r.Nodes, 1)
-	require.Contains(t, r.Nodes[0].ID, "10.0.0.5")
+	require.Len(t, r.Nodes, 2)
+	require.Equal(t, []string{"10.0.0.5", "system"}, []string{r.Nodes[0].ID, r.Nodes[1].ID}, "and so is the writer")
 }

@@ -5,11 +5,15 @@ import (
 	"regexp"
 )
 
-var lineEnd = regexp.MustCompile(`[ \t\r]+\n`)
+var (
+	lineEnd    = regexp.MustCompile(`[ \t\r]+\n`)
+	colourCode = regexp.MustCompile("\x1b\\[[0-9;]*[mK]")
+)
 
-// plainLines removes what editors add unseen, and txtar would take for a part of a section's name: a byte order mark, and blanks at
-// the ends of lines. A carriage return ends a line only in a file without line feeds.
+// plainLines removes what editors and terminals add unseen, and txtar would take for a part of a section's name: a byte order mark,
+// colour codes, no-break spaces, and blanks at the ends of lines. A carriage return ends a line only in a file without line feeds.
 func plainLines(source []byte) []byte {
+	source = bytes.ReplaceAll(colourCode.ReplaceAll(bytes.TrimLeft(source, "\x00"), nil), []byte("\u00a0"), []byte(" "))
 	if !bytes.Contains(source, []byte("\n")) {
 		source = bytes.ReplaceAll(source, []byte("\r"), []byte("\n"))
 	}

@@ -45,7 +45,7 @@ func table() map[string]row {
 		"render/view/internal/diagram": {4, nil},
 
 		"engine/sim": {4, nil}, "engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
-		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/source/unpack": {4, []string{compress}}, "replay/clock": {4, nil},
+		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 		"scenes/recorded": {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
@@ -77,7 +77,7 @@ func table() map[string]row {
 
 // stages are the packages of an import, which share a layer. Each may import those before it, and nothing else of that layer.
 func stages() (all []string) {
-	for name := range strings.FieldsSeq("numeric corrected format threshold logfile roster timeline election align lifecycle pause paxos tracegen analyze") {
+	for name := range strings.FieldsSeq("numeric corrected format threshold logfile roster timeline election align lifecycle pause paxos tracegen warning analyze summary") {
 		all = append(all, "replay/internal/"+name)
 	}
 	return append(all, "replay")

@@ -110,7 +110,7 @@ func complain(imported *replay.Import, failed error, w io.Writer) error {
 		}
 		if len(imported.Report.Files) == 1 && errors.Is(failed, replay.ErrNothing) {
 			failed = errors.New(visible(why))
-		} else if shown.allows(file.Error) {
+		} else if kind, _, _ := strings.Cut(file.Error, ". Its first line"); shown.allows(kind) {
 			say(w, "tabletop: %s\n", why)
 		}
 	}

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -64,7 +65,10 @@ func (m *meter) done() {
 func summarizeReplay(w io.Writer, m *replay.Import, o replay.Options) {
 	r := m.Report
 	retold := slices.ContainsFunc(r.Files, func(f report.File) bool { return f.Dialect == "trace" && f.Error == "" })
-	say(w, "%s\n", readWords(r))
+	for _, line := range r.Summary {
+		say(w, "%s\n", line)
+	}
+	say(w, "\n%s\n", readWords(r))
 	for _, limit := range r.Limits {
 		say(w, "%s\n", limit)
 	}
@@ -87,6 +91,7 @@ func summarizeReplay(w io.Writer, m *replay.Import, o replay.Options) {
 		say(w, "\na trace has no log lines: findings that need them, such as late-line, peer-view or false-pause, are missing\n")
 	}
 	writeFindings(w, r)
+	writeWarnings(w, r)
 	if len(r.Operations) > 0 {
 		say(w, "\n%s, linearizable: %s\n", trace.Counted(len(r.Operations), "client operation"), verdictWord(r.Linearizable))
 		writeCaveats(w, r.Caveats)
@@ -137,7 +142,7 @@ func writeFindings(w io.Writer, r report.Report) {
 	if len(r.Findings) == 0 {
 		return
 	}
-	folder := commonFolder(r.Files)
+	folder := r.CommonFolder()
 	heading := "Findings"
 	if folder != "" {
 		heading += ", with their lines in " + folder
@@ -157,7 +162,7 @@ func writeFindings(w io.Writer, r report.Report) {
 			continue
 		}
 		say(w, "  %s  %s%s: %s\n", clockTime(f.From), f.Kind, whereWords(r, f), f.Text)
-		if lines := refWords(f.Refs, folder); lines != "" {
+		if lines := report.RefWords(f.Refs, folder); lines != "" {
 			say(w, "      %s\n", lines)
 		}
 	}
@@ -168,20 +173,24 @@ func writeFindings(w io.Writer, r report.Report) {
 	}
 }
 
-// commonFolder returns the folder in which all files lie, with a slash behind it, empty if they have none in common.
-func commonFolder(files []report.File) string {
-	common := ""
-	for i, f := range files {
-		if i == 0 {
-			common = f.Path
-		}
-		n := 0
-		for n < min(len(common), len(f.Path)) && common[n] == f.Path[n] {
-			n++
-		}
-		common = common[:n]
+// writeWarnings lists the most frequent warnings that no finding explains.
+func writeWarnings(w io.Writer, r report.Report) {
+	if len(r.Warnings) == 0 {
+		return
 	}
-	return common[:strings.LastIndexByte(common, '/')+1]
+	say(w, "\nWarnings and errors that no finding explains\n")
+	folder, shown := r.CommonFolder(), newQuota(mostAlike)
+	for _, g := range r.Warnings {
+		if !shown.allows("template") {
+			continue
+		}
+		often := "once"
+		if g.Count > 1 {
+			often = fmt.Sprintf("%d times until %s", g.Count, clockTime(g.Last))
+		}
+		say(w, "  %s  %s, %s: %s\n      %s\n", clockTime(g.First), cmp.Or(nameOf(r, g.Node), "an unknown node"), often, g.Sample, report.RefWords(g.Refs[:1], folder))
+	}
+	held(w, shown)
 }
 
 // extentWords says what part of all is shown.
@@ -276,27 +285,6 @@ func reignsOf(r report.Report, l report.Leader) string {
 	}
 	if r.Clusters > 1 {
 		text += fmt.Sprintf(" of cluster %d", l.Cluster)
-	}
-	return text
-}
-
-// refWords names the first lines that a finding rests on.
-func refWords(refs []report.Ref, folder string) string {
-	const most = 3
-	text := ""
-	for i, ref := range refs[:min(len(refs), most)] {
-		switch {
-		case i > 0 && ref.File == refs[i-1].File:
-			text += fmt.Sprintf(",%d", ref.Line)
-		case i > 0:
-			text += ", "
-			fallthrough
-		default:
-			text += fmt.Sprintf("%s:%d", strings.TrimPrefix(ref.File, folder), ref.Line)
-		}
-	}
-	if n := len(refs) - most; n > 0 {
-		text += fmt.Sprintf(" and %d more", n)
 	}
 	return text
 }

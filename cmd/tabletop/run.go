@@ -143,7 +143,7 @@ func kindWords(kind string) string {
 	switch kind {
 	case "trace":
 		return "a packed trace"
-	case "history":
+	case "history", "jepsen":
 		return "a client history"
 	}
 	return "a log (" + kind + ")"

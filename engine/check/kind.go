@@ -47,6 +47,13 @@ const (
 	DoubtfulPause      = "doubtful-pause"
 	FalseRestart       = "false-restart"
 	FatalError         = "fatal-error"
+	MemberRemoved      = "member-removed"
+	TLSFailure         = "tls-failure"
+	ClockDifference    = "clock-difference"
+	GCPause            = "gc-pause"
+	SlowRequests       = "slow-requests"
+	LeaderDeposed      = "leader-deposed"
+	LeaderChurn        = "leader-churn"
 )
 
 // The ranks of findings: what misled somebody comes first, last what only explains a line that seems to say something else.
@@ -98,6 +105,13 @@ func about(id string) kind {
 		{DoubtfulPause, "Perhaps a pause", RankHappened},
 		{FalseRestart, "Restart that did not happen", RankExplains},
 		{FatalError, "Process exited with an error", RankHappened},
+		{MemberRemoved, "Removed from the cluster", RankHappened},
+		{TLSFailure, "TLS failure", RankHappened},
+		{ClockDifference, "Clocks differ", RankHappened},
+		{GCPause, "Garbage collection", RankHappened},
+		{SlowRequests, "Slow requests", RankBeside},
+		{LeaderDeposed, "Leader deposed by a higher term", RankHappened},
+		{LeaderChurn, "Leader changed again and again", RankHappened},
 	} {
 		if k.id == id {
 			return k

@@ -42,7 +42,7 @@ func linearizable(part []action) *bool {
 			alone := slices.DeleteFunc(slices.Clone(part), func(b action) bool {
 				return !mayWrite(b) && b.operation != part[i].operation
 			})
-			ok := search(alone)
+			ok := searchUpTo(alone, stepLimit(len(alone)))
 			if ok != nil && !*ok {
 				return ok
 			}
@@ -54,7 +54,10 @@ func linearizable(part []action) *bool {
 	return search(part)
 }
 
-func search(part []action) *bool {
+// search looks for an order of all operations on a key. It is made once, and so may take twice as many steps as one for a single read.
+func search(part []action) *bool { return searchUpTo(part, 2*stepLimit(len(part))) }
+
+func searchUpTo(part []action, limit int) *bool {
 	registers := map[string]int{}
 	for _, a := range part {
 		for _, r := range a.registers {
@@ -77,7 +80,7 @@ func search(part []action) *bool {
 	for i := range part {
 		history[i] = porcupine.Operation{Input: &part[i], Call: part[i].call, Return: part[i].ret}
 	}
-	steps, limit := 0, stepLimit(len(part))
+	steps := 0
 	model := porcupine.Model{
 		Init: initial(part[0].family),
 		Step: func(state, input, _ any) (bool, any) {

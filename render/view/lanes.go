@@ -90,7 +90,7 @@ func (m *Model) instant() *lanes.Instant {
 	for i, mark := range m.Marks {
 		marks[i] = lanes.HistoryMark(mark)
 	}
-	return &lanes.Instant{Cursor: m.Cursor, At: m.At, Selected: m.Selected, Lens: m.lens(), Illegal: m.Illegal, Marks: marks, GaveUp: m.GaveUp,
+	return &lanes.Instant{Cursor: m.Cursor, At: m.At, Selected: m.Selected, Lens: m.lens(), Illegal: m.Illegal, Marks: marks, Warnings: m.Warnings, GaveUp: m.GaveUp,
 		Asked: m.Asked, Ahead: m.Ahead, Wall: m.Wall, Begins: m.Begins}
 }
 
@@ -108,3 +108,6 @@ func (m *Model) Under(l *Lanes, area draw.Rect, z Zoom, at draw.Point) (trace.No
 func (m *Model) MessageAt(l *Lanes, area draw.Rect, z Zoom, at draw.Point) trace.EventID {
 	return m.instant().MessageAt(l.inner(), area, lanes.Zoom(z), at)
 }
+
+// Warnings is some warnings and errors that a node logged close together.
+type Warnings = lanes.Warnings

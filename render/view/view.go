@@ -56,6 +56,8 @@ type Model struct {
 	GaveUp map[trace.EventID]GaveUp
 	// Marks is what somebody beside the logs says happened, in the order of time.
 	Marks []HistoryMark
+	// Warnings says when nodes logged warnings and errors.
+	Warnings []Warnings
 	// Asked says that the viewer is to guess what comes: the lanes keep it to themselves.
 	Asked bool
 	// Ahead is from when on the viewer has seen nothing yet: the lanes keep that to themselves too. 0 for all seen.

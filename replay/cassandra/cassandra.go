@@ -61,6 +61,12 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 		}
 		rd.key = rd.head.key()
 		s.Header(rd.head.at, rd.head.writer, rd.key, int64(rd.scan.Offset()), rd.scan.Number())
+		if len(rd.head.prefix) > 0 {
+			s.Prefixed(rd.head.writer, rd.head.prefix)
+		}
+		if level := rd.head.level[0]; level == 'W' || level == 'E' {
+			s.Warn(rd.head.writer, rd.scan.Number(), rd.head.message, rd.stackTraceHead())
+		}
 		rd.record()
 	}
 }
@@ -178,6 +184,16 @@ func (r *reader) named(e *endpoint) bool {
 	st.Text = e.address()
 	r.sink.State(st)
 	return true
+}
+
+// stackTraceHead returns the first line of the stack trace behind a header, which often says more than the message; nil if there is none.
+func (r *reader) stackTraceHead() []byte {
+	line, _, _ := bytes.Cut(r.region.Bytes[min(r.scan.Behind(), len(r.region.Bytes)):], []byte{'\n'})
+	line = bytes.TrimPrefix(line, r.head.prefix)
+	if class, _, _ := bytes.Cut(line, []byte{':'}); !bytes.ContainsAny(class, " \t") && (bytes.Contains(class, []byte("Exception")) || bytes.Contains(class, []byte("Error"))) {
+		return bytes.TrimSpace(line)
+	}
+	return nil
 }
 
 // body returns the lines of the record behind its first. Where another program put the same in front of each line, as docker compose does,

@@ -3,6 +3,8 @@ package cassandra
 import (
 	"bytes"
 	"encoding/binary"
+
+	"tabletop/replay/text"
 )
 
 // header is the first line of a record, cut into its parts. They point into the line.
@@ -20,7 +22,7 @@ type header struct {
 
 // The limits within which a header is looked for.
 const (
-	maxPrefix = 128 // what another program wrote in front, as docker-compose does
+	maxPrefix = text.MaxPrefix // what another program wrote in front, as docker-compose does
 	maxThread = 256
 	maxFile   = 80
 )
@@ -242,7 +244,7 @@ func threadNode(thread []byte) []byte {
 // "[n1]" of "[n1] ", "<n1>" of "<n1> ", "10.0.0.1:" of pdsh's "10.0.0.1: ". A date, a number and the tags that ant puts in
 // front of every line name nobody.
 func speaker(prefix []byte) []byte {
-	prefix = blanks(prefix)
+	prefix = text.AfterTimes(blanks(prefix))
 	if n := bytes.IndexByte(prefix, '|'); n >= 0 {
 		return trimmed(prefix[:n])
 	}

@@ -13,7 +13,7 @@ var reasons = map[text.Kind][]struct {
 }{
 	text.PeerDown:    {{"shutdown", text.ReasonShutdown}, {"convicting", text.ReasonConvicted}},
 	text.PeerSilent:  {{"removed from gossip", text.ReasonForgotten}},
-	text.Paused:      {{"local pause", text.ReasonFailureDetector}},
+	text.Paused:      {{"local pause", text.ReasonFailureDetector}, {"gc", text.ReasonGarbage}},
 	text.Unreachable: {{"channel closed", text.ReasonConnectionEnded}},
 	text.Note: {
 		{"Assassinating *", text.ReasonForcedRemoval},

@@ -34,7 +34,8 @@ type Options struct {
 }
 
 const (
-	// maxDriftPPM is the fastest that a clock may gain on the reference, which is what NTP may slew; what looks faster is a step.
+	// maxDriftPPM is the fastest that a clock may gain on true time, which is what NTP may slew. Two clocks may drift apart twice as
+	// fast, and the reference is one of them; what looks faster is a step.
 	maxDriftPPM = 500.0
 	// maxSuspects is how many edges may be set aside together, and maxSteps how often a node's clock may jump.
 	maxSuspects = 3

@@ -88,10 +88,11 @@ func (e *estimator) homes(component []int) []bool {
 	return out
 }
 
-// aside allows for twice the drift in a circle that the reference is not in: its own first clock may drift as well.
+// aside sets how fast the clocks of a circle may drift from its first one: twice maxDriftPPM, as that one drifts too. Only where the
+// reference is in it and no message shows any drift are the bounds those of a single clock's.
 func (e *estimator) aside(circle []sample, home []bool) {
 	e.limits.driftPPM = maxDriftPPM
-	if !slices.ContainsFunc(circle, func(x sample) bool { return home[x.from] }) {
+	if !slices.ContainsFunc(circle, func(x sample) bool { return home[x.from] }) || !e.constant(circle).ok() {
 		e.limits.driftPPM = 2 * maxDriftPPM
 	}
 }

@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"bytes"
+	"strings"
 
 	"tabletop/replay/text"
 )
@@ -43,6 +44,9 @@ func (c capnslogParser) read(line []byte) {
 	}
 	c.sink.Info = true // that old a member has no level for its log but debug
 	c.header(l.stamp, who, key(l.stamp.at, l.rest), l.start)
+	if l.warns {
+		c.warn(l.message, nil)
+	}
 	switch {
 	case c.scanner.Cut(): // nothing says where a message ends but the line's end
 	case l.fatal:
@@ -61,6 +65,7 @@ type capnslogLine struct {
 	rest          []byte // behind the stamp
 	part, message []byte // of "raft: newRaft …"
 	fatal         bool   // its process ends by it
+	warns         bool   // its level is warning or above
 }
 
 func scanCapnslog(line []byte) (capnslogLine, bool) {
@@ -100,7 +105,7 @@ func stampedAt(line []byte, i int) (capnslogLine, bool) {
 	if !ok || s.zoned {
 		return capnslogLine{}, false
 	}
-	l := capnslogLine{start: start, stamp: s, rest: line[start+size:], fatal: line[i-1] == 'C'}
+	l := capnslogLine{start: start, stamp: s, rest: line[start+size:], fatal: line[i-1] == 'C', warns: isWarning(line[i-1])}
 	c := cursor{line[i+3:]}
 	if l.part, ok = c.until(": "); ok {
 		l.message = c.b
@@ -129,8 +134,11 @@ func raftStamped(line []byte, i int) (capnslogLine, bool) {
 		return capnslogLine{}, false
 	}
 	return capnslogLine{start: i, stamp: stamp{at: days*day + clock, whole: true}, rest: b[size:], part: b[:4], message: c.b,
-		fatal: string(level) == "FATAL" || string(level) == "PANIC"}, true
+		fatal: string(level) == "FATAL" || string(level) == "PANIC", warns: len(level) > 0 && isWarning(level[0])}, true
 }
+
+// isWarning reports whether a level that begins with a letter is warning or above.
+func isWarning(initial byte) bool { return strings.IndexByte("WECFP", initial&^0x20) >= 0 }
 
 // server states what a line of etcd itself says.
 func (p capnslogParser) server(l capnslogLine) {

@@ -1,5 +1,5 @@
 // Package etcd reads the logs of etcd members: Zap, the lines of etcd 3.4 and later, as JSON or in columns, and Capnslog, the
-// text lines of the versions before. It turns lines into statements: what a member says of its role, term, votes and peers. The
+// text lines of the versions before; Journal and Raft read the same messages under others' headers. It turns lines into statements: what a member says of its role, term, votes and peers. The
 // dialects tell only which form prevails: either reads the lines of all.
 //
 // It never judges whether a line is true, never joins lines, and never remembers anything from line to line: what a line
@@ -87,6 +87,7 @@ func (p *parser) next() bool {
 // header counts a header that begins start bytes into the line.
 func (p *parser) header(s stamp, writer, key uint64, start int) {
 	offset, at := int64(p.scanner.Offset()+start), s.at
+	p.sink.Yearless = p.sink.Yearless || s.yearless
 	if !s.zoned && p.sink.ZoneKnown {
 		at, s.zoned = at-p.sink.Zone, true
 	}
@@ -97,7 +98,13 @@ func (p *parser) header(s stamp, writer, key uint64, start int) {
 	} else {
 		p.sink.Header(at, writer, key, offset, p.scanner.Number())
 	}
+	if writer != 0 {
+		p.sink.Prefixed(writer, p.scanner.Line()[:start])
+	}
 }
+
+// warn counts the header at hand as a warning or an error.
+func (p *parser) warn(message, cause []byte) { p.sink.Warn(p.here.writer, p.here.line, message, cause) }
 
 // state adds a statement of the line at hand.
 func (p *parser) state(s text.Statement) {

@@ -39,5 +39,22 @@ func classify(st *text.Statement) {
 		if says == "leadership transfer finished" || says == "leadership transfer failed" {
 			st.Reason = text.ReasonTransferEnded
 		}
+		if by, ok := clockDifference(says); ok {
+			st.Reason, st.Length = text.ReasonClockDifference, by
+		}
+	case text.Stop:
+		if says == "removed from the cluster" {
+			st.Reason = text.ReasonExpelled
+		}
 	}
+}
+
+// clockDifference reads "clock drift of the peer: 45.2s" and "the clock difference against peer c3 is too high [45.2s > 1s]".
+func clockDifference(says string) (us int64, ok bool) {
+	by, ok := strings.CutPrefix(says, "clock drift of the peer: ")
+	if !ok && strings.HasPrefix(says, "the clock difference ") {
+		_, by, ok = strings.Cut(says, "[")
+		by, _, _ = strings.Cut(by, " ")
+	}
+	return duration([]byte(strings.TrimPrefix(by, "-"))), ok
 }

@@ -11,6 +11,8 @@ type stamp struct {
 	fine bool
 	// whole says that it has seconds only.
 	whole bool
+	// yearless says that it has no year, and lies in the year 0.
+	yearless bool
 }
 
 const (

@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"encoding/binary"
 	"math/bits"
+
+	"tabletop/replay/text"
 )
 
 // maxPrefix is how far into a line its header may begin, in bytes.
-const maxPrefix = 256
+const maxPrefix = text.MaxPrefix
 
 // writer tells by what stands before a line's header who wrote it: docker compose, kubectl and journald put a name
 // there. Colours, stamps and dates in it change from line to line and do not count. Nothing gives 0.

@@ -94,10 +94,21 @@ func (z *zapParser) object(who uint64, start int) {
 	z.sink.Exact = z.sink.Exact || l.stamp.fine
 	z.sink.Info = z.sink.Info || !warns(l.level)
 	z.header(l.stamp, who, key(l.stamp.at, l.rest), start)
+	if warns(l.level) {
+		z.warn(jsonscan.Unescaped(l.message), l.cause())
+	}
 	if len(l.message) == 0 || z.raft(l.message) {
 		return
 	}
 	z.server(l)
+}
+
+// cause returns the error that a line quotes, nil if there is none. Most warnings have none, and a search is quicker than a walk.
+func (l *zapLine) cause() []byte {
+	if !bytes.Contains(l.object, []byte(`"error"`)) {
+		return nil
+	}
+	return jsonscan.Field(l.object, "error")
 }
 
 // warns reports whether a level is warning or above.

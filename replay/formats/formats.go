@@ -19,8 +19,8 @@ import (
 // All returns options with every dialect and every packing.
 func All() replay.Options {
 	return replay.Options{
-		Dialects: []replay.Dialect{kudu.Dialect{}, etcd.Zap{}, etcd.Capnslog{}, cassandra.Dialect{}},
+		Dialects: []replay.Dialect{kudu.Dialect{}, etcd.Zap{}, etcd.Capnslog{}, cassandra.Dialect{}, etcd.Journal{}, etcd.Raft{}},
 		Source: source.Options{Tar: source.Tar(), Zip: source.Zip(),
-			Decoders: source.Decoders{Gzip: unpack.Gzip, Zstd: unpack.Zstd, Deflate: unpack.Deflate}},
+			Decoders: source.Decoders{Gzip: unpack.Gzip, Zstd: unpack.Zstd, Deflate: unpack.Deflate, XZ: unpack.XZ, Bzip2: unpack.Bzip2}},
 	}
 }

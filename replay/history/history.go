@@ -1,5 +1,5 @@
 // Package history reads what clients did: an NDJSON file beside the logs, in our own form or in that of the etcd captures,
-// and members.json, which gives nodes their names.
+// the register history of a Jepsen test, and members.json, which gives nodes their names.
 //
 // Operations are evidence; every other line is kept as a mark for the viewer. The package never judges an answer and
 // never guesses one: an operation whose effect is not known stays open. A line that does not parse is an error with its
@@ -29,6 +29,8 @@ type History struct {
 	Lines      int
 	// Unread are the faulty lines and incomplete marks that may be operations. A verdict must allow for them.
 	Unread []Unread
+	// Undated says that its times count from the start of a test, or only keep the order of its lines.
+	Undated bool
 }
 
 // Operation is one call of a client. Times are microseconds since 1970 UTC by the client's clock.

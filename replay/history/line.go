@@ -71,7 +71,7 @@ func (l *reading) flag(name string) (yes, there bool) {
 // stamp returns a field that must be a time, in µs since 1970 UTC.
 func (l *reading) stamp(name string) int64 {
 	s := l.text(name)
-	t, err := time.Parse(time.RFC3339Nano, s)
+	t, err := parseTime(s)
 	if err != nil {
 		l.fail(name+" "+sample([]byte(strconv.Quote(s))), "a time as in 2026-11-21T05:04:17.879670Z")
 		return 0

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -26,7 +27,14 @@ func ReadMembers(file string, b []byte) ([]Member, error) {
 		return nil, fmt.Errorf("%s: expected %s", file, want)
 	}
 	var fields map[string]json.RawMessage
-	if json.Unmarshal(trim(b), &fields) != nil || fields == nil {
+	b = bytes.TrimPrefix(b, []byte("\ufeff"))
+	err := json.Unmarshal(b, &fields)
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
+		before := b[:min(max(syntax.Offset-1, 0), int64(len(b)))]
+		line, column := 1+bytes.Count(before, []byte{'\n'}), len(before)-bytes.LastIndexByte(before, '\n')
+		return nil, fmt.Errorf("%s:%d: not valid JSON at column %d, near %q: %w; expected a JSON object", file, line, column, b[max(0, len(before)-8):min(len(b), len(before)+1)], err)
+	}
+	if err != nil || fields == nil {
 		return fail("a JSON object")
 	}
 	var out []Member

@@ -2,10 +2,12 @@ package kudu
 
 import (
 	"bytes"
+
+	"tabletop/replay/text"
 )
 
 // maxPrefix is how far into a line a header is looked for.
-const maxPrefix = 96
+const maxPrefix = text.MaxPrefix
 
 // foreign finds a header behind something that another program wrote in front of it, as "[ts-2] ", "m-1 | " or "> ". It
 // returns where the header may begin, -1 for nowhere.

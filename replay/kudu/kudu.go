@@ -244,6 +244,21 @@ func (p *parser) headed() {
 		p.sink.Info = p.h.severity == 'I'
 	}
 	p.sink.Header(p.h.at, p.writer, p.key, p.offset, p.number)
+	if len(p.prefix) > 0 {
+		p.sink.Prefixed(p.writer, p.prefix)
+	}
+	if p.h.severity != 'I' {
+		p.sink.Warn(p.writer, p.number, withoutReplica(p.h.msg), nil)
+	}
+}
+
+// withoutReplica returns a message without "T 3af3… P ade1… [term 2 LEADER]: ", which would fill the room that a sample has.
+func withoutReplica(message []byte) []byte {
+	const longest = 200
+	if n := bytes.Index(message[:min(len(message), longest)], []byte(": ")); n > 0 && bytes.HasPrefix(message, []byte("T ")) {
+		return message[n+len(": "):]
+	}
+	return message
 }
 
 // How the lines begin that say something without a header.
@@ -254,7 +269,7 @@ const (
 
 // preamble takes in a line that is no header.
 func (p *parser) preamble(line []byte) {
-	const longest = 128 // with the name of a container or a host in front
+	const longest = maxPrefix + len(fileCreated)
 	head := line[:min(len(line), longest)]
 	if bytes.IndexByte(head, 'L') >= 0 { // most have none, which takes less to see than that the words are missing
 		start := max(0, bytes.Index(head, []byte(fileCreated)))

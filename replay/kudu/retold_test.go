@@ -62,6 +62,9 @@ func leftOut(t require.TestingT, lines [][]byte) int {
 		at += len(line)
 		stated += len(part.Statements)
 	}
+	for i := range inOrder.Statements {
+		inOrder.Statements[i].Warning = 0 // only the sink that a dialect warns has them
+	}
 	require.Equal(t, alone.Statements, inOrder.Statements)
 	require.Equal(t, alone.Cut, inOrder.Cut)
 	require.Equal(t, alone.Keys, inOrder.Keys)

@@ -77,16 +77,26 @@ func (p Pause) length() string {
 	if p.To == nil {
 		return was + "until the end"
 	}
-	d, ok := p.lasted()
-	if !ok {
+	if _, ok := p.lasted(); !ok {
 		return was + "until " + *p.To
 	}
-	off, known := p.off()
-	was += "for " + check.Roughly(trace.Time(d), off, known, p.AtLeast)
+	if was += "for " + p.Length(); p.GC {
+		was += ", in a garbage collection"
+	}
 	if p.Killed {
 		was += ", until it was killed"
 	}
 	return was
+}
+
+// Length writes how long a pause lasted that has ended, with how well that is known.
+func (p Pause) Length() string {
+	d, ok := p.lasted()
+	if !ok {
+		return "an unknown time"
+	}
+	off, known := p.off()
+	return check.Roughly(trace.Time(d), off, known, p.AtLeast)
 }
 
 // lasted returns the length of a pause that ended, in microseconds; false over a New Year of which nobody knows the year.
@@ -138,4 +148,15 @@ func (p Pause) ends() string {
 		start = "start up to %s earlier, end ± %s" // and not behind its end
 	}
 	return fmt.Sprintf(start, trace.Duration(trace.Time(*p.FromBoundUS)), trace.Duration(trace.Time(*p.ToBoundUS)))
+}
+
+// Length writes how long a node was down, with how well that is known.
+func (d Downtime) Length() string {
+	switch {
+	case d.AtLeastUS > 0:
+		return check.Roughly(d.AtLeastUS, 0, true, d.AtLeastUS != d.AtMostUS)
+	case d.AtMostUS > 0:
+		return "at most " + trace.Duration(d.AtMostUS)
+	}
+	return "an unknown time"
 }

@@ -92,3 +92,24 @@ func Restarts(t *trace.Trace) []Restart {
 	}
 	return all
 }
+
+// Downtimes reads off a trace how long nodes were down before they restarted. A crash that was inferred lies at the last line.
+func Downtimes(t *trace.Trace) []Downtime {
+	all, crashed := []Downtime{}, map[trace.NodeID]trace.EventID{}
+	for i := range t.Events {
+		e := &t.Events[i]
+		if e.Kind == trace.Crash {
+			crashed[e.Node] = trace.EventID(i)
+		}
+		if id, ok := crashed[e.Node]; ok && e.Kind == trace.Start {
+			crash := &t.Events[id]
+			d := Downtime{Node: t.Node(e.Node).ID, From: wall(t, crash.At), To: wall(t, e.At), AtMostUS: e.At - crash.At}
+			if crash.Prov == trace.Simulated || t.ShutDown(id) {
+				d.AtLeastUS = d.AtMostUS
+			}
+			all = append(all, d)
+			delete(crashed, e.Node)
+		}
+	}
+	return all
+}

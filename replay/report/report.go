@@ -20,6 +20,7 @@ import (
 // Report is an import as `tabletop replay --json` prints it. Times are RFC 3339 in UTC with nanoseconds, corrected by
 // the clock repair.
 type Report struct {
+	Summary      []string    `json:"summary"` // the answer in at most ten lines
 	Files        []File      `json:"files"`
 	Clusters     int         `json:"clusters"`
 	Nodes        []Node      `json:"nodes"`
@@ -27,8 +28,10 @@ type Report struct {
 	Elections    []Election  `json:"elections"`
 	Pauses       []Pause     `json:"pauses"`
 	Restarts     []Restart   `json:"restarts"`
+	Downtimes    []Downtime  `json:"downtimes"`
 	Ends         []End       `json:"ends"`
 	Findings     []Finding   `json:"findings"`
+	Warnings     []Warning   `json:"warnings"`             // the most frequent first
 	RawClocks    bool        `json:"raw_clocks,omitempty"` // no stamp was corrected
 	Lines        Lines       `json:"lines"`
 	Limits       []string    `json:"limits,omitempty"` // what was left out because there was too much of it
@@ -123,6 +126,7 @@ type Pause struct {
 	Doubtful    bool    `json:"doubtful,omitempty"` // the node may as well have been idle: a doubtful-pause says why
 	AtLeast     bool    `json:"at_least,omitempty"` // it began at From at the latest, and perhaps long before
 	Killed      bool    `json:"killed,omitempty"`   // it ended with the process
+	GC          bool    `json:"gc,omitempty"`       // its log says that it was a garbage collection
 }
 
 // Restart is a process that was not its node's first.
@@ -136,6 +140,16 @@ type Restart struct {
 	Unheard bool `json:"unheard,omitempty"`
 	// LastWords is the error by which the process before ended itself, if it did.
 	LastWords string `json:"last_words,omitempty"`
+}
+
+// Downtime is the time before a restart. The node was down at least since it stopped or others first missed it, and at most since its
+// last line; a length that is not known is 0. From is the former moment, else the latter.
+type Downtime struct {
+	Node      string     `json:"node"`
+	From      string     `json:"from"`
+	To        string     `json:"to"`
+	AtLeastUS trace.Time `json:"at_least_us"`
+	AtMostUS  trace.Time `json:"at_most_us"`
 }
 
 // End is the end of a node's last process, while its cluster went on.
@@ -178,6 +192,8 @@ type Lines struct {
 	Skipped    int `json:"skipped"`
 	Duplicates int `json:"duplicates"`
 	Truncated  int `json:"truncated"`
+	// Understood are those that told something new of elections, processes, peers or slowness. Only the summary has it.
+	Understood int `json:"-"`
 }
 
 // Operation is an operation of a client. Return and ReturnUS are nil while it is open.
@@ -192,6 +208,8 @@ type Operation struct {
 	ReturnUS *trace.Time `json:"return_us"`
 	Result   string      `json:"result"`
 	GaveUp   *GaveUp     `json:"gave_up,omitempty"`
+	Error    string      `json:"-"` // the client's own words, if it was no success
+	Cluster  int         `json:"cluster,omitempty"`
 }
 
 // GaveUp is how an operation ended for its client that got no definite answer. For the checker it stays open.

@@ -37,8 +37,10 @@ func (r *Report) Within(since, until *int64, end int64) {
 	r.Elections = slices.DeleteFunc(r.Elections, func(e Election) bool { return !shows(e.At, cmp.Or(e.Decided, &e.At)) })
 	r.Pauses = slices.DeleteFunc(r.Pauses, func(p Pause) bool { return !shows(p.From, p.To) })
 	r.Restarts = slices.DeleteFunc(r.Restarts, func(s Restart) bool { return !shows(s.At, &s.At) })
+	r.Downtimes = slices.DeleteFunc(r.Downtimes, func(d Downtime) bool { return !shows(d.From, &d.To) })
 	r.Ends = slices.DeleteFunc(r.Ends, func(e End) bool { return !shows(e.At, &e.At) })
 	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool { return !shows(f.From, &f.To) })
+	r.Warnings = slices.DeleteFunc(r.Warnings, func(w Warning) bool { return !shows(w.First, &w.Last) })
 	r.Operations = slices.DeleteFunc(r.Operations, func(o Operation) bool { return !shows(o.Call, o.Return) })
 }
 
@@ -67,6 +69,12 @@ func (r *Report) times() (all []*string) {
 	}
 	for i := range r.Restarts {
 		all = append(all, &r.Restarts[i].At)
+	}
+	for i := range r.Downtimes {
+		all = append(all, &r.Downtimes[i].From, &r.Downtimes[i].To)
+	}
+	for i := range r.Warnings {
+		all = append(all, &r.Warnings[i].First, &r.Warnings[i].Last)
 	}
 	for i := range r.Ends {
 		all = append(all, &r.Ends[i].At)

@@ -14,7 +14,7 @@ import (
 const RegionSize = 1 << 20
 
 // Entry is one log: a file, or a member of an archive, unpacked, without a byte order mark, in UTF-8 if it was UTF-16, and
-// without what Docker or Kubernetes keep with each line of a container. Offsets are those of this text; lines have the
+// without what Docker or Kubernetes keep with each line of a container or what a terminal or grep has added. Offsets are those of this text; lines have the
 // numbers that they have in the file. An Entry is never changed; several goroutines may read it.
 type Entry struct {
 	// Path is the file's name; for a member of an archive, with its name in the archive appended. It differs from that of

@@ -104,7 +104,7 @@ func TestPlacesInAStream(t *testing.T) {
 }
 
 func TestUTF16(t *testing.T) {
-	want := "I0101 ä € 😀 \r\nsecond\n"
+	want := "I0101 ä € 😀\r\nsecond\n"
 	for _, order := range []binary.AppendByteOrder{binary.LittleEndian, binary.BigEndian} {
 		b := order.AppendUint16(nil, 0xfeff)
 		for _, u := range utf16.Encode([]rune(want)) {
@@ -138,12 +138,11 @@ func TestNotText(t *testing.T) {
 	for _, e := range entries {
 		got = append(got, e.Path)
 	}
-	assert.Equal(t, []string{"BZh.log", "empty", "latin1", "nul in a line"}, got)
+	assert.Equal(t, []string{"BZh.log", "empty", "latin1", "nul in a line", "truncated", "zeros.gz"}, got)
 	const not = ": not text: it begins like neither a log nor a supported archive\n"
-	const hole = ": not text: it begins with NULs. If logrotate's copytruncate left them, tr -d '\\0' takes them out\n"
 	assert.Equal(t, "! bzip2: bzip2, which is not supported: unpack it first\n"+
-		"! in.tar/a.class"+not+"! nothing: it has no content\n! random"+not+"! random.gz"+not+"! truncated"+hole+
-		"! xz: xz, which is not supported: unpack it first\n! zeros.gz"+hole, report(t, nil, skipped))
+		"! in.tar/a.class"+not+"! nothing: it has no content\n! random"+not+"! random.gz"+not+
+		"! xz: xz, which is not supported: unpack it first\n", report(t, nil, skipped))
 }
 
 func TestWithoutDecoders(t *testing.T) {

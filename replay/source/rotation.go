@@ -84,7 +84,7 @@ func pieceOf(p string) piece {
 			return outer
 		}
 	}
-	for _, suffix := range []string{".gz", ".zst", ".zip"} {
+	for _, suffix := range []string{".gz", ".zst", ".xz", ".bz2", ".zip"} {
 		base = strings.TrimSuffix(base, suffix)
 	}
 	if log, stamp, ok := lumberjack(base); ok {

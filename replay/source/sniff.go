@@ -19,6 +19,8 @@ const (
 	utf16Big
 	gzipKind
 	zstdKind
+	xzKind
+	bzip2Kind
 	tarKind
 	zipKind
 	wrappedKind // text in the lines of what runs a container or collects logs
@@ -30,14 +32,17 @@ const (
 // packed reports whether there is something inside.
 func (k kind) packed() bool { return k >= gzipKind && k <= listKind }
 
+// cleanable reports whether a file is cleaned as it stands. Wrapped lines are joined first: a piece may end with a blank.
+func (k kind) cleanable(head []byte) bool { return k == textKind || k == wrappedKind && head[0] == 0 }
+
 func (k kind) String() string {
-	return [...]string{"text", "UTF-16", "UTF-16", "gzip", "zstd", "tar", "zip", "wrapped log", "table", "list", "not text"}[k]
+	return [...]string{"text", "UTF-16", "UTF-16", "gzip", "zstd", "xz", "bzip2", "tar", "zip", "wrapped log", "table", "list", "not text"}[k]
 }
 
 // strangers are formats that are known by name only.
 func strangers() []struct{ magic, name string } {
 	return []struct{ magic, name string }{
-		{"BZh", "bzip2"}, {"\xfd7zXZ\x00", "xz"}, {"7z\xbc\xaf\x27\x1c", "7-Zip"}, {"Rar!\x1a\x07", "RAR"},
+		{"7z\xbc\xaf\x27\x1c", "7-Zip"}, {"Rar!\x1a\x07", "RAR"},
 		{"\x04\x22\x4d\x18", "LZ4"}, {"\x1f\x9d", "compress (.Z)"}, {"LZIP", "lzip"},
 		{"\xff\xfe\x00\x00", "UTF-32"}, {"\x00\x00\xfe\xff", "UTF-32"},
 	}
@@ -51,6 +56,10 @@ func sniff(head []byte) (kind, string) {
 		return gzipKind, ""
 	case has("\x28\xb5\x2f\xfd"), len(head) >= 8 && binary.LittleEndian.Uint32(head)>>4 == 0x184d2a5:
 		return zstdKind, "" // the second is a skippable frame; pzstd begins with one
+	case has("\xfd7zXZ\x00"):
+		return xzKind, ""
+	case has("BZh") && len(head) >= 10 && (string(head[4:10]) == "1AY&SY" || string(head[4:10]) == "\x17\x72\x45\x38\x50\x90"):
+		return bzip2Kind, "" // a block, or the end of an empty stream
 	case has("PK\x03\x04"), has("PK\x05\x06"):
 		return zipKind, ""
 	case len(head) >= tarBlock && tarChecksum(head[:tarBlock]):
@@ -68,10 +77,7 @@ func sniff(head []byte) (kind, string) {
 	case has("\xfe\xff"):
 		k, content = utf16Big, fromUTF16(head[2:], binary.BigEndian)
 	}
-	if binaryLike(content) {
-		if !binaryLike(bytes.TrimLeft(content, "\x00")) {
-			return otherKind, `not text: it begins with NULs. If logrotate's copytruncate left them, tr -d '\0' takes them out`
-		}
+	if binaryLike(bytes.TrimLeft(content, "\x00")) { // logrotate's copytruncate leaves NULs in front
 		return otherKind, "not text: it begins like neither a log nor a supported archive"
 	}
 	if k == textKind && wrapped(content) {

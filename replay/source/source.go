@@ -45,7 +45,7 @@ type File struct {
 // Decoders unpack streams. With a nil one, what needs it is reported as not read. They must not read their input whole,
 // and must not allocate what a header claims; package unpack has such ones.
 type Decoders struct {
-	Gzip, Zstd, Deflate func(packed io.Reader) (io.Reader, error)
+	Gzip, Zstd, Deflate, XZ, Bzip2 func(packed io.Reader) (io.Reader, error)
 }
 
 // Container reads an archive: Tar or Zip. The zero one reads nothing.
@@ -116,7 +116,7 @@ type Skipped struct {
 	Path string
 	// Reason says what was found and what was expected.
 	Reason string
-	// Needs is the format, "gzip", "zstd", "deflate", "tar" or "zip", when only the options lacked it: a worker or another
+	// Needs is the format, "gzip", "zstd", "xz", "bzip2", "deflate", "tar" or "zip", when only the options lacked it: a worker or another
 	// program can read the file.
 	Needs string
 	// Read is how many bytes could be read all the same; if it is not 0, they are there under the same path.

@@ -1,6 +1,7 @@
 package source
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -56,7 +57,14 @@ type bounded struct {
 	walker *walker
 	// left is what remains of most, which is Limits.EntryBytes.
 	left, most int64
+	lines      int64 // that have come
 }
+
+// Short lines pack so well, and each costs so much to read, that a limit in bytes would be reached only after half a minute.
+const (
+	freeLines    = 1 << 20
+	shortestLine = 8 // bytes on average; the stamp of any log is longer
+)
 
 func (b *bounded) Read(p []byte) (int, error) {
 	left := b.left
@@ -77,6 +85,10 @@ func (b *bounded) Read(p []byte) (int, error) {
 	if w := b.walker; w != nil {
 		w.root -= int64(n)
 		w.total -= int64(n)
+	}
+	b.lines += int64(bytes.Count(p[:min(n, len(p))], []byte{'\n'}))
+	if err == nil && b.lines > freeLines+(b.most-b.left)/shortestLine {
+		err = limitf("it unpacks to more than %d lines that are empty or nearly so: expected a log", freeLines)
 	}
 	return n, err
 }

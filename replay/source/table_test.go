@@ -81,6 +81,7 @@ func FuzzExports(f *testing.F) {
 		var all []map[string]string
 		for _, line := range []string{a, b, c} {
 			line = strings.Join(strings.Fields(strings.Map(printed, strings.ToValidUTF8(line, ""))), " ")
+			line += "." // a blank at the end of a line would be cleaned away
 			require.NoError(t, w.Write([]string{"m1", line}))
 			lines, all = append(lines, "m1 | "+line+"\n"), append(all, map[string]string{"host": "m1", "message": line})
 		}

@@ -40,6 +40,8 @@ type blob struct {
 	head  []byte // of a stream
 	seen  int64  // of a stream without size: how much was unpacked
 	most  int64  // of a stream without size: that it is not bigger; 0 is unknown
+
+	cleaned bool // it comes straight from package clean
 }
 
 // peek returns the first bytes.
@@ -100,6 +102,9 @@ func (w *walker) walk(b blob, depth int) {
 		return
 	}
 	k, reason := sniff(head)
+	if k.cleanable(head) && w.cleans(b, head, depth) {
+		return
+	}
 	if k.packed() && depth >= w.limits.Depth {
 		w.skip(b.path, "a %s nested more than %d deep, the limit", k, depth)
 		return
@@ -108,9 +113,9 @@ func (w *walker) walk(b blob, depth int) {
 	case textKind:
 		w.add(b, head)
 	case utf16Little:
-		w.convert(b, binary.LittleEndian)
+		w.convert(b, binary.LittleEndian, depth)
 	case utf16Big:
-		w.convert(b, binary.BigEndian)
+		w.convert(b, binary.BigEndian, depth)
 	case gzipKind:
 		if len(head) >= 8 && binary.LittleEndian.Uint32(head[4:]) != 0 {
 			b.modified = int64(binary.LittleEndian.Uint32(head[4:])) * 1e6
@@ -118,6 +123,10 @@ func (w *walker) walk(b blob, depth int) {
 		w.unpack(b, k, w.options.Decoders.Gzip, depth)
 	case zstdKind:
 		w.unpack(b, k, w.options.Decoders.Zstd, depth)
+	case xzKind:
+		w.unpack(b, k, w.options.Decoders.XZ, depth)
+	case bzip2Kind:
+		w.unpack(b, k, w.options.Decoders.Bzip2, depth)
 	case tarKind:
 		w.contain(b, k, w.options.Tar, depth)
 	case zipKind:
@@ -171,7 +180,7 @@ func (w *walker) add(b blob, head []byte) {
 }
 
 // convert makes an entry of a UTF-16 text, which is converted as a whole.
-func (w *walker) convert(b blob, order binary.ByteOrder) {
+func (w *walker) convert(b blob, order binary.ByteOrder, depth int) {
 	most := min(w.limits.KeepEntry, w.keep)
 	if b.size < 0 || b.size > most {
 		w.skip(b.path, "UTF-16 text of more than %d bytes: expected UTF-8, or less of it", most)
@@ -185,7 +194,9 @@ func (w *walker) convert(b blob, order binary.ByteOrder) {
 	l := w.load(r)
 	out := fromUTF16(l.data[min(2, len(l.data)):], order)
 	w.keep -= int64(len(out))
-	w.add(blob{path: b.path, modified: b.modified, at: memory(out), size: int64(len(out))}, nil)
+	if converted := (blob{path: b.path, modified: b.modified, at: memory(out), size: int64(len(out))}); !w.cleans(converted, out[:min(len(out), headSize)], depth+1) {
+		w.add(converted, nil)
+	}
 	switch {
 	case l.err != nil:
 		w.cut(b.path, int64(len(out)), "%v", l.err)
@@ -207,6 +218,11 @@ func (w *walker) unpack(b blob, k kind, decode func(io.Reader) (io.Reader, error
 // unwrap goes on with what is in the lines of a container's log or in the rows of a table. It is hardly ever bigger than they are, and so
 // counts for no limit.
 func (w *walker) unwrap(b blob, depth int, inner func(io.Reader) io.Reader, bigger int64) {
+	w.stream(b.through(inner, bigger), depth+1, nil)
+}
+
+// through returns a blob as a reader makes it anew, at most so many times bigger.
+func (b blob) through(inner func(io.Reader) io.Reader, bigger int64) blob {
 	open := func(w *walker) (io.Reader, error) {
 		r, err := b.reader(w)
 		if err != nil {
@@ -214,7 +230,7 @@ func (w *walker) unwrap(b blob, depth int, inner func(io.Reader) io.Reader, bigg
 		}
 		return inner(r), nil
 	}
-	w.stream(blob{path: b.path, modified: b.modified, size: -1, most: bigger * max(b.size, b.most), solid: &solid{open: open}}, depth+1, nil)
+	return blob{path: b.path, modified: b.modified, size: -1, most: bigger * max(b.size, b.most), solid: &solid{open: open}}
 }
 
 // opener returns a function that unpacks a stream from its beginning.
@@ -230,7 +246,7 @@ func (w *walker) opener(what string, packed func(*walker) (io.Reader, error),
 		if r, err = decode(r); err != nil {
 			return nil, fmt.Errorf("expected %s: %w", what, err)
 		}
-		return &bounded{r, w, most, most}, nil
+		return &bounded{r: r, walker: w, left: most, most: most}, nil
 	}
 }
 
@@ -267,7 +283,7 @@ func (w *walker) kept(b blob, data []byte, err error, depth int) {
 	}
 	n, entries := int64(len(data)), len(w.entries)
 	w.keep -= n
-	w.walk(blob{path: b.path, modified: b.modified, at: memory(data), size: n}, depth)
+	w.walk(blob{path: b.path, modified: b.modified, at: memory(data), size: n, cleaned: b.cleaned}, depth)
 	if len(w.entries) == entries {
 		w.keep += n
 	}

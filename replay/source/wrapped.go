@@ -13,7 +13,6 @@ const (
 	noOutput output = iota // of a line that is not wrapped
 	stdout
 	stderr
-	outputs
 )
 
 // wrapping is a line as Docker or Kubernetes keep it of a container, or as a collector of logs has passed it on.
@@ -23,6 +22,7 @@ type wrapping struct {
 	escaped bool // as in JSON
 	output  output
 	goesOn  bool // in the next line of its output: what is longer than 16 KiB is cut
+	last    bool // it says that it is the last piece of such a line
 }
 
 // wrapped reports whether most lines are wrapped.
@@ -53,8 +53,13 @@ func unwrap(line []byte) wrapping {
 	}
 	if rest, ok := bytes.CutPrefix(line, []byte(`{"log":`)); ok {
 		if rest, ok = bytes.CutPrefix(bytes.TrimLeft(rest, " "), []byte{'"'}); ok { // whoever copies the lines may add spaces
-			return ofDocker(rest)
+			if w, _ := ofCollector(line); !w.goesOn && !w.last && !bytes.Contains(line, []byte(`"logtag"`)) && !bytes.Contains(line, []byte(`"_p"`)) {
+				return ofDocker(rest)
+			}
 		}
+	}
+	if w, _ := ofCollector(line); w.text != nil && jsonscan.RawField(line, "log") != nil { // Fluent Bit without a filter that names the pod
+		return w
 	}
 	const shortest, longest = len("2026-11-21T05:04:17Z"), len("2026-11-21T05:04:17.972628123+00:00")
 	n := bytes.IndexByte(line[:min(len(line), longest+1)], ' ')
@@ -97,7 +102,6 @@ func quote(b []byte) int {
 
 // appendTo appends the text as the container wrote it.
 func (w *wrapping) appendTo(out []byte) []byte {
-	out = w.place.appendTo(out)
 	if !w.escaped {
 		return append(out, w.text...)
 	}

@@ -50,8 +50,8 @@ func TestWrappedLines(t *testing.T) {
 		{"Kubernetes, cut and mixed", "2026-11-21T05:04:17.97Z stderr P a \n2026-11-21T05:04:17.97Z stdout P x \n" +
 			"2026-11-21T05:04:17.97Z stderr F b\n2026-11-21T05:04:17.97Z stdout F y\n", "a b\nx y\n\n\n"},
 		{"journalctl -o json", `{"__CURSOR":"s=1;i=2","MESSAGE":"a \"b\"","_HOSTNAME":"m1","PRIORITY":"6","_PID":"81","SYSLOG_IDENTIFIER":"etcd"}` + "\n" +
-			`{"_HOSTNAME":"m1","MESSAGE":[27,91],"_PID":"81"}` + "\n" + `{"_HOSTNAME":"m1","MESSAGE":"c"}` + "\n",
-			"m1 etcd[81]: a \"b\"\n" + `{"_HOSTNAME":"m1","MESSAGE":[27,91],"_PID":"81"}` + "\nm1 | c\n"},
+			`{"_HOSTNAME":"m1","MESSAGE":[27,91,48,109,120],"_PID":"81"}` + "\n" + `{"_HOSTNAME":"m1","MESSAGE":"c"}` + "\n",
+			"m1 etcd[81]: a \"b\"\nm1 | x\nm1 | c\n"},
 		{"Elasticsearch", `{"_source": {"host": {"name": "n1"}, "log": {"offset": 3}, "kubernetes": {"pod": {"uid": "u", "name": "etcd-0"}}, "message": "a", "tags": ["x", "y"]}}` + "\n",
 			"etcd-0 | a\n"},
 		{"Fluent Bit", `{"log":"a\n","stream":"stderr","kubernetes":{"pod_name":"etcd-0","host":"n1"}}` + "\n", "etcd-0 | a\n"},

@@ -70,6 +70,12 @@ const (
 	ReasonTabletPlaced
 	ReasonTabletDeleted
 	ReasonChangeFailed
+
+	// Causes that a Warning states, and statements of any kind.
+	ReasonCertificate     // a TLS handshake failed
+	ReasonClockDifference // a clock is off; that of Peer by Length, where a statement has them
+	ReasonExpelled        // the node was removed from its cluster, and may not come back
+	ReasonGarbage         // Paused: by a garbage collection
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

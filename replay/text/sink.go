@@ -35,6 +35,10 @@ type Sink struct {
 	// writer: each begins where stamps jump back, at the lines of Stacks, and its writers are told apart from the others'.
 	Stacked bool
 	Stacks  []int
+	// Sources are the hosts, pods or files that prefixes name, by writer; empty for a prefix that names none.
+	Sources map[uint64]string
+	// Warnings are the lines of level warn and above, by template.
+	Warnings []Warning
 
 	// Cache is the dialect's own. It stays when the sink is emptied, and makes nothing but a difference in time.
 	Cache any
@@ -51,6 +55,7 @@ type Sink struct {
 	late           []uint64 // a bit for each of Keys: its stamp is not later than all before
 	recent         [32]writer
 	memory         *memory // of a brief sink
+	warnings       warnings
 }
 
 // writer is one of Sink.Writers that wrote lately. Threads have numbers in a row, so that those of a process find places of
@@ -263,6 +268,7 @@ func (s *Sink) State(st Statement) {
 	}
 	st.Offset += s.begins
 	st.Line += s.before
+	s.attach(&st)
 	s.Statements = append(s.Statements, st)
 }
 

@@ -37,6 +37,8 @@ type Statement struct {
 	Length int64
 	Kind   Kind
 	Reason Reason
+	// Warning is 1 + the place in Sink.Warnings of the line's template; 0 for a line below level warn. The sink sets it.
+	Warning uint16
 	// Ticks is for how many more heartbeat intervals a voter believes in its leader, 0 if the line does not say.
 	Ticks int32
 	// Stream says that the line is about a stream that is kept open to Peer, and is opened again under the same name.

@@ -132,16 +132,21 @@ export function kinds(app, lesson, findings) {
 
 // told is a finding with its moment, the lines that it rests on, and the lesson that it is about.
 function told(app, lesson, f, title) {
-  const more = f.refs?.length > 3 ? ` and ${f.refs.length - 3} more` : "";
-  const lines = () => {
-    app.evidence = new Set(f.refs); // which the log marks
-    app.act({ type: "seek", at_us: Math.max(0, Math.min(f.from_us, lesson.end_us)) });
-    app.tabs.open("log");
-  };
   return [place(app, lesson, f.from_us), title, ...withTags(f.text.replace(/(\d) (?=[µm]?s\b)/g, "$1\u00a0"), lesson.nodes),
-    f.refs?.length > 0 && el("button", { type: "button", class: "link refs", title: `Show these lines\n${f.refs.join("\n")}`, onclick: lines }, `${f.refs.slice(0, 3).map(short).join(", ")}${more}`),
+    refsButton(app, lesson, f.from_us, f.refs),
     f.event > 0 && el("button", { type: "button", class: "link refs", onclick: () => app.inspector.show(f.event) }, "Why?"),
     title && f.scene && el("button", { type: "button", class: "link", onclick: () => app.openScene(f.scene) }, `${f.like} ${app.catalogue.find((s) => s.id === f.scene).source}`)].filter(Boolean);
+}
+
+// refsButton names the first of some log lines, and opens the log there.
+export function refsButton(app, lesson, at, refs) {
+  const more = refs?.length > 3 ? ` and ${refs.length - 3} more` : "";
+  const lines = () => {
+    app.evidence = new Set(refs); // which the log marks
+    app.act({ type: "seek", at_us: Math.max(0, Math.min(at, lesson.end_us)) });
+    app.tabs.open("log");
+  };
+  return refs?.length > 0 && el("button", { type: "button", class: "link refs", title: `Show these lines\n${refs.join("\n")}`, onclick: lines }, `${refs.slice(0, 3).map(short).join(", ")}${more}`);
 }
 
 // heads stand above the findings of each rank.

@@ -5,6 +5,7 @@ import { verdictLines } from "./checkspane.js";
 import { el } from "./dom.js";
 import { since, when } from "./format.js";
 import { writeHash } from "./hash.js";
+import { answerText, warningCount } from "./answer.js";
 import { whose } from "./summary.js";
 
 export class Share {
@@ -100,8 +101,9 @@ function account({ lesson, archive }) {
   const told = [
     ...report.accidents.filter((a) => here.has(a.node)).map((a) => ({ at: since(lesson, a.at), text: a.why ? `${a.what}: ${a.why}` : a.what })),
     ...lesson.findings.map((f) => ({ at: f.from_us, text: `${f.title}: ${f.text}`, refs: f.refs })),
+    ...report.warnings.filter((w) => here.has(w.node)).slice(0, 20).map((w) => ({ at: since(lesson, w.first), text: `Unexplained warning of ${warningCount(w, here.get(w.node).name)}: ${w.sample}` })),
   ].sort((a, b) => a.at - b.at);
   return [`${lesson.heading}: ${lesson.variants.find((v) => v.id === lesson.variant).text}. ${lesson.date}, times in UTC`,
-    ...[whose(report, here)].filter(Boolean), ...verdictLines(lesson),
+    "", ...answerText(lesson, report), "", ...[whose(report, here)].filter(Boolean), ...verdictLines(lesson),
     ...told.flatMap(({ at, text, refs = [] }) => [`${when(lesson, at)}  ${text}`, ...(refs.length ? [`    ${refs.slice(0, 3).join(", ")}${refs.length > 3 ? ` and ${refs.length - 3} more` : ""}`] : [])]), ""].join("\n");
 }

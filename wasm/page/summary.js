@@ -1,6 +1,7 @@
 // What logs tell, in short: how much was read, what stands out, who stood still or started anew, who led from when to when.
 // Every row leads to its place.
 
+import { answer, warningRow } from "./answer.js";
 import { kinds, place, verdictLines } from "./checkspane.js";
 import { el, tag } from "./dom.js";
 import { ahead, duration, since, thousands, when } from "./format.js";
@@ -9,10 +10,12 @@ const most = { rows: 12, unfolded: 200 };
 
 export function summary(app, lesson, report) {
   const nodes = new Map(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => [n.id, n]));
-  return [el("h2", {}, lesson.variants.find((v) => v.id === lesson.variant).text), el("p", {}, ...extent(lesson, report, nodes)),
+  return [el("h2", {}, lesson.variants.find((v) => v.id === lesson.variant).text), answer(app, lesson, report), el("p", {}, ...extent(lesson, report, nodes)),
     el("p", { class: "small muted" }, `Opened at ${lesson.findings.some(matters) || report.accidents.some((a) => nodes.has(a.node)) ? "what stands out" : "the first sign of a node"}. Reset goes back to the beginning.`), ...doubts(report, nodes), ...clusters(app, lesson),
     ...findings(app, lesson), ...verdictLines(lesson).map((text) => el("p", { class: "small" }, text)),
-    ...accidents(app, lesson, report), ...reigns(app, lesson, report, nodes), ...cast(report, nodes)];
+    ...accidents(app, lesson, report),
+    ...folded("Warnings that no finding explains", report.warnings.filter((w) => !w.node || nodes.has(w.node)), (w) => warningRow(app, lesson, w, nodes.get(w.node)?.name ?? "an unknown node")),
+    ...reigns(app, lesson, report, nodes), ...cast(report, nodes)];
 }
 
 // extent says how much there is: nodes, lines and from when to when.
@@ -21,7 +24,7 @@ function extent(lesson, report, nodes) {
   const clients = nodes.size - servers.length;
   // No node writes a history, so without logs it is found by its dialect.
   const logs = report.files.filter((f) => f.nodes.some((id) => nodes.has(id)));
-  const files = logs.length ? logs : report.files.filter((f) => f.dialect === "history" || f.dialect === "trace");
+  const files = logs.length ? logs : report.files.filter((f) => ["history", "jepsen", "trace"].includes(f.dialect));
   const counts = [[servers.length, "node"], [clients, "client"], [logs.length ? 0 : lesson.operations, "client operation"]].filter(([n]) => n > 0);
   const lines = files.reduce((sum, f) => sum + f.lines, 0);
   const writers = new Set(files.flatMap((f) => f.nodes));
@@ -47,7 +50,7 @@ function doubts(report, nodes) {
     whose(report, nodes),
     off.length > 0 && `Wrong clocks are corrected: ${list(few(off.map((n) => `${n.name} was ${ahead(n.offset_us)}`)))}.`,
     unread.length > 0 && `Not read: ${list(few(unread))}. The Files tab says why.`,
-    ...(report.limits ?? []).map((text) => `Cut short: ${text}.`),
+    ...(report.limits ?? []).map((text) => `Note: ${text}.`),
     adrift > 0 && `The lines ${adrift === here.length ? "" : `of ${count(adrift, "file")} `}name no time zone: UTC is assumed.`,
     report.raw_clocks && "The clocks are shown uncorrected: what stands first need not have happened first.",
   ].filter(Boolean).map((text) => el("p", { class: "small muted" }, text));

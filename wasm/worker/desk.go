@@ -80,6 +80,9 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 	}
 	r := made.Report
 	logs := workerproto.Logs{Findings: r.Findings, Linearizable: r.Linearizable, Caveats: r.Caveats, Hash: r.TraceHash, Marks: marks, Illegal: made.Illegal()}
+	for _, w := range made.Bursts() {
+		logs.Warnings = append(logs.Warnings, workerproto.Burst{FromUs: trace.Time(w.From - made.Origin), ToUs: trace.Time(w.To - made.Origin), Node: w.Node, Count: w.Count})
+	}
 	logs.GaveUp = map[uint64]report.GaveUp{}
 	for i, o := range trace.Operations(made.Trace) {
 		if i < len(r.Operations) && r.Operations[i].GaveUp != nil {
@@ -89,7 +92,7 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 	for _, f := range r.Files {
 		logs.Files = append(logs.Files, report.File{Dialect: f.Dialect, Nodes: f.Nodes})
 	}
-	return encode(workerproto.Imported{Report: workerproto.Report{Report: r, Accidents: r.Accidents(), Places: r.Places()}, Logs: logs}), b.Bytes()
+	return encode(workerproto.Imported{Report: workerproto.Report{Report: r, Accidents: r.Accidents(), Places: r.Places(), Headlines: made.Headlines}, Logs: logs}), b.Bytes()
 }
 
 func (d *desk) lines(x workerproto.Request) string {

@@ -234,7 +234,7 @@ func (j *pass) slowDisks(n roster.NodeIndex) {
 		v.text = "the disk of " + j.name(n) + " took " + format.Duration(worst.Statement.Length)
 		if len(run) > 1 {
 			v.text = "the disk of " + j.name(n) + " was slow " + tracegen.Times(len(run)) + " within " + format.Duration(v.to.Sub(v.from)) +
-				" and took up to " + format.Duration(worst.Statement.Length)
+				" and took up to " + format.Duration(worst.Statement.Length) + ", median " + format.Duration(median(durations(run)))
 		}
 		if worst.Statement.Text != "" {
 			v.text += " (" + format.Clip(worst.Statement.Text) + ")"

@@ -17,6 +17,7 @@ import (
 	"tabletop/replay/internal/pause"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/warning"
 )
 
 // Analyzer is one rule for findings.
@@ -37,15 +38,17 @@ type Input struct {
 	Leaders     map[timeline.LeaderClaim]*timeline.LeaderEvidence
 	Generations []lifecycle.Generation
 	Pauses      pause.Result
+	Warnings    *warning.Set
 	Trace       *trace.Trace
 	Refs        []logfile.Ref
 }
 
 // Result is what was found.
 type Result struct {
-	Findings []Finding    // in the order of time
-	Checked  check.Report // what package check says of the trace alone
-	Limits   []string     // what was left out
+	Findings    []Finding        // in the order of time
+	Checked     check.Report     // what package check says of the trace alone
+	Limits      []string         // what was left out
+	Unexplained []*warning.Group // the warnings that no finding and no pause accounts for
 }
 
 // shared is what every analyzer may read. None changes it, but for indexes that are filled on first use.
@@ -55,6 +58,7 @@ type shared struct {
 	facts       []timeline.Fact
 	campaigns   []election.Campaign
 	pauses      []pause.Pause
+	warnings    *warning.Set
 	still       []timeline.Spans
 	awake       map[timeline.Instant]int64
 	generations []lifecycle.Generation
@@ -87,7 +91,7 @@ func Run(in Input, analyzers []*Analyzer) Result {
 	setup := newPass(in)
 	checked := check.CheckBy(in.Trace, setup.betweenEvents(in.Trace, in.Refs), setup.atWork)
 	if setup.checked = checked.Findings; len(in.Facts) == 0 {
-		return Result{Checked: checked}
+		return Result{Checked: checked, Unexplained: in.Warnings.Groups}
 	}
 	setup.buildIndex()
 	found, results := map[string]*kindFindings{}, map[*Analyzer]any{}
@@ -110,11 +114,27 @@ func Run(in Input, analyzers []*Analyzer) Result {
 		run(a)
 	}
 	findings, limits := sorted(found)
-	return Result{findings, checked, limits}
+	return Result{findings, checked, limits, unexplained(in, findings)}
+}
+
+func unexplained(in Input, findings []Finding) []*warning.Group {
+	origin := corrected.Time(in.Trace.Header.Origin.At)
+	for _, f := range findings {
+		during := corrected.Span{From: origin.Add(int64(f.From)), To: origin.Add(int64(f.To))}
+		for _, r := range f.Refs {
+			in.Warnings.Explain(r, during)
+		}
+	}
+	for _, p := range in.Pauses.All {
+		for _, r := range p.Refs {
+			in.Warnings.Explain(r, corrected.Span{From: p.From, To: p.To})
+		}
+	}
+	return in.Warnings.Unexplained()
 }
 
 func newPass(in Input) *pass {
-	b := &shared{Clocks: in.Clocks, roster: in.Nodes, facts: in.Facts, campaigns: in.Campaigns, pauses: in.Pauses.All, still: in.Pauses.Still,
+	b := &shared{Clocks: in.Clocks, roster: in.Nodes, facts: in.Facts, campaigns: in.Campaigns, pauses: in.Pauses.All, warnings: in.Warnings, still: in.Pauses.Still,
 		awake: in.Pauses.Awake, generations: in.Generations, evidence: in.Leaders, origin: corrected.Time(in.Trace.Header.Origin.At),
 		events: map[logfile.Ref]trace.EventID{}, byNode: make([][]int, len(in.Nodes.Nodes)), doubted: map[logfile.Ref]bool{}, ends: map[int]corrected.Time{}}
 	for i := range b.facts {

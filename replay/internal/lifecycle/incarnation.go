@@ -129,6 +129,9 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 		r.seen, r.last, r.voted = true, f.Raw, r.voted || timeline.IsRaft(f.Kind)
 	}
 	for n := range roster.ByNode(l.runs) {
+		if p := &c.Nodes[n]; p.HasLines && len(p.Incarnations) == 0 { // none of its lines states anything
+			p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
+		}
 		// Another process may have begun, and its log end before it says so.
 		if r := &l.runs[n]; r.boots > 0 && (r.stopped || r.died != nil && r.died.At < r.boots) {
 			l.headless(n, r.boots, r.before)

@@ -3,11 +3,8 @@
 package logfile
 
 import (
-	"bytes"
 	"fmt"
 
-	"tabletop/replay/history"
-	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
 
@@ -15,22 +12,6 @@ import (
 // shutdowns and connections that are back leave nothing there.
 func (l *Log) WarningsOnly() bool {
 	return l.Profile().ElectionsAtInfo && l.Sink.Headers > 0 && !l.Sink.Info
-}
-
-// maxMembers is how long a file with the names of nodes may be.
-const maxMembers = 1 << 20
-
-// asMembers reads an entry that gives nodes their names, false when it is none.
-func asMembers(e *source.Entry, sample []byte) ([]history.Member, bool) {
-	if e.Size > maxMembers || !bytes.HasPrefix(bytes.TrimSpace(sample), []byte("{")) {
-		return nil, false
-	}
-	b := make([]byte, max(e.Size, 0))
-	if _, err := e.ReadAt(b, 0); err != nil {
-		b = sample
-	}
-	found, err := history.ReadMembers(e.Path, b)
-	return found, err == nil && len(found) > 0
 }
 
 // alsoHolds is the error of a log in which another system writes as well, as in what docker compose joins: a log is read with one
@@ -68,4 +49,14 @@ func systemIn(d Dialect, sample []byte) string {
 	s := text.NewSink()
 	d.Parse(text.Region{Bytes: sample, Own: len(sample), First: true}, s)
 	return profileOf(d, s.Profile, nil).System
+}
+
+// StatedLines returns how many lines made a statement that was kept.
+func (l *Log) StatedLines() (n int) {
+	for i := range l.Statements {
+		if st := &l.Statements[i]; !st.Undated && st.Kind != text.FileDate && (i == 0 || st.Line != l.Statements[i-1].Line) {
+			n++
+		}
+	}
+	return n
 }

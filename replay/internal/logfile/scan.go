@@ -1,7 +1,6 @@
 package logfile
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"io"
@@ -10,7 +9,6 @@ import (
 	"strings"
 	"sync"
 
-	"tabletop/engine/trace"
 	"tabletop/replay/history"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -26,6 +24,7 @@ type Log struct {
 	IDs        []string // of the nodes whose lines it holds
 	Err        error
 	History    *history.History // of clients, for a file that is one
+	Jepsen     bool             // the history is in Jepsen's form
 	Repeated   int              // how many of its lines only repeat others
 	Members    []history.Member // names of nodes, for a file that gives them
 	Trace      bool             // it is one that was written earlier
@@ -45,35 +44,6 @@ type Log struct {
 	SecondProcess bool // its process was started beside the running one of its node, and ended at once
 }
 
-// sampleSize is how much of a file is looked at to tell its dialect.
-const sampleSize = 64 << 10
-
-// sample returns the beginning of an entry up to the end of a line.
-func sample(e *source.Entry) ([]byte, error) {
-	b := make([]byte, sampleSize)
-	n, err := e.ReadAt(b, 0)
-	b = b[:n]
-	if n == sampleSize {
-		if i := bytes.LastIndexByte(b, '\n'); i >= 0 {
-			b = b[:i+1]
-		}
-	}
-	if n > 0 {
-		err = nil
-	}
-	return b, err
-}
-
-// choose returns the dialect that knows most lines of a sample and how many, nil when none knows any.
-func choose(dialects []Dialect, sample []byte) (best Dialect, most int) {
-	for _, d := range dialects {
-		if s := d.Score(sample); s > most {
-			best, most = d, s
-		}
-	}
-	return best, most
-}
-
 // Unknown is the dialect of what cannot be read.
 const Unknown = "unknown"
 
@@ -82,6 +52,8 @@ func (l *Log) Kind() string {
 	switch {
 	case l.Dialect != nil:
 		return l.Dialect.ID()
+	case l.Jepsen:
+		return "jepsen"
 	case l.History != nil, l.Members != nil:
 		return "history"
 	case l.Trace:
@@ -230,28 +202,13 @@ func (r *reader) open(files []source.File) {
 	entries, r.skipped = source.Open(files, r.Source)
 	for i := range entries {
 		l := &Log{Path: entries[i].Path, Entry: &entries[i], Sink: r.Sink()}
-		b, err := sample(l.Entry)
+		b, err := sample(l.Entry, 0)
 		if l.Err = err; errors.Is(err, io.EOF) && len(b) == 0 {
 			l.Err = errEmpty
 		} else if err == nil {
-			r.tell(l, b)
+			r.identify(l, b)
 		}
 		r.logs = append(r.logs, l)
-	}
-}
-
-// tell finds out what a log is by what is in it.
-func (r *reader) tell(l *Log, sample []byte) {
-	var known int
-	l.Dialect, known = choose(r.Dialects, sample)
-	if trace.Begins(sample) {
-		l.Dialect, l.Trace, l.Err = nil, true, errNotAlone
-	} else if history.Score(sample) > known {
-		l.Dialect = nil
-		h, err := history.Read(l.Path, io.NewSectionReader(l.Entry, 0, max(l.Entry.Size, 1<<40)))
-		l.History, l.Err = &h, err
-	} else if members, ok := asMembers(l.Entry, sample); ok && known == 0 {
-		l.Members = members
 	}
 }
 
@@ -301,6 +258,7 @@ type reader struct {
 func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 	r := reader{Options: o}
 	r.open(files)
+	separateJepsen(r.logs)
 	return r.logs, r.skipped
 }
 

@@ -89,17 +89,23 @@ func (r *reader) years() {
 // besides gives logs of which nothing tells the year that in which they lie nearest to the others, false if there are none.
 func (r *reader) besides(logs []*Log) bool {
 	var latest int64
+	known := false
 	for _, l := range r.logs {
+		if l.History != nil {
+			if _, end, ok := l.History.Span(); ok {
+				latest, known = max(latest, end), known || !l.History.Undated
+			}
+		}
 		if l.YearKnown && l.Sink.Headers > 0 {
 			_, end := l.Ends(l.Sink.All())
-			latest = max(latest, end)
+			latest, known = max(latest, end), true
 		}
 	}
 	if latest == 0 {
 		return false
 	}
 	for _, l := range logs {
-		l.year, l.YearKnown = time.UnixMicro(latest).UTC().Year(), true
+		l.year, l.YearKnown = time.UnixMicro(latest).UTC().Year(), known
 		switch ahead := yearOf(l.year, l.begins) - latest; {
 		case ahead > halfYear:
 			l.year--
@@ -178,13 +184,28 @@ func RotationSets(logs []*Log) [][]int {
 	return source.Sets(entries)
 }
 
-// Stamp turns a stamp as a line gives it into microseconds since 1970 UTC. A date without a year lies in the year 0,
-// which had a 29 February.
+// Stamp turns a stamp as a line gives it into microseconds since 1970 UTC. A date of which nothing tells the year is moved
+// by unknownYears.
 func (l *Log) Stamp(at int64) int64 {
 	if l.Sink.Yearless && at < FirstYears {
-		at = yearOf(l.yearAt(at), at)
+		if at = yearOf(l.yearAt(at), at); at < FirstYears {
+			at += unknownYears
+		}
 	}
 	return at - l.zone
+}
+
+// unknownYears is 8000 years, after which the calendar repeats. The stages take the time 0 for none and for one before all others, so
+// they get a date without a year in the year 8000, and not in the year 0 in which it is shown.
+const unknownYears = 20 * 146_097 * 86400_000000
+
+// Shown returns a time of the stages as reports and traces have it.
+func Shown(at int64) int64 {
+	const span = 60 * 366 * 86400_000000 // from a little before the year 0
+	if back := at - unknownYears; FirstYears-span < back && back < FirstYears {
+		return back
+	}
+	return at
 }
 
 // yearAt is the year to add to a stamp of the year 0.

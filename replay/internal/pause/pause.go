@@ -37,6 +37,7 @@ type Pause struct {
 	Doubtful           bool   // there is another explanation
 	Least              bool   // it began then at the latest, and perhaps long before
 	Unread, Patience   int64  // see held
+	Garbage            bool   // a garbage collection is stated for it
 	Killed             bool   // it ended with the process
 	Otherwise          string // what else explains the silence of a leader of Kudu
 }
@@ -91,6 +92,7 @@ func (p *detector) search() (all []Pause) {
 			})
 		}
 	}
+	p.shareWholePauses()
 	for n := range roster.ByNode(silences) {
 		all = append(append(all, p.found[n]...), p.untilKilled(n)...)
 		p.findEnd(n)
@@ -407,6 +409,7 @@ func (p *detector) woke(n roster.NodeIndex, g text.Gap, found *Pause, start *win
 		switch f.Kind {
 		case text.Paused:
 			found.Evidence, found.Doubtful = report.ByStatement, doubtful
+			found.Garbage = found.Garbage || f.Statement.Reason == text.ReasonGarbage
 			start.stated(f, began, doubtful, timers)
 		case text.Late: // it was due when the node slept already
 			if witnessed() || p.roster.Nodes[n].Profile.TimersNeedNoDisk {

@@ -46,6 +46,8 @@ func (c *resolver) join() {
 	for i, l := range c.Logs {
 		c.joinMentioned(strays[i], l.IDs)
 	}
+	c.joinUnnamed()
+	c.kindsOfUnnamed()
 	c.number()
 }
 
@@ -126,7 +128,7 @@ func (c *Roster) number() {
 	for i := range ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		p.Cluster = numbers[c.root(i)]
-		homeless[p.Cluster] = homeless[p.Cluster] || p.Address == ""
+		homeless[p.Cluster] = homeless[p.Cluster] || p.Address == "" && !p.Unnamed
 	}
 	order := make([]NodeIndex, len(c.Nodes))
 	for i := range ByNode(order) {
@@ -138,7 +140,7 @@ func (c *Roster) number() {
 		if !homeless[p.Cluster] {
 			byAddress = cmp.Compare(p.Address, q.Address)
 		}
-		return cmp.Or(cmp.Compare(p.Cluster, q.Cluster), cmp.Compare(p.Kind, q.Kind), byAddress, cmp.Compare(p.ID, q.ID))
+		return cmp.Or(cmp.Compare(p.Cluster, q.Cluster), cmp.Compare(p.Kind, q.Kind), numeric.Bit(p.Unnamed)-numeric.Bit(q.Unnamed), byAddress, cmp.Compare(p.ID, q.ID))
 	})
 	c.reorder(order)
 }

@@ -42,6 +42,7 @@ type Node struct {
 	// First and Last bound the stamps of its own lines; silences are where none of its files has a line.
 	First, Last  int64
 	HasLines     bool // it has lines of its own
+	Unnamed      bool // no line says who it is: it may be one of those that others speak of
 	Silences     []text.Gap
 	Unexplained  []text.Gap // silences in which it may have been paused or not, by their order; see pauses
 	Rank         int        // of its id among all, by which equal times are ordered
@@ -94,20 +95,23 @@ const (
 // resolver is the making of a roster.
 type resolver struct {
 	*Roster
-	single  []string // the one node of each log, empty if there is none or more than one
-	writers []map[uint64]string
-	turns   map[writerKey][]processPart // of processes of several nodes, one behind the other
-	placed  map[lineKey]string          // whose lines are in logs that are mixed
-	holders map[string][]string         // address to the ids that were reached there, in the order of time
-	home    map[string]string           // id to its address
+	single     []string // the one node of each log, empty if there is none or more than one
+	writers    []map[uint64]string
+	turns      map[writerKey][]processPart // of processes of several nodes, one behind the other
+	placed     map[lineKey]string          // whose lines are in logs that are mixed
+	holders    map[string][]string         // address to the ids that were reached there, in the order of time
+	home       map[string]string           // id to its address
+	unnamed    map[string]bool             // the ids that are made of a path or a prefix
+	placeNames map[string]string           // by id: the path or prefix by which a node was found that no line names
 }
 
-// Build finds the nodes in what the logs state. Identity comes from content alone: from the lines that name their own
-// node, from the threads that wrote such lines, and from copies of such lines.
+// Build finds the nodes in what the logs state. Identity comes from the lines that name their own node, from the threads that
+// wrote such lines, and from copies of such lines. Only where there are none does the path of a log count.
 func Build(logs []*logfile.Log) *Roster {
 	c := &resolver{Roster: &Roster{Logs: logs, Index: map[string]NodeIndex{}, AddressLeft: map[AddressLeft]int64{}, Beyond: map[string]bool{}, BeyondClients: map[ClientKey]bool{}},
 		single: make([]string, len(logs)), writers: make([]map[uint64]string, len(logs)),
-		holders: map[string][]string{}, home: map[string]string{}, placed: map[lineKey]string{}, turns: map[writerKey][]processPart{}}
+		holders: map[string][]string{}, home: map[string]string{}, placed: map[lineKey]string{}, turns: map[writerKey][]processPart{},
+		unnamed: map[string]bool{}, placeNames: map[string]string{}}
 	for i := range logs {
 		c.attribute(i)
 	}
@@ -115,8 +119,10 @@ func Build(logs []*logfile.Log) *Roster {
 	c.pieces()
 	c.prefixes() // now that pieces of one log know its threads
 	c.copies()
+	unnamed := c.sources()
 	c.places()
 	c.failedBootstraps()
+	c.nameWriters(unnamed)
 	c.attempts()
 	c.addresses()
 	c.moved()
@@ -125,6 +131,7 @@ func Build(logs []*logfile.Log) *Roster {
 	c.asked()
 	c.join()
 	c.members()
+	c.nameByPlaces()
 	c.nameByLetters()
 	c.clients()
 	c.rank()
@@ -322,7 +329,7 @@ func (c *resolver) addNode(id string) {
 		}
 		return
 	}
-	p := Node{ID: id, Kind: trace.Member, FirstInLog: map[int]int64{}}
+	p := Node{ID: id, Kind: trace.Member, Unnamed: c.unnamed[id], FirstInLog: map[int]int64{}}
 	i := NodeIndex(len(c.Nodes))
 	c.parent = append(c.parent, i)
 	c.Index[id] = i
@@ -341,6 +348,9 @@ func (c *resolver) addNode(id string) {
 
 // addNodes makes a node of each node that speaks or is spoken of, and gives each its lines' times.
 func (c *resolver) addNodes() {
+	for _, id := range slices.Sorted(maps.Keys(c.placeNames)) {
+		c.addNode(id)
+	}
 	for i, l := range c.Logs {
 		for k := range l.Statements {
 			st := &l.Statements[k]

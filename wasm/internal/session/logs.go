@@ -220,13 +220,21 @@ func (s *Session) cluster() int {
 	return s.run().Variant.Cluster()
 }
 
-// mark gives the model the marks of the client history, if they were asked for.
+// mark gives the model the logs' warnings, and the marks of the client history if they were asked for.
 func (s *Session) mark() {
 	c := s.capture()
-	if s.model.Marks = nil; !s.marked || c == nil {
+	if s.model.Marks, s.model.Warnings = nil, nil; c == nil {
 		return
 	}
 	t, begin := s.run().Trace, c.begins[s.cluster()]
+	for _, w := range c.Warnings {
+		if n := t.Lookup(w.Node); n != 0 && s.traced() { // a lesson shows what its stops are about
+			s.model.Warnings = append(s.model.Warnings, view.Warnings{Node: n, From: w.FromUs - begin, To: w.ToUs - begin, Count: w.Count})
+		}
+	}
+	if !s.marked {
+		return
+	}
 	for _, k := range c.Marks {
 		at := k.AtUs - begin
 		if n := t.Lookup(k.Node); at >= 0 && at <= t.End() && (n != 0 || k.Node == "") {
@@ -249,7 +257,8 @@ func (s *Session) logFindings(c *capture) []protocol.Finding {
 	for _, f := range c.about(s.cluster()) {
 		j := protocol.Finding{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.from, ToUs: f.to, AtUs: t.TimeOf(firstFrom(t, f.from)),
 			Alarm: check.Contradicts(f.Kind), About: !f.Exact, Scene: f.Scene, Like: "As in", Refs: []string{}}
-		if strings.HasPrefix(f.Scene, s.scene.System) && check.OfGroup(f.Group) == "" { // that ticket is about the masters
+		// KUDU-3266 is about wrong answers of the masters: two leaders alone are only like it.
+		if strings.HasPrefix(f.Scene, s.scene.System) && check.OfGroup(f.Group) == "" && (j.Alarm || f.Kind == check.ElectorateMismatch) {
 			j.Like = "This is"
 		}
 		if j.Rank = check.Rank(j.Kind, j.Alarm); f.Routine {

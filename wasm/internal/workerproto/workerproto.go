@@ -31,6 +31,7 @@ type Request struct {
 type Report struct {
 	report.Report
 	Accidents []report.Accident `json:"accidents"`
+	Headlines []report.Headline `json:"headlines"`
 	Places    map[string]string `json:"places"`
 }
 
@@ -54,6 +55,7 @@ type Logs struct {
 	Caveats      []report.Caveat  `json:"caveats,omitempty"`
 	Hash         string           `json:"trace_hash"`
 	Marks        []Mark           `json:"marks"`
+	Warnings     []Burst          `json:"warnings"`
 	// Illegal are the wrong answers by cluster, as events of its own part of the trace.
 	Illegal map[int][]trace.EventID `json:"illegal"`
 	// GaveUp has the operations that ended without a definite answer, by the Index of their Invoke.
@@ -65,4 +67,12 @@ type Mark struct {
 	AtUs trace.Time `json:"at_us"`
 	Node string     `json:"node"`
 	Text string     `json:"text"`
+}
+
+// Burst is some warnings and errors that a node wrote close together, by the whole import's clock.
+type Burst struct {
+	FromUs trace.Time `json:"from_us"`
+	ToUs   trace.Time `json:"to_us"`
+	Node   string     `json:"node"`
+	Count  int        `json:"count"`
 }

@@ -51,6 +51,7 @@ func (m *Instant) Draw(list *draw.List, l *Lanes, area draw.Rect, z Zoom) legend
 	for i := f.clients; i < len(l.rows); i++ {
 		f.notches(i)
 	}
+	f.warnings()
 	f.marks()
 	f.veil()
 	for i := f.clients; i < len(l.rows); i++ {
@@ -394,6 +395,7 @@ type Instant struct {
 	Lens     bool // only what the selected node knows is drawn
 	Illegal  map[trace.EventID]bool
 	Marks    []HistoryMark
+	Warnings []Warnings
 	GaveUp   map[trace.EventID]GaveUp
 	Asked    bool
 	Ahead    trace.Time

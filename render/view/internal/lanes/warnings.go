@@ -1,0 +1,57 @@
+package lanes
+
+import (
+	"math"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+)
+
+// Warnings is some warnings and errors that a node logged close together.
+type Warnings struct {
+	Node     trace.NodeID
+	From, To trace.Time
+	Count    int
+}
+
+// warningsWidth is that of a bar of warnings, in pixels.
+const warningsWidth = 3
+
+// warnings draws how densely each node logged warnings: bars on the lower edge of its row, a pixel higher for twice as many.
+func (f *laneFrame) warnings() {
+	if f.model.Lens || len(f.model.Warnings) == 0 {
+		return
+	}
+	columns := int(f.right-f.left)/warningsWidth + 1
+	byRow := map[int][]float64{}
+	for _, w := range f.model.Warnings {
+		row, from, to := f.row(w.Node), f.warningsColumn(w.From), f.warningsColumn(w.To)
+		if row < 0 || to < 0 || from >= columns {
+			continue
+		}
+		if byRow[row] == nil {
+			byRow[row] = make([]float64, columns)
+		}
+		for i := max(from, 0); i <= min(to, columns-1); i++ {
+			byRow[row][i] += float64(w.Count) / float64(to-from+1)
+		}
+	}
+	for row := range f.rows {
+		bottom := paint.Round(f.top(row + 1))
+		for i, count := range byRow[row] {
+			if count == 0 {
+				continue
+			}
+			high := min(2+paint.Round(float32(math.Log2(1+count))), max(2, (bottom-f.top(row))/3))
+			f.pen.List.Rect(draw.Box(f.left+float32(i*warningsWidth), bottom-high, warningsWidth, high), 0, draw.Style{Fill: draw.Fade(draw.Alarm, 0.7)})
+			f.pen.Marks.Add(legend.LaneWarnings)
+		}
+	}
+}
+
+func (f *laneFrame) warningsColumn(at trace.Time) int {
+	const far = 1 << 24 // columns out of sight
+	return int(min(max(math.Floor(float64(f.x(at)-f.left)/warningsWidth), -far), far))
+}

@@ -1,0 +1,115 @@
+package etcd
+
+import (
+	"bytes"
+
+	"tabletop/replay/text"
+)
+
+// Raft is the dialect of other programs that use etcd's raft library, as Dgraph and Docker swarm do: its lines under their own
+// headers. Their other lines count as signs of life and as warnings, and state nothing.
+type Raft struct{}
+
+// ID returns "etcd-raft".
+func (Raft) ID() string { return "etcd-raft" }
+
+// Score returns how many lines of the sample are the raft library's.
+func (d Raft) Score(sample []byte) int {
+	if !bytes.Contains(sample, []byte("term")) { // nearly all have it, and most samples need not be parsed then
+		return 0
+	}
+	return statements(sample, d.Parse)
+}
+
+// Parse states what the raft library's lines say.
+func (Raft) Parse(r text.Region, s *text.Sink) {
+	s.Profile = Profile()
+	for p := newParser(r, s); p.next(); {
+		if l, ok := scanForeign(p.scanner.Line()); ok {
+			if p.foreign(l); !p.scanner.Cut() {
+				p.raftWithin(l.message)
+			}
+		}
+	}
+}
+
+// raftWithin states what a line of the raft library says behind some words, such as a level and the name of a logger.
+func (p *parser) raftWithin(message []byte) {
+	const most = 6
+	for range most {
+		n := bytes.IndexAny(message, " \t")
+		if p.raft(message) || n < 0 {
+			return
+		}
+		message = message[n+1:]
+	}
+}
+
+// Journal is the dialect of etcd up to 3.4 under systemd. It writes its bare messages there, and time, host and process are the
+// journal's.
+type Journal struct{}
+
+// ID returns that of Capnslog, which writes these messages too.
+func (Journal) ID() string { return Capnslog{}.ID() }
+
+// Score returns how many lines of the sample are etcd's in a journal, if most of them have no time of their own.
+func (Journal) Score(sample []byte) int {
+	all, bare := 0, 0
+	for line := range bytes.Lines(sample) {
+		if l, ok := scanJournal(bytes.TrimRight(line, "\r\n")); ok {
+			var z zapLine
+			_, inColumns := z.columns(l.message)
+			_, stamped := scanCapnslog(l.message)
+			if all++; !stamped && !inColumns && !z.holds(l.message) {
+				bare++
+			}
+		}
+	}
+	if 2*bare <= all {
+		return 0
+	}
+	return all
+}
+
+func scanJournal(line []byte) (foreignLine, bool) {
+	l, ok := scanSyslog(line)
+	return l, ok && bytes.HasPrefix(l.program, []byte("etcd")) && !bytes.HasPrefix(l.program, []byte("etcdctl"))
+}
+
+// Parse states what etcd's lines say. All get the journal's time, also those that have one: it may have no year.
+func (Journal) Parse(r text.Region, s *text.Sink) {
+	s.Profile = Profile()
+	p := newParser(r, s)
+	z, c := zapParser{parser: p}, capnslogParser{p}
+	for p.next() {
+		line := p.scanner.Line()
+		l, ok := scanJournal(line)
+		if !ok {
+			continue
+		}
+		if z.line.holds(l.message) {
+			z.line.stamp = l.stamp
+			z.object(writer(line[:l.start]), l.start)
+			continue
+		}
+		if own, ok := scanCapnslog(l.message); ok {
+			l.message, l.warns = own.message, own.warns
+		}
+		if p.foreign(l); !p.scanner.Cut() {
+			c.bare(l.message)
+		}
+	}
+}
+
+// bare states what a message says of which nothing tells which part of etcd wrote it. No two parts write the same.
+func (c capnslogParser) bare(message []byte) {
+	if c.raft(message) {
+		return
+	}
+	if bytes.HasPrefix(message, []byte("panic: ")) || bytes.HasPrefix(message, []byte("fatal error: ")) {
+		c.state(text.Statement{Kind: text.Dies, Text: c.keep(message)})
+	}
+	for _, part := range [...]string{"etcdmain", "etcdserver", "etcdserver/membership", "rafthttp", "wal", "osutil"} {
+		c.server(capnslogLine{part: []byte(part), message: message})
+	}
+}

@@ -1,0 +1,74 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/report"
+)
+
+// clients says what clients suffered: wrong answers, then errors and timeouts.
+func (c *cluster) clients() {
+	wrong := c.findings(func(f report.Finding) bool { return check.Contradicts(f.Kind) })
+	switch {
+	case len(wrong) == 1:
+		c.say(wrong[0].From, "A client got a wrong answer"+c.when("at", wrong[0].To)+": "+brief(wrong[0].Text), wrong[0].Refs).Alarm = true
+	case len(wrong) > 1:
+		c.say(wrong[0].From, "Clients got "+trace.Counted(len(wrong), "wrong answer")+". The first"+c.when("at", wrong[0].To)+": "+brief(wrong[0].Text), wrong[0].Refs).Alarm = true
+	case c.Linearizable != nil && !*c.Linearizable && len(c.Operations) > 0:
+		c.say(c.Operations[0].Call, "The client history is not linearizable: no order of its operations explains all answers.", nil).Alarm = true
+	}
+	failed := slices.DeleteFunc(slices.Clone(c.Operations), func(o report.Operation) bool { return o.Error == "" && o.Return != nil })
+	c.failed = failed
+	if onlyWrong := len(failed) == len(wrong) && !slices.ContainsFunc(failed, func(o report.Operation) bool { return o.Return == nil }); !onlyWrong && len(failed) > 0 {
+		text := c.failures(failed)
+		if c.Linearizable != nil && *c.Linearizable {
+			text += " The answers are linearizable."
+		}
+		c.say(failed[0].Call, text, nil)
+	} else if len(c.lines) == 0 && len(c.Operations) > 0 {
+		verdict := "; whether the answers are linearizable is unknown."
+		if c.Linearizable != nil {
+			verdict = ", and the answers are linearizable."
+		}
+		c.say("", "No client operation of "+fmt.Sprint(len(c.Operations))+" failed"+verdict, nil)
+	}
+}
+
+func (c *cluster) failures(failed []report.Operation) string {
+	var kinds []string
+	counts := map[string]int{}
+	for _, o := range failed {
+		how := "got " + o.Result
+		if o.GaveUp != nil {
+			how = o.GaveUp.Words()
+		} else if o.Return == nil {
+			how = "got no answer"
+		}
+		if counts[how]++; counts[how] == 1 {
+			kinds = append(kinds, how)
+		}
+	}
+	for i, how := range kinds {
+		if how == "failed" {
+			kinds[i] = "ended with an error"
+		}
+		kinds[i] = fmt.Sprintf("%d %s", counts[how], kinds[i])
+	}
+	first, last := failed[0].Call, failed[len(failed)-1].Call
+	during := c.when("at", first)
+	if c.when("at", last) != during {
+		during = c.when("between", first) + c.when("and", last)
+	}
+	if len(kinds) == 1 && len(failed) > 1 {
+		kinds[0] = "all" + strings.TrimLeft(kinds[0], "0123456789")
+	}
+	return fmt.Sprintf("%d of %s failed%s: %s", len(failed), trace.Counted(len(c.Operations), "client operation"), during, few(kinds, "kind"))
+}
+
+func (c *cluster) findings(wanted func(report.Finding) bool) []report.Finding {
+	return slices.DeleteFunc(slices.Clone(c.Findings), func(f report.Finding) bool { return !wanted(f) })
+}

@@ -1,0 +1,185 @@
+// Package warning is the stage of an import that joins the warnings and errors of all files by node and template, and tells which
+// of them nothing explains.
+package warning
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/text"
+)
+
+// Group is what one node wrote after one template.
+type Group struct {
+	Node             roster.NodeIndex // None where nothing tells who wrote it
+	Template, Sample string
+	Reason           text.Reason
+	Count            int
+	Bursts           []Burst // by time
+	Refs             []logfile.Ref
+
+	explained []corrected.Span
+}
+
+// Burst is some warnings that were written close together.
+type Burst struct {
+	corrected.Span
+	Count int
+}
+
+// Span returns when the first and the last were written.
+func (g *Group) Span() corrected.Span {
+	last := slices.MaxFunc(g.Bursts, func(a, b Burst) int { return cmp.Compare(a.To, b.To) })
+	return corrected.Span{From: g.Bursts[0].From, To: last.To}
+}
+
+// Set is the warnings of an import.
+type Set struct {
+	Groups []*Group // by their first lines
+
+	logs   []*logfile.Log
+	byLog  [][]*Group             // as each sink has its warnings
+	byLine map[logfile.Ref]*Group // the first few of each, which may have made no statement
+}
+
+// Gather joins the warnings of all logs.
+func Gather(nodes *roster.Roster, clocks *align.Clocks) *Set {
+	type key struct {
+		node     roster.NodeIndex
+		template string
+	}
+	s := &Set{logs: nodes.Logs, byLog: make([][]*Group, len(nodes.Logs)), byLine: map[logfile.Ref]*Group{}}
+	groups, parts := map[key]*Group{}, map[*Group][]*part{}
+	for i, l := range nodes.Logs {
+		for k := range l.Sink.Warnings {
+			w := &l.Sink.Warnings[k]
+			n := writerOf(nodes, i, w)
+			g := groups[key{n, w.Template}]
+			if g == nil {
+				g = &Group{Node: n, Template: w.Template, Sample: w.Sample, Reason: w.Reason}
+				groups[key{n, w.Template}], s.Groups = g, append(s.Groups, g)
+			}
+			if all := parts[g]; len(all) == 0 || all[len(all)-1].log != i {
+				parts[g] = append(all, &part{log: i})
+			}
+			parts[g][len(parts[g])-1].add(w, l, n, clocks)
+			s.byLog[i] = append(s.byLog[i], g)
+			for _, line := range w.Lines {
+				s.byLine[logfile.Ref{Log: int32(i), Line: int32(line)}] = g
+			}
+		}
+	}
+	for _, g := range s.Groups {
+		g.join(parts[g])
+	}
+	slices.SortStableFunc(s.Groups, func(a, b *Group) int {
+		return cmp.Or(cmp.Compare(a.Bursts[0].From, b.Bursts[0].From), cmp.Compare(a.Node, b.Node), cmp.Compare(a.Template, b.Template))
+	})
+	return s
+}
+
+// writerOf returns who wrote a warning's first line.
+func writerOf(nodes *roster.Roster, log int, w *text.Warning) roster.NodeIndex {
+	st := &text.Statement{Writer: w.Writer, Line: w.Lines[0]}
+	if own := statementAt(nodes.Logs[log], st.Line); own != nil && !own.Told {
+		st = own
+	}
+	if n, ok := nodes.Index[nodes.Owner(log, st)]; ok {
+		return n
+	}
+	return roster.None
+}
+
+func statementAt(l *logfile.Log, line int) *text.Statement {
+	if i, ok := slices.BinarySearchFunc(l.Statements, line, func(st text.Statement, line int) int { return cmp.Compare(st.Line, line) }); ok {
+		return &l.Statements[i]
+	}
+	return nil
+}
+
+// part is what one log has of a group.
+type part struct {
+	log int
+	Group
+}
+
+func (p *part) add(w *text.Warning, l *logfile.Log, n roster.NodeIndex, clocks *align.Clocks) {
+	for _, b := range w.Bursts {
+		when := func(stamp int64) corrected.Time {
+			if stamp = l.Stamp(stamp + l.SteppedBack(b.Line)); n == roster.None {
+				return corrected.Time(stamp)
+			}
+			return clocks.Corrected(n, stamp)
+		}
+		p.Bursts = append(p.Bursts, Burst{corrected.Span{From: when(b.From), To: max(when(b.From), when(b.To))}, b.Count})
+	}
+	for _, line := range w.Lines {
+		p.Refs = append(p.Refs, logfile.Ref{Log: int32(p.log), Line: int32(line)})
+	}
+	p.Count += w.Count
+}
+
+// join adds up the parts. Logs of a node that have a template at the same time hold copies, as Kudu's files of each level do:
+// the one with most lines counts.
+func (g *Group) join(parts []*part) {
+	byTime := func(a, b Burst) int { return cmp.Compare(a.From, b.From) }
+	slices.SortStableFunc(parts, func(a, b *part) int { return cmp.Compare(b.Count, a.Count) })
+	var counted []corrected.Span
+	for _, p := range parts {
+		slices.SortStableFunc(p.Bursts, byTime)
+		span := p.Span()
+		if slices.ContainsFunc(counted, func(s corrected.Span) bool { return s.From <= span.To && span.From <= s.To }) {
+			continue
+		}
+		counted = append(counted, span)
+		g.Count, g.Bursts, g.Refs = g.Count+p.Count, append(g.Bursts, p.Bursts...), append(g.Refs, p.Refs...)
+	}
+	slices.SortStableFunc(g.Bursts, byTime)
+	slices.SortFunc(g.Refs, func(a, b logfile.Ref) int { return cmp.Or(cmp.Compare(a.Log, b.Log), cmp.Compare(a.Line, b.Line)) })
+	const shown = 5
+	g.Refs = g.Refs[:min(len(g.Refs), shown)]
+}
+
+// Of returns the group of a fact's line, nil if that is no warning.
+func (s *Set) Of(f *timeline.Fact) *Group {
+	if f.Statement == nil || f.Statement.Warning == 0 || f.Ref.Log < 0 {
+		return nil
+	}
+	return s.byLog[f.Ref.Log][f.Statement.Warning-1]
+}
+
+// Explain takes note that a finding or a pause rests on a line. It accounts for the other lines of that template in its time.
+func (s *Set) Explain(line logfile.Ref, during corrected.Span) {
+	if line.Log < 0 {
+		return
+	}
+	g := s.byLine[line]
+	if st := statementAt(s.logs[line.Log], int(line.Line)); st != nil && st.Warning > 0 {
+		g = s.byLog[line.Log][st.Warning-1]
+	}
+	during = corrected.Span{From: during.From - threshold.TooLate, To: during.To + threshold.TooLate}
+	if g != nil && (len(g.explained) == 0 || g.explained[len(g.explained)-1] != during) {
+		g.explained = append(g.explained, during)
+	}
+}
+
+// Unexplained returns the groups of which some lines are not accounted for.
+func (s *Set) Unexplained() (all []*Group) {
+	for _, g := range s.Groups {
+		spans := timeline.NewSpans(g.explained)
+		covered := func(at corrected.Time) bool {
+			_, ok := spans.Open(at, at-1)
+			return ok
+		}
+		if slices.ContainsFunc(g.Bursts, func(b Burst) bool { return !covered(b.From) || !covered(b.To) }) {
+			all = append(all, g)
+		}
+	}
+	return all
+}

@@ -1,0 +1,97 @@
+package replay
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/lifecycle"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/summary"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/report"
+	"tabletop/replay/text"
+)
+
+// restarts lists the processes that were not their nodes' first, by time.
+func (m *inference) restarts() []report.Restart {
+	all, stops := []report.Restart{}, lifecycle.UnattributedStops(m.roster)
+	for n := range roster.ByNode(m.roster.Nodes) {
+		p := &m.roster.Nodes[n]
+		for i, l := range p.Incarnations {
+			if i == 0 || !l.Started {
+				continue
+			}
+			at, before := m.Corrected(n, l.From), p.Incarnations[i-1]
+			s := report.Restart{Node: p.ID, At: stamp(at), Earlier: l.StartMissing, Unheard: before.ReportedOnly,
+				Abrupt: !before.Stopped && !before.ReportedOnly && !m.roster.WarningsOnly(n) && !lifecycle.MayHaveStopped(p, stops, before.To, l.From)}
+			if before.Died != nil {
+				s.LastWords = before.Died.Words
+			}
+			all = append(all, s)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b report.Restart) int { return cmp.Compare(a.At, b.At) })
+	return all
+}
+
+// downtimes lists the times before restarts, and notes in which line each node was first missed.
+func (m *inference) downtimes(evidence summary.Evidence) []report.Downtime {
+	all, signs := []report.Downtime{}, m.signsOfPeers()
+	for n, p := range roster.ByNode(m.roster.Nodes) {
+		for i, l := range p.Incarnations {
+			if i == 0 || !l.Started {
+				continue
+			}
+			before := p.Incarnations[i-1]
+			start := m.Corrected(n, l.From)
+			last := min(start, m.Corrected(n, before.To))
+			d := report.Downtime{Node: p.ID, From: stamp(last), To: stamp(start)}
+			if !before.ReportedOnly {
+				d.AtMostUS = trace.Time(start.Sub(last))
+			}
+			switch missed := firstMissed(signs[n], last, start); {
+			case l.StartMissing:
+			case before.Stopped || before.Died != nil:
+				d.AtLeastUS = d.AtMostUS
+			case missed != nil:
+				d.From, d.AtLeastUS = stamp(missed.At), trace.Time(start.Sub(missed.At))
+				evidence[summary.Moment{Node: p.ID, At: unyeared(d.From)}] = m.refReports([]logfile.Ref{missed.Ref})
+			}
+			all = append(all, d)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b report.Downtime) int { return cmp.Compare(a.From, b.From) })
+	return all
+}
+
+// signsOfPeers returns for each node the facts in which others miss it or hear of it.
+func (m *inference) signsOfPeers() [][]*timeline.Fact {
+	all := make([][]*timeline.Fact, len(m.roster.Nodes))
+	for i := range m.facts {
+		f := &m.facts[i]
+		if f.Statement != nil && f.Peer != roster.None && f.Peer != f.Node && len(m.roster.Nodes[f.Peer].Incarnations) > 1 && (lostPeer(f) || timeline.ShowsPeerRan(f)) {
+			all[f.Peer] = append(all[f.Peer], f)
+		}
+	}
+	return all
+}
+
+func lostPeer(f *timeline.Fact) bool { return timeline.MissesPeer(f) || f.Kind == text.HangsUp }
+
+// firstMissed returns where others first missed a node behind its last line and did not hear of it again before its start, nil if
+// they never did. A killed process may have been silent long before.
+func firstMissed(signs []*timeline.Fact, last, start corrected.Time) (gone *timeline.Fact) {
+	first, _ := slices.BinarySearchFunc(signs, last, func(f *timeline.Fact, at corrected.Time) int { return cmp.Compare(f.At, at) })
+	for _, f := range signs[first:] {
+		if f.At >= start {
+			break
+		}
+		if gone = cmp.Or(gone, f); !lostPeer(f) {
+			gone = nil
+		}
+	}
+	return gone
+}
