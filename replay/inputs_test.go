@@ -239,3 +239,10 @@ func TestTheYearDoesNotMatter(t *testing.T) {
 		require.Equal(t, essence(t, want), strings.ReplaceAll(essence(t, got), `"0000-`, `"2016-`), path)
 	}
 }
+
+func TestTheManualsExampleIsWhatIsPrinted(t *testing.T) {
+	manual, err := os.ReadFile("../docs/replay.md")
+	require.NoError(t, err)
+	logs := slices.DeleteFunc(capturedBelow(t, "testdata/quorum-lost"), func(c captured) bool { return !strings.HasSuffix(c.name, ".log") })
+	require.Contains(t, string(manual), "*.log\n    "+strings.Join(read(t, logs, options()).Report.Summary, "\n    ")+"\n\n")
+}

@@ -60,10 +60,13 @@ func connections(facts []timeline.Fact) (all []edge) {
 		headless         bool
 	}
 	sockets, started := map[string]*ends{}, map[roster.NodeIndex]bool{}
+	now, states := map[roster.NodeIndex]raftState{}, map[int]raftState{}
 	for i := range facts {
 		f := &facts[i]
 		if f.Kind == text.Start || f.Kind == text.Boot {
-			started[f.Node] = true
+			started[f.Node], now[f.Node] = true, raftState{started: f.Raw}
+		} else if f.Statement != nil && timeline.OwnTerm(f) > 0 {
+			now[f.Node] = raftState{now[f.Node].started, timeline.OwnTerm(f)}
 		}
 		if f.Kind != text.Connects && f.Kind != text.Accepts || f.Peer == roster.None {
 			continue
@@ -73,6 +76,7 @@ func connections(facts []timeline.Fact) (all []edge) {
 			s = &ends{}
 			sockets[f.Statement.Text] = s
 		}
+		states[i] = now[f.Node]
 		if s.headless = s.headless || !started[f.Node]; f.Kind == text.Accepts {
 			s.accepted = append(s.accepted, i)
 		} else {
@@ -85,12 +89,25 @@ func connections(facts []timeline.Fact) (all []edge) {
 			continue
 		}
 		for k, i := range s.opened {
-			if a, b := &facts[s.accepted[k]], &facts[i]; a.Node == b.Peer && a.Peer == b.Node {
+			if a, b := &facts[s.accepted[k]], &facts[i]; a.Node == b.Peer && a.Peer == b.Node &&
+				!states[i].tooLateFor(b, states[s.accepted[k]]) && !states[s.accepted[k]].tooLateFor(a, states[i]) {
 				all = append(all, edge{before: s.accepted[k], after: i, slack: AcceptDelay})
 			}
 		}
 	}
 	return allowBusy(facts, all)
+}
+
+// raftState is when a node's process started, and in which term it is.
+type raftState struct {
+	started int64
+	term    uint64
+}
+
+// tooLateFor reports whether one end of a stream is of a later time than the other: its process has just started, with a term that
+// the other had not nearly reached. Logs that were cut show one end of each of two streams then.
+func (s raftState) tooLateFor(end *timeline.Fact, other raftState) bool {
+	return end.Statement.Stream && end.Raw-s.started < threshold.StartupTime && s.term > other.term+1 && (other.term > 0 || other.started > 0)
 }
 
 // busyDelay is how much later than the end that opened a connection a Cassandra node may write of it for want of a processor: up to 715 ms were

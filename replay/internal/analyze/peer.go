@@ -82,6 +82,11 @@ func (j *pass) falsePauses(n roster.NodeIndex) {
 		first, asked := met[l.From]
 		asked = asked && f.Raw-first > asks
 		set := j.MayHideSilence(n, began, told)
+		if p, paused := j.pausedBy(n, f.Ref); paused && p.Startup {
+			j.add(draft{kind: check.DoubtfulPause, from: p.From, to: f.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{f.Ref},
+				text: j.name(n) + " says it was paused for " + format.Duration(f.Statement.Length) + ". A node says that after each start too, and no line shows that this one had run before"})
+			continue
+		}
 		if !ok || !l.Started && start > began || set && !asked {
 			continue
 		}

@@ -39,7 +39,8 @@ func loggedNodes(c *roster.Roster) [][]roster.NodeIndex {
 func (p *detector) allPatient(n roster.NodeIndex, late *timeline.Fact) bool {
 	cluster, members := p.roster.Nodes[n].Cluster, memberCount(p.roster, n)
 	known := p.timeouts[cluster]
-	return known > 0 && late.Statement.Length >= known*21/10 && members > 1 && len(p.logged[cluster]) == members && !p.learners[cluster] && !p.roster.PeerHasWarningsOnly(n)
+	return known > 0 && late.Statement.Length >= known*21/10 && members > 1 && len(p.logged[cluster]) == members && !p.learners[cluster] && !p.roster.PeerHasWarningsOnly(n) &&
+		!slices.ContainsFunc(p.logged[cluster], func(member roster.NodeIndex) bool { return !p.hasRoles[member] })
 }
 
 // memberCount returns how many members the cluster of a node has.

@@ -37,6 +37,7 @@ type Pause struct {
 	Doubtful           bool   // there is another explanation
 	Least              bool   // it began then at the latest, and perhaps long before
 	Unread, Patience   int64  // see held
+	Startup            bool   // it may as well be the time that its process took to start
 	Garbage            bool   // a garbage collection is stated for it
 	Killed             bool   // it ended with the process
 	Otherwise          string // what else explains the silence of a leader of Kudu
@@ -63,6 +64,7 @@ type detector struct {
 	found       [][]Pause                                   // of each node
 	timeouts    []int64                                     // for elections, by cluster, 0 where no member gives it
 	beats       []int64                                     // between heartbeats, likewise
+	hasRoles    []bool                                      // whether a node's log has lines of its roles: one that was filtered would not show a campaign either
 	learners    []bool                                      // whether there are members without a vote, by cluster
 	logged      [][]roster.NodeIndex                        // the members that have logs, by cluster
 	late        []series                                    // facts in which a leader is later with its heartbeats than streams wait, by cluster
@@ -109,7 +111,7 @@ func (p *detector) search() (all []Pause) {
 func newDetector(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, calls [][]election.VoteRead) *detector {
 	n := len(ro.Nodes)
 	p := &detector{roster: ro, Clocks: clocks, facts: facts, calls: calls, callAt: make([]numeric.Finger, n), logged: loggedNodes(ro), timeouts: make([]int64, n), beats: make([]int64, n),
-		learners: make([]bool, n), found: make([][]Pause, n),
+		learners: make([]bool, n), hasRoles: make([]bool, n), found: make([][]Pause, n),
 		byNode: make([]series, n), about: make([]series, n), sent: make([][]corrected.Time, n), unsent: make([][]corrected.Time, n),
 		late: make([]series, n), cut: make([]series, n), missing: make([]series, n), stuck: make([]series, n),
 		granted: map[election.GroupKey][]corrected.Time{}, stood: map[candidateKey][]corrected.Time{}, deaths: map[timeline.Stamp]corrected.Time{}}
@@ -137,6 +139,7 @@ func (p *detector) index() {
 			continue
 		}
 		p.byNode[f.Node].add(i, f)
+		p.hasRoles[f.Node] = p.hasRoles[f.Node] || f.Says(text.RoleIs)
 		if cluster := p.roster.Nodes[f.Node].Cluster; f.Kind == text.Start && f.Statement.Length > 0 {
 			p.timeouts[cluster], p.beats[cluster] = max(p.timeouts[cluster], f.Statement.Length), int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval))
 		}
@@ -169,12 +172,12 @@ func (p *detector) index() {
 func (p *detector) silences() [][]text.Gap {
 	all := make([][]text.Gap, len(p.roster.Nodes))
 	for n := range roster.ByNode(all) {
-		silences := p.roster.Nodes[n].Silences
+		silences, opens := p.roster.Nodes[n].Silences, p.laterProcesses(n)
 		if g, ok := p.before(n); ok {
 			silences = append([]text.Gap{g}, silences...)
 		}
 		for _, g := range silences {
-			if p.Corrected(n, g.To).Sub(p.Corrected(n, g.From)) >= threshold.ShortestPause && !p.started(n, g) {
+			if p.Corrected(n, g.To).Sub(p.Corrected(n, g.From)) >= threshold.ShortestPause && !p.started(n, g) && !opens[g.To] {
 				all[n] = append(all[n], g)
 			}
 		}
@@ -318,7 +321,8 @@ func (p *detector) judge(n roster.NodeIndex, g text.Gap) (Pause, bool) {
 			return Pause{}, false
 		}
 	}
-	found.Doubtful = found.Doubtful || found.Otherwise != ""
+	found.Startup = !found.Doubtful && p.mayBeStartup(&found, start.guess)
+	found.Doubtful = found.Doubtful || found.Otherwise != "" || found.Startup
 	for _, r := range p.readBetween(n, hi-threshold.ReorderWindow, hi+threshold.WakeWindow) {
 		if lo < r.Sent && r.Sent < hi-threshold.WakeWindow { // it lay unread since
 			start.hi = min(start.hi, r.Sent)

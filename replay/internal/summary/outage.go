@@ -44,12 +44,12 @@ func (c *cluster) leaderless() {
 		}
 		before = l
 	}
-	if len(gaps) == 0 {
+	if gaps = c.withLostQuorums(gaps); len(gaps) == 0 {
 		return
 	}
 	c.gaps = gaps
 	subject := "There was"
-	if before.Group != "" {
+	if before != nil && before.Group != "" {
 		subject = "The masters had"
 	}
 	longest := slices.MinFunc(gaps, byLength)
@@ -58,6 +58,29 @@ func (c *cluster) leaderless() {
 		text = fmt.Sprintf("%s no running leader %d times, the longest for %s%s.", subject, len(gaps), longest.words, c.when("from", longest.from))
 	}
 	c.say(longest.from, text, nil)
+}
+
+// withLostQuorums adds the times without a majority to the gaps between leaders, as there the same leader may go on afterwards.
+func (c *cluster) withLostQuorums(gaps []outage) []outage {
+	changes := len(gaps)
+	for _, f := range c.Findings {
+		if f.Kind != check.LostQuorum || f.Routine || check.OfGroup(f.Group) != "" {
+			continue
+		}
+		lost := outage{from: f.From, to: f.To, length: between(f.From, f.To)}
+		lost.words = "about " + trace.Duration(lost.length)
+		i := sort.Search(changes, func(i int) bool { return gaps[i].to >= f.From })
+		if i < changes && gaps[i].from <= f.To || lost.length < noticeable {
+			continue
+		}
+		for _, l := range c.Leaders[:sort.Search(len(c.Leaders), func(i int) bool { return c.Leaders[i].From > f.From })] {
+			if l.Group == f.Group {
+				lost.node = l.Node
+			}
+		}
+		gaps = append(gaps, lost)
+	}
+	return gaps
 }
 
 // gap returns the time between two leaders. A leader whose end no line states was gone at the latest when others could not reach
