@@ -64,6 +64,7 @@ func TestPageWithFiles(t *testing.T) {
 	t.Run("recorded", func(t *testing.T) { long(t); recordedScenes(t, browser, base) })
 	t.Run("logs", func(t *testing.T) { droppedLogs(t, browser, base) })
 	t.Run("a crowd of nodes", func(t *testing.T) { long(t); crowdOfNodes(t, browser, base) })
+	t.Run("answers", func(t *testing.T) { long(t); answersInThePage(t, browser, base) })
 	t.Run("large files", func(t *testing.T) { long(t); largeFiles(t, browser, base) })
 	t.Run("history and clusters", func(t *testing.T) { long(t); ownHistory(t, browser, base) })
 	t.Run("script", func(t *testing.T) { long(t); malformed(t, browser, base) })
