@@ -118,7 +118,7 @@ func (c jepsenCall) hasKey() bool {
 }
 
 func (c jepsenCall) operation(keyed bool) Operation {
-	o := Operation{Client: "process " + c.call.process, Call: c.call.at, Return: -1, Until: -1, Line: c.line, Offset: c.offset}
+	o := Operation{Client: "p" + c.call.process, Call: c.call.at, Return: -1, Until: -1, Line: c.line, Offset: c.offset}
 	verb, key, value, answer := strings.TrimPrefix(c.call.function, ":"), jepsenRegister, c.call.value, c.end.value
 	if keyed {
 		key, value, _ = pair(value)

@@ -44,8 +44,8 @@ func (f *laneFrame) warnings() {
 			if count == 0 {
 				continue
 			}
-			high := min(2+paint.Round(float32(math.Log2(1+count))), max(2, (bottom-f.top(row))/3))
-			f.pen.List.Rect(draw.Box(f.left+float32(i*warningsWidth), bottom-high, warningsWidth, high), 0, draw.Style{Fill: draw.Fade(draw.Alarm, 0.7)})
+			high := min(3+paint.Round(float32(math.Log2(1+count))), max(3, (bottom-f.top(row))/3))
+			f.pen.List.Rect(draw.Box(f.left+float32(i*warningsWidth), bottom-high, warningsWidth, high), 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
 			f.pen.Marks.Add(legend.LaneWarnings)
 		}
 	}

@@ -129,7 +129,7 @@ func (m Mark) Entry() Entry {
 		LaneCrashed:   {"Cross in the lanes", "a crash"},
 		LaneInferred:  {"Dots and dashes in the lanes", "inferred: no line says so"},
 		LaneOperation: {"Bar in a client's lane", "an operation, from call to answer"},
-		LaneWarnings:  {"Red bars under a lane", "warnings and errors in its log; higher for more"},
+		LaneWarnings:  {"Small bars under a lane", "warnings and errors in its log; higher for more"},
 	}[m]
 }
 
