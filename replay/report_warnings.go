@@ -18,7 +18,7 @@ func (m *inference) warningReports() (all []report.Warning, limits []string) {
 	all = []report.Warning{}
 	for _, g := range m.unexplained {
 		span := g.Span()
-		w := report.Warning{Template: g.Template, Count: g.Count, First: stamp(span.From), Last: stamp(span.To), Sample: g.Sample, Refs: m.refReports(g.Refs)}
+		w := report.Warning{Template: g.Template, Error: g.Error, Count: g.Count, First: stamp(span.From), Last: stamp(span.To), Sample: g.Sample, Refs: m.refReports(g.Refs)}
 		if g.Node != roster.None {
 			w.Node = m.roster.Nodes[g.Node].ID
 		}

@@ -64,8 +64,10 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 		if len(rd.head.prefix) > 0 {
 			s.Prefixed(rd.head.writer, rd.head.prefix)
 		}
-		if level := rd.head.level[0]; level == 'W' || level == 'E' {
+		if level := rd.head.level[0]; level == 'W' {
 			s.Warn(rd.head.writer, rd.scan.Number(), rd.head.message, rd.stackTraceHead())
+		} else if level == 'E' {
+			s.Error(rd.head.writer, rd.scan.Number(), rd.head.message, rd.stackTraceHead())
 		}
 		rd.record()
 	}

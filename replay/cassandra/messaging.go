@@ -79,6 +79,8 @@ func (r *reader) dropped() bool {
 // load reads what took long.
 func (r *reader) load() bool {
 	switch {
+	case r.is("* Cycles GC in %ms. *"): // ZGC and Shenandoah work beside the program, and log their pauses apart
+		return false
 	case r.is("* GC in %ms. *"):
 		return r.took(text.Paused, duration(r.at[1], 1000), "gc")
 	case r.is("% operations timed out in the last % msecs*"), r.is("% operations were slow in the last % msecs*"):

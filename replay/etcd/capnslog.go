@@ -44,7 +44,7 @@ func (c capnslogParser) read(line []byte) {
 	}
 	c.sink.Info = true // that old a member has no level for its log but debug
 	c.header(l.stamp, who, key(l.stamp.at, l.rest), l.start)
-	if l.warns {
+	if l.warns || bytes.HasPrefix(l.message, []byte("rejected connection ")) { // etcd 3.3 has that at level info
 		c.warn(l.message, nil)
 	}
 	switch {

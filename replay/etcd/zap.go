@@ -94,8 +94,10 @@ func (z *zapParser) object(who uint64, start int) {
 	z.sink.Exact = z.sink.Exact || l.stamp.fine
 	z.sink.Info = z.sink.Info || !warns(l.level)
 	z.header(l.stamp, who, key(l.stamp.at, l.rest), start)
-	if warns(l.level) {
+	if string(l.level) == "warn" {
 		z.warn(jsonscan.Unescaped(l.message), l.cause())
+	} else if warns(l.level) {
+		z.sink.Error(z.here.writer, z.here.line, jsonscan.Unescaped(l.message), l.cause())
 	}
 	if len(l.message) == 0 || z.raft(l.message) {
 		return

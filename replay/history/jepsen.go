@@ -98,6 +98,9 @@ func (j *jepsenReader) finish() {
 	}
 	slices.SortFunc(j.calls, func(a, b jepsenCall) int { return cmp.Compare(a.line, b.line) })
 	keyed := !slices.ContainsFunc(j.calls, func(c jepsenCall) bool { return !c.hasKey() })
+	if keyed {
+		j.dropVersions()
+	}
 	for _, c := range j.calls {
 		if c.end.outcome == ":fail" {
 			c.call.at = c.end.at
@@ -105,6 +108,29 @@ func (j *jepsenReader) finish() {
 			continue
 		}
 		j.Operations = append(j.Operations, c.operation(keyed))
+	}
+}
+
+// dropVersions takes the versions out of values of the form [key [version value]], if all have it. No call knows its version.
+func (j *jepsenReader) dropVersions() {
+	split := func(keyed string) (version, without string) {
+		key, rest, _ := pair(keyed)
+		version, value, _ := pair(rest)
+		return version, "[" + key + " " + value + "]"
+	}
+	writes := false
+	for _, c := range j.calls {
+		if version, _ := split(c.call.value); version != "nil" && c.call.function != ":read" {
+			return
+		}
+		writes = writes || c.call.function == ":write"
+	}
+	for i := 0; writes && i < len(j.calls); i++ {
+		c := &j.calls[i]
+		_, c.call.value = split(c.call.value)
+		if version, without := split(c.end.value); version != "" {
+			c.end.value = without
+		}
 	}
 }
 

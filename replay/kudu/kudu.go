@@ -247,8 +247,10 @@ func (p *parser) headed() {
 	if len(p.prefix) > 0 {
 		p.sink.Prefixed(p.writer, p.prefix)
 	}
-	if p.h.severity != 'I' {
+	if p.h.severity == 'W' {
 		p.sink.Warn(p.writer, p.number, withoutReplica(p.h.msg), nil)
+	} else if p.h.severity != 'I' {
+		p.sink.Error(p.writer, p.number, withoutReplica(p.h.msg), nil)
 	}
 }
 

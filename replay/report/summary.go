@@ -18,6 +18,7 @@ type Headline struct {
 type Warning struct {
 	Node     string `json:"node"` // empty where nothing tells who wrote it
 	Template string `json:"template"`
+	Error    bool   `json:"error,omitempty"` // its level is error or above
 	Count    int    `json:"count"`
 	First    string `json:"first"`
 	Last     string `json:"last"`

@@ -153,6 +153,16 @@ func (s *Sink) header(at, stamp int64, writer, key uint64, offset int64, line in
 	}
 }
 
+// NewestFirst reports whether the lines run backwards in time, as those of journalctl -r.
+func (s *Sink) NewestFirst() bool {
+	late := 0
+	for _, marks := range s.late {
+		late += bits.OnesCount64(marks)
+	}
+	const few = 8 // so many may follow a step back by chance
+	return len(s.Parts) > 2 && late >= few && late >= len(s.Keys)*9/10
+}
+
 func (s *Sink) setLate(header int) {
 	for len(s.late) <= header/64 {
 		s.late = append(s.late, 0)

@@ -14,6 +14,8 @@ type Warning struct {
 	Sample string
 	// Reason is the cause that the message states in words that all systems use, if it does.
 	Reason Reason
+	// Error says that its level is error or above.
+	Error  bool
 	Writer uint64
 	Count  int
 	// Lines are the first few.
@@ -64,6 +66,13 @@ func (s *Sink) Warn(writer uint64, line int, message, cause []byte) {
 	s.Warnings[w.at].add(s.Latest(), line)
 }
 
+// Error is Warn for a line of level error or above.
+func (s *Sink) Error(writer uint64, line int, message, cause []byte) {
+	if s.Warn(writer, line, message, cause); s.Brief {
+		s.Warnings[s.warnings.at].Error = true
+	}
+}
+
 // warning returns the place of the warning with the template at hand, which it adds if it is new.
 func (s *Sink) warning(writer uint64, message, cause []byte) int {
 	w := &s.warnings
@@ -82,7 +91,7 @@ func (s *Sink) warning(writer uint64, message, cause []byte) int {
 		return known[0]
 	}
 	if len(cause) > 0 {
-		message = slices.Concat(message, []byte(": "), cause)
+		message = slices.Concat(bytes.TrimRight(message, ":. "), []byte(": "), cause)
 	}
 	if w.byTemplate == nil {
 		w.byTemplate = map[string][]int{}

@@ -34,9 +34,7 @@ func All() []*Analyzer {
 		ofNodes("garbage-collection", "A garbage collection stopped a node for a second or more.", (*pass).garbageCollections, check.GCPause),
 		ofGroups("deposed", "A leader that ran had to step down for a higher term that nobody won.", (*pass).deposedLeaders, check.LeaderDeposed),
 		ofGroups("churn", "Five new leaders or more, each within 10 min of the one before, that no pause, restart or handover explains.", (*pass).leaderChurn, check.LeaderChurn),
-		ofAll("removed", "A member was told that it has been removed from its cluster.", (*pass).removedMembers, check.MemberRemoved),
-		ofAll("certificate", "A warning says that a TLS handshake failed.", (*pass).certificateFailures, check.TLSFailure),
-		ofAll("clock-warning", "A warning says that a clock is off.", (*pass).clockDifferences, check.ClockDifference),
+		removedMembers, certificates, clockWarnings,
 		identities,
 		ofNodes("fatal-error", "A process failed to start, or ended by an error of its own.", (*pass).fatalErrors, check.FatalError),
 		ofNodes("unnoticed-pause", "Only a leader's own late heartbeats tell of its pause.", (*pass).lateHeartbeatPauses, check.DoubtfulPause),
@@ -125,3 +123,11 @@ func ofAll(name, doc string, look func(*pass), kinds ...string) *Analyzer {
 		return nil
 	}}
 }
+
+// These read warnings, and so have work even where no line made a statement.
+var (
+	removedMembers = ofAll("removed", "A member was told that it has been removed from its cluster.", (*pass).removedMembers, check.MemberRemoved)
+	certificates   = ofAll("certificate", "A warning says that a TLS handshake failed.", (*pass).certificateFailures, check.TLSFailure)
+	clockWarnings  = ofAll("clock-warning", "A warning says that a clock is off.", (*pass).clockDifferences, check.ClockDifference)
+	statedCauses   = []*Analyzer{removedMembers, certificates, clockWarnings}
+)

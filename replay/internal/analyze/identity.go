@@ -10,6 +10,7 @@ import (
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
 )
@@ -77,7 +78,7 @@ func (j *identitySearch) changes(n roster.NodeIndex, facts []int, identity func(
 		if id == "" {
 			continue
 		}
-		if was != "" && id != was && !seen[id] {
+		if was != "" && id != was && !seen[id] && (was != earlierID || !j.oneStart(n, last, f)) {
 			found = true
 			ended, began := j.cameBack(n, last, f)
 			v := draft{kind: check.AddressChanged, from: began, to: f.At, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{last.Ref, f.Ref},
@@ -96,6 +97,13 @@ func (j *identitySearch) changes(n roster.NodeIndex, facts []int, identity func(
 		last, was = f, id
 	}
 	return found
+}
+
+// oneStart reports whether a node wrote two lines as one of its processes started: Cassandra 2 greets its seeds before it makes its host ID.
+func (j *pass) oneStart(n roster.NodeIndex, first, second *timeline.Fact) bool {
+	return first.Node == n && slices.ContainsFunc(j.roster.Nodes[n].Incarnations, func(l roster.Incarnation) bool {
+		return l.Started && l.From <= first.Raw && second.Raw <= min(l.To, l.From+threshold.StartupTime)
+	})
 }
 
 // cameBack returns when the process ended in which a node had its former identity, and when the one began in which it has another, by

@@ -19,8 +19,12 @@ func (j *pass) lateHeartbeats(n roster.NodeIndex) {
 	moments, last, worst := 0, corrected.Time(0), int64(0)
 	flush := func() {
 		if moments >= often && worst >= worth {
-			v.text = j.name(n) + " was leader and late with its heartbeats " + tracegen.Times(moments) + " within " + format.Duration(v.to.Sub(v.from)) + ", by up to " + format.Duration(worst) +
-				": its disk or its machine was probably slow"
+			v.text = j.name(n) + " was leader and late with its heartbeats " + tracegen.Times(moments) + " within " + format.Duration(v.to.Sub(v.from)) + ", by up to " + format.Duration(worst)
+			if j.roster.WarningsOnly(n) { // they show no pause
+				v.text += ": it was paused, or its disk or its machine was slow"
+			} else {
+				v.text += ": its disk or its machine was probably slow"
+			}
 			j.add(v)
 		}
 		moments, worst = 0, 0

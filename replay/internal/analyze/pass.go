@@ -73,7 +73,7 @@ type shared struct {
 	unreached   map[unreached][]int                       // facts
 	restarted   map[timeline.Observation][]corrected.Time // when one said that the other had restarted
 	last        corrected.Time                            // the last moment that the trace tells of
-	ends        map[int]corrected.Time                    // the same of each cluster
+	ends        map[int]corrected.Time                    // the same of each cluster, or its last warning
 }
 
 // pass is one analyzer's run.
@@ -91,9 +91,10 @@ func Run(in Input, analyzers []*Analyzer) Result {
 	setup := newPass(in)
 	checked := check.CheckBy(in.Trace, setup.betweenEvents(in.Trace, in.Refs), setup.atWork)
 	if setup.checked = checked.Findings; len(in.Facts) == 0 {
-		return Result{Checked: checked, Unexplained: in.Warnings.Groups}
+		analyzers = slices.DeleteFunc(slices.Clone(analyzers), func(a *Analyzer) bool { return !slices.Contains(statedCauses, a) })
+	} else {
+		setup.buildIndex()
 	}
-	setup.buildIndex()
 	found, results := map[string]*kindFindings{}, map[*Analyzer]any{}
 	var run func(a *Analyzer) any
 	run = func(a *Analyzer) any {
@@ -139,6 +140,12 @@ func newPass(in Input) *pass {
 		events: map[logfile.Ref]trace.EventID{}, byNode: make([][]int, len(in.Nodes.Nodes)), doubted: map[logfile.Ref]bool{}, ends: map[int]corrected.Time{}}
 	for i := range b.facts {
 		b.last, b.ends[b.roster.Nodes[b.facts[i].Node].Cluster] = b.facts[i].At, b.facts[i].At
+	}
+	for _, g := range in.Warnings.Groups { // a cluster without a leader may write nothing else
+		if g.Node != roster.None {
+			cluster := b.roster.Nodes[g.Node].Cluster
+			b.ends[cluster] = max(b.ends[cluster], g.Span().To)
+		}
 	}
 	for i, r := range in.Refs {
 		if _, ok := b.events[r]; !ok && r.Log >= 0 {

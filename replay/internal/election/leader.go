@@ -295,5 +295,5 @@ type Leaders struct {
 func InferLeaders(ro *roster.Roster, clocks Clocks, facts []timeline.Fact) ([]timeline.Fact, Leaders) {
 	calls := voteReads(facts, Campaigns(facts, ro, clocks.Between), ro, clocks.FactsApart)
 	led, heard := inferFromClaims(facts, calls, ro, clocks.Corrected)
-	return timeline.Merge(ro, facts, led, namelessTerms(facts), ledUntilStepDown(facts, heard)), Leaders{heard, calls}
+	return timeline.Merge(ro, facts, led, namelessTerms(facts), ledUntilStepDown(facts, heard), endsOfOvertaken(facts, heard)), Leaders{heard, calls}
 }

@@ -131,7 +131,7 @@ func (l *Log) follows(o *Log) bool {
 // findBackSteps finds where a log's stamps go back because its clock did. They do so all the time where logs by two clocks
 // were merged.
 func (l *Log) findBackSteps() {
-	if len(l.Sink.Parts) == text.MaxParts {
+	if len(l.Sink.Parts) == text.MaxParts || l.Sink.NewestFirst() {
 		return
 	}
 	sum := int64(0)

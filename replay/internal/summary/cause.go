@@ -178,11 +178,14 @@ func (c *cluster) remainder(r *report.Report, found bool) {
 	for _, w := range c.Warnings {
 		lines += w.Count
 	}
-	top := c.Warnings[0]
+	top, which, one := c.Warnings[0], "The most frequent", "A warning"
+	if i := slices.IndexFunc(c.Warnings, func(w report.Warning) bool { return w.Error }); i >= 0 {
+		top, which, one = c.Warnings[i], "The most frequent error", "An error"
+	}
 	who := cmp.Or(c.names[top.Node], "an unknown node")
-	text := fmt.Sprintf("%d warnings and errors are not explained by a finding. The most frequent, %d of %s: %s", lines, top.Count, who, brief(top.Sample))
+	text := fmt.Sprintf("%d warnings and errors are not explained by a finding. %s, %d of %s: %s", lines, which, top.Count, who, brief(top.Sample))
 	if lines == 1 {
-		text = "A warning of " + who + " is not explained by a finding: " + brief(top.Sample)
+		text = one + " of " + who + " is not explained by a finding: " + brief(top.Sample)
 	}
 	c.say(top.First, text, top.Refs)
 }

@@ -25,7 +25,9 @@ func (c *cluster) clients() {
 	c.failed = failed
 	if onlyWrong := len(failed) == len(wrong) && !slices.ContainsFunc(failed, func(o report.Operation) bool { return o.Return == nil }); !onlyWrong && len(failed) > 0 {
 		text := c.failures(failed)
-		if c.Linearizable != nil && *c.Linearizable {
+		if c.Linearizable == nil {
+			text += " Whether the answers are linearizable is unknown."
+		} else if *c.Linearizable {
 			text += " The answers are linearizable."
 		}
 		c.say(failed[0].Call, text, nil)
@@ -34,7 +36,7 @@ func (c *cluster) clients() {
 		if c.Linearizable != nil {
 			verdict = ", and the answers are linearizable."
 		}
-		c.say("", "No client operation of "+fmt.Sprint(len(c.Operations))+" failed"+verdict, nil)
+		c.say("", fmt.Sprintf("All client operations that were checked (%d) got an answer%s", len(c.Operations), verdict), nil)
 	}
 }
 

@@ -45,7 +45,7 @@ func Headlines(r *report.Report, evidence Evidence) (all []report.Headline) {
 		c.pauses()
 		told := len(c.lines)
 		c.causes(MaxLines - told - 1)
-		c.remainder(r, slices.ContainsFunc(c.Findings, matters))
+		c.remainder(r, len(c.lines) > told || slices.ContainsFunc(c.Findings, matters))
 		all = append(all, c.lines...)
 	}
 	return all

@@ -20,6 +20,7 @@ type Group struct {
 	Node             roster.NodeIndex // None where nothing tells who wrote it
 	Template, Sample string
 	Reason           text.Reason
+	Error            bool // its level is error or above
 	Count            int
 	Bursts           []Burst // by time
 	Refs             []logfile.Ref
@@ -65,6 +66,7 @@ func Gather(nodes *roster.Roster, clocks *align.Clocks) *Set {
 				g = &Group{Node: n, Template: w.Template, Sample: w.Sample, Reason: w.Reason}
 				groups[key{n, w.Template}], s.Groups = g, append(s.Groups, g)
 			}
+			g.Error = g.Error || w.Error
 			if all := parts[g]; len(all) == 0 || all[len(all)-1].log != i {
 				parts[g] = append(all, &part{log: i})
 			}
