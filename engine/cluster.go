@@ -33,16 +33,17 @@ type Config struct {
 
 // Cluster is a running simulation.
 type Cluster struct {
-	kernel  *sim.Kernel
-	record  *trace.Builder
-	system  system
-	roles   []string
-	group   trace.GroupID
-	verbs   []sim.Verb
-	elected []trace.NodeID // in the order of their terms
-	top     uint32         // the last one's
-	scanned int            // events looked at for elections
-	hand    *sim.Stream
+	kernel    *sim.Kernel
+	record    *trace.Builder
+	system    system
+	roles     []string
+	group     trace.GroupID
+	verbs     []sim.Verb
+	elected   []trace.NodeID // in the order of their terms
+	candidate trace.NodeID   // of the latest campaign
+	top       uint32         // the last one's
+	scanned   int            // events looked at for elections
+	hand      *sim.Stream
 }
 
 // system is what the engine needs of a system.
@@ -95,9 +96,6 @@ func (c *Cluster) Durations(key string) []trace.Time {
 	}
 	return nil
 }
-
-// HasRole reports whether a name is a role of this cluster's system.
-func (c *Cluster) HasRole(name string) bool { return slices.Contains(c.roles, name) }
 
 // Step handles the next event. It returns false when there is none.
 func (c *Cluster) Step() bool { return c.kernel.Step() }
@@ -175,16 +173,6 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 	return err
 }
 
-// The roles that stand for a node.
-const (
-	leader    = "leader"
-	oldLeader = "old-leader"
-	paused    = "paused"
-)
-
-// IsRole reports whether a name is that of a role, in any system, and not of a node.
-func IsRole(name string) bool { return name == leader || name == oldLeader || name == paused }
-
 func (c *Cluster) verb(cmd Command) (sim.Verb, error) {
 	i := slices.IndexFunc(c.verbs, func(v sim.Verb) bool { return v.Name == cmd.Verb })
 	if i < 0 {
@@ -214,67 +202,4 @@ func (c *Cluster) Do(cmd Command) error {
 		c.record.Explain(first, nil, "“%s”: %s.", cmd, v.Help)
 	}
 	return err
-}
-
-// Resolve finds a node by its id, or by its role now: leader, the last elected node that still believes to lead;
-// old-leader, who was elected before it; paused, the node that was paused last and still is.
-func (c *Cluster) Resolve(name string) (trace.NodeID, error) {
-	c.scan()
-	switch {
-	case !c.HasRole(name):
-	case name == leader:
-		if n := len(c.elected); n > 0 && c.leads(c.elected[n-1]) {
-			return c.elected[n-1], nil
-		}
-		return 0, fmt.Errorf("nobody leads now")
-	case name == oldLeader:
-		for i := len(c.elected) - 2; i >= 0; i-- {
-			if c.elected[i] != c.elected[len(c.elected)-1] {
-				return c.elected[i], nil
-			}
-		}
-		return 0, fmt.Errorf("no leader has been followed by another yet")
-	case name == paused:
-		if id := c.pausedLast(); id != 0 {
-			return id, nil
-		}
-		return 0, fmt.Errorf("nobody is paused now")
-	}
-	ids := make([]string, 0, 8)
-	for i, n := range c.record.Nodes() {
-		if n.ID == name {
-			return trace.NodeID(i + 1), nil
-		}
-		ids = append(ids, n.ID)
-	}
-	return 0, fmt.Errorf("unknown node %q: want one of %s", name, strings.Join(append(ids, c.roles...), ", "))
-}
-
-func (c *Cluster) leads(id trace.NodeID) bool {
-	g := c.record.Node(id).In(c.group)
-	if g == nil {
-		return false
-	}
-	role, known := g.Role.Get()
-	return known && trace.Role(role) == trace.Leader
-}
-
-func (c *Cluster) pausedLast() (last trace.NodeID) {
-	since := trace.NoEvent
-	for i := range c.record.Nodes() {
-		id := trace.NodeID(i + 1)
-		if p := c.record.Node(id).Process; trace.Process(p.V) == trace.Paused && p.Source > since {
-			last, since = id, p.Source
-		}
-	}
-	return last
-}
-
-func (c *Cluster) scan() {
-	for events := c.record.Events(); c.scanned < len(events); c.scanned++ {
-		// Who learns only now that it won an older term than another's succeeds nobody.
-		if e := events[c.scanned]; e.Kind == trace.Elected && e.Group == c.group && e.Term > c.top {
-			c.elected, c.top = append(c.elected, e.Node), e.Term
-		}
-	}
 }

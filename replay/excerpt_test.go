@@ -41,7 +41,7 @@ func TestFewLines(t *testing.T) {
 
 func changedLines(t *testing.T, path string, change func([][]byte) [][]byte) (logs []captured) {
 	for _, c := range capturedBelow(t, capturetest.Path(t, path)) {
-		if regexp.MustCompile(`m\d\.log$`).MatchString(c.name) {
+		if regexp.MustCompile(`m\d\.log|kudu-master.*INFO`).MatchString(c.name) {
 			logs = append(logs, captured{c.name, bytes.Join(change(slices.Collect(bytes.Lines(c.data))), nil)})
 		}
 	}

@@ -8,15 +8,17 @@ type chapter struct {
 	scenes []string
 }
 
-// chapters is the order in which a newcomer meets the lessons: first the story that is told in most detail, with the
-// recordings of the same failure, then what it rests on, then how a cluster of several masters lives.
+// chapters is the order in which a newcomer meets the lessons: the foundations, the story that is told in most detail with the
+// recordings of the same failure, what it rests on, how a cluster of several masters lives, and then things to do.
 func chapters() []chapter {
 	return []chapter{
+		{"Foundations", []string{"raft-election", "raft-replication", "raft-partition", "kudu-basics"}},
 		{"A stale leader", []string{"kudu-3266", "kudu-3266-log", "kudu-3266-recorded", "kudu-3266-recovered"}},
 		{"Hard and soft state", []string{"hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
 		{"Several masters", []string{"first-start", "failover", "create-through-failover", "alter-delete-through-failover", "wrong-master-write",
 			"one-to-three", "recover-dead-master"}},
-		{"Who has a vote", []string{"paxos-basics", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
+		{"Paxos on a Cassandra ring", []string{"paxos-basics", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
+		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes"}},
 		{"Hands on", []string{"sandbox", "sandbox-cassandra"}},
 	}
 }

@@ -39,6 +39,9 @@ func forms() []form {
 		{"sent", "NODE MESSAGE [to NODE] since MARK", (*parser).sent},
 		{"received", "NODE MESSAGE [from NODE] since MARK", (*parser).received},
 		{"noted", "NODE TEXT since MARK", (*parser).noted},
+		{"appended", "NODE since MARK", (*parser).stepsDown},
+		{"truncated", "NODE since MARK", (*parser).stepsDown},
+		{wrongAnswer, "", (*parser).wrongAnswer},
 	}
 }
 
@@ -69,7 +72,7 @@ func (p *parser) condition(text string) (condition, error) {
 			}
 			return c, p.known(c.node)
 		}
-		usages = append(usages, f.kind+" "+f.usage)
+		usages = append(usages, strings.TrimSpace(f.kind+" "+f.usage))
 	}
 	return c, fmt.Errorf("condition %q: want %s, or not and one of these", strings.TrimSpace(text), strings.Join(usages, ", "))
 }
@@ -78,7 +81,7 @@ func (p *parser) condition(text string) (condition, error) {
 func (c *condition) malformed() error {
 	all := forms()
 	f := all[slices.IndexFunc(all, func(f form) bool { return f.kind == c.kind })]
-	return fmt.Errorf("%s: want %s %s", c.kind, c.kind, f.usage)
+	return fmt.Errorf("%s: want %s", c.kind, strings.TrimSpace(c.kind+" "+f.usage))
 }
 
 func (p *parser) ready(c *condition, words []string) error {
@@ -248,18 +251,18 @@ func (p *parser) known(node string) error {
 
 // traced reports whether the condition is read off what an outline of a run leaves out.
 func (c condition) traced() bool {
-	return slices.Contains([]string{"cell", "sent", "received", "noted"}, c.kind)
+	return slices.Contains([]string{"cell", "sent", "received", "noted", "appended", "truncated"}, c.kind)
 }
 
 // happens reports whether the condition asks for an event, and not for how things stand.
 func (c condition) happens() bool {
-	return slices.Contains([]string{"steps-down", "sent", "received", "noted"}, c.kind)
+	return slices.Contains([]string{"steps-down", "sent", "received", "noted", "appended", "truncated"}, c.kind)
 }
 
 // about returns the node that a stop's conditions judge: the first whose cells or role they ask for, else whose words, else
 // whose process. No client: what it believes stands on the stage.
 func (s *Scene) about(all []condition, resolve func(string) (trace.NodeID, error)) trace.NodeID {
-	for _, kinds := range [][]string{{"cell", "ready", "role", "steps-down"}, {"answered", "sent", "received", "noted"}, {"process"}} {
+	for _, kinds := range [][]string{{"cell", "ready", "role", "steps-down", "appended", "truncated"}, {"answered", "sent", "received", "noted"}, {"process"}} {
 		for _, c := range all {
 			if !slices.Contains(kinds, c.kind) || c.node == "" || slices.Contains(s.Clients, c.node) {
 				continue

@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/engine"
 	"tabletop/engine/trace"
 )
 
@@ -91,22 +92,21 @@ func (r filler) named(t *trace.Trace, at trace.EventID, name string) trace.NodeI
 	if id, ok := r.names[name]; ok {
 		return id
 	}
-	if name != "leader" && name != "old-leader" {
-		return lookup(t, name)
+	if id := lookup(t, name); id != 0 && !engine.IsRole(name) {
+		return id
 	}
-	var leader, before trace.NodeID
+	var leader, before, candidate trace.NodeID
 	var term uint32
 	for _, e := range t.Events[:at+1] {
 		if e.Kind == trace.Elected && e.Group == r.group && e.Term > term {
 			if term = e.Term; e.Node != leader {
 				leader, before = e.Node, leader
 			}
+		} else if (e.Kind == trace.Campaign || e.Kind == trace.PreCampaign) && e.Group == r.group {
+			candidate = e.Node
 		}
 	}
-	if name == "leader" {
-		return leader
-	}
-	return before
+	return map[string]trace.NodeID{"leader": leader, "old-leader": before, "last-candidate": candidate}[name]
 }
 
 // lookup returns the node with a name or an id, 0 for none.

@@ -96,9 +96,14 @@ func (s *Scene) runner(o Options, outline bool) (*runner, uint64, error) {
 	if err != nil {
 		return nil, 0, &UsageError{err.Error()}
 	}
-	return &runner{config: config, scene: s, variant: variant, settings: settings, cluster: cluster, acts: o.Acts,
-		marks: map[string]trace.Time{}, names: map[string]trace.NodeID{}, lookout: lookout{}, hunted: outline,
-		ready: map[trace.NodeID]uint64{}, readyAt: map[trace.NodeID]trace.EventID{}}, seed, nil
+	r := newRunner(s, variant, settings, cluster)
+	r.config, r.acts, r.hunted = config, o.Acts, outline
+	return r, seed, nil
+}
+
+func newRunner(s *Scene, v Variant, settings []trace.Setting, cluster *engine.Cluster) *runner {
+	return &runner{scene: s, variant: v, settings: settings, cluster: cluster, marks: map[string]trace.Time{}, names: map[string]trace.NodeID{},
+		lookout: lookout{}, ready: map[trace.NodeID]uint64{}, readyAt: map[trace.NodeID]trace.EventID{}}
 }
 
 // failover is a leader's first silence and what followed.

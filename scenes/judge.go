@@ -70,6 +70,9 @@ func (r *runner) judge(c condition) verdict {
 	if c.kind == "answered" {
 		return r.judgeAnswer(c)
 	}
+	if c.kind == wrongAnswer && r.misled() {
+		return met
+	}
 	id, err := r.resolve(c.node)
 	if err != nil {
 		return pending
@@ -113,7 +116,7 @@ func (r *runner) judgeNot(c condition) verdict {
 	switch {
 	case r.judge(c) != met:
 		return met
-	case c.kind == "answered" || c.happens():
+	case c.kind == "answered" || c.kind == wrongAnswer || c.happens():
 		return failed
 	}
 	return pending
@@ -164,6 +167,9 @@ func (r *runner) metBy(c condition) trace.EventID {
 func (r *runner) madeBy(c condition) trace.EventID {
 	b := r.cluster.Record()
 	now := trace.EventID(b.Len() - 1)
+	if c.kind == wrongAnswer && !c.not {
+		return r.answerCheck.at
+	}
 	if c.kind == "answered" {
 		for op := range r.operations(c) {
 			if !c.not && r.answers(op, c) {
@@ -267,6 +273,9 @@ func (r *runner) isNode(id trace.NodeID, name string) bool {
 
 // instead says in plain words what a run did where a condition was not met.
 func (r *runner) instead(c condition) string {
+	if c.kind == wrongAnswer {
+		return map[bool]string{false: "no answer was wrong", true: "an answer was wrong"}[c.not]
+	}
 	if c.kind == "answered" {
 		ops := slices.Collect(r.operations(c))
 		if len(ops) == 0 {
@@ -289,6 +298,8 @@ func (r *runner) instead(c condition) string {
 	switch c.kind {
 	case "cell":
 		return c.insteadOfCell(r.name(id), n, r.cluster.Record().Text)
+	case "appended", "truncated":
+		return r.name(id) + map[bool]string{false: " has not ", true: " has "}[c.not] + c.kind + " anything"
 	case "sent", "received", "noted":
 		if c.not {
 			return fmt.Sprintf("%s %s %s", r.name(id), c.kind, c.op)

@@ -50,6 +50,10 @@ func (s sought) is(e trace.Event, text func(trace.StringID) string) bool {
 		return e.Kind == trace.Elected && e.Group == s.group
 	case "steps-down":
 		return e.Kind == trace.StepDown && e.Group == s.group
+	case "appended":
+		return e.Kind == trace.Append && e.Group == s.group
+	case "truncated":
+		return e.Kind == trace.Truncate && e.Group == s.group
 	case "sent":
 		return e.Kind.IsSend() && strings.HasPrefix(text(e.Text), s.op)
 	case "received":

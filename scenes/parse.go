@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -94,14 +95,14 @@ func Parse(name string, source []byte) (*Scene, error) {
 	}
 	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1}, lines: map[string]int{}}
 	sections := map[string]func(int, string) error{"scene": p.header, "cluster": p.nodes, "variants": p.variant,
-		"settings": p.setting, "script": p.script, "notes": p.notes}
+		"settings": p.setting, "script": p.script, "challenge": p.challenge, "notes": p.notes}
 	archive := txtar.Parse(plainLines(source))
 	at := 1 + strings.Count(string(archive.Comment), "\n")
 	var seen []string
 	for _, f := range archive.Files {
 		read, ok := sections[f.Name]
 		if !ok {
-			return nil, p.errorf(at, "unknown section %q: want scene, cluster, variants, settings, script or notes", f.Name)
+			return nil, p.errorf(at, "unknown section %q: want scene, cluster, variants, settings, script, challenge or notes", f.Name)
 		}
 		if slices.Contains(seen, f.Name) {
 			return nil, p.errorf(at, "section %q stands twice", f.Name)
@@ -135,10 +136,14 @@ func Parse(name string, source []byte) (*Scene, error) {
 	return p.scene, p.complete(at)
 }
 
-// outline reads the first section of a scene that comes with the program.
+// outline reads the first section of a scene that comes with the program. Its Challenge says only that it has one.
 func outline(name string, source []byte) *Scene {
 	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1}, lines: map[string]int{}}
-	for i, text := range strings.Split(string(txtar.Parse(source).Files[0].Data), "\n") {
+	sections := txtar.Parse(source).Files
+	if slices.ContainsFunc(sections, func(f txtar.File) bool { return f.Name == "challenge" }) {
+		p.scene.Challenge = &Challenge{}
+	}
+	for i, text := range strings.Split(string(sections[0].Data), "\n") {
 		if text = strings.TrimSpace(text); text == "" || strings.HasPrefix(text, "#") {
 			continue
 		}
@@ -164,7 +169,7 @@ func (p *parser) complete(at int) error {
 	case len(p.scene.script) == 0 && !p.scene.Sandbox:
 		return p.errorf(at, "the script is empty: want a command, a wait, a stop or an expectation")
 	}
-	return p.captioned()
+	return cmp.Or(p.captioned(), p.completeChallenge())
 }
 
 // captioned reports a stop without a caption, or with half a question.
@@ -197,6 +202,8 @@ func (p *parser) header(at int, text string) error {
 		return p.errorf(at, "%q has a control character", key)
 	case field != nil:
 		*field, p.lines[key] = value, at
+	case key == "remember":
+		p.scene.Remember = append(p.scene.Remember, value)
 	case key == "kind" && value == Recorded:
 		p.scene.Kind = value
 	case key == "kind":
@@ -212,7 +219,7 @@ func (p *parser) header(at int, text string) error {
 		}
 		p.scene.Seed = seed
 	default:
-		return p.errorf(at, "unknown key %q: want id, title, system, source, story, seed, mode or kind", key)
+		return p.errorf(at, "unknown key %q: want id, title, system, source, story, remember, seed, mode or kind", key)
 	}
 	return nil
 }
@@ -492,11 +499,16 @@ func (p *parser) placeholders(text string) error {
 		case !closed:
 			return fmt.Errorf("%q is not closed", "{"+rest)
 		case since && p.marked(mark):
-		case since || dotted && field != "term" || node == "paused" || p.known(node) != nil || node == "":
+		case since || dotted && field != "term" || p.unprintable(node) || p.known(node) != nil || node == "":
 			return fmt.Errorf("unknown placeholder %q: want {NODE}, {NODE.term} or {since MARK}, named above", "{"+name+"}")
 		}
 		text = after
 	}
+}
+
+// unprintable reports whether a name is a role that a finished run cannot look up: a let has to name its node.
+func (p *parser) unprintable(name string) bool {
+	return name == "paused" || strings.HasSuffix(name, "-follower") && !p.recorded() && p.cluster.HasRole(name) && !p.named(name)
 }
 
 // sees reports whether a line above is part of every variant that the line being read is part of.

@@ -105,7 +105,7 @@ func TestTheReportHasTheQuestions(t *testing.T) {
 	require.JSONEq(t, fmt.Sprintf(`{"stop":7,"text":"The client now opens table-1. What is it told first?","options":[
 		{"text":"A answers: there is no table-1.","right":true},{"text":"A leader answers: table-1 exists.","right":false},
 		{"text":"Nothing for 25 seconds.","right":false}],"answer":0,
-		"because":"A answered from its own memory, which is that of term 1. It asked nobody whether it still leads.",
+		"because":"A answered from its own memory, which had not changed since before the pause. It asked nobody whether it still leads.",
 		"asked_us":%d,"decided_us":%d,"event":%d}`, asked.At, told.At, r.Stops[7].Event), string(encoded))
 }
 

@@ -43,6 +43,9 @@ type Run struct {
 	Config  engine.Config
 	Journal []Action
 	End     engine.Position
+
+	names map[string]trace.NodeID // as the script left them
+	marks map[string]trace.Time
 }
 
 // Action is a command at its exact place in a run.
@@ -144,6 +147,7 @@ func (s *Scene) Run(o Options) (*Run, error) {
 	}
 	run := r.finish(seed)
 	run.Refused, run.Config, run.Journal, run.End = r.refused, r.config, r.journal, r.cluster.Position()
+	run.names, run.marks = r.names, r.marks
 	return run, nil
 }
 
@@ -191,6 +195,9 @@ type runner struct {
 	ready        map[trace.NodeID]uint64 // the term a node has last loaded the catalog for
 	readyAt      map[trace.NodeID]trace.EventID
 	scanned      int
+	returns      int // operations that have ended
+	lastReturn   trace.EventID
+	answerCheck  answerCheck
 	lookout      lookout
 	quiz         quiz
 	hunted       bool // nobody is there to be told or asked anything
@@ -403,8 +410,11 @@ func (r *runner) act() error {
 	return nil
 }
 
-// begins reports whether an operation's text begins with the words of a condition.
+// begins reports whether an operation's text begins with the words of a condition, in which * stands for any characters.
 func begins(text, words string) bool {
+	if strings.Contains(words, "*") {
+		return matches(words, text) || matches(words+" *", text)
+	}
 	return text == words || strings.HasPrefix(text, words) && text[len(words)] == ' '
 }
 
@@ -437,6 +447,7 @@ func (r *runner) scan() {
 		case trace.Invoke:
 			r.ops = append(r.ops, operation{text: b.Text(e.Text), client: e.Node, invoke: trace.EventID(r.scanned), end: trace.NoEvent})
 		case trace.Return:
+			r.returns, r.lastReturn = r.returns+1, trace.EventID(r.scanned)
 			for i := range r.ops {
 				if r.ops[i].invoke == e.Cause {
 					r.ops[i].end, r.ops[i].result, r.ops[i].server = trace.EventID(r.scanned), b.Text(e.Text), e.Peer

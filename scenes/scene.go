@@ -38,8 +38,10 @@ type Scene struct {
 	Variants       []Variant
 	DefaultVariant string
 	Settings       []engine.Setting
-	Notes          string // what is modelled and what is not
-	Sandbox        bool   // the page runs on after the script, for as long as it is played
+	Notes          string     // what is modelled and what is not
+	Sandbox        bool       // the page runs on after the script, for as long as it is played
+	Remember       []string   // what the lesson ends with, a sentence each
+	Challenge      *Challenge // nil for a lesson or a free sandbox
 	script         []line
 }
 
@@ -51,6 +53,9 @@ func (s *Scene) Heading() string {
 	}
 	return s.Title + " · " + s.Source
 }
+
+// InCourse reports whether the scene has an end to reach, as a lesson or a challenge has.
+func (s *Scene) InCourse() bool { return !s.Sandbox || s.Challenge != nil }
 
 // Variant is one way to run a scene, and how it is expected to end.
 type Variant struct {

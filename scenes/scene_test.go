@@ -232,7 +232,7 @@ func TestBrokenSceneFilesAreOneLineWithFileAndLine(t *testing.T) {
 	}
 }
 
-// The story that is told in most detail comes first, its recordings beside it; every scene has its place.
+// The foundations come first; every scene has its place.
 func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 	var listed, got []string
 	for _, c := range chapters() {
@@ -243,11 +243,11 @@ func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 		got = append(got, s.ID)
 	}
 	require.Equal(t, listed, got)
-	require.Equal(t, []string{"kudu-3266", "kudu-3266-log", "kudu-3266-recorded"}, got[:3])
+	require.Equal(t, []string{"raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-3266"}, got[:5])
 }
 
 func FuzzParse(f *testing.F) {
-	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-17461.scene", "sandbox-cassandra.scene"} {
+	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-17461.scene", "sandbox-cassandra.scene", "challenge-lost-entry.scene"} {
 		source, err := files.ReadFile(s)
 		require.NoError(f, err)
 		f.Add(source)

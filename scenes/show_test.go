@@ -34,7 +34,7 @@ func TestABadShowLineIsExplained(t *testing.T) {
 	for line, want := range map[string]string{"show": "want map, log", "show tree": `unknown diagram "tree"`, "show map Z": `"Z"`, "show log of": "want a tablet"} {
 		_, err := withShow(t, line)
 		assert.ErrorContains(t, err, want, line)
-		assert.ErrorContains(t, err, "own.scene:37", line)
+		assert.ErrorContains(t, err, "own.scene:39", line)
 	}
 }
 

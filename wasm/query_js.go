@@ -6,6 +6,7 @@ import (
 	"syscall/js"
 
 	"tabletop/render/draw"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -25,6 +26,7 @@ func (p *page) addQueries(object js.Value) {
 		"diagrams":    func([]js.Value) any { return s.Diagrams() },
 		"diagramText": func([]js.Value) any { return s.DiagramText() },
 		"legend":      func([]js.Value) any { return s.Legend() },
+		"glossary":    func([]js.Value) any { return scenes.Glossary() },
 		"sceneFile":   func([]js.Value) any { return s.SceneFile() },
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})

@@ -66,7 +66,8 @@ func table() map[string]row {
 		"wasm": {13, []string{ebiten}}, "wasm/worker": {10, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
-		"cmd/tabletop/internal/site": {11, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
+		"cmd/tabletop/internal/course": {10, nil},
+		"cmd/tabletop/internal/site":   {11, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {12, nil}, "cmd/tabletop/release": {12, nil}, "cmd/tabletop/internal/e2e": {12, nil},
 	}
 	for _, stage := range stages() {

@@ -14,6 +14,7 @@ import (
 func bundle(args []string, s streams) error {
 	fs := flags("bundle")
 	out := fs.String("out", "", "directory to write")
+	scenesDir := fs.String("scenes", "", "directory of more scene files")
 	rest, err := parse(fs, args)
 	if err != nil {
 		return err
@@ -24,11 +25,24 @@ func bundle(args []string, s streams) error {
 	if *out == "" {
 		return usagef("bundle: --out DIR is missing")
 	}
+	if info, err := os.Stat(*scenesDir); *scenesDir != "" && (err != nil || !info.IsDir()) {
+		return fmt.Errorf("read the scenes: %s is not a directory", *scenesDir)
+	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	page, err := site.Load(ctx, s.err)
 	if err != nil {
 		return err
+	}
+	page, problems, err := page.WithScenes(*scenesDir)
+	if err != nil {
+		return err
+	}
+	for _, problem := range problems {
+		say(s.err, "tabletop: %s\n", problem)
+	}
+	if len(problems) > 0 {
+		return fmt.Errorf("bundle: nothing was written, as not all scenes in %s can be used", *scenesDir)
 	}
 	if err := page.WriteDir(*out); err != nil {
 		return fmt.Errorf("write the site: %w", err)
@@ -36,7 +50,6 @@ func bundle(args []string, s streams) error {
 	if err := writeOut(filepath.Join(*out, site.SingleName), nil, func(w io.Writer) error { return page.WriteSingle(w, site.Opening{}) }); err != nil {
 		return fmt.Errorf("write the site: %w", err)
 	}
-	fmt.Fprintf(s.err, "%d files in %s; serve them with any web server that knows application/wasm, or open %s alone, without one\n",
-		len(page.Files)+1, *out, site.SingleName)
+	fmt.Fprintf(s.err, "the site is in %s; serve it with any web server, or open %s alone, without one\n", *out, site.SingleName)
 	return nil
 }

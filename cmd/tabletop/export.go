@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"tabletop/assets"
+	"tabletop/cmd/tabletop/internal/course"
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/cmd/tabletop/internal/site"
 	"tabletop/engine/check"
@@ -61,10 +62,18 @@ func forms() []form {
 		{"svg", true, func(w io.Writer, x *exported) error { return export.SVG(w, &x.story, x.place, x.theme) }},
 		{"gif", false, func(w io.Writer, x *exported) error { return export.GIF(w, &x.story, x.theme) }},
 		{"html", true, writePage},
+		{"handout", false, writeHandout},
 		{"ndjson", false, func(w io.Writer, x *exported) error { return trace.Write(w, x.trace) }},
 		{"shiviz", false, func(w io.Writer, x *exported) error { return export.ShiViz(w, x.story.Trace) }},
 		{"perfetto", false, func(w io.Writer, x *exported) error { return export.Perfetto(w, &x.story) }},
 	}
+}
+
+func writeHandout(w io.Writer, x *exported) error {
+	if x.scene == nil {
+		return usagef("export: a handout is made of a scene: %s has no stops with notes", x.story.Title)
+	}
+	return (&course.Lesson{Run: x.scene, Story: x.story}).WriteHandout(w)
 }
 
 func formNames() (names []string) {
@@ -202,16 +211,18 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 	if len(f.ofLogs) > 0 {
 		return nil, usagef("export: %s is for logs: %s is a scene", strings.Join(f.ofLogs, ", "), sc.ID)
 	}
-	if sc.Kind == scenes.Recorded {
-		return f.recorded(sc)
+	if sc.Kind == scenes.Recorded && (f.run.Seed != 0 || len(f.run.Settings) > 0) {
+		return nil, usagef("export: %s is recorded: it has no seed and no settings", sc.ID)
 	}
-	f.run.Details = true // the diagrams name entries and tablets by them
-	run, err := sc.Run(f.run)
+	lesson, err := course.Play(sc, f.run)
 	if err != nil {
 		return nil, asUsage(err)
 	}
-	story := storyOf(run, check.Illegal(run.Trace, run.Findings))
-	x := &exported{trace: run.Trace, story: story, scene: run}
+	x := &exported{trace: lesson.Run.Trace, story: lesson.Story, scene: lesson.Run}
+	if lesson.Import != nil {
+		x.trace = lesson.Import.Trace
+		return x, nil
+	}
 	if _, unknown := scenes.Find(target); unknown != nil {
 		text, err := os.ReadFile(target)
 		if err != nil {
@@ -220,34 +231,6 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 		x.source = &site.OpenedFile{Name: path.Base(target), Text: text}
 	}
 	return x, nil
-}
-
-// recorded plays a recorded scene. Which of its answers are illegal is for the import to say, which knows the clocks.
-func (f *exportFlags) recorded(sc *scenes.Scene) (*exported, error) {
-	if f.run.Seed != 0 || len(f.run.Settings) > 0 {
-		return nil, usagef("export: %s is recorded: it has no seed and no settings", sc.ID)
-	}
-	run, imported, err := playRecorded(sc, f.run.Variant)
-	if err != nil {
-		return nil, asUsage(err)
-	}
-	logs, err := slide.OfLogs("", imported.Trace, imported.Findings, run.Variant.Cluster())
-	if err != nil {
-		return nil, err
-	}
-	story := storyOf(run, logs.Illegal)
-	story.Trace = logs.Trace // the same events, with the time of the day
-	return &exported{trace: imported.Trace, story: story, scene: run}, nil
-}
-
-func storyOf(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {
-	story := slide.Story{Trace: run.Trace, Title: run.Heading(), Illegal: illegal,
-		Opening: strings.TrimSuffix(run.Variant.Text, ".") + "."}
-	for i, event := range run.StopEvents() {
-		story.Stops = append(story.Stops, slide.Stop{Event: event, Caption: run.Stops[i].Caption, Instead: run.Stops[i].Instead})
-		story.Shown = append(story.Shown, run.Stops[i].Focus())
-	}
-	return story
 }
 
 // writeOut has something written to a file or, for -, to the standard output.

@@ -52,10 +52,11 @@ func subcommands() []subcommand {
 				"of a folder all that lies below it is read, and in a pattern ** is no more than *", replayLogs},
 		{"export", "export SCENE|FILE|PATH… --to " + strings.Join(formNames(), "|") + " --out FILE [--at STEP] [--theme dark|light]",
 			"write a run, a trace or logs: a slide (png, svg), an animation, the page in one file at this place (html),\n        " +
+				"a scene for print, with its notes and answers (handout),\n        " +
 				"or a trace for run and the page (ndjson), for bestchai.bitbucket.io/shiviz or for ui.perfetto.dev;\n        " +
 				"scenes take the flags of run, logs those of replay and --cluster N; STEP is a stop, e123 or 12.345s:\n        " +
 				"without it the first stop that shows a wrong answer, else the last", exportRun},
-		{"bundle", "bundle --out DIR", "write the static site, and tabletop.html: everything in one file, which opens without a server", bundle},
+		{"bundle", "bundle --out DIR [--scenes DIR]", "write the static site, and tabletop.html: everything in one file, which opens without a server", bundle},
 		{"bench", "bench [NAME]… [--list] [--json]",
 			"the project's own benchmarks, one line each, with the ratio that matters", benchmark},
 		{"version", "version", "print the version; so does --version", printVersion},

@@ -1,34 +1,12 @@
 package main
 
 import (
-	"bytes"
-	"fmt"
-
+	"tabletop/cmd/tabletop/internal/course"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/replay"
 	"tabletop/replay/report"
-	"tabletop/replay/source"
 	"tabletop/scenes"
-	"tabletop/scenes/recorded"
 )
-
-// playRecorded makes a trace of a recorded scene's logs and plays the scene on it.
-func playRecorded(sc *scenes.Scene, variant string) (*scenes.Run, *replay.Import, error) {
-	var files []source.File
-	for _, f := range recorded.Files(sc.ID) {
-		files = append(files, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
-	}
-	if len(files) == 0 {
-		return nil, nil, fmt.Errorf("%s: the logs of this recorded scene are missing from the program", sc.ID)
-	}
-	imported, err := replay.Read(files, reading())
-	if err != nil {
-		return nil, nil, fmt.Errorf("%s: %w", sc.ID, err)
-	}
-	run, err := sc.Play(imported.Trace, variant)
-	return run, imported, err
-}
 
 // recordedReport is what `run --json` prints for a recorded scene: what replay prints, and how the scene was met.
 type recordedReport struct {
@@ -52,10 +30,11 @@ func reportRecorded(sc *scenes.Scene, f runFlags, s streams) error {
 	if _, err := sc.Variant(o.Variant); err != nil {
 		return asUsage(err)
 	}
-	run, imported, err := playRecorded(sc, o.Variant)
+	lesson, err := course.Play(sc, o)
 	if err != nil {
 		return asUsage(err)
 	}
+	run, imported := lesson.Run, lesson.Import
 	if err := writeTrace(f.trace, imported.Trace); err != nil {
 		return err
 	}

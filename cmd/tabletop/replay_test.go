@@ -10,8 +10,10 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/cmd/tabletop/internal/course"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay"
 	"tabletop/scenes"
 )
 
@@ -140,4 +142,12 @@ func TestReplayTellsWhatItCouldNotRead(t *testing.T) {
 	status, _, stderr = call("replay", filepath.Join(dir, "absent.log"))
 	require.Equal(t, exitFail, status)
 	require.Contains(t, stderr, "absent.log")
+}
+
+func playRecorded(sc *scenes.Scene, variant string) (*scenes.Run, *replay.Import, error) {
+	lesson, err := course.Play(sc, scenes.Options{Variant: variant})
+	if err != nil {
+		return nil, nil, err
+	}
+	return lesson.Run, lesson.Import, nil
 }

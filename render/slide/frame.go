@@ -31,6 +31,11 @@ func Picture(s *Story, at Place, p assets.Palette) *image.RGBA {
 	return raster.Render(NewCamera(s).At(at), p, Width, Height, scale)
 }
 
+// Stage returns the stage alone at a place, with so many pixels for each of its own.
+func Stage(s *Story, at Place, p assets.Palette, pixels float32) *image.RGBA {
+	return raster.Render(NewCamera(s).At(at), p, Width, stageHeight, pixels)
+}
+
 // Camera draws the frames of a story. Its Player says where it stands.
 type Camera struct {
 	Player  *player.Player

@@ -55,6 +55,8 @@ func Sentence(t *trace.Trace, id trace.EventID) string {
 		told = "$node shuts down"
 	case e.Kind == trace.VoteDenied && e.Cause >= 0 && t.Text(t.Events[e.Cause].Text) == vocab.PreVote.String():
 		told = "$node refuses $peer a pre-vote$in$why"
+	case e.Kind == trace.Refusal && e.Peer != 0 && t.Node(e.Peer).Kind == trace.Client:
+		told = "$node answers $peer with an error: “$text”$of"
 	case e.Kind == trace.LeaderKnown && e.Peer == 0:
 		told = "$node knows of no leader$in"
 	case e.Kind == trace.Timer && strings.HasSuffix(text, "timer"):

@@ -19,6 +19,8 @@ import { Actions } from "./actions.js";
 import { Diagram } from "./diagram.js";
 import { Inspector } from "./inspector.js";
 import { Keys } from "./keys.js";
+import { LastStop } from "./laststop.js";
+import { Presenter } from "./presenter.js";
 import { Menu } from "./menu.js";
 import { Share } from "./share.js";
 import { Toast } from "./toast.js";
@@ -26,8 +28,11 @@ import { readHash, writeHash } from "./hash.js";
 import { currentTheme, lowWindow } from "./look.js";
 
 export class App {
-  constructor(go) {
+  constructor(go, front) {
     this.go = go;
+    this.front = front;
+    this.lastStop = new LastStop(this);
+    this.presenter = new Presenter(this);
     this.host = globalThis.tabletopHost;
     this.catalogue = [];
     this.dirty = false;
@@ -51,14 +56,18 @@ export class App {
     this.actions = new Actions(this);
     this.diagram = new Diagram(this);
     this.inspector = new Inspector(this);
-    this.parts = [new Header(this), new Caption(this), new Tape(this), new Transport(this), new Stage(this),
+    this.parts = [this.front, this.lastStop, this.presenter, new Header(this), new Caption(this), new Tape(this), new Transport(this), new Stage(this),
       new LessonPane(this), new NodePane(this), new ChecksPane(this), new SetupPane(this), new LogPane(this), new FilesPane(this),
       new Census(this), this.actions, this.diagram, this.inspector, this.tabs, this.toast, this.menu];
     this.viewed = await viewed().catch((error) => {
       problems.push(error.message);
       return [];
     });
-    await this.restore(problems);
+    for (let opened; opened !== location.hash; problems.length = 0) { // a link of the front page may be followed meanwhile
+      opened = location.hash;
+      await this.restore(problems);
+    }
+    this.started = true;
     this.host.onChange = () => this.schedule();
     this.host.onFailure = (why) => this.broken(why);
     window.addEventListener("hashchange", () => this.followLink());
@@ -142,16 +151,24 @@ export class App {
   // followLink opens a link pasted into this tab, or what Back and Forward lead to. Until it is open the address is ahead of what is
   // shown, and stays.
   async followLink() {
+    if (this.front.wanted()) {
+      this.hash = location.hash;
+      this.call({ type: "stop" });
+      this.front.show();
+      this.refresh();
+      return;
+    }
     if (location.hash === this.hash) return;
     const fields = new URLSearchParams(location.hash.slice(1));
     // what is shown stays until something is opened
     if (fields.has("log")) {
-      history.replaceState(null, "", this.hash);
+      history.replaceState(null, "", this.front.shown ? "#course" : this.hash);
       this.opener.show();
       return;
     }
     // what cannot be had is dropped from the address
     this.hash = undefined;
+    this.front.hide();
     const link = (this.following = location.hash);
     const wish = this.archive.wishes.get(fields.get("file"));
     await (wish ? this.reopen(wish, readHash(link)) : this.restore([]));
@@ -164,6 +181,7 @@ export class App {
   call(x) {
     const answer = JSON.parse(this.go.call(JSON.stringify(x)));
     if (answer.error) throw new Error(answer.error);
+    this.lastStop.heard(x);
     return answer;
   }
 
@@ -311,6 +329,7 @@ export class App {
   // perform is window.tabletop.do: movements are complete when it resolves.
   async perform(x) {
     this.problem = "";
+    this.front.hide();
     try {
       const intent = await this.prepared(x);
       if (intent?.logs) await this.show(intent);
@@ -381,10 +400,10 @@ export class App {
     document.body.classList.toggle("playing", state.playing);
     // An action in a run that plays on must survive a reload too.
     const acted = state.live && state.version !== this.linked;
-    if ((acted || (!state.playing && !state.moving)) && !this.following) {
+    if ((acted || (!state.playing && !state.moving)) && !this.following && !this.front.shown) {
       this.linked = state.version;
       const hash = writeHash(state, this.lesson);
-      if (hash !== this.hash) history[this.leaves ? "pushState" : "replaceState"](null, "", hash);
+      if (hash !== this.hash) history[this.leaves || location.hash === "#course" ? "pushState" : "replaceState"](null, "", hash);
       this.hash = hash;
       this.leaves = false;
     }

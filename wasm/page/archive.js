@@ -80,7 +80,7 @@ class Desk {
   constructor() {
     this.waiting = new Map();
     this.next = 1;
-    this.worker = new Worker(new URL("worker.js", import.meta.url), { type: "module" });
+    this.worker = new Worker(new URL("worker.js", import.meta.url), { type: "module", name: document.documentElement.dataset.programs });
     this.worker.onmessage = ({ data: { id, answer, trace, done, all } }) => {
       const waits = this.waiting.get(id);
       if (!waits) return;

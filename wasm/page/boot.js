@@ -1,8 +1,10 @@
 // The first script of the page: it defines window.tabletop at once, then loads the simulator and hands over to the app.
 
 import { $, el } from "./dom.js";
+import { Front } from "./front.js";
 import { addFonts, load } from "./load.js";
 import { applyLayout, applyTheme } from "./look.js";
+import { keepForOffline } from "./program.js";
 import { viewedFiles } from "./viewed.js";
 
 let app;
@@ -30,6 +32,13 @@ window.tabletop = {
 applyLayout();
 applyTheme();
 introduceLink();
+const front = new Front();
+addEventListener("hashchange", () => { // the app does this once it runs
+  if (app?.started) return;
+  if (front.wanted()) front.show();
+  else if (location.hash !== "#log") front.hide();
+  introduceLink();
+});
 $("sandbox").addEventListener("click", () => ready.then(() => app.openScene("sandbox")).then(() => $("stage").focus(), () => {}));
 
 // introduceLink takes away what index.html says of the first lesson, if the address leads elsewhere.
@@ -38,7 +47,7 @@ function introduceLink() {
   const name = fields.get("file") ?? fields.get("scene");
   const introduced = $("first").querySelector("h1")?.dataset.scene; // none on a page that was made for its own files
   if (!name || !introduced || name === introduced) return;
-  $("first").replaceChildren(el("p", { class: "kind" }, "Opening"), el("h1", {}, name), $("load"));
+  $("first").replaceChildren(el("p", { class: "kind" }, "Opening"), el("h1", { "data-scene": name }, name), $("load"));
   $("scene").options[0].text = name;
   $("variant").options[0].text = fields.get("variant") ?? "";
   $("caption").textContent = $("stop-number").textContent = "";
@@ -53,10 +62,11 @@ async function start() {
     code.catch(() => {});
     const go = await load(showProgress);
     const [{ App }] = await Promise.all([code, addFonts(go)]);
-    app = new App(go);
+    app = new App(go, front);
     await app.start(await extra, () => viewedFiles(showProgress));
     performance.mark("interactive");
     opened();
+    keepForOffline(document.documentElement.dataset.programs);
   } catch (error) {
     waiting.error = String(error?.message ?? error);
     showFailure(waiting.error);

@@ -12,6 +12,9 @@ const meterMost = 30; // segments
 // In the order in which they matter to the story: what a master wants and what it needs for that come first.
 const kinds = ["task", "replicas", "reported", "dirty", "server", "master", "table", "tablet", "replica", "row", "promised", "accepted", "committed", "round", "owners"];
 
+// label is how a kind of cell is called on the page, where its key is Kudu's jargon.
+const label = (kind) => (kind === "dirty" ? "to report" : kind);
+
 // grid lays the cells out in two columns, with the measure of what has been rebuilt; in brief only some of them, and no sources.
 export function grid(cells, state, brief, rebuilt) {
   const sorted = cells.filter((c) => c.key !== "rebuilt").sort((a, b) => rank(a) - rank(b) || ((a.tablet ?? a.key) < (b.tablet ?? b.key) ? -1 : 1));
@@ -50,7 +53,7 @@ function cell(c, state, brief) {
   const wide = c.key.length + (c.tablet ? c.tablet.length - 4 : 0) + (hollow ? 1 : c.value.length) > 20;
   const look = ["cell", wide && "wide", hollow && "hollow", c.needed && "needed", !hollow && c.source_event === state.event && "new"].filter(Boolean).join(" ");
   const made = el("div", { class: look, title: `${hollow ? "unknown since" : "set by"} event ${c.source_event} at ${instant(c.since_us)}` },
-    el("span", { class: "k" }, ...(name ? [el("small", {}, `${kind} `), el("span", { class: "name", title: c.tablet && name }, c.tablet ?? name)] : [c.key]), c.needed && el("span", { class: "sr" }, ", needed now")),
+    el("span", { class: "k" }, ...(name ? [el("small", {}, `${label(kind)} `), el("span", { class: "name", title: c.tablet && name }, c.tablet ?? name)] : [label(c.key)]), c.needed && el("span", { class: "sr" }, ", needed now")),
     el("span", { class: "v" }, hollow ? "–" : c.value));
   if (c.shelf !== "memory") return made;
   if (!brief) made.append(el("span", { class: "from" }, ...source));

@@ -2,7 +2,7 @@
 
 import { el } from "./dom.js";
 
-/** @import { Action, Completion, DiagramChoice, Inspection, Intent, LegendEntry, Lesson, Message, State, Target } from "./protocol.js" */
+/** @import { Action, CatalogueEntry, Completion, DiagramChoice, Inspection, Intent, LegendEntry, Lesson, Message, State, Target, Term } from "./protocol.js" */
 
 /**
  * @typedef {object} App
@@ -10,6 +10,13 @@ import { el } from "./dom.js";
  * @property {(intent: Partial<Intent>) => object | undefined} act shows an error, and then returns nothing
  * @property {Lesson} lesson
  * @property {boolean} finished what is shown takes no commands
+ * @property {CatalogueEntry[]} catalogue
+ * @property {string | undefined} hash the address that was written last
+ * @property {() => Promise<void>} followLink
+ * @property {() => void} refresh
+ * @property {import("./front.js").Front} front
+ * @property {import("./keys.js").Keys} keys
+ * @property {import("./laststop.js").LastStop} lastStop
  * @property {import("./actions.js").Actions} actions
  * @property {import("./diagram.js").Diagram} diagram
  * @property {import("./inspector.js").Inspector} inspector
@@ -21,7 +28,7 @@ import { el } from "./dom.js";
 
 /**
  * @typedef {{place: State, hit: Target, split: string, complete: Completion, menu: Action[], messages: Message[],
- *   inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[]}} Answers
+ *   inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[]}} Answers
  */
 
 /**

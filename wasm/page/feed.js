@@ -20,9 +20,9 @@ export function feed(app, state, lesson) {
   const alarm = lesson.findings.findLast((f) => f.alarm && f.event <= state.event);
   const stops = lesson.stops.slice(Math.max(0, state.step - mostRows), state.step).reverse();
   return [
-    el("div", { class: "verdict", id: "verdict" }, el("span", { class: alarm ? "chip bad" : "chip" }, alarm ? `✗ ${alarm.title}` : "No wrong answer so far"),
+    !state.challenge && el("div", { class: "verdict", id: "verdict" }, el("span", { class: alarm ? "chip bad" : "chip" }, alarm ? `✗ ${alarm.title}` : "No wrong answer so far"),
       alarm && why(alarm.event, alarm.title, "why-verdict")),
-    state.branch === "main" && el("ul", { class: "hints" }, ...[
+    state.branch === "main" && !state.challenge && el("ul", { class: "hints" }, ...[
       "Play runs the cluster; Step runs to the next thing that happens.",
       "Click a node, a link or a message. Requests are in the client's menu.",
       "Drag a line across the stage to partition the servers.",

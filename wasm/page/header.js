@@ -18,6 +18,7 @@ export class Header {
     $("seed").addEventListener("change", (e) => this.setSeed(e.target.value.trim()));
     $("share").addEventListener("click", () => app.share.offer($("share")));
     $("theme").addEventListener("click", () => this.toggleTheme());
+    $("presenter").addEventListener("click", () => app.presenter.open());
     $("present").addEventListener("click", () => this.present());
     document.addEventListener("fullscreenchange", () => !document.fullscreenElement && currentLayout() === "present" && this.present());
     for (const type of ["pointerdown", "focus"]) $("whole").addEventListener(type, () => ($("whole").href = `?${location.hash}`));
@@ -35,6 +36,7 @@ export class Header {
   }
 
   present() {
+    this.app.front.hide();
     togglePresent();
     this.app.tabs.open("lesson"); // which has what is asked
     if (currentLayout() === "present") $("stage").focus(); // a clicker's keys would press the button again
@@ -65,7 +67,7 @@ export class Header {
     $("raw").hidden = !(lesson.recorded && this.app.archive.report(lesson.import).raw_clocks);
     $("theme").setAttribute("aria-pressed", String(currentTheme() === "light"));
     setText($("present"), currentLayout() === "present" ? "Leave" : "Present");
-    document.title = `Tabletop · ${lesson.heading}`;
+    if (!this.app.front.shown) document.title = `Tabletop · ${lesson.heading}`;
     this.leaders(state);
   }
 

@@ -49,6 +49,8 @@ function table(app) {
     [["O"], "open logs, scenes or traces", () => app.opener.show()],
     [["/"], "search the log", () => app.tabs.open("log", "input"), "logs"],
     [["Ctrl+Enter"], "fill the screen, or go back", () => $("present").click()],
+    [["S"], "presenter window: notes, next stop, timer", () => app.presenter.open()],
+    [["Backspace"], "return to the last stop, from anything", () => app.lastStop.goBack()],
     [["B", "."], "blank the screen; any key shows it again", () => document.body.classList.add("blank"), "room"],
     [["T"], "dark or projector theme", () => $("theme").click()],
     [["?"], "this help", () => app.keys.help()],

@@ -1,6 +1,9 @@
 // The lesson: the note to the current stop, what is asked there, and the shelves of the node it is about.
 
 import { $, el, fill, paragraphs, setText } from "./dom.js";
+import { ChallengeBox } from "./challenge.js";
+import { nextLesson, remember } from "./ending.js";
+import { Glossary } from "./glossary.js";
 import { feed } from "./feed.js";
 import { Legend } from "./legend.js";
 import { Quiz } from "./quiz.js";
@@ -14,23 +17,29 @@ export class LessonPane {
     this.pane = $("pane-lesson");
     this.howToStep = [...this.pane.children]; // that index.html begins with
     this.legend = new Legend(app);
+    this.glossary = new Glossary(app);
+    this.challenge = new ChallengeBox(app, this.glossary);
+    this.next = el("div", { class: "onward-link" });
     this.note = el("div");
     this.quiz = new Quiz(app, this.pane);
     this.ending = el("div", { class: "ending" });
     this.read = el("div", { class: "read", tabindex: 0, role: "group", "aria-label": "Note" }, this.note, this.quiz.box, this.ending, this.legend.box);
     this.held = el("div", { class: "held", tabindex: 0, role: "group", "aria-label": "Memory and disk" });
-    this.pane.replaceChildren(this.read, this.held);
+    this.pane.replaceChildren(this.read, this.held, this.next);
   }
 
   render(state, lesson) {
-    const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ${lesson.findings.length}`;
+    const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ${lesson.findings.length} ${state.challenge?.solved}`;
     const fresh = shown !== this.shown;
     if (fresh) {
       this.shown = shown;
       this.pane.classList.toggle("lesson", !lesson.trace);
-      setText($("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : state.live ? "Live" : "Lesson");
+      setText($("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : state.challenge ? "Challenge" : state.live ? "Live" : "Lesson");
       this.tell(state, lesson);
     }
+    this.challenge.render(state, lesson);
+    if (state.challenge && !this.challenge.box.isConnected) this.read.prepend(this.challenge.box);
+    else if (!state.challenge) this.challenge.box.remove();
     this.quiz.render(state, lesson);
     this.hold(state);
     if (!this.pane.hidden) this.legend.render(state, lesson);
@@ -54,16 +63,19 @@ export class LessonPane {
     else if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.app, lesson, this.app.archive.report(lesson.import)));
     else if (lesson.trace) fill(this.note, el("h2", {}, lesson.title), el("p", {}, lesson.intro));
     else if (!stop) {
-      fill(this.note, el("h2", {}, lesson.title), ...paragraphs(lesson.story, lesson.nodes), source(lesson.source), ...this.howToStep);
+      fill(this.note, el("h2", {}, lesson.title), ...this.glossary.mark(paragraphs(lesson.story, lesson.nodes)), source(lesson.source), ...this.howToStep,
+        el("p", { class: "source small muted" }, el("a", { href: "#course" }, "All lessons")));
     }
-    else fill(this.note, ...paragraphs(stop.occurred ? stop.note : missed, lesson.nodes));
-    fill(this.ending, ...(stop && !state.live && state.step === lesson.stops.length ? [this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
+    else fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed, lesson.nodes)));
+    const ended = stop && !state.live && state.step === lesson.stops.length;
+    fill(this.next, (ended || state.challenge?.solved) && nextLesson(this.app, state));
+    fill(this.ending, ...(ended ? [remember(lesson), this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
   }
 
   // onward leads from a lesson's end to the others about the same ticket: the engine, the ticket, a real cluster.
   onward(state, lesson) {
     const others = this.app.catalogue.filter((s) => s.source === lesson.source && s.id !== state.scene && (s.kind === "recorded" || lesson.recorded));
-    return others.length > 0 && el("p", { class: "onward" }, "The same failure elsewhere: ", ...others.flatMap((s, i) => [i > 0 ? " · " : "",
+    return others.length > 0 && el("p", { class: "onward" }, "More on this ticket: ", ...others.flatMap((s, i) => [i > 0 ? " · " : "",
       el("button", { type: "button", class: "link", "data-key": `onward-${s.id}`, onclick: () => this.app.openScene(s.id) }, s.title)]));
   }
 

@@ -1,6 +1,7 @@
 // Fetches the simulator, shows how far it is, and starts it. The answer is the object through which Go is called.
 
 import { prepareStage } from "./host.js";
+import { compilable, fetchProgram } from "./program.js";
 
 const megabyte = 1 << 20;
 
@@ -8,11 +9,12 @@ const megabyte = 1 << 20;
 export async function load(progress) {
   if (typeof WebAssembly !== "object") throw new Error("this browser does not support WebAssembly");
   progress(0, "Loading the simulator…");
-  const [, response] = await Promise.all([import("../../wasm_exec.js"), fetch("main.wasm")]);
+  const [, { response, keep }] = await Promise.all([import("../../wasm_exec.js"), fetchProgram("main.wasm", document.documentElement.dataset.programs)]);
   if (!response.ok) throw new Error(`main.wasm: the server answered ${response.status}`);
   const go = new globalThis.Go();
   count(response.clone(), progress);
-  const { instance } = await instantiate(typed(response), go.importObject);
+  const { instance } = await instantiate(compilable(response), go.importObject);
+  await keep();
   progress(1, "Starting…");
   return run(go, instance);
 }
@@ -49,12 +51,6 @@ async function instantiate(response, imports) {
   } catch (error) {
     throw new Error(`the browser refused to run it: ${error.message}`);
   }
-}
-
-// typed gives the response its type where a plain file server does not.
-function typed(response) {
-  if (response.headers.get("Content-Type")?.startsWith("application/wasm")) return response;
-  return new Response(response.body, { headers: { "Content-Type": "application/wasm" } });
 }
 
 // count reports how much of a response has come. It reads a copy: browsers keep compiled code only for a response that

@@ -37,6 +37,18 @@ export interface Branch {
   at_us: number;
 }
 
+export interface CatalogueEntry {
+  id: string;
+  heading: string;
+  kind: string;
+  title: string;
+  source: string;
+  chapter: string;
+  own: boolean;
+  file: string;
+  in_course: boolean;
+}
+
 export interface Cell {
   group: string;
   shelf: string;
@@ -47,6 +59,14 @@ export interface Cell {
   from: string;
   needed: boolean;
   tablet?: string;
+}
+
+export interface Challenge {
+  goal: string;
+  allowed: string[];
+  hints: string[];
+  solved: boolean;
+  solution: string;
 }
 
 export interface Choice {
@@ -184,6 +204,7 @@ export interface Lesson {
   title: string;
   heading: string;
   story: string;
+  remember: string[];
   intro: string;
   source: string;
   notes: string;
@@ -368,6 +389,7 @@ export interface State {
   subject: string;
   diagram: string;
   show: string;
+  challenge: Challenge | null;
   lens: boolean;
 }
 
@@ -396,8 +418,8 @@ export interface Target {
 }
 
 export interface Term {
-  at_us: number;
-  term: number;
+  forms: string[];
+  meaning: string;
 }
 
 export interface Variant {

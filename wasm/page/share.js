@@ -24,6 +24,7 @@ export class Share {
     return { label: "Share", name: "Share", items: [
       { name: "Copy a link to this instant", key: "Y", on: !trace, title: trace ? local : undefined, run: () => this.link() },
       recorded && { name: "Copy what the logs tell", key: "text", on: true, run: () => this.copy(account(this.app), "What the logs tell is copied as text.") },
+      { name: "Open the presenter window", key: "S", on: true, run: () => this.app.presenter.open() },
       { name: "Save this instant as a picture", key: "PNG", on: true, run: () => this.picture() },
       !this.app.finished && { name: "Save as scene", key: "text", on: true, title: "tabletop run reproduces it, and this page opens it", run: () => this.scene() },
       { name: "Save the trace", key: "NDJSON", on: true, title: "Tabletop opens it here and on the command line", run: () => this.trace() },

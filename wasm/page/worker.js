@@ -1,16 +1,16 @@
 // The worker's first script: it starts the Go program that reads logs and passes it what the page asks for.
 
 import "../../wasm_exec.js";
+import { compilable, fetchProgram } from "./program.js";
 
 const go = new globalThis.Go();
 const desk = new Promise((resolve) => (globalThis.attachDesk = resolve));
 
 async function start() {
-  const response = await fetch(new URL("../../worker.wasm", import.meta.url));
+  const { response, keep } = await fetchProgram(new URL("../../worker.wasm", import.meta.url), self.name); // the page names it by the version
   if (!response.ok) throw new Error(`worker.wasm: the server answered ${response.status}`);
-  const typed = response.headers.get("Content-Type")?.startsWith("application/wasm") ? response
-    : new Response(response.body, { headers: { "Content-Type": "application/wasm" } });
-  const { instance } = await WebAssembly.instantiateStreaming(typed, go.importObject);
+  const { instance } = await WebAssembly.instantiateStreaming(compilable(response), go.importObject);
+  await keep();
   go.run(instance);
   return desk;
 }

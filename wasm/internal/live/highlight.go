@@ -26,10 +26,22 @@ func (r *Run) observe(commanded bool) {
 			best, top = i, rank
 		}
 	}
-	if top > 0 || commanded {
+	if solved := r.solves(); top > 0 || commanded || solved {
 		r.Highlights = append(r.Highlights, Highlight{Event: trace.EventID(best), End: trace.EventID(len(events) - 1)})
 	}
 	r.lastStep, r.seen = r.seen, len(events)
+}
+
+// solves reports whether the last step has solved the challenge.
+func (r *Run) solves() bool {
+	if r.goal == nil || r.Solved != nil {
+		return false
+	}
+	text, ok := r.goal.Reached()
+	if ok {
+		r.Solved = &Solved{trace.EventID(r.events() - 1), text}
+	}
+	return ok
 }
 
 // rank says how much an event matters, 0 for not at all. The elections of tablets and a healthy workload would drown the rest.

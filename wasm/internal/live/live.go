@@ -26,12 +26,20 @@ type Run struct {
 	Journal    []scenes.Action
 	Highlights []Highlight
 	Refused    []string // commands of the journal that this replay could not carry out, each with its reason
+	Solved     *Solved  // nil until the goal of a challenge is reached
 
+	goal     *scenes.Goal
 	cluster  *engine.Cluster
 	hasher   *trace.Hasher
 	seen     int // events that were searched for highlights
 	lastStep int // events before the last step or command that made any
 	failure  error
+}
+
+// Solved is when a run first met the goal of its challenge, and what the scene says of that.
+type Solved struct {
+	Event trace.EventID
+	Text  string
 }
 
 // Cursor is a place as a viewer sees it: so many events have happened, and the clock shows a time.
@@ -51,15 +59,16 @@ func (c Cursor) Before(journal []scenes.Action) []scenes.Action {
 	return journal[:n:n]
 }
 
-// Replay runs a journal and stands behind its last action. A command that the cluster refuses leaves a note, as in a script. One
+// Replay runs a journal on the cluster of a scripted run, and stands behind its last action. A command that the cluster refuses leaves a note, as in a script. One
 // that names a node which this configuration lacks is left out.
-func Replay(config engine.Config, journal []scenes.Action) (*Run, error) {
+func Replay(script *scenes.Run, journal []scenes.Action) (*Run, error) {
+	config := script.Config
 	config.Details = true
 	cluster, err := engine.New(config)
 	if err != nil {
 		return nil, err
 	}
-	r := &Run{cluster: cluster, seen: cluster.Record().Len()}
+	r := &Run{cluster: cluster, goal: script.Goal(cluster), seen: cluster.Record().Len()}
 	r.hasher = r.Trace().Hasher()
 	for _, a := range journal {
 		r.Redo(a)

@@ -14,6 +14,7 @@ type Lesson struct {
 	Title        string                `json:"title"`
 	Heading      string                `json:"heading"`
 	Story        string                `json:"story"` // what it is about, empty where the scene does not say
+	Remember     []string              `json:"remember"`
 	Intro        string                `json:"intro"`
 	Source       string                `json:"source"`
 	Notes        string                `json:"notes"`
@@ -114,10 +115,13 @@ type Finding struct {
 
 // CatalogueEntry is one entry of the scene picker.
 type CatalogueEntry struct {
-	ID      string `json:"id"`
-	Heading string `json:"heading"`
-	Kind    string `json:"kind"`
-	Title   string `json:"title"`
-	Source  string `json:"source"`
-	Chapter string `json:"chapter"`
+	ID       string `json:"id"`
+	Heading  string `json:"heading"`
+	Kind     string `json:"kind"`
+	Title    string `json:"title"`
+	Source   string `json:"source"`
+	Chapter  string `json:"chapter"`
+	Own      bool   `json:"own"`       // the user's, and not one of the program's
+	File     string `json:"file"`      // it was opened from; it is gone when the page is loaded again
+	InCourse bool   `json:"in_course"` // a lesson or a challenge
 }

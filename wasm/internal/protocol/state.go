@@ -54,11 +54,12 @@ type State struct {
 	Messages   []Message                `json:"messages"`  // in flight or queued
 	Inspected  int                      `json:"inspected"` // the number of the event in the inspector, 0 for none
 	Undoable   bool                     `json:"undoable"`
-	Focus      []string                 `json:"focus"`   // the ids of the nodes that the stop is about
-	Subject    string                   `json:"subject"` // the node that was selected at this stop, else About
-	Diagram    string                   `json:"diagram"` // on the stage: map, log, members, beliefs, or empty
-	Show       string                   `json:"show"`    // what the viewer has chosen in place of the lesson's diagrams, empty for nothing
-	Lens       bool                     `json:"lens"`    // the stage shows what the selected node believes
+	Focus      []string                 `json:"focus"`     // the ids of the nodes that the stop is about
+	Subject    string                   `json:"subject"`   // the node that was selected at this stop, else About
+	Diagram    string                   `json:"diagram"`   // on the stage: map, log, members, beliefs, or empty
+	Show       string                   `json:"show"`      // what the viewer has chosen in place of the lesson's diagrams, empty for nothing
+	Challenge  *Challenge               `json:"challenge"` // nil for any other scene
+	Lens       bool                     `json:"lens"`      // the stage shows what the selected node believes
 }
 
 type Branch struct {
@@ -157,4 +158,13 @@ type Live struct {
 	PresentUs trace.Time `json:"present_us"`
 	Stopped   string     `json:"stopped"` // why it cannot go on
 	Limit     string     `json:"limit"`
+}
+
+// Challenge is the exercise of a sandbox, and whether it is solved at the place shown.
+type Challenge struct {
+	Goal     string   `json:"goal"`
+	Allowed  []string `json:"allowed"` // verbs
+	Hints    []string `json:"hints"`
+	Solved   bool     `json:"solved"`
+	Solution string   `json:"solution"` // what the scene says of how it was solved
 }

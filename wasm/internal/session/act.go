@@ -28,6 +28,9 @@ func (s *Session) act(text string) error {
 	}
 	event, at := s.player.Position()
 	cursor := live.Cursor{Events: ordinal(event), At: at}
+	if err := s.breaksChallenge(cursor, command); err != nil {
+		return err
+	}
 	next, running := continuing(s.run(), cursor), s.engine
 	if b := s.liveBranch(); b != nil {
 		next.script, next.scripted = b.script, min(next.scripted, b.scripted)
@@ -104,6 +107,14 @@ func (s *Session) followLink(x protocol.Intent) error {
 	from, actions, present, err := live.ParseLink(x.From, x.Do, x.Until)
 	if err != nil {
 		return err
+	}
+	if err := s.breaksChallenge(from); err != nil {
+		return err
+	}
+	for _, a := range actions {
+		if err := s.breaksChallenge(live.Cursor{Events: from.Events, At: a.At}, a.Command); err != nil {
+			return err
+		}
 	}
 	s.redoLive(from, actions, present)
 	return nil

@@ -250,6 +250,10 @@ func (s *Session) step(x protocol.Intent) error {
 
 // reset goes back to the start of the original run. A sandbox has no original, so it rewinds and keeps the actions.
 func (s *Session) reset(protocol.Intent) error {
+	if s.scene.Challenge != nil {
+		s.restartChallenge()
+		return nil
+	}
 	if s.current != 0 && !s.scene.Sandbox {
 		if err := s.enter(s.branches[0].id); err != nil {
 			return err

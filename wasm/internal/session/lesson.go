@@ -19,7 +19,8 @@ func (s *Session) Lesson() protocol.Lesson {
 	run, report := s.run(), s.report
 	b := s.branches[s.current]
 	out := protocol.Lesson{
-		Version: s.version, Revision: s.revision, Do: []string{}, Title: s.scene.Title, Heading: s.scene.Heading(), Story: s.scene.Story, Intro: s.opening(),
+		Version: s.version, Revision: s.revision, Do: []string{}, Title: s.scene.Title, Heading: s.scene.Heading(), Story: s.scene.Story, Remember: append([]string{}, s.scene.Remember...),
+		Intro:  s.opening(),
 		Source: s.scene.Source, Notes: s.scene.Notes, System: s.scene.System, Group: run.Trace.Group(s.model.Group),
 		Variant: run.Variant.ID, Seed: run.Seed, EndUs: s.end(), Terms: terms(run.Trace, s.model.Group),
 		Marks: s.marks(), Branch: b.id, BranchName: b.name, Verdict: report.Verdict, Outcome: report.Outcome,
@@ -169,7 +170,8 @@ func (s *Session) Entries() []protocol.CatalogueEntry {
 		if e.file != "" {
 			words += " (" + e.file + ")"
 		}
-		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, Title: e.Title, Source: e.Source, Chapter: cmp.Or(e.Chapter, "Your scenes")})
+		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(), Own: e.Chapter == "", File: e.file,
+			Title: e.Title, Source: e.Source, Chapter: cmp.Or(e.Chapter, "Your scenes")})
 	}
 	return out
 }

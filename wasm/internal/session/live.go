@@ -53,7 +53,7 @@ func (s *Session) openSandbox() {
 }
 
 func (b *liveBranch) replay() *live.Run {
-	run, err := live.Replay(b.script.Config, b.journal)
+	run, err := live.Replay(b.script, b.journal)
 	if err != nil {
 		panic("session: " + err.Error()) // the script ran on this configuration
 	}

@@ -74,7 +74,7 @@ func (s *Session) Split(from, to draw.Point) string {
 func (s *Session) Menus() menu.Table {
 	if s.offers == nil && s.finished() == nil {
 		if cluster, err := engine.New(s.run().Config); err == nil {
-			s.offers = cluster.Offers()
+			s.offers = s.allowed(cluster.Offers())
 		}
 	}
 	return menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.model.Group}

@@ -256,7 +256,7 @@ func TestOwnSceneFile(t *testing.T) {
 	assert.Equal(t, "mine.scene", s.State().File)
 	assert.Contains(t, s.Entries()[known-1].Heading, "mine.scene", "and the list says so")
 	assert.Equal(t, "Your scenes", s.Entries()[known-1].Chapter)
-	assert.Equal(t, "A stale leader", s.Entries()[0].Chapter)
+	assert.Equal(t, "Foundations", s.Entries()[0].Chapter)
 }
 
 // TestStopsOfOneInstant: several stops may be met by one event; each is a step of its own.

@@ -60,7 +60,7 @@ func (s *Session) Place() protocol.State {
 	out.Events = len(run.Trace.Events)
 	out.EventAtUs = run.Trace.TimeOf(event)
 	out.Playing, out.Moving = p.Playing(), p.Moving()
-	out.Live = s.describeLive()
+	out.Live, out.Challenge = s.describeLive(), s.describeChallenge()
 	out.AtEnd = out.Event == out.Events && out.AtUs >= s.end() && (out.Live == nil || out.Live.Stopped != "")
 	out.TraceHash = run.Hash
 	out.Branch = s.branches[s.current].id

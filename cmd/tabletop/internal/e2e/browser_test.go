@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"net/http/httptest"
 	"net/url"
 	"os"
@@ -12,9 +13,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"tabletop/cmd/tabletop/internal/site"
-	"tabletop/cmd/tabletop/internal/wasmbuild"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/cdproto/log"
@@ -288,12 +286,15 @@ func (p *tab) nodeOnStage(id string) (x, y float64) {
 }
 
 func serveWithoutSimulator(t *testing.T) string {
-	page, err := site.Assemble(os.DirFS(root), wasmbuild.Programs{})
-	require.NoError(t, err)
-	delete(page.Files, "main.wasm")
-	whole, _, err := page.Handler("")
-	require.NoError(t, err)
-	server := httptest.NewServer(whole)
+	command(t)
+	files := http.FileServer(http.Dir(filepath.Join(work, "site")))
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if strings.HasPrefix(r.URL.Path, "/main.wasm") {
+			http.NotFound(w, r)
+			return
+		}
+		files.ServeHTTP(w, r)
+	}))
 	t.Cleanup(server.Close)
 	return server.URL + "/"
 }

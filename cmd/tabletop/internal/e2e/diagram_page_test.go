@@ -8,8 +8,6 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"tabletop/scenes"
 )
 
 // unseen walks through the stops of the lesson that is open, and names what is not in the window, covered or cut off.
@@ -43,7 +41,7 @@ func TestEveryStopFitsTheWindow(t *testing.T) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
 			p := openTab(t, browser, base, "", size[0], size[1])
 			p.ready()
-			for _, scene := range sampled(scenes.Catalogue(), 9) {
+			for _, scene := range sampled(catalogue(), 9) {
 				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, scene.ID)))
 				var missing []string
 				p.run(chromedp.Evaluate(unseen, &missing, awaited))

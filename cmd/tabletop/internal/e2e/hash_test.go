@@ -15,7 +15,7 @@ import (
 
 // simulations are the scenes that run; the recorded ones are played.
 func simulations() []*scenes.Scene {
-	return slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return sc.Kind == scenes.Recorded })
+	return slices.DeleteFunc(catalogue(), func(sc *scenes.Scene) bool { return sc.Kind == scenes.Recorded })
 }
 
 // sampled returns one of so many, the first included, unless TABLETOP_LONG asks for all.
@@ -73,4 +73,11 @@ func everyVariant(t *testing.T, browser context.Context, base string) {
 		}
 	}
 	p.quiet()
+}
+
+// catalogue takes its turn, because reading a script starts an engine.
+func catalogue() []*scenes.Scene {
+	turn.Lock()
+	defer turn.Unlock()
+	return scenes.Catalogue()
 }

@@ -1,7 +1,9 @@
 package site
 
 import (
+	"encoding/json"
 	"fmt"
+	"maps"
 	neturl "net/url"
 	"os"
 	"path/filepath"
@@ -24,7 +26,29 @@ const sceneList = "extra/scenes.json"
 type offered struct {
 	files    map[string]string // path on the disk by name in the site
 	list     []extraScene
+	scenes   []*scenes.Scene // those that can be read
 	problems []string
+}
+
+// WithScenes returns the page with the scene files of a directory, if one is named, and their problems, one line each.
+func (p *Page) WithScenes(dir string) (with *Page, problems []string, err error) {
+	with = &Page{Files: maps.Clone(p.Files), Inline: p.Inline}
+	if with.own, err = extraScenes(dir); err != nil {
+		return nil, nil, err
+	}
+	with.Files[sceneList], err = json.Marshal(with.own.list)
+	return with, with.own.problems, err
+}
+
+// read returns the files by their names in the site.
+func (o offered) read() (files map[string][]byte, err error) {
+	files = map[string][]byte{}
+	for name, file := range o.files {
+		if files[name], err = os.ReadFile(file); err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
 }
 
 func extraScenes(dir string) (offered, error) {
@@ -45,15 +69,15 @@ func extraScenes(dir string) (offered, error) {
 			continue
 		}
 		file := filepath.Join(dir, e.Name())
-		id, err := sceneID(e.Name(), file)
+		sc, err := readScene(e.Name(), file)
 		if err != nil {
 			all.problems = append(all.problems, err.Error())
-		} else if other, known := taken[id]; known {
-			all.problems = append(all.problems, fmt.Sprintf("%s: left out: %s has the id %s already", e.Name(), other, id))
+		} else if other, known := taken[sc.ID]; known {
+			all.problems = append(all.problems, fmt.Sprintf("%s: left out: %s has the id %s already", e.Name(), other, sc.ID))
 			continue
 		}
 		if err == nil {
-			taken[id] = e.Name()
+			taken[sc.ID], all.scenes = e.Name(), append(all.scenes, sc)
 		}
 		url := "extra/" + e.Name()
 		all.files[url] = file
@@ -62,14 +86,10 @@ func extraScenes(dir string) (offered, error) {
 	return all, nil
 }
 
-func sceneID(name, file string) (string, error) {
+func readScene(name, file string) (*scenes.Scene, error) {
 	text, err := os.ReadFile(file)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
-	sc, err := scenes.Parse(name, text)
-	if err != nil {
-		return "", err
-	}
-	return sc.ID, nil
+	return scenes.Parse(name, text)
 }

@@ -6,16 +6,16 @@ import (
 	"compress/gzip"
 	"crypto/sha256"
 	"encoding/hex"
-	"encoding/json"
 	"io"
-	"maps"
 	"net/http"
 	"os"
 	"path"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 
+	"tabletop/cmd/tabletop/internal/course"
 	"tabletop/replay/source"
 )
 
@@ -26,20 +26,28 @@ const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';
 
 // server answers the requests of the page.
 type server struct {
-	files  map[string][]byte
-	scenes map[string]string // read at each request, so that an author sees edits on reload
-	viewed map[string]source.File
+	files    map[string][]byte
+	scenes   map[string]string // read at each request, so that an author sees edits on reload
+	viewed   map[string]source.File
+	pictures map[string]func() ([]byte, error) // drawn when they are first asked for
 }
 
 // Handler serves the page with the scene files of a directory, if one is named. It returns their problems, one line each.
 func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err error) {
-	own, err := extraScenes(scenesDir)
-	if err != nil {
+	if p, problems, err = p.WithScenes(scenesDir); err != nil {
 		return nil, nil, err
 	}
-	s := &server{files: maps.Clone(p.Files), scenes: own.files}
-	s.files[sceneList], err = json.Marshal(own.list)
-	return s, own.problems, err
+	s, err := p.server()
+	return s, problems, err
+}
+
+func (p *Page) server() (*server, error) {
+	files, pictured, err := p.listed()
+	s := &server{files: files, scenes: p.own.files, pictures: map[string]func() ([]byte, error){}, viewed: map[string]source.File{}}
+	for name, sc := range pictured {
+		s.pictures[name] = sync.OnceValues(func() ([]byte, error) { return course.Thumbnail(sc) })
+	}
+	return s, err
 }
 
 // ServeHTTP serves one file; anything else does not exist.
@@ -72,6 +80,10 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if file, own := s.scenes[name]; own {
 		text, err := os.ReadFile(file)
 		body, ok = text, err == nil
+	}
+	if draw := s.pictures[name]; draw != nil {
+		picture, err := draw()
+		body, ok = picture, err == nil
 	}
 	if !ok {
 		http.Error(w, "no such file", http.StatusNotFound)
@@ -135,6 +147,8 @@ func mediaType(name string) (string, bool) {
 		return "application/wasm", true
 	case ".txt":
 		return "text/plain; charset=utf-8", true
+	case ".jpg":
+		return "image/jpeg", true
 	case ".svg":
 		return "image/svg+xml", true
 	}

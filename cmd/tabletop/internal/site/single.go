@@ -21,7 +21,7 @@ const SingleName = "tabletop.html"
 //go:embed single.js
 var singleScript string
 
-// Opening is what the page in one file opens with. The zero value is the first lesson.
+// Opening is what the page in one file opens with. The zero value is the front page.
 type Opening struct {
 	Heading, Text string // what can be read until the simulator runs
 	Hash          string // a scene of the page's own at a place, as in the page's address
@@ -49,6 +49,14 @@ func (p *Page) WriteSingle(w io.Writer, open Opening) error {
 		s.block(name, p.Files[name])
 	}
 	fmt.Fprintf(&s.blocks, `<script type="text/plain" id="worker-script">%s</script>`, p.Inline[workerScript])
+	own, err := p.own.read()
+	if err != nil {
+		return err
+	}
+	s.block(sceneList, pack(p.Files[sceneList]))
+	for _, scene := range p.own.list {
+		s.block(scene.URL, pack(own["extra/"+scene.Name]))
+	}
 	if open.File != nil {
 		s.block("opened", pack(open.File.Text))
 	}
@@ -70,7 +78,7 @@ func (p *Page) WriteSingle(w io.Writer, open Opening) error {
 // block writes a packed file into the document.
 func (s *single) block(name string, packed []byte) {
 	kind, _ := mediaType(name)
-	fmt.Fprintf(&s.blocks, "<script type=\"text/plain\" id=\"file:%s\" data-type=\"%s\" data-size=\"%d\">", name, kind, plainSize(packed))
+	fmt.Fprintf(&s.blocks, "<script type=\"text/plain\" id=\"file:%s\" data-type=\"%s\" data-size=\"%d\">", html.EscapeString(name), kind, plainSize(packed))
 	encoder := base64.NewEncoder(base64.StdEncoding, &s.blocks)
 	_, _ = encoder.Write(packed)
 	_ = encoder.Close()
@@ -97,7 +105,7 @@ func (o Opening) readable(page string) string {
 		return page
 	}
 	heading, text := html.EscapeString(o.Heading), html.EscapeString(o.Text)
-	page = strings.ReplaceAll(page, "The stale leader · KUDU-3266", heading)
+	page = strings.Replace(page, "The stale leader · KUDU-3266", heading, 2) // the title, and the list of scenes
 	for pattern, words := range map[string]string{`(?s)<div id="first" class="first">(.*?)<div class="load"`: "<h1>" + heading + "</h1><p>" + text + "</p>",
 		`<p id="caption"[^>]*>([^<]*)<`: text} {
 		if at := regexp.MustCompile(pattern).FindStringSubmatchIndex(page); at != nil {
@@ -107,16 +115,38 @@ func (o Opening) readable(page string) string {
 	return page
 }
 
+// index returns index.html with the front page's pictures in it. A page that opens at a place of its own goes without them.
+func (s *single) index(open Opening) (string, error) {
+	files, pictured, err := s.listed()
+	if err != nil {
+		return "", err
+	}
+	page := string(files["index.html"])
+	if open.Hash != "" || open.File != nil {
+		page = strings.Replace(page, "<html ", "<html data-opening ", 1)
+		return regexp.MustCompile(`<img src="pictures/[^>]*>`).ReplaceAllString(page, ""), nil
+	}
+	pictures, err := s.pictures(pictured)
+	for name, picture := range pictures {
+		page = strings.Replace(page, `src="`+name+`"`, `src="data:image/jpeg;base64,`+base64.StdEncoding.EncodeToString(picture)+`"`, 1)
+	}
+	return page, err
+}
+
 // page returns index.html with styles, modules and icon in it. Its policy allows no request.
 func (s *single) page(open Opening) (string, error) {
-	text, icon := s.Files["index.html"], s.Files[pageDir+"/icon.svg"]
+	text, err := s.index(open)
+	if err != nil {
+		return "", err
+	}
+	icon := s.Files[pageDir+"/icon.svg"]
 	var allowed []string
 	inline := func(tag, attributes, content string) string {
 		sum := sha256.Sum256([]byte(content))
 		allowed = append(allowed, "'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'")
 		return "<" + tag + attributes + ">" + content + "</" + tag + ">"
 	}
-	page := regexp.MustCompile(`(?m)^<link rel="preload".*\n`).ReplaceAllString(open.readable(string(text)), "")
+	page := regexp.MustCompile(`(?m)^<link rel="preload".*\n`).ReplaceAllString(open.readable(text), "")
 	page = regexp.MustCompile(`<link rel="stylesheet" href="([^"]+)">`).ReplaceAllStringFunc(page, func(link string) string {
 		return inline("style", "", string(s.Files[strings.Split(link, `"`)[3]]))
 	})

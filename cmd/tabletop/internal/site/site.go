@@ -8,9 +8,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
 	"path"
-	"path/filepath"
 
 	"tabletop/cmd/tabletop/internal/wasmbuild"
 )
@@ -26,6 +24,9 @@ const (
 type Page struct {
 	Files  map[string][]byte // by path relative to index.html; .wasm files are gzipped
 	Inline map[string][]byte // the two scripts without any import, for the page in one file
+
+	own   offered           // the user's scenes
+	drawn map[string][]byte // the front page's pictures, once they were needed
 }
 
 // Assemble makes the page of its sources and its compiled programs. The fonts are in the wasm; their licences lie beside it.
@@ -58,24 +59,6 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 		}
 	}
 	return p, nil
-}
-
-// WriteDir writes the files of the static site.
-func (p *Page) WriteDir(dir string) error {
-	for name, data := range p.Files {
-		file := filepath.Join(dir, filepath.FromSlash(name))
-		err := os.MkdirAll(filepath.Dir(file), 0o755)
-		if err == nil && gzipped(name) {
-			data, err = gunzip(data)
-		}
-		if err == nil {
-			err = os.WriteFile(file, data, 0o644)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 func gzipped(name string) bool { return path.Ext(name) == ".wasm" }

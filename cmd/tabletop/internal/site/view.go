@@ -4,7 +4,6 @@ import (
 	"crypto/rand"
 	"crypto/subtle"
 	"encoding/json"
-	"maps"
 	"net"
 	"net/http"
 	"net/url"
@@ -25,7 +24,10 @@ type viewedFile struct {
 // request can name another one.
 func (p *Page) View(title string, files []source.File) (h http.Handler, prefix string, err error) {
 	const listName = "view/files.json"
-	s := &server{files: maps.Clone(p.Files), viewed: map[string]source.File{}}
+	s, err := p.server()
+	if err != nil {
+		return nil, "", err
+	}
 	var list []viewedFile
 	for i, f := range files {
 		name := "view/" + strconv.Itoa(i)
@@ -35,7 +37,7 @@ func (p *Page) View(title string, files []source.File) (h http.Handler, prefix s
 	if s.files[listName], err = json.Marshal(list); err != nil {
 		return nil, "", err
 	}
-	page := Opening{Heading: title, Text: "The files are read in this browser."}.readable(string(p.Files["index.html"]))
+	page := Opening{Heading: title, Text: "The files are read in this browser."}.readable(string(s.files["index.html"]))
 	s.files["index.html"] = []byte(strings.Replace(page, "<html ", `<html data-view="`+listName+`" `, 1))
 	token := rand.Text()
 	return private(token, s), token + "/", nil

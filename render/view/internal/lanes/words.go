@@ -37,7 +37,7 @@ func (f *laneFrame) labels(row int) {
 				words = paint.Unstarted
 			}
 			if known, ok := f.rows[row].forgot[v.From]; ok {
-				words += ", forgot " + known.String()
+				words += ", lost the reports of " + trace.Counted(known.Known, "tablet")
 			}
 			f.remark(draw.Point{X: from + 12, Y: y}, to, words)
 			last = 0

@@ -1,0 +1,107 @@
+package e2e
+
+import (
+	"fmt"
+	"strconv"
+	"testing"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+)
+
+// ask chooses a verb of a node's menu and types into the fields of its form, by their places. An empty text leaves a field as it is.
+func (p person) ask(node, verb string, fields ...string) {
+	p.t.Helper()
+	x, y := p.nodeOnStage(node)
+	p.stroke([2]float64{x, y})
+	for _, submenu := range []string{"Links", "More"} {
+		if item := fmt.Sprintf("#menu [data-key=%q]", submenu); p.is(fmt.Sprintf(`!document.querySelector("#menu [data-verb=%s]") && !!document.querySelector(%q)`, verb, item)) {
+			p.press(item)
+		}
+	}
+	p.press(fmt.Sprintf("#menu [data-verb=%q]", verb))
+	for i, text := range fields {
+		if text != "" {
+			p.pick("#argument-"+strconv.Itoa(i), text)
+		}
+	}
+	if p.is(`document.querySelector("#prompt").open`) {
+		p.press("#prompt .main")
+	}
+	p.until(`!document.querySelector("#prompt").open && document.querySelector("#menu").hidden && document.querySelector("#alert").hidden`)
+}
+
+// waits lets seconds of the run pass, by the key for that.
+func (p person) waits(seconds int) {
+	for range seconds {
+		p.run(chromedp.KeyEvent(kb.ArrowRight, chromedp.KeyModifiers(input.ModifierCtrl)))
+	}
+}
+
+func TestChallengesByClicks(t *testing.T) {
+	t.Parallel()
+	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
+	type solution struct {
+		scene string
+		play  func(person)
+	}
+	for _, c := range sampled([]solution{
+		{"challenge-stale-answer", func(p person) {
+			p.ask("A", "split")
+			p.request("create-table", p.stepTo("term 2 and serves")[:1])
+			p.request("open-table", "A")
+		}},
+		{"challenge-lost-entry", func(p person) {
+			p.ask("A", "split")
+			p.ask("client", "create-table")
+			p.waits(5)
+			p.press("#actions")
+			p.press(`#menu [data-verb="heal"]`)
+			p.waits(5)
+		}},
+		{"challenge-stuck-alter", func(p person) {
+			p.ask("M2", "transfer-leadership")
+			p.waits(5)
+			p.ask("client", "create-table")
+			p.waits(5)
+			p.ask("M1", "transfer-leadership")
+			p.waits(5)
+			p.ask("client", "alter-table")
+			p.waits(32)
+		}},
+		{"challenge-lost-disk", func(p person) {
+			for _, action := range [][2]string{{"B", "restart"}, {"C", "remove-master"}, {"C", "restart"}, {"C", "add-master"}} {
+				p.ask(action[0], action[1])
+				p.waits(4)
+			}
+		}},
+		{"challenge-both-writes", func(p person) {
+			p.ask("node1", "forget", "node4")
+			p.ask("node4", "partition", "node2")
+			p.ask("node1", "partition", "node3")
+			for _, node := range []string{"node4", "node1"} {
+				p.ask("client", "insert", "", "", node)
+				p.waits(3)
+			}
+		}},
+	}, 5) {
+		t.Run(c.scene, func(t *testing.T) {
+			p := person{openTab(t, browser, base, "#scene="+c.scene, 1280, 720), "mouse"}
+			p.ready()
+			p.waits(3)
+			p.holds(`!tabletop.state().challenge.solved && !document.querySelector("a.next")`)
+			p.press(`[data-key="Start again"]`)
+			c.play(p)
+			p.until(`document.querySelector(".challenge").textContent.includes("✓ Solved")`)
+			p.shot(c.scene)
+			solved := p.state().TraceHash
+			p.run(chromedp.Reload()) // as the trainer who is sent the address
+			p.ready()
+			assert.Equal(t, solved, p.state().TraceHash)
+			p.holds(`tabletop.state().challenge.solved && !!document.querySelector("a.next")`)
+			p.quiet()
+		})
+	}
+}

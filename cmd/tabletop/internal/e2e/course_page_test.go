@@ -1,0 +1,161 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+func TestCourse(t *testing.T) {
+	t.Parallel()
+	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
+	t.Run("by next", func(t *testing.T) { courseByNext(t, browser, base) })
+	t.Run("without the simulator", func(t *testing.T) { frontPageAlone(t, browser) })
+	t.Run("bad storage", func(t *testing.T) { long(t); badStorage(t, browser, base) })
+	t.Run("markup", func(t *testing.T) { long(t); markupStaysText(t, browser) })
+}
+
+func (p *tab) shows(scene string) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`tabletop.state().scene === %q && document.querySelector("#front").hidden && location.hash.includes("variant=")`, scene))
+}
+
+func courseByNext(t *testing.T, browser context.Context, base string) {
+	p := person{openTab(t, browser, base, "", 1280, 720), "mouse"}
+	p.ready()
+	p.holds(`location.hash === "" && tabletop.state().scene === "kudu-3266"`)
+	p.until(`document.querySelector(".card img").naturalWidth === 480`)
+	p.shot("front")
+	p.press("#start")
+	lessons := slices.DeleteFunc(catalogue(), func(sc *scenes.Scene) bool { return sc.Sandbox })
+	next := "challenge-lost-entry"
+	if os.Getenv("TABLETOP_LONG") == "" {
+		lessons, next = lessons[:2], lessons[2].ID
+	}
+	for _, sc := range lessons {
+		p.shows(sc.ID)
+		p.holds(`!document.querySelector("a.next")`)
+		p.run(chromedp.KeyEvent(kb.End))
+		p.until(fmt.Sprintf(`document.querySelector(".remember")?.textContent.includes(%q)`, sc.Remember[0]))
+		p.press("a.next")
+	}
+	p.shows(next)
+	p.press("#to-course")
+	p.until(`!document.querySelector("#front").hidden`)
+	p.run(chromedp.Reload())
+	p.ready()
+	p.holds(fmt.Sprintf(`document.querySelectorAll(".card.done").length === %d`, len(lessons)))
+	assert.Equal(t, "#scene="+next, p.attribute("#start", "href"))
+	p.holds(`JSON.parse(localStorage.getItem("tabletop-progress")).version === 1`)
+
+	p.press(`[data-scene="raft-election"]`)
+	p.shows("raft-election")
+	p.press("#step")
+	p.press(".term")
+	assert.Equal(t, "Raft: A way for several nodes to keep the same log, led by one elected leader.", p.text(".meaning"))
+	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.press("#forget")
+	p.holds(`!document.querySelector(".card.done")`)
+	p.press("#step") // goes on with the lesson behind the front page
+	p.shows("raft-election")
+	p.quiet()
+	p.press("#to-course")
+	p.accessible()
+}
+
+func frontPageAlone(t *testing.T, browser context.Context) {
+	p := openTab(t, browser, serveWithoutSimulator(t), "", 1280, 720)
+	p.until(`document.querySelector("#front .failed")?.checkVisibility()`)
+	p.holds(fmt.Sprintf(`document.querySelectorAll("#front .card").length === %d`, len(catalogue())))
+	assert.Contains(t, p.text(`[data-scene="raft-partition"]`), "8 stops · about 5 min")
+}
+
+func badStorage(t *testing.T, browser context.Context, base string) {
+	const later = `{"version":2,"lessons":"kept"}`
+	for name, script := range map[string]string{
+		"blocked":   `Object.defineProperty(window, "localStorage", {get() { throw new DOMException("no", "SecurityError") }})`,
+		"full":      `localStorage.clear(); Storage.prototype.setItem = () => { throw new DOMException("no", "QuotaExceededError") }`,
+		"no JSON":   `localStorage.setItem("tabletop-progress", "{")`,
+		"odd parts": `localStorage.setItem("tabletop-progress", '{"version":1,"last":7,"lessons":{"failover":null,"__proto__":{"stop":"x"}}}')`,
+		"later":     `localStorage.setItem("tabletop-progress", '` + later + `')`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := person{openTab(t, browser, base, "wasm/page/icon.svg", 1280, 720), "mouse"}
+			p.run(chromedp.ActionFunc(func(ctx context.Context) error {
+				_, err := page.AddScriptToEvaluateOnNewDocument(script).Do(ctx)
+				return err
+			}), chromedp.Navigate(base))
+			p.ready()
+			p.press("#start")
+			p.shows("raft-election")
+			p.run(chromedp.KeyEvent(kb.End))
+			p.press("#to-course")
+			p.until(`document.querySelectorAll(".card.done").length === 1`)
+			if name == "later" {
+				p.holds(`localStorage.getItem("tabletop-progress") === '` + later + `'`)
+				p.run(chromedp.Evaluate(`localStorage.clear()`, nil))
+			}
+			p.problems = slices.DeleteFunc(p.problems, func(problem string) bool { return strings.Contains(problem, "favicon") })
+			p.quiet()
+		})
+	}
+}
+
+// markup stands in every text of markedUpScenes.
+const markup = `<i id=planted>"'&amp;</i></script><!--`
+
+func markedUpScenes(t *testing.T) (dir string) {
+	dir = t.TempDir()
+	const head = "-- scene --\nid %[2]s\ntitle %[1]s\nsystem kudu\nsource %[1]s\nstory %[1]s\nremember %[1]s\n%[3]s-- cluster --\nmasters A B C\n" +
+		"-- variants --\ndefault clean linearizable a %[1]s\n-- script --\nlead A\n"
+	for name, text := range map[string]string{
+		"1 <b>&.scene": fmt.Sprintf(head+"stop ready A\ncaption %[1]s\nnote %[1]s\nask %[1]s\nbecause %[1]s\noption role A leader : %[1]s\n"+
+			"option otherwise : %[1]s\nwait 1s\nstop role A leader\ncaption %[1]s\n-- notes --\n%[1]s\n", markup, `a"><i/id=planted>`, ""),
+		"2.scene": fmt.Sprintf(head+"wait 1s\n-- challenge --\ngoal %[1]s\nallow crash\nhint %[1]s\nsolved process A crashed : %[1]s\n", markup, "b", "mode sandbox\n"),
+	} {
+		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
+	}
+	return dir
+}
+
+func markupStaysText(t *testing.T, browser context.Context) {
+	own, out := markedUpScenes(t), t.TempDir()
+	for _, args := range [][]string{{"bundle", "--scenes", own, "--out", out}, {"export", filepath.Join(own, "1 <b>&.scene"), "--to", "handout", "--out", out + "/handout.html"}} {
+		status, _, stderr := call(t, args...)
+		require.Equal(t, exitOK, status, stderr)
+	}
+	plain := func(p *tab, selector string) {
+		p.t.Helper()
+		p.until(fmt.Sprintf(`document.querySelector(%q)?.textContent.includes(%q)`, selector, markup))
+		assert.False(t, person{tab: p}.is(`!!document.querySelector("#planted")`))
+	}
+	plain(openTab(t, browser, "file://"+out+"/handout.html", "", 800, 600), ".answers")
+	for _, base := range []string{"file://" + out + "/tabletop.html", plainServer(t, out).URL + "/course/"} {
+		p := person{openTab(t, browser, base, "", 1280, 720), "mouse"}
+		p.ready()
+		plain(p.tab, ".card")
+		p.press("#start")
+		p.press("#step")
+		plain(p.tab, ".quiz")
+		p.press("#step")
+		plain(p.tab, ".remember")
+		p.press("a.next")
+		p.press(`[data-key="hint"]`)
+		plain(p.tab, ".challenge ol")
+		p.verb("A", "crash")
+		plain(p.tab, ".challenge [role=status]")
+		assert.Empty(t, p.problems)
+	}
+}

@@ -1,0 +1,119 @@
+package e2e
+
+import (
+	"bufio"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gobwas/ws"
+	"github.com/gobwas/ws/wsutil"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+// firefox is a tab of Firefox, driven by WebDriver BiDi.
+type firefox struct {
+	t       *testing.T
+	conn    net.Conn
+	context string
+	calls   int
+}
+
+type object = map[string]any
+
+func startFirefox(t *testing.T) *firefox {
+	program, err := exec.LookPath("firefox-esr")
+	if err != nil {
+		program, err = exec.LookPath("firefox")
+	}
+	if err != nil {
+		require.NotContains(t, os.Getenv("TABLETOP_REQUIRE"), "firefox", err)
+		t.Skip("no firefox-esr or firefox on PATH")
+	}
+	dir := profile(t)
+	cmd := exec.Command(program, "--headless", "--no-remote", "--profile", dir, "--remote-debugging-port", "0", "--width", "1280", "--height", "800")
+	cmd.Env = append(os.Environ(), "HOME="+dir, "TMPDIR="+dir)
+	stderr, err := cmd.StderrPipe()
+	require.NoError(t, err)
+	require.NoError(t, cmd.Start())
+	giveUp := time.AfterFunc(5*patience, func() { _ = cmd.Process.Kill() })
+	t.Cleanup(func() { _, _, _ = giveUp.Stop(), cmd.Process.Kill(), cmd.Wait() })
+	address := ""
+	for lines := bufio.NewScanner(stderr); address == "" && lines.Scan(); {
+		_, address, _ = strings.Cut(lines.Text(), "WebDriver BiDi listening on ")
+	}
+	go func() { _, _ = io.Copy(io.Discard, stderr) }()
+	f := &firefox{t: t}
+	f.conn, _, _, err = ws.Dial(t.Context(), address+"/session")
+	require.NoError(t, err)
+	f.call("session.new", object{"capabilities": object{}})
+	f.context = f.call("browsingContext.create", object{"type": "tab"})["context"].(string)
+	return f
+}
+
+func (f *firefox) call(method string, params object) object {
+	f.t.Helper()
+	f.calls++
+	request, err := json.Marshal(object{"id": f.calls, "method": method, "params": params})
+	require.NoError(f.t, err)
+	require.NoError(f.t, wsutil.WriteClientText(f.conn, request))
+	text, err := wsutil.ReadServerText(f.conn) // nothing is subscribed to, so this is the answer
+	require.NoError(f.t, err)
+	var answer struct {
+		Error  string
+		Result object
+	}
+	require.NoError(f.t, json.Unmarshal(text, &answer))
+	require.Empty(f.t, answer.Error, "%s", text)
+	return answer.Result
+}
+
+func (f *firefox) evaluate(expression string) any {
+	f.t.Helper()
+	answer := f.call("script.evaluate", object{"expression": expression, "target": object{"context": f.context}, "awaitPromise": true})
+	require.Equal(f.t, "success", answer["type"], answer)
+	return answer["result"].(object)["value"]
+}
+
+func (f *firefox) until(expression string) {
+	f.t.Helper()
+	for end := time.Now().Add(patience); f.evaluate(expression) != true; time.Sleep(50 * time.Millisecond) {
+		require.True(f.t, time.Now().Before(end), "waiting for %s", expression)
+	}
+}
+
+func (f *firefox) click(selector string) {
+	f.t.Helper()
+	box := fmt.Sprintf("document.querySelector(%q).getBoundingClientRect()", selector)
+	move := object{"type": "pointerMove", "x": f.evaluate("Math.round(" + box + ".x + 10)"), "y": f.evaluate("Math.round(" + box + ".y + 10)")}
+	f.call("input.performActions", object{"context": f.context, "actions": []object{{"type": "pointer", "id": "mouse",
+		"actions": []object{move, {"type": "pointerDown", "button": 0}, {"type": "pointerUp", "button": 0}}}}})
+}
+
+func TestALessonInFirefox(t *testing.T) {
+	long(t)
+	command(t)
+	f := startFirefox(t)
+	f.call("browsingContext.navigate", object{"context": f.context, "url": plainServer(t, filepath.Join(work, "site")).URL + "/course/", "wait": "complete"})
+	f.evaluate("tabletop.ready")
+	f.click("#start")
+	f.until(`tabletop.state().scene === "raft-election" && document.querySelector("#front").hidden`)
+	want := ran(t, catalogue()[0], scenes.Options{})
+	require.Equal(t, want.Hash, f.evaluate("tabletop.state().trace_hash"))
+	for _, stop := range want.Stops {
+		f.click("#step")
+		f.until(fmt.Sprintf(`document.querySelector("#caption").textContent === %q && !tabletop.state().moving`, stop.Caption))
+	}
+	f.until(`tabletop.state().frame.frames > 0`)
+	f.click("a.next")
+	f.until(`tabletop.state().scene === "raft-replication"`)
+}

@@ -1,0 +1,56 @@
+// The service worker of a static site. It asks the network first, so that a new version is used at once, and answers from its own copy
+// where there is none. The programs are not its business: wasm/page/program.js keeps those.
+
+/**
+ * @typedef {object} Scope the global object of this worker; bundle writes `site` in front of this script
+ * @property {{version: string, files: string[]}} site
+ * @property {{scope: string}} registration
+ * @property {{claim(): Promise<void>}} clients
+ * @property {() => Promise<void>} skipWaiting
+ * @property {(type: string, listener: (event: WorkerEvent) => void) => void} addEventListener
+ * @typedef {{request: Request, waitUntil(work: Promise<unknown>): void, respondWith(response: Promise<Response>): void}} WorkerEvent
+ */
+
+const worker = /** @type {Scope} */ (/** @type {unknown} */ (self));
+const { scope } = worker.registration;
+const family = `tabletop site ${scope} `, cacheName = family + worker.site.version;
+const addresses = worker.site.files.map((file) => scope + file.split("/").map(encodeURIComponent).join("/"));
+
+// A classroom's network may hang instead of failing. Once it has, the rest of the page does not wait again.
+const patience = 3000, retryAfter = 30_000; // ms
+let failedAt = -Infinity;
+
+worker.addEventListener("install", (event) => event.waitUntil((async () => {
+  const cache = await caches.open(cacheName);
+  await cache.addAll(addresses.map((address) => new Request(address, { cache: "no-cache" })));
+  await worker.skipWaiting();
+})()));
+
+worker.addEventListener("activate", (event) => event.waitUntil((async () => {
+  for (const name of await caches.keys()) if (name.startsWith(family) && name !== cacheName) await caches.delete(name);
+  await worker.clients.claim();
+})()));
+
+worker.addEventListener("fetch", (event) => {
+  const path = event.request.url.replace(/[?#].*/, "");
+  const address = addresses.find((a) => decodeURIComponent(a) === decodeURIComponent(path === scope ? `${scope}index.html` : path));
+  if (address) event.respondWith(answer(event.request, address));
+});
+
+/**
+ * @param {Request} request
+ * @param {string} address under which the copy is kept
+ */
+async function answer(request, address) {
+  const kept = await caches.match(address, { cacheName });
+  if (!kept) return fetch(request);
+  if (request.mode === "navigate" || performance.now() - failedAt > retryAfter) {
+    /** @type {Promise<undefined>} */
+    const late = new Promise((resolve) => setTimeout(resolve, patience));
+    const response = await Promise.race([fetch(request, { cache: "no-cache" }).catch(() => undefined), late]);
+    failedAt = response ? -Infinity : performance.now();
+    if (response && response.status < 400) return response;
+  }
+  // A copy that came by a redirect, as from index.html to its folder, may not answer a navigation as it is.
+  return new Response(kept.body, kept);
+}

@@ -1,0 +1,86 @@
+package site
+
+import (
+	"bytes"
+	"crypto/sha256"
+	_ "embed"
+	"encoding/hex"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+//go:embed offline.js
+var offlineScript string
+
+// WriteDir writes the files of the static site. It is made for a server that does not compress: the page fetches the programs
+// gzipped, and a service worker keeps the rest for a visit without a network.
+func (p *Page) WriteDir(dir string) error {
+	files, err := p.static()
+	if err != nil {
+		return err
+	}
+	for name, data := range files {
+		file := filepath.Join(dir, filepath.FromSlash(name))
+		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
+			return err
+		}
+		if err := os.WriteFile(file, data, 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *Page) static() (map[string][]byte, error) {
+	files, pictured, err := p.listed()
+	if err != nil {
+		return nil, err
+	}
+	pictures, err := p.pictures(pictured)
+	if err != nil {
+		return nil, err
+	}
+	own, err := p.own.read()
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(files, pictures)
+	maps.Copy(files, own)
+	programs := map[string][]byte{}
+	for _, name := range []string{"main.wasm", "worker.wasm"} {
+		programs[name] = files[name]
+		delete(files, name)
+	}
+	// The programs have a version of their own, so that a changed lesson does not make a whole class fetch them again.
+	page := regexp.MustCompile(`(?m)^<link rel="preload".*\n`).ReplaceAll(files["index.html"], nil)
+	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, version(programs)), 1)
+	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, "assets/") })
+	site, err := json.Marshal(map[string]any{"version": version(files), "files": kept})
+	if err != nil {
+		return nil, err
+	}
+	files["offline.js"] = fmt.Appendf(nil, "self.site = %s;\n%s", site, offlineScript)
+	for name, packed := range programs {
+		files[name+".gz"] = packed
+		if files[name], err = gunzip(packed); err != nil {
+			return nil, err
+		}
+	}
+	return files, nil
+}
+
+// version is a short hash of some files.
+func version(files map[string][]byte) string {
+	sum := sha256.New()
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		fmt.Fprintln(sum, name, len(files[name]))
+		sum.Write(files[name])
+	}
+	return hex.EncodeToString(sum.Sum(nil)[:8])
+}

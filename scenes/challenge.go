@@ -1,0 +1,113 @@
+package scenes
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+)
+
+// Challenge makes a sandbox an exercise: its script sets the cluster up, and the learner has to reach a goal with some of the commands.
+type Challenge struct {
+	Goal  string
+	Verbs []string // of the commands that the learner may give
+	Hints []string // the gentlest first
+
+	solutions []expect // any one of them solves it
+}
+
+// Refuses returns why the learner may not give a command, nil if they may.
+func (c *Challenge) Refuses(command engine.Command) error {
+	if c == nil || slices.Contains(c.Verbs, command.Verb) {
+		return nil
+	}
+	return fmt.Errorf("%s is not part of this challenge: it allows %s", command.Verb, oneOf(c.Verbs))
+}
+
+// challenge reads a line of the section of that name.
+func (p *parser) challenge(at int, text string) error {
+	if p.cluster == nil || !p.scene.Sandbox {
+		return p.errorf(at, "a challenge needs \"mode sandbox\" in the section scene, and the section script above it")
+	}
+	if p.scene.Challenge == nil {
+		p.scene.Challenge, p.present, p.lines["challenge"] = &Challenge{}, nil, at
+	}
+	key, value, _ := strings.Cut(text, " ")
+	if err := p.challengeLine(p.scene.Challenge, key, strings.TrimSpace(value)); err != nil {
+		return p.errorf(at, "%s", err)
+	}
+	return nil
+}
+
+func (p *parser) challengeLine(c *Challenge, key, value string) error {
+	switch {
+	case !slices.Contains([]string{"goal", "allow", "hint", "solved"}, key):
+		return fmt.Errorf("unknown key %q: want goal, allow, hint or solved", key)
+	case value == "":
+		return fmt.Errorf("%q has no value", key)
+	case key == "goal":
+		c.Goal = strings.TrimSpace(c.Goal + " " + value)
+	case key == "hint":
+		c.Hints = append(c.Hints, value)
+	case key == "allow":
+		var known []string
+		for _, o := range p.cluster.Offers() {
+			known = append(known, o.Name)
+		}
+		for verb := range strings.FieldsSeq(value) {
+			if !slices.Contains(known, verb) {
+				return fmt.Errorf("allow: unknown command %q: want %s", verb, oneOf(known))
+			}
+			c.Verbs = append(c.Verbs, verb)
+		}
+	default:
+		before, text := claim(value)
+		if text == "" {
+			return errors.New("solved: want CONDITION : TEXT")
+		}
+		conditions, err := p.conditions(before)
+		c.solutions = append(c.solutions, expect{conditions, text})
+		return err
+	}
+	return nil
+}
+
+// completeChallenge reports what a challenge lacks.
+func (p *parser) completeChallenge() error {
+	if c := p.scene.Challenge; c != nil && (c.Goal == "" || len(c.Verbs) == 0 || len(c.solutions) == 0) {
+		return p.errorf(p.lines["challenge"], "a challenge needs the lines goal, allow and solved")
+	}
+	return nil
+}
+
+// Goal watches a cluster that goes on behind the script of a challenge.
+type Goal struct {
+	judge *runner
+	start trace.EventID // the last event of the script
+}
+
+// Goal returns the judge of a cluster that repeats this run and goes on, nil if the scene is no challenge.
+func (r *Run) Goal(cluster *engine.Cluster) *Goal {
+	if r.Scene.Challenge == nil {
+		return nil
+	}
+	judge := newRunner(r.Scene, r.Variant, r.Settings, cluster)
+	judge.names, judge.marks = r.names, r.marks
+	return &Goal{judge, trace.EventID(len(r.Trace.Events) - 1)}
+}
+
+// Reached reports whether the cluster meets the goal now, and returns what the scene says of that.
+func (g *Goal) Reached() (text string, ok bool) {
+	if trace.EventID(g.judge.cluster.Record().Len()-1) <= g.start {
+		return "", false
+	}
+	for _, s := range g.judge.scene.Challenge.solutions {
+		if !slices.ContainsFunc(s.conditions, func(c condition) bool { return !g.judge.holds(c, g.start) }) {
+			return s.text, true
+		}
+	}
+	return "", false
+}

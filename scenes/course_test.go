@@ -1,0 +1,110 @@
+package scenes
+
+import (
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+)
+
+func TestEveryLessonSaysWhatItIsAboutAndWhatToRemember(t *testing.T) {
+	for _, s := range Catalogue() {
+		assert.NotEmpty(t, s.Story, s.ID)
+		assert.Equal(t, s.InCourse(), len(s.Remember) > 0, s.ID)
+		assert.Equal(t, strings.HasPrefix(s.ID, "challenge-"), s.Challenge != nil, s.ID)
+	}
+}
+
+func TestClaimsOfTheFoundations(t *testing.T) {
+	for _, c := range []struct {
+		scene, variant, claim string
+		stop                  int
+		kind                  trace.Kind
+		text                  string
+		count                 int // between that stop and the one before
+	}{
+		{"raft-election", "default", "a split vote", 7, trace.VoteDenied, "already voted", 2},
+		{"raft-election", "default", "the node that was cut off deposes the leader", 10, trace.StepDown, "", 1},
+		{"raft-election", "pre-vote", "with pre-vote it does not", 11, trace.StepDown, "", 0},
+		{"raft-replication", "default", "an old log is refused", 7, trace.VoteDenied, "its log is newer", 1},
+		{"raft-partition", "default", "the minority's entry is overwritten", 7, trace.Truncate, "", 1},
+	} {
+		r := run(t, find(t, c.scene), Options{Variant: c.variant})
+		between := slices.Clone(r.Trace.Events[r.Stops[c.stop-2].Event+1 : r.Stops[c.stop-1].Event+1])
+		assert.Len(t, slices.DeleteFunc(between, func(e trace.Event) bool {
+			return e.Kind != c.kind || !strings.HasPrefix(r.Trace.Text(e.Text), c.text)
+		}), c.count, c.claim)
+	}
+}
+
+// A term in a question has stood in a note or caption by then, where the page offers its meaning.
+func TestQuestionsUseOnlyTermsThatWereTaught(t *testing.T) {
+	taught := ""
+	for _, s := range simulations() {
+		taught += " " + s.Story
+		for _, stop := range run(t, s, Options{}).Stops {
+			taught += " " + stop.Note
+			if q := stop.Question; q != nil {
+				assert.Subset(t, TermsIn(taught), TermsIn(q.Text+" "+strings.Join(q.Options, " ")), "%s: %s", s.ID, q.Text)
+			}
+		}
+	}
+}
+
+func TestGlossary(t *testing.T) {
+	seen := map[string]bool{}
+	for _, term := range Glossary() {
+		assert.Regexp(t, `^[A-Z][^.]+\.$`, term.Meaning, "one sentence")
+		for _, form := range term.Forms {
+			assert.False(t, seen[form], form)
+			seen[form] = true
+		}
+	}
+	require.Len(t, TermsIn("Two Tablets, a terminal and a non-voter."), 1)
+}
+
+func TestMistakesInAChallenge(t *testing.T) {
+	source := string(read("challenge-stale-answer.scene"))
+	for _, c := range [][3]string{
+		{"mode      sandbox\n", "", `a challenge needs "mode sandbox"`},
+		{"allow   create-table", "allow   explode", `allow: unknown command "explode"`},
+		{"goal ", "aim ", `unknown key "aim": want goal, allow, hint or solved`},
+		{"solved  wrong-answer :", "solved  wrong-answer A :", "wrong-answer: want wrong-answer"},
+		{"solved  wrong-answer :", "solved  truncated A since then :", `there is no mark "then"`},
+		{"solved ", "hint ", "a challenge needs the lines goal, allow and solved"},
+	} {
+		_, err := Parse("x.scene", []byte(strings.Replace(source, c[0], c[1], 1)))
+		assert.ErrorContains(t, err, c[2])
+	}
+}
+
+func TestANodeMayHaveTheNameOfANewerRole(t *testing.T) {
+	s, err := Parse("x.scene", []byte("-- scene --\nid x\ntitle x\nsystem kudu\n-- cluster --\nmasters first-follower B C\n-- variants --\n"+
+		"default clean linearizable x\n-- script --\nlead first-follower\nstop ready first-follower\ncaption {first-follower} leads.\n"))
+	require.NoError(t, err)
+	assert.Equal(t, "first-follower leads.", run(t, s, Options{}).Stops[0].Caption)
+}
+
+func TestTheExamplesOfTheManual(t *testing.T) {
+	manual, err := os.ReadFile("../docs/scenes.md")
+	require.NoError(t, err)
+	lesson := strings.Split(string(manual), "```\n")[1]
+	assert.Equal(t, 20, strings.Count(lesson, "\n"))
+	s, err := Parse("lesson", []byte(lesson))
+	require.NoError(t, err)
+	r := run(t, s, Options{})
+	assert.True(t, r.AsDocumented)
+	assert.Regexp(t, `^[BC] is elected, [\d.]+ s after the crash.$`, r.Stops[1].Caption)
+
+	_, section, _ := strings.Cut(string(manual), "    -- challenge --")
+	section, _, _ = strings.Cut(section, "\n\n")
+	setUp, _, _ := strings.Cut(strings.Replace(lesson, "-- cluster --", "mode sandbox\n-- cluster --", 1), "mark crashed")
+	s, err = Parse("challenge", []byte(setUp+"mark start\n-- challenge --"+section))
+	require.NoError(t, err)
+	assert.Len(t, s.Challenge.Verbs, 4)
+}

@@ -1,0 +1,77 @@
+package session
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+// attempts has, for each challenge, the solution of its last hint and a try that comes close.
+func attempts() map[string]struct{ solves, misses []string } {
+	return map[string]struct{ solves, misses []string }{
+		"challenge-lost-entry": {
+			[]string{"split A", "create-table t masters=A", "6s", "heal", "6s"},
+			[]string{"create-table t", "1s", "split A", "6s", "heal", "6s"}},
+		"challenge-stale-answer": {
+			[]string{"split A", "→ is elected in term 2", "1s", "create-table t masters=B,C", "1s", "open-table t masters=A", "1s"},
+			[]string{"split A", "6s", "open-table t masters=A", "1s", "create-table t masters=B,C", "1s"}},
+		"challenge-stuck-alter": {
+			[]string{"transfer-leadership M2", "5s", "create-table t", "5s", "transfer-leadership M1", "5s", "alter-table t rename-to u", "40s"},
+			[]string{"create-table t", "5s", "transfer-leadership M2", "5s", "alter-table t rename-to u", "40s"}},
+		"challenge-lost-disk": {
+			[]string{"restart B", "5s", "remove-master C", "5s", "restart C", "2s", "add-master C", "5s"},
+			[]string{"restart B", "restart C", "20s"}},
+		"challenge-both-writes": {
+			[]string{"forget node1 node4", "partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"},
+			[]string{"partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"}},
+	}
+}
+
+func TestEveryChallengeIsSolvedByItsSolutionAlone(t *testing.T) {
+	for _, sc := range scenes.Catalogue() {
+		if sc.Challenge == nil {
+			continue
+		}
+		t.Run(sc.ID, func(t *testing.T) {
+			tries := attempts()[sc.ID]
+			v := open(t, protocol.Intent{Scene: sc.ID})
+			for _, lines := range [][]string{{"120s"}, tries.misses} {
+				v.script(lines...)
+				require.False(t, v.State().Challenge.Solved, "%v", lines)
+				v.do(protocol.Intent{Type: "reset"})
+			}
+			v.script(tries.solves...)
+			solved := v.State()
+			require.True(t, solved.Challenge.Solved)
+
+			trainer := open(t, protocol.Intent{Scene: sc.ID, From: solved.Live.From, Do: v.Lesson().Do, Until: solved.Live.Until})
+			assert.Equal(t, solved.TraceHash, trainer.State().TraceHash)
+			assert.Equal(t, solved.Challenge, trainer.State().Challenge)
+			trainer.do(protocol.Intent{Type: "seek", AtUs: new(trainer.liveBranch().script.End.At)})
+			assert.False(t, trainer.State().Challenge.Solved, "before it was solved")
+		})
+	}
+}
+
+func TestAChallengeAllowsOnlyItsActions(t *testing.T) {
+	v := open(t, protocol.Intent{Scene: "challenge-stuck-alter"})
+	const refusal = "crash is not part of this challenge: it allows create-table, alter-table or transfer-leadership"
+	for _, x := range []protocol.Intent{
+		{Type: "act", Text: "crash M1"}, {Type: "command", Text: "crash M1"},
+		{Type: "open", Do: []string{"5s crash M1"}}, {Type: "open", Acts: []protocol.Act{{After: len(v.Trace().Events) + 9, Text: "crash M1"}}},
+	} {
+		assert.ErrorContains(t, v.perform(x), refusal)
+	}
+	for _, a := range v.Menus().For(protocol.Target{Node: "M2"}) {
+		assert.Equal(t, "transfer-leadership", a.Verb)
+	}
+	const early = "the challenge has not begun"
+	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "open", From: "3@0s", Until: "9s"}), early)
+	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "open", Do: []string{"1s create-table t"}}), early)
+	v.do(protocol.Intent{Type: "seek", Event: new(3)})
+	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "act", Text: "create-table t"}), early)
+}
