@@ -20,6 +20,7 @@ type condition struct {
 	mark  string // since then
 	shelf string // cell: disk or memory, empty for both
 	key   string // cell
+	least int64  // elections, leaderless: how many, how long
 }
 
 // form is a kind of condition and how it is written.
@@ -41,6 +42,9 @@ func forms() []form {
 		{"noted", "NODE TEXT since MARK", (*parser).noted},
 		{"appended", "NODE since MARK", (*parser).stepsDown},
 		{"truncated", "NODE since MARK", (*parser).stepsDown},
+		{elections, "N since MARK", (*parser).group},
+		{twoLeaders, "since MARK", (*parser).group},
+		{leaderless, "DURATION since MARK", (*parser).group},
 		{wrongAnswer, "", (*parser).wrongAnswer},
 	}
 }

@@ -15,7 +15,11 @@ type Sample struct {
 	Outcome      check.Outcome
 	Linearizable *bool
 	AsDocumented bool
-	Failed       int // expectations that did not hold
+	Failed       int      // expectations that did not hold
+	Missed       int      // stops that did not occur
+	Refused      int      // commands
+	TimedOut     bool     // an operation did, whatever the outcome
+	Stopped      []string // the ids of the nodes that were paused or crashed, in order
 	Measures
 }
 
@@ -30,6 +34,9 @@ type Measures struct {
 	StaleReads     int
 	LastWon        int // failovers won by the follower whose detector fired last, of
 	Detected       int // those in which two detectors fired
+	// Leaderless is for each run how long the masters had no working leader after their first election, and NewLeaders how many followed that.
+	Leaderless []trace.Time
+	NewLeaders int
 	// Durations are those that the system measures itself, by the keys of its engine.Measures.
 	Durations map[string][]trace.Time
 }
@@ -43,18 +50,36 @@ func (s *Scene) Measure(o Options) (Sample, error) {
 	if err := r.play(); err != nil {
 		return Sample{}, err
 	}
-	return r.sample(r.cluster.Record().Trace(), seed), nil
+	return r.sample(r.ended(), seed), nil
+}
+
+// ended returns the trace of a run that is over.
+func (r *runner) ended() *trace.Trace {
+	r.leadership.catchUp(r.cluster.Record(), r.cluster.Group())
+	return r.cluster.Record().Trace()
 }
 
 func (r *runner) sample(t *trace.Trace, seed uint64) Sample {
 	ops := trace.Operations(t)
-	s := Sample{Seed: seed, Failed: r.broken, Outcome: check.OutcomeOfOperations(ops), Linearizable: check.Linearizable(ops)}
+	s := Sample{Seed: seed, Failed: r.broken, Refused: len(r.refused), TimedOut: check.TimedOut(ops),
+		Outcome: check.OutcomeOfOperations(ops), Linearizable: check.Linearizable(ops)}
 	if len(ops) == 0 {
 		s.Linearizable = new(true)
+	}
+	for _, stop := range r.stops {
+		if !stop.Occurred {
+			s.Missed++
+		}
+	}
+	for i := range t.Events {
+		if e := &t.Events[i]; e.Kind == trace.Pause || e.Kind == trace.Crash {
+			s.Stopped = append(s.Stopped, t.Node(e.Node).ID)
+		}
 	}
 	s.AsDocumented = r.variant.documented(r.stops, r.broken, s.Outcome, s.Linearizable)
 	if r.cluster.Group() != 0 {
 		s.measure(t, r.cluster.Group(), ops)
+		s.Leaderless, s.NewLeaders = []trace.Time{r.leadership.leaderless(0, r.cluster.Now())}, max(0, len(r.leadership.elections)-1)
 	}
 	for _, m := range r.scene.system().Measures {
 		s.addDurations(m.Key, r.cluster.Durations(m.Key))
@@ -71,7 +96,7 @@ func (s *Scene) Judge(o Options) (Sample, []check.Finding, error) {
 	if err := r.play(); err != nil {
 		return Sample{}, nil, err
 	}
-	t := r.cluster.Record().Trace()
+	t := r.ended()
 	return r.sample(t, seed), check.Invariants(t), nil
 }
 
@@ -213,6 +238,8 @@ func (m *Measures) Add(o Measures) {
 	m.BurntFailovers = append(m.BurntFailovers, o.BurntFailovers...)
 	m.StepDowns = append(m.StepDowns, o.StepDowns...)
 	m.StaleWindows = append(m.StaleWindows, o.StaleWindows...)
+	m.Leaderless = append(m.Leaderless, o.Leaderless...)
+	m.NewLeaders += o.NewLeaders
 	m.BurntTerms += o.BurntTerms
 	m.Reads += o.Reads
 	m.StaleReads += o.StaleReads

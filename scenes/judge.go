@@ -2,6 +2,7 @@ package scenes
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -27,6 +28,26 @@ func (r *runner) resolve(name string) (trace.NodeID, error) {
 		return id, nil
 	}
 	return r.cluster.Resolve(name)
+}
+
+// otherFollower is a role that only a let can use: a running master that does not lead, one without a name if there is any.
+const otherFollower = "other-follower"
+
+// find returns the node that a let names, 0 if nobody has the role now.
+func (r *runner) find(l *let) (found trace.NodeID) {
+	found, err := r.resolve(l.node)
+	if err == nil || l.node != otherFollower {
+		return found
+	}
+	b, named := r.cluster.Record(), slices.Collect(maps.Values(r.names))
+	for i, n := range slices.Backward(b.Nodes()) {
+		id := trace.NodeID(i + 1)
+		if n.Kind == trace.Master && r.role(id) != "leader" && trace.Process(b.Node(id).Process.V) == trace.Running &&
+			(found == 0 || slices.Contains(named, found) || !slices.Contains(named, id)) {
+			found = id
+		}
+	}
+	return found
 }
 
 // judgeAll judges conditions now: all must be met, and one that cannot be met any more decides.
@@ -70,7 +91,7 @@ func (r *runner) judge(c condition) verdict {
 	if c.kind == "answered" {
 		return r.judgeAnswer(c)
 	}
-	if c.kind == wrongAnswer && r.misled() {
+	if c.kind == wrongAnswer && r.misled() || c.ofGroup() && r.groupMeets(c) != trace.NoEvent {
 		return met
 	}
 	id, err := r.resolve(c.node)
@@ -116,7 +137,7 @@ func (r *runner) judgeNot(c condition) verdict {
 	switch {
 	case r.judge(c) != met:
 		return met
-	case c.kind == "answered" || c.kind == wrongAnswer || c.happens():
+	case c.kind == "answered" || c.kind == wrongAnswer || c.ofGroup() || c.happens():
 		return failed
 	}
 	return pending
@@ -158,7 +179,7 @@ func (r *runner) belief(e trace.EventID) trace.EventID {
 // metBy returns the event that met a condition, but none before the stop's line was reached, unless the condition names
 // a mark to count from.
 func (r *runner) metBy(c condition) trace.EventID {
-	if c.mark != "" {
+	if c.mark != "" || c.kind == wrongAnswer {
 		return r.madeBy(c)
 	}
 	return max(r.reached, r.madeBy(c))
@@ -168,7 +189,10 @@ func (r *runner) madeBy(c condition) trace.EventID {
 	b := r.cluster.Record()
 	now := trace.EventID(b.Len() - 1)
 	if c.kind == wrongAnswer && !c.not {
-		return r.answerCheck.at
+		return r.firstWrongAnswer()
+	}
+	if c.ofGroup() && !c.not {
+		return r.groupMeets(c)
 	}
 	if c.kind == "answered" {
 		for op := range r.operations(c) {
@@ -273,6 +297,9 @@ func (r *runner) isNode(id trace.NodeID, name string) bool {
 
 // instead says in plain words what a run did where a condition was not met.
 func (r *runner) instead(c condition) string {
+	if c.ofGroup() {
+		return r.insteadOfGroup(c)
+	}
 	if c.kind == wrongAnswer {
 		return map[bool]string{false: "no answer was wrong", true: "an answer was wrong"}[c.not]
 	}

@@ -93,7 +93,7 @@ func Parse(name string, source []byte) (*Scene, error) {
 	if len(source) > maxFile {
 		return nil, fmt.Errorf("%s:1: the file has %d bytes: want at most %d", name, len(source), maxFile)
 	}
-	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1}, lines: map[string]int{}}
+	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1, Text: string(source)}, lines: map[string]int{}}
 	sections := map[string]func(int, string) error{"scene": p.header, "cluster": p.nodes, "variants": p.variant,
 		"settings": p.setting, "script": p.script, "challenge": p.challenge, "notes": p.notes}
 	archive := txtar.Parse(plainLines(source))
@@ -442,6 +442,9 @@ func (p *parser) let(text string) (*let, error) {
 	}
 	if p.named(l.name) {
 		return nil, fmt.Errorf("let: %s stands twice", l.name)
+	}
+	if l.node == otherFollower && p.scene.system().Group != "" {
+		return l, nil
 	}
 	return l, p.known(l.node)
 }

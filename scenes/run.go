@@ -198,6 +198,7 @@ type runner struct {
 	returns      int // operations that have ended
 	lastReturn   trace.EventID
 	answerCheck  answerCheck
+	leadership   leadership
 	lookout      lookout
 	quiz         quiz
 	hunted       bool // nobody is there to be told or asked anything
@@ -277,7 +278,7 @@ func (r *runner) line(l line) error {
 	case l.until != nil:
 		return r.reach(*l.until)
 	case l.let != nil:
-		r.names[l.let.name], _ = r.resolve(l.let.node) // 0 if nobody has the role now
+		r.names[l.let.name] = r.find(l.let)
 	case l.mark != "":
 		r.marks[l.mark] = r.cluster.Now()
 	case l.expect != nil:

@@ -42,6 +42,7 @@ type Scene struct {
 	Sandbox        bool       // the page runs on after the script, for as long as it is played
 	Remember       []string   // what the lesson ends with, a sentence each
 	Challenge      *Challenge // nil for a lesson or a free sandbox
+	Text           string     // the file that it was read from
 	script         []line
 }
 

@@ -14,6 +14,8 @@ type Tally struct {
 	AsDocumented, Deviates           int
 	ExpectationsFailed               int
 	AnomalySeeds                     []uint64
+	TimedOut                         int      // runs with a timeout, those with an anomaly too
+	TimeoutSeed                      uint64   // the lowest of them, 0 for none
 	Disagreements                    int      // runs in which the outcome and the checker say different things
 	Violations                       []string // invariants broken, with their seeds
 	Measures                         Measures
@@ -31,6 +33,9 @@ func (t *Tally) Add(s Sample) {
 	default:
 		t.Clean++
 	}
+	if s.TimedOut {
+		t.TimedOut, t.TimeoutSeed = t.TimedOut+1, lowerSeed(t.TimeoutSeed, s.Seed)
+	}
 	if s.Linearizable != nil && !*s.Linearizable {
 		t.NotLinearizable++
 	}
@@ -46,6 +51,13 @@ func (t *Tally) Add(s Sample) {
 	t.Measures.Add(s.Measures)
 }
 
+func lowerSeed(a, b uint64) uint64 {
+	if a == 0 || b == 0 {
+		return a + b
+	}
+	return min(a, b)
+}
+
 // Merge adds another part of the same hunt.
 func (t *Tally) Merge(o Tally) {
 	t.Runs += o.Runs
@@ -58,6 +70,8 @@ func (t *Tally) Merge(o Tally) {
 	t.ExpectationsFailed += o.ExpectationsFailed
 	t.Disagreements += o.Disagreements
 	t.AnomalySeeds = append(t.AnomalySeeds, o.AnomalySeeds...)
+	t.TimedOut += o.TimedOut
+	t.TimeoutSeed = lowerSeed(t.TimeoutSeed, o.TimeoutSeed)
 	t.Violations = append(t.Violations, o.Violations...)
 	t.Measures.Add(o.Measures)
 }
@@ -76,7 +90,9 @@ type HuntReport struct {
 	Deviates           int               `json:"deviates"`
 	ExpectationsFailed int               `json:"expectations_failed"`
 	AnomalySeeds       []uint64          `json:"anomaly_seeds"`
-	Disagreements      int               `json:"disagreements"` // of outcome and linearizable
+	TimedOut           int               `json:"timed_out"`              // runs with a timeout; Timeouts leaves out those with an anomaly
+	TimeoutSeed        uint64            `json:"timeout_seed,omitempty"` // the lowest
+	Disagreements      int               `json:"disagreements"`          // of outcome and linearizable
 	Violations         []string          `json:"violations,omitempty"`
 	WallUS             int64             `json:"wall_us"`
 	Measures           MeasuresReport    `json:"measures"`
@@ -97,6 +113,9 @@ type MeasuresReport struct {
 	StaleWindowUS   *Distribution `json:"stale_window_us,omitempty"`
 	TwoDetected     int           `json:"two_detected"`
 	LastToNoticeWon int           `json:"last_to_notice_won"`
+	// LeaderlessUS is by run the time without a working leader after the first election; NewLeaders counts the later elections of all runs.
+	LeaderlessUS *Distribution `json:"leaderless_us,omitempty"`
+	NewLeaders   int           `json:"new_leaders"`
 }
 
 // Distribution is a set of durations in microseconds.
@@ -134,11 +153,12 @@ func (t *Tally) Report(s *Scene, o Options) (HuntReport, error) {
 	r := HuntReport{Scene: s.ID, Variant: variant.ID, Settings: map[string]string{}, Runs: t.Runs, Anomalies: t.Anomalies,
 		Timeouts: t.Timeouts, Clean: t.Clean, NotLinearizable: t.NotLinearizable, AsDocumented: t.AsDocumented,
 		Deviates: t.Deviates, Disagreements: t.Disagreements, ExpectationsFailed: t.ExpectationsFailed,
-		AnomalySeeds: append([]uint64{}, seeds[:min(most, len(seeds))]...), Violations: t.Violations,
+		AnomalySeeds: append([]uint64{}, seeds[:min(most, len(seeds))]...), Violations: t.Violations, TimedOut: t.TimedOut, TimeoutSeed: t.TimeoutSeed,
 		Measures: MeasuresReport{Failovers: len(m.Failovers), FailoverUS: Distribute(m.Failovers),
 			BurntFailovers: len(m.BurntFailovers), BurntFailoverUS: Distribute(m.BurntFailovers), BurntTerms: m.BurntTerms,
 			StepDownUS: Distribute(m.StepDowns), Reads: m.Reads, StaleReads: m.StaleReads,
-			StaleWindowUS: Distribute(m.StaleWindows), TwoDetected: m.Detected, LastToNoticeWon: m.LastWon}}
+			StaleWindowUS: Distribute(m.StaleWindows), TwoDetected: m.Detected, LastToNoticeWon: m.LastWon,
+			LeaderlessUS: Distribute(m.Leaderless), NewLeaders: m.NewLeaders}}
 	for _, measure := range s.system().Measures {
 		if d := Distribute(m.Durations[measure.Key]); d != nil {
 			if r.Durations == nil {

@@ -2,12 +2,14 @@ package scenes
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 )
 
-// wrongAnswer is the condition that the checker of linearizability judges.
+// wrongAnswer is the condition that package check judges.
 const wrongAnswer = "wrong-answer"
 
 func (p *parser) wrongAnswer(c *condition, words []string) error {
@@ -27,12 +29,18 @@ type answerCheck struct {
 	at      trace.EventID // the last answer that it had seen
 }
 
-// misled reports whether the answers so far fit no order of the operations.
+// firstWrongAnswer returns the event in which a client was first misled, or where the checker blames no single answer, the last one.
+func (r *runner) firstWrongAnswer() trace.EventID {
+	t := r.cluster.Record().Snapshot(r.cluster.Now())
+	return slices.Min(append(slices.Collect(maps.Keys(check.Illegal(t, check.Findings(t)))), r.answerCheck.at))
+}
+
+// misled reports whether two answers so far contradict each other.
 func (r *runner) misled() bool {
 	r.scan()
 	if c := &r.answerCheck; !c.wrong && c.answers < r.returns {
-		linearizable := check.Linearizable(trace.Operations(r.cluster.Record().Snapshot(r.cluster.Now())))
-		*c = answerCheck{r.returns, linearizable != nil && !*linearizable, r.lastReturn}
+		outcome := check.OutcomeOfOperations(trace.Operations(r.cluster.Record().Snapshot(r.cluster.Now())))
+		*c = answerCheck{r.returns, outcome == check.Anomaly, r.lastReturn}
 	}
 	return r.answerCheck.wrong
 }

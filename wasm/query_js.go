@@ -27,6 +27,7 @@ func (p *page) addQueries(object js.Value) {
 		"diagramText": func([]js.Value) any { return s.DiagramText() },
 		"legend":      func([]js.Value) any { return s.Legend() },
 		"glossary":    func([]js.Value) any { return scenes.Glossary() },
+		"sceneText":   func([]js.Value) any { return s.SceneText() },
 		"sceneFile":   func([]js.Value) any { return s.SceneFile() },
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})

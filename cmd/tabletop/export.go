@@ -47,6 +47,10 @@ type exported struct {
 	// source is the file that the scene is from, nil for one of the program's own.
 	source   *site.OpenedFile
 	progress io.Writer
+	// logs are all that was read, nil for a scene or a trace. A scene is made from them with its own choice of window and cluster.
+	logs         *replay.Import
+	since, until *int64
+	cluster      int
 }
 
 // form is one row of the table of what can be written. One with a place shows an instant, the others all there is.
@@ -63,6 +67,7 @@ func forms() []form {
 		{"gif", false, func(w io.Writer, x *exported) error { return export.GIF(w, &x.story, x.theme) }},
 		{"html", true, writePage},
 		{"handout", false, writeHandout},
+		{"scene", false, writeScene},
 		{"ndjson", false, func(w io.Writer, x *exported) error { return trace.Write(w, x.trace) }},
 		{"shiviz", false, func(w io.Writer, x *exported) error { return export.ShiViz(w, x.story.Trace) }},
 		{"perfetto", false, func(w io.Writer, x *exported) error { return export.Perfetto(w, &x.story) }},
@@ -182,7 +187,11 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 		return nil, err
 	}
 	files, unread = withoutScenes(files, unread)
-	imported, err := replay.Read(files, f.reading)
+	options := f.reading
+	if f.to == "scene" { // it needs what was in force when its window began
+		options.Since, options.Until = nil, nil
+	}
+	imported, err := replay.Read(files, options)
 	imported.Unread(unread)
 	if err := complain(imported, err, s.err); err != nil {
 		return nil, err
@@ -191,7 +200,11 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	if len(targets) > 1 {
 		title = trace.Counted(len(files), "file")
 	}
-	return f.logs(title, imported.Trace, imported.Findings)
+	x, err := f.logs(title, imported.Trace, imported.Findings)
+	if err == nil {
+		x.logs, x.since, x.until, x.cluster = imported, f.reading.Since, f.reading.Until, f.cluster
+	}
+	return x, err
 }
 
 // logs makes the story of logs or of a trace, which have no variants and settings to choose from.

@@ -14,6 +14,7 @@ import (
 // huntFlags are what a hunt can be told.
 type huntFlags struct {
 	hunt.Job
+	axes   []scenes.Axis
 	asJSON bool
 	part   bool // of a hunt that runs in several processes: print the tally, with progress in between
 }
@@ -42,20 +43,13 @@ func huntScene(args []string, s streams) error {
 	if f.part {
 		return hunt.Part(sc, f.Job, s.out)
 	}
-	start := time.Now()
-	terminal := io.Discard
-	if isTerminal(s.err) {
-		terminal = s.err
+	if len(f.axes) > 0 {
+		return sweep(sc, f, target, s)
 	}
-	tally, err := hunt.All(sc, f.Job, target, terminal)
+	report, err := huntCell(sc, f.Job, target, s.err)
 	if err != nil {
 		return err
 	}
-	report, err := tally.Report(sc, f.Options)
-	if err != nil {
-		return err
-	}
-	report.WallUS = time.Since(start).Microseconds()
 	if f.asJSON {
 		return printJSON(s.out, report)
 	}
@@ -63,11 +57,26 @@ func huntScene(args []string, s streams) error {
 	return nil
 }
 
+func huntCell(sc *scenes.Scene, job hunt.Job, target string, progress io.Writer) (scenes.HuntReport, error) {
+	start := time.Now()
+	if !isTerminal(progress) {
+		progress = io.Discard
+	}
+	tally, err := hunt.All(sc, job, target, progress)
+	if err != nil {
+		return scenes.HuntReport{}, err
+	}
+	report, err := tally.Report(sc, job.Options)
+	report.WallUS = time.Since(start).Microseconds()
+	return report, err
+}
+
 func huntArgs(args []string) (huntFlags, string, error) {
 	set := flags("hunt")
 	var f huntFlags
 	set.StringVar(&f.Options.Variant, "variant", "", "variant of the scene")
 	set.Func("set", "KEY=VALUE", setting(&f.Options))
+	set.Func("sweep", "KEY=V1,V2,…", sweepAxis(&f.axes))
 	set.Uint64Var(&f.Seeds, "seeds", 1000, "how many seeds")
 	set.Uint64Var(&f.From, "from", 1, "the first seed")
 	set.BoolVar(&f.Check, "check", false, "judge raft's invariants too")
@@ -99,6 +108,7 @@ func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	m := r.Measures
 	distribution(w, "failover", m.FailoverUS)
 	distribution(w, "failover with burnt terms", m.BurntFailoverUS)
+	distribution(w, "time without a working leader", m.LeaderlessUS)
 	distribution(w, "resume to step-down", m.StepDownUS)
 	distribution(w, "resume to last stale answer", m.StaleWindowUS)
 	system, _ := engine.FindSystem(sc.System) // it has run

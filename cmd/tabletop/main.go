@@ -45,14 +45,15 @@ func subcommands() []subcommand {
 		{"scenes", "scenes [--json]", "list the lessons with their variants and settings", listScenes},
 		{"run", "run SCENE|FILE [--variant V] [--seed N] [--set KEY=VALUE]… [--json] [--trace FILE]",
 			"run a scene, a scene file or a trace and say how it ended", runScene},
-		{"hunt", "hunt SCENE|FILE [--seeds 1000] [--from 1] [--variant V] [--set KEY=VALUE]… [--check] [--json]",
-			"run a scene with many seeds and measure what happens", huntScene},
+		{"hunt", "hunt SCENE|FILE [--seeds 1000] [--from 1] [--variant V] [--set KEY=VALUE]… [--sweep KEY=V1,V2,…]… [--check] [--json]",
+			"run a scene with many seeds and measure what happens; a sweep does so for each value of a setting, or of the KEY variant", huntScene},
 		{"replay", "replay PATH… [--year Y] [--zone ±hh:mm] [--since T] [--until T] [--json] [--trace FILE]",
 			"read logs of a cluster, a client history or a trace, and say what happened;\n        " +
 				"of a folder all that lies below it is read, and in a pattern ** is no more than *", replayLogs},
 		{"export", "export SCENE|FILE|PATH… --to " + strings.Join(formNames(), "|") + " --out FILE [--at STEP] [--theme dark|light]",
 			"write a run, a trace or logs: a slide (png, svg), an animation, the page in one file at this place (html),\n        " +
 				"a scene for print, with its notes and answers (handout),\n        " +
+				"an incident as a scene file, around the gravest finding unless --since and --until say when (scene),\n        " +
 				"or a trace for run and the page (ndjson), for bestchai.bitbucket.io/shiviz or for ui.perfetto.dev;\n        " +
 				"scenes take the flags of run, logs those of replay and --cluster N; STEP is a stop, e123 or 12.345s:\n        " +
 				"without it the first stop that shows a wrong answer, else the last", exportRun},

@@ -283,3 +283,6 @@ func once(all []access) []contradiction {
 	}
 	return []contradiction{{operation: yes.operation, other: no.operation}}
 }
+
+// TimedOut reports whether an operation that may not time out ended without a definite answer.
+func TimedOut(history []trace.Operation) bool { return unlessAnomaly(history) == Timeout }

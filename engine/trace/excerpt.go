@@ -4,12 +4,13 @@ import "slices"
 
 // excerpt copies some of a trace's events to another trace, whose time 0 is the first of them.
 type excerpt struct {
-	of    *Trace
-	to    *Builder
-	nodes []NodeID  // what each node is there, 0 for one that is left out
-	place []EventID // where each event is there
-	was   []EventID // for each event there the one it was, NoEvent for one that was none
-	begin Time
+	of     *Trace
+	to     *Builder
+	nodes  []NodeID  // what each node is there, 0 for one that is left out
+	place  []EventID // where each event is there
+	was    []EventID // for each event there the one it was, NoEvent for one that was none
+	begin  Time
+	pinned bool // begin is not the time of the first event
 }
 
 func (t *Trace) excerpt(keep func(Node) bool) *excerpt {
@@ -37,7 +38,7 @@ func (x *excerpt) starts(at Time) {
 // event copies an event with its changes. A cause that is left out is none.
 func (x *excerpt) event(id EventID) {
 	e := x.of.Events[id]
-	if len(x.was) == 0 {
+	if len(x.was) == 0 && !x.pinned {
 		x.starts(e.At)
 	}
 	e.At -= x.begin
@@ -106,7 +107,19 @@ func (x *excerpt) done() (*Trace, []EventID) { return x.to.Trace(), slices.Clip(
 // Between returns the part of a trace from one time to another, and for each of its events the one it was. It begins with
 // what is known from before, in events that were none: NoEvent.
 func (t *Trace) Between(from, to Time) (*Trace, []EventID) {
+	return t.excerpt(func(Node) bool { return true }).between(from, to)
+}
+
+// Window is Between with time 0 exactly at from, which may lie before the trace.
+func (t *Trace) Window(from, to Time) (*Trace, []EventID) {
 	x := t.excerpt(func(Node) bool { return true })
+	x.starts(from)
+	x.pinned = true
+	return x.between(from, to)
+}
+
+func (x *excerpt) between(from, to Time) (*Trace, []EventID) {
+	t := x.of
 	first, last := t.At(from-1)+1, t.At(to)
 	if first > 0 && from <= t.End() {
 		x.known(from, first-1)

@@ -220,9 +220,14 @@ type GaveUp struct {
 
 // Words says in short how it ended.
 func (g GaveUp) Words() string {
-	lower := strings.ToLower(g.Error)
-	if slices.ContainsFunc([]string{"timeout", "timed out", "timedout", "deadline"}, func(word string) bool { return strings.Contains(lower, word) }) {
+	if g.TimedOut() {
 		return "timed out"
 	}
 	return "failed"
+}
+
+// TimedOut reports whether the client's words speak of a timeout.
+func (g GaveUp) TimedOut() bool {
+	lower := strings.ToLower(g.Error)
+	return slices.ContainsFunc([]string{"timeout", "timed out", "timedout", "deadline"}, func(word string) bool { return strings.Contains(lower, word) })
 }

@@ -22,6 +22,8 @@ import { Keys } from "./keys.js";
 import { LastStop } from "./laststop.js";
 import { Presenter } from "./presenter.js";
 import { Menu } from "./menu.js";
+import { Rehearsal } from "./rehearsal.js";
+import { Sweep } from "./sweep.js";
 import { Share } from "./share.js";
 import { Toast } from "./toast.js";
 import { readHash, writeHash } from "./hash.js";
@@ -56,9 +58,11 @@ export class App {
     this.actions = new Actions(this);
     this.diagram = new Diagram(this);
     this.inspector = new Inspector(this);
+    this.rehearsal = new Rehearsal(this);
+    this.sweep = new Sweep(this);
     this.parts = [this.front, this.lastStop, this.presenter, new Header(this), new Caption(this), new Tape(this), new Transport(this), new Stage(this),
       new LessonPane(this), new NodePane(this), new ChecksPane(this), new SetupPane(this), new LogPane(this), new FilesPane(this),
-      new Census(this), this.actions, this.diagram, this.inspector, this.tabs, this.toast, this.menu];
+      new Census(this), this.actions, this.diagram, this.inspector, this.rehearsal, this.tabs, this.toast, this.menu];
     this.viewed = await viewed().catch((error) => {
       problems.push(error.message);
       return [];

@@ -76,7 +76,7 @@ export class Archive {
 const cancelled = () => Object.assign(new Error("cancelled"), { cancelled: true });
 
 // Desk is one worker and the questions that it has not answered yet.
-class Desk {
+export class Desk {
   constructor() {
     this.waiting = new Map();
     this.next = 1;
@@ -91,7 +91,7 @@ class Desk {
     this.worker.onerror = (event) => this.end(new Error(`the worker failed: ${event.message ?? "it could not be loaded"}`));
   }
 
-  async ask(request, files = [], progress = () => {}) {
+  async ask(request, files = [], progress = (..._counts) => {}) {
     const id = this.next++;
     const { text, trace } = await new Promise((resolve, reject) => {
       this.waiting.set(id, { resolve, reject, progress });

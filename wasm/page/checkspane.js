@@ -2,6 +2,7 @@
 
 import { $, Pages, el, fill, withTags } from "./dom.js";
 import { duration, ending, when } from "./format.js";
+import { rehearseButton } from "./rehearsal.js";
 import { complete, findingsSoFar, operationsSoFar } from "./sofar.js";
 
 export class ChecksPane {
@@ -135,7 +136,8 @@ function told(app, lesson, f, title) {
   return [place(app, lesson, f.from_us), title, ...withTags(f.text.replace(/(\d) (?=[µm]?s\b)/g, "$1\u00a0"), lesson.nodes),
     refsButton(app, lesson, f.from_us, f.refs),
     f.event > 0 && el("button", { type: "button", class: "link refs", onclick: () => app.inspector.show(f.event) }, "Why?"),
-    title && f.scene && el("button", { type: "button", class: "link", onclick: () => app.openScene(f.scene) }, `${f.like} ${app.catalogue.find((s) => s.id === f.scene).source}`)].filter(Boolean);
+    title && f.scene && el("button", { type: "button", class: "link", onclick: () => app.openScene(f.scene) }, `${f.like} ${app.catalogue.find((s) => s.id === f.scene).source}`),
+    f.rank < 3 && rehearseButton(app, lesson, f.from_us)].filter(Boolean);
 }
 
 // refsButton names the first of some log lines, and opens the log there.

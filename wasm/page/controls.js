@@ -14,6 +14,11 @@ import { el } from "./dom.js";
  * @property {string | undefined} hash the address that was written last
  * @property {() => Promise<void>} followLink
  * @property {() => void} refresh
+ * @property {(work: () => Promise<void>) => Promise<boolean>} attempt shows an error
+ * @property {boolean} leaves the next address is a new entry of the browser's history
+ * @property {{desk: import("./archive.js").Desk}} archive
+ * @property {import("./rehearsal.js").Rehearsal} rehearsal
+ * @property {import("./sweep.js").Sweep} sweep
  * @property {import("./front.js").Front} front
  * @property {import("./keys.js").Keys} keys
  * @property {import("./laststop.js").LastStop} lastStop
@@ -28,7 +33,7 @@ import { el } from "./dom.js";
 
 /**
  * @typedef {{place: State, hit: Target, split: string, complete: Completion, menu: Action[], messages: Message[],
- *   inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[]}} Answers
+ *   inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[], sceneText: string}} Answers
  */
 
 /**

@@ -54,6 +54,7 @@ export class Header {
     $("variant").parentElement.hidden = (own || !!state.live) && lesson.variants.length < 2;
     $("variant").title = lesson.variants.find((v) => v.id === state.variant)?.text ?? "";
     const others = this.app.finished || state.live ? [] : variants.filter(([id]) => id !== state.variant);
+    if (state.rehearsal && !state.live) others.unshift(["recording", "the recording", "The logs that this simulation was made from"]);
     options($("beside"), [["", "compare"], ...others.map(([id, name, text]) => [id, `beside ${name}`, text])], state.beside?.variant ?? "");
     $("beside").parentElement.hidden = !others.length;
     document.body.classList.toggle("two", !!state.beside);
@@ -118,7 +119,7 @@ export class Census {
 
   slice() {
     if (this.app.stopped) return;
-    if (this.playing || document.hidden || this.app.archive.busy) return this.again(500);
+    if (this.playing || document.hidden || this.app.archive.busy || this.app.sweep.sweep?.running) return this.again(500);
     const count = JSON.parse(this.app.go.count());
     this.show(count);
     this.counted = !count || count.done === count.of;

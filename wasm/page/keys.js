@@ -44,6 +44,7 @@ function table(app) {
     [["D"], "menu of diagrams", () => app.diagram.open()],
     [["V"], "hold: see what the selected node believes", act({ type: "belief", on: true })],
     [["U", "Ctrl+Z"], "undo what was done by hand, or the last switch", act({ type: "undo" }), "run"],
+    [["H"], "what decides it: a heat map of many runs", () => app.sweep.open(), "run"],
     [["A"], "open the checks", () => app.tabs.open("checks")],
     [["Y"], "copy a link to this instant", () => app.share.link()],
     [["O"], "open logs, scenes or traces", () => app.opener.show()],

@@ -85,6 +85,14 @@ export interface DiagramChoice {
   show: string;
 }
 
+export interface Distribution {
+  n: number;
+  min: number;
+  p50: number;
+  p90: number;
+  max: number;
+}
+
 export interface ExpectReport {
   text: string;
   ok: boolean;
@@ -138,6 +146,28 @@ export interface Group {
   group: string;
   role: string;
   term: number | null;
+}
+
+export interface HuntReport {
+  scene: string;
+  variant: string;
+  settings: Record<string, string>;
+  runs: number;
+  anomalies: number;
+  timeouts: number;
+  clean: number;
+  not_linearizable: number;
+  as_documented: number;
+  deviates: number;
+  expectations_failed: number;
+  anomaly_seeds: number[];
+  timed_out: number;
+  timeout_seed?: number;
+  disagreements: number;
+  violations?: string[];
+  wall_us: number;
+  measures: MeasuresReport;
+  durations?: Record<string, Distribution | null>;
 }
 
 export interface Inspection {
@@ -267,6 +297,22 @@ export interface Mark {
   title: string;
 }
 
+export interface MeasuresReport {
+  failovers: number;
+  failover_us?: Distribution | null;
+  burnt_failovers: number;
+  burnt_failover_us?: Distribution | null;
+  burnt_terms: number;
+  step_down_us?: Distribution | null;
+  reads: number;
+  stale_reads: number;
+  stale_window_us?: Distribution | null;
+  two_detected: number;
+  last_to_notice_won: number;
+  leaderless_us?: Distribution | null;
+  new_leaders: number;
+}
+
 export interface Message {
   id: number;
   type: string;
@@ -389,6 +435,7 @@ export interface State {
   subject: string;
   diagram: string;
   show: string;
+  rehearsal: boolean;
   challenge: Challenge | null;
   lens: boolean;
 }

@@ -36,6 +36,8 @@ export class SetupPane {
     const choice = !sandbox || lesson.variants.length > 1;
     return [
       el("p", { class: "small muted" }, `Change one switch, and the run is computed again from the start${sandbox ? ", with your actions at their times" : ""}.`),
+      !lesson.recorded && el("p", { class: "faults" }, el("button", { type: "button", class: "small-btn", id: "decides", title: "Many runs of each variant and setting, as a heat map",
+        onclick: () => this.app.sweep.open() }, "What decides it?")),
       choice && el("h3", { id: "variants" }, "Variant"),
       choice && el("ul", { class: "choices", role: "radiogroup", "aria-labelledby": "variants" }, ...lesson.variants.map((v) => this.variant(v, lesson))),
       lesson.settings.length ? el("h3", {}, "Settings") : null,

@@ -4,13 +4,15 @@
 import { answer, warningRow } from "./answer.js";
 import { kinds, place, verdictLines } from "./checkspane.js";
 import { el, tag } from "./dom.js";
+import { rehearseButton } from "./rehearsal.js";
 import { ahead, duration, since, thousands, when } from "./format.js";
 
 const most = { rows: 12, unfolded: 200 };
 
 export function summary(app, lesson, report) {
   const nodes = new Map(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => [n.id, n]));
-  return [el("h2", {}, lesson.variants.find((v) => v.id === lesson.variant).text), answer(app, lesson, report), el("p", {}, ...extent(lesson, report, nodes)),
+  return [el("h2", {}, lesson.variants.find((v) => v.id === lesson.variant).text), answer(app, lesson, report),
+    el("p", { class: "rehearse" }, rehearseButton(app, lesson)), el("p", {}, ...extent(lesson, report, nodes)),
     el("p", { class: "small muted" }, `Opened at ${lesson.findings.some(matters) || report.accidents.some((a) => nodes.has(a.node)) ? "what stands out" : "the first sign of a node"}. Reset goes back to the beginning.`), ...doubts(report, nodes), ...clusters(app, lesson),
     ...findings(app, lesson), ...verdictLines(lesson).map((text) => el("p", { class: "small" }, text)),
     ...accidents(app, lesson, report),

@@ -1,4 +1,4 @@
-// Command worker reads captured logs for the page, in a thread of its own so that the page never waits.
+// Command worker reads captured logs and makes runs by the thousand for the page, in a thread of its own so that the page never waits.
 //
 // It is fetched when a recorded scene or a log is opened first. It knows nothing of the screen: it is asked with one JSON
 // object and answers with one; the bytes of logs stay in the worker, which hands out lines when they are looked at.
@@ -6,6 +6,9 @@
 //	{"type":"recorded","scene":"kudu-3266-log"}            → the report on a scene's logs, and their trace
 //	{"type":"open","raw_clocks":true}                      → the same of files that were given, no stamp corrected
 //	{"type":"lines","at_us":1200,"before":60,"after":60}   → lines about a moment
+//	{"type":"incident","cluster":0,"at_us":1200}           → the incident around a finding
+//	{"type":"rehearse","incident":{…},"seeds":1000}        → its scene, and how well that fits
+//	{"type":"hunt","text":"…","variant":"…","seeds":500}   → the report of a hunt: one cell of a sweep
 package main
 
 import (
@@ -54,8 +57,10 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 		return d.open(x, files, progress)
 	case "lines":
 		return d.lines(x), nil
+	case "incident", "rehearse", "hunt":
+		return d.simulate(x.Type, text, progress), nil
 	}
-	return failed(fmt.Errorf("worker: unknown request %q: recorded, open or lines is expected", x.Type)), nil
+	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, incident, rehearse or hunt is expected", x.Type)), nil
 }
 
 func (d *desk) open(x workerproto.Request, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {

@@ -27,7 +27,7 @@ func main() {
 func (d *desk) guarded(text string, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
 	defer func() {
 		if r := recover(); r != nil {
-			answer, ndjson = failed(fmt.Errorf("the import failed: %v", r)), nil
+			answer, ndjson = failed(fmt.Errorf("the worker failed: %v", r)), nil
 			js.Global().Get("console").Call("error", string(debug.Stack()))
 		}
 	}()

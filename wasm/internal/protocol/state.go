@@ -58,6 +58,7 @@ type State struct {
 	Subject    string                   `json:"subject"`   // the node that was selected at this stop, else About
 	Diagram    string                   `json:"diagram"`   // on the stage: map, log, members, beliefs, or empty
 	Show       string                   `json:"show"`      // what the viewer has chosen in place of the lesson's diagrams, empty for nothing
+	Rehearsal  bool                     `json:"rehearsal"` // the scene was made from logs that can be shown beside it
 	Challenge  *Challenge               `json:"challenge"` // nil for any other scene
 	Lens       bool                     `json:"lens"`      // the stage shows what the selected node believes
 }

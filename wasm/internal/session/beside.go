@@ -20,15 +20,16 @@ import (
 // same instant. Only the switch differs, so that what it changes can be seen. A step leads to the next stop of either: an
 // answer that one run gives later is not missed.
 type beside struct {
-	run    *scenes.Run
-	player *player.Player
-	parted trace.EventID // the first event that is not the same in both
+	run      *scenes.Run
+	player   *player.Player
+	parted   trace.EventID // the first event that is not the same in both
+	recorded bool          // it is no variant, but the logs that the scene was made from
 	drawn
 }
 
 // compare shows another variant beside the run, or with none the run alone.
 func (s *Session) compare(x protocol.Intent) error {
-	if x.Variant != "" {
+	if x.Variant != "" && (x.Variant != theRecording || !s.rehearsed()) {
 		if s.finished() != nil {
 			return errors.New("beside: this is a recording: only simulated runs can be compared")
 		}
@@ -63,6 +64,10 @@ func (s *Session) accompany() error {
 	}
 	s.zoom = view.Zoom{} // it was a part of another scale
 	s.beside, s.model.Name, s.model.Marks = b, headed(s.run()), b.model.Marks
+	if s.besideRecording() {
+		b.parted, b.recorded, b.model.Illegal, b.model.Marks = 0, true, s.recording.illegal, nil
+		s.model.Name, s.model.Marks = "Simulation, variant "+s.run().Variant.ID, nil
+	}
 	scale := view.NewAxis(s.end(), s.stopTimes(), 0, 1)
 	b.lanes.Rescale(scale)
 	s.lanes.Rescale(scale)
@@ -113,6 +118,9 @@ func (s *Session) alike() (*scenes.Run, error) {
 	if s.engine != nil {
 		return nil, errors.New("a live run cannot be compared")
 	}
+	if s.besideRecording() {
+		return s.recording.run, nil
+	}
 	o, own := s.options, s.run().Trace
 	o.Variant, o.Acts = s.other, nil
 	run, err := s.scene.Run(o)
@@ -138,6 +146,9 @@ func (b *beside) follow(s *Session) {
 	m.Mode, m.Selected = s.model.Mode, b.run.Trace.Lookup(s.selectedID())
 	s.look(&b.drawn, b.run, b.player)
 	s.model.Asked = false // there is no room for the question
+	if b.recorded {
+		return
+	}
 	m.Hint = "the same so far"
 	if b.player.Cursor().Event() >= b.parted {
 		m.Hint = fmt.Sprintf("parted at %.3f s", float64(b.run.Trace.TimeOf(b.parted))/1e6)

@@ -41,6 +41,7 @@ func deeds() map[string]func(*Session, protocol.Intent) error {
 			return s.rerun(o)
 		},
 		"beside":    (*Session).compare,
+		"rehearse":  (*Session).rehearse,
 		"command":   func(s *Session, x protocol.Intent) error { return s.command(x.Text) },
 		"act":       func(s *Session, x protocol.Intent) error { return s.act(x.Text) },
 		"lesson":    (*Session).backToLesson,

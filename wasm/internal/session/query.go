@@ -19,7 +19,9 @@ func (s *Session) Hit(x, y float32) (target protocol.Target) {
 	}
 	t, at, d := s.Trace(), s.unscaled(draw.Point{X: s.folded(x), Y: y}), &s.drawn
 	if s.folded(x) != x {
-		d = &s.beside.drawn
+		if d = &s.beside.drawn; s.beside.recorded { // its nodes are not those of the run
+			return target
+		}
 	}
 	if d.layout.Diagram.Contains(at) {
 		return protocol.Target{Text: d.model.DiagramAt(d.layout, at)}

@@ -47,22 +47,23 @@ type Session struct {
 	drawn
 	liveState
 	attention
-	offers   []engine.Offer // the verb table, once a menu has needed it
-	revision int            // counts what version does, and the growth of a live run
-	size     draw.Point     // of the stage, CSS pixels
-	zoom     view.Zoom
-	area     draw.Rect          // of the lanes on the canvas that they share with the stage; empty where they have no room
-	report   scenes.Report      // of the run shown, as `run --json` prints it
-	found    []protocol.Finding // of logs
-	version  int                // counts whatever makes the lesson on the page out of date
-	censuses map[string]*census
-	err      string
-	notice   string // what came of the last intent beside what it asked for
-	reduced  bool
-	marked   bool   // the marks of the client history are shown
-	other    string // the variant to be shown beside the run, empty for none
-	beside   *beside
-	seen     trace.Time // up to when the viewer has seen the run: a lesson's lanes do not tell how it ends
+	offers    []engine.Offer // the verb table, once a menu has needed it
+	revision  int            // counts what version does, and the growth of a live run
+	size      draw.Point     // of the stage, CSS pixels
+	zoom      view.Zoom
+	area      draw.Rect          // of the lanes on the canvas that they share with the stage; empty where they have no room
+	report    scenes.Report      // of the run shown, as `run --json` prints it
+	found     []protocol.Finding // of logs
+	version   int                // counts whatever makes the lesson on the page out of date
+	censuses  map[string]*census
+	err       string
+	notice    string // what came of the last intent beside what it asked for
+	reduced   bool
+	marked    bool   // the marks of the client history are shown
+	other     string // the variant to be shown beside the run, empty for none
+	beside    *beside
+	recording *recording // of the last rehearsal
+	seen      trace.Time // up to when the viewer has seen the run: a lesson's lanes do not tell how it ends
 }
 
 // drawn is what stage and lanes show of a run.

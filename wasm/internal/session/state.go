@@ -82,7 +82,7 @@ func (s *Session) Place() protocol.State {
 	if e := s.model.Inspected; e != nil {
 		out.Inspected = ordinal(*e)
 	}
-	out.Asked = s.model.Asked
+	out.Asked, out.Rehearsal = s.model.Asked, s.rehearsed()
 	if ahead := s.ahead(); ahead > 0 {
 		out.LanesText = strings.Join(s.lanes.Sentences(ahead), " ") + " What comes is hidden."
 	}

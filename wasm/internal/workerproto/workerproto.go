@@ -1,5 +1,5 @@
-// Package workerproto declares the messages between the page and the worker that reads logs. It stands apart from package protocol
-// so that the worker does not link the engine.
+// Package workerproto declares the messages between the page and the worker that are about logs. It stands apart from package protocol
+// so that the worker does not link the session's types.
 package workerproto
 
 import (

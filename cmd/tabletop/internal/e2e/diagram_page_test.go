@@ -74,7 +74,7 @@ func TestALinkIsNotIntroducedAsAnotherLesson(t *testing.T) {
 	p := openTab(t, startBrowser(t), serveWithoutSimulator(t), "#scene=hard-soft&at=4", 1280, 720)
 	p.until(`document.querySelector("#loading").textContent.includes("did not start")`)
 	assert.Equal(t, "hard-soft", p.text("#first h1"))
-	assert.NotContains(t, p.text("html"), "stale leader")
+	p.holds(`!(document.title + document.body.innerText).includes("stale leader")`)
 }
 
 func TestATimeoutIsNoOpenOperation(t *testing.T) {

@@ -59,7 +59,7 @@ func sameEngine(t *testing.T, browser context.Context, base string) {
 func everyVariant(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "", 1280, 720)
 	p.ready()
-	for _, sc := range sampled(simulations(), 5) {
+	for _, sc := range sampled(slices.DeleteFunc(simulations(), func(sc *scenes.Scene) bool { return sc.Sandbox }), 5) {
 		for _, v := range sampled(sc.Variants, len(sc.Variants)) {
 			run := ran(t, sc, scenes.Options{Variant: v.ID})
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q, variant: %q, settings: {}}`, sc.ID, v.ID)))

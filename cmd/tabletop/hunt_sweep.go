@@ -1,0 +1,91 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+)
+
+// sweepAxis reads --sweep KEY=V1,V2,….
+func sweepAxis(axes *[]scenes.Axis) func(string) error {
+	return func(text string) error {
+		key, values, _ := strings.Cut(text, "=")
+		if key == "" || values == "" {
+			return errors.New("KEY=V1,V2,… is expected, where KEY is variant or a setting")
+		}
+		*axes = append(*axes, scenes.Axis{Key: key, Values: strings.Split(values, ",")})
+		return nil
+	}
+}
+
+// sweep makes a hunt for each cell.
+func sweep(sc *scenes.Scene, f huntFlags, target string, s streams) error {
+	cells, err := sc.Cells(f.Options, f.axes)
+	if err != nil {
+		return asUsage(err)
+	}
+	var reports []scenes.HuntReport
+	for _, f.Options = range cells {
+		report, err := huntCell(sc, f.Job, target, s.err)
+		if err != nil {
+			return err
+		}
+		reports = append(reports, report)
+	}
+	if f.asJSON {
+		return printJSON(s.out, map[string]any{"cells": reports})
+	}
+	summarizeSweep(s.out, f, reports)
+	return nil
+}
+
+// summarizeSweep prints a row for each cell, with the cost beside the cure, and below them the settings that all rows share.
+func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
+	say(w, "%s, seeds %d to %d in each row\n\n", reports[0].Scene, f.From, f.From+f.Seeds-1)
+	keys, shared := []string{}, []string{}
+	for _, key := range slices.Sorted(maps.Keys(reports[0].Settings)) {
+		value := reports[0].Settings[key]
+		if slices.ContainsFunc(f.axes, func(a scenes.Axis) bool { return a.Key == key }) ||
+			slices.ContainsFunc(reports, func(r scenes.HuntReport) bool { return r.Settings[key] != value }) {
+			keys = append(keys, key)
+		} else if value != "" {
+			shared = append(shared, key+"="+value)
+		}
+	}
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	row := func(cells ...string) {
+		for i := range cells {
+			cells[i] = visible(cells[i])
+		}
+		fmt.Fprintln(table, strings.Join(cells, "\t"))
+	}
+	row(slices.Concat([]string{"variant"}, keys, []string{"runs", "wrong answers", "timeouts", "no leader (median)", "new leaders a run"})...)
+	for _, r := range reports {
+		share := func(n int) string { return fmt.Sprintf("%d (%.1f %%)", n, 100*float64(n)/float64(r.Runs)) }
+		cells, leaderless, leaders := []string{r.Variant}, "–", "–"
+		for _, key := range keys {
+			cells = append(cells, r.Settings[key])
+		}
+		if d := r.Measures.LeaderlessUS; d != nil {
+			leaderless, leaders = trace.Duration(d.P50), fmt.Sprintf("%.1f", float64(r.Measures.NewLeaders)/float64(r.Runs))
+		}
+		row(append(cells, fmt.Sprint(r.Runs), share(r.Anomalies), share(r.TimedOut), leaderless, leaders)...)
+	}
+	_ = table.Flush() // as little can be done about it as about any other line
+	say(w, "\nWrong answers and timeouts count the runs that had one.\n")
+	if len(shared) > 0 {
+		say(w, "In all rows: %s\n", strings.Join(shared, " "))
+	}
+	for _, r := range reports {
+		for _, v := range r.Violations {
+			say(w, "VIOLATED in %s, %s\n", r.Variant, v)
+		}
+	}
+}

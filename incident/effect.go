@@ -1,0 +1,88 @@
+package incident
+
+import (
+	"slices"
+	"sort"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+)
+
+// reign is the leadership of a term that is higher than all before.
+type reign struct {
+	from    trace.Time
+	node    trace.NodeID
+	elected bool // else it was leading already when the trace first shows it
+}
+
+func (r *reader) readReigns() {
+	t, cursor, highest := r.trace, r.trace.Cursor(), uint64(0)
+	for e := range trace.EventID(len(t.Events)) {
+		for _, c := range t.Changes(e) {
+			if c.Group != r.group || c.Field != trace.FieldRole && c.Field != trace.FieldTerm || !slices.Contains(r.members, c.Node) {
+				continue
+			}
+			cursor.Seek(e)
+			g := cursor.Node(c.Node).In(r.group)
+			if role, known := g.Role.Get(); known && trace.Role(role) == trace.Leader && (g.Term.V > highest || len(r.reigns) == 0) {
+				highest = g.Term.V
+				r.reigns = append(r.reigns, reign{t.Events[e].At, c.Node, t.Events[e].Kind == trace.Elected})
+			}
+		}
+	}
+}
+
+// leaderAt returns who had been elected last, 0 if that is not known.
+func (r *reader) leaderAt(at trace.Time) trace.NodeID {
+	i := sort.Search(len(r.reigns), func(i int) bool { return r.reigns[i].from > at })
+	switch {
+	case i > 0:
+		return r.reigns[i-1].node
+	case len(r.reigns) > 0 && !r.reigns[0].elected:
+		return r.reigns[0].node
+	}
+	return 0
+}
+
+// readEffects takes in who led at the start, who followed, and the finding.
+func (r *reader) readEffects(f check.Finding, all []fault) {
+	if r.Leader = r.names[r.leaderAt(r.window.from)]; r.Leader == "" && !r.Simulated {
+		r.Leader = r.Members[0].Name
+		r.remark(Assumed, "that A led at the start, as the logs do not say who did")
+	}
+	until := r.window.to
+	if last := r.Causes[max(0, len(r.Causes)-1):]; len(last) > 0 { // its election may come behind the window
+		until = max(until, last[0].At+4*r.electionTimeout())
+	}
+	if i := slices.IndexFunc(all, func(next fault) bool { return next.at > r.window.to && !undoes(next.verb) }); i >= 0 {
+		until = min(until, all[i].at)
+	}
+	for i, reign := range r.reigns {
+		if reign.from > r.window.from && reign.from <= until && (i > 0 || reign.elected) && r.names[reign.node] != "" {
+			r.Elections = append(r.Elections, Election{reign.from, r.names[reign.node]})
+		}
+	}
+	r.Finding = Finding{Kind: f.Kind, At: max(r.window.from, min(f.To, r.window.to)), Length: min(f.To, r.window.to) - max(f.From, r.window.from)}
+}
+
+// readRemarks notes what else the logs show in the window, and the engine cannot.
+func (r *reader) readRemarks() {
+	unmodelled := map[string]string{
+		check.SlowDisk: "a slow disk", check.SlowRequests: "slow requests", check.NoSpace: "a full database", check.TLSFailure: "a failure of TLS",
+		check.ClockStep: "a clock that was set", check.ClockDifference: "clocks that differ", check.Handover: "a handover of leadership",
+		check.IdentityChanged: "a disk that was replaced", check.MemberRemoved: "a member that was removed", check.JoinPhase: "a change of members",
+		check.ClusterRecreated: "a cluster that began anew", check.FatalError: "the error that ended a process",
+	}
+	for _, f := range r.findings {
+		if f.To < r.window.from || f.From > r.window.to {
+			continue
+		}
+		if what := unmodelled[f.Kind]; what != "" {
+			r.remark(Unmodelled, what)
+		} else if f.Kind == check.DoubtfulPause {
+			r.remark(Assumed, "that a silence was a pause, though the logs allow another reading")
+		} else if !r.ofMembers(f) {
+			r.remark(Unmodelled, "what the logs show of single tablets")
+		}
+	}
+}

@@ -1,0 +1,232 @@
+package incident
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+
+	"tabletop/engine"
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// fault is something done to nodes or links, at times of the trace. What undoes it is a fault of its own, with the same from and until.
+type fault struct {
+	at          trace.Time
+	verb, value string
+	nodes       []trace.NodeID
+	source      Source
+	from, until trace.Time // in force
+}
+
+// never is the end of a fault that nothing undoes.
+const never trace.Time = 1 << 60
+
+func (f fault) touches(nodes ...trace.NodeID) bool {
+	return slices.ContainsFunc(f.nodes, func(n trace.NodeID) bool { return slices.Contains(nodes, n) })
+}
+
+func undoes(verb string) bool {
+	return slices.Contains([]string{"resume", "restart", "heal", "heal-link", "unclog"}, verb)
+}
+
+// faults returns all that the trace and its findings tell of, by time.
+func (r *reader) faults() []fault {
+	all := r.recordedFaults()
+	for i := range all {
+		if f := &all[i]; f.source == Inferred && f.verb == "pause" {
+			f.at = r.pauseBegan(*f)
+		} else if f.source == Inferred && f.verb == "crash" {
+			f.at = r.crashHappened(*f, all[i+1:])
+		}
+	}
+	all = paired(all)
+	return paired(append(all, r.cuts(all)...))
+}
+
+// paired sorts faults, and says of each from when until when it was in force.
+func paired(all []fault) []fault {
+	slices.SortStableFunc(all, func(a, b fault) int { return cmp.Compare(a.at, b.at) })
+	var open []*fault
+	for i := range all {
+		f := &all[i]
+		if f.from, f.until = f.at, never; !undoes(f.verb) {
+			open = append(open, f)
+			continue
+		}
+		f.until = f.at
+		open = slices.DeleteFunc(open, func(o *fault) bool {
+			ends := f.ends(*o)
+			if ends {
+				o.until, f.from = f.at, min(f.from, o.at)
+			}
+			return ends
+		})
+	}
+	return all
+}
+
+func (f fault) ends(o fault) bool {
+	ofProcess := o.verb == "pause" || o.verb == "crash" || o.verb == "wipe"
+	switch f.verb {
+	case "resume", "restart":
+		return ofProcess && o.touches(f.nodes...)
+	case "heal":
+		return !ofProcess
+	}
+	return !ofProcess && len(o.nodes) == 2 && o.touches(f.nodes[0]) && o.touches(f.nodes[1])
+}
+
+// recordedFaults are those that have events. One that its node's state rules out is left out, as the engine would refuse it.
+func (r *reader) recordedFaults() (all []fault) {
+	t, state := r.trace, map[trace.NodeID]trace.Process{}
+	for i, e := range t.Events {
+		f, was := fault{at: e.At, nodes: []trace.NodeID{e.Node}, source: Logged}, state[e.Node]
+		if e.Prov == trace.Inferred {
+			f.source = Inferred
+		}
+		switch {
+		case e.Kind == trace.Command:
+			f = r.linkFault(e)
+		case e.Node == 0:
+		case e.Kind == trace.Pause && was != trace.Paused && was != trace.Crashed:
+			f.verb, state[e.Node] = "pause", trace.Paused
+		case e.Kind == trace.Resume && was == trace.Paused:
+			f.verb, state[e.Node] = "resume", trace.Running
+		case e.Kind == trace.Crash && was != trace.Crashed && !r.closesDown(trace.EventID(i)):
+			f.verb, state[e.Node] = "crash", trace.Crashed
+		case e.Kind == trace.Start && was == trace.Crashed:
+			f.verb, state[e.Node] = "restart", trace.Running
+		case e.Kind == trace.Wipe && e.Group == 0 && was == trace.Crashed && t.Node(e.Node).Kind == trace.Master:
+			f.verb = "wipe"
+		}
+		if f.verb != "" {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// closesDown reports whether a process ends with the logs, as when a whole cluster is shut down.
+func (r *reader) closesDown(id trace.EventID) bool {
+	const lastSeconds = 10e6
+	e := r.trace.Events[id]
+	return r.trace.ShutDown(id) && r.trace.End()-e.At < lastSeconds &&
+		!slices.ContainsFunc(r.trace.Events[id:], func(later trace.Event) bool { return later.Kind == trace.Start && later.Node == e.Node })
+}
+
+var percentage = regexp.MustCompile(`^(\d\d?|100)%$`)
+
+// linkFault reads a command of a simulated run. It has no verb if that is no fault of known nodes with a well-formed value.
+func (r *reader) linkFault(e trace.Event) (f fault) {
+	c, ok := vocab.ParseLinkCommand(r.trace.Text(e.Text))
+	for _, id := range c.Nodes {
+		f.nodes = append(f.nodes, r.trace.Lookup(id))
+	}
+	if d, err := trace.ParseDuration(c.Value); c.Verb == vocab.Delay {
+		f.value, ok = duration(d), ok && err == nil
+	} else if c.Value != "" {
+		f.value, ok = c.Value, ok && c.Verb != vocab.Filter && percentage.MatchString(c.Value)
+	}
+	if ok && !slices.Contains(f.nodes, 0) {
+		f.at, f.verb, f.source = e.At, string(c.Verb), Logged
+	}
+	return f
+}
+
+// pauseBegan moves the estimate of a leader's pause back to the first call that it evidently did not serve: one that waited on into the
+// pause, or that an old leader answered. It stays behind the leader's last sign of life.
+func (r *reader) pauseBegan(f fault) trace.Time {
+	const furthest, waited = 2e6, 1e6
+	if r.leaderAt(f.at) != f.nodes[0] {
+		return f.at
+	}
+	alive := f.at - furthest
+	for _, e := range r.trace.Events[r.trace.At(alive)+1 : r.trace.At(f.at-1)+1] {
+		if e.Node == f.nodes[0] && e.Prov != trace.Inferred || e.Kind == trace.Return && e.Peer == f.nodes[0] {
+			alive = e.At
+		}
+	}
+	for _, o := range r.ops {
+		if o.Call > alive+1000 && o.Call < f.at && (r.misled(o) || o.Open() || o.Return > max(f.at, o.Call+waited)) {
+			return o.Call - 1000
+		}
+	}
+	return f.at
+}
+
+// crashHappened moves a crash from the node's last line to when the others missed it: an idle node writes nothing.
+func (r *reader) crashHappened(f fault, later []fault) trace.Time {
+	back := never
+	if i := slices.IndexFunc(later, func(o fault) bool { return o.touches(f.nodes[0]) }); i >= 0 {
+		back = later[i].at
+	}
+	missed := back
+	for _, finding := range r.findings {
+		if finding.Kind == check.PeerView && len(finding.Nodes) > 1 && finding.Nodes[1] == f.nodes[0] && finding.From >= f.at {
+			missed = min(missed, finding.From)
+		}
+	}
+	for _, e := range r.trace.Events[r.trace.At(f.at)+1:] {
+		if e.At >= missed || r.leaderAt(f.at) != f.nodes[0] {
+			break
+		}
+		if e.Group == r.group && (e.Kind == trace.PreCampaign || e.Kind == trace.Campaign) {
+			missed = e.At - r.electionTimeout()
+		}
+	}
+	if missed == back {
+		return f.at
+	}
+	return max(f.at, missed)
+}
+
+// cuts infers partitions, which leave no line of their own: a node was cut off, or a leader lost a majority that was running.
+func (r *reader) cuts(recorded []fault) (all []fault) {
+	for _, finding := range r.findings {
+		if r.Simulated || finding.Routine || !r.ofMembers(finding) || len(finding.Nodes) == 0 {
+			continue
+		}
+		node, from := finding.Nodes[0], finding.From-r.electionTimeout()
+		down := slices.DeleteFunc(slices.Clone(recorded), func(f fault) bool {
+			return undoes(f.verb) || !f.touches(r.members...) || f.from > finding.To || f.until < from
+		})
+		alone := finding.Kind == check.LostQuorum && r.leaderAt(from) == node && 2*len(down) < len(r.members)-1
+		if finding.Kind != check.CutOff && !alone {
+			continue
+		}
+		if n := len(all); n > 0 && from <= all[n-1].at && all[n-2].nodes[0] == node { // the same cut, found twice
+			all[n-1].at = max(all[n-1].at, finding.To)
+			continue
+		}
+		all = append(all, fault{at: from, verb: "split", nodes: []trace.NodeID{node}, source: Inferred}, fault{at: finding.To, verb: "heal", source: Inferred})
+	}
+	return all
+}
+
+// causesOf gives faults the scene's names. One that began before the window begins with it.
+func (r *reader) causesOf(faults []fault) (all []Cause) {
+	for _, f := range faults {
+		c := Cause{At: max(f.at, r.window.from), Verb: f.verb, Value: f.value, Source: f.source, Leads: r.names[r.leaderAt(max(f.at, r.window.from))]}
+		for _, n := range f.nodes {
+			c.Nodes = append(c.Nodes, r.names[n])
+		}
+		if f.at < r.window.from {
+			r.remark(Assumed, "a fault that was in force already begins with the scene")
+		}
+		if !slices.Contains(c.Nodes, "") {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// duration writes a length as a scene file reads it.
+func duration(d trace.Time) string {
+	if d > 0 && d < 1e6 && d%1000 == 0 {
+		return strconv.Itoa(int(d/1000)) + "ms"
+	}
+	return engine.Position{At: d}.String()
+}

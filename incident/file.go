@@ -1,0 +1,136 @@
+package incident
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+)
+
+// choice is what the logs leave open, and what running the scene has shown.
+type choice struct {
+	byRole  bool
+	machine string
+	seed    uint64
+	endings map[string]string // by variant: its outcome and verdict with that seed
+	holdsIn map[int][]string  // by claim: the variants in which it comes true, if not all
+	fit     *Fit
+}
+
+type variant struct{ id, settings, text string }
+
+// variants returns the cluster as it was, and the known cures.
+func (in *Incident) variants() []variant {
+	all := []variant{
+		{"default", "", "The incident, simulated with the cluster as it was."},
+		{"read-index", "read=read-index", "A leader asks a majority before it answers a read."},
+		{"clock-lease", "read=clock-lease", "A leader answers reads only while it holds a lease."},
+		{"pre-vote", "prevote=true", "A node asks whether it could win before it raises its term."},
+		{"check-quorum", "check-quorum=true", "A leader that hears from no majority steps down."},
+		{"longer-timeout", "heartbeat-interval=" + duration(5*in.Heartbeat), "The election timeout is five times as long: " + trace.Duration(5*in.electionTimeout()) + "."},
+	}
+	if in.PreVote {
+		all[3] = variant{"no-prevote", "prevote=false", "Without pre-vote, which the cluster had: what did it prevent?"}
+	}
+	if in.Etcd {
+		all = slices.Delete(all, 4, 5) // it cannot be switched off
+	}
+	return all
+}
+
+// settings are those of the cluster as it was. The scene offers them, so that a sweep can change them.
+func (in *Incident) settings(c choice) []trace.Setting {
+	either := func(key string, first bool, a, b string) trace.Setting {
+		return trace.Setting{Key: key, Value: map[bool]string{true: a, false: b}[first]}
+	}
+	return []trace.Setting{
+		{Key: "heartbeat-interval", Value: duration(in.Heartbeat)}, {Key: "machine", Value: c.machine}, {Key: "client", Value: "connected"}, {Key: "rtt"}, {Key: "sockets"},
+		either("profile", in.Etcd, "etcd", "kudu"), either("read", in.ReadIndex, "read-index", "local"),
+		either("prevote", in.PreVote, "true", "false"), either("check-quorum", in.Etcd, "true", "false"),
+	}
+}
+
+// file writes the scene.
+func (in *Incident) file(c choice) string {
+	s := &script{Incident: in, choice: c, out: &strings.Builder{}}
+	_, expected := in.expectation()
+	title := "A fault"
+	if in.Finding.Kind != "" {
+		title = check.Title(in.Finding.Kind)
+	}
+	s.line("-- scene --\nid      incident\ntitle   Simulation: %s\nsystem  kudu\nsource  %s", strings.ToLower(title), in.origin())
+	s.line("story   This is a simulation of an incident. It repeats the faults at their times, and the engine decides what follows. In the recording %s.", expected)
+	s.line("seed    %d\n\n-- cluster --", cmp.Or(c.seed, 1))
+	for kind, nodes := range [][]Node{in.Members, in.Servers} {
+		names := []string{[]string{"masters ", "servers "}[kind]}
+		for _, n := range nodes {
+			names = append(names, n.Name)
+		}
+		if len(nodes) > 0 {
+			s.line("%s", strings.Join(names, " "))
+		}
+	}
+	s.line("clients  %s %s\n\n-- variants --", client, connected)
+	for _, v := range in.variants() {
+		s.line("%-14s  %s  %s", v.id, cmp.Or(c.endings[v.id], "clean linearizable"), strings.TrimSpace(v.settings+"  "+v.text))
+	}
+	s.line("\n-- settings --")
+	for _, set := range in.settings(c) {
+		s.line("%s", strings.TrimSpace(fmt.Sprintf("%-18s  %s", set.Key, set.Value)))
+	}
+	s.line("\n-- script --")
+	s.write()
+	s.line("\n-- notes --\n%s", strings.Join(in.notes(c), "\n"))
+	return s.out.String()
+}
+
+// notes says what the scene rests on, a line for each source.
+func (in *Incident) notes(c choice) (lines []string) {
+	system, kind := "Kudu", "master"
+	if in.Etcd {
+		system, kind = "etcd", "member"
+	}
+	own := map[Source][]string{
+		Logged: {trace.Counted(len(in.Members), kind) + " of " + system, trace.Counted(len(in.Elections), "new leader")},
+		Assumed: {"heartbeats every " + trace.Duration(in.Heartbeat) + " and an election timeout of " + trace.Duration(in.electionTimeout()),
+			"the speed of the processes: machine " + c.machine + " is the fastest preset that comes as close to the recording as any",
+			"that a client waits " + trace.Duration(in.Patience) + " for an answer"},
+		Unmodelled: {"load, disks and clocks"},
+	}
+	for _, source := range []Source{Logged, Inferred} {
+		own[source] = append(own[source], in.faultCounts(source)...)
+	}
+	if in.Etcd {
+		own[Unmodelled] = append(own[Unmodelled], "etcd itself: Kudu's masters stand in, with etcd's raft timers, and a follower serves no reads")
+	}
+	if !c.byRole {
+		own[Assumed] = append(own[Assumed], "that faults go to the same nodes by name, as the engine did not come to the logged roles")
+	}
+	if c.fit != nil {
+		lines = append(lines, "Fit: "+c.fit.String(), "Cures: "+c.fit.Advice())
+	}
+	for _, source := range []Source{Logged, Inferred, Assumed, Unmodelled} {
+		lines = append(lines, string(source)+": "+cmp.Or(strings.Join(append(own[source], in.Remarks[source]...), "; "), "nothing")+".")
+	}
+	return append(lines, "Names of nodes, clients and tables are replaced.")
+}
+
+// faultCounts says how many faults of each verb have a source: "pause (2 times)".
+func (in *Incident) faultCounts(source Source) (all []string) {
+	var verbs []string
+	counts := map[string]int{}
+	for _, c := range in.Causes {
+		if c.Client == "" && c.Source == source {
+			if counts[c.Verb]++; counts[c.Verb] == 1 {
+				verbs = append(verbs, c.Verb)
+			}
+		}
+	}
+	for _, verb := range verbs {
+		all = append(all, fmt.Sprintf("%s (%s)", verb, times(counts[verb])))
+	}
+	return all
+}

@@ -1,0 +1,197 @@
+package incident
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+)
+
+// script writes the section of that name. Causes stand at their times. Nothing waits for an effect: each is claimed before the next
+// fault, by a condition that looks back.
+type script struct {
+	*Incident
+	choice
+	out     *strings.Builder
+	now     trace.Time
+	called  map[string]string // what the script calls a member at present
+	hit     map[string]bool   // members under a fault, who keep their names
+	lets    int
+	changed bool // the leader was hit, so who leads is up to the engine from here on
+	claims  int
+	effects []effect
+}
+
+// effect is a claim about something that was logged at a time.
+type effect struct {
+	at                 trace.Time
+	condition, caption string
+}
+
+func (s *script) line(format string, args ...any) { fmt.Fprintf(s.out, format+"\n", args...) }
+
+func (s *script) write() {
+	s.called, s.hit, s.effects = map[string]string{}, map[string]bool{}, s.loggedEffects()
+	if s.Leader != "" {
+		s.line("lead %s", s.Leader)
+		s.stop("ready "+s.Leader+" within 1s", "{"+s.Leader+"} leads. This is a simulation, made from "+s.origin()+".")
+		s.line("create-table %s by=%s%s", firstTable, client, s.replicas())
+	}
+	marked := false
+	for _, c := range s.Causes {
+		s.until(c.At)
+		if c.Client != "" {
+			s.operation(c)
+			continue
+		}
+		if !marked {
+			s.line("mark start")
+			marked = true
+		}
+		const settled = 1e6 // the engine may take longer than the real cluster did
+		s.claimEffects(c.At - settled)
+		s.fault(c)
+	}
+	s.until(s.End)
+	s.claimEffects(s.End)
+	condition, text := s.expectation()
+	s.line("%sexpect %s : %s", s.prefix(), condition, text)
+}
+
+func (in *Incident) origin() string {
+	if in.Simulated {
+		return "the trace of another run"
+	}
+	return "the logs of a real cluster"
+}
+
+func (s *script) until(at trace.Time) {
+	if at > s.now {
+		s.line("until %s", duration(at))
+		s.now = at
+	}
+}
+
+func (s *script) replicas() string {
+	if n := len(s.Servers); n == 1 || n == 2 {
+		return " replicas=1"
+	}
+	return ""
+}
+
+func (s *script) operation(c Cause) {
+	options := ""
+	if c.Verb == "create-table" {
+		options = s.replicas()
+	}
+	s.line("%s %s by=%s within=%s%s", c.Verb, c.Value, c.Client, duration(s.Patience), options)
+}
+
+// prefix limits the next claim to the variants in which it comes true with the scene's seed.
+func (s *script) prefix() string {
+	s.claims++
+	if variants := s.holdsIn[s.claims-1]; variants != nil {
+		return "[" + strings.Join(variants, ",") + "] "
+	}
+	return ""
+}
+
+func (s *script) stop(condition, caption string) {
+	s.line("%sstop %s", s.prefix(), condition)
+	s.line("  caption  %s", caption)
+}
+
+func (s *script) claimEffects(upTo trace.Time) {
+	for ; len(s.effects) > 0 && s.effects[0].at <= upTo; s.effects = s.effects[1:] {
+		e := s.effects[0]
+		s.stop(e.condition+" within 0s", e.caption)
+		s.line("  note     In the recording this happened at %s.", trace.Duration(e.at))
+	}
+}
+
+func (s *script) loggedEffects() (all []effect) {
+	for i, e := range s.Elections {
+		all = append(all, effect{e.At, fmt.Sprintf("elections %d since start", i+1), "{leader} is elected in term {leader.term}."})
+	}
+	if check.Contradicts(s.Finding.Kind) {
+		i := slices.IndexFunc(append(all, effect{at: never}), func(e effect) bool { return e.at > s.Finding.At })
+		all = slices.Insert(all, i, effect{s.Finding.At, "wrong-answer", "A client gets a wrong answer."})
+	}
+	return all
+}
+
+// expectation is the logged finding as a condition, and in words.
+func (in *Incident) expectation() (condition, text string) {
+	switch f := in.Finding; {
+	case check.Contradicts(f.Kind):
+		return "wrong-answer", "a client gets a wrong answer"
+	case f.Kind == check.DualLeader || f.Kind == check.StaleLeader:
+		return "two-leaders since start", "two nodes believe at once that they lead"
+	case f.Kind == check.LostQuorum && f.Length >= 2000:
+		half := min(f.Length, longestGap) / 2000 * 1000
+		return "leaderless " + duration(half) + " since start", "there is no working leader for " + trace.Duration(half) + " or more"
+	case len(in.Elections) > 0:
+		return fmt.Sprintf("elections %d since start", len(in.Elections)), "the leader changes at least " + times(len(in.Elections))
+	}
+	return "not elections 1 since start", "no other leader is elected"
+}
+
+func times(n int) string {
+	if n == 1 {
+		return "once"
+	}
+	return fmt.Sprintf("%d times", n)
+}
+
+func (s *script) fault(c Cause) {
+	words, shown := []string{c.Verb}, []string{}
+	for _, node := range c.Nodes {
+		words = append(words, s.name(node, c))
+		shown = append(shown, "{"+words[len(words)-1]+"}")
+		s.hit[node] = !undoes(c.Verb)
+	}
+	if c.Verb == "heal" {
+		clear(s.hit)
+	}
+	s.changed = s.changed || c.hitsLeader()
+	s.line("%s", strings.TrimSpace(strings.Join(append(words, c.Value), " ")))
+	condition, caption := "process "+client+" running", "A fault of the network: "+strings.Join(slices.Concat([]string{c.Verb}, shown), " ")+"."
+	if told, ok := map[string][2]string{"pause": {"paused", "is paused"}, "resume": {"running", "is resumed"}, "crash": {"crashed", "stops"},
+		"restart": {"running", "starts again"}, "wipe": {"crashed", "loses its disk"}}[c.Verb]; ok {
+		condition, caption = "process "+words[1]+" "+told[0], shown[0]+" "+told[1]+"."
+	} else if c.Verb == "split" {
+		caption = "The network cuts " + strings.Join(shown, " and ") + " off from the other servers."
+	} else if undoes(c.Verb) {
+		caption = "The network heals."
+	}
+	if c.Source == Inferred {
+		caption += " That is inferred: no log line says so."
+	}
+	s.stop(condition+" within 0s", caption)
+}
+
+// name returns what the script calls a node. The engine may elect other members than the real cluster did, so a fault goes to whoever has
+// the role that its node had.
+func (s *script) name(node string, c Cause) string {
+	member := slices.ContainsFunc(s.Members, func(m Node) bool { return m.Name == node })
+	let := func(role, as string) {
+		s.lets++
+		s.called[node] = fmt.Sprintf("%s-%d", as, s.lets)
+		s.line("let %s = %s", s.called[node], role)
+	}
+	switch {
+	case !s.byRole || !member:
+		return node
+	case s.called[node] != "" && (s.hit[node] || undoes(c.Verb)):
+	case node == c.Leads:
+		let("leader", "leader")
+	case s.called[node] != "":
+	case s.changed:
+		let("other-follower", "follower")
+	default:
+		s.called[node] = node
+	}
+	return s.called[node]
+}
