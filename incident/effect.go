@@ -17,7 +17,11 @@ type reign struct {
 
 func (r *reader) readReigns() {
 	t, cursor, highest := r.trace, r.trace.Cursor(), uint64(0)
+	anew := slices.DeleteFunc(slices.Clone(r.findings), func(f check.Finding) bool { return f.Kind != check.ClusterRecreated })
 	for e := range trace.EventID(len(t.Events)) {
+		if len(anew) > 0 && anew[0].From <= t.Events[e].At { // its terms start again
+			highest, anew = 0, anew[1:]
+		}
 		for _, c := range t.Changes(e) {
 			if c.Group != r.group || c.Field != trace.FieldRole && c.Field != trace.FieldTerm || !slices.Contains(r.members, c.Node) {
 				continue

@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"tabletop/engine"
-	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -18,6 +17,7 @@ type fault struct {
 	verb, value string
 	nodes       []trace.NodeID
 	source      Source
+	moved       bool       // a pause begins before its estimate
 	from, until trace.Time // in force
 }
 
@@ -37,7 +37,8 @@ func (r *reader) faults() []fault {
 	all := r.recordedFaults()
 	for i := range all {
 		if f := &all[i]; f.source == Inferred && f.verb == "pause" {
-			f.at = r.pauseBegan(*f)
+			began := r.pauseBegan(*f)
+			f.at, f.moved = began, began != f.at
 		} else if f.source == Inferred && f.verb == "crash" {
 			f.at = r.crashHappened(*f, all[i+1:])
 		}
@@ -136,82 +137,15 @@ func (r *reader) linkFault(e trace.Event) (f fault) {
 	return f
 }
 
-// pauseBegan moves the estimate of a leader's pause back to the first call that it evidently did not serve: one that waited on into the
-// pause, or that an old leader answered. It stays behind the leader's last sign of life.
-func (r *reader) pauseBegan(f fault) trace.Time {
-	const furthest, waited = 2e6, 1e6
-	if r.leaderAt(f.at) != f.nodes[0] {
-		return f.at
-	}
-	alive := f.at - furthest
-	for _, e := range r.trace.Events[r.trace.At(alive)+1 : r.trace.At(f.at-1)+1] {
-		if e.Node == f.nodes[0] && e.Prov != trace.Inferred || e.Kind == trace.Return && e.Peer == f.nodes[0] {
-			alive = e.At
-		}
-	}
-	for _, o := range r.ops {
-		if o.Call > alive+1000 && o.Call < f.at && (r.misled(o) || o.Open() || o.Return > max(f.at, o.Call+waited)) {
-			return o.Call - 1000
-		}
-	}
-	return f.at
-}
-
-// crashHappened moves a crash from the node's last line to when the others missed it: an idle node writes nothing.
-func (r *reader) crashHappened(f fault, later []fault) trace.Time {
-	back := never
-	if i := slices.IndexFunc(later, func(o fault) bool { return o.touches(f.nodes[0]) }); i >= 0 {
-		back = later[i].at
-	}
-	missed := back
-	for _, finding := range r.findings {
-		if finding.Kind == check.PeerView && len(finding.Nodes) > 1 && finding.Nodes[1] == f.nodes[0] && finding.From >= f.at {
-			missed = min(missed, finding.From)
-		}
-	}
-	for _, e := range r.trace.Events[r.trace.At(f.at)+1:] {
-		if e.At >= missed || r.leaderAt(f.at) != f.nodes[0] {
-			break
-		}
-		if e.Group == r.group && (e.Kind == trace.PreCampaign || e.Kind == trace.Campaign) {
-			missed = e.At - r.electionTimeout()
-		}
-	}
-	if missed == back {
-		return f.at
-	}
-	return max(f.at, missed)
-}
-
-// cuts infers partitions, which leave no line of their own: a node was cut off, or a leader lost a majority that was running.
-func (r *reader) cuts(recorded []fault) (all []fault) {
-	for _, finding := range r.findings {
-		if r.Simulated || finding.Routine || !r.ofMembers(finding) || len(finding.Nodes) == 0 {
-			continue
-		}
-		node, from := finding.Nodes[0], finding.From-r.electionTimeout()
-		down := slices.DeleteFunc(slices.Clone(recorded), func(f fault) bool {
-			return undoes(f.verb) || !f.touches(r.members...) || f.from > finding.To || f.until < from
-		})
-		alone := finding.Kind == check.LostQuorum && r.leaderAt(from) == node && 2*len(down) < len(r.members)-1
-		if finding.Kind != check.CutOff && !alone {
-			continue
-		}
-		if n := len(all); n > 0 && from <= all[n-1].at && all[n-2].nodes[0] == node { // the same cut, found twice
-			all[n-1].at = max(all[n-1].at, finding.To)
-			continue
-		}
-		all = append(all, fault{at: from, verb: "split", nodes: []trace.NodeID{node}, source: Inferred}, fault{at: finding.To, verb: "heal", source: Inferred})
-	}
-	return all
-}
-
 // causesOf gives faults the scene's names. One that began before the window begins with it.
 func (r *reader) causesOf(faults []fault) (all []Cause) {
 	for _, f := range faults {
 		c := Cause{At: max(f.at, r.window.from), Verb: f.verb, Value: f.value, Source: f.source, Leads: r.names[r.leaderAt(max(f.at, r.window.from))]}
 		for _, n := range f.nodes {
 			c.Nodes = append(c.Nodes, r.names[n])
+		}
+		if f.moved {
+			r.remark(Inferred, "that a pause began before the first call that its node left waiting, which is earlier than its log alone suggests")
 		}
 		if f.at < r.window.from {
 			r.remark(Assumed, "a fault that was in force already begins with the scene")

@@ -160,7 +160,13 @@ func (r *reader) readSystem() error {
 	campaigns := func(kind trace.Kind) bool {
 		return slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Kind == kind && e.Group == r.group })
 	}
-	r.PreVote = campaigns(trace.PreCampaign) || !campaigns(trace.Campaign)
+	if r.PreVote = campaigns(trace.PreCampaign); r.PreVote {
+		r.remark(Logged, "pre-votes")
+	} else if r.PreVote = !campaigns(trace.Campaign) || !r.Etcd && !r.Simulated; r.PreVote {
+		r.remark(Assumed, "that pre-vote was on, as it is by default")
+	} else {
+		r.remark(Inferred, "that pre-vote was off, as campaigns show none")
+	}
 	return nil
 }
 

@@ -62,18 +62,15 @@ func (in *Incident) Rehearse(seeds int, progress func(done, all int)) (Rehearsal
 		if samples = append(samples, s); s.Failed == 0 {
 			c.fit.Shown++
 		}
-		if in.Leader == "" && len(in.Elections) > 0 {
-			s.NewLeaders++ // the first election is among those of the incident
-		}
-		if s.NewLeaders == len(in.Elections) {
+		if in.asManyElections(s) {
 			c.fit.AsMany++
 		}
 		if progress != nil {
 			progress(len(samples), seeds)
 		}
 	}
-	slices.SortStableFunc(samples, func(a, b scenes.Sample) int { return deviation(a) - deviation(b) })
-	best := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return deviation(s) > deviation(samples[0]) })
+	slices.SortStableFunc(samples, func(a, b scenes.Sample) int { return in.deviation(a) - in.deviation(b) })
+	best := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return in.deviation(s) > in.deviation(samples[0]) })
 	if err := in.chooseSeed(&c, scene, best); err != nil {
 		return Rehearsal{}, err
 	}
@@ -84,8 +81,34 @@ func (in *Incident) Rehearse(seeds int, progress func(done, all int)) (Rehearsal
 	return r, nil
 }
 
-// deviation is how far a run is from the recording. A fault that could not be repeated is worst, then a finding that does not show.
-func deviation(s scenes.Sample) int { return (s.Refused*2+s.Failed)*1000 + s.Missed }
+// deviation is how far a run is from the recording. A fault that could not be repeated is worst, then a finding that does not show. The
+// faults of a simulated run are known exactly, so there one that hits another node is not repeated either.
+func (in *Incident) deviation(s scenes.Sample) int {
+	if in.Simulated && !in.hitsLoggedNodes(s) {
+		s.Refused++
+	}
+	if !in.asManyElections(s) {
+		s.Missed++
+	}
+	return (s.Refused*2+s.Failed)*1000 + s.Missed
+}
+
+func (in *Incident) asManyElections(s scenes.Sample) bool {
+	if in.Leader == "" && len(in.Elections) > 0 {
+		s.NewLeaders++ // the first election is among those of the incident
+	}
+	return s.NewLeaders == len(in.Elections)
+}
+
+func (in *Incident) hitsLoggedNodes(s scenes.Sample) bool {
+	var logged []string
+	for _, c := range in.Causes {
+		if c.Verb != "resume" && c.Verb != "restart" && c.Verb != "wipe" {
+			logged = append(logged, c.Nodes...)
+		}
+	}
+	return slices.Equal(s.Hit, logged)
+}
 
 // calibrate settles what the logs leave open. It takes the first choice with which some seed tells the whole story, else the nearest one.
 func (in *Incident) calibrate() (best choice, scene *scenes.Scene, err error) {
@@ -102,7 +125,7 @@ func (in *Incident) calibrate() (best choice, scene *scenes.Scene, err error) {
 				if err != nil {
 					return best, nil, err
 				}
-				if d := deviation(s); least < 0 || d < least {
+				if d := in.deviation(s); least < 0 || d < least {
 					best, scene, least = c, sc, d
 				}
 				if least == 0 {
@@ -117,13 +140,7 @@ func (in *Incident) calibrate() (best choice, scene *scenes.Scene, err error) {
 // chooseSeed prefers seeds in which the faults hit the logged nodes. Of those it takes the one in which most variants show the finding
 // too, so that a variant does not look like a cure by luck.
 func (in *Incident) chooseSeed(c *choice, scene *scenes.Scene, samples []scenes.Sample) error {
-	var logged []string
-	for _, cause := range in.Causes {
-		if cause.Verb == "pause" || cause.Verb == "crash" {
-			logged = append(logged, cause.Nodes[0])
-		}
-	}
-	if same := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return !slices.Equal(s.Stopped, logged) }); len(same) > 0 {
+	if same := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return !in.hitsLoggedNodes(s) }); len(same) > 0 {
 		samples = same
 	}
 	most := -1

@@ -132,6 +132,8 @@ func (in *Incident) expectation() (condition, text string) {
 	case f.Kind == check.LostQuorum && f.Length >= 2000:
 		half := min(f.Length, longestGap) / 2000 * 1000
 		return "leaderless " + duration(half) + " since start", "there is no working leader for " + trace.Duration(half) + " or more"
+	case f.Kind == check.LeaderDeposed && len(in.Elections) == 0:
+		return "elections 1 since start", "the leader is deposed"
 	case len(in.Elections) > 0:
 		return fmt.Sprintf("elections %d since start", len(in.Elections)), "the leader changes at least " + times(len(in.Elections))
 	}

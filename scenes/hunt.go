@@ -7,6 +7,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Sample is what one run of a hunt is worth: how it ended, and the durations that are compared with real clusters.
@@ -19,7 +20,7 @@ type Sample struct {
 	Missed       int      // stops that did not occur
 	Refused      int      // commands
 	TimedOut     bool     // an operation did, whatever the outcome
-	Stopped      []string // the ids of the nodes that were paused or crashed, in order
+	Hit          []string // the ids of the nodes that pauses, crashes and commands of the network named, in order
 	Measures
 }
 
@@ -73,7 +74,11 @@ func (r *runner) sample(t *trace.Trace, seed uint64) Sample {
 	}
 	for i := range t.Events {
 		if e := &t.Events[i]; e.Kind == trace.Pause || e.Kind == trace.Crash {
-			s.Stopped = append(s.Stopped, t.Node(e.Node).ID)
+			s.Hit = append(s.Hit, t.Node(e.Node).ID)
+		} else if e.Kind == trace.Command {
+			if c, ok := vocab.ParseLinkCommand(t.Text(e.Text)); ok {
+				s.Hit = append(s.Hit, c.Nodes...)
+			}
 		}
 	}
 	s.AsDocumented = r.variant.documented(r.stops, r.broken, s.Outcome, s.Linearizable)

@@ -109,7 +109,7 @@ export class Rehearsal {
   render(state) {
     const chip = element("fit");
     chip.hidden = !state.rehearsal;
-    if (this.made) chip.textContent = `Simulation: fits ${thousands(this.made.shown)} of ${thousands(this.made.seeds)}`;
+    if (this.made) chip.textContent = `Fit ${this.made.shown}/${this.made.seeds}`;
   }
 }
 
@@ -119,4 +119,4 @@ export class Rehearsal {
  * @param {number} [at_us]
  */
 export const rehearseButton = (app, lesson, at_us) => lesson.recorded && lesson.system !== "cassandra" &&
-  button("Rehearse this", () => app.rehearsal.begin(at_us), { class: "link", "data-key": `rehearse-${at_us}`, title: "Repeat its faults in the simulator, and try cures" });
+  button("Rehearse this", () => app.rehearsal.begin(at_us), { class: at_us === undefined ? "small-btn" : "link", "data-key": `rehearse-${at_us}`, title: "Repeat its faults in the simulator, and try cures" });

@@ -65,7 +65,7 @@ func (s *Session) accompany() error {
 	s.zoom = view.Zoom{} // it was a part of another scale
 	s.beside, s.model.Name, s.model.Marks = b, headed(s.run()), b.model.Marks
 	if s.besideRecording() {
-		b.parted, b.recorded, b.model.Illegal, b.model.Marks = 0, true, s.recording.illegal, nil
+		b.parted, b.recorded, b.model.Illegal, b.model.Marks = trace.NoEvent, true, s.recording.illegal, nil
 		s.model.Name, s.model.Marks = "Simulation, variant "+s.run().Variant.ID, nil
 	}
 	scale := view.NewAxis(s.end(), s.stopTimes(), 0, 1)

@@ -1,0 +1,84 @@
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+const sweepDone = `document.querySelector("#sweep-status").textContent.includes("runs in")`
+
+func TestRehearsalAndSweep(t *testing.T) {
+	long(t)
+	t.Parallel()
+	p := person{openTab(t, startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, ""), "#scene=kudu-3266", 1280, 720), "mouse"}
+	p.ready()
+	files, err := filepath.Glob(root + "/scenes/recorded/kudu-3266-recorded/*")
+	require.NoError(t, err)
+	for i := range files {
+		files[i], err = filepath.Abs(files[i])
+		require.NoError(t, err)
+	}
+	p.drop(files...)
+	p.press(`.what [data-key^="rehearse-"]`)
+	p.until(`tabletop.state().beside?.variant === "recording" && tabletop.state().source === "simulation"`)
+	p.stepTo("A client gets a wrong answer.")
+	p.shot("rehearsal")
+	p.until(`document.querySelector("#fit").textContent.endsWith("/1000")`)
+	p.press("#fit")
+	assert.Regexp(t, `shows that in [1-9]\d* of 1000 seeds.*Inferred: .*A is m1`, p.text("#rehearsal"))
+
+	p.press(`[data-key="What decides it?"]`)
+	p.press(`[data-key="Run"]`)
+	p.until(`document.querySelector(".heat button") !== null`)
+	p.press(`#sweep [data-key="Cancel"]`)
+	p.until(`document.querySelector("#sweep-status").textContent.startsWith("Cancelled")`)
+	p.pick(`[aria-label="Columns: setting"]`, "n")
+	p.press(`[data-key="Run"]`)
+	p.until(sweepDone)
+	p.shot("sweep")
+	p.accessible()
+
+	scene := filepath.Join(t.TempDir(), "incident.scene")
+	status, _, stderr := call(t, append([]string{"export", "--to", "scene", "--out", scene}, files...)...)
+	require.Equal(t, exitOK, status, stderr)
+	_, stdout, _ := call(t, "hunt", scene, "--seeds", "200", "--json")
+	var want scenes.HuntReport
+	require.NoError(t, json.Unmarshal([]byte(stdout), &want))
+	assert.Regexp(t, fmt.Sprintf(`^%.1f %% wrong.*no leader200 runs$`, float64(want.Anomalies)/2), p.text(`[data-key="cell-0"]`))
+	assert.Regexp(t, `^0 % wrong`, p.text(`[data-key="cell-1"]`))
+	p.press(`[data-key="cell-0"]`)
+	p.until(fmt.Sprintf(`tabletop.state().seed === %d && tabletop.state().beside?.variant === "recording"`, want.AnomalySeeds[0]))
+
+	p.press("#fit")
+	p.press(`[data-key="Back to the logs"]`)
+	p.until(`tabletop.state().source === "log"`)
+	p.quiet()
+}
+
+// BenchmarkSweep is 20 cells of 500 seeds. It also reports the longest time for which the page did not answer.
+func BenchmarkSweep(b *testing.B) {
+	p := person{openTab(b, startBrowser(b, chromedp.Flag("js-flags", "")), startServe(b, ""), "#scene=kudu-3266", 1280, 720), "mouse"}
+	p.ready()
+	p.run(chromedp.KeyEvent("h"))
+	p.press(`#sweep [value="retry"]`)
+	p.pick(`[aria-label="Columns: setting"]`, "pause")
+	p.pick("#sweep-seeds", "500")
+	p.run(chromedp.Evaluate(`globalThis.longest = 0; { let last = performance.now();
+		setInterval(() => { longest = Math.max(longest, performance.now() - last); last = performance.now(); }, 10); }`, nil))
+	for b.Loop() {
+		p.press(`[data-key="Run"]`)
+		p.until(sweepDone)
+	}
+	require.Contains(b, p.text("#sweep-status"), "10,000 runs")
+	var longest float64
+	p.run(chromedp.Evaluate(`longest`, &longest))
+	b.ReportMetric(longest, "ms-longest-stall")
+}

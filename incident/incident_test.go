@@ -1,0 +1,248 @@
+package incident
+
+import (
+	"bytes"
+	"flag"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay"
+	"tabletop/replay/capturetest"
+	"tabletop/replay/formats"
+	"tabletop/replay/source"
+	"tabletop/scenes"
+)
+
+var rewrite = flag.Bool("rewrite", false, "write the golden scene")
+
+func seeds(short, long int) int {
+	if os.Getenv("TABLETOP_LONG") != "" {
+		return long
+	}
+	return short
+}
+
+// logsBelow reads a folder, with some words of its files replaced.
+func logsBelow(t *testing.T, dir string, replace ...string) *replay.Import {
+	t.Helper()
+	var files []source.File
+	require.NoError(t, filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		text, err := os.ReadFile(path)
+		text = []byte(strings.NewReplacer(replace...).Replace(string(text)))
+		files = append(files, source.File{Name: path, Size: int64(len(text)), ReaderAt: bytes.NewReader(text)})
+		return err
+	}))
+	logs, err := replay.Read(files, formats.All())
+	require.NoError(t, err)
+	return logs
+}
+
+func rehearse(t *testing.T, in *Incident, seeds int) (Rehearsal, *scenes.Scene) {
+	t.Helper()
+	r, err := in.Rehearse(seeds, nil)
+	require.NoError(t, err)
+	scene, err := scenes.Parse("incident.scene", []byte(r.Text))
+	require.NoError(t, err, r.Text)
+	return r, scene
+}
+
+func ofLogs(t *testing.T, logs *replay.Import, o Options) *Incident {
+	t.Helper()
+	in, err := OfLogs(logs, -1, o)
+	require.NoError(t, err)
+	return in
+}
+
+func anomalies(t *testing.T, scene *scenes.Scene, variant string, seeds int) (n int) {
+	for seed := range uint64(seeds) {
+		s, err := scene.Measure(scenes.Options{Variant: variant, Seed: seed + 1})
+		require.NoError(t, err)
+		if s.Outcome == check.Anomaly {
+			n++
+		}
+	}
+	return n
+}
+
+const staleLeader = "../scenes/recorded/kudu-3266-recorded"
+
+func TestTheSceneOfARecording(t *testing.T) {
+	const golden = "testdata/kudu-3266.scene"
+	r, scene := rehearse(t, ofLogs(t, logsBelow(t, staleLeader), Options{}), 50)
+	if *rewrite {
+		require.NoError(t, os.WriteFile(golden, []byte(r.Text), 0o644))
+	}
+	want, err := os.ReadFile(golden)
+	require.NoError(t, err)
+	assert.Equal(t, string(want), r.Text, "go test ./incident -rewrite")
+	for _, v := range scene.Variants {
+		run, err := scene.Run(scenes.Options{Variant: v.ID})
+		require.NoError(t, err)
+		assert.True(t, run.AsDocumented, v.ID)
+	}
+}
+
+func TestStaleAnswersOfKudu(t *testing.T) {
+	n := seeds(100, Seeds)
+	r, scene := rehearse(t, ofLogs(t, logsBelow(t, capturetest.Path(t, "captures/kudu/run1-3266")), Options{}), n)
+	assert.Positive(t, r.Fit.Shown)
+	assert.Equal(t, r.Fit.Shown, anomalies(t, scene, "default", n))
+	assert.Zero(t, anomalies(t, scene, "read-index", n))
+}
+
+func TestLeaderChangesOfEtcd(t *testing.T) {
+	logs := logsBelow(t, capturetest.Path(t, "captures/etcd/run1"))
+	in := ofLogs(t, logs, Options{})
+	r, scene := rehearse(t, in, 30)
+	assert.Greater(t, r.Fit.AsMany, 15)
+	run, err := scene.Run(scenes.Options{})
+	require.NoError(t, err)
+	assert.Equal(t, len(logs.Report.Leaders), len(slices.DeleteFunc(slices.Clone(run.Trace.Events), func(e trace.Event) bool { return e.Kind != trace.Elected })))
+	assert.Contains(t, run.Settings, trace.Setting{Key: "profile", Value: "etcd"})
+
+	// The window begins within the pause of m2, and ends before that of m3 does.
+	part := ofLogs(t, logs, Options{Since: new(trace.Time(20e6)), Until: new(trace.Time(27e6))})
+	assert.Equal(t, []string{"pause B", "pause C", "resume B"}, faultsOf(part))
+}
+
+func faultsOf(in *Incident) (all []string) {
+	for _, c := range in.Causes {
+		if c.Client == "" {
+			all = append(all, strings.TrimSpace(c.Verb+" "+strings.Join(c.Nodes, " ")))
+		}
+	}
+	return all
+}
+
+func TestCutsAreInferred(t *testing.T) {
+	in := ofLogs(t, logsBelow(t, capturetest.Path(t, "inputs/cause-not-told/deposed")), Options{})
+	assert.Equal(t, []string{"split B", "heal"}, faultsOf(in))
+	r, scene := rehearse(t, in, 50)
+	assert.Greater(t, r.Fit.Shown, 25)
+	for seed := range uint64(50) {
+		s, err := scene.Measure(scenes.Options{Variant: "pre-vote", Seed: seed + 1})
+		require.NoError(t, err)
+		assert.Zero(t, s.NewLeaders, "pre-vote would have helped")
+	}
+}
+
+// faultsIn lists what a run did to processes and links. Nodes go by their kind and their place in it.
+func faultsIn(t *trace.Trace) (all []string) {
+	names, count, crashed := []string{}, map[trace.NodeKind]int{}, map[trace.NodeID]bool{}
+	for _, n := range t.Nodes() {
+		if n.Kind != trace.Client {
+			count[n.Kind]++
+		}
+		names = append(names, fmt.Sprint(n.Kind, count[n.Kind]))
+	}
+	for _, e := range t.Events {
+		if e.Kind == trace.Command {
+			words := strings.Fields(t.Text(e.Text))
+			for i, word := range words {
+				if n := t.Lookup(word); n != 0 {
+					words[i] = names[n-1]
+				}
+			}
+			if !slices.Contains([]string{"collect-log", "copy-catalog", "rewrite-config", "master-addresses"}, words[0]) {
+				all = append(all, strings.Join(words, " "))
+			}
+		} else if e.Kind == trace.Pause || e.Kind == trace.Resume || e.Kind == trace.Crash || e.Kind == trace.Start && crashed[e.Node] {
+			all, crashed[e.Node] = append(all, e.Kind.String()+" "+names[e.Node-1]), true
+		}
+	}
+	return all
+}
+
+func TestRoundTrip(t *testing.T) {
+	for _, scene := range scenes.Catalogue() {
+		if scene.Kind == scenes.Recorded || scene.System != "kudu" || scene.Sandbox {
+			continue
+		}
+		for seed := range uint64(seeds(1, 3)) {
+			run, err := scene.Run(scenes.Options{Seed: seed * 7})
+			require.NoError(t, err)
+			in, err := Find(run.Trace, run.Findings, Options{})
+			require.NoError(t, err, scene.ID)
+			_, again := rehearse(t, in, 30)
+			repeated, err := again.Run(scenes.Options{})
+			require.NoError(t, err)
+			assert.Equal(t, faultsIn(run.Trace), faultsIn(repeated.Trace), "%s, seed %d", scene.ID, run.Seed)
+		}
+	}
+}
+
+func TestNoNameOfTheLogsIsInTheFile(t *testing.T) {
+	logs := logsBelow(t, staleLeader, "table-3", "payroll\\n--_script_--", "127.0.0.1", "10.77.66.1", `"m1"`, `"secret-host\npause B"`, "c1", "alice")
+	in := ofLogs(t, logs, Options{})
+	require.Contains(t, in.WhoIsWho(), "secret-host")
+	r, _ := rehearse(t, in, 5)
+	planted := []string{"payroll", "10.77", "secret", "alice", "2026", "recorded/"}
+	for _, n := range logs.Report.Nodes {
+		planted = append(planted, n.ID)
+	}
+	for _, word := range planted {
+		assert.NotContains(t, r.Text, word)
+	}
+}
+
+// written makes a trace of masters with these names, in which the first is elected and then the events happen.
+func written(names []string, events ...string) *trace.Trace {
+	b := trace.NewBuilder(trace.Header{System: "kudu"})
+	for _, name := range names {
+		b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Master})
+	}
+	group := b.Group(trace.SysCatalog)
+	b.Emit(trace.Event{Kind: trace.Elected, Node: 1, Group: group, Term: 1, Cause: trace.NoEvent})
+	b.SetField(1, group, trace.FieldRole, uint64(trace.Leader))
+	for i, text := range events {
+		b.EmitText(trace.Event{At: trace.Time(i+3) * 1e6, Kind: trace.Command, Cause: trace.NoEvent}, text)
+	}
+	return b.Trace()
+}
+
+func TestWhatCannotBeRehearsed(t *testing.T) {
+	_, err := Find(written(strings.Fields("a b c d e f g h i j"), "split a"), nil, Options{})
+	assert.EqualError(t, err, "the cluster has too many nodes to rehearse: 10 members, and the engine takes 9")
+	_, err = Find(written([]string{"a", "b", "c"}), nil, Options{})
+	assert.ErrorIs(t, err, ErrNothing)
+	_, err = Find(written([]string{"a", "b", "c"}, slices.Repeat([]string{"split a", "heal"}, 101)...), nil, Options{})
+	assert.ErrorContains(t, err, "too long to rehearse")
+	_, err = OfLogs(logsBelow(t, "../scenes/recorded/cassandra-17461-v1"), -1, Options{})
+	assert.ErrorIs(t, err, ErrSystem)
+}
+
+func TestAFitOfZeroAllowsNoConclusion(t *testing.T) {
+	in, err := Find(written([]string{"a", "b", "c"}, "partition b c", "heal"), []check.Finding{{Kind: check.DualLeader, From: 3e6, To: 4e6}}, Options{})
+	require.NoError(t, err)
+	r, _ := rehearse(t, in, 20)
+	assert.Contains(t, r.Text, "shows that in 0 of 20 seeds")
+	assert.Contains(t, r.Text, "draw no conclusion")
+}
+
+// Whatever a trace says, the script has only faults of the scene's own nodes.
+func FuzzTextStaysOutOfTheScript(f *testing.F) {
+	f.Add("b", "delay a b 20ms")
+	f.Add("b\ncrash A", "drop a c 5%\ncrash")
+	f.Add("--", "filter a -- x")
+	f.Fuzz(func(t *testing.T, name, command string) {
+		in, err := Find(written([]string{"a", name + "zz", "c"}, "split a", command), nil, Options{})
+		require.NoError(t, err)
+		text := in.file(choice{byRole: true, machine: "idle"})
+		assert.NotContains(t, text, "zz")
+		_, err = scenes.Parse("incident.scene", []byte(text))
+		require.NoError(t, err)
+	})
+}
