@@ -101,10 +101,10 @@ func TestTheExamplesOfTheManual(t *testing.T) {
 	assert.True(t, r.AsDocumented)
 	assert.Regexp(t, `^[BC] is elected, [\d.]+ s after the crash.$`, r.Stops[1].Caption)
 
-	_, section, _ := strings.Cut(string(manual), "    -- challenge --")
+	_, section, _ := strings.Cut(string(manual), "    -- script --")
 	section, _, _ = strings.Cut(section, "\n\n")
-	setUp, _, _ := strings.Cut(strings.Replace(lesson, "-- cluster --", "mode sandbox\n-- cluster --", 1), "mark crashed")
-	s, err = Parse("challenge", []byte(setUp+"mark start\n-- challenge --"+section))
+	setUp, _, _ := strings.Cut(strings.Replace(lesson, "-- cluster --", "mode sandbox\n-- cluster --", 1), "-- script --")
+	s, err = Parse("challenge", []byte(setUp+"-- script --"+strings.ReplaceAll(section, "\n    ", "\n")))
 	require.NoError(t, err)
 	assert.Len(t, s.Challenge.Verbs, 4)
 }

@@ -81,7 +81,8 @@ export class Front {
     const stop = state.challenge ? 0 : state.step;
     const done = state.challenge ? state.challenge.solved : stop === lesson.stops.length;
     const noted = `${state.scene} ${stop} ${done}`;
-    if (noted !== this.noted && (stop || done)) this.progress.note(state.scene, { stop, done });
+    const own = !state.challenge || this.noted === `${state.scene} 0 false`; // else a link has brought somebody else's solution
+    if (noted !== this.noted && own && (stop || done)) this.progress.note(state.scene, { stop, done });
     this.noted = noted;
   }
 }

@@ -66,12 +66,12 @@ export class Keys {
     this.letters = true;
     document.addEventListener("keydown", (e) => this.key(e));
     document.addEventListener("keyup", (e) => {
-      if (e.key.toLowerCase() === "v" && !typing(e)) app.act({ type: "belief", on: false });
+      if (app.lesson && e.key.toLowerCase() === "v" && !typing(e)) app.act({ type: "belief", on: false });
     });
   }
 
   key(event) {
-    if (event.defaultPrevented || document.querySelector("dialog[open]") || typing(event)) return;
+    if (!this.app.lesson || event.defaultPrevented || document.querySelector("dialog[open]") || typing(event)) return;
     const name = nameOf(event);
     if (!this.letters && /^(Shift\+)?[A-Z]$/.test(name)) return;
     // who presses a key there means to see what is behind

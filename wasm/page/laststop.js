@@ -9,6 +9,7 @@ export class LastStop {
   /** @type {{hash: string, step: number, title: string} | undefined} */
   place;
   following = false;
+  opened = false; // a lesson was, since the place was noted
 
   /** @param {App} app */
   constructor(app) {
@@ -20,6 +21,7 @@ export class LastStop {
    * @param {Partial<Intent>} intent
    */
   heard({ type = "", step }) {
+    this.opened ||= type === "open";
     if (["open", "step", "back", "reset"].includes(type) || (type === "seek" && step != null)) this.following = true;
     else if (["seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send"].includes(type)) this.following = false;
   }
@@ -31,6 +33,9 @@ export class LastStop {
   render(state, lesson) {
     if (!this.following || state.live || state.branch !== "main" || !lesson.stops.length) return;
     const hash = writeHash({ ...state, show: "" }, lesson).replace(/&at=[^&]*$/, `&at=${state.step}`);
+    const { place, opened } = this, run = (/** @type {string} */ address) => address.replace(/&at=.*/, "");
+    if (place?.step && !opened && run(hash) !== run(place.hash)) return; // steps in another variant are part of the improvisation
+    this.opened = false;
     this.place = { hash, step: state.step, title: lesson.title };
   }
 

@@ -92,6 +92,7 @@ export class LessonPane {
 
 // source names the ticket, as a link when it is an address.
 function source(text) {
+  if (!text) return false;
   const jira = /^(KUDU|CASSANDRA)-\d+$/.test(text) ? `https://issues.apache.org/jira/browse/${text}` : text;
   const link = /^https:\/\//.test(jira) ? el("a", { href: jira, rel: "noreferrer noopener", target: "_blank" }, text) : text;
   return el("p", { class: "source small muted" }, "Source: ", link);

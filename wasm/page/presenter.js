@@ -1,6 +1,7 @@
 // The speaker's own window: notes, the next stop and a timer. This page writes into it directly, which also works from a file.
 
 import { el, fill, paragraphs } from "./dom.js";
+import { following } from "./ending.js";
 
 /** @import { App } from "./controls.js" */
 /** @import { Lesson, State } from "./protocol.js" */
@@ -58,6 +59,12 @@ export class Presenter {
     this.tick();
   }
 
+  /** @param {State} state */
+  onward(state) {
+    const next = following(this.app, state);
+    return next && el("button", { type: "button", onclick: () => (location.hash = `#scene=${encodeURIComponent(next.id)}`) }, `Next: ${next.title}`);
+  }
+
   tick() {
     const seconds = Math.floor((Date.now() - this.began) / 1000);
     this.timer.textContent = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
@@ -82,7 +89,7 @@ export class Presenter {
         el("ol", {}, ...asked.options.map((o, i) => el("li", {}, o.text, i === asked.answer && el("b", {}, " ✓")))), ...notes(asked.because)));
     if (next) fill(this.next, el("small", {}, "Next"), el("h2", {}, next.caption), ...notes(next.occurred ? next.note : "This does not happen in this run."));
     else if (improvised) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
-    else fill(this.next, el("small", {}, "The end"), ...lesson.remember.map((text) => el("h2", {}, text)));
+    else fill(this.next, el("small", {}, "The end"), ...lesson.remember.map((text) => el("h2", {}, text)), this.onward(state));
   }
 }
 

@@ -23,6 +23,7 @@ export class SetupPane {
       ...(lesson.trace ? this.finished(lesson) : this.switches(lesson, state.live?.sandbox)),
       el("p", { class: "faults" },
         el("button", { type: "button", class: "small-btn", "data-key": "open-file", onclick: () => this.app.opener.show() }, "Open logs, a scene or a trace…"),
+        el("button", { type: "button", class: "small-btn phone-only", onclick: () => (location.hash = "#course") }, "All lessons"),
         el("button", { type: "button", class: "small-btn phone-only", onclick: () => $("theme").click() }, "Theme"),
         el("button", { type: "button", class: "small-btn phone-only", onclick: (e) => this.app.share.offer(e.target) }, "Share…")),
     );

@@ -7,7 +7,8 @@ const go = new globalThis.Go();
 const desk = new Promise((resolve) => (globalThis.attachDesk = resolve));
 
 async function start() {
-  const { response, keep } = await fetchProgram(new URL("../../worker.wasm", import.meta.url), self.name); // the page names it by the version
+  const { response, keep } = await fetchProgram(new URL("../../worker.wasm", import.meta.url), self.name) // the page names it by the version
+    .catch(() => Promise.reject(new Error("Logs and sweeps need the network once, to fetch their program")));
   if (!response.ok) throw new Error(`worker.wasm: the server answered ${response.status}`);
   const { instance } = await WebAssembly.instantiateStreaming(compilable(response), go.importObject);
   await keep();

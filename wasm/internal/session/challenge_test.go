@@ -21,10 +21,10 @@ func attempts() map[string]struct{ solves, misses []string } {
 			[]string{"split A", "6s", "open-table t masters=A", "1s", "create-table t masters=B,C", "1s"}},
 		"challenge-stuck-alter": {
 			[]string{"transfer-leadership M2", "5s", "create-table t", "5s", "transfer-leadership M1", "5s", "alter-table t rename-to u", "40s"},
-			[]string{"create-table t", "5s", "transfer-leadership M2", "5s", "alter-table t rename-to u", "40s"}},
+			[]string{"create-table t", "5s", "transfer-leadership M2", "20ms", "alter-table t rename-to u within=200ms", "40s"}},
 		"challenge-lost-disk": {
 			[]string{"restart B", "5s", "remove-master C", "5s", "restart C", "2s", "add-master C", "5s"},
-			[]string{"restart B", "restart C", "20s"}},
+			[]string{"restart B", "restart C", "20s", "crash C", "remove-master C", "4s", "remove-master B", "4s", "restart C", "4s", "add-master C", "4s"}},
 		"challenge-both-writes": {
 			[]string{"forget node1 node4", "partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"},
 			[]string{"partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"}},

@@ -69,7 +69,7 @@ func TestChallengesByClicks(t *testing.T) {
 			p.ask("M1", "transfer-leadership")
 			p.waits(5)
 			p.ask("client", "alter-table")
-			p.waits(32)
+			p.waits(11)
 		}},
 		{"challenge-lost-disk", func(p person) {
 			for _, action := range [][2]string{{"B", "restart"}, {"C", "remove-master"}, {"C", "restart"}, {"C", "add-master"}} {
