@@ -78,7 +78,7 @@ func (r *reader) readRemarks() {
 		check.ClusterRecreated: "a cluster that began anew", check.FatalError: "the error that ended a process",
 	}
 	for _, f := range r.findings {
-		if f.To < r.window.from || f.From > r.window.to {
+		if f.To < r.window.from-calm || f.From > r.window.to {
 			continue
 		}
 		if what := unmodelled[f.Kind]; what != "" {

@@ -17,7 +17,7 @@ type fault struct {
 	verb, value string
 	nodes       []trace.NodeID
 	source      Source
-	moved       bool       // a pause begins before its estimate
+	moved       trace.Time // by how much a pause begins before its estimate
 	from, until trace.Time // in force
 }
 
@@ -38,11 +38,12 @@ func (r *reader) faults() []fault {
 	for i := range all {
 		if f := &all[i]; f.source == Inferred && f.verb == "pause" {
 			began := r.pauseBegan(*f)
-			f.at, f.moved = began, began != f.at
+			f.at, f.moved = began, f.at-began
 		} else if f.source == Inferred && f.verb == "crash" {
 			f.at = r.crashHappened(*f, all[i+1:])
 		}
 	}
+	avoidOverlaps(all)
 	all = paired(all)
 	return paired(append(all, r.cuts(all)...))
 }
@@ -144,8 +145,11 @@ func (r *reader) causesOf(faults []fault) (all []Cause) {
 		for _, n := range f.nodes {
 			c.Nodes = append(c.Nodes, r.names[n])
 		}
-		if f.moved {
+		if f.moved > 0 {
 			r.remark(Inferred, "that a pause began before the first call that its node left waiting, which is earlier than its log alone suggests")
+		}
+		if f.until > r.window.to && f.until != never {
+			r.remark(Assumed, "that a fault which ends after the window lasts to the end of the scene")
 		}
 		if f.at < r.window.from {
 			r.remark(Assumed, "a fault that was in force already begins with the scene")

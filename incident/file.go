@@ -25,7 +25,7 @@ type variant struct{ id, settings, text string }
 // variants returns the cluster as it was, and the known cures.
 func (in *Incident) variants() []variant {
 	all := []variant{
-		{"default", "", "The incident, simulated with the cluster as it was."},
+		{"default", "", "The incident, simulated without a cure."},
 		{"read-index", "read=read-index", "A leader asks a majority before it answers a read."},
 		{"clock-lease", "read=clock-lease", "A leader answers reads only while it holds a lease."},
 		{"pre-vote", "prevote=true", "A node asks whether it could win before it raises its term."},
@@ -35,8 +35,8 @@ func (in *Incident) variants() []variant {
 	if in.PreVote {
 		all[3] = variant{"no-prevote", "prevote=false", "Without pre-vote, which the cluster had: what did it prevent?"}
 	}
-	if in.Etcd {
-		all = slices.Delete(all, 4, 5) // it cannot be switched off
+	if in.CheckQuorum {
+		all = slices.Delete(all, 4, 5)
 	}
 	return all
 }
@@ -48,8 +48,8 @@ func (in *Incident) settings(c choice) []trace.Setting {
 	}
 	return []trace.Setting{
 		{Key: "heartbeat-interval", Value: duration(in.Heartbeat)}, {Key: "machine", Value: c.machine}, {Key: "client", Value: "connected"}, {Key: "rtt"}, {Key: "sockets"},
-		either("profile", in.Etcd, "etcd", "kudu"), either("read", in.ReadIndex, "read-index", "local"),
-		either("prevote", in.PreVote, "true", "false"), either("check-quorum", in.Etcd, "true", "false"),
+		either("profile", in.Etcd, "etcd", "kudu"), {Key: "read", Value: in.Read},
+		either("prevote", in.PreVote, "true", "false"), either("check-quorum", in.CheckQuorum, "true", "false"),
 	}
 }
 
@@ -95,11 +95,11 @@ func (in *Incident) notes(c choice) (lines []string) {
 	}
 	own := map[Source][]string{
 		Logged: {trace.Counted(len(in.Members), kind) + " of " + system, trace.Counted(len(in.Elections), "new leader")},
-		Assumed: {"heartbeats every " + trace.Duration(in.Heartbeat) + " and an election timeout of " + trace.Duration(in.electionTimeout()),
-			"the speed of the processes: machine " + c.machine + " is the fastest preset that comes as close to the recording as any",
+		Assumed: {"the speed of the processes: machine " + c.machine + " is the fastest preset that comes as close to the recording as any",
 			"that a client waits " + trace.Duration(in.Patience) + " for an answer"},
 		Unmodelled: {"load, disks and clocks"},
 	}
+	own[in.Timing] = append(own[in.Timing], "an election timeout of "+trace.Duration(in.electionTimeout()))
 	for _, source := range []Source{Logged, Inferred} {
 		own[source] = append(own[source], in.faultCounts(source)...)
 	}

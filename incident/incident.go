@@ -22,21 +22,23 @@ import (
 
 // Incident is what a scene is made from. Its times are those of the scene.
 type Incident struct {
-	Etcd      bool
-	Simulated bool       // the trace was
-	Begins    trace.Time // the time of the trace at which the scene starts
-	End       trace.Time
-	Members   []Node
-	Servers   []Node // tablet servers, if a fault touches one
-	Leader    string // at the start; empty if the faults begin before the first election
-	Causes    []Cause
-	Elections []Election
-	Finding   Finding
-	Heartbeat trace.Time
-	PreVote   bool
-	ReadIndex bool       // the cluster confirmed its reads
-	Patience  trace.Time // of a client
-	Remarks   map[Source][]string
+	Etcd        bool
+	Simulated   bool       // the trace was
+	Begins      trace.Time // the time of the trace at which the scene starts
+	End         trace.Time
+	Members     []Node
+	Servers     []Node // tablet servers, if a fault touches one
+	Leader      string // at the start; empty if the faults begin before the first election
+	Causes      []Cause
+	Elections   []Election
+	Finding     Finding
+	Heartbeat   trace.Time
+	PreVote     bool
+	Timing      Source // of the election timeout, which Heartbeat stands for
+	CheckQuorum bool
+	Read        string     // the engine's setting
+	Patience    trace.Time // of a client
+	Remarks     map[Source][]string
 }
 
 // Node is a node's name in the scene, and what the trace calls it. Only the former is written.
@@ -87,9 +89,10 @@ type Finding struct {
 
 // Options choose the part of a trace. With neither a window nor a moment it is the gravest finding, or all of a simulated run.
 type Options struct {
-	Since, Until *trace.Time
-	Around       *trace.Time // when a finding began
-	Patience     trace.Time  // how long clients waited, if their history tells
+	Since, Until    *trace.Time
+	Around          *trace.Time // when a finding began
+	Patience        trace.Time  // how long clients waited, if their history tells
+	ElectionTimeout trace.Time  // if the logs state it
 }
 
 // Why nothing can be rehearsed. Other errors of Find are about size.
@@ -120,7 +123,7 @@ func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error
 		names: map[trace.NodeID]string{},
 		Incident: &Incident{Patience: cmp.Or(min(o.Patience, longestPatience), longestPatience), Remarks: map[Source][]string{},
 			Simulated: !slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Prov != trace.Simulated })}}
-	if err := r.readSystem(); err != nil {
+	if err := r.readSystem(o); err != nil {
 		return nil, err
 	}
 	r.readReigns()
@@ -140,7 +143,7 @@ func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error
 }
 
 // readSystem finds the raft group's members and how they are set up.
-func (r *reader) readSystem() error {
+func (r *reader) readSystem(o Options) error {
 	t := r.trace
 	r.members = r.ofKind(trace.Master)
 	if len(r.members) == 0 && r.group != 0 && t.Header.System != "cassandra" {
@@ -152,10 +155,23 @@ func (r *reader) readSystem() error {
 	header := engine.Settings(t.Header.Settings)
 	r.Etcd = r.Etcd || slices.Contains(header, trace.Setting{Key: "profile", Value: "etcd"})
 	r.Heartbeat = map[bool]trace.Time{false: 500_000, true: 100_000}[r.Etcd]
+	r.Timing, r.Read, r.CheckQuorum = Assumed, "local", r.Etcd && !r.Simulated
+	stated := o.ElectionTimeout / (r.electionTimeout() / r.Heartbeat)
 	for _, set := range header {
-		if d, err := trace.ParseDuration(set.Value); set.Key == "heartbeat-interval" && err == nil && d >= 10_000 && d <= 10e6 {
-			r.Heartbeat = d
+		switch {
+		case set.Key == "heartbeat-interval":
+			stated, _ = trace.ParseDuration(set.Value) // 0 if it is none
+		case set.Key == "read" && (set.Value == "read-index" || set.Value == "clock-lease"):
+			r.Read = set.Value
+		case set.Key == "check-quorum":
+			r.CheckQuorum = set.Value == "true"
 		}
+	}
+	if shortest, longest := trace.Time(10_000), trace.Time(10e6); stated >= shortest && stated <= longest {
+		r.Heartbeat, r.Timing = stated, Logged
+	}
+	if r.Simulated {
+		r.remark(Assumed, "the defaults for settings that the trace does not name, such as those of its variant")
 	}
 	campaigns := func(kind trace.Kind) bool {
 		return slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Kind == kind && e.Group == r.group })

@@ -115,7 +115,7 @@ func TestLeaderChangesOfEtcd(t *testing.T) {
 
 	// The window begins within the pause of m2, and ends before that of m3 does.
 	part := ofLogs(t, logs, Options{Since: new(trace.Time(20e6)), Until: new(trace.Time(27e6))})
-	assert.Equal(t, []string{"pause B", "pause C", "resume B"}, faultsOf(part))
+	assert.Equal(t, []string{"pause B", "resume B", "pause C"}, faultsOf(part))
 }
 
 func faultsOf(in *Incident) (all []string) {

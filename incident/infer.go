@@ -88,3 +88,20 @@ func (r *reader) cuts(recorded []fault) (all []fault) {
 	}
 	return all
 }
+
+// avoidOverlaps has one node wake before the next is paused, where the logs allow that. A resume is only known from the first line after
+// it, and to have two nodes down at once would be a graver incident than the logs prove.
+func avoidOverlaps(all []fault) {
+	const uncertain, moment = 100_000, 1000 // of a resume
+	for i := range all {
+		for k := max(0, i-4); k < min(len(all), i+5); k++ {
+			pause, resume := &all[i], &all[k]
+			if pause.verb != "pause" || resume.verb != "resume" || resume.source != Inferred || pause.source != Inferred ||
+				pause.touches(resume.nodes...) || pause.at >= resume.at || pause.at+pause.moved < resume.at-uncertain {
+				continue
+			}
+			pause.at = max(pause.at, resume.at-uncertain)
+			resume.at = pause.at - moment
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -22,9 +23,10 @@ func OfLogs(logs *replay.Import, cluster int, o Options) (best *Incident, err er
 			continue
 		}
 		t, findings := check.OfCluster(logs.Trace, logs.Findings, c)
-		in, why := Find(t, findings, Options{earlier(o.Since, begins[c]), earlier(o.Until, begins[c]), o.Around, patience(logs, c)})
+		in, why := Find(t, findings, Options{earlier(o.Since, begins[c]), earlier(o.Until, begins[c]), o.Around, patience(logs, c), logs.ElectionTimeout(c)})
 		if why == nil && (best == nil || in.rank() < best.rank()) {
 			best = in
+			in.addAddresses(logs, c)
 		} else if why != nil && (errors.Is(err, ErrSystem) || errors.Is(err, ErrNothing) && !errors.Is(why, ErrSystem)) {
 			err = why
 		}
@@ -33,6 +35,15 @@ func OfLogs(logs *replay.Import, cluster int, o Options) (best *Incident, err er
 		return nil, err
 	}
 	return best, nil
+}
+
+// addAddresses says who is who where the logs give nodes no names but letters.
+func (in *Incident) addAddresses(logs *replay.Import, cluster int) {
+	for _, n := range logs.Report.Nodes {
+		if i := slices.IndexFunc(in.Members, func(m Node) bool { return m.Was == n.Name }); i >= 0 && n.Cluster == cluster && len(n.Name) == 1 {
+			in.Members[i].Was += " (" + cmp.Or(n.Address, n.ID) + ")"
+		}
+	}
 }
 
 func earlier(at *trace.Time, by trace.Time) *trace.Time {

@@ -39,8 +39,11 @@ func keyOf(o trace.Operation) string {
 // its key. So a read that misses an acknowledged write is a wrong answer in the scene too, whatever the system stores.
 func (r *reader) readOperations(faults []fault) {
 	within := slices.DeleteFunc(slices.Clone(r.ops), func(o trace.Operation) bool { return o.Call < r.window.from || o.Call > r.window.to })
-	r.ReadIndex = r.Etcd && !r.Simulated && len(r.wrong) == 0 &&
-		!slices.ContainsFunc(r.ops, func(o trace.Operation) bool { return strings.HasSuffix(o.Op, " serializable") })
+	serializable := slices.ContainsFunc(r.ops, func(o trace.Operation) bool { return strings.HasSuffix(o.Op, " serializable") })
+	if r.Etcd && !r.Simulated && len(r.wrong) == 0 && !serializable {
+		r.Read = "read-index"
+		r.remark(Assumed, "that reads use read-index, as etcd's do by default")
+	}
 	if r.Leader == "" {
 		return
 	}
@@ -122,7 +125,7 @@ func (r *reader) connectBefore(at trace.Time) {
 	if !slices.ContainsFunc(r.Causes, func(c Cause) bool { return c.Client == connected && c.At == read.At }) {
 		r.Causes = append(r.Causes, read)
 	}
-	r.remark(Assumed, "the client named connected talks to the old leader, as it read from that one just before the fault")
+	r.remark(Assumed, "that the client named connected still talks to the old leader, for which the scene has it read once before the fault")
 }
 
 func (c Cause) hitsLeader() bool {

@@ -34,6 +34,9 @@ func (f Fit) Advice() string {
 	if f.Shown == 0 {
 		return "none can be judged. The simulation never shows the finding, so draw no conclusion from its variants."
 	}
+	if f.Shown*50 < f.Seeds {
+		return "the finding is so rare in the simulation that a variant may lack it by chance. A sweep needs many thousands of seeds to tell."
+	}
 	return "a variant's outcome here is that of one seed. Compare them over many seeds, with a sweep."
 }
 
@@ -62,7 +65,7 @@ func (in *Incident) Rehearse(seeds int, progress func(done, all int)) (Rehearsal
 		if samples = append(samples, s); s.Failed == 0 {
 			c.fit.Shown++
 		}
-		if in.asManyElections(s) {
+		if s.NewLeaders == len(in.Elections) {
 			c.fit.AsMany++
 		}
 		if progress != nil {
@@ -87,17 +90,10 @@ func (in *Incident) deviation(s scenes.Sample) int {
 	if in.Simulated && !in.hitsLoggedNodes(s) {
 		s.Refused++
 	}
-	if !in.asManyElections(s) {
+	if s.NewLeaders != len(in.Elections) {
 		s.Missed++
 	}
 	return (s.Refused*2+s.Failed)*1000 + s.Missed
-}
-
-func (in *Incident) asManyElections(s scenes.Sample) bool {
-	if in.Leader == "" && len(in.Elections) > 0 {
-		s.NewLeaders++ // the first election is among those of the incident
-	}
-	return s.NewLeaders == len(in.Elections)
 }
 
 func (in *Incident) hitsLoggedNodes(s scenes.Sample) bool {

@@ -58,6 +58,7 @@ func (s *script) write() {
 	s.claimEffects(s.End)
 	condition, text := s.expectation()
 	s.line("%sexpect %s : %s", s.prefix(), condition, text)
+	s.line("count %s : the logged finding", condition)
 }
 
 func (in *Incident) origin() string {
@@ -131,11 +132,13 @@ func (in *Incident) expectation() (condition, text string) {
 		return "two-leaders since start", "two nodes believe at once that they lead"
 	case f.Kind == check.LostQuorum && f.Length >= 2000:
 		half := min(f.Length, longestGap) / 2000 * 1000
-		return "leaderless " + duration(half) + " since start", "there is no working leader for " + trace.Duration(half) + " or more"
+		return "leaderless " + duration(half) + " since start", "there is no working leader for " + trace.Duration(half) + " or more (half the logged time)"
 	case f.Kind == check.LeaderDeposed && len(in.Elections) == 0:
 		return "elections 1 since start", "the leader is deposed"
 	case len(in.Elections) > 0:
 		return fmt.Sprintf("elections %d since start", len(in.Elections)), "the leader changes at least " + times(len(in.Elections))
+	case slices.ContainsFunc(in.Causes, func(c Cause) bool { return c.Verb == "crash" && c.hitsLeader() }):
+		return "leaderless 1ms since start", "there is a time without a working leader"
 	}
 	return "not elections 1 since start", "no other leader is elected"
 }
@@ -175,7 +178,7 @@ func (s *script) fault(c Cause) {
 }
 
 // name returns what the script calls a node. The engine may elect other members than the real cluster did, so a fault goes to whoever has
-// the role that its node had.
+// the role that its node had. Where no leader runs, as with a longer timeout, it still happens, to another node.
 func (s *script) name(node string, c Cause) string {
 	member := slices.ContainsFunc(s.Members, func(m Node) bool { return m.Name == node })
 	let := func(role, as string) {
@@ -188,7 +191,7 @@ func (s *script) name(node string, c Cause) string {
 		return node
 	case s.called[node] != "" && (s.hit[node] || undoes(c.Verb)):
 	case node == c.Leads:
-		let("leader", "leader")
+		let("leader or other-follower", "leader")
 	case s.called[node] != "":
 	case s.changed:
 		let("other-follower", "follower")

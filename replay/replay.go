@@ -95,3 +95,16 @@ func (m *Import) Illegal() map[int][]trace.EventID {
 	}
 	return found
 }
+
+// ElectionTimeout returns the one that a node of a cluster last logged as it started, 0 if none did.
+func (m *Import) ElectionTimeout(cluster int) (timeout trace.Time) {
+	if m.made == nil {
+		return 0
+	}
+	for i := range m.made.facts {
+		if f := &m.made.facts[i]; f.Says(text.Start) && f.Statement.Length > 0 && m.made.roster.Nodes[f.Node].Cluster == cluster {
+			timeout = trace.Time(f.Statement.Length)
+		}
+	}
+	return timeout
+}

@@ -1,7 +1,6 @@
 package scenes
 
 import (
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,7 +15,7 @@ type Challenge struct {
 	Verbs []string // of the commands that the learner may give
 	Hints []string // the gentlest first
 
-	solutions []expect // any one of them solves it
+	solutions []*expect // any one of them solves it
 }
 
 // Refuses returns why the learner may not give a command, nil if they may.
@@ -64,12 +63,8 @@ func (p *parser) challengeLine(c *Challenge, key, value string) error {
 			c.Verbs = append(c.Verbs, verb)
 		}
 	default:
-		before, text := claim(value)
-		if text == "" {
-			return errors.New("solved: want CONDITION : TEXT")
-		}
-		conditions, err := p.conditions(before)
-		c.solutions = append(c.solutions, expect{conditions, text})
+		solution, err := p.expect(key, value)
+		c.solutions = append(c.solutions, solution)
 		return err
 	}
 	return nil

@@ -19,9 +19,16 @@ type Sample struct {
 	Failed       int      // expectations that did not hold
 	Missed       int      // stops that did not occur
 	Refused      int      // commands
-	TimedOut     bool     // an operation did, whatever the outcome
+	Timeouts     int      // operations, whatever the outcome
 	Hit          []string // the ids of the nodes that pauses, crashes and commands of the network named, in order
+	Counts       []Count
 	Measures
+}
+
+// Count is in how many runs the condition of a line "count" held.
+type Count struct {
+	Text string `json:"text"`
+	Runs int    `json:"runs"`
 }
 
 // Measures are the durations and counts of one or many runs, in microseconds.
@@ -35,7 +42,8 @@ type Measures struct {
 	StaleReads     int
 	LastWon        int // failovers won by the follower whose detector fired last, of
 	Detected       int // those in which two detectors fired
-	// Leaderless is for each run how long the masters had no working leader after their first election, and NewLeaders how many followed that.
+	// Leaderless is for each run how long the masters had no working leader after their first election, and NewLeaders how many
+	// were elected after the first fault.
 	Leaderless []trace.Time
 	NewLeaders int
 	// Durations are those that the system measures itself, by the keys of its engine.Measures.
@@ -62,7 +70,7 @@ func (r *runner) ended() *trace.Trace {
 
 func (r *runner) sample(t *trace.Trace, seed uint64) Sample {
 	ops := trace.Operations(t)
-	s := Sample{Seed: seed, Failed: r.broken, Refused: len(r.refused), TimedOut: check.TimedOut(ops),
+	s := Sample{Seed: seed, Failed: r.broken, Refused: len(r.refused), Counts: r.counts, Timeouts: check.Timeouts(ops),
 		Outcome: check.OutcomeOfOperations(ops), Linearizable: check.Linearizable(ops)}
 	if len(ops) == 0 {
 		s.Linearizable = new(true)
@@ -84,7 +92,7 @@ func (r *runner) sample(t *trace.Trace, seed uint64) Sample {
 	s.AsDocumented = r.variant.documented(r.stops, r.broken, s.Outcome, s.Linearizable)
 	if r.cluster.Group() != 0 {
 		s.measure(t, r.cluster.Group(), ops)
-		s.Leaderless, s.NewLeaders = []trace.Time{r.leadership.leaderless(0, r.cluster.Now())}, max(0, len(r.leadership.elections)-1)
+		s.Leaderless, s.NewLeaders = []trace.Time{r.leadership.leaderless(0, r.cluster.Now())}, r.leadership.afterFault
 	}
 	for _, m := range r.scene.system().Measures {
 		s.addDurations(m.Key, r.cluster.Durations(m.Key))

@@ -34,9 +34,17 @@ func (r *runner) resolve(name string) (trace.NodeID, error) {
 const otherFollower = "other-follower"
 
 // find returns the node that a let names, 0 if nobody has the role now.
-func (r *runner) find(l *let) (found trace.NodeID) {
-	found, err := r.resolve(l.node)
-	if err == nil || l.node != otherFollower {
+func (r *runner) find(l *let) trace.NodeID {
+	found := r.findOne(l.node)
+	if l.otherwise != "" && (found == 0 || trace.Process(r.cluster.Record().Node(found).Process.V) != trace.Running) {
+		return r.findOne(l.otherwise)
+	}
+	return found
+}
+
+func (r *runner) findOne(name string) trace.NodeID {
+	found, err := r.resolve(name)
+	if err == nil || name != otherFollower {
 		return found
 	}
 	b, named := r.cluster.Record(), slices.Collect(maps.Values(r.names))

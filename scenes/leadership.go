@@ -11,14 +11,16 @@ import (
 // leadership follows who leads the masters, from the events that an outline of a run keeps. A leader works while it is the one
 // elected last, runs, and has uncut links to enough running masters for a majority.
 type leadership struct {
-	seen      int
-	masters   []masterState // by node
-	cut       map[[2]trace.NodeID]bool
-	leader    trace.NodeID
-	term      uint32
-	elections []trace.EventID
-	overlaps  []trace.EventID // elections during which an earlier leader still believed that it led
-	gaps      []span          // without a working leader, since the first election; the last may be open
+	seen       int
+	masters    []masterState // by node
+	cut        map[[2]trace.NodeID]bool
+	leader     trace.NodeID
+	term       uint32
+	elections  []trace.EventID
+	overlaps   []trace.EventID // elections during which an earlier leader still believed that it led
+	faulted    bool
+	afterFault int    // elections
+	gaps       []span // without a working leader, since the first election; the last may be open
 }
 
 type masterState struct{ member, runs, leads bool }
@@ -51,6 +53,7 @@ func (l *leadership) catchUp(b *trace.Builder, group trace.GroupID) {
 		default:
 			continue
 		}
+		l.faulted = l.faulted || e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.Command
 		last := len(l.gaps) - 1
 		if open, works := last >= 0 && l.gaps[last].to == stillOpen, l.leader == 0 || l.works(); open && works {
 			l.gaps[last].to = e.At
@@ -66,6 +69,9 @@ func (l *leadership) elect(e *trace.Event, id trace.EventID) {
 			l.overlaps = append(l.overlaps, id)
 		}
 		l.leader, l.term, l.elections = e.Node, e.Term, append(l.elections, id)
+		if l.faulted {
+			l.afterFault++
+		}
 	}
 	l.masters[e.Node].leads = true
 }

@@ -25,6 +25,7 @@ type line struct {
 	mark     string
 	let      *let
 	expect   *expect
+	count    *expect // hunts count the runs in which it holds
 	stop     *stop
 }
 
@@ -37,6 +38,8 @@ func (l line) conditions() []condition {
 	switch {
 	case l.expect != nil:
 		return l.expect.conditions
+	case l.count != nil:
+		return l.count.conditions
 	case l.stop != nil:
 		return l.stop.conditions
 	}
@@ -48,7 +51,10 @@ func (l line) conditions() []condition {
 type wait struct{ duration, to, after string }
 
 // let names the node that has a role now, for the rest of the script: roles move on.
-type let struct{ name, node string }
+type let struct {
+	name, node string
+	otherwise  string // where that one does not run
+}
 
 type expect struct {
 	conditions []condition
@@ -392,12 +398,9 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 	case "let":
 		l.let, err = p.let(rest)
 	case "expect":
-		before, text := claim(rest)
-		if text == "" {
-			return fmt.Errorf("expect: want CONDITION : TEXT")
-		}
-		l.expect = &expect{text: text}
-		l.expect.conditions, err = p.conditions(before)
+		l.expect, err = p.expect(key, rest)
+	case "count":
+		l.count, err = p.expect(key, rest)
 	case "stop":
 		l.stop = &stop{at: l.at, within: patience}
 		p.last, p.lasts = l.stop, l.variants
@@ -418,6 +421,16 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 	return err
 }
 
+// expect reads "CONDITION : TEXT" behind a key.
+func (p *parser) expect(key, rest string) (*expect, error) {
+	before, text := claim(rest)
+	if text == "" {
+		return nil, fmt.Errorf("%s: want CONDITION : TEXT", key)
+	}
+	conditions, err := p.conditions(before)
+	return &expect{conditions, text}, err
+}
+
 // claim cuts "CONDITION : TEXT" at the first colon between spaces, else at the first: a cell's text may have one.
 func claim(text string) (condition, words string) {
 	condition, words, ok := strings.Cut(text, " : ")
@@ -427,10 +440,11 @@ func claim(text string) (condition, words string) {
 	return condition, strings.TrimSpace(words)
 }
 
-// let reads "NAME = NODE".
+// let reads "NAME = NODE [or NODE]".
 func (p *parser) let(text string) (*let, error) {
 	name, node, _ := strings.Cut(text, "=")
-	l := &let{strings.TrimSpace(name), strings.TrimSpace(node)}
+	node, otherwise, _ := strings.Cut(node, " or ")
+	l := &let{strings.TrimSpace(name), strings.TrimSpace(node), strings.TrimSpace(otherwise)}
 	if l.name == "" || l.node == "" || len(strings.Fields(l.name)) != 1 || engine.IsRole(l.name) {
 		return nil, fmt.Errorf("let: want NAME = NODE, as in: let first = leader")
 	}
@@ -443,10 +457,12 @@ func (p *parser) let(text string) (*let, error) {
 	if p.named(l.name) {
 		return nil, fmt.Errorf("let: %s stands twice", l.name)
 	}
-	if l.node == otherFollower && p.scene.system().Group != "" {
-		return l, nil
+	for _, node := range []string{l.node, l.otherwise} {
+		if err := p.known(node); err != nil && (node != otherFollower || p.scene.system().Group == "") {
+			return nil, err
+		}
 	}
-	return l, p.known(l.node)
+	return l, nil
 }
 
 // bound returns a command with a node in place of each name that a let above has given.

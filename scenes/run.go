@@ -186,6 +186,7 @@ type runner struct {
 	names        map[string]trace.NodeID // given by let
 	stops        []Stop
 	expectations []Expectation
+	counts       []Count
 	refused      []Refusal
 	broken       int // expectations, stops apart, that did not hold
 	ops          []operation
@@ -287,6 +288,8 @@ func (r *runner) line(l line) error {
 			r.broken++
 		}
 		r.expectations = append(r.expectations, Expectation{l.expect.text, ok, r.cluster.Now(), -1})
+	case l.count != nil:
+		r.counts = append(r.counts, Count{l.count.text, map[verdict]int{met: 1}[r.judgeAll(l.count.conditions)]})
 	case l.stop != nil:
 		return r.stop(l.stop)
 	}

@@ -18,6 +18,9 @@ type Tally struct {
 	TimeoutSeed                      uint64   // the lowest of them, 0 for none
 	Disagreements                    int      // runs in which the outcome and the checker say different things
 	Violations                       []string // invariants broken, with their seeds
+	TimedOutOperations               int
+	Refusing                         int // runs in which a command was refused
+	Counts                           []Count
 	Measures                         Measures
 }
 
@@ -33,7 +36,7 @@ func (t *Tally) Add(s Sample) {
 	default:
 		t.Clean++
 	}
-	if s.TimedOut {
+	if t.TimedOutOperations += s.Timeouts; s.Timeouts > 0 {
 		t.TimedOut, t.TimeoutSeed = t.TimedOut+1, lowerSeed(t.TimeoutSeed, s.Seed)
 	}
 	if s.Linearizable != nil && !*s.Linearizable {
@@ -48,7 +51,19 @@ func (t *Tally) Add(s Sample) {
 		t.Deviates++
 	}
 	t.ExpectationsFailed += s.Failed
+	t.Refusing += min(1, s.Refused)
+	t.addCounts(s.Counts)
 	t.Measures.Add(s.Measures)
+}
+
+// addCounts adds by place: all runs of a variant have the same lines.
+func (t *Tally) addCounts(more []Count) {
+	for i, c := range more {
+		if i == len(t.Counts) {
+			t.Counts = append(t.Counts, Count{Text: c.Text})
+		}
+		t.Counts[i].Runs += c.Runs
+	}
 }
 
 func lowerSeed(a, b uint64) uint64 {
@@ -71,8 +86,11 @@ func (t *Tally) Merge(o Tally) {
 	t.Disagreements += o.Disagreements
 	t.AnomalySeeds = append(t.AnomalySeeds, o.AnomalySeeds...)
 	t.TimedOut += o.TimedOut
+	t.TimedOutOperations += o.TimedOutOperations
 	t.TimeoutSeed = lowerSeed(t.TimeoutSeed, o.TimeoutSeed)
 	t.Violations = append(t.Violations, o.Violations...)
+	t.Refusing += o.Refusing
+	t.addCounts(o.Counts)
 	t.Measures.Add(o.Measures)
 }
 
@@ -94,6 +112,9 @@ type HuntReport struct {
 	TimeoutSeed        uint64            `json:"timeout_seed,omitempty"` // the lowest
 	Disagreements      int               `json:"disagreements"`          // of outcome and linearizable
 	Violations         []string          `json:"violations,omitempty"`
+	Refusing           int               `json:"runs_with_refusals"` // a command of the script could not be carried out
+	Counts             []Count           `json:"counts,omitempty"`
+	TimedOutOperations int               `json:"timed_out_operations"` // of all runs
 	WallUS             int64             `json:"wall_us"`
 	Measures           MeasuresReport    `json:"measures"`
 	// Durations are the system's own measures, by their keys.
@@ -113,7 +134,7 @@ type MeasuresReport struct {
 	StaleWindowUS   *Distribution `json:"stale_window_us,omitempty"`
 	TwoDetected     int           `json:"two_detected"`
 	LastToNoticeWon int           `json:"last_to_notice_won"`
-	// LeaderlessUS is by run the time without a working leader after the first election; NewLeaders counts the later elections of all runs.
+	// LeaderlessUS is by run the time without a working leader after the first election; NewLeaders counts the elections after the first fault, of all runs.
 	LeaderlessUS *Distribution `json:"leaderless_us,omitempty"`
 	NewLeaders   int           `json:"new_leaders"`
 }
@@ -153,7 +174,8 @@ func (t *Tally) Report(s *Scene, o Options) (HuntReport, error) {
 	r := HuntReport{Scene: s.ID, Variant: variant.ID, Settings: map[string]string{}, Runs: t.Runs, Anomalies: t.Anomalies,
 		Timeouts: t.Timeouts, Clean: t.Clean, NotLinearizable: t.NotLinearizable, AsDocumented: t.AsDocumented,
 		Deviates: t.Deviates, Disagreements: t.Disagreements, ExpectationsFailed: t.ExpectationsFailed,
-		AnomalySeeds: append([]uint64{}, seeds[:min(most, len(seeds))]...), Violations: t.Violations, TimedOut: t.TimedOut, TimeoutSeed: t.TimeoutSeed,
+		AnomalySeeds: append([]uint64{}, seeds[:min(most, len(seeds))]...), Violations: t.Violations, Refusing: t.Refusing, Counts: t.Counts, TimedOut: t.TimedOut, TimedOutOperations: t.TimedOutOperations,
+		TimeoutSeed: t.TimeoutSeed,
 		Measures: MeasuresReport{Failovers: len(m.Failovers), FailoverUS: Distribute(m.Failovers),
 			BurntFailovers: len(m.BurntFailovers), BurntFailoverUS: Distribute(m.BurntFailovers), BurntTerms: m.BurntTerms,
 			StepDownUS: Distribute(m.StepDowns), Reads: m.Reads, StaleReads: m.StaleReads,

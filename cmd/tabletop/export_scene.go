@@ -42,6 +42,9 @@ func (x *exported) incident() (*incident.Incident, error) {
 	if x.logs == nil {
 		return incident.Find(x.trace, check.Findings(x.trace), incident.Options{})
 	}
+	if x.since != nil && x.until != nil && *x.since > *x.until {
+		return nil, usagef("--since is later than --until")
+	}
 	since := func(wall *int64) *trace.Time {
 		if wall == nil {
 			return nil

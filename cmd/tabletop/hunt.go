@@ -105,6 +105,9 @@ func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	fmt.Fprintf(w, "  anomalies %s, time-outs %s, clean %s\n", share(r.Anomalies), share(r.Timeouts), share(r.Clean))
 	fmt.Fprintf(w, "  not linearizable %s, as documented %s, expectations failed %d\n", share(r.NotLinearizable),
 		share(r.AsDocumented), r.ExpectationsFailed)
+	for _, c := range r.Counts {
+		say(w, "  %s: %s\n", c.Text, share(c.Runs))
+	}
 	m := r.Measures
 	distribution(w, "failover", m.FailoverUS)
 	distribution(w, "failover with burnt terms", m.BurntFailoverUS)
@@ -112,7 +115,7 @@ func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	distribution(w, "resume to step-down", m.StepDownUS)
 	distribution(w, "resume to last stale answer", m.StaleWindowUS)
 	system, _ := engine.FindSystem(sc.System) // it has run
-	if system.Group != "" {
+	if m.Reads > 0 {
 		fmt.Fprintf(w, "  reads after the resume %d, of them stale %d\n", m.Reads, m.StaleReads)
 	}
 	for _, measure := range system.Measures {

@@ -66,7 +66,15 @@ func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 		}
 		fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
-	row(slices.Concat([]string{"variant"}, keys, []string{"runs", "wrong answers", "timeouts", "no leader (median)", "new leaders a run"})...)
+	var counted []string
+	for _, r := range reports {
+		for _, c := range r.Counts {
+			if !slices.Contains(counted, c.Text) {
+				counted = append(counted, c.Text)
+			}
+		}
+	}
+	row(slices.Concat([]string{"variant"}, keys, []string{"runs"}, counted, []string{"wrong answers", "timeouts", "no leader (median)", "new leaders a run"})...)
 	for _, r := range reports {
 		share := func(n int) string { return fmt.Sprintf("%d (%.1f %%)", n, 100*float64(n)/float64(r.Runs)) }
 		cells, leaderless, leaders := []string{r.Variant}, "–", "–"
@@ -76,10 +84,24 @@ func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 		if d := r.Measures.LeaderlessUS; d != nil {
 			leaderless, leaders = trace.Duration(d.P50), fmt.Sprintf("%.1f", float64(r.Measures.NewLeaders)/float64(r.Runs))
 		}
-		row(append(cells, fmt.Sprint(r.Runs), share(r.Anomalies), share(r.TimedOut), leaderless, leaders)...)
+		cells = append(cells, fmt.Sprint(r.Runs))
+		for _, text := range counted {
+			cell := "–"
+			if i := slices.IndexFunc(r.Counts, func(c scenes.Count) bool { return c.Text == text }); i >= 0 {
+				cell = share(r.Counts[i].Runs)
+			}
+			cells = append(cells, cell)
+		}
+		if cells = append(cells, share(r.Anomalies), fmt.Sprintf("%s, %.1f a run", share(r.TimedOut), float64(r.TimedOutOperations)/float64(r.Runs)), leaderless, leaders); r.Refusing > 0 {
+			cells = append(cells, fmt.Sprintf("! in %d a command was refused", r.Refusing))
+		}
+		row(cells...)
 	}
 	_ = table.Flush() // as little can be done about it as about any other line
-	say(w, "\nWrong answers and timeouts count the runs that had one.\n")
+	say(w, "\nWrong answers and timeouts count the runs that had one. A swept setting overrides a variant's own value.\n")
+	if len(counted) > 0 && !slices.ContainsFunc(reports, func(r scenes.HuntReport) bool { return len(r.Counts) > 0 && r.Counts[0].Runs > 0 }) {
+		say(w, "No row shows %s, so draw no conclusion about cures.\n", counted[0])
+	}
 	if len(shared) > 0 {
 		say(w, "In all rows: %s\n", strings.Join(shared, " "))
 	}

@@ -26,7 +26,7 @@ func TestFromLogsToASweep(t *testing.T) {
 	assert.Positive(t, swept.Cells[1].Anomalies)
 	assert.Zero(t, swept.Cells[3].Anomalies)
 	_, stdout, _ = call(args...)
-	assert.Regexp(t, `read-index +slow-build +read-index +40 +0 \(0.0 %\) .* s `, stdout)
+	assert.Regexp(t, `read-index +slow-build +read-index +40 +0 \(0.0 %\) +0 \(0.0 %\) .* s `, stdout)
 	assert.Contains(t, stdout, "In all rows: check-quorum=false")
 }
 

@@ -41,12 +41,20 @@ func OutcomeOfOperations(history []trace.Operation) Outcome {
 
 // unlessAnomaly judges a history without contradictions.
 func unlessAnomaly(history []trace.Operation) Outcome {
-	for i, a := range parseAll(history) {
-		if o := history[i]; !o.MayTimeOut && !definite(o, a) {
-			return Timeout
-		}
+	if Timeouts(history) > 0 {
+		return Timeout
 	}
 	return Clean
+}
+
+// Timeouts counts the operations that ended without a definite answer, and may not.
+func Timeouts(history []trace.Operation) (n int) {
+	for i, a := range parseAll(history) {
+		if o := history[i]; !o.MayTimeOut && !definite(o, a) {
+			n++
+		}
+	}
+	return n
 }
 
 // contradiction says that the answer to one operation rules out the answer to another. When before is set, the other
@@ -283,6 +291,3 @@ func once(all []access) []contradiction {
 	}
 	return []contradiction{{operation: yes.operation, other: no.operation}}
 }
-
-// TimedOut reports whether an operation that may not time out ended without a definite answer.
-func TimedOut(history []trace.Operation) bool { return unlessAnomaly(history) == Timeout }

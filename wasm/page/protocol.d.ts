@@ -79,6 +79,11 @@ export interface Completion {
   choices: Choice[];
 }
 
+export interface Count {
+  text: string;
+  runs: number;
+}
+
 export interface DiagramChoice {
   label: string;
   submenu: string;
@@ -165,6 +170,9 @@ export interface HuntReport {
   timeout_seed?: number;
   disagreements: number;
   violations?: string[];
+  runs_with_refusals: number;
+  counts?: Count[];
+  timed_out_operations: number;
   wall_us: number;
   measures: MeasuresReport;
   durations?: Record<string, Distribution | null>;

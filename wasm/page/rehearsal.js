@@ -20,6 +20,7 @@ export class Rehearsal {
   desk;
   /** @type {Made | undefined} */
   made;
+  counting = Promise.resolve();
   opened = ""; // the text of the scene that was opened
   logs = ""; // the address that was left
 
@@ -43,7 +44,7 @@ export class Rehearsal {
       this.logs = location.hash;
       app.leaves = true;
       this.open(answer);
-      this.count(desk, incident).catch(() => {}); // the first figure stands, with its number of seeds
+      this.counting = this.count(desk, incident).catch(() => {}); // the first figure stands, with its number of seeds
     });
   }
 
@@ -86,10 +87,18 @@ export class Rehearsal {
       run();
     });
     dialog.replaceChildren(el("div", { class: "head" }, el("h2", {}, "A simulation of your incident"), button("Close", () => dialog.close())),
+      el("p", { class: "muted" }, made.seeds < allSeeds && `The fit is provisional: ${thousands(allSeeds)} seeds are being counted.`),
       ...paragraphs(made.notes.join("\n\n"), new Set()), el("p", {}, el("b", {}, "Who is who: "), `${made.who} The file does not say that.`),
       el("p", { class: "faults" }, leave("What decides it?", () => app.sweep.open()),
-        leave("Save the scene", () => app.share.save(new Blob([made.text]), fileName)), leave("Back to the logs", () => (location.hash = this.logs))));
+        leave("Save the scene", () => this.save()), leave("Back to the logs", () => (location.hash = this.logs))));
     if (!dialog.open) dialog.showModal();
+  }
+
+  // The file has the whole fit, so it waits for that.
+  async save() {
+    if (this.made && this.made.seeds < allSeeds) this.app.toast.say("The scene will be saved as soon as all seeds are counted.", undefined);
+    await this.counting;
+    this.app.share.save(new Blob([this.made?.text ?? ""]), fileName);
   }
 
   /** @param {string} text of a scene that is about to be swept */

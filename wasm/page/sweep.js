@@ -55,6 +55,7 @@ export class Sweep {
     this.text = text;
     this.variants = (live ? [{ id: "default", text: "" }] : lesson.variants).map((v) => el("input", { type: "checkbox", value: v.id, title: v.text, checked: true }));
     this.axes = [axis("Columns", settings, settings.find((s) => s.key === "machine")), axis("Rows", settings, undefined)];
+    this.colour.value = Object.keys(measures)[/^count /m.test(text) ? 1 : 0];
     this.status.textContent = "";
     this.results.replaceChildren();
     const labelled = (/** @type {string} */ name, /** @type {HTMLElement[]} */ ...fields) => el("p", {}, el("b", {}, name), el("span", {}, ...fields));

@@ -67,6 +67,9 @@ func (s *Session) accompany() error {
 	if s.besideRecording() {
 		b.parted, b.recorded, b.model.Illegal, b.model.Marks = trace.NoEvent, true, s.recording.illegal, nil
 		s.model.Name, s.model.Marks = "Simulation, variant "+s.run().Variant.ID, nil
+		for _, set := range s.run().Changed() {
+			s.model.Name += ", " + set.Key + " " + set.Value
+		}
 	}
 	scale := view.NewAxis(s.end(), s.stopTimes(), 0, 1)
 	b.lanes.Rescale(scale)

@@ -53,7 +53,7 @@ func TestRehearsalAndSweep(t *testing.T) {
 	var want scenes.HuntReport
 	require.NoError(t, json.Unmarshal([]byte(stdout), &want))
 	assert.Regexp(t, fmt.Sprintf(`^%.1f %% wrong.*no leader200 runs$`, float64(want.Anomalies)/2), p.text(`[data-key="cell-0"]`))
-	assert.Regexp(t, `^0 % wrong`, p.text(`[data-key="cell-1"]`))
+	assert.Regexp(t, `^0 % wrong0 % finding`, p.text(`[data-key="cell-1"]`))
 	p.press(`[data-key="cell-0"]`)
 	p.until(fmt.Sprintf(`tabletop.state().seed === %d && tabletop.state().beside?.variant === "recording"`, want.AnomalySeeds[0]))
 
