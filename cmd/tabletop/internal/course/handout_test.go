@@ -1,0 +1,46 @@
+package course
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+func handoutOf(t *testing.T, id string, o scenes.Options) (*Lesson, string) {
+	sc, err := scenes.Find(id)
+	require.NoError(t, err)
+	lesson, err := Play(sc, o)
+	require.NoError(t, err)
+	var page strings.Builder
+	require.NoError(t, lesson.WriteHandout(&page))
+	return lesson, page.String()
+}
+
+func TestAHandoutHasEachStopAndTheAnswersLast(t *testing.T) {
+	lesson, page := handoutOf(t, "raft-partition", scenes.Options{})
+	assert.Equal(t, len(lesson.Run.Stops), strings.Count(page, `<img src="data:image/png;base64,`))
+	stops, answers, _ := strings.Cut(page, "Questions and answers")
+	for _, stop := range lesson.Run.Stops {
+		assert.Contains(t, stops, stop.Caption)
+		if q := stop.Question; q != nil {
+			assert.NotContains(t, stops, q.Because)
+			assert.Contains(t, answers, q.Because)
+		}
+	}
+}
+
+func TestAHandoutStrikesWhatDidNotHappen(t *testing.T) {
+	_, page := handoutOf(t, "kudu-3266", scenes.Options{Seed: 1})
+	assert.Regexp(t, `<s>. still believes it leads term \d, and says there is no table-1.</s>`, page)
+}
+
+func TestAHandoutOfAChallengeEndsWithItsHints(t *testing.T) {
+	lesson, page := handoutOf(t, "challenge-lost-entry", scenes.Options{})
+	task, hints, _ := strings.Cut(page, "<h2>Hints</h2>")
+	assert.Contains(t, task, lesson.Run.Scene.Challenge.Goal)
+	assert.Contains(t, hints, lesson.Run.Scene.Challenge.Hints[0])
+}
