@@ -173,6 +173,15 @@ func slowly(edges []clock.Edge, span int64, maxPPM, hair float64) (low, high [2]
 	return low, high, some
 }
 
+// constantFits reports whether one offset between two clocks lets every message arrive after it was sent.
+func constantFits(edges []clock.Edge) bool {
+	shortest := [2]int64{math.MaxInt32, math.MaxInt32}
+	for _, e := range edges {
+		shortest[e.From] = min(shortest[e.From], e.Received-e.Sent)
+	}
+	return shortest[0]+shortest[1] >= -2 // each may be short by the unit of a stamp
+}
+
 func TestBoundIsWhatEveryCornerSays(t *testing.T) {
 	compared := 0
 	rapid.Check(t, func(t *rapid.T) {
@@ -187,10 +196,14 @@ func TestBoundIsWhatEveryCornerSays(t *testing.T) {
 			}
 			edges = append(edges, x)
 		}
-		low, high, some := slowly(edges, span, 500, 0)
+		drift := 500.0
+		if !constantFits(edges) { // the messages show a drift, and the reference may drift too
+			drift = 1000
+		}
+		low, high, some := slowly(edges, span, drift, 0)
 		// Rows are wider by what clocks drift apart within the unit of a stamp and, where messages took no time at all, within
 		// the coarsest grain of the span.
-		lower, higher, nearly := slowly(edges, span, 500, 2.1*500e-6+500.0/256)
+		lower, higher, nearly := slowly(edges, span, drift, 2.1*drift*1e-6+drift/256)
 		f := clock.Estimate(2, edges, 0, clock.Options{})
 		if len(f.Suspects) > 0 {
 			return
