@@ -20,6 +20,11 @@ func (c *cursor) lit(words string) bool {
 	return len(c.b) >= len(words) && c.b[0] == words[0] && c.past(words)
 }
 
+// heading goes behind the words that lead a list. An empty list ends the line, which has lost its last blank then.
+func (c *cursor) heading(words string) bool {
+	return c.lit(words) && (c.lit(" ") || len(c.b) == 0 && !c.open)
+}
+
 func (c *cursor) past(words string) bool {
 	if string(c.b[:len(words)]) != words {
 		return false

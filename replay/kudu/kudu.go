@@ -160,8 +160,8 @@ func (p *parser) line() {
 	known, dull := p.familiar()
 	p.scan.Advance(head + known)
 	line := p.scan.Line()
-	p.h.msg = p.h.msg[:len(line)-head]
-	p.message(line, known, dull)
+	p.h.msg = p.h.msg[:max(0, len(line)-head)] // blanks at the end of the header, or of what is known, may be the line's last
+	p.message(line, min(known, len(p.h.msg)), dull)
 }
 
 // odd reads a line that does not begin with a header and a message.

@@ -350,7 +350,7 @@ func (p *parser) leaderElection(m cursor) {
 		return
 	}
 	switch {
-	case m.lit("Requested pre-vote from peers "), m.lit("Requested vote from peers "), m.lit("Requesting vote from peer "),
+	case m.heading("Requested pre-vote from peers"), m.heading("Requested vote from peers"), m.lit("Requesting vote from peer "),
 		m.lit("Requesting pre-vote from peer "):
 		p.asks(m, term, pre)
 	case m.lit("Election decided. Result: candidate "):
@@ -396,10 +396,10 @@ func (p *parser) decided(m cursor, term uint64, pre bool) {
 	if st.Won = m.lit("won"); !st.Won && !m.lit("lost") {
 		return
 	}
-	const yes, no = "yes voters: ", "no voters: "
+	const yes, no = "yes voters: ", "no voters:"
 	if m.skip(yes) { // not before Kudu 1.9
 		st.Yes = p.list(&m)
-		if m.lit("; ") && m.lit(no) {
+		if m.lit("; ") && m.heading(no) {
 			st.No = p.list(&m)
 		} else {
 			p.cut = true

@@ -74,14 +74,16 @@ func (s *Scanner) Advance(known int) {
 	}
 	if end-start > MaxLine {
 		end, s.cut = start+MaxLine, true
-	} else if end > start && b[end-1] == '\r' && !s.cut {
+	}
+	for !s.cut && end > start && (b[end-1] == '\r' || b[end-1] == ' ' || b[end-1] == '\t') {
 		end--
 	}
 	s.end = end
 	prefetch(b[start:end])
 }
 
-// Line returns the line without its end. It is valid as long as the region's bytes are.
+// Line returns the line without its end and the blanks before that, so that copies of a line are equal whether or not their
+// files were cleaned. It is valid as long as the region's bytes are.
 func (s *Scanner) Line() []byte { return s.region.Bytes[s.start:s.end] }
 
 // Offset returns where the line begins in the region.
@@ -110,8 +112,8 @@ func (s *Scanner) Body(isHeader func(line []byte) bool) []byte {
 			end = at + n
 		}
 		line := b[at:end]
-		if n > 0 && line[n-1] == '\r' {
-			line = line[:n-1] // as Next has it
+		if n > 0 {
+			line = bytes.TrimRight(line, " \t\r") // as Next has it
 		}
 		if isHeader(line) {
 			break
