@@ -47,7 +47,7 @@ func (m *inference) downtimes(evidence summary.Evidence) []report.Downtime {
 			}
 			before := p.Incarnations[i-1]
 			start := m.Corrected(n, l.From)
-			last := min(start, m.Corrected(n, before.To))
+			last := min(start, m.Corrected(n, before.End()))
 			d := report.Downtime{Node: p.ID, From: stamp(last), To: stamp(start)}
 			if !before.ReportedOnly {
 				d.AtMostUS = trace.Time(start.Sub(last))

@@ -31,11 +31,12 @@ func (Capnslog) Parse(r text.Region, s *text.Sink) { parse(r, s) }
 
 type capnslogParser struct{ *parser }
 
-// read states what a line says, if it is one of capnslog's, or what Go writes when it ends a process.
+// read states what a line says, if it is one of capnslog's, or what others write when its process ends.
 func (c capnslogParser) read(line []byte) {
 	l, ok := scanCapnslog(line)
 	if !ok {
 		c.crash(line)
+		c.manager(line)
 		return
 	}
 	who := uint64(0)

@@ -85,6 +85,7 @@ func (Journal) Parse(r text.Region, s *text.Sink) {
 		line := p.scanner.Line()
 		l, ok := scanJournal(line)
 		if !ok {
+			p.manager(line)
 			continue
 		}
 		if z.line.holds(l.message) {

@@ -3,7 +3,8 @@
 // dialects tell only which form prevails: either reads the lines of all.
 //
 // It never judges whether a line is true, never joins lines, and never remembers anything from line to line: what a line
-// states depends on that line alone, but for a stamp of whole seconds, which text.Sink puts behind the line before it. So a log may be
+// states depends on that line alone, but for a stamp of whole seconds, which text.Sink puts behind the line before it, and for what
+// Go, systemd or the kernel say of the end of the process, which needs one of its lines before it. So a log may be
 // cut into files and regions anywhere. Lines that do not name their member have an empty Node; who writes to the file, or under the
 // same prefix (Writer), is for the importer to find out.
 //
@@ -44,6 +45,8 @@ type parser struct {
 	names map[string]string
 	// here is what every statement of the line at hand begins with.
 	here place
+	// latest has the last line of each recent writer, the newest last.
+	latest []prefixedLine
 }
 
 // place is when and where a line was written.
@@ -100,6 +103,7 @@ func (p *parser) header(s stamp, writer, key uint64, start int) {
 	}
 	if writer != 0 {
 		p.sink.Prefixed(writer, p.scanner.Line()[:start])
+		p.remember()
 	}
 }
 

@@ -15,6 +15,7 @@ type foreignLine struct {
 	start   int
 	message []byte
 	program []byte // as syslog names it
+	host    []byte // the word before the program
 	warns   bool
 }
 
@@ -91,6 +92,7 @@ func scanSyslog(line []byte) (l foreignLine, ok bool) {
 			l.start, l.message, l.warns = len(line)-len(c.b), c.b, alarming(c.b)
 			return l, bytes.HasSuffix(name, []byte{']'}) || bytes.HasPrefix(name, []byte("etcd"))
 		}
+		l.host = word
 	}
 	return l, false
 }

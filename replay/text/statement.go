@@ -47,7 +47,7 @@ type Statement struct {
 	Pre    bool // of a pre-election
 	// Told says that the line is another node's, about Node: as a Kudu master's line about a tablet that Node reported.
 	Told bool
-	// Undated says that the line has no stamp of its own: At is that of the header before it, which may be another node's.
+	// Undated says that the line is no header: At is that of the header before it, which may be another node's, or counts from that.
 	Undated bool
 	// Now says that the role begins with this line; without it RoleIs tells only what the role is.
 	Now bool

@@ -126,7 +126,10 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 		if f.Kind == text.Decided {
 			l.answered(f)
 		}
-		r.seen, r.last, r.voted = true, f.Raw, r.voted || timeline.IsRaft(f.Kind)
+		if f.Kind != text.Dies || !f.Statement.Undated { // another's word of its end is no line of its own
+			r.last = f.Raw
+		}
+		r.seen, r.voted = true, r.voted || timeline.IsRaft(f.Kind)
 	}
 	for n := range roster.ByNode(l.runs) {
 		if p := &c.Nodes[n]; p.HasLines && len(p.Incarnations) == 0 { // none of its lines states anything

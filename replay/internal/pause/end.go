@@ -19,7 +19,7 @@ func (p *detector) findEnd(n roster.NodeIndex) {
 	}
 	from := corrected.Time(math.MinInt64)
 	if o.HasLines {
-		from = p.Corrected(n, last.To)
+		from = p.Corrected(n, last.End())
 	}
 	switch ended, back := p.seenDeadAfter(n, from, o.HasLines); {
 	case ended == 0 && back:

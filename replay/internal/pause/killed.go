@@ -18,13 +18,15 @@ import (
 func (p *detector) untilKilled(n roster.NodeIndex) (all []Pause) {
 	incarnations := p.roster.Nodes[n].Incarnations
 	for i, l := range incarnations[:max(0, len(incarnations)-1)] { // the last one may have written more than is here
-		if l.Stopped || l.ReportedOnly || l.Died != nil {
+		if l.Stopped || l.ReportedOnly || l.Died != nil && l.End() == l.To {
 			continue
 		}
 		lo, next := p.Corrected(n, l.To), p.Corrected(n, incarnations[i+1].From)
 		start := window{lo, next, lo}
 		killed, ok := p.killedAt(n, lo, next, &start)
-		if ok { // its peers notice it some milliseconds later, and it led no longer than it lived
+		if l.Died != nil {
+			p.deaths[timeline.Stamp{Node: n, Raw: l.To}] = p.Corrected(n, l.End())
+		} else if ok { // its peers notice it some milliseconds later, and it led no longer than it lived
 			p.deaths[timeline.Stamp{Node: n, Raw: l.To}] = max(lo, killed-threshold.WakeWindow)
 		} else if gone := p.missedAt(n, lo, next); gone > lo {
 			p.deaths[timeline.Stamp{Node: n, Raw: l.To}] = gone

@@ -65,6 +65,14 @@ type Incarnation struct {
 	Drained      bool // it had been told to serve nobody any more
 }
 
+// End returns the stamp of its last line, or that at which a journal says that it was killed, which may be much later.
+func (l Incarnation) End() int64 {
+	if l.Died != nil && !l.Stopped {
+		return max(l.To, l.Died.At)
+	}
+	return l.To
+}
+
 // Roster is everybody who takes part, and who wrote which line.
 type Roster struct {
 	Logs []*logfile.Log

@@ -1,0 +1,75 @@
+package etcd
+
+import (
+	"bytes"
+	"slices"
+
+	"tabletop/replay/text"
+)
+
+// prefixedLine is the latest line of a writer, with the time that it was given.
+type prefixedLine struct {
+	line   []byte
+	at     int64
+	writer uint64
+}
+
+// maxRemembered is how many writers' latest lines are kept: more members than that do not share a journal.
+const maxRemembered = 16
+
+// remember keeps the line at hand as the latest one of its writer.
+func (p *parser) remember() {
+	if i := slices.IndexFunc(p.latest, func(l prefixedLine) bool { return l.writer == p.here.writer }); i >= 0 {
+		p.latest = slices.Delete(p.latest, i, i+1)
+	} else if len(p.latest) == maxRemembered {
+		p.latest = slices.Delete(p.latest, 0, 1)
+	}
+	p.latest = append(p.latest, prefixedLine{p.scanner.Line(), p.here.at, p.here.writer})
+}
+
+// manager states that etcd's process failed, if systemd or the kernel says so in a journal. A killed process cannot say it itself.
+// The journal's stamp may lack the zone and the year that etcd's have, so the time counts from etcd's latest line on that host.
+func (p *parser) manager(line []byte) {
+	if len(p.latest) == 0 {
+		return
+	}
+	l, _ := scanSyslog(line)
+	words := failure(l)
+	if words == nil {
+		return
+	}
+	for _, before := range slices.Backward(p.latest) {
+		if own, ok := scanJournal(before.line); ok && bytes.Equal(own.host, l.host) {
+			p.sink.State(text.Statement{Kind: text.Dies, Undated: true, At: before.at + max(0, l.stamp.at-own.stamp.at),
+				Writer: before.writer, Offset: int64(p.scanner.Offset()), Line: p.scanner.Number(), Key: key(l.stamp.at, l.message),
+				Text: string(l.program) + ": " + p.keep(words)})
+			return
+		}
+	}
+}
+
+// failure returns what a line of systemd or the kernel says of a failure of etcd's process, or nil.
+func failure(l foreignLine) []byte {
+	has := func(words string) bool { return bytes.Contains(l.message, []byte(words)) }
+	switch string(l.program) {
+	case "kernel":
+		if has("Killed process") && has("(etcd)") {
+			words, _, _ := bytes.Cut(l.message, []byte(" total-vm"))
+			return words
+		}
+	case "systemd":
+		unit, words, _ := bytes.Cut(l.message, []byte(".service: "))
+		// etcd ends a clean shutdown by the signal that asked for it.
+		failed := has("process exited, code=") && !has("status=0/") && !has("status=15/") && !has("killed, status=2/")
+		if isEtcdUnit(unit) && (failed && !has("ontrol process") || has("OOM killer") || has("operation timed out")) {
+			return words
+		}
+	}
+	return nil
+}
+
+// isEtcdUnit leaves out units such as etcd-backup, which run beside the member.
+func isEtcdUnit(unit []byte) bool {
+	name, _, _ := bytes.Cut(unit, []byte{'@'})
+	return slices.Contains([]string{"etcd", "etcd2", "etcd3", "etcd-member"}, string(name))
+}
