@@ -14,7 +14,7 @@ func (z *zapParser) server(l *zapLine) {
 	case "starting an etcd server", "starting local member", "restarting local member", "forcing restart member",
 		"received signal; shutting down", "closed etcd server", "server error":
 		z.life(l)
-	case "Running: ", "Running http and grpc server on single port. This is not recommended for production.",
+	case "Running: ", "Running:", "Running http and grpc server on single port. This is not recommended for production.",
 		"recognized and used environment variable", "configuring socket options", "configuring peer listeners",
 		"loaded server configuration, other configuration command line flags and environment variables will be ignored if provided":
 		z.state(text.Statement{Kind: text.Boot})

@@ -84,7 +84,7 @@ func split(b string) []line {
 			l.text, l.cut = one[:text.MaxLine], true
 		}
 		if !l.cut {
-			l.text = strings.TrimSuffix(l.text, "\r")
+			l.text = strings.TrimRight(l.text, " \t\r")
 		}
 		all = append(all, l)
 	}
