@@ -92,8 +92,10 @@ func summarizeSweep(w io.Writer, f huntFlags, reports []scenes.HuntReport) {
 			}
 			cells = append(cells, cell)
 		}
-		if cells = append(cells, share(r.Anomalies), fmt.Sprintf("%s, %.1f a run", share(r.TimedOut), float64(r.TimedOutOperations)/float64(r.Runs)), leaderless, leaders); r.Refusing > 0 {
-			cells = append(cells, fmt.Sprintf("! in %d a command was refused", r.Refusing))
+		timeouts := fmt.Sprintf("%s, %.1f a run", share(r.TimedOut), float64(r.TimedOutOperations)/float64(r.Runs))
+		cells = append(cells, share(r.Anomalies), timeouts, leaderless, leaders)
+		if r.Refusing > 0 {
+			cells = append(cells, "! a command was refused in "+trace.Counted(r.Refusing, "run"))
 		}
 		row(cells...)
 	}

@@ -2,11 +2,11 @@
 // text lines of the versions before; Journal and Raft read the same messages under others' headers. It turns lines into statements: what a member says of its role, term, votes and peers. The
 // dialects tell only which form prevails: either reads the lines of all.
 //
-// It never judges whether a line is true, never joins lines, and never remembers anything from line to line: what a line
-// states depends on that line alone, but for a stamp of whole seconds, which text.Sink puts behind the line before it, and for what
-// Go, systemd or the kernel say of the end of the process, which needs one of its lines before it. So a log may be
-// cut into files and regions anywhere. Lines that do not name their member have an empty Node; who writes to the file, or under the
-// same prefix (Writer), is for the importer to find out.
+// It never judges whether a line is true and never joins lines. What a line states depends on that line alone, so a log may be cut
+// into files and regions anywhere. There are two exceptions: text.Sink puts a stamp of whole seconds behind the line before it, and
+// a failure that Go, systemd or the kernel reports needs one of etcd's lines before it. For the last two that must be in the same region.
+// Lines that do not name their member have an empty Node; who writes to the file, or under the same prefix (Writer), is for the
+// importer to find out.
 //
 //	sink := text.NewSink()
 //	etcd.Zap{}.Parse(text.Region{Bytes: b, Own: len(b), First: true}, sink)

@@ -36,7 +36,7 @@ func All() []*Analyzer {
 		ofGroups("churn", "Five new leaders or more, each within 10 min of the one before, that no pause, restart or handover explains.", (*pass).leaderChurn, check.LeaderChurn),
 		removedMembers, certificates, clockWarnings,
 		identities,
-		ofNodes("fatal-error", "A process failed to start, or ended by an error. In a journal of etcd also one that was killed, as for memory.",
+		ofNodes("fatal-error", "A process failed to start, or ended by an error. In an etcd journal also one that was killed, such as by the OOM killer.",
 			(*pass).fatalErrors, check.FatalError),
 		ofNodes("unnoticed-pause", "Only a leader's own late heartbeats tell of its pause.", (*pass).lateHeartbeatPauses, check.DoubtfulPause),
 		ofNodes("held-back", "A silence that a network which held data back explains as well as a pause.", (*pass).heldBackPauses, check.DoubtfulPause),

@@ -126,7 +126,7 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 		if f.Kind == text.Decided {
 			l.answered(f)
 		}
-		if f.Kind != text.Dies || !f.Statement.Undated { // another's word of its end is no line of its own
+		if f.Kind != text.Dies || !f.Statement.Undated { // a line of systemd or the kernel does not show that the process still ran
 			r.last = f.Raw
 		}
 		r.seen, r.voted = true, r.voted || timeline.IsRaft(f.Kind)
