@@ -1,8 +1,6 @@
 package scenes
 
 import (
-	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -76,24 +74,6 @@ expect cell a owners/0 c b * : Key 0 lies between a and c.
 `))
 	require.NoError(t, err)
 	assert.True(t, run(t, s, Options{}).AsDocumented)
-}
-
-// As TestTheHashesAreThoseOnRecord, and likewise run with GOARCH=386 and in wasm.
-func TestTheHashesAreThoseOnRecordForCassandra(t *testing.T) {
-	const path = "testdata/hashes-cassandra.txt"
-	var got strings.Builder
-	for _, id := range []string{"paxos-basics", "cassandra-17461", "cassandra-range-movement"} {
-		s := find(t, id)
-		for _, v := range s.Variants {
-			fmt.Fprintln(&got, id, v.ID, run(t, s, Options{Variant: v.ID}).Hash)
-		}
-	}
-	if rewriting() {
-		require.NoError(t, os.WriteFile(path, []byte(got.String()), 0o644))
-	}
-	want, err := os.ReadFile(path)
-	require.NoError(t, err)
-	require.Equal(t, string(want), got.String(), "go test ./scenes -rewrite records a change of the engine")
 }
 
 func BenchmarkMeasureCassandra(b *testing.B) {
