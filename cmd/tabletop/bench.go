@@ -10,9 +10,9 @@ import (
 
 func benchmark(args []string, s streams) error {
 	set := flags("bench")
-	list := set.Bool("list", false, "list the benchmarks")
-	asJSON := set.Bool("json", false, "print JSON")
-	tiny := set.Bool("tiny", false, "")
+	list := set.Bool("list", false, "list the benchmarks instead of running them")
+	asJSON := set.Bool("json", false, "print the figures as JSON")
+	tiny := set.Bool("tiny", false, "internal: use the smallest inputs, to test the benchmarks themselves")
 	names, err := parse(set, args)
 	if err != nil {
 		return err

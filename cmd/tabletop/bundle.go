@@ -13,8 +13,8 @@ import (
 
 func bundle(args []string, s streams) error {
 	fs := flags("bundle")
-	out := fs.String("out", "", "directory to write")
-	scenesDir := fs.String("scenes", "", "directory of more scene files")
+	out := fs.String("out", "", "write the site into `DIR` (required)")
+	scenesDir := fs.String("scenes", "", "also offer the scene files in `DIR`")
 	rest, err := parse(fs, args)
 	if err != nil {
 		return err

@@ -115,11 +115,13 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	set := flags("export")
 	f := exportFlags{reading: reading()}
 	f.reading.Workers = runtime.NumCPU()
-	set.StringVar(&f.to, "to", "", "form to write")
-	set.StringVar(&f.out, "out", "", "file to write, - for the standard output")
-	set.StringVar(&f.at, "at", "", "stop, e and an event's number, or seconds such as 12.345s")
-	theme := set.String("theme", "dark", "dark or light")
-	set.IntVar(&f.cluster, "cluster", -1, "cluster of the logs, counted from 0")
+	set.StringVar(&f.to, "to", "", "write this `FORMAT`: "+strings.Join(formNames(), ", ")+" (required)")
+	set.StringVar(&f.out, "out", "", "write to `FILE`, or to standard output if it is - (required)")
+	set.StringVar(&f.at, "at", "", "for png, svg and html, show this `STEP`: a stop (4), an event (e123) or a time (12.345s) "+
+		"(default: the first stop that shows a wrong answer, else the last stop)")
+	theme := set.String("theme", "dark", "draw pictures in this `THEME`: dark or light")
+	set.IntVar(&f.cluster, "cluster", -1, "if the logs have several clusters, export cluster `N`, counted from 0 "+
+		"(default: the first; for --to scene, the one with the most serious finding)")
 	runOptions(set, &f.run)
 	readingOptions(set, &f.reading)
 	rest, err := parse(set, args)

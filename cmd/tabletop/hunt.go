@@ -74,14 +74,14 @@ func huntCell(sc *scenes.Scene, job hunt.Job, target string, progress io.Writer)
 func huntArgs(args []string) (huntFlags, string, error) {
 	set := flags("hunt")
 	var f huntFlags
-	set.StringVar(&f.Options.Variant, "variant", "", "variant of the scene")
-	set.Func("set", "KEY=VALUE", setting(&f.Options))
-	set.Func("sweep", "KEY=V1,V2,…", sweepAxis(&f.axes))
-	set.Uint64Var(&f.Seeds, "seeds", 1000, "how many seeds")
-	set.Uint64Var(&f.From, "from", 1, "the first seed")
-	set.BoolVar(&f.Check, "check", false, "judge raft's invariants too")
-	set.BoolVar(&f.asJSON, "json", false, "print JSON")
-	set.BoolVar(&f.part, "part", false, "")
+	variantOptions(set, &f.Options)
+	set.Func("sweep", "hunt once for each value in `KEY=V1,V2,…`, where KEY is a setting or the word variant; "+
+		"several sweeps give every combination (repeatable)", sweepAxis(&f.axes))
+	set.Uint64Var(&f.Seeds, "seeds", 1000, "run `N` seeds")
+	set.Uint64Var(&f.From, "from", 1, "start at seed `N`")
+	set.BoolVar(&f.Check, "check", false, "also check raft's safety invariants in every run")
+	set.BoolVar(&f.asJSON, "json", false, "print the report as JSON")
+	set.BoolVar(&f.part, "part", false, "internal: run as one subprocess of a hunt, and print raw counts")
 	rest, err := parse(set, args)
 	if err != nil {
 		return f, "", err

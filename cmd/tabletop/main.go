@@ -10,10 +10,10 @@ package main
 
 import (
 	"errors"
-	"flag"
 	"fmt"
 	"io"
 	"os"
+	"slices"
 	"strings"
 )
 
@@ -32,35 +32,45 @@ type streams struct {
 
 // subcommand is one row of the table of what tabletop can do.
 type subcommand struct {
-	name  string
-	usage string
-	help  string
-	run   func(args []string, s streams) error
+	name      string
+	run       func(args []string, s streams) error
+	arguments string
+	summary   string
+	details   []string // paragraphs of the subcommand's own help
 }
 
 func subcommands() []subcommand {
+	const (
+		scene = "SCENE is an id that \"tabletop scenes\" lists."
+		paths = "PATH is a file, an archive, a folder, a glob pattern, or - for standard input. Folders are read recursively. " +
+			"Patterns are not: ** matches within one folder, like *."
+	)
 	return []subcommand{
-		{"serve", "serve [--addr 127.0.0.1:8080] [--open] [--scenes DIR]", "serve the page (the default)", serve},
-		{"view", "view PATH… [--addr 127.0.0.1:8080] [--open]", "serve the page with these logs, this trace or this scene open", viewFiles},
-		{"scenes", "scenes [--json]", "list the lessons with their variants and settings", listScenes},
-		{"run", "run SCENE|FILE [--variant V] [--seed N] [--set KEY=VALUE]… [--json] [--trace FILE]",
-			"run a scene, a scene file or a trace and say how it ended", runScene},
-		{"hunt", "hunt SCENE|FILE [--seeds 1000] [--from 1] [--variant V] [--set KEY=VALUE]… [--sweep KEY=V1,V2,…]… [--check] [--json]",
-			"run a scene with many seeds and measure what happens; a sweep does so for each value of a setting, or of the KEY variant", huntScene},
-		{"replay", "replay PATH… [--year Y] [--zone ±hh:mm] [--since T] [--until T] [--json] [--trace FILE]",
-			"read logs of a cluster, a client history or a trace, and say what happened;\n        " +
-				"of a folder all that lies below it is read, and in a pattern ** is no more than *", replayLogs},
-		{"export", "export SCENE|FILE|PATH… --to " + strings.Join(formNames(), "|") + " --out FILE [--at STEP] [--theme dark|light]",
-			"write a run, a trace or logs: a slide (png, svg), an animation, the page in one file at this place (html),\n        " +
-				"a scene for print, with its notes and answers (handout),\n        " +
-				"an incident as a scene file, around the gravest finding unless --since and --until say when (scene),\n        " +
-				"or a trace for run and the page (ndjson), for bestchai.bitbucket.io/shiviz or for ui.perfetto.dev;\n        " +
-				"scenes take the flags of run, logs those of replay and --cluster N; STEP is a stop, e123 or 12.345s:\n        " +
-				"without it the first stop that shows a wrong answer, else the last", exportRun},
-		{"bundle", "bundle --out DIR [--scenes DIR]", "write the static site, and tabletop.html: everything in one file, which opens without a server", bundle},
-		{"bench", "bench [NAME]… [--list] [--json]",
-			"the project's own benchmarks, one line each, with the ratio that matters", benchmark},
-		{"version", "version", "print the version; so does --version", printVersion},
+		{"serve", serve, "", "Serve the page. This is the default command.", nil},
+		{"view", viewFiles, "PATH…", "Serve the page with these logs, this trace or this scene open.",
+			[]string{paths, "The address must be a loopback address, so that only this machine can fetch the files."}},
+		{"scenes", listScenes, "", "List the lessons with their variants and settings.", nil},
+		{"run", runScene, "SCENE|FILE", "Run a scene, or check a trace, and report the outcome.",
+			[]string{scene + " FILE is a scene file or a trace."}},
+		{"hunt", huntScene, "SCENE|FILE", "Run a scene with many seeds, and report how often each outcome occurs.",
+			[]string{scene + " FILE is a scene file. The exit status is 0 whatever the runs show."}},
+		{"replay", replayLogs, "PATH…", "Read a cluster's logs, a client history or a trace, and report what happened.",
+			[]string{paths, "TIME is written like 2026-11-21T05:04:17Z, or is a date. Without a zone it is in UTC."}},
+		{"export", exportRun, "SCENE|FILE|PATH…", "Convert a run, a trace or logs to one of: " + strings.Join(formNames(), ", ") + ".",
+			[]string{
+				"png, svg: one instant as a slide.",
+				"gif: an animation.",
+				"html: the page in one file, which opens at the chosen instant.",
+				"handout: a scene for print, with its notes and answers.",
+				"scene: an incident as a scene file. It covers the most serious finding, or the time from --since to --until.",
+				"ndjson: the trace, which \"tabletop run\" and the page can read.",
+				"shiviz, perfetto: the trace for bestchai.bitbucket.io/shiviz or ui.perfetto.dev.",
+				"The input is given as for run or replay. --variant, --seed and --set apply to scenes; " +
+					"--cluster, --year, --zone, --since and --until apply to logs.",
+			}},
+		{"bundle", bundle, "", "Write the static site, and tabletop.html: the same in one file, which opens without a server.", nil},
+		{"bench", benchmark, "[NAME]…", "Run the named benchmarks, or all, and print each figure beside its budget.", nil},
+		{"version", printVersion, "", "Print the version. \"tabletop --version\" does the same.", nil},
 	}
 }
 
@@ -89,40 +99,34 @@ func Main(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 }
 
 func dispatch(args []string, s streams) error {
-	if len(args) == 0 {
-		return serve(nil, s)
-	}
-	switch args[0] {
-	case "help", "-h", "-help", "--help":
-		printHelp(s.out)
-		return nil
-	case "-version", "--version":
-		return printVersion(args[1:], s)
-	}
-	if strings.HasPrefix(args[0], "-") {
-		return serve(args, s)
+	name := "serve"
+	switch {
+	case len(args) == 0:
+	case slices.Contains([]string{"help", "-h", "-help", "--help"}, args[0]):
+		if len(args) < 2 || !slices.ContainsFunc(subcommands(), func(c subcommand) bool { return c.name == args[1] }) {
+			printHelp(s.out)
+			return nil
+		}
+		name, args = args[1], []string{"--help"}
+	case args[0] == "-version", args[0] == "--version":
+		name, args = "version", args[1:]
+	case !strings.HasPrefix(args[0], "-"):
+		name, args = args[0], args[1:]
 	}
 	var names []string
 	for _, c := range subcommands() {
-		if c.name == args[0] {
-			err := c.run(args[1:], s)
-			if errors.Is(err, flag.ErrHelp) {
-				fmt.Fprintf(s.out, "usage: tabletop %s\n%s\n", c.usage, c.help)
+		if c.name == name {
+			err := c.run(args, s)
+			var help *helpRequest
+			if errors.As(err, &help) {
+				printCommandHelp(s.out, c)
 				return nil
 			}
 			return err
 		}
 		names = append(names, c.name)
 	}
-	return usagef("unknown subcommand %q; valid: %s", args[0], strings.Join(names, ", "))
-}
-
-func printHelp(w io.Writer) {
-	fmt.Fprint(w, "Tabletop: step through documented failures of replicated systems, in the browser.\n\n")
-	for _, c := range subcommands() {
-		fmt.Fprintf(w, "  tabletop %s\n        %s\n", c.usage, c.help)
-	}
-	fmt.Fprint(w, "\nExit status: 0 as expected; 1 the expectation failed or a file cannot be read; 2 wrong usage.\n")
+	return usagef("unknown subcommand %q; valid: %s", name, strings.Join(names, ", "))
 }
 
 // deviation ends a run whose report is already printed with status 1 and no further line.

@@ -31,7 +31,7 @@ func replayLogs(args []string, s streams) error {
 	var f replayFlags
 	f.options = reading()
 	f.options.Workers = runtime.NumCPU()
-	set.BoolVar(&f.asJSON, "json", false, "print JSON")
+	set.BoolVar(&f.asJSON, "json", false, "print the full report as JSON")
 	traceOption(set, &f.trace)
 	readingOptions(set, &f.options)
 	rest, err := parse(set, args)
@@ -66,10 +66,11 @@ func replayLogs(args []string, s streams) error {
 
 // readingOptions adds the flags that say how logs are read.
 func readingOptions(set *flag.FlagSet, o *replay.Options) {
-	set.Func("year", "year of timestamps that have none", year(o))
-	set.Func("zone", "time zone of timestamps that have none, as +hh:mm", zone(o))
-	set.Func("since", "show only what happened from this time on", moment(&o.Since))
-	set.Func("until", "show only what happened up to this time", moment(&o.Until))
+	set.Func("year", "the `YEAR` in which logs begin whose timestamps have none "+
+		"(default: from the file's preamble, its name or the other files)", year(o))
+	set.Func("zone", "the time zone, as `±hh:mm`, of timestamps that have none (default: UTC)", zone(o))
+	set.Func("since", "show only what happened from `TIME` on (default: the start of the logs)", moment(&o.Since))
+	set.Func("until", "show only what happened up to `TIME` (default: the end of the logs)", moment(&o.Until))
 }
 
 func reportReplay(imported *replay.Import, failed error, f replayFlags, s streams) error {

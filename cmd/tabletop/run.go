@@ -31,7 +31,7 @@ func runScene(args []string, s streams) error {
 	set := flags("run")
 	var f runFlags
 	runOptions(set, &f.options)
-	set.BoolVar(&f.asJSON, "json", false, "print JSON")
+	set.BoolVar(&f.asJSON, "json", false, "print the report as JSON")
 	traceOption(set, &f.trace)
 	rest, err := parse(set, args)
 	if err != nil {
@@ -45,9 +45,14 @@ func runScene(args []string, s streams) error {
 
 // runOptions adds the flags that choose one run of a scene.
 func runOptions(set *flag.FlagSet, o *scenes.Options) {
-	set.StringVar(&o.Variant, "variant", "", "variant of the scene")
-	set.Func("seed", "seed, a whole number", seed(o))
-	set.Func("set", "KEY=VALUE", setting(o))
+	variantOptions(set, o)
+	set.Func("seed", "seed the simulation with `N`, a whole number from 1 (default: the scene's seed)", seed(o))
+}
+
+// variantOptions adds the flags that run, export and hunt share.
+func variantOptions(set *flag.FlagSet, o *scenes.Options) {
+	set.StringVar(&o.Variant, "variant", "", "run the variant `NAME`; \"tabletop scenes\" lists them (default: the scene's first)")
+	set.Func("set", "change a setting, as `KEY=VALUE` (repeatable) (default: the values that \"tabletop scenes\" lists)", setting(o))
 }
 
 // seed returns what reads a seed.
@@ -217,7 +222,7 @@ func sceneIDs() string {
 
 // traceOption adds the flag that names a file for the trace.
 func traceOption(set *flag.FlagSet, path *string) {
-	set.Func("trace", "file to write the trace to", func(text string) error {
+	set.Func("trace", "also write the trace to `FILE`, as NDJSON", func(text string) error {
 		if text == "-" {
 			return errors.New("a file is expected: the report goes to the standard output, where export --to ndjson --out - writes the trace alone")
 		}

@@ -10,7 +10,7 @@ import (
 
 func listScenes(args []string, s streams) error {
 	fs := flags("scenes")
-	asJSON := fs.Bool("json", false, "print JSON")
+	asJSON := fs.Bool("json", false, "print the list as JSON")
 	rest, err := parse(fs, args)
 	if err != nil {
 		return err

@@ -24,7 +24,7 @@ const ports = 50
 func serve(args []string, s streams) error {
 	fs := flags("serve")
 	o := serverFlags(fs)
-	scenesDir := fs.String("scenes", "", "directory of more scene files")
+	scenesDir := fs.String("scenes", "", "also offer the scene files in `DIR`")
 	rest, err := parse(fs, args)
 	if err != nil {
 		return err
@@ -56,7 +56,7 @@ type serveOptions struct {
 // serverFlags adds the flags that serve and view share.
 func serverFlags(fs *flag.FlagSet) *serveOptions {
 	var o serveOptions
-	fs.StringVar(&o.addr, "addr", "127.0.0.1:8080", "host:port to listen on")
+	fs.StringVar(&o.addr, "addr", "127.0.0.1:8080", "listen on `HOST:PORT`, or on the next free port if that one is taken")
 	fs.BoolVar(&o.open, "open", false, "open the page in the browser")
 	return &o
 }

@@ -43,7 +43,7 @@ func parse(fs *flag.FlagSet, args []string) ([]string, error) {
 
 func flagError(fs *flag.FlagSet, err error) error {
 	if errors.Is(err, flag.ErrHelp) {
-		return err
+		return &helpRequest{fs}
 	}
 	const unknown = "flag provided but not defined: -"
 	if name, ok := strings.CutPrefix(err.Error(), unknown); ok {
@@ -56,7 +56,7 @@ func flagError(fs *flag.FlagSet, err error) error {
 func flagNames(fs *flag.FlagSet) string {
 	var names []string
 	fs.VisitAll(func(f *flag.Flag) {
-		if f.Usage != "" { // those without are for the command itself
+		if !strings.HasPrefix(f.Usage, markInternal) {
 			names = append(names, "--"+f.Name)
 		}
 	})
