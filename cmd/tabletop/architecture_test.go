@@ -232,9 +232,6 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 			return nil
 		}
 		for _, i := range p.Imports {
-			if i == "crypto/rand" && own == "engine/raftnode" {
-				continue // owns the reader that raft draws its election timeouts from
-			}
 			if i == "net" || allowed(i, banned) {
 				found = append(found, fmt.Sprintf("%s imports %s: it must not depend on the machine it runs on", own, i))
 			}

@@ -24,12 +24,10 @@ type Work struct {
 // then the old leader hears of it and catches up. Heartbeats to both followers, as Node words them, fill up to the
 // given number of messages. Every call into raft is followed by the Ready loop that Node has: hard state and entries go
 // to the same memory storage, messages to a queue, committed entries nowhere. There is no clock, no latency, no
-// timer, no process and no record, and raft draws no randomness from the system.
+// timer, no process and no record.
 //
 // What an election and a proposal take by themselves is stepped even where Messages is less.
 func Bare(w Work) (stepped int) {
-	enter(largest(electionTicks - 1))
-	defer leave()
 	g := newBare()
 	for e := range w.Elections {
 		lead := g.members[e%len(g.members)]

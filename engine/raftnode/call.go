@@ -82,6 +82,8 @@ func (n *Node) handle(from trace.NodeID, r Request) (Answer, bool) {
 				Text: n.Record.Intern(string(n.rejection(r.Message)))})
 		} else if n.detecting {
 			n.armElection(n.backoff()) // granting even a pre-vote snoozes the voter's own detector, if it runs
+		} else if r.Message.GetType() == pb.MsgVote {
+			n.restartTimeout()
 		}
 	}
 	return Answer{Message: m}, true
@@ -120,7 +122,7 @@ func (n *Node) step(m *pb.Message) {
 		n.countVote(m)
 	}
 	n.evidence.stepping = m
-	n.inside(func() { _ = n.raft.Step(m) }) // it only reports messages that raft ignores
+	_ = n.raft.Step(m) // it only reports messages that raft ignores
 	if n.Record.Detailed() {
 		n.annotateMatch(m)
 	}
@@ -206,7 +208,7 @@ func (n *Node) Failed(call uint64, to trace.NodeID, timedOut bool) {
 	}
 	p.outstanding, p.held, p.idle = false, nil, false
 	if n.role == trace.Leader {
-		n.inside(func() { n.raft.ReportUnreachable(uint64(p.id)) })
+		n.raft.ReportUnreachable(uint64(p.id))
 		n.advance()
 	}
 }

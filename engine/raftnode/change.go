@@ -43,7 +43,7 @@ func (n *Node) ProposeChange(c Change, of uint64) (index uint64, err error) {
 	if err := n.refusal(c, of); err != nil {
 		return 0, fmt.Errorf("%s %s: %w", c.Kind, n.name(c.Member), err)
 	}
-	if n.inside(func() { err = n.raft.ProposeConfChange(c.message()) }); err != nil {
+	if err = n.raft.ProposeConfChange(c.message()); err != nil {
 		n.advance()
 		return 0, fmt.Errorf("%s %s: %w", c.Kind, n.name(c.Member), HandingOver)
 	}
@@ -98,7 +98,7 @@ func (n *Node) appended(entries []*pb.Entry) {
 // reconfigure applies a committed change.
 func (n *Node) reconfigure(e *pb.Entry) {
 	change, message := changeOf(e)
-	n.inside(func() { n.raft.ApplyConfChange(message) })
+	n.raft.ApplyConfChange(message)
 	n.disk.members = n.disk.members.after(change, e.GetIndex())
 	if n.pending.index <= e.GetIndex() {
 		n.pending = pendingChange{}

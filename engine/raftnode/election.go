@@ -11,7 +11,7 @@ import (
 
 func (n *Node) armElection(after trace.Time) {
 	if n.Etcd || !n.votes {
-		return // raft's own timer runs, or nobody would vote for it
+		return // its timeout is counted in ticks, or nobody would vote for it
 	}
 	at := n.host.Now() + after
 	n.detecting = true
@@ -46,9 +46,7 @@ func (n *Node) lead() {
 	for _, p := range n.peers {
 		n.greet(p)
 	}
-	if !n.Etcd {
-		n.armTick()
-	}
+	n.armTick()
 }
 
 // greet begins to lead a peer, of which nothing is known yet.
@@ -79,8 +77,9 @@ func (n *Node) accepted(from trace.NodeID) {
 	}
 	n.failed = 0
 	n.armElection(n.timeout())
+	n.restartTimeout()
 	n.recordHeard(from)
-	if n.CheckQuorum && !n.Etcd {
+	if n.CheckQuorum {
 		n.armTick()
 	}
 }

@@ -2,7 +2,7 @@
 // election timing and vote withholding, its rules for changes of the configuration, and the read modes.
 //
 // It never sends a byte, sets a timer or reads a clock by itself: all of that is its Host's. It is the only package that
-// imports raft, and the only one that swaps crypto/rand.Reader, from which raft draws its election timeout.
+// imports raft. It touches no global, so nodes of different simulations may run in different goroutines.
 //
 //	disk := raftnode.NewDisk([]trace.NodeID{a, b, c})
 //	n := raftnode.Start(disk, raftnode.Options{ID: a, Heartbeat: 500_000, PreVote: true}, host, trace.NoEvent)
@@ -82,12 +82,12 @@ type Options struct {
 	UpdateTimeout trace.Time
 	PreVote       bool
 	CheckQuorum   bool
-	// Etcd leaves elections and heartbeats to raft's own timers, a tick being a heartbeat and E ten of them, and lets a
+	// Etcd times elections and heartbeats by raft's own rules, a tick being a heartbeat and E ten of them, and lets a
 	// leader have many updates under way. Without it the profile is Kudu's.
 	Etcd   bool
 	Reads  ReadMode
 	Random *sim.Stream // elections
-	Phases *sim.Stream // heartbeats
+	Phases *sim.Stream // heartbeats and ticks
 	Record *trace.Builder
 }
 
@@ -145,6 +145,7 @@ type Node struct {
 	asked     []voteCall
 	reads     []raft.ReadState // confirmed, waiting for their index to be applied
 
+	ticker   ticker
 	evidence evidence
 
 	advancing bool        // in the Ready loop: what the host proposes there, the loop takes with its next turn
@@ -187,12 +188,10 @@ func Start(disk *Disk, o Options, h Host, cause trace.EventID) *Node {
 	n.votes = disk.members.Votes(n.me)
 	n.regroup()
 	var err error
-	n.inside(func() {
-		n.raft, err = raft.NewRawNode(&raft.Config{
-			ID: uint64(n.me), ElectionTick: n.electionTick(), HeartbeatTick: n.heartbeatTick(), Storage: disk,
-			Applied: disk.applied, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: n.inflight(), PreVote: o.PreVote,
-			CheckQuorum: o.CheckQuorum, DisableProposalForwarding: true, StepDownOnRemoval: true, Logger: silent{},
-		})
+	n.raft, err = raft.NewRawNode(&raft.Config{
+		ID: uint64(n.me), ElectionTick: n.electionTick(), HeartbeatTick: n.heartbeatTick(), Storage: disk,
+		Applied: disk.applied, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: n.inflight(), PreVote: o.PreVote,
+		CheckQuorum: o.CheckQuorum, DisableProposalForwarding: true, StepDownOnRemoval: true, Logger: silent{},
 	})
 	if err != nil {
 		panic("raftnode: raft refuses its configuration: " + err.Error())
@@ -219,7 +218,7 @@ func Start(disk *Disk, o Options, h Host, cause trace.EventID) *Node {
 	n.recordBelief()
 	n.abstain()
 	if n.Etcd {
-		n.armTick()
+		n.startTicker()
 		return n
 	}
 	if n.term == 0 {
@@ -293,8 +292,7 @@ func (n *Node) Applied() uint64 { return n.disk.applied }
 // Propose appends data to the group's log and returns the entry's index; its term is the node's. It reports false when
 // the node cannot: it does not lead, or is handing over. In a group of one the entry is applied before Propose returns.
 func (n *Node) Propose(data []byte) (index uint64, ok bool) {
-	var err error
-	if n.inside(func() { err = n.raft.Propose(data) }); err != nil {
+	if err := n.raft.Propose(data); err != nil {
 		n.advance()
 		return 0, false
 	}
@@ -311,7 +309,7 @@ func (n *Node) Read(read uint64) {
 		n.host.ReadReady(read)
 		return
 	}
-	n.inside(func() { n.raft.ReadIndex(binary.BigEndian.AppendUint64(nil, read)) })
+	n.raft.ReadIndex(binary.BigEndian.AppendUint64(nil, read))
 	n.advance()
 }
 
@@ -338,7 +336,7 @@ func (n *Node) Transfer(to trace.NodeID) error {
 		return fmt.Errorf("transfer to %s: %w", n.Record.Info(to).ID, NotVoter)
 	}
 	n.offered = true
-	n.inside(func() { n.raft.TransferLeader(uint64(n.peers[i].id)) })
+	n.raft.TransferLeader(uint64(n.peers[i].id))
 	n.armTick()
 	n.advance()
 	return nil
@@ -346,7 +344,10 @@ func (n *Node) Transfer(to trace.NodeID) error {
 
 // Campaign starts an election now, as when the failure detector fires. The detector is a one-shot timer: it starts anew
 // when the election is decided, which a frozen voter can put off for as long as the vote calls to it last.
-func (n *Node) Campaign() {
+func (n *Node) Campaign() { n.campaign(n.cause == trace.NoEvent) }
+
+// campaign starts an election, which a command forces or a timer calls for.
+func (n *Node) campaign(forced bool) {
 	if n.role == trace.Leader || !n.votes {
 		return
 	}
@@ -354,15 +355,16 @@ func (n *Node) Campaign() {
 		n.armElection(left) // its own vote is promised too
 		return
 	}
-	if !n.Etcd {
+	if n.Etcd {
+		n.restartTimeout()
+	} else {
 		n.drawn = n.backoff()
 		n.disarmElection()
 	}
 	n.asked = nil
 	n.evidence.newCampaign()
-	n.evidence.forced = n.cause == trace.NoEvent
-	var err error
-	if n.inside(func() { err = n.raft.Campaign() }); err != nil {
+	n.evidence.forced = forced
+	if err := n.raft.Campaign(); err != nil {
 		panic("raftnode: campaign: " + err.Error())
 	}
 	n.advance()
@@ -383,28 +385,6 @@ func (n *Node) Fire(t Timer) {
 		}
 	case TickTimer:
 		n.tick()
-	}
-}
-
-// tick moves raft's own clock, for check-quorum, its in-lease test and the end of a transfer that fails; without them
-// the clock stands still. Raft must not campaign by itself: its timeout is always drawn at its largest, 2E-1 ticks, and a
-// follower is ticked at most E after its last leader contact.
-func (n *Node) tick() {
-	if !n.Etcd && n.role != trace.Leader && n.host.Now()-n.heard >= n.timeout() {
-		return
-	}
-	n.inside(n.raft.Tick)
-	n.armTick()
-	n.advance()
-}
-
-func (n *Node) armTick() {
-	if n.Etcd {
-		n.host.Arm(Timer{Kind: TickTimer}, n.host.Now()+n.Heartbeat)
-		return
-	}
-	if n.CheckQuorum || n.raft.BasicStatus().LeadTransferee != 0 {
-		n.host.Arm(Timer{Kind: TickTimer}, n.host.Now()+n.Heartbeat/ticksPerHeartbeat)
 	}
 }
 

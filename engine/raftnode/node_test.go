@@ -1,10 +1,8 @@
 package raftnode
 
 import (
-	"crypto/rand"
 	"fmt"
 	"maps"
-	"math/big"
 	"slices"
 	"testing"
 
@@ -396,25 +394,6 @@ func TestARestartedNodeKeepsItsTermVoteAndLog(t *testing.T) {
 	g.run(5_000_000)
 	require.Equal(t, l.id, m.node.Leader())
 	require.Empty(t, m.applied, "applied entries are not applied again")
-}
-
-func TestRaftDrawsTheLargestValueAndTheReaderComesBack(t *testing.T) {
-	before := rand.Reader
-	enter(largest(29))
-	v, err := rand.Int(rand.Reader, big.NewInt(30))
-	require.NoError(t, err)
-	require.EqualValues(t, 29, v.Int64())
-	require.PanicsWithValue(t, "raftnode: entered raft while inside raft", func() { enter(largest(29)) })
-	leave()
-	require.Equal(t, before, rand.Reader)
-}
-
-// Whoever catches a panic of raft's may go on with other nodes.
-func TestAPanicInsideRaftLeavesTheReaderAsItWas(t *testing.T) {
-	before := rand.Reader
-	require.Panics(t, func() { (&Node{}).inside(func() { panic("tocommit is out of range") }) })
-	require.Equal(t, before, rand.Reader)
-	(&Node{}).inside(func() { require.NotEqual(t, before, rand.Reader) })
 }
 
 // The etcd profile is raft as etcd runs it: random timeouts of E to 2E, votes that any follower gives.

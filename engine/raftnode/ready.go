@@ -20,8 +20,7 @@ func (n *Node) advance() {
 	n.advancing = true
 	defer func() { n.advancing = false }()
 	for n.raft.HasReady() {
-		var rd raft.Ready
-		n.inside(func() { rd = n.raft.Ready() })
+		rd := n.raft.Ready()
 		if k := len(rd.Entries); k > 0 {
 			n.tail = rd.Entries[k-1].GetIndex()
 		}
@@ -37,7 +36,7 @@ func (n *Node) advance() {
 			n.apply(e)
 		}
 		n.reads = append(n.reads, rd.ReadStates...)
-		n.inside(func() { n.raft.Advance(rd) })
+		n.raft.Advance(rd)
 		n.serveReads()
 	}
 }
@@ -118,6 +117,9 @@ func (n *Node) observe() {
 	}
 	if role != was || term != wasTerm && role == trace.Candidate {
 		n.enterRole(role, was, term == wasTerm && lead == 0)
+	}
+	if term != wasTerm || role != was && role != trace.PreCandidate { // where raft calls its reset
+		n.drawTimeout()
 	}
 	n.record(trace.FieldRole, uint64(role))
 	if lead != n.leader {
