@@ -15,7 +15,7 @@ type client struct {
 	scene  *scene
 	place  Place
 	name   string
-	invoke trace.EventID // of the last operation, NoEvent for none
+	invoke trace.EventID // of the operation that began or ended last, NoEvent for none
 	answer trace.EventID // its Return, NoEvent while it is open
 	paused bool
 	dead   bool
@@ -41,21 +41,16 @@ func (s *scene) client(p Place) client {
 	process := trace.Process(s.model.Cursor.Node(p.Node).Process.V)
 	c.paused, c.dead = process == trace.Paused, process == trace.Crashed
 	now := s.model.Cursor.Event()
-	last := trace.NoEvent
 	for e := now; e >= max(0, now-lookBack); e-- {
-		ev := &s.trace.Events[e]
-		if ev.Node != p.Node {
-			continue
-		}
-		if ev.Kind == trace.Return && last == trace.NoEvent {
-			last = e
-		}
-		if ev.Kind == trace.Invoke {
+		switch ev := &s.trace.Events[e]; {
+		case c.invoke != trace.NoEvent && ev.At < s.now():
+			return c
+		case ev.Node != p.Node:
+		case ev.Kind == trace.Return && ev.Cause >= 0: // requests may overlap, so it need not answer the last one
+			c.invoke, c.answer = ev.Cause, e
+			return c
+		case ev.Kind == trace.Invoke && c.invoke == trace.NoEvent: // an answer of this very instant still comes first
 			c.invoke = e
-			if last != trace.NoEvent && s.trace.Events[last].Cause == e {
-				c.answer = last
-			}
-			break
 		}
 	}
 	return c

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/assets"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/raster"
 	"tabletop/render/view"
@@ -33,18 +34,12 @@ func TestIntervalsAgreeWithCursor(t *testing.T) {
 }
 
 func requireAgreement(t require.TestingT, tr *trace.Trace) {
-	lanes, c := view.NewLanes(tr, 1, nil), tr.Cursor()
+	lanes, c, index := view.NewLanes(tr, 1, nil), tr.Cursor(), query.Index{}
 	for e := range trace.EventID(len(tr.Events)) {
 		if int(e)+1 < len(tr.Events) && tr.Events[e+1].At == tr.Events[e].At {
 			continue // an instant is what it is after its last event
 		}
 		c.Seek(e)
-		high := uint64(0)
-		for n := range tr.Nodes() {
-			if g := c.Node(trace.NodeID(n + 1)).In(1); g != nil && g.Term.Known() {
-				high = max(high, g.Term.V)
-			}
-		}
 		for n := range tr.Nodes() {
 			id := trace.NodeID(n + 1)
 			state := c.Node(id)
@@ -55,8 +50,7 @@ func requireAgreement(t require.TestingT, tr *trace.Trace) {
 				want.Role, want.HasRole, want.GuessedRole = trace.Role(g.Role.V), g.Role.Known(), guessed(tr, g.Role)
 				want.Term, want.HasTerm = uint32(g.Term.V), g.Term.Known()
 			}
-			want.Stale = want.HasRole && want.Role == trace.Leader && want.HasTerm && uint64(want.Term) < high &&
-				want.Process == trace.Running
+			want.Stale = index.At(c).LaterTerm(id, 1) != 0 && want.Process == trace.Running
 			got, _ := lanes.At(id, tr.Events[e].At) // the zero value, where nothing is known yet
 			require.LessOrEqual(t, got.From, tr.Events[e].At)
 			got.From = 0

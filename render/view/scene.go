@@ -57,6 +57,7 @@ type node struct {
 	ballot  bool
 	known   bool // the term is
 	stale   bool
+	later   uint32  // of a stale leader: the highest term that has had a leader
 	timer   float32 // what is left of the election timer, 0 to 1; negative when stopped
 	pile    []trace.EventID
 	told    trace.EventID // the last report of a tablet server that the leading master took in, NoEvent if that was long ago
@@ -180,7 +181,7 @@ func (s *scene) roleBefore(id trace.NodeID, crash trace.EventID) trace.Role {
 	return trace.Follower
 }
 
-// terms finds the range of known terms and with it the stale leaders.
+// terms finds the range of known terms, and the stale leaders.
 func (s *scene) terms() {
 	for _, n := range s.nodes {
 		if !n.known || n.term == 0 {
@@ -193,7 +194,10 @@ func (s *scene) terms() {
 	}
 	for i := range s.nodes {
 		n := &s.nodes[i]
-		n.stale = n.leads() && n.term < s.high && !s.model.lens()
+		if n.leads() && !s.model.lens() {
+			n.later = uint32(s.model.State().LaterTerm(n.place.Node, s.group))
+			n.stale = n.later != 0
+		}
 	}
 }
 

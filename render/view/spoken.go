@@ -104,7 +104,7 @@ func (n *node) sentence() string {
 	}
 	t += n.tries()
 	if n.stale {
-		t += " Its term is stale: another node knows term " + strconv.FormatUint(uint64(n.scene.high), 10) + "."
+		t += " Its term is stale: a leader was elected in term " + strconv.FormatUint(uint64(n.later), 10) + "."
 	}
 	if len(n.pile) == 1 {
 		t += " 1 message is unread."

@@ -83,7 +83,7 @@ func (n *node) lines() lines {
 		less.Gap = paint.TagGap
 		stale := less
 		stale.Text = "STALE"
-		l.chip = []paint.Word{stale, paint.TermTag(n.term), less, paint.TermTag(n.scene.high)}
+		l.chip = []paint.Word{stale, paint.TermTag(n.term), less, paint.TermTag(n.later)}
 	}
 	if len(n.pile) > 0 {
 		l.door = n.doorWords(false)

@@ -75,6 +75,7 @@ type Index struct {
 	entries             map[entryKey]string
 	tablets             map[string]history[vocab.TabletName]
 	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
+	leaders             map[trace.GroupID]history[struct{}]      // the events that show an election
 	cache               mapCache
 	rounds              []*round // of Paxos, in the order in which they began
 	ballots             map[uint32]*round
@@ -91,7 +92,7 @@ func (x *Index) At(c *trace.Cursor) State {
 	t := c.Trace()
 	if !t.Extends(x.trace) {
 		*x = Index{members: map[memberKey]*member{}, entries: map[entryKey]string{}, tablets: map[string]history[vocab.TabletName]{},
-			elections: map[trace.GroupID]history[trace.EventID]{}, ballots: map[uint32]*round{}}
+			elections: map[trace.GroupID]history[trace.EventID]{}, leaders: map[trace.GroupID]history[struct{}]{}, ballots: map[uint32]*round{}}
 	}
 	x.trace = t
 	for annotations := t.Annotations(); ; x.events++ {
@@ -128,6 +129,9 @@ func (x *Index) readEvent(id trace.EventID) {
 	x.noteMapChanges(id)
 	if e.Node == 0 {
 		return
+	}
+	if ShowsElection(e) {
+		x.leaders[e.Group] = append(x.leaders[e.Group], version[struct{}]{since: id})
 	}
 	switch e.Kind {
 	case trace.Append, trace.Truncate, trace.Commit, trace.Apply:

@@ -33,6 +33,9 @@ func (d *Diagram) readLogs(rows int) logs {
 		return l
 	}
 	l.hosts = d.Hosts(group)
+	if len(l.hosts) == 0 && group == d.Main { // before they have started, their logs are empty
+		l.hosts = slices.Concat(d.NodesOf(trace.Master), d.NodesOf(trace.Member))
+	}
 	l.leader, _ = d.Leader(group)
 	compacted := ^uint64(0)
 	for _, n := range l.hosts {
@@ -57,8 +60,12 @@ func (d *Diagram) readLogs(rows int) logs {
 // nothing says why there are no entries to show, "" if there are.
 func (l *logs) nothing() string {
 	switch {
-	case len(l.hosts) == 0:
+	case len(l.hosts) == 0 && l.Tablet != "":
 		return "No server has a tablet of this name now. Tablets are named like orders #1."
+	case len(l.hosts) == 0:
+		return "No node here keeps a raft log."
+	case l.to == 0 && !l.Logged():
+		return "The logs are empty."
 	case !slices.ContainsFunc(l.logs, func(log query.Log) bool { return log.Known }):
 		return "The logs name no entries. They tell each member's role and term."
 	}

@@ -3,7 +3,6 @@ package lanes
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/view/internal/paint"
 )
 
 // cut notes from when to when each master was cut off.
@@ -32,6 +31,7 @@ func (f *laneFrame) cuts(row int) {
 		return
 	}
 	for _, c := range f.rows[row].cuts {
-		f.dimension(max(f.x(c[0]), f.left), min(f.x(c[1]), f.right), f.middle(row), "cut off "+paint.Elapsed(c[1]-c[0]))
+		lasted, to := f.lasted(c[0], c[1]-c[0], min(f.x(c[1]), f.right))
+		f.dimension(max(f.x(c[0]), f.left), to, f.middle(row), "cut off "+lasted)
 	}
 }

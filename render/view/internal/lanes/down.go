@@ -172,7 +172,8 @@ func (f *laneFrame) wordsDown(p *paint.Pen, row int) {
 		case v.Stale:
 			words = "stale"
 		}
-		lines := []string{words, paint.Elapsed(span)}
+		lasted, _ := f.lasted(v.From, span, to)
+		lines := []string{words, strings.TrimSuffix(lasted, inAll)} // a column has no room for more
 		if v.Process == trace.Crashed {
 			lines = lines[:1]
 		}

@@ -65,14 +65,14 @@ type Interval struct {
 	GuessedProcess, GuessedRole  bool // from an event that was inferred
 	ShutDown                     bool // its process ended because it was told to
 	Doubtful                     bool // it may have run in its pause
-	Stale                        bool // it runs and leads, and another node of its cluster knows a higher term
+	Stale                        bool // it runs and leads, and a later leader was elected
 }
 
 // NewLanes reads a trace in one pass. Stops are those of the tape, whose scale the lanes share.
 func NewLanes(t *trace.Trace, group trace.GroupID, stops []trace.Time) *Lanes {
 	l := &Lanes{trace: t, group: group, whole: NewAxis(t.End(), stops, 0, 1), lesson: len(stops) > 0}
 	b := laneBuilder{lanes: l, now: make([]Interval, len(t.Nodes())), intervals: make([][]Interval, len(t.Nodes())),
-		high: map[int]uint32{}, rebuilt: map[trace.NodeID]vocab.Rebuilt{}}
+		later: make([]uint32, len(t.Nodes())), rebuilt: map[trace.NodeID]vocab.Rebuilt{}}
 	ops := trace.Operations(t)
 	l.seat(ops)
 	for i := range t.Events {
@@ -108,7 +108,7 @@ type laneBuilder struct {
 	lanes     *Lanes
 	now       []Interval
 	intervals [][]Interval
-	high      map[int]uint32 // the highest term known in each cluster
+	later     []uint32 // for each node, the highest term that has had a leader since it took its role
 	rebuilt   map[trace.NodeID]vocab.Rebuilt
 }
 
@@ -130,7 +130,7 @@ func (b *laneBuilder) read(id trace.EventID) {
 	if e.Kind == trace.Command {
 		b.cut(id, e.At)
 	}
-	cluster, terms := 0, false
+	cluster, changed := 0, false
 	for _, c := range b.lanes.trace.Changes(id) {
 		b.remember(c, e)
 		if c.Field == trace.FieldProcess && trace.Process(c.Value) == trace.Crashed {
@@ -141,14 +141,14 @@ func (b *laneBuilder) read(id trace.EventID) {
 			if n := &b.now[c.Node-1]; c.Field == trace.FieldProcess {
 				n.ShutDown, n.Doubtful = b.lanes.trace.ShutDown(id), b.lanes.trace.Doubtful(id)
 			}
+			cluster, changed = b.lanes.trace.Node(c.Node).Cluster, true
 			b.note(c.Node, e.At)
-			if c.Field == trace.FieldTerm {
-				cluster, terms = b.lanes.trace.Node(c.Node).Cluster, true
-			}
 		}
 	}
-	if terms {
-		b.outdate(cluster, e.At)
+	if e.Node != 0 && e.Group == b.lanes.group && query.ShowsElection(e) {
+		b.outdate(b.lanes.trace.Node(e.Node).Cluster, e.Term, e.At)
+	} else if changed {
+		b.outdate(cluster, 0, e.At)
 	}
 	if (e.Kind == trace.Arrive || e.Kind == trace.Receive) && e.Cause >= 0 && e.Node != 0 {
 		if sent := b.lanes.trace.Events[e.Cause]; sent.Term != 0 && b.now[e.Node-1].HasTerm && sent.Term < b.now[e.Node-1].Term {
@@ -174,6 +174,7 @@ func (b *laneBuilder) change(c trace.Change, guessed bool) {
 		n.Process, n.HasProcess, n.GuessedProcess = trace.Process(c.Value), !c.Forget, guessed && !c.Forget
 	case trace.FieldRole:
 		n.Role, n.HasRole, n.GuessedRole = trace.Role(c.Value), !c.Forget, guessed && !c.Forget
+		b.later[c.Node-1] = 0
 	case trace.FieldTerm:
 		n.Term, n.HasTerm = uint32(c.Value), !c.Forget
 	}
@@ -187,25 +188,25 @@ func (b *laneBuilder) change(c trace.Change, guessed bool) {
 			n.Term = 0
 		}
 	}
-	cluster := b.lanes.trace.Node(c.Node).Cluster
-	n.Stale = n.leads() && n.Term < b.high[cluster]
+	n.Stale = n.Stale && n.leads()
 }
 
-// outdate finds the highest term known in a cluster and with it the leaders that a newer term has overtaken.
-func (b *laneBuilder) outdate(cluster int, at trace.Time) {
-	nodes, high := b.lanes.trace.Nodes(), uint32(0)
+// outdate marks the stale leaders of a cluster by the rule of query.State.LaterTerm. Elected is the term whose election was just
+// shown, 0 for none.
+func (b *laneBuilder) outdate(cluster int, elected uint32, at trace.Time) {
+	nodes, leading := b.lanes.trace.Nodes(), uint32(0)
 	for i, n := range nodes {
-		if n.Cluster == cluster && b.now[i].HasTerm {
-			high = max(high, b.now[i].Term)
+		if v := b.now[i]; n.Cluster == cluster && v.HasRole && v.Role == trace.Leader && v.Process != trace.Crashed {
+			leading = max(leading, v.Term)
 		}
 	}
-	if high == b.high[cluster] {
-		return
-	}
-	b.high[cluster] = high
 	for i, n := range nodes {
-		if n.Cluster == cluster && b.now[i].leads() {
-			b.now[i].Stale = b.now[i].Term < high
+		if n.Cluster != cluster {
+			continue
+		}
+		b.later[i] = max(b.later[i], elected)
+		if v := &b.now[i]; v.leads() {
+			v.Stale = v.Term < max(leading, b.later[i])
 			b.note(trace.NodeID(i+1), at)
 		}
 	}

@@ -22,9 +22,7 @@ func (f *laneFrame) labels(row int) {
 	edge := f.left
 	f.visible(row, func(v Interval, from, to float32, span trace.Time) {
 		from, to = max(from, edge), min(to, f.right)
-		if ahead := f.model.Ahead; ahead > 0 && v.From+span > ahead { // how long it will last is not known yet
-			span, to = max(0, ahead-1-v.From), min(to, f.x(ahead))
-		}
+		lasted, to := f.lasted(v.From, span, to)
 		crashed := v.HasProcess && v.Process == trace.Crashed
 		if crashed {
 			words := "crashed"
@@ -53,7 +51,7 @@ func (f *laneFrame) labels(row int) {
 		}
 		switch {
 		case v.HasProcess && v.Process == trace.Paused:
-			words := "paused " + paint.Elapsed(span)
+			words := "paused " + lasted
 			if v.Doubtful {
 				words = "perhaps " + words
 			} else if v.GuessedProcess {
@@ -61,9 +59,27 @@ func (f *laneFrame) labels(row int) {
 			}
 			f.plaque(from, to, y, words)
 		case v.Stale && f.roomy():
-			f.dimension(from, to, y, "stale "+paint.Elapsed(span))
+			f.dimension(from, to, y, "stale "+lasted)
 		}
 	})
+}
+
+const inAll = " in all"
+
+// lasted says how long a span is, and where its measure ends. A span that the cursor is in is measured up to the cursor, as on the
+// stage, and one that goes on unseen up to what has been seen. Logs are read for the whole length, so there it stays and says so.
+func (f *laneFrame) lasted(from, span trace.Time, to float32) (string, float32) {
+	end, m := from+span, f.model
+	inside := from <= m.At && m.At < end
+	switch {
+	case inside && m.Wall && m.Ahead == 0:
+		return paint.Elapsed(span) + inAll, to
+	case inside:
+		end = m.At
+	case m.Ahead > 0 && end > m.Ahead:
+		end = max(from, m.Ahead-1)
+	}
+	return paint.Elapsed(end - from), min(to, f.x(end))
 }
 
 func laneStyle(color draw.Token) draw.TextStyle {

@@ -75,7 +75,7 @@ type Entry struct{ Shape, Meaning string }
 func (m Mark) Entry() Entry {
 	return [marks]Entry{
 		Leader:         {"Hexagon", "believes that it leads"},
-		StaleLeader:    {"Torn hexagon", "believes that it leads, but another node knows a higher term"},
+		StaleLeader:    {"Torn hexagon", "believes that it leads, but a later leader was elected"},
 		Follower:       {"Disc", "a follower; its dart points to its leader"},
 		Learner:        {"Small disc", "receives the log, but has no vote"},
 		PreCandidate:   {"Dashed ring", "asks whether it would win an election"},

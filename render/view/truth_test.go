@@ -1,0 +1,82 @@
+package view_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view"
+)
+
+// wordsAt returns what the stage and the lanes write at an instant.
+func wordsAt(tr *trace.Trace, at trace.Time, m view.Model) (stage, lanes string) {
+	m.Cursor, m.At = tr.Cursor(), at
+	m.Cursor.SeekTime(at)
+	layout := view.NewLayout
+	if m.HasDiagram() {
+		layout = view.NewDiagramLayout
+	}
+	var s, l draw.List
+	m.Stage(&s, layout(draw.Point{X: 860, Y: 396}, tr, 0))
+	m.Lanes(&l, view.NewLanes(tr, 1, nil), draw.Box(0, 0, 2560, 172), view.Zoom{})
+	return written(&s), written(&l)
+}
+
+func TestALeaderIsStaleOnlyOnceALaterOneWasElected(t *testing.T) {
+	f := newFixture(3, 0)
+	f.start("A", "B", "C")
+	f.lead(100, "A", 1, "1", "B", "C")
+	f.event(1e6, trace.Campaign, "B", "", "", 5, trace.NoEvent)
+	f.field("B", trace.FieldRole, uint64(trace.Candidate))
+	f.field("B", trace.FieldTerm, 5)
+	f.lead(3e6, "C", 6, "2", "B")
+	f.process(5e6, trace.Crash, "C")
+	f.event(8e6, trace.Note, "A", "", "", 0, trace.NoEvent)
+	tr := f.Trace()
+	for at, stale := range map[trace.Time]bool{2e6: false, 4e6: true, 6e6: true} {
+		stage, _ := wordsAt(tr, at, view.Model{})
+		assert.Equal(t, stale, strings.Contains(stage, "STALE"), "stage at %d", at)
+		interval, _ := view.NewLanes(tr, 1, nil).At(f.node["A"], at)
+		assert.Equal(t, stale, interval.Stale, "lanes at %d", at)
+	}
+}
+
+func TestAnAnswerIsShownWithItsOwnRequest(t *testing.T) {
+	f := newFixture(3, 1)
+	f.start("A", "B", "C")
+	create := f.event(1e6, trace.Invoke, "client", "", "create t", 0, trace.NoEvent)
+	open := f.event(2e6, trace.Invoke, "client", "", "open u", 0, trace.NoEvent)
+	wrong := f.event(3e6, trace.Return, "client", "B", "NotFound", 0, open)
+	f.event(3e6, trace.Invoke, "client", "", "open v", 0, trace.NoEvent)
+	f.event(6e6, trace.Return, "client", "A", "OK", 0, create)
+	for at, words := range map[trace.Time]string{2.5e6: "open u", 3e6: "“No u here.”\nWrong answer", 4e6: "open v", 6e6: "t is created."} {
+		stage, _ := wordsAt(f.Trace(), at, view.Model{Illegal: map[trace.EventID]bool{wrong: true}})
+		assert.Contains(t, stage, words)
+	}
+}
+
+func TestStageAndLanesGiveOneNumberForWhatStillLasts(t *testing.T) {
+	f := newFixture(3, 0)
+	f.start("A", "B", "C")
+	f.event(1e6, trace.Command, "", "", "split A", 0, trace.NoEvent)
+	f.process(2e6, trace.Pause, "B")
+	f.event(5e6, trace.Command, "", "", "heal", 0, trace.NoEvent)
+	f.process(5e6, trace.Resume, "B")
+	stage, lanes := wordsAt(f.Trace(), 3.5e6, view.Model{})
+	for _, words := range []string{"Cut off 2.5 s", "Paused 1.5 s"} {
+		assert.Contains(t, stage, words)
+		assert.Contains(t, lanes, strings.ToLower(words))
+	}
+}
+
+func TestLogsAreEmptyBeforeTheNodesStart(t *testing.T) {
+	f := newFixture(3, 0)
+	f.lead(100, "A", 1, "1", "B", "C")
+	stage, _ := wordsAt(f.Trace(), 0, view.Model{Focus: query.Focus{Diagram: query.LogDiagram}})
+	assert.Contains(t, stage, "The logs are empty.")
+	assert.NotContains(t, stage, "tablet")
+}
