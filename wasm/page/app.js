@@ -26,6 +26,7 @@ import { Rehearsal } from "./rehearsal.js";
 import { Sweep } from "./sweep.js";
 import { Share } from "./share.js";
 import { Toast } from "./toast.js";
+import { writeAddress } from "./address.js";
 import { readHash, writeHash } from "./hash.js";
 import { currentTheme, lowWindow } from "./look.js";
 
@@ -166,7 +167,7 @@ export class App {
     const fields = new URLSearchParams(location.hash.slice(1));
     // what is shown stays until something is opened
     if (fields.has("log")) {
-      history.replaceState(null, "", this.front.shown ? "#course" : this.hash);
+      writeAddress(this.front.shown ? "#course" : this.hash);
       this.opener.show();
       return;
     }
@@ -407,7 +408,7 @@ export class App {
     if ((acted || (!state.playing && !state.moving)) && !this.following && !this.front.shown) {
       this.linked = state.version;
       const hash = writeHash(state, this.lesson);
-      if (hash !== this.hash) history[this.leaves || location.hash === "#course" ? "pushState" : "replaceState"](null, "", hash);
+      if (hash !== this.hash) writeAddress(hash, this.leaves || location.hash === "#course");
       this.hash = hash;
       this.leaves = false;
     }

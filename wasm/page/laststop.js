@@ -1,5 +1,6 @@
 // The stop that a speaker last stepped to, and the way back to it from whatever they did since.
 
+import { writeAddress } from "./address.js";
 import { writeHash } from "./hash.js";
 
 /** @import { App } from "./controls.js" */
@@ -43,7 +44,7 @@ export class LastStop {
   async goBack() {
     const { app, place } = this;
     if (!place) return app.toast.say("No lesson has been open yet.", undefined);
-    if (location.hash !== place.hash) history.pushState(null, "", place.hash);
+    if (location.hash !== place.hash) writeAddress(place.hash, true);
     app.hash = undefined;
     await app.followLink();
     app.act({ type: "select", node: "" });

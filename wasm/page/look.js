@@ -1,6 +1,8 @@
 // How the page looks as a whole: in the dark theme or the light one for projectors, remembered for this tab; and how much of
 // itself it shows: all of it, what a room can read with ?present, or what fits into another page with ?embed.
 
+import { writeAddress } from "./address.js";
+
 const key = "tabletop-theme";
 
 export function currentTheme() {
@@ -31,8 +33,8 @@ export function currentLayout() {
 }
 
 // applyLayout takes the layout that the address names.
-export function applyLayout() {
-  const [, name] = location.search.match(/[?&](present|embed)\b/) ?? [];
+export function applyLayout(search = location.search) {
+  const [, name] = search.match(/[?&](present|embed)\b/) ?? [];
   if (name) document.documentElement.dataset.layout = name;
   else delete document.documentElement.dataset.layout;
 }
@@ -40,8 +42,8 @@ export function applyLayout() {
 // togglePresent fills the screen with what a room can read, or goes back.
 export function togglePresent() {
   const on = currentLayout() !== "present";
-  history.replaceState(null, "", `${location.pathname}${on ? "?present" : ""}${location.hash}`);
-  applyLayout();
+  writeAddress(`${location.pathname}${on ? "?present" : ""}${location.hash}`);
+  applyLayout(on ? "?present" : "");
   const screen = on ? document.documentElement.requestFullscreen?.() : document.fullscreenElement && document.exitFullscreen();
   // refused, as in a frame: the window is filled
   if (screen) screen.catch(() => {});

@@ -24,9 +24,13 @@ export class Tabs {
     this.app.refresh();
   }
 
-  // render leaves a tab that what is shown, or the page in its present size, does not have.
-  render() {
+  // render leaves a tab that what is shown, or the page in its present size, does not have. Whatever is opened begins on the
+  // first tab, which has its text.
+  render(state) {
     const now = this.tabs.find((t) => t.getAttribute("aria-selected") === "true");
+    const before = this.opened;
+    if (state) this.opened = this.app.front.shown ? "" : `${state.scene} ${state.file}`;
+    if (now !== this.tabs[0] && before !== this.opened) return this.show(this.tabs[0]);
     if (now !== this.tabs[0] && !now?.offsetParent && (now.hidden || now.id !== "tab-inspect")) this.show(this.tabs[0]);
   }
 
