@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,15 +16,46 @@ type Challenge struct {
 	Verbs []string // of the commands that the learner may give
 	Hints []string // the gentlest first
 
-	solutions []*expect // any one of them solves it
+	solutions []*expect         // any one of them solves it
+	labels    map[string]string // what the menus call each verb
 }
 
-// Refuses returns why the learner may not give a command, nil if they may.
+// otherForms returns the verbs that do what a verb does, only to more or fewer links, or repeatedly. A learner who may cut links
+// one by one expects to cut them with one drag too.
+func otherForms(verb string) []string {
+	switch verb {
+	case "cut":
+		return []string{"partition", "split", "isolate"}
+	case "partition":
+		return []string{"split", "isolate"}
+	case "heal":
+		return []string{"heal-link"}
+	case "heal-link":
+		return []string{"heal"}
+	case "open-table":
+		return []string{"open-table-eventually"}
+	}
+	return nil
+}
+
+// Refuses returns why the learner may not give a command, nil if they may. A verb that is allowed brings its other forms with it.
 func (c *Challenge) Refuses(command engine.Command) error {
-	if c == nil || slices.Contains(c.Verbs, command.Verb) {
+	if c == nil {
 		return nil
 	}
-	return fmt.Errorf("%s is not part of this challenge: it allows %s", command.Verb, oneOf(c.Verbs))
+	var allowed []string
+	for _, verb := range c.Verbs {
+		if verb == command.Verb || slices.Contains(otherForms(verb), command.Verb) {
+			return nil
+		}
+		allowed = append(allowed, c.label(verb))
+	}
+	return fmt.Errorf("%s is not part of this challenge: it allows %s", c.label(command.Verb), oneOf(allowed))
+}
+
+// label quotes the menu entry of a verb, or the word itself if it is no verb.
+func (c *Challenge) label(verb string) string {
+	return "“" + cmp.Or(c.labels[verb], verb) + "”"
 }
 
 // challenge reads a line of the section of that name.
@@ -53,8 +85,10 @@ func (p *parser) challengeLine(c *Challenge, key, value string) error {
 		c.Hints = append(c.Hints, value)
 	case key == "allow":
 		var known []string
+		c.labels = map[string]string{}
 		for _, o := range p.cluster.Offers() {
 			known = append(known, o.Name)
+			c.labels[o.Name] = cmp.Or(o.Label, strings.ToUpper(o.Name[:1])+strings.ReplaceAll(o.Name[1:], "-", " "))
 		}
 		for verb := range strings.FieldsSeq(value) {
 			if !slices.Contains(known, verb) {

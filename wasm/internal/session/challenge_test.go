@@ -6,6 +6,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine"
+	"tabletop/render/draw"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
@@ -59,7 +61,7 @@ func TestEveryChallengeIsSolvedByItsSolutionAlone(t *testing.T) {
 
 func TestAChallengeAllowsOnlyItsActions(t *testing.T) {
 	v := open(t, protocol.Intent{Scene: "challenge-stuck-alter"})
-	const refusal = "crash is not part of this challenge: it allows create-table, alter-table or transfer-leadership"
+	const refusal = "“Crash” is not part of this challenge: it allows “Create table”, “Alter table” or “Transfer leadership here”"
 	for _, x := range []protocol.Intent{
 		{Type: "act", Text: "crash M1"}, {Type: "command", Text: "crash M1"},
 		{Type: "open", Do: []string{"5s crash M1"}}, {Type: "open", Acts: []protocol.Act{{After: len(v.Trace().Events) + 9, Text: "crash M1"}}},
@@ -74,4 +76,41 @@ func TestAChallengeAllowsOnlyItsActions(t *testing.T) {
 	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "open", Do: []string{"1s create-table t"}}), early)
 	v.do(protocol.Intent{Type: "seek", Event: new(3)})
 	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "act", Text: "create-table t"}), early)
+}
+
+func TestAChallengeAllowsOtherFormsOfItsActions(t *testing.T) {
+	v := open(t, protocol.Intent{Scene: "challenge-both-writes"})
+	node := v.State().Nodes[0]
+	drag := v.Split(draw.Point{Y: node.Y + 1}, draw.Point{X: 860, Y: node.Y + 1})
+	require.Contains(t, drag, "split ")
+	v.script(drag, "heal-link node1 node2", "isolate node3", "heal")
+
+	var offered []string
+	for _, a := range v.Menus().For(protocol.Target{Node: "node1", Peer: "node2"}) {
+		offered = append(offered, a.Verb)
+	}
+	assert.ElementsMatch(t, []string{"partition", "heal-link"}, offered)
+	assert.EqualError(t, v.perform(protocol.Intent{Type: "act", Text: "cut node1 node2"}),
+		"“Cut one way” is not part of this challenge: it allows “Insert if absent”, “Forget a node”, “Cut both ways” or “Heal all links”",
+		"no number of cuts both ways makes a cut one way")
+}
+
+func TestARefusalNamesEveryActionAsItsMenuDoes(t *testing.T) {
+	for _, sc := range scenes.Catalogue() {
+		if sc.Challenge == nil {
+			continue
+		}
+		v := open(t, protocol.Intent{Scene: sc.ID})
+		refusal := sc.Challenge.Refuses(engine.Command{Verb: "explode"})
+		require.ErrorContains(t, refusal, "“explode” is not part")
+		labels := map[string]string{}
+		for _, node := range append(v.State().Nodes, protocol.Node{}) {
+			for _, a := range v.Menus().For(protocol.Target{Node: node.ID}) {
+				labels[a.Verb] = a.Label
+			}
+		}
+		for _, verb := range sc.Challenge.Verbs {
+			assert.ErrorContains(t, refusal, "“"+labels[verb]+"”", "%s: %s", sc.ID, verb)
+		}
+	}
 }
