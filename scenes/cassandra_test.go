@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 
 	"tabletop/engine/cassandra"
 	"tabletop/engine/check"
+	"tabletop/engine/trace"
 )
 
 // The bounds are what so few runs of the real test allow. docs/calibration.md has the table that this prints.
@@ -101,4 +103,115 @@ func TestCaptionsOfTheEchoRaceAreStruckWhereTheyAreFalse(t *testing.T) {
 		i := slices.IndexFunc(stops, func(stop Stop) bool { return strings.Contains(stop.Caption, caption) })
 		assert.False(t, stops[i].Occurred, caption)
 	}
+}
+
+func cassandraCase(t *testing.T, id string) *Scene {
+	source, err := os.ReadFile("testdata/cassandra/" + id + ".scene")
+	require.NoError(t, err)
+	s, err := Parse(id, source)
+	require.NoError(t, err)
+	return s
+}
+
+// clientResults returns what the clients were told, in the order of their calls.
+func clientResults(r *Run) (all []string) {
+	for _, o := range trace.Operations(r.Trace) {
+		all = append(all, o.Result)
+	}
+	return all
+}
+
+// withSceneText returns a scene with a part of its file replaced.
+func withSceneText(t *testing.T, s *Scene, old, replacement string) *Scene {
+	require.Contains(t, s.Text, old)
+	changed, err := Parse(s.ID, []byte(strings.Replace(s.Text, old, replacement, 1)))
+	require.NoError(t, err)
+	return changed
+}
+
+func TestTheExceptionsOfARefusedProposalAndOfALostCommit(t *testing.T) {
+	const (
+		refused     = "not applied: red"
+		noResponses = "CasWriteTimeoutException: received 0 of 2 required responses after 0 contention retries"
+		lostCommit  = "CasWriteTimeoutException: received 1 of 2 required responses after 0 contention retries"
+		unknown     = "CasWriteUnknownResultException: proposal accepted by 1 but not a quorum of 2"
+	)
+	empty, commit := cassandraCase(t, "v2-empty-proposal"), cassandraCase(t, "commit-timeout")
+	for name, c := range map[string]struct {
+		scene   *Scene
+		variant string
+		want    []string
+	}{
+		"v2, a failed condition": {empty, "", []string{"applied", refused, noResponses, refused}},
+		"v2, a read":             {withSceneText(t, empty, "insert 0 blue", "read 0"), "", []string{"applied", refused, noResponses, refused}},
+		"v1, a read":             {cassandraCase(t, "v1-serial-read"), "", []string{"applied", unknown, "red"}},
+		"v1, a commit":           {commit, "v1", []string{lostCommit, lostCommit}},
+		"v2, a commit":           {commit, "v2", []string{lostCommit, refused}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			for seed := range seedsOf(10, 200) {
+				r := run(t, c.scene, Options{Variant: c.variant, Seed: seed + 1})
+				require.Equal(t, c.want, clientResults(r), "seed %d", seed+1)
+				require.True(t, r.AsDocumented, "seed %d", seed+1)
+			}
+		})
+	}
+}
+
+// docs/cassandra.md says that the model is safer here than Cassandra's source reads.
+func TestAPromiseDoesNotCountWhileTheRingIsChanging(t *testing.T) {
+	tally := hunt(t, cassandraCase(t, "v2-ring-window"), Options{}, seedsOf(100, 1000))
+	assert.Zero(t, tally.Anomalies+tally.NotLinearizable)
+}
+
+func TestWhatTheCassandraLessonsPredict(t *testing.T) {
+	type claim struct {
+		scene   *Scene
+		options Options
+		holds   func(*Run) bool
+	}
+	documented := func(r *Run) bool { return r.AsDocumented }
+	bothApplied := func(r *Run) bool { return slices.Equal(clientResults(r), []string{"applied", "applied"}) }
+	timedOut := func(result string) bool { return strings.HasPrefix(result, "CasWriteTimeoutException") }
+	race, movement := find(t, "cassandra-17461"), find(t, "cassandra-range-movement")
+	const twoInserts = "-- script --\nforget node1 node4\npartition node4 node2\npartition node1 node3\n" +
+		"insert 0 red at=node4\nwait 3s\ninsert 0 blue at=node1\nwait 6s\n"
+	sandbox := withSceneText(t, find(t, "sandbox-cassandra"), "-- script --\n", twoInserts)
+	claims := map[string]claim{
+		"bob is refused": {find(t, "paxos-basics"), Options{}, documented},
+		"without the crash node1 commits and answers alice": {withSceneText(t, find(t, "paxos-basics"), "crash node1\n", ""), Options{},
+			func(r *Run) bool { return clientResults(r)[0] == "applied" }},
+		"with the echo held back the first try always fails": {race, Options{Variant: "v2-retry"},
+			func(r *Run) bool { return r.AsDocumented && timedOut(clientResults(r)[1]) }},
+		"a new node always counts as down at first": {race, Options{}, func(r *Run) bool {
+			return slices.ContainsFunc(r.Stops, func(s Stop) bool { return s.Occurred && strings.Contains(s.Caption, "counts it as down") })
+		}},
+		"the last hint solves the challenge":     {withSceneText(t, find(t, "challenge-both-writes"), "-- script --\n", twoInserts), Options{}, bothApplied},
+		"the manual's two inserts succeed in v1": {sandbox, Options{Settings: set("paxos", "v1", "gossip", "off")}, bothApplied},
+		"the manual's second insert fails in v2": {sandbox, Options{Settings: set("paxos", "v2", "gossip", "off")},
+			func(r *Run) bool { return clientResults(r)[1] == "not applied: red" || timedOut(clientResults(r)[1]) }},
+	}
+	for _, v := range movement.Variants {
+		claims[v.ID+" ends as its text says"] = claim{movement, Options{Variant: v.ID}, documented}
+	}
+	for variant, write := range map[string]int{"t1": 0, "t3": 0, "t4": 0, "t5": 1, "t6": 1} {
+		claims[variant+" times out with a late echo"] = claim{movement, Options{Variant: variant, Settings: set("echo", "late")},
+			func(r *Run) bool { return timedOut(clientResults(r)[write]) }}
+	}
+	for name, c := range claims {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			for seed := range seedsOf(10, 300) {
+				c.options.Seed = seed + 1
+				r := run(t, c.scene, c.options)
+				require.True(t, c.holds(r), "seed %d: %q", seed+1, clientResults(r))
+			}
+		})
+	}
+	t.Run("without speculation v1 often times out", func(t *testing.T) {
+		t.Parallel()
+		tally := hunt(t, race, Options{Variant: "v1", Settings: set("speculative-retry", "99p")}, seedsOf(50, 300))
+		assert.Greater(t, 2*tally.Timeouts, tally.Runs)
+	})
 }

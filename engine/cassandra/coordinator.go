@@ -45,7 +45,8 @@ type phase struct {
 	supersededBy ballot         // as the last of these said
 	failed       []trace.NodeID // by a failure response, or by the sweep
 	expired      int
-	reportsOf    int // the count that a timeout names, where Cassandra's is not the required one
+	reportsOf    int  // the count that a timeout names, where Cassandra's is not the required one
+	noChange     bool // it asks to accept an empty proposal
 }
 
 type sentRequest struct {
@@ -174,9 +175,6 @@ func (o *operation) commitAt(level consistency, p proposal, then func()) {
 		required = map[consistency]int{oneReplica: 1, quorum: len(e.natural)/2 + 1}[level] + len(e.pending)
 	}
 	phase := o.begin("acknowledgements of the commit", required)
-	if o.write {
-		phase.timeout = vocab.WriteTimeout
-	}
 	live := slices.DeleteFunc(e.all(), func(id trace.NodeID) bool { return !o.isAlive(id) })
 	o.poll(live, commitRequest, &update{step: "commit", key: o.key, proposal: p}, func(r response) {
 		if r.body != nil {
@@ -239,10 +237,7 @@ func (o *operation) giveUp() {
 
 func (o *operation) timeOut() {
 	p, s := o.phase, o.system
-	result := p.timeout.With("received " + strconv.Itoa(len(p.agreed)) + " of " + strconv.Itoa(p.reportsOf) + " required responses")
-	if p.timeout == vocab.CASWriteTimeout {
-		result += " after " + strconv.Itoa(o.contentions) + " contention retries"
-	}
+	result := o.timeoutResult(p.timeout, len(p.agreed))
 	if len(p.refused) > 0 {
 		o.finish(result, []trace.EventID{o.chosen, s.ballots[p.supersededBy-1]}, "%s Cassandra reports that as a timeout.", o.refusedInPart())
 		return
@@ -257,11 +252,23 @@ func (o *operation) timeOut() {
 	o.finish(result, append(o.silences(), o.chosen), "%s", rule)
 }
 
+func (o *operation) timeoutResult(exception vocab.Exception, received int) string {
+	result := exception.With("received " + strconv.Itoa(received) + " of " + strconv.Itoa(o.phase.reportsOf) + " required responses")
+	if exception == vocab.CASWriteTimeout {
+		result += " after " + strconv.Itoa(o.contentions) + " contention retries"
+	}
+	return result
+}
+
 // refusedInPart explains a proposal that another ballot has overtaken at some replicas.
 func (o *operation) refusedInPart() string {
 	p, s := o.phase, o.system
-	return fmt.Sprintf("%s refused %s, having seen %s of %s. Another replica has accepted it, or may have, so a later coordinator may finish it or not. "+
-		"%s must not try again, and cannot tell the result.", s.list(p.refused), o.ballot, p.supersededBy, s.name(s.record.Events()[s.ballots[p.supersededBy-1]].Node), o.name())
+	refusal := fmt.Sprintf("%s refused %s, having seen %s of %s.", s.list(p.refused), o.ballot, p.supersededBy, s.name(s.record.Events()[s.ballots[p.supersededBy-1]].Node))
+	if p.noChange {
+		return fmt.Sprintf("%s The proposal changes nothing, but %s tries again only if all replicas have refused.", refusal, o.name())
+	}
+	return fmt.Sprintf("%s Another replica has accepted it, or may have, so a later coordinator may finish it or not. "+
+		"%s must not try again, and cannot tell the result.", refusal, o.name())
 }
 
 // silences returns why the phase's requests got no response: the loss of a message, else the state of the replica's process.

@@ -77,7 +77,7 @@ func (o *operation) promisedV1(accepted, committed proposal, stale []trace.NodeI
 		o.poll(stale, commitRequest, &update{step: "commit", key: o.key, proposal: committed}, func(response) {})
 		o.prepareV1()
 	case !o.write:
-		o.proposeV1(proposal{ballot: o.ballot}, false, func() { o.readV1(o.answerRow) })
+		o.proposeV1(proposal{ballot: o.ballot}, true, func() { o.readV1(o.answerRow) })
 	default:
 		o.readV1(func(found row) {
 			p := o.proposalFor(found)
@@ -149,10 +149,11 @@ func (n *node) byProximity(ids []trace.NodeID) []trace.NodeID {
 }
 
 // proposeV1 tries again after a refusal. The client's own proposal is tried again only if all have refused it: once one replica has
-// it, any coordinator may finish it, and a second try could apply it twice.
+// it, any coordinator may finish it, and a second try could apply it twice. Cassandra makes no exception for the empty proposal of
+// a read or of a failed condition.
 func (o *operation) proposeV1(proposed proposal, own bool, then func()) {
 	p := o.begin("acceptances", o.quorum)
-	p.reportsOf = len(o.polled)
+	p.reportsOf, p.noChange = len(o.polled), proposed.value == ""
 	o.poll(o.polled, proposeV1, &update{step: "propose", key: o.key, proposal: proposed}, func(r response) {
 		answer, ok := r.body.(verdict)
 		switch {

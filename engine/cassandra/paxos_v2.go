@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Paxos v2 reads with the prepare, and sends its electorate along: a replica that sees another one answers with its gossip states.
@@ -69,6 +70,7 @@ func (o *operation) prepareV2(commit *proposal) {
 		case answer.states == nil:
 			g.count(r.from, answer)
 		case !slices.ContainsFunc(answer.states, o.isNews) && o.ringSettled():
+			// Cassandra's source has no counterpart of ringSettled. Without it, a promise could count under a ring that is about to change.
 			g.countUnlessMoved(r, answer)
 		default:
 			o.process.Submit(gossipStage, o.system.options.Machine.Gossip, func() {
@@ -192,7 +194,7 @@ func (g *promises) evaluate() {
 	case g.supersededBy != 0:
 		g.backOffV2(g.supersededBy)
 	case p.value == "":
-		g.proposeV2(p, false, func() { g.answerRow(g.found) })
+		g.proposeV2(p, true, func() { g.answerRow(g.found) })
 	default:
 		g.proposeV2(p, true, func() {
 			g.expireAt(g.start + max(g.system.options.ContentionTimeout, g.system.options.WriteTimeout))
@@ -204,6 +206,7 @@ func (g *promises) evaluate() {
 // proposeV2 tries again after a refusal; the client's own proposal only if all have refused it, as in proposeV1.
 func (o *operation) proposeV2(proposed proposal, own bool, then func()) {
 	p := o.begin("acceptances", o.quorum)
+	p.noChange = proposed.value == ""
 	o.poll(o.polled, proposeV2, &update{step: "propose", key: o.key, proposal: proposed}, func(r response) {
 		answer, ok := r.body.(verdict)
 		if answer.refuses() {
@@ -218,11 +221,25 @@ func (o *operation) proposeV2(proposed proposal, own bool, then func()) {
 		case len(p.refused) == len(p.sent), !own && answer.refuses():
 			o.backOffV2(answer.supersededBy)
 		case len(p.refused) > 0 && len(p.agreed)+len(p.failed) > 0:
-			o.timeOut()
+			o.supersededV2()
+		case p.noChange && answer.refuses() && len(p.refused) == 1:
+			// Cassandra wakes the coordinator at the first refusal of an empty proposal. It tries again only if all have refused by the time it runs.
+			o.process.Submit(requestThreads, o.system.options.Machine.Wake, o.unlessDone(func() {
+				if o.phase == p {
+					o.supersededV2()
+				}
+			}))
 		case p.unreachable():
 			o.giveUp()
 		}
 	})
+}
+
+// supersededV2 ends an operation whose own proposal some replicas have refused, but not all. Cassandra reports a write timeout
+// without responses, for a read too.
+func (o *operation) supersededV2() {
+	o.finish(o.timeoutResult(vocab.CASWriteTimeout, 0), []trace.EventID{o.chosen, o.system.ballots[o.phase.supersededBy-1]},
+		"%s Cassandra reports that as a timeout.", o.refusedInPart())
 }
 
 // backOffV2 keeps the participants. Cassandra scales the wait by measured latencies; here it starts at its least, 10 ms.
