@@ -44,28 +44,60 @@ func TestClaimsOfTheFoundations(t *testing.T) {
 
 // A term in a question has stood in a note or caption by then, where the page offers its meaning.
 func TestQuestionsUseOnlyTermsThatWereTaught(t *testing.T) {
-	taught := ""
+	var taught []Term
 	for _, s := range simulations() {
-		taught += " " + s.Story
+		taught = append(taught, s.TermsIn(s.Story)...)
 		for _, stop := range run(t, s, Options{}).Stops {
-			taught += " " + stop.Note
+			taught = append(taught, s.TermsIn(stop.Note)...)
 			if q := stop.Question; q != nil {
-				assert.Subset(t, TermsIn(taught), TermsIn(q.Text+" "+strings.Join(q.Options, " ")), "%s: %s", s.ID, q.Text)
+				assert.Subset(t, taught, s.TermsIn(q.Text+" "+strings.Join(q.Options, " ")), "%s: %s", s.ID, q.Text)
 			}
 		}
 	}
 }
 
 func TestGlossary(t *testing.T) {
-	seen := map[string]bool{}
+	seen, systems := map[[2]string]bool{}, []string{"kudu", "etcd", "cassandra"}
 	for _, term := range Glossary() {
 		assert.Regexp(t, `^[A-Z][^.]+\.$`, term.Meaning, "one sentence")
+		assert.Subset(t, systems, term.Systems)
+		if term.Systems == nil {
+			term.Systems = systems
+		}
 		for _, form := range term.Forms {
-			assert.False(t, seen[form], form)
-			seen[form] = true
+			assert.Regexp(t, `^[\w -]+$`, form, "the page makes a regular expression of it")
+			for _, system := range term.Systems {
+				key := [2]string{system, strings.ToLower(form)}
+				assert.False(t, seen[key], key)
+				seen[key] = true
+			}
 		}
 	}
 	require.Len(t, TermsIn("Two Tablets, a terminal and a non-voter."), 1)
+}
+
+func TestAWordIsExplainedOnlyInTheSenseThatItHas(t *testing.T) {
+	for _, c := range []struct{ system, text, want string }{
+		{"cassandra", "No late proposal can alter what bob was told.", "proposal"},
+		{"cassandra", "The log has a report of the long term.", ""},
+		{"kudu", "With this proposal a master keeps its promise.", "master"},
+		{"kudu", "Nothing can alter what the test reports, as it does not log that.", ""},
+		{"kudu", "The alter is in a node's log, and known from reports.", "alter, log, report"},
+		{"kudu", "Who leads, and in which term, is what it wrote in. Report that.", "term"},
+		{"kudu", "They carry reports of changes.", "report"},
+		{"kudu", "A background task asks for a Full Report.", "background task, full report"},
+		{"kudu", "Two 'Tablets', one tablet, a terminal and a non-voter.", "tablet"},
+		{"etcd", "The leader of the catalog.", "leader"},
+		{"another", "A majority elects a leader.", "majority"},
+	} {
+		var headings []string
+		for _, term := range (&Scene{System: c.system}).TermsIn(c.text) {
+			headings = append(headings, term.Forms[0])
+		}
+		assert.Equal(t, c.want, strings.Join(headings, ", "), c.text)
+	}
+	assert.Contains(t, find(t, "raft-replication").TermsIn("committed")[0].Meaning, "of its own term")
+	assert.Contains(t, find(t, "paxos-basics").TermsIn("committed")[0].Meaning, "need not reach a majority")
 }
 
 func TestMistakesInAChallenge(t *testing.T) {

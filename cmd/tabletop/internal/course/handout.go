@@ -49,7 +49,7 @@ func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 			h.Questions = append(h.Questions, page)
 		}
 	}
-	h.Terms = scenes.TermsIn(strings.Join(text, " "))
+	h.Terms = sc.TermsIn(strings.Join(text, "\n"))
 	functions := template.FuncMap{
 		"lines":  func(text string) []string { return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' }) },
 		"letter": func(option int) string { return string(rune('a' + option)) },

@@ -44,3 +44,10 @@ func TestAHandoutOfAChallengeEndsWithItsHints(t *testing.T) {
 	assert.Contains(t, task, lesson.Run.Scene.Challenge.Goal)
 	assert.Contains(t, hints, lesson.Run.Scene.Challenge.Hints[0])
 }
+
+func TestTheGlossaryOfAHandoutIsThatOfItsSystem(t *testing.T) {
+	_, page := handoutOf(t, "paxos-basics", scenes.Options{})
+	assert.Contains(t, page, "can alter")
+	assert.NotContains(t, page, "<b>alter</b>")
+	assert.Contains(t, page, "<b>proposal</b>")
+}
