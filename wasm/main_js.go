@@ -69,10 +69,10 @@ func (p *page) object() js.Value {
 		return nil
 	}))
 	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Lesson()) }))
-	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Entries()) }))
+	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Library.Entries()) }))
 	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Count(now, censusSlice)) }))
 	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		node, at := p.session.Lane(float32(args[0].Float()), float32(args[1].Float()))
+		node, at := p.session.Display.Lane(float32(args[0].Float()), float32(args[1].Float()))
 		if node != "" {
 			return node
 		}
@@ -147,7 +147,7 @@ func (p *page) receive(report string, ndjson, answered js.Value) {
 	}
 	text := make([]byte, ndjson.Length())
 	js.CopyBytesToGo(text, ndjson)
-	n, err := p.session.Receive(l, &unhurried{rest: text})
+	n, err := p.session.Library.Receive(l, &unhurried{rest: text})
 	breathe()
 	runtime.GC() // of what reading left: else it comes in the middle of the first frame
 	breathe()
@@ -244,7 +244,7 @@ func (p *page) arrange(text string) bool {
 	}
 	switch {
 	case x.Type == "size" && x.Width > 0 && x.Height > 0 && x.Ratio > 0:
-		p.session.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
+		p.session.Display.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
 		p.picture.resize(x.Width, x.Height, x.Ratio)
 	case x.Type == "theme":
 		if palette, known := assets.Theme(x.Theme); known {

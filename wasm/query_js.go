@@ -12,20 +12,20 @@ import (
 
 // addQueries adds what the controls ask of the session. None changes it, and each answers in JSON.
 func (p *page) addQueries(object js.Value) {
-	s := p.session
+	s, d := p.session, &p.session.Display
 	point := func(args []js.Value) draw.Point {
 		return draw.Point{X: float32(args[0].Float()), Y: float32(args[1].Float())}
 	}
 	for name, query := range map[string]func(args []js.Value) any{
-		"hit":         func(args []js.Value) any { return s.Hit(point(args).X, point(args).Y) },
-		"laneMessage": func(args []js.Value) any { return s.LaneMessage(point(args).X, point(args).Y) },
-		"split":       func(args []js.Value) any { return s.Split(point(args), point(args[2:])) },
+		"hit":         func(args []js.Value) any { return d.Hit(point(args).X, point(args).Y) },
+		"laneMessage": func(args []js.Value) any { return d.LaneMessage(point(args).X, point(args).Y) },
+		"split":       func(args []js.Value) any { return d.Split(point(args), point(args[2:])) },
 		"complete":    func(args []js.Value) any { return s.Menus().Complete(args[0].String()) },
-		"messages":    func([]js.Value) any { return s.Messages() },
-		"inspection":  func([]js.Value) any { return s.Inspection() },
-		"diagrams":    func([]js.Value) any { return s.Diagrams() },
-		"diagramText": func([]js.Value) any { return s.DiagramText() },
-		"legend":      func([]js.Value) any { return s.Legend() },
+		"messages":    func([]js.Value) any { return d.Messages() },
+		"inspection":  func([]js.Value) any { return d.Inspection() },
+		"diagrams":    func([]js.Value) any { return d.Diagrams() },
+		"diagramText": func([]js.Value) any { return d.DiagramText() },
+		"legend":      func([]js.Value) any { return d.Legend() },
 		"glossary":    func([]js.Value) any { return scenes.Glossary() },
 		"sceneText":   func([]js.Value) any { return s.SceneText() },
 		"sceneFile":   func([]js.Value) any { return s.SceneFile() },

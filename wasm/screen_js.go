@@ -40,7 +40,7 @@ func (s *screen) frame(l *draw.List, _, _ float32) bool {
 		return false
 	}
 	l.Reset()
-	s.page.session.Draw(l)
+	s.page.session.Display.Draw(l)
 	return true
 }
 

@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -51,25 +52,18 @@ func (c *census) key() string {
 	return fmt.Sprint(c.scene.ID, c.options.Variant, c.options.Settings, c.outcome, c.linearizable, c.documented)
 }
 
-// Count goes on with the census of the original run until a time limit, in microseconds, has passed. It is nil for a
-// trace, which has no other seeds.
-func (s *Session) Count(now func() int64, limit int64) *protocol.Census {
-	if s.file != "" || s.captured || s.engine != nil || len(s.branches) == 0 {
-		return nil
-	}
-	fresh := newCensus(s.branches[0].run, s.options)
-	if s.censuses == nil {
-		s.censuses = map[string]*census{}
-	}
-	c := s.censuses[fresh.key()]
-	if c == nil {
-		c = fresh
-		s.censuses[c.key()] = c
-	}
+// censuses are kept by their keys, so that one goes on where it was left.
+type censuses map[string]*census
+
+// count goes on with the census of a run until a time limit, in microseconds, has passed.
+func (all censuses) count(run *scenes.Run, o scenes.Options, now func() int64, limit int64) *protocol.Census {
+	fresh := newCensus(run, o)
+	c := cmp.Or(all[fresh.key()], fresh)
+	all[c.key()] = c
 	for end := now() + limit; now() < end && c.step(); {
 	}
-	words := make([]string, 0, len(s.branches[0].run.Settings))
-	for _, k := range s.branches[0].run.Settings {
+	var words []string
+	for _, k := range run.Settings {
 		if k.Value != "" {
 			words = append(words, k.Key+" "+k.Value)
 		}

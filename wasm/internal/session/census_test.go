@@ -32,9 +32,9 @@ func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
 
 func TestASessionCountsInSlices(t *testing.T) {
 	s := New()
-	sc, err := s.find("kudu-3266")
+	sc, err := s.Library.find("kudu-3266")
 	require.NoError(t, err)
-	require.NoError(t, s.open(sc, scenes.Options{}))
+	require.NoError(t, s.openScene(sc, scenes.Options{}))
 	clock := int64(0)
 	tick := func() int64 { clock += 1000; return clock } // each look at the clock takes a millisecond
 	first := s.Count(tick, 5000)
@@ -43,8 +43,8 @@ func TestASessionCountsInSlices(t *testing.T) {
 	require.Contains(t, first.Settings, "machine slow-build")
 	second := s.Count(tick, 5000)
 	require.Greater(t, second.Done, first.Done, "it goes on where it stopped")
-	require.NoError(t, s.open(sc, scenes.Options{Variant: "read-index"}))
+	require.NoError(t, s.openScene(sc, scenes.Options{Variant: "read-index"}))
 	require.LessOrEqual(t, s.Count(tick, 5000).Done, first.Done+1, "another variant has a count of its own")
-	require.NoError(t, s.open(sc, scenes.Options{}))
+	require.NoError(t, s.openScene(sc, scenes.Options{}))
 	require.Greater(t, s.Count(tick, 5000).Done, second.Done)
 }

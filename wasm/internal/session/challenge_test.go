@@ -53,7 +53,7 @@ func TestEveryChallengeIsSolvedByItsSolutionAlone(t *testing.T) {
 			trainer := open(t, protocol.Intent{Scene: sc.ID, From: solved.Live.From, Do: v.Lesson().Do, Until: solved.Live.Until})
 			assert.Equal(t, solved.TraceHash, trainer.State().TraceHash)
 			assert.Equal(t, solved.Challenge, trainer.State().Challenge)
-			trainer.do(protocol.Intent{Type: "seek", AtUs: new(trainer.liveBranch().script.End.At)})
+			trainer.do(protocol.Intent{Type: "seek", AtUs: new(trainer.run.(*liveRun).script().End.At)})
 			assert.False(t, trainer.State().Challenge.Solved, "before it was solved")
 		})
 	}
@@ -81,7 +81,7 @@ func TestAChallengeAllowsOnlyItsActions(t *testing.T) {
 func TestAChallengeAllowsOtherFormsOfItsActions(t *testing.T) {
 	v := open(t, protocol.Intent{Scene: "challenge-both-writes"})
 	node := v.State().Nodes[0]
-	drag := v.Split(draw.Point{Y: node.Y + 1}, draw.Point{X: 860, Y: node.Y + 1})
+	drag := v.Display.Split(draw.Point{Y: node.Y + 1}, draw.Point{X: 860, Y: node.Y + 1})
 	require.Contains(t, drag, "split ")
 	v.script(drag, "heal-link node1 node2", "isolate node3", "heal")
 

@@ -58,13 +58,13 @@ func requireShown(t *testing.T, s *Session) {
 	t.Helper()
 	requireLists(t, reflect.ValueOf(s.Lesson()), "lesson")
 	requireLists(t, reflect.ValueOf(s.State()), "state")
-	requireLists(t, reflect.ValueOf(s.Entries()), "entries")
+	requireLists(t, reflect.ValueOf(s.Library.Entries()), "entries")
 }
 
 func TestListsAreNeverNull(t *testing.T) {
 	s := New()
 	requireLists(t, reflect.ValueOf(s.State()), "state")
-	for _, e := range s.catalogue {
+	for _, e := range s.Library.catalogue {
 		x := protocol.Intent{Type: "open", Scene: e.ID}
 		if e.Kind == scenes.Recorded {
 			require.ErrorContains(t, s.perform(x), "not read yet")
@@ -83,13 +83,13 @@ func TestListsAreNeverNull(t *testing.T) {
 func traceOf(t *testing.T, s *Session) protocol.File {
 	t.Helper()
 	var text bytes.Buffer
-	require.NoError(t, trace.Write(&text, s.run().Trace))
+	require.NoError(t, trace.Write(&text, s.run.data().Trace))
 	return protocol.File{Name: "mine.ndjson", Text: text.String()}
 }
 
 func TestTraceFile(t *testing.T) {
 	s := opened(t)
-	want, findings := s.State(), len(s.run().Findings)
+	want, findings := s.State(), len(s.run.data().Findings)
 	f := traceOf(t, s)
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{f}}))
 	requireShown(t, s)
@@ -102,7 +102,7 @@ func TestTraceFile(t *testing.T) {
 	assert.Equal(t, want.SeedText, got.SeedText)
 	assert.Equal(t, "mine.ndjson", got.File)
 	assert.NotEmpty(t, s.Lesson().Findings)
-	assert.LessOrEqual(t, len(s.run().Findings), findings)
+	assert.LessOrEqual(t, len(s.run.data().Findings), findings)
 	for n := range got.Events {
 		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
 		require.Equal(t, n+1, s.State().Step)
@@ -144,12 +144,12 @@ func TestOfferedScenes(t *testing.T) {
 	builtIn, err := os.ReadFile("../../../scenes/kudu-3266.scene")
 	require.NoError(t, err)
 	s := opened(t)
-	known := len(s.catalogue)
+	known := len(s.Library.catalogue)
 	for name, text := range map[string]string{"known id": string(builtIn), "broken": "nonsense",
 		"no id": "-- scene --\ntitle x\n" + bare[len("-- scene --\nid      bare\ntitle   Two words\n"):]} {
 		require.Error(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: text}}}), name)
 	}
-	require.Len(t, s.catalogue, known)
+	require.Len(t, s.Library.catalogue, known)
 	require.NoError(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: bare}}}))
 	require.Error(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "b.scene", Text: bare}}}))
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "bare"}))

@@ -2,15 +2,13 @@ package session
 
 import (
 	"fmt"
-	"math"
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/view"
-	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -20,13 +18,13 @@ type attention struct {
 	selectedAt int         // the stop at which the selected node was selected; at any other the stop's own subject counts
 }
 
-// showIntent chooses a diagram. Without a text the lesson chooses again.
-func (s *Session) showIntent(x protocol.Intent) error {
+// chooseDiagram chooses a diagram. Without a text the lesson chooses again.
+func (d *Display) chooseDiagram(text string) error {
 	var chosen *query.Show
-	if x.Text != "" {
-		show, err := query.ParseShow(x.Text)
+	if text != "" {
+		show, err := query.ParseShow(text)
 		for _, id := range show.Nodes {
-			if err == nil && nodeNamed(s.Trace(), id) == 0 {
+			if err == nil && nodeNamed(d.run.Trace, id) == 0 {
 				err = fmt.Errorf("unknown node %q", id)
 			}
 		}
@@ -35,8 +33,34 @@ func (s *Session) showIntent(x protocol.Intent) error {
 		}
 		chosen = &show
 	}
-	s.chosen, s.model.Mode = chosen, view.Omniscient
+	d.chosen, d.model.Mode = chosen, view.Omniscient
 	return nil
+}
+
+func (d *Display) selectNode(id string) error {
+	if id == "" {
+		d.model.Selected, d.model.Mode = 0, view.Omniscient
+		return nil
+	}
+	t := d.run.Trace
+	n := t.Lookup(id)
+	if n == 0 {
+		var ids []string
+		for _, node := range t.Nodes() {
+			ids = append(ids, node.ID)
+		}
+		return fmt.Errorf("unknown node %q; valid: %s", id, strings.Join(ids, ", "))
+	}
+	d.model.Selected, d.selectedAt = n, d.player.StopInSight()
+	return nil
+}
+
+// showBelief shows the stage as the selected node believes it to be.
+func (d *Display) showBelief(on bool) {
+	d.model.Mode = view.Omniscient
+	if on && d.model.Selected != 0 {
+		d.model.Mode = view.Belief
+	}
 }
 
 // nodeNamed finds a node by its id, or by its name, which in logs is easier to write. It returns 0 for none.
@@ -48,14 +72,14 @@ func nodeNamed(t *trace.Trace, name string) trace.NodeID {
 }
 
 // lessonFocus returns what a run's own stops say to look at, and the event from which on changes are marked.
-func lessonFocus(run *scenes.Run, p *player.Player) (f query.Focus, since *trace.EventID) {
+func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.EventID) {
 	n := p.StopInSight()
 	switch b, _ := p.Branch(); {
 	case len(run.Stops) == 0:
 		return f, nil
 	case n == 0: // the stage is laid out already as the first stop will have it
 		return query.Focus{Diagram: run.Stops[0].Focus().Diagram}, nil
-	case b.Extend != nil && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
+	case run.growing() && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
 				if f = stop.Focus(); f.Diagram == query.BeliefsDiagram { // they were one node's, at one moment
@@ -74,25 +98,26 @@ func lessonFocus(run *scenes.Run, p *player.Player) (f query.Focus, since *trace
 }
 
 // selection returns the node that was selected at this stop, 0 for none.
-func (s *Session) selection() trace.NodeID {
-	if s.selectedAt != s.player.StopInSight() {
+func (d *Display) selection() trace.NodeID {
+	if d.selectedAt != d.player.StopInSight() {
 		return 0
 	}
-	return s.model.Selected
+	return d.model.Selected
 }
 
 // look gives a stage its focus, and a layout that has room for it.
-func (s *Session) look(d *drawn, run *scenes.Run, p *player.Player) {
-	f, since := lessonFocus(run, p)
-	if s.scene.Sandbox && run.Trace.Header.System == "cassandra" { // it has no stops to ask for its picture
+func (d *Display) look(p *pane) {
+	run := p.run
+	f, since := lessonFocus(run, p.player)
+	if run.Scene.Sandbox && run.Trace.Header.System == "cassandra" { // it has no stops to ask for its picture
 		f.Diagram = query.RingDiagram
 	}
 	var pinned []trace.NodeID
-	if s.chosen != nil {
-		chosen := s.chosen.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
+	if d.chosen != nil {
+		chosen := d.chosen.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
 		f.Diagram, f.Tablet, pinned = chosen.Diagram, chosen.Tablet, chosen.Nodes
 	}
-	switch selected := s.selection(); {
+	switch selected := d.selection(); {
 	case pinned != nil:
 		f.Nodes = pinned
 	case selected == 0 || int(selected) > len(run.Trace.Nodes()):
@@ -101,73 +126,51 @@ func (s *Session) look(d *drawn, run *scenes.Run, p *player.Player) {
 	default:
 		f.Nodes = []trace.NodeID{selected}
 	}
-	d.model.Focus, d.model.Since = f, since
-	if d.model.HasDiagram() == d.layout.Diagram.Empty() {
-		s.arrange(d, run.Trace)
+	p.model.Focus, p.model.Since = f, since
+	if p.model.HasDiagram() == p.layout.Diagram.Empty() {
+		d.arrange(p)
 	}
-}
-
-// The least sizes of a stage that is drawn larger than usual: alone, and beside another.
-const stageWidth, halfWidth, stageHeight = 860, 640, 396
-
-// arrange lays a stage out. It grows with the window in steps, since every size of a glyph is rasterized once.
-func (s *Session) arrange(d *drawn, t *trace.Trace) {
-	size, least := s.size, float32(stageWidth)
-	if s.beside != nil {
-		size.X, least = s.middle(), halfWidth
-	}
-	d.magnified = max(1, float32(math.Floor(float64(min(size.X/least, size.Y/stageHeight))*8))/8)
-	if size = d.unscaled(size); d.model.HasDiagram() {
-		d.layout = view.NewDiagramLayout(size, t, 0)
-	} else {
-		d.layout = view.NewLayout(size, t, 0)
-	}
-}
-
-// unscaled returns a point of the stage in the measures of its layout.
-func (d *drawn) unscaled(p draw.Point) draw.Point {
-	return draw.Point{X: p.X / d.magnified, Y: p.Y / d.magnified}
 }
 
 // describeFocus adds to a state what is to be looked at.
-func (s *Session) describeFocus(out *protocol.State) {
-	t := s.Trace()
+func (d *Display) describeFocus(out *protocol.State, r run) {
+	t := d.run.Trace
 	var nodes []trace.NodeID
-	if n := s.player.StopNumber(); n > 0 {
-		nodes = s.run().Stops[n-1].Focus().Nodes
-		if e := s.subject(n - 1); e != trace.NoEvent && t.Events[e].Node != 0 {
+	if n := d.player.StopNumber(); n > 0 {
+		nodes = d.run.Stops[n-1].Focus().Nodes
+		if e := r.subject(n - 1); e != trace.NoEvent && t.Events[e].Node != 0 {
 			nodes = []trace.NodeID{t.Events[e].Node}
 		}
 	}
 	for _, n := range nodes {
 		out.Focus = append(out.Focus, t.Node(n).ID)
 	}
-	if out.Subject = out.About; s.selection() != 0 {
+	if out.Subject = out.About; d.selection() != 0 {
 		out.Subject = out.Selected
 	}
-	if s.chosen != nil {
-		out.Show = s.chosen.String()
+	if d.chosen != nil {
+		out.Show = d.chosen.String()
 	}
-	out.Diagram = string(s.model.Focus.Diagram)
-	if out.Lens = s.model.Mode == view.Belief && s.model.Selected != 0; out.Lens {
+	out.Diagram = string(d.model.Focus.Diagram)
+	if out.Lens = d.model.Mode == view.Belief && d.model.Selected != 0; out.Lens {
 		out.Diagram = string(query.BeliefsDiagram)
 	}
 }
 
 // DiagramText returns the diagrams in sentences.
-func (s *Session) DiagramText() []string {
-	lines := append([]string{}, s.model.DiagramText(s.layout)...)
-	if b := s.beside; b != nil && b.model.HasDiagram() {
+func (d *Display) DiagramText() []string {
+	lines := append([]string{}, d.model.DiagramText(d.layout)...)
+	if b := d.beside; b != nil && b.model.HasDiagram() {
 		lines = append(append(lines, "Beside it, with "+b.run.Variant.ID+":"), b.model.DiagramText(b.layout)...)
 	}
 	return lines
 }
 
 // Legend returns the marks that are on screen.
-func (s *Session) Legend() []protocol.LegendEntry {
-	entries := s.model.Legend(s.layout, s.lanes, s.half(), s.zoom)
-	if b := s.beside; b != nil {
-		entries = append(entries, b.model.Legend(b.layout, b.lanes, s.half(), s.zoom)...)
+func (d *Display) Legend() []protocol.LegendEntry {
+	entries := d.model.Legend(d.layout, d.lanes, d.half(), d.zoom)
+	if b := d.beside; b != nil {
+		entries = append(entries, b.model.Legend(b.layout, b.lanes, d.half(), d.zoom)...)
 	}
 	out := []protocol.LegendEntry{}
 	for _, e := range entries {
@@ -179,8 +182,8 @@ func (s *Session) Legend() []protocol.LegendEntry {
 }
 
 // Diagrams returns those that the trace has something for, at the cursor.
-func (s *Session) Diagrams() []protocol.DiagramChoice {
-	state, t := s.model.State(), s.Trace()
+func (d *Display) Diagrams() []protocol.DiagramChoice {
+	state, t := d.model.State(), d.run.Trace
 	all := []protocol.DiagramChoice{}
 	offer := func(submenu, label string, show query.Show) {
 		all = append(all, protocol.DiagramChoice{Label: label, Submenu: submenu, Show: show.String()})
@@ -206,7 +209,7 @@ func (s *Session) Diagrams() []protocol.DiagramChoice {
 			}
 		}
 	}
-	if s.model.Group != 0 {
+	if d.model.Group != 0 {
 		offer("", "Log", query.Show{Diagram: query.LogDiagram})
 		offer("", "Members", query.Show{Diagram: query.MembersDiagram})
 	}
@@ -217,14 +220,5 @@ func (s *Session) Diagrams() []protocol.DiagramChoice {
 		offer("Members of a tablet", tablet.String(), query.Show{Diagram: query.MembersDiagram, Tablet: tablet.Tablet})
 	}
 	offer("", "Nodes only", query.Show{})
-	return all
-}
-
-// logOf returns a node's log in the main group.
-func (s *Session) logOf(n trace.NodeID) []protocol.LogEntry {
-	all := []protocol.LogEntry{}
-	for _, e := range s.model.State().Log(n, s.model.Group).Entries(0) {
-		all = append(all, protocol.LogEntry{Index: e.Index, Term: e.Term, Text: e.Name, Committed: e.Committed, Applied: e.Applied})
-	}
 	return all
 }

@@ -22,11 +22,11 @@ import (
 func lesson(t *testing.T, scene, variant string) viewer {
 	v := viewer{New(), t}
 	x := protocol.Intent{Type: "open", Scene: scene, Variant: variant}
-	if slices.ContainsFunc(v.catalogue, func(s entry) bool { return s.ID == scene && s.Kind == scenes.Recorded }) {
+	if slices.ContainsFunc(v.Library.catalogue, func(s entry) bool { return s.ID == scene && s.Kind == scenes.Recorded }) {
 		x.Logs = read(t, v.Session, scene)
 	}
 	v.do(x)
-	v.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
+	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
 	return v
 }
 
@@ -43,7 +43,7 @@ func TestDiagramText(t *testing.T) {
 		v := lesson(t, scene, variant)
 		v.stop(at)
 		v.do(protocol.Intent{Type: "show", Text: d.Input})
-		return strings.Join(v.DiagramText(), "\n")
+		return strings.Join(v.Display.DiagramText(), "\n")
 	})
 }
 
@@ -54,8 +54,8 @@ func TestEveryStopShowsItsSubject(t *testing.T) {
 			t.Run(sc.ID+" "+variant.ID, func(t *testing.T) {
 				v := lesson(t, sc.ID, variant.ID)
 				for _, size := range []draw.Point{{X: 860, Y: 396}, {X: 1500, Y: 756}, {X: 760, Y: 396}, {X: 640, Y: 396}, {X: 671, Y: 396}, {X: 390, Y: 390}, {X: 360, Y: 330}} {
-					v.Arrange(size, draw.Rect{})
-					for n := range v.run().Stops {
+					v.Display.Arrange(size, draw.Rect{})
+					for n := range v.run.data().Stops {
 						v.stop(n + 1)
 						state, where := v.Place(), fmt.Sprintf("stop %d at %v", n+1, size)
 						assert.True(t, state.Diagram != "" || len(state.Focus) > 0, where)
@@ -63,7 +63,7 @@ func TestEveryStopShowsItsSubject(t *testing.T) {
 							continue
 						}
 						var l draw.List
-						v.Draw(&l)
+						v.Display.Draw(&l)
 						assert.Empty(t, drawtest.Unreadable(&l, size), where)
 					}
 				}
@@ -83,14 +83,14 @@ func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
 		for range 40 {
 			v.randomAction(random)
 			v.wait(trace.Time(random.IntN(800_000)))
-			v.Arrange(draw.Point{X: float32(1 + random.IntN(1400)), Y: float32(1 + random.IntN(700))}, draw.Rect{})
-			nodes, choices := v.Place().Nodes, v.Diagrams()
+			v.Display.Arrange(draw.Point{X: float32(1 + random.IntN(1400)), Y: float32(1 + random.IntN(700))}, draw.Rect{})
+			nodes, choices := v.Place().Nodes, v.Display.Diagrams()
 			node := nodes[random.IntN(len(nodes))].ID
 			for _, show := range []string{choices[random.IntN(len(choices))].Show, "map " + node, "log " + node, "members", "beliefs " + node, "log of nothing"} {
 				v.do(protocol.Intent{Type: "show", Text: show})
-				v.Draw(&draw.List{})
-				require.Equal(t, show != "nodes", len(v.DiagramText()) > 0, show)
-				v.Hit(float32(random.IntN(1400)), float32(random.IntN(700)))
+				v.Display.Draw(&draw.List{})
+				require.Equal(t, show != "nodes", len(v.Display.DiagramText()) > 0, show)
+				v.Display.Hit(float32(random.IntN(1400)), float32(random.IntN(700)))
 			}
 		}
 	}
@@ -98,12 +98,12 @@ func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
 
 func TestManyTabletsAreCounted(t *testing.T) {
 	v := sandbox(t, map[string]any{"tablet-servers": 10})
-	v.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
+	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
 	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s", "create-table d hash=50", "4s")
 	v.do(protocol.Intent{Type: "show", Text: "map"})
-	require.Contains(t, v.DiagramText()[0], "200 of 200 tablets reported")
+	require.Contains(t, v.Display.DiagramText()[0], "200 of 200 tablets reported")
 	var l draw.List
-	v.Draw(&l)
+	v.Display.Draw(&l)
 	assert.Less(t, len(l.Ops), 900, "600 replicas in three blocks")
 	assert.Empty(t, drawtest.Unreadable(&l, draw.Point{X: 860, Y: 396}))
 }
@@ -113,7 +113,7 @@ func TestASquareTellsItsSourceAndAge(t *testing.T) {
 	v.stop(5)
 	var told []string
 	for x := float32(380); x < 860; x += 10 {
-		told = append(told, v.Hit(x, 135).Text)
+		told = append(told, v.Display.Hit(x, 135).Text)
 	}
 	assert.Regexp(t, `orders #1 on ts-1: follower\. Disk of M3: follower, from its log [\d.]+ s ago\. Memory of M3: follower, from the full report of ts-1 17 ms ago`, strings.Join(told, "\n"))
 }
@@ -123,10 +123,10 @@ func TestASelectionIsTheSubjectOfItsOwnStopOnly(t *testing.T) {
 	v.stop(5)
 	v.do(protocol.Intent{Type: "select", Node: "M3"})
 	assert.Equal(t, "M3", v.Place().Subject)
-	assert.Contains(t, v.DiagramText()[0], "What M3 knows")
+	assert.Contains(t, v.Display.DiagramText()[0], "What M3 knows")
 	v.stop(7)
 	assert.Equal(t, "M1", v.Place().Subject)
-	assert.Contains(t, v.DiagramText()[0], "What M1 knows")
+	assert.Contains(t, v.Display.DiagramText()[0], "What M1 knows")
 }
 
 func TestAChosenDiagramStaysUntilTheLessonChoosesAgain(t *testing.T) {
@@ -134,7 +134,7 @@ func TestAChosenDiagramStaysUntilTheLessonChoosesAgain(t *testing.T) {
 	v.do(protocol.Intent{Type: "show", Text: "log of orders #2"})
 	v.stop(4)
 	assert.Equal(t, "log of orders #2", v.Place().Show)
-	assert.Contains(t, v.DiagramText()[0], "Log of orders #2")
+	assert.Contains(t, v.Display.DiagramText()[0], "Log of orders #2")
 	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "show", Text: "map M9"}), `unknown node "M9"`)
 	v.do(protocol.Intent{Type: "show"})
 	assert.Equal(t, "map", v.Place().Diagram)
@@ -143,7 +143,7 @@ func TestAChosenDiagramStaysUntilTheLessonChoosesAgain(t *testing.T) {
 func TestTheLegendHasWhatIsOnScreen(t *testing.T) {
 	shapes := func(v viewer, stop int) (all []string) {
 		v.stop(stop)
-		for _, e := range v.Legend() {
+		for _, e := range v.Display.Legend() {
 			all = append(all, e.Shape)
 		}
 		return all
@@ -176,7 +176,7 @@ func TestResetKeepsASandboxsActions(t *testing.T) {
 // BenchmarkDiagram makes the display list of a stage with 5 masters, 20 tablet servers and 200 tablets.
 func BenchmarkDiagram(b *testing.B) {
 	v := sandbox(b, map[string]any{"master-count": 5, "tablet-servers": 20})
-	v.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
+	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Rect{})
 	v.script("2s", "create-table a hash=50", "1s", "create-table b hash=50", "1s", "create-table c hash=50", "1s", "create-table d hash=50", "4s")
 	for _, show := range []string{"nodes", "map", "log", "log of a #1", "members", "beliefs"} {
 		b.Run(show, func(b *testing.B) {
@@ -184,7 +184,7 @@ func BenchmarkDiagram(b *testing.B) {
 			var l draw.List
 			for b.Loop() {
 				l.Reset()
-				v.Draw(&l)
+				v.Display.Draw(&l)
 			}
 		})
 	}
@@ -193,7 +193,7 @@ func BenchmarkDiagram(b *testing.B) {
 func TestWhatIsGoneIsNotTakenForWhatIsThere(t *testing.T) {
 	text := func(v viewer, show string) string {
 		v.do(protocol.Intent{Type: "show", Text: show})
-		return strings.Join(v.DiagramText(), "\n")
+		return strings.Join(v.Display.DiagramText(), "\n")
 	}
 	v := sandbox(t, map[string]any{"tablet-servers": 4})
 	v.script("4s", "create-table orders hash=3", "4s", "crash ts-1", "6s", "delete-table orders", "3s")

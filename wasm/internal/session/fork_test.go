@@ -7,18 +7,19 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 func TestACommandAtTheStartIsSeenAtOnce(t *testing.T) {
 	for _, at := range []trace.EventID{-1, 0, 1, 2, 3} {
 		s := New()
-		sc, err := s.find("kudu-3266")
+		sc, err := s.Library.find("kudu-3266")
 		require.NoError(t, err)
-		require.NoError(t, s.open(sc, scenes.Options{}))
+		require.NoError(t, s.openScene(sc, scenes.Options{}))
 		if at >= 0 {
 			s.player.SeekEvent(at)
 		}
-		require.NoError(t, s.command("crash A"))
+		require.NoError(t, s.command(protocol.Intent{Text: "crash A"}))
 		require.Equal(t, "crashed", s.State().Nodes[0].Process, "after event %d", at)
 	}
 }

@@ -35,8 +35,8 @@ func TestInspector(t *testing.T) {
 		if d.Cmd == "why" {
 			v.script(lines...)
 			v.do(protocol.Intent{Type: "inspect"})
-			fmt.Fprintln(&out, strings.Join(v.Inspection().Rules, "\n"))
-			list(v.Inspection().Chain)
+			fmt.Fprintln(&out, strings.Join(v.Display.Inspection().Rules, "\n"))
+			list(v.Display.Inspection().Chain)
 			return out.String()
 		}
 		v.script(lines[:len(lines)-1]...)
@@ -45,31 +45,31 @@ func TestInspector(t *testing.T) {
 				v.do(protocol.Intent{Type: "inspect", Event: new(i + 1)})
 			}
 		}
-		require.NotNil(t, v.Inspection())
-		fmt.Fprintf(&out, "%+v\n", *v.Inspection().Message)
-		list(v.Inspection().Fate)
+		require.NotNil(t, v.Display.Inspection())
+		fmt.Fprintf(&out, "%+v\n", *v.Display.Inspection().Message)
+		list(v.Display.Inspection().Fate)
 		return out.String()
 	})
 }
 
 func TestMessagesAndLinksCanBeHit(t *testing.T) {
 	v := sandbox(t, nil)
-	v.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
+	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
 	v.script("1s", "pause A", "delay B C 400ms", "create-table t", "700ms")
 	hits, inLanes := map[protocol.Target]bool{}, false
 	for x := float32(0); x < 860; x += 8 {
 		for y := float32(0); y < 396; y += 8 {
-			hits[v.Hit(x, y)] = true
+			hits[v.Display.Hit(x, y)] = true
 		}
-		inLanes = inLanes || v.LaneMessage(x, 585) > 0
+		inLanes = inLanes || v.Display.LaneMessage(x, 585) > 0
 	}
 	assert.True(t, inLanes)
 	assert.True(t, hits[protocol.Target{Node: "A", Peer: "C"}])
 	queued := map[bool]bool{}
-	for _, m := range v.Messages() {
+	for _, m := range v.Display.Messages() {
 		queued[m.Queued] = queued[m.Queued] || hits[protocol.Target{Message: m.ID}]
 	}
 	assert.Equal(t, map[bool]bool{false: true, true: true}, queued)
-	assert.Equal(t, "split B", v.Split(draw.Point{Y: 190}, draw.Point{X: 800, Y: 190}))
-	assert.Empty(t, v.Split(draw.Point{X: 200}, draw.Point{X: 200, Y: 300}))
+	assert.Equal(t, "split B", v.Display.Split(draw.Point{Y: 190}, draw.Point{X: 800, Y: 190}))
+	assert.Empty(t, v.Display.Split(draw.Point{X: 200}, draw.Point{X: 200, Y: 300}))
 }

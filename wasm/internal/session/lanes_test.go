@@ -14,7 +14,7 @@ import (
 func TestLanesFollow(t *testing.T) {
 	s := opened(t)
 	require.Equal(t, 1.0, s.State().Lanes.Zoom)
-	require.Equal(t, s.run().Trace.End(), s.State().Lanes.ToUs)
+	require.Equal(t, s.run.data().Trace.End(), s.State().Lanes.ToUs)
 	require.NoError(t, s.perform(protocol.Intent{Type: "zoom", Factor: number(20.0)}))
 	for n := range s.State().Steps {
 		require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(n)}))
@@ -33,23 +33,23 @@ func TestLanesFollow(t *testing.T) {
 // TestLaneUnderPoint: a point in the lanes is an instant, over the names a node.
 func TestLaneUnderPoint(t *testing.T) {
 	s := opened(t)
-	node, at := s.Lane(600, 60)
+	node, at := s.Display.Lane(600, 60)
 	assert.Empty(t, node)
 	assert.Zero(t, at, "a page without room for lanes has none")
-	s.area = draw.Box(0, 400, 1280, 172)
+	s.Display.area = draw.Box(0, 400, 1280, 172)
 	for i, want := range []string{"client", "A", "B", "C"} {
-		node, _ := s.Lane(40, 400+26+20+35*float32(i))
+		node, _ := s.Display.Lane(40, 400+26+20+35*float32(i))
 		assert.Equal(t, want, node)
 	}
-	_, start := s.Lane(96, 450)
-	_, beyond := s.Lane(1279, 450)
+	_, start := s.Display.Lane(96, 450)
+	_, beyond := s.Display.Lane(1279, 450)
 	assert.Zero(t, start)
-	assert.Equal(t, s.run().Trace.End(), beyond)
+	assert.Equal(t, s.run.data().Trace.End(), beyond)
 	var l draw.List
-	s.Draw(&l)
+	s.Display.Draw(&l)
 	stage := len(l.Ops)
-	s.area = draw.Rect{}
+	s.Display.area = draw.Rect{}
 	l.Reset()
-	s.Draw(&l)
+	s.Display.Draw(&l)
 	assert.Less(t, len(l.Ops), stage)
 }

@@ -7,78 +7,51 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/view"
-	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
 )
 
 // Lesson describes the current run.
 func (s *Session) Lesson() protocol.Lesson {
-	run, report := s.run(), s.report
-	b := s.branches[s.current]
+	r, sc, b, d := s.run.data(), s.tree.scene, s.tree.branch(), &s.Display
 	out := protocol.Lesson{
-		Version: s.version, Revision: s.revision, Do: []string{}, Title: s.scene.Title, Heading: s.scene.Heading(), Story: s.scene.Story, Remember: append([]string{}, s.scene.Remember...),
-		Intro:  s.opening(),
-		Source: s.scene.Source, Notes: s.scene.Notes, System: s.scene.System, Group: run.Trace.Group(s.model.Group),
-		Variant: run.Variant.ID, Seed: run.Seed, EndUs: s.end(), Terms: terms(run.Trace, s.model.Group),
-		Marks: s.marks(), Branch: b.id, BranchName: b.name, Verdict: report.Verdict, Outcome: report.Outcome,
-		Linearizable: report.Linearizable, Expectations: report.Expectations, Operations: len(report.Operations), Checkable: check.Checkable(run.Trace),
-		Caveats: s.caveats(), Units: s.units(), Acts: []protocol.Act{}, Stops: []protocol.Stop{}, Findings: []protocol.Finding{},
-		Variants: []protocol.Variant{}, Settings: []protocol.Setting{}, File: s.fileOf(), Trace: s.traced(),
-		LanesHeight: s.lanes.Height(), LanesText: strings.Join(s.lanes.Sentences(0), " "),
+		Version: s.version, Revision: s.revision, File: cmp.Or(r.file, s.Library.fileOf(sc)),
+		Title: sc.Title, Heading: sc.Heading(), Story: sc.Story, Remember: append([]string{}, sc.Remember...), Intro: r.opening,
+		Source: sc.Source, Notes: sc.Notes, System: sc.System, Variant: r.Variant.ID, Seed: r.Seed,
+		Branch: b.id, BranchName: b.name, Units: unitsOf(r), EndUs: d.end(),
+		Group: r.Trace.Group(d.model.Group), Terms: terms(r.Trace, d.model.Group), Marks: marks(r, d.model.Group, b.acts),
+		Verdict: r.report.Verdict, Outcome: r.report.Outcome, Linearizable: r.report.Linearizable, Expectations: r.report.Expectations,
+		Operations: len(r.report.Operations), Checkable: check.Checkable(r.Trace), Caveats: r.caveats, Findings: r.findingList,
+		Recorded: r.logs.number > 0, Import: r.logs.number, Cluster: r.logs.cluster, HistoryMarks: r.logs.allMarks,
+		LanesHeight: d.lanes.Height(), LanesText: strings.Join(d.lanes.Sentences(0), " "),
+		Do: []string{}, Acts: []protocol.Act{}, Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
-	if c := s.capture(); c != nil {
-		out.Recorded, out.Import, out.Cluster, out.HistoryMarks = true, c.number, s.cluster(), len(c.Marks)
-	}
-	if o := run.Trace.Header.Origin; o.Known {
+	if o := r.Trace.Header.Origin; o.Known {
 		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), dateOf(o, 0)
 	}
-	if s.traced() {
-		out.Heading, out.Verdict = "Trace · "+s.file, ""
-		if s.capture() != nil {
-			out.Heading = "Logs · " + s.file
-		}
-	}
-	for _, v := range s.scene.Variants {
+	for _, v := range sc.Variants {
 		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)})
 	}
 	values := map[string]string{}
-	for _, set := range run.Settings {
+	for _, set := range r.Settings {
 		values[set.Key] = set.Value
 	}
-	for _, set := range s.scene.Settings {
-		out.Settings = append(out.Settings, protocol.Setting{Key: set.Key, Type: fmt.Sprint(set.Type), Default: run.Variant.Default(set), Value: values[set.Key],
-			Values: append([]string{}, set.Values...), Help: set.Help})
+	for _, set := range sc.Settings {
+		out.Settings = append(out.Settings, protocol.Setting{Key: set.Key, Type: fmt.Sprint(set.Type), Default: r.Variant.Default(set),
+			Value: values[set.Key], Values: append([]string{}, set.Values...), Help: set.Help})
 	}
-	events := run.StopEvents()
-	for i, stop := range run.Stops {
-		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(s.subject(i)), Event: ordinal(events[i]), AtUs: run.Trace.TimeOf(events[i]), Caption: stop.Caption, Note: stop.Note,
-			Occurred: stop.Occurred, Instead: stop.Instead})
-	}
-	if b.live == nil {
-		out.Axis = axis(out)
-	} else {
-		out.Axis, out.Verdict = []protocol.Knot{{}, {AtUs: s.horizon, X: 1}}, ""
-		out.Do, out.Outcome = live.FormatActions(b.live.journal[b.live.scripted:]), s.outcomeSoFar()
+	events := r.StopEvents()
+	for i, stop := range r.Stops {
+		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(s.run.subject(i)), Event: ordinal(events[i]), AtUs: r.Trace.TimeOf(events[i]),
+			Caption: stop.Caption, Note: stop.Note, Occurred: stop.Occurred, Instead: stop.Instead})
 	}
 	for _, a := range b.acts {
 		out.Acts = append(out.Acts, protocol.Act{After: ordinal(a.After), Text: a.Command.String()})
 	}
-	if s.capture() != nil {
-		out.Findings = s.found
-		return out
-	}
-	for _, f := range run.Findings {
-		j := protocol.Finding{Kind: f.Kind, Title: check.Title(f.Kind), Text: f.Text, FromUs: f.From, ToUs: f.To, AtUs: f.From, Alarm: s.alarming(f), Refs: []string{}}
-		j.Rank = check.Rank(j.Kind, j.Alarm)
-		if len(f.Events) > 0 {
-			j.AtUs = run.Trace.TimeOf(f.Events[len(f.Events)-1])
-			j.Event = ordinal(f.Events[len(f.Events)-1])
-		}
-		out.Findings = append(out.Findings, j)
-	}
+	s.run.describeLesson(&out)
 	return out
 }
 
@@ -96,20 +69,6 @@ func axis(l protocol.Lesson) []protocol.Knot {
 		knots = append(knots, protocol.Knot{AtUs: at, X: scale.X(at)})
 	}
 	return knots
-}
-
-// alarming tells what went wrong from the circumstances in which it did.
-func (s *Session) alarming(f check.Finding) bool {
-	circumstances := []string{check.DualLeader, check.StaleLeader, check.BurntTerm}
-	if !check.Contradicts(f.Kind) {
-		return !slices.Contains(circumstances, f.Kind)
-	}
-	for _, e := range slices.Backward(f.Events) {
-		if s.run().Trace.Events[e].Kind == trace.Return {
-			return s.model.Illegal[e]
-		}
-	}
-	return false
 }
 
 // terms returns when each new leader's term began to count.
@@ -132,9 +91,8 @@ func terms(t *trace.Trace, g trace.GroupID) []protocol.Term {
 }
 
 // marks lists faults, elections, findings and commands given by hand, by time.
-func (s *Session) marks() []protocol.Mark {
-	run := s.run()
-	t := run.Trace
+func marks(r *runData, group trace.GroupID, acts []engine.Act) []protocol.Mark {
+	t := r.Trace
 	out := []protocol.Mark{}
 	term := "t%d"
 	if slices.ContainsFunc(t.Nodes(), func(n trace.Node) bool { return len(n.Name) == 2 && n.Name[0] == 't' }) {
@@ -149,29 +107,16 @@ func (s *Session) marks() []protocol.Mark {
 			if !t.ShutDown(trace.EventID(i)) {
 				out = append(out, protocol.Mark{AtUs: e.At, Kind: "crash", Text: name(), Title: name() + " crashes"})
 			}
-		case e.Kind == trace.Elected && e.Group == s.model.Group:
+		case e.Kind == trace.Elected && e.Group == group:
 			out = append(out, protocol.Mark{AtUs: e.At, Kind: "election", Text: fmt.Sprintf(term, e.Term), Title: fmt.Sprintf("%s is elected in term %d", name(), e.Term)})
 		}
 	}
-	for e := range s.model.Illegal {
+	for e := range r.illegal {
 		out = append(out, protocol.Mark{AtUs: t.Events[e].At, Kind: "finding", Text: "wrong answer", Title: "a wrong answer"})
 	}
-	for _, a := range s.branches[s.current].acts {
+	for _, a := range acts {
 		out = append(out, protocol.Mark{AtUs: t.TimeOf(a.After), Kind: "hand", Text: a.Command.Verb, Title: "by hand: " + a.Command.String()})
 	}
 	slices.SortStableFunc(out, func(a, b protocol.Mark) int { return int(a.AtUs - b.AtUs) })
-	return out
-}
-
-func (s *Session) Entries() []protocol.CatalogueEntry {
-	out := []protocol.CatalogueEntry{}
-	for _, e := range s.catalogue {
-		words := e.Heading()
-		if e.file != "" {
-			words += " (" + e.file + ")"
-		}
-		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(), Own: e.Chapter == "", File: e.file,
-			Title: e.Title, Source: e.Source, Chapter: cmp.Or(e.Chapter, "Your scenes")})
-	}
 	return out
 }

@@ -1,14 +1,15 @@
 package session
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/player"
-	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/live"
@@ -18,230 +19,208 @@ import (
 // liveBranch is all that is kept of a live run while another branch is shown. Entering it replays the journal, so memory does not
 // grow with the number of branches.
 type liveBranch struct {
-	script   *scenes.Run // the run that it continues
-	from     live.Cursor // where it left that run
-	scripted int         // how many actions of the journal are that run's
+	script   *scriptedRun // the run that it continues
+	from     live.Cursor  // where it left that run
+	scripted int          // how many actions of the journal are that run's
 	journal  []scenes.Action
 	present  engine.Position
 }
 
-// liveState is the engine of the current branch, and how far its checks lag behind.
-type liveState struct {
-	engine    *live.Run  // nil unless the branch is live
-	captioned int        // highlights that have become stops
-	stale     bool       // the run has grown since it was checked
-	checked   int64      // wall clock of the last check while playing
-	horizon   trace.Time // where tape and lanes end
-}
-
-func (s *Session) liveBranch() *liveBranch { return s.branches[s.current].live }
-
-// continuing returns a live branch that leaves a scripted run at a cursor.
-func continuing(script *scenes.Run, from live.Cursor) *liveBranch {
-	journal := from.Before(script.Journal)
+// newLiveBranch returns a branch that keeps the actions of a journal which have happened at a cursor.
+func newLiveBranch(script *scriptedRun, journal []scenes.Action, from live.Cursor) *liveBranch {
+	journal = from.Before(journal)
 	return &liveBranch{script: script, from: from, scripted: len(journal), journal: journal, present: engine.Position{At: from.At}}
 }
 
-// openSandbox makes the run that was just opened live, at the end of its script.
-func (s *Session) openSandbox() {
-	script := s.run()
-	s.branches[0].live = continuing(script, live.Cursor{Events: live.MaxEvents, At: script.End.At})
-	s.branches[0].live.present = script.End
-	s.load(0, nil)
-	s.player.SetUnit(player.UnitStop)
-	s.player.SeekTime(s.end())
+// newSandbox returns a branch that goes on at the end of a script.
+func newSandbox(script *scriptedRun) *liveBranch {
+	b := newLiveBranch(script, script.Journal, live.Cursor{Events: live.MaxEvents, At: script.End.At})
+	b.present = script.End
+	return b
 }
 
 func (b *liveBranch) replay() *live.Run {
-	run, err := live.Replay(b.script, b.journal)
+	run, err := live.Replay(b.script.Run, b.journal)
 	if err != nil {
 		panic("session: " + err.Error()) // the script ran on this configuration
 	}
 	return run
 }
 
-// load makes a branch the current one. A live branch gets the engine that is given, or else a replay.
-func (s *Session) load(n int, running *live.Run) {
-	s.unload()
-	s.current, s.liveState = n, liveState{horizon: s.horizon}
-	b := &s.branches[n]
-	if b.live != nil {
-		if s.engine = running; running == nil {
-			s.engine = b.live.replay()
-			s.engine.Reach(b.live.present)
-		}
-		b.run = b.live.emptyRun()
-		s.snapshot()
-		s.judge()
-	}
-	s.player.Switch(s.playable(*b))
-	s.shown()
+func (b *liveBranch) replayTo(at live.Cursor) *live.Run {
+	running := b.replay()
+	running.ReachEvents(at.Events)
+	running.Reach(engine.Position{At: at.At})
+	return running
 }
 
-// unload frees the trace of the current branch if a replay can bring it back.
-func (s *Session) unload() {
-	if b := &s.branches[s.current]; b.live != nil {
-		b.run = nil
-	}
+func (b *liveBranch) open() run {
+	running := b.replay()
+	running.Reach(b.present)
+	return newLiveRun(b, running)
 }
 
-// emptyRun returns the run before any snapshot: it has the stops that the lesson had reached, without their questions.
-func (b *liveBranch) emptyRun() *scenes.Run {
-	script := b.script
-	run := &scenes.Run{Scene: script.Scene, Variant: script.Variant, Seed: script.Seed, Settings: script.Settings, Config: script.Config}
-	for i, event := range script.StopEvents() {
-		if stop := script.Stops[i]; int(event) < b.from.Events && stop.Occurred && !script.Scene.Sandbox {
+// lessonStops returns the stops that the lesson had reached when it was taken over, without their questions.
+func (b *liveBranch) lessonStops() (stops []scenes.Stop) {
+	for i, event := range b.script.StopEvents() {
+		if stop := b.script.Stops[i]; int(event) < b.from.Events && stop.Occurred && !b.script.Scene.Sandbox {
 			stop.Event, stop.Question = event, nil
-			run.Stops = append(run.Stops, stop)
+			stops = append(stops, stop)
 		}
 	}
-	return run
+	return stops
+}
+
+// liveRun has no script: its engine stands at the present and goes on as the run is played.
+type liveRun struct {
+	runData
+	branch    *liveBranch
+	engine    *live.Run
+	captioned int   // highlights that have become stops
+	unchecked bool  // the run has grown since it was checked
+	checkedAt int64 // wall clock of the last check while playing
+}
+
+func newLiveRun(b *liveBranch, running *live.Run) *liveRun {
+	script := b.script
+	run := &scenes.Run{Scene: script.Scene, Variant: script.Variant, Seed: script.Seed, Settings: script.Settings, Config: script.Config,
+		Stops: b.lessonStops()}
+	r := &liveRun{runData: runData{Run: run, opening: script.opening, caveats: []string{}}, branch: b, engine: running}
+	r.snapshot()
+	r.check()
+	return r
+}
+
+func (r *liveRun) simulation() (simulation, error) { return r, nil }
+
+func (r *liveRun) script() *scriptedRun { return r.branch.script }
+
+func (r *liveRun) continueAt(at live.Cursor) (*liveBranch, *live.Run) {
+	b := r.branch
+	next := newLiveBranch(b.script, r.Journal, at)
+	next.scripted = min(next.scripted, b.scripted)
+	if cmp.Or(cmp.Compare(b.from.At, at.At), cmp.Compare(b.from.Events, at.Events)) < 0 {
+		next.from = b.from
+	}
+	if r.engine.IsPresent(at) {
+		return next, r.engine
+	}
+	return next, next.replayTo(at)
 }
 
 // snapshot brings the run up to the engine, in time proportional to what is new.
-func (s *Session) snapshot() {
-	b, run := s.liveBranch(), s.run()
-	b.journal, b.present = slices.Clip(s.engine.Journal), s.engine.Present()
-	run.Trace, run.Hash, run.Journal, run.End = s.engine.Trace(), s.engine.Hash(), b.journal, b.present
-	for _, h := range s.engine.Highlights[s.captioned:] {
-		if s.scene.Sandbox || int(h.Event) >= b.from.Events {
-			run.Stops = append(run.Stops, scenes.Stop{Event: h.End, Caption: inspect.Caption(run.Trace, h.Event), Occurred: true})
+func (r *liveRun) snapshot() {
+	b := r.branch
+	b.journal, b.present = slices.Clip(r.engine.Journal), r.engine.Present()
+	r.Trace, r.Hash, r.Journal, r.End = r.engine.Trace(), r.engine.Hash(), b.journal, b.present
+	for _, h := range r.engine.Highlights[r.captioned:] {
+		if r.Scene.Sandbox || int(h.Event) >= b.from.Events {
+			r.Stops = append(r.Stops, scenes.Stop{Event: h.End, Caption: inspect.Caption(r.Trace, h.Event), Occurred: true})
 		}
 	}
-	s.captioned, s.stale = len(s.engine.Highlights), true
+	r.captioned, r.unchecked = len(r.engine.Highlights), true
 }
 
-// subject returns the event that a stop's caption was made from, NoEvent for a stop of a script.
-func (s *Session) subject(stop int) trace.EventID {
-	stops := s.run().Stops
-	if s.engine == nil || stops[stop].Line != 0 {
-		return trace.NoEvent
-	}
-	return s.engine.Highlights[s.captioned-len(stops)+stop].Event
-}
-
-// judge checks the whole run.
-func (s *Session) judge() {
-	run := s.run()
-	report := check.Check(run.Trace)
-	run.Findings, run.Linearizable, s.stale = report.Findings, report.Linearizable, false
-	run.Outcome = check.OutcomeOf(run.Trace, report.Findings)
-}
-
-// grown shows what the engine has added. Checks and lanes follow with review.
-func (s *Session) grown() {
-	s.snapshot()
-	s.player.Grow(s.playable(s.branches[s.current]))
-	s.lanes.Grow(s.run().Trace)
-	if err := s.engine.Stopped(); err != nil {
-		s.notice = err.Error()
+// check checks the whole run. The horizon doubles when the run comes near it, so that the lanes rarely shift.
+func (r *liveRun) check() {
+	checked := check.Check(r.Trace)
+	r.Findings, r.Linearizable, r.unchecked = checked.Findings, checked.Linearizable, false
+	r.Outcome = check.OutcomeOf(r.Trace, checked.Findings)
+	r.listFindings()
+	end := r.Trace.End()
+	for r.horizon = 10e6; r.horizon < end+end/20; {
+		r.horizon *= 2
 	}
 }
 
-// extend runs a live branch on to a time.
-func (s *Session) extend(to trace.Time) {
-	if s.engine != nil && to > s.end() {
-		s.engine.Reach(engine.Position{At: to})
-		s.grown()
-	}
-}
-
-// review brings checks, lanes and tape up to date with a run that has grown.
-func (s *Session) review() {
-	if !s.stale {
-		return
-	}
-	s.judge()
-	s.player.Grow(s.playable(s.branches[s.current]))
-	s.revision++
-	s.model.Illegal, s.report = s.illegal(), s.run().Report()
-	s.layLanes()
-}
-
-// reviewWhilePlaying reviews the less often the longer the run is, because a review reads all of it.
-func (s *Session) reviewWhilePlaying(now int64) {
+// checkIsDue reports whether a frame should check the run, and takes it that it will. While playing that is the less often the longer
+// the run is, because a check reads all of it.
+func (r *liveRun) checkIsDue(now int64, playing bool) bool {
 	const least, perEvent = 200_000, 5 // µs
-	if s.stale && (!s.player.Playing() || now-s.checked > least+perEvent*int64(len(s.Trace().Events))) {
-		s.checked = now
-		s.review()
+	due := r.unchecked && (!playing || now-r.checkedAt > least+perEvent*int64(len(r.Trace.Events)))
+	if due {
+		r.checkedAt = now
 	}
+	return due
 }
 
-// layLanes makes the lanes. Those of a live run have an even scale that doubles when it is full, so the picture rarely shifts.
-func (s *Session) layLanes() {
-	s.lanes = view.NewLanes(s.Trace(), s.model.Group, s.stopTimes())
-	if s.engine == nil {
-		return
+// runToTime runs on to a time, and reports whether that lay ahead.
+func (r *liveRun) runToTime(to trace.Time) bool {
+	if to <= r.Trace.End() {
+		return false
 	}
-	was := s.horizon
-	for s.horizon = 10e6; s.horizon < s.end()+s.end()/20; {
-		s.horizon *= 2
-	}
-	if ratio := float64(was) / float64(s.horizon); ratio < 1 && s.zoom.Width() < 1 {
-		s.zoom = view.Zoom{From: s.zoom.From * ratio, To: s.zoom.To * ratio}
-	}
-	s.lanes.Rescale(view.NewAxis(s.horizon, nil, 0, 1))
+	r.engine.Reach(engine.Position{At: to})
+	return true
 }
 
-// patience is how far one step runs a live branch in which nothing happens.
-const patience = 10_000_000
+// runToEvent runs on until so many events have happened, and reports whether that lay ahead.
+func (r *liveRun) runToEvent(n int) bool {
+	if n <= len(r.Trace.Events) || n > live.MaxEvents {
+		return false
+	}
+	r.engine.ReachEvents(n)
+	return true
+}
 
-// prepareStep runs a live branch until a step has somewhere to go, or for a while if nothing happens.
-func (s *Session) prepareStep() {
-	if s.engine == nil {
-		return
-	}
-	s.player.Stop()
-	if s.player.HasNext() {
-		return
-	}
-	unit, seen := s.player.Unit(), len(s.engine.Events())
-	s.engine.Until(engine.Position{At: s.end() + patience}, func() bool {
+// runUntil runs on until done, or for a while if nothing happens.
+func (r *liveRun) runUntil(done func() bool) {
+	const patience = 10_000_000
+	r.engine.Until(engine.Position{At: r.Trace.End() + patience}, done)
+}
+
+// runToStep runs on until a step of a unit has somewhere to go.
+func (r *liveRun) runToStep(unit player.Unit) {
+	seen := len(r.engine.Events())
+	r.runUntil(func() bool {
 		if unit == player.UnitStop || unit == player.UnitFinding {
-			return len(s.engine.Highlights) > s.captioned
+			return len(r.engine.Highlights) > r.captioned
 		}
-		fresh := s.engine.Events()[seen:]
+		fresh := r.engine.Events()[seen:]
 		seen += len(fresh)
 		return slices.ContainsFunc(fresh, func(e trace.Event) bool { return unit.Ends(e.Kind) })
 	})
-	s.grown()
-	s.review()
 }
 
-func (s *Session) describeLive() *protocol.Live {
-	b := s.liveBranch()
-	if b == nil {
-		return nil
+func (r *liveRun) subject(stop int) trace.EventID {
+	if r.Stops[stop].Line != 0 {
+		return trace.NoEvent
 	}
-	out := &protocol.Live{Sandbox: s.scene.Sandbox, Until: b.present.String(), PresentUs: b.present.At, Limit: live.Limit()}
-	if !s.scene.Sandbox || b.scripted < len(b.script.Journal) {
-		out.From = fmt.Sprintf("%d@%s", b.from.Events, engine.Position{At: b.from.At})
-	}
-	if err := s.engine.Stopped(); err != nil {
-		out.Stopped = err.Error()
-	}
-	return out
+	return r.engine.Highlights[r.captioned-len(r.Stops)+stop].Event
 }
 
-// runTo runs on to where a seek leads. A time beyond the limit becomes the limit.
-func (s *Session) runTo(x *protocol.Intent) {
-	switch {
-	case x.Event != nil && *x.Event > len(s.Trace().Events) && *x.Event <= live.MaxEvents:
-		s.engine.ReachEvents(*x.Event)
-		s.grown()
-		x.Event = new(min(*x.Event, len(s.Trace().Events)))
-	case x.Event == nil && x.AtUs != nil:
-		s.extend(*x.AtUs)
-		x.AtUs = new(min(*x.AtUs, s.end()))
+func (r *liveRun) describePlace(out *protocol.State, p *player.Player) {
+	b := r.branch
+	out.Live = &protocol.Live{Sandbox: r.Scene.Sandbox, Until: b.present.String(), PresentUs: b.present.At, Limit: live.Limit()}
+	if !r.Scene.Sandbox || b.scripted < len(b.script.Journal) {
+		out.Live.From = fmt.Sprintf("%d@%s", b.from.Events, engine.Position{At: b.from.At})
 	}
+	if err := r.engine.Stopped(); err != nil {
+		out.Live.Stopped = err.Error()
+	}
+	out.AtEnd = out.AtEnd && out.Live.Stopped != ""
+	r.describeStop(out, p, r.Trace.End() > 0 && r.betweenStops(out))
+	if out.AtEnd {
+		out.Caption = strings.ToUpper(out.Live.Stopped[:1]) + out.Live.Stopped[1:] + "."
+	}
+	if c := r.Scene.Challenge; c != nil {
+		out.Challenge = &protocol.Challenge{Goal: c.Goal, Allowed: c.Verbs, Hints: append([]string{}, c.Hints...)}
+		if solved := r.engine.Solved; solved != nil && solved.Event <= p.Cursor().Event() {
+			out.Challenge.Solved, out.Challenge.Solution = true, solved.Text
+		}
+	}
+}
+
+func (r *liveRun) describeLesson(out *protocol.Lesson) {
+	out.Axis, out.Verdict = []protocol.Knot{{}, {AtUs: r.horizon, X: 1}}, ""
+	out.Do, out.Outcome = live.FormatActions(r.Journal[r.branch.scripted:]), r.outcomeSoFar()
 }
 
 // outcomeSoFar does not count an operation that is still under way as timed out.
-func (s *Session) outcomeSoFar() check.Outcome {
-	if s.run().Outcome != check.Timeout {
-		return s.run().Outcome
+func (r *liveRun) outcomeSoFar() check.Outcome {
+	if r.Outcome != check.Timeout {
+		return r.Outcome
 	}
-	operations := trace.Operations(s.Trace())
+	operations := trace.Operations(r.Trace)
 	for i, o := range operations {
 		operations[i].MayTimeOut = o.MayTimeOut || o.Open()
 	}

@@ -129,28 +129,28 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 			}[seed%8]
 			x.Seed = seed + 1
 			v, random := open(t, x), rand.New(rand.NewPCG(seed, 0))
-			v.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
-			v.wait(trace.Time(random.Int64N(int64(v.end()) + 1)))
+			v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
+			v.wait(trace.Time(random.Int64N(int64(v.Display.end()) + 1)))
 			for range 80 {
 				switch n, events := random.IntN(24), len(v.Trace().Events); {
 				case n < 10:
 					v.randomAction(random)
 				case n == 10:
 					v.do(protocol.Intent{Type: "seek", Event: new(events - random.IntN(events/2+1))})
-				case n == 11 && v.current > 0:
+				case n == 11 && v.tree.current > 0:
 					v.do(protocol.Intent{Type: "undo"})
-				case n == 12 && v.scene.Sandbox:
+				case n == 12 && v.tree.scene.Sandbox:
 					v.do(protocol.Intent{Type: "seed", Seed: 1 + random.IntN(99)})
-				case n < 17 && v.engine != nil:
+				case n < 17 && v.run.data().growing():
 					v.wait(trace.Time(random.IntN(3_000_000)))
 				default:
 					v.do(protocol.Intent{Type: []string{"step", "step", "next-send"}[n%3]})
 				}
 				v.do(protocol.Intent{Type: "inspect"})
-				v.Inspection()
-				v.Draw(&draw.List{})
+				v.Display.Inspection()
+				v.Display.Draw(&draw.List{})
 				require.Empty(t, check.Invariants(v.Trace()), v.SceneFile())
-				require.True(t, v.engine == nil || v.engine.Stopped() == nil, v.SceneFile())
+				require.True(t, !v.run.data().growing() || v.run.(*liveRun).engine.Stopped() == nil, v.SceneFile())
 			}
 			v.reproduces()
 		})
@@ -159,7 +159,7 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 
 func TestPlayingAndActingExtendOneEngine(t *testing.T) {
 	v := sandbox(t, nil)
-	running := v.engine
+	running := v.run.(*liveRun).engine
 	v.do(protocol.Intent{Type: "play"})
 	for frame := range int64(400) {
 		if v.Tick(frame * 16_667); frame == 100 {
@@ -168,7 +168,7 @@ func TestPlayingAndActingExtendOneEngine(t *testing.T) {
 	}
 	assert.True(t, v.State().Playing)
 	assert.Contains(t, v.State().Caption, "is elected in term 2")
-	assert.Same(t, running, v.engine)
+	assert.Same(t, running, v.run.(*liveRun).engine)
 	v.reproduces()
 }
 
@@ -194,7 +194,7 @@ func TestEveryLessonCanBeTakenOverAndResumed(t *testing.T) {
 		before, lesson := v.State(), v.Trace()
 		v.script("heal", "5s")
 		assert.Equal(t, lesson.PrefixHash(numbered(before.Event-1)), v.Trace().PrefixHash(numbered(before.Event-1)), sc.ID)
-		assert.Equal(t, "heal", v.run().Journal[len(v.run().Journal)-1].Command.Verb, "the script has stopped")
+		assert.Equal(t, "heal", v.run.data().Journal[len(v.run.data().Journal)-1].Command.Verb, "the script has stopped")
 		v.do(protocol.Intent{Type: "lesson"})
 		after := v.State()
 		assert.Equal(t, []any{before.TraceHash, before.Event, before.Caption}, []any{after.TraceHash, after.Event, after.Caption})
@@ -218,7 +218,7 @@ func TestTheSandboxHasEverySettingAndVerb(t *testing.T) {
 		assert.Contains(t, v.State().Settings, k.Key)
 	}
 	offered := map[string]bool{}
-	for _, target := range []protocol.Target{{}, {Node: "A"}, {Node: "client"}, {Message: v.Messages()[0].ID}} {
+	for _, target := range []protocol.Target{{}, {Node: "A"}, {Node: "client"}, {Message: v.Display.Messages()[0].ID}} {
 		for _, a := range v.Menus().For(target) {
 			offered[a.Verb] = true
 		}

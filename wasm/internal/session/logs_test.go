@@ -39,7 +39,7 @@ func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs
 	for _, change := range edit {
 		change(&l)
 	}
-	number, err := s.Receive(l, strings.NewReader(b.String()))
+	number, err := s.Library.Receive(l, strings.NewReader(b.String()))
 	require.NoError(t, err)
 	return &number
 }
@@ -76,13 +76,13 @@ func TestMarksOfAHistoryAreShownOnDemand(t *testing.T) {
 	s := New()
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
 	require.Equal(t, 2, s.Lesson().HistoryMarks)
-	require.Empty(t, s.model.Marks)
+	require.Empty(t, s.Display.model.Marks)
 	require.NoError(t, s.perform(protocol.Intent{Type: "marks", On: true}))
 	require.True(t, s.State().Marked)
-	require.Len(t, s.model.Marks, 2)
-	require.Equal(t, "m1", s.run().Trace.Node(s.model.Marks[0].Node).Name)
+	require.Len(t, s.Display.model.Marks, 2)
+	require.Equal(t, "m1", s.run.data().Trace.Node(s.Display.model.Marks[0].Node).Name)
 	require.NoError(t, s.perform(protocol.Intent{Type: "marks"}))
-	require.Empty(t, s.model.Marks)
+	require.Empty(t, s.Display.model.Marks)
 }
 
 func TestTheTwoClustersOfTheTicket(t *testing.T) {
@@ -111,7 +111,7 @@ func TestLogsThatSomebodyDropped(t *testing.T) {
 	require.Equal(t, "Logs of B, A, C.", s.State().Caption, "the caption names the servers of every cluster")
 	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
 	require.NotEmpty(t, s.State().Caption)
-	_, err := s.Receive(workerproto.Logs{}, strings.NewReader("{"))
+	_, err := s.Library.Receive(workerproto.Logs{}, strings.NewReader("{"))
 	require.Error(t, err)
 	require.ErrorContains(t, s.perform(protocol.Intent{Type: "open", Logs: new(99)}), "no logs were received as number 99")
 	require.Equal(t, 1, s.State().Cluster, "what was open stays")
@@ -121,7 +121,7 @@ func TestLogsThatSomebodyDropped(t *testing.T) {
 func TestFindingsOfLogsAreThoseOfTheReport(t *testing.T) {
 	s := New()
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
-	l := s.capture().Logs
+	l := s.run.(*importedRun).capture.Logs
 	st, shown := s.State(), s.Lesson().Findings
 	require.Len(t, st.Findings, len(l.Findings))
 	require.Len(t, shown, len(l.Findings))
@@ -150,18 +150,18 @@ func TestFindingsOfLogsAreThoseOfTheReport(t *testing.T) {
 func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 	s := New()
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
-	first := slices.IndexFunc(s.found, func(f protocol.Finding) bool { return f.Alarm })
+	first := slices.IndexFunc(s.Lesson().Findings, func(f protocol.Finding) bool { return f.Alarm })
 	require.Positive(t, first)
-	require.Equal(t, s.found[first].AtUs, s.State().AtUs)
-	what, why, _ := strings.Cut(s.found[first].Text, ": ")
-	require.Equal(t, s.found[first].Title+": "+what+".", s.State().Caption, "the panel has the rest: %s", why)
+	require.Equal(t, s.Lesson().Findings[first].AtUs, s.State().AtUs)
+	what, why, _ := strings.Cut(s.Lesson().Findings[first].Text, ": ")
+	require.Equal(t, s.Lesson().Findings[first].Title+": "+what+".", s.State().Caption, "the panel has the rest: %s", why)
 	routine := func(l *workerproto.Logs) {
 		for i := range l.Findings {
 			l.Findings[i].Kind, l.Findings[i].Routine = "peer-view", true
 		}
 	}
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", routine)}))
-	require.Equal(t, trace.Pause, s.run().Trace.Events[numbered(s.State().Event)].Kind, "what was done on purpose does not stand out; an accident does")
+	require.Equal(t, trace.Pause, s.run.data().Trace.Events[numbered(s.State().Event)].Kind, "what was done on purpose does not stand out; an accident does")
 	require.Equal(t, "m3 is paused (begun up to 4 s earlier).", s.State().Caption)
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *workerproto.Logs) { l.Findings = nil })}))
 	require.True(t, slices.ContainsFunc(s.State().Nodes, func(n protocol.Node) bool { return n.Role != "" || n.Process != "unknown" }),

@@ -57,15 +57,15 @@ func TestAShorterStepTellsItsEvent(t *testing.T) {
 	at := s.State()
 	assert.True(t, at.Between)
 	assert.Equal(t, 8, at.Step)
-	assert.Equal(t, view.Sentence(s.run().Trace, numbered(stop.Event+1)), at.Caption)
+	assert.Equal(t, view.Sentence(s.run.data().Trace, numbered(stop.Event+1)), at.Caption)
 	require.NoError(t, s.perform(protocol.Intent{Type: "back"}))
 	assert.Equal(t, stop.Caption, s.State().Caption)
 	require.NoError(t, s.perform(protocol.Intent{Type: "step", Unit: "role change"}))
 	assert.True(t, s.State().Between || s.State().Step == 9)
 	require.NoError(t, s.perform(protocol.Intent{Type: "step", Unit: "stop"}))
 	assert.False(t, s.State().Between)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(s.run().Trace.End())}))
-	assert.Equal(t, s.run().Stops[9].Caption, s.State().Caption, "the end of the run is the end of the lesson")
+	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(s.run.data().Trace.End())}))
+	assert.Equal(t, s.run.data().Stops[9].Caption, s.State().Caption, "the end of the run is the end of the lesson")
 }
 
 // TestAStopIsAboutANode: the page shows that node's memory beside the stage.
@@ -85,11 +85,11 @@ func TestAStopIsAboutANode(t *testing.T) {
 
 func TestWhatHasNotStartedHasNotCrashed(t *testing.T) {
 	s := New()
-	sc, err := s.find("one-to-three")
+	sc, err := s.Library.find("one-to-three")
 	require.NoError(t, err)
-	require.NoError(t, s.open(sc, scenes.Options{}))
+	require.NoError(t, s.openScene(sc, scenes.Options{}))
 	crashes := 0
-	for _, m := range s.marks() {
+	for _, m := range s.Lesson().Marks {
 		if m.Kind == "crash" {
 			require.Positive(t, m.AtUs, m.Title)
 			crashes++
@@ -146,7 +146,7 @@ func TestBranch(t *testing.T) {
 	after := s.State()
 	assert.Len(t, after.Branches, 2)
 	assert.NotEqual(t, before.TraceHash, after.TraceHash)
-	original, branch := s.branches[0].run.Trace, s.branches[1].run.Trace
+	original, branch := s.tree.branches[0].source.open().data().Trace, s.tree.branches[1].source.open().data().Trace
 	assert.Equal(t, original.PrefixHash(numbered(before.Event)), branch.PrefixHash(numbered(before.Event)))
 	require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
 	undone := s.State()
@@ -178,7 +178,7 @@ func TestErrorsChangeNothing(t *testing.T) {
 		{Type: "seek", Event: number(-1)},
 		{Type: "seek", Event: number(1 << 30)},
 		{Type: "seek", AtUs: number(trace.Time(-1))},
-		{Type: "seek", AtUs: number(s.run().Trace.End() + 1)},
+		{Type: "seek", AtUs: number(s.run.data().Trace.End() + 1)},
 		{Type: "seed", Seed: ""},
 		{Type: "seed", Seed: "0"},
 		{Type: "seed", Seed: "9007199254740993"},
@@ -249,20 +249,20 @@ func TestOwnSceneFile(t *testing.T) {
 	require.NoError(t, err)
 	s := opened(t)
 	want := s.State().TraceHash
-	known := len(s.catalogue)
+	known := len(s.Library.catalogue)
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "mine.scene", Text: string(source)}}}))
 	assert.Equal(t, want, s.State().TraceHash)
-	assert.Len(t, s.catalogue, known, "a scene with a known id takes its place")
+	assert.Len(t, s.Library.catalogue, known, "a scene with a known id takes its place")
 	assert.Equal(t, "mine.scene", s.State().File)
-	assert.Contains(t, s.Entries()[known-1].Heading, "mine.scene", "and the list says so")
-	assert.Equal(t, "Your scenes", s.Entries()[known-1].Chapter)
-	assert.Equal(t, "Foundations", s.Entries()[0].Chapter)
+	assert.Contains(t, s.Library.Entries()[known-1].Heading, "mine.scene", "and the list says so")
+	assert.Equal(t, "Your scenes", s.Library.Entries()[known-1].Chapter)
+	assert.Equal(t, "Foundations", s.Library.Entries()[0].Chapter)
 }
 
 // TestStopsOfOneInstant: several stops may be met by one event; each is a step of its own.
 func TestStopsOfOneInstant(t *testing.T) {
 	s := opened(t)
-	run := *s.run()
+	run := *s.run.data()
 	last := trace.EventID(len(run.Trace.Events) - 1)
 	run.Stops = []scenes.Stop{{Event: 5}, {Event: 5}, {Event: 6}, {Event: last}, {Event: last}}
 	assert.Equal(t, []trace.EventID{5, 6, 7, last - 1, last}, run.StopEvents())

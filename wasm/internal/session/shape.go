@@ -133,7 +133,7 @@ func unknownType(name string) error {
 // typeNames lists the types of intents, those of the page's own controls last.
 func typeNames() []string {
 	public := []string{"step", "back", "play", "stop", "seek", "open", "set", "command", "select", "branch", "reset"}
-	for _, name := range slices.Sorted(maps.Keys(deeds())) {
+	for _, name := range slices.Sorted(maps.Keys(handlers())) {
 		if !slices.Contains(public, name) {
 			public = append(public, name)
 		}

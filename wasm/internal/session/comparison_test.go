@@ -8,7 +8,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
-	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -33,31 +32,31 @@ func TestTheFailureVanishes(t *testing.T) {
 	parted := at.Beside.PartedUs
 	require.Positive(t, parted)
 	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(parted - 1)}))
-	assert.Equal(t, s.player.Cursor().Event(), s.beside.player.Cursor().Event())
-	assert.Equal(t, "the same so far", s.beside.model.Hint)
+	assert.Equal(t, s.player.Cursor().Event(), s.Display.beside.player.Cursor().Event())
+	assert.Equal(t, "the same so far", s.Display.beside.model.Hint)
 	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(parted)}))
-	assert.Contains(t, s.beside.model.Hint, "parted at")
+	assert.Contains(t, s.Display.beside.model.Hint, "parted at")
 
 	for want := 3; want <= 7; want++ { // the runs have parted, and reach the same stops milliseconds after each other
 		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
 		assert.Equal(t, want, s.player.StopNumber())
-		assert.Equal(t, want, s.beside.player.StopNumber())
+		assert.Equal(t, want, s.Display.beside.player.StopNumber())
 	}
 	told := map[string]bool{}
 	for !s.State().AtEnd {
 		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
-		assert.Equal(t, s.player.At(), s.beside.model.At)
+		assert.Equal(t, s.player.At(), s.Display.beside.model.At)
 		told[s.State().Beside.Caption] = true
 	}
-	for _, stop := range s.beside.run.Stops[7:] {
+	for _, stop := range s.Display.beside.run.Stops[7:] {
 		assert.True(t, told[stop.Caption], "passed by: %s", stop.Caption)
 	}
-	longest := s.beside.run.Trace.End()
-	require.Greater(t, longest, s.run().Trace.End(), "the read waits for a majority")
+	longest := s.Display.beside.run.Trace.End()
+	require.Greater(t, longest, s.run.data().Trace.End(), "the read waits for a majority")
 	assert.Equal(t, longest, s.player.At())
-	assert.Equal(t, trace.EventID(len(s.beside.run.Trace.Events)-1), s.beside.player.Cursor().Event())
-	assert.NotEmpty(t, s.model.Illegal)
-	assert.Empty(t, s.beside.model.Illegal)
+	assert.Equal(t, trace.EventID(len(s.Display.beside.run.Trace.Events)-1), s.Display.beside.player.Cursor().Event())
+	assert.NotEmpty(t, s.Display.model.Illegal)
+	assert.Empty(t, s.Display.beside.model.Illegal)
 }
 
 func TestWhatCanStandBeside(t *testing.T) {
@@ -66,12 +65,12 @@ func TestWhatCanStandBeside(t *testing.T) {
 	require.ErrorContains(t, s.perform(protocol.Intent{Type: "beside", Variant: "default"}), "is already shown")
 	assert.Equal(t, "read-index", s.State().Beside.Variant, "what was shown stays")
 	require.NoError(t, s.perform(protocol.Intent{Type: "set", Key: "pause", Value: "7s"}))
-	assert.Equal(t, s.run().Settings, s.beside.run.Settings)
+	assert.Equal(t, s.run.data().Settings, s.Display.beside.run.Settings)
 	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "read-index"}))
 	assert.Equal(t, "default", s.State().Beside.Variant, "they change places")
 	require.NoError(t, s.perform(protocol.Intent{Type: "beside"}))
 	assert.Nil(t, s.State().Beside)
-	assert.Equal(t, s.run().Trace.End(), s.Lesson().EndUs)
+	assert.Equal(t, s.run.data().Trace.End(), s.Lesson().EndUs)
 	require.NoError(t, s.perform(protocol.Intent{Type: "beside", Variant: "retry"}))
 	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "hard-soft"}))
 	assert.Nil(t, s.State().Beside, "another lesson begins alone")
@@ -84,7 +83,7 @@ func TestBothTakeTheCommand(t *testing.T) {
 	require.Greater(t, trace.Time(late), s.State().Beside.PartedUs)
 	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
 	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "crash C"}))
-	crashed := func(run *scenes.Run) trace.Time {
+	crashed := func(run *runData) trace.Time {
 		for _, e := range run.Trace.Events {
 			if e.Kind == trace.Crash && e.Node == 3 {
 				return e.At
@@ -92,10 +91,10 @@ func TestBothTakeTheCommand(t *testing.T) {
 		}
 		return 0
 	}
-	require.Positive(t, crashed(s.run()))
-	assert.InDelta(t, int64(crashed(s.run())), int64(crashed(s.beside.run)), 1000, "behind the event that was the last by then")
+	require.Positive(t, crashed(s.run.data()))
+	assert.InDelta(t, int64(crashed(s.run.data())), int64(crashed(s.Display.beside.run)), 1000, "behind the event that was the last by then")
 	require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
-	assert.Zero(t, crashed(s.beside.run))
+	assert.Zero(t, crashed(s.Display.beside.run))
 }
 
 // TestACommandThatTheOtherRunCannotTake is carried out all the same: the comparison ends, and the page says why.
@@ -104,22 +103,22 @@ func TestACommandThatTheOtherRunCannotTake(t *testing.T) {
 	const late = 9_800_000 // B runs here, and is paused there
 	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
 	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause B"}))
-	require.Len(t, s.branches, 2)
+	require.Len(t, s.tree.branches, 2)
 	require.Nil(t, s.State().Beside)
 	require.Contains(t, s.notice, "the comparison ends here: with read-index, ")
 	require.Error(t, s.perform(protocol.Intent{Type: "beside", Variant: "read-index"}))
-	require.Len(t, s.branches, 2, "what was shown stays")
+	require.Len(t, s.tree.branches, 2, "what was shown stays")
 	require.Empty(t, s.notice)
 }
 
 // TestHalves: each run keeps to its half of the canvas, and a point of either names what is drawn there.
 func TestHalves(t *testing.T) {
 	s := besides(t, "read-index")
-	s.area = draw.Box(0, 445, 1280, 172)
-	s.resize(1280, 396)
+	s.Display.area = draw.Box(0, 445, 1280, 172)
+	s.Display.Arrange(draw.Point{X: 1280, Y: 396}, s.Display.area)
 	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(8)}))
 	var l draw.List
-	s.Draw(&l)
+	s.Display.Draw(&l)
 	var names []float32
 	for _, op := range l.Ops {
 		if op.Kind == draw.TextOp && op.String == "B" && op.At.Y < 396 {
@@ -129,10 +128,10 @@ func TestHalves(t *testing.T) {
 	require.Len(t, names, 4, "on the node and above its log")
 	assert.Equal(t, []float32{names[0] + 640, names[1] + 640}, names[2:])
 	for _, n := range s.State().Nodes {
-		assert.Equal(t, n.ID, s.Hit(n.X, n.Y).Node)
-		assert.Equal(t, n.ID, s.Hit(n.X+640, n.Y).Node)
+		assert.Equal(t, n.ID, s.Display.Hit(n.X, n.Y).Node)
+		assert.Equal(t, n.ID, s.Display.Hit(n.X+640, n.Y).Node)
 	}
-	_, left := s.Lane(400, 520)
-	_, right := s.Lane(1040, 520)
+	_, left := s.Display.Lane(400, 520)
+	_, right := s.Display.Lane(1040, 520)
 	assert.Equal(t, left, right)
 }

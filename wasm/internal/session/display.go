@@ -1,0 +1,236 @@
+package session
+
+import (
+	"math"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/player"
+	"tabletop/render/view"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Display is stage and lanes: it makes the view.Model of the run that is shown, keeps it at the player's place, and draws it.
+type Display struct {
+	pane
+	beside *comparison // nil for a run alone
+	attention
+	size          draw.Point // of the stage, CSS pixels
+	area          draw.Rect  // of the lanes on the canvas that they share with the stage; empty where they have no room
+	zoom          view.Zoom
+	horizon       trace.Time // of the live run whose lanes were made last
+	seen          trace.Time // up to when the viewer has seen the run
+	marked        bool       // the marks of the client history are shown
+	reducedMotion bool
+}
+
+// pane is one run on stage and lanes.
+type pane struct {
+	run       *runData
+	player    *player.Player
+	model     view.Model
+	layout    view.Layout
+	magnified float32 // by which the layout is magnified
+	lanes     *view.Lanes
+}
+
+func (p *pane) draw(l *draw.List, lanes draw.Rect, zoom view.Zoom) {
+	p.model.Alone = lanes.Empty()
+	first := len(l.Ops)
+	if p.model.Stage(l, p.layout); p.magnified != 1 {
+		l.Scale(first, p.magnified)
+	}
+	if !p.model.Alone {
+		p.model.Lanes(l, p.lanes, lanes, zoom)
+	}
+}
+
+// unscaled returns a point of the stage in the measures of its layout.
+func (p *pane) unscaled(at draw.Point) draw.Point {
+	return draw.Point{X: at.X / p.magnified, Y: at.Y / p.magnified}
+}
+
+func (p *pane) selectedID() string {
+	if n := int(p.model.Selected); n == 0 || n > len(p.run.Trace.Nodes()) {
+		return ""
+	}
+	return p.run.Trace.Node(p.model.Selected).ID
+}
+
+func (d *Display) isEmpty() bool { return d.run == nil }
+
+// reset prepares for a run that was just opened. What the viewer has chosen stays only if it is of the same scene or file.
+func (d *Display) reset(r *runData) {
+	selected := ""
+	if !d.isEmpty() && d.run.Scene.ID == r.Scene.ID && d.run.file == r.file {
+		selected = d.selectedID()
+	} else {
+		d.attention, d.model.Mode = attention{}, view.Omniscient
+	}
+	d.model.Selected, d.zoom, d.horizon = r.Trace.Lookup(selected), view.Zoom{}, 0
+}
+
+// show makes the model of a run, and shows it alone.
+func (d *Display) show(r *runData, p *player.Player) {
+	d.run, d.player, d.beside, d.seen = r, p, nil, 0
+	if d.selectedID() == "" {
+		d.model.Selected = 0
+	}
+	begins := r.Trace.Header.Origin
+	d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, ReducedMotion: d.reducedMotion,
+		Wall: begins.Known, Begins: begins.At, GaveUp: r.logs.gaveUp, Warnings: r.logs.warnings}
+	d.showMarks(d.marked)
+	d.arrange(&d.pane)
+	d.showChecks()
+	d.follow()
+}
+
+// showChecks shows what the checks found, and makes the lanes. Those of a live run have an even scale.
+func (d *Display) showChecks() {
+	d.model.Illegal, d.lanes = d.run.illegal, view.NewLanes(d.run.Trace, d.model.Group, timesOf(d.run.Run))
+	if !d.run.growing() {
+		return
+	}
+	if ratio := float64(d.horizon) / float64(d.run.horizon); ratio < 1 && d.zoom.Width() < 1 {
+		d.zoom = view.Zoom{From: d.zoom.From * ratio, To: d.zoom.To * ratio}
+	}
+	d.horizon = d.run.horizon
+	d.lanes.Rescale(view.NewAxis(d.horizon, nil, 0, 1))
+}
+
+// showMarks shows or hides the marks of the client history.
+func (d *Display) showMarks(on bool) {
+	if d.marked, d.model.Marks = on, nil; on {
+		d.model.Marks = d.run.logs.marks
+	}
+}
+
+// compare puts a second run beside the one that is shown, on the same scale.
+func (d *Display) compare(c *comparison) {
+	c.player.SetReducedMotion(d.reducedMotion)
+	d.beside, d.model.Name, d.model.Marks = c, c.ownName, c.model.Marks
+	d.zoom = view.Zoom{} // it was a part of another scale
+	scale := view.NewAxis(d.end(), timesOf(d.run.Run), 0, 1)
+	c.lanes.Rescale(scale)
+	d.lanes.Rescale(scale)
+	d.Arrange(d.size, d.area)
+}
+
+// follow brings the model to where the player is.
+func (d *Display) follow() {
+	if at := d.player.At(); at != d.model.At {
+		d.zoom = d.zoom.Follow(d.lanes.Whole().X(at))
+	}
+	d.model.Cursor, d.model.At, d.model.Flights = d.player.Cursor(), d.player.At(), d.player.Flights()
+	d.model.Asked = d.run.Asks(d.player.Cursor().Event())
+	d.seen, d.model.Ahead = max(d.seen, d.player.At()), 0
+	if d.run.hidesEnd && d.seen < d.end() {
+		d.model.Ahead = d.seen + 1
+	}
+	d.model.Hint = ""
+	d.look(&d.pane)
+	if d.beside != nil {
+		d.beside.follow(&d.pane)
+		d.look(&d.beside.pane)
+	}
+}
+
+// end is when the longer of what is shown ends.
+func (d *Display) end() trace.Time {
+	end := d.run.Trace.End()
+	if d.beside != nil {
+		end = max(end, d.beside.run.Trace.End())
+	}
+	return end
+}
+
+// Arrange gives the stage its size and the lanes their place on the canvas.
+func (d *Display) Arrange(stage draw.Point, lanes draw.Rect) {
+	d.size, d.area = stage, lanes
+	if d.beside != nil {
+		d.arrange(&d.beside.pane)
+	}
+	if !d.isEmpty() {
+		d.arrange(&d.pane)
+	}
+}
+
+// The least sizes of a stage that is drawn larger than usual: alone, and beside another.
+const stageWidth, halfWidth, stageHeight = 860, 640, 396
+
+// arrange lays a stage out. It grows with the window in steps, since every size of a glyph is rasterized once.
+func (d *Display) arrange(p *pane) {
+	size, least := d.size, float32(stageWidth)
+	if d.beside != nil {
+		size.X, least = d.middle(), halfWidth
+	}
+	p.magnified = max(1, float32(math.Floor(float64(min(size.X/least, size.Y/stageHeight))*8))/8)
+	if size = p.unscaled(size); p.model.HasDiagram() {
+		p.layout = view.NewDiagramLayout(size, p.run.Trace, 0)
+	} else {
+		p.layout = view.NewLayout(size, p.run.Trace, 0)
+	}
+}
+
+// Draw writes stage and lanes into a list, those of a run beside this one into its right half.
+func (d *Display) Draw(l *draw.List) {
+	if d.isEmpty() {
+		return
+	}
+	d.pane.draw(l, d.half(), d.zoom)
+	if d.beside == nil {
+		return
+	}
+	first, middle := len(l.Ops), d.middle()
+	d.beside.draw(l, d.half(), d.zoom)
+	l.Move(first, middle)
+	line := draw.Style{Fill: draw.Solid(draw.Rule)}
+	l.Rect(draw.Box(middle, 0, 1, d.size.Y), 0, line)
+	l.Rect(draw.Box(middle, d.area.Min.Y, 1, d.area.Max.Y-d.area.Min.Y), 0, line)
+}
+
+// middle is where the second of two runs begins, 0 for one alone.
+func (d *Display) middle() float32 {
+	if d.beside == nil {
+		return 0
+	}
+	return float32(int(d.size.X / 2))
+}
+
+// half is where the lanes of one run lie on the canvas.
+func (d *Display) half() draw.Rect {
+	area := d.area
+	if middle := d.middle(); middle > 0 {
+		area.Max.X = middle
+	}
+	return area
+}
+
+// folded returns a place of the other half as that of the first.
+func (d *Display) folded(x float32) float32 {
+	if middle := d.middle(); middle > 0 && x >= middle {
+		return x - middle
+	}
+	return x
+}
+
+// describe adds to a state what is on stage and lanes.
+func (d *Display) describe(out *protocol.State) {
+	out.Nodes, out.Selected, out.Lanes, out.Marked, out.Asked = d.nodes(), d.selectedID(), d.scale(), d.marked, d.model.Asked
+	out.Twin = strings.Join(d.model.Sentences(d.layout), " ")
+	if e := d.model.Inspected; e != nil {
+		out.Inspected = ordinal(*e)
+	}
+	hidden := d.model.Ahead // from when on the lanes tell nothing, 0 for never
+	if d.model.Asked {
+		hidden = d.player.At() + 1
+	}
+	if hidden > 0 {
+		out.LanesText = strings.Join(d.lanes.Sentences(hidden), " ") + " What comes is hidden."
+	}
+	if b := d.beside; b != nil {
+		out.Beside = b.state()
+		out.Twin += " Beside it, with " + out.Beside.Variant + ": " + strings.Join(b.model.Sentences(b.layout), " ")
+	}
+}

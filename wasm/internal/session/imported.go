@@ -1,0 +1,180 @@
+package session
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/render/player"
+	"tabletop/render/view"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+// importedRun is a trace from a file, or one cluster of some logs. Its steps are its events, and nothing in it can be changed.
+type importedRun struct {
+	runData
+	heading string
+	refusal error              // of commands and settings
+	capture *capture           // has the clusters that are the scene's variants; a trace from a file has no variants
+	told    []protocol.Finding // those that take the place of an event's caption
+}
+
+// importTrace reads a trace that was written earlier.
+func importTrace(f protocol.File) (*importedRun, error) {
+	t, err := trace.Read(strings.NewReader(f.Text))
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", f.Name, err)
+	}
+	checked, h := check.Check(t), t.Header
+	run := &scenes.Run{
+		Scene:   &scenes.Scene{ID: h.Scene, Title: f.Name, System: h.System, Source: f.Name},
+		Variant: scenes.Variant{ID: h.Variant}, Seed: h.Seed, Settings: h.Settings, Trace: t, Hash: trace.Hash(t),
+		Findings: checked.Findings, Outcome: check.OutcomeOf(t, checked.Findings), Linearizable: checked.Linearizable, Caveats: checked.Caveats,
+	}
+	r := &importedRun{runData: newRunData(run), heading: "Trace · " + f.Name,
+		refusal: fmt.Errorf("%s is a trace: its variant, seed and settings are fixed, and it takes no commands", f.Name)}
+	r.file, r.opening = f.Name, fmt.Sprintf("A finished trace of %d events", len(t.Events))
+	if h.Scene != "" {
+		r.opening += fmt.Sprintf(": scene %s, variant %s, seed %d", h.Scene, h.Variant, h.Seed)
+	}
+	r.opening += "."
+	r.fromLogs = slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Prov != trace.Simulated })
+	return r, nil
+}
+
+// importCluster returns one cluster of some logs. The clusters are offered as variants are: nothing is compared across them.
+func importCluster(c *capture, cluster int) (*importedRun, error) {
+	t := c.whole
+	sc := &scenes.Scene{Title: c.Name, System: t.Header.System, Source: c.Name, Variants: c.clusters()}
+	if cluster >= len(sc.Variants) {
+		return nil, fmt.Errorf("%s: there is no cluster %d", c.Name, cluster)
+	}
+	if t.Clusters() > 1 {
+		t, _ = t.OfCluster(cluster)
+	}
+	run := &scenes.Run{Scene: sc, Variant: sc.Variants[cluster], Trace: t, Outcome: check.Anomaly, Linearizable: c.Linearizable, Hash: c.Hash}
+	if len(c.Illegal[cluster]) == 0 {
+		run.Outcome = check.OutcomeOf(t, nil)
+	}
+	r := &importedRun{runData: c.describe(run, cluster), heading: "Logs · " + c.Name, capture: c,
+		refusal: errors.New("logs tell what happened: they take no commands")}
+	r.file, r.caveats, r.told, r.logs.warnings = c.Name, texts(c.Caveats), r.findingList, c.warnings(t, cluster)
+	r.opening = "What clients did. There is no log from any node."
+	if who := serversOf(t.Nodes(), 12); who != "" {
+		r.opening = "Logs of " + who + "."
+	}
+	return r, nil
+}
+
+func (r *importedRun) open() run { return r }
+
+func (r *importedRun) simulation() (simulation, error) { return nil, r.refusal }
+
+// otherCluster returns the cluster of the same logs that is offered as a variant.
+func (r *importedRun) otherCluster(variant string) (*importedRun, error) {
+	i := slices.IndexFunc(r.Scene.Variants, func(v scenes.Variant) bool { return v.ID == variant })
+	if i < 0 {
+		return nil, r.refusal
+	}
+	return importCluster(r.capture, i)
+}
+
+func (r *importedRun) describePlace(out *protocol.State, p *player.Player) {
+	out.Trace, out.Step, out.Steps, out.Caption = true, out.Event, out.Events, r.opening
+	if out.Event > 0 {
+		out.Caption = cmp.Or(r.foundAt(p), view.Sentence(r.Trace, numbered(out.Event)))
+	}
+}
+
+func (r *importedRun) describeLesson(out *protocol.Lesson) {
+	out.Trace, out.Heading, out.Verdict, out.Axis = true, r.heading, "", axis(*out)
+}
+
+// foundAt tells the finding of the logs that a step by finding would have led here for, the alarming one first; empty for
+// none.
+func (r *importedRun) foundAt(p *player.Player) string {
+	event, at := p.Position()
+	if p.Moving() || event != r.Trace.At(at) {
+		return ""
+	}
+	words, rank := "", check.RankExplains+1
+	for _, f := range r.told {
+		if f.AtUs == at && f.Rank < rank {
+			words, rank = check.Caption(f.Kind, f.Text), f.Rank
+		}
+	}
+	return words
+}
+
+// firstSight returns where logs are opened: at what misled somebody, else at the first finding that matters, both the longest of their
+// kind, as the summary has them; else at the first accident, else at what goes along with one, else where a node is first seen to run or
+// to have a role. Before that the stage is empty.
+func (r *importedRun) firstSight() trace.Time {
+	t := r.Trace
+	event := func(is func(trace.EventID) bool) trace.Time {
+		for e := range trace.EventID(len(t.Events)) {
+			if is(e) {
+				return t.Events[e].At
+			}
+		}
+		return -1
+	}
+	finding := func(rank int) trace.Time {
+		i := slices.IndexFunc(r.findingList, func(f protocol.Finding) bool { return f.Rank == rank })
+		if i < 0 {
+			return -1
+		}
+		first := r.findingList[i]
+		for _, f := range r.findingList[i:] {
+			if f.Kind == first.Kind && f.ToUs-f.FromUs > first.ToUs-first.FromUs {
+				first = f
+			}
+		}
+		return first.AtUs
+	}
+	accident := func(e trace.EventID) bool {
+		return t.Events[e].Kind == trace.Pause || t.Events[e].Kind == trace.Crash && !t.ShutDown(e)
+	}
+	sign := func(e trace.EventID) bool {
+		return slices.ContainsFunc(t.Changes(e), func(c trace.Change) bool {
+			return !c.Forget && (c.Field == trace.FieldRole || c.Field == trace.FieldProcess)
+		})
+	}
+	for _, at := range []trace.Time{finding(check.RankMisled), finding(check.RankHappened), event(accident), finding(check.RankBeside), event(sign)} {
+		if at >= 0 {
+			return at
+		}
+	}
+	return 0
+}
+
+// recordedRun is a lesson that is played on logs: it has the stops of a script, and no simulation.
+type recordedRun struct{ runData }
+
+// playRecorded plays a recorded scene on its logs, which the worker has read before.
+func playRecorded(sc *scenes.Scene, o scenes.Options, c *capture) (*recordedRun, error) {
+	switch {
+	case c == nil:
+		return nil, fmt.Errorf("%s is recorded: its logs are not read yet", sc.ID)
+	case o.Seed != 0 || len(o.Settings) > 0 || len(o.Acts) > 0:
+		return nil, fmt.Errorf("%s is recorded: it has no seed and no settings, and takes no commands", sc.ID)
+	}
+	run, err := sc.Play(c.whole, o.Variant)
+	if err != nil {
+		return nil, err
+	}
+	r := &recordedRun{c.describe(run, run.Variant.Cluster())}
+	r.hidesEnd = true
+	return r, nil
+}
+
+func (r *recordedRun) open() run { return r }
+
+func (r *recordedRun) simulation() (simulation, error) {
+	return nil, fmt.Errorf("%s is recorded: it takes no commands", r.Scene.ID)
+}

@@ -1,0 +1,139 @@
+package session
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/workerproto"
+)
+
+// Library holds what can be opened: scenes, and the logs that the worker has read.
+type Library struct {
+	catalogue []entry
+	received  map[int]*capture
+	imports   int                 // how many were received
+	played    map[string]*capture // the logs that were opened last, by their scene, if they have one
+}
+
+// entry is a scene that can be opened.
+type entry struct {
+	*scenes.Scene
+	file    string // it was opened from, empty for a scene that the page came with
+	outline bool   // its script was not read yet
+}
+
+// unnamed is what a script gives without a name.
+const unnamed = "a file without a name"
+
+func newLibrary() (l Library) {
+	for _, sc := range scenes.Outlines() {
+		l.catalogue = append(l.catalogue, entry{Scene: sc, outline: true})
+	}
+	return l
+}
+
+// find returns a scene of the catalogue or one that the page was given.
+func (l *Library) find(id string) (*scenes.Scene, error) {
+	for i := range l.catalogue {
+		e := &l.catalogue[i]
+		if e.ID != id {
+			continue
+		}
+		if e.outline {
+			sc, err := scenes.Find(id)
+			if err != nil {
+				return nil, err
+			}
+			*e = entry{Scene: sc}
+		}
+		return e.Scene, nil
+	}
+	var ids []string
+	for _, e := range l.catalogue {
+		ids = append(ids, e.ID)
+	}
+	return nil, fmt.Errorf("unknown scene %q: want one of %s", id, strings.Join(ids, ", "))
+}
+
+// findInFile returns a scene that a person opened from a file. It is gone when the page is loaded again: files are never kept.
+func (l *Library) findInFile(id, file string) (*scenes.Scene, error) {
+	for _, e := range l.catalogue {
+		if e.ID == id && e.file == file {
+			return e.Scene, nil
+		}
+	}
+	return nil, fmt.Errorf("the page keeps no files when it is reloaded: open %s again", file)
+}
+
+// fileOf returns the file that a scene was opened from, empty if there was none.
+func (l *Library) fileOf(sc *scenes.Scene) string {
+	for _, e := range l.catalogue {
+		if e.Scene == sc {
+			return e.file
+		}
+	}
+	return ""
+}
+
+// offer adds the scene files that the server was given; none takes the place of another scene.
+func (l *Library) offer(files []protocol.File) error {
+	for _, f := range files {
+		sc, err := scenes.Parse(f.Name, []byte(f.Text))
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(l.catalogue, func(have entry) bool { return have.ID == sc.ID }) {
+			return fmt.Errorf("%s: there is already a scene with the id %s", f.Name, sc.ID)
+		}
+		l.catalogue = append(slices.Clone(l.catalogue), entry{Scene: sc})
+	}
+	return nil
+}
+
+// add reads a scene file that a person gave. A scene with a known id takes its place, so that a file can be changed and opened again;
+// the list of scenes says that it is from a file.
+func (l *Library) add(f protocol.File) (*scenes.Scene, error) {
+	sc, err := scenes.Parse(f.Name, []byte(f.Text))
+	if err != nil {
+		return nil, err
+	}
+	rest := slices.DeleteFunc(slices.Clone(l.catalogue), func(have entry) bool { return have.ID == sc.ID })
+	l.catalogue = append(rest, entry{Scene: sc, file: f.Name})
+	return sc, nil
+}
+
+// Receive reads a trace that the worker made and returns the number under which the logs can be opened.
+func (l *Library) Receive(logs workerproto.Logs, r io.Reader) (int, error) {
+	t, err := trace.Read(r)
+	if err != nil {
+		return 0, err
+	}
+	logs.Name = cmp.Or(logs.Name, unnamed)
+	l.imports++
+	c := &capture{Logs: logs, number: l.imports, whole: t, begins: t.Begins()}
+	if err := c.place(); err != nil {
+		return 0, err
+	}
+	l.received = map[int]*capture{c.number - 1: l.received[c.number-1], c.number: c} // the one before may still be about to be opened
+	return c.number, nil
+}
+
+// Entries lists the scenes.
+func (l *Library) Entries() []protocol.CatalogueEntry {
+	out := []protocol.CatalogueEntry{}
+	for _, e := range l.catalogue {
+		words := e.Heading()
+		if e.file != "" {
+			words += " (" + e.file + ")"
+		}
+		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(), Own: e.Chapter == "", File: e.file,
+			Title: e.Title, Source: e.Source, Chapter: cmp.Or(e.Chapter, "Your scenes")})
+	}
+	return out
+}

@@ -1,0 +1,129 @@
+package session
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view"
+	"tabletop/wasm/internal/inspect"
+	"tabletop/wasm/internal/protocol"
+)
+
+func (p *pane) nodes() []protocol.Node {
+	t, cursor := p.run.Trace, p.player.Cursor()
+	nodes, places := make([]protocol.Node, 0, len(t.Nodes())), map[trace.NodeID]draw.Point{}
+	for _, place := range p.layout.Places {
+		places[place.Node] = place.At
+	}
+	for i, n := range t.Nodes() {
+		state := cursor.Node(trace.NodeID(i + 1))
+		out := protocol.Node{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown", Cells: []protocol.Cell{}, Groups: []protocol.Group{},
+			Log: []protocol.LogEntry{}, Voters: []string{}}
+		runs := true // logs end with the roles that nodes had when they did
+		if v, ok := state.Process.Get(); ok {
+			out.Process, runs = trace.Process(v).String(), trace.Process(v) != trace.Crashed
+			if t.ShutDown(state.Process.Source) {
+				out.Process = trace.ShutDown
+			}
+		}
+		if g := state.In(p.model.Group); g != nil {
+			if v, ok := g.Role.Get(); ok && runs {
+				out.Role = trace.Role(v).String()
+			}
+			if v, ok := g.Term.Get(); ok {
+				out.Term = &v
+			}
+			if v, ok := g.Leader.Get(); ok && runs && int(v) <= len(t.Nodes()) {
+				out.Leader = new("")
+				if v != 0 {
+					*out.Leader = t.Node(trace.NodeID(v)).Name
+				}
+			}
+		}
+		if p.model.Selected == trace.NodeID(i+1) {
+			out.Groups = p.groups(state)
+		}
+		p.describeCells(trace.NodeID(i+1), &out)
+		at := places[trace.NodeID(i+1)]
+		out.X, out.Y = at.X*p.magnified, at.Y*p.magnified
+		nodes = append(nodes, out)
+	}
+	return nodes
+}
+
+// describeCells adds a node's cells, and what the page needs of them as values.
+func (p *pane) describeCells(n trace.NodeID, out *protocol.Node) {
+	t, at := p.run.Trace, p.model.State()
+	state := at.Node(n)
+	needed := view.Needed(t, state)
+	for _, c := range state.Cells {
+		cell := protocol.Cell{Group: t.Group(c.Group), Shelf: c.Shelf.String(), Key: t.Text(c.Key), Value: t.Text(c.Text),
+			SourceEvent: ordinal(c.Source), SinceUs: t.TimeOf(c.Source), From: view.Source(t, c.Source)}
+		cell.Needed = c.Shelf == trace.Memory && slices.Contains(needed, cell.Key)
+		for _, family := range [...]vocab.Family{vocab.Tablet, vocab.Reported, vocab.Replicas, vocab.Replica} {
+			if id, ok := family.Name(cell.Key); ok && at.TabletName(id).Table != "" {
+				cell.Tablet = at.TabletName(id).String()
+			}
+		}
+		if cell.Key == vocab.KeyRebuilt {
+			if r, ok := vocab.ParseRebuilt(cell.Value); ok {
+				out.Rebuilt = new(protocol.Rebuilt(r))
+			}
+		}
+		out.Cells = append(out.Cells, cell)
+	}
+	if state.In(p.model.Group) != nil {
+		config, _ := at.Config(n, p.model.Group)
+		out.Voters, out.ConfigIndex = append(out.Voters, at.MemberNames(config.Voters)...), config.Index
+	}
+}
+
+// groups tells what a node is in the raft groups that the stage does not show.
+func (p *pane) groups(state *trace.NodeState) []protocol.Group {
+	all := []protocol.Group{}
+	for i := range state.Groups {
+		g := &state.Groups[i]
+		if g.Group == p.model.Group {
+			continue
+		}
+		j := protocol.Group{Group: p.run.Trace.Group(g.Group)}
+		if v, ok := g.Role.Get(); ok {
+			j.Role = trace.Role(v).String()
+		}
+		if v, ok := g.Term.Get(); ok {
+			j.Term = &v
+		}
+		all = append(all, j)
+	}
+	return all
+}
+
+// logOf returns a node's log in the main group.
+func (p *pane) logOf(n trace.NodeID) []protocol.LogEntry {
+	all := []protocol.LogEntry{}
+	for _, e := range p.model.State().Log(n, p.model.Group).Entries(0) {
+		all = append(all, protocol.LogEntry{Index: e.Index, Term: e.Term, Text: e.Name, Committed: e.Committed, Applied: e.Applied})
+	}
+	return all
+}
+
+// Messages returns the messages in flight or queued at the cursor.
+func (p *pane) Messages() []protocol.Message {
+	all := []protocol.Message{}
+	for _, f := range p.player.Cursor().Flights() {
+		m := inspect.Message(p.run.Trace, f.Send)
+		m.Queued = f.Arrive != trace.NoEvent
+		all = append(all, m)
+	}
+	return all
+}
+
+// Inspection returns what the inspector shows, nil for nothing.
+func (p *pane) Inspection() *protocol.Inspection {
+	if p.model.Inspected == nil {
+		return nil
+	}
+	return new(inspect.Event(p.run.Trace, p.run.Findings, *p.model.Inspected))
+}
