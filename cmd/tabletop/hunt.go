@@ -16,7 +16,7 @@ type huntFlags struct {
 	hunt.Job
 	axes   []scenes.Axis
 	asJSON bool
-	part   bool // of a hunt that runs in several processes: print the tally, with progress in between
+	part   bool // print the raw tally, with progress in between
 }
 
 // maxSeeds bounds a hunt: more would not fit in memory, and no one would wait for it.
@@ -44,9 +44,9 @@ func huntScene(args []string, s streams) error {
 		return hunt.Part(sc, f.Job, s.out)
 	}
 	if len(f.axes) > 0 {
-		return sweep(sc, f, target, s)
+		return sweep(sc, f, s)
 	}
-	report, err := huntCell(sc, f.Job, target, s.err)
+	report, err := huntCell(sc, f.Job, s.err)
 	if err != nil {
 		return err
 	}
@@ -57,12 +57,12 @@ func huntScene(args []string, s streams) error {
 	return nil
 }
 
-func huntCell(sc *scenes.Scene, job hunt.Job, target string, progress io.Writer) (scenes.HuntReport, error) {
+func huntCell(sc *scenes.Scene, job hunt.Job, progress io.Writer) (scenes.HuntReport, error) {
 	start := time.Now()
 	if !isTerminal(progress) {
 		progress = io.Discard
 	}
-	tally, err := hunt.All(sc, job, target, progress)
+	tally, err := hunt.All(sc, job, progress)
 	if err != nil {
 		return scenes.HuntReport{}, err
 	}
@@ -81,7 +81,7 @@ func huntArgs(args []string) (huntFlags, string, error) {
 	set.Uint64Var(&f.From, "from", 1, "start at seed `N`")
 	set.BoolVar(&f.Check, "check", false, "also check raft's safety invariants in every run")
 	set.BoolVar(&f.asJSON, "json", false, "print the report as JSON")
-	set.BoolVar(&f.part, "part", false, "internal: run as one subprocess of a hunt, and print raw counts")
+	set.BoolVar(&f.part, "part", false, "internal: run on one processor, and print raw counts")
 	rest, err := parse(set, args)
 	if err != nil {
 		return f, "", err

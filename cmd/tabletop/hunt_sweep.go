@@ -26,14 +26,14 @@ func sweepAxis(axes *[]scenes.Axis) func(string) error {
 }
 
 // sweep makes a hunt for each cell.
-func sweep(sc *scenes.Scene, f huntFlags, target string, s streams) error {
+func sweep(sc *scenes.Scene, f huntFlags, s streams) error {
 	cells, err := sc.Cells(f.Options, f.axes)
 	if err != nil {
 		return asUsage(err)
 	}
 	var reports []scenes.HuntReport
 	for _, f.Options = range cells {
-		report, err := huntCell(sc, f.Job, target, s.err)
+		report, err := huntCell(sc, f.Job, s.err)
 		if err != nil {
 			return err
 		}

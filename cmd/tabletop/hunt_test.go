@@ -2,11 +2,14 @@ package main
 
 import (
 	"encoding/json"
+	"io"
+	"runtime"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/cmd/tabletop/internal/hunt"
 	"tabletop/scenes"
 )
 
@@ -36,5 +39,19 @@ func TestHunt(t *testing.T) {
 		status, _, stderr := call(args...)
 		assert.Equal(t, exitUsage, status, args)
 		assert.NotEmpty(t, stderr)
+	}
+}
+
+func TestAHuntFindsTheSameOnAnyNumberOfProcessors(t *testing.T) {
+	sc, err := scenes.Find("kudu-3266")
+	require.NoError(t, err)
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(3))
+	for _, seeds := range []uint64{1, 41} {
+		job := hunt.Job{From: 4300, Seeds: seeds}
+		want, err := hunt.InProcess(sc, job, func(int) {})
+		require.NoError(t, err)
+		got, err := hunt.All(sc, job, io.Discard)
+		require.NoError(t, err)
+		assert.Equal(t, want, got)
 	}
 }

@@ -31,7 +31,7 @@ func benchHunt(b *bencher) ([]Figure, error) {
 		return func() {
 			var err error
 			if all {
-				_, err = hunt.All(sc, f, benchScene, io.Discard)
+				_, err = hunt.All(sc, f, io.Discard)
 			} else {
 				_, err = hunt.InProcess(sc, f, func(int) {})
 			}
@@ -47,7 +47,7 @@ func benchHunt(b *bencher) ([]Figure, error) {
 	}
 	b.say("hunt: %d runs of %s on all cores, five times", many, ringScene)
 	onRing := fastest(b.size(5, 1), func() {
-		if _, err := hunt.All(ring, hunt.Job{From: 1, Seeds: uint64(many)}, ringScene, io.Discard); err != nil {
+		if _, err := hunt.All(ring, hunt.Job{From: 1, Seeds: uint64(many)}, io.Discard); err != nil {
 			failed = err
 		}
 	})[0]
@@ -64,9 +64,9 @@ func benchHunt(b *bencher) ([]Figure, error) {
 	rate := func(runs int, took time.Duration) float64 { return float64(runs) / took.Seconds() }
 	all, single, bare := rate(many, onAll), rate(few, one[0]), rate(few, one[1])
 	return []Figure{
-		measured("hunt", all, "runs/s", "runs of %s, on %d cores by child processes, their start included", benchScene,
+		measured("hunt", all, "runs/s", "runs of %s, on %d cores", benchScene,
 			runtime.NumCPU()).against(single, "one core").least(wanted),
-		measured("hunt-one-core", single, "runs/s", "the same in one process on one core").against(bare, "bare raft"),
+		measured("hunt-one-core", single, "runs/s", "the same on one core").against(bare, "bare raft"),
 		measured("hunt-bare-raft", bare, "runs/s", "%s", averageWork(work)),
 		measured("hunt-share", single/bare, "×", "hunt-one-core over hunt-bare-raft: what the simulator costs on top of raft"),
 		measured("hunt-cassandra", rate(many, onRing), "runs/s", "runs of %s, on %d cores", ringScene, runtime.NumCPU()).least(wanted),
