@@ -146,11 +146,10 @@ func newRunner(s *Scene, v Variant, settings []trace.Setting, cluster *engine.Cl
 
 // failover is a leader's first silence and what followed.
 type failover struct {
-	from     trace.Time
-	leader   trace.NodeID
-	burnt    int
-	fired    []trace.NodeID // followers whose detector fired, in order
-	campaign trace.EventID
+	from   trace.Time
+	leader trace.NodeID
+	terms  []uint32       // that had a campaign and no leader
+	fired  []trace.NodeID // followers whose detector fired, in order
 }
 
 // measure looks at the elections of one raft group, that of the masters: tablets have leaders of their own.
@@ -160,7 +159,7 @@ func (m *Measures) measure(t *trace.Trace, group trace.GroupID, ops []trace.Oper
 	silenced := false // only a run's first failover is measured: the next begin while a leader is absent
 	resumed := map[trace.NodeID]trace.Time{}
 	var resumes []trace.Time
-	for i, e := range t.Events {
+	for _, e := range t.Events {
 		if ofProcess := e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.Resume; e.Group != group && !ofProcess {
 			continue
 		}
@@ -169,7 +168,7 @@ func (m *Measures) measure(t *trace.Trace, group trace.GroupID, ops []trace.Oper
 			delete(resumed, e.Node)
 			if e.Node == leader && open == nil && !silenced {
 				silenced = true
-				open = &failover{from: e.At, leader: leader, campaign: trace.NoEvent}
+				open = &failover{from: e.At, leader: leader}
 			}
 		case trace.Resume:
 			resumed[e.Node] = e.At
@@ -178,17 +177,14 @@ func (m *Measures) measure(t *trace.Trace, group trace.GroupID, ops []trace.Oper
 			if open != nil && !slices.Contains(open.fired, e.Node) {
 				open.fired = append(open.fired, e.Node)
 			}
-		case trace.ElectionLost:
-			// A pre-election burns no term: only a lost candidate of a real one does.
-			if open != nil && open.campaign != trace.NoEvent && t.Events[open.campaign].Term == e.Term {
-				open.burnt++
-				open.campaign = trace.NoEvent
-			}
 		case trace.Campaign:
-			if open != nil {
-				open.campaign = trace.EventID(i)
+			if open != nil && !slices.Contains(open.terms, e.Term) {
+				open.terms = append(open.terms, e.Term)
 			}
 		case trace.Elected:
+			if open != nil {
+				open.terms = slices.DeleteFunc(open.terms, func(term uint32) bool { return term == e.Term })
+			}
 			if open != nil && e.Node != open.leader {
 				m.failedOver(open, e)
 				open = nil
@@ -206,9 +202,16 @@ func (m *Measures) measure(t *trace.Trace, group trace.GroupID, ops []trace.Oper
 
 func (m *Measures) failedOver(f *failover, e trace.Event) {
 	took := e.At - f.from
-	if f.burnt > 0 {
+	// A term is burnt when a later one is won. Its candidates need not have given up: etcd's wait for their timers.
+	burnt := 0
+	for _, term := range f.terms {
+		if term < e.Term {
+			burnt++
+		}
+	}
+	if burnt > 0 {
 		m.BurntFailovers = append(m.BurntFailovers, took)
-		m.BurntTerms += f.burnt
+		m.BurntTerms += burnt
 		return
 	}
 	m.Failovers = append(m.Failovers, took)
