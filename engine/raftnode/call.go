@@ -33,14 +33,18 @@ func (n *Node) dispatch(m *pb.Message) {
 	}
 }
 
+// push sends an update, or queues it. What raft sends on reading an answer must not overtake an append that waited for that
+// answer: the peer would refuse an update that builds on entries it has not got.
 func (n *Node) push(to Member, m *pb.Message) {
 	p := n.peer(to)
-	if p.outstanding && !n.Etcd {
+	if !n.Etcd && (p.outstanding || slices.ContainsFunc(p.held, isAppend)) {
 		p.held = append(p.held, m)
 		return
 	}
 	n.update(p, m)
 }
+
+func isAppend(m *pb.Message) bool { return m.GetType() == pb.MsgApp }
 
 // Handle handles an RPC of a peer. It returns false when raft has no answer to it.
 func (n *Node) Handle(from trace.NodeID, r Request) (Answer, bool) {
