@@ -18,14 +18,18 @@ func (p *tab) accessible() {
 		p.t.Skip("axe-core is not installed: npm ci --prefix .ci")
 	}
 	var found []string
-	p.run(chromedp.Evaluate(string(source), nil), chromedp.Evaluate(`axe.run({preload: false}).then(({violations}) => violations
+	if !(person{tab: p}).is(`"axe" in globalThis`) {
+		p.run(chromedp.Evaluate(string(source), nil))
+	}
+	p.run(chromedp.Evaluate(`axe.run({preload: false, resultTypes: ["violations"]}).then(({violations}) => violations
 		.filter((v) => ["serious", "critical"].includes(v.impact)).map((v) => v.id + ": " + v.nodes.map((n) => n.target).join()))`, &found, awaited))
 	assert.Empty(p.t, found)
 }
 
 func TestTheFirstLessonIsAccessible(t *testing.T) {
 	long(t)
-	p := openTab(t, startBrowser(t), startServe(t, ""), "#scene=kudu-3266&at=3", 1280, 720)
+	t.Parallel()
+	p := openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266&at=3", 1280, 720)
 	p.ready()
 	p.accessible()
 }

@@ -73,7 +73,7 @@ func BenchmarkChromium(b *testing.B) {
 //	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Drop -benchtime 5x
 func BenchmarkDrop(b *testing.B) {
 	browser := startBrowser(b, chromedp.Flag("js-flags", "")) // as people have it
-	base, paths := startServe(b, ""), mastersLogs(b, 35<<20)
+	base, paths := sharedServer(b), mastersLogs(b, 35<<20)
 	shown, longest := math.Inf(1), 0.0
 	for b.Loop() {
 		p := openTab(b, browser, base, "#scene=kudu-3266", 1280, 720)

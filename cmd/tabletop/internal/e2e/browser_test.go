@@ -1,13 +1,13 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -22,64 +22,6 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// patience bounds every wait for the page. It tells a hang from slowness, so it is ten times the longest wait on an idle machine:
-// several browsers share two cores here, without a graphics card.
-const patience = 60 * time.Second
-
-// findChromium returns the browser, or skips the test unless the environment demands one.
-func findChromium(t testing.TB) string {
-	t.Helper()
-	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
-		if path, err := exec.LookPath(name); err == nil {
-			return path
-		}
-	}
-	if strings.Contains(os.Getenv("TABLETOP_REQUIRE"), "chromium") {
-		t.Fatal("TABLETOP_REQUIRE demands chromium, and there is none on PATH")
-	}
-	t.Skip("this test drives the page in a real browser: no chromium, chromium-browser or google-chrome on PATH")
-	return ""
-}
-
-// profile returns a directory for a fresh browser profile. The browser's helpers may still write to it for a moment when
-// it has ended, which t.TempDir would take for a failure.
-func profile(t testing.TB) string {
-	t.Helper()
-	dir, err := os.MkdirTemp("", "tabletop-profile-")
-	require.NoError(t, err)
-	t.Cleanup(func() {
-		require.Eventually(t, func() bool { return os.RemoveAll(dir) == nil }, patience, 20*time.Millisecond)
-	})
-	return dir
-}
-
-// startBrowser starts a browser with a profile of its own. It compiles each function once: what runs often is compiled
-// again for everybody else, which on two cores takes a third of a page's start. Its pages share a process, and in it what
-// a page that is still open has compiled.
-func startBrowser(t testing.TB, more ...chromedp.ExecAllocatorOption) context.Context {
-	t.Helper()
-	dir := profile(t)
-	options := append([]chromedp.ExecAllocatorOption{
-		chromedp.ExecPath(findChromium(t)), chromedp.UserDataDir(dir), chromedp.WindowSize(1280, 720),
-		chromedp.Env("TMPDIR=" + dir), // it leaves a directory behind
-		chromedp.Flag("headless", true), chromedp.Flag("no-sandbox", true), chromedp.Flag("disable-gpu", true),
-		chromedp.Flag("disable-quic", true), chromedp.Flag("no-first-run", true),
-		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
-		chromedp.Flag("disable-sync", true), chromedp.Flag("enable-unsafe-swiftshader", true),
-		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("js-flags", "--liftoff-only"),
-		chromedp.Flag("process-per-site", true),
-	}, more...)
-	alloc, cancelAlloc := chromedp.NewExecAllocator(t.Context(), options...)
-	ctx, cancel := chromedp.NewContext(alloc)
-	require.NoError(t, chromedp.Run(ctx))
-	t.Cleanup(func() {
-		_ = chromedp.Cancel(ctx) // waits for the end of the browser, which is killed below if it does not come
-		cancel()
-		cancelAlloc()
-	})
-	return ctx
-}
-
 // tab is one page under test, with all that it asked for and complained of.
 type tab struct {
 	t    testing.TB
@@ -91,6 +33,7 @@ type tab struct {
 	urls     []string
 }
 
+// openTab is the one way in which tests open a page in Chromium.
 func openTab(t testing.TB, browser context.Context, base, hash string, width, height int64) *tab {
 	t.Helper()
 	ctx, cancel := chromedp.NewContext(browser)
@@ -98,6 +41,7 @@ func openTab(t testing.TB, browser context.Context, base, hash string, width, he
 	p := &tab{t: t, ctx: ctx, base: base}
 	chromedp.ListenTarget(ctx, p.listen)
 	require.NoError(t, chromedp.Run(ctx)) // the first Run makes the tab, which lives as long as its context
+	p.prepare()
 	p.run(network.Enable(), log.Enable(), chromedp.EmulateViewport(width, height))
 	if width < 500 {
 		p.run(emulation.SetTouchEmulationEnabled(true))
@@ -131,12 +75,12 @@ func (p *tab) listen(event any) {
 
 func (p *tab) run(actions ...chromedp.Action) {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.ctx, patience)
+	ctx, cancel := patiently(p.ctx)
 	defer cancel()
 	if err := chromedp.Run(ctx, actions...); err != nil {
 		p.mu.Lock()
 		defer p.mu.Unlock()
-		p.t.Fatalf("%v; the page complained of %q and asked for %q", err, p.problems, p.urls)
+		p.t.Fatalf("%v; the page complained of %q and asked for %q", cmp.Or(context.Cause(ctx), err), p.problems, p.urls)
 	}
 }
 
@@ -212,10 +156,10 @@ func (p *tab) do(intent string) string {
 // until polls an expression of the page.
 func (p *tab) until(expression string) {
 	p.t.Helper()
-	ctx, cancel := context.WithTimeout(p.ctx, patience)
+	ctx, cancel := patiently(p.ctx)
 	defer cancel()
 	if err := chromedp.Run(ctx, chromedp.Poll(expression, nil, chromedp.WithPollingInterval(30*time.Millisecond), chromedp.WithPollingTimeout(0))); err != nil {
-		p.t.Fatalf("waiting for %s: %v; the page says %+v", expression, err, p.state())
+		p.t.Fatalf("waiting for %s: %v; the page says %+v", expression, cmp.Or(context.Cause(ctx), err), p.state())
 	}
 }
 
@@ -224,7 +168,9 @@ func (p *tab) holds(expression string) {
 	p.t.Helper()
 	var ok bool
 	p.run(chromedp.Evaluate(expression, &ok))
-	require.True(p.t, ok, "%s at %+v", expression, p.state())
+	if !ok { // the state is fetched only now, as that takes longer than most expressions
+		require.Failf(p.t, "does not hold", "%s at %+v", expression, p.state())
+	}
 }
 
 func (p *tab) click(selector string) {

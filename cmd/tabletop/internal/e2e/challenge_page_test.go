@@ -42,7 +42,6 @@ func (p person) waits(seconds int) {
 
 func TestChallengesByClicks(t *testing.T) {
 	t.Parallel()
-	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
 	type solution struct {
 		scene string
 		play  func(person)
@@ -88,7 +87,8 @@ func TestChallengesByClicks(t *testing.T) {
 		}},
 	}, 5) {
 		t.Run(c.scene, func(t *testing.T) {
-			p := person{openTab(t, browser, base, "#scene="+c.scene, 1280, 720), "mouse"}
+			t.Parallel()
+			p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene="+c.scene, 1280, 720), "mouse"}
 			p.ready()
 			p.waits(3)
 			p.holds(`!tabletop.state().challenge.solved && !document.querySelector("a.next")`)

@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bufio"
+	"context"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -12,6 +13,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -24,18 +26,35 @@ const (
 	exitOK = 0
 )
 
-var (
-	turn sync.Mutex // engines of one process take turns (see raftnode)
-	work string     // holds the command and its bundle
-)
+// work holds the command, its bundle and the browsers' profiles.
+var work string
+
+// shared is how to stop what several tests use.
+var shared struct {
+	sync.Mutex
+	stops []func()
+}
+
+func atExit(stop func()) {
+	shared.Lock()
+	defer shared.Unlock()
+	shared.stops = append(shared.stops, stop)
+}
 
 func TestMain(m *testing.M) {
 	var err error
 	if work, err = os.MkdirTemp("", "tabletop-e2e-"); err != nil {
 		panic(err)
 	}
-	defer os.RemoveAll(work)
 	m.Run()
+	for _, stop := range shared.stops {
+		stop()
+	}
+	ctx, cancel := patiently(context.Background())
+	defer cancel()
+	for poll := time.Tick(20 * time.Millisecond); os.RemoveAll(work) != nil && ctx.Err() == nil; { // a browser's helpers may still write
+		<-poll
+	}
 }
 
 // buildOnce compiles the command and its page, so that parallel tests find both.
@@ -94,6 +113,30 @@ func startServe(t testing.TB, scenesDir string) string {
 	return serving(t, command(t, "serve", "--scenes", scenesDir))
 }
 
+var serveOnce = sync.OnceValues(func() (string, error) {
+	cmd := exec.Command(filepath.Join(work, "tabletop"), "serve", "--addr", "127.0.0.1:0")
+	cmd.Stderr = os.Stderr
+	stdout, err := cmd.StdoutPipe()
+	if err != nil {
+		return "", err
+	}
+	if err := cmd.Start(); err != nil {
+		return "", err
+	}
+	atExit(func() { _, _ = cmd.Process.Kill(), cmd.Wait() })
+	line, err := bufio.NewReader(stdout).ReadString('\n')
+	return strings.TrimSpace(line), err
+})
+
+// sharedServer returns the URL of a server that lasts for all tests, so that the page is assembled and its pictures are drawn once.
+func sharedServer(t testing.TB) string {
+	t.Helper()
+	command(t)
+	base, err := serveOnce()
+	require.NoError(t, err)
+	return base
+}
+
 // long skips a test that only CI has time for.
 func long(t *testing.T) {
 	t.Helper()
@@ -103,10 +146,12 @@ func long(t *testing.T) {
 }
 
 func TestServePrintsItsAddress(t *testing.T) {
+	t.Parallel()
 	assert.Regexp(t, `^http://127\.0\.0\.1:\d+/$`, startServe(t, ""))
 }
 
 func TestBundle(t *testing.T) {
+	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "site")
 	status, stdout, stderr := call(t, "bundle", "--out", dir)
 	require.Equal(t, exitOK, status, stderr)

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
@@ -20,11 +19,14 @@ import (
 
 func TestCourse(t *testing.T) {
 	t.Parallel()
-	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
+	browser, base := sharedBrowser(t), sharedServer(t)
 	t.Run("by next", func(t *testing.T) { courseByNext(t, browser, base) })
 	t.Run("without the simulator", func(t *testing.T) { frontPageAlone(t, browser) })
 	t.Run("bad storage", func(t *testing.T) { long(t); badStorage(t, browser, base) })
-	t.Run("markup", func(t *testing.T) { long(t); markupStaysText(t, browser) })
+	t.Run("markup", func(t *testing.T) {
+		long(t)
+		markupStaysText(t, startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)))
+	})
 }
 
 func (p *tab) shows(scene string) {
@@ -39,7 +41,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	p.until(`document.querySelector(".card img").naturalWidth === 480`)
 	p.shot("front")
 	p.press("#start")
-	lessons := slices.DeleteFunc(catalogue(), func(sc *scenes.Scene) bool { return sc.Sandbox })
+	lessons := slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return sc.Sandbox })
 	next := "challenge-lost-entry"
 	if os.Getenv("TABLETOP_LONG") == "" {
 		lessons, next = lessons[:2], lessons[2].ID
@@ -78,7 +80,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 func frontPageAlone(t *testing.T, browser context.Context) {
 	p := openTab(t, browser, serveWithoutSimulator(t), "", 1280, 720)
 	p.until(`document.querySelector("#front .failed")?.checkVisibility()`)
-	p.holds(fmt.Sprintf(`document.querySelectorAll("#front .card").length === %d`, len(catalogue())))
+	p.holds(fmt.Sprintf(`document.querySelectorAll("#front .card").length === %d`, len(scenes.Catalogue())))
 	assert.Contains(t, p.text(`[data-scene="raft-partition"]`), "8 stops · about 5 min")
 }
 
@@ -93,10 +95,7 @@ func badStorage(t *testing.T, browser context.Context, base string) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			p := person{openTab(t, browser, base, "wasm/page/icon.svg", 1280, 720), "mouse"}
-			p.run(chromedp.ActionFunc(func(ctx context.Context) error {
-				_, err := page.AddScriptToEvaluateOnNewDocument(script).Do(ctx)
-				return err
-			}), chromedp.Navigate(base))
+			p.run(beforeEachPage(script), chromedp.Navigate(base))
 			p.ready()
 			p.press("#start")
 			p.shows("raft-election")

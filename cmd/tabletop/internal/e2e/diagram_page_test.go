@@ -8,6 +8,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
 )
 
 // unseen walks through the stops of the lesson that is open, and names what is not in the window, covered or cut off.
@@ -36,12 +38,12 @@ const unseen = `(async () => {
 
 func TestEveryStopFitsTheWindow(t *testing.T) {
 	t.Parallel()
-	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
 	for _, size := range sampled([][2]int64{{844, 390}, {1280, 720}, {1920, 1080}, {390, 844}}, 4) {
 		t.Run(fmt.Sprint(size), func(t *testing.T) {
-			p := openTab(t, browser, base, "", size[0], size[1])
+			t.Parallel()
+			p := openTab(t, sharedBrowser(t), sharedServer(t), "", size[0], size[1])
 			p.ready()
-			for _, scene := range sampled(catalogue(), 9) {
+			for _, scene := range sampled(scenes.Catalogue(), 9) {
 				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, scene.ID)))
 				var missing []string
 				p.run(chromedp.Evaluate(unseen, &missing, awaited))
@@ -55,7 +57,7 @@ func TestEveryStopFitsTheWindow(t *testing.T) {
 func TestDiagramsAndTabsAreAccessible(t *testing.T) {
 	long(t)
 	t.Parallel()
-	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
+	browser, base := sharedBrowser(t), sharedServer(t)
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}, {844, 390}} {
 		p := openTab(t, browser, base, "#scene=hard-soft&at=2", size[0], size[1])
 		p.ready()
@@ -71,7 +73,7 @@ func TestDiagramsAndTabsAreAccessible(t *testing.T) {
 // Without the simulator the page stays as it is while it loads.
 func TestALinkIsNotIntroducedAsAnotherLesson(t *testing.T) {
 	t.Parallel()
-	p := openTab(t, startBrowser(t), serveWithoutSimulator(t), "#scene=hard-soft&at=4", 1280, 720)
+	p := openTab(t, sharedBrowser(t), serveWithoutSimulator(t), "#scene=hard-soft&at=4", 1280, 720)
 	p.until(`document.querySelector("#loading").textContent.includes("did not start")`)
 	assert.Equal(t, "hard-soft", p.text("#first h1"))
 	p.holds(`!(document.title + document.body.innerText).includes("stale leader")`)
@@ -82,7 +84,7 @@ func TestATimeoutIsNoOpenOperation(t *testing.T) {
 	const history = `{"op":"client","what":"create orders","begin":"2026-01-01T00:00:00Z","time":"2026-01-01T00:00:20Z","ok":false,"error":"timed out"}
 {"op":"client","what":"open orders","begin":"2026-01-01T00:02:00Z","time":"2026-01-01T00:02:01Z","ok":true}
 `
-	p := openTab(t, startBrowser(t), startServe(t, ""), "", 1280, 720)
+	p := openTab(t, sharedBrowser(t), sharedServer(t), "", 1280, 720)
 	p.ready()
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "ops.ndjson", text: %q}]}`, history)))
 	p.click("#tab-checks")
@@ -91,7 +93,7 @@ func TestATimeoutIsNoOpenOperation(t *testing.T) {
 
 func TestChoosingWhatIsShown(t *testing.T) {
 	t.Parallel()
-	p := openTab(t, startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, ""), "#scene=hard-soft&at=7", 1280, 720)
+	p := openTab(t, sharedBrowser(t), sharedServer(t), "#scene=hard-soft&at=7", 1280, 720)
 	p.ready()
 	pick := func(entries ...string) {
 		p.click("#show")

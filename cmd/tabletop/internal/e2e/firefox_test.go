@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"bufio"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -11,7 +12,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/gobwas/ws"
 	"github.com/gobwas/ws/wsutil"
@@ -23,6 +23,7 @@ import (
 // firefox is a tab of Firefox, driven by WebDriver BiDi.
 type firefox struct {
 	t       *testing.T
+	process *os.Process
 	conn    net.Conn
 	context string
 	calls   int
@@ -45,14 +46,15 @@ func startFirefox(t *testing.T) *firefox {
 	stderr, err := cmd.StderrPipe()
 	require.NoError(t, err)
 	require.NoError(t, cmd.Start())
-	giveUp := time.AfterFunc(5*patience, func() { _ = cmd.Process.Kill() })
-	t.Cleanup(func() { _, _, _ = giveUp.Stop(), cmd.Process.Kill(), cmd.Wait() })
+	f := &firefox{t: t, process: cmd.Process}
+	t.Cleanup(func() { _, _ = cmd.Process.Kill(), cmd.Wait() })
+	started := f.killIfItHangs()
 	address := ""
 	for lines := bufio.NewScanner(stderr); address == "" && lines.Scan(); {
 		_, address, _ = strings.Cut(lines.Text(), "WebDriver BiDi listening on ")
 	}
 	go func() { _, _ = io.Copy(io.Discard, stderr) }()
-	f := &firefox{t: t}
+	started()
 	f.conn, _, _, err = ws.Dial(t.Context(), address+"/session")
 	require.NoError(t, err)
 	f.call("session.new", object{"capabilities": object{}})
@@ -60,8 +62,16 @@ func startFirefox(t *testing.T) *firefox {
 	return f
 }
 
+// killIfItHangs ends Firefox, and with it the wait for an answer, unless done is called in time.
+func (f *firefox) killIfItHangs() (done func()) {
+	wait, cancel := patiently(f.t.Context())
+	spare := context.AfterFunc(wait, func() { _ = f.process.Kill() })
+	return func() { spare(); cancel() }
+}
+
 func (f *firefox) call(method string, params object) object {
 	f.t.Helper()
+	defer f.killIfItHangs()()
 	f.calls++
 	request, err := json.Marshal(object{"id": f.calls, "method": method, "params": params})
 	require.NoError(f.t, err)
@@ -86,9 +96,7 @@ func (f *firefox) evaluate(expression string) any {
 
 func (f *firefox) until(expression string) {
 	f.t.Helper()
-	for end := time.Now().Add(patience); f.evaluate(expression) != true; time.Sleep(50 * time.Millisecond) {
-		require.True(f.t, time.Now().Before(end), "waiting for %s", expression)
-	}
+	eventually(f.t, expression, func() bool { return f.evaluate(expression) == true })
 }
 
 func (f *firefox) click(selector string) {
@@ -101,13 +109,14 @@ func (f *firefox) click(selector string) {
 
 func TestALessonInFirefox(t *testing.T) {
 	long(t)
+	t.Parallel()
 	command(t)
 	f := startFirefox(t)
 	f.call("browsingContext.navigate", object{"context": f.context, "url": plainServer(t, filepath.Join(work, "site")).URL + "/course/", "wait": "complete"})
 	f.evaluate("tabletop.ready")
 	f.click("#start")
 	f.until(`tabletop.state().scene === "raft-election" && document.querySelector("#front").hidden`)
-	want := ran(t, catalogue()[0], scenes.Options{})
+	want := ran(t, scenes.Catalogue()[0], scenes.Options{})
 	require.Equal(t, want.Hash, f.evaluate("tabletop.state().trace_hash"))
 	for _, stop := range want.Stops {
 		f.click("#step")

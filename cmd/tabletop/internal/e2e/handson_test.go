@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
-	"time"
 
 	cdpbrowser "github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/input"
@@ -17,7 +16,6 @@ import (
 
 func TestHandsOn(t *testing.T) {
 	t.Parallel()
-	browser, base := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, "")
 	type story struct {
 		name, device, address string
 		play                  func(person)
@@ -34,11 +32,12 @@ func TestHandsOn(t *testing.T) {
 		{"two inserts", "mouse", "#scene=sandbox-cassandra&set=paxos:v1,gossip:off", twoInserts},
 	}, 8) {
 		t.Run(c.name+" by "+c.device, func(t *testing.T) {
+			t.Parallel()
 			width, height := int64(1280), int64(720)
 			if c.device == "touch" {
 				width, height = 390, 844
 			}
-			p := person{openTab(t, browser, base, c.address, width, height), c.device}
+			p := person{openTab(t, sharedBrowser(t), sharedServer(t), c.address, width, height), c.device}
 			p.ready()
 			c.play(p)
 			p.shot(c.name + "-" + c.device)
@@ -55,10 +54,10 @@ func (p person) reproduces() {
 	p.press("#actions")
 	p.press(`#menu [data-key="Save as scene"]`)
 	var saved []string
-	require.Eventually(p.t, func() bool {
+	eventually(p.t, "the saved scene", func() bool {
 		saved, _ = filepath.Glob(filepath.Join(dir, "*.scene"))
 		return len(saved) == 1
-	}, patience, 50*time.Millisecond)
+	})
 	status, stdout, stderr := call(p.t, "run", saved[0])
 	require.Equal(p.t, exitOK, status, stdout, stderr)
 	assert.Contains(p.t, stdout, want.TraceHash)
@@ -158,7 +157,7 @@ func commandLine(p person) {
 //
 //	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Sandbox -benchtime 20x
 func BenchmarkSandbox(b *testing.B) {
-	p := openTab(b, startBrowser(b, chromedp.Flag("js-flags", "")), startServe(b, ""), "#scene=sandbox&set=tablet-servers:3,workload:light", 1280, 720)
+	p := openTab(b, startBrowser(b, chromedp.Flag("js-flags", "")), sharedServer(b), "#scene=sandbox&set=tablet-servers:3,workload:light", 1280, 720)
 	p.ready()
 	for second := 10; second <= 600; second += 10 {
 		require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: %de6}`, second)))

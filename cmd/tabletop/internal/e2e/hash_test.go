@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
@@ -15,7 +16,7 @@ import (
 
 // simulations are the scenes that run; the recorded ones are played.
 func simulations() []*scenes.Scene {
-	return slices.DeleteFunc(catalogue(), func(sc *scenes.Scene) bool { return sc.Kind == scenes.Recorded })
+	return slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return sc.Kind == scenes.Recorded })
 }
 
 // sampled returns one of so many, the first included, unless TABLETOP_LONG asks for all.
@@ -31,8 +32,6 @@ func sampled[T any](all []T, of int) (some []T) {
 
 func ran(t *testing.T, sc *scenes.Scene, o scenes.Options) *scenes.Run {
 	t.Helper()
-	turn.Lock()
-	defer turn.Unlock()
 	run, err := sc.Run(o)
 	require.NoError(t, err)
 	return run
@@ -42,6 +41,7 @@ func ran(t *testing.T, sc *scenes.Scene, o scenes.Options) *scenes.Run {
 func sameEngine(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "", 1280, 720)
 	p.ready()
+	p.run(chromedp.Evaluate(unpainted, nil))
 	for _, sc := range simulations() {
 		for _, v := range sampled(sc.Variants, 3) {
 			for _, seed := range sampled([]uint64{sc.Seed, 1, 17}, 3) {
@@ -73,11 +73,4 @@ func everyVariant(t *testing.T, browser context.Context, base string) {
 		}
 	}
 	p.quiet()
-}
-
-// catalogue takes its turn, because reading a script starts an engine.
-func catalogue() []*scenes.Scene {
-	turn.Lock()
-	defer turn.Unlock()
-	return scenes.Catalogue()
 }

@@ -43,6 +43,7 @@ func doesEverything(t *testing.T, browser context.Context, binary string, env []
 // It installs what is committed.
 func TestInstalledFromAClone(t *testing.T) {
 	long(t)
+	t.Parallel()
 	browser, dir := startBrowser(t), t.TempDir()
 	checkout, err := filepath.Abs(root)
 	require.NoError(t, err)
@@ -56,6 +57,7 @@ func TestInstalledFromAClone(t *testing.T) {
 
 func TestPackageWithoutGo(t *testing.T) {
 	long(t)
+	t.Parallel()
 	if runtime.GOOS != "linux" {
 		t.Skip("it runs the package for Linux")
 	}
@@ -77,7 +79,7 @@ func TestPackageWithoutGo(t *testing.T) {
 // What view opens is what the command line reads, and a reload stays at the place.
 func TestView(t *testing.T) {
 	t.Parallel()
-	browser := startBrowser(t)
+	browser := sharedBrowser(t)
 	for _, c := range sampled([][2]string{{"replay", root + "/scenes/recorded/kudu-3266-recorded"}, {"run", released + "small.scene"},
 		{"run", released + "small.ndjson"}, {"run", "failover"}}, 4) {
 		_, printed, _ := call(t, c[0], c[1], "--json")

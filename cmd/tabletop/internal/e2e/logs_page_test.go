@@ -26,7 +26,7 @@ func recordedScenes(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "#scene=kudu-3266-recorded", 1280, 720)
 	p.ready()
 	require.Equal(t, "log", p.state().Source)
-	for _, sc := range catalogue() {
+	for _, sc := range scenes.Catalogue() {
 		if sc.Kind != scenes.Recorded {
 			continue
 		}

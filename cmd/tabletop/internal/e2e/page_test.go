@@ -20,7 +20,7 @@ import (
 func TestPage(t *testing.T) {
 	t.Parallel()
 	browser := startBrowser(t, chromedp.Flag("js-flags", "")) // as everybody has it
-	base := startServe(t, "")
+	base := sharedServer(t)
 	t.Run("load", func(t *testing.T) { long(t); loading(t, browser, base) })
 	openTab(t, browser, base, "", 1280, 720).ready() // what it compiles serves the others
 	t.Run("walk", func(t *testing.T) { walk(t, browser, base) })
@@ -28,47 +28,55 @@ func TestPage(t *testing.T) {
 	t.Run("lanes", func(t *testing.T) { long(t); lanes(t, browser, base) })
 	t.Run("keyboard", func(t *testing.T) { keyboard(t, browser, base) })
 	t.Run("phone", func(t *testing.T) { long(t); phone(t, browser, base) })
-	t.Run("same engine", func(t *testing.T) { sameEngine(t, browser, base) })
 	t.Run("idle", func(t *testing.T) { long(t); idle(t, browser, base) })
 	t.Run("context loss", func(t *testing.T) { long(t); contextLoss(t, browser, base) })
 	t.Run("broken", func(t *testing.T) { brokenWasm(t, browser) })
+	t.Run("same engine", func(t *testing.T) { sameEngine(t, browser, base) })
+}
+
+// inSharedBrowser runs a subtest beside the others.
+func inSharedBrowser(t *testing.T, name string, test func(t *testing.T, browser context.Context, base string)) {
+	t.Run(name, func(t *testing.T) {
+		t.Parallel()
+		test(t, sharedBrowser(t), sharedServer(t))
+	})
 }
 
 // TestPageWithoutMotion looks at what the page says, as people see it who ask for reduced motion: steps are jumps.
 func TestPageWithoutMotion(t *testing.T) {
 	long(t)
 	t.Parallel()
-	browser := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true))
-	base := startServe(t, "")
-	openTab(t, browser, base, "", 1280, 720).ready() // what it compiles serves the others
-	t.Run("setup", func(t *testing.T) { setup(t, browser, base) })
-	t.Run("link", func(t *testing.T) { links(t, browser, base) })
-	t.Run("narrow", func(t *testing.T) { narrow(t, browser, base) })
-	t.Run("beside the stage", func(t *testing.T) { besideTheStage(t, browser, base) })
-	t.Run("quiz", func(t *testing.T) { quiz(t, browser, base) })
-	t.Run("quiz shapes", func(t *testing.T) { quizShapes(t, browser, base) })
-	t.Run("soft state", func(t *testing.T) { softState(t, browser, base) })
-	t.Run("two runs", func(t *testing.T) { twoRuns(t, browser, base) })
-	t.Run("room", func(t *testing.T) { room(t, browser, base) })
-	t.Run("embedded", func(t *testing.T) { embedded(t, browser, base) })
-	t.Run("every variant", func(t *testing.T) { everyVariant(t, browser, base) })
+	inSharedBrowser(t, "setup", setup)
+	inSharedBrowser(t, "link", links)
+	inSharedBrowser(t, "narrow", narrow)
+	inSharedBrowser(t, "beside the stage", besideTheStage)
+	inSharedBrowser(t, "quiz", quiz)
+	inSharedBrowser(t, "quiz shapes", quizShapes)
+	inSharedBrowser(t, "soft state", softState)
+	inSharedBrowser(t, "two runs", twoRuns)
+	inSharedBrowser(t, "room", room)
+	inSharedBrowser(t, "embedded", embedded)
+	inSharedBrowser(t, "every variant", everyVariant)
 }
 
-// TestPageWithFiles opens what people bring, and what is wrong in what they ask for.
+// TestPageWithFiles opens what people bring.
 func TestPageWithFiles(t *testing.T) {
 	t.Parallel()
-	browser := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true))
-	base := startServe(t, "")
-	openTab(t, browser, base, "", 1280, 720).ready() // what it compiles serves the others
-	t.Run("files", func(t *testing.T) { ownFiles(t, browser, base) })
-	t.Run("recorded", func(t *testing.T) { long(t); recordedScenes(t, browser, base) })
-	t.Run("logs", func(t *testing.T) { droppedLogs(t, browser, base) })
-	t.Run("a crowd of nodes", func(t *testing.T) { long(t); crowdOfNodes(t, browser, base) })
-	t.Run("answers", func(t *testing.T) { long(t); answersInThePage(t, browser, base) })
-	t.Run("large files", func(t *testing.T) { long(t); largeFiles(t, browser, base) })
-	t.Run("history and clusters", func(t *testing.T) { long(t); ownHistory(t, browser, base) })
-	t.Run("script", func(t *testing.T) { long(t); malformed(t, browser, base) })
-	t.Run("bad links", func(t *testing.T) { long(t); badLinks(t, browser, base) })
+	inSharedBrowser(t, "files", ownFiles)
+	inSharedBrowser(t, "logs", droppedLogs)
+}
+
+// TestPageWithUnusualInput opens what is large or rare, and what is wrong in what people ask for.
+func TestPageWithUnusualInput(t *testing.T) {
+	long(t)
+	t.Parallel()
+	inSharedBrowser(t, "recorded", recordedScenes)
+	inSharedBrowser(t, "a crowd of nodes", crowdOfNodes)
+	inSharedBrowser(t, "answers", answersInThePage)
+	inSharedBrowser(t, "large files", largeFiles)
+	inSharedBrowser(t, "history and clusters", ownHistory)
+	inSharedBrowser(t, "script", malformed)
+	inSharedBrowser(t, "bad links", badLinks)
 }
 
 // loading tells how long the page takes, the first time and again, and that nothing is asked for twice.
@@ -139,6 +147,7 @@ func walk(t *testing.T, browser context.Context, base string) {
 	p.until(`tabletop.state().step === 0 && tabletop.state().event === 0`)
 	p.click(`button[aria-label="Play"]`)
 	p.until(`tabletop.state().step === 1 && !tabletop.state().playing`)
+	p.run(chromedp.Evaluate(`{ const now = Date.now(); Date.prototype.getTime = () => now; }`, nil)) // or it may stop by itself before the click
 	p.click(`button[aria-label="Play"]`)
 	p.until(`tabletop.state().playing`)
 	p.click(`button[aria-label="Stop"]`)
@@ -530,6 +539,7 @@ func phoneLanes(t *testing.T, p *tab) {
 func idle(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "#scene=kudu-3266&at=2", 1280, 720)
 	p.ready()
+	p.run(chromedp.Evaluate(`document.fonts.ready.then(() => tabletopHost.aside?.shown())`, nil, awaited))
 	p.until(`(() => { const n = tabletop.state().frame.frames; const was = window.seen; window.seen = n; window.same = n === was ? (window.same ?? 0) + 1 : 0; return window.same > 20; })()`)
 	var drawn int
 	p.run(chromedp.Evaluate(`new Promise((done) => { const from = tabletop.state().frame.frames; let left = 30; const next = () => left-- ? requestAnimationFrame(next) : done(tabletop.state().frame.frames - from); next(); })`, &drawn, awaited))
@@ -567,6 +577,7 @@ func brokenWasm(t *testing.T, browser context.Context) {
 // them broken.
 func TestPageWithoutWebGL(t *testing.T) {
 	long(t)
+	t.Parallel()
 	dir := t.TempDir()
 	source, err := os.ReadFile(root + "/scenes/kudu-3266.scene")
 	require.NoError(t, err)

@@ -18,7 +18,7 @@ const sweepDone = `document.querySelector("#sweep-status").textContent.includes(
 func TestRehearsalAndSweep(t *testing.T) {
 	long(t)
 	t.Parallel()
-	p := person{openTab(t, startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), startServe(t, ""), "#scene=kudu-3266", 1280, 720), "mouse"}
+	p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266", 1280, 720), "mouse"}
 	p.ready()
 	files, err := filepath.Glob(root + "/scenes/recorded/kudu-3266-recorded/*")
 	require.NoError(t, err)
@@ -36,10 +36,14 @@ func TestRehearsalAndSweep(t *testing.T) {
 	assert.Regexp(t, `shows that in [1-9]\d* of 1000 seeds.*Inferred: .*A is m1`, p.text("#rehearsal"))
 
 	p.press(`[data-key="What decides it?"]`)
+	// After the first cell the workers get no more, or the sweep might end before the click that cancels it.
+	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage;
+		Worker.prototype.postMessage = function (...message) { if (!document.querySelector(".heat button")) post.apply(this, message); }`, nil))
 	p.press(`[data-key="Run"]`)
 	p.until(`document.querySelector(".heat button") !== null`)
 	p.press(`#sweep [data-key="Cancel"]`)
 	p.until(`document.querySelector("#sweep-status").textContent.startsWith("Cancelled")`)
+	p.run(chromedp.Evaluate(`Worker.prototype.postMessage = post`, nil))
 	p.pick(`[aria-label="Columns: setting"]`, "n")
 	p.press(`[data-key="Run"]`)
 	p.until(sweepDone)
@@ -65,7 +69,7 @@ func TestRehearsalAndSweep(t *testing.T) {
 
 // BenchmarkSweep is 20 cells of 500 seeds. It also reports the longest time for which the page did not answer.
 func BenchmarkSweep(b *testing.B) {
-	p := person{openTab(b, startBrowser(b, chromedp.Flag("js-flags", "")), startServe(b, ""), "#scene=kudu-3266", 1280, 720), "mouse"}
+	p := person{openTab(b, startBrowser(b, chromedp.Flag("js-flags", "")), sharedServer(b), "#scene=kudu-3266", 1280, 720), "mouse"}
 	p.ready()
 	p.run(chromedp.KeyEvent("h"))
 	p.press(`#sweep [value="retry"]`)

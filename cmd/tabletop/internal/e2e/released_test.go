@@ -54,6 +54,7 @@ func keeps(t *testing.T, where string, want, got any) {
 }
 
 func TestReleasedFilesKeepTheirMeaning(t *testing.T) {
+	t.Parallel()
 	var reports map[string]any
 	readJSON(t, released+"reports.json", &reports)
 	require.NotEmpty(t, reports)
@@ -73,7 +74,7 @@ func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
 	var links map[string]any
 	readJSON(t, released+"links.json", &links)
 	require.NotEmpty(t, links)
-	browser, base := startBrowser(t), startServe(t, "")
+	browser, base := sharedBrowser(t), sharedServer(t)
 	for _, link := range sampled(slices.Sorted(maps.Keys(links)), len(links)) {
 		t.Run(link, func(t *testing.T) {
 			p := openTab(t, browser, base, link, 1280, 720)

@@ -6,7 +6,6 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
-	"time"
 
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
@@ -35,10 +34,10 @@ func takeAlong(t *testing.T, p *tab, runs int) {
 		p.until(`document.querySelector("#toast").textContent.startsWith("Saved as ")`)
 		path := filepath.Join(dir, p.text("#toast")[len("Saved as "):len(p.text("#toast"))-1])
 		var saved []byte
-		require.Eventually(t, func() (done bool) {
+		eventually(t, path, func() bool {
 			saved, _ = os.ReadFile(path)
 			return len(saved) > 0
-		}, patience, 30*time.Millisecond, path)
+		})
 		require.NoError(t, os.Remove(path))
 		p.run(chromedp.Evaluate(`Object.assign(document.querySelector("#toast"), {textContent: "", hidden: true})`, nil))
 		return saved

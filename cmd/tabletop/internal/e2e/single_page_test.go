@@ -37,11 +37,9 @@ func (p *tab) alone() {
 
 // TestSinglePage: the page in one file runs lessons, and those on recorded logs, without a server.
 func TestSinglePage(t *testing.T) {
-	browser := startBrowser(t)
-	dir := t.TempDir()
-	status, _, stderr := call(t, "bundle", "--out", dir)
-	require.Equal(t, exitOK, status, stderr)
-	p := openFile(t, browser, filepath.Join(dir, site.SingleName))
+	t.Parallel()
+	command(t)
+	p := openFile(t, startBrowser(t), filepath.Join(work, "site", site.SingleName))
 	require.Empty(t, p.do(`{type: "step"}`))
 	assert.Equal(t, "A is elected in term 1 and serves the catalog.", p.state().Caption)
 	p.shot("single")

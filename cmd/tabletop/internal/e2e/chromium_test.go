@@ -1,0 +1,157 @@
+package e2e
+
+import (
+	"context"
+	"net/url"
+	"os"
+	"os/exec"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/cdproto/storage"
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+)
+
+// findChromium returns the browser, or skips the test unless the environment demands one.
+func findChromium(t testing.TB) string {
+	t.Helper()
+	for _, name := range []string{"chromium", "chromium-browser", "google-chrome"} {
+		if path, err := exec.LookPath(name); err == nil {
+			return path
+		}
+	}
+	if strings.Contains(os.Getenv("TABLETOP_REQUIRE"), "chromium") {
+		t.Fatal("TABLETOP_REQUIRE demands chromium, and there is none on PATH")
+	}
+	t.Skip("this test drives the page in a real browser: no chromium, chromium-browser or google-chrome on PATH")
+	return ""
+}
+
+// profile returns a directory for a fresh browser profile. It is not the test's, because a browser's helpers may still write to it
+// for a moment when the browser has ended, which t.TempDir would take for a failure.
+func profile(t testing.TB) string {
+	t.Helper()
+	dir, err := os.MkdirTemp(work, "")
+	require.NoError(t, err)
+	return dir
+}
+
+// launch starts Chromium. It compiles each function once: to compile again what runs often takes a third of a page's start on two
+// cores. Its pages share a process, and in it what a page that is still open has compiled.
+func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context.Context, stop func()) {
+	t.Helper()
+	const never = 24 * time.Hour // chromedp's own limits do not allow for the machine's load
+	dir := profile(t)
+	options := append([]chromedp.ExecAllocatorOption{
+		chromedp.ExecPath(findChromium(t)), chromedp.UserDataDir(dir), chromedp.WindowSize(1280, 720), chromedp.WSURLReadTimeout(never),
+		chromedp.Env("TMPDIR=" + dir), // it leaves a directory behind
+		chromedp.Flag("headless", true), chromedp.Flag("no-sandbox", os.Geteuid() == 0), chromedp.Flag("disable-gpu", true),
+		chromedp.Flag("disable-quic", true), chromedp.Flag("no-first-run", true),
+		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
+		chromedp.Flag("disable-sync", true), chromedp.Flag("enable-unsafe-swiftshader", true),
+		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("js-flags", "--liftoff-only"),
+		chromedp.Flag("process-per-site", true), chromedp.Flag("disable-extensions", true),
+		chromedp.Flag("disable-hang-monitor", true), chromedp.Flag("disable-gpu-watchdog", true), // both take load for a hang
+		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup"), // pages of its own, which double its start
+	}, more...)
+	alloc, cancelAlloc := chromedp.NewExecAllocator(context.Background(), options...)
+	browser, cancel := chromedp.NewContext(alloc, chromedp.WithBrowserOption(chromedp.WithDialTimeout(never)))
+	stop = func() { cancel(); cancelAlloc() }
+	wait, started := patiently(t.Context())
+	defer started()
+	defer context.AfterFunc(wait, stop)()
+	require.NoError(t, chromedp.Run(browser))
+	return browser, stop
+}
+
+// startBrowser starts a browser for one test: one that looks at the stage, needs flags, or opens files, which all have the same storage.
+func startBrowser(t testing.TB, more ...chromedp.ExecAllocatorOption) context.Context {
+	t.Helper()
+	browser, stop := launch(t, more...)
+	t.Cleanup(stop)
+	return browser
+}
+
+// idleBrowsers are shared ones that no test uses now. Each serves one test at a time, since only its front tab gets frames.
+var idleBrowsers struct {
+	sync.Mutex
+	list []context.Context
+}
+
+// borrowed is the key under which the context of a shared browser has the origins that the present test has visited.
+type borrowed struct{}
+
+// sharedBrowser returns a browser for a test of what the page says and does. Its pages start with empty storage, ask for reduced
+// motion, and leave the stage unpainted unless screenshots are kept.
+func sharedBrowser(t testing.TB) context.Context {
+	t.Helper()
+	var browser context.Context
+	idleBrowsers.Lock()
+	if n := len(idleBrowsers.list); n > 0 {
+		browser, idleBrowsers.list = idleBrowsers.list[n-1], idleBrowsers.list[:n-1]
+	}
+	idleBrowsers.Unlock()
+	if browser == nil {
+		var stop func()
+		browser, stop = launch(t)
+		atExit(stop)
+		// The first tab holds both programs, so that later tabs find them compiled.
+		first := &tab{t: t, ctx: browser}
+		first.run(chromedp.Navigate(sharedServer(t)+"extra/scenes.json"), chromedp.Evaluate(`Promise.all(["/main.wasm", "/worker.wasm"]
+			.map((name) => WebAssembly.compileStreaming(fetch(name)))).then((all) => { window.programs = all; })`, nil, awaited))
+	}
+	t.Cleanup(func() {
+		if t.Failed() { // it may hang
+			return
+		}
+		idleBrowsers.Lock()
+		defer idleBrowsers.Unlock()
+		idleBrowsers.list = append(idleBrowsers.list, browser)
+	})
+	return context.WithValue(browser, borrowed{}, map[string]bool{})
+}
+
+// noLongTimers keeps the page from doing things many seconds later, such as hiding a message or fetching the worker ahead. Whether
+// that came before a test's next step would depend on the machine.
+const noLongTimers = `{
+	const set = setTimeout;
+	globalThis.setTimeout = (call, ms, ...rest) => (ms >= 5000 ? 0 : set(call, ms, ...rest));
+}`
+
+// unpainted saves filling and copying the stage's pixels. Layout, display list and mesh are made as always.
+const unpainted = `
+	for (const name of ["clear", "drawElements", "readPixels", "getBufferSubData"]) WebGL2RenderingContext.prototype[name] = () => {};
+	void Object.defineProperty(globalThis, "devicePixelRatio", {value: 1 / 8});`
+
+func beforeEachPage(script string) chromedp.Action {
+	return chromedp.ActionFunc(func(ctx context.Context) error {
+		_, err := page.AddScriptToEvaluateOnNewDocument(script).Do(ctx)
+		return err
+	})
+}
+
+// prepare sets up a new tab for the kind of browser that it is in.
+func (p *tab) prepare() {
+	p.t.Helper()
+	p.run(beforeEachPage(noLongTimers))
+	visited, shared := p.ctx.Value(borrowed{}).(map[string]bool)
+	if !shared {
+		return
+	}
+	p.run(emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}))
+	if os.Getenv("TABLETOP_SHOTS") == "" {
+		p.run(beforeEachPage(unpainted))
+	}
+	address, err := url.Parse(p.base)
+	require.NoError(p.t, err)
+	require.Equal(p.t, "http", address.Scheme, "a file needs startBrowser")
+	if origin := "http://" + address.Host; !visited[origin] {
+		visited[origin] = true
+		p.run(storage.ClearDataForOrigin(origin, "local_storage,indexeddb,cache_storage,service_workers"))
+	}
+}
