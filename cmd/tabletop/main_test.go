@@ -7,22 +7,14 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 )
 
-// turn is held while an engine runs: those of one process take turns (see raftnode), also where tests run side by side.
-//
-//nolint:gochecknoglobals // what it guards is a variable of the process too
-var turn sync.Mutex
-
 // call runs the command as a shell would.
 func call(args ...string) (status int, stdout, stderr string) {
-	turn.Lock()
-	defer turn.Unlock()
 	var out, err bytes.Buffer
 	status = Main(args, strings.NewReader(""), &out, &err)
 	return status, out.String(), err.String()
