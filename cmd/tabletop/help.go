@@ -16,7 +16,7 @@ const (
 	markRequired   = "(required)"
 	markRepeatable = "(repeatable)"
 	markDefault    = "(default: " // for a default that the flag's initial value does not express
-	markInternal   = "internal: " // passed by tabletop to its own subprocesses, so left out of synopses
+	markInternal   = "internal: " // for tests and benchmarks, so left out of synopses
 )
 
 const helpWidth = 80
