@@ -9,6 +9,7 @@ import (
 )
 
 func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
+	t.Parallel()
 	sc, err := scenes.Find("kudu-3266")
 	require.NoError(t, err)
 	run, err := sc.Run(scenes.Options{})

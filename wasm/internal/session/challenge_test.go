@@ -34,6 +34,7 @@ func attempts() map[string]struct{ solves, misses []string } {
 }
 
 func TestEveryChallengeIsSolvedByItsSolutionAlone(t *testing.T) {
+	t.Parallel()
 	for _, sc := range scenes.Catalogue() {
 		if sc.Challenge == nil {
 			continue

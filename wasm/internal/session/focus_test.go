@@ -49,6 +49,7 @@ func TestDiagramText(t *testing.T) {
 
 // Every stop says what to look at, and all its words can be read: on a laptop, a wall, half a screen and phones.
 func TestEveryStopShowsItsSubject(t *testing.T) {
+	t.Parallel()
 	for _, sc := range scenes.Catalogue() {
 		for _, variant := range sc.Variants {
 			t.Run(sc.ID+" "+variant.ID, func(t *testing.T) {
@@ -73,6 +74,7 @@ func TestEveryStopShowsItsSubject(t *testing.T) {
 }
 
 func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
+	t.Parallel()
 	for seed, settings := range []map[string]any{
 		{"tablet-servers": 4, "workload": "busy", "spare-masters": 1},
 		{"master-count": 9, "tablet-servers": 20, "clients": 5},

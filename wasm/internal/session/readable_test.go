@@ -15,6 +15,7 @@ import (
 
 // Every lesson can be read at each of its stops: on a laptop, a wall, a narrow window and beside another run.
 func TestLessonsAreReadable(t *testing.T) {
+	t.Parallel()
 	for _, sc := range scenes.Catalogue() {
 		if sc.Kind == scenes.Recorded {
 			continue
