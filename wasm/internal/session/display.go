@@ -73,13 +73,20 @@ func (d *Display) reset(r *runData) {
 
 // show makes the model of a run, and shows it alone.
 func (d *Display) show(r *runData, p *player.Player) {
+	goesOn := r.growing() && !d.isEmpty() && r.Trace.Extends(d.run.Trace)
 	d.run, d.player, d.beside, d.seen = r, p, nil, 0
 	if d.selectedID() == "" {
 		d.model.Selected = 0
 	}
-	begins := r.Trace.Header.Origin
-	d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, ReducedMotion: d.reducedMotion,
-		Wall: begins.Known, Begins: begins.At, GaveUp: r.logs.gaveUp, Warnings: r.logs.warnings}
+	if goesOn {
+		// An action at the present keeps the model, whose index of the trace would take long to make again. At is cleared so that
+		// magnified lanes return to the cursor.
+		d.model.Group, d.model.Inspected, d.model.At = r.Trace.MainGroup(), nil, 0
+	} else {
+		begins := r.Trace.Header.Origin
+		d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, ReducedMotion: d.reducedMotion,
+			Wall: begins.Known, Begins: begins.At, GaveUp: r.logs.gaveUp, Warnings: r.logs.warnings}
+	}
 	d.showMarks(d.marked)
 	d.arrange(&d.pane)
 	d.showChecks()

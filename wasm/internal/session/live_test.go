@@ -114,12 +114,14 @@ func (v viewer) randomAction(random *rand.Rand) {
 }
 
 func TestRandomActionsSeeksAndUndos(t *testing.T) {
+	t.Parallel()
 	seeds := uint64(16)
 	if os.Getenv("TABLETOP_LONG") != "" {
 		seeds = 400
 	}
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
 			x := []protocol.Intent{
 				{Scene: "sandbox"}, {Scene: "kudu-3266"}, {Scene: "kudu-1353"}, {Scene: "recover-dead-master"},
 				{Scene: "sandbox", Settings: map[string]any{"tablet-servers": 3, "workload": "busy", "read": "read-index"}},
@@ -172,7 +174,26 @@ func TestPlayingAndActingExtendOneEngine(t *testing.T) {
 	v.reproduces()
 }
 
+// A link opens the run in one piece, so it shows what reading the trace from its start gives.
+func TestARunThatGrewIsShownAsOneThatIsOpened(t *testing.T) {
+	t.Parallel()
+	v := sandbox(t, nil)
+	for _, line := range []string{"1s", "pause leader", "6s", "create-table t", "1s", "crash leader", "6s", "heal"} {
+		v.script(line)
+		grown, state := v.Lesson(), v.State()
+		opened := open(t, protocol.Intent{Scene: "sandbox", Do: grown.Do, Until: state.Live.Until})
+		assert.Equal(t, opened.Lesson().Marks, grown.Marks, line)
+		assert.Equal(t, opened.Lesson().Terms, grown.Terms, line)
+		assert.Equal(t, opened.State().Nodes, state.Nodes, line)
+	}
+	require.Greater(t, len(v.Lesson().Terms), 1)
+	v.do(protocol.Intent{Type: "inspect"})
+	v.script("heal")
+	assert.Zero(t, v.State().Inspected)
+}
+
 func TestARunStopsAtItsLimitAndIsKept(t *testing.T) {
+	t.Parallel()
 	v := sandbox(t, nil)
 	v.wait(2 * live.MaxTime)
 	assert.Equal(t, live.MaxTime, v.State().AtUs)
@@ -184,6 +205,7 @@ func TestARunStopsAtItsLimitAndIsKept(t *testing.T) {
 }
 
 func TestEveryLessonCanBeTakenOverAndResumed(t *testing.T) {
+	t.Parallel()
 	for _, sc := range scenes.Catalogue() {
 		if sc.Kind == scenes.Recorded || sc.Sandbox {
 			continue

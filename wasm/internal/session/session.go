@@ -27,6 +27,7 @@ type Session struct {
 	compared  string     // the variant to be shown beside the run, empty for none
 	rehearsal *rehearsal // the last one
 	censuses  censuses
+	tape      tape
 	offers    []engine.Offer // the verb table, once a menu has needed it
 
 	version  int // counts whatever makes the lesson on the page out of date

@@ -1,0 +1,30 @@
+package session
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/render/draw"
+)
+
+// BenchmarkAction is the simulator's part of an action after 10 simulated minutes: the intent, what the page asks for then, and the
+// display list of the frame.
+func BenchmarkAction(b *testing.B) {
+	v := sandbox(b, map[string]any{"tablet-servers": 3, "workload": "light"})
+	v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
+	v.wait(600e6)
+	var l draw.List
+	for i := 0; b.Loop(); i++ {
+		b.StopTimer()
+		v.wait(100_000)
+		b.StartTimer()
+		v.script([]string{"pause A", "resume A"}[i%2])
+		_, err := json.Marshal([]any{v.Place(), v.Lesson(), v.State()})
+		require.NoError(b, err)
+		l.Reset()
+		v.Display.Draw(&l)
+	}
+	b.ReportMetric(float64(len(v.Trace().Events)), "events")
+}
