@@ -1,34 +1,34 @@
 // The page as a whole: it passes intents to the simulator, and shows what the simulator says.
 
-import { $, el } from "./dom.js";
-import { Census, Header } from "./header.js";
-import { Caption } from "./caption.js";
-import { Transport } from "./transport.js";
-import { Tape } from "./tape.js";
-import { Stage } from "./stage.js";
-import { Tabs } from "./tabs.js";
-import { LessonPane } from "./lessonpane.js";
-import { NodePane } from "./nodepane.js";
-import { ChecksPane } from "./checkspane.js";
-import { SetupPane } from "./setuppane.js";
-import { Opener } from "./opener.js";
-import { LogPane } from "./logpane.js";
-import { FilesPane } from "./filespane.js";
-import { Archive, isLog } from "./archive.js";
-import { Actions } from "./actions.js";
-import { Diagram } from "./diagram.js";
-import { Inspector } from "./inspector.js";
-import { Keys } from "./keys.js";
-import { LastStop } from "./laststop.js";
-import { Presenter } from "./presenter.js";
-import { Menu } from "./menu.js";
-import { Rehearsal } from "./rehearsal.js";
-import { Sweep } from "./sweep.js";
-import { Share } from "./share.js";
-import { Toast } from "./toast.js";
-import { writeAddress } from "./address.js";
-import { readHash, writeHash } from "./hash.js";
-import { currentTheme, lowWindow } from "./look.js";
+import { $, el } from "./lib/dom.js";
+import { Census, Header } from "./shell/header.js";
+import { Caption } from "./stage/caption.js";
+import { Transport } from "./transport/transport.js";
+import { Tape } from "./transport/tape.js";
+import { Stage } from "./stage/stage.js";
+import { Tabs } from "./details/tabs.js";
+import { LessonPane } from "./lesson/lessonpane.js";
+import { NodePane } from "./details/nodepane.js";
+import { ChecksPane } from "./details/checkspane.js";
+import { SetupPane } from "./details/setuppane.js";
+import { Opener } from "./open/opener.js";
+import { LogPane } from "./logs/logpane.js";
+import { FilesPane } from "./logs/filespane.js";
+import { Archive, isLog } from "./runtime/archive.js";
+import { Actions } from "./actions/actions.js";
+import { Diagram } from "./stage/diagram.js";
+import { Inspector } from "./details/inspector.js";
+import { Keys } from "./shell/keys.js";
+import { LastStop } from "./present/laststop.js";
+import { Presenter } from "./present/presenter.js";
+import { Menu } from "./shell/menu.js";
+import { Rehearsal } from "./rehearse/rehearsal.js";
+import { Sweep } from "./rehearse/sweep.js";
+import { Share } from "./shell/share.js";
+import { Toast } from "./shell/toast.js";
+import { writeAddress } from "./lib/address.js";
+import { readHash, writeHash } from "./lib/hash.js";
+import { currentTheme, lowWindow } from "./lib/look.js";
 
 export class App {
   constructor(go, front) {

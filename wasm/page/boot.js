@@ -1,11 +1,11 @@
 // The first script of the page: it defines window.tabletop at once, then loads the simulator and hands over to the app.
 
-import { $, el } from "./dom.js";
-import { Front } from "./front.js";
+import { $, el } from "./lib/dom.js";
+import { Front } from "./course/front.js";
 import { addFonts, load } from "./load.js";
-import { applyLayout, applyTheme } from "./look.js";
-import { keepForOffline } from "./program.js";
-import { viewedFiles } from "./viewed.js";
+import { applyLayout, applyTheme } from "./lib/look.js";
+import { keepForOffline } from "./runtime/program.js";
+import { viewedFiles } from "./runtime/viewed.js";
 
 let app;
 let opened, failed;

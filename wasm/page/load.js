@@ -1,7 +1,7 @@
 // Fetches the simulator, shows how far it is, and starts it. The answer is the object through which Go is called.
 
-import { prepareStage } from "./host.js";
-import { compilable, fetchProgram } from "./program.js";
+import { prepareStage } from "./runtime/host.js";
+import { compilable, fetchProgram } from "./runtime/program.js";
 
 const megabyte = 1 << 20;
 

@@ -1,7 +1,7 @@
 // The worker's first script: it starts the Go program that reads logs and passes it what the page asks for.
 
 import "../../wasm_exec.js";
-import { compilable, fetchProgram } from "./program.js";
+import { compilable, fetchProgram } from "./runtime/program.js";
 
 const go = new globalThis.Go();
 const desk = new Promise((resolve) => (globalThis.attachDesk = resolve));

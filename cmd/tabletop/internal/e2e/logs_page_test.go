@@ -111,7 +111,7 @@ func durations(t *testing.T, p *tab) {
 	for _, d := range spans {
 		want = append(want, trace.Duration(d))
 	}
-	module, err := os.ReadFile(root + "/wasm/page/format.js")
+	module, err := os.ReadFile(root + "/wasm/page/lib/format.js")
 	require.NoError(t, err)
 	p.run(chromedp.Evaluate(fmt.Sprintf(`(() => { %s; return %s.map(duration) })()`, strings.ReplaceAll(string(module), "export ", ""), list), &got))
 	assert.Equal(t, want, got)

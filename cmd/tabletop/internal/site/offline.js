@@ -1,5 +1,5 @@
 // The service worker of a static site. It asks the network first, so that a new version is used at once, and answers from its own copy
-// where there is none. The programs are not its business: wasm/page/program.js keeps those.
+// where there is none. The programs are not its business: wasm/page/runtime/program.js keeps those.
 
 /**
  * @typedef {object} Scope the global object of this worker; bundle writes `site` in front of this script

@@ -13,7 +13,7 @@ import (
 	"tabletop/replay/source"
 )
 
-// viewedFile is an entry of the list that wasm/page/viewed.js reads.
+// viewedFile is an entry of the list that wasm/page/runtime/viewed.js reads.
 type viewedFile struct {
 	Name     string `json:"name"`
 	URL      string `json:"url"`

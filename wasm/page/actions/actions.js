@@ -1,0 +1,133 @@
+// Acting on the cluster: the buttons on the stage and the menus. Their entries come from the system's verb table.
+
+import { button, element, query } from "../lib/controls.js";
+import { askArguments, commandLine, commandOf } from "./prompt.js";
+
+/** @import { App } from "../lib/controls.js" */
+/** @import { Action, Lesson, State, Target } from "../protocol.js" */
+/** @typedef {{name: string, on: boolean, run: () => void, key?: string, verb?: string, title?: string, why?: string}} Item */
+/** @typedef {{x: number, y: number}} Point */
+
+export class Actions {
+  keepScript = false;
+
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+    element("actions").addEventListener("click", () => this.open({}));
+    element("why").addEventListener("click", () => app.inspector.show());
+    element("undo").addEventListener("click", () => app.act({ type: "undo" }));
+    element("to-lesson").addEventListener("click", () => app.act({ type: "lesson" }));
+  }
+
+  /**
+   * Gives a command at the cursor. Two runs that are compared keep their script, since only a script can drive both.
+   * @param {string} text
+   * @returns {boolean} whether it was carried out
+   */
+  command(text) {
+    const { app } = this, before = query(app, "place");
+    const scripted = !before.live && (this.keepScript || before.beside);
+    if (!app.act({ type: scripted ? "command" : "act", text })) return false;
+    if (!scripted && !before.live) {
+      app.toast.say("You have taken over: the script has stopped.", { name: "Keep the script running", run: () => {
+        this.keepScript = true;
+        if (app.act({ type: "lesson" })) this.command(text);
+      } });
+      app.toast.undoes = query(app, "place").branch;
+    } else if (before.live && before.at_us < before.live.present_us) {
+      app.toast.say("You acted in the past. What came after is kept in the branch before.", undefined);
+    }
+    return true;
+  }
+
+  /** @param {Target} target */
+  list({ node = "", peer = "", message = 0 }) {
+    return query(this.app, "menu", node, peer, message);
+  }
+
+  /**
+   * @param {Action} action
+   * @param {Target} target
+   */
+  choose(action, target) {
+    if (action.args.some((a) => a.label)) askArguments(this.app, action, nameOf(target));
+    else this.command(commandOf(action));
+  }
+
+  /**
+   * Returns the first level of a menu as buttons.
+   * @param {Target} target
+   */
+  buttons(target) {
+    return this.list(target).filter((a) => !a.submenu).map((a) => button(a.label, () => this.choose(a, target),
+      { disabled: !!a.unavailable, title: a.unavailable || a.help, "data-key": `${a.verb}-${target.node ?? ""}` }));
+  }
+
+  /**
+   * @param {Target} target
+   * @param {Point} [at] in the window; without it the menu opens below the stage's buttons
+   */
+  open(target, at, submenu = "") {
+    if (this.app.finished) return;
+    const stage = element("stage").getBoundingClientRect(), tools = element("tools").getBoundingClientRect();
+    const name = nameOf(target);
+    const more = submenu && ` › ${submenu}`;
+    this.app.menu.open(
+      (/** @type {State} */ state) => ({ label: `Actions: ${name}`, name, more, items: this.items(state, target, at, submenu) }),
+      (/** @type {DOMRect} */ { width, height }) => {
+        if (!at) return [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)];
+        // clear of the node's words where there is room, else of the node
+        const left = [170, 44].flatMap((gap) => [at.x + gap, at.x - gap - width]).find((x) => x >= 8 && x + width <= innerWidth - 8) ?? 8;
+        return [left, Math.min(at.y + 8, stage.bottom - height - 8)]; // the caption stays readable
+      });
+  }
+
+  /**
+   * @param {State} state
+   * @param {Target} target
+   * @param {Point | undefined} at
+   * @param {string} submenu
+   * @returns {Item[]}
+   */
+  items(state, target, at, submenu) {
+    const all = this.list(target);
+    /** @type {(name: string, to: Target, level?: string) => Item} */
+    const leadTo = (name, to, level) => ({ name, on: true, key: "›", run: () => this.open(to, at, level) });
+    const verbs = all.filter((a) => a.submenu === submenu).map((a) => ({
+      name: a.label + (a.args.some((arg) => arg.label) ? "…" : ""), verb: a.verb, title: a.help, on: !a.unavailable, why: a.unavailable,
+      run: () => this.choose(a, target),
+    }));
+    if (submenu) return [...verbs, { ...leadTo("Back", target), key: "‹" }];
+    const more = [...new Set(all.map((a) => a.submenu))].filter(Boolean).map((name) => leadTo(name, target, name));
+    if (target.peer) return [...verbs, ...more, leadTo("Other direction", { node: target.peer, peer: target.node })];
+    const { node } = target;
+    if (node) return [...verbs, ...more, { name: "See what it believes", key: "V", on: true, run: () => this.app.diagram.lens(node) }];
+    return [
+      ...state.nodes.map((n) => leadTo(n.name, { node: n.id })), ...verbs, ...more,
+      { name: "Messages in flight", key: "I", on: true, run: () => this.app.inspector.show(0) },
+      { name: "Command line…", key: "C", on: true, run: () => commandLine(this.app) },
+      { name: "Save as scene", on: true, run: () => this.app.share.scene() },
+      ...(state.live ? [] : [{ name: "Keep the script running", key: this.keepScript ? "on" : "off", on: true, run: () => {
+        this.keepScript = !this.keepScript;
+        this.open(target, at);
+      } }]),
+    ];
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    element("tools").hidden = false;
+    element("actions").hidden = this.app.finished;
+    element("why").hidden = lesson.recorded || (!state.step && !state.between);
+    element("undo").hidden = !state.undoable;
+    element("to-lesson").hidden = !state.live || state.live.sandbox;
+    document.body.classList.toggle("commands", !this.app.finished);
+  }
+}
+
+/** @param {Target} target */
+const nameOf = ({ node, peer, message }) => (peer ? `Link ${node} → ${peer}` : node ?? (message ? "Message" : "Cluster"));

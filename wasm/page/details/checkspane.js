@@ -1,0 +1,161 @@
+// What was judged up to the cursor: the verdict of this run, its expectations, findings and operations.
+
+import { $, Pages, el, fill, withTags } from "../lib/dom.js";
+import { duration, ending, when } from "../lib/format.js";
+import { rehearseButton } from "../rehearse/rehearsal.js";
+import { complete, findingsSoFar, operationsSoFar } from "./sofar.js";
+
+export class ChecksPane {
+  constructor(app) {
+    this.app = app;
+    this.pane = $("pane-checks");
+    const again = () => { this.version = undefined; app.refresh(); };
+    this.found = new Pages(again);
+    this.asked = new Pages(again);
+  }
+
+  render(state, lesson) {
+    const findings = findingsSoFar(state, lesson), bad = findings.filter((f) => f.alarm).length;
+    const now = complete(state, lesson) ? Infinity : state.at_us;
+    if (bad !== this.bad) {
+      this.bad = bad;
+      $("tab-checks").replaceChildren("Checks", ...(bad ? [el("sup", { "aria-label": `${bad} alarming`, title: `${bad} of ${findings.length} findings: somebody was misled` }, String(bad))] : []));
+    }
+    const shown = state.playing ? `${lesson.version} ${lesson.stops.length} ${lesson.operations} ${state.step} ${findings.length} ${now === Infinity}`
+      : `${lesson.revision} ${now} ${state.step} ${findings.length}`;
+    if (shown === this.version || this.pane.hidden) return; // it may be long
+    this.version = shown;
+    fill(this.pane, ...(now === Infinity ? this.verdict(state, lesson) : this.interim(state, lesson, bad)), ...this.findings(lesson, findings),
+      ...this.expectations(lesson, now, lesson.stops[state.step]?.at_us ?? Infinity), ...this.operations(lesson, now));
+  }
+
+  // interim stands in place of the verdict before the run's end.
+  interim(state, lesson, bad) {
+    const end = () => this.app.act({ type: "seek", at_us: state.live?.present_us ?? lesson.end_us });
+    return [el("h2", {}, `Up to ${when(lesson, state.at_us)}`),
+      el("div", { class: "verdict" }, el("span", { class: bad ? "chip bad" : "chip" }, bad ? "somebody was misled" : "nobody was misled so far")),
+      el("p", { class: "small" }, "The verdict on the whole run comes at its end. ", el("button", { type: "button", class: "link", "data-key": "to-end", onclick: end }, "Go there"))];
+  }
+
+  verdict(state, lesson) {
+    const fits = lesson.verdict === "as-documented";
+    // a trace does not say what its scene expects
+    const judged = lesson.verdict !== "";
+    // no client told what it was told
+    const silent = lesson.recorded && !lesson.operations;
+    const mute = !silent && lesson.operations > 0 && !lesson.checkable;
+    const outcomes = { anomaly: "it contradicts what was acknowledged before", timeout: "an operation ended without a definite answer",
+      clean: lesson.linearizable === null && lesson.operations ? "no contradiction was found among the answers that were checked" : "every answer was definite, and none contradicts an earlier one" };
+    return [
+      el("h2", {}, lesson.recorded ? "These logs" : lesson.trace ? "This trace" : lesson.branch === "main" ? "This run" : `Branch ${lesson.branch_name}`),
+      el("div", { class: "verdict" },
+        judged && el("span", { class: fits ? "chip" : "chip bad" }, fits ? "as documented" : "deviates from the ticket"),
+        !silent && !mute && el("span", { class: lesson.outcome === "anomaly" ? "chip bad" : "chip" }, ending(lesson.outcome)),
+        !silent && !mute && el("span", { class: "muted small" }, outcomes[lesson.outcome]),
+        !lesson.recorded && el("span", { class: "muted small" }, `seed ${state.seed_text}`)),
+      !silent && !mute && el("div", { class: lesson.linearizable === false ? "ribbon bad" : "ribbon", "aria-hidden": "true" }),
+      el("p", { class: "small" }, silent ? "There is no client history, so what clients were told cannot be judged."
+        : mute ? "Nothing here can be checked: the checker has models for operations such as create, open, read, write and cas, and for none of these."
+        : linearizability(lesson)),
+      ...caveats(lesson).map((text) => el("p", { class: "small" }, text)),
+      el("p", { class: "small muted", id: "census-line" }),
+    ];
+  }
+
+  findings(lesson, findings) {
+    if (!findings.length) return [];
+    const shown = this.found.of(findings.toSorted((a, b) => a.rank - b.rank));
+    return [el("h3", {}, "Findings"), ...heads.flatMap((head, i) => {
+      const some = shown.filter((f) => f.rank === i);
+      return some.length ? [el("p", { class: "small muted" }, head), kinds(this.app, lesson, some)] : [];
+    }), this.found.foot(findings.length)];
+  }
+
+  expectations(lesson, now, next) {
+    const settled = lesson.expectations.filter((e) => now === Infinity || (e.ok && e.at_us > 0 && e.at_us <= now && e.at_us < next));
+    if (!settled.length) return [];
+    return [el("h3", {}, "Expectations of the scene"), el("ul", { class: "rows" }, ...settled.map((e) => el("li", {},
+      el("span", { class: e.ok ? "" : "x" }, e.ok ? "✓" : "✗"),
+      el("span", {}, ...withTags(e.text, lesson.nodes), el("span", { class: "sr" }, e.ok ? " held" : " did not hold")),
+      e.at_us != null && place(this.app, lesson, e.at_us))))];
+  }
+
+  operations(lesson, now) {
+    if (!lesson.operations) return [];
+    // too many to come with every state
+    const { operations, nodes } = JSON.parse(this.app.go.state()), all = operationsSoFar(operations, now);
+    if (!all.length) return [];
+    const names = new Map(nodes.map((n) => [n.id, n.name]));
+    const name = (id) => names.get(id) ?? id;
+    const head = ["Client", "Operation", "Server", "Result", "Took"];
+    return [el("h3", {}, "Operations"), el("table", { "aria-rowcount": all.length + 1 }, el("thead", {}, el("tr", {}, ...head.map((h) => el("th", { scope: "col" }, h)))),
+      el("tbody", {}, ...this.asked.of(all).map((o) => el("tr", {},
+        el("td", {}, name(o.client)),
+        el("td", {}, ...withTags(`${o.op} ${o.target}`, lesson.nodes)),
+        el("td", { title: o.server }, name(o.server) || "–"),
+        el("td", {}, o.result || o.gave_up || "open"),
+        el("td", { class: "num" }, o.return_us != null ? duration(o.return_us - o.call_us) : o.gave_up ? duration(o.waited_us ?? 0) : "–"))))), this.asked.foot(all.length)];
+  }
+}
+
+function linearizability(lesson) {
+  const words = { true: "one order explains all answers", false: "no order explains the wrong answer", null: lesson.operations ? "unknown" : "no client did anything" };
+  return `Linearizability: ${words[String(lesson.linearizable)]}.`;
+}
+
+const caveats = (lesson) => (lesson.operations ? lesson.caveats ?? [] : []).map((text) => `${text[0].toUpperCase()}${text.slice(1)}.`);
+
+// verdictLines returns the verdict on a client history together with its caveats, so that neither is shown alone.
+export function verdictLines(lesson) {
+  return lesson.operations ? [linearizability(lesson), ...caveats(lesson)] : [];
+}
+
+// place leads to an instant.
+export function place(app, lesson, at_us) {
+  return el("button", { type: "button", class: "at", title: "Go there", onclick: () => app.act({ type: "seek", at_us }) }, when(lesson, at_us));
+}
+
+// kinds lists findings, those of a kind behind the longest of them until they are asked for: one stale leader misleads many clients.
+export function kinds(app, lesson, findings) {
+  const all = new Map();
+  for (const f of findings) all.set(f.kind, [...(all.get(f.kind) ?? []), f]);
+  const longest = (some) => some.reduce((a, b) => (b.to_us - b.from_us > a.to_us - a.from_us ? b : a));
+  const ahead = [...all.values()].map((some) => {
+    const first = longest(some);
+    return [first, ...some.filter((f) => f !== first)];
+  });
+  return el("ul", { class: "rows" }, ...ahead.map(([first, ...rest]) => el("li", {},
+    el("span", { class: first.alarm ? "x" : "muted", "aria-hidden": "true" }, first.alarm ? "✗" : "◆"),
+    el("div", { class: "what" }, ...told(app, lesson, first, el("b", { title: first.kind }, first.title)),
+      rest.length > 0 && el("details", {}, el("summary", {}, `and ${rest.length} more`),
+        el("ul", { class: "rows" }, ...rest.map((f) => el("li", { class: "what" }, ...told(app, lesson, f)))))))));
+}
+
+// told is a finding with its moment, the lines that it rests on, and the lesson that it is about.
+function told(app, lesson, f, title) {
+  return [place(app, lesson, f.from_us), title, ...withTags(f.text.replace(/(\d) (?=[µm]?s\b)/g, "$1\u00a0"), lesson.nodes),
+    refsButton(app, lesson, f.from_us, f.refs),
+    f.event > 0 && el("button", { type: "button", class: "link refs", onclick: () => app.inspector.show(f.event) }, "Why?"),
+    title && f.scene && el("button", { type: "button", class: "link", onclick: () => app.openScene(f.scene) }, `${f.like} ${app.catalogue.find((s) => s.id === f.scene).source}`),
+    f.rank < 3 && rehearseButton(app, lesson, f.from_us)].filter(Boolean);
+}
+
+// refsButton names the first of some log lines, and opens the log there.
+export function refsButton(app, lesson, at, refs) {
+  const more = refs?.length > 3 ? ` and ${refs.length - 3} more` : "";
+  const lines = () => {
+    app.evidence = new Set(refs); // which the log marks
+    app.act({ type: "seek", at_us: Math.max(0, Math.min(at, lesson.end_us)) });
+    app.tabs.open("log");
+  };
+  return refs?.length > 0 && el("button", { type: "button", class: "link refs", title: `Show these lines\n${refs.join("\n")}`, onclick: lines }, `${refs.slice(0, 3).map(short).join(", ")}${more}`);
+}
+
+// heads stand above the findings of each rank.
+const heads = ["What misled somebody", "What happened", "What went along with it", "What was done on purpose", "Lines that seem to say something else"];
+
+// short names a line by the last folder and the file, without the middle of a long name: m1/kudu-ma…421.15571:139.
+function short(ref) {
+  const [name, folder] = ref.split("/").reverse();
+  return `${folder ? `${folder}/` : ""}${name.length > 24 ? `${name.slice(0, 7)}…${name.slice(-14)}` : name}`;
+}

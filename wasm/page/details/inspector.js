@@ -1,0 +1,105 @@
+// The Inspect tab: one event or message with why it happened, and the table of messages in flight.
+
+import { button, element, query } from "../lib/controls.js";
+import { Pages, el, fill } from "../lib/dom.js";
+import { clock } from "../lib/format.js";
+
+/** @import { App } from "../lib/controls.js" */
+/** @import { Inspection, Lesson, Message, State, Step } from "../protocol.js" */
+
+export class Inspector {
+  pane = element("pane-inspect");
+  details = el("div");
+  table = el("div", { class: "flights" });
+  shown = "";
+  listed = "";
+
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+    this.pages = new Pages(() => this.listMessages());
+    const close = () => {
+      app.tabs.open("lesson", undefined);
+      element("stage").focus();
+    };
+    this.pane.append(button("Close", close, { class: "small-btn close" }), this.details, this.table);
+  }
+
+  /** @param {number} [event] its number; 0 for the table alone; without it, the event that the caption tells */
+  show(event) {
+    this.app.act({ type: "inspect", event });
+    this.app.tabs.open("inspect", undefined);
+    this.pane.scrollTop = 0;
+    this.pane.focus();
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    element("tab-inspect").hidden = lesson.recorded;
+    if (this.pane.hidden) return;
+    const shown = [state.version, state.inspected, state.playing || state.event].join(), listed = [state.version, state.event].join();
+    if (shown !== this.shown) {
+      const inspection = query(this.app, "inspection");
+      fill(this.details, ...(inspection ? this.describe(inspection, state) : []));
+    }
+    if (listed !== this.listed) this.listMessages();
+    [this.shown, this.listed] = [shown, listed];
+  }
+
+  /**
+   * @param {Inspection} inspection
+   * @param {State} state
+   */
+  describe({ event, message, fate, rules, chain }, state) {
+    const explained = rules.length > 0 || chain.length > 1;
+    return [
+      el("h2", {}, event.text),
+      ...(message ? [this.messageActions(message), fields(message), el("h3", {}, "What became of it"),
+        fate.length ? this.steps(fate, state, rules) : el("p", { class: "small" }, "It is still on the wire.")] : []),
+      el("h3", {}, "Why?"),
+      ...rules.map((rule) => el("p", { class: "rule" }, rule)),
+      explained ? this.steps(chain, state, rules) : el("p", { class: "small muted" }, "No earlier event led to it: it came from a command or a timer."),
+    ];
+  }
+
+  /** @param {Message} message */
+  messageActions({ id }) {
+    const { app } = this, why = app.actions.list({ message: id }).find((a) => a.unavailable)?.unavailable;
+    return el("div", {}, el("div", { class: "faults" }, ...app.actions.buttons({ message: id })),
+      why && el("p", { class: "small muted" }, `Disabled: ${why}. `, button("Go to its sending", () => app.act({ type: "seek", event: id }), { class: "link" })));
+  }
+
+  /**
+   * @param {Step[]} steps
+   * @param {State} state
+   * @param {string[]} told rules that stand above already
+   */
+  steps(steps, state, told) {
+    return el("ol", { class: "steps" }, ...steps.map((s) => el("li", { "aria-current": s.event === state.event && "step" },
+      el("button", { type: "button", "data-key": `event-${s.event}`, title: "Go to this event", onclick: () => this.app.act({ type: "seek", event: s.event }) },
+        el("time", {}, clock(s.at_us)), el("span", {}, s.text, !told.includes(s.rule) && el("small", {}, s.rule))))));
+  }
+
+  listMessages() {
+    const all = query(this.app, "messages");
+    const row = (/** @type {Message} */ m) => el("tr", {},
+      el("td", {}, button(m.label, () => this.show(m.id), { class: "link", "data-key": `message-${m.id}`, "aria-label": `${m.label} from ${m.from} to ${m.to}` })),
+      ...[m.from, m.to, m.fields.term ?? m.fields.ballot ?? "–", m.queued ? "queued" : "on the wire"].map((text) => el("td", {}, text)));
+    fill(this.table,
+      el("table", { "aria-rowcount": all.length + 1 }, el("caption", {}, "Messages in flight"),
+        el("thead", {}, el("tr", {}, ...["Message", "From", "To", this.app.lesson.system === "cassandra" ? "Ballot" : "Term", "Where"].map((name) => el("th", { scope: "col" }, name)))),
+        el("tbody", {}, ...this.pages.of(all).map(row))),
+      this.pages.foot(all.length),
+      !all.length && el("p", { class: "small muted" }, "None at this instant."),
+      el("p", {}, button("Step to the next message sent", () => this.app.act({ type: "next-send" }))));
+  }
+}
+
+/** @param {Message} message */
+function fields({ type, from, to, fields }) {
+  const rows = Object.entries({ type, sender: from, receiver: to, ...fields });
+  return el("dl", { class: "fields" }, ...rows.flatMap(([name, value]) => [el("dt", {}, name), el("dd", {}, value)]));
+}

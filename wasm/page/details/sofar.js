@@ -1,0 +1,35 @@
+// What can be judged at the cursor. A lesson or a live run keeps its future to itself; logs and traces that somebody opened are judged whole.
+
+/** @import { Finding, Lesson, OperationReport, State } from "../protocol.js" */
+
+/**
+ * Reports whether everything that the checks rest on has happened.
+ * @param {State} state
+ * @param {Lesson} lesson
+ */
+export function complete(state, lesson) {
+  if (state.live) return state.at_us >= state.live.present_us;
+  return lesson.trace || state.at_end || state.step >= lesson.stops.length;
+}
+
+/**
+ * @param {State} state
+ * @param {Lesson} lesson
+ * @returns {Finding[]}
+ */
+export function findingsSoFar(state, lesson) {
+  return complete(state, lesson) ? lesson.findings : lesson.findings.filter((f) => f.to_us <= state.at_us && f.event <= state.event);
+}
+
+/**
+ * Returns the operations that were called, without the answers that are still to come.
+ * @param {OperationReport[]} all
+ * @param {number} now
+ * @returns {OperationReport[]}
+ */
+export function operationsSoFar(all, now) {
+  return all.filter((o) => o.call_us <= now).map((o) => {
+    const end = o.return_us ?? o.call_us + (o.waited_us ?? 0);
+    return end <= now ? o : { ...o, server: "", result: "", return_us: null, gave_up: undefined, waited_us: undefined };
+  });
+}

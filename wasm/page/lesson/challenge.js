@@ -1,0 +1,65 @@
+// A challenge above the feed of its sandbox: the goal, hints on request, and the verdict.
+
+import { button } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
+import { remember } from "./ending.js";
+
+/** @import { App } from "../lib/controls.js" */
+/** @import { Glossary } from "./glossary.js" */
+/** @import { Challenge, Lesson, State } from "../protocol.js" */
+
+export class ChallengeBox {
+  box = el("div", { class: "challenge" });
+  scene = "";
+  shown = "";
+  hints = 0;
+  solved = false;
+
+  /**
+   * @param {App} app
+   * @param {Glossary} glossary
+   */
+  constructor(app, glossary) {
+    this.app = app;
+    this.glossary = glossary;
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    const { challenge, scene } = state;
+    if (scene !== this.scene) this.hints = 0;
+    const news = scene === this.scene && !!challenge?.solved && !this.solved;
+    const shown = JSON.stringify([scene, challenge, this.hints]);
+    Object.assign(this, { scene, solved: !!challenge?.solved });
+    if (shown === this.shown) return;
+    this.shown = shown;
+    fill(this.box, ...(challenge ? this.parts(challenge, lesson, () => this.render(state, lesson)) : []));
+    if (news && !this.box.checkVisibility()) this.app.toast.say(`Solved. ${challenge.solution}`, undefined);
+  }
+
+  /**
+   * @param {Challenge} challenge
+   * @param {Lesson} lesson
+   * @param {() => void} again
+   */
+  parts({ goal, allowed, hints, solved, solution }, lesson, again) {
+    const situation = lesson.variants.find((v) => v.id === lesson.variant)?.text;
+    const head = [el("h2", {}, lesson.title), ...this.glossary.mark([el("p", {}, situation), el("p", {}, el("b", {}, "Goal: "), goal)])];
+    const restart = button("Start again", () => this.app.act({ type: "reset" }));
+    if (solved) {
+      return [...head, el("p", { role: "status" }, el("span", { class: "chip" }, "✓ Solved"), " ", solution), remember(lesson),
+        el("p", { class: "faults" }, button("Copy a link to your solution", () => this.app.share.link()), restart)];
+    }
+    const hint = () => {
+      this.hints++;
+      again();
+    };
+    return [...head,
+      el("p", { class: "small muted" }, `Click a node or the client to act, and press Play to see what comes of it. You may use: ${allowed.join(", ")}.`),
+      el("ol", { "aria-label": "Hints", "aria-live": "polite" }, ...this.glossary.mark(hints.slice(0, this.hints).map((text) => el("li", {}, text)))),
+      el("p", { class: "faults" }, this.hints < hints.length && button(`Hint ${this.hints + 1} of ${hints.length}`, hint, { "data-key": "hint" }), restart)];
+  }
+}

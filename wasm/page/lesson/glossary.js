@@ -1,0 +1,67 @@
+// Terms in a lesson's text open their sentence of the glossary.
+
+import { query } from "../lib/controls.js";
+import { el } from "../lib/dom.js";
+
+/** @import { App } from "../lib/controls.js" */
+/** @import { Term } from "../protocol.js" */
+
+export class Glossary {
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+    this.all = query(app, "glossary");
+  }
+
+  /**
+   * Turns the first use of each term in the paragraphs of a text into a button. Scene.TermsIn has the same rule for handouts.
+   * @param {HTMLElement[]} paragraphs
+   */
+  mark(paragraphs) {
+    const { system } = this.app.lesson;
+    const terms = new Map(this.all.filter((term) => term.systems?.includes(system) ?? true)
+      .flatMap((term) => term.forms.map((form) => [form.toLowerCase(), term])));
+    const longestFirst = [...terms.keys()].sort((a, b) => b.length - a.length);
+    const pattern = new RegExp(`(?<![\\w-])(${longestFirst.join("|")})(?![\\w-])`, "i");
+    const marked = new Set();
+    for (const paragraph of paragraphs) {
+      for (const node of [...paragraph.childNodes].filter((n) => n.nodeType === Node.TEXT_NODE)) {
+        node.replaceWith(...(node.textContent ?? "").split(pattern).map((words, i, parts) => {
+          const term = i % 2 ? terms.get(words.toLowerCase()) : undefined;
+          if (!term || marked.has(term) || !isMeant(term, parts[i - 1], parts[i + 1])) return words;
+          marked.add(term);
+          return el("button", { type: "button", class: "term", "aria-expanded": "false", title: term.meaning,
+            onclick: (/** @type {Event} */ e) => toggle(/** @type {HTMLElement} */ (e.currentTarget), paragraph, term) }, words);
+        }));
+      }
+    }
+    return paragraphs;
+  }
+}
+
+/**
+ * Tells a term from the everyday verb that is spelt like it, by the words beside it.
+ * @param {Term} term
+ * @param {string} before the text up to the term
+ * @param {string} behind the text from its end on
+ * @returns {boolean}
+ */
+function isMeant(term, before, behind) {
+  return !term.after || term.after.includes(before.toLowerCase().match(/('?[\w-]+) $/)?.[1] ?? "") || /^ of /i.test(behind);
+}
+
+/**
+ * @param {HTMLElement} button
+ * @param {HTMLElement} paragraph
+ * @param {Term} term
+ */
+function toggle(button, paragraph, term) {
+  const open = button.getAttribute("aria-expanded") === "true";
+  for (const other of document.querySelectorAll(".term[aria-expanded=true]")) other.setAttribute("aria-expanded", "false");
+  document.querySelector(".meaning")?.remove();
+  if (open) return;
+  const meaning = el("span", { class: "meaning", role: "status" }, el("b", {}, term.forms[0]), `: ${term.meaning}`);
+  button.setAttribute("aria-expanded", "true");
+  paragraph.append(meaning);
+  meaning.scrollIntoView({ block: "nearest" });
+}

@@ -1,0 +1,99 @@
+// The lesson: the note to the current stop, what is asked there, and the shelves of the node it is about.
+
+import { $, el, fill, paragraphs, setText } from "../lib/dom.js";
+import { ChallengeBox } from "./challenge.js";
+import { nextLesson, remember } from "./ending.js";
+import { Glossary } from "./glossary.js";
+import { feed } from "./feed.js";
+import { Legend } from "../stage/legend.js";
+import { Quiz } from "./quiz.js";
+import { summary } from "../logs/summary.js";
+import { lookOf, shelves, subject } from "../details/nodepane.js";
+import { modelled } from "../details/setuppane.js";
+
+export class LessonPane {
+  constructor(app) {
+    this.app = app;
+    this.pane = $("pane-lesson");
+    this.howToStep = [...this.pane.children]; // that index.html begins with
+    this.legend = new Legend(app);
+    this.glossary = new Glossary(app);
+    this.challenge = new ChallengeBox(app, this.glossary);
+    this.next = el("div", { class: "onward-link" });
+    this.note = el("div");
+    this.quiz = new Quiz(app, this.pane);
+    this.ending = el("div", { class: "ending" });
+    this.read = el("div", { class: "read", tabindex: 0, role: "group", "aria-label": "Note" }, this.note, this.quiz.box, this.ending, this.legend.box);
+    this.held = el("div", { class: "held", tabindex: 0, role: "group", "aria-label": "Memory and disk" });
+    this.pane.replaceChildren(this.read, this.held, this.next);
+  }
+
+  render(state, lesson) {
+    const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ${lesson.findings.length} ${state.challenge?.solved}`;
+    const fresh = shown !== this.shown;
+    if (fresh) {
+      this.shown = shown;
+      this.pane.classList.toggle("lesson", !lesson.trace);
+      setText($("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : state.challenge ? "Challenge" : state.live ? "Live" : "Lesson");
+      this.tell(state, lesson);
+    }
+    this.challenge.render(state, lesson);
+    if (state.challenge && !this.challenge.box.isConnected) this.read.prepend(this.challenge.box);
+    else if (!state.challenge) this.challenge.box.remove();
+    this.quiz.render(state, lesson);
+    this.hold(state);
+    if (!this.pane.hidden) this.legend.render(state, lesson);
+    this.fresh ||= fresh && !(state.live && state.playing);
+  }
+
+  // settle scrolls, when the whole page is written: a browser lays it out for that.
+  settle() {
+    if (!this.fresh) return;
+    this.fresh = false;
+    // the note to the stop is read first
+    this.pane.scrollTop = this.read.scrollTop = this.held.scrollTop = 0;
+    this.quiz.reveal();
+  }
+
+  // tell shows the note to a stop, whose caption stands below the stage; before the first one, what the lesson is about and how to read the stage.
+  tell(state, lesson) {
+    const stop = lesson.stops[state.step - 1];
+    const missed = "This did not happen in this run, so the lesson's note does not apply. What happened instead is told below the stage.";
+    if (state.live) fill(this.note, ...feed(this.app, state, lesson));
+    else if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.app, lesson, this.app.archive.report(lesson.import)));
+    else if (lesson.trace) fill(this.note, el("h2", {}, lesson.title), el("p", {}, lesson.intro));
+    else if (!stop) {
+      fill(this.note, el("h2", {}, lesson.title), ...this.glossary.mark(paragraphs(lesson.story, lesson.nodes)), source(lesson.source), ...this.howToStep,
+        el("p", { class: "source small muted" }, el("a", { href: "#course" }, "All lessons")));
+    }
+    else fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed, lesson.nodes)));
+    const ended = stop && !state.live && state.step === lesson.stops.length;
+    fill(this.next, (ended || state.challenge?.solved) && nextLesson(this.app, state));
+    fill(this.ending, ...(ended ? [remember(lesson), this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
+  }
+
+  // onward leads from a lesson's end to the others about the same ticket: the engine, the ticket, a real cluster.
+  onward(state, lesson) {
+    const others = this.app.catalogue.filter((s) => s.source === lesson.source && s.id !== state.scene && (s.kind === "recorded" || lesson.recorded));
+    return others.length > 0 && el("p", { class: "onward" }, "More on this ticket: ", ...others.flatMap((s, i) => [i > 0 ? " · " : "",
+      el("button", { type: "button", class: "link", "data-key": `onward-${s.id}`, onclick: () => this.app.openScene(s.id) }, s.title)]));
+  }
+
+  // hold shows what the node of the story holds in memory and on disk.
+  hold(state) {
+    const node = state.live ? undefined : subject(state);
+    const shown = lookOf(node, state);
+    if (shown === this.holding) return;
+    this.holding = shown;
+    fill(this.held, ...(node && node.cells.length ? shelves(node, state) : []));
+    this.held.hidden = !this.held.firstChild;
+  }
+}
+
+// source names the ticket, as a link when it is an address.
+function source(text) {
+  if (!text) return false;
+  const jira = /^(KUDU|CASSANDRA)-\d+$/.test(text) ? `https://issues.apache.org/jira/browse/${text}` : text;
+  const link = /^https:\/\//.test(jira) ? el("a", { href: jira, rel: "noreferrer noopener", target: "_blank" }, text) : text;
+  return el("p", { class: "source small muted" }, "Source: ", link);
+}

@@ -1,0 +1,102 @@
+// The quiz: what a scene asks at a stop, and what the run then decides. It never holds anybody up, and keeps no score.
+
+import { el, fill, paragraphs, withTags } from "../lib/dom.js";
+import { currentLayout } from "../lib/look.js";
+
+export class Quiz {
+  constructor(app, pane) {
+    this.app = app;
+    this.pane = pane;
+    this.box = el("div", { class: "quiz", "aria-live": "polite" });
+    // of the run that is shown, by the stop that asks
+    this.guesses = new Map();
+    // the stops whose answer was shown
+    this.told = new Set();
+  }
+
+  render(state, lesson) {
+    if (lesson.version !== this.version) {
+      this.guesses.clear();
+      this.told.clear();
+    }
+    this.version = lesson.version;
+    const asked = lesson.trace ? [] : state.questions.filter((q) => q.stop <= state.step && state.step <= Math.max(q.stop, answerStop(q, lesson)));
+    // which counts from 0, as traces do
+    const decided = (q) => state.event > q.event;
+    const shown = JSON.stringify([lesson.version, state.step, asked.map((q) => [q.stop, decided(q)])]);
+    if (shown === this.shown) return;
+    this.shown = shown;
+    for (const q of asked) this.announce(q, decided(q));
+    const held = this.box.contains(document.activeElement);
+    fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.stop < state.step ? this.waiting(q, lesson) : this.question(q, lesson))));
+    if (held && !this.box.contains(document.activeElement)) this.pane.focus();
+  }
+
+  // announce tells a room, which sees no side panel but while it is asked, what the answer was.
+  announce(q, decided) {
+    const news = decided && !this.told.has(q.stop) && q.answer !== null;
+    if (!decided && this.told.has(q.stop)) this.app.toast.hide(); // it is asked again
+    this.told[decided ? "add" : "delete"](q.stop);
+    const { version } = this;
+    if (news && currentLayout() === "present") this.app.toast.sayWhile((state) => state.version === version, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
+  }
+
+  // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is,
+  // and so does a pane that is too low for both, as on a phone: the note is read first.
+  reveal() {
+    if (!this.box.firstChild || (this.pane.clientHeight < 280 && !currentLayout())) return;
+    const { scrollX, scrollY } = window;
+    this.box.scrollIntoView({ block: "nearest" });
+    scrollTo(scrollX, scrollY);
+  }
+
+  // question offers the options, as a group of radio buttons. Enter goes on; up and down choose.
+  question(q, lesson) {
+    const id = `ask-${q.stop}`;
+    return [
+      el("p", { class: "lead", id }, el("span", { class: "k" }, "What do you expect?"), ...withTags(q.text, lesson.nodes)),
+      el("fieldset", { role: "radiogroup", "aria-labelledby": id, "aria-live": "off", onkeydown: (e) => this.enter(e) },
+        ...q.options.map((o, i) => el("label", {},
+          el("input", { type: "radio", name: id, value: i, "data-key": `${id}-${i}`, checked: this.guesses.get(q.stop) === i,
+            onchange: () => this.guesses.set(q.stop, i) }),
+          el("span", {}, ...withTags(o.text, lesson.nodes))))),
+    ];
+  }
+
+  enter(event) {
+    if (event.key !== "Enter") return;
+    event.preventDefault();
+    this.app.act({ type: "step" });
+  }
+
+  // waiting keeps a guess as it is: what the next stops tell may hint at the answer.
+  waiting(q, lesson) {
+    return [el("p", { class: "lead" }, el("span", { class: "k" }, ...withTags(q.text, lesson.nodes)), `The answer comes at stop ${answerStop(q, lesson)}.`),
+      this.expected(q, lesson)];
+  }
+
+  // expected repeats a guess.
+  expected(q, lesson) {
+    const guess = this.guesses.get(q.stop);
+    return guess !== undefined && el("p", { class: "muted" }, "You expected: ", ...withTags(q.options[guess].text, lesson.nodes));
+  }
+
+  // answer tells what the run has done, beside what the viewer expected; why, it tells who asks.
+  answer(q, lesson) {
+    const guess = this.guesses.get(q.stop), came = verdict(q, guess);
+    return [el("details", {},
+      el("summary", { class: "lead" }, el("span", { class: "k" }, ...withTags(q.text, lesson.nodes)), q.answer !== null && el("span", {}, ...withTags(q.options[q.answer].text, lesson.nodes)), ...(came ? [" ", came] : [])),
+      guess !== q.answer && this.expected(q, lesson),
+      q.answer === null && el("p", { class: "muted" }, "None of the answers came true, or more than one did."),
+      ...paragraphs(q.because, lesson.nodes))];
+  }
+}
+
+// verdict is what came of a guess.
+const verdict = (q, guess) => (q.answer === null ? "This run does not settle it." : guess === undefined ? "" : guess === q.answer ? "As you expected." : "Not what you expected.");
+
+// answerStop is the stop at which the answer is known, the last one if that comes later.
+function answerStop(q, lesson) {
+  const i = lesson.stops.findIndex((s) => s.event > q.event);
+  return i < 0 ? lesson.stops.length : i + 1;
+}

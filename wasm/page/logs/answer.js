@@ -1,0 +1,65 @@
+// The opening lines about logs, and the warnings that no finding explains.
+
+import { place, refsButton } from "../details/checkspane.js";
+import { el } from "../lib/dom.js";
+import { since, thousands } from "../lib/format.js";
+
+/** @typedef {{file: string, line: number}} Ref */
+/** @typedef {{cluster: number, at: string, text: string, refs: Ref[] | null, alarm: boolean}} Headline */
+/** @typedef {{node: string, count: number, first: string, last: string, sample: string, refs: Ref[]}} Warning */
+/** @typedef {{headlines: Headline[] | null, warnings: Warning[]}} Report */
+/** @typedef {{cluster: number}} Lesson */
+
+/** @param {Ref[] | null} refs */
+const named = (refs) => (refs ?? []).map((r) => `${r.file}:${r.line}`);
+
+/**
+ * @param {Report} report
+ * @param {Lesson} lesson
+ */
+const headlinesOf = (report, lesson) => (report.headlines ?? []).filter((h) => h.cluster === lesson.cluster);
+
+/**
+ * answer lists the summary of the cluster shown. Each line leads to its moment and to its log lines.
+ * @param {unknown} app
+ * @param {Lesson} lesson
+ * @param {Report} report
+ */
+export function answer(app, lesson, report) {
+  return el("ul", { class: "rows answer", "aria-label": "Summary" }, ...headlinesOf(report, lesson).map((h) => {
+    const at = h.at ? Math.max(0, since(lesson, h.at)) : undefined;
+    return el("li", {}, el("span", { class: h.alarm ? "x" : "muted", "aria-hidden": "true" }, h.alarm ? "✗" : "◆"),
+      el("div", { class: "what" }, at !== undefined && place(app, lesson, at), el("span", {}, h.text), at !== undefined && refsButton(app, lesson, at, named(h.refs))));
+  }));
+}
+
+/**
+ * answerText is the same as lines of text.
+ * @param {Lesson} lesson
+ * @param {Report} report
+ */
+export function answerText(lesson, report) {
+  return headlinesOf(report, lesson).map((h) => (h.refs?.length ? `${h.text} (${named(h.refs).slice(0, 2).join(", ")})` : h.text));
+}
+
+/**
+ * warningRow tells of the warnings of one node and template.
+ * @param {unknown} app
+ * @param {Lesson} lesson
+ * @param {Warning} w
+ * @param {string} name of its node
+ */
+export function warningRow(app, lesson, w, name) {
+  const at = Math.max(0, since(lesson, w.first));
+  return el("li", {}, el("span", { class: "muted", "aria-hidden": "true" }, "!"),
+    el("div", { class: "what" }, place(app, lesson, at), el("b", {}, warningCount(w, name)), el("span", { class: "muted" }, w.sample), refsButton(app, lesson, at, named(w.refs))));
+}
+
+/**
+ * warningCount says who wrote a warning, how often, and until when.
+ * @param {Warning} w
+ * @param {string} name
+ */
+export function warningCount(w, name) {
+  return w.count === 1 ? `${name}, once` : `${name}, ${thousands(w.count)} times until ${w.last.slice(11, 19)}`;
+}

@@ -1,0 +1,94 @@
+// Opening files of one's own: picked, a whole folder, dropped or pasted. They are read in this browser and sent nowhere.
+
+import { $, el } from "../lib/dom.js";
+
+const mostFiles = 10000;
+
+export class Opener {
+  constructor(app) {
+    this.app = app;
+    $("open").addEventListener("click", () => this.show());
+    document.addEventListener("dragover", (e) => e.preventDefault());
+    document.addEventListener("drop", (e) => {
+      e.preventDefault();
+      this.dropped(e.dataTransfer);
+    });
+    document.addEventListener("paste", (e) => {
+      const text = e.clipboardData?.getData("text") ?? "";
+      if (!e.target.closest?.("input, textarea") && text.trim()) this.pasted(text);
+    });
+    $("opener").addEventListener("click", (e) => { // on what is behind it
+      const { left, right, top, bottom } = $("opener").getBoundingClientRect();
+      const inside = left <= e.clientX && e.clientX <= right && top <= e.clientY && e.clientY <= bottom;
+      if (e.target === $("opener") && !inside) $("opener").close();
+    });
+    if (new URLSearchParams(location.hash.slice(1)).has("log")) this.show();
+  }
+
+  // show offers to open files, together with those that are shown if they are logs and that is wanted.
+  show(together) {
+    const box = $("opener");
+    this.together = together;
+    const pick = (folder) => {
+      const input = el("input", { type: "file", multiple: true, webkitdirectory: folder });
+      input.addEventListener("change", () => {
+        box.close();
+        this.app.openFiles(input.files, together);
+      });
+      input.click();
+    };
+    const text = el("textarea", { rows: "5", "aria-label": "Paste log lines", placeholder: "or paste lines here, even with a ticket's text around them", spellcheck: "false" });
+    const close = el("button", { type: "button", class: "small-btn", onclick: () => box.close() }, "Close");
+    box.replaceChildren(el("div", { class: "head" }, el("h2", {}, together ? "Add logs" : "Open"), close),
+      el("p", {}, "Logs of Kudu, etcd or Cassandra, from one node or from all, compressed or not, with a client history if there is one. Or a scene, or a trace. You can also drop files on the page."),
+      el("p", { class: "faults" },
+        el("button", { type: "button", class: "small-btn main", onclick: () => pick(false) }, "Files…"),
+        el("button", { type: "button", class: "small-btn", onclick: () => pick(true) }, "A folder…")),
+      text,
+      el("div", { class: "foot" }, el("span", { class: "small muted" }, "Everything stays in this browser. Nothing is sent anywhere."),
+        el("button", { type: "button", class: "small-btn", disabled: true, onclick: () => this.pasted(text.value) }, "Read the text")));
+    text.addEventListener("input", () => (box.querySelector(".foot button").disabled = !text.value.trim()));
+    box.showModal();
+  }
+
+  pasted(text) {
+    this.app.openFiles([new File([text], "pasted text")], this.closed());
+  }
+
+  // dropped opens files, and all files in folders, that were dropped.
+  async dropped(data) {
+    const together = this.closed();
+    const entries = [...(data.items ?? [])].map((item) => item.webkitGetAsEntry?.()).filter(Boolean);
+    if (!entries.some((e) => e.isDirectory)) return this.app.openFiles(data.files, together);
+    const files = [];
+    try {
+      for (const entry of entries) await walk(entry, "", files);
+    } catch (error) {
+      this.app.toast.alert(`The folder cannot be read: ${error.message}`);
+    }
+    this.app.openFiles(files, together);
+  }
+
+  // closed closes the dialog and returns whether it was to add what is opened.
+  closed() {
+    const together = $("opener").open && this.together;
+    $("opener").close();
+    return together;
+  }
+}
+
+async function walk(entry, path, files) {
+  if (files.length >= mostFiles) return;
+  if (entry.isFile) {
+    const file = await new Promise((resolve, reject) => entry.file(resolve, reject));
+    files.push(new File([file], path + file.name));
+    return;
+  }
+  const reader = entry.createReader();
+  // a browser gives a hundred at a time
+  for (;;) {
+    const some = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    if (!some.length) return;
+    for (const e of some) await walk(e, `${path}${entry.name}/`, files);
+  }
+}

@@ -1,0 +1,54 @@
+// The stop that a speaker last stepped to, and the way back to it from whatever they did since.
+
+import { writeAddress } from "../lib/address.js";
+import { writeHash } from "../lib/hash.js";
+
+/** @import { App } from "../lib/controls.js" */
+/** @import { Intent, Lesson, State } from "../protocol.js" */
+
+export class LastStop {
+  /** @type {{hash: string, step: number, title: string} | undefined} */
+  place;
+  following = false;
+  opened = false; // a lesson was, since the place was noted
+
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+  }
+
+  /**
+   * Takes note of an intent. Steps follow the lesson; all that moves or changes the run in another way is improvised.
+   * @param {Partial<Intent>} intent
+   */
+  heard({ type = "", step }) {
+    this.opened ||= type === "open";
+    if (["open", "step", "back", "reset"].includes(type) || (type === "seek" && step != null)) this.following = true;
+    else if (["seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send"].includes(type)) this.following = false;
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    if (!this.following || state.live || state.branch !== "main" || !lesson.stops.length) return;
+    const hash = writeHash({ ...state, show: "" }, lesson).replace(/&at=[^&]*$/, `&at=${state.step}`);
+    const { place, opened } = this, run = (/** @type {string} */ address) => address.replace(/&at=.*/, "");
+    if (place?.step && !opened && run(hash) !== run(place.hash)) return; // steps in another variant are part of the improvisation
+    this.opened = false;
+    this.place = { hash, step: state.step, title: lesson.title };
+  }
+
+  // The improvisation stays in the browser's history.
+  async goBack() {
+    const { app, place } = this;
+    if (!place) return app.toast.say("No lesson has been open yet.", undefined);
+    if (location.hash !== place.hash) writeAddress(place.hash, true);
+    app.hash = undefined;
+    await app.followLink();
+    app.act({ type: "select", node: "" });
+    app.tabs.open("lesson", undefined);
+    app.toast.hide();
+  }
+}

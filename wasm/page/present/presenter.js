@@ -1,0 +1,105 @@
+// The speaker's own window: notes, the next stop and a timer. This page writes into it directly, which also works from a file.
+
+import { el, fill, paragraphs } from "../lib/dom.js";
+import { following } from "../lesson/ending.js";
+
+/** @import { App } from "../lib/controls.js" */
+/** @import { Lesson, State } from "../protocol.js" */
+
+export class Presenter {
+  /** @type {Window | null} */
+  window = null;
+  now = el("section", { id: "now", "aria-label": "This stop" });
+  next = el("section", { id: "next", "aria-label": "Next stop" });
+  timer = el("output", { id: "timer", "aria-label": "Time of the talk", "aria-live": "off" });
+  began = 0;
+  shown = "";
+
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+    addEventListener("pagehide", () => this.window?.close()); // nothing would drive it
+  }
+
+  open() {
+    if (this.window && !this.window.closed) return this.window.focus();
+    const opened = (this.window = window.open("", "", "popup,width=900,height=640"));
+    if (!opened) return this.app.toast.say("The browser has blocked the presenter window. Allow pop-ups for this page.", undefined);
+    this.began ||= Date.now();
+    this.shown = "";
+    // Firefox may replace the first empty document of a window when it has loaded.
+    opened.addEventListener("load", () => this.furnish(opened));
+    this.furnish(opened);
+    this.app.front.hide();
+    this.app.refresh();
+  }
+
+  /** @param {Window} opened */
+  furnish(opened) {
+    const { document: page } = opened, { app } = this;
+    if (page.contains(this.timer)) return;
+    page.title = "Tabletop: presenter";
+    page.documentElement.lang = "en";
+    page.adoptedStyleSheets = [styleFor(opened)];
+    page.body.className = "presenter";
+    /** @type {(name: string, run: () => void) => HTMLElement} */
+    const control = (name, run) => el("button", { type: "button", onclick: (/** @type {MouseEvent} */ e) => {
+      run();
+      if (e.detail) /** @type {HTMLElement} */ (e.currentTarget).blur(); // else a clicker's space bar would press it again
+    } }, name);
+    page.body.replaceChildren(el("main", {}, this.now, this.next), el("footer", {},
+      control("Back", () => app.act({ type: "back", unit: "stop" })), control("Step", () => app.act({ type: "step", unit: "stop" })),
+      control("Return to the last stop (Backspace)", () => app.lastStop.goBack()), this.timer, control("Restart the timer", () => {
+        this.began = Date.now();
+        this.tick();
+      })));
+    page.addEventListener("keydown", (event) => (event.key === "F5" ? event.preventDefault() : app.keys.key(event))); // clickers send F5
+    page.addEventListener("keyup", (event) => event.key.toLowerCase() === "v" && app.act({ type: "belief", on: false }));
+    opened.setInterval(() => this.tick(), 250);
+    this.tick();
+  }
+
+  /** @param {State} state */
+  onward(state) {
+    const next = following(this.app, state);
+    return next && el("button", { type: "button", onclick: () => (location.hash = `#scene=${encodeURIComponent(next.id)}`) }, `Next: ${next.title}`);
+  }
+
+  tick() {
+    const seconds = Math.floor((Date.now() - this.began) / 1000);
+    this.timer.textContent = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    const shown = `${state.revision} ${state.step} ${state.caption}`;
+    if (!this.window || this.window.closed || shown === this.shown) return;
+    this.shown = shown;
+    const { place } = this.app.lastStop, improvised = !!state.live || state.branch !== "main";
+    const stop = lesson.stops[state.step - 1], next = improvised ? undefined : lesson.stops[state.step];
+    /** @type {(text: string) => HTMLElement[]} */
+    const notes = (text) => paragraphs(text, new Set(state.nodes.map((n) => n.name)));
+    const asked = state.questions.find((q) => q.stop === state.step);
+    fill(this.now, el("small", {}, improvised ? lesson.title : `${lesson.title} · stop ${state.step} of ${state.steps}`), el("h1", {}, state.caption),
+      ...notes(stop ? (stop.occurred && stop.note) || "" : lesson.story),
+      asked && el("aside", {}, el("b", {}, `Ask: ${asked.text}`),
+        el("ol", {}, ...asked.options.map((o, i) => el("li", {}, o.text, i === asked.answer && el("b", {}, " ✓")))), ...notes(asked.because)));
+    if (next) fill(this.next, el("small", {}, "Next"), el("h2", {}, next.caption), ...notes(next.occurred ? next.note : "This does not happen in this run."));
+    else if (improvised) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
+    else fill(this.next, el("small", {}, "The end"), ...lesson.remember.map((text) => el("h2", {}, text)), this.onward(state));
+  }
+}
+
+/**
+ * Copies the page's colours and the rules for this window. A style element would break the page's content policy, which the window inherits.
+ * @param {Window} opened
+ */
+function styleFor(opened) {
+  const sheet = new /** @type {Window & typeof globalThis} */ (opened).CSSStyleSheet();
+  const [tokens, ...others] = [...document.styleSheets].map((s) => [...s.cssRules].map((rule) => rule.cssText));
+  sheet.replaceSync([...tokens, ...others.flat().filter((rule) => rule.startsWith(".presenter"))].join("\n"));
+  return sheet;
+}

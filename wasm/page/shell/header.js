@@ -1,0 +1,138 @@
+// The header: which scene, variant and seed, the clock, who leads, and the page's own buttons.
+
+import { $, fill, el, options, setText, tag } from "../lib/dom.js";
+import { clock, ending, spoken } from "../lib/format.js";
+import { applyTheme, currentLayout, currentTheme, togglePresent } from "../lib/look.js";
+
+const narrow = matchMedia("(max-width: 700px)");
+
+export class Header {
+  constructor(app) {
+    this.app = app;
+    $("scene").addEventListener("change", (e) => app.openScene(e.target.value));
+    $("variant").addEventListener("change", (e) => app.act({ type: "variant", variant: e.target.value }));
+    $("beside").addEventListener("change", (e) => app.act({ type: "beside", variant: e.target.value }));
+    for (const id of ["scene", "variant", "beside"]) { // a room's keys are the page's, and no list's
+      $(id).addEventListener("change", () => currentLayout() === "present" && $("stage").focus());
+    }
+    $("seed").addEventListener("change", (e) => this.setSeed(e.target.value.trim()));
+    $("share").addEventListener("click", () => app.share.offer($("share")));
+    $("theme").addEventListener("click", () => this.toggleTheme());
+    $("presenter").addEventListener("click", () => app.presenter.open());
+    $("present").addEventListener("click", () => this.present());
+    document.addEventListener("fullscreenchange", () => !document.fullscreenElement && currentLayout() === "present" && this.present());
+    for (const type of ["pointerdown", "focus"]) $("whole").addEventListener(type, () => ($("whole").href = `?${location.hash}`));
+    $("help").addEventListener("click", () => app.keys.help());
+    new ResizeObserver(() => this.shorten()).observe($("leaders"));
+  }
+
+  setSeed(text) {
+    if (!this.app.act({ type: "seed", seed: text })) $("seed").value = this.app.state().seed_text;
+  }
+
+  toggleTheme() {
+    applyTheme(currentTheme() === "light" ? "dark" : "light");
+    this.app.act({ type: "theme", theme: currentTheme() });
+  }
+
+  present() {
+    this.app.front.hide();
+    togglePresent();
+    this.app.tabs.open("lesson"); // which has what is asked
+    if (currentLayout() === "present") $("stage").focus(); // a clicker's keys would press the button again
+  }
+
+  render(state, lesson) {
+    const scenes = this.app.catalogue.map((s) => [s.id, s.heading, null, s.chapter]);
+    options($("scene"), lesson.trace ? [["", lesson.heading], ...scenes] : scenes, lesson.trace ? "" : state.scene);
+    // its variants are clusters, which have no names but what is in them
+    const own = lesson.trace && lesson.recorded;
+    const variants = lesson.trace && !lesson.recorded ? [[state.variant, state.variant || "–"]]
+      : lesson.variants.map((v) => [v.id, own ? v.text : spoken(v.id), v.text]);
+    options($("variant"), variants, state.variant);
+    $("variant").disabled = lesson.trace && lesson.variants.length < 2;
+    $("variant").parentElement.hidden = (own || !!state.live) && lesson.variants.length < 2;
+    $("variant").title = lesson.variants.find((v) => v.id === state.variant)?.text ?? "";
+    const others = this.app.finished || state.live ? [] : variants.filter(([id]) => id !== state.variant);
+    if (state.rehearsal && !state.live) others.unshift(["recording", "the recording", "The logs that this simulation was made from"]);
+    options($("beside"), [["", "compare"], ...others.map(([id, name, text]) => [id, `beside ${name}`, text])], state.beside?.variant ?? "");
+    $("beside").parentElement.hidden = !others.length;
+    document.body.classList.toggle("two", !!state.beside);
+    $("seed").disabled = lesson.trace;
+    $("seed").parentElement.hidden = lesson.recorded;
+    if (document.activeElement !== $("seed")) $("seed").value = state.seed_text;
+    setText($("clock"), state.wall ? state.wall.clock.slice(0, narrow.matches ? 8 : 15) : clock(state.at_us));
+    const date = own && lesson.variants.length > 1 ? "" : state.wall?.date; // the cluster's name has it
+    setText($("date"), state.wall ? [date?.split(",")[0], "UTC"].filter(Boolean).join(" ") : "");
+    $("date").title = date ?? "";
+    $("raw").hidden = !(lesson.recorded && this.app.archive.report(lesson.import).raw_clocks);
+    $("theme").setAttribute("aria-pressed", String(currentTheme() === "light"));
+    setText($("present"), currentLayout() === "present" ? "Leave" : "Present");
+    if (!this.app.front.shown) document.title = `Tabletop · ${lesson.heading}`;
+    this.leaders(state);
+  }
+
+  // leaders names who believes to lead: with two of them, that is the story.
+  leaders(state) {
+    const leading = state.nodes.filter((n) => n.role === "leader" && n.term != null).sort((a, b) => a.term - b.term);
+    const highest = Math.max(0, ...state.nodes.map((n) => n.term ?? 0));
+    const words = leading.map((n) => `${n.name} ${n.term} ${n.term < highest}`).join();
+    if (words === this.words) return;
+    this.words = words;
+    fill($("leaders"), ...leading.map((n) => el("span", {}, tag(n.term), el("span", { class: "by" }, n.term < highest ? "believed by " : "led by "), n.name)));
+    this.shorten();
+  }
+
+  // shorten leaves the names alone where the words beside them have no room.
+  shorten() {
+    const box = $("leaders");
+    box.classList.remove("brief");
+    box.classList.toggle("brief", box.scrollHeight > box.clientHeight);
+  }
+}
+
+// Between two slices the machine has time for other things, where it has few cores for more of them.
+const rest = navigator.hardwareConcurrency > 2 ? 24 : 200; // ms
+
+// Census counts how many of seeds 1 to 1000 end as this run does, in small slices while the viewer does nothing.
+export class Census {
+  constructor(app) {
+    this.app = app;
+    this.playing = false;
+    this.counted = false;
+  }
+
+  render(state, lesson) {
+    this.playing = state.playing;
+    if (lesson.version !== this.version) {
+      this.version = lesson.version;
+      this.counted = false;
+      this.show(null);
+    }
+    if (!this.counted) this.again(1000); // the next steps come first
+  }
+
+  again(ms) {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => this.slice(), ms);
+  }
+
+  slice() {
+    if (this.app.stopped) return;
+    if (this.playing || document.hidden || this.app.archive.busy || this.app.sweep.sweep?.running) return this.again(500);
+    const count = JSON.parse(this.app.go.count());
+    this.show(count);
+    this.counted = !count || count.done === count.of;
+    if (!this.counted) this.again(rest);
+  }
+
+  show(count) {
+    const all = count && count.done === count.of;
+    // no seed has what was done by hand
+    const like = this.app.lesson.branch === "main" ? "this" : "the original";
+    setText($("census"), all ? `${count.same.toLocaleString("en")} of ${count.of.toLocaleString("en")} end like ${like}` : "");
+    $("census").title = all ? `${count.same} of seeds 1–${count.done} end like ${like}: ${ending(count.outcome)}. ${count.settings}` : "";
+    const line = $("census-line");
+    if (line) setText(line, count ? `${all ? "" : "So far, "}${count.same} of seeds 1–${count.done} end like ${like}: ${ending(count.outcome)}. Settings: ${count.settings}.` : "");
+  }
+}

@@ -1,0 +1,68 @@
+// The diagram on the stage as the DOM sees it: the menu that chooses it, the belief lens, and its text form.
+
+import { element, query } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
+
+/** @import { Item } from "../actions/actions.js" */
+/** @import { App } from "../lib/controls.js" */
+/** @import { Lesson, State } from "../protocol.js" */
+
+const lensMenu = "What a node believes";
+
+export class Diagram {
+  described = "";
+
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+    element("show").addEventListener("click", () => this.open());
+    element("lens-off").addEventListener("click", () => app.act({ type: "belief", on: false }));
+  }
+
+  /** @param {string} node whose beliefs the stage is to show */
+  lens(node) {
+    if (this.app.act({ type: "select", node })) this.app.act({ type: "belief", on: true });
+  }
+
+  open(submenu = "") {
+    const tools = element("tools").getBoundingClientRect();
+    this.app.menu.open(
+      (/** @type {State} */ state) => ({ label: "Show", name: "Show", more: submenu && ` › ${submenu}`, items: this.items(state, submenu) }),
+      (/** @type {DOMRect} */ { width, height }) => [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)]);
+  }
+
+  /**
+   * @param {State} state
+   * @param {string} submenu
+   * @returns {Item[]}
+   */
+  items(state, submenu) {
+    const back = { name: "Back", key: "‹", on: true, run: () => this.open() };
+    if (submenu === lensMenu) return [...state.nodes.slice(0, 60).map((n) => ({ name: n.name, on: true, run: () => this.lens(n.id) })), back];
+    /** @type {(name: string, text: string) => Item} */
+    const choice = (name, text) => ({ name, on: true, key: text === state.show && !state.lens ? "✓" : "", run: () => this.app.act({ type: "show", text }) });
+    const all = query(this.app, "diagrams");
+    const here = all.filter((d) => d.submenu === submenu).map((d) => choice(d.label, d.show));
+    if (submenu) return [...here, back];
+    const submenus = [...new Set(all.map((d) => d.submenu)), lensMenu].filter(Boolean);
+    const lesson = this.app.lesson.stops.length > 0 && !state.live?.sandbox;
+    return [...(lesson ? [choice("As the lesson says", "")] : []), ...here,
+      ...submenus.map((name) => ({ name, key: "›", on: true, run: () => this.open(name) }))];
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    element("lens-off").hidden = !state.lens;
+    document.body.classList.toggle("diagram", !!state.diagram);
+    if (state.playing) return; // nobody can listen as fast as a run plays
+    const described = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.subject, state.selected]);
+    if (described === this.described) return;
+    this.described = described;
+    const list = element("diagram-text"), lines = query(this.app, "diagramText");
+    fill(list, ...lines.map((line) => el("li", {}, line)));
+    list.hidden = !lines.length;
+  }
+}

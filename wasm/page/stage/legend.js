@@ -1,0 +1,45 @@
+// The legend: the marks that are on screen, and no others.
+
+import { query } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
+
+/** @import { App } from "../lib/controls.js" */
+/** @import { Lesson, State } from "../protocol.js" */
+
+export const legendTitle = "How to read the stage";
+
+/**
+ * @param {App} app
+ * @returns {HTMLElement}
+ */
+export function legendList(app) {
+  return el("ul", { class: "legend small" }, ...query(app, "legend").map((e) => el("li", {}, el("b", {}, e.shape), " ", el("span", {}, e.meaning))));
+}
+
+// Legend is open where there is no note to read: before a lesson's first stop, and for logs. After that it stays as the viewer leaves it.
+export class Legend {
+  shown = "";
+  opensItself = false;
+  /** @type {HTMLElement} */
+  list = el("div");
+
+  /** @param {App} app */
+  constructor(app) {
+    this.app = app;
+    /** @type {HTMLDetailsElement} */
+    this.box = el("details", { class: "marks", ontoggle: () => this.render(query(app, "place"), app.lesson) }, el("summary", {}, legendTitle), this.list);
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    const opens = !state.live && (lesson.trace || !state.step);
+    if (opens !== this.opensItself) this.box.open = this.opensItself = opens;
+    if (!this.box.open || state.playing || state.moving) return;
+    const shown = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.selected, state.lanes, innerWidth, innerHeight]);
+    if (shown !== this.shown) fill(this.list, legendList(this.app));
+    this.shown = shown;
+  }
+}

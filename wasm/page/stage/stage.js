@@ -1,0 +1,172 @@
+// Stage and lanes as the DOM sees them: clicks select nodes, open their menu or go to an instant; the picture itself is
+// drawn by the simulator.
+
+import { $, setText } from "../lib/dom.js";
+import { instant } from "../lib/format.js";
+import { magnified } from "../lib/look.js";
+import { watchDrags } from "./wall.js";
+
+export class Stage {
+  constructor(app) {
+    this.app = app;
+    this.box = $("stage");
+    this.box.addEventListener("click", (e) => this.click(e));
+    this.box.addEventListener("pointerdown", () => (this.closesMenu = !app.menu.box.hidden));
+    this.box.addEventListener("pointermove", (e) => this.hover(e));
+    this.box.addEventListener("stagelost", () => this.lost());
+    this.box.addEventListener("keydown", (e) => (this.entered = e.key === "Enter"));
+    this.box.addEventListener("keyup", (e) => { // on the way down, the same key would press the menu's first button
+      if (e.key === "Enter" && this.entered) this.openSelected();
+      this.entered = false;
+    });
+    watchDrags(app, this.box, () => this.scale);
+    this.lanes = new Lanes(app, () => this.resized());
+    const sizes = new ResizeObserver(() => this.resized());
+    for (const part of [$("picture"), this.box, this.lanes.box]) sizes.observe(part);
+    // on another screen pixels may have another size
+    window.addEventListener("resize", () => this.resized());
+    if (!app.host.webgl) this.notice("No WebGL 2: at most ten pictures a second.");
+  }
+
+  // resized tells how large the canvas is, and where stage and lanes lie on it, in the pixels that it is drawn in.
+  resized() {
+    const canvas = $("picture").getBoundingClientRect();
+    const scale = (this.scale = magnified(this.box.getBoundingClientRect()));
+    const place = (part) => {
+      const { x, y, width, height } = part.getBoundingClientRect();
+      return { x: (x - canvas.x) / scale, y: (y - canvas.y) / scale, w: width / scale, h: height / scale };
+    };
+    this.app.call({ type: "size", width: canvas.width / scale, height: canvas.height / scale, ratio: scale * (window.devicePixelRatio || 1),
+      stage: place(this.box), lanes: place(this.lanes.box) });
+  }
+
+  hit(event) {
+    const box = this.box.getBoundingClientRect();
+    return JSON.parse(this.app.go.hit((event.clientX - box.left) / this.scale, (event.clientY - box.top) / this.scale));
+  }
+
+  hover(event) {
+    const target = this.hit(event);
+    this.box.classList.toggle("over", Object.keys(target).length > 0);
+    this.box.title = target.text ?? "";
+  }
+
+  click(event) {
+    const { node, peer, message, text } = this.hit(event);
+    if (text) {
+      const picture = (s) => [s.version, s.event, s.diagram, s.show, s.selected].join(), now = picture(JSON.parse(this.app.go.place()));
+      return this.app.toast.sayWhile((state) => picture(state) === now, text);
+    }
+    if (message) return this.app.inspector.show(message);
+    if (!node && this.closesMenu) return; // the node's diagram, which the menu has covered, stays
+    this.app.act({ type: "select", node: peer ? "" : node });
+    this.app.menu.close();
+    if (node) this.app.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });
+  }
+
+  // openSelected opens the menu of the selected node from the keyboard.
+  openSelected() {
+    const state = this.app.state();
+    const node = state.nodes.find((n) => n.id === state.selected);
+    const box = this.box.getBoundingClientRect();
+    if (node) this.app.actions.open({ node: node.id }, { x: box.left + node.x * this.scale, y: box.top + node.y * this.scale });
+  }
+
+  // lost: the browser took the graphics away. The place is in the address; nothing reloads by itself.
+  lost() {
+    this.notice("The browser has dropped the stage's graphics. Text and controls still work; reload to see the stage again.");
+  }
+
+  notice(text) {
+    let line = this.box.querySelector(".notice.state");
+    if (!line) {
+      line = document.createElement("p");
+      line.className = "notice state";
+      this.box.append(line);
+    }
+    setText(line, text);
+  }
+
+  render(state, lesson) {
+    if (this.two !== !!state.beside) this.resized();
+    this.two = !!state.beside;
+    this.lanes.render(state, lesson);
+    const label = `Stage: ${state.nodes.map((n) => n.name).join(", ")}`;
+    if (this.box.getAttribute("aria-label") !== label) this.box.setAttribute("aria-label", label);
+  }
+}
+
+// Lanes: the wheel magnifies about the pointer, a drag moves, a click goes to an instant or selects a node by its name, a
+// double click shows the whole run.
+class Lanes {
+  constructor(app, resized) {
+    this.app = app;
+    this.resized = resized;
+    this.box = $("lanes");
+    this.box.addEventListener("wheel", (e) => this.wheel(e), { passive: false });
+    this.box.addEventListener("pointerdown", (e) => this.grab(e));
+    this.box.addEventListener("pointermove", (e) => this.drag(e));
+    this.box.addEventListener("pointerup", (e) => this.drop(e));
+    this.box.addEventListener("pointercancel", () => (this.held = undefined));
+    this.box.addEventListener("dblclick", () => app.act({ type: "zoom" }));
+  }
+
+  // under returns the id of a node or an instant.
+  under(event) {
+    const canvas = $("picture").getBoundingClientRect();
+    return this.app.go.lane(event.clientX - canvas.x, event.clientY - canvas.y);
+  }
+
+  wheel(event) {
+    event.preventDefault();
+    const at = this.under(event);
+    const step = event.deltaMode ? 0.05 : 0.002;
+    if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) this.pan(event.deltaX || event.deltaY);
+    else this.app.act({ type: "zoom", factor: Math.exp(-step * event.deltaY), at_us: typeof at === "number" ? at : undefined });
+  }
+
+  pan(pixels) {
+    const names = 120; // the pixels beside the lanes
+    this.app.act({ type: "zoom", by: pixels / (this.box.clientWidth - names) });
+  }
+
+  grab(event) {
+    if (event.button !== 0) return;
+    this.resized(); // a tab that was just opened is told of with the next frame only
+    this.held = event.clientX;
+    this.moved = false;
+    this.box.setPointerCapture(event.pointerId);
+  }
+
+  drag(event) {
+    if (this.held === undefined || (!this.moved && Math.abs(event.clientX - this.held) < 4)) return;
+    this.moved = true;
+    this.pan(this.held - event.clientX);
+    this.held = event.clientX;
+  }
+
+  drop(event) {
+    const click = this.held !== undefined && !this.moved;
+    this.held = undefined;
+    if (!click) return;
+    const canvas = $("picture").getBoundingClientRect();
+    const message = Number(this.app.go.laneMessage(event.clientX - canvas.x, event.clientY - canvas.y));
+    if (message) {
+      this.app.act({ type: "seek", event: message });
+      return this.app.inspector.show(message);
+    }
+    const at = this.under(event);
+    this.app.act(typeof at === "number" ? { type: "seek", at_us: at } : { type: "select", node: at });
+  }
+
+  render(state, lesson) {
+    if (lesson.version !== this.version) {
+      this.version = lesson.version;
+      document.body.classList.toggle("served", !lesson.recorded && state.nodes.some((n) => n.kind === "tserver"));
+      document.body.style.setProperty("--lanes", `max(172px,min(${lesson.lanes_height}px,100dvh - 553px))`);
+    }
+    setText($("lanes-twin"), state.lanes_text ?? lesson.lanes_text);
+    const label = `Lanes: time to the right, one row for each node, from ${instant(state.lanes.from_us)} to ${instant(state.lanes.to_us)}`;
+    if (this.box.getAttribute("aria-label") !== label) this.box.setAttribute("aria-label", label);
+  }
+}

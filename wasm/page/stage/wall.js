@@ -1,0 +1,56 @@
+// Dragging a line across the stage partitions the servers.
+
+import { query } from "../lib/controls.js";
+import { svg } from "../lib/dom.js";
+
+/** @import { App } from "../lib/controls.js" */
+
+/** A shorter drag, in CSS pixels, is a click that slipped. */
+const shortest = 60;
+
+/**
+ * @param {App} app
+ * @param {HTMLElement} stage
+ * @param {() => number} scale CSS pixels for each pixel of the drawing
+ */
+export function watchDrags(app, stage, scale) {
+  const line = svg("polyline"), overlay = svg("svg", { class: "drag", "aria-hidden": "true" }, line);
+  /** @type {number[] | undefined} */
+  let from;
+  let dragged = false;
+  const point = (/** @type {PointerEvent} */ event) => {
+    const { left, top } = stage.getBoundingClientRect();
+    return [event.clientX - left, event.clientY - top];
+  };
+  const cancel = () => {
+    from = undefined;
+    overlay.remove();
+  };
+  stage.addEventListener("pointerdown", (event) => {
+    cancel();
+    dragged = false;
+    if (app.finished || event.button !== 0 || !event.isPrimary) return;
+    from = point(event);
+    stage.setPointerCapture(event.pointerId);
+  });
+  stage.addEventListener("pointermove", (event) => {
+    if (!from) return;
+    const to = point(event);
+    dragged = Math.hypot(to[0] - from[0], to[1] - from[1]) >= shortest;
+    line.setAttribute("points", dragged ? `${from} ${to}` : "");
+    if (!overlay.isConnected) stage.append(overlay);
+  });
+  stage.addEventListener("pointerup", (event) => {
+    if (from && dragged) {
+      const command = query(app, "split", ...[...from, ...point(event)].map((v) => v / scale()));
+      if (command) app.actions.command(command);
+      else app.toast.say("To partition the cluster, drag a line with servers on both sides.", undefined);
+    }
+    cancel();
+  });
+  // Chromium takes a quick drag for a fling even where nothing scrolls, and spends the next tap on stopping it.
+  stage.addEventListener("touchmove", (event) => dragged && event.cancelable && event.preventDefault(), { passive: false });
+  stage.addEventListener("pointercancel", cancel);
+  stage.addEventListener("keydown", (event) => event.key === "Escape" && cancel());
+  stage.addEventListener("click", (event) => dragged && event.stopImmediatePropagation(), { capture: true });
+}
