@@ -34,7 +34,7 @@ applyTheme();
 introduceLink();
 const front = new Front();
 addEventListener("hashchange", () => { // the app does this once it runs
-  if (app?.started) return;
+  if (app?.started()) return;
   if (front.wanted()) front.show();
   else if (location.hash !== "#log") front.hide();
   introduceLink();
@@ -61,9 +61,9 @@ async function start() {
     // told below, when the simulator has come
     code.catch(() => {});
     const go = await load(showProgress);
-    const [{ App }] = await Promise.all([code, addFonts(go)]);
-    app = new App(go, front);
-    await app.start(await extra, () => viewedFiles(showProgress));
+    const [{ createApp }] = await Promise.all([code, addFonts(go)]);
+    app = createApp(go, front, await extra);
+    await app.start(() => viewedFiles(showProgress));
     performance.mark("interactive");
     opened();
     keepForOffline(document.documentElement.dataset.programs);

@@ -1,9 +1,13 @@
 // Acting on the cluster: the buttons on the stage and the menus. Their entries come from the system's verb table.
 
-import { button, element, query } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
 import { askArguments, commandLine, commandOf } from "./prompt.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Menu } from "../shell/menu.js" */
+/** @import { Share } from "../shell/share.js" */
+/** @import { Toast } from "../shell/toast.js" */
+/** @import { Diagram } from "../stage/diagram.js" */
 /** @import { Action, Lesson, State, Target } from "../protocol.js" */
 /** @typedef {{name: string, on: boolean, run: () => void, key?: string, verb?: string, title?: string, why?: string}} Item */
 /** @typedef {{x: number, y: number}} Point */
@@ -11,13 +15,28 @@ import { askArguments, commandLine, commandOf } from "./prompt.js";
 export class Actions {
   keepScript = false;
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {Toast} needs.toast
+   * @param {Menu} needs.menu
+   * @param {Diagram} needs.diagram
+   * @param {Share} needs.share
+   * @param {(event?: number) => void} needs.inspect
+   */
+  constructor({ simulator, act, toast, menu, diagram, share, inspect }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.toast = toast;
+    this.menu = menu;
+    this.diagram = diagram;
+    this.share = share;
+    this.inspect = inspect;
     element("actions").addEventListener("click", () => this.open({}));
-    element("why").addEventListener("click", () => app.inspector.show());
-    element("undo").addEventListener("click", () => app.act({ type: "undo" }));
-    element("to-lesson").addEventListener("click", () => app.act({ type: "lesson" }));
+    element("why").addEventListener("click", () => this.inspect());
+    element("undo").addEventListener("click", () => this.act({ type: "undo" }));
+    element("to-lesson").addEventListener("click", () => this.act({ type: "lesson" }));
   }
 
   /**
@@ -26,24 +45,24 @@ export class Actions {
    * @returns {boolean} whether it was carried out
    */
   command(text) {
-    const { app } = this, before = query(app, "place");
+    const before = this.simulator.query("place");
     const scripted = !before.live && (this.keepScript || before.beside);
-    if (!app.act({ type: scripted ? "command" : "act", text })) return false;
+    if (!this.act({ type: scripted ? "command" : "act", text })) return false;
     if (!scripted && !before.live) {
-      app.toast.say("You have taken over: the script has stopped.", { name: "Keep the script running", run: () => {
+      this.toast.say("You have taken over: the script has stopped.", { name: "Keep the script running", run: () => {
         this.keepScript = true;
-        if (app.act({ type: "lesson" })) this.command(text);
+        if (this.act({ type: "lesson" })) this.command(text);
       } });
-      app.toast.undoes = query(app, "place").branch;
+      this.toast.undoes = this.simulator.query("place").branch;
     } else if (before.live && before.at_us < before.live.present_us) {
-      app.toast.say("You acted in the past. What came after is kept in the branch before.", undefined);
+      this.toast.say("You acted in the past. What came after is kept in the branch before.", undefined);
     }
     return true;
   }
 
   /** @param {Target} target */
   list({ node = "", peer = "", message = 0 }) {
-    return query(this.app, "menu", node, peer, message);
+    return this.simulator.query("menu", node, peer, message);
   }
 
   /**
@@ -51,8 +70,12 @@ export class Actions {
    * @param {Target} target
    */
   choose(action, target) {
-    if (action.args.some((a) => a.label)) askArguments(this.app, action, nameOf(target));
+    if (action.args.some((a) => a.label)) askArguments({ toast: this.toast, run: (text) => this.command(text) }, action, nameOf(target));
     else this.command(commandOf(action));
+  }
+
+  commandLine() {
+    commandLine({ simulator: this.simulator, toast: this.toast, run: (text) => this.command(text) });
   }
 
   /**
@@ -69,11 +92,11 @@ export class Actions {
    * @param {Point} [at] in the window; without it the menu opens below the stage's buttons
    */
   open(target, at, submenu = "") {
-    if (this.app.finished) return;
+    if (this.simulator.finished) return;
     const stage = element("stage").getBoundingClientRect(), tools = element("tools").getBoundingClientRect();
     const name = nameOf(target);
     const more = submenu && ` › ${submenu}`;
-    this.app.menu.open(
+    this.menu.open(
       (/** @type {State} */ state) => ({ label: `Actions: ${name}`, name, more, items: this.items(state, target, at, submenu) }),
       (/** @type {DOMRect} */ { width, height }) => {
         if (!at) return [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)];
@@ -102,12 +125,12 @@ export class Actions {
     const more = [...new Set(all.map((a) => a.submenu))].filter(Boolean).map((name) => leadTo(name, target, name));
     if (target.peer) return [...verbs, ...more, leadTo("Other direction", { node: target.peer, peer: target.node })];
     const { node } = target;
-    if (node) return [...verbs, ...more, { name: "See what it believes", key: "V", on: true, run: () => this.app.diagram.lens(node) }];
+    if (node) return [...verbs, ...more, { name: "See what it believes", key: "V", on: true, run: () => this.diagram.lens(node) }];
     return [
       ...state.nodes.map((n) => leadTo(n.name, { node: n.id })), ...verbs, ...more,
-      { name: "Messages in flight", key: "I", on: true, run: () => this.app.inspector.show(0) },
-      { name: "Command line…", key: "C", on: true, run: () => commandLine(this.app) },
-      { name: "Save as scene", on: true, run: () => this.app.share.scene() },
+      { name: "Messages in flight", key: "I", on: true, run: () => this.inspect(0) },
+      { name: "Command line…", key: "C", on: true, run: () => this.commandLine() },
+      { name: "Save as scene", on: true, run: () => this.share.scene() },
       ...(state.live ? [] : [{ name: "Keep the script running", key: this.keepScript ? "on" : "off", on: true, run: () => {
         this.keepScript = !this.keepScript;
         this.open(target, at);
@@ -121,11 +144,11 @@ export class Actions {
    */
   render(state, lesson) {
     element("tools").hidden = false;
-    element("actions").hidden = this.app.finished;
+    element("actions").hidden = this.simulator.finished;
     element("why").hidden = lesson.recorded || (!state.step && !state.between);
     element("undo").hidden = !state.undoable;
     element("to-lesson").hidden = !state.live || state.live.sandbox;
-    document.body.classList.toggle("commands", !this.app.finished);
+    document.body.classList.toggle("commands", !this.simulator.finished);
   }
 }
 

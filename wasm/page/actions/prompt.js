@@ -1,29 +1,31 @@
 // The dialog that asks for a command: a form for the arguments of one action, or a command line with completion.
 
-import { button, element, query } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Simulator } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
 /** @import { Action, Argument } from "../protocol.js" */
+/** @typedef {{toast: Toast, run: (command: string) => boolean}} Needs run reports whether the command was carried out */
 
 /** @param {Action} action */
 export const commandOf = ({ verb, args }) => [verb, ...args.filter((a) => a.value.trim()).map((a) => a.prefix + a.value.trim())].join(" ");
 
 /**
  * Shows a form. A command that is refused leaves it open, with the reason.
- * @param {App} app
+ * @param {Needs} needs
  * @param {string} title
  * @param {Node[]} content
  * @param {() => string} command
  */
-function show(app, title, content, command) {
+function show({ toast, run }, title, content, command) {
   const dialog = /** @type {HTMLDialogElement} */ (element("prompt"));
   const error = el("p", { role: "alert", class: "x" });
   const onsubmit = (/** @type {Event} */ event) => {
     event.preventDefault();
-    if (app.actions.command(command())) return dialog.close();
+    if (run(command())) return dialog.close();
     error.textContent = element("alert").textContent;
-    app.toast.clear();
+    toast.clear();
   };
   dialog.replaceChildren(el("form", { onsubmit }, el("h2", { id: "prompt-title" }, title), ...content, error,
     el("p", { class: "faults" }, el("button", { class: "small-btn main" }, "Run"), button("Cancel", () => dialog.close()))));
@@ -34,13 +36,13 @@ function show(app, title, content, command) {
 const plainText = { autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
 
 /**
- * @param {App} app
+ * @param {Needs} needs
  * @param {Action} action
  * @param {string} target
  */
-export function askArguments(app, action, target) {
+export function askArguments(needs, action, target) {
   const fields = action.args.filter((a) => a.label).map(field);
-  show(app, `${target}: ${action.label}`, [el("p", { class: "help" }, action.help), ...fields], () => commandOf(action));
+  show(needs, `${target}: ${action.label}`, [el("p", { class: "help" }, action.help), ...fields], () => commandOf(action));
 }
 
 /**
@@ -55,8 +57,8 @@ function field(argument, index) {
   return el("div", { class: "field" }, el("label", { for: id }, argument.label), input, !argument.closed && el("datalist", { id: `${id}-list` }, ...options));
 }
 
-/** @param {App} app */
-export function commandLine(app) {
+/** @param {Needs & {simulator: Simulator}} needs */
+export function commandLine({ simulator, ...needs }) {
   /** @type {HTMLInputElement} */
   const input = el("input", { class: "line", role: "combobox", "aria-label": "Command", "aria-controls": "completions", "aria-autocomplete": "list",
     "aria-describedby": "usage", ...plainText });
@@ -65,7 +67,7 @@ export function commandLine(app) {
   let chosen = -1;
   const update = (line = input.value) => {
     input.value = line;
-    const completion = query(app, "complete", line);
+    const completion = simulator.query("complete", line);
     usage.textContent = completion.usage || "Tab completes, ↑ and ↓ choose, Enter runs.";
     list.replaceChildren(...completion.choices.map((c, i) => el("li", { id: `completion-${i}`, role: "option", onclick: () => update(c.value) }, c.label)));
     list.hidden = !completion.choices.length;
@@ -89,6 +91,6 @@ export function commandLine(app) {
     else return;
     event.preventDefault();
   });
-  show(app, "Command line", [input, usage, list], () => input.value);
+  show(needs, "Command line", [input, usage, list], () => input.value);
   update();
 }

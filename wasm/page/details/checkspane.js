@@ -1,25 +1,47 @@
 // What was judged up to the cursor: the verdict of this run, its expectations, findings and operations.
 
-import { $, Pages, el, fill, withTags } from "../lib/dom.js";
+import { element } from "../lib/controls.js";
+import { Pages, el, fill, withTags } from "../lib/dom.js";
 import { duration, ending, when } from "../lib/format.js";
 import { rehearseButton } from "../rehearse/rehearsal.js";
 import { complete, findingsSoFar, operationsSoFar } from "./sofar.js";
 
+/** @import { GoTo } from "../logs/goto.js" */
+/** @import { CatalogueEntry, Finding, Lesson, OperationReport, State } from "../protocol.js" */
+/** @import { ShownLesson, Simulator } from "../runtime/simulator.js" */
+
 export class ChecksPane {
-  constructor(app) {
-    this.app = app;
-    this.pane = $("pane-checks");
-    const again = () => { this.version = undefined; app.refresh(); };
+  /** @type {string | undefined} */
+  version;
+  /** @type {number | undefined} */
+  bad;
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {() => void} needs.refresh
+   * @param {GoTo} needs.goTo
+   */
+  constructor({ simulator, refresh, goTo }) {
+    this.simulator = simulator;
+    this.refresh = refresh;
+    this.goTo = goTo;
+    this.pane = element("pane-checks");
+    const again = () => { this.version = undefined; this.refresh(); };
     this.found = new Pages(again);
     this.asked = new Pages(again);
   }
 
+  /**
+   * @param {State} state
+   * @param {ShownLesson} lesson
+   */
   render(state, lesson) {
     const findings = findingsSoFar(state, lesson), bad = findings.filter((f) => f.alarm).length;
     const now = complete(state, lesson) ? Infinity : state.at_us;
     if (bad !== this.bad) {
       this.bad = bad;
-      $("tab-checks").replaceChildren("Checks", ...(bad ? [el("sup", { "aria-label": `${bad} alarming`, title: `${bad} of ${findings.length} findings: somebody was misled` }, String(bad))] : []));
+      element("tab-checks").replaceChildren("Checks", ...(bad ? [el("sup", { "aria-label": `${bad} alarming`, title: `${bad} of ${findings.length} findings: somebody was misled` }, String(bad))] : []));
     }
     const shown = state.playing ? `${lesson.version} ${lesson.stops.length} ${lesson.operations} ${state.step} ${findings.length} ${now === Infinity}`
       : `${lesson.revision} ${now} ${state.step} ${findings.length}`;
@@ -29,14 +51,23 @@ export class ChecksPane {
       ...this.expectations(lesson, now, lesson.stops[state.step]?.at_us ?? Infinity), ...this.operations(lesson, now));
   }
 
-  // interim stands in place of the verdict before the run's end.
+  /**
+   * interim stands in place of the verdict before the run's end.
+   * @param {State} state
+   * @param {ShownLesson} lesson
+   * @param {number} bad
+   */
   interim(state, lesson, bad) {
-    const end = () => this.app.act({ type: "seek", at_us: state.live?.present_us ?? lesson.end_us });
+    const end = () => this.goTo.instant(state.live?.present_us ?? lesson.end_us);
     return [el("h2", {}, `Up to ${when(lesson, state.at_us)}`),
       el("div", { class: "verdict" }, el("span", { class: bad ? "chip bad" : "chip" }, bad ? "somebody was misled" : "nobody was misled so far")),
       el("p", { class: "small" }, "The verdict on the whole run comes at its end. ", el("button", { type: "button", class: "link", "data-key": "to-end", onclick: end }, "Go there"))];
   }
 
+  /**
+   * @param {State} state
+   * @param {ShownLesson} lesson
+   */
   verdict(state, lesson) {
     const fits = lesson.verdict === "as-documented";
     // a trace does not say what its scene expects
@@ -44,6 +75,7 @@ export class ChecksPane {
     // no client told what it was told
     const silent = lesson.recorded && !lesson.operations;
     const mute = !silent && lesson.operations > 0 && !lesson.checkable;
+    /** @type {Record<string, string>} */
     const outcomes = { anomaly: "it contradicts what was acknowledged before", timeout: "an operation ended without a definite answer",
       clean: lesson.linearizable === null && lesson.operations ? "no contradiction was found among the answers that were checked" : "every answer was definite, and none contradicts an earlier one" };
     return [
@@ -62,34 +94,48 @@ export class ChecksPane {
     ];
   }
 
+  /**
+   * @param {ShownLesson} lesson
+   * @param {Finding[]} findings
+   */
   findings(lesson, findings) {
     if (!findings.length) return [];
+    /** @type {Finding[]} */
     const shown = this.found.of(findings.toSorted((a, b) => a.rank - b.rank));
     return [el("h3", {}, "Findings"), ...heads.flatMap((head, i) => {
       const some = shown.filter((f) => f.rank === i);
-      return some.length ? [el("p", { class: "small muted" }, head), kinds(this.app, lesson, some)] : [];
+      return some.length ? [el("p", { class: "small muted" }, head), kinds(this.goTo, lesson, some, this.simulator.catalogue)] : [];
     }), this.found.foot(findings.length)];
   }
 
+  /**
+   * @param {ShownLesson} lesson
+   * @param {number} now
+   * @param {number} next
+   */
   expectations(lesson, now, next) {
     const settled = lesson.expectations.filter((e) => now === Infinity || (e.ok && e.at_us > 0 && e.at_us <= now && e.at_us < next));
     if (!settled.length) return [];
     return [el("h3", {}, "Expectations of the scene"), el("ul", { class: "rows" }, ...settled.map((e) => el("li", {},
       el("span", { class: e.ok ? "" : "x" }, e.ok ? "✓" : "✗"),
       el("span", {}, ...withTags(e.text, lesson.nodes), el("span", { class: "sr" }, e.ok ? " held" : " did not hold")),
-      e.at_us != null && place(this.app, lesson, e.at_us))))];
+      e.at_us != null && place(this.goTo, lesson, e.at_us))))];
   }
 
+  /**
+   * @param {ShownLesson} lesson
+   * @param {number} now
+   */
   operations(lesson, now) {
     if (!lesson.operations) return [];
     // too many to come with every state
-    const { operations, nodes } = JSON.parse(this.app.go.state()), all = operationsSoFar(operations, now);
+    const { operations, nodes } = this.simulator.query("state"), all = operationsSoFar(operations, now);
     if (!all.length) return [];
     const names = new Map(nodes.map((n) => [n.id, n.name]));
-    const name = (id) => names.get(id) ?? id;
+    const name = (/** @type {string} */ id) => names.get(id) ?? id;
     const head = ["Client", "Operation", "Server", "Result", "Took"];
     return [el("h3", {}, "Operations"), el("table", { "aria-rowcount": all.length + 1 }, el("thead", {}, el("tr", {}, ...head.map((h) => el("th", { scope: "col" }, h)))),
-      el("tbody", {}, ...this.asked.of(all).map((o) => el("tr", {},
+      el("tbody", {}, ...this.asked.of(all).map((/** @type {OperationReport} */ o) => el("tr", {},
         el("td", {}, name(o.client)),
         el("td", {}, ...withTags(`${o.op} ${o.target}`, lesson.nodes)),
         el("td", { title: o.server }, name(o.server) || "–"),
@@ -98,63 +144,93 @@ export class ChecksPane {
   }
 }
 
+/** @param {Lesson} lesson */
 function linearizability(lesson) {
+  /** @type {Record<string, string>} */
   const words = { true: "one order explains all answers", false: "no order explains the wrong answer", null: lesson.operations ? "unknown" : "no client did anything" };
   return `Linearizability: ${words[String(lesson.linearizable)]}.`;
 }
 
+/** @param {Lesson} lesson */
 const caveats = (lesson) => (lesson.operations ? lesson.caveats ?? [] : []).map((text) => `${text[0].toUpperCase()}${text.slice(1)}.`);
 
-// verdictLines returns the verdict on a client history together with its caveats, so that neither is shown alone.
+/**
+ * verdictLines returns the verdict on a client history together with its caveats, so that neither is shown alone.
+ * @param {Lesson} lesson
+ */
 export function verdictLines(lesson) {
   return lesson.operations ? [linearizability(lesson), ...caveats(lesson)] : [];
 }
 
-// place leads to an instant.
-export function place(app, lesson, at_us) {
-  return el("button", { type: "button", class: "at", title: "Go there", onclick: () => app.act({ type: "seek", at_us }) }, when(lesson, at_us));
+/**
+ * place leads to an instant.
+ * @param {GoTo} goTo
+ * @param {Lesson} lesson
+ * @param {number} at_us
+ */
+export function place(goTo, lesson, at_us) {
+  return el("button", { type: "button", class: "at", title: "Go there", onclick: () => goTo.instant(at_us) }, when(lesson, at_us));
 }
 
-// kinds lists findings, those of a kind behind the longest of them until they are asked for: one stale leader misleads many clients.
-export function kinds(app, lesson, findings) {
+/**
+ * kinds lists findings, those of a kind behind the longest of them until they are asked for: one stale leader misleads many clients.
+ * @param {GoTo} goTo
+ * @param {ShownLesson} lesson
+ * @param {Finding[]} findings
+ * @param {CatalogueEntry[]} catalogue
+ */
+export function kinds(goTo, lesson, findings, catalogue) {
+  /** @type {Map<string, Finding[]>} */
   const all = new Map();
   for (const f of findings) all.set(f.kind, [...(all.get(f.kind) ?? []), f]);
-  const longest = (some) => some.reduce((a, b) => (b.to_us - b.from_us > a.to_us - a.from_us ? b : a));
+  const longest = (/** @type {Finding[]} */ some) => some.reduce((a, b) => (b.to_us - b.from_us > a.to_us - a.from_us ? b : a));
   const ahead = [...all.values()].map((some) => {
     const first = longest(some);
     return [first, ...some.filter((f) => f !== first)];
   });
   return el("ul", { class: "rows" }, ...ahead.map(([first, ...rest]) => el("li", {},
     el("span", { class: first.alarm ? "x" : "muted", "aria-hidden": "true" }, first.alarm ? "✗" : "◆"),
-    el("div", { class: "what" }, ...told(app, lesson, first, el("b", { title: first.kind }, first.title)),
+    el("div", { class: "what" }, ...told(goTo, lesson, catalogue, first, el("b", { title: first.kind }, first.title)),
       rest.length > 0 && el("details", {}, el("summary", {}, `and ${rest.length} more`),
-        el("ul", { class: "rows" }, ...rest.map((f) => el("li", { class: "what" }, ...told(app, lesson, f)))))))));
+        el("ul", { class: "rows" }, ...rest.map((f) => el("li", { class: "what" }, ...told(goTo, lesson, catalogue, f)))))))));
 }
 
-// told is a finding with its moment, the lines that it rests on, and the lesson that it is about.
-function told(app, lesson, f, title) {
-  return [place(app, lesson, f.from_us), title, ...withTags(f.text.replace(/(\d) (?=[µm]?s\b)/g, "$1\u00a0"), lesson.nodes),
-    refsButton(app, lesson, f.from_us, f.refs),
-    f.event > 0 && el("button", { type: "button", class: "link refs", onclick: () => app.inspector.show(f.event) }, "Why?"),
-    title && f.scene && el("button", { type: "button", class: "link", onclick: () => app.openScene(f.scene) }, `${f.like} ${app.catalogue.find((s) => s.id === f.scene).source}`),
-    f.rank < 3 && rehearseButton(app, lesson, f.from_us)].filter(Boolean);
+/**
+ * told is a finding with its moment, the lines that it rests on, and the lesson that it is about.
+ * @param {GoTo} goTo
+ * @param {ShownLesson} lesson
+ * @param {CatalogueEntry[]} catalogue
+ * @param {Finding} f
+ * @param {HTMLElement} [title]
+ */
+function told(goTo, lesson, catalogue, f, title) {
+  return [place(goTo, lesson, f.from_us), title, ...withTags(f.text.replace(/(\d) (?=[µm]?s\b)/g, "$1\u00a0"), lesson.nodes),
+    refsButton(goTo, lesson, f.from_us, f.refs),
+    f.event > 0 && el("button", { type: "button", class: "link refs", onclick: () => goTo.cause(f.event) }, "Why?"),
+    title && f.scene && el("button", { type: "button", class: "link", onclick: () => goTo.scene(f.scene) }, `${f.like} ${catalogue.find((s) => s.id === f.scene)?.source}`),
+    f.rank < 3 && rehearseButton(goTo.rehearsal, lesson, f.from_us)].filter(Boolean);
 }
 
-// refsButton names the first of some log lines, and opens the log there.
-export function refsButton(app, lesson, at, refs) {
+/**
+ * refsButton names the first of some log lines, and opens the log there.
+ * @param {GoTo} goTo
+ * @param {Lesson} lesson
+ * @param {number} at
+ * @param {string[]} refs
+ */
+export function refsButton(goTo, lesson, at, refs) {
   const more = refs?.length > 3 ? ` and ${refs.length - 3} more` : "";
-  const lines = () => {
-    app.evidence = new Set(refs); // which the log marks
-    app.act({ type: "seek", at_us: Math.max(0, Math.min(at, lesson.end_us)) });
-    app.tabs.open("log");
-  };
+  const lines = () => goTo.lines(refs, Math.max(0, Math.min(at, lesson.end_us)));
   return refs?.length > 0 && el("button", { type: "button", class: "link refs", title: `Show these lines\n${refs.join("\n")}`, onclick: lines }, `${refs.slice(0, 3).map(short).join(", ")}${more}`);
 }
 
 // heads stand above the findings of each rank.
 const heads = ["What misled somebody", "What happened", "What went along with it", "What was done on purpose", "Lines that seem to say something else"];
 
-// short names a line by the last folder and the file, without the middle of a long name: m1/kudu-ma…421.15571:139.
+/**
+ * short names a line by the last folder and the file, without the middle of a long name: m1/kudu-ma…421.15571:139.
+ * @param {string} ref
+ */
 function short(ref) {
   const [name, folder] = ref.split("/").reverse();
   return `${folder ? `${folder}/` : ""}${name.length > 24 ? `${name.slice(0, 7)}…${name.slice(-14)}` : name}`;

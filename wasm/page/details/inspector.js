@@ -1,10 +1,12 @@
 // The Inspect tab: one event or message with why it happened, and the table of messages in flight.
 
-import { button, element, query } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
 import { Pages, el, fill } from "../lib/dom.js";
 import { clock } from "../lib/format.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Actions } from "../actions/actions.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Tabs } from "./tabs.js" */
 /** @import { Inspection, Lesson, Message, State, Step } from "../protocol.js" */
 
 export class Inspector {
@@ -14,12 +16,21 @@ export class Inspector {
   shown = "";
   listed = "";
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {Tabs} needs.tabs
+   * @param {Actions} needs.actions
+   */
+  constructor({ simulator, act, tabs, actions }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.tabs = tabs;
+    this.actions = actions;
     this.pages = new Pages(() => this.listMessages());
     const close = () => {
-      app.tabs.open("lesson", undefined);
+      this.tabs.open("lesson", undefined);
       element("stage").focus();
     };
     this.pane.append(button("Close", close, { class: "small-btn close" }), this.details, this.table);
@@ -27,8 +38,8 @@ export class Inspector {
 
   /** @param {number} [event] its number; 0 for the table alone; without it, the event that the caption tells */
   show(event) {
-    this.app.act({ type: "inspect", event });
-    this.app.tabs.open("inspect", undefined);
+    this.act({ type: "inspect", event });
+    this.tabs.open("inspect", undefined);
     this.pane.scrollTop = 0;
     this.pane.focus();
   }
@@ -42,7 +53,7 @@ export class Inspector {
     if (this.pane.hidden) return;
     const shown = [state.version, state.inspected, state.playing || state.event].join(), listed = [state.version, state.event].join();
     if (shown !== this.shown) {
-      const inspection = query(this.app, "inspection");
+      const inspection = this.simulator.query("inspection");
       fill(this.details, ...(inspection ? this.describe(inspection, state) : []));
     }
     if (listed !== this.listed) this.listMessages();
@@ -67,9 +78,9 @@ export class Inspector {
 
   /** @param {Message} message */
   messageActions({ id }) {
-    const { app } = this, why = app.actions.list({ message: id }).find((a) => a.unavailable)?.unavailable;
-    return el("div", {}, el("div", { class: "faults" }, ...app.actions.buttons({ message: id })),
-      why && el("p", { class: "small muted" }, `Disabled: ${why}. `, button("Go to its sending", () => app.act({ type: "seek", event: id }), { class: "link" })));
+    const why = this.actions.list({ message: id }).find((a) => a.unavailable)?.unavailable;
+    return el("div", {}, el("div", { class: "faults" }, ...this.actions.buttons({ message: id })),
+      why && el("p", { class: "small muted" }, `Disabled: ${why}. `, button("Go to its sending", () => this.act({ type: "seek", event: id }), { class: "link" })));
   }
 
   /**
@@ -79,22 +90,22 @@ export class Inspector {
    */
   steps(steps, state, told) {
     return el("ol", { class: "steps" }, ...steps.map((s) => el("li", { "aria-current": s.event === state.event && "step" },
-      el("button", { type: "button", "data-key": `event-${s.event}`, title: "Go to this event", onclick: () => this.app.act({ type: "seek", event: s.event }) },
+      el("button", { type: "button", "data-key": `event-${s.event}`, title: "Go to this event", onclick: () => this.act({ type: "seek", event: s.event }) },
         el("time", {}, clock(s.at_us)), el("span", {}, s.text, !told.includes(s.rule) && el("small", {}, s.rule))))));
   }
 
   listMessages() {
-    const all = query(this.app, "messages");
+    const all = this.simulator.query("messages");
     const row = (/** @type {Message} */ m) => el("tr", {},
       el("td", {}, button(m.label, () => this.show(m.id), { class: "link", "data-key": `message-${m.id}`, "aria-label": `${m.label} from ${m.from} to ${m.to}` })),
       ...[m.from, m.to, m.fields.term ?? m.fields.ballot ?? "–", m.queued ? "queued" : "on the wire"].map((text) => el("td", {}, text)));
     fill(this.table,
       el("table", { "aria-rowcount": all.length + 1 }, el("caption", {}, "Messages in flight"),
-        el("thead", {}, el("tr", {}, ...["Message", "From", "To", this.app.lesson.system === "cassandra" ? "Ballot" : "Term", "Where"].map((name) => el("th", { scope: "col" }, name)))),
+        el("thead", {}, el("tr", {}, ...["Message", "From", "To", this.simulator.lesson.system === "cassandra" ? "Ballot" : "Term", "Where"].map((name) => el("th", { scope: "col" }, name)))),
         el("tbody", {}, ...this.pages.of(all).map(row))),
       this.pages.foot(all.length),
       !all.length && el("p", { class: "small muted" }, "None at this instant."),
-      el("p", {}, button("Step to the next message sent", () => this.app.act({ type: "next-send" }))));
+      el("p", {}, button("Step to the next message sent", () => this.act({ type: "next-send" }))));
   }
 }
 

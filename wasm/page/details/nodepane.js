@@ -4,10 +4,14 @@ import { age, freshness, grid } from "./cells.js";
 import { $, Pages, el, fill, svg, tag } from "../lib/dom.js";
 
 export class NodePane {
-  constructor(app) {
-    this.app = app;
+  constructor({ simulator, act, refresh, archive, actions }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.refresh = refresh;
+    this.archive = archive;
+    this.actions = actions;
     this.pane = $("pane-node");
-    const again = () => { this.shown = undefined; app.refresh(); };
+    const again = () => { this.shown = undefined; this.refresh(); };
     this.pages = new Pages(again);
     this.clients = new Pages(again);
   }
@@ -28,11 +32,11 @@ export class NodePane {
   }
 
   table(title, pages, nodes, state, selected) {
-    const group = this.app.lesson.group;
+    const group = this.simulator.lesson.group;
     // who has crashed is a member all the same
     const members = state.nodes.filter((n) => n.role || cell(n, "term", group));
     // Cassandra has neither roles nor terms
-    const raft = (state.source !== "log" && this.app.lesson.system !== "cassandra") || state.nodes.some((n) => n.role || n.term != null);
+    const raft = (state.source !== "log" && this.simulator.lesson.system !== "cassandra") || state.nodes.some((n) => n.role || n.term != null);
     const columns = [
       ["Role", "", (n) => n.role || (n.kind === "client" ? "client" : "–")],
       ["Voters, leader*", "view", (n) => view(n, members)],
@@ -40,7 +44,7 @@ export class NodePane {
       ["Config index", "num", (n) => n.config_index || "–"],
       ["Process", "", (n) => (n.kind === "client" && n.process === "unknown" ? "–" : n.process)],
     ].slice(raft ? 0 : -1);
-    const row = (n) => el("tr", { "aria-selected": String(n === selected), "data-node": n.id, onclick: () => this.app.act({ type: "select", node: n.id }) },
+    const row = (n) => el("tr", { "aria-selected": String(n === selected), "data-node": n.id, onclick: () => this.act({ type: "select", node: n.id }) },
       el("td", {}, el("button", { type: "button", "data-key": `node-${n.id}`, "aria-label": `Select ${n.name}` }, n.name)),
       ...columns.map(([, kind, of]) => el("td", { class: kind || null }, of(n))));
     return el("table", { class: "nodes", "aria-rowcount": nodes.length + 1 }, el("caption", {}, title),
@@ -51,8 +55,8 @@ export class NodePane {
   details(n, state) {
     return [
       ...this.identity(n),
-      state.source !== "log" && el("div", { class: "faults", role: "group", "aria-label": `Faults of ${n.name}` }, ...this.app.actions.buttons({ node: n.id }).slice(0, 4),
-        !this.app.finished && el("button", { type: "button", class: "small-btn", "data-key": "all-actions", onclick: () => this.app.actions.open({ node: n.id }) }, "All…")),
+      state.source !== "log" && el("div", { class: "faults", role: "group", "aria-label": `Faults of ${n.name}` }, ...this.actions.buttons({ node: n.id }).slice(0, 4),
+        !this.simulator.finished && el("button", { type: "button", class: "small-btn", "data-key": "all-actions", onclick: () => this.actions.open({ node: n.id }) }, "All…")),
       ...groups(n),
       ...shelves(n, state, false),
       state.source === "log" && n.kind !== "client" && !n.cells.length && el("p", { class: "small muted" }, `No line so far says what ${n.name} holds in memory or on disk.`),
@@ -61,8 +65,8 @@ export class NodePane {
 
   // identity says which machine of the logs a node is.
   identity(n) {
-    const lesson = this.app.lesson;
-    const told = lesson.recorded && this.app.archive.report(lesson.import).nodes.find((x) => x.id === n.id);
+    const lesson = this.simulator.lesson;
+    const told = lesson.recorded && this.archive.report(lesson.import).nodes.find((x) => x.id === n.id);
     if (!told) return [];
     const former = told.former_ids?.length ? `, before that ${told.former_ids.join(", ")}` : "";
     return [el("p", { class: "small" }, el("b", {}, n.name), " is ", el("code", {}, told.id), former, told.address && told.address !== told.id ? `, at ${told.address}` : "")];

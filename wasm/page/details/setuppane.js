@@ -10,8 +10,11 @@ const preset = "preset";
 export const modelled = (lesson) => paragraphs(lesson.notes.replaceAll("\n", "\n\n"), lesson.nodes);
 
 export class SetupPane {
-  constructor(app) {
-    this.app = app;
+  constructor({ act, opener, share, sweep }) {
+    this.act = act;
+    this.opener = opener;
+    this.share = share;
+    this.sweep = sweep;
     this.pane = $("pane-setup");
   }
 
@@ -22,10 +25,10 @@ export class SetupPane {
       el("h2", {}, "Setup"),
       ...(lesson.trace ? this.finished(lesson) : this.switches(lesson, state.live?.sandbox)),
       el("p", { class: "faults" },
-        el("button", { type: "button", class: "small-btn", "data-key": "open-file", onclick: () => this.app.opener.show() }, "Open logs, a scene or a trace…"),
+        el("button", { type: "button", class: "small-btn", "data-key": "open-file", onclick: () => this.opener.show() }, "Open logs, a scene or a trace…"),
         el("button", { type: "button", class: "small-btn phone-only", onclick: () => (location.hash = "#course") }, "All lessons"),
         el("button", { type: "button", class: "small-btn phone-only", onclick: () => $("theme").click() }, "Theme"),
-        el("button", { type: "button", class: "small-btn phone-only", onclick: (e) => this.app.share.offer(e.target) }, "Share…")),
+        el("button", { type: "button", class: "small-btn phone-only", onclick: (e) => this.share.offer(e.target) }, "Share…")),
     );
   }
 
@@ -38,7 +41,7 @@ export class SetupPane {
     return [
       el("p", { class: "small muted" }, `Change one switch, and the run is computed again from the start${sandbox ? ", with your actions at their times" : ""}.`),
       !lesson.recorded && el("p", { class: "faults" }, el("button", { type: "button", class: "small-btn", id: "decides", title: "Many runs of each variant and setting, as a heat map",
-        onclick: () => this.app.sweep.open() }, "What decides it?")),
+        onclick: () => this.sweep.open() }, "What decides it?")),
       choice && el("h3", { id: "variants" }, "Variant"),
       choice && el("ul", { class: "choices", role: "radiogroup", "aria-labelledby": "variants" }, ...lesson.variants.map((v) => this.variant(v, lesson))),
       lesson.settings.length ? el("h3", {}, "Settings") : null,
@@ -50,13 +53,13 @@ export class SetupPane {
 
   variant(v, lesson) {
     const input = el("input", { type: "radio", name: "variant-choice", value: v.id, checked: v.id === lesson.variant, "data-key": `variant-${v.id}`,
-      onchange: () => this.app.act({ type: "variant", variant: v.id }) });
+      onchange: () => this.act({ type: "variant", variant: v.id }) });
     return el("li", { role: "none" }, el("label", {}, input, el("span", {}, el("b", {}, spoken(v.id)), el("span", { class: "small" }, ` · ${ending(v.outcome)}`), el("span", { class: "help" }, v.text))));
   }
 
   setting(s) {
     const id = `set-${s.key}`;
-    const change = (e) => this.app.act({ type: "set", key: s.key, value: e.target.value });
+    const change = (e) => this.act({ type: "set", key: s.key, value: e.target.value });
     const common = { id, "data-key": id, "aria-describedby": `${id}-help`, class: s.value === s.default ? "" : "changed", onchange: change };
     const choices = s.type === "bool" ? ["false", "true"] : s.values;
     let input;

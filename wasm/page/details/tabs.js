@@ -3,8 +3,9 @@
 import { $ } from "../lib/dom.js";
 
 export class Tabs {
-  constructor(app) {
-    this.app = app;
+  constructor({ front, refresh }) {
+    this.front = front;
+    this.refresh = refresh;
     this.tabs = [...$("tabs").querySelectorAll("[role=tab]")];
     $("tabs").addEventListener("click", (e) => {
       const tab = e.target.closest("[role=tab]");
@@ -21,7 +22,7 @@ export class Tabs {
       t.tabIndex = on ? 0 : -1;
       $(t.getAttribute("aria-controls")).hidden = !on;
     }
-    this.app.refresh();
+    this.refresh();
   }
 
   // render leaves a tab that what is shown, or the page in its present size, does not have. Whatever is opened begins on the
@@ -29,7 +30,7 @@ export class Tabs {
   render(state) {
     const now = this.tabs.find((t) => t.getAttribute("aria-selected") === "true");
     const before = this.opened;
-    if (state) this.opened = this.app.front.shown ? "" : `${state.scene} ${state.file}`;
+    if (state) this.opened = this.front.shown ? "" : `${state.scene} ${state.file}`;
     if (now !== this.tabs[0] && before !== this.opened) return this.show(this.tabs[0]);
     if (now !== this.tabs[0] && !now?.offsetParent && (now.hidden || now.id !== "tab-inspect")) this.show(this.tabs[0]);
   }

@@ -4,7 +4,9 @@ import { button } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { remember } from "./ending.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Share } from "../shell/share.js" */
+/** @import { Toast } from "../shell/toast.js" */
 /** @import { Glossary } from "./glossary.js" */
 /** @import { Challenge, Lesson, State } from "../protocol.js" */
 
@@ -16,11 +18,16 @@ export class ChallengeBox {
   solved = false;
 
   /**
-   * @param {App} app
-   * @param {Glossary} glossary
+   * @param {object} needs
+   * @param {Dispatch} needs.act
+   * @param {Toast} needs.toast
+   * @param {Share} needs.share
+   * @param {Glossary} needs.glossary
    */
-  constructor(app, glossary) {
-    this.app = app;
+  constructor({ act, toast, share, glossary }) {
+    this.act = act;
+    this.toast = toast;
+    this.share = share;
     this.glossary = glossary;
   }
 
@@ -37,7 +44,7 @@ export class ChallengeBox {
     if (shown === this.shown) return;
     this.shown = shown;
     fill(this.box, ...(challenge ? this.parts(challenge, lesson, () => this.render(state, lesson)) : []));
-    if (news && !this.box.checkVisibility()) this.app.toast.say(`Solved. ${challenge.solution}`, undefined);
+    if (news && !this.box.checkVisibility()) this.toast.say(`Solved. ${challenge.solution}`, undefined);
   }
 
   /**
@@ -48,10 +55,10 @@ export class ChallengeBox {
   parts({ goal, allowed, hints, solved, solution }, lesson, again) {
     const situation = lesson.variants.find((v) => v.id === lesson.variant)?.text;
     const head = [el("h2", {}, lesson.title), ...this.glossary.mark([el("p", {}, situation), el("p", {}, el("b", {}, "Goal: "), goal)])];
-    const restart = button("Start again", () => this.app.act({ type: "reset" }));
+    const restart = button("Start again", () => this.act({ type: "reset" }));
     if (solved) {
       return [...head, el("p", { role: "status" }, el("span", { class: "chip" }, "✓ Solved"), " ", solution), remember(lesson),
-        el("p", { class: "faults" }, button("Copy a link to your solution", () => this.app.share.link()), restart)];
+        el("p", { class: "faults" }, button("Copy a link to your solution", () => this.share.link()), restart)];
     }
     const hint = () => {
       this.hints++;

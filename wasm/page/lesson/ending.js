@@ -2,8 +2,7 @@
 
 import { el } from "../lib/dom.js";
 
-/** @import { App } from "../lib/controls.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { CatalogueEntry, Lesson, State } from "../protocol.js" */
 
 /** @param {Lesson} lesson */
 export const remember = (lesson) => lesson.remember.length > 0 &&
@@ -11,21 +10,21 @@ export const remember = (lesson) => lesson.remember.length > 0 &&
 
 /**
  * Returns the lesson that follows on the front page, where the user's own scenes come first.
- * @param {App} app
+ * @param {CatalogueEntry[]} catalogue
  * @param {State} state
  */
-export function following({ catalogue }, state) {
+export function following(catalogue, state) {
   const course = catalogue.filter((entry) => entry.in_course && !entry.file).sort((a, b) => Number(b.own) - Number(a.own));
   const at = course.findIndex((entry) => entry.id === state.scene);
   return at < 0 ? undefined : course.at(at + 1);
 }
 
 /**
- * @param {App} app
+ * @param {CatalogueEntry[]} catalogue
  * @param {State} state
  */
-export function nextLesson(app, state) {
-  const next = following(app, state);
+export function nextLesson(catalogue, state) {
+  const next = following(catalogue, state);
   if (!next) return el("a", { class: "next", href: "#course" }, "To the list of lessons");
   return el("a", { class: "next", rel: "next", href: `#scene=${encodeURIComponent(next.id)}` }, `Next: ${next.title}`);
 }

@@ -4,19 +4,19 @@ import { button } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
 import { clock } from "../lib/format.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
 /** @import { Lesson, State } from "../protocol.js" */
 
 const mostRows = 30;
 
 /**
- * @param {App} app
+ * @param {{act: Dispatch, inspect: (event: number) => void}} needs
  * @param {State} state
  * @param {Lesson} lesson
  */
-export function feed(app, state, lesson) {
+export function feed({ act, inspect }, state, lesson) {
   /** @type {(event: number, about: string, key: string) => HTMLElement} */
-  const why = (event, about, key) => button("Why?", () => app.inspector.show(event), { class: "link", "data-key": key, "aria-label": `Why? ${about}` });
+  const why = (event, about, key) => button("Why?", () => inspect(event), { class: "link", "data-key": key, "aria-label": `Why? ${about}` });
   const alarm = lesson.findings.findLast((f) => f.alarm && f.event <= state.event);
   const stops = lesson.stops.slice(Math.max(0, state.step - mostRows), state.step).reverse();
   return [
@@ -29,7 +29,7 @@ export function feed(app, state, lesson) {
       lesson.system === "cassandra" ? "Setup has the version of Paxos, the number of nodes, and gossip." : "Setup has the number of nodes, read-index and a workload.",
     ].map((hint) => el("li", {}, hint))),
     el("ol", { class: "steps", "aria-label": "What has happened, latest first" }, ...stops.map((s) => el("li", {},
-      el("button", { type: "button", "data-key": `stop-${s.event}`, title: "Go to this event", onclick: () => app.act({ type: "seek", event: s.event }) },
+      el("button", { type: "button", "data-key": `stop-${s.event}`, title: "Go to this event", onclick: () => act({ type: "seek", event: s.event }) },
         el("time", {}, clock(s.at_us)), el("span", {}, s.caption)),
       why(s.subject || s.event, s.caption, `why-${s.event}`)))),
     el("p", { class: "small muted" }, `A live run stops at ${state.live?.limit}.`),

@@ -1,16 +1,15 @@
 // Terms in a lesson's text open their sentence of the glossary.
 
-import { query } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Term } from "../protocol.js" */
 
 export class Glossary {
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
-    this.all = query(app, "glossary");
+  /** @param {{simulator: Simulator}} needs */
+  constructor({ simulator }) {
+    this.simulator = simulator;
+    this.all = simulator.query("glossary");
   }
 
   /**
@@ -18,7 +17,7 @@ export class Glossary {
    * @param {HTMLElement[]} paragraphs
    */
   mark(paragraphs) {
-    const { system } = this.app.lesson;
+    const { system } = this.simulator.lesson;
     const terms = new Map(this.all.filter((term) => term.systems?.includes(system) ?? true)
       .flatMap((term) => term.forms.map((form) => [form.toLowerCase(), term])));
     const longestFirst = [...terms.keys()].sort((a, b) => b.length - a.length);

@@ -1,6 +1,7 @@
 // The lesson: the note to the current stop, what is asked there, and the shelves of the node it is about.
 
-import { $, el, fill, paragraphs, setText } from "../lib/dom.js";
+import { element } from "../lib/controls.js";
+import { el, fill, paragraphs, setText } from "../lib/dom.js";
 import { ChallengeBox } from "./challenge.js";
 import { nextLesson, remember } from "./ending.js";
 import { Glossary } from "./glossary.js";
@@ -11,30 +12,61 @@ import { summary } from "../logs/summary.js";
 import { lookOf, shelves, subject } from "../details/nodepane.js";
 import { modelled } from "../details/setuppane.js";
 
+/** @import { GoTo } from "../logs/goto.js" */
+/** @import { State } from "../protocol.js" */
+/** @import { Archive } from "../runtime/archive.js" */
+/** @import { Dispatch, ShownLesson, Simulator } from "../runtime/simulator.js" */
+/** @import { Share } from "../shell/share.js" */
+/** @import { Toast } from "../shell/toast.js" */
+
 export class LessonPane {
-  constructor(app) {
-    this.app = app;
-    this.pane = $("pane-lesson");
+  shown = "";
+  holding = "";
+  fresh = false;
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {Archive} needs.archive
+   * @param {Toast} needs.toast
+   * @param {Share} needs.share
+   * @param {(event: number) => void} needs.inspect
+   * @param {(id: string) => void} needs.openScene
+   * @param {GoTo} needs.goTo
+   */
+  constructor({ simulator, act, archive, toast, share, inspect, openScene, goTo }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.archive = archive;
+    this.inspect = inspect;
+    this.openScene = openScene;
+    this.goTo = goTo;
+    this.pane = element("pane-lesson");
     this.howToStep = [...this.pane.children]; // that index.html begins with
-    this.legend = new Legend(app);
-    this.glossary = new Glossary(app);
-    this.challenge = new ChallengeBox(app, this.glossary);
+    this.legend = new Legend({ simulator });
+    this.glossary = new Glossary({ simulator });
+    this.challenge = new ChallengeBox({ act, toast, share, glossary: this.glossary });
     this.next = el("div", { class: "onward-link" });
     this.note = el("div");
-    this.quiz = new Quiz(app, this.pane);
+    this.quiz = new Quiz({ act, toast, pane: this.pane });
     this.ending = el("div", { class: "ending" });
     this.read = el("div", { class: "read", tabindex: 0, role: "group", "aria-label": "Note" }, this.note, this.quiz.box, this.ending, this.legend.box);
     this.held = el("div", { class: "held", tabindex: 0, role: "group", "aria-label": "Memory and disk" });
     this.pane.replaceChildren(this.read, this.held, this.next);
   }
 
+  /**
+   * @param {State} state
+   * @param {ShownLesson} lesson
+   */
   render(state, lesson) {
     const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ${lesson.findings.length} ${state.challenge?.solved}`;
     const fresh = shown !== this.shown;
     if (fresh) {
       this.shown = shown;
       this.pane.classList.toggle("lesson", !lesson.trace);
-      setText($("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : state.challenge ? "Challenge" : state.live ? "Live" : "Lesson");
+      setText(element("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : state.challenge ? "Challenge" : state.live ? "Live" : "Lesson");
       this.tell(state, lesson);
     }
     this.challenge.render(state, lesson);
@@ -55,12 +87,16 @@ export class LessonPane {
     this.quiz.reveal();
   }
 
-  // tell shows the note to a stop, whose caption stands below the stage; before the first one, what the lesson is about and how to read the stage.
+  /**
+   * tell shows the note to a stop, whose caption stands below the stage; before the first one, what the lesson is about and how to read the stage.
+   * @param {State} state
+   * @param {ShownLesson} lesson
+   */
   tell(state, lesson) {
     const stop = lesson.stops[state.step - 1];
     const missed = "This did not happen in this run, so the lesson's note does not apply. What happened instead is told below the stage.";
-    if (state.live) fill(this.note, ...feed(this.app, state, lesson));
-    else if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.app, lesson, this.app.archive.report(lesson.import)));
+    if (state.live) fill(this.note, ...feed({ act: this.act, inspect: this.inspect }, state, lesson));
+    else if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.goTo, lesson, this.archive.report(lesson.import), this.simulator.catalogue));
     else if (lesson.trace) fill(this.note, el("h2", {}, lesson.title), el("p", {}, lesson.intro));
     else if (!stop) {
       fill(this.note, el("h2", {}, lesson.title), ...this.glossary.mark(paragraphs(lesson.story, lesson.nodes)), source(lesson.source), ...this.howToStep,
@@ -68,18 +104,25 @@ export class LessonPane {
     }
     else fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed, lesson.nodes)));
     const ended = stop && !state.live && state.step === lesson.stops.length;
-    fill(this.next, (ended || state.challenge?.solved) && nextLesson(this.app, state));
+    fill(this.next, (ended || state.challenge?.solved) && nextLesson(this.simulator.catalogue, state));
     fill(this.ending, ...(ended ? [remember(lesson), this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
   }
 
-  // onward leads from a lesson's end to the others about the same ticket: the engine, the ticket, a real cluster.
+  /**
+   * onward leads from a lesson's end to the others about the same ticket: the engine, the ticket, a real cluster.
+   * @param {State} state
+   * @param {ShownLesson} lesson
+   */
   onward(state, lesson) {
-    const others = this.app.catalogue.filter((s) => s.source === lesson.source && s.id !== state.scene && (s.kind === "recorded" || lesson.recorded));
+    const others = this.simulator.catalogue.filter((s) => s.source === lesson.source && s.id !== state.scene && (s.kind === "recorded" || lesson.recorded));
     return others.length > 0 && el("p", { class: "onward" }, "More on this ticket: ", ...others.flatMap((s, i) => [i > 0 ? " · " : "",
-      el("button", { type: "button", class: "link", "data-key": `onward-${s.id}`, onclick: () => this.app.openScene(s.id) }, s.title)]));
+      el("button", { type: "button", class: "link", "data-key": `onward-${s.id}`, onclick: () => this.openScene(s.id) }, s.title)]));
   }
 
-  // hold shows what the node of the story holds in memory and on disk.
+  /**
+   * hold shows what the node of the story holds in memory and on disk.
+   * @param {State} state
+   */
   hold(state) {
     const node = state.live ? undefined : subject(state);
     const shown = lookOf(node, state);
@@ -90,7 +133,10 @@ export class LessonPane {
   }
 }
 
-// source names the ticket, as a link when it is an address.
+/**
+ * source names the ticket, as a link when it is an address.
+ * @param {string} text
+ */
 function source(text) {
   if (!text) return false;
   const jira = /^(KUDU|CASSANDRA)-\d+$/.test(text) ? `https://issues.apache.org/jira/browse/${text}` : text;

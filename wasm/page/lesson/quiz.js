@@ -4,8 +4,9 @@ import { el, fill, paragraphs, withTags } from "../lib/dom.js";
 import { currentLayout } from "../lib/look.js";
 
 export class Quiz {
-  constructor(app, pane) {
-    this.app = app;
+  constructor({ act, toast, pane }) {
+    this.act = act;
+    this.toast = toast;
     this.pane = pane;
     this.box = el("div", { class: "quiz", "aria-live": "polite" });
     // of the run that is shown, by the stop that asks
@@ -35,10 +36,10 @@ export class Quiz {
   // announce tells a room, which sees no side panel but while it is asked, what the answer was.
   announce(q, decided) {
     const news = decided && !this.told.has(q.stop) && q.answer !== null;
-    if (!decided && this.told.has(q.stop)) this.app.toast.hide(); // it is asked again
+    if (!decided && this.told.has(q.stop)) this.toast.hide(); // it is asked again
     this.told[decided ? "add" : "delete"](q.stop);
     const { version } = this;
-    if (news && currentLayout() === "present") this.app.toast.sayWhile((state) => state.version === version, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
+    if (news && currentLayout() === "present") this.toast.sayWhile((state) => state.version === version, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
   }
 
   // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is,
@@ -66,7 +67,7 @@ export class Quiz {
   enter(event) {
     if (event.key !== "Enter") return;
     event.preventDefault();
-    this.app.act({ type: "step" });
+    this.act({ type: "step" });
   }
 
   // waiting keeps a guess as it is: what the next stops tell may hint at the answer.

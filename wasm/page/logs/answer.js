@@ -4,11 +4,12 @@ import { place, refsButton } from "../details/checkspane.js";
 import { el } from "../lib/dom.js";
 import { since, thousands } from "../lib/format.js";
 
+/** @import { Lesson } from "../protocol.js" */
+/** @import { GoTo } from "./goto.js" */
 /** @typedef {{file: string, line: number}} Ref */
 /** @typedef {{cluster: number, at: string, text: string, refs: Ref[] | null, alarm: boolean}} Headline */
 /** @typedef {{node: string, count: number, first: string, last: string, sample: string, refs: Ref[]}} Warning */
 /** @typedef {{headlines: Headline[] | null, warnings: Warning[]}} Report */
-/** @typedef {{cluster: number}} Lesson */
 
 /** @param {Ref[] | null} refs */
 const named = (refs) => (refs ?? []).map((r) => `${r.file}:${r.line}`);
@@ -21,15 +22,15 @@ const headlinesOf = (report, lesson) => (report.headlines ?? []).filter((h) => h
 
 /**
  * answer lists the summary of the cluster shown. Each line leads to its moment and to its log lines.
- * @param {unknown} app
+ * @param {GoTo} goTo
  * @param {Lesson} lesson
  * @param {Report} report
  */
-export function answer(app, lesson, report) {
+export function answer(goTo, lesson, report) {
   return el("ul", { class: "rows answer", "aria-label": "Summary" }, ...headlinesOf(report, lesson).map((h) => {
     const at = h.at ? Math.max(0, since(lesson, h.at)) : undefined;
     return el("li", {}, el("span", { class: h.alarm ? "x" : "muted", "aria-hidden": "true" }, h.alarm ? "✗" : "◆"),
-      el("div", { class: "what" }, at !== undefined && place(app, lesson, at), el("span", {}, h.text), at !== undefined && refsButton(app, lesson, at, named(h.refs))));
+      el("div", { class: "what" }, at !== undefined && place(goTo, lesson, at), el("span", {}, h.text), at !== undefined && refsButton(goTo, lesson, at, named(h.refs))));
   }));
 }
 
@@ -44,15 +45,15 @@ export function answerText(lesson, report) {
 
 /**
  * warningRow tells of the warnings of one node and template.
- * @param {unknown} app
+ * @param {GoTo} goTo
  * @param {Lesson} lesson
  * @param {Warning} w
  * @param {string} name of its node
  */
-export function warningRow(app, lesson, w, name) {
+export function warningRow(goTo, lesson, w, name) {
   const at = Math.max(0, since(lesson, w.first));
   return el("li", {}, el("span", { class: "muted", "aria-hidden": "true" }, "!"),
-    el("div", { class: "what" }, place(app, lesson, at), el("b", {}, warningCount(w, name)), el("span", { class: "muted" }, w.sample), refsButton(app, lesson, at, named(w.refs))));
+    el("div", { class: "what" }, place(goTo, lesson, at), el("b", {}, warningCount(w, name)), el("span", { class: "muted" }, w.sample), refsButton(goTo, lesson, at, named(w.refs))));
 }
 
 /**

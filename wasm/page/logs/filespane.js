@@ -5,8 +5,14 @@ import { duration, thousands } from "../lib/format.js";
 import { accidents } from "./summary.js";
 
 export class FilesPane {
-  constructor(app) {
-    this.app = app;
+  constructor({ act, refresh, archive, opener, share, goTo, correctClocks }) {
+    this.act = act;
+    this.refresh = refresh;
+    this.archive = archive;
+    this.opener = opener;
+    this.share = share;
+    this.goTo = goTo;
+    this.correctClocks = correctClocks;
     this.pane = $("pane-files");
     const again = () => this.again();
     this.pages = { files: new Pages(again), clocks: new Pages(again) };
@@ -14,27 +20,27 @@ export class FilesPane {
 
   again() {
     this.shown = undefined;
-    this.app.refresh();
+    this.refresh();
   }
 
   render(state, lesson) {
     const shown = `${lesson.version} ${state.marked}`;
     if (!lesson.recorded || shown === this.shown || this.pane.hidden) return;
     this.shown = shown;
-    const report = this.app.archive.report(lesson.import);
+    const report = this.archive.report(lesson.import);
     const names = new Map(report.nodes.map((n) => [n.id, n.name]));
     const name = (id) => names.get(id) ?? id;
     const here = new Set(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => n.id));
     fill(this.pane, el("h2", {}, "Files"), ...this.lines(report), ...this.files(report.files, name),
       el("h3", {}, "Clocks"), ...this.clocks(report.nodes.filter((n) => here.has(n.id))),
-      this.choice(!report.raw_clocks, "Correct the clocks", (on) => this.app.correct(on).then((done) => done || this.again()), "on stage and lanes; the log's own text never changes"),
+      this.choice(!report.raw_clocks, "Correct the clocks", (on) => this.correctClocks(on).then((done) => done || this.again()), "on stage and lanes; the log's own text never changes"),
       ...this.marks(state, lesson),
-      ...(lesson.trace ? [] : accidents(this.app, lesson, report)), // else the summary has them
+      ...(lesson.trace ? [] : accidents(this.goTo, lesson, report)), // else the summary has them
       el("p", { class: "faults" },
-        lesson.trace && el("button", { type: "button", class: "small-btn", "data-key": "add", onclick: () => this.app.opener.show(true) }, "Add logs…"),
-        el("button", { type: "button", class: "small-btn phone-only", onclick: (e) => this.app.share.offer(e.target) }, "Share…"),
+        lesson.trace && el("button", { type: "button", class: "small-btn", "data-key": "add", onclick: () => this.opener.show(true) }, "Add logs…"),
+        el("button", { type: "button", class: "small-btn phone-only", onclick: (e) => this.share.offer(e.target) }, "Share…"),
         el("button", { type: "button", class: "small-btn phone-only", onclick: () => $("theme").click() }, "Theme"),
-        el("button", { type: "button", class: "small-btn phone-only", onclick: () => this.app.opener.show() }, "Open other files…")));
+        el("button", { type: "button", class: "small-btn phone-only", onclick: () => this.opener.show() }, "Open other files…")));
   }
 
   choice(on, words, change, help) {
@@ -46,7 +52,7 @@ export class FilesPane {
   marks(state, lesson) {
     if (!lesson.history_marks) return [];
     return [el("h3", {}, "Client history"), this.choice(state.marked, "Show what it says beside operations",
-      (on) => this.app.act({ type: "marks", on }), `${lesson.history_marks} lines, shown as pointers in the lanes; nothing is inferred from them`)];
+      (on) => this.act({ type: "marks", on }), `${lesson.history_marks} lines, shown as pointers in the lanes; nothing is inferred from them`)];
   }
 
   lines({ lines, limits = [] }) {

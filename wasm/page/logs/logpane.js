@@ -7,8 +7,10 @@ import { ahead } from "../lib/format.js";
 const around = 60;
 
 export class LogPane {
-  constructor(app) {
-    this.app = app;
+  constructor({ simulator, act, archive }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.archive = archive;
     this.pane = $("pane-log");
     this.search = el("input", { type: "search", placeholder: "only lines with …", "aria-label": "Only lines with", title: "Enter: to the next line; with Shift: to the one before",
       oninput: () => this.soon(), onkeydown: (e) => this.next(e) });
@@ -23,19 +25,24 @@ export class LogPane {
     $("tab-setup").hidden = lesson.recorded;
     if (!lesson.recorded) return;
     this.names = new Map(state.nodes.map((n) => [n.id, n.name]));
-    this.off = new Map(this.app.archive.report(lesson.import).nodes.filter((n) => Math.abs(n.offset_us) >= 1e6).map((n) => [n.id, n.offset_us]));
+    this.off = new Map(this.archive.report(lesson.import).nodes.filter((n) => Math.abs(n.offset_us) >= 1e6).map((n) => [n.id, n.offset_us]));
     if (this.import !== lesson.import) this.list.replaceChildren(); // lines of others
     this.import = lesson.import;
     const place = `${lesson.version} ${state.at_us} ${state.selected}`;
-    if (this.app.evidence !== this.marked) this.place = undefined;
+    if (this.evidence !== this.marked) this.place = undefined;
     if (place === this.place || this.pane.hidden) return;
-    this.marked = this.app.evidence;
+    this.marked = this.evidence;
     this.place = place;
     options(this.node, [["", "all nodes"], ...state.nodes.filter((n) => n.kind !== "client").map((n) => [n.id, n.name, n.id])],
       this.names.has(this.node.value) ? this.node.value : "");
     this.now = state;
     clearTimeout(this.timer);
     this.timer = setTimeout(() => this.ask(), state.playing || state.moving ? 250 : 30);
+  }
+
+  // mark names the lines that a finding rests on, or none.
+  mark(refs) {
+    this.evidence = refs && new Set(refs);
   }
 
   // soon asks when the typing stops: a search reads the files.
@@ -51,7 +58,7 @@ export class LogPane {
     if (event.key !== "Enter") return;
     const by = event.shiftKey ? -1 : 1;
     if (this.stale) await this.ask();
-    const line = this.lines?.[this.currentOf(this.lines, this.app.state().at_us) + by];
+    const line = this.lines?.[this.currentOf(this.lines, this.simulator.state().at_us) + by];
     if (line) this.go(line);
   }
 
@@ -65,16 +72,16 @@ export class LogPane {
     this.gone = key(line);
     // another line of the same instant is marked
     this.place = undefined;
-    this.app.act({ type: "seek", at_us: Math.max(0, Math.min(line.at_us, this.app.lesson.end_us)) });
+    this.act({ type: "seek", at_us: Math.max(0, Math.min(line.at_us, this.simulator.lesson.end_us)) });
   }
 
   async ask() {
     clearTimeout(this.timer);
     this.stale = false;
-    const { at_us, cluster } = this.now ?? this.app.state();
+    const { at_us, cluster } = this.now ?? this.simulator.state();
     const asked = (this.asked = (this.asked ?? 0) + 1);
     try {
-      const lines = await this.app.archive.lines({ at_us, cluster, before: around, after: around, match: this.search.value, node: this.node.value });
+      const lines = await this.archive.lines({ at_us, cluster, before: around, after: around, match: this.search.value, node: this.node.value });
       if (asked === this.asked) this.show(lines, at_us);
     } catch (error) {
       if (asked === this.asked) this.count.textContent = error.message;
@@ -88,7 +95,7 @@ export class LogPane {
     const some = (n) => `${n}${n === around ? " or more" : ""}`;
     this.count.textContent = !lines.length ? "none" : this.search.value ? `${some(before)} before, ${some(after)} after` : "";
     this.count.title = lines.length ? "" : "No such line within 32 MB of this instant in any file";
-    this.list.setAttribute("aria-rowcount", this.app.archive.report(this.app.lesson.import).lines.total);
+    this.list.setAttribute("aria-rowcount", this.archive.report(this.simulator.lesson.import).lines.total);
     fill(this.list, ...lines.map((l, i) => this.line(l, i === last)));
     const current = this.list.querySelector("[aria-current]");
     if (current) this.list.scrollTop = current.offsetTop - this.list.clientHeight / 3;

@@ -9,15 +9,15 @@ import { ahead, duration, since, thousands, when } from "../lib/format.js";
 
 const most = { rows: 12, unfolded: 200 };
 
-export function summary(app, lesson, report) {
+export function summary(goTo, lesson, report, catalogue) {
   const nodes = new Map(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => [n.id, n]));
-  return [el("h2", {}, lesson.variants.find((v) => v.id === lesson.variant).text), answer(app, lesson, report),
-    el("p", { class: "rehearse" }, rehearseButton(app, lesson)), el("p", {}, ...extent(lesson, report, nodes)),
-    el("p", { class: "small muted" }, `Opened at ${lesson.findings.some(matters) || report.accidents.some((a) => nodes.has(a.node)) ? "what stands out" : "the first sign of a node"}. Reset goes back to the beginning.`), ...doubts(report, nodes), ...clusters(app, lesson),
-    ...findings(app, lesson), ...verdictLines(lesson).map((text) => el("p", { class: "small" }, text)),
-    ...accidents(app, lesson, report),
-    ...folded("Warnings that no finding explains", report.warnings.filter((w) => !w.node || nodes.has(w.node)), (w) => warningRow(app, lesson, w, nodes.get(w.node)?.name ?? "an unknown node")),
-    ...reigns(app, lesson, report, nodes), ...cast(report, nodes)];
+  return [el("h2", {}, lesson.variants.find((v) => v.id === lesson.variant).text), answer(goTo, lesson, report),
+    el("p", { class: "rehearse" }, rehearseButton(goTo.rehearsal, lesson)), el("p", {}, ...extent(lesson, report, nodes)),
+    el("p", { class: "small muted" }, `Opened at ${lesson.findings.some(matters) || report.accidents.some((a) => nodes.has(a.node)) ? "what stands out" : "the first sign of a node"}. Reset goes back to the beginning.`), ...doubts(report, nodes), ...clusters(goTo, lesson),
+    ...findings(goTo, lesson, catalogue), ...verdictLines(lesson).map((text) => el("p", { class: "small" }, text)),
+    ...accidents(goTo, lesson, report),
+    ...folded("Warnings that no finding explains", report.warnings.filter((w) => !w.node || nodes.has(w.node)), (w) => warningRow(goTo, lesson, w, nodes.get(w.node)?.name ?? "an unknown node")),
+    ...reigns(goTo, lesson, report, nodes), ...cast(report, nodes)];
 }
 
 // extent says how much there is: nodes, lines and from when to when.
@@ -59,22 +59,22 @@ function doubts(report, nodes) {
 }
 
 // clusters offers what else was opened: nothing is compared across clusters, and one is shown at a time.
-function clusters(app, lesson) {
+function clusters(goTo, lesson) {
   if (lesson.variants.length < 2) return [];
   const left = lesson.variants.length - most.rows;
   return [el("h3", {}, `${thousands(lesson.variants.length)} clusters were opened`), el("ul", { class: "choices", role: "radiogroup", "aria-label": "Cluster" }, ...lesson.variants.slice(0, most.rows).map((v) =>
     el("li", {}, el("label", {}, el("input", { type: "radio", name: "cluster", value: v.id, checked: v.id === lesson.variant, "data-key": `cluster-${v.id}`,
-      onchange: () => app.act({ type: "variant", variant: v.id }) }), el("span", {}, v.text))))),
+      onchange: () => goTo.cluster(v.id) }), el("span", {}, v.text))))),
     left > 0 && el("p", { class: "small muted" }, `and ${thousands(left)} more, in the menu at the top`)];
 }
 
 // matters: what somebody meant to be so, and what only explains a line, does not.
 const matters = (f) => f.rank < 3;
 
-function findings(app, lesson) {
+function findings(goTo, lesson, catalogue) {
   const all = lesson.findings.filter(matters).sort((a, b) => a.rank - b.rank);
-  return [el("h3", {}, "What stands out"), all.length > 0 ? kinds(app, lesson, all.slice(0, most.unfolded)) : el("p", { class: "small muted" }, "Nothing beside pauses and restarts."),
-    lesson.findings.length > all.length && el("button", { type: "button", class: "link small all", onclick: () => app.tabs.open("checks") }, lesson.findings.length > 1 ? `All ${thousands(lesson.findings.length)} findings` : "1 finding")];
+  return [el("h3", {}, "What stands out"), all.length > 0 ? kinds(goTo, lesson, all.slice(0, most.unfolded), catalogue) : el("p", { class: "small muted" }, "Nothing beside pauses and restarts."),
+    lesson.findings.length > all.length && el("button", { type: "button", class: "link small all", onclick: () => goTo.checks() }, lesson.findings.length > 1 ? `All ${thousands(lesson.findings.length)} findings` : "1 finding")];
 }
 
 // folded lists the first rows, and the others when they are asked for.
@@ -87,19 +87,19 @@ function folded(title, items, row) {
 }
 
 // accidents tells who stood still and who started anew, in the words of the terminal's summary.
-export function accidents(app, lesson, report) {
+export function accidents(goTo, lesson, report) {
   const here = new Set(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => n.id));
   return folded("Pauses and restarts", report.accidents.filter((a) => here.has(a.node)), (a) => el("li", {},
     el("span", { class: "muted", "aria-hidden": "true" }, a.kind === "pause" ? el("b", {}, "II") : a.kind === "restart" ? "↻" : "×"),
-    el("div", { class: "what" }, place(app, lesson, Math.max(0, since(lesson, a.at))), el("b", { title: a.off }, a.what), el("span", { class: "muted" }, a.why))));
+    el("div", { class: "what" }, place(goTo, lesson, Math.max(0, since(lesson, a.at))), el("b", { title: a.off }, a.what), el("span", { class: "muted" }, a.why))));
 }
 
 // reigns lists who believed to lead the group that the stage shows, and who the other groups.
-function reigns(app, lesson, report, nodes) {
+function reigns(goTo, lesson, report, nodes) {
   const row = (r) => el("li", {},
     el("span", { class: "muted", "aria-hidden": "true" }, "★"),
     el("span", {}, el("b", {}, nodes.get(r.node).name), " ", r.term ? tag(r.term) : "", ` ${r.group === lesson.group ? "" : `${tablet(r.group)} `}`, el("span", { class: "muted" }, lasted(lesson, r))),
-    place(app, lesson, Math.max(0, since(lesson, r.from))));
+    place(goTo, lesson, Math.max(0, since(lesson, r.from))));
   const all = report.leaders.filter((r) => nodes.has(r.node));
   return [...folded(`Who led ${tablet(lesson.group)}`.trim(), all.filter((r) => r.group === lesson.group), row),
     ...folded(tablet(lesson.group) ? "Who led other tablets" : "Who led the tablets", all.filter((r) => r.group !== lesson.group), row)];

@@ -5,8 +5,9 @@ import { $, el } from "../lib/dom.js";
 const mostFiles = 10000;
 
 export class Opener {
-  constructor(app) {
-    this.app = app;
+  constructor({ toast, openFiles }) {
+    this.toast = toast;
+    this.openFiles = openFiles;
     $("open").addEventListener("click", () => this.show());
     document.addEventListener("dragover", (e) => e.preventDefault());
     document.addEventListener("drop", (e) => {
@@ -33,7 +34,7 @@ export class Opener {
       const input = el("input", { type: "file", multiple: true, webkitdirectory: folder });
       input.addEventListener("change", () => {
         box.close();
-        this.app.openFiles(input.files, together);
+        this.openFiles(input.files, together);
       });
       input.click();
     };
@@ -52,21 +53,21 @@ export class Opener {
   }
 
   pasted(text) {
-    this.app.openFiles([new File([text], "pasted text")], this.closed());
+    this.openFiles([new File([text], "pasted text")], this.closed());
   }
 
   // dropped opens files, and all files in folders, that were dropped.
   async dropped(data) {
     const together = this.closed();
     const entries = [...(data.items ?? [])].map((item) => item.webkitGetAsEntry?.()).filter(Boolean);
-    if (!entries.some((e) => e.isDirectory)) return this.app.openFiles(data.files, together);
+    if (!entries.some((e) => e.isDirectory)) return this.openFiles(data.files, together);
     const files = [];
     try {
       for (const entry of entries) await walk(entry, "", files);
     } catch (error) {
-      this.app.toast.alert(`The folder cannot be read: ${error.message}`);
+      this.toast.alert(`The folder cannot be read: ${error.message}`);
     }
-    this.app.openFiles(files, together);
+    this.openFiles(files, together);
   }
 
   // closed closes the dialog and returns whether it was to add what is opened.

@@ -3,7 +3,9 @@
 import { writeAddress } from "../lib/address.js";
 import { writeHash } from "../lib/hash.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Tabs } from "../details/tabs.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
 /** @import { Intent, Lesson, State } from "../protocol.js" */
 
 export class LastStop {
@@ -12,9 +14,18 @@ export class LastStop {
   following = false;
   opened = false; // a lesson was, since the place was noted
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  /**
+   * @param {object} needs
+   * @param {Dispatch} needs.act
+   * @param {Toast} needs.toast
+   * @param {Tabs} needs.tabs
+   * @param {() => Promise<void>} needs.followLink
+   */
+  constructor({ act, toast, tabs, followLink }) {
+    this.act = act;
+    this.toast = toast;
+    this.tabs = tabs;
+    this.followLink = followLink;
   }
 
   /**
@@ -42,13 +53,12 @@ export class LastStop {
 
   // The improvisation stays in the browser's history.
   async goBack() {
-    const { app, place } = this;
-    if (!place) return app.toast.say("No lesson has been open yet.", undefined);
+    const { place } = this;
+    if (!place) return this.toast.say("No lesson has been open yet.", undefined);
     if (location.hash !== place.hash) writeAddress(place.hash, true);
-    app.hash = undefined;
-    await app.followLink();
-    app.act({ type: "select", node: "" });
-    app.tabs.open("lesson", undefined);
-    app.toast.hide();
+    await this.followLink();
+    this.act({ type: "select", node: "" });
+    this.tabs.open("lesson", undefined);
+    this.toast.hide();
   }
 }

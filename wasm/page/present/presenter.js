@@ -3,7 +3,10 @@
 import { el, fill, paragraphs } from "../lib/dom.js";
 import { following } from "../lesson/ending.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Front } from "../course/front.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
+/** @import { LastStop } from "./laststop.js" */
 /** @import { Lesson, State } from "../protocol.js" */
 
 export class Presenter {
@@ -15,28 +18,43 @@ export class Presenter {
   began = 0;
   shown = "";
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {() => void} needs.refresh
+   * @param {Toast} needs.toast
+   * @param {Front} needs.front
+   * @param {LastStop} needs.lastStop
+   * @param {(event: KeyboardEvent) => void} needs.onKey
+   */
+  constructor({ simulator, act, refresh, toast, front, lastStop, onKey }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.refresh = refresh;
+    this.toast = toast;
+    this.front = front;
+    this.lastStop = lastStop;
+    this.onKey = onKey;
     addEventListener("pagehide", () => this.window?.close()); // nothing would drive it
   }
 
   open() {
     if (this.window && !this.window.closed) return this.window.focus();
     const opened = (this.window = window.open("", "", "popup,width=900,height=640"));
-    if (!opened) return this.app.toast.say("The browser has blocked the presenter window. Allow pop-ups for this page.", undefined);
+    if (!opened) return this.toast.say("The browser has blocked the presenter window. Allow pop-ups for this page.", undefined);
     this.began ||= Date.now();
     this.shown = "";
     // Firefox may replace the first empty document of a window when it has loaded.
     opened.addEventListener("load", () => this.furnish(opened));
     this.furnish(opened);
-    this.app.front.hide();
-    this.app.refresh();
+    this.front.hide();
+    this.refresh();
   }
 
   /** @param {Window} opened */
   furnish(opened) {
-    const { document: page } = opened, { app } = this;
+    const { document: page } = opened;
     if (page.contains(this.timer)) return;
     page.title = "Tabletop: presenter";
     page.documentElement.lang = "en";
@@ -48,20 +66,20 @@ export class Presenter {
       if (e.detail) /** @type {HTMLElement} */ (e.currentTarget).blur(); // else a clicker's space bar would press it again
     } }, name);
     page.body.replaceChildren(el("main", {}, this.now, this.next), el("footer", {},
-      control("Back", () => app.act({ type: "back", unit: "stop" })), control("Step", () => app.act({ type: "step", unit: "stop" })),
-      control("Return to the last stop (Backspace)", () => app.lastStop.goBack()), this.timer, control("Restart the timer", () => {
+      control("Back", () => this.act({ type: "back", unit: "stop" })), control("Step", () => this.act({ type: "step", unit: "stop" })),
+      control("Return to the last stop (Backspace)", () => this.lastStop.goBack()), this.timer, control("Restart the timer", () => {
         this.began = Date.now();
         this.tick();
       })));
-    page.addEventListener("keydown", (event) => (event.key === "F5" ? event.preventDefault() : app.keys.key(event))); // clickers send F5
-    page.addEventListener("keyup", (event) => event.key.toLowerCase() === "v" && app.act({ type: "belief", on: false }));
+    page.addEventListener("keydown", (event) => (event.key === "F5" ? event.preventDefault() : this.onKey(event))); // clickers send F5
+    page.addEventListener("keyup", (event) => event.key.toLowerCase() === "v" && this.act({ type: "belief", on: false }));
     opened.setInterval(() => this.tick(), 250);
     this.tick();
   }
 
   /** @param {State} state */
   onward(state) {
-    const next = following(this.app, state);
+    const next = following(this.simulator.catalogue, state);
     return next && el("button", { type: "button", onclick: () => (location.hash = `#scene=${encodeURIComponent(next.id)}`) }, `Next: ${next.title}`);
   }
 
@@ -78,7 +96,7 @@ export class Presenter {
     const shown = `${state.revision} ${state.step} ${state.caption}`;
     if (!this.window || this.window.closed || shown === this.shown) return;
     this.shown = shown;
-    const { place } = this.app.lastStop, improvised = !!state.live || state.branch !== "main";
+    const { place } = this.lastStop, improvised = !!state.live || state.branch !== "main";
     const stop = lesson.stops[state.step - 1], next = improvised ? undefined : lesson.stops[state.step];
     /** @type {(text: string) => HTMLElement[]} */
     const notes = (text) => paragraphs(text, new Set(state.nodes.map((n) => n.name)));

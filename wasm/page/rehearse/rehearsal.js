@@ -1,12 +1,16 @@
 // "Rehearse this": makes a scene of a finding in logs, opens it beside the recording, and says how well it fits.
 
 import { Desk } from "../runtime/archive.js";
-import { button, element, query } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
 import { el, paragraphs } from "../lib/dom.js";
 import { thousands } from "../lib/format.js";
 import { lowWindow } from "../lib/look.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { AddressBar } from "../open/addressbar.js" */
+/** @import { Archive } from "../runtime/archive.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Share } from "../shell/share.js" */
+/** @import { Toast } from "../shell/toast.js" */
 /** @import { Lesson, State } from "../protocol.js" */
 /** @typedef {{text: string, shown: number, seeds: number, notes: string[], who: string, begins_us: number}} Made */
 
@@ -24,25 +28,44 @@ export class Rehearsal {
   opened = ""; // the text of the scene that was opened
   logs = ""; // the address that was left
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {() => void} needs.refresh
+   * @param {Archive} needs.archive
+   * @param {AddressBar} needs.addressBar
+   * @param {Toast} needs.toast
+   * @param {Share} needs.share
+   * @param {(work: () => Promise<void>) => Promise<boolean>} needs.attempt
+   * @param {() => void} needs.openSweep
+   */
+  constructor({ simulator, act, refresh, archive, addressBar, toast, share, attempt, openSweep }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.refresh = refresh;
+    this.archive = archive;
+    this.addressBar = addressBar;
+    this.toast = toast;
+    this.share = share;
+    this.attempt = attempt;
+    this.openSweep = openSweep;
     element("fit").addEventListener("click", () => this.tell());
   }
 
   /** @param {number} [at_us] when the finding began; without it the gravest one is taken */
   async begin(at_us) {
-    const { app } = this, { version, cluster } = app.lesson;
+    const { version, cluster } = this.simulator.lesson;
     this.desk?.end();
     const desk = (this.desk = new Desk());
-    await app.attempt(async () => {
-      const { answer: incident } = await app.archive.desk.ask({ type: "incident", cluster, at_us });
-      app.toast.say("Making a simulation", { name: "Cancel", run: () => desk.end() });
-      const { answer } = await desk.ask({ type: "rehearse", incident, seeds: firstSeeds }, [], (done = 0) => app.toast.progress(`: ${done} %`))
-        .finally(() => app.toast.hide());
-      if (app.lesson.version !== version) return; // something else was opened meanwhile
+    await this.attempt(async () => {
+      const { answer: incident } = await /** @type {Desk} */ (this.archive.desk).ask({ type: "incident", cluster, at_us });
+      this.toast.say("Making a simulation", { name: "Cancel", run: () => desk.end() });
+      const { answer } = await desk.ask({ type: "rehearse", incident, seeds: firstSeeds }, [], (done = 0) => this.toast.progress(`: ${done} %`))
+        .finally(() => this.toast.hide());
+      if (this.simulator.lesson.version !== version) return; // something else was opened meanwhile
       this.logs = location.hash;
-      app.leaves = true;
+      this.addressBar.leaves = true;
       this.open(answer);
       this.counting = this.count(desk, incident).catch(() => {}); // the first figure stands, with its number of seeds
     });
@@ -53,7 +76,7 @@ export class Rehearsal {
     this.made = made;
     this.opened = made.text;
     const on = innerWidth > 700 && !lowWindow();
-    if (this.app.act({ type: "rehearse", files: [{ name: fileName, text: made.text }], at_us: made.begins_us, on })) this.announce(made);
+    if (this.act({ type: "rehearse", files: [{ name: fileName, text: made.text }], at_us: made.begins_us, on })) this.announce(made);
   }
 
   /**
@@ -65,21 +88,21 @@ export class Rehearsal {
     const { answer } = await desk.ask({ type: "rehearse", incident, seeds: allSeeds }).finally(() => desk.end());
     const first = !this.made?.shown && answer.shown > 0; // only a later seed shows the finding
     this.made = answer;
-    if (!query(this.app, "place").rehearsal) return;
+    if (!this.simulator.query("place").rehearsal) return;
     if (first) this.open(answer);
     else this.announce(answer);
-    this.app.refresh();
+    this.refresh();
     if (this.dialog.open) this.tell();
   }
 
   /** @param {Made} made */
   announce({ shown, seeds }) {
     const words = `This is a simulation. It shows the finding in ${shown || "none"} of ${thousands(seeds)} seeds${seeds < allSeeds ? " so far" : ""}.`;
-    this.app.toast.say(words, { name: "What it assumes", run: () => this.tell() });
+    this.toast.say(words, { name: "What it assumes", run: () => this.tell() });
   }
 
   tell() {
-    const { app, dialog, made } = this;
+    const { dialog, made } = this;
     if (!made) return;
     /** @type {(name: string, run: () => void) => HTMLElement} */
     const leave = (name, run) => button(name, () => {
@@ -89,16 +112,16 @@ export class Rehearsal {
     dialog.replaceChildren(el("div", { class: "head" }, el("h2", {}, "A simulation of your incident"), button("Close", () => dialog.close())),
       el("p", { class: "muted" }, made.seeds < allSeeds && `The fit is provisional: ${thousands(allSeeds)} seeds are being counted.`),
       ...paragraphs(made.notes.join("\n\n"), new Set()), el("p", {}, el("b", {}, "Who is who: "), `${made.who} The file does not say that.`),
-      el("p", { class: "faults" }, leave("What decides it?", () => app.sweep.open()),
+      el("p", { class: "faults" }, leave("What decides it?", () => this.openSweep()),
         leave("Save the scene", () => this.save()), leave("Back to the logs", () => (location.hash = this.logs))));
     if (!dialog.open) dialog.showModal();
   }
 
   // The file has the whole fit, so it waits for that.
   async save() {
-    if (this.made && this.made.seeds < allSeeds) this.app.toast.say("The scene will be saved as soon as all seeds are counted.", undefined);
+    if (this.made && this.made.seeds < allSeeds) this.toast.say("The scene will be saved as soon as all seeds are counted.", undefined);
     await this.counting;
-    this.app.share.save(new Blob([this.made?.text ?? ""]), fileName);
+    this.share.save(new Blob([this.made?.text ?? ""]), fileName);
   }
 
   /** @param {string} text of a scene that is about to be swept */
@@ -123,9 +146,9 @@ export class Rehearsal {
 }
 
 /**
- * @param {App} app
+ * @param {(at_us?: number) => void} rehearse
  * @param {Lesson} lesson
  * @param {number} [at_us]
  */
-export const rehearseButton = (app, lesson, at_us) => lesson.recorded && lesson.system !== "cassandra" &&
-  button("Rehearse this", () => app.rehearsal.begin(at_us), { class: at_us === undefined ? "small-btn" : "link", "data-key": `rehearse-${at_us}`, title: "Repeat its faults in the simulator, and try cures" });
+export const rehearseButton = (rehearse, lesson, at_us) => lesson.recorded && lesson.system !== "cassandra" &&
+  button("Rehearse this", () => rehearse(at_us), { class: at_us === undefined ? "small-btn" : "link", "data-key": `rehearse-${at_us}`, title: "Repeat its faults in the simulator, and try cures" });

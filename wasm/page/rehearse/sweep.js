@@ -1,12 +1,15 @@
 // "What decides it?": the dialog of a sweep over a scene's variants and one or two of its settings.
 
-import { button, element, query } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { thousands } from "../lib/format.js";
 import { heatMap, measures } from "./heatmap.js";
 import { SweepRun } from "./sweeprun.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { AddressBar } from "../open/addressbar.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
+/** @import { Rehearsal } from "./rehearsal.js" */
 /** @import { Setting } from "../protocol.js" */
 /** @import { Cell } from "./sweeprun.js" */
 /** @typedef {{key: HTMLSelectElement, values: HTMLInputElement}} AxisFields */
@@ -34,23 +37,34 @@ export class Sweep {
   grid = { rows: [], columns: [], cells: [] };
   text = ""; // of the scene that the form is for
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {AddressBar} needs.addressBar
+   * @param {Toast} needs.toast
+   * @param {Rehearsal} needs.rehearsal
+   */
+  constructor({ simulator, act, addressBar, toast, rehearsal }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.addressBar = addressBar;
+    this.toast = toast;
+    this.rehearsal = rehearsal;
     this.dialog.addEventListener("close", () => this.sweep?.cancel());
   }
 
   open() {
-    const { app } = this, text = query(app, "sceneText");
-    if (!text) return app.toast.say("A recording has no other runs. Rehearse one of its findings, and sweep that.", undefined);
-    app.act({ type: "stop" });
+    const text = this.simulator.query("sceneText");
+    if (!text) return this.toast.say("A recording has no other runs. Rehearse one of its findings, and sweep that.", undefined);
+    this.act({ type: "stop" });
     if (text !== this.text) this.form(text);
     this.dialog.showModal();
   }
 
   /** @param {string} text */
   form(text) {
-    const { lesson, rehearsal } = this.app, live = !!query(this.app, "place").live;
+    const { rehearsal } = this, { lesson } = this.simulator, live = !!this.simulator.query("place").live;
     const settings = lesson.settings.filter((s) => !live || !/count$|^spare-|^tablet-servers$/.test(s.key)); // a saved run names its nodes
     this.text = text;
     this.variants = (live ? [{ id: "default", text: "" }] : lesson.variants).map((v) => el("input", { type: "checkbox", value: v.id, title: v.text, checked: true }));
@@ -71,13 +85,13 @@ export class Sweep {
 
   // plan lays out the cells that the form asks for.
   plan() {
-    const { lesson } = this.app;
+    const { lesson } = this.simulator;
     const [across, down] = this.axes.map(({ key, values }) => (key.value ? [...new Set(values.value.split(/[\s,]+/).filter(Boolean))].map((v) => ({ [key.value]: v })) : [{}]));
     const variants = this.variants.filter((box) => box.checked).map((box) => box.value);
     if (this.axes[0].key.value && this.axes[0].key.value === this.axes[1].key.value) throw new Error("Choose two different settings.");
     if (!variants.length || !across.length || !down.length) throw new Error("Choose at least one variant, and a value of each setting.");
     if (variants.length * across.length * down.length > mostCells) throw new Error(`A sweep has at most ${mostCells} cells.`);
-    const live = !!query(this.app, "place").live; // its text has its settings
+    const live = !!this.simulator.query("place").live; // its text has its settings
     const changed = Object.fromEntries(lesson.settings.filter((s) => !live && s.value !== s.default).map((s) => [s.key, s.value]));
     const named = (/** @type {object} */ set) => Object.entries(set).flat().join(" ");
     const rows = variants.flatMap((variant) => down.map((set) => ({ variant, set })));
@@ -124,13 +138,13 @@ export class Sweep {
    * @param {number} seed
    */
   show({ variant, settings }, seed) {
-    const { app } = this, { live, beside } = query(app, "place");
+    const { live, beside } = this.simulator.query("place");
     this.dialog.close();
-    const scene = live ? { files: [{ name: "swept.scene", text: this.text }] } : { beside: app.rehearsal.beside(beside?.variant) };
-    app.leaves = true;
-    if (!app.act({ type: "open", variant, settings, seed, ...scene })) return;
-    if (live) this.text = query(app, "sceneText");
-    app.toast.say(`This is the run with seed ${seed} of that cell.`, { name: "Back to the sweep", run: () => this.dialog.showModal() });
+    const scene = live ? { files: [{ name: "swept.scene", text: this.text }] } : { beside: this.rehearsal.beside(beside?.variant) };
+    this.addressBar.leaves = true;
+    if (!this.act({ type: "open", variant, settings, seed, ...scene })) return;
+    if (live) this.text = this.simulator.query("sceneText");
+    this.toast.say(`This is the run with seed ${seed} of that cell.`, { name: "Back to the sweep", run: () => this.dialog.showModal() });
   }
 }
 

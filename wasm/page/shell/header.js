@@ -7,43 +7,51 @@ import { applyTheme, currentLayout, currentTheme, togglePresent } from "../lib/l
 const narrow = matchMedia("(max-width: 700px)");
 
 export class Header {
-  constructor(app) {
-    this.app = app;
-    $("scene").addEventListener("change", (e) => app.openScene(e.target.value));
-    $("variant").addEventListener("change", (e) => app.act({ type: "variant", variant: e.target.value }));
-    $("beside").addEventListener("change", (e) => app.act({ type: "beside", variant: e.target.value }));
+  constructor({ simulator, act, archive, front, tabs, share, presenter, keys, openScene }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.archive = archive;
+    this.front = front;
+    this.tabs = tabs;
+    this.share = share;
+    this.presenter = presenter;
+    this.keys = keys;
+    this.openScene = openScene;
+    $("scene").addEventListener("change", (e) => this.openScene(e.target.value));
+    $("variant").addEventListener("change", (e) => this.act({ type: "variant", variant: e.target.value }));
+    $("beside").addEventListener("change", (e) => this.act({ type: "beside", variant: e.target.value }));
     for (const id of ["scene", "variant", "beside"]) { // a room's keys are the page's, and no list's
       $(id).addEventListener("change", () => currentLayout() === "present" && $("stage").focus());
     }
     $("seed").addEventListener("change", (e) => this.setSeed(e.target.value.trim()));
-    $("share").addEventListener("click", () => app.share.offer($("share")));
+    $("share").addEventListener("click", () => this.share.offer($("share")));
     $("theme").addEventListener("click", () => this.toggleTheme());
-    $("presenter").addEventListener("click", () => app.presenter.open());
+    $("presenter").addEventListener("click", () => this.presenter.open());
     $("present").addEventListener("click", () => this.present());
     document.addEventListener("fullscreenchange", () => !document.fullscreenElement && currentLayout() === "present" && this.present());
     for (const type of ["pointerdown", "focus"]) $("whole").addEventListener(type, () => ($("whole").href = `?${location.hash}`));
-    $("help").addEventListener("click", () => app.keys.help());
+    $("help").addEventListener("click", () => this.keys.help());
     new ResizeObserver(() => this.shorten()).observe($("leaders"));
   }
 
   setSeed(text) {
-    if (!this.app.act({ type: "seed", seed: text })) $("seed").value = this.app.state().seed_text;
+    if (!this.act({ type: "seed", seed: text })) $("seed").value = this.simulator.state().seed_text;
   }
 
   toggleTheme() {
     applyTheme(currentTheme() === "light" ? "dark" : "light");
-    this.app.act({ type: "theme", theme: currentTheme() });
+    this.act({ type: "theme", theme: currentTheme() });
   }
 
   present() {
-    this.app.front.hide();
+    this.front.hide();
     togglePresent();
-    this.app.tabs.open("lesson"); // which has what is asked
+    this.tabs.open("lesson"); // which has what is asked
     if (currentLayout() === "present") $("stage").focus(); // a clicker's keys would press the button again
   }
 
   render(state, lesson) {
-    const scenes = this.app.catalogue.map((s) => [s.id, s.heading, null, s.chapter]);
+    const scenes = this.simulator.catalogue.map((s) => [s.id, s.heading, null, s.chapter]);
     options($("scene"), lesson.trace ? [["", lesson.heading], ...scenes] : scenes, lesson.trace ? "" : state.scene);
     // its variants are clusters, which have no names but what is in them
     const own = lesson.trace && lesson.recorded;
@@ -53,7 +61,7 @@ export class Header {
     $("variant").disabled = lesson.trace && lesson.variants.length < 2;
     $("variant").parentElement.hidden = (own || !!state.live) && lesson.variants.length < 2;
     $("variant").title = lesson.variants.find((v) => v.id === state.variant)?.text ?? "";
-    const others = this.app.finished || state.live ? [] : variants.filter(([id]) => id !== state.variant);
+    const others = this.simulator.finished || state.live ? [] : variants.filter(([id]) => id !== state.variant);
     if (state.rehearsal && !state.live) others.unshift(["recording", "the recording", "The logs that this simulation was made from"]);
     options($("beside"), [["", "compare"], ...others.map(([id, name, text]) => [id, `beside ${name}`, text])], state.beside?.variant ?? "");
     $("beside").parentElement.hidden = !others.length;
@@ -65,10 +73,10 @@ export class Header {
     const date = own && lesson.variants.length > 1 ? "" : state.wall?.date; // the cluster's name has it
     setText($("date"), state.wall ? [date?.split(",")[0], "UTC"].filter(Boolean).join(" ") : "");
     $("date").title = date ?? "";
-    $("raw").hidden = !(lesson.recorded && this.app.archive.report(lesson.import).raw_clocks);
+    $("raw").hidden = !(lesson.recorded && this.archive.report(lesson.import).raw_clocks);
     $("theme").setAttribute("aria-pressed", String(currentTheme() === "light"));
     setText($("present"), currentLayout() === "present" ? "Leave" : "Present");
-    if (!this.app.front.shown) document.title = `Tabletop · ${lesson.heading}`;
+    if (!this.front.shown) document.title = `Tabletop · ${lesson.heading}`;
     this.leaders(state);
   }
 
@@ -96,8 +104,9 @@ const rest = navigator.hardwareConcurrency > 2 ? 24 : 200; // ms
 
 // Census counts how many of seeds 1 to 1000 end as this run does, in small slices while the viewer does nothing.
 export class Census {
-  constructor(app) {
-    this.app = app;
+  constructor({ simulator, busy }) {
+    this.simulator = simulator;
+    this.busy = busy;
     this.playing = false;
     this.counted = false;
   }
@@ -118,9 +127,9 @@ export class Census {
   }
 
   slice() {
-    if (this.app.stopped) return;
-    if (this.playing || document.hidden || this.app.archive.busy || this.app.sweep.sweep?.running) return this.again(500);
-    const count = JSON.parse(this.app.go.count());
+    if (this.simulator.stopped) return;
+    if (this.playing || document.hidden || this.busy()) return this.again(500);
+    const count = this.simulator.query("count");
     this.show(count);
     this.counted = !count || count.done === count.of;
     if (!this.counted) this.again(rest);
@@ -129,7 +138,7 @@ export class Census {
   show(count) {
     const all = count && count.done === count.of;
     // no seed has what was done by hand
-    const like = this.app.lesson.branch === "main" ? "this" : "the original";
+    const like = this.simulator.lesson.branch === "main" ? "this" : "the original";
     setText($("census"), all ? `${count.same.toLocaleString("en")} of ${count.of.toLocaleString("en")} end like ${like}` : "");
     $("census").title = all ? `${count.same} of seeds 1–${count.done} end like ${like}: ${ending(count.outcome)}. ${count.settings}` : "";
     const line = $("census-line");

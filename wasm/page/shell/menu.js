@@ -3,8 +3,8 @@
 import { $, el, fill } from "../lib/dom.js";
 
 export class Menu {
-  constructor(app) {
-    this.app = app;
+  constructor({ simulator }) {
+    this.simulator = simulator;
     this.box = $("menu");
     this.box.addEventListener("keydown", (e) => this.key(e));
     document.addEventListener("pointerdown", (e) => {
@@ -19,7 +19,7 @@ export class Menu {
     this.from = document.activeElement;
     this.box.hidden = false;
     this.shown = undefined;
-    this.render(this.app.state());
+    this.render(this.simulator.state());
     const [left, top] = place(this.box.getBoundingClientRect());
     const zoom = this.box.currentCSSZoom ?? 1; // a room sees it larger
     this.box.style.left = `${Math.max(8, left) / zoom}px`;

@@ -9,48 +9,52 @@ import { answerText, warningCount } from "../logs/answer.js";
 import { whose } from "../logs/summary.js";
 
 export class Share {
-  constructor(app) {
-    this.app = app;
+  constructor({ simulator, archive, toast, menu, presenter }) {
+    this.simulator = simulator;
+    this.archive = archive;
+    this.toast = toast;
+    this.menu = menu;
+    this.presenter = presenter;
   }
 
   // offer opens the menu at a button.
   offer(button) {
     const { right, bottom } = button.getBoundingClientRect();
-    this.app.menu.open(() => this.choices(), ({ width, height }) => [right - width, Math.min(bottom + 4, innerHeight - height - 8)]);
+    this.menu.open(() => this.choices(), ({ width, height }) => [right - width, Math.min(bottom + 4, innerHeight - height - 8)]);
   }
 
   choices() {
-    const { trace, recorded } = this.app.lesson;
+    const { trace, recorded } = this.simulator.lesson;
     return { label: "Share", name: "Share", items: [
       { name: "Copy a link to this instant", key: "Y", on: !trace, title: trace ? local : undefined, run: () => this.link() },
-      recorded && { name: "Copy what the logs tell", key: "text", on: true, run: () => this.copy(account(this.app), "What the logs tell is copied as text.") },
-      { name: "Open the presenter window", key: "S", on: true, run: () => this.app.presenter.open() },
+      recorded && { name: "Copy what the logs tell", key: "text", on: true, run: () => this.copy(account(this.simulator.lesson, this.archive), "What the logs tell is copied as text.") },
+      { name: "Open the presenter window", key: "S", on: true, run: () => this.presenter.open() },
       { name: "Save this instant as a picture", key: "PNG", on: true, run: () => this.picture() },
-      !this.app.finished && { name: "Save as scene", key: "text", on: true, title: "tabletop run reproduces it, and this page opens it", run: () => this.scene() },
+      !this.simulator.finished && { name: "Save as scene", key: "text", on: true, title: "tabletop run reproduces it, and this page opens it", run: () => this.scene() },
       { name: "Save the trace", key: "NDJSON", on: true, title: "Tabletop opens it here and on the command line", run: () => this.trace() },
     ].filter(Boolean) };
   }
 
   link() {
-    if (this.app.lesson.trace) return this.app.toast.say(local);
+    if (this.simulator.lesson.trace) return this.toast.say(local);
     // the address waits until nothing moves
-    const state = this.app.state(), { file } = state;
-    return this.copy(new URL(writeHash(state, this.app.lesson), location.href).href, `Link to this instant copied.${file ? ` It does not contain ${file}: whoever follows it must open that file first.` : ""}`,
+    const state = this.simulator.state(), { file } = state;
+    return this.copy(new URL(writeHash(state, this.simulator.lesson), location.href).href, `Link to this instant copied.${file ? ` It does not contain ${file}: whoever follows it must open that file first.` : ""}`,
       "The page's address is the link to this instant.");
   }
 
   async copy(text, done, refused = "The browser did not allow copying.") {
     try {
       await navigator.clipboard.writeText(text);
-      this.app.toast.say(done);
+      this.toast.say(done);
     } catch {
-      this.app.toast.say(refused);
+      this.toast.say(refused);
     }
   }
 
   // picture saves the stage as a slide; two runs that are compared stand side by side.
   picture() {
-    const slides = this.app.go.slides();
+    const slides = this.simulator.go.slides();
     const canvas = el("canvas", { width: slides.reduce((sum, [, width]) => sum + width, 0), height: slides[0][2] });
     let x = 0;
     for (const [pixels, width, height] of slides) {
@@ -61,27 +65,27 @@ export class Share {
   }
 
   scene() {
-    this.save(new Blob([JSON.parse(this.app.go.sceneFile())]), `${this.name()}.scene`);
+    this.save(new Blob([this.simulator.query("sceneFile")]), `${this.name()}.scene`);
   }
 
   trace() {
-    this.app.go.trace((bytes, error) => {
-      if (error) this.app.toast.alert(error);
+    this.simulator.go.trace((bytes, error) => {
+      if (error) this.toast.alert(error);
       else this.save(new Blob([bytes], { type: "application/x-ndjson" }), `${this.name()}.ndjson`);
     });
   }
 
   // name is what a file is called: kudu-3266-read-index-seed-7.
   name() {
-    const { file, scene, variant, seed_text, branch } = this.app.state();
-    const { trace, recorded, branch_name } = this.app.lesson;
+    const { file, scene, variant, seed_text, branch } = this.simulator.state();
+    const { trace, recorded, branch_name } = this.simulator.lesson;
     const words = trace ? [file.replace(/\.\w+$/, "")] : [scene, variant, recorded ? "" : `seed-${seed_text}`, branch === "main" ? "" : branch_name];
     return words.filter(Boolean).join("-").replace(/[^\w.-]+/g, "-");
   }
 
   place() {
-    const { step, at_us } = this.app.state();
-    return this.app.lesson.stops.length ? `stop-${step}` : when(this.app.lesson, at_us).replace(/\D+/g, "-");
+    const { step, at_us } = this.simulator.state();
+    return this.simulator.lesson.stops.length ? `stop-${step}` : when(this.simulator.lesson, at_us).replace(/\D+/g, "-");
   }
 
   save(blob, name) {
@@ -89,14 +93,14 @@ export class Share {
     link.click();
     // the browser reads it after the click
     setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-    this.app.toast.say(`Saved as ${name}.`);
+    this.toast.say(`Saved as ${name}.`);
   }
 }
 
 const local = "What you open from files has no link: it stays in this browser.";
 
 // account is what logs tell, in the order of time and with the lines that show it: text for a ticket.
-function account({ lesson, archive }) {
+function account(lesson, archive) {
   const report = archive.report(lesson.import);
   const here = new Map(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => [n.id, n]));
   const told = [

@@ -6,8 +6,8 @@ import { $, el } from "../lib/dom.js";
 const shown = 8000;
 
 export class Toast {
-  constructor(app) {
-    this.app = app;
+  constructor({ act }) {
+    this.act = act;
   }
 
   say(text, action) {
@@ -68,6 +68,6 @@ export class Toast {
 
   undo() {
     $("toast").hidden = true;
-    this.app.act({ type: "undo" });
+    this.act({ type: "undo" });
   }
 }

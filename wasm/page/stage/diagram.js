@@ -1,10 +1,11 @@
 // The diagram on the stage as the DOM sees it: the menu that chooses it, the belief lens, and its text form.
 
-import { element, query } from "../lib/controls.js";
+import { element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 
 /** @import { Item } from "../actions/actions.js" */
-/** @import { App } from "../lib/controls.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Menu } from "../shell/menu.js" */
 /** @import { Lesson, State } from "../protocol.js" */
 
 const lensMenu = "What a node believes";
@@ -12,21 +13,28 @@ const lensMenu = "What a node believes";
 export class Diagram {
   described = "";
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {Menu} needs.menu
+   */
+  constructor({ simulator, act, menu }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.menu = menu;
     element("show").addEventListener("click", () => this.open());
-    element("lens-off").addEventListener("click", () => app.act({ type: "belief", on: false }));
+    element("lens-off").addEventListener("click", () => this.act({ type: "belief", on: false }));
   }
 
   /** @param {string} node whose beliefs the stage is to show */
   lens(node) {
-    if (this.app.act({ type: "select", node })) this.app.act({ type: "belief", on: true });
+    if (this.act({ type: "select", node })) this.act({ type: "belief", on: true });
   }
 
   open(submenu = "") {
     const tools = element("tools").getBoundingClientRect();
-    this.app.menu.open(
+    this.menu.open(
       (/** @type {State} */ state) => ({ label: "Show", name: "Show", more: submenu && ` › ${submenu}`, items: this.items(state, submenu) }),
       (/** @type {DOMRect} */ { width, height }) => [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)]);
   }
@@ -40,12 +48,12 @@ export class Diagram {
     const back = { name: "Back", key: "‹", on: true, run: () => this.open() };
     if (submenu === lensMenu) return [...state.nodes.slice(0, 60).map((n) => ({ name: n.name, on: true, run: () => this.lens(n.id) })), back];
     /** @type {(name: string, text: string) => Item} */
-    const choice = (name, text) => ({ name, on: true, key: text === state.show && !state.lens ? "✓" : "", run: () => this.app.act({ type: "show", text }) });
-    const all = query(this.app, "diagrams");
+    const choice = (name, text) => ({ name, on: true, key: text === state.show && !state.lens ? "✓" : "", run: () => this.act({ type: "show", text }) });
+    const all = this.simulator.query("diagrams");
     const here = all.filter((d) => d.submenu === submenu).map((d) => choice(d.label, d.show));
     if (submenu) return [...here, back];
     const submenus = [...new Set(all.map((d) => d.submenu)), lensMenu].filter(Boolean);
-    const lesson = this.app.lesson.stops.length > 0 && !state.live?.sandbox;
+    const lesson = this.simulator.lesson.stops.length > 0 && !state.live?.sandbox;
     return [...(lesson ? [choice("As the lesson says", "")] : []), ...here,
       ...submenus.map((name) => ({ name, key: "›", on: true, run: () => this.open(name) }))];
   }
@@ -61,7 +69,7 @@ export class Diagram {
     const described = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.subject, state.selected]);
     if (described === this.described) return;
     this.described = described;
-    const list = element("diagram-text"), lines = query(this.app, "diagramText");
+    const list = element("diagram-text"), lines = this.simulator.query("diagramText");
     fill(list, ...lines.map((line) => el("li", {}, line)));
     list.hidden = !lines.length;
   }

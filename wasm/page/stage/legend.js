@@ -1,19 +1,18 @@
 // The legend: the marks that are on screen, and no others.
 
-import { query } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Lesson, State } from "../protocol.js" */
 
 export const legendTitle = "How to read the stage";
 
 /**
- * @param {App} app
+ * @param {Simulator} simulator
  * @returns {HTMLElement}
  */
-export function legendList(app) {
-  return el("ul", { class: "legend small" }, ...query(app, "legend").map((e) => el("li", {}, el("b", {}, e.shape), " ", el("span", {}, e.meaning))));
+export function legendList(simulator) {
+  return el("ul", { class: "legend small" }, ...simulator.query("legend").map((e) => el("li", {}, el("b", {}, e.shape), " ", el("span", {}, e.meaning))));
 }
 
 // Legend is open where there is no note to read: before a lesson's first stop, and for logs. After that it stays as the viewer leaves it.
@@ -23,11 +22,11 @@ export class Legend {
   /** @type {HTMLElement} */
   list = el("div");
 
-  /** @param {App} app */
-  constructor(app) {
-    this.app = app;
+  /** @param {{simulator: Simulator}} needs */
+  constructor({ simulator }) {
+    this.simulator = simulator;
     /** @type {HTMLDetailsElement} */
-    this.box = el("details", { class: "marks", ontoggle: () => this.render(query(app, "place"), app.lesson) }, el("summary", {}, legendTitle), this.list);
+    this.box = el("details", { class: "marks", ontoggle: () => this.render(this.simulator.query("place"), this.simulator.lesson) }, el("summary", {}, legendTitle), this.list);
   }
 
   /**
@@ -39,7 +38,7 @@ export class Legend {
     if (opens !== this.opensItself) this.box.open = this.opensItself = opens;
     if (!this.box.open || state.playing || state.moving) return;
     const shown = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.selected, state.lanes, innerWidth, innerHeight]);
-    if (shown !== this.shown) fill(this.list, legendList(this.app));
+    if (shown !== this.shown) fill(this.list, legendList(this.simulator));
     this.shown = shown;
   }
 }

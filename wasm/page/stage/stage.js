@@ -7,11 +7,16 @@ import { magnified } from "../lib/look.js";
 import { watchDrags } from "./wall.js";
 
 export class Stage {
-  constructor(app) {
-    this.app = app;
+  constructor({ simulator, act, toast, menu, actions, inspect, webgl }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.toast = toast;
+    this.menu = menu;
+    this.actions = actions;
+    this.inspect = inspect;
     this.box = $("stage");
     this.box.addEventListener("click", (e) => this.click(e));
-    this.box.addEventListener("pointerdown", () => (this.closesMenu = !app.menu.box.hidden));
+    this.box.addEventListener("pointerdown", () => (this.closesMenu = !this.menu.box.hidden));
     this.box.addEventListener("pointermove", (e) => this.hover(e));
     this.box.addEventListener("stagelost", () => this.lost());
     this.box.addEventListener("keydown", (e) => (this.entered = e.key === "Enter"));
@@ -19,13 +24,13 @@ export class Stage {
       if (e.key === "Enter" && this.entered) this.openSelected();
       this.entered = false;
     });
-    watchDrags(app, this.box, () => this.scale);
-    this.lanes = new Lanes(app, () => this.resized());
+    watchDrags({ simulator, toast, actions }, this.box, () => this.scale);
+    this.lanes = new Lanes({ simulator, act, inspect, resized: () => this.resized() });
     const sizes = new ResizeObserver(() => this.resized());
     for (const part of [$("picture"), this.box, this.lanes.box]) sizes.observe(part);
     // on another screen pixels may have another size
     window.addEventListener("resize", () => this.resized());
-    if (!app.host.webgl) this.notice("No WebGL 2: at most ten pictures a second.");
+    if (!webgl) this.notice("No WebGL 2: at most ten pictures a second.");
   }
 
   // resized tells how large the canvas is, and where stage and lanes lie on it, in the pixels that it is drawn in.
@@ -36,13 +41,13 @@ export class Stage {
       const { x, y, width, height } = part.getBoundingClientRect();
       return { x: (x - canvas.x) / scale, y: (y - canvas.y) / scale, w: width / scale, h: height / scale };
     };
-    this.app.call({ type: "size", width: canvas.width / scale, height: canvas.height / scale, ratio: scale * (window.devicePixelRatio || 1),
+    this.simulator.call({ type: "size", width: canvas.width / scale, height: canvas.height / scale, ratio: scale * (window.devicePixelRatio || 1),
       stage: place(this.box), lanes: place(this.lanes.box) });
   }
 
   hit(event) {
     const box = this.box.getBoundingClientRect();
-    return JSON.parse(this.app.go.hit((event.clientX - box.left) / this.scale, (event.clientY - box.top) / this.scale));
+    return JSON.parse(this.simulator.go.hit((event.clientX - box.left) / this.scale, (event.clientY - box.top) / this.scale));
   }
 
   hover(event) {
@@ -54,22 +59,22 @@ export class Stage {
   click(event) {
     const { node, peer, message, text } = this.hit(event);
     if (text) {
-      const picture = (s) => [s.version, s.event, s.diagram, s.show, s.selected].join(), now = picture(JSON.parse(this.app.go.place()));
-      return this.app.toast.sayWhile((state) => picture(state) === now, text);
+      const picture = (s) => [s.version, s.event, s.diagram, s.show, s.selected].join(), now = picture(this.simulator.query("place"));
+      return this.toast.sayWhile((state) => picture(state) === now, text);
     }
-    if (message) return this.app.inspector.show(message);
+    if (message) return this.inspect(message);
     if (!node && this.closesMenu) return; // the node's diagram, which the menu has covered, stays
-    this.app.act({ type: "select", node: peer ? "" : node });
-    this.app.menu.close();
-    if (node) this.app.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });
+    this.act({ type: "select", node: peer ? "" : node });
+    this.menu.close();
+    if (node) this.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });
   }
 
   // openSelected opens the menu of the selected node from the keyboard.
   openSelected() {
-    const state = this.app.state();
+    const state = this.simulator.state();
     const node = state.nodes.find((n) => n.id === state.selected);
     const box = this.box.getBoundingClientRect();
-    if (node) this.app.actions.open({ node: node.id }, { x: box.left + node.x * this.scale, y: box.top + node.y * this.scale });
+    if (node) this.actions.open({ node: node.id }, { x: box.left + node.x * this.scale, y: box.top + node.y * this.scale });
   }
 
   // lost: the browser took the graphics away. The place is in the address; nothing reloads by itself.
@@ -99,8 +104,10 @@ export class Stage {
 // Lanes: the wheel magnifies about the pointer, a drag moves, a click goes to an instant or selects a node by its name, a
 // double click shows the whole run.
 class Lanes {
-  constructor(app, resized) {
-    this.app = app;
+  constructor({ simulator, act, inspect, resized }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.inspect = inspect;
     this.resized = resized;
     this.box = $("lanes");
     this.box.addEventListener("wheel", (e) => this.wheel(e), { passive: false });
@@ -108,13 +115,13 @@ class Lanes {
     this.box.addEventListener("pointermove", (e) => this.drag(e));
     this.box.addEventListener("pointerup", (e) => this.drop(e));
     this.box.addEventListener("pointercancel", () => (this.held = undefined));
-    this.box.addEventListener("dblclick", () => app.act({ type: "zoom" }));
+    this.box.addEventListener("dblclick", () => this.act({ type: "zoom" }));
   }
 
   // under returns the id of a node or an instant.
   under(event) {
     const canvas = $("picture").getBoundingClientRect();
-    return this.app.go.lane(event.clientX - canvas.x, event.clientY - canvas.y);
+    return this.simulator.go.lane(event.clientX - canvas.x, event.clientY - canvas.y);
   }
 
   wheel(event) {
@@ -122,12 +129,12 @@ class Lanes {
     const at = this.under(event);
     const step = event.deltaMode ? 0.05 : 0.002;
     if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) this.pan(event.deltaX || event.deltaY);
-    else this.app.act({ type: "zoom", factor: Math.exp(-step * event.deltaY), at_us: typeof at === "number" ? at : undefined });
+    else this.act({ type: "zoom", factor: Math.exp(-step * event.deltaY), at_us: typeof at === "number" ? at : undefined });
   }
 
   pan(pixels) {
     const names = 120; // the pixels beside the lanes
-    this.app.act({ type: "zoom", by: pixels / (this.box.clientWidth - names) });
+    this.act({ type: "zoom", by: pixels / (this.box.clientWidth - names) });
   }
 
   grab(event) {
@@ -150,13 +157,13 @@ class Lanes {
     this.held = undefined;
     if (!click) return;
     const canvas = $("picture").getBoundingClientRect();
-    const message = Number(this.app.go.laneMessage(event.clientX - canvas.x, event.clientY - canvas.y));
+    const message = Number(this.simulator.go.laneMessage(event.clientX - canvas.x, event.clientY - canvas.y));
     if (message) {
-      this.app.act({ type: "seek", event: message });
-      return this.app.inspector.show(message);
+      this.act({ type: "seek", event: message });
+      return this.inspect(message);
     }
     const at = this.under(event);
-    this.app.act(typeof at === "number" ? { type: "seek", at_us: at } : { type: "select", node: at });
+    this.act(typeof at === "number" ? { type: "seek", at_us: at } : { type: "select", node: at });
   }
 
   render(state, lesson) {

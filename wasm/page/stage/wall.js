@@ -1,19 +1,20 @@
 // Dragging a line across the stage partitions the servers.
 
-import { query } from "../lib/controls.js";
 import { svg } from "../lib/dom.js";
 
-/** @import { App } from "../lib/controls.js" */
+/** @import { Actions } from "../actions/actions.js" */
+/** @import { Simulator } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
 
 /** A shorter drag, in CSS pixels, is a click that slipped. */
 const shortest = 60;
 
 /**
- * @param {App} app
+ * @param {{simulator: Simulator, toast: Toast, actions: Actions}} needs
  * @param {HTMLElement} stage
  * @param {() => number} scale CSS pixels for each pixel of the drawing
  */
-export function watchDrags(app, stage, scale) {
+export function watchDrags({ simulator, toast, actions }, stage, scale) {
   const line = svg("polyline"), overlay = svg("svg", { class: "drag", "aria-hidden": "true" }, line);
   /** @type {number[] | undefined} */
   let from;
@@ -29,7 +30,7 @@ export function watchDrags(app, stage, scale) {
   stage.addEventListener("pointerdown", (event) => {
     cancel();
     dragged = false;
-    if (app.finished || event.button !== 0 || !event.isPrimary) return;
+    if (simulator.finished || event.button !== 0 || !event.isPrimary) return;
     from = point(event);
     stage.setPointerCapture(event.pointerId);
   });
@@ -42,9 +43,9 @@ export function watchDrags(app, stage, scale) {
   });
   stage.addEventListener("pointerup", (event) => {
     if (from && dragged) {
-      const command = query(app, "split", ...[...from, ...point(event)].map((v) => v / scale()));
-      if (command) app.actions.command(command);
-      else app.toast.say("To partition the cluster, drag a line with servers on both sides.", undefined);
+      const command = simulator.query("split", ...[...from, ...point(event)].map((v) => v / scale()));
+      if (command) actions.command(command);
+      else toast.say("To partition the cluster, drag a line with servers on both sides.", undefined);
     }
     cancel();
   });

@@ -10,8 +10,8 @@ import { instant } from "../lib/format.js";
 const bar = 24; // top of the bar
 
 export class Tape {
-  constructor(app) {
-    this.app = app;
+  constructor({ act }) {
+    this.act = act;
     this.box = $("tape");
     this.root = svg("svg", { "aria-hidden": "true" });
     this.box.append(this.root);
@@ -28,14 +28,14 @@ export class Tape {
     this.held = this.scale; // that of a live run grows under the pointer
     this.box.setPointerCapture(event.pointerId);
     const stop = event.target.closest?.("[data-stop]");
-    if (stop) this.app.act({ type: "seek", step: Number(stop.dataset.stop) });
+    if (stop) this.act({ type: "seek", step: Number(stop.dataset.stop) });
     else this.seek(event);
   }
 
   seek(event) {
     const { left, width } = this.box.getBoundingClientRect();
     const x = ((event.clientX - left) * this.box.clientWidth) / width; // it may be magnified
-    this.app.act({ type: "seek", at_us: Math.round(this.held.time(x)) });
+    this.act({ type: "seek", at_us: Math.round(this.held.time(x)) });
   }
 
   resized() {

@@ -3,14 +3,13 @@
 import { $, options, setText } from "../lib/dom.js";
 
 export class Transport {
-  constructor(app) {
-    this.app = app;
+  constructor({ act }) {
     for (const id of ["step", "back", "play", "stop", "reset"]) {
-      $(id).addEventListener("click", () => app.act({ type: id }));
+      $(id).addEventListener("click", () => act({ type: id }));
     }
-    $("unit").addEventListener("change", (e) => app.act({ type: "unit", unit: e.target.value }));
-    $("speed").addEventListener("input", (e) => app.act({ type: "speed", slider: (Number(e.target.value) + 3) / 6 }));
-    $("branch").addEventListener("change", (e) => app.act({ type: "branch", id: e.target.value }));
+    $("unit").addEventListener("change", (e) => act({ type: "unit", unit: e.target.value }));
+    $("speed").addEventListener("input", (e) => act({ type: "speed", slider: (Number(e.target.value) + 3) / 6 }));
+    $("branch").addEventListener("change", (e) => act({ type: "branch", id: e.target.value }));
     $("pace").addEventListener("click", () => this.openTempo());
     document.addEventListener("pointerdown", ({ target }) => target.closest("#tempo,#pace") || this.openTempo(false));
   }

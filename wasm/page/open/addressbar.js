@@ -1,0 +1,37 @@
+// Keeps the page's address at the place that is shown.
+
+import { writeAddress } from "../lib/address.js";
+import { writeHash } from "../lib/hash.js";
+
+/** @import { Front } from "../course/front.js" */
+/** @import { Lesson, State } from "../protocol.js" */
+
+export class AddressBar {
+  /** @type {string | undefined} the address that was written last */
+  hash;
+  /** @type {string | undefined} a link that is being opened; until it is, the address is ahead of what is shown, and stays */
+  following;
+  /** @type {State["version"] | undefined} of the run whose address was written last */
+  version;
+  leaves = false; // something else was opened: the browser's Back is to lead to what was there before
+
+  /** @param {{front: Front}} needs */
+  constructor({ front }) {
+    this.front = front;
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  update(state, lesson) {
+    // An action in a run that plays on must survive a reload too.
+    const acted = state.live && state.version !== this.version;
+    if ((!acted && (state.playing || state.moving)) || this.following || this.front.shown) return;
+    this.version = state.version;
+    const hash = writeHash(state, lesson);
+    if (hash !== this.hash) writeAddress(hash, this.leaves || location.hash === "#course");
+    this.hash = hash;
+    this.leaves = false;
+  }
+}

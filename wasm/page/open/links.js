@@ -1,0 +1,142 @@
+// Opens what the page's address names: at the start, and when a link or the browser's Back changes it.
+
+import { writeAddress } from "../lib/address.js";
+import { readHash } from "../lib/hash.js";
+import { lowWindow } from "../lib/look.js";
+
+/** @import { Front } from "../course/front.js" */
+/** @import { Intent } from "../protocol.js" */
+/** @import { Archive } from "../runtime/archive.js" */
+/** @import { Simulator } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
+/** @import { AddressBar } from "./addressbar.js" */
+/** @import { Loader } from "./loader.js" */
+
+const messageOf = (/** @type {unknown} */ error) => /** @type {Error} */ (error).message;
+
+export class Links {
+  /** @type {File[]} the files of `tabletop view` */
+  viewed = [];
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Archive} needs.archive
+   * @param {Loader} needs.loader
+   * @param {AddressBar} needs.addressBar
+   * @param {Front} needs.front
+   * @param {Toast} needs.toast
+   * @param {() => void} needs.refresh
+   * @param {() => void} needs.askForFiles
+   */
+  constructor({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles }) {
+    this.simulator = simulator;
+    this.archive = archive;
+    this.loader = loader;
+    this.addressBar = addressBar;
+    this.front = front;
+    this.toast = toast;
+    this.refresh = refresh;
+    this.askForFiles = askForFiles;
+  }
+
+  /**
+   * Opens the first thing that the page shows.
+   * @param {() => Promise<File[]>} viewed fetches the files of `tabletop view`
+   * @param {string[]} problems that are told with those of the address
+   */
+  async start(viewed, problems) {
+    this.viewed = await viewed().catch((error) => {
+      problems.push(error.message);
+      return [];
+    });
+    for (let opened; opened !== location.hash; problems.length = 0) { // a link of the front page may be followed meanwhile
+      opened = location.hash;
+      await this.restore(problems);
+    }
+  }
+
+  /**
+   * Opens what the address names. What cannot be done is told, and dropped from the address.
+   * @param {string[]} told problems that came before
+   */
+  async restore(told) {
+    const { simulator, loader } = this;
+    simulator.readCatalogue();
+    /** @type {{open: Partial<Intent>, seek?: Partial<Intent>, problems: string[]}} */
+    const { open, seek, problems } = readHash(location.hash);
+    problems.unshift(...told);
+    if (open.beside && (innerWidth <= 700 || lowWindow())) {
+      delete open.beside;
+      this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
+    }
+    const kept = !open.scene && open.file && loader.texts.get(open.file);
+    if (kept) open.files = [kept];
+    try {
+      if (this.viewed.length && !simulator.lesson && (open.file || !open.scene)) Object.assign(open, await loader.intentFor(this.viewed));
+      open.logs = await loader.logsOf(open);
+    } catch (error) {
+      problems.push(messageOf(error));
+    }
+    const tries = [open];
+    if (open.acts || open.beside || open.do || open.until || open.show) tries.push({ ...open, show: undefined, acts: undefined, do: undefined, until: undefined, beside: undefined });
+    if (!simulator.lesson) tries.push({}); // something must be shown
+    const done = tries.find((x) => {
+      try {
+        const { notice } = simulator.call({ type: "open", ...x });
+        if (notice) problems.push(notice);
+        return true;
+      } catch (error) {
+        if (!problems.includes(messageOf(error))) problems.push(messageOf(error));
+        return false;
+      }
+    });
+    if (done?.scene === open.scene && done?.file === open.file && seek) {
+      try {
+        if (open.logs && !open.scene && open.variant) simulator.call({ type: "variant", variant: open.variant });
+        simulator.call({ type: "seek", ...seek });
+      } catch (error) {
+        problems.push(messageOf(error));
+      }
+    }
+    simulator.readCatalogue();
+    simulator.problem = problems.join(" · ");
+    if (simulator.problem) this.toast.alert(simulator.problem);
+  }
+
+  /** Opens a link pasted into this tab, or what Back and Forward lead to. */
+  async follow() {
+    const { addressBar, front } = this;
+    if (front.wanted()) {
+      addressBar.hash = location.hash;
+      this.simulator.call({ type: "stop" });
+      front.show();
+      this.refresh();
+      return;
+    }
+    if (location.hash === addressBar.hash) return;
+    const fields = new URLSearchParams(location.hash.slice(1));
+    // what is shown stays until something is opened
+    if (fields.has("log")) {
+      writeAddress(front.shown ? "#course" : String(addressBar.hash));
+      this.askForFiles();
+      return;
+    }
+    // what cannot be had is dropped from the address
+    addressBar.hash = undefined;
+    front.hide();
+    const link = (addressBar.following = location.hash);
+    const wish = this.archive.wishes.get(fields.get("file"));
+    await (wish ? this.loader.reopen(wish, readHash(link)) : this.restore([]));
+    // another one was followed meanwhile
+    if (addressBar.following !== link) return;
+    addressBar.following = undefined;
+    this.refresh();
+  }
+
+  /** Opens the address even if it is the one that was written last. */
+  followAgain() {
+    this.addressBar.hash = undefined;
+    return this.follow();
+  }
+}

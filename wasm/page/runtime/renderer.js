@@ -1,0 +1,89 @@
+// The render loop: it hands the simulator's state to each part of the page in turn.
+
+/** @import { Lesson, State } from "../protocol.js" */
+/** @import { ShownLesson, Simulator } from "./simulator.js" */
+
+/**
+ * @typedef {object} Part
+ * @property {(state: State, lesson: ShownLesson) => void} [render]
+ * @property {(state: State, lesson: ShownLesson) => void} [settle] runs after all parts have rendered, for what needs the page's layout
+ */
+/** @typedef {{shown: () => Promise<void>}} Aside */
+
+/** Lets the browser do what waits, so that long work is cut where it can be. */
+export const yieldToBrowser = () => new Promise((resolve) => setTimeout(resolve));
+
+export class Renderer {
+  /** @type {Part[]} in the order in which they render */
+  parts = [];
+  dirty = false;
+  turn = 0; // counts refreshes
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {{aside?: Aside}} needs.host
+   * @param {() => void} needs.onNewLesson
+   * @param {(state: State, lesson: Lesson) => void} needs.onRendered
+   */
+  constructor({ simulator, host, onNewLesson, onRendered }) {
+    this.simulator = simulator;
+    this.host = host;
+    this.onNewLesson = onNewLesson;
+    this.onRendered = onRendered;
+  }
+
+  /** Refreshes once before the next paint, however often the simulator reports a change. */
+  schedule() {
+    if (this.dirty) return;
+    this.dirty = true;
+    requestAnimationFrame(() => {
+      this.dirty = false;
+      this.refresh();
+    });
+  }
+
+  refresh() {
+    const steps = this.steps();
+    while (!steps.next().done);
+  }
+
+  /** Refreshes for something large: the browser does what waits before, and between the parts. */
+  async refreshInSteps() {
+    this.dirty = true;
+    try {
+      const steps = this.steps();
+      do await yieldToBrowser();
+      while (!steps.next().done);
+    } finally {
+      this.dirty = false;
+      this.schedule(); // of what has changed meanwhile
+    }
+  }
+
+  /** Brings the page up to date part by part. A refresh ends when a later one has begun. */
+  *steps() {
+    const { simulator } = this, turn = ++this.turn, state = simulator.query("place");
+    if (simulator.updateLesson(state)) {
+      this.onNewLesson();
+      yield;
+    }
+    for (const phase of /** @type {const} */ (["render", "settle"])) {
+      for (const part of this.parts) {
+        if (!part[phase]) continue;
+        if (turn !== this.turn) return;
+        part[phase](state, simulator.lesson);
+        yield;
+      }
+    }
+    document.body.classList.toggle("playing", state.playing);
+    this.onRendered(state, simulator.lesson);
+  }
+
+  /** Resolves after the next paint, or soon in a hidden tab, where nothing is painted. */
+  painted() {
+    const { aside } = this.host;
+    const next = aside ? aside.shown() : new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+    return Promise.race([next, new Promise((resolve) => setTimeout(resolve, aside && !document.hidden ? 2000 : 400))]);
+  }
+}

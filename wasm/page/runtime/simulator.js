@@ -1,0 +1,98 @@
+// The page's side of the Go program: intents go in, answers come out. It shows nothing.
+
+/** @import { Action, CatalogueEntry, Completion, Count, DiagramChoice, Inspection, Intent, LegendEntry, Lesson, Message, State, Target, Term } from "../protocol.js" */
+
+/** @typedef {Record<string, (...args: (string | number)[]) => string>} Go the object that main_js.go exports */
+/** @typedef {Lesson & {nodes: {has: (word: string) => boolean}}} ShownLesson nodes tells the names of nodes from terms such as t4 */
+/** @typedef {{notice?: string}} Answer */
+/** @typedef {(intent: Partial<Intent>) => Answer | undefined} Dispatch the type of `act`, which shows an error and then returns nothing */
+/**
+ * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string, complete: Completion, menu: Action[],
+ *   messages: Message[], inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
+ *   sceneText: string, sceneFile: string, count: Count | null}} Answers
+ */
+
+export class Simulator {
+  /** The lesson that was rendered last. Before the first render there is none. */
+  lesson = /** @type {ShownLesson} */ (/** @type {unknown} */ (undefined));
+  /** @type {CatalogueEntry[]} */
+  catalogue = [];
+  /** @type {string | undefined} what was wrong with the address, until something is done */
+  problem;
+  stopped = false; // the Go program has ended
+
+  /**
+   * @param {object} needs
+   * @param {Go} needs.go
+   * @param {(intent: Partial<Intent>) => void} needs.onIntent is told of each intent that was carried out
+   */
+  constructor({ go, onIntent }) {
+    this.go = go;
+    this.onIntent = onIntent;
+  }
+
+  /**
+   * Carries out an intent, or throws why it is refused.
+   * @param {Partial<Intent> | null} intent
+   * @returns {Answer}
+   */
+  call(intent) {
+    const answer = JSON.parse(this.go.call(JSON.stringify(intent)));
+    if (answer.error) throw new Error(answer.error);
+    if (intent) this.onIntent(intent);
+    return answer;
+  }
+
+  /**
+   * @template {keyof Answers} Name
+   * @param {Name} name
+   * @param {(string | number)[]} args
+   * @returns {Answers[Name]}
+   */
+  query(name, ...args) {
+    return JSON.parse(this.go[name](...args));
+  }
+
+  state() {
+    const state = this.query("state");
+    return { ...state, error: state.error || this.problem };
+  }
+
+  /** What is shown has happened, and takes no commands. */
+  get finished() {
+    return this.lesson.trace || this.lesson.recorded;
+  }
+
+  /**
+   * Adds scene files to the catalogue and returns what is wrong with them.
+   * @param {Intent["files"]} files
+   */
+  offer(files) {
+    const problems = [];
+    for (const file of files) {
+      try {
+        this.call({ type: "offer", files: [file] });
+      } catch (error) {
+        problems.push(/** @type {Error} */ (error).message);
+      }
+    }
+    return problems;
+  }
+
+  readCatalogue() {
+    this.catalogue = this.query("catalogue");
+  }
+
+  /**
+   * Reads the lesson and the catalogue again if the state is of another revision, and reports whether it was.
+   * @param {State} state
+   */
+  updateLesson(state) {
+    if (state.revision === this.lesson?.revision) return false;
+    const lesson = this.query("lesson"), names = new Set(state.nodes.map((n) => n.name));
+    const own = lesson.recorded && lesson.trace; // a table t1398 of somebody's logs is no term
+    this.lesson = Object.assign(lesson, { nodes: { has: (/** @type {string} */ word) => names.has(word) || (own && !word.includes("-")) } });
+    this.readCatalogue();
+    return true;
+  }
+}
