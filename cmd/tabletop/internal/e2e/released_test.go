@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -15,8 +16,11 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// released holds what the release d374058 wrote. These files are never written again.
-const released = "testdata/d374058/"
+// These folders hold what two releases wrote. Their files are never written again.
+const (
+	released      = "testdata/d374058/"
+	releasedLater = "testdata/564a4c5/"
+)
 
 // corrected maps the hashes of released runs that had a wrong result to today's.
 var corrected = map[string]string{
@@ -55,34 +59,57 @@ func keeps(t *testing.T, where string, want, got any) {
 
 func TestReleasedFilesKeepTheirMeaning(t *testing.T) {
 	t.Parallel()
-	var reports map[string]any
-	readJSON(t, released+"reports.json", &reports)
-	require.NotEmpty(t, reports)
-	for args, want := range reports {
-		cmd := command(t, strings.Fields(args)...)
-		cmd.Dir = released
-		printed, err := cmd.Output()
-		require.NoError(t, err, args)
-		var got any
-		require.NoError(t, json.Unmarshal(printed, &got))
-		keeps(t, args, want, got)
+	for _, dir := range []string{released, releasedLater} {
+		var reports map[string]any
+		readJSON(t, dir+"reports.json", &reports)
+		require.NotEmpty(t, reports)
+		for args, want := range reports {
+			cmd := command(t, strings.Fields(args)...)
+			cmd.Dir = dir
+			printed, err := cmd.Output()
+			require.NoError(t, err, args)
+			var got any
+			require.NoError(t, json.Unmarshal(printed, &got))
+			keeps(t, dir+": "+args, want, got)
+		}
 	}
 }
 
 func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
 	t.Parallel()
-	var links map[string]any
-	readJSON(t, released+"links.json", &links)
-	require.NotEmpty(t, links)
-	browser, base := sharedBrowser(t), sharedServer(t)
-	for _, link := range sampled(slices.Sorted(maps.Keys(links)), len(links)) {
-		t.Run(link, func(t *testing.T) {
-			p := openTab(t, browser, base, link, 1280, 720)
-			p.ready()
-			var got any
-			p.run(chromedp.Evaluate(`tabletop.state()`, &got))
-			keeps(t, "state", links[link], got)
-			p.quiet()
-		})
+	for _, dir := range []string{released, releasedLater} {
+		var links map[string]any
+		readJSON(t, dir+"links.json", &links)
+		require.NotEmpty(t, links)
+		for _, link := range sampled(slices.Sorted(maps.Keys(links)), len(links)) {
+			inSharedBrowser(t, link, func(t *testing.T, browser context.Context, base string) {
+				p := openTab(t, browser, base, link, 1280, 720)
+				p.ready()
+				var got any
+				p.run(chromedp.Evaluate(`tabletop.state()`, &got))
+				keeps(t, "state", links[link], got)
+				p.quiet()
+			})
+		}
 	}
+}
+
+func TestReleasedProgressKeepsItsMeaning(t *testing.T) {
+	t.Parallel()
+	var progress struct {
+		Storage   map[string]string
+		FrontPage any `json:"front_page"`
+	}
+	readJSON(t, releasedLater+"progress.json", &progress)
+	require.NotEmpty(t, progress.Storage)
+	p := openTab(t, sharedBrowser(t), sharedServer(t), "wasm/page/icon.svg", 1280, 720)
+	for key, value := range progress.Storage {
+		p.run(chromedp.Evaluate(fmt.Sprintf(`localStorage.setItem(%q, %q)`, key, value), nil))
+	}
+	p.run(chromedp.Navigate(p.base))
+	p.ready()
+	var got any
+	p.run(chromedp.Evaluate(`({done: [...document.querySelectorAll(".card.done")].map((card) => card.dataset.scene),
+		start: document.querySelector("#start").getAttribute("href")})`, &got))
+	keeps(t, "front page", progress.FrontPage, got)
 }
