@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"context"
+	"log"
 	"net/url"
 	"os"
 	"os/exec"
@@ -60,7 +61,12 @@ func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context
 		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup"), // pages of its own, which double its start
 	}, more...)
 	alloc, cancelAlloc := chromedp.NewExecAllocator(context.Background(), options...)
-	browser, cancel := chromedp.NewContext(alloc, chromedp.WithBrowserOption(chromedp.WithDialTimeout(never)))
+	browser, cancel := chromedp.NewContext(alloc, chromedp.WithBrowserOption(chromedp.WithDialTimeout(never)),
+		chromedp.WithErrorf(func(format string, args ...any) {
+			if !strings.HasPrefix(format, "unhandled") { // events that are newer than chromedp
+				log.Printf(format, args...)
+			}
+		}))
 	stop = func() { cancel(); cancelAlloc() }
 	wait, started := patiently(t.Context())
 	defer started()

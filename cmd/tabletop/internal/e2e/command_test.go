@@ -4,8 +4,6 @@ import (
 	"bufio"
 	"context"
 	"io"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -161,31 +159,4 @@ func TestBundle(t *testing.T) {
 		assert.FileExists(t, filepath.Join(dir, filepath.FromSlash(name)))
 	}
 	assert.NoFileExists(t, filepath.Join(dir, "assets", "assets.go"))
-}
-
-// TestBudget measures what the server sends; .ci/payload measures the static site.
-func TestBudget(t *testing.T) {
-	command(t)
-	page, err := site.Load(t.Context(), io.Discard)
-	require.NoError(t, err)
-	handler, _, err := page.Handler("")
-	require.NoError(t, err)
-	first, rest, worker := 0, 0, 0
-	for name := range page.Files {
-		w, r := httptest.NewRecorder(), httptest.NewRequest(http.MethodGet, "/"+name, nil)
-		r.Header.Set("Accept-Encoding", "gzip")
-		handler.ServeHTTP(w, r)
-		switch {
-		case strings.HasSuffix(name, ".txt"): // licences are not loaded
-		case strings.Contains(name, "worker"):
-			worker += w.Body.Len()
-		case name == "main.wasm" || name == "wasm_exec.js":
-			rest += w.Body.Len()
-		default:
-			first += w.Body.Len()
-		}
-	}
-	assert.LessOrEqual(t, first, 90_000)
-	assert.LessOrEqual(t, first+rest, 5_200_000)
-	assert.LessOrEqual(t, worker, 4_200_000)
 }

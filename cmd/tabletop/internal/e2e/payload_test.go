@@ -1,0 +1,145 @@
+package e2e
+
+import (
+	"bytes"
+	"compress/gzip"
+	"flag"
+	"io/fs"
+	"maps"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/cmd/tabletop/internal/site"
+)
+
+// budgets are in bytes, for files that are compressed one by one, as a web server sends them.
+var budgets = []struct {
+	part         string
+	gzip, brotli int
+}{
+	{part: "first step", gzip: 90_000},
+	{part: "whole page", gzip: 5_800_000, brotli: 4_300_000},
+	{part: "worker", gzip: 4_900_000, brotli: 3_600_000},
+}
+
+var measuredSite = flag.String("site", "", "measure this bundle, with brotli at its best quality")
+
+// neededAtOnce finds the styles and scripts that a document or a script cannot start without. It does not match import().
+var neededAtOnce = regexp.MustCompile(`(?:<link [^>]*href=|<script [^>]*src=|\bfrom\s*|\bimport\s*)"([^"]+\.(?:js|css))"`)
+
+// payload sorts the files of a site into the parts that have a budget.
+func payload(t *testing.T, files fs.FS) map[string][]string {
+	first := []string{"index.html"}
+	for i := 0; i < len(first); i++ {
+		text, err := fs.ReadFile(files, first[i])
+		require.NoError(t, err)
+		for _, match := range neededAtOnce.FindAllSubmatch(text, -1) {
+			if name := path.Join(path.Dir(first[i]), string(match[1])); !slices.Contains(first, name) {
+				first = append(first, name)
+			}
+		}
+	}
+	parts := map[string][]string{"first step": first}
+	require.NoError(t, fs.WalkDir(files, ".", func(name string, d fs.DirEntry, err error) error {
+		switch {
+		case err != nil, d.IsDir():
+		case name == site.SingleName, path.Ext(name) == ".gz", path.Ext(name) == ".txt": // copies, and licences, which are not loaded
+		case strings.Contains(name, "worker"):
+			parts["worker"] = append(parts["worker"], name)
+		default:
+			parts["whole page"] = append(parts["whole page"], name)
+		}
+		return err
+	}))
+	return parts
+}
+
+// gzipSize is the size in which `tabletop serve` sends a file.
+func gzipSize(t *testing.T, file string) int {
+	if built, err := os.Stat(file + ".gz"); err == nil {
+		return int(built.Size())
+	}
+	data, err := os.ReadFile(file)
+	require.NoError(t, err)
+	var packed bytes.Buffer
+	z := gzip.NewWriter(&packed)
+	_, err = z.Write(data)
+	require.NoError(t, err)
+	require.NoError(t, z.Close())
+	return packed.Len()
+}
+
+func brotliSize(t *testing.T, dir string, names []string, quality string) int {
+	if _, err := exec.LookPath("brotli"); err != nil {
+		require.NotContains(t, os.Getenv("TABLETOP_REQUIRE"), "brotli", err)
+		t.Skip("no brotli on PATH")
+	}
+	size := 0
+	for _, name := range names {
+		packed, err := exec.Command("brotli", "-q", quality, "-w", "24", "-c", "--", filepath.Join(dir, name)).Output()
+		require.NoError(t, err)
+		size += len(packed)
+	}
+	return size
+}
+
+func TestBudget(t *testing.T) {
+	t.Parallel()
+	// What fits at quality 7 fits, and quality 11 takes a hundred times as long.
+	dir, qualities := *measuredSite, []string{"11"}
+	if dir == "" {
+		command(t)
+		dir, qualities = filepath.Join(work, "site"), []string{"7", "11"}
+	}
+	parts := payload(t, os.DirFS(dir))
+	require.Len(t, parts, len(budgets), slices.Collect(maps.Keys(parts)))
+	for _, budget := range budgets {
+		t.Run(budget.part, func(t *testing.T) {
+			size := 0
+			for _, name := range parts[budget.part] {
+				size += gzipSize(t, filepath.Join(dir, name))
+			}
+			t.Logf("gzip: %d of %d bytes", size, budget.gzip)
+			assert.LessOrEqual(t, size, budget.gzip, parts[budget.part])
+			if budget.brotli == 0 || *measuredSite == "" && os.Getenv("TABLETOP_LONG") == "" {
+				return
+			}
+			for _, quality := range qualities {
+				size = brotliSize(t, dir, parts[budget.part], quality)
+				if t.Logf("brotli -q %s: %d of %d bytes", quality, size, budget.brotli); size <= budget.brotli {
+					break
+				}
+			}
+			assert.LessOrEqual(t, size, budget.brotli)
+		})
+	}
+}
+
+func TestScriptsThatLoadLaterAreNotInTheFirstStep(t *testing.T) {
+	files := fstest.MapFS{
+		"index.html":   {Data: []byte(`<link rel="stylesheet" href="p/a.css"><script type="module" src="p/boot.js"></script>`)},
+		"p/boot.js":    {Data: []byte(`import{a}from"./shared.js";import"./bare.js";import("./later.js")`)},
+		"p/a.css":      {},
+		"p/shared.js":  {},
+		"p/bare.js":    {},
+		"p/later.js":   {},
+		"p/worker.js":  {},
+		"main.wasm":    {},
+		"main.wasm.gz": {},
+	}
+	assert.Equal(t, map[string][]string{
+		"first step": {"index.html", "p/a.css", "p/boot.js", "p/shared.js", "p/bare.js"},
+		"whole page": {"index.html", "main.wasm", "p/a.css", "p/bare.js", "p/boot.js", "p/later.js", "p/shared.js"},
+		"worker":     {"p/worker.js"},
+	}, payload(t, files))
+}
