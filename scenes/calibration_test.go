@@ -81,6 +81,7 @@ func hunt(t *testing.T, s *Scene, o Options, seeds uint64) (tally Tally) {
 
 // The engine lands where the real cluster landed. The bounds are wide enough for the few recorded runs and no wider.
 func TestCalibration(t *testing.T) {
+	t.Parallel()
 	s := find(t, "kudu-3266")
 	seeds := uint64(150)
 	if os.Getenv("TABLETOP_LONG") != "" {
@@ -123,6 +124,7 @@ func TestCalibration(t *testing.T) {
 
 // A killed voter refuses a vote call at once, so that a burnt term costs half of what it costs beside a frozen one.
 func TestABurntTermBesideAKilledVoter(t *testing.T) {
+	t.Parallel()
 	source, err := os.ReadFile("testdata/killed-leader.scene")
 	require.NoError(t, err)
 	s, err := Parse("killed-leader.scene", source)

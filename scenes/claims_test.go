@@ -20,6 +20,7 @@ func seedsOf(few, many uint64) uint64 {
 
 // What docs/calibration.md says of the switches, beside the table of the recorded cluster.
 func TestWhatTheSwitchesDo(t *testing.T) {
+	t.Parallel()
 	s := find(t, "kudu-3266")
 	n := seedsOf(100, 2000)
 	share := func(variant string, settings ...string) float64 {
@@ -40,6 +41,7 @@ func TestWhatTheSwitchesDo(t *testing.T) {
 
 // Reads that a quorum or a lease vouches for are never stale, whatever the machine.
 func TestVouchedReadsAreNeverStale(t *testing.T) {
+	t.Parallel()
 	s := find(t, "kudu-3266")
 	for _, variant := range []string{"read-index", "clock-lease"} {
 		for _, machine := range []string{"idle", "loaded", "slow-build"} {
@@ -53,6 +55,7 @@ func TestVouchedReadsAreNeverStale(t *testing.T) {
 
 // Who notices last wins, and a burnt term beside a frozen voter costs two calls that time out.
 func TestElectionsOfKudu(t *testing.T) {
+	t.Parallel()
 	tally := hunt(t, find(t, "kudu-3266"), Options{Settings: set("machine", "idle")}, seedsOf(300, 2000))
 	require.Greater(t, float64(tally.Measures.LastWon), 0.95*float64(tally.Measures.Detected))
 	for _, d := range tally.Measures.BurntFailovers {
@@ -67,6 +70,7 @@ func TestElectionsOfKudu(t *testing.T) {
 // The viewer may choose another seed. But for what is a race, which the anomalies are, it tells the same story, with the same
 // answers to its questions: in few runs another master than the script's is the first to lead.
 func TestOtherSeedsTellTheSameStory(t *testing.T) {
+	t.Parallel()
 	n := seedsOf(10, 100)
 	for _, s := range simulations() {
 		for _, v := range s.Variants {

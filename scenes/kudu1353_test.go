@@ -12,6 +12,7 @@ import (
 // The ticket names four ways out. What each does was predicted from how 0.7 works, before any was run: the event that
 // unsticks the alter, or what is missing all the same.
 func TestWhatEachProposalOfKUDU1353Does(t *testing.T) {
+	t.Parallel()
 	for _, c := range []struct {
 		variant string
 		outcome check.Outcome
@@ -64,6 +65,7 @@ func (r *runner) judgeLine(t *testing.T, text string) verdict {
 }
 
 func TestTheSoftStateOfALeaderIsRebuiltFromReports(t *testing.T) {
+	t.Parallel()
 	s, err := Find("kudu-1353")
 	require.NoError(t, err)
 	run, err := s.Run(Options{Variant: "shipped"})

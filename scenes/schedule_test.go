@@ -1,11 +1,11 @@
 package scenes
 
 import (
-	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
+	"runtime"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -129,27 +129,20 @@ func exerciseSeeds(from, to uint64) exercise {
 	return x
 }
 
-// schedulesEnv tells a process that the test has started which seeds are its share.
-const schedulesEnv = "TABLETOP_SCHEDULES"
-
 func TestRandomSchedules(t *testing.T) {
-	if share := os.Getenv(schedulesEnv); share != "" {
-		var from, to uint64
-		_, err := fmt.Sscanf(share, "%d-%d", &from, &to)
-		require.NoError(t, err)
-		text, err := json.Marshal(exerciseSeeds(from, to))
-		require.NoError(t, err)
-		fmt.Printf("\n%s%s\n", schedulesEnv, text)
-		return
-	}
+	t.Parallel()
 	long := os.Getenv("TABLETOP_LONG") != ""
+	n := seedsOf(150, 10_000)
+	shares := make([]exercise, runtime.GOMAXPROCS(0))
+	var running sync.WaitGroup
+	for i := range shares {
+		seed := func(share int) uint64 { return 1 + n*uint64(share)/uint64(len(shares)) }
+		running.Go(func() { shares[i] = exerciseSeeds(seed(i), seed(i+1)) })
+	}
+	running.Wait()
 	x := exercise{Faults: map[string]int{}}
-	if long {
-		for _, o := range inProcesses(t, 10_000, 2) {
-			x.add(o)
-		}
-	} else {
-		x = exerciseSeeds(1, 151)
+	for _, share := range shares {
+		x.add(share)
 	}
 	t.Log(x.String())
 	for _, f := range x.Failures {
@@ -165,28 +158,4 @@ func TestRandomSchedules(t *testing.T) {
 	for _, k := range faultKinds() {
 		require.GreaterOrEqual(t, x.Faults[k], least, k)
 	}
-}
-
-// inProcesses shares out schedules to processes: engines in one process must take turns.
-func inProcesses(t *testing.T, n, processes uint64) (all []exercise) {
-	var running []*exec.Cmd
-	var outputs []*strings.Builder
-	for i := range processes {
-		cmd := exec.Command(os.Args[0], "-test.run=^TestRandomSchedules$", "-test.timeout=30m")
-		cmd.Env = append(os.Environ(), fmt.Sprintf("%s=%d-%d", schedulesEnv, 1+n*i/processes, 1+n*(i+1)/processes))
-		out := &strings.Builder{}
-		cmd.Stdout, cmd.Stderr = out, out
-		require.NoError(t, cmd.Start())
-		running, outputs = append(running, cmd), append(outputs, out)
-	}
-	for i, cmd := range running {
-		require.NoError(t, cmd.Wait(), outputs[i].String())
-		_, after, ok := strings.Cut(outputs[i].String(), "\n"+schedulesEnv)
-		require.True(t, ok, outputs[i].String())
-		text, _, _ := strings.Cut(after, "\n")
-		var x exercise
-		require.NoError(t, json.Unmarshal([]byte(text), &x))
-		all = append(all, x)
-	}
-	return all
 }

@@ -23,10 +23,12 @@ import (
 // The stage knows a run from its trace alone. At random instants of random fault schedules, the logs and maps in its display list
 // are compared with the disks and the memory of the engine.
 func TestDrawnLogAndMapAreTheEngines(t *testing.T) {
+	t.Parallel()
 	guessing := Version07()
 	guessing.ComparesSchemas = false
 	for name, b := range map[string]Behaviour{"0.7": guessing, "0.10": Version010(), "1.17": Version117()} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			seen := map[string]int{}
 			for seed := uint64(1); seed <= 2+stressSeeds()/20; seed++ {
 				s := &stress{seed: seed, rig: rig{t: t, k: sim.New(seed), b: trace.NewBuilder(trace.Header{Seed: seed})}}

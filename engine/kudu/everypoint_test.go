@@ -125,6 +125,7 @@ func outages(moments []int) (all []outage) {
 }
 
 func TestAnyProcessMayFailAtEveryMomentOfAChange(t *testing.T) {
+	t.Parallel()
 	masters, others := 311, 997 // one of so many
 	if os.Getenv("TABLETOP_LONG") != "" {
 		masters, others = 1, 11
@@ -132,6 +133,7 @@ func TestAnyProcessMayFailAtEveryMomentOfAChange(t *testing.T) {
 	for name, b := range map[string]Behaviour{"0.10": Version010(), "1.17": Version117()} {
 		for _, c := range changes() {
 			t.Run(name+" "+c.name, func(t *testing.T) {
+				t.Parallel()
 				tried := 0
 				for i, o := range outages(moments(t, b, c)) {
 					if one := o.of(masters, others); i%one != 0 {

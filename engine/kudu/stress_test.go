@@ -320,10 +320,12 @@ func (s *stress) history(ops []trace.Operation) string {
 }
 
 func TestRandomDDLUnderRandomFaults(t *testing.T) {
+	t.Parallel()
 	guessing := Version07()
 	guessing.ComparesSchemas = false // its client takes a table that somebody else has created for its own
 	for name, b := range map[string]Behaviour{"0.7": guessing, "0.10": Version010(), "1.17": Version117()} {
 		t.Run(name, func(t *testing.T) {
+			t.Parallel()
 			nudges, undecided := 0, 0
 			for seed := uint64(1); seed <= stressSeeds(); seed++ {
 				s := newStress(t, seed, b)
