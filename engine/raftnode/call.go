@@ -23,7 +23,13 @@ func (n *Node) dispatch(m *pb.Message) {
 	case pb.MsgVote, pb.MsgPreVote:
 		n.asked = append(n.asked, voteCall{call: n.host.Call(to.Node(), Request{m}, n.drawn), message: m})
 	case pb.MsgHeartbeat:
-		if n.Etcd || len(m.GetContext()) > 0 { // confirms a ReadIndex; raft's periodic ones are replaced by ours
+		switch p := n.peer(to); {
+		case len(m.GetContext()) > 0: // confirms a ReadIndex
+			n.push(to, m)
+		case !n.Etcd: // raft's periodic ones are replaced by ours
+		case p.lost:
+			n.push(to, n.probe(p))
+		default:
 			n.push(to, m)
 		}
 	case pb.MsgApp, pb.MsgSnap:

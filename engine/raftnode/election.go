@@ -53,9 +53,7 @@ func (n *Node) lead() {
 func (n *Node) greet(p *peer) {
 	p.outstanding, p.held, p.acked, p.match, p.idle = false, nil, -forever, 0, false
 	p.heard, p.exchanges, p.received, p.next, p.lost = n.host.Now(), 0, 0, 0, false
-	if !n.Etcd {
-		n.armHeartbeat(p)
-	}
+	n.armHeartbeat(p)
 }
 
 // follow is the moment of stepping down.
@@ -85,6 +83,9 @@ func (n *Node) accepted(from trace.NodeID) {
 }
 
 func (n *Node) armHeartbeat(p *peer) {
+	if n.Etcd {
+		return // raft beats at each tick
+	}
 	n.host.Arm(Timer{Kind: HeartbeatTimer, Peer: p.id}, n.host.Now()+n.Phases.Around(n.Heartbeat))
 }
 

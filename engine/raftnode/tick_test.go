@@ -54,3 +54,14 @@ func TestTheEtcdTimeoutStandsStillInAPause(t *testing.T) {
 	require.Zero(t, m.node.Term())
 	require.Equal(t, phase, m.timers[Timer{Kind: TickTimer}]%m.node.Heartbeat)
 }
+
+func TestAnEtcdLeaderBeatsOnlyAtItsTicks(t *testing.T) {
+	g := newGroup(t, Options{Etcd: true})
+	g.run(20_000_000)
+	l := g.leader()
+	require.True(t, proposed(l.node, "x"))
+	g.run(g.now + 1)
+	before := g.calls
+	g.run(g.now + 20*l.node.Heartbeat)
+	require.EqualValues(t, 2*20, g.calls-before)
+}
