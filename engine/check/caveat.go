@@ -23,8 +23,15 @@ const (
 	NoOtherWriter      CaveatKind = "no-other-writer"
 	NamedKeysOnly      CaveatKind = "named-keys-only"
 	TableOperation     CaveatKind = "table-operation"
+	nilReadPasses      CaveatKind = "nil-read"
 	// MissingField is about the lines of a history file, which a trace does not hold.
 	MissingField CaveatKind = "missing-field"
+)
+
+// These are reported as InitialValue, each with a text of its own.
+const (
+	startsAsZero      CaveatKind = "starts as 0"
+	startsAsNilOrZero CaveatKind = "starts as nil or 0"
 )
 
 // Caveat is an assumption behind the linearizability verdict, or a reason why there is no verdict.
@@ -55,7 +62,7 @@ func firstFew(items []string) string {
 	return fmt.Sprintf("%s and %d more", strings.Join(items[:most], ", "), len(items)-most)
 }
 
-// caveats returns at most one caveat of each kind, so that a long history does not bury its verdict.
+// caveats returns at most one caveat of each text, so that a long history does not bury its verdict.
 func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 	about := map[CaveatKind][]trace.Operation{}
 	for _, h := range histories {
@@ -65,6 +72,7 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 		for _, h := range histories {
 			about[NothingToCheck] = append(about[NothingToCheck], h.operations...)
 		}
+		about[NothingToCheck] = slices.DeleteFunc(about[NothingToCheck], func(o trace.Operation) bool { return o.Verb == startVerb })
 	}
 	for _, form := range []struct {
 		kind CaveatKind
@@ -78,11 +86,17 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 		{NothingToCheck, "nothing to check: there are only unanswered reads, refusals or table operations, " +
 			"which include write K V where no key is read: %s"},
 		{InitialValue, "assuming that the key or table existed before the history began: %s"},
+		{startsAsZero, "assuming that the register started as 0, as in knossos's own tests, and not as nil: %s"},
+		{startsAsNilOrZero, "assuming that the register started as nil or 0, and that the history is complete; another start would explain %s"},
+		{nilReadPasses, "assuming, as knossos does, that a read of nil is right whatever the register holds; if nil means absent, a write was lost: %s"},
 		{NoOtherWriter, "assuming that no client outside the history wrote while it ran: nothing in it writes the value returned by %s"},
 		{NamedKeysOnly, "assuming that an unchecked operation touches no key but those it names: %s"},
 		{TableOperation, "assuming right answers to table operations, which are not checked: %s"},
 	} {
 		c := Caveat{Kind: form.kind}
+		if c.Kind == startsAsZero || c.Kind == startsAsNilOrZero {
+			c.Kind = InitialValue
+		}
 		var texts []string
 		seen := map[string]bool{}
 		for _, o := range about[form.kind] {
@@ -131,17 +145,27 @@ func (h checkedHistory) explain(verdict *bool, add func(kind CaveatKind, operati
 	switch {
 	case verdict == nil:
 		for _, part := range h.gaveUp {
-			add(SearchLimit, part[0].operation)
+			add(SearchLimit, withoutStart(part)[0].operation)
 		}
 	case yes:
 		for _, part := range h.passed {
-			if !passesFromEmpty(part) {
+			for _, a := range lateNilReads(part) {
+				add(nilReadPasses, a.operation)
+			}
+			if isStart(part[0]) {
+				if i := slices.IndexFunc(part, needsZero); i >= 0 && !passesFromNil(part) {
+					add(startsAsZero, part[i].operation)
+				}
+			} else if !passesFromEmpty(part) {
 				first := slices.IndexFunc(part, func(a action) bool { return a.answer != unknown })
 				add(InitialValue, part[max(first, 0)].operation)
 			}
 		}
 	default:
 		for _, part := range h.failed {
+			if a, ok := explainedByAnotherStart(part); ok {
+				add(startsAsNilOrZero, a.operation)
+			}
 			written := writtenValues(part)
 			for _, a := range part {
 				if a.verb == "get" && a.value != notFound && !written[keyValue{a.registers[0], a.value}] {

@@ -70,7 +70,7 @@ func Findings(t *trace.Trace) []Finding { return findings(t, histories(t), oneCl
 func histories(t *trace.Trace) (all [][]trace.Operation) {
 	type whose struct{ cluster, history int }
 	places := map[whose]int{}
-	for _, o := range append(trace.Operations(t), unreadLines(t)...) {
+	for _, o := range slices.Concat(starts(t), trace.Operations(t), unreadLines(t)) {
 		var k whose
 		if o.Client != 0 {
 			client := t.Node(o.Client)

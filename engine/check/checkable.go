@@ -7,7 +7,7 @@ func Checkable(t *trace.Trace) int {
 	n := 0
 	for _, history := range histories(t) {
 		for _, a := range parseAll(history) {
-			if a.family != unchecked {
+			if a.family != unchecked && !isStart(a) {
 				n++
 			}
 		}

@@ -39,8 +39,8 @@ func withSimulatedAnswer(o trace.Operation, a action) action {
 // withoutUnobserved drops the unanswered writes of a register whose value nothing reads or expects. That they never took effect
 // explains all that their taking effect would, and each of them doubles the search.
 func withoutUnobserved(part []action) []action {
-	if part[0].family != values || slices.ContainsFunc(part, func(a action) bool { return a.answer == notApplied || a.verb == anyWrite }) {
-		return part // a failed comparison may have met any value
+	if part[0].family != values || slices.ContainsFunc(part, func(a action) bool { return a.answer == notApplied || a.verb == anyWrite || a.version.known }) {
+		return part // a failed comparison may have met any value, and a version counts every write
 	}
 	observed := map[string]bool{}
 	for _, a := range part {

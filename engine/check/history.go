@@ -46,6 +46,10 @@ type action struct {
 	expected  string // what a cas, or a create with a value, must find
 	ignored   bool   // it has no model, and is known to change nothing that has one
 	call, ret int64
+
+	nilRead  bool           // a read that is right whatever the register holds
+	version  version        // of the register afterwards
+	versions *versionSearch // shared by all actions on the register
 }
 
 // actions translates a history. Of an operation that took more than one attempt the last got the answer, if there was one,
@@ -134,6 +138,8 @@ func parse(o trace.Operation) action {
 		return parseWrite(o)
 	case "cas":
 		return withSimulatedAnswer(o, parseCAS(o))
+	case startVerb:
+		a.family, a.registers, a.answer = values, words, done
 	case "insert":
 		return parseInsert(o)
 	}

@@ -33,8 +33,11 @@ func linearizable(part []action) *bool {
 		}
 		return climbs(part)
 	}
+	if part = withoutNilReads(part); len(part) == 0 {
+		return new(true)
+	}
 	const few = 8
-	if len(part) > few && !oneByOne(part) {
+	if len(part) > few && !oneByOne(part) && !countsVersions(part) { // with versions each read narrows the search
 		for i, a := range part {
 			if mayWrite(a) {
 				continue
@@ -55,7 +58,12 @@ func linearizable(part []action) *bool {
 }
 
 // search looks for an order of all operations on a key. It is made once, and so may take twice as many steps as one for a single read.
-func search(part []action) *bool { return searchUpTo(part, 2*stepLimit(len(part))) }
+func search(part []action) *bool {
+	if countsVersions(part) {
+		return searchVersions(part)
+	}
+	return searchUpTo(part, 2*stepLimit(len(part)))
+}
 
 func searchUpTo(part []action, limit int) *bool {
 	registers := map[string]int{}
@@ -151,8 +159,9 @@ func partitions(all []action) [][]action {
 		}
 		parts[i] = append(parts[i], a)
 	}
+	parts = slices.DeleteFunc(parts, func(part []action) bool { return len(part) == 1 && isStart(part[0]) })
 	for i := range parts {
-		parts[i] = withoutUnobserved(withoutIdle(parts[i]))
+		parts[i] = withoutUnobserved(withoutIdle(withFirstVersion(parts[i])))
 	}
 	return parts
 }

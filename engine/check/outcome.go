@@ -129,6 +129,7 @@ func accessOf(a action, i int) access {
 	case a.family == counters:
 		x.counter(a)
 	case a.answer == notApplied: // it tells only what was not there
+	case a.nilRead, isStart(a): // neither tells one value
 	case mayWrite(a):
 		if x.write = "=" + a.value; a.verb == "create" || a.verb == "cas" {
 			x.condition = "=" + a.expected

@@ -16,7 +16,10 @@ func parseRead(o trace.Operation, words []string) action {
 	if len(words) == 0 {
 		return action{}
 	}
-	a := action{family: values, verb: "get", registers: words[:1], value: o.Result}
+	a := action{family: values, verb: "get", registers: words[:1]}
+	if a.value, a.version = cutVersion(o.Result); a.value == NilRead {
+		a.value, a.nilRead = notFound, true
+	}
 	// Any other argument, such as a revision or a range, may change what the answer means.
 	plain := len(words) == 1 || len(words) == 2 && (words[1] == "serializable" || words[1] == "linearizable")
 	if plain && !o.Open() && !endless(o.Result) && o.Result != NoValue {
@@ -37,6 +40,7 @@ func parseWrite(o trace.Operation) action {
 	case len(args) > 0:
 		return action{}
 	}
+	o.Result, a.version = cutVersion(o.Result)
 	if hasAnswer(o) && (succeeded(o.Result) || o.Result == a.value && nameAnswer(o) == unknown) { // some clients echo the value
 		a.answer = done
 	}
@@ -58,6 +62,7 @@ func parseCAS(o trace.Operation) action {
 	if o.Open() {
 		return a
 	}
+	o.Result, a.version = cutVersion(o.Result)
 	switch result := strings.ToLower(o.Result); {
 	case succeeded(result):
 		a.answer = applied
@@ -136,11 +141,18 @@ type registerState struct {
 	// excluded holds the values that failed compare-and-sets rule out while the value is unknown: quoted, sorted and one
 	// a line, because porcupine compares states with ==.
 	excluded string
+	// nilOrZero narrows an unknown value to those with which a Jepsen register starts.
+	nilOrZero bool
+	version   version
+	reads     int // how many have told this version
 }
 
 func (s registerState) mayHold(value string) bool {
 	if s.known {
 		return s.value == value
+	}
+	if s.nilOrZero && value != notFound && value != "0" {
+		return false
 	}
 	return s.excluded == "" || !slices.Contains(strings.Split(s.excluded, "\n"), strconv.Quote(value))
 }
@@ -151,23 +163,39 @@ func (s registerState) without(value string) (bool, registerState) {
 	}
 	all := append(strings.Split(s.excluded, "\n"), strconv.Quote(value))
 	slices.Sort(all)
-	return true, registerState{excluded: strings.Join(slices.Compact(all), "\n")}
+	s.excluded = strings.Join(slices.Compact(all), "\n")
+	return !s.nilOrZero || s.mayHold(notFound) || s.mayHold("0"), s
 }
 
 // stepValue applies an unanswered write whenever it can: the order in which it comes last covers the case that it was lost.
 func stepValue(s registerState, a *action) (bool, registerState) {
-	after := registerState{known: true, value: a.value}
 	switch {
 	case a.verb == anyWrite:
 		return true, registerState{}
+	case a.verb == startVerb:
+		return true, registerState{nilOrZero: true, version: a.version}
 	case a.verb == "get":
-		return s.mayHold(a.value), after
+		return stepRead(s, a)
 	case a.answer == notApplied:
 		return s.without(a.expected)
 	case (a.verb == "cas" || a.verb == "create") && !s.mayHold(a.expected):
-		return a.answer == unknown, s
+		return a.answer == unknown && a.versions.allReached(s.version), s
 	}
-	return true, after
+	next, ok := s.version.next().match(a.version)
+	after := registerState{known: true, value: a.value, version: next}
+	return ok && a.versions.allows(a, s, after), after
+}
+
+func stepRead(s registerState, a *action) (ok bool, after registerState) {
+	after = registerState{known: true, value: a.value, reads: s.reads}
+	if a.nilRead {
+		after = s
+	}
+	if a.version.known {
+		after.reads++
+	}
+	after.version, ok = s.version.match(a.version)
+	return ok && (a.nilRead || s.mayHold(a.value)), after
 }
 
 // anyCount is the state of a counter whose value is unknown.

@@ -101,6 +101,6 @@ func passesFromEmpty(part []action) bool {
 	if part[0].family == counters {
 		checker = climbs
 	}
-	ok := checker(append(reads, part...))
+	ok := checker(append(reads, withoutNilReads(part)...))
 	return ok != nil && *ok
 }
