@@ -111,6 +111,11 @@ func (m *inference) limits() (all []string) {
 	}) {
 		all = append(all, "a Jepsen history has no dates: its times count from 1970-01-01, and where it has none they only keep the order of its lines")
 	}
+	for _, l := range m.roster.Logs {
+		if l.History != nil && l.History.OtherWorkload > 0 {
+			all = append(all, fmt.Sprintf("%s:%d is no read, write or cas of a register, so this Jepsen history is not checked", l.Path, l.History.OtherWorkload))
+		}
+	}
 	return append(append(append(all, m.roster.WarningsOnlyLimits()...), m.roster.UnattributedLimits()...), m.findingLimits...)
 }
 
@@ -123,6 +128,7 @@ func (m *inference) files() []report.File {
 		case l.History != nil:
 			f.Lines = l.History.Lines
 			f.Matched = len(l.History.Operations) + len(l.History.Marks) + l.Repeated
+			f.Matched = min(f.Matched, f.Lines) // a line of EDN may hold many operations
 			f.Skipped = f.Lines - f.Matched
 			f.YearKnown, f.ZoneKnown = !l.History.Undated, true
 			f.First, f.Last = spanned(l.History)

@@ -46,7 +46,8 @@ func table() map[string]row {
 
 		"engine/sim": {4, nil}, "engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
-		"scenes/recorded": {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
+		"replay/internal/edn": {4, []string{"olympos.io/encoding/edn"}},
+		"scenes/recorded":     {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
 		"engine/netsim": {5, nil}, "replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},

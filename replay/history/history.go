@@ -31,6 +31,8 @@ type History struct {
 	Unread []Unread
 	// Undated says that its times count from the start of a test, or only keep the order of its lines.
 	Undated bool
+	// OtherWorkload is the line of the first call which shows that a Jepsen history is not one of registers, 0 for none.
+	OtherWorkload int
 }
 
 // Operation is one call of a client. Times are microseconds since 1970 UTC by the client's clock.
@@ -55,6 +57,8 @@ type Operation struct {
 	Offset int64
 	// MissingField says that it is open only because its line lacks "ok" or "time".
 	MissingField bool
+	// StartsRegister says that it is the first operation on a register of a Jepsen test, which starts as nil or 0.
+	StartsRegister bool
 }
 
 // Exact reports whether its stamps are finer than a millisecond.

@@ -2,61 +2,77 @@ package history
 
 import (
 	"bytes"
+	"cmp"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"tabletop/replay/internal/edn"
 )
 
-// jepsenEvent is a line of Jepsen's: an invocation, or how one ended. The fields are as EDN has them.
+// jepsenEvent is an invocation, how one ended, or text that may have been either. The fields are undecoded EDN.
 type jepsenEvent struct {
-	process, outcome, function, value, failure string
-	at                                         int64 // microseconds since 1970 if dated, else since the test began; -1 for none
-	dated                                      bool
+	place
+	process, outcome, function, key, value, failure string
+	at                                              int64 // microseconds since 1970 if dated, else since the test began; -1 for none
+	dated                                           bool
+	// what and want are set for text that cannot be read, as in a LineError.
+	what, want string
+	// maybeMessage says that in a log this would be part of a message, such as the checker's result, and no operation.
+	maybeMessage bool
 }
+
+const (
+	wantOperation = "an operation with :process, :type, :f and :value, as a map or in columns on one line"
+	wantProcess   = "a :process, which pairs an :invoke with its end"
+)
+
+var jepsenOutcomes = []string{":invoke", ":ok", ":fail", ":info"}
 
 var (
 	// As jepsen.log and history.txt have it: INFO  jepsen.util - 3	:ok	:cas	[3 0]
-	jepsenColumns = regexp.MustCompile(`(?:^|jepsen\.(?:util|print)[\s:-]+)(\d+|:nemesis)\s+(:(?:invoke|ok|fail|info))\s+(:[\w-]+)\s*(.*)`)
+	jepsenColumns = regexp.MustCompile(`(?:^|\s|jepsen\.(?:util|print)[:-]+)(\d+|:[\w-]+)\s+(:(?:invoke|ok|fail|info))\s+(:[^\s,]+)`)
 	jepsenDate    = regexp.MustCompile(`\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?`)
 )
 
-// ScoreJepsen returns how many lines of a sample are operations of a Jepsen test.
-func ScoreJepsen(sample []byte) int {
-	n := 0
-	for line := range bytes.Lines(sample) {
-		if bytes.Contains(line, []byte(":invoke")) || bytes.Contains(line, []byte(":ok")) {
-			if _, ok := jepsenLine(string(trim(line))); ok {
-				n++
-			}
-		}
+// mapEvent reads {:process 0, :type :ok, :f :write, :value 1, :time 2000000}.
+func mapEvent(m map[string][]byte) (jepsenEvent, bool) {
+	e := jepsenEvent{process: string(m[":process"]), outcome: string(m[":type"]), key: string(m[":key"]), value: string(m[":value"]), at: -1}
+	e.function = cmp.Or(string(m[":f"]), ":txn") // Elle's histories of transactions may leave it out
+	if failure := string(m[":error"]); failure != "nil" {
+		e.failure = oneLine(failure)
 	}
-	return n
+	if ns, err := strconv.ParseUint(string(m[":time"]), 10, 63); err == nil {
+		e.at = int64(ns / 1000)
+	}
+	return e, slices.Contains(jepsenOutcomes, e.outcome)
 }
 
-// jepsenLine reads {:process 0, :type :ok, :f :write, :value 1, :time 2000000}, or the same in columns.
-func jepsenLine(line string) (jepsenEvent, bool) {
-	if m, ok := ednMap(line); ok && m[":process"] != "" && m[":type"] != "" && m[":f"] != "" {
-		e := jepsenEvent{process: m[":process"], outcome: m[":type"], function: m[":f"], value: m[":value"], failure: m[":error"], at: -1}
-		if ns, err := strconv.ParseUint(m[":time"], 10, 63); err == nil {
-			e.at = int64(ns / 1000)
-		}
-		return e, true
-	}
-	m := jepsenColumns.FindStringSubmatch(line)
-	if m == nil {
-		return jepsenEvent{}, false
-	}
-	e := jepsenEvent{process: m[1], outcome: m[2], function: m[3], at: -1}
-	rest, whole := elements(m[4])
-	if len(rest) > 0 {
-		e.value, e.failure = rest[0], strings.Join(rest[1:], " ")
-	}
-	if e.failure == "" && (e.outcome == ":info" || e.outcome == ":fail") && strings.HasPrefix(e.value, ":") {
+// columnEvent reads a line in which jepsenColumns has found the given submatches.
+func columnEvent(line []byte, found []int) (jepsenEvent, bool) {
+	column := func(i int) string { return string(line[found[2*i]:found[2*i+1]]) }
+	e := jepsenEvent{process: column(1), outcome: column(2), function: column(3), at: -1}
+	value, rest, err := edn.Cut(line[found[1]:])
+	e.value, e.failure = string(value), oneLine(string(bytes.Trim(rest, edn.Spaces)))
+	needsValue := (e.outcome == ":invoke" || e.outcome == ":ok") && e.ofClient()
+	if e.failure == "" && !needsValue && strings.HasPrefix(e.value, ":") {
 		e.failure = e.value // early versions put the error in its place
 	}
-	if t, err := parseTime(jepsenDate.FindString(line[:len(line)-len(m[0])]) + "Z"); err == nil && t.After(time.Unix(0, 0)) {
+	if t, err := parseTime(string(jepsenDate.Find(line[:found[0]])) + "Z"); err == nil && t.After(time.Unix(0, 0)) {
 		e.at, e.dated = t.UnixMicro(), true
 	}
-	return e, len(rest) > 0 && whole || e.outcome == ":info" || e.outcome == ":fail"
+	return e, (err == nil || !needsValue) && !jepsenColumns.Match(rest) // a second operation: a line end was lost
 }
+
+// ofClient tells clients from the nemesis and its like. Histories that are written by hand give clients keywords too.
+func (e jepsenEvent) ofClient() bool {
+	return !strings.HasPrefix(e.process, ":") || e.process != ":nemesis" && e.ofRegister()
+}
+
+func (e jepsenEvent) ofRegister() bool {
+	return e.function == ":read" || e.function == ":write" || e.function == ":cas"
+}
+
+func oneLine(s string) string { return strings.Join(strings.Fields(s), " ") }

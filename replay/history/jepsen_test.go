@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/check"
 	"tabletop/replay/history"
 )
 
@@ -20,7 +21,7 @@ func TestJepsenForms(t *testing.T) {
  {:type :ok, :f :cas, :value [7 [1 2]], :process 0, :time 9000}
  {:type :info, :f :start, :process :nemesis, :value "cut {a, b}"}
  {:type :invoke, :f :read, :value [8 nil], :process 1}
- #jepsen.history.Op{:type :ok, :f :read, :value [8 nil], :process 1}]`, []string{"cas 7 1 2: applied", "read 8: <not found>"}},
+ #jepsen.history.Op{:type :ok, :f :read, :value [8 nil], :process 1}]`, []string{"cas 7 1 2: applied", "read 8: nil <any value>"}},
 		"columns": {"0\t:invoke\t:write\t3\n1\t:invoke\t:cas\t[3 4]\n0\t:info\t:write\t3\t:timeout\n1\t:fail\t:cas\t[3 4]\n2\t:invoke\t:write\t\"a b\"\n",
 			[]string{"write register 3: timeout", `write register "\"a b\"": `}},
 		"another model": {"0 :invoke :delete 3\n0 :ok :delete 3\n", []string{":delete register 3: OK"}},
@@ -56,6 +57,7 @@ func TestTimesAsProgramsPrintThem(t *testing.T) {
 }
 
 func FuzzJepsen(f *testing.F) {
+	f.Add([]byte("; note\n({:process 0\n :type :invoke #_ x :f :write :value [1 [nil #{1.5 \"a\"}]]} #a.Op{:process 0 :type :ok :f :write :value [1 [1 {[2] 3N}]]})"))
 	f.Add([]byte("{:process 0, :type :invoke, :f :cas, :value [1 [2 3]], :time 5}\n{:process 0 :type :ok :f :cas :value #tag [\\a]}\n"))
 	f.Add([]byte("INFO [2025-05-06 10:00:00,123] jepsen.util 0 :invoke :read nil\n0\t:info\t:read\t:timed-out\n"))
 	f.Fuzz(func(t *testing.T, text []byte) {
@@ -65,5 +67,11 @@ func FuzzJepsen(f *testing.F) {
 			require.True(t, o.Return == -1 || o.Return > o.Call)
 			require.LessOrEqual(t, o.Line, h.Lines)
 		}
+		require.Len(t, h.Unread, len(h.Errors))
+		for _, e := range h.Errors {
+			require.LessOrEqual(t, e.Line, h.Lines)
+			require.NotContains(t, e.Error(), "\n")
+		}
+		check.Check(traceOf(h))
 	})
 }

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
@@ -17,6 +18,11 @@ func Operations(c *roster.Roster) (facts []Fact) {
 		}
 		f := Fact{At: corrected.Time(o.Call), Raw: o.Call, Node: by, Peer: o.ServerNode, InferredKind: trace.Invoke, Provenance: trace.Logged,
 			Ref: logfile.Ref{Log: int32(o.Log), Line: int32(o.Line - 1)}, Detail: &InferredDetail{Op: o.Operation}}
+		if o.StartsRegister {
+			note := f
+			note.InferredKind, note.Detail = trace.Note, &InferredDetail{Words: check.StartNote(o.Text)}
+			facts = append(facts, note)
+		}
 		facts = append(facts, f)
 		if o.Return >= 0 {
 			f.At, f.Raw, f.InferredKind = corrected.Time(max(o.Return, o.Call)), o.Return, trace.Return
