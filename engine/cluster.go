@@ -199,7 +199,7 @@ func (c *Cluster) Do(cmd Command) error {
 	first := c.last() + 1
 	err = v.Do(cmd.Args, trace.NoEvent)
 	if c.last() >= first && c.record.Events()[first].Kind == trace.Command {
-		c.record.Explain(first, nil, "“%s”: %s.", cmd, v.Help)
+		c.record.Explain(first, nil, "%s", c.whatHappened(v, first))
 	}
 	return err
 }

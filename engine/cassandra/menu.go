@@ -14,14 +14,27 @@ import (
 func (s *System) Menus() map[string]sim.Menu {
 	running := sim.While(trace.Running)
 	return map[string]sim.Menu{
-		"insert":       {Label: "Insert if absent", Unavailable: running, Suggest: suggest},
-		"cas":          {Label: "Compare and set", Unavailable: running, Suggest: suggest},
-		"read":         {Label: "Read", Unavailable: running, Suggest: suggest},
+		"insert":       {Label: "Insert if absent", Unavailable: running, Suggest: suggest, Shortcut: writes(false)},
+		"cas":          {Label: "Compare and set", Unavailable: running, Suggest: suggest, Shortcut: writes(true)},
+		"read":         {Label: "Read", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always},
 		"filter":       {Label: "Drop some messages", Suggest: suggest},
 		"forget":       {Label: "Forget a node", Unavailable: running},
 		"learn":        {Label: "Learn of a node", Unavailable: running, Suggest: suggest},
-		"join":         {Label: "Join the ring", Unavailable: withStatus(vocab.StatusNew, "it has been started before", nil)},
+		"join":         {Label: "Join the ring", Unavailable: withStatus(vocab.StatusNew, "it has been started before", nil), Shortcut: sim.AddNode.Always},
 		"decommission": {Label: "Leave the ring", Unavailable: withStatus(vocab.StatusNormal, "it is not NORMAL", running)},
+	}
+}
+
+// writes makes a verb the Write button while a write was, or was not, applied to the key that is suggested.
+func writes(written bool) func(*trace.Cursor) sim.Shortcut {
+	return func(c *trace.Cursor) sim.Shortcut {
+		key := suggest(c, "KEY")[0]
+		if written == slices.ContainsFunc(trace.Operations(c.Trace()), func(o trace.Operation) bool {
+			return o.End <= c.Event() && o.Result == vocab.ResultApplied && strings.HasPrefix(o.Target, key+" ")
+		}) {
+			return sim.Write
+		}
+		return sim.NoShortcut
 	}
 }
 

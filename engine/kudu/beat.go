@@ -78,7 +78,7 @@ func (b *beat) begin(cause trace.EventID) {
 		return
 	}
 	for _, m := range b.server.masters {
-		b.asked = append(b.asked, b.server.call(&netsim.Message{To: m, Kind: trace.Request, Name: "who leads?",
+		b.asked = append(b.asked, b.server.call(&netsim.Message{To: m, Kind: trace.Request, Name: vocab.DiscoveryLabel,
 			Body: connectToMaster{}}, 0, beatTimeout, cause))
 	}
 }

@@ -129,7 +129,7 @@ func (c *Client) atOnce(o *operation) int {
 
 func (c *Client) discover(o *operation, master trace.NodeID, cause trace.EventID) {
 	o.turn++
-	o.asked = append(o.asked, c.call(&netsim.Message{To: master, Kind: trace.Request, Name: "who leads?",
+	o.asked = append(o.asked, c.call(&netsim.Message{To: master, Kind: trace.Request, Name: vocab.DiscoveryLabel,
 		Body: connectToMaster{}}, o.session, c.patience(o), cause))
 }
 

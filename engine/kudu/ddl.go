@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/catalog"
 	"tabletop/engine/netsim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // The requests of clients to the leading master.
@@ -49,7 +50,7 @@ func (m *Master) answer(in *netsim.Message, r reply, cause trace.EventID) {
 	}
 	name := "OK"
 	if r.pending {
-		name = "not yet"
+		name = vocab.NotYetLabel
 	}
 	m.reply(in, trace.Answer, name, 0, r, cause)
 }

@@ -18,15 +18,15 @@ func (s *System) Menus() map[string]sim.Menu {
 		return sim.Menu{Label: label, Unavailable: firstOf(append(more, running)...), Suggest: suggestExisting}
 	}
 	all := map[string]sim.Menu{
-		"create-table":        {Label: "Create table", Unavailable: running, Suggest: o.suggestNew},
-		"open-table":          table("Open table"),
+		"create-table":        {Label: "Create table", Unavailable: running, Suggest: o.suggestNew, Shortcut: sim.Write.Always},
+		"open-table":          {Label: "Open table", Unavailable: running, Suggest: suggestExisting, Shortcut: sim.Read.Always},
 		"alter-table":         table("Alter table"),
 		"delete-table":        table("Delete table"),
 		"write":               table("Write rows", o.hasServers),
 		"scan":                table("Scan table", o.hasServers),
-		"campaign":            {Label: "Time out now", Unavailable: firstOf(running, o.notLeader, o.member)},
+		"campaign":            {Label: "Ask for votes now", Unavailable: firstOf(running, o.notLeader, o.member)},
 		"transfer-leadership": {Label: "Transfer leadership here", Unavailable: firstOf(running, o.notLeader, o.member, o.hasLeader)},
-		"add-master":          {Label: "Add as a master", Unavailable: firstOf(o.dynamic, running, o.notMember)},
+		"add-master":          {Label: "Add as a master", Unavailable: firstOf(o.dynamic, running, o.notMember), Shortcut: sim.AddNode.Always},
 		"remove-master":       {Label: "Remove as a master", Unavailable: firstOf(o.dynamic, o.notLeader, o.member)},
 		"wipe":                {Label: "Wipe the disk", Unavailable: crashed},
 	}

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Kudu's RPC: connections are opened when first used and negotiated before a call may pass, which a frozen server never
@@ -108,7 +109,7 @@ func (e *endpoint) connection(to trace.NodeID, session uint64, cause trace.Event
 }
 
 func (e *endpoint) negotiate(k *conn, cause trace.EventID) {
-	e.process.Send(&netsim.Message{To: k.to, Conn: k.id, Kind: trace.Request, Name: "negotiate", Handshake: true,
+	e.process.Send(&netsim.Message{To: k.to, Conn: k.id, Kind: trace.Request, Name: vocab.HandshakeLabel, Handshake: true,
 		Body: negotiate{}}, cause)
 }
 

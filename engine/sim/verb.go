@@ -17,6 +17,8 @@ type Verb struct {
 	// Check reports arguments that could never be right, beyond what Usage says; nil for none.
 	Check func(args []string) error
 	Do    func(args []string, cause trace.EventID) error
+	// Done says what has happened, from the arguments of the Command event that the verb recorded. It is nil for a verb that records none.
+	Done func(args []string) string
 }
 
 // Menu says how a verb is offered to a viewer. Without one it is still offered, by its name and usage. Its functions read a
@@ -27,7 +29,23 @@ type Menu struct {
 	Unavailable func(c *trace.Cursor, node trace.NodeID) string
 	// Suggest returns values for a word of the usage, the default first.
 	Suggest func(c *trace.Cursor, word string) []string
+	// Shortcut returns which of a learner's buttons gives this verb now, with its default arguments. Nil is NoShortcut.
+	Shortcut func(c *trace.Cursor) Shortcut
 }
+
+// Shortcut is a button that works without a form in every system.
+type Shortcut uint8
+
+// The shortcuts. The verb of AddNode takes a node that has not run yet; one that needs it running has it started first.
+const (
+	NoShortcut Shortcut = iota
+	Write
+	Read
+	AddNode
+)
+
+// Always is a Menu's Shortcut that does not depend on the cursor.
+func (s Shortcut) Always(*trace.Cursor) Shortcut { return s }
 
 // While returns an Unavailable for a verb that needs its node's process in one of some states.
 func While(states ...trace.Process) func(*trace.Cursor, trace.NodeID) string {

@@ -76,6 +76,7 @@ type Index struct {
 	tablets             map[string]history[vocab.TabletName]
 	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
 	leaders             map[trace.GroupID]history[struct{}]      // the events that show an election
+	callers             map[trace.NodeID]bool
 	cache               mapCache
 	rounds              []*round // of Paxos, in the order in which they began
 	ballots             map[uint32]*round
@@ -92,7 +93,7 @@ func (x *Index) At(c *trace.Cursor) State {
 	t := c.Trace()
 	if !t.Extends(x.trace) {
 		*x = Index{members: map[memberKey]*member{}, entries: map[entryKey]string{}, tablets: map[string]history[vocab.TabletName]{},
-			elections: map[trace.GroupID]history[trace.EventID]{}, leaders: map[trace.GroupID]history[struct{}]{}, ballots: map[uint32]*round{}}
+			elections: map[trace.GroupID]history[trace.EventID]{}, leaders: map[trace.GroupID]history[struct{}]{}, callers: map[trace.NodeID]bool{}, ballots: map[uint32]*round{}}
 	}
 	x.trace = t
 	for annotations := t.Annotations(); ; x.events++ {
@@ -105,6 +106,9 @@ func (x *Index) At(c *trace.Cursor) State {
 		x.readEvent(trace.EventID(x.events))
 	}
 }
+
+// EverCalls reports whether a client makes a request anywhere in the trace.
+func (s State) EverCalls(client trace.NodeID) bool { return s.index.callers[client] }
 
 // member returns a history to write to.
 func (x *Index) member(n trace.NodeID, g trace.GroupID) *member {
@@ -136,6 +140,8 @@ func (x *Index) readEvent(id trace.EventID) {
 	switch e.Kind {
 	case trace.Append, trace.Truncate, trace.Commit, trace.Apply:
 		x.member(e.Node, e.Group).changeLog(id, e)
+	case trace.Invoke:
+		x.callers[e.Node] = true
 	case trace.Wipe:
 		x.wipe(id, e)
 	case trace.PreCampaign, trace.Campaign, trace.Elected, trace.Receive:

@@ -1,6 +1,7 @@
 package vocab
 
 import (
+	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -74,6 +75,11 @@ func (k MessageKind) labels(label string) bool {
 // ReportedTablets returns how many tablets the label of a Report counts.
 func ReportedTablets(label string) int {
 	return CountTablets(strings.TrimPrefix(label, Report.With("")))
+}
+
+// NamesTablet reports whether the label of a Report may be about a tablet. One of many tablets only counts them.
+func NamesTablet(label, tablet string) bool {
+	return TaskTablet(label) == "" || slices.Contains(strings.Fields(label), tablet)
 }
 
 // The results of a client's operation that readers tell apart.

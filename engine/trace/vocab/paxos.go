@@ -179,6 +179,27 @@ func ShortResult(result string) string {
 // PrepareLabel is the label of a prepare in a trace of logs.
 const PrepareLabel = "prepare"
 
+// The first words of the labels of the other steps of Paxos.
+const (
+	PromiseLabel = "promise"
+	ProposeLabel = "propose"
+	CommitLabel  = "commit"
+)
+
+// CarriedValue splits the label of a Cassandra message into the row's value that it carries, if any, and the words before that.
+func CarriedValue(label string) (words, value string) {
+	first, rest, _ := strings.Cut(label, " ")
+	_, refused := ParseNotApplied(label)
+	switch last := strings.LastIndex(label, " "); {
+	case rest == "" || rest == ResultNoRow || strings.HasPrefix(rest, "and "):
+	case first == ProposeLabel || first == CommitLabel || first == "row":
+		return first, rest
+	case first == "insert" || first == "cas" || refused && !strings.HasSuffix(label, ResultNoRow):
+		return label[:last], label[last+1:]
+	}
+	return label, ""
+}
+
 // AcceptorCell is a cell of a replica's Paxos state, of a simulation or from logs.
 type AcceptorCell struct {
 	Family Family // Promised, Accepted or Committed

@@ -1,0 +1,63 @@
+package query
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// EchoRace is what follows when a coordinator learns of a node in the middle of a round: one thread chooses the replicas of the
+// next ballot, while another waits for an echo to mark the new node alive. Chosen and Alive may lie behind the cursor, and are
+// NoEvent if the trace does not have them.
+type EchoRace struct {
+	Peer                   trace.NodeID
+	Learned, Chosen, Alive trace.EventID
+}
+
+// EchoRace returns the race of a node's current or last request, false if that had none.
+func (s State) EchoRace(n trace.NodeID) (EchoRace, bool) {
+	const reach = 2000 // events that a frame may search each way
+	t, race := s.Trace(), EchoRace{Learned: trace.NoEvent, Chosen: trace.NoEvent, Alive: trace.NoEvent}
+	for id := s.Event(); id >= max(0, s.Event()-reach) && race.Learned == trace.NoEvent; id-- {
+		e := &t.Events[id]
+		if e.Kind == trace.Invoke {
+			break
+		}
+		if e.Node == n && e.Peer != 0 && s.sets(id, n, vocab.Sees.Key(t.Node(e.Peer).Name)) == string(vocab.PeerDown) && s.readsBallot(e.Cause) {
+			race.Peer, race.Learned = e.Peer, id
+		}
+	}
+	if race.Learned == trace.NoEvent {
+		return race, false
+	}
+	round, sees := vocab.Rounds.Key(s.Ring(n, "", 0).Key), vocab.Sees.Key(t.Node(race.Peer).Name)
+	for id := race.Learned + 1; int(id) < min(len(t.Events), int(race.Learned)+reach); id++ {
+		if race.Chosen == trace.NoEvent && s.sets(id, n, round) != "" {
+			race.Chosen = id
+		}
+		if race.Alive == trace.NoEvent && s.sets(id, n, sees) == string(vocab.PeerUp) {
+			race.Alive = id
+		}
+	}
+	return race, true
+}
+
+// sets returns the text that an event writes into a node's cell, "" for none.
+func (s State) sets(id trace.EventID, n trace.NodeID, key string) string {
+	t := s.Trace()
+	for _, c := range t.Changes(id) {
+		if c.Field == trace.FieldCell && c.Node == n && t.Text(c.Key) == key {
+			return t.Text(trace.StringID(c.Value))
+		}
+	}
+	return ""
+}
+
+// readsBallot reports whether an event reads the answer to a step of Paxos.
+func (s State) readsBallot(id trace.EventID) bool {
+	events := s.Trace().Events
+	if id < 0 || events[id].Kind != trace.Receive || events[id].Cause < 0 {
+		return false
+	}
+	sent := &events[events[id].Cause]
+	return sent.Term != 0 && sent.Kind != trace.Request
+}

@@ -1,0 +1,52 @@
+package query
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Prominence says how much of a learner's attention a message deserves.
+type Prominence uint8
+
+// The degrees of prominence.
+const (
+	Shown Prominence = iota
+	Faint
+	Hidden
+)
+
+// ProminenceOf ranks a message. Upkeep recedes, unless the event that the viewer is told about is of the same upkeep at about the
+// same time. About is NoEvent for no such event.
+func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
+	const sameTime = 50_000 // a few round trips
+	routine := vocab.RoutineOf(t, send)
+	if routine == vocab.NotRoutine {
+		return Shown
+	}
+	if routine == vocab.Keepalive && t.Events[send].Kind == trace.Answer {
+		return Faint
+	}
+	if subject := MessageOf(t, about); subject != trace.NoEvent && vocab.RoutineOf(t, subject) == routine {
+		if apart := t.TimeOf(subject) - t.TimeOf(send); -sameTime <= apart && apart <= sameTime {
+			return Shown
+		}
+	}
+	if routine == vocab.Keepalive || routine == vocab.Polling {
+		return Faint
+	}
+	return Hidden
+}
+
+// MessageOf returns the message that an event sends or reads, or whose reading caused it; NoEvent for none.
+func MessageOf(t *trace.Trace, e trace.EventID) trace.EventID {
+	for range 3 {
+		if e < 0 || int(e) >= len(t.Events) {
+			break
+		}
+		if t.Events[e].Kind.IsSend() {
+			return e
+		}
+		e = t.Events[e].Cause
+	}
+	return trace.NoEvent
+}

@@ -1,0 +1,68 @@
+package vocab
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// The labels of requests that only prepare another one.
+const (
+	HandshakeLabel = "negotiate"
+	DiscoveryLabel = "who leads?"
+)
+
+// NotYetLabel answers a client that polls.
+const NotYetLabel = "not yet"
+
+// Routine says whether a message is part of a cluster's upkeep. An answer is as routine as its request.
+type Routine uint8
+
+// The kinds of routine.
+const (
+	NotRoutine Routine = iota
+	Handshake
+	Discovery
+	Keepalive // a heartbeat without news
+	Polling   // a client asks whether its change is done
+)
+
+// RoutineOf classifies the message that an event sends.
+func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
+	e := &t.Events[send]
+	request := &t.Events[RequestOf(t, send)]
+	if request.Kind == trace.Heartbeat {
+		if e.Kind == trace.Refusal && e.Term > request.Term { // it deposes a leader
+			return NotRoutine
+		}
+		return Keepalive
+	}
+	label := t.Text(request.Text)
+	switch {
+	case e == request && e.Kind == trace.Refusal && strings.HasPrefix(label, "connection "): // a socket closes
+		return Handshake
+	case e.Kind == trace.Answer && KindOf(t, request).IsReport():
+		return Keepalive
+	}
+	if strings.HasPrefix(label, "is ") && strings.HasSuffix(label, "?") && (e == request || t.Text(e.Text) == NotYetLabel) {
+		return Polling
+	}
+	return Routine(1 + slices.Index([]string{HandshakeLabel, DiscoveryLabel}, label))
+}
+
+// RequestOf returns the message that an answer or a refusal answers. Any other message, and one whose request the trace does not
+// tell, is returned itself.
+func RequestOf(t *trace.Trace, send trace.EventID) trace.EventID {
+	const steps = 3 // the request was read, and perhaps voted on or stored
+	e := &t.Events[send]
+	if e.Kind != trace.Answer && e.Kind != trace.Refusal {
+		return send
+	}
+	for cause, n := e.Cause, 0; cause >= 0 && n < steps; cause, n = t.Events[cause].Cause, n+1 {
+		if c := &t.Events[cause]; (c.Kind == trace.Request || c.Kind == trace.Heartbeat) && c.Node == e.Peer && c.Peer == e.Node {
+			return cause
+		}
+	}
+	return send
+}
