@@ -53,6 +53,14 @@ func (c *Challenge) Refuses(command engine.Command) error {
 	return fmt.Errorf("%s is not part of this challenge: it allows %s", c.label(command.Verb), oneOf(allowed))
 }
 
+// Labels returns what the menus call the verbs that are allowed.
+func (c *Challenge) Labels() (labels []string) {
+	for _, verb := range c.Verbs {
+		labels = append(labels, cmp.Or(c.labels[verb], verb))
+	}
+	return labels
+}
+
 // label quotes the menu entry of a verb, or the word itself if it is no verb.
 func (c *Challenge) label(verb string) string {
 	return "“" + cmp.Or(c.labels[verb], verb) + "”"

@@ -23,6 +23,12 @@ func chapters() []chapter {
 	}
 }
 
+// CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
+func CorePath() []string {
+	return []string{"raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics", "kudu-3266", "challenge-stale-answer",
+		"hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-17461", "challenge-both-writes"}
+}
+
 // place returns the chapter of a scene and where it stands in the catalogue; a scene in no chapter stands last.
 func place(id string) (title string, at int) {
 	for _, c := range chapters() {

@@ -24,6 +24,9 @@ func (r filler) fill(t *trace.Trace, stops []Stop, expectations []Expectation) {
 		s := &stops[i]
 		cursor.Seek(s.Event)
 		s.Caption, s.Note = r.filled(cursor, s.Caption), r.filled(cursor, s.Note)
+		if s.Turn != nil {
+			s.Turn.Text = r.filled(cursor, s.Turn.Text)
+		}
 		if q := s.Question; q != nil {
 			q.Text = r.filled(cursor, q.Text)
 			for n, o := range q.Options {

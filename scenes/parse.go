@@ -20,6 +20,7 @@ type line struct {
 	at       int // line number in the file
 	variants []string
 	command  *engine.Command
+	turn     string // what the learner is asked to do, if the command is theirs
 	wait     *wait
 	until    *engine.Position
 	mark     string
@@ -401,6 +402,8 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 		l.expect, err = p.expect(key, rest)
 	case "count":
 		l.count, err = p.expect(key, rest)
+	case "your-turn":
+		err = p.turn(l, rest)
 	case "stop":
 		l.stop = &stop{at: l.at, within: patience}
 		p.last, p.lasts = l.stop, l.variants

@@ -67,6 +67,7 @@ type Stop struct {
 	Instead  string
 	Question *Question    // nil: nothing is asked
 	Node     trace.NodeID // that the stop is about, 0 for none
+	Turn     *Turn        // nil: the learner only steps on
 	shown    shown
 }
 
@@ -262,7 +263,10 @@ func (r *runner) line(l line) error {
 			return err
 		}
 		r.asked, r.eventually = r.cluster.Record().Len(), l.command.Verb == "open-table-eventually"
-		if err := r.do(r.bound(*l.command)); err != nil {
+		turn := r.turn(l)
+		if err := r.do(r.bound(*l.command)); err == nil && turn != nil {
+			r.stops[len(r.stops)-1].Turn = turn
+		} else if err != nil {
 			_ = r.do(engine.Annotation(l.command.String() + ": " + err.Error())) // as when a hand has crashed the node before
 			r.refused = append(r.refused, Refusal{r.cluster.Now(), l.command.String(), err.Error()})
 		}

@@ -2,6 +2,7 @@ package scenes
 
 import (
 	"fmt"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -11,6 +12,7 @@ import (
 type show struct {
 	variants []string
 	query.Show
+	lanes bool
 }
 
 const mostShown = 9 // nodes of one line
@@ -21,6 +23,7 @@ type shown struct {
 	tablet  string
 	nodes   [mostShown]trace.NodeID
 	count   int
+	lanes   bool
 }
 
 // Focus returns what the stage shows large at the stop. Its first node is Node.
@@ -28,8 +31,11 @@ func (s Stop) Focus() query.Focus {
 	return query.Focus{Diagram: s.shown.diagram, Tablet: s.shown.tablet, Nodes: s.shown.nodes[:s.shown.count]}
 }
 
-func (s *Stop) look(f query.Focus) {
-	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet}
+// Lanes reports whether time is the stop's point, so that even the Learn layout shows the lanes.
+func (s Stop) Lanes() bool { return s.shown.lanes }
+
+func (s *Stop) look(f query.Focus, lanes bool) {
+	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, lanes: lanes}
 	s.shown.count = copy(s.shown.nodes[:], f.Nodes)
 	s.Node = s.shown.nodes[0]
 }
@@ -38,6 +44,7 @@ func (p *parser) show(l line, text string) error {
 	if p.last == nil {
 		return p.errorf(l.at, "show: there is no stop above it")
 	}
+	text, lanes := strings.CutSuffix(text, " with lanes")
 	s, err := query.ParseShow(text)
 	if len(s.Nodes) > mostShown {
 		err = fmt.Errorf("want at most %d nodes", mostShown)
@@ -50,16 +57,16 @@ func (p *parser) show(l line, text string) error {
 	if err != nil {
 		return p.errorf(l.at, "show: %s", err)
 	}
-	p.last.shows = append(p.last.shows, show{l.variants, s})
+	p.last.shows = append(p.last.shows, show{l.variants, s, lanes})
 	return nil
 }
 
 // focus returns what a stop shows. The last show line for the variant counts; one that names no node
 // is about the node of the stop's conditions.
-func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.NodeID, error)) query.Focus {
-	var f query.Focus
+func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.NodeID, error)) (f query.Focus, lanes bool) {
 	for _, show := range at.shows {
 		if (line{variants: show.variants}).in(variant) {
+			lanes = show.lanes
 			f = show.Resolve(func(name string) trace.NodeID {
 				id, _ := resolve(name) // 0 if nobody has the role now
 				return id
@@ -67,10 +74,10 @@ func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.Node
 		}
 	}
 	if len(f.Nodes) > 0 {
-		return f
+		return f, lanes
 	}
 	if about := s.about(at.conditions, resolve); about != 0 {
 		f.Nodes = []trace.NodeID{about}
 	}
-	return f
+	return f, lanes
 }

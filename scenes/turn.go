@@ -1,0 +1,51 @@
+package scenes
+
+import (
+	"errors"
+	"fmt"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+)
+
+// Turn is a command of the script that a stop hands to the learner. The run is the same whether they give it or step on.
+type Turn struct {
+	Text    string         // Pause A.
+	Command engine.Command // with node ids in place of roles
+	Nodes   []trace.NodeID // that it names
+}
+
+// turn reads "COMMAND : TEXT".
+func (p *parser) turn(l *line, rest string) error {
+	command, text := claim(rest)
+	if text == "" {
+		return errors.New("your-turn: want COMMAND : TEXT, as in: your-turn pause leader : Pause {leader}")
+	}
+	if p.last == nil {
+		return errors.New("your-turn: there is no stop above it")
+	}
+	if err := p.placeholders(text); err != nil {
+		return fmt.Errorf("your-turn: %w", err)
+	}
+	c, err := engine.ParseCommand(command)
+	if err != nil {
+		return err
+	}
+	l.command, l.turn = &c, text
+	return p.cluster.Validate(p.bound(c))
+}
+
+// turn returns what a command line hands to the last stop, nil for nothing. A stop keeps its first turn.
+func (r *runner) turn(l line) *Turn {
+	last := len(r.stops) - 1
+	if l.turn == "" || r.hunted || last < 0 || !r.stops[last].Occurred || r.stops[last].Turn != nil {
+		return nil
+	}
+	t := &Turn{Text: l.turn, Command: r.bound(*l.command)}
+	for i, word := range t.Command.Args {
+		if id, err := r.cluster.Resolve(word); err == nil {
+			t.Command.Args[i], t.Nodes = r.cluster.Record().Info(id).ID, append(t.Nodes, id)
+		}
+	}
+	return t
+}
