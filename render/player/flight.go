@@ -33,12 +33,12 @@ func (p *Player) launch(from, to trace.EventID) {
 	}
 	t := p.branch().Trace
 	from = max(from, to-4096) // a jump of seconds shows its end
-	for e := from + 1; e <= to && len(p.flights) < mostFlights; e++ {
-		ev := t.Events[e]
-		if !ev.Kind.IsSend() || p.busy(ev) {
-			continue
+	for e := from + 1; e <= to; e++ {
+		switch ev := t.Events[e]; {
+		case !ev.Kind.IsSend():
+		case len(p.flights) < 4*mostFlights && p.Paced() && p.matters(e), len(p.flights) < mostFlights && !p.busy(ev):
+			p.flights = append(p.flights, flight{send: e})
 		}
-		p.flights = append(p.flights, flight{send: e})
 	}
 }
 
@@ -56,16 +56,20 @@ func (p *Player) busy(ev trace.Event) bool {
 // fly moves the messages and reports whether there were any.
 func (p *Player) fly(now int64) bool {
 	had := len(p.flights)+len(p.shown) > 0
+	lasts := int64(FlightMicros)
+	if p.Paced() {
+		lasts = TravelMicros
+	}
 	p.shown = p.shown[:0]
 	p.flights = slices.DeleteFunc(p.flights, func(f flight) bool {
-		return f.aloft && now-f.began >= FlightMicros
+		return f.aloft && now-f.began >= lasts
 	})
 	for i := range p.flights {
 		f := &p.flights[i]
 		if !f.aloft {
 			f.aloft, f.began = true, now
 		}
-		p.shown = append(p.shown, Flight{Send: f.send, Progress: float32(now-f.began) / FlightMicros})
+		p.shown = append(p.shown, Flight{Send: f.send, Progress: float32(now-f.began) / float32(lasts)})
 	}
 	return had
 }

@@ -16,8 +16,7 @@ func (p *Player) Switch(b Branch) {
 }
 
 func (p *Player) advanceLive(elapsed int64) {
-	const longest = 250_000 // a tab that was hidden does not catch up
-	p.exact += float64(min(elapsed, longest)) * p.Speed()
+	p.exact += float64(min(elapsed, longestFrame)) * p.Speed()
 	at := trace.Time(p.exact)
 	if at > p.end() {
 		p.branch().Extend(at)

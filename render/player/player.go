@@ -48,6 +48,7 @@ type movement struct {
 	begun    bool          // the first Tick has come
 	began    int64         // wall time of it
 	micros   int64
+	paced    bool // it takes as long as its messages do
 }
 
 // Player is a position in one of several branches and what moves it.
@@ -64,6 +65,10 @@ type Player struct {
 	reducedMotion bool
 	halts         []trace.Time // the stops of this run and one beside it; nil for a run alone
 	until         trace.Time   // the end of that one
+
+	matters func(send trace.EventID) bool // nil for an even speed
+	leg     leg                           // of a paced movement
+	tempo   float64                       // the slowest speed of its last frame
 
 	move    *movement
 	now     int64 // wall time of the last Tick
@@ -138,7 +143,7 @@ func (p *Player) Play() {
 	}
 	p.playing = true
 	p.ticked = false
-	p.exact = float64(p.at)
+	p.exact, p.leg, p.tempo = float64(p.at), leg{}, 0
 }
 
 // Stop stands still at the instant reached.
@@ -158,6 +163,15 @@ func (p *Player) Step() {
 	}
 	if to > p.cursor.Event() || at > p.at {
 		p.start(to, at)
+	}
+}
+
+// StepTo is Step to an event that lies ahead.
+func (p *Player) StepTo(to trace.EventID) {
+	p.complete()
+	p.playing = false
+	if t := p.branch().Trace; to > p.cursor.Event() && int(to) < len(t.Events) {
+		p.start(to, t.TimeOf(to))
 	}
 }
 
@@ -234,8 +248,16 @@ func (p *Player) Tick(now int64) (changed bool) {
 	}
 	p.now, p.ticked = now, true
 	switch {
+	case p.move != nil && p.move.paced && p.Paced():
+		if p.walk(p.leg, elapsed) {
+			p.arrive()
+		}
+		p.changed = true
 	case p.move != nil:
 		p.advanceMove(now)
+		p.changed = true
+	case p.playing && elapsed > 0 && p.Paced():
+		p.playPaced(elapsed)
 		p.changed = true
 	case p.playing && elapsed > 0 && p.branch().Extend != nil:
 		p.advanceLive(elapsed)
@@ -277,6 +299,9 @@ func (p *Player) start(to trace.EventID, at trace.Time) {
 	m := &movement{from: p.at, to: at, event: to, micros: StepMicros}
 	if m.to-m.from >= longStep {
 		m.micros = LongStepMicros
+	}
+	if m.paced = p.Paced(); m.paced {
+		p.leg, p.exact, p.tempo = p.plan(to, at), float64(p.at), 0
 	}
 	p.move = m
 	p.ticked = false
