@@ -65,6 +65,7 @@ func forms() []form {
 		{"png", true, func(w io.Writer, x *exported) error { return export.PNG(w, &x.story, x.place, x.theme) }},
 		{"svg", true, func(w io.Writer, x *exported) error { return export.SVG(w, &x.story, x.place, x.theme) }},
 		{"gif", false, func(w io.Writer, x *exported) error { return export.GIF(w, &x.story, x.theme) }},
+		{"sheet", false, writeSheet},
 		{"html", true, writePage},
 		{"handout", false, writeHandout},
 		{"scene", false, writeScene},
@@ -79,6 +80,13 @@ func writeHandout(w io.Writer, x *exported) error {
 		return usagef("export: a handout is made of a scene: %s has no stops with notes", x.story.Title)
 	}
 	return (&course.Lesson{Run: x.scene, Story: x.story}).WriteHandout(w)
+}
+
+func writeSheet(w io.Writer, x *exported) error {
+	if len(x.story.Stops) == 0 {
+		return usagef("export: a sheet shows the stops of a scene: %s has none", x.story.Title)
+	}
+	return export.Sheet(w, &x.story, x.theme)
 }
 
 func formNames() (names []string) {

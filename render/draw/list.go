@@ -19,6 +19,12 @@ type Rect struct{ Min, Max Point }
 // Box returns the rectangle at (x, y) with the given width and height.
 func Box(x, y, w, h float32) Rect { return Rect{Point{x, y}, Point{x + w, y + h}} }
 
+// Dx returns the rectangle's width.
+func (r Rect) Dx() float32 { return r.Max.X - r.Min.X }
+
+// Dy returns the rectangle's height.
+func (r Rect) Dy() float32 { return r.Max.Y - r.Min.Y }
+
 // Contains reports whether p lies in r, the upper and left edge included.
 func (r Rect) Contains(p Point) bool {
 	return p.X >= r.Min.X && p.X < r.Max.X && p.Y >= r.Min.Y && p.Y < r.Max.Y

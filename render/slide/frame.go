@@ -51,7 +51,7 @@ func NewCamera(s *Story) *Camera {
 	size := draw.Point{X: Width, Y: stageHeight}
 	return &Camera{story: s, says: s.Says, Player: s.player(), layouts: [...]view.Layout{view.NewLayout(size, s.Trace, 0), view.NewDiagramLayout(size, s.Trace, 0)},
 		model: view.Model{Group: s.Trace.MainGroup(), Illegal: s.Illegal,
-			Wall: s.Trace.Header.Origin.Known, Alone: true}}
+			Wall: s.Trace.Header.Origin.Known, Alone: true, ActiveClientsOnly: true}}
 }
 
 // At returns the frame of a place, to be looked at by itself: where there is no stop it says what happened last, as the caption of
@@ -73,7 +73,10 @@ func (c *Camera) Frame() *draw.List {
 	c.model.Cursor, c.model.At, c.model.Flights = c.Player.Cursor(), c.Player.At(), c.Player.Flights()
 	c.look()
 	layout := c.layouts[0]
-	if c.model.HasDiagram() {
+	switch {
+	case len(c.story.Stops) > 0 && !c.story.Details:
+		layout = c.model.LearnLayout(draw.Point{X: Width, Y: stageHeight})
+	case c.model.HasDiagram():
 		layout = c.layouts[1]
 	}
 	c.model.Stage(&c.list, layout)
@@ -86,7 +89,10 @@ func (c *Camera) Frame() *draw.List {
 // look has the stage show what the stop in sight says.
 func (c *Camera) look() {
 	stops, n := c.story.Stops, c.Player.StopInSight()
-	c.model.Focus, c.model.Since = query.Focus{}, nil
+	c.model.Focus, c.model.Since, c.model.About = query.Focus{}, nil, nil
+	if n > 0 {
+		c.model.About = &stops[n-1].Event
+	}
 	switch {
 	case c.story.Focus != nil:
 		c.model.Focus = *c.story.Focus

@@ -31,7 +31,9 @@ type Story struct {
 	Shown []query.Focus
 	// Focus is shown at every place instead of what its stops show, if it is not nil.
 	Focus *query.Focus
-	Stops []Stop // by ascending event
+	// Details draws the stage as the page's Details layout does. A story without stops always is; others are drawn as Learn draws them.
+	Details bool
+	Stops   []Stop // by ascending event
 	// Illegal holds the Return events of answers that a checker found illegal.
 	Illegal map[trace.EventID]bool
 }

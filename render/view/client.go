@@ -76,9 +76,8 @@ func (l *Layout) pill() (w, h float32) {
 }
 
 func (c *client) pill(p *paint.Pen) {
-	w, h := c.scene.layout.pill()
-	at := c.place.At
-	area := draw.Box(at.X-w/2, at.Y-h/2, w, h)
+	at, area := c.place.At, c.scene.layout.area(c.place)
+	w, h := area.Dx(), area.Dy()
 	if c.place.Node != 0 && c.place.Node == c.scene.model.Selected {
 		p.List.Rect(paint.Inset(area, -3.5), h/2+3.5, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc})
 	}

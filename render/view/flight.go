@@ -4,6 +4,7 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu"
@@ -26,6 +27,7 @@ type moving struct {
 	form   form
 	lane   bool    // to or from a client
 	count  int     // of tablets in a report, -1 where the trace does not tell
+	faint  bool    // it is upkeep, in a layout for learners
 	held   bool    // it has just arrived
 	rank   int     // of its label
 	left   float32 // how much is left to see of a report that rests on its way, 0 for other messages
@@ -133,11 +135,16 @@ func (s *scene) flights() {
 			s.moving[n].held = true
 		}
 	}
-	s.reports()
+	if s.layout.plan == nil {
+		s.reports()
+	}
 	for _, f := range s.model.Flights {
 		if f.Progress < 1 && f.Send <= s.model.Cursor.Event() && !s.wired(f.Send) {
 			s.fly(f.Send, f.Progress)
 		}
+	}
+	if s.layout.plan != nil {
+		s.resting()
 	}
 }
 
@@ -182,12 +189,17 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	if from.Kind == trace.TabletServer && to.Kind == trace.TabletServer && !s.layout.Diagram.Empty() && s.model.Focus.Tablet == "" {
 		return false // the tablets' own raft groups are not what the diagram is about
 	}
+	prominence := s.prominence(send)
+	if prominence == query.Hidden {
+		return false
+	}
 	if s.model.ReducedMotion && done < 1 {
 		done = 0.5
 	}
 	s.moving = append(s.moving, moving{}) // filled in place: thousands of them may be under way
 	v := &s.moving[len(s.moving)-1]
 	v.send, v.event, v.text, v.done = send, e, vocab.WithoutVerb(s.trace.Text(e.Text)), done
+	v.faint = prominence == query.Faint
 	v.lane = from.Kind == trace.Client || to.Kind == trace.Client
 	kind := vocab.KindOf(s.trace, &v.event)
 	if v.form = formOf(e.Kind, kind, from.Kind == trace.Client); kind.IsReport() {
@@ -281,6 +293,9 @@ func (s *scene) route(from, to Place, kind trace.Kind) int32 {
 // lay returns the path between two rims. A client's requests and answers run beside each other, and a way that would
 // lead through a third node bends around it.
 func (s *scene) lay(from, to Place, answer bool) way {
+	if w, ok := s.wayToCard(from, to); ok {
+		return s.keep(w)
+	}
 	room := [mostCorners]draw.Point{from.At, to.At}
 	points := way(room[:2])
 	switch {

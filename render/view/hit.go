@@ -32,7 +32,11 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 			hit.Node, nearest = p.Node, d
 		}
 	}
-	for _, v := range m.scene(layout).moving {
+	s := m.scene(layout)
+	if layout.plan != nil { // a message stands where the words leave room for it
+		m.Stage(&draw.List{}, layout)
+	}
+	for _, v := range s.moving {
 		if d := paint.Distance(v.at, at); d <= hitRadius && d < nearest && v.form != broken {
 			hit, nearest = Target{Message: v.send}, d
 		}

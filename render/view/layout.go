@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
 )
 
 // Side says where a node's words stand: away from the middle of the stage.
@@ -55,6 +56,10 @@ type Layout struct {
 	floor float32
 	// index holds where the place of each node stands in Places, counted from 1; the masters come first.
 	index []int
+	// plan is that of the Learn picture, nil for the others.
+	plan    *plan.Plan
+	quiet   bool // for learners: messages of upkeep recede
+	gliding bool // the nodes are on their way to their places
 }
 
 // NewLayout places the masters and clients of one cluster, 0 for that of the first node. Up to 480 px wide the phone's

@@ -67,12 +67,9 @@ type node struct {
 func (m *Model) scene(layout Layout) *scene {
 	s := &m.memory().scene
 	s.reset()
-	s.model, s.layout, s.trace, s.group = m, layout, m.Cursor.Trace(), m.Group
+	s.model, s.layout, s.trace, s.group = m, layout, m.Cursor.Trace(), m.group()
 	s.routes = slices.Grow(s.routes[:0], layout.routes())[:layout.routes()]
 	clear(s.routes)
-	if s.group == 0 && len(s.trace.Groups()) > 0 {
-		s.group = 1
-	}
 	if !m.lens() {
 		s.faults = query.LinkFaults(s.trace, m.Cursor.Event())
 	}
@@ -275,7 +272,7 @@ func (s *scene) obstacles(p *paint.Pen) {
 
 // title draws the name of the mode.
 func (s *scene) title(p *paint.Pen) {
-	if s.layout.Phone && s.layout.arrangement != column && !s.layout.titled {
+	if s.layout.Phone && s.layout.arrangement != column && !s.layout.titled || s.layout.quiet && !s.model.lens() && s.layout.more+s.layout.crowd == 0 {
 		return
 	}
 	words := []paint.Word{paint.Say(draw.SansSemi, draw.Text, cmp.Or(s.model.Name, "Omniscient view"))}

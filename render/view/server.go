@@ -42,7 +42,7 @@ func (p Place) tabletServer() bool { return p.Kind == trace.TabletServer }
 func (l *Layout) cards() bool { return l.card.Y != 0 }
 
 // row reports whether the masters stand beside each other, above the cards. On a phone they stand as without.
-func (l *Layout) row() bool { return l.cards() && !l.Phone }
+func (l *Layout) row() bool { return l.cards() && !l.Phone && l.plan == nil }
 
 // rows places the masters beside each other, to the right of the clients, and the servers below them, in as few rows as their words allow.
 func (l *Layout) rows(masters, servers []Place, clients int) {
@@ -115,6 +115,9 @@ func (l *Layout) strip(servers []Place) {
 
 // area returns the rectangle of a client's pill or a server's card.
 func (l *Layout) area(p Place) draw.Rect {
+	if l.plan != nil {
+		return l.plan.Spot(p.Node).Box
+	}
 	w, h := l.card.X, l.card.Y
 	if p.Kind == trace.Client {
 		w, h = l.pill()
@@ -124,7 +127,7 @@ func (l *Layout) area(p Place) draw.Rect {
 
 // inWay reports whether another node stands in a row with two and between them. Rings and triangles have no such three.
 func (l *Layout) inWay(from, to Place) bool {
-	return l.cards() && from.At.Y == to.At.Y && slices.ContainsFunc(l.Places, func(p Place) bool {
+	return l.cards() && (l.plan == nil || from.tabletServer()) && from.At.Y == to.At.Y && slices.ContainsFunc(l.Places, func(p Place) bool {
 		return p.At.Y == from.At.Y && min(from.At.X, to.At.X) < p.At.X && p.At.X < max(from.At.X, to.At.X)
 	})
 }
@@ -150,8 +153,8 @@ func (s *scene) cards(p *paint.Pen) {
 	}
 }
 
-func (n *node) card(p *paint.Pen) {
-	area := n.scene.layout.area(n.place)
+// frame draws a server's card without what is on it, and returns the colour of its name.
+func (n *node) frame(p *paint.Pen, area draw.Rect) draw.Token {
 	if n.place.Node == n.scene.model.Selected {
 		p.List.Rect(paint.Inset(area, -3.5), cardRadius+3.5, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc})
 	}
@@ -170,6 +173,12 @@ func (n *node) card(p *paint.Pen) {
 		p.Marks.Add(legend.Paused)
 	}
 	p.List.Rect(area, cardRadius, s)
+	return ink
+}
+
+func (n *node) card(p *paint.Pen) {
+	area := n.scene.layout.area(n.place)
+	ink := n.frame(p, area)
 	name := paint.Word{Text: n.id, Font: draw.SansSemi, Size: paint.SizeBubble, Color: ink, Gap: paint.WordGap}
 	if area.Max.Y-area.Min.Y < cardLow {
 		p.Line(area.Min.X+cardPaddingSmall, area.Min.Y+3, paint.Fitting([]paint.Word{name}, area.Max.X-area.Min.X-2*cardPaddingSmall))

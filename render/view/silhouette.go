@@ -199,7 +199,7 @@ func (n *node) follower(p *paint.Pen) {
 	}
 	n.letter(p, n.ink(), 3)
 	n.termWord(p, 18)
-	if leader, ok := n.believed(); ok && leader != n.place.Node {
+	if leader, ok := n.believed(); ok && leader != n.place.Node && n.scene.layout.plan == nil { // there words say it
 		n.dart(p, leader)
 	}
 }

@@ -44,6 +44,16 @@ type Model struct {
 	Focus query.Focus
 	// Since is the event of the stop before: what changed after it is marked. Nil marks nothing.
 	Since *trace.EventID
+	// About is the event that the viewer is told about. The Learn picture shows its message, also one of upkeep. Nil is none.
+	About *trace.EventID
+	// Targets are the nodes that the learner is asked to act on, and Pointed is the one whose name they point at. The Learn picture
+	// marks both.
+	Targets []trace.NodeID
+	Pointed trace.NodeID
+	// CutTargets says that the learner is to cut the Targets off from the other servers: a dotted line shows where.
+	CutTargets bool
+	// ActiveClientsOnly leaves clients that never make a request out of the Learn picture.
+	ActiveClientsOnly bool
 	// Name stands in place of the mode's where two stages are drawn beside each other.
 	Name string
 	// Hint stands muted behind the name, as "hold V to see what A believes".
@@ -95,7 +105,10 @@ func (m *Model) lens() bool { return m.Mode == Belief && m.Selected != 0 }
 // Stage draws the stage into a list.
 func (m *Model) Stage(l *draw.List, layout Layout) {
 	s, p := m.scene(layout), &m.memory().pen
-	p.Reset(l, layout.Size)
+	if p.Reset(l, layout.Size); layout.plan != nil {
+		s.learn(p)
+		return
+	}
 	s.links(p)
 	s.walls(p)
 	s.trails(p)

@@ -13,16 +13,50 @@ import (
 // walls draws partitions. A wall is the border between the Voronoi cells of the two sides, so it fits any layout and any set of nodes.
 func (s *scene) walls(p *paint.Pen) {
 	var cut [][2]trace.NodeID
-	inside := map[trace.NodeID]bool{}
 	for _, f := range s.faults {
 		if f.Verb == vocab.Split {
-			cut, inside[f.A] = append(cut, [2]trace.NodeID{f.A, f.B}), true
+			cut = append(cut, [2]trace.NodeID{f.A, f.B})
 		}
 	}
+	stripes := draw.Hair
+	if s.layout.plan != nil {
+		stripes = draw.Text
+	}
+	for _, b := range s.borders(cut) {
+		p.Marks.Add(legend.Wall)
+		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, b.From, b.To)
+		p.List.Polyline(draw.Style{Stroke: draw.Solid(stripes), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, b.From, b.To)
+	}
+}
+
+// lineToCut draws where a wall would stand between the targets and the other servers.
+func (s *scene) lineToCut(p *paint.Pen) {
+	var cut [][2]trace.NodeID
+	for _, target := range s.model.Targets {
+		for _, other := range s.layout.Places[:len(s.nodes)] {
+			if s.model.CutTargets && !slices.Contains(s.model.Targets, other.Node) {
+				cut = append(cut, [2]trace.NodeID{target, other.Node})
+			}
+		}
+	}
+	for _, b := range s.borders(cut) {
+		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 3, Dash: draw.Dash{On: 3, Off: 10}, Round: true}, b.From, b.To)
+	}
+}
+
+// borders returns the pieces of the wall between pairs of nodes, whose first ones are on one side.
+func (s *scene) borders(cut [][2]trace.NodeID) (all []paint.Segment) {
 	if len(cut) == 0 || s.model.lens() {
-		return
+		return nil
+	}
+	inside := map[trace.NodeID]bool{}
+	for _, pair := range cut {
+		inside[pair[0]] = true
 	}
 	sites := slices.Clone(s.layout.Places)
+	if s.layout.plan != nil { // clients reach both sides, but a wall that ends before them would be a stub
+		sites = sites[:len(s.nodes)]
+	}
 	for i, a := range s.layout.Places[:s.masters] {
 		for _, b := range s.layout.Places[:i] {
 			if !inside[a.Node] && !inside[b.Node] && s.masters <= ringMost && !s.layout.row() {
@@ -37,12 +71,11 @@ func (s *scene) walls(p *paint.Pen) {
 				continue
 			}
 			if from, to, touch := s.layout.border(a, b, sites); touch {
-				p.Marks.Add(legend.Wall)
-				p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, from, to)
-				p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, from, to)
+				all = append(all, paint.Segment{From: from, To: to})
 			}
 		}
 	}
+	return all
 }
 
 // border returns the part of the bisector of two places that is on the stage and nearer to them than to any other.
@@ -70,6 +103,12 @@ func (l *Layout) border(a, b Place, sites []Place) (from, to draw.Point, ok bool
 	clip(draw.Point{X: inside}, draw.Point{X: -1})
 	clip(draw.Point{Y: 6 * inside}, draw.Point{Y: -1}) // below the title
 	clip(l.Size.Add(-inside, 0), draw.Point{X: 1})
+	if l.plan != nil {
+		clip(l.plan.Walls.Max, draw.Point{X: 1})
+		clip(l.plan.Walls.Max, draw.Point{Y: 1})
+		clip(l.plan.Walls.Min, draw.Point{X: -1})
+		clip(l.plan.Walls.Min, draw.Point{Y: -1})
+	}
 	clip(l.Size.Add(0, -inside), draw.Point{Y: 1})
 	return middle.Add(along.X*low, along.Y*low), middle.Add(along.X*high, along.Y*high), low < high
 }

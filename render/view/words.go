@@ -53,7 +53,9 @@ func (n *node) life() []paint.Word {
 	if n.ended {
 		crashed = "Shut down"
 	}
-	if span := n.scene.now() - n.since; span > 0 {
+	if span := n.scene.now() - n.since; n.scene.layout.plan != nil && span < 1e6 { // to a learner milliseconds say nothing
+		when = ""
+	} else if span > 0 {
 		paused, when = paused+" "+paint.Elapsed(span), " "+paint.Elapsed(span)+" ago"
 	}
 	if crashed += when; n.guessed && !n.ended && !n.perhaps {

@@ -78,33 +78,33 @@ func (d *Diagram) drawBeliefs(area draw.Rect) {
 		remark = d.condition(n)
 	}
 	body := d.title(area, title, remark)
-	d.paragraph(body, strong(draw.Muted), nothing)
-	if side := min(height(body)-paint.LineHeight, width(body)*0.42); d.HasRing() && len(all) > 0 && d.Trace().Node(d.subject()).Kind == trace.Member {
+	d.pen.Paragraph(body, paint.Strong(draw.Muted), nothing)
+	if side := min(body.Dy()-paint.LineHeight, body.Dx()*0.42); d.HasRing() && len(all) > 0 && d.Trace().Node(d.subject()).Kind == trace.Member {
 		ring := d.ring()
 		ring.Quorums = nil // no node sees what the others have accepted
 		d.drawCircle(ring, draw.Box(body.Min.X, body.Min.Y, side, side))
 		body.Min.X += paint.Round(side) + gap
 	}
-	names, above := min(128, paint.Round(width(body)*0.34)), float32(0)
-	if width(body) < 300 { // no room for a topic beside its names
+	names, above := min(128, paint.Round(body.Dx()*0.34)), float32(0)
+	if body.Dx() < 300 { // no room for a topic beside its names
 		names, above = 0, smallLine
 	}
 	for i, b := range all {
-		each := min(78, height(body)/float32(len(all)-i))
-		if each += above; min(each, height(body)) < paint.ChipHeight+gap+above {
+		each := min(78, body.Dy()/float32(len(all)-i))
+		if each += above; min(each, body.Dy()) < paint.ChipHeight+gap+above {
 			return
 		}
-		d.pen.List.Rect(draw.Box(body.Min.X, body.Min.Y, width(body), 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
-		row := draw.Box(body.Min.X+names, body.Min.Y+gap+above, width(body)-names, min(each, height(body))-gap-above)
+		d.pen.List.Rect(draw.Box(body.Min.X, body.Min.Y, body.Dx(), 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+		row := draw.Box(body.Min.X+names, body.Min.Y+gap+above, body.Dx()-names, min(each, body.Dy())-gap-above)
 		topic := draw.Box(body.Min.X, row.Min.Y, names-gap, paint.ChipHeight)
 		if names == 0 {
-			topic = draw.Box(body.Min.X, body.Min.Y+gap/2, width(body), above)
+			topic = draw.Box(body.Min.X, body.Min.Y+gap/2, body.Dx(), above)
 		}
-		d.write(topic, small(draw.Muted), topicName(b.Topic))
+		d.pen.Write(topic, paint.Small(draw.Muted), topicName(b.Topic))
 		d.chips(b, row)
 		bottom := row.Min.Y + paint.ChipHeight
 		if words := d.correction(b); words != "" {
-			bottom = d.paragraph(draw.Rect{Min: draw.Point{X: row.Min.X, Y: bottom + 2}, Max: row.Max}, strong(draw.AlarmGlyph), words)
+			bottom = d.pen.Paragraph(draw.Rect{Min: draw.Point{X: row.Min.X, Y: bottom + 2}, Max: row.Max}, paint.Strong(draw.AlarmGlyph), words)
 		}
 		if d.probed(row) {
 			d.found = d.beliefText(b)
@@ -117,7 +117,7 @@ func (d *Diagram) drawBeliefs(area draw.Rect) {
 func (d *Diagram) chips(b query.Belief, row draw.Rect) {
 	x, shown := row.Min.X, held(b)
 	if len(shown) == 0 {
-		d.write(draw.Box(x, row.Min.Y, width(row), paint.ChipHeight), strong(draw.Text), "none")
+		d.pen.Write(draw.Box(x, row.Min.Y, row.Dx(), paint.ChipHeight), paint.Strong(draw.Text), "none")
 	}
 	if len(shown) > 3 {
 		shown = slices.Concat(b.Wrong, slices.DeleteFunc(slices.Clone(shown), func(name string) bool { return slices.Contains(b.Wrong, name) }))
@@ -129,7 +129,7 @@ func (d *Diagram) chips(b query.Belief, row draw.Rect) {
 			words = slices.Insert(words, 0, paint.Word{Glyph: paint.CrossGlyph, Gap: paint.TagGap})
 		}
 		if span := paint.ChipWidth(words); x+span > row.Max.X || i < len(shown)-1 && x+span > row.Max.X-32 {
-			d.write(draw.Box(x, row.Min.Y, row.Max.X-x, paint.ChipHeight), small(draw.Muted), "+"+number(len(shown)-i))
+			d.pen.Write(draw.Box(x, row.Min.Y, row.Max.X-x, paint.ChipHeight), paint.Small(draw.Muted), "+"+number(len(shown)-i))
 			return
 		}
 		d.pen.Chip(x, row.Min.Y, words, wrong)

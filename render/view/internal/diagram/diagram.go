@@ -43,7 +43,7 @@ const (
 
 // Draw draws the diagram into an area, with a key to its marks along the lower edge.
 func (d *Diagram) Draw(p *paint.Pen, area draw.Rect) {
-	if width(area) < leastWidth || height(area) < leastHeight {
+	if area.Dx() < leastWidth || area.Dy() < leastHeight {
 		return
 	}
 	d.pen = p

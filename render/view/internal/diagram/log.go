@@ -79,8 +79,8 @@ const (
 )
 
 func (d *Diagram) drawLogs(area draw.Rect) (bottom float32) {
-	room := height(area) - titleHeight - logHead - logFoot - 2*paint.LineHeight
-	if height(area) < 280 {
+	room := area.Dy() - titleHeight - logHead - logFoot - 2*paint.LineHeight
+	if area.Dy() < 280 {
 		room += paint.LineHeight
 	}
 	l := d.readLogs(max(2, int(room/22)))
@@ -90,24 +90,24 @@ func (d *Diagram) drawLogs(area draw.Rect) (bottom float32) {
 		rows++
 	}
 	pitch := float32(int(min(30, room/float32(max(1, rows)))))
-	gutter := max(logGutter, measure(mono(draw.Muted), number(l.to))+gap)
-	shown := min(len(l.hosts), int((width(body)-gutter)/34))
-	wide := min(200, float32(int((width(body)-gutter)/float32(max(1, shown)))))
+	gutter := max(logGutter, paint.Measure(paint.Code(draw.Muted), number(l.to))+gap)
+	shown := min(len(l.hosts), int((body.Dx()-gutter)/34))
+	wide := min(200, float32(int((body.Dx()-gutter)/float32(max(1, shown)))))
 	top := body.Min.Y + logHead
 	for i := range shown {
 		column := draw.Box(body.Min.X+gutter+float32(i)*wide, body.Min.Y, wide-matchRoom, logHead)
 		l.head(l.hosts[i], column)
 		if l.logs[i].Known {
-			l.column(i, draw.Box(column.Min.X, top, width(column), pitch-3), pitch)
+			l.column(i, draw.Box(column.Min.X, top, column.Dx(), pitch-3), pitch)
 			l.foot(i, draw.Box(column.Min.X, top+float32(rows)*pitch, wide-2, smallLine))
 		}
 	}
 	if words := l.nothing(); words != "" {
-		body.Min.Y = d.paragraph(draw.Rect{Min: draw.Point{X: body.Min.X, Y: top + gap}, Max: body.Max}, strong(draw.Muted), words) + gap
+		body.Min.Y = d.pen.Paragraph(draw.Rect{Min: draw.Point{X: body.Min.X, Y: top + gap}, Max: body.Max}, paint.Strong(draw.Muted), words) + gap
 		return d.drawTallies(body, l.group)
 	}
 	for index := l.from; index <= l.to; index++ {
-		d.write(draw.Box(body.Min.X, top+l.row(index)*pitch, gutter, pitch-3), mono(draw.Muted), number(index))
+		d.pen.Write(draw.Box(body.Min.X, top+l.row(index)*pitch, gutter, pitch-3), paint.Code(draw.Muted), number(index))
 	}
 	body.Min.Y = top + float32(rows)*pitch + smallLine + 2
 	if slices.ContainsFunc(l.logs, l.showsTruncation) {
@@ -124,13 +124,13 @@ func (l *logs) row(index uint64) float32 {
 }
 
 func (l *logs) head(n trace.NodeID, box draw.Rect) {
-	line := draw.Box(box.Min.X, box.Min.Y, width(box), paint.LineHeight)
-	span := l.write(line, draw.TextStyle{Font: draw.SansBold, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}, l.name(n))
+	line := draw.Box(box.Min.X, box.Min.Y, box.Dx(), paint.LineHeight)
+	span := l.pen.Write(line, draw.TextStyle{Font: draw.SansBold, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}, l.name(n))
 	if l.focused(n) {
 		l.pen.List.Rect(draw.Box(box.Min.X, line.Max.Y-1, span, 2), 0, draw.Style{Fill: draw.Solid(draw.Text)})
 	}
 	if in := l.Node(n).In(l.group); in != nil && in.Term.Known() {
-		if tag := paint.TermTag(uint32(in.Term.V)); span+gap+tag.Width() <= width(box) {
+		if tag := paint.TermTag(uint32(in.Term.V)); span+gap+tag.Width() <= box.Dx() {
 			l.pen.Tag(box.Min.X+span+gap, box.Min.Y, tag)
 		}
 	}
@@ -145,7 +145,7 @@ func (l *logs) head(n trace.NodeID, box draw.Rect) {
 	if l.ListsFormer(l.leader, n, l.group) {
 		words, ink = "new disk, no member", draw.AlarmGlyph
 	}
-	l.write(draw.Box(box.Min.X, line.Max.Y+1, width(box)+matchRoom-2, smallLine), small(ink), strings.Trim(words+", "+condition, ", "), cmp.Or(condition, words))
+	l.pen.Write(draw.Box(box.Min.X, line.Max.Y+1, box.Dx()+matchRoom-2, smallLine), paint.Small(ink), strings.Trim(words+", "+condition, ", "), cmp.Or(condition, words))
 }
 
 // column draws one member's entries. The box is that of the first row.
@@ -167,7 +167,7 @@ func (l *logs) column(i int, first draw.Rect, pitch float32) {
 			l.entry(e, box)
 			conflicts := exists && committed.Term != e.Term
 			if conflicts {
-				l.mark(legend.Conflict, box, 0)
+				l.pen.Mark(legend.Conflict, box, 0)
 			}
 			if l.changed(e.Source) || l.Since != trace.NoEvent && e.Committed && index > before.Commit {
 				l.markChanged(box)
@@ -177,10 +177,10 @@ func (l *logs) column(i int, first draw.Rect, pitch float32) {
 			}
 		case index <= log.Last:
 			l.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Raise)})
-			l.write(paint.Inset(box, 4), centred(small(draw.Muted)), map[bool]string{true: "compacted", false: "not in the trace"}[index <= log.Compacted])
+			l.pen.Write(paint.Inset(box, 4), paint.Centred(paint.Small(draw.Muted)), map[bool]string{true: "compacted", false: "not in the trace"}[index <= log.Compacted])
 		case exists:
-			l.mark(legend.EntryMissing, box, 0)
-			l.write(draw.Rect{Min: box.Min.Add(20, 0), Max: box.Max.Add(-3, 0)}, small(draw.AlarmGlyph), "lacks "+committed.Name, committed.Name)
+			l.pen.Mark(legend.EntryMissing, box, 0)
+			l.pen.Write(draw.Rect{Min: box.Min.Add(20, 0), Max: box.Max.Add(-3, 0)}, paint.Small(draw.AlarmGlyph), "lacks "+committed.Name, committed.Name)
 			if l.probed(box) {
 				l.found = l.name(n) + " lacks " + entryText(committed) + " elsewhere."
 			}
@@ -188,14 +188,14 @@ func (l *logs) column(i int, first draw.Rect, pitch float32) {
 	}
 	if l.showsTruncation(log) {
 		box := boxAt(l.row(log.Truncated.From))
-		l.mark(legend.Truncated, draw.Box(box.Min.X, box.Min.Y-4, width(box), 5), 0)
+		l.pen.Mark(legend.Truncated, draw.Box(box.Min.X, box.Min.Y-4, box.Dx(), 5), 0)
 	}
 	if match, ok := l.match(n); ok && match > 0 {
 		box := boxAt(0)
 		if match >= l.from {
 			box = boxAt(l.row(match))
 		}
-		l.mark(legend.Match, draw.Box(box.Max.X+1, box.Min.Y, matchRoom-2, height(box)), 0)
+		l.pen.Mark(legend.Match, draw.Box(box.Max.X+1, box.Min.Y, matchRoom-2, box.Dy()), 0)
 	}
 }
 
@@ -216,10 +216,10 @@ func (l *logs) earlier(log query.Log, box draw.Rect) {
 	l.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Raise)})
 	if log.Compacted > 0 {
 		compacted := "1–" + number(min(log.Compacted, last))
-		l.write(paint.Inset(box, 3), centred(small(draw.Text)), compacted+" compacted", "compacted", words)
+		l.pen.Write(paint.Inset(box, 3), paint.Centred(paint.Small(draw.Text)), compacted+" compacted", "compacted", words)
 		return
 	}
-	l.write(paint.Inset(box, 3), centred(small(draw.Muted)), "entries "+words, words)
+	l.pen.Write(paint.Inset(box, 3), paint.Centred(paint.Small(draw.Muted)), "entries "+words, words)
 }
 
 func (l *logs) entry(e query.Entry, box draw.Rect) {
@@ -230,20 +230,20 @@ func (l *logs) entry(e query.Entry, box draw.Rect) {
 	if e.Applied {
 		mark = legend.Applied
 	}
-	l.mark(mark, box, draw.Term(term))
+	l.pen.Mark(mark, box, draw.Term(term))
 	inside := draw.Rect{Min: box.Min.Add(4, 0), Max: box.Max.Add(-3, 0)}
-	if e.Applied && width(box) >= 34 {
+	if e.Applied && box.Dx() >= 34 {
 		inside.Max.X -= 11
-		l.write(draw.Box(inside.Max.X, box.Min.Y, 13, height(box)), small(ink), "✓")
+		l.pen.Write(draw.Box(inside.Max.X, box.Min.Y, 13, box.Dy()), paint.Small(ink), "✓")
 	}
 	// The name matters more than the term, which the colour tells too.
 	label, style := paint.TermTag(term).Text, draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeSmall, Color: draw.Solid(ink)}
-	if need := measure(mono(ink), label) + 4; e.Name == "" || width(inside) < 56 || need+measure(style, e.Name) <= width(inside) {
-		l.write(inside, mono(ink), label)
+	if need := paint.Measure(paint.Code(ink), label) + 4; e.Name == "" || inside.Dx() < 56 || need+paint.Measure(style, e.Name) <= inside.Dx() {
+		l.pen.Write(inside, paint.Code(ink), label)
 		inside.Min.X += need
 	}
-	if width(inside) >= 28 {
-		l.write(inside, style, e.Name)
+	if inside.Dx() >= 28 {
+		l.pen.Write(inside, style, e.Name)
 	}
 }
 
@@ -251,13 +251,13 @@ func (l *logs) foot(i int, box draw.Rect) {
 	n, log := l.hosts[i], l.logs[i]
 	commit := "commit " + number(log.Commit)
 	if match, ok := l.match(n); ok {
-		l.write(box, small(draw.Muted), commit+" · match "+number(match), "match "+number(match), number(match))
+		l.pen.Write(box, paint.Small(draw.Muted), commit+" · match "+number(match), "match "+number(match), number(match))
 	} else {
-		l.write(box, small(draw.Muted), commit, "")
+		l.pen.Write(box, paint.Small(draw.Muted), commit, "")
 	}
 	if l.showsTruncation(log) {
 		dropped := truncationText(log.Truncated)
-		l.write(draw.Box(box.Min.X, box.Max.Y, width(box), smallLine), small(draw.AlarmGlyph), "dropped its "+dropped, "dropped "+number(log.Truncated.From))
+		l.pen.Write(draw.Box(box.Min.X, box.Max.Y, box.Dx(), smallLine), paint.Small(draw.AlarmGlyph), "dropped its "+dropped, "dropped "+number(log.Truncated.From))
 	}
 }
 

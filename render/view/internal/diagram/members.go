@@ -38,19 +38,19 @@ func (d *Diagram) drawMembers(area draw.Rect) (bottom float32) {
 	m, group, title := d.membership()
 	body := d.title(area, title, "as each has them on disk", "")
 	if len(m.Members) == 0 {
-		return d.drawTallies(draw.Rect{Min: body.Min.Add(0, d.paragraph(body, strong(draw.Muted), noMembers)-body.Min.Y+gap), Max: body.Max}, group)
+		return d.drawTallies(draw.Rect{Min: body.Min.Add(0, d.pen.Paragraph(body, paint.Strong(draw.Muted), noMembers)-body.Min.Y+gap), Max: body.Max}, group)
 	}
-	names := min(124, paint.Round(width(body)*0.3))
-	columns := min(len(m.Members), int((width(body)-names)/26))
-	wide := float32(int(min(112, (width(body)-names)/float32(columns))))
-	room := height(body) - head - 3*paint.LineHeight
+	names := min(124, paint.Round(body.Dx()*0.3))
+	columns := min(len(m.Members), int((body.Dx()-names)/26))
+	wide := float32(int(min(112, (body.Dx()-names)/float32(columns))))
+	room := body.Dy() - head - 3*paint.LineHeight
 	rows := max(0, min(len(m.Views), int(room/paint.LineHeight)))
 	pitch := float32(int(min(50, room/float32(max(1, rows)))))
 	for i, member := range m.Members[:columns] {
 		box := draw.Box(body.Min.X+names+float32(i)*wide, body.Min.Y, wide-gap, paint.LineHeight)
-		d.write(box, centred(draw.TextStyle{Font: draw.SansBold, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}), d.memberName(member)...)
+		d.pen.Write(box, paint.Centred(draw.TextStyle{Font: draw.SansBold, Size: paint.SizeBubble, Color: draw.Solid(draw.Text)}), d.memberName(member)...)
 		if member.UUID != "" {
-			d.write(draw.Box(box.Min.X, box.Max.Y-1, width(box), smallLine), centred(mono(draw.Muted)), member.UUID, query.ShortID(member.UUID), "")
+			d.pen.Write(draw.Box(box.Min.X, box.Max.Y-1, box.Dx(), smallLine), paint.Centred(paint.Code(draw.Muted)), member.UUID, query.ShortID(member.UUID), "")
 		}
 	}
 	for row, v := range m.Views[:rows] {
@@ -89,9 +89,9 @@ func (d *Diagram) majority(v query.View) []string {
 
 func (d *Diagram) viewName(v query.View, box draw.Rect) {
 	line := box
-	if height(box) >= 34 {
-		line = draw.Box(box.Min.X, centre(box).Y-paint.LineHeight+1, width(box), paint.LineHeight)
-		d.write(draw.Box(box.Min.X, line.Max.Y, width(box), smallLine), small(draw.Muted), d.majority(v)...)
+	if box.Dy() >= 34 {
+		line = draw.Box(box.Min.X, paint.Centre(box).Y-paint.LineHeight+1, box.Dx(), paint.LineHeight)
+		d.pen.Write(draw.Box(box.Min.X, line.Max.Y, box.Dx(), smallLine), paint.Small(draw.Muted), d.majority(v)...)
 	}
 	name := d.name(v.Node)
 	words := []string{name + " has", name}
@@ -101,8 +101,8 @@ func (d *Diagram) viewName(v query.View, box draw.Rect) {
 	if condition := d.condition(v.Node); condition != "" {
 		words[0] = name + ", " + condition
 	}
-	if d.write(line, strong(draw.Text), words...); d.focused(v.Node) {
-		d.pen.List.Rect(draw.Box(line.Min.X, centre(line).Y+7, min(width(line), measure(strong(draw.Text), name)), 2), 0, draw.Style{Fill: draw.Solid(draw.Text)})
+	if d.pen.Write(line, paint.Strong(draw.Text), words...); d.focused(v.Node) {
+		d.pen.List.Rect(draw.Box(line.Min.X, paint.Centre(line).Y+7, min(line.Dx(), paint.Measure(paint.Strong(draw.Text), name)), 2), 0, draw.Style{Fill: draw.Solid(draw.Text)})
 	}
 }
 
@@ -112,7 +112,7 @@ func (d *Diagram) standingBox(s query.Standing, member vocab.Identity, box draw.
 	case query.Unlisted:
 		style, ink = draw.Style{}, draw.Muted
 	case query.UUIDMissing:
-		style.Stroke, style.Dash, ink, words = draw.Solid(draw.Alarm), dashed, draw.AlarmGlyph, []string{"uuid missing", "uuid ?", "?"}
+		style.Stroke, style.Dash, ink, words = draw.Solid(draw.Alarm), paint.Dashed, draw.AlarmGlyph, []string{"uuid missing", "uuid ?", "?"}
 	case query.UUIDKnown:
 		words = []string{cmp.Or(member.UUID, "uuid known"), cmp.Or(query.ShortID(member.UUID), "uuid"), "✓"}
 	case query.Voter:
@@ -120,10 +120,10 @@ func (d *Diagram) standingBox(s query.Standing, member vocab.Identity, box draw.
 	case query.NonVoter:
 		words = []string{"non-voter", "no vote", "N"}
 	case query.Removed:
-		style.Stroke, style.Dash, ink, words = draw.Solid(draw.Hair), dashed, draw.Muted, []string{"removed", "out", "×"}
+		style.Stroke, style.Dash, ink, words = draw.Solid(draw.Hair), paint.Dashed, draw.Muted, []string{"removed", "out", "×"}
 	}
 	d.pen.List.Rect(box, 4, style)
-	d.write(draw.Rect{Min: box.Min.Add(2, 0), Max: box.Max.Add(-2, 0)}, centred(strong(ink)), words...)
+	d.pen.Write(draw.Rect{Min: box.Min.Add(2, 0), Max: box.Max.Add(-2, 0)}, paint.Centred(paint.Strong(ink)), words...)
 }
 
 func (d *Diagram) standingText(s query.Standing, member vocab.Identity) string {

@@ -26,7 +26,7 @@ func hasPaxosState(n query.RingNode) bool {
 // drawAcceptors draws a row for each node, with what it has promised, accepted and committed. Where not all have room, those that
 // have nothing to do with the key are left out.
 func (d *Diagram) drawAcceptors(r query.Ring, area draw.Rect) {
-	rows := int((height(area) - smallLine) / (paint.LineHeight + 1))
+	rows := int((area.Dy() - smallLine) / (paint.LineHeight + 1))
 	nodes := r.Nodes
 	if len(nodes) > rows {
 		nodes = slices.DeleteFunc(slices.Clone(nodes), func(n query.RingNode) bool {
@@ -36,21 +36,21 @@ func (d *Diagram) drawAcceptors(r query.Ring, area draw.Rect) {
 	if nodes = nodes[:max(0, min(len(nodes), rows))]; len(nodes) == 0 {
 		return
 	}
-	names := paint.Round(min(64, width(area)*0.2))
-	first := paint.Round(min(64, (width(area)-names)*0.29))
-	wide := (width(area) - names - first) / 2
+	names := paint.Round(min(64, area.Dx()*0.2))
+	first := paint.Round(min(64, (area.Dx()-names)*0.29))
+	wide := (area.Dx() - names - first) / 2
 	lefts := [...]float32{area.Min.X + names, area.Min.X + names + first, paint.Round(area.Min.X + names + first + wide), area.Max.X}
-	pitch := float32(int(min(44, (height(area)-smallLine)/float32(len(nodes)))))
-	top := paint.Round(centre(area).Y - (smallLine+pitch*float32(len(nodes)))/2)
+	pitch := float32(int(min(44, (area.Dy()-smallLine)/float32(len(nodes)))))
+	top := paint.Round(paint.Centre(area).Y - (smallLine+pitch*float32(len(nodes)))/2)
 	for i, heading := range [][]string{{"promised", "prom."}, {"accepted", "acc."}, {"committed", "comm."}} {
-		d.write(draw.Box(lefts[i], top, lefts[i+1]-lefts[i]-2, smallLine), small(draw.Muted), heading...)
+		d.pen.Write(draw.Box(lefts[i], top, lefts[i+1]-lefts[i]-2, smallLine), paint.Small(draw.Muted), heading...)
 	}
 	for row, n := range nodes {
-		line := draw.Box(area.Min.X, top+smallLine+1+float32(row)*pitch, width(area), pitch)
-		d.pen.List.Rect(draw.Box(line.Min.X, line.Min.Y, width(line), 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
-		d.write(draw.Box(line.Min.X, line.Min.Y, names-2, pitch), strong(draw.Text), d.name(n.Node), shortName(d.name(n.Node)))
+		line := draw.Box(area.Min.X, top+smallLine+1+float32(row)*pitch, area.Dx(), pitch)
+		d.pen.List.Rect(draw.Box(line.Min.X, line.Min.Y, line.Dx(), 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+		d.pen.Write(draw.Box(line.Min.X, line.Min.Y, names-2, pitch), paint.Strong(draw.Text), d.name(n.Node), shortName(d.name(n.Node)))
 		for i, cell := range paxosCells(n) {
-			d.drawPaxosCell(cell, draw.Box(lefts[i], paint.Round(centre(line).Y-paint.LineHeight/2), lefts[i+1]-lefts[i]-2, paint.LineHeight))
+			d.drawPaxosCell(cell, draw.Box(lefts[i], paint.Round(paint.Centre(line).Y-paint.LineHeight/2), lefts[i+1]-lefts[i]-2, paint.LineHeight))
 		}
 		if d.probed(line) {
 			d.found = d.ringNodeText(r, n)
@@ -60,7 +60,7 @@ func (d *Diagram) drawAcceptors(r query.Ring, area draw.Rect) {
 
 func (d *Diagram) drawPaxosCell(c query.PaxosCell, box draw.Rect) {
 	if c.Source == trace.NoEvent {
-		d.write(box, small(draw.Muted), "–")
+		d.pen.Write(box, paint.Small(draw.Muted), "–")
 		return
 	}
 	text := box
@@ -71,11 +71,11 @@ func (d *Diagram) drawPaxosCell(c query.PaxosCell, box draw.Rect) {
 	}
 	switch {
 	case c.Value == vocab.NoChange:
-		d.write(text, small(draw.Muted), c.Value, "no-op", "")
+		d.pen.Write(text, paint.Small(draw.Muted), c.Value, "no-op", "")
 	case c.Ballot == 0: // "node4's proposal"
-		d.write(text, small(draw.Text), c.Value, strings.Fields(c.Value + " ?")[0])
+		d.pen.Write(text, paint.Small(draw.Text), c.Value, strings.Fields(c.Value + " ?")[0])
 	default:
-		d.write(text, small(draw.Text), c.Value)
+		d.pen.Write(text, paint.Small(draw.Text), c.Value)
 	}
 	if d.changed(c.Source) {
 		d.pen.Changed(box.Min.Add(-1.5, -1.5))
@@ -84,18 +84,18 @@ func (d *Diagram) drawPaxosCell(c query.PaxosCell, box draw.Rect) {
 
 // drawQuorumLines writes a line for each quorum and one on what they share, and returns where they end.
 func (d *Diagram) drawQuorumLines(r query.Ring, area draw.Rect) float32 {
-	line := draw.Box(area.Min.X, area.Min.Y, width(area), paint.LineHeight)
+	line := draw.Box(area.Min.X, area.Min.Y, area.Dx(), paint.LineHeight)
 	for i, q := range r.Quorums {
 		d.pen.List.Rect(draw.Box(line.Min.X+1, line.Min.Y+3, 22, 12), 6, quorumStyle(q, i))
-		d.write(draw.Rect{Min: line.Min.Add(30, 0), Max: line.Max}, strong(draw.Text), d.quorumText(q)...)
-		line = draw.Box(line.Min.X, line.Max.Y, width(line), paint.LineHeight)
+		d.pen.Write(draw.Rect{Min: line.Min.Add(30, 0), Max: line.Max}, paint.Strong(draw.Text), d.quorumText(q)...)
+		line = draw.Box(line.Min.X, line.Max.Y, line.Dx(), paint.LineHeight)
 	}
 	if text, alarm := d.overlapText(r); text != "" {
 		colour := draw.Muted
 		if alarm {
 			colour = draw.AlarmGlyph
 		}
-		d.write(line, strong(colour), text)
+		d.pen.Write(line, paint.Strong(colour), text)
 		return line.Max.Y
 	}
 	return line.Min.Y

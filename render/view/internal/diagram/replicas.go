@@ -25,17 +25,17 @@ func (d *Diagram) masters() []trace.NodeID {
 func (d *Diagram) drawMaps(area draw.Rect) (bottom float32) {
 	masters := d.masters()
 	if len(masters) == 0 || len(d.NodesOf(trace.TabletServer)) == 0 {
-		return d.paragraph(d.title(area, "Replica map"), strong(draw.Muted), "A map needs masters and tablet servers.")
+		return d.pen.Paragraph(d.title(area, "Replica map"), paint.Strong(draw.Muted), "A map needs masters and tablet servers.")
 	}
-	if height(area) < 280 { // two would not be readable; the text form has both
+	if area.Dy() < 280 { // two would not be readable; the text form has both
 		masters = masters[:1]
 	}
-	each := (height(area) + gap) / float32(len(masters))
+	each := (area.Dy() + gap) / float32(len(masters))
 	bottom = area.Min.Y - gap
 	for _, master := range masters {
 		m := d.ReplicaMap(master, d.Main)
 		remark := d.mapRemark(m)
-		body := d.title(draw.Box(area.Min.X, bottom+gap, width(area), each-gap), "What "+d.name(master)+" knows", remark, d.standing(master, d.Main), d.condition(master))
+		body := d.title(draw.Box(area.Min.X, bottom+gap, area.Dx(), each-gap), "What "+d.name(master)+" knows", remark, d.standing(master, d.Main), d.condition(master))
 		g := mapGrid{Diagram: d, m: m}
 		g.lay(body)
 		g.draw()
@@ -91,7 +91,7 @@ func (g *mapGrid) tables() (all []span) {
 
 func (g *mapGrid) lay(area draw.Rect) {
 	const head, twoLines, leastRow, leastPitch, countPitch, wordsRoom = 22 + 2*smallLine - 2, 38, 15, 18, 42, 150
-	room := height(area) - head - 4
+	room := area.Dy() - head - 4
 	g.versions = len(g.m.Tablets) > 0 && !g.m.Logged && room-smallLine >= 24*float32(len(g.m.Servers))
 	if g.versions {
 		room -= smallLine
@@ -100,10 +100,10 @@ func (g *mapGrid) lay(area draw.Rect) {
 	g.rowHeight = float32(int(min(58, room/float32(len(g.rows)))))
 	if g.twoLines = g.rowHeight >= twoLines; !g.twoLines {
 		for _, row := range g.rows {
-			g.nameWidth = min(76, max(g.nameWidth, measure(strong(draw.Text), g.rowName(row))+4))
+			g.nameWidth = min(76, max(g.nameWidth, paint.Measure(paint.Strong(draw.Text), g.rowName(row))+4))
 		}
 	}
-	across := width(area) - 2*gap - 6*blockPadding - g.nameWidth
+	across := area.Dx() - 2*gap - 6*blockPadding - g.nameWidth
 	each := min((across-48)/3, (across+2*blockPadding-wordsRoom)/2)
 	if g.m.Logged { // only the servers have squares
 		each = across - leastBlock - wordsRoom
@@ -117,7 +117,7 @@ func (g *mapGrid) lay(area draw.Rect) {
 	n := float32(max(1, len(g.columns)))
 	wanted := max(n*38, 64)
 	for _, table := range g.tables() {
-		wanted = max(wanted, n*(min(80, measure(small(draw.Text), g.m.Tablets[table.from].Table))+6)/float32(table.to-table.from))
+		wanted = max(wanted, n*(min(80, paint.Measure(paint.Small(draw.Text), g.m.Tablets[table.from].Table))+6)/float32(table.to-table.from))
 	}
 	g.pitch = float32(int(min(each, wanted) / n))
 	if g.aggregated() {
@@ -166,7 +166,7 @@ func (g *mapGrid) squareBox(block, column, row int) draw.Rect {
 		box.Max.X -= 3
 		return box
 	}
-	return draw.Box(paint.Round(centre(box).X-g.size/2), box.Min.Y, g.size, g.size)
+	return draw.Box(paint.Round(paint.Centre(box).X-g.size/2), box.Min.Y, g.size, g.size)
 }
 
 func (g *mapGrid) draw() {
@@ -189,7 +189,7 @@ func (g *mapGrid) draw() {
 func (g *mapGrid) frame(block int) {
 	p, box := g.pen, g.blocks[block]
 	style := draw.Style{Stroke: draw.Solid(draw.Hair), Width: paint.StrokeShelf}
-	heading := draw.Box(box.Min.X+blockPadding, box.Min.Y+4, width(box)-2*blockPadding, paint.LineHeight)
+	heading := draw.Box(box.Min.X+blockPadding, box.Min.Y+4, box.Dx()-2*blockPadding, paint.LineHeight)
 	words, glyph, ink := []string{"Disk"}, paint.LockGlyph, draw.Text
 	process, started := g.Process(g.m.Master)
 	switch crashed := started && process == trace.Crashed; {
@@ -203,7 +203,7 @@ func (g *mapGrid) frame(block int) {
 		}
 	default:
 		p.Marks.Add(legend.Memory)
-		style.Width, style.Dash = paint.StrokeChip, dashed
+		style.Width, style.Dash = paint.StrokeChip, paint.Dashed
 		words, glyph = []string{"Memory, from reports", "Memory"}, paint.TrayGlyph
 		if crashed {
 			words, ink, style.Stroke = []string{"Memory: lost in the crash", "Memory: lost"}, draw.AlarmGlyph, draw.Solid(draw.Alarm)
@@ -216,12 +216,12 @@ func (g *mapGrid) frame(block int) {
 		p.Glyph(heading.Min.Add(0, paint.LineHeight/2), glyph)
 		heading.Min.X += 17
 	}
-	g.write(heading, strong(ink), words...)
-	switch empty := draw.Box(box.Min.X+blockPadding, box.Min.Y+22, width(box)-2*blockPadding, smallLine); {
+	g.pen.Write(heading, paint.Strong(ink), words...)
+	switch empty := draw.Box(box.Min.X+blockPadding, box.Min.Y+22, box.Dx()-2*blockPadding, smallLine); {
 	case g.m.Logged && block != servers:
-		g.write(empty, small(draw.Muted), "tablets are not logged", "not logged")
+		g.pen.Write(empty, paint.Small(draw.Muted), "tablets are not logged", "not logged")
 	case len(g.m.Tablets) == 0 && block != memory:
-		g.write(empty, small(draw.Muted), "no tablets")
+		g.pen.Write(empty, paint.Small(draw.Muted), "no tablets")
 	default:
 		g.columnHeads(block)
 	}
@@ -239,29 +239,29 @@ func (g *mapGrid) columnHeads(block int) {
 		case t.Table == "":
 			label = t.Tablet
 		}
-		if box := g.columnBox(block, i, i+1, top+smallLine-1, smallLine); measure(mono(draw.Muted), label)+2 <= g.pitch {
-			g.write(box, centred(mono(draw.Muted)), label)
+		if box := g.columnBox(block, i, i+1, top+smallLine-1, smallLine); paint.Measure(paint.Code(draw.Muted), label)+2 <= g.pitch {
+			g.pen.Write(box, paint.Centred(paint.Code(draw.Muted)), label)
 		}
 		if i+1 == len(g.columns) || g.m.Tablets[g.columns[i+1].from].Table != last.Table || t.Table != last.Table {
 			name := t.Table
 			if t.Table != last.Table {
 				name = "tablets"
 			}
-			g.write(g.columnBox(block, first, i+1, top, smallLine), centred(small(draw.Text)), name)
+			g.pen.Write(g.columnBox(block, first, i+1, top, smallLine), paint.Centred(paint.Small(draw.Text)), name)
 			first = i + 1
 		}
 		if g.versions && !g.aggregated() {
 			box, ink := g.columnBox(block, i, i+1, g.rowTop(len(g.rows))-3, smallLine), draw.Text
 			if block == disk && t.VersionDiffers(t.Disk) || block == memory && t.VersionDiffers(t.Reported) {
 				ink = draw.AlarmGlyph
-				g.mark(legend.Differs, draw.Box(centre(box).X-min(13, g.pitch/2), box.Min.Y, min(26, g.pitch), smallLine+1), 0)
+				g.pen.Mark(legend.Differs, draw.Box(paint.Centre(box).X-min(13, g.pitch/2), box.Min.Y, min(26, g.pitch), smallLine+1), 0)
 			}
-			g.write(box, centred(mono(ink)), versionIn(block, t))
+			g.pen.Write(box, paint.Centred(paint.Code(ink)), versionIn(block, t))
 		}
 	}
 	if g.versions && !g.aggregated() && block == memory {
 		box := g.freeBox(g.rowTop(len(g.rows))-3, smallLine)
-		g.write(box, small(draw.Muted), "schema version", "schema")
+		g.pen.Write(box, paint.Small(draw.Muted), "schema version", "schema")
 	}
 }
 
@@ -288,7 +288,7 @@ func versionIn(block int, t query.Tablet) string {
 
 func (g *mapGrid) replica(role query.ReplicaRole, box draw.Rect) {
 	if role != query.NoReplica {
-		g.mark([...]legend.Mark{query.Stored: legend.ReplicaStored, query.NonVoting: legend.ReplicaNonVoter,
+		g.pen.Mark([...]legend.Mark{query.Stored: legend.ReplicaStored, query.NonVoting: legend.ReplicaNonVoter,
 			query.Following: legend.ReplicaFollows, query.Leading: legend.ReplicaLeads}[role], box, 0)
 	}
 }
@@ -309,22 +309,22 @@ func (g *mapGrid) square(q query.Square) {
 		case block != memory || q.Report != trace.NoEvent:
 			g.replica(role, box)
 		case role != query.NoReplica: // another server's report has named it
-			g.pen.List.Polygon(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip}, paint.Hexagon(centre(box), g.size*0.55)...)
-			g.pen.Crown(centre(box), g.size/34, draw.Text)
+			g.pen.List.Polygon(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip}, paint.Hexagon(paint.Centre(box), g.size*0.55)...)
+			g.pen.Crown(paint.Centre(box), g.size/34, draw.Text)
 			g.pen.Marks.Add(legend.ReplicaLeads)
 		case q.Lost:
-			g.mark(legend.Lost, box, 0)
+			g.pen.Mark(legend.Lost, box, 0)
 		case q.Actual == query.NoReplica || process == trace.Crashed || g.m.LeftOver(q):
 		case g.reads():
-			g.mark(legend.NotReported, box, draw.AlarmGlyph)
+			g.pen.Mark(legend.NotReported, box, draw.AlarmGlyph)
 		default:
-			g.mark(legend.NotReported, box, draw.Muted)
+			g.pen.Mark(legend.NotReported, box, draw.Muted)
 		}
 		if block == disk && g.m.DiskDiffers(q) || block == memory && g.m.MemoryDiffers(q) {
-			g.mark(legend.Differs, paint.Inset(box, -1), 0)
+			g.pen.Mark(legend.Differs, paint.Inset(box, -1), 0)
 		}
 		if block == servers && g.m.LeftOver(q) {
-			g.mark(legend.LeftOver, box, 0)
+			g.pen.Mark(legend.LeftOver, box, 0)
 		}
 		if role != query.NoReplica && g.changed([...]trace.EventID{q.DiskSource, q.Report, q.ActualSource}[block]) {
 			g.markChanged(box)
@@ -373,7 +373,7 @@ func (g *mapGrid) counts() {
 				continue
 			}
 			g.pen.List.Rect(box, 3, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1})
-			g.pen.List.Rect(draw.Box(box.Min.X, box.Min.Y, width(box)*float32(have)/float32(of), height(box)), 3, draw.Style{Fill: draw.Fade(draw.Muted, 0.35)})
+			g.pen.List.Rect(draw.Box(box.Min.X, box.Min.Y, box.Dx()*float32(have)/float32(of), box.Dy()), 3, draw.Style{Fill: draw.Fade(draw.Muted, 0.35)})
 			words, ink := []string{number(have)}, draw.Text
 			if have < of {
 				words = []string{number(have) + "/" + number(of), number(have)}
@@ -381,9 +381,9 @@ func (g *mapGrid) counts() {
 			if block == memory && have < of && (g.reads() || c.lost > 0) {
 				ink = draw.AlarmGlyph
 			}
-			g.write(box, centred(mono(ink)), words...)
+			g.pen.Write(box, paint.Centred(paint.Code(ink)), words...)
 			if c.differ[block] > 0 {
-				g.mark(legend.Differs, box, 0)
+				g.pen.Mark(legend.Differs, box, 0)
 			}
 			if block == memory && g.changed(c.reported) {
 				g.markChanged(box)
@@ -404,18 +404,18 @@ func (g *mapGrid) rowWords(i int, row span, covered bool) {
 		if len(g.columns) > 0 {
 			top += g.size + 1
 		}
-		name = draw.Box(g.blocks[servers].Min.X+blockPadding, top, width(g.blocks[servers])-blockPadding-2, smallLine)
-		source = draw.Box(g.blocks[memory].Min.X+blockPadding, top, width(g.blocks[memory])-blockPadding-2, smallLine)
+		name = draw.Box(g.blocks[servers].Min.X+blockPadding, top, g.blocks[servers].Dx()-blockPadding-2, smallLine)
+		source = draw.Box(g.blocks[memory].Min.X+blockPadding, top, g.blocks[memory].Dx()-blockPadding-2, smallLine)
 	}
-	style, words := strong(draw.Text), g.rowName(row)
+	style, words := paint.Strong(draw.Text), g.rowName(row)
 	if row.to-row.from > 1 {
-		g.write(name, style, words)
+		g.pen.Write(name, style, words)
 		return
 	}
 	if condition := g.condition(server); condition != "" && condition != paint.Unstarted {
-		g.write(name, strong(draw.AlarmGlyph), words+" "+condition, words)
-	} else if span := g.write(name, style, words); g.focused(server) {
-		g.pen.List.Rect(draw.Box(name.Min.X, centre(name).Y+7, span, 2), 0, draw.Style{Fill: style.Color})
+		g.pen.Write(name, paint.Strong(draw.AlarmGlyph), words+" "+condition, words)
+	} else if span := g.pen.Write(name, style, words); g.focused(server) {
+		g.pen.List.Rect(draw.Box(name.Min.X, paint.Centre(name).Y+7, span, 2), 0, draw.Style{Fill: style.Color})
 	}
 	what, event := g.lastWord(g.m, row.from)
 	if len(g.columns) == 0 && what != "" { // without squares, a pip tells whom the master knows
@@ -423,19 +423,19 @@ func (g *mapGrid) rowWords(i int, row span, covered bool) {
 		if event == trace.NoEvent {
 			glyph = paint.HollowGlyph
 		}
-		g.pen.Glyph(draw.Point{X: source.Min.X, Y: centre(source).Y}, glyph)
+		g.pen.Glyph(draw.Point{X: source.Min.X, Y: paint.Centre(source).Y}, glyph)
 		source.Min.X += paint.SquareSize + gap
 	}
 	switch {
 	case covered:
 	case event == trace.NoEvent:
-		g.write(source, small(draw.Muted), what)
+		g.pen.Write(source, paint.Small(draw.Muted), what)
 	case event < g.m.Servers[row.from].Heard && g.reads() && !g.m.Logged: // later reports have carried nothing
-		g.write(source, small(draw.Text), "filled by "+what+", "+g.ago(event), "filled "+g.ago(event), g.ago(event))
+		g.pen.Write(source, paint.Small(draw.Text), "filled by "+what+", "+g.ago(event), "filled "+g.ago(event), g.ago(event))
 	case g.twoLines:
-		g.write(source, small(draw.Text), what+" of "+words+", "+g.ago(event), what+", "+g.ago(event), what)
+		g.pen.Write(source, paint.Small(draw.Text), what+" of "+words+", "+g.ago(event), what+", "+g.ago(event), what)
 	case g.rowHeight >= smallLine:
-		g.write(source, small(draw.Text), what+", "+g.ago(event), what)
+		g.pen.Write(source, paint.Small(draw.Text), what+", "+g.ago(event), what)
 	}
 }
 
@@ -455,10 +455,10 @@ func (g *mapGrid) report(row int) bool {
 		}
 	}
 	way := g.freeBox(g.rowTop(row), g.size)
-	if send == trace.NoEvent || len(g.columns) == 0 || width(way) < kudu.ReportWidth || g.rowHeight < 20 {
+	if send == trace.NoEvent || len(g.columns) == 0 || way.Dx() < kudu.ReportWidth || g.rowHeight < 20 {
 		return false
 	}
-	from, to := draw.Point{X: g.blocks[servers].Min.X, Y: centre(way).Y}, draw.Point{X: way.Min.X, Y: centre(way).Y}
+	from, to := draw.Point{X: g.blocks[servers].Min.X, Y: paint.Centre(way).Y}, draw.Point{X: way.Min.X, Y: paint.Centre(way).Y}
 	g.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}, from, to.Add(6, 0))
 	g.pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Muted)}, to, to.Add(8, -4.5), to.Add(8, 4.5))
 	const half = kudu.ReportWidth / 2

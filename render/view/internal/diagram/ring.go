@@ -29,12 +29,12 @@ func (d *Diagram) ring() query.Ring {
 // drawRing draws a node's ring with the two quorums, every replica's Paxos state beside it, and below what the quorums come to.
 func (d *Diagram) drawRing(area draw.Rect) (bottom float32) {
 	if !d.HasRing() {
-		return d.paragraph(d.title(area, "Ring"), strong(draw.Muted), noRing)
+		return d.pen.Paragraph(d.title(area, "Ring"), paint.Strong(draw.Muted), noRing)
 	}
 	r := d.ring()
 	title, remarks := d.ringTitle(r)
 	body := d.title(area, title, remarks...)
-	side := paint.Round(min(height(body)-3*paint.LineHeight-gap, width(body)*0.47, 300))
+	side := paint.Round(min(body.Dy()-3*paint.LineHeight-gap, body.Dx()*0.47, 300))
 	d.drawCircle(r, draw.Box(body.Min.X, body.Min.Y, side, side))
 	d.drawAcceptors(r, draw.Rect{Min: body.Min.Add(side+gap, 0), Max: draw.Point{X: body.Max.X, Y: body.Min.Y + side}})
 	return d.drawQuorumLines(r, draw.Rect{Min: body.Min.Add(0, side+gap), Max: body.Max})
@@ -57,8 +57,8 @@ func (c circle) at(angle, beyond float32) draw.Point {
 // close that nodes would overlap, only their order is kept.
 func newCircle(r query.Ring, box draw.Rect) circle {
 	n := float32(len(r.Nodes))
-	c := circle{centre: centre(box), disc: paint.Round(max(10, min(21, width(box)/10, width(box)/(n+1.5))))}
-	c.radius = width(box)/2 - c.disc - 2*outlineGap - 2
+	c := circle{centre: paint.Centre(box), disc: paint.Round(max(10, min(21, box.Dx()/10, box.Dx()/(n+1.5))))}
+	c.radius = box.Dx()/2 - c.disc - 2*outlineGap - 2
 	angle := func(token int64) float32 { return 1 + float32(float64(token)/(1<<64)) }
 	apart := r.Tokens
 	for i, node := range r.Nodes {
@@ -79,7 +79,7 @@ func newCircle(r query.Ring, box draw.Rect) circle {
 }
 
 func (d *Diagram) drawCircle(r query.Ring, box draw.Rect) {
-	if width(box) < 90 {
+	if box.Dx() < 90 {
 		return
 	}
 	r.Nodes = r.Nodes[:min(len(r.Nodes), mostRingNodes)]
@@ -96,7 +96,7 @@ func (d *Diagram) drawCircle(r query.Ring, box draw.Rect) {
 		}
 		if points != nil {
 			d.pen.Marks.Add(legend.Quorum)
-			list.Polygon(quorumStyle(q, i), outline(points, c.disc+outlineGap*float32(len(r.Quorums)-i))...)
+			list.Polygon(quorumStyle(q, i), paint.Outline(points, c.disc+outlineGap*float32(len(r.Quorums)-i))...)
 		}
 	}
 	list.Circle(c.centre, c.radius, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1})
@@ -110,11 +110,11 @@ func (d *Diagram) drawCircle(r query.Ring, box draw.Rect) {
 	for i, n := range r.Nodes {
 		d.drawRingNode(r, n, c.at(c.angles[i], 0), c.disc)
 		if word := movement(n); word != "" {
-			span := measure(small(draw.Text), word)
+			span := paint.Measure(paint.Small(draw.Text), word)
 			at := c.at(c.angles[i], 0)
 			inward := paint.Direction(at, c.centre)
 			at = at.Add(inward.X*(c.disc+4+span/2), inward.Y*(c.disc+4+smallLine/2))
-			d.write(draw.Box(at.X-span/2-2, at.Y-smallLine/2, span+4, smallLine), centred(small(draw.Text)), word)
+			d.pen.Write(draw.Box(at.X-span/2-2, at.Y-smallLine/2, span+4, smallLine), paint.Centred(paint.Small(draw.Text)), word)
 		}
 	}
 	if r.Natural != nil {
@@ -131,10 +131,10 @@ func (d *Diagram) drawRingKey(r query.Ring, c circle) {
 	}
 	inward := paint.Direction(tip, c.centre)
 	d.pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, paint.Turned(tip, inward, []draw.Point{{X: 1}, {X: 11, Y: -5}, {X: 11, Y: 5}})...)
-	span := measure(small(draw.Text), label)
+	span := paint.Measure(paint.Small(draw.Text), label)
 	at := tip.Add(inward.X*(14+span/2), inward.Y*(14+smallLine/2))
 	box := draw.Box(at.X-span/2-2, at.Y-smallLine/2, span+4, smallLine)
-	if d.write(box, centred(small(draw.Text)), label); d.probed(box) {
+	if d.pen.Write(box, paint.Centred(paint.Small(draw.Text)), label); d.probed(box) {
 		d.found = d.keyText(r)
 	}
 }
@@ -147,7 +147,7 @@ func (d *Diagram) drawRingNode(r query.Ring, n query.RingNode, at draw.Point, ra
 		style, ink = draw.Style{Fill: draw.Solid(draw.Text)}, draw.Background
 	case slices.Contains(r.Pending, n.Node):
 		d.pen.Marks.Add(legend.PendingReplica)
-		style.Stroke, style.Width, style.Dash, ink = draw.Solid(draw.Text), 2.5, dashed, draw.Text
+		style.Stroke, style.Width, style.Dash, ink = draw.Solid(draw.Text), 2.5, paint.Dashed, draw.Text
 	case outsideRing(r, n):
 		d.pen.Marks.Add(legend.OutsideRing)
 		style.Dash = draw.Dash{On: 2, Off: 4}
@@ -156,11 +156,11 @@ func (d *Diagram) drawRingNode(r query.Ring, n query.RingNode, at draw.Point, ra
 	}
 	d.pen.List.Circle(at, radius, style)
 	name, box := d.name(n.Node), draw.Box(at.X-radius, at.Y-radius, 2*radius, 2*radius)
-	text := centred(strong(ink))
+	text := paint.Centred(paint.Strong(ink))
 	text.Size = paint.SizeSmall
-	d.write(paint.Inset(box, 1), text, name, shortName(name))
+	d.pen.Write(paint.Inset(box, 1), text, name, shortName(name))
 	if n.Opinion == query.PresumedDown && n.Seen != vocab.StatusLeft {
-		d.mark(legend.CountsAsDown, draw.Box(at.X+radius*0.75-8, at.Y-radius*0.75-8, 16, 16), draw.None)
+		d.pen.Mark(legend.CountsAsDown, draw.Box(at.X+radius*0.75-8, at.Y-radius*0.75-8, 16, 16), draw.None)
 	}
 	if d.probed(box) {
 		d.found = d.ringNodeText(r, n)
@@ -195,25 +195,4 @@ func quorumStyle(q query.Quorum, order int) draw.Style {
 		style.Dash = draw.Dash{On: 6, Off: 4}
 	}
 	return style
-}
-
-// outline returns the rounded hull at a distance around points that go clockwise on a circle.
-func outline(points []draw.Point, distance float32) (hull []draw.Point) {
-	const step = math.Pi / 10
-	normal := func(from, to draw.Point) float64 { return math.Atan2(float64(from.X-to.X), float64(to.Y-from.Y)) }
-	for i, p := range points {
-		from, to := 0.0, 2*math.Pi-step
-		if n := len(points); n > 1 {
-			from, to = normal(points[(i+n-1)%n], p), normal(p, points[(i+1)%n])
-		}
-		if to < from {
-			to += 2 * math.Pi
-		}
-		steps := math.Max(1, math.Ceil((to-from)/step))
-		for k := 0.0; k <= steps; k++ {
-			sin, cos := math.Sincos(from + (to-from)*k/steps)
-			hull = append(hull, p.Add(float32(cos)*distance, float32(sin)*distance))
-		}
-	}
-	return hull
 }

@@ -74,11 +74,11 @@ func (d *Diagram) drawTallies(area draw.Rect, g trace.GroupID) float32 {
 			d.pen.Glyph(draw.Point{X: x, Y: y + paint.LineHeight/2}, glyph)
 			x += paint.SquareSize + paint.SquareGap
 		}
-		style := strong(draw.Text)
+		style := paint.Strong(draw.Text)
 		if t.Reached() {
 			style.Font = draw.SansMedium
 		}
-		d.write(draw.Box(x+4, y, area.Max.X-x-4, paint.LineHeight), style, d.tallyWords(t, g)...)
+		d.pen.Write(draw.Box(x+4, y, area.Max.X-x-4, paint.LineHeight), style, d.tallyWords(t, g)...)
 		y += paint.LineHeight
 	}
 	return y

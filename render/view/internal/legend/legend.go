@@ -139,6 +139,9 @@ type Set uint64
 // Add adds a mark.
 func (s *Set) Add(m Mark) { *s |= 1 << m }
 
+// Has reports whether a mark was drawn.
+func (s Set) Has(m Mark) bool { return s&(1<<m) != 0 }
+
 // All yields the marks in the order of a legend.
 func (s Set) All() iter.Seq[Mark] {
 	return func(yield func(Mark) bool) {

@@ -55,6 +55,9 @@ func Abs(x float32) float32 { return float32(math.Abs(float64(x))) }
 
 func Midpoint(a, b draw.Point) draw.Point { return draw.Point{X: (a.X + b.X) / 2, Y: (a.Y + b.Y) / 2} }
 
+// Between returns the point a part of the way from a to b.
+func Between(a, b draw.Point, part float32) draw.Point { return a.Add((b.X-a.X)*part, (b.Y-a.Y)*part) }
+
 func (s Segment) Distance(p draw.Point) float32 {
 	d := Direction(s.From, s.To)
 	along := max(0, min((p.X-s.From.X)*d.X+(p.Y-s.From.Y)*d.Y, Distance(s.From, s.To)))
@@ -65,4 +68,25 @@ func (s Segment) Distance(p draw.Point) float32 {
 func (p *Pen) Changed(at draw.Point) {
 	p.Marks.Add(legend.Changed)
 	p.List.Circle(at, 4.5, draw.Style{Fill: draw.Solid(draw.Text), Stroke: draw.Solid(draw.Background), Width: 2})
+}
+
+// Outline returns the rounded hull at a distance around points that go clockwise on a circle.
+func Outline(points []draw.Point, distance float32) (hull []draw.Point) {
+	const step = math.Pi / 10
+	normal := func(from, to draw.Point) float64 { return math.Atan2(float64(from.X-to.X), float64(to.Y-from.Y)) }
+	for i, p := range points {
+		from, to := 0.0, 2*math.Pi-step
+		if n := len(points); n > 1 {
+			from, to = normal(points[(i+n-1)%n], p), normal(p, points[(i+1)%n])
+		}
+		if to < from {
+			to += 2 * math.Pi
+		}
+		steps := math.Max(1, math.Ceil((to-from)/step))
+		for k := 0.0; k <= steps; k++ {
+			sin, cos := math.Sincos(from + (to-from)*k/steps)
+			hull = append(hull, p.Add(float32(cos)*distance, float32(sin)*distance))
+		}
+	}
+	return hull
 }

@@ -1,0 +1,63 @@
+package paint
+
+import (
+	"strings"
+
+	"tabletop/render/draw"
+)
+
+// Centre returns the middle of a rectangle.
+func Centre(r draw.Rect) draw.Point { return Midpoint(r.Min, r.Max) }
+
+func Small(color draw.Token) draw.TextStyle {
+	return draw.TextStyle{Font: draw.SansMedium, Size: SizeSmall, Color: draw.Solid(color)}
+}
+
+func Strong(color draw.Token) draw.TextStyle {
+	return draw.TextStyle{Font: draw.SansSemi, Size: SizeLabel, Color: draw.Solid(color)}
+}
+
+func Code(color draw.Token) draw.TextStyle {
+	return draw.TextStyle{Font: draw.MonoMedium, Size: SizeSmall, Color: draw.Solid(color)}
+}
+
+func Centred(s draw.TextStyle) draw.TextStyle {
+	s.Align = draw.Center
+	return s
+}
+
+func Measure(s draw.TextStyle, text string) float32 { return Width(s.Font, s.Size, text) }
+
+// Write sets the first of some wordings that fits into a box, else the last one shortened, and returns its width.
+func (p *Pen) Write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
+	var text string
+	for _, text = range wordings {
+		if Measure(s, text) <= box.Dx() {
+			break
+		}
+	}
+	words := Fitting([]Word{{Text: Clip(text, 160), Font: s.Font, Size: s.Size}}, box.Dx())
+	if text == "" || len(words) == 0 {
+		return 0
+	}
+	x := box.Min.X
+	if s.Align == draw.Center {
+		x = Centre(box).X
+	}
+	p.List.Text(draw.Point{X: Round(x), Y: Baseline(box.Min.Y, box.Dy(), s.Size)}, words[0].Text, s)
+	return words[0].Width()
+}
+
+// Paragraph sets a text in as many lines as it needs and the area has, and returns where it ends.
+func (p *Pen) Paragraph(area draw.Rect, s draw.TextStyle, text string) float32 {
+	y, words := area.Min.Y, strings.Fields(text)
+	for len(words) > 0 && y+LineHeight <= area.Max.Y {
+		n := 1
+		for n < len(words) && Measure(s, strings.Join(words[:n+1], " ")) <= area.Dx() {
+			n++
+		}
+		p.Write(draw.Box(area.Min.X, y, area.Dx(), LineHeight), s, strings.Join(words[:n], " "))
+		y, words = y+LineHeight, words[n:]
+	}
+	return y
+}

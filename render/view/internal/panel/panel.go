@@ -1,0 +1,176 @@
+// Package panel draws a node's state at the node itself, for the Learn picture: its log, its beliefs, its members, a master's disk
+// and memory, a server's replicas, a replica's Paxos state. The content comes from package query and the room from package plan.
+package panel
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+)
+
+// Panels is what is to be drawn, and at which instant.
+type Panels struct {
+	query.State
+	query.Focus
+	Plan  *plan.Plan
+	Pen   *paint.Pen
+	Main  trace.GroupID // the group of the masters or members
+	Now   trace.Time
+	Since trace.EventID // the stop before; NoEvent for none
+
+	slots map[Slot]draw.Point
+}
+
+// Slot is a place in a node's state that a message can fill.
+type Slot struct {
+	Node  trace.NodeID
+	Kind  SlotKind
+	Index uint64 // of an entry; the server whose part of a master's memory is meant
+}
+
+// SlotKind says what goes into a slot.
+type SlotKind uint8
+
+// The kinds of slot.
+const (
+	EntrySlot SlotKind = iota
+	ReportSlot
+	AcceptedSlot
+	RowSlot
+)
+
+// Place returns where a slot was drawn.
+func (p *Panels) Place(s Slot) (draw.Point, bool) {
+	at, ok := p.slots[s]
+	return at, ok
+}
+
+// Draw draws the state of all nodes.
+func (p *Panels) Draw() {
+	p.slots = map[Slot]draw.Point{}
+	switch {
+	case p.Plan.Kind == plan.Ring:
+		p.drawAcceptors()
+	case p.Plan.Kind == plan.Opened:
+		p.drawMasters()
+	case p.Plan.Kind == plan.Bare:
+	case p.Diagram == query.LogDiagram:
+		p.drawLogs()
+	case p.Diagram == query.BeliefsDiagram:
+		p.drawBeliefs()
+	case p.Diagram == query.MembersDiagram:
+		p.drawMembers()
+	}
+	p.drawServers()
+}
+
+// DrawLegend explains the marks that were drawn, beside the marks themselves.
+func (p *Panels) DrawLegend() {
+	area := p.Plan.Legend
+	at := area.Min
+	for _, key := range []struct {
+		mark  legend.Mark
+		words string
+	}{
+		{legend.Committed, "committed"}, {legend.Uncommitted, "not yet committed"}, {legend.ReplicaLeads, "leads the tablet"},
+		{legend.ReplicaFollows, "follows"}, {legend.ReplicaNonVoter, "has no vote"}, {legend.ReplicaStored, "role not known"},
+		{legend.NotReported, "not reported"}, {legend.Lost, "lost in the crash"}, {legend.Differs, "no longer true"}, {legend.Conflict, "conflicts"},
+	} {
+		const size = 14
+		span := size + 6 + paint.Measure(paint.Small(draw.Muted), key.words)
+		if !p.Pen.Marks.Has(key.mark) {
+			continue
+		}
+		if at.X > area.Min.X && (at.X+span > area.Max.X || area.Dy() > 2*lineHigh) {
+			at = draw.Point{X: area.Min.X, Y: at.Y + lineHigh}
+		}
+		if at.Y+lineHigh > area.Max.Y+2 || at.X+span > area.Max.X {
+			return
+		}
+		p.Pen.Mark(key.mark, draw.Box(at.X, at.Y+2, size, size), draw.Muted)
+		p.write(draw.Box(at.X+size+6, at.Y, span, paint.LineHeight), paint.Small(draw.Muted), key.words)
+		at.X += span + 18
+	}
+}
+
+const lineHigh = 20
+
+// write sets words and keeps others off them.
+func (p *Panels) write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
+	span := p.Pen.Write(box, s, wordings...)
+	if s.Align == draw.Center {
+		box.Min.X += (box.Dx() - span) / 2
+	}
+	p.Pen.Take(draw.Box(box.Min.X, box.Min.Y, span, box.Dy()))
+	return span
+}
+
+// writeRight sets the first wording that fits against the right edge of a box.
+func (p *Panels) writeRight(box draw.Rect, s draw.TextStyle, wordings ...string) {
+	if i := slices.IndexFunc(wordings, func(w string) bool { return paint.Measure(s, w) <= box.Dx() }); i >= 0 {
+		box.Min.X = box.Max.X - paint.Measure(s, wordings[i]) - 1
+		p.write(box, s, wordings[i])
+	}
+}
+
+func (p *Panels) name(n trace.NodeID) string { return paint.ClientName(p.Trace().Node(n).Name) }
+
+func (p *Panels) focused(n trace.NodeID) bool { return slices.Contains(p.Nodes, n) }
+
+// members returns the spots of the masters or members that have started.
+func (p *Panels) members() []plan.Spot {
+	return slices.DeleteFunc(slices.Clone(p.Plan.Spots[:len(p.Plan.Members)]), func(s plan.Spot) bool {
+		_, started := p.Process(s.Node)
+		return !started && !p.Logged()
+	})
+}
+
+// chip is words in a frame.
+type chip struct {
+	text  string
+	style draw.Style
+	ink   draw.Token
+}
+
+func filled(text string) chip { return chip{text, draw.Style{Fill: draw.Solid(draw.Rule)}, draw.Text} }
+
+func outlined(text string, dash draw.Dash, line, ink draw.Token) chip {
+	return chip{text, draw.Style{Stroke: draw.Solid(line), Width: paint.StrokeChip, Dash: dash}, ink}
+}
+
+const chipHigh = 22
+
+// drawChips writes a heading and chips behind it, on as many lines as the area has. It returns where they end.
+func (p *Panels) drawChips(area draw.Rect, heading string, chips []chip) float32 {
+	if area.Dy() < chipHigh {
+		return area.Min.Y
+	}
+	at := area.Min
+	at.X += p.write(draw.Box(at.X, at.Y, area.Dx(), chipHigh), paint.Small(draw.Muted), heading) + 8
+	for _, c := range chips {
+		span := min(area.Dx(), paint.Measure(paint.Strong(c.ink), c.text)+16)
+		if at.X+span > area.Max.X {
+			if at.Y+2*chipHigh+3 > area.Max.Y {
+				p.write(draw.Box(at.X, at.Y, area.Max.X-at.X, chipHigh), paint.Small(draw.Muted), "…")
+				break
+			}
+			at = draw.Point{X: area.Min.X, Y: at.Y + chipHigh + 3}
+		}
+		box := draw.Box(at.X, at.Y, span, chipHigh)
+		p.Pen.List.Rect(box, 5, c.style)
+		p.write(paint.Inset(box, 2), paint.Centred(paint.Strong(c.ink)), c.text)
+		at.X += span + 5
+	}
+	return at.Y + chipHigh + 4
+}
+
+// middle returns the part of an area that so high a content takes when it is centred.
+func middle(area draw.Rect, high float32) draw.Rect {
+	area.Min.Y += paint.Round(max(0, area.Dy()-high) / 2)
+	return area
+}

@@ -1,0 +1,68 @@
+package panel
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+)
+
+// ReplicaMark returns the mark of a replica's role.
+func ReplicaMark(role query.ReplicaRole) legend.Mark {
+	return [...]legend.Mark{query.NoReplica: legend.NotReported, query.Stored: legend.ReplicaStored, query.NonVoting: legend.ReplicaNonVoter,
+		query.Following: legend.ReplicaFollows, query.Leading: legend.ReplicaLeads}[role]
+}
+
+// markBoxes centres so many marks in a row, and leaves out those that have no room.
+func markBoxes(row draw.Rect, n int, spacious bool) []draw.Rect {
+	const least = 14
+	pitch := max(least+2, min(44+float32(count(spacious))*12, row.Dx()/float32(max(1, n))))
+	size := paint.Round(max(least, min(26, row.Dy(), pitch-6)))
+	boxes := make([]draw.Rect, max(0, min(n, int((row.Dx()+1)/pitch))))
+	for i := range boxes {
+		at := paint.Centre(row).Add((float32(i)-float32(len(boxes)-1)/2)*pitch, 0)
+		boxes[i] = draw.Box(paint.Round(at.X-size/2), paint.Round(at.Y-size/2), size, size)
+	}
+	return boxes
+}
+
+// Hosted returns the replicas that a server really has, and the map that they are from.
+func (p *Panels) Hosted(server trace.NodeID) ([]query.Square, query.ReplicaMap) {
+	m := p.ReplicaMap(p.DefaultSubject(p.Main), p.Main)
+	i := slices.IndexFunc(m.Servers, func(s query.Server) bool { return s.Node == server })
+	return slices.DeleteFunc(squaresOf(m, i), func(q query.Square) bool { return q.Actual == query.NoReplica }), m
+}
+
+// drawServers draws the replicas on each server's card, below its name.
+func (p *Panels) drawServers() {
+	for _, id := range p.Plan.Servers {
+		box := p.Plan.Spot(id).Box
+		squares, m := p.Hosted(id)
+		if p.Plan.TallServers {
+			if slices.Contains(p.Hosts(p.Group()), id) {
+				p.write(draw.Box(box.Min.X+10, box.Min.Y+26, box.Dx()-20, paint.LineHeight), paint.Small(draw.Muted), "its log of "+p.Tablet, p.Tablet)
+			}
+			continue
+		}
+		row, labelled := draw.Box(box.Min.X+4, box.Min.Y+26, box.Dx()-8, 28), box.Dy() >= 70
+		if !labelled {
+			row = draw.Box(box.Min.X+4, box.Min.Y+24, box.Dx()-8, 17)
+		}
+		if len(squares) == 0 && labelled && !m.Logged {
+			p.write(draw.Box(row.Min.X, row.Min.Y+8, row.Dx(), row.Dy()), paint.Centred(paint.Small(draw.Muted)), "no replicas")
+		}
+		for i, mark := range markBoxes(row, len(squares), versioned(m)) {
+			t := m.Tablets[squares[i].Tablet]
+			if p.Pen.Mark(ReplicaMark(squares[i].Actual), mark, 0); m.LeftOver(squares[i]) {
+				p.Pen.Mark(legend.LeftOver, mark, 0)
+			}
+			if wide := min(54, row.Dx()/float32(len(squares))); labelled {
+				p.Pen.Write(draw.Box(paint.Centre(mark).X-wide/2, row.Max.Y+1, wide, 16), paint.Centred(paint.Small(draw.Muted)),
+					tabletLabel(t, t.Lowest, versioned(m) && t.Lowest == t.Highest), tabletLabel(t, 0, false), "")
+			}
+		}
+	}
+}

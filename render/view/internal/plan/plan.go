@@ -1,0 +1,137 @@
+// Package plan lays out the Learn picture: where each node stands, and which room beside it its state has. It knows sizes and
+// numbers of nodes, and nothing of their state.
+package plan
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+)
+
+// Kind is one of the arrangements.
+type Kind uint8
+
+// The arrangements.
+const (
+	Bare    Kind = iota // a raft group, with no state beside its nodes
+	Rows                // a raft group, each member in a row of its own with its state
+	Servers             // masters above tablet servers
+	Opened              // one master opened up above the tablet servers
+	Ring
+)
+
+// The size that the arrangements are made for. A stage below WideFrom gets the narrow ones.
+const (
+	Width, Height = 1024, 384
+	WideFrom      = 800
+)
+
+// Request says what is to be laid out.
+type Request struct {
+	Kind                      Kind
+	Size                      draw.Point
+	Members, Servers, Clients []trace.NodeID // the members of a ring in the order of their tokens
+	Open                      trace.NodeID   // the master of Opened
+	TallServers               bool           // each server shows a log
+}
+
+// Spot is where a node stands.
+type Spot struct {
+	Node   trace.NodeID
+	At     draw.Point
+	Radius float32    // 0 for a client or a server, which fills its Box
+	Box    draw.Rect  // also the card of a master that is opened
+	Band   draw.Rect  // ties a node to its state
+	Status draw.Rect  // for its role and its process; of a client, for what it was told
+	Align  draw.Align // of what stands in Status
+	Panel  draw.Rect  // for its state
+}
+
+// Plan is a stage laid out.
+type Plan struct {
+	Request
+	Spots  []Spot    // members, servers, clients
+	Legend draw.Rect // empty where there is no room
+	// Middle is the centre of a ring, and Radii are its half axes.
+	Middle, Radii draw.Point
+	// Walls is where a partition is drawn, clear of clients and words.
+	Walls draw.Rect
+}
+
+const (
+	margin               = 12
+	pillWidth, pillHigh  = 104, 36
+	line                 = 20
+	mostMembers          = 7
+	mostServers          = 6
+	mostClients          = 3
+	leastWidth, leastLow = 320, 250
+)
+
+// New lays a stage out. It reports false where no arrangement has room for the nodes.
+func New(r Request) (*Plan, bool) {
+	p := &Plan{Request: r, Walls: draw.Rect{Max: r.Size}}
+	if len(r.Members) == 0 || len(r.Members) > mostMembers || len(r.Servers) > mostServers || len(r.Clients) > mostClients ||
+		r.Size.X < leastWidth || r.Size.Y < leastLow {
+		return nil, false
+	}
+	switch r.Kind {
+	case Servers:
+		return p, p.overServers()
+	case Opened:
+		return p, p.opened()
+	case Ring:
+		return p, p.ring()
+	}
+	return p, p.rows()
+}
+
+// Spot returns where a node stands, nil if it is not on the stage.
+func (p *Plan) Spot(n trace.NodeID) *Spot {
+	for i := range p.Spots {
+		if p.Spots[i].Node == n {
+			return &p.Spots[i]
+		}
+	}
+	return nil
+}
+
+func (p *Plan) wide() bool    { return p.Size.X >= WideFrom }
+func (p *Plan) upright() bool { return !p.wide() && p.Size.Y > 0.8*p.Size.X }
+
+func between(left, top, right, bottom float32) draw.Rect {
+	return draw.Rect{Min: draw.Point{X: left, Y: top}, Max: draw.Point{X: right, Y: bottom}}
+}
+
+func around(at draw.Point, w, h float32) draw.Rect { return draw.Box(at.X-w/2, at.Y-h/2, w, h) }
+
+// clientColumn stacks the clients in an area, each with its words below it.
+func (p *Plan) clientColumn(area draw.Rect) {
+	pitch := area.Dy() / float32(max(1, len(p.Clients)))
+	for i, n := range p.Clients {
+		top := area.Min.Y + float32(i)*pitch
+		at := draw.Point{X: (area.Min.X + area.Max.X) / 2, Y: top + max(pillHigh/2, min(pitch/2, pitch-pillHigh/2-4*line))}
+		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: around(at, min(pillWidth, area.Dx()), pillHigh), Align: draw.Center,
+			Status: between(area.Min.X, at.Y+pillHigh/2+6, area.Max.X, top+pitch)})
+	}
+}
+
+// clientRow puts the clients side by side along the top of an upright stage, and returns where they end.
+func (p *Plan) clientRow() (bottom float32) {
+	pitch := (p.Size.X - margin) / float32(max(1, len(p.Clients)))
+	for i, n := range p.Clients {
+		box := draw.Box(margin+float32(i)*pitch, 6, 72, pillHigh)
+		bottom = box.Max.Y + 14
+		p.Spots = append(p.Spots, Spot{Node: n, At: box.Min.Add(36, pillHigh/2), Box: box, Status: between(box.Max.X+6, 2, box.Min.X+pitch-margin/2, bottom+4)})
+	}
+	return bottom
+}
+
+// serverRow spreads the servers over an area.
+func (p *Plan) serverRow(area draw.Rect) {
+	pitch := area.Dx() / float32(max(1, len(p.Servers)))
+	for i, n := range p.Servers {
+		at := draw.Point{X: area.Min.X + (float32(i)+0.5)*pitch, Y: (area.Min.Y + area.Max.Y) / 2}
+		box := around(at, min(200, pitch-min(16, pitch/20)), area.Dy())
+		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: box, Panel: box})
+	}
+}

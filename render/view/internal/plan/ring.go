@@ -1,0 +1,77 @@
+package plan
+
+import (
+	"math"
+
+	"tabletop/render/draw"
+)
+
+// OnRing returns a point of the ring. The members stand at the whole numbers, clockwise from the upper left.
+func (p *Plan) OnRing(place float32) draw.Point {
+	n := float64(len(p.Members))
+	sin, cos := math.Sincos(2 * math.Pi * (float64(place) - 0.5) / n)
+	return p.Middle.Add(float32(sin)*p.Radii.X, -float32(cos)*p.Radii.Y)
+}
+
+// ring puts the members on the ring itself, and their state outside of it.
+func (p *Plan) ring() bool {
+	n := len(p.Members)
+	if p.upright() && n <= 4 && p.Size.Y >= 470 {
+		p.uprightRing()
+		return true
+	}
+	if !p.wide() || n > 6 || p.Size.Y < Height {
+		return false
+	}
+	const radius, clients = 34, 136
+	p.Middle, p.Radii = draw.Point{X: (p.Size.X + clients) / 2, Y: p.Size.Y / 2}, draw.Point{X: 156, Y: min(170, p.Size.Y/2-radius-14)}
+	for i, id := range p.Members {
+		at := p.OnRing(float32(i))
+		s := Spot{Node: id, At: at, Radius: radius}
+		left, right := at.X+radius+16, p.Size.X-margin
+		if at.X < p.Middle.X-1 {
+			left, right, s.Align = clients+margin, at.X-radius-16, draw.Right
+		}
+		top, bottom := max(4, at.Y-64), p.Size.Y-4
+		for k := range n { // the next node below on this side ends its room
+			if other := p.OnRing(float32(k)); other.Y > at.Y+1 && (other.X < p.Middle.X-1) == (at.X < p.Middle.X-1) {
+				bottom = min(bottom, min(other.Y-64, p.Size.Y-104)-4)
+			}
+		}
+		top = min(top, bottom-100)
+		if at.Y > p.Middle.Y+p.Radii.Y-1 { // at the very bottom the ring itself is at both sides
+			left, top = left+56, bottom-100
+			if n > 3 {
+				left, right, s.Align = clients+margin, at.X-radius-90, draw.Right
+			}
+		}
+		if right-left > 250 && s.Align == draw.Right {
+			left = right - 250
+		}
+		s.Status, s.Panel = between(left, top, min(right, left+250), top+line+2), between(left, top+line+4, min(right, left+250), bottom)
+		p.Spots = append(p.Spots, s)
+	}
+	p.clientColumn(between(margin, 4, clients, p.Size.Y-4))
+	return true
+}
+
+// uprightRing has the state of the upper members above the ring, and that of the others below it.
+func (p *Plan) uprightRing() {
+	const radius, state = 28, 96
+	top, bottom := float32(pillHigh+26), p.Size.Y-4
+	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top + bottom) / 2}
+	p.Radii = draw.Point{X: p.Size.X * 0.36, Y: min(130, (bottom-top)/2-state-radius)}
+	if len(p.Members) == 4 { // which stand at the corners
+		p.Radii.Y *= 1.35
+	}
+	for i, id := range p.Members {
+		s := Spot{Node: id, At: p.OnRing(float32(i)), Radius: radius}
+		left, y := max(6, min(s.At.X-92, p.Size.X-190)), s.At.Y+radius+2
+		if s.At.Y < p.Middle.Y+1 {
+			y = s.At.Y - radius - 4 - state
+		}
+		s.Status, s.Panel = draw.Box(left, y, 184, line+2), draw.Box(left, y+line+2, 184, state-line-2)
+		p.Spots = append(p.Spots, s)
+	}
+	p.clientRow()
+}

@@ -1,0 +1,116 @@
+package plan
+
+import (
+	"math"
+
+	"tabletop/render/draw"
+)
+
+// rows gives each member of a raft group a row, so that their logs stand under each other. The nodes alternate between the sides
+// of an ellipse, which leaves every link in sight.
+func (p *Plan) rows() bool {
+	size, n := p.Size, len(p.Members)
+	area := between(margin, 4, size.X-margin, size.Y-4)
+	if p.wide() && p.Kind == Rows && size.Y >= Height {
+		area.Max.Y -= line
+		p.Legend = between(size.X*0.52, area.Max.Y+2, size.X-margin, size.Y-2)
+	}
+	const serverHigh = 46
+	if len(p.Servers) > 0 {
+		area.Max.Y -= serverHigh + 4
+	}
+	servers := between(margin, area.Max.Y+4, size.X-margin, area.Max.Y+4+serverHigh)
+	if p.upright() && len(p.Clients) > 0 {
+		area.Min.Y = 6 + pillHigh + 20
+	}
+	pitch := min(area.Dy()/float32(max(n, 2)), 170)
+	if pitch < 48 {
+		return false
+	}
+	radius := min(40, pitch/2-4)
+	left, right, clients := size.X*0.27, size.X*0.47, size.X*0.17
+	switch bare := p.Kind == Bare && n <= 3; {
+	case p.upright():
+		radius = min(radius, 34)
+		if left, right = margin+radius, margin+radius+size.X*0.19; bare {
+			right = size.X - margin - radius - 30
+		}
+	case !p.wide():
+		radius, clients = min(radius, 34), 116
+		if left, right = clients+radius+20, clients+radius+110; bare {
+			right = size.X - 170
+		}
+	case bare:
+		left, right = size.X*0.40, size.X*0.66
+	}
+	if len(p.Clients) == 0 && !p.upright() {
+		left, right = left-clients/2, right-clients/2
+	}
+	p.Walls.Min.X = left - radius - 30
+	top := area.Min.Y + (area.Dy()-pitch*float32(n))/2
+	for i, id := range p.Members {
+		at := draw.Point{X: left + (right-left)*side(i, n), Y: top + (float32(i)+0.5)*pitch}
+		p.Spots = append(p.Spots, p.row(Spot{Node: id, At: at, Radius: radius}, right+radius+14, pitch, 2*i+1 > n))
+	}
+	if p.wide() && n == 3 { // the outer nodes have their status beside them
+		p.Walls.Min.Y, p.Walls.Max.Y = p.Spots[0].At.Y+12, p.Spots[2].At.Y-12
+	}
+	p.serverRow(servers)
+	if p.upright() {
+		p.clientRow()
+	} else {
+		p.clientColumn(between(margin, area.Min.Y, clients, area.Max.Y))
+	}
+	return true
+}
+
+// side returns how far to the right the node of a row stands, from 0 to 1.
+func side(row, rows int) float32 {
+	if rows <= 3 {
+		return float32(row % 2)
+	}
+	height := (2*float64(row)/float64(rows-1) - 1) * 0.9
+	out := float32(math.Sqrt(1 - height*height))
+	return 0.5 + out*(float32(row%2)-0.5)
+}
+
+// row gives a node the room at its right. Its status stands next to it where there is a gap before the column of states, on the
+// side that its links leave free.
+func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
+	const gapLeast = 150
+	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
+	high := min(pitch-6, 124)
+	top, bottom := s.At.Y-high/2, s.At.Y+high/2
+	if p.Kind == Bare && len(p.Members) <= 3 {
+		switch {
+		case right-beside < gapLeast: // the only one at the right edge
+			s.Status, s.Align = between(right-170, s.At.Y+s.Radius+6, right, s.At.Y+s.Radius+6+3*line), draw.Right
+		case beside == column:
+			s.Status = between(beside, s.At.Y-2*line, right, s.At.Y+2*line)
+		case lower:
+			s.Status = between(beside, s.At.Y+2, min(right, beside+420), bottom+4)
+		default:
+			s.Status = between(beside, top-4, min(right, beside+420), s.At.Y-2)
+		}
+		return s
+	}
+	if p.wide() {
+		high = min(high, 104)
+		top, bottom = s.At.Y-high/2, s.At.Y+high/2
+	}
+	p.Walls.Max.X = column - 6
+	s.Band, s.Panel = between(s.At.X, top, right, bottom), between(column, top+4, right-8, bottom-4)
+	switch {
+	case column-beside < gapLeast || len(p.Members) > 3:
+		s.Status = between(column, top+2, right-8, top+2+min(28, high/2-2))
+		if !p.wide() && high >= 110 {
+			s.Status.Max.Y += 26
+		}
+		s.Panel.Min.Y = s.Status.Max.Y
+	case lower:
+		s.Status = between(beside, s.At.Y-6, column-4, bottom+4)
+	default:
+		s.Status = between(beside, top-2, column-4, s.At.Y+6)
+	}
+	return s
+}

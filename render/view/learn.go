@@ -1,0 +1,238 @@
+package view
+
+import (
+	"math"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/plan"
+)
+
+// LearnScale returns by how much the Learn picture is to be magnified on a stage. It grows in steps, since every size of a glyph is
+// rasterized once.
+func LearnScale(stage draw.Point) float32 {
+	return max(1, float32(math.Floor(float64(min(stage.X/plan.Width, stage.Y/plan.Height))*8))/8)
+}
+
+// LearnLayout lays out the Learn picture for the model's focus: each node once, with its state at it. A cluster that is too large for
+// that, and a belief lens, get the layout with a diagram. The layout holds until the focus or the leader changes.
+func (m *Model) LearnLayout(size draw.Point) Layout {
+	t := m.Cursor.Trace()
+	request, ok := m.request(size)
+	var p *plan.Plan
+	if ok {
+		p, ok = plan.New(request)
+	}
+	if !ok {
+		l := NewLayout(size, t, 0)
+		if m.HasDiagram() {
+			l = NewDiagramLayout(size, t, 0)
+		}
+		l.quiet = true
+		return l
+	}
+	l := Layout{Size: size, plan: p, quiet: true, short: true, floor: size.Y, high: pillHeight}
+	var places []Place
+	for _, s := range p.Spots {
+		places = append(places, Place{Node: s.Node, Kind: t.Node(s.Node).Kind, At: s.At, Radius: s.Radius})
+		if t.Node(s.Node).Kind == trace.TabletServer {
+			l.card = draw.Point{X: s.Box.Dx(), Y: s.Box.Dy()}
+		}
+	}
+	l.list(t, places, nil, nil)
+	return l
+}
+
+// Pictured reports whether the layout is one of the Learn picture.
+func (l Layout) Pictured() bool { return l.plan != nil }
+
+// request chooses the arrangement. It reports false for what the Learn picture does not draw.
+func (m *Model) request(size draw.Point) (plan.Request, bool) {
+	state, f := m.State(), m.Focus
+	r := plan.Request{Size: size, Members: state.NodesOf(trace.Master, trace.Member), Servers: state.NodesOf(trace.TabletServer),
+		Clients: state.NodesOf(trace.Client)}
+	if m.ActiveClientsOnly {
+		r.Clients = slices.DeleteFunc(r.Clients, func(n trace.NodeID) bool { return !state.EverCalls(n) })
+	}
+	subject := append(slices.Clip(f.Nodes), 0)[0]
+	switch {
+	case m.lens() || slices.ContainsFunc(state.Trace().Nodes(), func(n trace.Node) bool { return n.Cluster != state.Trace().Node(1).Cluster }):
+		return r, false
+	case state.HasRing():
+		r.Kind, r.Members = plan.Ring, nil
+		for _, n := range state.Ring(0, f.Tablet, m.At).Nodes {
+			r.Members = append(r.Members, n.Node)
+		}
+		return r, f.Diagram == query.RingDiagram || f.Diagram == query.NoDiagram
+	case f.Diagram == query.MapDiagram:
+		r.Kind, r.Open = plan.Opened, m.openMaster()
+		return r, len(r.Servers) > 0
+	case f.Tablet != "" || f.Diagram == query.NoDiagram && len(r.Servers) > 0:
+		r.Kind, r.TallServers = plan.Servers, f.Tablet != ""
+		return r, f.Diagram != query.MembersDiagram && len(r.Servers) > 0
+	case f.Diagram == query.NoDiagram:
+		return r, true
+	}
+	r.Kind = plan.Rows
+	return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || subject == 0 || slices.Contains(r.Members, subject))
+}
+
+// openMaster returns the master whose map is meant.
+func (m *Model) openMaster() trace.NodeID {
+	for _, n := range m.Focus.Nodes {
+		if m.Cursor.Trace().Node(n).Kind == trace.Master {
+			return n
+		}
+	}
+	return m.State().DefaultSubject(m.group())
+}
+
+func (m *Model) group() trace.GroupID {
+	if m.Group == 0 && len(m.Cursor.Trace().Groups()) > 0 {
+		return 1
+	}
+	return m.Group
+}
+
+// Glide returns a Learn layout with its nodes a part of the way from where another layout has them, so that nobody loses track of
+// them when the subject changes. Their state is drawn once they have arrived.
+func (l Layout) Glide(from Layout, part float32) Layout {
+	if l.plan == nil || from.plan == nil || part >= 1 {
+		return l
+	}
+	p := *l.plan
+	p.Spots, l.Places, l.plan, l.gliding = slices.Clone(p.Spots), slices.Clone(l.Places), &p, true
+	part = part * part * (3 - 2*part)
+	for i := range p.Spots {
+		s := &p.Spots[i]
+		was := from.plan.Spot(s.Node)
+		if was == nil {
+			continue
+		}
+		if s.At, s.Radius = paint.Between(was.At, s.At, part), was.Radius+(s.Radius-was.Radius)*part; s.Radius == 0 {
+			s.Box = draw.Rect{Min: paint.Between(was.Box.Min, s.Box.Min, part), Max: paint.Between(was.Box.Max, s.Box.Max, part)}
+		}
+		l.Places[i].At, l.Places[i].Radius = s.At, paint.Round(s.Radius)
+	}
+	return l
+}
+
+// learn draws the Learn picture.
+func (s *scene) learn(p *paint.Pen) {
+	m, layout := s.model, s.layout.plan
+	panels := &panel.Panels{State: m.State(), Focus: m.Focus, Plan: layout, Pen: p, Main: s.group, Now: s.now(), Since: m.since()}
+	s.grounds(p, panels)
+	s.walls(p)
+	s.lineToCut(p)
+	s.tracks(p)
+	for i := range s.nodes {
+		s.nodes[i].body(p)
+	}
+	for i := range s.clients {
+		s.clients[i].pill(p)
+		p.Take(s.layout.area(s.clients[i].place))
+	}
+	if !s.layout.gliding {
+		panels.Draw()
+		s.statuses(p, panels)
+		panels.DrawLegend()
+	}
+	s.pointers(p)
+	s.payloads(p, panels)
+	s.inspected(p)
+}
+
+// grounds draws what lies behind the nodes.
+func (s *scene) grounds(p *paint.Pen, panels *panel.Panels) {
+	layout := s.layout.plan
+	for i := range s.nodes[:s.masters] {
+		n, spot := &s.nodes[i], layout.Spots[i]
+		if !spot.Band.Empty() && !s.layout.gliding {
+			style := draw.Style{Fill: draw.Fade(draw.Panel, 0.6)}
+			if n.subject() {
+				style = draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
+			}
+			p.List.Rect(spot.Band, 12, style)
+		}
+	}
+	switch layout.Kind {
+	case plan.Ring:
+		panels.DrawRing()
+	case plan.Opened:
+		line := draw.Hair
+		if n := s.member(layout.Open); n.known && n.process == trace.Running {
+			line = draw.Term(n.term)
+		}
+		panel.Card(p, *layout.Spot(layout.Open), line)
+	default:
+		s.links(p)
+	}
+}
+
+func (n *node) subject() bool { return slices.Contains(n.scene.model.Focus.Nodes, n.place.Node) }
+
+// dimmed reports whether a node is not what the picture is about.
+func (n *node) dimmed() bool {
+	switch layout := n.scene.layout.plan; {
+	case n.subject() || n.place.Node == n.scene.model.Selected || slices.Contains(n.scene.model.Targets, n.place.Node):
+		return false
+	case layout.Kind == plan.Opened:
+		return !n.place.tabletServer() && n.place.Node != layout.Open
+	default:
+		return layout.TallServers && !n.place.tabletServer()
+	}
+}
+
+// body draws a node without its state.
+func (n *node) body(p *paint.Pen) {
+	if n.place.tabletServer() {
+		n.serverCard(p)
+		return
+	}
+	if n.ballot { // on a ring a colour means a value
+		n.known = false
+	}
+	r := n.place.Radius + 1
+	if n.silhouette(p); n.dimmed() {
+		p.List.Circle(n.place.At, r+4, draw.Style{Fill: draw.Fade(draw.Background, 0.4)})
+	}
+	p.Take(draw.Box(n.place.At.X-r, n.place.At.Y-r, 2*r, 2*r))
+}
+
+func (n *node) serverCard(p *paint.Pen) {
+	area := n.scene.layout.area(n.place)
+	ink := n.frame(p, area)
+	p.Take(area)
+	title := draw.Box(area.Min.X+10, area.Min.Y+4, area.Dx()-20, paint.LineHeight)
+	title.Min.X += p.Write(title, draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(ink)}, n.id) + paint.WordGap
+	words := n.life()
+	if words == nil {
+		words = []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "tablet server")}
+	} else if paint.LineWidth(words) > title.Dx() {
+		words[0].Text = n.process.String()
+	}
+	if span := paint.LineWidth(words); span <= title.Dx() {
+		p.Line(title.Max.X-span, title.Min.Y, words)
+	}
+}
+
+// pointers rings the nodes that the learner is to act on, and the one whose name they point at.
+func (s *scene) pointers(p *paint.Pen) {
+	for _, place := range s.layout.Places {
+		style := draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc}
+		if slices.Contains(s.model.Targets, place.Node) {
+			style.Dash, style.Round = draw.Dash{On: 2, Off: 7}, true
+		} else if place.Node != s.model.Pointed {
+			continue
+		}
+		if place.Radius == 0 {
+			p.List.Rect(paint.Inset(s.layout.area(place), -6), 16, style)
+		} else {
+			p.List.Circle(place.At, place.Radius+8, style)
+		}
+	}
+}

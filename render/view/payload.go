@@ -1,0 +1,249 @@
+package view
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/plan"
+)
+
+// payload is what a message carries, as the Learn picture draws it.
+type payload struct {
+	words    string
+	entry    *query.Entry
+	value    string
+	replicas []legend.Mark
+	slot     panel.Slot // where it goes; of no node if it changes nothing that is drawn
+}
+
+const (
+	payloadHigh, payloadPadding = 24, 9
+	promiseWithValue            = "promise; I accepted"
+	payloadMark                 = 14
+	mostPayloads                = 12   // more would hide the nodes
+	intoSlot                    = 0.72 // of a message's time, after which it moves from its receiver into its place
+)
+
+func (s *scene) payload(v *moving, panels *panel.Panels) payload {
+	e, request := v.event, &s.trace.Events[vocab.RequestOf(s.trace, v.send)]
+	out, kind := payload{words: s.withTabletNames(v.text)}, vocab.KindOf(s.trace, request)
+	if request.Group == 0 && !kind.IsReport() { // only raft votes
+		kind = vocab.OtherMessage
+	}
+	switch {
+	case e.Kind == trace.Refusal:
+		out.words = "✗ " + out.words
+	case e.Kind == trace.Answer && kind == vocab.Append:
+		out.words = "✓ stored"
+	case e.Kind == trace.Answer && (kind == vocab.Vote || kind == vocab.PreVote):
+		out.words = "✓ " + kind.String()
+	case kind == vocab.Vote || kind == vocab.PreVote:
+		out.words = kind.String() + "?"
+	case kind == vocab.Append:
+		if entries := panels.Log(e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
+			out.entry, out.slot = &entries[0], panel.Slot{Node: e.Peer, Kind: panel.EntrySlot, Index: e.Index}
+		}
+	case v.form == sheet:
+		return s.report(v, panels)
+	case e.Kind == trace.Heartbeat:
+		out.words = "heartbeat"
+	case panels.HasRing():
+		return s.paxosPayload(v)
+	}
+	out.words = paint.Clip(out.words, 30)
+	return out
+}
+
+// report draws the replicas in a report. Its label names the tablets; their roles are the server's, unless one has changed since.
+func (s *scene) report(v *moving, panels *panel.Panels) payload {
+	kind := vocab.KindOf(s.trace, &v.event)
+	out := payload{words: kind.String(), slot: panel.Slot{Node: v.event.Peer, Kind: panel.ReportSlot, Index: uint64(v.event.Node)}}
+	hosted, m := panels.Hosted(v.event.Node)
+	if kind == vocab.EmptyReport {
+		if out.slot = (panel.Slot{}); len(hosted) > 0 {
+			out.words = "empty report"
+		}
+		return out
+	}
+	const most = 5
+	for _, q := range hosted {
+		if kind == vocab.Report && !vocab.NamesTablet(v.text, m.Tablets[q.Tablet].Tablet) || len(out.replicas) == most {
+			continue
+		}
+		if q.ActualSource > v.send {
+			q.Actual = query.Stored
+		}
+		out.replicas = append(out.replicas, panel.ReplicaMark(q.Actual))
+	}
+	return out
+}
+
+func (s *scene) paxosPayload(v *moving) (out payload) {
+	e := v.event
+	step, value := vocab.CarriedValue(v.text)
+	out.words, out.value = paint.Clip(step, 24), value
+	switch _, accepted, _ := query.Acceptor(s.trace, s.model.Cursor.Node(e.Node), ""); {
+	case step == vocab.ProposeLabel:
+		out.slot = panel.Slot{Node: e.Peer, Kind: panel.AcceptedSlot}
+	case step == vocab.CommitLabel:
+		out.slot = panel.Slot{Node: e.Peer, Kind: panel.RowSlot}
+	case step == vocab.PrepareLabel && e.Term != 0:
+		out.words += " ballot " + strconv.Itoa(int(e.Term))
+	case step == vocab.PromiseLabel && accepted.Source != trace.NoEvent && accepted.Source < v.send && accepted.Value != vocab.NoChange:
+		out.words, out.value = promiseWithValue, accepted.Value
+	}
+	return out
+}
+
+func (c payload) size() draw.Point {
+	if c.entry != nil {
+		return draw.Point{X: panel.EntryWidth(*c.entry), Y: payloadHigh + 2}
+	}
+	wide := paint.Measure(paint.Strong(0), c.words) + 2*payloadPadding + float32(len(c.replicas))*(payloadMark+4)
+	if c.value != "" {
+		wide += panel.ValueWidth(c.value) + 2
+	}
+	return draw.Point{X: paint.Ceil(wide), Y: payloadHigh}
+}
+
+func (c payload) draw(p *paint.Pen, box draw.Rect, line draw.Token) {
+	p.Marks.Add(legend.Message)
+	if c.entry != nil {
+		panel.DrawEntry(p, box, *c.entry)
+		return
+	}
+	p.List.Rect(box, payloadHigh/2, draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(line), Width: 2})
+	x := box.Min.X + payloadPadding
+	x += p.Write(draw.Box(x, box.Min.Y, box.Dx(), box.Dy()), paint.Strong(draw.Text), c.words) + 5
+	for _, mark := range c.replicas {
+		p.Mark(mark, draw.Box(x, box.Min.Y+(payloadHigh-payloadMark)/2, payloadMark, payloadMark), 0)
+		x += payloadMark + 4
+	}
+	if c.value != "" {
+		panel.DrawValue(p, draw.Box(x, box.Min.Y+3, panel.ValueWidth(c.value), payloadHigh-6), c.value)
+	}
+}
+
+// line returns the colour of a message in the Learn picture, where a ballot has none.
+func (v *moving) line() draw.Token {
+	switch {
+	case v.form == refusal:
+		return draw.Alarm
+	case v.event.Term == 0 || v.event.Group == 0:
+		return draw.Muted
+	}
+	return draw.Term(v.event.Term)
+}
+
+// tracks draws the ways of the messages, each with an arrow at its end.
+func (s *scene) tracks(p *paint.Pen) {
+	drawn := make([]bool, len(s.ways))
+	for i := range s.moving {
+		v := &s.moving[i]
+		if v.faint && v.left == 0 || v.form == broken && s.layout.plan.Kind != plan.Ring || drawn[v.route] {
+			continue
+		}
+		drawn[v.route] = true
+		style := draw.Style{Stroke: draw.Fade(v.line(), 0.55), Width: paint.StrokeChip}
+		if v.left > 0 {
+			style.Dash = paint.Dashed
+		}
+		p.List.Polyline(style, v.way...)
+		if tip, d := v.way.at(v.way.length()); v.form != broken {
+			p.List.Polygon(draw.Style{Fill: draw.Solid(v.line())}, paint.Turned(tip, d, []draw.Point{{}, {X: -10, Y: -5}, {X: -10, Y: 5}})...)
+		}
+	}
+}
+
+// payloads draws the messages. One that stands still keeps clear of all words; one that travels passes over them.
+func (s *scene) payloads(p *paint.Pen, panels *panel.Panels) {
+	order := make([]*moving, len(s.moving))
+	for i := range s.moving {
+		order[i] = &s.moving[i]
+		order[i].rank = order[i].rankFor(s.model.Selected)
+	}
+	slices.SortStableFunc(order, func(a, b *moving) int { return a.rank - b.rank })
+	room := mostPayloads
+	for _, v := range order {
+		switch {
+		case v.form == broken:
+		case v.faint && v.left > 0:
+		case v.faint:
+			if v.form != answer {
+				p.List.Circle(v.at, 4, draw.Style{Fill: draw.Fade(v.line(), 0.5)})
+			}
+		case room > 0 && s.carry(p, v, panels):
+			room--
+		case v.left == 0:
+			p.List.Circle(v.at, heartbeatSmall, draw.Style{Fill: draw.Solid(v.line()), Stroke: draw.Solid(draw.Background), Width: 2})
+		}
+	}
+	for _, v := range order {
+		if v.form == broken {
+			v.rest(p)
+			p.Take(v.area())
+			words, _, _ := strings.Cut(v.text, " ")
+			v.placeLabel(p, label{text: words})
+		}
+	}
+}
+
+// carry draws a message with its payload, and reports whether there was room.
+func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
+	c := s.payload(v, panels)
+	size, total := c.size(), v.way.length()
+	boxAt := func(at draw.Point) draw.Rect {
+		return draw.Box(p.Within(at.X-size.X/2, size.X), paint.Round(at.Y-size.Y/2), size.X, size.Y)
+	}
+	along := func(part float32) draw.Point {
+		_, d := v.way.at(total * part)
+		clear := min(total/2, 12+min(size.X/2/max(paint.Abs(d.X), 0.01), size.Y/2/max(paint.Abs(d.Y), 0.01)))
+		at, _ := v.way.at(clear + (total-2*clear)*part)
+		return at
+	}
+	end := s.trace.Arrival(v.send)
+	lost := end != trace.NoEvent && s.trace.Events[end].Kind == trace.Drop
+	slot, fills := panels.Place(c.slot)
+	switch at := along(v.done); {
+	case v.left > 0 || v.held || v.done == 0 || len(s.model.Flights) == 0:
+		return s.settle(p, v, c, func(shift float32) draw.Rect { return boxAt(along(max(0, min(v.done+shift, 1)))) })
+	case lost:
+		if v.at = along(min(v.done, 0.5)); v.done > 0.5 {
+			p.List.Circle(v.at, 13, draw.Style{Fill: draw.Solid(draw.Background)})
+			p.Cross(v.at, 4+8*v.done, 3, draw.AlarmGlyph)
+			return true
+		}
+	case fills && v.done > intoSlot:
+		v.at = paint.Between(along(1), slot, (v.done-intoSlot)/(1-intoSlot))
+	case fills:
+		v.at = along(v.done / intoSlot)
+	default:
+		v.at = at
+	}
+	c.draw(p, boxAt(v.at), v.line())
+	return true
+}
+
+// settle draws a message at the free place that is nearest to where it is.
+func (s *scene) settle(p *paint.Pen, v *moving, c payload, boxAt func(shift float32) draw.Rect) bool {
+	for _, aside := range []draw.Point{{}, {Y: -16}, {Y: 16}, {X: -40}, {X: 40}, {Y: -30}, {Y: 30}} {
+		for _, shift := range []float32{0, 0.15, -0.15, 0.3, -0.3, 0.5, -0.5, 0.75, -0.75} {
+			box := boxAt(shift)
+			if box = (draw.Rect{Min: box.Min.Add(aside.X, aside.Y), Max: box.Max.Add(aside.X, aside.Y)}); p.Free(paint.Inset(box, -1)) {
+				v.at = paint.Centre(box)
+				c.draw(p, box, v.line())
+				p.Take(box)
+				return true
+			}
+		}
+	}
+	return false
+}

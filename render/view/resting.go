@@ -1,0 +1,150 @@
+package view
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+)
+
+func (m *Model) about() trace.EventID {
+	if m.About == nil {
+		return trace.NoEvent
+	}
+	return *m.About
+}
+
+// prominence ranks a message; in Details all are shown.
+func (s *scene) prominence(send trace.EventID) query.Prominence {
+	if m := s.model; !s.layout.quiet || m.Inspected != nil && *m.Inspected == send {
+		return query.Shown
+	}
+	return s.model.Prominence(send)
+}
+
+// Prominence returns how much of a learner's attention a message deserves under the model's focus. The tablets' own raft groups
+// recede unless a tablet is the subject, and so does what servers tell other masters than the one whose map is shown.
+func (m *Model) Prominence(send trace.EventID) query.Prominence {
+	t := m.Cursor.Trace()
+	p, e := query.ProminenceOf(t, send, m.about()), &t.Events[send]
+	if e.Node == 0 || e.Peer == 0 {
+		return p
+	}
+	other := e.Node
+	if t.Node(other).Kind == trace.TabletServer {
+		other = e.Peer
+	} else if t.Node(e.Peer).Kind != trace.TabletServer {
+		return p
+	}
+	kind := t.Node(other).Kind
+	if kind == trace.TabletServer && m.Focus.Tablet == "" || kind == trace.Master && m.Focus.Diagram == query.MapDiagram && other != m.openMaster() {
+		return max(p, query.Faint)
+	}
+	return p
+}
+
+// resting lets messages that have arrived stay on their way, where a still picture would otherwise not say what brought a state
+// about: the message that the stop is about, the servers' last reports, and the promises that name an accepted value.
+func (s *scene) resting() {
+	m := s.model
+	if send := query.MessageOf(s.trace, m.about()); send != trace.NoEvent && m.Cursor.Event() == m.about() && m.At == s.trace.TimeOf(m.about()) {
+		s.rest(send, s.prominence(send))
+	}
+	switch layout := s.layout.plan; layout.Kind {
+	case plan.Opened:
+		s.lastReports(s.member(layout.Open))
+	case plan.Servers:
+		for i := range s.nodes[:s.masters] {
+			if !layout.TallServers {
+				s.lastReports(&s.nodes[i])
+			}
+		}
+	case plan.Ring:
+		s.promises()
+	}
+}
+
+// rest adds a message that has arrived, unless another that can be seen is on its way.
+func (s *scene) rest(send trace.EventID, p query.Prominence) {
+	e := &s.trace.Events[send]
+	if slices.ContainsFunc(s.moving, func(v moving) bool { return v.event.Node == e.Node && v.event.Peer == e.Peer && !v.faint }) {
+		return
+	}
+	if n := len(s.moving); s.fly(send, 0.5) {
+		s.moving[n].left, s.moving[n].faint, s.moving[n].done = 1, p != query.Shown, 0.5
+	}
+}
+
+func (s *scene) lastReports(master *node) {
+	const stays = 1_200_000 // a server reports once a second
+	subject := query.MessageOf(s.trace, s.model.about())
+	heartbeats := subject != trace.NoEvent && vocab.KindOf(s.trace, &s.trace.Events[subject]).IsReport()
+	if _, missing := kudu.Rebuilding(s.trace, master.state); missing && master.leads() { // that they bring nothing is the point
+		heartbeats = heartbeats || s.layout.plan.Kind == plan.Opened
+	}
+	for c := range query.Cells(s.trace, master.state, trace.Memory, vocab.Server) {
+		if c.Source < 0 {
+			continue
+		}
+		read := &s.trace.Events[c.Source]
+		if read.Kind != trace.Receive || read.Cause < 0 || s.model.At-read.At > stays {
+			continue
+		}
+		p := query.ProminenceOf(s.trace, read.Cause, trace.NoEvent)
+		if heartbeats {
+			p = query.Shown
+		}
+		if s.layout.plan.Kind == plan.Servers && (!heartbeats || s.trace.Events[subject].Peer != master.place.Node) {
+			p = query.Faint // the arrows say enough
+		}
+		s.rest(read.Cause, p)
+	}
+}
+
+// promises finds the promises of the latest ballot that tell its coordinator of a value, for as long as that is collecting them.
+func (s *scene) promises() {
+	const reach = 200
+	m := s.model
+	ring := m.State().Ring(0, m.Focus.Tablet, m.At)
+	if len(ring.Quorums) == 0 {
+		return
+	}
+	q := ring.Quorums[len(ring.Quorums)-1]
+	for id := m.Cursor.Event(); q.Accepted == nil && id >= max(0, m.Cursor.Event()-reach); id-- {
+		read := &s.trace.Events[id]
+		if read.Kind != trace.Receive || read.Node != q.Coordinator || read.Cause < 0 {
+			continue
+		}
+		if e := s.trace.Events[read.Cause]; e.Kind == trace.Answer && e.Term == q.Ballot {
+			if c := s.paxosPayload(&moving{send: read.Cause, event: e, text: vocab.WithoutVerb(s.trace.Text(e.Text))}); c.words == promiseWithValue {
+				s.rest(read.Cause, query.Shown)
+			}
+		}
+	}
+}
+
+// wayToCard returns the way between the card of a master that is opened and another node, false for any other two.
+func (s *scene) wayToCard(from, to Place) (way, bool) {
+	layout := s.layout.plan
+	if layout == nil || layout.Kind != plan.Opened || from.Node != layout.Open && to.Node != layout.Open {
+		return nil, false
+	}
+	card, other, aside := layout.Spot(layout.Open).Box, from, float32(0)
+	if from.Node == layout.Open {
+		other, aside = to, 26 // so that a task and a report do not meet
+	}
+	edge := draw.Point{X: max(card.Min.X, min(other.At.X, card.Max.X)), Y: max(card.Min.Y, min(other.At.Y, card.Max.Y))}
+	w := way{s.rim(other, paint.Direction(other.At, edge)), edge}
+	if other.tabletServer() {
+		w[0].X, w[1].X = w[0].X+aside, w[1].X+aside
+	}
+	if from.Node == layout.Open {
+		slices.Reverse(w)
+	}
+	return w, true
+}

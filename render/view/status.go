@@ -1,0 +1,213 @@
+package view
+
+import (
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/plan"
+)
+
+// remark is a piece of what stands at a node in the Learn picture: a bubble, a chip or plain words.
+type remark struct {
+	bubble      string
+	value       string // of Paxos
+	words       []paint.Word
+	chip, alarm bool
+}
+
+func (r remark) size() draw.Point {
+	switch {
+	case r.bubble != "":
+		return draw.Point{X: paint.BubbleWidth(r.bubble), Y: paint.BubbleHeight}
+	case r.value != "":
+		return draw.Point{X: panel.ValueWidth(r.value), Y: 20}
+	case r.chip:
+		return draw.Point{X: paint.ChipWidth(r.words), Y: paint.ChipHeight}
+	}
+	return draw.Point{X: paint.LineWidth(r.words), Y: paint.LineHeight}
+}
+
+func plain(font draw.Font, color draw.Token, text string) remark {
+	return remark{words: []paint.Word{paint.Say(font, color, text)}}
+}
+
+// setRemarks flows remarks into an area, centred in its height. The first matter most: those without room are left out.
+func setRemarks(p *paint.Pen, area draw.Rect, align draw.Align, all []remark) {
+	type line struct {
+		remarks []remark
+		size    draw.Point
+	}
+	var lines []line
+	high := float32(0)
+	for _, r := range all {
+		if r.bubble != "" && (r.size().X > area.Dx() || area.Dy() < paint.BubbleHeight) {
+			r = plain(draw.SansSemi, draw.Text, paint.Quoted(r.bubble))
+		}
+		if r.bubble == "" && !r.chip {
+			r.words = paint.Fitting(r.words, area.Dx())
+		}
+		size, last := r.size(), len(lines)-1
+		switch {
+		case size.X == 0 || size.X > area.Dx():
+		case last >= 0 && lines[last].size.X+paint.WordGap+size.X <= area.Dx() && high+max(0, size.Y-lines[last].size.Y) <= area.Dy()+2:
+			l := &lines[last]
+			high += max(0, size.Y-l.size.Y)
+			l.remarks, l.size = append(l.remarks, r), draw.Point{X: l.size.X + paint.WordGap + size.X, Y: max(l.size.Y, size.Y)}
+		case high+size.Y <= area.Dy()+2:
+			lines, high = append(lines, line{[]remark{r}, size}), high+size.Y+2
+		}
+	}
+	y := area.Min.Y + max(0, area.Dy()-high+2)/2
+	for _, l := range lines {
+		x := area.Min.X + (area.Dx()-l.size.X)*float32(align)/2
+		for _, r := range l.remarks {
+			switch left, top := paint.Round(x), paint.Round(y+(l.size.Y-r.size().Y)/2); {
+			case r.bubble != "":
+				p.Bubble(left, top, r.bubble)
+			case r.value != "":
+				panel.DrawValue(p, draw.Box(left, top, r.size().X, r.size().Y), r.value)
+				p.Take(draw.Box(left, top, r.size().X, r.size().Y))
+			case r.chip:
+				p.Chip(left, top, r.words, r.alarm)
+			default:
+				p.Line(left, top, r.words)
+				p.Take(draw.Box(left, top, r.size().X, paint.LineHeight))
+			}
+			x += r.size().X + paint.WordGap
+		}
+		y += l.size.Y + 2
+	}
+}
+
+// statuses writes at each node what it is and says.
+func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
+	layout := s.layout.plan
+	var ring query.Ring
+	if layout.Kind == plan.Ring {
+		ring = panels.ViewedRing()
+	}
+	for i := range s.nodes[:s.masters] {
+		n, spot := &s.nodes[i], layout.Spots[i]
+		all := n.remarks()
+		if layout.Kind == plan.Ring {
+			all = n.ringRemarks(panels, ring)
+		}
+		setRemarks(p, spot.Status, spot.Align, all)
+		if k, stuck := n.retrying(); stuck && n.place.Node == layout.Open && spot.Box.Min.X > kudu.RetryWide {
+			kudu.Retry{Task: k, At: spot.At, Radius: spot.Radius, Scale: spot.Radius / radius, Color: draw.Term(n.term), Side: -1}.Draw(p)
+		}
+		left, bottom := spot.At.X-spot.Radius-sliverWidth-6, spot.At.Y+n.pileHeight()/2
+		if n.process == trace.Paused && len(n.pile) > 0 && p.Free(draw.Box(left, bottom-n.pileHeight(), sliverWidth, n.pileHeight())) {
+			n.slivers(p, left, bottom)
+		}
+	}
+	for i := range s.clients {
+		s.clients[i].status(p, *layout.Spot(s.clients[i].place.Node))
+	}
+}
+
+func (n *node) remarks() (all []remark) {
+	if life := n.life(); life != nil {
+		all = append(all, remark{words: life})
+	}
+	if !n.born || n.process == trace.Crashed {
+		return all
+	}
+	task, stuck := n.retrying()
+	switch {
+	case stuck || n.role == trace.Leader:
+		all = append(all, remark{bubble: n.belief()})
+	case n.role == trace.Candidate || n.role == trace.PreCandidate:
+		all = append(all, plain(draw.SansSemi, draw.Text, n.role.String()))
+	case n.group != nil && n.group.Role.Known():
+		words := n.role.String()
+		if leader, ok := n.believed(); ok && leader != n.place.Node {
+			words = "follows " + n.scene.name(leader)
+		}
+		all = append(all, plain(draw.SansMedium, draw.Muted, words))
+	}
+	if n.stale {
+		all = append(all, remark{words: []paint.Word{paint.Say(draw.SansSemi, draw.Text, "STALE")}, chip: true})
+	}
+	if stuck {
+		all = append(all, plain(draw.SansSemi, draw.AlarmGlyph, "try "+strconv.Itoa(task.Try)+": never sent"))
+	}
+	if tally := n.tallyWords(); tally != nil {
+		all = append(all, remark{words: tally})
+	}
+	if n.process == trace.Paused && len(n.pile) > 0 {
+		all = append(all, plain(draw.SansMedium, draw.Muted, strconv.Itoa(len(n.pile))+" unread"))
+	}
+	return all
+}
+
+func (n *node) ringRemarks(panels *panel.Panels, ring query.Ring) (all []remark) {
+	if life := n.life(); life != nil {
+		return []remark{{words: life}}
+	}
+	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.place.Node {
+		all = append(all, plain(draw.SansSemi, draw.Text, "coordinator"))
+		if value := n.proposes(); value != "" {
+			all = []remark{plain(draw.SansSemi, draw.Text, "must propose"), {value: value}}
+		}
+	}
+	if words, alarm := panels.Standing(ring, n.place.Node); alarm {
+		all = append(all, plain(draw.SansSemi, draw.AlarmGlyph, words))
+	} else if words != "" {
+		all = append(all, plain(draw.SansMedium, draw.Muted, words))
+	}
+	return all
+}
+
+// proposes returns the value that a coordinator has just decided on: it proposes it within this instant. It is "" for none.
+func (n *node) proposes() string {
+	s, now := n.scene, n.scene.model.Cursor.Event()
+	if now < 0 || s.trace.Events[now].Kind != trace.Note {
+		return ""
+	}
+	for _, e := range s.trace.Events[now+1 : s.trace.At(s.trace.TimeOf(now))+1] {
+		if step, value := vocab.CarriedValue(vocab.WithoutVerb(s.trace.Text(e.Text))); e.Node == n.place.Node && step == vocab.ProposeLabel {
+			return value
+		}
+	}
+	return ""
+}
+
+// status writes what a client waits for, or what it was told.
+func (c *client) status(p *paint.Pen, spot plan.Spot) {
+	area, style, text := spot.Status, paint.Strong(draw.Text), paint.Quoted(c.says())
+	switch {
+	case c.invoke == trace.NoEvent:
+		return
+	case c.answer == trace.NoEvent:
+		asked, value := vocab.CarriedValue(paint.Asked(c.scene.text(c.invoke)))
+		if style, text = paint.Small(draw.Muted), "waits: "+asked; value != "" {
+			area.Max.Y = min(area.Max.Y, area.Min.Y+2*paint.ChipHeight)
+			setRemarks(p, area, spot.Align, []remark{plain(draw.SansMedium, draw.Muted, "wants"), {value: value}})
+			return
+		}
+	}
+	style.Align = spot.Align
+	wrong := c.answer != trace.NoEvent && c.scene.model.Illegal[c.answer]
+	words := area
+	if wrong {
+		words.Max.Y -= paint.ChipHeight + 2
+	} else if spot.Align == draw.Left && paint.Measure(style, text) <= area.Dx() {
+		words.Min.Y = spot.At.Y - paint.LineHeight/2
+	}
+	area.Min.Y = p.Paragraph(words, style, text)
+	p.Take(draw.Rect{Min: words.Min, Max: draw.Point{X: words.Max.X, Y: area.Min.Y}})
+	if area.Max.Y = area.Min.Y + paint.ChipHeight + 4; wrong {
+		alarm := []paint.Word{{Glyph: paint.CrossGlyph, Gap: paint.TagGap}, paint.Say(draw.SansSemi, draw.Text, "Wrong answer")}
+		if paint.ChipWidth(alarm) > area.Dx() {
+			alarm[1].Text = "Wrong"
+		}
+		setRemarks(p, area, spot.Align, []remark{{words: alarm, chip: true, alarm: true}})
+	}
+}
