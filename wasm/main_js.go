@@ -4,8 +4,10 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"image"
 	"io"
 	"runtime"
 	"runtime/debug"
@@ -36,6 +38,7 @@ type picture interface {
 // page is the boundary to the browser: one object each way.
 type page struct {
 	session *session.Session
+	preview *session.Session // plays on the front page in its place, nil while that is not shown
 	host    js.Value
 	picture picture
 	palette assets.Palette
@@ -79,6 +82,8 @@ func (p *page) object() js.Value {
 		return float64(at)
 	}))
 	object.Set("slides", js.FuncOf(func(js.Value, []js.Value) any { return p.slides() }))
+	object.Set("nextPicture", js.FuncOf(func(js.Value, []js.Value) any { return pixelsOf(p.session.NextPicture(p.palette)) }))
+	object.Set("preview", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.previewed(args[0].String()) }))
 	object.Set("trace", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go p.write(args[0])
 		return nil
@@ -99,10 +104,35 @@ func given(kind string, b []byte) js.Value {
 func (p *page) slides() js.Value {
 	var all []any
 	for _, slide := range p.session.Slides(p.palette) {
-		all = append(all, []any{given("Uint8ClampedArray", slide.Pix), slide.Rect.Dx(), slide.Rect.Dy()})
+		all = append(all, pixelsOf(slide))
 	}
 	return js.ValueOf(all)
 }
+
+// pixelsOf returns a picture as its pixels, width and height, or null.
+func pixelsOf(picture *image.RGBA) any {
+	if picture == nil {
+		return nil
+	}
+	return []any{given("Uint8ClampedArray", picture.Pix), picture.Rect.Dx(), picture.Rect.Dy()}
+}
+
+// previewed carries out an intent in the front page's own session, and returns its place. An empty text ends that session.
+func (p *page) previewed(intent string) string {
+	defer p.picture.wake()
+	if intent == "" {
+		p.preview = nil
+		return "null"
+	}
+	if p.preview == nil {
+		p.preview = session.New()
+	}
+	_ = p.preview.Ask([]byte(intent)) // the place has the error
+	return encode(p.preview.Place())
+}
+
+// shown returns the session that is on the canvas.
+func (p *page) shown() *session.Session { return cmp.Or(p.preview, p.session) }
 
 // write calls back with the trace that is shown, as a file.
 func (p *page) write(answered js.Value) {
@@ -244,7 +274,7 @@ func (p *page) arrange(text string) bool {
 	}
 	switch {
 	case x.Type == "size" && x.Width > 0 && x.Height > 0 && x.Ratio > 0:
-		p.session.Display.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
+		p.shown().Display.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
 		p.picture.resize(x.Width, x.Height, x.Ratio)
 	case x.Type == "theme":
 		if palette, known := assets.Theme(x.Theme); known {
@@ -260,6 +290,9 @@ func (p *page) arrange(text string) bool {
 
 // tick lets time pass, tells the page when the picture changed, and reports that.
 func (p *page) tick() bool {
+	if p.preview != nil {
+		return p.preview.Tick(now())
+	}
 	if !p.session.Tick(now()) {
 		return false
 	}

@@ -29,6 +29,10 @@ func (p *page) addQueries(object js.Value) {
 		"glossary":    func([]js.Value) any { return scenes.Glossary() },
 		"sceneText":   func([]js.Value) any { return s.SceneText() },
 		"sceneFile":   func([]js.Value) any { return s.SceneFile() },
+		"isTurn":      func(args []js.Value) any { return d.IsTurn(args[0].String()) },
+		"common":      func(args []js.Value) any { return s.Menus().Common(args[0].String()) },
+		"requests":    func(args []js.Value) any { return s.Menus().Requests(args[0].String(), args[1].String()) },
+		"badRuns":     func(args []js.Value) any { return s.CountBad(args[0].String(), now, censusSlice) },
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
 		},

@@ -40,13 +40,13 @@ func (s *screen) frame(l *draw.List, _, _ float32) bool {
 		return false
 	}
 	l.Reset()
-	s.page.session.Display.Draw(l)
+	s.page.shown().Display.Draw(l)
 	return true
 }
 
 // pace lets frames come by themselves only while something moves.
 func (s *screen) pace() {
-	moving := s.page.session.Moving()
+	moving := s.page.shown().Moving()
 	if moving != s.moving {
 		s.moving = moving
 		s.game.Playing(moving)

@@ -23,6 +23,13 @@ export interface Argument {
   optional: boolean;
 }
 
+export interface BadRuns {
+  wrong: number;
+  timed_out: number;
+  done: number;
+  of: number;
+}
+
 export interface Beside {
   variant: string;
   caption: string;
@@ -47,6 +54,9 @@ export interface CatalogueEntry {
   own: boolean;
   file: string;
   in_course: boolean;
+  system: string;
+  core: number;
+  challenge: boolean;
 }
 
 export interface Cell {
@@ -61,9 +71,18 @@ export interface Cell {
   tablet?: string;
 }
 
+export interface Census {
+  same: number;
+  done: number;
+  of: number;
+  outcome: string;
+  settings: string;
+}
+
 export interface Challenge {
   goal: string;
   allowed: string[];
+  labels: string[];
   hints: string[];
   solved: boolean;
   solution: string;
@@ -230,6 +249,11 @@ export interface Lanes {
   to_us: number;
 }
 
+export interface Latest {
+  event: number;
+  text: string;
+}
+
 export interface LegendEntry {
   shape: string;
   meaning: string;
@@ -258,7 +282,7 @@ export interface Lesson {
   axis: Knot[];
   lanes_height: number;
   lanes_text: string;
-  terms: Term[];
+  terms: TermStart[];
   marks: Mark[];
   acts: Act[];
   branch: string;
@@ -272,6 +296,7 @@ export interface Lesson {
   checkable: number;
   findings: Finding[];
   units: string[];
+  names: string[];
   recorded: boolean;
   import: number;
   cluster: number;
@@ -339,6 +364,7 @@ export interface Node {
   term: number | null;
   leader: string | null;
   process: string;
+  stale: boolean;
   cells: Cell[];
   groups: Group[];
   log: LogEntry[];
@@ -389,6 +415,13 @@ export interface Setting {
   value: string;
   values: string[];
   help: string;
+}
+
+export interface Shortcut {
+  label: string;
+  verb: string;
+  command: string;
+  unavailable: string;
 }
 
 export interface State {
@@ -446,6 +479,9 @@ export interface State {
   rehearsal: boolean;
   challenge: Challenge | null;
   lens: boolean;
+  in_sight: number;
+  turn: Turn | null;
+  latest: Latest | null;
 }
 
 export interface Step {
@@ -475,6 +511,19 @@ export interface Target {
 export interface Term {
   forms: string[];
   meaning: string;
+  systems?: string[];
+  after?: string[];
+}
+
+export interface TermStart {
+  at_us: number;
+  term: number;
+}
+
+export interface Turn {
+  text: string;
+  nodes: string[];
+  drag: boolean;
 }
 
 export interface Variant {

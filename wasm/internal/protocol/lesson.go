@@ -30,7 +30,7 @@ type Lesson struct {
 	Axis         []Knot                `json:"axis"`
 	LanesHeight  float32               `json:"lanes_height"` // that they want
 	LanesText    string                `json:"lanes_text"`   // what they show, for who cannot see it
-	Terms        []Term                `json:"terms"`
+	Terms        []TermStart           `json:"terms"`
 	Marks        []Mark                `json:"marks"`
 	Acts         []Act                 `json:"acts"`
 	Branch       string                `json:"branch"`
@@ -44,6 +44,7 @@ type Lesson struct {
 	Checkable    int                   `json:"checkable"`  // how many of them have a model that they can be checked by
 	Findings     []Finding             `json:"findings"`
 	Units        []string              `json:"units"`
+	Names        []string              `json:"names"`    // of tables and clients, which a text sets apart from its words
 	Recorded     bool                  `json:"recorded"` // played from logs: no seed, no settings, no commands
 	Import       int                   `json:"import"`   // the number that the logs were received as, 0 for a simulation
 	Cluster      int                   `json:"cluster"`
@@ -84,7 +85,8 @@ type Knot struct {
 	X    float64    `json:"x"`
 }
 
-type Term struct {
+// TermStart is when the term of a new leader began to count.
+type TermStart struct {
 	AtUs trace.Time `json:"at_us"`
 	Term uint64     `json:"term"`
 }
@@ -124,4 +126,8 @@ type CatalogueEntry struct {
 	Own      bool   `json:"own"`       // the user's, and not one of the program's
 	File     string `json:"file"`      // it was opened from; it is gone when the page is loaded again
 	InCourse bool   `json:"in_course"` // a lesson or a challenge
+	System   string `json:"system"`
+	Core     int    `json:"core"` // its place on the core path, from 1; 0 for a scene beside it
+	// Challenge tells an exercise from a lesson.
+	Challenge bool `json:"challenge"`
 }

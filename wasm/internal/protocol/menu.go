@@ -18,6 +18,14 @@ type Action struct {
 	Args        []Argument `json:"args"`
 }
 
+// Shortcut is an action that needs no form.
+type Shortcut struct {
+	Label       string `json:"label"`
+	Verb        string `json:"verb"`
+	Command     string `json:"command"`
+	Unavailable string `json:"unavailable"` // why, empty if it can be done
+}
+
 // Argument is part of a command.
 type Argument struct {
 	Label    string   `json:"label"` // empty if the target fixes the value

@@ -61,6 +61,30 @@ type State struct {
 	Rehearsal  bool                     `json:"rehearsal"` // the scene was made from logs that can be shown beside it
 	Challenge  *Challenge               `json:"challenge"` // nil for any other scene
 	Lens       bool                     `json:"lens"`      // the stage shows what the selected node believes
+	InSight    int                      `json:"in_sight"`  // the stop that is reached, or that a movement is on its way to
+	Turn       *Turn                    `json:"turn"`      // nil unless the learner is asked to give the next command
+	Latest     *Latest                  `json:"latest"`    // nil but in a live run
+}
+
+// Turn is a command that a stop hands to the learner.
+type Turn struct {
+	Text  string   `json:"text"`
+	Nodes []string `json:"nodes"`
+	Drag  bool     `json:"drag"` // a line across the stage gives it
+}
+
+// Latest is the last thing that was sent, stored, committed or answered.
+type Latest struct {
+	Event int    `json:"event"`
+	Text  string `json:"text"`
+}
+
+// BadRuns is in how many of the first seeds a variant goes wrong.
+type BadRuns struct {
+	Wrong    int `json:"wrong"`
+	TimedOut int `json:"timed_out"`
+	Done     int `json:"done"`
+	Of       int `json:"of"`
 }
 
 type Branch struct {
@@ -85,6 +109,7 @@ type Node struct {
 	Term    *uint64 `json:"term"`
 	Leader  *string `json:"leader"` // whom it believes to lead, empty for nobody; nil when it is not known
 	Process string  `json:"process"`
+	Stale   bool    `json:"stale"` // it believes that it leads, but a later leader was elected
 	Cells   []Cell  `json:"cells"`
 	// Groups are the raft groups of the selected node beside the one whose roles are shown.
 	Groups      []Group    `json:"groups"`
@@ -165,6 +190,7 @@ type Live struct {
 type Challenge struct {
 	Goal     string   `json:"goal"`
 	Allowed  []string `json:"allowed"` // verbs
+	Labels   []string `json:"labels"`  // what the menus call them
 	Hints    []string `json:"hints"`
 	Solved   bool     `json:"solved"`
 	Solution string   `json:"solution"` // what the scene says of how it was solved

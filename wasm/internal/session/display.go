@@ -14,7 +14,9 @@ import (
 // Display is stage and lanes: it makes the view.Model of the run that is shown, keeps it at the player's place, and draws it.
 type Display struct {
 	pane
-	beside *comparison // nil for a run alone
+	beside    *comparison // nil for a run alone
+	picture   picture
+	narration narration
 	attention
 	size          draw.Point // of the stage, CSS pixels
 	area          draw.Rect  // of the lanes on the canvas that they share with the stage; empty where they have no room
@@ -66,7 +68,7 @@ func (d *Display) reset(r *runData) {
 	if !d.isEmpty() && d.run.Scene.ID == r.Scene.ID && d.run.file == r.file {
 		selected = d.selectedID()
 	} else {
-		d.attention, d.model.Mode = attention{}, view.Omniscient
+		d.attention, d.model.Mode, d.picture = attention{}, view.Omniscient, picture{on: d.picture.on}
 	}
 	d.model.Selected, d.zoom, d.horizon = r.Trace.Lookup(selected), view.Zoom{}, 0
 }
@@ -74,7 +76,7 @@ func (d *Display) reset(r *runData) {
 // show makes the model of a run, and shows it alone.
 func (d *Display) show(r *runData, p *player.Player) {
 	goesOn := r.growing() && !d.isEmpty() && r.Trace.Extends(d.run.Trace)
-	d.run, d.player, d.beside, d.seen = r, p, nil, 0
+	d.run, d.player, d.beside, d.seen, d.narration = r, p, nil, 0, narration{scanned: trace.NoEvent}
 	if d.selectedID() == "" {
 		d.model.Selected = 0
 	}
@@ -141,6 +143,7 @@ func (d *Display) follow() {
 		d.beside.follow(&d.pane)
 		d.look(&d.beside.pane)
 	}
+	d.compose()
 }
 
 // end is when the longer of what is shown ends.
@@ -160,6 +163,8 @@ func (d *Display) Arrange(stage draw.Point, lanes draw.Rect) {
 	}
 	if !d.isEmpty() {
 		d.arrange(&d.pane)
+		d.compose()
+		d.picture.glided = 1
 	}
 }
 
@@ -183,6 +188,10 @@ func (d *Display) arrange(p *pane) {
 // Draw writes stage and lanes into a list, those of a run beside this one into its right half.
 func (d *Display) Draw(l *draw.List) {
 	if d.isEmpty() {
+		return
+	}
+	if d.learning() {
+		d.drawPicture(l)
 		return
 	}
 	d.pane.draw(l, d.half(), d.zoom)
@@ -225,6 +234,13 @@ func (d *Display) folded(x float32) float32 {
 // describe adds to a state what is on stage and lanes.
 func (d *Display) describe(out *protocol.State) {
 	out.Nodes, out.Selected, out.Lanes, out.Marked, out.Asked = d.nodes(), d.selectedID(), d.scale(), d.marked, d.model.Asked
+	out.InSight, out.Turn, out.Latest = d.player.StopInSight(), d.describeTurn(), d.latest()
+	_, layout, scale := d.onStage()
+	for _, place := range layout.Places {
+		if place.Node != 0 { // else it stands for those that have no room
+			out.Nodes[place.Node-1].X, out.Nodes[place.Node-1].Y = place.At.X*scale, place.At.Y*scale
+		}
+	}
 	out.Twin = strings.Join(d.model.Sentences(d.layout), " ")
 	if e := d.model.Inspected; e != nil {
 		out.Inspected = ordinal(*e)

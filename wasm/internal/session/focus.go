@@ -159,7 +159,11 @@ func (d *Display) describeFocus(out *protocol.State, r run) {
 
 // DiagramText returns the diagrams in sentences.
 func (d *Display) DiagramText() []string {
-	lines := append([]string{}, d.model.DiagramText(d.layout)...)
+	m, layout := &d.model, d.layout
+	if d.learning() && !m.HasDiagram() { // a sandbox's picture has one all the same
+		m, layout = &d.picture.model, view.NewDiagramLayout(d.layout.Size, d.run.Trace, 0)
+	}
+	lines := append([]string{}, m.DiagramText(layout)...)
 	if b := d.beside; b != nil && b.model.HasDiagram() {
 		lines = append(append(lines, "Beside it, with "+b.run.Variant.ID+":"), b.model.DiagramText(b.layout)...)
 	}
@@ -168,7 +172,8 @@ func (d *Display) DiagramText() []string {
 
 // Legend returns the marks that are on screen.
 func (d *Display) Legend() []protocol.LegendEntry {
-	entries := d.model.Legend(d.layout, d.lanes, d.half(), d.zoom)
+	m, layout, _ := d.onStage()
+	entries := m.Legend(layout, d.lanes, d.half(), d.zoom)
 	if b := d.beside; b != nil {
 		entries = append(entries, b.model.Legend(b.layout, b.lanes, d.half(), d.zoom)...)
 	}

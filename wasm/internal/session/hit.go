@@ -13,25 +13,27 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 	if d.isEmpty() {
 		return target
 	}
-	t, at, p := d.run.Trace, d.unscaled(draw.Point{X: d.folded(x), Y: y}), &d.pane
-	if d.folded(x) != x {
-		if p = &d.beside.pane; d.beside.recorded { // its nodes are not those of the run
+	m, layout, scale := d.onStage()
+	t, own := d.run.Trace, d.folded(x) == x
+	if !own {
+		if m, layout = &d.beside.model, d.beside.layout; d.beside.recorded { // its nodes are not those of the run
 			return target
 		}
 	}
-	if p.layout.Diagram.Contains(at) {
-		return protocol.Target{Text: p.model.DiagramAt(p.layout, at)}
+	at := draw.Point{X: d.folded(x) / scale, Y: y / scale}
+	if layout.Diagram.Contains(at) {
+		return protocol.Target{Text: m.DiagramAt(layout, at)}
 	}
-	hit := p.model.Hit(p.layout, at)
+	hit := m.Hit(layout, at)
 	switch {
 	case hit.Node != 0:
 		return protocol.Target{Node: t.Node(hit.Node).ID}
-	case p != &d.pane || d.run.fromLogs: // the run beside this one has other messages, and logs have no inspector
+	case !own || d.run.fromLogs: // the run beside this one has other messages, and logs have no inspector
 		return target
 	case hit.Message == trace.NoEvent:
-		hit.Message = d.model.QueuedAt(d.layout, at)
+		hit.Message = m.QueuedAt(layout, at)
 	}
-	if a, b := d.model.LinkAt(d.layout, at); a != 0 && hit.Message == trace.NoEvent {
+	if a, b := m.LinkAt(layout, at); a != 0 && hit.Message == trace.NoEvent {
 		return protocol.Target{Node: t.Node(a).ID, Peer: t.Node(b).ID}
 	}
 	return protocol.Target{Message: ordinal(hit.Message)}
@@ -60,12 +62,11 @@ func (d *Display) Lane(x, y float32) (node string, at trace.Time) {
 // Split returns the command for a line drawn across the stage, "" if all servers are on one side of it.
 func (d *Display) Split(from, to draw.Point) string {
 	var left, right []string
-	shift := (from.X - d.folded(from.X)) / d.magnified
-	from, to = d.unscaled(from), d.unscaled(to)
-	for _, p := range d.layout.Places {
+	_, layout, scale := d.onStage()
+	for _, p := range layout.Places {
 		switch {
 		case p.Kind == trace.Client:
-		case (to.X-from.X)*(p.At.Y-from.Y) < (to.Y-from.Y)*(p.At.X+shift-from.X):
+		case (to.X-from.X)*(p.At.Y*scale-from.Y) < (to.Y-from.Y)*(p.At.X*scale-d.folded(from.X)):
 			left = append(left, d.run.Trace.Node(p.Node).ID)
 		default:
 			right = append(right, d.run.Trace.Node(p.Node).ID)

@@ -38,6 +38,11 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"lesson":  (*Session).backToLesson,
 		"undo":    (*Session).undo,
 
+		"add-node": (*Session).addNode,
+		"try":      (*Session).try,
+		"learn":    (*Session).learn,
+		"point":    (*Session).point,
+
 		"set":     (*Session).set,
 		"seed":    (*Session).seed,
 		"variant": (*Session).variant,
@@ -73,7 +78,9 @@ func (s *Session) perform(x protocol.Intent) error {
 	s.err = ""
 	if s.isOpen() {
 		s.review()
-		s.Display.follow()
+		if s.Display.follow(); !x.Animate {
+			s.Display.picture.glided = 1
+		}
 	}
 	return nil
 }
@@ -83,7 +90,7 @@ func (s *Session) attempt(x protocol.Intent) error {
 	if !ok {
 		return unknownType(x.Type)
 	}
-	early := x.Type == "open" || x.Type == "offer" || x.Type == "motion"
+	early := x.Type == "open" || x.Type == "offer" || x.Type == "motion" || x.Type == "learn"
 	if !s.isOpen() && !early {
 		return fmt.Errorf("%s: no scene is open", x.Type)
 	}

@@ -27,7 +27,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		Operations: len(r.report.Operations), Checkable: check.Checkable(r.Trace), Caveats: r.caveats, Findings: r.findingList,
 		Recorded: r.logs.number > 0, Import: r.logs.number, Cluster: r.logs.cluster, HistoryMarks: r.logs.allMarks,
 		LanesHeight: d.lanes.Height(), LanesText: strings.Join(d.lanes.Sentences(0), " "),
-		Do: []string{}, Acts: []protocol.Act{}, Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
+		Names: namesOf(r), Do: []string{}, Acts: []protocol.Act{}, Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
 	if o := r.Trace.Header.Origin; o.Known {
 		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), dateOf(o, 0)
@@ -53,6 +53,23 @@ func (s *Session) Lesson() protocol.Lesson {
 	}
 	s.run.describeLesson(&out)
 	return out
+}
+
+// namesOf returns what a run's clients and tables are called, where a reader could take that for a word.
+func namesOf(r *runData) []string {
+	names := []string{}
+	for _, n := range r.Trace.Nodes() {
+		if n.Kind == trace.Client && !strings.HasPrefix(n.Name, "client") && len(r.Stops) > 0 {
+			names = append(names, n.Name)
+		}
+	}
+	for _, a := range r.Journal {
+		if a.Command.Verb == "create-table" && len(a.Command.Args) > 0 {
+			names = append(names, a.Command.Args[0])
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // axis returns the scale that stage, tape and lanes share.

@@ -133,6 +133,7 @@ func (l *Library) Entries() []protocol.CatalogueEntry {
 			words += " (" + e.file + ")"
 		}
 		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(), Own: e.Chapter == "", File: e.file,
+			System: e.System, Core: 1 + slices.Index(scenes.CorePath(), e.ID), Challenge: e.Challenge != nil,
 			Title: e.Title, Source: e.Source, Chapter: cmp.Or(e.Chapter, "Your scenes")})
 	}
 	return out

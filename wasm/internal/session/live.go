@@ -118,6 +118,9 @@ func (r *liveRun) snapshot() {
 			r.Stops = append(r.Stops, scenes.Stop{Event: h.End, Caption: inspect.Caption(r.Trace, h.Event), Occurred: true})
 		}
 	}
+	if solved := r.engine.Solved; solved != nil && solved.Event >= 0 {
+		r.solved, r.solver = solved.Event, r.Trace.Events[solved.Event].Node
+	}
 	r.captioned, r.unchecked = len(r.engine.Highlights), true
 }
 
@@ -203,7 +206,7 @@ func (r *liveRun) describePlace(out *protocol.State, p *player.Player) {
 		out.Caption = strings.ToUpper(out.Live.Stopped[:1]) + out.Live.Stopped[1:] + "."
 	}
 	if c := r.Scene.Challenge; c != nil {
-		out.Challenge = &protocol.Challenge{Goal: c.Goal, Allowed: c.Verbs, Hints: append([]string{}, c.Hints...)}
+		out.Challenge = &protocol.Challenge{Goal: c.Goal, Allowed: c.Verbs, Labels: c.Labels(), Hints: append([]string{}, c.Hints...)}
 		if solved := r.engine.Solved; solved != nil && solved.Event <= p.Cursor().Event() {
 			out.Challenge.Solved, out.Challenge.Solution = true, solved.Text
 		}

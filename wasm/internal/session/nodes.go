@@ -5,7 +5,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
-	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/protocol"
@@ -13,10 +12,7 @@ import (
 
 func (p *pane) nodes() []protocol.Node {
 	t, cursor := p.run.Trace, p.player.Cursor()
-	nodes, places := make([]protocol.Node, 0, len(t.Nodes())), map[trace.NodeID]draw.Point{}
-	for _, place := range p.layout.Places {
-		places[place.Node] = place.At
-	}
+	nodes := make([]protocol.Node, 0, len(t.Nodes()))
 	for i, n := range t.Nodes() {
 		state := cursor.Node(trace.NodeID(i + 1))
 		out := protocol.Node{ID: n.ID, Name: n.Name, Kind: n.Kind.String(), Process: "unknown", Cells: []protocol.Cell{}, Groups: []protocol.Group{},
@@ -46,8 +42,7 @@ func (p *pane) nodes() []protocol.Node {
 			out.Groups = p.groups(state)
 		}
 		p.describeCells(trace.NodeID(i+1), &out)
-		at := places[trace.NodeID(i+1)]
-		out.X, out.Y = at.X*p.magnified, at.Y*p.magnified
+		out.Stale = out.Role != "" && p.model.State().LaterTerm(trace.NodeID(i+1), p.model.Group) != 0
 		nodes = append(nodes, out)
 	}
 	return nodes

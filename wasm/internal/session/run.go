@@ -43,6 +43,8 @@ type runData struct {
 	hidesEnd bool       // the lanes show only what the viewer has seen, so as not to tell how a lesson ends
 	horizon  trace.Time // where tape and lanes of a live run end; 0 for a run with an end of its own
 	logs     logNotes
+	solved   trace.EventID // the end of the step that met a challenge's goal, 0 for none
+	solver   trace.NodeID  // that took that step
 
 	report        scenes.Report          // as `run --json` prints it
 	illegal       map[trace.EventID]bool // the answers that contradict an acknowledged operation

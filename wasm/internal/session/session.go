@@ -8,9 +8,11 @@ package session
 import (
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
 )
 
 // Session carries out intents and puts the state together. It is copied to take back an intent that fails, so what an intent
@@ -27,6 +29,7 @@ type Session struct {
 	compared  string     // the variant to be shown beside the run, empty for none
 	rehearsal *rehearsal // the last one
 	censuses  censuses
+	badRuns   map[string]protocol.BadRuns // by scene, variant and settings
 	tape      tape
 	offers    []engine.Offer // the verb table, once a menu has needed it
 
@@ -38,7 +41,8 @@ type Session struct {
 
 // New returns a session with nothing open.
 func New() *Session {
-	return &Session{Library: newLibrary(), Display: Display{size: draw.Point{X: 860, Y: 568}}, censuses: censuses{}}
+	return &Session{Library: newLibrary(), Display: Display{size: draw.Point{X: 860, Y: 568}}, censuses: censuses{},
+		badRuns: map[string]protocol.BadRuns{}}
 }
 
 func (s *Session) isOpen() bool { return s.run != nil }
@@ -83,8 +87,16 @@ func (s *Session) playable() player.Branch {
 
 // Tick lets time pass and reports whether the picture changed; now is the wall clock in microseconds.
 func (s *Session) Tick(now int64) bool {
-	if !s.isOpen() || !s.player.Tick(now) {
+	if !s.isOpen() {
 		return false
+	}
+	before, glided := s.player.Cursor().Event(), s.Display.glide(now)
+	if !s.player.Tick(now) {
+		return glided
+	}
+	if solved := s.run.data().solved; s.player.Playing() && solved > 0 && before < solved && solved <= s.player.Cursor().Event() {
+		s.player.Stop()
+		s.player.SeekEvent(solved)
 	}
 	if r, ok := s.run.(*liveRun); ok && r.checkIsDue(now, s.player.Playing()) {
 		s.review()
@@ -93,9 +105,18 @@ func (s *Session) Tick(now int64) bool {
 	return true
 }
 
-// extend runs a live run on to a time.
+// extend runs a live run on to a time, but not beyond where the player will halt or slow down: an action there would be in the past.
 func (s *Session) extend(to trace.Time) {
-	s.grow(func(r *liveRun) bool { return r.runToTime(to) })
+	s.grow(func(r *liveRun) bool {
+		seen, unsolved := len(r.engine.Events()), r.engine.Solved == nil
+		r.engine.Until(engine.Position{At: to}, func() (slows bool) {
+			for events := r.engine.Events(); seen < len(events) && s.player.Paced(); seen++ {
+				slows = slows || events[seen].Kind.IsSend() && query.ProminenceOf(r.engine.Trace(), trace.EventID(seen), trace.NoEvent) == query.Shown
+			}
+			return slows || unsolved && r.engine.Solved != nil
+		})
+		return true
+	})
 }
 
 // grow has a live run go on, and shows what it added if advance reports that it ran. Other runs are complete. Checks and lanes
@@ -125,7 +146,7 @@ func (s *Session) review() {
 }
 
 // Moving reports whether the picture changes by itself.
-func (s *Session) Moving() bool { return s.isOpen() && s.player.Moving() }
+func (s *Session) Moving() bool { return s.isOpen() && (s.player.Moving() || s.Display.gliding()) }
 
 // Notice returns what came of the last intent beside what it asked for.
 func (s *Session) Notice() string { return s.notice }

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/assets"
 	"tabletop/render/slide"
+	"tabletop/render/view"
 )
 
 // Slides returns what is shown as pictures for somebody who does not have the page: the stage, what is said there, and what it is
@@ -20,17 +21,30 @@ func (s *Session) Slides(p assets.Palette) []*image.RGBA {
 	if b := s.tree.branch(); b.parent >= 0 {
 		title += " · " + b.name
 	}
-	all := []*image.RGBA{slideOf(&s.Display.pane, title, state.Caption, slide.Place{Event: event, At: state.AtUs}, p)}
+	m, _, _ := s.Display.onStage()
+	all := []*image.RGBA{slideOf(s.run.data(), m, s.Display.learning(), title, state.Caption, slide.Place{Event: event, At: state.AtUs}, p)}
 	if b := s.Display.beside; b != nil {
 		at := slide.Place{Event: b.player.Cursor().Event(), At: b.player.At()}
-		all = append(all, slideOf(&b.pane, b.run.Heading(), state.Beside.Caption, at, p))
+		all = append(all, slideOf(b.run, &b.model, false, b.run.Heading(), state.Beside.Caption, at, p))
 	}
 	return all
 }
 
-func slideOf(shown *pane, title, caption string, at slide.Place, p assets.Palette) *image.RGBA {
-	run, m := shown.run, &shown.model
-	story := slide.Story{Trace: run.Trace, Title: title, Says: caption, Illegal: m.Illegal, Focus: &m.Focus}
+// NextPicture returns the stage at the next stop for a presenter, nil behind the last one.
+func (s *Session) NextPicture(p assets.Palette) *image.RGBA {
+	r, n := s.run.data(), s.player.StopNumber()
+	if n >= len(r.Stops) || r.growing() {
+		return nil
+	}
+	story := slide.Story{Trace: r.Trace, Illegal: r.illegal}
+	for i, e := range r.StopEvents() {
+		story.Stops, story.Shown = append(story.Stops, slide.Stop{Event: e}), append(story.Shown, r.Stops[i].Focus())
+	}
+	return slide.Stage(&story, story.Behind(story.Stops[n].Event), p, 0.75)
+}
+
+func slideOf(run *runData, m *view.Model, learning bool, title, caption string, at slide.Place, p assets.Palette) *image.RGBA {
+	story := slide.Story{Trace: run.Trace, Title: title, Says: caption, Illegal: m.Illegal, Focus: &m.Focus, Details: !learning}
 	for _, e := range run.StopEvents() {
 		story.Stops = append(story.Stops, slide.Stop{Event: e})
 	}

@@ -14,6 +14,10 @@ import (
 
 // step goes forward or back by the player's unit, or once by that of the intent. A live run first goes on until there is a next place.
 func (s *Session) step(x protocol.Intent) error {
+	if x.Unit == unitChange {
+		s.stepToChange(x)
+		return nil
+	}
 	was := s.player.Unit()
 	if x.Unit != "" {
 		if err := s.unit(x); err != nil {

@@ -15,8 +15,8 @@ import (
 type tape struct {
 	trace  *trace.Trace // as far as it was read
 	group  trace.GroupID
-	terms  []protocol.Term // when each new leader's term began to count
-	events []protocol.Mark // faults and elections
+	terms  []protocol.TermStart // when each new leader's term began to count
+	events []protocol.Mark      // faults and elections
 }
 
 // read reads the events that are new.
@@ -25,7 +25,7 @@ func (p *tape) read(t *trace.Trace, group trace.GroupID) {
 	if t.Extends(p.trace) && group == p.group {
 		from = len(p.trace.Events)
 	} else {
-		*p = tape{group: group, terms: []protocol.Term{}}
+		*p = tape{group: group, terms: []protocol.TermStart{}}
 	}
 	p.trace = t
 	cursor := t.Cursor()
@@ -46,7 +46,7 @@ func (p *tape) readTerm(e trace.EventID, cursor *trace.Cursor) {
 		}
 		cursor.Seek(e)
 		if term, ok := cursor.Node(c.Node).In(p.group).Term.Get(); ok && term > highest {
-			p.terms = append(p.terms, protocol.Term{AtUs: p.trace.Events[e].At, Term: term})
+			p.terms = append(p.terms, protocol.TermStart{AtUs: p.trace.Events[e].At, Term: term})
 		}
 	}
 }

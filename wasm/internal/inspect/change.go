@@ -1,0 +1,103 @@
+package inspect
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+)
+
+// Change is the next thing that matters to a learner: something is sent, stored, committed or answered.
+type Change struct {
+	Event trace.EventID // that says most about it
+	End   trace.EventID // the last of what the node did at that instant, when its messages are on the wire
+}
+
+// NextChange returns the first change that ends behind an event, in the raft group that is shown.
+func NextChange(t *trace.Trace, group trace.GroupID, behind trace.EventID) (Change, bool) {
+	for e := behind + 1; int(e) < len(t.Events); e++ {
+		if weight(t, group, e) > 0 {
+			return changeAround(t, group, e), true
+		}
+	}
+	return Change{}, false
+}
+
+// LastChange returns the last change that ends at or before an event. It looks no further back than another one.
+func LastChange(t *trace.Trace, group trace.GroupID, by, behind trace.EventID) (Change, bool) {
+	for e := by; e > behind; e-- {
+		if weight(t, group, e) == 0 {
+			continue
+		}
+		if c := changeAround(t, group, e); c.End <= by {
+			return c, true
+		}
+	}
+	return Change{}, false
+}
+
+func changeAround(t *trace.Trace, group trace.GroupID, e trace.EventID) Change {
+	together := func(other trace.EventID) bool {
+		return other >= 0 && int(other) < len(t.Events) && t.Events[other].At == t.Events[e].At && t.Events[other].Node == t.Events[e].Node
+	}
+	first := e
+	for together(first - 1) {
+		first--
+	}
+	c, most := Change{Event: e}, 0
+	for other := first; together(other); other++ {
+		if w := weight(t, group, other); w > most {
+			c.Event, most = other, w
+		}
+		c.End = other
+	}
+	return c
+}
+
+// weight says how much an event matters, 0 for not at all.
+func weight(t *trace.Trace, group trace.GroupID, id trace.EventID) int {
+	switch e := &t.Events[id]; {
+	case e.Group != 0 && e.Group != group:
+		return 0
+	case e.Kind.IsSend():
+		if query.ProminenceOf(t, id, trace.NoEvent) == query.Shown {
+			return 1
+		}
+		return 0
+	case e.Kind == trace.Note && e.Node != 0 && t.Node(e.Node).Kind == trace.Member: // a Cassandra node notes its decisions only
+		return 2
+	default:
+		rank := slices.Index([]trace.Kind{trace.Commit, trace.Append, trace.Truncate, trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign,
+			trace.ElectionLost, trace.StepDown, trace.Elected, trace.Return, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Command}, e.Kind)
+		if rank < 0 {
+			return 0
+		}
+		return 2 + rank
+	}
+}
+
+// Sentence tells a change. The state is at it or behind it.
+func (c Change) Sentence(s query.State, group trace.GroupID) string {
+	t := s.Trace()
+	e := t.Events[c.Event]
+	if e.Kind != trace.Append && e.Kind != trace.Commit && e.Kind != trace.Truncate {
+		return Caption(t, c.Event)
+	}
+	node, entry := t.Node(e.Node).Name, fmt.Sprintf("entry %d", e.Index)
+	if all := s.LogAt(c.End, e.Node, group).Entries(uint64(e.Index)); len(all) > 0 && all[0].Name != "" {
+		entry = "“" + all[0].Name + "”"
+	}
+	role, _, _ := s.Role(e.Node, group)
+	switch leads := role == trace.Leader; {
+	case e.Kind == trace.Truncate:
+		return node + " drops what was never committed from its log, and takes the leader's entries."
+	case e.Kind == trace.Append && leads:
+		return fmt.Sprintf("%s appends %s to its log, and sends it to the others.", node, entry)
+	case e.Kind == trace.Append:
+		return fmt.Sprintf("%s stores %s, and acknowledges it.", node, entry)
+	case leads:
+		return fmt.Sprintf("A majority has %s, so %s commits it.", entry, node)
+	}
+	return fmt.Sprintf("%s learns that %s is committed.", node, entry)
+}

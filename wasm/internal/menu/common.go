@@ -1,0 +1,113 @@
+package menu
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/wasm/internal/protocol"
+)
+
+// Common returns the few actions that a learner is offered first on a node, with all their arguments chosen. Without a node they are
+// the first client's Write and Read.
+func (t Table) Common(id string) []protocol.Shortcut {
+	tr, all := t.Cursor.Trace(), []protocol.Shortcut{}
+	node := tr.Lookup(id)
+	if node == 0 || tr.Node(node).Kind == trace.Client {
+		return append(all, t.Requests(id, "")...)
+	}
+	offered := t.For(protocol.Target{Node: id})
+	for _, verbs := range [][]string{{"pause", "resume"}, {"crash", "restart"}} {
+		i := slices.IndexFunc(offered, func(a protocol.Action) bool { return slices.Contains(verbs, a.Verb) && a.Unavailable == "" })
+		if i >= 0 {
+			all = append(all, shortcut(offered[i], offered[i].Label))
+		}
+	}
+	cutOff := slices.ContainsFunc(query.LinkFaults(tr, t.Cursor.Event()), func(f query.LinkFault) bool {
+		return f.Severed && (f.A == node || f.B == node && f.Verb != vocab.Split)
+	})
+	if heal, ok := t.action("heal", protocol.Target{}); ok && cutOff {
+		all = append(all, shortcut(heal, "Reconnect all nodes"))
+	} else if split, ok := t.action("split", protocol.Target{Node: id}); ok {
+		split.Args = split.Args[:1]
+		all = append(all, shortcut(split, split.Label))
+	}
+	return append(all, t.Requests("", id)...)
+}
+
+// Requests returns the Write and Read of a client, or of the first one. They go to a server, or without one to whichever the client
+// would choose.
+func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
+	nodes := t.Cursor.Trace().Nodes()
+	if i := slices.IndexFunc(nodes, func(n trace.Node) bool { return n.Kind == trace.Client }); client == "" && i >= 0 {
+		client = nodes[i].ID
+	}
+	for i, which := range []sim.Shortcut{sim.Write, sim.Read} {
+		a, ok := t.action(t.offerFor(which).Name, protocol.Target{Node: client})
+		label := [...]string{"Write", "Read"}[i]
+		if server != "" {
+			at := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool {
+				return arg.Closed && slices.ContainsFunc(arg.Choices, func(c protocol.Choice) bool { return c.Value == server })
+			})
+			if ok = ok && at >= 0; ok {
+				a.Args[at].Value, label = server, label+" here"
+			}
+		}
+		if ok {
+			all = append(all, shortcut(a, label))
+		}
+	}
+	return all
+}
+
+// AddNode returns the commands that add a spare node, or why none can be added. Both are empty if only a spare node is missing.
+func (t Table) AddNode() (commands []string, why string) {
+	tr, o := t.Cursor.Trace(), t.offerFor(sim.AddNode)
+	if o.Name == "" {
+		return nil, "this cluster has no command for it"
+	}
+	for i, n := range tr.Nodes() {
+		process := t.Cursor.Node(trace.NodeID(i + 1)).Process
+		a, ok := t.action(o.Name, protocol.Target{Node: n.ID})
+		if !ok || !process.Known() || !query.Absent(tr, trace.Process(process.V), tr.TimeOf(process.Source)) {
+			continue
+		}
+		if a.Unavailable != "" {
+			commands = []string{"restart " + n.ID}
+		}
+		return append(commands, shortcut(a, "").Command), ""
+	}
+	return nil, ""
+}
+
+func (t Table) offerFor(which sim.Shortcut) engine.Offer {
+	for _, o := range t.Offers {
+		if o.Shortcut != nil && o.Shortcut(t.Cursor) == which {
+			return o
+		}
+	}
+	return engine.Offer{}
+}
+
+func (t Table) action(verb string, target protocol.Target) (protocol.Action, bool) {
+	t.Offers = slices.DeleteFunc(slices.Clone(t.Offers), func(o engine.Offer) bool { return o.Name != verb })
+	if all := t.For(target); len(all) > 0 {
+		return all[0], true
+	}
+	return protocol.Action{}, false
+}
+
+func shortcut(a protocol.Action, label string) protocol.Shortcut {
+	words := []string{a.Verb}
+	for _, arg := range a.Args {
+		if arg.Value != "" {
+			words = append(words, arg.Prefix+arg.Value)
+		}
+	}
+	return protocol.Shortcut{Label: cmp.Or(label, a.Label), Verb: a.Verb, Command: strings.Join(words, " "), Unavailable: a.Unavailable}
+}

@@ -1,0 +1,54 @@
+package session
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/wasm/internal/protocol"
+)
+
+// addNode starts a spare node and has it join. Where none is left, the run is computed again with one more.
+func (s *Session) addNode(protocol.Intent) (err error) {
+	if !s.tree.scene.Sandbox {
+		return errors.New("add-node: nodes are added in a sandbox")
+	}
+	before, playing := *s, s.player.Playing()
+	commands, why := s.Menus().AddNode()
+	if commands == nil && why == "" {
+		if err := s.addSpare(); err != nil {
+			return err
+		}
+		commands, why = s.Menus().AddNode()
+	}
+	if commands == nil {
+		err = fmt.Errorf("no node can be added: %s", why)
+	}
+	for _, text := range commands {
+		if err == nil {
+			err = s.act(protocol.Intent{Text: text})
+		}
+	}
+	if err != nil && s.player != before.player {
+		*s = before
+	} else if s.notice = ""; playing {
+		s.player.Play()
+	}
+	return err
+}
+
+func (s *Session) addSpare() error {
+	settings := s.run.data().Settings
+	i := slices.IndexFunc(settings, func(set trace.Setting) bool { return strings.HasPrefix(set.Key, "spare-") })
+	if i < 0 {
+		return errors.New("no node can be added: the scene has no setting for spare nodes")
+	}
+	have, _ := strconv.Atoi(settings[i].Value) // empty is none
+	if err := s.set(protocol.Intent{Key: settings[i].Key, Value: have + 1}); err != nil {
+		return fmt.Errorf("no more nodes can be added: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,203 @@
+package session
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+const frameMicros = 20_000
+
+func do(t *testing.T, s *Session, intents ...protocol.Intent) {
+	t.Helper()
+	for _, x := range intents {
+		require.NoError(t, s.perform(x), x.Type)
+	}
+}
+
+func learning(t *testing.T, scene string) *Session {
+	t.Helper()
+	s := New()
+	s.Display.Arrange(draw.Point{X: 1280, Y: 468}, draw.Rect{})
+	do(t, s, protocol.Intent{Type: "learn", On: true}, protocol.Intent{Type: "open", Scene: scene})
+	return s
+}
+
+// playUntil ticks until done, and fails after some minutes of wall time.
+func playUntil(t *testing.T, s *Session, done func() bool) {
+	t.Helper()
+	for now := int64(frameMicros); !done(); now += frameMicros {
+		require.Less(t, now, int64(300e6), "it goes on for ever")
+		s.Tick(now)
+	}
+}
+
+func press(t *testing.T, s *Session, node, label string) {
+	t.Helper()
+	for _, shortcut := range s.Menus().Common(node) {
+		if shortcut.Label == label {
+			do(t, s, protocol.Intent{Type: "act", Text: shortcut.Command})
+			return
+		}
+	}
+	require.Failf(t, "no such action", "%s of %q: %v", label, node, s.Menus().Common(node))
+}
+
+func TestALayoutChangesNothingInTheStateButPositionsAndPace(t *testing.T) {
+	for _, id := range []string{"kudu-3266", "hard-soft", "paxos-basics", "sandbox", "challenge-stuck-alter"} {
+		learn, details := learning(t, id), learning(t, id)
+		do(t, details, protocol.Intent{Type: "learn"})
+		for range 8 {
+			var states [2]protocol.State
+			for i, s := range []*Session{learn, details} {
+				do(t, s, protocol.Intent{Type: "step"})
+				states[i] = s.State()
+				states[i].SpeedWords = ""
+				for n := range states[i].Nodes {
+					states[i].Nodes[n].X, states[i].Nodes[n].Y = 0, 0
+				}
+			}
+			require.Equal(t, states[1], states[0], id)
+		}
+	}
+}
+
+func TestEachMessageOfAWriteIsSeenToTravel(t *testing.T) {
+	s := learning(t, "sandbox")
+	do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(5e6))}, protocol.Intent{Type: "play"})
+	press(t, s, "", "Write")
+	onWire := map[trace.EventID]int64{}
+	playUntil(t, s, func() bool {
+		for _, f := range s.player.Cursor().Flights() {
+			if f.Arrive == trace.NoEvent && query.ProminenceOf(s.Trace(), f.Send, trace.NoEvent) == query.Shown {
+				onWire[f.Send] += frameMicros
+			}
+		}
+		assert.Equal(t, s.Trace().End(), s.player.At(), "the engine does not run ahead of the picture")
+		return strings.Contains(s.Place().Caption, "returns")
+	})
+	assert.GreaterOrEqual(t, len(onWire), 6, "a request, two appends, two acknowledgements and an answer")
+	for send, micros := range onWire {
+		if s.Trace().Arrival(send) != trace.NoEvent {
+			assert.GreaterOrEqual(t, micros, int64(333_000), s.Trace().Text(s.Trace().Events[send].Text))
+		}
+	}
+}
+
+func TestStepTellsAWriteAsAppendAcknowledgementAndCommit(t *testing.T) {
+	s := learning(t, "sandbox")
+	do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(5e6))})
+	press(t, s, "", "Write")
+	var told []string
+	for range 8 {
+		do(t, s, protocol.Intent{Type: "step", Unit: unitChange})
+		told = append(told, s.Place().Latest.Text)
+	}
+	assert.Regexp(t, `(?s)appends “create table-1”.*stores “create table-1”, and acknowledges.*commits it`, strings.Join(told, "\n"))
+	do(t, s, protocol.Intent{Type: "back", Unit: unitChange})
+	assert.Equal(t, told[6], s.Place().Latest.Text)
+}
+
+func TestPlusAddsANode(t *testing.T) {
+	kudu := learning(t, "sandbox")
+	for i := range 2 {
+		do(t, kudu, protocol.Intent{Type: "seek", AtUs: new(trace.Time(5e6 + i*10e6))}, protocol.Intent{Type: "add-node"})
+	}
+	do(t, kudu, protocol.Intent{Type: "seek", AtUs: new(trace.Time(30e6))})
+	assert.Len(t, kudu.State().Nodes[0].Voters, 5)
+
+	ring := learning(t, "sandbox-cassandra")
+	do(t, ring, protocol.Intent{Type: "add-node"}, protocol.Intent{Type: "add-node"}, protocol.Intent{Type: "seek", AtUs: new(trace.Time(2e6))})
+	running := 0
+	for _, n := range ring.State().Nodes {
+		if n.Kind == "member" && n.Process == "running" {
+			running++
+		}
+	}
+	assert.Equal(t, 6, running)
+
+	assert.ErrorContains(t, learning(t, "kudu-3266").perform(protocol.Intent{Type: "add-node"}), "in a sandbox")
+	assert.ErrorContains(t, learning(t, "challenge-lost-entry").perform(protocol.Intent{Type: "add-node"}), "no node can be added")
+}
+
+func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
+	for _, sc := range scenes.Outlines() {
+		if !sc.Sandbox || sc.Challenge != nil {
+			continue
+		}
+		s := learning(t, sc.ID)
+		for i, label := range []string{"Write", "Write", "Read"} {
+			do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(5e6 * (i + 1)))})
+			press(t, s, "", label)
+		}
+		do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(20e6))})
+		require.Len(t, s.State().Operations, 3, sc.ID)
+		for _, op := range s.State().Operations {
+			assert.NotRegexp(t, `(?i)not |NotFound|time`, op.Result, sc.ID)
+		}
+		assert.Len(t, s.Menus().Common(s.State().Nodes[0].ID), 5, sc.ID)
+	}
+}
+
+func TestATurnIsRecognizedInEachOfItsForms(t *testing.T) {
+	s := learning(t, "raft-partition")
+	assert.Nil(t, s.Place().Turn)
+	do(t, s, protocol.Intent{Type: "step"})
+	assert.Equal(t, &protocol.Turn{Text: "Cut A off from B and C.", Nodes: []string{"A"}, Drag: true}, s.Place().Turn)
+	for command, is := range map[string]bool{"split A": true, "split C B": true, "isolate A": true, "split B": false, "pause A": false, "": false} {
+		assert.Equal(t, is, s.Display.IsTurn(command), command)
+	}
+	do(t, s, protocol.Intent{Type: "step"})
+	assert.False(t, s.Display.IsTurn("split A"))
+}
+
+func TestTryingACurePlaysTheDecisiveMoment(t *testing.T) {
+	s := learning(t, "kudu-3266")
+	do(t, s, protocol.Intent{Type: "seek", Step: new(10)}, protocol.Intent{Type: "try", Variant: "check-quorum"})
+	assert.Contains(t, s.Place().Caption, "says there is no table-1")
+	do(t, s, protocol.Intent{Type: "try", Variant: "read-index"})
+	assert.Equal(t, 8, s.Place().Step)
+
+	count := func(variant string) protocol.BadRuns {
+		clock := int64(0)
+		return *s.CountBad(variant, func() int64 { clock++; return clock }, 101)
+	}
+	assert.Equal(t, protocol.BadRuns{Done: 100, Of: 1000}, count("read-index"))
+	assert.Positive(t, count("default").Wrong)
+	assert.Equal(t, 200, count("read-index").Done, "it goes on where it was left")
+}
+
+func TestAChallengeStopsAtTheMomentOfSuccess(t *testing.T) {
+	s := learning(t, "challenge-lost-entry")
+	do(t, s, protocol.Intent{Type: "act", Text: "split A"})
+	press(t, s, "A", "Write here")
+	do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(20e6))}, protocol.Intent{Type: "play"})
+	press(t, s, "A", "Reconnect all nodes")
+	playUntil(t, s, func() bool { return !s.player.Playing() })
+	assert.True(t, s.Place().Challenge.Solved)
+	assert.Contains(t, s.Place().Latest.Text, "A drops")
+	assert.Equal(t, []trace.NodeID{s.Trace().Lookup("A")}, s.Display.picture.model.Targets)
+}
+
+func TestNodesGlideWhenTheSubjectChanges(t *testing.T) {
+	s := learning(t, "kudu-basics")
+	glides := 0
+	for range s.Place().Steps {
+		do(t, s, protocol.Intent{Type: "step", Animate: true})
+		playUntil(t, s, func() bool {
+			if s.Display.gliding() {
+				glides++
+			}
+			return !s.Moving()
+		})
+	}
+	assert.Positive(t, glides)
+}

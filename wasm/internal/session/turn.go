@@ -1,0 +1,63 @@
+package session
+
+import (
+	"slices"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+// turn returns the command that the learner is asked to give at this place, nil for none.
+func (d *Display) turn() *scenes.Turn {
+	n := d.player.StopNumber()
+	if b, _ := d.player.Branch(); n == 0 || d.run.growing() || b.Stops[n-1] != d.player.Cursor().Event() || d.player.Playing() {
+		return nil
+	}
+	return d.run.Stops[n-1].Turn
+}
+
+func (d *Display) describeTurn() *protocol.Turn {
+	turn := d.turn()
+	if turn == nil {
+		return nil
+	}
+	out := &protocol.Turn{Text: turn.Text, Nodes: []string{}, Drag: divides(turn.Command)}
+	for _, n := range turn.Nodes {
+		out.Nodes = append(out.Nodes, d.run.Trace.Node(n).ID)
+	}
+	return out
+}
+
+// divides reports whether a command is one that a line across the stage stands for.
+func divides(c engine.Command) bool { return c.Verb == "split" || c.Verb == "isolate" }
+
+// IsTurn reports whether a command is the one that the learner is asked to give, in any of its forms.
+func (d *Display) IsTurn(text string) bool {
+	turn := d.turn()
+	given, err := engine.ParseCommand(text)
+	if turn == nil || err != nil {
+		return false
+	}
+	want := turn.Command
+	if given.Verb != want.Verb && (!divides(given) || !divides(want)) {
+		return false
+	}
+	if divides(want) { // either side names the same wall
+		var same, other int
+		servers := d.model.State().NodesOf(trace.Master, trace.Member, trace.TabletServer)
+		for _, n := range servers {
+			if id := d.run.Trace.Node(n).ID; slices.Contains(given.Args, id) == slices.Contains(want.Args, id) {
+				same++
+			} else {
+				other++
+			}
+		}
+		return same == 0 || other == 0
+	}
+	if want.Verb == "partition" {
+		return slices.Equal(slices.Sorted(slices.Values(given.Args)), slices.Sorted(slices.Values(want.Args)))
+	}
+	return slices.Equal(given.Args, want.Args)
+}
