@@ -180,7 +180,7 @@ func TestWhatTheCassandraLessonsPredict(t *testing.T) {
 	sandbox := withSceneText(t, find(t, "sandbox-cassandra"), "-- script --\n", twoInserts)
 	claims := map[string]claim{
 		"bob is refused": {find(t, "paxos-basics"), Options{}, documented},
-		"without the crash node1 commits and answers alice": {withSceneText(t, find(t, "paxos-basics"), "crash node1\n", ""), Options{},
+		"without the crash node1 commits and answers alice": {withSceneText(t, find(t, "paxos-basics"), "your-turn crash node1 :", "#"), Options{},
 			func(r *Run) bool { return clientResults(r)[0] == "applied" }},
 		"with the echo held back the first try always fails": {race, Options{Variant: "v2-retry"},
 			func(r *Run) bool { return r.AsDocumented && timedOut(clientResults(r)[1]) }},

@@ -234,6 +234,9 @@ func (p *parser) header(at int, text string) error {
 // variant reads "ID OUTCOME linearizable|not-linearizable [KEY=VALUE]… TEXT".
 func (p *parser) variant(at int, text string) error {
 	words := strings.Fields(text)
+	if words[0] == "title" && (len(words) < 3 || words[2] != "linearizable" && words[2] != "not-linearizable") { // else a variant of that name
+		return p.variantTitle(at, words[1:])
+	}
 	if len(words) < 4 {
 		return p.errorf(at, "want ID OUTCOME linearizable|not-linearizable [KEY=VALUE]… TEXT")
 	}
@@ -274,6 +277,25 @@ func (p *parser) variant(at int, text string) error {
 		p.scene.DefaultVariant = v.ID
 	}
 	p.scene.Variants, p.lines["variant "+v.ID] = append(p.scene.Variants, v), at
+	return nil
+}
+
+// variantTitle reads "ID TEXT" behind the word title.
+func (p *parser) variantTitle(at int, words []string) error {
+	if len(words) < 2 {
+		return p.errorf(at, "title: want the id of a variant above, and its title")
+	}
+	i := slices.IndexFunc(p.scene.Variants, func(v Variant) bool { return v.ID == words[0] })
+	title := strings.Join(words[1:], " ")
+	switch {
+	case i < 0:
+		return p.errorf(at, "title: there is no variant %q above", words[0])
+	case p.scene.Variants[i].Title != "":
+		return p.errorf(at, "title: variant %q has one", words[0])
+	case strings.ContainsFunc(title, unicode.IsControl):
+		return p.errorf(at, "title: it has a control character")
+	}
+	p.scene.Variants[i].Title = title
 	return nil
 }
 

@@ -107,6 +107,7 @@ type Description struct {
 // VariantReport is a variant of a scene.
 type VariantReport struct {
 	ID           string        `json:"id"`
+	Title        string        `json:"title,omitempty"`
 	Text         string        `json:"text"`
 	Outcome      check.Outcome `json:"outcome"`
 	Linearizable bool          `json:"linearizable"`
@@ -117,7 +118,7 @@ func (s *Scene) Describe() Description {
 	d := Description{ID: s.ID, Title: s.Title, System: s.System, Kind: s.Kind, Source: s.Source, Seed: s.Seed,
 		Chapter: s.Chapter, DefaultVariant: s.DefaultVariant, Settings: map[string]engine.Setting{}, Steps: s.Steps()}
 	for _, v := range s.Variants {
-		d.Variants = append(d.Variants, VariantReport{v.ID, v.Text, v.Outcome, v.Linearizable})
+		d.Variants = append(d.Variants, VariantReport{v.ID, v.Title, v.Text, v.Outcome, v.Linearizable})
 	}
 	for _, k := range s.Settings {
 		k.Values = append([]string{}, k.Values...)

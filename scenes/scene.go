@@ -61,6 +61,7 @@ func (s *Scene) InCourse() bool { return !s.Sandbox || s.Challenge != nil }
 // Variant is one way to run a scene, and how it is expected to end.
 type Variant struct {
 	ID           string
+	Title        string // a few words to show in place of the id, empty for none
 	Text         string
 	Outcome      check.Outcome
 	Linearizable bool

@@ -145,7 +145,9 @@ func TestWithoutTheCauseThereIsNoAnomaly(t *testing.T) {
 
 	source, err := files.ReadFile("kudu-3266.scene")
 	require.NoError(t, err)
-	text := strings.Replace(string(source), "\npause first\n", "\n", 1)
+	const pause = "\nyour-turn pause first : Pause {first}.\n"
+	require.Contains(t, string(source), pause)
+	text := strings.Replace(string(source), pause, "\n", 1)
 	text = strings.Replace(text, "\nresume first\n", "\n", 1)
 	text = strings.Replace(text, "\nstop ready leader since paused within 20s", "\nstop ready leader within 20s", 1)
 	calm, err := Parse("calm.scene", []byte(text))
@@ -247,7 +249,8 @@ func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 }
 
 func FuzzParse(f *testing.F) {
-	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-17461.scene", "sandbox-cassandra.scene", "challenge-lost-entry.scene"} {
+	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-17461.scene", "sandbox-cassandra.scene", "challenge-lost-entry.scene",
+		"raft-election.scene"} {
 		source, err := files.ReadFile(s)
 		require.NoError(f, err)
 		f.Add(source)

@@ -30,11 +30,23 @@ func TestShowNamesNodesByTheirRoleAtTheStop(t *testing.T) {
 	assert.Equal(t, run(t, find(t, "kudu-3266"), Options{}).Hash, r.Hash, "what is shown changes no run")
 }
 
+func TestAShowLineMayAskForTheLanes(t *testing.T) {
+	s, err := withShow(t, "show log B with lanes\n  [read-index] show log B\n  [retry] show nodes with lanes")
+	require.NoError(t, err)
+	r := run(t, s, Options{})
+	assert.True(t, r.Stops[0].Lanes())
+	assert.Equal(t, query.Focus{Diagram: query.LogDiagram, Nodes: []trace.NodeID{r.Trace.Lookup("B")}}, r.Stops[0].Focus())
+	assert.False(t, r.Stops[1].Lanes(), "only that stop")
+	assert.False(t, run(t, s, Options{Variant: "read-index"}).Stops[0].Lanes(), "the last line for the variant counts")
+	assert.True(t, run(t, s, Options{Variant: "retry"}).Stops[0].Lanes())
+}
+
 func TestABadShowLineIsExplained(t *testing.T) {
-	for line, want := range map[string]string{"show": "want map, log", "show tree": `unknown diagram "tree"`, "show map Z": `"Z"`, "show log of": "want a tablet"} {
+	for line, want := range map[string]string{"show": "want map, log", "show tree": `unknown diagram "tree"`, "show map Z": `"Z"`, "show log of": "want a tablet",
+		"show with lanes": `unknown diagram "with"`, "show log A with tape": `"with"`} {
 		_, err := withShow(t, line)
 		assert.ErrorContains(t, err, want, line)
-		assert.ErrorContains(t, err, "own.scene:39", line)
+		assert.ErrorContains(t, err, "own.scene:42", line)
 	}
 }
 
