@@ -95,7 +95,7 @@ func brotliSize(t *testing.T, dir string, names []string, quality string) int {
 
 func TestBudget(t *testing.T) {
 	t.Parallel()
-	// What fits at quality 7 fits, and quality 11 takes a hundred times as long.
+	// What fits at quality 7 fits, and quality 11 takes far longer.
 	dir, qualities := *measuredSite, []string{"11"}
 	if dir == "" {
 		command(t)
