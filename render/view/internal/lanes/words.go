@@ -260,6 +260,7 @@ func (f *laneFrame) operation(o operation, from, y float32) float32 {
 }
 
 // opWords writes an operation and, once it is known, what became of it, where there is room and never above the bar before it.
+// Words that reach over a later bar are tied to their own by a bracket.
 func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 	from := max(f.x(o.call), f.left)
 	to := from // the words of an operation without an end stand at its call
@@ -298,6 +299,9 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 		least = min(from, f.x(ops[i-1].done))
 	}
 	places := []float32{from, to - span - 9, (from + to - span) / 2}
+	if i+1 < len(ops) && f.x(ops[i+1].call) < from+span && !f.covered(ops[i+1].call) { // rather end at its own bar than reach over the next
+		places = []float32{min(to, f.x(ops[i+1].call)-6) - span, from}
+	}
 	if f.low() {
 		places = []float32{from - span - 8}
 		if i+1 < len(ops) {
@@ -311,11 +315,20 @@ func (f *laneFrame) opWords(ops []operation, o operation, y float32) {
 		if left = max(f.left, min(left, f.right-span)); left < least || left > most || !f.label(left, y, words, s) {
 			continue
 		}
+		if !f.low() && i+1 < len(ops) && f.x(ops[i+1].call) < left+span && !f.covered(ops[i+1].call) {
+			f.tie(from, left, y)
+		}
 		if after := max(to, left+span) + 12; wrong && f.label(after+14, y, "Wrong answer", s) {
 			f.pen.Cross(draw.Point{X: after + 5, Y: y - 14}, 3.5, 2, draw.AlarmGlyph)
 		}
 		return
 	}
+}
+
+// tie draws a line from the beginning of a bar up to its words.
+func (f *laneFrame) tie(bar, words, y float32) {
+	top := draw.Point{X: paint.Round(words) - 3, Y: y - 19}
+	f.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 1}, top, top.Add(0, 11), draw.Point{X: bar + 1, Y: y - f.thin()/2})
 }
 
 // label writes words at a bar if nothing stands there.
@@ -354,8 +367,12 @@ func (f *laneFrame) verdict(row int, y float32) {
 		}
 	}
 	f.pen.List.Rect(draw.Box(first, y-1, max(0, wrong-first), 2), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+	end := min(f.right, f.cursor)
+	if f.model.Wall && !f.lesson { // logs are judged whole
+		end = f.right
+	}
 	for _, by := range []float32{-3, 1} {
-		f.pen.List.Rect(draw.Box(wrong, y+by, max(0, f.right-wrong), 2), 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
+		f.pen.List.Rect(draw.Box(wrong, y+by, max(0, end-wrong), 2), 0, draw.Style{Fill: draw.Solid(draw.Alarm)})
 	}
 }
 
