@@ -76,6 +76,13 @@ func TestExportSparesWhatItReads(t *testing.T) {
 	assert.Equal(t, 1, strings.Count(stderr, "\n"), stderr)
 }
 
+func TestExportOfASheetNeedsStops(t *testing.T) {
+	status, stdout, stderr := call("export", "sandbox", "--to", "sheet", "--out", "-")
+	assert.Equal(t, exitUsage, status)
+	assert.Empty(t, stdout)
+	assert.Contains(t, stderr, "a sheet shows the stops of a scene")
+}
+
 func first(status int, _, _ string) int { return status }
 
 func TestExportWritesAPicture(t *testing.T) {

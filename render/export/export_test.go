@@ -119,3 +119,17 @@ func like(t *testing.T, want, got *image.RGBA) {
 	}
 	require.Less(t, float64(off)/float64(n), 1.0)
 }
+
+func TestSheetHasEveryStopInOrder(t *testing.T) {
+	s := story(t)
+	var out bytes.Buffer
+	require.NoError(t, export.Sheet(&out, s, assets.Dark()))
+	sheet, err := png.Decode(&out)
+	require.NoError(t, err)
+	require.Equal(t, image.Pt(2*slide.Width+8, 2*slide.Height+8), sheet.Bounds().Size())
+	for i, stop := range s.Stops {
+		frame := image.NewRGBA(image.Rect(0, 0, slide.Width, slide.Height))
+		draw.Draw(frame, frame.Rect, sheet, image.Pt(i%2*(slide.Width+8), i/2*(slide.Height+8)), draw.Src)
+		like(t, slide.Picture(s, s.Behind(stop.Event), assets.Dark()), frame)
+	}
+}

@@ -22,11 +22,11 @@ type client struct {
 }
 
 // lastClient returns the client that called or was answered last, 0 if none has lately.
-func (s *scene) lastClient() trace.NodeID {
-	now := s.model.Cursor.Event()
+func (m *Model) lastClient() trace.NodeID {
+	events, now := m.Cursor.Trace().Events, m.Cursor.Event()
 	for e := now; e >= max(0, now-lookBack); e-- {
-		if k := s.trace.Events[e].Kind; k == trace.Invoke || k == trace.Return {
-			return s.trace.Events[e].Node
+		if k := events[e].Kind; k == trace.Invoke || k == trace.Return {
+			return events[e].Node
 		}
 	}
 	return 0

@@ -12,6 +12,8 @@ import (
 	"tabletop/render/view/internal/paint"
 )
 
+const delays = "delays"
+
 // cuts marks the faulty links. Of a node that is cut off from everybody those to the masters are enough.
 func (s *scene) cuts() {
 	for _, f := range s.faults {
@@ -48,7 +50,7 @@ func (s *scene) faultWords(f query.LinkFault) string {
 		first, _, _ := strings.Cut(f.Value, ",")
 		return "drops " + first + ifAny(first != f.Value, " +"+strconv.Itoa(strings.Count(f.Value, ",")))
 	case f.Verb == vocab.Delay:
-		return "delays " + f.Value
+		return delays + " " + f.Value
 	case f.Verb == vocab.Drop:
 		return "loses " + f.Value
 	}

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -15,11 +16,16 @@ import (
 // LearnScale returns by how much the Learn picture is to be magnified on a stage. It grows in steps, since every size of a glyph is
 // rasterized once.
 func LearnScale(stage draw.Point) float32 {
-	return max(1, float32(math.Floor(float64(min(stage.X/plan.Width, stage.Y/plan.Height))*8))/8)
+	width := float32(plan.Width)
+	if stage.X < plan.Width && stage.X < 1.6*stage.Y {
+		width = plan.NarrowWidth
+	}
+	return max(1, float32(math.Floor(float64(min(stage.X/width, stage.Y/plan.Height))*16))/16)
 }
 
 // LearnLayout lays out the Learn picture for the model's focus: each node once, with its state at it. A cluster that is too large for
-// that, and a belief lens, get the layout with a diagram. The layout holds until the focus or the leader changes.
+// that, and a belief lens, get the layout with a diagram. The layout holds until the focus or the leader changes, or which of many
+// clients acted last.
 func (m *Model) LearnLayout(size draw.Point) Layout {
 	t := m.Cursor.Trace()
 	request, ok := m.request(size)
@@ -58,6 +64,9 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	if m.ActiveClientsOnly {
 		r.Clients = slices.DeleteFunc(r.Clients, func(n trace.NodeID) bool { return !state.EverCalls(n) })
 	}
+	if len(r.Clients) > plan.MostClients {
+		r.Crowd, r.Clients = len(r.Clients), []trace.NodeID{cmp.Or(m.lastClient(), r.Clients[0])}
+	}
 	subject := append(slices.Clip(f.Nodes), 0)[0]
 	switch {
 	case m.lens() || slices.ContainsFunc(state.Trace().Nodes(), func(n trace.Node) bool { return n.Cluster != state.Trace().Node(1).Cluster }):
@@ -67,10 +76,13 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 		for _, n := range state.Ring(0, f.Tablet, m.At).Nodes {
 			r.Members = append(r.Members, n.Node)
 		}
-		return r, f.Diagram == query.RingDiagram || f.Diagram == query.NoDiagram
+		return r, f.Diagram == query.RingDiagram || f.Diagram == query.BeliefsDiagram || f.Diagram == query.NoDiagram
 	case f.Diagram == query.MapDiagram:
 		r.Kind, r.Open = plan.Opened, m.openMaster()
 		return r, len(r.Servers) > 0
+	case f.Diagram == query.NoDiagram && len(r.Servers) > 0 && state.Logged() && slices.Contains(r.Members, subject):
+		r.Kind = plan.Rows // logs tell what masters believe, and little of the servers
+		return r, true
 	case f.Tablet != "" || f.Diagram == query.NoDiagram && len(r.Servers) > 0:
 		r.Kind, r.TallServers = plan.Servers, f.Tablet != ""
 		return r, f.Diagram != query.MembersDiagram && len(r.Servers) > 0
@@ -102,6 +114,9 @@ func (m *Model) group() trace.GroupID {
 // them when the subject changes. Their state is drawn once they have arrived.
 func (l Layout) Glide(from Layout, part float32) Layout {
 	if l.plan == nil || from.plan == nil || part >= 1 {
+		return l
+	}
+	if !slices.ContainsFunc(l.plan.Spots, func(s plan.Spot) bool { was := from.plan.Spot(s.Node); return was != nil && was.At != s.At }) {
 		return l
 	}
 	p := *l.plan

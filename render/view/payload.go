@@ -1,6 +1,7 @@
 package view
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -18,6 +19,7 @@ import (
 // payload is what a message carries, as the Learn picture draws it.
 type payload struct {
 	words    string
+	brief    string // in place of the words where they are wider than a server; "" for none
 	entry    *query.Entry
 	value    string
 	replicas []legend.Mark
@@ -27,6 +29,7 @@ type payload struct {
 const (
 	payloadHigh, payloadPadding = 24, 9
 	promiseWithValue            = "promise; I accepted"
+	createTablet                = "create tablet "
 	payloadMark                 = 14
 	mostPayloads                = 12   // more would hide the nodes
 	intoSlot                    = 0.72 // of a message's time, after which it moves from its receiver into its place
@@ -55,6 +58,9 @@ func (s *scene) payload(v *moving, panels *panel.Panels) payload {
 		return s.report(v, panels)
 	case e.Kind == trace.Heartbeat:
 		out.words = "heartbeat"
+	case e.Kind == trace.Request && strings.HasPrefix(out.words, createTablet):
+		out.words, out.replicas = "create "+strings.TrimPrefix(out.words, createTablet), []legend.Mark{legend.ReplicaStored}
+		out.slot = panel.Slot{Node: e.Peer, Kind: panel.ReplicaSlot}
 	case panels.HasRing():
 		return s.paxosPayload(v)
 	}
@@ -69,8 +75,14 @@ func (s *scene) report(v *moving, panels *panel.Panels) payload {
 	hosted, m := panels.Hosted(v.event.Node)
 	if kind == vocab.EmptyReport {
 		if out.slot = (panel.Slot{}); len(hosted) > 0 {
-			out.words = "empty report"
+			out.words, out.brief = "empty report: no news", "empty report"
 		}
+		return out
+	}
+	if kind == vocab.FullReport {
+		out.brief = vocab.Report.String()
+	}
+	if to := s.member(v.event.Peer); kind == vocab.Register && (to == nil || !to.leads()) { // only a leader takes in the replicas
 		return out
 	}
 	const most = 5
@@ -148,7 +160,7 @@ func (s *scene) tracks(p *paint.Pen) {
 	drawn := make([]bool, len(s.ways))
 	for i := range s.moving {
 		v := &s.moving[i]
-		if v.faint && v.left == 0 || v.form == broken && s.layout.plan.Kind != plan.Ring || drawn[v.route] {
+		if v.faint && v.left == 0 || drawn[v.route] || v.form == broken && s.layout.plan.Kind == plan.Bare {
 			continue
 		}
 		drawn[v.route] = true
@@ -170,11 +182,21 @@ func (s *scene) payloads(p *paint.Pen, panels *panel.Panels) {
 		order[i] = &s.moving[i]
 		order[i].rank = order[i].rankFor(s.model.Selected)
 	}
-	slices.SortStableFunc(order, func(a, b *moving) int { return a.rank - b.rank })
+	layer := func(v *moving) int {
+		switch {
+		case v.form == broken:
+			return 1
+		case s.still(v):
+			return 0
+		}
+		return 2
+	}
+	slices.SortStableFunc(order, func(a, b *moving) int { return cmp.Or(layer(a)-layer(b), a.rank-b.rank) })
 	room := mostPayloads
 	for _, v := range order {
 		switch {
 		case v.form == broken:
+			v.markLink(p)
 		case v.faint && v.left > 0:
 		case v.faint:
 			if v.form != answer {
@@ -186,19 +208,43 @@ func (s *scene) payloads(p *paint.Pen, panels *panel.Panels) {
 			p.List.Circle(v.at, heartbeatSmall, draw.Style{Fill: draw.Solid(v.line()), Stroke: draw.Solid(draw.Background), Width: 2})
 		}
 	}
-	for _, v := range order {
-		if v.form == broken {
-			v.rest(p)
-			p.Take(v.area())
-			words, _, _ := strings.Cut(v.text, " ")
-			v.placeLabel(p, label{text: words})
+}
+
+// still reports whether a message does not move. A player comes to rest at an event.
+func (s *scene) still(v *moving) bool {
+	m := s.model
+	return v.left > 0 || v.held || v.done == 0 || len(m.Flights) == 0 && m.At == s.trace.TimeOf(m.Cursor.Event())
+}
+
+// markLink marks a faulty link where nothing else stands.
+func (v *moving) markLink(p *paint.Pen) {
+	const half = 11
+	fault, _, _ := strings.Cut(v.text, " ")
+	for _, part := range []float32{0.5, 0.35, 0.65, 0.2, 0.8, 0.1, 0.9} {
+		v.at, _ = v.way.at(part * v.way.length())
+		box := draw.Box(v.at.X-half, v.at.Y-half, 2*half, 2*half)
+		if !p.Free(box) {
+			continue
 		}
+		if fault == delays { // a cross would say that nothing gets through
+			line := draw.Style{Stroke: draw.Solid(draw.Text), Width: 2, Round: true}
+			p.List.Circle(v.at, half-2, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})
+			p.List.Polyline(line, v.at.Add(0, -5), v.at, v.at.Add(4, 2))
+		} else {
+			v.gap(p)
+		}
+		p.Take(box)
+		v.placeLabel(p, label{text: fault})
+		return
 	}
 }
 
 // carry draws a message with its payload, and reports whether there was room.
 func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 	c := s.payload(v, panels)
+	if c.brief != "" && c.size().X > s.layout.card.X { // the reports of all servers are to stand side by side
+		c.words = c.brief
+	}
 	size, total := c.size(), v.way.length()
 	boxAt := func(at draw.Point) draw.Rect {
 		return draw.Box(p.Within(at.X-size.X/2, size.X), paint.Round(at.Y-size.Y/2), size.X, size.Y)
@@ -213,12 +259,13 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 	lost := end != trace.NoEvent && s.trace.Events[end].Kind == trace.Drop
 	slot, fills := panels.Place(c.slot)
 	switch at := along(v.done); {
-	case v.left > 0 || v.held || v.done == 0 || len(s.model.Flights) == 0:
+	case s.still(v):
 		return s.settle(p, v, c, func(shift float32) draw.Rect { return boxAt(along(max(0, min(v.done+shift, 1)))) })
 	case lost:
 		if v.at = along(min(v.done, 0.5)); v.done > 0.5 {
 			p.List.Circle(v.at, 13, draw.Style{Fill: draw.Solid(draw.Background)})
 			p.Cross(v.at, 4+8*v.done, 3, draw.AlarmGlyph)
+			p.Line(v.at.X+16, v.at.Y-paint.LineHeight/2, []paint.Word{paint.Say(draw.SansSemi, draw.AlarmGlyph, "lost")})
 			return true
 		}
 	case fills && v.done > intoSlot:

@@ -28,12 +28,20 @@ func (s *scene) prominence(send trace.EventID) query.Prominence {
 }
 
 // Prominence returns how much of a learner's attention a message deserves under the model's focus. The tablets' own raft groups
-// recede unless a tablet is the subject, and so does what servers tell other masters than the one whose map is shown.
+// recede unless a tablet is the subject, and so does what servers tell other masters than the one whose map is shown. At a
+// stop about a map the masters' own replication recedes too: no log is drawn that it could go into.
 func (m *Model) Prominence(send trace.EventID) query.Prominence {
 	t := m.Cursor.Trace()
 	p, e := query.ProminenceOf(t, send, m.about()), &t.Events[send]
 	if e.Node == 0 || e.Peer == 0 {
 		return p
+	}
+	if e.Node == e.Peer { // it has no way to travel, so time must not wait for it
+		return query.Hidden
+	}
+	if m.Focus.Diagram == query.MapDiagram && m.About != nil && e.Group == m.group() && send != query.MessageOf(t, *m.About) &&
+		vocab.KindOf(t, &t.Events[vocab.RequestOf(t, send)]) == vocab.Append {
+		return max(p, query.Faint)
 	}
 	other := e.Node
 	if t.Node(other).Kind == trace.TabletServer {
@@ -72,7 +80,7 @@ func (s *scene) resting() {
 // rest adds a message that has arrived, unless another that can be seen is on its way.
 func (s *scene) rest(send trace.EventID, p query.Prominence) {
 	e := &s.trace.Events[send]
-	if slices.ContainsFunc(s.moving, func(v moving) bool { return v.event.Node == e.Node && v.event.Peer == e.Peer && !v.faint }) {
+	if s.travels(e.Node, e.Peer) {
 		return
 	}
 	if n := len(s.moving); s.fly(send, 0.5) {
@@ -80,11 +88,17 @@ func (s *scene) rest(send trace.EventID, p query.Prominence) {
 	}
 }
 
+// travels reports whether a message that can be seen is on its way from one node to another.
+func (s *scene) travels(from, to trace.NodeID) bool {
+	return slices.ContainsFunc(s.moving, func(v moving) bool { return v.event.Node == from && v.event.Peer == to && !v.faint })
+}
+
 func (s *scene) lastReports(master *node) {
 	const stays = 1_200_000 // a server reports once a second
 	subject := query.MessageOf(s.trace, s.model.about())
 	heartbeats := subject != trace.NoEvent && vocab.KindOf(s.trace, &s.trace.Events[subject]).IsReport()
-	if _, missing := kudu.Rebuilding(s.trace, master.state); missing && master.leads() { // that they bring nothing is the point
+	_, missing := kudu.Rebuilding(s.trace, master.state)
+	if missing = missing && master.leads(); missing { // that they bring nothing is the point
 		heartbeats = heartbeats || s.layout.plan.Kind == plan.Opened
 	}
 	for c := range query.Cells(s.trace, master.state, trace.Memory, vocab.Server) {
@@ -98,6 +112,9 @@ func (s *scene) lastReports(master *node) {
 		p := query.ProminenceOf(s.trace, read.Cause, trace.NoEvent)
 		if heartbeats {
 			p = query.Shown
+		}
+		if s.layout.plan.Kind == plan.Opened && (!missing && c.Source <= s.model.since() || s.travels(master.place.Node, read.Peer)) {
+			p = query.Faint // an earlier stop has shown it, or it would hide what the master sends
 		}
 		if s.layout.plan.Kind == plan.Servers && (!heartbeats || s.trace.Events[subject].Peer != master.place.Node) {
 			p = query.Faint // the arrows say enough

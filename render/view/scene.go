@@ -76,7 +76,7 @@ func (m *Model) scene(layout Layout) *scene {
 	for _, p := range layout.Places {
 		if p.Kind == trace.Client {
 			if p.Node == 0 {
-				p.Node = s.lastClient()
+				p.Node = m.lastClient()
 			}
 			s.clients = append(s.clients, s.client(p))
 		} else {

@@ -289,12 +289,15 @@ func (n *node) letter(p *paint.Pen, color draw.Token, below float32) {
 	switch runes := len([]rune(text)); {
 	case runes > 4:
 		text, size = paint.Clip(text, 5), paint.SizeLabel
-	case runes > 2:
+	case runes > 2 || n.scene.layout.plan != nil && n.place.Radius < 31:
 		size = paint.SizePill
 	case n.place.Radius < radius:
 		size = sizeLetterPhone
 	case runes == 2:
 		size = sizeLetters
+	}
+	if n.small() && n.process != trace.Crashed {
+		below = 12
 	}
 	p.List.Text(n.place.At.Add(0, below*n.place.Radius/radius), text, draw.TextStyle{Font: draw.SansBold, Size: size,
 		Align: draw.Center, Color: draw.Solid(color)})
@@ -308,8 +311,11 @@ func (n *node) number() paint.Word {
 	return paint.TermTag(n.term)
 }
 
+// small reports whether a node of the Learn picture has no room for its term, which then stands in its status.
+func (n *node) small() bool { return n.scene.layout.plan != nil && n.place.Radius < 25 }
+
 func (n *node) termWord(p *paint.Pen, below float32) {
-	if !n.known {
+	if !n.known || n.small() {
 		return
 	}
 	size := float32(paint.SizeLabel)
@@ -317,11 +323,14 @@ func (n *node) termWord(p *paint.Pen, below float32) {
 		size = paint.SizeSmall
 	}
 	text := n.number().Text
-	x := float32(0)
+	x, y := float32(0), below*n.place.Radius/radius
+	if n.scene.layout.plan != nil { // clear of the name
+		y = max(y, below*0.7+1)
+	}
 	if n.stale && len(text) > 2 {
 		x = -4 // clear of the teeth
 	}
-	p.List.Text(n.place.At.Add(x, below*n.place.Radius/radius), text,
+	p.List.Text(n.place.At.Add(x, y), text,
 		draw.TextStyle{Font: draw.MonoSemi, Size: size, Align: draw.Center, Color: draw.Solid(n.ink())})
 }
 

@@ -92,6 +92,9 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 	if layout.Kind == plan.Ring {
 		ring = panels.ViewedRing()
 	}
+	for i := range s.clients {
+		s.clients[i].status(p, *layout.Spot(s.clients[i].place.Node))
+	}
 	for i := range s.nodes[:s.masters] {
 		n, spot := &s.nodes[i], layout.Spots[i]
 		all := n.remarks()
@@ -99,6 +102,9 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 			all = n.ringRemarks(panels, ring)
 		}
 		setRemarks(p, spot.Status, spot.Align, all)
+	}
+	for i := range s.nodes[:s.masters] { // these take what room the words leave
+		n, spot := &s.nodes[i], layout.Spots[i]
 		if k, stuck := n.retrying(); stuck && n.place.Node == layout.Open && spot.Box.Min.X > kudu.RetryWide {
 			kudu.Retry{Task: k, At: spot.At, Radius: spot.Radius, Scale: spot.Radius / radius, Color: draw.Term(n.term), Side: -1}.Draw(p)
 		}
@@ -107,8 +113,12 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 			n.slivers(p, left, bottom)
 		}
 	}
-	for i := range s.clients {
-		s.clients[i].status(p, *layout.Spot(s.clients[i].place.Node))
+	if layout.Crowd > 0 {
+		pill, words := s.layout.area(s.clients[0].place), "one of "+strconv.Itoa(layout.Crowd)+" clients"
+		if above := draw.Box(pill.Min.X-6, pill.Min.Y-paint.LineHeight-2, pill.Dx()+12, paint.LineHeight); p.Free(above) {
+			p.Write(above, paint.Centred(paint.Small(draw.Muted)), words)
+			p.Take(above)
+		}
 	}
 }
 
@@ -131,6 +141,9 @@ func (n *node) remarks() (all []remark) {
 			words = "follows " + n.scene.name(leader)
 		}
 		all = append(all, plain(draw.SansMedium, draw.Muted, words))
+	}
+	if n.small() && n.known {
+		all = append(all, remark{words: []paint.Word{n.number()}})
 	}
 	if n.stale {
 		all = append(all, remark{words: []paint.Word{paint.Say(draw.SansSemi, draw.Text, "STALE")}, chip: true})

@@ -23,6 +23,9 @@ func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 	if routine == vocab.NotRoutine {
 		return Shown
 	}
+	if routine == vocab.Closing { // what a crash causes; the crash itself is what there is to see
+		return Hidden
+	}
 	if routine == vocab.Keepalive && t.Events[send].Kind == trace.Answer {
 		return Faint
 	}

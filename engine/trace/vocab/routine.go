@@ -26,6 +26,7 @@ const (
 	Discovery
 	Keepalive // a heartbeat without news
 	Polling   // a client asks whether its change is done
+	Closing   // a socket is reset or refused
 )
 
 // RoutineOf classifies the message that an event sends.
@@ -40,8 +41,8 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 	}
 	label := t.Text(request.Text)
 	switch {
-	case e == request && e.Kind == trace.Refusal && strings.HasPrefix(label, "connection "): // a socket closes
-		return Handshake
+	case e == request && e.Kind == trace.Refusal && strings.HasPrefix(label, "connection "):
+		return Closing
 	case e.Kind == trace.Answer && KindOf(t, request).IsReport():
 		return Keepalive
 	}

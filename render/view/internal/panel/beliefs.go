@@ -38,6 +38,9 @@ func beliefChips(b query.Belief) (chips []chip) {
 			chips = append(chips, filled(name))
 		}
 	}
+	if chips == nil && b.Topic == query.TheLeader {
+		chips = []chip{{text: "nobody", ink: draw.Muted}}
+	}
 	for _, name := range b.Missing {
 		words := "lacks " + name
 		if b.Topic == query.TheLeader {

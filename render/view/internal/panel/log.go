@@ -143,15 +143,16 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 // a node which does not follow is an alarm.
 func (p *Panels) drawLack(n trace.NodeID, box draw.Rect, e query.Entry) {
 	line, ink := draw.Hair, draw.Muted
-	if role, _, known := p.Role(n, p.Group()); known && role == trace.Leader {
+	if p.leads(n) {
 		line, ink = draw.Alarm, draw.AlarmGlyph
 	}
 	p.Pen.List.Rect(paint.Inset(box, 0.75), 4, draw.Style{Stroke: draw.Solid(line), Width: 1, Dash: draw.Dash{On: 2, Off: 3}})
-	p.write(paint.Inset(box, 3), paint.Centred(paint.Strong(ink)), "lacks "+lastWord(cmp.Or(e.Name, "it")), "missing", "–")
+	p.write(paint.Inset(box, 3), paint.Centred(paint.Strong(ink)), "lacks "+objectOf(cmp.Or(e.Name, "it")), "missing", "–")
 	p.Pen.Take(box)
 }
 
-func lastWord(text string) string { return text[strings.LastIndex(text, " ")+1:] }
+// objectOf returns an entry's name without its verb.
+func objectOf(name string) string { return name[strings.Index(name, " ")+1:] }
 
 func indexOf(e query.Entry) string { return strconv.FormatUint(e.Index, 10) }
 

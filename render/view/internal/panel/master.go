@@ -44,6 +44,11 @@ func (p *Panels) drawDisk(m query.ReplicaMap, box draw.Rect) {
 		p.write(area, paint.Small(draw.Muted), map[bool]string{true: "not logged", false: "no tables"}[m.Logged])
 		return
 	}
+	if rows := max(1, int((area.Dy()+4)/(chipHigh+4))); len(tables) > rows {
+		more := "+" + trace.Counted(len(tables)-rows, "table")
+		p.writeRight(area, paint.Small(draw.Muted), more)
+		tables, area.Max.X = tables[:rows], area.Max.X-paint.Measure(paint.Small(0), more)-4
+	}
 	area = middle(area, float32(len(tables))*(chipHigh+4)-4)
 	for _, table := range tables {
 		var chips []chip
@@ -60,7 +65,11 @@ func (p *Panels) drawDisk(m query.ReplicaMap, box draw.Rect) {
 			}
 			chips = append(chips, c)
 		}
-		area.Min.Y = p.drawChips(area, paint.Clip(table, 14), chips)
+		room := area
+		if len(tables) > 1 { // each has one line
+			room.Max.Y = min(room.Max.Y, room.Min.Y+chipHigh+1)
+		}
+		area.Min.Y = p.drawChips(room, paint.Clip(table, 14), chips)
 	}
 }
 
@@ -87,6 +96,12 @@ func squaresOf(m query.ReplicaMap, server int) []query.Square {
 	return squares
 }
 
+// remembered returns the squares that a server's part of the memory has. Logs do not tell what a report carried, so none of theirs is
+// drawn as missing.
+func remembered(m query.ReplicaMap, server int) []query.Square {
+	return slices.DeleteFunc(squaresOf(m, server), func(q query.Square) bool { return m.Logged && q.Memory == query.NoReplica })
+}
+
 func reported(squares []query.Square) bool {
 	return slices.ContainsFunc(squares, func(q query.Square) bool { return q.Report != trace.NoEvent })
 }
@@ -109,7 +124,7 @@ func (p *Panels) drawMemory(m query.ReplicaMap, box draw.Rect) {
 	title.Min.X += p.write(title, paint.Strong(draw.Text), "Memory") + 10
 	heard, registered, hosts := 0, 0, 0
 	for i, server := range m.Servers {
-		s, squares := p.Plan.Spot(server.Node), squaresOf(m, i)
+		s, squares := p.Plan.Spot(server.Node), remembered(m, i)
 		if s == nil {
 			continue
 		}
@@ -137,6 +152,11 @@ func (p *Panels) drawMemory(m query.ReplicaMap, box draw.Rect) {
 	p.writeRight(title, paint.Strong(draw.Text), summary...)
 }
 
+func (p *Panels) leads(n trace.NodeID) bool {
+	role, _, known := p.Role(n, p.Group())
+	return known && role == trace.Leader
+}
+
 func count(b bool) int {
 	if b {
 		return 1
@@ -157,8 +177,12 @@ func (p *Panels) drawPart(m query.ReplicaMap, server query.Server, squares []que
 		words, ink = []string{name + ", " + p.ago(newest), name}, draw.Text
 	case server.Heard == trace.NoEvent && !m.Logged:
 		words = []string{name + ": not registered", name + "?"}
-	case len(squares) == 0 && server.Heard != trace.NoEvent:
+	case server.Heard == trace.NoEvent:
+		words = []string{name + ": not heard of", name + "?"}
+	case len(squares) == 0:
 		words, ink = []string{name + " is registered", name}, draw.Text
+	case !p.leads(m.Master):
+		words = []string{name + " is registered", name}
 	}
 	if ink == draw.Text {
 		p.Pen.List.Rect(part, 6, draw.Style{Fill: draw.Solid(draw.Raise)})
@@ -170,7 +194,7 @@ func (p *Panels) drawPart(m query.ReplicaMap, server query.Server, squares []que
 	p.write(caption, paint.Centred(paint.Small(ink)), words...)
 	versions := versioned(m) && part.Dy() >= 64
 	row := draw.Rect{Min: part.Min.Add(2, 4), Max: draw.Point{X: part.Max.X - 2, Y: caption.Min.Y - float32(count(versions))*15}}
-	for i, box := range markBoxes(row, len(squares), versioned(m)) {
+	for i, box := range p.markBoxes(row, len(squares), versioned(m)) {
 		p.drawRemembered(m, squares[i], box)
 		if v := m.Tablets[squares[i].Tablet].Reported; versions && v != query.NoVersion && squares[i].Memory != query.NoReplica {
 			p.write(draw.Box(box.Min.X-8, box.Max.Y+1, box.Dx()+16, 14), paint.Centred(paint.Small(draw.Muted)), v.String(), "")
@@ -203,8 +227,8 @@ func (p *Panels) drawSmallMemory(m query.ReplicaMap, box draw.Rect) {
 	p.write(draw.Box(box.Min.X+8, box.Min.Y+2, box.Dx()-16, paint.LineHeight), paint.Strong(draw.Text), title)
 	wide := (box.Dx() - 8) / float32(max(1, len(m.Servers)))
 	for i, server := range m.Servers {
-		part, squares := draw.Box(box.Min.X+4+float32(i)*wide, box.Min.Y+24, wide, box.Dy()-44), squaresOf(m, i)
-		for k, mark := range markBoxes(paint.Inset(part, 2), len(squares), false) {
+		part, squares := draw.Box(box.Min.X+4+float32(i)*wide, box.Min.Y+24, wide, box.Dy()-44), remembered(m, i)
+		for k, mark := range p.markBoxes(paint.Inset(part, 2), len(squares), false) {
 			p.drawRemembered(m, squares[k], mark)
 		}
 		if len(squares) == 0 {

@@ -24,6 +24,7 @@ type Panels struct {
 	Since trace.EventID // the stop before; NoEvent for none
 
 	slots map[Slot]draw.Point
+	ring  query.Ring // read once for a frame
 }
 
 // Slot is a place in a node's state that a message can fill.
@@ -42,6 +43,7 @@ const (
 	ReportSlot
 	AcceptedSlot
 	RowSlot
+	ReplicaSlot
 )
 
 // Place returns where a slot was drawn.
@@ -61,7 +63,7 @@ func (p *Panels) Draw() {
 	case p.Plan.Kind == plan.Bare:
 	case p.Diagram == query.LogDiagram:
 		p.drawLogs()
-	case p.Diagram == query.BeliefsDiagram:
+	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && p.Plan.Kind == plan.Rows:
 		p.drawBeliefs()
 	case p.Diagram == query.MembersDiagram:
 		p.drawMembers()
@@ -79,7 +81,8 @@ func (p *Panels) DrawLegend() {
 	}{
 		{legend.Committed, "committed"}, {legend.Uncommitted, "not yet committed"}, {legend.ReplicaLeads, "leads the tablet"},
 		{legend.ReplicaFollows, "follows"}, {legend.ReplicaNonVoter, "has no vote"}, {legend.ReplicaStored, "role not known"},
-		{legend.NotReported, "not reported"}, {legend.Lost, "lost in the crash"}, {legend.Differs, "no longer true"}, {legend.Conflict, "conflicts"},
+		{legend.NotReported, "not reported"}, {legend.Lost, "lost in the crash"}, {legend.Differs, "no longer true"},
+		{legend.LeftOver, "to be deleted"}, {legend.Conflict, "conflicts"},
 	} {
 		const size = 14
 		span := size + 6 + paint.Measure(paint.Small(draw.Muted), key.words)
@@ -91,6 +94,9 @@ func (p *Panels) DrawLegend() {
 		}
 		if at.Y+lineHigh > area.Max.Y+2 || at.X+span > area.Max.X {
 			return
+		}
+		if key.mark == legend.LeftOver { // a stroke through a replica
+			p.Pen.Mark(legend.ReplicaFollows, draw.Box(at.X, at.Y+2, size, size), 0)
 		}
 		p.Pen.Mark(key.mark, draw.Box(at.X, at.Y+2, size, size), draw.Muted)
 		p.write(draw.Box(at.X+size+6, at.Y, span, paint.LineHeight), paint.Small(draw.Muted), key.words)

@@ -24,7 +24,10 @@ func ValueColors(value string) (fill, ink draw.Token) {
 	}
 	term := slices.Index([]string{"", "orange", "green", "purple", "yellow", "blue"}, value)
 	if term < 0 {
-		term = int(value[len(value)-1]) % 4
+		digit := strings.LastIndexAny(value, "0123456789") // which tells apart v1=1 and v1=2, or the proposals of node1 and node4
+		if term = int(value[len(value)-1]) % 4; digit >= 0 {
+			term = int(value[digit]) % 4
+		}
 	}
 	return draw.Term(uint32(term)), draw.TermInk(uint32(term))
 }
@@ -43,7 +46,10 @@ func DrawValue(p *paint.Pen, box draw.Rect, value string) {
 
 // ViewedRing returns the ring as the subject sees it.
 func (p *Panels) ViewedRing() query.Ring {
-	return p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now)
+	if p.ring.Nodes == nil {
+		p.ring = p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now)
+	}
+	return p.ring
 }
 
 // DrawRing draws what lies behind the nodes: the ring, the key, and the quorums.
@@ -91,6 +97,8 @@ func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words string, alarm bo
 		return "has left the ring", false
 	case n.Opinion == query.PresumedDown:
 		return viewer + " counts it as down", true
+	case p.Diagram == query.BeliefsDiagram && r.Natural == nil && n.Opinion == query.PresumedAlive && id != r.Viewer:
+		return viewer + " counts it as up", false
 	case slices.Contains(r.Pending, id):
 		return "a pending replica", false
 	case r.Natural != nil && !slices.Contains(r.Natural, id):
@@ -169,8 +177,11 @@ func (p *Panels) drawVerdict(r query.Ring) {
 		}
 	}
 	for i, l := range lines {
-		span := min(paint.Measure(paint.Strong(0), l.text)+8, 1.5*p.Plan.Radii.X)
+		span := min(paint.Measure(paint.Strong(0), l.text)+8, 1.7*p.Plan.Radii.X)
 		box := draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+float32(i-1)*paint.LineHeight, span, paint.LineHeight)
+		if !p.Pen.Free(paint.Inset(box, 1)) { // the race has the middle of a small ring
+			return
+		}
 		p.Pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
 		p.write(box, paint.Centred(paint.Strong(l.ink)), l.text)
 	}
@@ -192,9 +203,12 @@ func (p *Panels) drawRace(race query.EchoRace, area draw.Rect) {
 	if late {
 		ends = [2]float32{first, second}
 	}
+	if late && p.Event() >= race.Chosen {
+		p.Pen.List.Rect(draw.Box(first, box.Min.Y+8, second-first, 2*track-4), 0, draw.Style{Fill: draw.Fade(draw.Alarm, 0.18)})
+	}
 	for i, done := range []trace.EventID{race.Chosen, race.Alive} {
 		y := box.Min.Y + 4 + float32(i)*track
-		p.Pen.Write(draw.Box(left, y, first-left, 16), paint.Small(draw.Text), [...]string{"choose replicas", "mark " + p.name(race.Peer) + " alive"}[i])
+		p.Pen.Write(draw.Box(left, y, wide, 16), paint.Small(draw.Text), [...]string{"choose replicas", "mark " + p.name(race.Peer) + " alive"}[i])
 		from, to, color := draw.Point{X: left, Y: y + 21}, draw.Point{X: ends[i], Y: y + 21}, draw.Text
 		if i == 1 && late && p.Event() >= race.Chosen {
 			color = draw.AlarmGlyph
@@ -213,16 +227,16 @@ func (p *Panels) drawRace(race query.EchoRace, area draw.Rect) {
 		p.Pen.List.Polyline(draw.Style{Stroke: draw.Solid(color), Width: 4, Round: true}, from, draw.Point{X: reached, Y: to.Y})
 		p.Pen.List.Circle(to, 5, draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(color), Width: paint.StrokeChip})
 	}
-	words, ink := "two threads: which ends first?", draw.Muted
+	words, ink := []string{"two threads: which ends first?", "which ends first?"}, draw.Muted
 	switch {
 	case late && p.Event() >= race.Chosen:
-		words, ink = "the echo is too late", draw.AlarmGlyph
+		words, ink = []string{"the echo is too late"}, draw.AlarmGlyph
 		if race.Alive != trace.NoEvent && race.Alive <= p.Event() {
-			words = "the echo is " + trace.Duration(t.TimeOf(race.Alive)-t.TimeOf(race.Chosen)) + " too late"
+			by := trace.Duration(t.TimeOf(race.Alive)-t.TimeOf(race.Chosen)) + " too late"
+			words = []string{"the echo is " + by, by}
 		}
-		p.Pen.List.Rect(draw.Box(first, box.Min.Y+8, second-first, 2*track-4), 0, draw.Style{Fill: draw.Fade(draw.Alarm, 0.18)})
 	case !late && race.Alive != trace.NoEvent && race.Alive <= p.Event():
-		words, ink = "the echo is in time", draw.Text
+		words, ink = []string{"the echo is in time"}, draw.Text
 	}
-	p.writeRight(draw.Box(left, box.Max.Y-paint.LineHeight-1, wide, 16), paint.Strong(ink), words)
+	p.writeRight(draw.Box(left, box.Max.Y-paint.LineHeight-1, wide, 16), paint.Strong(ink), words...)
 }

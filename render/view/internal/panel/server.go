@@ -2,6 +2,7 @@ package panel
 
 import (
 	"slices"
+	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -16,9 +17,14 @@ func ReplicaMark(role query.ReplicaRole) legend.Mark {
 		query.Following: legend.ReplicaFollows, query.Leading: legend.ReplicaLeads}[role]
 }
 
-// markBoxes centres so many marks in a row, and leaves out those that have no room.
-func markBoxes(row draw.Rect, n int, spacious bool) []draw.Rect {
-	const least = 14
+// markBoxes centres so many marks in a row. In place of those that have no room it writes how many they are.
+func (p *Panels) markBoxes(row draw.Rect, n int, spacious bool) []draw.Rect {
+	const least, rest = 14, 28
+	if float32(n)*(least+2) > row.Dx()+1 {
+		row.Max.X -= rest
+		more := n - max(0, int((row.Dx()+1)/(least+2)))
+		p.write(draw.Box(row.Max.X, row.Min.Y, rest, row.Dy()), paint.Centred(paint.Small(draw.Muted)), "+"+strconv.Itoa(more), "…")
+	}
 	pitch := max(least+2, min(44+float32(count(spacious))*12, row.Dx()/float32(max(1, n))))
 	size := paint.Round(max(least, min(26, row.Dy(), pitch-6)))
 	boxes := make([]draw.Rect, max(0, min(n, int((row.Dx()+1)/pitch))))
@@ -51,10 +57,11 @@ func (p *Panels) drawServers() {
 		if !labelled {
 			row = draw.Box(box.Min.X+4, box.Min.Y+24, box.Dx()-8, 17)
 		}
+		p.slots[Slot{id, ReplicaSlot, 0}] = paint.Centre(row)
 		if len(squares) == 0 && labelled && !m.Logged {
 			p.write(draw.Box(row.Min.X, row.Min.Y+8, row.Dx(), row.Dy()), paint.Centred(paint.Small(draw.Muted)), "no replicas")
 		}
-		for i, mark := range markBoxes(row, len(squares), versioned(m)) {
+		for i, mark := range p.markBoxes(row, len(squares), versioned(m)) {
 			t := m.Tablets[squares[i].Tablet]
 			if p.Pen.Mark(ReplicaMark(squares[i].Actual), mark, 0); m.LeftOver(squares[i]) {
 				p.Pen.Mark(legend.LeftOver, mark, 0)

@@ -19,11 +19,15 @@ const (
 	Ring
 )
 
-// The size that the arrangements are made for. A stage below WideFrom gets the narrow ones.
+// The sizes that the arrangements are made for. A stage below WideFrom gets the narrow ones.
 const (
 	Width, Height = 1024, 384
+	NarrowWidth   = 536
 	WideFrom      = 800
 )
+
+// MostClients is how many clients can have a place each.
+const MostClients = 3
 
 // Request says what is to be laid out.
 type Request struct {
@@ -32,6 +36,7 @@ type Request struct {
 	Members, Servers, Clients []trace.NodeID // the members of a ring in the order of their tokens
 	Open                      trace.NodeID   // the master of Opened
 	TallServers               bool           // each server shows a log
+	Crowd                     int            // how many clients there are where one stands for all, else 0
 }
 
 // Spot is where a node stands.
@@ -63,14 +68,13 @@ const (
 	line                 = 20
 	mostMembers          = 7
 	mostServers          = 6
-	mostClients          = 3
 	leastWidth, leastLow = 320, 250
 )
 
 // New lays a stage out. It reports false where no arrangement has room for the nodes.
 func New(r Request) (*Plan, bool) {
 	p := &Plan{Request: r, Walls: draw.Rect{Max: r.Size}}
-	if len(r.Members) == 0 || len(r.Members) > mostMembers || len(r.Servers) > mostServers || len(r.Clients) > mostClients ||
+	if len(r.Members) == 0 || len(r.Members) > mostMembers || len(r.Servers) > mostServers || len(r.Clients) > MostClients ||
 		r.Size.X < leastWidth || r.Size.Y < leastLow {
 		return nil, false
 	}

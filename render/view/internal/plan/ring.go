@@ -1,7 +1,9 @@
 package plan
 
 import (
+	"cmp"
 	"math"
+	"slices"
 
 	"tabletop/render/draw"
 )
@@ -20,8 +22,11 @@ func (p *Plan) ring() bool {
 		p.uprightRing()
 		return true
 	}
-	if !p.wide() || n > 6 || p.Size.Y < Height {
+	if n > 6 || p.Size.Y < Height-10 || p.Size.X < NarrowWidth {
 		return false
+	}
+	if !p.wide() {
+		return p.narrowRing()
 	}
 	const radius, clients = 34, 136
 	p.Middle, p.Radii = draw.Point{X: (p.Size.X + clients) / 2, Y: p.Size.Y / 2}, draw.Point{X: 156, Y: min(170, p.Size.Y/2-radius-14)}
@@ -40,10 +45,7 @@ func (p *Plan) ring() bool {
 		}
 		top = min(top, bottom-100)
 		if at.Y > p.Middle.Y+p.Radii.Y-1 { // at the very bottom the ring itself is at both sides
-			left, top = left+56, bottom-100
-			if n > 3 {
-				left, right, s.Align = clients+margin, at.X-radius-90, draw.Right
-			}
+			left, top = left+24*float32(n), bottom-100
 		}
 		if right-left > 250 && s.Align == draw.Right {
 			left = right - 250
@@ -52,6 +54,40 @@ func (p *Plan) ring() bool {
 		p.Spots = append(p.Spots, s)
 	}
 	p.clientColumn(between(margin, 4, clients, p.Size.Y-4))
+	return true
+}
+
+// narrowRing has the states in a column at each side of the ring, and the clients along the top.
+func (p *Plan) narrowRing() bool {
+	const radius, state, top = 28, 96, pillHigh + 20
+	n, wide, bottom := len(p.Members), min(204, p.Size.X*0.28), p.Size.Y-4
+	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top + bottom) / 2}
+	p.Radii = draw.Point{X: 1, Y: min(150, (bottom-top)/2-radius-8)}
+	var sides [2][]int // the members at the right and at the left, from the top
+	var reach float32
+	for i := range n {
+		off := p.OnRing(float32(i)).X - p.Middle.X
+		if reach = max(reach, off, -off); off < -0.01 {
+			sides[1] = append(sides[1], i)
+		} else {
+			sides[0] = append(sides[0], i)
+		}
+	}
+	p.Radii.X = (p.Size.X/2 - wide - radius - 16) / max(reach, 0.8)
+	p.Spots = make([]Spot, n)
+	for side, members := range sides {
+		slices.SortFunc(members, func(a, b int) int { return cmp.Compare(p.OnRing(float32(a)).Y, p.OnRing(float32(b)).Y) })
+		left, align, pitch := p.Size.X-4-wide, draw.Left, (bottom-top-state)/float32(max(1, len(members)-1))
+		if side == 1 {
+			left, align = 4, draw.Right
+		}
+		for k, i := range members {
+			y := top + float32(k)*pitch
+			p.Spots[i] = Spot{Node: p.Members[i], At: p.OnRing(float32(i)), Radius: radius, Align: align,
+				Status: draw.Box(left, y, wide, line+2), Panel: between(left, y+line+2, left+wide, min(bottom, y+pitch-2))}
+		}
+	}
+	p.clientRow()
 	return true
 }
 

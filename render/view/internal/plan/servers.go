@@ -55,7 +55,7 @@ func (p *Plan) overServers() bool {
 	}
 	p.serverRow(servers)
 	p.sides()
-	return servers.Min.Y-top >= 180
+	return servers.Min.Y-top >= 170
 }
 
 // opened draws one master as a card as wide as the row of servers, so that each server's part of its memory lies above that server.
