@@ -67,3 +67,17 @@ func BenchmarkCatalogBesideRaft(b *testing.B) {
 		b.ReportMetric(m.ratio(), "messages/event")
 	}
 }
+
+// BenchmarkLearnPicture draws all stops of a core lesson, without their triangles.
+func BenchmarkLearnPicture(b *testing.B) {
+	for _, id := range []string{"raft-partition", "hard-soft", "cassandra-17461"} {
+		b.Run(id, func(b *testing.B) {
+			models, err := stopsOf(id)
+			require.NoError(b, err)
+			var list draw.List
+			for i := 0; b.Loop(); i++ {
+				drawLearn(&models[i%len(models)], &list)
+			}
+		})
+	}
+}

@@ -29,7 +29,9 @@ func benchFrame(b *bencher) ([]Figure, error) {
 		b.say("frame: %d frames with %d messages", c.frames, c.messages)
 		all = append(all, frameFigure(c.messages, b.size(c.frames, 2), c.budget))
 	}
-	return all, nil
+	b.say("frame: the Learn picture")
+	learn, err := learnFigure(b.size(40, 2))
+	return append(all, learn), err
 }
 
 func frameFigure(messages, frames int, budget float64) Figure {
