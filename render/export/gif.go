@@ -14,11 +14,12 @@ import (
 	"tabletop/render/slide"
 )
 
-// How an animation moves. Delays are in hundredths of a second, as in the file. Between stops time runs at half the speed
-// that the page has, where one can go back.
+// How an animation moves. Delays are in hundredths of a second, as in the file. Where the player has no pace of its own, time runs
+// at half the speed that the page has, where one can go back.
 const (
 	frameDelay  = 8
-	frameMicros = frameDelay * 10_000 / 2
+	frameMicros = frameDelay * 10_000
+	glideFrames = 5
 	leastHold   = 200 // at a stop, and for each character of its caption so much more
 	holdPerRune = 5
 	mostHold    = 700
@@ -66,8 +67,16 @@ type film struct {
 
 // move goes to the next stop, with a frame for every instant on the way.
 func (f *film) move() {
-	f.camera.Player.Step()
-	for f.now += frameMicros; f.camera.Player.Tick(f.now); f.now += frameMicros {
+	f.camera.Step()
+	micros := int64(frameMicros)
+	if !f.camera.Player.Paced() {
+		micros /= 2
+	}
+	for frame := 1; ; frame++ {
+		f.camera.Glide(float32(frame) / glideFrames)
+		if f.now += micros; !f.camera.Player.Tick(f.now) && frame >= glideFrames {
+			return
+		}
 		f.shoot(frameDelay)
 	}
 }

@@ -38,18 +38,20 @@ func Stage(s *Story, at Place, p assets.Palette, pixels float32) *image.RGBA {
 
 // Camera draws the frames of a story. Its Player says where it stands.
 type Camera struct {
-	Player  *player.Player
-	story   *Story
-	says    string         // instead of what the story's stops say
-	layouts [2]view.Layout // without a diagram, and with one
-	model   view.Model
-	list    draw.List
+	Player      *player.Player
+	story       *Story
+	says        string         // instead of what the story's stops say
+	layouts     [2]view.Layout // without a diagram, and with one
+	model       view.Model
+	list        draw.List
+	shown, from view.Layout // of the last frame, and where its nodes glide from
+	glided      float32
 }
 
 // NewCamera returns a camera that stands before the first event.
 func NewCamera(s *Story) *Camera {
 	size := draw.Point{X: Width, Y: stageHeight}
-	return &Camera{story: s, says: s.Says, Player: s.player(), layouts: [...]view.Layout{view.NewLayout(size, s.Trace, 0), view.NewDiagramLayout(size, s.Trace, 0)},
+	return &Camera{story: s, says: s.Says, glided: 1, Player: s.player(), layouts: [...]view.Layout{view.NewLayout(size, s.Trace, 0), view.NewDiagramLayout(size, s.Trace, 0)},
 		model: view.Model{Group: s.Trace.MainGroup(), Illegal: s.Illegal,
 			Wall: s.Trace.Header.Origin.Known, Alone: true, ActiveClientsOnly: true}}
 }
@@ -74,8 +76,9 @@ func (c *Camera) Frame() *draw.List {
 	c.look()
 	layout := c.layouts[0]
 	switch {
-	case len(c.story.Stops) > 0 && !c.story.Details:
-		layout = c.model.LearnLayout(draw.Point{X: Width, Y: stageHeight})
+	case c.learns():
+		layout = c.model.LearnLayout(draw.Point{X: Width, Y: stageHeight}).Glide(c.from, c.glided)
+		c.shown = layout
 	case c.model.HasDiagram():
 		layout = c.layouts[1]
 	}
@@ -85,6 +88,22 @@ func (c *Camera) Frame() *draw.List {
 	c.foot()
 	return &c.list
 }
+
+func (c *Camera) learns() bool { return len(c.story.Stops) > 0 && !c.story.Details }
+
+// Step sets out for the next stop. The Learn picture goes there as the page does, so slowly that each message that matters is seen.
+func (c *Camera) Step() {
+	if c.from = c.shown; c.learns() {
+		c.Player.SetPace(func(send trace.EventID) bool {
+			c.model.Cursor = c.Player.Cursor()
+			return c.model.Prominence(send) == query.Shown
+		})
+	}
+	c.Player.Step()
+}
+
+// Glide has the next frames draw the nodes a part of the way from where they stood before the last Step.
+func (c *Camera) Glide(part float32) { c.glided = part }
 
 // look has the stage show what the stop in sight says.
 func (c *Camera) look() {
