@@ -27,7 +27,7 @@ var corrected = map[string]string{
 	// Event 717 denied a vote as "already voted"; the voter's log was newer.
 	"t1-a83b41c9909cc0569867f5bb2eeb7edc17bdb0d714d1d637d7250b00aed55eb9": "t1-0b355360e94235c2fee791352642b35eb2cdd667d06310fac77b357fcfb21f71",
 	// raft-election credited random timeouts while it ran on fixed ones.
-	"t1-07356f16e0b96fe1e15cab2c6d35c615a5f92eac11726696abd8658793018933": "t1-7bc617a61d52ff33df7b8b4bb98a2a8c733851b467061cdf46e7de6cc852e0c7",
+	"t1-07356f16e0b96fe1e15cab2c6d35c615a5f92eac11726696abd8658793018933": "t1-3cab5be211ac2a5925995288331b1807e1b9520fc686e843e50218b395deb8b2",
 }
 
 func readJSON(t *testing.T, file string, into any) {
