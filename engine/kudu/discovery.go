@@ -41,7 +41,7 @@ func (m *Master) meet(cause trace.EventID) {
 }
 
 func (m *Master) askInstance(peer trace.NodeID, cause trace.EventID) {
-	m.call(&netsim.Message{To: peer, Kind: trace.Request, Name: "who are you?", Body: nodeInstance{}}, 0, rpcTimeout, cause)
+	m.call(&netsim.Message{To: peer, Kind: trace.Request, Name: vocab.IdentityLabel, Body: nodeInstance{}}, 0, rpcTimeout, cause)
 }
 
 // discover begins the first start of a master that knows the others' addresses alone.

@@ -30,6 +30,9 @@ func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 		return Faint
 	}
 	if subject := MessageOf(t, about); subject != trace.NoEvent && vocab.RoutineOf(t, subject) == routine {
+		if routine == vocab.Handshake && !sameHandshake(t, send, subject, about) {
+			return Hidden
+		}
 		if apart := t.TimeOf(subject) - t.TimeOf(send); -sameTime <= apart && apart <= sameTime {
 			return Shown
 		}
@@ -38,6 +41,12 @@ func ProminenceOf(t *trace.Trace, send, about trace.EventID) Prominence {
 		return Faint
 	}
 	return Hidden
+}
+
+// sameHandshake reports whether an event is about handshakes like one that is sent. A stop that waits for nothing falls on whatever
+// happened last, so a mere arrival does not count.
+func sameHandshake(t *trace.Trace, send, subject, about trace.EventID) bool {
+	return t.Events[about].Kind != trace.Arrive && t.Events[vocab.RequestOf(t, send)].Text == t.Events[vocab.RequestOf(t, subject)].Text
 }
 
 // MessageOf returns the message that an event sends or reads, or whose reading caused it; NoEvent for none.

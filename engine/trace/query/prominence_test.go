@@ -32,6 +32,8 @@ func TestUpkeepRecedesUnlessItIsTheSubject(t *testing.T) {
 		{"its answer", reply(send(trace.Heartbeat, ""), trace.Answer, 1, "ok"), vocab.Keepalive, Faint, Faint},
 		{"a refusal that deposes", reply(send(trace.Heartbeat, ""), trace.Refusal, 2, "term is 2"), vocab.NotRoutine, Shown, Shown},
 		{"handshake", send(trace.Request, vocab.HandshakeLabel), vocab.Handshake, Hidden, Shown},
+		{"who are you?", send(trace.Request, vocab.IdentityLabel), vocab.Handshake, Hidden, Shown},
+		{"a uuid", reply(send(trace.Request, vocab.IdentityLabel), trace.Answer, 0, "6f3f01aa"), vocab.Handshake, Hidden, Shown},
 		{"discovery", reply(send(trace.Request, vocab.DiscoveryLabel), trace.Answer, 1, "me"), vocab.Discovery, Hidden, Shown},
 		{"not yet", reply(send(trace.Request, "is orders created?"), trace.Answer, 1, vocab.NotYetLabel), vocab.Polling, Faint, Shown},
 		{"done", reply(send(trace.Request, "is orders created?"), trace.Answer, 1, "OK"), vocab.NotRoutine, Shown, Shown},

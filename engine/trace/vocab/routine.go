@@ -1,7 +1,6 @@
 package vocab
 
 import (
-	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -10,6 +9,7 @@ import (
 // The labels of requests that only prepare another one.
 const (
 	HandshakeLabel = "negotiate"
+	IdentityLabel  = "who are you?" // answered with a uuid
 	DiscoveryLabel = "who leads?"
 )
 
@@ -49,7 +49,13 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 	if strings.HasPrefix(label, "is ") && strings.HasSuffix(label, "?") && (e == request || t.Text(e.Text) == NotYetLabel) {
 		return Polling
 	}
-	return Routine(1 + slices.Index([]string{HandshakeLabel, DiscoveryLabel}, label))
+	switch label {
+	case HandshakeLabel, IdentityLabel:
+		return Handshake
+	case DiscoveryLabel:
+		return Discovery
+	}
+	return NotRoutine
 }
 
 // RequestOf returns the message that an answer or a refusal answers. Any other message, and one whose request the trace does not
