@@ -225,7 +225,11 @@ func (n *node) serverCard(p *paint.Pen) {
 	title := draw.Box(area.Min.X+10, area.Min.Y+4, area.Dx()-20, paint.LineHeight)
 	title.Min.X += p.Write(title, draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(ink)}, n.id) + paint.WordGap
 	words := n.life()
-	if words == nil {
+	if cut := n.cutFrom(); words == nil && cut != "" {
+		if words = []paint.Word{paint.Say(draw.SansSemi, draw.Text, "Cut from "+cut)}; paint.LineWidth(words) > title.Dx() {
+			words[0].Text = "Cut"
+		}
+	} else if words == nil {
 		words = []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "tablet server")}
 	} else if paint.LineWidth(words) > title.Dx() {
 		words[0].Text = n.process.String()

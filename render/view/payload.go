@@ -24,6 +24,7 @@ type payload struct {
 	value    string
 	replicas []legend.Mark
 	slot     panel.Slot // where it goes; of no node if it changes nothing that is drawn
+	source   panel.Slot // where it comes from, likewise
 }
 
 const (
@@ -32,6 +33,7 @@ const (
 	createTablet                = "create tablet "
 	payloadMark                 = 14
 	mostPayloads                = 12   // more would hide the nodes
+	outOfSlot                   = 0.36 // of a message's time, in which it moves from its place in its sender onto its way
 	intoSlot                    = 0.72 // of a message's time, after which it moves from its receiver into its place
 )
 
@@ -59,13 +61,33 @@ func (s *scene) payload(v *moving, panels *panel.Panels) payload {
 	case e.Kind == trace.Heartbeat:
 		out.words = "heartbeat"
 	case e.Kind == trace.Request && strings.HasPrefix(out.words, createTablet):
-		out.words, out.replicas = "create "+strings.TrimPrefix(out.words, createTablet), []legend.Mark{legend.ReplicaStored}
-		out.slot = panel.Slot{Node: e.Peer, Kind: panel.ReplicaSlot}
+		tablet := strings.TrimPrefix(out.words, createTablet)
+		out.words, out.replicas = "create "+tablet, []legend.Mark{legend.ReplicaStored}
+		out.source, out.slot = panel.Slot{Node: e.Node, Kind: panel.TabletSlot, Tablet: tablet}, panel.Slot{Node: e.Peer, Kind: panel.ReplicaSlot}
+	case e.Kind == trace.Answer && s.trace.Text(request.Text) == vocab.IdentityLabel:
+		out.words = "my uuid: " + out.words
+	case e.Kind == trace.Answer && v.lane && s.pollsAfter(v.send):
+		out.words = "begun, not yet done"
 	case panels.HasRing():
 		return s.paxosPayload(v)
 	}
 	out.words = paint.Clip(out.words, 30)
 	return out
+}
+
+// pollsAfter reports whether an answer only tells a client that its change has begun, so that it goes on to ask whether it is done.
+func (s *scene) pollsAfter(answer trace.EventID) bool {
+	const reach = 200
+	events := s.trace.Events
+	if vocab.RoutineOf(s.trace, answer) != vocab.NotRoutine {
+		return false
+	}
+	for id := answer + 1; id < min(trace.EventID(len(events)), answer+reach); id++ {
+		if e := &events[id]; e.Kind == trace.Request && e.Cause >= 0 && events[e.Cause].Cause == answer {
+			return vocab.RoutineOf(s.trace, id) == vocab.Polling
+		}
+	}
+	return false
 }
 
 // report draws the replicas in a report. Its label names the tablets; their roles are the server's, unless one has changed since.
@@ -169,10 +191,23 @@ func (s *scene) tracks(p *paint.Pen) {
 			style.Dash = paint.Dashed
 		}
 		p.List.Polyline(style, v.way...)
-		if tip, d := v.way.at(v.way.length()); v.form != broken {
+		switch tip, d := v.way.at(v.way.length()); {
+		case v.form == broken:
+		case s.still(v) && s.model.State().Logged() && s.lost(v): // logs have no faulty link whose mark would tell
+			at, _ := v.way.at(max(0, v.way.length()-20))
+			p.List.Circle(at, 11, draw.Style{Fill: draw.Solid(draw.Background)})
+			p.Cross(at, 7, 3, draw.AlarmGlyph)
+			p.Take(draw.Box(at.X-9, at.Y-9, 18, 18))
+		default:
 			p.List.Polygon(draw.Style{Fill: draw.Solid(v.line())}, paint.Turned(tip, d, []draw.Point{{}, {X: -10, Y: -5}, {X: -10, Y: 5}})...)
 		}
 	}
+}
+
+// lost reports whether a message will not arrive.
+func (s *scene) lost(v *moving) bool {
+	end := s.trace.Arrival(v.send)
+	return end != trace.NoEvent && s.trace.Events[end].Kind == trace.Drop
 }
 
 // payloads draws the messages. One that stands still keeps clear of all words; one that travels passes over them.
@@ -255,19 +290,22 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 		at, _ := v.way.at(clear + (total-2*clear)*part)
 		return at
 	}
-	end := s.trace.Arrival(v.send)
-	lost := end != trace.NoEvent && s.trace.Events[end].Kind == trace.Drop
 	slot, fills := panels.Place(c.slot)
+	source, leaves := panels.Place(c.source)
 	switch at := along(v.done); {
 	case s.still(v):
 		return s.settle(p, v, c, func(shift float32) draw.Rect { return boxAt(along(max(0, min(v.done+shift, 1)))) })
-	case lost:
+	case s.lost(v):
 		if v.at = along(min(v.done, 0.5)); v.done > 0.5 {
 			p.List.Circle(v.at, 13, draw.Style{Fill: draw.Solid(draw.Background)})
 			p.Cross(v.at, 4+8*v.done, 3, draw.AlarmGlyph)
 			p.Line(v.at.X+16, v.at.Y-paint.LineHeight/2, []paint.Word{paint.Say(draw.SansSemi, draw.AlarmGlyph, "lost")})
 			return true
 		}
+	case s.besideCard(v) && size.X > total: // it would cover both ends
+		return false
+	case fills && leaves && v.done < outOfSlot:
+		v.at = paint.Between(source, along(outOfSlot/intoSlot), v.done/outOfSlot)
 	case fills && v.done > intoSlot:
 		v.at = paint.Between(along(1), slot, (v.done-intoSlot)/(1-intoSlot))
 	case fills:
@@ -277,6 +315,13 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 	}
 	c.draw(p, boxAt(v.at), v.line())
 	return true
+}
+
+// besideCard reports whether a message goes between a master that is opened and another.
+func (s *scene) besideCard(v *moving) bool {
+	layout, e := s.layout.plan, &v.event
+	return layout.Kind == plan.Opened && (e.Node == layout.Open || e.Peer == layout.Open) &&
+		slices.Contains(layout.Members, e.Node) && slices.Contains(layout.Members, e.Peer)
 }
 
 // settle draws a message at the free place that is nearest to where it is.

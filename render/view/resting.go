@@ -116,6 +116,9 @@ func (s *scene) lastReports(master *node) {
 		if s.layout.plan.Kind == plan.Opened && (!missing && c.Source <= s.model.since() || s.travels(master.place.Node, read.Peer)) {
 			p = query.Faint // an earlier stop has shown it, or it would hide what the master sends
 		}
+		if !heartbeats && s.server(read.Peer).Carried(&s.trace.Events[read.Cause]) == 0 {
+			p = query.Faint // it brought nothing
+		}
 		if s.layout.plan.Kind == plan.Servers && (!heartbeats || s.trace.Events[subject].Peer != master.place.Node) {
 			p = query.Faint // the arrows say enough
 		}
@@ -157,10 +160,45 @@ func (s *scene) wayToCard(from, to Place) (way, bool) {
 	}
 	edge := draw.Point{X: max(card.Min.X, min(other.At.X, card.Max.X)), Y: max(card.Min.Y, min(other.At.Y, card.Max.Y))}
 	w := way{s.rim(other, paint.Direction(other.At, edge)), edge}
+	if pill := s.layout.area(other); other.Kind == trace.Client && pill.Max.Y < card.Min.Y && s.passesNode(w) { // the margin is free
+		w = way{{X: pill.Min.X + 2, Y: other.At.Y + 10}, {X: pill.Min.X + 2, Y: card.Min.Y + 3}}
+	}
 	if other.tabletServer() {
 		w[0].X, w[1].X = w[0].X+aside, w[1].X+aside
 	}
 	if from.Node == layout.Open {
+		slices.Reverse(w)
+	}
+	return w, true
+}
+
+// passesNode reports whether a straight way leads through a master, from which its message would seem to come.
+func (s *scene) passesNode(w way) bool {
+	return slices.ContainsFunc(s.layout.Places, func(p Place) bool {
+		return p.Radius > 0 && paint.Segment{From: w[0], To: w[1]}.Distance(p.At) < p.Radius
+	})
+}
+
+// wayPastRace returns the way between a client and a coordinator whose race is drawn between the two: over the coordinator's state.
+func (s *scene) wayPastRace(from, to Place) (way, bool) {
+	const clear = 13
+	layout, client, node := s.layout.plan, from, to
+	if to.Kind == trace.Client {
+		client, node = to, from
+	}
+	if layout == nil || layout.Kind != plan.Ring || client.Kind != trace.Client || node.Radius == 0 {
+		return nil, false
+	}
+	spot := layout.Spot(node.Node)
+	y := spot.Status.Min.Y - clear
+	if client.At.X > spot.Panel.Min.X || client.At.Y < spot.At.Y || spot.Align != draw.Right || y < clear-1 {
+		return nil, false
+	}
+	if _, races := s.model.State().EchoRace(node.Node); !races {
+		return nil, false
+	}
+	w := way{s.rim(client, draw.Point{Y: -1}), {X: client.At.X, Y: y}, {X: node.At.X, Y: y}, s.rim(node, draw.Point{Y: -1})}
+	if to.Kind == trace.Client {
 		slices.Reverse(w)
 	}
 	return w, true

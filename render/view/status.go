@@ -99,7 +99,10 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 		n, spot := &s.nodes[i], layout.Spots[i]
 		all := n.remarks()
 		if layout.Kind == plan.Ring {
-			all = n.ringRemarks(panels, ring)
+			if all = n.ringRemarks(panels, ring); !panels.DrewAcceptor(spot.Node) { // the words move up to their node
+				low, high := min(spot.Status.Min.Y, spot.Panel.Min.Y), max(spot.Status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+panel.AcceptorHigh))
+				spot.Status = draw.Box(spot.Status.Min.X, max(low, min(spot.At.Y-spot.Status.Dy()/2, high-spot.Status.Dy())), spot.Status.Dx(), spot.Status.Dy())
+			}
 		}
 		setRemarks(p, spot.Status, spot.Align, all)
 	}
@@ -128,6 +131,9 @@ func (n *node) remarks() (all []remark) {
 	}
 	if !n.born || n.process == trace.Crashed {
 		return all
+	}
+	if cut := n.cutFrom(); cut != "" {
+		all = append(all, plain(draw.SansSemi, draw.Text, "Cut from "+cut))
 	}
 	task, stuck := n.retrying()
 	switch {
@@ -161,7 +167,8 @@ func (n *node) remarks() (all []remark) {
 }
 
 func (n *node) ringRemarks(panels *panel.Panels, ring query.Ring) (all []remark) {
-	if life := n.life(); life != nil {
+	words, alarm := panels.Standing(ring, n.place.Node)
+	if life := n.life(); life != nil && (n.born || !alarm || !panels.Logged()) { // logs can tell of a node before it has a line of its own
 		return []remark{{words: life}}
 	}
 	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.place.Node {
@@ -170,7 +177,7 @@ func (n *node) ringRemarks(panels *panel.Panels, ring query.Ring) (all []remark)
 			all = []remark{plain(draw.SansSemi, draw.Text, "must propose"), {value: value}}
 		}
 	}
-	if words, alarm := panels.Standing(ring, n.place.Node); alarm {
+	if alarm {
 		all = append(all, plain(draw.SansSemi, draw.AlarmGlyph, words))
 	} else if words != "" {
 		all = append(all, plain(draw.SansMedium, draw.Muted, words))

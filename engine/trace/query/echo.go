@@ -22,7 +22,8 @@ func (s State) EchoRace(n trace.NodeID) (EchoRace, bool) {
 		if e.Kind == trace.Invoke {
 			break
 		}
-		if e.Node == n && e.Peer != 0 && s.sets(id, n, vocab.Sees.Key(t.Node(e.Peer).Name)) == string(vocab.PeerDown) && s.readsBallot(e.Cause) {
+		if e.Node == n && e.Peer != 0 && s.sets(id, n, vocab.Sees.Key(t.Node(e.Peer).Name)) == string(vocab.PeerDown) &&
+			(s.Logged() || s.readsBallot(e.Cause)) {
 			race.Peer, race.Learned = e.Peer, id
 		}
 	}
@@ -38,7 +39,30 @@ func (s State) EchoRace(n trace.NodeID) (EchoRace, bool) {
 			race.Alive = id
 		}
 	}
+	if s.Logged() { // the choice precedes the prepare by an unknown time, so logs can prove only that the echo was late
+		race.Chosen = s.nextPrepare(n, race.Learned, reach)
+		return race, race.Chosen != trace.NoEvent && race.Alive > race.Chosen
+	}
 	return race, true
+}
+
+// nextPrepare returns where a node begins another ballot for the request that it coordinates at an event, NoEvent if it does not.
+func (s State) nextPrepare(n trace.NodeID, at, reach trace.EventID) trace.EventID {
+	t, ballot := s.Trace(), uint32(0)
+	prepares := func(e *trace.Event) bool {
+		return e.Node == n && e.Kind == trace.Request && t.Text(e.Text) == vocab.PrepareLabel
+	}
+	for id := at; id >= max(0, at-reach) && ballot == 0 && t.Events[id].Kind != trace.Invoke; id-- {
+		if e := &t.Events[id]; prepares(e) {
+			ballot = e.Term
+		}
+	}
+	for id := at; ballot != 0 && id < min(trace.EventID(len(t.Events)), at+reach) && t.Events[id].Kind != trace.Invoke; id++ {
+		if e := &t.Events[id]; prepares(e) && e.Term > ballot {
+			return id
+		}
+	}
+	return trace.NoEvent
 }
 
 // sets returns the text that an event writes into a node's cell, "" for none.

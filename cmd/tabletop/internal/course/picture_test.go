@@ -170,7 +170,7 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		{"kudu-basics", 2, []string{"heartbeat", "tablet server"}},
 		{"hard-soft", 4, []string{"0 of 3 tablets reported", "ts-1: not reported", "?"}},
 		{"hard-soft", 5, []string{"full report", "ts-1, just now"}},
-		{"hard-soft", 7, []string{"emptied by the crash", "orders", "#3"}},
+		{"hard-soft", 7, []string{"emptied by the crash", "table orders", "tablet #3"}},
 		{"kudu-1353", 8, []string{"empty report: no news", "0 of 1 tablet reported"}},
 		{"kudu-3266", 8, []string{"Wrong answer", "STALE", "lacks table-1", "create table-1"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
@@ -232,7 +232,7 @@ func TestALostMessageIsSeenToBeLost(t *testing.T) {
 func TestNodesGlideBetweenSubjects(t *testing.T) {
 	l := lessonNamed(t, "kudu-basics")
 	m := l.model()
-	from, to := pictureOf(l.toStop(m, 3), desktop).Layout, pictureOf(l.toStop(m, 4), desktop).Layout
+	from, to := pictureOf(l.toStop(m, 2), desktop).Layout, pictureOf(l.toStop(m, 3), desktop).Layout
 	require.NotEqual(t, from.Places[0].At, to.Places[0].At)
 	half := to.Glide(from, 0.5)
 	for i, p := range half.Places {

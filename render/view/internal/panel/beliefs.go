@@ -39,12 +39,12 @@ func beliefChips(b query.Belief) (chips []chip) {
 		}
 	}
 	if chips == nil && b.Topic == query.TheLeader {
-		chips = []chip{{text: "nobody", ink: draw.Muted}}
+		chips = []chip{{text: "none known", ink: draw.Muted}}
 	}
 	for _, name := range b.Missing {
 		words := "lacks " + name
 		if b.Topic == query.TheLeader {
-			words = "but " + name + " was elected"
+			words = "in fact " + name + " leads"
 		}
 		chips = append(chips, outlined(words, paint.Dashed, draw.Hair, draw.Muted))
 	}

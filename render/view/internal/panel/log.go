@@ -1,7 +1,6 @@
 package panel
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -115,7 +114,7 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 	corner, entries := middle(s.Panel, end.Max.Y).Min, log.Entries(columns[0].index)
 	for _, c := range columns {
 		box := draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), entryHigh)
-		p.slots[Slot{s.Node, EntrySlot, c.index}] = paint.Centre(box)
+		p.slots[Slot{Node: s.Node, Kind: EntrySlot, Index: c.index}] = paint.Centre(box)
 		switch {
 		case len(entries) > 0 && entries[0].Index == c.index:
 			DrawEntry(p.Pen, box, entries[0])
@@ -146,13 +145,14 @@ func (p *Panels) drawLack(n trace.NodeID, box draw.Rect, e query.Entry) {
 	if p.leads(n) {
 		line, ink = draw.Alarm, draw.AlarmGlyph
 	}
+	words := []string{"lacks entry " + indexOf(e), "lacks " + indexOf(e), "–"}
+	if table, creates := strings.CutPrefix(e.Name, "create "); creates { // who misses any other entry may well have the table
+		words = slices.Insert(words, 0, "lacks "+table)
+	}
 	p.Pen.List.Rect(paint.Inset(box, 0.75), 4, draw.Style{Stroke: draw.Solid(line), Width: 1, Dash: draw.Dash{On: 2, Off: 3}})
-	p.write(paint.Inset(box, 3), paint.Centred(paint.Strong(ink)), "lacks "+objectOf(cmp.Or(e.Name, "it")), "missing", "–")
+	p.write(paint.Inset(box, 3), paint.Centred(paint.Strong(ink)), words...)
 	p.Pen.Take(box)
 }
-
-// objectOf returns an entry's name without its verb.
-func objectOf(name string) string { return name[strings.Index(name, " ")+1:] }
 
 func indexOf(e query.Entry) string { return strconv.FormatUint(e.Index, 10) }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -49,6 +50,7 @@ func (p *Panels) drawDisk(m query.ReplicaMap, box draw.Rect) {
 		p.writeRight(area, paint.Small(draw.Muted), more)
 		tables, area.Max.X = tables[:rows], area.Max.X-paint.Measure(paint.Small(0), more)-4
 	}
+	whole := area
 	area = middle(area, float32(len(tables))*(chipHigh+4)-4)
 	for _, table := range tables {
 		var chips []chip
@@ -63,14 +65,45 @@ func (p *Panels) drawDisk(m query.ReplicaMap, box draw.Rect) {
 			} else if leader >= 0 && len(m.Tablets) == 1 {
 				c.text += ": " + p.name(m.Servers[m.Squares[leader].Server].Node) + " leads"
 			}
+			c.slot = Slot{Node: m.Master, Kind: TabletSlot, Tablet: t.String()}
 			chips = append(chips, c)
+		}
+		if len(tables) == 1 && p.drawSplit(whole, paint.Clip(table, 14), chips) {
+			return
 		}
 		room := area
 		if len(tables) > 1 { // each has one line
 			room.Max.Y = min(room.Max.Y, room.Min.Y+chipHigh+1)
 		}
-		area.Min.Y = p.drawChips(room, paint.Clip(table, 14), chips)
+		heading := paint.Clip(table, 14)
+		if split := heading + " is split into"; len(tables) == 1 && len(chips) > 1 &&
+			paint.Measure(paint.Small(0), split)+8+float32(len(chips))*(chips[len(chips)-1].width()+8) <= room.Dx() {
+			heading = split
+		}
+		area.Min.Y = p.drawChips(room, heading, chips)
 	}
+}
+
+// drawSplit draws a table that forks into its tablets, and reports whether it has several and there is room.
+func (p *Panels) drawSplit(area draw.Rect, table string, tablets []chip) bool {
+	const fork = 8
+	pitch := min(110, area.Dx()/float32(max(1, len(tablets))))
+	if len(tablets) < 2 || area.Dy() < paint.LineHeight+fork+chipHigh ||
+		slices.ContainsFunc(tablets, func(c chip) bool { return c.width()+4 > pitch }) {
+		return false
+	}
+	title := draw.Box(area.Min.X, area.Min.Y, area.Dx(), paint.LineHeight)
+	p.write(title, paint.Centred(paint.Strong(draw.Text)), "table "+table, table)
+	root := draw.Point{X: paint.Centre(title).X, Y: title.Max.Y}
+	for i, c := range tablets {
+		top := draw.Point{X: root.X + (float32(i)-float32(len(tablets)-1)/2)*pitch, Y: area.Max.Y - chipHigh - 1}
+		if named := "tablet " + c.text; paint.Measure(paint.Strong(0), named)+20 <= pitch {
+			c.text = named
+		}
+		p.Pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}, root, top)
+		p.drawChip(draw.Box(top.X-c.width()/2, top.Y, c.width(), chipHigh), c)
+	}
+	return true
 }
 
 // versioned reports whether any schema has changed: until then its versions are noise.
@@ -130,14 +163,14 @@ func (p *Panels) drawMemory(m query.ReplicaMap, box draw.Rect) {
 		}
 		part := draw.Rect{Min: draw.Point{X: s.Box.Min.X + 4, Y: title.Max.Y + 2}, Max: draw.Point{X: s.Box.Max.X - 4, Y: box.Max.Y - 5}}
 		p.drawPart(m, server, squares, part, crashed)
-		p.slots[Slot{m.Master, ReportSlot, uint64(server.Node)}] = paint.Centre(part)
+		p.slots[Slot{Node: m.Master, Kind: ReportSlot, Index: uint64(server.Node)}] = paint.Centre(part)
 		heard, registered, hosts = heard+count(reported(squares)), registered+count(server.Heard != trace.NoEvent), hosts+count(len(squares) > 0)
 	}
 	process, _ := p.Process(m.Master)
 	rebuilt := m.Rebuilt()
 	tablets := strconv.Itoa(rebuilt.Known) + " of " + trace.Counted(rebuilt.Of, "tablet") + " reported"
 	summary := []string{tablets + ", by " + strconv.Itoa(heard) + " of " + trace.Counted(hosts, "server"), tablets}
-	if heard == 0 {
+	if heard == 0 || p.readsReport(m.Master) != 0 {
 		summary = summary[1:]
 	}
 	if rebuilt.Of == 0 {
@@ -150,6 +183,19 @@ func (p *Panels) drawMemory(m query.ReplicaMap, box draw.Rect) {
 		summary = []string{"frozen by the pause"}
 	}
 	p.writeRight(title, paint.Strong(draw.Text), summary...)
+}
+
+// readsReport returns the server whose full report a leader has in hand, 0 for none. Its replicas are in memory one event later.
+func (p *Panels) readsReport(master trace.NodeID) trace.NodeID {
+	t := p.Trace()
+	if p.Event() == trace.NoEvent || !p.leads(master) {
+		return 0
+	}
+	e := &t.Events[p.Event()]
+	if e.Kind != trace.Receive || e.Node != master || e.Cause < 0 || vocab.KindOf(t, &t.Events[e.Cause]) != vocab.FullReport {
+		return 0
+	}
+	return e.Peer
 }
 
 func (p *Panels) leads(n trace.NodeID) bool {
@@ -175,6 +221,8 @@ func (p *Panels) drawPart(m query.ReplicaMap, server query.Server, squares []que
 		words = []string{name + ": forgotten", name}
 	case newest != trace.NoEvent:
 		words, ink = []string{name + ", " + p.ago(newest), name}, draw.Text
+	case len(squares) > 0 && p.readsReport(m.Master) == server.Node:
+		words, ink, squares = []string{name + ": being read", name}, draw.Text, nil
 	case server.Heard == trace.NoEvent && !m.Logged:
 		words = []string{name + ": not registered", name + "?"}
 	case server.Heard == trace.NoEvent:
@@ -183,6 +231,9 @@ func (p *Panels) drawPart(m query.ReplicaMap, server query.Server, squares []que
 		words, ink = []string{name + " is registered", name}, draw.Text
 	case !p.leads(m.Master):
 		words = []string{name + " is registered", name}
+	}
+	if _, err := strconv.Atoi(strings.TrimPrefix(name, "t")); err == nil { // t1 alone would read as a term
+		words = slices.Insert(words, 0, "server "+words[0])
 	}
 	if ink == draw.Text {
 		p.Pen.List.Rect(part, 6, draw.Style{Fill: draw.Solid(draw.Raise)})

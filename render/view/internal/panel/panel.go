@@ -27,11 +27,12 @@ type Panels struct {
 	ring  query.Ring // read once for a frame
 }
 
-// Slot is a place in a node's state that a message can fill.
+// Slot is a place in a node's state that a message can fill, or that it comes from.
 type Slot struct {
-	Node  trace.NodeID
-	Kind  SlotKind
-	Index uint64 // of an entry; the server whose part of a master's memory is meant
+	Node   trace.NodeID
+	Kind   SlotKind
+	Index  uint64 // of an entry; the server whose part of a master's memory is meant
+	Tablet string
 }
 
 // SlotKind says what goes into a slot.
@@ -44,6 +45,7 @@ const (
 	AcceptedSlot
 	RowSlot
 	ReplicaSlot
+	TabletSlot // on a master's disk
 )
 
 // Place returns where a slot was drawn.
@@ -141,12 +143,17 @@ type chip struct {
 	text  string
 	style draw.Style
 	ink   draw.Token
+	slot  Slot // of no node if it is none
 }
 
-func filled(text string) chip { return chip{text, draw.Style{Fill: draw.Solid(draw.Rule)}, draw.Text} }
+func (c chip) width() float32 { return paint.Measure(paint.Strong(0), c.text) + 16 }
+
+func filled(text string) chip {
+	return chip{text: text, style: draw.Style{Fill: draw.Solid(draw.Rule)}, ink: draw.Text}
+}
 
 func outlined(text string, dash draw.Dash, line, ink draw.Token) chip {
-	return chip{text, draw.Style{Stroke: draw.Solid(line), Width: paint.StrokeChip, Dash: dash}, ink}
+	return chip{text: text, style: draw.Style{Stroke: draw.Solid(line), Width: paint.StrokeChip, Dash: dash}, ink: ink}
 }
 
 const chipHigh = 22
@@ -159,7 +166,7 @@ func (p *Panels) drawChips(area draw.Rect, heading string, chips []chip) float32
 	at := area.Min
 	at.X += p.write(draw.Box(at.X, at.Y, area.Dx(), chipHigh), paint.Small(draw.Muted), heading) + 8
 	for _, c := range chips {
-		span := min(area.Dx(), paint.Measure(paint.Strong(c.ink), c.text)+16)
+		span := min(area.Dx(), c.width())
 		if at.X+span > area.Max.X {
 			if at.Y+2*chipHigh+3 > area.Max.Y {
 				p.write(draw.Box(at.X, at.Y, area.Max.X-at.X, chipHigh), paint.Small(draw.Muted), "…")
@@ -167,12 +174,18 @@ func (p *Panels) drawChips(area draw.Rect, heading string, chips []chip) float32
 			}
 			at = draw.Point{X: area.Min.X, Y: at.Y + chipHigh + 3}
 		}
-		box := draw.Box(at.X, at.Y, span, chipHigh)
-		p.Pen.List.Rect(box, 5, c.style)
-		p.write(paint.Inset(box, 2), paint.Centred(paint.Strong(c.ink)), c.text)
+		p.drawChip(draw.Box(at.X, at.Y, span, chipHigh), c)
 		at.X += span + 5
 	}
 	return at.Y + chipHigh + 4
+}
+
+func (p *Panels) drawChip(box draw.Rect, c chip) {
+	p.Pen.List.Rect(box, 5, c.style)
+	p.write(paint.Inset(box, 2), paint.Centred(paint.Strong(c.ink)), c.text)
+	if c.slot.Node != 0 {
+		p.slots[c.slot] = paint.Centre(box)
+	}
 }
 
 // middle returns the part of an area that so high a content takes when it is centred.

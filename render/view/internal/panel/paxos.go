@@ -32,16 +32,19 @@ func ValueColors(value string) (fill, ink draw.Token) {
 	return draw.Term(uint32(term)), draw.TermInk(uint32(term))
 }
 
+// longestValue has room for "node4's proposal", which is all that some logs tell of a value.
+const longestValue = 16
+
 // ValueWidth returns how wide a value's chip is.
 func ValueWidth(value string) float32 {
-	return paint.Ceil(paint.Measure(paint.Strong(0), paint.Clip(value, 12)) + 16)
+	return paint.Ceil(paint.Measure(paint.Strong(0), paint.Clip(value, longestValue)) + 16)
 }
 
 // DrawValue draws a value.
 func DrawValue(p *paint.Pen, box draw.Rect, value string) {
 	fill, ink := ValueColors(value)
 	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(draw.NodeLine), Width: 1})
-	p.Write(paint.Inset(box, 2), paint.Centred(paint.Strong(ink)), paint.Clip(value, 12))
+	p.Write(paint.Inset(box, 2), paint.Centred(paint.Strong(ink)), paint.Clip(value, longestValue), strings.TrimSuffix(value, " proposal"))
 }
 
 // ViewedRing returns the ring as the subject sees it.
@@ -60,6 +63,11 @@ func (p *Panels) DrawRing() {
 		line = append(line, p.Plan.OnRing(float32(i)*n/72))
 	}
 	p.Pen.List.Polygon(draw.Style{Stroke: draw.Solid(draw.Hair), Width: paint.StrokeLink}, line...)
+	for _, s := range p.Plan.Spots {
+		if s.Tie != (draw.Point{}) {
+			p.Pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: paint.StrokeLink}, s.At, s.Tie)
+		}
+	}
 	for i, q := range r.Quorums {
 		var points []draw.Point
 		for _, s := range p.Plan.Spots {
@@ -124,12 +132,50 @@ func (p *Panels) drawAcceptors() {
 		}
 	}
 	p.drawVerdict(r)
+	p.drawKey(r)
+}
+
+// drawKey marks between which two nodes the key's token lies, and points to where its replicas follow.
+func (p *Panels) drawKey(r query.Ring) {
+	if !r.Tokens || r.Natural == nil {
+		return
+	}
+	place := float32(max(0, slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Token >= r.Token }))) - 0.5
+	at, words := p.Plan.OnRing(place), "key "+paint.Clip(r.Key, 8)
+	wide := paint.Measure(paint.Strong(0), words) + 14
+	box := draw.Box(paint.Round(at.X-wide/2), paint.Round(at.Y-chipHigh/2), wide, chipHigh)
+	if !p.Pen.Free(box) && len(r.Quorums) == 0 { // until messages need the inside of the ring
+		inward := paint.Direction(at, p.Plan.Middle)
+		box = draw.Box(paint.Round(box.Min.X+14*inward.X), paint.Round(box.Min.Y+14*inward.Y), wide, chipHigh)
+	}
+	if !p.Pen.Free(box) {
+		return
+	}
+	p.Pen.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip})
+	p.Pen.Write(box, paint.Centred(paint.Strong(draw.Text)), words)
+	p.Pen.Take(box)
+	for ahead := place; ahead < place+0.4; ahead += 0.02 {
+		if tip := p.Plan.OnRing(ahead); p.Pen.Free(draw.Box(tip.X-12, tip.Y-12, 24, 24)) {
+			head := []draw.Point{{X: 3}, {X: -7, Y: -5}, {X: -7, Y: 5}}
+			p.Pen.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, paint.Turned(tip, paint.Direction(p.Plan.OnRing(ahead-0.04), tip), head)...)
+			return
+		}
+	}
+}
+
+// AcceptorHigh is the height of a replica's state.
+const AcceptorHigh = 3*chipHigh + 6
+
+// DrewAcceptor reports whether a node's state was drawn.
+func (p *Panels) DrewAcceptor(n trace.NodeID) bool {
+	_, drawn := p.slots[Slot{Node: n, Kind: RowSlot}]
+	return drawn
 }
 
 // drawAcceptor draws what a replica has on disk for the key, and returns where that ends.
 func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode) float32 {
-	const row, label = 22, 70
-	box := draw.Box(s.Panel.Min.X, s.Panel.Min.Y, min(s.Panel.Dx(), 204), 3*row+6)
+	const row, label = chipHigh, 70
+	box := draw.Box(s.Panel.Min.X, s.Panel.Min.Y, min(s.Panel.Dx(), 204), AcceptorHigh)
 	if s.Align == draw.Right {
 		box = draw.Box(s.Panel.Max.X-box.Dx(), box.Min.Y, box.Dx(), box.Dy())
 	}
@@ -139,7 +185,7 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode) float32 {
 		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-12, row)
 		p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", "its row"}[i])
 		if line.Min.X += label - 8; i > 0 {
-			p.slots[Slot{s.Node, AcceptedSlot + SlotKind(i-1), 0}] = line.Min.Add(22, row/2)
+			p.slots[Slot{Node: s.Node, Kind: AcceptedSlot + SlotKind(i-1)}] = line.Min.Add(22, row/2)
 		}
 		if cell.Source == trace.NoEvent {
 			p.Pen.Write(line, paint.Small(draw.Muted), "–")
@@ -176,14 +222,20 @@ func (p *Panels) drawVerdict(r query.Ring) {
 			lines = []chip{{text: "The two quorums", ink: draw.AlarmGlyph}, {text: "share no node", ink: draw.AlarmGlyph}}
 		}
 	}
-	for i, l := range lines {
-		span := min(paint.Measure(paint.Strong(0), l.text)+8, 1.7*p.Plan.Radii.X)
-		box := draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+float32(i-1)*paint.LineHeight, span, paint.LineHeight)
-		if !p.Pen.Free(paint.Inset(box, 1)) { // the race has the middle of a small ring
-			return
+	boxes := make([]draw.Rect, len(lines))
+	for _, up := range []float32{1, 2, 3} { // on a small ring nodes or the race can be in the way
+		for i, l := range lines {
+			span := min(paint.Measure(paint.Strong(0), l.text)+8, 1.7*p.Plan.Radii.X)
+			boxes[i] = draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+(float32(i)-up)*paint.LineHeight, span, paint.LineHeight)
 		}
-		p.Pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-		p.write(box, paint.Centred(paint.Strong(l.ink)), l.text)
+		if slices.ContainsFunc(boxes, func(box draw.Rect) bool { return !p.Pen.Free(paint.Inset(box, 1)) }) {
+			continue
+		}
+		for i, l := range lines {
+			p.Pen.List.Rect(boxes[i], 4, draw.Style{Fill: draw.Solid(draw.Background)})
+			p.write(boxes[i], paint.Centred(paint.Strong(l.ink)), l.text)
+		}
+		return
 	}
 }
 
@@ -231,7 +283,7 @@ func (p *Panels) drawRace(race query.EchoRace, area draw.Rect) {
 	switch {
 	case late && p.Event() >= race.Chosen:
 		words, ink = []string{"the echo is too late"}, draw.AlarmGlyph
-		if race.Alive != trace.NoEvent && race.Alive <= p.Event() {
+		if race.Alive != trace.NoEvent && race.Alive <= p.Event() && !p.Logged() {
 			by := trace.Duration(t.TimeOf(race.Alive)-t.TimeOf(race.Chosen)) + " too late"
 			words = []string{"the echo is " + by, by}
 		}

@@ -57,7 +57,7 @@ func (p *Panels) drawServers() {
 		if !labelled {
 			row = draw.Box(box.Min.X+4, box.Min.Y+24, box.Dx()-8, 17)
 		}
-		p.slots[Slot{id, ReplicaSlot, 0}] = paint.Centre(row)
+		p.slots[Slot{Node: id, Kind: ReplicaSlot}] = paint.Centre(row)
 		if len(squares) == 0 && labelled && !m.Logged {
 			p.write(draw.Box(row.Min.X, row.Min.Y+8, row.Dx(), row.Dy()), paint.Centred(paint.Small(draw.Muted)), "no replicas")
 		}

@@ -49,6 +49,7 @@ type Spot struct {
 	Status draw.Rect  // for its role and its process; of a client, for what it was told
 	Align  draw.Align // of what stands in Status
 	Panel  draw.Rect  // for its state
+	Tie    draw.Point // where a line from the node meets a state that stands apart from it; zero for none
 }
 
 // Plan is a stage laid out.

@@ -18,8 +18,12 @@ func (p *Plan) OnRing(place float32) draw.Point {
 // ring puts the members on the ring itself, and their state outside of it.
 func (p *Plan) ring() bool {
 	n := len(p.Members)
-	if p.upright() && n <= 4 && p.Size.Y >= 470 {
+	if p.upright() && n <= 4 && p.Size.Y >= 450 {
 		p.uprightRing()
+		return true
+	}
+	if p.upright() && n > 4 && n <= 6 && p.Size.Y >= 450 && p.Size.X < NarrowWidth {
+		p.crowdedRing()
 		return true
 	}
 	if n > 6 || p.Size.Y < Height-10 || p.Size.X < NarrowWidth {
@@ -108,6 +112,35 @@ func (p *Plan) uprightRing() {
 		}
 		s.Status, s.Panel = draw.Box(left, y, 184, line+2), draw.Box(left, y+line+2, 184, state-line-2)
 		p.Spots = append(p.Spots, s)
+	}
+	p.clientRow()
+}
+
+// crowdedRing is an upright ring with up to three states in a row. Not all of them can stand at their nodes, so lines tie them.
+func (p *Plan) crowdedRing() {
+	const radius, state, edge = 26, 96, 3
+	n, top, bottom := len(p.Members), float32(pillHigh+22), p.Size.Y-4
+	above := float32(math.Cos(math.Pi / float64(n))) // how far the nodes reach from the middle, as parts of the half axis
+	below := max(above, float32(n%2))
+	p.Radii = draw.Point{X: p.Size.X/2 - radius - 20, Y: min(130, (bottom-top-2*(state+radius+8))/(above+below))}
+	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top+bottom)/2 + (above-below)*p.Radii.Y/2}
+	p.Spots = make([]Spot, n)
+	for row, members := range [2][]int{[]int{5, 0, 1}[6-n:], {4, 3, 2}} { // from the left
+		pitch := p.Size.X / float32(len(members))
+		for k, i := range members {
+			box := draw.Box(float32(k)*pitch+edge, p.Middle.Y-above*p.Radii.Y-radius-8-state, pitch-2*edge, state)
+			s := Spot{Node: p.Members[i], At: p.OnRing(float32(i)), Radius: radius, Align: draw.Center}
+			if s.Tie.Y = box.Max.Y; row == 1 {
+				box = draw.Box(box.Min.X, p.Middle.Y+below*p.Radii.Y+radius+8, box.Dx(), state)
+				s.Tie.Y = box.Min.Y
+			}
+			s.Tie.X = max(box.Min.X+12, min(s.At.X, box.Max.X-12))
+			s.Status, s.Panel = draw.Box(box.Min.X, box.Min.Y, box.Dx(), line+2), between(box.Min.X, box.Min.Y+line+2, box.Max.X, box.Max.Y)
+			if row == 1 { // the line is to meet the state
+				s.Status, s.Panel = between(box.Min.X, box.Max.Y-line-2, box.Max.X, box.Max.Y), between(box.Min.X, box.Min.Y, box.Max.X, box.Max.Y-line-2)
+			}
+			p.Spots[i] = s
+		}
 	}
 	p.clientRow()
 }

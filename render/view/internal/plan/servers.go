@@ -103,7 +103,7 @@ func (p *Plan) card(box draw.Rect) Spot {
 func (p *Plan) aside(id trace.NodeID, i, of int, card draw.Rect) Spot {
 	if !p.wide() {
 		const radius = 26
-		left, pitch := float32(margin), (p.Size.X-margin)/2
+		left, pitch := float32(margin+8), (p.Size.X-margin-8)/2 // the client's messages pass at the left
 		if !p.upright() {
 			left, pitch = p.Size.X*0.41, p.Size.X*0.29
 		}

@@ -1,0 +1,118 @@
+package course
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/player"
+	"tabletop/render/view"
+)
+
+func TestStopsAgreeWithTheirCaptions(t *testing.T) {
+	for _, c := range []struct {
+		scene      string
+		stop       int
+		has, lacks []string
+	}{
+		{"kudu-basics", 3, []string{"table orders", "tablet #1", "tablet #2"}, []string{"full report"}},
+		{"kudu-1353", 9, []string{"begun, not yet done"}, []string{"OK"}},
+		{"kudu-1353-recorded", 3, []string{"server t1 is registered"}, nil},
+		{"kudu-3266-log", 5, []string{"none known", "in fact B leads"}, nil},
+		{"failover", 7, []string{"ts-1: being read"}, []string{"not reported", "?"}},
+		{"failover", 9, []string{"OK", "lacks invoices", "lacks entry 8", "lacks entry 9"}, nil},
+		{"alter-delete-through-failover", 3, []string{"Cut from 3 servers", "Cut from M1"}, []string{"cut"}},
+		{"alter-delete-through-failover", 7, []string{"lacks entry 10"}, []string{"lacks orders"}},
+		{"first-start", 1, nil, []string{"negotiate"}},
+		{"first-start", 2, []string{"my uuid: bd1333c3"}, []string{"negotiate"}},
+		{"cassandra-17461", 1, []string{"key 0"}, nil},
+		{"cassandra-17461-v1", 1, []string{"unknown to node1"}, []string{"key 0"}},
+		{"cassandra-17461-v1", 4, []string{"node1's proposal", "node4's proposal"}, nil},
+		{"cassandra-17461-recorded", 2, nil, []string{"choose replicas"}},
+		{"cassandra-17461-recorded", 5, []string{"the echo is too late"}, nil},
+	} {
+		l := lessonNamed(t, c.scene)
+		words := pictureOf(l.toStop(l.model(), c.stop), desktop).words()
+		assert.Subset(t, words, c.has, "%s, stop %d", c.scene, c.stop)
+		for _, wrong := range c.lacks {
+			assert.NotContains(t, words, wrong, "%s, stop %d", c.scene, c.stop)
+		}
+	}
+}
+
+func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
+	found := 0
+	for _, l := range allLessons(t) {
+		for i, stop := range l.Story.Stops {
+			if l.Run.Scene.ID == "recover-dead-master" && strings.Contains(stop.Caption, "is stale") {
+				m := l.toStop(l.model(), i+1)
+				leads := trace.Role(m.Cursor.Node(l.Story.Trace.Lookup("M1")).In(m.Group).Role.V) == trace.Leader
+				assert.Equal(t, leads, slices.Contains(pictureOf(m, desktop).words(), "STALE"), l.name())
+				found++
+			}
+		}
+	}
+	assert.Positive(t, found)
+}
+
+func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
+	l := lessonNamed(t, "cassandra-17461-recorded")
+	p := pictureOf(l.toStop(l.model(), 5), desktop)
+	crossed := func(name string) bool {
+		node := p.Places[slices.IndexFunc(p.members(), func(n view.Place) bool { return l.Story.Trace.Node(n.Node).Name == name })]
+		return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
+			return op.Kind == draw.CircleOp && op.Style.Fill.Token == draw.Background && op.At != node.At && distance(op.At, node.At) < node.Radius+25
+		})
+	}
+	assert.True(t, crossed("node3"))
+	assert.False(t, crossed("node2"))
+}
+
+func TestATabletGoesFromTheMastersDiskToAServer(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	m := l.toStop(l.model(), 4)
+	send := query.MessageOf(l.Story.Trace, *m.About)
+	m.About = nil
+	for l.Story.Trace.Events[m.Cursor.Event()].Cause != send {
+		seek(m, m.Cursor.Event()+1)
+	}
+	leaving, chip := wordsAt(m, send, 0.001, "create orders #1"), wordsAt(m, send, 0.001, "tablet #1")
+	require.Len(t, chip, 1)
+	assert.True(t, slices.ContainsFunc(leaving, func(at draw.Point) bool { return apart(at.Y, chip[0].Y) < 3 }))
+}
+
+func TestAMessageWithoutRoomBesideAnOpenedMasterIsADot(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	m, tr := l.toStop(l.model(), 3), l.Story.Trace
+	send := trace.EventID(slices.IndexFunc(tr.Events, func(e trace.Event) bool { return e.Group == m.Group && tr.Text(e.Text) == "append 1.3" }))
+	require.Positive(t, send)
+	m.About, m.Flights = nil, []player.Flight{{Send: send, Progress: 0.5}}
+	assert.NotContains(t, pictureOf(m, desktop).words(), "create orders")
+}
+
+func TestSandboxesAndChallengesBeginWithThePicture(t *testing.T) {
+	for _, l := range slices.Concat(allLessons(t), madeUp(t)) {
+		sc, m := l.Run.Scene, l.model()
+		m.Cursor.SeekTime(l.Story.Trace.End())
+		m.At, m.Focus.Diagram = l.Story.Trace.End(), query.LogDiagram
+		switch state := m.State(); {
+		case !sc.Sandbox || sc.ID == "made-up" && (!state.HasRing() || len(state.NodesOf(trace.Member)) > 6):
+			continue
+		case state.HasRing():
+			m.Focus.Diagram = query.RingDiagram
+		case len(sc.Servers) > 0:
+			m.Focus.Diagram = query.MapDiagram
+		}
+		for _, stage := range []draw.Point{desktop, upright, across} {
+			p := pictureOf(m, stage)
+			assert.True(t, p.Pictured(), "%s, %v", l.name(), stage)
+			assert.Empty(t, p.covered(), "%s, %v", l.name(), stage)
+		}
+	}
+}
