@@ -96,6 +96,7 @@ func TestTheSceneOfARecording(t *testing.T) {
 }
 
 func TestStaleAnswersOfKudu(t *testing.T) {
+	t.Parallel()
 	n := seeds(100, Seeds)
 	r, scene := rehearse(t, ofLogs(t, logsBelow(t, capturetest.Path(t, "captures/kudu/run1-3266")), Options{}), n)
 	assert.Positive(t, r.Fit.Shown)
@@ -104,6 +105,7 @@ func TestStaleAnswersOfKudu(t *testing.T) {
 }
 
 func TestLeaderChangesOfEtcd(t *testing.T) {
+	t.Parallel()
 	logs := logsBelow(t, capturetest.Path(t, "captures/etcd/run1"))
 	in := ofLogs(t, logs, Options{})
 	r, scene := rehearse(t, in, 30)
@@ -167,6 +169,7 @@ func faultsIn(t *trace.Trace) (all []string) {
 }
 
 func TestRoundTrip(t *testing.T) {
+	t.Parallel()
 	for _, scene := range scenes.Catalogue() {
 		if scene.Kind == scenes.Recorded || scene.System != "kudu" || scene.Sandbox {
 			continue

@@ -94,6 +94,7 @@ func decorations() []decoration {
 }
 
 func TestDecorationsDoNotMatter(t *testing.T) {
+	t.Parallel()
 	all := recordings(t)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		want := essence(t, read(t, all[name], options()))
@@ -138,6 +139,7 @@ func excerpt(logs []captured, random *rand.Rand) (kept []captured, how string) {
 
 // The reports of the whole recordings agree with their ground truth, which other tests show.
 func TestAnExcerptInventsNothing(t *testing.T) {
+	t.Parallel()
 	violations := []string{check.DoubleVote, check.TermRegression, check.ElectionSafety, check.StaleRead, check.NotFoundAfterCreate, check.Contradiction}
 	for _, path := range []string{"kudu/run1-3266", "kudu/run2-ddl", "kudu/run4-migrate", "etcd/run1", "etcd/run3-debug", "cassandra/run1-lwt"} {
 		logs := capturedBelow(t, capturetest.Path(t, "captures/"+path))
@@ -168,6 +170,7 @@ func samePause(part, whole report.Report, p, q report.Pause) bool {
 
 // Clocks that each drift by less than 500 ppm never look as if one had been set.
 func TestDriftIsNoStep(t *testing.T) {
+	t.Parallel()
 	for _, path := range []string{"kudu/run1-3266", "kudu/run2-ddl", "kudu/run3-verbose", "kudu/run4-migrate", "etcd/run1", "etcd/run3-debug", "cassandra/run1-lwt", "cassandra/run2-trace"} {
 		logs := slices.DeleteFunc(capturedBelow(t, capturetest.Path(t, "captures/"+path)), func(c captured) bool { return !isLog(c.name) })
 		stamp, layout := stampPattern(strings.HasPrefix(path, "etcd"))

@@ -16,6 +16,7 @@ import (
 
 // The bounds are what so few runs of the real test allow. docs/calibration.md has the table that this prints.
 func TestCalibrationOfTheEchoRace(t *testing.T) {
+	t.Parallel()
 	s, seeds, before := find(t, "cassandra-17461"), seedsOf(300, 4000), 0
 	for _, c := range []struct {
 		machine, delay string
@@ -38,6 +39,7 @@ func TestCalibrationOfTheEchoRace(t *testing.T) {
 }
 
 func TestTheFixesOfTheEchoRaceNeverFail(t *testing.T) {
+	t.Parallel()
 	s := find(t, "cassandra-17461")
 	for _, o := range []Options{{Variant: "v2-retry"}, {Variant: "v2-retry", Settings: set("echo", "natural", "machine", "loaded")},
 		{Variant: "v2-wait", Settings: set("echo", "late")}, {Variant: "v2", Settings: set("machine", "fresh-jvm")}} {

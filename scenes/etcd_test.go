@@ -12,6 +12,7 @@ import (
 // check-quorum does not help a leader that was frozen, and without pre-vote nobody tells it that its term is past, which
 // counts when its sockets' content is lost.
 func TestTheWhatIfsUnderEtcdsTimers(t *testing.T) {
+	t.Parallel()
 	source, err := files.ReadFile("kudu-3266.scene")
 	require.NoError(t, err)
 	variants := "-- variants --\n"

@@ -25,6 +25,7 @@ func questionsOf(r *Run) (all []*Question) {
 
 // The right answer is what the run did, whatever seed, variant and settings it has.
 func TestTheAnswersAreTheEngines(t *testing.T) {
+	t.Parallel()
 	for id, operation := range map[string]string{"kudu-3266": "open table-1", "kudu-3266-recovered": "open table-0"} {
 		s := find(t, id)
 		for _, v := range s.Variants {

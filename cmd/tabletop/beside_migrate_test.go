@@ -11,7 +11,7 @@ import (
 
 // One master becomes two and three; one of them is lost with its disks, removed, and replaced at its address.
 func TestBesideARecordedMigration(t *testing.T) {
-	b := alike(t, "kudu/run4-migrate", 2648, engine.Config{Masters: []string{"m1"}, Joining: []string{"m2", "m3"},
+	b := alike(t, "kudu/run4-migrate", 2664, engine.Config{Masters: []string{"m1"}, Joining: []string{"m2", "m3"},
 		Servers: []string{"t1", "t2", "t3"}})
 	require.Equal(t, b.recorded.results, b.ours.results)
 	require.Equal(t, b.recorded.masters("m1"), b.ours.masters("m1"))
