@@ -48,7 +48,7 @@ func All() []*Analyzer {
 		ofAll("no-space", "A database reached its quota.", (*pass).noSpace, check.NoSpace),
 		ofAll("membership", "A member was added, promoted or removed, or forced to go on alone.", (*pass).memberships, check.JoinPhase),
 		ofAll("late-view", "A node saw a peer come up long after that saw it.", (*pass).lateViews, check.LateView),
-		ofAll("unreachable", "A node fell silent when others missed it, and never wrote again.", (*pass).lostForGood, check.PeerView),
+		ofAll("unreachable", "A node's log ends when others lose contact with it, and it never logs again.", (*pass).lostForGood, check.PeerView),
 		ofAll("hard-state", "A node voted twice in a term, or its term went back.", (*pass).hardStates, check.DoubleVote, check.TermRegression),
 		ofAll("clock-error", "Pairs of lines that no offset, drift or step of the clocks explains.", (*pass).clockDoubts, check.ClockUnrepairable),
 		ofAll("clock-set-back", "A log's own stamps go back.", (*pass).backSteps, check.ClockStep),
