@@ -84,6 +84,7 @@ func (p *page) object() js.Value {
 	object.Set("slides", js.FuncOf(func(js.Value, []js.Value) any { return p.slides() }))
 	object.Set("nextPicture", js.FuncOf(func(js.Value, []js.Value) any { return pixelsOf(p.session.NextPicture(p.palette)) }))
 	object.Set("preview", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.previewed(args[0].String()) }))
+	object.Set("previewPlace", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.shown().Place()) }))
 	object.Set("trace", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go p.write(args[0])
 		return nil

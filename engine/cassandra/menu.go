@@ -14,8 +14,8 @@ import (
 func (s *System) Menus() map[string]sim.Menu {
 	running := sim.While(trace.Running)
 	return map[string]sim.Menu{
-		"insert":       {Label: "Insert if absent", Unavailable: running, Suggest: suggest, Shortcut: writes(false)},
-		"cas":          {Label: "Compare and set", Unavailable: running, Suggest: suggest, Shortcut: writes(true)},
+		"insert":       {Label: "Insert if absent", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
+		"cas":          {Label: "Compare and set", Unavailable: running, Suggest: suggest, Shortcut: overwrites},
 		"read":         {Label: "Read", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always},
 		"filter":       {Label: "Drop some messages", Suggest: suggest},
 		"forget":       {Label: "Forget a node", Unavailable: running},
@@ -25,17 +25,15 @@ func (s *System) Menus() map[string]sim.Menu {
 	}
 }
 
-// writes makes a verb the Write button while a write was, or was not, applied to the key that is suggested.
-func writes(written bool) func(*trace.Cursor) sim.Shortcut {
-	return func(c *trace.Cursor) sim.Shortcut {
-		key := suggest(c, "KEY")[0]
-		if written == slices.ContainsFunc(trace.Operations(c.Trace()), func(o trace.Operation) bool {
-			return o.End <= c.Event() && o.Result == vocab.ResultApplied && strings.HasPrefix(o.Target, key+" ")
-		}) {
-			return sim.Write
-		}
-		return sim.NoShortcut
+// overwrites makes a verb the Write button once a write was applied to the key that is suggested.
+func overwrites(c *trace.Cursor) sim.Shortcut {
+	key := suggest(c, "KEY")[0]
+	if slices.ContainsFunc(trace.Operations(c.Trace()), func(o trace.Operation) bool {
+		return o.End <= c.Event() && o.Result == vocab.ResultApplied && strings.HasPrefix(o.Target, key+" ")
+	}) {
+		return sim.Write
 	}
+	return sim.NoShortcut
 }
 
 func withStatus(want vocab.RingStatus, otherwise string, next func(*trace.Cursor, trace.NodeID) string) func(*trace.Cursor, trace.NodeID) string {

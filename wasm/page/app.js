@@ -2,13 +2,20 @@
 // the earlier one gets a callback.
 
 import { Actions } from "./actions/actions.js";
+import { Hero } from "./course/hero.js";
 import { ChecksPane } from "./details/checkspane.js";
 import { Inspector } from "./details/inspector.js";
 import { NodePane } from "./details/nodepane.js";
 import { SetupPane } from "./details/setuppane.js";
 import { Tabs } from "./details/tabs.js";
+import { LearnBar } from "./learn/bar.js";
+import { Closing } from "./learn/closing.js";
+import { HandsOn } from "./learn/handson.js";
+import { Steps } from "./learn/steps.js";
+import { LearnText } from "./learn/text.js";
 import { LessonPane } from "./lesson/lessonpane.js";
 import { $, el } from "./lib/dom.js";
+import { learning } from "./lib/learning.js";
 import { currentTheme } from "./lib/look.js";
 import { FilesPane } from "./logs/filespane.js";
 import { LogPane } from "./logs/logpane.js";
@@ -39,7 +46,7 @@ import { Transport } from "./transport/transport.js";
 export function createApp(go, front, extra) {
   const host = globalThis.tabletopHost;
   const refresh = () => renderer.refresh();
-  const openScene = (id) => loader.openScene(id);
+  const openScene = (id) => loader.openScene(id).then(startSandbox);
   const inspect = (event) => inspector.show(event);
   const markLines = (refs) => logPane.mark(refs);
 
@@ -52,7 +59,7 @@ export function createApp(go, front, extra) {
   const tabs = new Tabs({ front, refresh });
   const loader = new Loader({ simulator, act, archive, renderer, addressBar, toast });
   const opener = new Opener({ toast, openFiles: (files, together) => loader.openFiles(files, together) });
-  const links = new Links({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles: () => opener.show() });
+  const links = new Links({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles: () => opener.show(), onFresh: startSandbox });
   const lastStop = new LastStop({ act, toast, tabs, followLink: () => links.followAgain() });
 
   const problems = simulator.offer(extra);
@@ -68,6 +75,8 @@ export function createApp(go, front, extra) {
   const sweep = new Sweep({ simulator, act, addressBar, toast, rehearsal });
   const keys = new Keys({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines });
   const logPane = new LogPane({ simulator, act, archive });
+  const steps = new Steps({ simulator });
+  const stage = new Stage({ simulator, act, toast, menu, actions, inspect, aim: (client, server) => handsOn.aim(client, server), webgl: host.webgl });
 
   // where the rows of findings and of a summary lead
   const goTo = {
@@ -84,20 +93,26 @@ export function createApp(go, front, extra) {
     rehearsal: (at_us) => rehearsal.begin(at_us),
   };
 
+  const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo });
+  const text = new LearnText({ simulator, act, steps, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
+  const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene });
+
   renderer.parts = [
-    front, lastStop, presenter,
+    new LearnBar({ simulator, act, refresh, menu, tabs, share }),
+    front, new Hero({ simulator, front, reduced: host.reduced, resized: () => stage.resized() }), lastStop, presenter,
     new Header({ simulator, act, archive, front, tabs, share, presenter, keys, openScene }),
     new Caption(),
     new Tape({ act }),
     new Transport({ act }),
-    new Stage({ simulator, act, toast, menu, actions, inspect, webgl: host.webgl }),
-    new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo }),
+    stage, lessonPane, text, handsOn,
+    new Closing({ simulator, act, refresh, steps }),
+    steps,
     new NodePane({ simulator, act, refresh, archive, actions }),
     new ChecksPane({ simulator, refresh, goTo }),
     new SetupPane({ act, opener, share, sweep }),
     logPane,
     new FilesPane({ act, refresh, archive, opener, share, goTo, correctClocks: (on) => loader.correctClocks(on) }),
-    new Census({ simulator, busy: () => archive.busy || sweep.sweep?.running }),
+    new Census({ simulator, busy: () => learning() || front.shown || archive.busy || sweep.sweep?.running }),
     actions, diagram, inspector, rehearsal, tabs, toast, menu,
   ];
 
@@ -105,7 +120,7 @@ export function createApp(go, front, extra) {
   function act(intent) {
     simulator.problem = "";
     try {
-      const answer = simulator.call({ ...intent, animate: true });
+      const meant = steps.interpret(intent), answer = meant ? simulator.call({ ...meant, animate: true }) : {};
       toast.clear();
       if (answer.notice) toast.alert(answer.notice);
       refresh();
@@ -115,6 +130,11 @@ export function createApp(go, front, extra) {
       refresh();
       return undefined;
     }
+  }
+
+  // startSandbox has a sandbox run when a learner opens it.
+  function startSandbox() {
+    if (learning() && simulator.query("place").live?.sandbox) simulator.call({ type: "play" });
   }
 
   // perform is window.tabletop.do: movements are complete when it resolves.

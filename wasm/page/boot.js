@@ -4,6 +4,9 @@ import { $, el } from "./lib/dom.js";
 import { Front } from "./course/front.js";
 import { addFonts, load } from "./load.js";
 import { applyLayout, applyTheme } from "./lib/look.js";
+import { applyLearning } from "./lib/learning.js";
+import { listenToDeck } from "./present/deck.js";
+import { watchIdleness } from "./present/idle.js";
 import { keepForOffline } from "./runtime/program.js";
 import { viewedFiles } from "./runtime/viewed.js";
 
@@ -30,6 +33,9 @@ window.tabletop = {
 };
 
 applyLayout();
+applyLearning(document.documentElement.dataset.view !== undefined);
+watchIdleness();
+listenToDeck();
 applyTheme();
 introduceLink();
 const front = new Front();
@@ -40,6 +46,7 @@ addEventListener("hashchange", () => { // the app does this once it runs
   introduceLink();
 });
 $("sandbox").addEventListener("click", () => ready.then(() => app.openScene("sandbox")).then(() => $("stage").focus(), () => {}));
+$("front-theme").addEventListener("click", () => $("theme").click());
 
 // introduceLink takes away what index.html says of the first lesson, if the address leads elsewhere.
 function introduceLink() {
@@ -48,7 +55,7 @@ function introduceLink() {
   const introduced = $("first").querySelector("h1")?.dataset.scene; // none on a page that was made for its own files
   if (!name || !introduced || name === introduced) return;
   $("first").replaceChildren(el("p", { class: "kind" }, "Opening"), el("h1", { "data-scene": name }, name), $("load"));
-  $("scene").options[0].text = name;
+  $("scene").options[0].text = $("title").textContent = name;
   $("variant").options[0].text = fields.get("variant") ?? "";
   $("caption").textContent = $("stop-number").textContent = "";
   document.title = `Tabletop · ${name}`;

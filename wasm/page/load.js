@@ -74,7 +74,7 @@ async function count(response, progress) {
 
 // addFonts gives the document the faces of the stage, which the simulator has, so that they are loaded once. It resolves when the
 // document can draw with them.
-export async function addFonts(go) {
+export async function addFonts(go, { FontFace, document } = window) {
   const faces = JSON.parse(go.faces());
   await Promise.all(faces.map(async ({ family, weight }, i) => {
     const face = new FontFace(family, go.font(i), { weight: String(weight) });

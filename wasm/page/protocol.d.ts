@@ -528,6 +528,7 @@ export interface Turn {
 
 export interface Variant {
   id: string;
+  title: string;
   text: string;
   outcome: string;
 }

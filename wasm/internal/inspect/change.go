@@ -58,7 +58,7 @@ func changeAround(t *trace.Trace, group trace.GroupID, e trace.EventID) Change {
 // weight says how much an event matters, 0 for not at all.
 func weight(t *trace.Trace, group trace.GroupID, id trace.EventID) int {
 	switch e := &t.Events[id]; {
-	case e.Group != 0 && e.Group != group:
+	case e.Group != 0 && e.Group != group, e.At == 0 && (e.Kind == trace.Start || e.Kind == trace.Crash): // how the run begins is no change
 		return 0
 	case e.Kind.IsSend():
 		if query.ProminenceOf(t, id, trace.NoEvent) == query.Shown {

@@ -85,8 +85,9 @@ func (t Table) AddNode() (commands []string, why string) {
 	return nil, ""
 }
 
+// offerFor returns the verb of a shortcut. Of several the last counts, so that a special case can follow the general one.
 func (t Table) offerFor(which sim.Shortcut) engine.Offer {
-	for _, o := range t.Offers {
+	for _, o := range slices.Backward(t.Offers) {
 		if o.Shortcut != nil && o.Shortcut(t.Cursor) == which {
 			return o
 		}

@@ -56,6 +56,7 @@ type Lesson struct {
 
 type Variant struct {
 	ID      string `json:"id"`
+	Title   string `json:"title"` // empty where the id says enough
 	Text    string `json:"text"`
 	Outcome string `json:"outcome"`
 }

@@ -33,7 +33,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), dateOf(o, 0)
 	}
 	for _, v := range sc.Variants {
-		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)})
+		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)})
 	}
 	values := map[string]string{}
 	for _, set := range r.Settings {

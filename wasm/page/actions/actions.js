@@ -1,6 +1,7 @@
 // Acting on the cluster: the buttons on the stage and the menus. Their entries come from the system's verb table.
 
 import { button, element } from "../lib/controls.js";
+import { learning } from "../lib/learning.js";
 import { askArguments, commandLine, commandOf } from "./prompt.js";
 
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -11,6 +12,9 @@ import { askArguments, commandLine, commandOf } from "./prompt.js";
 /** @import { Action, Lesson, State, Target } from "../protocol.js" */
 /** @typedef {{name: string, on: boolean, run: () => void, key?: string, verb?: string, title?: string, why?: string}} Item */
 /** @typedef {{x: number, y: number}} Point */
+
+/** The level of a node's menu that Learn keeps under More. */
+const everything = "All actions";
 
 export class Actions {
   keepScript = false;
@@ -45,10 +49,12 @@ export class Actions {
    * @returns {boolean} whether it was carried out
    */
   command(text) {
+    if (learning() && this.simulator.query("isTurn", text)) return !!this.act({ type: "step" });
     const before = this.simulator.query("place");
     const scripted = !before.live && (this.keepScript || before.beside);
     if (!this.act({ type: scripted ? "command" : "act", text })) return false;
     if (!scripted && !before.live) {
+      if (learning()) this.act({ type: "play" });
       this.toast.say("You have taken over: the script has stopped.", { name: "Keep the script running", run: () => {
         this.keepScript = true;
         if (this.act({ type: "lesson" })) this.command(text);
@@ -92,8 +98,11 @@ export class Actions {
    * @param {Point} [at] in the window; without it the menu opens below the stage's buttons
    */
   open(target, at, submenu = "") {
-    if (this.simulator.finished) return;
-    const stage = element("stage").getBoundingClientRect(), tools = element("tools").getBoundingClientRect();
+    if (this.simulator.finished) {
+      if (learning()) this.toast.say("This is a recording: it shows what happened, and takes no commands.", undefined);
+      return;
+    }
+    const stage = element("stage").getBoundingClientRect(), tools = element(learning() ? "more" : "tools").getBoundingClientRect();
     const name = nameOf(target);
     const more = submenu && ` › ${submenu}`;
     this.menu.open(
@@ -101,7 +110,7 @@ export class Actions {
       (/** @type {DOMRect} */ { width, height }) => {
         if (!at) return [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)];
         // clear of the node's words where there is room, else of the node
-        const left = [170, 44].flatMap((gap) => [at.x + gap, at.x - gap - width]).find((x) => x >= 8 && x + width <= innerWidth - 8) ?? 8;
+        const left = (learning() ? [44] : [170, 44]).flatMap((gap) => [at.x + gap, at.x - gap - width]).find((x) => x >= 8 && x + width <= innerWidth - 8) ?? 8;
         return [left, Math.min(at.y + 8, stage.bottom - height - 8)]; // the caption stays readable
       });
   }
@@ -117,12 +126,15 @@ export class Actions {
     const all = this.list(target);
     /** @type {(name: string, to: Target, level?: string) => Item} */
     const leadTo = (name, to, level) => ({ name, on: true, key: "›", run: () => this.open(to, at, level) });
+    const brief = learning() && !!target.node && !target.peer; // the first level is then the common actions, and More the usual one
+    if (brief && !submenu) return [...this.common(state, target), leadTo("More", target, everything)];
+    if (submenu === everything) submenu = "";
     const verbs = all.filter((a) => a.submenu === submenu).map((a) => ({
       name: a.label + (a.args.some((arg) => arg.label) ? "…" : ""), verb: a.verb, title: a.help, on: !a.unavailable, why: a.unavailable,
       run: () => this.choose(a, target),
     }));
     if (submenu) return [...verbs, { ...leadTo("Back", target), key: "‹" }];
-    const more = [...new Set(all.map((a) => a.submenu))].filter(Boolean).map((name) => leadTo(name, target, name));
+    const more = [...new Set(all.map((a) => a.submenu))].filter(Boolean).map((name) => leadTo(brief && name === "More" ? "Rarely needed" : name, target, name));
     if (target.peer) return [...verbs, ...more, leadTo("Other direction", { node: target.peer, peer: target.node })];
     const { node } = target;
     if (node) return [...verbs, ...more, { name: "See what it believes", key: "V", on: true, run: () => this.diagram.lens(node) }];
@@ -136,6 +148,21 @@ export class Actions {
         this.open(target, at);
       } }]),
     ];
+  }
+
+  /**
+   * Returns what a learner is offered first on a node, behind the command that is their turn.
+   * @param {State} state
+   * @param {Target} target
+   * @returns {Item[]}
+   */
+  common({ turn, nodes }, { node = "" }) {
+    const items = this.simulator.query("common", node).map((s) => ({ name: s.label, verb: s.verb, on: !s.unavailable, why: s.unavailable,
+      key: this.simulator.query("isTurn", s.command) ? "your turn" : "", run: () => this.command(s.command) }));
+    const marked = turn && (turn.nodes.length ? turn.nodes.includes(node) : nodes.some((n) => n.id === node && n.kind === "client"));
+    if (!marked) return items;
+    const own = items.find((item) => item.key) ?? { name: turn.text.replace(/\.$/, ""), key: "your turn", on: true, run: () => this.act({ type: "step" }) };
+    return [own, ...items.filter((item) => item !== own)];
   }
 
   /**

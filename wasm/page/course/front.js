@@ -1,4 +1,4 @@
-// The front page: the course by chapter. It is plain links, so it works before the simulator has come, and it lies over the stage.
+// The front page: the core path and the other cases. It is plain links, so it works before the simulator has come, and it lies over the stage.
 
 import { element } from "../lib/controls.js";
 import { currentLayout } from "../lib/look.js";
@@ -47,7 +47,7 @@ export class Front {
   cover(on) {
     this.page.hidden = !on;
     document.body.classList.toggle("fronted", on);
-    for (const id of ["stage", "side", "tools"]) element(id).inert = on;
+    for (const id of ["bar", "stage", "text", "transport", "side", "tools"]) element(id).inert = on;
     (on ? element("front-load") : element("first")).append(element("load"));
   }
 

@@ -1,7 +1,9 @@
 // The switches of a scene: variant, seed and settings, each with the words of the scene file.
 
 import { $, el, fill, paragraphs } from "../lib/dom.js";
-import { ending, spoken } from "../lib/format.js";
+import { ending, spoken, variantName } from "../lib/format.js";
+import { learning } from "../lib/learning.js";
+import { fewFirst } from "../learn/settings.js";
 
 // what an empty value leaves to another setting
 const preset = "preset";
@@ -19,8 +21,9 @@ export class SetupPane {
   }
 
   render(state, lesson) {
-    if (lesson.version === this.version) return;
+    if (lesson.version === this.version && learning() === this.brief) return;
     this.version = lesson.version;
+    this.brief = learning();
     fill(this.pane,
       el("h2", {}, "Setup"),
       ...(lesson.trace ? this.finished(lesson) : this.switches(lesson, state.live?.sandbox)),
@@ -45,16 +48,14 @@ export class SetupPane {
       choice && el("h3", { id: "variants" }, "Variant"),
       choice && el("ul", { class: "choices", role: "radiogroup", "aria-labelledby": "variants" }, ...lesson.variants.map((v) => this.variant(v, lesson))),
       lesson.settings.length ? el("h3", {}, "Settings") : null,
-      ...lesson.settings.map((s) => this.setting(s)),
-      el("h3", {}, "The model"),
-      ...modelled(lesson),
+      ...fewFirst(lesson, (s) => this.setting(s), [el("h3", {}, "The model"), ...modelled(lesson)]),
     ];
   }
 
   variant(v, lesson) {
     const input = el("input", { type: "radio", name: "variant-choice", value: v.id, checked: v.id === lesson.variant, "data-key": `variant-${v.id}`,
       onchange: () => this.act({ type: "variant", variant: v.id }) });
-    return el("li", { role: "none" }, el("label", {}, input, el("span", {}, el("b", {}, spoken(v.id)), el("span", { class: "small" }, ` · ${ending(v.outcome)}`), el("span", { class: "help" }, v.text))));
+    return el("li", { role: "none" }, el("label", {}, input, el("span", {}, el("b", {}, variantName(v)), el("span", { class: "small" }, ` · ${ending(v.outcome)}`), el("span", { class: "help" }, v.text))));
   }
 
   setting(s) {

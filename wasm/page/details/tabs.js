@@ -1,6 +1,7 @@
 // The tabs of the side panel, with the keys that tabs have.
 
 import { $ } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
 
 export class Tabs {
   constructor({ front, refresh }) {
@@ -32,7 +33,7 @@ export class Tabs {
     const before = this.opened;
     if (state) this.opened = this.front.shown ? "" : `${state.scene} ${state.file}`;
     if (now !== this.tabs[0] && before !== this.opened) return this.show(this.tabs[0]);
-    if (now !== this.tabs[0] && !now?.offsetParent && (now.hidden || now.id !== "tab-inspect")) this.show(this.tabs[0]);
+    if (now !== this.tabs[0] && !now?.offsetParent && (now.hidden || (now.id !== "tab-inspect" && !learning()))) this.show(this.tabs[0]);
   }
 
   // open shows a tab by name, "node", and goes to a part of it.

@@ -2,6 +2,7 @@
 
 import { button } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
 import { remember } from "./ending.js";
 
 /** @import { Dispatch } from "../runtime/simulator.js" */
@@ -44,7 +45,7 @@ export class ChallengeBox {
     if (shown === this.shown) return;
     this.shown = shown;
     fill(this.box, ...(challenge ? this.parts(challenge, lesson, () => this.render(state, lesson)) : []));
-    if (news && !this.box.checkVisibility()) this.toast.say(`Solved. ${challenge.solution}`, undefined);
+    if (news && !learning() && !this.box.checkVisibility()) this.toast.say(`Solved. ${challenge.solution}`, undefined);
   }
 
   /**
@@ -52,7 +53,7 @@ export class ChallengeBox {
    * @param {Lesson} lesson
    * @param {() => void} again
    */
-  parts({ goal, allowed, hints, solved, solution }, lesson, again) {
+  parts({ goal, labels, hints, solved, solution }, lesson, again) {
     const situation = lesson.variants.find((v) => v.id === lesson.variant)?.text;
     const head = [el("h2", {}, lesson.title), ...this.glossary.mark([el("p", {}, situation), el("p", {}, el("b", {}, "Goal: "), goal)])];
     const restart = button("Start again", () => this.act({ type: "reset" }));
@@ -65,7 +66,7 @@ export class ChallengeBox {
       again();
     };
     return [...head,
-      el("p", { class: "small muted" }, `Click a node or the client to act, and press Play to see what comes of it. You may use: ${allowed.join(", ")}.`),
+      el("p", { class: "small muted" }, `Click a node or the client to act, and press Play to see what comes of it. You may use: ${labels.join(", ")}.`),
       el("ol", { "aria-label": "Hints", "aria-live": "polite" }, ...this.glossary.mark(hints.slice(0, this.hints).map((text) => el("li", {}, text)))),
       el("p", { class: "faults" }, this.hints < hints.length && button(`Hint ${this.hints + 1} of ${hints.length}`, hint, { "data-key": "hint" }), restart)];
   }

@@ -9,12 +9,13 @@ export const remember = (lesson) => lesson.remember.length > 0 &&
   el("div", { class: "remember" }, el("h3", {}, "What to remember"), el("ul", {}, ...lesson.remember.map((text) => el("li", {}, text))));
 
 /**
- * Returns the lesson that follows on the front page, where the user's own scenes come first.
+ * Returns the lesson that follows on the front page: the user's own scenes come first, then the core path, then the other cases.
  * @param {CatalogueEntry[]} catalogue
  * @param {State} state
  */
 export function following(catalogue, state) {
-  const course = catalogue.filter((entry) => entry.in_course && !entry.file).sort((a, b) => Number(b.own) - Number(a.own));
+  const rank = (/** @type {CatalogueEntry} */ entry) => (entry.own ? 0 : entry.core || catalogue.length);
+  const course = catalogue.filter((entry) => entry.in_course && !entry.file).sort((a, b) => rank(a) - rank(b));
   const at = course.findIndex((entry) => entry.id === state.scene);
   return at < 0 ? undefined : course.at(at + 1);
 }

@@ -13,10 +13,28 @@ export class Glossary {
   }
 
   /**
-   * Turns the first use of each term in the paragraphs of a text into a button. Scene.TermsIn has the same rule for handouts.
+   * Turns terms into buttons that add their meaning to the paragraph.
    * @param {HTMLElement[]} paragraphs
    */
   mark(paragraphs) {
+    return this.replace(paragraphs, (words, term, paragraph) => el("button", { type: "button", class: "term", "aria-expanded": "false", title: term.meaning,
+      onclick: (/** @type {Event} */ e) => toggle(/** @type {HTMLElement} */ (e.currentTarget), paragraph, term) }, words));
+  }
+
+  /**
+   * Gives terms a tooltip, for a text that has no room to grow.
+   * @param {HTMLElement[]} paragraphs
+   */
+  explain(paragraphs) {
+    return this.replace(paragraphs, (words, term) => el("dfn", { class: "term", tabindex: 0, "data-meaning": `${term.forms[0]}: ${term.meaning}` }, words));
+  }
+
+  /**
+   * Replaces the first use of each term in the paragraphs of a text. Scene.TermsIn has the same rule for handouts.
+   * @param {HTMLElement[]} paragraphs
+   * @param {(words: string, term: Term, paragraph: HTMLElement) => HTMLElement} by
+   */
+  replace(paragraphs, by) {
     const { system } = this.simulator.lesson;
     const terms = new Map(this.all.filter((term) => term.systems?.includes(system) ?? true)
       .flatMap((term) => term.forms.map((form) => [form.toLowerCase(), term])));
@@ -29,8 +47,7 @@ export class Glossary {
           const term = i % 2 ? terms.get(words.toLowerCase()) : undefined;
           if (!term || marked.has(term) || !isMeant(term, parts[i - 1], parts[i + 1])) return words;
           marked.add(term);
-          return el("button", { type: "button", class: "term", "aria-expanded": "false", title: term.meaning,
-            onclick: (/** @type {Event} */ e) => toggle(/** @type {HTMLElement} */ (e.currentTarget), paragraph, term) }, words);
+          return by(words, term, paragraph);
         }));
       }
     }

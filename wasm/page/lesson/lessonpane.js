@@ -2,6 +2,7 @@
 
 import { element } from "../lib/controls.js";
 import { el, fill, paragraphs, setText } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
 import { ChallengeBox } from "./challenge.js";
 import { nextLesson, remember } from "./ending.js";
 import { Glossary } from "./glossary.js";
@@ -72,6 +73,7 @@ export class LessonPane {
     this.challenge.render(state, lesson);
     if (state.challenge && !this.challenge.box.isConnected) this.read.prepend(this.challenge.box);
     else if (!state.challenge) this.challenge.box.remove();
+    if (!learning() && this.quiz.box.parentNode !== this.read) this.note.after(this.quiz.box); // the Learn layout had it
     this.quiz.render(state, lesson);
     this.hold(state);
     if (!this.pane.hidden) this.legend.render(state, lesson);
@@ -84,7 +86,7 @@ export class LessonPane {
     this.fresh = false;
     // the note to the stop is read first
     this.pane.scrollTop = this.read.scrollTop = this.held.scrollTop = 0;
-    this.quiz.reveal();
+    if (!learning()) this.quiz.reveal();
   }
 
   /**
@@ -138,7 +140,7 @@ export class LessonPane {
  * @param {string} text
  */
 function source(text) {
-  if (!text) return false;
+  if (!text || text === "no ticket") return false;
   const jira = /^(KUDU|CASSANDRA)-\d+$/.test(text) ? `https://issues.apache.org/jira/browse/${text}` : text;
   const link = /^https:\/\//.test(jira) ? el("a", { href: jira, rel: "noreferrer noopener", target: "_blank" }, text) : text;
   return el("p", { class: "source small muted" }, "Source: ", link);

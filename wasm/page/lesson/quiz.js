@@ -1,6 +1,8 @@
 // The quiz: what a scene asks at a stop, and what the run then decides. It never holds anybody up, and keeps no score.
 
 import { el, fill, paragraphs, withTags } from "../lib/dom.js";
+import { withNames } from "../learn/names.js";
+import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
 
 export class Quiz {
@@ -21,25 +23,26 @@ export class Quiz {
       this.told.clear();
     }
     this.version = lesson.version;
+    this.set = (text) => (learning() ? withNames(text, state, lesson.names) : withTags(text, lesson.nodes));
     const asked = lesson.trace ? [] : state.questions.filter((q) => q.stop <= state.step && state.step <= Math.max(q.stop, answerStop(q, lesson)));
     // which counts from 0, as traces do
     const decided = (q) => state.event > q.event;
-    const shown = JSON.stringify([lesson.version, state.step, asked.map((q) => [q.stop, decided(q)])]);
+    const shown = JSON.stringify([lesson.version, learning(), state.step, asked.map((q) => [q.stop, decided(q)])]);
     if (shown === this.shown) return;
     this.shown = shown;
-    for (const q of asked) this.announce(q, decided(q));
+    for (const q of asked) this.announce(q, decided(q), state.in_sight);
     const held = this.box.contains(document.activeElement);
-    fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.stop < state.step ? this.waiting(q, lesson) : this.question(q, lesson))));
-    if (held && !this.box.contains(document.activeElement)) this.pane.focus();
+    fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.stop < state.step ? this.waiting(q, lesson) : this.question(q))));
+    if (held && !this.box.contains(document.activeElement)) (learning() ? document.getElementById("stage") : this.pane).focus();
   }
 
   // announce tells a room, which sees no side panel but while it is asked, what the answer was.
-  announce(q, decided) {
+  announce(q, decided, step) {
     const news = decided && !this.told.has(q.stop) && q.answer !== null;
     if (!decided && this.told.has(q.stop)) this.toast.hide(); // it is asked again
     this.told[decided ? "add" : "delete"](q.stop);
     const { version } = this;
-    if (news && currentLayout() === "present") this.toast.sayWhile((state) => state.version === version, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
+    if (news && currentLayout() === "present" && !learning()) this.toast.sayWhile((state) => state.version === version && state.step <= step, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
   }
 
   // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is,
@@ -52,15 +55,15 @@ export class Quiz {
   }
 
   // question offers the options, as a group of radio buttons. Enter goes on; up and down choose.
-  question(q, lesson) {
+  question(q) {
     const id = `ask-${q.stop}`;
     return [
-      el("p", { class: "lead", id }, el("span", { class: "k" }, "What do you expect?"), ...withTags(q.text, lesson.nodes)),
+      el("p", { class: "lead", id }, el("span", { class: "k" }, "What do you expect?"), ...this.set(q.text)),
       el("fieldset", { role: "radiogroup", "aria-labelledby": id, "aria-live": "off", onkeydown: (e) => this.enter(e) },
         ...q.options.map((o, i) => el("label", {},
           el("input", { type: "radio", name: id, value: i, "data-key": `${id}-${i}`, checked: this.guesses.get(q.stop) === i,
             onchange: () => this.guesses.set(q.stop, i) }),
-          el("span", {}, ...withTags(o.text, lesson.nodes))))),
+          el("span", {}, ...this.set(o.text))))),
     ];
   }
 
@@ -72,29 +75,29 @@ export class Quiz {
 
   // waiting keeps a guess as it is: what the next stops tell may hint at the answer.
   waiting(q, lesson) {
-    return [el("p", { class: "lead" }, el("span", { class: "k" }, ...withTags(q.text, lesson.nodes)), `The answer comes at stop ${answerStop(q, lesson)}.`),
-      this.expected(q, lesson)];
+    return [el("p", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), `The answer comes at stop ${answerStop(q, lesson)}.`),
+      this.expected(q)];
   }
 
   // expected repeats a guess.
-  expected(q, lesson) {
+  expected(q) {
     const guess = this.guesses.get(q.stop);
-    return guess !== undefined && el("p", { class: "muted" }, "You expected: ", ...withTags(q.options[guess].text, lesson.nodes));
+    return guess !== undefined && el("p", { class: "muted" }, "You expected: ", ...this.set(q.options[guess].text));
   }
 
   // answer tells what the run has done, beside what the viewer expected; why, it tells who asks.
   answer(q, lesson) {
     const guess = this.guesses.get(q.stop), came = verdict(q, guess);
     return [el("details", {},
-      el("summary", { class: "lead" }, el("span", { class: "k" }, ...withTags(q.text, lesson.nodes)), q.answer !== null && el("span", {}, ...withTags(q.options[q.answer].text, lesson.nodes)), ...(came ? [" ", came] : [])),
-      guess !== q.answer && this.expected(q, lesson),
+      el("summary", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), q.answer !== null && el("span", {}, ...this.set(q.options[q.answer].text)), ...(came ? [" ", el("strong", { class: q.answer !== null && (guess === q.answer ? "good" : "bad") }, came)] : [])),
+      guess !== q.answer && this.expected(q),
       q.answer === null && el("p", { class: "muted" }, "None of the answers came true, or more than one did."),
       ...paragraphs(q.because, lesson.nodes))];
   }
 }
 
 // verdict is what came of a guess.
-const verdict = (q, guess) => (q.answer === null ? "This run does not settle it." : guess === undefined ? "" : guess === q.answer ? "As you expected." : "Not what you expected.");
+const verdict = (q, guess) => (q.answer === null ? "This run does not settle it." : guess === undefined ? "" : guess === q.answer ? "✓ As you expected." : "✗ Not what you expected.");
 
 // answerStop is the stop at which the answer is known, the last one if that comes later.
 function answerStop(q, lesson) {

@@ -60,5 +60,8 @@ export const thousands = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, ",");
 // spoken writes an id as words: read-index.
 export const spoken = (id) => id.replaceAll("-", " ");
 
+// variantName is a variant's title, or its id in words.
+export const variantName = (variant) => variant.title || spoken(variant.id);
+
 // ending names an outcome as the stage does.
 export const ending = (outcome) => (outcome === "anomaly" ? "wrong answer" : outcome);

@@ -28,8 +28,9 @@ export class Links {
    * @param {Toast} needs.toast
    * @param {() => void} needs.refresh
    * @param {() => void} needs.askForFiles
+   * @param {() => void} needs.onFresh is told when a link has opened a scene at no place of its own
    */
-  constructor({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles }) {
+  constructor({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles, onFresh }) {
     this.simulator = simulator;
     this.archive = archive;
     this.loader = loader;
@@ -38,6 +39,7 @@ export class Links {
     this.toast = toast;
     this.refresh = refresh;
     this.askForFiles = askForFiles;
+    this.onFresh = onFresh;
   }
 
   /**
@@ -99,6 +101,7 @@ export class Links {
         problems.push(messageOf(error));
       }
     }
+    if (done === open && !seek && !open.do && !open.until && !open.acts) this.onFresh();
     simulator.readCatalogue();
     simulator.problem = problems.join(" · ");
     if (simulator.problem) this.toast.alert(simulator.problem);

@@ -1,6 +1,7 @@
 // The speaker's own window: notes, the next stop and a timer. This page writes into it directly, which also works from a file.
 
 import { el, fill, paragraphs } from "../lib/dom.js";
+import { addFonts } from "../load.js";
 import { following } from "../lesson/ending.js";
 
 /** @import { Front } from "../course/front.js" */
@@ -41,7 +42,7 @@ export class Presenter {
 
   open() {
     if (this.window && !this.window.closed) return this.window.focus();
-    const opened = (this.window = window.open("", "", "popup,width=900,height=640"));
+    const opened = (this.window = window.open("", "", "popup,width=1000,height=640"));
     if (!opened) return this.toast.say("The browser has blocked the presenter window. Allow pop-ups for this page.", undefined);
     this.began ||= Date.now();
     this.shown = "";
@@ -59,6 +60,8 @@ export class Presenter {
     page.title = "Tabletop: presenter";
     page.documentElement.lang = "en";
     page.adoptedStyleSheets = [styleFor(opened)];
+    page.documentElement.dataset.theme = document.documentElement.dataset.theme;
+    addFonts(this.simulator.go, /** @type {Window & typeof globalThis} */ (opened));
     page.body.className = "presenter";
     /** @type {(name: string, run: () => void) => HTMLElement} */
     const control = (name, run) => el("button", { type: "button", onclick: (/** @type {MouseEvent} */ e) => {
@@ -83,6 +86,14 @@ export class Presenter {
     return next && el("button", { type: "button", onclick: () => (location.hash = `#scene=${encodeURIComponent(next.id)}`) }, `Next: ${next.title}`);
   }
 
+  nextPicture() {
+    const picture = /** @type {[Uint8ClampedArray<ArrayBuffer>, number, number] | null} */ (/** @type {unknown} */ (this.simulator.go.nextPicture()));
+    if (!picture) return false;
+    const [pixels, width, height] = picture, canvas = el("canvas", { width, height, "aria-hidden": "true" });
+    canvas.getContext("2d").putImageData(new ImageData(pixels, width, height), 0, 0);
+    return canvas;
+  }
+
   tick() {
     const seconds = Math.floor((Date.now() - this.began) / 1000);
     this.timer.textContent = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
@@ -105,7 +116,7 @@ export class Presenter {
       ...notes(stop ? (stop.occurred && stop.note) || "" : lesson.story),
       asked && el("aside", {}, el("b", {}, `Ask: ${asked.text}`),
         el("ol", {}, ...asked.options.map((o, i) => el("li", {}, o.text, i === asked.answer && el("b", {}, " ✓")))), ...notes(asked.because)));
-    if (next) fill(this.next, el("small", {}, "Next"), el("h2", {}, next.caption), ...notes(next.occurred ? next.note : "This does not happen in this run."));
+    if (next) fill(this.next, el("small", {}, "Next"), this.nextPicture(), el("h2", {}, next.caption), ...notes(next.occurred ? next.note : "This does not happen in this run."));
     else if (improvised) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
     else fill(this.next, el("small", {}, "The end"), ...lesson.remember.map((text) => el("h2", {}, text)), this.onward(state));
   }

@@ -1,7 +1,7 @@
 // The header: which scene, variant and seed, the clock, who leads, and the page's own buttons.
 
 import { $, fill, el, options, setText, tag } from "../lib/dom.js";
-import { clock, ending, spoken } from "../lib/format.js";
+import { clock, ending, variantName } from "../lib/format.js";
 import { applyTheme, currentLayout, currentTheme, togglePresent } from "../lib/look.js";
 
 const narrow = matchMedia("(max-width: 700px)");
@@ -56,7 +56,7 @@ export class Header {
     // its variants are clusters, which have no names but what is in them
     const own = lesson.trace && lesson.recorded;
     const variants = lesson.trace && !lesson.recorded ? [[state.variant, state.variant || "–"]]
-      : lesson.variants.map((v) => [v.id, own ? v.text : spoken(v.id), v.text]);
+      : lesson.variants.map((v) => [v.id, own ? v.text : variantName(v), v.text]);
     options($("variant"), variants, state.variant);
     $("variant").disabled = lesson.trace && lesson.variants.length < 2;
     $("variant").parentElement.hidden = (own || !!state.live) && lesson.variants.length < 2;
@@ -83,11 +83,10 @@ export class Header {
   // leaders names who believes to lead: with two of them, that is the story.
   leaders(state) {
     const leading = state.nodes.filter((n) => n.role === "leader" && n.term != null).sort((a, b) => a.term - b.term);
-    const highest = Math.max(0, ...state.nodes.map((n) => n.term ?? 0));
-    const words = leading.map((n) => `${n.name} ${n.term} ${n.term < highest}`).join();
+    const words = leading.map((n) => `${n.name} ${n.term} ${n.stale}`).join();
     if (words === this.words) return;
     this.words = words;
-    fill($("leaders"), ...leading.map((n) => el("span", {}, tag(n.term), el("span", { class: "by" }, n.term < highest ? "believed by " : "led by "), n.name)));
+    fill($("leaders"), ...leading.map((n) => el("span", {}, tag(n.term), el("span", { class: "by" }, n.stale ? "believed by " : "led by "), n.name)));
     this.shorten();
   }
 

@@ -90,6 +90,7 @@ function table({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, 
     [["S"], "presenter window: notes, next stop, timer", () => presenter.open()],
     [["Backspace"], "return to the last stop, from anything", () => lastStop.goBack()],
     [["B", "."], "blank the screen; any key shows it again", () => document.body.classList.add("blank"), "room"],
+    [["G"], "Learn or Details", () => element("details").hidden || element("details").click()],
     [["T"], "dark or projector theme", () => element("theme").click()],
     [["?"], "this help", () => help()],
     [["Esc"], "close, deselect", send({ type: "select", node: "" })],
@@ -117,6 +118,7 @@ export class Keys {
   key(event) {
     if (!this.simulator.lesson || event.defaultPrevented || document.querySelector("dialog[open]") || typing(event)) return;
     const name = nameOf(event);
+    if (document.body.classList.contains("fronted") && !["O", "T", "?", "S", "Ctrl+Enter"].includes(name)) return; // the others scroll it
     if (!this.letters && /^(Shift\+)?[A-Z]$/.test(name)) return;
     // who presses a key there means to see what is behind
     if (document.body.classList.contains("blank")) {

@@ -1,6 +1,7 @@
 // The caption: one sentence, spoken by screen readers when it changes. A stop that did not occur is struck through.
 
 import { $, el, fill, setText, withTags } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
 
 export class Caption {
   render(state, lesson) {
@@ -9,8 +10,10 @@ export class Caption {
     const missed = stop && !stop.occurred;
     const other = state.beside && state.at_us >= state.beside.parted_us ? state.beside.caption : "";
     const words = (missed ? `${stop.caption}\n${stop.instead}` : state.caption) + other;
-    if (words !== this.words) {
+    if (learning()) this.words = undefined; // which writes it itself
+    else if (words !== this.words) {
       this.words = words;
+      $("caption").setAttribute("aria-live", "polite");
       $("caption").className = missed ? "missed" : words.length > 160 ? "longest" : words.length > 80 ? "longer" : words.length > 72 ? "long" : "";
       $("caption").title = words.length > 80 ? words : "";
       if (missed) fill($("caption"), el("s", {}, ...withTags(stop.caption, lesson.nodes)), el("span", { class: "instead" }, ...withTags(stop.instead, lesson.nodes)));

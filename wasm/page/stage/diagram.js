@@ -2,6 +2,7 @@
 
 import { element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
 
 /** @import { Item } from "../actions/actions.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -33,7 +34,7 @@ export class Diagram {
   }
 
   open(submenu = "") {
-    const tools = element("tools").getBoundingClientRect();
+    const tools = element(learning() ? "more" : "tools").getBoundingClientRect();
     this.menu.open(
       (/** @type {State} */ state) => ({ label: "Show", name: "Show", more: submenu && ` › ${submenu}`, items: this.items(state, submenu) }),
       (/** @type {DOMRect} */ { width, height }) => [Math.min(tools.left, innerWidth - width - 8), Math.min(tools.bottom + 4, innerHeight - height - 8)]);

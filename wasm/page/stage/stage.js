@@ -3,11 +3,12 @@
 
 import { $, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
+import { learning } from "../lib/learning.js";
 import { magnified } from "../lib/look.js";
 import { watchDrags } from "./wall.js";
 
 export class Stage {
-  constructor({ simulator, act, toast, menu, actions, inspect, webgl }) {
+  constructor({ simulator, act, toast, menu, actions, inspect, aim, webgl }) {
     this.simulator = simulator;
     this.act = act;
     this.toast = toast;
@@ -24,7 +25,7 @@ export class Stage {
       if (e.key === "Enter" && this.entered) this.openSelected();
       this.entered = false;
     });
-    watchDrags({ simulator, toast, actions }, this.box, () => this.scale);
+    watchDrags({ simulator, toast, actions, aim }, this.box, () => this.scale);
     this.lanes = new Lanes({ simulator, act, inspect, resized: () => this.resized() });
     const sizes = new ResizeObserver(() => this.resized());
     for (const part of [$("picture"), this.box, this.lanes.box]) sizes.observe(part);
@@ -36,13 +37,14 @@ export class Stage {
   // resized tells how large the canvas is, and where stage and lanes lie on it, in the pixels that it is drawn in.
   resized() {
     const canvas = $("picture").getBoundingClientRect();
-    const scale = (this.scale = magnified(this.box.getBoundingClientRect()));
+    const box = $("picture").closest("#hero") ?? this.box;
+    const scale = (this.scale = magnified(box.getBoundingClientRect()));
     const place = (part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
       return { x: (x - canvas.x) / scale, y: (y - canvas.y) / scale, w: width / scale, h: height / scale };
     };
     this.simulator.call({ type: "size", width: canvas.width / scale, height: canvas.height / scale, ratio: scale * (window.devicePixelRatio || 1),
-      stage: place(this.box), lanes: place(this.lanes.box) });
+      stage: place(box), lanes: place(this.lanes.box) });
   }
 
   hit(event) {
@@ -64,6 +66,7 @@ export class Stage {
     }
     if (message) return this.inspect(message);
     if (!node && this.closesMenu) return; // the node's diagram, which the menu has covered, stays
+    if (!node && learning() && !this.simulator.query("place").selected) this.toast.say("Nothing is there. Click a node, a link or a message.");
     this.act({ type: "select", node: peer ? "" : node });
     this.menu.close();
     if (node) this.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });

@@ -1,6 +1,7 @@
-// Dragging a line across the stage partitions the servers.
+// Dragging a line across the stage partitions the servers. In the Learn layout a drag from a client picks whom it asks.
 
 import { svg } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
 
 /** @import { Actions } from "../actions/actions.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
@@ -10,11 +11,11 @@ import { svg } from "../lib/dom.js";
 const shortest = 60;
 
 /**
- * @param {{simulator: Simulator, toast: Toast, actions: Actions}} needs
+ * @param {{simulator: Simulator, toast: Toast, actions: Actions, aim: (client: string, server: string) => void}} needs
  * @param {HTMLElement} stage
  * @param {() => number} scale CSS pixels for each pixel of the drawing
  */
-export function watchDrags({ simulator, toast, actions }, stage, scale) {
+export function watchDrags({ simulator, toast, actions, aim }, stage, scale) {
   const line = svg("polyline"), overlay = svg("svg", { class: "drag", "aria-hidden": "true" }, line);
   /** @type {number[] | undefined} */
   let from;
@@ -27,10 +28,19 @@ export function watchDrags({ simulator, toast, actions }, stage, scale) {
     from = undefined;
     overlay.remove();
   };
+  /** @type {(start: number[], end: number[]) => void} */
+  const drop = (start, end) => {
+    const [first, last] = [start, end].map((at) => simulator.query("hit", ...at)).map(({ node, peer }) => (!peer && node) || "");
+    const command = simulator.query("split", ...start, ...end);
+    if (simulator.finished) toast.say("This is a recording: its network cannot be cut.", undefined);
+    else if (learning() && simulator.query("place").nodes.some((n) => n.id === first && n.kind === "client")) aim(first, last);
+    else if (command) actions.command(command);
+    else toast.say("To partition the cluster, drag a line with servers on both sides.", undefined);
+  };
   stage.addEventListener("pointerdown", (event) => {
     cancel();
     dragged = false;
-    if (simulator.finished || event.button !== 0 || !event.isPrimary) return;
+    if ((simulator.finished && !learning()) || event.button !== 0 || !event.isPrimary) return;
     from = point(event);
     stage.setPointerCapture(event.pointerId);
   });
@@ -42,11 +52,7 @@ export function watchDrags({ simulator, toast, actions }, stage, scale) {
     if (!overlay.isConnected) stage.append(overlay);
   });
   stage.addEventListener("pointerup", (event) => {
-    if (from && dragged) {
-      const command = simulator.query("split", ...[...from, ...point(event)].map((v) => v / scale()));
-      if (command) actions.command(command);
-      else toast.say("To partition the cluster, drag a line with servers on both sides.", undefined);
-    }
+    if (from && dragged) drop(from.map((v) => v / scale()), point(event).map((v) => v / scale()));
     cancel();
   });
   // Chromium takes a quick drag for a fling even where nothing scrolls, and spends the next tap on stopping it.

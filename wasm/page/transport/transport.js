@@ -1,6 +1,7 @@
 // Buttons, step unit, speed and branch.
 
 import { $, options, setText } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
 
 export class Transport {
   constructor({ act }) {
@@ -21,7 +22,7 @@ export class Transport {
 
   render(state, lesson) {
     const atStart = !state.event && !state.at_us;
-    $("step").disabled = state.at_end;
+    $("step").disabled = state.at_end && !(learning() && !state.live && state.steps); // which ends on a card
     $("back").disabled = $("reset").disabled = atStart;
     $("play").disabled = state.playing;
     $("play").title = !state.live && state.step < lesson.stops.length ? "Play to the next stop (Space)" : "Play (Space)";

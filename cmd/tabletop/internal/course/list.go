@@ -2,28 +2,21 @@ package course
 
 import (
 	"bytes"
-	"cmp"
 	_ "embed"
 	"fmt"
 	"html/template"
-	"image/jpeg"
+	"slices"
 	"strings"
-	"sync"
 
-	"tabletop/assets"
 	"tabletop/engine/trace"
-	"tabletop/render/slide"
 	"tabletop/scenes"
 )
 
 //go:embed list.html
 var listTemplate string
 
-// Entry is a scene on the front page, with the address of its picture.
-type Entry struct {
-	*scenes.Scene
-	Picture string
-}
+// Entry is a scene on the front page.
+type Entry struct{ *scenes.Scene }
 
 // Length says how long the scene takes.
 func (e Entry) Length() string {
@@ -40,7 +33,7 @@ func (e Entry) Length() string {
 
 // Sentence is the beginning of the story: as many whole sentences as fit a card, and at least one.
 func (e Entry) Sentence() string {
-	const fits = 190
+	const fits = 150
 	text := ""
 	for sentence := range strings.SplitAfterSeq(e.Story, ". ") {
 		if text != "" && len(text)+len(sentence) > fits {
@@ -51,37 +44,37 @@ func (e Entry) Sentence() string {
 	return strings.TrimSpace(text)
 }
 
-// List writes scenes by chapter as HTML.
-func List(entries []Entry) ([]byte, error) {
-	type chapter struct {
-		Title   string
-		Entries []Entry
-	}
-	var chapters []chapter
-	for _, e := range entries {
-		if title := cmp.Or(e.Chapter, "Your scenes"); len(chapters) == 0 || chapters[len(chapters)-1].Title != title {
-			chapters = append(chapters, chapter{Title: title})
-		}
-		last := &chapters[len(chapters)-1]
-		last.Entries = append(last.Entries, e)
-	}
-	var out bytes.Buffer
-	err := template.Must(template.New("list").Parse(listTemplate)).Execute(&out, chapters)
-	return out.Bytes(), err
+// group is a part of the front page.
+type group struct {
+	Title   string
+	Entries []Entry
 }
 
-// oneEngine makes a server's requests for pictures take turns: the engines of a process share raft's source of chance.
-var oneEngine sync.Mutex
-
-// Thumbnail returns a small JPEG of the stop that says most.
-func Thumbnail(sc *scenes.Scene) ([]byte, error) {
-	oneEngine.Lock()
-	defer oneEngine.Unlock()
-	l, err := Play(sc, scenes.Options{})
-	if err != nil {
-		return nil, err
+// List writes the front page's scenes as HTML: the user's own, as they are why the site was made; the core path; and the other
+// cases of the catalogue, folded by system.
+func List(own, catalogue []*scenes.Scene) ([]byte, error) {
+	var page struct {
+		Own, Core []Entry
+		Others    []group
 	}
+	for _, sc := range own {
+		page.Own = append(page.Own, Entry{sc})
+	}
+	core := scenes.CorePath()
+	for _, sc := range catalogue {
+		if slices.Contains(core, sc.ID) {
+			page.Core = append(page.Core, Entry{sc})
+			continue
+		}
+		title := strings.ToUpper(sc.System[:1]) + sc.System[1:]
+		i := slices.IndexFunc(page.Others, func(g group) bool { return g.Title == title })
+		if i < 0 {
+			i, page.Others = len(page.Others), append(page.Others, group{Title: title})
+		}
+		page.Others[i].Entries = append(page.Others[i].Entries, Entry{sc})
+	}
+	slices.SortFunc(page.Core, func(a, b Entry) int { return slices.Index(core, a.ID) - slices.Index(core, b.ID) })
 	var out bytes.Buffer
-	err = jpeg.Encode(&out, slide.Stage(&l.Story, l.Story.Telling(), assets.Dark(), 0.5), &jpeg.Options{Quality: 60})
+	err := template.Must(template.New("list").Parse(listTemplate)).Execute(&out, page)
 	return out.Bytes(), err
 }

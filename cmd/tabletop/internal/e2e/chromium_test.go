@@ -129,6 +129,12 @@ const noLongTimers = `{
 	globalThis.setTimeout = (call, ms, ...rest) => (ms >= 5000 ? 0 : set(call, ms, ...rest));
 }`
 
+// choseDetails is what the page remembers of a viewer who chose Details, where most of its parts are.
+const choseDetails = `try { localStorage["tabletop-layout"] ??= '{"version":1,"details":true}' } catch {}`
+
+// newcomer marks a browser whose viewer has chosen no layout.
+type newcomer struct{}
+
 // unpainted saves filling and copying the stage's pixels. Layout, display list and mesh are made as always.
 const unpainted = `
 	for (const name of ["clear", "drawElements", "readPixels", "getBufferSubData"]) WebGL2RenderingContext.prototype[name] = () => {};
@@ -145,6 +151,9 @@ func beforeEachPage(script string) chromedp.Action {
 func (p *tab) prepare() {
 	p.t.Helper()
 	p.run(beforeEachPage(noLongTimers))
+	if p.ctx.Value(newcomer{}) == nil {
+		p.run(beforeEachPage(choseDetails))
+	}
 	visited, shared := p.ctx.Value(borrowed{}).(map[string]bool)
 	if !shared {
 		return

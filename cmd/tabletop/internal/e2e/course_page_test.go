@@ -38,15 +38,12 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	p := person{openTab(t, browser, base, "", 1280, 720), "mouse"}
 	p.ready()
 	p.holds(`location.hash === "" && tabletop.state().scene === "kudu-3266"`)
-	p.until(`document.querySelector(".card img").naturalWidth === 480`)
 	p.shot("front")
 	p.press("#start")
-	lessons := slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return sc.Sandbox })
-	next := "challenge-lost-entry"
-	if os.Getenv("TABLETOP_LONG") == "" {
-		lessons, next = lessons[:2], lessons[2].ID
-	}
-	for _, sc := range lessons {
+	lessons, next := scenes.CorePath()[:3], "challenge-lost-entry"
+	for _, id := range lessons {
+		sc, err := scenes.Find(id)
+		require.NoError(t, err)
 		p.shows(sc.ID)
 		p.holds(`!document.querySelector("a.next")`)
 		p.run(chromedp.KeyEvent(kb.End))
@@ -66,14 +63,11 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	p.shows("raft-election")
 	p.press("#step")
 	p.press(".term")
-	assert.Equal(t, "Raft: A way for several nodes to keep the same log, led by one elected leader.", p.text(".meaning"))
+	assert.Equal(t, "leader: The one member of a raft group that orders changes during a term.", p.text(".meaning"))
 	p.run(chromedp.Evaluate(`history.back()`, nil))
 	p.press("#forget")
 	p.holds(`!document.querySelector(".card.done")`)
-	p.press("#step") // goes on with the lesson behind the front page
-	p.shows("raft-election")
 	p.quiet()
-	p.press("#to-course")
 	p.accessible()
 }
 
@@ -94,13 +88,13 @@ func badStorage(t *testing.T, browser context.Context, base string) {
 		"later":     `localStorage.setItem("tabletop-progress", '` + later + `')`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			p := person{openTab(t, browser, base, "wasm/page/icon.svg", 1280, 720), "mouse"}
-			p.run(beforeEachPage(script), chromedp.Navigate(base))
+			p := person{openTab(t, context.WithValue(browser, newcomer{}, true), base, "wasm/page/icon.svg", 1280, 720), "mouse"}
+			p.run(chromedp.Evaluate(`localStorage.clear()`, nil), beforeEachPage(script), chromedp.Navigate(base))
 			p.ready()
 			p.press("#start")
 			p.shows("raft-election")
 			p.run(chromedp.KeyEvent(kb.End))
-			p.press("#to-course")
+			p.press("#home")
 			p.until(`document.querySelectorAll(".card.done").length === 1`)
 			if name == "later" {
 				p.holds(`localStorage.getItem("tabletop-progress") === '` + later + `'`)

@@ -123,6 +123,8 @@ func TestALessonInFirefox(t *testing.T) {
 		f.until(fmt.Sprintf(`document.querySelector("#caption").textContent === %q && !tabletop.state().moving`, stop.Caption))
 	}
 	f.until(`tabletop.state().frame.frames > 0`)
-	f.click("a.next")
+	f.click("#step")
+	f.until(`!document.querySelector("#closing").hidden`)
+	f.click("#onward .main")
 	f.until(`tabletop.state().scene === "raft-replication"`)
 }

@@ -21,8 +21,8 @@ func TestHandsOn(t *testing.T) {
 		play                  func(person)
 	}
 	for _, c := range sampled([]story{
-		{"stale answer", "mouse", "", staleAnswer},
-		{"stale answer", "keyboard", "", staleAnswer},
+		{"stale answer", "mouse", "#scene=kudu-3266", staleAnswer},
+		{"stale answer", "keyboard", "#scene=kudu-3266", staleAnswer},
 		{"dropped vote", "mouse", "#scene=sandbox", droppedVote},
 		{"dropped vote", "touch", "#scene=sandbox", droppedVote},
 		{"take over", "mouse", "#scene=kudu-3266&at=3", takeOver},
@@ -74,7 +74,7 @@ func (p person) cutOffB() {
 	}
 	x, y := p.nodeOnStage("B")
 	p.stroke([2]float64{x - 120, y + 55}, [2]float64{x, y + 55}, [2]float64{x + 120, y + 55})
-	p.until(`tabletop.state().caption.includes("split B")`)
+	p.until(`tabletop.state().caption.includes("B is cut off")`)
 }
 
 func (p person) request(verb, master string) string {
@@ -99,7 +99,7 @@ func staleAnswer(p person) {
 	assert.Contains(p.t, p.text("#pane-inspect .rule"), "B answers from its own memory as leader of term 1")
 	p.shot("why")
 	p.press("#pane-inspect .steps button")
-	assert.Contains(p.t, p.state().Caption, "split B", "a step of the chain seeks to its event")
+	assert.Contains(p.t, p.state().Caption, "B is cut off", "a step of the chain seeks to its event")
 	p.tabTo("#tab-inspect")
 	p.run(chromedp.KeyEvent(kb.ArrowRight + kb.ArrowRight))
 	p.pick("#set-read", "r")
@@ -119,7 +119,7 @@ func droppedVote(p person) {
 	p.until(`document.querySelector(".fields")?.textContent.includes("MsgVoteResp")`)
 	p.accessible()
 	p.press(`[data-key^="drop-message"]`)
-	p.until(`tabletop.state().caption.includes("drop-message")`)
+	p.until(`tabletop.state().caption.includes("is lost")`)
 	dropped := p.state().AtUs
 	p.stepTo("is elected")
 	assert.Greater(p.t, p.state().AtUs-dropped, int64(1_000_000), "the election that was about to be won waits for a timeout")

@@ -69,7 +69,7 @@ func TestAClassroomsNetwork(t *testing.T) {
 	}
 
 	again(true)
-	p.until(`document.querySelector(".card img").naturalWidth > 0`)
+	p.until(`document.querySelector("#hero canvas") !== null`)
 	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266-recorded"}`))
 
 	bundle("--scenes", markedUpScenes(t))

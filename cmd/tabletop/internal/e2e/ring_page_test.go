@@ -23,6 +23,6 @@ func twoInserts(p person) {
 	assert.Contains(p.t, p.stepTo("returns"), "“applied” from node1")
 	assert.Contains(p.t, p.text("#diagram-text"), "The two quorums share no node.")
 	p.press("#verdict button")
-	assert.Contains(p.t, p.text("#pane-inspect"), "forget node1 node4")
+	assert.Contains(p.t, p.text("#pane-inspect"), "node1 forgets node4")
 	p.accessible()
 }

@@ -12,10 +12,8 @@ import (
 	"path"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
-	"tabletop/cmd/tabletop/internal/course"
 	"tabletop/replay/source"
 )
 
@@ -26,10 +24,9 @@ const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';
 
 // server answers the requests of the page.
 type server struct {
-	files    map[string][]byte
-	scenes   map[string]string // read at each request, so that an author sees edits on reload
-	viewed   map[string]source.File
-	pictures map[string]func() ([]byte, error) // drawn when they are first asked for
+	files  map[string][]byte
+	scenes map[string]string // read at each request, so that an author sees edits on reload
+	viewed map[string]source.File
 }
 
 // Handler serves the page with the scene files of a directory, if one is named. It returns their problems, one line each.
@@ -42,12 +39,8 @@ func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err
 }
 
 func (p *Page) server() (*server, error) {
-	files, pictured, err := p.listed()
-	s := &server{files: files, scenes: p.own.files, pictures: map[string]func() ([]byte, error){}, viewed: map[string]source.File{}}
-	for name, sc := range pictured {
-		s.pictures[name] = sync.OnceValues(func() ([]byte, error) { return course.Thumbnail(sc) })
-	}
-	return s, err
+	files, err := p.listed()
+	return &server{files: files, scenes: p.own.files, viewed: map[string]source.File{}}, err
 }
 
 // ServeHTTP serves one file; anything else does not exist.
@@ -80,10 +73,6 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if file, own := s.scenes[name]; own {
 		text, err := os.ReadFile(file)
 		body, ok = text, err == nil
-	}
-	if draw := s.pictures[name]; draw != nil {
-		picture, err := draw()
-		body, ok = picture, err == nil
 	}
 	if !ok {
 		http.Error(w, "no such file", http.StatusNotFound)

@@ -115,20 +115,13 @@ func (o Opening) readable(page string) string {
 	return page
 }
 
-// index returns index.html with the front page's pictures in it. A page that opens at a place of its own lists titles only.
+// index returns index.html. A page that opens at a place of its own lists titles only.
 func (s *single) index(open Opening) (string, error) {
-	files, pictured, err := s.listed()
-	if err != nil {
-		return "", err
-	}
+	files, err := s.listed()
 	page := string(files["index.html"])
 	if open.Hash != "" || open.File != nil {
 		page = strings.Replace(page, "<html ", "<html data-opening ", 1)
-		return regexp.MustCompile(`<img src="pictures/[^>]*>(<h3>.*</h3>)<p>.*</p>`).ReplaceAllString(page, "$1"), nil
-	}
-	pictures, err := s.pictures(pictured)
-	for name, picture := range pictures {
-		page = strings.Replace(page, `src="`+name+`"`, `src="data:image/jpeg;base64,`+base64.StdEncoding.EncodeToString(picture)+`"`, 1)
+		page = regexp.MustCompile(`(<h3>.*</h3>)<p>.*</p>`).ReplaceAllString(page, "$1")
 	}
 	return page, err
 }

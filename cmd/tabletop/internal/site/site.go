@@ -25,8 +25,7 @@ type Page struct {
 	Files  map[string][]byte // by path relative to index.html; .wasm files are gzipped
 	Inline map[string][]byte // the two scripts without any import, for the page in one file
 
-	own   offered           // the user's scenes
-	drawn map[string][]byte // the front page's pictures, once they were needed
+	own offered // the user's scenes
 }
 
 // Assemble makes the page of its sources and its compiled programs. The fonts are in the wasm; their licences lie beside it.

@@ -38,11 +38,7 @@ func (p *Page) WriteDir(dir string) error {
 }
 
 func (p *Page) static() (map[string][]byte, error) {
-	files, pictured, err := p.listed()
-	if err != nil {
-		return nil, err
-	}
-	pictures, err := p.pictures(pictured)
+	files, err := p.listed()
 	if err != nil {
 		return nil, err
 	}
@@ -50,7 +46,6 @@ func (p *Page) static() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	maps.Copy(files, pictures)
 	maps.Copy(files, own)
 	programs := map[string][]byte{}
 	for _, name := range []string{"main.wasm", "worker.wasm"} {

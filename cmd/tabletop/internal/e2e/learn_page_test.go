@@ -1,0 +1,223 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+// learner opens the page as somebody who has never seen it.
+func learner(t *testing.T, address string, width, height int64) person {
+	t.Helper()
+	p := person{openTab(t, context.WithValue(sharedBrowser(t), newcomer{}, true), sharedServer(t), address, width, height), "mouse"}
+	if width < 500 {
+		p.device = "touch"
+	}
+	p.ready()
+	return p
+}
+
+func (p person) sees(selector, text string) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`(e => e?.checkVisibility() && e.textContent.includes(%q))(document.querySelector(%q))`, text, selector))
+}
+
+func (p person) place(id string) [2]float64 {
+	x, y := p.nodeOnStage(id)
+	return [2]float64{x, y}
+}
+
+// cutOff drags a line between a node and the middle of the other masters.
+func (p person) cutOff(id string) {
+	var others [2]float64
+	for _, n := range p.state().Nodes {
+		if at := p.place(n.ID); n.Kind == "master" && n.ID != id {
+			others = [2]float64{others[0] + at[0]/2, others[1] + at[1]/2}
+		}
+	}
+	at := p.place(id)
+	x, y, dx, dy := (2*at[0]+others[0])/3, (2*at[1]+others[1])/3, (others[1]-at[1])/4, (at[0]-others[0])/4
+	p.stroke([2]float64{x - dx, y - dy}, [2]float64{x, y}, [2]float64{x + dx, y + dy})
+}
+
+func (p person) leader() (id string) {
+	p.t.Helper()
+	const leader = `tabletop.state().nodes.find((n) => n.role === "leader" && !n.stale)?.id`
+	p.until(leader)
+	p.run(chromedp.Evaluate(leader, &id))
+	return id
+}
+
+func TestLearnShowsOnePictureAndFewControls(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "", 1280, 720)
+	p.sees("#hero-caption", "says there is no table-1")
+	p.holds(`!document.querySelector("#step").checkVisibility({visibilityProperty: true}) && tabletop.state().event === 0`)
+	p.press("#start")
+	p.shows("raft-election")
+	p.press("#step")
+	p.until(`tabletop.state().step === 1`)
+	p.holds(`[...document.querySelectorAll("button, a, select, input")].filter((e) => e.checkVisibility() && !e.matches(".skip, [type=radio]")).length <= 8`)
+	p.holds(`(r => r.width * r.height >= 0.65 * innerWidth * innerHeight)(document.querySelector("#stage").getBoundingClientRect())`)
+
+	learn := p.state()
+	p.press("#details")
+	p.until(`document.querySelector("#tape").checkVisibility()`)
+	assert.Equal(t, []any{learn.Event, learn.AtUs}, []any{p.state().Event, p.state().AtUs})
+	p.run(chromedp.Reload())
+	p.ready()
+	p.holds(`document.querySelector("#tape").checkVisibility()`)
+	p.run(chromedp.KeyEvent("g"))
+	p.until(`!document.querySelector("#tape").checkVisibility()`)
+	assert.Equal(t, []any{learn.Event, learn.AtUs, learn.TraceHash}, []any{p.state().Event, p.state().AtUs, p.state().TraceHash})
+	p.quiet()
+}
+
+func TestAWriteIsSeenAsAppendAcknowledgementAndCommit(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=sandbox&at=2s", 1280, 720)
+	p.press(`#hands [data-key="Write"]`)
+	var told []string
+	for range 8 {
+		before := p.state().Event
+		p.press("#step")
+		p.until(fmt.Sprintf(`tabletop.state().event > %d && !tabletop.state().moving`, before))
+		told = append(told, p.text("#caption"))
+	}
+	assert.Regexp(t, `(?s)appends “create table-1”.*acknowledges it.*commits it.*returns “OK”`, strings.Join(told, "\n"))
+	p.quiet()
+}
+
+func TestAStaleAnswerTakesOneDragAndFourClicks(t *testing.T) {
+	long(t)
+	t.Parallel()
+	p := learner(t, "#scene=sandbox", 1280, 720)
+	p.holds(`tabletop.state().playing`)
+	old := p.leader()
+	p.until(`tabletop.state().at_us > 1e6`)
+	p.cutOff(old)
+	p.until(`tabletop.state().nodes.some((n) => n.stale) && tabletop.state().caption.includes("serves")`)
+	p.verb(p.leader(), "create-table")
+	p.until(`tabletop.state().operations[0]?.result === "OK"`)
+	p.verb(old, "open-table")
+	p.sees("#note", "✗ Not found after creation")
+	p.press("#learn-why")
+	p.sees("#pane-inspect", "answers from its own memory")
+	p.accessible()
+	p.press("#drawer-close")
+	p.quiet()
+}
+
+func TestTheSandboxNeedsNoManual(t *testing.T) {
+	long(t)
+	t.Parallel()
+	p := learner(t, "#scene=sandbox&at=2s", 1280, 720)
+	p.stroke(p.place("client"), p.place("A"), p.place("C"))
+	p.press(`#hands [data-key="Read"]`)
+	p.until(`decodeURIComponent(location.hash).includes("masters=C")`)
+	p.stroke([2]float64{20, 60}, [2]float64{60, 60}, [2]float64{120, 60})
+	p.sees("#toast", "servers on both sides")
+	p.press(`[aria-label="Add a node"]`)
+	p.until(`tabletop.state().nodes.filter((n) => n.kind === "master" && n.process === "running").length === 4`)
+	p.stroke(p.place("A"))
+	p.holds(`document.querySelectorAll("#menu button").length === 6`)
+	p.press("#more")
+	p.press(`#menu [data-key="Setup"]`)
+	p.holds(`[...document.querySelectorAll("#pane-setup .field")].filter((e) => e.checkVisibility()).length === 5`)
+	p.run(chromedp.KeyEvent(kb.Escape))
+	p.press(`.switch [data-key="Cassandra"]`)
+	p.until(`tabletop.state().scene === "sandbox-cassandra" && tabletop.state().playing`)
+	p.accessible()
+	p.quiet()
+}
+
+func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
+	long(t)
+	t.Parallel()
+	p := learner(t, "#scene=raft-partition&at=1", 1280, 720)
+	hash := p.state().TraceHash
+	p.cutOff("A")
+	p.until(fmt.Sprintf(`tabletop.state().step === 2 && tabletop.state().trace_hash === %q`, hash))
+
+	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266"}`))
+	p.press(`#stops [data-stop="3"]`)
+	p.sees("#turn", "Pause A")
+	hash = p.state().TraceHash
+	p.verb("A", "pause")
+	p.until(fmt.Sprintf(`tabletop.state().step === 4 && tabletop.state().trace_hash === %q`, hash))
+	p.press(`#ask label:nth-of-type(2)`)
+	p.accessible()
+	p.press("#step")
+	p.sees("#ask strong.bad", "✗")
+
+	p.press(`#stops [data-stop="10"]`)
+	p.press("#step")
+	p.sees("#closing", "A paused leader still believes")
+	p.press(`[data-variant="read-index"]`)
+	p.until(`tabletop.state().variant === "read-index" && tabletop.state().step === 8`)
+	p.press("#onward button")
+	p.sees(`[data-variant="read-index"]`, "0 of ")
+	p.accessible()
+	p.press("#back")
+	p.until(`document.querySelector("#closing").hidden && tabletop.state().step === tabletop.state().steps`)
+	p.press("#step")
+	p.press("#onward .main")
+	p.shows("challenge-stale-answer")
+	p.sees("#caption", "Goal:")
+	p.quiet()
+}
+
+// whatIsCut lists, of every stop of the open lesson, the parts that cannot be seen whole without scrolling.
+const whatIsCut = `(async () => {
+	const cut = [], {scene, steps} = tabletop.state();
+	for (let step = 0; step <= steps; step++) {
+		await tabletop.do({type: "seek", step});
+		const text = document.querySelector("#text").getBoundingClientRect(), ask = document.querySelector("#ask");
+		for (const part of document.querySelectorAll("#stage, #caption, #ask .lead[id], #ask label, #turn .lead, #step")) {
+			const box = part.getBoundingClientRect(), bottom = ask.contains(part) ? ask.getBoundingClientRect().bottom : part.id === "caption" ? text.bottom : innerHeight;
+			if (box.height < 1 || box.top < 0 || box.bottom > bottom + 1 || box.right > innerWidth + 1) cut.push([scene, step, part.id || part.textContent].join(" "));
+		}
+		if (document.querySelector("#stage").clientHeight < 380) cut.push([scene, step, "a low stage"].join(" "));
+	}
+	return cut;
+})()`
+
+func TestEveryStopFitsInLearn(t *testing.T) {
+	long(t)
+	t.Parallel()
+	p := learner(t, "#scene=kudu-3266", 1280, 720)
+	// Layout is all that is looked at, so nothing waits for a picture.
+	p.run(chromedp.Evaluate(`tabletopHost.aside = {shown: async () => {}, next() {}, resize() {}}`, nil))
+	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
+		p.run(chromedp.EmulateViewport(size[0], size[1]))
+		for _, sc := range scenes.Outlines() {
+			if sc.Sandbox {
+				continue
+			}
+			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, sc.ID)))
+			var cut []string
+			p.run(chromedp.Evaluate(whatIsCut, &cut, awaited))
+			assert.Empty(t, cut, "at %v", size)
+		}
+	}
+}
+
+func TestPresentIsASlide(t *testing.T) {
+	long(t)
+	t.Parallel()
+	p := learner(t, "?present#scene=kudu-3266&at=9", 1920, 1080)
+	p.until(`getComputedStyle(document.querySelector(".bar")).opacity === "0" && getComputedStyle(document.querySelector(".buttons")).opacity === "0"`)
+	p.run(chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown))
+	p.sees("#closing", "What to remember")
+	p.run(chromedp.MouseEvent("mouseMoved", 500, 500))
+	p.until(`getComputedStyle(document.querySelector(".bar")).opacity === "1"`)
+	p.quiet()
+}

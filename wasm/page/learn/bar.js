@@ -1,0 +1,93 @@
+// The bar of the Learn layout, and the way between Learn and Details.
+
+import { element } from "../lib/controls.js";
+import { setText } from "../lib/dom.js";
+import { variantName } from "../lib/format.js";
+import { applyLearning, chooseDetails, learning } from "../lib/learning.js";
+
+/** @import { Item } from "../actions/actions.js" */
+/** @import { Tabs } from "../details/tabs.js" */
+/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Menu } from "../shell/menu.js" */
+/** @import { Share } from "../shell/share.js" */
+
+export class LearnBar {
+  /** @type {boolean | undefined} what the simulator was told last */
+  told;
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {() => void} needs.refresh
+   * @param {Menu} needs.menu
+   * @param {Tabs} needs.tabs
+   * @param {Share} needs.share
+   */
+  constructor({ simulator, act, refresh, menu, tabs, share }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.menu = menu;
+    this.tabs = tabs;
+    this.share = share;
+    element("details").addEventListener("click", () => {
+      chooseDetails(learning());
+      refresh();
+    });
+    element("more").addEventListener("click", () => this.openMenu());
+    element("drawer-close").addEventListener("click", () => this.closeDrawer());
+    element("side").addEventListener("keydown", (event) => event.key === "Escape" && learning() && this.closeDrawer());
+    this.tellSimulator();
+  }
+
+  tellSimulator() {
+    if (this.told !== learning()) this.simulator.call({ type: "learn", on: (this.told = learning()) });
+  }
+
+  closeDrawer() {
+    this.tabs.open("lesson", undefined);
+    element("stage").focus();
+  }
+
+  openMenu() {
+    const { right, bottom } = element("more").getBoundingClientRect();
+    this.menu.open((/** @type {State} */ state) => ({ label: "More", name: "More", items: this.items(state) }),
+      (/** @type {DOMRect} */ { width }) => [right - width, bottom + 4]);
+  }
+
+  /**
+   * @param {State} state
+   * @returns {Item[]}
+   */
+  items(state) {
+    /** @type {(name: string, id: string, key?: string) => Item} */
+    const press = (name, id, key) => ({ name, key, on: true, run: () => element(id).click() });
+    return [
+      { name: "Start again", key: "Home", on: true, run: () => this.act({ type: "reset" }) },
+      ...(state.undoable ? [press("Undo", "undo", "U")] : []),
+      { name: "Setup", on: true, run: () => this.tabs.open("setup", "select, input, button") },
+      state.live?.sandbox && !state.challenge ? press("All actions", "actions", "M") : press("Sandbox", "sandbox"),
+      press("Open your logs", "open", "O"),
+      { name: "Share", key: "›", on: true, run: () => this.share.offer(element("more")) },
+      press(document.documentElement.dataset.layout === "present" ? "Leave Present" : "Present", "present", "Ctrl+Enter"),
+      press("Theme", "theme", "T"),
+      press("Keys and marks", "help", "?"),
+    ];
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    const was = learning(), needsDetails = lesson.trace || !!state.beside || state.rehearsal;
+    applyLearning(needsDetails);
+    this.tellSimulator();
+    if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined)); // another tab would lie over the stage
+    element("details").hidden = needsDetails;
+    setText(element("details"), learning() ? "Details" : "Learn");
+    const variant = lesson.variants.slice(1).find((v) => v.id === lesson.variant);
+    setText(element("title"), variant ? `${lesson.title} · ${variantName(variant)}` : lesson.title);
+  }
+}

@@ -1,0 +1,120 @@
+// The card that a lesson ends on: what to remember, and its variants to try, each with its share of bad runs.
+
+import { following } from "../lesson/ending.js";
+import { button, element } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
+import { thousands, variantName } from "../lib/format.js";
+import { learning } from "../lib/learning.js";
+
+/** @import { BadRuns, CatalogueEntry, Lesson, State, Variant } from "../protocol.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Steps } from "./steps.js" */
+
+/** Between two slices of counting the page has time for the viewer. */
+const restMs = 8;
+
+export class Closing {
+  /** @type {Map<string, BadRuns | null>} the variants that were tried, and how far each is counted */
+  tried = new Map();
+  /** @type {Map<string, HTMLElement>} */
+  results = new Map();
+  lesson = "";
+  shown = "";
+  timer = 0;
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {() => void} needs.refresh
+   * @param {Steps} needs.steps
+   */
+  constructor({ simulator, act, refresh, steps }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.refresh = refresh;
+    this.steps = steps;
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    const run = JSON.stringify([state.scene, state.file, lesson.settings.filter((s) => s.value !== s.default)]);
+    if (run !== this.lesson) this.tried.clear();
+    this.lesson = run;
+    const closing = this.steps.closing(state), solved = learning() && !!state.challenge?.solved;
+    const trying = learning() && !closing && !state.live && this.tried.size > 1;
+    if (closing && !this.tried.has(state.variant)) this.tried.set(state.variant, null);
+    const shown = JSON.stringify([state.version, closing, solved, trying]);
+    if (shown === this.shown) return;
+    this.shown = shown;
+    element("closing").hidden = !closing;
+    document.body.classList.toggle("closed", closing);
+    fill(element("onward"), ...(closing || solved ? this.onward(state) : []), trying && button("Results", () => {
+      this.steps.close();
+      this.refresh();
+    }, { class: "big", title: "Back to the closing card, with this variant's share of bad runs" }));
+    clearTimeout(this.timer);
+    if (!closing) return;
+    const variants = lesson.recorded || lesson.variants.length < 2 ? [] : lesson.variants;
+    const cures = variants[0]?.outcome !== "clean" && variants.some((v) => v.outcome === "clean");
+    this.results.clear();
+    fill(element("closing"), el("div", {},
+      el("h2", {}, lesson.remember.length ? "What to remember" : "The end"),
+      ...(lesson.remember.length ? lesson.remember : [lesson.title]).map((text) => el("p", { class: "point" }, text)),
+      variants.length > 0 && el("h3", {}, cures ? "Now fix it. Which change helps?" : "What if it had been otherwise?"),
+      variants.length > 0 && el("ul", { class: "cures" }, ...variants.map((v) => this.card(v, state)))));
+    this.count();
+  }
+
+  /** @param {State} state */
+  onward(state) {
+    const { catalogue } = this.simulator, next = following(catalogue, state);
+    /** @type {(entry: CatalogueEntry | undefined, name: string, main: boolean) => HTMLElement} */
+    const link = (entry, name, main) => el("a", { class: main ? "big main" : "big", href: entry ? `#scene=${encodeURIComponent(entry.id)}` : "#course" }, name);
+    if (!next?.challenge) return [link(next, next ? "Next lesson" : "All lessons", true)];
+    const lesson = following(catalogue, { ...state, scene: next.id });
+    return [lesson && !lesson.challenge && link(lesson, "Skip it", false), link(next, "Challenge", true)];
+  }
+
+  /**
+   * @param {Variant} variant
+   * @param {State} state
+   */
+  card(variant, state) {
+    const result = el("span", { class: "result" });
+    this.results.set(variant.id, result);
+    this.showResult(variant.id);
+    const attempt = () => {
+      if (!this.tried.has(variant.id)) this.tried.set(variant.id, null);
+      if (this.act({ type: "try", variant: variant.id })) element("step").focus();
+    };
+    return el("li", {}, el("button", { type: "button", "data-variant": variant.id, "aria-current": variant.id === state.variant && "true", onclick: attempt },
+      el("b", {}, variant.id === "default" ? "as it is" : variantName(variant)), el("span", {}, variant.text), result));
+  }
+
+  /** Counts the bad runs of the variants that were tried, the latest first. */
+  count() {
+    const [id] = [...this.tried].findLast(([id, runs]) => this.results.has(id) && (!runs || runs.done < runs.of)) ?? [];
+    if (id === undefined || this.simulator.stopped) return;
+    const runs = this.simulator.query("badRuns", id);
+    if (!runs) return;
+    this.tried.set(id, runs);
+    this.showResult(id);
+    this.timer = setTimeout(() => this.count(), restMs);
+  }
+
+  /** @param {string} id */
+  showResult(id) {
+    const runs = this.tried.get(id), result = /** @type {HTMLElement} */ (this.results.get(id));
+    if (!runs) {
+      fill(result, this.tried.has(id) ? "Counting…" : el("span", { class: "try" }, "Try it"));
+      return;
+    }
+    const bad = runs.wrong + runs.timed_out, all = runs.done === runs.of;
+    const verdict = runs.wrong && runs.timed_out ? "Wrong or no answers" : runs.wrong ? "Wrong answers" : bad ? "Timeouts" : all ? "No bad run" : "None so far";
+    fill(result, el("strong", { class: bad ? "bad" : all && "good" }, verdict), `${thousands(bad)} of ${thousands(runs.done)} runs`);
+  }
+}

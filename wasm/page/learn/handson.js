@@ -1,0 +1,114 @@
+// The buttons beside the Learn layout's text: Why?, and in a live run Write, Read, + and the choice of a system.
+
+import { button, element } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
+import { learning } from "../lib/learning.js";
+
+/** @import { Actions } from "../actions/actions.js" */
+/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Share } from "../shell/share.js" */
+/** @import { Toast } from "../shell/toast.js" */
+/** @import { Steps } from "./steps.js" */
+/** @import { LearnText } from "./text.js" */
+
+export class HandsOn {
+  client = "";
+  server = ""; // that requests go to, empty for the client's own choice
+  scene = "";
+  shown = "";
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {() => void} needs.refresh
+   * @param {Toast} needs.toast
+   * @param {Actions} needs.actions
+   * @param {Share} needs.share
+   * @param {Steps} needs.steps
+   * @param {LearnText} needs.text
+   * @param {(event?: number) => void} needs.inspect
+   * @param {(id: string) => void} needs.openScene
+   */
+  constructor({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.refresh = refresh;
+    this.toast = toast;
+    this.actions = actions;
+    this.share = share;
+    this.steps = steps;
+    this.text = text;
+    this.openScene = openScene;
+    element("learn-why").addEventListener("click", () => inspect(this.subject()));
+  }
+
+  /** Returns the event that Why? is about: a wrong answer before all else, and nothing for that of the caption. */
+  subject() {
+    const state = this.simulator.query("place");
+    if (!state.live) return undefined;
+    return this.simulator.lesson.findings.findLast((f) => f.alarm && f.event <= state.event)?.event ?? state.latest?.event;
+  }
+
+  /**
+   * Has Write and Read go from a client to a server.
+   * @param {string} client
+   * @param {string} server empty for the client's own choice
+   */
+  aim(client, server) {
+    const takes = server && this.simulator.query("requests", client, server)?.length;
+    if (!this.simulator.query("place").live) {
+      this.toast.say("In a lesson the script sends the requests. To send your own, click the client.", undefined);
+      return;
+    }
+    Object.assign(this, { client, server: takes ? server : "" });
+    this.toast.say(takes ? `Write and Read now go to ${server}.` : server ? `${server} takes no such requests.` : "The client now chooses whom to ask.", undefined);
+    this.refresh();
+  }
+
+  /** @param {string} label Write or Read */
+  request(label) {
+    const shortcut = this.simulator.query("requests", this.client, this.server)?.find((s) => s.label.startsWith(label));
+    if (shortcut) this.actions.command(shortcut.command);
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    if (state.scene !== this.scene || (this.server && !state.nodes.some((n) => n.id === this.server))) Object.assign(this, { scene: state.scene, client: "", server: "" });
+    document.body.classList.toggle("live", !!state.live);
+    if (!learning()) return;
+    element("learn-why").hidden = lesson.recorded || !state.event || this.steps.closing(state);
+    const shown = JSON.stringify([state.scene, !!state.live, state.challenge?.solved, this.server, this.text.hints]);
+    if (shown !== this.shown) fill(element("hands"), ...(state.live ? this.buttons(state) : []));
+    this.shown = shown;
+  }
+
+  /** @param {State} state */
+  buttons(state) {
+    if (state.challenge?.solved) return [button("Copy a link to your solution", () => this.share.link(), { class: "big" })];
+    const requests = (this.simulator.query("requests", this.client, "") ?? []).map(({ label }) =>
+      button(this.server ? `${label} at ${this.server}` : label, () => this.request(label), { class: "big", "data-key": label }));
+    if (!state.live?.sandbox) return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
+    if (!state.challenge) {
+      return [...requests, button("+", () => this.act({ type: "add-node" }), { class: "big plus", "aria-label": "Add a node", title: "Add a node" }), this.systems(state)];
+    }
+    const { length } = state.challenge.hints;
+    const hint = () => {
+      this.text.hints = (this.text.hints % length) + 1;
+      this.refresh();
+    };
+    return [...requests, length > 0 && button(`Hint ${(this.text.hints % length) + 1} of ${length}`, hint, { class: "big", "data-key": "hint" })];
+  }
+
+  /** @param {State} state */
+  systems(state) {
+    const sandboxes = this.simulator.catalogue.filter((entry) => !entry.in_course && !entry.own);
+    return sandboxes.some((entry) => entry.id === state.scene) && el("div", { class: "switch", role: "group", "aria-label": "System" }, ...sandboxes.map((entry) =>
+      button(entry.system === "etcd" ? "etcd" : entry.system[0].toUpperCase() + entry.system.slice(1), () => this.openScene(entry.id),
+        { class: "", "aria-pressed": String(entry.id === state.scene) })));
+  }
+}

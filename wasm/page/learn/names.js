@@ -1,0 +1,45 @@
+// Names in the text of the Learn layout. That of a node has the node's colour, and pointing at it marks the node.
+
+import { el } from "../lib/dom.js";
+
+/** @import { Node, State } from "../protocol.js" */
+
+/** What follows a node called A at the start of a sentence, and would not follow the article. */
+const afterNode = /^(?:[.,:;?!'’]|$| (?:\w*[^\Wsu]s|and|or|still|now|never|also|alone|had|can|cannot|could|will|would|did|may|must|then|too)\b(?!['’]))/;
+
+/** @param {string} text */
+const escaped = (text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+
+/**
+ * @param {string} text
+ * @param {State} state
+ * @param {string[]} others the names of tables and clients
+ * @returns {(string | HTMLElement)[]}
+ */
+export function withNames(text, state, others) {
+  const nodes = new Map(state.nodes.filter((n) => n.kind !== "client").map((n) => [n.name, n]));
+  const names = [...nodes.keys(), ...others].filter(Boolean).sort((a, b) => b.length - a.length);
+  if (!names.length) return [text];
+  return text.split(new RegExp(`(?<![\\w-])(${names.map(escaped).join("|")})(?![\\w-])`)).map((part, i, parts) => {
+    const node = nodes.get(part);
+    if (i % 2 === 0) return part;
+    if (!node) return el("code", {}, part);
+    const opens = /[.?!:] $/.test(parts[i - 1]) || (i === 1 && !parts[0]);
+    return part === "A" && opens && !afterNode.test(parts[i + 1]) ? part : el("b", { class: classOf(node), "data-node": node.id }, part);
+  });
+}
+
+/**
+ * Brings the colours of the names in an element up to date.
+ * @param {HTMLElement} box
+ * @param {State} state
+ */
+export function recolour(box, state) {
+  for (const name of /** @type {NodeListOf<HTMLElement>} */ (box.querySelectorAll("[data-node]"))) {
+    const node = state.nodes.find((n) => n.id === name.dataset.node);
+    if (node && name.className !== classOf(node)) name.className = classOf(node);
+  }
+}
+
+/** @param {Node} node */
+const classOf = (node) => (node.role && node.term !== null ? `node c${node.term % 6}` : "node");

@@ -1,0 +1,24 @@
+// An embedded lesson shares a clicker with the slide deck around it, by the messages of reveal.js. Other pages ignore them.
+
+import { element } from "../lib/controls.js";
+import { currentLayout } from "../lib/look.js";
+
+/** Takes the keys when the deck shows the lesson's slide. */
+export function listenToDeck() {
+  addEventListener("message", ({ source, data }) => {
+    if (currentLayout() !== "embed" || source !== parent || data !== "slide:start") return;
+    window.focus();
+    element("stage").focus({ preventScroll: true });
+  });
+}
+
+/**
+ * Turns the deck's page, gives it the keys, and reports whether there is a page around this one.
+ * @param {"next" | "prev"} method
+ */
+export function handToDeck(method) {
+  if (parent === window) return false;
+  parent.postMessage(JSON.stringify({ method, args: [] }), "*");
+  parent.focus();
+  return true;
+}
