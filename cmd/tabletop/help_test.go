@@ -51,7 +51,8 @@ func TestHelpShowsArgumentsAndDefaults(t *testing.T) {
 		{"run kudu-3266 --seed 1 --help", "(default: the scene's seed) --set"},
 		{"--open --help", "usage: tabletop serve"},
 		{"--version --help", "usage: tabletop version"},
-		{"help nonsense", "tabletop help COMMAND"},
+		{"help help", "tabletop help COMMAND"},
+		{"help --help", "tabletop help COMMAND"},
 	} {
 		assert.Contains(t, helpText(t, strings.Fields(test.args)...), test.says, test.args)
 	}
@@ -69,4 +70,11 @@ func TestInternalFlagsAreNotSuggested(t *testing.T) {
 	_, _, stderr := call("hunt", "--nonsense")
 	assert.Contains(t, stderr, "--seeds")
 	assert.NotContains(t, stderr, "--part")
+}
+
+func TestHelpForAnUnknownCommandIsWrongUsage(t *testing.T) {
+	status, stdout, stderr := call("help", "nope")
+	assert.Equal(t, exitUsage, status)
+	assert.Empty(t, stdout)
+	assert.Contains(t, stderr, `unknown subcommand "nope"; valid: serve`)
 }

@@ -104,7 +104,7 @@ func dispatch(args []string, s streams) error {
 	switch {
 	case len(args) == 0:
 	case slices.Contains([]string{"help", "-h", "-help", "--help"}, args[0]):
-		if len(args) < 2 || !slices.ContainsFunc(subcommands(), func(c subcommand) bool { return c.name == args[1] }) {
+		if len(args) < 2 || args[1] == "help" || strings.HasPrefix(args[1], "-") {
 			printHelp(s.out)
 			return nil
 		}
