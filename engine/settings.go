@@ -36,7 +36,7 @@ func Knobs() []Setting {
 			"what a resumed process finds in its sockets: all that arrived meanwhile, or broken connections"},
 		{"masters", "enum", "", []string{"", "new", "restarted", "unmet"},
 			"new: started for the first time, they have asked each other who they are, and all their connections are open; restarted: only a leader's connections are open; unmet: started for the first time, they must still learn who the others are; empty: as on the cluster where the machine's timing was measured"},
-		{"heartbeat-interval", "duration", "500ms", nil, "Kudu's raft_heartbeat_interval_ms; a failure is detected after three"},
+		{"heartbeat-interval", "duration", "500ms", nil, "Kudu's raft_heartbeat_interval_ms; a failure is detected after three, or with profile=etcd after 9 to 19"},
 		{"read", "enum", "local", []string{"local", "read-index", "clock-lease"},
 			"how a leader answers a read: from its memory, after a quorum has confirmed that it leads, or while its clock says that one did so recently"},
 		{"profile", "enum", "kudu", []string{"kudu", "etcd"},

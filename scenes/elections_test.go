@@ -71,3 +71,12 @@ func TestAnEntryThatTimedOutMayBeCommittedOrLost(t *testing.T) {
 	assert.Greater(t, tally.Deviates, tally.AsDocumented, "lost")
 	assert.Zero(t, tally.NotLinearizable)
 }
+
+// At these seeds a second node campaigns before the first has won, so the latest candidate is not the leader.
+func TestRaftElectionFollowsTheCandidateThatWins(t *testing.T) {
+	for _, seed := range []uint64{85, 197, 226, 231} {
+		for i, stop := range run(t, find(t, "raft-election"), Options{Variant: "pre-vote", Seed: seed}).Stops {
+			assert.True(t, stop.Occurred, "seed %d, stop %d", seed, i+1)
+		}
+	}
+}
