@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -113,12 +114,19 @@ func TestJepsenModels(t *testing.T) {
 		{"read nil > ok {0 10, 1 10}", other},
 		{"enqueue 1; dequeue nil > ok 2", other},
 		{"acquire nil; acquire nil", other},
+		{"write 1; write 2; read 1; read 2", other},
+		{"write 1; write 2; read 1; read nil > info nil", "no"},
+		{"write 1; cas [1 2]; read 1", "no"},
+		{"write 1; read nil > ok 1.0", "no no-other-writer"},
+		{"write 1.0; read nil > ok 1", "no no-other-writer"},
+		{"write 1.0; read nil > ok 1.00", "yes"},
 		{"write 1/2; read nil > ok 1", other},
 	} {
 		require.Equal(t, c[1], jepsenVerdict(t, jepsenMaps(c[0])), c[0])
 	}
 	require.Contains(t, readJepsen(t, jepsenMaps("write 1; add 2")).Report.Limits,
 		"h:3 is no read, write or cas of a register, so this Jepsen history is not checked")
+	require.Contains(t, readJepsen(t, jepsenMaps("write 1; add 2")).Report.Caveats[0].Text, "only :read, :write and :cas of a register")
 	require.Contains(t, readJepsen(t, jepsenMaps("read nil > ok 0")).Report.Caveats[0].Text, "started as 0")
 }
 
@@ -130,6 +138,7 @@ func TestJepsenIsReadHoweverItIsWrapped(t *testing.T) {
 	for name, text := range map[string]string{
 		"a token a line": replaced(" ", "\n"),
 		"a vector":       "[" + plain + "]",
+		"a whole test":   `{:name "t", :history [` + plain + "], :nodes [{:type :ok}]}",
 		"one line":       "(" + replaced("\n", " ") + ")",
 		"a long line":    "; a test\n[" + replaced("\n", strings.Repeat(" ", 300_000)) + "]",
 		"no spaces":      "[" + replaced("\n", "", ", ", ",") + "]",
@@ -177,6 +186,7 @@ func TestUnreadableJepsenLeavesDoubtWithItsLine(t *testing.T) {
 		"...",
 		"5\t:invoke\t:wr",
 		"5\t:inv",
+		"5\t:invoke\t:write\ta b",
 		"5 :invoke :read nil 5 :ok :read 9",
 	} {
 		text := jepsenMaps("write 1") + line + "\n" + jepsenMaps("read nil > ok 1")
@@ -203,4 +213,52 @@ func TestAbsurdlyNestedJepsenIsRefused(t *testing.T) {
 		require.Regexp(t, `^h:1: .*: expected values that are nested at most 100 deep$`, alone.Report.Files[0].Error, opener)
 		require.Equal(t, "unknown unread-line", jepsenVerdict(t, jepsenMaps("write 1")+deep), opener)
 	}
+}
+
+func TestACutOffJepsenHistoryKeepsItsViolation(t *testing.T) {
+	const cut = "{:process 9, :type :invoke, :f :wri"
+	stale := jepsenMaps("write 1; write 2; read nil > ok 1")
+	require.Equal(t, "no", jepsenVerdict(t, stale+cut))
+	require.Equal(t, "unknown unread-line", jepsenVerdict(t, cut+"\n"+stale+cut))
+	require.Equal(t, "unknown unread-line", jepsenVerdict(t, jepsenMaps("write 1; read nil > ok 1")+cut))
+}
+
+func TestJepsenWithNothingToCheckSaysWhatWasRead(t *testing.T) {
+	for text, want := range map[string]string{
+		jepsenMaps("write 1 > fail 1") + "{:process :nemesis, :type :info, :f :start}": "2 operations that failed or came from the nemesis",
+		"{:type :invoke, :f :read}\n{:type :ok, :f :read, :value 1}":                   "2 unreadable lines",
+		"{:valid? true}": "the result of Jepsen's checker",
+	} {
+		_, err := replay.Read(sources([]captured{{"results.edn", []byte(text)}}), options())
+		require.ErrorIs(t, err, replay.ErrNothing)
+		require.ErrorContains(t, err, "nothing can be checked: results.edn is")
+		require.ErrorContains(t, err, want)
+	}
+}
+
+func TestAJepsenFolderCountsEachOperationOnce(t *testing.T) {
+	const skipped = "skipped 1 file under independent/: the whole Jepsen history has the operations of each key"
+	files := []captured{
+		{"a/history.edn", []byte(jepsenMaps("write [0 1]; write [0 2]; read [0 nil] > ok [0 1]"))},
+		{"a/independent/0/history.edn", []byte(jepsenMaps("write 1; write 2; read nil > ok 1"))},
+		{"a/results.edn", []byte("{:valid? false}")},
+	}
+	for first := range 2 {
+		r := read(t, files[first:], options()).Report
+		require.Len(t, r.Operations, 3)
+		require.Equal(t, new(false), r.Linearizable)
+		require.Equal(t, first == 0, slices.Contains(r.Limits, skipped))
+		for _, f := range r.Files {
+			require.Empty(t, f.Error, f.Path)
+		}
+	}
+}
+
+func TestFailuresOfDatedAndUndatedHistoriesHaveNoSpan(t *testing.T) {
+	const line = "2024-03-05 09:00:07,000 INFO jepsen.util - 0\t%s\t:write\t2\n"
+	r := read(t, []captured{
+		{"history.edn", []byte(jepsenMaps("write 1 > info 1"))},
+		{"jepsen.log", fmt.Appendf(nil, line+line, ":invoke", ":info")},
+	}, options()).Report
+	require.Contains(t, fmt.Sprint(r.Summary), "2 of 2 client operations failed: all")
 }

@@ -111,10 +111,17 @@ func (m *inference) limits() (all []string) {
 	}) {
 		all = append(all, "a Jepsen history has no dates: its times count from 1970-01-01, and where it has none they only keep the order of its lines")
 	}
+	copies := 0
 	for _, l := range m.roster.Logs {
+		if l.KeyCopy {
+			copies++
+		}
 		if l.History != nil && l.History.OtherWorkload > 0 {
 			all = append(all, fmt.Sprintf("%s:%d is no read, write or cas of a register, so this Jepsen history is not checked", l.Path, l.History.OtherWorkload))
 		}
+	}
+	if copies > 0 {
+		all = append(all, "skipped "+trace.Counted(copies, "file")+" under independent/: the whole Jepsen history has the operations of each key")
 	}
 	return append(append(append(all, m.roster.WarningsOnlyLimits()...), m.roster.UnattributedLimits()...), m.findingLimits...)
 }
@@ -329,7 +336,7 @@ func (m *inference) finish(t *trace.Trace, refs []logfile.Ref, found analyze.Res
 	done.Report = m.report(done, found.Checked)
 	done.conclude(o)
 	if len(m.roster.Nodes) == 0 {
-		return done, ErrNothing
+		return done, whyNothing(m.roster.Logs)
 	}
 	return done, nil
 }

@@ -34,6 +34,9 @@ const (
 	startsAsNilOrZero CaveatKind = "starts as nil or 0"
 )
 
+// otherWorkload is reported as UncheckedOperation, with the forms that Jepsen has.
+const otherWorkload CaveatKind = "other workload"
+
 // Caveat is an assumption behind the linearizability verdict, or a reason why there is no verdict.
 type Caveat struct {
 	Kind CaveatKind `json:"kind"`
@@ -80,6 +83,7 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 	}{
 		{UncheckedOperation, "not checked, and could change the verdict: %s; the checked forms are read K, get K, write K = V, " +
 			"put K = V, cas K OLD NEW, key K, create T, open T, rename T U and delete T"},
+		{otherWorkload, "not checked, and could change the verdict: %s; of Jepsen's operations only :read, :write and :cas of a register are checked"},
 		{UncheckedAnswer, "the answer is missing or not understood, and could change the verdict: %s"},
 		{SearchLimit, "the search reached its limit on the key of %s"},
 		{UnreadLine, "a line could not be read, and could change the verdict: %s"},
@@ -94,8 +98,11 @@ func caveats(verdict *bool, histories []checkedHistory) (all []Caveat) {
 		{TableOperation, "assuming right answers to table operations, which are not checked: %s"},
 	} {
 		c := Caveat{Kind: form.kind}
-		if c.Kind == startsAsZero || c.Kind == startsAsNilOrZero {
+		switch c.Kind {
+		case startsAsZero, startsAsNilOrZero:
 			c.Kind = InitialValue
+		case otherWorkload:
+			c.Kind = UncheckedOperation
 		}
 		var texts []string
 		seen := map[string]bool{}
@@ -132,6 +139,8 @@ func (h checkedHistory) explain(verdict *bool, add func(kind CaveatKind, operati
 		switch {
 		case verdict == nil && h.decisive[i] && isUnread(h.operations[i]):
 			add(UnreadLine, i)
+		case verdict == nil && h.decisive[i] && ofOtherWorkload(h.operations[i]):
+			add(otherWorkload, i)
 		case verdict == nil && h.decisive[i] && a.unmodelled():
 			add(UncheckedOperation, i)
 		case verdict == nil && h.decisive[i]:

@@ -40,6 +40,9 @@ func starts(t *trace.Trace) (all []trace.Operation) {
 	return all
 }
 
+// ofOtherWorkload reports whether an operation is of a Jepsen test without registers. Only there a verb keeps its colon.
+func ofOtherWorkload(o trace.Operation) bool { return strings.HasPrefix(o.Verb, ":") }
+
 func isStart(a action) bool { return a.verb == startVerb }
 
 func withoutStart(part []action) []action {

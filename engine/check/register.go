@@ -108,9 +108,15 @@ func writtenValues(all []action) map[keyValue]bool {
 // resolveValues decides whether words such as "null" and "timeout" are data: they are if the history writes them to the key.
 func resolveValues(history []trace.Operation, parsed []action) {
 	written := writtenValues(parsed)
+	exact := map[string]bool{} // the registers of Jepsen, whose values have types: 1.0 is not 1
+	for _, a := range parsed {
+		if isStart(a) {
+			exact[a.registers[0]] = true
+		}
+	}
 	resolve := func(key, value string) string {
 		switch whole := strings.TrimSuffix(value, ".0"); {
-		case written[keyValue{key, value}]:
+		case exact[key], written[keyValue{key, value}]:
 		case slices.Contains([]string{"NotFound", "null", "nil", "None"}, value):
 			return notFound
 		case whole == "" || strings.Trim(whole, "-0123456789") != "":

@@ -28,6 +28,10 @@ func ReadJepsen(file string, r io.Reader) (History, error) {
 	for _, e := range events {
 		j.take(e)
 	}
+	if n := len(j.Unread); n > 0 && n < MaxErrors && events[len(events)-1].want != "" {
+		// A line that nothing follows, as where the file is cut off, cannot put right the answers before it.
+		j.Unread[n-1].At, j.Unread[n-1].Timed = j.now+1, true
+	}
 	if j.finish(); err != nil {
 		return j.History, fmt.Errorf("read %s: %w", file, err)
 	}

@@ -63,7 +63,9 @@ func columnEvent(line []byte, found []int) (jepsenEvent, bool) {
 	if t, err := parseTime(string(jepsenDate.Find(line[:found[0]])) + "Z"); err == nil && t.After(time.Unix(0, 0)) {
 		e.at, e.dated = t.UnixMicro(), true
 	}
-	return e, (err == nil || !needsValue) && !jepsenColumns.Match(rest) // a second operation: a line end was lost
+	// Only a tab begins the column of the error. Other text may be the rest of a value that was printed without quotes.
+	whole := err == nil && (e.failure == "" || bytes.HasPrefix(bytes.TrimLeft(rest, " "), []byte("\t")))
+	return e, (whole || !needsValue) && !jepsenColumns.Match(rest) // a second operation: a line end was lost
 }
 
 // ofClient tells clients from the nemesis and its like. Histories that are written by hand give clients keywords too.

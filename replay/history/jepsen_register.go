@@ -2,6 +2,7 @@ package history
 
 import (
 	"cmp"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -39,7 +40,7 @@ func registerCalls(calls []jepsenCall) (all []registerCall, misfit int) {
 		}
 		fit := len(all)
 		if fit == len(calls) {
-			fit = firstForeignRead(all)
+			fit = min(firstForeignRead(all), firstLookup(all))
 		}
 		if fit == len(calls) {
 			return all, 0
@@ -65,6 +66,17 @@ func firstForeignRead(all []registerCall) int {
 		}
 	}
 	return len(all)
+}
+
+// firstLookup returns the place of the first read if the reads ask whether a value is there, as in the dirty-read tests, or len(all).
+// Knossos fills a register's answers into its calls, so only a history with neither a cas nor a read invoked with nil is in doubt.
+func firstLookup(all []registerCall) int {
+	first := slices.IndexFunc(all, func(r registerCall) bool { return r.verb == "read" })
+	ofRegister := func(r registerCall) bool { return r.verb == "cas" || r.verb == "read" && r.values[0].IsNil() }
+	if first < 0 || slices.ContainsFunc(all, ofRegister) {
+		return len(all)
+	}
+	return first
 }
 
 // read takes the values from the end of a call if that succeeded and has any, as knossos does.

@@ -32,10 +32,12 @@ type jepsenScanner struct {
 	stray      *jepsenEvent
 	refused    bool // a value was nested too deeply for any program to have written it
 	inSequence bool
-	isLog      bool // Jepsen's logger has written an operation, so all else is messages
-	inMessage  bool // indented lines continue a message of the log
-	inError    bool // lines of text continue the error of the operation before
-	inReport   bool // lines in columns are the checker's copy of the history
+	// historyEnds and testEnds are offsets in a map of a whole test. What lies between them is no operation.
+	historyEnds, testEnds int64
+	isLog                 bool // Jepsen's logger has written an operation, so all else is messages
+	inMessage             bool // indented lines continue a message of the log
+	inError               bool // lines of text continue the error of the operation before
+	inReport              bool // lines in columns are the checker's copy of the history
 }
 
 // scanJepsen returns the events of a file and the number of its lines. The error is the reader's.
@@ -82,6 +84,9 @@ func (s *jepsenScanner) skip(n int) {
 
 // next reads what rest begins with, and returns its length.
 func (s *jepsenScanner) next(rest []byte) int {
+	if s.historyEnds <= s.offset && s.offset < s.testEnds {
+		return int(s.testEnds - s.offset)
+	}
 	if n := len(rest) - len(bytes.TrimLeft(rest, edn.Spaces+"\ufeff")); n > 0 {
 		return n
 	}
@@ -130,7 +135,7 @@ func (s *jepsenScanner) value(rest []byte) int {
 		entries, err = edn.Entries(value)
 	}
 	e, ok := mapEvent(entries)
-	switch {
+	switch history := entries[":history"]; {
 	case errors.Is(err, edn.ErrTooDeep):
 		s.fault(rest, err.Error(), true)
 		s.refused = true
@@ -143,7 +148,12 @@ func (s *jepsenScanner) value(rest []byte) int {
 	case ok:
 		e.maybeMessage = true
 		s.add(e)
-	case entries[":valid?"] == nil: // the checker's result quotes operations
+	case entries[":valid?"] != nil: // the checker's result quotes operations
+	case len(history) > 0 && beginsSequence(history) && !s.inSequence:
+		begins := bytes.Index(value, history)
+		s.historyEnds, s.testEnds = s.offset+int64(begins+len(history)), s.offset+int64(len(value))
+		return begins
+	default:
 		s.fault(value, wantOperation, true)
 	}
 	return len(value)

@@ -47,6 +47,10 @@ func (r *reader) identify(l *Log, first []byte) {
 	if r.recognize(l, first) || l.readMembers(first) {
 		return
 	}
+	if isJepsenResult(l.Path, first) {
+		l.Jepsen = true
+		return
+	}
 	for from := int64(len(first)); ; {
 		b, _ := sample(l.Entry, from) // what cannot be read has no known line
 		if len(b) == 0 || from > searched && !l.Entry.Random() {

@@ -1,6 +1,8 @@
 package logfile
 
 import (
+	"bytes"
+	"path"
 	"slices"
 
 	"tabletop/replay/history"
@@ -12,7 +14,7 @@ func separateJepsen(logs []*Log) {
 	var tests []*Log
 	for _, dated := range []bool{true, false} {
 		for _, l := range logs {
-			if !l.Jepsen || l.History.Undated == dated {
+			if !l.Jepsen || l.History == nil || l.History.Undated == dated {
 				continue
 			}
 			if slices.ContainsFunc(tests, func(o *Log) bool { return history.SameOperations(o.History, l.History) }) {
@@ -27,4 +29,25 @@ func separateJepsen(logs []*Log) {
 			l.History.Qualify(l.Path)
 		}
 	}
+}
+
+// skipKeyCopies leaves out the files in independent/KEY/ of a test whose whole history can be checked, or each answer would count twice.
+func skipKeyCopies(logs []*Log) {
+	whole := map[string]bool{}
+	for _, l := range logs {
+		if l.Jepsen && l.History != nil && len(l.History.Operations) > 0 && l.History.OtherWorkload == 0 {
+			whole[path.Dir(l.Path)] = true
+		}
+	}
+	for _, l := range logs {
+		keys := path.Dir(path.Dir(l.Path))
+		if l.Jepsen && l.History != nil && path.Base(keys) == "independent" && whole[path.Dir(keys)] {
+			l.KeyCopy, l.History = true, nil
+		}
+	}
+}
+
+// isJepsenResult knows the checker's result, which lies in every test's folder and is therefore no cause for a complaint.
+func isJepsenResult(file string, sample []byte) bool {
+	return path.Base(file) == "results.edn" && bytes.HasPrefix(sample, []byte("{:"))
 }

@@ -24,7 +24,8 @@ type Log struct {
 	IDs        []string // of the nodes whose lines it holds
 	Err        error
 	History    *history.History // of clients, for a file that is one
-	Jepsen     bool             // the history is in Jepsen's form
+	Jepsen     bool             // it is Jepsen's; History is nil for the checker's result and for a KeyCopy
+	KeyCopy    bool             // it is skipped, since it only repeats one key of a Jepsen history
 	Repeated   int              // how many of its lines only repeat others
 	Members    []history.Member // names of nodes, for a file that gives them
 	Trace      bool             // it is one that was written earlier
@@ -258,6 +259,7 @@ type reader struct {
 func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 	r := reader{Options: o}
 	r.open(files)
+	skipKeyCopies(r.logs)
 	separateJepsen(r.logs)
 	return r.logs, r.skipped
 }

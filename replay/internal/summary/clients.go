@@ -62,7 +62,9 @@ func (c *cluster) failures(failed []report.Operation) string {
 	}
 	first, last := failed[0].Call, failed[len(failed)-1].Call
 	during := c.when("at", first)
-	if c.when("at", last) != during {
+	if end := c.when("at", last); during == "" || end == "" { // a history without dates has no place in the span
+		during = ""
+	} else if end != during {
 		during = c.when("between", first) + c.when("and", last)
 	}
 	if len(kinds) == 1 && len(failed) > 1 {

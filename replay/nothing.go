@@ -1,0 +1,36 @@
+package replay
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/logfile"
+)
+
+// nothingToCheck is ErrNothing for a file whose format is known, so that its words do not send the user looking for another.
+type nothingToCheck string
+
+func (e nothingToCheck) Error() string { return "nothing can be checked: " + string(e) }
+func (nothingToCheck) Unwrap() error   { return ErrNothing }
+
+// whyNothing returns the error of an import without nodes.
+func whyNothing(logs []*logfile.Log) error {
+	why := ErrNothing
+	for _, l := range logs {
+		switch h := l.History; {
+		case !l.Jepsen:
+		case h == nil:
+			why = nothingToCheck(l.Path + " is the result of Jepsen's checker; give the test's history.edn")
+		case len(h.Marks)+len(h.Errors) > 0:
+			var read []string
+			if n := len(h.Marks); n > 0 {
+				read = append(read, trace.Counted(n, "operation")+" that failed or came from the nemesis")
+			}
+			if n := len(h.Errors); n > 0 {
+				read = append(read, trace.Counted(n, "unreadable line"))
+			}
+			return nothingToCheck(l.Path + " is a Jepsen history with only " + strings.Join(read, " and "))
+		}
+	}
+	return why
+}
