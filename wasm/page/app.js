@@ -50,7 +50,7 @@ export function createApp(go, front, extra) {
   const inspect = (event) => inspector.show(event);
   const markLines = (refs) => logPane.mark(refs);
 
-  const simulator = new Simulator({ go, onIntent: (intent) => lastStop.heard(intent) });
+  const simulator = new Simulator({ go, onIntent: heard });
   const archive = new Archive(go);
   const addressBar = new AddressBar({ front });
   const renderer = new Renderer({ simulator, host, onNewLesson: () => markLines(undefined), onRendered: (state, lesson) => addressBar.update(state, lesson) });
@@ -130,6 +130,13 @@ export function createApp(go, front, extra) {
       refresh();
       return undefined;
     }
+  }
+
+  function heard(intent) {
+    lastStop.heard(intent);
+    if (intent.type !== "open") return;
+    toast.hide(); // it spoke of what was open before
+    toast.clear();
   }
 
   // startSandbox has a sandbox run when a learner opens it.

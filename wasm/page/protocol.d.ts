@@ -499,6 +499,7 @@ export interface Stop {
   note: string;
   occurred: boolean;
   instead: string;
+  answer: boolean;
 }
 
 export interface Target {

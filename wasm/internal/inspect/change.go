@@ -3,9 +3,11 @@ package inspect
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // Change is the next thing that matters to a learner: something is sent, stored, committed or answered.
@@ -68,7 +70,7 @@ func weight(t *trace.Trace, group trace.GroupID, id trace.EventID) int {
 	case e.Kind == trace.Note && e.Node != 0 && t.Node(e.Node).Kind == trace.Member: // a Cassandra node notes its decisions only
 		return 2
 	default:
-		rank := slices.Index([]trace.Kind{trace.Commit, trace.Append, trace.Truncate, trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign,
+		rank := slices.Index([]trace.Kind{trace.Commit, trace.Append, trace.Truncate, trace.Invoke, trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign,
 			trace.ElectionLost, trace.StepDown, trace.Elected, trace.Return, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Command}, e.Kind)
 		if rank < 0 {
 			return 0
@@ -77,16 +79,32 @@ func weight(t *trace.Trace, group trace.GroupID, id trace.EventID) int {
 	}
 }
 
+func nameOf(t *trace.Trace, n trace.NodeID) string {
+	if name := t.Node(n).Name; name != "client" {
+		return name
+	}
+	return "Client"
+}
+
 // Sentence tells a change. The state is at it or behind it.
 func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	t := s.Trace()
 	e := t.Events[c.Event]
-	if e.Kind != trace.Append && e.Kind != trace.Commit && e.Kind != trace.Truncate {
+	switch text := vocab.WithoutVerb(t.Text(e.Text)); {
+	case e.Kind == trace.Request && e.Peer != 0:
+		return fmt.Sprintf("%s sends “%s” to %s.", nameOf(t, e.Node), text, nameOf(t, e.Peer))
+	case e.Kind.IsSend() && e.Peer != 0:
+		return fmt.Sprintf("%s answers %s: “%s”.", nameOf(t, e.Node), nameOf(t, e.Peer), text)
+	case e.Kind == trace.Note && t.Lookup(strings.Split(text, " ")[0]) == 0: // it begins with a verb
+		return nameOf(t, e.Node) + " " + text + "."
+	case e.Kind != trace.Append && e.Kind != trace.Commit && e.Kind != trace.Truncate:
 		return Caption(t, c.Event)
 	}
 	node, entry := t.Node(e.Node).Name, fmt.Sprintf("entry %d", e.Index)
 	if all := s.LogAt(c.End, e.Node, group).Entries(uint64(e.Index)); len(all) > 0 && all[0].Name != "" {
-		entry = "“" + all[0].Name + "”"
+		if entry = "“" + all[0].Name + "”"; all[0].Name == "no-op" {
+			entry = "the empty entry (no-op) that begins the term"
+		}
 	}
 	role, _, _ := s.Role(e.Node, group)
 	switch leads := role == trace.Leader; {

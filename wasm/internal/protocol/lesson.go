@@ -78,6 +78,7 @@ type Stop struct {
 	Note     string     `json:"note"`
 	Occurred bool       `json:"occurred"`
 	Instead  string     `json:"instead"`
+	Answer   bool       `json:"answer"` // its subject is what a client was told
 }
 
 // Knot is a point of the tape's scale: a time and its place from 0 to 1.

@@ -32,6 +32,10 @@ func (s *Session) addNode(protocol.Intent) (err error) {
 			err = s.act(protocol.Intent{Text: text})
 		}
 	}
+	if b := s.tree.branch(); err == nil && len(commands) > 1 { // one Undo takes both back
+		first := s.tree.branches[b.parent]
+		b.parent, b.from, b.at = first.parent, first.from, first.at
+	}
 	if err != nil && s.player != before.player {
 		*s = before
 	} else if s.notice = ""; playing {

@@ -1,6 +1,8 @@
 package session
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/protocol"
@@ -36,22 +38,24 @@ func (s *Session) stepToChange(x protocol.Intent) {
 		})
 	}
 	if !found {
-		next.End, s.notice = numbered(len(s.Trace().Events)), "Nothing but routine has happened for a while. Write, read or break something."
+		next.End, s.notice = numbered(len(s.Trace().Events)), "For 10 s nothing was stored, committed or answered."
 	}
 	if s.player.StepTo(next.End); !x.Animate {
 		s.player.Stop()
 	}
 }
 
-// narration remembers the last change, so that a frame looks only at what is new.
+// narration remembers the last changes, so that a frame looks only at what is new.
 type narration struct {
 	scanned trace.EventID
-	latest  *protocol.Latest
+	lasting *protocol.Latest // the last one that did more than send
+	sent    *protocol.Latest // a later one that did not
 }
 
-// latest tells the last change of a live run at the cursor, nil for none.
+// latest tells the last change of a live run at the cursor, nil for none. A message is told only while it is on its way: a retry that
+// was lost would else stand for good.
 func (d *Display) latest() *protocol.Latest {
-	n, here := &d.narration, d.player.Cursor().Event()
+	t, n, here := d.run.Trace, &d.narration, d.player.Cursor().Event()
 	if !d.run.growing() {
 		return nil
 	}
@@ -59,9 +63,34 @@ func (d *Display) latest() *protocol.Latest {
 		*n = narration{scanned: trace.NoEvent}
 	}
 	const reach = 100 // events of one node at one instant, which may have been under way
-	if c, ok := inspect.LastChange(d.run.Trace, d.model.Group, here, max(trace.NoEvent, n.scanned-reach)); ok && (n.latest == nil || n.latest.Event != ordinal(c.Event)) {
-		n.latest = &protocol.Latest{Event: ordinal(c.Event), Text: c.Sentence(d.model.State(), d.model.Group)}
+	oldest, newest := max(trace.NoEvent, n.scanned-reach), true
+	for by := here; by > oldest && here != n.scanned; newest = false {
+		c, ok := inspect.LastChange(t, d.model.Group, by, oldest)
+		if !ok {
+			break
+		}
+		if !t.Events[c.Event].Kind.IsSend() {
+			if n.lasting = d.tell(c, n.lasting); newest {
+				n.sent = nil
+			}
+			break
+		}
+		if by = c.Event - 1; newest {
+			n.sent = d.tell(c, n.sent)
+		}
 	}
 	n.scanned = here
-	return n.latest
+	if n.sent != nil && (t.TimeOf(numbered(n.sent.Event)) == d.player.At() ||
+		slices.ContainsFunc(d.player.Cursor().Flights(), func(f trace.Flight) bool { return ordinal(f.Send) == n.sent.Event && f.Arrive == trace.NoEvent })) {
+		return n.sent
+	}
+	return n.lasting
+}
+
+// tell keeps the words that a change was first told in, as its node's role may have changed since.
+func (d *Display) tell(c inspect.Change, told *protocol.Latest) *protocol.Latest {
+	if told != nil && told.Event == ordinal(c.Event) {
+		return told
+	}
+	return &protocol.Latest{Event: ordinal(c.Event), Text: c.Sentence(d.model.State(), d.model.Group)}
 }

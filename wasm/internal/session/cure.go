@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -30,20 +31,35 @@ func (s *Session) try(x protocol.Intent) error {
 	return s.step(protocol.Intent{Type: "step", Unit: "stop", Animate: x.Animate})
 }
 
-// decisiveStop returns the first stop of a run at which it tells something else than the original, or at which either has shown a
-// wrong answer.
+// decisiveStop returns the stop that shows how a variant fares: the first at which it has gone wrong, else the last one that the
+// original does not have, else the last of all.
 func decisiveStop(original, tried *runData) int {
-	for i, stop := range tried.Stops {
-		if i >= len(original.Stops) || stop.Line != original.Stops[i].Line || stop.Occurred != original.Stops[i].Occurred ||
-			original.misledBy(original.Stops[i].Event) || tried.misledBy(stop.Event) {
+	if bad := tried.firstBadAnswer(); bad != trace.NoEvent {
+		if i := slices.IndexFunc(tried.Stops, func(stop scenes.Stop) bool { return stop.Event >= bad }); i >= 0 {
+			return i + 1
+		}
+	}
+	for i, stop := range slices.Backward(tried.Stops) {
+		if !slices.ContainsFunc(original.Stops, func(same scenes.Stop) bool { return same.Line == stop.Line }) {
 			return i + 1
 		}
 	}
 	return len(tried.Stops)
 }
 
-func (r *runData) misledBy(e trace.EventID) bool {
-	return slices.ContainsFunc(r.findingList, func(f protocol.Finding) bool { return f.Alarm && f.Event <= ordinal(e) })
+// firstBadAnswer returns the event at which a client is first misled or times out, NoEvent for none.
+func (r *runData) firstBadAnswer() trace.EventID {
+	for _, f := range r.findingList {
+		if f.Alarm && r.Outcome == check.Anomaly {
+			return numbered(f.Event)
+		}
+	}
+	for _, o := range trace.Operations(r.Trace) {
+		if check.OutcomeOfOperations([]trace.Operation{o}) == check.Timeout {
+			return o.End
+		}
+	}
+	return trace.NoEvent
 }
 
 // CountBad goes on counting the seeds in which a variant of the lesson goes wrong, until a time limit in microseconds has passed. It is

@@ -45,8 +45,10 @@ func (s *Session) Lesson() protocol.Lesson {
 	}
 	events := r.StopEvents()
 	for i, stop := range r.Stops {
-		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(s.run.subject(i)), Event: ordinal(events[i]), AtUs: r.Trace.TimeOf(events[i]),
-			Caption: stop.Caption, Note: stop.Note, Occurred: stop.Occurred, Instead: stop.Instead})
+		subject := s.run.subject(i)
+		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(subject), Event: ordinal(events[i]), AtUs: r.Trace.TimeOf(events[i]),
+			Caption: stop.Caption, Note: stop.Note, Occurred: stop.Occurred, Instead: stop.Instead,
+			Answer: subject != trace.NoEvent && r.Trace.Events[subject].Kind == trace.Return})
 	}
 	for _, a := range b.acts {
 		out.Acts = append(out.Acts, protocol.Act{After: ordinal(a.After), Text: a.Command.String()})

@@ -62,7 +62,7 @@ func (d *Display) compose() {
 		m.About = &b.Stops[n-1]
 	}
 	if turn := d.turn(); turn != nil {
-		m.Targets, m.CutTargets = turn.Nodes, divides(turn.Command)
+		m.Targets, m.CutTargets = d.targets(turn), d.dragged(turn)
 	} else if e := d.run.solved; d.run.solver != 0 && e <= m.Cursor.Event() {
 		m.Targets = []trace.NodeID{d.run.solver}
 	}

@@ -113,6 +113,8 @@ func TestPlusAddsANode(t *testing.T) {
 	}
 	do(t, kudu, protocol.Intent{Type: "seek", AtUs: new(trace.Time(30e6))})
 	assert.Len(t, kudu.State().Nodes[0].Voters, 5)
+	do(t, kudu, protocol.Intent{Type: "undo"})
+	assert.Equal(t, "crashed", kudu.State().Nodes[4].Process, "one Undo takes back the start too")
 
 	ring := learning(t, "sandbox-cassandra")
 	do(t, ring, protocol.Intent{Type: "add-node"}, protocol.Intent{Type: "add-node"}, protocol.Intent{Type: "seek", AtUs: new(trace.Time(2e6))})
@@ -164,7 +166,7 @@ func TestTryingACurePlaysTheDecisiveMoment(t *testing.T) {
 	do(t, s, protocol.Intent{Type: "seek", Step: new(10)}, protocol.Intent{Type: "try", Variant: "check-quorum"})
 	assert.Contains(t, s.Place().Caption, "says there is no table-1")
 	do(t, s, protocol.Intent{Type: "try", Variant: "read-index"})
-	assert.Equal(t, 8, s.Place().Step)
+	assert.Contains(t, s.Place().Caption, "says table-1 exists")
 
 	count := func(variant string) protocol.BadRuns {
 		clock := int64(0)
@@ -180,6 +182,7 @@ func TestAChallengeStopsAtTheMomentOfSuccess(t *testing.T) {
 	do(t, s, protocol.Intent{Type: "act", Text: "split A"})
 	press(t, s, "A", "Write here")
 	do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(20e6))}, protocol.Intent{Type: "play"})
+	assert.NotContains(t, s.Place().Latest.Text, "sends", "what was sent and lost is over")
 	press(t, s, "A", "Reconnect all nodes")
 	playUntil(t, s, func() bool { return !s.player.Playing() })
 	assert.True(t, s.Place().Challenge.Solved)

@@ -23,11 +23,27 @@ func (d *Display) describeTurn() *protocol.Turn {
 	if turn == nil {
 		return nil
 	}
-	out := &protocol.Turn{Text: turn.Text, Nodes: []string{}, Drag: divides(turn.Command)}
-	for _, n := range turn.Nodes {
+	out := &protocol.Turn{Text: turn.Text, Nodes: []string{}, Drag: d.dragged(turn)}
+	for _, n := range d.targets(turn) {
 		out.Nodes = append(out.Nodes, d.run.Trace.Node(n).ID)
 	}
 	return out
+}
+
+// targets returns the nodes to act on for a turn. A request names none: it is given at the client.
+func (d *Display) targets(turn *scenes.Turn) []trace.NodeID {
+	if len(turn.Nodes) > 0 {
+		return turn.Nodes
+	}
+	state := d.model.State()
+	clients := slices.DeleteFunc(state.NodesOf(trace.Client), func(n trace.NodeID) bool { return !state.EverCalls(n) })
+	named := slices.IndexFunc(clients, func(n trace.NodeID) bool { return slices.Contains(turn.Command.Args, "by="+d.run.Trace.Node(n).ID) })
+	return clients[max(named, 0):min(len(clients), max(named, 0)+1)]
+}
+
+// dragged reports whether a turn is given by a drag. Among tablet servers no straight line cuts off one master.
+func (d *Display) dragged(turn *scenes.Turn) bool {
+	return divides(turn.Command) && len(d.model.State().NodesOf(trace.TabletServer)) == 0
 }
 
 // divides reports whether a command is one that a line across the stage stands for.

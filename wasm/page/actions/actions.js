@@ -156,11 +156,10 @@ export class Actions {
    * @param {Target} target
    * @returns {Item[]}
    */
-  common({ turn, nodes }, { node = "" }) {
+  common({ turn }, { node = "" }) {
     const items = this.simulator.query("common", node).map((s) => ({ name: s.label, verb: s.verb, on: !s.unavailable, why: s.unavailable,
       key: this.simulator.query("isTurn", s.command) ? "your turn" : "", run: () => this.command(s.command) }));
-    const marked = turn && (turn.nodes.length ? turn.nodes.includes(node) : nodes.some((n) => n.id === node && n.kind === "client"));
-    if (!marked) return items;
+    if (!turn?.nodes.includes(node)) return items;
     const own = items.find((item) => item.key) ?? { name: turn.text.replace(/\.$/, ""), key: "your turn", on: true, run: () => this.act({ type: "step" }) };
     return [own, ...items.filter((item) => item !== own)];
   }

@@ -40,7 +40,10 @@ export class Front {
   }
 
   hide() {
-    if (this.shown) this.cover(false);
+    if (!this.shown) return;
+    const focused = this.page.contains(document.activeElement);
+    this.cover(false);
+    if (focused) element("text").focus();
   }
 
   /** @param {boolean} on */

@@ -13,6 +13,9 @@ import { learning } from "../lib/learning.js";
 /** Between two slices of counting the page has time for the viewer. */
 const restMs = 8;
 
+/** Of more variants than this, the cards have room for the names only. */
+const mostTold = 6;
+
 export class Closing {
   /** @type {Map<string, BadRuns | null>} the variants that were tried, and how far each is counted */
   tried = new Map();
@@ -60,12 +63,13 @@ export class Closing {
     if (!closing) return;
     const variants = lesson.recorded || lesson.variants.length < 2 ? [] : lesson.variants;
     const cures = variants[0]?.outcome !== "clean" && variants.some((v) => v.outcome === "clean");
+    const counted = variants.some((v) => v.outcome !== "clean"); // else bad runs are not what the lesson is about
     this.results.clear();
     fill(element("closing"), el("div", {},
       el("h2", {}, lesson.remember.length ? "What to remember" : "The end"),
       ...(lesson.remember.length ? lesson.remember : [lesson.title]).map((text) => el("p", { class: "point" }, text)),
       variants.length > 0 && el("h3", {}, cures ? "Now fix it. Which change helps?" : "What if it had been otherwise?"),
-      variants.length > 0 && el("ul", { class: "cures" }, ...variants.map((v) => this.card(v, state)))));
+      variants.length > 0 && el("ul", { class: variants.length > mostTold ? "cures many" : "cures" }, ...variants.map((v) => this.card(v, state, counted)))));
     this.count();
   }
 
@@ -82,22 +86,25 @@ export class Closing {
   /**
    * @param {Variant} variant
    * @param {State} state
+   * @param {boolean} counted whether it is to show its share of bad runs
    */
-  card(variant, state) {
-    const result = el("span", { class: "result" });
-    this.results.set(variant.id, result);
+  card(variant, state, counted) {
+    const tried = this.tried.has(variant.id);
+    const result = el("span", { class: "result" }, tried ? (counted ? "Counting…" : "✓ Seen") : el("span", { class: "try" }, "Try it"));
+    if (counted) this.results.set(variant.id, result);
     this.showResult(variant.id);
     const attempt = () => {
       if (!this.tried.has(variant.id)) this.tried.set(variant.id, null);
       if (this.act({ type: "try", variant: variant.id })) element("step").focus();
     };
-    return el("li", {}, el("button", { type: "button", "data-variant": variant.id, "aria-current": variant.id === state.variant && "true", onclick: attempt },
-      el("b", {}, variant.id === "default" ? "as it is" : variantName(variant)), el("span", {}, variant.text), result));
+    return el("li", {}, el("button", { type: "button", "data-variant": variant.id, title: variant.text, "aria-current": variant.id === state.variant && "true", onclick: attempt },
+      el("b", {}, variant.id === "default" && !variant.title ? "as it is" : variantName(variant)), el("span", { class: "does" }, variant.text), result));
   }
 
-  /** Counts the bad runs of the variants that were tried, the latest first. */
+  /** Counts the bad runs of the variants that were tried, side by side. */
   count() {
-    const [id] = [...this.tried].findLast(([id, runs]) => this.results.has(id) && (!runs || runs.done < runs.of)) ?? [];
+    const open = [...this.tried].filter(([id, runs]) => this.results.has(id) && (!runs || runs.done < runs.of));
+    const [id] = open.sort(([, a], [, b]) => (a?.done ?? 0) - (b?.done ?? 0))[0] ?? [];
     if (id === undefined || this.simulator.stopped) return;
     const runs = this.simulator.query("badRuns", id);
     if (!runs) return;
@@ -108,13 +115,10 @@ export class Closing {
 
   /** @param {string} id */
   showResult(id) {
-    const runs = this.tried.get(id), result = /** @type {HTMLElement} */ (this.results.get(id));
-    if (!runs) {
-      fill(result, this.tried.has(id) ? "Counting…" : el("span", { class: "try" }, "Try it"));
-      return;
-    }
+    const runs = this.tried.get(id), result = this.results.get(id);
+    if (!runs || !result) return;
     const bad = runs.wrong + runs.timed_out, all = runs.done === runs.of;
-    const verdict = runs.wrong && runs.timed_out ? "Wrong or no answers" : runs.wrong ? "Wrong answers" : bad ? "Timeouts" : all ? "No bad run" : "None so far";
+    const verdict = runs.wrong && runs.timed_out ? "Wrong or no answers" : runs.wrong ? "Wrong answers" : bad ? "Timeouts" : all ? "No bad run" : "Counting…";
     fill(result, el("strong", { class: bad ? "bad" : all && "good" }, verdict), `${thousands(bad)} of ${thousands(runs.done)} runs`);
   }
 }

@@ -3,6 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { learning } from "../lib/learning.js";
+import { wrongAnswer } from "./answers.js";
 
 /** @import { Actions } from "../actions/actions.js" */
 /** @import { Lesson, State } from "../protocol.js" */
@@ -48,7 +49,7 @@ export class HandsOn {
   subject() {
     const state = this.simulator.query("place");
     if (!state.live) return undefined;
-    return this.simulator.lesson.findings.findLast((f) => f.alarm && f.event <= state.event)?.event ?? state.latest?.event;
+    return wrongAnswer(state, this.simulator.lesson)?.event ?? state.latest?.event;
   }
 
   /**

@@ -5,6 +5,7 @@ import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
+import { lastAnswer, wrongAnswer } from "./answers.js";
 import { recolour, withNames } from "./names.js";
 
 /** @import { Glossary } from "../lesson/glossary.js" */
@@ -60,7 +61,9 @@ export class LearnText {
     recolour(element("text"), state);
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays
     if (this.quiz.box.parentNode !== element("ask")) element("ask").append(this.quiz.box);
-    element("ask").hidden = !!state.live || state.in_sight !== state.step || this.steps.closing(state) || (!state.turn && !this.quiz.box.firstChild);
+    const silent = !!state.live || state.in_sight !== state.step || this.steps.closing(state) || (!state.turn && !this.quiz.box.firstChild);
+    if (silent && element("ask").contains(document.activeElement)) element("step").focus();
+    element("ask").hidden = silent;
     this.showProgress(state);
     setText(element("tempo-now"), state.moving && (state.playing || state.in_sight !== state.step || state.live) ? `${state.speed_words} · ${instant(state.at_us)}` : "");
   }
@@ -77,8 +80,8 @@ export class LearnText {
     fill(element("caption"), struck && el("s", {}, struck), ...named(caption));
     fill(element("note"), ...this.glossary.explain(note.filter(Boolean).map((text) => el("p", {}, ...named(text)))));
     element("note").scrollTop = element("ask").scrollTop = 0;
-    const { turn } = state, how = turn?.drag ? "Drag along the dotted line" : turn?.nodes.length ? "Click what is marked" : "Click the client";
-    fill(element("turn"), ...(turn ? [el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...named(turn.text)), el("p", {}, `${how}, or press Step.`)] : []));
+    const { turn } = state, how = turn?.drag ? "Drag along the dotted line, or press Step." : turn?.nodes.length ? "Click what is marked, or press Step." : "Press Step.";
+    fill(element("turn"), ...(turn ? [el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...named(turn.text)), el("p", {}, how)] : []));
   }
 
   /**
@@ -110,16 +113,17 @@ export class LearnText {
     const { challenge, latest } = state;
     const caption = state.at_end || !latest ? state.caption : latest.text;
     if (challenge?.solved) return { caption: `✓ Solved. ${challenge.solution}`, note: lesson.remember, tone: "good" };
+    const stopped = state.playing || state.moving || state.at_end ? "" : "The clock is stopped: press ▶ or Step.";
     if (challenge) {
-      const help = this.hints ? `Hint ${this.hints}: ${challenge.hints[this.hints - 1]}` : `Click a node, or drag a line between nodes. You may use: ${challenge.labels.join(", ")}.`;
+      const help = this.hints ? `Hint ${this.hints}: ${challenge.hints[this.hints - 1]}` : stopped || "Click a node: its menu has what this challenge allows.";
       const goal = `Goal: ${challenge.goal}`;
       return lesson.do.length ? { caption, note: [goal, help] } : { caption: goal, note: [lesson.intro, help] };
     }
-    const alarm = lesson.findings.findLast((f) => f.alarm && f.event <= state.event);
+    const alarm = wrongAnswer(state, lesson);
     if (alarm) return { caption, note: [`✗ ${alarm.title}. ${alarm.text}`], tone: "bad" };
-    const answer = lesson.stops.slice(0, state.step).findLast((s) => s.caption.includes("” returns “"))?.caption;
+    const answer = lastAnswer(state, lesson)?.caption;
     return { caption, note: [answer && answer !== caption ? `Last answer: ${answer}` : "",
-      "Click a node to pause or crash it. Drag a line between nodes to cut the network, or from the client to a node to ask that one."] };
+      stopped || "Click a node to pause or crash it. Drag a line between nodes to cut the network, or from the client to a node to ask that one."] };
   }
 
   /** @param {State} state */

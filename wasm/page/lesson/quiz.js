@@ -32,7 +32,7 @@ export class Quiz {
     this.shown = shown;
     for (const q of asked) this.announce(q, decided(q), state.in_sight);
     const held = this.box.contains(document.activeElement);
-    fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.stop < state.step ? this.waiting(q, lesson) : this.question(q))));
+    fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.stop < state.step ? this.waiting(q, lesson, state.step) : this.question(q))));
     if (held && !this.box.contains(document.activeElement)) (learning() ? document.getElementById("stage") : this.pane).focus();
   }
 
@@ -74,8 +74,11 @@ export class Quiz {
   }
 
   // waiting keeps a guess as it is: what the next stops tell may hint at the answer.
-  waiting(q, lesson) {
-    return [el("p", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), `The answer comes at stop ${answerStop(q, lesson)}.`),
+  waiting(q, lesson, step) {
+    if (learning() && !this.guesses.has(q.stop)) return [];
+    const stop = answerStop(q, lesson), ahead = stop - step; // Learn numbers no stops
+    const when = !learning() ? `at stop ${stop}` : ahead > 1 ? `in ${ahead} steps` : "with the next step";
+    return [el("p", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), `The answer comes ${when}.`),
       this.expected(q)];
   }
 
@@ -87,10 +90,11 @@ export class Quiz {
 
   // answer tells what the run has done, beside what the viewer expected; why, it tells who asks.
   answer(q, lesson) {
-    const guess = this.guesses.get(q.stop), came = verdict(q, guess);
+    const guess = this.guesses.get(q.stop), missed = learning() && q.answer !== null && guess !== undefined && guess !== q.answer;
+    const came = missed ? `✗ You expected: ${q.options[guess].text}` : verdict(q, guess);
     return [el("details", {},
       el("summary", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), q.answer !== null && el("span", {}, ...this.set(q.options[q.answer].text)), ...(came ? [" ", el("strong", { class: q.answer !== null && (guess === q.answer ? "good" : "bad") }, came)] : [])),
-      guess !== q.answer && this.expected(q),
+      guess !== q.answer && !missed && this.expected(q),
       q.answer === null && el("p", { class: "muted" }, "None of the answers came true, or more than one did."),
       ...paragraphs(q.because, lesson.nodes))];
   }

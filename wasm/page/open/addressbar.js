@@ -2,9 +2,13 @@
 
 import { writeAddress } from "../lib/address.js";
 import { writeHash } from "../lib/hash.js";
+import { learning } from "../lib/learning.js";
 
 /** @import { Front } from "../course/front.js" */
 /** @import { Lesson, State } from "../protocol.js" */
+
+/** How often the address of a run that plays on is written. */
+const playingMs = 1000;
 
 export class AddressBar {
   /** @type {string | undefined} the address that was written last */
@@ -13,6 +17,7 @@ export class AddressBar {
   following;
   /** @type {State["version"] | undefined} of the run whose address was written last */
   version;
+  writtenAt = 0;
   leaves = false; // something else was opened: the browser's Back is to lead to what was there before
 
   /** @param {{front: Front}} needs */
@@ -25,10 +30,11 @@ export class AddressBar {
    * @param {Lesson} lesson
    */
   update(state, lesson) {
-    // An action in a run that plays on must survive a reload too.
-    const acted = state.live && state.version !== this.version;
+    // An action in a run that plays on must survive a reload too, and in Learn what came of it.
+    const acted = state.live && (state.version !== this.version || (learning() && performance.now() - this.writtenAt > playingMs));
     if ((!acted && (state.playing || state.moving)) || this.following || this.front.shown) return;
     this.version = state.version;
+    this.writtenAt = performance.now();
     const hash = writeHash(state, lesson);
     if (hash !== this.hash) writeAddress(hash, this.leaves || location.hash === "#course");
     this.hash = hash;

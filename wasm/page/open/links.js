@@ -68,10 +68,8 @@ export class Links {
     /** @type {{open: Partial<Intent>, seek?: Partial<Intent>, problems: string[]}} */
     const { open, seek, problems } = readHash(location.hash);
     problems.unshift(...told);
-    if (open.beside && (innerWidth <= 700 || lowWindow())) {
-      delete open.beside;
-      this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
-    }
+    const cramped = open.beside && (innerWidth <= 700 || lowWindow());
+    if (cramped) delete open.beside;
     const kept = !open.scene && open.file && loader.texts.get(open.file);
     if (kept) open.files = [kept];
     try {
@@ -101,6 +99,7 @@ export class Links {
         problems.push(messageOf(error));
       }
     }
+    if (cramped) this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
     if (done === open && !seek && !open.do && !open.until && !open.acts) this.onFresh();
     simulator.readCatalogue();
     simulator.problem = problems.join(" · ");

@@ -37,6 +37,7 @@ export class Stage {
   // resized tells how large the canvas is, and where stage and lanes lie on it, in the pixels that it is drawn in.
   resized() {
     const canvas = $("picture").getBoundingClientRect();
+    if (!canvas.width || !canvas.height) return; // it is on the front page, which was just left
     const box = $("picture").closest("#hero") ?? this.box;
     const scale = (this.scale = magnified(box.getBoundingClientRect()));
     const place = (part) => {

@@ -18,9 +18,9 @@ const displayed = `["header", "stage", "caption", "transport", "lanes", "side"].
 	return width * height > 0 && bottom <= innerHeight + 1;
 }).join(" ")`
 
-// room is the page on a projector: stage, caption and tape as large as they can be, with all that can be clicked where it is seen.
+// room is Details on a projector: stage, caption and tape as large as they can be, with all that can be clicked where it is seen.
 func room(t *testing.T, browser context.Context, base string) {
-	p := openTab(t, browser, base, "?present#scene=kudu-3266&at=8", 1920, 1080)
+	p := openTab(t, browser, base, "?present&details#scene=kudu-3266&at=8", 1920, 1080)
 	p.ready()
 	p.shot("room-8")
 	p.holds(displayed + ` === "header stage caption transport"`)
@@ -59,7 +59,7 @@ func room(t *testing.T, browser context.Context, base string) {
 	p.until(`location.search === "" && ` + displayed + ` === "header stage caption transport lanes side"`)
 	assert.Equal(t, 7, p.state().Step, "the layout changes, and nothing else")
 	p.click("#present")
-	p.until(`location.search === "?present" && ` + displayed + ` === "header stage caption transport side"`)
+	p.until(`location.search === "?present" && ` + displayed + ` === "header stage caption transport"`) // as Learn
 	p.holds(`document.activeElement.id === "stage"`) // or a clicker's next key would leave
 	p.quiet()
 }
