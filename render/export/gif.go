@@ -20,26 +20,35 @@ const (
 	frameDelay  = 8
 	frameMicros = frameDelay * 10_000
 	glideFrames = 5
-	leastHold   = 200 // at a stop, and for each character of its caption so much more
+	leastHold   = 200
+	lookHold    = 120 // at a stop, and for each character of its caption so much more
 	holdPerRune = 5
 	mostHold    = 700
 	lastHold    = 200 // more at the end, before it begins again
 	plainFrames = 100 // of a story without stops
 )
 
-// GIF writes the story as an animation that rests at every stop as long as its caption takes to read.
+// GIF writes the story as an animation that rests at every stop as long as its caption takes to read. That of a lesson
+// begins at its first stop.
 func GIF(w io.Writer, s *slide.Story, p assets.Palette) error {
 	f := &film{camera: slide.NewCamera(s), painter: raster.New(p)}
 	f.colors = choose(s, f.painter, p)
 	f.out.Config = image.Config{ColorModel: f.colors.palette, Width: slide.Width, Height: slide.Height}
-	f.shoot(hold(s.Opening))
+	stops := s.Stops
+	if len(s.Shown) > 0 && len(stops) > 0 { // before a lesson's first stop its nodes only start
+		f.camera.Player.SeekStop(1)
+		f.shoot(hold(stops[0].Caption + stops[0].Instead))
+		stops = stops[1:]
+	} else {
+		f.shoot(hold(s.Opening))
+	}
 	if len(s.Stops) == 0 {
 		for i := range trace.Time(plainFrames) {
 			f.camera.Player.SeekTime(s.Trace.End() * (i + 1) / plainFrames)
 			f.shoot(frameDelay)
 		}
 	}
-	for _, stop := range s.Stops {
+	for _, stop := range stops {
 		f.move()
 		f.shoot(hold(stop.Caption + stop.Instead))
 	}
@@ -52,7 +61,7 @@ func GIF(w io.Writer, s *slide.Story, p assets.Palette) error {
 
 // hold returns how long a caption is shown.
 func hold(caption string) int {
-	return min(leastHold+holdPerRune*utf8.RuneCountInString(caption), mostHold)
+	return max(leastHold, min(lookHold+holdPerRune*utf8.RuneCountInString(caption), mostHold))
 }
 
 // film is an animation that is being made.
