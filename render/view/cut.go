@@ -14,7 +14,7 @@ import (
 	"tabletop/render/view/internal/plan"
 )
 
-const delays = "delays"
+const delays, drops = "delays", "drops"
 
 // cuts marks the faulty links. Of a node that is cut off from everybody those to the masters are enough.
 func (s *scene) cuts() {
@@ -80,7 +80,7 @@ func (s *scene) faultWords(f query.LinkFault) string {
 		return "cut from " + s.name(f.A) + " to " + s.name(f.B)
 	case f.Verb == vocab.Filter:
 		first, _, _ := strings.Cut(f.Value, ",")
-		return "drops " + first + ifAny(first != f.Value, " +"+strconv.Itoa(strings.Count(f.Value, ",")))
+		return drops + " " + first + ifAny(first != f.Value, " +"+strconv.Itoa(strings.Count(f.Value, ",")))
 	case f.Verb == vocab.Delay:
 		return delays + " " + f.Value
 	case f.Verb == vocab.Drop:

@@ -299,6 +299,9 @@ func (s *scene) lay(from, to Place, answer bool) way {
 	if w, ok := s.wayPastRace(from, to); ok {
 		return s.keep(w)
 	}
+	if w, ok := s.wayOverServers(from, to); ok {
+		return s.keep(w)
+	}
 	room := [mostCorners]draw.Point{from.At, to.At}
 	points := way(room[:2])
 	switch {

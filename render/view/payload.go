@@ -188,7 +188,9 @@ func (s *scene) tracks(p *paint.Pen) {
 		drawn[v.route] = true
 		style := draw.Style{Stroke: draw.Fade(v.line(), 0.55), Width: paint.StrokeChip}
 		if v.left > 0 {
-			style.Dash = paint.Dashed
+			if style.Dash = paint.Dashed; v.form != broken && !s.lost(v) {
+				p.Marks.Add(legend.Arrived)
+			}
 		}
 		p.List.Polyline(style, v.way...)
 		switch tip, d := v.way.at(v.way.length()); {
@@ -255,6 +257,9 @@ func (s *scene) still(v *moving) bool {
 func (v *moving) markLink(p *paint.Pen) {
 	const half = 11
 	fault, _, _ := strings.Cut(v.text, " ")
+	if fault == drops { // the cross alone would say that nothing gets through
+		fault += " some"
+	}
 	for _, part := range []float32{0.5, 0.35, 0.65, 0.2, 0.8, 0.1, 0.9} {
 		v.at, _ = v.way.at(part * v.way.length())
 		box := draw.Box(v.at.X-half, v.at.Y-half, 2*half, 2*half)

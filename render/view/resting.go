@@ -179,6 +179,28 @@ func (s *scene) passesNode(w way) bool {
 	})
 }
 
+// wayOverServers returns the way between a client beside the row of servers and any but the nearest of them. It leads above the
+// row: behind a card, a message would seem to come from that server.
+func (s *scene) wayOverServers(from, to Place) (way, bool) {
+	layout, client, server, lift := s.layout.plan, from, to, float32(28)
+	if to.Kind == trace.Client {
+		client, server, lift = to, from, 18 // so that a request and an answer do not meet
+	}
+	if layout == nil || client.Kind != trace.Client || !server.tabletServer() || server.Node == layout.Servers[0] {
+		return nil, false
+	}
+	pill, nearest, card := s.layout.area(client), layout.Spot(layout.Servers[0]).Box, layout.Spot(server.Node).Box
+	if pill.Max.X > nearest.Min.X {
+		return nil, false
+	}
+	x, y := card.Min.X+card.Dx()/8+lift, card.Min.Y-lift
+	w := way{{X: pill.Max.X + 2, Y: client.At.Y}, {X: nearest.Min.X - lift/2, Y: y}, {X: x, Y: y}, {X: x, Y: card.Min.Y}}
+	if to.Kind == trace.Client {
+		slices.Reverse(w)
+	}
+	return w, true
+}
+
 // wayPastRace returns the way between a client and a coordinator whose race is drawn between the two: over the coordinator's state.
 func (s *scene) wayPastRace(from, to Place) (way, bool) {
 	const clear = 13

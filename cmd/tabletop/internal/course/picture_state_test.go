@@ -142,7 +142,7 @@ func TestAMastersKnownReplicasAreTheEngines(t *testing.T) {
 		if len(m.State().Tables(master, trace.Disk)) == 0 { // the engine does not count anew when a table is deleted
 			return 0
 		}
-		require.Contains(t, strings.Join(p.words(), "\n"), fmt.Sprintf("%d of %s reported", rebuilt.Known, trace.Counted(rebuilt.Of, "tablet")))
+		require.Regexp(t, fmt.Sprintf(`\b%d of %d (running )?tablets? reported`, rebuilt.Known, rebuilt.Of), strings.Join(p.words(), "\n"))
 		if rebuilt.Known < rebuilt.Of {
 			require.Contains(t, p.words(), "?")
 		}

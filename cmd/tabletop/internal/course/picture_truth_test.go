@@ -22,6 +22,13 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		has, lacks []string
 	}{
 		{"kudu-basics", 3, []string{"table orders", "tablet #1", "tablet #2"}, []string{"full report"}},
+		{"kudu-basics", 5, []string{"1 of 1 running tablet reported, 1 being created"}, nil},
+		{"kudu-basics", 7, []string{"leads the tablet"}, nil},
+		{"hard-soft", 5, []string{"has arrived", "election timeout"}, nil},
+		{"raft-replication", 3, []string{"commit not known here"}, nil},
+		{"paxos-basics", 3, []string{"a quorum"}, []string{"too few"}},
+		{"cassandra-17461", 4, []string{"unknown to node1", "drops some"}, nil},
+		{"cassandra-17461", 5, []string{"node1 counts it as down"}, []string{"unknown to node1"}},
 		{"kudu-1353", 9, []string{"begun, not yet done"}, []string{"OK"}},
 		{"kudu-1353-recorded", 3, []string{"server t1 is registered"}, nil},
 		{"kudu-3266-log", 5, []string{"none known", "in fact B leads"}, nil},
@@ -44,6 +51,13 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 			assert.NotContains(t, words, wrong, "%s, stop %d", c.scene, c.stop)
 		}
 	}
+}
+
+func TestALogOfNoTabletSaysSo(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	m := l.toStop(l.model(), 7)
+	m.Focus.Tablet = "ordrs #1"
+	assert.Contains(t, pictureOf(m, desktop).words(), "No tablet is known by the name ordrs #1")
 }
 
 func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {

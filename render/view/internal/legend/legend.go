@@ -29,6 +29,7 @@ const (
 	Tablets
 	Report
 	Message
+	Arrived
 	Unread
 	Retry
 	FaultyLink
@@ -94,6 +95,7 @@ func (m Mark) Entry() Entry {
 		Tablets:        {"Small hexagon or ring", "a tablet's replica that leads or follows"},
 		Report:         {"Parallelogram", "a tablet server's report, with the number of tablets in it"},
 		Message:        {"Shape on a line", "a message; an answer is hollow"},
+		Arrived:        {"Dashed arrow", "a message that has already arrived"},
 		Unread:         {"Stack", "messages that have arrived and are not read yet"},
 		Retry:          {"Loop", "a task that a master cannot send"},
 		FaultyLink:     {"Cross on a link", "the link is cut, slow or loses messages"},

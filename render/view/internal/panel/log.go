@@ -118,6 +118,7 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 		switch {
 		case len(entries) > 0 && entries[0].Index == c.index:
 			DrawEntry(p.Pen, box, entries[0])
+			p.term = max(p.term, uint32(entries[0].Term))
 			if p.Pen.Take(box); c.committed != nil && c.committed.Term != entries[0].Term {
 				p.Pen.Mark(legend.Conflict, paint.Inset(box, -2), 0)
 			}

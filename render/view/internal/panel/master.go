@@ -173,6 +173,10 @@ func (p *Panels) drawMemory(m query.ReplicaMap, box draw.Rect) {
 	if heard == 0 || p.readsReport(m.Master) != 0 {
 		summary = summary[1:]
 	}
+	if n := beingCreated(m); n > 0 { // the disk shows these too
+		tablets = strconv.Itoa(rebuilt.Known) + " of " + trace.Counted(rebuilt.Of, "running tablet") + " reported"
+		summary = []string{tablets + ", " + strconv.Itoa(n) + " being created", tablets}
+	}
 	if rebuilt.Of == 0 {
 		summary = []string{strconv.Itoa(registered) + " of " + trace.Counted(len(m.Servers), "server") + " registered"}
 	}
@@ -183,6 +187,13 @@ func (p *Panels) drawMemory(m query.ReplicaMap, box draw.Rect) {
 		summary = []string{"frozen by the pause"}
 	}
 	p.writeRight(title, paint.Strong(draw.Text), summary...)
+}
+
+func beingCreated(m query.ReplicaMap) (n int) {
+	for _, t := range m.Tablets {
+		n += count(t.State != "" && t.State != vocab.Running && !t.State.Gone())
+	}
+	return n
 }
 
 // readsReport returns the server whose full report a leader has in hand, 0 for none. Its replicas are in memory one event later.

@@ -8,7 +8,6 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
 )
@@ -25,6 +24,7 @@ type Panels struct {
 
 	slots map[Slot]draw.Point
 	ring  query.Ring // read once for a frame
+	term  uint32     // the latest of the entries that were drawn
 }
 
 // Slot is a place in a node's state that a message can fill, or that it comes from.
@@ -71,39 +71,6 @@ func (p *Panels) Draw() {
 		p.drawMembers()
 	}
 	p.drawServers()
-}
-
-// DrawLegend explains the marks that were drawn, beside the marks themselves.
-func (p *Panels) DrawLegend() {
-	area := p.Plan.Legend
-	at := area.Min
-	for _, key := range []struct {
-		mark  legend.Mark
-		words string
-	}{
-		{legend.Committed, "committed"}, {legend.Uncommitted, "not yet committed"}, {legend.ReplicaLeads, "leads the tablet"},
-		{legend.ReplicaFollows, "follows"}, {legend.ReplicaNonVoter, "has no vote"}, {legend.ReplicaStored, "role not known"},
-		{legend.NotReported, "not reported"}, {legend.Lost, "lost in the crash"}, {legend.Differs, "no longer true"},
-		{legend.LeftOver, "to be deleted"}, {legend.Conflict, "conflicts"},
-	} {
-		const size = 14
-		span := size + 6 + paint.Measure(paint.Small(draw.Muted), key.words)
-		if !p.Pen.Marks.Has(key.mark) {
-			continue
-		}
-		if at.X > area.Min.X && (at.X+span > area.Max.X || area.Dy() > 2*lineHigh) {
-			at = draw.Point{X: area.Min.X, Y: at.Y + lineHigh}
-		}
-		if at.Y+lineHigh > area.Max.Y+2 || at.X+span > area.Max.X {
-			return
-		}
-		if key.mark == legend.LeftOver { // a stroke through a replica
-			p.Pen.Mark(legend.ReplicaFollows, draw.Box(at.X, at.Y+2, size, size), 0)
-		}
-		p.Pen.Mark(key.mark, draw.Box(at.X, at.Y+2, size, size), draw.Muted)
-		p.write(draw.Box(at.X+size+6, at.Y, span, paint.LineHeight), paint.Small(draw.Muted), key.words)
-		at.X += span + 18
-	}
 }
 
 const lineHigh = 20

@@ -76,8 +76,12 @@ func (p *Panels) DrawRing() {
 			}
 		}
 		if points != nil {
+			outline := paint.Outline(points, p.Plan.Spots[0].Radius+6+5*float32(i))
 			p.Pen.Marks.Add(legend.Quorum)
-			p.Pen.List.Polygon(quorumStyle(q), paint.Outline(points, p.Plan.Spots[0].Radius+6+5*float32(i))...)
+			p.Pen.List.Polygon(quorumStyle(q), outline...)
+			for k, from := range outline { // labels keep off it
+				p.Pen.Lines = append(p.Pen.Lines, paint.Segment{From: from, To: outline[(k+1)%len(outline)]})
+			}
 		}
 	}
 }
@@ -99,7 +103,7 @@ func quorumStyle(q query.Quorum) draw.Style {
 func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words string, alarm bool) {
 	n, viewer := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })], p.name(r.Viewer)
 	switch {
-	case n.Opinion == query.Unaware || r.Natural != nil && n.Seen == "":
+	case n.Opinion == query.Unaware || r.Natural != nil && n.Seen == "" && n.Opinion != query.PresumedDown:
 		return "unknown to " + viewer, true
 	case n.Seen == vocab.StatusLeft:
 		return "has left the ring", false
@@ -175,14 +179,14 @@ func (p *Panels) DrewAcceptor(n trace.NodeID) bool {
 // drawAcceptor draws what a replica has on disk for the key, and returns where that ends.
 func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode) float32 {
 	const row, label = chipHigh, 70
-	box := draw.Box(s.Panel.Min.X, s.Panel.Min.Y, min(s.Panel.Dx(), 204), AcceptorHigh)
+	box := draw.Box(s.Panel.Min.X, s.Panel.Min.Y, min(s.Panel.Dx(), 210), AcceptorHigh)
 	if s.Align == draw.Right {
 		box = draw.Box(s.Panel.Max.X-box.Dx(), box.Min.Y, box.Dx(), box.Dy())
 	}
 	p.Pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Rule), Width: 1})
 	p.Pen.Take(box)
 	for i, cell := range []query.PaxosCell{n.Promised, n.Accepted, n.Committed} {
-		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-12, row)
+		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-10, row)
 		p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", "its row"}[i])
 		if line.Min.X += label - 8; i > 0 {
 			p.slots[Slot{Node: s.Node, Kind: AcceptedSlot + SlotKind(i-1)}] = line.Min.Add(22, row/2)
@@ -195,7 +199,7 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode) float32 {
 		if cell.Value != "" {
 			chip := draw.Box(line.Min.X, line.Min.Y+1, min(line.Dx(), ValueWidth(cell.Value)), row-2)
 			DrawValue(p.Pen, chip, cell.Value)
-			line.Min.X, style = chip.Max.X+6, paint.Small(draw.Muted)
+			line.Min.X, style = chip.Max.X+4, paint.Small(draw.Muted)
 		}
 		if number := strconv.Itoa(int(cell.Ballot)); cell.Ballot != 0 && i < 2 {
 			p.Pen.Write(line, style, "ballot "+number, "b"+number, "")

@@ -42,15 +42,38 @@ func (p *Panels) Hosted(server trace.NodeID) ([]query.Square, query.ReplicaMap) 
 	return slices.DeleteFunc(squaresOf(m, i), func(q query.Square) bool { return q.Actual == query.NoReplica }), m
 }
 
+// drawLogTitle says whose log a server shows, with a crown if it leads that tablet.
+func (p *Panels) drawLogTitle(server trace.NodeID, line draw.Rect) {
+	if !slices.Contains(p.Hosts(p.Group()), server) {
+		return
+	}
+	if process, _ := p.Process(server); process != trace.Crashed && p.leads(server) {
+		crown := draw.Box(line.Max.X-line.Dy(), line.Min.Y, line.Dy(), line.Dy())
+		p.Pen.Mark(legend.ReplicaLeads, crown, 0)
+		p.Pen.Take(crown)
+		line.Max.X = crown.Min.X - 2
+	}
+	p.write(line, paint.Small(draw.Muted), "its log of "+p.Tablet, p.Tablet)
+}
+
+// drawNoSuchTablet says above the servers why none of them shows a log.
+func (p *Panels) drawNoSuchTablet() {
+	first, last := p.Plan.Spot(p.Plan.Servers[0]).Box, p.Plan.Spot(p.Plan.Servers[len(p.Plan.Servers)-1]).Box
+	p.write(draw.Box(first.Min.X, first.Min.Y-lineHigh-4, last.Max.X-first.Min.X, paint.LineHeight), paint.Centred(paint.Strong(draw.Text)),
+		"No tablet is known by the name "+paint.Clip(p.Tablet, 32), "No such tablet")
+}
+
 // drawServers draws the replicas on each server's card, below its name.
 func (p *Panels) drawServers() {
+	if p.Plan.TallServers && p.Group() == 0 {
+		p.drawNoSuchTablet()
+		return
+	}
 	for _, id := range p.Plan.Servers {
 		box := p.Plan.Spot(id).Box
 		squares, m := p.Hosted(id)
 		if p.Plan.TallServers {
-			if slices.Contains(p.Hosts(p.Group()), id) {
-				p.write(draw.Box(box.Min.X+10, box.Min.Y+26, box.Dx()-20, paint.LineHeight), paint.Small(draw.Muted), "its log of "+p.Tablet, p.Tablet)
-			}
+			p.drawLogTitle(id, draw.Box(box.Min.X+10, box.Min.Y+26, box.Dx()-20, paint.LineHeight))
 			continue
 		}
 		row, labelled := draw.Box(box.Min.X+4, box.Min.Y+26, box.Dx()-8, 28), box.Dy() >= 70

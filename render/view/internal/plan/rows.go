@@ -15,6 +15,9 @@ func (p *Plan) rows() bool {
 		area.Max.Y -= line
 		p.Legend = between(size.X*0.52, area.Max.Y+2, size.X-margin, size.Y-2)
 	}
+	if p.wide() && p.Kind == Bare { // the corner below the node at the right
+		p.Legend = between(size.X*0.72, size.Y-2-line, size.X-margin, size.Y-2)
+	}
 	const serverHigh = 46
 	if len(p.Servers) > 0 {
 		area.Max.Y -= serverHigh + 4
@@ -108,9 +111,9 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 		}
 		s.Panel.Min.Y = s.Status.Max.Y
 	case lower:
-		s.Status = between(beside, s.At.Y-6, column-4, bottom+4)
+		s.Status = between(beside, s.At.Y-6, column-14, bottom+4)
 	default:
-		s.Status = between(beside, top-2, column-4, s.At.Y+6)
+		s.Status = between(beside, top-2, column-14, s.At.Y+6)
 	}
 	return s
 }

@@ -29,7 +29,7 @@ func (p *Plan) sides() (top float32) {
 	}
 	servers := p.serverArea()
 	p.clientColumn(between(margin, p.Size.Y*0.58, servers.Min.X-margin, p.Size.Y-4))
-	p.Legend = between(servers.Max.X+28, p.Size.Y-6-5*line, p.Size.X-4, p.Size.Y-6)
+	p.Legend = between(servers.Max.X+20, p.Size.Y-6-5*line, p.Size.X-4, p.Size.Y-6)
 	return 0
 }
 

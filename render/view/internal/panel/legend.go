@@ -1,0 +1,90 @@
+package panel
+
+import (
+	"math"
+	"slices"
+
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+)
+
+const sampleHigh, sampleWide = 14, 22
+
+// key is a line of the legend.
+type key struct {
+	mark   legend.Mark
+	words  string
+	dashed bool // of a quorum
+}
+
+// keys returns the lines for the marks that were drawn. Those that matter most come first.
+func (p *Panels) keys() []key {
+	all := []key{
+		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: "commit not known here"},
+		{mark: legend.ReplicaLeads, words: "leads the tablet"}, {mark: legend.ReplicaFollows, words: "follows"},
+		{mark: legend.ReplicaNonVoter, words: "has no vote"}, {mark: legend.ReplicaStored, words: "role not known"},
+		{mark: legend.NotReported, words: "not reported"}, {mark: legend.Lost, words: "lost in the crash"},
+		{mark: legend.Differs, words: "no longer true"}, {mark: legend.LeftOver, words: "to be deleted"},
+		{mark: legend.Conflict, words: "conflicts"},
+		{mark: legend.Quorum, words: "a quorum"}, {mark: legend.Quorum, words: "too few", dashed: true},
+		{mark: legend.Arrived, words: "has arrived"}, {mark: legend.Timer, words: "election timeout"},
+	}
+	return slices.DeleteFunc(all, func(k key) bool {
+		return !p.Pen.Marks.Has(k.mark) || k.mark == legend.Quorum &&
+			!slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return len(q.Nodes) > 0 && q.Reached() != k.dashed })
+	})
+}
+
+// DrawLegend explains the marks that were drawn, as far as it has room.
+func (p *Panels) DrawLegend() {
+	area := p.Plan.Legend
+	at := area.Min
+	for _, k := range p.keys() {
+		span := sampleWide + 4 + paint.Measure(paint.Small(draw.Muted), k.words)
+		if at.X > area.Min.X && (at.X+span > area.Max.X || area.Dy() > 2*lineHigh) {
+			at = draw.Point{X: area.Min.X, Y: at.Y + lineHigh}
+		}
+		if at.Y+lineHigh > area.Max.Y+2 || at.X+span > area.Max.X || !p.Pen.Free(draw.Box(at.X, at.Y+4, span-4, paint.LineHeight-8)) {
+			return
+		}
+		sample := draw.Box(at.X, at.Y+2, sampleWide, sampleHigh)
+		p.drawSample(k, sample)
+		p.Pen.Take(sample)
+		p.write(draw.Box(sample.Max.X+4, at.Y, span, paint.LineHeight), paint.Small(draw.Muted), k.words)
+		at.X += span + 14
+	}
+}
+
+func (p *Panels) drawSample(k key, box draw.Rect) {
+	at, line := paint.Centre(box), draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}
+	square := draw.Box(at.X-sampleHigh/2, box.Min.Y, sampleHigh, sampleHigh)
+	switch k.mark {
+	case legend.Committed, legend.Uncommitted: // wide and in colour, or it would look like a replica
+		p.Pen.Mark(k.mark, box, draw.Term(p.term))
+	case legend.Quorum:
+		if k.dashed {
+			line.Dash = paint.Dashed
+		}
+		p.Pen.List.Rect(box, sampleHigh/2, line)
+	case legend.Arrived:
+		line.Dash = paint.Dashed
+		tip := draw.Point{X: box.Max.X, Y: at.Y}
+		p.Pen.List.Polyline(line, tip.Add(-sampleWide, 0), tip)
+		p.Pen.List.Polygon(draw.Style{Fill: line.Stroke}, tip, tip.Add(-7, -4), tip.Add(-7, 4))
+	case legend.Timer:
+		var arc []draw.Point
+		for i := range 13 {
+			sin, cos := math.Sincos(float64(i) * math.Pi / 8)
+			arc = append(arc, at.Add(6*float32(sin), -6*float32(cos)))
+		}
+		line.Width = 2
+		p.Pen.List.Polyline(line, arc...)
+	case legend.LeftOver: // a stroke through a replica
+		p.Pen.Mark(legend.ReplicaFollows, square, 0)
+		fallthrough
+	default:
+		p.Pen.Mark(k.mark, square, draw.Muted)
+	}
+}
