@@ -40,7 +40,7 @@ func decisiveStop(original, tried *runData) int {
 		}
 	}
 	for i, stop := range slices.Backward(tried.Stops) {
-		if !slices.ContainsFunc(original.Stops, func(same scenes.Stop) bool { return same.Line == stop.Line }) {
+		if i > 0 && !slices.ContainsFunc(original.Stops, func(same scenes.Stop) bool { return same.Line == stop.Line }) { // the first only sets the scene
 			return i + 1
 		}
 	}

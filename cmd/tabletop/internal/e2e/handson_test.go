@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"context"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -157,7 +158,13 @@ func commandLine(p person) {
 //
 //	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Sandbox -benchtime 20x
 func BenchmarkSandbox(b *testing.B) {
-	p := openTab(b, startBrowser(b, chromedp.Flag("js-flags", "")), sharedServer(b), "#scene=sandbox&set=tablet-servers:3,workload:light", 1280, 720)
+	b.Run("Details", func(b *testing.B) { actInAnOldSandbox(b, "?details") })
+	b.Run("Learn", func(b *testing.B) { actInAnOldSandbox(b, "") })
+}
+
+func actInAnOldSandbox(b *testing.B, layout string) {
+	browser := context.WithValue(startBrowser(b, chromedp.Flag("js-flags", "")), newcomer{}, true)
+	p := openTab(b, browser, sharedServer(b), layout+"#scene=sandbox&set=tablet-servers:3,workload:light&at=0", 1280, 720)
 	p.ready()
 	for second := 10; second <= 600; second += 10 {
 		require.Empty(b, p.do(fmt.Sprintf(`{type: "seek", at_us: %de6}`, second)))
