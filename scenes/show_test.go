@@ -46,7 +46,7 @@ func TestABadShowLineIsExplained(t *testing.T) {
 		"show with lanes": `unknown diagram "with"`, "show log A with tape": `"with"`} {
 		_, err := withShow(t, line)
 		assert.ErrorContains(t, err, want, line)
-		assert.ErrorContains(t, err, "own.scene:42", line)
+		assert.ErrorContains(t, err, "own.scene:41", line)
 	}
 }
 

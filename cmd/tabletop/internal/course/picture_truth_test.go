@@ -130,3 +130,11 @@ func TestSandboxesAndChallengesBeginWithThePicture(t *testing.T) {
 		}
 	}
 }
+
+func TestTablesWithoutRoomAreCounted(t *testing.T) {
+	l := lessonNamed(t, "kudu-3266-recorded")
+	for width := float32(340); width < 700; width += 10 {
+		words := strings.Join(pictureOf(l.toStop(l.model(), 7), draw.Point{X: width, Y: 500}).words(), " ")
+		assert.Regexp(t, `In its memory( first| table-\d)* (table-3|\+\d)`, words[strings.LastIndex(words, "In its memory"):], width)
+	}
+}

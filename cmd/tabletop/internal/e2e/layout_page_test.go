@@ -60,7 +60,7 @@ func room(t *testing.T, browser context.Context, base string) {
 	assert.Equal(t, 7, p.state().Step, "the layout changes, and nothing else")
 	p.click("#present")
 	p.until(`location.search === "?present" && ` + displayed + ` === "header stage caption transport"`) // as Learn
-	p.holds(`document.activeElement.id === "stage"`) // or a clicker's next key would leave
+	p.holds(`document.activeElement.id === "stage"`)                                                    // or a clicker's next key would leave
 	p.quiet()
 }
 

@@ -20,7 +20,11 @@ func (p *Panels) drawBeliefs() {
 			return headings[b.Topic] == "" || right && b.AboutNodes() && (b.Topic == query.TheVoters || !p.focused(s.Node))
 		})
 		slices.SortStableFunc(beliefs, func(a, b query.Belief) int { return int(b.Topic) - int(a.Topic) }) // tables first, if not all have room
-		area := middle(s.Panel, float32(len(beliefs))*(chipHigh+4)-4)
+		var high float32
+		for _, b := range beliefs {
+			high += chipsHigh(s.Panel.Dx(), headings[b.Topic], beliefChips(b))
+		}
+		area := middle(s.Panel, high-4)
 		for _, b := range beliefs {
 			area.Min.Y = p.drawChips(area, headings[b.Topic], beliefChips(b))
 		}
@@ -84,10 +88,15 @@ func (p *Panels) drawMembers() {
 		if len(v.Config.Voters) == 0 {
 			heading = "No voters yet"
 		}
-		area, span := s.Panel, paint.Measure(paint.Small(0), heading)+8
-		for _, c := range chips {
-			span += paint.Measure(paint.Strong(0), c.text) + 21
-		}
-		p.drawChips(middle(area, paint.Ceil(span/area.Dx())*(chipHigh+3)), heading, chips)
+		p.drawChips(middle(s.Panel, chipsHigh(s.Panel.Dx(), heading, chips)), heading, chips)
 	}
+}
+
+// chipsHigh returns about how high a heading and its chips are on lines of a width.
+func chipsHigh(width float32, heading string, chips []chip) float32 {
+	span := paint.Measure(paint.Small(0), heading) + 8
+	for _, c := range chips {
+		span += c.width() + 5
+	}
+	return paint.Ceil(span/width) * (chipHigh + 4)
 }

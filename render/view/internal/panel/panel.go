@@ -4,6 +4,7 @@ package panel
 
 import (
 	"slices"
+	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -132,14 +133,16 @@ func (p *Panels) drawChips(area draw.Rect, heading string, chips []chip) float32
 	}
 	at := area.Min
 	at.X += p.write(draw.Box(at.X, at.Y, area.Dx(), chipHigh), paint.Small(draw.Muted), heading) + 8
-	for _, c := range chips {
-		span := min(area.Dx(), c.width())
-		if at.X+span > area.Max.X {
-			if at.Y+2*chipHigh+3 > area.Max.Y {
-				p.write(draw.Box(at.X, at.Y, area.Max.X-at.X, chipHigh), paint.Small(draw.Muted), "…")
-				break
-			}
+	const counter = 28 // the room for how many are left out
+	for i, c := range chips {
+		span, lastLine := min(area.Dx(), c.width()), at.Y+2*chipHigh+3 > area.Max.Y
+		if at.X+span > area.Max.X && !lastLine {
 			at = draw.Point{X: area.Min.X, Y: at.Y + chipHigh + 3}
+			lastLine = at.Y+2*chipHigh+3 > area.Max.Y
+		}
+		if left := area.Max.X - at.X - span; lastLine && (left < 0 || i+1 < len(chips) && left < counter) {
+			p.write(draw.Box(at.X, at.Y, counter, chipHigh), paint.Small(draw.Muted), "+"+strconv.Itoa(len(chips)-i))
+			break
 		}
 		p.drawChip(draw.Box(at.X, at.Y, span, chipHigh), c)
 		at.X += span + 5
