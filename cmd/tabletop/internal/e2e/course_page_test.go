@@ -1,6 +1,7 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -40,22 +41,32 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	p.holds(`location.hash === "" && tabletop.state().scene === "kudu-3266"`)
 	p.shot("front")
 	p.press("#start")
-	lessons, next := scenes.CorePath()[:3], "challenge-lost-entry"
-	for _, id := range lessons {
-		sc, err := scenes.Find(id)
-		require.NoError(t, err)
+	course := slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return !sc.InCourse() })
+	rank := func(sc *scenes.Scene) int { return cmp.Or(1+slices.Index(scenes.CorePath(), sc.ID), len(course)) }
+	slices.SortStableFunc(course, func(a, b *scenes.Scene) int { return rank(a) - rank(b) })
+	if os.Getenv("TABLETOP_LONG") == "" {
+		course = course[:4]
+	}
+	lessons, next := 0, "challenge-lost-entry"
+	for i, sc := range course {
+		if sc.Sandbox { // a challenge leads on only when it is solved
+			if p.shows(sc.ID); i+1 < len(course) {
+				p.run(chromedp.Evaluate(fmt.Sprintf(`location.hash = "#scene=%s"`, course[i+1].ID), nil))
+			}
+			continue
+		}
+		lessons++
 		p.shows(sc.ID)
 		p.holds(`!document.querySelector("a.next")`)
 		p.run(chromedp.KeyEvent(kb.End))
 		p.until(fmt.Sprintf(`document.querySelector(".remember")?.textContent.includes(%q)`, sc.Remember[0]))
 		p.press("a.next")
 	}
-	p.shows(next)
 	p.press("#to-course")
 	p.until(`!document.querySelector("#front").hidden`)
 	p.run(chromedp.Reload())
 	p.ready()
-	p.holds(fmt.Sprintf(`document.querySelectorAll(".card.done").length === %d`, len(lessons)))
+	p.holds(fmt.Sprintf(`document.querySelectorAll(".card.done").length === %d`, lessons))
 	assert.Equal(t, "#scene="+next, p.attribute("#start", "href"))
 	p.holds(`JSON.parse(localStorage.getItem("tabletop-progress")).version === 1`)
 
