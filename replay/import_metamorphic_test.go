@@ -88,6 +88,14 @@ func essence(t testing.TB, m *replay.Import) string {
 	for i := range r.Findings {
 		r.Findings[i].Refs = nil
 	}
+	r.Incidents = slices.Clone(r.Incidents)
+	for i := range r.Incidents {
+		n := &r.Incidents[i]
+		n.Cause.Refs, n.Findings, n.Steps = nil, nil, slices.Clone(n.Steps)
+		for k := range n.Steps {
+			n.Steps[k].Refs = nil
+		}
+	}
 	b, err := json.MarshalIndent(r, "", " ")
 	require.NoError(t, err)
 	return string(b)

@@ -345,6 +345,7 @@ func (m *inference) finish(t *trace.Trace, refs []logfile.Ref, found analyze.Res
 func (m *Import) conclude(o Options) {
 	m.narrow(o)
 	m.Report.Restamp(unyeared)
+	m.Report.Incidents = summary.Incidents(&m.Report, m.evidence)
 	m.Headlines = summary.Headlines(&m.Report, m.evidence)
 	m.Report.Summary = summary.Lines(&m.Report, m.Headlines)
 }

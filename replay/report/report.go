@@ -20,7 +20,8 @@ import (
 // Report is an import as `tabletop replay --json` prints it. Times are RFC 3339 in UTC with nanoseconds, corrected by
 // the clock repair.
 type Report struct {
-	Summary      []string    `json:"summary"` // the answer in at most ten lines
+	Summary      []string    `json:"summary"`   // the answer in at most ten lines
+	Incidents    []Incident  `json:"incidents"` // in order of time; empty for a healthy cluster
 	Files        []File      `json:"files"`
 	Clusters     int         `json:"clusters"`
 	Nodes        []Node      `json:"nodes"`

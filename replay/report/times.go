@@ -82,6 +82,9 @@ func (r *Report) times() (all []*string) {
 	for i := range r.Findings {
 		all = append(all, &r.Findings[i].From, &r.Findings[i].To)
 	}
+	for i := range r.Incidents {
+		all = append(all, r.Incidents[i].times()...)
+	}
 	for i := range r.Operations {
 		all = append(all, &r.Operations[i].Call, r.Operations[i].Return)
 	}

@@ -1,0 +1,108 @@
+package report
+
+import "tabletop/engine/trace"
+
+// Incident is one cause with what it did to the cluster and its clients.
+type Incident struct {
+	Cluster int `json:"cluster"`
+	// From and To bound the cause and its effects.
+	From     string `json:"from"`
+	To       string `json:"to"`
+	Headline string `json:"headline"` // one sentence
+	Cause    Cause  `json:"cause"`
+	Findings []int  `json:"findings"` // indexes into Report.Findings
+	// Main marks the incident of each cluster that hurt clients most. The summary opens with it.
+	Main bool `json:"main"`
+	// Steps are the chain of evidence: the cause, then what it did to the cluster, then what clients suffered.
+	Steps []Step `json:"steps"`
+	// FailedOperations got an error or no answer, and WrongAnswers contradict an acknowledged operation.
+	FailedOperations int `json:"failed_operations"`
+	WrongAnswers     int `json:"wrong_answers"`
+}
+
+// CauseKind says what went wrong, and so what Cause.Nodes are.
+type CauseKind string
+
+// The kinds of causes. Unless noted, the nodes are those that had the fault.
+const (
+	CauseLink      CauseKind = "link"      // some links failed and the rest worked; the nodes are their ends
+	CausePartition CauseKind = "partition" // the nodes are the smaller side
+	CausePause     CauseKind = "pause"
+	CauseCrash     CauseKind = "crash"
+	CauseShutdown  CauseKind = "shutdown"
+	CauseSlowDisk  CauseKind = "slow-disk"
+	CauseError     CauseKind = "error"   // a log states it: configuration, certificate, quota
+	CauseUnknown   CauseKind = "unknown" // the nodes are those that suffered
+)
+
+// How a cause is known.
+const (
+	Stated   = "stated"
+	Inferred = "inferred"
+)
+
+// Cause is why an incident happened. Nodes are given by id.
+type Cause struct {
+	Kind     CauseKind `json:"kind"`
+	Nodes    []string  `json:"nodes"`
+	Evidence string    `json:"evidence"` // Stated or Inferred
+	Refs     []Ref     `json:"refs"`
+	// Spans are the times in which the fault held, in order. There is at least one; a link that flaps has several.
+	Spans []Span `json:"spans"`
+	// Links are the pairs that could not talk, for CauseLink.
+	Links [][2]string `json:"links,omitempty"`
+	// SyncUS is the median duration of the slow syncs, for CauseSlowDisk; 0 if no line gives one.
+	SyncUS trace.Time `json:"sync_us,omitempty"`
+	// Reason is the error as the log has it, for CauseError and for a crash by an error.
+	Reason string `json:"reason,omitempty"`
+	// Candidates are the causes that fit the evidence, for CauseUnknown.
+	Candidates []CauseKind `json:"candidates,omitempty"`
+}
+
+// Span is a time in which a fault held.
+type Span struct {
+	From string `json:"from"`
+	To   string `json:"to"`
+	// Open says that the logs do not show its end. To is then the last moment at which it is known to have held.
+	Open bool `json:"open,omitempty"`
+}
+
+// StepKind is the place of a step in the chain of evidence.
+type StepKind string
+
+// The kinds of steps, in their order.
+const (
+	StepCause   StepKind = "cause"
+	StepCluster StepKind = "cluster"
+	StepClients StepKind = "clients"
+)
+
+// Step is one sentence of an incident, with the lines that show it.
+type Step struct {
+	Kind  StepKind `json:"kind"`
+	At    string   `json:"at"`
+	Text  string   `json:"text"`
+	Nodes []string `json:"nodes"` // ids of those that it is about
+	Refs  []Ref    `json:"refs"`
+}
+
+// MainIncident returns the index of the incident of a cluster that hurt clients most, or -1 if the cluster has none.
+func (r *Report) MainIncident(cluster int) int {
+	for i := range r.Incidents {
+		if r.Incidents[i].Main && r.Incidents[i].Cluster == cluster {
+			return i
+		}
+	}
+	return -1
+}
+
+func (n *Incident) times() []*string {
+	all := []*string{&n.From, &n.To}
+	for i := range n.Cause.Spans {
+		all = append(all, &n.Cause.Spans[i].From, &n.Cause.Spans[i].To)
+	}
+	for i := range n.Steps {
+		all = append(all, &n.Steps[i].At)
+	}
+	return all
+}
