@@ -16,7 +16,7 @@ import (
 // faults returns the verbs that any cluster knows: what happens to processes and to the network between them.
 func (c *Cluster) faults() []sim.Verb {
 	node := [2]int{1, 1}
-	return []sim.Verb{
+	return withUses([]sim.Verb{
 		{Name: "pause", Usage: "NODE", Help: "stop the process where it stands (SIGSTOP)", Args: node,
 			Do: c.process("is not running", (*proc.Process).Pause)},
 		{Name: "resume", Usage: "NODE", Help: "let a paused process go on (SIGCONT)", Args: node,
@@ -46,7 +46,7 @@ func (c *Cluster) faults() []sim.Verb {
 			Do: c.links(vocab.Unclog, 2, func(l *netsim.Link, _ string) error { l.Clogged = false; return nil })},
 		{Name: "annotate", Usage: "TEXT", Help: "write a note into the trace", Args: [2]int{0, -1},
 			Do: func(args []string, _ trace.EventID) error { c.Note(trace.Note, strings.Join(args, " ")); return nil }},
-	}
+	})
 }
 
 func (c *Cluster) process(otherwise string, do func(*proc.Process, trace.EventID) bool) func([]string, trace.EventID) error {

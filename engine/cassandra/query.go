@@ -16,7 +16,7 @@ func (c commands) queryVerb(name, usage, help string) sim.Verb {
 	if usage += " [at=MEMBER]"; fixed > 1 {
 		usage += " [commit=LEVEL] [tries=N]"
 	}
-	return sim.Verb{Name: name, Usage: usage + " [by=CLIENT]", Help: help, Args: [2]int{fixed, -1},
+	return sim.Verb{Name: name, Usage: usage + " [by=CLIENT]", Help: help, Args: [2]int{fixed, -1}, Use: queryUses[name],
 		Check: func(args []string) error {
 			_, _, err := c.parseCall(args, fixed)
 			return err

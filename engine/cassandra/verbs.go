@@ -19,16 +19,16 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 		c.queryVerb("cas", "KEY OLD NEW", "a client changes a row, if it has the old value"),
 		c.queryVerb("read", "KEY", "a client reads a row through Paxos (SERIAL)"),
 		{Name: "filter", Usage: "NODE NODE MESSAGES", Help: "the second node discards these messages of the first, until the link is healed",
-			Args: [2]int{3, 3}, Check: func(args []string) error { _, err := parseFilter(args[2]); return err }, Do: c.filter,
+			Args: [2]int{3, 3}, Check: func(args []string) error { _, err := parseFilter(args[2]); return err }, Do: c.filter, Use: filterUse,
 			Done: func(a []string) string {
 				return a[1] + " now discards these messages from " + a[0] + ": " + strings.ReplaceAll(a[2], ",", ", ") + "."
 			}},
 		{Name: "forget", Usage: "MEMBER MEMBER", Help: "the first node loses all it knows of the second, as if it had never heard of it",
-			Args: [2]int{2, 2}, Do: c.forget, Done: func(a []string) string { return a[0] + " forgets " + a[1] + ", as if it had never heard of it." }},
+			Args: [2]int{2, 2}, Do: c.forget, Use: forgetUse, Done: func(a []string) string { return a[0] + " forgets " + a[1] + ", as if it had never heard of it." }},
 		{Name: "learn", Usage: "MEMBER MEMBER [STATUS]", Help: "the first node knows the second at once, alive, with its own status or as BOOT, NORMAL or LEFT",
-			Args: [2]int{2, 3}, Check: checkStatus, Do: c.learn, Done: func(a []string) string { return a[0] + " learns of " + a[1] + "." }},
-		{Name: "join", Usage: "MEMBER", Help: "a new node starts, announces BOOT, streams its rows and becomes NORMAL", Args: [2]int{1, 1}, Do: c.join},
-		{Name: "decommission", Usage: "MEMBER", Help: "a node announces LEAVING, streams its rows away and becomes LEFT", Args: [2]int{1, 1}, Do: c.decommission,
+			Args: [2]int{2, 3}, Check: checkStatus, Do: c.learn, Use: learnUse, Done: func(a []string) string { return a[0] + " learns of " + a[1] + "." }},
+		{Name: "join", Usage: "MEMBER", Help: "a new node starts, announces BOOT, streams its rows and becomes NORMAL", Args: [2]int{1, 1}, Do: c.join, Use: joinUse},
+		{Name: "decommission", Usage: "MEMBER", Help: "a node announces LEAVING, streams its rows away and becomes LEFT", Args: [2]int{1, 1}, Do: c.decommission, Use: decommissionUse,
 			Done: func(a []string) string { return a[0] + " begins to leave the ring." }},
 	}
 }

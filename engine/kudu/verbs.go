@@ -16,13 +16,13 @@ import (
 func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 	master := [2]int{1, 1}
 	return append(append(s.requests(),
-		sim.Verb{Name: "campaign", Usage: "MASTER", Help: "a master starts an election now", Args: master,
+		sim.Verb{Name: "campaign", Usage: "MASTER", Help: "a master starts an election now", Args: master, Use: campaignUse,
 			Do: s.master(resolve, func(m *Master) { m.raft.Campaign() })},
 		sim.Verb{Name: "lead", Usage: "MASTER", Help: "a master is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
 			Args: master, Do: s.lead(resolve)},
 		sim.Verb{Name: "fail-tasks", Usage: "MASTER", Help: "what a master asks of tablet servers fails for good from now on, until it is restarted",
 			Args: master, Do: s.master(resolve, func(m *Master) { m.failsTasks = true })},
-		sim.Verb{Name: "transfer-leadership", Usage: "MASTER", Help: "the leader hands over to a master", Args: master,
+		sim.Verb{Name: "transfer-leadership", Usage: "MASTER", Help: "the leader hands over to a master", Args: master, Use: transferUse,
 			Do: s.transfer(resolve)}), s.administration(resolve)...)
 }
 
@@ -31,12 +31,12 @@ func (s *System) requests() []sim.Verb {
 	one := [2]int{1, 1}
 	return []sim.Verb{
 		s.client(sim.Verb{Name: "create-table", Usage: "NAME [SCHEMA] [hash=N] [range=FROM:TO]… [replicas=N]",
-			Help: "a client creates a table", Args: [2]int{1, -1}}, createOrder),
+			Help: "a client creates a table", Args: [2]int{1, -1}, Use: createUse}, createOrder),
 		s.client(sim.Verb{Name: "alter-table", Usage: "NAME CHANGE",
 			Help: "a client changes a table: rename-to NAME, add-column NAME TYPE, drop-column NAME, rename-column NAME NAME, add-range FROM:TO or drop-range FROM:TO",
 			Args: [2]int{2, -1}}, alterOrder),
 		s.client(sim.Verb{Name: "delete-table", Usage: "NAME", Help: "a client deletes a table", Args: one}, deleteOrder),
-		s.client(sim.Verb{Name: "open-table", Usage: "NAME", Help: "the clients open a table, or the one that is named", Args: one},
+		s.client(sim.Verb{Name: "open-table", Usage: "NAME", Help: "the clients open a table, or the one that is named", Args: one, Use: openUse},
 			func(a *arguments) (order, error) {
 				what := a.order("open "+a.words[0], openTable{a.words[0]})
 				what.every = a.by == ""

@@ -19,6 +19,7 @@ type Verb struct {
 	Do    func(args []string, cause trace.EventID) error
 	// Done says what has happened, from the arguments of the Command event that the verb recorded. It is nil for a verb that records none.
 	Done func(args []string) string
+	Use  Use
 }
 
 // Menu says how a verb is offered to a viewer. Without one it is still offered, by its name and usage. Its functions read a

@@ -1,0 +1,31 @@
+package cassandra
+
+import (
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// How a search gives the verbs. The ring changes only on request: the model has no Paxos repair, without which that is unsafe in
+// either version.
+var (
+	queryUses = map[string]sim.Use{
+		"insert": {Kind: sim.WriteRequest, Args: "{key} v{value} at={node}", Says: "The client asks {3} to insert v{2} into row {1}, if there is none."},
+		"read":   {Kind: sim.ReadRequest, Args: "{key} at={node}", Says: "The client asks {2} for row {1}."},
+	}
+	filterUse = sim.Use{Kind: sim.Fault, Family: "Network faults", Args: "{node} {node} {prepare|propose|commit|gossip}",
+		Recovery: "heal-link {1} {2}", Says: "{2} now discards the {3} messages of {1}."}
+	forgetUse = sim.Use{Kind: sim.Fault, Family: "Stale rings", Args: "{node} {node}", Recovery: "learn {1} {2}",
+		Says: "{1} forgets {2}, as if it had never heard of it."}
+	learnUse        = sim.Use{Says: "{1} learns of {2}."}
+	joinUse         = sim.Use{Kind: sim.OptionalFault, Args: "{node}", Says: "{1} begins to join the ring."}
+	decommissionUse = sim.Use{Kind: sim.OptionalFault, Args: "{node}", Says: "{1} begins to leave the ring."}
+)
+
+// Hints returns what a search needs to know beside the verbs.
+func (s *System) Hints() sim.Hints {
+	h := sim.Hints{Timeout: s.options.ContentionTimeout}
+	if s.options.Paxos == V1 {
+		h.AnswerCures = []sim.Cure{{Setting: trace.Setting{Key: "paxos", Value: "v2"}, Text: "A coordinator starts again when a promise shows that its ring is old."}}
+	}
+	return h
+}

@@ -1,0 +1,36 @@
+package kudu
+
+import (
+	"tabletop/engine/raftnode"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// How a search gives the verbs. Tables are only created and opened, because for those the check of the answers is exact.
+var (
+	createUse   = sim.Use{Kind: sim.WriteRequest, Args: "table-{key}", Says: "The client asks to create table-{1}."}
+	openUse     = sim.Use{Kind: sim.ReadRequest, Args: "table-{key}", Says: "The client opens table-{1}."}
+	campaignUse = sim.Use{Kind: sim.Fault, Family: "Forced elections", Args: "{node}", Says: "{1} is told to start an election."}
+	transferUse = sim.Use{Kind: sim.Fault, Family: "Forced elections", Args: "{node}", Says: "The leader is told to hand over to {1}."}
+)
+
+// Hints returns what a search needs to know beside the verbs.
+func (s *System) Hints() sim.Hints {
+	o := s.options
+	h := sim.Hints{Timeout: 3 * o.Heartbeat}
+	if o.Etcd {
+		h.Timeout = 10 * o.Heartbeat
+	}
+	add := func(cures *[]sim.Cure, open bool, key, value, text string) {
+		if open {
+			*cures = append(*cures, sim.Cure{Setting: trace.Setting{Key: key, Value: value}, Text: text})
+		}
+	}
+	const checkQuorum = "A leader steps down when it hears from no majority."
+	add(&h.AnswerCures, !o.CheckQuorum, "check-quorum", "true", checkQuorum)
+	add(&h.AnswerCures, o.Reads != raftnode.ReadIndex, "read", "read-index", "A leader asks a majority before it answers a read.")
+	add(&h.AnswerCures, o.Reads == raftnode.ReadLocal, "read", "clock-lease", "A leader answers alone only while its lease runs.")
+	add(&h.LeaderCures, !o.CheckQuorum, "check-quorum", "true", checkQuorum)
+	add(&h.LeaderCures, !o.PreVote, "prevote", "true", "A candidate asks whether it could win before it raises its term.")
+	return h
+}

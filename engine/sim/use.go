@@ -1,0 +1,52 @@
+package sim
+
+import "tabletop/engine/trace"
+
+// Use says how a search for failures gives a verb. With the zero value it never does.
+type Use struct {
+	Kind UseKind
+	// Args is the pattern from which the arguments are drawn. Its placeholders are:
+	//
+	//	{node}      a server, not one that the command names already
+	//	{process}   the same, or a client where the search may hurt those
+	//	{key}       a small number: that of the latest write, more often than not
+	//	{value}     a number that no write has had
+	//	{old}       the {value} before it
+	//	{duration}  one of the order of the system's timeout
+	//	{a|b|c}     one of these
+	//
+	// A word in square brackets is sometimes left out.
+	Args string
+	// Recovery is the command that ends a fault, empty for none. In it and in Says, {1} is what the first placeholder became.
+	Recovery string
+	// Says is a sentence about the command, for a caption.
+	Says string
+	// Family names the faults that a viewer allows together: "Pauses".
+	Family string
+}
+
+// UseKind tells faults from what clients ask.
+type UseKind uint8
+
+// The kinds. An OptionalFault is drawn only when it is asked for by name.
+const (
+	Unused UseKind = iota
+	Fault
+	OptionalFault
+	WriteRequest
+	ReadRequest
+)
+
+// Hints are what a search needs to know of a running system beside its verbs. A system gives them by a method Hints() Hints.
+type Hints struct {
+	// Timeout is how long a node bears another's silence before it acts on it.
+	Timeout trace.Time
+	// AnswerCures are the settings worth a try after a wrong answer, and LeaderCures after a long time without a leader.
+	AnswerCures, LeaderCures []Cure
+}
+
+// Cure is a setting that may prevent a failure. Whether it does is for a run to show.
+type Cure struct {
+	trace.Setting
+	Text string // what it changes, in a sentence
+}
