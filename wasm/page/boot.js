@@ -45,7 +45,10 @@ addEventListener("hashchange", () => { // the app does this once it runs
   else if (location.hash !== "#log") front.hide();
   introduceLink();
 });
-$("sandbox").addEventListener("click", () => ready.then(() => app.openScene("sandbox")).then(() => $("stage").focus(), () => {}));
+$("sandbox").addEventListener("click", () => {
+  $("stage").focus(); // now: by the time the scene is open, the viewer may have moved on to another control
+  ready.then(() => app.openScene("sandbox"), () => {});
+});
 $("front-theme").addEventListener("click", () => $("theme").click());
 
 // introduceLink takes away what index.html says of the first lesson, if the address leads elsewhere.

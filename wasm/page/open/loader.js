@@ -1,5 +1,6 @@
 // Opens scenes, traces and logs, and says how far the reading is and why it failed.
 
+import { element } from "../lib/controls.js";
 import { isLog } from "../runtime/archive.js";
 import { yieldToBrowser } from "../runtime/renderer.js";
 
@@ -19,6 +20,7 @@ export const anyLog = async (blobs) => (await Promise.all(blobs.map(isLog))).inc
 export class Loader {
   /** @type {Map<string, TextFile>} scenes and traces that were opened, by their name, for the browser's Back */
   texts = new Map();
+  opening = 0; // how many calls of show are under way
 
   /**
    * @param {object} needs
@@ -137,12 +139,26 @@ export class Loader {
    * @param {() => void} [arrive] runs before anything of it is seen
    */
   async show(intent, arrive = () => {}) {
-    await yieldToBrowser();
-    this.simulator.call(intent);
-    this.addressBar.leaves = !this.addressBar.following;
-    arrive();
-    this.toast.clear();
-    await this.renderer.refreshInSteps();
+    this.countOpening(1);
+    try {
+      await yieldToBrowser();
+      this.simulator.call(intent);
+      this.addressBar.leaves = !this.addressBar.following;
+      arrive();
+      this.toast.clear();
+      await this.renderer.refreshInSteps();
+    } finally {
+      this.countOpening(-1);
+    }
+  }
+
+  /**
+   * Marks the stage as busy while some parts of the page show what is being opened and others what was open before.
+   * @param {1 | -1} by
+   */
+  countOpening(by) {
+    this.opening += by;
+    element("stage").setAttribute("aria-busy", String(this.opening > 0));
   }
 
   /** @returns {Wish | undefined} the files whose logs are shown, if somebody opened some */

@@ -48,6 +48,19 @@ func TestHandsOn(t *testing.T) {
 	}
 }
 
+// The sandbox opens in many tasks. Here the focus moves on before the first of them, as a quick viewer's does on a slow machine.
+func TestOpeningLeavesTheFocus(t *testing.T) {
+	t.Parallel()
+	p := person{openTab(t, sharedBrowser(t), sharedServer(t), "#scene=kudu-3266", 1280, 720), "keyboard"}
+	p.ready()
+	p.holds(`document.querySelector("#sandbox").click(), document.activeElement.id === "stage"`)
+	p.until(`tabletop.state().scene === "sandbox" && !document.querySelector("#stage[aria-busy=true]")`)
+	p.run(chromedp.Evaluate(`document.querySelector("#sandbox").click(); document.querySelector("#step").focus()`, nil))
+	p.until(`!document.querySelector("#stage[aria-busy=true]")`)
+	p.holds(`document.activeElement.id === "step"`)
+	p.quiet()
+}
+
 // reproduces saves the scene and runs it on the command line, then reloads the link.
 func (p person) reproduces() {
 	want, dir := p.state(), p.t.TempDir()
@@ -101,8 +114,7 @@ func staleAnswer(p person) {
 	p.shot("why")
 	p.press("#pane-inspect .steps button")
 	assert.Contains(p.t, p.state().Caption, "B is cut off", "a step of the chain seeks to its event")
-	p.tabTo("#tab-inspect")
-	p.run(chromedp.KeyEvent(kb.ArrowRight + kb.ArrowRight))
+	p.typeInto("#tab-inspect", kb.ArrowRight+kb.ArrowRight)
 	p.pick("#set-read", "r")
 	p.until(`tabletop.state().settings.read === "read-index"`)
 	assert.Contains(p.t, p.stepTo("“open table-1” returns"), "TimedOut")

@@ -48,12 +48,25 @@ func (p person) press(selector string) {
 		p.stroke(at)
 		return
 	}
-	p.tabTo(selector)
-	p.run(chromedp.KeyEvent(kb.Enter))
+	p.typeInto(selector, kb.Enter)
 }
 
+// typeInto tabs to a control and types. It fails at once if the page took the focus away before the first key.
+func (p person) typeInto(selector, keys string) {
+	p.t.Helper()
+	p.tabTo(selector)
+	p.run(chromedp.Evaluate(fmt.Sprintf(`window.strayKey = "no element";
+		addEventListener("keydown", ({target}) => { strayKey = target.matches(%q) ? "" : target.cloneNode().outerHTML; }, {capture: true, once: true})`,
+		selector), nil), chromedp.KeyEvent(keys))
+	var stray string
+	p.run(chromedp.Evaluate(`window.strayKey ?? ""`, &stray)) // the key may have loaded another page
+	require.Empty(p.t, stray, "the key that was meant for %s went elsewhere", selector)
+}
+
+// tabTo moves the focus to a control. It first lets a scene finish opening, which replaces controls part by part.
 func (p person) tabTo(selector string) {
 	p.t.Helper()
+	p.until(`!document.querySelector("#stage[aria-busy=true]")`)
 	key := kb.Tab
 	if p.is(`!document.querySelector("#menu").hidden`) {
 		key = kb.ArrowDown
@@ -66,8 +79,8 @@ func (p person) tabTo(selector string) {
 
 // pick chooses in a list by typing: a headless browser shows no native popup.
 func (p person) pick(selector, letters string) {
-	p.tabTo(selector)
-	p.run(chromedp.KeyEvent(letters))
+	p.t.Helper()
+	p.typeInto(selector, letters)
 }
 
 // verb chooses from a node's menu.
