@@ -79,8 +79,11 @@ func (s *scene) faultWords(f query.LinkFault) string {
 	case f.Verb == vocab.Cut:
 		return "cut from " + s.name(f.A) + " to " + s.name(f.B)
 	case f.Verb == vocab.Filter:
-		first, _, _ := strings.Cut(f.Value, ",")
-		return drops + " " + first + ifAny(first != f.Value, " +"+strconv.Itoa(strings.Count(f.Value, ",")))
+		first, _, more := strings.Cut(f.Value, ",")
+		if more {
+			first += " +" + strconv.Itoa(strings.Count(f.Value, ","))
+		}
+		return drops + " " + first
 	case f.Verb == vocab.Delay:
 		return delays + " " + f.Value
 	case f.Verb == vocab.Drop:

@@ -8,6 +8,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/silhouette"
 )
 
 // opinion returns what the node whose lens is on holds of this one, and the event that told it.
@@ -70,8 +71,8 @@ func (n *node) stranger(p *paint.Pen) {
 	outline, ink := n.strangerStyle()
 	state := s.model.State()
 	if leader, _ := state.BelievedLeader(s.model.Selected, s.group); leader != n.place.Node {
-		p.List.Circle(at, r-fillInset, outline)
-		n.letter(p, ink, 8)
+		p.List.Circle(at, r-silhouette.FillInset, outline)
+		n.figure().Letter(p, ink, 8)
 		return
 	}
 	outline.Stroke, outline.Width = draw.Solid(draw.Text), paint.StrokeArc
@@ -79,9 +80,9 @@ func (n *node) stranger(p *paint.Pen) {
 		outline.Stroke = draw.Solid(draw.Term(uint32(term)))
 	}
 	p.Marks.Add(legend.BelievedLeader)
-	p.List.Polygon(outline, paint.Hexagon(at, r-ringInset)...)
+	p.List.Polygon(outline, paint.Hexagon(at, r-silhouette.RingInset)...)
 	p.Crown(at.Add(0, -17*r/radius), 0.9*r/radius, draw.Text)
-	n.letter(p, draw.Text, 8)
+	n.figure().Letter(p, draw.Text, 8)
 }
 
 // believesLinked reports whether the lens, if it is on, shows the link between two nodes: one of its own, to a node that it knows.

@@ -3,168 +3,22 @@ package view
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
-	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/plan"
 )
 
-// payload is what a message carries, as the Learn picture draws it.
-type payload struct {
-	words    string
-	brief    string // in place of the words where they are wider than a server; "" for none
-	entry    *query.Entry
-	value    string
-	replicas []legend.Mark
-	slot     panel.Slot // where it goes; of no node if it changes nothing that is drawn
-	source   panel.Slot // where it comes from, likewise
-}
-
 const (
-	payloadHigh, payloadPadding = 24, 9
-	promiseWithValue            = "promise; I accepted"
-	createTablet                = "create tablet "
-	payloadMark                 = 14
-	mostPayloads                = 12   // more would hide the nodes
-	outOfSlot                   = 0.36 // of a message's time, in which it moves from its place in its sender onto its way
-	intoSlot                    = 0.72 // of a message's time, after which it moves from its receiver into its place
+	mostPayloads = 12   // more would hide the nodes
+	outOfSlot    = 0.36 // of a message's time, in which it moves from its place in its sender onto its way
+	intoSlot     = 0.72 // of a message's time, after which it moves from its receiver into its place
 )
-
-func (s *scene) payload(v *moving, panels *panel.Panels) payload {
-	e, request := v.event, &s.trace.Events[vocab.RequestOf(s.trace, v.send)]
-	out, kind := payload{words: s.withTabletNames(v.text)}, vocab.KindOf(s.trace, request)
-	if request.Group == 0 && !kind.IsReport() { // only raft votes
-		kind = vocab.OtherMessage
-	}
-	switch {
-	case e.Kind == trace.Refusal:
-		out.words = "✗ " + out.words
-	case e.Kind == trace.Answer && kind == vocab.Append:
-		out.words = "✓ stored"
-	case e.Kind == trace.Answer && (kind == vocab.Vote || kind == vocab.PreVote):
-		out.words = "✓ " + kind.String()
-	case kind == vocab.Vote || kind == vocab.PreVote:
-		out.words = kind.String() + "?"
-	case kind == vocab.Append:
-		if entries := panels.Log(e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
-			out.entry, out.slot = &entries[0], panel.Slot{Node: e.Peer, Kind: panel.EntrySlot, Index: e.Index}
-		}
-	case v.form == sheet:
-		return s.report(v, panels)
-	case e.Kind == trace.Heartbeat:
-		out.words = "heartbeat"
-	case e.Kind == trace.Request && strings.HasPrefix(out.words, createTablet):
-		tablet := strings.TrimPrefix(out.words, createTablet)
-		out.words, out.replicas = "create "+tablet, []legend.Mark{legend.ReplicaStored}
-		out.source, out.slot = panel.Slot{Node: e.Node, Kind: panel.TabletSlot, Tablet: tablet}, panel.Slot{Node: e.Peer, Kind: panel.ReplicaSlot}
-	case e.Kind == trace.Answer && s.trace.Text(request.Text) == vocab.IdentityLabel:
-		out.words = "my uuid: " + out.words
-	case e.Kind == trace.Answer && v.lane && s.pollsAfter(v.send):
-		out.words = "begun, not yet done"
-	case panels.HasRing():
-		return s.paxosPayload(v)
-	}
-	out.words = paint.Clip(out.words, 30)
-	return out
-}
-
-// pollsAfter reports whether an answer only tells a client that its change has begun, so that it goes on to ask whether it is done.
-func (s *scene) pollsAfter(answer trace.EventID) bool {
-	const reach = 200
-	events := s.trace.Events
-	if vocab.RoutineOf(s.trace, answer) != vocab.NotRoutine {
-		return false
-	}
-	for id := answer + 1; id < min(trace.EventID(len(events)), answer+reach); id++ {
-		if e := &events[id]; e.Kind == trace.Request && e.Cause >= 0 && events[e.Cause].Cause == answer {
-			return vocab.RoutineOf(s.trace, id) == vocab.Polling
-		}
-	}
-	return false
-}
-
-// report draws the replicas in a report. Its label names the tablets; their roles are the server's, unless one has changed since.
-func (s *scene) report(v *moving, panels *panel.Panels) payload {
-	kind := vocab.KindOf(s.trace, &v.event)
-	out := payload{words: kind.String(), slot: panel.Slot{Node: v.event.Peer, Kind: panel.ReportSlot, Index: uint64(v.event.Node)}}
-	hosted, m := panels.Hosted(v.event.Node)
-	if kind == vocab.EmptyReport {
-		if out.slot = (panel.Slot{}); len(hosted) > 0 {
-			out.words, out.brief = "empty report: no news", "empty report"
-		}
-		return out
-	}
-	if kind == vocab.FullReport {
-		out.brief = vocab.Report.String()
-	}
-	if to := s.member(v.event.Peer); kind == vocab.Register && (to == nil || !to.leads()) { // only a leader takes in the replicas
-		return out
-	}
-	const most = 5
-	for _, q := range hosted {
-		if kind == vocab.Report && !vocab.NamesTablet(v.text, m.Tablets[q.Tablet].Tablet) || len(out.replicas) == most {
-			continue
-		}
-		if q.ActualSource > v.send {
-			q.Actual = query.Stored
-		}
-		out.replicas = append(out.replicas, panel.ReplicaMark(q.Actual))
-	}
-	return out
-}
-
-func (s *scene) paxosPayload(v *moving) (out payload) {
-	e := v.event
-	step, value := vocab.CarriedValue(v.text)
-	out.words, out.value = paint.Clip(step, 24), value
-	switch _, accepted, _ := query.Acceptor(s.trace, s.model.Cursor.Node(e.Node), ""); {
-	case step == vocab.ProposeLabel:
-		out.slot = panel.Slot{Node: e.Peer, Kind: panel.AcceptedSlot}
-	case step == vocab.CommitLabel:
-		out.slot = panel.Slot{Node: e.Peer, Kind: panel.RowSlot}
-	case step == vocab.PrepareLabel && e.Term != 0:
-		out.words += " ballot " + strconv.Itoa(int(e.Term))
-	case step == vocab.PromiseLabel && accepted.Source != trace.NoEvent && accepted.Source < v.send && accepted.Value != vocab.NoChange:
-		out.words, out.value = promiseWithValue, accepted.Value
-	}
-	return out
-}
-
-func (c payload) size() draw.Point {
-	if c.entry != nil {
-		return draw.Point{X: panel.EntryWidth(*c.entry), Y: payloadHigh + 2}
-	}
-	wide := paint.Measure(paint.Strong(0), c.words) + 2*payloadPadding + float32(len(c.replicas))*(payloadMark+4)
-	if c.value != "" {
-		wide += panel.ValueWidth(c.value) + 2
-	}
-	return draw.Point{X: paint.Ceil(wide), Y: payloadHigh}
-}
-
-func (c payload) draw(p *paint.Pen, box draw.Rect, line draw.Token) {
-	p.Marks.Add(legend.Message)
-	if c.entry != nil {
-		panel.DrawEntry(p, box, *c.entry)
-		return
-	}
-	p.List.Rect(box, payloadHigh/2, draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(line), Width: 2})
-	x := box.Min.X + payloadPadding
-	x += p.Write(draw.Box(x, box.Min.Y, box.Dx(), box.Dy()), paint.Strong(draw.Text), c.words) + 5
-	for _, mark := range c.replicas {
-		p.Mark(mark, draw.Box(x, box.Min.Y+(payloadHigh-payloadMark)/2, payloadMark, payloadMark), 0)
-		x += payloadMark + 4
-	}
-	if c.value != "" {
-		panel.DrawValue(p, draw.Box(x, box.Min.Y+3, panel.ValueWidth(c.value), payloadHigh-6), c.value)
-	}
-}
 
 // line returns the colour of a message in the Learn picture, where a ballot has none.
 func (v *moving) line() draw.Token {
@@ -281,11 +135,8 @@ func (v *moving) markLink(p *paint.Pen) {
 
 // carry draws a message with its payload, and reports whether there was room.
 func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
-	c := s.payload(v, panels)
-	if c.brief != "" && c.size().X > s.layout.card.X { // the reports of all servers are to stand side by side
-		c.words = c.brief
-	}
-	size, total := c.size(), v.way.length()
+	c := payload.Of(panels, v.send).Within(s.layout.card.X) // the reports of all servers are to stand side by side
+	size, total := c.Size(), v.way.length()
 	boxAt := func(at draw.Point) draw.Rect {
 		return draw.Box(p.Within(at.X-size.X/2, size.X), paint.Round(at.Y-size.Y/2), size.X, size.Y)
 	}
@@ -295,8 +146,8 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 		at, _ := v.way.at(clear + (total-2*clear)*part)
 		return at
 	}
-	slot, fills := panels.Place(c.slot)
-	source, leaves := panels.Place(c.source)
+	slot, fills := panels.Place(c.Slot)
+	source, leaves := panels.Place(c.Source)
 	switch at := along(v.done); {
 	case s.still(v):
 		return s.settle(p, v, c, func(shift float32) draw.Rect { return boxAt(along(max(0, min(v.done+shift, 1)))) })
@@ -318,7 +169,7 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 	default:
 		v.at = at
 	}
-	c.draw(p, boxAt(v.at), v.line())
+	c.Draw(p, boxAt(v.at), v.line())
 	return true
 }
 
@@ -330,13 +181,13 @@ func (s *scene) besideCard(v *moving) bool {
 }
 
 // settle draws a message at the free place that is nearest to where it is.
-func (s *scene) settle(p *paint.Pen, v *moving, c payload, boxAt func(shift float32) draw.Rect) bool {
+func (s *scene) settle(p *paint.Pen, v *moving, c payload.Payload, boxAt func(shift float32) draw.Rect) bool {
 	for _, aside := range []draw.Point{{}, {Y: -16}, {Y: 16}, {X: -40}, {X: 40}, {Y: -30}, {Y: 30}} {
 		for _, shift := range []float32{0, 0.15, -0.15, 0.3, -0.3, 0.5, -0.5, 0.75, -0.75} {
 			box := boxAt(shift)
 			if box = (draw.Rect{Min: box.Min.Add(aside.X, aside.Y), Max: box.Max.Add(aside.X, aside.Y)}); p.Free(paint.Inset(box, -1)) {
 				v.at = paint.Centre(box)
-				c.draw(p, box, v.line())
+				c.Draw(p, box, v.line())
 				p.Take(box)
 				return true
 			}

@@ -9,6 +9,8 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/payload"
 	"tabletop/render/view/internal/plan"
 )
 
@@ -141,7 +143,7 @@ func (s *scene) promises() {
 			continue
 		}
 		if e := s.trace.Events[read.Cause]; e.Kind == trace.Answer && e.Term == q.Ballot {
-			if c := s.paxosPayload(&moving{send: read.Cause, event: e, text: vocab.WithoutVerb(s.trace.Text(e.Text))}); c.words == promiseWithValue {
+			if payload.Of(&panel.Panels{State: m.State()}, read.Cause).PromisesValue() {
 				s.rest(read.Cause, query.Shown)
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/silhouette"
 )
 
 // retrying returns the task that a master tries again and again without sending it, false for none.
@@ -34,7 +35,7 @@ func (n *node) circles(p *paint.Pen) {
 		r.Color = draw.Term(n.term)
 	}
 	if n.place.Node == n.scene.model.Selected { // outside of the focus ring
-		r.Clearance = focusGap + 2
+		r.Clearance = silhouette.FocusGap + 2
 	}
 	if at, ok := k.Next(n.scene.model.Cursor, n.place.Node); ok {
 		r.NextIn = paint.Elapsed(max(0, at-n.scene.now()))

@@ -306,10 +306,9 @@ func (s *scene) tabletName(id string) vocab.TabletName {
 	return s.model.State().TabletName(id)
 }
 
-// withTabletNames puts the name of the tablet that a task or a report is about in place of its id.
 func (s *scene) withTabletNames(text string) string {
-	if id := vocab.TaskTablet(text); id != "" {
-		return strings.Replace(text, id, s.tabletName(id).String(), 1)
+	if len(s.trace.Annotations()) == 0 {
+		return text
 	}
-	return text
+	return s.model.State().WithTabletNames(text)
 }

@@ -11,79 +11,8 @@ import (
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/panel"
 	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/remark"
 )
-
-// remark is a piece of what stands at a node in the Learn picture: a bubble, a chip or plain words.
-type remark struct {
-	bubble      string
-	value       string // of Paxos
-	words       []paint.Word
-	chip, alarm bool
-}
-
-func (r remark) size() draw.Point {
-	switch {
-	case r.bubble != "":
-		return draw.Point{X: paint.BubbleWidth(r.bubble), Y: paint.BubbleHeight}
-	case r.value != "":
-		return draw.Point{X: panel.ValueWidth(r.value), Y: 20}
-	case r.chip:
-		return draw.Point{X: paint.ChipWidth(r.words), Y: paint.ChipHeight}
-	}
-	return draw.Point{X: paint.LineWidth(r.words), Y: paint.LineHeight}
-}
-
-func plain(font draw.Font, color draw.Token, text string) remark {
-	return remark{words: []paint.Word{paint.Say(font, color, text)}}
-}
-
-// setRemarks flows remarks into an area, centred in its height. The first matter most: those without room are left out.
-func setRemarks(p *paint.Pen, area draw.Rect, align draw.Align, all []remark) {
-	type line struct {
-		remarks []remark
-		size    draw.Point
-	}
-	var lines []line
-	high := float32(0)
-	for _, r := range all {
-		if r.bubble != "" && (r.size().X > area.Dx() || area.Dy() < paint.BubbleHeight) {
-			r = plain(draw.SansSemi, draw.Text, paint.Quoted(r.bubble))
-		}
-		if r.bubble == "" && !r.chip {
-			r.words = paint.Fitting(r.words, area.Dx())
-		}
-		size, last := r.size(), len(lines)-1
-		switch {
-		case size.X == 0 || size.X > area.Dx():
-		case last >= 0 && lines[last].size.X+paint.WordGap+size.X <= area.Dx() && high+max(0, size.Y-lines[last].size.Y) <= area.Dy()+2:
-			l := &lines[last]
-			high += max(0, size.Y-l.size.Y)
-			l.remarks, l.size = append(l.remarks, r), draw.Point{X: l.size.X + paint.WordGap + size.X, Y: max(l.size.Y, size.Y)}
-		case high+size.Y <= area.Dy()+2:
-			lines, high = append(lines, line{[]remark{r}, size}), high+size.Y+2
-		}
-	}
-	y := area.Min.Y + max(0, area.Dy()-high+2)/2
-	for _, l := range lines {
-		x := area.Min.X + (area.Dx()-l.size.X)*float32(align)/2
-		for _, r := range l.remarks {
-			switch left, top := paint.Round(x), paint.Round(y+(l.size.Y-r.size().Y)/2); {
-			case r.bubble != "":
-				p.Bubble(left, top, r.bubble)
-			case r.value != "":
-				panel.DrawValue(p, draw.Box(left, top, r.size().X, r.size().Y), r.value)
-				p.Take(draw.Box(left, top, r.size().X, r.size().Y))
-			case r.chip:
-				p.Chip(left, top, r.words, r.alarm)
-			default:
-				p.Line(left, top, r.words)
-				p.Take(draw.Box(left, top, r.size().X, paint.LineHeight))
-			}
-			x += r.size().X + paint.WordGap
-		}
-		y += l.size.Y + 2
-	}
-}
 
 // statuses writes at each node what it is and says.
 func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
@@ -104,7 +33,7 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 				spot.Status = draw.Box(spot.Status.Min.X, max(low, min(spot.At.Y-spot.Status.Dy()/2, high-spot.Status.Dy())), spot.Status.Dx(), spot.Status.Dy())
 			}
 		}
-		setRemarks(p, spot.Status, spot.Align, all)
+		remark.Set(p, spot.Status, spot.Align, all)
 	}
 	for i := range s.nodes[:s.masters] { // these take what room the words leave
 		n, spot := &s.nodes[i], layout.Spots[i]
@@ -125,62 +54,62 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 	}
 }
 
-func (n *node) remarks() (all []remark) {
+func (n *node) remarks() (all []remark.Remark) {
 	if life := n.life(); life != nil {
-		all = append(all, remark{words: life})
+		all = append(all, remark.Remark{Words: life})
 	}
 	if !n.born || n.process == trace.Crashed {
 		return all
 	}
 	if cut := n.cutFrom(); cut != "" {
-		all = append(all, plain(draw.SansSemi, draw.Text, "Cut from "+cut))
+		all = append(all, remark.Plain(draw.SansSemi, draw.Text, "Cut from "+cut))
 	}
 	task, stuck := n.retrying()
 	switch {
 	case stuck || n.role == trace.Leader:
-		all = append(all, remark{bubble: n.belief()})
+		all = append(all, remark.Remark{Bubble: n.belief()})
 	case n.role == trace.Candidate || n.role == trace.PreCandidate:
-		all = append(all, plain(draw.SansSemi, draw.Text, n.role.String()))
+		all = append(all, remark.Plain(draw.SansSemi, draw.Text, n.role.String()))
 	case n.group != nil && n.group.Role.Known():
 		words := n.role.String()
 		if leader, ok := n.believed(); ok && leader != n.place.Node {
 			words = "follows " + n.scene.name(leader)
 		}
-		all = append(all, plain(draw.SansMedium, draw.Muted, words))
+		all = append(all, remark.Plain(draw.SansMedium, draw.Muted, words))
 	}
-	if n.small() && n.known {
-		all = append(all, remark{words: []paint.Word{n.number()}})
+	if f := n.figure(); f.Small() && n.known {
+		all = append(all, remark.Remark{Words: []paint.Word{f.Number()}})
 	}
 	if n.stale {
-		all = append(all, remark{words: []paint.Word{paint.Say(draw.SansSemi, draw.Text, "STALE")}, chip: true})
+		all = append(all, remark.Remark{Words: []paint.Word{paint.Say(draw.SansSemi, draw.Text, "STALE")}, Chip: true})
 	}
 	if stuck {
-		all = append(all, plain(draw.SansSemi, draw.AlarmGlyph, "try "+strconv.Itoa(task.Try)+": never sent"))
+		all = append(all, remark.Plain(draw.SansSemi, draw.AlarmGlyph, "try "+strconv.Itoa(task.Try)+": never sent"))
 	}
 	if tally := n.tallyWords(); tally != nil {
-		all = append(all, remark{words: tally})
+		all = append(all, remark.Remark{Words: tally})
 	}
 	if n.process == trace.Paused && len(n.pile) > 0 {
-		all = append(all, plain(draw.SansMedium, draw.Muted, strconv.Itoa(len(n.pile))+" unread"))
+		all = append(all, remark.Plain(draw.SansMedium, draw.Muted, strconv.Itoa(len(n.pile))+" unread"))
 	}
 	return all
 }
 
-func (n *node) ringRemarks(panels *panel.Panels, ring query.Ring) (all []remark) {
+func (n *node) ringRemarks(panels *panel.Panels, ring query.Ring) (all []remark.Remark) {
 	words, alarm := panels.Standing(ring, n.place.Node)
 	if life := n.life(); life != nil && (n.born || !alarm || !panels.Logged()) { // logs can tell of a node before it has a line of its own
-		return []remark{{words: life}}
+		return []remark.Remark{{Words: life}}
 	}
 	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.place.Node {
-		all = append(all, plain(draw.SansSemi, draw.Text, "coordinator"))
+		all = append(all, remark.Plain(draw.SansSemi, draw.Text, "coordinator"))
 		if value := n.proposes(); value != "" {
-			all = []remark{plain(draw.SansSemi, draw.Text, "must propose"), {value: value}}
+			all = []remark.Remark{remark.Plain(draw.SansSemi, draw.Text, "must propose"), {Value: value}}
 		}
 	}
 	if alarm {
-		all = append(all, plain(draw.SansSemi, draw.AlarmGlyph, words))
+		all = append(all, remark.Plain(draw.SansSemi, draw.AlarmGlyph, words))
 	} else if words != "" {
-		all = append(all, plain(draw.SansMedium, draw.Muted, words))
+		all = append(all, remark.Plain(draw.SansMedium, draw.Muted, words))
 	}
 	return all
 }
@@ -209,7 +138,7 @@ func (c *client) status(p *paint.Pen, spot plan.Spot) {
 		asked, value := vocab.CarriedValue(paint.Asked(c.scene.text(c.invoke)))
 		if style, text = paint.Small(draw.Muted), "waits: "+asked; value != "" {
 			area.Max.Y = min(area.Max.Y, area.Min.Y+2*paint.ChipHeight)
-			setRemarks(p, area, spot.Align, []remark{plain(draw.SansMedium, draw.Muted, "wants"), {value: value}})
+			remark.Set(p, area, spot.Align, []remark.Remark{remark.Plain(draw.SansMedium, draw.Muted, "wants"), {Value: value}})
 			return
 		}
 	}
@@ -228,6 +157,6 @@ func (c *client) status(p *paint.Pen, spot plan.Spot) {
 		if paint.ChipWidth(alarm) > area.Dx() {
 			alarm[1].Text = "Wrong"
 		}
-		setRemarks(p, area, spot.Align, []remark{{words: alarm, chip: true, alarm: true}})
+		remark.Set(p, area, spot.Align, []remark.Remark{{Words: alarm, Chip: true, Alarm: true}})
 	}
 }

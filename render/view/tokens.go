@@ -1,5 +1,7 @@
 package view
 
+import "tabletop/render/view/internal/silhouette"
+
 // Sizes of the visual reference in CSS pixels. Angles and factors that only make sense inside one drawing stay there.
 const (
 	narrowWidth = 700 // below it a client's words stand under those of the first master
@@ -8,17 +10,11 @@ const (
 	titleTop     = 18 // the line above the stage
 	titleTopLong = 10 // one that reaches over the shelves of the upper node
 
-	radius       = 40 // masters, at most three
-	radiusMany   = 34 // more masters
-	radiusPhone  = 34
-	ringOfMany   = 150 // the circle on which more than three masters stand
-	fillInset    = 7   // the fill ends this far inside the radius
-	ringInset    = 2
-	plateOutset  = 4 // the background plate that keeps links off a node
-	dartDistance = 10
-	focusGap     = 5.5
-
-	strokeLeader = 4
+	radius      = silhouette.FullRadius // masters, at most three
+	radiusMany  = 34                    // more masters
+	radiusPhone = 34
+	ringOfMany  = 150 // the circle on which more than three masters stand
+	plateOutset = silhouette.PlateOutset
 
 	pillWidth, pillHeight           = 128, 40
 	pillPadding                     = 10
@@ -43,6 +39,4 @@ const (
 	answerHeight    = 18
 	laneOffset      = 8 // requests and answers of a client run beside each other
 	hitRadius       = 22
-
-	sizeLetter, sizeLetters, sizeLetterPhone = 22, 20, 19
 )

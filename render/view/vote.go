@@ -9,22 +9,13 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
-)
-
-// vote is what became of a candidate's call for one vote.
-type vote uint8
-
-const (
-	voteAwaited vote = iota
-	voteGranted      // given, but the candidate has not read it yet
-	voteHeld
-	voteRefused
+	"tabletop/render/view/internal/silhouette"
 )
 
 // votes returns a candidate's votes in the order of the masters, as far as events since its campaign tell.
-func (n *node) votes() []vote {
+func (n *node) votes() []silhouette.Vote {
 	s := n.scene
-	votes := make([]vote, s.masters)
+	votes := make([]silhouette.Vote, s.masters)
 	index := func(id trace.NodeID) int {
 		for i := range s.masters {
 			if s.nodes[i].place.Node == id {
@@ -34,7 +25,7 @@ func (n *node) votes() []vote {
 		return -1
 	}
 	if own := index(n.place.Node); own >= 0 {
-		votes[own] = voteHeld
+		votes[own] = silhouette.Held
 	}
 	began := n.group.Role.Source
 	now := s.model.Cursor.Event()
@@ -42,25 +33,25 @@ func (n *node) votes() []vote {
 		ev := s.trace.Events[e]
 		i := index(ev.Node)
 		read := ev.Kind == trace.Receive && ev.Node == n.place.Node && ev.Cause >= 0
-		if from := index(ev.Peer); read && from >= 0 && votes[from] == voteGranted &&
+		if from := index(ev.Peer); read && from >= 0 && votes[from] == silhouette.Granted &&
 			s.trace.Events[ev.Cause].Kind == trace.Answer {
-			votes[from] = voteHeld
+			votes[from] = silhouette.Held
 		}
 		if i < 0 || ev.Peer != n.place.Node || i == index(n.place.Node) {
 			continue
 		}
 		switch ev.Kind {
 		case trace.Vote:
-			votes[i] = voteGranted
+			votes[i] = silhouette.Granted
 		case trace.VoteDenied:
-			votes[i] = voteRefused
+			votes[i] = silhouette.Refused
 		}
 	}
 	return n.votersOnly(votes)
 }
 
 // votersOnly leaves out the masters that have no vote in the candidate's configuration, where a run tells it.
-func (n *node) votersOnly(votes []vote) []vote {
+func (n *node) votersOnly(votes []silhouette.Vote) []silhouette.Vote {
 	s := n.scene
 	if len(s.trace.Annotations()) == 0 {
 		return votes

@@ -3,6 +3,7 @@ package query
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -323,4 +324,12 @@ func (s State) TabletName(id string) vocab.TabletName {
 	name, _ := s.index.tablets[id].at(s.Event())
 	name.Tablet = id
 	return name
+}
+
+// WithTabletNames puts the name of the tablet that a task or a report is about in place of its id.
+func (s State) WithTabletNames(text string) string {
+	if id := vocab.TaskTablet(text); id != "" {
+		return strings.Replace(text, id, s.TabletName(id).String(), 1)
+	}
+	return text
 }

@@ -1,10 +1,12 @@
-package view
+// Package narrate tells single events of a trace in words.
+package narrate
 
 import (
 	"fmt"
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/paint"
 )
@@ -49,7 +51,7 @@ func Sentence(t *trace.Trace, id trace.EventID) string {
 	e := t.Events[id]
 	text, told := t.Text(e.Text), sentences()[e.Kind]
 	switch {
-	case e.Kind == trace.Crash && Absent(t, trace.Crashed, e.At):
+	case e.Kind == trace.Crash && query.Absent(t, trace.Crashed, e.At):
 		told = "$node is " + paint.Unstarted
 	case t.ShutDown(id):
 		told = "$node shuts down"

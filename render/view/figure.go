@@ -1,0 +1,33 @@
+package view
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/silhouette"
+)
+
+// figure returns the node as far as its silhouette shows it, without votes and dart.
+func (n *node) figure() *silhouette.Figure {
+	s := n.scene
+	return &silhouette.Figure{Name: n.id, At: n.place.At, Radius: n.place.Radius, Born: n.born, Process: n.process, Guessed: n.guessed,
+		Ended: n.ended, InGroup: n.group != nil, Role: n.role, Term: n.term, Known: n.known, Ballot: n.ballot, Stale: n.stale,
+		Timer: n.timer, Selected: n.place.Node == s.model.Selected, Phone: s.layout.Phone, Learn: s.layout.plan != nil}
+}
+
+// silhouette draws a node without its words.
+func (n *node) silhouette(p *paint.Pen) {
+	if n.strange() {
+		n.stranger(p)
+		return
+	}
+	f := n.figure()
+	if f.Role == trace.Candidate {
+		f.Votes = n.votes()
+	}
+	if leader, ok := n.believed(); ok && leader != n.place.Node && !f.Learn { // there words say it
+		if to, ok := n.scene.layout.place(leader); ok {
+			f.Leader = &to.At
+		}
+	}
+	f.Draw(p)
+}

@@ -1,0 +1,190 @@
+// Package payload says what a message carries in the Learn picture, and draws that: an entry, a vote, a report's replicas, a value.
+package payload
+
+import (
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/panel"
+)
+
+// Payload is what a message carries, as the Learn picture draws it.
+type Payload struct {
+	words    string
+	brief    string // in place of the words where they are wider than a server; "" for none
+	entry    *query.Entry
+	value    string
+	replicas []legend.Mark
+	Slot     panel.Slot // where it goes; of no node if it changes nothing that is drawn
+	Source   panel.Slot // where it comes from, likewise
+}
+
+const (
+	payloadHigh, payloadPadding = 24, 9
+	promiseWithValue            = "promise; I accepted"
+	createTablet                = "create tablet "
+	payloadMark                 = 14
+)
+
+// message is one whose payload is read.
+type message struct {
+	*panel.Panels
+	trace *trace.Trace
+	send  trace.EventID
+	event *trace.Event
+	text  string
+}
+
+// Of returns what a message carries. The panels are those of the picture that it travels in.
+func Of(panels *panel.Panels, send trace.EventID) Payload {
+	t := panels.Trace()
+	return message{panels, t, send, &t.Events[send], vocab.WithoutVerb(t.Text(t.Events[send].Text))}.payload()
+}
+
+// PromisesValue reports whether the message is a promise that tells its coordinator of an accepted value.
+func (c Payload) PromisesValue() bool { return c.words == promiseWithValue }
+
+// Within returns the payload in its brief words, if it has such and is wider than a room.
+func (c Payload) Within(room float32) Payload {
+	if c.brief != "" && c.Size().X > room {
+		c.words = c.brief
+	}
+	return c
+}
+
+func (v message) payload() Payload {
+	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
+	out, kind := Payload{words: v.WithTabletNames(v.text)}, vocab.KindOf(v.trace, request)
+	if request.Group == 0 && !kind.IsReport() { // only raft votes
+		kind = vocab.OtherMessage
+	}
+	switch {
+	case e.Kind == trace.Refusal:
+		out.words = "✗ " + out.words
+	case e.Kind == trace.Answer && kind == vocab.Append:
+		out.words = "✓ stored"
+	case e.Kind == trace.Answer && (kind == vocab.Vote || kind == vocab.PreVote):
+		out.words = "✓ " + kind.String()
+	case kind == vocab.Vote || kind == vocab.PreVote:
+		out.words = kind.String() + "?"
+	case kind == vocab.Append:
+		if entries := v.Log(e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
+			out.entry, out.Slot = &entries[0], panel.Slot{Node: e.Peer, Kind: panel.EntrySlot, Index: e.Index}
+		}
+	case vocab.KindOf(v.trace, e).IsReport():
+		return v.report()
+	case e.Kind == trace.Heartbeat:
+		out.words = "heartbeat"
+	case e.Kind == trace.Request && strings.HasPrefix(out.words, createTablet):
+		tablet := strings.TrimPrefix(out.words, createTablet)
+		out.words, out.replicas = "create "+tablet, []legend.Mark{legend.ReplicaStored}
+		out.Source, out.Slot = panel.Slot{Node: e.Node, Kind: panel.TabletSlot, Tablet: tablet}, panel.Slot{Node: e.Peer, Kind: panel.ReplicaSlot}
+	case e.Kind == trace.Answer && v.trace.Text(request.Text) == vocab.IdentityLabel:
+		out.words = "my uuid: " + out.words
+	case e.Kind == trace.Answer && v.trace.Node(e.Peer).Kind == trace.Client && v.pollsAfter():
+		out.words = "begun, not yet done"
+	case v.HasRing():
+		return v.paxos()
+	}
+	out.words = paint.Clip(out.words, 30)
+	return out
+}
+
+// pollsAfter reports whether an answer only tells a client that its change has begun, so that it goes on to ask whether it is done.
+func (v message) pollsAfter() bool {
+	const reach = 200
+	events, answer := v.trace.Events, v.send
+	if vocab.RoutineOf(v.trace, answer) != vocab.NotRoutine {
+		return false
+	}
+	for id := answer + 1; id < min(trace.EventID(len(events)), answer+reach); id++ {
+		if e := &events[id]; e.Kind == trace.Request && e.Cause >= 0 && events[e.Cause].Cause == answer {
+			return vocab.RoutineOf(v.trace, id) == vocab.Polling
+		}
+	}
+	return false
+}
+
+// report draws the replicas in a report. Its label names the tablets; their roles are the server's, unless one has changed since.
+func (v message) report() Payload {
+	kind := vocab.KindOf(v.trace, v.event)
+	out := Payload{words: kind.String(), Slot: panel.Slot{Node: v.event.Peer, Kind: panel.ReportSlot, Index: uint64(v.event.Node)}}
+	hosted, m := v.Hosted(v.event.Node)
+	if kind == vocab.EmptyReport {
+		if out.Slot = (panel.Slot{}); len(hosted) > 0 {
+			out.words, out.brief = "empty report: no news", "empty report"
+		}
+		return out
+	}
+	if kind == vocab.FullReport {
+		out.brief = vocab.Report.String()
+	}
+	if role, _, known := v.Role(v.event.Peer, v.Main); kind == vocab.Register && (!known || role != trace.Leader) { // only a leader takes in the replicas
+		return out
+	}
+	const most = 5
+	for _, q := range hosted {
+		if kind == vocab.Report && !vocab.NamesTablet(v.text, m.Tablets[q.Tablet].Tablet) || len(out.replicas) == most {
+			continue
+		}
+		if q.ActualSource > v.send {
+			q.Actual = query.Stored
+		}
+		out.replicas = append(out.replicas, panel.ReplicaMark(q.Actual))
+	}
+	return out
+}
+
+func (v message) paxos() (out Payload) {
+	e := v.event
+	step, value := vocab.CarriedValue(v.text)
+	out.words, out.value = paint.Clip(step, 24), value
+	switch _, accepted, _ := query.Acceptor(v.trace, v.Node(e.Node), ""); {
+	case step == vocab.ProposeLabel:
+		out.Slot = panel.Slot{Node: e.Peer, Kind: panel.AcceptedSlot}
+	case step == vocab.CommitLabel:
+		out.Slot = panel.Slot{Node: e.Peer, Kind: panel.RowSlot}
+	case step == vocab.PrepareLabel && e.Term != 0:
+		out.words += " ballot " + strconv.Itoa(int(e.Term))
+	case step == vocab.PromiseLabel && accepted.Source != trace.NoEvent && accepted.Source < v.send && accepted.Value != vocab.NoChange:
+		out.words, out.value = promiseWithValue, accepted.Value
+	}
+	return out
+}
+
+// Size returns the room that Draw needs.
+func (c Payload) Size() draw.Point {
+	if c.entry != nil {
+		return draw.Point{X: panel.EntryWidth(*c.entry), Y: payloadHigh + 2}
+	}
+	wide := paint.Measure(paint.Strong(0), c.words) + 2*payloadPadding + float32(len(c.replicas))*(payloadMark+4)
+	if c.value != "" {
+		wide += panel.ValueWidth(c.value) + 2
+	}
+	return draw.Point{X: paint.Ceil(wide), Y: payloadHigh}
+}
+
+// Draw draws the payload into a box, framed in a colour.
+func (c Payload) Draw(p *paint.Pen, box draw.Rect, line draw.Token) {
+	p.Marks.Add(legend.Message)
+	if c.entry != nil {
+		panel.DrawEntry(p, box, *c.entry)
+		return
+	}
+	p.List.Rect(box, payloadHigh/2, draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(line), Width: 2})
+	x := box.Min.X + payloadPadding
+	x += p.Write(draw.Box(x, box.Min.Y, box.Dx(), box.Dy()), paint.Strong(draw.Text), c.words) + 5
+	for _, mark := range c.replicas {
+		p.Mark(mark, draw.Box(x, box.Min.Y+(payloadHigh-payloadMark)/2, payloadMark, payloadMark), 0)
+		x += payloadMark + 4
+	}
+	if c.value != "" {
+		panel.DrawValue(p, draw.Box(x, box.Min.Y+3, panel.ValueWidth(c.value), payloadHigh-6), c.value)
+	}
+}

@@ -1,0 +1,81 @@
+// Package remark sets what stands at a node in the Learn picture, as far as the node's room goes.
+package remark
+
+import (
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/panel"
+)
+
+// Remark is a piece of what stands at a node in the Learn picture: a bubble, a chip or plain words.
+type Remark struct {
+	Bubble      string
+	Value       string // of Paxos
+	Words       []paint.Word
+	Chip, Alarm bool
+}
+
+func (r Remark) size() draw.Point {
+	switch {
+	case r.Bubble != "":
+		return draw.Point{X: paint.BubbleWidth(r.Bubble), Y: paint.BubbleHeight}
+	case r.Value != "":
+		return draw.Point{X: panel.ValueWidth(r.Value), Y: 20}
+	case r.Chip:
+		return draw.Point{X: paint.ChipWidth(r.Words), Y: paint.ChipHeight}
+	}
+	return draw.Point{X: paint.LineWidth(r.Words), Y: paint.LineHeight}
+}
+
+// Plain returns words without a frame.
+func Plain(font draw.Font, color draw.Token, text string) Remark {
+	return Remark{Words: []paint.Word{paint.Say(font, color, text)}}
+}
+
+// Set flows remarks into an area, centred in its height. The first matter most: those without room are left out.
+func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) {
+	type line struct {
+		remarks []Remark
+		size    draw.Point
+	}
+	var lines []line
+	high := float32(0)
+	for _, r := range all {
+		if r.Bubble != "" && (r.size().X > area.Dx() || area.Dy() < paint.BubbleHeight) {
+			r = Plain(draw.SansSemi, draw.Text, paint.Quoted(r.Bubble))
+		}
+		if r.Bubble == "" && !r.Chip {
+			r.Words = paint.Fitting(r.Words, area.Dx())
+		}
+		size, last := r.size(), len(lines)-1
+		switch {
+		case size.X == 0 || size.X > area.Dx():
+		case last >= 0 && lines[last].size.X+paint.WordGap+size.X <= area.Dx() && high+max(0, size.Y-lines[last].size.Y) <= area.Dy()+2:
+			l := &lines[last]
+			high += max(0, size.Y-l.size.Y)
+			l.remarks, l.size = append(l.remarks, r), draw.Point{X: l.size.X + paint.WordGap + size.X, Y: max(l.size.Y, size.Y)}
+		case high+size.Y <= area.Dy()+2:
+			lines, high = append(lines, line{[]Remark{r}, size}), high+size.Y+2
+		}
+	}
+	y := area.Min.Y + max(0, area.Dy()-high+2)/2
+	for _, l := range lines {
+		x := area.Min.X + (area.Dx()-l.size.X)*float32(align)/2
+		for _, r := range l.remarks {
+			switch left, top := paint.Round(x), paint.Round(y+(l.size.Y-r.size().Y)/2); {
+			case r.Bubble != "":
+				p.Bubble(left, top, r.Bubble)
+			case r.Value != "":
+				panel.DrawValue(p, draw.Box(left, top, r.size().X, r.size().Y), r.Value)
+				p.Take(draw.Box(left, top, r.size().X, r.size().Y))
+			case r.Chip:
+				p.Chip(left, top, r.Words, r.Alarm)
+			default:
+				p.Line(left, top, r.Words)
+				p.Take(draw.Box(left, top, r.size().X, paint.LineHeight))
+			}
+			x += r.size().X + paint.WordGap
+		}
+		y += l.size.Y + 2
+	}
+}

@@ -1,0 +1,408 @@
+// Package silhouette draws a master or member without the words around it. Its shape is the role, its colour the term, and its
+// outline the state of the process. Both stages use it.
+package silhouette
+
+import (
+	"math"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+)
+
+// Sizes in CSS pixels.
+const (
+	FullRadius  = 40 // the one that the marks inside are placed for
+	FillInset   = 7  // the fill ends this far inside the radius
+	RingInset   = 2
+	PlateOutset = 4 // the background plate that keeps links off a node
+	FocusGap    = 5.5
+
+	dartDistance                             = 10
+	strokeLeader                             = 4
+	sizeLetter, sizeLetters, sizeLetterPhone = 22, 20, 19
+)
+
+// Vote is what became of a candidate's call for one vote.
+type Vote uint8
+
+// The states of a vote.
+const (
+	Awaited Vote = iota
+	Granted      // given, but the candidate has not read it yet
+	Held
+	Refused
+)
+
+// Figure is a node as it is to be drawn.
+type Figure struct {
+	Name   string
+	At     draw.Point
+	Radius float32
+
+	Born    bool // anything is known of it
+	Process trace.Process
+	Guessed bool // no line tells of the process's state
+	Ended   bool // the process ended because it was told to
+
+	InGroup bool // it is in a raft group
+	Role    trace.Role
+	Term    uint32
+	Known   bool // the term is
+	Ballot  bool // the term is a ballot of Paxos
+	Stale   bool
+	Timer   float32     // what is left of the election timer, 0 to 1; negative when stopped
+	Votes   []Vote      // of a candidate
+	Leader  *draw.Point // that a follower's dart points to, nil for no dart
+
+	Selected bool
+	Phone    bool
+	Learn    bool // it stands in the Learn picture
+}
+
+// Draw draws the figure on a plate that hides the links behind it.
+func (n *Figure) Draw(p *paint.Pen) {
+	at, r := n.At, n.Radius
+	shape := n.Role
+	n.plate(p, r+PlateOutset)
+	n.addToLegend(&p.Marks)
+	if n.Selected {
+		p.List.Circle(at, r+FocusGap, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Text),
+			Width: paint.StrokeArc})
+	}
+	switch {
+	case !n.Born:
+		p.List.Circle(at, r-FillInset, draw.Style{Stroke: draw.Solid(draw.Rule), Width: 2})
+		n.Letter(p, draw.Muted, 8)
+		return
+	case n.Process == trace.Crashed:
+		n.crashed(p)
+		return
+	case shape == trace.Leader:
+		n.leader(p)
+	case shape == trace.Candidate:
+		n.candidate(p)
+	default:
+		n.follower(p)
+	}
+	if n.Process == trace.Paused {
+		n.badge(p)
+	}
+}
+
+// fill returns how the node's silhouette is filled: its term, hatched while paused.
+func (n *Figure) fill() draw.Style {
+	s := draw.Style{Fill: draw.Solid(draw.Term(n.Term)), Stroke: draw.Solid(draw.NodeLine), Width: 2}
+	if !n.Known {
+		s.Fill = draw.Solid(draw.Raise)
+	}
+	if n.Process == trace.Paused {
+		if n.Known {
+			s.Fill = draw.Solid(draw.PausedTerm(n.Term))
+		}
+		s.Hatch = draw.Fade(draw.Muted, 0.55)
+	}
+	return s
+}
+
+func (n *Figure) ink() draw.Token {
+	if n.Process == trace.Paused || !n.Known {
+		return draw.Text
+	}
+	return draw.TermInk(n.Term)
+}
+
+// second reports whether the term's colour is used for the second time, which an inner ring shows.
+func (n *Figure) second() bool { return n.Known && n.Term/6%2 == 1 }
+
+func (n *Figure) innerStyle() draw.Style {
+	return draw.Style{Stroke: draw.Fade(n.ink(), 0.7), Width: 1.25}
+}
+
+func diamond(at draw.Point, r float32) []draw.Point {
+	return []draw.Point{at.Add(0, -r), at.Add(r, 0), at.Add(0, r), at.Add(-r, 0)}
+}
+
+func (n *Figure) plate(p *paint.Pen, r float32) {
+	bg := draw.Style{Fill: draw.Solid(draw.Background)}
+	switch {
+	case n.Born && n.Role == trace.Leader && n.Process != trace.Crashed:
+		p.List.Polygon(bg, paint.Hexagon(n.At, r)...)
+	case n.Role == trace.Candidate && n.Process != trace.Crashed:
+		p.List.Polygon(bg, diamond(n.At, r+PlateOutset)...)
+	default:
+		p.List.Circle(n.At, r, bg)
+	}
+}
+
+func (n *Figure) leader(p *paint.Pen) {
+	at, r := n.At, n.Radius
+	body := r - FillInset
+	if n.Stale {
+		n.torn(p)
+	} else {
+		n.ring(p, paint.Hexagon(at, r-RingInset))
+		p.List.Polygon(n.fill(), paint.Hexagon(at, body)...)
+		if n.second() {
+			p.List.Polygon(n.innerStyle(), paint.Hexagon(at, body-5)...)
+		}
+	}
+	p.Crown(at.Add(0, -17*r/FullRadius), 0.9*r/FullRadius, n.ink())
+	n.Letter(p, n.ink(), 8)
+	n.termWord(p, 23)
+}
+
+// ring outlines a leader in its term's colour, a paused one in grey; the light theme draws every ring in ink.
+func (n *Figure) ring(p *paint.Pen, points []draw.Point) {
+	s := draw.Style{Stroke: draw.Solid(draw.Term(n.Term)), Width: strokeLeader}
+	if n.Process == trace.Paused {
+		s = n.pausedRing()
+	}
+	for range 2 {
+		if n.Stale {
+			p.List.Polyline(s, points...)
+		} else {
+			p.List.Polygon(s, points...)
+		}
+		s.Stroke = draw.Solid(draw.NodeLine)
+	}
+}
+
+// torn draws a leader whose term has passed: cut along a zig-zag at 60 % of the right half, its ring open there.
+func (n *Figure) torn(p *paint.Pen) {
+	at, r := n.At, n.Radius
+	const half, slope, teeth = 0.8660254, 0.5773503, 6
+	rim := r - RingInset
+	x := 0.42 * half * rim
+	n.ring(p, []draw.Point{at.Add(x, -rim+slope*x), at.Add(0, -rim), at.Add(-half*rim, -rim/2), at.Add(-half*rim, rim/2),
+		at.Add(0, rim), at.Add(x, rim-slope*x)})
+	body := r - FillInset
+	cut, tooth := 0.6*half*body, body/10
+	top := -body + slope*cut
+	points := []draw.Point{at.Add(0, -body), at.Add(cut, top)}
+	for i := 1; i < 2*teeth; i++ {
+		dx := cut - tooth
+		if i%2 == 0 {
+			dx = cut + tooth
+		}
+		points = append(points, at.Add(dx, top*(1-float32(i)/teeth)))
+	}
+	points = append(points, at.Add(cut, -top), at.Add(0, body), at.Add(-half*body, body/2), at.Add(-half*body, -body/2))
+	p.List.Polygon(n.fill(), points...)
+	if n.second() {
+		b, inner := body-5, cut-tooth-4
+		p.List.Polyline(n.innerStyle(), at.Add(inner, -b+slope*inner), at.Add(0, -b), at.Add(-half*b, -b/2),
+			at.Add(-half*b, b/2), at.Add(0, b), at.Add(inner, b-slope*inner))
+	}
+}
+
+// pausedRing outlines a paused node, in dashes where no line tells of the pause.
+func (n *Figure) pausedRing() draw.Style {
+	s := draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeArc}
+	if n.Guessed && n.Process == trace.Paused {
+		s.Dash = draw.Dash{On: 5, Off: 3}
+	}
+	return s
+}
+
+// follower draws a follower, a learner or a pre-candidate with its timer.
+func (n *Figure) follower(p *paint.Pen) {
+	at, r := n.At, n.Radius
+	body, rim := r-FillInset, r-RingInset
+	muted := n.pausedRing()
+	track := draw.Style{Stroke: draw.Solid(draw.Rule), Width: paint.StrokeArc}
+	switch {
+	case n.Role == trace.PreCandidate:
+		period := 2 * math.Pi * rim / paint.Round(2*math.Pi*rim/12) // so that the last dash meets the first
+		p.List.Circle(at, rim, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeArc,
+			Dash: draw.Dash{On: 0.6 * period, Off: 0.4 * period}})
+	case n.Process == trace.Paused && n.Timer < 0:
+		p.List.Circle(at, rim, muted)
+	case n.Role == trace.Learner:
+		body *= 0.75
+	default:
+		if n.Process == trace.Paused {
+			track.Stroke = draw.Fade(draw.Muted, 0.35)
+		}
+		p.List.Circle(at, rim, track)
+		if n.Timer > 0 {
+			p.List.Arc(at, rim, 1-n.Timer, 1, muted)
+		}
+	}
+	p.List.Circle(at, body, n.fill())
+	if n.second() {
+		p.List.Circle(at, body-5, n.innerStyle())
+	}
+	if n.Role == trace.PreCandidate {
+		n.Letter(p, n.ink(), 8)
+		n.termWord(p, 23)
+		p.List.Text(at.Add(0, -12*r/FullRadius), "?", draw.TextStyle{Font: draw.SansBold, Size: paint.SizeLabel, Align: draw.Center,
+			Color: draw.Solid(n.ink())})
+		return
+	}
+	if !n.Known { // the ring of Cassandra has no terms
+		n.Letter(p, n.ink(), 8)
+		return
+	}
+	n.Letter(p, n.ink(), 3)
+	n.termWord(p, 18)
+	if n.Leader != nil {
+		n.dart(p, *n.Leader)
+	}
+}
+
+// dart points to the leader a follower believes in.
+func (n *Figure) dart(p *paint.Pen, leader draw.Point) {
+	d := paint.Direction(n.At, leader)
+	reach := n.Radius + dartDistance
+	if n.Selected {
+		reach += 6
+	}
+	at := n.At.Add(d.X*reach, d.Y*reach)
+	p.List.Polygon(draw.Style{Fill: draw.Solid(draw.Muted)}, paint.Turned(at, d, []draw.Point{{X: -5, Y: -6}, {X: 7}, {X: -5, Y: 6},
+		{X: -2}})...)
+}
+
+func (n *Figure) candidate(p *paint.Pen) {
+	at, r := n.At, n.Radius
+	body := r + 1
+	p.List.Polygon(n.fill(), diamond(at, body)...)
+	if n.Process == trace.Paused {
+		p.List.Polygon(n.pausedRing(), diamond(at, body+4)...)
+	}
+	if n.second() {
+		p.List.Polygon(n.innerStyle(), diamond(at, body-6)...)
+	}
+	n.Letter(p, n.ink(), 8)
+	n.termWord(p, 23)
+	votes := n.Votes
+	pitch := min(10, 32/float32(max(1, len(votes)-1))) * r / FullRadius
+	x := -pitch * float32(len(votes)-1) / 2
+	for _, v := range votes {
+		n.pip(p, at.Add(x, -18*r/FullRadius), min(3, 0.38*pitch), v)
+		x += pitch
+	}
+}
+
+func (n *Figure) pip(p *paint.Pen, at draw.Point, r float32, v Vote) {
+	ink := draw.Solid(n.ink())
+	switch v {
+	case Held:
+		p.List.Circle(at, r, draw.Style{Fill: ink})
+	case Refused:
+		p.Cross(at, 2.2, 1.6, n.ink())
+	case Granted:
+		p.List.Circle(at, r-0.6, draw.Style{Stroke: ink, Width: 1.2})
+		p.List.Circle(at, 1.2, draw.Style{Fill: ink})
+	default:
+		p.List.Circle(at, r-0.6, draw.Style{Stroke: ink, Width: 1.2})
+	}
+}
+
+func (n *Figure) crashed(p *paint.Pen) {
+	at, r := n.At, n.Radius
+	s := draw.Style{Stroke: draw.Solid(draw.Hair), Width: 2, Dash: draw.Dash{On: 5, Off: 4}}
+	if n.Role == trace.Leader {
+		p.List.Polygon(s, paint.Hexagon(at, r-RingInset)...)
+	} else {
+		p.List.Circle(at, r-RingInset, s)
+	}
+	n.Letter(p, draw.Muted, 4)
+	if !n.Ended {
+		p.Cross(at.Add(0, 18*r/FullRadius), 5.5, 2.6, draw.Alarm)
+	}
+}
+
+// badge marks a paused node.
+func (n *Figure) badge(p *paint.Pen) {
+	r := n.Radius
+	at := n.At.Add(0.8*r, -0.66*r)
+	size := float32(11)
+	if n.Phone {
+		size = 9.3
+	}
+	p.List.Circle(at, size+2, draw.Style{Fill: draw.Solid(draw.Background)})
+	p.List.Circle(at, size, draw.Style{Fill: draw.Solid(draw.Muted)})
+	p.Pause(at, draw.Background)
+}
+
+// Letter writes the node's id, its baseline the given distance below the centre of a node of full size.
+func (n *Figure) Letter(p *paint.Pen, color draw.Token, below float32) {
+	text, size := n.Name, float32(sizeLetter)
+	switch runes := len([]rune(text)); {
+	case runes > 4:
+		text, size = paint.Clip(text, 5), paint.SizeLabel
+	case runes > 2 || n.Learn && n.Radius < 31:
+		size = paint.SizePill
+	case n.Radius < FullRadius:
+		size = sizeLetterPhone
+	case runes == 2:
+		size = sizeLetters
+	}
+	if n.Small() && n.Process != trace.Crashed {
+		below = 12
+	}
+	p.List.Text(n.At.Add(0, below*n.Radius/FullRadius), text, draw.TextStyle{Font: draw.SansBold, Size: size,
+		Align: draw.Center, Color: draw.Solid(color)})
+}
+
+// Number tags the node's term, or its ballot.
+func (n *Figure) Number() paint.Word {
+	if n.Ballot {
+		return paint.NumberTag(n.Term, 0)
+	}
+	return paint.TermTag(n.Term)
+}
+
+// Small reports whether a node of the Learn picture has no room for its term, which then stands in its status.
+func (n *Figure) Small() bool { return n.Learn && n.Radius < 25 }
+
+func (n *Figure) termWord(p *paint.Pen, below float32) {
+	if !n.Known || n.Small() {
+		return
+	}
+	size := float32(paint.SizeLabel)
+	if n.Radius < FullRadius {
+		size = paint.SizeSmall
+	}
+	text := n.Number().Text
+	x, y := float32(0), below*n.Radius/FullRadius
+	if n.Learn { // clear of the name
+		y = max(y, below*0.7+1)
+	}
+	if n.Stale && len(text) > 2 {
+		x = -4 // clear of the teeth
+	}
+	p.List.Text(n.At.Add(x, y), text,
+		draw.TextStyle{Font: draw.MonoSemi, Size: size, Align: draw.Center, Color: draw.Solid(n.ink())})
+}
+
+// addToLegend adds the marks of the node's silhouette.
+func (n *Figure) addToLegend(marks *legend.Set) {
+	switch {
+	case !n.Born:
+		return
+	case n.Process == trace.Crashed:
+		marks.Add(legend.Crashed)
+		return
+	case n.Stale:
+		marks.Add(legend.StaleLeader)
+	case !n.InGroup && !n.Ballot:
+		marks.Add(legend.Member)
+	case n.InGroup:
+		marks.Add([...]legend.Mark{trace.Follower: legend.Follower, trace.Learner: legend.Learner, trace.PreCandidate: legend.PreCandidate,
+			trace.Candidate: legend.Candidate, trace.Leader: legend.Leader}[n.Role])
+	}
+	if n.Ballot {
+		marks.Add(legend.Ballot)
+	} else if n.Known {
+		marks.Add(legend.Term)
+	}
+	if n.Process == trace.Paused {
+		marks.Add(legend.Paused)
+	}
+	if n.Timer > 0 && n.Role == trace.Follower {
+		marks.Add(legend.Timer)
+	}
+}
