@@ -72,6 +72,7 @@ func (m *inference) report(done *Import, judged check.Report) report.Report {
 	r.Lines.Duplicates = duplicateLines(m.roster.Logs, m.roster)
 	r.Warnings, r.Limits = m.warningReports()
 	r.Limits = append(m.limits(), r.Limits...)
+	m.skipCompanions(&r)
 	for _, f := range r.Files {
 		r.Lines.Total += f.Lines
 		r.Lines.Matched += f.Matched

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"flag"
@@ -74,10 +75,13 @@ func readingOptions(set *flag.FlagSet, o *replay.Options) {
 }
 
 func reportReplay(imported *replay.Import, failed error, f replayFlags, s streams) error {
-	failed = complain(imported, failed, s.err)
+	// People read the summary first, and what is wrong with single files after it.
+	var complaints bytes.Buffer
+	defer func() { _, _ = complaints.WriteTo(s.err) }() // like every print here
+	failed = complain(imported, failed, &complaints)
 	if f.asJSON {
 		for _, limit := range imported.Report.Limits {
-			say(s.err, "tabletop: %s\n", limit)
+			say(&complaints, "tabletop: %s\n", limit)
 		}
 	}
 	if failed == nil {

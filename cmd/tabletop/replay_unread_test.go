@@ -60,3 +60,12 @@ func TestAHistoryWithoutAReadableLineCastsDoubtOnItsNeighbour(t *testing.T) {
 	require.Regexp(t, `linearizable: unknown\n.*b.ndjson:1\)`, stdout)
 	replayFiles(t, 1, filepath.Join(dir, "b.ndjson"))
 }
+
+func TestComplaintsAboutFilesFollowTheSummary(t *testing.T) {
+	folder := t.TempDir()
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "ops.ndjson"), []byte(historyLine(1, "write k 1", "")), 0o644))
+	require.NoError(t, os.WriteFile(filepath.Join(folder, "notes.txt"), []byte("no log\n"), 0o644))
+	var terminal strings.Builder
+	require.NoError(t, replayLogs([]string{folder}, streams{out: &terminal, err: &terminal}))
+	require.Regexp(t, `(?s)^[^\n]*linearizable.*notes.txt: unknown format`, terminal.String())
+}

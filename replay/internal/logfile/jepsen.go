@@ -14,7 +14,7 @@ func separateJepsen(logs []*Log) {
 	var tests []*Log
 	for _, dated := range []bool{true, false} {
 		for _, l := range logs {
-			if !l.Jepsen || l.History == nil || l.History.Undated == dated {
+			if !l.Jepsen || l.History == nil || l.History.Undated == dated || l.Repeated > 0 {
 				continue
 			}
 			if slices.ContainsFunc(tests, func(o *Log) bool { return history.SameOperations(o.History, l.History) }) {

@@ -260,6 +260,7 @@ func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 	r := reader{Options: o}
 	r.open(files)
 	skipKeyCopies(r.logs)
+	preferHistories(r.logs)
 	separateJepsen(r.logs)
 	return r.logs, r.skipped
 }

@@ -197,7 +197,7 @@ func (c *resolver) onceOnly() {
 			marks[n] = i + 1
 			return was > 0 && k.Timed
 		})
-		l.Repeated = len(l.History.Operations) + len(l.History.Marks) - len(h.Operations) - len(h.Marks)
+		l.Repeated += len(l.History.Operations) + len(l.History.Marks) - len(h.Operations) - len(h.Marks)
 		l.History = &h
 	}
 }

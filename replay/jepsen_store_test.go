@@ -1,0 +1,55 @@
+package replay_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// staleStore returns the history and the log lines of a test in which the last read is stale.
+func staleStore() (edn string, log []string) {
+	for i, op := range []string{"0 :invoke :write 7", "0 :ok :write 7", "0 :invoke :write 8", "0 :ok :write 8", "1 :invoke :read nil", "1 :ok :read 7"} {
+		f := strings.Fields(op)
+		edn += fmt.Sprintf("{:process %s, :type %s, :f %s, :value %s, :time %d}\n", f[0], f[1], f[2], f[3], (i+1)*1e9)
+		log = append(log, fmt.Sprintf("2024-03-05 09:00:0%d,000{GMT}\tINFO\t[jepsen worker %s] jepsen.util: %s\n", i+1, f[0], strings.Join(f, "\t")))
+	}
+	return edn, log
+}
+
+func TestTheHistoryOfAStoreDecides(t *testing.T) {
+	edn, log := staleStore()
+	whole := strings.Join(log, "")
+	for name, log := range map[string]string{
+		"whole":            whole,
+		"cut off":          strings.Join(log[:4], ""),
+		"damaged":          strings.Replace(whole, ":ok\t:write\t8", ":ok\t:wri", 1),
+		"in another order": strings.Join([]string{log[0], log[1], log[2], log[4], log[3], log[5]}, ""),
+	} {
+		r := read(t, []captured{{"store/history.edn", []byte(edn)}, {"store/jepsen.log", []byte(log)}}, options()).Report
+		assert.Equal(t, new(false), r.Linearizable, name)
+		require.Len(t, r.Operations, 3, name)
+		assert.Equal(t, "2024-03-05T09:00:05.000000000Z", r.Operations[2].Call, name)
+		for _, f := range r.Files {
+			assert.Empty(t, f.Error, name)
+		}
+	}
+}
+
+func TestOnlyCompanionsOfAStoreAreSkipped(t *testing.T) {
+	edn, _ := staleStore()
+	const picture, page = "\x89PNG\r\n\x1a\n\x00\x00\x00\x00", "<html></html>\n"
+	r := read(t, []captured{{"store/history.edn", []byte(edn)}, {"store/rate.png", []byte(picture)}, {"store/results.edn", []byte("{:valid? false}\n")},
+		{"store/independent/1/timeline.html", []byte(page)}, {"store/elle/G1c.txt", []byte("G1c #0\n")},
+		{"store/n1/db.log", []byte("of an unknown database\n")}, {"elsewhere/rate.png", []byte(picture)}}, options()).Report
+	var refused []string
+	for _, f := range r.Files {
+		if f.Error != "" {
+			refused = append(refused, f.Path)
+		}
+	}
+	assert.Equal(t, []string{"elsewhere/rate.png", "store/n1/db.log"}, refused)
+	assert.Contains(t, r.Limits, "skipped 4 files that Jepsen stores beside its history, such as plots and results")
+}
