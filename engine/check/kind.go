@@ -54,6 +54,8 @@ const (
 	SlowRequests       = "slow-requests"
 	LeaderDeposed      = "leader-deposed"
 	LeaderChurn        = "leader-churn"
+	PeerError          = "peer-error"
+	RepeatedError      = "repeated-error"
 )
 
 // The ranks of findings: what misled somebody comes first, last what only explains a line that seems to say something else.
@@ -112,6 +114,8 @@ func about(id string) kind {
 		{SlowRequests, "Slow requests", RankBeside},
 		{LeaderDeposed, "Leader deposed by a higher term", RankHappened},
 		{LeaderChurn, "Leader changed again and again", RankHappened},
+		{PeerError, "Calls to a peer failed", RankHappened},
+		{RepeatedError, "Repeated error", RankBeside},
 	} {
 		if k.id == id {
 			return k
@@ -135,6 +139,11 @@ func Rank(kind string, alarm bool) int {
 // Contradicts reports whether in findings of a kind a client was told two things that cannot both be true.
 func Contradicts(kind string) bool {
 	return kind == NotFoundAfterCreate || kind == StaleRead || kind == Contradiction
+}
+
+// Quotes reports whether the text of findings of a kind ends with an error from a log. It must not be cut short, as the reason comes last.
+func Quotes(kind string) bool {
+	return slices.Contains([]string{FatalError, TLSFailure, ClockDifference, PeerError, RepeatedError}, kind)
 }
 
 // Illegal returns the answers that contradict an acknowledged operation: the last Return among the evidence of each finding.

@@ -35,6 +35,7 @@ func All() []*Analyzer {
 		ofGroups("deposed", "A leader that ran had to step down for a higher term that nobody won.", (*pass).deposedLeaders, check.LeaderDeposed),
 		ofGroups("churn", "Five new leaders or more, each within 10 min of the one before, that no pause, restart or handover explains.", (*pass).leaderChurn, check.LeaderChurn),
 		removedMembers, certificates, clockWarnings,
+		ofAll("peer-error", "A node states why it cannot reach a peer that is not known to be paused or down: for 10 s, or without ever having heard from it.", (*pass).peerErrors, check.PeerError),
 		identities,
 		ofNodes("fatal-error", "A process failed to start, or ended by an error. In an etcd journal also one that was killed, such as by the OOM killer.",
 			(*pass).fatalErrors, check.FatalError),
@@ -61,6 +62,7 @@ func All() []*Analyzer {
 				p.reportChecked(resultOf[[]*raftGroup](p, groups), resultOf[[]diskLoss](p, identities))
 				return nil
 			}},
+		repeatedErrors,
 	}
 }
 
@@ -130,5 +132,6 @@ var (
 	removedMembers = ofAll("removed", "A member was told that it has been removed from its cluster.", (*pass).removedMembers, check.MemberRemoved)
 	certificates   = ofAll("certificate", "A warning says that a TLS handshake failed.", (*pass).certificateFailures, check.TLSFailure)
 	clockWarnings  = ofAll("clock-warning", "A warning says that a clock is off.", (*pass).clockDifferences, check.ClockDifference)
-	statedCauses   = []*Analyzer{removedMembers, certificates, clockWarnings}
+	repeatedErrors = ofAll("repeated-error", "Most of a node's log is one error, and no analyzer above found anything in its cluster.", (*pass).repeatedErrors, check.RepeatedError)
+	statedCauses   = []*Analyzer{removedMembers, certificates, clockWarnings, repeatedErrors}
 )

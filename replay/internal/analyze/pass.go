@@ -115,23 +115,7 @@ func Run(in Input, analyzers []*Analyzer) Result {
 		run(a)
 	}
 	findings, limits := sorted(found)
-	return Result{findings, checked, limits, unexplained(in, findings)}
-}
-
-func unexplained(in Input, findings []Finding) []*warning.Group {
-	origin := corrected.Time(in.Trace.Header.Origin.At)
-	for _, f := range findings {
-		during := corrected.Span{From: origin.Add(int64(f.From)), To: origin.Add(int64(f.To))}
-		for _, r := range f.Refs {
-			in.Warnings.Explain(r, during)
-		}
-	}
-	for _, p := range in.Pauses.All {
-		for _, r := range p.Refs {
-			in.Warnings.Explain(r, corrected.Span{From: p.From, To: p.To})
-		}
-	}
-	return in.Warnings.Unexplained()
+	return Result{findings, checked, limits, setup.unexplained(findings)}
 }
 
 func newPass(in Input) *pass {

@@ -315,7 +315,7 @@ func (j *pass) quorum(c *raftGroup, s stretch) {
 		}
 	}
 	if len(s.silent) > 0 {
-		why = append(why, j.names(s.silent)+" did not answer")
+		why = append(why, j.names(s.silent)+" did not answer"+j.whyUnanswered(s.silent, s.from, s.to))
 	}
 	if len(s.mute) > 0 { // it may be the candidate that was cut off
 		slices.Sort(s.mute)

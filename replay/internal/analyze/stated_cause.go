@@ -25,7 +25,7 @@ func (j *pass) complaints(cause text.Reason, kind string) (all []*complaint) {
 	of, stated := map[timeline.Observation]*complaint{}, map[*warning.Group]bool{}
 	add := func(o timeline.Observation, when corrected.Span, sample string) *complaint {
 		if of[o] == nil {
-			of[o] = &complaint{draft: draft{kind: kind, from: when.From, nodes: []roster.NodeIndex{o.By}}, Observation: o, sample: format.Clip(sample)}
+			of[o] = &complaint{draft: draft{kind: kind, from: when.From, nodes: []roster.NodeIndex{o.By}}, Observation: o, sample: format.ClipError(sample)}
 			if all = append(all, of[o]); o.Of != roster.None {
 				of[o].nodes = append(of[o].nodes, o.Of)
 			}
@@ -36,8 +36,11 @@ func (j *pass) complaints(cause text.Reason, kind string) (all []*complaint) {
 	for i := range j.facts {
 		f := &j.facts[i]
 		if g := j.warnings.Of(f); f.Statement != nil && (f.Statement.Reason == cause || g != nil && g.Reason == cause) {
+			if stated[g] = true; f.Kind == text.Dies && cause != text.ReasonExpelled { // fatal-error quotes it
+				continue
+			}
 			c := add(timeline.Observation{By: f.Node, Of: f.Peer}, corrected.Span{From: f.At, To: f.At}, f.Statement.Text)
-			c.count, c.worst, c.refs, stated[g] = c.count+1, max(c.worst, f.Statement.Length), append(c.refs, f.Ref), true
+			c.count, c.worst, c.refs = c.count+1, max(c.worst, f.Statement.Length), append(c.refs, f.Ref)
 		}
 	}
 	for _, g := range j.warnings.Groups {

@@ -12,7 +12,7 @@ import (
 )
 
 // causeKinds are the findings that explain others, the most telling first. A cause that a log states comes before one that is inferred.
-var causeKinds = []string{check.MemberRemoved, check.FatalError, check.NoSpace, check.TLSFailure, check.GCPause, check.IdentityChanged,
+var causeKinds = []string{check.MemberRemoved, check.FatalError, check.NoSpace, check.TLSFailure, check.PeerError, check.GCPause, check.IdentityChanged,
 	check.ClusterRecreated, check.CutOff, check.LeaderDeposed, check.SlowDisk, check.ClockDifference}
 
 // matters reports whether a finding is worth a line: it is no routine, and does not only explain a line of the log.
@@ -70,7 +70,7 @@ func weight(kind string) int {
 // oneOf tells the longest of some findings of one kind, and counts the others.
 func (c *cluster) oneOf(heading string, all []report.Finding) {
 	f := longest(all)
-	text := heading + c.when("at", f.From) + ": " + brief(f.Text)
+	text := heading + c.when("at", f.From) + ": " + gist(f)
 	if len(all) > 1 {
 		text += fmt.Sprintf(" %d more like it%s.", len(all)-1, c.others(f, all))
 	}

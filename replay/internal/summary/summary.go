@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/report"
 )
@@ -180,6 +181,14 @@ func few(clauses []string, what string) string {
 		clauses = append(clauses[:most-1:most-1], "and "+trace.Counted(len(clauses)-most+1, "more "+what))
 	}
 	return strings.Join(clauses, "; ") + "."
+}
+
+// gist is brief for a finding.
+func gist(f report.Finding) string {
+	if check.Quotes(f.Kind) {
+		return strings.TrimSuffix(f.Text, ".") + "."
+	}
+	return brief(f.Text)
 }
 
 // brief returns the first sentence of a text, cut where it would fill more than two lines of a terminal.

@@ -32,6 +32,7 @@ type Group struct {
 type Burst struct {
 	corrected.Span
 	Count int
+	First logfile.Ref
 }
 
 // Span returns when the first and the last were written.
@@ -119,7 +120,8 @@ func (p *part) add(w *text.Warning, l *logfile.Log, n roster.NodeIndex, clocks *
 			}
 			return clocks.Corrected(n, stamp)
 		}
-		p.Bursts = append(p.Bursts, Burst{corrected.Span{From: when(b.From), To: max(when(b.From), when(b.To))}, b.Count})
+		p.Bursts = append(p.Bursts, Burst{corrected.Span{From: when(b.From), To: max(when(b.From), when(b.To))}, b.Count,
+			logfile.Ref{Log: int32(p.log), Line: int32(b.Line)}})
 	}
 	for _, line := range w.Lines {
 		p.Refs = append(p.Refs, logfile.Ref{Log: int32(p.log), Line: int32(line)})
@@ -144,9 +146,10 @@ func (g *Group) join(parts []*part) {
 	}
 	slices.SortStableFunc(g.Bursts, byTime)
 	slices.SortFunc(g.Refs, func(a, b logfile.Ref) int { return cmp.Or(cmp.Compare(a.Log, b.Log), cmp.Compare(a.Line, b.Line)) })
-	const shown = 5
-	g.Refs = g.Refs[:min(len(g.Refs), shown)]
+	g.Refs = g.Refs[:min(len(g.Refs), shownRefs)]
 }
+
+const shownRefs = 5
 
 // Of returns the group of a fact's line, nil if that is no warning.
 func (s *Set) Of(f *timeline.Fact) *Group {
@@ -171,17 +174,33 @@ func (s *Set) Explain(line logfile.Ref, during corrected.Span) {
 	}
 }
 
-// Unexplained returns the groups of which some lines are not accounted for.
+// Unexplained returns of each group the lines that are not accounted for. The sample stays that of the whole group.
 func (s *Set) Unexplained() (all []*Group) {
 	for _, g := range s.Groups {
-		spans := timeline.NewSpans(g.explained)
-		covered := func(at corrected.Time) bool {
-			_, ok := spans.Open(at, at-1)
-			return ok
-		}
-		if slices.ContainsFunc(g.Bursts, func(b Burst) bool { return !covered(b.From) || !covered(b.To) }) {
-			all = append(all, g)
+		if rest := g.unexplained(); rest.Count > 0 {
+			all = append(all, rest)
 		}
 	}
 	return all
+}
+
+func (g *Group) unexplained() *Group {
+	spans := timeline.NewSpans(g.explained)
+	covered := func(at corrected.Time) bool {
+		_, ok := spans.Open(at, at-1)
+		return ok
+	}
+	rest := &Group{Node: g.Node, Template: g.Template, Sample: g.Sample, Reason: g.Reason, Error: g.Error}
+	for _, b := range g.Bursts {
+		if covered(b.From) && covered(b.To) {
+			continue
+		}
+		if rest.Count, rest.Bursts = rest.Count+b.Count, append(rest.Bursts, b); len(rest.Refs) < shownRefs {
+			rest.Refs = append(rest.Refs, b.First)
+		}
+	}
+	if rest.Count == g.Count {
+		return g
+	}
+	return rest
 }
