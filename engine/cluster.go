@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/engine/netsim"
-	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
@@ -19,6 +17,7 @@ import (
 // Config says what to run.
 type Config struct {
 	System  string
+	Custom  *System // in place of the built-in system of that name
 	Masters []string
 	Joining []string // masters that are no members yet, and do not run
 	Servers []string // tablet servers
@@ -35,8 +34,8 @@ type Config struct {
 type Cluster struct {
 	kernel    *sim.Kernel
 	record    *trace.Builder
-	system    system
-	roles     []string
+	entry     System
+	system    Model
 	group     trace.GroupID
 	verbs     []sim.Verb
 	elected   []trace.NodeID // in the order of their terms
@@ -46,36 +45,30 @@ type Cluster struct {
 	hand      *sim.Stream
 }
 
-// system is what the engine needs of a system.
-type system interface {
-	Start()
-	Network() *netsim.Network
-	Process(trace.NodeID) *proc.Process
-	Verbs(sim.Resolver) []sim.Verb
-	Menus() map[string]sim.Menu
-	MayTimeOut(bool)
-}
-
 // New returns a cluster whose processes have just been started.
 func New(c Config) (*Cluster, error) {
-	entry, err := FindSystem(c.System)
+	entry, err := c.FindSystem()
 	if err != nil {
 		return nil, err
 	}
-	cluster := &Cluster{kernel: sim.New(c.Header.Seed), record: trace.NewBuilder(c.Header), roles: entry.Roles}
+	if c.Settings, err = completeSettings(entry.Settings, c.Settings); err != nil {
+		return nil, err
+	}
+	c.Header.Traits = &entry.Traits
+	cluster := &Cluster{kernel: sim.New(c.Header.Seed), record: trace.NewBuilder(c.Header), entry: entry}
 	cluster.hand = cluster.kernel.Stream("hand")
 	if c.Outline {
 		cluster.record = trace.NewOutline(c.Header)
 	} else if c.Details {
 		cluster.record.KeepDetails()
 	}
-	if cluster.system, err = entry.start(cluster.kernel, cluster.record, c); err != nil {
+	if cluster.system, err = entry.New(cluster.kernel, cluster.record, c); err != nil {
 		return nil, err
 	}
-	if entry.Group != "" {
+	if entry.Traits.Raft {
 		cluster.group = cluster.record.Group(entry.Group)
 	}
-	cluster.verbs = slices.Concat(cluster.faults(), cluster.system.Verbs(cluster.Resolve), cluster.messageVerbs())
+	cluster.verbs = slices.Concat(cluster.faults(), cluster.system.Verbs(cluster.Resolve), cluster.messageVerbs(), cluster.machineFaults())
 	cluster.system.Start()
 	return cluster, nil
 }
@@ -127,6 +120,9 @@ func (c *Cluster) understand(cmd Command) (sim.Verb, error) {
 		if len(left) == 0 {
 			break
 		}
+		if what == "PERCENT" && v.Check != nil {
+			what = "" // the verb has a range of its own
+		}
 		what, all := strings.CutSuffix(what, "…")
 		n := 1
 		if all {
@@ -144,7 +140,19 @@ func (c *Cluster) understand(cmd Command) (sim.Verb, error) {
 			return v, fmt.Errorf("%s: %w", cmd, err)
 		}
 	}
-	return v, nil
+	return v, c.checkServer(v, cmd)
+}
+
+// checkServer checks the member that the option at= names.
+func (c *Cluster) checkServer(v sim.Verb, cmd Command) error {
+	for _, arg := range cmd.Args {
+		if name, ok := strings.CutPrefix(arg, "at="); ok && strings.Contains(v.Usage, "[at=MEMBER]") {
+			if err := c.checkArgument(cmd, "MEMBER", name); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // checkArgument checks an argument of which the usage says what it is.
@@ -163,7 +171,7 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 			return fmt.Errorf("%s: %s is not a master", cmd, arg)
 		}
 		if err == nil && what == "MEMBER" && c.record.Info(id).Kind != trace.Member {
-			return fmt.Errorf("%s: %s is not a node of the ring", cmd, arg)
+			return fmt.Errorf("%s: %s is not %s", cmd, arg, map[bool]string{false: "a member", true: "a node of the ring"}[c.entry.Traits.Ring])
 		}
 		return err
 	}
@@ -176,6 +184,9 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 func (c *Cluster) verb(cmd Command) (sim.Verb, error) {
 	i := slices.IndexFunc(c.verbs, func(v sim.Verb) bool { return v.Name == cmd.Verb })
 	if i < 0 {
+		if err := c.notModelled(cmd.Verb); err != nil {
+			return sim.Verb{}, err
+		}
 		names := make([]string, 0, len(c.verbs))
 		for _, v := range c.verbs {
 			names = append(names, v.Name)
@@ -195,7 +206,9 @@ func (c *Cluster) Do(cmd Command) error {
 	if err != nil {
 		return err
 	}
-	c.system.MayTimeOut(cmd.MayTimeOut)
+	if s, ok := c.system.(interface{ MayTimeOut(bool) }); ok {
+		s.MayTimeOut(cmd.MayTimeOut)
+	}
 	first := c.last() + 1
 	err = v.Do(cmd.Args, trace.NoEvent)
 	if c.last() >= first && c.record.Events()[first].Kind == trace.Command {

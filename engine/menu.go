@@ -13,6 +13,16 @@ type Offer struct {
 	sim.Menu
 }
 
+// suggest returns a Suggest for a verb's duration or percentage.
+func suggest(values ...string) func(*trace.Cursor, string) []string {
+	return func(_ *trace.Cursor, word string) []string {
+		if word == "DURATION" || word == "PERCENT" {
+			return values
+		}
+		return nil
+	}
+}
+
 // Offers returns the cluster's verb table.
 func (c *Cluster) Offers() []Offer {
 	menus := map[string]sim.Menu{
@@ -31,8 +41,15 @@ func (c *Cluster) Offers() []Offer {
 		"drop-message":      {Label: "Drop"},
 		"delay-message":     {Label: "Delay"},
 		"duplicate-message": {Label: "Duplicate"},
+		"slow-disk":         {Label: "Slow disk", Suggest: suggest("500ms", "3s", "0s")},
+		"stall-disk":        {Label: "Stall the next write", Suggest: suggest("3s", "800ms", "1.3s")},
+		"power-off":         {Label: "Cut the power", Unavailable: sim.While(trace.Running, trace.Paused)},
+		"clock-rate":        {Label: "Clock rate", Suggest: suggest("50%", "200%", "100%")},
+		"suspend":           {Label: "Suspend: the clock stops too", Unavailable: sim.While(trace.Running)},
 	}
-	maps.Copy(menus, c.system.Menus())
+	if s, ok := c.system.(interface{ Menus() map[string]sim.Menu }); ok {
+		maps.Copy(menus, s.Menus())
+	}
 	offers := make([]Offer, len(c.verbs))
 	for i, v := range c.verbs {
 		offers[i] = Offer{Name: v.Name, Usage: v.Usage, Help: v.Help, Menu: menus[v.Name]}

@@ -30,7 +30,7 @@ func (c *Cluster) HasRole(name string) bool {
 	if name == lastCandidate || name == firstFollower || name == secondFollower {
 		return c.group != 0 && !slices.ContainsFunc(c.record.Nodes(), func(n trace.Node) bool { return n.ID == name })
 	}
-	return slices.Contains(c.roles, name)
+	return slices.Contains(c.entry.Roles, name)
 }
 
 // Resolve finds a node by its id, or by its role now: leader, the last elected node that still believes to lead;
@@ -74,7 +74,7 @@ func (c *Cluster) Resolve(name string) (trace.NodeID, error) {
 		}
 		ids = append(ids, n.ID)
 	}
-	return 0, fmt.Errorf("unknown node %q: want one of %s", name, strings.Join(append(ids, c.roles...), ", "))
+	return 0, fmt.Errorf("unknown node %q: want one of %s", name, strings.Join(append(ids, c.entry.Roles...), ", "))
 }
 
 func (c *Cluster) leads(id trace.NodeID) bool {

@@ -121,12 +121,8 @@ func (s Settings) Int(key string) int {
 	return n
 }
 
-// kudu returns the options of a Kudu cluster. The ticket's tests set consensus_rpc_timeout_ms to 2 s.
+// kudu returns the options of a Kudu cluster from complete settings. The ticket's tests set consensus_rpc_timeout_ms to 2 s.
 func (s Settings) kudu() (kudu.Options, error) {
-	s, err := completeSettings(Knobs(), s)
-	if err != nil {
-		return kudu.Options{}, err
-	}
 	machine := map[string]func() proc.Machine{"slow-build": proc.SlowBuild, "idle": proc.Idle,
 		"loaded": proc.Loaded}[s.Get("machine")]()
 	if s.Get("rtt") != "" {

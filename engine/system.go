@@ -6,25 +6,43 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/engine/netsim"
+	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
 
-// System is one entry of the table of systems: all that scenes and the page must know of it without running it. Its verbs come
-// with the running cluster, see Cluster.Offers.
+// System is all that scenes and the page must know of a simulated system without running it. Its verbs come with the running
+// cluster, see Cluster.Offers. Any program can supply one, as Config.Custom or to scenes.ParseWith; package protocol builds one
+// from a few handlers.
 type System struct {
 	Name       string
+	Title      string // the name as people write it
+	Traits     trace.Traits
 	Kinds      []NodeKind // a cluster needs a node of the first
 	Settings   []Setting
 	Operations []Operation
 	Roles      []string // stand for a node in commands and conditions
-	// Group is the main raft group, "" without one. Its members have roles and terms, and its failovers are measured.
+	// Group names the main raft group of a system with the trait Raft. Its members have roles and terms, and its failovers are measured.
 	Group    string
 	Measures []Measure
+	// New adds the nodes to the trace, and returns the cluster before its processes start. The configuration has every setting.
+	New func(*sim.Kernel, *trace.Builder, Config) (Model, error)
 
 	// check reports what is wrong with nodes and settings together; nil if each is checked alone.
 	check func(Config) error
-	start func(*sim.Kernel, *trace.Builder, Config) (system, error)
+}
+
+// Model is a running system. It may also have these methods:
+//
+//	Menus() map[string]sim.Menu          // how its verbs are offered to a viewer
+//	MayTimeOut(bool)                     // whether the operations of the next command may end without an answer
+//	Durations(key string) []trace.Time   // what it has measured, see System.Measures
+type Model interface {
+	Start()
+	Network() *netsim.Network
+	Process(trace.NodeID) *proc.Process
+	Verbs(sim.Resolver) []sim.Verb
 }
 
 // NodeKind is a list of nodes in a configuration.
@@ -61,10 +79,10 @@ type SettingError struct{ Key, Problem string }
 
 func (e *SettingError) Error() string { return "setting " + e.Key + ": " + e.Problem }
 
-// Systems returns the table of systems. It is shared, and must not be changed.
+// Systems returns the systems that are built in. It is shared, and must not be changed.
 func Systems() []System { return systems }
 
-var systems = []System{kuduSystem(), cassandraSystem()}
+var systems = []System{kuduSystem(), cassandraSystem(), etcdSystem()}
 
 // FindSystem returns the system with a name.
 func FindSystem(name string) (System, error) {
@@ -75,7 +93,18 @@ func FindSystem(name string) (System, error) {
 		}
 		names = append(names, s.Name)
 	}
-	return System{}, fmt.Errorf("unknown system %q: want %s", name, strings.Join(names, " or "))
+	return System{}, fmt.Errorf("unknown system %q: want %s", name, strings.Join(names[:len(names)-1], ", ")+" or "+names[len(names)-1])
+}
+
+// FindSystem returns the system of a configuration.
+func (c Config) FindSystem() (System, error) {
+	switch s := c.Custom; {
+	case s == nil:
+		return FindSystem(c.System)
+	case s.Name == "" || len(s.Kinds) == 0 || s.New == nil:
+		return System{}, fmt.Errorf("system %q: want a Name, one of Kinds at least, and New", s.Name)
+	}
+	return *c.Custom, nil
 }
 
 // Check reports what is wrong with a configuration, as far as it goes: one without all its nodes may still pass.

@@ -16,7 +16,9 @@ func cassandraSystem() System {
 	const mostNodes, mostJoining = 9, 3
 	name := func(i int) string { return "node" + strconv.Itoa(i+1) }
 	return System{
-		Name: "cassandra",
+		Name:   "cassandra",
+		Title:  "Cassandra",
+		Traits: trace.Traits{Ballots: true, Ring: true},
 		Kinds: []NodeKind{
 			{Name: "nodes", Most: mostNodes, Tokens: true, NameOf: name,
 				Count: countSetting("node-count", 4, 1, mostNodes, "how many nodes the ring starts with")},
@@ -34,7 +36,7 @@ func cassandraSystem() System {
 			_, err := cassandraOptions(c)
 			return err
 		},
-		start: func(k *sim.Kernel, record *trace.Builder, c Config) (system, error) {
+		New: func(k *sim.Kernel, record *trace.Builder, c Config) (Model, error) {
 			options, err := cassandraOptions(c)
 			if err != nil {
 				return nil, err

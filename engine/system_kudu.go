@@ -11,11 +11,14 @@ import (
 
 const mostClients = 32
 
+func letter(i int) string { return strings.Repeat(string(rune('A'+i%26)), 1+i/26) }
+
 func kuduSystem() System {
 	const mostMasters, mostServers = 9, 40
-	letter := func(i int) string { return strings.Repeat(string(rune('A'+i%26)), 1+i/26) }
 	return System{
-		Name: "kudu",
+		Name:   "kudu",
+		Title:  "Kudu",
+		Traits: trace.Traits{Raft: true, Catalog: true, Clocks: true},
 		Kinds: []NodeKind{
 			{Name: "masters", Most: mostMasters, NameOf: letter,
 				Count: countSetting("master-count", 3, 1, mostMasters, "how many masters the cluster starts with")},
@@ -31,11 +34,11 @@ func kuduSystem() System {
 			{Verb: "locate", Targets: 1}, {Verb: "add-master", Targets: 1}, {Verb: "remove-master", Targets: 1}},
 		Roles: []string{leader, oldLeader, paused},
 		Group: trace.SysCatalog,
-		start: startKudu,
+		New:   startKudu,
 	}
 }
 
-func startKudu(k *sim.Kernel, record *trace.Builder, c Config) (system, error) {
+func startKudu(k *sim.Kernel, record *trace.Builder, c Config) (Model, error) {
 	options, err := c.Settings.kudu()
 	if err != nil {
 		return nil, err

@@ -19,7 +19,7 @@ func chapters() []chapter {
 			"one-to-three", "recover-dead-master"}},
 		{"Paxos on a Cassandra ring", []string{"paxos-basics", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
 		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes"}},
-		{"Hands on", []string{"sandbox", "sandbox-cassandra"}},
+		{"Hands on", []string{"sandbox", "sandbox-etcd", "sandbox-cassandra"}},
 	}
 }
 

@@ -12,7 +12,7 @@ import (
 
 // nodes reads a line of the section cluster: a kind of the scene's system, and its nodes.
 func (p *parser) nodes(at int, text string) error {
-	if _, err := engine.FindSystem(p.scene.System); err != nil && p.scene.System != "" {
+	if _, err := p.scene.cluster().FindSystem(); err != nil && p.scene.System != "" {
 		return p.errorf(p.lines["system"], "%s", err)
 	}
 	system, words := p.scene.system(), strings.Fields(text)
@@ -72,7 +72,7 @@ func (p *parser) probe(at int) error {
 	if s.System == "" {
 		return p.errorf(at, "the script stands before the scene's system is known: want it in section %q above", "-- scene --")
 	}
-	system, err := engine.FindSystem(s.System)
+	system, err := s.cluster().FindSystem()
 	if err != nil {
 		return p.errorf(p.lines["system"], "%s", err)
 	}

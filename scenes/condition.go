@@ -235,10 +235,10 @@ func (p *parser) since(c *condition, words []string) ([]string, error) {
 // member reports a node that is not in the masters' raft group.
 func (p *parser) member(c *condition) error {
 	switch {
-	case p.scene.system().Group == "":
+	case !p.scene.system().Traits.Raft:
 		return fmt.Errorf("%s: the nodes of %s have no raft roles: want process, cell, answered, sent, received or noted", c.kind, p.scene.System)
 	case slices.Contains(p.scene.Clients, c.node):
-		return fmt.Errorf("%s: %s is a client and has no role: want a master", c.kind, c.node)
+		return fmt.Errorf("%s: %s is a client and has no role: want a %s", c.kind, c.node, strings.TrimSuffix(p.scene.system().Kinds[0].Name, "s"))
 	case slices.Contains(p.scene.Servers, c.node):
 		return fmt.Errorf("%s: %s is a tablet server and has no role among the masters: want a master", c.kind, c.node)
 	}

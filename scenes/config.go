@@ -12,7 +12,7 @@ import (
 // system returns the scene's entry in the table of systems. A recorded scene of another system is read with Kudu's words, and so
 // are the sections that stand before the system is named.
 func (s *Scene) system() engine.System {
-	if system, err := engine.FindSystem(s.System); err == nil && s.Kind != Recorded {
+	if system, err := s.cluster().FindSystem(); err == nil && s.Kind != Recorded {
 		return system
 	}
 	return engine.Systems()[0]
@@ -59,7 +59,7 @@ func (s *Scene) setNodes(kind string, words []string) {
 
 // cluster returns a configuration with the nodes as the scene's file has them.
 func (s *Scene) cluster() engine.Config {
-	return engine.Config{System: s.System, Masters: s.Masters, Joining: s.Joining, Servers: s.Servers, Clients: s.Clients, Nodes: s.Nodes}
+	return engine.Config{System: s.System, Custom: s.custom, Masters: s.Masters, Joining: s.Joining, Servers: s.Servers, Clients: s.Clients, Nodes: s.Nodes}
 }
 
 func nodeIDs(system engine.System, c engine.Config) (ids []string) {

@@ -50,7 +50,7 @@ func (r *runner) findOne(name string) trace.NodeID {
 	b, named := r.cluster.Record(), slices.Collect(maps.Values(r.names))
 	for i, n := range slices.Backward(b.Nodes()) {
 		id := trace.NodeID(i + 1)
-		if n.Kind == trace.Master && r.role(id) != "leader" && trace.Process(b.Node(id).Process.V) == trace.Running &&
+		if inMainGroup(n) && r.role(id) != "leader" && trace.Process(b.Node(id).Process.V) == trace.Running &&
 			(found == 0 || slices.Contains(named, found) || !slices.Contains(named, id)) {
 			found = id
 		}

@@ -25,6 +25,9 @@ type leadership struct {
 
 type masterState struct{ member, runs, leads bool }
 
+// inMainGroup reports whether a node of a system on raft is of the kind that elects the leader.
+func inMainGroup(n trace.Node) bool { return n.Kind == trace.Master || n.Kind == trace.Member }
+
 type span struct{ from, to trace.Time }
 
 // stillOpen is the end of a span that goes on.
@@ -39,7 +42,7 @@ func (l *leadership) catchUp(b *trace.Builder, group trace.GroupID) {
 		e := &events[l.seen]
 		switch m := &l.masters[e.Node]; {
 		case e.Kind == trace.Start, e.Kind == trace.Resume:
-			m.member, m.runs = b.Info(e.Node).Kind == trace.Master, true
+			m.member, m.runs = inMainGroup(b.Info(e.Node)), true
 		case e.Kind == trace.Pause:
 			m.runs = false
 		case e.Kind == trace.Crash: // one that is to join later is stopped at time 0
@@ -197,5 +200,5 @@ func (r *runner) insteadOfGroup(c condition) string {
 	for c.least = 1; r.groupMeets(c) != trace.NoEvent; {
 		c.least++
 	}
-	return "the masters have elected " + trace.Counted(int(c.least-1), "new leader")
+	return "the " + r.scene.system().Kinds[0].Name + " have elected " + trace.Counted(int(c.least-1), "new leader")
 }

@@ -88,6 +88,7 @@ const (
 type parser struct {
 	file    string
 	scene   *Scene
+	systems []engine.System
 	cluster *engine.Cluster // knows verbs and nodes
 	lines   map[string]int  // where the system, each kind of nodes, each variant and each setting stands
 	last    *stop           // what caption and note lines belong to
@@ -96,11 +97,14 @@ type parser struct {
 }
 
 // Parse reads a scene file. Errors name the file, the line and what was expected.
-func Parse(name string, source []byte) (*Scene, error) {
+func Parse(name string, source []byte) (*Scene, error) { return ParseWith(name, source) }
+
+// ParseWith is Parse for a file that may name one of these systems, beside those that are built in.
+func ParseWith(name string, source []byte, systems ...engine.System) (*Scene, error) {
 	if len(source) > maxFile {
 		return nil, fmt.Errorf("%s:1: the file has %d bytes: want at most %d", name, len(source), maxFile)
 	}
-	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1, Text: string(source)}, lines: map[string]int{}}
+	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1, Text: string(source)}, systems: systems, lines: map[string]int{}}
 	sections := map[string]func(int, string) error{"scene": p.header, "cluster": p.nodes, "variants": p.variant,
 		"settings": p.setting, "script": p.script, "challenge": p.challenge, "notes": p.notes}
 	archive := txtar.Parse(plainLines(source))
@@ -209,6 +213,9 @@ func (p *parser) header(at int, text string) error {
 		return p.errorf(at, "%q has a control character", key)
 	case field != nil:
 		*field, p.lines[key] = value, at
+		if i := slices.IndexFunc(p.systems, func(s engine.System) bool { return s.Name == p.scene.System }); i >= 0 {
+			p.scene.custom = &p.systems[i]
+		}
 	case key == "remember":
 		p.scene.Remember = append(p.scene.Remember, value)
 	case key == "kind" && value == Recorded:
@@ -483,7 +490,7 @@ func (p *parser) let(text string) (*let, error) {
 		return nil, fmt.Errorf("let: %s stands twice", l.name)
 	}
 	for _, node := range []string{l.node, l.otherwise} {
-		if err := p.known(node); err != nil && (node != otherFollower || p.scene.system().Group == "") {
+		if err := p.known(node); err != nil && (node != otherFollower || !p.scene.system().Traits.Raft) {
 			return nil, err
 		}
 	}
@@ -492,13 +499,7 @@ func (p *parser) let(text string) (*let, error) {
 
 // bound returns a command with a node in place of each name that a let above has given.
 func (p *parser) bound(c engine.Command) engine.Command {
-	c.Args = slices.Clone(c.Args)
-	for i, a := range c.Args {
-		if p.named(a) {
-			c.Args[i] = p.cluster.Record().Nodes()[0].ID
-		}
-	}
-	return c
+	return bind(c, func(name string) (string, bool) { return p.cluster.Record().Nodes()[0].ID, p.named(name) })
 }
 
 func (p *parser) named(name string) bool {

@@ -352,13 +352,12 @@ func (r *runner) stop(s *stop) error {
 
 // bound returns a command with the ids of the nodes that a let has named.
 func (r *runner) bound(c engine.Command) engine.Command {
-	c.Args = slices.Clone(c.Args)
-	for i, a := range c.Args {
-		if id := r.names[a]; id != 0 {
-			c.Args[i] = r.cluster.Record().Info(id).ID
+	return bind(c, func(name string) (string, bool) {
+		if id := r.names[name]; id != 0 {
+			return r.cluster.Record().Info(id).ID, true
 		}
-	}
-	return c
+		return "", false
+	})
 }
 
 func (r *runner) duration(text string) trace.Time {

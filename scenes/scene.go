@@ -44,6 +44,7 @@ type Scene struct {
 	Challenge      *Challenge // nil for a lesson or a free sandbox
 	Text           string     // the file that it was read from
 	script         []line
+	custom         *engine.System // given to ParseWith
 }
 
 // Heading returns the scene's title, and its ticket if that is its source: The stale leader · KUDU-3266.

@@ -45,18 +45,21 @@ func table() map[string]row {
 		"render/view/internal/diagram": {4, nil}, "render/view/internal/plan": {2, nil}, "render/view/internal/panel": {3, nil},
 		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {4, nil},
 
-		"engine/sim": {4, nil}, "engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
+		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 		"replay/internal/edn": {4, []string{"olympos.io/encoding/edn"}},
 		"scenes/recorded":     {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
-		"engine/netsim": {5, nil}, "replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
+		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
 		"replay/cassandra": {5, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {5, nil},
 		"render/draw/glyph": {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.
-		"engine/proc": {6, nil}, "engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
+		"engine/sim": {1, nil}, "engine/netsim": {2, nil}, "engine/proc": {3, nil}, "engine/internal/rpc": {4, nil}, "engine/internal/client": {5, nil},
+		"engine/internal/etcd": {7, nil},
+
+		"engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
 		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
 		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},

@@ -45,6 +45,7 @@ type action struct {
 	number    int64  // the same for counters
 	expected  string // what a cas, or a create with a value, must find
 	ignored   bool   // it has no model, and is known to change nothing that has one
+	declared  bool   // by its system, so that its words need no interpretation
 	call, ret int64
 
 	nilRead  bool           // a read that is right whatever the register holds
@@ -111,6 +112,9 @@ func clockOf(history []trace.Operation) func(trace.Operation) (call, ret int64) 
 const notFound = "<not found>"
 
 func parse(o trace.Operation) action {
+	if o.Model != nil {
+		return parseDeclared(o)
+	}
 	words := strings.Fields(o.Target)
 	a := action{verb: o.Verb, answer: unknown}
 	if o.Value != "" && (o.Verb == "create" || o.Verb == "delete") {

@@ -129,7 +129,7 @@ func resolveValues(history []trace.Operation, parsed []action) {
 	}
 	for i := range parsed {
 		a := &parsed[i]
-		if a.family != values {
+		if a.family != values || a.declared {
 			continue
 		}
 		key := a.registers[0]

@@ -34,6 +34,7 @@ func parseAll(history []trace.Operation) []action {
 		a := &parsed[i]
 		first, _, _ := strings.Cut(o.Target, " ")
 		switch {
+		case a.declared:
 		case mayInsertRows(o) && !keys[first] && (tables[first] || len(keys) == 0),
 			a.family == unchecked && isTableOperation(o) && len(keys) == 0:
 			*a = action{ignored: true}

@@ -83,7 +83,7 @@ func (m *Master) attempt() {
 }
 
 func (m *Master) callToJoin(to trace.NodeID, name string, body any, cause trace.EventID) {
-	m.joining.calls = append(m.joining.calls, m.call(&netsim.Message{To: to, Kind: trace.Request, Name: name, Body: body}, 0,
+	m.joining.calls = append(m.joining.calls, m.rpc.Call(&netsim.Message{To: to, Kind: trace.Request, Name: name, Body: body}, 0,
 		rpcTimeout, cause))
 }
 
@@ -145,7 +145,7 @@ func (m *Master) joinFailed(call uint64) {
 
 func (m *Master) joinLater() {
 	m.joining = nil
-	m.process.Arm(proc.Timer{Kind: joinTimer}, m.Now()+joinPause)
+	m.process.Arm(proc.Timer{Kind: joinTimer}, m.process.Local()+joinPause)
 }
 
 // startOnCopy starts the master on a copied catalog.
@@ -165,5 +165,5 @@ func (m *Master) catalogOut(in *netsim.Message, at trace.EventID) {
 		m.refuse(in, catalog.NotTheLeader, at)
 		return
 	}
-	m.reply(in, trace.Answer, "the sys catalog", 0, catalogCopy{m.disk.Copy(nil), m.rows.Clone()}, at)
+	m.rpc.Reply(in, trace.Answer, "the sys catalog", 0, catalogCopy{m.disk.Copy(nil), m.rows.Clone()}, at)
 }

@@ -20,14 +20,14 @@ func (m *Master) background() {
 	if !m.serves() {
 		return // the next one that loads the catalog begins anew
 	}
-	m.process.Arm(proc.Timer{Kind: backgroundTimer}, m.Now()+backgroundPeriod)
+	m.process.Arm(proc.Timer{Kind: backgroundTimer}, m.process.Local()+backgroundPeriod)
 	if m.rows.Cluster == "" && m.options.Behaviour.ClusterID {
 		m.write(func() catalog.Write { return catalog.Write{Cluster: m.newID()} }, func(catalog.Status, catalog.Write) {})
 	}
 	var tasks []catalog.Task
 	m.write(func() catalog.Write {
 		var w catalog.Write
-		w, tasks = m.image.Place(int64(m.Now()), m.place, m.newID)
+		w, tasks = m.image.Place(int64(m.process.Local()), m.place, m.newID)
 		return w
 	}, func(s catalog.Status, w catalog.Write) {
 		if s == catalog.OK {
@@ -45,7 +45,7 @@ func (m *Master) background() {
 // wake has the background task run now.
 func (m *Master) wake() {
 	if m.options.whole() {
-		m.process.Arm(proc.Timer{Kind: backgroundTimer}, m.Now())
+		m.process.Arm(proc.Timer{Kind: backgroundTimer}, m.process.Local())
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/internal/rpc"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/trace"
@@ -47,7 +48,7 @@ const sweepInterval = 1_800_000_000
 // registration and a full report.
 func newBeat(s *TabletServer, slot int, master trace.NodeID) *beat {
 	b := &beat{server: s, slot: uint64(slot), master: master, dirty: map[string]uint64{},
-		last: heartbeatAnswer{reregister: true, full: true}, sweep: s.process.Now() + sweepInterval}
+		last: heartbeatAnswer{reregister: true, full: true}, sweep: s.process.Local() + sweepInterval}
 	b.show()
 	return b
 }
@@ -67,7 +68,7 @@ func (b *beat) mark(tablet string, cause trace.EventID) {
 
 func (b *beat) wake(after trace.Time, cause trace.EventID) {
 	b.cause = cause
-	b.server.process.Arm(proc.Timer{Kind: beatTimer, Arg: b.slot}, b.server.process.Now()+after)
+	b.server.process.Arm(proc.Timer{Kind: beatTimer, Arg: b.slot}, b.server.process.Local()+after)
 }
 
 // begin starts a heartbeat, or the search for whom to send it to.
@@ -78,7 +79,7 @@ func (b *beat) begin(cause trace.EventID) {
 		return
 	}
 	for _, m := range b.server.masters {
-		b.asked = append(b.asked, b.server.call(&netsim.Message{To: m, Kind: trace.Request, Name: vocab.DiscoveryLabel,
+		b.asked = append(b.asked, b.server.rpc.Call(&netsim.Message{To: m, Kind: trace.Request, Name: vocab.DiscoveryLabel,
 			Body: connectToMaster{}}, 0, beatTimeout, cause))
 	}
 }
@@ -92,14 +93,14 @@ func (b *beat) send(cause trace.EventID) {
 	if !s.options.Behaviour.HeartbeatAll {
 		patience = beatTimeoutOld
 	}
-	b.call = s.call(&netsim.Message{To: b.master, Kind: kind, Name: name, Body: h}, 0, patience, cause)
+	b.call = s.rpc.Call(&netsim.Message{To: b.master, Kind: kind, Name: name, Body: h}, 0, patience, cause)
 }
 
 // report makes the next report: of all tablets where the master asked for that or has become leader, else of what
 // changed since the last one that was acknowledged.
 func (b *beat) report() *catalog.Report {
 	s := b.server
-	if now := s.process.Now(); now >= b.sweep {
+	if now := s.process.Local(); now >= b.sweep {
 		b.sweep = now + sweepInterval
 		b.markTombstones()
 	}
@@ -212,15 +213,15 @@ func (b *beat) unfound(call uint64, at trace.EventID) {
 }
 
 // failed ends a call without an answer.
-func (b *beat) failed(c call, timedOut bool, at trace.EventID) {
+func (b *beat) failed(c rpc.Call, timedOut bool, at trace.EventID) {
 	if timedOut {
 		s := b.server
-		at = s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Timer, Node: s.id, Peer: c.request.To,
-			Cause: c.cause}, c.request.Name+" timed out")
+		at = s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Timer, Node: s.id, Peer: c.Request.To,
+			Cause: c.Cause}, c.Request.Name+" timed out")
 	}
-	b.believe(c.request.To, vocab.MasterSilent)
-	if c.request.Call != b.call {
-		b.unfound(c.request.Call, at)
+	b.believe(c.Request.To, vocab.MasterSilent)
+	if c.Request.Call != b.call {
+		b.unfound(c.Request.Call, at)
 		return
 	}
 	b.call = 0

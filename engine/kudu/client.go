@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/internal/rpc"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
@@ -40,7 +41,7 @@ const (
 
 // The timers of a client; their Arg is the operation's number.
 const (
-	deadlineTimer = ownTimers + iota
+	deadlineTimer = rpc.OwnTimers + iota
 	backoffTimer
 	orderTimer
 )
@@ -59,7 +60,7 @@ func (c *Client) Start(trace.EventID) {}
 
 // Crash ends the operations under way without an answer.
 func (c *Client) Crash() {
-	c.forget()
+	c.rpc.Forget()
 	c.ops, c.leader, c.located = nil, 0, map[string]located{}
 }
 
@@ -68,7 +69,7 @@ func (c *Client) begin(what order, cause trace.EventID) bool {
 	if c.process.State() != trace.Running {
 		return false
 	}
-	now := c.process.Now()
+	now := c.process.Local()
 	c.numbers++
 	o := &operation{order: what, number: c.numbers, deadline: now + cmp.Or(what.within, operationTimeout)}
 	if what.fresh {
@@ -91,7 +92,7 @@ func (c *Client) begin(what order, cause trace.EventID) bool {
 // after begins an operation after a while.
 func (c *Client) after(d trace.Time, what order) {
 	c.orders = append(c.orders, what)
-	c.process.Arm(proc.Timer{Kind: orderTimer, Arg: uint64(len(c.orders) - 1)}, c.process.Now()+d)
+	c.process.Arm(proc.Timer{Kind: orderTimer, Arg: uint64(len(c.orders) - 1)}, c.process.Local()+d)
 }
 
 // ask sends the request under way to whom it is for, if that is known.
@@ -129,13 +130,13 @@ func (c *Client) atOnce(o *operation) int {
 
 func (c *Client) discover(o *operation, master trace.NodeID, cause trace.EventID) {
 	o.turn++
-	o.asked = append(o.asked, c.call(&netsim.Message{To: master, Kind: trace.Request, Name: vocab.DiscoveryLabel,
+	o.asked = append(o.asked, c.rpc.Call(&netsim.Message{To: master, Kind: trace.Request, Name: vocab.DiscoveryLabel,
 		Body: connectToMaster{}}, o.session, c.patience(o), cause))
 }
 
 // patience bounds one RPC.
 func (c *Client) patience(o *operation) trace.Time {
-	return min(c.timeout, o.deadline-c.process.Now())
+	return min(c.timeout, o.deadline-c.process.Local())
 }
 
 func (c *Client) send(o *operation, cause trace.EventID) {
@@ -147,12 +148,12 @@ func (c *Client) send(o *operation, cause trace.EventID) {
 		o.attempts++
 	}
 	o.retries++
-	o.sent = c.call(&netsim.Message{To: to, Kind: trace.Request, Name: o.step.name, Body: o.step.body}, o.session,
+	o.sent = c.rpc.Call(&netsim.Message{To: to, Kind: trace.Request, Name: o.step.name, Body: o.step.body}, o.session,
 		c.patience(o), cause)
 }
 
 // Receive handles a message.
-func (c *Client) Receive(m *netsim.Message, at trace.EventID) { c.receive(m, at) }
+func (c *Client) Receive(m *netsim.Message, at trace.EventID) { c.rpc.Receive(m, at) }
 
 func (c *Client) answered(m *netsim.Message, at trace.EventID) {
 	o := c.by(m.Call)
@@ -203,7 +204,7 @@ func (c *Client) unled(o *operation, call uint64) {
 }
 
 func (c *Client) backOff(o *operation, d trace.Time) {
-	c.process.Arm(proc.Timer{Kind: backoffTimer, Arg: o.number}, c.process.Now()+d)
+	c.process.Arm(proc.Timer{Kind: backoffTimer, Arg: o.number}, c.process.Local()+d)
 }
 
 // concluded goes on after an answer to the request under way.
@@ -251,8 +252,8 @@ func (c *Client) again(o *operation) {
 	c.backOff(o, c.jitter.Between(10_000, 19_000)<<min(8, o.retries-1))
 }
 
-func (c *Client) failed(k call, _ bool) {
-	id := k.request.Call
+func (c *Client) failed(k rpc.Call, _ bool) {
+	id := k.Request.Call
 	o := c.by(id)
 	switch {
 	case o == nil:
@@ -260,7 +261,7 @@ func (c *Client) failed(k call, _ bool) {
 		o.sent = 0
 		c.again(o)
 	case id == o.sent:
-		c.find(o, k.cause)
+		c.find(o, k.Cause)
 	default:
 		c.unled(o, id)
 	}
@@ -268,8 +269,8 @@ func (c *Client) failed(k call, _ bool) {
 
 // Fire handles a timer.
 func (c *Client) Fire(t proc.Timer) {
-	if t.Kind < ownTimers {
-		c.fire(t)
+	if t.Kind < rpc.OwnTimers {
+		c.rpc.Fire(t)
 		return
 	}
 	if t.Kind == orderTimer {
@@ -304,12 +305,12 @@ func (c *Client) finish(o *operation, result string, server trace.NodeID) {
 	c.mislay(changedTable(o.body))
 	c.process.Disarm(proc.Timer{Kind: deadlineTimer, Arg: o.number})
 	c.process.Disarm(proc.Timer{Kind: backoffTimer, Arg: o.number})
-	if result != catalog.OK.String() && c.process.Now() < o.until {
+	if result != catalog.OK.String() && c.process.Local() < o.until {
 		// ASSERT_EVENTUALLY sleeps 1, 2, 4 … ms, at most a second, between its tries.
 		what := o.order
 		what.tries++
 		if what.within > 0 {
-			what.within = what.until - c.process.Now()
+			what.within = what.until - c.process.Local()
 		}
 		c.after(1000<<min(o.tries, 10), what)
 	}

@@ -26,7 +26,7 @@ func (r *replica) offer(member trace.NodeID, at trace.EventID) {
 		return
 	}
 	s := r.server
-	s.call(&netsim.Message{To: member, Kind: trace.Request, Name: "copy " + s.tablets.of(r.tablet),
+	s.rpc.Call(&netsim.Message{To: member, Kind: trace.Request, Name: "copy " + s.tablets.of(r.tablet),
 		Body: startCopy{r.tablet}}, 0, copyTimeout, at)
 }
 
@@ -41,7 +41,7 @@ func (s *TabletServer) fetch(in *netsim.Message, c startCopy, at trace.EventID) 
 		s.refuse(in, catalog.AlreadyPresent, at)
 		return
 	}
-	s.copying[c.tablet] = s.call(&netsim.Message{To: in.From, Kind: trace.Request, Name: "fetch " + s.tablets.of(c.tablet),
+	s.copying[c.tablet] = s.rpc.Call(&netsim.Message{To: in.From, Kind: trace.Request, Name: "fetch " + s.tablets.of(c.tablet),
 		Body: fetchTablet{c.tablet}}, 0, copyTimeout, at)
 	s.done(in, "", at)
 }
@@ -57,7 +57,7 @@ func (s *TabletServer) copyOut(in *netsim.Message, f fetchTablet, at trace.Event
 		s.refuse(in, catalog.NotFound, at)
 		return
 	}
-	s.reply(in, trace.Answer, "tablet "+s.tablets.of(r.tablet), 0, tabletCopy{&tabletDisk{tablet: r.tablet, group: r.group,
+	s.rpc.Reply(in, trace.Answer, "tablet "+s.tablets.of(r.tablet), 0, tabletCopy{&tabletDisk{tablet: r.tablet, group: r.group,
 		table: r.table, raft: r.tabletDisk.raft.Copy(nil), rows: maps.Clone(r.rows)}}, at)
 }
 

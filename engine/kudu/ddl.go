@@ -39,7 +39,7 @@ type reply struct {
 }
 
 func (m *Master) refuse(in *netsim.Message, s catalog.Status, cause trace.EventID) {
-	m.reply(in, trace.Refusal, s.String(), 0, reply{status: s}, cause)
+	m.rpc.Reply(in, trace.Refusal, s.String(), 0, reply{status: s}, cause)
 }
 
 // answer answers a request with its outcome.
@@ -52,7 +52,7 @@ func (m *Master) answer(in *netsim.Message, r reply, cause trace.EventID) {
 	if r.pending {
 		name = vocab.NotYetLabel
 	}
-	m.reply(in, trace.Answer, name, 0, r, cause)
+	m.rpc.Reply(in, trace.Answer, name, 0, r, cause)
 }
 
 // connect answers who asks for the leader: one is named so only when it is ready to serve.
@@ -62,7 +62,7 @@ func (m *Master) connect(in *netsim.Message, at trace.EventID) {
 	if r.leader {
 		name = "LEADER"
 	}
-	m.reply(in, trace.Answer, name, 0, r, at)
+	m.rpc.Reply(in, trace.Answer, name, 0, r, at)
 	m.explainRole()
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/internal/rpc"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/raftnode"
@@ -34,7 +35,7 @@ func (d describer) describe(m *netsim.Message) trace.Message {
 		return body.Details(func([]byte) string { return "tablet operation" })
 	case raftnode.Answer:
 		return body.Details()
-	case negotiate:
+	case rpc.Negotiate:
 		out.Type = "connection negotiation"
 	case proc.Reset:
 		out.Type = "TCP reset"

@@ -41,7 +41,7 @@ func (m *Master) meet(cause trace.EventID) {
 }
 
 func (m *Master) askInstance(peer trace.NodeID, cause trace.EventID) {
-	m.call(&netsim.Message{To: peer, Kind: trace.Request, Name: vocab.IdentityLabel, Body: nodeInstance{}}, 0, rpcTimeout, cause)
+	m.rpc.Call(&netsim.Message{To: peer, Kind: trace.Request, Name: vocab.IdentityLabel, Body: nodeInstance{}}, 0, rpcTimeout, cause)
 }
 
 // discover begins the first start of a master that knows the others' addresses alone.
@@ -50,7 +50,7 @@ func (m *Master) discover(cause trace.EventID) {
 	for _, peer := range m.unmet {
 		m.showPeer(peer, unknown)
 	}
-	m.process.Arm(proc.Timer{Kind: discoveryTimer}, m.Now()+discoveryLimit)
+	m.process.Arm(proc.Timer{Kind: discoveryTimer}, m.process.Local()+discoveryLimit)
 	m.meet(cause)
 	m.acquainted(cause)
 }
@@ -93,5 +93,5 @@ func (m *Master) undiscovered() {
 func (m *Master) startRaft(cause trace.EventID) {
 	m.raft = raftnode.Start(m.disk, raftnode.Options{ID: m.id, Generation: m.generation, Group: m.group, Heartbeat: m.options.Heartbeat,
 		UpdateTimeout: m.options.UpdateTimeout, PreVote: m.options.PreVote, CheckQuorum: m.options.CheckQuorum, Etcd: m.options.Etcd,
-		Reads: m.options.Reads, Random: m.random.elections, Phases: m.random.phases, Record: m.record}, m, cause)
+		Reads: m.options.Reads, Random: m.random.elections, Phases: m.random.phases, Record: m.record, Clock: m.process}, m, cause)
 }

@@ -49,7 +49,7 @@ func (m *Master) listMasters(in *netsim.Message, at trace.EventID) {
 			entry.role = m.role()
 			return
 		}
-		entry.call = m.call(&netsim.Message{To: member.Node(), Kind: trace.Request, Name: "your role?", Body: registration{}}, 0,
+		entry.call = m.rpc.Call(&netsim.Message{To: member.Node(), Kind: trace.Request, Name: "your role?", Body: registration{}}, 0,
 			registrationTimeout, at)
 	}
 	c := m.raft.Members()

@@ -25,7 +25,7 @@ const locationsLimit = 300_000_000
 func (c *Client) firstStep(o *operation) step {
 	rows, ok := o.body.(useRows)
 	known := c.located[rows.table]
-	if !ok || o.session != 0 || c.process.Now() >= known.until {
+	if !ok || o.session != 0 || c.process.Local() >= known.until {
 		return o.first()
 	}
 	o.parts = rows.parts(known.tablets)
@@ -42,7 +42,7 @@ func (c *Client) locate(o *operation, table string, tablets []catalog.Location) 
 	if o.session != 0 {
 		return
 	}
-	c.located[table] = located{tablets, c.process.Now() + locationsLimit}
+	c.located[table] = located{tablets, c.process.Local() + locationsLimit}
 	if c.record.Outline() {
 		return
 	}

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/internal/rpc"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/raftnode"
@@ -70,7 +71,7 @@ type pendingRead struct {
 
 // The timers of a master. A raft timer's Arg is its peer.
 const (
-	raftTimers = ownTimers + iota*8
+	raftTimers = rpc.OwnTimers + iota*8
 	loadTimer
 	catchUpTimer
 	backgroundTimer
@@ -115,7 +116,7 @@ func (m *Master) Start(cause trace.EventID) {
 
 // Crash drops all memory.
 func (m *Master) Crash() {
-	m.forget()
+	m.rpc.Forget()
 	m.raft, m.image, m.readyTerm, m.loading, m.writing, m.reads = nil, nil, 0, 0, nil, nil
 	m.servers, m.replicas, m.tasks, m.changes, m.unmet, m.doomed = nil, nil, nil, nil, nil, ""
 	m.listings, m.failsTasks, m.joining = nil, false, nil
@@ -124,7 +125,7 @@ func (m *Master) Crash() {
 // Receive handles a message.
 func (m *Master) Receive(in *netsim.Message, at trace.EventID) {
 	m.because(at)
-	if m.receive(in, at) {
+	if m.rpc.Receive(in, at) {
 		return
 	}
 	if _, asks := in.Body.(nodeInstance); m.raft == nil && !asks {
@@ -135,12 +136,12 @@ func (m *Master) Receive(in *netsim.Message, at trace.EventID) {
 	case raftnode.Request:
 		if answer, ok := m.raft.Handle(in.From, body); ok {
 			kind, name, term := answer.Describe(body)
-			m.reply(in, kind, name, term, answer, at)
+			m.rpc.Reply(in, kind, name, term, answer, at)
 		}
 	case nodeInstance:
-		m.reply(in, trace.Answer, m.uuid(), 0, instance{m.uuid(), m.member()}, at)
+		m.rpc.Reply(in, trace.Answer, m.uuid(), 0, instance{m.uuid(), m.member()}, at)
 	case clusterConfig:
-		m.reply(in, trace.Answer, m.role(), 0, configAnswer{m.raft.Config()}, at)
+		m.rpc.Reply(in, trace.Answer, m.role(), 0, configAnswer{m.raft.Config()}, at)
 	case fetchCatalog:
 		m.catalogOut(in, at)
 	case connectToMaster:
@@ -148,7 +149,7 @@ func (m *Master) Receive(in *netsim.Message, at trace.EventID) {
 	case listMasters:
 		m.listMasters(in, at)
 	case registration:
-		m.reply(in, trace.Answer, m.role(), 0, reply{text: m.role()}, at)
+		m.rpc.Reply(in, trace.Answer, m.role(), 0, reply{text: m.role()}, at)
 	case tsHeartbeat:
 		m.heartbeat(in, body, at)
 	default:
@@ -180,8 +181,8 @@ func (m *Master) settle() {
 func (m *Master) Fire(t proc.Timer) {
 	m.because(trace.NoEvent)
 	switch {
-	case t.Kind < ownTimers:
-		m.fire(t)
+	case t.Kind < rpc.OwnTimers:
+		m.rpc.Fire(t)
 	case t.Kind == discoveryTimer:
 		m.undiscovered()
 	case t.Kind == meetTimer:
@@ -224,20 +225,20 @@ func (m *Master) answered(in *netsim.Message, at trace.EventID) {
 	m.settle()
 }
 
-func (m *Master) failed(c call, timedOut bool) {
-	switch c.request.Body.(type) {
+func (m *Master) failed(c rpc.Call, timedOut bool) {
+	switch c.Request.Body.(type) {
 	case raftnode.Request:
-		m.raft.Failed(c.request.Call, c.request.To, timedOut)
+		m.raft.Failed(c.Request.Call, c.Request.To, timedOut)
 	case catalog.Task:
-		m.taskFailed(c.request.Call)
+		m.taskFailed(c.Request.Call)
 	case clusterConfig, addMaster, fetchCatalog:
-		m.joinFailed(c.request.Call)
+		m.joinFailed(c.Request.Call)
 	case registration:
-		m.listed(c.request.Call, unknown, c.cause)
+		m.listed(c.Request.Call, unknown, c.Cause)
 	case nodeInstance:
-		m.unidentified(c.request.Call, c.cause)
+		m.unidentified(c.Request.Call, c.Cause)
 		if m.raft == nil {
-			m.process.Arm(proc.Timer{Kind: meetTimer, Arg: uint64(c.request.To)}, m.Now()+discoveryPause)
+			m.process.Arm(proc.Timer{Kind: meetTimer, Arg: uint64(c.Request.To)}, m.process.Local()+discoveryPause)
 		}
 	}
 	m.settle()
@@ -251,7 +252,7 @@ func (m *Master) Now() trace.Time { return m.process.Now() }
 // Call makes a consensus RPC.
 func (m *Master) Call(to trace.NodeID, r raftnode.Request, timeout trace.Time) uint64 {
 	kind, name, term, index := r.Describe()
-	return m.call(&netsim.Message{To: to, Group: m.group, Kind: kind, Name: name, Term: term, Index: index, Body: r}, 0,
+	return m.rpc.Call(&netsim.Message{To: to, Group: m.group, Kind: kind, Name: name, Term: term, Index: index, Body: r}, 0,
 		timeout, m.raft.Cause())
 }
 
@@ -273,7 +274,7 @@ func (m *Master) Changed() {
 	}
 	if m.raft.Role() == trace.Leader {
 		if m.options.whole() && m.readyTerm != m.raft.Term() {
-			m.process.Arm(proc.Timer{Kind: catchUpTimer}, m.Now()+catchUpLimit)
+			m.process.Arm(proc.Timer{Kind: catchUpTimer}, m.process.Local()+catchUpLimit)
 		}
 		return
 	}
@@ -293,7 +294,7 @@ func (m *Master) load() {
 	m.loading = m.raft.Term()
 	m.emit(trace.Load, "load the catalog")
 	d := m.options.Machine.Service.Draw(m.random.load)
-	m.process.Arm(proc.Timer{Kind: loadTimer}, m.Now()+d)
+	m.process.Arm(proc.Timer{Kind: loadTimer}, m.process.Local()+d)
 }
 
 // handsOver is how long the first leader waits for the master that is to lead in its place.
@@ -311,7 +312,7 @@ func (m *Master) loaded() {
 		m.roster.first = 0
 		if first != m.id && m.raft.Transfer(first) == nil {
 			m.loading = term
-			m.process.Arm(proc.Timer{Kind: loadTimer}, m.Now()+handsOver) // it serves if the other does not take over
+			m.process.Arm(proc.Timer{Kind: loadTimer}, m.process.Local()+handsOver) // it serves if the other does not take over
 			return
 		}
 	}

@@ -69,7 +69,7 @@ func (m *Master) addMaster(in *netsim.Message, a addMaster, at trace.EventID) {
 		m.refuse(in, catalog.AlreadyPresent, at)
 		return
 	}
-	call := m.call(&netsim.Message{To: a.node, Kind: trace.Request, Name: vocab.IdentityLabel, Body: nodeInstance{}}, 0,
+	call := m.rpc.Call(&netsim.Message{To: a.node, Kind: trace.Request, Name: vocab.IdentityLabel, Body: nodeInstance{}}, 0,
 		rpcTimeout, at)
 	m.changes = append(m.changes, changing{from: in, call: call})
 }

@@ -58,7 +58,7 @@ func (r *replica) open(cause trace.EventID) {
 	o := r.server.options
 	r.raft = raftnode.Start(r.tabletDisk.raft, raftnode.Options{ID: r.server.id, Group: r.group, Heartbeat: o.Heartbeat,
 		UpdateTimeout: o.UpdateTimeout, PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, Etcd: o.Etcd,
-		Random: r.elections, Phases: r.phases, Record: r.server.record}, r, cause)
+		Random: r.elections, Phases: r.phases, Record: r.server.record, Clock: r.server.process}, r, cause)
 	r.config = r.raft.Members().Index
 	r.dirty()
 }
@@ -127,7 +127,7 @@ func (r *replica) Now() trace.Time { return r.server.process.Now() }
 func (r *replica) Call(to trace.NodeID, q raftnode.Request, timeout trace.Time) uint64 {
 	r.examine(to)
 	kind, name, term, index := q.Describe()
-	return r.server.call(&netsim.Message{To: to, Group: r.group, Kind: kind, Name: name, Term: term, Index: index, Body: q},
+	return r.server.rpc.Call(&netsim.Message{To: to, Group: r.group, Kind: kind, Name: name, Term: term, Index: index, Body: q},
 		0, timeout, r.raft.Cause())
 }
 

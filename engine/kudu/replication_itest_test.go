@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/internal/rpc"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/trace"
@@ -22,7 +23,7 @@ func (h *heard) answered(in *netsim.Message, _ trace.EventID) {
 	h.answers = append(h.answers, in.Body.(reply))
 }
 
-func (h *heard) failed(call, bool) {
+func (h *heard) failed(rpc.Call, bool) {
 	h.answers = append(h.answers, reply{status: catalog.NetworkError})
 }
 
@@ -30,10 +31,10 @@ func (h *heard) failed(call, bool) {
 func (r rig) request(to *Master, body any) reply {
 	c := r.clients[0]
 	h := &heard{}
-	c.owner = h
-	c.call(&netsim.Message{To: to.id, Kind: trace.Request, Name: "request", Body: body}, 0, 5_000_000, trace.NoEvent)
+	c.rpc.Answered, c.rpc.Failed = h.answered, h.failed
+	c.rpc.Call(&netsim.Message{To: to.id, Kind: trace.Request, Name: "request", Body: body}, 0, 5_000_000, trace.NoEvent)
 	r.until(r.k.Now() + 1_000_000)
-	c.owner = c
+	c.rpc.Answered, c.rpc.Failed = c.answered, c.failed
 	require.Len(r.t, h.answers, 1)
 	return h.answers[0]
 }

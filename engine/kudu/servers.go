@@ -42,7 +42,7 @@ func (m *Master) descriptor(server string) *descriptor {
 func (m *Master) alive() []*descriptor {
 	var all []*descriptor
 	for _, d := range m.servers {
-		if d.heard != never && m.Now()-d.heard < unresponsive {
+		if d.heard != never && m.process.Local()-d.heard < unresponsive {
 			all = append(all, d)
 		}
 	}
@@ -94,7 +94,7 @@ func (m *Master) heartbeat(in *netsim.Message, h tsHeartbeat, at trace.EventID) 
 		m.beat(in, heartbeatAnswer{leader: leads, reregister: true, full: leads}, at)
 		return
 	}
-	d.heard, d.replicas = m.Now(), h.live
+	d.heard, d.replicas = m.process.Local(), h.live
 	m.showServer(h.server, trace.Counted(h.live, "replica"))
 	if !leads || h.report == nil {
 		m.beat(in, heartbeatAnswer{leader: leads}, at)
@@ -184,7 +184,7 @@ func (m *Master) beat(in *netsim.Message, a heartbeatAnswer, at trace.EventID) {
 	if a.status != catalog.OK {
 		kind = trace.Refusal
 	}
-	m.reply(in, kind, name, 0, a, at)
+	m.rpc.Reply(in, kind, name, 0, a, at)
 }
 
 // place has the catalog choose servers for a tablet's replicas. It reports false when there are too few.
@@ -217,14 +217,14 @@ func (m *Master) choose(n int, t catalog.Table, tablet catalog.Tablet) ([]string
 	chosen := catalog.Choose(candidates, n, m.options.Behaviour.RangeAware, m.random.places.Below)
 	for _, server := range chosen {
 		d := m.descriptor(server)
-		d.recent, d.placed = m.recent(d)+1000, m.Now()
+		d.recent, d.placed = m.recent(d)+1000, m.process.Local()
 	}
 	return chosen, true
 }
 
 // recent is how many replicas were placed on a server lately: half of them count after a minute.
 func (m *Master) recent(d *descriptor) int {
-	left, since := d.recent, m.Now()-d.placed
+	left, since := d.recent, m.process.Local()-d.placed
 	for ; since >= halfLife && left > 0; since -= halfLife {
 		left /= 2
 	}

@@ -44,7 +44,7 @@ func (m *Master) start(t catalog.Task) {
 		limit = creationLimit
 	}
 	m.requests++
-	k := &task{Task: t, number: m.requests, deadline: m.Now() + limit}
+	k := &task{Task: t, number: m.requests, deadline: m.process.Local() + limit}
 	m.tasks = append(m.tasks, k)
 	m.try(k, m.raft.Cause())
 }
@@ -81,8 +81,8 @@ func (m *Master) try(k *task, cause trace.EventID) {
 	case k.Kind == catalog.AddReplica && order.Member == "":
 		m.later(k, vocab.Attempt{Obstacle: vocab.NoSpareServer}, cause)
 	default:
-		k.call = m.call(&netsim.Message{To: to, Kind: trace.Request, Name: taskName(order, m.names), Body: order}, 0,
-			min(tryLimit, max(1, k.deadline-m.Now())), cause)
+		k.call = m.rpc.Call(&netsim.Message{To: to, Kind: trace.Request, Name: taskName(order, m.names), Body: order}, 0,
+			min(tryLimit, max(1, k.deadline-m.process.Local())), cause)
 		m.showTask(k, vocab.Attempt{Try: k.attempt, Result: "sent to " + server})
 	}
 }
@@ -121,7 +121,7 @@ func (m *Master) later(k *task, a vocab.Attempt, cause trace.EventID) {
 	if k.attempt <= 12 {
 		delay = 1000 << (k.attempt + 3)
 	}
-	at := m.Now() + delay + m.random.load.Between(0, 49_000)
+	at := m.process.Local() + delay + m.random.load.Between(0, 49_000)
 	if at >= k.deadline {
 		m.end(k)
 		return

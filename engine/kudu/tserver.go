@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/internal/rpc"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/raftnode"
@@ -45,7 +46,7 @@ type TabletServer struct {
 // The timers of a tablet server. A raft timer's Arg is the replica's slot and the peer, so that those of two replicas
 // never meet; that of openTimer a slot, that of beatTimer a heartbeat thread.
 const (
-	replicaTimers = ownTimers + iota*8
+	replicaTimers = rpc.OwnTimers + iota*8
 	openTimer
 	beatTimer
 )
@@ -87,25 +88,25 @@ func (s *TabletServer) Start(cause trace.EventID) {
 
 // Crash drops all memory.
 func (s *TabletServer) Crash() {
-	s.forget()
+	s.rpc.Forget()
 	s.replicas, s.byTablet, s.byGroup, s.beats, s.copying, s.deleted = nil, nil, nil, nil, nil, nil
 }
 
 // host begins to open a replica that is on disk.
 func (s *TabletServer) host(d *tabletDisk) {
-	r := &replica{tabletDisk: d, server: s, slot: uint64(len(s.replicas)), born: s.number}
+	r := &replica{tabletDisk: d, server: s, slot: uint64(len(s.replicas)), born: s.rpc.Calls()}
 	s.replicas = append(s.replicas, r)
 	s.byTablet[d.tablet], s.byGroup[d.group] = r, r
 	r.show()
 	if !d.tombstone {
-		s.process.Arm(proc.Timer{Kind: openTimer, Arg: r.slot}, s.process.Now()+s.options.Machine.Service.Draw(s.opening))
+		s.process.Arm(proc.Timer{Kind: openTimer, Arg: r.slot}, s.process.Local()+s.options.Machine.Service.Draw(s.opening))
 	}
 }
 
 // Receive handles a message.
 func (s *TabletServer) Receive(in *netsim.Message, at trace.EventID) {
 	s.cause = at
-	if s.receive(in, at) {
+	if s.rpc.Receive(in, at) {
 		return
 	}
 	switch body := in.Body.(type) {
@@ -130,8 +131,8 @@ func (s *TabletServer) Receive(in *netsim.Message, at trace.EventID) {
 func (s *TabletServer) Fire(t proc.Timer) {
 	s.cause = trace.NoEvent
 	switch {
-	case t.Kind < ownTimers:
-		s.fire(t)
+	case t.Kind < rpc.OwnTimers:
+		s.rpc.Fire(t)
 	case t.Kind == beatTimer:
 		s.beats[t.Arg].begin(s.beats[t.Arg].cause)
 	case t.Kind == openTimer:
@@ -174,17 +175,17 @@ func (s *TabletServer) answered(in *netsim.Message, at trace.EventID) {
 	}
 }
 
-func (s *TabletServer) failed(c call, timedOut bool) {
-	s.fetched(c.request.Call)
-	if c.request.Group == 0 {
-		if b := s.beating(c.request.Call); b != nil {
+func (s *TabletServer) failed(c rpc.Call, timedOut bool) {
+	s.fetched(c.Request.Call)
+	if c.Request.Group == 0 {
+		if b := s.beating(c.Request.Call); b != nil {
 			b.failed(c, timedOut, s.cause)
 		}
 		return
 	}
-	if r := s.calling(c.request.Group, c.request.Call); r != nil {
+	if r := s.calling(c.Request.Group, c.Request.Call); r != nil {
 		r.raft.Because(s.cause)
-		r.raft.Failed(c.request.Call, c.request.To, timedOut)
+		r.raft.Failed(c.Request.Call, c.Request.To, timedOut)
 	}
 }
 
@@ -249,7 +250,7 @@ func (s *TabletServer) consensus(in *netsim.Message, q raftnode.Request, at trac
 	r.raft.Because(at)
 	if answer, ok := r.raft.Handle(in.From, q); ok {
 		kind, name, term := answer.Describe(q)
-		s.reply(in, kind, name, term, answer, at)
+		s.rpc.Reply(in, kind, name, term, answer, at)
 	}
 }
 
@@ -410,9 +411,9 @@ func (s *TabletServer) alter(in *netsim.Message, t catalog.Task, at trace.EventI
 }
 
 func (s *TabletServer) done(in *netsim.Message, text string, cause trace.EventID) {
-	s.reply(in, trace.Answer, "OK", 0, reply{status: catalog.OK, text: text}, cause)
+	s.rpc.Reply(in, trace.Answer, "OK", 0, reply{status: catalog.OK, text: text}, cause)
 }
 
 func (s *TabletServer) refuse(in *netsim.Message, status catalog.Status, cause trace.EventID) {
-	s.reply(in, trace.Refusal, status.String(), 0, reply{status: status}, cause)
+	s.rpc.Reply(in, trace.Refusal, status.String(), 0, reply{status: status}, cause)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/catalog"
+	"tabletop/engine/internal/rpc"
 	"tabletop/engine/netsim"
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
@@ -33,26 +34,26 @@ type scripted struct {
 func (m *scripted) Start(trace.EventID) {}
 
 func (m *scripted) Crash() {
-	m.forget()
+	m.rpc.Forget()
 	m.known = map[string]uint64{}
 }
 
-func (m *scripted) Fire(t proc.Timer) { m.fire(t) }
+func (m *scripted) Fire(t proc.Timer) { m.rpc.Fire(t) }
 
 func (m *scripted) answered(in *netsim.Message, _ trace.EventID) { m.hear(in.Body.(reply)) }
 
-func (m *scripted) failed(call, bool) { m.hear(reply{status: catalog.TimedOut}) }
+func (m *scripted) failed(rpc.Call, bool) { m.hear(reply{status: catalog.TimedOut}) }
 
 func (m *scripted) Receive(in *netsim.Message, at trace.EventID) {
-	if m.receive(in, at) {
+	if m.rpc.Receive(in, at) {
 		return
 	}
 	switch h := in.Body.(type) {
 	case connectToMaster:
-		m.reply(in, trace.Answer, "", 0, reply{leader: m.leads}, at)
+		m.rpc.Reply(in, trace.Answer, "", 0, reply{leader: m.leads}, at)
 	case tsHeartbeat:
 		m.beats, m.times = append(m.beats, h), append(m.times, m.process.Now())
-		m.reply(in, trace.Answer, "", 0, m.judge(h), at)
+		m.rpc.Reply(in, trace.Answer, "", 0, m.judge(h), at)
 	}
 }
 
@@ -118,7 +119,7 @@ func (c *cluster) order(to *TabletServer, body any) reply {
 	m := c.masters[0]
 	var got *reply
 	m.hear = func(r reply) { got = &r }
-	m.call(&netsim.Message{To: to.id, Kind: trace.Request, Name: "order", Body: body}, 0, 5_000_000, trace.NoEvent)
+	m.rpc.Call(&netsim.Message{To: to.id, Kind: trace.Request, Name: "order", Body: body}, 0, 5_000_000, trace.NoEvent)
 	for end := c.k.Now() + 6_000_000; got == nil && c.k.Now() < end; {
 		c.k.Step()
 	}
@@ -244,7 +245,7 @@ func TestAProposalInWhosePlaceAnotherWasCommittedIsRefused(t *testing.T) {
 	var got []reply
 	m := c.masters[0]
 	m.hear = func(r reply) { got = append(got, r) }
-	m.call(&netsim.Message{To: old.id, Kind: trace.Request, Body: writeRows{tabletID, []int64{1}}}, 0, 60_000_000, trace.NoEvent)
+	m.rpc.Call(&netsim.Message{To: old.id, Kind: trace.Request, Body: writeRows{tabletID, []int64{1}}}, 0, 60_000_000, trace.NoEvent)
 	c.after(6_000_000)
 	require.Empty(t, got, "a write without a majority waits")
 	var now *TabletServer

@@ -313,6 +313,9 @@ func scanOrder(a *arguments) (order, error) {
 // eventually is the fix that was made for KUDU-3266: the test's check under ASSERT_EVENTUALLY.
 func (s *System) eventually(a *arguments) (order, error) {
 	what := a.order("open "+a.words[0], openTable{a.words[0]})
-	what.until = s.masters[0].process.Now() + cmp.Or(a.within, operationTimeout)
-	return what, nil
+	c, err := s.caller(a.by)
+	if err == nil {
+		what.until = c.process.Local() + cmp.Or(a.within, operationTimeout)
+	}
+	return what, err
 }

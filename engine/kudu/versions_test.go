@@ -191,8 +191,8 @@ func failedWrite(r rig) string {
 		}
 	}
 	h := &heard{}
-	r.clients[0].owner = h
-	r.clients[0].call(&netsim.Message{To: old.id, Kind: trace.Request, Name: "create t",
+	r.clients[0].rpc.Answered, r.clients[0].rpc.Failed = h.answered, h.failed
+	r.clients[0].rpc.Call(&netsim.Message{To: old.id, Kind: trace.Request, Name: "create t",
 		Body: createTable{CreateTable: catalog.CreateTable{Name: "t", Schema: keySchema, Replicas: 3}}}, 0, 60_000_000, trace.NoEvent)
 	r.wait(6_000_000)
 	require.Empty(r.t, h.answers)

@@ -1,5 +1,5 @@
 // Package proc is the life of operating-system processes: running, paused (SIGSTOP), crashed, restarted; their sockets,
-// timers, threads and service times.
+// timers, threads, service times, clocks and disks.
 //
 // A pause keeps memory: timers run out unnoticed, sockets fill up, and after the resume the backlog and the overdue
 // timers race for the threads. A crash keeps the disk only. The package knows no protocol; what a process does is its
@@ -61,6 +61,10 @@ type Process struct {
 	service *sim.Stream
 	waking  *sim.Stream
 
+	clock      clock
+	recordedBy clock // the last one that ran
+	disk       disk
+
 	state    trace.Process
 	seq      uint64 // numbers armed timers and jobs; kernel events of older ones are void
 	sockets  []socket
@@ -90,9 +94,11 @@ type socket struct {
 
 type armed struct {
 	Timer
-	seq     uint64
-	overdue bool
-	queued  bool
+	seq        uint64
+	local, due trace.Time // by the process's clock, and in true time
+	trueTime   bool       // no clock of the process decides it
+	overdue    bool
+	queued     bool
 }
 
 // work is a message that was read, a timer that ran out, or an executor's task.
@@ -115,6 +121,7 @@ type job struct {
 func New(k *sim.Kernel, n *netsim.Network, record *trace.Builder, id trace.NodeID, o Options) *Process {
 	name := record.Info(id).ID
 	p := &Process{ID: id, kernel: k, network: n, record: record, options: o, state: trace.Crashed,
+		clock: clock{percent: normalRate}, recordedBy: clock{percent: normalRate},
 		service: k.Stream("service " + name), waking: k.Stream("wake " + name),
 		sockets: make([]socket, 0, usual), queue: make([]work, 0, usual), setups: make([]work, 0, usual),
 		busy: make([]job, 0, usual), timers: make([]armed, 0, 2*usual), queues: make([][]work, len(o.Executors))}
@@ -128,7 +135,7 @@ func (p *Process) State() trace.Process { return p.state }
 
 func (p *Process) running() bool { return p.state == trace.Running }
 
-// Now returns the virtual time.
+// Now returns the true virtual time. Local has that of the process's own clock.
 func (p *Process) Now() trace.Time { return p.kernel.Now() }
 
 // Run starts the process with its program, now and at each Restart.
@@ -142,23 +149,25 @@ func (p *Process) Run(program Program) {
 func (p *Process) Install(program Program) {
 	p.program = program
 	p.router, _ = program.(Router)
-	p.event(trace.Crash, trace.NoEvent)
+	p.event(trace.Crash, "", trace.NoEvent)
 }
 
 func (p *Process) start(kind trace.Kind, cause trace.EventID) {
 	p.state = trace.Running
-	at := p.event(kind, cause)
+	at := p.event(kind, "", cause)
 	p.program.Start(at)
 }
 
-func (p *Process) event(kind trace.Kind, cause trace.EventID) trace.EventID {
-	at := p.record.Emit(trace.Event{At: p.Now(), Kind: kind, Node: p.ID, Cause: cause})
+func (p *Process) event(kind trace.Kind, text string, cause trace.EventID) trace.EventID {
+	at := p.record.EmitText(trace.Event{At: p.Now(), Kind: kind, Node: p.ID, Cause: cause}, text)
 	p.record.SetProcess(p.ID, p.state)
 	return at
 }
 
 // Pause stops the process where it stands, as SIGSTOP does. It reports whether the process was running.
-func (p *Process) Pause(cause trace.EventID) bool {
+func (p *Process) Pause(cause trace.EventID) bool { return p.pause("", cause) }
+
+func (p *Process) pause(text string, cause trace.EventID) bool {
 	if p.state != trace.Running {
 		return false
 	}
@@ -167,7 +176,7 @@ func (p *Process) Pause(cause trace.EventID) bool {
 		p.busy[i].left = p.busy[i].done - p.Now()
 		p.busy[i].seq = p.next()
 	}
-	p.event(trace.Pause, cause)
+	p.event(trace.Pause, text, cause)
 	return true
 }
 
@@ -179,7 +188,8 @@ func (p *Process) Resume(cause trace.EventID) bool {
 		return false
 	}
 	p.state = trace.Running
-	at := p.event(trace.Resume, cause)
+	at := p.event(trace.Resume, "", cause)
+	p.restartClock()
 	if p.options.LoseSockets {
 		p.loseSockets(at)
 	}
@@ -200,11 +210,16 @@ func (p *Process) Resume(cause trace.EventID) bool {
 
 // Crash ends the process, as SIGKILL does. It reports whether the process was alive. Its kernel resets its connections.
 func (p *Process) Crash(cause trace.EventID) bool {
+	_, alive := p.crash("", cause)
+	return alive
+}
+
+func (p *Process) crash(text string, cause trace.EventID) (at trace.EventID, alive bool) {
 	if p.state == trace.Crashed {
-		return false
+		return trace.NoEvent, false
 	}
 	p.state = trace.Crashed
-	at := p.event(trace.Crash, cause)
+	at = p.event(trace.Crash, text, cause)
 	p.record.LoseMemory(p.ID)
 	for _, w := range p.queued() {
 		p.drop(w.message)
@@ -224,8 +239,9 @@ func (p *Process) Crash(cause trace.EventID) bool {
 	p.queue, p.setups, p.busy, p.timers, p.sockets = nil, nil, nil, nil, nil
 	p.reactors = [reactors]bool{}
 	p.seq++
+	p.restartClock()
 	p.program.Crash()
-	return true
+	return at, true
 }
 
 // Restart starts a crashed process again on its disk. It reports whether the process had crashed.
@@ -247,12 +263,16 @@ func (p *Process) Send(m *netsim.Message, cause trace.EventID) {
 // Connect returns a new connection.
 func (p *Process) Connect() netsim.Conn { return p.network.Connect() }
 
-// Arm sets a timer, in place of one of the same name.
-func (p *Process) Arm(t Timer, at trace.Time) {
-	p.Disarm(t)
-	a := armed{Timer: t, seq: p.next()}
+// Arm sets a timer to a time of the process's own clock, in place of one of the same name.
+func (p *Process) Arm(t Timer, at trace.Time) { p.arm(armed{Timer: t, local: at, due: p.When(at)}) }
+
+func (p *Process) arm(a armed) {
+	p.Disarm(a.Timer)
+	a.seq = p.next()
 	p.timers = append(p.timers, a)
-	p.kernel.Schedule(sim.Event{At: at, Proc: p.proc, Kind: due, Arg: a.seq})
+	if a.due != never {
+		p.kernel.Schedule(sim.Event{At: a.due, Proc: p.proc, Kind: due, Arg: a.seq})
+	}
 }
 
 // Disarm removes a timer.

@@ -100,6 +100,9 @@ func (p *Process) runOut(seq uint64) {
 		return
 	}
 	t := &p.timers[i]
+	if t.overdue || t.due > p.Now() {
+		return // a change of the clock has moved it
+	}
 	t.overdue = true
 	if p.state == trace.Running && !p.reactors[int(seq)%reactors] {
 		p.enqueue(t)

@@ -23,14 +23,10 @@ func (n *Node) dispatch(m *pb.Message) {
 	case pb.MsgVote, pb.MsgPreVote:
 		n.asked = append(n.asked, voteCall{call: n.host.Call(to.Node(), Request{m}, n.drawn), message: m})
 	case pb.MsgHeartbeat:
-		switch p := n.peer(to); {
-		case len(m.GetContext()) > 0: // confirms a ReadIndex
+		if len(m.GetContext()) > 0 { // confirms a ReadIndex
 			n.push(to, m)
-		case !n.Etcd: // raft's periodic ones are replaced by ours
-		case p.lost:
-			n.push(to, n.probe(p))
-		default:
-			n.push(to, m)
+		} else {
+			n.timing.periodicHeartbeat(n.peer(to), m)
 		}
 	case pb.MsgApp, pb.MsgSnap:
 		n.push(to, m)
@@ -39,11 +35,10 @@ func (n *Node) dispatch(m *pb.Message) {
 	}
 }
 
-// push sends an update, or queues it. What raft sends on reading an answer must not overtake an append that waited for that
-// answer: the peer would refuse an update that builds on entries it has not got.
+// push sends an update, or queues it.
 func (n *Node) push(to Member, m *pb.Message) {
 	p := n.peer(to)
-	if !n.Etcd && (p.outstanding || slices.ContainsFunc(p.held, isAppend)) {
+	if n.timing.mustWait(p) {
 		p.held = append(p.held, m)
 		return
 	}
@@ -74,8 +69,7 @@ func (n *Node) handle(from trace.NodeID, r Request) (Answer, bool) {
 	if m == nil {
 		m = n.ask(r.Message)
 	}
-	if m == nil && !n.Etcd && isUpdate(r.Message) && r.Message.GetTerm() < n.term {
-		// Without pre-vote raft ignores an old leader; a Kudu follower always answers it INVALID_TERM.
+	if m == nil && n.timing.answersOldLeaders() && isUpdate(r.Message) && r.Message.GetTerm() < n.term {
 		m = &pb.Message{Type: pb.MsgAppResp.Enum(), From: new(uint64(n.me)), To: r.Message.From, Term: new(n.term)}
 	}
 	if m == nil {
@@ -84,16 +78,14 @@ func (n *Node) handle(from trace.NodeID, r Request) (Answer, bool) {
 	switch r.Message.GetType() {
 	case pb.MsgApp, pb.MsgHeartbeat:
 		if r.Message.GetTerm() == n.term {
-			n.accepted(from)
+			n.accepted(from, n.term)
 		}
 	case pb.MsgVote, pb.MsgPreVote:
 		if m.GetReject() {
 			n.emit(trace.Event{Kind: trace.VoteDenied, Peer: from, Term: uint32(r.Message.GetTerm()),
 				Text: n.Record.Intern(string(n.rejection(r.Message)))})
-		} else if n.detecting {
-			n.armElection(n.backoff()) // granting even a pre-vote snoozes the voter's own detector, if it runs
-		} else if r.Message.GetType() == pb.MsgVote {
-			n.restartTimeout()
+		} else {
+			n.timing.granted(r.Message)
 		}
 	}
 	return Answer{Message: m}, true
@@ -111,7 +103,7 @@ func (n *Node) ask(m *pb.Message) *pb.Message {
 // quiet reports whether a message is a heartbeat, or the answer to one, of the present term that confirms no read, and
 // raft's own clock, which each of them winds, stands still. Most messages of a cluster with many tablets are such.
 func (n *Node) quiet(m *pb.Message) bool {
-	return heartbeatFastPath && m.GetTerm() == n.term && len(m.GetContext()) == 0 && !n.Etcd && !n.CheckQuorum
+	return heartbeatFastPath && m.GetTerm() == n.term && len(m.GetContext()) == 0 && !n.timing.needsHeartbeats()
 }
 
 // nod answers a heartbeat that tells raft nothing: it comes from the leader that it follows, and what is committed it
@@ -194,21 +186,12 @@ func (n *Node) release(p *peer) {
 	}
 }
 
-// Failed ends a call without an answer. A vote call that timed out is made once more, after which it counts as a no;
-// one that was refused counts at once. A failed update is not repeated before the next heartbeat.
+// Failed ends a call without an answer. A failed update is not repeated before the next heartbeat.
 func (n *Node) Failed(call uint64, to trace.NodeID, timedOut bool) {
 	if i := slices.IndexFunc(n.asked, func(v voteCall) bool { return v.call == call }); i >= 0 {
 		v := n.asked[i]
 		n.asked = slices.Delete(n.asked, i, i+1)
-		if n.Etcd {
-			return // an etcd candidate waits for its own timer
-		}
-		if timedOut && !v.again {
-			n.asked = append(n.asked, voteCall{call: n.host.Call(to, Request{v.message}, n.drawn),
-				message: v.message, again: true})
-			return
-		}
-		n.step(deny(v.message))
+		n.timing.voteFailed(v, to, timedOut)
 		return
 	}
 	p := n.called(call, to)
@@ -223,11 +206,10 @@ func (n *Node) Failed(call uint64, to trace.NodeID, timedOut bool) {
 	}
 }
 
-// called returns the peer that an update was for, nil when another one has taken the call's place. An etcd leader has many
-// under way to a peer.
+// called returns the peer that an update was for, nil when another one has taken the call's place.
 func (n *Node) called(call uint64, to trace.NodeID) *peer {
 	for _, p := range n.peers {
-		if n.Etcd && p.id.Node() == to || p.outstanding && p.call == call {
+		if n.timing.awaits(p, call, to) {
 			return p
 		}
 	}

@@ -144,7 +144,7 @@ func (n *Node) regroup() {
 	case voted && !n.votes:
 		n.disarmElection()
 	case !voted && n.votes:
-		n.armElection(n.Random.Around(n.timeout()))
+		n.timing.armElection(n.Random.Around(n.timeout()))
 	}
 }
 

@@ -19,6 +19,7 @@ type Disk struct {
 	collected uint64 // the last entry that the log has lost to Collect
 	copied    bool   // and not started on yet
 	replaced  bool   // the copy took the place of another log
+	pageCache
 }
 
 // NewDisk returns the disk of a new member of a group that the given voters founded. So does a member that joins later

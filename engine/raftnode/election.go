@@ -6,19 +6,6 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Kudu's election timing (raft_consensus.cc) in place of raft's own. Why: raft draws every timeout from [E, 2E); Kudu
-// detects a failure exactly E after the last accepted update, and the follower that noticed last wins.
-
-func (n *Node) armElection(after trace.Time) {
-	if n.Etcd || !n.votes {
-		return // its timeout is counted in ticks, or nobody would vote for it
-	}
-	at := n.host.Now() + after
-	n.detecting = true
-	n.host.Arm(Timer{Kind: ElectionTimer}, at)
-	n.record(trace.FieldTimer, uint64(at))
-}
-
 func (n *Node) disarmElection() {
 	n.detecting = false
 	n.host.Disarm(Timer{Kind: ElectionTimer})
@@ -34,26 +21,21 @@ func (n *Node) backoff() trace.Time {
 	return n.Random.Between(n.timeout(), max(n.timeout(), min(hi, maxBackoff)))
 }
 
-// lead is the moment of becoming leader: no failure detection, no vote for anybody, heartbeats to each peer in a phase
-// of its own.
+// lead is the moment of becoming leader.
 func (n *Node) lead() {
 	n.offered, n.abstains = false, false
-	if !n.Etcd {
-		n.withhold = forever
-		n.failed = 0
-		n.disarmElection()
-	}
+	n.timing.elected()
 	for _, p := range n.peers {
 		n.greet(p)
 	}
-	n.armTick()
+	n.timing.armTick()
 }
 
 // greet begins to lead a peer, of which nothing is known yet.
 func (n *Node) greet(p *peer) {
 	p.outstanding, p.held, p.acked, p.match, p.idle = false, nil, -forever, 0, false
-	p.heard, p.exchanges, p.received, p.next, p.lost = n.host.Now(), 0, 0, 0, false
-	n.armHeartbeat(p)
+	p.heard, p.exchanges, p.received, p.next, p.lost = n.Clock.Local(), 0, 0, 0, false
+	n.timing.armHeartbeat(p)
 }
 
 // follow is the moment of stepping down.
@@ -63,30 +45,19 @@ func (n *Node) follow() {
 		n.host.Disarm(Timer{Kind: HeartbeatTimer, Peer: p.id})
 	}
 	n.reads, n.parting = nil, nil
-	n.armElection(n.Random.Around(n.timeout()))
+	n.timing.armElection(n.Random.Around(n.timeout()))
 }
 
 // accepted is called for every update of the present leader: the failure detector starts anew.
-func (n *Node) accepted(from trace.NodeID) {
-	n.heard, n.abstains = n.host.Now(), false
+func (n *Node) accepted(from trace.NodeID, term uint64) {
+	n.heard, n.abstains = n.Clock.Local(), false
 	n.evidence.update = n.cause
-	if !n.Etcd || n.Reads == ReadClockLease { // under etcd's timers only a lease needs the promise
-		n.withhold = n.heard + n.timeout()
-	}
 	n.failed = 0
-	n.armElection(n.timeout())
-	n.restartTimeout()
-	n.recordHeard(from)
+	n.timing.acceptedUpdate()
+	n.recordHeard(from, term)
 	if n.CheckQuorum {
-		n.armTick()
+		n.timing.armTick()
 	}
-}
-
-func (n *Node) armHeartbeat(p *peer) {
-	if n.Etcd {
-		return // raft beats at each tick
-	}
-	n.host.Arm(Timer{Kind: HeartbeatTimer, Peer: p.id}, n.host.Now()+n.Phases.Around(n.Heartbeat))
 }
 
 // heartbeat sends a peer what raft's own heartbeat carries. Raft beats to all peers at once; Kudu has a timer per peer,
@@ -95,7 +66,7 @@ func (n *Node) heartbeat(p *peer) {
 	if n.role != trace.Leader {
 		return
 	}
-	n.armHeartbeat(p)
+	n.timing.armHeartbeat(p)
 	if p.outstanding {
 		return
 	}
@@ -120,10 +91,10 @@ func (n *Node) beat(p *peer, commit uint64) *pb.Message {
 
 // update sends an UpdateConsensus call.
 func (n *Node) update(p *peer, m *pb.Message) {
-	p.outstanding, p.sent = true, n.host.Now()
+	p.outstanding, p.sent = true, n.Clock.Local()
 	p.call = n.host.Call(p.id.Node(), Request{m}, n.UpdateTimeout)
 	if m.GetType() == pb.MsgApp && len(m.Entries) > 0 {
-		n.armHeartbeat(p)
+		n.timing.armHeartbeat(p)
 	}
 }
 
@@ -133,7 +104,7 @@ func (n *Node) withheld(m *pb.Message) bool {
 	if t := m.GetType(); t != pb.MsgVote && t != pb.MsgPreVote {
 		return false
 	}
-	return string(m.GetContext()) != "CampaignTransfer" && n.host.Now() < n.withhold
+	return string(m.GetContext()) != "CampaignTransfer" && n.Clock.Local() < n.withhold
 }
 
 // deny answers a vote call in the voter's name as raft expects it: with the caller's own term.

@@ -35,7 +35,7 @@ func (n *Node) HealthOf(m Member, silent trace.Time) Health {
 		return HealthUnknown
 	case p.lost:
 		return FailedUnrecoverable
-	case n.host.Now()-p.heard > silent:
+	case n.Clock.Local()-p.heard > silent:
 		return Failed
 	case p.exchanges == 0:
 		return HealthUnknown
@@ -50,7 +50,7 @@ func (n *Node) exchanged(p *peer) {
 	if n.role != trace.Leader {
 		return
 	}
-	p.heard = n.host.Now()
+	p.heard = n.Clock.Local()
 	p.exchanges++
 	if !p.promotes && n.disk.collected == 0 {
 		return

@@ -1,5 +1,5 @@
-// Package raftnode runs one member of one raft group: go.etcd.io/raft's RawNode with its storage, its Ready loop, Kudu's
-// election timing and vote withholding, its rules for changes of the configuration, and the read modes.
+// Package raftnode runs one member of one raft group: go.etcd.io/raft's RawNode with its storage, its Ready loop, Kudu's or
+// etcd's timing, Kudu's rules for changes of the configuration, and the read modes.
 //
 // It never sends a byte, sets a timer or reads a clock by itself: all of that is its Host's. It is the only package that
 // imports raft. It touches no global, so nodes of different simulations may run in different goroutines.
@@ -84,7 +84,13 @@ type Options struct {
 	CheckQuorum   bool
 	// Etcd times elections and heartbeats by raft's own rules, a tick being a heartbeat and E ten of them, and lets a
 	// leader have many updates under way. Without it the profile is Kudu's.
-	Etcd   bool
+	Etcd bool
+	// ElectionTicks is E in heartbeats with Etcd, ten if it is 0.
+	ElectionTicks int
+	// AckBeforeSync is a planted fault of a StreamHost's member: it goes on as if a write were safe before the sync has ended.
+	AckBeforeSync bool
+	// Clock times timers and leases, so that the Host's Arm gets its times. Without one they are the Host's Now.
+	Clock  Clock
 	Reads  ReadMode
 	Random *sim.Stream // elections
 	Phases *sim.Stream // heartbeats and ticks
@@ -95,7 +101,7 @@ type Options struct {
 type ReadMode uint8
 
 // The read modes: nothing, as Kudu; that a quorum confirms its leadership now; or that a quorum has confirmed it within
-// nine tenths of E by the process's clock, which goes on through a pause, and else that it does so now.
+// nine tenths of E by the process's clock, which goes on through a pause but not through a suspension, and else that it does so now.
 const (
 	ReadLocal ReadMode = iota
 	ReadIndex
@@ -117,6 +123,8 @@ const (
 type Node struct {
 	Options
 	host    Host
+	timing  timing
+	loop    *loop // nil unless the host is a StreamHost
 	disk    *Disk
 	raft    *raft.RawNode
 	me      Member
@@ -145,7 +153,6 @@ type Node struct {
 	asked     []voteCall
 	reads     []raft.ReadState // confirmed, waiting for their index to be applied
 
-	ticker   ticker
 	evidence evidence
 
 	advancing bool        // in the Ready loop: what the host proposes there, the loop takes with its next turn
@@ -183,17 +190,23 @@ type voteCall struct {
 
 // Start brings a member up on its disk.
 func Start(disk *Disk, o Options, h Host, cause trace.EventID) *Node {
-	n := &Node{Options: o, host: h, disk: disk, cause: cause, me: NewMember(o.ID, o.Generation)}
+	return start(&Node{Options: o, host: h, disk: disk, cause: cause})
+}
+
+func start(n *Node) *Node {
+	o, disk := n.Options, n.disk
+	if n.Clock == nil {
+		n.Clock = trueClock{n.host}
+	}
+	n.me, n.timing = NewMember(o.ID, o.Generation), newTiming(n)
 	n.evidence.update = trace.NoEvent
 	n.votes = disk.members.Votes(n.me)
 	n.regroup()
+	config := &raft.Config{ID: uint64(n.me), Storage: disk, Applied: disk.applied, MaxSizePerMsg: 1 << 20, PreVote: o.PreVote,
+		CheckQuorum: o.CheckQuorum, DisableProposalForwarding: n.loop == nil, StepDownOnRemoval: true, Logger: silent{}}
+	n.timing.configure(config)
 	var err error
-	n.raft, err = raft.NewRawNode(&raft.Config{
-		ID: uint64(n.me), ElectionTick: n.electionTick(), HeartbeatTick: n.heartbeatTick(), Storage: disk,
-		Applied: disk.applied, MaxSizePerMsg: 1 << 20, MaxInflightMsgs: n.inflight(), PreVote: o.PreVote,
-		CheckQuorum: o.CheckQuorum, DisableProposalForwarding: true, StepDownOnRemoval: true, Logger: silent{},
-	})
-	if err != nil {
+	if n.raft, err = raft.NewRawNode(config); err != nil {
 		panic("raftnode: raft refuses its configuration: " + err.Error())
 	}
 	n.withhold = -forever
@@ -217,15 +230,7 @@ func Start(disk *Disk, o Options, h Host, cause trace.EventID) *Node {
 	}
 	n.recordBelief()
 	n.abstain()
-	if n.Etcd {
-		n.startTicker()
-		return n
-	}
-	if n.term == 0 {
-		n.armElection(n.Random.Between(0, o.Heartbeat-1))
-	} else {
-		n.armElection(n.Random.Around(n.timeout()))
-	}
+	n.timing.started()
 	return n
 }
 
@@ -233,7 +238,7 @@ func Start(disk *Disk, o Options, h Host, cause trace.EventID) *Node {
 // until when, was in memory.
 func (n *Node) abstain() {
 	if n.Reads == ReadClockLease && n.term > 0 {
-		n.withhold = n.host.Now() + n.timeout()
+		n.withhold = n.Clock.Local() + n.timeout()
 		n.abstains = true
 	}
 }
@@ -246,39 +251,6 @@ func (n *Node) Term() uint64 { return n.term }
 
 // Leader returns whom the node believes to lead, 0 for nobody.
 func (n *Node) Leader() trace.NodeID { return nodeOf(n.leader) }
-
-// etcdTicks is E in ticks in the etcd profile: etcd's default is an election timeout of ten heartbeats.
-const etcdTicks = 10
-
-// timeout is the minimum election timeout E.
-func (n *Node) timeout() trace.Time {
-	if n.Etcd {
-		return etcdTicks * n.Heartbeat
-	}
-	return missed * n.Heartbeat
-}
-
-func (n *Node) electionTick() int {
-	if n.Etcd {
-		return etcdTicks
-	}
-	return electionTicks
-}
-
-func (n *Node) heartbeatTick() int {
-	if n.Etcd {
-		return 1
-	}
-	return ticksPerHeartbeat
-}
-
-// inflight is how many updates a leader may have under way to a peer.
-func (n *Node) inflight() int {
-	if n.Etcd {
-		return 256
-	}
-	return 1
-}
 
 // Because says which event the following calls are effects of.
 func (n *Node) Because(e trace.EventID) { n.cause = e }
@@ -309,6 +281,9 @@ func (n *Node) Read(read uint64) {
 		n.host.ReadReady(read)
 		return
 	}
+	if n.loop.postpone(func() { n.Read(read) }) {
+		return
+	}
 	n.raft.ReadIndex(binary.BigEndian.AppendUint64(nil, read))
 	n.advance()
 }
@@ -317,12 +292,12 @@ func (n *Node) Read(read uint64) {
 // every voter withholds its vote for E after an update, counted from no earlier than its sending. An etcd voter does so
 // under check-quorum only. A leader that has offered its place to another has given the promises away.
 func (n *Node) leased() bool {
-	if n.offered || n.Etcd && !n.CheckQuorum {
+	if n.offered || !n.timing.withholdsVotes() {
 		return false
 	}
 	recent := 1 // itself
 	for _, p := range n.peers {
-		if p.votes && n.host.Now()-p.acked < n.timeout()*9/10 {
+		if p.votes && n.Clock.Local()-p.acked < n.timeout()*9/10 {
 			recent++
 		}
 	}
@@ -337,7 +312,7 @@ func (n *Node) Transfer(to trace.NodeID) error {
 	}
 	n.offered = true
 	n.raft.TransferLeader(uint64(n.peers[i].id))
-	n.armTick()
+	n.timing.armTick()
 	n.advance()
 	return nil
 }
@@ -348,19 +323,17 @@ func (n *Node) Campaign() { n.campaign(n.cause == trace.NoEvent) }
 
 // campaign starts an election, which a command forces or a timer calls for.
 func (n *Node) campaign(forced bool) {
+	if n.loop.postpone(func() { n.campaign(forced) }) {
+		return
+	}
 	if n.role == trace.Leader || !n.votes {
 		return
 	}
-	if left := n.withhold - n.host.Now(); left > 0 && n.Reads == ReadClockLease {
-		n.armElection(left) // its own vote is promised too
+	if left := n.withhold - n.Clock.Local(); left > 0 && n.Reads == ReadClockLease {
+		n.timing.armElection(left) // its own vote is promised too
 		return
 	}
-	if n.Etcd {
-		n.restartTimeout()
-	} else {
-		n.drawn = n.backoff()
-		n.disarmElection()
-	}
+	n.timing.campaigned()
 	n.asked = nil
 	n.evidence.newCampaign()
 	n.evidence.forced = forced
@@ -384,7 +357,7 @@ func (n *Node) Fire(t Timer) {
 			n.heartbeat(p)
 		}
 	case TickTimer:
-		n.tick()
+		n.timing.tick()
 	}
 }
 

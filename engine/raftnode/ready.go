@@ -17,6 +17,10 @@ func (n *Node) advance() {
 	if n.advancing {
 		return
 	}
+	if n.loop != nil {
+		n.loop.run()
+		return
+	}
 	n.advancing = true
 	defer func() { n.advancing = false }()
 	for n.raft.HasReady() {
@@ -28,7 +32,8 @@ func (n *Node) advance() {
 		if rd.SoftState != nil || rd.HardState != nil { // the role, term, vote or leader may have changed
 			n.observe()
 		}
-		n.recordLog(rd)
+		n.recordEntries(rd)
+		n.recordCommit(rd)
 		for _, m := range rd.Messages {
 			n.dispatch(m)
 		}
@@ -42,18 +47,14 @@ func (n *Node) advance() {
 }
 
 func (n *Node) persist(rd raft.Ready) {
+	must(n.disk.Append(rd.Entries))
 	if rd.HardState != nil {
-		if err := n.disk.SetHardState(rd.HardState); err != nil {
-			panic("raftnode: memory storage: " + err.Error())
-		}
-	}
-	if err := n.disk.Append(rd.Entries); err != nil {
-		panic("raftnode: memory storage: " + err.Error())
+		must(n.disk.SetHardState(rd.HardState))
 	}
 }
 
-// recordLog records appended, truncated and committed entries.
-func (n *Node) recordLog(rd raft.Ready) {
+// recordEntries records appended and truncated entries.
+func (n *Node) recordEntries(rd raft.Ready) {
 	if len(rd.Entries) > 0 {
 		if first := rd.Entries[0].GetIndex(); first <= n.last {
 			n.emit(trace.Event{Kind: trace.Truncate, Index: first, Term: uint32(n.term)})
@@ -66,6 +67,9 @@ func (n *Node) recordLog(rd raft.Ready) {
 		n.appended(rd.Entries)
 		n.recordDisk()
 	}
+}
+
+func (n *Node) recordCommit(rd raft.Ready) {
 	if commit := rd.HardState.GetCommit(); commit > n.commit {
 		n.commit = commit
 		n.emit(trace.Event{Kind: trace.Commit, Index: commit, Term: uint32(n.disk.termAt(commit))})
@@ -119,7 +123,7 @@ func (n *Node) observe() {
 		n.enterRole(role, was, term == wasTerm && lead == 0)
 	}
 	if term != wasTerm || role != was && role != trace.PreCandidate { // where raft calls its reset
-		n.drawTimeout()
+		n.timing.reset()
 	}
 	n.record(trace.FieldRole, uint64(role))
 	if lead != n.leader {
@@ -159,9 +163,9 @@ func (n *Node) enterRole(role, was trace.Role, lost bool) {
 			if lost {
 				n.failed++
 				n.emit(trace.Event{Kind: trace.ElectionLost, Term: uint32(n.term)})
-				n.armElection(n.backoff())
+				n.timing.armElection(n.backoff())
 			} else {
-				n.armElection(n.Random.Around(n.timeout())) // an update or a granted vote sets it anew at once
+				n.timing.armElection(n.Random.Around(n.timeout())) // an update or a granted vote sets it anew at once
 			}
 		}
 		n.asked = nil
@@ -265,13 +269,13 @@ type hearsay struct {
 	key, text trace.StringID
 }
 
-func (n *Node) recordHeard(from trace.NodeID) {
+func (n *Node) recordHeard(from trace.NodeID, term uint64) {
 	if n.Record.Outline() {
 		return
 	}
 	h := &n.hearsay
-	if h.from != from || h.term != n.term {
-		*h = hearsay{from, n.term, n.Record.Intern(vocab.Heard.Key(n.Record.Info(from).ID)), n.Record.Intern("t" + utoa(n.term))}
+	if h.from != from || h.term != term {
+		*h = hearsay{from, term, n.Record.Intern(vocab.Heard.Key(n.Record.Info(from).ID)), n.Record.Intern("t" + utoa(term))}
 	}
 	n.Record.Refresh(n.ID, n.Group, trace.Memory, h.key, h.text)
 }

@@ -35,7 +35,7 @@ func (n *Node) explainAnswer(request *pb.Message, a Answer) {
 		say(none, "refuses: it leads term %d itself.", n.term)
 	case m == nil:
 		say(n.evidence.update, "refuses: it heard from a leader %s ago, and withholds its vote for %s after that.",
-			trace.Duration(n.host.Now()-n.heard), trace.Duration(n.timeout()))
+			trace.Duration(n.Clock.Local()-n.heard), trace.Duration(n.timeout()))
 	case request.GetTerm() < n.term:
 		say(n.recorded().Term.Source, "refuses: its term %d is newer than %s's %d.", n.term, from, request.GetTerm())
 	case isUpdate(request):
@@ -98,10 +98,9 @@ func (n *Node) explainEvent(id trace.EventID, event trace.Event) {
 			n.Record.Explain(id, nil, "The leader is handing over, and told %s to campaign at once.", me)
 		case e.forced:
 			n.Record.Explain(id, nil, "A command ended the election timeout of %s.", me)
-		case n.Etcd:
-			n.Record.Explain(id, []trace.EventID{e.update}, "%s.", n.silence())
 		default:
-			n.Record.Explain(id, nil, "A voter campaigns when its election timer runs out.")
+			rule, causes := n.timing.campaignRule()
+			n.Record.Explain(id, causes, "%s.", rule)
 		}
 		e.newCampaign()
 		e.answers = append(e.answers, id)
@@ -127,5 +126,5 @@ func (n *Node) silence() string {
 		return n.name(n.me) + " has heard from no leader since it started"
 	}
 	return fmt.Sprintf("%s has heard from no leader for %s; the election timeout is at least %s", n.name(n.me),
-		trace.Duration(n.host.Now()-n.heard), trace.Duration(n.timeout()))
+		trace.Duration(n.Clock.Local()-n.heard), trace.Duration(n.timeout()))
 }

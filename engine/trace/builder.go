@@ -278,6 +278,9 @@ func (b *Builder) LoseDisk(n NodeID) {
 // Node returns a node's state as of the last event.
 func (b *Builder) Node(n NodeID) *NodeState { return b.live.nodes[n-1] }
 
+// Header returns what the trace is made from.
+func (b *Builder) Header() Header { return b.trace.Header }
+
 // Nodes returns the nodes so far; NodeID n stands at n-1.
 func (b *Builder) Nodes() []Node { return b.trace.nodes }
 

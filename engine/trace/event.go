@@ -174,6 +174,7 @@ type Header struct {
 	Seed     uint64
 	Settings []Setting
 	Origin   Origin
+	Traits   *Traits // nil if the system declared none
 }
 
 // Origin is when time 0 of a trace of logs was, in microseconds since 1970 UTC; not Known for a simulation. Where no line

@@ -24,6 +24,7 @@ type headerLine struct {
 	Version   int        `json:"version"`
 	Producer  string     `json:"producer,omitempty"`
 	System    string     `json:"system,omitempty"`
+	Traits    *Traits    `json:"traits,omitempty"`
 	Scene     string     `json:"scene,omitempty"`
 	Variant   string     `json:"variant,omitempty"`
 	Seed      uint64     `json:"seed,omitempty"`
@@ -127,7 +128,7 @@ func (e *encoder) header() headerLine {
 	h := e.trace.Header
 	line := headerLine{
 		Format: Format, Version: Version, Producer: h.Producer, System: h.System, Scene: h.Scene, Variant: h.Variant,
-		Seed: h.Seed, Nodes: make([]nodeLine, 0, len(e.refs)), Groups: e.trace.groups,
+		Seed: h.Seed, Traits: h.Traits, Nodes: make([]nodeLine, 0, len(e.refs)), Groups: e.trace.groups,
 	}
 	if o := h.Origin; o.Known {
 		line.Origin, line.YearKnown, line.ZoneKnown = &o.At, o.YearKnown, o.ZoneKnown

@@ -30,6 +30,8 @@ type Operation struct {
 	MayTimeOut bool
 	// Logged says that Call and Return are stamps from a history and not the order of a simulation.
 	Logged bool
+	// Model is what the system has declared of the verb, nil for nothing.
+	Model *OperationModel
 }
 
 // Open reports whether the operation was never answered.
@@ -56,6 +58,7 @@ func Operations(t *Trace) []Operation {
 		case Invoke:
 			o := ParseOperation(t.Text(e.Text))
 			o.Client, o.Call, o.Invoke = e.Node, e.At, EventID(i)
+			o.Model = t.Header.Traits.model(o.Verb)
 			o.MayTimeOut, o.Logged = e.Digest == MayTimeOut, e.Prov != Simulated
 			if numbers != nil {
 				numbers[number{e.Node, e.Index}] = len(all)

@@ -50,6 +50,7 @@ const (
 	Master    Family = "master/"   // a master, to a tablet server: a MasterState
 	Dirty     Family = "dirty/"    // a master: the TabletList that it has not acknowledged
 	Locations Family = "tablets/"  // a table, in a client's cache
+	Value     Family = "key/"      // a key of a store: its value
 	Sees      Family = "sees "     // a Cassandra peer: a PeerState
 )
 

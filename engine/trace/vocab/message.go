@@ -52,13 +52,24 @@ func KindOf(t *trace.Trace, send *trace.Event) MessageKind {
 			return Report
 		}
 	}
-	if send.Kind != trace.Request && send.Kind != trace.Answer {
+	switch traits := t.Header.Traits; {
+	case send.Kind != trace.Request && send.Kind != trace.Answer, traits != nil && !traits.Raft:
 		return OtherMessage
-	}
-	if Append.labels(label) {
+	case Append.labels(label):
 		return Append
+	case traits == nil:
+		return storedVote(label)
+	case label == Vote.word():
+		return Vote
+	case label == PreVote.word():
+		return PreVote
 	}
-	switch lower := strings.ToLower(label); { // other producers write RequestVote or MsgPreVote
+	return OtherMessage
+}
+
+// storedVote classifies a label of a trace without traits, whose producer may have written RequestVote or MsgPreVote.
+func storedVote(label string) MessageKind {
+	switch lower := strings.ToLower(label); {
 	case !strings.Contains(lower, "vote"):
 		return OtherMessage
 	case strings.Contains(lower, "pre"):
@@ -88,4 +99,6 @@ const (
 	ResultNotFound       = "NotFound"
 	ResultAlreadyPresent = "AlreadyPresent"
 	ResultTimedOut       = "TimedOut"
+	ResultUnavailable    = "Unavailable" // the connection was refused or reset
+	ResultNotApplied     = "not applied"
 )

@@ -46,6 +46,9 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 	case e.Kind == trace.Answer && KindOf(t, request).IsReport():
 		return Keepalive
 	}
+	if !TraitsOf(t).Catalog { // the labels below are those of its clients and masters
+		return NotRoutine
+	}
 	if strings.HasPrefix(label, "is ") && strings.HasSuffix(label, "?") && (e == request || t.Text(e.Text) == NotYetLabel) {
 		return Polling
 	}

@@ -1,0 +1,135 @@
+package client
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Pool is a cluster's clients, and the defaults of their orders.
+type Pool struct {
+	Clients []*Client
+	Record  *trace.Builder
+	Within  trace.Time
+	// Server chooses whom to ask when no at= is given.
+	Server func() trace.NodeID
+	// MayTimeOut says of the operations that the next verbs begin that their time-out is a mere step of the story.
+	MayTimeOut bool
+}
+
+// Action is what a verb has a client do. The order has everything but its text and body, and no server unless at= named one.
+type Action func(c *Client, o Order, cause trace.EventID)
+
+// Once returns the action that begins one operation.
+func (p *Pool) Once(text string, body any) Action {
+	return func(c *Client, o Order, cause trace.EventID) {
+		o.Text, o.Body, o.Server = text, body, cmp.Or(o.Server, p.Server())
+		c.Begin(o, cause)
+	}
+}
+
+// Verb completes a verb of clients with the options that all take. Its Args count the other words, which read is given.
+func (p *Pool) Verb(v sim.Verb, resolve sim.Resolver, read func(words []string) (Action, error)) sim.Verb {
+	least, most := v.Args[0], v.Args[1]
+	v.Args = [2]int{0, -1}
+	v.Usage = strings.TrimSpace(v.Usage + " [at=MEMBER] [by=CLIENT] [within=DURATION]")
+	understand := func(args []string) (a arguments, do Action, err error) {
+		if a, err = p.parse(args); err != nil {
+			return a, nil, err
+		}
+		if n := len(a.words); n < least || n > most {
+			return a, nil, fmt.Errorf("want %s %s", v.Name, v.Usage)
+		}
+		do, err = read(a.words)
+		return a, do, err
+	}
+	v.Check = func(args []string) error {
+		_, _, err := understand(args)
+		return err
+	}
+	v.Do = func(args []string, cause trace.EventID) error {
+		a, do, err := understand(args)
+		o := Order{Within: a.within, MayTimeOut: p.MayTimeOut}
+		if err == nil && a.at != "" {
+			o.Server, err = resolve(a.at)
+		}
+		if err != nil {
+			return err
+		}
+		if a.client.Process.State() != trace.Running {
+			return fmt.Errorf("%s is not running", p.Record.Info(a.client.Process.ID).Name)
+		}
+		do(a.client, o, cause)
+		return nil
+	}
+	return v
+}
+
+type arguments struct {
+	words  []string
+	at     string // the engine has checked it by the usage
+	client *Client
+	within trace.Time
+}
+
+func (p *Pool) parse(args []string) (a arguments, err error) {
+	if len(p.Clients) == 0 {
+		return a, fmt.Errorf("the cluster has no client")
+	}
+	a.client, a.within = p.Clients[0], p.Within
+	for _, word := range args {
+		switch key, value, _ := strings.Cut(word, "="); {
+		case key == word:
+			a.words = append(a.words, word)
+		case key == "at":
+			a.at = value
+		case key == "by":
+			if a.client, err = p.Named(value); err != nil {
+				return a, err
+			}
+		case key == "within":
+			if a.within, err = trace.ParseDuration(value); err != nil {
+				return a, fmt.Errorf("within: %w", err)
+			}
+			if a.within == 0 {
+				return a, fmt.Errorf("within: %q leaves no time for an answer", value)
+			}
+		default:
+			a.words = append(a.words, word)
+		}
+	}
+	return a, nil
+}
+
+// Named returns the client with an id.
+func (p *Pool) Named(id string) (*Client, error) {
+	var ids []string
+	for _, c := range p.Clients {
+		if ids = append(ids, p.Record.Info(c.Process.ID).ID); ids[len(ids)-1] == id {
+			return c, nil
+		}
+	}
+	return nil, fmt.Errorf("there is no client %q: want one of %s", id, strings.Join(ids, ", "))
+}
+
+const longestWord = 40
+
+// CheckWord reports a key or a value that could not be told from other words of an operation, or from a result.
+func CheckWord(what, word string) error {
+	plain := func(r rune) bool {
+		return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("-_./:", r)
+	}
+	if len([]rune(word)) > longestWord || strings.ContainsFunc(word, func(r rune) bool { return !plain(r) }) {
+		return fmt.Errorf("%q is not a %s: want at most %d letters, digits and - _ . / :", word, what, longestWord)
+	}
+	if slices.Contains([]string{vocab.ResultNotFound, vocab.ResultTimedOut, vocab.ResultUnavailable}, word) {
+		return fmt.Errorf("%q is not a %s: it is a result, want another word", word, what)
+	}
+	return nil
+}

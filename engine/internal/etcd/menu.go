@@ -1,0 +1,64 @@
+package etcd
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Menus says how the verbs are offered to a viewer, by name.
+func (s *System) Menus() map[string]sim.Menu {
+	running, group := sim.While(trace.Running), s.members[0].config.Group
+	follower := func(c *trace.Cursor, node trace.NodeID) string {
+		if g := c.Node(node).In(group); g != nil && g.Role.Known() && trace.Role(g.Role.V) == trace.Leader {
+			return c.Trace().Node(node).Name + " leads"
+		}
+		return running(c, node)
+	}
+	return map[string]sim.Menu{
+		putVerb:               {Label: "Put", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
+		getVerb:               {Label: "Get", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always},
+		casVerb:               {Label: "Compare and set", Unavailable: running, Suggest: suggest},
+		deleteVerb:            {Label: "Delete", Unavailable: running, Suggest: suggest},
+		"workload":            {Unavailable: running, Suggest: suggest},
+		"campaign":            {Label: "Ask for votes now", Unavailable: follower},
+		"transfer-leadership": {Label: "Transfer leadership here", Unavailable: follower},
+		"lead":                {Unavailable: running},
+	}
+}
+
+// suggest offers the keys that clients have used, the latest first, the value last written, and one that is new.
+func suggest(c *trace.Cursor, word string) []string {
+	var keys, values []string
+	highest := 0
+	for _, o := range slices.Backward(trace.Operations(c.Trace())) {
+		if o.Invoke > c.Event() {
+			continue
+		}
+		words := strings.Fields(o.Target + " " + o.Value)
+		if !slices.Contains(keys, words[0]) {
+			keys = append(keys, words[0])
+		}
+		if o.Verb == putVerb || o.Verb == casVerb {
+			values = append(values, words[len(words)-1])
+			n, _ := strconv.Atoi(words[len(words)-1]) // 0 for a word
+			highest = max(highest, n)
+		}
+	}
+	switch word {
+	case "KEY":
+		if len(keys) == 0 {
+			return []string{"x"}
+		}
+		return keys
+	case "OLD":
+		return append(values[:min(1, len(values))], vocab.ResultNotFound)
+	case "VALUE", "NEW":
+		return []string{strconv.Itoa(highest + 1)}
+	}
+	return nil
+}

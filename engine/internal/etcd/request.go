@@ -1,0 +1,131 @@
+package etcd
+
+import (
+	"slices"
+
+	"tabletop/engine/internal/client"
+	"tabletop/engine/netsim"
+	"tabletop/engine/proc"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// request is a client's operation that a member works on.
+type request struct {
+	operation
+	id       requestID
+	number   uint64
+	from     *netsim.Message
+	read     trace.EventID
+	proposed bool // raft has taken the write
+	silent   bool // the client's deadline comes before the member's own
+}
+
+// readRetry is after how long etcd asks again for a read index (readIndexRetryTime).
+const readRetry = 500_000
+
+func (m *member) serve(in *netsim.Message, body client.Request, at trace.EventID) {
+	m.numbers++
+	r := &request{operation: body.Body.(operation), id: requestID{in.From, body.Number}, number: m.numbers, from: in, read: at}
+	if r.serializable {
+		m.answer(r, m.store.get(r.key), "%s answers from its own state, with its log applied up to index %d. A serializable read asks nobody whether that is current.",
+			m.name, m.raft.Applied())
+		return
+	}
+	m.requests = append(m.requests, r)
+	limit := m.options.requestTimeout()
+	r.silent = body.Within <= limit
+	m.process.Arm(proc.Timer{Kind: requestTimer, Arg: r.number}, m.process.Local()+min(limit, body.Within))
+	m.explainWait(r)
+	if r.verb == getVerb {
+		m.askReadIndex(r)
+	} else if m.leader != 0 {
+		m.propose(r)
+	}
+}
+
+func (m *member) explainWait(r *request) {
+	if !m.record.Detailed() {
+		return
+	}
+	rule := "%s cannot answer until a majority has stored the write."
+	switch leads := m.leader == m.process.ID; {
+	case m.leader == 0:
+		rule = "%s knows no leader, and holds the request until there is one."
+	case r.verb == getVerb && leads:
+		rule = "%s holds the read until a majority confirms that it still leads."
+	case r.verb == getVerb:
+		rule = "%s asks its leader what is committed, and holds the read until it has applied that much."
+	case !leads:
+		rule = "%s forwards the write to its leader, and answers when it has applied it."
+	}
+	m.record.Explain(r.read, nil, rule, m.name)
+}
+
+// propose gives a write to raft once. If it is lost on the way, or with its leader, the request times out.
+func (m *member) propose(r *request) {
+	r.proposed = true
+	m.raft.Submit(encode(r.id, r.operation), func() { r.proposed = false })
+}
+
+func (m *member) askReadIndex(r *request) {
+	m.process.Arm(proc.Timer{Kind: readRetryTimer, Arg: r.number}, m.process.Local()+readRetry)
+	m.raft.Read(r.number)
+}
+
+// resume goes on with what waited for a leader. etcd fails a read whose leader has changed, and its client library asks again.
+func (m *member) resume() {
+	for _, r := range slices.Clone(m.requests) {
+		if r.verb == getVerb {
+			m.askReadIndex(r)
+		} else if !r.proposed {
+			m.propose(r)
+		}
+	}
+}
+
+// numbered returns a request that is still open, else nil.
+func (m *member) numbered(number uint64) *request {
+	if i := slices.IndexFunc(m.requests, func(r *request) bool { return r.number == number }); i >= 0 {
+		return m.requests[i]
+	}
+	return nil
+}
+
+// ReadReady answers a read whose index has been applied.
+func (m *member) ReadReady(number uint64) {
+	if r := m.numbered(number); r != nil {
+		m.answer(r, m.store.get(r.key), "A majority confirmed the leader after the read began, and %s has applied all that was committed then (up to index %d).",
+			m.name, m.raft.Applied())
+	}
+}
+
+func (m *member) written(id requestID, result string, index uint64) {
+	if i := slices.IndexFunc(m.requests, func(r *request) bool { return r.id == id }); i >= 0 {
+		m.answer(m.requests[i], result, "A majority has stored the write, so it is committed, and %s has applied it at index %d.", m.name, index)
+	}
+}
+
+func (m *member) expire(r *request) {
+	if r.silent {
+		m.forget(r)
+		return
+	}
+	m.answer(r, vocab.ResultTimedOut, "%s gives up on the request after %s. A write may still take effect.", m.name, trace.Duration(m.options.requestTimeout()))
+}
+
+func (m *member) answer(r *request, result, rule string, args ...any) {
+	m.forget(r)
+	cause := m.raft.Cause()
+	if cause == trace.NoEvent {
+		cause = r.read
+	}
+	client.Reply(m.process, r.from, result, cause)
+	m.record.Explain(trace.EventID(m.record.Len()-1), []trace.EventID{r.read}, rule, args...)
+}
+
+func (m *member) forget(r *request) {
+	m.requests = slices.DeleteFunc(m.requests, func(other *request) bool { return other == r })
+	m.process.Disarm(proc.Timer{Kind: requestTimer, Arg: r.number})
+	m.process.Disarm(proc.Timer{Kind: readRetryTimer, Arg: r.number})
+}

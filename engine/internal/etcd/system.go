@@ -1,0 +1,119 @@
+// Package etcd is a key-value store on raft, as etcd 3.5 and later: members that forward writes and confirm reads by ReadIndex,
+// a Ready loop that waits for its disk, and clients. Leases, watches, snapshots and changes of members are not modelled.
+package etcd
+
+import (
+	"tabletop/engine/internal/client"
+	"tabletop/engine/netsim"
+	"tabletop/engine/proc"
+	"tabletop/engine/raftnode"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// Options are a cluster's constants.
+type Options struct {
+	Members, Clients []string
+	Machine          proc.Machine
+	Sync             trace.Time // of a healthy disk
+	Heartbeat        trace.Time // --heartbeat-interval
+	ElectionTimeout  trace.Time // --election-timeout
+	PreVote          bool
+	CheckQuorum      bool
+	AckBeforeSync    bool // a planted fault
+}
+
+// requestTimeout is how long a member works on a request (ServerConfig.ReqTimeout): 7 s by default.
+func (o Options) requestTimeout() trace.Time { return 5_000_000 + 2*o.ElectionTimeout }
+
+// System is a running cluster.
+type System struct {
+	record  *trace.Builder
+	network *netsim.Network
+	members []*member
+	clients client.Pool
+	written map[string]int // the last value that workloads put, by key
+	first   trace.NodeID   // that is to lead, whoever wins the next election
+}
+
+// New returns a cluster whose processes have not started.
+func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
+	s := &System{record: record, written: map[string]int{}, network: netsim.New(k, record, netsim.Options{Nodes: len(o.Members) + len(o.Clients), Latency: o.Machine.Wire})}
+	s.network.Describe = describe
+	process := func(id trace.NodeID) *proc.Process {
+		return proc.New(k, s.network, record, id, proc.Options{Machine: o.Machine})
+	}
+	var ids []trace.NodeID
+	for _, name := range o.Members {
+		ids = append(ids, record.AddNode(trace.Node{ID: name, Kind: trace.Member}))
+	}
+	for i, name := range o.Members {
+		p := process(ids[i])
+		s.members = append(s.members, &member{system: s, options: o, name: name, process: p, record: record, disk: raftnode.NewDisk(ids),
+			streams: make([]netsim.Conn, len(ids)+1),
+			config: raftnode.Options{ID: p.ID, Group: record.Group(""), Heartbeat: o.Heartbeat, ElectionTicks: int(o.ElectionTimeout / o.Heartbeat),
+				PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, AckBeforeSync: o.AckBeforeSync, Reads: raftnode.ReadIndex, Clock: p,
+				Random: k.Stream("elections " + name), Phases: k.Stream("heartbeats " + name), Record: record}})
+	}
+	// A client waits a little longer than a member, so that it hears of the member's own time-out.
+	s.clients = client.Pool{Record: record, Within: o.requestTimeout() + 1_000_000, Server: s.defaultServer}
+	for _, name := range o.Clients {
+		s.clients.Clients = append(s.clients.Clients, client.New(process(record.AddNode(trace.Node{ID: name, Kind: trace.Client})), record))
+	}
+	return s
+}
+
+// Start starts every process.
+func (s *System) Start() {
+	for _, m := range s.members {
+		m.process.Run(m)
+	}
+	for _, c := range s.clients.Clients {
+		c.Process.Run(c)
+	}
+}
+
+// Network returns the network between the processes.
+func (s *System) Network() *netsim.Network { return s.network }
+
+// Process returns a node's process.
+func (s *System) Process(id trace.NodeID) *proc.Process {
+	if i := int(id) - 1; i < len(s.members) {
+		return s.members[i].process
+	}
+	return s.clients.Clients[int(id)-1-len(s.members)].Process
+}
+
+// MayTimeOut says of the operations that the next verbs begin whether their time-out is a mere step of the story.
+func (s *System) MayTimeOut(may bool) { s.clients.MayTimeOut = may }
+
+// leader returns the running member that leads the highest term, nil for none.
+func (s *System) leader() (leader *member) {
+	for _, m := range s.members {
+		if m.running() && m.raft.Role() == trace.Leader && (leader == nil || m.raft.Term() > leader.raft.Term()) {
+			leader = m
+		}
+	}
+	return leader
+}
+
+// defaultServer is the leader, as if the client had looked it up, else the first member that runs.
+func (s *System) defaultServer() trace.NodeID {
+	if leader := s.leader(); leader != nil {
+		return leader.process.ID
+	}
+	for _, m := range s.members {
+		if m.running() {
+			return m.process.ID
+		}
+	}
+	return s.members[0].process.ID
+}
+
+func describe(m *netsim.Message) trace.Message {
+	if p, ok := m.Body.(raftnode.Packet); ok {
+		return p.Details(entryNames{})
+	}
+	d, _ := client.Describe(m)
+	return d
+}

@@ -1,0 +1,136 @@
+package etcd
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/internal/client"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Verbs returns what can be asked of an etcd cluster, beside the faults that any cluster knows.
+func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
+	one := [2]int{1, 1}
+	request := func(name, usage, help string, least, most int) sim.Verb {
+		return s.clients.Verb(sim.Verb{Name: name, Usage: usage, Help: help, Args: [2]int{least, most}}, resolve, func(words []string) (client.Action, error) {
+			o, err := parseOperation(name, words)
+			return s.clients.Once(o.text(), o), err
+		})
+	}
+	return []sim.Verb{
+		request(putVerb, "KEY VALUE", "a client sets a key", 2, 2),
+		request(getVerb, "KEY [serializable]", "a client reads a key; serializable: from the member's own state, which may be old", 1, 2),
+		request(casVerb, "KEY OLD NEW", "a client sets a key if it has the old value; NotFound as OLD: if it has none", 3, 3),
+		request(deleteVerb, "KEY", "a client deletes a key", 1, 1),
+		s.clients.Verb(sim.Verb{Name: "workload", Usage: "KEY [every=DURATION]", Args: [2]int{1, 2},
+			Help: "a client puts a new value and gets it, again and again, with a pause of 300ms or that of every="}, resolve, s.workload),
+		{Name: "stop-workload", Help: "all clients end their workloads", Do: s.stopWorkload},
+		{Name: "campaign", Usage: "MEMBER", Help: "a member starts an election now", Args: one,
+			Do: s.atMember(resolve, func(m *member) error { m.raft.Campaign(); return nil })},
+		{Name: "lead", Usage: "MEMBER", Help: "a member is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
+			Args: one, Do: s.atMember(resolve, s.lead)},
+		{Name: "transfer-leadership", Usage: "MEMBER", Help: "the leader hands over to a member", Args: one, Do: s.atMember(resolve, s.transfer)},
+	}
+}
+
+func parseOperation(verb string, words []string) (operation, error) {
+	o := operation{verb: verb, key: words[0]}
+	err := client.CheckWord("key", o.key)
+	switch verb {
+	case getVerb:
+		if o.serializable = len(words) > 1; o.serializable && words[1] != "serializable" {
+			return o, fmt.Errorf("%q: want serializable, or nothing for a linearizable read", words[1])
+		}
+	case casVerb:
+		if o.old = words[1]; o.old != vocab.ResultNotFound {
+			err = cmp.Or(err, client.CheckWord("value", o.old))
+		}
+		fallthrough
+	case putVerb:
+		o.value = words[len(words)-1]
+		err = cmp.Or(err, client.CheckWord("value", o.value))
+	}
+	return o, err
+}
+
+// The pause of a workload: that of the clients of the recorded clusters, and the shortest that a run bears.
+const (
+	usualPause    = 300_000
+	shortestPause = 10_000
+)
+
+func (s *System) workload(words []string) (client.Action, error) {
+	key, pause := words[0], trace.Time(usualPause)
+	if len(words) > 1 {
+		every, ok := strings.CutPrefix(words[1], "every=")
+		var err error
+		if pause, err = trace.ParseDuration(every); !ok || err != nil || pause < shortestPause {
+			return nil, fmt.Errorf("%q: want every=DURATION, from 10ms on", words[1])
+		}
+	}
+	return func(c *client.Client, given client.Order, cause trace.EventID) {
+		reads := true
+		c.Repeat(func() (client.Order, trace.Time) {
+			order, o, wait := given, operation{verb: getVerb, key: key}, pause
+			if reads = !reads; !reads {
+				s.written[key]++
+				o.verb, o.value, wait = putVerb, strconv.Itoa(s.written[key]), 0
+			}
+			order.Text, order.Body, order.Server = o.text(), o, cmp.Or(given.Server, s.defaultServer())
+			return order, wait
+		}, cause)
+	}, client.CheckWord("key", key)
+}
+
+func (s *System) stopWorkload(_ []string, cause trace.EventID) error {
+	err := fmt.Errorf("no client has a workload")
+	for _, c := range s.clients.Clients {
+		if c.Repeats() {
+			c.Repeat(nil, cause)
+			err = nil
+		}
+	}
+	return err
+}
+
+// atMember returns a verb's action on a running member.
+func (s *System) atMember(resolve sim.Resolver, do func(*member) error) func([]string, trace.EventID) error {
+	return func(args []string, cause trace.EventID) error {
+		id, err := resolve(args[0])
+		switch {
+		case err != nil:
+			return err
+		case int(id) > len(s.members):
+			return fmt.Errorf("%s is not a member", args[0])
+		case !s.members[id-1].running():
+			return fmt.Errorf("%s is not running", s.members[id-1].name)
+		}
+		s.members[id-1].raft.Because(cause)
+		return do(s.members[id-1])
+	}
+}
+
+func (s *System) transfer(to *member) error {
+	leader := s.leader()
+	if leader == nil {
+		return fmt.Errorf("nobody leads now")
+	}
+	if leader == to {
+		return nil
+	}
+	leader.raft.Because(to.raft.Cause())
+	return leader.raft.Transfer(to.process.ID)
+}
+
+func (s *System) lead(m *member) error {
+	if s.leader() != nil {
+		return s.transfer(m)
+	}
+	s.first = m.process.ID
+	m.raft.Campaign()
+	return nil
+}

@@ -1,0 +1,97 @@
+package proc
+
+import (
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// clock is a machine's monotonic clock. It read local at the true time since, and has run at its rate from then on.
+type clock struct {
+	since, local trace.Time
+	percent      trace.Time
+	stopped      bool
+}
+
+const normalRate = 100
+
+// never is the true time of what a stopped clock does not reach.
+const never = trace.Time(1) << 62
+
+func (c clock) read(at trace.Time) trace.Time {
+	switch {
+	case c.stopped:
+		return c.local
+	case c.percent == normalRate:
+		return c.local + at - c.since
+	}
+	return c.local + (at-c.since)*c.percent/normalRate
+}
+
+// when returns the first true time at which the clock reads local or more.
+func (c clock) when(local trace.Time) trace.Time {
+	switch ahead := local - c.local; {
+	case c.stopped && ahead > 0:
+		return never
+	case c.percent == normalRate:
+		return c.since + ahead
+	default:
+		return c.since + (ahead*normalRate+c.percent-1)/c.percent
+	}
+}
+
+// Local returns the time by the process's own clock, which is Now until SetClockRate or Suspend. Timers are armed by it, and
+// events are stamped by Now.
+func (p *Process) Local() trace.Time { return p.clock.read(p.Now()) }
+
+// When returns the true time at which the process's clock will read local, if it keeps its rate.
+func (p *Process) When(local trace.Time) trace.Time { return p.clock.when(local) }
+
+// SetClockRate makes the clock run at a percentage of true time from now on, also after a crash.
+func (p *Process) SetClockRate(percent int) {
+	p.setClock(clock{percent: trace.Time(percent), stopped: p.clock.stopped})
+}
+
+// Suspend is a Pause in which the process's clock stands still, as when its virtual machine is frozen. Resume ends it.
+func (p *Process) Suspend(cause trace.EventID) bool {
+	if !p.pause(vocab.Suspended, cause) {
+		return false
+	}
+	p.setClock(clock{percent: p.clock.percent, stopped: true})
+	return true
+}
+
+// restartClock ends a suspension, if there is one.
+func (p *Process) restartClock() {
+	if p.clock.stopped {
+		p.setClock(clock{percent: p.clock.percent})
+	}
+}
+
+// setClock changes how the clock runs, and with it when timers run out.
+func (p *Process) setClock(c clock) {
+	c.since, c.local = p.Now(), p.Local()
+	p.clock = c
+	for i := range p.timers {
+		if t := &p.timers[i]; !t.overdue && !t.trueTime {
+			if t.due = c.when(t.local); t.due != never {
+				p.kernel.Schedule(sim.Event{At: t.due, Proc: p.proc, Kind: due, Arg: t.seq})
+			}
+		}
+	}
+	if !c.stopped {
+		p.recordDeadlines()
+		p.recordedBy = c
+	}
+}
+
+// recordDeadlines corrects the true times of election timeouts in the trace, which the last running clock had given.
+func (p *Process) recordDeadlines() {
+	for _, g := range p.record.Node(p.ID).Groups {
+		if at, known := g.Timer.Get(); known && at > 0 {
+			if local := p.recordedBy.read(trace.Time(at)); local > p.clock.local {
+				p.record.SetField(p.ID, g.Group, trace.FieldTimer, uint64(p.clock.when(local)))
+			}
+		}
+	}
+}

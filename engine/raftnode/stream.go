@@ -1,0 +1,102 @@
+package raftnode
+
+import (
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"tabletop/engine/trace"
+)
+
+// StreamHost is the process of a member that works as etcd's do: messages go one way, followers forward, and a write is pending
+// until the disk has synced it. Its other methods are those of Host.
+type StreamHost interface {
+	EntryNamer
+	Now() trace.Time
+	Arm(t Timer, at trace.Time)
+	Disarm(t Timer)
+	Apply(e Entry)
+	Changed()
+	ReadReady(read uint64)
+	// Send hands a packet to a peer's Receive, or loses it.
+	Send(to trace.NodeID, p Packet, cause trace.EventID)
+	// Sync begins a sync and returns how long it takes. At its end the host calls Synced.
+	Sync() trace.Time
+}
+
+// NewStream is Start for a member with etcd's timing and loop. Its state machine starts empty, and ReplayLog fills it.
+func NewStream(disk *Disk, o Options, h StreamHost, cause trace.EventID) *Node {
+	o.Etcd = true
+	disk.applied, disk.unsynced = 0, nil
+	n := &Node{Options: o, disk: disk, cause: cause}
+	n.loop = &loop{n: n, host: h}
+	n.host = oneWay{h, n}
+	return start(n)
+}
+
+// ReplayLog applies the committed entries of the disk that NewStream was given.
+func (n *Node) ReplayLog() { n.advance() }
+
+// oneWay is a StreamHost as a Host, whose calls are never answered.
+type oneWay struct {
+	StreamHost
+	n *Node
+}
+
+func (h oneWay) Call(to trace.NodeID, r Request, _ trace.Time) uint64 {
+	h.Send(to, Packet{message: r.Message}, h.n.cause)
+	return 0
+}
+
+// Receive takes a peer's packet. Like the other inputs of such a member it waits while the disk syncs.
+func (n *Node) Receive(p Packet) { n.loop.take(input{message: p.message}) }
+
+// Submit proposes data at any member of a StreamHost: a follower forwards it. Dropped is called if the member knows no leader that
+// takes it. Nobody is told of a proposal that is lost later.
+func (n *Node) Submit(data []byte, dropped func()) {
+	n.loop.take(input{do: func() {
+		if n.raft.Propose(data) != nil {
+			dropped()
+		}
+	}})
+}
+
+// Synced ends the sync that the StreamHost began.
+func (n *Node) Synced() { n.loop.synced() }
+
+// Packet is a message between the members of StreamHosts.
+type Packet struct {
+	message *pb.Message
+	request *pb.Message // that it answers, nil for none
+}
+
+// Describe returns how a packet is drawn: its kind, its name, the term and the last log index it carries.
+func (p Packet) Describe(namer EntryNamer) (kind trace.Kind, name string, term uint32, index uint64) {
+	m := p.message
+	term = uint32(m.GetTerm())
+	switch {
+	case p.request != nil:
+		kind, name, term = Answer{Message: m}.Describe(Request{p.request})
+		return kind, name, term, 0
+	case m.GetType() == pb.MsgProp:
+		return trace.Request, "forward " + namer.NameEntry(m.Entries[0].GetData()), term, 0
+	case m.GetType() == pb.MsgReadIndex:
+		return trace.Request, "read index?", term, 0
+	case m.GetType() == pb.MsgReadIndexResp:
+		return trace.Answer, "read index " + utoa(m.GetIndex()), term, m.GetIndex()
+	case m.GetType() == pb.MsgHeartbeat && len(m.GetContext()) > 0:
+		return trace.Request, "still leader?", term, m.GetCommit()
+	}
+	return Request{m}.Describe()
+}
+
+// Details returns a packet's fields for the inspector.
+func (p Packet) Details(namer EntryNamer) trace.Message {
+	switch m := p.message; {
+	case p.request != nil:
+		return Answer{Message: m}.Details()
+	case m.GetType() == pb.MsgProp:
+		return details(m, "entry", namer.NameEntry(m.Entries[0].GetData()))
+	case m.GetType() == pb.MsgReadIndexResp:
+		return details(m, "read index", utoa(m.GetIndex()))
+	}
+	return Request{p.message}.Details(namer.NameEntry)
+}

@@ -1,0 +1,121 @@
+package raftnode
+
+import (
+	"go.etcd.io/raft/v3"
+	pb "go.etcd.io/raft/v3/raftpb"
+
+	"tabletop/engine/trace"
+)
+
+// etcdTicks is E in ticks by default: etcd's election timeout is ten heartbeats.
+const etcdTicks = 10
+
+// etcdTiming is raft's own rule: a leader beats at each tick, and the others have a timeout of E to 2E-1 ticks, drawn anew with
+// each term or role. Time in a pause does not count, since the ticks are dropped.
+type etcdTiming struct {
+	n             *Node
+	electionTicks int64      // E
+	next          trace.Time // of the next tick
+	elapsed       int64      // ticks since the timeout began
+	drawn         int64      // the timeout, in ticks
+}
+
+func (t *etcdTiming) configure(c *raft.Config) {
+	c.ElectionTick, c.HeartbeatTick, c.MaxInflightMsgs = int(t.electionTicks), 1, 256
+}
+
+func (t *etcdTiming) timeout() trace.Time   { return trace.Time(t.electionTicks) * t.n.Heartbeat }
+func (t *etcdTiming) withholdsVotes() bool  { return t.n.CheckQuorum }
+func (*etcdTiming) answersOldLeaders() bool { return false }
+func (*etcdTiming) needsHeartbeats() bool   { return true }
+
+func (t *etcdTiming) campaignRule() (string, []trace.EventID) {
+	return t.n.silence(), []trace.EventID{t.n.evidence.update}
+}
+
+// started gives the node a phase of its own. Members that ticked in step would collide whenever they drew the same number of ticks.
+func (t *etcdTiming) started() {
+	t.next = t.n.Clock.Local() + t.n.Phases.Between(1, t.n.Heartbeat)
+	t.n.host.Arm(Timer{Kind: TickTimer}, t.next)
+	t.reset()
+}
+
+func (t *etcdTiming) reset() {
+	t.drawn = t.electionTicks + t.n.Random.Below(t.electionTicks)
+	t.restart()
+}
+
+// restart begins the timeout anew with the length that it has.
+func (t *etcdTiming) restart() {
+	t.elapsed = 0
+	t.recordTimeout()
+}
+
+// recordTimeout records the time of the tick that will end the timeout.
+func (t *etcdTiming) recordTimeout() {
+	var at trace.Time
+	if n := t.n; n.votes && n.role != trace.Leader {
+		at = n.Clock.When(t.next + trace.Time(max(t.drawn-t.elapsed-1, 0))*n.Heartbeat)
+	}
+	t.n.record(trace.FieldTimer, uint64(at))
+}
+
+func (t *etcdTiming) campaigned() { t.restart() }
+func (*etcdTiming) elected()      {}
+
+func (t *etcdTiming) acceptedUpdate() {
+	if n := t.n; n.Reads == ReadClockLease { // only a lease needs the promise
+		n.withhold = n.heard + t.timeout()
+	}
+	t.restart()
+}
+
+func (t *etcdTiming) granted(request *pb.Message) {
+	if request.GetType() == pb.MsgVote {
+		t.restart()
+	}
+}
+
+// voteFailed does nothing: a candidate waits for its own timer.
+func (*etcdTiming) voteFailed(voteCall, trace.NodeID, bool) {}
+
+func (*etcdTiming) armElection(trace.Time) {}
+func (*etcdTiming) armHeartbeat(*peer)     {}
+
+// armTick does nothing: the ticks never stop.
+func (*etcdTiming) armTick() {}
+
+func (t *etcdTiming) tick() {
+	n := t.n
+	t.next += ((n.Clock.Local()-t.next)/n.Heartbeat + 1) * n.Heartbeat // a late tick keeps the phase, as a time.Ticker does
+	n.host.Arm(Timer{Kind: TickTimer}, t.next)
+	if n.loop.blocked() {
+		n.loop.missedTick = true
+		t.recordTimeout()
+		return
+	}
+	t.count()
+}
+
+// count takes one tick.
+func (t *etcdTiming) count() {
+	t.elapsed++
+	t.n.tickRaft()
+	t.n.advance()
+	if t.elapsed >= t.drawn {
+		t.n.campaign(false)
+	}
+	t.recordTimeout() // a pause has put it off
+}
+
+func (t *etcdTiming) periodicHeartbeat(p *peer, m *pb.Message) {
+	if p.lost {
+		m = t.n.probe(p)
+	}
+	t.n.update(p, m)
+}
+
+func (*etcdTiming) mustWait(*peer) bool { return false }
+
+// awaits holds for any call to the peer, since many are under way.
+func (*etcdTiming) awaits(p *peer, _ uint64, to trace.NodeID) bool { return p.id.Node() == to }
