@@ -69,15 +69,14 @@ func (c *Client) begin(what order, cause trace.EventID) bool {
 	if c.process.State() != trace.Running {
 		return false
 	}
-	now := c.process.Local()
 	c.numbers++
-	o := &operation{order: what, number: c.numbers, deadline: now + cmp.Or(what.within, operationTimeout)}
+	o := &operation{order: what, number: c.numbers, deadline: c.process.Local() + cmp.Or(what.within, operationTimeout)}
 	if what.fresh {
 		o.session = o.number
 	} else {
 		o.leader = c.leader
 	}
-	invoke := trace.Event{At: now, Kind: trace.Invoke, Node: c.id, Index: o.number, Cause: cause}
+	invoke := trace.Event{At: c.process.Now(), Kind: trace.Invoke, Node: c.id, Index: o.number, Cause: cause}
 	if what.timeOut {
 		invoke.Digest = trace.MayTimeOut
 	}
