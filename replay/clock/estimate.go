@@ -64,12 +64,21 @@ func (e *estimator) samples() []sample {
 
 // inCircles returns the samples of each circle, in the order of its number, those between circles left out.
 func inCircles(samples []sample, of []int) [][]sample {
-	var out [][]sample
+	var sizes []int
 	for _, x := range samples {
 		if c := of[x.from]; c == of[x.to] {
-			for len(out) <= c {
-				out = append(out, nil)
+			for len(sizes) <= c {
+				sizes = append(sizes, 0)
 			}
+			sizes[c]++
+		}
+	}
+	out := make([][]sample, len(sizes))
+	for c, n := range sizes {
+		out[c] = slices.Grow(out[c], n)
+	}
+	for _, x := range samples {
+		if c := of[x.from]; c == of[x.to] {
 			out[c] = append(out[c], x)
 		}
 	}

@@ -423,6 +423,7 @@ func (c *resolver) wrote(id string, log int, spans []text.Gap) {
 func (p *Node) joinSpans() {
 	slices.SortFunc(p.spans, func(a, b text.Gap) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) })
 	end := int64(0)
+	p.Silences, p.reach = slices.Grow(p.Silences, len(p.spans)), slices.Grow(p.reach, len(p.spans))
 	for i, s := range p.spans {
 		if i > 0 && s.From-end >= text.MinGap {
 			p.Silences = append(p.Silences, text.Gap{From: end, To: s.From})
