@@ -46,6 +46,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer) (*Impor
 	generations := lifecycle.FindGenerations(nodes, facts) // before any two terms are compared
 
 	// 4. Elections, as far as one node's lines tell; their messages are what ties the clocks together.
+	election.RefuteLeaders(facts)
 	facts = election.JoinDecisions(nodes, facts)
 
 	// 5. Clocks.

@@ -17,6 +17,7 @@ var reasons = map[text.Kind][]struct {
 	text.Unreachable: {{"channel closed", text.ReasonConnectionEnded}},
 	text.Note: {
 		{"Assassinating *", text.ReasonForcedRemoval},
+		{"Starting listening for CQL clients*", text.ReasonServes},
 		{"Gossip stage has *", text.ReasonGossipBacklog},
 	},
 	text.Phase: {

@@ -34,7 +34,7 @@ func (p *parser) raft(message []byte) bool {
 	if !ok {
 		return false
 	}
-	r.c = c
+	r.c, r.log = c, inside
 	own := cursor{inside}
 	if own.lit("term: ") || own.lit("term ") {
 		r.own, _ = own.number()
@@ -106,6 +106,8 @@ type raftLine struct {
 	*parser
 	node []byte
 	own  uint64 // its term, if the line gives it
+	log  []byte // what stands in those brackets
+	lead uint8  // of its log over a candidate's, once that is read
 	c    cursor // behind the node, and behind a group in brackets
 }
 
@@ -300,7 +302,7 @@ func (r *raftLine) votes(c cursor, word string, won bool) bool {
 	if !ok {
 		return false
 	}
-	s := text.Statement{Kind: text.Votes, Peer: r.keep(peer), Pre: pre, Won: won, Term: term}
+	s := text.Statement{Kind: text.Votes, Peer: r.keep(peer), Pre: pre, Won: won, Term: term, Ahead: r.lead}
 	switch {
 	case pre && won:
 		s.Term, s.Index = after(term), term
@@ -321,10 +323,10 @@ func (r *raftLine) ignores(c cursor) bool {
 	if !ok || !c.lit(": ") {
 		return false
 	}
-	return r.state(text.Statement{Kind: text.Votes, Peer: r.keep(peer), Pre: pre, Index: own, Text: r.keep(c.b)})
+	return r.state(text.Statement{Kind: text.Votes, Peer: r.keep(peer), Pre: pre, Index: own, Ahead: r.lead, Text: r.keep(c.b)})
 }
 
-// asked reads who asked for what vote, and steps over the candidate's log.
+// asked reads who asked for what vote, and compares the candidate's log with the voter's.
 func (r *raftLine) asked(c *cursor, word string) (pre bool, peer []byte, ok bool) {
 	if pre, ok = c.vote(""); !ok || !c.lit(word) {
 		return pre, nil, false
@@ -332,8 +334,25 @@ func (r *raftLine) asked(c *cursor, word string) (pre bool, peer []byte, ok bool
 	if peer, ok = c.id(); !ok || !c.lit(" [") {
 		return pre, nil, false
 	}
-	_, ok = c.until("]")
+	theirs, ok := c.until("]")
+	ownTerm, own := logEnd(r.log)
+	if term, index := logEnd(theirs); term > 0 && term == ownTerm && own > index {
+		r.lead = uint8(min(own-index, math.MaxUint8))
+	}
 	return pre, peer, ok
+}
+
+// logEnd reads "logterm: 3, index: 66", and returns zeros for anything else.
+func logEnd(b []byte) (term, index uint64) {
+	c := cursor{b}
+	if !c.lit("logterm: ") {
+		return 0, 0
+	}
+	if term, _ = c.number(); !c.lit(", index: ") {
+		return 0, 0
+	}
+	index, _ = c.number()
+	return term, index
 }
 
 // otherTerm: received a MsgApp message with higher term from <id> [term: U]|ignored a MsgApp message with lower term from

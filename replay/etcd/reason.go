@@ -27,6 +27,10 @@ func classify(st *text.Statement) {
 		if strings.Contains(says, "quorum is not active") {
 			st.Reason = text.ReasonNoQuorum
 		}
+	case text.HearsTerm:
+		if strings.HasSuffix(says, "Resp") {
+			st.Reason = text.ReasonAnswer
+		}
 	case text.TermIs:
 		if says == "newRaft" {
 			st.Reason = text.ReasonFromDisk

@@ -158,7 +158,7 @@ func twinElections(re func(string) *regexp.Regexp) []twinRule {
 			}},
 		{re(`<id> \[.*?\] (cast|rejected) Msg(Pre)?Vote (?:for|from) <id> \[.*?\] at term (\d+)`),
 			func(m []string) []text.Statement {
-				s := text.Statement{Kind: text.Votes, Node: m[1], Won: m[2] == "cast", Pre: m[3] != "", Peer: m[4], Term: number(m[5])}
+				s := text.Statement{Kind: text.Votes, Node: m[1], Won: m[2] == "cast", Pre: m[3] != "", Peer: m[4], Term: number(m[5]), Ahead: ahead(m[0])}
 				if s.Pre {
 					s.Index = s.Term
 					s.Term++
@@ -170,7 +170,7 @@ func twinElections(re func(string) *regexp.Regexp) []twinRule {
 			}},
 		{re(`<id> \[.*?\] ignored Msg(Pre)?Vote from <id> \[.*?\] at term (\d+): (.*)`),
 			func(m []string) []text.Statement {
-				return one(text.Statement{Kind: text.Votes, Node: m[1], Pre: m[2] != "", Peer: m[3], Index: number(m[4]), Text: m[5]})
+				return one(text.Statement{Kind: text.Votes, Node: m[1], Pre: m[2] != "", Peer: m[3], Index: number(m[4]), Text: m[5], Ahead: ahead(m[0])})
 			}},
 		{re(`<id> received Msg(Pre)?VoteResp( rejection)? from <id> at term (\d+)`),
 			func(m []string) []text.Statement {
@@ -336,4 +336,15 @@ func TestKeysTellLinesApart(t *testing.T) {
 			seen[k] = lines[i]
 		}
 	}
+}
+
+var logEnds = regexp.MustCompile(`\[logterm: (\d+), index: (\d+)`)
+
+// ahead compares the two logs in a voter's line.
+func ahead(line string) uint8 {
+	m := logEnds.FindAllStringSubmatch(line, 2)
+	if len(m) < 2 || number(m[0][1]) == 0 || number(m[0][1]) != number(m[1][1]) || number(m[0][2]) < number(m[1][2]) {
+		return 0
+	}
+	return uint8(min(number(m[0][2])-number(m[1][2]), 255))
 }

@@ -64,7 +64,7 @@ type Operation struct {
 // Exact reports whether its stamps are finer than a millisecond.
 func (o *Operation) Exact() bool { return o.Call%1000 != 0 || o.Return >= 0 && o.Return%1000 != 0 }
 
-// Mark is a line that is shown and proves nothing.
+// Mark is a line that is no operation.
 type Mark struct {
 	At int64 // that of the line before, if this one has no time
 	// Timed says that the line has a time of its own.
@@ -75,6 +75,8 @@ type Mark struct {
 	Offset int64
 	// Incomplete says that it looks like an operation but lacks a field that one needs.
 	Incomplete bool
+	// Action and Result are the :f and the :value of a line of Jepsen's nemesis. Only these marks are evidence: see Faults.
+	Action, Result string
 }
 
 // Span returns when the first and the last of its lines were, false when none has a time.

@@ -58,7 +58,10 @@ func (j *jepsenReader) take(e jepsenEvent) {
 		j.calls[i].end = e
 		delete(j.open, e.process)
 	case !e.ofClient():
-		j.mark(e, strings.TrimPrefix(e.process, ":"))
+		if j.mark(e, strings.TrimPrefix(e.process, ":")); e.process == ":nemesis" {
+			k := &j.Marks[len(j.Marks)-1]
+			k.Action, k.Result = strings.TrimPrefix(e.function, ":"), e.value
+		}
 	case e.outcome == ":fail" || e.outcome == ":info" && e.function == ":read":
 		j.mark(e, "failed:")
 	default: // the file begins in the middle, or lines are lost

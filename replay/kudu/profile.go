@@ -5,7 +5,7 @@ import "tabletop/replay/text"
 // Profile returns what Kudu's logs allow to infer.
 func Profile() text.Profile {
 	return text.Profile{System: "kudu", ElectionsAtInfo: true, TabletServers: true, AddressesInConfigs: true, RepeatsFailures: true,
-		TimersNeedNoDisk: true,
+		TimersNeedNoDisk: true, NamesLostLeader: true,
 		Timeouts: text.Timeouts{
 			LeaderFailure: 1_500_000,
 			Heartbeat:     500_000,

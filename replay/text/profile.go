@@ -35,6 +35,10 @@ type Profile struct {
 	FollowersLogLeader bool
 	// RepeatsFailures: a node logs again and again that it cannot reach a peer, and does not log when it can again.
 	RepeatsFailures bool
+	// LeadersResign: a leader steps down when a majority has not answered it for an election timeout.
+	LeadersResign bool
+	// NamesLostLeader: a candidate names the leader that it missed, which may have called it once more before it fell silent.
+	NamesLostLeader bool
 	// TimersNeedNoDisk: a timer that is late cannot have waited for a slow disk.
 	TimersNeedNoDisk bool
 }

@@ -76,6 +76,9 @@ const (
 	ReasonClockDifference // a clock is off; that of Peer by Length, where a statement has them
 	ReasonExpelled        // the node was removed from its cluster, and may not come back
 	ReasonGarbage         // Paused: by a garbage collection
+
+	ReasonAnswer // HearsTerm: the message was an answer, so its sender does not lead that term
+	ReasonServes // Note: the node begins to listen for clients
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

@@ -51,9 +51,11 @@ type Statement struct {
 	Undated bool
 	// Now says that the role begins with this line; without it RoleIs tells only what the role is.
 	Now bool
-	Won bool // the election was won, the vote was granted
-	Yes []string
-	No  []string // voters; for Members the nodes' identities stand in Yes
+	// Ahead is how many entries a voter's log has beyond the candidate's, up to 255, where both end in the same term.
+	Ahead uint8
+	Won   bool // the election was won, the vote was granted
+	Yes   []string
+	No    []string // voters; for Members the nodes' identities stand in Yes
 	// Text is what is worth showing: an address for Named, a reason, an operation, a phase.
 	Text string
 }

@@ -1,6 +1,7 @@
 package analyze
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -165,6 +166,7 @@ type joining struct {
 	refs        []logfile.Ref
 	incarnation int64
 	failed      bool
+	done        corrected.Time // when it said that it finishes joining or listens for clients, 0 if it did not
 }
 
 // maxPhases is how many phases are told: a node that joins has a dozen.
@@ -176,6 +178,9 @@ func (j *pass) joins(n roster.NodeIndex) {
 	var open *joining
 	finish := func(at corrected.Time, whole bool) {
 		if o := open; o != nil && (o.what != text.ReasonJoining || o.isNew) {
+			if !whole && o.done > 0 { // a log need not have the line that says NORMAL
+				at, whole = o.done, true
+			}
 			j.joined(n, o, at, whole)
 		}
 		open = nil
@@ -185,6 +190,9 @@ func (j *pass) joins(n roster.NodeIndex) {
 		l, _ := j.lifeAt(n, f.Raw)
 		if open != nil && open.incarnation != l.From {
 			finish(j.lifeEnd(n, open.incarnation), false)
+		}
+		if r := f.Statement.Reason; open != nil && open.what == text.ReasonJoining && (r == text.ReasonFinishesJoining || r == text.ReasonServes) {
+			open.done = cmp.Or(open.done, f.At)
 		}
 		if f.Kind != text.Phase || f.Statement.Peer != "" && f.Peer != n {
 			continue

@@ -175,7 +175,7 @@ func generationResets(ro *roster.Roster, clocks *align.Clocks, generations []Gen
 	for _, g := range generations {
 		at := clocks.Corrected(g.First, g.From)
 		for _, n := range clusters[g.Cluster] {
-			if ro.Nodes[n].Kind == trace.Member && !g.lists(n) {
+			if ro.Nodes[n].Kind == ro.Nodes[g.First].Kind && !g.lists(n) {
 				inferred = append(inferred, timeline.Fact{At: at, Raw: int64(at), Node: n, Peer: roster.None, InferredKind: trace.Note, First: true, Wiped: true,
 					Detail: &timeline.InferredDetail{Words: "its cluster began anew"}, Provenance: trace.Inferred, Ref: logfile.Ref{Log: -1, Line: 0}})
 			}

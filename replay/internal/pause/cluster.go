@@ -46,7 +46,7 @@ func (p *detector) allPatient(n roster.NodeIndex, late *timeline.Fact) bool {
 // memberCount returns how many members the cluster of a node has.
 func memberCount(c *roster.Roster, n roster.NodeIndex) (all int) {
 	for i := range roster.ByNode(c.Nodes) {
-		all += numeric.Bit(c.Nodes[i].Cluster == c.Nodes[n].Cluster && c.Nodes[i].Kind == trace.Member && !c.Nodes[i].Unnamed)
+		all += numeric.Bit(c.Nodes[i].Cluster == c.Nodes[n].Cluster && c.Nodes[i].Kind == c.Nodes[n].Kind && !c.Nodes[i].Unnamed)
 	}
 	return all
 }

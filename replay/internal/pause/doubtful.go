@@ -3,7 +3,6 @@ package pause
 import (
 	"cmp"
 
-	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -17,7 +16,7 @@ import (
 // reach it calls again within two timeouts.
 func (p *detector) held(found *Pause, lo, hi, missed corrected.Time, still int64) {
 	n := found.Node
-	if found.Evidence != report.BySilence || p.roster.Nodes[n].Kind != trace.Member {
+	if found.Evidence != report.BySilence || !p.roster.Nodes[n].Profile.LeadersResign {
 		return
 	}
 	timeout := p.timeout(n)

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"sync"
 
-	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/numeric"
@@ -40,10 +39,10 @@ func (p *detector) slept(n roster.NodeIndex, lo, hi, missed corrected.Time, foun
 		heard := r.Heard || deaf || r.Refused && owed() || bound && r.Late() >= p.roster.Timeouts(n).LeaderFailure+off && (overdue || p.readAfterPause(n, r)) // its sender was not cut off
 		switch {
 		case r.Sent < lo, r.Sent > hi-threshold.WakeWindow, !heard, p.absent(n, r.Group, found.last):
-		case r.Read > hi+threshold.PromptRead, r.Read > hi+threshold.WakeWindow && p.roster.Nodes[n].Kind == trace.Member:
+		case r.Read > hi+threshold.PromptRead, r.Read > hi+threshold.WakeWindow && !p.roster.Nodes[n].Profile.TabletServers:
 			return 0
 		case r.Read > hi+threshold.WakeWindow: // a server with many tablets has many calls to read
-		case r.Led && p.roster.Nodes[n].Kind != trace.Member && !p.vacant(p.groupKey(n, r.Group), r.Sent, hi): // only its sender missed the leader, and was cut off
+		case r.Led && !p.roster.Nodes[n].Profile.VotersIgnoreCalls && !p.vacant(p.groupKey(n, r.Group), r.Sent, hi): // only its sender missed the leader, and was cut off
 		default:
 			first, earliest, still = min(first, r.Sent), min(earliest, max(lo, r.Since)), max(still, r.Late())
 		}

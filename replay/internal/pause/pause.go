@@ -158,7 +158,7 @@ func (p *detector) index() {
 		case f.Kind == text.Stands:
 			s := candidateKey{f.Node, f.Statement.Group, f.Statement.Pre}
 			p.stood[s] = append(p.stood[s], f.At)
-			if f.Peer != roster.None && f.Statement.Pre && p.roster.Nodes[f.Node].Kind != trace.Member {
+			if f.Peer != roster.None && f.Statement.Pre && p.roster.Nodes[f.Node].Profile.NamesLostLeader {
 				p.missing[cluster].add(i, f)
 			}
 		}

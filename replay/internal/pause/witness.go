@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/numeric"
@@ -54,7 +53,7 @@ func (p *detector) witnesses(n roster.NodeIndex, lo, hi corrected.Time, found *P
 			missed = f.At.Add(f.Blur())
 			start.hi = min(start.hi, missed)
 			if found.Evidence != report.ByStatement {
-				if start.guess = f.At.Add(-p.roster.Timeouts(n).LeaderFailure); p.roster.Nodes[n].Kind != trace.Member { // it may have called once more until then
+				if start.guess = f.At.Add(-p.roster.Timeouts(n).LeaderFailure); p.roster.Nodes[n].Profile.NamesLostLeader { // it may have called once more until then
 					start.guess = start.guess.Add(p.roster.Timeouts(n).Heartbeat)
 				}
 			}
