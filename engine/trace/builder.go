@@ -43,9 +43,6 @@ func NewOutline(h Header) *Builder {
 	return b
 }
 
-// Grow makes room for so many more events, which saves copying them where their number is roughly known.
-func (b *Builder) Grow(events int) { b.trace.Events = slices.Grow(b.trace.Events, events) }
-
 // Outline reports whether the builder keeps an outline only, so that its producer need not word the rest.
 func (b *Builder) Outline() bool { return b.outline }
 

@@ -108,9 +108,6 @@ func Build(ro *roster.Roster, facts []timeline.Fact, campaigns []election.Campai
 	}
 	b := trace.NewBuilder(header)
 	n := newEmitter(b, corrected.Time(header.Origin.At), ro, facts, campaigns, calls)
-	expected := len(facts) + 4*len(campaigns) // calls for votes leave and arrive without a line
-	b.Grow(expected)
-	n.refs = slices.Grow(n.refs, expected)
 	n.emitAll()
 	return b.Trace(), n.refs
 }
