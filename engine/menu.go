@@ -25,6 +25,10 @@ func suggest(values ...string) func(*trace.Cursor, string) []string {
 
 // Offers returns the cluster's verb table.
 func (c *Cluster) Offers() []Offer {
+	machine := "Clock"
+	if c.entry.Traits.Disks {
+		machine = "Disk and clock"
+	}
 	menus := map[string]sim.Menu{
 		"pause":             {Label: "Pause", Unavailable: sim.While(trace.Running)},
 		"resume":            {Label: "Resume", Unavailable: sim.While(trace.Paused)},
@@ -41,11 +45,11 @@ func (c *Cluster) Offers() []Offer {
 		"drop-message":      {Label: "Drop"},
 		"delay-message":     {Label: "Delay"},
 		"duplicate-message": {Label: "Duplicate"},
-		"slow-disk":         {Label: "Slow disk", Suggest: suggest("500ms", "3s", "0s")},
-		"stall-disk":        {Label: "Stall the next write", Suggest: suggest("3s", "800ms", "1.3s")},
-		"power-off":         {Label: "Cut the power", Unavailable: sim.While(trace.Running, trace.Paused)},
-		"clock-rate":        {Label: "Clock rate", Suggest: suggest("50%", "200%", "100%")},
-		"suspend":           {Label: "Suspend: the clock stops too", Unavailable: sim.While(trace.Running)},
+		"slow-disk":         {Label: "Slow disk", Submenu: machine, Suggest: suggest("500ms", "3s", "0s")},
+		"stall-disk":        {Label: "Stall the next write", Submenu: machine, Suggest: suggest("3s", "800ms", "1.3s")},
+		"power-off":         {Label: "Cut the power", Submenu: machine, Unavailable: sim.While(trace.Running, trace.Paused)},
+		"clock-rate":        {Label: "Clock rate", Submenu: machine, Suggest: suggest("50%", "200%", "100%")},
+		"suspend":           {Label: "Suspend: the clock stops too", Submenu: machine, Unavailable: sim.While(trace.Running)},
 	}
 	if s, ok := c.system.(interface{ Menus() map[string]sim.Menu }); ok {
 		maps.Copy(menus, s.Menus())

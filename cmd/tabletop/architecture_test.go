@@ -43,7 +43,7 @@ func table() map[string]row {
 		"engine/trace/vocab": {1, nil}, "engine/trace/query": {2, nil}, "render/view/internal/legend": {0, nil}, "render/view/internal/paint": {1, nil},
 		"render/view/internal/lanes": {3, nil}, "render/view/internal/kudu": {3, nil}, "render/view/internal/cassandra": {3, nil},
 		"render/view/internal/diagram": {4, nil}, "render/view/internal/plan": {2, nil}, "render/view/internal/panel": {3, nil},
-		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {4, nil},
+		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {4, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},

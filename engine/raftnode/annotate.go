@@ -47,7 +47,7 @@ func (n *Node) entryName(e *pb.Entry) string {
 		change, _ := changeOf(e)
 		return [...]string{AddNonVoter: "add ", Promote: "promote ", Remove: "remove "}[change.Kind] + n.name(change.Member)
 	case len(e.GetData()) == 0:
-		return "no-op"
+		return vocab.NoOp
 	}
 	if namer, ok := n.host.(EntryNamer); ok {
 		return namer.NameEntry(e.GetData())

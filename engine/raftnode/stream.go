@@ -4,6 +4,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // StreamHost is the process of a member that works as etcd's do: messages go one way, followers forward, and a write is pending
@@ -77,13 +78,13 @@ func (p Packet) Describe(namer EntryNamer) (kind trace.Kind, name string, term u
 		kind, name, term = Answer{Message: m}.Describe(Request{p.request})
 		return kind, name, term, 0
 	case m.GetType() == pb.MsgProp:
-		return trace.Request, "forward " + namer.NameEntry(m.Entries[0].GetData()), term, 0
+		return trace.Request, vocab.ForwardLabel + namer.NameEntry(m.Entries[0].GetData()), term, 0
 	case m.GetType() == pb.MsgReadIndex:
-		return trace.Request, "read index?", term, 0
+		return trace.Request, vocab.ReadIndexLabel, term, 0
 	case m.GetType() == pb.MsgReadIndexResp:
-		return trace.Answer, "read index " + utoa(m.GetIndex()), term, m.GetIndex()
+		return trace.Answer, vocab.ReadIndexAnswer + utoa(m.GetIndex()), term, m.GetIndex()
 	case m.GetType() == pb.MsgHeartbeat && len(m.GetContext()) > 0:
-		return trace.Request, "still leader?", term, m.GetCommit()
+		return trace.Request, vocab.StillLeaderLabel, term, m.GetCommit()
 	}
 	return Request{m}.Describe()
 }

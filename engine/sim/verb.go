@@ -25,7 +25,8 @@ type Verb struct {
 // Menu says how a verb is offered to a viewer. Without one it is still offered, by its name and usage. Its functions read a
 // cursor because the viewer may stand in the past, where no engine is.
 type Menu struct {
-	Label string // a verb with a label stands in the first level of its menu
+	Label   string // a verb with a label stands in the first level of its menu
+	Submenu string // unless it names another level
 	// Unavailable returns why the verb cannot be used on a node now, or "".
 	Unavailable func(c *trace.Cursor, node trace.NodeID) string
 	// Suggest returns values for a word of the usage, the default first.

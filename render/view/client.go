@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -215,6 +216,9 @@ func (c *client) says() string {
 	}
 	result := c.scene.text(c.answer)
 	verb, what, _ := strings.Cut(c.scene.text(c.invoke), " ")
+	if told, ok := narrate.Conclusion(c.scene.traits, c.scene.text(c.invoke), result); ok {
+		return told
+	}
 	switch {
 	case what == "":
 		return paint.Clip(result, 24)

@@ -11,6 +11,7 @@ func (n *node) figure() *silhouette.Figure {
 	s := n.scene
 	return &silhouette.Figure{Name: n.id, At: n.place.At, Radius: n.place.Radius, Born: n.born, Process: n.process, Guessed: n.guessed,
 		Ended: n.ended, InGroup: n.group != nil, Role: n.role, Term: n.term, Known: n.known, Ballot: n.ballot, Stale: n.stale,
+		PowerCut: n.powerCut, SlowDisk: n.machine.SlowDisk(), ClockOff: n.machine.ClockOff(), Synced: n.machine.Disk.Progress(s.now()),
 		Timer: n.timer, Selected: n.place.Node == s.model.Selected, Phone: s.layout.Phone, Learn: s.layout.plan != nil}
 }
 

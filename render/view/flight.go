@@ -14,23 +14,24 @@ import (
 
 // moving is a message between two rims.
 type moving struct {
-	send   trace.EventID
-	event  trace.Event
-	text   string
-	at     draw.Point // the head
-	toward draw.Point // its direction
-	way    way
-	route  int32   // the number of the way
-	gone   float32 // the length of the way behind the head
-	done   float32 // part of the way, 0 to 1
-	stale  bool    // its term is older than its receiver's
-	form   form
-	lane   bool    // to or from a client
-	count  int     // of tablets in a report, -1 where the trace does not tell
-	faint  bool    // it is upkeep, in a layout for learners
-	held   bool    // it has just arrived
-	rank   int     // of its label
-	left   float32 // how much is left to see of a report that rests on its way, 0 for other messages
+	send      trace.EventID
+	event     trace.Event
+	text      string
+	at        draw.Point // the head
+	toward    draw.Point // its direction
+	way       way
+	route     int32   // the number of the way
+	gone      float32 // the length of the way behind the head
+	done      float32 // part of the way, 0 to 1
+	stale     bool    // its term is older than its receiver's
+	form      form
+	lane      bool    // to or from a client
+	count     int     // of tablets in a report, -1 where the trace does not tell
+	faint     bool    // it is upkeep, in a layout for learners
+	colorless bool    // no term is drawn
+	held      bool    // it has just arrived
+	rank      int     // of its label
+	left      float32 // how much is left to see of a report that rests on its way, 0 for other messages
 }
 
 // form is the shape of a message's head.
@@ -199,7 +200,7 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	s.moving = append(s.moving, moving{}) // filled in place: thousands of them may be under way
 	v := &s.moving[len(s.moving)-1]
 	v.send, v.event, v.text, v.done = send, e, vocab.WithoutVerb(s.trace.Text(e.Text)), done
-	v.faint = prominence == query.Faint
+	v.faint, v.colorless = prominence == query.Faint, s.valuesOnly()
 	v.lane = from.Kind == trace.Client || to.Kind == trace.Client
 	kind := vocab.KindOf(s.trace, &v.event)
 	if v.form = formOf(e.Kind, kind, from.Kind == trace.Client); kind.IsReport() {

@@ -84,6 +84,8 @@ func (n *node) wordsInBand(p *paint.Pen) {
 		words = []paint.Word{paint.Say(draw.SansSemi, draw.Text, "Stuck: try "+strconv.Itoa(k.Try))}
 	} else if words == nil && n.stale {
 		words = []paint.Word{paint.Say(draw.SansSemi, draw.Text, "STALE")}
+	} else if words == nil {
+		words = n.machine.Words()
 	}
 	n.scene.belowInBand(p, n.place, words)
 }

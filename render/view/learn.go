@@ -86,8 +86,12 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	case f.Tablet != "" || f.Diagram == query.NoDiagram && len(r.Servers) > 0:
 		r.Kind, r.TallServers = plan.Servers, f.Tablet != ""
 		return r, f.Diagram != query.MembersDiagram && len(r.Servers) > 0
+	case f.Diagram == query.ValuesDiagram || f.Diagram == query.NoDiagram && state.HasValues():
+		r.Values = plan.ValuesAlone
 	case f.Diagram == query.NoDiagram:
 		return r, true
+	case f.Diagram == query.LogDiagram && state.HasValues():
+		r.Values = plan.ValuesBeside
 	}
 	r.Kind = plan.Rows
 	return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || subject == 0 || slices.Contains(r.Members, subject))
@@ -225,6 +229,9 @@ func (n *node) serverCard(p *paint.Pen) {
 	title := draw.Box(area.Min.X+10, area.Min.Y+4, area.Dx()-20, paint.LineHeight)
 	title.Min.X += p.Write(title, draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(ink)}, n.id) + paint.WordGap
 	words := n.life()
+	if words == nil {
+		words = n.machine.Words()
+	}
 	if cut := n.cutFrom(); words == nil && cut != "" {
 		if words = []paint.Word{paint.Say(draw.SansSemi, draw.Text, "Cut from "+cut)}; paint.LineWidth(words) > title.Dx() {
 			words[0].Text = "Cut"
@@ -232,7 +239,9 @@ func (n *node) serverCard(p *paint.Pen) {
 	} else if words == nil {
 		words = []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "tablet server")}
 	} else if paint.LineWidth(words) > title.Dx() {
-		words[0].Text = n.process.String()
+		if words[0].Text = n.process.String(); n.process == trace.Running && n.machine.ClockOff() {
+			words = []paint.Word{{Glyph: paint.ClockGlyph}}
+		}
 	}
 	if span := paint.LineWidth(words); span <= title.Dx() {
 		p.Line(title.Max.X-span, title.Min.Y, words)

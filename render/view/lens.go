@@ -29,7 +29,7 @@ func (n *node) opinionWords() []paint.Word {
 		}
 	case opinion == query.PresumedDown:
 		text = "counts as down"
-	case opinion == query.PresumedAlive && (s.model.Wall || n.place.Kind == trace.Member):
+	case opinion == query.PresumedAlive && (s.model.Wall || query.MayRunPaxos(s.trace, n.place.Node)):
 		text = "counts as up"
 	case since != trace.NoEvent && n.place.Kind == trace.TabletServer:
 		text = "up " + paint.Elapsed(max(0, s.now()-s.trace.TimeOf(since))) + " ago"

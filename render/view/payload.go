@@ -25,7 +25,7 @@ func (v *moving) line() draw.Token {
 	switch {
 	case v.form == refusal:
 		return draw.Alarm
-	case v.event.Term == 0 || v.event.Group == 0:
+	case v.event.Term == 0 || v.event.Group == 0 || v.colorless:
 		return draw.Muted
 	}
 	return draw.Term(v.event.Term)

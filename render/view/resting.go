@@ -2,6 +2,7 @@ package view
 
 import (
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -41,6 +42,9 @@ func (m *Model) Prominence(send trace.EventID) query.Prominence {
 	if e.Node == e.Peer { // it has no way to travel, so time must not wait for it
 		return query.Hidden
 	}
+	if m.Focus.Diagram == query.ValuesDiagram && t.Node(e.Node).Kind != trace.Client && t.Node(e.Peer).Kind != trace.Client && !m.aboutValues(send) {
+		return query.Hidden
+	}
 	if m.Focus.Diagram == query.MapDiagram && m.About != nil && e.Group == m.group() && send != query.MessageOf(t, *m.About) &&
 		vocab.KindOf(t, &t.Events[vocab.RequestOf(t, send)]) == vocab.Append {
 		return max(p, query.Faint)
@@ -56,6 +60,23 @@ func (m *Model) Prominence(send trace.EventID) query.Prominence {
 		return max(p, query.Faint)
 	}
 	return p
+}
+
+// aboutValues reports whether a message between members makes sense to somebody who knows nothing of raft. Its heartbeats, its votes and the appends
+// that bring no value do not.
+func (m *Model) aboutValues(send trace.EventID) bool {
+	t := m.Cursor.Trace()
+	id := vocab.RequestOf(t, send)
+	switch request := &t.Events[id]; vocab.KindOf(t, request) {
+	case vocab.Vote, vocab.PreVote:
+		return false
+	case vocab.Append:
+		entries := m.State().LogAt(id, request.Node, request.Group).Entries(request.Index)
+		return t.Events[send].Kind != trace.Refusal && len(entries) > 0 && entries[0].Name != vocab.NoOp
+	default:
+		label := t.Text(request.Text)
+		return request.Group == 0 && request.Kind != trace.Heartbeat || vocab.ChecksRead(label) || strings.HasPrefix(label, vocab.ForwardLabel)
+	}
 }
 
 // resting lets messages that have arrived stay on their way, where a still picture would otherwise not say what brought a state

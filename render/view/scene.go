@@ -7,9 +7,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/cassandra"
 	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/machine"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -21,6 +23,7 @@ type scene struct {
 	model   *Model
 	layout  Layout
 	trace   *trace.Trace
+	traits  *trace.Traits
 	group   trace.GroupID
 	nodes   []node
 	clients []client
@@ -41,33 +44,36 @@ type scene struct {
 
 // node is one master or tablet server as it is drawn.
 type node struct {
-	scene   *scene
-	place   Place
-	id      string
-	state   *trace.NodeState
-	group   *trace.GroupState // nil when nothing is known
-	process trace.Process
-	since   trace.Time // of the process state
-	guessed bool       // no line tells of it
-	ended   bool       // it ended because it was told to
-	perhaps bool       // it may have run in its pause
-	role    trace.Role
-	born    bool   // anything is known
-	term    uint32 // or the ballot of Paxos that it has promised to keep to
-	ballot  bool
-	known   bool // the term is
-	stale   bool
-	later   uint32  // of a stale leader: the highest term that has had a leader
-	timer   float32 // what is left of the election timer, 0 to 1; negative when stopped
-	pile    []trace.EventID
-	told    trace.EventID // the last report of a tablet server that the leading master took in, NoEvent if that was long ago
-	tasks   kudu.Tasks    // of a master
+	scene    *scene
+	place    Place
+	id       string
+	state    *trace.NodeState
+	group    *trace.GroupState // nil when nothing is known
+	process  trace.Process
+	since    trace.Time // of the process state
+	guessed  bool       // no line tells of it
+	ended    bool       // it ended because it was told to
+	perhaps  bool       // it may have run in its pause
+	powerCut bool       // it crashed because its power was cut
+	machine  machine.Machine
+	role     trace.Role
+	born     bool   // anything is known
+	term     uint32 // or the ballot of Paxos that it has promised to keep to
+	ballot   bool
+	known    bool // the term is
+	stale    bool
+	later    uint32  // of a stale leader: the highest term that has had a leader
+	timer    float32 // what is left of the election timer, 0 to 1; negative when stopped
+	pile     []trace.EventID
+	told     trace.EventID // the last report of a tablet server that the leading master took in, NoEvent if that was long ago
+	tasks    kudu.Tasks    // of a master
 }
 
 func (m *Model) scene(layout Layout) *scene {
 	s := &m.memory().scene
 	s.reset()
 	s.model, s.layout, s.trace, s.group = m, layout, m.Cursor.Trace(), m.group()
+	s.traits = vocab.TraitsOf(s.trace)
 	s.routes = slices.Grow(s.routes[:0], layout.routes())[:layout.routes()]
 	clear(s.routes)
 	if !m.lens() {
@@ -101,18 +107,29 @@ func (s *scene) reset() {
 	}
 }
 
+// valuesOnly reports whether the picture leaves out roles, terms and logs.
+func (s *scene) valuesOnly() bool {
+	return s.layout.plan != nil && s.model.Focus.Diagram == query.ValuesDiagram
+}
+
 // now is the cursor's instant. A run that has ended stands still, also where another one goes on beside it.
 func (s *scene) now() trace.Time { return min(s.model.At, s.trace.End()) }
 
 func (s *scene) node(p Place) node {
 	c := s.model.Cursor
 	n := node{scene: s, place: p, id: s.trace.Node(p.Node).Name, state: c.Node(p.Node), timer: -1, told: trace.NoEvent}
-	n.group = n.state.In(s.group)
+	if !s.valuesOnly() {
+		n.group = n.state.In(s.group)
+	}
+	if (s.traits.Disks || s.traits.Clocks) && !s.model.lens() { // no process knows that its clock is off
+		n.machine = machine.Of(s.model.State(), p.Node, s.now())
+	}
 	n.process = trace.Process(n.state.Process.V)
 	if n.state.Process.Known() {
 		n.since, n.born = s.trace.TimeOf(n.state.Process.Source), true
 		n.guessed = s.trace.Events[n.state.Process.Source].Prov == trace.Inferred
 		n.ended, n.perhaps = s.trace.ShutDown(n.state.Process.Source), s.trace.Doubtful(n.state.Process.Source)
+		n.powerCut = s.trace.Text(s.trace.Events[n.state.Process.Source].Text) == vocab.PoweredOff
 	}
 	if n.group != nil {
 		n.born = n.born || n.group.Role.Known()
@@ -120,7 +137,7 @@ func (s *scene) node(p Place) node {
 		term, ok := n.group.Term.Get()
 		n.term, n.known = uint32(term), ok
 		n.timer = n.timerLeft()
-	} else if p.Kind == trace.Member {
+	} else if query.MayRunPaxos(s.trace, p.Node) {
 		n.term, n.ballot = cassandra.Promised(s.trace, n.state)
 		n.known = n.ballot
 	}
@@ -133,7 +150,7 @@ func (s *scene) node(p Place) node {
 	if !p.tabletServer() {
 		n.tasks = kudu.ReadTasks(s.trace, n.state, s.group)
 	}
-	if n.process == trace.Crashed {
+	if n.process == trace.Crashed && !s.valuesOnly() {
 		n.role = s.roleBefore(p.Node, n.state.Process.Source)
 	}
 	return n
@@ -349,6 +366,9 @@ func (n *node) belief() string {
 		return ""
 	}
 	if n.group == nil || !n.group.Role.Known() {
+		if !query.MayRunPaxos(n.scene.trace, n.place.Node) {
+			return ""
+		}
 		return cassandra.Says(n.scene.trace, n.state)
 	}
 	term := strconv.FormatUint(uint64(n.term), 10)

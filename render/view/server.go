@@ -269,6 +269,8 @@ func (n *node) stateWords() []paint.Word {
 		return n.opinionWords()
 	case life != nil:
 		return life
+	case n.machine.ClockOff():
+		return n.machine.Words()
 	case n.group == nil || !n.group.Role.Known():
 		return []paint.Word{paint.Say(draw.SansMedium, draw.Muted, n.doing())}
 	}

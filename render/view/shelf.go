@@ -22,6 +22,10 @@ func (n *node) shelves(p *paint.Pen, memoryTop, diskTop float32) {
 		}
 		return
 	}
+	if !n.scene.traits.Raft && !n.scene.traits.Ballots {
+		n.plainShelves(p, memoryTop, diskTop)
+		return
+	}
 	told := func(c trace.Cell) bool { return c.Group == n.group.Group }
 	if n.group == nil || !slices.ContainsFunc(n.state.Cells, told) {
 		return
@@ -40,6 +44,27 @@ func (n *node) shelves(p *paint.Pen, memoryTop, diskTop float32) {
 	n.row(p, diskTop, disk, false)
 }
 
+// plainShelves draws the cell that changed last on each shelf, of a system whose cells have no known meaning.
+func (n *node) plainShelves(p *paint.Pen, memoryTop, diskTop float32) {
+	latest := map[trace.Shelf]trace.Cell{}
+	for _, c := range n.state.Cells {
+		if had, ok := latest[c.Shelf]; !ok || c.Source >= had.Source {
+			latest[c.Shelf] = c
+		}
+	}
+	words := func(sign paint.Glyph, c trace.Cell) []paint.Word {
+		t := n.scene.trace
+		key, _ := vocab.Value.Name(t.Text(c.Key))
+		return []paint.Word{{Glyph: sign, Gap: paint.RowGap}, paint.Mono(draw.Muted, paint.Clip(key, 12)), paint.Mono(draw.Text, paint.Clip(t.Text(c.Text), 16))}
+	}
+	if c, ok := latest[trace.Memory]; ok {
+		n.row(p, memoryTop, words(paint.TrayGlyph, c), true)
+	}
+	if c, ok := latest[trace.Disk]; ok {
+		n.row(p, diskTop, words(paint.LockGlyph, c), false)
+	}
+}
+
 func (n *node) row(p *paint.Pen, top float32, words []paint.Word, memory bool) {
 	span := paint.Ceil(paint.LineWidth(words) + 2*paint.RowPadding)
 	left := p.Within(n.place.At.X-span/2, span)
@@ -56,7 +81,7 @@ func (n *node) row(p *paint.Pen, top float32, words []paint.Word, memory bool) {
 	p.Marks.Add(mark)
 }
 
-// memoryWords lists the tables in memory, or the believed leader, or says that there is nothing.
+// memoryWords lists the tables or values in memory, or the believed leader, or says that there is nothing.
 func (n *node) memoryWords() []paint.Word {
 	words := []paint.Word{{Glyph: paint.TrayGlyph, Gap: paint.RowGap}}
 	if n.process == trace.Crashed {
@@ -68,7 +93,16 @@ func (n *node) memoryWords() []paint.Word {
 	if tables := kudu.Tables(n.scene.trace, n.state); tables != nil {
 		return append(words, tables...)
 	}
+	if values := n.scene.model.State().Values(n.place.Node, n.scene.group); len(values) > 0 {
+		latest := slices.MaxFunc(values, func(a, b query.Value) int { return int(a.Source - b.Source) })
+		if words = append(words, paint.Mono(draw.Text, paint.Clip(latest.String(), 18))); len(values) > 1 {
+			words = append(words, paint.Mono(draw.Muted, "+"+strconv.Itoa(len(values)-1)))
+		}
+		return words
+	}
 	switch leader, ok := n.believed(); {
+	case n.leads() && !n.scene.traits.Catalog:
+		return append(words, paint.Mono(draw.Muted, "no values"))
 	case n.leads():
 		return append(words, paint.Mono(draw.Muted, "no tables"))
 	case ok:

@@ -74,12 +74,15 @@ func (n *node) sentence() string {
 		if n.ended {
 			return t + " shut down " + span + " ago."
 		}
+		if n.powerCut {
+			return t + " lost power " + span + " ago; its memory is empty, and what it had not synced is gone."
+		}
 		return t + " crashed " + span + " ago; its memory is empty."
 	case n.process == trace.Paused:
 		if t += " has"; n.perhaps {
 			t += " perhaps"
 		}
-		t += " been paused for " + span
+		t += " been " + map[bool]string{true: "suspended", false: "paused"}[n.machine.Clock.Stopped] + " for " + span
 	}
 	switch b := n.belief(); {
 	case b != "" && n.process == trace.Paused:
@@ -102,7 +105,7 @@ func (n *node) sentence() string {
 	if n.ballot {
 		t += " It has promised ballot " + strconv.FormatUint(uint64(n.term), 10) + "."
 	}
-	t += n.tries()
+	t += n.holds() + n.machine.Sentences() + n.tries()
 	if n.stale {
 		t += " Its term is stale: a leader was elected in term " + strconv.FormatUint(uint64(n.later), 10) + "."
 	}
@@ -112,6 +115,26 @@ func (n *node) sentence() string {
 		t += " " + strconv.Itoa(len(n.pile)) + " messages are unread."
 	}
 	return t
+}
+
+// holds says what values a node has, empty for none.
+func (n *node) holds() string {
+	const most = 8
+	if n.scene.traits.Catalog || n.scene.traits.Ring {
+		return ""
+	}
+	var held []string
+	for i, v := range n.scene.model.State().Values(n.place.Node, n.scene.group) {
+		if i == most {
+			held = append(held, "more")
+			break
+		}
+		held = append(held, v.String()+map[bool]string{true: " (outdated)"}[v.Outdated && !n.scene.model.lens()])
+	}
+	if held == nil {
+		return ""
+	}
+	return " It holds " + strings.Join(held, ", ") + "."
 }
 
 // tries says in words what a master tries again and again, empty for nothing.

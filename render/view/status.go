@@ -64,6 +64,9 @@ func (n *node) remarks() (all []remark.Remark) {
 	if cut := n.cutFrom(); cut != "" {
 		all = append(all, remark.Plain(draw.SansSemi, draw.Text, "Cut from "+cut))
 	}
+	if n.machine.Disk.Syncing { // it is why the node is silent
+		all = append(all, n.diskRemark()...)
+	}
 	task, stuck := n.retrying()
 	switch {
 	case stuck || n.role == trace.Leader:
@@ -86,6 +89,9 @@ func (n *node) remarks() (all []remark.Remark) {
 	if stuck {
 		all = append(all, remark.Plain(draw.SansSemi, draw.AlarmGlyph, "try "+strconv.Itoa(task.Try)+": never sent"))
 	}
+	if all = append(all, signed(paint.ClockGlyph, n.machine.ClockWordings())...); !n.machine.Disk.Syncing {
+		all = append(all, n.diskRemark()...)
+	}
 	if tally := n.tallyWords(); tally != nil {
 		all = append(all, remark.Remark{Words: tally})
 	}
@@ -93,6 +99,22 @@ func (n *node) remarks() (all []remark.Remark) {
 		all = append(all, remark.Plain(draw.SansMedium, draw.Muted, strconv.Itoa(len(n.pile))+" unread"))
 	}
 	return all
+}
+
+func (n *node) diskRemark() []remark.Remark {
+	all := signed(paint.DiskGlyph, n.machine.DiskWordings())
+	if d := n.machine.Disk; d.Syncing {
+		all[0].Meter, all[0].Done = true, d.Progress(n.scene.now())
+	}
+	return all
+}
+
+// signed returns a remark with a sign before it, none without wordings.
+func signed(sign paint.Glyph, wordings []string) []remark.Remark {
+	if wordings == nil {
+		return nil
+	}
+	return []remark.Remark{{Words: []paint.Word{{Glyph: sign, Gap: paint.TagGap}, paint.Say(draw.SansSemi, draw.Text, wordings[0])}, Shorter: wordings[1:]}}
 }
 
 func (n *node) ringRemarks(panels *panel.Panels, ring query.Ring) (all []remark.Remark) {
@@ -135,7 +157,10 @@ func (c *client) status(p *paint.Pen, spot plan.Spot) {
 	case c.invoke == trace.NoEvent:
 		return
 	case c.answer == trace.NoEvent:
-		asked, value := vocab.CarriedValue(paint.Asked(c.scene.text(c.invoke)))
+		asked, value := paint.Asked(c.scene.text(c.invoke)), ""
+		if c.scene.traits.Ballots {
+			asked, value = vocab.CarriedValue(asked)
+		}
 		if style, text = paint.Small(draw.Muted), "waits: "+asked; value != "" {
 			area.Max.Y = min(area.Max.Y, area.Min.Y+2*paint.ChipHeight)
 			remark.Set(p, area, spot.Align, []remark.Remark{remark.Plain(draw.SansMedium, draw.Muted, "wants"), {Value: value}})

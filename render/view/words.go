@@ -50,8 +50,13 @@ func (n *node) life() []paint.Word {
 	if n.perhaps {
 		paused = "Perhaps paused"
 	}
+	if n.machine.Clock.Stopped {
+		paused = "Suspended"
+	}
 	if n.ended {
 		crashed = "Shut down"
+	} else if n.powerCut {
+		crashed = "Power cut"
 	}
 	if span := n.scene.now() - n.since; n.scene.layout.plan != nil && span < 1e6 { // to a learner milliseconds say nothing
 		when = ""
@@ -77,6 +82,9 @@ func (n *node) life() []paint.Word {
 
 func (n *node) lines() lines {
 	l := lines{state: n.life(), belief: n.belief()}
+	if l.state == nil {
+		l.state = n.machine.Words()
+	}
 	if l.state == nil {
 		l.state = n.tallyWords()
 	}

@@ -55,6 +55,7 @@ export interface CatalogueEntry {
   file: string;
   in_course: boolean;
   system: string;
+  system_title: string;
   core: number;
   challenge: boolean;
 }
@@ -93,6 +94,11 @@ export interface Choice {
   label: string;
 }
 
+export interface Clock {
+  percent: number;
+  ahead_us: number;
+}
+
 export interface Completion {
   usage: string;
   choices: Choice[];
@@ -107,6 +113,12 @@ export interface DiagramChoice {
   label: string;
   submenu: string;
   show: string;
+}
+
+export interface Disk {
+  every_us: number;
+  next_us: number;
+  until_us: number;
 }
 
 export interface Distribution {
@@ -271,6 +283,8 @@ export interface Lesson {
   source: string;
   notes: string;
   system: string;
+  traits: Traits;
+  adds_nodes: boolean;
   file: string;
   trace: boolean;
   variant: string;
@@ -371,6 +385,8 @@ export interface Node {
   voters: string[];
   config_index: number;
   rebuilt: Rebuilt | null;
+  disk?: Disk | null;
+  clock?: Clock | null;
   x: number;
   y: number;
 }
@@ -519,6 +535,15 @@ export interface Term {
 export interface TermStart {
   at_us: number;
   term: number;
+}
+
+export interface Traits {
+  raft: boolean;
+  ballots: boolean;
+  ring: boolean;
+  catalog: boolean;
+  disks: boolean;
+  clocks: boolean;
 }
 
 export interface Turn {

@@ -21,6 +21,7 @@ const (
 	DownPeers
 	UnknownPeers
 	TheReplicas // of the key of the latest ballot
+	TheValues
 )
 
 // Belief is what a node holds to be true of a topic, beside what is.
@@ -33,7 +34,9 @@ type Belief struct {
 }
 
 // AboutNodes reports whether the names are those of nodes.
-func (b Belief) AboutNodes() bool { return b.Topic != TablesInMemory && b.Topic != TablesOnDisk }
+func (b Belief) AboutNodes() bool {
+	return b.Topic != TablesInMemory && b.Topic != TablesOnDisk && b.Topic != TheValues
+}
 
 // Beliefs returns the cluster as a node sees it at an instant. The group is that of the masters or members. A crashed node believes
 // nothing.
@@ -54,11 +57,14 @@ func (s State) Beliefs(n trace.NodeID, g trace.GroupID, now trace.Time) (all []B
 		b.judge(s.MemberNames(c.Voters), s.MemberNames(s.LatestConfig(g).Voters), true)
 		all = append(all, b)
 	}
-	switch s.Trace().Node(n).Kind {
-	case trace.Master:
+	switch kind := s.Trace().Node(n).Kind; {
+	case kind == trace.Master:
 		all = slices.Concat(all, s.serverBeliefs(n, now), s.tableBeliefs(n, g))
-	case trace.Member:
+	case kind != trace.Member:
+	case s.HasRing():
 		all = slices.Concat(all, s.replicaBelief(n, now), s.peerBeliefs(n, now))
+	default:
+		all = slices.Concat(all, s.peerBeliefs(n, now), s.valueBeliefs(n, g))
 	}
 	return all
 }
@@ -187,7 +193,7 @@ func (s State) serverBeliefs(n trace.NodeID, now trace.Time) []Belief {
 	return []Belief{b}
 }
 
-// peerBeliefs sorts the peers of a Cassandra node by what it holds of them. Logs tell that of some peers only, so no list is complete.
+// peerBeliefs sorts the peers of a member by what it holds of them. Logs tell that of some peers only, so no list is complete.
 func (s State) peerBeliefs(n trace.NodeID, now trace.Time) []Belief {
 	all := []Belief{Unaware: {Topic: UnknownPeers}, PresumedAlive: {Topic: LivePeers}, PresumedDown: {Topic: DownPeers}}
 	for _, peer := range s.NodesOf(trace.Member) {

@@ -19,6 +19,7 @@ const (
 	MembersDiagram Diagram = "members"
 	BeliefsDiagram Diagram = "beliefs"
 	RingDiagram    Diagram = "ring"
+	ValuesDiagram  Diagram = "values" // Learn then leaves out roles, terms and logs
 )
 
 // Focus is what a viewer is to look at.
@@ -42,9 +43,9 @@ func ParseShow(text string) (Show, error) {
 	switch s.Diagram {
 	case "nodes":
 		s.Diagram = NoDiagram
-	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram:
+	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram, ValuesDiagram:
 	default:
-		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs, ring or nodes", words[0])
+		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs, ring, values or nodes", words[0])
 	}
 	if i := slices.Index(names, "of"); i >= 0 {
 		if names, s.Tablet = names[:i], strings.Join(names[i+1:], " "); s.Tablet == "" || s.Diagram != LogDiagram && s.Diagram != MembersDiagram && s.Diagram != RingDiagram {

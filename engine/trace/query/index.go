@@ -77,6 +77,8 @@ type Index struct {
 	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
 	leaders             map[trace.GroupID]history[struct{}]      // the events that show an election
 	callers             map[trace.NodeID]bool
+	machines            map[trace.NodeID]history[machine]
+	hasValues           bool
 	cache               mapCache
 	rounds              []*round // of Paxos, in the order in which they began
 	ballots             map[uint32]*round
@@ -93,7 +95,8 @@ func (x *Index) At(c *trace.Cursor) State {
 	t := c.Trace()
 	if !t.Extends(x.trace) {
 		*x = Index{members: map[memberKey]*member{}, entries: map[entryKey]string{}, tablets: map[string]history[vocab.TabletName]{},
-			elections: map[trace.GroupID]history[trace.EventID]{}, leaders: map[trace.GroupID]history[struct{}]{}, callers: map[trace.NodeID]bool{}, ballots: map[uint32]*round{}}
+			elections: map[trace.GroupID]history[trace.EventID]{}, leaders: map[trace.GroupID]history[struct{}]{}, callers: map[trace.NodeID]bool{}, ballots: map[uint32]*round{},
+			machines: map[trace.NodeID]history[machine]{}}
 	}
 	x.trace = t
 	for annotations := t.Annotations(); ; x.events++ {
@@ -131,6 +134,8 @@ func (s State) member(n trace.NodeID, g trace.GroupID) member {
 func (x *Index) readEvent(id trace.EventID) {
 	e := &x.trace.Events[id]
 	x.noteMapChanges(id)
+	x.readMachine(id, e)
+	x.readValues(id)
 	if e.Node == 0 {
 		return
 	}
@@ -153,7 +158,7 @@ func (x *Index) readEvent(id trace.EventID) {
 	}
 	if kind := x.trace.Node(e.Node).Kind; kind == trace.Master {
 		x.readReports(id, e)
-	} else if kind == trace.Member && e.Group == 0 {
+	} else if e.Group == 0 && MayRunPaxos(x.trace, e.Node) {
 		x.readPaxos(id, e)
 	}
 }

@@ -38,9 +38,15 @@ type PaxosCell struct {
 	Source trace.EventID
 }
 
-// HasRing reports whether the trace is of Cassandra.
+// MayRunPaxos reports whether a node's cells and messages are to be read as those of Paxos and gossip, where it has such. A trace
+// that declares no traits can hold the logs of several systems, so there it goes for every member.
+func MayRunPaxos(t *trace.Trace, n trace.NodeID) bool {
+	return t.Node(n).Kind == trace.Member && (t.Header.Traits == nil || t.Header.Traits.Ballots)
+}
+
+// HasRing reports whether the trace has nodes on a ring.
 func (s State) HasRing() bool {
-	return s.Trace().Header.System == "cassandra" && len(s.NodesOf(trace.Member)) > 0
+	return vocab.TraitsOf(s.Trace()).Ring && len(s.NodesOf(trace.Member)) > 0
 }
 
 // Ring returns the ring of a viewer for a key. The defaults of both are those of the latest ballot, else the first node that runs

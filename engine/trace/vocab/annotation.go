@@ -46,3 +46,6 @@ func (n TabletName) String() string {
 	}
 	return n.Table + " #" + strconv.Itoa(n.Number)
 }
+
+// NoOp is the EntryName of the empty entry with which a leader begins its term.
+const NoOp = "no-op"

@@ -110,3 +110,16 @@ func ParseCompactionNote(text string) (index uint64, ok bool) {
 	index, err := strconv.ParseUint(text, 10, 64)
 	return index, err == nil
 }
+
+// The labels of a write that a follower hands to its leader, and of the messages of a read by ReadIndex.
+const (
+	ForwardLabel     = "forward " // followed by the EntryName
+	ReadIndexLabel   = "read index?"
+	ReadIndexAnswer  = "read index " // followed by the index
+	StillLeaderLabel = "still leader?"
+)
+
+// ChecksRead reports whether a label is that of a message by which a read makes sure that it misses no write.
+func ChecksRead(label string) bool {
+	return label == ReadIndexLabel || label == StillLeaderLabel || strings.HasPrefix(label, ReadIndexAnswer)
+}

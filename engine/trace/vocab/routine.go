@@ -34,6 +34,9 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 	e := &t.Events[send]
 	request := &t.Events[RequestOf(t, send)]
 	if request.Kind == trace.Heartbeat {
+		if e.Kind == trace.Refusal && strings.HasPrefix(t.Text(e.Text), "connection ") {
+			return Closing
+		}
 		if e.Kind == trace.Refusal && e.Term > request.Term { // it deposes a leader
 			return NotRoutine
 		}

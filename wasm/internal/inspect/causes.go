@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // causes returns an event and the nearest events that led to it, nearest first. Messages on which nothing was decided are followed
@@ -15,7 +16,7 @@ func causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
 	queue := []trace.EventID{id}
 	for i := 0; i < min(len(queue), mostVisited) && len(found) < mostShown; i++ {
 		at := queue[i]
-		if e := t.Events[at]; i == 0 || t.Reason(at).Rule != "" || !e.Kind.IsSend() && e.Kind != trace.Receive {
+		if e := t.Events[at]; i == 0 || !ordinarySync(t, at) && (t.Reason(at).Rule != "" || !e.Kind.IsSend() && e.Kind != trace.Receive) {
 			found = append(found, at)
 		}
 		for _, cause := range parents(t, at) {
@@ -25,6 +26,12 @@ func causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
 		}
 	}
 	return found
+}
+
+// ordinarySync reports whether an event is the note of a sync that delayed nothing.
+func ordinarySync(t *trace.Trace, id trace.EventID) bool {
+	text := t.Text(t.Events[id].Text)
+	return t.Events[id].Kind == trace.Note && (vocab.SyncBegins.Begins(text) || vocab.SyncEnds.Begins(text)) && !query.Noteworthy(t, id)
 }
 
 const (
@@ -52,7 +59,7 @@ func parents(t *trace.Trace, id trace.EventID) []trace.EventID {
 	case e.Kind == trace.StepDown && e.Cause < 0: // check-quorum
 		return []trace.EventID{latest(t, id, t.At(e.At-recent), func(o trace.Event) bool {
 			return o.Kind == trace.Drop && (o.Node == e.Node || o.Peer == e.Node)
-		})}
+		}), stalled(t, id, func(n trace.NodeID) bool { return n != e.Node })}
 	case e.Kind == trace.Request: // the trace gives a change of role and the requests that it sends the same cause
 		return []trace.EventID{e.Cause, latest(t, id, t.At(e.At-1)+1, func(o trace.Event) bool {
 			return o.Node == e.Node && o.Cause == e.Cause && (o.Kind == trace.PreCampaign || o.Kind == trace.Campaign || o.Kind == trace.Elected)
@@ -72,11 +79,23 @@ func descends(t *trace.Trace, e trace.Event, from trace.EventID) bool {
 
 // silenced returns the last fault, between two events, that kept one node from hearing another.
 func silenced(t *trace.Trace, before trace.EventID, from, to trace.NodeID, since trace.EventID) trace.EventID {
-	return latest(t, before, since, func(e trace.Event) bool {
+	fault := latest(t, before, since, func(e trace.Event) bool {
 		ends := e.Node == from || e.Node == to
 		lost := e.Kind == trace.Drop && (e.Peer == from || e.Peer == to) // a leader sends nothing while it waits for a lost reply
 		return ends && (lost || e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.StepDown)
 	})
+	return max(fault, stalled(t, before, func(n trace.NodeID) bool { return n == from }))
+}
+
+// stalled returns the latest slow sync that one of some nodes was still waiting for at an event, NoEvent for none.
+func stalled(t *trace.Trace, at trace.EventID, of func(trace.NodeID) bool) trace.EventID {
+	const longest = 60_000_000
+	for id := at - 1; vocab.TraitsOf(t).Disks && id >= 0 && t.TimeOf(at)-t.TimeOf(id) < longest; id-- {
+		if w, slow := query.SlowSync(t, id); slow && of(t.Events[id].Node) && t.TimeOf(id)+w.Takes >= t.TimeOf(at) {
+			return id
+		}
+	}
+	return trace.NoEvent
 }
 
 // latest returns the last event between two that matches, NoEvent for none.
@@ -124,12 +143,13 @@ func missed(t *trace.Trace, id trace.EventID, f check.Finding) (events []trace.E
 	return slices.DeleteFunc(events, func(e trace.EventID) bool { return e < 0 })
 }
 
-// faultsDuring returns the latest pauses, crashes and link faults that were in force at some time between two events.
+// faultsDuring returns the latest pauses, crashes, slow syncs and link faults that were in force at some time between two events.
 func faultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventID) {
 	const most = 4
 	stopped := func(id trace.EventID) bool {
 		e := t.Events[id]
-		return e.Kind == trace.Pause || e.Kind == trace.Crash && !query.Absent(t, trace.Crashed, e.At)
+		_, slow := query.SlowSync(t, id)
+		return slow || e.Kind == trace.Pause || e.Kind == trace.Crash && !query.Absent(t, trace.Crashed, e.At)
 	}
 	cursor := t.Cursor()
 	cursor.Seek(from)
@@ -137,6 +157,9 @@ func faultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventI
 		if since := cursor.Node(trace.NodeID(i + 1)).Process.Source; n.Kind != trace.Client && since >= 0 && stopped(since) {
 			faults = append(faults, since)
 		}
+	}
+	if sync := stalled(t, from, func(trace.NodeID) bool { return true }); sync != trace.NoEvent {
+		faults = append(faults, sync)
 	}
 	for id := from; id < to; id++ {
 		if stopped(id) {

@@ -62,12 +62,19 @@ func weight(t *trace.Trace, group trace.GroupID, id trace.EventID) int {
 	switch e := &t.Events[id]; {
 	case e.Group != 0 && e.Group != group, e.At == 0 && (e.Kind == trace.Start || e.Kind == trace.Crash): // how the run begins is no change
 		return 0
+	case e.Kind == trace.Append && fromLeader(t, id) && vocab.TraitsOf(t).Disks: // it is told once it is synced, or if that takes long
+		return 0
+	case acknowledged(t, id) != trace.NoEvent:
+		return 3
 	case e.Kind.IsSend():
 		if query.ProminenceOf(t, id, trace.NoEvent) == query.Shown {
 			return 1
 		}
 		return 0
-	case e.Kind == trace.Note && e.Node != 0 && t.Node(e.Node).Kind == trace.Member: // a Cassandra node notes its decisions only
+	case query.Noteworthy(t, id):
+		if _, slow := query.SlowSync(t, id); slow { // it matters more than the entry that it is for
+			return 4
+		}
 		return 2
 	default:
 		rank := slices.Index([]trace.Kind{trace.Commit, trace.Append, trace.Truncate, trace.Invoke, trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign,
@@ -77,6 +84,23 @@ func weight(t *trace.Trace, group trace.GroupID, id trace.EventID) int {
 		}
 		return 2 + rank
 	}
+}
+
+// fromLeader reports whether a member does something because of an append that it has read.
+func fromLeader(t *trace.Trace, id trace.EventID) bool {
+	send := query.MessageOf(t, id)
+	return send != trace.NoEvent && t.Events[send].Peer == t.Events[id].Node && vocab.KindOf(t, &t.Events[send]) == vocab.Append
+}
+
+// acknowledged returns the append that an event acknowledges behind a sync, else NoEvent.
+func acknowledged(t *trace.Trace, id trace.EventID) trace.EventID {
+	if t.Events[id].Kind != trace.Answer || !vocab.TraitsOf(t).Disks {
+		return trace.NoEvent
+	}
+	if request := vocab.RequestOf(t, id); vocab.KindOf(t, &t.Events[request]) == vocab.Append {
+		return request
+	}
+	return trace.NoEvent
 }
 
 func nameOf(t *trace.Trace, n trace.NodeID) string {
@@ -90,7 +114,13 @@ func nameOf(t *trace.Trace, n trace.NodeID) string {
 func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	t := s.Trace()
 	e := t.Events[c.Event]
+	if request := acknowledged(t, c.Event); request != trace.NoEvent {
+		e.Kind, e.Index = trace.Append, t.Events[request].Index
+	}
+	_, slow := query.SlowSync(t, c.Event)
 	switch text := vocab.WithoutVerb(t.Text(e.Text)); {
+	case slow:
+		return Caption(t, c.Event)
 	case e.Kind == trace.Request && e.Peer != 0:
 		return fmt.Sprintf("%s sends “%s” to %s.", nameOf(t, e.Node), text, nameOf(t, e.Peer))
 	case e.Kind.IsSend() && e.Peer != 0:
@@ -102,7 +132,7 @@ func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	}
 	node, entry := t.Node(e.Node).Name, fmt.Sprintf("entry %d", e.Index)
 	if all := s.LogAt(c.End, e.Node, group).Entries(uint64(e.Index)); len(all) > 0 && all[0].Name != "" {
-		if entry = "“" + all[0].Name + "”"; all[0].Name == "no-op" {
+		if entry = "“" + all[0].Name + "”"; all[0].Name == vocab.NoOp {
 			entry = "the empty entry (no-op) that begins the term"
 		}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/protocol"
@@ -54,7 +55,7 @@ func Message(t *trace.Trace, send trace.EventID) protocol.Message {
 	}
 	if e.Term != 0 {
 		order := "term"
-		if len(t.Groups()) == 0 {
+		if e.Group == 0 && e.Node != 0 && query.MayRunPaxos(t, e.Node) {
 			order = "ballot"
 		}
 		m.Fields[order] = fmt.Sprint(e.Term)
@@ -100,6 +101,9 @@ func Caption(t *trace.Trace, id trace.EventID) string {
 	case e.Kind == trace.Command && t.Reason(id).Rule != "":
 		return t.Reason(id).Rule
 	case e.Node == 0:
+	case e.Kind == trace.Ready && !vocab.TraitsOf(t).Raft:
+	case e.Kind == trace.Ready && !vocab.TraitsOf(t).Catalog:
+		return fmt.Sprintf("%s is elected in term %d and serves requests.", t.Node(e.Node).Name, e.Term)
 	case e.Kind == trace.Ready:
 		return fmt.Sprintf("%s is elected in term %d and serves the catalog.", t.Node(e.Node).Name, e.Term)
 	case e.Kind == trace.ElectionLost: // after a pre-vote the event has the node's old term

@@ -6,6 +6,8 @@ import (
 	"tabletop/engine/catalog"
 	"tabletop/engine/kudu"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // Highlight is an event that deserves a caption. A step of the engine has one at most.
@@ -50,11 +52,23 @@ func (r *Run) rank(e trace.Event) int {
 	switch {
 	case e.Kind == trace.Return && e.Peer != 0 && b.Info(e.Node).ID == kudu.WorkloadClient && b.Text(e.Text) != catalog.NotFound.String():
 		return 0
-	case e.Kind == trace.Note && e.Node != 0 && b.Info(e.Node).Kind == trace.Member: // a Cassandra node notes its decisions only
+	case e.Kind == trace.Note && e.Node != 0 && noteworthy(b, e):
 		return 1
 	case e.Group != 0 && e.Group != r.cluster.Group():
 		return 0
 	}
 	return 1 + slices.Index([]trace.Kind{trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign, trace.ElectionLost, trace.Ready,
 		trace.StepDown, trace.Elected, trace.Return, trace.Crash}, e.Kind)
+}
+
+// noteworthy is query.Noteworthy for a note of the last step, without the end of a sync. A snapshot of the trace for each would cost
+// too much.
+func noteworthy(b *trace.Builder, note trace.Event) bool {
+	if !vocab.SyncBegins.Begins(b.Text(note.Text)) {
+		return !vocab.TraitsIn(b.Header()).Raft && b.Info(note.Node).Kind != trace.Client
+	}
+	return slices.ContainsFunc(b.Node(note.Node).Cells, func(c trace.Cell) bool {
+		w, ok := vocab.ParsePendingWrite(b.Text(c.Text))
+		return ok && b.Text(c.Key) == vocab.KeyPendingWrite && w.Takes >= query.SlowSyncFrom
+	})
 }

@@ -65,6 +65,9 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	return all
 }
 
+// AddsNodes reports whether the system has a command that adds a node.
+func (t Table) AddsNodes() bool { return t.offerFor(sim.AddNode).Name != "" }
+
 // AddNode returns the commands that add a spare node, or why none can be added. Both are empty if only a spare node is missing.
 func (t Table) AddNode() (commands []string, why string) {
 	tr, o := t.Cursor.Trace(), t.offerFor(sim.AddNode)

@@ -56,7 +56,7 @@ func (t Table) For(target protocol.Target) []protocol.Action {
 	actions := []protocol.Action{}
 	node := t.Cursor.Trace().Lookup(target.Node)
 	for _, o := range t.Offers {
-		a := protocol.Action{Verb: o.Name, Label: o.Label, Help: o.Help, Args: []protocol.Argument{}}
+		a := protocol.Action{Verb: o.Name, Label: o.Label, Submenu: o.Submenu, Help: o.Help, Args: []protocol.Argument{}}
 		if a.Label == "" {
 			a.Label, a.Submenu = sentenceCase(o.Name), "More"
 		}
@@ -82,7 +82,11 @@ func (t Table) For(target protocol.Target) []protocol.Action {
 }
 
 func menuOrder(a protocol.Action) int {
-	return slices.Index([]string{"", "Process", "Links", "More"}, a.Submenu)
+	const systemsOwn = 2
+	if order, ok := map[string]int{"": 0, "Process": 1, "Links": 3, "More": 4}[a.Submenu]; ok {
+		return order
+	}
+	return systemsOwn
 }
 
 // bind returns the parameters that a target fills, by index, and whether the verb belongs in its menu.
@@ -146,6 +150,10 @@ func (t Table) bindMessage(a *protocol.Action, params []parameter, send trace.Ev
 // argument offers values for a parameter: the nodes that it takes but one, or what the verb suggests, or usual ones.
 func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Argument {
 	arg := protocol.Argument{Label: sentenceCase(cmp.Or(p.key, p.kind)), Prefix: p.prefix(), Optional: p.optional, Choices: []protocol.Choice{}}
+	if p.optional && p.key == "" && p.kind == strings.ToLower(p.kind) { // a word that is given or left out
+		arg.Closed, arg.Choices = true, []protocol.Choice{{Label: "no"}, {Value: p.kind, Label: "yes"}}
+		return arg
+	}
 	for i, n := range t.Cursor.Trace().Nodes() {
 		if p.accepts(n.Kind) && n.ID != except {
 			arg.Choices = append(arg.Choices, protocol.Choice{Value: n.ID, Label: t.describe(trace.NodeID(i + 1))})
@@ -163,8 +171,10 @@ func (t Table) argument(o engine.Offer, p parameter, except string) protocol.Arg
 	if o.Suggest != nil {
 		values = append(o.Suggest(t.Cursor, word), values...)
 	}
-	for _, v := range values {
-		arg.Choices = append(arg.Choices, protocol.Choice{Value: v, Label: v})
+	for i, v := range values {
+		if !slices.Contains(values[:i], v) {
+			arg.Choices = append(arg.Choices, protocol.Choice{Value: v, Label: v})
+		}
 	}
 	if len(arg.Choices) > 0 {
 		arg.Value = arg.Choices[0].Value

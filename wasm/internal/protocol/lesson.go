@@ -19,8 +19,10 @@ type Lesson struct {
 	Source       string                `json:"source"`
 	Notes        string                `json:"notes"`
 	System       string                `json:"system"`
-	File         string                `json:"file"`  // it was opened from
-	Trace        bool                  `json:"trace"` // a finished trace: nothing can be switched or commanded
+	Traits       Traits                `json:"traits"`
+	AddsNodes    bool                  `json:"adds_nodes"` // a sandbox whose cluster can grow
+	File         string                `json:"file"`       // it was opened from
+	Trace        bool                  `json:"trace"`      // a finished trace: nothing can be switched or commanded
 	Variant      string                `json:"variant"`
 	Variants     []Variant             `json:"variants"`
 	Seed         uint64                `json:"seed"`
@@ -52,6 +54,16 @@ type Lesson struct {
 	BeginsUs     string                `json:"begins_us"`     // logs: when the trace began, in microseconds since 1970 UTC; empty for a simulation
 	Date         string                `json:"date"`          // logs: the day on which it began, 2026-11-21
 	HistoryMarks int                   `json:"history_marks"` // how many marks of a client history can be shown
+}
+
+// Traits is what the system declares of itself, as in trace.Traits.
+type Traits struct {
+	Raft    bool `json:"raft"`
+	Ballots bool `json:"ballots"`
+	Ring    bool `json:"ring"`
+	Catalog bool `json:"catalog"`
+	Disks   bool `json:"disks"`
+	Clocks  bool `json:"clocks"`
 }
 
 type Variant struct {
@@ -119,17 +131,18 @@ type Finding struct {
 
 // CatalogueEntry is one entry of the scene picker.
 type CatalogueEntry struct {
-	ID       string `json:"id"`
-	Heading  string `json:"heading"`
-	Kind     string `json:"kind"`
-	Title    string `json:"title"`
-	Source   string `json:"source"`
-	Chapter  string `json:"chapter"`
-	Own      bool   `json:"own"`       // the user's, and not one of the program's
-	File     string `json:"file"`      // it was opened from; it is gone when the page is loaded again
-	InCourse bool   `json:"in_course"` // a lesson or a challenge
-	System   string `json:"system"`
-	Core     int    `json:"core"` // its place on the core path, from 1; 0 for a scene beside it
+	ID          string `json:"id"`
+	Heading     string `json:"heading"`
+	Kind        string `json:"kind"`
+	Title       string `json:"title"`
+	Source      string `json:"source"`
+	Chapter     string `json:"chapter"`
+	Own         bool   `json:"own"`       // the user's, and not one of the program's
+	File        string `json:"file"`      // it was opened from; it is gone when the page is loaded again
+	InCourse    bool   `json:"in_course"` // a lesson or a challenge
+	System      string `json:"system"`
+	SystemTitle string `json:"system_title"` // its name as people write it
+	Core        int    `json:"core"`         // its place on the core path, from 1; 0 for a scene beside it
 	// Challenge tells an exercise from a lesson.
 	Challenge bool `json:"challenge"`
 }

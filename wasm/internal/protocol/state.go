@@ -56,7 +56,7 @@ type State struct {
 	Undoable   bool                     `json:"undoable"`
 	Focus      []string                 `json:"focus"`     // the ids of the nodes that the stop is about
 	Subject    string                   `json:"subject"`   // the node that was selected at this stop, else About
-	Diagram    string                   `json:"diagram"`   // on the stage: map, log, members, beliefs, or empty
+	Diagram    string                   `json:"diagram"`   // on the stage: map, log, members, beliefs, ring, values, or empty
 	Show       string                   `json:"show"`      // what the viewer has chosen in place of the lesson's diagrams, empty for nothing
 	Rehearsal  bool                     `json:"rehearsal"` // the scene was made from logs that can be shown beside it
 	Challenge  *Challenge               `json:"challenge"` // nil for any other scene
@@ -116,9 +116,25 @@ type Node struct {
 	Log         []LogEntry `json:"log"`    // in the group whose roles are shown, without what is compacted
 	Voters      []string   `json:"voters"` // of its configuration there, by name; empty if the trace does not tell
 	ConfigIndex uint64     `json:"config_index"`
-	Rebuilt     *Rebuilt   `json:"rebuilt"` // nil for a node that has not loaded a catalog with tablets
-	X           float32    `json:"x"`       // on the stage, CSS pixels from its upper left corner
+	Rebuilt     *Rebuilt   `json:"rebuilt"`         // nil for a node that has not loaded a catalog with tablets
+	Disk        *Disk      `json:"disk,omitempty"`  // of a node whose disk is slow or stalls
+	Clock       *Clock     `json:"clock,omitempty"` // of a node whose clock is off
+	X           float32    `json:"x"`               // on the stage, CSS pixels from its upper left corner
 	Y           float32    `json:"y"`
+}
+
+// Disk is how long a node's syncs take. A time is 0 where it is the usual one.
+type Disk struct {
+	EveryUs trace.Time `json:"every_us"`
+	NextUs  trace.Time `json:"next_us"`
+	// UntilUs is when the slow sync that is under way will end, 0 for none.
+	UntilUs trace.Time `json:"until_us"`
+}
+
+// Clock is how a node's own clock differs from true time.
+type Clock struct {
+	Percent int        `json:"percent"`  // its rate; 0 while it stands still
+	AheadUs trace.Time `json:"ahead_us"` // negative if it is behind
 }
 
 // Rebuilt is of how many tablets a master has had a report.

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/player"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/protocol"
@@ -83,7 +84,7 @@ func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.Ev
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
 				if f = stop.Focus(); f.Diagram == query.BeliefsDiagram { // they were one node's, at one moment
-					if f.Diagram = query.LogDiagram; len(run.Trace.Groups()) == 0 {
+					if f.Diagram = query.LogDiagram; vocab.TraitsOf(run.Trace).Ring {
 						f.Diagram = query.RingDiagram
 					}
 				}
@@ -109,7 +110,7 @@ func (d *Display) selection() trace.NodeID {
 func (d *Display) look(p *pane) {
 	run := p.run
 	f, since := lessonFocus(run, p.player)
-	if run.Scene.Sandbox && run.Trace.Header.System == "cassandra" { // it has no stops to ask for its picture
+	if run.Scene.Sandbox && vocab.TraitsOf(run.Trace).Ring { // it has no stops to ask for its picture
 		f.Diagram = query.RingDiagram
 	}
 	var pinned []trace.NodeID
@@ -217,6 +218,9 @@ func (d *Display) Diagrams() []protocol.DiagramChoice {
 	if d.model.Group != 0 {
 		offer("", "Log", query.Show{Diagram: query.LogDiagram})
 		offer("", "Members", query.Show{Diagram: query.MembersDiagram})
+	}
+	if state.HasValues() {
+		offer("", "Values", query.Show{Diagram: query.ValuesDiagram})
 	}
 	const mostTablets = 200 // rows of a list in the page
 	tablets := state.HostedTablets()

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/protocol"
 )
@@ -29,6 +30,9 @@ func (s *Session) Lesson() protocol.Lesson {
 		LanesHeight: d.lanes.Height(), LanesText: strings.Join(d.lanes.Sentences(0), " "),
 		Names: namesOf(r), Do: []string{}, Acts: []protocol.Act{}, Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
+	traits := vocab.TraitsOf(r.Trace)
+	out.Traits = protocol.Traits{Raft: traits.Raft, Ballots: traits.Ballots, Ring: traits.Ring, Catalog: traits.Catalog, Disks: traits.Disks, Clocks: traits.Clocks}
+	out.AddsNodes = sc.Sandbox && s.Menus().AddsNodes()
 	if o := r.Trace.Header.Origin; o.Known {
 		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), dateOf(o, 0)
 	}

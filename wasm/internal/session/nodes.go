@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/inspect"
@@ -42,6 +43,7 @@ func (p *pane) nodes() []protocol.Node {
 			out.Groups = p.groups(state)
 		}
 		p.describeCells(trace.NodeID(i+1), &out)
+		p.describeMachine(trace.NodeID(i+1), &out)
 		out.Stale = out.Role != "" && p.model.State().LaterTerm(trace.NodeID(i+1), p.model.Group) != 0
 		nodes = append(nodes, out)
 	}
@@ -56,6 +58,9 @@ func (p *pane) describeCells(n trace.NodeID, out *protocol.Node) {
 	for _, c := range state.Cells {
 		cell := protocol.Cell{Group: t.Group(c.Group), Shelf: c.Shelf.String(), Key: t.Text(c.Key), Value: t.Text(c.Text),
 			SourceEvent: ordinal(c.Source), SinceUs: t.TimeOf(c.Source), From: view.Source(t, c.Source)}
+		if cell.Key == vocab.KeyPendingWrite && !at.Disk(n).Syncing { // an ordinary sync would only make the shelf flicker
+			continue
+		}
 		cell.Needed = c.Shelf == trace.Memory && slices.Contains(needed, cell.Key)
 		for _, family := range [...]vocab.Family{vocab.Tablet, vocab.Reported, vocab.Replicas, vocab.Replica} {
 			if id, ok := family.Name(cell.Key); ok && at.TabletName(id).Table != "" {
@@ -72,6 +77,19 @@ func (p *pane) describeCells(n trace.NodeID, out *protocol.Node) {
 	if state.In(p.model.Group) != nil {
 		config, _ := at.Config(n, p.model.Group)
 		out.Voters, out.ConfigIndex = append(out.Voters, at.MemberNames(config.Voters)...), config.Index
+	}
+}
+
+// describeMachine adds what is wrong with a node's disk and clock.
+func (p *pane) describeMachine(n trace.NodeID, out *protocol.Node) {
+	at := p.model.State()
+	if d := at.Disk(n); d != (query.Disk{}) {
+		out.Disk = &protocol.Disk{EveryUs: d.Every, NextUs: d.Next, UntilUs: d.Since + d.Write.Takes}
+	}
+	if c := at.Clock(n, p.player.At()); c != (query.Clock{}) {
+		if out.Clock = (&protocol.Clock{AheadUs: c.Ahead}); !c.Stopped {
+			out.Clock.Percent = 100 + c.Gains
+		}
 	}
 }
 

@@ -52,7 +52,7 @@ func (d *Display) compose() {
 	p.model = d.model
 	m := &p.model
 	m.Alone, m.Pointed, m.ActiveClientsOnly = true, p.pointed, !d.run.Scene.Sandbox
-	if d.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram {
+	if d.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
 		if len(m.State().NodesOf(trace.TabletServer)) > 0 {
 			m.Focus.Diagram = query.MapDiagram

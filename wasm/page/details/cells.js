@@ -10,7 +10,7 @@ const few = 8; // and in the lesson
 const meterMost = 30; // segments
 
 // In the order in which they matter to the story: what a master wants and what it needs for that come first.
-const kinds = ["task", "replicas", "reported", "dirty", "server", "master", "table", "tablet", "replica", "row", "promised", "accepted", "committed", "round", "owners"];
+const kinds = ["pending write", "key", "task", "replicas", "reported", "dirty", "server", "master", "table", "tablet", "replica", "row", "promised", "accepted", "committed", "round", "owners"];
 
 // label is how a kind of cell is called on the page, where its key is Kudu's jargon.
 const label = (kind) => (kind === "dirty" ? "to report" : kind);

@@ -101,7 +101,7 @@ export class Inspector {
       ...[m.from, m.to, m.fields.term ?? m.fields.ballot ?? "–", m.queued ? "queued" : "on the wire"].map((text) => el("td", {}, text)));
     fill(this.table,
       el("table", { "aria-rowcount": all.length + 1 }, el("caption", {}, "Messages in flight"),
-        el("thead", {}, el("tr", {}, ...["Message", "From", "To", this.simulator.lesson.system === "cassandra" ? "Ballot" : "Term", "Where"].map((name) => el("th", { scope: "col" }, name)))),
+        el("thead", {}, el("tr", {}, ...["Message", "From", "To", this.simulator.lesson.traits.ballots ? "Ballot" : "Term", "Where"].map((name) => el("th", { scope: "col" }, name)))),
         el("tbody", {}, ...this.pages.of(all).map(row))),
       this.pages.foot(all.length),
       !all.length && el("p", { class: "small muted" }, "None at this instant."),

@@ -1,6 +1,7 @@
 // The nodes in words: a table that says what the stage draws, and the shelves of the selected node.
 
 import { age, freshness, grid } from "./cells.js";
+import { machine } from "./machine.js";
 import { $, Pages, el, fill, svg, tag } from "../lib/dom.js";
 
 export class NodePane {
@@ -35,8 +36,8 @@ export class NodePane {
     const group = this.simulator.lesson.group;
     // who has crashed is a member all the same
     const members = state.nodes.filter((n) => n.role || cell(n, "term", group));
-    // Cassandra has neither roles nor terms
-    const raft = (state.source !== "log" && this.simulator.lesson.system !== "cassandra") || state.nodes.some((n) => n.role || n.term != null);
+    // only raft has roles and terms
+    const raft = (state.source !== "log" && this.simulator.lesson.traits.raft) || state.nodes.some((n) => n.role || n.term != null);
     const columns = [
       ["Role", "", (n) => n.role || (n.kind === "client" ? "client" : "–")],
       ["Voters, leader*", "view", (n) => view(n, members)],
@@ -57,6 +58,7 @@ export class NodePane {
       ...this.identity(n),
       state.source !== "log" && el("div", { class: "faults", role: "group", "aria-label": `Faults of ${n.name}` }, ...this.actions.buttons({ node: n.id }).slice(0, 4),
         !this.simulator.finished && el("button", { type: "button", class: "small-btn", "data-key": "all-actions", onclick: () => this.actions.open({ node: n.id }) }, "All…")),
+      ...machine(n, state),
       ...groups(n),
       ...shelves(n, state, false),
       state.source === "log" && n.kind !== "client" && !n.cells.length && el("p", { class: "small muted" }, `No line so far says what ${n.name} holds in memory or on disk.`),

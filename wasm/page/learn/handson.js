@@ -95,7 +95,8 @@ export class HandsOn {
       button(this.server ? `${label} at ${this.server}` : label, () => this.request(label), { class: "big", "data-key": label }));
     if (!state.live?.sandbox) return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
     if (!state.challenge) {
-      return [...requests, button("+", () => this.act({ type: "add-node" }), { class: "big plus", "aria-label": "Add a node", title: "Add a node" }), this.systems(state)];
+      const plus = this.simulator.lesson.adds_nodes && button("+", () => this.act({ type: "add-node" }), { class: "big plus", "aria-label": "Add a node", title: "Add a node" });
+      return [...requests, plus, this.systems(state)];
     }
     const { length } = state.challenge.hints;
     const hint = () => {
@@ -109,7 +110,7 @@ export class HandsOn {
   systems(state) {
     const sandboxes = this.simulator.catalogue.filter((entry) => !entry.in_course && !entry.own);
     return sandboxes.some((entry) => entry.id === state.scene) && el("div", { class: "switch", role: "group", "aria-label": "System" }, ...sandboxes.map((entry) =>
-      button(entry.system === "etcd" ? "etcd" : entry.system[0].toUpperCase() + entry.system.slice(1), () => this.openScene(entry.id),
+      button(entry.system_title, () => this.openScene(entry.id),
         { class: "", "aria-pressed": String(entry.id === state.scene) })));
   }
 }

@@ -25,7 +25,7 @@ export function withNames(text, state, others) {
     if (i % 2 === 0) return part;
     if (!node) return el("code", {}, part);
     const opens = /[.?!:] $/.test(parts[i - 1]) || (i === 1 && !parts[0]);
-    return part === "A" && opens && !afterNode.test(parts[i + 1]) ? part : el("b", { class: classOf(node), "data-node": node.id }, part);
+    return part === "A" && opens && !afterNode.test(parts[i + 1]) ? part : el("b", { class: classOf(node, state), "data-node": node.id }, part);
   });
 }
 
@@ -37,9 +37,13 @@ export function withNames(text, state, others) {
 export function recolour(box, state) {
   for (const name of /** @type {NodeListOf<HTMLElement>} */ (box.querySelectorAll("[data-node]"))) {
     const node = state.nodes.find((n) => n.id === name.dataset.node);
-    if (node && name.className !== classOf(node)) name.className = classOf(node);
+    if (node && name.className !== classOf(node, state)) name.className = classOf(node, state);
   }
 }
 
-/** @param {Node} node */
-const classOf = (node) => (node.role && node.term !== null ? `node c${node.term % 6}` : "node");
+/**
+ * A picture of values alone has no terms, and its colours mean values.
+ * @param {Node} node
+ * @param {State} state
+ */
+const classOf = (node, state) => (state.diagram !== "values" && node.role && node.term !== null ? `node c${node.term % 6}` : "node");

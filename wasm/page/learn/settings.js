@@ -7,7 +7,7 @@ import { learning } from "../lib/learning.js";
 
 const few = 5;
 /** Settings that change what a learner sees. A scene's others follow in its own order. */
-const telling = ["master-count", "tablet-servers", "read", "check-quorum", "workload", "paxos", "node-count", "replication-factor", "gossip", "echo"];
+const telling = ["master-count", "member-count", "election-timeout", "tablet-servers", "read", "check-quorum", "workload", "paxos", "node-count", "replication-factor", "gossip", "echo"];
 
 let unfolded = false;
 

@@ -9,6 +9,12 @@ import { clock } from "../lib/format.js";
 
 const mostRows = 30;
 
+/** @param {Lesson} lesson */
+function setupHint({ traits }) {
+  if (traits.ballots) return "Setup has the version of Paxos, the number of nodes, and gossip.";
+  return traits.catalog ? "Setup has the number of nodes, read-index and a workload." : "Setup has the number of nodes and the system's settings.";
+}
+
 /**
  * @param {{act: Dispatch, inspect: (event: number) => void}} needs
  * @param {State} state
@@ -26,7 +32,7 @@ export function feed({ act, inspect }, state, lesson) {
       "Play runs the cluster; Step runs to the next thing that happens.",
       "Click a node, a link or a message. Requests are in the client's menu.",
       "Drag a line across the stage to partition the servers.",
-      lesson.system === "cassandra" ? "Setup has the version of Paxos, the number of nodes, and gossip." : "Setup has the number of nodes, read-index and a workload.",
+      setupHint(lesson),
     ].map((hint) => el("li", {}, hint))),
     el("ol", { class: "steps", "aria-label": "What has happened, latest first" }, ...stops.map((s) => el("li", {},
       el("button", { type: "button", "data-key": `stop-${s.event}`, title: "Go to this event", onclick: () => act({ type: "seek", event: s.event }) },

@@ -297,6 +297,13 @@ func madeUp(t *testing.T) (all []*Lesson) {
 		add("cassandra", "nodes "+names("node", n)+"\nclients "+names("c", n/2)+map[int]string{4: "\njoining spare", 9: "\njoining a b c"}[n],
 			"insert 0 red at=node1\nwait 1s\ncrash node2\ninsert 0 blue at=node3\nwait 2s")
 	}
+	for _, n := range []int{1, 2, 5, 7, 9} {
+		script := "wait 3s\nclock-rate M1 150\n"
+		for i := range 7 {
+			script += fmt.Sprintf("put a-rather-long-key-%d a-rather-long-value\nwait 200ms\n", i)
+		}
+		add("etcd", "members "+names("M", n)+"\nclients "+names("c", 1+n%3), script+"stall-disk M1 3s\nput x 1\nwait 1s\nsuspend M1\nwait 1s\npower-off M1\nwait 1s")
+	}
 	return all
 }
 

@@ -14,7 +14,7 @@ import (
 func topicName(t query.Topic) string {
 	return [...]string{query.TheLeader: "Leader", query.TheVoters: "Voters", query.LiveServers: "Live tablet servers",
 		query.TablesInMemory: "Tables in memory", query.TablesOnDisk: "Tables on disk", query.LivePeers: "Counts as up",
-		query.DownPeers: "Counts as down", query.UnknownPeers: "Not in its ring", query.TheReplicas: "Replicas"}[t]
+		query.DownPeers: "Counts as down", query.UnknownPeers: "Not in its ring", query.TheReplicas: "Replicas", query.TheValues: "Values"}[t]
 }
 
 func (d *Diagram) beliefs() (all []query.Belief, title, nothing string) {
@@ -58,6 +58,8 @@ func (d *Diagram) correction(b query.Belief) string {
 		wrong, missing = "Not a replica: ", "Also a replica: "
 	case query.TheVoters:
 		wrong, missing = "No longer a voter: ", "Also a voter: "
+	case query.TheValues:
+		wrong, missing = "Outdated: ", "It does not know of "
 	case query.TablesInMemory, query.TablesOnDisk:
 		wrong, missing = "Deleted or renamed since: ", "It does not know of "
 	}

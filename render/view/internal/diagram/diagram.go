@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 )
@@ -60,6 +61,9 @@ func (d *Diagram) Draw(p *paint.Pen, area draw.Rect) {
 		body.Max.Y = d.drawLogs(body)
 	case query.MembersDiagram:
 		body.Max.Y = d.drawMembers(body)
+	case query.ValuesDiagram:
+		body.Max.Y -= paint.LineHeight
+		body.Max.Y = d.drawValues(body)
 	case query.BeliefsDiagram:
 		d.drawBeliefs(body)
 	case query.RingDiagram:
@@ -94,6 +98,8 @@ func (d *Diagram) Text() (lines []string) {
 		lines = d.logText()
 	case query.MembersDiagram:
 		lines = d.membersText()
+	case query.ValuesDiagram:
+		lines = d.valuesText()
 	case query.BeliefsDiagram:
 		lines = d.beliefsText()
 	case query.RingDiagram:
@@ -162,6 +168,10 @@ func (d *Diagram) ago(e trace.EventID) string {
 func (d *Diagram) condition(n trace.NodeID) string {
 	process, started := d.Process(n)
 	source := d.Node(n).Process.Source
+	text := ""
+	if started {
+		text = d.Trace().Text(d.Trace().Events[source].Text)
+	}
 	switch {
 	case !started && !d.Logged():
 		return paint.Unstarted
@@ -169,6 +179,8 @@ func (d *Diagram) condition(n trace.NodeID) string {
 		return ""
 	case d.Trace().ShutDown(source):
 		return trace.ShutDown
+	case text == vocab.Suspended || text == vocab.PoweredOff:
+		return text
 	case d.Trace().Events[source].Prov == trace.Inferred:
 		return process.String() + " (inferred)"
 	}

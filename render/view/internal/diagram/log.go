@@ -164,7 +164,7 @@ func (l *logs) column(i int, first draw.Rect, pitch float32) {
 		case len(entries) > 0 && entries[0].Index == index:
 			e := entries[0]
 			entries = entries[1:]
-			l.entry(e, box)
+			l.entry(e, box, l.Disk(n).Pending(index))
 			conflicts := exists && committed.Term != e.Term
 			if conflicts {
 				l.pen.Mark(legend.Conflict, box, 0)
@@ -222,13 +222,16 @@ func (l *logs) earlier(log query.Log, box draw.Rect) {
 	l.pen.Write(paint.Inset(box, 3), paint.Centred(paint.Small(draw.Muted)), "entries "+words, words)
 }
 
-func (l *logs) entry(e query.Entry, box draw.Rect) {
+func (l *logs) entry(e query.Entry, box draw.Rect, unsynced bool) {
 	term, mark, ink := uint32(e.Term), legend.Uncommitted, draw.Text
 	if e.Committed {
 		mark, ink = legend.Committed, draw.TermInk(term)
 	}
 	if e.Applied {
 		mark = legend.Applied
+	}
+	if unsynced {
+		mark, ink = legend.Unsynced, draw.Text
 	}
 	l.pen.Mark(mark, box, draw.Term(term))
 	inside := draw.Rect{Min: box.Min.Add(4, 0), Max: box.Max.Add(-3, 0)}
@@ -295,7 +298,7 @@ func (d *Diagram) logText() []string {
 			parts = append(parts, "its log ends at index "+number(log.Last))
 		}
 		for _, e := range log.Entries(l.from) {
-			parts = append(parts, entryText(e))
+			parts = append(parts, entryText(e)+map[bool]string{true: ", not yet on disk"}[d.Disk(n).Pending(e.Index)])
 		}
 		for index := max(l.from, log.Last+1); index <= l.to; index++ {
 			if e, ok := l.committed[index]; ok {

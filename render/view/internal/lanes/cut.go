@@ -3,15 +3,16 @@ package lanes
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
-// cut notes from when to when each master was cut off.
+// cut notes from when to when each master or raft member was cut off.
 func (b *laneBuilder) cut(id trace.EventID, at trace.Time) {
 	t := b.lanes.trace
 	all := query.LinkFaults(t, id)
 	for i := range b.lanes.rows {
 		r := &b.lanes.rows[i]
-		if r.node == 0 || t.Node(r.node).Kind != trace.Master {
+		if r.node == 0 || !vocab.TraitsOf(t).Raft || t.Node(r.node).Kind != trace.Master && t.Node(r.node).Kind != trace.Member {
 			continue
 		}
 		_, off := query.CutOff(t, all, r.node)

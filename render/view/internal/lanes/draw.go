@@ -45,6 +45,7 @@ func (m *Instant) Draw(list *draw.List, l *Lanes, area draw.Rect, z Zoom) legend
 	list.Clip(draw.Rect{Min: draw.Point{X: f.left, Y: area.Min.Y + laneAxis}, Max: draw.Point{X: f.right, Y: area.Max.Y}})
 	f.traffic()
 	for i := f.clients; i < len(l.rows); i++ {
+		f.syncs(i)
 		f.labels(i)
 		f.cuts(i)
 	}

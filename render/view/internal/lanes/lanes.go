@@ -47,6 +47,7 @@ type lane struct {
 	tries     []attempt
 	forgot    map[trace.Time]vocab.Rebuilt // what a crash took from a leader's memory
 	cuts      [][2]trace.Time              // when a master reached no other
+	syncs     [][2]trace.Time              // when it waited for a slow disk
 }
 
 // operation is what a lane keeps of a client's operation; end is NoEvent while it is open.
@@ -65,6 +66,8 @@ type Interval struct {
 	GuessedProcess, GuessedRole  bool // from an event that was inferred
 	ShutDown                     bool // its process ended because it was told to
 	Doubtful                     bool // it may have run in its pause
+	Suspended                    bool // its clock stands still in its pause
+	PoweredOff                   bool // it crashed because its power was cut
 	Stale                        bool // it runs and leads, and a later leader was elected
 }
 
@@ -121,7 +124,7 @@ func (b *laneBuilder) read(id trace.EventID) {
 			b.lanes.calls = append(b.lanes.calls, id)
 		}
 	}
-	if t := b.lanes.trace; e.Kind == trace.Drop && e.Cause >= 0 && e.Node != 0 && t.Node(e.Node).Kind == trace.Member && t.Arrival(e.Cause) != id {
+	if t := b.lanes.trace; e.Kind == trace.Drop && e.Cause >= 0 && e.Node != 0 && query.MayRunPaxos(t, e.Node) && t.Arrival(e.Cause) != id {
 		if b.lanes.filtered == nil {
 			b.lanes.filtered = map[trace.EventID]bool{}
 		}
@@ -129,6 +132,9 @@ func (b *laneBuilder) read(id trace.EventID) {
 	}
 	if e.Kind == trace.Command {
 		b.cut(id, e.At)
+	}
+	if e.Node != 0 && (e.Kind == trace.Note || e.Kind == trace.Crash) {
+		b.sync(id, e)
 	}
 	cluster, changed := 0, false
 	for _, c := range b.lanes.trace.Changes(id) {
@@ -140,6 +146,7 @@ func (b *laneBuilder) read(id trace.EventID) {
 			b.change(c, e.Prov == trace.Inferred)
 			if n := &b.now[c.Node-1]; c.Field == trace.FieldProcess {
 				n.ShutDown, n.Doubtful = b.lanes.trace.ShutDown(id), b.lanes.trace.Doubtful(id)
+				n.Suspended, n.PoweredOff = b.lanes.trace.Text(e.Text) == vocab.Suspended, b.lanes.trace.Text(e.Text) == vocab.PoweredOff
 			}
 			cluster, changed = b.lanes.trace.Node(c.Node).Cluster, true
 			b.note(c.Node, e.At)
@@ -341,6 +348,11 @@ func (l *Lanes) Sentences(ahead trace.Time) []string {
 				tell("from " + seconds(v.From, 3) + " s " + words)
 			}
 		}
+		for _, s := range r.syncs {
+			if !hidden(s[1]) {
+				tell("from " + seconds(s[0], 3) + " s a sync of " + paint.Elapsed(s[1]-s[0]))
+			}
+		}
 		if r.crew != nil && ahead == 0 {
 			for _, words := range l.tell(r) {
 				tell(words)
@@ -386,7 +398,18 @@ func (v Interval) words() string {
 		words += " (inferred)"
 	}
 	if v.HasProcess && v.Process != trace.Running {
-		words = strings.TrimSuffix(v.Process.String()+", "+words, ", ")
+		words = strings.TrimSuffix(v.process()+", "+words, ", ")
 	}
 	return words
+}
+
+// process names the state of the process.
+func (v Interval) process() string {
+	switch {
+	case v.Suspended:
+		return vocab.Suspended
+	case v.PoweredOff:
+		return vocab.PoweredOff
+	}
+	return v.Process.String()
 }

@@ -25,7 +25,7 @@ func (f *laneFrame) labels(row int) {
 		lasted, to := f.lasted(v.From, span, to)
 		crashed := v.HasProcess && v.Process == trace.Crashed
 		if crashed {
-			words := "crashed"
+			words := v.process()
 			if v.ShutDown {
 				words = trace.ShutDown
 			} else if v.GuessedProcess {
@@ -51,7 +51,7 @@ func (f *laneFrame) labels(row int) {
 		}
 		switch {
 		case v.HasProcess && v.Process == trace.Paused:
-			words := "paused " + lasted
+			words := v.process() + " " + lasted
 			if v.Doubtful {
 				words = "perhaps " + words
 			} else if v.GuessedProcess {

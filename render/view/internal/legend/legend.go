@@ -21,6 +21,9 @@ const (
 	Timer
 	Paused
 	Crashed
+	PowerCut
+	SlowDisk
+	WrongClock
 	Subject
 	BelievedLeader
 	Mistaken
@@ -48,10 +51,14 @@ const (
 	Applied
 	Committed
 	Uncommitted
+	Unsynced
 	EntryMissing
 	Conflict
 	Match
 	Truncated
+	Value
+	WaitingValue
+	OutdatedValue
 	NaturalReplica
 	PendingReplica
 	OutsideRing
@@ -63,6 +70,7 @@ const (
 	LaneCandidate
 	LanePaused
 	LaneCrashed
+	LaneSync
 	LaneInferred
 	LaneOperation
 	LaneWarnings
@@ -87,6 +95,9 @@ func (m Mark) Entry() Entry {
 		Timer:          {"Arc", "what is left of the election timeout"},
 		Paused:         {"Hatching", "paused: it keeps its memory and hears nothing"},
 		Crashed:        {"Dashed outline", "not running: its memory is gone, its disk is kept"},
+		PowerCut:       {"Power sign", "its power was cut: what its disk had not synced is gone too"},
+		SlowDisk:       {"Disk on a node", "its disk is slow or stalls; the ring around it closes as a sync goes on"},
+		WrongClock:     {"Clock on a node", "its clock runs at a wrong rate, stands still, or is behind"},
 		Subject:        {"Corners", "the node to look at"},
 		BelievedLeader: {"Outlined hexagon", "whom the node of the lens takes for the leader"},
 		Mistaken:       {"Cross in a ring", "the node of the lens is wrong about this one"},
@@ -112,10 +123,14 @@ func (m Mark) Entry() Entry {
 		Applied:         {"Entry with a tick", "applied"},
 		Committed:       {"Filled entry", "committed"},
 		Uncommitted:     {"Dashed entry", "uncommitted"},
+		Unsynced:        {"Hatched entry", "not yet on disk"},
 		EntryMissing:    {"Entry with a cross", "missing"},
 		Conflict:        {"Entry with a double outline", "conflicts"},
 		Match:           {"Triangle", "match index"},
 		Truncated:       {"Zigzag in a log", "truncated"},
+		Value:           {"Filled box", "a node's value"},
+		WaitingValue:    {"Dashed box", "received, not yet in effect"},
+		OutdatedValue:   {"Value with a double outline", "outdated"},
 		NaturalReplica:  {"Filled disc on the ring", "replica"},
 		PendingReplica:  {"Dashed disc on the ring", "pending"},
 		OutsideRing:     {"Dotted disc on the ring", "not in this ring"},
@@ -129,6 +144,7 @@ func (m Mark) Entry() Entry {
 		LaneCandidate: {"Zigzag in the lanes", "a candidate"},
 		LanePaused:    {"Hatched bar in the lanes", "a pause"},
 		LaneCrashed:   {"Cross in the lanes", "a crash"},
+		LaneSync:      {"Dotted frame in the lanes", "the node waits for a slow disk"},
 		LaneInferred:  {"Dots and dashes in the lanes", "inferred: no line says so"},
 		LaneOperation: {"Bar in a client's lane", "an operation, from call to answer"},
 		LaneWarnings:  {"Small bars under a lane", "warnings and errors in its log; higher for more"},
@@ -137,6 +153,8 @@ func (m Mark) Entry() Entry {
 
 // Set is a set of marks.
 type Set uint64
+
+const _ Set = 1 << (marks - 1) // does not compile once the marks outnumber the bits
 
 // Add adds a mark.
 func (s *Set) Add(m Mark) { *s |= 1 << m }

@@ -55,6 +55,15 @@ func Sentence(t *trace.Trace, id trace.EventID) string {
 		told = "$node is " + paint.Unstarted
 	case t.ShutDown(id):
 		told = "$node shuts down"
+	case e.Kind == trace.Crash && text == vocab.PoweredOff:
+		told = "$node loses power"
+	case e.Kind == trace.Pause && text == vocab.Suspended:
+		told = "$node is suspended, and its clock stands still"
+	case e.Kind == trace.Note && (vocab.SyncBegins.Begins(text) || vocab.SyncEnds.Begins(text) || vocab.SyncLost.Begins(text)):
+		if told = "$node $text"; query.Noteworthy(t, id) && vocab.SyncBegins.Begins(text) {
+			w, _ := query.SlowSync(t, id)
+			told += ", which will take " + trace.Duration(w.Takes)
+		}
 	case e.Kind == trace.VoteDenied && e.Cause >= 0 && t.Text(t.Events[e.Cause].Text) == vocab.PreVote.String():
 		told = "$node refuses $peer a pre-vote$in$why"
 	case e.Kind == trace.Refusal && e.Peer != 0 && t.Node(e.Peer).Kind == trace.Client:

@@ -33,12 +33,15 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 		p.Cross(at, size*0.2, 2.2, draw.AlarmGlyph)
 	case legend.LeftOver:
 		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 2.5}, draw.Point{X: box.Min.X, Y: box.Max.Y}, draw.Point{X: box.Max.X, Y: box.Min.Y})
-	case legend.Differs, legend.Conflict:
+	case legend.Differs, legend.Conflict, legend.OutdatedValue:
 		p.List.Rect(Inset(box, -1), 4, draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 1})
 		p.List.Rect(Inset(box, 1), 3, draw.Style{Stroke: draw.Solid(draw.Alarm), Width: 1})
-	case legend.Applied, legend.Committed:
+	case legend.Applied, legend.Committed, legend.Value:
 		p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(color), Stroke: draw.Solid(draw.NodeLine), Width: 1})
-	case legend.Uncommitted:
+	case legend.Unsynced:
+		p.List.Rect(Inset(box, 1), 4, draw.Style{Fill: draw.Solid(draw.Background), Hatch: draw.Fade(color, 0.28), Stroke: draw.Solid(color), Width: StrokeChip,
+			Dash: draw.Dash{On: 2, Off: 2}})
+	case legend.Uncommitted, legend.WaitingValue:
 		p.List.Rect(Inset(box, 1), 4, draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 3.5, Dash: Dashed})
 		p.List.Rect(Inset(box, 1), 4, draw.Style{Stroke: draw.Solid(color), Width: 2, Dash: Dashed})
 	case legend.EntryMissing:

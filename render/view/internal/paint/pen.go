@@ -85,6 +85,8 @@ const (
 	LeaderGlyph   // tablets that lead
 	FollowerGlyph // and that do not
 	SheetGlyph    // tablets to report
+	DiskGlyph
+	ClockGlyph
 )
 
 func Say(font draw.Font, color draw.Token, text string) Word {
@@ -111,7 +113,7 @@ func (w Word) Width() float32 {
 	switch {
 	case w.Glyph == TrayGlyph:
 		return 14
-	case w.Glyph == LockGlyph:
+	case w.Glyph == LockGlyph || w.Glyph == DiskGlyph || w.Glyph == ClockGlyph:
 		return 12
 	case w.Glyph == CrossGlyph:
 		return 9
@@ -192,6 +194,14 @@ func (p *Pen) Glyph(at draw.Point, g Glyph) {
 		p.List.Circle(at.Add(SquareSize/2, 0), SquareSize/2-1, draw.Style{Stroke: muted, Width: 1.5})
 	case SheetGlyph:
 		p.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, at.Add(4, -4.5), at.Add(SheetWidth, -4.5), at.Add(SheetWidth-4, 4.5), at.Add(0, 4.5))
+	case DiskGlyph:
+		for _, y := range []float32{-5.5, -1.5, 2.5} {
+			p.List.Rect(draw.Box(at.X+0.5, at.Y+y, 11, 3), 1.5, draw.Style{Fill: draw.Solid(draw.Text)})
+		}
+	case ClockGlyph:
+		line, middle := draw.Style{Stroke: draw.Solid(draw.Text), Width: 1.5, Round: true}, at.Add(6, 0)
+		p.List.Circle(middle, 6, line)
+		p.List.Polyline(line, middle.Add(0, -3.2), middle, middle.Add(2.4, 1.4))
 	case HollowGlyph:
 		p.List.Rect(Inset(draw.Box(at.X, at.Y-SquareSize/2, SquareSize, SquareSize), 0.5), 2, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1})
 	}

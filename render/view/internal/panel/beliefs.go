@@ -13,7 +13,7 @@ import (
 // unless the stop is about this node.
 func (p *Panels) drawBeliefs() {
 	headings := map[query.Topic]string{query.TheLeader: "Its leader", query.TheVoters: "Its voters", query.LiveServers: "Live servers",
-		query.TablesInMemory: "In its memory", query.TablesOnDisk: "On its disk"}
+		query.TablesInMemory: "In its memory", query.TablesOnDisk: "On its disk", query.TheValues: "Its values"}
 	for _, s := range p.members() {
 		beliefs := slices.DeleteFunc(p.Beliefs(s.Node, p.Main, p.Now), func(b query.Belief) bool {
 			right := len(b.Wrong)+len(b.Missing) == 0
@@ -49,13 +49,15 @@ func beliefChips(b query.Belief) (chips []chip) {
 		words := "lacks " + name
 		if b.Topic == query.TheLeader {
 			words = "in fact " + name + " leads"
+		} else if b.Topic == query.TheValues {
+			words = "in fact " + name
 		}
 		chips = append(chips, outlined(words, paint.Dashed, draw.Hair, draw.Muted))
 	}
 	if chips == nil && b.AboutNodes() {
 		return []chip{{text: "nobody", ink: draw.Muted}}
 	} else if chips == nil {
-		return []chip{{text: "no tables", ink: draw.Muted}}
+		return []chip{{text: "no " + map[bool]string{true: "values", false: "tables"}[b.Topic == query.TheValues], ink: draw.Muted}}
 	}
 	return chips
 }

@@ -22,6 +22,8 @@ type key struct {
 // keys returns the lines for the marks that were drawn. Those that matter most come first.
 func (p *Panels) keys() []key {
 	all := []key{
+		{mark: legend.Unsynced, words: "not yet on disk"}, {mark: legend.OutdatedValue, words: "outdated"},
+		{mark: legend.WaitingValue, words: "received, not yet in effect"},
 		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: "commit not known here"},
 		{mark: legend.ReplicaLeads, words: "leads the tablet"}, {mark: legend.ReplicaFollows, words: "follows"},
 		{mark: legend.ReplicaNonVoter, words: "has no vote"}, {mark: legend.ReplicaStored, words: "role not known"},
@@ -63,6 +65,8 @@ func (p *Panels) drawSample(k key, box draw.Rect) {
 	switch k.mark {
 	case legend.Committed, legend.Uncommitted: // wide and in colour, or it would look like a replica
 		p.Pen.Mark(k.mark, box, draw.Term(p.term))
+	case legend.Unsynced, legend.WaitingValue, legend.OutdatedValue:
+		p.Pen.Mark(k.mark, box, draw.Muted)
 	case legend.Quorum:
 		if k.dashed {
 			line.Dash = paint.Dashed

@@ -110,14 +110,14 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 		p.write(line, paint.Small(draw.Muted), "its log is empty")
 		return
 	}
-	end := columns[len(columns)-1].box
+	end, disk := columns[len(columns)-1].box, p.Disk(s.Node)
 	corner, entries := middle(s.Panel, end.Max.Y).Min, log.Entries(columns[0].index)
 	for _, c := range columns {
 		box := draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), entryHigh)
 		p.slots[Slot{Node: s.Node, Kind: EntrySlot, Index: c.index}] = paint.Centre(box)
 		switch {
 		case len(entries) > 0 && entries[0].Index == c.index:
-			DrawEntry(p.Pen, box, entries[0])
+			drawEntry(p.Pen, box, entries[0], disk.Pending(c.index))
 			p.term = max(p.term, uint32(entries[0].Term))
 			if p.Pen.Take(box); c.committed != nil && c.committed.Term != entries[0].Term {
 				p.Pen.Mark(legend.Conflict, paint.Inset(box, -2), 0)
@@ -159,13 +159,25 @@ func indexOf(e query.Entry) string { return strconv.FormatUint(e.Index, 10) }
 
 // EntryWidth returns how wide an entry wants to be.
 func EntryWidth(e query.Entry) float32 {
-	return paint.Ceil(min(entryWidest, paint.Measure(paint.Code(0), indexOf(e))+paint.Measure(paint.Strong(0), e.Name)+20))
+	return paint.Ceil(min(entryWidest, paint.Measure(paint.Code(0), indexOf(e))+paint.Measure(paint.Strong(0), e.Name)+20+dividerRoom(e)))
+}
+
+// dividerRoom is the room for a line between index and name, without which entry 2 with x = 1 would read as an equation.
+func dividerRoom(e query.Entry) float32 {
+	if _, writes := query.WrittenValue(e); writes {
+		return 6
+	}
+	return 0
 }
 
 // DrawEntry draws an entry in the colour of its term: filled once it is committed.
-func DrawEntry(p *paint.Pen, box draw.Rect, e query.Entry) {
+func DrawEntry(p *paint.Pen, box draw.Rect, e query.Entry) { drawEntry(p, box, e, false) }
+
+func drawEntry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
 	term, mark, ink := uint32(e.Term), legend.Uncommitted, draw.Text
-	if e.Committed {
+	if unsynced {
+		mark = legend.Unsynced
+	} else if e.Committed {
 		mark, ink = legend.Committed, draw.TermInk(term)
 	} else {
 		p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
@@ -173,5 +185,9 @@ func DrawEntry(p *paint.Pen, box draw.Rect, e query.Entry) {
 	p.Mark(mark, box, draw.Term(term))
 	box = draw.Rect{Min: box.Min.Add(7, 0), Max: box.Max.Add(-5, 0)}
 	box.Min.X += p.Write(box, paint.Code(ink), indexOf(e)) + 5
+	if room := dividerRoom(e); room > 0 {
+		p.List.Rect(draw.Box(paint.Round(box.Min.X), box.Min.Y+5, 1, box.Dy()-10), 0, draw.Style{Fill: draw.Fade(ink, 0.55)})
+		box.Min.X += room
+	}
 	p.Write(box, paint.Strong(ink), e.Name)
 }

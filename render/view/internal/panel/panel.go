@@ -47,6 +47,7 @@ const (
 	RowSlot
 	ReplicaSlot
 	TabletSlot // on a master's disk
+	ValueSlot  // behind a member's values
 )
 
 // Place returns where a slot was drawn.
@@ -63,7 +64,7 @@ func (p *Panels) Draw() {
 		p.drawAcceptors()
 	case p.Plan.Kind == plan.Opened:
 		p.drawMasters()
-	case p.Plan.Kind == plan.Bare:
+	case p.Plan.Kind == plan.Bare || p.Plan.Values == plan.ValuesAlone:
 	case p.Diagram == query.LogDiagram:
 		p.drawLogs()
 	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && p.Plan.Kind == plan.Rows:
@@ -71,7 +72,9 @@ func (p *Panels) Draw() {
 	case p.Diagram == query.MembersDiagram:
 		p.drawMembers()
 	}
-	p.drawServers()
+	if p.drawServers(); p.Plan.Values != plan.NoValues {
+		p.drawValues()
+	}
 }
 
 const lineHigh = 20

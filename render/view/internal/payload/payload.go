@@ -2,6 +2,7 @@
 package payload
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/plan"
 )
 
 // Payload is what a message carries, as the Learn picture draws it.
@@ -19,6 +21,7 @@ type Payload struct {
 	words    string
 	brief    string // in place of the words where they are wider than a server; "" for none
 	entry    *query.Entry
+	written  *query.Value
 	value    string
 	replicas []legend.Mark
 	Slot     panel.Slot // where it goes; of no node if it changes nothing that is drawn
@@ -76,6 +79,13 @@ func (v message) payload() Payload {
 	case kind == vocab.Append:
 		if entries := v.Log(e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
 			out.entry, out.Slot = &entries[0], panel.Slot{Node: e.Peer, Kind: panel.EntrySlot, Index: e.Index}
+			if v.Plan.Values == plan.ValuesAlone {
+				return v.written(entries, out)
+			}
+		}
+	case v.Diagram == query.ValuesDiagram && vocab.ChecksRead(v.trace.Text(request.Text)):
+		if out.words = "anything newer?"; e.Kind == trace.Answer {
+			out.words = "✓ checked"
 		}
 	case vocab.KindOf(v.trace, e).IsReport():
 		return v.report()
@@ -89,11 +99,50 @@ func (v message) payload() Payload {
 		out.words = "my uuid: " + out.words
 	case e.Kind == trace.Answer && v.trace.Node(e.Peer).Kind == trace.Client && v.pollsAfter():
 		out.words = "begun, not yet done"
+	case e.Kind == trace.Answer && v.trace.Node(e.Peer).Kind == trace.Client && v.readKey() != "":
+		read := query.Value{Key: v.readKey(), Text: v.text}
+		if out.words = read.String(); v.Diagram == query.ValuesDiagram {
+			out.written = &read
+		}
 	case v.HasRing():
 		return v.paxos()
 	}
 	out.words = paint.Clip(out.words, 30)
 	return out
+}
+
+// written returns an append as it is drawn where no log is: it goes to its receiver's values, and without terms it is just a value.
+func (v message) written(entries []query.Entry, entry Payload) Payload {
+	value, writes := query.WrittenValue(entries[0])
+	if entry.Slot = (panel.Slot{}); writes {
+		entry.Slot = panel.Slot{Node: v.event.Peer, Kind: panel.ValueSlot}
+	}
+	if v.Diagram != query.ValuesDiagram {
+		return entry
+	}
+	if writes {
+		return Payload{written: &value, Slot: entry.Slot}
+	}
+	return Payload{words: paint.Clip(entries[0].Name, 30)}
+}
+
+// readKey returns the key whose value an answer to a client is, "" for any other answer.
+func (v message) readKey() string {
+	request := vocab.RequestOf(v.trace, v.send)
+	if causes := v.trace.Reason(v.send).Causes; request == v.send && len(causes) > 0 { // the read had to wait
+		request = query.MessageOf(v.trace, causes[0])
+	}
+	if request == trace.NoEvent || v.text == vocab.ResultNotFound || v.text == vocab.ResultTimedOut || v.text == vocab.ResultUnavailable {
+		return ""
+	}
+	o := trace.ParseOperation(v.trace.Text(v.trace.Events[request].Text))
+	if !slices.ContainsFunc(vocab.TraitsOf(v.trace).Operations, func(m trace.OperationModel) bool {
+		return m.Verb == o.Verb && m.Effect == trace.Reads && !slices.Contains(m.Refusals, v.text)
+	}) {
+		return ""
+	}
+	key, _, _ := strings.Cut(o.Target, " ")
+	return key
 }
 
 // pollsAfter reports whether an answer only tells a client that its change has begun, so that it goes on to ask whether it is done.
@@ -163,6 +212,9 @@ func (c Payload) Size() draw.Point {
 	if c.entry != nil {
 		return draw.Point{X: panel.EntryWidth(*c.entry), Y: payloadHigh + 2}
 	}
+	if c.written != nil {
+		return draw.Point{X: panel.ValueWidth(c.written.String()), Y: payloadHigh + 2}
+	}
 	wide := paint.Measure(paint.Strong(0), c.words) + 2*payloadPadding + float32(len(c.replicas))*(payloadMark+4)
 	if c.value != "" {
 		wide += panel.ValueWidth(c.value) + 2
@@ -175,6 +227,10 @@ func (c Payload) Draw(p *paint.Pen, box draw.Rect, line draw.Token) {
 	p.Marks.Add(legend.Message)
 	if c.entry != nil {
 		panel.DrawEntry(p, box, *c.entry)
+		return
+	}
+	if c.written != nil {
+		panel.DrawWritten(p, box, *c.written)
 		return
 	}
 	p.List.Rect(box, payloadHigh/2, draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(line), Width: 2})

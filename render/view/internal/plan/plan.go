@@ -26,6 +26,16 @@ const (
 	WideFrom      = 800
 )
 
+// Values says where the members' values stand in Rows.
+type Values uint8
+
+// The places of values.
+const (
+	NoValues     Values = iota
+	ValuesBeside        // the panel
+	ValuesAlone         // in place of it, and large
+)
+
 // MostClients is how many clients can have a place each.
 const MostClients = 3
 
@@ -35,8 +45,9 @@ type Request struct {
 	Size                      draw.Point
 	Members, Servers, Clients []trace.NodeID // the members of a ring in the order of their tokens
 	Open                      trace.NodeID   // the master of Opened
-	TallServers               bool           // each server shows a log
-	Crowd                     int            // how many clients there are where one stands for all, else 0
+	Values                    Values
+	TallServers               bool // each server shows a log
+	Crowd                     int  // how many clients there are where one stands for all, else 0
 }
 
 // Spot is where a node stands.
@@ -49,6 +60,7 @@ type Spot struct {
 	Status draw.Rect  // for its role and its process; of a client, for what it was told
 	Align  draw.Align // of what stands in Status
 	Panel  draw.Rect  // for its state
+	Values draw.Rect  // for its values
 	Tie    draw.Point // where a line from the node meets a state that stands apart from it; zero for none
 }
 

@@ -45,9 +45,17 @@ func (p *Plan) rows() bool {
 		}
 	case bare:
 		left, right = size.X*0.40, size.X*0.66
+	case p.Values == ValuesAlone:
+		left, right = size.X*0.33, size.X*0.57
 	}
 	if len(p.Clients) == 0 && !p.upright() {
 		left, right = left-clients/2, right-clients/2
+	}
+	if n == 1 && p.Values == ValuesAlone { // its values stand right beside it
+		if p.wide() {
+			left = (left + right) / 2
+		}
+		right = left
 	}
 	p.Walls.Min.X = left - radius - 30
 	top := area.Min.Y + (area.Dy()-pitch*float32(n))/2
@@ -114,6 +122,28 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 		s.Status = between(beside, s.At.Y-6, column-14, bottom+4)
 	default:
 		s.Status = between(beside, top-2, column-14, s.At.Y+6)
+	}
+	return p.withValues(s)
+}
+
+// withValues takes the room for a member's values from its panel: a column at the right, or where that would leave too little, a
+// line below.
+func (p *Plan) withValues(s Spot) Spot {
+	const column, least, below, large = 92, 330, 26, 52
+	switch {
+	case p.Values == ValuesAlone:
+		if s.Values = s.Panel; s.Status.Min.X == s.Panel.Min.X && p.wide() && s.Band.Dy() >= large+2*below { // level with its node, like the others'
+			s.Status = between(s.Status.Min.X, s.Band.Min.Y, s.Status.Max.X, s.At.Y-large/2)
+			s.Values.Min.Y, s.Values.Max.Y = s.At.Y-large/2, s.At.Y+large/2
+		}
+	case p.Values == NoValues:
+	case s.Panel.Dx() >= least:
+		s.Values = between(s.Panel.Max.X-column, s.Band.Min.Y+4, s.Panel.Max.X, s.Band.Max.Y-4)
+		s.Panel.Max.X = s.Values.Min.X - 16
+		s.Status.Max.X = min(s.Status.Max.X, s.Panel.Max.X)
+	case s.Panel.Dy() >= 2*below+4:
+		s.Values = between(s.Panel.Min.X, s.Panel.Max.Y-below, s.Panel.Max.X, s.Panel.Max.Y)
+		s.Panel.Max.Y -= below + 2
 	}
 	return s
 }

@@ -13,6 +13,9 @@ type Remark struct {
 	Value       string // of Paxos
 	Words       []paint.Word
 	Chip, Alarm bool
+	Shorter     []string // wordings for the last of the words, where that has no room
+	Meter       bool     // a bar behind the words shows Done, from 0 to 1
+	Done        float32
 }
 
 func (r Remark) size() draw.Point {
@@ -24,7 +27,30 @@ func (r Remark) size() draw.Point {
 	case r.Chip:
 		return draw.Point{X: paint.ChipWidth(r.Words), Y: paint.ChipHeight}
 	}
+	if r.Meter {
+		return draw.Point{X: paint.LineWidth(r.Words) + paint.WordGap + meterWide, Y: paint.LineHeight}
+	}
 	return draw.Point{X: paint.LineWidth(r.Words), Y: paint.LineHeight}
+}
+
+const meterWide, meterHigh = 48, 8
+
+// within returns the remark in the longest of its wordings that has room, without its meter if that is too much.
+func (r Remark) within(room float32) Remark {
+	for _, text := range r.Shorter {
+		if r.size().X > room {
+			r.Words[len(r.Words)-1].Text = text
+		}
+	}
+	r.Meter = r.Meter && r.size().X <= room
+	return r
+}
+
+func drawMeter(p *paint.Pen, right, top, done float32) {
+	bar := draw.Box(right-meterWide, top+(paint.LineHeight-meterHigh)/2, meterWide, meterHigh)
+	p.List.Rect(bar, 2, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1})
+	bar.Max.X = bar.Min.X + max(2, done*meterWide)
+	p.List.Rect(bar, 2, draw.Style{Fill: draw.Solid(draw.Text)})
 }
 
 // Plain returns words without a frame.
@@ -45,6 +71,7 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) {
 			r = Plain(draw.SansSemi, draw.Text, paint.Quoted(r.Bubble))
 		}
 		if r.Bubble == "" && !r.Chip {
+			r = r.within(area.Dx())
 			r.Words = paint.Fitting(r.Words, area.Dx())
 		}
 		size, last := r.size(), len(lines)-1
@@ -71,7 +98,9 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) {
 			case r.Chip:
 				p.Chip(left, top, r.Words, r.Alarm)
 			default:
-				p.Line(left, top, r.Words)
+				if p.Line(left, top, r.Words); r.Meter {
+					drawMeter(p, left+r.size().X, top, r.Done)
+				}
 				p.Take(draw.Box(left, top, r.size().X, paint.LineHeight))
 			}
 			x += r.size().X + paint.WordGap

@@ -41,10 +41,14 @@ type Figure struct {
 	At     draw.Point
 	Radius float32
 
-	Born    bool // anything is known of it
-	Process trace.Process
-	Guessed bool // no line tells of the process's state
-	Ended   bool // the process ended because it was told to
+	Born     bool // anything is known of it
+	Process  trace.Process
+	Guessed  bool // no line tells of the process's state
+	Ended    bool // the process ended because it was told to
+	PowerCut bool // or because its power was cut
+
+	SlowDisk, ClockOff bool
+	Synced             float32 // how much of a slow sync is done, 0 for none under way
 
 	InGroup bool // it is in a raft group
 	Role    trace.Role
@@ -78,7 +82,6 @@ func (n *Figure) Draw(p *paint.Pen) {
 		return
 	case n.Process == trace.Crashed:
 		n.crashed(p)
-		return
 	case shape == trace.Leader:
 		n.leader(p)
 	case shape == trace.Candidate:
@@ -89,6 +92,7 @@ func (n *Figure) Draw(p *paint.Pen) {
 	if n.Process == trace.Paused {
 		n.badge(p)
 	}
+	n.machineBadges(p)
 }
 
 // fill returns how the node's silhouette is filled: its term, hatched while paused.
@@ -241,7 +245,7 @@ func (n *Figure) follower(p *paint.Pen) {
 			Color: draw.Solid(n.ink())})
 		return
 	}
-	if !n.Known { // the ring of Cassandra has no terms
+	if !n.Known { // not every system has terms
 		n.Letter(p, n.ink(), 8)
 		return
 	}
@@ -309,7 +313,9 @@ func (n *Figure) crashed(p *paint.Pen) {
 		p.List.Circle(at, r-RingInset, s)
 	}
 	n.Letter(p, draw.Muted, 4)
-	if !n.Ended {
+	if n.PowerCut {
+		powerSign(p, n.At.Add(0, 19*r/FullRadius))
+	} else if !n.Ended {
 		p.Cross(at.Add(0, 18*r/FullRadius), 5.5, 2.6, draw.Alarm)
 	}
 }

@@ -1,0 +1,104 @@
+package query
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Value is what a node holds under a key.
+type Value struct {
+	Key, Text string
+	Outdated  bool // a member that has applied more of the log holds another value, or none
+	Source    trace.EventID
+}
+
+// String returns the value as a log entry that writes it is named: "x = 1".
+func (v Value) String() string { return v.Key + " = " + v.Text }
+
+// WrittenValue returns the value that an entry writes, false for any other entry.
+func WrittenValue(e Entry) (Value, bool) {
+	key, text, ok := strings.Cut(e.Name, " = ")
+	return Value{Key: key, Text: text, Source: e.Source}, ok
+}
+
+// plainCells reports whether the trace's cells are in no vocabulary that this package knows, so that each is just a value.
+func plainCells(t *trace.Trace) bool {
+	traits := vocab.TraitsOf(t)
+	return !traits.Raft && !traits.Ballots && !traits.Ring && !traits.Catalog
+}
+
+// valueKey returns the key that a cell holds the value of.
+func valueKey(t *trace.Trace, cell trace.StringID) (string, bool) {
+	key, ok := vocab.Value.Name(t.Text(cell))
+	return key, ok || plainCells(t)
+}
+
+func (x *Index) readValues(id trace.EventID) {
+	if x.hasValues || vocab.TraitsOf(x.trace).Catalog {
+		return
+	}
+	for _, c := range x.trace.Changes(id) {
+		if c.Field == trace.FieldCell && x.trace.Node(c.Node).Kind != trace.Client {
+			_, is := valueKey(x.trace, c.Key)
+			x.hasValues = x.hasValues || is
+		}
+	}
+}
+
+// HasValues reports whether a server holds a value anywhere in the trace.
+func (s State) HasValues() bool { return s.index.hasValues }
+
+// Values returns what a node holds, by key: the keys of a store, or all cells of a system that is neither raft's nor Paxos's. The
+// group is the one whose log they are applied from.
+func (s State) Values(n trace.NodeID, g trace.GroupID) []Value {
+	all := s.ownValues(n)
+	if latest := s.mostApplied(n, g); latest != n {
+		newer := s.ownValues(latest)
+		for i, v := range all {
+			all[i].Outdated = !slices.ContainsFunc(newer, func(o Value) bool { return o.Key == v.Key && o.Text == v.Text })
+		}
+	}
+	return all
+}
+
+func (s State) ownValues(n trace.NodeID) (all []Value) {
+	for _, c := range s.Node(n).Cells {
+		if key, ok := valueKey(s.Trace(), c.Key); ok {
+			all = append(all, Value{Key: key, Text: s.Trace().Text(c.Text), Source: c.Source})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Value) int { return strings.Compare(a.Key, b.Key) })
+	return all
+}
+
+// mostApplied returns the member that has applied the most and still has its memory, the given one if none has applied more.
+func (s State) mostApplied(n trace.NodeID, g trace.GroupID) trace.NodeID {
+	if g == 0 {
+		return n
+	}
+	for _, other := range s.Hosts(g) {
+		if p, _ := s.Process(other); p != trace.Crashed && s.Log(other, g).Applied > s.Log(n, g).Applied {
+			n = other
+		}
+	}
+	return n
+}
+
+// valueBeliefs judges a member's values by the member that has applied the most.
+func (s State) valueBeliefs(n trace.NodeID, g trace.GroupID) []Belief {
+	if !s.HasValues() {
+		return nil
+	}
+	named := func(n trace.NodeID) (names []string) {
+		for _, v := range s.ownValues(n) {
+			names = append(names, v.String())
+		}
+		return names
+	}
+	b := Belief{Topic: TheValues}
+	b.judge(named(n), named(s.mostApplied(n, g)), true)
+	return []Belief{b}
+}

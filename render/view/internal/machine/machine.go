@@ -1,0 +1,115 @@
+// Package machine words what is wrong with a node's disk and clock, for the stages and for screen readers.
+package machine
+
+import (
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// Machine is a node's disk and clock at an instant.
+type Machine struct {
+	Disk  query.Disk
+	Clock query.Clock
+	Now   trace.Time
+}
+
+// Of reads a node's machine.
+func Of(s query.State, n trace.NodeID, now trace.Time) Machine {
+	return Machine{s.Disk(n), s.Clock(n, now), now}
+}
+
+// SlowDisk reports whether the disk is slow, stalls, or is about to.
+func (m Machine) SlowDisk() bool { return m.Disk != query.Disk{} }
+
+// ClockOff reports whether the clock runs at a wrong rate, stands still, or has done so for long enough to matter.
+func (m Machine) ClockOff() bool { return m.Clock.Gains != 0 || m.Clock.Stopped || m.offset() != "" }
+
+// offset says how far the clock is from true time, "" for less than a millisecond.
+func (m Machine) offset() string {
+	switch ahead := m.Clock.Ahead; {
+	case ahead >= 1000:
+		return paint.Elapsed(ahead) + " ahead"
+	case ahead <= -1000:
+		return paint.Elapsed(-ahead) + " behind"
+	}
+	return ""
+}
+
+func (m Machine) rate() string { return strconv.Itoa(100+m.Clock.Gains) + " %" }
+
+func (m Machine) left() string {
+	return paint.Elapsed(max(0, m.Disk.Since+m.Disk.Write.Takes-m.Now))
+}
+
+// DiskWordings returns what is said of the disk, the longest wording first; nil for a healthy one.
+func (m Machine) DiskWordings() []string {
+	d, name := m.Disk, "Slow disk"
+	if d.Stalled {
+		name = "Disk stalled"
+	} else if d.Every == 0 {
+		name = "Syncing"
+	}
+	switch {
+	case d.Syncing:
+		return []string{name + ": " + m.left() + " left", name}
+	case d.Next > d.Every:
+		return []string{"Disk will stall for " + paint.Elapsed(d.Next), "Disk will stall"}
+	case d.Every > 0:
+		return []string{name + ": " + paint.Elapsed(d.Every) + " a sync", name}
+	}
+	return nil
+}
+
+// ClockWordings is DiskWordings for the clock.
+func (m Machine) ClockWordings() []string {
+	switch offset := m.offset(); {
+	case m.Clock.Stopped:
+		return []string{"Clock stands still", "Clock stopped"}
+	case m.Clock.Gains != 0 && offset != "":
+		return []string{"Clock at " + m.rate() + ", " + offset, "Clock at " + m.rate()}
+	case m.Clock.Gains != 0:
+		return []string{"Clock at " + m.rate()}
+	case offset != "":
+		return []string{"Clock " + offset}
+	}
+	return nil
+}
+
+// Words returns the one thing to say where there is room for a few words only, nil for nothing. A slow sync comes first.
+func (m Machine) Words() []paint.Word {
+	all := m.ClockWordings()
+	if all == nil || m.Disk.Syncing {
+		all = m.DiskWordings()
+	}
+	if all == nil {
+		return nil
+	}
+	return []paint.Word{paint.Say(draw.SansSemi, draw.Text, all[len(all)-1])}
+}
+
+// Sentences tells all of it, each sentence with a space before it.
+func (m Machine) Sentences() (text string) {
+	d := m.Disk
+	if d.Every > 0 {
+		text += " Its disk is slow: each sync takes " + paint.Elapsed(d.Every) + "."
+	}
+	if d.Next > d.Every {
+		text += " Its next sync will take " + paint.Elapsed(d.Next) + "."
+	}
+	if d.Syncing {
+		text += " Its disk is syncing " + d.Write.What() + ": " + m.left() + " of " + paint.Elapsed(d.Write.Takes) + " are left."
+	}
+	if m.Clock.Stopped {
+		text += " Its clock stands still."
+	} else if m.Clock.Gains != 0 {
+		text += " Its clock runs at " + m.rate() + "."
+	}
+	if offset := m.offset(); offset != "" {
+		text += " Its clock is " + offset + "."
+	}
+	return text
+}

@@ -1,0 +1,174 @@
+package panel
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+)
+
+// held is a value at a node, or one that the node has in its log and has not applied.
+type held struct {
+	query.Value
+	waiting bool
+	index   uint64 // of the entry that waits
+}
+
+// tileSize is how large values are drawn.
+type tileSize struct{ high, text, padding, gap float32 }
+
+var tileSizes = [...]tileSize{{52, 26, 16, 10}, {36, 18, 10, 6}, {24, paint.SizeBubble, 7, 4}}
+
+func (z tileSize) style(ink draw.Token) draw.TextStyle {
+	return draw.TextStyle{Font: draw.SansSemi, Size: z.text, Align: draw.Center, Color: draw.Solid(ink)}
+}
+
+func (z tileSize) width(v query.Value) float32 {
+	return paint.Ceil(paint.Measure(z.style(0), paint.Clip(v.String(), 2*longestValue)) + 2*z.padding)
+}
+
+// valuesOf returns what a node holds. Where no log is drawn, what waits in it stands behind that.
+func (p *Panels) valuesOf(n trace.NodeID) (all []held) {
+	for _, v := range p.Values(n, p.Main) {
+		all = append(all, held{Value: v})
+	}
+	if process, _ := p.Process(n); process == trace.Crashed || p.Plan.Values != plan.ValuesAlone {
+		return all
+	}
+	log := p.Log(n, p.Main)
+	for _, e := range log.Entries(log.Applied + 1) {
+		if v, ok := query.WrittenValue(e); ok {
+			all = append(all, held{v, true, e.Index})
+		}
+	}
+	return all
+}
+
+// drawValues draws each member's values, all in the largest size in which every member's have room.
+func (p *Panels) drawValues() {
+	spots := p.members()
+	values, size := make([][]held, len(spots)), 0
+	for i, s := range spots {
+		values[i] = p.valuesOf(s.Node)
+		for size < len(tileSizes)-1 && (p.Plan.Values != plan.ValuesAlone || len(tiles(s.Values, values[i], tileSizes[size])) < len(values[i])) {
+			size++
+		}
+	}
+	for i, s := range spots {
+		area := s.Values
+		if area.Empty() {
+			continue
+		}
+		if p.Plan.Values != plan.ValuesAlone && area.Min.X > s.Panel.Max.X {
+			area = p.headColumn(s.Node, area, values[i])
+		}
+		p.drawHeld(s.Node, area, values[i], tileSizes[size])
+	}
+}
+
+// headColumn sets a column of values off from the log beside it, and returns the room that is left for them.
+func (p *Panels) headColumn(n trace.NodeID, area draw.Rect, values []held) draw.Rect {
+	z := tileSizes[len(tileSizes)-1]
+	p.Pen.List.Rect(draw.Box(area.Min.X-8, area.Min.Y+4, 1, area.Dy()-8), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+	rows := min(len(values), int((area.Dy()-paint.LineHeight+z.gap)/(z.high+z.gap)))
+	if rows == 0 {
+		return area
+	}
+	high := paint.LineHeight + float32(rows)*(z.high+z.gap) - z.gap
+	top := middle(area, high).Min.Y
+	head := draw.Box(area.Min.X, top-2, area.Dx(), paint.LineHeight)
+	if slices.ContainsFunc(values, func(v held) bool { return v.Outdated }) {
+		p.write(head, paint.Small(draw.Muted), p.name(n)+" still holds", "still holds")
+	} else {
+		p.write(head, paint.Small(draw.Muted), p.name(n)+" holds", "holds")
+	}
+	return draw.Box(area.Min.X, top+paint.LineHeight, area.Dx(), high-paint.LineHeight)
+}
+
+// tiles flows values into an area, centred in its height. It returns the boxes of as many as have room.
+func tiles(area draw.Rect, values []held, z tileSize) (boxes []draw.Rect) {
+	at := area.Min
+	for _, v := range values {
+		wide := min(z.width(v.Value), area.Dx())
+		if at.X+wide > area.Max.X {
+			at = draw.Point{X: area.Min.X, Y: at.Y + z.high + z.gap}
+		}
+		if at.Y+z.high > area.Max.Y+2 || wide < z.width(v.Value) && z != tileSizes[len(tileSizes)-1] {
+			break
+		}
+		boxes = append(boxes, draw.Box(at.X, at.Y, wide, z.high))
+		at.X += wide + z.gap
+	}
+	for i, box := range boxes {
+		boxes[i] = draw.Box(box.Min.X, box.Min.Y+paint.Round(max(0, area.Max.Y-boxes[len(boxes)-1].Max.Y)/2), box.Dx(), box.Dy())
+	}
+	return boxes
+}
+
+func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileSize) {
+	const counter = 26 // the room for how many are left out
+	line := draw.Box(area.Min.X, middle(area, paint.LineHeight).Min.Y, area.Dx(), paint.LineHeight)
+	boxes := tiles(area, values, z)
+	if len(boxes) < len(values) { // those that changed last stay
+		values = slices.Clone(values)
+		slices.SortStableFunc(values, func(a, b held) int { return int(b.Source - a.Source) })
+		area.Max.X -= counter
+		boxes = tiles(area, values, z)
+		p.writeRight(line, paint.Small(draw.Muted), "+"+strconv.Itoa(len(values)-len(boxes)))
+	}
+	next := draw.Point{X: area.Min.X + 2*z.text, Y: paint.Centre(area).Y}
+	for i, box := range boxes {
+		p.drawTile(box, values[i], z, p.Disk(n).Pending(values[i].index))
+		next = draw.Point{X: min(box.Max.X+z.gap+2*z.text, area.Max.X), Y: paint.Centre(box).Y}
+	}
+	p.slots[Slot{Node: n, Kind: ValueSlot}] = next
+	if last := len(boxes) - 1; last >= 0 && last == len(values)-1 && values[last].Outdated && p.Plan.Values == plan.ValuesAlone {
+		box := boxes[last]
+		p.write(draw.Rect{Min: draw.Point{X: box.Max.X + 12, Y: box.Min.Y}, Max: draw.Point{X: area.Max.X, Y: box.Max.Y}}, paint.Strong(draw.AlarmGlyph), "outdated", "")
+	}
+	if process, _ := p.Process(n); len(values) == 0 && process != trace.Crashed {
+		p.write(line, paint.Small(draw.Muted), "no value yet", "no value")
+	}
+}
+
+// drawTile draws a value. Where nodes have no colour, a colour means a value.
+func (p *Panels) drawTile(box draw.Rect, v held, z tileSize, unsynced bool) {
+	fill, ink := draw.Rule, draw.Text
+	if p.Diagram == query.ValuesDiagram {
+		fill, ink = colorsOf(v.Value)
+	}
+	switch {
+	case unsynced:
+		ink = draw.Text
+		p.Pen.Mark(legend.Unsynced, box, draw.Muted)
+	case v.waiting:
+		ink = draw.Text
+		p.Pen.Mark(legend.WaitingValue, box, map[bool]draw.Token{true: fill, false: draw.Muted}[p.Diagram == query.ValuesDiagram])
+	default:
+		p.Pen.Mark(legend.Value, box, fill)
+	}
+	if v.Outdated && p.Plan.Values == plan.ValuesAlone { // beside a log the same outline means a conflict
+		p.Pen.Mark(legend.OutdatedValue, paint.Inset(box, -2), 0)
+	}
+	p.Pen.Write(paint.Inset(box, 3), z.style(ink), paint.Clip(v.String(), 2*longestValue))
+	p.Pen.Take(box)
+}
+
+// DrawWritten draws a value that is on its way, in the colour that it will have.
+func DrawWritten(p *paint.Pen, box draw.Rect, v query.Value) {
+	fill, ink := colorsOf(v)
+	p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(draw.NodeLine), Width: 1})
+	p.Write(paint.Inset(box, 2), paint.Centred(paint.Strong(ink)), paint.Clip(v.String(), longestValue))
+}
+
+// colorsOf returns the colours of a value, whatever condition its write has.
+func colorsOf(v query.Value) (fill, ink draw.Token) {
+	value, _, _ := strings.Cut(v.Text, " ")
+	return ValueColors(value)
+}
