@@ -1,0 +1,14 @@
+module twophase
+
+go 1.26.8
+
+require tabletop v0.0.0
+
+require (
+	github.com/anishathalye/porcupine v1.3.1 // indirect
+	go.etcd.io/raft/v3 v3.7.0 // indirect
+	golang.org/x/tools v0.52.0 // indirect
+	google.golang.org/protobuf v1.36.12 // indirect
+)
+
+replace tabletop => ../..
