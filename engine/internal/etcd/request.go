@@ -76,9 +76,12 @@ func (m *member) askReadIndex(r *request) {
 // resume goes on with what waited for a leader. etcd fails a read whose leader has changed, and its client library asks again.
 func (m *member) resume() {
 	for _, r := range slices.Clone(m.requests) {
-		if r.verb == getVerb {
+		switch {
+		case r.verb == getVerb && r.noRetry:
+			m.answer(r, vocab.ResultUnavailable, "The leader changed while %s held the read, so it fails the read.", m.name)
+		case r.verb == getVerb:
 			m.askReadIndex(r)
-		} else if !r.proposed {
+		case !r.proposed:
 			m.propose(r)
 		}
 	}

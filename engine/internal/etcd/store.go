@@ -21,6 +21,7 @@ type operation struct {
 	verb, key    string
 	old, value   string // old is vocab.ResultNotFound for a key that must be absent
 	serializable bool
+	noRetry      bool // of a read whose leader changes
 }
 
 // text returns the operation as a trace has it.

@@ -63,6 +63,7 @@ const (
 	shortestPause = 10_000
 )
 
+// workload is a client as those of the recorded clusters, which used the HTTP gateway and so had no library to retry for them.
 func (s *System) workload(words []string) (client.Action, error) {
 	key, pause := words[0], trace.Time(usualPause)
 	if len(words) > 1 {
@@ -75,7 +76,7 @@ func (s *System) workload(words []string) (client.Action, error) {
 	return func(c *client.Client, given client.Order, cause trace.EventID) {
 		reads := true
 		c.Repeat(func() (client.Order, trace.Time) {
-			order, o, wait := given, operation{verb: getVerb, key: key}, pause
+			order, o, wait := given, operation{verb: getVerb, key: key, noRetry: true}, pause
 			if reads = !reads; !reads {
 				s.written[key]++
 				o.verb, o.value, wait = putVerb, strconv.Itoa(s.written[key]), 0

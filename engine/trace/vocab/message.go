@@ -99,6 +99,6 @@ const (
 	ResultNotFound       = "NotFound"
 	ResultAlreadyPresent = "AlreadyPresent"
 	ResultTimedOut       = "TimedOut"
-	ResultUnavailable    = "Unavailable" // the connection was refused or reset
+	ResultUnavailable    = "Unavailable" // the connection was refused or reset, or the server could not serve
 	ResultNotApplied     = "not applied"
 )
