@@ -59,6 +59,8 @@ func (n *node) plainShelves(p *paint.Pen, memoryTop, diskTop float32) {
 	}
 	if c, ok := latest[trace.Memory]; ok {
 		n.row(p, memoryTop, words(paint.TrayGlyph, c), true)
+	} else {
+		diskTop = memoryTop // next to the node
 	}
 	if c, ok := latest[trace.Disk]; ok {
 		n.row(p, diskTop, words(paint.LockGlyph, c), false)
@@ -119,6 +121,9 @@ func (n *node) diskWords() (term, log string) {
 	}
 	cell, _ = query.Find(n.scene.trace, n.state, trace.Disk, vocab.KeyLastEntry)
 	if last, ok := vocab.ParseEntryID(cell.Text); ok {
+		if d := n.machine.Disk; d.Pending(last.Index) {
+			last.Index = d.Write.First - 1
+		}
 		return term, strconv.FormatUint(last.Index, 10)
 	}
 	return term, cell.Text

@@ -119,6 +119,9 @@ func (s State) Match(leader, follower trace.NodeID, g trace.GroupID) (index uint
 	case !ok || role != trace.Leader || len(s.Trace().Annotations()) == 0:
 		return 0, false
 	case follower == leader:
+		if d := s.Disk(leader); d.Syncing && d.Write.First != 0 { // it counts itself once its disk has synced
+			return d.Write.First - 1, true
+		}
 		return s.Log(leader, g).Last, true
 	}
 	// Raft forgets a member's progress when it is removed, so what was acknowledged before it was last added does not count.

@@ -113,7 +113,7 @@ export class LearnText {
     const { challenge, latest } = state;
     const caption = state.at_end || !latest ? state.caption : latest.text;
     if (challenge?.solved) return { caption: `✓ Solved. ${challenge.solution}`, note: lesson.remember, tone: "good" };
-    const stopped = state.playing || state.moving || state.at_end ? "" : "The clock is stopped: press ▶ or Step.";
+    const stopped = state.playing || state.moving || state.at_end ? "" : "The run is stopped: press ▶ or Step.";
     if (challenge) {
       const help = this.hints ? `Hint ${this.hints}: ${challenge.hints[this.hints - 1]}` : stopped || "Click a node: its menu has what this challenge allows.";
       const goal = `Goal: ${challenge.goal}`;

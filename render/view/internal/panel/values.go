@@ -67,6 +67,8 @@ func (p *Panels) drawValues() {
 		}
 		if p.Plan.Values != plan.ValuesAlone && area.Min.X > s.Panel.Max.X {
 			area = p.headColumn(s.Node, area, values[i])
+		} else if p.Plan.Values != plan.ValuesAlone && len(values[i]) > 0 {
+			area.Min.X += p.write(area, paint.Small(draw.Muted), "holds") + 6
 		}
 		p.drawHeld(s.Node, area, values[i], tileSizes[size])
 	}

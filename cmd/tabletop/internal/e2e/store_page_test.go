@@ -1,0 +1,37 @@
+package e2e
+
+import (
+	"fmt"
+	"testing"
+)
+
+// A learner switches to etcd, writes, stalls the leader's disk, and sees another member elected.
+func TestAStalledDiskCostsTheLeaderItsPlace(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=sandbox&at=1s", 1280, 720)
+	p.press(`.switch [data-key="etcd"]`)
+	p.until(`tabletop.state().scene === "sandbox-etcd" && tabletop.state().playing`)
+	old := p.leader()
+	node := fmt.Sprintf(`tabletop.state().nodes.find((n) => n.id === %q)`, old)
+	p.holds(`!document.querySelector('[aria-label="Add a node"]')`)
+
+	p.press(`#hands [data-key="Write"]`)
+	p.until(`tabletop.state().nodes.filter((n) => n.cells.some((c) => c.key === "key/x" && c.value === "1")).length === 3`)
+	p.press(`#hands [data-key="Read"]`)
+	p.until(`tabletop.state().operations[1]?.result === "1"`)
+
+	p.stroke(p.place(old))
+	for _, item := range []string{`[data-key="More"]`, `[data-key="Disk and clock"]`, `[data-verb="stall-disk"]`} {
+		p.press("#menu " + item)
+	}
+	p.press("#prompt .main")
+	p.until(node + `.disk?.next_us === 3e6`)
+	p.sees("#caption", "will take 3 s")
+	p.shot("stalled-disk")
+	p.accessible()
+	p.verb(old, "put")
+	p.until(fmt.Sprintf(`tabletop.state().nodes.some((n) => n.role === "leader" && n.id !== %q) && %s.role === "follower"`, old, node))
+	p.press(`#hands [data-key="Read"]`)
+	p.until(`tabletop.state().operations[3]?.result === "2"`)
+	p.quiet()
+}
