@@ -68,7 +68,7 @@ func New(c Config) (*Cluster, error) {
 	if entry.Traits.Raft {
 		cluster.group = cluster.record.Group(entry.Group)
 	}
-	cluster.verbs = slices.Concat(cluster.faults(), cluster.system.Verbs(cluster.Resolve), cluster.messageVerbs(), cluster.machineFaults())
+	cluster.verbs = slices.Concat(cluster.faults(), cluster.system.Verbs(cluster.Resolve), cluster.messageVerbs(), withUses(cluster.machineFaults()))
 	cluster.system.Start()
 	return cluster, nil
 }

@@ -40,7 +40,9 @@ func networkFault(args, recovery, says string) sim.Use {
 	return sim.Use{Kind: sim.Fault, Family: "Network faults", Args: args, Recovery: recovery, Says: says}
 }
 
-// faultUses has the uses of the verbs that any cluster knows, by name. Only links between servers duplicate: a request that arrives
+const disks, clocks = "Slow disks", "Wrong clocks"
+
+// faultUses has the uses of the verbs that the engine gives a cluster, by name. Only links between servers duplicate: a request that arrives
 // twice takes effect twice, which no history can tell.
 var faultUses = map[string]sim.Use{
 	"pause":     processFault("Pauses", "resume", "{1} is paused. It keeps its memory, and notices nothing."),
@@ -58,6 +60,14 @@ var faultUses = map[string]sim.Use{
 	"unclog":    {Says: "The link between {1} and {2} delivers what it held back."},
 	"heal-link": {Says: "The link between {1} and {2} works again."},
 	"heal":      {Says: "Every link works again."},
+
+	"slow-disk": {Kind: sim.Fault, Family: disks, Args: "{node} {duration}", Recovery: "slow-disk {1} 0s", Says: "Every sync of the disk of {1} now takes {2}.",
+		Ended: "The disk of {1} is fast again."},
+	"stall-disk": {Kind: sim.Fault, Family: disks, Args: "{node} {duration}", Says: "The next sync of the disk of {1} will take {2}."},
+	"power-off":  {Kind: sim.Fault, Family: "Power cuts", Args: "{node}", Recovery: "restart {1}", Says: "{1} loses power, and all that its disk has not synced."},
+	"clock-rate": {Kind: sim.Fault, Family: clocks, Args: "{node} {10|25|50|200|400}", Recovery: "clock-rate {1} 100",
+		Says: "The clock of {1} now runs at {2}% of the normal rate.", Ended: "The clock of {1} runs at the normal rate again."},
+	"suspend": {Kind: sim.Fault, Family: clocks, Args: "{node}", Recovery: "resume {1}", Says: "{1} is suspended, and its clock stands still."},
 }
 
 func withUses(verbs []sim.Verb) []sim.Verb {

@@ -38,6 +38,7 @@ type System struct {
 //	Menus() map[string]sim.Menu          // how its verbs are offered to a viewer
 //	MayTimeOut(bool)                     // whether the operations of the next command may end without an answer
 //	Durations(key string) []trace.Time   // what it has measured, see System.Measures
+//	Hints() sim.Hints                    // what a search for failures needs beside the sim.Use of its verbs
 type Model interface {
 	Start()
 	Network() *netsim.Network

@@ -17,7 +17,7 @@ import (
 // faultKinds are the verbs that schedules draw.
 func faultKinds() []string {
 	return []string{"pause", "resume", "crash", "restart", "partition", "isolate", "heal", "drop", "delay", "duplicate",
-		"clog", "campaign", "transfer-leadership"}
+		"clog", "cut", "split", "campaign", "transfer-leadership"}
 }
 
 // exercise is what schedules have done.

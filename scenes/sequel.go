@@ -64,6 +64,15 @@ func (q *Sequel) Do(c engine.Command) bool {
 	return q.runner.line(line{command: &c}) == nil && len(q.runner.refused) == before
 }
 
+// Let returns the node that has a role now, 0 for none, as a line "let" finds it. It gives that node the name, unless that is empty.
+func (q *Sequel) Let(name, role string) trace.NodeID {
+	id := q.runner.findOne(role)
+	if name != "" {
+		q.runner.names[name] = id
+	}
+	return id
+}
+
 // Until runs the cluster to a time, or until done reports true. That is asked at once, and behind each step that records an event.
 func (q *Sequel) Until(limit trace.Time, done func() bool) error { return q.runner.until(limit, done) }
 

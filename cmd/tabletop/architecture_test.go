@@ -64,6 +64,7 @@ func table() map[string]row {
 
 		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
+		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
 		"engine":   {8, nil},
 		"scenes":   {9, []string{txtar}}, "engine/protocol": {9, nil},
 		"incident": {10, nil}, "wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
@@ -221,7 +222,7 @@ func allowed(p string, by []string) bool {
 // pure reports whether a package must give the same result for the same input on every machine.
 func pure(own string) bool {
 	switch own {
-	case "engine", "replay", "render/draw", "render/view", "render/player", "wasm/internal/live":
+	case "engine", "replay", "render/draw", "render/view", "render/player", "wasm/internal/live", "scenes/explore", "scenes/internal/search":
 		return true
 	case "replay/capturetest": // only tests import it
 		return false
@@ -246,7 +247,7 @@ func TestPurePackagesKnowNoMachine(t *testing.T) {
 }
 
 func TestClocksAndGoroutines(t *testing.T) {
-	goroutines := []string{"replay/internal/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/wasmbuild"}
+	goroutines := []string{"replay/internal/logfile", "wasm", "wasm/worker", "cmd/tabletop", "cmd/tabletop/internal/hunt", "cmd/tabletop/internal/firstfail", "cmd/tabletop/internal/wasmbuild"}
 	clocks := []string{"Now", "Since", "Until", "Sleep", "After", "AfterFunc", "Tick", "NewTimer", "NewTicker"}
 	everyPlatform(t, func(p listed) (found []string) {
 		own := p.own()

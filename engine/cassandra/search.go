@@ -1,6 +1,8 @@
 package cassandra
 
 import (
+	"slices"
+
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
@@ -14,12 +16,18 @@ var (
 	}
 	filterUse = sim.Use{Kind: sim.Fault, Family: "Network faults", Args: "{node} {node} {prepare|propose|commit|gossip}",
 		Recovery: "heal-link {1} {2}", Says: "{2} now discards the {3} messages of {1}."}
-	forgetUse = sim.Use{Kind: sim.Fault, Family: "Stale rings", Args: "{node} {node}", Recovery: "learn {1} {2}",
-		Says: "{1} forgets {2}, as if it had never heard of it."}
 	learnUse        = sim.Use{Says: "{1} learns of {2}."}
 	joinUse         = sim.Use{Kind: sim.OptionalFault, Args: "{node}", Says: "{1} begins to join the ring."}
 	decommissionUse = sim.Use{Kind: sim.OptionalFault, Args: "{node}", Says: "{1} begins to leave the ring."}
 )
+
+// forgetUse gives one node a stale ring, in which it still knows another. That is what Paxos v2 guards against: it learns of a
+// change from a replica that knows of it, and so not if the coordinator asks nobody, or only nodes that are as stale.
+func (s *System) forgetUse() sim.Use {
+	ring := slices.DeleteFunc(slices.Clone(s.options.Nodes), func(m Member) bool { return m.Joining })
+	return sim.Use{Kind: sim.Fault, Family: "Stale rings", Args: "{node} {node}", Recovery: "learn {1} {2}", Most: max(1, len(ring)-2),
+		Says: "{1} forgets {2}, as if it had never heard of it."}
+}
 
 // Hints returns what a search needs to know beside the verbs.
 func (s *System) Hints() sim.Hints {

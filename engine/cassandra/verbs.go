@@ -24,7 +24,7 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 				return a[1] + " now discards these messages from " + a[0] + ": " + strings.ReplaceAll(a[2], ",", ", ") + "."
 			}},
 		{Name: "forget", Usage: "MEMBER MEMBER", Help: "the first node loses all it knows of the second, as if it had never heard of it",
-			Args: [2]int{2, 2}, Do: c.forget, Use: forgetUse, Done: func(a []string) string { return a[0] + " forgets " + a[1] + ", as if it had never heard of it." }},
+			Args: [2]int{2, 2}, Do: c.forget, Use: s.forgetUse(), Done: func(a []string) string { return a[0] + " forgets " + a[1] + ", as if it had never heard of it." }},
 		{Name: "learn", Usage: "MEMBER MEMBER [STATUS]", Help: "the first node knows the second at once, alive, with its own status or as BOOT, NORMAL or LEFT",
 			Args: [2]int{2, 3}, Check: checkStatus, Do: c.learn, Use: learnUse, Done: func(a []string) string { return a[0] + " learns of " + a[1] + "." }},
 		{Name: "join", Usage: "MEMBER", Help: "a new node starts, announces BOOT, streams its rows and becomes NORMAL", Args: [2]int{1, 1}, Do: c.join, Use: joinUse},

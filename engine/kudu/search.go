@@ -17,7 +17,8 @@ var (
 // Hints returns what a search needs to know beside the verbs.
 func (s *System) Hints() sim.Hints {
 	o := s.options
-	h := sim.Hints{Timeout: 3 * o.Heartbeat}
+	h := sim.Hints{Timeout: 3 * o.Heartbeat, Idle: keepAlive,
+		IdleSays: "Over a minute has passed, and Kudu drops a connection that is unused for 65 s. A new one needs a handshake, which a paused master does not answer."}
 	if o.Etcd {
 		h.Timeout = 10 * o.Heartbeat
 	}

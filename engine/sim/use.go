@@ -14,13 +14,15 @@ type Use struct {
 	//	{old}       the {value} before it
 	//	{duration}  one of the order of the system's timeout
 	//	{a|b|c}     one of these
-	//
-	// A word in square brackets is sometimes left out.
 	Args string
 	// Recovery is the command that ends a fault, empty for none. In it and in Says, {1} is what the first placeholder became.
 	Recovery string
 	// Says is a sentence about the command, for a caption.
 	Says string
+	// Ended is the sentence about the recovery, where that has the fault's own verb.
+	Ended string
+	// Most, if set, is how many of this fault a run may have. They all name the same node first.
+	Most int
 	// Family names the faults that a viewer allows together: "Pauses".
 	Family string
 }
@@ -41,6 +43,9 @@ const (
 type Hints struct {
 	// Timeout is how long a node bears another's silence before it acts on it.
 	Timeout trace.Time
+	// Idle is after how long without use something expires, 0 for never, and IdleSays what that is, in a sentence or two.
+	Idle     trace.Time
+	IdleSays string
 	// AnswerCures are the settings worth a try after a wrong answer, and LeaderCures after a long time without a leader.
 	AnswerCures, LeaderCures []Cure
 }

@@ -16,7 +16,7 @@ import (
 func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 	one := [2]int{1, 1}
 	request := func(name, usage, help string, least, most int) sim.Verb {
-		return s.clients.Verb(sim.Verb{Name: name, Usage: usage, Help: help, Args: [2]int{least, most}}, resolve, func(words []string) (client.Action, error) {
+		return s.clients.Verb(sim.Verb{Name: name, Usage: usage, Help: help, Args: [2]int{least, most}, Use: uses[name]}, resolve, func(words []string) (client.Action, error) {
 			o, err := parseOperation(name, words)
 			return s.clients.Once(o.text(), o), err
 		})
@@ -29,11 +29,11 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 		s.clients.Verb(sim.Verb{Name: "workload", Usage: "KEY [every=DURATION]", Args: [2]int{1, 2},
 			Help: "a client puts a new value and gets it, again and again, with a pause of 300ms or that of every="}, resolve, s.workload),
 		{Name: "stop-workload", Help: "all clients end their workloads", Do: s.stopWorkload},
-		{Name: "campaign", Usage: "MEMBER", Help: "a member starts an election now", Args: one,
+		{Name: "campaign", Usage: "MEMBER", Help: "a member starts an election now", Args: one, Use: uses["campaign"],
 			Do: s.atMember(resolve, func(m *member) error { m.raft.Campaign(); return nil })},
 		{Name: "lead", Usage: "MEMBER", Help: "a member is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
 			Args: one, Do: s.atMember(resolve, s.lead)},
-		{Name: "transfer-leadership", Usage: "MEMBER", Help: "the leader hands over to a member", Args: one, Do: s.atMember(resolve, s.transfer)},
+		{Name: "transfer-leadership", Usage: "MEMBER", Help: "the leader hands over to a member", Args: one, Use: uses["transfer-leadership"], Do: s.atMember(resolve, s.transfer)},
 	}
 }
 

@@ -1,0 +1,190 @@
+package main
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/signal"
+	"strings"
+	"time"
+
+	"tabletop/cmd/tabletop/internal/firstfail"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/scenes/explore"
+)
+
+type exploreFlags struct {
+	explore.Options
+	runs, from uint64
+	out        string
+	asJSON     bool
+}
+
+// exploreReport is what "explore --json" prints.
+type exploreReport struct {
+	Found      bool     `json:"found"`
+	Runs       uint64   `json:"runs"`
+	Commands   []string `json:"commands"`
+	Reproduces struct {
+		Seeds   int `json:"seeds"`
+		Failing int `json:"failing"`
+	} `json:"reproduces"`
+	Find        string   `json:"find"`
+	Faults      []string `json:"faults"`
+	Seed        uint64   `json:"seed,omitempty"` // of the run that failed
+	Aborted     uint64   `json:"aborted"`
+	Interrupted bool     `json:"interrupted"`
+}
+
+func exploreScene(args []string, s streams) error {
+	f, target, err := exploreArgs(args)
+	if err != nil {
+		return err
+	}
+	sc, _, err := sceneOf(target)
+	switch {
+	case err != nil:
+		return err
+	case sc == nil:
+		return usagef("explore: %s is a trace: a scene is expected", target)
+	}
+	search, err := explore.New(sc, f.Options)
+	if err != nil {
+		return usagef("explore: %s", err)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	defer stop()
+	report, story, err := runSearch(ctx, search, f, s.err)
+	if err != nil {
+		return err
+	}
+	if f.asJSON {
+		err = printJSON(s.out, report)
+	} else {
+		summarizeSearch(s.out, report, f)
+	}
+	if err != nil || story == nil || f.out == "" {
+		return err
+	}
+	return writeOut(f.out, s.out, func(w io.Writer) error {
+		_, err := io.WriteString(w, story.Scene)
+		return err
+	})
+}
+
+func runSearch(ctx context.Context, search *explore.Search, f exploreFlags, progress io.Writer) (exploreReport, *explore.Story, error) {
+	line := &statusLine{out: progress, terminal: isTerminal(progress), shown: time.Now()}
+	defer line.clear()
+	outcome, err := firstfail.Find(ctx, search.Try, f.from, f.runs, func(runs uint64) { line.show("explore: %d of %d runs", runs, f.runs) })
+	report := exploreReport{Found: outcome.Found, Runs: outcome.Runs, Aborted: outcome.Aborted, Find: f.Find, Commands: []string{}}
+	for _, fault := range search.Faults() {
+		report.Faults = append(report.Faults, fault.Verb)
+	}
+	if err != nil || !outcome.Found {
+		report.Interrupted = outcome.Runs < f.runs
+		return report, nil, err
+	}
+	report.Seed = f.from + outcome.Runs - 1
+	story, err := search.Tell(report.Seed, func() error {
+		line.show("explore: run %d fails; shrinking it", outcome.Runs)
+		return ctx.Err()
+	})
+	if report.Interrupted = errors.Is(err, context.Canceled); report.Interrupted {
+		return report, nil, nil
+	} else if err != nil {
+		return report, nil, err
+	}
+	report.Commands, report.Reproduces.Seeds, report.Reproduces.Failing = story.Commands, story.Seeds, story.Failing
+	return report, story, nil
+}
+
+// statusLine shows progress: on a terminal in one line that is overwritten, elsewhere in a line every few seconds.
+type statusLine struct {
+	out            io.Writer
+	terminal, used bool
+	shown          time.Time
+}
+
+func (l *statusLine) show(format string, args ...any) {
+	switch since := time.Since(l.shown); {
+	case l.terminal && since > time.Second/4:
+		fmt.Fprintf(l.out, "\r"+format+"\033[K", args...)
+	case since > 5*time.Second:
+		fmt.Fprintf(l.out, format+"\n", args...)
+	default:
+		return
+	}
+	l.shown, l.used = time.Now(), true
+}
+
+func (l *statusLine) clear() {
+	if l.terminal && l.used {
+		fmt.Fprint(l.out, "\r\033[K")
+	}
+}
+
+func exploreArgs(args []string) (f exploreFlags, target string, err error) {
+	set := flags("explore")
+	var chosen scenes.Options
+	variantOptions(set, &chosen)
+	set.StringVar(&f.Find, "find", explore.WrongAnswer, "look for `TARGET`: wrong-answer, no-leader, or a condition as a scene's stop has it")
+	set.Func("faults", "draw only these faults, as `VERB,…`; each brings its recovery (default: all that the system draws unasked)", func(text string) error {
+		for verb := range strings.SplitSeq(text, ",") {
+			f.Faults = append(f.Faults, strings.TrimSpace(verb))
+		}
+		return nil
+	})
+	set.Uint64Var(&f.runs, "runs", 20_000, "give up after `N` runs")
+	set.Uint64Var(&f.from, "from", 1, "draw the first run from `SEED`, and each other from the next")
+	set.StringVar(&f.out, "out", "", "write what is found to `FILE`, as a scene")
+	set.BoolVar(&f.asJSON, "json", false, "print the report as JSON")
+	rest, err := parse(set, args)
+	switch last := uint64(scenes.MaxSeed - maxSeeds); {
+	case err != nil:
+		return f, "", err
+	case len(rest) != 1:
+		return f, "", usagef("explore: one scene or file is expected, not %d; valid scenes: %s", len(rest), sceneIDs())
+	case f.runs == 0 || f.runs > maxSeeds:
+		return f, "", usagef("explore: --runs %d: a number from 1 to %d is expected", f.runs, maxSeeds)
+	case f.from == 0 || f.from > last:
+		return f, "", usagef("explore: --from %d: a seed from 1 to %d is expected", f.from, last)
+	case strings.TrimSpace(f.Find) == "":
+		return f, "", usagef("explore: --find: wrong-answer, no-leader or a condition is expected")
+	case f.out == "-":
+		return f, "", usagef("explore: --out -: a file is expected, because the report goes to standard output")
+	}
+	f.Variant, f.Settings = chosen.Variant, chosen.Settings
+	return f, rest[0], nil
+}
+
+// summarizeSearch prints a search for people.
+func summarizeSearch(w io.Writer, r exploreReport, f exploreFlags) {
+	runs, faults := trace.Counted(int(r.Runs), "run"), strings.Join(r.Faults, ", ")
+	switch {
+	case !r.Found && r.Interrupted:
+		say(w, "Interrupted after %s with the faults %s. Not found so far: %s. --from %d goes on.\n", runs, faults, r.Find, f.from+r.Runs)
+	case !r.Found:
+		say(w, "Not found in %s with the faults %s: %s. This is no proof that it cannot happen.\n", runs, faults, r.Find)
+	case r.Interrupted:
+		say(w, "Found after %s: %s. Interrupted while shrinking it; --from %d finds it again.\n", runs, r.Find, r.Seed)
+	case len(r.Commands) == 0:
+		say(w, "Found after %s: %s. It needs no command beyond the scene's own.\n", runs, r.Find)
+	default:
+		say(w, "Found after %s: %s. No line can be removed:\n", runs, r.Find)
+		for _, command := range r.Commands {
+			say(w, "  %s\n", command)
+		}
+	}
+	if r.Reproduces.Seeds > 0 {
+		say(w, "It fails with %d of %d other seeds too.\n", r.Reproduces.Failing, r.Reproduces.Seeds)
+		if f.out == "" {
+			say(w, "--from %d --out FILE.scene saves it as a lesson, with its times.\n", r.Seed)
+		}
+	}
+	if r.Aborted > 0 {
+		say(w, "Aborted by a failed check inside a node, and not judged: %s.\n", trace.Counted(int(r.Aborted), "run"))
+	}
+}

@@ -1,0 +1,33 @@
+package etcd
+
+import (
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// uses says how a search gives the verbs, by name. A serializable get is not drawn, because it may be stale by design.
+var uses = map[string]sim.Use{
+	putVerb:               {Kind: sim.WriteRequest, Args: "k{key} v{value} at={node}", Says: "The client asks {3} to set k{1} to v{2}."},
+	getVerb:               {Kind: sim.ReadRequest, Args: "k{key} at={node}", Says: "The client asks {2} for k{1}."},
+	"campaign":            {Kind: sim.Fault, Family: "Forced elections", Args: "{node}", Says: "{1} is told to start an election."},
+	"transfer-leadership": {Kind: sim.Fault, Family: "Forced elections", Args: "{node}", Says: "The leader is told to hand over to {1}."},
+}
+
+// Hints returns what a search needs to know beside the verbs.
+func (s *System) Hints() sim.Hints {
+	o := s.members[0].options
+	h := sim.Hints{Timeout: o.ElectionTimeout}
+	cure := func(key, value, text string) sim.Cure {
+		return sim.Cure{Setting: trace.Setting{Key: key, Value: value}, Text: text}
+	}
+	if o.AckBeforeSync {
+		h.AnswerCures = append(h.AnswerCures, cure("sync", "before-ack", "A member acknowledges a write only when its disk has it."))
+	}
+	if !o.CheckQuorum {
+		h.LeaderCures = append(h.LeaderCures, cure("check-quorum", "true", "A leader steps down when it hears from no majority."))
+	}
+	if !o.PreVote {
+		h.LeaderCures = append(h.LeaderCures, cure("prevote", "true", "A candidate asks whether it could win before it raises its term."))
+	}
+	return h
+}

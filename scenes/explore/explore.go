@@ -1,0 +1,214 @@
+// Package explore looks for a failure in a scene's cluster, shrinks the script that led to it, and tells it as a scene file.
+//
+// A run is a function of its seed, and runs are independent, so a caller may spread them over goroutines. The package starts none.
+//
+//	s, err := explore.New(scene, explore.Options{Faults: []string{"pause"}})
+//	result, err := s.Try(seed)        // for one seed after another, until it is explore.Failed
+//	story, err := s.Tell(seed, nil)
+package explore
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/scenes/internal/search"
+)
+
+// The targets that have a name. Any other is a condition, as a scene's stop has it.
+const (
+	WrongAnswer = "wrong-answer"
+	NoLeader    = "no-leader" // for 40 timeouts, although a majority runs and is connected
+)
+
+// Options say what to look for, and how.
+type Options struct {
+	Variant  string
+	Settings []trace.Setting
+	Find     string   // empty: WrongAnswer
+	Faults   []string // verbs; none: all that the system does not keep for those who ask
+}
+
+// Fault is a verb that a search draws.
+type Fault struct {
+	Verb   string
+	Family string // a name for it and its like: "Network faults"
+}
+
+// Search is a search of one scene. Its methods may be called from several goroutines.
+type Search struct {
+	scene  *scenes.Scene
+	o      Options
+	target search.Target
+	table  search.Table
+	hints  sim.Hints
+	own    ownScript
+	start  func(seed uint64) (*scenes.Sequel, error)
+	raft   bool
+	config engine.Config // of the scene's own run
+	system engine.System
+}
+
+// New prepares a search that begins at the end of a scene's script. Every error is one in the options, or a scene that cannot run.
+func New(scene *scenes.Scene, o Options) (*Search, error) {
+	s := &Search{scene: scene, o: o}
+	if s.o.Find = strings.Join(strings.Fields(o.Find), " "); o.Find == "" {
+		s.o.Find = WrongAnswer
+	}
+	variant, err := scene.Variant(o.Variant)
+	if err != nil {
+		return nil, err
+	}
+	s.own = readScript(scene.Text, variant.ID)
+	switch s.o.Find {
+	case WrongAnswer:
+		s.target = search.WrongAnswer
+	case NoLeader:
+		s.target = search.NoLeader
+	case "":
+		return nil, fmt.Errorf("nothing to find: want %s, %s or a condition", WrongAnswer, NoLeader)
+	}
+	chosen := scenes.Options{Variant: o.Variant, Settings: o.Settings}
+	run, err := scene.Run(chosen)
+	if err != nil {
+		return nil, err
+	}
+	if s.start, err = scene.Sequels(chosen, s.goal()); err != nil {
+		return nil, fmt.Errorf("want %s, %s or a condition: %w", WrongAnswer, NoLeader, err)
+	}
+	s.config = run.Config
+	if s.system, err = s.config.FindSystem(); err != nil {
+		return nil, err
+	}
+	first, err := s.start(scene.Seed)
+	if err != nil {
+		return nil, err
+	}
+	cluster := first.Cluster()
+	if s.hints, s.raft = cluster.Hints(), cluster.Group() != 0; !s.raft && s.target == search.NoLeader {
+		return nil, fmt.Errorf("%s: %s has no leader: want %s or a condition", NoLeader, scene.System, WrongAnswer)
+	}
+	s.table, err = search.NewTable(cluster, o.Faults)
+	return s, err
+}
+
+func (s *Search) goal() string {
+	if s.target == search.NoLeader {
+		return ""
+	}
+	return s.o.Find
+}
+
+// Faults returns the faults that are drawn. Each brings its recovery.
+func (s *Search) Faults() (all []Fault) {
+	for _, v := range s.table.Faults {
+		all = append(all, Fault{v.Name, v.Family})
+	}
+	return all
+}
+
+// Targets returns the named targets that the system has.
+func (s *Search) Targets() []string {
+	if s.raft {
+		return []string{WrongAnswer, NoLeader}
+	}
+	return []string{WrongAnswer}
+}
+
+// Result is how a run ended.
+type Result uint8
+
+// The results. A run is Aborted when one of raft's own checks panics, as it may after a node has lost what it acknowledged.
+const (
+	Passed Result = iota
+	Failed
+	Aborted
+)
+
+// errAborted wraps the panic of a run.
+var errAborted = errors.New("the run was aborted")
+
+// Try draws the script of a seed and runs it.
+func (s *Search) Try(seed uint64) (Result, error) {
+	_, failure, err := s.draw(seed)
+	switch {
+	case errors.Is(err, errAborted):
+		return Aborted, nil
+	case failure.Kind != "":
+		return Failed, err
+	}
+	return Passed, err
+}
+
+// anySeed reports whether the engine's seed may change. A script is written for its scene's seed, and with another may end elsewhere.
+func (s *Search) anySeed() bool { return len(s.own.lines) == 0 }
+
+func (s *Search) draw(seed uint64) (script search.Script, failure search.Failure, err error) {
+	engineSeed := s.scene.Seed
+	if s.anySeed() {
+		engineSeed = seed
+	}
+	err = s.with(s.start, engineSeed, func(p *search.Player) {
+		script = search.Draw(p, s.table, seed, search.Options{})
+		script.Seed, failure = engineSeed, p.Failure
+	})
+	return script, failure, err
+}
+
+// with starts a run and hands its player to a function.
+func (s *Search) with(start func(uint64) (*scenes.Sequel, error), seed uint64, use func(*search.Player)) (err error) {
+	defer func() {
+		if r := recover(); r != nil {
+			if _, bug := r.(interface{ RuntimeError() }); bug {
+				panic(r)
+			}
+			err = fmt.Errorf("%w: %v", errAborted, r)
+		}
+	}()
+	run, err := start(seed)
+	if err != nil {
+		return err
+	}
+	p := search.NewPlayer(run, s.target, s.table.Timeout)
+	use(p)
+	return p.Err()
+}
+
+// Story is a failure, shrunk until no command can be removed.
+type Story struct {
+	Commands []string // without the waits between them
+	// The script fails with Failing of Seeds other seeds too.
+	Seeds, Failing int
+	// Scene is the text of a scene file. Its first variant fails. The others have one of the Cures, or lack one command.
+	Scene string
+	Cures []Cure
+}
+
+// Cure is a variant of a story in which a setting is changed. It need not help.
+type Cure struct {
+	Variant string
+	Setting trace.Setting
+}
+
+// Tell shrinks the script of a seed that has Failed, and tells it. Progress, unless nil, is called before each run, and ends the work
+// by returning an error.
+func (s *Search) Tell(seed uint64, progress func() error) (*Story, error) {
+	script, failure, err := s.draw(seed)
+	if err != nil {
+		return nil, err
+	}
+	if failure.Kind == "" {
+		return nil, fmt.Errorf("the run of seed %d does not fail", seed)
+	}
+	r := &reducer{Search: s, progress: progress}
+	script = r.robust(r.minimal(script))
+	story := &Story{Commands: script.Commands(), Seeds: otherSeeds, Failing: r.reproductions(script)}
+	if r.err != nil {
+		return nil, r.err
+	}
+	return story, s.tell(story, script, seed)
+}

@@ -1,0 +1,261 @@
+package explore_test
+
+import (
+	"errors"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/scenes/explore"
+)
+
+func long() bool { return os.Getenv("TABLETOP_LONG") != "" }
+
+// options takes the faults and the settings as the command line has them.
+func options(find, faults, settings string) explore.Options {
+	o := explore.Options{Find: find, Faults: strings.FieldsFunc(faults, func(r rune) bool { return r == ',' })}
+	for pair := range strings.FieldsSeq(settings) {
+		key, value, _ := strings.Cut(pair, "=")
+		o.Settings = append(o.Settings, trace.Setting{Key: key, Value: value})
+	}
+	return o
+}
+
+func search(t *testing.T, id string, o explore.Options) *explore.Search {
+	t.Helper()
+	scene, err := scenes.Find(id)
+	require.NoError(t, err)
+	s, err := explore.New(scene, o)
+	require.NoError(t, err)
+	return s
+}
+
+// firstFailure returns the first seed that fails, 0 for none.
+func firstFailure(t *testing.T, s *explore.Search, from, runs uint64) uint64 {
+	t.Helper()
+	for seed := from; seed < from+runs; seed++ {
+		result, err := s.Try(seed)
+		require.NoError(t, err)
+		if result == explore.Failed {
+			return seed
+		}
+	}
+	return 0
+}
+
+func story(t *testing.T, s *explore.Search, from uint64) *explore.Story {
+	t.Helper()
+	seed := firstFailure(t, s, from, 20_000)
+	require.NotZero(t, seed, "nothing is found")
+	told, err := s.Tell(seed, nil)
+	require.NoError(t, err)
+	return told
+}
+
+func parse(t *testing.T, text string) *scenes.Scene {
+	t.Helper()
+	scene, err := scenes.Parse("found.scene", []byte(text))
+	require.NoError(t, err, text)
+	return scene
+}
+
+// fails judges a run of a story by its outcome, or by the count that a story without a leader has.
+func fails(t *testing.T, scene *scenes.Scene, o scenes.Options) bool {
+	t.Helper()
+	sample, err := scene.Measure(o)
+	require.NoError(t, err)
+	if len(sample.Counts) > 0 {
+		return sample.Counts[0].Runs == 1
+	}
+	return sample.Outcome == check.Anomaly
+}
+
+// asTold checks that every variant does what the file says of it.
+func asTold(t *testing.T, told *explore.Story) *scenes.Scene {
+	t.Helper()
+	scene := parse(t, told.Scene)
+	for _, v := range scene.Variants {
+		run, err := scene.Run(scenes.Options{Variant: v.ID})
+		require.NoError(t, err)
+		require.True(t, run.AsDocumented, "%s of\n%s", v.ID, told.Scene)
+		require.Empty(t, run.Refused, v.ID)
+		for _, stop := range run.Stops {
+			require.NotRegexp(t, "[{}–]", stop.Caption+stop.Note)
+		}
+	}
+	return scene
+}
+
+var variantsOfLine = regexp.MustCompile(`^\[\S+\] `)
+
+// minimal checks that the scene fails, and does not when the line of any one command is deleted, or in the variant without it.
+func minimal(t *testing.T, told *explore.Story) {
+	t.Helper()
+	scene := asTold(t, told)
+	require.True(t, fails(t, scene, scenes.Options{}), told.Scene)
+	lines, next := strings.Split(told.Scene, "\n"), 0
+	for i, line := range lines {
+		if next < len(told.Commands) && variantsOfLine.ReplaceAllString(line, "") == told.Commands[next] {
+			less := parse(t, strings.Join(slices.Delete(slices.Clone(lines), i, i+1), "\n"))
+			require.False(t, fails(t, less, scenes.Options{}), "line %d can be removed from\n%s", i+1, told.Scene)
+			next++
+		}
+	}
+	require.Len(t, told.Commands, next, "the file has each command")
+	without := slices.DeleteFunc(slices.Clone(scene.Variants), func(v scenes.Variant) bool { return !strings.HasPrefix(v.ID, "without-") })
+	require.Len(t, without, len(told.Commands))
+	for _, v := range without {
+		require.False(t, fails(t, scene, scenes.Options{Variant: v.ID}), v.ID)
+	}
+}
+
+func TestKnownFailuresAreFound(t *testing.T) {
+	for name, c := range map[string]struct {
+		scene string
+		explore.Options
+		most  int
+		needs string // of the commands
+		cure  string
+	}{
+		"stale answer by pauses":  {"sandbox", options("", "pause", "machine=loaded"), 6, "pause .*resume ", "read-index"},
+		"lease with wrong clocks": {"sandbox", options("", "suspend,clock-rate", "read=clock-lease"), 6, "suspend |clock-rate ", "read-index"},
+		"stale ring":          {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), 8, "forget ", "paxos-v2"},
+		"livelock of five":    {"sandbox", options(explore.NoLeader, "crash,partition", "master-count=5"), 4, "partition .*partition ", "check-quorum"},
+		"ack before the sync": {"sandbox-etcd", options("", "power-off", "sync=after-ack"), 8, "power-off .*restart .*get ", "before-ack"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			s, from := search(t, c.scene, c.Options), []uint64{1}
+			if long() {
+				from = append(from, 1_000_000, 77_000_000)
+			}
+			for _, from := range from {
+				told := story(t, s, from)
+				t.Log(told.Commands, told.Failing)
+				assert.LessOrEqual(t, len(told.Commands), c.most)
+				assert.Regexp(t, c.needs, strings.Join(told.Commands, "; "))
+				minimal(t, told)
+				require.True(t, slices.ContainsFunc(told.Cures, func(cure explore.Cure) bool { return cure.Variant == c.cure }))
+				assert.False(t, fails(t, parse(t, told.Scene), scenes.Options{Variant: c.cure}))
+			}
+		})
+	}
+}
+
+// A stale ring gives stale reads too, so this looks at several finds.
+func TestBothInsertsAreAppliedUnderPaxosV1(t *testing.T) {
+	t.Parallel()
+	s, seed := search(t, "sandbox-cassandra", options("", "forget,partition", "paxos=v1")), uint64(0)
+	for range 10 {
+		seed = firstFailure(t, s, seed+1, 20_000)
+		told, err := s.Tell(seed, nil)
+		require.NoError(t, err)
+		if strings.Contains(told.Scene, "answers: applied. That is wrong.") {
+			minimal(t, told)
+			return
+		}
+	}
+	t.Fatal("no second insert was applied")
+}
+
+func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
+	runs := uint64(100)
+	if long() {
+		runs = 2000
+	}
+	for name, s := range map[string]*explore.Search{
+		"read-index, pauses": search(t, "sandbox", options("", "pause", "machine=loaded read=read-index")),
+		"read-index":         search(t, "sandbox", options("", "", "read=read-index")),
+		"check-quorum":       search(t, "sandbox", options(explore.NoLeader, "crash,partition", "master-count=5 check-quorum=true")),
+		"paxos v2":           search(t, "sandbox-cassandra", options("", "", "")),
+		"etcd":               search(t, "sandbox-etcd", options("", "", "")),
+	} {
+		assert.Zero(t, firstFailure(t, s, 1, runs), name)
+	}
+}
+
+func TestTheCountOfOtherSeedsIsThatOfTheFile(t *testing.T) {
+	t.Parallel()
+	s := search(t, "sandbox", options("", "split", ""))
+	told := story(t, s, 1)
+	require.Equal(t, told, story(t, s, 1), "a story is a function of its seed")
+	scene, failing, seeds := parse(t, told.Scene), 0, 0
+	for seed := uint64(1); seeds < 100; seed++ {
+		if seed == scene.Seed {
+			continue
+		}
+		if seeds++; fails(t, scene, scenes.Options{Seed: seed}) {
+			failing++
+		}
+	}
+	assert.Equal(t, [2]int{seeds, failing}, [2]int{told.Seeds, told.Failing})
+	assert.NotContains(t, told.Scene, "shortest")
+}
+
+func TestAConditionIsFoundBehindTheScenesOwnScript(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct{ scene, find, faults string }{
+		{"challenge-stale-answer", "two-leaders since start", "pause"},
+		{"challenge-lost-entry", "truncated A since start", "split"},
+		{"raft-partition", "elections 2 since start", "crash"},
+		{"sandbox-etcd", "leaderless 5s since start", "power-off"},
+	} {
+		told := story(t, search(t, c.scene, options(c.find, c.faults, "")), 1)
+		require.NotEmpty(t, told.Commands, c.scene)
+		run, err := asTold(t, told).Run(scenes.Options{})
+		require.NoError(t, err)
+		assert.Contains(t, run.Stops[len(run.Stops)-1].Caption, c.find)
+	}
+}
+
+func TestAScriptThatFailsByItselfNeedsNoCommand(t *testing.T) {
+	told := story(t, search(t, "kudu-3266", explore.Options{}), 1)
+	assert.Empty(t, told.Commands)
+	asTold(t, told)
+}
+
+func TestTellingCanBeStopped(t *testing.T) {
+	s, enough := search(t, "sandbox", options("", "split", "")), errors.New("enough")
+	seed, calls := firstFailure(t, s, 1, 1000), 0
+	_, err := s.Tell(seed, func() error {
+		if calls++; calls == 10 {
+			return enough
+		}
+		return nil
+	})
+	assert.ErrorIs(t, err, enough)
+	assert.Equal(t, 10, calls)
+	_, err = search(t, "sandbox", options("", "", "read=read-index")).Tell(1, nil)
+	assert.ErrorContains(t, err, "does not fail")
+}
+
+func TestBadOptionsAreExplained(t *testing.T) {
+	for _, c := range []struct {
+		scene string
+		explore.Options
+		want string
+	}{
+		{"sandbox", options("", "pause,power-off", ""), `unknown fault "power-off": want some of pause, crash`},
+		{"sandbox", options("", "resume", ""), `unknown fault "resume"`},
+		{"sandbox", options("", "create-table", ""), `unknown fault "create-table"`},
+		{"sandbox", options("trouble", "", ""), "want wrong-answer, no-leader or a condition"},
+		{"sandbox", options("elections 1 since noon", "", ""), `there is no mark "noon"`},
+		{"sandbox", options("", "", "read=fast"), `unknown value "fast"`},
+		{"sandbox-cassandra", options(explore.NoLeader, "", ""), "cassandra has no leader"},
+		{"kudu-3266-log", explore.Options{}, "is recorded"},
+	} {
+		scene, err := scenes.Find(c.scene)
+		require.NoError(t, err)
+		_, err = explore.New(scene, c.Options)
+		assert.ErrorContains(t, err, c.want)
+	}
+	assert.Len(t, search(t, "sandbox", options("", "pause,resume", "")).Faults(), 1)
+}

@@ -1,0 +1,123 @@
+package explore
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"tabletop/scenes/internal/search"
+)
+
+// A story says in how many of otherSeeds it fails too. It is tuned on trialSeeds others, so that the count is not flattered.
+const (
+	otherSeeds = 100
+	trialSeeds = 30
+	firstTrial = 1_000_001
+)
+
+// reducer makes the runs that turn a drawn script into one worth telling. After an error it makes none.
+type reducer struct {
+	*Search
+	progress func() error
+	err      error
+}
+
+// fails runs a script and names its failure, empty for none.
+func (r *reducer) fails(s search.Script) (kind string) {
+	if r.err == nil && r.progress != nil {
+		r.err = r.progress()
+	}
+	if r.err != nil {
+		return ""
+	}
+	err := r.with(r.start, s.Seed, func(p *search.Player) {
+		p.Play(s)
+		kind = p.Kind
+	})
+	if !errors.Is(err, errAborted) {
+		r.err = err
+	}
+	return kind
+}
+
+// minimal shrinks a script until no command can be removed without ending all failures, the same or not.
+func (r *reducer) minimal(s search.Script) search.Script {
+	for more := true; more; {
+		s, more = search.Spare(search.Shrink(s, r.table, r.target.Tail(r.table.Timeout), r.fails), r.fails)
+	}
+	return s
+}
+
+// reproductions returns with how many of the first seeds a script fails. Its own is passed over.
+func (r *reducer) reproductions(s search.Script) (failing int) {
+	own, tried := s.Seed, 0
+	for s.Seed = 1; tried < otherSeeds; s.Seed++ {
+		if s.Seed == own {
+			continue
+		}
+		if tried++; r.fails(s) != "" {
+			failing++
+		}
+	}
+	return failing
+}
+
+// trial returns with how many of the trial seeds a script fails. It gives up when that cannot be more than a count to beat.
+func (r *reducer) trial(s search.Script, beat int) (failing int) {
+	for i := 0; i < trialSeeds && failing+trialSeeds-i > beat; i++ {
+		if s.Seed = firstTrial + uint64(i); r.fails(s) != "" {
+			failing++
+		}
+	}
+	return failing
+}
+
+// robust returns a script with the same commands that fails with more seeds: one that names nodes by their roles, and waits longer.
+func (r *reducer) robust(s search.Script) search.Script {
+	if len(s.Steps) == 0 {
+		return s
+	}
+	how, best := r.fails(s), r.trial(s, -1)
+	improve := func(other search.Script) bool {
+		if best >= trialSeeds*9/10 || !r.anySeed() && r.fails(other) != how {
+			return false
+		}
+		failing := r.trial(other, best)
+		if failing <= best {
+			return false
+		}
+		if r.fails(other) != how {
+			other.Seed = r.lowSeed(other, how)
+		}
+		if r.fails(other) != how {
+			return false
+		}
+		if _, spare := search.Spare(other, r.fails); spare {
+			return false
+		}
+		s, best = other, failing
+		return true
+	}
+	named := s
+	if r.with(r.start, s.Seed, func(p *search.Player) { named = search.Named(p, s, r.taken) }) == nil && !slices.Equal(named.Commands(), s.Commands()) {
+		improve(named)
+	}
+	for i := range s.Steps {
+		slices.ContainsFunc(search.Wider(s, i, r.table.Timeout), improve)
+	}
+	return s
+}
+
+// lowSeed returns a small seed with which a script fails in a given way, or else its own.
+func (r *reducer) lowSeed(s search.Script, how string) uint64 {
+	own := s.Seed
+	for s.Seed = 1; s.Seed <= otherSeeds; s.Seed++ {
+		if r.fails(s) == how {
+			return s.Seed
+		}
+	}
+	return own
+}
+
+// taken reports whether a name may mean something in the scene already.
+func (s *Search) taken(name string) bool { return strings.Contains(s.scene.Text, name) }

@@ -1,0 +1,197 @@
+package search
+
+import (
+	"slices"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+)
+
+// Run is a cluster at the end of its scene's script, as a scenes.Sequel has it.
+type Run interface {
+	Cluster() *engine.Cluster
+	Do(engine.Command) bool
+	Until(limit trace.Time, done func() bool) error
+	Let(name, role string) trace.NodeID
+	Met() bool
+	Leaderless(since trace.Time) trace.Time
+}
+
+// Target is what counts as a failure.
+type Target uint8
+
+// The targets. For the first two the run's own goal decides.
+const (
+	Condition   Target = iota
+	WrongAnswer        // the goal is met by an answer, so a run in which nobody waits for one is over
+	NoLeader           // nobody leads for the whole Tail before the script's end, although a majority runs and is connected
+)
+
+// Tail returns how long a run goes on behind its last command. For NoLeader that is well beyond the slowest election that does end:
+// a split vote in which the calls to a silent node have to time out twice.
+func (t Target) Tail(timeout trace.Time) trace.Time {
+	if t == WrongAnswer {
+		return 8 * timeout
+	}
+	return 40 * timeout
+}
+
+// Failure is how a run failed. The zero value is none.
+type Failure struct {
+	Kind string // equal for failures that count as the same
+	At   trace.Time
+}
+
+// Player gives a script's steps to a run, and notes the first failure.
+type Player struct {
+	Run
+	Failure
+	Start trace.Time
+	// Majority has the nodes that could have elected a leader, after a failure of NoLeader.
+	Majority []trace.NodeID
+
+	target   Target
+	tail     trace.Time
+	names    map[string]string
+	impaired map[int]string // by unit: the nodes that have a fault of their own
+	err      error
+}
+
+// NewPlayer returns the player of a run that is at the end of its scene's script.
+func NewPlayer(r Run, target Target, timeout trace.Time) *Player {
+	return &Player{Run: r, Start: r.Cluster().Now(), target: target, tail: target.Tail(timeout), names: map[string]string{}, impaired: map[int]string{}}
+}
+
+// Err returns why the run could not go on.
+func (p *Player) Err() error { return p.err }
+
+func (p *Player) now() trace.Time { return p.Cluster().Now() - p.Start }
+
+func (p *Player) over() bool { return p.Kind != "" || p.err != nil }
+
+// advance runs until a time, the first failure, or until enough reports true, which may be nil.
+func (p *Player) advance(to trace.Time, enough func() bool) {
+	if p.over() {
+		return
+	}
+	p.err = p.Until(p.Start+to, func() bool { return p.judge() || enough != nil && enough() })
+	p.judge() // time alone can meet a goal
+}
+
+func (p *Player) judge() bool {
+	if p.Kind == "" && p.Met() {
+		p.Failure = Failure{"goal " + p.lastAnswered(), p.now()}
+	}
+	return p.Kind != ""
+}
+
+// lastAnswered returns the verb of the operation that ended last, if the target is an answer.
+func (p *Player) lastAnswered() string {
+	b := p.Cluster().Record()
+	for _, e := range slices.Backward(b.Events()) {
+		if e.Kind == trace.Return && p.target == WrongAnswer && e.Cause != trace.NoEvent {
+			return trace.ParseOperation(b.Text(b.Events()[e.Cause].Text)).Verb
+		}
+	}
+	return ""
+}
+
+// Give gives a step now, and reports whether the cluster took a command.
+func (p *Player) Give(s Step) bool {
+	c := p.Cluster()
+	for _, n := range s.Names {
+		if id := p.Let(n.Name, n.Role); id != 0 {
+			p.names[n.Name] = c.Record().Info(id).ID
+		}
+	}
+	if s = s.Renamed(p.ID); s.Kind == Omitted || !p.Do(s.Command()) {
+		return false
+	}
+	if nodes := s.Named(); s.Kind == Fault && len(nodes) == 1 && c.Use(s.Verb).Recovery != "" {
+		p.impaired[s.Unit] = nodes[0]
+	} else if s.Kind == Recovery {
+		delete(p.impaired, s.Unit)
+	}
+	return true
+}
+
+// ID returns the id of the node that a word names, and any other word as it is.
+func (p *Player) ID(word string) string {
+	if id, ok := p.names[word]; ok {
+		return id
+	}
+	return word
+}
+
+// Play runs a script to its end or its first failure.
+func (p *Player) Play(s Script) {
+	for _, step := range s.Steps {
+		if p.advance(step.At, nil); p.over() {
+			return
+		}
+		p.Give(step)
+	}
+	p.Finish(s.End, nil)
+}
+
+// Finish runs from the last step to the script's end, the first failure, or until enough reports true, which may be nil.
+func (p *Player) Finish(end trace.Time, enough func() bool) {
+	if p.target != NoLeader {
+		p.advance(end, enough)
+		return
+	}
+	from := end - p.tail
+	if p.now() > from {
+		return
+	}
+	p.advance(from+1, nil)
+	majority := p.connectedMajority()
+	if majority == nil {
+		return
+	}
+	led := func() bool { return p.Leaderless(p.Start+from) < p.now()-from }
+	if p.advance(end, led); p.err == nil && !led() {
+		p.Failure, p.Majority = Failure{"no leader", end}, majority
+	}
+}
+
+// members returns the nodes of the main raft group.
+func members(c *engine.Cluster) (all []trace.NodeID) {
+	for i := range c.Record().Nodes() {
+		if id := trace.NodeID(i + 1); c.Group() != 0 && c.Record().Node(id).In(c.Group()) != nil {
+			all = append(all, id)
+		}
+	}
+	return all
+}
+
+// connectedMajority returns a majority of the members that run without a fault and all reach each other, nil if there is none.
+func (p *Player) connectedMajority() []trace.NodeID {
+	c := p.Cluster()
+	all := members(c)
+	need := len(all)/2 + 1
+	all = slices.DeleteFunc(all, func(id trace.NodeID) bool {
+		for _, node := range p.impaired {
+			if node == c.Record().Info(id).ID {
+				return true
+			}
+		}
+		return trace.Process(c.Record().Node(id).Process.V) != trace.Running
+	})
+	var grow func(chosen, rest []trace.NodeID) []trace.NodeID
+	grow = func(chosen, rest []trace.NodeID) []trace.NodeID {
+		if len(chosen) == need {
+			return chosen
+		}
+		for i, id := range rest {
+			if slices.ContainsFunc(chosen, func(other trace.NodeID) bool { return !c.Connected(id, other) }) {
+				continue
+			}
+			if found := grow(append(slices.Clip(chosen), id), rest[i+1:]); found != nil {
+				return found
+			}
+		}
+		return nil
+	}
+	return grow(nil, all)
+}
