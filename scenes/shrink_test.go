@@ -30,7 +30,7 @@ func TestAScheduleIsAFunctionOfItsSeed(t *testing.T) {
 }
 
 func TestTheKnobsOfASchedule(t *testing.T) {
-	s := NewSchedule(7, ScheduleOptions{Steps: 200, Masters: 5, Clients: 3, Read: "local", Settle: 9_000_000})
+	s := NewSchedule(7, ScheduleOptions{Steps: 400, Masters: 5, Clients: 3, Read: "local", Settle: 9_000_000})
 	require.Len(t, s.Masters, 5)
 	require.Len(t, s.Clients, 3)
 	require.Equal(t, "local", s.Setting[0].Value)

@@ -127,9 +127,9 @@ func TestKnownFailuresAreFound(t *testing.T) {
 	}{
 		"stale answer by pauses":  {"sandbox", options("", "pause", "machine=loaded"), 6, "pause .*resume ", "read-index"},
 		"lease with wrong clocks": {"sandbox", options("", "suspend,clock-rate", "read=clock-lease"), 6, "suspend |clock-rate ", "read-index"},
-		"stale ring":          {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), 8, "forget ", "paxos-v2"},
-		"livelock of five":    {"sandbox", options(explore.NoLeader, "crash,partition", "master-count=5"), 4, "partition .*partition ", "check-quorum"},
-		"ack before the sync": {"sandbox-etcd", options("", "power-off", "sync=after-ack"), 8, "power-off .*restart .*get ", "before-ack"},
+		"stale ring":              {"sandbox-cassandra", options("", "forget,partition", "paxos=v1"), 8, "forget ", "paxos-v2"},
+		"livelock of five":        {"sandbox", options(explore.NoLeader, "crash,partition", "master-count=5"), 4, "partition .*partition ", "check-quorum"},
+		"ack before the sync":     {"sandbox-etcd", options("", "power-off", "sync=after-ack"), 8, "power-off .*restart .*get ", "before-ack"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

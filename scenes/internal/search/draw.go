@@ -41,18 +41,20 @@ func Draw(p *Player, t Table, seed uint64, o Options) Script {
 	d := &drawing{Stream: sim.New(seed).Stream("search"), Table: t, Options: o, player: p}
 	// Faults that are all allowed in every run get in each other's way: a heal ends what a partition began.
 	d.Faults = d.some(t.Faults, 1+int(d.Below(3))+o.Moves/8)
-	d.mostOpen, d.newKeys = 1+int(d.Below(4)), 2*d.Below(3)
 	if d.Moves == 0 {
-		d.Moves = 4 + int(d.Below(11))
+		d.Moves = 4 + int(d.Below(longestRound-3))
 	}
-	if d.patient = d.chance(2); p.target == NoLeader {
-		d.mostOpen, d.Idle = d.mostOpen+2, 0
+	if p.target == NoLeader {
+		d.Idle = 0 // it would only make the runs longer
 	}
 	d.awaitLeader()
 	if d.sleep(d.Between(0, d.Timeout)); d.chance(4) {
 		d.sleep(d.Idle)
 	}
 	for i := 0; i < d.Moves && !p.over(); i++ {
+		if i%longestRound == 0 {
+			d.newRound()
+		}
 		d.move()
 		d.wait()
 	}
@@ -66,6 +68,21 @@ func Draw(p *Player, t Table, seed uint64, o Options) Script {
 	}
 	d.script.End = max(d.script.End, p.now())
 	return d.script
+}
+
+// longestRound is how many moves a search makes in a run. A longer script has several rounds.
+const longestRound = 14
+
+// newRound ends all faults, and draws the manner of the next moves.
+func (d *drawing) newRound() {
+	for len(d.active) > 0 {
+		d.recover(0)
+	}
+	d.awaitLeader()
+	d.mostOpen, d.newKeys, d.patient = 1+int(d.Below(4)), 2*d.Below(3), d.chance(2)
+	if d.player.target == NoLeader {
+		d.mostOpen += 2
+	}
 }
 
 func (d *drawing) chance(oneIn int64) bool { return d.Below(oneIn) == 0 }
@@ -183,6 +200,8 @@ func (d *drawing) move() {
 		read = 0
 	} else if d.lastKind(Recovery) { // a node that is back may not have caught up
 		read = 8
+	} else if len(d.active) > 0 && d.lastKind(Request) { // nor may one with a fault
+		read = 5
 	}
 	if d.afterFault() { // what is written now, the nodes with the fault miss
 		write = 8
