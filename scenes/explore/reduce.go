@@ -103,7 +103,11 @@ func (r *reducer) robust(s search.Script) search.Script {
 		improve(named)
 	}
 	for i := range s.Steps {
-		slices.ContainsFunc(search.Wider(s, i, r.table.Timeout), improve)
+		for _, wider := range search.Wider(s, i, r.table.Timeout) {
+			if improve(wider) {
+				break
+			}
+		}
 	}
 	return s
 }
