@@ -21,6 +21,7 @@ const mostShown = 9 // nodes of one line
 type shown struct {
 	diagram query.Diagram
 	tablet  string
+	style   query.ValuesStyle
 	nodes   [mostShown]trace.NodeID
 	count   int
 	lanes   bool
@@ -28,14 +29,14 @@ type shown struct {
 
 // Focus returns what the stage shows large at the stop. Its first node is Node.
 func (s Stop) Focus() query.Focus {
-	return query.Focus{Diagram: s.shown.diagram, Tablet: s.shown.tablet, Nodes: s.shown.nodes[:s.shown.count]}
+	return query.Focus{Diagram: s.shown.diagram, Tablet: s.shown.tablet, Nodes: s.shown.nodes[:s.shown.count], ValuesStyle: s.shown.style}
 }
 
 // Lanes reports whether time is the stop's point, so that even the Learn layout shows the lanes.
 func (s Stop) Lanes() bool { return s.shown.lanes }
 
 func (s *Stop) look(f query.Focus, lanes bool) {
-	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, lanes: lanes}
+	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, lanes: lanes}
 	s.shown.count = copy(s.shown.nodes[:], f.Nodes)
 	s.Node = s.shown.nodes[0]
 }

@@ -119,7 +119,7 @@ func (c *Camera) look() {
 	case n > 0:
 		c.model.Focus = c.story.Shown[n-1]
 	default:
-		c.model.Focus.Diagram = c.story.Shown[0].Diagram
+		c.model.Focus = c.story.Shown[0].Opening()
 	}
 	if n > 1 {
 		c.model.Since = &stops[n-2].Event

@@ -61,6 +61,7 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	state, f := m.State(), m.Focus
 	r := plan.Request{Size: size, Members: state.NodesOf(trace.Master, trace.Member), Servers: state.NodesOf(trace.TabletServer),
 		Clients: state.NodesOf(trace.Client)}
+	r.Members, r.Clients = slices.DeleteFunc(r.Members, m.leavesOut), slices.DeleteFunc(r.Clients, m.leavesOut)
 	if m.ActiveClientsOnly {
 		r.Clients = slices.DeleteFunc(r.Clients, func(n trace.NodeID) bool { return !state.EverCalls(n) })
 	}
@@ -95,6 +96,12 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	}
 	r.Kind = plan.Rows
 	return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || subject == 0 || slices.Contains(r.Members, subject))
+}
+
+// leavesOut reports whether the focus is to be drawn without a node, because it names only others of that kind.
+func (m *Model) leavesOut(n trace.NodeID) bool {
+	t, named := m.Cursor.Trace(), m.Focus.Nodes
+	return m.Focus.Only && !slices.Contains(named, n) && slices.ContainsFunc(named, func(o trace.NodeID) bool { return t.Node(o).Kind == t.Node(n).Kind })
 }
 
 // openMaster returns the master whose map is meant.

@@ -36,7 +36,7 @@ func (s *scene) tracks(p *paint.Pen) {
 	drawn := make([]bool, len(s.ways))
 	for i := range s.moving {
 		v := &s.moving[i]
-		if v.faint && v.left == 0 || drawn[v.route] || v.form == broken && s.layout.plan.Kind == plan.Bare {
+		if v.faint && v.left == 0 || drawn[v.route] || v.form == broken && s.layout.plan.Kind == plan.Bare && s.masters <= 3 {
 			continue
 		}
 		drawn[v.route] = true

@@ -39,7 +39,7 @@ func (m *Model) Prominence(send trace.EventID) query.Prominence {
 	if e.Node == 0 || e.Peer == 0 {
 		return p
 	}
-	if e.Node == e.Peer { // it has no way to travel, so time must not wait for it
+	if e.Node == e.Peer || m.leavesOut(e.Node) || m.leavesOut(e.Peer) { // it has no way to travel, so time must not wait for it
 		return query.Hidden
 	}
 	if m.Focus.Diagram == query.ValuesDiagram && t.Node(e.Node).Kind != trace.Client && t.Node(e.Peer).Kind != trace.Client && !m.aboutValues(send) {

@@ -120,6 +120,8 @@ func (s *scene) node(p Place) node {
 	n := node{scene: s, place: p, id: s.trace.Node(p.Node).Name, state: c.Node(p.Node), timer: -1, told: trace.NoEvent}
 	if !s.valuesOnly() {
 		n.group = n.state.In(s.group)
+	} else if role, _, ok := s.model.State().Role(p.Node, s.group); ok && role == trace.Leader && s.model.Focus.WithLeader {
+		n.role = role
 	}
 	if (s.traits.Disks || s.traits.Clocks) && !s.model.lens() { // no process knows that its clock is off
 		n.machine = machine.Of(s.model.State(), p.Node, s.now())

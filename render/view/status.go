@@ -27,13 +27,18 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 	for i := range s.nodes[:s.masters] {
 		n, spot := &s.nodes[i], layout.Spots[i]
 		all := n.remarks()
+		if words := panels.Dropped(spot.Node); words != "" {
+			all = append(all, remark.Plain(draw.SansSemi, draw.AlarmGlyph, words))
+		}
 		if layout.Kind == plan.Ring {
 			if all = n.ringRemarks(panels, ring); !panels.DrewAcceptor(spot.Node) { // the words move up to their node
 				low, high := min(spot.Status.Min.Y, spot.Panel.Min.Y), max(spot.Status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+panel.AcceptorHigh))
 				spot.Status = draw.Box(spot.Status.Min.X, max(low, min(spot.At.Y-spot.Status.Dy()/2, high-spot.Status.Dy())), spot.Status.Dx(), spot.Status.Dy())
 			}
 		}
-		remark.Set(p, spot.Status, spot.Align, all)
+		if rest := remark.Set(p, spot.Status, spot.Align, all); rest != nil && !spot.More.Empty() && p.Free(paint.Inset(spot.More, 2)) {
+			remark.Set(p, spot.More, draw.Left, rest)
+		}
 	}
 	for i := range s.nodes[:s.masters] { // these take what room the words leave
 		n, spot := &s.nodes[i], layout.Spots[i]
@@ -69,6 +74,8 @@ func (n *node) remarks() (all []remark.Remark) {
 	}
 	task, stuck := n.retrying()
 	switch {
+	case n.role == trace.Leader && n.scene.valuesOnly():
+		all = append(all, remark.Plain(draw.SansSemi, draw.Text, "leader"))
 	case stuck || n.role == trace.Leader:
 		all = append(all, remark.Remark{Bubble: n.belief()})
 	case n.role == trace.Candidate || n.role == trace.PreCandidate:

@@ -69,7 +69,7 @@ func (n *node) votersOnly(votes []silhouette.Vote) []silhouette.Vote {
 // tallyWords counts the votes that a candidate has, or the copies of the entry that a leader waits for; nil for neither.
 func (n *node) tallyWords() []paint.Word {
 	s := n.scene
-	if n.role < trace.PreCandidate || len(s.trace.Annotations()) == 0 || n.machine.Disk.Syncing { // it counts nothing while it waits
+	if n.group == nil || n.role < trace.PreCandidate || len(s.trace.Annotations()) == 0 || n.machine.Disk.Syncing { // it counts nothing while it waits
 		return nil
 	}
 	state := s.model.State()

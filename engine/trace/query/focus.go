@@ -27,13 +27,31 @@ type Focus struct {
 	Diagram Diagram
 	Nodes   []trace.NodeID // the first is the subject; a map compares the first two masters
 	Tablet  string         // whose log or members are meant, by its name or id; empty for the main group. Of a ring: the key
+	ValuesStyle
 }
 
-// Show is a Focus as scenes and links write it: "map M1 M2", "log A", "members of orders #1", "nodes A B".
+// ValuesStyle is what Learn leaves out of a ValuesDiagram, or adds to it.
+type ValuesStyle struct {
+	Only       bool // of each kind of node that the focus names, only those named are drawn
+	WithLeader bool // a leader is marked, without its term
+}
+
+// Opening returns what is shown before a first stop with this focus: the same arrangement, with nothing to look at yet.
+func (f Focus) Opening() Focus {
+	if !f.Only {
+		f.Nodes = nil
+	}
+	f.Tablet = ""
+	return f
+}
+
+// Show is a Focus as scenes and links write it: "map M1 M2", "log A", "members of orders #1", "nodes A B",
+// "values only A", "values B with leader".
 type Show struct {
 	Diagram Diagram
 	Nodes   []string
 	Tablet  string
+	ValuesStyle
 }
 
 // ParseShow reads a Show.
@@ -46,6 +64,16 @@ func ParseShow(text string) (Show, error) {
 	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram, ValuesDiagram:
 	default:
 		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs, ring, values or nodes", words[0])
+	}
+	if s.Diagram == ValuesDiagram {
+		if s.WithLeader = slices.Equal(names[max(0, len(names)-2):], []string{"with", "leader"}); s.WithLeader {
+			names = names[:len(names)-2]
+		}
+		if s.Only = len(names) > 0 && names[0] == "only"; s.Only {
+			if names = names[1:]; len(names) == 0 {
+				return s, fmt.Errorf("%q: want a node after only, as in: values only A", text)
+			}
+		}
 	}
 	if i := slices.Index(names, "of"); i >= 0 {
 		if names, s.Tablet = names[:i], strings.Join(names[i+1:], " "); s.Tablet == "" || s.Diagram != LogDiagram && s.Diagram != MembersDiagram && s.Diagram != RingDiagram {
@@ -66,6 +94,12 @@ func (s Show) String() string {
 	if s.Diagram == NoDiagram {
 		words[0] = "nodes"
 	}
+	if s.Only {
+		words = slices.Insert(words, 1, "only")
+	}
+	if s.WithLeader {
+		words = append(words, "with", "leader")
+	}
 	if s.Tablet != "" {
 		words = append(words, "of", s.Tablet)
 	}
@@ -74,7 +108,7 @@ func (s Show) String() string {
 
 // Resolve returns the focus with its nodes looked up. Those that the lookup does not find, as a role that nobody has, are left out.
 func (s Show) Resolve(lookup func(string) trace.NodeID) Focus {
-	f := Focus{Diagram: s.Diagram, Tablet: s.Tablet}
+	f := Focus{Diagram: s.Diagram, Tablet: s.Tablet, ValuesStyle: s.ValuesStyle}
 	for _, name := range s.Nodes {
 		if id := lookup(name); id != 0 && !slices.Contains(f.Nodes, id) {
 			f.Nodes = append(f.Nodes, id)

@@ -58,6 +58,11 @@ func (l Log) Entries(from uint64) (all []Entry) {
 	return all
 }
 
+// TruncatedName returns the name of the first entry that the last truncation removed, "" if the trace does not say.
+func (l Log) TruncatedName() string {
+	return l.names[entryKey{l.group, vocab.EntryID{Term: l.Truncated.Term, Index: l.Truncated.From}}]
+}
+
 // Log returns a member's log.
 func (s State) Log(n trace.NodeID, g trace.GroupID) Log { return s.LogAt(s.Event(), n, g) }
 

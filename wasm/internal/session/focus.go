@@ -79,7 +79,7 @@ func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.Ev
 	case len(run.Stops) == 0:
 		return f, nil
 	case n == 0: // the stage is laid out already as the first stop will have it
-		return query.Focus{Diagram: run.Stops[0].Focus().Diagram}, nil
+		return run.Stops[0].Focus().Opening(), nil
 	case run.growing() && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
@@ -88,7 +88,7 @@ func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.Ev
 						f.Diagram = query.RingDiagram
 					}
 				}
-				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet}, nil
+				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet, ValuesStyle: query.ValuesStyle{WithLeader: f.WithLeader}}, nil
 			}
 		}
 		return f, nil
@@ -116,12 +116,12 @@ func (d *Display) look(p *pane) {
 	var pinned []trace.NodeID
 	if d.chosen != nil {
 		chosen := d.chosen.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
-		f.Diagram, f.Tablet, pinned = chosen.Diagram, chosen.Tablet, chosen.Nodes
+		f.Diagram, f.Tablet, f.ValuesStyle, pinned = chosen.Diagram, chosen.Tablet, chosen.ValuesStyle, chosen.Nodes
 	}
 	switch selected := d.selection(); {
 	case pinned != nil:
 		f.Nodes = pinned
-	case selected == 0 || int(selected) > len(run.Trace.Nodes()):
+	case selected == 0 || f.Only || int(selected) > len(run.Trace.Nodes()):
 	case f.Diagram == query.MapDiagram && run.Trace.Node(selected).Kind != trace.Master:
 		f.Nodes = append(slices.Clip(f.Nodes), selected)
 	default:

@@ -81,3 +81,22 @@ func TestValuesAloneHaveNoWordOfRaft(t *testing.T) {
 		}
 	}
 }
+
+func TestValuesCanBeOfOneMemberOrHaveALeader(t *testing.T) {
+	l := store(t, "three")
+	m := l.toStop(l.model(), 3)
+	m.Focus.Only = true
+	assert.Len(t, pictureOf(m, desktop).members(), 1)
+	assert.Equal(t, query.Hidden, m.Prominence(*m.About), "time does not slow down for a message to a member that is left out")
+
+	m.Focus.ValuesStyle = query.ValuesStyle{WithLeader: true}
+	words := pictureOf(m, desktop).words()
+	assert.Contains(t, words, "leader")
+	assert.NotContains(t, words, "t1")
+}
+
+func TestARemarkWithoutRoomAtItsNodeStandsAboveTheLog(t *testing.T) {
+	l := store(t, "three")
+	m := l.toStop(l.model(), 11)
+	assert.Subset(t, pictureOf(m, draw.Point{X: 1024, Y: 384}).words(), []string{"Suspended 2 s", "Clock stands still", "Slow disk: 200 ms a sync"})
+}

@@ -1,6 +1,7 @@
 package panel
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -135,9 +136,14 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 		if below := draw.Box(corner.X, corner.Y+end.Max.Y+1, s.Panel.Dx(), 16); below.Max.Y <= s.Panel.Max.Y+4 {
 			p.write(below, paint.Small(draw.AlarmGlyph), "dropped its own entry "+strconv.FormatUint(cut.From, 10)+", of term "+strconv.FormatUint(cut.Term, 10),
 				"dropped its own entry "+strconv.FormatUint(cut.From, 10))
+		} else if p.Tablet == "" {
+			p.dropped[s.Node] = "dropped " + cmp.Or(log.TruncatedName(), "entry "+strconv.FormatUint(cut.From, 10))
 		}
 	}
 }
+
+// Dropped returns the words about what a node has just dropped from its log, where they had no room below that; else "".
+func (p *Panels) Dropped(n trace.NodeID) string { return p.dropped[n] }
 
 // drawLack marks an entry that is committed and that a node does not have. Every follower lacks each for a moment, so only that of
 // a node which does not follow is an alarm.

@@ -23,9 +23,10 @@ type Panels struct {
 	Now   trace.Time
 	Since trace.EventID // the stop before; NoEvent for none
 
-	slots map[Slot]draw.Point
-	ring  query.Ring // read once for a frame
-	term  uint32     // the latest of the entries that were drawn
+	slots   map[Slot]draw.Point
+	dropped map[trace.NodeID]string
+	ring    query.Ring // read once for a frame
+	term    uint32     // the latest of the entries that were drawn
 }
 
 // Slot is a place in a node's state that a message can fill, or that it comes from.
@@ -58,7 +59,7 @@ func (p *Panels) Place(s Slot) (draw.Point, bool) {
 
 // Draw draws the state of all nodes.
 func (p *Panels) Draw() {
-	p.slots = map[Slot]draw.Point{}
+	p.slots, p.dropped = map[Slot]draw.Point{}, map[trace.NodeID]string{}
 	switch {
 	case p.Plan.Kind == plan.Ring:
 		p.drawAcceptors()

@@ -60,7 +60,12 @@ func (p *Panels) drawValues() {
 			size++
 		}
 	}
+	all := slices.Concat(values...)
+	if len(all) == 0 && p.Plan.Values != plan.ValuesAlone {
+		return
+	}
 	for i, s := range spots {
+		excuse(values[i], all)
 		area := s.Values
 		if area.Empty() {
 			continue
@@ -71,6 +76,16 @@ func (p *Panels) drawValues() {
 			area.Min.X += p.write(area, paint.Small(draw.Muted), "holds") + 6
 		}
 		p.drawHeld(s.Node, area, values[i], tileSizes[size])
+	}
+}
+
+// excuse takes the mark off outdated values whose replacement has arrived: every follower has such for a moment.
+func excuse(own, all []held) {
+	current := func(w held) bool {
+		return slices.ContainsFunc(all, func(o held) bool { return !o.waiting && !o.Outdated && o.Key == w.Key && o.Text == w.Text })
+	}
+	for i, v := range own {
+		own[i].Outdated = v.Outdated && !slices.ContainsFunc(own, func(w held) bool { return w.waiting && w.Key == v.Key && current(w) })
 	}
 }
 

@@ -58,6 +58,7 @@ type Spot struct {
 	Box    draw.Rect  // also the card of a master that is opened
 	Band   draw.Rect  // ties a node to its state
 	Status draw.Rect  // for its role and its process; of a client, for what it was told
+	More   draw.Rect  // for what has no room in Status, unless its state has taken that; empty for none
 	Align  draw.Align // of what stands in Status
 	Panel  draw.Rect  // for its state
 	Values draw.Rect  // for its values

@@ -18,6 +18,9 @@ func (p *Plan) rows() bool {
 	if p.wide() && p.Kind == Bare { // the corner below the node at the right
 		p.Legend = between(size.X*0.72, size.Y-2-line, size.X-margin, size.Y-2)
 	}
+	if p.wide() && p.Kind == Bare && n > 3 && p.circle(area) {
+		return true
+	}
 	const serverHigh = 46
 	if len(p.Servers) > 0 {
 		area.Max.Y -= serverHigh + 4
@@ -75,6 +78,39 @@ func (p *Plan) rows() bool {
 	return true
 }
 
+// circle puts more than three members without state on an ellipse, each with its status at the outer side. Their links are then
+// far enough apart to tell which one is faulty. It reports false, and places none, on a stage that is too low.
+func (p *Plan) circle(area draw.Rect) bool {
+	const radius, halfWidth = 34, 170
+	n, clients := len(p.Members), p.Size.X*0.17
+	first, lowest := 0.0, math.Cos(math.Pi/float64(n)) // in turns from the top; of the half height
+	highest := 1.0
+	if n%2 == 0 { // two share the top, so that none has its neighbours at both sides
+		first, highest = -0.5/float64(n), lowest
+	}
+	halfHeight := min((area.Dy()-2*radius-16)/float32(highest+lowest), 190)
+	if halfHeight < radius*float32(n)/2 {
+		return false
+	}
+	middle := draw.Point{X: (clients + p.Size.X) / 2, Y: (area.Min.Y+area.Max.Y)/2 + halfHeight*float32(highest-lowest)/2}
+	for i, id := range p.Members {
+		sin, cos := math.Sincos(2 * math.Pi * (first + float64(i)/float64(n)))
+		s := Spot{Node: id, At: middle.Add(halfWidth*float32(sin), -halfHeight*float32(cos)), Radius: radius}
+		top, bottom := s.At.Y-1.5*line, s.At.Y+1.5*line
+		if cos > 0.9 { // clear of the link to the next
+			top, bottom = s.At.Y-radius-4, s.At.Y+8
+		}
+		if s.Status = between(s.At.X+radius+14, top, area.Max.X, bottom); sin < -0.01 {
+			s.Status, s.Align = between(clients+margin, top, s.At.X-radius-14, bottom), draw.Right
+		}
+		p.Spots = append(p.Spots, s)
+	}
+	p.Walls.Min.X, p.Walls.Max.X = middle.X-halfWidth-radius, middle.X+halfWidth+radius
+	p.clientColumn(between(margin, area.Min.Y, clients, area.Max.Y))
+	p.Legend = between(margin, area.Max.Y-line, middle.X-halfWidth-100, area.Max.Y)
+	return true
+}
+
 // side returns how far to the right the node of a row stands, from 0 to 1.
 func side(row, rows int) float32 {
 	if rows <= 3 {
@@ -123,7 +159,10 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	default:
 		s.Status = between(beside, top-2, column-14, s.At.Y+6)
 	}
-	return p.withValues(s)
+	if s = p.withValues(s); s.Status.Min.X < column {
+		s.More = between(column, top+2, s.Panel.Max.X, top+28)
+	}
+	return s
 }
 
 // withValues takes the room for a member's values from its panel: a column at the right, or where that would leave too little, a

@@ -2,6 +2,8 @@
 package remark
 
 import (
+	"slices"
+
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/panel"
@@ -58,15 +60,17 @@ func Plain(font draw.Font, color draw.Token, text string) Remark {
 	return Remark{Words: []paint.Word{paint.Say(font, color, text)}}
 }
 
-// Set flows remarks into an area, centred in its height. The first matter most: those without room are left out.
-func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) {
+// Set flows remarks into an area, centred in its height. The first matter most: those without room are left out, and returned.
+func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []Remark) {
 	type line struct {
 		remarks []Remark
 		size    draw.Point
 	}
 	var lines []line
 	high := float32(0)
-	for _, r := range all {
+	for _, whole := range all {
+		r := whole
+		r.Words = slices.Clone(r.Words)
 		if r.Bubble != "" && (r.size().X > area.Dx() || area.Dy() < paint.BubbleHeight) {
 			r = Plain(draw.SansSemi, draw.Text, paint.Quoted(r.Bubble))
 		}
@@ -76,13 +80,17 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) {
 		}
 		size, last := r.size(), len(lines)-1
 		switch {
-		case size.X == 0 || size.X > area.Dx():
+		case size.X == 0:
+		case size.X > area.Dx():
+			rest = append(rest, whole)
 		case last >= 0 && lines[last].size.X+paint.WordGap+size.X <= area.Dx() && high+max(0, size.Y-lines[last].size.Y) <= area.Dy()+2:
 			l := &lines[last]
 			high += max(0, size.Y-l.size.Y)
 			l.remarks, l.size = append(l.remarks, r), draw.Point{X: l.size.X + paint.WordGap + size.X, Y: max(l.size.Y, size.Y)}
 		case high+size.Y <= area.Dy()+2:
 			lines, high = append(lines, line{[]Remark{r}, size}), high+size.Y+2
+		default:
+			rest = append(rest, whole)
 		}
 	}
 	y := area.Min.Y + max(0, area.Dy()-high+2)/2
@@ -107,4 +115,5 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) {
 		}
 		y += l.size.Y + 2
 	}
+	return rest
 }

@@ -162,6 +162,8 @@ func (n *Figure) ring(p *paint.Pen, points []draw.Point) {
 	s := draw.Style{Stroke: draw.Solid(draw.Term(n.Term)), Width: strokeLeader}
 	if n.Process == trace.Paused {
 		s = n.pausedRing()
+	} else if !n.InGroup {
+		s.Stroke = draw.Solid(draw.Text)
 	}
 	for range 2 {
 		if n.Stale {
@@ -394,9 +396,9 @@ func (n *Figure) addToLegend(marks *legend.Set) {
 		return
 	case n.Stale:
 		marks.Add(legend.StaleLeader)
-	case !n.InGroup && !n.Ballot:
+	case !n.InGroup && !n.Ballot && n.Role != trace.Leader:
 		marks.Add(legend.Member)
-	case n.InGroup:
+	case n.InGroup || n.Role == trace.Leader:
 		marks.Add([...]legend.Mark{trace.Follower: legend.Follower, trace.Learner: legend.Learner, trace.PreCandidate: legend.PreCandidate,
 			trace.Candidate: legend.Candidate, trace.Leader: legend.Leader}[n.Role])
 	}
