@@ -219,8 +219,8 @@ func (c *client) says() string {
 	if told, ok := narrate.Conclusion(c.scene.traits, c.scene.text(c.invoke), result); ok {
 		return told
 	}
-	switch {
-	case what == "":
+	switch traits := c.scene.traits; {
+	case what == "" || !traits.Catalog && !traits.Ring && !c.scene.model.Wall: // the words below are those of tables and rows
 		return paint.Clip(result, 24)
 	case result == vocab.ResultNotFound:
 		return "No " + paint.Clip(what, 14) + " here."

@@ -120,9 +120,6 @@ func (n *node) sentence() string {
 // holds says what values a node has, empty for none.
 func (n *node) holds() string {
 	const most = 8
-	if n.scene.traits.Catalog || n.scene.traits.Ring {
-		return ""
-	}
 	var held []string
 	for i, v := range n.scene.model.State().Values(n.place.Node, n.scene.group) {
 		if i == most {

@@ -37,7 +37,7 @@ func valueKey(t *trace.Trace, cell trace.StringID) (string, bool) {
 }
 
 func (x *Index) readValues(id trace.EventID) {
-	if x.hasValues || vocab.TraitsOf(x.trace).Catalog {
+	if traits := x.trace.Header.Traits; x.hasValues || traits == nil || traits.Catalog || traits.Ring { // values are newer than traits
 		return
 	}
 	for _, c := range x.trace.Changes(id) {
@@ -54,6 +54,9 @@ func (s State) HasValues() bool { return s.index.hasValues }
 // Values returns what a node holds, by key: the keys of a store, or all cells of a system that is neither raft's nor Paxos's. The
 // group is the one whose log they are applied from.
 func (s State) Values(n trace.NodeID, g trace.GroupID) []Value {
+	if !s.HasValues() {
+		return nil
+	}
 	all := s.ownValues(n)
 	if latest := s.mostApplied(n, g); latest != n {
 		newer := s.ownValues(latest)

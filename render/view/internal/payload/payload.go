@@ -67,7 +67,7 @@ func (v message) payload() Payload {
 	if request.Group == 0 && !kind.IsReport() { // only raft votes
 		kind = vocab.OtherMessage
 	}
-	switch {
+	switch catalog := vocab.TraitsOf(v.trace).Catalog; {
 	case e.Kind == trace.Refusal:
 		out.words = "✗ " + out.words
 	case e.Kind == trace.Answer && kind == vocab.Append:
@@ -91,11 +91,11 @@ func (v message) payload() Payload {
 		return v.report()
 	case e.Kind == trace.Heartbeat:
 		out.words = "heartbeat"
-	case e.Kind == trace.Request && strings.HasPrefix(out.words, createTablet):
+	case catalog && e.Kind == trace.Request && strings.HasPrefix(out.words, createTablet):
 		tablet := strings.TrimPrefix(out.words, createTablet)
 		out.words, out.replicas = "create "+tablet, []legend.Mark{legend.ReplicaStored}
 		out.Source, out.Slot = panel.Slot{Node: e.Node, Kind: panel.TabletSlot, Tablet: tablet}, panel.Slot{Node: e.Peer, Kind: panel.ReplicaSlot}
-	case e.Kind == trace.Answer && v.trace.Text(request.Text) == vocab.IdentityLabel:
+	case catalog && e.Kind == trace.Answer && v.trace.Text(request.Text) == vocab.IdentityLabel:
 		out.words = "my uuid: " + out.words
 	case e.Kind == trace.Answer && v.trace.Node(e.Peer).Kind == trace.Client && v.pollsAfter():
 		out.words = "begun, not yet done"

@@ -1,0 +1,85 @@
+package main_test
+
+import (
+	"fmt"
+	"go/ast"
+	"go/token"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine"
+)
+
+// namers are the files and folders in which a string may be a system's name, each with the reason. All other code asks for traits.
+func namers() map[string]string {
+	return map[string]string{
+		"engine/system_kudu.go":             "the system's own entry",
+		"engine/system_cassandra.go":        "the system's own entry",
+		"engine/system_etcd.go":             "the system's own entry",
+		"engine/settings.go":                "Kudu's settings, whose profile has the values kudu and etcd",
+		"replay/kudu":                       "the system's own dialect",
+		"replay/cassandra":                  "the system's own dialect",
+		"replay/etcd":                       "the system's own dialect",
+		"engine/trace/vocab/traits.go":      "what stored traces without traits have always meant",
+		"wasm/internal/session/clusters.go": "the titles of logged clusters, which are only shown",
+		"incident":                          "it writes a scene of Kudu or of etcd",
+		"cmd/tabletop/internal/bench":       "each benchmark is of one system",
+	}
+}
+
+func mayName(file string) bool { return namers()[file] != "" || namers()[path.Dir(file)] != "" }
+
+func isSystemName(text string) bool {
+	return slices.ContainsFunc(engine.Systems(), func(s engine.System) bool { return strings.EqualFold(text, s.Name) })
+}
+
+func TestGeneralPackagesNameNoSystem(t *testing.T) {
+	for name := range namers() {
+		_, err := os.Stat(filepath.Join(root(t), name))
+		require.NoError(t, err, "an exception without a file")
+	}
+	everyPlatform(t, func(p listed) (found []string) {
+		eachFile(p, &found, func(set *token.FileSet, f *ast.File) {
+			file := path.Join(p.own(), filepath.Base(set.Position(f.Pos()).Filename))
+			ast.Inspect(f, func(n ast.Node) bool {
+				if literal, ok := n.(*ast.BasicLit); ok && literal.Kind == token.STRING && !mayName(file) {
+					if text, _ := strconv.Unquote(literal.Value); isSystemName(text) { // the parser has checked the quotes
+						found = append(found, fmt.Sprintf("%s: line %d: %s is a system's name: ask for a trait", file, set.Position(n.Pos()).Line, literal.Value))
+					}
+				}
+				return true
+			})
+		})
+		return found
+	})
+}
+
+// scriptWords finds the words of a script that are a whole string, a property, or the key of an object.
+var scriptWords = regexp.MustCompile("[\"'`/](\\w+)[\"'`/]|\\w\\.(\\w+)|[{,]\\s*(\\w+):")
+
+func TestThePageNamesNoSystem(t *testing.T) {
+	var found []string
+	sources := os.DirFS(root(t))
+	require.NoError(t, fs.WalkDir(sources, "wasm/page", func(file string, _ fs.DirEntry, err error) error {
+		if err != nil || path.Ext(file) != ".js" || strings.HasSuffix(file, ".test.js") || mayName(file) {
+			return err
+		}
+		text, err := fs.ReadFile(sources, file)
+		for _, m := range scriptWords.FindAllStringSubmatch(string(text), -1) {
+			if isSystemName(m[1] + m[2] + m[3]) {
+				found = append(found, fmt.Sprintf("%s: %s is a system's name: ask for lesson.traits", file, m[0]))
+			}
+		}
+		return err
+	}))
+	report(t, found)
+}
