@@ -35,9 +35,10 @@ func TestCalibrationOfOneStalledSync(t *testing.T) {
 		return elected
 	}
 	assert.Zero(t, share(800))
-	assert.InDelta(t, 52, share(1300), 18)
+	for _, recorded := range [][2]int{{1000, 8}, {1150, 35}, {1300, 52}, {1500, 83}, {1750, 98}} {
+		assert.InDelta(t, recorded[1], share(recorded[0]), 18, "%d ms", recorded[0])
+	}
 	assert.EqualValues(t, 100, share(2200))
-	assert.IsIncreasing(t, []float64{share(1000), share(1150), share(1500), share(1750)})
 }
 
 // Each recording's faults, with its first leader and its clients: one at each member that puts and gets every 0.3 s and waits 2 s.
