@@ -9,24 +9,27 @@ type chapter struct {
 }
 
 // chapters is the order in which a newcomer meets the lessons: the foundations, the story that is told in most detail with the
-// recordings of the same failure, what it rests on, how a cluster of several masters lives, and then things to do.
+// recordings of the same failure, other failures of Raft, what Kudu rests on, how a cluster of several masters lives, and then things to do.
 func chapters() []chapter {
 	return []chapter{
-		{"Foundations", []string{"raft-election", "raft-replication", "raft-partition", "kudu-basics"}},
-		{"A stale leader", []string{"kudu-3266", "kudu-3266-log", "kudu-3266-recorded", "kudu-3266-recovered"}},
+		{"Foundations", []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics"}},
+		{"A stale leader", []string{"kudu-3266", "kudu-3266-log", "kudu-3266-recorded", "kudu-3266-recovered", "lease-clock"}},
+		{"Famous failures of Raft", []string{"raft-figure-8", "etcd-rejoin", "etcd-rejoin-recorded", "etcd-flaky-link", "etcd-flaky-link-recorded",
+			"raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},
 		{"Hard and soft state", []string{"hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
 		{"Several masters", []string{"first-start", "failover", "create-through-failover", "alter-delete-through-failover", "wrong-master-write",
 			"one-to-three", "recover-dead-master"}},
 		{"Paxos on a Cassandra ring", []string{"paxos-basics", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
-		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes"}},
+		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes",
+			"challenge-lose-leader", "challenge-stale-lease"}},
 		{"Hands on", []string{"sandbox", "sandbox-etcd", "sandbox-cassandra"}},
 	}
 }
 
 // CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
 func CorePath() []string {
-	return []string{"raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics", "kudu-3266", "challenge-stale-answer",
-		"hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-17461", "challenge-both-writes"}
+	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics", "kudu-3266",
+		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-17461", "challenge-both-writes"}
 }
 
 // place returns the chapter of a scene and where it stands in the catalogue; a scene in no chapter stands last.

@@ -205,7 +205,7 @@ func (p *parser) header(at int, text string) error {
 	key, value, _ := strings.Cut(text, " ")
 	value = strings.TrimSpace(value)
 	field := map[string]*string{"id": &p.scene.ID, "title": &p.scene.Title, "system": &p.scene.System,
-		"source": &p.scene.Source, "story": &p.scene.Story}[key]
+		"source": &p.scene.Source, "story": &p.scene.Story, "recording": &p.scene.Recording}[key]
 	switch {
 	case value == "":
 		return p.errorf(at, "%q has no value", key)
@@ -233,7 +233,7 @@ func (p *parser) header(at int, text string) error {
 		}
 		p.scene.Seed = seed
 	default:
-		return p.errorf(at, "unknown key %q: want id, title, system, source, story, remember, seed, mode or kind", key)
+		return p.errorf(at, "unknown key %q: want id, title, system, source, story, remember, recording, seed, mode or kind", key)
 	}
 	return nil
 }

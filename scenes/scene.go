@@ -28,6 +28,7 @@ type Scene struct {
 	System         string
 	Kind           string // simulation or recorded
 	Source         string // the ticket
+	Recording      string // the id of a recorded scene with the same fault, empty for none
 	Story          string // what it is about, told before it begins
 	Seed           uint64
 	Masters        []string

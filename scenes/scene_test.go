@@ -245,7 +245,7 @@ func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 		got = append(got, s.ID)
 	}
 	require.Equal(t, listed, got)
-	require.Equal(t, []string{"raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-3266"}, got[:5])
+	require.Equal(t, []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-3266"}, got[:6])
 }
 
 func FuzzParse(f *testing.F) {

@@ -58,6 +58,7 @@ export interface CatalogueEntry {
   system_title: string;
   core: number;
   challenge: boolean;
+  recording: string;
 }
 
 export interface Cell {

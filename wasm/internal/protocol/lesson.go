@@ -145,4 +145,6 @@ type CatalogueEntry struct {
 	Core        int    `json:"core"`         // its place on the core path, from 1; 0 for a scene beside it
 	// Challenge tells an exercise from a lesson.
 	Challenge bool `json:"challenge"`
+	// Recording is the id of the scene that has the same fault in real logs, empty for none.
+	Recording string `json:"recording"`
 }

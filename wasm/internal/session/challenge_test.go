@@ -27,6 +27,12 @@ func attempts() map[string]struct{ solves, misses []string } {
 		"challenge-lost-disk": {
 			[]string{"restart B", "5s", "remove-master C", "5s", "restart C", "2s", "add-master C", "5s"},
 			[]string{"restart B", "restart C", "20s", "crash C", "remove-master C", "4s", "remove-master B", "4s", "restart C", "4s", "add-master C", "4s"}},
+		"challenge-lose-leader": {
+			[]string{"stall-disk A 3s", "put x 1", "4s"},
+			[]string{"stall-disk A 3s", "10s", "stall-disk A 0s", "slow-disk A 500ms", "put x 1", "10s"}},
+		"challenge-stale-lease": {
+			[]string{"clock-rate A 1", "split A", "10s", "create-table t masters=B,C", "1s", "open-table t masters=A", "1s"},
+			[]string{"pause A", "split A", "10s", "create-table t masters=B,C", "1s", "resume A", "open-table t masters=A", "5s"}},
 		"challenge-both-writes": {
 			[]string{"forget node1 node4", "partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"},
 			[]string{"partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"}},

@@ -1,6 +1,6 @@
 // The card that a lesson ends on: what to remember, and its variants to try, each with its share of bad runs.
 
-import { following } from "../lesson/ending.js";
+import { following, recording } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { thousands, variantName } from "../lib/format.js";
@@ -69,7 +69,8 @@ export class Closing {
       el("h2", {}, lesson.remember.length ? "What to remember" : "The end"),
       ...(lesson.remember.length ? lesson.remember : [lesson.title]).map((text) => el("p", { class: "point" }, text)),
       variants.length > 0 && el("h3", {}, cures ? "Now fix it. Which change helps?" : "What if it had been otherwise?"),
-      variants.length > 0 && el("ul", { class: variants.length > mostTold ? "cures many" : "cures" }, ...variants.map((v) => this.card(v, state, counted)))));
+      variants.length > 0 && el("ul", { class: variants.length > mostTold ? "cures many" : "cures" }, ...variants.map((v) => this.card(v, state, counted))),
+      recording(this.simulator.catalogue, state)));
     this.count();
   }
 

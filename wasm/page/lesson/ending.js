@@ -21,6 +21,16 @@ export function following(catalogue, state) {
 }
 
 /**
+ * Returns a link to the real logs of the lesson's fault, if it has any.
+ * @param {CatalogueEntry[]} catalogue
+ * @param {State} state
+ */
+export function recording(catalogue, state) {
+  const id = catalogue.find((entry) => entry.id === state.scene)?.recording, logs = catalogue.find((entry) => entry.id === id);
+  return !!logs && el("p", { class: "recording" }, "The same fault in real logs: ", el("a", { href: `#scene=${encodeURIComponent(logs.id)}` }, logs.title));
+}
+
+/**
  * @param {CatalogueEntry[]} catalogue
  * @param {State} state
  */

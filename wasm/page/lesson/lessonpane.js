@@ -4,7 +4,7 @@ import { element } from "../lib/controls.js";
 import { el, fill, paragraphs, setText } from "../lib/dom.js";
 import { learning } from "../lib/learning.js";
 import { ChallengeBox } from "./challenge.js";
-import { nextLesson, remember } from "./ending.js";
+import { nextLesson, recording, remember } from "./ending.js";
 import { Glossary } from "./glossary.js";
 import { feed } from "./feed.js";
 import { Legend } from "../stage/legend.js";
@@ -107,7 +107,7 @@ export class LessonPane {
     else fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed, lesson.nodes)));
     const ended = stop && !state.live && state.step === lesson.stops.length;
     fill(this.next, (ended || state.challenge?.solved) && nextLesson(this.simulator.catalogue, state));
-    fill(this.ending, ...(ended ? [remember(lesson), this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
+    fill(this.ending, ...(ended ? [remember(lesson), recording(this.simulator.catalogue, state), this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
   }
 
   /**

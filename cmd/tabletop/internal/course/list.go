@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
@@ -66,7 +67,11 @@ func List(own, catalogue []*scenes.Scene) ([]byte, error) {
 			page.Core = append(page.Core, Entry{sc})
 			continue
 		}
-		title := strings.ToUpper(sc.System[:1]) + sc.System[1:]
+		system, err := engine.FindSystem(sc.System)
+		if err != nil {
+			return nil, err
+		}
+		title := system.Title
 		i := slices.IndexFunc(page.Others, func(g group) bool { return g.Title == title })
 		if i < 0 {
 			i, page.Others = len(page.Others), append(page.Others, group{Title: title})

@@ -45,7 +45,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	rank := func(sc *scenes.Scene) int { return cmp.Or(1+slices.Index(scenes.CorePath(), sc.ID), len(course)) }
 	slices.SortStableFunc(course, func(a, b *scenes.Scene) int { return rank(a) - rank(b) })
 	if os.Getenv("TABLETOP_LONG") == "" {
-		course = course[:4]
+		course = course[:5]
 	}
 	lessons, next := 0, "challenge-lost-entry"
 	for i, sc := range course {
@@ -103,7 +103,7 @@ func badStorage(t *testing.T, browser context.Context, base string) {
 			p.run(chromedp.Evaluate(`localStorage.clear()`, nil), beforeEachPage(script), chromedp.Navigate(base))
 			p.ready()
 			p.press("#start")
-			p.shows("raft-election")
+			p.shows("why-replicate")
 			p.run(chromedp.KeyEvent(kb.End))
 			p.press("#home")
 			p.until(`document.querySelectorAll(".card.done").length === 1`)

@@ -115,7 +115,7 @@ func TestALessonInFirefox(t *testing.T) {
 	f.call("browsingContext.navigate", object{"context": f.context, "url": plainServer(t, filepath.Join(work, "site")).URL + "/course/", "wait": "complete"})
 	f.evaluate("tabletop.ready")
 	f.click("#start")
-	f.until(`tabletop.state().scene === "raft-election" && document.querySelector("#front").hidden`)
+	f.until(`tabletop.state().scene === "why-replicate" && document.querySelector("#front").hidden`)
 	want := ran(t, scenes.Catalogue()[0], scenes.Options{})
 	require.Equal(t, want.Hash, f.evaluate("tabletop.state().trace_hash"))
 	for _, stop := range want.Stops {
@@ -126,5 +126,5 @@ func TestALessonInFirefox(t *testing.T) {
 	f.click("#step")
 	f.until(`!document.querySelector("#closing").hidden`)
 	f.click("#onward .main")
-	f.until(`tabletop.state().scene === "raft-replication"`)
+	f.until(`tabletop.state().scene === "raft-election"`)
 }

@@ -62,7 +62,7 @@ func TestLearnShowsOnePictureAndFewControls(t *testing.T) {
 	p.sees("#hero-caption", "says there is no table-1")
 	p.holds(`!document.querySelector("#step").checkVisibility({visibilityProperty: true}) && tabletop.state().event === 0`)
 	p.press("#start")
-	p.shows("raft-election")
+	p.shows("why-replicate")
 	p.press("#step")
 	p.until(`tabletop.state().step === 1`)
 	p.holds(`[...document.querySelectorAll("button, a, select, input")].filter((e) => e.checkVisibility() && !e.matches(".skip, [type=radio]")).length <= 8`)
