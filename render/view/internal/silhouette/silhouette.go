@@ -21,6 +21,7 @@ const (
 
 	dartDistance                             = 10
 	strokeLeader                             = 4
+	letterHigh, termHigh                     = 15, 11
 	sizeLetter, sizeLetters, sizeLetterPhone = 22, 20, 19
 )
 
@@ -243,7 +244,11 @@ func (n *Figure) follower(p *paint.Pen) {
 	if n.Role == trace.PreCandidate {
 		n.Letter(p, n.ink(), 8)
 		n.termWord(p, 23)
-		p.List.Text(at.Add(0, -12*r/FullRadius), "?", draw.TextStyle{Font: draw.SansBold, Size: paint.SizeLabel, Align: draw.Center,
+		above := -12 * r / FullRadius
+		if !n.Learn { // in Details the name does not shrink with the node
+			above = min(above, 8*r/FullRadius-letterHigh)
+		}
+		p.List.Text(at.Add(0, above), "?", draw.TextStyle{Font: draw.SansBold, Size: paint.SizeLabel, Align: draw.Center,
 			Color: draw.Solid(n.ink())})
 		return
 	}
@@ -378,6 +383,8 @@ func (n *Figure) termWord(p *paint.Pen, below float32) {
 	x, y := float32(0), below*n.Radius/FullRadius
 	if n.Learn { // clear of the name
 		y = max(y, below*0.7+1)
+	} else {
+		y = max(y, (below-15)*n.Radius/FullRadius+termHigh)
 	}
 	if n.Stale && len(text) > 2 {
 		x = -4 // clear of the teeth
