@@ -10,28 +10,39 @@ import (
 
 // reign is the leadership of a term that is higher than all before.
 type reign struct {
-	from    trace.Time
-	node    trace.NodeID
-	elected bool // else it was leading already when the trace first shows it
+	from, until trace.Time // it stepped down, or the next began
+	node        trace.NodeID
+	elected     bool // else it was leading already when the trace first shows it
 }
 
 func (r *reader) readReigns() {
-	t, cursor, highest := r.trace, r.trace.Cursor(), uint64(0)
+	t, highest := r.trace, uint64(0)
+	leads, terms := map[trace.NodeID]bool{}, map[trace.NodeID]uint64{}
 	anew := slices.DeleteFunc(slices.Clone(r.findings), func(f check.Finding) bool { return f.Kind != check.ClusterRecreated })
 	for e := range trace.EventID(len(t.Events)) {
-		if len(anew) > 0 && anew[0].From <= t.Events[e].At { // its terms start again
+		at, node := t.Events[e].At, trace.NodeID(0)
+		if len(anew) > 0 && anew[0].From <= at { // its terms start again
 			highest, anew = 0, anew[1:]
 		}
+		if event := &t.Events[e]; event.Prov == trace.Simulated && event.Group == r.group && (event.Kind == trace.Elected || event.Kind == trace.StepDown) {
+			node, leads[event.Node], terms[event.Node] = event.Node, event.Kind == trace.Elected, uint64(event.Term) // an outline has no changes
+		}
 		for _, c := range t.Changes(e) {
-			if c.Group != r.group || c.Field != trace.FieldRole && c.Field != trace.FieldTerm || !slices.Contains(r.members, c.Node) {
-				continue
+			switch {
+			case c.Group != r.group || !slices.Contains(r.members, c.Node):
+			case c.Field == trace.FieldRole:
+				node, leads[c.Node] = c.Node, !c.Forget && trace.Role(c.Value) == trace.Leader
+			case c.Field == trace.FieldTerm && !c.Forget:
+				node, terms[c.Node] = c.Node, c.Value
 			}
-			cursor.Seek(e)
-			g := cursor.Node(c.Node).In(r.group)
-			if role, known := g.Role.Get(); known && trace.Role(role) == trace.Leader && (g.Term.V > highest || len(r.reigns) == 0) {
-				highest = g.Term.V
-				r.reigns = append(r.reigns, reign{t.Events[e].At, c.Node, t.Events[e].Kind == trace.Elected})
-			}
+		}
+		last := len(r.reigns) - 1
+		begins := leads[node] && (terms[node] > highest || last < 0)
+		if last >= 0 && (begins || !leads[r.reigns[last].node]) {
+			r.reigns[last].until = min(r.reigns[last].until, at)
+		}
+		if begins {
+			highest, r.reigns = terms[node], append(r.reigns, reign{at, never, node, t.Events[e].Kind == trace.Elected})
 		}
 	}
 }
@@ -54,19 +65,27 @@ func (r *reader) readEffects(f check.Finding, all []fault) {
 		r.Leader = r.Members[0].Name
 		r.remark(Assumed, "that A led at the start, as the logs do not say who did")
 	}
-	until := r.window.to
-	if last := r.Causes[max(0, len(r.Causes)-1):]; len(last) > 0 { // its election may come behind the window
-		until = max(until, last[0].At+4*r.electionTimeout())
-	}
-	if i := slices.IndexFunc(all, func(next fault) bool { return next.at > r.window.to && !undoes(next.verb) }); i >= 0 {
-		until = min(until, all[i].at)
-	}
+	until := r.settled(all)
 	for i, reign := range r.reigns {
 		if reign.from > r.window.from && reign.from <= until && (i > 0 || reign.elected) && r.names[reign.node] != "" {
 			r.Elections = append(r.Elections, Election{reign.from, r.names[reign.node]})
 		}
 	}
 	r.Finding = Finding{Kind: f.Kind, At: max(r.window.from, min(f.To, r.window.to)), Length: min(f.To, r.window.to) - max(f.From, r.window.from)}
+}
+
+// settled returns until when what happens is an effect of the window's faults. An election may come behind the window.
+func (r *reader) settled(all []fault) trace.Time {
+	until := r.window.to
+	for _, c := range r.Causes {
+		if c.Client == "" {
+			until = max(until, c.At+4*r.electionTimeout())
+		}
+	}
+	if i := slices.IndexFunc(all, func(next fault) bool { return next.at > r.window.to && !undoes(next.verb) }); i >= 0 {
+		until = min(until, all[i].at)
+	}
+	return until
 }
 
 // readRemarks notes what else the logs show in the window, and the engine cannot.
@@ -79,6 +98,9 @@ func (r *reader) readRemarks() {
 	}
 	for _, f := range r.findings {
 		if f.To < r.window.from-calm || f.From > r.window.to {
+			continue
+		}
+		if r.hasVerb(slowDisk, handOver) && (f.Kind == check.SlowDisk || f.Kind == check.Handover) || r.KeyValue && f.Kind == check.SlowRequests {
 			continue
 		}
 		if what := unmodelled[f.Kind]; what != "" {

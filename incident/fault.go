@@ -28,22 +28,22 @@ func (f fault) touches(nodes ...trace.NodeID) bool {
 	return slices.ContainsFunc(f.nodes, func(n trace.NodeID) bool { return slices.Contains(nodes, n) })
 }
 
+// Verbs of etcd. The script writes fastDisk as a slow-disk of 0s.
+const slowDisk, fastDisk, handOver = "slow-disk", "fast-disk", "transfer-leadership"
+
 func undoes(verb string) bool {
-	return slices.Contains([]string{"resume", "restart", "heal", "heal-link", "unclog"}, verb)
+	return slices.Contains([]string{"resume", "restart", "heal", "heal-link", "unclog", fastDisk}, verb)
 }
 
 // faults returns all that the trace and its findings tell of, by time.
 func (r *reader) faults() []fault {
 	all := r.recordedFaults()
 	for i := range all {
-		if f := &all[i]; f.source == Inferred && f.verb == "pause" {
-			began := r.pauseBegan(*f)
-			f.at, f.moved = began, f.at-began
-		} else if f.source == Inferred && f.verb == "crash" {
+		if f := &all[i]; f.source == Inferred && f.verb == "crash" {
 			f.at = r.crashHappened(*f, all[i+1:])
 		}
 	}
-	avoidOverlaps(all)
+	r.sharpenPauses(all)
 	all = paired(all)
 	return paired(append(all, r.cuts(all)...))
 }
@@ -54,7 +54,10 @@ func paired(all []fault) []fault {
 	var open []*fault
 	for i := range all {
 		f := &all[i]
-		if f.from, f.until = f.at, never; !undoes(f.verb) {
+		if f.from, f.until = f.at, never; f.verb == handOver {
+			f.until = f.at
+			continue
+		} else if !undoes(f.verb) {
 			open = append(open, f)
 			continue
 		}
@@ -72,6 +75,9 @@ func paired(all []fault) []fault {
 
 func (f fault) ends(o fault) bool {
 	ofProcess := o.verb == "pause" || o.verb == "crash" || o.verb == "wipe"
+	if f.verb == fastDisk || o.verb == slowDisk {
+		return f.verb == fastDisk && o.verb == slowDisk && o.touches(f.nodes...)
+	}
 	switch f.verb {
 	case "resume", "restart":
 		return ofProcess && o.touches(f.nodes...)
@@ -91,7 +97,7 @@ func (r *reader) recordedFaults() (all []fault) {
 		}
 		switch {
 		case e.Kind == trace.Command:
-			f = r.linkFault(e)
+			f = r.commanded(e)
 		case e.Node == 0:
 		case e.Kind == trace.Pause && was != trace.Paused && was != trace.Crashed:
 			f.verb, state[e.Node] = "pause", trace.Paused
@@ -121,8 +127,15 @@ func (r *reader) closesDown(id trace.EventID) bool {
 
 var percentage = regexp.MustCompile(`^(\d\d?|100)%$`)
 
-// linkFault reads a command of a simulated run. It has no verb if that is no fault of known nodes with a well-formed value.
-func (r *reader) linkFault(e trace.Event) (f fault) {
+// commanded reads a command of a simulated run. It has no verb if that is no fault of known nodes with a well-formed value.
+func (r *reader) commanded(e trace.Event) (f fault) {
+	if m, ok := vocab.ParseMachineCommand(r.trace.Text(e.Text)); ok && m.Verb == vocab.SlowDisk && r.KeyValue && r.trace.Lookup(m.Node) != 0 {
+		f = fault{at: e.At, verb: fastDisk, nodes: []trace.NodeID{r.trace.Lookup(m.Node)}, source: Logged}
+		if m.Duration > 0 {
+			f.verb, f.value = slowDisk, duration(m.Duration)
+		}
+		return f
+	}
 	c, ok := vocab.ParseLinkCommand(r.trace.Text(e.Text))
 	for _, id := range c.Nodes {
 		f.nodes = append(f.nodes, r.trace.Lookup(id))

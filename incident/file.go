@@ -3,42 +3,22 @@ package incident
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/scenes"
 )
 
 // choice is what the logs leave open, and what running the scene has shown.
 type choice struct {
-	byRole  bool
-	machine string
-	seed    uint64
-	endings map[string]string // by variant: its outcome and verdict with that seed
-	holdsIn map[int][]string  // by claim: the variants in which it comes true, if not all
-	fit     *Fit
-}
-
-type variant struct{ id, settings, text string }
-
-// variants returns the cluster as it was, and the known cures.
-func (in *Incident) variants() []variant {
-	all := []variant{
-		{"default", "", "The incident, simulated without a cure."},
-		{"read-index", "read=read-index", "A leader asks a majority before it answers a read."},
-		{"clock-lease", "read=clock-lease", "A leader answers reads only while it holds a lease."},
-		{"pre-vote", "prevote=true", "A node asks whether it could win before it raises its term."},
-		{"check-quorum", "check-quorum=true", "A leader that hears from no majority steps down."},
-		{"longer-timeout", "heartbeat-interval=" + duration(5*in.Heartbeat), "The election timeout is five times as long: " + trace.Duration(5*in.electionTimeout()) + "."},
-	}
-	if in.PreVote {
-		all[3] = variant{"no-prevote", "prevote=false", "Without pre-vote, which the cluster had: what did it prevent?"}
-	}
-	if in.CheckQuorum {
-		all = slices.Delete(all, 4, 5)
-	}
-	return all
+	byRole    bool
+	machine   string
+	faultless bool // the faults are left out, to see what holds without them
+	seed      uint64
+	endings   map[string]string // by variant: its outcome and verdict with that seed
+	holdsIn   map[int][]string  // by claim: the variants in which it comes true, if not all
+	fit       *Fit
 }
 
 // settings are those of the cluster as it was. The scene offers them, so that a sweep can change them.
@@ -46,11 +26,15 @@ func (in *Incident) settings(c choice) []trace.Setting {
 	either := func(key string, first bool, a, b string) trace.Setting {
 		return trace.Setting{Key: key, Value: map[bool]string{true: a, false: b}[first]}
 	}
-	return []trace.Setting{
+	raft := []trace.Setting{either("prevote", in.PreVote, "true", "false"), either("check-quorum", in.CheckQuorum, "true", "false")}
+	if in.KeyValue {
+		return append([]trace.Setting{{Key: "heartbeat-interval", Value: duration(in.Heartbeat)}, {Key: "election-timeout", Value: duration(in.electionTimeout())},
+			{Key: "machine", Value: c.machine}, {Key: "rtt"}}, raft...)
+	}
+	return append([]trace.Setting{
 		{Key: "heartbeat-interval", Value: duration(in.Heartbeat)}, {Key: "machine", Value: c.machine}, {Key: "client", Value: "connected"}, {Key: "rtt"}, {Key: "sockets"},
 		either("profile", in.Etcd, "etcd", "kudu"), {Key: "read", Value: in.Read},
-		either("prevote", in.PreVote, "true", "false"), either("check-quorum", in.CheckQuorum, "true", "false"),
-	}
+	}, raft...)
 }
 
 // file writes the scene.
@@ -58,14 +42,16 @@ func (in *Incident) file(c choice) string {
 	s := &script{Incident: in, choice: c, out: &strings.Builder{}}
 	_, expected := in.expectation()
 	title := "A fault"
-	if in.Finding.Kind != "" {
+	if in.Kind != "" && !in.expectsWrongAnswer() {
+		title = strings.NewReplacer("link", "bad link", "-", " ").Replace(string(in.Kind))
+	} else if in.Finding.Kind != "" {
 		title = check.Title(in.Finding.Kind)
 	}
-	s.line("-- scene --\nid      incident\ntitle   Simulation: %s\nsystem  kudu\nsource  %s", strings.ToLower(title), in.origin())
+	s.line("-- scene --\nid      incident\ntitle   Simulation: %s\nsystem  %s\nsource  %s", strings.ToLower(title), in.system().Name, in.origin())
 	s.line("story   This is a simulation of an incident. It repeats the faults at their times, and the engine decides what follows. In the recording %s.", expected)
 	s.line("seed    %d\n\n-- cluster --", cmp.Or(c.seed, 1))
-	for kind, nodes := range [][]Node{in.Members, in.Servers} {
-		names := []string{[]string{"masters ", "servers "}[kind]}
+	for kind, nodes := range [][]Node{in.Members, in.Servers, in.Clients} {
+		names := []string{[]string{in.system().Kinds[0].Name, "servers", "clients"}[kind] + " "}
 		for _, n := range nodes {
 			names = append(names, n.Name)
 		}
@@ -73,9 +59,9 @@ func (in *Incident) file(c choice) string {
 			s.line("%s", strings.Join(names, " "))
 		}
 	}
-	s.line("clients  %s %s\n\n-- variants --", client, connected)
+	s.line("\n-- variants --")
 	for _, v := range in.variants() {
-		s.line("%-14s  %s  %s", v.id, cmp.Or(c.endings[v.id], "clean linearizable"), strings.TrimSpace(v.settings+"  "+v.text))
+		s.line("%-15s  %s  %s", v.id, cmp.Or(c.endings[v.id], "clean linearizable"), strings.TrimSpace(v.settings+"  "+v.text))
 	}
 	s.line("\n-- settings --")
 	for _, set := range in.settings(c) {
@@ -85,6 +71,15 @@ func (in *Incident) file(c choice) string {
 	s.write()
 	s.line("\n-- notes --\n%s", strings.Join(in.notes(c), "\n"))
 	return s.out.String()
+}
+
+// parse returns the scene of a choice.
+func (in *Incident) parse(c choice) (*scenes.Scene, error) {
+	scene, err := scenes.Parse("incident.scene", []byte(in.file(c)))
+	if err != nil {
+		return nil, fmt.Errorf("the engine cannot run this incident: %w", err)
+	}
+	return scene, nil
 }
 
 // notes says what the scene rests on, a line for each source.
@@ -99,14 +94,18 @@ func (in *Incident) notes(c choice) (lines []string) {
 			"that a client waits " + trace.Duration(in.Patience) + " for an answer"},
 		Unmodelled: {"load, disks and clocks"},
 	}
+	if in.KeyValue {
+		own[Assumed][0] = "a quiet machine, and a heartbeat every " + trace.Duration(in.Heartbeat)
+		own[Unmodelled][0] = "load, and TCP's retries after a cut"
+	}
 	own[in.Timing] = append(own[in.Timing], "an election timeout of "+trace.Duration(in.electionTimeout()))
 	for _, source := range []Source{Logged, Inferred} {
 		own[source] = append(own[source], in.faultCounts(source)...)
 	}
-	if in.Etcd {
+	if in.Etcd && !in.KeyValue {
 		own[Unmodelled] = append(own[Unmodelled], "etcd itself: Kudu's masters stand in, with etcd's raft timers, and a follower serves no reads")
 	}
-	if !c.byRole {
+	if !c.byRole && !in.KeyValue {
 		own[Assumed] = append(own[Assumed], "that faults go to the same nodes by name, as the engine did not come to the logged roles")
 	}
 	if c.fit != nil {
@@ -114,6 +113,9 @@ func (in *Incident) notes(c choice) (lines []string) {
 	}
 	for _, source := range []Source{Logged, Inferred, Assumed, Unmodelled} {
 		lines = append(lines, string(source)+": "+cmp.Or(strings.Join(append(own[source], in.Remarks[source]...), "; "), "nothing")+".")
+	}
+	if in.named {
+		return lines
 	}
 	return append(lines, "Names of nodes, clients and tables are replaced.")
 }
@@ -123,7 +125,7 @@ func (in *Incident) faultCounts(source Source) (all []string) {
 	var verbs []string
 	counts := map[string]int{}
 	for _, c := range in.Causes {
-		if c.Client == "" && c.Source == source {
+		if c.Client == "" && c.Verb != fastDisk && c.Source == source {
 			if counts[c.Verb]++; counts[c.Verb] == 1 {
 				verbs = append(verbs, c.Verb)
 			}

@@ -1,10 +1,12 @@
-// Package incident turns a part of a trace into a scene file, so that it can be run again with other settings.
+// Package incident turns an incident into a scene file, says whether that fits the recording, and tries cures on it.
 //
-// Find reads causes and effects off the trace. Rehearse writes them as a script, and measures how often the engine then does what was
-// logged. No text of a trace reaches the file: nodes and tables get new names, and all else is a number or a word of this package.
+// OfLogs takes the causes that an import reports, and Find those of a bare trace. Assess compares the scene with the recording by what
+// no script commands, and runs the cures. No text of a trace reaches the file: nodes and tables get new names, and all else is a number
+// or a word of this package.
 //
-//	in, err := incident.Find(t, findings, incident.Options{})
-//	r, err := in.Rehearse(incident.Seeds, nil)
+//	in, err := incident.OfLogs(logs, -1, incident.Options{})
+//	a, err := in.Assess(in.Runs(), nil)
+//	r, err := a.Rehearsal()
 //	os.WriteFile("incident.scene", []byte(r.Text), 0o644)
 package incident
 
@@ -18,27 +20,39 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/replay/report"
 )
 
 // Incident is what a scene is made from. Its times are those of the scene.
 type Incident struct {
-	Etcd        bool
-	Simulated   bool       // the trace was
-	Begins      trace.Time // the time of the trace at which the scene starts
+	Number      int              // in its report, from 1; 0 for that of a bare trace
+	Kind        report.CauseKind // as reported
+	Etcd        bool             // the members have etcd's timers
+	KeyValue    bool             // they are etcd's members, and not Kudu's masters
+	Simulated   bool             // the trace was
+	Begins      trace.Time       // the time of the trace at which the scene starts
 	End         trace.Time
 	Members     []Node
 	Servers     []Node // tablet servers, if a fault touches one
-	Leader      string // at the start; empty if the faults begin before the first election
+	Clients     []Node
+	Workloads   []Workload // of etcd's clients, in their order
+	Leader      string     // at the start; empty if the faults begin before the first election
 	Causes      []Cause
 	Elections   []Election
 	Finding     Finding
 	Heartbeat   trace.Time
+	Timeout     trace.Time // of an election, in etcd
 	PreVote     bool
 	Timing      Source // of the election timeout, which Heartbeat stands for
 	CheckQuorum bool
 	Read        string     // the engine's setting
 	Patience    trace.Time // of a client
 	Remarks     map[Source][]string
+	Recording   Recording
+	IDs         map[string]string // of the trace's nodes, by their names in the scene; an assumed client has none
+
+	named bool // by the logs
 }
 
 // Node is a node's name in the scene, and what the trace calls it. Only the former is written.
@@ -87,48 +101,66 @@ type Finding struct {
 	At, Length trace.Time
 }
 
-// Options choose the part of a trace. With neither a window nor a moment it is the gravest finding, or all of a simulated run.
+// Options choose the part of a trace. Without any it is the incident that hurt clients most, of a bare trace the gravest finding, and all of
+// a simulated run.
 type Options struct {
 	Since, Until    *trace.Time
 	Around          *trace.Time // when a finding began
 	Patience        trace.Time  // how long clients waited, if their history tells
 	ElectionTimeout trace.Time  // if the logs state it
+	Incident        int         // of the report, from 1
 }
 
 // Why nothing can be rehearsed. Other errors of Find are about size.
 var (
 	ErrSystem  = errors.New("only logs of Kudu's masters and of etcd can be rehearsed, and these show neither")
 	ErrNothing = errors.New("there is nothing to rehearse: the logs show no pause, crash or cut in that time")
+	// ErrUnknown is an ErrNothing too.
+	ErrUnknown error = unplayable("an unknown cause")
 )
 
 // reader holds a trace of one cluster while it is read.
 type reader struct {
 	*Incident
-	trace    *trace.Trace
-	findings []check.Finding
-	group    trace.GroupID
-	members  []trace.NodeID
-	reigns   []reign
-	ops      []trace.Operation
-	wrong    map[trace.EventID]bool // answers
-	names    map[trace.NodeID]string
-	window   span // of the trace
+	trace          *trace.Trace
+	findings       []check.Finding
+	group          trace.GroupID
+	members        []trace.NodeID
+	reigns         []reign
+	ops            []trace.Operation
+	wrong          map[trace.EventID]bool // answers
+	names          map[trace.NodeID]string
+	window         span // of the trace
+	partial        bool // a member's log is missing
+	assumedClients bool // the clients are assumed
 }
 
 type span struct{ from, to trace.Time }
 
 // Find reads an incident off the trace of one cluster.
 func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error) {
-	r := &reader{trace: t, findings: findings, group: t.MainGroup(), ops: trace.Operations(t), wrong: check.Illegal(t, findings),
-		names: map[trace.NodeID]string{},
-		Incident: &Incident{Patience: cmp.Or(min(o.Patience, longestPatience), longestPatience), Remarks: map[Source][]string{},
-			Simulated: !slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Prov != trace.Simulated })}}
-	if err := r.readSystem(o); err != nil {
+	r, err := newReader(t, findings, o)
+	if err != nil {
 		return nil, err
 	}
-	r.readReigns()
 	all := r.faults()
-	faults, finding := r.choose(all, o)
+	r.chooseWindow(all, o)
+	return r.read(all, o)
+}
+
+func newReader(t *trace.Trace, findings []check.Finding, o Options) (*reader, error) {
+	r := &reader{trace: t, findings: findings, group: t.MainGroup(), ops: trace.Operations(t), wrong: check.Illegal(t, findings),
+		names: map[trace.NodeID]string{},
+		Incident: &Incident{Patience: cmp.Or(min(o.Patience, longestPatience), longestPatience), Remarks: map[Source][]string{}, IDs: map[string]string{},
+			Simulated: !slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Prov != trace.Simulated })}}
+	err := r.readSystem(o)
+	r.readReigns()
+	return r, err
+}
+
+// read makes the incident of the window, given all faults of the trace.
+func (r *reader) read(all []fault, o Options) (*Incident, error) {
+	faults, finding := r.within(all, o)
 	if len(faults) == 0 {
 		return nil, ErrNothing
 	}
@@ -137,7 +169,12 @@ func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error
 	}
 	r.Causes = r.causesOf(faults)
 	r.readEffects(finding, all)
-	r.readOperations(faults)
+	if r.KeyValue {
+		r.readWorkloads()
+	} else {
+		r.readOperations(faults)
+	}
+	r.readRecording(all)
 	r.readRemarks()
 	return r.Incident, r.retime()
 }
@@ -145,22 +182,24 @@ func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error
 // readSystem finds the raft group's members and how they are set up.
 func (r *reader) readSystem(o Options) error {
 	t := r.trace
-	r.members = r.ofKind(trace.Master)
-	if len(r.members) == 0 && r.group != 0 && t.Header.System != "cassandra" {
-		r.members, r.Etcd = r.ofKind(trace.Member), true
-	}
+	r.members, r.KeyValue = membersOf(t)
 	if len(r.members) == 0 {
 		return ErrSystem
 	}
 	header := engine.Settings(t.Header.Settings)
-	r.Etcd = r.Etcd || slices.Contains(header, trace.Setting{Key: "profile", Value: "etcd"})
+	r.Etcd = r.KeyValue || slices.Contains(header, trace.Setting{Key: "profile", Value: "etcd"})
 	r.Heartbeat = map[bool]trace.Time{false: 500_000, true: 100_000}[r.Etcd]
-	r.Timing, r.Read, r.CheckQuorum = Assumed, "local", r.Etcd && !r.Simulated
-	stated := o.ElectionTimeout / (r.electionTimeout() / r.Heartbeat)
+	r.Timing, r.Read, r.CheckQuorum = Assumed, "local", r.KeyValue || r.Etcd && !r.Simulated
+	timeout, stated := o.ElectionTimeout, trace.Time(0)
+	if !r.KeyValue {
+		stated = o.ElectionTimeout / (r.electionTimeout() / r.Heartbeat)
+	}
 	for _, set := range header {
 		switch {
 		case set.Key == "heartbeat-interval":
 			stated, _ = trace.ParseDuration(set.Value) // 0 if it is none
+		case set.Key == "election-timeout":
+			timeout, _ = trace.ParseDuration(set.Value)
 		case set.Key == "read" && (set.Value == "read-index" || set.Value == "clock-lease"):
 			r.Read = set.Value
 		case set.Key == "check-quorum":
@@ -169,6 +208,9 @@ func (r *reader) readSystem(o Options) error {
 	}
 	if shortest, longest := trace.Time(10_000), trace.Time(10e6); stated >= shortest && stated <= longest {
 		r.Heartbeat, r.Timing = stated, Logged
+	}
+	if r.KeyValue && timeout >= 5*shortestHeartbeat && timeout <= longestTimeout {
+		r.Timeout, r.Timing, r.Heartbeat = timeout, Logged, min(r.Heartbeat, timeout/5/1000*1000)
 	}
 	if r.Simulated {
 		r.remark(Assumed, "the defaults for settings that the trace does not name, such as those of its variant")
@@ -186,8 +228,16 @@ func (r *reader) readSystem(o Options) error {
 	return nil
 }
 
-func (r *reader) ofKind(kind trace.NodeKind) (all []trace.NodeID) {
-	for i, n := range r.trace.Nodes() {
+// membersOf returns the nodes that elect a leader: Kudu's masters, else the members of a key-value store on raft.
+func membersOf(t *trace.Trace) (members []trace.NodeID, keyValue bool) {
+	if members = ofKind(t, trace.Master); len(members) > 0 || t.MainGroup() == 0 || !vocab.TraitsOf(t).Raft {
+		return members, false
+	}
+	return ofKind(t, trace.Member), true
+}
+
+func ofKind(t *trace.Trace, kind trace.NodeKind) (all []trace.NodeID) {
+	for i, n := range t.Nodes() {
 		if n.Kind == kind {
 			all = append(all, trace.NodeID(i+1))
 		}
@@ -198,19 +248,25 @@ func (r *reader) ofKind(kind trace.NodeKind) (all []trace.NodeID) {
 // electionTimeout is after how long a follower campaigns at the earliest.
 func (in *Incident) electionTimeout() trace.Time {
 	if in.Etcd {
-		return 10 * in.Heartbeat
+		return cmp.Or(in.Timeout, 10*in.Heartbeat)
 	}
 	return 3 * in.Heartbeat
 }
 
+// system returns the one that the scene runs on.
+func (in *Incident) system() engine.System {
+	system, _ := engine.FindSystem(map[bool]string{false: "kudu", true: "etcd"}[in.KeyValue]) // both are built in
+	return system
+}
+
 // nameNodes gives new names to the members, and to the tablet servers if a fault touches one.
 func (r *reader) nameNodes(faults []fault) error {
-	system, _ := engine.FindSystem("kudu") // it is built in
+	system := r.system()
 	most := map[string]int{}
 	for _, kind := range system.Kinds {
 		most[kind.Name] = kind.Most
 	}
-	members, servers := slices.DeleteFunc(slices.Clone(r.members), r.joinsLater), r.ofKind(trace.TabletServer)
+	members, servers := slices.DeleteFunc(slices.Clone(r.members), r.joinsLater), ofKind(r.trace, trace.TabletServer)
 	if !slices.ContainsFunc(faults, func(f fault) bool { return f.touches(servers...) }) {
 		if len(servers) > 0 {
 			r.remark(Unmodelled, "the tablet servers, which no fault touched")
@@ -218,8 +274,8 @@ func (r *reader) nameNodes(faults []fault) error {
 		servers = nil
 	}
 	switch {
-	case len(members) > most["masters"]:
-		return fmt.Errorf("the cluster has too many nodes to rehearse: %d members, and the engine takes %d", len(members), most["masters"])
+	case len(members) > system.Kinds[0].Most:
+		return fmt.Errorf("the cluster has too many nodes to rehearse: %d members, and the engine takes %d", len(members), system.Kinds[0].Most)
 	case len(servers) > most["servers"]:
 		return fmt.Errorf("the cluster has too many nodes to rehearse: %d tablet servers, and the engine takes %d", len(servers), most["servers"])
 	}
@@ -231,7 +287,10 @@ func (r *reader) nameNodes(faults []fault) error {
 		r.names[n] = fmt.Sprintf("ts-%d", i+1)
 		r.Servers = append(r.Servers, Node{r.names[n], r.trace.Node(n).Name})
 	}
-	for _, n := range r.ofKind(trace.Client) {
+	for n, name := range r.names {
+		r.IDs[name] = r.trace.Node(n).ID
+	}
+	for _, n := range ofKind(r.trace, trace.Client) {
 		r.names[n] = client
 	}
 	return nil

@@ -113,7 +113,7 @@ func TestLeaderChangesOfEtcd(t *testing.T) {
 	run, err := scene.Run(scenes.Options{})
 	require.NoError(t, err)
 	assert.Equal(t, len(logs.Report.Leaders), len(slices.DeleteFunc(slices.Clone(run.Trace.Events), func(e trace.Event) bool { return e.Kind != trace.Elected })))
-	assert.Contains(t, run.Settings, trace.Setting{Key: "profile", Value: "etcd"})
+	assert.Equal(t, "etcd", scene.System)
 
 	// The window begins within the pause of m2, and ends before that of m3 does.
 	part := ofLogs(t, logs, Options{Since: new(trace.Time(20e6)), Until: new(trace.Time(27e6))})
@@ -130,7 +130,9 @@ func faultsOf(in *Incident) (all []string) {
 }
 
 func TestCutsAreInferred(t *testing.T) {
-	in := ofLogs(t, logsBelow(t, capturetest.Path(t, "inputs/cause-not-told/deposed")), Options{})
+	logs := logsBelow(t, capturetest.Path(t, "inputs/cause-not-told/deposed"))
+	in, err := Find(logs.Trace, logs.Findings, Options{})
+	require.NoError(t, err)
 	assert.Equal(t, []string{"split B", "heal"}, faultsOf(in))
 	r, scene := rehearse(t, in, 50)
 	assert.Greater(t, r.Fit.Shown, 25)
@@ -248,4 +250,14 @@ func FuzzTextStaysOutOfTheScript(f *testing.F) {
 		_, err = scenes.Parse("incident.scene", []byte(text))
 		require.NoError(t, err)
 	})
+}
+
+func TestASceneOfAnEarlierReleaseRuns(t *testing.T) {
+	text, err := os.ReadFile("testdata/released.scene")
+	require.NoError(t, err)
+	scene, err := scenes.Parse("released.scene", text)
+	require.NoError(t, err)
+	run, err := scene.Run(scenes.Options{})
+	require.NoError(t, err)
+	assert.True(t, run.AsDocumented)
 }

@@ -7,6 +7,17 @@ import (
 	"tabletop/engine/trace"
 )
 
+// sharpenPauses moves inferred pauses to where the clients' calls put them.
+func (r *reader) sharpenPauses(all []fault) {
+	for i := range all {
+		if f := &all[i]; f.source == Inferred && f.verb == "pause" {
+			began := r.pauseBegan(*f)
+			f.at, f.moved = began, f.at-began
+		}
+	}
+	avoidOverlaps(all)
+}
+
 // pauseBegan moves the estimate of a pause back to when its node evidently did not work, but not before its last sign of life. For a
 // leader that is the first call that waited on into the pause, or that an old leader answered. For a follower it is the start of a time
 // in which no majority answered.

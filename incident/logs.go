@@ -5,36 +5,106 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay"
+	"tabletop/replay/report"
 )
 
-// OfLogs finds the incident of one cluster of an import, or with a negative number the gravest of any. The times of a window are those of
-// the whole import, and that of a finding is its cluster's.
-func OfLogs(logs *replay.Import, cluster int, o Options) (best *Incident, err error) {
-	if n := logs.Trace.Clusters(); cluster >= n {
-		return nil, fmt.Errorf("there is no cluster %d: the logs have %s", cluster, trace.Counted(n, "cluster"))
+// OfLogs makes a scene's incident from the causes that an import reports: of one cluster, or with a negative number of the one whose
+// clients suffered most. The times of a window are those of the whole import, and that of a finding is its cluster's.
+func OfLogs(logs *replay.Import, cluster int, o Options) (*Incident, error) {
+	number, err := Chosen(logs, cluster, o)
+	if err == nil {
+		o.Incident = number
+		return ofCluster(logs, logs.Report.Incidents[number-1].Cluster, o)
 	}
-	begins, err := logs.Trace.Begins(), ErrSystem
 	for c := range logs.Trace.Clusters() {
-		if cluster >= 0 && c != cluster {
+		if t, _ := check.OfCluster(logs.Trace, nil, c); cluster < 0 || c == cluster {
+			if members, _ := membersOf(t); len(members) > 0 {
+				return nil, err
+			}
+		}
+	}
+	if errors.Is(err, ErrNothing) {
+		err = ErrSystem
+	}
+	return nil, err
+}
+
+// Chosen returns the number, from 1, of the incident that options ask for: else the one of their time that hurt clients most.
+func Chosen(logs *replay.Import, cluster int, o Options) (number int, err error) {
+	all, begins := logs.Report.Incidents, logs.Trace.Begins()
+	switch n := logs.Trace.Clusters(); {
+	case cluster >= n:
+		return 0, fmt.Errorf("there is no cluster %d: the logs have %s", cluster, trace.Counted(n, "cluster"))
+	case o.Incident > len(all):
+		return 0, fmt.Errorf("there is no incident %d: the logs have %s", o.Incident, trace.Counted(len(all), "incident"))
+	case o.Incident > 0 && cluster >= 0 && cluster != all[o.Incident-1].Cluster:
+		return 0, fmt.Errorf("incident %d is of cluster %d", o.Incident, all[o.Incident-1].Cluster)
+	case o.Incident > 0:
+		return o.Incident, nil
+	}
+	for i, n := range all {
+		within := span{*cmp.Or(o.Since, new(-never)), *cmp.Or(o.Until, new(never))}
+		if o.Around != nil {
+			within = span{begins[n.Cluster] + *o.Around - calm, begins[n.Cluster] + *o.Around + calm}
+		}
+		if cluster >= 0 && n.Cluster != cluster || since(logs.Origin, n.To) < within.from || since(logs.Origin, n.From) > within.to {
 			continue
 		}
-		t, findings := check.OfCluster(logs.Trace, logs.Findings, c)
-		in, why := Find(t, findings, Options{earlier(o.Since, begins[c]), earlier(o.Until, begins[c]), o.Around, patience(logs, c), logs.ElectionTimeout(c)})
-		if why == nil && (best == nil || in.rank() < best.rank()) {
-			best = in
-			in.addAddresses(logs, c)
-		} else if why != nil && (errors.Is(err, ErrSystem) || errors.Is(err, ErrNothing) && !errors.Is(why, ErrSystem)) {
-			err = why
+		if number == 0 || harm(&logs.Report, n, all[number-1]) > 0 {
+			number = i + 1
 		}
 	}
-	if best == nil {
+	if number == 0 {
+		return 0, ErrNothing
+	}
+	return number, nil
+}
+
+// since returns a time of a report as one of a trace that begins at origin.
+func since(origin int64, stamp string) trace.Time {
+	t, _ := time.Parse(time.RFC3339Nano, stamp) // the report wrote it
+	return trace.Time(t.UnixMicro() - origin)
+}
+
+// harm orders incidents by what their clients suffered.
+func harm(r *report.Report, a, b report.Incident) int {
+	rank := func(n report.Incident) (rank int) {
+		if slices.ContainsFunc(n.Findings, func(i int) bool { return check.Contradicts(r.Findings[i].Kind) }) {
+			rank = 2
+		}
+		if n.Main {
+			rank++
+		}
+		return rank
+	}
+	return cmp.Or(rank(a)-rank(b), a.WrongAnswers-b.WrongAnswers, a.FailedOperations-b.FailedOperations)
+}
+
+func ofCluster(logs *replay.Import, cluster int, o Options) (*Incident, error) {
+	begins := logs.Trace.Begins()[cluster]
+	o.Since, o.Until = earlier(o.Since, begins), earlier(o.Until, begins)
+	o.Patience, o.ElectionTimeout = cmp.Or(o.Patience, patience(logs, cluster)), cmp.Or(o.ElectionTimeout, logs.ElectionTimeout(cluster))
+	t, findings := check.OfCluster(logs.Trace, logs.Findings, cluster)
+	r, err := newReader(t, findings, o)
+	if err != nil {
 		return nil, err
 	}
-	return best, nil
+	told := &causes{reader: r, report: &logs.Report, cluster: cluster, origin: logs.Origin + int64(begins)}
+	told.readWhoWasAsked()
+	all := told.faults()
+	if err := told.choose(all, o); err != nil {
+		return nil, err
+	}
+	in, err := r.read(all, o)
+	if err == nil {
+		in.addAddresses(logs, cluster)
+	}
+	return in, err
 }
 
 // addAddresses says who is who where the logs give nodes no names but letters.
@@ -53,8 +123,6 @@ func earlier(at *trace.Time, by trace.Time) *trace.Time {
 	return new(*at - by)
 }
 
-func (in *Incident) rank() int { return slices.Index(append(gravest(), ""), in.Finding.Kind) }
-
 // patience is the median time after which a cluster's clients gave up for a timeout, 0 if none did.
 func patience(logs *replay.Import, cluster int) trace.Time {
 	var waited []trace.Time
@@ -63,8 +131,13 @@ func patience(logs *replay.Import, cluster int) trace.Time {
 			waited = append(waited, o.GaveUp.WaitedUS)
 		}
 	}
-	if slices.Sort(waited); len(waited) == 0 {
+	return median(waited) / 100_000 * 100_000
+}
+
+// median sorts some numbers and returns the middle one, 0 of none.
+func median[T ~int | ~int64](all []T) T {
+	if slices.Sort(all); len(all) == 0 {
 		return 0
 	}
-	return waited[len(waited)/2] / 100_000 * 100_000
+	return all[len(all)/2]
 }

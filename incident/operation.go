@@ -35,15 +35,11 @@ func keyOf(o trace.Operation) string {
 	return key
 }
 
-// readOperations turns operations into those of the engine. Any write creates a table, and a read opens the table of the last write to
+// readOperations turns operations into those of Kudu. Any write creates a table, and a read opens the table of the last write to
 // its key. So a read that misses an acknowledged write is a wrong answer in the scene too, whatever the system stores.
 func (r *reader) readOperations(faults []fault) {
 	within := slices.DeleteFunc(slices.Clone(r.ops), func(o trace.Operation) bool { return o.Call < r.window.from || o.Call > r.window.to })
-	serializable := slices.ContainsFunc(r.ops, func(o trace.Operation) bool { return strings.HasSuffix(o.Op, " serializable") })
-	if r.Etcd && !r.Simulated && len(r.wrong) == 0 && !serializable {
-		r.Read = "read-index"
-		r.remark(Assumed, "that reads use read-index, as etcd's do by default")
-	}
+	r.Clients = []Node{{Name: client}, {Name: connected}}
 	if r.Leader == "" {
 		return
 	}
@@ -63,6 +59,9 @@ func (r *reader) readOperations(faults []fault) {
 		if r.misled(o) {
 			c.Client = connected
 			r.connectBefore(o.Call)
+		}
+		if by := &r.Clients[slices.IndexFunc(r.Clients, func(n Node) bool { return n.Name == c.Client })]; by.Was == "" {
+			by.Was, r.IDs[by.Name] = r.trace.Node(o.Client).Name, r.trace.Node(o.Client).ID
 		}
 		r.Causes = append(r.Causes, c)
 	}
@@ -129,7 +128,7 @@ func (r *reader) connectBefore(at trace.Time) {
 }
 
 func (c Cause) hitsLeader() bool {
-	return c.Client == "" && !undoes(c.Verb) && slices.Contains(c.Nodes, c.Leads)
+	return c.Client == "" && !undoes(c.Verb) && c.Verb != handOver && slices.Contains(c.Nodes, c.Leads)
 }
 
 // probe adds a client where none was logged, so that a sweep has answers to count. It reads when a leader fails, writes when another

@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -15,31 +16,6 @@ type Rehearsal struct {
 	Fit      Fit
 }
 
-// Fit says how often the scene's default variant does what was logged.
-type Fit struct {
-	Finding   string // in words
-	Shown     int    // seeds in which it is
-	Seeds     int
-	Elections int // that were logged
-	AsMany    int // seeds with exactly as many
-}
-
-func (f Fit) String() string {
-	text := fmt.Sprintf("in the recording %s. The simulation shows that in %d of %d seeds.", f.Finding, f.Shown, f.Seeds)
-	return text + fmt.Sprintf(" In %d seeds it has as many new leaders as the recording (%d).", f.AsMany, f.Elections)
-}
-
-// Advice says what may be concluded from the variants.
-func (f Fit) Advice() string {
-	if f.Shown == 0 {
-		return "none can be judged. The simulation never shows the finding, so draw no conclusion from its variants."
-	}
-	if f.Shown*50 < f.Seeds {
-		return "the finding is so rare in the simulation that a variant may lack it by chance. A sweep needs many thousands of seeds to tell."
-	}
-	return "a variant's outcome here is that of one seed. Compare them over many seeds, with a sweep."
-}
-
 // Seeds is how many a fit should rest on.
 const Seeds = 1000
 
@@ -50,35 +26,36 @@ const (
 
 // Rehearse writes the scene and measures its fit with seeds from 1. It tells progress, if that is not nil, how many are done.
 func (in *Incident) Rehearse(seeds int, progress func(done, all int)) (Rehearsal, error) {
-	c, scene, err := in.calibrate()
+	a, _, err := in.assessFit(seeds, &meter{all: seeds, tell: progress})
 	if err != nil {
 		return Rehearsal{}, err
 	}
-	_, finding := in.expectation()
-	c.fit = &Fit{Finding: finding, Seeds: seeds, Elections: len(in.Elections)}
-	var samples []scenes.Sample
-	for seed := range uint64(max(1, seeds)) {
-		s, err := scene.Measure(scenes.Options{Seed: seed + 1})
-		if err != nil {
-			return Rehearsal{}, err
+	return a.Rehearsal()
+}
+
+// Rehearsal writes the scene that was assessed, with a seed that tells the recorded story.
+func (a *Assessment) Rehearsal() (Rehearsal, error) {
+	in, c, samples := a.in, a.choice, slices.Clone(a.closest)
+	byDeviation := func(a, b scenes.Sample) int { return in.deviation(a) - in.deviation(b) }
+	slices.SortStableFunc(samples, func(a, b scenes.Sample) int { return cmp.Or(a.Failed-b.Failed, byDeviation(a, b)) })
+	if in.KeyValue { // its runs are long, and what is observed of them says enough
+		samples = samples[:1]
+	} else {
+		samples = samples[:min(len(samples), trialSeeds)]
+		for i, s := range samples {
+			var err error
+			if samples[i], err = a.scene.Measure(scenes.Options{Seed: s.Seed}); err != nil {
+				return Rehearsal{}, err
+			}
 		}
-		if samples = append(samples, s); s.Failed == 0 {
-			c.fit.Shown++
-		}
-		if s.NewLeaders == len(in.Elections) {
-			c.fit.AsMany++
-		}
-		if progress != nil {
-			progress(len(samples), seeds)
-		}
+		slices.SortStableFunc(samples, byDeviation)
 	}
-	slices.SortStableFunc(samples, func(a, b scenes.Sample) int { return in.deviation(a) - in.deviation(b) })
-	best := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return in.deviation(s) > in.deviation(samples[0]) })
-	if err := in.chooseSeed(&c, scene, best); err != nil {
+	best := slices.DeleteFunc(slices.Clone(samples), func(s scenes.Sample) bool { return byDeviation(s, samples[0]) > 0 })
+	if err := in.chooseSeed(&c, a.scene, best); err != nil {
 		return Rehearsal{}, err
 	}
-	r := Rehearsal{Text: in.file(c), Fit: *c.fit, Notes: in.notes(c)}
-	for _, v := range scene.Variants {
+	r := Rehearsal{Text: in.file(c), Fit: a.Fit, Notes: a.Notes}
+	for _, v := range a.scene.Variants {
 		r.Variants = append(r.Variants, v.ID)
 	}
 	return r, nil
@@ -108,13 +85,20 @@ func (in *Incident) hitsLoggedNodes(s scenes.Sample) bool {
 
 // calibrate settles what the logs leave open. It takes the first choice with which some seed tells the whole story, else the nearest one.
 func (in *Incident) calibrate() (best choice, scene *scenes.Scene, err error) {
+	if in.KeyValue {
+		// A link or a disk belongs to its machine. Other faults follow the leader, if the recording shows that they did.
+		best = choice{machine: "idle", byRole: !in.hasVerb("partition", slowDisk) &&
+			slices.ContainsFunc(in.Causes, func(c Cause) bool { return c.hitsLeader() && c.Leads != in.Leader })}
+		scene, err = in.parse(best)
+		return best, scene, err
+	}
 	least := -1
 	for _, byRole := range []bool{true, false} {
 		for _, machine := range []string{"idle", "loaded", "slow-build"} {
 			c := choice{byRole: byRole, machine: machine}
-			sc, err := scenes.Parse("incident.scene", []byte(in.file(c)))
+			sc, err := in.parse(c)
 			if err != nil {
-				return best, nil, fmt.Errorf("the engine cannot run this incident: %w", err)
+				return best, nil, err
 			}
 			for seed := range uint64(trialSeeds) {
 				s, err := sc.Measure(scenes.Options{Seed: seed + 1})

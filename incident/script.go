@@ -16,6 +16,7 @@ type script struct {
 	choice
 	out     *strings.Builder
 	now     trace.Time
+	move    trace.Time        // when clients turn to another member, in the variant of that cure; 0 for never
 	called  map[string]string // what the script calls a member at present
 	hit     map[string]bool   // members under a fault, who keep their names
 	lets    int
@@ -37,7 +38,13 @@ func (s *script) write() {
 	if s.Leader != "" {
 		s.line("lead %s", s.Leader)
 		s.stop("ready "+s.Leader+" within 1s", "{"+s.Leader+"} leads. This is a simulation, made from "+s.origin()+".")
-		s.line("create-table %s by=%s%s", firstTable, client, s.replicas())
+		if !s.KeyValue {
+			s.line("create-table %s by=%s%s", firstTable, s.Clients[0].Name, s.replicas())
+		}
+	}
+	s.workloads()
+	if slices.ContainsFunc(s.variants(), func(v variant) bool { return v.id == otherMember }) {
+		s.move = s.Recording.From + s.moveAfter()
 	}
 	marked := false
 	for _, c := range s.Causes {
@@ -51,8 +58,13 @@ func (s *script) write() {
 			marked = true
 		}
 		const settled = 1e6 // the engine may take longer than the real cluster did
-		s.claimEffects(c.At - settled)
-		s.fault(c)
+		if s.claimEffects(c.At - settled); !s.faultless {
+			s.fault(c)
+		}
+	}
+	if s.KeyValue { // so that no request is open at the end
+		s.until(s.End - s.Patience)
+		s.line("stop-workload")
 	}
 	s.until(s.End)
 	s.claimEffects(s.End)
@@ -69,6 +81,11 @@ func (in *Incident) origin() string {
 }
 
 func (s *script) until(at trace.Time) {
+	if move := s.move; move > 0 && move <= at {
+		s.move = 0
+		s.until(move)
+		s.moveClients()
+	}
 	if at > s.now {
 		s.line("until %s", duration(at))
 		s.now = at
@@ -83,11 +100,26 @@ func (s *script) replicas() string {
 }
 
 func (s *script) operation(c Cause) {
+	if s.KeyValue {
+		s.request(c)
+		return
+	}
 	options := ""
 	if c.Verb == "create-table" {
 		options = s.replicas()
 	}
 	s.line("%s %s by=%s within=%s%s", c.Verb, c.Value, c.Client, duration(s.Patience), options)
+}
+
+// allBut limits a line to the other variants.
+func (s *script) allBut(id string) string {
+	var others []string
+	for _, v := range s.variants() {
+		if v.id != id {
+			others = append(others, v.id)
+		}
+	}
+	return "[" + strings.Join(others, ",") + "] "
 }
 
 // prefix limits the next claim to the variants in which it comes true with the scene's seed.
@@ -116,18 +148,22 @@ func (s *script) loggedEffects() (all []effect) {
 	for i, e := range s.Elections {
 		all = append(all, effect{e.At, fmt.Sprintf("elections %d since start", i+1), "{leader} is elected in term {leader.term}."})
 	}
-	if check.Contradicts(s.Finding.Kind) {
+	if s.expectsWrongAnswer() {
 		i := slices.IndexFunc(append(all, effect{at: never}), func(e effect) bool { return e.at > s.Finding.At })
 		all = slices.Insert(all, i, effect{s.Finding.At, "wrong-answer", "A client gets a wrong answer."})
 	}
 	return all
 }
 
+func (in *Incident) expectsWrongAnswer() bool { return check.Contradicts(in.Finding.Kind) }
+
 // expectation is the logged finding as a condition, and in words.
 func (in *Incident) expectation() (condition, text string) {
 	switch f := in.Finding; {
-	case check.Contradicts(f.Kind):
+	case in.expectsWrongAnswer():
 		return "wrong-answer", "a client gets a wrong answer"
+	case in.KeyValue && len(in.Elections) > 0: // what the other findings mean in a run depends on the fault that is commanded
+		return fmt.Sprintf("elections %d since start", len(in.Elections)), "a leader is elected at least " + times(len(in.Elections))
 	case f.Kind == check.DualLeader || f.Kind == check.StaleLeader:
 		return "two-leaders since start", "two nodes believe at once that they lead"
 	case f.Kind == check.LostQuorum && f.Length >= 2000:
@@ -155,19 +191,35 @@ func (s *script) fault(c Cause) {
 	for _, node := range c.Nodes {
 		words = append(words, s.name(node, c))
 		shown = append(shown, "{"+words[len(words)-1]+"}")
-		s.hit[node] = !undoes(c.Verb)
+		s.hit[node] = !undoes(c.Verb) && c.Verb != handOver
 	}
 	if c.Verb == "heal" {
 		clear(s.hit)
 	}
 	s.changed = s.changed || c.hitsLeader()
-	s.line("%s", strings.TrimSpace(strings.Join(append(words, c.Value), " ")))
-	condition, caption := "process "+client+" running", "A fault of the network: "+strings.Join(slices.Concat([]string{c.Verb}, shown), " ")+"."
+	switch c.Verb {
+	case slowDisk:
+		s.line("%s%s %s %s", s.allBut(fasterDisk), slowDisk, words[1], c.Value)
+		s.line("[%s] %s %s %s", fasterDisk, slowDisk, words[1], duration(goodSync))
+	case fastDisk:
+		s.line("%s %s 0s", slowDisk, words[1])
+	default:
+		s.line("%s", strings.TrimSpace(strings.Join(append(words, c.Value), " ")))
+	}
+	condition, caption := "process "+s.Clients[0].Name+" running", "A fault of the network: "+strings.Join(slices.Concat([]string{c.Verb}, shown), " ")+"."
 	if told, ok := map[string][2]string{"pause": {"paused", "is paused"}, "resume": {"running", "is resumed"}, "crash": {"crashed", "stops"},
 		"restart": {"running", "starts again"}, "wipe": {"crashed", "loses its disk"}}[c.Verb]; ok {
 		condition, caption = "process "+words[1]+" "+told[0], shown[0]+" "+told[1]+"."
 	} else if c.Verb == "split" {
 		caption = "The network cuts " + strings.Join(shown, " and ") + " off from the other servers."
+	} else if c.Verb == "partition" {
+		caption = "The link between " + strings.Join(shown, " and ") + " is cut."
+	} else if d, _ := trace.ParseDuration(c.Value); c.Verb == slowDisk {
+		caption = "From here the recorded disk of " + shown[0] + " takes " + trace.Duration(d) + " for a sync."
+	} else if c.Verb == fastDisk {
+		caption = "The disk of " + shown[0] + " is back to normal."
+	} else if c.Verb == handOver {
+		caption = "The leader is told to stop, and hands over to " + shown[0] + "."
 	} else if undoes(c.Verb) {
 		caption = "The network heals."
 	}

@@ -42,17 +42,25 @@ func (r *reader) ranked() []check.Finding {
 	return all
 }
 
-// choose sets the window, and returns its faults and its gravest finding, which has no kind if there is none.
-func (r *reader) choose(all []fault, o Options) ([]fault, check.Finding) {
-	ranked := r.ranked()
+// chooseWindow sets the window of a bare trace.
+func (r *reader) chooseWindow(all []fault, o Options) {
 	switch {
 	case o.Around != nil:
 		r.window = around(all, span{*o.Around, *o.Around})
 	case o.Since != nil || o.Until != nil || r.Simulated:
-		r.window = span{*cmp.Or(o.Since, new(trace.Time(0))), *cmp.Or(o.Until, new(r.trace.End()))}
+		r.window = r.asked(o)
 	default:
-		r.window = around(all, r.worstTime(all, ranked))
+		r.window = around(all, r.worstTime(all, r.ranked()))
 	}
+}
+
+func (r *reader) asked(o Options) span {
+	return span{*cmp.Or(o.Since, new(trace.Time(0))), *cmp.Or(o.Until, new(r.trace.End()))}
+}
+
+// within returns the faults of the window and its gravest finding, which has no kind if there is none.
+func (r *reader) within(all []fault, o Options) ([]fault, check.Finding) {
+	ranked := r.ranked()
 	faults := slices.DeleteFunc(slices.Clone(all), func(f fault) bool {
 		return f.at > r.window.to || f.until < r.window.from || undoes(f.verb) && f.from == f.at && f.verb != "heal" && !r.Simulated
 	})
@@ -112,7 +120,7 @@ func (r *reader) retime() error {
 	if r.Leader != "" {
 		r.Begins = r.window.from - leadIn
 	}
-	times := []*trace.Time{&r.Finding.At}
+	times := []*trace.Time{&r.Finding.At, &r.Recording.From, &r.Recording.To}
 	for i := range r.Causes {
 		times = append(times, &r.Causes[i].At)
 	}
@@ -120,16 +128,20 @@ func (r *reader) retime() error {
 		times = append(times, &r.Elections[i].At)
 	}
 	slices.SortStableFunc(times, func(a, b *trace.Time) int { return cmp.Compare(*a, *b) })
-	before, skipped := r.Begins, trace.Time(0)
+	before, skipped, longestGap := r.Begins, trace.Time(0), trace.Time(longestGap)
+	if r.KeyValue { // its clients go on meanwhile, and their failures are counted
+		longestGap = 2 * reach
+	}
 	for _, at := range times {
 		if gap := *at - before; gap > longestGap {
 			skipped += gap - longestGap
-			r.remark(Assumed, "a time of over 30 s in which nothing happened is cut to 30 s")
+			r.Recording.Uncut = false
+			r.remark(Assumed, fmt.Sprintf("a time of over %[1]s in which no fault began or ended is cut to %[1]s", trace.Duration(longestGap)))
 		}
 		before, *at = max(before, *at), max(0, *at-r.Begins-skipped)/1000*1000
 		r.End = *at
 	}
-	r.End += max(r.Patience, 4*r.electionTimeout())
+	r.End += r.Patience
 	if faults > mostFaults || r.End > longest {
 		return fmt.Errorf("that time is too long to rehearse, with %s in %s: choose at most %d in %s", trace.Counted(faults, "fault"),
 			trace.Duration(r.End), mostFaults, trace.Duration(longest))

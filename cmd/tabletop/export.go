@@ -27,12 +27,13 @@ import (
 
 // exportFlags are what an export can be told.
 type exportFlags struct {
-	run     scenes.Options
-	reading replay.Options
-	to, out string
-	at      string
-	theme   assets.Palette
-	cluster int
+	run      scenes.Options
+	reading  replay.Options
+	to, out  string
+	at       string
+	theme    assets.Palette
+	cluster  int
+	incident int
 	// ofLogs are the flags given that say how logs are read.
 	ofLogs []string
 }
@@ -51,6 +52,7 @@ type exported struct {
 	logs         *replay.Import
 	since, until *int64
 	cluster      int
+	incident     int // counted from 1; 0 for the one that hurt clients most
 }
 
 // form is one row of the table of what can be written. One with a place shows an instant, the others all there is.
@@ -69,6 +71,7 @@ func forms() []form {
 		{"html", true, writePage},
 		{"handout", false, writeHandout},
 		{"scene", false, writeScene},
+		{"ticket", false, writeTicket},
 		{"ndjson", false, func(w io.Writer, x *exported) error { return trace.Write(w, x.trace) }},
 		{"shiviz", false, func(w io.Writer, x *exported) error { return export.ShiViz(w, x.story.Trace) }},
 		{"perfetto", false, func(w io.Writer, x *exported) error { return export.Perfetto(w, &x.story) }},
@@ -129,18 +132,25 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 		"(default: the first stop that shows a wrong answer, else the last stop)")
 	theme := set.String("theme", "dark", "draw pictures in this `THEME`: dark or light")
 	set.IntVar(&f.cluster, "cluster", -1, "if the logs have several clusters, export cluster `N`, counted from 0 "+
-		"(default: the first; for --to scene, the one with the most serious finding)")
+		"(default: the first; for --to scene, the one whose clients suffered most)")
+	set.IntVar(&f.incident, "incident", 0, "for scene and ticket, take incident `N` of the logs, counted from 1 (default: the one that hurt clients most)")
 	runOptions(set, &f.run)
 	readingOptions(set, &f.reading)
 	rest, err := parse(set, args)
 	set.Visit(func(given *flag.Flag) {
-		if slices.Contains([]string{"cluster", "year", "zone", "since", "until"}, given.Name) {
+		if slices.Contains([]string{"cluster", "incident", "year", "zone", "since", "until"}, given.Name) {
 			f.ofLogs = append(f.ofLogs, "--"+given.Name)
 		}
 	})
 	switch {
 	case err != nil:
 		return f, nil, err
+	case slices.Contains(f.ofLogs, "--incident") && (f.incident < 1 || !f.rehearses()):
+		return f, nil, usagef("export: --incident takes a number from 1, and goes with --to scene or --to ticket")
+	case f.incident > 0 && (f.reading.Since != nil || f.reading.Until != nil):
+		return f, nil, usagef("export: --incident and --since or --until both choose a time: give one")
+	case f.rehearses() && f.reading.Since != nil && f.reading.Until != nil && *f.reading.Since > *f.reading.Until:
+		return f, nil, usagef("--since is later than --until")
 	case len(rest) == 0:
 		return f, nil, usagef("export: a scene, a file or logs are expected; valid scenes: %s", sceneIDs())
 	case f.out == "":
@@ -152,6 +162,8 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	}
 	return f, rest, nil
 }
+
+func (f *exportFlags) rehearses() bool { return f.to == "scene" || f.to == "ticket" }
 
 // place is what --at says, or the place that says most.
 func (f *exportFlags) place(s *slide.Story) (slide.Place, error) {
@@ -198,7 +210,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	}
 	files, unread = withoutScenes(files, unread)
 	options := f.reading
-	if f.to == "scene" { // it needs what was in force when its window began
+	if f.rehearses() { // it needs what was in force when its window began
 		options.Since, options.Until = nil, nil
 	}
 	imported, err := replay.Read(files, options)
@@ -212,7 +224,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	}
 	x, err := f.logs(title, imported.Trace, imported.Findings)
 	if err == nil {
-		x.logs, x.since, x.until, x.cluster = imported, f.reading.Since, f.reading.Until, f.cluster
+		x.logs, x.since, x.until, x.cluster, x.incident = imported, f.reading.Since, f.reading.Until, f.cluster, f.incident
 	}
 	return x, err
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"text/tabwriter"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -12,44 +13,97 @@ import (
 
 // writeScene writes an incident as a scene file. Who is who goes to the terminal only, so that the file can be shared.
 func writeScene(w io.Writer, x *exported) error {
-	in, err := x.incident()
+	in, a, err := x.assess()
 	if err != nil {
 		return fmt.Errorf("export: %w", err)
 	}
-	var progress func(done, all int)
-	if isTerminal(x.progress) {
-		progress = func(done, all int) {
-			if fmt.Fprintf(x.progress, "\rseed %d of %d", done, all); done == all {
-				fmt.Fprint(x.progress, "\r\033[K")
-			}
-		}
-	}
-	r, err := in.Rehearse(incident.Seeds, progress)
+	r, err := a.Rehearsal()
 	if err != nil {
 		return fmt.Errorf("export: %w", err)
 	}
 	if _, err := io.WriteString(w, r.Text); err != nil {
 		return err
 	}
-	say(x.progress, "%s\nFit: %s\nCures: %s\n", in.WhoIsWho(), r.Fit.String(), r.Fit.Advice())
-	if r.Fit.Shown > 0 {
-		say(x.progress, "    tabletop hunt FILE --sweep variant=%s\n", strings.Join(r.Variants, ","))
+	if in.Number > 0 {
+		all := x.logs.Report.Incidents
+		say(x.progress, "Incident %d of %d: %s\n", in.Number, len(all), all[in.Number-1].Headline)
 	}
+	say(x.progress, "%s\nFit: %s\n\n", in.WhoIsWho(), a.Fit.String())
+	printTable(x.progress, a.Fit.Table())
+	if why := a.NoCures(); why != "" {
+		say(x.progress, "\nCures: %s\n", why)
+		return nil
+	}
+	say(x.progress, "\nWhat would have helped (simulated; counts and times are medians):\n\n")
+	printTable(x.progress, a.Table())
+	say(x.progress, "\nTo try more: tabletop hunt FILE --sweep variant=%s\n", strings.Join(r.Variants, ","))
 	return nil
 }
 
-func (x *exported) incident() (*incident.Incident, error) {
+func printTable(w io.Writer, t incident.Table) {
+	var text strings.Builder
+	columns := tabwriter.NewWriter(&text, 0, 0, 2, ' ', 0)
+	for _, row := range append([][]string{t.Head}, t.Rows...) {
+		for _, cell := range row {
+			say(columns, "%s\t", cell)
+		}
+		say(columns, "\n")
+	}
+	_ = columns.Flush() // into memory
+	for line := range strings.Lines(text.String()) {
+		say(w, "  %s\n", strings.TrimRight(line, " \n"))
+	}
+}
+
+// writeTicket writes an incident as Markdown. One that cannot be rehearsed has its evidence alone.
+func writeTicket(w io.Writer, x *exported) error {
+	if x.logs == nil {
+		return usagef("export: a ticket is made of logs: %s is a run", x.story.Title)
+	}
+	number, err := incident.Chosen(x.logs, x.cluster, x.options())
+	if err != nil {
+		return fmt.Errorf("export: %w", err)
+	}
+	_, a, err := x.assess()
+	_, err = io.WriteString(w, incident.Ticket(&x.logs.Report, number-1, a, err))
+	return err
+}
+
+// assess finds the incident, and runs its scene and its cures.
+func (x *exported) assess() (*incident.Incident, *incident.Assessment, error) {
+	in, err := x.find()
+	if err != nil {
+		return nil, nil, err
+	}
+	var progress func(done, all int)
+	if isTerminal(x.progress) {
+		progress = func(done, all int) {
+			if fmt.Fprintf(x.progress, "\rrun %d of %d", done, all); done == all {
+				fmt.Fprint(x.progress, "\r\033[K")
+			}
+		}
+	}
+	runs := in.Runs()
+	if !in.KeyValue { // Kudu's runs are short, and its wrong answers may be rare
+		runs = min(incident.Seeds, 5*runs)
+	}
+	a, err := in.Assess(runs, progress)
+	return in, a, err
+}
+
+func (x *exported) find() (*incident.Incident, error) {
 	if x.logs == nil {
 		return incident.Find(x.trace, check.Findings(x.trace), incident.Options{})
 	}
-	if x.since != nil && x.until != nil && *x.since > *x.until {
-		return nil, usagef("--since is later than --until")
-	}
+	return incident.OfLogs(x.logs, x.cluster, x.options())
+}
+
+func (x *exported) options() incident.Options {
 	since := func(wall *int64) *trace.Time {
 		if wall == nil {
 			return nil
 		}
 		return new(trace.Time(*wall - x.logs.Origin))
 	}
-	return incident.OfLogs(x.logs, x.cluster, incident.Options{Since: since(x.since), Until: since(x.until)})
+	return incident.Options{Since: since(x.since), Until: since(x.until), Incident: x.incident}
 }

@@ -1,0 +1,134 @@
+package incident
+
+import (
+	"slices"
+
+	"tabletop/scenes"
+)
+
+// Assessment is how well a scene fits its incident, and what would have helped.
+type Assessment struct {
+	Fit   Fit
+	Cures []Cure   // none if the fit is poor
+	Notes []string // what the scene rests on
+
+	in      *Incident
+	choice  choice
+	scene   *scenes.Scene
+	closest []scenes.Sample // the runs that are nearest to the recording
+}
+
+// Runs is how many runs of each variant a table can afford in a browser. A run's cost grows with its length and its clients.
+func (in *Incident) Runs() int {
+	const budget, least, most = 45_000, 10, 200 // in heartbeats and requests that each member handles
+	work := int(in.End/in.Heartbeat) * (len(in.Members) + 10*len(in.Servers)) / 3
+	for _, l := range in.Workloads {
+		work += 2 * int(in.End/l.Every) * len(in.Members) / 3
+	}
+	return min(max(budget/max(1, work)/10*10, least), most)
+}
+
+// Assess measures the fit, and if that is good the cures that bear on the cause, each with seeds from 1. It tells progress, if that is
+// not nil, how many runs are done.
+func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment, error) {
+	cures := slices.DeleteFunc(in.variants(), func(v variant) bool { return !v.bears })
+	m := &meter{all: len(cures) * seeds, tell: progress}
+	defer m.finish()
+	a, recorded, err := in.assessFit(seeds, m)
+	if err != nil || !a.Fit.Good() {
+		return a, err
+	}
+	a.Cures = []Cure{newCure(cures[0], recorded)}
+	for _, v := range cures[1:] {
+		runs, _, err := in.simulate(a.scene, v.id, "", seeds, m)
+		if err != nil {
+			return nil, err
+		}
+		c := newCure(v, runs)
+		c.Effect = c.against(a.Cures[0])
+		a.Cures = append(a.Cures, c)
+	}
+	return a, nil
+}
+
+// faultlessRuns is how often the scene is run without its faults. Such runs hardly differ.
+const faultlessRuns = 3
+
+// assessFit also returns the runs of the default variant.
+func (in *Incident) assessFit(seeds int, m *meter) (*Assessment, []Observed, error) {
+	c, scene, err := in.calibrate()
+	if err != nil {
+		return nil, nil, err
+	}
+	goal, finding := in.expectation()
+	if in.KeyValue && in.hasVerb("partition", "split") {
+		goal += " and not received " + in.Members[0].Name + " nothing since start" // so that runs keep their messages, for Observed.Heard
+	}
+	runs, shown, err := in.simulate(scene, asRecorded, goal, seeds, m)
+	if err != nil {
+		return nil, nil, err
+	}
+	healthy, err := in.parse(choice{machine: c.machine, faultless: true})
+	if err != nil {
+		return nil, nil, err
+	}
+	faultless, _, err := in.simulate(healthy, asRecorded, "", faultlessRuns, &meter{})
+	if err != nil {
+		return nil, nil, err
+	}
+	measures := in.measures(c)
+	a := &Assessment{in: in, choice: c, scene: scene, Fit: Fit{Finding: finding, Seeds: seeds, Elections: len(in.Elections),
+		Observations: in.judge(measures, runs, faultless)}}
+	for i, o := range runs {
+		s := scenes.Sample{Seed: uint64(i + 1), Failed: 1, Measures: scenes.Measures{NewLeaders: o.Elections}}
+		if shown[i] {
+			a.Fit.Shown, s.Failed = a.Fit.Shown+1, 0
+		}
+		if o.Elections == len(in.Elections) {
+			a.Fit.AsMany++
+		}
+		s.Missed = len(slices.DeleteFunc(slices.Clone(measures), func(m measure) bool { return m.close(o) }))
+		a.closest = append(a.closest, s)
+	}
+	a.choice.fit = &a.Fit
+	a.Notes = in.notes(a.choice)
+	return a, runs, nil
+}
+
+// simulate observes a variant with seeds from 1, and says of each run whether it ends with a goal met.
+func (in *Incident) simulate(scene *scenes.Scene, variant, goal string, seeds int, m *meter) (runs []Observed, met []bool, err error) {
+	play, err := scene.Sequels(scenes.Options{Variant: variant}, goal)
+	if err != nil {
+		return nil, nil, err
+	}
+	for seed := range uint64(max(1, seeds)) {
+		run, err := play(seed + 1)
+		if err != nil {
+			return nil, nil, err
+		}
+		met = append(met, run.Met())
+		runs = append(runs, in.observeRun(run.Cluster()))
+		m.step()
+	}
+	return runs, met, nil
+}
+
+// meter tells how many runs are done.
+type meter struct {
+	done, all int
+	tell      func(done, all int) // may be nil
+}
+
+func (m *meter) step() {
+	if m.done++; m.tell != nil {
+		m.tell(m.done, m.all)
+	}
+}
+
+// finish tells the end, if runs were left out.
+func (m *meter) finish() {
+	if m.done < m.all {
+		m.done = m.all - 1
+		m.step()
+	}
+}

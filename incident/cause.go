@@ -1,0 +1,166 @@
+package incident
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/report"
+)
+
+// causes reads the incidents of one cluster of a report as faults.
+type causes struct {
+	*reader
+	report  *report.Report
+	cluster int
+	origin  int64 // of the cluster's trace, in microseconds since 1970
+}
+
+func (c *causes) at(stamp string) trace.Time { return since(c.origin, stamp) }
+
+func (c *causes) extent(n *report.Incident) span { return span{c.at(n.From), c.at(n.To)} }
+
+func (c *causes) nodes(ids ...string) (all []trace.NodeID) {
+	for _, id := range ids {
+		all = append(all, c.trace.Lookup(id))
+	}
+	return all
+}
+
+// readWhoWasAsked adds the servers of the operations that failed, which only the history names, and notes whose logs are missing.
+func (c *causes) readWhoWasAsked() {
+	own := slices.DeleteFunc(slices.Clone(c.report.Operations), func(o report.Operation) bool { return o.Cluster != c.cluster })
+	for i := range c.ops {
+		if len(own) == len(c.ops) && c.ops[i].Server == 0 {
+			c.ops[i].Server = c.trace.Lookup(own[i].Server)
+		}
+	}
+	c.partial = slices.ContainsFunc(c.members, func(m trace.NodeID) bool {
+		return !slices.ContainsFunc(c.report.Files, func(f report.File) bool { return !f.OnlyWarnings && slices.Contains(f.Nodes, c.trace.Node(m).ID) })
+	})
+}
+
+// refusal says why a cause cannot be played, nil if it can.
+func (c *causes) refusal(cause report.Cause) error {
+	switch {
+	case cause.Kind == report.CauseUnknown || len(cause.Nodes) == 0 || slices.Contains(c.nodes(cause.Nodes...), 0):
+		return ErrUnknown
+	case cause.Kind == report.CauseError:
+		return unplayable("an error that a log states")
+	case cause.Kind == report.CauseSlowDisk && !c.KeyValue:
+		return unplayable("a slow disk of Kudu")
+	case cause.Kind == report.CauseSlowDisk && cause.SyncUS == 0:
+		return unplayable("a slow disk of which no line says how slow it was")
+	case cause.Kind == report.CauseLink && len(cause.Links) == 0 && len(cause.Nodes) != 2:
+		return ErrUnknown
+	}
+	return nil
+}
+
+const nothingToRehearse = "there is nothing to rehearse: "
+
+// unplayable is a cause that the engine does not model.
+type unplayable string
+
+func (u unplayable) Error() string {
+	return nothingToRehearse + "the simulator cannot play " + string(u)
+}
+
+func (unplayable) Is(target error) bool { return target == ErrNothing }
+
+// faults returns those of all incidents that can be played, by time.
+func (c *causes) faults() (all []fault) {
+	for i := range c.report.Incidents {
+		if n := &c.report.Incidents[i]; n.Cluster == c.cluster && c.refusal(n.Cause) == nil {
+			for _, s := range n.Cause.Spans {
+				all = append(all, c.faultsOf(n.Cause, s)...)
+			}
+		}
+	}
+	all = paired(all)
+	if !c.KeyValue { // Kudu's wrong answers turn on milliseconds
+		c.sharpenPauses(all)
+	}
+	return paired(all)
+}
+
+// faultsOf returns the commands that begin and end one time of a cause.
+func (c *causes) faultsOf(cause report.Cause, s report.Span) (all []fault) {
+	source, nodes := Inferred, c.nodes(cause.Nodes...)
+	if cause.Evidence == report.Stated {
+		source = Logged
+	}
+	from := c.at(s.From)
+	add := func(verb, undo, value string, nodes ...trace.NodeID) {
+		all = append(all, fault{at: from, verb: verb, value: value, nodes: nodes, source: source})
+		if undo == "heal" {
+			nodes = nil
+		}
+		// Where the logs do not show the end, the fault lasts at least as long as they show it. A process stays down.
+		if !s.Open || verb != "crash" && verb != "pause" {
+			all = append(all, fault{at: max(from+1000, c.at(s.To)), verb: undo, nodes: nodes, source: source})
+		}
+	}
+	switch cause.Kind {
+	case report.CauseLink:
+		if len(cause.Links) == 0 {
+			add("partition", "heal-link", "", nodes...)
+		}
+		for _, link := range cause.Links {
+			add("partition", "heal-link", "", c.nodes(link[:]...)...)
+		}
+	case report.CausePartition:
+		add("split", "heal", "", nodes...)
+	default:
+		for _, n := range nodes {
+			switch cause.Kind {
+			case report.CauseSlowDisk:
+				add(slowDisk, fastDisk, duration(max(1000, cause.SyncUS/1000*1000)), n)
+			case report.CausePause:
+				add("pause", "resume", "", n)
+			default:
+				if cause.Kind == report.CauseShutdown {
+					all = append(all, c.handover(n, from)...)
+				}
+				add("crash", "restart", "", n)
+			}
+		}
+	}
+	return all
+}
+
+// handoverTime is how long a member that is told to stop goes on, so that its handover is through.
+const handoverTime = 50_000
+
+// handover is what an etcd leader does when it is told to stop.
+func (c *causes) handover(n trace.NodeID, at trace.Time) []fault {
+	const doubt = 1_500_000 // etcd 3.4 stamps elections in whole seconds
+	for i, g := range c.reigns {
+		if c.KeyValue && i > 0 && c.reigns[i-1].node == n && g.node != n && g.from > at-doubt && g.from < at+c.electionTimeout()/2 {
+			return []fault{{at: min(at, g.from) - handoverTime, verb: handOver, nodes: []trace.NodeID{g.node}, source: Logged}}
+		}
+	}
+	return nil
+}
+
+// choose sets the window: the one that is asked for, else the incident's own time with the faults that are close to it.
+func (c *causes) choose(all []fault, o Options) error {
+	n := &c.report.Incidents[o.Incident-1]
+	if err := c.refusal(n.Cause); err != nil {
+		return err
+	}
+	if c.Number, c.Kind, c.window = o.Incident, n.Cause.Kind, c.asked(o); o.Since == nil && o.Until == nil {
+		core := c.extent(n)
+		if core.to > core.from+2*reach {
+			core.to = core.from + 2*reach
+			c.remark(Unmodelled, fmt.Sprintf("what came after the first %s of the incident", trace.Duration(2*reach)))
+		}
+		c.window = around(all, core)
+	}
+	for _, other := range c.report.Incidents {
+		if e := c.extent(&other); other.Cluster == c.cluster && c.refusal(other.Cause) != nil && e.from <= c.window.to && e.to >= c.window.from {
+			c.remark(Unmodelled, "another incident in that time, whose cause cannot be played")
+		}
+	}
+	return nil
+}

@@ -1,0 +1,161 @@
+package incident
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// The variants that are more than a setting, so that the script has lines for them.
+const (
+	asRecorded  = "default"
+	readIndex   = "read-index"
+	fasterDisk  = "faster-disk"
+	otherMember = "other-member"
+)
+
+// goodSync is what etcd's documentation asks of a disk.
+const goodSync = 10_000
+
+// variant is the cluster with one change.
+type variant struct {
+	id, settings, text string
+	change, flag, cost string // for the table
+	bears              bool   // on the incident's cause, so that the table has it
+}
+
+// variants returns the cluster as it was, and the known cures.
+func (in *Incident) variants() []variant {
+	all := []variant{{id: asRecorded, text: "The incident, simulated without a cure.", change: "as recorded", bears: true}}
+	all = append(all, in.readCures()...)
+	all = append(all, in.electionCures()...)
+	if in.hasVerb(slowDisk) {
+		all = append(all, variant{id: fasterDisk, text: "The slow disk takes " + trace.Duration(goodSync) + " for a sync.",
+			change: "syncs of " + trace.Duration(goodSync), cost: "a faster disk, or one for etcd's log alone", bears: true})
+	}
+	if in.KeyValue && in.refuge() != "" && slices.ContainsFunc(in.Workloads, func(l Workload) bool { return in.touched(l.At) }) {
+		all = append(all, variant{id: otherMember, text: "Clients move to a member without a fault, " + trace.Duration(in.moveAfter()) + " after the first one.",
+			change: "clients move to a healthy member", cost: "clients need all endpoints, and a health check", bears: true})
+	}
+	return all
+}
+
+func (in *Incident) readCures() []variant {
+	wrong := in.Recording.WrongAnswers || in.Recording.History && in.expectsWrongAnswer()
+	index := variant{id: readIndex, settings: "read=read-index", text: "A leader asks a majority before it answers a read.",
+		change: "confirm each read with a majority", cost: "a round trip for each read; needs a change of code", bears: wrong}
+	if in.KeyValue {
+		index.settings, index.change, index.flag, index.cost = "", "linearizable reads", "etcdctl get --consistency=l", "a round trip to a majority for each read"
+		if in.Read == readIndex {
+			index.text = "Every read is confirmed by a majority, as in the default variant."
+		}
+		return []variant{index}
+	}
+	return []variant{index, {id: "clock-lease", settings: "read=clock-lease", text: "A leader answers reads only while it holds a lease.",
+		change: "answer reads only under a lease", cost: "relies on clocks; needs a change of code", bears: wrong}}
+}
+
+func (in *Incident) electionCures() []variant {
+	network, was := in.hasVerb("partition", "split", "isolate", "cut"), in.electionTimeout()
+	all := []variant{{id: "pre-vote", settings: "prevote=true", text: "A node asks whether it could win before it raises its term.",
+		change: "pre-vote", flag: "--raft_enable_pre_election=true", cost: "one more round trip in each election", bears: network || in.hasVerb("pause", slowDisk)}}
+	if in.KeyValue {
+		all[0].flag = "--pre-vote=true"
+	}
+	if in.PreVote {
+		all[0] = variant{id: "no-prevote", settings: "prevote=false", text: "Without pre-vote, which the cluster had: what did it prevent?"}
+	}
+	if !in.CheckQuorum {
+		all = append(all, variant{id: "check-quorum", settings: "check-quorum=true", text: "A leader that hears from no majority steps down.",
+			change: "a leader without a majority steps down", cost: "needs a change of code", bears: network && !in.KeyValue})
+	}
+	elected := in.Recording.Elections > 0
+	if longer := 5 * was; !in.KeyValue || longer <= longestTimeout {
+		all = append(all, in.timeout("longer-timeout", "five times as long", longer, "a crash takes 5 times as long to notice", elected && !in.onlyStops()))
+	}
+	if shorter := was / 2; in.KeyValue && shorter >= 5*shortestHeartbeat {
+		all = append(all, in.timeout("shorter-timeout", "half as long", shorter, "a stall of "+trace.Duration(shorter)+" can start an election",
+			elected && !in.hasVerb("partition") && slices.ContainsFunc(in.Causes, Cause.hitsLeader)))
+	}
+	return all
+}
+
+// The limits of etcd's timers.
+const longestTimeout, shortestHeartbeat = 50e6, 10_000
+
+// timeout returns the variant with another election timeout. Kudu's is three heartbeat intervals, and etcd's at least five.
+func (in *Incident) timeout(id, how string, d trace.Time, cost string, bears bool) variant {
+	v := variant{id: id, text: "The election timeout is " + how + ": " + trace.Duration(d) + ".", change: "election timeout " + trace.Duration(d), cost: cost, bears: bears}
+	if !in.KeyValue {
+		interval := in.Heartbeat * d / in.electionTimeout()
+		v.settings, v.flag = "heartbeat-interval="+duration(interval), fmt.Sprintf("--raft_heartbeat_interval_ms=%d", interval/1000)
+		return v
+	}
+	v.settings, v.flag = "election-timeout="+duration(d), fmt.Sprintf("--election-timeout=%d", d/1000)
+	if d < 10*in.Heartbeat {
+		interval := max(shortestHeartbeat, d/10_000*1000)
+		v.settings, v.flag = v.settings+" heartbeat-interval="+duration(interval), v.flag+fmt.Sprintf(" --heartbeat-interval=%d", interval/1000)
+	}
+	return v
+}
+
+func (in *Incident) hasVerb(verbs ...string) bool {
+	return slices.ContainsFunc(in.Causes, func(c Cause) bool { return slices.Contains(verbs, c.Verb) })
+}
+
+// onlyStops reports whether all faults end processes, which waiting longer cannot cure.
+func (in *Incident) onlyStops() bool {
+	return !slices.ContainsFunc(in.Causes, func(c Cause) bool {
+		return c.Client == "" && !undoes(c.Verb) && c.Verb != "crash" && c.Verb != handOver
+	})
+}
+
+// Cure is a row of the table of what would have helped. The first row is the cluster as it was. All figures are simulated.
+type Cure struct {
+	Variant string // of the scene
+	Change  string
+	Flag    string // of the real system, if it has one
+	Cost    string
+	Runs    int
+	// LeaderLost and WrongAnswers count runs: those with an election, and those with a wrong answer. The others are medians.
+	LeaderLost, WrongAnswers int
+	Elections, Failed        int
+	Leaderless               trace.Time
+	Effect                   Effect // empty in the first row
+}
+
+// Effect is what a change does, compared with the cluster as it was.
+type Effect string
+
+// The effects.
+const (
+	Helps    Effect = "helps"
+	Worse    Effect = "worse"
+	NoChange Effect = "no change"
+)
+
+func newCure(v variant, runs []Observed) Cure {
+	return Cure{Variant: v.id, Change: v.change, Flag: v.flag, Cost: v.cost, Runs: len(runs),
+		LeaderLost: countRuns(runs, func(o Observed) bool { return o.Elections > 0 }), WrongAnswers: countRuns(runs, wrongAnswers),
+		Elections: typical(runs, elections), Failed: typical(runs, Observed.failures), Leaderless: typical(runs, leaderless)}
+}
+
+// against judges a cure by the first of these that differs clearly: wrong answers, failed requests, time without a leader, elections.
+func (c Cure) against(was Cure) Effect {
+	change := func(now, before, percent, slack int) int {
+		if near(now, before, percent, slack) {
+			return 0
+		}
+		return cmp.Compare(now, before)
+	}
+	wrong := change(c.WrongAnswers, was.WrongAnswers, 50, 2)
+	if c.WrongAnswers == 0 && was.WrongAnswers > 0 {
+		wrong = -1
+	} else if wrong == 0 && was.WrongAnswers > 0 {
+		return NoChange
+	}
+	return [...]Effect{Helps, NoChange, Worse}[1+cmp.Or(wrong, change(c.Failed, was.Failed, 20, 1),
+		change(int(c.Leaderless/1000), int(was.Leaderless/1000), 30, 300), change(c.Elections, was.Elections, 34, 0))]
+}

@@ -1,0 +1,120 @@
+package incident
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/replay"
+	"tabletop/replay/capturetest"
+	"tabletop/replay/report"
+	"tabletop/scenes"
+)
+
+func trueCauses(t *testing.T, name string) *replay.Import {
+	return withTrueCauses(t, capturetest.Path(t, "captures/etcd-faults/"+name))
+}
+
+func assess(t *testing.T, logs *replay.Import, number int) *Assessment {
+	t.Helper()
+	a, err := ofLogs(t, logs, Options{Incident: number}).Assess(seeds(5, 10), nil)
+	require.NoError(t, err)
+	return a
+}
+
+func cureOf(t *testing.T, a *Assessment, variant string) Cure {
+	t.Helper()
+	i := slices.IndexFunc(a.Cures, func(c Cure) bool { return c.Variant == variant })
+	require.GreaterOrEqual(t, i, 0, variant)
+	return a.Cures[i]
+}
+
+func TestAWrongCauseFitsWorse(t *testing.T) {
+	t.Parallel()
+	for name, plant := range map[string]func(*report.Incident){
+		"slow-leader-3.7": func(n *report.Incident) { n.Cause.Kind = report.CauseCrash },
+		"partial-3.4":     func(n *report.Incident) { n.Cause.Kind, n.Cause.Nodes = report.CausePartition, n.Cause.Nodes[1:] },
+	} {
+		logs := trueCauses(t, name)
+		last := len(logs.Report.Incidents)
+		right := assess(t, logs, last)
+		assert.True(t, right.Fit.Good(), "%s: %v", name, right.Fit.Observations)
+		assert.Zero(t, right.Fit.count(Differs), name)
+		plant(&logs.Report.Incidents[last-1])
+		wrong := assess(t, logs, last)
+		assert.False(t, wrong.Fit.Good(), "%s: %v", name, wrong.Fit.Observations)
+		assert.Empty(t, wrong.Cures, name)
+		assert.Contains(t, wrong.NoCures(), "The fit is poor")
+	}
+}
+
+func TestWhatHoldsWithoutTheFaultsIsNoEvidence(t *testing.T) {
+	a := assess(t, trueCauses(t, "slow-leader-3.7"), 1) // syncs of 500 ms did no harm
+	assert.Equal(t, len(a.Fit.Observations), a.Fit.count(NoEvidence))
+	assert.Empty(t, a.Cures)
+}
+
+// Real clusters with these cures had no election. With pre-vote only the far member's client failed, 19 or 20 times; with the longer
+// timeout all did, 18 or 19 times in place of 8.
+func TestPredictions(t *testing.T) {
+	t.Parallel()
+	prevote := cureOf(t, assess(t, trueCauses(t, "flap-3.4"), 1), "pre-vote")
+	assert.Equal(t, []any{Helps, 0, "--pre-vote=true"}, []any{prevote.Effect, prevote.LeaderLost, prevote.Flag})
+	assert.InDelta(t, 19, prevote.Failed, 6)
+	slow := assess(t, trueCauses(t, "slow-leader-3.7"), 2)
+	longer := cureOf(t, slow, "longer-timeout")
+	assert.Equal(t, []any{Worse, 0, "--election-timeout=5000"}, []any{longer.Effect, longer.LeaderLost, longer.Flag})
+	assert.InDelta(t, 18, longer.Failed, 4)
+	assert.Zero(t, cureOf(t, slow, fasterDisk).Failed)
+}
+
+func TestTheSceneOfEtcdRunsInAllVariants(t *testing.T) {
+	r, scene := rehearse(t, ofLogs(t, trueCauses(t, "slow-leader-3.7"), Options{Incident: 2}), 3)
+	assert.Contains(t, r.Variants, readIndex)
+	assert.Equal(t, 3, strings.Count(r.Text, "\nworkload "))
+	assert.NotContains(t, r.Text, "m3")
+	for _, v := range r.Variants {
+		run, err := scene.Run(scenes.Options{Variant: v})
+		require.NoError(t, err)
+		assert.True(t, run.AsDocumented, v)
+		assert.Empty(t, run.Refused, v)
+	}
+}
+
+func TestCausesThatAreNotPlayed(t *testing.T) {
+	logs := trueCauses(t, "partial-3.4")
+	for _, kind := range []report.CauseKind{report.CauseUnknown, report.CauseError, report.CauseSlowDisk} {
+		logs.Report.Incidents[0].Cause.Kind = kind
+		_, err := OfLogs(logs, -1, Options{})
+		assert.ErrorIs(t, err, ErrNothing, kind)
+	}
+	_, err := OfLogs(logs, -1, Options{Incident: 2})
+	assert.EqualError(t, err, "there is no incident 2: the logs have 1 incident")
+	_, err = OfLogs(recording(t, capturetest.Path(t, "captures/etcd-faults/teardown-3.7")), -1, Options{})
+	assert.ErrorIs(t, err, ErrNothing)
+}
+
+func TestNamesOfTheLogsStayWords(t *testing.T) {
+	in := ofLogs(t, trueCauses(t, "slow-leader-3.7"), Options{Incident: 2})
+	in.Members[0].Was, in.Members[1].Was, in.Members[2].Was, in.Clients[0].Was = "leader", "db.1\ncrash A", "db.1 crash A", ""
+	_, scene := rehearse(t, in.Named(), 1)
+	assert.Equal(t, []string{"_leader", "db-1-crash-A", "_db-1-crash-A"}, scene.Nodes["members"])
+	assert.Equal(t, []string{"client-A", "c-m2", "c-m3"}, scene.Clients)
+	assert.Equal(t, "A", in.Members[0].Name, "the original stays anonymous")
+}
+
+func TestTicket(t *testing.T) {
+	logs := trueCauses(t, "slow-leader-3.7")
+	a, n := assess(t, logs, 2), &logs.Report.Incidents[1]
+	n.Headline = "<img src=x> [a](http://b) @all | `c`\n# d"
+	n.Steps = []report.Step{{Kind: report.StepClients, Text: "*8* failed.", Refs: []report.Ref{{File: "a_b.log", Line: 3}}}}
+	text := Ticket(&logs.Report, 1, a, nil)
+	assert.True(t, strings.HasPrefix(text, "## \\<img src=x\\> \\[a\\](http\\://b) \\@all \\| \\`c\\` \\# d\n"), text)
+	assert.Contains(t, text, `- **Clients:** \*8\* failed. (a\_b.log:3)`)
+	assert.Contains(t, text, "simulated, not measured")
+	assert.Regexp(t, "\\| election timeout 5 s \\| worse .* `--election-timeout=5000` \\|", text)
+	assert.Contains(t, Ticket(&logs.Report, 1, nil, ErrUnknown), "Not simulated: the simulator cannot play an unknown cause.")
+}

@@ -1,0 +1,136 @@
+package incident
+
+import (
+	"slices"
+
+	"tabletop/engine"
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Observed is what came of an incident, recorded or simulated. No line of a script commands any of it.
+type Observed struct {
+	Elections     int  // that were won, by the old leader too
+	LeaderChanged bool // another member led
+	// Leaderless is the time in which the member elected last was paused or down, or had stepped down.
+	Leaderless trace.Time
+	// Heard counts the campaigns that reached another member during a cut. It tells one bad link from an isolated node.
+	Heard        int
+	Failed       []int // requests without a definite answer, by client of the scene
+	WrongAnswers bool
+}
+
+// Recording is what was observed of the real cluster, and what the logs allow to compare.
+type Recording struct {
+	Observed
+	From, To trace.Time // of the scene
+	// Leader says that the first leader is known, Votes that every member's log is there, History that clients' answers are, and
+	// Uncut that no time was left out of the scene.
+	Leader, Votes, History, Uncut bool
+}
+
+func (o Observed) failures() (n int) {
+	for _, failed := range o.Failed {
+		n += failed
+	}
+	return n
+}
+
+// observe reads the members' part of an observation off the trace.
+func (r *reader) observe(w span, faults []fault) (o Observed) {
+	first := r.leaderAt(w.from)
+	o.Leaderless = w.to - w.from
+	for i, g := range r.reigns {
+		if g.from > w.from && g.from <= w.to && (i > 0 || g.elected) {
+			o.Elections, o.LeaderChanged = o.Elections+1, o.LeaderChanged || g.node != first
+		}
+		led := span{max(g.from, w.from), min(g.until, w.to)}
+		if i == 0 && !g.elected {
+			led.from = w.from
+		}
+		o.Leaderless -= max(0, led.to-led.from)
+		for _, f := range faults {
+			if (f.verb == "pause" || f.verb == "crash") && f.touches(g.node) {
+				o.Leaderless += max(0, min(led.to, f.until)-max(led.from, f.from))
+			}
+		}
+	}
+	o.Heard = r.campaignsHeard(w, faults)
+	return o
+}
+
+// campaignsHeard counts for each candidate the requests that the member read which read most of them. Logs have the answer, and a run
+// has the reading: raft does not answer a request that it ignores. The end of a cut is left out, where TCP delivers what had waited.
+func (r *reader) campaignsHeard(w span, faults []fault) (sum int) {
+	cut := func(at trace.Time) bool {
+		return slices.ContainsFunc(faults, func(f fault) bool {
+			return (f.verb == "partition" || f.verb == "split") && f.from < at && at < f.until-r.electionTimeout()
+		})
+	}
+	t, heard, most := r.trace, map[[2]trace.NodeID]int{}, map[trace.NodeID]int{}
+	for i := t.At(w.from) + 1; i <= t.At(w.to); i++ {
+		e := &t.Events[i]
+		read := e.Prov != trace.Simulated && (e.Kind == trace.Vote || e.Kind == trace.VoteDenied) && e.Group == r.group
+		if e.Prov == trace.Simulated && e.Kind == trace.Receive && e.Cause != trace.NoEvent {
+			send := &t.Events[e.Cause]
+			read = send.Kind == trace.Request && slices.Contains([]vocab.MessageKind{vocab.Vote, vocab.PreVote}, vocab.KindOf(t, send))
+		}
+		if pair := [2]trace.NodeID{e.Peer, e.Node}; read && e.Peer != e.Node && cut(e.At) {
+			if heard[pair]++; heard[pair] > most[e.Peer] {
+				most[e.Peer], sum = heard[pair], sum+1
+			}
+		}
+	}
+	return sum
+}
+
+// failed reports whether an operation got no definite answer.
+func failed(o trace.Operation) bool {
+	return o.Open() || o.Result == vocab.ResultTimedOut || o.Result == vocab.ResultUnavailable
+}
+
+// readRecording observes the real cluster from the first fault until it has settled, the next fault begins, or the logs end.
+func (r *reader) readRecording(all []fault) {
+	w := span{r.window.from, min(r.trace.End(), r.settled(all))}
+	r.Recording = Recording{Observed: r.observe(w, all), From: w.from, To: w.to, Leader: r.leaderAt(w.from) != 0, Votes: !r.partial, Uncut: true}
+	r.Recording.Failed = make([]int, len(r.Clients))
+	for _, o := range r.ops {
+		// A request that was under way as the fault began suffers too.
+		if o.Call > w.to || o.Call < w.from-r.electionTimeout() {
+			continue
+		}
+		r.Recording.History, r.Recording.WrongAnswers = !r.assumedClients, r.Recording.WrongAnswers || r.misled(o)
+		if i := slices.IndexFunc(r.Workloads, func(l Workload) bool { return l.At == r.names[o.Server] }); i >= 0 && failed(o) {
+			r.Recording.Failed[i]++
+		}
+	}
+	for i, l := range r.Workloads {
+		r.Recording.Failed[i] = (r.Recording.Failed[i] + l.Stands - 1) / l.Stands
+	}
+}
+
+// observeRun observes a run of the scene in the same time as the recording.
+func (in *Incident) observeRun(cluster *engine.Cluster) Observed {
+	t := cluster.Record().Trace()
+	r := &reader{Incident: in, trace: t, group: cluster.Group()}
+	for _, m := range in.Members {
+		r.members = append(r.members, t.Lookup(m.Name))
+	}
+	r.readReigns()
+	// The first fault is given at From, and a handover may follow in the same instant.
+	w := span{in.Recording.From - 1, in.Recording.To}
+	o, ops := r.observe(w, paired(r.recordedFaults())), trace.Operations(t)
+	o.Failed = make([]int, len(in.Clients))
+	for _, op := range ops {
+		i := slices.IndexFunc(in.Clients, func(c Node) bool { return c.Name == t.Node(op.Client).ID })
+		if failed(op) && op.Call <= w.to {
+			o.Failed[i]++
+		}
+	}
+	// A workload's reads are linearizable by construction, and many.
+	if !in.KeyValue || in.Read != readIndex {
+		o.WrongAnswers = check.OutcomeOfOperations(ops) == check.Anomaly
+	}
+	return o
+}

@@ -1,0 +1,139 @@
+package incident
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"tabletop/replay/report"
+)
+
+// Table is rows of text under their headings. The terminal, the page and a ticket show the same ones.
+type Table struct {
+	Head []string   `json:"head"`
+	Rows [][]string `json:"rows"`
+}
+
+// Table returns the observations.
+func (f Fit) Table() Table {
+	t := Table{Head: []string{"observation", "recorded", "simulated", "runs that agree", "verdict"}}
+	for _, o := range f.Observations {
+		t.Rows = append(t.Rows, []string{o.What, o.Recorded, o.Simulated, fmt.Sprintf("%d of %d", o.Holds, o.Runs), string(o.Verdict)})
+	}
+	return t
+}
+
+// Figures returns the simulated figures of the cures, a row for each. A column that is 0 throughout is left out.
+func (a *Assessment) Figures() Table {
+	t := Table{Rows: make([][]string, len(a.Cures))}
+	column := func(head string, value func(Cure) int, words func(Cure) string) {
+		if !slices.ContainsFunc(a.Cures, func(c Cure) bool { return value(c) > 0 }) {
+			return
+		}
+		t.Head = append(t.Head, head)
+		for i, c := range a.Cures {
+			t.Rows[i] = append(t.Rows[i], words(c))
+		}
+	}
+	column("wrong answers", func(c Cure) int { return c.WrongAnswers }, func(c Cure) string { return percent(c.WrongAnswers, c.Runs) + " of runs" })
+	if slices.ContainsFunc(a.Cures, func(c Cure) bool { return c.Elections > 1 }) {
+		column("elections", func(c Cure) int { return c.Elections }, func(c Cure) string { return strconv.Itoa(c.Elections) })
+	} else {
+		column("leader lost", func(c Cure) int { return c.LeaderLost }, func(c Cure) string { return percent(c.LeaderLost, c.Runs) + " of runs" })
+	}
+	column("no leader for", func(c Cure) int { return int(c.Leaderless / 100_000) }, func(c Cure) string { return seconds(c.Leaderless) })
+	column("failed requests", func(c Cure) int { return c.Failed }, func(c Cure) string { return strconv.Itoa(c.Failed) })
+	return t
+}
+
+// Table returns the cures with their figures, effects, costs and flags.
+func (a *Assessment) Table() Table {
+	t := a.Figures()
+	t.Head = slices.Concat([]string{"change", "effect"}, t.Head, []string{"runs", "cost", "flag"})
+	for i, c := range a.Cures {
+		t.Rows[i] = slices.Concat([]string{c.Change, string(c.Effect)}, t.Rows[i], []string{strconv.Itoa(c.Runs), c.Cost, c.Flag})
+	}
+	return t
+}
+
+// NoCures says why the table has no cure, and is empty if it has one.
+func (a *Assessment) NoCures() string {
+	switch {
+	case !a.Fit.Good() && a.Fit.count(Differs) > 0:
+		return "The fit is poor, so no cure is judged: the simulation lacks something that mattered, or the cause is another."
+	case !a.Fit.Good():
+		return "No cure is judged: the fault had no effect that could be compared."
+	case len(a.Cures) < 2:
+		return "None of the cures that the simulator knows bears on this cause."
+	}
+	return ""
+}
+
+// Ticket writes an incident of a report as Markdown, by its index. It has the table if there is an assessment, else whyNone, which may be nil.
+func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
+	n, out := r.Incidents[index], &strings.Builder{}
+	fmt.Fprintf(out, "## %s\n\nFrom %s to %s UTC, as Tabletop read the logs.\n\n", markdown(n.Headline), wholeSeconds(n.From), wholeSeconds(n.To))
+	labels := map[report.StepKind]string{report.StepCause: "Cause (" + n.Cause.Evidence + ")", report.StepCluster: "Then", report.StepClients: "Clients"}
+	if n.Cause.Kind == report.CauseUnknown {
+		labels[report.StepCause] = "Cause (unknown)"
+	}
+	for _, s := range n.Steps {
+		fmt.Fprintf(out, "- **%s:** %s", labels[s.Kind], markdown(s.Text))
+		if len(s.Refs) > 0 {
+			fmt.Fprintf(out, " (%s)", markdown(report.RefWords(s.Refs, r.CommonFolder())))
+		}
+		out.WriteString("\n")
+	}
+	if a == nil {
+		if whyNone != nil {
+			fmt.Fprintf(out, "\nNot simulated: %s.\n", markdown(strings.TrimPrefix(whyNone.Error(), nothingToRehearse)))
+		}
+		return out.String()
+	}
+	out.WriteString("\n### What would have helped (simulated)\n\n")
+	if why := a.NoCures(); why != "" {
+		out.WriteString(why + "\n")
+	} else {
+		out.WriteString("All figures in this table are simulated, not measured. Counts and times are medians of the runs.\n\n")
+		a.Table().markdown(out)
+	}
+	fmt.Fprintf(out, "\n%s\n\n", a.Fit.Summary())
+	a.Fit.Table().markdown(out)
+	return out.String()
+}
+
+func wholeSeconds(stamp string) string {
+	stamp, _, _ = strings.Cut(stamp, ".")
+	return strings.Replace(strings.TrimPrefix(stamp, "0000-"), "T", " ", 1)
+}
+
+func (t Table) markdown(out *strings.Builder) {
+	for i, row := range append([][]string{t.Head}, t.Rows...) {
+		for k, cell := range row {
+			if cell = markdown(cell); i > 0 && t.Head[k] == "flag" && cell != "" {
+				cell = "`" + row[k] + "`" // no text of a log is in it
+			}
+			out.WriteString("| " + cell + " ")
+		}
+		if out.WriteString("|\n"); i == 0 {
+			out.WriteString(strings.Repeat("|---", len(row)) + "|\n")
+		}
+	}
+}
+
+// markdown keeps a text from becoming markup, a link, a mention or another line.
+func markdown(text string) string {
+	var out strings.Builder
+	for i, r := range text {
+		switch {
+		case !unicode.IsPrint(r):
+			r = ' '
+		case strings.ContainsRune("\\`*_[]<>|#~&!@$", r), strings.HasPrefix(text[i:], "://"), r == '.' && strings.HasSuffix(strings.ToLower(text[:i]), "www"):
+			out.WriteByte('\\')
+		}
+		out.WriteRune(r)
+	}
+	return out.String()
+}
