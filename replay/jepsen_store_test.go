@@ -53,3 +53,17 @@ func TestOnlyCompanionsOfAStoreAreSkipped(t *testing.T) {
 	assert.Equal(t, []string{"elsewhere/rate.png", "store/n1/db.log"}, refused)
 	assert.Contains(t, r.Limits, "skipped 4 files that Jepsen stores beside its history, such as plots and results")
 }
+
+func TestFailedCallsWithAnErrorCountButAreNotChecked(t *testing.T) {
+	var edn string
+	for _, op := range []string{":invoke :write 7 nil", ":ok :write 7 nil", ":invoke :write 8 nil", ":fail :write 8 :refused",
+		":invoke :cas [1,2] nil", ":fail :cas [1,2] nil", ":invoke :read nil nil", ":ok :read 8 nil"} {
+		f := strings.Fields(op)
+		edn += fmt.Sprintf("{:process 0, :type %s, :f %s, :value %s, :error %s}\n", f[0], f[1], f[2], f[3])
+	}
+	r := read(t, []captured{{"history.edn", []byte(edn)}}, options()).Report
+	require.Len(t, r.Operations, 3)
+	assert.True(t, r.Operations[1].NoEffect)
+	assert.Equal(t, "refused", r.Operations[1].GaveUp.Error)
+	assert.Equal(t, new(false), r.Linearizable, "the failed write cannot explain the read")
+}

@@ -24,6 +24,7 @@ import (
 	"tabletop/replay/internal/warning"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
+	"tabletop/replay/text"
 )
 
 // ends lists the nodes without which their clusters went on. That all end together is the end of a test, not an accident.
@@ -84,7 +85,7 @@ func (m *inference) report(done *Import, judged check.Report) report.Report {
 		r.Lines.Duplicates += l.Repeated
 	}
 	if ops := m.operationReports(done); len(ops) > 0 {
-		r.Operations, r.Linearizable, r.Caveats = ops, judged.Linearizable, caveatReports(done, judged.Caveats)
+		r.Operations, r.Linearizable, r.Caveats = m.withFailedCalls(ops, done), judged.Linearizable, caveatReports(done, judged.Caveats)
 	}
 	return r
 }
@@ -112,14 +113,18 @@ func (m *inference) limits() (all []string) {
 	}) {
 		all = append(all, "a Jepsen history has no dates: its times count from 1970-01-01, and where it has none they only keep the order of its lines")
 	}
-	copies := 0
+	copies, counted := 0, 0
 	for _, l := range m.roster.Logs {
+		counted += len(l.Sink.Counted)
 		if l.KeyCopy {
 			copies++
 		}
 		if l.History != nil && l.History.OtherWorkload > 0 {
 			all = append(all, fmt.Sprintf("%s:%d is no read, write or cas of a register, so this Jepsen history is not checked", l.Path, l.History.OtherWorkload))
 		}
+	}
+	if counted > 0 {
+		all = append(all, fmt.Sprintf("more than %d slow requests in a log: %d are counted, but are no events of the trace", text.KeptRequests, counted))
 	}
 	if copies > 0 {
 		all = append(all, "skipped "+trace.Counted(copies, "file")+" under independent/: the whole Jepsen history has the operations of each key")

@@ -14,12 +14,19 @@ import (
 // Each row is a log that states its cause or its own figures. The summary must have the texts; one that begins with ! must be nowhere.
 func TestWhatLogsStateIsTold(t *testing.T) {
 	for path, want := range map[string][]string{
-		"jepsen-result-block":           {"wrong answer", "!unknown", "!jepsen.log:10"},
-		"stated-cause/tls-timeout":      {"B and C", "TLS handshake timeout"},
-		"stated-cause/kudu-negotiation": {"ts1 could not reach 192.0.2.1:7051: unable to find SASL plugin: GSSAPI"},
-		"explained-warning":             {"garbage collection", "!not explained"},
-		"message-cut":                   {"Error reading clock. Clock considered unsynchronized", "!clock-difference"},
-		"noise-first/store":             {"linearizable", "!not text", "!unknown format"},
+		"jepsen-result-block":            {"wrong answer", "!unknown", "!jepsen.log:10"},
+		"stated-cause/tls-timeout":       {"B and C", "TLS handshake timeout"},
+		"stated-cause/kudu-negotiation":  {"ts1 could not reach 192.0.2.1:7051: unable to find SASL plugin: GSSAPI", "!not explained"},
+		"stated-cause/cluster-id":        {"m1 and m2 have different cluster ids and refuse each other", "!not explained"},
+		"stated-cause/k3s-nospace":       {"NOSPACE", "defragmenting freed nothing"},
+		"stated-cause/cannot-publish":    {"m1 could not join its cluster for at least 28 s, and served no client", "!not explained"},
+		"stated-cause/cassandra-startup": {"failed to start: A node with address /192.0.2.7 already exists"},
+		"wrong-count/dropped-writes":     {"40000 MUTATION messages were dropped in 20 s"},
+		"wrong-count/slow-operations":    {"1000 slow operations in 20 s, in 4 reports"},
+		"wrong-count/read-timeouts":      {"3 of 5 client operations", "timed out"},
+		"explained-warning":              {"garbage collection", "!not explained"},
+		"message-cut":                    {"Error reading clock. Clock considered unsynchronized", "!clock-difference"},
+		"noise-first/store":              {"linearizable", "!not text", "!unknown format"},
 	} {
 		t.Run(path, func(t *testing.T) {
 			r := read(t, capturedBelow(t, capturetest.Path(t, "cases/logs/"+path)), options()).Report
@@ -92,4 +99,30 @@ func TestWarningsAreExplainedOneByOne(t *testing.T) {
 	require.Len(t, got, 1)
 	assert.Equal(t, 1, got[0].Count)
 	assert.Equal(t, 5, got[0].Refs[0].Line)
+}
+
+func TestTheEndOfALongErrorIsKept(t *testing.T) {
+	layers := strings.Repeat("could not open the store of member 7: ", 12)
+	for name, log := range map[string]string{
+		"etcd":      zapAt("fatal", 0, "failed to start", `,"error":"`+layers+`disk quota exceeded"`),
+		"Kudu":      "F20261121 13:00:00.000000 7 master_main.cc:42] " + layers + "disk quota exceeded\n",
+		"Cassandra": "ERROR [main] 2024-03-05 09:00:01,000 CassandraDaemon.java:1 - Exception encountered during startup\njava.lang.RuntimeException: " + layers + "\n\tat a.B.c(B.java:1)\nCaused by: java.io.IOException: disk quota exceeded\n\tat a.B.d(B.java:2)\n",
+	} {
+		r := read(t, []captured{{"m.log", []byte(log)}}, options()).Report
+		assert.Contains(t, strings.Join(r.Summary, "\n"), "disk quota exceeded", name)
+		assert.Len(t, texts(r, "fatal-error"), 1, name)
+	}
+}
+
+func TestTheMemberWithAnotherClusterIDIsNamed(t *testing.T) {
+	var logs []captured
+	for i, peer := range []int{2, 2, 0} {
+		fields := fmt.Sprintf(`,"remote-peer-id":%q,"error":"cluster ID mismatch"`, member(peer))
+		logs = append(logs, captured{fmt.Sprintf("%d.log", i), []byte(newRaft(i) + zapAt("warn", 5e6, "request cluster ID mismatch") +
+			zapAt("warn", 6e6, "request sent was ignored by remote peer due to cluster ID mismatch", fields))})
+	}
+	r := read(t, logs, options()).Report
+	require.Equal(t, []string{"C has another cluster id than A and B, and they refuse each other"}, texts(r, "cluster-mismatch"))
+	assert.Equal(t, []string{member(2)}, r.Findings[0].Nodes)
+	assert.Empty(t, r.Warnings)
 }

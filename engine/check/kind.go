@@ -54,6 +54,8 @@ const (
 	SlowRequests       = "slow-requests"
 	LeaderDeposed      = "leader-deposed"
 	LeaderChurn        = "leader-churn"
+	ClusterMismatch    = "cluster-mismatch"
+	NotJoined          = "not-joined"
 	PeerError          = "peer-error"
 	RepeatedError      = "repeated-error"
 )
@@ -114,6 +116,8 @@ func about(id string) kind {
 		{SlowRequests, "Slow requests", RankBeside},
 		{LeaderDeposed, "Leader deposed by a higher term", RankHappened},
 		{LeaderChurn, "Leader changed again and again", RankHappened},
+		{ClusterMismatch, "Different cluster ids", RankHappened},
+		{NotJoined, "Could not join", RankHappened},
 		{PeerError, "Calls to a peer failed", RankHappened},
 		{RepeatedError, "Repeated error", RankBeside},
 	} {

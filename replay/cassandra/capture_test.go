@@ -64,6 +64,9 @@ func show(st text.Statement) string {
 	if st.Index > 0 {
 		add("index", fmt.Sprint(st.Index))
 	}
+	if st.Count > 0 {
+		add("count", fmt.Sprint(st.Count))
+	}
 	if len(st.Yes) > 0 {
 		add("yes", strings.Join(st.Yes, ","))
 	}

@@ -23,6 +23,7 @@ package cassandra
 import (
 	"bytes"
 	"math"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -57,6 +58,7 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 			s.Cut++
 		}
 		if !rd.head.parse(rd.scan.Line()) {
+			rd.failedStart()
 			continue
 		}
 		rd.key = rd.head.key()
@@ -188,14 +190,45 @@ func (r *reader) named(e *endpoint) bool {
 	return true
 }
 
-// stackTraceHead returns the first line of the stack trace behind a header, which often says more than the message; nil if there is none.
+// stackTraceHead returns what the stack trace behind a header begins with and its root cause, which often say more than the message; nil if
+// there is none.
 func (r *reader) stackTraceHead() []byte {
 	line, _, _ := bytes.Cut(r.region.Bytes[min(r.scan.Behind(), len(r.region.Bytes)):], []byte{'\n'})
 	line = bytes.TrimPrefix(line, r.head.prefix)
 	if class, _, _ := bytes.Cut(line, []byte{':'}); !bytes.ContainsAny(class, " \t") && (bytes.Contains(class, []byte("Exception")) || bytes.Contains(class, []byte("Error"))) {
-		return bytes.TrimSpace(line)
+		return withRootCause(bytes.TrimSpace(line), r.body())
 	}
 	return nil
+}
+
+// withRootCause adds to an exception the innermost one that its stack trace has, unless it quotes that already.
+func withRootCause(thrown, stackTrace []byte) []byte {
+	const causedBy = "\nCaused by: "
+	last := bytes.LastIndex(stackTrace, []byte(causedBy))
+	if last < 0 {
+		return thrown
+	}
+	root, _, _ := bytes.Cut(stackTrace[last+len(causedBy):], []byte{'\n'})
+	if root = bytes.TrimSpace(root); bytes.Contains(thrown, root) {
+		return thrown
+	}
+	return slices.Concat(thrown, []byte(": "), root)
+}
+
+// failedStart reads what a process prints without a header when its start fails: "Exception (java.lang.RuntimeException) encountered
+// during startup: …". It logs the same afterwards, unless its logger is gone by then.
+func (r *reader) failedStart() {
+	const words = "encountered during startup"
+	line := r.scan.Line()
+	if r.sink.Headers == 0 || !bytes.HasPrefix(line, []byte("Exception (")) {
+		return
+	}
+	_, why, ok := bytes.Cut(line, []byte(") "+words+": "))
+	if !ok || bytes.Contains(r.scan.Body(func([]byte) bool { return false }), []byte("Exception "+words)) {
+		return
+	}
+	r.sink.State(text.Statement{Kind: text.Dies, Reason: text.ReasonStartFailed, Undated: true, At: r.sink.Latest(), Offset: int64(r.scan.Offset()),
+		Line: r.scan.Number(), Length: -1, Text: clip(text.WithoutMiddle(why, maxText))})
 }
 
 // body returns the lines of the record behind its first. Where another program put the same in front of each line, as docker compose does,

@@ -53,6 +53,7 @@ func whole(all []text.Statement) (kept []text.Statement) {
 func FuzzTwin(f *testing.F) {
 	seeds(f)
 	for _, message := range []string{"marking /10.0.0.1 as DOWN", "Error while decommissioning node", "DRAINING",
+		"x\nException (E) encountered during startup: why", "Exception encountered during startup\nAnException: a\nCaused by: b\n",
 		"Node /10.0.0.1 state a, tokens b, token c", "[repair #1] session completed successfully",
 		"Token metadata: Normal Tokens:\n/ /10.0.0.1:[1]", "marking as alive /::" + strings.Repeat("1", 44)} {
 		f.Add([]byte("INFO  [StorageServiceShutdownHook] 2026-11-21 05:18:42,549 " + message))

@@ -1,6 +1,10 @@
 package cassandra
 
-import "tabletop/replay/text"
+import (
+	"strconv"
+
+	"tabletop/replay/text"
+)
 
 // messaging reads sockets and connections.
 func (r *reader) messaging() bool {
@@ -30,7 +34,9 @@ func (r *reader) messaging() bool {
 		return r.note()
 	case r.is("* messages were dropped in last % ms: % internal and % cross node. " +
 		"Mean internal dropped latency: % ms and Mean cross-node dropped latency: % ms"):
-		return r.dropped()
+		return r.dropped(max(duration(r.at[4], 1000), duration(r.at[5], 1000)))
+	case r.is("* messages were dropped in last % ms: % for internal timeout and % for cross node timeout*"):
+		return r.dropped(-1)
 	case r.is("@->@-* overloaded; dropping *"), r.is("@->@-* dropping message of type *"):
 		r.endpoints[0] = r.endpoints[1]
 		return r.note()
@@ -70,10 +76,26 @@ func (r *reader) whyNot() string {
 	return "failed to connect"
 }
 
-// dropped reads how late messages were when they were thrown away: after a pause, about as late as it was long.
-func (r *reader) dropped() bool {
-	length := max(duration(r.at[4], 1000), duration(r.at[5], 1000))
-	return r.took(text.Slow, length, clip(r.at[0])+" messages were dropped")
+// dropped reads how many messages were thrown away. After a pause they are about as late as it was long.
+func (r *reader) dropped(late int64) bool {
+	return r.reports(text.ReasonDropped, count(r.at[2])+count(r.at[3]), late, clip(r.at[0])+" messages were dropped")
+}
+
+// reports states what befell some requests in the last so many milliseconds, which the pattern's second hole has.
+func (r *reader) reports(verb text.Reason, requests, longest int64, txt string) bool {
+	st := r.statement(text.Slow)
+	st.Reason, st.Count, st.Index, st.Length, st.Text = verb, requests, uint64(1000*count(r.at[1])), longest, txt
+	r.sink.State(st)
+	return true
+}
+
+// count reads a number, 0 for one that no counter reaches between two reports.
+func count(digits []byte) int64 {
+	n, err := strconv.ParseInt(string(digits), 10, 32)
+	if err != nil {
+		return 0
+	}
+	return n
 }
 
 // load reads what took long.
@@ -83,8 +105,10 @@ func (r *reader) load() bool {
 		return false
 	case r.is("* GC in %ms. *"):
 		return r.took(text.Paused, duration(r.at[1], 1000), "gc")
-	case r.is("% operations timed out in the last % msecs*"), r.is("% operations were slow in the last % msecs*"):
-		return r.took(text.Slow, r.slowest(), clip(r.msg))
+	case r.is("% operations timed out in the last % msecs*"):
+		return r.reports(text.ReasonTimedOut, count(r.at[0]), r.slowest(), clip(r.msg))
+	case r.is("% operations were slow in the last % msecs*"):
+		return r.reports(text.NoReason, count(r.at[0]), r.slowest(), clip(r.msg))
 	case r.is("Out of % commit log syncs over the past ~s with average duration of ~ms, *"):
 		return r.took(text.SlowDisk, duration(r.at[2], 1000), clip(r.msg))
 	case r.is("Some operations timed out, *"), r.is("Some operations were slow, *"),

@@ -180,7 +180,7 @@ func (r *reader) exception(kind text.Kind) bool {
 		class, _, _ := strings.Cut(what, ":")
 		txt = what[strings.LastIndexByte(class, '.')+1:]
 	case what != "":
-		txt += ": " + what
+		txt += ": " + clip(text.WithoutMiddle(withRootCause(bytes.TrimSpace(thrown), r.body()), maxText))
 	}
 	return r.own(kind, txt)
 }

@@ -150,24 +150,30 @@ func newTwin() *twin {
 
 // read returns the statements of a file and the number of its headers.
 func (t *twin) read(b []byte) (all []text.Statement, headers int) {
-	offset := 0
+	offset, last := 0, int64(0)
 	for n, line := range bytes.SplitAfter(b, []byte("\n")) {
 		raw := bytes.TrimSuffix(line, []byte("\n"))
 		if len(raw) < len(line) {
-			raw = bytes.TrimSuffix(raw, []byte("\r"))
+			raw = bytes.TrimRight(raw, " \t\r")
 		}
 		if h, ok := twinParse(latin(raw)); ok {
-			headers++
+			headers, last = headers+1, h.at
 			below := func() string { return t.below(h.prefix, b[offset+len(line):]) }
 			for _, st := range t.statements(h, below) {
 				st.At, st.Line, st.Offset = h.at, n, int64(offset)
 				all = append(all, st)
 			}
+		} else if m := twinFailedStart.FindSubmatch(bytes.TrimRight(raw, " \t\r")); m != nil && headers > 0 &&
+			!bytes.Contains(b[offset+len(line):], []byte("Exception encountered during startup")) {
+			all = append(all, text.Statement{Kind: text.Dies, Reason: text.ReasonStartFailed, Undated: true, At: last, Line: n, Offset: int64(offset), Length: -1,
+				Text: clip(text.WithoutMiddle(m[1], maxText))})
 		}
 		offset += len(line)
 	}
 	return all, headers
 }
+
+var twinFailedStart = regexp.MustCompile(`(?s)^Exception \(.*?\) encountered during startup: (.*)`)
 
 // below returns the lines of a record behind its first.
 func (t *twin) below(prefix string, b []byte) string {
@@ -276,6 +282,12 @@ func (t *twin) special(r twinRule, st text.Statement, m []string, h twinHeader, 
 		}
 		return n * times / by
 	}
+	counter := func(i int) int64 {
+		if n := number(i, 1, 1); n >= 0 && n <= math.MaxInt32 {
+			return n
+		}
+		return 0
+	}
 	if r.text == "!local" {
 		var all []text.Statement
 		alias := st
@@ -329,7 +341,11 @@ func (t *twin) special(r twinRule, st text.Statement, m []string, h twinHeader, 
 			st.Length = number(3, 1000, int64(math.Pow10(len(decimals))))
 		}
 	case "!dropped":
-		st.Text, st.Length = clip([]byte(unlatin(m[1])))+" messages were dropped", max(number(5, 1000, 1), number(6, 1000, 1))
+		st.Text, st.Length = clip([]byte(unlatin(m[1])))+" messages were dropped", -1
+		st.Reason = text.ReasonDropped
+		if st.Count, st.Index = counter(3)+counter(4), uint64(1000*counter(2)); len(m) > 6 {
+			st.Length = max(number(5, 1000, 1), number(6, 1000, 1))
+		}
 	case "!promise":
 		record := twinRecord(h, below)
 		if record == nil || record[2] == "to" {
@@ -344,7 +360,10 @@ func (t *twin) special(r twinRule, st text.Statement, m []string, h twinHeader, 
 		st.Node, _ = twinID(m[2])
 		st.Told, st.Text = true, "shutting down"
 	case "!slow":
-		st.Text = clip([]byte(unlatin(m[0])))
+		st.Text, st.Count, st.Index = clip([]byte(unlatin(m[0]))), counter(1), uint64(1000*counter(2))
+		if strings.HasPrefix(m[0], m[1]+" operations timed out") {
+			st.Reason = text.ReasonTimedOut
+		}
 		for _, found := range regexp.MustCompile(`time ([0-9]+) msec`).FindAllStringSubmatch(below(), -1) {
 			n, err := strconv.ParseInt(found[1], 10, 64)
 			if err == nil && n <= math.MaxInt64/1000 {
@@ -353,8 +372,14 @@ func (t *twin) special(r twinRule, st text.Statement, m []string, h twinHeader, 
 		}
 	case "!thrown":
 		st.Text = clip([]byte(unlatin(m[0])))
-		if what := clip(bytes.TrimSpace([]byte(unlatin(strings.SplitN(below(), "\n", 2)[0])))); what != "" {
-			st.Text += ": " + what
+		thrown := strings.TrimSpace(unlatin(strings.SplitN(below(), "\n", 2)[0]))
+		if what := clip([]byte(thrown)); what != "" {
+			if causes := regexp.MustCompile(`\nCaused by: (.*)`).FindAllStringSubmatch(below(), -1); causes != nil {
+				if root := strings.TrimSpace(unlatin(causes[len(causes)-1][1])); !strings.Contains(thrown, root) {
+					thrown += ": " + root
+				}
+			}
+			st.Text += ": " + clip(text.WithoutMiddle([]byte(thrown), maxText))
 			if st.Kind == text.Note {
 				st.Text = regexp.MustCompile(`^[^:]*\.`).ReplaceAllString(what, "")
 			}

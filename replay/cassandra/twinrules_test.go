@@ -103,6 +103,7 @@ func twinRules() []twinRule {
 		note(messaging, `<E>->(?:<E>)-.* (?:overloaded; dropping|dropping message of type) .*`, 2),
 		{messaging, "!dropped", text.Slow, `(.*?) messages were dropped in last <N> ms: <N> internal and <N> cross node\. ` +
 			`Mean internal dropped latency: <N> ms and Mean cross-node dropped latency: <N> ms`, 0, 0, 0},
+		{messaging, "!dropped", text.Slow, `(.*?) messages were dropped in last <N> ms: <N> for internal timeout and <N> for cross node timeout.*`, 0, 0, 0},
 		{"DiskBoundaryManager", "!local", text.Named, `Got local ranges \[Full\(<E>,\(.*`, 0, 1, 0},
 		note("PaxosPrepare|PaxosPropose|PaxosCommit|PaxosPrepareRefresh", `Linearizability violation.*`, 0),
 		{paxos, "=", text.Electorate, `(?:Remote|Local) electorate <E> could not be found in Gossip`, 1, 0, 0},
@@ -118,7 +119,7 @@ func twinRules() []twinRule {
 		note(paxos, `Failing paxos cleanup session .*|Tracing contended paxos .*`, 0),
 		note(paxos, `PaxosRepair of .* (?:completing .*|submitting empty proposal|found incomplete promise or proposal; .*)`, 0),
 		{load, "!gc", text.Paused, `(.*?) GC in <N>ms\. .*`, 0, 0, 0},
-		{load, "!slow", text.Slow, `[0-9]+ operations (?:timed out|were slow) in the last [0-9]+ msecs.*`, 0, 0, 0},
+		{load, "!slow", text.Slow, `<N> operations (?:timed out|were slow) in the last <N> msecs.*`, 0, 0, 0},
 		{load, "!disk", text.SlowDisk,
 			`Out of <N> commit log syncs over the past ([0-9.]+)s with average duration of ([0-9.]+)ms, .*`, 0, 0, 0},
 		note(load, `Some operations (?:timed out|were slow), .*|(?:Timed out|Failed); received [0-9]+ of [0-9]+ responses.*`, 0),

@@ -37,6 +37,7 @@ func (c capnslogParser) read(line []byte) {
 	if !ok {
 		c.crash(line)
 		c.manager(line)
+		c.hostAlarm(line)
 		return
 	}
 	who := uint64(0)
@@ -51,7 +52,7 @@ func (c capnslogParser) read(line []byte) {
 	switch {
 	case c.scanner.Cut(): // nothing says where a message ends but the line's end
 	case l.fatal:
-		c.state(text.Statement{Kind: text.Dies, Text: "fatal: " + c.keep(l.message)})
+		c.state(text.Statement{Kind: text.Dies, Text: "fatal: " + c.keepError(l.message)})
 	case string(l.part) == "raft":
 		c.raft(l.message)
 	default:
@@ -177,6 +178,8 @@ func (p capnslogParser) etcdserver(c cursor) {
 	switch {
 	case c.lit("applying raft message exceeded backend quota"):
 		p.state(text.Statement{Kind: text.Full})
+	case c.lit("publish error: "):
+		p.state(text.Statement{Kind: text.Note, Reason: text.ReasonNotJoined, Length: -1, Text: notJoined})
 	case c.lit("name = "):
 		p.named(nil, c.b, false)
 	case c.lit("initial advertise peer URLs = "):
@@ -241,7 +244,7 @@ func (p capnslogParser) request(c cursor) {
 		what = what[:k]
 	}
 	c.b = c.b[n+len(" took too long ("):]
-	if took, ok := c.until(")"); ok {
+	if took, ok := c.until(")"); ok && !p.counted(duration(took)) {
 		p.state(text.Statement{Kind: text.Slow, Length: duration(took), Text: p.keep(what)})
 	}
 }
@@ -286,6 +289,6 @@ func (p capnslogParser) rafthttp(c cursor) {
 	case bytes.HasPrefix(whole, []byte("peer ")) && !c.lit(" became inactive"), cancelled(whole), expelled(whole):
 		return
 	}
-	s.Peer, s.Text = p.keep(id), p.keep(whole)
+	s.Peer, s.Text = p.keep(id), p.keepError(whole)
 	p.state(s)
 }

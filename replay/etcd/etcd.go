@@ -116,6 +116,9 @@ func (p *parser) state(s text.Statement) {
 	p.sink.State(s)
 }
 
+// counted reports whether the sink has counted the line at hand as a slow request, so that it needs no statement.
+func (p *parser) counted(length int64) bool { return p.sink.CountSlow(p.here.at, p.here.line, length) }
+
 // crash states that Go ended the process. Such a line has no stamp: it was written behind the one before it.
 func (p *parser) crash(line []byte) {
 	if p.sink.Headers == 0 || !bytes.HasPrefix(line, []byte("panic: ")) && !bytes.HasPrefix(line, []byte("fatal error: ")) {
@@ -141,6 +144,9 @@ func (p *parser) keep(b []byte) string {
 	p.names[s] = s
 	return s
 }
+
+// keepError is keep for an error, of which the end says most.
+func (p *parser) keepError(b []byte) string { return p.keep(text.WithoutMiddle(b, maxText)) }
 
 // named states that a node is known under a name or an address. Told says that another one writes so.
 func (p *parser) named(node, name []byte, told bool) {

@@ -178,6 +178,17 @@ func (p *parser) foreign(l foreignLine) {
 	}
 }
 
+// hostAlarm counts a warning in which a program that embeds etcd, such as k3s, says that the database is full. Its other lines are left
+// alone: their stamps are coarser than etcd's.
+func (p *parser) hostAlarm(line []byte) {
+	if !bytes.Contains(line, []byte("alarm:NOSPACE")) && !bytes.Contains(line, []byte("database space exceeded")) {
+		return
+	}
+	if l, ok := scanLogfmt(line); ok && l.warns {
+		p.foreign(l)
+	}
+}
+
 // statements returns how many lines of a sample make a dialect state something.
 func statements(sample []byte, parse func(text.Region, *text.Sink)) (lines int) {
 	s, last := text.NewSink(), -1

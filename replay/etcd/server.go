@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"bytes"
+	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/jsonscan"
@@ -25,6 +26,11 @@ func (z *zapParser) server(l *zapLine) {
 		z.state(text.Statement{Kind: text.SlowDisk, Length: z.length(l, "took")})
 	case "message exceeded backend quota; raising alarm":
 		z.state(text.Statement{Kind: text.Full, Text: z.keep(jsonscan.Field(l.object, "quota-size"))})
+	case "finished defragmenting directory":
+		z.defragmented(l)
+	case "failed to publish local member to cluster through raft":
+		z.attributes(jsonscan.Field(l.object, "local-member-id"), jsonscan.Field(l.object, "local-member-attributes"))
+		z.state(text.Statement{Kind: text.Note, Reason: text.ReasonNotJoined, Node: z.local(l), Length: z.length(l, "publish-timeout"), Text: notJoined})
 	case "apply request took too long":
 		z.slowRequest(l)
 	case "waiting for ReadIndex response took too long, retrying":
@@ -47,6 +53,15 @@ func (z *zapParser) server(l *zapLine) {
 	}
 }
 
+const notJoined = "could not announce itself to its cluster"
+
+// defragmented reads by how much the database has shrunk.
+func (z *zapParser) defragmented(l *zapLine) {
+	if grown, err := strconv.ParseInt(string(jsonscan.RawField(l.object, "current-db-size-bytes-diff")), 10, 63); err == nil {
+		z.state(text.Statement{Kind: text.Note, Reason: text.ReasonDefragmented, Index: uint64(max(0, -grown)), Text: "defragmented its database"})
+	}
+}
+
 // slowRequest goes through the fields once: on a bad day most lines are of this kind.
 func (z *zapParser) slowRequest(l *zapLine) {
 	var took, prefix, request []byte
@@ -60,8 +75,12 @@ func (z *zapParser) slowRequest(l *zapLine) {
 			request = f.Value
 		}
 	}
+	length := duration(jsonscan.Decoded(took))
+	if z.counted(length) {
+		return
+	}
 	what := append(append(make([]byte, 0, maxText), jsonscan.Decoded(prefix)...), jsonscan.Decoded(request)...)
-	z.state(text.Statement{Kind: text.Slow, Length: duration(jsonscan.Decoded(took)), Text: z.keep(what)})
+	z.state(text.Statement{Kind: text.Slow, Length: length, Text: z.keep(what)})
 }
 
 func (z *zapParser) byPrefix(l *zapLine) {
@@ -76,7 +95,7 @@ func (z *zapParser) byPrefix(l *zapLine) {
 	case string(l.level) == "fatal", string(l.level) == "panic":
 		words := z.keep(l.level) + ": " + z.keep(jsonscan.Unescaped(m))
 		if why := jsonscan.Field(l.object, "error"); len(why) > 0 {
-			words += ": " + z.keep(why)
+			words += ": " + z.keepError(why)
 		}
 		z.state(text.Statement{Kind: text.Dies, Node: z.local(l), Yes: z.refusedBy(l), Text: words})
 	}
@@ -212,7 +231,7 @@ func (z *zapParser) unreachable(l *zapLine) {
 	if len(why) == 0 {
 		why = l.message
 	}
-	z.state(text.Statement{Kind: text.Unreachable, Node: z.local(l), Peer: z.peer(l), Text: z.keep(why)})
+	z.state(text.Statement{Kind: text.Unreachable, Node: z.local(l), Peer: z.peer(l), Text: z.keepError(why)})
 }
 
 // stream states which end of a stream a node is. One that reads dials, and the other accepts it.

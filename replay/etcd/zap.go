@@ -107,6 +107,11 @@ func (z *zapParser) object(who uint64, start int) {
 
 // cause returns the error that a line quotes, nil if there is none. Most warnings have none, and a search is quicker than a walk.
 func (l *zapLine) cause() []byte {
+	if bytes.HasSuffix(l.message, []byte("cluster ID mismatch")) { // with whom is all that the message leaves open
+		if peer := jsonscan.Field(l.object, "remote-peer-id"); len(peer) > 0 {
+			return append([]byte("peer "), peer...)
+		}
+	}
 	if !bytes.Contains(l.object, []byte(`"error"`)) {
 		return nil
 	}

@@ -25,8 +25,10 @@ import (
 type History struct {
 	Operations []Operation
 	Marks      []Mark
-	Errors     []LineError
-	Lines      int
+	// Failed are the calls that ended with an error and certainly had no effect. Each is a mark as well.
+	Failed []Operation
+	Errors []LineError
+	Lines  int
 	// Unread are the faulty lines and incomplete marks that may be operations. A verdict must allow for them.
 	Unread []Unread
 	// Undated says that its times count from the start of a test, or only keep the order of its lines.

@@ -90,26 +90,39 @@ func (j *jepsenReader) finish() {
 	}
 	started := map[string]bool{}
 	for i, c := range j.calls {
-		if c.end.outcome == ":fail" {
-			c.call.at = c.end.at
-			j.mark(c.call, "failed:")
-			continue
-		}
 		o := Operation{Client: "p" + c.call.process, Call: c.call.at, Return: -1, Until: -1, Line: c.call.line, Offset: c.call.offset}
 		if registers == nil {
 			o.Text, o.Result = c.unchecked()
 		} else {
-			r := registers[i]
-			o.Text, o.Result = r.words()
-			o.StartsRegister, started[r.key] = !started[r.key], true
+			o.Text, o.Result = registers[i].words()
+		}
+		if c.end.outcome == ":fail" {
+			j.failed(c, o)
+			continue
+		}
+		if registers != nil {
+			o.StartsRegister, started[registers[i].key] = !started[registers[i].key], true
 		}
 		if c.end.outcome == ":ok" {
 			o.Return, o.Until = c.end.at, c.end.at
 		} else if o.Result = ""; c.end.outcome != "" {
-			o.Until, o.Error = c.end.at, cmp.Or(strings.ReplaceAll(strings.TrimPrefix(c.end.failure, ":"), "timed-out", "timed out"), "outcome unknown")
+			o.Until, o.Error = c.end.at, cmp.Or(c.end.errorWords(), "outcome unknown")
 		}
 		j.Operations = append(j.Operations, o)
 	}
+}
+
+// failed takes in a call that had no effect. Without an error that is an answer, as to a cas whose comparison failed.
+func (j *jepsenReader) failed(c jepsenCall, o Operation) {
+	if o.Result, o.Until, o.Error = "", c.end.at, c.end.errorWords(); o.Error != "" {
+		j.Failed = append(j.Failed, o)
+	}
+	c.call.at = c.end.at
+	j.mark(c.call, "failed:")
+}
+
+func (e jepsenEvent) errorWords() string {
+	return strings.ReplaceAll(strings.TrimPrefix(e.failure, ":"), "timed-out", "timed out")
 }
 
 // unchecked returns a call of another workload. Its verb has a colon, so the checker has no model for it whatever its name.
@@ -136,9 +149,19 @@ func SameOperations(a, b *History) bool {
 
 // Qualify gives the keys and clients of a Jepsen history names that those of other tests do not have.
 func (h *History) Qualify(test string) {
-	for i := range h.Operations {
-		o := &h.Operations[i]
+	for o := range h.Calls {
 		verb, rest, _ := strings.Cut(o.Text, " ")
 		o.Text, o.Client = verb+" "+escape(test)+"/"+rest, o.Client+" of "+test
+	}
+}
+
+// Calls yields the operations, and then the calls that failed.
+func (h *History) Calls(yield func(*Operation) bool) {
+	for _, some := range [][]Operation{h.Operations, h.Failed} {
+		for i := range some {
+			if !yield(&some[i]) {
+				return
+			}
+		}
 	}
 }

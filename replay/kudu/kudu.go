@@ -248,11 +248,23 @@ func (p *parser) headed() {
 		p.sink.Prefixed(p.writer, p.prefix)
 	}
 	if p.h.severity == 'W' {
-		p.sink.Warn(p.writer, p.number, withoutReplica(p.h.msg), nil)
+		p.sink.Warn(p.writer, p.number, withoutReplica(p.h.msg), p.tracedError())
 	} else if p.h.severity != 'I' {
 		p.sink.Error(p.writer, p.number, withoutReplica(p.h.msg), nil)
 	}
 }
+
+// tracedError returns the error with which the trace of a failed negotiation ends, nil for any other message.
+func (p *parser) tracedError() []byte {
+	if string(p.h.msg) != failedNegotiation {
+		return nil
+	}
+	_, rest, _ := bytes.Cut(p.body(), []byte("complete: "))
+	line, _, _ := bytes.Cut(rest, []byte{'\n'})
+	return bytes.TrimSpace(line)
+}
+
+const failedNegotiation = "Failed RPC negotiation. Trace:"
 
 // withoutReplica returns a message without "T 3af3… P ade1… [term 2 LEADER]: ", which would fill the room that a sample has.
 func withoutReplica(message []byte) []byte {
@@ -328,7 +340,7 @@ func (p *parser) dull(m cursor, n int) {
 
 func (p *parser) dies(how string) {
 	st := p.statement(text.Dies)
-	st.Text = p.text(append([]byte(how), clip(p.h.msg)...))
+	st.Text = p.text(text.WithoutMiddle(append([]byte(how), p.h.msg...), maxText))
 	p.add(st)
 }
 

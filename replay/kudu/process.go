@@ -137,7 +137,7 @@ func (p *parser) calls(m cursor) {
 		p.slow(m)
 	case p.h.site.file == "rpcz_store.cc" && m.lit("Trace:"):
 		p.queued()
-	case m.lit("Failed RPC negotiation. Trace:"):
+	case m.lit(failedNegotiation):
 		p.negotiated()
 	case p.h.site.file == "service_pool.cc" && p.h.severity == 'W':
 		p.note("", m.b)

@@ -486,5 +486,6 @@ func (p *parser) why(m cursor) (words string, waited int64) {
 	if m.skip("Connection refused") {
 		return text.Refused, -1
 	}
-	return p.text(whole.b), -1
+	status, _, _ := bytes.Cut(whole.b, []byte(". This is attempt "))
+	return p.text(text.WithoutMiddle(status, maxText)), -1
 }

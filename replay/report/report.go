@@ -209,7 +209,8 @@ type Operation struct {
 	ReturnUS *trace.Time `json:"return_us"`
 	Result   string      `json:"result"`
 	GaveUp   *GaveUp     `json:"gave_up,omitempty"`
-	Error    string      `json:"-"` // the client's own words, if it was no success
+	NoEffect bool        `json:"no_effect,omitempty"` // it certainly failed, so it is not checked and is no operation of the trace
+	Error    string      `json:"-"`                   // the client's own words, if it was no success
 	Cluster  int         `json:"cluster,omitempty"`
 }
 

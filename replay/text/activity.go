@@ -7,6 +7,7 @@ func (a Activity) Ends() (begin, end int64) { return a.begin, a.end }
 // Spans returns the times between the gaps.
 func (a Activity) Spans() (all []Gap) {
 	from := a.begin
+	all = make([]Gap, 0, len(a.Gaps)+1)
 	for _, g := range a.Gaps {
 		all = append(all, Gap{from, g.From})
 		from = g.To

@@ -79,6 +79,14 @@ const (
 
 	ReasonAnswer // HearsTerm: the message was an answer, so its sender does not lead that term
 	ReasonServes // Note: the node begins to listen for clients
+
+	ReasonOtherCluster // Warning: a peer belongs to another cluster
+	ReasonNoSpace      // Warning: the database has reached its quota
+	ReasonDefragmented // Note: that freed Index bytes of the database
+	ReasonNotJoined    // Note: a member has tried for Length to announce itself to its cluster, and serves no client until it has
+	ReasonStartFailed  // Dies: before the start was complete
+	ReasonTimedOut     // Slow: Count requests timed out
+	ReasonDropped      // Slow: Count messages were dropped, of the type that Text begins with
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

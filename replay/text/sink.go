@@ -39,6 +39,8 @@ type Sink struct {
 	Sources map[uint64]string
 	// Warnings are the lines of level warn and above, by template.
 	Warnings []Warning
+	// Counted are the slow requests that CountSlow kept from making statements.
+	Counted []CountedRequest
 
 	// Cache is the dialect's own. It stays when the sink is emptied, and makes nothing but a difference in time.
 	Cache any
@@ -56,6 +58,7 @@ type Sink struct {
 	recent         [32]writer
 	memory         *memory // of a brief sink
 	warnings       warnings
+	slow           slowRequests
 }
 
 // writer is one of Sink.Writers that wrote lately. Threads have numbers in a row, so that those of a process find places of
@@ -287,7 +290,7 @@ func (a *Activity) resume(at int64) {
 	if a.Lines == 0 {
 		a.First, a.Last, a.begin = at, at, at
 	} else {
-		a.Gaps = append(a.Gaps, Gap{a.end, at})
+		a.Gaps = append(doubled(a.Gaps), Gap{a.end, at})
 	}
 }
 

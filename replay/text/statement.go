@@ -35,6 +35,8 @@ type Statement struct {
 	Index       uint64
 	// Length is the duration that the line states, in microseconds; -1 when it states none.
 	Length int64
+	// Count is of how many requests a Slow statement reports, 0 if it tells of a single one.
+	Count  int64
 	Kind   Kind
 	Reason Reason
 	// Warning is 1 + the place in Sink.Warnings of the line's template; 0 for a line below level warn. The sink sets it.
@@ -142,7 +144,7 @@ const (
 	Electorate              // was told by Peer, with its promise of the Paxos ballot Text, of the nodes Yes
 	Ballot                  // a step of Paxos with Peer: Text, in words that package cassandra lists; Index orders ballots
 	AckLate                 // an answer from Peer came too late to count: Text
-	Slow                    // a request was slow: Length, Text
+	Slow                    // a request was slow: Length, Text. Or Count of them in the last Index microseconds, the slowest by Length
 	FileDate                // the file's preamble: it was created at At, a full date by the node's clock
 	Stuck                   // something took Length that takes no time in a process that runs; it ended at At
 	Answered                // a client was answered: Text "open table-1", Won says whether it succeeded

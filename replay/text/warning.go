@@ -10,7 +10,7 @@ import (
 type Warning struct {
 	// Template is the message with a star for each word that has a digit, and for each quoted string.
 	Template string
-	// Sample is the first message as it stands, cut short.
+	// Sample is the first message as it stands, a long one without its middle.
 	Sample string
 	// Reason is the cause that the message states in words that all systems use, if it does.
 	Reason Reason
@@ -59,7 +59,7 @@ func (s *Sink) Warn(writer uint64, line int, message, cause []byte) {
 	}
 	w := &s.warnings
 	if w.template = appendTemplate(w.template[:0], message); len(cause) > 0 {
-		w.template = appendTemplate(append(w.template, ": "...), cause)
+		w.template = appendTemplate(append(bytes.TrimSuffix(w.template, []byte{':'}), ": "...), cause)
 	}
 	line += s.before
 	w.line, w.at = line+1, s.warning(writer, message, cause)
@@ -98,7 +98,7 @@ func (s *Sink) warning(writer uint64, message, cause []byte) int {
 	}
 	template := valid(w.template)
 	w.byTemplate[string(w.template)] = append(known, len(s.Warnings))
-	s.Warnings = append(s.Warnings, Warning{Template: template, Sample: valid(message[:min(len(message), maxSample)]), Reason: statedCause(message),
+	s.Warnings = append(s.Warnings, Warning{Template: template, Sample: valid(WithoutMiddle(message, maxSample)), Reason: statedCause(message),
 		Writer: writer, grain: 100_000})
 	return len(s.Warnings) - 1
 }
@@ -179,6 +179,8 @@ var causes = []struct {
 		"tls handshake error", "certpathvalidatorexception", "certificateexpiredexception"}},
 	{ReasonClockDifference, []string{"clock drift", "clock difference", "clock skew", "clock considered unsynchronized", "clock unsynchronized"}},
 	{ReasonExpelled, []string{"permanently removed from the cluster"}},
+	{ReasonOtherCluster, []string{"cluster id mismatch", "clustername mismatch"}},
+	{ReasonNoSpace, []string{"alarm:nospace", "database space exceeded"}},
 }
 
 func statedCause(message []byte) Reason {

@@ -15,6 +15,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -89,9 +90,10 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 		logs.Warnings = append(logs.Warnings, workerproto.Burst{FromUs: trace.Time(w.From - made.Origin), ToUs: trace.Time(w.To - made.Origin), Node: w.Node, Count: w.Count})
 	}
 	logs.GaveUp = map[uint64]report.GaveUp{}
+	traced := slices.DeleteFunc(slices.Clone(r.Operations), func(o report.Operation) bool { return o.NoEffect })
 	for i, o := range trace.Operations(made.Trace) {
-		if i < len(r.Operations) && r.Operations[i].GaveUp != nil {
-			logs.GaveUp[made.Trace.Events[o.Invoke].Index] = *r.Operations[i].GaveUp
+		if i < len(traced) && traced[i].GaveUp != nil {
+			logs.GaveUp[made.Trace.Events[o.Invoke].Index] = *traced[i].GaveUp
 		}
 	}
 	for _, f := range r.Files {

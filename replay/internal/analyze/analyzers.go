@@ -30,11 +30,12 @@ func All() []*Analyzer {
 		ofNodes("electorate", "A Paxos promise told a coordinator of a replica that it did not know.", (*pass).electorates, check.ElectorateMismatch),
 		ofNodes("slow-disk", "A node warns that its disk was slow.", (*pass).slowDisks, check.SlowDisk),
 		ofNodes("late-heartbeats", "A leader was late with its heartbeats again and again.", (*pass).lateHeartbeats, check.SlowDisk),
-		ofAll("slow-requests", "A node logged three slow requests or more, each within 5 min of the one before, while no node was paused or down.", (*pass).slowRequests, check.SlowRequests),
+		ofAll("slow-requests", "A node logged three slow, timed out or dropped requests or more, each line within 5 min of the one before, while no node was paused or down.", (*pass).slowRequests, check.SlowRequests),
 		ofNodes("garbage-collection", "A garbage collection stopped a node for a second or more.", (*pass).garbageCollections, check.GCPause),
 		ofGroups("deposed", "A leader that ran had to step down for a higher term that nobody won.", (*pass).deposedLeaders, check.LeaderDeposed),
 		ofGroups("churn", "Five new leaders or more, each within 10 min of the one before, that no pause, restart or handover explains.", (*pass).leaderChurn, check.LeaderChurn),
-		removedMembers, certificates, clockWarnings,
+		removedMembers, certificates, clockWarnings, clusterIDs,
+		ofNodes("not-joined", "A member of etcd ran, but could not announce itself to its cluster.", (*pass).failedJoins, check.NotJoined),
 		ofAll("peer-error", "A node states why it cannot reach a peer that is not known to be paused or down: for 10 s, or without ever having heard from it.", (*pass).peerErrors, check.PeerError),
 		identities,
 		ofNodes("fatal-error", "A process failed to start, or ended by an error. In an etcd journal also one that was killed, such as by the OOM killer.",
@@ -46,7 +47,7 @@ func All() []*Analyzer {
 				(&partitionSearch{p, slices.Clone(resultOf[[]seenDown](p, peerViews))}).partitions()
 				return nil
 			}},
-		ofAll("no-space", "A database reached its quota.", (*pass).noSpace, check.NoSpace),
+		noSpace,
 		ofAll("membership", "A member was added, promoted or removed, or forced to go on alone.", (*pass).memberships, check.JoinPhase),
 		ofAll("late-view", "A node saw a peer come up long after that saw it.", (*pass).lateViews, check.LateView),
 		ofAll("unreachable", "A node's log ends when others lose contact with it, and it never logs again.", (*pass).lostForGood, check.PeerView),
@@ -132,6 +133,8 @@ var (
 	removedMembers = ofAll("removed", "A member was told that it has been removed from its cluster.", (*pass).removedMembers, check.MemberRemoved)
 	certificates   = ofAll("certificate", "A warning says that a TLS handshake failed.", (*pass).certificateFailures, check.TLSFailure)
 	clockWarnings  = ofAll("clock-warning", "A warning says that a clock is off.", (*pass).clockDifferences, check.ClockDifference)
+	clusterIDs     = ofAll("cluster-id", "A warning says that a peer belongs to another cluster.", (*pass).clusterMismatches, check.ClusterMismatch)
+	noSpace        = ofAll("no-space", "A database reached its quota.", (*pass).noSpace, check.NoSpace)
 	repeatedErrors = ofAll("repeated-error", "Most of a node's log is one error, and no analyzer above found anything in its cluster.", (*pass).repeatedErrors, check.RepeatedError)
-	statedCauses   = []*Analyzer{removedMembers, certificates, clockWarnings, repeatedErrors}
+	statedCauses   = []*Analyzer{removedMembers, certificates, clockWarnings, clusterIDs, noSpace, repeatedErrors}
 )

@@ -23,7 +23,7 @@ func (j *pass) fatalErrors(n roster.NodeIndex) {
 			again = " and restarted " + format.Duration(j.Corrected(n, incarnations[i+1].From).Sub(at)) + " later"
 		}
 		how := " exited with an error"
-		if l.Started && l.Died.At-l.From < threshold.StartupTime && !j.tookPart(n, j.Corrected(n, l.From), at) {
+		if l.Died.Starting || l.Started && l.Died.At-l.From < threshold.StartupTime && !j.tookPart(n, j.Corrected(n, l.From), at) {
 			how = " failed to start"
 		}
 		j.add(draft{kind: check.FatalError, from: at, to: at, nodes: []roster.NodeIndex{n}, refs: []logfile.Ref{l.Died.Ref},

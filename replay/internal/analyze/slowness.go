@@ -79,40 +79,6 @@ func (j *pass) outages() map[int]timeline.Spans {
 	return all
 }
 
-// slowRequests finds times in which a node was slow to serve again and again. One or two such lines are left to the warnings, and so
-// are requests that waited while a node of the cluster was paused or down.
-func (j *pass) slowRequests() {
-	outages := j.outages()
-	for n, p := range roster.ByNode(j.roster.Nodes) {
-		j.slowRequestsOf(n, outages[p.Cluster])
-	}
-}
-
-func (j *pass) slowRequestsOf(n roster.NodeIndex, outages timeline.Spans) {
-	const often = 3
-	slow := func(f *timeline.Fact) bool {
-		if !f.Says(text.Slow) {
-			return false
-		}
-		_, waited := outages.Open(f.At, f.At.Add(-max(0, f.Statement.Length)-threshold.TooLate))
-		return !waited
-	}
-	for _, episode := range j.episodes(n, slow) {
-		if len(episode) < often {
-			continue
-		}
-		v := j.episodeDraft(check.SlowRequests, episode)
-		v.text = j.name(n) + " logged " + trace.Counted(len(episode), "slow request")
-		if v.to.Sub(v.from) >= threshold.WakeWindow {
-			v.text += " within " + format.Duration(v.to.Sub(v.from))
-		}
-		if took := durations(episode); len(took) > 0 {
-			v.text += ": " + format.Duration(took[0]) + " to " + format.Duration(took[len(took)-1]) + ", median " + format.Duration(median(took))
-		}
-		j.add(v)
-	}
-}
-
 // garbageCollections finds those that stopped a node for as long as a pause lasts at least.
 func (j *pass) garbageCollections(n roster.NodeIndex) {
 	long := func(f *timeline.Fact) bool {

@@ -106,3 +106,22 @@ func (j *pass) upTo(c *complaint) string {
 	}
 	return ""
 }
+
+// failedJoins finds members that run, and cannot get their cluster to take note of that. Until it has they serve no client.
+func (j *pass) failedJoins(n roster.NodeIndex) {
+	for _, episode := range j.episodes(n, func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonNotJoined }) {
+		for len(episode) > 0 {
+			end := 1 // of the lines of one process
+			for end < len(episode) && !j.restartedWithin(n, episode[end-1].At, episode[end].At) {
+				end++
+			}
+			v, lasted := j.episodeDraft(check.NotJoined, episode[:end]), ""
+			if tried := v.to.Sub(v.from) + max(0, episode[0].Statement.Length); tried > 0 {
+				lasted = " for at least " + format.Duration(tried)
+			}
+			v.text = j.name(n) + " could not join its cluster" + lasted + ", and served no client"
+			j.add(v)
+			episode = episode[end:]
+		}
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/text"
 )
 
 // Number writes a number.
@@ -23,19 +24,8 @@ func Clip(s string) string {
 
 // ClipError is Clip for an error, whose reason stands at its end: it leaves out the middle.
 func ClipError(s string) string {
-	const head, tail = 70, 130
-	s = strings.TrimSpace(s)
-	if len(s) <= head+tail {
-		return s
-	}
-	begin, end := s[:head], s[len(s)-tail:]
-	if blank := strings.LastIndexByte(begin, ' '); blank > head/2 {
-		begin = begin[:blank]
-	}
-	if blank := strings.IndexByte(end, ' '); blank < tail/2 {
-		end = end[blank+1:]
-	}
-	return strings.ToValidUTF8(begin+" … "+end, "")
+	const most = 200
+	return string(text.WithoutMiddle([]byte(strings.TrimSpace(s)), most))
 }
 
 // TabletID is as much of a tablet's id as the stage has.

@@ -18,7 +18,7 @@ func separateJepsen(logs []*Log) {
 				continue
 			}
 			if slices.ContainsFunc(tests, func(o *Log) bool { return history.SameOperations(o.History, l.History) }) {
-				l.Repeated, l.History.Operations, l.History.Marks = len(l.History.Operations)+len(l.History.Marks), nil, nil
+				l.Repeated, l.History.Operations, l.History.Marks, l.History.Failed = records(l.History), nil, nil, nil
 			} else {
 				tests = append(tests, l)
 			}

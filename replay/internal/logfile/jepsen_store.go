@@ -60,8 +60,7 @@ func callOffsets(h, log *history.History) (offsets []int64) {
 // date adds to all times of a history the date from which they count.
 func date(h *history.History, began int64) {
 	h.Undated = false
-	for i := range h.Operations {
-		o := &h.Operations[i]
+	for o := range h.Calls {
 		for _, at := range []*int64{&o.Call, &o.Return, &o.Until} {
 			if *at >= 0 {
 				*at += began

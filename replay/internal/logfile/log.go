@@ -51,12 +51,12 @@ func systemIn(d Dialect, sample []byte) string {
 	return profileOf(d, s.Profile, nil).System
 }
 
-// StatedLines returns how many lines made a statement that was kept.
+// StatedLines returns how many lines made a statement that was kept, or were counted in place of one.
 func (l *Log) StatedLines() (n int) {
 	for i := range l.Statements {
 		if st := &l.Statements[i]; !st.Undated && st.Kind != text.FileDate && (i == 0 || st.Line != l.Statements[i-1].Line) {
 			n++
 		}
 	}
-	return n
+	return n + len(l.Sink.Counted)
 }

@@ -143,7 +143,7 @@ func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
 	}
 	l.Sink.Profile = profileOf(l.Dialect, l.Sink.Profile, o.Fallback)
 	l.Sink.Exact = l.Sink.Exact && !l.Sink.Coarse
-	if l.Statements, l.Sink.Statements = l.Sink.Statements, nil; cap(l.Statements) > len(l.Statements)+len(l.Statements)/16 {
+	if l.Statements, l.Sink.Statements = l.Sink.Statements, nil; cap(l.Statements) > len(l.Statements)+len(l.Statements)/2 {
 		l.Statements = slices.Clone(l.Statements)
 	}
 	l.rename()

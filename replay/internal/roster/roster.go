@@ -20,6 +20,8 @@ type FatalError struct {
 	Words string
 	At    int64 // by its own clock
 	Ref   logfile.Ref
+	// Starting says that its line tells of a failed start.
+	Starting bool
 }
 
 // ProcessEnd is when and how a node's last process ended.

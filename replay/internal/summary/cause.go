@@ -12,7 +12,7 @@ import (
 )
 
 // causeKinds are the findings that explain others, the most telling first. A cause that a log states comes before one that is inferred.
-var causeKinds = []string{check.MemberRemoved, check.FatalError, check.NoSpace, check.TLSFailure, check.PeerError, check.GCPause, check.IdentityChanged,
+var causeKinds = []string{check.MemberRemoved, check.FatalError, check.NoSpace, check.TLSFailure, check.ClusterMismatch, check.PeerError, check.GCPause, check.IdentityChanged,
 	check.ClusterRecreated, check.CutOff, check.LeaderDeposed, check.SlowDisk, check.ClockDifference}
 
 // matters reports whether a finding is worth a line: it is no routine, and does not only explain a line of the log.
