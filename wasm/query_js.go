@@ -28,6 +28,7 @@ func (p *page) addQueries(object js.Value) {
 		"legend":      func([]js.Value) any { return d.Legend() },
 		"glossary":    func([]js.Value) any { return scenes.Glossary() },
 		"sceneText":   func([]js.Value) any { return s.SceneText() },
+		"sceneSource": func([]js.Value) any { return s.SceneSource() },
 		"sceneFile":   func([]js.Value) any { return s.SceneFile() },
 		"isTurn":      func(args []js.Value) any { return d.IsTurn(args[0].String()) },
 		"common":      func(args []js.Value) any { return s.Menus().Common(args[0].String()) },

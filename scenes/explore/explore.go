@@ -93,6 +93,7 @@ func New(scene *scenes.Scene, o Options) (*Search, error) {
 		return nil, fmt.Errorf("%s: %s has no leader: want %s or a condition", NoLeader, scene.System, WrongAnswer)
 	}
 	s.table, err = search.NewTable(cluster, o.Faults)
+	s.table.AnySeed = len(s.own.lines) == 0 // a script is written for its scene's seed, and with another may end elsewhere
 	return s, err
 }
 
@@ -144,12 +145,9 @@ func (s *Search) Try(seed uint64) (Result, error) {
 	return Passed, err
 }
 
-// anySeed reports whether the engine's seed may change. A script is written for its scene's seed, and with another may end elsewhere.
-func (s *Search) anySeed() bool { return len(s.own.lines) == 0 }
-
 func (s *Search) draw(seed uint64) (script search.Script, failure search.Failure, err error) {
 	engineSeed := s.scene.Seed
-	if s.anySeed() {
+	if s.table.AnySeed {
 		engineSeed = seed
 	}
 	err = s.with(s.start, engineSeed, func(p *search.Player) {
@@ -194,7 +192,8 @@ type Cure struct {
 	Setting trace.Setting
 }
 
-// Tell shrinks the script of a seed that has Failed, and tells it. Progress, unless nil, is called before each run, and ends the work
+// Tell shrinks the script of a seed that has Failed, and tells it. If hardly any other seed repeats that failure, it may tell one from
+// the next thousand runs instead. Progress, unless nil, is called before each run, and ends the work
 // by returning an error.
 func (s *Search) Tell(seed uint64, progress func() error) (*Story, error) {
 	script, failure, err := s.draw(seed)
@@ -205,7 +204,7 @@ func (s *Search) Tell(seed uint64, progress func() error) (*Story, error) {
 		return nil, fmt.Errorf("the run of seed %d does not fail", seed)
 	}
 	r := &reducer{Search: s, progress: progress}
-	script = r.robust(r.minimal(script))
+	script, seed = r.best(script, seed)
 	story := &Story{Commands: script.Commands(), Seeds: otherSeeds, Failing: r.reproductions(script)}
 	if r.err != nil {
 		return nil, r.err

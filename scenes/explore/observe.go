@@ -32,6 +32,7 @@ type account struct {
 	failedAt     trace.Time
 	outcome      check.Outcome
 	linearizable bool
+	unchecked    bool // there were operations, and the checker has no verdict on them
 }
 
 // mostElections is how many elections between two commands get a stop.
@@ -66,6 +67,7 @@ func (t *teller) observe(p *search.Player, s search.Script) account {
 	operations := trace.Operations(o.record().Snapshot(p.Cluster().Now()))
 	verdict := check.Linearizable(operations)
 	o.outcome, o.linearizable = check.OutcomeOfOperations(operations), verdict == nil || *verdict
+	o.unchecked = verdict == nil && len(operations) > 0
 	return o.account
 }
 
@@ -259,11 +261,23 @@ func (o *observer) give(step search.Step) {
 	}
 }
 
+// unanswered returns the last operation of a step that is still open and that a condition can ask for, empty for none.
+func (o *observer) unanswered() string {
+	b := o.record()
+	for _, op := range slices.Backward(trace.Operations(b.Snapshot(o.p.Cluster().Now()))) {
+		text := b.Text(b.Events()[op.Invoke].Text)
+		if subject := o.subject(text); op.Open() && o.asked[op.Invoke] && subject != "" && o.latest[subject] == op.Invoke {
+			return text
+		}
+	}
+	return ""
+}
+
 // conclude says how a run ended, unless its failure has said that.
 func (o *observer) conclude(end trace.Time) {
 	tail := o.target.Tail(o.table.Timeout)
 	leaderless := "leaderless " + search.Written(tail) + " since " + o.quiet
-	switch last := o.last(); {
+	switch last, unanswered := o.last(), o.unanswered(); {
 	case o.failed:
 	case o.p.Majority != nil:
 		m := o.add(moment{at: end, exact: true, conditions: []string{leaderless},
@@ -279,6 +293,9 @@ func (o *observer) conclude(end trace.Time) {
 			m.note += " {leader} still believes that it leads, but it reaches no majority."
 		}
 		o.fail(m)
+	case o.target == search.WrongAnswer && unanswered != "":
+		o.add(moment{at: end, exact: true, conditions: []string{"not answered " + o.subject(unanswered), "not " + WrongAnswer},
+			caption: "No answer is wrong, but “" + literal(unanswered) + "” has none when the run ends."})
 	case o.target == search.WrongAnswer && last != nil:
 		last.conditions, last.caption = append(last.conditions, "not "+WrongAnswer), last.caption+" No answer is wrong."
 	case o.target == search.WrongAnswer:

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/scenes"
 	"tabletop/scenes/internal/search"
 )
 
@@ -22,12 +23,38 @@ type reducer struct {
 	err      error
 }
 
-// fails runs a script and names its failure, empty for none.
-func (r *reducer) fails(s search.Script) (kind string) {
+// goesOn reports whether another run may be made.
+func (r *reducer) goesOn() bool {
 	if r.err == nil && r.progress != nil {
 		r.err = r.progress()
 	}
-	if r.err != nil {
+	return r.err == nil
+}
+
+// best reduces the script of a seed. A failure that is a rare race makes a poor lesson, because the next seed does not show it, and
+// it shrinks badly. So in that case the following seeds are searched for a more common one that is about as short.
+func (r *reducer) best(first search.Script, seed uint64) (search.Script, uint64) {
+	const common, moreRuns, moreFinds = trialSeeds / 10, 1000, 3
+	reduced := 0
+	best, failing := r.robust(r.minimal(first))
+	for next, last := seed+1, min(seed+moreRuns, scenes.MaxSeed); failing < common && next <= last && r.goesOn(); next++ {
+		drawn, failure, err := r.draw(next)
+		if err != nil || failure.Kind == "" {
+			continue
+		}
+		if other, n := r.robust(r.minimal(drawn)); n >= common && len(other.Steps) <= len(best.Steps)+1 {
+			return other, next
+		}
+		if reduced++; reduced == moreFinds {
+			break
+		}
+	}
+	return best, seed
+}
+
+// fails runs a script and names its failure, empty for none.
+func (r *reducer) fails(s search.Script) (kind string) {
+	if !r.goesOn() {
 		return ""
 	}
 	err := r.with(r.start, s.Seed, func(p *search.Player) {
@@ -73,13 +100,14 @@ func (r *reducer) trial(s search.Script, beat int) (failing int) {
 }
 
 // robust returns a script with the same commands that fails with more seeds: one that names nodes by their roles, and waits longer.
-func (r *reducer) robust(s search.Script) search.Script {
+// It also returns with how many of the trial seeds it fails.
+func (r *reducer) robust(s search.Script) (search.Script, int) {
 	if len(s.Steps) == 0 {
-		return s
+		return s, trialSeeds
 	}
 	how, best := r.fails(s), r.trial(s, -1)
 	improve := func(other search.Script) bool {
-		if best >= trialSeeds*9/10 || !r.anySeed() && r.fails(other) != how {
+		if best >= trialSeeds*9/10 || !r.table.AnySeed && r.fails(other) != how {
 			return false
 		}
 		failing := r.trial(other, best)
@@ -98,18 +126,21 @@ func (r *reducer) robust(s search.Script) search.Script {
 		s, best = other, failing
 		return true
 	}
+	for _, roomy := range search.Roomy(s, r.table) {
+		improve(roomy)
+	}
 	named := s
 	if r.with(r.start, s.Seed, func(p *search.Player) { named = search.Named(p, s, r.taken) }) == nil && !slices.Equal(named.Commands(), s.Commands()) {
 		improve(named)
 	}
 	for i := range s.Steps {
-		for _, wider := range search.Wider(s, i, r.table.Timeout) {
+		for _, wider := range search.Wider(s, i, r.table) {
 			if improve(wider) {
 				break
 			}
 		}
 	}
-	return s
+	return s, best
 }
 
 // lowSeed returns a small seed with which a script fails in a given way, or else its own.

@@ -123,5 +123,16 @@ func (t *teller) runVariant(draft *scenes.Scene, v *variant) error {
 	if v.omits >= 0 {
 		script = script.Without(v.omits)
 	}
-	return t.with(start, script.Seed, func(p *search.Player) { v.account = t.observe(p, script) })
+	observe := func(p *search.Player) { v.account = t.observe(p, script) }
+	if err := t.with(start, script.Seed, observe); err != nil || !v.unchecked || v.omits < 0 {
+		return err
+	}
+	// A variant has to declare a verdict, and reads without answers have none.
+	for i, step := range script.Steps {
+		if step.Kind == search.Request {
+			script = script.Without(i)
+		}
+	}
+	v.text += " So are the requests that then get no answer."
+	return t.with(start, script.Seed, observe)
 }

@@ -8,6 +8,8 @@ import { Inspector } from "./details/inspector.js";
 import { NodePane } from "./details/nodepane.js";
 import { SetupPane } from "./details/setuppane.js";
 import { Tabs } from "./details/tabs.js";
+import { SearchDialog } from "./explore/dialog.js";
+import { Finds } from "./explore/finds.js";
 import { LearnBar } from "./learn/bar.js";
 import { Closing } from "./learn/closing.js";
 import { HandsOn } from "./learn/handson.js";
@@ -73,6 +75,8 @@ export function createApp(go, front, extra) {
   const inspector = new Inspector({ simulator, act, tabs, actions });
   const rehearsal = new Rehearsal({ simulator, act, refresh, archive, addressBar, toast, share, attempt: (work) => loader.attempt(work), openSweep: () => sweep.open() });
   const sweep = new Sweep({ simulator, act, addressBar, toast, rehearsal });
+  const search = new SearchDialog({ simulator, act, onFound: (asked, result) => finds.open(asked, result) });
+  const finds = new Finds({ act, loader, share, searchAgain: (asked, cure) => search.again(asked, cure) });
   const keys = new Keys({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines });
   const logPane = new LogPane({ simulator, act, archive });
   const steps = new Steps({ simulator });
@@ -94,8 +98,8 @@ export function createApp(go, front, extra) {
   };
 
   const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo });
-  const text = new LearnText({ simulator, act, steps, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
-  const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene });
+  const text = new LearnText({ simulator, act, steps, finds, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
+  const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene, search });
 
   renderer.parts = [
     new LearnBar({ simulator, act, refresh, menu, tabs, share }),
@@ -105,14 +109,14 @@ export function createApp(go, front, extra) {
     new Tape({ act }),
     new Transport({ act }),
     stage, lessonPane, text, handsOn,
-    new Closing({ simulator, act, refresh, steps }),
+    new Closing({ simulator, act, refresh, finds, steps }),
     steps,
     new NodePane({ simulator, act, refresh, archive, actions }),
     new ChecksPane({ simulator, refresh, goTo }),
-    new SetupPane({ act, opener, share, sweep }),
+    new SetupPane({ act, opener, share, sweep, search }),
     logPane,
     new FilesPane({ act, refresh, archive, opener, share, goTo, correctClocks: (on) => loader.correctClocks(on) }),
-    new Census({ simulator, busy: () => learning() || front.shown || archive.busy || sweep.sweep?.running }),
+    new Census({ simulator, busy: () => learning() || front.shown || archive.busy || search.dialog.open || sweep.sweep?.running }),
     actions, diagram, inspector, rehearsal, tabs, toast, menu,
   ];
 

@@ -110,6 +110,12 @@ export interface Count {
   runs: number;
 }
 
+export interface Cure {
+  variant: string;
+  key: string;
+  value: string;
+}
+
 export interface DiagramChoice {
   label: string;
   submenu: string;
@@ -134,6 +140,11 @@ export interface ExpectReport {
   text: string;
   ok: boolean;
   at_us: number;
+}
+
+export interface FaultFamily {
+  name: string;
+  verbs: string[];
 }
 
 export interface File {
@@ -423,6 +434,18 @@ export interface QuestionReport {
 export interface Rebuilt {
   known: number;
   of: number;
+}
+
+export interface SearchChoices {
+  targets: string[];
+  families: FaultFamily[];
+}
+
+export interface SearchResult {
+  runs: number;
+  aborted: number;
+  scene: string;
+  cures: Cure[];
 }
 
 export interface Setting {

@@ -9,6 +9,8 @@
 //	{"type":"incident","cluster":0,"at_us":1200}           → the incident around a finding
 //	{"type":"rehearse","incident":{…},"seeds":1000}        → its scene, and how well that fits
 //	{"type":"hunt","text":"…","variant":"…","seeds":500}   → the report of a hunt: one cell of a sweep
+//	{"type":"search-choices","text":"…"}                   → the targets and faults of a search of that scene
+//	{"type":"search","text":"…","from":1,"runs":5000}      → its first failure, as a scene
 package main
 
 import (
@@ -58,10 +60,10 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 		return d.open(x, files, progress)
 	case "lines":
 		return d.lines(x), nil
-	case "incident", "rehearse", "hunt":
+	case "incident", "rehearse", "hunt", "search-choices", "search":
 		return d.simulate(x.Type, text, progress), nil
 	}
-	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, incident, rehearse or hunt is expected", x.Type)), nil
+	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, incident, rehearse, hunt, search-choices or search is expected", x.Type)), nil
 }
 
 func (d *desk) open(x workerproto.Request, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {

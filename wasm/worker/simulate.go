@@ -33,8 +33,10 @@ func (d *desk) simulate(kind, request string, progress func(done, all int64)) st
 		answer, err = d.incident(x)
 	case kind == "rehearse":
 		answer, err = rehearse(x, progress)
-	default:
+	case kind == "hunt":
 		answer, err = hunt(x, progress)
+	default:
+		answer, err = search(kind, request, progress)
 	}
 	if err != nil {
 		return failed(err)
@@ -70,10 +72,7 @@ func hunt(x simulation, progress func(done, all int64)) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	o := scenes.Options{Variant: x.Variant}
-	for _, key := range slices.Sorted(maps.Keys(x.Settings)) {
-		o.Settings = append(o.Settings, trace.Setting{Key: key, Value: x.Settings[key]})
-	}
+	o := scenes.Options{Variant: x.Variant, Settings: inOrder(x.Settings)}
 	var tally scenes.Tally
 	for tally.Runs < x.Seeds {
 		o.Seed++
@@ -85,4 +84,11 @@ func hunt(x simulation, progress func(done, all int64)) (any, error) {
 		progress(int64(tally.Runs), int64(x.Seeds))
 	}
 	return tally.Report(scene, o)
+}
+
+func inOrder(settings map[string]string) (all []trace.Setting) {
+	for _, key := range slices.Sorted(maps.Keys(settings)) {
+		all = append(all, trace.Setting{Key: key, Value: settings[key]})
+	}
+	return all
 }

@@ -47,13 +47,42 @@ func Named(p *Player, s Script, taken func(name string) bool) Script {
 	return s
 }
 
-// Wider returns the scripts that differ from one in a longer wait before a step, the longest first. A shrunk script waits just long
-// enough for its own seed.
-func Wider(s Script, step int, timeout trace.Time) (all []Script) {
-	for _, t := range []trace.Time{4 * timeout, timeout / 3} {
-		if t -= t % leadingUnit(t); s.gap(step) < t {
-			all = append(all, s.withGap(step, t))
+// roomy returns waits in which an election, and a request, are sure to end.
+func (t Table) roomy() (election, request trace.Time) {
+	election, request = 4*t.Timeout, t.Timeout/3
+	return election - election%leadingUnit(election), request - request%leadingUnit(request)
+}
+
+// Wider returns the scripts that differ from one in a longer wait before a step. A shrunk script waits just long enough for its own
+// seed.
+func Wider(s Script, step int, t Table) (all []Script) {
+	election, request := t.roomy()
+	for _, wait := range []trace.Time{election, request} {
+		if s.gap(step) < wait {
+			all = append(all, s.withGap(step, wait))
 		}
 	}
 	return all
+}
+
+// Roomy returns a script with all those waits longer that seem to be for an election or an answer, and the same begun after the time
+// in which unused things expire. What was a race may then be certain.
+func Roomy(s Script, t Table) []Script {
+	if len(s.Steps) == 0 {
+		return nil
+	}
+	election, request := t.roomy()
+	roomy := s.withGaps(func(i int, gap trace.Time) trace.Time {
+		switch {
+		case i == 0 || gap > t.Timeout/2:
+			return max(gap, election)
+		case gap > 0 && s.Steps[i-1].Kind == Request:
+			return max(gap, request)
+		}
+		return gap
+	})
+	if late := t.Idle - t.Idle%leadingUnit(t.Idle) + leadingUnit(t.Idle); roomy.gap(0) < t.Idle {
+		return []Script{roomy, roomy.withGap(0, late)}
+	}
+	return []Script{roomy}
 }

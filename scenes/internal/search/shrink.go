@@ -14,8 +14,9 @@ const MostShrinks = 5000
 
 // Many failures are races, and any change to a script is a new throw. So a change that should not matter gets several.
 const (
-	fewRetries, manyRetries = 1, 24
-	roundings               = 40
+	mostRetries = 100
+	otherSeeds  = 10
+	roundings   = 40
 	// Only a script this short is worth them.
 	fewSteps = 16
 )
@@ -34,7 +35,7 @@ type shrinking struct {
 // that does not fail comes back as it is.
 //
 //  1. Faults go with their recoveries, half of them at a time, then a quarter, and so on. Requests follow, then single commands.
-//  2. The same again, trying each removal with other times and nodes too.
+//  2. The same again, trying each removal with other times, seeds and nodes too.
 //  3. The times between commands are halved, and rounded.
 //
 // The script ends a tail behind its last command, if the failure comes in time.
@@ -78,14 +79,19 @@ func (h *shrinking) try(s Script) bool {
 	return same
 }
 
-// retries returns how many a removal gets: many if the script as it stands fails only now and then.
+// retries returns how many a removal gets: the more, the more rarely the script as it stands fails with other times.
 func (h *shrinking) retries() int {
-	for range 3 {
-		if !h.same(h.drawnOut(h.script)) {
-			return manyRetries
+	const needed = 3
+	runs := 0
+	for failed := 0; failed < needed && runs < mostRetries/2; runs++ {
+		if h.same(h.drawnOut(h.script)) {
+			failed++
 		}
 	}
-	return fewRetries
+	if runs == needed {
+		return 1
+	}
+	return 2 * runs
 }
 
 // drawnOut returns a script with some of its longer waits longer still.
@@ -94,14 +100,30 @@ func (h *shrinking) drawnOut(s Script) Script {
 		if (i == 0 || gap > h.Timeout/4) && h.Below(3) > 0 {
 			return gap + h.Between(0, h.Timeout)
 		}
+		if i > 0 && gap > 0 && s.Steps[i-1].Kind == Request {
+			return gap + h.Between(0, h.Timeout/10)
+		}
 		return gap
 	})
 }
 
-// tryOften tries a script, and then with other times.
+// tryOften tries a script, and then with other times and seeds.
 func (h *shrinking) tryOften(s Script, again int) bool {
 	if h.try(s) {
 		return true
+	}
+	if again == 0 {
+		return false
+	}
+	roomy := Roomy(s, h.Table)
+	if slices.ContainsFunc(roomy, h.try) {
+		return true
+	}
+	for i := 0; i < otherSeeds && h.AnySeed && len(roomy) > 0; i++ {
+		other := roomy[0]
+		if other.Seed = uint64(1 + h.Below(1000)); h.try(other) {
+			return true
+		}
 	}
 	for range again {
 		if h.try(h.drawnOut(s)) {

@@ -21,6 +21,7 @@ type Table struct {
 	Faults, Writes, Reads []Verb
 	Timeout, Idle         trace.Time // as in sim.Hints
 	Servers               []string
+	AnySeed               bool // a script may be moved to another seed of the engine
 }
 
 // These keep a script's times within what a scene file can wait for.

@@ -93,6 +93,14 @@ func (s *Session) SceneFile() string {
 	return live.Scene(s.run.data().Run)
 }
 
+// SceneSource returns the file of the open scene, without what was done in it since. It is empty for what has none.
+func (s *Session) SceneSource() string {
+	if s.tree.scene == nil {
+		return ""
+	}
+	return s.tree.scene.Text
+}
+
 // SceneText returns the file of the open scene, or of a live run what would be saved. It is empty for what has no seeds.
 func (s *Session) SceneText() string {
 	if r, ok := s.run.(*scriptedRun); ok {

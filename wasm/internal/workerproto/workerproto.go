@@ -1,4 +1,4 @@
-// Package workerproto declares the messages between the page and the worker that are about logs. It stands apart from package protocol
+// Package workerproto declares the messages between the page and the worker that are about logs and searches. It stands apart from package protocol
 // so that the worker does not link the session's types.
 package workerproto
 

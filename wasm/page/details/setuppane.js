@@ -12,7 +12,8 @@ const preset = "preset";
 export const modelled = (lesson) => paragraphs(lesson.notes.replaceAll("\n", "\n\n"), lesson.nodes);
 
 export class SetupPane {
-  constructor({ act, opener, share, sweep }) {
+  constructor({ act, opener, share, sweep, search }) {
+    this.search = search;
     this.act = act;
     this.opener = opener;
     this.share = share;
@@ -44,7 +45,8 @@ export class SetupPane {
     return [
       el("p", { class: "small muted" }, `Change one switch, and the run is computed again from the start${sandbox ? ", with your actions at their times" : ""}.`),
       !lesson.recorded && el("p", { class: "faults" }, el("button", { type: "button", class: "small-btn", id: "decides", title: "Many runs of each variant and setting, as a heat map",
-        onclick: () => this.sweep.open() }, "What decides it?")),
+        onclick: () => this.sweep.open() }, "What decides it?"),
+      sandbox && !learning() && el("button", { type: "button", class: "small-btn", "data-key": "search", onclick: () => this.search.open() }, "Break it for me")),
       choice && el("h3", { id: "variants" }, "Variant"),
       choice && el("ul", { class: "choices", role: "radiogroup", "aria-labelledby": "variants" }, ...lesson.variants.map((v) => this.variant(v, lesson))),
       lesson.settings.length ? el("h3", {}, "Settings") : null,

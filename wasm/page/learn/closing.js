@@ -6,6 +6,7 @@ import { el, fill } from "../lib/dom.js";
 import { thousands, variantName } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 
+/** @import { Finds } from "../explore/finds.js" */
 /** @import { BadRuns, CatalogueEntry, Lesson, State, Variant } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Steps } from "./steps.js" */
@@ -30,9 +31,11 @@ export class Closing {
    * @param {Simulator} needs.simulator
    * @param {Dispatch} needs.act
    * @param {() => void} needs.refresh
+   * @param {Finds} needs.finds
    * @param {Steps} needs.steps
    */
-  constructor({ simulator, act, refresh, steps }) {
+  constructor({ simulator, act, refresh, finds, steps }) {
+    this.finds = finds;
     this.simulator = simulator;
     this.act = act;
     this.refresh = refresh;
@@ -61,13 +64,14 @@ export class Closing {
     }, { class: "big", title: "Back to the closing card, with this variant's share of bad runs" }));
     clearTimeout(this.timer);
     if (!closing) return;
-    const variants = lesson.recorded || lesson.variants.length < 2 ? [] : lesson.variants;
+    const variants = lesson.recorded || this.finds.has(state) || lesson.variants.length < 2 ? [] : lesson.variants;
     const cures = variants[0]?.outcome !== "clean" && variants.some((v) => v.outcome === "clean");
-    const counted = variants.some((v) => v.outcome !== "clean"); // else bad runs are not what the lesson is about
+    const counted = lesson.variants.some((v) => v.outcome !== "clean"); // else bad runs are not what the lesson is about
     this.results.clear();
     fill(element("closing"), el("div", {},
       el("h2", {}, lesson.remember.length ? "What to remember" : "The end"),
       ...(lesson.remember.length ? lesson.remember : [lesson.title]).map((text) => el("p", { class: "point" }, text)),
+      ...(this.finds.has(state) ? this.finds.variants(state, lesson.variants, (v) => this.card(v, state, counted)) : []),
       variants.length > 0 && el("h3", {}, cures ? "Now fix it. Which change helps?" : "What if it had been otherwise?"),
       variants.length > 0 && el("ul", { class: variants.length > mostTold ? "cures many" : "cures" }, ...variants.map((v) => this.card(v, state, counted))),
       recording(this.simulator.catalogue, state)));
@@ -76,6 +80,7 @@ export class Closing {
 
   /** @param {State} state */
   onward(state) {
+    if (this.finds.has(state)) return this.finds.onward(state);
     const { catalogue } = this.simulator, next = following(catalogue, state);
     /** @type {(entry: CatalogueEntry | undefined, name: string, main: boolean) => HTMLElement} */
     const link = (entry, name, main) => el("a", { class: main ? "big main" : "big", href: entry ? `#scene=${encodeURIComponent(entry.id)}` : "#course" }, name);

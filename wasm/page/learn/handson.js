@@ -6,6 +6,7 @@ import { learning } from "../lib/learning.js";
 import { wrongAnswer } from "./answers.js";
 
 /** @import { Actions } from "../actions/actions.js" */
+/** @import { SearchDialog } from "../explore/dialog.js" */
 /** @import { Lesson, State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
@@ -31,8 +32,10 @@ export class HandsOn {
    * @param {LearnText} needs.text
    * @param {(event?: number) => void} needs.inspect
    * @param {(id: string) => void} needs.openScene
+   * @param {SearchDialog} needs.search
    */
-  constructor({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene }) {
+  constructor({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene, search }) {
+    this.search = search;
     this.simulator = simulator;
     this.act = act;
     this.refresh = refresh;
@@ -96,7 +99,7 @@ export class HandsOn {
     if (!state.live?.sandbox) return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
     if (!state.challenge) {
       const plus = this.simulator.lesson.adds_nodes && button("+", () => this.act({ type: "add-node" }), { class: "big plus", "aria-label": "Add a node", title: "Add a node" });
-      return [...requests, plus, this.systems(state)];
+      return [...requests, plus, button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" }), this.systems(state)];
     }
     const { length } = state.challenge.hints;
     const hint = () => {

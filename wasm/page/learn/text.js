@@ -8,6 +8,7 @@ import { learning } from "../lib/learning.js";
 import { lastAnswer, wrongAnswer } from "./answers.js";
 import { recolour, withNames } from "./names.js";
 
+/** @import { Finds } from "../explore/finds.js" */
 /** @import { Glossary } from "../lesson/glossary.js" */
 /** @import { Quiz } from "../lesson/quiz.js" */
 /** @import { Lesson, State } from "../protocol.js" */
@@ -26,10 +27,12 @@ export class LearnText {
    * @param {Simulator} needs.simulator
    * @param {Dispatch} needs.act
    * @param {Steps} needs.steps
+   * @param {Finds} needs.finds
    * @param {Quiz} needs.quiz
    * @param {Glossary} needs.glossary
    */
-  constructor({ simulator, act, steps, quiz, glossary }) {
+  constructor({ simulator, act, steps, finds, quiz, glossary }) {
+    this.finds = finds;
     this.simulator = simulator;
     this.steps = steps;
     this.quiz = quiz;
@@ -92,6 +95,7 @@ export class LearnText {
    */
   ofLesson(state, lesson) {
     if (this.steps.closing(state)) {
+      if (this.finds.has(state)) return { caption: "Try a change, or leave a command out.", note: ["A change that ends this failure may leave another. A new search looks for that."] };
       const next = following(this.simulator.catalogue, state);
       const source = lesson.source && lesson.source !== "no ticket" ? `Source: ${lesson.source}. ` : "";
       return { caption: next ? `Next${next.challenge ? ", a challenge" : ""}: ${next.title}` : "That was the last lesson.",

@@ -9,7 +9,7 @@
 /**
  * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string, complete: Completion, menu: Action[],
  *   messages: Message[], inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
- *   sceneText: string, sceneFile: string, count: Census | null, badRuns: BadRuns | null, isTurn: boolean, common: Shortcut[],
+ *   sceneText: string, sceneSource: string, sceneFile: string, count: Census | null, badRuns: BadRuns | null, isTurn: boolean, common: Shortcut[],
  *   requests: Shortcut[] | null, previewPlace: State}} Answers
  */
 

@@ -1,0 +1,39 @@
+package workerproto
+
+// Search asks for a search of a scene, or for what one could be asked.
+type Search struct {
+	Text     string            `json:"text"` // of the scene
+	Variant  string            `json:"variant"`
+	Settings map[string]string `json:"settings"`
+	Find     string            `json:"find"`
+	Faults   []string          `json:"faults"`
+	From     uint64            `json:"from"`
+	Runs     uint64            `json:"runs"`
+}
+
+// SearchChoices are the targets and the faults that a scene's system has.
+type SearchChoices struct {
+	Targets  []string      `json:"targets"`
+	Families []FaultFamily `json:"families"`
+}
+
+// FaultFamily is some faults that are allowed together.
+type FaultFamily struct {
+	Name  string   `json:"name"`
+	Verbs []string `json:"verbs"`
+}
+
+// SearchResult is how a search ended.
+type SearchResult struct {
+	Runs    uint64 `json:"runs"`
+	Aborted uint64 `json:"aborted"` // runs that a node's own check ended
+	Scene   string `json:"scene"`   // the file of what was found, empty for nothing
+	Cures   []Cure `json:"cures"`
+}
+
+// Cure is a variant of a find, and the setting that it changes.
+type Cure struct {
+	Variant string `json:"variant"`
+	Key     string `json:"key"`
+	Value   string `json:"value"`
+}

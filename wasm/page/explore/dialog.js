@@ -1,0 +1,178 @@
+// "Break it for me": the dialog that has a worker search a sandbox for a failure.
+
+import { button, element } from "../lib/controls.js";
+import { el } from "../lib/dom.js";
+import { thousands } from "../lib/format.js";
+import { Desk } from "../runtime/archive.js";
+
+/** @import { Cure, SearchChoices, SearchResult } from "../protocol.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+
+/**
+ * @typedef {object} Subject what is searched
+ * @property {string} scene its id
+ * @property {string} text its file
+ * @property {string} variant
+ * @property {Record<string, string>} settings those that were changed
+ */
+/** @typedef {Subject & {find: string, faults: string[], from: number}} Asked */
+
+const mostRuns = 5000;
+
+/** @type {Record<string, string>} */
+const targetNames = { "wrong-answer": "A wrong answer", "no-leader": "A long time without a leader" };
+
+export class SearchDialog {
+  dialog = /** @type {HTMLDialogElement} */ (element("search"));
+  status = el("p", { id: "search-status", role: "status" });
+  count = el("p", { id: "search-count" }); // apart from the status, which a screen reader speaks
+  progress = el("progress", { max: mostRuns, value: 0, hidden: true, "aria-label": "Runs done" });
+  start = button("Search", () => this.search(), { class: "small-btn main", id: "search-start" });
+  stop = button("Cancel", () => this.end(), { hidden: true, id: "search-cancel" });
+  form = el("div", { class: "choose" });
+  changed = el("p", { class: "muted" });
+  /** @type {Desk | undefined} */
+  desk;
+  /** @type {Subject | undefined} */
+  subject;
+  /** The seed of the next run. The first search of a subject always finds the same, and each further one something else. */
+  from = 1;
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {(asked: Asked, result: SearchResult) => void} needs.onFound
+   */
+  constructor({ simulator, act, onFound }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.onFound = onFound;
+    this.dialog.addEventListener("close", () => this.end());
+    this.dialog.replaceChildren(
+      el("div", { class: "head" }, el("h2", {}, "Break it for me"), button("Close", () => this.dialog.close())),
+      el("p", { class: "muted" }, "Tries random faults on a fresh cluster like this one, and turns the first failure into a lesson."),
+      this.form, this.changed, el("div", { class: "faults" }, this.start, this.stop, this.progress, this.count), this.status);
+  }
+
+  /** Offers a search of the sandbox that is open. */
+  open() {
+    const { lesson } = this.simulator, { scene, variant } = this.simulator.query("place");
+    const settings = Object.fromEntries(lesson.settings.filter((s) => s.value !== s.default).map((s) => [s.key, s.value]));
+    this.act({ type: "stop" });
+    return this.show({ scene, text: this.simulator.query("sceneSource"), variant, settings });
+  }
+
+  /**
+   * Repeats a search, with the same runs, under another setting.
+   * @param {Asked} asked
+   * @param {Cure} cure
+   */
+  async again({ scene, text, variant, settings, ...choices }, { key, value }) {
+    if (!(await this.show({ scene, text, variant, settings: { ...settings, [key]: value } }))) return;
+    for (const input of this.inputs()) input.checked = input.type === "radio" ? input.value === choices.find : choices.faults.includes(input.value.split(",")[0]);
+    this.from = choices.from;
+    await this.search();
+  }
+
+  /**
+   * Shows the form, and reports whether it is ready. The worker knows what can be chosen, so it loads while the viewer reads.
+   * @param {Subject} subject
+   */
+  async show(subject) {
+    const sameForm = subject.text === this.subject?.text && this.inputs().length > 0;
+    if (JSON.stringify(subject) !== JSON.stringify(this.subject)) this.from = 1;
+    this.subject = subject;
+    const settings = Object.entries(subject.settings).map(([key, value]) => `${key}=${value}`);
+    this.changed.textContent = settings.length ? `With ${settings.join(", ")}.` : "";
+    this.status.textContent = sameForm ? "" : "Loading…";
+    this.start.disabled = !sameForm;
+    if (!sameForm) this.form.replaceChildren();
+    this.dialog.showModal();
+    try {
+      this.desk ??= new Desk();
+      if (!sameForm) this.offer((await this.desk.ask({ type: "search-choices", ...subject })).answer);
+      this.start.focus();
+      return true;
+    } catch (error) {
+      this.failed(error, "");
+      return false;
+    }
+  }
+
+  /** @param {SearchChoices} choices */
+  offer({ targets, families }) {
+    /** @type {(name: string, attributes: object, title?: string) => HTMLElement} */
+    const choice = (name, attributes, title) => el("label", { title }, el("input", attributes), name);
+    this.form.replaceChildren(
+      el("fieldset", {}, el("legend", {}, "What may go wrong"), ...families.map(({ name, verbs }) =>
+        choice(name, { type: "checkbox", name, value: verbs.join(","), checked: true }, verbs.join(", ")))),
+      el("fieldset", {}, el("legend", {}, "What to look for"), ...targets.map((target, i) =>
+        choice(targetNames[target], { type: "radio", name: "find", value: target, checked: i === 0 }))));
+    this.status.textContent = "";
+    this.start.disabled = false;
+  }
+
+  /** @returns {HTMLInputElement[]} */
+  inputs() {
+    return [...this.form.querySelectorAll("input")];
+  }
+
+  async search() {
+    const chosen = this.inputs().filter((input) => input.checked), families = chosen.filter((input) => input.type === "checkbox");
+    if (!families.length) {
+      this.status.textContent = "Choose at least one thing that may go wrong.";
+      return;
+    }
+    const find = chosen.find((input) => input.type === "radio")?.value ?? "";
+    const asked = { .../** @type {Subject} */ (this.subject), find, faults: families.flatMap((input) => input.value.split(",")), from: this.from };
+    let runs = 0;
+    const tried = () => `${thousands(runs)} runs with ${new Intl.ListFormat("en-GB").format(families.map((input) => input.name.toLowerCase()))}`;
+    this.busy(true);
+    try {
+      /** @type {{answer: SearchResult}} */
+      const { answer } = await (this.desk ??= new Desk()).ask({ type: "search", ...asked, runs: mostRuns }, [], (done = 0, all = 0) => {
+        this.progress.value = runs = done;
+        this.count.textContent = all ? `${thousands(done)} of ${thousands(all)} runs` : `Run ${thousands(done)} fails. Taking away what is not needed…`;
+      });
+      this.from += runs = answer.runs;
+      const aborted = answer.aborted ? ` A failed check inside a node ended ${thousands(answer.aborted)} of them early.` : "";
+      this.status.textContent = answer.scene ? "" : `Nothing found in ${tried()}.${aborted} That is no proof that it cannot happen.`;
+      if (answer.scene) {
+        this.dialog.close();
+        this.onFound(asked, answer);
+      }
+    } catch (error) {
+      this.failed(error, `Cancelled after ${tried()}. That proves nothing.`);
+    }
+    this.busy(false);
+  }
+
+  /**
+   * @param {unknown} error
+   * @param {string} ifCancelled
+   */
+  failed(error, ifCancelled) {
+    const { cancelled, message } = /** @type {Error & {cancelled?: boolean}} */ (error);
+    this.status.textContent = cancelled ? ifCancelled : message;
+    if (!cancelled) this.end(); // a worker that could not load never will
+  }
+
+  /** @param {boolean} on */
+  busy(on) {
+    const focused = document.activeElement === (on ? this.start : this.stop);
+    this.start.hidden = on;
+    this.stop.hidden = this.progress.hidden = !on;
+    this.progress.value = 0;
+    this.count.textContent = "";
+    if (on) this.status.textContent = "";
+    for (const input of this.inputs()) input.disabled = on;
+    if (focused) (on ? this.stop : this.start).focus();
+  }
+
+  /** A worker cannot be interrupted, so it is ended. */
+  end() {
+    this.desk?.end();
+    this.desk = undefined;
+  }
+}

@@ -1,0 +1,74 @@
+package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"runtime/debug"
+	"slices"
+
+	"tabletop/scenes"
+	"tabletop/scenes/explore"
+	"tabletop/wasm/internal/workerproto"
+)
+
+// search answers the requests about a search. Progress counts the runs; while a find is shrunk, it is told of no runs in all.
+func search(kind, request string, progress func(done, all int64)) (any, error) {
+	var x workerproto.Search
+	if err := json.Unmarshal([]byte(request), &x); err != nil {
+		return nil, err
+	}
+	scene, err := scenes.Parse("the scene", []byte(x.Text))
+	if err != nil {
+		return nil, err
+	}
+	s, err := explore.New(scene, explore.Options{Variant: x.Variant, Settings: inOrder(x.Settings), Find: x.Find, Faults: x.Faults})
+	if err != nil {
+		return nil, err
+	}
+	if kind == "search-choices" {
+		return choices(s), nil
+	}
+	if x.From == 0 || x.From > scenes.MaxSeed-min(x.Runs, scenes.MaxSeed) {
+		return nil, fmt.Errorf("search: seeds from 1 to %d are expected", uint64(scenes.MaxSeed))
+	}
+	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
+	return findAndTell(s, x, progress)
+}
+
+func choices(s *explore.Search) workerproto.SearchChoices {
+	c := workerproto.SearchChoices{Targets: s.Targets()}
+	for _, f := range s.Faults() {
+		i := slices.IndexFunc(c.Families, func(family workerproto.FaultFamily) bool { return family.Name == f.Family })
+		if i < 0 {
+			i, c.Families = len(c.Families), append(c.Families, workerproto.FaultFamily{Name: f.Family})
+		}
+		c.Families[i].Verbs = append(c.Families[i].Verbs, f.Verb)
+	}
+	return c
+}
+
+func findAndTell(s *explore.Search, x workerproto.Search, progress func(done, all int64)) (workerproto.SearchResult, error) {
+	r := workerproto.SearchResult{Cures: []workerproto.Cure{}}
+	for result := explore.Passed; result != explore.Failed; {
+		if r.Runs == x.Runs {
+			return r, nil
+		}
+		var err error
+		if result, err = s.Try(x.From + r.Runs); err != nil {
+			return r, err
+		}
+		if r.Runs++; result == explore.Aborted {
+			r.Aborted++
+		}
+		progress(int64(r.Runs), int64(x.Runs))
+	}
+	story, err := s.Tell(x.From+r.Runs-1, func() error { progress(int64(r.Runs), 0); return nil })
+	if err != nil {
+		return r, err
+	}
+	r.Scene = story.Scene
+	for _, c := range story.Cures {
+		r.Cures = append(r.Cures, workerproto.Cure{Variant: c.Variant, Key: c.Setting.Key, Value: c.Setting.Value})
+	}
+	return r, nil
+}

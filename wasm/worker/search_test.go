@@ -1,0 +1,41 @@
+package main
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+	"tabletop/wasm/internal/workerproto"
+)
+
+func TestASearchAndASearchWithItsCure(t *testing.T) {
+	sandbox, err := scenes.Find("sandbox")
+	require.NoError(t, err)
+	x := workerproto.Search{Text: sandbox.Text, From: 1, Runs: 1000}
+	request := func(kind string) string {
+		return encode(struct {
+			Type string `json:"type"`
+			workerproto.Search
+		}{kind, x})
+	}
+	var offered workerproto.SearchChoices
+	ask(t, &desk{}, request("search-choices"), nil, &offered)
+	require.Equal(t, []string{"wrong-answer", "no-leader"}, offered.Targets)
+	require.Equal(t, workerproto.FaultFamily{Name: "Pauses", Verbs: []string{"pause"}}, offered.Families[0])
+
+	var found, cured workerproto.SearchResult
+	x.Faults = []string{"split"}
+	ask(t, &desk{}, request("search"), nil, &found)
+	require.Contains(t, found.Scene, "That is wrong.")
+	require.Contains(t, found.Cures, workerproto.Cure{Variant: "read-index", Key: "read", Value: "read-index"})
+
+	x.Settings, x.Runs = map[string]string{"read": "read-index"}, found.Runs
+	ask(t, &desk{}, request("search"), nil, &cured)
+	require.Equal(t, workerproto.SearchResult{Runs: found.Runs, Cures: []workerproto.Cure{}}, cured)
+
+	var refused map[string]string
+	x.From = 0
+	ask(t, &desk{}, request("search"), nil, &refused)
+	require.Contains(t, refused["error"], "seeds from 1")
+}
