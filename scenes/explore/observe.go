@@ -281,7 +281,7 @@ func (o *observer) conclude(end trace.Time) {
 	case o.failed:
 	case o.p.Majority != nil:
 		m := o.add(moment{at: end, exact: true, conditions: []string{leaderless},
-			caption: "There has been no working leader for {since " + o.quiet + "}."})
+			caption: "There has been no working leader for " + trace.Duration(tail) + "."})
 		var names []string
 		for _, id := range o.p.Majority {
 			names = append(names, literal(o.record().Info(id).ID))
