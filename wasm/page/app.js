@@ -76,7 +76,7 @@ export function createApp(go, front, extra) {
   const rehearsal = new Rehearsal({ simulator, act, refresh, archive, addressBar, toast, share, attempt: (work) => loader.attempt(work), openSweep: () => sweep.open() });
   const sweep = new Sweep({ simulator, act, addressBar, toast, rehearsal });
   const search = new SearchDialog({ simulator, act, onFound: (asked, result) => finds.open(asked, result) });
-  const finds = new Finds({ act, loader, share, searchAgain: (asked, cure) => search.again(asked, cure) });
+  const finds = new Finds({ loader, share, searchAgain: (asked, cure) => search.again(asked, cure) });
   const keys = new Keys({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines });
   const logPane = new LogPane({ simulator, act, archive });
   const steps = new Steps({ simulator });

@@ -5,7 +5,6 @@ import { el } from "../lib/dom.js";
 
 /** @import { Loader } from "../open/loader.js" */
 /** @import { Cure, SearchResult, State, Variant } from "../protocol.js" */
-/** @import { Dispatch } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Asked } from "./dialog.js" */
 
@@ -15,13 +14,11 @@ export class Finds {
 
   /**
    * @param {object} needs
-   * @param {Dispatch} needs.act
    * @param {Loader} needs.loader
    * @param {Share} needs.share
    * @param {(asked: Asked, cure: Cure) => void} needs.searchAgain
    */
-  constructor({ act, loader, share, searchAgain }) {
-    this.act = act;
+  constructor({ loader, share, searchAgain }) {
     this.loader = loader;
     this.share = share;
     this.searchAgain = searchAgain;
@@ -48,8 +45,9 @@ export class Finds {
    * @param {State} state
    * @param {Variant[]} variants
    * @param {(variant: Variant) => HTMLElement} card
+   * @param {(variant: Variant) => void} attempt
    */
-  variants(state, [original, ...others], card) {
+  variants(state, [original, ...others], card, attempt) {
     const found = this.all.get(state.file);
     if (!found) return [];
     const cureOf = (/** @type {Variant} */ variant) => found.result.cures.find((cure) => cure.variant === variant.id);
@@ -59,7 +57,7 @@ export class Finds {
       return item;
     });
     const without = others.filter((variant) => !cureOf(variant)).map((variant) =>
-      button(variant.title ?? variant.id, () => this.act({ type: "try", variant: variant.id }), { "data-variant": variant.id, "aria-current": variant.id === state.variant && "true" }));
+      button(variant.title ?? variant.id, () => attempt(variant), { "data-variant": variant.id, "aria-current": variant.id === state.variant && "true" }));
     return [
       cards.length > 1 && el("h3", {}, "Now fix it. Which change helps?"),
       cards.length > 1 && el("ul", { class: "cures found" }, ...cards),

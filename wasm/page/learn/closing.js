@@ -71,7 +71,7 @@ export class Closing {
     fill(element("closing"), el("div", {},
       el("h2", {}, lesson.remember.length ? "What to remember" : "The end"),
       ...(lesson.remember.length ? lesson.remember : [lesson.title]).map((text) => el("p", { class: "point" }, text)),
-      ...(this.finds.has(state) ? this.finds.variants(state, lesson.variants, (v) => this.card(v, state, counted)) : []),
+      ...(this.finds.has(state) ? this.finds.variants(state, lesson.variants, (v) => this.card(v, state, counted), (v) => this.attempt(v)) : []),
       variants.length > 0 && el("h3", {}, cures ? "Now fix it. Which change helps?" : "What if it had been otherwise?"),
       variants.length > 0 && el("ul", { class: variants.length > mostTold ? "cures many" : "cures" }, ...variants.map((v) => this.card(v, state, counted))),
       recording(this.simulator.catalogue, state)));
@@ -99,12 +99,15 @@ export class Closing {
     const result = el("span", { class: "result" }, tried ? (counted ? "Counting…" : "✓ Seen") : el("span", { class: "try" }, "Try it"));
     if (counted) this.results.set(variant.id, result);
     this.showResult(variant.id);
-    const attempt = () => {
-      if (!this.tried.has(variant.id)) this.tried.set(variant.id, null);
-      if (this.act({ type: "try", variant: variant.id })) element("step").focus();
-    };
+    const attempt = () => this.attempt(variant);
     return el("li", {}, el("button", { type: "button", "data-variant": variant.id, title: variant.text, "aria-current": variant.id === state.variant && "true", onclick: attempt },
       el("b", {}, variant.id === "default" && !variant.title ? "as it is" : variantName(variant)), el("span", { class: "does" }, variant.text), result));
+  }
+
+  /** @param {Variant} variant */
+  attempt({ id }) {
+    if (!this.tried.has(id)) this.tried.set(id, null);
+    if (this.act({ type: "try", variant: id })) element("step").focus();
   }
 
   /** Counts the bad runs of the variants that were tried, side by side. */
