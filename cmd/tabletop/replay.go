@@ -31,7 +31,7 @@ func replayLogs(args []string, s streams) error {
 	set := flags("replay")
 	var f replayFlags
 	f.options = reading()
-	f.options.Workers = runtime.NumCPU()
+	f.options.Workers = runtime.NumCPU() + 1 // or of three equal logs on two cores the last would leave one idle
 	set.BoolVar(&f.asJSON, "json", false, "print the full report as JSON")
 	traceOption(set, &f.trace)
 	readingOptions(set, &f.options)

@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
@@ -31,6 +32,11 @@ type Campaign struct {
 // what off tells.
 func Campaigns(facts []timeline.Fact, c *roster.Roster, off func(a, b *timeline.Fact) int64) []Campaign {
 	m := &matching{facts: facts, roster: c, off: off, named: map[CampaignKey][]int{}, asked: map[voteRequestKey]int{}, earliest: map[Replica]uint64{}}
+	stands := 0
+	for i := range facts {
+		stands += numeric.Bit(facts[i].Kind == text.Stands)
+	}
+	m.all = slices.Grow(m.all, stands)
 	for i := range facts {
 		m.candidate(i)
 	}
@@ -72,7 +78,7 @@ func key(f *timeline.Fact) CampaignKey {
 // candidate takes in what candidates state.
 func (m *matching) candidate(i int) {
 	f := &m.facts[i]
-	if f.Statement == nil {
+	if f.Statement == nil || !timeline.IsRaft(f.Kind) && f.Kind != text.Unreachable {
 		return
 	}
 	k := key(f)

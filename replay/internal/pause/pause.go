@@ -71,6 +71,7 @@ type detector struct {
 	cut         []series                                    // facts in which a stream timed out, by cluster
 	missing     []series                                    // facts in which a leader of Kudu is missed, by cluster
 	stuck       []series                                    // facts in which something took long that takes no time, by cluster
+	events      []series                                    // facts other than slow requests, by cluster
 	stood       map[candidateKey][]corrected.Time           // when, in order
 	deaths      map[timeline.Stamp]corrected.Time           // by the last line of a killed process: when its connections ended
 }
@@ -83,7 +84,7 @@ func (p *detector) search() (all []Pause) {
 	for _, again := range []bool{false, true} { // that others slept explains a late call that the first time is not explained
 		for n := range roster.ByNode(silences) {
 			silences[n] = slices.DeleteFunc(silences[n], func(g text.Gap) bool {
-				if again && !p.readsLate(n, p.Corrected(n, g.To)) {
+				if p.uneventful(n, g) || again && !p.readsLate(n, p.Corrected(n, g.To)) {
 					return false
 				}
 				found, ok := p.judge(n, g)
@@ -113,7 +114,7 @@ func newDetector(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact,
 	p := &detector{roster: ro, Clocks: clocks, facts: facts, calls: calls, callAt: make([]numeric.Finger, n), logged: loggedNodes(ro), timeouts: make([]int64, n), beats: make([]int64, n),
 		learners: make([]bool, n), hasRoles: make([]bool, n), found: make([][]Pause, n),
 		byNode: make([]series, n), about: make([]series, n), sent: make([][]corrected.Time, n), unsent: make([][]corrected.Time, n),
-		late: make([]series, n), cut: make([]series, n), missing: make([]series, n), stuck: make([]series, n),
+		late: make([]series, n), cut: make([]series, n), missing: make([]series, n), stuck: make([]series, n), events: make([]series, n),
 		granted: map[election.GroupKey][]corrected.Time{}, stood: map[candidateKey][]corrected.Time{}, deaths: map[timeline.Stamp]corrected.Time{}}
 	p.lead(election.Leaderships(facts))
 	for n := range calls {
@@ -138,7 +139,9 @@ func (p *detector) index() {
 		if f.Statement == nil {
 			continue
 		}
-		p.byNode[f.Node].add(i, f)
+		if p.byNode[f.Node].add(i, f); f.Kind != text.Slow {
+			p.events[p.roster.Nodes[f.Node].Cluster].add(i, f)
+		}
 		p.hasRoles[f.Node] = p.hasRoles[f.Node] || f.Says(text.RoleIs)
 		if cluster := p.roster.Nodes[f.Node].Cluster; f.Kind == text.Start && f.Statement.Length > 0 {
 			p.timeouts[cluster], p.beats[cluster] = max(p.timeouts[cluster], f.Statement.Length), int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval))
@@ -392,7 +395,7 @@ func (p *detector) woke(n roster.NodeIndex, g text.Gap, found *Pause, start *win
 	lo, hi := p.Corrected(n, g.From), p.Corrected(n, g.To)
 	for _, i := range p.byNode[n].since(hi - 1) {
 		f := &p.facts[i]
-		if f.Raw > g.To+2_000_000 {
+		if f.Raw > g.To+toldWithin {
 			break
 		}
 		if f.Raw < g.To || f.Statement.Length < threshold.ShortestDelay {

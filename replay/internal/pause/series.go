@@ -7,6 +7,7 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
+	"tabletop/replay/text"
 )
 
 // series is some of the facts, in the order of time. A log may have as many silences as lines, and each is looked up a dozen times.
@@ -36,4 +37,14 @@ func (p *detector) readBetween(n roster.NodeIndex, from, to corrected.Time) []el
 	all := p.calls[n]
 	hi := p.callAt[n].Search(len(all), func(i int) bool { return all[i].Read > to })
 	return all[p.callAt[n].Search(hi, func(i int) bool { return all[i].Read >= from }):hi]
+}
+
+// toldWithin is how long after a silence a line may still tell of it, in microseconds.
+const toldWithin = 2_000_000
+
+// uneventful reports whether no node of the cluster stated more than slow requests in a silence or soon after. Nothing then shows a
+// pause, and most silences of a long log are such.
+func (p *detector) uneventful(n roster.NodeIndex, g text.Gap) bool {
+	next := p.events[p.roster.Nodes[n].Cluster].since(p.Corrected(n, g.From) - 1)
+	return len(next) == 0 || p.facts[next[0]].At > p.Corrected(n, g.To+toldWithin)
 }

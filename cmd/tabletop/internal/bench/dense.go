@@ -80,7 +80,7 @@ func (s denseSystem) measure(rounds, repeats int, withJQ bool) (run denseRun, er
 	}
 	runtime.GC()
 	run.took = fastest(repeats, func() {
-		imported, failed := replay.Read(files, replay.Options{Dialects: formats.All().Dialects, Workers: runtime.NumCPU()})
+		imported, failed := replay.Read(files, replay.Options{Dialects: formats.All().Dialects, Workers: runtime.NumCPU() + 1})
 		if found := s.found(&imported.Report); failed == nil && found != rounds {
 			failed = fmt.Errorf("%d of %d %s were found", found, rounds, s.planted)
 		}
