@@ -7,8 +7,10 @@ import (
 	"tabletop/replay/etcd"
 	"tabletop/replay/internal/align"
 	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/lifecycle"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/pause"
@@ -57,8 +59,10 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer) (*Impor
 	facts, leaders := election.InferLeaders(nodes, clocks, facts)
 	facts = lifecycle.AddLosses(nodes, clocks, facts, generations, leaders.Evidence)
 
-	// 7. Pauses, which in turn move some of those ends.
-	pauses := pause.Find(nodes, clocks, facts, leaders.Calls)
+	// 7. Evidence, and what is judged by it: pauses, which in turn move some of those ends, and then all faults.
+	known := evidence.Gather(nodes, clocks, facts)
+	pauses := pause.Find(nodes, clocks, facts, leaders.Calls, known)
+	faults := cause.Find(cause.Input{Nodes: nodes, Clocks: clocks, Facts: facts, Evidence: known, Pauses: pauses.All})
 	facts = lifecycle.SettleEnds(nodes, clocks, facts, leaders.Evidence, pauses.Killed, pauses.Still)
 
 	// 8. Trace. The order of the facts is final from here on, so campaigns can refer to their places.
@@ -70,9 +74,9 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer) (*Impor
 	// 9. Findings, and the warnings that they leave unexplained.
 	warnings := warning.Gather(nodes, clocks)
 	found := analyze.Run(analyze.Input{Nodes: nodes, Clocks: clocks, Facts: facts, Campaigns: campaigns, Leaders: leaders.Evidence,
-		Generations: generations, Pauses: pauses, Warnings: warnings, Trace: t, Refs: refs}, analyzers)
+		Generations: generations, Pauses: pauses, Faults: faults.Faults, Warnings: warnings, Trace: t, Refs: refs}, analyzers)
 
-	made := &inference{Clocks: clocks, roster: nodes, facts: facts, campaigns: campaigns, pauses: pauses.All,
+	made := &inference{Clocks: clocks, roster: nodes, facts: facts, campaigns: campaigns, pauses: pauses.All, known: known, faults: faults,
 		origin: corrected.Time(t.Header.Origin.At), skipped: skipped, omitted: left, findingLimits: found.Limits,
 		warnings: warnings.Groups, unexplained: found.Unexplained}
 	return made.finish(t, refs, found, o)

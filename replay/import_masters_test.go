@@ -120,7 +120,7 @@ func TestMasters(t *testing.T) {
 			require.Equal(t, copies*b2i(name == "with warnings"), r.Lines.Duplicates)
 			requireOnePause(t, r)
 			requireOneRestart(t, r)
-			require.Equal(t, counts{"late-election": 2, "late-line": 2, "late-term": 2}, counted(r))
+			require.Equal(t, counts{"cut-off": 1, "late-election": 2, "late-line": 2, "late-term": 2}, counted(r))
 			require.Contains(t, texts(r, "stale-leader"), "m3 was awake and still believed it was leader of term 1 for about 5.96 s, although m1 had become leader of term 2")
 		})
 	}

@@ -90,11 +90,9 @@ func essence(t testing.TB, m *replay.Import) string {
 	}
 	r.Incidents = slices.Clone(r.Incidents)
 	for i := range r.Incidents {
-		n := &r.Incidents[i]
-		n.Cause.Refs, n.Findings, n.Steps = nil, nil, slices.Clone(n.Steps)
-		for k := range n.Steps {
-			n.Steps[k].Refs = nil
-		}
+		n := r.Incidents[i] // its words may tell of such a finding
+		n.Cause.Refs = nil
+		r.Incidents[i] = report.Incident{Cluster: n.Cluster, From: n.From, Cause: n.Cause, FailedOperations: n.FailedOperations}
 	}
 	b, err := json.MarshalIndent(r, "", " ")
 	require.NoError(t, err)

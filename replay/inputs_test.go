@@ -150,12 +150,13 @@ func TestRepeatsAreOneEntry(t *testing.T) {
 
 func TestTheAnswerComesFirst(t *testing.T) {
 	for path, want := range map[string][]string{
-		"kudu/run1-3266": {"Clients got 12 wrong answers", "m1 was replaced as leader while it was paused", "This is KUDU-3266."},
-		"kudu/run2-ddl":  {"3 of 12 client operations failed", "Down: t2 for at least 30.2 s", "the leader m2 was paused", "these files show no wrong answer"},
+		"kudu/run1-3266": {"clients got 12 wrong answers", "Clients got 12 wrong answers", "m1 was replaced as leader while it was paused", "This is KUDU-3266."},
+		"kudu/run2-ddl":  {"the leader m2 was paused", "3 of 12 client operations failed", "Down: t2 for at least 30.2 s", "these files show no wrong answer"},
 	} {
 		summary := read(t, capturedBelow(t, capturetest.Path(t, "captures/"+path)), options()).Report.Summary
 		require.LessOrEqual(t, len(summary), 10)
-		require.Contains(t, summary[0], want[0])
+		require.Contains(t, summary[0], want[0], "the headline")
+		require.Contains(t, summary[1], want[1], "what clients suffered in all")
 		for _, words := range want {
 			require.Contains(t, strings.Join(summary, "\n"), words)
 		}
@@ -245,4 +246,6 @@ func TestTheManualsExampleIsWhatIsPrinted(t *testing.T) {
 	require.NoError(t, err)
 	logs := slices.DeleteFunc(capturedBelow(t, "testdata/quorum-lost"), func(c captured) bool { return !strings.HasSuffix(c.name, ".log") })
 	require.Contains(t, string(manual), "*.log\n    "+strings.Join(read(t, logs, options()).Report.Summary, "\n    ")+"\n\n")
+	logs = slices.DeleteFunc(capturedBelow(t, "testdata/incidents/link-leader-follower-3.7"), func(c captured) bool { return c.name == "truth.ndjson" })
+	require.Contains(t, string(manual), "[cm]*\n    "+strings.Join(read(t, logs, options()).Report.Summary, "\n    ")+"\n\n")
 }

@@ -12,8 +12,10 @@ import (
 	"tabletop/replay/history"
 	"tabletop/replay/internal/align"
 	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/pause"
@@ -51,7 +53,8 @@ func (m *inference) ends() []report.End {
 
 // report tells of an import, without the bounds that were asked for.
 func (m *inference) report(done *Import, judged check.Report) report.Report {
-	done.evidence = summary.Evidence{}
+	done.evidence = summary.NewEvidence()
+	m.note(&done.evidence)
 	r := report.Report{Files: m.files(), Nodes: m.nodes(m.origin), Elections: m.elections(), Pauses: []report.Pause{},
 		Leaders:  m.toLastLines(report.Leaders(done.Trace, m.lastLine(done.Trace))),
 		Findings: m.findingReports(done), RawClocks: m.Raw, Events: len(done.Trace.Events), TraceHash: trace.Hash(done.Trace)}
@@ -67,9 +70,10 @@ func (m *inference) report(done *Import, judged check.Report) report.Report {
 			told.FromBoundUS, told.ToBoundUS = nil, nil
 		}
 		r.Pauses = append(r.Pauses, told)
-		done.evidence[summary.Moment{Node: told.Node, At: unyeared(told.From)}] = m.refReports(p.Refs)
+		done.evidence.Lines[summary.Moment{Node: told.Node, At: unyeared(told.From)}] = m.refReports(p.Refs)
 	}
 	r.Restarts, r.Downtimes, r.Ends = m.restarts(), m.downtimes(done.evidence), m.ends()
+	r.Incidents, m.known, m.faults = m.causes(), nil, cause.Result{}
 	r.Lines.Duplicates = duplicateLines(m.roster.Logs, m.roster)
 	r.Warnings, r.Limits = m.warningReports()
 	r.Limits = append(m.limits(), r.Limits...)
@@ -276,7 +280,7 @@ func (m *inference) findingReports(done *Import) []report.Finding {
 			}
 		}
 		for _, s := range done.shown[i] {
-			r.Refs = append(r.Refs, report.Ref{File: m.roster.Logs[s.Log].Path, Line: int(s.Line) + 1})
+			r.Refs = append(r.Refs, m.refReport(s))
 		}
 		for _, e := range f.Events {
 			if ref, ok := done.Ref(e); ok && !slices.Contains(r.Refs, ref) {
@@ -306,6 +310,9 @@ func (m *inference) operationReports(done *Import) []report.Operation {
 		r := report.Operation{Client: t.Node(o.Client).Name, Op: o.Verb, Target: o.Target, CallUS: o.Call, Result: o.Result,
 			Call: done.stamp(o.Call), Server: asked[done.refs[o.Invoke]], GaveUp: gaveUp[done.refs[o.Invoke]],
 			Error: failed[done.refs[o.Invoke]], Cluster: t.Node(o.Client).Cluster}
+		if ref, ok := done.Ref(o.Invoke); ok && r.GaveUp != nil {
+			done.evidence.Lines[summary.Moment{Node: r.Client, At: unyeared(r.Call)}] = []report.Ref{ref}
+		}
 		if o.Server != 0 {
 			r.Server = t.Node(o.Server).ID
 		}
@@ -325,6 +332,8 @@ type inference struct {
 	facts                 []timeline.Fact
 	campaigns             []election.Campaign
 	pauses                []pause.Pause
+	known                 *evidence.Record // until the report is made
+	faults                cause.Result
 	origin                corrected.Time
 	skipped               []source.Skipped
 	omitted               timeline.Omitted
@@ -351,9 +360,8 @@ func (m *inference) finish(t *trace.Trace, refs []logfile.Ref, found analyze.Res
 func (m *Import) conclude(o Options) {
 	m.narrow(o)
 	m.Report.Restamp(unyeared)
-	m.Report.Incidents = summary.Incidents(&m.Report, m.evidence)
-	m.Headlines = summary.Headlines(&m.Report, m.evidence)
-	m.Report.Summary = summary.Lines(&m.Report, m.Headlines)
+	m.Headlines = summary.Conclude(&m.Report, m.evidence)
+	m.Report.Summary, m.evidence = summary.Lines(&m.Report, m.Headlines), summary.Evidence{}
 }
 
 // refReports names the first few of some lines.
@@ -363,11 +371,15 @@ func (m *inference) refReports(refs []logfile.Ref) (all []report.Ref) {
 		if r.Log < 0 {
 			continue
 		}
-		if ref := (report.Ref{File: m.roster.Logs[r.Log].Path, Line: int(r.Line) + 1}); len(all) < most && !slices.Contains(all, ref) {
+		if ref := m.refReport(r); len(all) < most && !slices.Contains(all, ref) {
 			all = append(all, ref)
 		}
 	}
 	return all
+}
+
+func (m *inference) refReport(r logfile.Ref) report.Ref {
+	return report.Ref{File: m.roster.Logs[r.Log].Path, Line: int(r.Line) + 1}
 }
 
 func stamp(at corrected.Time) string { return report.Stamp(logfile.Shown(int64(at))) }

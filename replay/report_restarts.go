@@ -5,14 +5,11 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/lifecycle"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/summary"
-	"tabletop/replay/internal/timeline"
 	"tabletop/replay/report"
-	"tabletop/replay/text"
 )
 
 // restarts lists the processes that were not their nodes' first, by time.
@@ -39,7 +36,7 @@ func (m *inference) restarts() []report.Restart {
 
 // downtimes lists the times before restarts, and notes in which line each node was first missed.
 func (m *inference) downtimes(evidence summary.Evidence) []report.Downtime {
-	all, signs := []report.Downtime{}, m.signsOfPeers()
+	all := []report.Downtime{}
 	for n, p := range roster.ByNode(m.roster.Nodes) {
 		for i, l := range p.Incarnations {
 			if i == 0 || !l.Started {
@@ -52,46 +49,17 @@ func (m *inference) downtimes(evidence summary.Evidence) []report.Downtime {
 			if !before.ReportedOnly {
 				d.AtMostUS = trace.Time(start.Sub(last))
 			}
-			switch missed := firstMissed(signs[n], last, start); {
+			switch missed, ok := m.known.FirstMissed(n, last, start); {
 			case l.StartMissing:
 			case before.Stopped || before.Died != nil:
 				d.AtLeastUS = d.AtMostUS
-			case missed != nil:
+			case ok:
 				d.From, d.AtLeastUS = stamp(missed.At), trace.Time(start.Sub(missed.At))
-				evidence[summary.Moment{Node: p.ID, At: unyeared(d.From)}] = m.refReports([]logfile.Ref{missed.Ref})
+				evidence.Lines[summary.Moment{Node: p.ID, At: unyeared(d.From)}] = m.refReports([]logfile.Ref{missed.Ref})
 			}
 			all = append(all, d)
 		}
 	}
 	slices.SortStableFunc(all, func(a, b report.Downtime) int { return cmp.Compare(a.From, b.From) })
 	return all
-}
-
-// signsOfPeers returns for each node the facts in which others miss it or hear of it.
-func (m *inference) signsOfPeers() [][]*timeline.Fact {
-	all := make([][]*timeline.Fact, len(m.roster.Nodes))
-	for i := range m.facts {
-		f := &m.facts[i]
-		if f.Statement != nil && f.Peer != roster.None && f.Peer != f.Node && len(m.roster.Nodes[f.Peer].Incarnations) > 1 && (lostPeer(f) || timeline.ShowsPeerRan(f)) {
-			all[f.Peer] = append(all[f.Peer], f)
-		}
-	}
-	return all
-}
-
-func lostPeer(f *timeline.Fact) bool { return timeline.MissesPeer(f) || f.Kind == text.HangsUp }
-
-// firstMissed returns where others first missed a node behind its last line and did not hear of it again before its start, nil if
-// they never did. A killed process may have been silent long before.
-func firstMissed(signs []*timeline.Fact, last, start corrected.Time) (gone *timeline.Fact) {
-	first, _ := slices.BinarySearchFunc(signs, last, func(f *timeline.Fact, at corrected.Time) int { return cmp.Compare(f.At, at) })
-	for _, f := range signs[first:] {
-		if f.At >= start {
-			break
-		}
-		if gone = cmp.Or(gone, f); !lostPeer(f) {
-			gone = nil
-		}
-	}
-	return gone
 }

@@ -122,6 +122,6 @@ func (m *inference) traceReport(done *Import, judged check.Report) report.Report
 			r.Files[i].Nodes = ids
 		}
 	}
-	r.Clusters = t.Clusters()
+	r.Clusters, r.Incidents = t.Clusters(), traceCauses(&r, done.stamp(t.End()))
 	return r
 }

@@ -17,6 +17,8 @@ func (r *reader) gossip() bool {
 		return r.peer(text.PeerDown, "convicting")
 	case r.is("Marked @ as shutdown"):
 		return r.peer(text.PeerDown, "shutdown")
+	case r.is("Node @ state jump to shutdown"):
+		return r.peer(text.Phase, "state jump to shutdown")
 	case r.is("Node @ has restarted, now UP"):
 		return r.peer(text.PeerRestart, "has restarted")
 	case r.is("Node @ is now part of the cluster"):

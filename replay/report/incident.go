@@ -49,15 +49,22 @@ type Cause struct {
 	Refs     []Ref     `json:"refs"`
 	// Spans are the times in which the fault held, in order. There is at least one; a link that flaps has several.
 	Spans []Span `json:"spans"`
+	// Others are the larger side, for CausePartition.
+	Others []string `json:"others,omitempty"`
 	// Links are the pairs that could not talk, for CauseLink.
 	Links [][2]string `json:"links,omitempty"`
 	// SyncUS is the median duration of the slow syncs, for CauseSlowDisk; 0 if no line gives one.
 	SyncUS trace.Time `json:"sync_us,omitempty"`
-	// Reason is the error as the log has it, for CauseError and for a crash by an error.
+	// Reason is the error as the log has it, for CauseError and for a crash by an error; or GarbageCollection, for a pause.
 	Reason string `json:"reason,omitempty"`
 	// Candidates are the causes that fit the evidence, for CauseUnknown.
 	Candidates []CauseKind `json:"candidates,omitempty"`
+	// Injected says that Jepsen's nemesis did it. A node that no log knows is given by the nemesis's name for it.
+	Injected bool `json:"injected,omitempty"`
 }
+
+// GarbageCollection is the Reason of a pause that its node's log explains so.
+const GarbageCollection = "garbage collection"
 
 // Span is a time in which a fault held.
 type Span struct {

@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 )
 
@@ -178,6 +179,14 @@ type Finding struct {
 	Routine bool `json:"routine,omitempty"`
 	// Scene is the lesson that teaches what this is, empty for none.
 	Scene string `json:"scene,omitempty"`
+}
+
+// Reason returns the error that a finding quotes from a log, or else its whole text.
+func (f Finding) Reason() string {
+	if _, quoted, ok := strings.Cut(f.Text, ": "); ok && check.Quotes(f.Kind) {
+		return quoted
+	}
+	return f.Text
 }
 
 // Ref is a line of a file, counted from 1.

@@ -40,6 +40,7 @@ func (r *Report) Within(since, until *int64, end int64) {
 	r.Downtimes = slices.DeleteFunc(r.Downtimes, func(d Downtime) bool { return !shows(d.From, &d.To) })
 	r.Ends = slices.DeleteFunc(r.Ends, func(e End) bool { return !shows(e.At, &e.At) })
 	r.Findings = slices.DeleteFunc(r.Findings, func(f Finding) bool { return !shows(f.From, &f.To) })
+	r.Incidents = slices.DeleteFunc(r.Incidents, func(n Incident) bool { return !shows(n.From, &n.To) })
 	r.Warnings = slices.DeleteFunc(r.Warnings, func(w Warning) bool { return !shows(w.First, &w.Last) })
 	r.Operations = slices.DeleteFunc(r.Operations, func(o Operation) bool { return !shows(o.Call, o.Return) })
 }

@@ -1,10 +1,7 @@
 package analyze
 
 import (
-	"slices"
-
 	"tabletop/engine/check"
-	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/roster"
 )
 
@@ -13,15 +10,15 @@ func All() []*Analyzer {
 	return []*Analyzer{
 		cutOff,
 		{"storm", "Three rounds of campaigns or more without a winner, within 30 s.", kinds(check.ElectionStorm), []*Analyzer{groups, cutOff}, func(p *pass) any {
-			explained := resultOf[map[*election.Campaign]bool](p, cutOff)
+			explained := resultOf[partitions](p, cutOff)
 			return eachGroup(func(p *pass, g *raftGroup) { p.storms(g, explained) })(p)
 		}},
 		ofGroups("quorum", "A group had no leader, as a majority did not answer or did not run.", (*pass).quorums, check.LostQuorum),
 		ofGroups("leader-alone", "A leader could not reach a majority of its followers.", (*pass).leaderAlone, check.LostQuorum),
 		ofGroups("late-decision", "A campaign was decided long after another had settled the term.", (*pass).lateDecisions, check.LateElection),
-		ofGroups("late-line", "A node read or answered calls for votes long after they were sent; if it ran meanwhile, it was cut off.", (*pass).lateLines, check.LateLine, check.CutOff),
+		ofGroups("late-line", "A node read or answered calls for votes long after they were sent.", (*pass).lateLines, check.LateLine),
 		ofGroups("late-term", "A node learnt of a term long after the others.", (*pass).lateTerms, check.LateTerm),
-		ofAll("other-explanation", "A silence of Kudu's servers that the network explains as well as a pause.", (*pass).otherExplanations, check.DoubtfulPause),
+		ofAll("doubtful-pause", "A silence that the network or a slow disk explains as well as a pause.", (*pass).doubtfulPauses, check.DoubtfulPause),
 		peerViews,
 		ofNodes("handover", "A leader that was not stopping handed its place to another member, or failed to.", (*pass).handovers, check.Handover),
 		ofNodes("false-restart", "A node says that a peer has restarted, which ran on.", (*pass).falseRestarts, check.FalseRestart),
@@ -40,13 +37,6 @@ func All() []*Analyzer {
 		identities,
 		ofNodes("fatal-error", "A process failed to start, or ended by an error. In an etcd journal also one that was killed, such as by the OOM killer.",
 			(*pass).fatalErrors, check.FatalError),
-		ofNodes("unnoticed-pause", "Only a leader's own late heartbeats tell of its pause.", (*pass).lateHeartbeatPauses, check.DoubtfulPause),
-		ofNodes("held-back", "A silence that a network which held data back explains as well as a pause.", (*pass).heldBackPauses, check.DoubtfulPause),
-		{"partition", "Nodes held others to be down; where one and all others lost each other, it was cut off.", kinds(check.CutOff, check.PeerView),
-			[]*Analyzer{peerViews}, func(p *pass) any {
-				(&partitionSearch{p, slices.Clone(resultOf[[]seenDown](p, peerViews))}).partitions()
-				return nil
-			}},
 		noSpace,
 		ofAll("membership", "A member was added, promoted or removed, or forced to go on alone.", (*pass).memberships, check.JoinPhase),
 		ofAll("late-view", "A node saw a peer come up long after that saw it.", (*pass).lateViews, check.LateView),
@@ -71,19 +61,17 @@ func All() []*Analyzer {
 var (
 	groups = &Analyzer{Name: "groups", Doc: "Indexes the facts by raft group.", run: func(p *pass) any { return p.raftGroups() }}
 
-	cutOff = &Analyzer{"cut-off", "Nobody answered a node's campaigns while another node led.", kinds(check.CutOff), []*Analyzer{groups}, func(p *pass) any {
-		search := cutOffSearch{p, map[*election.Campaign]bool{}}
-		eachGroup(func(_ *pass, g *raftGroup) { search.isolated(g) })(p)
-		return search.cutOffCampaigns
+	cutOff = &Analyzer{"cut-off", "Some nodes and the others lost each other while both sides ran.", kinds(check.CutOff), []*Analyzer{groups}, func(p *pass) any {
+		return p.cutOff(resultOf[[]*raftGroup](p, groups))
 	}}
 
-	peerViews = &Analyzer{"peer-view", "A node whose log has warnings only held a peer to be down. Other such views are passed on to partition.",
-		kinds(check.PeerView), nil, func(p *pass) any {
-			search := viewSearch{pass: p}
+	peerViews = &Analyzer{"peer-view", "A node held a peer to be down. A failure detector's views across a partition are told as that.",
+		kinds(check.PeerView), []*Analyzer{cutOff}, func(p *pass) any {
+			search := viewSearch{p, resultOf[partitions](p, cutOff)}
 			for n := range roster.ByNode(p.roster.Nodes) {
 				search.views(n)
 			}
-			return search.seenDown
+			return nil
 		}}
 
 	identities = &Analyzer{"identity", "A node came back with another identity, or at another address.", kinds(check.IdentityChanged, check.AddressChanged), nil,

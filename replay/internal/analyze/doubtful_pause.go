@@ -11,6 +11,15 @@ import (
 	"tabletop/replay/report"
 )
 
+// doubtfulPauses tells what else explains the silences that only may have been pauses.
+func (j *pass) doubtfulPauses() {
+	j.otherExplanations()
+	for n := range roster.ByNode(j.roster.Nodes) {
+		j.lateHeartbeatPauses(n)
+		j.heldBackPauses(n)
+	}
+}
+
 // heldBackPauses tells what else than a pause explains a silence.
 func (j *pass) heldBackPauses(n roster.NodeIndex) {
 	for _, p := range j.indexes[n].pauses {

@@ -116,7 +116,6 @@ type nodeIndex struct {
 	refused  []int                    // facts: others could not connect to it
 	ended    []int                    // those of them in which its machine said that the process was gone
 	ups      []int                    // facts in which others say that it is up
-	heard    []int                    // facts in which it heard of others
 	arrivals []int                    // facts in which masters register it
 	expelled []int                    // facts in which others take it out of their ring
 	still    timeline.Spans           // its pauses
@@ -158,9 +157,6 @@ func (j *pass) buildIndex() {
 			j.indexes[f.Node].muted = append(j.indexes[f.Node].muted, f.At)
 		} else if f.OfGossip(text.ReasonGossipStarted) {
 			j.indexes[f.Node].unmuted = append(j.indexes[f.Node].unmuted, f.At)
-		}
-		if f.Peer != roster.None && f.Peer != f.Node && timeline.ShowsPeerRan(f) {
-			j.indexes[f.Node].heard = append(j.indexes[f.Node].heard, i)
 		}
 		switch {
 		case f.Peer == roster.None:

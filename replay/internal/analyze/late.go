@@ -96,7 +96,6 @@ func (j *pass) lateLines(c *raftGroup) {
 			v.nodes = append(v.nodes, l.k.Node)
 		}
 		j.lateText(c, &v, first.fact, first.k, len(together))
-		j.outOfReach(c, from.Node, together)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
+	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/lifecycle"
@@ -38,6 +39,7 @@ type Input struct {
 	Leaders     map[timeline.LeaderClaim]*timeline.LeaderEvidence
 	Generations []lifecycle.Generation
 	Pauses      pause.Result
+	Faults      []cause.Fault
 	Warnings    *warning.Set
 	Trace       *trace.Trace
 	Refs        []logfile.Ref
@@ -58,6 +60,7 @@ type shared struct {
 	facts       []timeline.Fact
 	campaigns   []election.Campaign
 	pauses      []pause.Pause
+	faults      []cause.Fault
 	warnings    *warning.Set
 	still       []timeline.Spans
 	awake       map[timeline.Instant]int64
@@ -119,7 +122,7 @@ func Run(in Input, analyzers []*Analyzer) Result {
 }
 
 func newPass(in Input) *pass {
-	b := &shared{Clocks: in.Clocks, roster: in.Nodes, facts: in.Facts, campaigns: in.Campaigns, pauses: in.Pauses.All, warnings: in.Warnings, still: in.Pauses.Still,
+	b := &shared{Clocks: in.Clocks, roster: in.Nodes, facts: in.Facts, campaigns: in.Campaigns, pauses: in.Pauses.All, faults: in.Faults, warnings: in.Warnings, still: in.Pauses.Still,
 		awake: in.Pauses.Awake, generations: in.Generations, evidence: in.Leaders, origin: corrected.Time(in.Trace.Header.Origin.At),
 		events: map[logfile.Ref]trace.EventID{}, byNode: make([][]int, len(in.Nodes.Nodes)), doubted: map[logfile.Ref]bool{}, ends: map[int]corrected.Time{}}
 	for i := range b.facts {

@@ -88,7 +88,7 @@ func (j *viewSearch) views(n roster.NodeIndex) {
 				j.viewInWarnings(n, v, f.At)
 			}
 			all[at] = view{observed: f.Peer, from: f.At, refs: []logfile.Ref{f.Ref}}
-		case down:
+		case down, at >= 0 && f.Statement.Reason == text.ReasonShutdown:
 			all[at].orderly = all[at].orderly || f.Statement.Reason == text.ReasonShutdown
 		case at >= 0 && (up || removed(f)):
 			v, until := all[at], ""
@@ -205,8 +205,15 @@ func (j *viewSearch) viewed(n roster.NodeIndex, v view, to corrected.Time, until
 		words += ", and then heard that it had restarted"
 	}
 	words += before
-	j.seenDown = append(j.seenDown, seenDown{timeline.Observation{By: n, Of: v.observed}, late+before != "" || muted || v.orderly,
-		draft{kind: check.PeerView, from: v.from, to: to, nodes: []roster.NodeIndex{n, v.observed}, refs: v.refs, text: words, routine: v.orderly && !stale}})
+	if j.profile(v.refs[0]).PeerStreams || !j.withinPartition(n, v.from, to) && !j.withinPartition(v.observed, v.from, to) {
+		j.add(draft{kind: check.PeerView, from: v.from, to: to, nodes: []roster.NodeIndex{n, v.observed}, refs: v.refs, text: words, routine: v.orderly && !stale})
+	}
+}
+
+// withinPartition reports whether a node was cut off for about all of a time.
+func (j *viewSearch) withinPartition(n roster.NodeIndex, from, to corrected.Time) bool {
+	_, ok := j.partitions[n].Open(from, max(from, to-threshold.RejoinTime))
+	return ok
 }
 
 const announcedShutdown = " announced its shutdown"
@@ -312,7 +319,7 @@ func (j *pass) sinceEnd(v view, end, before corrected.Time) string {
 // viewSearch gathers the times in which nodes held others to be down.
 type viewSearch struct {
 	*pass
-	seenDown []seenDown
+	partitions partitions
 }
 
 // removed reports whether a node forgets a peer: it left the ring, was removed or replaced, or was never in it.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -156,13 +155,7 @@ func (j *pass) names(nodeIndexes []roster.NodeIndex) string {
 			all = append(all, name)
 		}
 	}
-	if len(all) < 2 {
-		return strings.Join(all, "")
-	}
-	if n := len(all) - threshold.MaxNames; n > 1 {
-		return strings.Join(all[:threshold.MaxNames], ", ") + " and " + format.Number(uint64(n)) + " others"
-	}
-	return strings.Join(all[:len(all)-1], ", ") + " and " + all[len(all)-1]
+	return format.List(all, "and")
 }
 
 // comparable reports whether what two nodes wrote can be compared in time: messages went between their clocks both ways,

@@ -26,7 +26,7 @@ type storm struct {
 // 30 s, and none was won nor did anybody else win or fail between them. It need not mean that nobody led: a replica that
 // was removed from its group stands until it learns of that. Who stands within an election timeout of another stands in
 // the same round: of five nodes four may do so when they miss the fifth.
-func (j *pass) storms(c *raftGroup, cutOff map[*election.Campaign]bool) {
+func (j *pass) storms(c *raftGroup, cutOff partitions) {
 	var s storm
 	flush := func() {
 		if len(s.rounds) >= threshold.StormRounds {
@@ -35,7 +35,7 @@ func (j *pass) storms(c *raftGroup, cutOff map[*election.Campaign]bool) {
 		s = storm{}
 	}
 	for _, k := range c.campaigns {
-		if !c.attempt(k) || cutOff[k] { // that is told already
+		if !c.attempt(k) || cutOff.covers(k.Node, j.facts[k.Start].At) { // that is told already
 			continue
 		}
 		if k.Won && !k.Pre {

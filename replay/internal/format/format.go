@@ -47,3 +47,15 @@ func BoundedDuration(length, bound int64) string {
 
 // HalfWidth writes a half-width.
 func HalfWidth(bound int64) string { return "± " + Duration(bound) }
+
+// List joins words as people do, "A, B and C", and counts those beyond the first few.
+func List(words []string, conjunction string) string {
+	const most = 20
+	if len(words) < 2 {
+		return strings.Join(words, "")
+	}
+	if n := len(words) - most; n > 1 {
+		return strings.Join(words[:most], ", ") + " " + conjunction + " " + strconv.Itoa(n) + " others"
+	}
+	return strings.Join(words[:len(words)-1], ", ") + " " + conjunction + " " + words[len(words)-1]
+}

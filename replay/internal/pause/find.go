@@ -7,6 +7,7 @@ import (
 	"tabletop/replay/internal/align"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
@@ -66,8 +67,9 @@ type Result struct {
 
 // Find finds the pauses, with how exactly their ends are known. It leaves to each node the times in which it is not known to
 // have run, and the end of its last process. It needs all processes and leaderships, and the calls for votes as each node read them.
-func Find(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, calls [][]election.VoteRead) Result {
+func Find(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, calls [][]election.VoteRead, known *evidence.Record) Result {
 	search := newDetector(ro, clocks, facts, calls)
+	search.evidence = known
 	found := Result{All: search.search(), Killed: search.deaths, Awake: map[timeline.Instant]int64{}}
 	addIdleTimes(ro, facts)
 	for n := range roster.ByNode(ro.Nodes) {

@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/internal/align"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
@@ -46,8 +47,9 @@ type Pause struct {
 // detector is the search for pauses.
 type detector struct {
 	*align.Clocks
-	roster *roster.Roster
-	facts  []timeline.Fact
+	roster   *roster.Roster
+	facts    []timeline.Fact
+	evidence *evidence.Record
 
 	byNode      []series                                    // facts of each node, and
 	about       []series                                    // of others about it, in order
@@ -318,9 +320,8 @@ func (p *detector) judge(n roster.NodeIndex, g text.Gap) (Pause, bool) {
 	if found.Evidence == "" && !p.proved(g, lo, missed, still, &found, &start) {
 		return Pause{}, false
 	}
-	if led := p.followed(n, lo, hi); found.Evidence == report.BySilence && led > start.lo {
-		start.lo, start.hi = led, max(start.hi, led)
-		if hi.Sub(led) < threshold.ShortestPause {
+	if ran := p.lastRan(&found, lo, hi, start); ran > start.lo {
+		if start.lo, start.hi = ran, max(start.hi, ran); hi.Sub(ran) < threshold.ShortestPause {
 			return Pause{}, false
 		}
 	}
@@ -333,6 +334,23 @@ func (p *detector) judge(n roster.NodeIndex, g text.Gap) (Pause, bool) {
 	}
 	found.begins(start)
 	return found, true
+}
+
+// lastRan returns until when a node demonstrably ran within a silence. A pause that its own log states is not judged by others, and one
+// that its own lateness shows only by its clients. Their clock is not aligned, so it counts only where it contradicts the estimate.
+func (p *detector) lastRan(found *Pause, lo, hi corrected.Time, start window) (ran corrected.Time) {
+	if found.Evidence == report.ByStatement {
+		return 0
+	}
+	estimate := max(start.lo, min(start.guess, start.hi))
+	ran = p.evidence.LastAnswer(found.Node, corrected.Span{From: estimate + threshold.PromptRead, To: hi - threshold.PromptRead})
+	switch {
+	case found.Evidence != report.BySilence:
+		return ran
+	case p.evidence.Grew(found.Node, hi):
+		return hi
+	}
+	return max(ran, p.followed(found.Node, lo, hi))
 }
 
 // proved reports whether what a node did not do in a silence, and what it read behind it, shows that it did not run.
@@ -408,6 +426,9 @@ func (p *detector) woke(n roster.NodeIndex, g text.Gap, found *Pause, start *win
 		overlap := min(hi, told).Sub(max(lo, began))
 		if f.Kind == text.Paused && GossipStood(p.facts, p.byNode[n].since(began.Add(-timers.Gossip)), told) != "" {
 			continue
+		}
+		if (f.Kind == text.Late || f.Kind == text.SlowDisk) && p.evidence.Wrote(n, corrected.Span{From: began + threshold.PromptRead, To: lo}) {
+			continue // it ran while it waited
 		}
 		doubtful := f.Kind == text.Paused && overlap < f.Statement.Length-timers.Overstatement()
 		if doubtful && !mayBePause(f, overlap) || overlap < f.Statement.Length*8/10 && overlap < hi.Sub(lo)*8/10 {

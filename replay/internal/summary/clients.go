@@ -12,6 +12,7 @@ import (
 
 // clients says what clients suffered: wrong answers, then errors and timeouts.
 func (c *cluster) clients() {
+	told := len(c.lines)
 	wrong := c.findings(func(f report.Finding) bool { return check.Contradicts(f.Kind) })
 	switch {
 	case len(wrong) == 1:
@@ -22,7 +23,6 @@ func (c *cluster) clients() {
 		c.say(c.Operations[0].Call, "The client history is not linearizable: no order of its operations explains all answers.", nil).Alarm = true
 	}
 	failed := slices.DeleteFunc(slices.Clone(c.Operations), func(o report.Operation) bool { return o.Error == "" && o.Return != nil })
-	c.failed = failed
 	if onlyWrong := len(failed) == len(wrong) && !slices.ContainsFunc(failed, func(o report.Operation) bool { return o.Return == nil }); !onlyWrong && len(failed) > 0 {
 		text := c.failures(failed)
 		if c.Linearizable == nil {
@@ -31,7 +31,7 @@ func (c *cluster) clients() {
 			text += " The answers are linearizable."
 		}
 		c.say(failed[0].Call, text, nil)
-	} else if len(c.lines) == 0 && len(c.Operations) > 0 {
+	} else if len(c.lines) == told && len(c.Operations) > 0 {
 		verdict := "; whether the answers are linearizable is unknown."
 		if c.Linearizable != nil {
 			verdict = ", and the answers are linearizable."

@@ -16,7 +16,7 @@ type outage struct {
 	node, from string
 	length     trace.Time
 	words      string // its length, with how well that is known
-	state      string // of a node: "paused" or "down"
+	how        string // of a downtime: whether it began with a shutdown
 	to         string // empty if it never ended
 }
 
@@ -28,43 +28,86 @@ func byLength(a, b outage) int { return cmp.Compare(b.length, a.length) }
 // noticeable is the shortest time without a leader that is told: a handover takes milliseconds.
 const noticeable = 100_000
 
-// leaderless says when the group that matters most had no leader: the masters', or the only one. Tablets are left to the findings.
-func (c *cluster) leaderless() {
-	var gaps []outage
-	var before *report.Leader
+// change is a new leader, or the old one in a new term.
+type change struct {
+	old, next *report.Leader
+	since     string // when the old one was lost
+}
+
+// findChanges follows the leaders of the group that matters most: the masters', or the only one. Tablets are left to the findings.
+func (c *cluster) findChanges() {
 	for i := range c.Leaders {
 		l := &c.Leaders[i]
 		if check.OfGroup(l.Group) != "" {
 			continue
 		}
-		if before != nil && l.FromKnown && l.Term > before.Term {
-			if g := c.gap(before, l); g.length >= noticeable {
-				gaps = append(gaps, g)
+		if n := len(c.reigns); n > 0 && l.Term > c.reigns[n-1].Term && !c.calm(l.From) {
+			k := change{c.reigns[n-1], l, l.From}
+			if g := c.gap(k.old, l); l.FromKnown && g.length >= noticeable {
+				c.gaps, k.since = append(c.gaps, g), g.from
+			}
+			c.changes = append(c.changes, k)
+		}
+		c.reigns = append(c.reigns, l)
+	}
+	c.gaps = c.withLostQuorums(c.gaps)
+	slices.SortStableFunc(c.gaps, func(a, b outage) int { return cmp.Compare(a.from, b.from) })
+}
+
+// leaderless reports whether there was no leader at some moment of a time.
+func (c *cluster) leaderless(from, to string) bool {
+	i := sort.Search(len(c.gaps), func(i int) bool { return c.gaps[i].from > to })
+	return i > 0 && c.gaps[i-1].to > from
+}
+
+// leaderAt returns the last node that had begun to lead before a moment, unless it is known to have stepped down.
+func (c *cluster) leaderAt(at string) string {
+	i := sort.Search(len(c.reigns), func(i int) bool { return c.reigns[i].From > at })
+	if i == 0 || c.reigns[i-1].ToKnown && *c.reigns[i-1].To < at {
+		return ""
+	}
+	return c.reigns[i-1].Node
+}
+
+// leaders says when there was no leader and when it changed, as far as the headline has not.
+func (c *cluster) leaders(told *incident) {
+	if len(c.gaps) > len(told.gaps) {
+		subject := "There was "
+		if len(c.reigns) > 0 && c.reigns[0].Group != "" {
+			subject = "The masters had "
+		}
+		c.say(slices.MinFunc(c.gaps, byLength).from, subject+c.gapWords(c.gaps, true)+".", nil)
+	}
+	if len(c.changes) > len(told.changes) {
+		var clauses []string
+		for _, k := range c.changes[:min(len(c.changes), MaxLines)] {
+			clauses = append(clauses, "from "+c.name(k.old.Node)+" to "+c.name(k.next.Node)+c.when("at", k.next.From))
+			if k.old.Node == k.next.Node {
+				clauses[len(clauses)-1] = c.name(k.old.Node) + " was elected again" + c.when("at", k.next.From)
 			}
 		}
-		before = l
+		first := c.changes[0].next
+		c.say(first.From, "The leader changed: "+few(append(clauses, make([]string, len(c.changes)-len(clauses))...), "change"), c.Lines[Moment{first.Node, first.From}])
 	}
-	if gaps = c.withLostQuorums(gaps); len(gaps) == 0 {
-		return
-	}
-	c.gaps = gaps
-	subject := "There was"
-	if before != nil && before.Group != "" {
-		subject = "The masters had"
-	}
+}
+
+func (c *cluster) gapWords(gaps []outage, dated bool) string {
 	longest := slices.MinFunc(gaps, byLength)
-	text := subject + " no running leader for " + longest.words + c.when("from", longest.from) + "."
+	words := "for " + longest.words
 	if len(gaps) > 1 {
-		text = fmt.Sprintf("%s no running leader %d times, the longest for %s%s.", subject, len(gaps), longest.words, c.when("from", longest.from))
+		words = fmt.Sprintf("%d times, the longest %s", len(gaps), words)
 	}
-	c.say(longest.from, text, nil)
+	if dated {
+		words += c.when("from", longest.from)
+	}
+	return "no running leader " + words
 }
 
 // withLostQuorums adds the times without a majority to the gaps between leaders, as there the same leader may go on afterwards.
 func (c *cluster) withLostQuorums(gaps []outage) []outage {
 	changes := len(gaps)
 	for _, f := range c.Findings {
-		if f.Kind != check.LostQuorum || f.Routine || check.OfGroup(f.Group) != "" {
+		if f.Kind != check.LostQuorum || f.Routine || c.calm(f.From) || check.OfGroup(f.Group) != "" {
 			continue
 		}
 		lost := outage{from: f.From, to: f.To, length: between(f.From, f.To)}
@@ -126,11 +169,21 @@ func (c *cluster) gap(old, next *report.Leader) outage {
 // downtime says which nodes did not run, those first that never came back.
 func (c *cluster) downtime() {
 	var all []outage
+	how, abrupt := map[bool]string{true: ", after a crash or kill", false: ", after an orderly shutdown"}, map[Moment]string{}
 	for _, e := range c.Ends {
-		all = append(all, outage{node: e.Node, from: e.At, length: forever, words: "good", state: "down"})
+		if !c.calm(e.At) {
+			all = append(all, outage{node: e.Node, from: e.At, length: forever, words: "good", how: how[e.Abrupt || e.LastWords != ""]})
+		}
+	}
+	for _, n := range c.incidents {
+		for _, id := range n.Cause.Nodes {
+			if kind := n.Cause.Kind; kind == report.CauseCrash || kind == report.CauseShutdown {
+				abrupt[Moment{id, n.Cause.Spans[0].To}] = how[kind == report.CauseCrash]
+			}
+		}
 	}
 	for _, d := range c.Downtimes {
-		all = append(all, outage{d.Node, d.From, cmp.Or(d.AtLeastUS, d.AtMostUS), d.Length(), "down", d.To})
+		all = append(all, outage{d.Node, d.From, cmp.Or(d.AtLeastUS, d.AtMostUS), d.Length(), abrupt[Moment{d.Node, d.To}], d.To})
 	}
 	c.byNode("Down: ", all)
 }
@@ -139,7 +192,7 @@ func (c *cluster) downtime() {
 func (c *cluster) pauses() {
 	var all []outage
 	for _, p := range c.Pauses {
-		o := outage{p.Node, p.From, forever, "the rest of the time", "paused", ""}
+		o := outage{p.Node, p.From, forever, "the rest of the time", "", ""}
 		if p.To != nil {
 			o.to, o.length, o.words = *p.To, between(p.From, *p.To), p.Length()
 		}
@@ -159,7 +212,6 @@ func (c *cluster) byNode(heading string, all []outage) {
 		return
 	}
 	slices.SortStableFunc(all, byLength)
-	c.outages = append(c.outages, all...)
 	times := map[string]int{}
 	for _, o := range all {
 		times[o.node]++
@@ -167,11 +219,11 @@ func (c *cluster) byNode(heading string, all []outage) {
 	var clauses []string
 	for _, o := range all {
 		if n := times[o.node]; n == 1 {
-			clauses = append(clauses, c.names[o.node]+" for "+o.words+c.when("from", o.from))
+			clauses = append(clauses, c.names[o.node]+" for "+o.words+c.when("from", o.from)+o.how)
 		} else if n > 1 {
-			clauses = append(clauses, fmt.Sprintf("%s %d times, the longest for %s%s", c.names[o.node], n, o.words, c.when("from", o.from)))
+			clauses = append(clauses, fmt.Sprintf("%s %d times, the longest for %s%s", c.names[o.node], n, o.words, c.when("from", o.from)+o.how))
 		}
 		delete(times, o.node)
 	}
-	c.say(all[0].from, heading+few(clauses, "node"), nil)
+	c.say(all[0].from, heading+few(clauses, "node"), c.Lines[Moment{all[0].node, all[0].from}])
 }

@@ -1,5 +1,6 @@
-// Package summary is the last stage of an import. It reads the finished report and says in a few lines what an engineer asks first:
-// what clients suffered, when there was no leader or a node was down, and why. It finds nothing that the report does not have.
+// Package summary is the last stage of an import. It ties the causes and the findings of a finished report into incidents, and says in a
+// few lines what an engineer asks first: what went wrong, what that did to the cluster, and what clients suffered. It finds nothing that
+// the report does not have.
 package summary
 
 import (
@@ -11,14 +12,23 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
 
 // MaxLines is how long a summary is at most.
 const MaxLines = 10
 
-// Evidence has the lines that show pauses and downtimes, by where those begin.
-type Evidence map[Moment][]report.Ref
+// Evidence is what the summary needs beside the report.
+type Evidence struct {
+	Lines           map[Moment][]report.Ref // that show pauses, downtimes, leaderships and failed operations, by where those begin
+	Began, Teardown map[int]string          // by cluster: its first start if that precedes every leader, and when it was torn down
+}
+
+// NewEvidence returns empty evidence.
+func NewEvidence() Evidence {
+	return Evidence{map[Moment][]report.Ref{}, map[int]string{}, map[int]string{}}
+}
 
 // Moment is a time of a node, as a report has both.
 type Moment struct{ Node, At string }
@@ -26,29 +36,47 @@ type Moment struct{ Node, At string }
 // cluster is the part of a report that is about one cluster.
 type cluster struct {
 	report.Report
-	evidence Evidence
-	number   int
-	names    map[string]string // of all nodes, by id
-	oneDay   bool              // so that a time needs no date
-	lines    []report.Headline
-	// What the lines so far have told, for the likely cause.
-	failed        []report.Operation
-	gaps, outages []outage
+	Lines           map[Moment][]report.Ref
+	Began, Teardown string
+	number          int
+	places          []int                      // of its findings among all
+	names           map[string]string          // of all nodes, by id
+	oneDay          bool                       // so that a time needs no date
+	reigns          []*report.Leader           // of the group that matters most
+	downtimes       map[Moment]report.Downtime // by their ends
+	changes         []change
+	gaps            []outage
+	incidents       []*incident // the worst first, once they are tied
+	spans           []span
+	lines           []report.Headline
 }
 
-// Headlines returns the summary of each cluster, one after the other.
-func Headlines(r *report.Report, evidence Evidence) (all []report.Headline) {
-	for _, c := range split(r) {
-		c.evidence = evidence
-		c.clients()
-		c.leaderless()
-		c.downtime()
-		c.pauses()
-		told := len(c.lines)
-		c.causes(MaxLines - told - 1)
-		c.remainder(r, len(c.lines) > told || slices.ContainsFunc(c.Findings, matters))
+// Conclude completes the incidents of a report, which so far have only their causes, and returns the summary of each cluster.
+func Conclude(r *report.Report, evidence Evidence) (all []report.Headline) {
+	clusters := split(r)
+	r.Incidents = []report.Incident{}
+	for _, c := range clusters {
+		c.Lines, c.Began, c.Teardown = evidence.Lines, evidence.Began[c.number], evidence.Teardown[c.number]
+		c.findChanges()
+		c.tie()
+		c.summarize(r)
+		if len(c.incidents) > threshold.MaxFindings {
+			r.Limits = append(r.Limits, fmt.Sprintf("more than %d incidents: the %d that did least harm are left out", threshold.MaxFindings, len(c.incidents)-threshold.MaxFindings))
+		}
+		for _, n := range c.incidents[:min(len(c.incidents), threshold.MaxFindings)] {
+			r.Incidents = append(r.Incidents, n.Incident)
+		}
+	}
+	slices.SortStableFunc(clusters, func(a, b *cluster) int { // so that the worst incident comes first
+		if len(a.incidents) == 0 || len(b.incidents) == 0 {
+			return len(b.incidents) - len(a.incidents)
+		}
+		return cmp.Or(b.incidents[0].WrongAnswers-a.incidents[0].WrongAnswers, b.incidents[0].FailedOperations-a.incidents[0].FailedOperations)
+	})
+	for _, c := range clusters {
 		all = append(all, c.lines...)
 	}
+	slices.SortStableFunc(r.Incidents, func(a, b report.Incident) int { return cmp.Compare(a.From, b.From) })
 	return all
 }
 
@@ -101,7 +129,7 @@ func fairShare(all []report.Headline) (shown []report.Headline) {
 func split(r *report.Report) []*cluster {
 	all, names, of := make([]*cluster, r.Clusters), map[string]string{}, map[string]int{}
 	for i := range all {
-		all[i] = &cluster{number: i, names: names, oneDay: withinOneDay(r.Files)}
+		all[i] = &cluster{number: i, downtimes: map[Moment]report.Downtime{}, names: names, oneDay: withinOneDay(r.Files)}
 	}
 	if len(all) == 0 {
 		return nil
@@ -109,8 +137,11 @@ func split(r *report.Report) []*cluster {
 	for _, n := range r.Nodes {
 		names[n.ID], of[n.ID] = n.Name, n.Cluster
 	}
-	for _, f := range r.Findings {
-		all[f.Cluster].Findings = append(all[f.Cluster].Findings, f)
+	for _, n := range r.Incidents {
+		all[n.Cluster].Incidents = append(all[n.Cluster].Incidents, n)
+	}
+	for i, f := range r.Findings {
+		all[f.Cluster].Findings, all[f.Cluster].places = append(all[f.Cluster].Findings, f), append(all[f.Cluster].places, i)
 	}
 	for _, l := range r.Leaders {
 		all[l.Cluster].Leaders = append(all[l.Cluster].Leaders, l)
@@ -125,7 +156,8 @@ func split(r *report.Report) []*cluster {
 		all[of[p.Node]].Pauses = append(all[of[p.Node]].Pauses, p)
 	}
 	for _, d := range r.Downtimes {
-		all[of[d.Node]].Downtimes = append(all[of[d.Node]].Downtimes, d)
+		c := all[of[d.Node]]
+		c.Downtimes, c.downtimes[Moment{d.Node, d.To}] = append(c.Downtimes, d), d
 	}
 	for _, e := range r.Ends {
 		all[of[e.Node]].Ends = append(all[of[e.Node]].Ends, e)
@@ -168,10 +200,11 @@ func (c *cluster) when(word, at string) string {
 }
 
 // between returns the time from one moment of a report to another, 0 if that is not later.
-func between(from, to string) trace.Time {
-	a, _ := time.Parse(time.RFC3339Nano, from) // a report has no other form
-	b, _ := time.Parse(time.RFC3339Nano, to)
-	return trace.Time(max(0, b.UnixMicro()-a.UnixMicro()))
+func between(from, to string) trace.Time { return max(0, micros(to)-micros(from)) }
+
+func micros(at string) trace.Time {
+	t, _ := time.Parse(time.RFC3339Nano, at) // a report has no other form
+	return trace.Time(t.UnixMicro())
 }
 
 // few joins the first clauses, and counts the others.

@@ -22,3 +22,7 @@ const (
 	// LinesAfterStop is how long behind the line that it stops a process may write others by which it is known.
 	LinesAfterStop = 2_000_000
 )
+
+// LateReport is how long after a fault a line may still complain of it: etcd's prober repeats its last error for half a minute, a call
+// of Kudu times out after 30 s, and Cassandra's failure detector takes about 20 s.
+const LateReport = 35_000_000

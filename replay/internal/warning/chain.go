@@ -58,7 +58,8 @@ func hasWords(s string, least int) bool {
 
 // symptoms are what sockets and timers say of any peer that is gone, stands still or is cut off, in small letters.
 var symptoms = []string{"refused", "reset by peer", "broken pipe", "eof", "i/o timeout", "timed out", "timeout exceeded", "deadline exceeded",
-	"no route to host", "unreachable", "host is down", "not connected", "closed", "canceled", "cancelled", "aborted", "shut down", "shutting down", "stopped"}
+	"no route to host", "unreachable", "host is down", "not connected", "closed", "canceled", "cancelled", "aborted", "shut down", "shutting down", "stopped",
+	"failed to find local node"} // so says a member of etcd while it stops
 
 // Symptom reports whether an error only says that a peer did not answer, and not why.
 func Symptom(message string) bool { return saysAny(message, symptoms) }

@@ -1,0 +1,363 @@
+package cause
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/lifecycle"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/report"
+)
+
+const (
+	// noticed is how far apart the links that one cut breaks are first missed: by an election timeout at one end, by a stream's at another.
+	noticed = 6_000_000
+	// flaps is within which time a link that fails again is the same fault.
+	flaps = 30_000_000
+)
+
+// cut is the failures that began together, with those of before that still held.
+type cut struct {
+	*finder
+	fresh, all []*Failure
+	at         corrected.Time     // when all of them held
+	absent     []timeline.Spans   // by node
+	members    []roster.NodeIndex // who could have talked then
+	missing    int                // members that did not run
+	failed     map[pair]bool
+}
+
+// network explains the failures of links.
+func (f *finder) network() {
+	failures, absent, clusters := f.failures(), spansOf(f.absent), lifecycle.ByCluster(f.Nodes)
+	open := make([]*cut, len(f.Nodes.Nodes))
+	flush := func(cluster int) {
+		if c := open[cluster]; c != nil {
+			c.explain(clusters[cluster])
+		}
+	}
+	for i := range failures {
+		b, cluster := &failures[i], f.Nodes.Nodes[failures[i].To].Cluster
+		if c := open[cluster]; c == nil || !c.includes(b) {
+			flush(cluster)
+			open[cluster] = &cut{finder: f, absent: absent}
+			if c != nil {
+				open[cluster].all = slices.DeleteFunc(slices.Clone(c.all), func(o *Failure) bool { return o.Until <= b.First || len(c.all) > threshold.MaxVoters })
+			}
+		}
+		open[cluster].fresh, open[cluster].all = append(open[cluster].fresh, b), append(open[cluster].all, b)
+	}
+	for cluster := range open {
+		flush(cluster)
+	}
+}
+
+// includes reports whether a failure began with the others. One that is noticed late did too, unless its link is known to have worked since.
+func (c *cut) includes(b *Failure) bool {
+	first := c.fresh[0]
+	recent := c.fresh[max(0, len(c.fresh)-threshold.MaxVoters):]
+	if !slices.ContainsFunc(recent, func(o *Failure) bool { return b.Begun <= o.Until || o.Open && b.First.Sub(o.Last) < noticed }) {
+		return false
+	}
+	if c.works(pairOf(b.Link), corrected.Span{From: first.First + threshold.TooLate, To: b.Begun - threshold.TooLate}) {
+		return false
+	}
+	within := [evidence.Signs]int64{evidence.UnreadCall: noticed, evidence.MissedLeader: noticed, evidence.BrokenStream: noticed,
+		evidence.MissedQuorum: c.Evidence.Patience(b.To), evidence.MarkedDown: threshold.LateReport, evidence.FailedCall: threshold.LateReport}
+	return b.Begun.Sub(first.First) < within[b.Sign]
+}
+
+// works reports whether two nodes demonstrably talked within a time, or one followed the other when it began.
+func (f *finder) works(p pair, within corrected.Span) bool {
+	return within.From <= within.To && (f.Evidence.Talked(evidence.Link{From: p[0], To: p[1]}, within) || f.follows(p, within.From))
+}
+
+// follows reports whether one of two nodes went on following the other after a moment.
+func (f *finder) follows(p pair, at corrected.Time) bool {
+	first, _ := f.Evidence.Follows(p[0], at)
+	second, _ := f.Evidence.Follows(p[1], at)
+	return first == p[1] || second == p[0]
+}
+
+// explain says what a cut was. If the failed links divide the members, it is a partition. If working links join the ends of a failed one,
+// it is that link. Either needs nodes on both sides that demonstrably ran.
+func (c *cut) explain(cluster []roster.NodeIndex) {
+	c.gather(cluster)
+	sure, lasting := slices.ContainsFunc(c.fresh, (*Failure).sure), slices.ContainsFunc(c.fresh, (*Failure).lasts)
+	if c.unreached() {
+		return
+	}
+	if !sure || len(c.members) > threshold.MaxVoters {
+		if sure || lasting {
+			c.unknown(c.fresh)
+		}
+		return
+	}
+	rest := c.fresh
+	if sides := c.sides(); len(sides) > 1 {
+		rest = c.partitions(sides)
+	}
+	joined := c.components(func(p pair) bool { return !c.failed[p] && c.works(p, c.window()) })
+	var links, others []*Failure
+	for _, b := range rest {
+		oneWay := b.lasts() && b.Until.Sub(b.First) > c.Evidence.Patience(b.From) && c.follows(pairOf(b.Link), b.First)
+		switch {
+		case c.proven(b) && (oneWay || sideOf(joined, b.From) == sideOf(joined, b.To)):
+			links = append(links, b)
+		case b.sure() || b.lasts():
+			others = append(others, b)
+		}
+	}
+	if len(links) > 0 {
+		fault := c.fault(report.CauseLink, links)
+		for _, b := range links {
+			fault.Links = append(fault.Links, [2]string(c.ids([]roster.NodeIndex{b.From, b.To})))
+		}
+		fault.Links = sortedLinks(fault.Links)
+		c.add(fault, ends(links)...)
+	}
+	if len(others) > 0 {
+		c.unknown(others)
+	}
+}
+
+// unreached explains a cut in which calls to one silent follower timed out, and it did not miss its leader: so it was not cut off.
+// If its clients waited in vain too it was paused, as a node that runs warns of that.
+func (c *cut) unreached() bool {
+	b := c.fresh[0]
+	n, at := b.From, b.Begun.Add(-c.Evidence.Patience(b.From))
+	other := func(o *Failure) bool {
+		return o.From != n || o.both || o.closedBy != roster.None || o.Counts[evidence.FailedCall] < o.count()
+	}
+	if _, follows := c.Evidence.Follows(n, at); !follows || slices.ContainsFunc(c.fresh, other) || c.Evidence.Acted(n, corrected.Span{From: at, To: b.Last}) {
+		return false
+	}
+	fault := c.fault(report.CauseUnknown, c.fresh)
+	fault.Candidates = []report.CauseKind{report.CausePause, report.CauseLink}
+	if waited, ok := c.Evidence.Unanswered(n, b.Begun); ok && !c.Evidence.Wrote(n, corrected.Span{From: waited.From, To: waited.To - threshold.TooLate}) {
+		fault.Kind, fault.Candidates, fault.Spans, fault.recurs = report.CausePause, nil, during(waited.From, waited.To, false), 0
+	}
+	c.add(fault, n)
+	return true
+}
+
+// gather finds who took part: the voters that a candidate asked, or else all nodes of that kind.
+func (c *cut) gather(cluster []roster.NodeIndex) {
+	c.members, c.failed, c.at = ends(c.all), map[pair]bool{}, c.fresh[0].First
+	for _, b := range c.all {
+		if c.failed[pairOf(b.Link)] = true; b.First.Sub(c.fresh[0].First) < noticed {
+			c.at = max(c.at, b.First)
+		}
+	}
+	var others []roster.NodeIndex
+	for _, b := range c.all[:min(len(c.all), threshold.MaxVoters)] {
+		others = append(others, b.voters...)
+	}
+	if len(others) == 0 {
+		others = slices.DeleteFunc(slices.Clone(cluster), func(n roster.NodeIndex) bool { return c.Nodes.Nodes[n].Kind != c.Nodes.Nodes[c.members[0]].Kind })
+	}
+	slices.Sort(others)
+	for _, n := range slices.Compact(others) {
+		if len(c.members) > threshold.MaxVoters || slices.Contains(c.members, n) {
+			continue
+		}
+		if _, gone := c.absent[n].Open(c.at+threshold.TooLate, c.fresh[0].Begun); gone || c.before(n, c.at) {
+			c.missing++
+		} else {
+			c.members = append(c.members, n)
+		}
+	}
+}
+
+// window returns the time in which a working link tells what kind of cut it was. Later the links come back one by one, as TCP retries.
+func (c *cut) window() corrected.Span {
+	within := corrected.Span{From: c.at, To: c.at + noticed}
+	for _, b := range c.fresh {
+		if !b.Open {
+			within.To = min(within.To, max(c.at, b.Until-threshold.TooLate))
+		}
+	}
+	return corrected.Span{From: within.From - threshold.ReorderWindow, To: within.To + threshold.PromptRead}
+}
+
+// sides returns the sides of a partition, the largest first, or one side if the failures do not divide the members. Nothing need be
+// known of some pairs, if most failed, every member lost somebody, and no working link crosses.
+func (c *cut) sides() [][]roster.NodeIndex {
+	sides := c.components(func(p pair) bool { return !c.failed[p] })
+	if len(sides) > 1 {
+		return sides
+	}
+	sides = c.components(func(p pair) bool { // both lost the same node
+		return slices.ContainsFunc(c.members, func(n roster.NodeIndex) bool {
+			return c.failed[pairOf(evidence.Link{From: p[0], To: n})] && c.failed[pairOf(evidence.Link{From: p[1], To: n})]
+		})
+	})
+	if len(sides) != 2 || 2*len(c.failed) <= len(sides[0])*len(sides[1]) || len(ends(c.all)) < len(c.members) {
+		return nil
+	}
+	for _, a := range sides[0] {
+		for _, b := range sides[1] {
+			if p := pairOf(evidence.Link{From: a, To: b}); !c.failed[p] && c.works(p, c.window()) {
+				return nil
+			}
+		}
+	}
+	return sides
+}
+
+// partitions takes up each smaller side that has newly lost the largest one, and returns the failures within sides.
+func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*Failure) {
+	// Of equal sides either may be the smaller one, if there are more of them, or members that did not run.
+	tie := len(sides[0]) == len(sides[1])
+	if tie && (len(sides) > 2 || c.missing > 0) {
+		c.unknown(c.fresh)
+		return nil
+	}
+	if b := c.fresh[0]; tie && slices.Contains(sides[0], b.From) == (b.Sign == evidence.UnreadCall) { // the side that noticed first counts as cut off
+		sides[0], sides[1] = sides[1], sides[0]
+	}
+	crossing := make([][]*Failure, len(sides))
+	for _, b := range c.fresh {
+		if from, to := sideOf(sides, b.From), sideOf(sides, b.To); from == to {
+			rest = append(rest, b)
+		} else if min(from, to) == 0 {
+			crossing[max(from, to)] = append(crossing[max(from, to)], b)
+		}
+	}
+	for i, side := range sides {
+		switch {
+		case len(crossing[i]) == 0:
+		case !slices.ContainsFunc(side, c.silent) && slices.ContainsFunc(crossing[i], c.proven) && !slices.ContainsFunc(crossing[i], c.coincidence):
+			fault := c.fault(report.CausePartition, crossing[i])
+			fault.Others = c.ids(sides[0])
+			c.add(fault, side...)
+		default:
+			c.unknown(crossing[i], side...)
+		}
+	}
+	return rest
+}
+
+// proven reports whether a failure is the network's: both of its ends ran.
+func (c *cut) proven(b *Failure) bool { return b.sure() && !c.silent(b.From) && !c.silent(b.To) }
+
+// coincidence reports whether a failure may have a cause of its own. A leader that had lost one follower long before steps down as soon as
+// the other one is slow, so that counts only where the logs show the beginning of the cut.
+func (c *cut) coincidence(b *Failure) bool {
+	return b.Counts[evidence.MissedQuorum] == b.count() && c.silent(b.From) &&
+		!slices.ContainsFunc(c.fresh, func(o *Failure) bool { return o.Counts[evidence.MissedLeader] > 0 })
+}
+
+// silent reports whether nothing demonstrates that a node ran before the first of its links was back. A node ran if another one heard from
+// it, and a leader ran if a follower that ran did not give it up.
+func (c *cut) silent(n roster.NodeIndex) bool {
+	var first *Failure
+	for _, b := range slices.Backward(c.all) {
+		if first != nil && b.First < c.fresh[0].First { // that it ran in an older failure says nothing of this cut
+			break
+		}
+		if (b.From == n || b.To == n) && (first == nil || !b.Open && (first.Open || b.Until < first.Until) || b.Open && first.Open && b.Until > first.Until) {
+			first = b
+		}
+	}
+	if first == nil || c.ran(n, first) {
+		return false
+	}
+	within := corrected.Span{From: first.First.Add(c.Evidence.Timeout(n)), To: first.Until - threshold.TooLate}
+	return !slices.ContainsFunc(c.members, func(other roster.NodeIndex) bool {
+		leader, _ := c.Evidence.Follows(other, first.First)
+		heard, ok := c.Evidence.Heard(evidence.Link{From: n, To: other}, within.From)
+		return leader == n && c.Evidence.Acted(other, within) || ok && heard.At < within.To && c.Evidence.Acted(other, corrected.Span{From: first.First, To: heard.At - threshold.TooLate})
+	})
+}
+
+// unknown takes up failures that several causes fit. Unless they are given, its nodes are the ends of the links.
+func (c *cut) unknown(failures []*Failure, nodes ...roster.NodeIndex) {
+	woke := func(n roster.NodeIndex, at corrected.Time) bool {
+		_, ok := c.absent[n].Open(at, at-threshold.PromptRead)
+		return ok
+	}
+	// One that ended as a node resumed shows that its pause was longer than is known.
+	if !slices.ContainsFunc(failures, func(b *Failure) bool { return b.Open || !woke(b.From, b.Until) && !woke(b.To, b.Until) }) {
+		return
+	}
+	fault, all := c.fault(report.CauseUnknown, failures), ends(failures)
+	if len(nodes) == 0 {
+		nodes, fault.Candidates = all, []report.CauseKind{report.CauseLink}
+	}
+	fault.Candidates = append(fault.Candidates, report.CausePartition)
+	if len(all) > threshold.MaxVoters || slices.ContainsFunc(all, c.silent) {
+		fault.Candidates = append(fault.Candidates, report.CausePause)
+	}
+	if slices.ContainsFunc(all, func(n roster.NodeIndex) bool { return !c.Evidence.Covers(n, fault.to()) }) {
+		fault.Candidates = append(fault.Candidates, report.CauseCrash)
+	}
+	c.add(fault, nodes...)
+}
+
+// fault makes a fault of failures. It ends when the first link is back; the others follow as TCP retries.
+func (c *cut) fault(kind report.CauseKind, failures []*Failure) Fault {
+	fault := Fault{Kind: kind, recurs: flaps}
+	from, last, back := failures[0].Begun, corrected.Time(0), corrected.Time(timeline.Forever)
+	for _, b := range failures {
+		from, last = min(from, b.Begun), max(last, b.Until)
+		if len(fault.Failures) < threshold.MaxNames {
+			fault.Failures, fault.Refs = append(fault.Failures, *b), append(fault.Refs, b.Refs...)
+		}
+		if !b.Open && (b.sure() || kind != report.CausePartition) {
+			back = min(back, b.Until)
+		}
+	}
+	if kind != report.CausePartition && back < last {
+		back = last
+	}
+	fault.Spans = during(from, min(back, last), back == timeline.Forever)
+	return fault
+}
+
+func (c *cut) components(joins func(pair) bool) [][]roster.NodeIndex {
+	return components(c.members, func(a, b roster.NodeIndex) bool { return joins(pair{min(a, b), max(a, b)}) })
+}
+
+// components divides nodes into those that a relation joins, the largest first.
+func components[N cmp.Ordered](nodes []N, joins func(a, b N) bool) (all [][]N) {
+	left := slices.Sorted(slices.Values(nodes))
+	for len(left) > 0 {
+		side := []N{left[0]}
+		left = left[1:]
+		for i := 0; i < len(side); i++ {
+			left = slices.DeleteFunc(left, func(n N) bool {
+				joined := joins(side[i], n)
+				if joined {
+					side = append(side, n)
+				}
+				return joined
+			})
+		}
+		all = append(all, side)
+	}
+	slices.SortStableFunc(all, func(a, b []N) int { return len(b) - len(a) })
+	return all
+}
+
+func sideOf(sides [][]roster.NodeIndex, n roster.NodeIndex) int {
+	return slices.IndexFunc(sides, func(side []roster.NodeIndex) bool { return slices.Contains(side, n) })
+}
+
+// ends returns the nodes of some failures, sorted.
+func ends(failures []*Failure) (all []roster.NodeIndex) {
+	for _, b := range failures {
+		all = append(all, b.From, b.To)
+	}
+	slices.Sort(all)
+	return slices.Compact(all)
+}
+
+func sortedLinks(links [][2]string) [][2]string {
+	slices.SortFunc(links, func(a, b [2]string) int { return slices.Compare(a[:], b[:]) })
+	return slices.Compact(links)
+}

@@ -1,0 +1,254 @@
+package evidence
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/text"
+)
+
+// replicated is how many entries a log must be ahead to have grown while a candidate heard nothing. Fewer may have been under way.
+const replicated = 8
+
+// gatherer reads the facts once, in order.
+type gatherer struct {
+	*Record
+	reigns   map[election.Replica][]election.Leadership // by their beginnings
+	replicas map[election.Replica]*replica
+	calls    []call
+	ahead    []*timeline.Fact // votes of those whose log is far ahead of the candidate's
+}
+
+// replica is a node's part in a raft group, as far as the facts have been read.
+type replica struct {
+	leader roster.NodeIndex // the last that it followed
+	urged  corrected.Time   // when that told it to campaign
+	missed corrected.Time   // when it last gave it up
+	call   int              // 1 + its last one
+}
+
+// call is a request for votes.
+type call struct {
+	stands *timeline.Fact
+	voters []roster.NodeIndex
+	named  bool // its own lines name the voters; else they are those of the call before
+}
+
+func newGatherer(r *Record, reigns []election.Leadership) *gatherer {
+	g := &gatherer{Record: r, reigns: map[election.Replica][]election.Leadership{}, replicas: map[election.Replica]*replica{}}
+	for _, l := range reigns {
+		who := election.Replica{Node: l.Node, Group: l.Group}
+		g.reigns[who] = append(g.reigns[who], l)
+	}
+	return g
+}
+
+func (g *gatherer) take(f *timeline.Fact) {
+	if timeline.IsRaft(f.Kind) || f.Kind == text.Urged {
+		g.raft(f)
+	}
+	if cluster := g.roster.Nodes[f.Node].Cluster; f.Kind == text.Start {
+		g.timeouts[cluster] = max(g.timeouts[cluster], f.Statement.Length)
+		g.follow(f, roster.None)
+	}
+	if f.Peer == roster.None || f.Peer == f.Node {
+		return
+	}
+	link, of := Link{f.Peer, f.Node}, &g.roster.Nodes[f.Peer]
+	missed := timeline.MissesPeer(f) || f.Kind == text.HangsUp
+	if k := len(of.Incarnations); (missed || timeline.ShowsPeerRan(f)) && (k > 1 || k == 1 && f.Raw > of.Last-threshold.StartupTime) { // else it ran on
+		g.nodes[f.Peer].opinions = append(g.nodes[f.Peer].opinions, opinion{Contact{f.At, f.Ref}, missed})
+	}
+	if f.Kind == text.HearsVote {
+		g.contact(link.Reverse(), f)
+	}
+	// A Kudu node also names the leader that it has on its disk, long after it last heard of it.
+	if timeline.ShowsPeerRan(f) && (f.Kind != text.LeaderIs || g.roster.Nodes[f.Node].Profile.FollowersLogLeader) {
+		g.contact(link, f)
+	}
+	g.failure(link, f)
+}
+
+func (g *gatherer) contact(l Link, f *timeline.Fact) {
+	if all := g.contacts[l]; len(all) == 0 || f.Kind == text.PeerUp || f.At.Sub(all[len(all)-1].At) > threshold.ReorderWindow {
+		g.contacts[l] = append(all, Contact{f.At, f.Ref})
+	}
+	if p := &g.roster.Nodes[l.From]; p.HasLines && f.Kind != text.LeaderIs && f.At.Sub(g.clocks.Corrected(l.From, p.Last)) > threshold.LinesAfterStop {
+		g.nodes[l.From].outlived = g.nodes[l.From].outlived || f.Kind == text.HearsVote || f.Kind == text.PeerUp
+	}
+}
+
+// failure takes in a line in which a node says that it does not hear a peer.
+func (g *gatherer) failure(l Link, f *timeline.Fact) {
+	profile, reason := &g.roster.Nodes[f.Node].Profile, f.Statement.Reason
+	loss := Loss{Link: l, At: f.At, Begun: f.At, Since: f.At - threshold.LateReport, Ref: f.Ref,
+		Closed: reason == text.ReasonConnectionEnded || reason == text.ReasonDialRefused || reason == text.ReasonCallRefused}
+	switch down, _ := timeline.MarksPeer(f); {
+	case reason == text.ReasonShutdown && (f.Kind == text.PeerDown || f.Kind == text.Phase):
+		loss.Sign, loss.Announced = MarkedDown, true
+	case down && f.Kind == text.PeerDown:
+		loss.Sign = MarkedDown
+	case down:
+		loss.Sign, loss.Since = BrokenStream, f.At.Add(-profile.Timeouts.Stream)
+		if reason == text.ReasonReadTimeout {
+			loss.Begun = loss.Since.Add(profile.Timeouts.StreamHeartbeat)
+		}
+	case f.Kind == text.Unreachable && (profile.PeerStreams || profile.RepeatsFailures && reason != text.NoReason): // else the peer answered, with an error
+		loss.Sign, loss.Begun = FailedCall, f.At.Add(-min(max(0, f.Statement.Length), threshold.LateReport))
+		if profile.PeerStreams && !loss.Closed { // it does not say how long it waited
+			loss.Begun -= threshold.TooLate
+		}
+	default:
+		return
+	}
+	g.Losses = append(g.Losses, loss)
+}
+
+// raft takes in whom a member follows, and whom it asks for votes.
+func (g *gatherer) raft(f *timeline.Fact) {
+	who, st := election.Replica{Node: f.Node, Group: f.Statement.Group}, f.Statement
+	if g.replicas[who] == nil {
+		g.replicas[who] = &replica{leader: roster.None}
+	}
+	r := g.replicas[who]
+	g.nodes[f.Node].votes = true
+	switch f.Kind {
+	case text.Urged:
+		r.urged = f.At
+	case text.LeaderIs:
+		if g.follow(f, f.Peer); f.Peer != roster.None {
+			r.leader = f.Peer
+		}
+	case text.Votes:
+		if st.Ahead >= replicated {
+			g.ahead = append(g.ahead, f)
+		}
+		if st.Won && f.Peer != f.Node && f.Peer != r.leader {
+			g.gaveUp(f, r, r.leader)
+		}
+	case text.Stands:
+		g.stands(f, r)
+	case text.AsksVotes:
+		if r.call > 0 {
+			g.asks(&g.calls[r.call-1], f)
+		}
+	case text.Decided:
+		for _, id := range election.BoundedVoters(st.Yes) {
+			if v, ok := g.roster.Index[id]; ok && v != f.Node {
+				g.contact(Link{f.Node, v}, f)
+				g.contact(Link{v, f.Node}, f)
+			}
+		}
+	case text.StepsDown:
+		if election.Resigns(f) && r.call > 0 && len(g.calls[r.call-1].voters) == 2 {
+			voters, begun := g.calls[r.call-1].voters, f.At.Add(-g.Timeout(f.Node))
+			for _, v := range voters {
+				g.Losses = append(g.Losses, Loss{Link: Link{v, f.Node}, Sign: MissedQuorum, At: f.At, Begun: begun, Since: f.At.Add(-g.Patience(f.Node)), Ref: f.Ref, Voters: voters})
+			}
+		}
+	}
+}
+
+func (g *gatherer) follow(f *timeline.Fact, leader roster.NodeIndex) {
+	if leader == f.Node {
+		leader = roster.None
+	}
+	if p := &g.nodes[f.Node]; g.roster.Nodes[f.Node].Profile.FollowersLogLeader && (len(p.follows) == 0 || p.follows[len(p.follows)-1].leader != leader) {
+		p.follows = append(p.follows, following{f.At, leader})
+	}
+}
+
+func (g *gatherer) stands(f *timeline.Fact, r *replica) {
+	c := call{stands: f}
+	if r.call > 0 {
+		before := &g.calls[r.call-1]
+		if c.voters = before.voters; !before.named && f.At.Sub(before.stands.At) < 2*threshold.ReorderWindow { // Kudu writes two lines
+			return
+		}
+	}
+	g.calls, g.nodes[f.Node].calls = append(g.calls, c), append(g.nodes[f.Node].calls, f.At)
+	r.call = len(g.calls)
+	switch {
+	case f.At.Sub(r.urged) < threshold.TooLate:
+	case g.roster.Nodes[f.Node].Profile.NamesLostLeader:
+		g.gaveUp(f, r, f.Peer)
+	default:
+		g.gaveUp(f, r, r.leader)
+	}
+}
+
+func (g *gatherer) asks(c *call, f *timeline.Fact) {
+	if !c.named {
+		c.voters, c.named = nil, true
+	}
+	for _, id := range election.BoundedVoters(f.Statement.Yes) {
+		if v, ok := g.roster.Index[id]; ok && v != f.Node && len(c.voters) < threshold.MaxVoters && !slices.Contains(c.voters, v) {
+			c.voters = append(c.voters, v)
+		}
+	}
+}
+
+// gaveUp takes in that a member campaigns or votes for another. That is a loss if its leader still led, and did not hear of it at once.
+// Tablets are left out: a replica that was removed from one campaigns until it is told.
+func (g *gatherer) gaveUp(f *timeline.Fact, r *replica, leader roster.NodeIndex) {
+	if g.follow(f, roster.None); f.At.Sub(r.missed) < threshold.PromptRead { // a pre-election and its election are one
+		return
+	}
+	r.missed = f.At
+	all := g.reigns[election.Replica{Node: leader, Group: f.Statement.Group}]
+	i, _ := slices.BinarySearchFunc(all, f.At, func(l election.Leadership, at corrected.Time) int { return cmp.Compare(l.From, at) })
+	if i == 0 || leader == f.Node || check.OfGroup(timeline.GroupOf(f.Statement.Group)) != "" {
+		return
+	}
+	reign, latest, timeout := all[i-1], f.At.Add(f.Blur()), g.Timeout(f.Node)
+	ledOn := latest+threshold.TooLate < reign.To || reign.Resigned && latest.Sub(reign.To) < timeout*8/10
+	if ledOn && latest.Sub(reign.From) >= timeout {
+		g.Losses = append(g.Losses, Loss{Link: Link{leader, f.Node}, Sign: MissedLeader, At: f.At, Begun: f.At.Add(-timeout), Since: f.At.Add(-g.Patience(f.Node)), Ref: f.Ref})
+	}
+}
+
+// finish adds what only the later facts decide.
+func (g *gatherer) finish() {
+	for _, c := range g.calls {
+		f := c.stands
+		for _, v := range c.voters {
+			if l := (Link{f.Node, v}); g.nodes[v].votes && g.Covers(v, f.At) && g.unread(l, f) {
+				g.Losses = append(g.Losses, Loss{Link: l, Sign: UnreadCall, At: f.At, Begun: f.At, Since: f.At, Ref: f.Ref, Voters: c.voters})
+			}
+		}
+	}
+	slices.SortStableFunc(g.Losses, func(a, b Loss) int { return cmp.Compare(a.At, b.At) })
+	// A leader that wakes may append many waiting requests before it reads a call, so it takes two such logs to show replication.
+	for i, f := range g.ahead {
+		near := g.ahead[max(0, i-threshold.MaxVoters):min(len(g.ahead), i+threshold.MaxVoters)]
+		if p := &g.nodes[f.Node]; !numeric.AnyBetween(p.grew, f.At-threshold.WakeWindow, f.At) && slices.ContainsFunc(near, func(o *timeline.Fact) bool {
+			return o.Node != f.Node && max(o.At.Sub(f.At), f.At.Sub(o.At)) < threshold.ClusterRestart
+		}) {
+			p.grew = append(p.grew, f.At)
+		}
+	}
+}
+
+// unread reports whether a voter shows no sign of a call, however far the clocks and the rounding of stamps may be off.
+func (g *gatherer) unread(l Link, stands *timeline.Fact) bool {
+	const coarse = 1_000_000
+	window := corrected.Span{From: stands.At - threshold.ReorderWindow, To: stands.At.Add(stands.Blur() + 2*threshold.PromptRead)}
+	if g.heardWithin(l, window) {
+		return false
+	}
+	off, known := g.clocks.Apart(l.From, stands.At, l.To, stands.At)
+	if !known {
+		off = threshold.PromptRead
+	}
+	if stands.Blur() > 0 {
+		window.From -= coarse
+	}
+	return !g.heardWithin(l, corrected.Span{From: window.From.Add(-off), To: window.To.Add(off)})
+}
