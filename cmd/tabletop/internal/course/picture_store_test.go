@@ -100,3 +100,8 @@ func TestARemarkWithoutRoomAtItsNodeStandsAboveTheLog(t *testing.T) {
 	m := l.toStop(l.model(), 11)
 	assert.Subset(t, pictureOf(m, draw.Point{X: 1024, Y: 384}).words(), []string{"Suspended 2 s", "Clock stands still", "Slow disk: 200 ms a sync"})
 }
+
+func TestAPhoneShowsTheEntriesInWhichFiveLogsDiffer(t *testing.T) {
+	l := store(t, "five")
+	assert.Subset(t, pictureOf(l.toStop(l.model(), 2), draw.Point{X: 390, Y: 550}).words(), []string{"x = 1", "x = 2", "x = 3", "no-op"})
+}

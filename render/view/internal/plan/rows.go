@@ -171,7 +171,7 @@ func (p *Plan) withValues(s Spot) Spot {
 	const column, least, below, large = 92, 330, 26, 52
 	switch {
 	case p.Values == ValuesAlone:
-		if s.Values = s.Panel; s.Status.Min.X == s.Panel.Min.X && p.wide() && s.Band.Dy() >= large+2*below { // level with its node, like the others'
+		if s.Values = s.Panel; s.Status.Min.X == s.Panel.Min.X && (p.wide() || len(p.Members) == 1) && s.Band.Dy() >= large+2*below { // level with its node, like the others'
 			s.Status = between(s.Status.Min.X, s.Band.Min.Y, s.Status.Max.X, s.At.Y-large/2)
 			s.Values.Min.Y, s.Values.Max.Y = s.At.Y-large/2, s.At.Y+large/2
 		}
@@ -180,6 +180,8 @@ func (p *Plan) withValues(s Spot) Spot {
 		s.Values = between(s.Panel.Max.X-column, s.Band.Min.Y+4, s.Panel.Max.X, s.Band.Max.Y-4)
 		s.Panel.Max.X = s.Values.Min.X - 16
 		s.Status.Max.X = min(s.Status.Max.X, s.Panel.Max.X)
+	case len(p.Members) > 3: // a second line of the log matters more
+		s.Panel.Min.Y, s.Panel.Max.Y = s.Panel.Min.Y-2, s.Band.Max.Y
 	case s.Panel.Dy() >= 2*below+4:
 		s.Values = between(s.Panel.Min.X, s.Panel.Max.Y-below, s.Panel.Max.X, s.Panel.Max.Y)
 		s.Panel.Max.Y -= below + 2
