@@ -69,7 +69,7 @@ func subcommands() []subcommand {
 				"ndjson: the trace, which \"tabletop run\" and the page can read.",
 				"sheet: all stops of a lesson as one PNG, to look over before a class.",
 				"ticket: the incident in logs as Markdown, with its evidence and what would have helped.\n" +
-				"shiviz, perfetto: the trace for bestchai.bitbucket.io/shiviz or ui.perfetto.dev.",
+					"shiviz, perfetto: the trace for bestchai.bitbucket.io/shiviz or ui.perfetto.dev.",
 				"The input is given as for run or replay. --variant, --seed and --set apply to scenes; " +
 					"--cluster, --year, --zone, --since and --until apply to logs.",
 			}},
