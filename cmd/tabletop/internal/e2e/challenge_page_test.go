@@ -16,7 +16,7 @@ func (p person) ask(node, verb string, fields ...string) {
 	p.t.Helper()
 	x, y := p.nodeOnStage(node)
 	p.stroke([2]float64{x, y})
-	for _, submenu := range []string{"Links", "More"} {
+	for _, submenu := range []string{"Links", "More", "Disk and clock", "Clock"} {
 		if item := fmt.Sprintf("#menu [data-key=%q]", submenu); p.is(fmt.Sprintf(`!document.querySelector("#menu [data-verb=%s]") && !!document.querySelector(%q)`, verb, item)) {
 			p.press(item)
 		}
@@ -84,6 +84,17 @@ func TestChallengesByClicks(t *testing.T) {
 				p.ask("client", "insert", "", "", node)
 				p.waits(3)
 			}
+		}},
+		{"challenge-lose-leader", func(p person) {
+			p.ask("A", "stall-disk")
+			p.ask("client", "put")
+			p.waits(3)
+		}},
+		{"challenge-stale-lease", func(p person) {
+			p.ask("A", "clock-rate", "1%")
+			p.ask("A", "split")
+			p.request("create-table", p.stepTo("term 2 and serves")[:1])
+			p.request("open-table", "A")
 		}},
 	}, 5) {
 		t.Run(c.scene, func(t *testing.T) {

@@ -1,0 +1,65 @@
+package e2e
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+// walk goes from the start of the open lesson to its closing card. It answers each question, and gives each turn at its node.
+func (p person) walk(want *scenes.Run) {
+	p.t.Helper()
+	p.press("#step")
+	for i, stop := range want.Stops {
+		p.until(fmt.Sprintf(`tabletop.state().step === %d && !tabletop.state().moving`, i+1))
+		p.sees("#caption", stop.Caption)
+		if q := stop.Question; q != nil {
+			p.press(fmt.Sprintf("#ask label:nth-of-type(%d)", q.Answer+1))
+		}
+		p.shot(fmt.Sprintf("%s-%d", want.Scene.ID, i+1))
+		if stop.Turn == nil {
+			p.press("#step")
+			continue
+		}
+		p.sees("#turn", stop.Turn.Text)
+		var marked []string
+		p.run(chromedp.Evaluate(`tabletop.state().turn.nodes`, &marked))
+		require.NotEmpty(p.t, marked, stop.Turn.Text)
+		p.stroke(p.place(marked[0]))
+		p.sees("#menu button", "your turn")
+		p.press("#menu button")
+	}
+	p.sees("#closing", want.Scene.Remember[0])
+	p.holds(fmt.Sprintf(`tabletop.state().trace_hash === %q`, want.Hash))
+}
+
+func TestTheFailureLessonsByClicks(t *testing.T) {
+	t.Parallel()
+	for _, id := range sampled([]string{"why-replicate", "raft-figure-8", "etcd-rejoin", "etcd-flaky-link", "raft-livelock", "etcd-slow-disk", "lease-clock"}, 7) {
+		t.Run(id, func(t *testing.T) {
+			sc, err := scenes.Find(id)
+			require.NoError(t, err)
+			p := learner(t, "#scene="+id, 1280, 720)
+			p.walk(ran(t, sc, scenes.Options{}))
+			p.shot(id + "-closing")
+			p.accessible()
+
+			cure := sc.Variants[1+slices.IndexFunc(sc.Variants[1:], func(v scenes.Variant) bool { return v.Linearizable })]
+			p.press(fmt.Sprintf("[data-variant=%q]", cure.ID))
+			p.until(fmt.Sprintf(`tabletop.state().variant === %q`, cure.ID))
+			p.press("#onward button")
+			if sc.Recording != "" {
+				p.press("#closing .recording a")
+				p.shows(sc.Recording)
+				p.press("#step")
+				p.sees("#caption", "is elected in term 2")
+			}
+			p.quiet()
+		})
+	}
+}
