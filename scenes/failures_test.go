@@ -126,10 +126,10 @@ func TestWhatTheFailureLessonsPredict(t *testing.T) {
 		{"challenge-lose-leader", "default", "a slow clock solves it",
 			"mark start", "clock-rate A 1\nwait 10s", "elections 1 since start", 100, 100},
 		{"challenge-stale-lease", "default", "the last hint solves it",
-			"wait 1s", "clock-rate A 1\nwait 0s to 500ms\nsplit A\nwait 15s\ncreate-table orders masters=B,C\nwait 5s\nopen-table orders masters=A\nwait 1s",
+			"wait 1s", "clock-rate A 1\nwait 0s to 5s\nsplit A\nwait 1m\ncreate-table orders masters=B,C\nwait 5s\nopen-table orders masters=A\nwait 1s",
 			"wrong-answer", 100, 100},
 		{"challenge-stale-lease", "default", "a cut alone does not",
-			"wait 1s", "mark cut\nsplit A\nstop ready leader since cut\ncaption Elected.\ncreate-table orders masters=B,C\nwait 20ms\n" +
+			"wait 1s", "mark cut\nsplit A\nstop ready leader since cut within 2m\ncaption Elected.\ncreate-table orders masters=B,C\nwait 20ms\n" +
 				"may-time-out open-table orders masters=A within=2s\nwait 3s", "wrong-answer", 0, 0},
 	} {
 		t.Run(c.scene+": "+c.claim, func(t *testing.T) {

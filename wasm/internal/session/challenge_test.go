@@ -31,8 +31,8 @@ func attempts() map[string]struct{ solves, misses []string } {
 			[]string{"stall-disk A 3s", "put x 1", "4s"},
 			[]string{"stall-disk A 3s", "10s", "stall-disk A 0s", "slow-disk A 500ms", "put x 1", "10s"}},
 		"challenge-stale-lease": {
-			[]string{"clock-rate A 1", "split A", "10s", "create-table t masters=B,C", "1s", "open-table t masters=A", "1s"},
-			[]string{"pause A", "split A", "10s", "create-table t masters=B,C", "1s", "resume A", "open-table t masters=A", "5s"}},
+			[]string{"clock-rate A 1", "4s", "split A", "20s", "create-table t masters=B,C", "1s", "open-table t masters=A", "1s"},
+			[]string{"pause A", "split A", "20s", "create-table t masters=B,C", "1s", "resume A", "open-table t masters=A", "5s"}},
 		"challenge-both-writes": {
 			[]string{"forget node1 node4", "partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"},
 			[]string{"partition node4 node2", "partition node1 node3", "insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"}},

@@ -16,7 +16,7 @@ func (p person) ask(node, verb string, fields ...string) {
 	p.t.Helper()
 	x, y := p.nodeOnStage(node)
 	p.stroke([2]float64{x, y})
-	for _, submenu := range []string{"Links", "More", "Disk and clock", "Clock"} {
+	for _, submenu := range []string{"Disk and clock", "Clock", "Links", "More"} {
 		if item := fmt.Sprintf("#menu [data-key=%q]", submenu); p.is(fmt.Sprintf(`!document.querySelector("#menu [data-verb=%s]") && !!document.querySelector(%q)`, verb, item)) {
 			p.press(item)
 		}

@@ -47,12 +47,12 @@ func TestTheFailureLessonsByClicks(t *testing.T) {
 			p := learner(t, "#scene="+id, 1280, 720)
 			p.walk(ran(t, sc, scenes.Options{}))
 			p.shot(id + "-closing")
-			p.accessible()
 
 			cure := sc.Variants[1+slices.IndexFunc(sc.Variants[1:], func(v scenes.Variant) bool { return v.Linearizable })]
 			p.press(fmt.Sprintf("[data-variant=%q]", cure.ID))
 			p.until(fmt.Sprintf(`tabletop.state().variant === %q`, cure.ID))
 			p.press("#onward button")
+			p.sees("#closing", cure.Text)
 			if sc.Recording != "" {
 				p.press("#closing .recording a")
 				p.shows(sc.Recording)
@@ -60,6 +60,7 @@ func TestTheFailureLessonsByClicks(t *testing.T) {
 				p.sees("#caption", "is elected in term 2")
 			}
 			p.quiet()
+			p.accessible()
 		})
 	}
 }
