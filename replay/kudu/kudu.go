@@ -259,7 +259,7 @@ func (p *parser) tracedError() []byte {
 	if string(p.h.msg) != failedNegotiation {
 		return nil
 	}
-	_, rest, _ := bytes.Cut(p.body(), []byte("complete: "))
+	_, rest, _ := bytes.Cut(p.body(), []byte("mplete: ")) // of "Negotiation complete": a search halts at each first letter
 	line, _, _ := bytes.Cut(rest, []byte{'\n'})
 	return bytes.TrimSpace(line)
 }
@@ -363,6 +363,9 @@ func (p *parser) note(peer string, words []byte) {
 func (p *parser) body() []byte {
 	if !p.last {
 		return nil
+	}
+	if known := p.behind - p.scan.Behind(); known > 0 { // it was asked for before
+		return p.scan.Ahead()[:known]
 	}
 	if len(p.prefix) == 0 {
 		body := p.scan.Body(p.headers.begins)
