@@ -19,7 +19,7 @@ func TestWhatLogsStateIsTold(t *testing.T) {
 		"stated-cause/kudu-negotiation":  {"ts1 could not reach 192.0.2.1:7051: unable to find SASL plugin: GSSAPI", "!not explained"},
 		"stated-cause/cluster-id":        {"m1 and m2 have different cluster ids and refuse each other", "!not explained"},
 		"stated-cause/k3s-nospace":       {"NOSPACE", "defragmenting freed nothing"},
-		"stated-cause/cannot-publish":    {"m1 could not join its cluster for at least 28 s, and served no client", "!not explained"},
+		"stated-cause/cannot-publish":    {"m1 could not join its cluster for at least 28 s, and served no client", "!not explained", "!stopped running"},
 		"stated-cause/cassandra-startup": {"failed to start: A node with address /192.0.2.7 already exists"},
 		"wrong-count/dropped-writes":     {"40000 MUTATION messages were dropped in 20 s"},
 		"wrong-count/slow-operations":    {"1000 slow operations in 20 s, in 4 reports"},

@@ -65,7 +65,7 @@ func (c *cluster) causeWords(n *incident) string {
 		words = who + were + " paused" + long
 	case k.Kind == report.CauseShutdown:
 		words = who + were + " shut down in order" + c.howLongDown(n)
-	case k.Reason != "":
+	case k.Reason != "" && (k.Kind != report.CauseUnknown || len(k.Candidates) > 0): // else the reason is a symptom of a node that runs
 		words = who + " stopped running" + c.howLongDown(n) + ": " + k.Reason
 	case k.Kind == report.CauseCrash:
 		words = who + " crashed or" + were + " killed" + c.howLongDown(n)
