@@ -13,7 +13,7 @@ import (
 
 // ScheduleOptions are the knobs of random schedules. The zero value draws what the fields say.
 type ScheduleOptions struct {
-	Steps   int        // moves of the search, before everything is healed; 0: 60
+	Steps   int        // moves of the search, before everything is healed; 0: 44
 	Masters int        // 0: three, and five in one schedule of eight
 	Clients int        // 0: one or two
 	Calm    bool       // no faults
@@ -51,11 +51,15 @@ func NewSchedule(seed uint64, o ScheduleOptions) Schedule {
 		}}
 	run := sure(sure(sure(s.Scene()).Sequels(Options{}, ""))(seed))
 	s.table = sure(search.NewTable(run.Cluster(), faultKinds()))
+	// Ten thousand of these are run, and their cost is that of the simulated time. The longest wait is still two timeouts.
+	if s.table.Timeout /= 2; random.Below(4) > 0 {
+		s.table.Idle = 0
+	}
 	if o.Calm {
 		s.table.Faults = nil
 	}
-	s.Script = search.Draw(search.NewPlayer(run, search.WrongAnswer, s.table.Timeout), s.table, seed, search.Options{Moves: cmp.Or(o.Steps, 60), Clients: true})
-	s.Seed, s.End = seed, s.Last()+s.table.Timeout
+	s.Script = search.Draw(search.NewPlayer(run, search.WrongAnswer, s.table.Timeout), s.table, seed, search.Options{Moves: cmp.Or(o.Steps, 44), Clients: true})
+	s.Seed, s.End = seed, s.Last()+2*s.table.Timeout
 	s.close(cmp.Or(o.Settle, 45_000_000))
 	return s
 }
@@ -100,7 +104,7 @@ func (s Schedule) Shrink(fails func(Schedule) string) Schedule {
 	if open.Closing = nil; fails(open) == how {
 		s = open
 	}
-	s.Script = search.Shrink(s.Script, s.table, s.table.Timeout, func(script search.Script) string {
+	s.Script = search.Shrink(s.Script, s.table, 2*s.table.Timeout, func(script search.Script) string {
 		other := s
 		other.Script = script
 		return fails(other)

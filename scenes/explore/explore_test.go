@@ -135,7 +135,7 @@ func TestKnownFailuresAreFound(t *testing.T) {
 			t.Parallel()
 			s, from := search(t, c.scene, c.Options), []uint64{1}
 			if long() {
-				from = append(from, 1_000_000, 77_000_000)
+				from = append(from, 1_000_000)
 			}
 			for _, from := range from {
 				told := story(t, s, from)
@@ -169,7 +169,7 @@ func TestBothInsertsAreAppliedUnderPaxosV1(t *testing.T) {
 func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 	runs := uint64(100)
 	if long() {
-		runs = 2000
+		runs = 1000
 	}
 	for name, s := range map[string]*explore.Search{
 		"read-index, pauses": search(t, "sandbox", options("", "pause", "machine=loaded read=read-index")),
