@@ -9,7 +9,7 @@ import (
 // Assessment is how well a scene fits its incident, and what would have helped.
 type Assessment struct {
 	Fit   Fit
-	Cures []Cure   // none if the fit is poor
+	Cures []Cure   // the cluster as it was, then what helps; none if the fit is poor
 	Notes []string // what the scene rests on
 
 	in      *Incident
@@ -20,7 +20,7 @@ type Assessment struct {
 
 // Runs is how many runs of each variant a table can afford in a browser. A run's cost grows with its length and its clients.
 func (in *Incident) Runs() int {
-	const budget, least, most = 45_000, 10, 200 // in heartbeats and requests that each member handles
+	const budget, least, most = 24_000, 20, 200 // in heartbeats and requests that each member handles
 	work := int(in.End/in.Heartbeat) * (len(in.Members) + 10*len(in.Servers)) / 3
 	for _, l := range in.Workloads {
 		work += 2 * int(in.End/l.Every) * len(in.Members) / 3
@@ -48,6 +48,8 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 		c.Effect = c.against(a.Cures[0])
 		a.Cures = append(a.Cures, c)
 	}
+	order := []Effect{"", Helps, TradeOff, NoChange, Worse}
+	slices.SortStableFunc(a.Cures, func(a, b Cure) int { return slices.Index(order, a.Effect) - slices.Index(order, b.Effect) })
 	return a, nil
 }
 

@@ -43,11 +43,14 @@ func (in *Incident) variants() []variant {
 }
 
 func (in *Incident) readCures() []variant {
-	wrong := in.Recording.WrongAnswers || in.Recording.History && in.expectsWrongAnswer()
+	wrong := in.Recording.WrongAnswers || in.expectsWrongAnswer()
+	if !in.KeyValue && !in.Recording.History { // the assumed client asks a leader that was replaced
+		wrong = in.Recording.LeaderChanged && !in.onlyStops()
+	}
 	index := variant{id: readIndex, settings: "read=read-index", text: "A leader asks a majority before it answers a read.",
 		change: "confirm each read with a majority", cost: "a round trip for each read; needs a change of code", bears: wrong}
 	if in.KeyValue {
-		index.settings, index.change, index.flag, index.cost = "", "linearizable reads", "etcdctl get --consistency=l", "a round trip to a majority for each read"
+		index.settings, index.change, index.flag, index.cost = "", "only linearizable reads", "etcdctl get --consistency=l", "a round trip to a majority for each read"
 		if in.Read == readIndex {
 			index.text = "Every read is confirmed by a majority, as in the default variant."
 		}
@@ -77,7 +80,7 @@ func (in *Incident) electionCures() []variant {
 	}
 	if shorter := was / 2; in.KeyValue && shorter >= 5*shortestHeartbeat {
 		all = append(all, in.timeout("shorter-timeout", "half as long", shorter, "a stall of "+trace.Duration(shorter)+" can start an election",
-			elected && !in.hasVerb("partition") && slices.ContainsFunc(in.Causes, Cause.hitsLeader)))
+			elected && !in.hasVerb("partition", slowDisk, handOver) && slices.ContainsFunc(in.Causes, Cause.hitsLeader)))
 	}
 	return all
 }
@@ -133,6 +136,7 @@ type Effect string
 const (
 	Helps    Effect = "helps"
 	Worse    Effect = "worse"
+	TradeOff Effect = "trade-off" // it helps, but more requests fail or there is no leader for longer
 	NoChange Effect = "no change"
 )
 
@@ -156,6 +160,10 @@ func (c Cure) against(was Cure) Effect {
 	} else if wrong == 0 && was.WrongAnswers > 0 {
 		return NoChange
 	}
-	return [...]Effect{Helps, NoChange, Worse}[1+cmp.Or(wrong, change(c.Failed, was.Failed, 20, 1),
-		change(int(c.Leaderless/1000), int(was.Leaderless/1000), 30, 300), change(c.Elections, was.Elections, 34, 0))]
+	failed, leaderless := change(c.Failed, was.Failed, 20, 1), change(int(c.Leaderless/1000), int(was.Leaderless/1000), 30, 300)
+	first := cmp.Or(wrong, failed, leaderless, change(c.Elections, was.Elections, 34, 0))
+	if first < 0 && max(failed, leaderless) > 0 {
+		return TradeOff
+	}
+	return [...]Effect{Helps, NoChange, Worse}[1+first]
 }

@@ -62,6 +62,9 @@ func (in *Incident) file(c choice) string {
 	s.line("\n-- variants --")
 	for _, v := range in.variants() {
 		s.line("%-15s  %s  %s", v.id, cmp.Or(c.endings[v.id], "clean linearizable"), strings.TrimSpace(v.settings+"  "+v.text))
+		if v.change != "" {
+			s.line("title %s %s", v.id, v.change)
+		}
 	}
 	s.line("\n-- settings --")
 	for _, set := range in.settings(c) {

@@ -15,7 +15,7 @@ type Observed struct {
 	LeaderChanged bool // another member led
 	// Leaderless is the time in which the member elected last was paused or down, or had stepped down.
 	Leaderless trace.Time
-	// Heard counts the campaigns that reached another member during a cut. It tells one bad link from an isolated node.
+	// Heard counts the campaigns that, during a cut, reached a member which the cut does not name. It tells one bad link from an isolated node.
 	Heard        int
 	Failed       []int // requests without a definite answer, by client of the scene
 	WrongAnswers bool
@@ -63,9 +63,9 @@ func (r *reader) observe(w span, faults []fault) (o Observed) {
 // campaignsHeard counts for each candidate the requests that the member read which read most of them. Logs have the answer, and a run
 // has the reading: raft does not answer a request that it ignores. The end of a cut is left out, where TCP delivers what had waited.
 func (r *reader) campaignsHeard(w span, faults []fault) (sum int) {
-	cut := func(at trace.Time) bool {
+	bystander := func(e *trace.Event) bool {
 		return slices.ContainsFunc(faults, func(f fault) bool {
-			return (f.verb == "partition" || f.verb == "split") && f.from < at && at < f.until-r.electionTimeout()
+			return (f.verb == "partition" || f.verb == "split") && !f.touches(e.Node) && f.from < e.At && e.At < f.until-r.electionTimeout()
 		})
 	}
 	t, heard, most := r.trace, map[[2]trace.NodeID]int{}, map[trace.NodeID]int{}
@@ -76,7 +76,7 @@ func (r *reader) campaignsHeard(w span, faults []fault) (sum int) {
 			send := &t.Events[e.Cause]
 			read = send.Kind == trace.Request && slices.Contains([]vocab.MessageKind{vocab.Vote, vocab.PreVote}, vocab.KindOf(t, send))
 		}
-		if pair := [2]trace.NodeID{e.Peer, e.Node}; read && e.Peer != e.Node && cut(e.At) {
+		if pair := [2]trace.NodeID{e.Peer, e.Node}; read && e.Peer != e.Node && bystander(e) {
 			if heard[pair]++; heard[pair] > most[e.Peer] {
 				most[e.Peer], sum = heard[pair], sum+1
 			}

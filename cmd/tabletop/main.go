@@ -65,13 +65,14 @@ func subcommands() []subcommand {
 				"gif: an animation.",
 				"html: the page in one file, which opens at the chosen instant.",
 				"handout: a scene for print, with its notes and answers.",
-				"scene: an incident as a scene file. It covers the most serious finding, or the time from --since to --until.",
+				"scene: an incident as a scene file: the one that hurt clients most, that of --incident, or the time from --since to --until. " +
+					"Its fit and what would have helped are printed.",
 				"ndjson: the trace, which \"tabletop run\" and the page can read.",
 				"sheet: all stops of a lesson as one PNG, to look over before a class.",
-				"ticket: the incident in logs as Markdown, with its evidence and what would have helped.\n" +
-					"shiviz, perfetto: the trace for bestchai.bitbucket.io/shiviz or ui.perfetto.dev.",
+				"ticket: the incident in logs as Markdown, with its evidence and what would have helped.",
+				"shiviz, perfetto: the trace for bestchai.bitbucket.io/shiviz or ui.perfetto.dev.",
 				"The input is given as for run or replay. --variant, --seed and --set apply to scenes; " +
-					"--cluster, --year, --zone, --since and --until apply to logs.",
+					"--cluster, --incident, --year, --zone, --since and --until apply to logs.",
 			}},
 		{"bundle", bundle, "", "Write the static site, and tabletop.html: the same in one file, which opens without a server.", nil},
 		{"bench", benchmark, "[NAME]…", "Run the named benchmarks, or all, and print each figure beside its budget.", nil},

@@ -81,7 +81,7 @@ func (x *excerpt) known(at Time, behind EventID) {
 	for i := range x.of.nodes {
 		n := NodeID(i + 1)
 		state := cursor.Node(n)
-		if !state.Process.Known() && len(state.Groups)+len(state.Cells) == 0 {
+		if x.nodes[n] == 0 || !state.Process.Known() && len(state.Groups)+len(state.Cells) == 0 {
 			continue
 		}
 		x.to.EmitText(Event{Kind: Note, Node: x.nodes[n], Cause: NoEvent, Prov: Inferred}, "as it was before")
@@ -125,7 +125,28 @@ func (x *excerpt) between(from, to Time) (*Trace, []EventID) {
 		x.known(from, first-1)
 	}
 	for id := first; id <= last; id++ {
-		x.event(id)
+		if x.keeps(&t.Events[id]) {
+			x.event(id)
+		}
 	}
 	return x.done()
+}
+
+// WindowOf is Window for some nodes, in their order and with their names. They are found by their ids, and one that the trace lacks
+// stays idle. What happened to other nodes is left out.
+func (t *Trace) WindowOf(nodes []Node, from, to Time) (*Trace, []EventID) {
+	x := t.excerpt(func(Node) bool { return false })
+	for _, n := range nodes {
+		if own, there := t.Lookup(n.ID), x.to.AddNode(n); own != 0 {
+			x.nodes[own] = there
+		}
+	}
+	x.starts(from)
+	x.pinned = true
+	return x.between(from, to)
+}
+
+// keeps reports whether an event is of nodes that the excerpt has.
+func (x *excerpt) keeps(e *Event) bool {
+	return (e.Node == 0 || x.nodes[e.Node] != 0) && (e.Peer == 0 || x.nodes[e.Peer] != 0)
 }

@@ -10,6 +10,7 @@ import { SetupPane } from "./details/setuppane.js";
 import { Tabs } from "./details/tabs.js";
 import { SearchDialog } from "./explore/dialog.js";
 import { Finds } from "./explore/finds.js";
+import { IncidentScreen } from "./incident/screen.js";
 import { LearnBar } from "./learn/bar.js";
 import { Closing } from "./learn/closing.js";
 import { HandsOn } from "./learn/handson.js";
@@ -69,7 +70,7 @@ export function createApp(go, front, extra) {
   simulator.call({ type: "motion", reduced: host.reduced });
 
   const presenter = new Presenter({ simulator, act, refresh, toast, front, lastStop, onKey: (event) => keys.key(event) });
-  const share = new Share({ simulator, archive, toast, menu, presenter });
+  const share = new Share({ simulator, archive, toast, menu, presenter, saveRehearsal: () => rehearsal.save() });
   const diagram = new Diagram({ simulator, act, menu });
   const actions = new Actions({ simulator, act, toast, menu, diagram, share, inspect });
   const inspector = new Inspector({ simulator, act, tabs, actions });
@@ -103,6 +104,7 @@ export function createApp(go, front, extra) {
 
   renderer.parts = [
     new LearnBar({ simulator, act, refresh, menu, tabs, share }),
+    new IncidentScreen({ act, refresh, archive, front, share, rehearsal, goTo }),
     front, new Hero({ simulator, front, reduced: host.reduced, resized: () => stage.resized() }), lastStop, presenter,
     new Header({ simulator, act, archive, front, tabs, share, presenter, keys, openScene }),
     new Caption(),
@@ -116,7 +118,7 @@ export function createApp(go, front, extra) {
     new SetupPane({ act, opener, share, sweep, search }),
     logPane,
     new FilesPane({ act, refresh, archive, opener, share, goTo, correctClocks: (on) => loader.correctClocks(on) }),
-    new Census({ simulator, busy: () => learning() || front.shown || archive.busy || search.dialog.open || sweep.sweep?.running }),
+    new Census({ simulator, busy: () => learning() || front.shown || archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running }),
     actions, diagram, inspector, rehearsal, tabs, toast, menu,
   ];
 

@@ -242,6 +242,7 @@ export interface Intent {
   until: string;
   show: string;
   files: File[];
+  ids: Record<string, string>;
   logs: number | null;
   file: string;
   at_us: number | null;

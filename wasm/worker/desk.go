@@ -6,8 +6,11 @@
 //	{"type":"recorded","scene":"kudu-3266-log"}            → the report on a scene's logs, and their trace
 //	{"type":"open","raw_clocks":true}                      → the same of files that were given, no stamp corrected
 //	{"type":"lines","at_us":1200,"before":60,"after":60}   → lines about a moment
-//	{"type":"incident","cluster":0,"at_us":1200}           → the incident around a finding
-//	{"type":"rehearse","incident":{…},"seeds":1000}        → its scene, and how well that fits
+//	{"type":"cited","refs":[{"file":"a.log","line":7}]}    → these lines
+//	{"type":"incident","cluster":0,"number":1}             → what a scene of that incident is made from
+//	{"type":"assess","incident":{…}}                       → how well that fits, and what would have helped
+//	{"type":"rehearse","incident":{…},"named":true}        → its scene file
+//	{"type":"ticket","number":1,"assessment":{…}}          → the incident as Markdown
 //	{"type":"hunt","text":"…","variant":"…","seeds":500}   → the report of a hunt: one cell of a sweep
 //	{"type":"search-choices","text":"…"}                   → the targets and faults of a search of that scene
 //	{"type":"search","text":"…","from":1,"runs":5000}      → its first failure, as a scene
@@ -31,7 +34,8 @@ import (
 
 // desk answers the page.
 type desk struct {
-	made *replay.Import
+	made  *replay.Import
+	files []source.File // that it was made from
 }
 
 func (d *desk) options(x workerproto.Request, progress func(done, all int64)) replay.Options {
@@ -60,10 +64,12 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 		return d.open(x, files, progress)
 	case "lines":
 		return d.lines(x), nil
-	case "incident", "rehearse", "hunt", "search-choices", "search":
+	case "cited":
+		return encode(d.cited(x.Refs)), nil
+	case "incident", "assess", "rehearse", "ticket", "hunt", "search-choices", "search":
 		return d.simulate(x.Type, text, progress), nil
 	}
-	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, incident, rehearse, hunt, search-choices or search is expected", x.Type)), nil
+	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, cited, incident, assess, rehearse, ticket, hunt, search-choices or search is expected", x.Type)), nil
 }
 
 func (d *desk) open(x workerproto.Request, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {
@@ -77,7 +83,7 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 		}
 		return failed(fmt.Errorf("%w. %s", err, strings.Join(why, " · "))), nil
 	}
-	d.made = made
+	d.made, d.files = made, files
 	var b bytes.Buffer
 	if err := trace.Write(&b, made.Trace); err != nil {
 		return failed(err), nil
@@ -87,7 +93,7 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 		marks = append(marks, workerproto.Mark{AtUs: trace.Time(k.At - made.Origin), Node: k.Node, Text: k.Text})
 	}
 	r := made.Report
-	logs := workerproto.Logs{Findings: r.Findings, Linearizable: r.Linearizable, Caveats: r.Caveats, Hash: r.TraceHash, Marks: marks, Illegal: made.Illegal()}
+	logs := workerproto.Logs{Findings: r.Findings, Incidents: r.Incidents, Linearizable: r.Linearizable, Caveats: r.Caveats, Hash: r.TraceHash, Marks: marks, Illegal: made.Illegal()}
 	for _, w := range made.Bursts() {
 		logs.Warnings = append(logs.Warnings, workerproto.Burst{FromUs: trace.Time(w.From - made.Origin), ToUs: trace.Time(w.To - made.Origin), Node: w.Node, Count: w.Count})
 	}

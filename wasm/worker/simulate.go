@@ -2,37 +2,31 @@ package main
 
 import (
 	"encoding/json"
-	"errors"
 	"maps"
 	"runtime/debug"
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/incident"
 	"tabletop/scenes"
 )
 
-// simulation is a request that needs the engine.
+// simulation asks for one cell of a sweep.
 type simulation struct {
-	Cluster  int                `json:"cluster"`
-	AtUS     *trace.Time        `json:"at_us"` // when the finding to rehearse began; none for the gravest
-	Incident *incident.Incident `json:"incident"`
-	Text     string             `json:"text"` // of a scene
-	Variant  string             `json:"variant"`
-	Settings map[string]string  `json:"settings"`
-	Seeds    int                `json:"seeds"`
+	Text     string            `json:"text"` // of a scene
+	Variant  string            `json:"variant"`
+	Settings map[string]string `json:"settings"`
+	Seeds    int               `json:"seeds"`
 }
 
+// simulate answers the requests that need the engine.
 func (d *desk) simulate(kind, request string, progress func(done, all int64)) string {
 	var x simulation
 	var answer any
 	err := json.Unmarshal([]byte(request), &x)
 	switch {
 	case err != nil:
-	case kind == "incident":
-		answer, err = d.incident(x)
-	case kind == "rehearse":
-		answer, err = rehearse(x, progress)
+	case slices.Contains([]string{"incident", "assess", "rehearse", "ticket"}, kind):
+		answer, err = d.rehearse(kind, request, progress)
 	case kind == "hunt":
 		answer, err = hunt(x, progress)
 	default:
@@ -42,24 +36,6 @@ func (d *desk) simulate(kind, request string, progress func(done, all int64)) st
 		return failed(err)
 	}
 	return encode(answer)
-}
-
-// incident reads an incident off the logs that are open. To rehearse it takes long, so the page asks another worker, which it can end.
-func (d *desk) incident(x simulation) (any, error) {
-	if d.made == nil {
-		return nil, errors.New("no logs are open")
-	}
-	return incident.OfLogs(d.made, x.Cluster, incident.Options{Around: x.AtUS})
-}
-
-func rehearse(x simulation, progress func(done, all int64)) (any, error) {
-	if x.Incident == nil {
-		return nil, errors.New("rehearse: an incident is expected")
-	}
-	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
-	r, err := x.Incident.Rehearse(x.Seeds, func(done, all int) { progress(int64(done), int64(all)) })
-	return map[string]any{"text": r.Text, "shown": r.Fit.Shown, "seeds": r.Fit.Seeds, "notes": r.Notes,
-		"who": x.Incident.WhoIsWho(), "begins_us": x.Incident.Begins}, err
 }
 
 // lazyCollection suits runs by the thousand, which leave garbage and nothing else.

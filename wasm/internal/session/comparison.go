@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,7 +30,7 @@ func newComparison(own, other *runData) *comparison {
 	return &comparison{halts: halts(own.Run, other.Run), pane: pane{
 		run:    other,
 		player: player.New(player.Branch{Trace: t, Stops: other.StopEvents()}),
-		model:  view.Model{Group: t.MainGroup(), Illegal: other.illegal, Name: headed(other.Run)},
+		model:  view.Model{Group: t.MainGroup(), Illegal: other.illegal, GaveUp: other.logs.gaveUp, Name: headed(other.Run)},
 		lanes:  view.NewLanes(t, t.MainGroup(), nil),
 	}}
 }
@@ -46,7 +47,7 @@ func compareWithVariant(own *runData, other *scenes.Run) *comparison {
 
 func compareWithRecording(own, recording *runData) *comparison {
 	c := newComparison(own, recording)
-	c.ownName, c.parted, c.recorded = "Simulation, variant "+own.Variant.ID, trace.NoEvent, true
+	c.ownName, c.parted, c.recorded = "Simulation: "+cmp.Or(own.Variant.Title, own.Variant.ID), trace.NoEvent, true
 	for _, set := range own.Changed() {
 		c.ownName += ", " + set.Key + " " + set.Value
 	}

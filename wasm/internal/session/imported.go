@@ -85,7 +85,11 @@ func (r *importedRun) otherCluster(variant string) (*importedRun, error) {
 }
 
 func (r *importedRun) describePlace(out *protocol.State, p *player.Player) {
-	out.Trace, out.Step, out.Steps, out.Caption = true, out.Event, out.Events, r.opening
+	if out.Trace = true; len(r.Stops) > 0 { // an incident is watched
+		r.runData.describePlace(out, p)
+		return
+	}
+	out.Step, out.Steps, out.Caption = out.Event, out.Events, r.opening
 	if out.Event > 0 {
 		out.Caption = cmp.Or(r.foundAt(p), view.Sentence(r.Trace, numbered(out.Event)))
 	}

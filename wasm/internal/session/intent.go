@@ -19,6 +19,7 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"open":     (*Session).open,
 		"offer":    (*Session).offer,
 		"rehearse": (*Session).rehearse,
+		"watch":    (*Session).watch,
 
 		"step":      (*Session).step,
 		"back":      (*Session).step,

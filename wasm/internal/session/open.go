@@ -161,10 +161,10 @@ func (s *Session) rehearse(x protocol.Intent) error {
 	if !logs.fromLogs || len(x.Files) != 1 || x.AtUs == nil {
 		return errors.New("rehearse: logs must be open, and one scene file and at_us are expected")
 	}
-	if err := s.open(protocol.Intent{Files: x.Files}); err != nil {
+	if err := s.open(protocol.Intent{Files: x.Files, Variant: x.Variant}); err != nil {
 		return err
 	}
-	s.rehearsal = newRehearsal(logs, s.run.data().Run, *x.AtUs)
+	s.rehearsal = newRehearsal(logs, s.run.data().Run, *x.AtUs, x.IDs)
 	if x.On {
 		s.compared = theRecording
 	}

@@ -15,16 +15,17 @@ type Imported struct {
 
 // Request is what the page asks for.
 type Request struct {
-	Type    string `json:"type"`
-	Scene   string `json:"scene"`
-	Year    int    `json:"year"`
-	Raw     bool   `json:"raw_clocks"`
-	AtUS    int64  `json:"at_us"` // since the origin of the trace shown
-	Before  int    `json:"before"`
-	After   int    `json:"after"`
-	Match   string `json:"match"`
-	Node    string `json:"node"`
-	Cluster int    `json:"cluster"`
+	Type    string       `json:"type"`
+	Scene   string       `json:"scene"`
+	Year    int          `json:"year"`
+	Raw     bool         `json:"raw_clocks"`
+	AtUS    int64        `json:"at_us"` // since the origin of the trace shown
+	Before  int          `json:"before"`
+	After   int          `json:"after"`
+	Match   string       `json:"match"`
+	Node    string       `json:"node"`
+	Cluster int          `json:"cluster"`
+	Refs    []report.Ref `json:"refs"`
 }
 
 // Report is the report, and in words what the terminal tells as well.
@@ -48,14 +49,15 @@ type Line struct {
 
 // Logs are what the worker made of log files, beside their trace.
 type Logs struct {
-	Name         string           `json:"name"`  // of the files, for who looks at them
-	Files        []report.File    `json:"files"` // of each its dialect and its nodes
-	Findings     []report.Finding `json:"findings"`
-	Linearizable *bool            `json:"linearizable"`
-	Caveats      []report.Caveat  `json:"caveats,omitempty"`
-	Hash         string           `json:"trace_hash"`
-	Marks        []Mark           `json:"marks"`
-	Warnings     []Burst          `json:"warnings"`
+	Name         string            `json:"name"`  // of the files, for who looks at them
+	Files        []report.File     `json:"files"` // of each its dialect and its nodes
+	Findings     []report.Finding  `json:"findings"`
+	Incidents    []report.Incident `json:"incidents"`
+	Linearizable *bool             `json:"linearizable"`
+	Caveats      []report.Caveat   `json:"caveats,omitempty"`
+	Hash         string            `json:"trace_hash"`
+	Marks        []Mark            `json:"marks"`
+	Warnings     []Burst           `json:"warnings"`
 	// Illegal are the wrong answers by cluster, as events of its own part of the trace.
 	Illegal map[int][]trace.EventID `json:"illegal"`
 	// GaveUp has the operations that ended without a definite answer, by the Index of their Invoke.

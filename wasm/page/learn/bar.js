@@ -81,13 +81,14 @@ export class LearnBar {
    * @param {Lesson} lesson
    */
   render(state, lesson) {
-    const was = learning(), needsDetails = lesson.trace || !!state.beside || state.rehearsal;
+    const was = learning(), needsDetails = (lesson.trace && !lesson.recorded) || !!state.beside || state.rehearsal;
     applyLearning(needsDetails);
     this.tellSimulator();
     if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined)); // another tab would lie over the stage
     element("details").hidden = needsDetails;
     setText(element("details"), learning() ? "Details" : "Learn");
     const variant = lesson.variants.slice(1).find((v) => v.id === lesson.variant);
-    setText(element("title"), variant ? `${lesson.title} · ${variantName(variant)}` : lesson.title);
+    if (lesson.trace) setText(element("title"), `Your logs · ${lesson.variants.find((v) => v.id === lesson.variant)?.text}`);
+    else setText(element("title"), variant ? `${lesson.title} · ${variantName(variant)}` : lesson.title);
   }
 }

@@ -41,6 +41,7 @@ export class Steps {
     const last = type === "step" && state.in_sight === state.steps, first = type === "back" && !state.event && !state.moving;
     if (embedded && (last || first) && handToDeck(last ? "next" : "prev")) return undefined;
     if (!learning() || !state.steps) return intent;
+    if (state.trace) return last ? { type: "watch" } : type === "back" && state.in_sight <= 1 ? undefined : { type, unit: "stop" }; // an incident ends on its screen
     if (type === "back" && this.closing(state)) {
       this.closedAt = undefined;
       return { type: "seek", step: state.steps };

@@ -1,10 +1,10 @@
-// "Rehearse this": makes a scene of a finding in logs, opens it beside the recording, and says how well it fits.
+// Opens a simulation of an incident beside its recording, says how well it fits, and saves it.
 
-import { Desk } from "../runtime/archive.js";
 import { button, element } from "../lib/controls.js";
-import { el, paragraphs } from "../lib/dom.js";
-import { thousands } from "../lib/format.js";
+import { el } from "../lib/dom.js";
 import { lowWindow } from "../lib/look.js";
+import { cureSection } from "./tables.js";
+import { Trial } from "./trial.js";
 
 /** @import { AddressBar } from "../open/addressbar.js" */
 /** @import { Archive } from "../runtime/archive.js" */
@@ -12,20 +12,18 @@ import { lowWindow } from "../lib/look.js";
 /** @import { Share } from "../shell/share.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { Lesson, State } from "../protocol.js" */
-/** @typedef {{text: string, shown: number, seeds: number, notes: string[], who: string, begins_us: number}} Made */
+/** @import { Choice } from "./trial.js" */
 
-// The scene opens after a few seeds. The others are counted meanwhile.
-const firstSeeds = 100, allSeeds = 1000;
 const fileName = "incident.scene";
 
 export class Rehearsal {
   dialog = /** @type {HTMLDialogElement} */ (element("rehearsal"));
-  /** @type {Desk | undefined} */
-  desk;
-  /** @type {Made | undefined} */
-  made;
-  counting = Promise.resolve();
-  opened = ""; // the text of the scene that was opened
+  /** @type {Map<string, Trial>} by logs and incident, so that going back to the logs runs nothing again */
+  trials = new Map();
+  /** @type {Trial | undefined} the last one that was asked for; only it has a worker */
+  trial;
+  /** @type {{trial: Trial, text: string} | undefined} the scene that was opened */
+  opened;
   logs = ""; // the address that was left
 
   /**
@@ -51,82 +49,84 @@ export class Rehearsal {
     this.attempt = attempt;
     this.openSweep = openSweep;
     element("fit").addEventListener("click", () => this.tell());
-  }
-
-  /** @param {number} [at_us] when the finding began; without it the gravest one is taken */
-  async begin(at_us) {
-    const { version, cluster } = this.simulator.lesson;
-    this.desk?.end();
-    const desk = (this.desk = new Desk());
-    await this.attempt(async () => {
-      const { answer: incident } = await /** @type {Desk} */ (this.archive.desk).ask({ type: "incident", cluster, at_us });
-      this.toast.say("Making a simulation", { name: "Cancel", run: () => desk.end() });
-      const { answer } = await desk.ask({ type: "rehearse", incident, seeds: firstSeeds }, [], (done = 0) => this.toast.progress(`: ${done} %`))
-        .finally(() => this.toast.hide());
-      if (this.simulator.lesson.version !== version) return; // something else was opened meanwhile
-      this.logs = location.hash;
-      this.addressBar.leaves = true;
-      this.open(answer);
-      this.counting = this.count(desk, incident).catch(() => {}); // the first figure stands, with its number of seeds
-    });
-  }
-
-  /** @param {Made} made */
-  open(made) {
-    this.made = made;
-    this.opened = made.text;
-    const on = innerWidth > 700 && !lowWindow();
-    if (this.act({ type: "rehearse", files: [{ name: fileName, text: made.text }], at_us: made.begins_us, on })) this.announce(made);
+    element("to-logs").addEventListener("click", () => (location.hash = this.logs));
   }
 
   /**
-   * @param {Desk} desk
-   * @param {object} incident
+   * Returns the trial of an incident of the logs that are shown, and starts it unless it is known.
+   * @param {Choice} choice
    */
-  async count(desk, incident) {
-    /** @type {{answer: Made}} */
-    const { answer } = await desk.ask({ type: "rehearse", incident, seeds: allSeeds }).finally(() => desk.end());
-    const first = !this.made?.shown && answer.shown > 0; // only a later seed shows the finding
-    this.made = answer;
-    if (!this.simulator.query("place").rehearsal) return;
-    if (first) this.open(answer);
-    else this.announce(answer);
-    this.refresh();
-    if (this.dialog.open) this.tell();
+  trialOf(choice) {
+    const { cluster, import: logs } = this.simulator.lesson, key = JSON.stringify([this.archive.report(logs).trace_hash, cluster, choice]);
+    const known = this.trials.get(key);
+    if (known && known === this.trial) return known;
+    this.trial?.cancel();
+    this.trial = known?.result ? known : new Trial(this.archive, { ...choice, cluster }, this.refresh);
+    this.trials.set(key, this.trial);
+    return this.trial;
   }
 
-  /** @param {Made} made */
-  announce({ shown, seeds }) {
-    const words = `This is a simulation. It shows the finding in ${shown || "none"} of ${thousands(seeds)} seeds${seeds < allSeeds ? " so far" : ""}.`;
-    this.toast.say(words, { name: "What it assumes", run: () => this.tell() });
+  /** @param {number} [at_us] when a finding began; without it the incident that hurt clients most is taken */
+  async begin(at_us) {
+    const { version } = this.simulator.lesson, trial = this.trialOf({ at_us });
+    if (trial.status === "cancelled") trial.again();
+    this.toast.say("Simulating the incident and its cures", { name: "Cancel", run: () => trial.cancel() });
+    const timer = setInterval(() => this.toast.progress(`: ${Math.round(100 * trial.progress.value)} %`), 200);
+    await trial.finished;
+    clearInterval(timer);
+    this.toast.hide();
+    if (trial.why) this.toast.alert(trial.why);
+    else if (trial.result && this.simulator.lesson.version === version) await this.watch(trial, "default");
+  }
+
+  /**
+   * Opens a run beside the recording.
+   * @param {Trial} trial
+   * @param {string} variant
+   */
+  watch(trial, variant) {
+    const { version } = this.simulator.lesson;
+    this.dialog.close();
+    return this.attempt(async () => {
+      this.toast.say("Choosing a run", undefined);
+      const { text, begins_us, ids } = await trial.watched().finally(() => this.toast.hide());
+      if (this.simulator.lesson.version !== version) return; // something else was opened meanwhile
+      if (!this.simulator.query("place").rehearsal) this.logs = location.hash;
+      this.addressBar.leaves = true;
+      this.opened = { trial, text };
+      if (!this.act({ type: "rehearse", files: [{ name: fileName, text }], variant, ids, at_us: begins_us, on: innerWidth > 700 && !lowWindow() })) return;
+      this.act({ type: "seek", step: 1 });
+      element("step").focus();
+    });
   }
 
   tell() {
-    const { dialog, made } = this;
-    if (!made) return;
+    const { dialog } = this, trial = this.opened?.trial;
+    if (!trial?.result) return;
     /** @type {(name: string, run: () => void) => HTMLElement} */
     const leave = (name, run) => button(name, () => {
       dialog.close();
       run();
     });
     dialog.replaceChildren(el("div", { class: "head" }, el("h2", {}, "A simulation of your incident"), button("Close", () => dialog.close())),
-      el("p", { class: "muted" }, made.seeds < allSeeds && `The fit is provisional: ${thousands(allSeeds)} seeds are being counted.`),
-      ...paragraphs(made.notes.join("\n\n"), new Set()), el("p", {}, el("b", {}, "Who is who: "), `${made.who} The file does not say that.`),
-      el("p", { class: "faults" }, leave("What decides it?", () => this.openSweep()),
-        leave("Save the scene", () => this.save()), leave("Back to the logs", () => (location.hash = this.logs))));
-    if (!dialog.open) dialog.showModal();
+      el("section", { class: "helps" }, ...cureSection(trial, (variant) => this.watch(trial, variant))),
+      el("p", {}, el("b", {}, "A saved scene has no names: "), trial.result.who),
+      el("p", { class: "faults" }, leave("What decides it?", () => this.openSweep()), leave("Save the scene", () => this.save())));
+    dialog.showModal();
   }
 
-  // The file has the whole fit, so it waits for that.
-  async save() {
-    if (this.made && this.made.seeds < allSeeds) this.toast.say("The scene will be saved as soon as all seeds are counted.", undefined);
-    await this.counting;
-    this.share.save(new Blob([this.made?.text ?? ""]), fileName);
+  /** Saves the scene without the names of the logs. */
+  save() {
+    return this.attempt(async () => {
+      this.toast.say("Writing the scene", undefined);
+      const scene = await this.opened?.trial.scene(false).finally(() => this.toast.hide());
+      if (scene) this.share.save(new Blob([scene.text]), fileName);
+    });
   }
 
   /** @param {string} text of a scene that is about to be swept */
   warning(text) {
-    return text === this.opened && !this.made?.shown ? "This simulation never showed the logged finding. Draw no conclusion about cures from it." : "";
+    return text === this.opened?.text && !this.opened.trial.result?.good ? "This simulation is not shown to fit the recording. Draw no conclusion about cures from it." : "";
   }
 
   /**
@@ -137,11 +137,17 @@ export class Rehearsal {
     return other === "recording" ? other : "";
   }
 
-  /** @param {State} state */
-  render(state) {
-    const chip = element("fit");
-    chip.hidden = !state.rehearsal;
-    if (this.made) chip.textContent = `Fit ${this.made.shown}/${this.made.seeds}`;
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    element("fit").hidden = element("to-logs").hidden = !state.rehearsal;
+    element("fit").textContent = this.opened?.trial.result?.good ? "Cures" : "Poor fit";
+    if (!state.rehearsal && !lesson.recorded && this.trial) { // nobody waits for it any more
+      this.trial.cancel();
+      this.trial = undefined;
+    }
   }
 }
 

@@ -56,7 +56,7 @@ export class Sweep {
 
   open() {
     const text = this.simulator.query("sceneText");
-    if (!text) return this.toast.say("A recording has no other runs. Rehearse one of its findings, and sweep that.", undefined);
+    if (!text) return this.toast.say("A recording has no other runs. Rehearse one of its incidents, and sweep that.", undefined);
     this.act({ type: "stop" });
     if (text !== this.text) this.form(text);
     this.dialog.showModal();

@@ -118,6 +118,7 @@ export class Keys {
   key(event) {
     if (!this.simulator.lesson || event.defaultPrevented || document.querySelector("dialog[open]") || typing(event)) return;
     const name = nameOf(event);
+    if (document.body.classList.contains("incident-shown") && !["O", "T", "?", "G"].includes(name)) return; // the others scroll it
     if (document.body.classList.contains("fronted") && !["O", "T", "?", "S", "Ctrl+Enter"].includes(name)) return; // the others scroll it
     if (!this.letters && /^(Shift\+)?[A-Z]$/.test(name)) return;
     // who presses a key there means to see what is behind

@@ -9,7 +9,8 @@ import { answerText, warningCount } from "../logs/answer.js";
 import { whose } from "../logs/summary.js";
 
 export class Share {
-  constructor({ simulator, archive, toast, menu, presenter }) {
+  constructor({ simulator, archive, toast, menu, presenter, saveRehearsal }) {
+    this.saveRehearsal = saveRehearsal;
     this.simulator = simulator;
     this.archive = archive;
     this.toast = toast;
@@ -65,6 +66,7 @@ export class Share {
   }
 
   scene() {
+    if (this.simulator.query("place").rehearsal) return this.saveRehearsal(); // what is shown has the names of the logs
     this.save(new Blob([this.simulator.query("sceneFile")]), `${this.name()}.scene`);
   }
 

@@ -3,7 +3,9 @@ package e2e
 import (
 	"encoding/json"
 	"fmt"
+	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -31,9 +33,8 @@ func TestRehearsalAndSweep(t *testing.T) {
 	p.until(`tabletop.state().beside?.variant === "recording" && tabletop.state().source === "simulation"`)
 	p.stepTo("A client gets a wrong answer.")
 	p.shot("rehearsal")
-	p.until(`document.querySelector("#fit").textContent.endsWith("/1000")`)
 	p.press("#fit")
-	assert.Regexp(t, `shows that in [1-9]\d* of 1000 seeds.*Inferred: .*A is m1`, p.text("#rehearsal"))
+	assert.Regexp(t, `200 runs each.*as recorded[1-9]\d* % of runs.*Inferred: .*A is m1`, p.text("#rehearsal"))
 
 	p.press(`[data-key="What decides it?"]`)
 	// After the first cell the workers get no more, or the sweep might end before the click that cancels it.
@@ -53,6 +54,13 @@ func TestRehearsalAndSweep(t *testing.T) {
 	scene := filepath.Join(t.TempDir(), "incident.scene")
 	status, _, stderr := call(t, append([]string{"export", "--to", "scene", "--out", scene}, files...)...)
 	require.Equal(t, exitOK, status, stderr)
+	text, err := os.ReadFile(scene)
+	require.NoError(t, err)
+	// The page runs the scene with the names of the logs, and random streams go by name.
+	for i, anonymous := range []string{"A", "B", "C", "client", "connected"} {
+		text = regexp.MustCompile(`(?m)(^(?:masters|clients|lead|stop (?:ready|process)) (?:.* )?|by=|\{)`+anonymous+`\b`).ReplaceAll(text, []byte("${1}"+p.state().Nodes[i].ID))
+	}
+	require.NoError(t, os.WriteFile(scene, text, 0o644))
 	_, stdout, _ := call(t, "hunt", scene, "--seeds", "200", "--json")
 	var want scenes.HuntReport
 	require.NoError(t, json.Unmarshal([]byte(stdout), &want))
@@ -61,8 +69,7 @@ func TestRehearsalAndSweep(t *testing.T) {
 	p.press(`[data-key="cell-0"]`)
 	p.until(fmt.Sprintf(`tabletop.state().seed === %d && tabletop.state().beside?.variant === "recording"`, want.AnomalySeeds[0]))
 
-	p.press("#fit")
-	p.press(`[data-key="Back to the logs"]`)
+	p.press("#to-logs")
 	p.until(`tabletop.state().source === "log"`)
 	p.quiet()
 }

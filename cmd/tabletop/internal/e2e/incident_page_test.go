@@ -1,0 +1,106 @@
+package e2e
+
+import (
+	"context"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/replay/capturetest"
+)
+
+const tableShown = `document.querySelector("#incident .remedies") !== null`
+
+// etcdRecording returns the logs and the client history of a real cluster.
+func etcdRecording(t testing.TB, name string) []string {
+	dir := capturetest.Path(t, "captures/etcd-faults/"+name)
+	logs, err := filepath.Glob(filepath.Join(dir, "m*.log"))
+	require.NoError(t, err)
+	return append(logs, filepath.Join(dir, "clients.ndjson"))
+}
+
+// inSight checks that an element is seen whole without scrolling.
+func (p person) inSight(selector string) {
+	p.t.Helper()
+	p.holds(`(r => r.height > 0 && r.top >= 0 && r.left >= 0 && r.bottom <= innerHeight && r.right <= innerWidth)(document.querySelector('` + selector + `').getBoundingClientRect())`)
+}
+
+func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
+	long(t)
+	t.Parallel()
+	files := etcdRecording(t, "slow-leader-3.7")
+	p := learner(t, "#scene=kudu-3266", 1280, 720)
+	// The first trial gets no answer, or it might end before the click that cancels it.
+	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage, held = false, copied;
+		Worker.prototype.postMessage = function (m, ...rest) { if (m.request.type === "assess" && !held) held = true; else post.call(this, m, ...rest); };
+		navigator.clipboard.writeText = async (text) => { copied = text; }; 0`, nil))
+	p.drop(files...)
+	p.sees("#incident h1", "disk")
+	p.inSight("#incident h1")
+	p.inSight(`[data-key="Watch it"]`)
+	p.until(`held`)
+	p.press(`.helps [data-key="Cancel"]`)
+	p.press(`[data-key="Simulate again"]`)
+	p.until(tableShown)
+	p.inSight("#incident h1")
+	p.inSight(".remedies tbody tr:nth-child(2)")
+	assert.Regexp(t, `syncs of 10 mshelps0 % of runs0.*election timeout 5 s--election-timeout=5000worse`, p.text(".remedies"))
+	p.shot("incident")
+	p.accessible()
+
+	p.press(`.evidence dd button`)
+	p.sees(".cited", "slow fdatasync")
+	p.press(`[data-key="Copy for a ticket"]`)
+	p.until(`/^## .*disk[^]*simulated, not measured[^]*--election-timeout=5000/.test(copied)`)
+
+	p.press(`[data-key="Watch it"]`)
+	p.sees("#caption", "just before the incident")
+	p.press("#step")
+	p.sees("#caption", "disk")
+	p.press("#to-incident")
+
+	p.press(`[data-key="watch-longer-timeout"]`)
+	p.until(`tabletop.state().beside?.variant === "recording" && tabletop.state().variant === "longer-timeout"`)
+	p.holds(`tabletop.state().nodes.map((n) => n.name).join() === "m1,m2,m3,c-m1,c-m2,c-m3"`)
+	p.press("#to-logs")
+	p.sees("#incident .remedies", "as recorded")
+	p.quiet()
+}
+
+func TestIncidentScreenOnAPhone(t *testing.T) {
+	long(t)
+	t.Parallel()
+	healthy, ring := etcdRecording(t, "quiet-3.7"), capturetest.Path(t, "captures/cassandra-oss-3node")
+	p := learner(t, "#scene=kudu-3266", 390, 844)
+	p.drop(healthy...)
+	p.until(`document.querySelector("#incident h1")?.checkVisibility()`)
+	p.inSight("#incident h1")
+	p.holds(`!document.querySelector("#incident :is(.evidence, .helps, .also)")`)
+	files, err := filepath.Glob(ring + "/*.log")
+	require.NoError(t, err)
+	p.drop(files...)
+	p.sees(".helps", "Not simulated")
+	p.inSight("#incident h1")
+	p.holds(`(e => e.scrollWidth <= e.clientWidth)(document.querySelector("#incident"))`)
+	p.quiet()
+}
+
+// BenchmarkIncidentTable is the time from dropping a recording of etcd to the table of its cures.
+func BenchmarkIncidentTable(b *testing.B) {
+	for _, name := range []string{"slow-leader-3.7", "flap-3.4"} {
+		b.Run(name, func(b *testing.B) {
+			files, browser := etcdRecording(b, name), context.WithValue(startBrowser(b, chromedp.Flag("js-flags", "")), newcomer{}, true)
+			for b.Loop() {
+				b.StopTimer()
+				p := openTab(b, browser, sharedServer(b), "#scene=kudu-3266", 1280, 720)
+				p.ready()
+				b.StartTimer()
+				p.drop(files...)
+				p.until(tableShown)
+			}
+		})
+	}
+}

@@ -1,0 +1,78 @@
+package session
+
+import (
+	"errors"
+	"fmt"
+	"time"
+
+	"tabletop/engine/trace"
+	"tabletop/render/player"
+	"tabletop/replay/report"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+// watch plays an incident of the logs that are shown as a lesson is played, with a stop for each step of its evidence. Step is its
+// number in their report, from 1. Without one the stops go again, and the place stays.
+func (s *Session) watch(x protocol.Intent) error {
+	shown, ok := s.run.(*importedRun)
+	if !ok || shown.capture == nil {
+		return errors.New("watch: logs must be open")
+	}
+	r, run, at := *shown, *shown.Run, s.player.At()
+	if r.Run, run.Stops = &run, nil; x.Step == nil {
+		s.start(&r, scenes.Options{})
+		s.player.SeekTime(at)
+		return nil
+	}
+	all, i := r.capture.Incidents, *x.Step-1
+	if i < 0 || i >= len(all) || all[i].Cluster != r.logs.cluster {
+		return fmt.Errorf("watch: this cluster has no incident %d", *x.Step)
+	}
+	run.Stops = r.stopsOf(all[i])
+	s.start(&r, scenes.Options{})
+	s.player.SetUnit(player.UnitStop)
+	s.player.SeekEvent(run.StopEvents()[0])
+	return nil
+}
+
+// stopsOf returns one stop just before an incident, and one for each of its steps.
+func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
+	const before = 200_000
+	t := r.Trace
+	at := func(stamp string) trace.Time {
+		wall, _ := time.Parse(time.RFC3339Nano, stamp) // the report wrote it
+		return trace.Time(wall.UnixMicro() - t.Header.Origin.At)
+	}
+	clock := func(e trace.EventID) string {
+		return trace.TimeOfDay(t.Header.Origin.At + int64(t.TimeOf(e)))[:len("15:04:05")]
+	}
+	var stops []scenes.Stop
+	for _, step := range n.Steps {
+		stop := scenes.Stop{Event: firstFrom(t, at(step.At)), Caption: step.Text, Occurred: true}
+		for e := t.At(at(n.From)) + 1; step.Kind == report.StepClients && n.WrongAnswers > 0 && e <= t.At(at(n.To)); e++ {
+			if r.illegal[e] {
+				stop.Event = e
+				break
+			}
+		}
+		if len(stops) > 0 { // the steps keep their order: clients may suffer before the cluster reacts
+			stop.Event = max(stop.Event, stops[len(stops)-1].Event)
+		}
+		// Among tablet servers a marked master is laid out in another way, and the nodes would move from stop to stop.
+		if len(step.Nodes) > 0 && !hasKind(t.Nodes(), trace.TabletServer) {
+			stop.Node = t.Lookup(step.Nodes[0])
+		}
+		stop.Note = "At " + clock(stop.Event) + "."
+		if step.Kind == report.StepCause && n.Cause.Evidence != report.Stated && n.Cause.Kind != report.CauseUnknown {
+			stop.Note += " The cause is inferred: no line of the logs states it."
+		}
+		stops = append(stops, stop)
+	}
+	first := max(0, t.At(at(n.From)-before))
+	if len(stops) > 0 {
+		first = max(0, min(first, stops[0].Event-1))
+	}
+	stops = append([]scenes.Stop{{Event: first, Caption: "The cluster just before the incident.", Note: n.Headline, Occurred: true}}, stops...)
+	return stops[:min(len(stops), len(t.Events))]
+}

@@ -1,0 +1,21 @@
+/** The parts of `replay --json` that the incident screen reads. */
+export interface Ref { file: string; line: number }
+export interface Step { kind: "cause" | "cluster" | "clients"; at: string; text: string; refs: Ref[] | null }
+export interface Incident {
+  cluster: number;
+  from: string;
+  to: string;
+  headline: string;
+  main: boolean;
+  cause: { kind: string; nodes: string[]; evidence: "stated" | "inferred"; spans: { from: string; to: string }[] };
+  steps: Step[];
+}
+export interface Report {
+  trace_hash: string;
+  incidents: Incident[];
+  headlines: { cluster: number; text: string }[] | null;
+  files: { path: string; error: string }[];
+  nodes: { id: string; name: string; kind: string; cluster: number }[];
+  leaders: { cluster: number; group: string; node: string; term: number; from: string; to: string | null; heard_until?: string }[];
+  operations?: { cluster?: number; call: string; return: string | null; gave_up?: { waited_us: number } }[];
+}

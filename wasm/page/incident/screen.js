@@ -1,0 +1,140 @@
+// The incident screen, on which logs open in the Learn layout: what happened, why, and what would have helped.
+
+import { button, element } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
+import { since, thousands, when } from "../lib/format.js";
+import { learning } from "../lib/learning.js";
+import { cureSection } from "../rehearse/tables.js";
+import { evidence } from "./evidence.js";
+import { lanes } from "./lanes.js";
+
+/** @import { Front } from "../course/front.js" */
+/** @import { GoTo } from "../logs/goto.js" */
+/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Rehearsal } from "../rehearse/rehearsal.js" */
+/** @import { Trial } from "../rehearse/trial.js" */
+/** @import { Archive } from "../runtime/archive.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Share } from "../shell/share.js" */
+/** @import { Incident, Report } from "./report.js" */
+
+const mostOthers = 50;
+
+export class IncidentScreen {
+  screen = element("incident");
+  helps = el("section", { class: "helps" });
+  /** @type {Map<string, number>} the index of the incident that was chosen, by logs and cluster */
+  chosen = new Map();
+  /** @type {Trial | undefined} */
+  trial;
+  shown = "";
+  tabled = "";
+
+  /**
+   * @param {object} needs
+   * @param {Dispatch} needs.act
+   * @param {() => void} needs.refresh
+   * @param {Archive} needs.archive
+   * @param {Front} needs.front
+   * @param {Share} needs.share
+   * @param {Rehearsal} needs.rehearsal
+   * @param {GoTo} needs.goTo
+   */
+  constructor({ act, refresh, archive, front, share, rehearsal, goTo }) {
+    this.act = act;
+    this.refresh = refresh;
+    this.archive = archive;
+    this.front = front;
+    this.share = share;
+    this.rehearsal = rehearsal;
+    this.goTo = goTo;
+    element("to-incident").addEventListener("click", () => act({ type: "watch" }));
+  }
+
+  /**
+   * @param {State} _state
+   * @param {Lesson} lesson
+   */
+  render(_state, lesson) {
+    const logs = learning() && lesson.trace && lesson.recorded && !this.front.shown, on = logs && !lesson.stops.length, appears = on && this.screen.hidden;
+    element("to-incident").hidden = !logs || on;
+    this.screen.hidden = !on;
+    document.body.classList.toggle("incident-shown", on);
+    if (!on) return;
+    /** @type {Report} */
+    const report = this.archive.report(lesson.import), own = report.incidents.filter((n) => n.cluster === lesson.cluster);
+    const incident = report.incidents[this.chosen.get(`${report.trace_hash} ${lesson.cluster}`) ?? -1] ?? own.find((n) => n.main) ?? own[0];
+    const number = report.incidents.indexOf(incident) + 1, shown = `${lesson.import} ${lesson.cluster} ${number}`;
+    if (shown !== this.shown || appears) {
+      this.trial = incident && this.rehearsal.trialOf({ number });
+      this.tabled = "";
+    }
+    if (shown !== this.shown) {
+      fill(this.screen, el("div", {}, ...(incident ? this.tell(lesson, report, incident) : healthy(lesson, report)), unread(report), this.others(lesson, report, incident)));
+      this.screen.scrollTop = 0;
+    }
+    if (appears || shown !== this.shown) this.screen.focus({ preventScroll: true });
+    this.shown = shown;
+    this.showCures();
+  }
+
+  /**
+   * @param {Lesson} lesson
+   * @param {Report} report
+   * @param {Incident} incident
+   */
+  tell(lesson, report, incident) {
+    const watch = () => this.act({ type: "watch", step: report.incidents.indexOf(incident) + 1 }) && element("step").focus();
+    const copy = async () => this.trial && this.share.copy(await this.trial.ticket, "Copied as Markdown.");
+    return [headline(incident.headline),
+      el("div", { class: "evidence" }, evidence(incident, async (refs) => (await this.archive.desk?.ask({ type: "cited", refs }))?.answer),
+        el("p", {}, button("Watch it", watch, { class: "big main" }), button("Copy for a ticket", copy, { class: "big" }))),
+      lanes(lesson, report, incident), this.helps];
+  }
+
+  showCures() {
+    const { trial } = this;
+    if (!trial) return;
+    if (trial.status !== this.tabled) fill(this.helps, ...cureSection(trial, (variant) => this.rehearsal.watch(trial, variant)));
+    this.tabled = trial.status;
+  }
+
+  /**
+   * @param {Lesson} lesson
+   * @param {Report} report
+   * @param {Incident} [shown]
+   */
+  others(lesson, report, shown) {
+    const all = report.incidents.filter((n) => n !== shown), left = all.length - mostOthers;
+    const mains = all.filter((n) => n.main).slice(0, mostOthers), kept = new Set([...mains, ...all.filter((n) => !n.main)].slice(0, mostOthers));
+    const choose = (/** @type {Incident} */ n) => {
+      this.chosen.set(`${report.trace_hash} ${n.cluster}`, report.incidents.indexOf(n));
+      if (n.cluster === lesson.cluster) this.refresh();
+      else this.goTo.cluster(lesson.variants[n.cluster].id);
+    };
+    return all.length > 0 && el("section", { class: "others" }, el("h2", {}, shown ? "Other incidents" : "Incidents of other clusters"),
+      el("ul", {}, ...all.filter((n) => kept.has(n)).map((n) => el("li", {}, el("button", { type: "button", onclick: () => choose(n) },
+        el("time", {}, n.cluster === lesson.cluster ? when(lesson, since(lesson, n.from)).slice(0, -4) : lesson.variants[n.cluster].text), n.headline)))),
+      left > 0 && el("p", { class: "muted" }, `and ${thousands(left)} more, which tabletop replay lists`));
+  }
+}
+
+/**
+ * Tells of a cluster without an incident, in the summary's first line. The others matter only if something was found.
+ * @param {Lesson} lesson
+ * @param {Report} report
+ */
+function healthy(lesson, report) {
+  const [first, ...rest] = (report.headlines ?? []).filter((h) => h.cluster === lesson.cluster).map((h) => h.text);
+  return [headline(first ?? "These logs show no incident."),
+    ...(lesson.findings.some((f) => f.rank < 3) ? rest : []).map((text) => el("p", { class: "also" }, text)), lanes(lesson, report)];
+}
+
+/** @param {string} text */
+const headline = (text) => el("h1", { class: text.length > 100 && "long" }, text);
+
+/** @param {Report} report */
+function unread(report) {
+  const paths = report.files.filter((f) => f.error && f.error !== "it is empty").map((f) => f.path);
+  return paths.length > 0 && el("p", { class: "muted unread" }, `Not read: ${paths.slice(0, 5).join(", ")}${paths.length > 5 ? " and more" : ""}. Details says why, under Files.`);
+}

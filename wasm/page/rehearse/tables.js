@@ -1,0 +1,58 @@
+// The tables of a trial: what would have helped, and the observations that its fit is judged by.
+
+import { button } from "../lib/controls.js";
+import { el, paragraphs } from "../lib/dom.js";
+import { thousands } from "../lib/format.js";
+
+/** @import { Result, Trial } from "./trial.js" */
+
+/**
+ * Returns the heading and the table of cures, or how far they are, or why there are none.
+ * @param {Trial} trial
+ * @param {(variant: string) => void} watch
+ */
+export function cureSection(trial, watch) {
+  const { result } = trial, runs = result?.assessment.Cures?.[0].Runs;
+  /** @type {(...parts: (string | HTMLElement)[]) => HTMLElement} */
+  const head = (...parts) => el("header", {}, el("h2", {}, "What would have helped?"), el("p", { role: "status" }, ...parts));
+  if (trial.running) {
+    return [head("Simulating the incident and its cures. ", trial.progress, " ", button("Cancel", () => trial.cancel(), { class: "link" }))];
+  }
+  if (trial.status === "cancelled") return [head("Cancelled. ", button("Simulate again", () => trial.again(), { class: "link" }))];
+  if (!result) return [head(`Not simulated: ${trial.why.replace("there is nothing to rehearse: ", "")}.`)];
+  return [head(`${runs ? `Simulated, ${thousands(runs)} runs each. ` : ""}${result.summary}`),
+    result.no_cures ? el("p", { class: "also" }, result.no_cures, " ", button("Watch the simulation", () => watch("default"), { class: "link" })) : cures(result, watch),
+    el("details", { open: !result.good }, el("summary", {}, "The fit, and what the simulation assumes"), ...fit(result))];
+}
+
+/**
+ * @param {Result} result
+ * @param {(variant: string) => void} watch
+ */
+function cures({ assessment, figures }, watch) {
+  const head = figures.head ?? [];
+  return el("table", { class: "remedies" }, el("thead", {}, el("tr", {}, ...["change", "effect", ...head, "cost"].map((text) => el("th", { scope: "col" }, text)),
+    el("th", { scope: "col" }, el("span", { class: "sr" }, "a run")))),
+  el("tbody", {}, ...(assessment.Cures ?? []).map((cure, i) => el("tr", { onclick: () => getSelection()?.isCollapsed && watch(cure.Variant) }, // else somebody copies the flag
+    el("th", { scope: "row" }, cure.Change, cure.Flag && el("code", {}, cure.Flag)),
+    el("td", { class: "effect" }, el("strong", { class: { helps: "good", worse: "bad" }[cure.Effect] ?? "muted" }, cure.Effect)),
+    ...head.map((name, k) => el("td", { "data-head": name }, figures.rows?.[i]?.[k])),
+    el("td", { class: "cost" }, cure.Cost),
+    el("td", { class: "watch" }, button("watch", (event) => {
+      event.stopPropagation();
+      watch(cure.Variant);
+    }, { class: "link", "data-key": `watch-${cure.Variant}`, "aria-label": `Watch a run: ${cure.Change}` }))))));
+}
+
+/**
+ * Returns the observations, and the notes of the scene.
+ * @param {Result} result
+ */
+export function fit({ observations, assessment }) {
+  const notes = assessment.Notes.filter((note) => !/^(Fit|Cures|Names of)\b/.test(note));
+  return [el("div", { class: "observed", tabindex: 0, role: "group", "aria-label": "Observations" }, el("table", {},
+    el("thead", {}, el("tr", {}, ...(observations.head ?? []).map((text) => el("th", { scope: "col" }, text)))),
+    el("tbody", {}, ...(observations.rows ?? []).map((row) => el("tr", {}, ...(row ?? []).map((text, i) =>
+      el("td", { class: i === 4 && { matches: "good", differs: "x" }[text] }, text))))))),
+  el("p", {}, "An observation is no evidence if it also holds in runs without the faults."), ...paragraphs(notes.join("\n\n"), new Set())];
+}

@@ -1,0 +1,55 @@
+package main
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	"tabletop/replay/formats"
+	"tabletop/replay/report"
+	"tabletop/replay/source"
+	"tabletop/wasm/internal/workerproto"
+)
+
+// longestCited is how many bytes of a cited line are shown.
+const longestCited = 2 << 10
+
+// cited returns the lines that some references name. They may lie far apart, and in a client history, so they are found by counting
+// lines and not by time. One that cannot be read any more has no text.
+func (d *desk) cited(refs []report.Ref) []workerproto.Line {
+	lines := make([]workerproto.Line, len(refs))
+	for i, r := range refs {
+		lines[i] = workerproto.Line{File: r.File, Line: r.Line}
+	}
+	// The path of an archive's member begins with the archive's.
+	files := slices.DeleteFunc(slices.Clone(d.files), func(f source.File) bool {
+		return !slices.ContainsFunc(refs, func(r report.Ref) bool { return strings.HasPrefix(r.File, f.Name) })
+	})
+	entries, _ := source.Open(files, formats.All().Source)
+	for _, e := range entries {
+		wanted := map[int]*workerproto.Line{}
+		for i := range lines {
+			if lines[i].File == e.Path {
+				wanted[lines[i].Line] = &lines[i]
+			}
+		}
+		if len(wanted) > 0 {
+			readLines(&e, wanted)
+		}
+	}
+	return lines
+}
+
+// readLines fills in the text of lines, by their numbers.
+func readLines(e *source.Entry, wanted map[int]*workerproto.Line) {
+	number := 0
+	_ = e.Scan(0, new(source.Window), func(p source.Piece) { // what was read before an error stands
+		for at := 0; at < p.Own && len(wanted) > 0; {
+			text, _, _ := bytes.Cut(p.Bytes[at:], []byte("\n"))
+			if number, at = number+1, at+len(text)+1; wanted[number] != nil {
+				wanted[number].Text = string(bytes.TrimSpace(text[:min(len(text), longestCited)]))
+				delete(wanted, number)
+			}
+		}
+	})
+}
