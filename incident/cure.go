@@ -162,7 +162,7 @@ func (c Cure) against(was Cure) Effect {
 	}
 	failed, leaderless := change(c.Failed, was.Failed, 20, 1), change(int(c.Leaderless/1000), int(was.Leaderless/1000), 30, 300)
 	first := cmp.Or(wrong, failed, leaderless, change(c.Elections, was.Elections, 34, 0))
-	if first < 0 && max(failed, leaderless) > 0 {
+	if first < 0 && (change(c.Failed, was.Failed, 10, 1) > 0 || leaderless > 0) {
 		return TradeOff
 	}
 	return [...]Effect{Helps, NoChange, Worse}[1+first]

@@ -51,6 +51,20 @@ func TestAWrongCauseFitsWorse(t *testing.T) {
 	}
 }
 
+func TestRecordingsArePlayedWithTheirTrueFaults(t *testing.T) {
+	for name, want := range map[string][]string{
+		"flap-3.4": {"partition"}, "partial-3.4": {"partition"}, "rejoin-3.7": {"split", "split"}, "kill-pause-3.4": {"crash", "pause"},
+		"slow-leader-3.7": {slowDisk, slowDisk}, "slow-followers-3.7": {slowDisk, slowDisk}, "quiet-3.7": nil,
+	} {
+		logs := recording(t, capturetest.Path(t, "captures/etcd-faults/"+name))
+		var got []string
+		for i := range logs.Report.Incidents {
+			got = append(got, ofLogs(t, logs, Options{Incident: i + 1}).Causes[0].Verb)
+		}
+		assert.Equal(t, want, got, name)
+	}
+}
+
 func TestWhatHoldsWithoutTheFaultsIsNoEvidence(t *testing.T) {
 	a := assess(t, trueCauses(t, "slow-leader-3.7"), 1) // syncs of 500 ms did no harm
 	assert.Equal(t, len(a.Fit.Observations), a.Fit.count(NoEvidence))

@@ -36,9 +36,9 @@ func (s *Session) watch(x protocol.Intent) error {
 	return nil
 }
 
-// stopsOf returns one stop just before an incident, and one for each of its steps.
+// stopsOf returns one stop just before an incident, and one for each of its first steps of each kind.
 func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
-	const before = 200_000
+	const before, mostAlike = 200_000, 3
 	t := r.Trace
 	at := func(stamp string) trace.Time {
 		wall, _ := time.Parse(time.RFC3339Nano, stamp) // the report wrote it
@@ -48,7 +48,11 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 		return trace.TimeOfDay(t.Header.Origin.At + int64(t.TimeOf(e)))[:len("15:04:05")]
 	}
 	var stops []scenes.Stop
+	told := map[report.StepKind]int{}
 	for _, step := range n.Steps {
+		if told[step.Kind]++; told[step.Kind] > mostAlike {
+			continue
+		}
 		stop := scenes.Stop{Event: firstFrom(t, at(step.At)), Caption: step.Text, Occurred: true}
 		for e := t.At(at(n.From)) + 1; step.Kind == report.StepClients && n.WrongAnswers > 0 && e <= t.At(at(n.To)); e++ {
 			if r.illegal[e] {
@@ -65,7 +69,7 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 		}
 		stop.Note = "At " + clock(stop.Event) + "."
 		if step.Kind == report.StepCause && n.Cause.Evidence != report.Stated && n.Cause.Kind != report.CauseUnknown {
-			stop.Note += " The cause is inferred: no line of the logs states it."
+			stop.Note += " No line states this cause."
 		}
 		stops = append(stops, stop)
 	}

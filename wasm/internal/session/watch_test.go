@@ -18,7 +18,8 @@ func TestAnIncidentIsWatchedInStops(t *testing.T) {
 	require.ErrorContains(t, s.perform(protocol.Intent{Type: "watch", Step: new(last + 1)}), "no incident")
 	require.NoError(t, s.perform(protocol.Intent{Type: "watch", Step: &last}))
 	assert.Equal(t, "The cluster just before the incident.", s.State().Caption)
-	for _, step := range logs.Incidents[last-1].Steps {
+	steps := logs.Incidents[last-1].Steps
+	for _, step := range steps[:min(len(steps), 3)] {
 		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
 		assert.Equal(t, step.Text, s.State().Caption)
 	}

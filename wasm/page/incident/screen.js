@@ -130,8 +130,14 @@ function healthy(lesson, report) {
     ...(lesson.findings.some((f) => f.rank < 3) ? rest : []).map((text) => el("p", { class: "also" }, text)), lanes(lesson, report)];
 }
 
-/** @param {string} text */
-const headline = (text) => el("h1", { class: text.length > 100 && "long" }, text);
+/**
+ * Of a long headline the cause and what clients suffered stand out: its first clause and its last.
+ * @param {string} text
+ */
+function headline(text) {
+  const [, first = text, middle, last] = text.match(/^(.*?; )(.*; )(.*)$/s) ?? [];
+  return el("h1", { class: text.length > 100 && "long" }, first, middle && el("span", {}, middle), last);
+}
 
 /** @param {Report} report */
 function unread(report) {
