@@ -19,6 +19,8 @@ const (
 	roundings   = 40
 	// Only a script this short is worth them.
 	fewSteps = 16
+	// Only one longer than this is worth trying all pairs of faults.
+	longStory = 7
 )
 
 type shrinking struct {
@@ -48,6 +50,8 @@ func Shrink(s Script, t Table, tail trace.Time, fails func(Script) string) Scrip
 	for before := -1; before != len(h.script.Steps); {
 		if len(h.script.Steps) <= fewSteps {
 			h.remove(h.retries())
+			for len(h.script.Steps) > longStory && h.removePair() {
+			}
 		}
 		before = len(h.script.Steps)
 		h.shorten()
@@ -179,6 +183,19 @@ func (h *shrinking) remove(again int) {
 			return // each further round would spend its retries on the commands that are needed
 		}
 	}
+}
+
+// removePair removes two faults of which neither can go alone, as when both only keep a majority away.
+func (h *shrinking) removePair() bool {
+	faults := h.script.keep(func(_ int, s Step) bool { return s.Kind == Fault }).Steps
+	for i, a := range faults {
+		for _, b := range faults[i+1:] {
+			if h.tryOften(h.script.keep(func(_ int, s Step) bool { return s.Unit != a.Unit && s.Unit != b.Unit }), 1) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // removeUnits removes the units that begin with a kind of step, the later ones first.
