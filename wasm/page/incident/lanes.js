@@ -108,7 +108,7 @@ class Lanes {
   }
 
   draw() {
-    const { incident, lesson } = this, clock = (/** @type {number} */ at) => when(lesson, at).slice(0, -4);
+    const { incident, lesson } = this, clock = (/** @type {number} */ at) => when(lesson, at).slice(0, this.to - this.from < 3e6 ? undefined : -4);
     return el("figure", { class: "time", role: "img", "aria-label": `Leaders, faults and failed requests from ${clock(this.from)} to ${clock(this.to)}` },
       incident && el("div", { class: "extent" }, this.mark("", this.span(incident))),
       ...this.clients(), ...this.nodes().map((n) => this.node(n)),
