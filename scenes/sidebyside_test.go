@@ -20,6 +20,7 @@ func TestScenesRunSideBySide(t *testing.T) {
 		{find(t, "raft-election"), Options{Details: true}},
 		{find(t, "kudu-basics"), Options{}},
 		{find(t, "one-to-three"), Options{}},
+		{find(t, "etcd-slow-disk"), Options{Details: true}},
 		{find(t, "paxos-basics"), Options{Details: true}},
 		{find(t, "cassandra-17461"), Options{}},
 	}
