@@ -90,7 +90,8 @@ func (f *finder) failures() (all []Failure) {
 		f.goesOn(&all[i], f.Evidence.End(all[i].From)+threshold.LateReport)
 	}
 	return slices.DeleteFunc(all, func(b Failure) bool {
-		return b.Until.Sub(b.Begun) < threshold.TooLate || f.meeting(&b, b.From) || f.meeting(&b, b.To)
+		passing := !b.Open && b.count() == 1 && b.Until.Sub(b.First) < threshold.TooLate
+		return passing || b.Until.Sub(b.Begun) < threshold.TooLate || f.meeting(&b, b.From) || f.meeting(&b, b.To)
 	})
 }
 

@@ -63,7 +63,8 @@ func (c *cut) includes(b *Failure) bool {
 	if !slices.ContainsFunc(recent, func(o *Failure) bool { return b.Begun <= o.Until || o.Open && b.First.Sub(o.Last) < noticed }) {
 		return false
 	}
-	if c.works(pairOf(b.Link), corrected.Span{From: first.First + threshold.TooLate, To: b.Begun - threshold.TooLate}) {
+	if c.Evidence.Talked(b.Link, corrected.Span{From: first.First + threshold.PromptRead, To: b.First - threshold.PromptRead}) ||
+		c.works(pairOf(b.Link), corrected.Span{From: first.First + threshold.TooLate, To: b.Begun - threshold.TooLate}) {
 		return false
 	}
 	within := [evidence.Signs]int64{evidence.UnreadCall: noticed, evidence.MissedLeader: noticed, evidence.BrokenStream: noticed,

@@ -37,9 +37,6 @@ const (
 	Signs                    // how many there are
 )
 
-// Lasts reports whether a loss holds until a line says that it has ended.
-func (s Sign) Lasts() bool { return s == BrokenStream || s == MarkedDown }
-
 // Loss is a line which shows that messages did not get through. Whether the network or one of its ends is to blame it does not say.
 type Loss struct {
 	Link

@@ -21,19 +21,19 @@ func (c *cluster) describe(n *incident) {
 	for _, i := range n.findings {
 		n.Findings = append(n.Findings, c.places[i])
 	}
-	effects, signs := slices.Concat(c.leadership(n), c.suffering(n)), n.Steps
-	cause := c.causeWords(n)
-	n.Steps = append([]report.Step{{Kind: report.StepCause, At: n.From, Text: sentence(cause), Nodes: n.Cause.Nodes, Refs: n.Cause.Refs}}, signs...)
-	if len(n.Cause.Candidates) == 0 && n.Cause.Kind == report.CauseUnknown {
-		if effects, cause = append(effects, cause), ""; n.told >= 0 {
-			cause = clause(gist(c.Findings[n.told]))
-		}
+	cause, unexplained := c.causeWords(n), ""
+	n.Steps = append([]report.Step{{Kind: report.StepCause, At: n.From, Text: sentence(cause), Nodes: n.Cause.Nodes, Refs: n.Cause.Refs}}, n.Steps...)
+	if len(n.Cause.Candidates) == 0 && n.Cause.Kind == report.CauseUnknown { // its gravest finding stands first
 		for _, i := range n.findings {
 			if f := c.Findings[i]; n.WrongAnswers == 0 && alarming(f) && (n.told < 0 || weight(f.Kind) < weight(c.Findings[n.told].Kind)) {
-				n.told, cause, n.Cause.Refs = i, clause(gist(f)), f.Refs
+				n.told = i
 			}
 		}
+		if unexplained, cause = cause, ""; n.told >= 0 {
+			cause, n.Cause.Refs = clause(gist(c.Findings[n.told])), c.Findings[n.told].Refs
+		}
 	}
+	effects := slices.Concat(c.leadership(n), c.suffering(n), []string{unexplained})
 	n.Headline = strings.Join(slices.DeleteFunc(append([]string{cause}, effects...), func(s string) bool { return s == "" }), "; ")
 	if at := c.when("At", n.From); at != "" {
 		n.Headline = at[1:] + " " + n.Headline
@@ -172,6 +172,7 @@ func (c *cluster) howLongDown(n *incident) string {
 // leadership says what became of the leader.
 func (c *cluster) leadership(n *incident) (words []string) {
 	switch leader := c.leaderAt(n.From); {
+	case n.told >= 0 && c.Findings[n.told].Kind == check.LeaderChurn: // that says it
 	case len(n.changes) == 1:
 		words = append(words, c.changeWords(n.changes[0]))
 	case len(n.changes) > 1 && !slices.ContainsFunc(n.changes, func(k change) bool { return k.old.Node != k.next.Node }):
