@@ -18,7 +18,7 @@ var (
 func (s *System) Hints() sim.Hints {
 	o := s.options
 	h := sim.Hints{Timeout: 3 * o.Heartbeat, Idle: keepAlive,
-		IdleSays: "Over a minute has passed, and Kudu drops a connection that is unused for 65 s. A new one needs a handshake, which a paused master does not answer."}
+		IdleSays: "Over a minute has passed, and Kudu drops a connection that is unused for 65 s. A new one needs a handshake, which a master answers only while it runs and can be reached."}
 	if o.Etcd {
 		h.Timeout = 10 * o.Heartbeat
 	}

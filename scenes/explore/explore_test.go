@@ -259,3 +259,40 @@ func TestBadOptionsAreExplained(t *testing.T) {
 	}
 	assert.Len(t, search(t, "sandbox", options("", "pause,resume", "")).Faults(), 1)
 }
+
+// lastStop runs a story with a seed, and returns its last stop and the caption of the first that says something.
+func lastStop(t *testing.T, scene *scenes.Scene, seed uint64, says string) (last scenes.Stop, caption string) {
+	t.Helper()
+	run, err := scene.Run(scenes.Options{Seed: seed})
+	require.NoError(t, err)
+	i := slices.IndexFunc(run.Stops, func(s scenes.Stop) bool { return strings.Contains(s.Caption, says) })
+	require.NotEqual(t, -1, i, says)
+	return run.Stops[len(run.Stops)-1], run.Stops[i].Caption
+}
+
+func TestTheMajorityWithoutALeaderIsThatOfEachSeed(t *testing.T) {
+	t.Parallel()
+	scene := asTold(t, story(t, search(t, "sandbox", options(explore.NoLeader, "", "master-count=5")), 395))
+	for seed := uint64(1); seed <= 8; seed++ {
+		last, isolated := lastStop(t, scene, seed, "is cut off from everyone")
+		require.True(t, last.Occurred, seed)
+		majority, leader, ok := strings.Cut(last.Note, " run and reach each other, and they are a majority. ")
+		require.True(t, ok, last.Note)
+		assert.NotContains(t, majority, isolated[:1], "seed %d: %s", seed, isolated)
+		assert.NotContains(t, majority, leader[:1], "seed %d: %s", seed, leader)
+	}
+}
+
+func TestALeaderThatIsHeardIsNotSaidToReachNobody(t *testing.T) {
+	t.Parallel()
+	scene := asTold(t, story(t, search(t, "sandbox-etcd", options(explore.NoLeader, "partition,crash,cut", "check-quorum=false")), 136))
+	last, _ := lastStop(t, scene, scene.Seed, "The way back still works")
+	assert.Contains(t, last.Note, "no majority both hears it and can answer")
+}
+
+func TestTheNoteOnIdleConnectionsFitsAStoryWithoutAPause(t *testing.T) {
+	t.Parallel()
+	told := story(t, search(t, "sandbox", options("", "isolate,crash,split", "machine=loaded")), 214)
+	require.Contains(t, told.Scene, "Over a minute has passed")
+	assert.NotContains(t, told.Scene, "paused")
+}

@@ -284,13 +284,13 @@ func (o *observer) conclude(end trace.Time) {
 			caption: "There has been no working leader for " + trace.Duration(tail) + "."})
 		var names []string
 		for _, id := range o.p.Majority {
-			names = append(names, literal(o.record().Info(id).ID))
-			m.conditions = append(m.conditions, o.state(o.record().Info(id).ID))
+			word := o.word(o.record().Info(id).ID)
+			names, m.conditions = append(names, o.shown(word)), append(m.conditions, o.state(word))
 		}
 		m.note = "Yet " + listed(names) + " run and reach each other, and they are a majority."
 		if id, err := o.p.Cluster().Resolve("leader"); err == nil && trace.Process(o.record().Node(id).Process.V) == trace.Running {
 			m.conditions = append(m.conditions, "role leader leader")
-			m.note += " {leader} still believes that it leads, but it reaches no majority."
+			m.note += " {leader} still believes that it leads, but no majority both hears it and can answer."
 		}
 		o.fail(m)
 	case o.target == search.WrongAnswer && unanswered != "":

@@ -36,7 +36,11 @@ func (s *Search) tell(story *Story, script search.Script, seed uint64) error {
 	t := &teller{Search: s, story: story, script: script, seed: seed, begin: s.own.freeMark("start"), quiet: s.own.freeMark("settled")}
 	t.plan()
 	if s.target == search.NoLeader { // the place of the mark
-		t.script.Steps = append(slices.Clip(script.Steps), search.Step{At: script.End - s.target.Tail(s.table.Timeout), Kind: search.Omitted})
+		settled := search.Step{At: script.End - s.target.Tail(s.table.Timeout), Kind: search.Omitted}
+		if err := s.with(s.start, script.Seed, func(p *search.Player) { settled.Names = search.Bystanders(p, script, settled.At, s.taken) }); err != nil {
+			return err
+		}
+		t.script.Steps = append(slices.Clip(script.Steps), settled)
 	}
 	if err := t.runVariants(); err != nil {
 		return err

@@ -2,6 +2,7 @@ package search
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -45,6 +46,28 @@ func Named(p *Player, s Script, taken func(name string) bool) Script {
 		*step = step.Renamed(func(node string) string { return names[node] })
 	}
 	return s
+}
+
+// Bystanders plays a script up to a time, and returns names for the followers that then run and have none, so that a caption can
+// speak of them with any seed. A script that calls its nodes by their ids gets none.
+func Bystanders(p *Player, s Script, at trace.Time, taken func(name string) bool) (names []Name) {
+	for _, step := range s.Steps {
+		p.advance(step.At, nil)
+		p.Give(step)
+	}
+	p.advance(at, nil)
+	for count := 1; len(p.names) > 0; count++ {
+		name := Name{"follower-" + strconv.Itoa(count), "other-follower"}
+		id := p.Let("", name.Role)
+		if id == 0 || slices.Contains(slices.Collect(maps.Values(p.names)), p.Cluster().Record().Info(id).ID) {
+			break
+		}
+		if p.names[name.Name] == "" && !taken(name.Name) {
+			p.Give(Step{Kind: Omitted, Names: []Name{name}})
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // roomy returns waits in which an election, and a request, are sure to end.
