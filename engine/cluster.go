@@ -69,8 +69,22 @@ func New(c Config) (*Cluster, error) {
 		cluster.group = cluster.record.Group(entry.Group)
 	}
 	cluster.verbs = slices.Concat(cluster.faults(), cluster.system.Verbs(cluster.Resolve), cluster.messageVerbs(), withUses(cluster.machineFaults()))
+	if err := cluster.checkOperations(); err != nil {
+		return nil, err
+	}
 	cluster.system.Start()
 	return cluster, nil
+}
+
+// checkOperations refuses an operation whose name two commands have: a scene would get the first, which may be a fault.
+func (c *Cluster) checkOperations() error {
+	for _, o := range c.entry.Traits.Operations {
+		named := func(v sim.Verb) bool { return v.Name == o.Verb }
+		if first := slices.IndexFunc(c.verbs, named); slices.ContainsFunc(c.verbs[first+1:], named) {
+			return fmt.Errorf("system %s: operation %q has the name of another command: want a name of its own", c.entry.Name, o.Verb)
+		}
+	}
+	return nil
 }
 
 // Now returns the virtual time.
