@@ -133,7 +133,7 @@ func missed(t *trace.Trace, id trace.EventID, f check.Finding) (events []trace.E
 			continue
 		}
 		elected := latest(t, other, 0, func(e trace.Event) bool { return e.Kind == trace.Elected && e.Node == done.Peer })
-		events = append(events, other, elected)
+		events = append(events, other, elected, stalled(t, id, func(n trace.NodeID) bool { return n == t.Events[id].Peer }))
 		if fault := silenced(t, id, done.Peer, t.Events[id].Peer, 0); fault >= 0 && t.Events[fault].Kind == trace.Drop {
 			events = append(events, t.Reason(fault).Causes...)
 		} else {
@@ -157,9 +157,9 @@ func faultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventI
 		if since := cursor.Node(trace.NodeID(i + 1)).Process.Source; n.Kind != trace.Client && since >= 0 && stopped(since) {
 			faults = append(faults, since)
 		}
-	}
-	if sync := stalled(t, from, func(trace.NodeID) bool { return true }); sync != trace.NoEvent {
-		faults = append(faults, sync)
+		if sync := stalled(t, from, func(of trace.NodeID) bool { return of == trace.NodeID(i+1) }); sync != trace.NoEvent {
+			faults = append(faults, sync)
+		}
 	}
 	for id := from; id < to; id++ {
 		if stopped(id) {

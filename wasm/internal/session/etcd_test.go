@@ -78,6 +78,21 @@ func TestWhyFindsTheStalledDiskBehindAnElection(t *testing.T) {
 	}), v.Display.Inspection().Chain)
 }
 
+func TestWhyFindsTheStalledDiskOfTheMemberThatWasAsked(t *testing.T) {
+	for result, script := range map[string][]string{
+		"returns “TimedOut”": {"stall-disk B 5s", "put x 1 at=A", "100ms", "stall-disk C 5s", "put x 2 at=A", "100ms", "get x at=B within=500ms"},
+		"returns “NotFound”": {"stall-disk B 5s", "put x 1 at=A", "1s", "get x serializable at=B"},
+	} {
+		v := store(t)
+		v.script(script...)
+		v.changes(result)
+		v.do(protocol.Intent{Type: "inspect", Event: &v.Place().Latest.Event})
+		assert.True(t, slices.ContainsFunc(v.Display.Inspection().Chain, func(s protocol.Step) bool {
+			return s.Text == "B begins to sync entry 2, which will take 5 s."
+		}), "%s: %v", result, v.Display.Inspection().Chain)
+	}
+}
+
 func TestKudusClocksAreShownToo(t *testing.T) {
 	v := sandbox(t, nil)
 	v.script("3s", "clock-rate A 200", "suspend B", "2s", "resume B", "1s", "suspend C", "1s")
