@@ -51,7 +51,7 @@ func (n *Node) follow() {
 // accepted is called for every update of the present leader: the failure detector starts anew.
 func (n *Node) accepted(from trace.NodeID, term uint64) {
 	n.heard, n.abstains = n.Clock.Local(), false
-	n.evidence.update = n.cause
+	n.evidence.update, n.evidence.updated = n.cause, n.host.Now()
 	n.failed = 0
 	n.timing.acceptedUpdate()
 	n.recordHeard(from, term)

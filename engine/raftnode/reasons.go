@@ -13,6 +13,7 @@ import (
 // evidence is what a node remembers only to explain its decisions.
 type evidence struct {
 	update          trace.EventID   // reading the last accepted update
+	updated         trace.Time      // the true time of that
 	stepping        *pb.Message     // what raft is handling
 	forced          bool            // a command, not a timer, starts the campaign
 	grants, denials []string        // who has answered the present campaign
@@ -34,8 +35,8 @@ func (n *Node) explainAnswer(request *pb.Message, a Answer) {
 	case m == nil && n.role == trace.Leader:
 		say(none, "refuses: it leads term %d itself.", n.term)
 	case m == nil:
-		say(n.evidence.update, "refuses: it heard from a leader %s ago, and withholds its vote for %s after that.",
-			trace.Duration(n.Clock.Local()-n.heard), trace.Duration(n.timeout()))
+		say(n.evidence.update, "refuses: it heard from a leader %s ago%s, and withholds its vote for %s after that.",
+			trace.Duration(n.Clock.Local()-n.heard), n.byItsClock(), trace.Duration(n.timeout()))
 	case request.GetTerm() < n.term:
 		say(n.recorded().Term.Source, "refuses: its term %d is newer than %s's %d.", n.term, from, request.GetTerm())
 	case isUpdate(request):
@@ -125,6 +126,14 @@ func (n *Node) silence() string {
 	if n.evidence.update == trace.NoEvent {
 		return n.name(n.me) + " has heard from no leader since it started"
 	}
-	return fmt.Sprintf("%s has heard from no leader for %s; the election timeout is at least %s", n.name(n.me),
-		trace.Duration(n.Clock.Local()-n.heard), trace.Duration(n.timeout()))
+	return fmt.Sprintf("%s has heard from no leader for %s%s; the election timeout is at least %s", n.name(n.me),
+		trace.Duration(n.Clock.Local()-n.heard), n.byItsClock(), trace.Duration(n.timeout()))
+}
+
+// byItsClock qualifies the time since the last update, if the node's clock has counted another than the trace shows.
+func (n *Node) byItsClock() string {
+	if n.evidence.update == trace.NoEvent || n.Clock.Local()-n.heard == n.host.Now()-n.evidence.updated {
+		return ""
+	}
+	return " by its own clock"
 }

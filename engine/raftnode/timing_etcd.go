@@ -30,7 +30,12 @@ func (*etcdTiming) answersOldLeaders() bool { return false }
 func (*etcdTiming) needsHeartbeats() bool   { return true }
 
 func (t *etcdTiming) campaignRule() (string, []trace.EventID) {
-	return t.n.silence(), []trace.EventID{t.n.evidence.update}
+	n := t.n
+	rule := n.silence()
+	if n.evidence.update != trace.NoEvent && n.Clock.Local()-n.heard < t.timeout() {
+		rule += ", but it is counted in ticks of " + trace.Duration(n.Heartbeat) + ", and one that had already begun counts in full"
+	}
+	return rule, []trace.EventID{n.evidence.update}
 }
 
 // started gives the node a phase of its own. Members that ticked in step would collide whenever they drew the same number of ticks.

@@ -58,6 +58,8 @@ func (m *member) explainWait(r *request) {
 		rule = "%s asks its leader what is committed, and holds the read until it has applied that much."
 	case !leads:
 		rule = "%s forwards the write to its leader, and answers when it has applied it."
+	case m.options.AckBeforeSync:
+		rule = "%s cannot answer until a majority has acknowledged the write."
 	}
 	m.record.Explain(r.read, nil, rule, m.name)
 }
@@ -105,7 +107,11 @@ func (m *member) ReadReady(number uint64) {
 
 func (m *member) written(id requestID, result string, index uint64) {
 	if i := slices.IndexFunc(m.requests, func(r *request) bool { return r.id == id }); i >= 0 {
-		m.answer(m.requests[i], result, "A majority has stored the write, so it is committed, and %s has applied it at index %d.", m.name, index)
+		rule := "A majority has stored the write, so it is committed, and %s has applied it at index %d."
+		if m.options.AckBeforeSync {
+			rule = "A majority has acknowledged the write without waiting for its disks, so it counts as committed, and %s has applied it at index %d."
+		}
+		m.answer(m.requests[i], result, rule, m.name, index)
 	}
 }
 

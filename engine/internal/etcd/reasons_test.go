@@ -1,0 +1,45 @@
+package etcd_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/trace"
+)
+
+// rules returns all rules that a run records, one a line.
+func rules(t *testing.T, settings, script string) string {
+	var all []string
+	recorded := run(t, settings, script).Trace
+	for i := range recorded.Events {
+		if rule := recorded.Reason(trace.EventID(i)).Rule; rule != "" {
+			all = append(all, rule)
+		}
+	}
+	return strings.Join(all, "\n")
+}
+
+func TestASilenceShorterThanTheTimeoutIsExplainedByTicks(t *testing.T) {
+	short := regexp.MustCompile(`no leader for \d+ ms.*`).FindAllString(rules(t, "", "lead A\nwait 1s\ncrash A\nwait 3s"), -1)
+	assert.NotEmpty(t, short)
+	for _, rule := range short {
+		assert.Contains(t, rule, "at least 1 s, but it is counted in ticks of 100 ms")
+	}
+}
+
+func TestASilenceByAWrongClockSaysSo(t *testing.T) {
+	told := rules(t, "", "lead A\nwait 1s\nclock-rate B 1000\ncrash A\nwait 3s")
+	assert.Regexp(t, `B has heard from no leader for [\d.]+ m?s by its own clock;`, told)
+	assert.NotRegexp(t, `C [^\n]*by its own clock`, told)
+}
+
+func TestAWriteThatNoDiskHasIsNotCalledStored(t *testing.T) {
+	const script = "lead A\nwait 2s\nput x 1\nwait 100ms"
+	assert.Contains(t, rules(t, "", script), "A majority has stored the write")
+	told := rules(t, "sync=after-ack", script)
+	assert.NotContains(t, told, "has stored the write")
+	assert.Contains(t, told, "without waiting for its disks")
+}
