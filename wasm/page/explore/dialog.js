@@ -126,13 +126,14 @@ export class SearchDialog {
     }
     const find = chosen.find((input) => input.type === "radio")?.value ?? "";
     const asked = { .../** @type {Subject} */ (this.subject), find, faults: families.flatMap((input) => input.value.split(",")), from: this.from };
-    let runs = 0;
-    const tried = () => `${thousands(runs)} runs with ${new Intl.ListFormat("en-GB").format(families.map((input) => input.name.toLowerCase()))}`;
+    let runs = 0, found = false;
+    const tried = () => `${thousands(runs)} ${runs === 1 ? "run" : "runs"} with ${new Intl.ListFormat("en-GB").format(families.map((input) => input.name.toLowerCase()))}`;
     this.busy(true);
     try {
       /** @type {{answer: SearchResult}} */
       const { answer } = await (this.desk ??= new Desk()).ask({ type: "search", ...asked, runs: mostRuns }, [], (done = 0, all = 0) => {
         this.progress.value = runs = done;
+        found = !all;
         this.count.textContent = all ? `${thousands(done)} of ${thousands(all)} runs` : `Run ${thousands(done)} fails. Taking away what is not needed…`;
       });
       this.from += runs = answer.runs;
@@ -143,7 +144,7 @@ export class SearchDialog {
         this.onFound(asked, answer);
       }
     } catch (error) {
-      this.failed(error, `Cancelled after ${tried()}. That proves nothing.`);
+      this.failed(error, found ? `Run ${thousands(runs)} failed, and you cancelled before it became a lesson. Search again to get it.` : `Cancelled after ${tried()}. That proves nothing.`);
     }
     this.busy(false);
   }
