@@ -53,6 +53,7 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 
 	p.press(`.evidence dd button`)
 	p.sees(".cited", "slow fdatasync")
+	p.holds(`document.querySelector(".cited").scrollWidth <= document.querySelector(".cited").clientWidth`)
 	p.press(`[data-key="Copy for a ticket"]`)
 	p.until(`/^## .*disk[^]*simulated, not measured[^]*--election-timeout=5000/.test(copied)`)
 
