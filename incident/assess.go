@@ -11,6 +11,8 @@ type Assessment struct {
 	Fit   Fit
 	Cures []Cure   // the cluster as it was, then what helps; none if the fit is poor
 	Notes []string // what the scene rests on
+	// Caveat says whose requests the cures count, if those are not the recorded clients.
+	Caveat string
 
 	in      *Incident
 	choice  choice
@@ -39,6 +41,11 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 		return a, err
 	}
 	a.Cures = []Cure{newCure(cures[0], recorded)}
+	if in.clientsAreAssumed() {
+		a.Caveat = "Without a client history, requests are those of an assumed client at each member, which waits " + seconds(in.Patience) + " for an answer."
+	} else if !in.Recording.History && a.Cures[0].WrongAnswers > 0 {
+		a.Caveat = "Without a client history, wrong answers are those of an assumed client that still asks the old leader. None was recorded."
+	}
 	for _, v := range cures[1:] {
 		runs, _, err := in.simulate(a.scene, v.id, "", seeds, m)
 		if err != nil {

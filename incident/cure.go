@@ -122,9 +122,10 @@ type Cure struct {
 	Flag    string // of the real system, if it has one
 	Cost    string
 	Runs    int
-	// LeaderLost and WrongAnswers count runs: those with an election, and those with a wrong answer. The others are medians.
+	// LeaderLost and WrongAnswers count runs: those with an election or a leader that stepped down, and those with a wrong answer. The others are medians.
 	LeaderLost, WrongAnswers int
 	Elections, Failed        int
+	Slow                     int // requests that failed or took over a second; counted for assumed clients only
 	Leaderless               trace.Time
 	Effect                   Effect // empty in the first row
 }
@@ -136,14 +137,15 @@ type Effect string
 const (
 	Helps    Effect = "helps"
 	Worse    Effect = "worse"
-	TradeOff Effect = "trade-off" // it helps, but more requests fail or there is no leader for longer
+	TradeOff Effect = "trade-off" // it helps, but more requests fail or are slow, or there is no leader for longer
 	NoChange Effect = "no change"
 )
 
 func newCure(v variant, runs []Observed) Cure {
 	return Cure{Variant: v.id, Change: v.change, Flag: v.flag, Cost: v.cost, Runs: len(runs),
-		LeaderLost: countRuns(runs, func(o Observed) bool { return o.Elections > 0 }), WrongAnswers: countRuns(runs, wrongAnswers),
-		Elections: typical(runs, elections), Failed: typical(runs, Observed.failures), Leaderless: typical(runs, leaderless)}
+		LeaderLost: countRuns(runs, func(o Observed) bool { return o.Elections > 0 || o.SteppedDown }), WrongAnswers: countRuns(runs, wrongAnswers),
+		Elections: typical(runs, elections), Failed: typical(runs, Observed.failures), Leaderless: typical(runs, leaderless),
+		Slow: typical(runs, func(o Observed) int { return o.Slow })}
 }
 
 // against judges a cure by the first of these that differs clearly: wrong answers, failed requests, time without a leader, elections.
@@ -162,7 +164,7 @@ func (c Cure) against(was Cure) Effect {
 	}
 	failed, leaderless := change(c.Failed, was.Failed, 20, 1), change(int(c.Leaderless/1000), int(was.Leaderless/1000), 30, 300)
 	first := cmp.Or(wrong, failed, leaderless, change(c.Elections, was.Elections, 34, 0))
-	if first < 0 && (change(c.Failed, was.Failed, 10, 1) > 0 || leaderless > 0) {
+	if first < 0 && (change(c.Failed, was.Failed, 10, 1) > 0 || change(c.Slow, was.Slow, 20, 1) > 0 || leaderless > 0) {
 		return TradeOff
 	}
 	return [...]Effect{Helps, NoChange, Worse}[1+first]

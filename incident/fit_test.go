@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
@@ -83,6 +85,44 @@ func TestPredictions(t *testing.T) {
 	assert.Equal(t, []any{Worse, 0, "--election-timeout=5000"}, []any{longer.Effect, longer.LeaderLost, longer.Flag})
 	assert.InDelta(t, 18, longer.Failed, 4)
 	assert.Zero(t, cureOf(t, slow, fasterDisk).Failed)
+}
+
+// Assumed clients are patient, so none of their requests fails at a slow leader. On the real cluster this cure doubled the failures.
+func TestWithoutAHistoryKeepingASlowLeaderIsNoPlainCure(t *testing.T) {
+	t.Parallel()
+	logs := logsAnd(t, capturetest.Path(t, "captures/etcd-faults/slow-leader-3.7"))
+	number := len(logs.Report.Incidents)
+	a := assess(t, logs, number)
+	assert.Equal(t, TradeOff, cureOf(t, a, "longer-timeout").Effect, a.Table())
+	assert.Equal(t, Helps, cureOf(t, a, fasterDisk).Effect)
+	var sent Assessment // the page's ticket is made of what the worker sent it
+	encoded, err := json.Marshal(a)
+	require.NoError(t, err)
+	require.NoError(t, json.Unmarshal(encoded, &sent))
+	text := Ticket(&logs.Report, number-1, &sent, nil)
+	assert.Contains(t, text, "| failed or over 1 s |")
+	assert.Contains(t, text, "an assumed client at each member, which waits 10 s")
+}
+
+func TestWrongAnswersOfAnAssumedClientAreMarked(t *testing.T) {
+	t.Parallel()
+	logs := logsBelow(t, staleLeader)
+	in := ofLogs(t, logs, Options{})
+	for _, history := range []bool{true, false} {
+		in.Recording.History = history
+		a, err := in.Assess(50, nil)
+		require.NoError(t, err)
+		require.Positive(t, cureOf(t, a, asRecorded).WrongAnswers)
+		assert.Equal(t, !history, strings.Contains(Ticket(&logs.Report, in.Number-1, a, nil), "None was recorded."))
+	}
+}
+
+// With a longer timeout the election may come after the time that is observed.
+func TestALeaderThatSteppedDownIsLostBeforeTheNextIsElected(t *testing.T) {
+	r := &reader{Incident: &Incident{}, trace: &trace.Trace{}, reigns: []reign{{0, 5e6, 1, true}, {12e6, never, 2, true}}}
+	deposed, calm := r.observe(span{1e6, 10e6}, nil), r.observe(span{1e6, 4e6}, nil)
+	assert.Zero(t, deposed.Elections)
+	assert.Equal(t, 1, newCure(variant{}, []Observed{deposed, calm}).LeaderLost)
 }
 
 func TestTheSceneOfEtcdRunsInAllVariants(t *testing.T) {

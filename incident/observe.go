@@ -13,13 +13,18 @@ import (
 type Observed struct {
 	Elections     int  // that were won, by the old leader too
 	LeaderChanged bool // another member led
+	SteppedDown   bool // a leader gave up, whether or not the next was elected in time to be observed
 	// Leaderless is the time in which the member elected last was paused or down, or had stepped down.
 	Leaderless trace.Time
 	// Heard counts the campaigns that, during a cut, reached a member which the cut does not name. It tells one bad link from an isolated node.
 	Heard        int
 	Failed       []int // requests without a definite answer, by client of the scene
 	WrongAnswers bool
+	// Slow counts the requests of assumed clients that failed or took longer than slowRequest. Real clients may have given up on those.
+	Slow int
 }
+
+const slowRequest = 1_000_000
 
 // Recording is what was observed of the real cluster, and what the logs allow to compare.
 type Recording struct {
@@ -44,6 +49,9 @@ func (r *reader) observe(w span, faults []fault) (o Observed) {
 	for i, g := range r.reigns {
 		if g.from > w.from && g.from <= w.to && (i > 0 || g.elected) {
 			o.Elections, o.LeaderChanged = o.Elections+1, o.LeaderChanged || g.node != first
+		}
+		if g.until > w.from && g.until <= w.to {
+			o.SteppedDown = true
 		}
 		led := span{max(g.from, w.from), min(g.until, w.to)}
 		if i == 0 && !g.elected {
@@ -110,6 +118,9 @@ func (r *reader) readRecording(all []fault) {
 	}
 }
 
+// clientsAreAssumed reports whether the workloads stand for no recorded client.
+func (in *Incident) clientsAreAssumed() bool { return in.KeyValue && !in.Recording.History }
+
 // observeRun observes a run of the scene in the same time as the recording.
 func (in *Incident) observeRun(cluster *engine.Cluster) Observed {
 	t := cluster.Record().Trace()
@@ -126,6 +137,9 @@ func (in *Incident) observeRun(cluster *engine.Cluster) Observed {
 		i := slices.IndexFunc(in.Clients, func(c Node) bool { return c.Name == t.Node(op.Client).ID })
 		if failed(op) && op.Call <= w.to {
 			o.Failed[i]++
+		}
+		if in.clientsAreAssumed() && op.Call <= w.to && (failed(op) || op.Return-op.Call > slowRequest) {
+			o.Slow++
 		}
 	}
 	// A workload's reads are linearizable by construction, and many.

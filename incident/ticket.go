@@ -45,6 +45,7 @@ func (a *Assessment) Figures() Table {
 	}
 	column("no leader for", func(c Cure) int { return int(c.Leaderless / 100_000) }, func(c Cure) string { return seconds(c.Leaderless) })
 	column("failed requests", func(c Cure) int { return c.Failed }, func(c Cure) string { return strconv.Itoa(c.Failed) })
+	column("failed or over "+seconds(slowRequest), func(c Cure) int { return c.Slow }, func(c Cure) string { return strconv.Itoa(c.Slow) })
 	return t
 }
 
@@ -98,6 +99,9 @@ func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
 	} else {
 		out.WriteString("All figures in this table are simulated, not measured. Counts and times are medians of the runs.\n\n")
 		a.Table().markdown(out)
+		if a.Caveat != "" {
+			out.WriteString("\n" + a.Caveat + "\n")
+		}
 	}
 	fmt.Fprintf(out, "\n%s\n\n", a.Fit.Summary())
 	a.Fit.Table().markdown(out)

@@ -21,10 +21,16 @@ import (
 // recording reads the logs and the client history of a real etcd cluster, without its ground truth.
 func recording(t *testing.T, dir string) *replay.Import {
 	t.Helper()
+	return logsAnd(t, dir, filepath.Join(dir, "clients.ndjson"))
+}
+
+// logsAnd reads the members' logs of a recording, and some other files.
+func logsAnd(t *testing.T, dir string, others ...string) *replay.Import {
+	t.Helper()
 	paths, err := filepath.Glob(filepath.Join(dir, "m*.log"))
 	require.NoError(t, err)
 	var files []source.File
-	for _, path := range append(paths, filepath.Join(dir, "clients.ndjson")) {
+	for _, path := range append(paths, others...) {
 		text, err := os.ReadFile(path)
 		require.NoError(t, err)
 		files = append(files, source.File{Name: path, Size: int64(len(text)), ReaderAt: bytes.NewReader(text)})

@@ -36,6 +36,9 @@ func writeScene(w io.Writer, x *exported) error {
 	}
 	say(x.progress, "\nWhat would have helped (simulated; counts and times are medians):\n\n")
 	printTable(x.progress, a.Table())
+	if a.Caveat != "" {
+		say(x.progress, "\n%s\n", a.Caveat)
+	}
 	say(x.progress, "\nTo try more: tabletop hunt FILE --sweep variant=%s\n", strings.Join(r.Variants, ","))
 	return nil
 }
