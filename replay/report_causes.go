@@ -8,6 +8,7 @@ import (
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/summary"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/tracegen"
@@ -60,7 +61,8 @@ func (m *inference) failureStep(b cause.Failure) report.Step {
 	return report.Step{Kind: report.StepCause, At: stamp(b.First), Text: words + ".", Nodes: []string{from.ID, to.ID}, Refs: m.refReports(b.Refs)}
 }
 
-// note adds what the summary needs beside the report: the lines in which leaders were elected, and when clusters began and were torn down.
+// note adds what the summary needs beside the report: the lines in which leaders were elected, when members were at odds with them,
+// and when clusters began and were torn down.
 func (m *inference) note(e *summary.Evidence) {
 	for cluster, at := range m.faults.Teardown {
 		e.Teardown[cluster] = unyeared(stamp(at))
@@ -71,6 +73,16 @@ func (m *inference) note(e *summary.Evidence) {
 		cluster := m.roster.Nodes[f.Node].Cluster
 		if f.Says(text.Start) && terms[cluster] == 0 && e.Began[cluster] == "" {
 			e.Began[cluster] = unyeared(stamp(f.At))
+		}
+		if end, torn := m.faults.Teardown[cluster]; f.Statement != nil && f.Statement.Group == "" && (!torn || f.At < end) {
+			u := e.Unrest[cluster]
+			switch {
+			case f.Kind == text.RefusesOld, f.Kind == text.LeaderIs && f.Peer == roster.None:
+				u.Lost = unyeared(stamp(f.At))
+			case f.Kind == text.HearsTerm:
+				u.NewTerm = unyeared(stamp(f.At))
+			}
+			e.Unrest[cluster] = u
 		}
 		if f.Statement == nil || f.Kind != text.RoleIs || f.Statement.Role != trace.Leader || timeline.GroupOf(f.Statement.Group) != "" && f.Statement.Group != trace.SysCatalog {
 			continue

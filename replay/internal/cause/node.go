@@ -21,7 +21,14 @@ const again = 300_000_000
 
 // teardowns finds the clusters whose members ended one after the other at the end of the logs. The last one has nobody to miss it, and
 // after a kill the logs end at once.
+// If most members went on and elected a leader, the logs were only cut off soon after a fault.
 func (f *finder) teardowns() {
+	elected := map[int]corrected.Time{}
+	for i := range f.Facts {
+		if s := &f.Facts[i]; s.Says(text.RoleIs) && s.Statement.Role == trace.Leader && s.Statement.Group == "" {
+			elected[f.Nodes.Nodes[s.Node].Cluster] = s.At
+		}
+	}
 	for cluster, nodes := range lifecycle.ByCluster(f.Nodes) {
 		var ends []corrected.Time
 		running := 0
@@ -41,7 +48,7 @@ func (f *finder) teardowns() {
 			if i+1 < len(ends) {
 				next = ends[i+1]
 			}
-			if next.Sub(at) > within {
+			if next.Sub(at) > within || running > len(ends) && elected[cluster] > at {
 				break
 			}
 			f.Teardown[cluster] = at - threshold.ShutdownTime/5 // its peers miss it before its last line

@@ -3,6 +3,7 @@ package evidence
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/replay/internal/corrected"
@@ -22,6 +23,7 @@ type gatherer struct {
 	*Record
 	reigns   map[election.Replica][]election.Leadership // by their beginnings
 	replicas map[election.Replica]*replica
+	leaving  map[roster.NodeIndex]bool // they announced their shutdown, and still take connections for a while
 	calls    []call
 	ahead    []*timeline.Fact // votes of those whose log is far ahead of the candidate's
 }
@@ -42,7 +44,8 @@ type call struct {
 }
 
 func newGatherer(r *Record, reigns []election.Leadership) *gatherer {
-	g := &gatherer{Record: r, reigns: map[election.Replica][]election.Leadership{}, replicas: map[election.Replica]*replica{}}
+	g := &gatherer{Record: r, reigns: map[election.Replica][]election.Leadership{}, replicas: map[election.Replica]*replica{},
+		leaving: map[roster.NodeIndex]bool{}}
 	for _, l := range reigns {
 		who := election.Replica{Node: l.Node, Group: l.Group}
 		g.reigns[who] = append(g.reigns[who], l)
@@ -57,6 +60,7 @@ func (g *gatherer) take(f *timeline.Fact) {
 	if cluster := g.roster.Nodes[f.Node].Cluster; f.Kind == text.Start {
 		g.timeouts[cluster] = max(g.timeouts[cluster], f.Statement.Length)
 		g.follow(f, roster.None)
+		delete(g.leaving, f.Node)
 	}
 	if f.Peer == roster.None || f.Peer == f.Node {
 		return
@@ -69,8 +73,14 @@ func (g *gatherer) take(f *timeline.Fact) {
 	if f.Kind == text.HearsVote {
 		g.contact(link.Reverse(), f)
 	}
+	if f.Kind == text.Note && strings.HasPrefix(f.Statement.Text, text.Registers) {
+		g.contact(link, f)
+	}
+	if f.Kind == text.PeerUp {
+		delete(g.leaving, f.Peer)
+	}
 	// A Kudu node also names the leader that it has on its disk, long after it last heard of it.
-	if timeline.ShowsPeerRan(f) && (f.Kind != text.LeaderIs || g.roster.Nodes[f.Node].Profile.FollowersLogLeader) {
+	if timeline.ShowsPeerRan(f) && !g.leaving[f.Peer] && (f.Kind != text.LeaderIs || g.roster.Nodes[f.Node].Profile.FollowersLogLeader) {
 		g.contact(link, f)
 	}
 	g.failure(link, f)
@@ -92,7 +102,7 @@ func (g *gatherer) failure(l Link, f *timeline.Fact) {
 		Closed: reason == text.ReasonConnectionEnded || reason == text.ReasonDialRefused || reason == text.ReasonCallRefused}
 	switch down, _ := timeline.MarksPeer(f); {
 	case reason == text.ReasonShutdown && (f.Kind == text.PeerDown || f.Kind == text.Phase):
-		loss.Sign, loss.Announced = MarkedDown, true
+		loss.Sign, loss.Announced, g.leaving[f.Peer] = MarkedDown, true, true
 	case down && f.Kind == text.PeerDown:
 		loss.Sign = MarkedDown
 	case down:

@@ -10,6 +10,14 @@ import (
 	"tabletop/replay/report"
 )
 
+// notLinearizable tells of wrong answers that no finding names. They are worse than any incident's timeouts.
+func (c *cluster) notLinearizable() {
+	named := slices.ContainsFunc(c.Findings, func(f report.Finding) bool { return check.Contradicts(f.Kind) })
+	if !named && c.Linearizable != nil && !*c.Linearizable && len(c.Operations) > 0 {
+		c.say(c.Operations[0].Call, "The client history is not linearizable: no order of its operations explains all answers.", nil).Alarm = true
+	}
+}
+
 // clients says what clients suffered: wrong answers, then errors and timeouts.
 func (c *cluster) clients() {
 	told := len(c.lines)
@@ -19,8 +27,6 @@ func (c *cluster) clients() {
 		c.say(wrong[0].From, "A client got a wrong answer"+c.when("at", wrong[0].To)+": "+brief(wrong[0].Text), wrong[0].Refs).Alarm = true
 	case len(wrong) > 1:
 		c.say(wrong[0].From, "Clients got "+trace.Counted(len(wrong), "wrong answer")+". The first"+c.when("at", wrong[0].To)+": "+brief(wrong[0].Text), wrong[0].Refs).Alarm = true
-	case c.Linearizable != nil && !*c.Linearizable && len(c.Operations) > 0:
-		c.say(c.Operations[0].Call, "The client history is not linearizable: no order of its operations explains all answers.", nil).Alarm = true
 	}
 	failed := slices.DeleteFunc(slices.Clone(c.Operations), func(o report.Operation) bool { return o.Error == "" && o.Return != nil })
 	if onlyWrong := len(failed) == len(wrong) && !slices.ContainsFunc(failed, func(o report.Operation) bool { return o.Return == nil }); !onlyWrong && len(failed) > 0 {
@@ -31,7 +37,7 @@ func (c *cluster) clients() {
 			text += " The answers are linearizable."
 		}
 		c.say(failed[0].Call, text, nil)
-	} else if len(c.lines) == told && len(c.Operations) > 0 {
+	} else if len(c.lines) == told && len(c.Operations) > 0 && (c.Linearizable == nil || *c.Linearizable) {
 		verdict := "; whether the answers are linearizable is unknown."
 		if c.Linearizable != nil {
 			verdict = ", and the answers are linearizable."

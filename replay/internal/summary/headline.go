@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/tracegen"
 	"tabletop/replay/report"
 )
@@ -35,7 +36,11 @@ func (c *cluster) describe(n *incident) {
 	}
 	effects := slices.Concat(c.leadership(n), c.suffering(n), []string{unexplained})
 	n.Headline = strings.Join(slices.DeleteFunc(append([]string{cause}, effects...), func(s string) bool { return s == "" }), "; ")
-	if at := c.when("At", n.From); at != "" {
+	word := "At"
+	if c.afterLastLine(n) && between(n.From, n.Cause.Spans[0].To) > threshold.TooLate {
+		word = "After"
+	}
+	if at := c.when(word, n.From); at != "" {
 		n.Headline = at[1:] + " " + n.Headline
 	}
 	n.Headline = sentence(n.Headline)
@@ -44,6 +49,13 @@ func (c *cluster) describe(n *incident) {
 		s := &n.Steps[i]
 		s.Nodes, s.Refs = append([]string{}, s.Nodes...), append([]report.Ref{}, s.Refs...)
 	}
+}
+
+// afterLastLine reports whether an incident is dated only by the last line of a process, which may have run on in silence.
+func (c *cluster) afterLastLine(n *incident) bool {
+	return slices.ContainsFunc(n.Cause.Nodes, func(id string) bool {
+		return n.Cause.Reason == "" && n.Cause.Kind != report.CausePause && c.lastLines[Moment{id, n.From}]
+	})
 }
 
 // causeWords says what went wrong, as a clause.
@@ -157,11 +169,17 @@ func (c *cluster) howLong(n *incident) string {
 	if length == 0 {
 		return ""
 	}
+	if c.afterLastLine(n) && !last.Open {
+		return " for at most " + trace.Duration(length)
+	}
 	return " for " + check.Roughly(length, 0, k.Evidence == report.Stated, last.Open)
 }
 
 func (c *cluster) howLongDown(n *incident) string {
 	if spans := n.Cause.Spans; spans[len(spans)-1].Open {
+		if slices.ContainsFunc(n.Cause.Nodes, c.unlogged) {
+			return " and" + plural(n.Cause.Nodes, " is", " are") + " not known to have come back"
+		}
 		return " and did not come back"
 	} else if long := c.howLong(n); long != "" {
 		return " and" + plural(n.Cause.Nodes, " was", " were") + " down" + long
@@ -191,9 +209,17 @@ func (c *cluster) leadership(n *incident) (words []string) {
 
 func (c *cluster) changeWords(k change) string {
 	if k.old.Node == k.next.Node {
-		return c.name(k.old.Node) + " lost its place as leader and was elected again" + c.when("at", k.next.From)
+		return c.name(k.old.Node) + " lost its place as leader and was elected again" + c.elected(k)
 	}
-	return c.name(k.old.Node) + " lost its place as leader to " + c.name(k.next.Node) + c.when("at", k.next.From)
+	return c.name(k.old.Node) + " lost its place as leader to " + c.name(k.next.Node) + c.elected(k)
+}
+
+// elected dates a change of leader. A node that has just come back learns of one that may be long past.
+func (c *cluster) elected(k change) string {
+	if i := sort.SearchStrings(c.returns, report.Stamp(int64(micros(k.next.From)+threshold.PromptRead))); !k.next.FromKnown && i > 0 && between(c.returns[i-1], k.next.From) < lead {
+		return c.when("by", k.next.From)
+	}
+	return c.when("at", k.next.From)
 }
 
 // suffering says what clients suffered.

@@ -46,6 +46,7 @@ type effect struct {
 	tail     trace.Time
 	alarming bool // if nothing explains it, it is an incident of its own
 	tie      func(*incident)
+	ofLeader bool // only a fault of the leader's kind of server explains it: tablet servers do not elect a master
 }
 
 // tie completes the incidents: it adds those whose cause a finding states, gives each its effects, and makes incidents of unknown cause
@@ -128,6 +129,10 @@ func (c *cluster) around(from, to, after trace.Time) (all []span) {
 func (c *cluster) owner(e effect) (best *incident) {
 	from, to, most := micros(e.from), micros(e.to), -1
 	for _, s := range c.around(from, to, e.tail) {
+		peer := func(id string) bool { return c.kinds[id] == "" || c.kinds[id] == c.kinds[e.nodes[0]] }
+		if nodes := s.of.Cause.Nodes; e.ofLeader && c.kinds[e.nodes[0]] != "" && len(nodes) > 0 && !slices.ContainsFunc(nodes, peer) {
+			continue
+		}
 		score := 0
 		for _, holds := range [...]bool{s.from <= to && from <= s.to, shares(s.of.Cause.Nodes, e.nodes), s.of.Cause.Kind != report.CauseUnknown} {
 			if score *= 2; holds {
@@ -148,7 +153,7 @@ func (c *cluster) effects(stated map[int]bool) (all []effect) {
 			if n.findings = append(n.findings, i); check.Contradicts(f.Kind) {
 				n.WrongAnswers++
 			}
-		}}
+		}, false}
 		if f.Kind == check.PeerView {
 			e.tail = threshold.LateReport
 		}
@@ -165,15 +170,15 @@ func (c *cluster) effects(stated map[int]bool) (all []effect) {
 	for _, k := range c.changes {
 		all = append(all, effect{k.since, k.next.From, []string{k.old.Node}, tail, k.since < k.next.From && !c.handedOver(k), func(n *incident) {
 			n.changes, n.To = append(n.changes, k), max(n.To, k.next.From)
-		}})
+		}, true})
 	}
 	for _, g := range c.gaps {
-		all = append(all, effect{g.from, g.to, []string{g.node}, tail, false, func(n *incident) { n.gaps, n.To = append(n.gaps, g), max(n.To, g.to) }})
+		all = append(all, effect{g.from, g.to, []string{g.node}, tail, false, func(n *incident) { n.gaps, n.To = append(n.gaps, g), max(n.To, g.to) }, true})
 	}
 	for _, o := range c.Operations {
 		if o.GaveUp != nil {
 			end := report.Stamp(int64(micros(o.Call) + o.GaveUp.WaitedUS))
-			all = append(all, effect{o.Call, end, []string{o.Server}, tail, true, func(n *incident) { n.failed, n.To = append(n.failed, o), max(n.To, end) }})
+			all = append(all, effect{o.Call, end, []string{o.Server}, tail, true, func(n *incident) { n.failed, n.To = append(n.failed, o), max(n.To, end) }, false})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b effect) int { return cmp.Compare(a.from, b.from) })

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
 
@@ -35,6 +36,7 @@ func (c *cluster) summarize(r *report.Report) {
 			told[i] = told[i] || repeats(n, c.Findings[i]) || c.Findings[i].Kind == check.BurntTerm
 		}
 	}
+	c.notLinearizable()
 	rolling := c.rollingRestart()
 	if !rolling && main.Main {
 		c.say(main.From, main.Headline, main.Cause.Refs).Alarm = main.WrongAnswers > 0
@@ -62,8 +64,25 @@ func (c *cluster) healthy(r *report.Report) bool {
 		return false
 	}
 	words := "No incident: the logs show no pause, crash, slow disk or cut"
+	if c.atOdds() {
+		return false
+	}
 	if len(c.reigns) > 0 {
-		words = "No incident: the cluster was healthy, and " + c.name(c.reigns[len(c.reigns)-1].Node) + " led throughout"
+		leader := c.reigns[0].Node
+		for _, l := range c.reigns {
+			if c.Teardown == "" || l.From < c.Teardown {
+				leader = l.Node
+			}
+		}
+		var missing []string
+		for _, n := range c.Nodes {
+			if n.Kind != trace.Client.String() && c.unlogged(n.ID) {
+				missing = append(missing, n.ID)
+			}
+		}
+		if words = "No incident: the cluster was healthy, and " + c.name(leader) + " led throughout"; len(missing) > 0 {
+			words = "No incident in these logs: they show " + c.name(leader) + " as leader, but there is no log of " + c.list(missing)
+		}
 	}
 	if len(c.Operations) > 0 {
 		words += "; all " + trace.Counted(len(c.Operations), "client operation") + " got an answer"
@@ -81,6 +100,17 @@ func (c *cluster) healthy(r *report.Report) bool {
 	}
 	c.say("", words+".", nil)
 	return true
+}
+
+// atOdds reports whether a member lost or disowned a leader, other than while the cluster began or was torn down.
+func (c *cluster) atOdds() bool {
+	at := c.unrest.Lost
+	if len(c.reigns) == 0 {
+		at = max(at, c.unrest.NewTerm)
+	} else if at < c.reigns[0].From {
+		return false
+	}
+	return at != "" && (c.Began == "" || between(c.Began, at) >= threshold.ClusterRestart)
 }
 
 // rollingRestart tells in one line of several nodes that were restarted in turn without harm, and reports whether that is all that happened.

@@ -36,6 +36,15 @@ type change struct {
 
 // findChanges follows the leaders of the group that matters most: the masters', or the only one. Tablets are left to the findings.
 func (c *cluster) findChanges() {
+	for _, d := range c.Downtimes {
+		c.returns = append(c.returns, d.To)
+	}
+	for _, p := range c.Pauses {
+		if p.To != nil {
+			c.returns = append(c.returns, *p.To)
+		}
+	}
+	slices.Sort(c.returns)
 	for i := range c.Leaders {
 		l := &c.Leaders[i]
 		if check.OfGroup(l.Group) != "" {
@@ -81,9 +90,9 @@ func (c *cluster) leaders(told *incident) {
 	if len(c.changes) > len(told.changes) {
 		var clauses []string
 		for _, k := range c.changes[:min(len(c.changes), MaxLines)] {
-			clauses = append(clauses, "from "+c.name(k.old.Node)+" to "+c.name(k.next.Node)+c.when("at", k.next.From))
+			clauses = append(clauses, "from "+c.name(k.old.Node)+" to "+c.name(k.next.Node)+c.elected(k))
 			if k.old.Node == k.next.Node {
-				clauses[len(clauses)-1] = c.name(k.old.Node) + " was elected again" + c.when("at", k.next.From)
+				clauses[len(clauses)-1] = c.name(k.old.Node) + " was elected again" + c.elected(k)
 			}
 		}
 		first := c.changes[0].next
@@ -116,12 +125,15 @@ func (c *cluster) withLostQuorums(gaps []outage) []outage {
 		if i < changes && gaps[i].from <= f.To || lost.length < noticeable {
 			continue
 		}
+		mayLead := false // only its own log would show that a leader whom nobody replaced has gone
 		for _, l := range c.Leaders[:sort.Search(len(c.Leaders), func(i int) bool { return c.Leaders[i].From > f.From })] {
 			if l.Group == f.Group {
-				lost.node = l.Node
+				lost.node, mayLead = l.Node, l.To == nil && c.unlogged(l.Node)
 			}
 		}
-		gaps = append(gaps, lost)
+		if !mayLead {
+			gaps = append(gaps, lost)
+		}
 	}
 	return gaps
 }

@@ -23,11 +23,18 @@ const MaxLines = 10
 type Evidence struct {
 	Lines           map[Moment][]report.Ref // that show pauses, downtimes, leaderships and failed operations, by where those begin
 	Began, Teardown map[int]string          // by cluster: its first start if that precedes every leader, and when it was torn down
+	Unrest          map[int]Unrest          // by cluster
+}
+
+// Unrest is when a member last showed that it was at odds with a leader. Empty is never.
+type Unrest struct {
+	Lost    string // it lost its leader, or refused a message of an older term
+	NewTerm string // it heard of a higher term, as a member that joins does too
 }
 
 // NewEvidence returns empty evidence.
 func NewEvidence() Evidence {
-	return Evidence{map[Moment][]report.Ref{}, map[int]string{}, map[int]string{}}
+	return Evidence{map[Moment][]report.Ref{}, map[int]string{}, map[int]string{}, map[int]Unrest{}}
 }
 
 // Moment is a time of a node, as a report has both.
@@ -38,12 +45,17 @@ type cluster struct {
 	report.Report
 	Lines           map[Moment][]report.Ref
 	Began, Teardown string
+	unrest          Unrest
 	number          int
+	kinds           map[string]string          // of all nodes, by id
+	logged          map[string]bool            // the nodes that wrote some file
 	places          []int                      // of its findings among all
 	names           map[string]string          // of all nodes, by id
 	oneDay          bool                       // so that a time needs no date
 	reigns          []*report.Leader           // of the group that matters most
 	downtimes       map[Moment]report.Downtime // by their ends
+	lastLines       map[Moment]bool            // the beginnings of the downtimes that nothing else dates
+	returns         []string                   // when downtimes and pauses ended, in order
 	changes         []change
 	gaps            []outage
 	incidents       []*incident // the worst first, once they are tied
@@ -57,6 +69,7 @@ func Conclude(r *report.Report, evidence Evidence) (all []report.Headline) {
 	r.Incidents = []report.Incident{}
 	for _, c := range clusters {
 		c.Lines, c.Began, c.Teardown = evidence.Lines, evidence.Began[c.number], evidence.Teardown[c.number]
+		c.unrest = evidence.Unrest[c.number]
 		c.findChanges()
 		c.tie()
 		c.summarize(r)
@@ -128,14 +141,22 @@ func fairShare(all []report.Headline) (shown []report.Headline) {
 
 func split(r *report.Report) []*cluster {
 	all, names, of := make([]*cluster, r.Clusters), map[string]string{}, map[string]int{}
+	kinds, logged := map[string]string{}, map[string]bool{}
+	for _, f := range r.Files {
+		for _, id := range f.Nodes {
+			logged[id] = true
+		}
+	}
 	for i := range all {
-		all[i] = &cluster{number: i, downtimes: map[Moment]report.Downtime{}, names: names, oneDay: withinOneDay(r.Files)}
+		all[i] = &cluster{number: i, kinds: kinds, logged: logged, lastLines: map[Moment]bool{},
+			downtimes: map[Moment]report.Downtime{}, names: names, oneDay: withinOneDay(r.Files)}
 	}
 	if len(all) == 0 {
 		return nil
 	}
 	for _, n := range r.Nodes {
-		names[n.ID], of[n.ID] = n.Name, n.Cluster
+		names[n.ID], kinds[n.ID], of[n.ID] = n.Name, n.Kind, n.Cluster
+		all[n.Cluster].Nodes = append(all[n.Cluster].Nodes, n)
 	}
 	for _, n := range r.Incidents {
 		all[n.Cluster].Incidents = append(all[n.Cluster].Incidents, n)
@@ -158,6 +179,7 @@ func split(r *report.Report) []*cluster {
 	for _, d := range r.Downtimes {
 		c := all[of[d.Node]]
 		c.Downtimes, c.downtimes[Moment{d.Node, d.To}] = append(c.Downtimes, d), d
+		c.lastLines[Moment{d.Node, d.From}] = d.AtLeastUS == 0
 	}
 	for _, e := range r.Ends {
 		all[of[e.Node]].Ends = append(all[of[e.Node]].Ends, e)
@@ -180,6 +202,9 @@ func withinOneDay(files []report.File) bool {
 	}
 	return true
 }
+
+// unlogged reports whether a node is known only from the logs of others.
+func (c *cluster) unlogged(id string) bool { return len(c.logged) > 0 && !c.logged[id] }
 
 func (c *cluster) say(at, text string, refs []report.Ref) *report.Headline {
 	c.lines = append(c.lines, report.Headline{Cluster: c.number, At: at, Text: text, Refs: refs})
