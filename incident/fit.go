@@ -17,9 +17,16 @@ type Fit struct {
 	Seeds     int
 	Elections int // that were logged
 	AsMany    int // seeds with exactly as many
-	// Observations are what the fit is judged by.
-	Observations []Observation
+
+	observations observations
+	observed     int
 }
+
+// observations has room for one of each measure. It is no slice, since programs compare fits.
+type observations [8]Observation
+
+// Observations returns what the fit is judged by.
+func (f Fit) Observations() []Observation { return f.observations[:f.observed] }
 
 // Observation is something that no script commands, as recorded and as simulated.
 type Observation struct {
@@ -43,7 +50,7 @@ const (
 )
 
 func (f Fit) count(v Verdict) (n int) {
-	for _, o := range f.Observations {
+	for _, o := range f.Observations() {
 		if o.Verdict == v {
 			n++
 		}
@@ -55,7 +62,7 @@ func (f Fit) count(v Verdict) (n int) {
 // It never is if the simulation misses what clients suffered, or whether candidates were heard.
 func (f Fit) Good() bool {
 	return f.count(Matches) >= max(1, 3*f.count(Differs)) &&
-		!slices.ContainsFunc(f.Observations, func(o Observation) bool { return o.Decisive && o.Verdict == Differs })
+		!slices.ContainsFunc(f.Observations(), func(o Observation) bool { return o.Decisive && o.Verdict == Differs })
 }
 
 // Summary says in a sentence how many observations match.
@@ -69,7 +76,7 @@ func (f Fit) Summary() string {
 
 func (f Fit) String() string {
 	text := fmt.Sprintf("in the recording %s. The simulation shows that in %d of %d seeds.", f.Finding, f.Shown, f.Seeds)
-	if len(f.Observations) == 0 {
+	if len(f.Observations()) == 0 {
 		return text + fmt.Sprintf(" In %d seeds it has as many new leaders as the recording (%d).", f.AsMany, f.Elections)
 	}
 	return text + " " + f.Summary()
@@ -78,9 +85,9 @@ func (f Fit) String() string {
 // Advice says what may be concluded from the variants.
 func (f Fit) Advice() string {
 	switch {
-	case len(f.Observations) > 0 && !f.Good():
+	case len(f.Observations()) > 0 && !f.Good():
 		return "none can be judged. The simulation is not shown to fit the recording, so draw no conclusion from its variants."
-	case f.Shown == 0 && len(f.Observations) == 0:
+	case f.Shown == 0 && len(f.Observations()) == 0:
 		return "none can be judged. The simulation never shows the finding, so draw no conclusion from its variants."
 	case f.Shown*50 < f.Seeds:
 		return "the finding is so rare in the simulation that a variant may lack it by chance. A sweep needs many thousands of seeds to tell."
@@ -208,8 +215,8 @@ func (in *Incident) sufferers(c choice) measure {
 }
 
 // judge compares the runs of a scene, and those of the same scene without its faults, with the recording.
-func (in *Incident) judge(measures []measure, runs, faultless []Observed) (all []Observation) {
-	for _, m := range measures {
+func (in *Incident) judge(measures []measure, runs, faultless []Observed) (all observations) {
+	for i, m := range measures {
 		o := Observation{What: m.what, Recorded: m.words([]Observed{in.Recording.Observed}), Simulated: m.words(runs),
 			Holds: countRuns(runs, m.close), Runs: len(runs), Verdict: Matches, Decisive: m.decisive}
 		if o.Holds*cmp.Or(m.oneIn, usuallyOneIn) < o.Runs {
@@ -217,7 +224,7 @@ func (in *Incident) judge(measures []measure, runs, faultless []Observed) (all [
 		} else if 2*countRuns(faultless, m.close) > len(faultless) {
 			o.Verdict = NoEvidence
 		}
-		all = append(all, o)
+		all[i] = o
 	}
 	return all
 }

@@ -43,11 +43,11 @@ func TestAWrongCauseFitsWorse(t *testing.T) {
 		logs := trueCauses(t, name)
 		last := len(logs.Report.Incidents)
 		right := assess(t, logs, last)
-		assert.True(t, right.Fit.Good(), "%s: %v", name, right.Fit.Observations)
+		assert.True(t, right.Fit.Good(), "%s: %v", name, right.Fit.Observations())
 		assert.Zero(t, right.Fit.count(Differs), name)
 		plant(&logs.Report.Incidents[last-1])
 		wrong := assess(t, logs, last)
-		assert.False(t, wrong.Fit.Good(), "%s: %v", name, wrong.Fit.Observations)
+		assert.False(t, wrong.Fit.Good(), "%s: %v", name, wrong.Fit.Observations())
 		assert.Empty(t, wrong.Cures, name)
 		assert.Contains(t, wrong.NoCures(), "The fit is poor")
 	}
@@ -69,7 +69,7 @@ func TestRecordingsArePlayedWithTheirTrueFaults(t *testing.T) {
 
 func TestWhatHoldsWithoutTheFaultsIsNoEvidence(t *testing.T) {
 	a := assess(t, trueCauses(t, "slow-leader-3.7"), 1) // syncs of 500 ms did no harm
-	assert.Equal(t, len(a.Fit.Observations), a.Fit.count(NoEvidence))
+	assert.Equal(t, len(a.Fit.Observations()), a.Fit.count(NoEvidence))
 	assert.Empty(t, a.Cures)
 }
 

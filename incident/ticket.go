@@ -19,7 +19,7 @@ type Table struct {
 // Table returns the observations.
 func (f Fit) Table() Table {
 	t := Table{Head: []string{"observation", "recorded", "simulated", "runs that agree", "verdict"}}
-	for _, o := range f.Observations {
+	for _, o := range f.Observations() {
 		t.Rows = append(t.Rows, []string{o.What, o.Recorded, o.Simulated, fmt.Sprintf("%d of %d", o.Holds, o.Runs), string(o.Verdict)})
 	}
 	return t

@@ -126,7 +126,7 @@ func CheckWord(what, word string) error {
 		return unicode.IsLetter(r) || unicode.IsDigit(r) || strings.ContainsRune("-_./:", r)
 	}
 	if len([]rune(word)) > longestWord || strings.ContainsFunc(word, func(r rune) bool { return !plain(r) }) {
-		return fmt.Errorf("%q is not a %s: want at most %d letters, digits and - _ . / :", word, what, longestWord)
+		return fmt.Errorf("%q is not a %s: want at most %d letters, digits or characters of \"-_./:\"", word, what, longestWord)
 	}
 	if slices.Contains([]string{vocab.ResultNotFound, vocab.ResultTimedOut, vocab.ResultUnavailable}, word) {
 		return fmt.Errorf("%q is not a %s: it is a result, want another word", word, what)
