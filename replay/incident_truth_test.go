@@ -188,6 +188,18 @@ func TestRecordedFaultsAreTheIncidents(t *testing.T) {
 	}
 }
 
+// The leader is silent for 1.2 s of a sync that goes on for as long again.
+func TestASyncThatOutlastsASilenceIsNoPause(t *testing.T) {
+	var logs []captured
+	for _, c := range capturedBelow(t, "testdata/long-sync") {
+		logs = append(logs, decompressed(t, c))
+	}
+	r := read(t, logs, options()).Report
+	assert.Empty(t, r.Pauses)
+	require.Len(t, r.Incidents, 2)
+	assert.Contains(t, r.Incidents[1].Headline, "the disk of the leader m3 was slow")
+}
+
 // requireSoundIncidents checks what holds of the incidents of every report.
 func requireSoundIncidents(t *testing.T, r report.Report) {
 	t.Helper()

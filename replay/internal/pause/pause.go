@@ -430,6 +430,9 @@ func (p *detector) woke(n roster.NodeIndex, g text.Gap, found *Pause, start *win
 		if (f.Kind == text.Late || f.Kind == text.SlowDisk) && p.evidence.Wrote(n, corrected.Span{From: began + threshold.PromptRead, To: lo}) {
 			continue // it ran while it waited
 		}
+		if f.Kind == text.SlowDisk && f.Raw-g.To >= threshold.ShortestDelay {
+			continue // a sync that a pause held up ends as the node wakes
+		}
 		doubtful := f.Kind == text.Paused && overlap < f.Statement.Length-timers.Overstatement()
 		if doubtful && !mayBePause(f, overlap) || overlap < f.Statement.Length*8/10 && overlap < hi.Sub(lo)*8/10 {
 			continue

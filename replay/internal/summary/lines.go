@@ -95,11 +95,16 @@ func (c *cluster) healthy(r *report.Report) bool {
 	if c.Teardown != "" {
 		words += "; it was stopped at the end of the logs"
 	}
-	if i := slices.IndexFunc(c.Warnings, func(w report.Warning) bool { return w.Error && !c.calm(w.First) }); i >= 0 || len(c.reigns) == 0 && len(c.Warnings) > 0 {
+	if i := slices.IndexFunc(c.Warnings, func(w report.Warning) bool { return w.Error && !c.calm(w.First) && !c.whileStarting(w) }); i >= 0 || len(c.reigns) == 0 && len(c.Warnings) > 0 {
 		return false
 	}
 	c.say("", words+".", nil)
 	return true
+}
+
+// whileStarting reports whether a warning ended within a second of a new cluster's first election. A majority elects before the last members are up.
+func (c *cluster) whileStarting(w report.Warning) bool {
+	return c.Began != "" && c.calm(c.Began) && len(c.Leaders) > 0 && between(c.Leaders[0].From, w.Last) < threshold.TooLate
 }
 
 // atOdds reports whether a member lost or disowned a leader, other than while the cluster began or was torn down.
