@@ -87,7 +87,7 @@ func (in *Incident) assessFit(seeds int, m *meter) (*Assessment, []Observed, err
 	}
 	measures := in.measures(c)
 	a := &Assessment{in: in, choice: c, scene: scene, Fit: Fit{Finding: finding, Seeds: seeds, Elections: len(in.Elections),
-		observations: in.judge(measures, runs, faultless), observed: len(measures)}}
+		Judged: in.judge(measures, runs, faultless)}}
 	for i, o := range runs {
 		s := scenes.Sample{Seed: uint64(i + 1), Failed: 1, Measures: scenes.Measures{NewLeaders: o.Elections}}
 		if shown[i] {

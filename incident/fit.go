@@ -17,16 +17,16 @@ type Fit struct {
 	Seeds     int
 	Elections int // that were logged
 	AsMany    int // seeds with exactly as many
-
-	observations observations
-	observed     int
+	// Judged has room for one observation of each measure; Observations returns those in use. It is no slice, since programs compare fits.
+	Judged [mostObservations]Observation
 }
 
-// observations has room for one of each measure. It is no slice, since programs compare fits.
-type observations [8]Observation
+const mostObservations = 8
 
 // Observations returns what the fit is judged by.
-func (f Fit) Observations() []Observation { return f.observations[:f.observed] }
+func (f Fit) Observations() []Observation {
+	return slices.DeleteFunc(f.Judged[:], func(o Observation) bool { return o.What == "" })
+}
 
 // Observation is something that no script commands, as recorded and as simulated.
 type Observation struct {
@@ -215,7 +215,7 @@ func (in *Incident) sufferers(c choice) measure {
 }
 
 // judge compares the runs of a scene, and those of the same scene without its faults, with the recording.
-func (in *Incident) judge(measures []measure, runs, faultless []Observed) (all observations) {
+func (in *Incident) judge(measures []measure, runs, faultless []Observed) (all [mostObservations]Observation) {
 	for i, m := range measures {
 		o := Observation{What: m.what, Recorded: m.words([]Observed{in.Recording.Observed}), Simulated: m.words(runs),
 			Holds: countRuns(runs, m.close), Runs: len(runs), Verdict: Matches, Decisive: m.decisive}

@@ -31,6 +31,6 @@ func TestBreakItForMeFindsAStaleAnswerAndSearchesAgainWithACure(t *testing.T) {
 	p.sees("#search", "With read=read-index.")
 	p.until(`document.querySelector("#search-count").textContent.includes("of 5,000 runs") || document.querySelector("#search-status").textContent`)
 	p.holds(`(document.querySelector("#search-cancel").click(), true)`)
-	p.until(`/^(Cancelled after|Nothing found in) [\d,]+ runs with pauses\. That (proves nothing|is no proof)/.test(document.querySelector("#search-status").textContent)`)
+	p.until(`/^(Cancelled after|Nothing found in) (1 run|[\d,]+ runs) with pauses\. That (proves nothing|is no proof)/.test(document.querySelector("#search-status").textContent)`)
 	p.quiet()
 }
