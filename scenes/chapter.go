@@ -17,12 +17,11 @@ func chapters() []chapter {
 		{"Famous failures of Raft", []string{"raft-figure-8", "etcd-rejoin", "etcd-rejoin-recorded", "etcd-flaky-link", "etcd-flaky-link-recorded",
 			"raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},
 		{"Hard and soft state", []string{"hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
-		{"Several masters", []string{"first-start", "failover", "create-through-failover", "alter-delete-through-failover", "wrong-master-write",
-			"one-to-three", "recover-dead-master"}},
+		{"Several masters", SeveralMasters().Scenes},
 		{"Paxos on a Cassandra ring", []string{"paxos-basics", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
 		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes",
 			"challenge-lose-leader", "challenge-stale-lease"}},
-		{"Hands on", []string{"sandbox", "sandbox-etcd", "sandbox-cassandra"}},
+		{"Hands on", []string{"sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"}},
 	}
 }
 
@@ -30,6 +29,18 @@ func chapters() []chapter {
 func CorePath() []string {
 	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics", "kudu-3266",
 		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-17461", "challenge-both-writes"}
+}
+
+// Series is lessons beside the core path that tell one story, in order.
+type Series struct {
+	Title  string
+	Scenes []string
+}
+
+// SeveralMasters returns the series on what it took to give Kudu more than one master.
+func SeveralMasters() Series {
+	return Series{"Kudu gets several masters: the story of KUDU-422", []string{"first-start", "failover", "create-through-failover",
+		"alter-delete-through-failover", "wrong-master-write", "one-to-three", "recover-dead-master"}}
 }
 
 // place returns the chapter of a scene and where it stands in the catalogue; a scene in no chapter stands last.

@@ -23,7 +23,7 @@ func (r filler) fill(t *trace.Trace, stops []Stop, expectations []Expectation) {
 	for i := range stops {
 		s := &stops[i]
 		cursor.Seek(s.Event)
-		s.Caption, s.Note = r.filled(cursor, s.Caption), r.filled(cursor, s.Note)
+		s.Caption, s.Note, s.Watch = r.filled(cursor, s.Caption), r.filled(cursor, s.Note), r.filled(cursor, s.Watch)
 		if s.Turn != nil {
 			s.Turn.Text = r.filled(cursor, s.Turn.Text)
 		}

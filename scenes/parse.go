@@ -68,6 +68,7 @@ type stop struct {
 	within     trace.Time
 	caption    string
 	note       []prose
+	watch      []prose
 	shows      []show
 	questions  []*question // one in each variant
 }
@@ -205,7 +206,8 @@ func (p *parser) header(at int, text string) error {
 	key, value, _ := strings.Cut(text, " ")
 	value = strings.TrimSpace(value)
 	field := map[string]*string{"id": &p.scene.ID, "title": &p.scene.Title, "system": &p.scene.System,
-		"source": &p.scene.Source, "story": &p.scene.Story, "recording": &p.scene.Recording}[key]
+		"source": &p.scene.Source, "story": &p.scene.Story, "recording": &p.scene.Recording,
+		"question": &p.scene.Question, "next": &p.scene.Next}[key]
 	switch {
 	case value == "":
 		return p.errorf(at, "%q has no value", key)
@@ -218,6 +220,8 @@ func (p *parser) header(at int, text string) error {
 		}
 	case key == "remember":
 		p.scene.Remember = append(p.scene.Remember, value)
+	case key == "happened":
+		p.scene.Happened = append(p.scene.Happened, value)
 	case key == "kind" && value == Recorded:
 		p.scene.Kind = value
 	case key == "kind":
@@ -233,7 +237,7 @@ func (p *parser) header(at int, text string) error {
 		}
 		p.scene.Seed = seed
 	default:
-		return p.errorf(at, "unknown key %q: want id, title, system, source, story, remember, recording, seed, mode or kind", key)
+		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, happened, recording, seed, mode or kind", key)
 	}
 	return nil
 }
@@ -361,7 +365,7 @@ func (p *parser) script(at int, text string) error {
 	}
 	p.present = l.variants
 	switch key {
-	case "caption", "note", "show", "ask", "option", "because":
+	case "caption", "note", "watch", "show", "ask", "option", "because":
 		if len(l.variants) == 0 {
 			p.present = p.lasts
 		}
@@ -387,7 +391,7 @@ func (p *parser) prose(l line, key, text string) error {
 	if err := p.placeholders(text); err != nil {
 		return p.errorf(l.at, "%s: %s", key, err)
 	}
-	if key != "caption" && key != "note" {
+	if key != "caption" && key != "note" && key != "watch" {
 		if err := p.asks(l, key, text); err != nil {
 			return p.errorf(l.at, "%s", err)
 		}
@@ -398,6 +402,8 @@ func (p *parser) prose(l line, key, text string) error {
 		return p.errorf(l.at, "%s: there is no stop above it", key)
 	case key == "note":
 		p.last.note = append(p.last.note, prose{l.variants, text})
+	case key == "watch":
+		p.last.watch = append(p.last.watch, prose{l.variants, text})
 	case p.last.caption != "":
 		return p.errorf(l.at, "caption: the stop has one")
 	default:

@@ -119,7 +119,7 @@ func (r *reel) stop(s *stop) error {
 		r.cursor.Seek(next)
 	}
 	r.reached = r.cursor.Event()
-	stop := Stop{Event: r.cursor.Event(), Caption: s.caption, Note: told(s.note, r.variant), Occurred: ok}
+	stop := Stop{Event: r.cursor.Event(), Caption: s.caption, Note: told(s.note, r.variant), Watch: told(s.watch, r.variant), Occurred: ok}
 	stop.look(r.scene.focus(s, r.variant, r.resolve))
 	r.quiz.close(r, stop.Event, false)
 	if ok {

@@ -62,6 +62,7 @@ type Stop struct {
 	Event   trace.EventID // that met the condition, or the last one before the run gave up waiting
 	Caption string        // one sentence, its names and numbers filled in from this run
 	Note    string        // the lesson's text beside the stage; paragraphs are separated by empty lines
+	Watch   string        // what to look at on the way to the stop; it does not give the result away
 	// Occurred is false when this run did not do what the caption says; Instead then tells what it did.
 	Occurred bool
 	Instead  string
@@ -337,7 +338,7 @@ func (r *runner) stop(s *stop) error {
 		at = min(at, r.metByAll(s.conditions))
 	}
 	r.expectations = append(r.expectations, Expectation{OK: v == met, stop: len(r.stops)})
-	stop := Stop{Line: s.at, Event: at, Caption: s.caption, Note: told(s.note, r.variant.ID), Occurred: v == met}
+	stop := Stop{Line: s.at, Event: at, Caption: s.caption, Note: told(s.note, r.variant.ID), Watch: told(s.watch, r.variant.ID), Occurred: v == met}
 	stop.look(r.scene.focus(s, r.variant.ID, r.resolve))
 	if !stop.Occurred {
 		stop.Instead = r.insteadOf(s.conditions)

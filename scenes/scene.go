@@ -30,6 +30,7 @@ type Scene struct {
 	Source         string // the ticket
 	Recording      string // the id of a recorded scene with the same fault, empty for none
 	Story          string // what it is about, told before it begins
+	Question       string // that it answers, empty for none
 	Seed           uint64
 	Masters        []string
 	Joining        []string // masters that are no members yet, and do not run
@@ -42,6 +43,8 @@ type Scene struct {
 	Notes          string     // what is modelled and what is not
 	Sandbox        bool       // the page runs on after the script, for as long as it is played
 	Remember       []string   // what the lesson ends with, a sentence each
+	Next           string     // the problem that it leaves to the next lesson, empty for none
+	Happened       []string   // tickets, tests and versions: a paragraph each for the card "This really happened"
 	Challenge      *Challenge // nil for a lesson or a free sandbox
 	Text           string     // the file that it was read from
 	script         []line

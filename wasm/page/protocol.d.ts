@@ -292,6 +292,9 @@ export interface Lesson {
   heading: string;
   story: string;
   remember: string[];
+  question: string;
+  next: string;
+  happened: string[];
   intro: string;
   source: string;
   notes: string;
@@ -539,6 +542,7 @@ export interface Stop {
   at_us: number;
   caption: string;
   note: string;
+  watch: string;
   occurred: boolean;
   instead: string;
   answer: boolean;

@@ -15,6 +15,9 @@ type Lesson struct {
 	Heading      string                `json:"heading"`
 	Story        string                `json:"story"` // what it is about, empty where the scene does not say
 	Remember     []string              `json:"remember"`
+	Question     string                `json:"question"` // that the lesson answers, empty for none
+	Next         string                `json:"next"`     // the problem that it leaves to the next lesson, empty for none
+	Happened     []string              `json:"happened"` // the paragraphs of "This really happened"
 	Intro        string                `json:"intro"`
 	Source       string                `json:"source"`
 	Notes        string                `json:"notes"`
@@ -88,6 +91,7 @@ type Stop struct {
 	AtUs     trace.Time `json:"at_us"`
 	Caption  string     `json:"caption"`
 	Note     string     `json:"note"`
+	Watch    string     `json:"watch"` // what to look at on the way there, empty where nothing is said
 	Occurred bool       `json:"occurred"`
 	Instead  string     `json:"instead"`
 	Answer   bool       `json:"answer"` // its subject is what a client was told

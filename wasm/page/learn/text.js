@@ -5,7 +5,7 @@ import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
-import { lastAnswer, wrongAnswer } from "./answers.js";
+import { liveWords } from "./livewords.js";
 import { recolour, withNames } from "./names.js";
 
 /** @import { Finds } from "../explore/finds.js" */
@@ -57,7 +57,7 @@ export class LearnText {
       this.shown = "";
       return;
     }
-    const words = state.live ? this.ofLive(state, lesson) : this.ofLesson(state, lesson);
+    const words = state.live ? liveWords(state, lesson, this.hints) : this.ofLesson(state, lesson);
     const shown = JSON.stringify([state.scene, words, state.turn]);
     if (shown !== this.shown) this.write(words, state, lesson);
     this.shown = shown;
@@ -106,28 +106,6 @@ export class LearnText {
     if (!stop) return { caption: lesson.intro, note: lesson.story.split(/\n\s*\n/) };
     if (!stop.occurred) return { struck: stop.caption, caption: stop.instead, note: ["This run did not go as the lesson tells."] };
     return { caption: stop.caption, note: [stop.note.replace(/\n\s*\n/g, " ")] };
-  }
-
-  /**
-   * @param {State} state
-   * @param {Lesson} lesson
-   * @returns {Words}
-   */
-  ofLive(state, lesson) {
-    const { challenge, latest } = state;
-    const caption = state.at_end || !latest ? state.caption : latest.text;
-    if (challenge?.solved) return { caption: `✓ Solved. ${challenge.solution}`, note: lesson.remember, tone: "good" };
-    const stopped = state.playing || state.moving || state.at_end ? "" : "The run is stopped: press ▶ or Step.";
-    if (challenge) {
-      const help = this.hints ? `Hint ${this.hints}: ${challenge.hints[this.hints - 1]}` : stopped || "Click a node: its menu has what this challenge allows.";
-      const goal = `Goal: ${challenge.goal}`;
-      return lesson.do.length ? { caption, note: [goal, help] } : { caption: goal, note: [lesson.intro, help] };
-    }
-    const alarm = wrongAnswer(state, lesson);
-    if (alarm) return { caption, note: [`✗ ${alarm.title}. ${alarm.text}`], tone: "bad" };
-    const answer = lastAnswer(state, lesson)?.caption;
-    return { caption, note: [answer && answer !== caption ? `Last answer: ${answer}` : "",
-      stopped || "Click a node to pause or crash it. Drag a line between nodes to cut the network, or from the client to a node to ask that one."] };
   }
 
   /** @param {State} state */
