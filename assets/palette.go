@@ -27,6 +27,14 @@ func Light() Palette {
 		"B3DDF5", "F4D48C", "8CD3C0", "E8C3D7", "F8F3AA", "8CC0DC")
 }
 
+// Of returns the colour of a token. The one behind the palette's own is red.
+func (p *Palette) Of(token uint8) color.RGBA {
+	if token >= Colors {
+		return color.RGBA{R: 0xD0, G: 0x14, B: 0x32, A: 0xFF}
+	}
+	return p[token]
+}
+
 // Theme returns the palette of a theme by its name, false for an unknown one.
 func Theme(name string) (Palette, bool) {
 	switch name {

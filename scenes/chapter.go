@@ -18,7 +18,7 @@ func chapters() []chapter {
 			"raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},
 		{"Hard and soft state", []string{"hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
 		{"Several masters", SeveralMasters().Scenes},
-		{"Paxos on a Cassandra ring", []string{"paxos-basics", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
+		{"Paxos on a Cassandra ring", []string{"paxos-basics", "cassandra-both-writes", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
 		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes",
 			"challenge-lose-leader", "challenge-stale-lease"}},
 		{"Hands on", []string{"sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"}},
@@ -28,7 +28,8 @@ func chapters() []chapter {
 // CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
 func CorePath() []string {
 	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics", "kudu-3266",
-		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-17461", "challenge-both-writes"}
+		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-both-writes",
+		"challenge-both-writes", "cassandra-17461"}
 }
 
 // Series is lessons beside the core path that tell one story, in order.

@@ -17,11 +17,15 @@ type filler struct {
 
 // fill replaces the placeholders of captions, notes, questions and expectations with what the finished run did: {leader} and
 // {old-leader} by names, {A.term} and {leader.term} by the term the node believes in, {since MARK} by the time that has
-// passed. What a run cannot fill stays a dash.
-func (r filler) fill(t *trace.Trace, stops []Stop, expectations []Expectation) {
-	cursor := t.Cursor()
+// passed. What a run cannot fill stays a dash. It also finds the subjects of the stops.
+func (r filler) fill(t *trace.Trace, stops []Stop, aims [][]aim, expectations []Expectation) {
+	cursor, before := t.Cursor(), trace.NoEvent
 	for i := range stops {
 		s := &stops[i]
+		if cursor.Seek(max(before, s.Event)); s.Occurred { // where inOrder puts it
+			r.subjects(cursor, s, aims[i], before)
+		}
+		before = cursor.Event()
 		cursor.Seek(s.Event)
 		s.Caption, s.Note, s.Watch = r.filled(cursor, s.Caption), r.filled(cursor, s.Note), r.filled(cursor, s.Watch)
 		if s.Turn != nil {

@@ -70,6 +70,8 @@ type stop struct {
 	note       []prose
 	watch      []prose
 	shows      []show
+	points     []point
+	dims       [][]string  // the variants of each line "dim"
 	questions  []*question // one in each variant
 }
 
@@ -220,6 +222,8 @@ func (p *parser) header(at int, text string) error {
 		}
 	case key == "remember":
 		p.scene.Remember = append(p.scene.Remember, value)
+	case key == "without":
+		return p.without(at, value)
 	case key == "happened":
 		p.scene.Happened = append(p.scene.Happened, value)
 	case key == "kind" && value == Recorded:
@@ -237,7 +241,7 @@ func (p *parser) header(at int, text string) error {
 		}
 		p.scene.Seed = seed
 	default:
-		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, happened, recording, seed, mode or kind", key)
+		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, happened, without, recording, seed, mode or kind", key)
 	}
 	return nil
 }
@@ -365,7 +369,7 @@ func (p *parser) script(at int, text string) error {
 	}
 	p.present = l.variants
 	switch key {
-	case "caption", "note", "watch", "show", "ask", "option", "because":
+	case "caption", "note", "watch", "show", "point", "dim", "ask", "option", "because":
 		if len(l.variants) == 0 {
 			p.present = p.lasts
 		}
@@ -391,7 +395,13 @@ func (p *parser) prose(l line, key, text string) error {
 	if err := p.placeholders(text); err != nil {
 		return p.errorf(l.at, "%s: %s", key, err)
 	}
-	if key != "caption" && key != "note" && key != "watch" {
+	if key == "point" {
+		if err := p.point(l, text); err != nil {
+			return p.errorf(l.at, "point: %s", err)
+		}
+		return nil
+	}
+	if key == "ask" || key == "option" || key == "because" {
 		if err := p.asks(l, key, text); err != nil {
 			return p.errorf(l.at, "%s", err)
 		}
@@ -402,6 +412,10 @@ func (p *parser) prose(l line, key, text string) error {
 		return p.errorf(l.at, "%s: there is no stop above it", key)
 	case key == "note":
 		p.last.note = append(p.last.note, prose{l.variants, text})
+	case key == "dim" && text != "":
+		return p.errorf(l.at, "dim: want nothing after it: all that the stop does not point at is dimmed")
+	case key == "dim":
+		p.last.dims = append(p.last.dims, l.variants)
 	case key == "watch":
 		p.last.watch = append(p.last.watch, prose{l.variants, text})
 	case p.last.caption != "":

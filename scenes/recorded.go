@@ -21,6 +21,7 @@ type reel struct {
 	names   map[string]trace.NodeID
 	reached trace.EventID // where the last line was done
 	stops   []Stop
+	aims    [][]aim // of each stop
 	expects []Expectation
 	broken  int
 	lookout lookout
@@ -54,7 +55,7 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 		}
 	}
 	r.rest()
-	filler{names: r.names, marks: r.marks, group: r.group}.fill(t, r.stops, r.expects)
+	filler{names: r.names, marks: r.marks, group: r.group}.fill(t, r.stops, r.aims, r.expects)
 	inOrder(r.stops)
 	report := check.Check(t)
 	run := &Run{Scene: s, Variant: variant, Settings: []trace.Setting{}, Trace: t, Stops: r.stops, Expectations: r.expects,
@@ -128,7 +129,7 @@ func (r *reel) stop(s *stop) error {
 		stop.Instead = "the logs do not show it"
 	}
 	r.expects = append(r.expects, Expectation{OK: ok, stop: len(r.stops)})
-	r.stops = append(r.stops, stop)
+	r.stops, r.aims = append(r.stops, stop), append(r.aims, s.aims(r.variant, r.resolve))
 	return nil
 }
 

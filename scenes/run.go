@@ -187,6 +187,7 @@ type runner struct {
 	marks        map[string]trace.Time
 	names        map[string]trace.NodeID // given by let
 	stops        []Stop
+	aims         [][]aim // of each stop
 	expectations []Expectation
 	counts       []Count
 	refused      []Refusal
@@ -347,7 +348,7 @@ func (r *runner) stop(s *stop) error {
 	if stop.Occurred {
 		stop.Question = r.quiz.ask(s, r.variant.ID, at, r.cluster.Now())
 	}
-	r.stops = append(r.stops, stop)
+	r.stops, r.aims = append(r.stops, stop), append(r.aims, s.aims(r.variant.ID, r.resolve))
 	return nil
 }
 
@@ -467,7 +468,7 @@ func (r *runner) scan() {
 
 func (r *runner) finish(seed uint64) *Run {
 	t := r.cluster.Record().Trace()
-	filler{r.names, r.marks, r.cluster.Group()}.fill(t, r.stops, r.expectations)
+	filler{r.names, r.marks, r.cluster.Group()}.fill(t, r.stops, r.aims, r.expectations)
 	inOrder(r.stops)
 	report := check.Check(t)
 	if len(r.ops) == 0 && report.Linearizable == nil {

@@ -18,6 +18,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/check"
+	"tabletop/engine/trace/query"
 )
 
 // Scene is a parsed scene file.
@@ -48,6 +49,7 @@ type Scene struct {
 	Challenge      *Challenge // nil for a lesson or a free sandbox
 	Text           string     // the file that it was read from
 	script         []line
+	omit           query.Omitted
 	custom         *engine.System // given to ParseWith
 }
 

@@ -2,6 +2,7 @@ package scenes
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -12,7 +13,7 @@ import (
 type show struct {
 	variants []string
 	query.Show
-	lanes bool
+	lanes, inbox bool
 }
 
 const mostShown = 9 // nodes of one line
@@ -25,18 +26,24 @@ type shown struct {
 	nodes   [mostShown]trace.NodeID
 	count   int
 	lanes   bool
+
+	subjects     [mostSubjects]query.Subject
+	subjectCount int
+	dim, inbox   bool
+	omit         query.Omitted
 }
 
 // Focus returns what the stage shows large at the stop. Its first node is Node.
 func (s Stop) Focus() query.Focus {
-	return query.Focus{Diagram: s.shown.diagram, Tablet: s.shown.tablet, Nodes: s.shown.nodes[:s.shown.count], ValuesStyle: s.shown.style}
+	return query.Focus{Diagram: s.shown.diagram, Tablet: s.shown.tablet, Nodes: s.shown.nodes[:s.shown.count], ValuesStyle: s.shown.style,
+		Subjects: s.shown.subjects[:s.shown.subjectCount], Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit}
 }
 
 // Lanes reports whether time is the stop's point, so that even the Learn layout shows the lanes.
 func (s Stop) Lanes() bool { return s.shown.lanes }
 
 func (s *Stop) look(f query.Focus, lanes bool) {
-	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, lanes: lanes}
+	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit}
 	s.shown.count = copy(s.shown.nodes[:], f.Nodes)
 	s.Node = s.shown.nodes[0]
 }
@@ -46,7 +53,11 @@ func (p *parser) show(l line, text string) error {
 		return p.errorf(l.at, "show: there is no stop above it")
 	}
 	text, lanes := strings.CutSuffix(text, " with lanes")
+	text, inbox := strings.CutSuffix(text, " with inbox")
 	s, err := query.ParseShow(text)
+	if err == nil && inbox && s.Diagram != query.BeliefsDiagram {
+		err = fmt.Errorf("%q: want beliefs before with inbox", text)
+	}
 	if len(s.Nodes) > mostShown {
 		err = fmt.Errorf("want at most %d nodes", mostShown)
 	}
@@ -58,7 +69,19 @@ func (p *parser) show(l line, text string) error {
 	if err != nil {
 		return p.errorf(l.at, "show: %s", err)
 	}
-	p.last.shows = append(p.last.shows, show{l.variants, s, lanes})
+	p.last.shows = append(p.last.shows, show{l.variants, s, lanes, inbox})
+	return nil
+}
+
+// without reads what a lesson's pictures leave out.
+func (p *parser) without(at int, text string) error {
+	for word := range strings.FieldsSeq(text) {
+		omit, ok := map[string]query.Omitted{"timeouts": query.OmitTimeouts, "versions": query.OmitVersions, "ring": query.OmitRing}[word]
+		if !ok {
+			return p.errorf(at, "without %q: want timeouts, versions or ring", word)
+		}
+		p.scene.omit |= omit
+	}
 	return nil
 }
 
@@ -72,8 +95,11 @@ func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.Node
 				id, _ := resolve(name) // 0 if nobody has the role now
 				return id
 			})
+			f.Inbox = show.inbox
 		}
 	}
+	f.Omit = s.omit
+	f.Dim = slices.ContainsFunc(at.dims, func(variants []string) bool { return (line{variants: variants}).in(variant) })
 	if len(f.Nodes) > 0 {
 		return f, lanes
 	}

@@ -50,7 +50,9 @@ const (
 	White
 	term0
 	paused0 = term0 + 6
-	Tokens  = paused0 + 6 // how many there are
+	Tokens  = paused0 + 6 // how many a palette has
+	// Red is the value of that name, and no alarm. It is the same in every palette.
+	Red = Tokens
 )
 
 // Term returns the token of a term's colour.

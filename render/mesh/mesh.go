@@ -36,8 +36,8 @@ type Mesh struct {
 	Indices  []uint32
 
 	atlas  *Atlas
-	colors [draw.Tokens][3]float32
-	shown  [draw.Tokens]bool
+	colors [draw.Red + 1][3]float32
+	shown  [draw.Red + 1]bool
 
 	list   *draw.List
 	scale  float32
@@ -68,7 +68,8 @@ func New(p assets.Palette) *Mesh {
 
 // SetPalette changes the colours of the frames to come.
 func (m *Mesh) SetPalette(p assets.Palette) {
-	for i, c := range p {
+	for i := range m.colors {
+		c := p.Of(uint8(i))
 		m.colors[i] = [3]float32{float32(c.R) / 255, float32(c.G) / 255, float32(c.B) / 255}
 		m.shown[i] = c.A != 0
 	}

@@ -90,7 +90,9 @@ func pixels(r draw.Rect) image.Rectangle {
 }
 
 // visible reports whether a colour paints anything.
-func (p *Painter) visible(c draw.Color) bool { return c.Opacity != 0 && p.palette[c.Token].A != 0 }
+func (p *Painter) visible(c draw.Color) bool {
+	return c.Opacity != 0 && p.palette.Of(uint8(c.Token)).A != 0
+}
 
 // text paints one line of text.
 func (p *Painter) text(op *draw.Op) {
@@ -126,7 +128,7 @@ func copied(bitmap *image.Alpha) *image.Alpha {
 
 // blend lays a colour over the picture wherever mask covers it; at is where the mask's origin goes.
 func (p *Painter) blend(mask *image.Alpha, at image.Point, area image.Rectangle, c draw.Color) {
-	ink := p.palette[c.Token]
+	ink := p.palette.Of(uint8(c.Token))
 	area = area.Intersect(p.clip)
 	for y := area.Min.Y; y < area.Max.Y; y++ {
 		covers := mask.Pix[mask.PixOffset(area.Min.X-at.X, y-at.Y):]

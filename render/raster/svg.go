@@ -53,14 +53,16 @@ func number(v float32) string {
 }
 
 // visible reports whether a colour paints anything.
-func (s *svg) visible(c draw.Color) bool { return c.Opacity != 0 && s.palette[c.Token].A != 0 }
+func (s *svg) visible(c draw.Color) bool {
+	return c.Opacity != 0 && s.palette.Of(uint8(c.Token)).A != 0
+}
 
 // paint returns the attributes that give a fill or stroke its colour.
 func (s *svg) paint(attribute string, c draw.Color) string {
 	if !s.visible(c) {
 		return ""
 	}
-	text := fmt.Sprintf(" %s=\"%s\"", attribute, assets.Hex(s.palette[c.Token]))
+	text := fmt.Sprintf(" %s=\"%s\"", attribute, assets.Hex(s.palette.Of(uint8(c.Token))))
 	if c.Opacity != 255 {
 		text += fmt.Sprintf(" %s-opacity=\"%s\"", attribute, number(float32(c.Opacity)/255))
 	}
@@ -69,7 +71,7 @@ func (s *svg) paint(attribute string, c draw.Color) string {
 
 // patterns defines a hatching for each colour that the list hatches with.
 func (s *svg) patterns() {
-	var seen [draw.Tokens]bool
+	var seen [draw.Red + 1]bool
 	for i := range s.list.Ops {
 		c := s.list.Ops[i].Style.Hatch
 		if seen[c.Token] || !s.visible(c) {
@@ -79,7 +81,7 @@ func (s *svg) patterns() {
 		s.printf("<pattern id=\"hatch%d\" width=\"%[2]d\" height=\"%[2]d\" patternUnits=\"userSpaceOnUse\" "+
 			"patternTransform=\"rotate(45)\"><path d=\"M0 0V%[2]dM%[2]d 0V%[2]d\" stroke=\"%[3]s\" "+
 			"stroke-width=\"%[4]d\"/></pattern>\n",
-			c.Token, draw.HatchPitch, assets.Hex(s.palette[c.Token]), draw.HatchWidth)
+			c.Token, draw.HatchPitch, assets.Hex(s.palette.Of(uint8(c.Token))), draw.HatchWidth)
 	}
 }
 

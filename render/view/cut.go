@@ -11,6 +11,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/panel"
 	"tabletop/render/view/internal/plan"
 )
 
@@ -22,7 +23,7 @@ func (s *scene) cuts() {
 		from, ok := s.layout.place(f.A)
 		to, known := s.layout.place(f.B)
 		crowded := f.Verb == vocab.Filter && s.layout.arrangement == band // in a row its mark would lie on a node
-		if !ok || !known || crowded || s.cutInWords(f) ||
+		if !ok || !known || crowded ||
 			f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master && to.Kind != trace.Member {
 			continue
 		}
@@ -31,37 +32,60 @@ func (s *scene) cuts() {
 		if v.at, v.toward = v.way.at(v.way.length() / 2); f.Verb == vocab.Filter { // where the messages are discarded
 			v.at, v.toward = v.way.at(v.way.length() * 0.8)
 		}
+		if v.blocked = blocks(f); s.layout.plan != nil {
+			v.at, v.toward = v.way.at(v.way.length() * s.cutAt(f.A, f.B))
+		}
 		s.moving = append(s.moving, v)
 	}
 }
 
-// cutInWords reports whether a cut is written at its two ends. Between a master in a row and a server its link would run through
-// other nodes and their logs, and seem to be theirs.
-func (s *scene) cutInWords(f query.LinkFault) bool {
-	if layout := s.layout.plan; layout == nil || layout.Kind != plan.Rows || !f.Severed || f.A == 0 || f.B == 0 ||
-		f.Verb == vocab.Split || f.Verb == vocab.Isolate {
-		return false
-	}
-	a, b := s.trace.Node(f.A).Kind, s.trace.Node(f.B).Kind
-	return a == trace.Master && b == trace.TabletServer || a == trace.TabletServer && b == trace.Master
+// blocks reports whether a fault lets no message through, or none of some kinds.
+func blocks(f query.LinkFault) bool {
+	return f.Severed || f.Verb == vocab.Cut || f.Verb == vocab.Filter
 }
 
-// cutFrom names the other ends of a node's cuts that are written, "" for none.
-func (n *node) cutFrom() string {
-	s, whom := n.scene, map[bool]string{true: "master", false: "server"}[n.place.tabletServer()]
-	var others []trace.NodeID
-	for _, f := range s.faults {
-		if other := f.A + f.B - n.place.Node; (f.A == n.place.Node || f.B == n.place.Node) && s.cutInWords(f) && !slices.Contains(others, other) {
-			others = append(others, other)
+// cutAt returns after which part of the way from one node to another the Learn picture marks their link's fault. That of a ring
+// stays clear of the middle, where links cross and words stand.
+func (s *scene) cutAt(from, to trace.NodeID) float32 {
+	i := slices.IndexFunc(s.faults, func(f query.LinkFault) bool { return f.Links(from, to) })
+	if s.layout.plan.Kind != plan.Ring || s.faults[i].Verb == vocab.Split {
+		return 0.5
+	} else if s.faults[i].A == from {
+		return 0.78
+	}
+	return 0.22
+}
+
+// markLinks draws the faulty links of the Learn picture. They come before all words, so that a mark stays where it is. What blocks
+// messages is a piece of the wall that a partition is.
+func (s *scene) markLinks(p *paint.Pen, panels *panel.Panels) {
+	const half = 15
+	for i := range s.moving {
+		v := &s.moving[i]
+		if v.form != broken {
+			continue
 		}
+		line := draw.Style{Stroke: draw.Solid(draw.Text), Width: 2, Round: true}
+		switch {
+		case v.blocked:
+			s.wall(p, paint.Segment{From: v.at.Add(v.toward.Y*half, -v.toward.X*half), To: v.at.Add(-v.toward.Y*half, v.toward.X*half)})
+		case strings.HasPrefix(v.text, delays):
+			p.List.Circle(v.at, 9, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})
+			p.List.Polyline(line, v.at.Add(0, -5), v.at, v.at.Add(4, 2))
+		default:
+			v.gap(p)
+		}
+		box := paint.Inset(draw.Rect{Min: v.at, Max: v.at}, -12)
+		p.Take(box)
+		panels.Drew(query.Subject{Kind: query.LinkSubject, Node: v.event.Node, Peer: v.event.Peer}, box)
 	}
-	switch len(others) {
-	case 0:
-		return ""
-	case 1:
-		return s.name(others[0])
+}
+
+// labelLink says what is wrong with a link. A wall says that by itself.
+func (v *moving) labelLink(p *paint.Pen) {
+	if fault, _, _ := strings.Cut(v.text, " "); !v.blocked {
+		v.placeLabel(p, label{text: map[bool]string{true: "slow", false: fault}[fault == delays]})
 	}
-	return trace.Counted(len(others), whom)
 }
 
 // gap draws the mark of a faulty link.

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"slices"
 	"sort"
 
 	"tabletop/engine/trace"
@@ -29,7 +30,8 @@ type moving struct {
 	count     int     // of tablets in a report, -1 where the trace does not tell
 	faint     bool    // it is upkeep, in a layout for learners
 	colorless bool    // no term is drawn
-	held      bool    // it has just arrived
+	held      bool    // it has arrived, and stands at the end of its way
+	blocked   bool    // its way ends at a cut
 	rank      int     // of its label
 	left      float32 // how much is left to see of a report that rests on its way, 0 for other messages
 }
@@ -145,7 +147,7 @@ func (s *scene) flights() {
 		}
 	}
 	if s.layout.plan != nil {
-		s.resting()
+		s.landed()
 	}
 }
 
@@ -209,6 +211,10 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	v.route = s.route(from, to, e.Kind)
 	v.way = s.ways[v.route]
 	total, head := s.lengths[v.route], v.headLength()
+	if s.layout.plan != nil && s.lost(v) && slices.ContainsFunc(s.faults, func(f query.LinkFault) bool { return f.Links(e.Node, e.Peer) && blocks(f) }) {
+		total = max(1, total*s.cutAt(e.Node, e.Peer)-6)
+		v.way, v.blocked = s.keep(v.way.upTo(nil, total)), true
+	}
 	if head > total {
 		head = total
 	}
@@ -294,7 +300,7 @@ func (s *scene) route(from, to Place, kind trace.Kind) int32 {
 // lay returns the path between two rims. A client's requests and answers run beside each other, and a way that would
 // lead through a third node bends around it.
 func (s *scene) lay(from, to Place, answer bool) way {
-	if w, ok := s.wayToCard(from, to); ok {
+	if w, ok := s.wayInTiers(from, to); ok {
 		return s.keep(w)
 	}
 	if w, ok := s.wayPastRace(from, to); ok {

@@ -41,6 +41,7 @@ func (m *Model) LearnLayout(size draw.Point) Layout {
 		l.quiet = true
 		return l
 	}
+	p.Without(m.leavesOut)
 	l := Layout{Size: size, plan: p, quiet: true, short: true, floor: size.Y, high: pillHeight}
 	var places []Place
 	for _, s := range p.Spots {
@@ -53,6 +54,15 @@ func (m *Model) LearnLayout(size draw.Point) Layout {
 	return l
 }
 
+// Start brings a model that stands before a simulation's first event to where its nodes have started: a lesson opens on a cluster
+// that runs. The cursor that the model had is not moved.
+func (m *Model) Start() {
+	if t := m.Cursor.Trace(); m.Cursor.Event() == trace.NoEvent {
+		m.Cursor = t.Cursor()
+		m.Cursor.Seek(query.Started(t))
+	}
+}
+
 // Pictured reports whether the layout is one of the Learn picture.
 func (l Layout) Pictured() bool { return l.plan != nil }
 
@@ -61,14 +71,13 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	state, f := m.State(), m.Focus
 	r := plan.Request{Size: size, Members: state.NodesOf(trace.Master, trace.Member), Servers: state.NodesOf(trace.TabletServer),
 		Clients: state.NodesOf(trace.Client)}
-	r.Members, r.Clients = slices.DeleteFunc(r.Members, m.leavesOut), slices.DeleteFunc(r.Clients, m.leavesOut)
 	if m.ActiveClientsOnly {
 		r.Clients = slices.DeleteFunc(r.Clients, func(n trace.NodeID) bool { return !state.EverCalls(n) })
 	}
 	if len(r.Clients) > plan.MostClients {
 		r.Crowd, r.Clients = len(r.Clients), []trace.NodeID{cmp.Or(m.lastClient(), r.Clients[0])}
 	}
-	subject := append(slices.Clip(f.Nodes), 0)[0]
+	first := append(slices.Clip(f.Nodes), 0)[0]
 	switch {
 	case m.lens() || slices.ContainsFunc(state.Trace().Nodes(), func(n trace.Node) bool { return n.Cluster != state.Trace().Node(1).Cluster }):
 		return r, false
@@ -79,14 +88,14 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 		}
 		return r, f.Diagram == query.RingDiagram || f.Diagram == query.BeliefsDiagram || f.Diagram == query.NoDiagram
 	case f.Diagram == query.MapDiagram:
-		r.Kind, r.Open = plan.Opened, m.openMaster()
-		return r, len(r.Servers) > 0
-	case f.Diagram == query.NoDiagram && len(r.Servers) > 0 && state.Logged() && slices.Contains(r.Members, subject):
-		r.Kind = plan.Rows // logs tell what masters believe, and little of the servers
-		return r, true
-	case f.Tablet != "" || f.Diagram == query.NoDiagram && len(r.Servers) > 0:
-		r.Kind, r.TallServers = plan.Servers, f.Tablet != ""
+		r.Kind, r.Open = plan.Tiers, m.openMaster()
+		return r, len(r.Servers) > 0 && slices.Contains(r.Members, r.Open)
+	case f.Tablet != "":
+		r.Kind, r.TallServers = plan.Tiers, true
 		return r, f.Diagram != query.MembersDiagram && len(r.Servers) > 0
+	case len(r.Servers) > 0: // logs tell what masters believe, and little of the servers
+		r.Kind, r.Columns = plan.Tiers, f.Diagram != query.NoDiagram || state.Logged() && slices.Contains(r.Members, first)
+		return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || first == 0 || slices.Contains(r.Members, first))
 	case f.Diagram == query.ValuesDiagram || f.Diagram == query.NoDiagram && state.HasValues():
 		r.Values = plan.ValuesAlone
 	case f.Diagram == query.NoDiagram:
@@ -95,7 +104,7 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 		r.Values = plan.ValuesBeside
 	}
 	r.Kind = plan.Rows
-	return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || subject == 0 || slices.Contains(r.Members, subject))
+	return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || first == 0 || slices.Contains(r.Members, first))
 }
 
 // leavesOut reports whether the focus is to be drawn without a node, because it names only others of that kind.
@@ -149,7 +158,7 @@ func (l Layout) Glide(from Layout, part float32) Layout {
 
 // learn draws the Learn picture.
 func (s *scene) learn(p *paint.Pen) {
-	m, layout := s.model, s.layout.plan
+	m, layout, first := s.model, s.layout.plan, len(p.List.Ops)
 	panels := &panel.Panels{State: m.State(), Focus: m.Focus, Plan: layout, Pen: p, Main: s.group, Now: s.now(), Since: m.since()}
 	s.grounds(p, panels)
 	s.walls(p)
@@ -162,13 +171,15 @@ func (s *scene) learn(p *paint.Pen) {
 		s.clients[i].pill(p)
 		p.Take(s.layout.area(s.clients[i].place))
 	}
-	if !s.layout.gliding {
+	if s.markLinks(p, panels); !s.layout.gliding {
 		panels.Draw()
 		s.statuses(p, panels)
+		panels.DrawGap()
 		panels.DrawLegend()
 	}
 	s.pointers(p)
 	s.payloads(p, panels)
+	s.markSubjects(p, panels, first)
 	s.inspected(p)
 }
 
@@ -177,41 +188,29 @@ func (s *scene) grounds(p *paint.Pen, panels *panel.Panels) {
 	layout := s.layout.plan
 	for i := range s.nodes[:s.masters] {
 		n, spot := &s.nodes[i], layout.Spots[i]
-		if !spot.Band.Empty() && !s.layout.gliding {
+		if !spot.Band.Empty() && !s.layout.gliding && spot.Node != layout.Open {
 			style := draw.Style{Fill: draw.Fade(draw.Panel, 0.6)}
-			if n.subject() {
+			if n.focused() {
 				style = draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
 			}
 			p.List.Rect(spot.Band, 12, style)
 		}
 	}
-	switch layout.Kind {
-	case plan.Ring:
+	switch {
+	case layout.Kind == plan.Ring:
 		panels.DrawRing()
-	case plan.Opened:
+	case layout.Open != 0:
 		line := draw.Hair
 		if n := s.member(layout.Open); n.known && n.process == trace.Running {
 			line = draw.Term(n.term)
 		}
-		panel.Card(p, *layout.Spot(layout.Open), line)
-	default:
+		panel.Card(p, layout.Spot(layout.Open).Band, layout.Spot(layout.Open).Box, line)
+	case layout.Kind != plan.Tiers:
 		s.links(p)
 	}
 }
 
-func (n *node) subject() bool { return slices.Contains(n.scene.model.Focus.Nodes, n.place.Node) }
-
-// dimmed reports whether a node is not what the picture is about.
-func (n *node) dimmed() bool {
-	switch layout := n.scene.layout.plan; {
-	case n.subject() || n.place.Node == n.scene.model.Selected || slices.Contains(n.scene.model.Targets, n.place.Node):
-		return false
-	case layout.Kind == plan.Opened:
-		return !n.place.tabletServer() && n.place.Node != layout.Open
-	default:
-		return layout.TallServers && !n.place.tabletServer()
-	}
-}
+func (n *node) focused() bool { return slices.Contains(n.scene.model.Focus.Nodes, n.place.Node) }
 
 // body draws a node without its state.
 func (n *node) body(p *paint.Pen) {
@@ -223,9 +222,7 @@ func (n *node) body(p *paint.Pen) {
 		n.known = false
 	}
 	r := n.place.Radius + 1
-	if n.silhouette(p); n.dimmed() {
-		p.List.Circle(n.place.At, r+4, draw.Style{Fill: draw.Fade(draw.Background, 0.4)})
-	}
+	n.silhouette(p)
 	p.Take(draw.Box(n.place.At.X-r, n.place.At.Y-r, 2*r, 2*r))
 }
 
@@ -239,11 +236,7 @@ func (n *node) serverCard(p *paint.Pen) {
 	if words == nil {
 		words = n.machine.Words()
 	}
-	if cut := n.cutFrom(); words == nil && cut != "" {
-		if words = []paint.Word{paint.Say(draw.SansSemi, draw.Text, "Cut from "+cut)}; paint.LineWidth(words) > title.Dx() {
-			words[0].Text = "Cut"
-		}
-	} else if words == nil {
+	if words == nil {
 		words = []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "tablet server")}
 	} else if paint.LineWidth(words) > title.Dx() {
 		if words[0].Text = n.process.String(); n.process == trace.Running && n.machine.ClockOff() {

@@ -36,10 +36,12 @@ type scene struct {
 	corners way     // those of the ways
 	routes  []int32 // where the way of each route stands in ways, counted from 1
 	// farthest holds for each way which message has gone farthest, -1 for none but those of old terms.
-	farthest []int32
-	lengths  []float32      // of the ways
-	written  map[label]bool // the labels that have found room
-	queued   []queued       // where unread messages were drawn
+	farthest    []int32
+	lengths     []float32      // of the ways
+	written     map[label]bool // the labels that have found room
+	queued      []queued       // where unread messages were drawn
+	marks       []Mark
+	subjectWays []int // the operations that draw the ways of the subjects
 }
 
 // node is one master or tablet server as it is drawn.
@@ -138,7 +140,9 @@ func (s *scene) node(p Place) node {
 		n.role = trace.Role(n.group.Role.V)
 		term, ok := n.group.Term.Get()
 		n.term, n.known = uint32(term), ok
-		n.timer = n.timerLeft()
+		if s.layout.plan == nil || s.model.Focus.Omit&query.OmitTimeouts == 0 {
+			n.timer = n.timerLeft()
+		}
 	} else if query.MayRunPaxos(s.trace, p.Node) {
 		n.term, n.ballot = cassandra.Promised(s.trace, n.state)
 		n.known = n.ballot

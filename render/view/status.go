@@ -2,6 +2,7 @@ package view
 
 import (
 	"strconv"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -22,14 +23,11 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 		ring = panels.ViewedRing()
 	}
 	for i := range s.clients {
-		s.clients[i].status(p, *layout.Spot(s.clients[i].place.Node))
+		s.clients[i].status(p, panels, *layout.Spot(s.clients[i].place.Node))
 	}
 	for i := range s.nodes[:s.masters] {
 		n, spot := &s.nodes[i], layout.Spots[i]
 		all := n.remarks()
-		if words := panels.Dropped(spot.Node); words != "" {
-			all = append(all, remark.Plain(draw.SansSemi, draw.AlarmGlyph, words))
-		}
 		if layout.Kind == plan.Ring {
 			if all = n.ringRemarks(panels, ring); !panels.DrewAcceptor(spot.Node) { // the words move up to their node
 				low, high := min(spot.Status.Min.Y, spot.Panel.Min.Y), max(spot.Status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+panel.AcceptorHigh))
@@ -42,7 +40,7 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 	}
 	for i := range s.nodes[:s.masters] { // these take what room the words leave
 		n, spot := &s.nodes[i], layout.Spots[i]
-		if k, stuck := n.retrying(); stuck && n.place.Node == layout.Open && spot.Box.Min.X > kudu.RetryWide {
+		if k, stuck := n.retrying(); stuck && n.place.Node == layout.Open && spot.At.X-spot.Radius-spot.Band.Min.X > kudu.RetryWide {
 			kudu.Retry{Task: k, At: spot.At, Radius: spot.Radius, Scale: spot.Radius / radius, Color: draw.Term(n.term), Side: -1}.Draw(p)
 		}
 		left, bottom := spot.At.X-spot.Radius-sliverWidth-6, spot.At.Y+n.pileHeight()/2
@@ -65,9 +63,6 @@ func (n *node) remarks() (all []remark.Remark) {
 	}
 	if !n.born || n.process == trace.Crashed {
 		return all
-	}
-	if cut := n.cutFrom(); cut != "" {
-		all = append(all, remark.Plain(draw.SansSemi, draw.Text, "Cut from "+cut))
 	}
 	if n.machine.Disk.Syncing { // it is why the node is silent
 		all = append(all, n.diskRemark()...)
@@ -102,7 +97,7 @@ func (n *node) remarks() (all []remark.Remark) {
 	if tally := n.tallyWords(); tally != nil {
 		all = append(all, remark.Remark{Words: tally})
 	}
-	if n.process == trace.Paused && len(n.pile) > 0 {
+	if n.process == trace.Paused && len(n.pile) > 0 && !n.scene.model.Focus.Inbox {
 		all = append(all, remark.Plain(draw.SansMedium, draw.Muted, strconv.Itoa(len(n.pile))+" unread"))
 	}
 	return all
@@ -158,7 +153,7 @@ func (n *node) proposes() string {
 }
 
 // status writes what a client waits for, or what it was told.
-func (c *client) status(p *paint.Pen, spot plan.Spot) {
+func (c *client) status(p *paint.Pen, panels *panel.Panels, spot plan.Spot) {
 	area, style, text := spot.Status, paint.Strong(draw.Text), paint.Quoted(c.says())
 	switch {
 	case c.invoke == trace.NoEvent:
@@ -183,12 +178,44 @@ func (c *client) status(p *paint.Pen, spot plan.Spot) {
 		words.Min.Y = spot.At.Y - paint.LineHeight/2
 	}
 	area.Min.Y = p.Paragraph(words, style, text)
-	p.Take(draw.Rect{Min: words.Min, Max: draw.Point{X: words.Max.X, Y: area.Min.Y}})
+	told := draw.Rect{Min: words.Min, Max: draw.Point{X: words.Max.X, Y: area.Min.Y}}
+	if spare := max(0, told.Dx()-paint.Measure(style, text)); !wrong {
+		told.Min.X += spare * float32(spot.Align) / 2
+		told.Max.X = told.Min.X + words.Dx() - spare
+	} else {
+		told.Max.Y += paint.ChipHeight + 4
+		c.earlier(p, spot)
+	}
+	if p.Take(told); c.answer != trace.NoEvent {
+		panels.Drew(query.Subject{Kind: query.AnswerSubject, Node: c.place.Node}, told)
+	}
 	if area.Max.Y = area.Min.Y + paint.ChipHeight + 4; wrong {
 		alarm := []paint.Word{{Glyph: paint.CrossGlyph, Gap: paint.TagGap}, paint.Say(draw.SansSemi, draw.Text, "Wrong answer")}
 		if paint.ChipWidth(alarm) > area.Dx() {
 			alarm[1].Text = "Wrong"
 		}
 		remark.Set(p, area, spot.Align, []remark.Remark{{Words: alarm, Chip: true, Alarm: true}})
+	}
+}
+
+// earlier writes above a client with a wrong answer what it was told before, if that was about the same thing.
+func (c *client) earlier(p *paint.Pen, spot plan.Spot) {
+	s, before := c.scene, *c
+	target := func(invoke trace.EventID) string {
+		first, _, _ := strings.Cut(trace.ParseOperation(s.text(invoke)).Target, " ")
+		return first
+	}
+	for before.answer = c.answer - 1; before.answer >= max(0, c.answer-lookBack); before.answer-- {
+		if e := &s.trace.Events[before.answer]; e.Kind == trace.Return && e.Node == c.place.Node && e.Cause >= 0 {
+			before.invoke = e.Cause
+			break
+		}
+	}
+	above := draw.Box(spot.Status.Min.X, spot.Box.Min.Y-2*paint.LineHeight-4, spot.Status.Dx(), 2*paint.LineHeight)
+	if before.invoke == c.invoke || target(before.invoke) != target(c.invoke) || spot.Align != draw.Center || !p.Free(above) {
+		return
+	}
+	for i, words := range []string{"was told before:", paint.Quoted(before.says())} {
+		p.WriteAndTake(draw.Box(above.Min.X, above.Min.Y+float32(i)*paint.LineHeight, above.Dx(), paint.LineHeight), paint.Centred(paint.Small(draw.Muted)), words)
 	}
 }

@@ -81,5 +81,8 @@ func (n *node) tallyWords() []paint.Word {
 		return nil
 	}
 	what := [...]string{query.PreVotes: "pre-votes", query.Votes: "votes", query.Acknowledgements: "acks"}[t.Kind]
+	if t.Kind == query.Acknowledgements && s.layout.plan != nil {
+		what = "have it"
+	}
 	return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
 }

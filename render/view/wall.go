@@ -18,15 +18,19 @@ func (s *scene) walls(p *paint.Pen) {
 			cut = append(cut, [2]trace.NodeID{f.A, f.B})
 		}
 	}
+	for _, b := range s.borders(cut) {
+		s.wall(p, b)
+	}
+}
+
+func (s *scene) wall(p *paint.Pen, along paint.Segment) {
 	stripes := draw.Hair
 	if s.layout.plan != nil {
-		stripes = draw.Text
+		stripes, p.Lines = draw.Text, append(p.Lines, along)
 	}
-	for _, b := range s.borders(cut) {
-		p.Marks.Add(legend.Wall)
-		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, b.From, b.To)
-		p.List.Polyline(draw.Style{Stroke: draw.Solid(stripes), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, b.From, b.To)
-	}
+	p.Marks.Add(legend.Wall)
+	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, along.From, along.To)
+	p.List.Polyline(draw.Style{Stroke: draw.Solid(stripes), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, along.From, along.To)
 }
 
 // lineToCut draws where a wall would stand between the targets and the other servers.

@@ -25,9 +25,14 @@ const (
 // Focus is what a viewer is to look at.
 type Focus struct {
 	Diagram Diagram
-	Nodes   []trace.NodeID // the first is the subject; a map compares the first two masters
+	Nodes   []trace.NodeID // the first matters most; a map compares the first two masters
 	Tablet  string         // whose log or members are meant, by its name or id; empty for the main group. Of a ring: the key
 	ValuesStyle
+	// The rest is for the Learn picture.
+	Subjects []Subject
+	Dim      bool // all that is no subject recedes
+	Inbox    bool // beliefs come with the inbox of a node that was paused
+	Omit     Omitted
 }
 
 // ValuesStyle is what Learn leaves out of a ValuesDiagram, or adds to it.
@@ -41,7 +46,7 @@ func (f Focus) Opening() Focus {
 	if !f.Only {
 		f.Nodes = nil
 	}
-	f.Tablet = ""
+	f.Tablet, f.Subjects, f.Dim = "", nil, false
 	return f
 }
 

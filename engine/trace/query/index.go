@@ -73,6 +73,7 @@ type Index struct {
 	events, annotations int // read so far
 	members             map[memberKey]*member
 	entries             map[entryKey]string
+	mapsLeaders         bool // a master has a map of replicas anywhere in the trace
 	tablets             map[string]history[vocab.TabletName]
 	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
 	leaders             map[trace.GroupID]history[struct{}]      // the events that show an election

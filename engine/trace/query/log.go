@@ -63,6 +63,11 @@ func (l Log) TruncatedName() string {
 	return l.names[entryKey{l.group, vocab.EntryID{Term: l.Truncated.Term, Index: l.Truncated.From}}]
 }
 
+// TruncatedEntry returns the first entry that the last truncation removed.
+func (l Log) TruncatedEntry() Entry {
+	return Entry{EntryID: vocab.EntryID{Term: l.Truncated.Term, Index: l.Truncated.From}, Name: l.TruncatedName(), Source: l.Truncated.Event}
+}
+
 // Log returns a member's log.
 func (s State) Log(n trace.NodeID, g trace.GroupID) Log { return s.LogAt(s.Event(), n, g) }
 

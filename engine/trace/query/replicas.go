@@ -29,6 +29,9 @@ func (x *Index) readReports(id trace.EventID, e *trace.Event) {
 				m.reports[tablet] = h
 			}
 		}
+		if _, mapped := vocab.Replicas.Name(x.trace.Text(c.Key)); mapped {
+			x.mapsLeaders = true
+		}
 		tablet, ok := vocab.Reported.Name(x.trace.Text(c.Key))
 		if !ok {
 			continue
@@ -67,6 +70,8 @@ type Tablet struct {
 	State vocab.State   // of its row on the master's disk, empty without one
 	// The schema versions on the master's disk, in its memory, and the lowest and highest on the servers.
 	Disk, Reported, Lowest, Highest vocab.Version
+	// The server that leads it by its row on the master's disk, and by the master's map of replicas. Each is empty for none.
+	Leader, MappedLeader string
 }
 
 // VersionDiffers reports whether a schema version of the master's is not that of every replica.
@@ -80,7 +85,9 @@ type Square struct {
 	Disk, Memory, Actual ReplicaRole
 	// The events that set them. Report is NoEvent if the server has not reported the tablet; another's report may still name it.
 	DiskSource, Report, ActualSource trace.EventID
-	Lost                             bool // it had been reported when the master crashed
+	Lost                             bool              // it had been reported when the master crashed
+	Data                             vocab.ReplicaData // what the server has; its Version is NoVersion where that is not known
+	DataSource                       trace.EventID
 }
 
 func differs(believed, actual ReplicaRole) bool {
@@ -100,6 +107,8 @@ type ReplicaMap struct {
 	Servers []Server
 	Squares []Square // those that have anything
 	Logged  bool     // from logs, which tell neither the master's disk nor what each report carried
+	// MapsLeaders says that masters keep the tablets' leaders in a map in memory, which only reports fill, as in Kudu 0.7.
+	MapsLeaders bool
 }
 
 // LeftOver reports whether a server still has a replica of a tablet that the master's disk has as deleted or replaced.
@@ -158,7 +167,8 @@ func (b *mapBuilder) square(tablet int, server string) *Square {
 	i, ok := b.squares[[2]int{tablet, row}]
 	if !ok {
 		i, b.squares[[2]int{tablet, row}] = len(b.Squares), len(b.Squares)
-		b.Squares = append(b.Squares, Square{Tablet: tablet, Server: row, DiskSource: trace.NoEvent, Report: trace.NoEvent, ActualSource: trace.NoEvent})
+		b.Squares = append(b.Squares, Square{Tablet: tablet, Server: row, DiskSource: trace.NoEvent, Report: trace.NoEvent, ActualSource: trace.NoEvent,
+			Data: vocab.ReplicaData{Version: NoVersion}})
 	}
 	return &b.Squares[i]
 }
@@ -177,7 +187,7 @@ func roleIn(p vocab.Placement, server string) ReplicaRole {
 
 func (s State) newMapBuilder() *mapBuilder {
 	b := &mapBuilder{State: s, servers: map[string]int{}, tablets: map[string]int{}, squares: map[[2]int]int{}}
-	b.ReplicaMap.Logged = s.Logged()
+	b.ReplicaMap.Logged, b.MapsLeaders = s.Logged(), s.index.mapsLeaders
 	for i, n := range s.NodesOf(trace.TabletServer) {
 		b.servers[s.Trace().Node(n).Name], b.Servers = i, append(b.Servers, Server{n, trace.NoEvent})
 		b.readServer(n)
@@ -221,6 +231,8 @@ func (b *mapBuilder) readServer(n trace.NodeID) {
 			continue
 		}
 		if tablet := add(c.Name, c.Group, c.Source); known {
+			q := b.square(b.tablet(c.Name), t.Node(n).Name)
+			q.Data, q.DataSource = data, c.Source
 			if tablet.Lowest == NoVersion || data.Version < tablet.Lowest {
 				tablet.Lowest = data.Version
 			}
@@ -250,7 +262,7 @@ func (b *mapBuilder) readDisk() {
 			continue
 		}
 		i := b.tablet(c.Name)
-		b.Tablets[i].State = row.State
+		b.Tablets[i].State, b.Tablets[i].Leader = row.State, row.Leader
 		if v, ok := versions[b.Tablets[i].Table]; ok && !row.State.Gone() {
 			b.Tablets[i].Disk = v
 		}
@@ -278,7 +290,7 @@ func (b *mapBuilder) readMemory(g trace.GroupID) {
 	for c := range b.cells(b.Master, trace.Memory, vocab.Replicas) {
 		p := vocab.ParsePlacement(c.Text)
 		if i, ok := b.tablets[c.Name]; ok && p.Leader != "" && c.Source >= loaded.Source {
-			b.square(i, p.Leader).Memory = Leading
+			b.square(i, p.Leader).Memory, b.Tablets[i].MappedLeader = Leading, p.Leader
 		}
 		placements[c.Name] = p
 	}

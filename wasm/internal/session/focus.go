@@ -88,7 +88,7 @@ func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.Ev
 						f.Diagram = query.RingDiagram
 					}
 				}
-				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet, ValuesStyle: query.ValuesStyle{WithLeader: f.WithLeader}}, nil
+				return query.Focus{Diagram: f.Diagram, Tablet: f.Tablet, ValuesStyle: query.ValuesStyle{WithLeader: f.WithLeader}, Omit: f.Omit &^ query.OmitTimeouts}, nil
 			}
 		}
 		return f, nil
@@ -129,6 +129,9 @@ func (d *Display) look(p *pane) {
 		f.Nodes = append(slices.Clip(f.Nodes), selected)
 	default:
 		f.Nodes = []trace.NodeID{selected}
+	}
+	if d.chosen != nil || d.selection() != 0 && f.Diagram == query.MapDiagram { // the picture is not the stop's own
+		f.Subjects, f.Dim = nil, false
 	}
 	p.model.Focus, p.model.Since = f, since
 	if p.model.HasDiagram() == p.layout.Diagram.Empty() {

@@ -52,7 +52,7 @@ func (s *Session) Lesson() protocol.Lesson {
 	for i, stop := range r.Stops {
 		subject := s.run.subject(i)
 		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(subject), Event: ordinal(events[i]), AtUs: r.Trace.TimeOf(events[i]),
-			Caption: stop.Caption, Note: stop.Note, Watch: stop.Watch, Occurred: stop.Occurred, Instead: stop.Instead,
+			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)), Occurred: stop.Occurred, Instead: stop.Instead,
 			Answer: subject != trace.NoEvent && r.Trace.Events[subject].Kind == trace.Return})
 	}
 	for _, a := range b.acts {

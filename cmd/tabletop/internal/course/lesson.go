@@ -3,6 +3,7 @@ package course
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -64,7 +65,7 @@ func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 
 func storyOf(run *scenes.Run, illegal map[trace.EventID]bool) slide.Story {
 	story := slide.Story{Trace: run.Trace, Title: run.Heading(), Illegal: illegal,
-		Opening: strings.TrimSuffix(run.Variant.Text, ".") + "."}
+		Opening: cmp.Or(run.Scene.Question, strings.TrimSuffix(run.Variant.Text, ".")+".")}
 	for i, event := range run.StopEvents() {
 		story.Stops = append(story.Stops, slide.Stop{Event: event, Caption: run.Stops[i].Caption, Instead: run.Stops[i].Instead})
 		story.Shown = append(story.Shown, run.Stops[i].Focus())

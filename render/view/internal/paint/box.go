@@ -61,3 +61,23 @@ func (p *Pen) Paragraph(area draw.Rect, s draw.TextStyle, text string) float32 {
 	}
 	return y
 }
+
+// WriteAndTake is Write, and keeps other words off what it has set.
+func (p *Pen) WriteAndTake(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
+	span := p.Write(box, s, wordings...)
+	if s.Align == draw.Center {
+		box.Min.X += (box.Dx() - span) / 2
+	}
+	p.Take(draw.Box(box.Min.X, box.Min.Y, span, box.Dy()))
+	return span
+}
+
+// Union returns the least rectangle that holds two. An empty one adds nothing.
+func Union(a, b draw.Rect) draw.Rect {
+	if a.Empty() {
+		return b
+	} else if b.Empty() {
+		return a
+	}
+	return draw.Rect{Min: draw.Point{X: min(a.Min.X, b.Min.X), Y: min(a.Min.Y, b.Min.Y)}, Max: draw.Point{X: max(a.Max.X, b.Max.X), Y: max(a.Max.Y, b.Max.Y)}}
+}

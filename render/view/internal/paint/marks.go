@@ -50,11 +50,7 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 	case legend.Match:
 		p.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, at.Add(-4, 0), at.Add(3, -5), at.Add(3, 5))
 	case legend.Truncated:
-		var points []draw.Point
-		for x, up := box.Min.X, float32(-2); x <= box.Max.X; x, up = x+4, -up {
-			points = append(points, draw.Point{X: x, Y: at.Y + up})
-		}
-		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.AlarmGlyph), Width: 2}, points...)
+		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.AlarmGlyph), Width: 2}, draw.Point{X: box.Min.X - 2, Y: at.Y}, draw.Point{X: box.Max.X + 2, Y: at.Y})
 	case legend.NaturalReplica:
 		p.List.Circle(at, size/2, draw.Style{Fill: draw.Solid(draw.Text)})
 	case legend.PendingReplica:

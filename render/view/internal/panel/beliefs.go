@@ -2,64 +2,105 @@ package panel
 
 import (
 	"slices"
+	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
+// chipLine is a heading and its chips, with the things that they stand for.
+type chipLine struct {
+	heading string
+	chips   []piece.Chip
+	whole   query.Subject
+	each    []query.Subject // of the first chips
+}
+
+// drawLines sets lines of chips in the middle of an area.
+func (p *Panels) drawLines(area draw.Rect, lines ...chipLine) {
+	var high float32
+	for _, l := range lines {
+		high += piece.FlowHigh(area.Dx(), l.heading, l.chips)
+	}
+	area = middle(area, high-4)
+	for _, l := range lines {
+		boxes, bottom := piece.Flow(p.Pen, area, l.heading, l.chips)
+		for i, box := range boxes[:min(len(boxes), len(l.each))] {
+			p.Drew(l.each[i], box)
+		}
+		for _, box := range boxes {
+			p.Drew(l.whole, paint.Union(box, draw.Box(area.Min.X, area.Min.Y, 1, piece.ChipHigh)))
+		}
+		area.Min.Y = bottom
+	}
+}
+
 // drawBeliefs writes at each node what it holds to be true. The leader and the voters are left out while it is right about them,
-// unless the stop is about this node.
+// unless the stop is about this node. An inbox takes their room.
 func (p *Panels) drawBeliefs() {
 	headings := map[query.Topic]string{query.TheLeader: "Its leader", query.TheVoters: "Its voters", query.LiveServers: "Live servers",
 		query.TablesInMemory: "In its memory", query.TablesOnDisk: "On its disk", query.TheValues: "Its values"}
 	for _, s := range p.members() {
 		beliefs := slices.DeleteFunc(p.Beliefs(s.Node, p.Main, p.Now), func(b query.Belief) bool {
 			right := len(b.Wrong)+len(b.Missing) == 0
-			return headings[b.Topic] == "" || right && b.AboutNodes() && (b.Topic == query.TheVoters || !p.focused(s.Node))
+			return headings[b.Topic] == "" || b.AboutNodes() && (p.Focus.Inbox || right && (b.Topic == query.TheVoters || !p.focused(s.Node)))
 		})
 		slices.SortStableFunc(beliefs, func(a, b query.Belief) int { return int(b.Topic) - int(a.Topic) }) // tables first, if not all have room
-		var high float32
+		var lines []chipLine
 		for _, b := range beliefs {
-			high += chipsHigh(s.Panel.Dx(), headings[b.Topic], beliefChips(b))
-		}
-		area := middle(s.Panel, high-4)
-		for _, b := range beliefs {
-			area.Min.Y = p.drawChips(area, headings[b.Topic], beliefChips(b))
+			l, family := chipLine{heading: headings[b.Topic], chips: piece.Belief(b), whole: shelf(s.Node, trace.Memory)}, vocab.Table
+			if b.Topic == query.TablesOnDisk {
+				l.whole.Shelf = trace.Disk
+			} else if b.Topic == query.LiveServers {
+				family = vocab.Server
+			}
+			for _, name := range slices.Concat(b.Held, b.Missing) {
+				l.each = append(l.each, cell(s.Node, l.whole.Shelf, family.Key(name)))
+			}
+			lines = append(lines, l)
 		}
 		if process, _ := p.Process(s.Node); process == trace.Crashed {
-			p.drawChips(middle(s.Panel, chipHigh), "Its memory is gone.", nil)
+			lines = []chipLine{{heading: "Its memory is gone."}}
 		}
+		p.drawLines(s.Panel, append(lines, p.inbox(s.Node, s.Panel.Dx())...)...)
 	}
 }
 
-func beliefChips(b query.Belief) (chips []chip) {
-	for _, name := range b.Held {
-		if slices.Contains(b.Wrong, name) {
-			chips = append(chips, outlined("✗ "+name, draw.Dash{}, draw.Alarm, draw.AlarmGlyph))
-		} else {
-			chips = append(chips, filled(name))
+// inbox returns what a node has read since its pause, numbered, and what still waits.
+func (p *Panels) inbox(n trace.NodeID, room float32) (lines []chipLine) {
+	in, paused := p.State.Inbox(n)
+	if !p.Focus.Inbox || !paused || len(p.Nodes) == 0 || n != p.Nodes[0] {
+		return nil
+	}
+	t, whole := p.Trace(), query.Subject{Kind: query.InboxSubject, Node: n}
+	add := func(l *chipLine, send trace.EventID, c piece.Chip) {
+		l.chips = append(l.chips, c)
+		l.each = append(l.each, query.Subject{Kind: query.MessageSubject, Node: t.Events[send].Node, Event: send})
+	}
+	words := func(send trace.EventID) string {
+		text := paint.Clip(vocab.WithoutVerb(t.Text(t.Events[send].Text)), 16)
+		if room > 300 {
+			return p.name(t.Events[send].Node) + ": " + text
 		}
+		return text
 	}
-	if chips == nil && b.Topic == query.TheLeader {
-		chips = []chip{{text: "none known", ink: draw.Muted}}
+	read, waiting, most := chipLine{heading: "Has read", whole: whole}, chipLine{heading: "Unread", whole: whole}, 1+count(room > 400)
+	for i := max(0, len(in.Read)-most); i < len(in.Read); i++ {
+		add(&read, in.Read[i], piece.Filled(strconv.Itoa(i+1)+". "+words(in.Read[i])))
 	}
-	for _, name := range b.Missing {
-		words := "lacks " + name
-		if b.Topic == query.TheLeader {
-			words = "in fact " + name + " leads"
-		} else if b.Topic == query.TheValues {
-			words = "in fact " + name
-		}
-		chips = append(chips, outlined(words, paint.Dashed, draw.Hair, draw.Muted))
+	for _, send := range in.Waiting[:min(len(in.Waiting), most)] {
+		add(&waiting, send, piece.Dashed(words(send), draw.Text, draw.Text))
 	}
-	if chips == nil && b.AboutNodes() {
-		return []chip{{text: "nobody", ink: draw.Muted}}
-	} else if chips == nil {
-		return []chip{{text: "no " + map[bool]string{true: "values", false: "tables"}[b.Topic == query.TheValues], ink: draw.Muted}}
+	if in.Handshakes > 0 && len(in.Read)+len(in.Waiting) == 0 {
+		waiting.chips = []piece.Chip{piece.Dashed(trace.Counted(in.Handshakes, "call")+" to connect", draw.Hair, draw.Muted)}
+	} else if len(in.Read)+len(in.Waiting) == 0 {
+		waiting.chips = []piece.Chip{{Text: "nothing", Ink: draw.Muted}}
 	}
-	return chips
+	return slices.DeleteFunc([]chipLine{read, waiting}, func(l chipLine) bool { return l.chips == nil })
 }
 
 // drawMembers writes at each node whom it takes for the members.
@@ -70,35 +111,19 @@ func (p *Panels) drawMembers() {
 		if s == nil {
 			continue
 		}
-		var chips []chip
+		l := chipLine{heading: "Its voters", whole: shelf(v.Node, trace.Disk)}
 		for i, standing := range v.Standings {
-			name := p.MemberNames(append(v.Config.Voters[:0:0], m.Members[i].Member))[0]
-			switch standing {
-			case query.Voter:
-				chips = append(chips, filled(name))
-			case query.NonVoter:
-				chips = append(chips, outlined(name+": no vote", draw.Dash{}, draw.Muted, draw.Text))
-			case query.UUIDKnown:
-				chips = append(chips, outlined(name+": id known", draw.Dash{}, draw.Hair, draw.Muted))
-			case query.UUIDMissing:
-				chips = append(chips, outlined(name+": id?", paint.Dashed, draw.Alarm, draw.AlarmGlyph))
-			case query.Removed:
-				chips = append(chips, outlined(name+": removed", paint.Dashed, draw.Hair, draw.Muted))
+			member := m.Members[i].Member
+			if chip, listed := piece.Member(p.MemberNames([]vocab.Member{member})[0], standing); listed {
+				l.chips, l.each = append(l.chips, chip), append(l.each, cell(v.Node, trace.Disk, vocab.UUID.Key(member.Node)))
 			}
 		}
-		heading := "Its voters"
 		if len(v.Config.Voters) == 0 {
-			heading = "No voters yet"
+			l.heading = "No voters yet"
 		}
-		p.drawChips(middle(s.Panel, chipsHigh(s.Panel.Dx(), heading, chips)), heading, chips)
+		if _, started := p.Process(v.Node); l.chips == nil && started && !p.Logged() {
+			l.heading, l.chips = "Its disk", []piece.Chip{piece.Dashed("is empty", draw.Hair, draw.Muted)}
+		}
+		p.drawLines(s.Panel, l)
 	}
-}
-
-// chipsHigh returns about how high a heading and its chips are on lines of a width.
-func chipsHigh(width float32, heading string, chips []chip) float32 {
-	span := paint.Measure(paint.Small(0), heading) + 8
-	for _, c := range chips {
-		span += c.width() + 5
-	}
-	return paint.Ceil(span/width) * (chipHigh + 4)
 }

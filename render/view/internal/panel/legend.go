@@ -24,14 +24,12 @@ func (p *Panels) keys() []key {
 	all := []key{
 		{mark: legend.Unsynced, words: "not yet on disk"}, {mark: legend.OutdatedValue, words: "outdated"},
 		{mark: legend.WaitingValue, words: "received, not yet in effect"},
-		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: "commit not known here"},
-		{mark: legend.ReplicaLeads, words: "leads the tablet"}, {mark: legend.ReplicaFollows, words: "follows"},
+		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: "not committed, as far as it knows"},
+		{mark: legend.ReplicaLeads, words: "leads its tablet"}, {mark: legend.ReplicaFollows, words: "follows"},
 		{mark: legend.ReplicaNonVoter, words: "has no vote"}, {mark: legend.ReplicaStored, words: "role not known"},
-		{mark: legend.NotReported, words: "not reported"}, {mark: legend.Lost, words: "lost in the crash"},
-		{mark: legend.Differs, words: "no longer true"}, {mark: legend.LeftOver, words: "to be deleted"},
-		{mark: legend.Conflict, words: "conflicts"},
+		{mark: legend.LeftOver, words: "to be deleted"}, {mark: legend.Conflict, words: "conflicts"}, {mark: legend.Truncated, words: "dropped"},
 		{mark: legend.Quorum, words: "a quorum"}, {mark: legend.Quorum, words: "too few", dashed: true},
-		{mark: legend.Arrived, words: "has arrived"}, {mark: legend.Timer, words: "election timeout"},
+		{mark: legend.Timer, words: "election timeout"},
 	}
 	return slices.DeleteFunc(all, func(k key) bool {
 		return !p.Pen.Marks.Has(k.mark) || k.mark == legend.Quorum &&
@@ -72,11 +70,6 @@ func (p *Panels) drawSample(k key, box draw.Rect) {
 			line.Dash = paint.Dashed
 		}
 		p.Pen.List.Rect(box, sampleHigh/2, line)
-	case legend.Arrived:
-		line.Dash = paint.Dashed
-		tip := draw.Point{X: box.Max.X, Y: at.Y}
-		p.Pen.List.Polyline(line, tip.Add(-sampleWide, 0), tip)
-		p.Pen.List.Polygon(draw.Style{Fill: line.Stroke}, tip, tip.Add(-7, -4), tip.Add(-7, 4))
 	case legend.Timer:
 		var arc []draw.Point
 		for i := range 13 {

@@ -1,22 +1,21 @@
 package panel
 
 import (
-	"cmp"
+	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
 )
 
 const (
 	entryHigh, entryGap = 28, 4
-	entryWidest         = 150
 	mostEntries         = 12
 )
 
@@ -35,9 +34,10 @@ func (p *Panels) Group() trace.GroupID {
 
 // column is an index that all logs draw at the same place.
 type column struct {
-	index     uint64
-	box       draw.Rect // from the corner of a panel
-	committed *query.Entry
+	index            uint64
+	box              draw.Rect // from the corner of a panel
+	committed        *query.Entry
+	earlier, dropped bool // it is no index: it stands for those before the first, or holds what a node has dropped
 }
 
 func (p *Panels) drawLogs() {
@@ -56,35 +56,43 @@ func (p *Panels) drawLogs() {
 	for i, s := range spots {
 		logs[i], room.Y = p.Log(s.Node, group), min(room.Y, s.Panel.Dy())
 	}
-	columns := lastColumns(logs, room)
+	columns := p.lastColumns(logs, room)
 	for i, s := range spots {
 		p.drawLog(s, logs[i], columns)
 	}
 }
 
-// lastColumns lays out as many of the last entries as have room. The one behind them stays free where it can, for the entry that
-// is on its way.
-func lastColumns(logs []query.Log, room draw.Point) (fit []column) {
+// lastColumns lays out as many of the last entries as have room, behind a column for the earlier ones. What a node has dropped
+// stands last.
+func (p *Panels) lastColumns(logs []query.Log, room draw.Point) (fit []column) {
 	var last uint64
 	for _, log := range logs {
 		last = max(last, log.Last)
 	}
 	from := last + 1 - min(last, mostEntries)
-	all := make([]column, last+1-from)
+	all, dropped := make([]column, last+1-from), column{dropped: true}
 	for i := range all {
 		all[i] = column{index: from + uint64(i), box: draw.Box(0, 0, 44, entryHigh)}
 	}
 	for _, log := range logs {
 		for _, e := range log.Entries(from) {
 			c := &all[e.Index-from]
-			c.box.Max.X = max(c.box.Max.X, min(EntryWidth(e), room.X))
+			c.box.Max.X = max(c.box.Max.X, min(piece.EntryWidth(e), room.X))
 			if e.Committed {
 				c.committed = &e
 			}
 		}
+		if p.showsDropped(log) {
+			dropped.box.Max.X = max(dropped.box.Max.X, min(piece.EntryWidth(log.TruncatedEntry()), room.X))
+		}
 	}
 	for first := range all {
-		fit = slices.Clone(all[first:])
+		if fit = slices.Clone(all[first:]); fit[0].index > 1 {
+			fit = slices.Insert(fit, 0, column{index: fit[0].index, earlier: true, box: draw.Box(0, 0, min(40, room.X/5), entryHigh)})
+		}
+		if dropped.box.Dx() > 0 {
+			fit = append(fit, dropped)
+		}
 		var at draw.Point
 		for i := range fit {
 			if wide := fit[i].box.Dx(); at.X+wide > room.X {
@@ -93,11 +101,19 @@ func lastColumns(logs []query.Log, room draw.Point) (fit []column) {
 			fit[i].box = draw.Box(at.X, at.Y, fit[i].box.Dx(), entryHigh)
 			at.X += fit[i].box.Dx() + entryGap
 		}
-		if at.Y == 0 || at.Y+entryHigh <= room.Y && room.X < 2*entryWidest { // a wide log reads best as one line
-			break
+		if at.Y == 0 || at.Y+entryHigh <= room.Y {
+			return fit
 		}
 	}
+	if len(all) > 0 { // there is room for the last entry alone
+		fit = all[len(all)-1:]
+	}
 	return fit
+}
+
+func (p *Panels) showsDropped(log query.Log) bool {
+	const stays = 10_000_000
+	return log.Truncated.To > 0 && p.Now-p.Trace().TimeOf(log.Truncated.Event) < stays
 }
 
 func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
@@ -109,91 +125,41 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 		return
 	case len(columns) == 0 || !started && !p.Logged() && log.Last == 0:
 		p.write(line, paint.Small(draw.Muted), "its log is empty")
+		p.Drew(shelf(s.Node, trace.Disk), line)
 		return
 	}
 	end, disk := columns[len(columns)-1].box, p.Disk(s.Node)
 	corner, entries := middle(s.Panel, end.Max.Y).Min, log.Entries(columns[0].index)
 	for _, c := range columns {
 		box := draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), entryHigh)
-		p.slots[Slot{Node: s.Node, Kind: EntrySlot, Index: c.index}] = paint.Centre(box)
+		if !c.earlier && !c.dropped {
+			p.slots[Slot{Node: s.Node, Kind: EntrySlot, Index: c.index}] = paint.Centre(box)
+		}
 		switch {
+		case c.earlier && log.Last > 0:
+			piece.Unseen(p.Pen, box, map[bool]string{true: "1", false: "1–" + strconv.FormatUint(min(log.Last, c.index-1), 10)}[min(log.Last, c.index-1) == 1])
+		case c.dropped && p.showsDropped(log):
+			piece.Dropped(p.Pen, box, log.TruncatedEntry())
+			p.Drew(query.Subject{Kind: query.DroppedSubject, Node: s.Node}, box)
+			p.Drew(query.Subject{Kind: query.EntrySubject, Node: s.Node, Index: math.MaxUint64, Name: log.TruncatedName()}, box)
+		case c.earlier || c.dropped:
+			continue
 		case len(entries) > 0 && entries[0].Index == c.index:
-			drawEntry(p.Pen, box, entries[0], disk.Pending(c.index))
-			p.term = max(p.term, uint32(entries[0].Term))
-			if p.Pen.Take(box); c.committed != nil && c.committed.Term != entries[0].Term {
+			piece.Entry(p.Pen, box, entries[0], disk.Pending(c.index))
+			p.Drew(entry(s.Node, entries[0]), box)
+			if p.term = max(p.term, uint32(entries[0].Term)); c.committed != nil && c.committed.Term != entries[0].Term {
 				p.Pen.Mark(legend.Conflict, paint.Inset(box, -2), 0)
 			}
 			entries = entries[1:]
 		case c.index <= log.Last:
-			p.Pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Raise)})
-			p.write(paint.Inset(box, 3), paint.Centred(paint.Small(draw.Muted)), "compacted", "…")
-		case c.committed != nil:
-			p.drawLack(s.Node, box, *c.committed)
+			piece.Unseen(p.Pen, box, "compacted")
+		case c.committed != nil: // every follower lacks each for a moment, so only what a leader lacks is an alarm
+			piece.Lack(p.Pen, box, *c.committed, p.leadsIn(s.Node, p.Group()))
+			p.Drew(entry(s.Node, *c.committed), box)
+		default:
+			continue
 		}
+		p.Pen.Take(box)
+		p.Drew(shelf(s.Node, trace.Disk), box)
 	}
-	const lately = 3_000_000
-	if cut := log.Truncated; cut.To > 0 && cut.Event > p.Since && p.Now-p.Trace().TimeOf(cut.Event) < lately {
-		if below := draw.Box(corner.X, corner.Y+end.Max.Y+1, s.Panel.Dx(), 16); below.Max.Y <= s.Panel.Max.Y+4 {
-			p.write(below, paint.Small(draw.AlarmGlyph), "dropped its own entry "+strconv.FormatUint(cut.From, 10)+", of term "+strconv.FormatUint(cut.Term, 10),
-				"dropped its own entry "+strconv.FormatUint(cut.From, 10))
-		} else if p.Tablet == "" {
-			p.dropped[s.Node] = "dropped " + cmp.Or(log.TruncatedName(), "entry "+strconv.FormatUint(cut.From, 10))
-		}
-	}
-}
-
-// Dropped returns the words about what a node has just dropped from its log, where they had no room below that; else "".
-func (p *Panels) Dropped(n trace.NodeID) string { return p.dropped[n] }
-
-// drawLack marks an entry that is committed and that a node does not have. Every follower lacks each for a moment, so only that of
-// a node which does not follow is an alarm.
-func (p *Panels) drawLack(n trace.NodeID, box draw.Rect, e query.Entry) {
-	line, ink := draw.Hair, draw.Muted
-	if p.leads(n) {
-		line, ink = draw.Alarm, draw.AlarmGlyph
-	}
-	words := []string{"lacks entry " + indexOf(e), "lacks " + indexOf(e), "–"}
-	if table, creates := strings.CutPrefix(e.Name, "create "); creates { // who misses any other entry may well have the table
-		words = slices.Insert(words, 0, "lacks "+table)
-	}
-	p.Pen.List.Rect(paint.Inset(box, 0.75), 4, draw.Style{Stroke: draw.Solid(line), Width: 1, Dash: draw.Dash{On: 2, Off: 3}})
-	p.write(paint.Inset(box, 3), paint.Centred(paint.Strong(ink)), words...)
-	p.Pen.Take(box)
-}
-
-func indexOf(e query.Entry) string { return strconv.FormatUint(e.Index, 10) }
-
-// EntryWidth returns how wide an entry wants to be.
-func EntryWidth(e query.Entry) float32 {
-	return paint.Ceil(min(entryWidest, paint.Measure(paint.Code(0), indexOf(e))+paint.Measure(paint.Strong(0), e.Name)+20+dividerRoom(e)))
-}
-
-// dividerRoom is the room for a line between index and name, without which entry 2 with x = 1 would read as an equation.
-func dividerRoom(e query.Entry) float32 {
-	if _, writes := query.WrittenValue(e); writes {
-		return 6
-	}
-	return 0
-}
-
-// DrawEntry draws an entry in the colour of its term: filled once it is committed.
-func DrawEntry(p *paint.Pen, box draw.Rect, e query.Entry) { drawEntry(p, box, e, false) }
-
-func drawEntry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
-	term, mark, ink := uint32(e.Term), legend.Uncommitted, draw.Text
-	if unsynced {
-		mark = legend.Unsynced
-	} else if e.Committed {
-		mark, ink = legend.Committed, draw.TermInk(term)
-	} else {
-		p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
-	}
-	p.Mark(mark, box, draw.Term(term))
-	box = draw.Rect{Min: box.Min.Add(7, 0), Max: box.Max.Add(-5, 0)}
-	box.Min.X += p.Write(box, paint.Code(ink), indexOf(e)) + 5
-	if room := dividerRoom(e); room > 0 {
-		p.List.Rect(draw.Box(paint.Round(box.Min.X), box.Min.Y+5, 1, box.Dy()-10), 0, draw.Style{Fill: draw.Fade(ink, 0.55)})
-		box.Min.X += room
-	}
-	p.Write(box, paint.Strong(ink), e.Name)
 }

@@ -1,10 +1,8 @@
 package panel
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -12,302 +10,253 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/piece"
 )
 
-// drawMasters draws disk and memory of the master that is opened, and in small the memory of another that it is compared with.
-func (p *Panels) drawMasters() {
-	for _, s := range p.Plan.Spots[:len(p.Plan.Members)] {
-		switch {
-		case s.Node == p.Plan.Open:
-			m := p.ReplicaMap(s.Node, p.Main)
-			disk := draw.Rect{Min: draw.Point{X: s.Status.Max.X + 6, Y: s.Box.Min.Y + 8}, Max: draw.Point{X: s.Box.Max.X - 8, Y: s.Status.Max.Y - 2}}
-			if disk.Dx() < 100 { // the status has the whole width
-				disk = draw.Box(s.Box.Min.X+8, s.Status.Max.Y+2, s.Box.Dx()-16, 42)
-			}
-			p.drawDisk(m, disk)
-			p.drawMemory(m, draw.Rect{Min: draw.Point{X: s.Box.Min.X + 8, Y: disk.Max.Y + 6}, Max: s.Box.Max.Add(-8, -8)})
-		case p.focused(s.Node) && !s.Panel.Empty():
-			p.drawSmallMemory(p.ReplicaMap(s.Node, p.Main), s.Panel)
+// master draws the disk and the memory of a master as one table with a column for each tablet, so that it can be seen which of the
+// two has what.
+type master struct {
+	*Panels
+	query.ReplicaMap
+	process trace.Process
+	labels  draw.Rect // the room for the names of the rows, from left to right
+	columns draw.Rect
+	shown   []query.Tablet
+	more    int // tablets without a column
+}
+
+const diskHigh, rowHigh = 48, piece.ChipHigh + 3
+
+func (p *Panels) drawMaster() {
+	card := paint.Inset(p.Plan.Spot(p.Plan.Open).Box, 6)
+	m := master{Panels: p, ReplicaMap: p.ReplicaMap(p.Plan.Open, p.Main)}
+	m.process, _ = p.Process(m.Master)
+	first, last := p.Plan.Spot(p.Plan.Servers[0]).Box, p.Plan.Spot(p.Plan.Servers[len(p.Plan.Servers)-1]).Box
+	m.columns = draw.Rect{Min: draw.Point{X: max(card.Min.X+76, min(first.Min.X, p.Plan.Size.X*0.2+16))}, Max: draw.Point{X: min(card.Max.X-4, max(last.Max.X, p.Plan.Size.X*0.8-16))}}
+	m.labels = draw.Rect{Min: card.Min.Add(10, 0), Max: draw.Point{X: m.columns.Min.X - 2}}
+	m.shown = slices.DeleteFunc(slices.Clone(m.Tablets), func(t query.Tablet) bool { return t.State.Gone() || t.State == "" && !m.ReplicaMap.Logged })
+	m.more = max(0, len(m.shown)-int(m.columns.Dx()/84))
+	m.shown = m.shown[m.more:]
+
+	disk := draw.Box(card.Min.X, card.Min.Y, card.Dx(), diskHigh)
+	memory := draw.Rect{Min: draw.Point{X: card.Min.X, Y: disk.Max.Y + 5}, Max: card.Max}
+	m.drawDisk(disk)
+	m.drawMemory(memory)
+	for _, other := range p.Nodes {
+		if beside := (draw.Rect{Min: draw.Point{X: m.columns.Max.X + 16, Y: memory.Min.Y + rowHigh}, Max: memory.Max.Add(-6, -2)}); other != m.Master &&
+			p.Trace().Node(other).Kind == trace.Master && beside.Dx() > 150 {
+			p.drawMemoryOf(other, beside)
+			break
 		}
 	}
 }
 
-// drawDisk draws each table with the tablets that it is split into.
-func (p *Panels) drawDisk(m query.ReplicaMap, box draw.Rect) {
-	p.Pen.Marks.Add(legend.Disk)
-	p.Pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeShelf})
-	p.Pen.Take(box)
-	p.write(draw.Box(box.Min.X+10, box.Min.Y, 40, box.Dy()), paint.Strong(draw.Text), "Disk")
-	area := draw.Rect{Min: box.Min.Add(48, 3), Max: box.Max.Add(-6, -2)}
-	tables := p.Tables(m.Master, trace.Disk)
-	if len(tables) == 0 {
-		p.write(area, paint.Small(draw.Muted), map[bool]string{true: "not logged", false: "no tables"}[m.Logged])
+// column returns the part of a line that is the i-th of n.
+func (m *master) column(i, n int, top float32) draw.Rect {
+	pitch := m.columns.Dx() / float32(n)
+	wide := min(150, pitch-6)
+	return draw.Box(paint.Round(m.columns.Min.X+(float32(i)+0.5)*pitch-wide/2), top, wide, piece.ChipHigh)
+}
+
+func (m *master) label(top float32, wordings ...string) {
+	m.write(draw.Box(m.labels.Min.X, top, m.labels.Dx(), piece.ChipHigh), paint.Small(draw.Muted), wordings...)
+}
+
+// title names a shelf, and says what a crash does to it where there is room.
+func (m *master) title(top float32, name, remark string) {
+	box := draw.Box(m.labels.Min.X, top, m.labels.Dx(), piece.ChipHigh)
+	box.Min.X += m.write(box, paint.Strong(draw.Text), name) + 8
+	m.write(box, paint.Small(draw.Muted), remark, "")
+}
+
+// drawDisk draws the catalog's rows. That of a tablet names its leader.
+func (m *master) drawDisk(box draw.Rect) {
+	m.Pen.Marks.Add(legend.Disk)
+	m.Pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeShelf})
+	m.Drew(shelf(m.Master, trace.Disk), box)
+	top := box.Min.Y + 1
+	m.title(top, "Disk", "survives a crash")
+	if len(m.shown) == 0 || m.ReplicaMap.Logged {
+		m.write(draw.Box(m.columns.Min.X, box.Min.Y, m.columns.Dx(), box.Dy()), paint.Centred(paint.Small(draw.Muted)),
+			map[bool]string{true: "not logged", false: "no tables"}[m.ReplicaMap.Logged])
 		return
 	}
-	if rows := max(1, int((area.Dy()+4)/(chipHigh+4))); len(tables) > rows {
-		more := "+" + trace.Counted(len(tables)-rows, "table")
-		p.writeRight(area, paint.Small(draw.Muted), more)
-		tables, area.Max.X = tables[:rows], area.Max.X-paint.Measure(paint.Small(0), more)-4
-	}
-	whole := area
-	area = middle(area, float32(len(tables))*(chipHigh+4)-4)
-	for _, table := range tables {
-		var chips []chip
-		for i, t := range m.Tablets {
-			if t.Table != table || t.State == "" || t.State.Gone() {
-				continue
-			}
-			c := filled(tabletLabel(t, t.Disk, versioned(m)))
-			leader := slices.IndexFunc(m.Squares, func(q query.Square) bool { return q.Tablet == i && q.Disk == query.Leading })
-			if t.State != vocab.Running {
-				c = outlined(c.text, paint.Dashed, draw.Muted, draw.Text)
-			} else if leader >= 0 && len(m.Tablets) == 1 {
-				c.text += ": " + p.name(m.Servers[m.Squares[leader].Server].Node) + " leads"
-			}
-			c.slot = Slot{Node: m.Master, Kind: TabletSlot, Tablet: t.String()}
-			chips = append(chips, c)
+	m.label(top+piece.ChipHigh-1, map[bool]string{true: "+" + trace.Counted(m.more, "tablet"), false: "who leads each tablet"}[m.more > 0], "leader")
+	for i, t := range m.shown {
+		head, row := m.column(i, len(m.shown), top), m.column(i, len(m.shown), top+piece.ChipHigh-1)
+		name, version := paint.Clip(t.Table, 14), ""
+		if m.versioned() && t.Disk != query.NoVersion {
+			version = ", " + t.Disk.String()
 		}
-		if len(tables) == 1 && p.drawSplit(whole, paint.Clip(table, 14), chips) {
-			return
+		number := "#" + strconv.Itoa(t.Number) + version
+		m.write(head, paint.Centred(paint.Strong(draw.Text)), name+", tablet "+number, name+" "+number, paint.Clip(name, 5)+" "+number)
+		chip := piece.Dashed("being created", draw.Muted, draw.Muted)
+		if chip.Short = "creating"; t.State == vocab.Running {
+			chip = m.leaderChip(t, t.Leader)
 		}
-		room := area
-		if len(tables) > 1 { // each has one line
-			room.Max.Y = min(room.Max.Y, room.Min.Y+chipHigh+1)
-		}
-		heading := paint.Clip(table, 14)
-		if split := heading + " is split into"; len(tables) == 1 && len(chips) > 1 &&
-			paint.Measure(paint.Small(0), split)+8+float32(len(chips))*(chips[len(chips)-1].width()+8) <= room.Dx() {
-			heading = split
-		}
-		area.Min.Y = p.drawChips(room, heading, chips)
+		chip.Draw(m.Pen, row)
+		whole := paint.Union(head, row)
+		m.Drew(cell(m.Master, trace.Disk, vocab.Table.Key(t.Table)), whole)
+		m.Drew(cell(m.Master, trace.Memory, vocab.Table.Key(t.Table)), whole) // a leader has a copy of each row
+		m.Drew(cell(m.Master, trace.Disk, vocab.Tablet.Key(t.Tablet)), whole)
+		m.slots[Slot{Node: m.Master, Kind: TabletSlot, Tablet: t.String()}] = paint.Centre(row)
 	}
 }
 
-// drawSplit draws a table that forks into its tablets, and reports whether it has several and there is room.
-func (p *Panels) drawSplit(area draw.Rect, table string, tablets []chip) bool {
-	const fork = 8
-	pitch := min(110, area.Dx()/float32(max(1, len(tablets))))
-	if len(tablets) < 2 || area.Dy() < paint.LineHeight+fork+chipHigh ||
-		slices.ContainsFunc(tablets, func(c chip) bool { return c.width()+4 > pitch }) {
-		return false
+// leaderChip names whom the master takes for a tablet's leader, with a cross if that server does not lead it.
+func (m *master) leaderChip(t query.Tablet, leader string) piece.Chip {
+	if leader == "" {
+		return piece.Dashed("no leader", draw.Hair, draw.Muted)
 	}
-	title := draw.Box(area.Min.X, area.Min.Y, area.Dx(), paint.LineHeight)
-	p.write(title, paint.Centred(paint.Strong(draw.Text)), "table "+table, table)
-	root := draw.Point{X: paint.Centre(title).X, Y: title.Max.Y}
-	for i, c := range tablets {
-		top := draw.Point{X: root.X + (float32(i)-float32(len(tablets)-1)/2)*pitch, Y: area.Max.Y - chipHigh - 1}
-		if named := "tablet " + c.text; paint.Measure(paint.Strong(0), named)+20 <= pitch {
-			c.text = named
-		}
-		p.Pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}, root, top)
-		p.drawChip(draw.Box(top.X-c.width()/2, top.Y, c.width(), chipHigh), c)
+	if !m.ReplicaMap.Logged && !slices.ContainsFunc(m.Squares, func(q query.Square) bool {
+		return m.Tablets[q.Tablet].Tablet == t.Tablet && q.Actual == query.Leading && m.Trace().Node(m.Servers[q.Server].Node).Name == leader
+	}) {
+		return piece.Outlined("✗ "+leader+" leads", draw.Alarm, draw.AlarmGlyph)
 	}
-	return true
+	return piece.Filled(leader + " leads")
 }
 
-// versioned reports whether any schema has changed: until then its versions are noise.
+// drawMemory draws what only reports and heartbeats tell: of each tablet the schema version, in Kudu 0.7 also its leader, and which
+// servers there are.
+func (m *master) drawMemory(box draw.Rect) {
+	style := draw.Style{Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip, Dash: paint.Dashed}
+	if m.process == trace.Paused {
+		style.Hatch = draw.Fade(draw.Muted, 0.12)
+	}
+	m.Pen.Marks.Add(legend.Memory)
+	m.Pen.List.Rect(box, 8, style)
+	m.Drew(shelf(m.Master, trace.Memory), box)
+	m.title(box.Min.Y+1, "Memory", "is lost in a crash")
+	words, ink := m.consequence()
+	m.write(draw.Box(m.columns.Min.X, box.Min.Y+1, m.columns.Dx(), piece.ChipHigh), paint.Centred(paint.Strong(ink)), words...)
+
+	rows := 1 + count(len(m.shown) > 0 && (m.MapsLeaders || m.ShowsVersions(m.ReplicaMap)))
+	pitch := min(rowHigh+8, (box.Dy()-piece.ChipHigh-2)/float32(rows))
+	top := paint.Round(box.Min.Y + piece.ChipHigh + (box.Dy()-piece.ChipHigh-2-pitch*float32(rows-1)-piece.ChipHigh)/2)
+	if rows == 2 {
+		m.drawReported(top)
+		top += paint.Round(pitch)
+	}
+	m.label(top, "tablet servers that it knows", "servers")
+	for i, server := range m.Servers {
+		box := m.column(i, len(m.Servers), top)
+		m.serverChip(server).Draw(m.Pen, box)
+		m.Drew(cell(m.Master, trace.Memory, vocab.Server.Key(m.Trace().Node(server.Node).Name)), box)
+	}
+}
+
+func (m *master) drawReported(top float32) {
+	if m.MapsLeaders {
+		m.label(top, "who leads each tablet, as reported", "who leads, as reported", "leader")
+	} else {
+		m.label(top, "schema version, as reported", "version")
+	}
+	for i, t := range m.shown {
+		chip := piece.Dashed("? not reported", draw.Hair, draw.AlarmGlyph)
+		switch chip.Short = "?"; {
+		case m.process == trace.Crashed:
+			chip = piece.Dashed("lost", draw.Hair, draw.Muted)
+		case m.MapsLeaders && t.MappedLeader != "":
+			if chip = m.leaderChip(t, t.MappedLeader); m.ShowsVersions(m.ReplicaMap) && t.Reported != query.NoVersion {
+				chip.Text, chip.Short = chip.Text+", "+t.Reported.String(), chip.Text
+			}
+		case !m.MapsLeaders && t.Reported != query.NoVersion:
+			chip = piece.Filled(t.Reported.String())
+		case m.ReplicaMap.Logged: // logs do not tell what a report carried
+			chip = piece.Chip{Text: "not logged", Ink: draw.Muted}
+		}
+		box := m.column(i, len(m.shown), top)
+		chip.Draw(m.Pen, box)
+		for _, key := range []string{vocab.Reported.Key(t.Tablet), vocab.Replicas.Key(t.Tablet), vocab.KeyRebuilt} {
+			m.Drew(cell(m.Master, trace.Memory, key), box)
+		}
+	}
+}
+
+func (m *master) serverChip(server query.Server) (chip piece.Chip) {
+	name := m.name(server.Node)
+	opinion, _ := m.Opinion(m.Master, server.Node, 0, m.Now)
+	switch process, started := m.Process(server.Node); {
+	case m.process == trace.Crashed:
+		chip = piece.Dashed(name+": lost", draw.Hair, draw.Muted)
+		chip.Short = "lost"
+	case opinion == query.PresumedDown:
+		chip = piece.Outlined(name+" is down", draw.Hair, draw.Muted)
+	case opinion != query.PresumedAlive:
+		chip = piece.Dashed(name+map[bool]string{true: ": not heard of", false: ": not known"}[m.ReplicaMap.Logged], draw.Hair, draw.Muted)
+		chip.Short = name + "?"
+	case started && process == trace.Crashed:
+		chip = piece.Outlined("✗ "+name+" is alive", draw.Alarm, draw.AlarmGlyph)
+		chip.Short = "✗ " + name
+	default:
+		chip = piece.Filled(name + " is alive")
+		chip.Short = name
+	}
+	return chip
+}
+
+// consequence says what a master can do with what it has in memory, or cannot.
+func (m *master) consequence() (wordings []string, ink draw.Token) {
+	rebuilt := m.Rebuilt()
+	behind := slices.IndexFunc(m.Tablets, func(t query.Tablet) bool {
+		return t.State == vocab.Running && t.Reported != query.NoVersion && t.Reported < t.Disk
+	})
+	switch {
+	case m.process == trace.Crashed:
+		return []string{"emptied by the crash"}, draw.Text
+	case m.process == trace.Paused:
+		return []string{"kept through the pause"}, draw.Text
+	case !m.leadsIn(m.Master, m.Main) || m.ReplicaMap.Logged:
+	case !slices.ContainsFunc(m.Servers, func(s query.Server) bool { return s.Heard != trace.NoEvent }):
+		return []string{"Cannot create a table: it knows no server", "Cannot create a table"}, draw.AlarmGlyph
+	case rebuilt.Of == 0 || !m.ShowsVersions(m.ReplicaMap):
+	case rebuilt.Known < rebuilt.Of:
+		return []string{"Cannot tell whether a tablet has missed a change to its table", "Cannot tell if a tablet missed a change"}, draw.AlarmGlyph
+	case behind >= 0:
+		return []string{"Can tell that " + m.Tablets[behind].String() + " still lacks a change", "Can tell: a tablet lacks a change"}, draw.Text
+	default:
+		return []string{"Can tell that no tablet has missed a change to its table", "Can tell: no tablet missed a change"}, draw.Text
+	}
+	return []string{""}, draw.Text
+}
+
+// versioned reports whether any schema has changed.
+func (m *master) versioned() bool { return m.Omit&query.OmitVersions == 0 && versioned(m.ReplicaMap) }
+
 func versioned(m query.ReplicaMap) bool {
 	return slices.ContainsFunc(m.Tablets, func(t query.Tablet) bool { return t.Disk > 0 || t.Highest > 0 })
 }
 
-func tabletLabel(t query.Tablet, v vocab.Version, versions bool) string {
-	label := t.Tablet
-	if t.Table != "" {
-		label = "#" + strconv.Itoa(t.Number)
-	}
-	if versions && v != query.NoVersion {
-		label += " " + v.String()
-	}
-	return label
+// ShowsVersions reports whether schema versions are drawn. Where a master maps leaders, those are the point until a schema changes.
+func (p *Panels) ShowsVersions(m query.ReplicaMap) bool {
+	return p.Omit&query.OmitVersions == 0 && (versioned(m) || !m.MapsLeaders && !m.Logged)
 }
 
-// squaresOf returns a server's squares in the order of the tablets.
-func squaresOf(m query.ReplicaMap, server int) []query.Square {
-	squares := slices.DeleteFunc(slices.Clone(m.Squares), func(q query.Square) bool { return q.Server != server })
-	slices.SortFunc(squares, func(a, b query.Square) int { return cmp.Compare(a.Tablet, b.Tablet) })
-	return squares
+// drawMemoryOf sums up the memory of a second master.
+func (p *Panels) drawMemoryOf(other trace.NodeID, box draw.Rect) {
+	m := p.ReplicaMap(other, p.Main)
+	known := 0
+	for _, s := range m.Servers {
+		known += count(s.Heard != trace.NoEvent)
+	}
+	lines := []string{"In the memory of " + p.name(other) + ":", strconv.Itoa(known) + " of " + trace.Counted(len(m.Servers), "server")}
+	if process, _ := p.Process(other); process == trace.Crashed {
+		lines[1] = "nothing: it has crashed"
+	} else if r := m.Rebuilt(); r.Of > 0 {
+		lines = append(lines, strconv.Itoa(r.Known)+" of "+trace.Counted(r.Of, "tablet")+" reported")
+	}
+	p.Pen.List.Rect(draw.Box(box.Min.X-8, box.Min.Y, 1, box.Dy()-4), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
+	for i, words := range lines[:min(len(lines), int(box.Dy()/paint.LineHeight))] {
+		p.write(draw.Box(box.Min.X, box.Min.Y+float32(i)*paint.LineHeight, box.Dx(), paint.LineHeight), paint.Small(draw.Muted), words)
+	}
+	p.Drew(shelf(other, trace.Memory), box)
 }
 
-// remembered returns the squares that a server's part of the memory has. Logs do not tell what a report carried, so none of theirs is
-// drawn as missing.
-func remembered(m query.ReplicaMap, server int) []query.Square {
-	return slices.DeleteFunc(squaresOf(m, server), func(q query.Square) bool { return m.Logged && q.Memory == query.NoReplica })
-}
-
-func reported(squares []query.Square) bool {
-	return slices.ContainsFunc(squares, func(q query.Square) bool { return q.Report != trace.NoEvent })
-}
-
-func (p *Panels) memoryFrame(master trace.NodeID, box draw.Rect) (crashed bool) {
-	style := draw.Style{Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip, Dash: paint.Dashed}
-	process, _ := p.Process(master)
-	if process == trace.Paused {
-		style.Hatch = draw.Fade(draw.Muted, 0.12)
-	}
-	p.Pen.Marks.Add(legend.Memory)
-	p.Pen.List.Rect(box, 8, style)
-	return process == trace.Crashed
-}
-
-// drawMemory gives each server the part of the memory that lies above it.
-func (p *Panels) drawMemory(m query.ReplicaMap, box draw.Rect) {
-	crashed := p.memoryFrame(m.Master, box)
-	title := draw.Box(box.Min.X+10, box.Min.Y+3, box.Dx()-20, paint.LineHeight)
-	title.Min.X += p.write(title, paint.Strong(draw.Text), "Memory") + 10
-	heard, registered, hosts := 0, 0, 0
-	for i, server := range m.Servers {
-		s, squares := p.Plan.Spot(server.Node), remembered(m, i)
-		if s == nil {
-			continue
-		}
-		part := draw.Rect{Min: draw.Point{X: s.Box.Min.X + 4, Y: title.Max.Y + 2}, Max: draw.Point{X: s.Box.Max.X - 4, Y: box.Max.Y - 5}}
-		p.drawPart(m, server, squares, part, crashed)
-		p.slots[Slot{Node: m.Master, Kind: ReportSlot, Index: uint64(server.Node)}] = paint.Centre(part)
-		heard, registered, hosts = heard+count(reported(squares)), registered+count(server.Heard != trace.NoEvent), hosts+count(len(squares) > 0)
-	}
-	process, _ := p.Process(m.Master)
-	rebuilt := m.Rebuilt()
-	tablets := strconv.Itoa(rebuilt.Known) + " of " + trace.Counted(rebuilt.Of, "tablet") + " reported"
-	summary := []string{tablets + ", by " + strconv.Itoa(heard) + " of " + trace.Counted(hosts, "server"), tablets}
-	if heard == 0 || p.readsReport(m.Master) != 0 {
-		summary = summary[1:]
-	}
-	if n := beingCreated(m); n > 0 { // the disk shows these too
-		tablets = strconv.Itoa(rebuilt.Known) + " of " + trace.Counted(rebuilt.Of, "running tablet") + " reported"
-		summary = []string{tablets + ", " + strconv.Itoa(n) + " being created", tablets}
-	}
-	if rebuilt.Of == 0 {
-		summary = []string{strconv.Itoa(registered) + " of " + trace.Counted(len(m.Servers), "server") + " registered"}
-	}
-	switch {
-	case crashed:
-		summary = []string{"emptied by the crash"}
-	case process == trace.Paused:
-		summary = []string{"frozen by the pause"}
-	}
-	p.writeRight(title, paint.Strong(draw.Text), summary...)
-}
-
-func beingCreated(m query.ReplicaMap) (n int) {
-	for _, t := range m.Tablets {
-		n += count(t.State != "" && t.State != vocab.Running && !t.State.Gone())
-	}
-	return n
-}
-
-// readsReport returns the server whose full report a leader has in hand, 0 for none. Its replicas are in memory one event later.
-func (p *Panels) readsReport(master trace.NodeID) trace.NodeID {
-	t := p.Trace()
-	if p.Event() == trace.NoEvent || !p.leads(master) {
-		return 0
-	}
-	e := &t.Events[p.Event()]
-	if e.Kind != trace.Receive || e.Node != master || e.Cause < 0 || vocab.KindOf(t, &t.Events[e.Cause]) != vocab.FullReport {
-		return 0
-	}
-	return e.Peer
-}
-
-func (p *Panels) leads(n trace.NodeID) bool {
-	role, _, known := p.Role(n, p.Group())
-	return known && role == trace.Leader
-}
-
-func count(b bool) int {
-	if b {
-		return 1
-	}
-	return 0
-}
-
-func (p *Panels) drawPart(m query.ReplicaMap, server query.Server, squares []query.Square, part draw.Rect, crashed bool) {
-	name, newest := p.name(server.Node), trace.NoEvent
-	for _, q := range squares {
-		newest = max(newest, q.Report)
-	}
-	words, ink := []string{name + ": not reported", name}, draw.Muted
-	switch {
-	case crashed:
-		words = []string{name + ": forgotten", name}
-	case newest != trace.NoEvent:
-		words, ink = []string{name + ", " + p.ago(newest), name}, draw.Text
-	case len(squares) > 0 && p.readsReport(m.Master) == server.Node:
-		words, ink, squares = []string{name + ": being read", name}, draw.Text, nil
-	case server.Heard == trace.NoEvent && !m.Logged:
-		words = []string{name + ": not registered", name + "?"}
-	case server.Heard == trace.NoEvent:
-		words = []string{name + ": not heard of", name + "?"}
-	case len(squares) == 0:
-		words, ink = []string{name + " is registered", name}, draw.Text
-	case !p.leads(m.Master):
-		words = []string{name + " is registered", name}
-	}
-	if _, err := strconv.Atoi(strings.TrimPrefix(name, "t")); err == nil { // t1 alone would read as a term
-		words = slices.Insert(words, 0, "server "+words[0])
-	}
-	if ink == draw.Text {
-		p.Pen.List.Rect(part, 6, draw.Style{Fill: draw.Solid(draw.Raise)})
-	}
-	caption := draw.Box(part.Min.X+2, part.Max.Y-paint.LineHeight-1, part.Dx()-4, paint.LineHeight)
-	if len(squares) == 0 {
-		caption = paint.Inset(part, 2)
-	}
-	p.write(caption, paint.Centred(paint.Small(ink)), words...)
-	versions := versioned(m) && part.Dy() >= 64
-	row := draw.Rect{Min: part.Min.Add(2, 4), Max: draw.Point{X: part.Max.X - 2, Y: caption.Min.Y - float32(count(versions))*15}}
-	for i, box := range p.markBoxes(row, len(squares), versioned(m)) {
-		p.drawRemembered(m, squares[i], box)
-		if v := m.Tablets[squares[i].Tablet].Reported; versions && v != query.NoVersion && squares[i].Memory != query.NoReplica {
-			p.write(draw.Box(box.Min.X-8, box.Max.Y+1, box.Dx()+16, 14), paint.Centred(paint.Small(draw.Muted)), v.String(), "")
-		}
-	}
-}
-
-func (p *Panels) drawRemembered(m query.ReplicaMap, q query.Square, box draw.Rect) {
-	p.Pen.Take(box)
-	switch {
-	case q.Lost:
-		p.Pen.Mark(legend.Lost, box, 0)
-	case q.Memory == query.NoReplica:
-		p.Pen.Mark(legend.NotReported, box, draw.AlarmGlyph)
-	default:
-		if p.Pen.Mark(ReplicaMark(q.Memory), box, 0); m.MemoryDiffers(q) {
-			p.Pen.Mark(legend.Differs, paint.Inset(box, -3), 0)
-		}
-	}
-}
-
-// drawSmallMemory has a row for each server.
-func (p *Panels) drawSmallMemory(m query.ReplicaMap, box draw.Rect) {
-	crashed := p.memoryFrame(m.Master, box)
-	p.Pen.Take(box)
-	title := "Its memory"
-	if crashed {
-		title += " is gone"
-	}
-	p.write(draw.Box(box.Min.X+8, box.Min.Y+2, box.Dx()-16, paint.LineHeight), paint.Strong(draw.Text), title)
-	wide := (box.Dx() - 8) / float32(max(1, len(m.Servers)))
-	for i, server := range m.Servers {
-		part, squares := draw.Box(box.Min.X+4+float32(i)*wide, box.Min.Y+24, wide, box.Dy()-44), remembered(m, i)
-		for k, mark := range p.markBoxes(paint.Inset(part, 2), len(squares), false) {
-			p.drawRemembered(m, squares[k], mark)
-		}
-		if len(squares) == 0 {
-			p.write(part, paint.Centred(paint.Small(draw.Muted)), map[bool]string{true: "–", false: "known"}[server.Heard == trace.NoEvent], "")
-		}
-		p.write(draw.Box(part.Min.X, part.Max.Y, wide, paint.LineHeight), paint.Centred(paint.Small(draw.Muted)), p.name(server.Node), "")
-	}
-}
-
-func (p *Panels) ago(e trace.EventID) string {
-	if span := p.Now - p.Trace().TimeOf(e); span >= 500_000 {
-		return paint.Elapsed(span) + " ago"
-	}
-	return "just now"
-}
-
-// Card draws the frame of a master that is opened.
-func Card(p *paint.Pen, s plan.Spot, line draw.Token) {
-	p.List.Rect(s.Box, 14, draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(line), Width: 2})
+// Card draws the ground of a master whose disk and memory are shown: a tab around the node, joined to the room below.
+func Card(p *paint.Pen, tab, card draw.Rect, line draw.Token) {
+	const radius = 12
+	style := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(line), Width: 2}
+	p.List.Rect(draw.Rect{Min: tab.Min, Max: tab.Max.Add(0, 2*radius)}, radius, style)
+	p.List.Rect(card, radius, style)
+	p.List.Rect(draw.Rect{Min: draw.Point{X: tab.Min.X + 1, Y: tab.Max.Y - 2}, Max: tab.Max.Add(-1, radius)}, 0, draw.Style{Fill: style.Fill})
 }

@@ -4,7 +4,6 @@ package panel
 
 import (
 	"slices"
-	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -23,17 +22,17 @@ type Panels struct {
 	Now   trace.Time
 	Since trace.EventID // the stop before; NoEvent for none
 
-	slots   map[Slot]draw.Point
-	dropped map[trace.NodeID]string
-	ring    query.Ring // read once for a frame
-	term    uint32     // the latest of the entries that were drawn
+	slots map[Slot]draw.Point
+	drawn []drawn
+	ring  query.Ring // read once for a frame
+	term  uint32     // the latest of the entries that were drawn
 }
 
 // Slot is a place in a node's state that a message can fill, or that it comes from.
 type Slot struct {
 	Node   trace.NodeID
 	Kind   SlotKind
-	Index  uint64 // of an entry; the server whose part of a master's memory is meant
+	Index  uint64 // of an entry
 	Tablet string
 }
 
@@ -43,7 +42,6 @@ type SlotKind uint8
 // The kinds of slot.
 const (
 	EntrySlot SlotKind = iota
-	ReportSlot
 	AcceptedSlot
 	RowSlot
 	ReplicaSlot
@@ -59,16 +57,16 @@ func (p *Panels) Place(s Slot) (draw.Point, bool) {
 
 // Draw draws the state of all nodes.
 func (p *Panels) Draw() {
-	p.slots, p.dropped = map[Slot]draw.Point{}, map[trace.NodeID]string{}
+	p.slots = map[Slot]draw.Point{}
 	switch {
 	case p.Plan.Kind == plan.Ring:
 		p.drawAcceptors()
-	case p.Plan.Kind == plan.Opened:
-		p.drawMasters()
+	case p.Plan.Open != 0:
+		p.drawMaster()
 	case p.Plan.Kind == plan.Bare || p.Plan.Values == plan.ValuesAlone:
 	case p.Diagram == query.LogDiagram:
 		p.drawLogs()
-	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && p.Plan.Kind == plan.Rows:
+	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && (p.Plan.Kind == plan.Rows || p.Plan.Columns):
 		p.drawBeliefs()
 	case p.Diagram == query.MembersDiagram:
 		p.drawMembers()
@@ -82,12 +80,7 @@ const lineHigh = 20
 
 // write sets words and keeps others off them.
 func (p *Panels) write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
-	span := p.Pen.Write(box, s, wordings...)
-	if s.Align == draw.Center {
-		box.Min.X += (box.Dx() - span) / 2
-	}
-	p.Pen.Take(draw.Box(box.Min.X, box.Min.Y, span, box.Dy()))
-	return span
+	return p.Pen.WriteAndTake(box, s, wordings...)
 }
 
 // writeRight sets the first wording that fits against the right edge of a box.
@@ -110,60 +103,20 @@ func (p *Panels) members() []plan.Spot {
 	})
 }
 
-// chip is words in a frame.
-type chip struct {
-	text  string
-	style draw.Style
-	ink   draw.Token
-	slot  Slot // of no node if it is none
-}
-
-func (c chip) width() float32 { return paint.Measure(paint.Strong(0), c.text) + 16 }
-
-func filled(text string) chip {
-	return chip{text: text, style: draw.Style{Fill: draw.Solid(draw.Rule)}, ink: draw.Text}
-}
-
-func outlined(text string, dash draw.Dash, line, ink draw.Token) chip {
-	return chip{text: text, style: draw.Style{Stroke: draw.Solid(line), Width: paint.StrokeChip, Dash: dash}, ink: ink}
-}
-
-const chipHigh = 22
-
-// drawChips writes a heading and chips behind it, on as many lines as the area has. It returns where they end.
-func (p *Panels) drawChips(area draw.Rect, heading string, chips []chip) float32 {
-	if area.Dy() < chipHigh {
-		return area.Min.Y
-	}
-	at := area.Min
-	at.X += p.write(draw.Box(at.X, at.Y, area.Dx(), chipHigh), paint.Small(draw.Muted), heading) + 8
-	const counter = 28 // the room for how many are left out
-	for i, c := range chips {
-		span, lastLine := min(area.Dx(), c.width()), at.Y+2*chipHigh+3 > area.Max.Y
-		if at.X+span > area.Max.X && !lastLine {
-			at = draw.Point{X: area.Min.X, Y: at.Y + chipHigh + 3}
-			lastLine = at.Y+2*chipHigh+3 > area.Max.Y
-		}
-		if left := area.Max.X - at.X - span; lastLine && (left < 0 || i+1 < len(chips) && left < counter) {
-			p.write(draw.Box(at.X, at.Y, counter, chipHigh), paint.Small(draw.Muted), "+"+strconv.Itoa(len(chips)-i))
-			break
-		}
-		p.drawChip(draw.Box(at.X, at.Y, span, chipHigh), c)
-		at.X += span + 5
-	}
-	return at.Y + chipHigh + 4
-}
-
-func (p *Panels) drawChip(box draw.Rect, c chip) {
-	p.Pen.List.Rect(box, 5, c.style)
-	p.write(paint.Inset(box, 2), paint.Centred(paint.Strong(c.ink)), c.text)
-	if c.slot.Node != 0 {
-		p.slots[c.slot] = paint.Centre(box)
-	}
-}
-
 // middle returns the part of an area that so high a content takes when it is centred.
 func middle(area draw.Rect, high float32) draw.Rect {
 	area.Min.Y += paint.Round(max(0, area.Dy()-high) / 2)
 	return area
+}
+
+func (p *Panels) leadsIn(n trace.NodeID, g trace.GroupID) bool {
+	role, _, known := p.Role(n, g)
+	return known && role == trace.Leader
+}
+
+func count(b bool) int {
+	if b {
+		return 1
+	}
+	return 0
 }

@@ -1,11 +1,14 @@
 package panel
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
@@ -18,14 +21,14 @@ func ReplicaMark(role query.ReplicaRole) legend.Mark {
 }
 
 // markBoxes centres so many marks in a row. In place of those that have no room it writes how many they are.
-func (p *Panels) markBoxes(row draw.Rect, n int, spacious bool) []draw.Rect {
+func (p *Panels) markBoxes(row draw.Rect, n int, widest float32) []draw.Rect {
 	const least, rest = 14, 28
 	if float32(n)*(least+2) > row.Dx()+1 {
 		row.Max.X -= rest
 		more := n - max(0, int((row.Dx()+1)/(least+2)))
 		p.write(draw.Box(row.Max.X, row.Min.Y, rest, row.Dy()), paint.Centred(paint.Small(draw.Muted)), "+"+strconv.Itoa(more), "…")
 	}
-	pitch := max(least+2, min(44+float32(count(spacious))*12, row.Dx()/float32(max(1, n))))
+	pitch := max(least+2, min(widest, row.Dx()/float32(max(1, n))))
 	size := paint.Round(max(least, min(26, row.Dy(), pitch-6)))
 	boxes := make([]draw.Rect, max(0, min(n, int((row.Dx()+1)/pitch))))
 	for i := range boxes {
@@ -39,7 +42,9 @@ func (p *Panels) markBoxes(row draw.Rect, n int, spacious bool) []draw.Rect {
 func (p *Panels) Hosted(server trace.NodeID) ([]query.Square, query.ReplicaMap) {
 	m := p.ReplicaMap(p.DefaultSubject(p.Main), p.Main)
 	i := slices.IndexFunc(m.Servers, func(s query.Server) bool { return s.Node == server })
-	return slices.DeleteFunc(squaresOf(m, i), func(q query.Square) bool { return q.Actual == query.NoReplica }), m
+	squares := slices.DeleteFunc(slices.Clone(m.Squares), func(q query.Square) bool { return q.Server != i || q.Actual == query.NoReplica })
+	slices.SortFunc(squares, func(a, b query.Square) int { return cmp.Compare(a.Tablet, b.Tablet) })
+	return squares, m
 }
 
 // drawLogTitle says whose log a server shows, with a crown if it leads that tablet.
@@ -47,7 +52,7 @@ func (p *Panels) drawLogTitle(server trace.NodeID, line draw.Rect) {
 	if !slices.Contains(p.Hosts(p.Group()), server) {
 		return
 	}
-	if process, _ := p.Process(server); process != trace.Crashed && p.leads(server) {
+	if process, _ := p.Process(server); process != trace.Crashed && p.leadsIn(server, p.Group()) {
 		crown := draw.Box(line.Max.X-line.Dy(), line.Min.Y, line.Dy(), line.Dy())
 		p.Pen.Mark(legend.ReplicaLeads, crown, 0)
 		p.Pen.Take(crown)
@@ -72,27 +77,58 @@ func (p *Panels) drawServers() {
 	for _, id := range p.Plan.Servers {
 		box := p.Plan.Spot(id).Box
 		squares, m := p.Hosted(id)
-		if p.Plan.TallServers {
+		p.Drew(shelf(id, trace.Disk), box)
+		if p.Drew(shelf(id, trace.Memory), box); p.Plan.TallServers {
 			p.drawLogTitle(id, draw.Box(box.Min.X+10, box.Min.Y+26, box.Dx()-20, paint.LineHeight))
 			continue
 		}
-		row, labelled := draw.Box(box.Min.X+4, box.Min.Y+26, box.Dx()-8, 28), box.Dy() >= 70
-		if !labelled {
-			row = draw.Box(box.Min.X+4, box.Min.Y+24, box.Dx()-8, 17)
-		}
+		row := draw.Box(box.Min.X+4, box.Min.Y+26, box.Dx()-8, 28)
 		p.slots[Slot{Node: id, Kind: ReplicaSlot}] = paint.Centre(row)
-		if len(squares) == 0 && labelled && !m.Logged {
-			p.write(draw.Box(row.Min.X, row.Min.Y+8, row.Dx(), row.Dy()), paint.Centred(paint.Small(draw.Muted)), "no replicas")
+		if len(squares) == 0 && !m.Logged {
+			p.write(draw.Box(row.Min.X, row.Min.Y+8, row.Dx(), row.Dy()), paint.Centred(paint.Small(draw.Muted)), "empty")
 		}
-		for i, mark := range p.markBoxes(row, len(squares), versioned(m)) {
-			t := m.Tablets[squares[i].Tablet]
-			if p.Pen.Mark(ReplicaMark(squares[i].Actual), mark, 0); m.LeftOver(squares[i]) {
+		wide := min(96, row.Dx()/float32(max(1, len(squares))))
+		for i, mark := range p.markBoxes(row, len(squares), wide) {
+			q := squares[i]
+			if p.Pen.Mark(ReplicaMark(q.Actual), mark, 0); m.LeftOver(q) {
 				p.Pen.Mark(legend.LeftOver, mark, 0)
 			}
-			if wide := min(54, row.Dx()/float32(len(squares))); labelled {
-				p.Pen.Write(draw.Box(paint.Centre(mark).X-wide/2, row.Max.Y+1, wide, 16), paint.Centred(paint.Small(draw.Muted)),
-					tabletLabel(t, t.Lowest, versioned(m) && t.Lowest == t.Highest), tabletLabel(t, 0, false), "")
-			}
+			p.drawRows(q.Data.Rows, mark, (wide-mark.Dx())/2-6)
+			label := draw.Box(paint.Centre(mark).X-wide/2+1, row.Max.Y+1, wide-2, 16)
+			p.Pen.Write(label, paint.Centred(paint.Small(draw.Muted)), p.replicaLabels(m, q)...)
+			p.Drew(cell(id, trace.Disk, vocab.Replica.Key(m.Tablets[q.Tablet].Tablet)), paint.Union(mark, label))
 		}
 	}
+}
+
+// drawRows draws a line beside a replica for each of its first rows.
+func (p *Panels) drawRows(rows int, mark draw.Rect, room float32) {
+	const pitch = 4
+	for i := 0; i < min(rows, int(mark.Dy()/pitch)+1) && room >= 6; i++ {
+		p.Pen.List.Rect(draw.Box(mark.Max.X+4, mark.Max.Y-2-float32(i)*pitch, min(room, 20), 2), 0, draw.Style{Fill: draw.Solid(draw.Text)})
+	}
+}
+
+// replicaLabels returns wordings for a replica, the longest first. It has its table's name where there are several tables.
+func (p *Panels) replicaLabels(m query.ReplicaMap, q query.Square) (all []string) {
+	t := m.Tablets[q.Tablet]
+	names := []string{"#" + strconv.Itoa(t.Number)}
+	if t.Table == "" {
+		names[0] = t.Tablet
+	} else if m.Tablets[0].Table != m.Tablets[len(m.Tablets)-1].Table {
+		names = []string{t.String(), paint.Clip(t.Table, 4) + names[0], paint.Clip(t.Table, 2) + names[0]}
+	}
+	var details []string
+	if p.ShowsVersions(m) && q.Data.Version != query.NoVersion {
+		details = append(details, " "+q.Data.Version.String())
+	}
+	if q.Data.Rows > 0 {
+		details = slices.Insert(details, 0, strings.Join(details, "")+", "+trace.Counted(q.Data.Rows, "row"))
+	}
+	for _, name := range names {
+		for _, detail := range details {
+			all = append(all, name+detail)
+		}
+	}
+	return slices.Concat(all, names, []string{""})
 }

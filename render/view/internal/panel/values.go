@@ -7,9 +7,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
 )
 
@@ -17,6 +19,7 @@ import (
 type held struct {
 	query.Value
 	waiting bool
+	stored  bool   // it is only on the disk of a node that has crashed
 	index   uint64 // of the entry that waits
 }
 
@@ -30,7 +33,7 @@ func (z tileSize) style(ink draw.Token) draw.TextStyle {
 }
 
 func (z tileSize) width(v query.Value) float32 {
-	return paint.Ceil(paint.Measure(z.style(0), paint.Clip(v.String(), 2*longestValue)) + 2*z.padding)
+	return paint.Ceil(paint.Measure(z.style(0), paint.Clip(v.String(), 2*piece.LongestValue)) + 2*z.padding)
 }
 
 // valuesOf returns what a node holds. Where no log is drawn, what waits in it stands behind that.
@@ -38,13 +41,34 @@ func (p *Panels) valuesOf(n trace.NodeID) (all []held) {
 	for _, v := range p.Values(n, p.Main) {
 		all = append(all, held{Value: v})
 	}
-	if process, _ := p.Process(n); process == trace.Crashed || p.Plan.Values != plan.ValuesAlone {
+	if p.Plan.Values != plan.ValuesAlone {
 		return all
 	}
 	log := p.Log(n, p.Main)
+	if process, _ := p.Process(n); process == trace.Crashed {
+		return append(all, stored(log)...)
+	}
 	for _, e := range log.Entries(log.Applied + 1) {
 		if v, ok := query.WrittenValue(e); ok {
-			all = append(all, held{v, true, e.Index})
+			all = append(all, held{Value: v, waiting: true, index: e.Index})
+		}
+	}
+	return all
+}
+
+// stored returns the values that a log gives when it is applied again. It returns none unless all its entries are plain writes.
+func stored(log query.Log) (all []held) {
+	const longest = 200 // entries that a frame may read
+	if log.Last > longest || log.Compacted > 0 {
+		return nil
+	}
+	for _, e := range log.Entries(1) {
+		switch v, writes := query.WrittenValue(e); {
+		case !e.Committed || e.Name == vocab.NoOp:
+		case !writes || strings.Contains(v.Text, " "):
+			return nil
+		default:
+			all = append(slices.DeleteFunc(all, func(h held) bool { return h.Key == v.Key }), held{Value: v, stored: true})
 		}
 	}
 	return all
@@ -142,50 +166,46 @@ func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileS
 	next := draw.Point{X: area.Min.X + 2*z.text, Y: paint.Centre(area).Y}
 	for i, box := range boxes {
 		p.drawTile(box, values[i], z, p.Disk(n).Pending(values[i].index))
+		p.Drew(shelf(n, trace.Memory), box)
+		if !values[i].waiting {
+			p.Drew(cell(n, trace.Memory, vocab.Value.Key(values[i].Key)), box)
+		}
 		next = draw.Point{X: min(box.Max.X+z.gap+2*z.text, area.Max.X), Y: paint.Centre(box).Y}
 	}
 	p.slots[Slot{Node: n, Kind: ValueSlot}] = next
-	if last := len(boxes) - 1; last >= 0 && last == len(values)-1 && values[last].Outdated && p.Plan.Values == plan.ValuesAlone {
+	if last := len(boxes) - 1; last >= 0 && last == len(values)-1 && p.Plan.Values == plan.ValuesAlone {
 		box := boxes[last]
-		p.write(draw.Rect{Min: draw.Point{X: box.Max.X + 12, Y: box.Min.Y}, Max: draw.Point{X: area.Max.X, Y: box.Max.Y}}, paint.Strong(draw.AlarmGlyph), "outdated", "")
+		if beside := (draw.Rect{Min: draw.Point{X: box.Max.X + 12, Y: box.Min.Y}, Max: draw.Point{X: area.Max.X, Y: box.Max.Y}}); values[last].Outdated {
+			p.write(beside, paint.Strong(draw.AlarmGlyph), "outdated", "")
+		} else if values[last].stored {
+			p.write(beside, paint.Small(draw.Muted), "on its disk, out of reach", "on its disk", "")
+		}
 	}
 	if process, _ := p.Process(n); len(values) == 0 && process != trace.Crashed {
 		p.write(line, paint.Small(draw.Muted), "no value yet", "no value")
 	}
 }
 
-// drawTile draws a value. Where nodes have no colour, a colour means a value.
+// drawTile draws a value. It has no colour, since a colour is a term.
 func (p *Panels) drawTile(box draw.Rect, v held, z tileSize, unsynced bool) {
-	fill, ink := draw.Rule, draw.Text
-	if p.Diagram == query.ValuesDiagram {
-		fill, ink = colorsOf(v.Value)
-	}
+	ink := draw.Text
 	switch {
 	case unsynced:
-		ink = draw.Text
 		p.Pen.Mark(legend.Unsynced, box, draw.Muted)
 	case v.waiting:
-		ink = draw.Text
-		p.Pen.Mark(legend.WaitingValue, box, map[bool]draw.Token{true: fill, false: draw.Muted}[p.Diagram == query.ValuesDiagram])
+		p.Pen.Mark(legend.WaitingValue, box, draw.Muted)
+	case v.stored:
+		ink = draw.Muted
+		p.Pen.Mark(legend.Value, box, draw.Raise)
+	case p.Plan.Values == plan.ValuesAlone:
+		ink = draw.Background
+		p.Pen.Mark(legend.Value, box, draw.Muted)
 	default:
-		p.Pen.Mark(legend.Value, box, fill)
+		p.Pen.Mark(legend.Value, box, draw.Rule)
 	}
 	if v.Outdated && p.Plan.Values == plan.ValuesAlone { // beside a log the same outline means a conflict
-		p.Pen.Mark(legend.OutdatedValue, paint.Inset(box, -2), 0)
+		p.Pen.Mark(legend.OutdatedValue, paint.Inset(box, -3), 0)
 	}
-	p.Pen.Write(paint.Inset(box, 3), z.style(ink), paint.Clip(v.String(), 2*longestValue))
+	p.Pen.Write(paint.Inset(box, 3), z.style(ink), paint.Clip(v.String(), 2*piece.LongestValue))
 	p.Pen.Take(box)
-}
-
-// DrawWritten draws a value that is on its way, in the colour that it will have.
-func DrawWritten(p *paint.Pen, box draw.Rect, v query.Value) {
-	fill, ink := colorsOf(v)
-	p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(fill), Stroke: draw.Solid(draw.NodeLine), Width: 1})
-	p.Write(paint.Inset(box, 2), paint.Centred(paint.Strong(ink)), paint.Clip(v.String(), longestValue))
-}
-
-// colorsOf returns the colours of a value, whatever condition its write has.
-func colorsOf(v query.Value) (fill, ink draw.Token) {
-	value, _, _ := strings.Cut(v.Text, " ")
-	return ValueColors(value)
 }

@@ -2,6 +2,7 @@
 package payload
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
 )
 
@@ -50,9 +52,6 @@ func Of(panels *panel.Panels, send trace.EventID) Payload {
 	return message{panels, t, send, &t.Events[send], vocab.WithoutVerb(t.Text(t.Events[send].Text))}.payload()
 }
 
-// PromisesValue reports whether the message is a promise that tells its coordinator of an accepted value.
-func (c Payload) PromisesValue() bool { return c.words == promiseWithValue }
-
 // Within returns the payload in its brief words, if it has such and is wider than a room.
 func (c Payload) Within(room float32) Payload {
 	if c.brief != "" && c.Size().X > room {
@@ -63,7 +62,7 @@ func (c Payload) Within(room float32) Payload {
 
 func (v message) payload() Payload {
 	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
-	out, kind := Payload{words: v.WithTabletNames(v.text)}, vocab.KindOf(v.trace, request)
+	out, kind := Payload{words: plainResult(v.WithTabletNames(v.text))}, vocab.KindOf(v.trace, request)
 	if request.Group == 0 && !kind.IsReport() { // only raft votes
 		kind = vocab.OtherMessage
 	}
@@ -77,7 +76,7 @@ func (v message) payload() Payload {
 	case kind == vocab.Vote || kind == vocab.PreVote:
 		out.words = kind.String() + "?"
 	case kind == vocab.Append:
-		if entries := v.Log(e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
+		if entries := v.LogAt(max(v.send, min(v.Event(), v.trace.At(e.At))), e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
 			out.entry, out.Slot = &entries[0], panel.Slot{Node: e.Peer, Kind: panel.EntrySlot, Index: e.Index}
 			if v.Plan.Values == plan.ValuesAlone {
 				return v.written(entries, out)
@@ -109,6 +108,11 @@ func (v message) payload() Payload {
 	}
 	out.words = paint.Clip(out.words, 30)
 	return out
+}
+
+// plainResult puts words in place of the names that programs give to results.
+func plainResult(text string) string {
+	return cmp.Or(map[string]string{vocab.ResultNotFound: "not found", vocab.ResultAlreadyPresent: "exists already"}[text], text)
 }
 
 // written returns an append as it is drawn where no log is: it goes to its receiver's values, and without terms it is just a value.
@@ -163,21 +167,19 @@ func (v message) pollsAfter() bool {
 // report draws the replicas in a report. Its label names the tablets; their roles are the server's, unless one has changed since.
 func (v message) report() Payload {
 	kind := vocab.KindOf(v.trace, v.event)
-	out := Payload{words: kind.String(), Slot: panel.Slot{Node: v.event.Peer, Kind: panel.ReportSlot, Index: uint64(v.event.Node)}}
+	out := Payload{words: kind.String()}
 	hosted, m := v.Hosted(v.event.Node)
 	if kind == vocab.EmptyReport {
-		if out.Slot = (panel.Slot{}); len(hosted) > 0 {
+		if len(hosted) > 0 {
 			out.words, out.brief = "empty report: no news", "empty report"
 		}
 		return out
-	}
-	if kind == vocab.FullReport {
-		out.brief = vocab.Report.String()
 	}
 	if role, _, known := v.Role(v.event.Peer, v.Main); kind == vocab.Register && (!known || role != trace.Leader) { // only a leader takes in the replicas
 		return out
 	}
 	const most = 5
+	var versions []string
 	for _, q := range hosted {
 		if kind == vocab.Report && !vocab.NamesTablet(v.text, m.Tablets[q.Tablet].Tablet) || len(out.replicas) == most {
 			continue
@@ -185,7 +187,14 @@ func (v message) report() Payload {
 		if q.ActualSource > v.send {
 			q.Actual = query.Stored
 		}
-		out.replicas = append(out.replicas, panel.ReplicaMark(q.Actual))
+		if out.replicas = append(out.replicas, panel.ReplicaMark(q.Actual)); q.Data.Version != query.NoVersion && q.DataSource < v.send {
+			versions = append(versions, q.Data.Version.String())
+		}
+	}
+	if v.ShowsVersions(m) && !m.MapsLeaders && len(versions) > 0 && len(versions) == len(out.replicas) { // they are what the master lacks
+		out.words, out.brief, out.replicas = out.words+": "+strings.Join(versions, " "), out.words, nil
+	} else if kind == vocab.FullReport {
+		out.brief = vocab.Report.String()
 	}
 	return out
 }
@@ -210,14 +219,14 @@ func (v message) paxos() (out Payload) {
 // Size returns the room that Draw needs.
 func (c Payload) Size() draw.Point {
 	if c.entry != nil {
-		return draw.Point{X: panel.EntryWidth(*c.entry), Y: payloadHigh + 2}
+		return draw.Point{X: piece.EntryWidth(*c.entry), Y: payloadHigh + 2}
 	}
 	if c.written != nil {
-		return draw.Point{X: panel.ValueWidth(c.written.String()), Y: payloadHigh + 2}
+		return draw.Point{X: piece.ValueWidth(c.written.String()), Y: payloadHigh + 2}
 	}
 	wide := paint.Measure(paint.Strong(0), c.words) + 2*payloadPadding + float32(len(c.replicas))*(payloadMark+4)
 	if c.value != "" {
-		wide += panel.ValueWidth(c.value) + 2
+		wide += piece.ValueWidth(c.value) + 2
 	}
 	return draw.Point{X: paint.Ceil(wide), Y: payloadHigh}
 }
@@ -226,11 +235,12 @@ func (c Payload) Size() draw.Point {
 func (c Payload) Draw(p *paint.Pen, box draw.Rect, line draw.Token) {
 	p.Marks.Add(legend.Message)
 	if c.entry != nil {
-		panel.DrawEntry(p, box, *c.entry)
+		piece.Entry(p, box, *c.entry, false)
 		return
 	}
 	if c.written != nil {
-		panel.DrawWritten(p, box, *c.written)
+		p.Mark(legend.Value, box, draw.Muted)
+		p.Write(paint.Inset(box, 2), paint.Centred(paint.Strong(draw.Background)), paint.Clip(c.written.String(), piece.LongestValue))
 		return
 	}
 	p.List.Rect(box, payloadHigh/2, draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(line), Width: 2})
@@ -241,6 +251,6 @@ func (c Payload) Draw(p *paint.Pen, box draw.Rect, line draw.Token) {
 		x += payloadMark + 4
 	}
 	if c.value != "" {
-		panel.DrawValue(p, draw.Box(x, box.Min.Y+3, panel.ValueWidth(c.value), payloadHigh-6), c.value)
+		piece.Value(p, draw.Box(x, box.Min.Y+3, piece.ValueWidth(c.value), payloadHigh-6), c.value)
 	}
 }

@@ -3,6 +3,8 @@
 package plan
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 )
@@ -12,10 +14,9 @@ type Kind uint8
 
 // The arrangements.
 const (
-	Bare    Kind = iota // a raft group, with no state beside its nodes
-	Rows                // a raft group, each member in a row of its own with its state
-	Servers             // masters above tablet servers
-	Opened              // one master opened up above the tablet servers
+	Bare  Kind = iota // a raft group, with no state beside its nodes
+	Rows              // a raft group, each member in a row of its own with its state
+	Tiers             // masters above tablet servers
 	Ring
 )
 
@@ -44,7 +45,8 @@ type Request struct {
 	Kind                      Kind
 	Size                      draw.Point
 	Members, Servers, Clients []trace.NodeID // the members of a ring in the order of their tokens
-	Open                      trace.NodeID   // the master of Opened
+	Open                      trace.NodeID   // in Tiers: the master whose disk and memory are shown, 0 for none
+	Columns                   bool           // in Tiers: each master has its state below it
 	Values                    Values
 	TallServers               bool // each server shows a log
 	Crowd                     int  // how many clients there are where one stands for all, else 0
@@ -55,7 +57,7 @@ type Spot struct {
 	Node   trace.NodeID
 	At     draw.Point
 	Radius float32    // 0 for a client or a server, which fills its Box
-	Box    draw.Rect  // also the card of a master that is opened
+	Box    draw.Rect  // also where a master in Tiers has its state
 	Band   draw.Rect  // ties a node to its state
 	Status draw.Rect  // for its role and its process; of a client, for what it was told
 	More   draw.Rect  // for what has no room in Status, unless its state has taken that; empty for none
@@ -72,6 +74,8 @@ type Plan struct {
 	Legend draw.Rect // empty where there is no room
 	// Middle is the centre of a ring, and Radii are its half axes.
 	Middle, Radii draw.Point
+	// Lane is the height at which masters in Tiers send each other messages.
+	Lane float32
 	// Walls is where a partition is drawn, clear of clients and words.
 	Walls draw.Rect
 }
@@ -93,14 +97,18 @@ func New(r Request) (*Plan, bool) {
 		return nil, false
 	}
 	switch r.Kind {
-	case Servers:
-		return p, p.overServers()
-	case Opened:
-		return p, p.opened()
+	case Tiers:
+		return p, p.tiers()
 	case Ring:
 		return p, p.ring()
 	}
 	return p, p.rows()
+}
+
+// Without takes nodes off the stage. The others stay where they are, so that these can come later.
+func (p *Plan) Without(left func(trace.NodeID) bool) {
+	p.Spots = slices.DeleteFunc(p.Spots, func(s Spot) bool { return left(s.Node) })
+	p.Members, p.Servers, p.Clients = slices.DeleteFunc(p.Members, left), slices.DeleteFunc(p.Servers, left), slices.DeleteFunc(p.Clients, left)
 }
 
 // Spot returns where a node stands, nil if it is not on the stage.

@@ -57,6 +57,7 @@ func (p *Plan) ring() bool {
 		s.Status, s.Panel = between(left, top, min(right, left+250), top+line+2), between(left, top+line+4, min(right, left+250), bottom)
 		p.Spots = append(p.Spots, s)
 	}
+	p.Walls.Min.X, p.Walls.Max.X = p.Middle.X-p.Radii.X-radius, p.Middle.X+p.Radii.X+radius
 	p.Legend = between(p.Middle.X+60, 2, p.Size.X-margin, 2+line)
 	p.clientColumn(between(margin, 4, clients, p.Size.Y-4))
 	return true

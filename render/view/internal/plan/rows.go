@@ -21,11 +21,6 @@ func (p *Plan) rows() bool {
 	if p.wide() && p.Kind == Bare && n > 3 && p.circle(area) {
 		return true
 	}
-	const serverHigh = 46
-	if len(p.Servers) > 0 {
-		area.Max.Y -= serverHigh + 4
-	}
-	servers := between(margin, area.Max.Y+4, size.X-margin, area.Max.Y+4+serverHigh)
 	if p.upright() && len(p.Clients) > 0 {
 		area.Min.Y = 6 + pillHigh + 20
 	}
@@ -69,7 +64,6 @@ func (p *Plan) rows() bool {
 	if p.wide() && n == 3 { // the outer nodes have their status beside them
 		p.Walls.Min.Y, p.Walls.Max.Y = p.Spots[0].At.Y+12, p.Spots[2].At.Y-12
 	}
-	p.serverRow(servers)
 	if p.upright() {
 		p.clientRow()
 	} else {

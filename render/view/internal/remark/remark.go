@@ -6,7 +6,7 @@ import (
 
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/piece"
 )
 
 // Remark is a piece of what stands at a node in the Learn picture: a bubble, a chip or plain words.
@@ -25,7 +25,7 @@ func (r Remark) size() draw.Point {
 	case r.Bubble != "":
 		return draw.Point{X: paint.BubbleWidth(r.Bubble), Y: paint.BubbleHeight}
 	case r.Value != "":
-		return draw.Point{X: panel.ValueWidth(r.Value), Y: 20}
+		return draw.Point{X: piece.ValueWidth(r.Value), Y: 20}
 	case r.Chip:
 		return draw.Point{X: paint.ChipWidth(r.Words), Y: paint.ChipHeight}
 	}
@@ -101,7 +101,7 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []R
 			case r.Bubble != "":
 				p.Bubble(left, top, r.Bubble)
 			case r.Value != "":
-				panel.DrawValue(p, draw.Box(left, top, r.size().X, r.size().Y), r.Value)
+				piece.Value(p, draw.Box(left, top, r.size().X, r.size().Y), r.Value)
 				p.Take(draw.Box(left, top, r.size().X, r.size().Y))
 			case r.Chip:
 				p.Chip(left, top, r.Words, r.Alarm)

@@ -1,0 +1,86 @@
+package query
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// SubjectKind says what kind of thing a Subject is.
+type SubjectKind uint8
+
+// The kinds of subject, each with the fields that name one.
+const (
+	NoSubject       SubjectKind = iota
+	NodeSubject                 // Node
+	MessageSubject              // Event sends it, from Node to Peer
+	EntrySubject                // in the log of Node, or missing there: Index, or Name
+	DroppedSubject              // what Node has last removed from its log
+	CellSubject                 // Node, Shelf and Name; Index is that of the entry that set it, 0 for none
+	ShelfSubject                // Node and Shelf
+	InboxSubject                // what Node has read since its last pause, and what waits
+	AnswerSubject               // what the client Node was told last; Event sends that, NoEvent if nobody answered
+	LinkSubject                 // the fault between Node and Peer
+	QuorumsSubject              // those of the last two ballots
+	RaceSubject                 // the EchoRace of Node
+	NoLeaderSubject             // the time before the last election in which no node led
+)
+
+// Subject is a thing that a stop is about. The Learn picture always draws it, and marks it.
+type Subject struct {
+	Kind       SubjectKind
+	Node, Peer trace.NodeID
+	Event      trace.EventID
+	Index      uint64
+	Shelf      trace.Shelf
+	// Name is the key of a cell, or how the keys of several begin if it ends in a star. Of an entry it is how its name begins.
+	Name  string
+	Words string // that stand beside it, empty for none
+}
+
+// Includes reports whether a single thing is the subject, or one of those that the subject stands for.
+func (s Subject) Includes(thing Subject) bool {
+	if s.Kind != thing.Kind || s.Node != thing.Node && s.Kind != LinkSubject {
+		return false
+	}
+	switch s.Kind {
+	case MessageSubject:
+		return s.Event == thing.Event
+	case EntrySubject:
+		return s.Index == thing.Index || s.Index == 0 && strings.HasPrefix(thing.Name, s.Name)
+	case CellSubject:
+		prefix, several := strings.CutSuffix(s.Name, "*")
+		return s.Shelf == thing.Shelf && (s.Name == thing.Name || several && strings.HasPrefix(thing.Name, prefix))
+	case ShelfSubject:
+		return s.Shelf == thing.Shelf
+	case LinkSubject:
+		return LinkFault{A: s.Node, B: s.Peer}.Links(thing.Node, thing.Peer)
+	}
+	return true
+}
+
+// Sends reports whether the subject is the message that an event sends, or the answer in that message.
+func (s Subject) Sends(e trace.EventID) bool {
+	return (s.Kind == MessageSubject || s.Kind == AnswerSubject) && s.Event == e
+}
+
+// Omitted is a set of things that the Learn picture leaves out, because a lesson has no need of them.
+type Omitted uint8
+
+// What can be left out.
+const (
+	OmitTimeouts Omitted = 1 << iota // the arcs of election timeouts
+	OmitVersions                     // schema versions
+	OmitRing                         // the ring's line, its key, and whose ring it is
+)
+
+// Started returns the event by which the processes of a simulation have started, NoEvent if it does not begin with that.
+func Started(t *trace.Trace) trace.EventID {
+	last := trace.NoEvent
+	for id := 0; id < len(t.Events) && t.Events[id].At == 0 && !t.Header.Origin.Known; id++ {
+		if kind := t.Events[id].Kind; kind == trace.Start || kind == trace.Crash {
+			last = trace.EventID(id)
+		}
+	}
+	return last
+}

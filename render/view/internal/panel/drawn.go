@@ -1,0 +1,56 @@
+package panel
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// drawn is a thing that a stop can be about, and where it is in the picture.
+type drawn struct {
+	thing query.Subject
+	box   draw.Rect
+}
+
+// Drew notes where a thing was drawn.
+func (p *Panels) Drew(thing query.Subject, box draw.Rect) {
+	if len(p.Subjects) > 0 {
+		p.drawn = append(p.drawn, drawn{thing, box})
+	}
+}
+
+// Where returns where a subject was drawn, false if nowhere. Beside a log a cell is the entry that set it. A cell that has no place of
+// its own, as one that is absent, is on its shelf.
+func (p *Panels) Where(s query.Subject) (box draw.Rect, found bool) {
+	choices := []query.Subject{s}
+	if s.Kind == query.CellSubject && s.Index != 0 {
+		choices = append(choices, query.Subject{Kind: query.EntrySubject, Node: s.Node, Index: s.Index})
+	}
+	if s.Kind == query.CellSubject {
+		choices = append(choices, shelf(s.Node, s.Shelf))
+	}
+	for _, choice := range choices {
+		for _, d := range p.drawn {
+			if choice.Includes(d.thing) {
+				box = paint.Union(box, d.box)
+			}
+		}
+		if !box.Empty() {
+			return box, true
+		}
+	}
+	return box, false
+}
+
+func shelf(n trace.NodeID, s trace.Shelf) query.Subject {
+	return query.Subject{Kind: query.ShelfSubject, Node: n, Shelf: s}
+}
+
+func cell(n trace.NodeID, s trace.Shelf, key string) query.Subject {
+	return query.Subject{Kind: query.CellSubject, Node: n, Shelf: s, Name: key}
+}
+
+func entry(n trace.NodeID, e query.Entry) query.Subject {
+	return query.Subject{Kind: query.EntrySubject, Node: n, Index: e.Index, Name: e.Name}
+}

@@ -1,0 +1,44 @@
+package panel
+
+import (
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
+)
+
+// drawRace lists the two things that a coordinator has to do, and numbers them as they are done.
+func (p *Panels) drawRace(n trace.NodeID, race query.EchoRace, area draw.Rect) {
+	const high = 2*rowHigh + paint.LineHeight + 8
+	if area.Dy() < high {
+		area = draw.Box(p.Plan.Middle.X-100, p.Plan.Middle.Y-high/2, 200, high)
+	}
+	box := draw.Box(area.Min.X, area.Min.Y, area.Dx(), high)
+	p.Pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Rule), Width: 1})
+	p.Pen.Take(box)
+	p.Drew(query.Subject{Kind: query.RaceSubject, Node: n}, box)
+	done := func(e trace.EventID) bool { return e != trace.NoEvent && e <= p.Event() }
+	steps := [2]struct {
+		words string
+		event trace.EventID
+	}{{"chooses whom to ask", race.Chosen}, {"reads the echo reply", race.Alive}}
+	verdict, ink := "Which will be first?", draw.Muted
+	if done(race.Alive) && (!done(race.Chosen) || race.Alive < race.Chosen) {
+		steps[0], steps[1], verdict, ink = steps[1], steps[0], "The echo is in time", draw.Text
+	} else if done(race.Chosen) {
+		if verdict, ink = "The echo is too late", draw.AlarmGlyph; done(race.Alive) && !p.Logged() {
+			verdict = "The echo is " + trace.Duration(p.Trace().TimeOf(race.Alive)-p.Trace().TimeOf(race.Chosen)) + " too late"
+		}
+	}
+	for i, step := range steps {
+		chip := piece.Dashed(step.words, draw.Hair, draw.Muted)
+		if done(step.event) {
+			chip = piece.Filled(strconv.Itoa(i+1) + ". " + step.words)
+		}
+		chip.Draw(p.Pen, draw.Box(box.Min.X+6, box.Min.Y+5+float32(i)*rowHigh, box.Dx()-12, piece.ChipHigh))
+	}
+	p.Pen.Write(draw.Box(box.Min.X+4, box.Max.Y-paint.LineHeight-3, box.Dx()-8, paint.LineHeight), paint.Centred(paint.Strong(ink)), verdict)
+}

@@ -1,0 +1,40 @@
+package view
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+)
+
+// landed adds the messages that have come to the end of their way in the Learn picture. One stays there until it is read, and one
+// that the stop in sight is about stays until that stop, where no other does. None that was read comes back.
+func (s *scene) landed() {
+	m := s.model
+	for _, f := range m.Cursor.Flights() {
+		if n := s.member(s.trace.Events[f.Send].Peer); f.Arrive != trace.NoEvent && (n == nil || n.process != trace.Paused) && s.prominence(f.Send) == query.Shown &&
+			(!s.atStop() || len(m.Focus.Subjects) == 0) {
+			s.land(f.Send)
+		}
+	}
+	if m.Cursor.Event() > m.about() {
+		return
+	}
+	for _, subject := range m.Focus.Subjects {
+		if subject.Sends(subject.Event) && subject.Event >= 0 && subject.Event <= m.Cursor.Event() {
+			s.land(subject.Event)
+		}
+	}
+	if send := query.MessageOf(s.trace, m.about()); len(m.Focus.Subjects) == 0 && send != trace.NoEvent && s.atStop() {
+		s.land(send)
+	}
+}
+
+func (s *scene) land(send trace.EventID) {
+	if slices.ContainsFunc(s.moving, func(v moving) bool { return v.send == send && v.form != broken }) {
+		return
+	}
+	if n := len(s.moving); s.fly(send, 1) {
+		s.moving[n].held = true
+	}
+}

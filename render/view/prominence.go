@@ -1,0 +1,76 @@
+package view
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+)
+
+func (m *Model) about() trace.EventID {
+	if m.About == nil {
+		return trace.NoEvent
+	}
+	return *m.About
+}
+
+// prominence ranks a message; in Details all are shown.
+func (s *scene) prominence(send trace.EventID) query.Prominence {
+	if m := s.model; !s.layout.quiet || m.Inspected != nil && *m.Inspected == send {
+		return query.Shown
+	}
+	return s.model.Prominence(send)
+}
+
+// Prominence returns how much of a learner's attention a message deserves under the model's focus. The tablets' own raft groups
+// recede unless a tablet is the subject, and so does what servers tell other masters than the one whose map is shown. At a
+// stop about a map the masters' own replication recedes too: no log is drawn that it could go into.
+func (m *Model) Prominence(send trace.EventID) query.Prominence {
+	t := m.Cursor.Trace()
+	p, e := query.ProminenceOf(t, send, m.about()), &t.Events[send]
+	if e.Node == 0 || e.Peer == 0 {
+		return p
+	}
+	if e.Node == e.Peer || m.leavesOut(e.Node) || m.leavesOut(e.Peer) { // it has no way to travel, so time must not wait for it
+		return query.Hidden
+	}
+	if m.isSubject(send) {
+		return query.Shown
+	}
+	if m.Focus.Diagram == query.ValuesDiagram && t.Node(e.Node).Kind != trace.Client && t.Node(e.Peer).Kind != trace.Client && !m.aboutValues(send) {
+		return query.Hidden
+	}
+	if m.Focus.Diagram == query.MapDiagram && m.About != nil && e.Group == m.group() && send != query.MessageOf(t, *m.About) &&
+		vocab.KindOf(t, &t.Events[vocab.RequestOf(t, send)]) == vocab.Append {
+		return max(p, query.Faint)
+	}
+	other := e.Node
+	if t.Node(other).Kind == trace.TabletServer {
+		other = e.Peer
+	} else if t.Node(e.Peer).Kind != trace.TabletServer {
+		return p
+	}
+	kind := t.Node(other).Kind
+	if kind == trace.TabletServer && m.Focus.Tablet == "" || kind == trace.Master && m.Focus.Diagram == query.MapDiagram && other != m.openMaster() {
+		return max(p, query.Faint)
+	}
+	return p
+}
+
+// aboutValues reports whether a message between members makes sense to somebody who knows nothing of raft. Its heartbeats, its votes and the appends
+// that bring no value do not.
+func (m *Model) aboutValues(send trace.EventID) bool {
+	t := m.Cursor.Trace()
+	id := vocab.RequestOf(t, send)
+	switch request := &t.Events[id]; vocab.KindOf(t, request) {
+	case vocab.Vote, vocab.PreVote:
+		return false
+	case vocab.Append:
+		entries := m.State().LogAt(id, request.Node, request.Group).Entries(request.Index)
+		return t.Events[send].Kind != trace.Refusal && len(entries) > 0 && entries[0].Name != vocab.NoOp
+	default:
+		label := t.Text(request.Text)
+		return request.Group == 0 && request.Kind != trace.Heartbeat || vocab.ChecksRead(label) || strings.HasPrefix(label, vocab.ForwardLabel)
+	}
+}

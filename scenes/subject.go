@@ -1,0 +1,279 @@
+package scenes
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+)
+
+const mostSubjects = 6 // of one stop
+
+// point names a subject, as a line "point" or a condition does. Only the finished trace tells which message or cell that is.
+type point struct {
+	variants   []string
+	kind       query.SubjectKind
+	node, peer string
+	shelf      string // disk or memory, empty for both
+	name       string // how that of a message or an entry begins; the key of a cell
+	words      string
+	of         *condition // nil where the author has named it
+}
+
+// pointForms lists what may follow the word point.
+const pointForms = "NODE, message FROM TO NAME, entry NODE NAME, cell NODE [disk|memory] KEY, disk NODE, memory NODE, inbox NODE, " +
+	"answer CLIENT, link NODE NODE, race NODE, quorums or no-leader"
+
+// point reads "THING [: WORDS]".
+func (p *parser) point(l line, text string) error {
+	if p.last == nil {
+		return errors.New("there is no stop above it")
+	}
+	thing, words, _ := strings.Cut(text, " : ")
+	at, ok := readPoint(strings.Fields(thing))
+	if !ok {
+		return fmt.Errorf("%q: want %s", thing, pointForms)
+	}
+	at.variants, at.words = l.variants, strings.TrimSpace(words)
+	p.last.points = append(p.last.points, at)
+	for _, v := range p.scene.Variants {
+		if len(p.last.pointsIn(v.ID)) > mostSubjects {
+			return fmt.Errorf("want at most %d below a stop", mostSubjects)
+		}
+	}
+	return cmp.Or(p.known(at.node), p.known(at.peer))
+}
+
+func readPoint(words []string) (point, bool) {
+	if len(words) == 0 {
+		return point{}, false
+	}
+	kind, n := words[0], len(words)-1
+	words = append(words, "", "")
+	switch {
+	case n == 0 && kind == "quorums":
+		return point{kind: query.QuorumsSubject}, true
+	case n == 0 && kind == "no-leader":
+		return point{kind: query.NoLeaderSubject}, true
+	case n == 0:
+		return point{kind: query.NodeSubject, node: kind}, true
+	case kind == "message":
+		for i, word := range words[1:3] {
+			if word == "any" {
+				words[1+i] = ""
+			}
+		}
+		return point{kind: query.MessageSubject, node: words[1], peer: words[2], name: strings.TrimSpace(strings.Join(words[3:], " "))}, n > 2
+	case kind == "link":
+		return point{kind: query.LinkSubject, node: words[1], peer: words[2]}, n == 2
+	case kind == "entry":
+		return point{kind: query.EntrySubject, node: words[1], name: strings.TrimSpace(strings.Join(words[2:], " "))}, n > 1
+	case kind == "cell" && (words[2] == "disk" || words[2] == "memory"):
+		return point{kind: query.CellSubject, node: words[1], shelf: words[2], name: words[3]}, n == 3
+	case kind == "cell":
+		return point{kind: query.CellSubject, node: words[1], name: words[2]}, n == 2
+	case kind == "disk" || kind == "memory":
+		return point{kind: query.ShelfSubject, node: words[1], shelf: kind}, n == 1
+	}
+	of := map[string]query.SubjectKind{"inbox": query.InboxSubject, "answer": query.AnswerSubject, "race": query.RaceSubject}[kind]
+	return point{kind: of, node: words[1]}, n == 1 && of != query.NoSubject
+}
+
+// pointsIn returns the subjects that the author names in a variant.
+func (s *stop) pointsIn(variant string) []point {
+	return slices.DeleteFunc(slices.Clone(s.points), func(p point) bool { return !(line{variants: p.variants}).in(variant) })
+}
+
+// point returns what a condition matches. Of one that is turned round, or about no single thing, that is its node.
+func (c *condition) point() point {
+	p := point{kind: query.NodeSubject, node: c.node, of: c}
+	switch {
+	case c.not:
+	case c.kind == "sent":
+		p.kind, p.peer, p.name = query.MessageSubject, c.peer, c.op
+	case c.kind == "received":
+		p.kind, p.node, p.peer, p.name = query.MessageSubject, c.peer, c.node, c.op
+	case c.kind == "cell":
+		p.kind, p.shelf, p.name = query.CellSubject, c.shelf, c.key
+	case c.kind == "appended":
+		p.kind = query.EntrySubject
+	case c.kind == "truncated":
+		p.kind = query.DroppedSubject
+	case c.kind == "answered" || c.kind == wrongAnswer:
+		p.kind, p.node = query.AnswerSubject, c.peer
+	}
+	return p
+}
+
+// aim is a point with the nodes that its roles stood for at the stop.
+type aim struct {
+	point
+	from, to trace.NodeID
+}
+
+// aims returns what a stop's author names, else what its conditions ask for.
+func (s *stop) aims(variant string, resolve func(string) (trace.NodeID, error)) (all []aim) {
+	points := s.pointsIn(variant)
+	for i := 0; len(s.pointsIn(variant)) == 0 && i < len(s.conditions); i++ {
+		points = append(points, s.conditions[i].point())
+	}
+	for _, p := range points {
+		a := aim{point: p}
+		a.from, _ = resolve(p.node) // 0 for any, or if nobody has the role now
+		if a.to, _ = resolve(p.peer); (a.from != 0 || p.node == "") && (a.to != 0 || p.peer == "") {
+			all = append(all, a)
+		}
+	}
+	return all
+}
+
+// subjects finds what a stop is about, with the cursor at it. Conditions also guard that earlier things still hold. So those count
+// that came true after the stop before, and the others only if there are none.
+func (r filler) subjects(c *trace.Cursor, s *Stop, aims []aim, before trace.EventID) {
+	var fresh, older []query.Subject
+	for _, a := range aims {
+		subject, made, found := r.find(c, a)
+		subject.Words = r.filled(c, a.words)
+		switch {
+		case !found || slices.Contains(fresh, subject):
+		case a.of == nil || made > before && !a.of.not:
+			fresh = append(fresh, subject)
+		case !slices.Contains(older, subject):
+			older = append(older, subject)
+		}
+	}
+	if fresh == nil {
+		fresh = older
+	}
+	if fresh == nil && s.Node != 0 {
+		fresh = []query.Subject{{Kind: query.NodeSubject, Node: s.Node}}
+	}
+	s.shown.subjectCount = copy(s.shown.subjects[:], fresh)
+}
+
+// find returns the thing that an aim names at the cursor, and the event that made it what it is.
+func (r filler) find(c *trace.Cursor, a aim) (s query.Subject, made trace.EventID, found bool) {
+	t := c.Trace()
+	s = query.Subject{Kind: a.kind, Node: a.from, Peer: a.to}
+	if a.shelf == trace.Memory.String() {
+		s.Shelf = trace.Memory
+	} else if a.shelf != "" {
+		s.Shelf = trace.Disk
+	}
+	switch a.kind {
+	case query.NodeSubject:
+		if a.from == 0 || a.of != nil && t.Node(a.from).Kind == trace.Client {
+			return s, 0, false
+		}
+		if g := c.Node(a.from).In(r.group); a.of != nil && a.of.kind == "role" && g != nil {
+			return s, g.Role.Source, true
+		} else if a.of != nil && a.of.kind == "process" {
+			return s, c.Node(a.from).Process.Source, true
+		}
+	case query.MessageSubject:
+		return r.findMessage(c, a)
+	case query.AnswerSubject:
+		return findAnswer(c, a)
+	case query.CellSubject:
+		return findCell(c, a, s)
+	case query.EntrySubject:
+		if s.Name = a.name; a.of != nil {
+			e := lookout{}.first(sought{condition: *a.of, node: a.from, group: r.group}, t.Events[:c.Event()+1], t.Text, r.marks[a.of.mark])
+			if e == trace.NoEvent {
+				return s, e, false
+			}
+			s.Index = t.Events[e].Index
+		}
+	}
+	return s, c.Event(), true
+}
+
+// findMessage returns the message that met a condition, or the last one that an author's words fit.
+func (r filler) findMessage(c *trace.Cursor, a aim) (s query.Subject, made trace.EventID, found bool) {
+	t, send := c.Trace(), c.Event()
+	if made = send; a.of == nil {
+		for ; send >= 0; send-- {
+			e := t.Events[send]
+			if (sought{condition: condition{kind: "sent", op: a.name}, node: cmp.Or(a.from, e.Node), peer: a.to}).is(e, t.Text) {
+				break
+			}
+		}
+	} else {
+		want := sought{condition: *a.of, node: a.from, peer: a.to}
+		if a.of.kind == "received" {
+			want.node, want.peer = a.to, a.from
+		}
+		made = lookout{}.first(want, t.Events[:c.Event()+1], t.Text, r.marks[a.of.mark])
+		send = query.MessageOf(t, made)
+	}
+	if send < 0 || t.Events[send].Node == t.Events[send].Peer { // what a node tells itself has no way to be drawn on
+		return s, made, false
+	}
+	return query.Subject{Kind: query.MessageSubject, Node: t.Events[send].Node, Peer: t.Events[send].Peer, Event: send}, made, true
+}
+
+// findAnswer returns the last answer that fits. A stop can stand where that is sent, and the client has not been told yet.
+func findAnswer(c *trace.Cursor, a aim) (s query.Subject, made trace.EventID, found bool) {
+	t := c.Trace()
+	var last *trace.Operation
+	for _, o := range trace.Operations(t) {
+		fits := a.of == nil || a.of.kind == wrongAnswer || begins(o.Op, a.of.op) && (a.of.want == "" || matches(a.of.want, o.Result))
+		sent := answerSent(t, o)
+		if fits && !o.Open() && (a.from == 0 || o.Client == a.from) && (o.End <= c.Event() || a.of != nil && sent == c.Event()) && (last == nil || o.End > last.End) {
+			last = &o
+		}
+	}
+	switch {
+	case last == nil:
+		return s, trace.NoEvent, false
+	case last.End > c.Event():
+		return query.Subject{Kind: query.MessageSubject, Node: last.Server, Peer: last.Client, Event: c.Event()}, c.Event(), true
+	}
+	return query.Subject{Kind: query.AnswerSubject, Node: last.Client, Event: answerSent(t, *last)}, last.End, true
+}
+
+// answerSent returns the message whose reading ended an operation, NoEvent for none.
+func answerSent(t *trace.Trace, o trace.Operation) trace.EventID {
+	for id := o.End; id > o.Invoke && t.TimeOf(id) == o.Return; id-- {
+		if e := &t.Events[id]; e.Kind == trace.Receive && e.Node == o.Client {
+			return e.Cause
+		}
+	}
+	return trace.NoEvent
+}
+
+// findCell returns the cells that a key names. Those that are absent are a subject too, on the disk unless the key says where.
+func findCell(c *trace.Cursor, a aim, s query.Subject) (_ query.Subject, made trace.EventID, found bool) {
+	t, want := c.Trace(), condition{key: a.name, shelf: a.shelf}
+	cells := want.cells(c.Node(a.from), t.Text)
+	if prefix, _, several := strings.Cut(a.name, "*"); several {
+		s.Name = prefix + "*"
+	} else {
+		s.Name = a.name
+	}
+	if a.of != nil && a.of.want != absent {
+		if cells = slices.DeleteFunc(cells, func(cell trace.Cell) bool { return !matches(a.of.want, t.Text(cell.Text)) }); len(cells) == 1 {
+			s.Name = t.Text(cells[0].Key)
+		}
+	}
+	if len(cells) == 0 {
+		if a.shelf == "" {
+			s.Shelf = trace.Disk
+		}
+		return s, c.Event(), true
+	}
+	s.Shelf, made = cells[0].Shelf, trace.NoEvent
+	for _, cell := range cells {
+		if cell.Shelf == s.Shelf {
+			made = max(made, cell.Source)
+		}
+	}
+	if made >= 0 && t.Events[made].Kind == trace.Apply {
+		s.Index = t.Events[made].Index
+	}
+	return s, made, true
+}
