@@ -20,10 +20,23 @@ func TestTextsFitTheLearnLayout(t *testing.T) {
 		for _, line := range s.Remember {
 			fits(line, 100)
 		}
+		fits(s.Question, 70)
+		fits(s.Next, 110)
+		assert.LessOrEqual(t, len(s.Happened), 3, s.ID)
+		for _, paragraph := range s.Happened {
+			fits(paragraph, 330)
+		}
+		if s.Question != "" {
+			fits(s.Story, 240)
+		}
 		for _, v := range s.Variants {
 			fits(v.Title, 40)
 			fits(v.Text, 110)
 			for _, stop := range runOrPlay(t, s, v.ID).Stops {
+				fits(stop.Watch, 90)
+				for _, subject := range stop.Focus().Subjects {
+					fits(subject.Words, 30)
+				}
 				most := 240
 				if stop.Turn != nil {
 					most = 200

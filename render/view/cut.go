@@ -44,6 +44,15 @@ func blocks(f query.LinkFault) bool {
 	return f.Severed || f.Verb == vocab.Cut || f.Verb == vocab.Filter
 }
 
+// endsAtCut reports whether a fault of its link keeps a message from being read. A filter drops it only on arrival.
+func (s *scene) endsAtCut(v *moving) bool {
+	step, _, _ := strings.Cut(v.text, " ")
+	return slices.ContainsFunc(s.faults, func(f query.LinkFault) bool {
+		return f.Links(v.event.Node, v.event.Peer) && blocks(f) &&
+			(s.lost(v) || f.Verb == vocab.Filter && f.A == v.event.Node && f.Since < v.send && slices.Contains(strings.Split(f.Value, ","), step))
+	})
+}
+
 // cutAt returns after which part of the way from one node to another the Learn picture marks their link's fault. That of a ring
 // stays clear of the middle, where links cross and words stand.
 func (s *scene) cutAt(from, to trace.NodeID) float32 {

@@ -119,7 +119,7 @@ func (l *Layout) bounds(p Place) draw.Rect {
 }
 
 func corners(p *paint.Pen, box draw.Rect) {
-	const arm = 9
+	arm := min(9, paint.Round(box.Dy()/5))
 	p.Marks.Add(legend.Subject)
 	style := draw.Style{Stroke: draw.Solid(draw.Text), Width: 2}
 	for _, c := range [...]struct{ x, y, right, down float32 }{{box.Min.X, box.Min.Y, 1, 1}, {box.Max.X, box.Min.Y, -1, 1},

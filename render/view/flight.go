@@ -1,7 +1,6 @@
 package view
 
 import (
-	"slices"
 	"sort"
 
 	"tabletop/engine/trace"
@@ -133,7 +132,7 @@ func (s *scene) flights() {
 		}
 		s.fly(f.Send, done)
 	}
-	if send, ok := s.delivered(); ok && s.lingering(send) < 0 {
+	if send, ok := s.delivered(); ok && s.lingering(send) < 0 && (!s.onlySubjects() || s.model.isSubject(send)) {
 		if n := len(s.moving); s.fly(send, 1) {
 			s.moving[n].held = true
 		}
@@ -193,7 +192,7 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 		return false // the tablets' own raft groups are not what the diagram is about
 	}
 	prominence := s.prominence(send)
-	if prominence == query.Hidden {
+	if prominence == query.Hidden || s.onlySubjects() && s.model.Focus.Dim && !s.model.isSubject(send) {
 		return false
 	}
 	if s.model.ReducedMotion && done < 1 {
@@ -211,7 +210,7 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	v.route = s.route(from, to, e.Kind)
 	v.way = s.ways[v.route]
 	total, head := s.lengths[v.route], v.headLength()
-	if s.layout.plan != nil && s.lost(v) && slices.ContainsFunc(s.faults, func(f query.LinkFault) bool { return f.Links(e.Node, e.Peer) && blocks(f) }) {
+	if s.layout.plan != nil && s.endsAtCut(v) {
 		total = max(1, total*s.cutAt(e.Node, e.Peer)-6)
 		v.way, v.blocked = s.keep(v.way.upTo(nil, total)), true
 	}

@@ -12,8 +12,7 @@ import (
 func (s *scene) landed() {
 	m := s.model
 	for _, f := range m.Cursor.Flights() {
-		if n := s.member(s.trace.Events[f.Send].Peer); f.Arrive != trace.NoEvent && (n == nil || n.process != trace.Paused) && s.prominence(f.Send) == query.Shown &&
-			(!s.atStop() || len(m.Focus.Subjects) == 0) {
+		if n := s.member(s.trace.Events[f.Send].Peer); f.Arrive != trace.NoEvent && (n == nil || n.process != trace.Paused) && s.prominence(f.Send) == query.Shown && !s.onlySubjects() {
 			s.land(f.Send)
 		}
 	}
@@ -21,7 +20,8 @@ func (s *scene) landed() {
 		return
 	}
 	for _, subject := range m.Focus.Subjects {
-		if subject.Sends(subject.Event) && subject.Event >= 0 && subject.Event <= m.Cursor.Event() {
+		if subject.Sends(subject.Event) && subject.Event >= 0 && subject.Event <= m.Cursor.Event() &&
+			(subject.Kind == query.MessageSubject || subject.Event > m.since()) {
 			s.land(subject.Event)
 		}
 	}

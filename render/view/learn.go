@@ -103,7 +103,7 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	case f.Diagram == query.LogDiagram && state.HasValues():
 		r.Values = plan.ValuesBeside
 	}
-	r.Kind = plan.Rows
+	r.Kind, r.TallState = plan.Rows, f.Inbox
 	return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || first == 0 || slices.Contains(r.Members, first))
 }
 

@@ -79,7 +79,7 @@ func (s *scene) payloads(p *paint.Pen, panels *panel.Panels) {
 		return 1
 	}
 	slices.SortStableFunc(order, func(a, b *moving) int { return cmp.Or(layer(a)-layer(b), a.rank-b.rank) })
-	room, recede := mostPayloads, s.atStop() && len(s.model.Focus.Subjects) > 0
+	room, recede := mostPayloads, s.onlySubjects()
 	for _, v := range order {
 		first := len(p.List.Ops)
 		switch {
@@ -92,7 +92,7 @@ func (s *scene) payloads(p *paint.Pen, panels *panel.Panels) {
 			}
 		case room > 0 && s.carry(p, v, panels):
 			room--
-		case !v.held:
+		case !v.held && !recede:
 			p.List.Circle(v.at, heartbeatSmall, draw.Style{Fill: draw.Solid(v.line()), Stroke: draw.Solid(draw.Background), Width: 2})
 		}
 		for i := first; i < len(p.List.Ops) && recede && !s.model.isSubject(v.send); i++ {
@@ -141,7 +141,7 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 			panels.Drew(query.Subject{Kind: query.MessageSubject, Node: v.event.Node, Event: v.send}, box)
 		}
 		return room
-	case s.lost(v):
+	case s.lost(v) || v.blocked:
 		if v.at = along(min(v.done, 0.5) * map[bool]float32{true: 2, false: 1}[v.blocked]); v.done > 0.5 && !s.model.isSubject(v.send) {
 			p.List.Circle(v.at, 13, draw.Style{Fill: draw.Solid(draw.Background)})
 			p.Cross(v.at, 4+8*v.done, 3, draw.AlarmGlyph)

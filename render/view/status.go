@@ -33,6 +33,7 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 				low, high := min(spot.Status.Min.Y, spot.Panel.Min.Y), max(spot.Status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+panel.AcceptorHigh))
 				spot.Status = draw.Box(spot.Status.Min.X, max(low, min(spot.At.Y-spot.Status.Dy()/2, high-spot.Status.Dy())), spot.Status.Dx(), spot.Status.Dy())
 			}
+			panels.Drew(panels.Seen(ring, spot.Node), paint.Inset(spot.Status, 1))
 		}
 		if rest := remark.Set(p, spot.Status, spot.Align, all); rest != nil && !spot.More.Empty() && p.Free(paint.Inset(spot.More, 2)) {
 			remark.Set(p, spot.More, draw.Left, rest)
@@ -168,6 +169,9 @@ func (c *client) status(p *paint.Pen, panels *panel.Panels, spot plan.Spot) {
 			remark.Set(p, area, spot.Align, []remark.Remark{remark.Plain(draw.SansMedium, draw.Muted, "wants"), {Value: value}})
 			return
 		}
+	}
+	if _, value := vocab.CarriedValue(c.scene.text(c.invoke)); c.scene.traits.Ballots && c.answer != trace.NoEvent && value != "" && c.says() == vocab.ResultApplied {
+		text = paint.Quoted(paint.Clip(value, 8) + " is applied")
 	}
 	style.Align = spot.Align
 	wrong := c.answer != trace.NoEvent && c.scene.model.Illegal[c.answer]

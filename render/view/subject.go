@@ -38,6 +38,11 @@ func (s *scene) atStop() bool {
 	return m.About != nil && m.Cursor.Event() == *m.About && m.At == s.trace.TimeOf(*m.About) && !s.layout.gliding
 }
 
+// onlySubjects reports whether the picture stands at a stop with subjects, beside which all other messages recede.
+func (s *scene) onlySubjects() bool {
+	return s.layout.plan != nil && len(s.model.Focus.Subjects) > 0 && s.atStop()
+}
+
 func (m *Model) isSubject(send trace.EventID) bool {
 	return slices.ContainsFunc(m.Focus.Subjects, func(s query.Subject) bool { return s.Sends(send) })
 }

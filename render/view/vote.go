@@ -82,7 +82,10 @@ func (n *node) tallyWords() []paint.Word {
 	}
 	what := [...]string{query.PreVotes: "pre-votes", query.Votes: "votes", query.Acknowledgements: "acks"}[t.Kind]
 	if t.Kind == query.Acknowledgements && s.layout.plan != nil {
-		what = "have it"
+		if s.model.Focus.Diagram != query.LogDiagram { // the entry is not in the picture
+			return nil
+		}
+		return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("stored on %d of %d", len(t.Have), t.Voters))}
 	}
 	return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
 }

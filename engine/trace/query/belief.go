@@ -2,6 +2,7 @@ package query
 
 import (
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -242,6 +243,13 @@ func (s State) tableBeliefs(n trace.NodeID, g trace.GroupID) []Belief {
 			latest = other
 		}
 	}
-	b.judge(s.Tables(n, shelf), s.Tables(latest, trace.Disk), true)
+	held, actual := s.Tables(n, shelf), s.Tables(latest, trace.Disk)
+	log := s.Log(n, g)
+	for _, e := range log.Entries(log.Applied + 1) { // its log is on its disk too, and it has only not heard of the commit yet
+		if table, creates := strings.CutPrefix(e.Name, "create "); creates && shelf == trace.Disk && slices.Contains(without(actual, held), table) {
+			held = append(held, table)
+		}
+	}
+	b.judge(held, actual, true)
 	return []Belief{b}
 }

@@ -168,13 +168,13 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		words []string
 	}{
 		{"kudu-basics", 2, []string{"heartbeat", "tablet server"}},
-		{"hard-soft", 4, []string{"0 of 3 tablets reported", "ts-1: not reported", "?"}},
-		{"hard-soft", 5, []string{"full report", "ts-1, just now"}},
-		{"hard-soft", 7, []string{"emptied by the crash", "table orders", "tablet #3"}},
-		{"kudu-1353", 8, []string{"empty report: no news", "0 of 1 tablet reported"}},
-		{"kudu-3266", 8, []string{"Wrong answer", "STALE", "lacks table-1", "create table-1"}},
+		{"hard-soft", 4, []string{"schema version, as reported", "? not reported", "ts-2 leads", "Cannot tell whether a tablet has missed a change to its table"}},
+		{"hard-soft", 5, []string{"full report: v0 v0 v0", "v0", "Can tell that no tablet has missed a change to its table"}},
+		{"hard-soft", 7, []string{"emptied by the crash", "lost", "orders, tablet #3"}},
+		{"kudu-1353", 8, []string{"empty report: no news", "? not reported", "M1 looks only here", "ts-1 leads", "M1 never looks here"}},
+		{"kudu-3266", 8, []string{"Wrong answer", "STALE", "lacks table-1", "2. Client: open table-1", "C: term is 2", "“table-1 is created.”"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
-		{"cassandra-17461", 7, []string{"choose replicas", "mark node4 alive", "the echo is too late"}},
+		{"cassandra-17461", 7, []string{"1. chooses whom to ask", "echo reply", "still not read", "The echo is too late"}},
 	} {
 		l := lessonNamed(t, c.scene)
 		assert.Subset(t, pictureOf(l.toStop(l.model(), c.stop), desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)
@@ -203,7 +203,7 @@ func TestAnEntryMovesIntoItsPlaceInTheLog(t *testing.T) {
 	l := lessonNamed(t, "raft-replication")
 	m := l.toStop(l.model(), 2)
 	send := query.MessageOf(l.Story.Trace, *m.About)
-	m.About = nil
+	m.About, m.Focus.Subjects = nil, nil
 	for e := &l.Story.Trace.Events[send]; m.State().Log(e.Peer, e.Group).Last < e.Index; {
 		seek(m, m.Cursor.Event()+1)
 	}
@@ -230,9 +230,11 @@ func TestALostMessageIsSeenToBeLost(t *testing.T) {
 }
 
 func TestNodesGlideBetweenSubjects(t *testing.T) {
-	l := lessonNamed(t, "kudu-basics")
-	m := l.model()
-	from, to := pictureOf(l.toStop(m, 2), desktop).Layout, pictureOf(l.toStop(m, 3), desktop).Layout
+	l := lessonNamed(t, "raft-election")
+	m := l.toStop(l.model(), 3)
+	from := pictureOf(m, desktop).Layout
+	m.Focus.Diagram = query.LogDiagram
+	to := pictureOf(m, desktop).Layout
 	require.NotEqual(t, from.Places[0].At, to.Places[0].At)
 	half := to.Glide(from, 0.5)
 	for i, p := range half.Places {

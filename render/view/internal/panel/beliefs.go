@@ -53,6 +53,9 @@ func (p *Panels) drawBeliefs() {
 		var lines []chipLine
 		for _, b := range beliefs {
 			l, family := chipLine{heading: headings[b.Topic], chips: piece.Belief(b), whole: shelf(s.Node, trace.Memory)}, vocab.Table
+			if b.Topic == query.TablesInMemory && p.Focus.Inbox && s.Panel.Dx() < 300 {
+				l.heading = "Memory"
+			}
 			if b.Topic == query.TablesOnDisk {
 				l.whole.Shelf = trace.Disk
 			} else if b.Topic == query.LiveServers {

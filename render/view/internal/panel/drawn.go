@@ -1,6 +1,8 @@
 package panel
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -18,6 +20,11 @@ func (p *Panels) Drew(thing query.Subject, box draw.Rect) {
 	if len(p.Subjects) > 0 {
 		p.drawn = append(p.drawn, drawn{thing, box})
 	}
+}
+
+// About reports whether a thing is among the subjects.
+func (p *Panels) About(thing query.Subject) bool {
+	return slices.ContainsFunc(p.Subjects, func(s query.Subject) bool { return s.Includes(thing) })
 }
 
 // Where returns where a subject was drawn, false if nowhere. Beside a log a cell is the entry that set it. A cell that has no place of

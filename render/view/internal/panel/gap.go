@@ -1,8 +1,6 @@
 package panel
 
 import (
-	"slices"
-
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -15,7 +13,7 @@ import (
 func (p *Panels) DrawGap() {
 	about := query.Subject{Kind: query.NoLeaderSubject}
 	gap, ok := p.LastGap(p.Main)
-	if !ok || !slices.ContainsFunc(p.Subjects, about.Includes) {
+	if !ok || !p.About(about) {
 		return
 	}
 	t, size := p.Trace(), p.Plan.Size

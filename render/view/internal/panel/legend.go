@@ -24,7 +24,7 @@ func (p *Panels) keys() []key {
 	all := []key{
 		{mark: legend.Unsynced, words: "not yet on disk"}, {mark: legend.OutdatedValue, words: "outdated"},
 		{mark: legend.WaitingValue, words: "received, not yet in effect"},
-		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: "not committed, as far as it knows"},
+		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: map[bool]string{true: "not committed, as far as it knows", false: "commit not known"}[p.Plan.Legend.Dx() > 300]},
 		{mark: legend.ReplicaLeads, words: "leads its tablet"}, {mark: legend.ReplicaFollows, words: "follows"},
 		{mark: legend.ReplicaNonVoter, words: "has no vote"}, {mark: legend.ReplicaStored, words: "role not known"},
 		{mark: legend.LeftOver, words: "to be deleted"}, {mark: legend.Conflict, words: "conflicts"}, {mark: legend.Truncated, words: "dropped"},

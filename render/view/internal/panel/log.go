@@ -130,6 +130,9 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 	}
 	end, disk := columns[len(columns)-1].box, p.Disk(s.Node)
 	corner, entries := middle(s.Panel, end.Max.Y).Min, log.Entries(columns[0].index)
+	if p.Plan.Columns { // a log grows downwards
+		corner = s.Panel.Min
+	}
 	for _, c := range columns {
 		box := draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), entryHigh)
 		if !c.earlier && !c.dropped {

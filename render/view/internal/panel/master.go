@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
@@ -209,7 +210,9 @@ func (m *master) consequence() (wordings []string, ink draw.Token) {
 	case !m.leadsIn(m.Master, m.Main) || m.ReplicaMap.Logged:
 	case !slices.ContainsFunc(m.Servers, func(s query.Server) bool { return s.Heard != trace.NoEvent }):
 		return []string{"Cannot create a table: it knows no server", "Cannot create a table"}, draw.AlarmGlyph
-	case rebuilt.Of == 0 || !m.ShowsVersions(m.ReplicaMap):
+	case slices.ContainsFunc(kudu.ReadTasks(m.Trace(), m.Node(m.Master), m.Main).All, func(k kudu.Task) bool { return k.Obstacle == vocab.NoLeaderKnown }):
+		return []string{"Cannot send the change: it does not know who leads the tablet", "Cannot send the change"}, draw.AlarmGlyph
+	case rebuilt.Of == 0 || m.MapsLeaders || !m.ShowsVersions(m.ReplicaMap):
 	case rebuilt.Known < rebuilt.Of:
 		return []string{"Cannot tell whether a tablet has missed a change to its table", "Cannot tell if a tablet missed a change"}, draw.AlarmGlyph
 	case behind >= 0:

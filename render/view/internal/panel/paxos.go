@@ -68,6 +68,11 @@ func quorumStyle(q query.Quorum) draw.Style {
 	return style
 }
 
+// Seen returns the cell in which the ring's viewer has its opinion of a node.
+func (p *Panels) Seen(r query.Ring, id trace.NodeID) query.Subject {
+	return cell(r.Viewer, trace.Memory, vocab.Sees.Key(p.Trace().Node(id).Name))
+}
+
 // Standing says what a node is in the subject's ring, "" for an ordinary replica.
 func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words string, alarm bool) {
 	n, viewer := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })], p.name(r.Viewer)
@@ -78,7 +83,7 @@ func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words string, alarm bo
 		return "has left the ring", false
 	case n.Opinion == query.PresumedDown:
 		return viewer + " counts it as down", true
-	case p.Diagram == query.BeliefsDiagram && r.Natural == nil && n.Opinion == query.PresumedAlive && id != r.Viewer:
+	case (p.Diagram == query.BeliefsDiagram && r.Natural == nil || p.About(p.Seen(r, id))) && n.Opinion == query.PresumedAlive && id != r.Viewer:
 		return viewer + " counts it as up", false
 	case slices.Contains(r.Pending, id):
 		return "a pending replica", false
@@ -190,7 +195,7 @@ func (p *Panels) drawVerdict(r query.Ring) {
 		}
 		lines = append(lines, piece.Chip{Text: "For " + p.name(r.Viewer) + ", key " + r.Key + " is on", Ink: draw.Muted}, piece.Chip{Text: strings.Join(names, ", "), Ink: draw.Text})
 	}
-	if len(r.Quorums) == 2 {
+	if len(r.Quorums) == 2 && !p.About(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key))) {
 		switch shared := r.Quorums[0].Shares(r.Quorums[1]); {
 		case len(shared) == 1:
 			lines = []piece.Chip{{Text: p.name(shared[0]) + " is in", Ink: draw.Text}, {Text: "both quorums", Ink: draw.Text}}

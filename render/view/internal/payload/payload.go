@@ -112,6 +112,9 @@ func (v message) payload() Payload {
 
 // plainResult puts words in place of the names that programs give to results.
 func plainResult(text string) string {
+	if strings.HasPrefix(text, "connection ") {
+		return "no connection"
+	}
 	return cmp.Or(map[string]string{vocab.ResultNotFound: "not found", vocab.ResultAlreadyPresent: "exists already"}[text], text)
 }
 

@@ -46,6 +46,7 @@ type Request struct {
 	Size                      draw.Point
 	Members, Servers, Clients []trace.NodeID // the members of a ring in the order of their tokens
 	Open                      trace.NodeID   // in Tiers: the master whose disk and memory are shown, 0 for none
+	TallState                 bool           // in Rows: the state needs the second line of the status
 	Columns                   bool           // in Tiers: each master has its state below it
 	Values                    Values
 	TallServers               bool // each server shows a log

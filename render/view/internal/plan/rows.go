@@ -121,6 +121,9 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	const gapLeast = 150
 	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
 	high := min(pitch-6, 124)
+	if p.TallState {
+		high = min(pitch-4, 140)
+	}
 	top, bottom := s.At.Y-high/2, s.At.Y+high/2
 	if p.Kind == Bare && len(p.Members) <= 3 {
 		switch {
@@ -144,7 +147,7 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	switch {
 	case column-beside < gapLeast || len(p.Members) > 3:
 		s.Status = between(column, top+2, right-8, top+2+min(28, high/2-2))
-		if !p.wide() && high >= 110 {
+		if !p.wide() && high >= 110 && !p.TallState {
 			s.Status.Max.Y += 26
 		}
 		s.Panel.Min.Y = s.Status.Max.Y

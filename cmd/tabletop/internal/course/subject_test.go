@@ -1,0 +1,219 @@
+package course
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/draw/drawtest"
+	"tabletop/render/slide"
+	"tabletop/render/view"
+	"tabletop/scenes"
+)
+
+// The stages of the four tested windows, and that of an exported picture.
+var stages = []draw.Point{desktop, {X: 1920, Y: 748}, upright, across, {X: 960, Y: 432}}
+
+// wordsIn returns the words that stand in a box.
+func (p *picture) wordsIn(box draw.Rect) string {
+	return strings.Join(p.wordsWhere(func(op draw.Op) bool {
+		ink := drawtest.Ink(op)
+		return box.Contains(draw.Point{X: (ink.Min.X + ink.Max.X) / 2, Y: (ink.Min.Y + ink.Max.Y) / 2})
+	}), " ")
+}
+
+// corners counts the corner marks around a box.
+func (p *picture) corners(box draw.Rect) (n int) {
+	for _, op := range p.Ops {
+		if op.Kind != draw.PolylineOp || op.Count != 3 || op.Style.Stroke != draw.Solid(draw.Text) {
+			continue
+		}
+		at := p.Points[op.First+1]
+		if min(apart(at.X, box.Min.X), apart(at.X, box.Max.X)) < 6 && min(apart(at.Y, box.Min.Y), apart(at.Y, box.Max.Y)) < 6 {
+			n++
+		}
+	}
+	return n
+}
+
+// unmarked names the subjects of a stop that its picture does not show and mark. What must be read in a mark is taken from the trace.
+func unmarked(m *view.Model, stage draw.Point) (all []string) {
+	p, t := pictureOf(m, stage), m.Cursor.Trace()
+	marks := m.Marked(p.Layout)
+	for _, s := range m.Focus.Subjects {
+		i := slices.IndexFunc(marks, func(mark view.Mark) bool { return mark.Subject == s })
+		if i < 0 || marks[i].Told {
+			all = append(all, view.SubjectText(t, s)+": not drawn")
+			continue
+		}
+		box, want := marks[i].Box, ""
+		switch s.Kind {
+		case query.NodeSubject:
+			want = t.Node(s.Node).Name
+		case query.EntrySubject:
+			if want = strings.TrimPrefix(s.Name, "create "); s.Index != 0 {
+				want = strconv.FormatUint(s.Index, 10)
+			}
+		}
+		switch words := p.wordsIn(box); {
+		case words == "" && s.Kind != query.LinkSubject || !strings.Contains(words, want):
+			all = append(all, fmt.Sprintf("%s: its mark holds %q", view.SubjectText(t, s), words))
+		case p.corners(box) < 4 || box.Min.X < 0 || box.Min.Y < 0 || box.Max.X > p.Size.X || box.Max.Y > p.Size.Y:
+			all = append(all, view.SubjectText(t, s)+": not marked on the stage")
+		case s.Words != "" && !slices.Contains(p.words(), s.Words):
+			all = append(all, view.SubjectText(t, s)+": without its words")
+		}
+	}
+	return all
+}
+
+func TestEveryStopShowsItsSubject(t *testing.T) {
+	for _, l := range allLessons(t) {
+		m := l.model()
+		for i := range l.Story.Stops {
+			assert.NotEmpty(t, l.toStop(m, i+1).Focus.Subjects, "%s, stop %d", l.name(), i+1)
+			for _, stage := range stages {
+				if wrong := unmarked(m, stage); wrong != nil {
+					t.Errorf("%s, stop %d, %v: %s", l.name(), i+1, stage, strings.Join(wrong, "; "))
+					break
+				}
+			}
+		}
+	}
+}
+
+func TestASubjectThatThePictureLacksIsNoticedAndTold(t *testing.T) {
+	l := lessonNamed(t, "hard-soft")
+	m := l.toStop(l.model(), 4)
+	require.Empty(t, unmarked(m, desktop))
+	m.Focus.Diagram = query.LogDiagram
+	assert.Equal(t, []string{"reported/* in the memory of M3: not drawn"}, unmarked(m, desktop))
+	assert.Regexp(t, `reported/\w+: unknown`, strings.Join(pictureOf(m, desktop).words(), "\n"))
+}
+
+func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
+	for _, l := range allLessons(t) {
+		lines := strings.Split(l.Run.Scene.Text, "\n")
+		for i, stop := range l.Run.Stops {
+			points := 0
+			for _, line := range lines[stop.Line:] {
+				if !strings.HasPrefix(line, " ") || stop.Line == 0 {
+					break
+				}
+				words := strings.Fields(line)
+				if words[0] == "point" || len(words) > 1 && words[1] == "point" && slices.Contains(strings.Split(strings.Trim(words[0], "[]"), ","), l.Run.Variant.ID) {
+					points++
+				}
+			}
+			if points > 0 {
+				assert.Len(t, stop.Focus().Subjects, points, "%s, stop %d", l.name(), i+1)
+			}
+		}
+	}
+}
+
+// What decides each question of the core path, as the picture of the stop that reveals the answer has it.
+func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
+	decides := map[string][]string{
+		"why-replicate 4":         {`x = 2\|x = 3`, `leader`},
+		"why-replicate 6":         {`checked`, `x is 3`},
+		"raft-election 2":         {`✓ vote`, `its own vote, and one more`, `I lead`},
+		"raft-election 6":         {`vote denied.*vote denied`, `1 of 3 votes`},
+		"raft-election 9":         {`C\|t6`, `vote\?`},
+		"raft-replication 2":      {`create orders.*create orders`, `lacks orders`, `is created`},
+		"raft-replication 6":      {`lacks invoices`, `I lead term 3`},
+		"raft-partition 2":        {`only here`, `No answer`},
+		"raft-partition 5":        {`create drafts`, `dropped`},
+		"kudu-basics 4":           {`ts-2 leads`, `\|report`},
+		"kudu-basics 8":           {`Crashed|crashed`, `10 rows`},
+		"kudu-3266 4":             {`I lead term 1`, `I lead term 2`},
+		"kudu-3266 7":             {`lacks table-1`, `Has read\|.*open table-1\|Unread\|.*term is 2`, `No table-1`},
+		"hard-soft 2":             {`Disk.*ts-2 leads.*Memory.*version.*\?`},
+		"kudu-1353 6":             {`Disk.*ts-1 leads.*Memory.*Cannot send the change.*\?`, `No answer`},
+		"paxos-basics 6":          {`its row\|red`, `not applied`},
+		"cassandra-both-writes 3": {`its row\|blue.*its row\|red`, `share no node`},
+		"cassandra-17461 3":       {`1\. chooses whom to ask\|2\. reads the echo reply`, `the only promise`},
+	}
+	for _, id := range scenes.CorePath() {
+		l := lessonNamed(t, id)
+		for i, stop := range l.Run.Stops {
+			if stop.Question == nil {
+				continue
+			}
+			name := fmt.Sprint(id, " ", i+1)
+			reveals := 1 + slices.IndexFunc(l.Story.Stops, func(s slide.Stop) bool { return s.Event >= stop.Question.Decided && s.Event > l.Story.Stops[i].Event })
+			require.Positive(t, reveals, name)
+			for _, stage := range stages {
+				words := pictureOf(l.toStop(l.model(), reveals), stage).words()
+				for _, want := range decides[name] {
+					assert.Regexp(t, want, strings.Join(words, "|"), "%s, revealed at %d, %v", name, reveals, stage)
+				}
+			}
+			assert.NotEmpty(t, decides[name], name)
+		}
+	}
+}
+
+func TestALessonOfTheCorePathOrTheSeriesKeepsItsNodesInPlace(t *testing.T) {
+	for _, l := range allLessons(t) {
+		if !slices.Contains(slices.Concat(scenes.CorePath(), scenes.SeveralMasters().Scenes), l.Run.Scene.ID) {
+			continue
+		}
+		for _, stage := range stages {
+			m, at := l.model(), map[trace.NodeID]draw.Point{}
+			for i := range l.Story.Stops {
+				p := pictureOf(l.toStop(m, i+1), stage)
+				require.True(t, p.Pictured(), "%s, stop %d, %v", l.name(), i+1, stage)
+				for _, place := range p.Places {
+					if was, seen := at[place.Node]; seen {
+						require.Equal(t, was, place.At, "%s, stop %d, %v", l.name(), i+1, stage)
+					}
+					at[place.Node] = place.At
+				}
+			}
+		}
+	}
+}
+
+func TestAReportStaysUntilItIsReadAndNoOlderOneComesBack(t *testing.T) {
+	l := lessonNamed(t, "hard-soft")
+	m, tr := l.toStop(l.model(), 5), l.Story.Trace
+	full := 0
+	for e := l.Story.Stops[3].Event + 1; e <= l.Story.Stops[4].Event; e++ {
+		seek(m, e)
+		words := strings.Join(pictureOf(m, desktop).words(), "|")
+		if ev := tr.Events[e]; ev.Kind == trace.Request && tr.Text(ev.Text) == "full report" && ev.Peer == m.Focus.Nodes[0] {
+			full++
+		}
+		require.Equal(t, full, strings.Count(words, "full report"), "event %d", e)
+		require.NotContains(t, words, "empty report", "event %d", e)
+		read := slices.ContainsFunc(tr.Events[l.Story.Stops[3].Event:e+1], func(ev trace.Event) bool {
+			return ev.Kind == trace.Note && ev.Node == m.Focus.Nodes[0] && strings.HasPrefix(tr.Text(ev.Text), "full report")
+		})
+		require.Equal(t, !read, strings.Contains(words, "not reported"), "event %d", e)
+	}
+	assert.Equal(t, 3, full)
+}
+
+func TestALessonOpensOnNodesThatRun(t *testing.T) {
+	for _, id := range scenes.CorePath() {
+		l := lessonNamed(t, id)
+		if len(l.Story.Stops) == 0 {
+			continue
+		}
+		var words []string
+		for _, op := range slide.NewCamera(&l.Story).At(slide.Place{Event: trace.NoEvent}).Ops {
+			words = append(words, op.String)
+		}
+		assert.NotContains(t, words, "not started", id)
+		assert.Contains(t, words, l.Run.Scene.Question, id)
+	}
+}

@@ -1,0 +1,167 @@
+package course
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+// passage is all that a learner reads at one place of the course: in the text, and in the picture.
+type passage struct {
+	scene         *scenes.Scene
+	place         string
+	text, picture string
+}
+
+// corePassages returns the core path in the order in which it is read. The variants of a lesson come after its closing card, where
+// they are offered. "This really happened" is left out: it is for those who want the field's words.
+func corePassages(t *testing.T) (all []passage) {
+	for _, id := range scenes.CorePath() {
+		sc := lessonNamed(t, id).Run.Scene
+		add := func(place, picture string, texts ...string) {
+			all = append(all, passage{sc, id + " " + place, strings.Join(texts, "\n"), picture})
+		}
+		add("0", "", sc.Title, sc.Question, sc.Story)
+		if c := sc.Challenge; c != nil {
+			add("0", "", append([]string{sc.Variants[0].Text, c.Goal}, c.Hints...)...)
+		}
+		for _, l := range allLessons(t) {
+			if l.Run.Scene.ID != id {
+				continue
+			}
+			variant := ""
+			if l.Run.Variant.ID != sc.DefaultVariant {
+				variant = l.Run.Variant.ID + " "
+			}
+			for i, stop := range l.Run.Stops {
+				place := fmt.Sprint(variant, i+1)
+				add("on the way to "+place, "", stop.Watch)
+				texts := []string{stop.Caption, stop.Note}
+				if stop.Turn != nil {
+					texts = append(texts, stop.Turn.Text)
+				}
+				if q := stop.Question; q != nil {
+					texts = append(append(texts, q.Text, q.Because), q.Options...)
+				}
+				add(place, strings.Join(pictureOf(l.toStop(l.model(), i+1), desktop).words(), "\n"), texts...)
+			}
+			if variant == "" {
+				texts := append([]string{sc.Next}, sc.Remember...)
+				for _, v := range sc.Variants {
+					texts = append(texts, strings.ReplaceAll(v.ID, "default", ""), v.Title, v.Text)
+				}
+				add("card", "", texts...)
+			}
+		}
+	}
+	return all
+}
+
+// explainedAt is where the core path explains each term that it uses, and the words that do so.
+var explainedAt = map[string][2]string{
+	"replication":              {"why-replicate 3", "is called replication"},
+	"leader":                   {"why-replicate 5", "decides the order"},
+	"majority":                 {"why-replicate 5", "more than half"},
+	"Raft":                     {"raft-election 0", "Raft is a set of rules"},
+	"election timeout":         {"raft-election 1", "how long it still waits"},
+	"follower":                 {"raft-election 1", "they wait for a leader to copy"},
+	"term":                     {"raft-election 1", "each election begins a new one"},
+	"campaign":                 {"raft-election 2", "campaigns: it raises its term"},
+	"candidate":                {"raft-election 2", "It is then a candidate"},
+	"heartbeat":                {"raft-election 4", "A heartbeat is a message"},
+	"split vote":               {"raft-election 7", "Each refuses the other"},
+	"pre-vote":                 {"raft-election 11", "first asks whether it could win"},
+	"log":                      {"raft-replication 0", "a numbered list on its disk"},
+	"committed":                {"raft-replication 1", "which means final"},
+	"entry":                    {"raft-replication 1", "Each item of the log"},
+	"no-op":                    {"raft-replication 1", "an empty entry"},
+	"partition":                {"raft-partition 2", "some cannot reach others"},
+	"stale":                    {"raft-partition 4", "does not know that a later leader"},
+	"check-quorum":             {"raft-partition card", "steps down when it has not heard from a majority"},
+	"master":                   {"kudu-basics 0", "the masters, know what is where"},
+	"tablet":                   {"kudu-basics 0", "parts, called tablets"},
+	"tablet server":            {"kudu-basics 0", "nodes called tablet servers"},
+	"catalog":                  {"kudu-basics 1", "the list of tables"},
+	"raft group":               {"kudu-basics 1", "keep one log together"},
+	"registration":             {"kudu-basics 2", "tell a master its address"},
+	"replica":                  {"kudu-basics 4", "one copy of a tablet"},
+	"full report":              {"kudu-basics 5", "lists them all"},
+	"report":                   {"kudu-basics 5", "lists the replicas that have changed"},
+	"paused":                   {"kudu-3266 0", "it stood still"},
+	"local read":               {"kudu-3266 3", "does not ask the other masters"},
+	"lease":                    {"kudu-3266 card", "a short time after a majority"},
+	"read-index":               {"kudu-3266 card", "asks a majority whether it still leads"},
+	"hard state":               {"hard-soft 1", "keeps on disk survives a crash"},
+	"soft state":               {"hard-soft 1", "keeps only in memory"},
+	"schema":                   {"hard-soft 2", "list of columns"},
+	"schema version":           {"hard-soft 2", "counts the changes"},
+	"alter":                    {"kudu-1353 0", "is called an alter"},
+	"Paxos":                    {"paxos-basics 0", "a set of rules called Paxos"},
+	"quorum":                   {"paxos-basics 1", "also called a quorum"},
+	"replica in Cassandra":     {"paxos-basics 1", "each keep a copy"},
+	"ballot in Cassandra":      {"paxos-basics 2", "a number higher than"},
+	"coordinator in Cassandra": {"paxos-basics 2", "The node that a client asks"},
+	"prepare in Cassandra":     {"paxos-basics 2", "asks the replicas to take part"},
+	"promise in Cassandra":     {"paxos-basics 3", "to ignore every lower ballot"},
+	"proposal in Cassandra":    {"paxos-basics 4", "ask the replicas to accept a value"},
+	"commit in Cassandra":      {"paxos-basics 5", "to put “red” into the row"},
+	"ring in Cassandra":        {"cassandra-both-writes 1", "decides who keeps a row"},
+	"gossip in Cassandra":      {"cassandra-both-writes 2", "pass news on to each other"},
+	"echo in Cassandra":        {"cassandra-both-writes checked 5", "checks that node4 is alive"},
+}
+
+// usedEarly returns the terms that are used before the place that explains them.
+func usedEarly(all []passage, explained map[string][2]string) (early []string) {
+	known := map[string]bool{}
+	for _, p := range all {
+		for _, term := range p.scene.TermsIn(p.text + "\n" + p.picture) {
+			name := term.Forms[0]
+			if slices.Equal(term.Systems, []string{"cassandra"}) {
+				name += " in Cassandra"
+			}
+			if at := explained[name]; !known[name] && (at[0] != p.place || !strings.Contains(p.text, at[1])) {
+				early = append(early, name+": "+p.place)
+			}
+			known[name] = true
+		}
+	}
+	return early
+}
+
+func TestTheCorePathUsesNoTermBeforeItExplainsIt(t *testing.T) {
+	all := corePassages(t)
+	assert.Empty(t, strings.Join(usedEarly(all, explainedAt), "\n"))
+
+	all[0].text += " Each follower has a socket."
+	assert.Equal(t, []string{"follower: why-replicate 0", "socket: why-replicate 0"}, usedEarly(all, explainedAt))
+}
+
+func TestTheCorePathKeepsTicketsTestsAndVersionsForItsLastCard(t *testing.T) {
+	for _, p := range corePassages(t) {
+		if p.place == p.scene.ID+" card" { // which has the ids of the variants
+			p.text = strings.Join(slices.DeleteFunc(strings.Split(p.text, "\n"), func(line string) bool { return !strings.Contains(line, " ") }), "\n")
+		}
+		assert.NotRegexp(t, `(?i)\b(tickets?|tests?|SIG[A-Z]+|(KUDU|CASSANDRA)-\d+|Kudu \d|Paxos v\d|(in|since) \d\.\d+\b[^ ])`, p.text, p.place)
+	}
+}
+
+func TestACoreLessonAsksAQuestionAndLeadsOn(t *testing.T) {
+	path := scenes.CorePath()
+	for _, id := range path {
+		l := lessonNamed(t, id)
+		if sc := l.Run.Scene; sc.Challenge == nil {
+			require.NotEmpty(t, sc.Question, id)
+			assert.NotEmpty(t, sc.Happened, id)
+			assert.Equal(t, id != path[len(path)-1], sc.Next != "", id)
+		}
+		for i, stop := range l.Run.Stops {
+			assert.NotEmpty(t, stop.Watch, "%s, stop %d", id, i+1)
+		}
+	}
+}
