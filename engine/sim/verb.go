@@ -33,6 +33,8 @@ type Menu struct {
 	Suggest func(c *trace.Cursor, word string) []string
 	// Shortcut returns which of a learner's buttons gives this verb now, with its default arguments. Nil is NoShortcut.
 	Shortcut func(c *trace.Cursor) Shortcut
+	// Local is the optional word of the usage that has a Read answered from one server's own copy, empty for none.
+	Local string
 }
 
 // Shortcut is a button that works without a form in every system.

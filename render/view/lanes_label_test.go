@@ -2,6 +2,7 @@ package view_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -52,4 +53,38 @@ func TestAnOperationsWordsBelongToItsOwnBar(t *testing.T) {
 	list, label, long = shortThenLong(1_000)
 	require.Greater(t, label.Max.X, long.Min.X, "there is no room at the left")
 	assert.True(t, tied(list, label))
+}
+
+func TestOverlappingOperationsHaveARowEach(t *testing.T) {
+	for name, answered := range map[string]bool{"answered late": true, "still waiting": false} {
+		b := trace.NewBuilder(trace.Header{})
+		master, client := b.AddNode(trace.Node{ID: "A", Kind: trace.Master}), b.AddNode(trace.Node{ID: "client", Kind: trace.Client})
+		emit := func(at trace.Time, kind trace.Kind, text string, cause trace.EventID) trace.EventID {
+			return b.Emit(trace.Event{At: at, Kind: kind, Node: client, Text: b.Intern(text), Cause: cause})
+		}
+		long := emit(1e6, trace.Invoke, "create t", trace.NoEvent)
+		emit(3e6, trace.Return, vocab.ResultNotFound, emit(2e6, trace.Invoke, "open u", trace.NoEvent))
+		if answered {
+			emit(6e6, trace.Return, vocab.ResultOK, long)
+		}
+		b.Emit(trace.Event{At: 8e6, Kind: trace.Start, Node: master, Cause: trace.NoEvent})
+		m := view.Model{Cursor: b.Trace().Cursor(), At: b.Trace().End()}
+		m.Cursor.SeekTime(m.At)
+		var list draw.List
+		lanes := view.NewLanes(b.Trace(), 0, nil)
+		m.Lanes(&list, lanes, draw.Box(0, 0, 1280, lanes.Height()), view.Zoom{})
+
+		var bars []draw.Rect
+		words := map[string]draw.Rect{}
+		for _, op := range list.Ops {
+			if op.Kind == draw.TextOp {
+				words[strings.TrimSuffix(op.String, " ✓")] = drawtest.Ink(op)
+			} else if op.Kind == draw.RectOp && op.Style.Fill == draw.Solid(draw.Muted) && op.Rect.Dy() == 10 {
+				bars = append(bars, op.Rect)
+			}
+		}
+		require.Len(t, bars, 2, name)
+		require.Contains(t, words, "create t", name)
+		assert.IsIncreasing(t, []float32{words["create t"].Max.Y, bars[0].Max.Y, words["open u: NotFound"].Min.Y, bars[1].Min.Y}, name)
+	}
 }

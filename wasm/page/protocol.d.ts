@@ -386,6 +386,11 @@ export interface Message {
   queued: boolean;
 }
 
+export interface News {
+  main: Sentence;
+  aside: Sentence | null;
+}
+
 export interface Node {
   id: string;
   name: string;
@@ -453,6 +458,12 @@ export interface SearchResult {
   undrawn: string;
 }
 
+export interface Sentence {
+  event: number;
+  text: string;
+  wrong: boolean;
+}
+
 export interface Setting {
   key: string;
   type: string;
@@ -466,6 +477,7 @@ export interface Shortcut {
   label: string;
   verb: string;
   command: string;
+  help: string;
   unavailable: string;
 }
 
@@ -527,6 +539,7 @@ export interface State {
   in_sight: number;
   turn: Turn | null;
   latest: Latest | null;
+  news: News | null;
 }
 
 export interface Step {

@@ -21,7 +21,7 @@ func (s *System) Menus() map[string]sim.Menu {
 	}
 	return map[string]sim.Menu{
 		putVerb:               {Label: "Put", Unavailable: running, Suggest: suggest, Shortcut: sim.Write.Always},
-		getVerb:               {Label: "Get", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always},
+		getVerb:               {Label: "Get", Unavailable: running, Suggest: suggest, Shortcut: sim.Read.Always, Local: "serializable"},
 		casVerb:               {Label: "Compare and set", Unavailable: running, Suggest: suggest},
 		deleteVerb:            {Label: "Delete", Unavailable: running, Suggest: suggest},
 		"workload":            {Unavailable: running, Suggest: suggest},

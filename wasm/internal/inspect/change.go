@@ -117,29 +117,22 @@ func (c Change) Sentence(s query.State, group trace.GroupID) string {
 	if request := acknowledged(t, c.Event); request != trace.NoEvent {
 		e.Kind, e.Index = trace.Append, t.Events[request].Index
 	}
-	_, slow := query.SlowSync(t, c.Event)
-	switch text := vocab.WithoutVerb(t.Text(e.Text)); {
-	case slow:
-		return Caption(t, c.Event)
-	case e.Kind == trace.Request && e.Peer != 0:
-		return fmt.Sprintf("%s sends “%s” to %s.", nameOf(t, e.Node), text, nameOf(t, e.Peer))
+	switch {
+	case e.Kind == trace.Invoke || e.Kind == trace.Return:
+		return requestAt(t, c.Event).sentence(nil)
 	case e.Kind.IsSend() && e.Peer != 0:
-		return fmt.Sprintf("%s answers %s: “%s”.", nameOf(t, e.Node), nameOf(t, e.Peer), text)
-	case e.Kind == trace.Note && t.Lookup(strings.Split(text, " ")[0]) == 0: // it begins with a verb
-		return nameOf(t, e.Node) + " " + text + "."
-	case e.Kind != trace.Append && e.Kind != trace.Commit && e.Kind != trace.Truncate:
-		return Caption(t, c.Event)
+		return sent(s, c.Event)
+	case e.Kind != trace.Append && e.Kind != trace.Commit:
+		return happened(t, c.Event)
 	}
 	node, entry := t.Node(e.Node).Name, fmt.Sprintf("entry %d", e.Index)
 	if all := s.LogAt(c.End, e.Node, group).Entries(uint64(e.Index)); len(all) > 0 && all[0].Name != "" {
-		if entry = "“" + all[0].Name + "”"; all[0].Name == vocab.NoOp {
+		if entry = "“" + s.WithTabletNames(all[0].Name) + "”"; all[0].Name == vocab.NoOp {
 			entry = "the empty entry (no-op) that begins the term"
 		}
 	}
 	role, _, _ := s.Role(e.Node, group)
 	switch leads := role == trace.Leader; {
-	case e.Kind == trace.Truncate:
-		return node + " drops what was never committed from its log, and takes the leader's entries."
 	case e.Kind == trace.Append && leads:
 		return fmt.Sprintf("%s appends %s to its log, and sends it to the others.", node, entry)
 	case e.Kind == trace.Append:
@@ -148,4 +141,58 @@ func (c Change) Sentence(s query.State, group trace.GroupID) string {
 		return fmt.Sprintf("A majority has %s, so %s commits it.", entry, node)
 	}
 	return fmt.Sprintf("%s learns that %s is committed.", node, entry)
+}
+
+// sent tells a message by what it is for, where its label would not say that to a learner.
+func sent(s query.State, id trace.EventID) string {
+	t := s.Trace()
+	e := &t.Events[id]
+	request := &t.Events[vocab.RequestOf(t, id)]
+	from, to, asks := nameOf(t, e.Node), nameOf(t, e.Peer), e.Kind == trace.Request
+	label := s.WithTabletNames(vocab.WithoutVerb(t.Text(e.Text)))
+	switch kind := vocab.KindOf(t, request); {
+	case t.Node(e.Peer).Kind == trace.Client && e.Kind == trace.Refusal:
+		return fmt.Sprintf("%s tells %s that it could not do it.", from, to)
+	case t.Node(e.Peer).Kind == trace.Client:
+		return fmt.Sprintf("%s sends %s its answer.", from, to)
+	case e.Kind == trace.Refusal:
+		return fmt.Sprintf("%s says no to %s.", from, to)
+	case kind == vocab.PreVote && asks:
+		return fmt.Sprintf("%s asks whether %s would vote for it.", from, to)
+	case kind == vocab.PreVote:
+		return fmt.Sprintf("%s would vote for %s.", from, to)
+	case kind == vocab.Vote && asks:
+		return fmt.Sprintf("%s asks %s for its vote.", from, to)
+	case kind == vocab.Vote:
+		return fmt.Sprintf("%s votes for %s.", from, to)
+	case kind == vocab.Append && asks:
+		return fmt.Sprintf("%s sends %s entries of its log.", from, to)
+	case kind == vocab.Append:
+		return fmt.Sprintf("%s tells %s how far its log goes.", from, to)
+	case kind == vocab.FullReport && asks:
+		return fmt.Sprintf("%s sends %s a full report: all the tablets that it has.", from, to)
+	case kind == vocab.Report && asks:
+		return fmt.Sprintf("%s reports to %s what has changed on its tablets.", from, to)
+	case kind == vocab.Register && asks:
+		return fmt.Sprintf("%s introduces itself to %s.", from, to)
+	case asks:
+		return fmt.Sprintf("%s sends “%s” to %s.", from, label, to)
+	}
+	return fmt.Sprintf("%s answers %s: “%s”.", from, to, label)
+}
+
+// happened tells an event that is neither a message nor of a request.
+func happened(t *trace.Trace, id trace.EventID) string {
+	e := t.Events[id]
+	_, slow := query.SlowSync(t, id)
+	switch text := vocab.WithoutVerb(t.Text(e.Text)); {
+	case slow:
+	case e.Kind == trace.Note && t.Lookup(strings.Split(text, " ")[0]) == 0: // it begins with a verb
+		return nameOf(t, e.Node) + " " + text + "."
+	case e.Kind == trace.Truncate:
+		return nameOf(t, e.Node) + " drops what was never committed from its log, and takes the leader's entries."
+	case e.Kind == trace.VoteDenied:
+		return fmt.Sprintf("%s will not vote for %s.", nameOf(t, e.Node), nameOf(t, e.Peer))
+	}
+	return Caption(t, id)
 }

@@ -167,6 +167,9 @@ func (r *Run) Present() engine.Position { return r.cluster.Position() }
 // IsPresent reports whether a cursor is at the present. The events of one step count as one: nothing can come between them.
 func (r *Run) IsPresent(c Cursor) bool { return c.At == r.cluster.Now() && c.Events > r.lastStep }
 
+// Group returns the raft group whose elections matter, 0 for none.
+func (r *Run) Group() trace.GroupID { return r.cluster.Group() }
+
 // Trace returns the run so far.
 func (r *Run) Trace() *trace.Trace { return r.cluster.Record().Snapshot(r.cluster.Now()) }
 

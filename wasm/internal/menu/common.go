@@ -14,7 +14,7 @@ import (
 )
 
 // Common returns the few actions that a learner is offered first on a node, with all their arguments chosen. Without a node they are
-// the first client's Write and Read.
+// the first client's Requests.
 func (t Table) Common(id string) []protocol.Shortcut {
 	tr, all := t.Cursor.Trace(), []protocol.Shortcut{}
 	node := tr.Lookup(id)
@@ -40,29 +40,45 @@ func (t Table) Common(id string) []protocol.Shortcut {
 	return append(all, t.Requests("", id)...)
 }
 
-// Requests returns the Write and Read of a client, or of the first one. They go to a server, or without one to whichever the client
-// would choose.
+// Requests returns the Write and Read of a client, or of the first one, and a Local read where the system has one. They go to a server,
+// or without one to whichever the client would choose.
 func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	nodes := t.Cursor.Trace().Nodes()
 	if i := slices.IndexFunc(nodes, func(n trace.Node) bool { return n.Kind == trace.Client }); client == "" && i >= 0 {
 		client = nodes[i].ID
 	}
-	for i, which := range []sim.Shortcut{sim.Write, sim.Read} {
-		a, ok := t.action(t.offerFor(which).Name, protocol.Target{Node: client})
-		label := [...]string{"Write", "Read"}[i]
+	add := func(o engine.Offer, label, help string, choices ...string) {
+		a, ok := t.action(o.Name, protocol.Target{Node: client})
 		if server != "" {
-			at := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool {
-				return arg.Closed && slices.ContainsFunc(arg.Choices, func(c protocol.Choice) bool { return c.Value == server })
-			})
-			if ok = ok && at >= 0; ok {
-				a.Args[at].Value, label = server, label+" here"
-			}
+			label, choices = label+" here", append(choices, server)
+		}
+		for _, value := range choices {
+			ok = ok && choose(a, value)
 		}
 		if ok {
-			all = append(all, shortcut(a, label))
+			s := shortcut(a, label)
+			s.Help = help
+			all = append(all, s)
 		}
 	}
+	read := t.offerFor(sim.Read)
+	add(t.offerFor(sim.Write), "Write", "")
+	add(read, "Read", "")
+	if read.Local != "" {
+		add(read, "Local read", "One server answers from its own copy and asks no other. That is fast, and may be out of date.", read.Local)
+	}
 	return all
+}
+
+// choose gives a value to the argument that has it among its fixed choices, and reports whether there is one.
+func choose(a protocol.Action, value string) bool {
+	i := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool {
+		return arg.Closed && slices.ContainsFunc(arg.Choices, func(c protocol.Choice) bool { return c.Value == value })
+	})
+	if i >= 0 {
+		a.Args[i].Value = value
+	}
+	return i >= 0
 }
 
 // AddsNodes reports whether the system has a command that adds a node.

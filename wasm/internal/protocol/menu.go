@@ -23,6 +23,7 @@ type Shortcut struct {
 	Label       string `json:"label"`
 	Verb        string `json:"verb"`
 	Command     string `json:"command"`
+	Help        string `json:"help"`        // empty where the label says it all
 	Unavailable string `json:"unavailable"` // why, empty if it can be done
 }
 

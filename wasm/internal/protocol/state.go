@@ -64,6 +64,7 @@ type State struct {
 	InSight    int                      `json:"in_sight"`  // the stop that is reached, or that a movement is on its way to
 	Turn       *Turn                    `json:"turn"`      // nil unless the learner is asked to give the next command
 	Latest     *Latest                  `json:"latest"`    // nil but in a live run
+	News       *News                    `json:"news"`      // nil but in a live run in which something has happened
 }
 
 // Turn is a command that a stop hands to the learner.
@@ -77,6 +78,19 @@ type Turn struct {
 type Latest struct {
 	Event int    `json:"event"`
 	Text  string `json:"text"`
+}
+
+// News is what a learner reads of a live run. That of a request stays until the next request or fault.
+type News struct {
+	Main  Sentence  `json:"main"`
+	Aside *Sentence `json:"aside"` // what else has happened since, or is still waited for; nil for nothing
+}
+
+// Sentence tells of an event in plain words.
+type Sentence struct {
+	Event int    `json:"event"`
+	Text  string `json:"text"`
+	Wrong bool   `json:"wrong"` // a client was misled, or a promise of the protocol broken
 }
 
 // BadRuns is in how many of the first seeds a variant goes wrong.

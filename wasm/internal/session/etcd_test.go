@@ -80,8 +80,8 @@ func TestWhyFindsTheStalledDiskBehindAnElection(t *testing.T) {
 
 func TestWhyFindsTheStalledDiskOfTheMemberThatWasAsked(t *testing.T) {
 	for result, script := range map[string][]string{
-		"returns “TimedOut”": {"stall-disk B 5s", "put x 1 at=A", "100ms", "stall-disk C 5s", "put x 2 at=A", "100ms", "get x at=B within=500ms"},
-		"returns “NotFound”": {"stall-disk B 5s", "put x 1 at=A", "1s", "get x serializable at=B"},
+		"no answer came in time": {"stall-disk B 5s", "put x 1 at=A", "100ms", "stall-disk C 5s", "put x 2 at=A", "100ms", "get x at=B within=500ms"},
+		"there is no x":          {"stall-disk B 5s", "put x 1 at=A", "1s", "get x serializable at=B"},
 	} {
 		v := store(t)
 		v.script(script...)

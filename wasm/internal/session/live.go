@@ -76,6 +76,7 @@ type liveRun struct {
 	runData
 	branch    *liveBranch
 	engine    *live.Run
+	news      inspect.Reporter
 	captioned int   // highlights that have become stops
 	unchecked bool  // the run has grown since it was checked
 	checkedAt int64 // wall clock of the last check while playing
@@ -86,6 +87,7 @@ func newLiveRun(b *liveBranch, running *live.Run) *liveRun {
 	run := &scenes.Run{Scene: script.Scene, Variant: script.Variant, Seed: script.Seed, Settings: script.Settings, Config: script.Config,
 		Stops: b.lessonStops()}
 	r := &liveRun{runData: runData{Run: run, opening: script.opening, caveats: []string{}}, branch: b, engine: running}
+	r.news = inspect.NewReporter(running.Group(), trace.EventID(min(b.from.Events, len(script.Trace.Events))))
 	r.snapshot()
 	r.check()
 	return r
@@ -205,12 +207,23 @@ func (r *liveRun) describePlace(out *protocol.State, p *player.Player) {
 	if out.AtEnd {
 		out.Caption = strings.ToUpper(out.Live.Stopped[:1]) + out.Live.Stopped[1:] + "."
 	}
+	out.News = r.news.At(r.Trace, r.alarms(), p.Cursor().Event())
 	if c := r.Scene.Challenge; c != nil {
 		out.Challenge = &protocol.Challenge{Goal: c.Goal, Allowed: c.Verbs, Labels: c.Labels(), Hints: append([]string{}, c.Hints...)}
 		if solved := r.engine.Solved; solved != nil && solved.Event <= p.Cursor().Event() {
 			out.Challenge.Solved, out.Challenge.Solution = true, solved.Text
 		}
 	}
+}
+
+// alarms returns the findings that tell what went wrong.
+func (r *liveRun) alarms() (all []check.Finding) {
+	for i, f := range r.Findings {
+		if r.findingList[i].Alarm && len(f.Events) > 0 {
+			all = append(all, f)
+		}
+	}
+	return all
 }
 
 func (r *liveRun) describeLesson(out *protocol.Lesson) {

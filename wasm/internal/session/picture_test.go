@@ -136,16 +136,18 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 			continue
 		}
 		s := learning(t, sc.ID)
+		begun, scripted := s.State().AtUs, len(s.State().Operations)
 		for i, label := range []string{"Write", "Write", "Read"} {
-			do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(5e6 * (i + 1)))})
+			do(t, s, protocol.Intent{Type: "seek", AtUs: new(begun + trace.Time(5e6*(i+1)))})
 			press(t, s, "", label)
 		}
-		do(t, s, protocol.Intent{Type: "seek", AtUs: new(trace.Time(20e6))})
-		require.Len(t, s.State().Operations, 3, sc.ID)
+		do(t, s, protocol.Intent{Type: "seek", AtUs: new(begun + 20e6)})
+		require.Len(t, s.State().Operations, scripted+3, sc.ID)
 		for _, op := range s.State().Operations {
 			assert.NotRegexp(t, `(?i)not |NotFound|time`, op.Result, sc.ID)
 		}
-		assert.Len(t, s.Menus().Common(s.State().Nodes[0].ID), 5, sc.ID)
+		localReads := map[string]int{"etcd": 1}
+		assert.Len(t, s.Menus().Common(s.State().Nodes[0].ID), 5+localReads[sc.System], sc.ID)
 	}
 }
 

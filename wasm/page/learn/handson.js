@@ -1,13 +1,14 @@
-// The buttons beside the Learn layout's text: Why?, and in a live run Write, Read, + and the choice of a system.
+// The buttons beside the Learn layout's text: Why?, and in a live run the requests, +, hints and the choice of a sandbox.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { learning, valuesOnly } from "../lib/learning.js";
-import { wrongAnswer } from "./answers.js";
+import { Hints } from "./hints.js";
+import { lastStep } from "./livewords.js";
 
 /** @import { Actions } from "../actions/actions.js" */
 /** @import { SearchDialog } from "../explore/dialog.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { CatalogueEntry, Lesson, State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Toast } from "../shell/toast.js" */
@@ -45,6 +46,7 @@ export class HandsOn {
     this.steps = steps;
     this.text = text;
     this.openScene = openScene;
+    this.hints = new Hints(text.glossary);
     element("learn-why").addEventListener("click", () => inspect(this.subject()));
   }
 
@@ -52,7 +54,8 @@ export class HandsOn {
   subject() {
     const state = this.simulator.query("place");
     if (!state.live) return undefined;
-    return wrongAnswer(state, this.simulator.lesson)?.event ?? state.latest?.event;
+    const { news, latest } = state;
+    return ([news?.main, news?.aside].find((s) => s?.wrong) ?? lastStep(state) ?? news?.main ?? latest)?.event;
   }
 
   /**
@@ -71,7 +74,7 @@ export class HandsOn {
     this.refresh();
   }
 
-  /** @param {string} label Write or Read */
+  /** @param {string} label Write, Read or Local read */
   request(label) {
     const shortcut = this.simulator.query("requests", this.client, this.server)?.find((s) => s.label.startsWith(label));
     if (shortcut) this.actions.command(shortcut.command);
@@ -84,7 +87,9 @@ export class HandsOn {
   render(state, lesson) {
     if (state.scene !== this.scene || (this.server && !state.nodes.some((n) => n.id === this.server))) Object.assign(this, { scene: state.scene, client: "", server: "" });
     document.body.classList.toggle("live", !!state.live);
+    document.body.classList.toggle("unsolved", !!state.challenge && !state.challenge.solved);
     if (!learning()) return;
+    this.hints.render(state, lesson, this.text.hints);
     element("learn-why").hidden = lesson.recorded || !state.event || valuesOnly(state) || this.steps.closing(state);
     const shown = JSON.stringify([state.scene, !!state.live, state.challenge?.solved, this.server, this.text.hints]);
     if (shown !== this.shown) fill(element("hands"), ...(state.live ? this.buttons(state) : []));
@@ -94,8 +99,8 @@ export class HandsOn {
   /** @param {State} state */
   buttons(state) {
     if (state.challenge?.solved) return [button("Copy a link to your solution", () => this.share.link(), { class: "big" })];
-    const requests = (this.simulator.query("requests", this.client, "") ?? []).map(({ label }) =>
-      button(this.server ? `${label} at ${this.server}` : label, () => this.request(label), { class: "big", "data-key": label }));
+    const requests = (this.simulator.query("requests", this.client, "") ?? []).map(({ label, help }) =>
+      button(this.server ? `${label} at ${this.server}` : label, () => this.request(label), { class: "big", "data-key": label, title: help || false }));
     if (!state.live?.sandbox) return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
     if (!state.challenge) {
       const plus = this.simulator.lesson.adds_nodes && button("+", () => this.act({ type: "add-node" }), { class: "big plus", "aria-label": "Add a node", title: "Add a node" });
@@ -103,17 +108,20 @@ export class HandsOn {
     }
     const { length } = state.challenge.hints;
     const hint = () => {
-      this.text.hints = (this.text.hints % length) + 1;
+      this.text.hints = (this.text.hints + 1) % (length + 1);
       this.refresh();
     };
-    return [...requests, length > 0 && button(`Hint ${(this.text.hints % length) + 1} of ${length}`, hint, { class: "big", "data-key": "hint" })];
+    const next = this.text.hints < length ? `Hint ${this.text.hints + 1} of ${length}` : "Hide the hints";
+    return [...requests, length > 0 && button(next, hint, { class: "big", "data-key": "hint" })];
   }
 
   /** @param {State} state */
   systems(state) {
     const sandboxes = this.simulator.catalogue.filter((entry) => !entry.in_course && !entry.own);
-    return sandboxes.some((entry) => entry.id === state.scene) && el("div", { class: "switch", role: "group", "aria-label": "System" }, ...sandboxes.map((entry) =>
-      button(entry.system_title, () => this.openScene(entry.id),
+    /** @param {CatalogueEntry} entry Its title tells it from another sandbox of the same system. */
+    const name = (entry) => (sandboxes.some((other) => other !== entry && other.system === entry.system) ? entry.title.replace(/^Sandbox: /, "") : entry.system_title);
+    return sandboxes.some((entry) => entry.id === state.scene) && el("div", { class: "switch", role: "group", "aria-label": "Sandbox" }, ...sandboxes.map((entry) =>
+      button(name(entry), () => this.openScene(entry.id),
         { class: "", "aria-pressed": String(entry.id === state.scene) })));
   }
 }

@@ -1,9 +1,21 @@
 // What the Learn layout says of a run without a script: a sandbox, a challenge, or a lesson that was taken over.
 
-import { lastAnswer, wrongAnswer } from "./answers.js";
-
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Lesson, Sentence, State } from "../protocol.js" */
 /** @import { Words } from "./text.js" */
+
+const howToAct = "Click a node to pause or crash it. Drag a line between nodes to cut the network, or from the client to a node to ask that one.";
+
+/** @param {Sentence | null | undefined} sentence */
+const marked = (sentence) => (sentence ? `${sentence.wrong ? "✗ " : ""}${sentence.text}` : "");
+
+/**
+ * Returns the small change that Step has led to. While the run plays these pass too fast to be read.
+ * @param {State} state
+ */
+export function lastStep({ playing, latest, news }) {
+  const told = [news?.main, news?.aside].some((s) => s && latest && (s.event >= latest.event || s.text === latest.text));
+  return playing || told || !news ? null : latest;
+}
 
 /**
  * @param {State} state
@@ -12,18 +24,20 @@ import { lastAnswer, wrongAnswer } from "./answers.js";
  * @returns {Words}
  */
 export function liveWords(state, lesson, hints) {
-  const { challenge, latest } = state;
-  const caption = state.at_end || !latest ? state.caption : latest.text;
-  if (challenge?.solved) return { caption: `✓ Solved. ${challenge.solution}`, note: lesson.remember, tone: "good" };
+  const { challenge, news } = state;
+  const main = state.at_end ? state.caption : marked(news?.main), step = lastStep(state);
+  if (challenge?.solved) {
+    const wrong = [news?.main, news?.aside].find((s) => s?.wrong);
+    return { caption: `✓ Solved. ${challenge.solution}`, note: [wrong?.text ?? "", ...lesson.remember], tone: "good" };
+  }
+  const more = [marked(news?.aside), step ? `Last step: ${step.text}` : ""].filter(Boolean);
   const stopped = state.playing || state.moving || state.at_end ? "" : "The run is stopped: press ▶ or Step.";
   if (challenge) {
-    const help = hints ? `Hint ${hints}: ${challenge.hints[hints - 1]}` : stopped || "Click a node: its menu has what this challenge allows.";
-    const goal = `Goal: ${challenge.goal}`;
-    return lesson.do.length ? { caption, note: [goal, help] } : { caption: goal, note: [lesson.intro, help] };
+    const help = stopped || (hints ? "" : "Click a node: its menu has what this challenge allows.");
+    return { caption: `Goal: ${challenge.goal}`, note: [main || lesson.intro, ...(more.length ? more : [help])] };
   }
-  const alarm = wrongAnswer(state, lesson);
-  if (alarm) return { caption, note: [`✗ ${alarm.title}. ${alarm.text}`], tone: "bad" };
-  const answer = lastAnswer(state, lesson)?.caption;
-  return { caption, note: [answer && answer !== caption ? `Last answer: ${answer}` : "",
-    stopped || "Click a node to pause or crash it. Drag a line between nodes to cut the network, or from the client to a node to ask that one."] };
+  const untouched = state.live?.sandbox && !lesson.do.length;
+  const caption = main || (state.live?.sandbox ? lesson.intro : state.latest?.text ?? state.caption);
+  if (news?.main.wrong) return { caption, note: more, tone: "bad" };
+  return { caption, note: [...more, stopped || (untouched && lesson.story) || (more.length ? "" : howToAct)] };
 }

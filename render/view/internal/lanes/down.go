@@ -1,7 +1,6 @@
 package lanes
 
 import (
-	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -135,7 +134,7 @@ func (f *laneFrame) namesAbove(p *paint.Pen, area draw.Rect) {
 	for i, r := range f.rows {
 		name, x := r.name, f.middle(i)
 		if i < f.clients && f.clients > 1 {
-			name, x = strconv.Itoa(f.asked)+" clients", (f.top(0)+f.top(f.clients))/2
+			name, x = f.crowd(), (f.top(0)+f.top(f.clients))/2
 		}
 		for runes := 12; paint.Width(s.Font, s.Size, name) > max(f.pitch-4, downTimes) && runes > 1; runes-- {
 			name = paint.Clip(name, runes)

@@ -1,7 +1,6 @@
 package lanes
 
 import (
-	"strconv"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -145,7 +144,7 @@ func (f *laneFrame) names() {
 		if i < f.clients && (f.narrow < laneLeast || f.asked > f.clients) {
 			if i == 0 {
 				f.pen.List.Text(draw.Point{X: f.area.Min.X + laneNames, Y: paint.Baseline(top, f.top(f.clients)-top, paint.SizeSmall)},
-					strconv.Itoa(f.asked)+" clients", draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeSmall, Color: draw.Solid(draw.Text)})
+					f.crowd(), draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeSmall, Color: draw.Solid(draw.Text)})
 			}
 			continue
 		}

@@ -28,11 +28,12 @@ type Lanes struct {
 	calls, beats, stale []trace.EventID
 	// The reports of tablet servers that share a row: those that told a master something, and those that were empty.
 	carrying, empty []trace.EventID
-	servers         int   // the row that they share, -1 for none
-	clients         int   // how many rows are clients'; they come first
-	asked           int   // how many clients there are
-	lesson          bool  // the trace has stops, so it does not tell how it ends
-	place           []int // the row of each node, -1 for none
+	servers         int                   // the row that they share, -1 for none
+	clients         int                   // how many rows are clients'; they come first
+	asked           int                   // how many clients there are
+	lesson          bool                  // the trace has stops, so it does not tell how it ends
+	place           []int                 // the row of each node, -1 for none
+	tracks          map[trace.EventID]int // by its Invoke, how far below its client's first row an operation lies
 }
 
 // lane is one node's row, or one of many clients that are never at work at once; its node is then 0.
@@ -96,7 +97,7 @@ func NewLanes(t *trace.Trace, group trace.GroupID, stops []trace.Time) *Lanes {
 		l.leaveOutServers()
 	}
 	for _, o := range ops {
-		if i := l.row(o.Client); i >= 0 {
+		if i := l.rowOf(o.Invoke); i >= 0 {
 			r := &l.rows[i]
 			if r.ops = append(r.ops, operation{o.Call, o.Return, o.Invoke, o.End}); !o.Open() && r.open == len(r.ops)-1 {
 				r.open++

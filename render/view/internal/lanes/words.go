@@ -218,7 +218,7 @@ func (f *laneFrame) wrong(row int) []operation {
 	var found []operation
 	for _, end := range slices.Sorted(maps.Keys(f.model.Illegal)) { // in order: equal arguments give equal lists
 		e := &f.trace.Events[end]
-		if f.row(e.Node) == row && e.Cause >= 0 {
+		if e.Cause >= 0 && f.rowOf(e.Cause) == row {
 			found = append(found, operation{f.trace.Events[e.Cause].At, e.At, e.Cause, end})
 		}
 	}
@@ -362,7 +362,7 @@ func (f *laneFrame) verdict(row int, y float32) {
 	}
 	first, wrong := f.x(r.ops[0].call), f.right
 	for e := range f.model.Illegal {
-		if f.row(f.trace.Events[e].Node) == row && f.misled(e) {
+		if f.trace.Events[e].Node == r.node && f.misled(e) {
 			wrong = min(wrong, f.x(f.trace.Events[e].At))
 		}
 	}

@@ -1,0 +1,219 @@
+package inspect
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// request is a client's operation as far as it has come. All that a learner reads of one is worded here.
+type request struct {
+	trace.Operation
+	t *trace.Trace
+}
+
+// requestAt returns the request that an event begins or ends, as it stands at that event.
+func requestAt(t *trace.Trace, id trace.EventID) request {
+	e, invoke := t.Events[id], id
+	if e.Kind == trace.Return {
+		invoke = e.Cause
+	}
+	o := trace.ParseOperation(t.Text(t.Events[invoke].Text))
+	if o.Client, o.Invoke = e.Node, invoke; id != invoke {
+		o.End, o.Server, o.Result = id, e.Peer, t.Text(e.Text)
+	}
+	return request{o, t}
+}
+
+// sentence says who asked whom for what, and how that ended. Of a wrong answer it names the one among the findings that it contradicts.
+func (r request) sentence(findings []check.Finding) string {
+	client, w := nameOf(r.t, r.Client), r.wording()
+	if r.Open() {
+		return fmt.Sprintf("%s asks %s %s, and waits.", client, r.asked(), w.wish)
+	}
+	begun := fmt.Sprintf("%s asked %s %s", client, r.asked(), w.wish)
+	if failure := r.failure(w); failure != "" {
+		return begun + ", but " + failure + "."
+	}
+	other, wrong := r.contradicted(findings)
+	switch {
+	case r.Verb == "list":
+		return begun + ", and got it."
+	case !wrong && w.done != "" && r.succeeded():
+		return begun + ", and " + w.done + "."
+	case !wrong:
+		return fmt.Sprintf("%s, and was told that %s.", begun, r.claim())
+	case other.End < r.Invoke:
+		return fmt.Sprintf("%s, and was told that %s, which is wrong: %s had already said that %s.", begun, r.claim(), other.asked(), other.claim())
+	}
+	return fmt.Sprintf("%s, and was told that %s, which cannot be: %s has just said that %s.", begun, r.claim(), other.asked(), other.claim())
+}
+
+// contradicted returns the request whose answer cannot be true together with this one's.
+func (r request) contradicted(findings []check.Finding) (request, bool) {
+	for _, f := range findings {
+		if answers := answersIn(r.t, f); len(answers) > 1 && answers[len(answers)-1] == r.End {
+			return requestAt(r.t, answers[0]), true
+		}
+	}
+	return request{}, false
+}
+
+// answersIn returns the answers that contradict each other in a finding, the wrong one last.
+func answersIn(t *trace.Trace, f check.Finding) []trace.EventID {
+	if !check.Contradicts(f.Kind) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(f.Events), func(e trace.EventID) bool { return t.Events[e].Kind != trace.Return })
+}
+
+// asked names the server that answered, or else whom the client turned to at first: its later tries would change the sentence while
+// it is read.
+func (r request) asked() string {
+	if r.Server != 0 {
+		return nameOf(r.t, r.Server)
+	}
+	var peers []trace.NodeID
+	for _, e := range r.t.Events[r.Invoke+1:] {
+		if e.At != r.t.TimeOf(r.Invoke) || e.Kind == trace.Invoke {
+			break
+		}
+		if e.Node == r.Client && e.Kind == trace.Request && !slices.Contains(peers, e.Peer) {
+			peers = append(peers, e.Peer)
+		}
+	}
+	switch {
+	case len(peers) == 1:
+		return nameOf(r.t, peers[0])
+	case vocab.TraitsOf(r.t).Catalog:
+		return "the masters"
+	}
+	return "the cluster"
+}
+
+// wording is the parts of a sentence that depend on the verb.
+type wording struct {
+	thing string // that the request is about
+	wish  string // follows "asks A"
+	done  string // how a change ends that succeeds; empty for a request that changes nothing
+	fact  string // what success says, in words that can stand alone
+}
+
+func (r request) wording() wording {
+	const stored = "it is stored"
+	words := append(strings.Fields(r.Target), "", "", "")
+	thing := words[0]
+	if vocab.TraitsOf(r.t).Ring { // its keys are bare numbers
+		thing = "row " + thing
+	}
+	switch r.Verb {
+	case "create":
+		return wording{thing, "to create " + thing, stored, thing + " is created"}
+	case "open":
+		return wording{thing, "whether " + thing + " exists", "", thing + " exists"}
+	case "delete":
+		return wording{thing, "to delete " + thing, "it is deleted", thing + " is deleted"}
+	case "rename":
+		return wording{thing, "to rename " + thing + " to " + words[1], "the new name is stored", thing + " is renamed to " + words[1]}
+	case "alter":
+		return wording{thing, "to change " + thing, "the change is stored", thing + " is changed"}
+	case "created", "altered":
+		return wording{thing, "to say when " + thing + " is ready", "", thing + " is ready"}
+	case "write":
+		n, _ := strconv.Atoi(words[1]) // the verb has checked it
+		return wording{thing, "to write " + trace.Counted(n, "row") + " to " + thing, "the write is stored", "the write is stored"}
+	case "scan":
+		n, _ := strconv.Atoi(strings.TrimSuffix(r.Result, " rows")) // only an answer that counts is told in these words
+		return wording{thing, "to count the rows of " + thing, "", thing + " has " + trace.Counted(n, "row")}
+	case "list":
+		return wording{thing, "for a list of the " + cmp.Or(thing, "tables"), "", "it has the list"}
+	case "add-master":
+		return wording{thing, "to add " + thing + " as a master", "it is added", thing + " is added"}
+	case "remove-master":
+		return wording{thing, "to remove the master " + thing, "it is removed", thing + " is removed"}
+	case "get", "read":
+		if words[1] != "" {
+			return wording{thing, "for its own copy of " + thing, "", thing + " is " + r.Result}
+		}
+		return wording{thing, "for " + thing, "", thing + " is " + r.Result}
+	case "put":
+		return wording{thing, "to set " + thing + " to " + r.Value, stored, thing + " is set to " + r.Value}
+	case "insert":
+		return wording{thing, "to set " + thing + " to " + words[1] + " if it is empty", stored, thing + " was empty and is now " + words[1]}
+	case "cas":
+		old := words[1]
+		if old == vocab.ResultNotFound {
+			old = "empty"
+		}
+		return wording{thing, "to set " + thing + " to " + words[2] + " if it is " + old, stored, thing + " was " + old + " and is now " + words[2]}
+	}
+	return wording{thing, "for “" + r.Op + "”", "it is done", "it is done"}
+}
+
+// gone is how a Kudu client reports a change that was carried out on a table that has been deleted since.
+const gone = "Gone"
+
+func (r request) succeeded() bool {
+	return r.Result == vocab.ResultOK || r.Result == vocab.ResultApplied || r.Result == gone
+}
+
+// claim says what an answer tells of the data, empty if it tells nothing.
+func (r request) claim() string {
+	w := r.wording()
+	row, otherRow := vocab.ParseNotApplied(r.Result)
+	switch {
+	case r.Result == vocab.ResultNotFound, r.Result == vocab.ResultNoRow, row == vocab.ResultNoRow:
+		return "there is no " + w.thing
+	case r.Result == vocab.ResultAlreadyPresent && r.Verb == "rename":
+		return "the new name is taken"
+	case r.Result == vocab.ResultAlreadyPresent:
+		return w.thing + " exists already"
+	case otherRow:
+		return w.thing + " is " + row + " and stays so"
+	case r.Result == vocab.ResultNotApplied:
+		return w.thing + " is something else and stays so"
+	case r.succeeded(), r.Verb == "get", r.Verb == "read", r.Verb == "scan" && strings.HasSuffix(r.Result, " rows"), r.Verb == "list" && r.Server != 0:
+		return w.fact
+	}
+	return ""
+}
+
+// failure says why a request has no answer that tells of the data, empty if it has one.
+func (r request) failure(w wording) string {
+	open := ""
+	if w.done != "" {
+		open = ", so it may or may not have happened"
+	}
+	exception, failed := vocab.ParseException(r.Result)
+	switch {
+	case r.Result == vocab.ResultTimedOut, slices.Contains([]vocab.Exception{vocab.CASWriteTimeout, vocab.WriteTimeout, vocab.ReadTimeout}, exception):
+		return "no answer came in time" + open
+	case exception == vocab.Unavailable:
+		return "it was refused: too few of the nodes that keep the row are up"
+	case exception == vocab.NoHost:
+		return "could not connect"
+	case r.Server == 0 && (failed || r.Result == vocab.ResultUnavailable):
+		return "the connection failed" + open
+	case failed, r.Result == vocab.ResultUnavailable:
+		return "it could not be finished" + open
+	case r.claim() != "":
+		return ""
+	}
+	return "it was refused" + refusals[r.Result]
+}
+
+// refusals has the reasons for the refusals that the buttons and menus can lead to.
+var refusals = map[string]string{
+	vocab.ResultDropped:           ": the leader is handing over",
+	"ConfigurationError":          ": no master that the client asked is the leader",
+	"REPLICATION_FACTOR_TOO_HIGH": ": there are too few tablet servers",
+	"EVEN_REPLICATION_FACTOR":     ": the number of replicas must be odd",
+	"TOO_MANY_TABLETS":            ": that would be too many tablets",
+	"NotSupported":                ": this version cannot do that",
+}

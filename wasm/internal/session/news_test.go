@@ -1,0 +1,112 @@
+package session
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+// news returns each sentence that a learner reads from an event to the present, those beside the main one indented.
+func (v viewer) news(from int) (told []string) {
+	var main, aside string
+	for event, last := from, v.Place().Events; event <= last; event++ {
+		v.player.SeekEvent(numbered(event))
+		news := v.Place().News
+		if news == nil {
+			continue
+		}
+		if news.Main.Text != main {
+			main, aside = news.Main.Text, ""
+			told = append(told, map[bool]string{true: "✗ "}[news.Main.Wrong]+main)
+		}
+		if news.Aside != nil && news.Aside.Text != aside {
+			aside = news.Aside.Text
+			told = append(told, "  "+map[bool]string{true: "✗ "}[news.Aside.Wrong]+aside)
+		}
+	}
+	return told
+}
+
+// Each case opens a scene, gives commands, and has all that the Learn layout then says while it plays. Rewrite with -rewrite.
+func TestTheNewsOfALiveRun(t *testing.T) {
+	datadriven.RunTest(t, "testdata/news.txt", func(t *testing.T, d *datadriven.TestData) string {
+		v, stop, after := viewer{learning(t, d.Cmd), t}, 0, ""
+		if d.MaybeScanArgs(t, "stop", &stop) {
+			v.do(protocol.Intent{Type: "seek", Step: &stop})
+		}
+		if d.MaybeScanArgs(t, "after", &after) {
+			v.script(after)
+		}
+		from := v.Place().Event
+		v.script(strings.Split(d.Input, "\n")...)
+		v.review()
+		return strings.Join(v.news(from+1), "\n")
+	})
+}
+
+func TestLearnSpeaksPlainlyInEverySandboxAndChallenge(t *testing.T) {
+	const jargon = `\b[0-9a-f]{4}\b|TimedOut|NotFound|Exception|pre-vote|returns|_`
+	for _, sc := range scenes.Outlines() {
+		if !sc.Sandbox {
+			continue
+		}
+		v := viewer{learning(t, sc.ID), t}
+		from, first := v.Place().Event, v.Place().Nodes[0].ID
+		for round := range 2 {
+			v.wait(4e6)
+			for _, request := range v.Menus().Requests("", "") {
+				v.script(request.Command, "1s")
+			}
+			if round == 0 && sc.Challenge == nil {
+				v.script("crash " + first)
+			}
+		}
+		v.review()
+		for _, text := range v.news(from) {
+			assert.NotRegexp(t, jargon, text, sc.ID)
+		}
+		present := v.Place().Events
+		for v.player.SeekEvent(numbered(from)); v.Place().Event < present; {
+			if v.do(protocol.Intent{Type: "step", Unit: unitChange}); v.Place().Latest != nil {
+				assert.NotRegexp(t, jargon, v.Place().Latest.Text, sc.ID)
+			}
+		}
+	}
+}
+
+func TestTheNewsGoesBackWithTheCursor(t *testing.T) {
+	v := viewer{learning(t, "sandbox-kudu"), t}
+	assert.Nil(t, v.Place().News, "the opening text stays until something is done")
+	v.script("3s")
+	assert.Nil(t, v.Place().News)
+	v.script("crash M1", "1ms")
+	crashed, then := v.Place().News, v.Place().AtUs
+	v.script("10s")
+	require.Contains(t, v.Place().News.Main.Text, "full reports")
+	v.do(protocol.Intent{Type: "seek", AtUs: &then})
+	assert.Equal(t, crashed, v.Place().News)
+	v.do(protocol.Intent{Type: "seek", AtUs: new(trace.Time(0))})
+	assert.Nil(t, v.Place().News)
+}
+
+func TestOnlyAStoreWithALocalReadOffersOne(t *testing.T) {
+	local := func(all []protocol.Shortcut) string {
+		if i := slices.IndexFunc(all, func(s protocol.Shortcut) bool { return strings.HasPrefix(s.Label, "Local read") }); i >= 0 {
+			return all[i].Command
+		}
+		return ""
+	}
+	menus := store(t).Menus()
+	assert.Equal(t, "get x serializable by=client within=5s", local(menus.Common("")))
+	assert.Equal(t, "get x serializable at=B by=client within=5s", local(menus.Common("B")))
+	assert.Empty(t, local(learning(t, "sandbox").Menus().Common("")))
+	assert.Empty(t, local(learning(t, "sandbox-cassandra").Menus().Common("")))
+}
