@@ -110,7 +110,7 @@ func (r request) wording() wording {
 	words := append(strings.Fields(r.Target), "", "", "")
 	thing := words[0]
 	if vocab.TraitsOf(r.t).Ring { // its keys are bare numbers
-		thing = "row " + thing
+		thing = "key " + thing
 	}
 	switch r.Verb {
 	case "create":
@@ -195,7 +195,7 @@ func (r request) failure(w wording) string {
 	case r.Result == vocab.ResultTimedOut, slices.Contains([]vocab.Exception{vocab.CASWriteTimeout, vocab.WriteTimeout, vocab.ReadTimeout}, exception):
 		return "no answer came in time" + open
 	case exception == vocab.Unavailable:
-		return "it was refused: too few of the nodes that keep the row are up"
+		return "it was refused: too few of the nodes that keep it are up"
 	case exception == vocab.NoHost:
 		return "could not connect"
 	case r.Server == 0 && (failed || r.Result == vocab.ResultUnavailable):

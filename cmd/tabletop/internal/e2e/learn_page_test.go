@@ -3,6 +3,7 @@ package e2e
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -85,14 +86,17 @@ func TestAWriteIsSeenAsAppendAcknowledgementAndCommit(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=sandbox&at=2s", 1280, 720)
 	p.press(`#hands [data-key="Write"]`)
-	var told []string
+	var told, captions []string
 	for range 8 {
 		before := p.state().Event
 		p.press("#step")
 		p.until(fmt.Sprintf(`tabletop.state().event > %d && !tabletop.state().moving`, before))
-		told = append(told, p.text("#caption"))
+		told = append(told, p.text("#note"))
+		captions = append(captions, p.text("#caption"))
 	}
-	assert.Regexp(t, `(?s)appends “create table-1”.*acknowledges it.*commits it.*returns “OK”`, strings.Join(told, "\n"))
+	assert.Regexp(t, `(?s)appends “create table-1”.*acknowledges it.*commits it`, strings.Join(told, "\n"))
+	assert.Equal(t, []string{"Client asks the masters to create table-1, and waits.", "Client asked B to create table-1, and it is stored."},
+		slices.Compact(captions))
 	p.quiet()
 }
 
@@ -108,7 +112,7 @@ func TestAStaleAnswerTakesOneDragAndFourClicks(t *testing.T) {
 	p.verb(p.leader(), "create-table")
 	p.until(`tabletop.state().operations[0]?.result === "OK"`)
 	p.verb(old, "open-table")
-	p.sees("#note", "✗ Not found after creation")
+	p.sees("#caption.bad", "there is no table-1, which is wrong")
 	p.press("#learn-why")
 	p.sees("#pane-inspect", "answers from its own memory")
 	p.accessible()

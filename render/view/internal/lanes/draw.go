@@ -1,7 +1,6 @@
 package lanes
 
 import (
-
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"

@@ -1,0 +1,59 @@
+package e2e
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+)
+
+func TestFourClicksLeadToTheReportsOfAFailover(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "", 1280, 720)
+	p.press(`nav a[href^="#scene=sandbox"]`)
+	p.until(`tabletop.state().playing`)
+	p.press(`.switch [data-key="Kudu tablets"]`)
+	p.sees("#caption", "Click M1 and crash it")
+	p.holds(`!!document.querySelector('.switch [data-key="Kudu masters"][aria-pressed=false]')`)
+	p.verb("M1", "crash")
+	p.sees("#caption", "has full reports from")
+	p.until(`tabletop.state().nodes.some((n) => n.id !== "M1" && n.role === "leader" && n.rebuilt?.known === 3)`)
+	p.accessible()
+	p.quiet()
+}
+
+func TestALocalReadTakesOneClick(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=sandbox-etcd&do=0s%20lead%20A&do=2s%20put%20x%201&do=3s%20split%20C&do=3s%20put%20x%202&until=3.2s&at=3.2s", 390, 844)
+	answered := func() {
+		require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", at_us: %d}`, p.state().AtUs+100_000)))
+	}
+	p.press(`#hands [data-key="Local read"]`)
+	answered()
+	p.sees("#caption", "Client asked A for its own copy of x, and was told that x is 2.")
+	p.stroke(p.place("C"))
+	p.press(`#menu [data-key="Local read here"]`)
+	answered()
+	p.sees("#caption.bad", "x is 1, which is wrong: A had already said that x is 2.")
+	p.accessible()
+	p.quiet()
+}
+
+func TestAChallengeKeepsItsGoalAndItsHintsInView(t *testing.T) {
+	t.Parallel()
+	for _, size := range [][2]int64{{1280, 720}, {390, 844}} {
+		p := learner(t, "#scene=challenge-stuck-alter&at=4s", size[0], size[1])
+		p.press(`#hands [data-key="Write"]`)
+		p.sees("#note", "to create table-1")
+		p.sees("#caption", "Goal: Make the leading master")
+		for range 3 {
+			p.press(`#hands [data-key="hint"]`)
+		}
+		p.until(`[...document.querySelectorAll("#hints li")].map((li) => li.textContent).join() === tabletop.state().challenge.hints.join()`)
+		p.holds(`document.querySelector("#hints").getBoundingClientRect().bottom <= innerHeight && document.querySelector("#stage").clientHeight >= 380`)
+		p.accessible()
+		p.press(`#hands [data-key="hint"]`)
+		p.until(`document.querySelector("#hints").hidden`)
+		p.quiet()
+	}
+}
