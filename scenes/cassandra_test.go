@@ -101,8 +101,8 @@ func TestPaxosV2IsSafeWhileGossipChangesTheRing(t *testing.T) {
 func TestCaptionsOfTheEchoRaceAreStruckWhereTheyAreFalse(t *testing.T) {
 	s := find(t, "cassandra-17461")
 	for caption, o := range map[string]Options{
-		"Nobody asks it":           {Settings: set("echo", "ahead")},
-		"the test tries again":     {Variant: "v2-retry", Settings: set("echo", "ahead")},
+		"Nobody asks node4":        {Settings: set("echo", "ahead")},
+		"the client tries again":   {Variant: "v2-retry", Settings: set("echo", "ahead")},
 		"Both inserts are applied": {Variant: "v1", Settings: set("speculative-retry", "99p")},
 	} {
 		stops := run(t, s, o).Stops

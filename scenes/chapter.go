@@ -28,8 +28,7 @@ func chapters() []chapter {
 // CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
 func CorePath() []string {
 	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics", "kudu-3266",
-		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-both-writes",
-		"challenge-both-writes", "cassandra-17461"}
+		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-both-writes", "challenge-both-writes"}
 }
 
 // Series is lessons beside the core path that tell one story, in order.

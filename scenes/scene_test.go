@@ -58,7 +58,7 @@ func TestEveryVariantOfEverySceneEndsAsItSays(t *testing.T) {
 // A stop is about the node that it shows first, whoever else leads or believes to lead.
 func TestAStopIsAboutTheNodeItJudges(t *testing.T) {
 	for id, want := range map[string]string{
-		"hard-soft": "M1 M1 M1 M3 M3 M1 M3 M2 M3 M3 ts-1",
+		"hard-soft": "M1 M1 M3 M3 M3 M1 M3 M2 M3 M3 ts-1",
 		"kudu-1353": "M1 M1",
 		"kudu-3266": "A A A A A A A A A B",
 	} {

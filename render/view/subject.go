@@ -26,6 +26,17 @@ func (m *Model) Marked(layout Layout) []Mark {
 	return slices.Clone(m.memory().scene.marks)
 }
 
+// MarkedText says what a frame of the Learn picture marks, for screen readers.
+func (m *Model) MarkedText(layout Layout) (lines []string) {
+	for _, mark := range m.Marked(layout) {
+		lines = append(lines, "Marked: "+subject.Text(m.Cursor.Trace(), mark.Subject)+".")
+		if mark.Kind == query.InboxSubject {
+			lines = append(lines, subject.Inbox(m.State(), mark.Node))
+		}
+	}
+	return lines
+}
+
 // SubjectText names a subject in words, for programs and for screen readers.
 func SubjectText(t *trace.Trace, s query.Subject) string { return subject.Text(t, s) }
 

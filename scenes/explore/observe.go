@@ -184,7 +184,7 @@ func (o *observer) contradiction() string {
 	for _, f := range check.Findings(t) {
 		if i := slices.IndexFunc(f.Events, func(e trace.EventID) bool { return t.Events[e].Kind == trace.Return }); i >= 0 && check.Contradicts(f.Kind) {
 			earlier := t.Events[f.Events[i]]
-			return fmt.Sprintf("Earlier, “%s” was answered: %s. No order of the operations explains both answers.",
+			return fmt.Sprintf("Earlier, “%s” was answered: %s. Both cannot be right.",
 				literal(t.Text(t.Events[earlier.Cause].Text)), literal(t.Text(earlier.Text)))
 		}
 	}

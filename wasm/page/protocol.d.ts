@@ -531,6 +531,7 @@ export interface State {
   undoable: boolean;
   focus: string[];
   subject: string;
+  subjects: string[];
   diagram: string;
   show: string;
   rehearsal: boolean;
@@ -558,7 +559,6 @@ export interface Stop {
   watch: string;
   occurred: boolean;
   instead: string;
-  answer: boolean;
 }
 
 export interface Target {

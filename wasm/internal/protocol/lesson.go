@@ -94,7 +94,6 @@ type Stop struct {
 	Watch    string     `json:"watch"` // what to look at on the way there, empty where nothing is said
 	Occurred bool       `json:"occurred"`
 	Instead  string     `json:"instead"`
-	Answer   bool       `json:"answer"` // its subject is what a client was told
 }
 
 // Knot is a point of the tape's scale: a time and its place from 0 to 1.

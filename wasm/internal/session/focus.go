@@ -145,6 +145,9 @@ func (d *Display) describeFocus(out *protocol.State, r run) {
 	var nodes []trace.NodeID
 	if n := d.player.StopNumber(); n > 0 {
 		nodes = d.run.Stops[n-1].Focus().Nodes
+		for _, s := range d.run.Stops[n-1].Focus().Subjects {
+			out.Subjects = append(out.Subjects, view.SubjectText(t, s))
+		}
 		if e := r.subject(n - 1); e != trace.NoEvent && t.Events[e].Node != 0 {
 			nodes = []trace.NodeID{t.Events[e].Node}
 		}
@@ -164,8 +167,15 @@ func (d *Display) describeFocus(out *protocol.State, r run) {
 	}
 }
 
-// DiagramText returns the diagrams in sentences.
+// DiagramText returns the diagrams in sentences, and what the Learn picture marks.
 func (d *Display) DiagramText() []string {
+	if !d.learning() {
+		return d.diagramText()
+	}
+	return append(d.diagramText(), d.picture.model.MarkedText(d.picture.layout)...)
+}
+
+func (d *Display) diagramText() []string {
 	m, layout := &d.model, d.layout
 	if p := &d.picture; d.learning() && p.layout.Pictured() && m.Focus.Diagram == query.ValuesDiagram { // it hides roles, terms and logs
 		return p.model.Sentences(p.layout)

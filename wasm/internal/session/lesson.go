@@ -52,8 +52,7 @@ func (s *Session) Lesson() protocol.Lesson {
 	for i, stop := range r.Stops {
 		subject := s.run.subject(i)
 		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(subject), Event: ordinal(events[i]), AtUs: r.Trace.TimeOf(events[i]),
-			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)), Occurred: stop.Occurred, Instead: stop.Instead,
-			Answer: subject != trace.NoEvent && r.Trace.Events[subject].Kind == trace.Return})
+			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)), Occurred: stop.Occurred, Instead: stop.Instead})
 	}
 	for _, a := range b.acts {
 		out.Acts = append(out.Acts, protocol.Act{After: ordinal(a.After), Text: a.Command.String()})

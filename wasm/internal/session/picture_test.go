@@ -166,7 +166,7 @@ func TestATurnIsRecognizedInEachOfItsForms(t *testing.T) {
 func TestTryingACurePlaysTheDecisiveMoment(t *testing.T) {
 	s := learning(t, "kudu-3266")
 	do(t, s, protocol.Intent{Type: "seek", Step: new(10)}, protocol.Intent{Type: "try", Variant: "check-quorum"})
-	assert.Contains(t, s.Place().Caption, "says there is no table-1")
+	assert.Contains(t, s.Place().Caption, "answers from its memory: no table-1")
 	do(t, s, protocol.Intent{Type: "try", Variant: "read-index"})
 	assert.Contains(t, s.Place().Caption, "says table-1 exists")
 
@@ -192,11 +192,11 @@ func TestAChallengeStopsAtTheMomentOfSuccess(t *testing.T) {
 	assert.Equal(t, []trace.NodeID{s.Trace().Lookup("A")}, s.Display.picture.model.Targets)
 }
 
-func TestNodesGlideWhenTheSubjectChanges(t *testing.T) {
-	s := learning(t, "kudu-basics")
+func TestNodesGlideWhenTheViewChanges(t *testing.T) {
+	s := learning(t, "raft-election")
 	glides := 0
-	for range s.Place().Steps {
-		do(t, s, protocol.Intent{Type: "step", Animate: true})
+	for _, show := range []string{"log", "nodes"} {
+		do(t, s, protocol.Intent{Type: "show", Text: show}, protocol.Intent{Type: "step", Animate: true})
 		playUntil(t, s, func() bool {
 			if s.Display.gliding() {
 				glides++

@@ -35,7 +35,7 @@ func TestAHandoutHasEachStopAndTheAnswersLast(t *testing.T) {
 
 func TestAHandoutStrikesWhatDidNotHappen(t *testing.T) {
 	_, page := handoutOf(t, "kudu-3266", scenes.Options{Seed: 1})
-	assert.Regexp(t, `<s>. still believes it leads term \d, and says there is no table-1.</s>`, page)
+	assert.Regexp(t, `<s>. reads the question first, and answers from its memory: no table-1.</s>`, page)
 }
 
 func TestAHandoutOfAChallengeEndsWithItsHints(t *testing.T) {
@@ -46,7 +46,11 @@ func TestAHandoutOfAChallengeEndsWithItsHints(t *testing.T) {
 }
 
 func TestTheGlossaryOfAHandoutIsThatOfItsSystem(t *testing.T) {
-	_, page := handoutOf(t, "paxos-basics", scenes.Options{})
+	lesson, _ := handoutOf(t, "paxos-basics", scenes.Options{})
+	lesson.Run.Stops[0].Note += " No late proposal can alter it."
+	var out strings.Builder
+	require.NoError(t, lesson.WriteHandout(&out))
+	page := out.String()
 	assert.Contains(t, page, "can alter")
 	assert.NotContains(t, page, "<b>alter</b>")
 	assert.Contains(t, page, "<b>proposal</b>")

@@ -55,6 +55,14 @@ func (p *picture) members() []view.Place {
 	return slices.DeleteFunc(slices.Clone(p.Places), func(n view.Place) bool { return n.Radius == 0 })
 }
 
+// standsAt reports whether a point is in a member's row, or in its column where the members stand above tablet servers.
+func (p *picture) standsAt(n view.Place, at draw.Point, half float32) bool {
+	if members := p.members(); slices.ContainsFunc(p.Places, func(n view.Place) bool { return n.Kind == trace.TabletServer }) {
+		return members[min(len(members)-1, int(at.X/p.Size.X*float32(len(members))))].Node == n.Node && at.Y < p.Size.Y*0.64
+	}
+	return apart(at.Y, n.At.Y) < half
+}
+
 func apart(a, b float32) float32 { return float32(math.Abs(float64(a - b))) }
 
 func TestNamesRolesAndTermsAreTheEngines(t *testing.T) {
@@ -68,7 +76,7 @@ func TestNamesRolesAndTermsAreTheEngines(t *testing.T) {
 				continue
 			}
 			require.Contains(t, own, fmt.Sprint("t", g.Term.V))
-			row := strings.Join(p.wordsWhere(func(op draw.Op) bool { return op.At.X > n.At.X && apart(op.At.Y-5, n.At.Y) < 52 }), "\n")
+			row := strings.Join(p.wordsWhere(func(op draw.Op) bool { return op.At.X > n.At.X && p.standsAt(n, op.At.Add(0, -5), 52) }), "\n")
 			role := trace.Role(g.Role.V)
 			require.Equal(t, role == trace.Leader, strings.Contains(row, "“"), row)
 			require.Equal(t, role == trace.Candidate || role == trace.PreCandidate, strings.Contains(row, "candidate"), row)
@@ -101,16 +109,27 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 	atRandom(t, "kudu", query.LogDiagram, func(t *testing.T, m *view.Model, p *picture) (compared int) {
 		right, first, drawn := float32(0), uint64(math.MaxUint64), map[trace.NodeID][]uint64{}
 		for _, n := range p.members() {
-			right = max(right, n.At.X+n.Radius)
+			if len(m.State().NodesOf(trace.TabletServer)) == 0 {
+				right = max(right, n.At.X+n.Radius)
+			}
 		}
 		for _, n := range p.members() {
 			terms := termsOf(m, n.Node)
 			for i, op := range p.Ops {
 				index, err := strconv.ParseUint(op.String, 10, 64)
-				if err != nil || op.At.X < right || apart(op.At.Y, n.At.Y) > 30 {
+				if err != nil || op.At.X < right || !p.standsAt(n, op.At, 52) || op.Text.Font != draw.MonoMedium {
 					continue
 				}
 				box := p.Ops[i-1].Style
+				if box.Stroke.Opacity < 255 && box.Fill.Token == draw.None { // it is struck through
+					require.True(t, slices.ContainsFunc(m.Cursor.Trace().Events[:m.Cursor.Event()+1], func(e trace.Event) bool {
+						return e.Kind == trace.Truncate && e.Node == n.Node && e.Index == index
+					}), "entry %d was dropped", index)
+					continue
+				}
+				if box := p.Ops[i-1].Rect; box.Dy() < 26 || box.Dy() == 26 && p.Ops[i-1].Style.Fill.Token != draw.None { // it is in a message
+					continue
+				}
 				if term, appended := terms[index]; appended { // else it came with a copy of another's disk
 					require.Contains(t, []draw.Token{box.Fill.Token, box.Stroke.Token}, draw.Term(term), "entry %d", index)
 				}
@@ -142,9 +161,25 @@ func TestAMastersKnownReplicasAreTheEngines(t *testing.T) {
 		if len(m.State().Tables(master, trace.Disk)) == 0 { // the engine does not count anew when a table is deleted
 			return 0
 		}
-		require.Regexp(t, fmt.Sprintf(`\b%d of %d (running )?tablets? reported`, rebuilt.Known, rebuilt.Of), strings.Join(p.words(), "\n"))
-		if rebuilt.Known < rebuilt.Of {
-			require.Contains(t, p.words(), "?")
+		var unknown, leaders []string
+		for c := range query.Cells(m.Cursor.Trace(), m.Cursor.Node(master), trace.Disk, vocab.Tablet) {
+			row := vocab.ParseTabletRow(c.Text)
+			reported, _ := query.Find(m.Cursor.Trace(), m.Cursor.Node(master), trace.Memory, vocab.Reported.Key(c.Name))
+			if mapped, maps := query.Find(m.Cursor.Trace(), m.Cursor.Node(master), trace.Memory, vocab.Replicas.Key(c.Name)); maps {
+				reported.Text = map[bool]string{true: "known"}[vocab.ParsePlacement(mapped.Text).Leader != ""]
+			}
+			if !row.State.Gone() && (reported.Text == "" || reported.Text == vocab.Unknown) {
+				unknown = append(unknown, "? not reported")
+			}
+			if row.Leader != "" {
+				leaders = append(leaders, row.Leader+" leads")
+			}
+		}
+		require.Equal(t, unknown, p.wordsWhere(func(op draw.Op) bool { return op.String == "? not reported" }))
+		disk, memory, _ := strings.Cut(strings.ReplaceAll(strings.Join(p.words(), "\n"), "✗ ", ""), "\nMemory\n")
+		require.Subset(t, strings.Split(disk, "\n"), leaders)
+		if !m.State().ReplicaMap(master, m.Group).MapsLeaders {
+			require.NotRegexp(t, `(?m)^ts-\d leads`, memory)
 		}
 		return 1
 	})

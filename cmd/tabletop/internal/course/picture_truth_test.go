@@ -21,28 +21,35 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		stop       int
 		has, lacks []string
 	}{
-		{"kudu-basics", 3, []string{"table orders", "tablet #1", "tablet #2"}, []string{"full report"}},
-		{"kudu-basics", 5, []string{"1 of 1 running tablet reported, 1 being created"}, nil},
-		{"kudu-basics", 7, []string{"leads the tablet"}, nil},
-		{"hard-soft", 5, []string{"has arrived", "election timeout"}, nil},
-		{"raft-replication", 3, []string{"commit not known here"}, nil},
+		{"kudu-basics", 3, []string{"orders, tablet #1", "orders, tablet #2"}, []string{"full report"}},
+		{"kudu-basics", 5, []string{"ts-2 leads", "being created", "report"}, nil},
+		{"kudu-basics", 7, []string{"leads its tablet", "#1, 5 rows"}, nil},
+		{"kudu-basics", 8, []string{"✗ ts-3 is alive", "no longer true"}, []string{"heartbeat"}},
+		{"hard-soft", 5, nil, []string{"empty report: no news", "election timeout"}},
+		{"why-replicate", 2, []string{"x = 1", "on its disk, out of reach"}, nil},
+		{"raft-election", 8, []string{"A led", "no leader: 2.13 s", "C leads"}, nil},
+		{"raft-replication", 9, []string{"caught up"}, []string{"lacks invoices"}},
+		{"recover-dead-master", 3, []string{"Its disk", "is empty"}, nil},
+		{"recover-dead-master", 10, []string{"lacks table-1"}, nil},
+		{"one-to-three", 9, []string{"invoices #1 v0", "orders #1 v0"}, nil},
+		{"raft-replication", 3, []string{"not committed, as far as it knows"}, nil},
 		{"paxos-basics", 3, []string{"a quorum"}, []string{"too few"}},
-		{"cassandra-17461", 4, []string{"unknown to node1", "drops some"}, nil},
+		{"cassandra-17461", 4, []string{"unknown to node1"}, []string{"drops some"}},
 		{"cassandra-17461", 5, []string{"node1 counts it as down"}, []string{"unknown to node1"}},
 		{"kudu-1353", 9, []string{"begun, not yet done"}, []string{"OK"}},
-		{"kudu-1353-recorded", 3, []string{"server t1 is registered"}, nil},
+		{"kudu-1353-recorded", 3, []string{"t1 is alive"}, nil},
 		{"kudu-3266-log", 5, []string{"none known", "in fact B leads"}, nil},
-		{"failover", 7, []string{"ts-1: being read"}, []string{"not reported", "?"}},
+		{"failover", 7, []string{"full report: v0", "v0"}, []string{"? not reported"}},
 		{"failover", 9, []string{"OK", "lacks invoices", "lacks entry 8", "lacks entry 9"}, nil},
-		{"alter-delete-through-failover", 3, []string{"Cut from 3 servers", "Cut from M1"}, []string{"cut"}},
+		{"alter-delete-through-failover", 3, []string{"cut"}, nil},
 		{"alter-delete-through-failover", 7, []string{"lacks entry 10"}, []string{"lacks orders"}},
 		{"first-start", 1, nil, []string{"negotiate"}},
-		{"first-start", 2, []string{"my uuid: bd1333c3"}, []string{"negotiate"}},
+		{"first-start", 2, []string{"M2: id known"}, []string{"negotiate"}},
 		{"cassandra-17461", 1, []string{"key 0"}, nil},
 		{"cassandra-17461-v1", 1, []string{"unknown to node1"}, []string{"key 0"}},
 		{"cassandra-17461-v1", 4, []string{"node1's proposal", "node4's proposal"}, nil},
-		{"cassandra-17461-recorded", 2, nil, []string{"choose replicas"}},
-		{"cassandra-17461-recorded", 5, []string{"the echo is too late"}, nil},
+		{"cassandra-17461-recorded", 2, nil, []string{"chooses whom to ask"}},
+		{"cassandra-17461-recorded", 5, []string{"The echo is too late"}, nil},
 	} {
 		l := lessonNamed(t, c.scene)
 		words := pictureOf(l.toStop(l.model(), c.stop), desktop).words()
@@ -56,7 +63,7 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 func TestALogOfNoTabletSaysSo(t *testing.T) {
 	l := lessonNamed(t, "kudu-basics")
 	m := l.toStop(l.model(), 7)
-	m.Focus.Tablet = "ordrs #1"
+	m.Focus = query.Focus{Diagram: query.LogDiagram, Tablet: "ordrs #1"}
 	assert.Contains(t, pictureOf(m, desktop).words(), "No tablet is known by the name ordrs #1")
 }
 
@@ -92,22 +99,13 @@ func TestATabletGoesFromTheMastersDiskToAServer(t *testing.T) {
 	l := lessonNamed(t, "kudu-basics")
 	m := l.toStop(l.model(), 4)
 	send := query.MessageOf(l.Story.Trace, *m.About)
-	m.About = nil
+	m.About, m.Focus.Subjects = nil, nil
 	for l.Story.Trace.Events[m.Cursor.Event()].Cause != send {
 		seek(m, m.Cursor.Event()+1)
 	}
-	leaving, chip := wordsAt(m, send, 0.001, "create orders #1"), wordsAt(m, send, 0.001, "tablet #1")
-	require.Len(t, chip, 1)
+	leaving, chip := wordsAt(m, send, 0.001, "create orders #1"), wordsAt(m, send, 0.001, "being created")
+	require.Len(t, chip, 2)
 	assert.True(t, slices.ContainsFunc(leaving, func(at draw.Point) bool { return apart(at.Y, chip[0].Y) < 3 }))
-}
-
-func TestAMessageWithoutRoomBesideAnOpenedMasterIsADot(t *testing.T) {
-	l := lessonNamed(t, "kudu-basics")
-	m, tr := l.toStop(l.model(), 3), l.Story.Trace
-	send := trace.EventID(slices.IndexFunc(tr.Events, func(e trace.Event) bool { return e.Group == m.Group && tr.Text(e.Text) == "append 1.3" }))
-	require.Positive(t, send)
-	m.About, m.Flights = nil, []player.Flight{{Send: send, Progress: 0.5}}
-	assert.NotContains(t, pictureOf(m, desktop).words(), "create orders")
 }
 
 func TestSandboxesAndChallengesBeginWithThePicture(t *testing.T) {
@@ -137,4 +135,15 @@ func TestTablesWithoutRoomAreCounted(t *testing.T) {
 		words := strings.Join(pictureOf(l.toStop(l.model(), 7), draw.Point{X: width, Y: 500}).words(), " ")
 		assert.Regexp(t, `In its memory( first| table-\d)* (table-3|\+\d)`, words[strings.LastIndex(words, "In its memory"):], width)
 	}
+}
+
+func TestAMessageBetweenMastersCoversNeitherAboveTheirState(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	m, tr := l.toStop(l.model(), 3), l.Story.Trace
+	send := trace.EventID(slices.IndexFunc(tr.Events, func(e trace.Event) bool { return e.Group == m.Group && tr.Text(e.Text) == "append 1.3" }))
+	require.Positive(t, send)
+	m.About, m.Flights = nil, []player.Flight{{Send: send, Progress: 0.5}}
+	p := pictureOf(m, desktop)
+	assert.Contains(t, p.words(), "create orders")
+	assert.Empty(t, p.covered())
 }

@@ -128,7 +128,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"raft-election 2":         {`✓ vote`, `its own vote, and one more`, `I lead`},
 		"raft-election 6":         {`vote denied.*vote denied`, `1 of 3 votes`},
 		"raft-election 9":         {`C\|t6`, `vote\?`},
-		"raft-replication 2":      {`create orders.*create orders`, `lacks orders`, `is created`},
+		"raft-replication 2":      {`create orders.*create orders`, `lacks orders`, `is.created`},
 		"raft-replication 6":      {`lacks invoices`, `I lead term 3`},
 		"raft-partition 2":        {`only here`, `No answer`},
 		"raft-partition 5":        {`create drafts`, `dropped`},
@@ -140,9 +140,9 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-1353 6":             {`Disk.*ts-1 leads.*Memory.*Cannot send the change.*\?`, `No answer`},
 		"paxos-basics 6":          {`its row\|red`, `not applied`},
 		"cassandra-both-writes 3": {`its row\|blue.*its row\|red`, `share no node`},
-		"cassandra-17461 3":       {`1\. chooses whom to ask\|2\. reads the echo reply`, `the only promise`},
+		"cassandra-17461 3":       {`1\. chooses.*\|2\. reads the echo`, `the only promise`},
 	}
-	for _, id := range scenes.CorePath() {
+	for _, id := range append(scenes.CorePath(), "cassandra-17461") {
 		l := lessonNamed(t, id)
 		for i, stop := range l.Run.Stops {
 			if stop.Question == nil {

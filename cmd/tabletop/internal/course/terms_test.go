@@ -152,13 +152,12 @@ func TestTheCorePathKeepsTicketsTestsAndVersionsForItsLastCard(t *testing.T) {
 }
 
 func TestACoreLessonAsksAQuestionAndLeadsOn(t *testing.T) {
-	path := scenes.CorePath()
-	for _, id := range path {
+	for _, id := range scenes.CorePath() {
 		l := lessonNamed(t, id)
 		if sc := l.Run.Scene; sc.Challenge == nil {
 			require.NotEmpty(t, sc.Question, id)
 			assert.NotEmpty(t, sc.Happened, id)
-			assert.Equal(t, id != path[len(path)-1], sc.Next != "", id)
+			assert.NotEmpty(t, sc.Next, id)
 		}
 		for i, stop := range l.Run.Stops {
 			assert.NotEmpty(t, stop.Watch, "%s, stop %d", id, i+1)

@@ -2,6 +2,7 @@ package panel
 
 import (
 	"strconv"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -22,9 +23,9 @@ func (p *Panels) drawRace(n trace.NodeID, race query.EchoRace, area draw.Rect) {
 	p.Drew(query.Subject{Kind: query.RaceSubject, Node: n}, box)
 	done := func(e trace.EventID) bool { return e != trace.NoEvent && e <= p.Event() }
 	steps := [2]struct {
-		words string
-		event trace.EventID
-	}{{"chooses whom to ask", race.Chosen}, {"reads the echo reply", race.Alive}}
+		words, short string
+		event        trace.EventID
+	}{{"chooses whom to ask", "chooses", race.Chosen}, {"reads the echo reply", "reads the echo", race.Alive}}
 	verdict, ink := "Which will be first?", draw.Muted
 	if done(race.Alive) && (!done(race.Chosen) || race.Alive < race.Chosen) {
 		steps[0], steps[1], verdict, ink = steps[1], steps[0], "The echo is in time", draw.Text
@@ -35,10 +36,11 @@ func (p *Panels) drawRace(n trace.NodeID, race query.EchoRace, area draw.Rect) {
 	}
 	for i, step := range steps {
 		chip := piece.Dashed(step.words, draw.Hair, draw.Muted)
-		if done(step.event) {
+		if chip.Short = step.short; done(step.event) {
 			chip = piece.Filled(strconv.Itoa(i+1) + ". " + step.words)
+			chip.Short = strconv.Itoa(i+1) + ". " + step.short
 		}
 		chip.Draw(p.Pen, draw.Box(box.Min.X+6, box.Min.Y+5+float32(i)*rowHigh, box.Dx()-12, piece.ChipHigh))
 	}
-	p.Pen.Write(draw.Box(box.Min.X+4, box.Max.Y-paint.LineHeight-3, box.Dx()-8, paint.LineHeight), paint.Centred(paint.Strong(ink)), verdict)
+	p.Pen.Write(draw.Box(box.Min.X+4, box.Max.Y-paint.LineHeight-3, box.Dx()-8, paint.LineHeight), paint.Centred(paint.Strong(ink)), verdict, strings.TrimPrefix(verdict, "The echo is "))
 }

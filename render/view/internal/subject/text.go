@@ -97,3 +97,17 @@ func Tell(state query.State, s query.Subject) string {
 	}
 	return paint.Clip("no "+s.Name, 44)
 }
+
+// Inbox says what a node has read since its pause, and what still waits.
+func Inbox(state query.State, n trace.NodeID) string {
+	t := state.Trace()
+	list := func(sends []trace.EventID) string {
+		var all []string
+		for _, send := range sends[max(0, len(sends)-5):] {
+			all = append(all, paint.Quoted(vocab.WithoutVerb(t.Text(t.Events[send].Text)))+" from "+name(t, t.Events[send].Node))
+		}
+		return cmp.Or(strings.Join(all, ", then "), "no message")
+	}
+	in, _ := state.Inbox(n)
+	return name(t, n) + " has read " + list(in.Read) + ". Unread: " + list(in.Waiting) + "."
+}
