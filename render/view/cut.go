@@ -53,16 +53,22 @@ func (s *scene) endsAtCut(v *moving) bool {
 	})
 }
 
-// cutAt returns after which part of the way from one node to another the Learn picture marks their link's fault. That of a ring
-// stays clear of the middle, where links cross and words stand.
+// cutAt returns after which part of the way from one node to another the Learn picture marks their link's fault. In the middle
+// of a ring links cross and words stand, and in that of a row of masters there is a third one.
 func (s *scene) cutAt(from, to trace.NodeID) float32 {
 	i := slices.IndexFunc(s.faults, func(f query.LinkFault) bool { return f.Links(from, to) })
-	if s.layout.plan.Kind != plan.Ring || s.faults[i].Verb == vocab.Split {
-		return 0.5
-	} else if s.faults[i].A == from {
-		return 0.78
+	part := float32(0.5)
+	switch layout := s.layout.plan; {
+	case s.faults[i].Verb == vocab.Split:
+	case layout.Kind == plan.Ring:
+		part = 0.78
+	case layout.Kind == plan.Tiers && slices.Contains(layout.Members, from) && slices.Contains(layout.Members, to):
+		part = 0.2
 	}
-	return 0.22
+	if s.faults[i].A != from {
+		return 1 - part
+	}
+	return part
 }
 
 // markLinks draws the faulty links of the Learn picture. They come before all words, so that a mark stays where it is. What blocks

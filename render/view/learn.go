@@ -238,7 +238,7 @@ func (n *node) serverCard(p *paint.Pen) {
 	}
 	if words == nil {
 		words = []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "tablet server")}
-	} else if paint.LineWidth(words) > title.Dx() {
+	} else if paint.LineWidth(words) > title.Dx() && n.born {
 		if words[0].Text = n.process.String(); n.process == trace.Running && n.machine.ClockOff() {
 			words = []paint.Word{{Glyph: paint.ClockGlyph}}
 		}

@@ -196,7 +196,7 @@ func TestNodesGlideWhenTheViewChanges(t *testing.T) {
 	s := learning(t, "raft-election")
 	glides := 0
 	for _, show := range []string{"log", "nodes"} {
-		do(t, s, protocol.Intent{Type: "show", Text: show}, protocol.Intent{Type: "step", Animate: true})
+		do(t, s, protocol.Intent{Type: "show", Text: show, Animate: true})
 		playUntil(t, s, func() bool {
 			if s.Display.gliding() {
 				glides++

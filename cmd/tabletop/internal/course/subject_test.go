@@ -162,19 +162,16 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 	}
 }
 
-func TestALessonOfTheCorePathOrTheSeriesKeepsItsNodesInPlace(t *testing.T) {
+func TestALessonKeepsItsNodesInPlace(t *testing.T) {
 	for _, l := range allLessons(t) {
-		if !slices.Contains(slices.Concat(scenes.CorePath(), scenes.SeveralMasters().Scenes), l.Run.Scene.ID) {
-			continue
-		}
 		for _, stage := range stages {
 			m, at := l.model(), map[trace.NodeID]draw.Point{}
 			for i := range l.Story.Stops {
 				p := pictureOf(l.toStop(m, i+1), stage)
-				require.True(t, p.Pictured(), "%s, stop %d, %v", l.name(), i+1, stage)
+				assert.True(t, p.Pictured(), "%s, stop %d, %v", l.name(), i+1, stage)
 				for _, place := range p.Places {
 					if was, seen := at[place.Node]; seen {
-						require.Equal(t, was, place.At, "%s, stop %d, %v", l.name(), i+1, stage)
+						assert.True(t, was == place.At, "%s, stop %d, %v", l.name(), i+1, stage)
 					}
 					at[place.Node] = place.At
 				}

@@ -35,7 +35,7 @@ func (p *Panels) drawMaster() {
 	first, last := p.Plan.Spot(p.Plan.Servers[0]).Box, p.Plan.Spot(p.Plan.Servers[len(p.Plan.Servers)-1]).Box
 	m.columns = draw.Rect{Min: draw.Point{X: max(card.Min.X+76, min(first.Min.X, p.Plan.Size.X*0.2+16))}, Max: draw.Point{X: min(card.Max.X-4, max(last.Max.X, p.Plan.Size.X*0.8-16))}}
 	m.labels = draw.Rect{Min: card.Min.Add(10, 0), Max: draw.Point{X: m.columns.Min.X - 2}}
-	m.shown = slices.DeleteFunc(slices.Clone(m.Tablets), func(t query.Tablet) bool { return t.State.Gone() || t.State == "" && !m.ReplicaMap.Logged })
+	m.shown = slices.DeleteFunc(slices.Clone(m.Tablets), func(t query.Tablet) bool { return t.State.Gone() || t.State == "" || m.ReplicaMap.Logged })
 	m.more = max(0, len(m.shown)-int(m.columns.Dx()/84))
 	m.shown = m.shown[m.more:]
 
@@ -77,7 +77,7 @@ func (m *master) drawDisk(box draw.Rect) {
 	m.Drew(shelf(m.Master, trace.Disk), box)
 	top := box.Min.Y + 1
 	m.title(top, "Disk", "survives a crash")
-	if len(m.shown) == 0 || m.ReplicaMap.Logged {
+	if len(m.shown) == 0 {
 		m.write(draw.Box(m.columns.Min.X, box.Min.Y, m.columns.Dx(), box.Dy()), paint.Centred(paint.Small(draw.Muted)),
 			map[bool]string{true: "not logged", false: "no tables"}[m.ReplicaMap.Logged])
 		return
@@ -109,7 +109,7 @@ func (m *master) leaderChip(t query.Tablet, leader string) piece.Chip {
 	if leader == "" {
 		return piece.Dashed("no leader", draw.Hair, draw.Muted)
 	}
-	if !m.ReplicaMap.Logged && !slices.ContainsFunc(m.Squares, func(q query.Square) bool {
+	if !slices.ContainsFunc(m.Squares, func(q query.Square) bool {
 		return m.Tablets[q.Tablet].Tablet == t.Tablet && q.Actual == query.Leading && m.Trace().Node(m.Servers[q.Server].Node).Name == leader
 	}) {
 		return piece.Outlined("✗ "+leader+" leads", draw.Alarm, draw.AlarmGlyph)
@@ -131,19 +131,32 @@ func (m *master) drawMemory(box draw.Rect) {
 	words, ink := m.consequence()
 	m.write(draw.Box(m.columns.Min.X, box.Min.Y+1, m.columns.Dx(), piece.ChipHigh), paint.Centred(paint.Strong(ink)), words...)
 
-	rows := 1 + count(len(m.shown) > 0 && (m.MapsLeaders || m.ShowsVersions(m.ReplicaMap)))
+	tables := m.Tables(m.Master, trace.Memory)
+	rows := 1 + count(len(m.shown) > 0 && (m.MapsLeaders || m.ShowsVersions(m.ReplicaMap)) || m.ReplicaMap.Logged && tables != nil)
 	pitch := min(rowHigh+8, (box.Dy()-piece.ChipHigh-2)/float32(rows))
 	top := paint.Round(box.Min.Y + piece.ChipHigh + (box.Dy()-piece.ChipHigh-2-pitch*float32(rows-1)-piece.ChipHigh)/2)
-	if rows == 2 {
+	if rows == 2 && m.ReplicaMap.Logged {
+		m.drawTables(top, tables)
+	} else if rows == 2 {
 		m.drawReported(top)
-		top += paint.Round(pitch)
 	}
+	top += paint.Round(pitch) * float32(rows-1)
 	m.label(top, "tablet servers that it knows", "servers")
 	for i, server := range m.Servers {
 		box := m.column(i, len(m.Servers), top)
 		m.serverChip(server).Draw(m.Pen, box)
 		m.Drew(cell(m.Master, trace.Memory, vocab.Server.Key(m.Trace().Node(server.Node).Name)), box)
 	}
+}
+
+// drawTables names the tables that logs tell a master to have. They do not tell what a report carried.
+func (m *master) drawTables(top float32, tables []string) {
+	m.label(top, "tables that its log names", "tables")
+	l := chipLine{}
+	for _, name := range tables {
+		l.chips, l.each = append(l.chips, piece.Filled(paint.Clip(name, 14))), append(l.each, cell(m.Master, trace.Memory, vocab.Table.Key(name)))
+	}
+	m.drawLines(draw.Box(m.columns.Min.X+4, top, m.columns.Dx()-4, piece.ChipHigh), l)
 }
 
 func (m *master) drawReported(top float32) {
@@ -163,8 +176,6 @@ func (m *master) drawReported(top float32) {
 			}
 		case !m.MapsLeaders && t.Reported != query.NoVersion:
 			chip = piece.Filled(t.Reported.String())
-		case m.ReplicaMap.Logged: // logs do not tell what a report carried
-			chip = piece.Chip{Text: "not logged", Ink: draw.Muted}
 		}
 		box := m.column(i, len(m.shown), top)
 		chip.Draw(m.Pen, box)
@@ -186,6 +197,9 @@ func (m *master) serverChip(server query.Server) (chip piece.Chip) {
 	case opinion != query.PresumedAlive:
 		chip = piece.Dashed(name+map[bool]string{true: ": not heard of", false: ": not known"}[m.ReplicaMap.Logged], draw.Hair, draw.Muted)
 		chip.Short = name + "?"
+	case m.ReplicaMap.Logged:
+		chip = piece.Filled(name + " has registered")
+		chip.Short = name
 	case started && process == trace.Crashed:
 		chip = piece.Outlined("✗ "+name+" is alive", draw.Alarm, draw.AlarmGlyph)
 		chip.Short = "✗ " + name
