@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
 func topicName(t query.Topic) string {
@@ -31,7 +32,7 @@ func (d *Diagram) beliefs() (all []query.Belief, title, nothing string) {
 	return all, title, nothing
 }
 
-// held returns what is believed, as it is written.
+// held returns what is believed, as it is read aloud.
 func held(b query.Belief) []string {
 	if b.Topic == query.TheLeader && len(b.Held) == 1 && b.Term > 0 {
 		return []string{b.Held[0] + ", term " + number(b.Term)}
@@ -93,49 +94,26 @@ func (d *Diagram) drawBeliefs(area draw.Rect) {
 	}
 	for i, b := range all {
 		each := min(78, body.Dy()/float32(len(all)-i))
-		if each += above; min(each, body.Dy()) < paint.ChipHeight+gap+above {
+		if each += above; min(each, body.Dy()) < piece.ChipHigh+gap+above {
 			return
 		}
 		d.pen.List.Rect(draw.Box(body.Min.X, body.Min.Y, body.Dx(), 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
 		row := draw.Box(body.Min.X+names, body.Min.Y+gap+above, body.Dx()-names, min(each, body.Dy())-gap-above)
-		topic := draw.Box(body.Min.X, row.Min.Y, names-gap, paint.ChipHeight)
+		topic := draw.Box(body.Min.X, row.Min.Y, names-gap, piece.ChipHigh)
 		if names == 0 {
 			topic = draw.Box(body.Min.X, body.Min.Y+gap/2, body.Dx(), above)
 		}
 		d.pen.Write(topic, paint.Small(draw.Muted), topicName(b.Topic))
-		d.chips(b, row)
-		bottom := row.Min.Y + paint.ChipHeight
-		if words := d.correction(b); words != "" {
-			bottom = d.pen.Paragraph(draw.Rect{Min: draw.Point{X: row.Min.X, Y: bottom + 2}, Max: row.Max}, paint.Strong(draw.AlarmGlyph), words)
+		chips := piece.Belief(b)
+		if piece.FlowHigh(row.Dx(), "", chips) > row.Dy()+4 { // what is wrong or missing must not be left out
+			right := map[bool]int{true: 1}
+			slices.SortStableFunc(chips, func(a, b piece.Chip) int { return right[a.Ink == draw.Text] - right[b.Ink == draw.Text] })
 		}
+		_, bottom := piece.Flow(d.pen, row, "", chips)
 		if d.probed(row) {
 			d.found = d.beliefText(b)
 		}
-		body.Min.Y = bottom + gap
-	}
-}
-
-// chips draws a line of what is believed, the wrong first where not all have room.
-func (d *Diagram) chips(b query.Belief, row draw.Rect) {
-	x, shown := row.Min.X, held(b)
-	if len(shown) == 0 {
-		d.pen.Write(draw.Box(x, row.Min.Y, row.Dx(), paint.ChipHeight), paint.Strong(draw.Text), "none")
-	}
-	if len(shown) > 3 {
-		shown = slices.Concat(b.Wrong, slices.DeleteFunc(slices.Clone(shown), func(name string) bool { return slices.Contains(b.Wrong, name) }))
-	}
-	for i, name := range shown {
-		words := []paint.Word{paint.Say(draw.SansSemi, draw.Text, paint.Clip(name, 18))}
-		wrong := slices.Contains(b.Wrong, name) || b.Topic == query.TheLeader && len(b.Wrong) > 0
-		if wrong {
-			words = slices.Insert(words, 0, paint.Word{Glyph: paint.CrossGlyph, Gap: paint.TagGap})
-		}
-		if span := paint.ChipWidth(words); x+span > row.Max.X || i < len(shown)-1 && x+span > row.Max.X-32 {
-			d.pen.Write(draw.Box(x, row.Min.Y, row.Max.X-x, paint.ChipHeight), paint.Small(draw.Muted), "+"+number(len(shown)-i))
-			return
-		}
-		d.pen.Chip(x, row.Min.Y, words, wrong)
-		x += paint.ChipWidth(words) + gap
+		body.Min.Y = bottom + 2
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
 // logs is the logs of a group's members, from one index on.
@@ -73,7 +74,7 @@ func (l *logs) nothing() string {
 }
 
 const (
-	logHead, logFoot = 36, 2 * smallLine
+	logHead, logFoot = 36, smallLine
 	logGutter        = 24
 	matchRoom        = 11 // behind a column
 )
@@ -83,16 +84,19 @@ func (d *Diagram) drawLogs(area draw.Rect) (bottom float32) {
 	if area.Dy() < 280 {
 		room += paint.LineHeight
 	}
-	l := d.readLogs(max(2, int(room/22)))
+	l := d.readLogs(max(2, int((room-smallLine)/22))) // a dropped entry may need a row too
 	body := d.title(area, l.title)
 	rows := l.to + 1 - min(l.from, l.to+1)
 	if l.from > 1 {
 		rows++
 	}
+	if slices.ContainsFunc(l.logs, l.showsTruncation) {
+		rows++
+	}
 	pitch := float32(int(min(30, room/float32(max(1, rows)))))
 	gutter := max(logGutter, paint.Measure(paint.Code(draw.Muted), number(l.to))+gap)
 	shown := min(len(l.hosts), int((body.Dx()-gutter)/34))
-	wide := min(200, float32(int((body.Dx()-gutter)/float32(max(1, shown)))))
+	wide := min(220, float32(int((body.Dx()-gutter)/float32(max(1, shown)))))
 	top := body.Min.Y + logHead
 	for i := range shown {
 		column := draw.Box(body.Min.X+gutter+float32(i)*wide, body.Min.Y, wide-matchRoom, logHead)
@@ -110,9 +114,6 @@ func (d *Diagram) drawLogs(area draw.Rect) (bottom float32) {
 		d.pen.Write(draw.Box(body.Min.X, top+l.row(index)*pitch, gutter, pitch-3), paint.Code(draw.Muted), number(index))
 	}
 	body.Min.Y = top + float32(rows)*pitch + smallLine + 2
-	if slices.ContainsFunc(l.logs, l.showsTruncation) {
-		body.Min.Y += smallLine
-	}
 	return d.drawTallies(body, l.group)
 }
 
@@ -164,10 +165,10 @@ func (l *logs) column(i int, first draw.Rect, pitch float32) {
 		case len(entries) > 0 && entries[0].Index == index:
 			e := entries[0]
 			entries = entries[1:]
-			l.entry(e, box, l.Disk(n).Pending(index))
+			piece.DetailedEntry(l.pen, box, e, l.Disk(n).Pending(index))
 			conflicts := exists && committed.Term != e.Term
 			if conflicts {
-				l.pen.Mark(legend.Conflict, box, 0)
+				l.pen.Mark(legend.Conflict, paint.Inset(box, -1), 0)
 			}
 			if l.changed(e.Source) || l.Since != trace.NoEvent && e.Committed && index > before.Commit {
 				l.markChanged(box)
@@ -176,19 +177,20 @@ func (l *logs) column(i int, first draw.Rect, pitch float32) {
 				l.found = l.name(n) + " has " + entryText(e) + map[bool]string{true: ". Another entry is committed at this index"}[conflicts] + "."
 			}
 		case index <= log.Last:
-			l.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Raise)})
-			l.pen.Write(paint.Inset(box, 4), paint.Centred(paint.Small(draw.Muted)), map[bool]string{true: "compacted", false: "not in the trace"}[index <= log.Compacted])
+			piece.Unseen(l.pen, box, map[bool]string{true: "compacted", false: "not in the trace"}[index <= log.Compacted])
 		case exists:
-			l.pen.Mark(legend.EntryMissing, box, 0)
-			l.pen.Write(draw.Rect{Min: box.Min.Add(20, 0), Max: box.Max.Add(-3, 0)}, paint.Small(draw.AlarmGlyph), "lacks "+committed.Name, committed.Name)
+			role, _, _ := l.Role(n, l.group)
+			piece.Lack(l.pen, box, committed, role == trace.Leader) // every follower lacks each entry for a moment
 			if l.probed(box) {
 				l.found = l.name(n) + " lacks " + entryText(committed) + " elsewhere."
 			}
 		}
 	}
 	if l.showsTruncation(log) {
-		box := boxAt(l.row(log.Truncated.From))
-		l.pen.Mark(legend.Truncated, draw.Box(box.Min.X, box.Min.Y-4, box.Dx(), 5), 0)
+		box := boxAt(l.row(l.to + 1)) // another entry has taken its place
+		if piece.Dropped(l.pen, box, log.TruncatedEntry()); l.probed(box) {
+			l.found = l.name(n) + " dropped its entry " + truncationText(log.Truncated) + "."
+		}
 	}
 	if match, ok := l.match(n); ok && match > 0 {
 		box := boxAt(0)
@@ -212,41 +214,10 @@ func (l *logs) showsTruncation(log query.Log) bool {
 // earlier draws the row that stands for the entries before the first one shown.
 func (l *logs) earlier(log query.Log, box draw.Rect) {
 	last := min(log.Last, l.from-1)
-	words := "1–" + number(last)
-	l.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Raise)})
-	if log.Compacted > 0 {
-		compacted := "1–" + number(min(log.Compacted, last))
-		l.pen.Write(paint.Inset(box, 3), paint.Centred(paint.Small(draw.Text)), compacted+" compacted", "compacted", words)
-		return
-	}
-	l.pen.Write(paint.Inset(box, 3), paint.Centred(paint.Small(draw.Muted)), "entries "+words, words)
-}
-
-func (l *logs) entry(e query.Entry, box draw.Rect, unsynced bool) {
-	term, mark, ink := uint32(e.Term), legend.Uncommitted, draw.Text
-	if e.Committed {
-		mark, ink = legend.Committed, draw.TermInk(term)
-	}
-	if e.Applied {
-		mark = legend.Applied
-	}
-	if unsynced {
-		mark, ink = legend.Unsynced, draw.Text
-	}
-	l.pen.Mark(mark, box, draw.Term(term))
-	inside := draw.Rect{Min: box.Min.Add(4, 0), Max: box.Max.Add(-3, 0)}
-	if e.Applied && box.Dx() >= 34 {
-		inside.Max.X -= 11
-		l.pen.Write(draw.Box(inside.Max.X, box.Min.Y, 13, box.Dy()), paint.Small(ink), "✓")
-	}
-	// The name matters more than the term, which the colour tells too.
-	label, style := paint.TermTag(term).Text, draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeSmall, Color: draw.Solid(ink)}
-	if need := paint.Measure(paint.Code(ink), label) + 4; e.Name == "" || inside.Dx() < 56 || need+paint.Measure(style, e.Name) <= inside.Dx() {
-		l.pen.Write(inside, paint.Code(ink), label)
-		inside.Min.X += need
-	}
-	if inside.Dx() >= 28 {
-		l.pen.Write(inside, style, e.Name)
+	if words := "1–" + number(last); log.Compacted > 0 {
+		piece.Unseen(l.pen, box, "1–"+number(min(log.Compacted, last))+" compacted", "compacted", words)
+	} else {
+		piece.Unseen(l.pen, box, words)
 	}
 }
 
@@ -257,10 +228,6 @@ func (l *logs) foot(i int, box draw.Rect) {
 		l.pen.Write(box, paint.Small(draw.Muted), commit+" · match "+number(match), "match "+number(match), number(match))
 	} else {
 		l.pen.Write(box, paint.Small(draw.Muted), commit, "")
-	}
-	if l.showsTruncation(log) {
-		dropped := truncationText(log.Truncated)
-		l.pen.Write(draw.Box(box.Min.X, box.Max.Y, box.Dx(), smallLine), paint.Small(draw.AlarmGlyph), "dropped its "+dropped, "dropped "+number(log.Truncated.From))
 	}
 }
 

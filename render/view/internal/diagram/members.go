@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
 func (d *Diagram) membership() (m query.Membership, g trace.GroupID, title string) {
@@ -60,7 +61,7 @@ func (d *Diagram) drawMembers(area draw.Rect) (bottom float32) {
 		for i, member := range m.Members[:columns] {
 			high := min(28, pitch-4)
 			box := draw.Box(body.Min.X+names+float32(i)*wide, paint.Round(top+(pitch-high)/2), wide-gap, high)
-			if d.standingBox(v.Standings[i], member, box); v.Standings[i] != query.Unlisted && d.changed(v.Sources[i]) {
+			if d.drawStanding(v.Standings[i], member, box); v.Standings[i] != query.Unlisted && d.changed(v.Sources[i]) {
 				d.markChanged(box)
 			}
 			if d.probed(box) {
@@ -106,24 +107,13 @@ func (d *Diagram) viewName(v query.View, box draw.Rect) {
 	}
 }
 
-func (d *Diagram) standingBox(s query.Standing, member vocab.Identity, box draw.Rect) {
-	style, ink, words := draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}, draw.Text, []string{"–"}
-	switch s {
-	case query.Unlisted:
-		style, ink = draw.Style{}, draw.Muted
-	case query.UUIDMissing:
-		style.Stroke, style.Dash, ink, words = draw.Solid(draw.Alarm), paint.Dashed, draw.AlarmGlyph, []string{"uuid missing", "uuid ?", "?"}
-	case query.UUIDKnown:
-		words = []string{cmp.Or(member.UUID, "uuid known"), cmp.Or(query.ShortID(member.UUID), "uuid"), "✓"}
-	case query.Voter:
-		style, ink, words = draw.Style{Fill: draw.Solid(draw.Muted)}, draw.Background, []string{"voter", "V"}
-	case query.NonVoter:
-		words = []string{"non-voter", "no vote", "N"}
-	case query.Removed:
-		style.Stroke, style.Dash, ink, words = draw.Solid(draw.Hair), paint.Dashed, draw.Muted, []string{"removed", "out", "×"}
+func (d *Diagram) drawStanding(s query.Standing, member vocab.Identity, box draw.Rect) {
+	chip, listed := piece.Member(d.MemberNames([]vocab.Member{member.Member})[0], s)
+	if !listed {
+		chip = piece.Chip{Text: "–", Ink: draw.Muted}
 	}
-	d.pen.List.Rect(box, 4, style)
-	d.pen.Write(draw.Rect{Min: box.Min.Add(2, 0), Max: box.Max.Add(-2, 0)}, paint.Centred(paint.Strong(ink)), words...)
+	_, chip.Short, _ = strings.Cut(chip.Text, ": ") // the column has the name
+	chip.Draw(d.pen, box)
 }
 
 func (d *Diagram) standingText(s query.Standing, member vocab.Identity) string {

@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
 const noRing = "This is not a Cassandra ring."
@@ -50,7 +51,11 @@ func (d *Diagram) drawAcceptors(r query.Ring, area draw.Rect) {
 		d.pen.List.Rect(draw.Box(line.Min.X, line.Min.Y, line.Dx(), 1), 0, draw.Style{Fill: draw.Solid(draw.Rule)})
 		d.pen.Write(draw.Box(line.Min.X, line.Min.Y, names-2, pitch), paint.Strong(draw.Text), d.name(n.Node), shortName(d.name(n.Node)))
 		for i, cell := range paxosCells(n) {
-			d.drawPaxosCell(cell, draw.Box(lefts[i], paint.Round(paint.Centre(line).Y-paint.LineHeight/2), lefts[i+1]-lefts[i]-2, paint.LineHeight))
+			high := min(pitch-1, piece.ChipHigh)
+			box := draw.Box(lefts[i], paint.Round(paint.Centre(line).Y-high/2), lefts[i+1]-lefts[i]-2, high)
+			if piece.PaxosCell(d.pen, box, cell); d.changed(cell.Source) {
+				d.pen.Changed(box.Min.Add(-1.5, -1.5))
+			}
 		}
 		if d.probed(line) {
 			d.found = d.ringNodeText(r, n)
@@ -58,35 +63,11 @@ func (d *Diagram) drawAcceptors(r query.Ring, area draw.Rect) {
 	}
 }
 
-func (d *Diagram) drawPaxosCell(c query.PaxosCell, box draw.Rect) {
-	if c.Source == trace.NoEvent {
-		d.pen.Write(box, paint.Small(draw.Muted), "–")
-		return
-	}
-	text := box
-	if c.Ballot != 0 {
-		tag := paint.NumberTag(c.Ballot, 0)
-		d.pen.Tag(box.Min.X, box.Min.Y, tag)
-		text.Min.X += tag.Width() + 4
-	}
-	switch {
-	case c.Value == vocab.NoChange:
-		d.pen.Write(text, paint.Small(draw.Muted), c.Value, "no-op", "")
-	case c.Ballot == 0: // "node4's proposal"
-		d.pen.Write(text, paint.Small(draw.Text), c.Value, strings.Fields(c.Value + " ?")[0])
-	default:
-		d.pen.Write(text, paint.Small(draw.Text), c.Value)
-	}
-	if d.changed(c.Source) {
-		d.pen.Changed(box.Min.Add(-1.5, -1.5))
-	}
-}
-
 // drawQuorumLines writes a line for each quorum and one on what they share, and returns where they end.
 func (d *Diagram) drawQuorumLines(r query.Ring, area draw.Rect) float32 {
 	line := draw.Box(area.Min.X, area.Min.Y, area.Dx(), paint.LineHeight)
-	for i, q := range r.Quorums {
-		d.pen.List.Rect(draw.Box(line.Min.X+1, line.Min.Y+3, 22, 12), 6, quorumStyle(q, i))
+	for _, q := range r.Quorums {
+		d.pen.List.Rect(draw.Box(line.Min.X+1, line.Min.Y+3, 22, 12), 6, piece.QuorumStyle(q))
 		d.pen.Write(draw.Rect{Min: line.Min.Add(30, 0), Max: line.Max}, paint.Strong(draw.Text), d.quorumText(q)...)
 		line = draw.Box(line.Min.X, line.Max.Y, line.Dx(), paint.LineHeight)
 	}

@@ -11,6 +11,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
 const (
@@ -95,8 +96,7 @@ func (d *Diagram) drawCircle(r query.Ring, box draw.Rect) {
 			}
 		}
 		if points != nil {
-			d.pen.Marks.Add(legend.Quorum)
-			list.Polygon(quorumStyle(q, i), paint.Outline(points, c.disc+outlineGap*float32(len(r.Quorums)-i))...)
+			piece.Quorum(d.pen, q, points, c.disc+outlineGap*float32(len(r.Quorums)-i))
 		}
 	}
 	list.Circle(c.centre, c.radius, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1})
@@ -182,17 +182,4 @@ func shortName(name string) string {
 		return name[len(stem):]
 	}
 	return string([]rune(name)[:min(2, len([]rune(name)))])
-}
-
-// quorumStyle is dashed until a quorum is reached. Two ballots without numbers are told apart by their order.
-func quorumStyle(q query.Quorum, order int) draw.Style {
-	colour := draw.Term(q.Ballot)
-	if q.Ballot == 0 {
-		colour = draw.Term(uint32(order + 1))
-	}
-	style := draw.Style{Fill: draw.Fade(colour, 0.16), Stroke: draw.Solid(colour), Width: 2.5}
-	if !q.Reached() {
-		style.Dash = draw.Dash{On: 6, Off: 4}
-	}
-	return style
 }

@@ -32,7 +32,6 @@ const (
 	Tablets
 	Report
 	Message
-	Arrived
 	Unread
 	Retry
 	FaultyLink
@@ -52,7 +51,6 @@ const (
 	Committed
 	Uncommitted
 	Unsynced
-	EntryMissing
 	Conflict
 	Match
 	Truncated
@@ -106,7 +104,6 @@ func (m Mark) Entry() Entry {
 		Tablets:        {"Small hexagon or ring", "a tablet's replica that leads or follows"},
 		Report:         {"Parallelogram", "a tablet server's report, with the number of tablets in it"},
 		Message:        {"Shape on a line", "a message; an answer is hollow"},
-		Arrived:        {"Dashed arrow", "a message that has already arrived"},
 		Unread:         {"Stack", "messages that have arrived and are not read yet"},
 		Retry:          {"Loop", "a task that a master cannot send"},
 		FaultyLink:     {"Cross on a link", "the link is cut, slow or loses messages"},
@@ -122,12 +119,11 @@ func (m Mark) Entry() Entry {
 		LeftOver:        {"Struck square", "deleted, still there"},
 		Applied:         {"Entry with a tick", "applied"},
 		Committed:       {"Filled entry", "committed"},
-		Uncommitted:     {"Dashed entry", "uncommitted"},
+		Uncommitted:     {"Dashed entry", "not committed"},
 		Unsynced:        {"Hatched entry", "not yet on disk"},
-		EntryMissing:    {"Entry with a cross", "missing"},
 		Conflict:        {"Entry with a double outline", "conflicts"},
 		Match:           {"Triangle", "match index"},
-		Truncated:       {"Line in a log", "dropped"},
+		Truncated:       {"Struck entry", "dropped"},
 		Value:           {"Filled box", "a node's value"},
 		WaitingValue:    {"Dashed box", "received, not yet in effect"},
 		OutdatedValue:   {"Value with a double outline", "outdated"},

@@ -44,9 +44,6 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 	case legend.Uncommitted, legend.WaitingValue:
 		p.List.Rect(Inset(box, 1), 4, draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: 3.5, Dash: Dashed})
 		p.List.Rect(Inset(box, 1), 4, draw.Style{Stroke: draw.Solid(color), Width: 2, Dash: Dashed})
-	case legend.EntryMissing:
-		p.List.Rect(Inset(box, 0.75), 4, line(draw.Alarm, Dashed))
-		p.Cross(draw.Point{X: box.Min.X + min(11, box.Dx()/2), Y: at.Y}, 3.5, 2, draw.AlarmGlyph)
 	case legend.Match:
 		p.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, at.Add(-4, 0), at.Add(3, -5), at.Add(3, 5))
 	case legend.Truncated:

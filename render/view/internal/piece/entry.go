@@ -31,6 +31,36 @@ func dividerRoom(e query.Entry) float32 {
 
 // Entry draws an entry in the colour of its term: filled once it is committed, hatched while it is not on disk.
 func Entry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
+	entryWords(p, box, e, entryFrame(p, box, e, unsynced))
+}
+
+// DetailedEntry is Entry for a table whose rows are numbered. It has a tick at its end once it is applied, and before that its term.
+// What is told elsewhere gives way to the name: first the term, which the colour tells too, then the index.
+func DetailedEntry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
+	const tick, leastNamed = 11, 44
+	ink, term := entryFrame(p, box, e, unsynced), paint.TermTag(uint32(e.Term)).Text
+	if e.Applied && box.Dx() >= 34 {
+		box.Max.X -= tick
+		p.Marks.Add(legend.Applied)
+		p.Write(draw.Box(box.Max.X-3, box.Min.Y, tick+2, box.Dy()), paint.Small(ink), "✓")
+	}
+	span, spare := paint.Ceil(paint.Measure(paint.Code(ink), term)), box.Dx()-EntryWidth(e)
+	switch inside := paint.Inset(box, 3); {
+	case spare >= span:
+		box.Max.X -= span + 4
+		p.Write(draw.Box(box.Max.X-2, box.Min.Y, span, box.Dy()), paint.Code(ink), term)
+		entryWords(p, box, e, ink)
+	case spare >= -3: // of its padding
+		entryWords(p, box, e, ink)
+	case e.Name != "" && box.Dx() >= leastNamed:
+		p.Write(inside, paint.Centred(paint.Strong(ink)), e.Name)
+	default:
+		p.Write(inside, paint.Centred(paint.Code(ink)), term)
+	}
+}
+
+// entryFrame draws an entry without its words, and returns their colour.
+func entryFrame(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) draw.Token {
 	term, mark, ink := uint32(e.Term), legend.Uncommitted, draw.Text
 	if unsynced {
 		mark = legend.Unsynced
@@ -40,7 +70,7 @@ func Entry(p *paint.Pen, box draw.Rect, e query.Entry, unsynced bool) {
 		p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
 	}
 	p.Mark(mark, box, draw.Term(term))
-	entryWords(p, box, e, ink)
+	return ink
 }
 
 func entryWords(p *paint.Pen, box draw.Rect, e query.Entry, ink draw.Token) {

@@ -54,6 +54,15 @@ func (c Chip) Draw(p *paint.Pen, box draw.Rect) {
 // Flow writes a heading and chips behind it, on as many lines as the area has, and counts those without room. It returns the boxes
 // of the chips that it drew, and where they end.
 func Flow(p *paint.Pen, area draw.Rect, heading string, chips []Chip) (boxes []draw.Rect, bottom float32) {
+	boxes, bottom = Wrap(p, area, heading, len(chips), func(i int) float32 { return chips[i].Width() })
+	for i, box := range boxes {
+		chips[i].Draw(p, box)
+	}
+	return boxes, bottom
+}
+
+// Wrap is Flow for any n things as high as a chip. It leaves it to the caller to draw them into their boxes.
+func Wrap(p *paint.Pen, area draw.Rect, heading string, n int, width func(i int) float32) (boxes []draw.Rect, bottom float32) {
 	if area.Dy() < ChipHigh {
 		return nil, area.Min.Y
 	}
@@ -62,18 +71,17 @@ func Flow(p *paint.Pen, area draw.Rect, heading string, chips []Chip) (boxes []d
 		at.X += p.WriteAndTake(draw.Box(at.X, at.Y, area.Dx(), ChipHigh), paint.Small(draw.Muted), heading) + 8
 	}
 	const counter = 28 // the room for how many are left out
-	for i, c := range chips {
-		span, lastLine := min(area.Dx(), c.Width()), at.Y+2*ChipHigh+3 > area.Max.Y
+	for i := range n {
+		span, lastLine := min(area.Dx(), width(i)), at.Y+2*ChipHigh+3 > area.Max.Y
 		if at.X+span > area.Max.X && !lastLine {
 			at = draw.Point{X: area.Min.X, Y: at.Y + ChipHigh + 3}
 			lastLine = at.Y+2*ChipHigh+3 > area.Max.Y
 		}
-		if left := area.Max.X - at.X - span; lastLine && (left < 0 || i+1 < len(chips) && left < counter) {
-			p.WriteAndTake(draw.Box(at.X, at.Y, counter, ChipHigh), paint.Small(draw.Muted), "+"+strconv.Itoa(len(chips)-i))
+		if left := area.Max.X - at.X - span; lastLine && (left < 0 || i+1 < n && left < counter) {
+			p.WriteAndTake(draw.Box(at.X, at.Y, counter, ChipHigh), paint.Small(draw.Muted), "+"+strconv.Itoa(n-i))
 			break
 		}
 		boxes = append(boxes, draw.Box(at.X, at.Y, span, ChipHigh))
-		c.Draw(p, boxes[i])
 		at.X += span + 5
 	}
 	return boxes, at.Y + ChipHigh + 4
