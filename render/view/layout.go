@@ -242,6 +242,9 @@ func (l *Layout) ring(masters []Place) {
 	}
 }
 
+// clientOnPhone is how far from the left edge a single client stands on a phone.
+const clientOnPhone = 92
+
 // stack places the clients at the left, a single one at the height of the first master.
 func (l *Layout) stack(clients, masters []Place) {
 	l.high = pillHeight
@@ -252,7 +255,7 @@ func (l *Layout) stack(clients, masters []Place) {
 			clients[i].At = draw.Point{X: paint.Edge + (float32(i)+0.5)*pitch, Y: l.floor - 27}
 		}
 		if len(clients) == 1 {
-			clients[0].At.X = 92
+			clients[0].At.X = clientOnPhone
 		}
 		return
 	}

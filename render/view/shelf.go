@@ -15,7 +15,11 @@ import (
 
 // shelves draws the memory and the disk row. A log tells at most of the tables in memory: that it names none does not mean
 // that there is none.
-func (n *node) shelves(p *paint.Pen, memoryTop, diskTop float32) {
+func (n *node) shelves(p *paint.Pen) {
+	memoryTop, diskTop, ok := n.scene.layout.shelfRows(n.place)
+	if !ok {
+		return
+	}
 	if n.scene.model.Wall {
 		if kudu.Tables(n.scene.trace, n.state) != nil {
 			n.row(p, memoryTop, n.memoryWords(), true)
@@ -42,6 +46,17 @@ func (n *node) shelves(p *paint.Pen, memoryTop, diskTop float32) {
 	}
 	n.row(p, memoryTop, n.memoryWords(), true)
 	n.row(p, diskTop, disk, false)
+}
+
+// shelfRows returns the upper edges of a master's two rows, false if it has none.
+func (l *Layout) shelfRows(p Place) (memory, disk float32, ok bool) {
+	switch p.Words {
+	case Below:
+		return p.At.Y + belowMemory, p.At.Y + belowDisk, !l.Phone
+	case Above:
+		return p.At.Y + aboveMemory, p.At.Y + aboveDisk, !l.Phone
+	}
+	return p.At.Y + aboveMemory - rowLift, p.At.Y + aboveDisk - rowLift, p.Words == InRow
 }
 
 // plainShelves draws the cell that changed last on each shelf, of a system whose cells have no known meaning.

@@ -101,7 +101,7 @@ func (d *Diagram) drawLogs(area draw.Rect) (bottom float32) {
 	for i := range shown {
 		column := draw.Box(body.Min.X+gutter+float32(i)*wide, body.Min.Y, wide-matchRoom, logHead)
 		l.head(l.hosts[i], column)
-		if l.logs[i].Known {
+		if l.logs[i].Known && l.nothing() == "" {
 			l.column(i, draw.Box(column.Min.X, top, column.Dx(), pitch-3), pitch)
 			l.foot(i, draw.Box(column.Min.X, top+float32(rows)*pitch, wide-2, smallLine))
 		}

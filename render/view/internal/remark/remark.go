@@ -1,4 +1,4 @@
-// Package remark sets what stands at a node in the Learn picture, as far as the node's room goes.
+// Package remark sets what stands at a node, as far as the node's room goes.
 package remark
 
 import (
@@ -9,7 +9,7 @@ import (
 	"tabletop/render/view/internal/piece"
 )
 
-// Remark is a piece of what stands at a node in the Learn picture: a bubble, a chip or plain words.
+// Remark is a piece of what stands at a node: a bubble, a chip, plain words or a figure.
 type Remark struct {
 	Bubble      string
 	Value       string // of Paxos
@@ -18,10 +18,20 @@ type Remark struct {
 	Shorter     []string // wordings for the last of the words, where that has no room
 	Meter       bool     // a bar behind the words shows Done, from 0 to 1
 	Done        float32
+	Backed      bool // lines end before the words
+	Figure      *Figure
+}
+
+// Figure is something other than words, which draws itself.
+type Figure struct {
+	Size draw.Point
+	Draw func(box draw.Rect)
 }
 
 func (r Remark) size() draw.Point {
 	switch {
+	case r.Figure != nil:
+		return r.Figure.Size
 	case r.Bubble != "":
 		return draw.Point{X: paint.BubbleWidth(r.Bubble), Y: paint.BubbleHeight}
 	case r.Value != "":
@@ -60,29 +70,41 @@ func Plain(font draw.Font, color draw.Token, text string) Remark {
 	return Remark{Words: []paint.Word{paint.Say(font, color, text)}}
 }
 
-// Set flows remarks into an area, centred in its height. The first matter most: those without room are left out, and returned.
-func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []Remark) {
-	type line struct {
-		remarks []Remark
-		size    draw.Point
-	}
+type line struct {
+	remarks []Remark
+	size    draw.Point
+}
+
+// flow is remarks broken into lines.
+type flow struct {
+	lines []line
+	high  float32 // with a gap below the last line
+	rest  []Remark
+	loss  float32
+}
+
+func flowInto(area draw.Rect, all []Remark) flow {
+	const leftOut = 1000 // weighs more than any shortening
 	var lines []line
-	high := float32(0)
-	for _, whole := range all {
+	var rest []Remark
+	var high, loss float32
+	for i, whole := range all {
 		r := whole
 		r.Words = slices.Clone(r.Words)
 		if r.Bubble != "" && (r.size().X > area.Dx() || area.Dy() < paint.BubbleHeight) {
 			r = Plain(draw.SansSemi, draw.Text, paint.Quoted(r.Bubble))
+			r.Backed = whole.Backed
 		}
 		if r.Bubble == "" && !r.Chip {
 			r = r.within(area.Dx())
 			r.Words = paint.Fitting(r.Words, area.Dx())
 		}
 		size, last := r.size(), len(lines)-1
+		loss += whole.size().X - size.X
 		switch {
-		case size.X == 0:
-		case size.X > area.Dx():
-			rest = append(rest, whole)
+		case whole.size().X == 0:
+		case size.X == 0 || size.X > area.Dx():
+			rest, loss = append(rest, whole), loss+leftOut*float32(len(all)-i)
 		case last >= 0 && lines[last].size.X+paint.WordGap+size.X <= area.Dx() && high+max(0, size.Y-lines[last].size.Y) <= area.Dy()+2:
 			l := &lines[last]
 			high += max(0, size.Y-l.size.Y)
@@ -90,14 +112,30 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []R
 		case high+size.Y <= area.Dy()+2:
 			lines, high = append(lines, line{[]Remark{r}, size}), high+size.Y+2
 		default:
-			rest = append(rest, whole)
+			rest, loss = append(rest, whole), loss+leftOut*float32(len(all)-i)
 		}
 	}
-	y := area.Min.Y + max(0, area.Dy()-high+2)/2
-	for _, l := range lines {
-		x := area.Min.X + (area.Dx()-l.size.X)*float32(align)/2
+	return flow{lines, high, rest, loss}
+}
+
+// Loss tells how much of some remarks an area would shorten or leave out, 0 for nothing.
+func Loss(area draw.Rect, all []Remark) float32 { return flowInto(area, all).loss }
+
+// Set flows remarks into an area, centred in its height. The first matter most: those without room are left out, and returned.
+func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []Remark) {
+	return SetNear(p, area, draw.Point{X: area.Min.X + area.Dx()*float32(align)/2, Y: paint.Centre(area).Y}, all)
+}
+
+// SetNear is Set with the remarks as near to a point as the area lets them be.
+func SetNear(p *paint.Pen, area draw.Rect, at draw.Point, all []Remark) (rest []Remark) {
+	f := flowInto(area, all)
+	y := max(area.Min.Y, min(at.Y-(f.high-2)/2, area.Max.Y-f.high+2))
+	for _, l := range f.lines {
+		x := max(area.Min.X, min(at.X-l.size.X/2, area.Max.X-l.size.X))
 		for _, r := range l.remarks {
 			switch left, top := paint.Round(x), paint.Round(y+(l.size.Y-r.size().Y)/2); {
+			case r.Figure != nil:
+				r.Figure.Draw(draw.Box(left, top, r.size().X, r.size().Y))
 			case r.Bubble != "":
 				p.Bubble(left, top, r.Bubble)
 			case r.Value != "":
@@ -105,6 +143,8 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []R
 				p.Take(draw.Box(left, top, r.size().X, r.size().Y))
 			case r.Chip:
 				p.Chip(left, top, r.Words, r.Alarm)
+			case r.Backed:
+				p.Label(left, top, r.Words)
 			default:
 				if p.Line(left, top, r.Words); r.Meter {
 					drawMeter(p, left+r.size().X, top, r.Done)
@@ -115,5 +155,5 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []R
 		}
 		y += l.size.Y + 2
 	}
-	return rest
+	return f.rest
 }

@@ -1,0 +1,64 @@
+package view_test
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/draw/drawtest"
+	"tabletop/render/view"
+)
+
+// troubled is masters of which A is a paused stale leader, and all but the new leader B have unread messages.
+func troubled(masters, servers int) (*trace.Trace, []string) {
+	f := newFixture(masters, 1)
+	for i := range servers {
+		f.AddNode(trace.Node{ID: fmt.Sprint("ts-", i+1), Kind: trace.TabletServer})
+	}
+	ids := []string{"A", "B", "C", "D", "E"}[:masters]
+	f.start(ids...)
+	f.lead(1000, "A", 1, "1", ids[1:]...)
+	f.process(2000, trace.Pause, "A")
+	f.lead(3000, "B", 2, "2", ids[2:]...)
+	behind := append([]string{"A"}, ids[2:]...)
+	for i := range trace.Time(6) {
+		for _, to := range behind {
+			f.arrive(4000+i, f.send(4000+i, trace.Heartbeat, "B", to, "", 2), "B", to)
+		}
+	}
+	f.event(9000, trace.Note, "B", "", "", 0, trace.NoEvent)
+	return f.Trace(), behind
+}
+
+// TestTroubleFindsRoom: in each arrangement with words, a pause and a stale leader are told, and each pile can be clicked.
+func TestTroubleFindsRoom(t *testing.T) {
+	for _, c := range []struct {
+		masters, servers int
+		w, h             float32
+	}{{3, 0, 860, 396}, {3, 0, 604, 376}, {3, 0, 390, 330}, {3, 0, 360, 330}, {3, 3, 860, 396}, {3, 3, 604, 376}, {3, 3, 390, 390},
+		{4, 0, 860, 396}, {5, 0, 860, 396}, {5, 0, 1500, 756}, {5, 3, 860, 396}} {
+		tr, behind := troubled(c.masters, c.servers)
+		size := draw.Point{X: c.w, Y: c.h}
+		m, layout := view.Model{Cursor: tr.Cursor(), At: 9000}, view.NewLayout(size, tr, 0)
+		m.Cursor.SeekTime(m.At)
+		var l draw.List
+		m.Stage(&l, layout)
+		assert.Empty(t, drawtest.Unreadable(&l, size), c)
+		for _, words := range []string{"Paused", "STALE", "I lead term 1.", "I lead term 2."} {
+			assert.Contains(t, written(&l), words, c)
+		}
+		clicked := map[string]bool{}
+		for _, op := range l.Ops {
+			if op.Kind != draw.RectOp || op.Rect.Dy() > 6 {
+				continue
+			}
+			if send := m.QueuedAt(layout, op.Rect.Min); send != trace.NoEvent {
+				clicked[tr.Node(tr.Events[send].Peer).Name] = true
+			}
+		}
+		assert.Len(t, clicked, len(behind), c)
+	}
+}
