@@ -42,8 +42,9 @@ func table() map[string]row {
 		"engine/trace": {0, nil}, "render/draw": {0, nil}, "assets": {0, nil}, "wasm/tune": {0, nil},
 		"engine/trace/vocab": {1, nil}, "engine/trace/query": {2, nil}, "render/view/internal/legend": {0, nil}, "render/view/internal/paint": {1, nil},
 		"render/view/internal/lanes": {3, nil}, "render/view/internal/kudu": {3, nil}, "render/view/internal/cassandra": {3, nil},
-		"render/view/internal/diagram": {4, nil}, "render/view/internal/plan": {2, nil}, "render/view/internal/panel": {3, nil},
-		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {4, nil},
+		"render/view/internal/diagram": {4, nil}, "render/view/internal/plan": {2, nil}, "render/view/internal/panel": {4, nil},
+		"render/view/internal/piece": {3, nil}, "render/view/internal/subject": {3, nil},
+		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {5, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
@@ -52,7 +53,7 @@ func table() map[string]row {
 
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
-		"replay/cassandra": {5, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {5, nil},
+		"replay/cassandra": {5, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {6, nil},
 		"render/draw/glyph": {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.

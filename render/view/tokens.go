@@ -25,10 +25,7 @@ const (
 
 	belowBubble, belowMemory, belowDisk = 52, 88, 114 // tops, from the centre of a bottom node
 	aboveMemory, aboveDisk              = -76, -102   // tops, from the centre of a top node
-	besideNode                          = 20          // words beside a node start this far from its rim
-	stateLine, bubbleLine               = -16, 4      // tops of the words beside a node
-	doorLine, doorBottom                = -72, -56    // the pile of a bottom node, from its centre
-	outerDoor, outerState               = -60, -80    // tops of the words above an outer node on a phone
+	besideNode                          = 20          // how far from a node's rim its words may start
 	sliverWidth, sliverHeight           = 22, 5       // one unread message
 	sliverGap                           = 3
 	sliversMost                         = 5

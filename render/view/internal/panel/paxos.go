@@ -2,14 +2,12 @@ package panel
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
@@ -44,28 +42,13 @@ func (p *Panels) DrawRing() {
 			}
 		}
 		if points != nil {
-			outline := paint.Outline(points, p.Plan.Spots[0].Radius+6+5*float32(i))
-			p.Pen.Marks.Add(legend.Quorum)
-			p.Pen.List.Polygon(quorumStyle(q), outline...)
+			outline := piece.Quorum(p.Pen, q, points, p.Plan.Spots[0].Radius+6+5*float32(i))
 			p.Drew(query.Subject{Kind: query.QuorumsSubject}, p.Pen.Bounds(&p.Pen.List.Ops[len(p.Pen.List.Ops)-1]))
 			for k, from := range outline { // labels keep off it
 				p.Pen.Lines = append(p.Pen.Lines, paint.Segment{From: from, To: outline[(k+1)%len(outline)]})
 			}
 		}
 	}
-}
-
-// quorumStyle has the colour of the value that the quorum accepted, and is dashed until it is reached.
-func quorumStyle(q query.Quorum) draw.Style {
-	color, _ := piece.ValueColors(q.Value)
-	if color == draw.Rule || !slices.Equal(q.Nodes, q.Accepted) {
-		color = draw.Muted
-	}
-	style := draw.Style{Fill: draw.Fade(color, 0.14), Stroke: draw.Solid(color), Width: 2.5}
-	if !q.Reached() {
-		style.Dash = draw.Dash{On: 6, Off: 4}
-	}
-	return style
 }
 
 // Seen returns the cell in which the ring's viewer has its opinion of a node.
@@ -163,24 +146,11 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) float32
 	for i, family := range []vocab.Family{vocab.Promised, vocab.Accepted, vocab.Committed} {
 		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-10, row)
 		p.Drew(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-6, row-4))
-		cell := [...]query.PaxosCell{n.Promised, n.Accepted, n.Committed}[i]
 		p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", "its row"}[i])
 		if line.Min.X += label - 8; i > 0 {
 			p.slots[Slot{Node: s.Node, Kind: AcceptedSlot + SlotKind(i-1)}] = line.Min.Add(22, row/2)
 		}
-		if cell.Source == trace.NoEvent {
-			p.Pen.Write(line, paint.Small(draw.Muted), "–")
-			continue
-		}
-		style := paint.Strong(draw.Text)
-		if cell.Value != "" {
-			chip := draw.Box(line.Min.X, line.Min.Y+1, min(line.Dx(), piece.ValueWidth(cell.Value)), row-2)
-			piece.Value(p.Pen, chip, cell.Value)
-			line.Min.X, style = chip.Max.X+4, paint.Small(draw.Muted)
-		}
-		if number := strconv.Itoa(int(cell.Ballot)); cell.Ballot != 0 && i < 2 {
-			p.Pen.Write(line, style, "ballot "+number, "b"+number, "")
-		}
+		piece.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, {Value: n.Committed.Value, Source: n.Committed.Source}}[i])
 	}
 	return box.Max.Y
 }

@@ -9,7 +9,6 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
@@ -28,12 +27,8 @@ type tileSize struct{ high, text, padding, gap float32 }
 
 var tileSizes = [...]tileSize{{52, 26, 16, 10}, {36, 18, 10, 6}, {24, paint.SizeBubble, 7, 4}}
 
-func (z tileSize) style(ink draw.Token) draw.TextStyle {
-	return draw.TextStyle{Font: draw.SansSemi, Size: z.text, Align: draw.Center, Color: draw.Solid(ink)}
-}
-
-func (z tileSize) width(v query.Value) float32 {
-	return paint.Ceil(paint.Measure(z.style(0), paint.Clip(v.String(), 2*piece.LongestValue)) + 2*z.padding)
+func (z tileSize) width(v held) float32 {
+	return piece.Tile{Value: v.Value, Size: z.text}.Width(z.padding)
 }
 
 // valuesOf returns what a node holds. Where no log is drawn, what waits in it stands behind that.
@@ -136,11 +131,11 @@ func (p *Panels) headColumn(n trace.NodeID, area draw.Rect, values []held) draw.
 func tiles(area draw.Rect, values []held, z tileSize) (boxes []draw.Rect) {
 	at := area.Min
 	for _, v := range values {
-		wide := min(z.width(v.Value), area.Dx())
+		wide := min(z.width(v), area.Dx())
 		if at.X+wide > area.Max.X {
 			at = draw.Point{X: area.Min.X, Y: at.Y + z.high + z.gap}
 		}
-		if at.Y+z.high > area.Max.Y+2 || wide < z.width(v.Value) && z != tileSizes[len(tileSizes)-1] {
+		if at.Y+z.high > area.Max.Y+2 || wide < z.width(v) && z != tileSizes[len(tileSizes)-1] {
 			break
 		}
 		boxes = append(boxes, draw.Box(at.X, at.Y, wide, z.high))
@@ -165,7 +160,7 @@ func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileS
 	}
 	next := draw.Point{X: area.Min.X + 2*z.text, Y: paint.Centre(area).Y}
 	for i, box := range boxes {
-		p.drawTile(box, values[i], z, p.Disk(n).Pending(values[i].index))
+		piece.Tile{Value: values[i].Value, Holding: p.holding(n, values[i]), Size: z.text}.Draw(p.Pen, box)
 		p.Drew(shelf(n, trace.Memory), box)
 		if !values[i].waiting {
 			p.Drew(cell(n, trace.Memory, vocab.Value.Key(values[i].Key)), box)
@@ -186,26 +181,16 @@ func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileS
 	}
 }
 
-// drawTile draws a value. It has no colour, since a colour is a term.
-func (p *Panels) drawTile(box draw.Rect, v held, z tileSize, unsynced bool) {
-	ink := draw.Text
+func (p *Panels) holding(n trace.NodeID, v held) piece.Holding {
 	switch {
-	case unsynced:
-		p.Pen.Mark(legend.Unsynced, box, draw.Muted)
+	case p.Disk(n).Pending(v.index):
+		return piece.Unsynced
 	case v.waiting:
-		p.Pen.Mark(legend.WaitingValue, box, draw.Muted)
+		return piece.Waiting
 	case v.stored:
-		ink = draw.Muted
-		p.Pen.Mark(legend.Value, box, draw.Raise)
+		return piece.OnDisk
 	case p.Plan.Values == plan.ValuesAlone:
-		ink = draw.Background
-		p.Pen.Mark(legend.Value, box, draw.Muted)
-	default:
-		p.Pen.Mark(legend.Value, box, draw.Rule)
+		return piece.InEffect
 	}
-	if v.Outdated && p.Plan.Values == plan.ValuesAlone { // beside a log the same outline means a conflict
-		p.Pen.Mark(legend.OutdatedValue, paint.Inset(box, -3), 0)
-	}
-	p.Pen.Write(paint.Inset(box, 3), z.style(ink), paint.Clip(v.String(), 2*piece.LongestValue))
-	p.Pen.Take(box)
+	return piece.BesideLog
 }
