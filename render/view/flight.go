@@ -388,8 +388,8 @@ func (s *scene) rim(p Place, d draw.Point) draw.Point {
 		return p.At.Add(d.X*(p.Radius+1), d.Y*(p.Radius+1))
 	}
 	area := s.layout.area(p)
-	if plan := s.layout.plan; plan != nil && p.Kind == trace.Client && d.Y > 0 && plan.Spot(p.Node).Align == draw.Center {
-		return draw.Point{X: area.Max.X + laneOffset, Y: p.At.Y} // its words stand below it
+	if plan := s.layout.plan; plan != nil && p.Kind == trace.Client && (d.Y > 0 || d.X > 0.3) && plan.Spot(p.Node).Align == draw.Center {
+		return draw.Point{X: area.Max.X + laneOffset, Y: p.At.Y} // its words stand above and below it
 	}
 	w, h := area.Max.X-area.Min.X, area.Max.Y-area.Min.Y
 	reach := float32(1e6)
