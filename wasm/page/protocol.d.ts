@@ -57,6 +57,7 @@ export interface CatalogueEntry {
   system: string;
   system_title: string;
   core: number;
+  series: number;
   challenge: boolean;
   recording: string;
 }

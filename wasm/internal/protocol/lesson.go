@@ -147,6 +147,7 @@ type CatalogueEntry struct {
 	System      string `json:"system"`
 	SystemTitle string `json:"system_title"` // its name as people write it
 	Core        int    `json:"core"`         // its place on the core path, from 1; 0 for a scene beside it
+	Series      int    `json:"series"`       // its place in the series on several masters, from 1; 0 for a scene outside it
 	// Challenge tells an exercise from a lesson.
 	Challenge bool `json:"challenge"`
 	// Recording is the id of the scene that has the same fault in real logs, empty for none.

@@ -2,16 +2,13 @@
 
 import { element } from "../lib/controls.js";
 import { fill, setText } from "../lib/dom.js";
-import { recolour, withNames } from "../learn/names.js";
+import { withNames } from "../learn/names.js";
 
 /** @import { Intent, State } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Front } from "./front.js" */
 
-const scene = "kudu-3266";
-/** The stops that are played: from the last one before the pause to the wrong answer. */
-const [firstStop, lastStop] = [3, 8];
-const [pollMs, readMs] = [200, 2800];
+const [pollMs, readMs] = [200, 5000];
 
 export class Hero {
   running = false;
@@ -19,6 +16,10 @@ export class Hero {
   caption = "";
   restedMs = 0;
   timer = 0;
+  // The site writes into the page which step is played, and what to watch on the way.
+  scene = element("hero-caption").dataset.scene;
+  stop = Number(element("hero-caption").dataset.stop);
+  watch = element("hero-caption").textContent;
 
   /**
    * @param {object} needs
@@ -52,8 +53,8 @@ export class Hero {
     clearInterval(this.timer);
     if (this.running) {
       element("hero").append(element("picture"));
-      for (const intent of [{ type: "learn", on: true }, { type: "motion", reduced: this.reduced }, { type: "open", scene }]) this.ask(intent);
-      this.show(this.ask({ type: "seek", step: this.paused ? lastStop : firstStop }));
+      for (const intent of [{ type: "learn", on: true }, { type: "motion", reduced: this.reduced }, { type: "open", scene: this.scene }]) this.ask(intent);
+      this.show(this.paused ? this.ask({ type: "seek", step: this.stop }) : this.play());
       this.timer = setInterval(() => this.tick(), pollMs);
     } else {
       element("stage").before(element("picture"));
@@ -62,23 +63,25 @@ export class Hero {
     this.resized();
   }
 
+  /** Starts the step just behind the stop before, whose picture has words that a visitor does not know yet. */
+  play() {
+    this.restedMs = 0;
+    this.ask({ type: "seek", event: this.ask({ type: "seek", step: this.stop - 1 }).event + 1 });
+    return this.ask({ type: "step", animate: true });
+  }
+
   tick() {
     if (this.paused || document.hidden || this.simulator.stopped) return;
-    let state = this.simulator.query("previewPlace");
+    const state = this.simulator.query("previewPlace");
     this.restedMs = state.moving ? 0 : this.restedMs + pollMs;
-    if (this.restedMs >= (state.step < lastStop ? readMs : 2 * readMs)) {
-      this.restedMs = 0;
-      state = this.ask(state.step < lastStop ? { type: "step", animate: true } : { type: "seek", step: firstStop });
-    }
-    this.show(state);
+    this.show(this.restedMs < readMs ? state : this.play());
   }
 
   /** @param {State} state */
   show(state) {
-    const box = element("hero-caption"), caption = state.in_sight === state.step ? state.caption : this.caption;
+    const box = element("hero-caption"), caption = state.moving ? this.watch : state.caption;
     if (caption !== this.caption) fill(box, ...withNames(caption, state, []));
     this.caption = caption;
-    recolour(box, state);
     element("hero-pause").hidden = false;
     setText(element("hero-pause"), this.paused ? "Play the example" : "Pause the example");
   }

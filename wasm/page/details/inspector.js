@@ -3,6 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { Pages, el, fill } from "../lib/dom.js";
 import { clock } from "../lib/format.js";
+import { valuesOnly } from "../lib/learning.js";
 
 /** @import { Actions } from "../actions/actions.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -51,10 +52,13 @@ export class Inspector {
   render(state, lesson) {
     element("tab-inspect").hidden = lesson.recorded;
     if (this.pane.hidden) return;
-    const shown = [state.version, state.inspected, state.playing || state.event].join(), listed = [state.version, state.event].join();
+    const plain = valuesOnly(state);
+    this.table.hidden = plain;
+    const shown = [state.version, state.inspected, state.playing || state.event, plain].join(), listed = [state.version, state.event].join();
     if (shown !== this.shown) {
       const inspection = this.simulator.query("inspection");
-      fill(this.details, ...(inspection ? this.describe(inspection, state) : []));
+      if (plain) fill(this.details, el("h2", {}, "Why?"), el("p", {}, "This picture shows only who holds which value. Details shows every message, and why it was sent."));
+      else fill(this.details, ...(inspection ? this.describe(inspection, state) : []));
     }
     if (listed !== this.listed) this.listMessages();
     [this.shown, this.listed] = [shown, listed];

@@ -89,6 +89,15 @@ export class LearnBar {
     setText(element("details"), learning() ? "Details" : "Learn");
     const variant = lesson.variants.slice(1).find((v) => v.id === lesson.variant);
     if (lesson.trace) setText(element("title"), `Your logs · ${lesson.variants.find((v) => v.id === lesson.variant)?.text}`);
-    else setText(element("title"), variant ? `${lesson.title} · ${variantName(variant)}` : lesson.title);
+    else setText(element("title"), [this.placeInSeries(state), lesson.title, variant && variantName(variant)].filter(Boolean).join(" · "));
+  }
+
+  /**
+   * Returns words such as "3 of 7", and none for a lesson that stands alone.
+   * @param {State} state
+   */
+  placeInSeries(state) {
+    const { catalogue } = this.simulator, place = catalogue.find((entry) => entry.id === state.scene)?.series;
+    return place ? `${place} of ${catalogue.filter((entry) => entry.series).length}` : "";
   }
 }

@@ -1,10 +1,11 @@
-// The card that a lesson ends on: what to remember, and its variants to try, each with its share of bad runs.
+// The cards that a lesson ends on: what to remember, with its variants to try and their shares of bad runs, and what really happened.
 
-import { following, recording } from "../lesson/ending.js";
+import { following, happened, happenedTitle, recording } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { thousands, variantName } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
+import { Overflow } from "./overflow.js";
 
 /** @import { Finds } from "../explore/finds.js" */
 /** @import { BadRuns, CatalogueEntry, Lesson, State, Variant } from "../protocol.js" */
@@ -17,6 +18,9 @@ const restMs = 8;
 /** Of more variants than this, the cards have room for the names only. */
 const mostTold = 6;
 
+/** @param {Variant} variant */
+const gravity = (variant) => ["clean", "timeout", "anomaly"].indexOf(variant.outcome);
+
 export class Closing {
   /** @type {Map<string, BadRuns | null>} the variants that were tried, and how far each is counted */
   tried = new Map();
@@ -25,6 +29,7 @@ export class Closing {
   lesson = "";
   shown = "";
   timer = 0;
+  overflow = new Overflow(element("closing"));
 
   /**
    * @param {object} needs
@@ -53,40 +58,59 @@ export class Closing {
     const closing = this.steps.closing(state), solved = learning() && !!state.challenge?.solved;
     const trying = learning() && !closing && !state.live && this.tried.size > 1;
     if (closing && !this.tried.has(state.variant)) this.tried.set(state.variant, null);
-    const shown = JSON.stringify([state.version, closing, solved, trying]);
+    const shown = JSON.stringify([state.version, closing && this.steps.card, solved, trying]);
     if (shown === this.shown) return;
     this.shown = shown;
     element("closing").hidden = !closing;
     document.body.classList.toggle("closed", closing);
-    fill(element("onward"), ...(closing || solved ? this.onward(state) : []), trying && button("Results", () => {
+    fill(element("onward"), ...(closing || solved ? this.onward(state, solved || !this.steps.cardFollows) : []), trying && button("Results", () => {
       this.steps.close();
       this.refresh();
     }, { class: "big", title: "Back to the closing card, with this variant's share of bad runs" }));
     clearTimeout(this.timer);
     if (!closing) return;
-    const variants = lesson.recorded || this.finds.has(state) || lesson.variants.length < 2 ? [] : lesson.variants;
-    const cures = variants[0]?.outcome !== "clean" && variants.some((v) => v.outcome === "clean");
-    const counted = lesson.variants.some((v) => v.outcome !== "clean"); // else bad runs are not what the lesson is about
+    const box = element("closing"), last = this.steps.card === "happened";
     this.results.clear();
-    fill(element("closing"), el("div", {},
-      el("h2", {}, lesson.remember.length ? "What to remember" : "The end"),
-      ...(lesson.remember.length ? lesson.remember : [lesson.title]).map((text) => el("p", { class: "point" }, text)),
-      ...(this.finds.has(state) ? this.finds.variants(state, lesson.variants, (v) => this.card(v, state, counted), (v) => this.attempt(v)) : []),
-      variants.length > 0 && el("h3", {}, cures ? "Now fix it. Which change helps?" : "What if it had been otherwise?"),
-      variants.length > 0 && el("ul", { class: variants.length > mostTold ? "cures many" : "cures" }, ...variants.map((v) => this.card(v, state, counted))),
-      recording(this.simulator.catalogue, state)));
+    box.setAttribute("aria-label", last ? happenedTitle : "What to remember");
+    box.setAttribute("aria-live", last ? "polite" : "off"); // the caption stays as it is there, and no count runs
+    fill(box, last ? happened(this.simulator.catalogue, state, lesson) : this.summary(state, lesson));
+    box.scrollTop = 0;
+    this.overflow.changed();
     this.count();
   }
 
-  /** @param {State} state */
-  onward(state) {
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  summary(state, lesson) {
+    const variants = lesson.recorded || this.finds.has(state) || lesson.variants.length < 2 ? [] : lesson.variants;
+    const cures = variants[0]?.outcome !== "clean" && variants.some((v) => v.outcome === "clean");
+    const worse = cures ? variants.filter((v) => gravity(v) > gravity(variants[0])) : [], offered = variants.filter((v) => !worse.includes(v));
+    const counted = lesson.variants.some((v) => v.outcome !== "clean"); // else bad runs are not what the lesson is about
+    const card = (/** @type {Variant} */ variant) => this.card(variant, state, counted);
+    return el("div", {},
+      el("h2", {}, lesson.remember.length ? "What to remember" : "The end"),
+      ...(lesson.remember.length ? lesson.remember : [lesson.title]).map((text) => el("p", { class: "point" }, text)),
+      ...(this.finds.has(state) ? this.finds.variants(state, lesson.variants, card, (v) => this.attempt(v)) : []),
+      offered.length > 0 && el("h3", {}, cures ? "Now fix it. Which change helps?" : "What if it had been otherwise?"),
+      offered.length > 0 && el("ul", { class: offered.length > mostTold ? "cures many" : "cures" }, ...offered.map(card)),
+      worse.length > 0 && el("div", { class: "worse" }, el("h3", {}, "It could be worse"), el("ul", { class: "cures" }, ...worse.map(card))),
+      !lesson.happened.length && recording(this.simulator.catalogue, state));
+  }
+
+  /**
+   * @param {State} state
+   * @param {boolean} ended whether Step leads no further, so that a link takes its place as the main button
+   */
+  onward(state, ended) {
     if (this.finds.has(state)) return this.finds.onward(state);
     const { catalogue } = this.simulator, next = following(catalogue, state);
     /** @type {(entry: CatalogueEntry | undefined, name: string, main: boolean) => HTMLElement} */
-    const link = (entry, name, main) => el("a", { class: main ? "big main" : "big", href: entry ? `#scene=${encodeURIComponent(entry.id)}` : "#course" }, name);
-    if (!next?.challenge) return [link(next, next ? "Next lesson" : "All lessons", true)];
+    const link = (entry, name, main) => el("a", { class: main ? "big main" : "big", "data-key": name, href: entry ? `#scene=${encodeURIComponent(entry.id)}` : "#course" }, name);
+    if (!next?.challenge) return [link(next, next ? "Next lesson" : "All lessons", ended)];
     const lesson = following(catalogue, { ...state, scene: next.id });
-    return [lesson && !lesson.challenge && link(lesson, "Skip it", false), link(next, "Challenge", true)];
+    return [lesson && !lesson.challenge && link(lesson, "Skip it", false), link(next, "Challenge", ended)];
   }
 
   /**

@@ -1,8 +1,8 @@
-// Names in the text of the Learn layout. That of a node has the node's colour, and pointing at it marks the node.
+// Names in the text of the Learn layout. That of a node is bold, and pointing at it marks the node.
 
 import { el } from "../lib/dom.js";
 
-/** @import { Node, State } from "../protocol.js" */
+/** @import { State } from "../protocol.js" */
 
 /** What follows a node called A at the start of a sentence, and would not follow the article. */
 const afterNode = /^(?:[.,:;?!'’]|$| (?:\w*[^\Wsu]s|and|or|still|now|never|also|alone|had|can|cannot|could|will|would|did|may|must|then|too)\b(?!['’]))/;
@@ -25,25 +25,6 @@ export function withNames(text, state, others) {
     if (i % 2 === 0) return part;
     if (!node) return el("code", {}, part);
     const opens = /[.?!:] $/.test(parts[i - 1]) || (i === 1 && !parts[0]);
-    return part === "A" && opens && !afterNode.test(parts[i + 1]) ? part : el("b", { class: classOf(node, state), "data-node": node.id }, part);
+    return part === "A" && opens && !afterNode.test(parts[i + 1]) ? part : el("b", { class: "node", "data-node": node.id }, part);
   });
 }
-
-/**
- * Brings the colours of the names in an element up to date.
- * @param {HTMLElement} box
- * @param {State} state
- */
-export function recolour(box, state) {
-  for (const name of /** @type {NodeListOf<HTMLElement>} */ (box.querySelectorAll("[data-node]"))) {
-    const node = state.nodes.find((n) => n.id === name.dataset.node);
-    if (node && name.className !== classOf(node, state)) name.className = classOf(node, state);
-  }
-}
-
-/**
- * A picture of values alone has no terms, and its colours mean values.
- * @param {Node} node
- * @param {State} state
- */
-const classOf = (node, state) => (state.diagram !== "values" && node.role && node.term !== null ? `node c${node.term % 6}` : "node");

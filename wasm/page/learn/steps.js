@@ -1,4 +1,4 @@
-// What Step and Back mean in the Learn layout: a stop in a lesson, the next change without a script, and the closing card at the end.
+// What Step and Back mean in the Learn layout: a stop in a lesson, the next change without a script, and the cards at the end.
 
 import { element } from "../lib/controls.js";
 import { learning } from "../lib/learning.js";
@@ -11,6 +11,8 @@ import { handToDeck } from "../present/deck.js";
 export class Steps {
   /** @type {string | undefined} the place at which the closing card was opened */
   closedAt;
+  /** @type {"remember" | "happened"} the card that is shown there */
+  card = "remember";
 
   /** @param {{simulator: Simulator}} needs */
   constructor({ simulator }) {
@@ -22,10 +24,16 @@ export class Steps {
     return learning() && this.closedAt === placeOf(state);
   }
 
+  /** Whether another card follows the one that is shown. */
+  get cardFollows() {
+    return this.card === "remember" && this.simulator.lesson.happened.length > 0;
+  }
+
   /** Goes to the end of the run, and shows the closing card there. */
   close() {
     this.simulator.call({ type: "seek", at_us: this.simulator.lesson.end_us });
     this.closedAt = placeOf(this.simulator.query("place"));
+    this.card = "remember";
   }
 
   /**
@@ -42,12 +50,25 @@ export class Steps {
     if (embedded && (last || first) && handToDeck(last ? "next" : "prev")) return undefined;
     if (!learning() || !state.steps) return intent;
     if (state.trace) return last ? { type: "watch" } : type === "back" && state.in_sight <= 1 ? undefined : { type, unit: "stop" }; // an incident ends on its screen
-    if (type === "back" && this.closing(state)) {
+    if (this.closing(state)) return this.leaf(type, state);
+    if (!last) return { type, unit: "stop" };
+    this.close();
+    return undefined;
+  }
+
+  /**
+   * Goes from card to card, and from the first one back to the last stop.
+   * @param {"step" | "back"} type
+   * @param {State} state
+   * @returns {Partial<Intent> | undefined}
+   */
+  leaf(type, state) {
+    if (type === "back" && this.card === "remember") {
       this.closedAt = undefined;
       return { type: "seek", step: state.steps };
     }
-    if (!last) return { type, unit: "stop" };
-    this.close();
+    if (type === "back") this.card = "remember";
+    else if (this.cardFollows) this.card = "happened";
     return undefined;
   }
 
@@ -55,8 +76,9 @@ export class Steps {
   render(state) {
     if (this.closedAt !== placeOf(state)) this.closedAt = undefined;
     const step = /** @type {HTMLButtonElement} */ (element("step")), next = document.querySelector("#onward .main");
-    if (this.closing(state) && document.activeElement === step && next instanceof HTMLElement) next.focus();
-    if (learning() && !state.live && state.steps) step.disabled = this.closing(state);
+    const ended = this.closing(state) && !this.cardFollows;
+    if (ended && document.activeElement === step && next instanceof HTMLElement) next.focus();
+    if (learning() && !state.live && state.steps) step.disabled = ended;
   }
 }
 

@@ -1,12 +1,13 @@
 // The one text of the Learn layout: caption, note and what is asked, with the progress above it.
 
-import { following } from "../lesson/ending.js";
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
+import { closingWords, stopWords, watchWords } from "./lessonwords.js";
 import { liveWords } from "./livewords.js";
-import { recolour, withNames } from "./names.js";
+import { withNames } from "./names.js";
+import { Overflow } from "./overflow.js";
 
 /** @import { Finds } from "../explore/finds.js" */
 /** @import { Glossary } from "../lesson/glossary.js" */
@@ -14,13 +15,25 @@ import { recolour, withNames } from "./names.js";
 /** @import { Lesson, State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Steps } from "./steps.js" */
-/** @typedef {{caption: string, struck?: string, note: string[], tone?: "good" | "bad"}} Words */
+/**
+ * @typedef {object} Words
+ * @property {string} caption
+ * @property {string[]} note
+ * @property {string} [struck] what the lesson would have said
+ * @property {string} [below] a smaller line of the caption, which a room sees too
+ * @property {"good" | "bad"} [tone]
+ * @property {boolean} [watch] the caption says what to look at, and is no result
+ */
 
 export class LearnText {
   shown = "";
+  turn = "";
   progress = "";
   hints = 0;
   scene = "";
+  /** @type {{version: number, stop: number} | undefined} where the step that is playing leads */
+  heading;
+  overflow = new Overflow(element("text"));
 
   /**
    * @param {object} needs
@@ -57,38 +70,29 @@ export class LearnText {
       this.shown = "";
       return;
     }
+    this.heading = state.moving && !state.live ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
     const words = state.live ? liveWords(state, lesson, this.hints) : this.ofLesson(state, lesson);
-    const shown = JSON.stringify([state.scene, words, state.turn]);
-    if (shown !== this.shown) this.write(words, state, lesson);
-    this.shown = shown;
-    recolour(element("text"), state);
+    const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays
-    if (this.quiz.box.parentNode !== element("ask")) element("ask").append(this.quiz.box);
-    const silent = !!state.live || state.in_sight !== state.step || this.steps.closing(state) || (!state.turn && !this.quiz.box.firstChild);
-    if (silent && element("ask").contains(document.activeElement)) element("step").focus();
-    element("ask").hidden = silent;
+    if (fresh) this.write(words, state, lesson);
+    this.shown = shown;
+    this.ask(state, lesson, fresh);
     this.showProgress(state);
     setText(element("tempo-now"), state.moving && (state.playing || state.in_sight !== state.step || state.live) ? `${state.speed_words} · ${instant(state.at_us)}` : "");
   }
 
   /**
-   * @param {Words} words
+   * Returns the stop that a moving picture leads to. It stands at a stop both as it sets out and while its last messages land; only
+   * what came before tells the two apart.
    * @param {State} state
    * @param {Lesson} lesson
    */
-  write({ caption, struck, note, tone }, state, lesson) {
-    const named = (/** @type {string} */ text) => withNames(text, state, lesson.names);
-    element("caption").className = [tone, caption.length > 100 && "longer"].filter(Boolean).join(" ");
-    element("caption").title = "";
-    fill(element("caption"), struck && el("s", {}, struck), ...named(caption));
-    fill(element("note"), ...this.glossary.explain(note.filter(Boolean).map((text) => el("p", {}, ...named(text)))));
-    element("note").scrollTop = element("ask").scrollTop = 0;
-    const { turn } = state, how = turn?.drag ? "Drag along the dotted line, or press Step." : turn?.nodes.length ? "Click what is marked, or press Step." : "Press Step.";
-    fill(element("turn"), ...(turn ? [el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...named(turn.text)), el("p", {}, how)] : []));
+  headsFor({ version, step, at_us }, lesson) {
+    const landing = this.heading?.version === version && this.heading.stop === step && at_us === lesson.stops[step - 1]?.at_us;
+    return landing ? step : step + 1;
   }
 
   /**
-   * While the run moves on, the text is already that of the stop in sight: it says what to watch.
    * @param {State} state
    * @param {Lesson} lesson
    * @returns {Words}
@@ -96,16 +100,49 @@ export class LearnText {
   ofLesson(state, lesson) {
     if (this.steps.closing(state)) {
       if (this.finds.has(state)) return { caption: "Try a change, or leave a command out.", note: ["A change that ends this failure may leave another. A new search looks for that."] };
-      const next = following(this.simulator.catalogue, state);
-      const source = lesson.source && lesson.source !== "no ticket" ? `Source: ${lesson.source}. ` : "";
-      return { caption: next ? `Next${next.challenge ? ", a challenge" : ""}: ${next.title}` : "That was the last lesson.",
-        note: [`${source}Details says what this ${lesson.recorded ? "recording" : "model"} leaves out.`] };
+      return closingWords(this.simulator.catalogue, state, lesson);
     }
-    const stop = lesson.stops[state.in_sight - 1];
-    if (state.between && !state.moving) return { caption: state.caption, note: [] };
-    if (!stop) return { caption: lesson.intro, note: lesson.story.split(/\n\s*\n/) };
-    if (!stop.occurred) return { struck: stop.caption, caption: stop.instead, note: ["This run did not go as the lesson tells."] };
-    return { caption: stop.caption, note: [stop.note.replace(/\n\s*\n/g, " ")] };
+    if (this.heading) return watchWords(lesson, this.heading.stop);
+    return state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step);
+  }
+
+  /**
+   * @param {Words} words
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  write({ caption, struck, below, note, tone, watch }, state, lesson) {
+    const named = (/** @type {string} */ text) => withNames(text, state, lesson.names);
+    element("caption").className = [tone, watch && "watch", caption.length > 100 && "longer"].filter(Boolean).join(" ");
+    element("caption").title = "";
+    // A screen reader would still be saying what to look at when the result comes.
+    if (watch) fill(element("caption"), el("span", { "aria-hidden": "true" }, ...named(caption)));
+    else fill(element("caption"), struck && el("s", {}, struck), ...named(caption), below && el("small", {}, " ", below));
+    fill(element("note"), ...this.glossary.explain(note.filter(Boolean).map((text) => el("p", {}, ...named(text)))));
+    element("note").scrollTop = element("ask").scrollTop = 0;
+    if (!state.live) element("text").scrollTop = 0; // a live run's text changes under the reader's finger
+    this.overflow.changed();
+  }
+
+  /**
+   * Shows the turn and the question of a stop at rest. A text that stays while the next step plays keeps their room, and so its lines.
+   * @param {State} state
+   * @param {Lesson} lesson
+   * @param {boolean} fresh whether the text was just written
+   */
+  ask(state, lesson, fresh) {
+    const box = element("ask"), turn = this.heading ? null : state.turn;
+    if (this.quiz.box.parentNode !== box) box.append(this.quiz.box);
+    if (JSON.stringify(turn) !== this.turn) {
+      this.turn = JSON.stringify(turn);
+      const how = turn?.drag ? "Drag along the dotted line, or press Step." : turn?.nodes.length ? "Click what is marked, or press Step." : "Press Step.";
+      fill(element("turn"), ...(turn ? [el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)), el("p", {}, how)] : []));
+    }
+    const silent = !!state.live || !!this.heading || this.steps.closing(state) || (!turn && !this.quiz.box.firstChild);
+    if (silent && box.contains(document.activeElement)) element("step").focus();
+    if (box.hidden !== silent) this.overflow.changed();
+    box.hidden = silent;
+    if (fresh || !this.heading) element("text").classList.toggle("asks", !silent);
   }
 
   /** @param {State} state */

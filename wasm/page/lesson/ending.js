@@ -1,4 +1,4 @@
-// What a lesson or a challenge ends with: what to remember, and the way on.
+// What a lesson or a challenge ends with: what to remember, what really happened, and the way on.
 
 import { el } from "../lib/dom.js";
 
@@ -8,8 +8,31 @@ import { el } from "../lib/dom.js";
 export const remember = (lesson) => lesson.remember.length > 0 &&
   el("div", { class: "remember" }, el("h3", {}, "What to remember"), el("ul", {}, ...lesson.remember.map((text) => el("li", {}, text))));
 
+export const happenedTitle = "This really happened";
+
 /**
- * Returns the lesson that follows on the front page: the user's own scenes come first, then the core path, then the other cases.
+ * Returns what happened to the real system, with the source and the recorded logs.
+ * @param {CatalogueEntry[]} catalogue
+ * @param {State} state
+ * @param {Lesson} lesson
+ */
+export const happened = (catalogue, state, lesson) => el("div", { class: "happened" },
+  el("h2", {}, happenedTitle), ...lesson.happened.map((text) => el("p", {}, text)), el("div", { class: "links" }, source(lesson.source), recording(catalogue, state)));
+
+/**
+ * Names the ticket, as a link when it is an address.
+ * @param {string} text
+ */
+export function source(text) {
+  if (!text || text === "no ticket") return false;
+  const jira = /^(KUDU|CASSANDRA)-\d+$/.test(text) ? `https://issues.apache.org/jira/browse/${text}` : text;
+  const link = /^https:\/\//.test(jira) ? el("a", { href: jira, rel: "noreferrer noopener", target: "_blank" }, text) : text;
+  return el("p", { class: "source small muted" }, "Source: ", link);
+}
+
+/**
+ * Returns the lesson that follows: the user's own scenes come first, then the core path, then the other cases as the catalogue has
+ * them, which keeps a series together.
  * @param {CatalogueEntry[]} catalogue
  * @param {State} state
  */

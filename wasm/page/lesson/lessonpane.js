@@ -4,7 +4,7 @@ import { element } from "../lib/controls.js";
 import { el, fill, paragraphs, setText } from "../lib/dom.js";
 import { learning } from "../lib/learning.js";
 import { ChallengeBox } from "./challenge.js";
-import { nextLesson, recording, remember } from "./ending.js";
+import { happened, nextLesson, recording, remember, source } from "./ending.js";
 import { Glossary } from "./glossary.js";
 import { feed } from "./feed.js";
 import { Legend } from "../stage/legend.js";
@@ -101,13 +101,25 @@ export class LessonPane {
     else if (lesson.recorded && lesson.trace) fill(this.note, ...summary(this.goTo, lesson, this.archive.report(lesson.import), this.simulator.catalogue));
     else if (lesson.trace) fill(this.note, el("h2", {}, lesson.title), el("p", {}, lesson.intro));
     else if (!stop) {
-      fill(this.note, el("h2", {}, lesson.title), ...this.glossary.mark(paragraphs(lesson.story, lesson.nodes)), source(lesson.source), ...this.howToStep,
+      fill(this.note, el("h2", {}, lesson.title), !!lesson.question && el("p", {}, el("b", {}, lesson.question)),
+        ...this.glossary.mark(paragraphs(lesson.story, lesson.nodes)), source(lesson.source), ...this.howToStep,
         el("p", { class: "source small muted" }, el("a", { href: "#course" }, "All lessons")));
     }
     else fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed, lesson.nodes)));
     const ended = stop && !state.live && state.step === lesson.stops.length;
     fill(this.next, (ended || state.challenge?.solved) && nextLesson(this.simulator.catalogue, state));
-    fill(this.ending, ...(ended ? [remember(lesson), recording(this.simulator.catalogue, state), this.onward(state, lesson), ...modelled(lesson), source(lesson.source)] : []));
+    fill(this.ending, ...(ended ? this.end(state, lesson) : []));
+  }
+
+  /**
+   * end returns what stands below the note to the last stop.
+   * @param {State} state
+   * @param {ShownLesson} lesson
+   */
+  end(state, lesson) {
+    const { catalogue } = this.simulator, told = lesson.happened.length > 0;
+    return [remember(lesson), !!lesson.next && el("p", {}, lesson.next), told ? happened(catalogue, state, lesson) : recording(catalogue, state),
+      this.onward(state, lesson), ...modelled(lesson), !told && source(lesson.source)];
   }
 
   /**
@@ -133,15 +145,4 @@ export class LessonPane {
     fill(this.held, ...(node && node.cells.length ? shelves(node, state) : []));
     this.held.hidden = !this.held.firstChild;
   }
-}
-
-/**
- * source names the ticket, as a link when it is an address.
- * @param {string} text
- */
-function source(text) {
-  if (!text || text === "no ticket") return false;
-  const jira = /^(KUDU|CASSANDRA)-\d+$/.test(text) ? `https://issues.apache.org/jira/browse/${text}` : text;
-  const link = /^https:\/\//.test(jira) ? el("a", { href: jira, rel: "noreferrer noopener", target: "_blank" }, text) : text;
-  return el("p", { class: "source small muted" }, "Source: ", link);
 }

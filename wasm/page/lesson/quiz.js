@@ -18,6 +18,7 @@ export class Quiz {
   }
 
   render(state, lesson) {
+    if (learning() && state.moving && !state.live) return; // Learn asks and answers when the picture is at rest
     if (lesson.version !== this.version) {
       this.guesses.clear();
       this.told.clear();

@@ -1,4 +1,4 @@
-// How the page looks as a whole: in the dark theme or the light one for projectors, remembered for this tab; and how much of
+// How the page looks as a whole: dark or light as the system prefers, unless a theme was chosen in this tab; and how much of
 // itself it shows: all of it, what a room can read with ?present, or what fits into another page with ?embed.
 
 import { writeAddress } from "./address.js";
@@ -6,13 +6,22 @@ import { learning } from "./learning.js";
 
 const key = "tabletop-theme";
 
+export const prefersLight = matchMedia("(prefers-color-scheme: light)");
+
+let chosen = remembered();
+
 export function currentTheme() {
   return document.documentElement.dataset.theme;
 }
 
-// applyTheme sets the theme remembered, or the one given.
-export function applyTheme(name = remembered()) {
-  document.documentElement.dataset.theme = name;
+// applyTheme sets the theme that was chosen, or else the system's.
+export function applyTheme() {
+  document.documentElement.dataset.theme = chosen ?? (prefersLight.matches ? "light" : "dark");
+}
+
+/** @param {"dark" | "light"} name */
+export function chooseTheme(name) {
+  chosen = name;
   try {
     sessionStorage.setItem(key, name);
   } catch {
@@ -22,9 +31,9 @@ export function applyTheme(name = remembered()) {
 
 function remembered() {
   try {
-    return sessionStorage.getItem(key) === "light" ? "light" : "dark";
+    return ["dark", "light"].find((name) => name === sessionStorage.getItem(key));
   } catch {
-    return "dark";
+    return undefined;
   }
 }
 

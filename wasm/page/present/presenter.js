@@ -2,7 +2,7 @@
 
 import { el, fill, paragraphs } from "../lib/dom.js";
 import { addFonts } from "../load.js";
-import { following } from "../lesson/ending.js";
+import { following, happenedTitle } from "../lesson/ending.js";
 
 /** @import { Front } from "../course/front.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
@@ -112,13 +112,16 @@ export class Presenter {
     /** @type {(text: string) => HTMLElement[]} */
     const notes = (text) => paragraphs(text, new Set(state.nodes.map((n) => n.name)));
     const asked = state.questions.find((q) => q.stop === state.step);
-    fill(this.now, el("small", {}, improvised ? lesson.title : `${lesson.title} · stop ${state.step} of ${state.steps}`), el("h1", {}, state.caption),
+    fill(this.now, el("small", {}, improvised ? lesson.title : `${lesson.title} · stop ${state.step} of ${state.steps}`), el("h1", {}, (!state.event && lesson.question) || state.caption),
       ...notes(stop ? (stop.occurred && stop.note) || "" : lesson.story),
       asked && el("aside", {}, el("b", {}, `Ask: ${asked.text}`),
         el("ol", {}, ...asked.options.map((o, i) => el("li", {}, o.text, i === asked.answer && el("b", {}, " ✓")))), ...notes(asked.because)));
     if (next) fill(this.next, el("small", {}, "Next"), this.nextPicture(), el("h2", {}, next.caption), ...notes(next.occurred ? next.note : "This does not happen in this run."));
     else if (improvised) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
-    else fill(this.next, el("small", {}, "The end"), ...lesson.remember.map((text) => el("h2", {}, text)), this.onward(state));
+    else {
+      fill(this.next, el("small", {}, "The end"), ...lesson.remember.map((text) => el("h2", {}, text)), ...notes(lesson.next), this.onward(state),
+        lesson.happened.length > 0 && el("aside", {}, el("b", {}, happenedTitle), ...lesson.happened.flatMap(notes)));
+    }
   }
 }
 

@@ -2,7 +2,8 @@
 
 import { $, fill, el, options, setText, tag } from "../lib/dom.js";
 import { clock, ending, variantName } from "../lib/format.js";
-import { applyTheme, currentLayout, currentTheme, togglePresent } from "../lib/look.js";
+import { learning } from "../lib/learning.js";
+import { applyTheme, chooseTheme, currentLayout, currentTheme, prefersLight, togglePresent } from "../lib/look.js";
 
 const narrow = matchMedia("(max-width: 700px)");
 
@@ -26,6 +27,7 @@ export class Header {
     $("seed").addEventListener("change", (e) => this.setSeed(e.target.value.trim()));
     $("share").addEventListener("click", () => this.share.offer($("share")));
     $("theme").addEventListener("click", () => this.toggleTheme());
+    prefersLight.addEventListener("change", () => this.showTheme());
     $("presenter").addEventListener("click", () => this.presenter.open());
     $("present").addEventListener("click", () => this.present());
     document.addEventListener("fullscreenchange", () => !document.fullscreenElement && currentLayout() === "present" && this.present());
@@ -39,7 +41,12 @@ export class Header {
   }
 
   toggleTheme() {
-    applyTheme(currentTheme() === "light" ? "dark" : "light");
+    chooseTheme(currentTheme() === "light" ? "dark" : "light");
+    this.showTheme();
+  }
+
+  showTheme() {
+    applyTheme();
     this.act({ type: "theme", theme: currentTheme() });
   }
 
@@ -76,7 +83,7 @@ export class Header {
     $("raw").hidden = !(lesson.recorded && this.archive.report(lesson.import).raw_clocks);
     $("theme").setAttribute("aria-pressed", String(currentTheme() === "light"));
     setText($("present"), currentLayout() === "present" ? "Leave" : "Present");
-    if (!this.front.shown) document.title = `Tabletop · ${lesson.heading}`;
+    if (!this.front.shown) document.title = `Tabletop · ${learning() && lesson.happened.length ? lesson.title : lesson.heading}`; // its last card names the source
     this.leaders(state);
   }
 

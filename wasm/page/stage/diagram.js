@@ -13,6 +13,7 @@ const lensMenu = "What a node believes";
 
 export class Diagram {
   described = "";
+  opened = "";
 
   /**
    * @param {object} needs
@@ -66,8 +67,10 @@ export class Diagram {
   render(state, lesson) {
     element("lens-off").hidden = !state.lens;
     document.body.classList.toggle("diagram", !!state.diagram);
-    if (state.playing) return; // nobody can listen as fast as a run plays
-    const described = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.subject, state.selected]);
+    const opened = `${state.scene} ${state.file}`;
+    if (state.playing && opened === this.opened) return; // nobody can listen as fast as a run plays
+    this.opened = opened;
+    const described = JSON.stringify([lesson.version, state.event, state.at_us, state.show, state.diagram, state.subject, state.selected, learning()]);
     if (described === this.described) return;
     this.described = described;
     const list = element("diagram-text"), lines = this.simulator.query("diagramText");

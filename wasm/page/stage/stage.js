@@ -3,7 +3,7 @@
 
 import { $, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
-import { learning } from "../lib/learning.js";
+import { learning, valuesOnly } from "../lib/learning.js";
 import { magnified } from "../lib/look.js";
 import { watchDrags } from "./wall.js";
 
@@ -176,7 +176,7 @@ class Lanes {
       document.body.classList.toggle("served", !lesson.recorded && state.nodes.some((n) => n.kind === "tserver"));
       document.body.style.setProperty("--lanes", `max(172px,min(${lesson.lanes_height}px,100dvh - 553px))`);
     }
-    setText($("lanes-twin"), state.lanes_text ?? lesson.lanes_text);
+    setText($("lanes-twin"), valuesOnly(state) ? "" : state.lanes_text ?? lesson.lanes_text);
     const label = `Lanes: time to the right, one row for each node, from ${instant(state.lanes.from_us)} to ${instant(state.lanes.to_us)}`;
     if (this.box.getAttribute("aria-label") !== label) this.box.setAttribute("aria-label", label);
   }

@@ -7,6 +7,7 @@ import (
 	"html/template"
 	"image/png"
 	"io"
+	"slices"
 	"strings"
 
 	"tabletop/assets"
@@ -34,7 +35,7 @@ type handoutStop struct {
 // WriteHandout writes a page for print that needs no other file: each stop with its picture, caption and notes, and the answers last.
 func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	sc := l.Run.Scene
-	h, text := handout{Run: l.Run}, append([]string{sc.Story}, sc.Remember...)
+	h, text := handout{Run: l.Run}, slices.Concat([]string{sc.Question, sc.Story, sc.Next}, sc.Remember, sc.Happened)
 	if len(l.Run.Stops) == 0 {
 		if h.Start, err = l.picture(l.Story.Telling()); err != nil {
 			return err

@@ -32,8 +32,12 @@ func (e Entry) Length() string {
 	return fmt.Sprintf("%s · about %d min", trace.Counted(e.Steps(), "stop"), e.Minutes())
 }
 
-// Sentence is the beginning of the story: as many whole sentences as fit a card, and at least one.
+// Sentence is the question that the lesson answers, or else the beginning of its story: as many whole sentences as fit a card, and
+// at least one.
 func (e Entry) Sentence() string {
+	if e.Question != "" {
+		return e.Question
+	}
 	const fits = 150
 	text := ""
 	for sentence := range strings.SplitAfterSeq(e.Story, ". ") {
@@ -51,20 +55,21 @@ type group struct {
 	Entries []Entry
 }
 
-// List writes the front page's scenes as HTML: the user's own, as they are why the site was made; the core path; and the other
-// cases of the catalogue, folded by system.
+// List writes the front page's scenes as HTML: the user's own, as they are why the site was made; the core path; the series;
+// and the other cases of the catalogue, folded by system.
 func List(own, catalogue []*scenes.Scene) ([]byte, error) {
 	var page struct {
 		Own, Core []Entry
+		Series    group
 		Others    []group
 	}
 	for _, sc := range own {
 		page.Own = append(page.Own, Entry{sc})
 	}
-	core := scenes.CorePath()
+	core, series := scenes.CorePath(), scenes.SeveralMasters()
+	page.Core, page.Series = inOrder(catalogue, core), group{series.Title, inOrder(catalogue, series.Scenes)}
 	for _, sc := range catalogue {
-		if slices.Contains(core, sc.ID) {
-			page.Core = append(page.Core, Entry{sc})
+		if slices.Contains(core, sc.ID) || slices.Contains(series.Scenes, sc.ID) {
 			continue
 		}
 		system, err := engine.FindSystem(sc.System)
@@ -78,8 +83,17 @@ func List(own, catalogue []*scenes.Scene) ([]byte, error) {
 		}
 		page.Others[i].Entries = append(page.Others[i].Entries, Entry{sc})
 	}
-	slices.SortFunc(page.Core, func(a, b Entry) int { return slices.Index(core, a.ID) - slices.Index(core, b.ID) })
 	var out bytes.Buffer
 	err := template.Must(template.New("list").Parse(listTemplate)).Execute(&out, page)
 	return out.Bytes(), err
+}
+
+// inOrder returns the scenes of a catalogue that have these ids, in the order of the ids.
+func inOrder(catalogue []*scenes.Scene, ids []string) (entries []Entry) {
+	for _, id := range ids {
+		if i := slices.IndexFunc(catalogue, func(sc *scenes.Scene) bool { return sc.ID == id }); i >= 0 {
+			entries = append(entries, Entry{catalogue[i]})
+		}
+	}
+	return entries
 }

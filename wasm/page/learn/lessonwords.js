@@ -1,0 +1,56 @@
+// What the Learn layout says of a lesson: its opening, its stops, the way to each, and what comes after it.
+
+import { following } from "../lesson/ending.js";
+import { variantName } from "../lib/format.js";
+
+/** @import { CatalogueEntry, Lesson, State } from "../protocol.js" */
+/** @import { Words } from "./text.js" */
+
+/**
+ * @param {Lesson} lesson
+ * @param {number} number of the stop, 0 for the opening
+ * @returns {Words}
+ */
+export function stopWords(lesson, number) {
+  const stop = lesson.stops[number - 1];
+  if (!stop) return openingWords(lesson);
+  if (!stop.occurred) return { struck: stop.caption, caption: stop.instead, note: ["This run did not go as the lesson tells."] };
+  return { caption: stop.caption, note: [stop.note.replace(/\n\s*\n/g, " ")] };
+}
+
+/**
+ * @param {Lesson} lesson
+ * @returns {Words}
+ */
+function openingWords(lesson) {
+  const story = lesson.story.split(/\n\s*\n/), variant = lesson.variants.slice(1).find((v) => v.id === lesson.variant);
+  if (!lesson.question) return { caption: lesson.intro, note: story };
+  return { caption: lesson.question, note: variant ? [...story, `This is the variant “${variantName(variant)}”.`] : story };
+}
+
+/**
+ * Says what to watch on the way to a stop, and never the result. A stop that does not occur has nothing to watch for.
+ * @param {Lesson} lesson
+ * @param {number} number of the stop
+ * @returns {Words}
+ */
+export function watchWords(lesson, number) {
+  const stop = lesson.stops[number - 1];
+  return stop?.occurred && stop.watch ? { caption: stop.watch, note: [], watch: true } : stopWords(lesson, number - 1);
+}
+
+/**
+ * @param {CatalogueEntry[]} catalogue
+ * @param {State} state
+ * @param {Lesson} lesson
+ * @returns {Words}
+ */
+export function closingWords(catalogue, state, lesson) {
+  const source = !lesson.happened.length && lesson.source && lesson.source !== "no ticket" ? `Source: ${lesson.source}. ` : "";
+  const note = [`${source}Details says what this ${lesson.recorded ? "recording" : "model"} leaves out.`];
+  const next = following(catalogue, state);
+  const name = next ? `Next${next.challenge ? ", a challenge" : ""}: ${next.title}` : "That was the last lesson.";
+  if (!lesson.next) return { caption: name, note };
+  const later = next?.challenge && following(catalogue, { ...state, scene: next.id }); // which takes the problem up
+  return { caption: lesson.next, below: later && !later.challenge ? `${name} · Then: ${later.title}` : name, note };
+}
