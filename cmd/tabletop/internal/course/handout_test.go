@@ -1,6 +1,7 @@
 package course
 
 import (
+	"html"
 	"strings"
 	"testing"
 
@@ -31,6 +32,18 @@ func TestAHandoutHasEachStopAndTheAnswersLast(t *testing.T) {
 			assert.Contains(t, answers, q.Because)
 		}
 	}
+}
+
+func TestAHandoutAsksItsQuestionAndEndsOnWhatHappened(t *testing.T) {
+	lesson, page := handoutOf(t, "why-replicate", scenes.Options{})
+	_, body, _ := strings.Cut(html.UnescapeString(page), "<body>")
+	sc := lesson.Run.Scene
+	told, happened, _ := strings.Cut(body, "This really happened")
+	assert.Contains(t, told, sc.Question)
+	assert.Contains(t, told, sc.Next)
+	assert.NotContains(t, told, sc.Source)
+	assert.Contains(t, happened, sc.Happened[0])
+	assert.Contains(t, happened, sc.Source)
 }
 
 func TestAHandoutStrikesWhatDidNotHappen(t *testing.T) {

@@ -56,6 +56,7 @@ func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("disable-sync", true), chromedp.Flag("enable-unsafe-swiftshader", true),
 		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("js-flags", "--liftoff-only"),
+		chromedp.Flag("blink-settings", "preferredColorScheme=0"), // dark, whatever the machine prefers
 		chromedp.Flag("process-per-site", true), chromedp.Flag("disable-extensions", true),
 		chromedp.Flag("disable-hang-monitor", true), chromedp.Flag("disable-gpu-watchdog", true), // both take load for a hang
 		chromedp.Flag("disable-features", "WebUIOmniboxPopup,WebUIOmniboxAimPopup"), // pages of its own, which double its start

@@ -122,7 +122,7 @@ const markup = `<i id=planted>"'&amp;</i></script><!--`
 
 func markedUpScenes(t *testing.T) (dir string) {
 	dir = t.TempDir()
-	const head = "-- scene --\nid %[2]s\ntitle %[1]s\nsystem kudu\nsource %[1]s\nstory %[1]s\nremember %[1]s\n%[3]s-- cluster --\nmasters A B C\n" +
+	const head = "-- scene --\nid %[2]s\ntitle %[1]s\nsystem kudu\nsource %[1]s\nstory %[1]s\nremember %[1]s\nquestion %[1]s\nnext %[1]s\nhappened %[1]s\n%[3]s-- cluster --\nmasters A B C\n" +
 		"-- variants --\ndefault clean linearizable a %[1]s\n-- script --\nlead A\n"
 	for name, text := range map[string]string{
 		"1 <b>&.scene": fmt.Sprintf(head+"stop ready A\ncaption %[1]s\nnote %[1]s\nask %[1]s\nbecause %[1]s\noption role A leader : %[1]s\n"+
@@ -155,6 +155,7 @@ func markupStaysText(t *testing.T, browser context.Context) {
 		plain(p.tab, ".quiz")
 		p.press("#step")
 		plain(p.tab, ".remember")
+		plain(p.tab, ".happened p")
 		p.press("a.next")
 		p.press(`[data-key="hint"]`)
 		plain(p.tab, ".challenge ol")

@@ -59,7 +59,7 @@ func (p person) leader() (id string) {
 func TestLearnShowsOnePictureAndFewControls(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "", 1280, 720)
-	p.sees("#hero-caption", "says there is no table-1")
+	p.sees("#hero-caption", runOf(t, "why-replicate").Stops[5].Caption)
 	p.holds(`!document.querySelector("#step").checkVisibility({visibilityProperty: true}) && tabletop.state().event === 0`)
 	p.press("#start")
 	p.shows("why-replicate")
@@ -169,20 +169,27 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 	p.press("#back")
 	p.until(`document.querySelector("#closing").hidden && tabletop.state().step === tabletop.state().steps`)
 	p.press("#step")
-	p.press("#onward .main")
+	p.press("#onward a:last-child")
 	p.shows("challenge-stale-answer")
 	p.sees("#caption", "Goal:")
 	p.quiet()
 }
 
-// whatIsCut lists, of every stop of the open lesson, the parts that cannot be seen whole without scrolling.
+// whatIsCut lists, of every stop of the open lesson, the parts that cannot be seen whole without scrolling. On a phone the text scrolls
+// so that the stage keeps its size: there a question may lie below the edge, if a sign says so and scrolling brings each part whole.
 const whatIsCut = `(async () => {
 	const cut = [], {scene, steps} = tabletop.state();
 	for (let step = 0; step <= steps; step++) {
 		await tabletop.do({type: "seek", step});
-		const text = document.querySelector("#text").getBoundingClientRect(), ask = document.querySelector("#ask");
+		const panel = document.querySelector("#text"), text = panel.getBoundingClientRect(), ask = document.querySelector("#ask");
+		const scrolls = getComputedStyle(panel).overflowY === "auto";
 		for (const part of document.querySelectorAll("#stage, #caption, #ask .lead[id], #ask label, #turn .lead, #step")) {
-			const box = part.getBoundingClientRect(), bottom = ask.contains(part) ? ask.getBoundingClientRect().bottom : part.id === "caption" ? text.bottom : innerHeight;
+			if (scrolls && ask.contains(part) && part.getBoundingClientRect().bottom > text.bottom + 1) {
+				await new Promise(requestAnimationFrame);
+				if (!panel.matches(".overflows")) cut.push([scene, step, "no sign of more"].join(" "));
+				part.scrollIntoView({block: "nearest"});
+			}
+			const box = part.getBoundingClientRect(), bottom = ask.contains(part) ? Math.min(text.bottom, ask.getBoundingClientRect().bottom) : part.id === "caption" ? text.bottom : innerHeight;
 			if (box.height < 1 || box.top < 0 || box.bottom > bottom + 1 || box.right > innerWidth + 1) cut.push([scene, step, part.id || part.textContent].join(" "));
 		}
 		if (document.querySelector("#stage").clientHeight < 380) cut.push([scene, step, "a low stage"].join(" "));

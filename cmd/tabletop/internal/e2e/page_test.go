@@ -564,7 +564,7 @@ func contextLoss(t *testing.T, browser context.Context, base string) {
 func brokenWasm(t *testing.T, browser context.Context) {
 	p := openTab(t, browser, serveWithoutSimulator(t), "", 1280, 720)
 	p.until(`document.querySelector("#loading").textContent.includes("did not start")`)
-	assert.Contains(t, p.text("#first"), "Three Kudu masters")
+	assert.Contains(t, p.text("#first"), runOf(t, "kudu-3266").Scene.Story)
 	assert.NotEmpty(t, p.text("#caption"))
 	var rejected string
 	p.run(chromedp.Evaluate(`tabletop.ready.then(() => "", (e) => e.message)`, &rejected, awaited))

@@ -124,7 +124,11 @@ func TestTokens(t *testing.T) {
 	require.NoError(t, err)
 	dark, light, found := strings.Cut(string(css), "[data-theme=light]{")
 	require.True(t, found)
-	light, _, _ = strings.Cut(light, "}")
+	light, rest, _ := strings.Cut(light, "}")
+	_, early, found := strings.Cut(rest, ":root:not([data-theme]){")
+	require.True(t, found)
+	early, _, _ = strings.Cut(early, "}")
+	assert.Subset(t, strings.Fields(light), strings.Fields(early), "the first paint has the light theme's colours")
 	for i, name := range assets.Names() {
 		if value := assets.Hex(assets.Dark()[i]); strings.Contains(dark, "--"+name+":") {
 			assert.Contains(t, dark, fmt.Sprintf("--%s:%s;", name, value))

@@ -1,0 +1,329 @@
+package e2e
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+// raftsWords are what somebody who has had no lesson on Raft does not know.
+const raftsWords = `(?i)\b(leader|term|candidate|no-op|majority|heartbeat|SIGSTOP)`
+
+// runOf returns the run that the page shows of a scene, for its texts.
+func runOf(t *testing.T, id string) *scenes.Run {
+	t.Helper()
+	sc, err := scenes.Find(id)
+	require.NoError(t, err)
+	run, err := sc.Run(scenes.Options{})
+	require.NoError(t, err)
+	return run
+}
+
+// prefers sets what the system tells the page of its user, in place of all that it told before.
+func (p person) prefers(feature, value string) {
+	p.run(emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: feature, Value: value}}))
+}
+
+// withMotion loads the page again for a viewer who has not asked for little motion.
+func (p person) withMotion() {
+	p.prefers("prefers-reduced-motion", "no-preference")
+	p.run(chromedp.Reload())
+	p.ready()
+}
+
+// textPanel is the text below the stage at one moment.
+type textPanel struct {
+	Caption, Note, Spoken, Set string
+	Asks, Moving               bool
+}
+
+// textsOfAStep presses Step and lists each state of the text from before it until the picture rests. Spoken is the caption as a screen
+// reader gets it, and is empty unless the caption was just written.
+const textsOfAStep = `new Promise((resolve) => {
+	const [text, caption, note, ask] = ["text", "caption", "note", "ask"].map((id) => document.getElementById(id)), seen = [];
+	const look = (changes) => {
+		const {moving} = tabletop.state(), written = changes.some((c) => c.target === caption && c.type === "childList");
+		const now = {caption: caption.textContent, note: note.textContent, asks: !ask.hidden, moving, set: [caption.offsetWidth, getComputedStyle(caption).fontSize].join(),
+			spoken: written && !caption.querySelector("[aria-hidden]") ? caption.textContent : ""};
+		if (written || !seen.length || now.asks !== seen.at(-1).asks || now.set !== seen.at(-1).set) seen.push(now);
+		if (changes.length && !moving) {
+			observer.disconnect();
+			resolve(seen);
+		}
+	};
+	const observer = new MutationObserver(look);
+	look([]);
+	observer.observe(text, {subtree: true, childList: true, attributes: true});
+	document.querySelector("#step").click();
+})`
+
+func (p person) textsOfAStep() (seen []textPanel) {
+	p.t.Helper()
+	p.run(chromedp.Evaluate(textsOfAStep, &seen, awaited))
+	return seen
+}
+
+func TestAStepSaysWhatToWatchAndThenItsResult(t *testing.T) {
+	t.Parallel()
+	stops := runOf(t, "why-replicate").Stops
+	stop := stops[5]
+	require.NotEmpty(t, stop.Watch)
+	require.NotNil(t, stop.Question)
+	for _, layout := range sampled([]string{"", "?present", "?embed"}, 3) {
+		t.Run(layout, func(t *testing.T) {
+			p := learner(t, layout+"#scene=why-replicate&at=5", 1280, 720)
+			seen := p.textsOfAStep()
+			require.Len(t, seen, 2, "with reduced motion nothing comes between two stops")
+			assert.Equal(t, stop.Caption, seen[1].Spoken)
+
+			require.Empty(t, p.do(`{type: "seek", step: 5}`))
+			p.withMotion()
+			seen = p.textsOfAStep()
+			require.Len(t, seen, 3)
+			assert.Equal(t, textPanel{Caption: stop.Watch, Moving: true, Set: seen[1].Set}, seen[1])
+			assert.Equal(t, textPanel{Caption: stop.Caption, Note: stop.Note, Spoken: stop.Caption, Asks: true, Set: seen[2].Set}, seen[2])
+			p.quiet()
+		})
+	}
+}
+
+// unwatched has a question at its first stop, and nothing to watch on the way to its second.
+const unwatched = `-- scene --
+id unwatched
+title Unwatched
+system kudu
+source no ticket
+-- cluster --
+masters A B C
+-- variants --
+default clean linearizable A leads, and crashes.
+-- script --
+lead A
+stop ready A
+  caption This caption is long enough to need a second line where a question stands beside it.
+  ask Does A crash?
+  because The script says so.
+  option process A crashed : Yes
+  option otherwise : No
+wait 100ms
+crash A
+stop process A crashed
+  caption A has crashed.
+`
+
+func TestWithNothingToWatchTheTextStaysAsItIsSet(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p.withMotion()
+	require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: "unwatched.scene", bytes: new TextEncoder().encode(%q)}]}`, unwatched)))
+	require.Empty(t, p.do(`{type: "seek", step: 1}`))
+	seen := p.textsOfAStep()
+	require.Len(t, seen, 3)
+	assert.True(t, seen[0].Asks)
+	assert.Equal(t, textPanel{Caption: seen[0].Caption, Set: seen[0].Set, Moving: true}, seen[1])
+	assert.Equal(t, "A has crashed.", seen[2].Spoken)
+	p.quiet()
+}
+
+func TestALessonOpensOnItsQuestionAndEndsOnWhatHappened(t *testing.T) {
+	t.Parallel()
+	run := runOf(t, "why-replicate")
+	sc, last := run.Scene, len(run.Stops)
+	p := learner(t, "#scene=why-replicate&variant="+sc.Variants[1].ID, 1280, 720)
+	assert.Equal(t, sc.Question, p.text("#caption"))
+	p.sees("#note", sc.Story)
+	p.sees("#note", sc.Variants[1].Title)
+
+	require.Empty(t, p.do(`{type: "open", scene: "why-replicate"}`))
+	assert.Equal(t, sc.Story, p.text("#note"))
+	p.press(fmt.Sprintf(`#stops [data-stop="%d"]`, last))
+	p.press("#step")
+	p.sees("#closing", sc.Remember[0])
+	p.sees("#caption", sc.Next)
+	p.sees("#caption", runOf(t, scenes.CorePath()[1]).Scene.Title)
+	p.holds(fmt.Sprintf(`!(document.title + document.body.innerText).includes(%q)`, sc.Source))
+	p.press("#step")
+	for _, text := range append([]string{"This really happened", sc.Source}, sc.Happened...) {
+		p.sees("#closing", text)
+	}
+	assert.Equal(t, []int{last, last}, []int{p.state().Step, p.state().Steps})
+	p.holds(`document.querySelector("#step").disabled && document.activeElement.matches("#onward .main")`)
+	p.accessible()
+	p.press("#back")
+	p.sees("#closing", sc.Remember[0])
+	p.press("#back")
+	p.sees("#caption", run.Stops[last-1].Caption)
+
+	p.press("#details")
+	p.sees("#pane-lesson", sc.Next)
+	p.sees("#pane-lesson", sc.Happened[0])
+	p.press("#reset")
+	p.sees("#pane-lesson", sc.Question)
+	p.quiet()
+}
+
+func TestAClickerReachesWhatReallyHappened(t *testing.T) {
+	long(t)
+	t.Parallel()
+	run := runOf(t, "why-replicate")
+	p := learner(t, fmt.Sprintf("?present#scene=why-replicate&at=%d", len(run.Stops)), 1920, 1080)
+	p.run(chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown))
+	p.sees("#closing", run.Scene.Happened[0])
+	p.run(chromedp.KeyEvent(kb.PageUp))
+	p.sees("#closing", run.Scene.Remember[0])
+	p.quiet()
+}
+
+func TestAWorseVariantIsNoFix(t *testing.T) {
+	long(t)
+	t.Parallel()
+	p := learner(t, fmt.Sprintf("#scene=cassandra-17461&at=%d", len(runOf(t, "cassandra-17461").Stops)), 1280, 720)
+	p.press("#step")
+	p.sees("#closing", "Now fix it")
+	p.holds(`[...document.querySelectorAll("#closing .worse [data-variant]")].map((e) => e.dataset.variant).join() === "v1"`)
+	p.holds(`document.querySelectorAll('[data-variant="v1"]').length === 1`)
+	p.press(`[data-variant="v1"]`)
+	p.until(`tabletop.state().variant === "v1"`)
+}
+
+func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
+	t.Parallel()
+	const stageSize = `(r => r.width + "x" + r.height)(document.querySelector("#stage").getBoundingClientRect())`
+	p := learner(t, "#scene=kudu-3266", 390, 844)
+	for _, c := range []struct {
+		width, height int64
+		stage         string
+	}{{390, 844, "390x470"}, {844, 390, "554x390"}} {
+		p.run(chromedp.EmulateViewport(c.width, c.height))
+		for _, id := range []string{"hard-soft", "kudu-3266"} {
+			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, id)))
+			for step := range p.state().Steps + 1 {
+				require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, step)))
+				p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
+			}
+		}
+		p.run(chromedp.KeyEvent(kb.PageDown))
+		p.sees("#closing", "What to remember")
+		p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
+		p.until(`(box => getComputedStyle(box, "::after").content.includes("more") === box.scrollHeight > box.clientHeight + 14)(document.querySelector("#closing"))`)
+		for _, variant := range runOf(t, "kudu-3266").Scene.Variants {
+			p.holds(fmt.Sprintf(`(card => {
+				card.scrollIntoView({block: "center"});
+				const {x, y, width, height} = card.getBoundingClientRect();
+				return [2, height - 2].every((down) => card.contains(document.elementFromPoint(x + width / 2, y + down)));
+			})(document.querySelector('[data-variant=%q]'))`, variant.ID))
+		}
+		p.run(chromedp.Evaluate(`document.querySelector("#closing").scrollTop = 1e4`, nil))
+		p.until(`getComputedStyle(document.querySelector("#closing"), "::after").content === "none"`)
+	}
+	p.quiet()
+}
+
+// exampleCaptions lists the captions of the front page's example up to its first result, and how long that took.
+const exampleCaptions = `tabletop.ready.then(() => new Promise((resolve) => {
+	const box = document.querySelector("#hero-caption"), captions = [box.textContent];
+	new MutationObserver(() => {
+		captions.push(box.textContent);
+		resolve({captions, ms: performance.now() - performance.getEntriesByName("interactive")[0].startTime});
+	}).observe(box, {childList: true});
+}))`
+
+func TestTheFrontPageShowsAWrongAnswerInPlainWords(t *testing.T) {
+	t.Parallel()
+	stop := runOf(t, "why-replicate").Stops[5]
+	p := learner(t, "", 1280, 720)
+	p.sees("#hero-caption", stop.Caption)
+	p.prefers("prefers-reduced-motion", "no-preference")
+	var seen struct {
+		Captions []string
+		Ms       float64
+	}
+	p.run(beforeEachPage(`addEventListener("DOMContentLoaded", () => (globalThis.example = `+exampleCaptions+`))`), chromedp.Reload(),
+		chromedp.Evaluate(`example`, &seen, awaited))
+	assert.Equal(t, []string{stop.Watch, stop.Caption}, seen.Captions)
+	t.Logf("the wrong answer came after %.0f ms", seen.Ms)
+	assert.Less(t, seen.Ms, 8000.0)
+	assert.NotRegexp(t, raftsWords, stop.Watch+p.text("#front header"))
+	p.quiet()
+}
+
+func TestASeriesIsNumberedAndLeadsOn(t *testing.T) {
+	t.Parallel()
+	series := scenes.SeveralMasters()
+	p := learner(t, "", 1280, 720)
+	p.sees("#series h2", series.Title)
+	var listed []string
+	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#series ol .card")].map((e) => e.dataset.scene)`, &listed))
+	assert.Equal(t, series.Scenes, listed)
+	p.press("#series .card")
+	for i, id := range series.Scenes {
+		p.shows(id)
+		p.sees("#title", fmt.Sprintf("%d of %d", i+1, len(series.Scenes)))
+		p.run(chromedp.KeyEvent(kb.End), chromedp.KeyEvent(kb.PageDown))
+		p.press("#onward a:last-child")
+	}
+	p.until(fmt.Sprintf(`tabletop.state().scene !== %q`, series.Scenes[len(series.Scenes)-1]))
+	assert.False(t, slices.Contains(series.Scenes, p.state().Scene))
+	assert.NotRegexp(t, `\d of \d`, p.text("#title"))
+}
+
+// described is all that a screen reader is told of the picture.
+const described = `[...document.querySelectorAll("#twin, #lanes-twin, #diagram-text, #pane-inspect")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ")`
+
+func (p person) described() (text string) {
+	p.run(chromedp.Evaluate(described, &text))
+	return text
+}
+
+func TestWhatExplainsThePictureKeepsToIt(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p.run(chromedp.KeyEvent("w"))
+	for step := range 4 { // no stop has named a leader yet
+		require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, step)))
+		assert.NotRegexp(t, raftsWords, p.described(), "stop %d", step)
+	}
+
+	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266"}`))
+	require.Empty(t, p.do(`{type: "seek", step: 8}`))
+	p.press("#learn-why")
+	for _, size := range [][2]int64{{390, 844}, {844, 390}, {1280, 720}} {
+		p.run(chromedp.EmulateViewport(size[0], size[1]))
+		p.until(`(([stage, panel]) => panel.height > 150 && (panel.left >= stage.right || panel.top >= stage.bottom))(
+			["#stage", "#side"].map((id) => document.querySelector(id).getBoundingClientRect()))`)
+	}
+
+	require.Contains(t, p.described(), "table-1")
+	p.run(chromedp.Evaluate(`location.hash = "#scene=challenge-both-writes"`, nil))
+	p.until(`tabletop.state().scene === "challenge-both-writes" && tabletop.state().playing`)
+	assert.NotContains(t, p.described(), "table-1")
+	p.quiet()
+}
+
+func TestTheThemeIsTheSystemsUntilOneIsChosen(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=why-replicate", 1280, 720)
+	becomes := func(theme string) {
+		t.Helper()
+		p.until(fmt.Sprintf(`document.documentElement.dataset.theme === %q`, theme))
+	}
+	becomes("dark")
+	p.prefers("prefers-color-scheme", "light")
+	becomes("light")
+	p.run(chromedp.Reload())
+	p.ready()
+	becomes("light")
+	p.run(chromedp.KeyEvent("t"))
+	becomes("dark")
+	p.run(chromedp.Reload())
+	p.ready()
+	becomes("dark")
+}
