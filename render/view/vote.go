@@ -81,5 +81,11 @@ func (n *node) tallyWords() []paint.Word {
 		return nil
 	}
 	what := [...]string{query.PreVotes: "pre-votes", query.Votes: "votes", query.Acknowledgements: "acks"}[t.Kind]
+	if t.Kind == query.Acknowledgements && s.layout.plan != nil {
+		if s.model.Focus.Diagram != query.LogDiagram { // the entry is not in the picture
+			return nil
+		}
+		return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("stored on %d of %d", len(t.Have), t.Voters))}
+	}
 	return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
 }

@@ -387,6 +387,11 @@ export interface Message {
   queued: boolean;
 }
 
+export interface News {
+  main: Sentence;
+  aside: Sentence | null;
+}
+
 export interface Node {
   id: string;
   name: string;
@@ -454,6 +459,12 @@ export interface SearchResult {
   undrawn: string;
 }
 
+export interface Sentence {
+  event: number;
+  text: string;
+  wrong: boolean;
+}
+
 export interface Setting {
   key: string;
   type: string;
@@ -467,6 +478,7 @@ export interface Shortcut {
   label: string;
   verb: string;
   command: string;
+  help: string;
   unavailable: string;
 }
 
@@ -528,6 +540,7 @@ export interface State {
   in_sight: number;
   turn: Turn | null;
   latest: Latest | null;
+  news: News | null;
 }
 
 export interface Step {

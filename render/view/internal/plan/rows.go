@@ -21,11 +21,6 @@ func (p *Plan) rows() bool {
 	if p.wide() && p.Kind == Bare && n > 3 && p.circle(area) {
 		return true
 	}
-	const serverHigh = 46
-	if len(p.Servers) > 0 {
-		area.Max.Y -= serverHigh + 4
-	}
-	servers := between(margin, area.Max.Y+4, size.X-margin, area.Max.Y+4+serverHigh)
 	if p.upright() && len(p.Clients) > 0 {
 		area.Min.Y = 6 + pillHigh + 20
 	}
@@ -69,7 +64,6 @@ func (p *Plan) rows() bool {
 	if p.wide() && n == 3 { // the outer nodes have their status beside them
 		p.Walls.Min.Y, p.Walls.Max.Y = p.Spots[0].At.Y+12, p.Spots[2].At.Y-12
 	}
-	p.serverRow(servers)
 	if p.upright() {
 		p.clientRow()
 	} else {
@@ -127,6 +121,9 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	const gapLeast = 150
 	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
 	high := min(pitch-6, 124)
+	if p.TallState {
+		high = min(pitch-4, 140)
+	}
 	top, bottom := s.At.Y-high/2, s.At.Y+high/2
 	if p.Kind == Bare && len(p.Members) <= 3 {
 		switch {
@@ -150,7 +147,7 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	switch {
 	case column-beside < gapLeast || len(p.Members) > 3:
 		s.Status = between(column, top+2, right-8, top+2+min(28, high/2-2))
-		if !p.wide() && high >= 110 {
+		if !p.wide() && high >= 110 && !p.TallState {
 			s.Status.Max.Y += 26
 		}
 		s.Panel.Min.Y = s.Status.Max.Y
