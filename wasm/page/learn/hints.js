@@ -1,7 +1,7 @@
 // The hints of a challenge that were asked for. They have a row of their own, as the text has no room for them beside the goal.
 
 import { el, fill } from "../lib/dom.js";
-import { recolour, withNames } from "./names.js";
+import { withNames } from "./names.js";
 
 /** @import { Glossary } from "../lesson/glossary.js" */
 /** @import { Lesson, State } from "../protocol.js" */
@@ -31,6 +31,5 @@ export class Hints {
       this.box.scrollTop = this.box.scrollHeight;
     }
     this.shown = shown;
-    recolour(this.box, state);
   }
 }
