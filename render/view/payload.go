@@ -31,6 +31,10 @@ func (v *moving) line() draw.Token {
 	return draw.Term(v.event.Term)
 }
 
+func (v *moving) subject() query.Subject {
+	return query.Subject{Kind: query.MessageSubject, Node: v.event.Node, Event: v.send}
+}
+
 // tracks draws the ways of the messages, each with an arrow at its end.
 func (s *scene) tracks(p *paint.Pen) {
 	drawn := make([]bool, len(s.ways))
@@ -87,7 +91,7 @@ func (s *scene) payloads(p *paint.Pen, panels *panel.Panels) {
 			v.labelLink(p)
 			continue
 		case v.faint:
-			if v.form != answer && !recede {
+			if open := s.layout.plan.Spot(s.layout.plan.Open); v.form != answer && !recede && (open == nil || !open.Box.Contains(v.at)) {
 				p.List.Circle(v.at, 4, draw.Style{Fill: draw.Fade(v.line(), 0.5)})
 			}
 		case room > 0 && s.carry(p, v, panels):
@@ -133,12 +137,12 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 	case fills && v.held && !s.atStop(): // it waits in its place to be read
 		v.at = slot
 	case s.still(v):
-		box, room := s.settle(p, v, func(shift float32) draw.Rect { return boxAt(along(max(0, min(v.done+shift, 1)))) })
+		box, room := s.settle(p, panels, v, func(shift float32) draw.Rect { return boxAt(along(max(0, min(v.done+shift, 1)))) })
 		if room {
 			v.at = paint.Centre(box)
 			c.Draw(p, box, v.line())
 			p.Take(box)
-			panels.Drew(query.Subject{Kind: query.MessageSubject, Node: v.event.Node, Event: v.send}, box)
+			panels.Drew(v.subject(), box)
 		}
 		return room
 	case s.lost(v) || v.blocked:
@@ -158,11 +162,12 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 		v.at = at
 	}
 	c.Draw(p, boxAt(v.at), v.line())
+	panels.Drew(v.subject(), boxAt(v.at)) // the last one may still be landing when its stop is reached
 	return true
 }
 
 // settle returns the free place that is nearest to where a message is. A subject always gets one.
-func (s *scene) settle(p *paint.Pen, v *moving, boxAt func(shift float32) draw.Rect) (draw.Rect, bool) {
+func (s *scene) settle(p *paint.Pen, panels *panel.Panels, v *moving, boxAt func(shift float32) draw.Rect) (draw.Rect, bool) {
 	for _, aside := range []draw.Point{{}, {Y: -16}, {Y: 16}, {X: -40}, {X: 40}, {Y: -30}, {Y: 30}} {
 		for _, shift := range []float32{0, 0.15, -0.15, 0.3, -0.3, 0.5, -0.5, 0.75, -0.75, 1, -1} {
 			box := boxAt(shift)
@@ -171,7 +176,7 @@ func (s *scene) settle(p *paint.Pen, v *moving, boxAt func(shift float32) draw.R
 			}
 		}
 	}
-	if box := boxAt(0); s.model.isSubject(v.send) {
+	if box := boxAt(0); panels.About(v.subject()) {
 		at := paint.Centre(box)
 		return subject.Beside(p, draw.Rect{Min: at, Max: at}, draw.Point{X: box.Dx(), Y: box.Dy()}), true
 	}

@@ -183,10 +183,13 @@ func (c *client) status(p *paint.Pen, panels *panel.Panels, spot plan.Spot) {
 	}
 	area.Min.Y = p.Paragraph(words, style, text)
 	told := draw.Rect{Min: words.Min, Max: draw.Point{X: words.Max.X, Y: area.Min.Y}}
-	if spare := max(0, told.Dx()-paint.Measure(style, text)); !wrong {
-		told.Min.X += spare * float32(spot.Align) / 2
-		told.Max.X = told.Min.X + words.Dx() - spare
-	} else {
+	alarm := []paint.Word{{Glyph: paint.CrossGlyph, Gap: paint.TagGap}, paint.Say(draw.SansSemi, draw.Text, "Wrong answer")}
+	if paint.ChipWidth(alarm) > area.Dx() {
+		alarm[1].Text = "Wrong"
+	}
+	spare := max(0, told.Dx()-max(paint.Measure(style, text), map[bool]float32{true: paint.ChipWidth(alarm)}[wrong]))
+	told.Min.X += spare * float32(spot.Align) / 2
+	if told.Max.X = told.Min.X + words.Dx() - spare; wrong {
 		told.Max.Y += paint.ChipHeight + 4
 		c.earlier(p, spot)
 	}
@@ -194,10 +197,6 @@ func (c *client) status(p *paint.Pen, panels *panel.Panels, spot plan.Spot) {
 		panels.Drew(query.Subject{Kind: query.AnswerSubject, Node: c.place.Node}, told)
 	}
 	if area.Max.Y = area.Min.Y + paint.ChipHeight + 4; wrong {
-		alarm := []paint.Word{{Glyph: paint.CrossGlyph, Gap: paint.TagGap}, paint.Say(draw.SansSemi, draw.Text, "Wrong answer")}
-		if paint.ChipWidth(alarm) > area.Dx() {
-			alarm[1].Text = "Wrong"
-		}
 		remark.Set(p, area, spot.Align, []remark.Remark{{Words: alarm, Chip: true, Alarm: true}})
 	}
 }

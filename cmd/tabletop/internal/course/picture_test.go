@@ -29,7 +29,7 @@ import (
 // The stages that the page has in a window of 1280×720, and on a phone.
 var (
 	desktop = draw.Point{X: 1280, Y: 468}
-	upright = draw.Point{X: 390, Y: 480}
+	upright = draw.Point{X: 390, Y: 470}
 	across  = draw.Point{X: 554, Y: 390}
 )
 
@@ -171,7 +171,7 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		{"hard-soft", 4, []string{"schema version, as reported", "? not reported", "ts-2 leads", "Cannot tell whether a tablet has missed a change to its table"}},
 		{"hard-soft", 5, []string{"full report: v0 v0 v0", "v0", "Can tell that no tablet has missed a change to its table"}},
 		{"hard-soft", 7, []string{"emptied by the crash", "lost", "orders, tablet #3"}},
-		{"kudu-1353", 8, []string{"empty report: no news", "? not reported", "M1 looks only here", "ts-1 leads", "M1 never looks here"}},
+		{"kudu-1353", 8, []string{"empty report: no news", "? not reported", "looks only here", "ts-1 leads", "never looks here"}},
 		{"kudu-3266", 8, []string{"Wrong answer", "STALE", "lacks table-1", "2. Client: open table-1", "C: term is 2", "“table-1 is created.”"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
 		{"cassandra-17461", 7, []string{"1. chooses whom to ask", "echo reply", "still not read", "The echo is too late"}},

@@ -14,6 +14,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
+	"tabletop/render/player"
 	"tabletop/render/slide"
 	"tabletop/render/view"
 	"tabletop/scenes"
@@ -213,4 +214,11 @@ func TestALessonOpensOnNodesThatRun(t *testing.T) {
 		assert.NotContains(t, words, "not started", id)
 		assert.Contains(t, words, l.Run.Scene.Question, id)
 	}
+}
+
+func TestASubjectThatIsStillLandingIsMarkedWhereItIs(t *testing.T) {
+	l := lessonNamed(t, "kudu-1353")
+	m := l.toStop(l.model(), 8)
+	m.Flights = []player.Flight{{Send: query.MessageOf(l.Story.Trace, *m.About), Progress: 0.8}}
+	assert.Empty(t, unmarked(m, desktop))
 }

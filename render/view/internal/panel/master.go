@@ -55,6 +55,9 @@ func (p *Panels) drawMaster() {
 // column returns the part of a line that is the i-th of n.
 func (m *master) column(i, n int, top float32) draw.Rect {
 	pitch := m.columns.Dx() / float32(n)
+	if n == 1 && pitch < 420 { // words about it need room at one side
+		pitch = max(134, pitch*0.4)
+	}
 	wide := min(150, pitch-6)
 	return draw.Box(paint.Round(m.columns.Min.X+(float32(i)+0.5)*pitch-wide/2), top, wide, piece.ChipHigh)
 }

@@ -116,7 +116,8 @@ func (p *Panels) replicaLabels(m query.ReplicaMap, q query.Square) (all []string
 	if t.Table == "" {
 		names[0] = t.Tablet
 	} else if m.Tablets[0].Table != m.Tablets[len(m.Tablets)-1].Table {
-		names = []string{t.String(), paint.Clip(t.Table, 4) + names[0], paint.Clip(t.Table, 2) + names[0]}
+		letters := []rune(t.Table)
+		names = []string{t.String(), string(letters[0]) + "…" + string(letters[len(letters)-1]) + names[0]}
 	}
 	var details []string
 	if p.ShowsVersions(m) && q.Data.Version != query.NoVersion {
@@ -129,6 +130,7 @@ func (p *Panels) replicaLabels(m query.ReplicaMap, q query.Square) (all []string
 		for _, detail := range details {
 			all = append(all, name+detail)
 		}
+		all = append(all, name)
 	}
-	return slices.Concat(all, names, []string{""})
+	return append(all, "")
 }

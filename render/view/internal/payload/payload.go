@@ -115,6 +115,9 @@ func plainResult(text string) string {
 	if strings.HasPrefix(text, "connection ") {
 		return "no connection"
 	}
+	if strings.Contains(text, "_") && text == strings.ToUpper(text) {
+		return strings.ToLower(strings.ReplaceAll(text, "_", " "))
+	}
 	return cmp.Or(map[string]string{vocab.ResultNotFound: "not found", vocab.ResultAlreadyPresent: "exists already"}[text], text)
 }
 

@@ -122,7 +122,9 @@ func (p *Plan) row(s Spot, column, pitch float32, lower bool) Spot {
 	right, beside := p.Size.X-margin, s.At.X+s.Radius+14
 	high := min(pitch-6, 124)
 	if p.TallState {
-		high = min(pitch-4, 140)
+		if high = min(pitch-4, 140); p.upright() {
+			column = min(column, beside+14)
+		}
 	}
 	top, bottom := s.At.Y-high/2, s.At.Y+high/2
 	if p.Kind == Bare && len(p.Members) <= 3 {
