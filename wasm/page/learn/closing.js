@@ -1,6 +1,6 @@
 // The cards that a lesson ends on: what to remember, with its variants to try and their shares of bad runs, and what really happened.
 
-import { following, happened, happenedTitle, recording } from "../lesson/ending.js";
+import { following, happened, happenedTitle, logsOfSource, recording } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { thousands, variantName } from "../lib/format.js";
@@ -69,11 +69,11 @@ export class Closing {
     }, { class: "big", title: "Back to the closing card, with this variant's share of bad runs" }));
     clearTimeout(this.timer);
     if (!closing) return;
-    const box = element("closing"), last = this.steps.card === "happened";
+    const box = element("closing"), { catalogue } = this.simulator, last = this.steps.card === "happened";
     this.results.clear();
     box.setAttribute("aria-label", last ? happenedTitle : "What to remember");
     box.setAttribute("aria-live", last ? "polite" : "off"); // the caption stays as it is there, and no count runs
-    fill(box, last ? happened(this.simulator.catalogue, state, lesson) : this.summary(state, lesson));
+    fill(box, last ? happened(lesson, recording(catalogue, state) || logsOfSource(catalogue, state, lesson)) : this.summary(state, lesson));
     box.scrollTop = 0;
     this.overflow.changed();
     this.count();

@@ -11,13 +11,12 @@ export const remember = (lesson) => lesson.remember.length > 0 &&
 export const happenedTitle = "This really happened";
 
 /**
- * Returns what happened to the real system, with the source and the recorded logs.
- * @param {CatalogueEntry[]} catalogue
- * @param {State} state
+ * Returns what happened to the real system, with the source.
  * @param {Lesson} lesson
+ * @param {HTMLElement | false} logs what leads to its recorded logs
  */
-export const happened = (catalogue, state, lesson) => el("div", { class: "happened" },
-  el("h2", {}, happenedTitle), ...lesson.happened.map((text) => el("p", {}, text)), el("div", { class: "links" }, source(lesson.source), recording(catalogue, state)));
+export const happened = (lesson, logs) => el("div", { class: "happened" },
+  el("h2", {}, happenedTitle), ...lesson.happened.map((text) => el("p", {}, text)), el("div", { class: "links" }, source(lesson.source), logs));
 
 /**
  * Names the ticket, as a link when it is an address.
@@ -41,6 +40,17 @@ export function following(catalogue, state) {
   const course = catalogue.filter((entry) => entry.in_course && !entry.file).sort((a, b) => rank(a) - rank(b));
   const at = course.findIndex((entry) => entry.id === state.scene);
   return at < 0 ? undefined : course.at(at + 1);
+}
+
+/**
+ * Returns links to the real logs that have the lesson's source, if there are any.
+ * @param {CatalogueEntry[]} catalogue
+ * @param {State} state
+ * @param {Lesson} lesson
+ */
+export function logsOfSource(catalogue, state, lesson) {
+  const logs = catalogue.filter((entry) => entry.kind === "recorded" && entry.source === lesson.source && entry.id !== state.scene);
+  return logs.length > 0 && el("p", {}, "In real logs: ", ...logs.flatMap((entry, i) => [i ? " · " : "", el("a", { href: `#scene=${encodeURIComponent(entry.id)}` }, entry.title)]));
 }
 
 /**

@@ -117,8 +117,8 @@ export class LessonPane {
    * @param {ShownLesson} lesson
    */
   end(state, lesson) {
-    const { catalogue } = this.simulator, told = lesson.happened.length > 0;
-    return [remember(lesson), !!lesson.next && el("p", {}, lesson.next), told ? happened(catalogue, state, lesson) : recording(catalogue, state),
+    const logs = recording(this.simulator.catalogue, state), told = lesson.happened.length > 0;
+    return [remember(lesson), !!lesson.next && el("p", {}, lesson.next), told ? happened(lesson, logs) : logs,
       this.onward(state, lesson), ...modelled(lesson), !told && source(lesson.source)];
   }
 

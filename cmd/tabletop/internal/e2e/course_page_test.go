@@ -74,7 +74,11 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	p.shows("raft-election")
 	p.press("#step")
 	p.press(".term")
-	assert.Equal(t, "leader: The one member of a raft group that orders changes during a term.", p.text(".meaning"))
+	glossary, word := scenes.Glossary(), p.text(".term")
+	term := glossary[slices.IndexFunc(glossary, func(term scenes.Term) bool {
+		return slices.ContainsFunc(term.Forms, func(form string) bool { return strings.EqualFold(form, word) })
+	})]
+	assert.Equal(t, term.Forms[0]+": "+term.Meaning, p.text(".meaning"))
 	p.run(chromedp.Evaluate(`history.back()`, nil))
 	p.press("#forget")
 	p.holds(`!document.querySelector(".card.done")`)

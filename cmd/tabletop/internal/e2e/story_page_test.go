@@ -95,7 +95,7 @@ func TestAStepSaysWhatToWatchAndThenItsResult(t *testing.T) {
 	}
 }
 
-// unwatched has a question at its first stop, and nothing to watch on the way to its second.
+// unwatched has a question at its first stop, and nothing to watch on the way to its second: a condition on a client gives no subject.
 const unwatched = `-- scene --
 id unwatched
 title Unwatched
@@ -103,6 +103,7 @@ system kudu
 source no ticket
 -- cluster --
 masters A B C
+clients client
 -- variants --
 default clean linearizable A leads, and crashes.
 -- script --
@@ -115,7 +116,7 @@ stop ready A
   option otherwise : No
 wait 100ms
 crash A
-stop process A crashed
+stop not process client crashed
   caption A has crashed.
 `
 
@@ -173,10 +174,11 @@ func TestALessonOpensOnItsQuestionAndEndsOnWhatHappened(t *testing.T) {
 func TestAClickerReachesWhatReallyHappened(t *testing.T) {
 	long(t)
 	t.Parallel()
-	run := runOf(t, "why-replicate")
-	p := learner(t, fmt.Sprintf("?present#scene=why-replicate&at=%d", len(run.Stops)), 1920, 1080)
-	p.run(chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown))
+	run := runOf(t, "kudu-3266")
+	p := learner(t, fmt.Sprintf("?present#scene=kudu-3266&at=%d", len(run.Stops)), 1920, 1080)
+	p.run(chromedp.KeyEvent("w"), chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown))
 	p.sees("#closing", run.Scene.Happened[0])
+	p.holds(`!!document.querySelector('#closing a[href="#scene=kudu-3266-recorded"]') && !document.querySelector("#side").checkVisibility()`)
 	p.run(chromedp.KeyEvent(kb.PageUp))
 	p.sees("#closing", run.Scene.Remember[0])
 	p.quiet()
