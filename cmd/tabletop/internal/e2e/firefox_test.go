@@ -125,6 +125,8 @@ func TestALessonInFirefox(t *testing.T) {
 	f.until(`tabletop.state().frame.frames > 0`)
 	f.click("#step")
 	f.until(`!document.querySelector("#closing").hidden`)
+	f.click("#step")
+	f.until(`document.querySelector("#closing").textContent.includes("This really happened")`)
 	f.click("#onward .main")
 	f.until(`tabletop.state().scene === "raft-election"`)
 }
