@@ -416,6 +416,8 @@ func (p *parser) prose(l line, key, text string) error {
 		return p.errorf(l.at, "dim: want nothing after it: all that the stop does not point at is dimmed")
 	case key == "dim":
 		p.last.dims = append(p.last.dims, l.variants)
+	case key == "watch" && text == "":
+		return p.errorf(l.at, "watch: want TEXT")
 	case key == "watch":
 		p.last.watch = append(p.last.watch, prose{l.variants, text})
 	case p.last.caption != "":

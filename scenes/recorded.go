@@ -63,6 +63,7 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 	if len(r.ops) == 0 {
 		run.Linearizable = new(true) // nobody was told anything
 	}
+	run.noteMoves()
 	run.AsDocumented = variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)
 	return run, nil
 }

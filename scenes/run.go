@@ -477,6 +477,7 @@ func (r *runner) finish(seed uint64) *Run {
 	run := &Run{Scene: r.scene, Variant: r.variant, Seed: seed, Settings: r.settings, Trace: t, Stops: r.stops,
 		Expectations: r.expectations, Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings),
 		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
+	run.noteMoves()
 	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)
 	return run
 }

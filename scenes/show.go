@@ -31,16 +31,24 @@ type shown struct {
 	subjectCount int
 	dim, inbox   bool
 	omit         query.Omitted
+	moved        trace.EventID
 }
 
 // Focus returns what the stage shows large at the stop. Its first node is Node.
 func (s Stop) Focus() query.Focus {
 	return query.Focus{Diagram: s.shown.diagram, Tablet: s.shown.tablet, Nodes: s.shown.nodes[:s.shown.count], ValuesStyle: s.shown.style,
-		Subjects: s.shown.subjects[:s.shown.subjectCount], Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit}
+		Subjects: s.shown.subjects[:s.shown.subjectCount], Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit, Moved: s.shown.moved}
 }
 
 // Lanes reports whether time is the stop's point, so that even the Learn layout shows the lanes.
 func (s Stop) Lanes() bool { return s.shown.lanes }
+
+// noteMoves tells each stop how far StopEvents moves it.
+func (r *Run) noteMoves() {
+	for i, event := range r.StopEvents() {
+		r.Stops[i].shown.moved = event - r.Stops[i].Event
+	}
+}
 
 func (s *Stop) look(f query.Focus, lanes bool) {
 	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit}

@@ -48,7 +48,8 @@ func TestABadShowLineIsExplained(t *testing.T) {
 	for line, want := range map[string]string{"show": "want map, log", "show tree": `unknown diagram "tree"`, "show map Z": `"Z"`, "show log of": "want a tablet",
 		"show with lanes": `unknown diagram "with"`, "show log A with tape": `"with"`, "show log with inbox": "want beliefs before",
 		"point": "want NODE, message", "point Z": `"Z"`, "point message A B": "want NODE, message", "point link A": "want NODE, message",
-		"point wall A": "want NODE, message", "point A : {nobody}": "unknown placeholder", "dim all": "want nothing after it"} {
+		"point wall A": "want NODE, message", "point A : {nobody}": "unknown placeholder", "point link A A": "want two nodes", "point answer A": "want a client",
+		"point quorums": "has no ring", "watch": "want TEXT", "dim all": "want nothing after it"} {
 		_, err := withShow(t, line)
 		assert.ErrorContains(t, err, want, line)
 		assert.ErrorContains(t, err, fmt.Sprint("own.scene:", lineOfTheFirstShow(t), ":"), line)

@@ -33,19 +33,35 @@ func (p *parser) point(l line, text string) error {
 	if p.last == nil {
 		return errors.New("there is no stop above it")
 	}
-	thing, words, _ := strings.Cut(text, " : ")
+	thing, words := claim(text)
 	at, ok := readPoint(strings.Fields(thing))
 	if !ok {
 		return fmt.Errorf("%q: want %s", thing, pointForms)
 	}
-	at.variants, at.words = l.variants, strings.TrimSpace(words)
+	at.variants, at.words = l.variants, words
 	p.last.points = append(p.last.points, at)
 	for _, v := range p.scene.Variants {
 		if len(p.last.pointsIn(v.ID)) > mostSubjects {
 			return fmt.Errorf("want at most %d below a stop", mostSubjects)
 		}
 	}
-	return cmp.Or(p.known(at.node), p.known(at.peer))
+	return cmp.Or(p.known(at.node), p.known(at.peer), p.possible(at))
+}
+
+// possible reports a subject that no run of the scene can have.
+func (p *parser) possible(at point) error {
+	switch traits := p.scene.system().Traits; {
+	case p.recorded(): // only the logs tell who there is
+	case at.node != "" && at.node == at.peer:
+		return fmt.Errorf("%s stands twice: want two nodes", at.node)
+	case at.kind == query.AnswerSubject && !slices.Contains(p.scene.Clients, at.node) && !p.named(at.node):
+		return fmt.Errorf("answer %s: want a client", at.node)
+	case (at.kind == query.QuorumsSubject || at.kind == query.RaceSubject) && !traits.Ring:
+		return fmt.Errorf("%s has no ring: quorums and race need one", p.scene.System)
+	case (at.kind == query.NoLeaderSubject || at.kind == query.EntrySubject) && !traits.Raft:
+		return fmt.Errorf("%s has no raft group: entry and no-leader need one", p.scene.System)
+	}
+	return nil
 }
 
 func readPoint(words []string) (point, bool) {

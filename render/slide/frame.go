@@ -77,7 +77,7 @@ func (c *Camera) Frame() *draw.List {
 	layout := c.layouts[0]
 	switch {
 	case c.learns():
-		c.model.Start()
+		c.model.Settle()
 		layout = c.model.LearnLayout(draw.Point{X: Width, Y: stageHeight}).Glide(c.from, c.glided)
 		c.shown = layout
 	case c.model.HasDiagram():

@@ -54,13 +54,21 @@ func (m *Model) LearnLayout(size draw.Point) Layout {
 	return l
 }
 
-// Start brings a model that stands before a simulation's first event to where its nodes have started: a lesson opens on a cluster
-// that runs. The cursor that the model had is not moved.
-func (m *Model) Start() {
-	if t := m.Cursor.Trace(); m.Cursor.Event() == trace.NoEvent {
-		m.Cursor = t.Cursor()
-		m.Cursor.Seek(query.Started(t))
+// Settle brings a model to the event that the Learn picture is to show, where a player stands elsewhere: a lesson opens on nodes that
+// run, and a stop that was moved shows what its sentence was judged by. The cursor that the model had stays where it is.
+func (m *Model) Settle() {
+	t, to := m.Cursor.Trace(), m.Cursor.Event()
+	switch {
+	case to == trace.NoEvent:
+		to = query.Started(t)
+	case m.Focus.Moved != 0 && to == m.about() && m.At == t.TimeOf(to):
+		to -= m.Focus.Moved
+		m.About, m.At, m.Flights = &to, t.TimeOf(to), nil
+	default:
+		return
 	}
+	m.Cursor = t.Cursor()
+	m.Cursor.Seek(to)
 }
 
 // Pictured reports whether the layout is one of the Learn picture.

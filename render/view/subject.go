@@ -81,10 +81,14 @@ func (s *scene) markSubjects(p *paint.Pen, panels *panel.Panels, first int) {
 		}
 	}
 	for _, mark := range s.marks {
+		var shelf draw.Rect // on another one the words would seem to be about that
+		if mark.Kind == query.CellSubject {
+			shelf, _ = panels.Where(query.Subject{Kind: query.ShelfSubject, Node: mark.Node, Shelf: mark.Shelf})
+		}
 		if mark.Told {
-			subject.Callout(p, mark.Box, cmp.Or(mark.Words, subject.Tell(s.model.State(), mark.Subject)))
+			subject.Callout(p, mark.Box, shelf, cmp.Or(mark.Words, subject.Tell(s.model.State(), mark.Subject)))
 		} else if mark.Words != "" {
-			subject.Callout(p, mark.Box, mark.Words)
+			subject.Callout(p, mark.Box, shelf, mark.Words)
 		}
 	}
 }

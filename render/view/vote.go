@@ -82,10 +82,10 @@ func (n *node) tallyWords() []paint.Word {
 	}
 	what := [...]string{query.PreVotes: "pre-votes", query.Votes: "votes", query.Acknowledgements: "acks"}[t.Kind]
 	if t.Kind == query.Acknowledgements && s.layout.plan != nil {
-		if s.model.Focus.Diagram != query.LogDiagram { // the entry is not in the picture
+		if s.model.Focus.Diagram != query.LogDiagram || t.Index <= state.Log(n.place.Node, s.group).Commit { // no entry that waits is in the picture
 			return nil
 		}
-		return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("stored on %d of %d", len(t.Have), t.Voters))}
+		return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("%d of %d confirm entry %d", len(t.Have), t.Voters, t.Index))}
 	}
 	return []paint.Word{paint.Say(draw.SansSemi, draw.Text, fmt.Sprintf("%d of %d %s", len(t.Have), t.Voters, what))}
 }

@@ -33,6 +33,8 @@ type Focus struct {
 	Dim      bool // all that is no subject recedes
 	Inbox    bool // beliefs come with the inbox of a node that was paused
 	Omit     Omitted
+	// Moved is how many events after its own a stop stands, because it shares that one with another stop.
+	Moved trace.EventID
 }
 
 // ValuesStyle is what Learn leaves out of a ValuesDiagram, or adds to it.
@@ -46,7 +48,7 @@ func (f Focus) Opening() Focus {
 	if !f.Only {
 		f.Nodes = nil
 	}
-	f.Tablet, f.Subjects, f.Dim = "", nil, false
+	f.Tablet, f.Subjects, f.Dim, f.Moved = "", nil, false, 0
 	return f
 }
 

@@ -89,6 +89,8 @@ func (r request) asked() string {
 		}
 	}
 	switch {
+	case r.Verb == "write" || r.Verb == "scan": // a master only says where the rows are
+		return "the tablet servers"
 	case len(peers) == 1:
 		return nameOf(r.t, peers[0])
 	case vocab.TraitsOf(r.t).Catalog:

@@ -60,8 +60,9 @@ func (d *Display) compose() {
 	}
 	if b, _ := d.player.Branch(); n > 0 && !d.run.growing() {
 		m.About = &b.Stops[n-1]
-	} else if !d.run.growing() && !d.run.Scene.Sandbox {
-		m.Start()
+	}
+	if !d.run.growing() && !d.run.Scene.Sandbox {
+		m.Settle()
 	}
 	if turn := d.turn(); turn != nil {
 		m.Targets, m.CutTargets = d.targets(turn), d.dragged(turn)

@@ -52,5 +52,5 @@ export function closingWords(catalogue, state, lesson) {
   const name = next ? `Next${next.challenge ? ", a challenge" : ""}: ${next.title}` : "That was the last lesson.";
   if (!lesson.next) return { caption: name, note };
   const later = next?.challenge && following(catalogue, { ...state, scene: next.id }); // which takes the problem up
-  return { caption: lesson.next, below: later && !later.challenge ? `${name} · Then: ${later.title}` : name, note };
+  return { caption: lesson.next, below: later && later.core && !later.challenge ? `${name} · Then: ${later.title}` : name, note };
 }

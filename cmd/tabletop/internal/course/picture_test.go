@@ -81,6 +81,7 @@ func (l *Lesson) toStop(m *view.Model, n int) *view.Model {
 		m.Since = &stops[n-2].Event
 	}
 	seek(m, stops[n-1].Event)
+	m.Settle()
 	return m
 }
 
@@ -168,8 +169,8 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		words []string
 	}{
 		{"kudu-basics", 2, []string{"heartbeat", "tablet server"}},
-		{"hard-soft", 4, []string{"schema version, as reported", "? not reported", "ts-2 leads", "Cannot tell whether a tablet has missed a change to its table"}},
-		{"hard-soft", 5, []string{"full report: v0 v0 v0", "v0", "Can tell that no tablet has missed a change to its table"}},
+		{"hard-soft", 4, []string{"schema version, as reported", "? not reported", "ts-2 leads", "Cannot tell whether each tablet has the newest schema"}},
+		{"hard-soft", 5, []string{"full report: v0 v0 v0", "v0", "Can tell that each tablet has reported the newest schema"}},
 		{"hard-soft", 7, []string{"emptied by the crash", "lost", "orders, tablet #3"}},
 		{"kudu-1353", 8, []string{"empty report: no news", "? not reported", "looks only here", "ts-1 leads", "never looks here"}},
 		{"kudu-3266", 8, []string{"Wrong answer", "STALE", "lacks table-1", "2. Client: open table-1", "C: term is 2", "“table-1 is created.”"}},

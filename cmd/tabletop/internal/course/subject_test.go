@@ -222,3 +222,33 @@ func TestASubjectThatIsStillLandingIsMarkedWhereItIs(t *testing.T) {
 	m.Flights = []player.Flight{{Send: query.MessageOf(l.Story.Trace, *m.About), Progress: 0.8}}
 	assert.Empty(t, unmarked(m, desktop))
 }
+
+func TestWordsAboutACellStandOnItsShelf(t *testing.T) {
+	l := lessonNamed(t, "kudu-1353")
+	for _, stage := range stages {
+		top := map[string]float32{}
+		for _, op := range pictureOf(l.toStop(l.model(), 8), stage).texts() {
+			top[op.String] = op.At.Y
+		}
+		assert.Less(t, top["never looks here"], top["Memory"]-10, stage)
+		assert.GreaterOrEqual(t, top["looks only here"], top["Memory"]-5, stage)
+		assert.Less(t, top["looks only here"], top["servers"]+top["tablet servers that it knows"]+5, stage)
+	}
+}
+
+func TestStopsAtOneEventDoNotShowTheCommandAfterThem(t *testing.T) {
+	sc, err := scenes.Parse("own.scene", []byte("-- scene --\nid own\ntitle Own\nsystem kudu\n-- cluster --\nmasters A B C\n-- variants --\n"+
+		"default clean linearizable Any.\n-- script --\nlead A\nstop ready A\ncaption Leads.\nstop role A leader\ncaption Still.\n"+
+		"crash A\nstop process A crashed\ncaption Gone.\n"))
+	require.NoError(t, err)
+	l, err := Play(sc, scenes.Options{})
+	require.NoError(t, err)
+	for i, crashed := range []bool{false, false, true} {
+		var words []string
+		for _, op := range slide.NewCamera(&l.Story).At(l.Story.Behind(l.Story.Stops[i].Event)).Ops {
+			words = append(words, op.String)
+		}
+		assert.Equal(t, crashed, slices.Contains(words, "Crashed"), "stop %d", i+1)
+		assert.Equal(t, !crashed, slices.Contains(words, "“I lead term 1.”"), "stop %d", i+1)
+	}
+}

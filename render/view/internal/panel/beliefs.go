@@ -75,8 +75,11 @@ func (p *Panels) drawBeliefs() {
 
 // inbox returns what a node has read since its pause, numbered, and what still waits.
 func (p *Panels) inbox(n trace.NodeID, room float32) (lines []chipLine) {
+	if !p.Focus.Inbox || len(p.Nodes) == 0 || n != p.Nodes[0] {
+		return nil
+	}
 	in, paused := p.State.Inbox(n)
-	if !p.Focus.Inbox || !paused || len(p.Nodes) == 0 || n != p.Nodes[0] {
+	if !paused {
 		return nil
 	}
 	t, whole := p.Trace(), query.Subject{Kind: query.InboxSubject, Node: n}

@@ -231,11 +231,11 @@ func (m *master) consequence() (wordings []string, ink draw.Token) {
 		return []string{"Cannot send the change: it does not know who leads the tablet", "Cannot send the change"}, draw.AlarmGlyph
 	case rebuilt.Of == 0 || m.MapsLeaders || !m.ShowsVersions(m.ReplicaMap):
 	case rebuilt.Known < rebuilt.Of:
-		return []string{"Cannot tell whether a tablet has missed a change to its table", "Cannot tell if a tablet missed a change"}, draw.AlarmGlyph
+		return []string{"Cannot tell whether each tablet has the newest schema", "Cannot tell if the schema has arrived"}, draw.AlarmGlyph
 	case behind >= 0:
-		return []string{"Can tell that " + m.Tablets[behind].String() + " still lacks a change", "Can tell: a tablet lacks a change"}, draw.Text
+		return []string{"Can tell that " + m.Tablets[behind].String() + " has not reported the newest schema", "A tablet still has an old schema"}, draw.Text
 	default:
-		return []string{"Can tell that no tablet has missed a change to its table", "Can tell: no tablet missed a change"}, draw.Text
+		return []string{"Can tell that each tablet has reported the newest schema", "Can tell that the schema has arrived"}, draw.Text
 	}
 	return []string{""}, draw.Text
 }
