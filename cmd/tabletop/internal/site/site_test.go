@@ -10,6 +10,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -83,7 +84,9 @@ func TestSite(t *testing.T) {
 func TestOwnScenes(t *testing.T) {
 	source, err := os.ReadFile("../../../../scenes/kudu-3266.scene")
 	require.NoError(t, err)
-	text := func(id string) []byte { return bytes.Replace(source, []byte("id      kudu-3266\n"), []byte(id), 1) }
+	text := func(id string) []byte {
+		return regexp.MustCompile(`(?m)^id +kudu-3266\n`).ReplaceAll(source, []byte(id))
+	}
 	dir := t.TempDir()
 	for name, content := range map[string][]byte{"a.scene": text("id mine\n"), "b.scene": text("id mine\n"), "c 1.scene": text("id other\n"),
 		"known.scene": source, "nameless.scene": text(""), "broken.scene": []byte("-- scene --\nnonsense here\n"), "notes.md": nil} {
