@@ -96,6 +96,9 @@ func (c *Cluster) Record() *trace.Builder { return c.record }
 // Group returns the main raft group, 0 for a system without one.
 func (c *Cluster) Group() trace.GroupID { return c.group }
 
+// SentBySecond returns how many messages were sent in each whole second so far.
+func (c *Cluster) SentBySecond() []int { return c.system.Network().SentBySecond() }
+
 // Durations returns what the run has measured under the key of one of its system's Measures.
 func (c *Cluster) Durations(key string) []trace.Time {
 	if s, ok := c.system.(interface{ Durations(string) []trace.Time }); ok {

@@ -62,6 +62,8 @@ func Knobs() []Setting {
 			"Kudu's follower_unavailable_considered_failed_sec: how long a tablet's leader waits for a silent replica before it has it replaced"},
 		{"workload", "enum", "off", []string{"off", "light", "busy"},
 			"one more client that keeps opening, renaming, writing and scanning a table of its own: every 2 s, or every 250 ms"},
+		{"timeout-spread", "duration", "", nil,
+			"with profile=etcd: by how much a master's random election timeout can exceed the shortest, in whole heartbeat-intervals; empty: by nine"},
 	}
 }
 
@@ -139,9 +141,12 @@ func (s Settings) kudu() (kudu.Options, error) {
 	}
 	reads := map[string]raftnode.ReadMode{"local": raftnode.ReadLocal, "read-index": raftnode.ReadIndex,
 		"clock-lease": raftnode.ReadClockLease}
-	masters := s.Get("masters")
+	masters, lengths := s.Get("masters"), 0
+	if s.Get("timeout-spread") != "" {
+		lengths = 1 + int(s.Duration("timeout-spread")/h)
+	}
 	return kudu.Options{Machine: machine, Heartbeat: h, UpdateTimeout: 2_000_000, PreVote: s.Get("prevote") == "true",
-		CheckQuorum: s.Get("check-quorum") == "true", Etcd: s.Get("profile") == "etcd", Reads: reads[s.Get("read")],
+		CheckQuorum: s.Get("check-quorum") == "true", Etcd: s.Get("profile") == "etcd", Reads: reads[s.Get("read")], TimeoutLengths: lengths,
 		Discover: masters == "unmet", Acquainted: masters == "new" || masters == "" && machine.FirstStart,
 		Readers: s.Int("clients"), Connected: s.Get("client") == "connected",
 		LoseSockets: s.Get("sockets") == "reset", Behaviour: s.behaviour(), SerialDiscovery: s.Get("discovery") == "serial",

@@ -26,10 +26,6 @@ func (r *reader) misled(o trace.Operation) bool {
 	return !o.Open() && r.wrong[o.End]
 }
 
-func reads(o trace.Operation) bool {
-	return slices.Contains([]string{"open", "get", "read", "list", "scan", "locate", "created", "altered"}, o.Verb)
-}
-
 func keyOf(o trace.Operation) string {
 	key, _, _ := strings.Cut(o.Target, " ")
 	return key
@@ -50,7 +46,7 @@ func (r *reader) readOperations(faults []fault) {
 	kept, tables := r.telling(within), map[trace.EventID]string{}
 	for i, o := range kept {
 		c := Cause{At: max(o.Call, r.window.from), Verb: "open-table", Value: firstTable, Client: client, Source: Logged}
-		if w := lastWrite(kept[:i], o); !reads(o) && !r.misled(o) {
+		if w := lastWrite(kept[:i], o); !o.Reads() && !r.misled(o) {
 			c.Verb, c.Value = "create-table", fmt.Sprintf("table-%d", len(tables)+1)
 			tables[o.Invoke] = c.Value
 		} else if w != nil && tables[w.Invoke] != "" {
@@ -72,7 +68,7 @@ func (r *reader) readOperations(faults []fault) {
 // lastWrite returns the last write to an operation's key that was acknowledged before it began.
 func lastWrite(before []trace.Operation, o trace.Operation) *trace.Operation {
 	for i, w := range slices.Backward(before) {
-		if !reads(w) && !w.Open() && w.Return <= o.Call && keyOf(w) == keyOf(o) {
+		if !w.Reads() && !w.Open() && w.Return <= o.Call && keyOf(w) == keyOf(o) {
 			return &before[i]
 		}
 	}

@@ -5,12 +5,17 @@ import (
 	"strings"
 
 	"tabletop/engine"
+	"tabletop/engine/trace"
 )
 
-// bind returns a command with a node's id in place of each name that has one, be it an argument or the value of the option at=.
-func bind(c engine.Command, node func(name string) (id string, ok bool)) engine.Command {
+// bind returns a command with a node's id in place of each name that has one, be it an argument or the value of the option at=, and
+// with its value in place of each $setting.
+func bind(c engine.Command, settings []trace.Setting, node func(name string) (id string, ok bool)) engine.Command {
 	c.Args = slices.Clone(c.Args)
 	for i, arg := range c.Args {
+		if k := slices.IndexFunc(settings, func(s trace.Setting) bool { return strings.HasPrefix(arg, "$") && s.Key == arg[1:] }); k >= 0 {
+			c.Args[i] = settings[k].Value
+		}
 		name := strings.TrimPrefix(arg, "at=")
 		if id, ok := node(name); ok {
 			c.Args[i] = strings.TrimSuffix(arg, name) + id

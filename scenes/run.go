@@ -38,6 +38,7 @@ type Run struct {
 	Linearizable *bool          // nil: unknown
 	Caveats      []check.Caveat // what Linearizable assumes, or why it is nil
 	AsDocumented bool
+	Bad          bool // as in Result
 	Hash         string
 	// Config, Journal and End reproduce a simulated run without its script.
 	Config  engine.Config
@@ -63,6 +64,7 @@ type Stop struct {
 	Caption string        // one sentence, its names and numbers filled in from this run
 	Note    string        // the lesson's text beside the stage; paragraphs are separated by empty lines
 	Watch   string        // what to look at on the way to the stop; it does not give the result away
+	Reason  string        // why the run ends as it does, empty where the stop does not say
 	// Occurred is false when this run did not do what the caption says; Instead then tells what it did.
 	Occurred bool
 	Instead  string
@@ -190,6 +192,7 @@ type runner struct {
 	aims         [][]aim // of each stop
 	expectations []Expectation
 	counts       []Count
+	bad          bool // a line "bad" has held
 	refused      []Refusal
 	broken       int // expectations, stops apart, that did not hold
 	ops          []operation
@@ -228,6 +231,9 @@ func (r *runner) play() error {
 	for _, l := range r.scene.script {
 		if !l.in(r.variant.ID) {
 			continue
+		}
+		if l.end {
+			break
 		}
 		if err := r.line(l); err != nil {
 			return err
@@ -295,7 +301,8 @@ func (r *runner) line(l line) error {
 		}
 		r.expectations = append(r.expectations, Expectation{l.expect.text, ok, r.cluster.Now(), -1})
 	case l.count != nil:
-		r.counts = append(r.counts, Count{l.count.text, map[verdict]int{met: 1}[r.judgeAll(l.count.conditions)]})
+		holds := r.judgeAll(l.count.conditions) == met
+		r.counts, r.bad = append(r.counts, Count{l.count.text, map[bool]int{true: 1}[holds]}), r.bad || l.bad && holds
 	case l.stop != nil:
 		return r.stop(l.stop)
 	}
@@ -346,7 +353,7 @@ func (r *runner) stop(s *stop) error {
 	}
 	r.quiz.close(r, at, false)
 	if stop.Occurred {
-		stop.Question = r.quiz.ask(s, r.variant.ID, at, r.cluster.Now())
+		stop.Question, stop.Reason = r.quiz.ask(s, r.variant.ID, at, r.cluster.Now()), r.reasonOf(s)
 	}
 	r.stops, r.aims = append(r.stops, stop), append(r.aims, s.aims(r.variant.ID, r.resolve))
 	return nil
@@ -354,7 +361,7 @@ func (r *runner) stop(s *stop) error {
 
 // bound returns a command with the ids of the nodes that a let has named.
 func (r *runner) bound(c engine.Command) engine.Command {
-	return bind(c, func(name string) (string, bool) {
+	return bind(c, r.settings, func(name string) (string, bool) {
 		if id := r.names[name]; id != 0 {
 			return r.cluster.Record().Info(id).ID, true
 		}
@@ -478,6 +485,7 @@ func (r *runner) finish(seed uint64) *Run {
 		Expectations: r.expectations, Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings),
 		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
 	run.noteMoves()
+	run.Bad = r.wentWrong(run.Outcome)
 	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)
 	return run
 }

@@ -47,6 +47,7 @@ type Scene struct {
 	Next           string     // the problem that it leaves to the next lesson, empty for none
 	Happened       []string   // tickets, tests and versions: a paragraph each for the card "This really happened"
 	Challenge      *Challenge // nil for a lesson or a free sandbox
+	Knob           *Knob      // nil for none
 	Text           string     // the file that it was read from
 	script         []line
 	omit           query.Omitted
@@ -177,7 +178,8 @@ func (s *Scene) Steps() int {
 
 // traced reports whether the variant's script asks for what only a whole trace tells.
 func (s *Scene) traced(variant string) bool {
-	return slices.ContainsFunc(s.script, func(l line) bool {
-		return l.in(variant) && slices.ContainsFunc(l.conditions(), condition.traced)
+	i := slices.IndexFunc(s.script, func(l line) bool {
+		return l.in(variant) && (l.end || slices.ContainsFunc(l.conditions(), condition.traced))
 	})
+	return i >= 0 && !s.script[i].end
 }

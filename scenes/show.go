@@ -31,7 +31,7 @@ type shown struct {
 	subjectCount int
 	dim, inbox   bool
 	omit         query.Omitted
-	moved        trace.EventID
+	drawn, moved trace.EventID // the event whose picture it has, and how far behind that it stands
 }
 
 // Focus returns what the stage shows large at the stop. Its first node is Node.
@@ -46,7 +46,7 @@ func (s Stop) Lanes() bool { return s.shown.lanes }
 // noteMoves tells each stop how far StopEvents moves it.
 func (r *Run) noteMoves() {
 	for i, event := range r.StopEvents() {
-		r.Stops[i].shown.moved = event - r.Stops[i].Event
+		r.Stops[i].shown.moved = event - r.Stops[i].shown.drawn
 	}
 }
 

@@ -20,12 +20,13 @@ type point struct {
 	node, peer string
 	shelf      string // disk or memory, empty for both
 	name       string // how that of a message or an entry begins; the key of a cell
+	since      string // the mark before which no message counts, empty for none
 	words      string
 	of         *condition // nil where the author has named it
 }
 
 // pointForms lists what may follow the word point.
-const pointForms = "NODE, message FROM TO NAME, entry NODE NAME, cell NODE [disk|memory] KEY, disk NODE, memory NODE, inbox NODE, " +
+const pointForms = "NODE, message FROM TO NAME [since MARK], entry NODE NAME, cell NODE [disk|memory] KEY, disk NODE, memory NODE, inbox NODE, " +
 	"answer CLIENT, link NODE NODE, race NODE, quorums or no-leader"
 
 // point reads "THING [: WORDS]".
@@ -34,11 +35,14 @@ func (p *parser) point(l line, text string) error {
 		return errors.New("there is no stop above it")
 	}
 	thing, words := claim(text)
-	at, ok := readPoint(strings.Fields(thing))
-	if !ok {
+	named, since, _ := strings.Cut(thing, " since ")
+	at, ok := readPoint(strings.Fields(named))
+	if !ok || since != "" && at.kind != query.MessageSubject {
 		return fmt.Errorf("%q: want %s", thing, pointForms)
 	}
-	at.variants, at.words = l.variants, words
+	if at.variants, at.words, at.since = l.variants, words, strings.TrimSpace(since); since != "" && !p.marked(at.since) {
+		return fmt.Errorf("there is no mark %q above", at.since)
+	}
 	p.last.points = append(p.last.points, at)
 	for _, v := range p.scene.Variants {
 		if len(p.last.pointsIn(v.ID)) > mostSubjects {
@@ -226,7 +230,7 @@ func (r filler) findMessage(c *trace.Cursor, a aim) (s query.Subject, made trace
 		made = lookout{}.first(want, t.Events[:c.Event()+1], t.Text, r.marks[a.of.mark])
 		send = query.MessageOf(t, made)
 	}
-	if send < 0 || t.Events[send].Node == t.Events[send].Peer { // what a node tells itself has no way to be drawn on
+	if send < 0 || t.Events[send].At < r.marks[a.since] || t.Events[send].Node == t.Events[send].Peer { // what a node tells itself has no way to be drawn on
 		return s, made, false
 	}
 	return query.Subject{Kind: query.MessageSubject, Node: t.Events[send].Node, Peer: t.Events[send].Peer, Event: send}, made, true

@@ -3,6 +3,7 @@
 package main
 
 import (
+	"strings"
 	"syscall/js"
 
 	"tabletop/render/draw"
@@ -33,7 +34,9 @@ func (p *page) addQueries(object js.Value) {
 		"isTurn":      func(args []js.Value) any { return d.IsTurn(args[0].String()) },
 		"common":      func(args []js.Value) any { return s.Menus().Common(args[0].String()) },
 		"requests":    func(args []js.Value) any { return s.Menus().Requests(args[0].String(), args[1].String()) },
-		"badRuns":     func(args []js.Value) any { return s.CountBad(args[0].String(), now, censusSlice) },
+		"badRuns":     func(args []js.Value) any { return s.BadRuns(args[0].String()) },
+		"nextJob":     func(args []js.Value) any { return s.NextJob(strings.Fields(args[0].String())) },
+		"runJob":      func(args []js.Value) any { return s.RunJob(strings.Fields(args[0].String()), now, censusSlice) },
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
 		},

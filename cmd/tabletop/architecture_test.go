@@ -65,7 +65,7 @@ func table() map[string]row {
 
 		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
-		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
+		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
 		"engine": {8, nil},
 		"scenes": {9, []string{txtar}}, "engine/protocol": {9, nil},
 		"incident/internal/etcdconf": {9, nil},
@@ -74,9 +74,9 @@ func table() map[string]row {
 		"wasm": {13, []string{ebiten}}, "wasm/worker": {11, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
-		"cmd/tabletop/internal/course": {10, nil},
-		"cmd/tabletop/internal/site":   {11, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
-		"cmd/tabletop": {12, nil}, "cmd/tabletop/release": {12, nil}, "cmd/tabletop/internal/e2e": {12, nil},
+		"cmd/tabletop/internal/course": {11, nil},
+		"cmd/tabletop/internal/site":   {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
+		"cmd/tabletop": {13, nil}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
 	}
 	for _, stage := range stages() {
 		rows[stage] = rows["replay"]
@@ -225,7 +225,7 @@ func allowed(p string, by []string) bool {
 // pure reports whether a package must give the same result for the same input on every machine.
 func pure(own string) bool {
 	switch own {
-	case "engine", "replay", "render/draw", "render/view", "render/player", "wasm/internal/live", "scenes/explore", "scenes/internal/search":
+	case "engine", "replay", "render/draw", "render/view", "render/player", "wasm/internal/live", "scenes/explore", "scenes/compare", "scenes/internal/search":
 		return true
 	case "replay/capturetest": // only tests import it
 		return false

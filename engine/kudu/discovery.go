@@ -93,5 +93,5 @@ func (m *Master) undiscovered() {
 func (m *Master) startRaft(cause trace.EventID) {
 	m.raft = raftnode.Start(m.disk, raftnode.Options{ID: m.id, Generation: m.generation, Group: m.group, Heartbeat: m.options.Heartbeat,
 		UpdateTimeout: m.options.UpdateTimeout, PreVote: m.options.PreVote, CheckQuorum: m.options.CheckQuorum, Etcd: m.options.Etcd,
-		Reads: m.options.Reads, Random: m.random.elections, Phases: m.random.phases, Record: m.record, Clock: m.process}, m, cause)
+		TimeoutLengths: m.options.TimeoutLengths, Reads: m.options.Reads, Random: m.random.elections, Phases: m.random.phases, Record: m.record, Clock: m.process}, m, cause)
 }

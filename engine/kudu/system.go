@@ -25,22 +25,23 @@ import (
 
 // Options are a cluster's constants.
 type Options struct {
-	Masters       []string
-	Servers       []string // tablet servers
-	Joining       []string // masters that are not members yet, and do not run
-	Clients       []string
-	Machine       proc.Machine
-	Heartbeat     trace.Time // raft_heartbeat_interval_ms, 500 ms
-	UpdateTimeout trace.Time // consensus_rpc_timeout_ms, 30 s; 2 s in the ticket's tests
-	PreVote       bool
-	CheckQuorum   bool
-	Etcd          bool // elections by raft's own timers
-	Reads         raftnode.ReadMode
-	Readers       int  // how many clients open tables; those beyond Clients are added to them
-	Connected     bool // a client keeps its connections and its leader between operations
-	Acquainted    bool // the masters start for the first time and ask each other who they are
-	Discover      bool // they cannot start before each has answered
-	LoseSockets   bool // a resume resets the process's connections
+	Masters        []string
+	Servers        []string // tablet servers
+	Joining        []string // masters that are not members yet, and do not run
+	Clients        []string
+	Machine        proc.Machine
+	Heartbeat      trace.Time // raft_heartbeat_interval_ms, 500 ms
+	UpdateTimeout  trace.Time // consensus_rpc_timeout_ms, 30 s; 2 s in the ticket's tests
+	PreVote        bool
+	CheckQuorum    bool
+	Etcd           bool // elections by raft's own timers
+	TimeoutLengths int  // of the masters with Etcd, as in raftnode.Options
+	Reads          raftnode.ReadMode
+	Readers        int  // how many clients open tables; those beyond Clients are added to them
+	Connected      bool // a client keeps its connections and its leader between operations
+	Acquainted     bool // the masters start for the first time and ask each other who they are
+	Discover       bool // they cannot start before each has answered
+	LoseSockets    bool // a resume resets the process's connections
 	// ConsideredFailed is follower_unavailable_considered_failed_sec, 300 s.
 	ConsideredFailed trace.Time
 	// RPCTimeout is how long a client waits for one answer, 10 s in the C++ client. The Java client has no such limit: it

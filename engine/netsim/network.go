@@ -65,16 +65,17 @@ type Network struct {
 	// Describe names a message's type and fields, if the trace keeps details.
 	Describe func(*Message) trace.Message
 
-	sent    uint32
-	kernel  *sim.Kernel
-	record  *trace.Builder
-	options Options
-	proc    sim.Proc
-	sockets []Socket   // by NodeID-1
-	links   []link     // from × to
-	pipes   []pipe     // two to a connection
-	kept    []*Message // on clogged links, in the order of arrival
-	blank   []Message  // memory for those to be sent
+	sent     uint32
+	kernel   *sim.Kernel
+	record   *trace.Builder
+	options  Options
+	proc     sim.Proc
+	sockets  []Socket   // by NodeID-1
+	links    []link     // from × to
+	pipes    []pipe     // two to a connection
+	kept     []*Message // on clogged links, in the order of arrival
+	blank    []Message  // memory for those to be sent
+	bySecond []int      // messages sent
 }
 
 type link struct {
@@ -132,6 +133,11 @@ func (n *Network) link(from, to trace.NodeID) *link {
 
 // Send puts a copy of a message on the wire and records it with its cause.
 func (n *Network) Send(m *Message, cause trace.EventID) {
+	second := int(n.kernel.Now() / 1e6)
+	for len(n.bySecond) <= second {
+		n.bySecond = append(n.bySecond, 0)
+	}
+	n.bySecond[second]++
 	l := n.link(m.From, m.To)
 	if l.stream == nil {
 		// One stream a link, so that one more message changes the latencies of no other link.
@@ -141,6 +147,13 @@ func (n *Network) Send(m *Message, cause trace.EventID) {
 		n.dispatch(l, m, cause)
 	}
 	n.dispatch(l, m, cause)
+}
+
+// SentBySecond returns how many messages were sent in each whole second so far. An outline of the trace does not tell.
+func (n *Network) SentBySecond() []int {
+	all := make([]int, n.kernel.Now()/1e6)
+	copy(all, n.bySecond)
+	return all
 }
 
 // copy returns a copy of a message. A run makes hundreds of them, for which memory is cheaper by the dozen.

@@ -87,6 +87,8 @@ type Options struct {
 	Etcd bool
 	// ElectionTicks is E in heartbeats with Etcd, ten if it is 0.
 	ElectionTicks int
+	// TimeoutLengths is from how many lengths, a tick apart, a timeout is drawn with Etcd: E if it is 0.
+	TimeoutLengths int
 	// AckBeforeSync is a planted fault of a StreamHost's member: it goes on as if a write were safe before the sync has ended.
 	AckBeforeSync bool
 	// Clock times timers and leases, so that the Host's Arm gets its times. Without one they are the Host's Now.

@@ -1,6 +1,8 @@
 package raftnode
 
 import (
+	"cmp"
+
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 
@@ -46,7 +48,7 @@ func (t *etcdTiming) started() {
 }
 
 func (t *etcdTiming) reset() {
-	t.drawn = t.electionTicks + t.n.Random.Below(t.electionTicks)
+	t.drawn = t.electionTicks + t.n.Random.Below(cmp.Or(int64(t.n.TimeoutLengths), t.electionTicks))
 	t.restart()
 }
 

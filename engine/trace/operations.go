@@ -1,6 +1,7 @@
 package trace
 
 import (
+	"slices"
 	"sort"
 	"strings"
 )
@@ -97,4 +98,12 @@ func numbered(t *Trace, all []Operation) map[number]int {
 		numbers[number{all[i].Client, t.Events[all[i].Invoke].Index}] = i
 	}
 	return numbers
+}
+
+// Reads reports whether the operation only reads: by its model if it has one, else by its verb.
+func (o Operation) Reads() bool {
+	if o.Model != nil {
+		return o.Model.Effect == Reads
+	}
+	return slices.Contains([]string{"open", "get", "read", "list", "scan", "locate", "created", "altered"}, o.Verb)
 }

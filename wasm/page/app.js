@@ -44,6 +44,9 @@ import { Diagram } from "./stage/diagram.js";
 import { Stage } from "./stage/stage.js";
 import { Tape } from "./transport/tape.js";
 import { Transport } from "./transport/transport.js";
+import { Counter } from "./trial/counter.js";
+import { CurePanel } from "./trial/cure.js";
+import { KnobPanel } from "./trial/knob.js";
 
 // createApp builds the page and returns what boot.js needs of it. Extra are the scene files that the server was given.
 export function createApp(go, front, extra) {
@@ -69,7 +72,8 @@ export function createApp(go, front, extra) {
   simulator.call({ type: "theme", theme: currentTheme() });
   simulator.call({ type: "motion", reduced: host.reduced });
 
-  const presenter = new Presenter({ simulator, act, refresh, toast, front, lastStop, onKey: (event) => keys.key(event) });
+  const steps = new Steps({ simulator, ownCures: (state) => (state.rehearsal ? rehearsal.cures() : finds.cures(state)) });
+  const presenter = new Presenter({ simulator, act, refresh, toast, front, lastStop, steps, onKey: (event) => keys.key(event) });
   const share = new Share({ simulator, archive, toast, menu, presenter, saveRehearsal: () => rehearsal.save() });
   const diagram = new Diagram({ simulator, act, menu });
   const actions = new Actions({ simulator, act, toast, menu, diagram, share, inspect });
@@ -80,7 +84,6 @@ export function createApp(go, front, extra) {
   const finds = new Finds({ loader, share, searchAgain: (asked, cure) => search.again(asked, cure) });
   const keys = new Keys({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines });
   const logPane = new LogPane({ simulator, act, archive });
-  const steps = new Steps({ simulator });
   const stage = new Stage({ simulator, act, toast, menu, actions, inspect, aim: (client, server) => handsOn.aim(client, server), webgl: host.webgl });
 
   // where the rows of findings and of a summary lead
@@ -101,6 +104,7 @@ export function createApp(go, front, extra) {
   const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo });
   const text = new LearnText({ simulator, act, steps, finds, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene, search });
+  const closing = new Closing({ simulator, act, refresh, finds, steps, besideRecording: (variant) => rehearsal.besideRecording(variant) });
 
   renderer.parts = [
     new LearnBar({ simulator, act, refresh, menu, tabs, share }),
@@ -110,9 +114,9 @@ export function createApp(go, front, extra) {
     new Caption(),
     new Tape({ act }),
     new Transport({ act }),
-    stage, lessonPane, text, handsOn,
-    new Closing({ simulator, act, refresh, finds, steps }),
-    steps,
+    new KnobPanel({ act }), new CurePanel({ act }),
+    stage, lessonPane, text, handsOn, closing, steps,
+    new Counter({ simulator, changed: () => renderer.schedule(), onCard: () => closing.counted() }),
     new NodePane({ simulator, act, refresh, archive, actions }),
     new ChecksPane({ simulator, refresh, goTo }),
     new SetupPane({ act, opener, share, sweep, search }),

@@ -24,10 +24,19 @@ export interface Argument {
 }
 
 export interface BadRuns {
-  wrong: number;
-  timed_out: number;
+  name: string;
+  share: string;
+  bad: number;
   done: number;
   of: number;
+}
+
+export interface Bar {
+  value: string;
+  runs: number;
+  bad: number;
+  label: string;
+  real?: Share | null;
 }
 
 export interface Beside {
@@ -259,9 +268,35 @@ export interface Intent {
   speed: number | null;
   factor: number | null;
   by: number | null;
+  job: Job | null;
   reduced: boolean;
   on: boolean;
   animate: boolean;
+}
+
+export interface Job {
+  text: string;
+  variant: string;
+  settings: Record<string, string>;
+  first: number;
+  seeds: number;
+  results?: Result[];
+}
+
+export interface Knob {
+  key: string;
+  value: string;
+  bars: Bar[];
+  label: string;
+  caption: string;
+  with: string;
+  bad_name: string;
+  real_text: string;
+  of: number;
+  sentence: string;
+  bad: boolean;
+  chosen: boolean;
+  other: number;
 }
 
 export interface Knot {
@@ -278,6 +313,12 @@ export interface Lanes {
 export interface Latest {
   event: number;
   text: string;
+}
+
+export interface Leaving {
+  variant: string;
+  seed: number;
+  changed: string[];
 }
 
 export interface LegendEntry {
@@ -306,6 +347,8 @@ export interface Lesson {
   trace: boolean;
   variant: string;
   variants: Variant[];
+  changes: string[];
+  knob_values: string[];
   seed: number;
   settings: Setting[];
   stops: Stop[];
@@ -446,6 +489,17 @@ export interface Rebuilt {
   of: number;
 }
 
+export interface Result {
+  outcome: string;
+  bad: boolean;
+  read_us: number;
+  quickest_read_us: number;
+  slowest_read_us: number;
+  write_us: number;
+  failover_us: number;
+  messages: number[];
+}
+
 export interface SearchChoices {
   targets: string[];
   families: FaultFamily[];
@@ -474,12 +528,34 @@ export interface Setting {
   help: string;
 }
 
+export interface Share {
+  runs: number;
+  bad: number;
+}
+
 export interface Shortcut {
   label: string;
   verb: string;
   command: string;
   help: string;
   unavailable: string;
+}
+
+export interface Side {
+  variant: string;
+  title: string;
+  stop: number;
+  sentence: string;
+  bad_name: string;
+  share: string;
+  bad: boolean[];
+  costs: Spent[];
+}
+
+export interface Spent {
+  label: string;
+  figure: string;
+  part: number;
 }
 
 export interface State {
@@ -542,6 +618,9 @@ export interface State {
   turn: Turn | null;
   latest: Latest | null;
   news: News | null;
+  knob?: Knob | null;
+  cure?: Cure | null;
+  leaving?: Leaving | null;
 }
 
 export interface Step {
@@ -601,6 +680,7 @@ export interface Variant {
   title: string;
   text: string;
   outcome: string;
+  counted: boolean;
 }
 
 export interface Wall {

@@ -12,6 +12,7 @@
 //	{"type":"rehearse","incident":{…},"named":true}        → its scene file
 //	{"type":"ticket","number":1,"assessment":{…}}          → the incident as Markdown
 //	{"type":"hunt","text":"…","variant":"…","seeds":500}   → the report of a hunt: one cell of a sweep
+//	{"type":"count","text":"…","first":1,"seeds":10}       → the result of each seed: a part of a knob's bar, or of a cure's dots
 //	{"type":"search-choices","text":"…"}                   → the targets and faults of a search of that scene
 //	{"type":"search","text":"…","from":1,"runs":5000}      → its first failure, as a scene
 package main
@@ -66,7 +67,7 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 		return d.lines(x), nil
 	case "cited":
 		return encode(d.cited(x.Refs)), nil
-	case "incident", "assess", "rehearse", "ticket", "hunt", "search-choices", "search":
+	case "incident", "assess", "rehearse", "ticket", "hunt", "count", "search-choices", "search":
 		return d.simulate(x.Type, text, progress), nil
 	}
 	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, cited, incident, assess, rehearse, ticket, hunt, search-choices or search is expected", x.Type)), nil

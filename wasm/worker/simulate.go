@@ -8,14 +8,16 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/scenes/compare"
 )
 
-// simulation asks for one cell of a sweep.
+// simulation asks for one cell of a sweep, or for some seeds of a knob or a cure.
 type simulation struct {
 	Text     string            `json:"text"` // of a scene
 	Variant  string            `json:"variant"`
 	Settings map[string]string `json:"settings"`
 	Seeds    int               `json:"seeds"`
+	First    uint64            `json:"first"` // of the seeds of a count
 }
 
 // simulate answers the requests that need the engine.
@@ -29,6 +31,8 @@ func (d *desk) simulate(kind, request string, progress func(done, all int64)) st
 		answer, err = d.rehearse(kind, request, progress)
 	case kind == "hunt":
 		answer, err = hunt(x, progress)
+	case kind == "count":
+		answer, err = count(x)
 	default:
 		answer, err = search(kind, request, progress)
 	}
@@ -60,6 +64,17 @@ func hunt(x simulation, progress func(done, all int64)) (any, error) {
 		progress(int64(tally.Runs), int64(x.Seeds))
 	}
 	return tally.Report(scene, o)
+}
+
+// count runs some seeds, and tells of each how it ended and what it cost.
+func count(x simulation) (any, error) {
+	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
+	scene, err := scenes.Parse("the scene", []byte(x.Text))
+	if err != nil {
+		return nil, err
+	}
+	results, err := compare.Count(scene, scenes.Options{Variant: x.Variant, Settings: inOrder(x.Settings)}, x.First, x.Seeds)
+	return map[string]any{"results": results}, err
 }
 
 func inOrder(settings map[string]string) (all []trace.Setting) {

@@ -33,7 +33,7 @@ type Focus struct {
 	Dim      bool // all that is no subject recedes
 	Inbox    bool // beliefs come with the inbox of a node that was paused
 	Omit     Omitted
-	// Moved is how many events after its own a stop stands, because it shares that one with another stop.
+	// Moved is how many events after its own a stop stands, because it shares that one with another stop or follows one that was missed.
 	Moved trace.EventID
 }
 

@@ -33,6 +33,7 @@ type Intent struct {
 	Speed    *float64          `json:"speed"`
 	Factor   *float64          `json:"factor"`
 	By       *float64          `json:"by"`
+	Job      *Job              `json:"job"` // with its results
 	Reduced  bool              `json:"reduced"`
 	On       bool              `json:"on"`
 	Animate  bool              `json:"animate"` // show the movement instead of completing it

@@ -28,6 +28,8 @@ type Lesson struct {
 	Trace        bool                  `json:"trace"`      // a finished trace: nothing can be switched or commanded
 	Variant      string                `json:"variant"`
 	Variants     []Variant             `json:"variants"`
+	Changes      []string              `json:"changes"`     // the variants that can be tried beside the default one
+	KnobValues   []string              `json:"knob_values"` // empty for a lesson without a knob
 	Seed         uint64                `json:"seed"`
 	Settings     []Setting             `json:"settings"`
 	Stops        []Stop                `json:"stops"`
@@ -74,6 +76,7 @@ type Variant struct {
 	Title   string `json:"title"` // empty where the id says enough
 	Text    string `json:"text"`
 	Outcome string `json:"outcome"`
+	Counted bool   `json:"counted"` // the scene says which of its runs are bad
 }
 
 type Setting struct {

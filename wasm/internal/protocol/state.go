@@ -66,6 +66,9 @@ type State struct {
 	Turn       *Turn                    `json:"turn"`      // nil unless the learner is asked to give the next command
 	Latest     *Latest                  `json:"latest"`    // nil but in a live run
 	News       *News                    `json:"news"`      // nil but in a live run in which something has happened
+	Knob       *Knob                    `json:"knob,omitempty"`
+	Cure       *Cure                    `json:"cure,omitempty"`
+	Leaving    *Leaving                 `json:"leaving,omitempty"` // with a knob or a cure
 }
 
 // Turn is a command that a stop hands to the learner.
@@ -92,14 +95,6 @@ type Sentence struct {
 	Event int    `json:"event"`
 	Text  string `json:"text"`
 	Wrong bool   `json:"wrong"` // a client was misled, or a promise of the protocol broken
-}
-
-// BadRuns is in how many of the first seeds a variant goes wrong.
-type BadRuns struct {
-	Wrong    int `json:"wrong"`
-	TimedOut int `json:"timed_out"`
-	Done     int `json:"done"`
-	Of       int `json:"of"`
 }
 
 type Branch struct {

@@ -49,7 +49,7 @@ func TestThePagesTypesAreCurrent(t *testing.T) {
 	const file, how = "../../page/protocol.d.ts", "go test ./wasm/internal/protocol -rewrite"
 	d := declarations{}
 	for _, v := range []any{Intent{}, State{}, Lesson{}, Target{}, Action{}, Completion{}, Inspection{}, DiagramChoice{}, LegendEntry{},
-		CatalogueEntry{}, Census{}, BadRuns{}, Shortcut{}, scenes.Term{}, scenes.HuntReport{},
+		CatalogueEntry{}, Census{}, BadRuns{}, Job{}, Shortcut{}, scenes.Term{}, scenes.HuntReport{},
 		workerproto.SearchChoices{}, workerproto.SearchResult{}} {
 		d.typeOf(reflect.TypeOf(v))
 	}

@@ -1,89 +1,75 @@
 package session
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
-	"slices"
 
-	"tabletop/engine/check"
-	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/scenes/compare"
 	"tabletop/wasm/internal/protocol"
 )
 
-// try runs another variant, and plays the moment that decides whether it helps.
-func (s *Session) try(x protocol.Intent) error {
-	if _, err := s.run.simulation(); err != nil || s.tree.scene.Sandbox {
-		return errors.New("try: only a simulated lesson has variants to try")
-	}
-	o := s.tree.options
-	o.Variant = ""
-	original, err := runScript(s.tree.scene, o)
+// cure shows the run of a variant beside that of the default one, with the lesson's seed unless the intent has another. With On, a
+// stage that has room for one run shows the original.
+func (s *Session) cure(x protocol.Intent) error {
+	t, err := s.newTrial(x)
 	if err != nil {
 		return err
 	}
-	if err := s.variant(x); err != nil {
+	sc := s.tree.scene
+	if v, err := sc.Variant(x.Variant); err != nil {
 		return err
+	} else if v.ID == sc.DefaultVariant {
+		return fmt.Errorf("cure: %s is the original run: another variant is expected", v.ID)
 	}
-	s.notice = ""
-	s.player.SeekStop(decisiveStop(original.data(), s.run.data()) - 1)
-	s.Display.follow()
-	return s.step(protocol.Intent{Type: "step", Unit: "stop", Animate: x.Animate})
+	options := [2]scenes.Options{t.options(sc.DefaultVariant), t.options(x.Variant)}
+	var runs [2]*scriptedRun
+	for i, o := range options {
+		if runs[i], err = runScript(sc, o); err != nil {
+			return err
+		}
+	}
+	t.pair, t.original = compare.NewPair(runs[0].Run, runs[1].Run), New()
+	own, left := &s.Display, &t.original.Display
+	left.size, left.reducedMotion, left.picture.on, left.half = own.size, own.reducedMotion, true, half{paired: true}
+	s.trial, own.half = t, half{paired: true, original: left, turned: x.On}
+	animate := x.Animate && t.chosen == 0 // who picks a run among the dots is comparing pictures
+	t.original.showTrial(runs[0], options[0], t.pair.Original.Stop, animate && (x.On || own.showsBoth()))
+	s.showTrial(runs[1], options[1], t.pair.Changed.Stop, animate && (!x.On || own.showsBoth()))
+	return nil
 }
 
-// decisiveStop returns the stop that shows how a variant fares: the first at which it has gone wrong, else the last one that the
-// original does not have, else the last of all.
-func decisiveStop(original, tried *runData) int {
-	if bad := tried.firstBadAnswer(); bad != trace.NoEvent {
-		if i := slices.IndexFunc(tried.Stops, func(stop scenes.Stop) bool { return stop.Event >= bad }); i >= 0 {
-			return i + 1
-		}
-	}
-	for i, stop := range slices.Backward(tried.Stops) {
-		if i > 0 && !slices.ContainsFunc(original.Stops, func(same scenes.Stop) bool { return same.Line == stop.Line }) { // the first only sets the scene
-			return i + 1
-		}
-	}
-	return len(tried.Stops)
+// options returns those of the lesson with another variant.
+func (t *trial) options(variant string) scenes.Options {
+	o := t.lesson.options
+	o.Variant, o.Seed = variant, cmp.Or(t.chosen, o.Seed)
+	return o
 }
 
-// firstBadAnswer returns the event at which a client is first misled or times out, NoEvent for none.
-func (r *runData) firstBadAnswer() trace.EventID {
-	for _, f := range r.findingList {
-		if f.Alarm && r.Outcome == check.Anomaly {
-			return numbered(f.Event)
+func (s *Session) describeCure() *protocol.Cure {
+	t, sc := s.trial, s.tree.scene
+	out := &protocol.Cure{Sentence: t.pair.Sentence(), Parts: t.pair.Parts, Parting: t.pair.Parting(), Shown: "both", Chosen: t.chosen != 0, Of: compare.PairRuns}
+	if d := &s.Display; !d.showsBoth() {
+		out.Shown = map[bool]string{true: "original", false: "changed"}[d.half.turned]
+	}
+	before, after := s.counts.of(sc, t.options(sc.DefaultVariant)), s.counts.of(sc, t.options(t.pair.Changed.Run.Variant.ID))
+	side := func(of compare.Side, counts compare.Counts) protocol.Side {
+		id := of.Run.Variant.ID
+		side := protocol.Side{Variant: id, Title: of.Title(), Stop: of.Stop, Sentence: of.Sentence(), BadName: compare.BadName(sc, id, before, after),
+			Share: counts.Share(), Bad: []bool{}, Costs: []protocol.Spent{}}
+		for _, r := range counts {
+			side.Bad = append(side.Bad, r.Bad)
 		}
+		return side
 	}
-	for _, o := range trace.Operations(r.Trace) {
-		if check.OutcomeOfOperations([]trace.Operation{o}) == check.Timeout {
-			return o.End
+	out.Original, out.Changed = side(t.pair.Original, before), side(t.pair.Changed, after)
+	prices, sentence := t.pair.Prices(before, after)
+	out.Price = sentence
+	for _, p := range prices {
+		spent := func(amount int64) protocol.Spent {
+			return protocol.Spent{Label: p.Cost.Label(), Figure: p.Cost.Figure(amount), Part: float64(amount) / float64(p.Changed)}
 		}
+		out.Original.Costs, out.Changed.Costs = append(out.Original.Costs, spent(p.Original)), append(out.Changed.Costs, spent(p.Changed))
 	}
-	return trace.NoEvent
-}
-
-// CountBad goes on counting the seeds in which a variant of the lesson goes wrong, until a time limit in microseconds has passed. It is
-// nil for what is no simulated lesson.
-func (s *Session) CountBad(variant string, now func() int64, limit int64) *protocol.BadRuns {
-	sc, o := s.tree.scene, s.tree.options
-	if _, err := s.run.simulation(); err != nil || sc.Sandbox {
-		return nil
-	}
-	o.Variant, o.Details, o.Acts = variant, false, nil
-	key := fmt.Sprint(sc.Text, variant, o.Settings)
-	count := s.badRuns[key]
-	count.Of = censusSeeds
-	for end := now() + limit; count.Done < count.Of && now() < end; count.Done++ {
-		o.Seed = uint64(count.Done + 1)
-		switch sample, err := sc.Measure(o); {
-		case err != nil:
-			return nil
-		case sample.Outcome == check.Anomaly:
-			count.Wrong++
-		case sample.Outcome == check.Timeout:
-			count.TimedOut++
-		}
-	}
-	s.badRuns[key] = count
-	return &count
+	return out
 }

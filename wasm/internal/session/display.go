@@ -16,6 +16,7 @@ type Display struct {
 	pane
 	beside    *comparison // nil for a run alone
 	picture   picture
+	half      half
 	narration narration
 	attention
 	size          draw.Point // of the stage, CSS pixels
@@ -24,6 +25,7 @@ type Display struct {
 	horizon       trace.Time // of the live run whose lanes were made last
 	seen          trace.Time // up to when the viewer has seen the run
 	marked        bool       // the marks of the client history are shown
+	inTrial       bool       // a knob or a cure is shown, and the stop asks nothing of the learner
 	reducedMotion bool
 }
 
@@ -158,6 +160,9 @@ func (d *Display) end() trace.Time {
 // Arrange gives the stage its size and the lanes their place on the canvas.
 func (d *Display) Arrange(stage draw.Point, lanes draw.Rect) {
 	d.size, d.area = stage, lanes
+	if d.half.original != nil {
+		d.half.original.Arrange(stage, lanes)
+	}
 	if d.beside != nil {
 		d.arrange(&d.beside.pane)
 	}
@@ -191,15 +196,15 @@ func (d *Display) Draw(l *draw.List) {
 		return
 	}
 	if d.learning() {
-		d.drawPicture(l)
+		d.drawHalves(l)
 		return
 	}
-	d.pane.draw(l, d.half(), d.zoom)
+	d.pane.draw(l, d.ownLanes(), d.zoom)
 	if d.beside == nil {
 		return
 	}
 	first, middle := len(l.Ops), d.middle()
-	d.beside.draw(l, d.half(), d.zoom)
+	d.beside.draw(l, d.ownLanes(), d.zoom)
 	l.Move(first, middle)
 	line := draw.Style{Fill: draw.Solid(draw.Rule)}
 	l.Rect(draw.Box(middle, 0, 1, d.size.Y), 0, line)
@@ -214,8 +219,8 @@ func (d *Display) middle() float32 {
 	return float32(int(d.size.X / 2))
 }
 
-// half is where the lanes of one run lie on the canvas.
-func (d *Display) half() draw.Rect {
+// ownLanes is where the lanes of one run lie on the canvas.
+func (d *Display) ownLanes() draw.Rect {
 	area := d.area
 	if middle := d.middle(); middle > 0 {
 		area.Max.X = middle

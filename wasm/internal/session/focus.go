@@ -172,7 +172,11 @@ func (d *Display) DiagramText() []string {
 	if !d.learning() {
 		return d.diagramText()
 	}
-	return append(d.diagramText(), d.picture.model.MarkedText(d.picture.layout)...)
+	lines := append(d.diagramText(), d.picture.model.MarkedText(d.picture.layout)...)
+	if original := d.half.original; original != nil {
+		return slices.Concat([]string{"Without the change:"}, original.DiagramText(), []string{"With the change:"}, lines)
+	}
+	return lines
 }
 
 func (d *Display) diagramText() []string {
@@ -193,9 +197,9 @@ func (d *Display) diagramText() []string {
 // Legend returns the marks that are on screen.
 func (d *Display) Legend() []protocol.LegendEntry {
 	m, layout, _ := d.onStage()
-	entries := m.Legend(layout, d.lanes, d.half(), d.zoom)
+	entries := m.Legend(layout, d.lanes, d.ownLanes(), d.zoom)
 	if b := d.beside; b != nil {
-		entries = append(entries, b.model.Legend(b.layout, b.lanes, d.half(), d.zoom)...)
+		entries = append(entries, b.model.Legend(b.layout, b.lanes, d.ownLanes(), d.zoom)...)
 	}
 	out := []protocol.LegendEntry{}
 	for _, e := range entries {

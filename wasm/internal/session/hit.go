@@ -10,7 +10,7 @@ import (
 
 // Hit returns what lies under a point of the stage.
 func (d *Display) Hit(x, y float32) (target protocol.Target) {
-	if d.isEmpty() {
+	if d.isEmpty() || d.half.paired {
 		return target
 	}
 	m, layout, scale := d.onStage()
@@ -44,7 +44,7 @@ func (d *Display) LaneMessage(x, y float32) int {
 	if d.isEmpty() || d.area.Empty() || d.run.fromLogs || d.folded(x) != x {
 		return 0
 	}
-	return ordinal(d.model.MessageAt(d.lanes, d.half(), d.zoom, draw.Point{X: x, Y: y}))
+	return ordinal(d.model.MessageAt(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: x, Y: y}))
 }
 
 // Lane returns what lies under a point of the lanes: a node's id over its name, else an instant.
@@ -52,7 +52,7 @@ func (d *Display) Lane(x, y float32) (node string, at trace.Time) {
 	if d.isEmpty() || d.area.Empty() {
 		return "", 0
 	}
-	n, at := d.model.Under(d.lanes, d.half(), d.zoom, draw.Point{X: d.folded(x), Y: y})
+	n, at := d.model.Under(d.lanes, d.ownLanes(), d.zoom, draw.Point{X: d.folded(x), Y: y})
 	if n != 0 {
 		return d.run.Trace.Node(n).ID, 0
 	}
@@ -61,6 +61,9 @@ func (d *Display) Lane(x, y float32) (node string, at trace.Time) {
 
 // Split returns the command for a line drawn across the stage, "" if all servers are on one side of it.
 func (d *Display) Split(from, to draw.Point) string {
+	if d.half.paired {
+		return ""
+	}
 	var left, right []string
 	_, layout, scale := d.onStage()
 	for _, p := range layout.Places {

@@ -29,7 +29,7 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"unit":      (*Session).unit,
 		"speed":     (*Session).speed,
 		"play":      onPlayer((*player.Player).Play),
-		"stop":      onPlayer((*player.Player).Stop),
+		"stop":      (*Session).stop,
 		"faster":    onPlayer((*player.Player).Faster),
 		"slower":    onPlayer((*player.Player).Slower),
 
@@ -41,6 +41,10 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 
 		"add-node": (*Session).addNode,
 		"try":      (*Session).try,
+		"knob":     (*Session).knob,
+		"cure":     (*Session).cure,
+		"leave":    (*Session).leave,
+		"counted":  (*Session).counted,
 		"learn":    (*Session).learn,
 		"point":    (*Session).point,
 
@@ -98,6 +102,9 @@ func (s *Session) attempt(x protocol.Intent) error {
 	before := *s
 	if err := handle(s, x); err != nil {
 		return err
+	}
+	if !keepsTrial(x) {
+		s.endTrial()
 	}
 	err := s.runComparison()
 	switch {

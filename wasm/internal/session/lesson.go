@@ -38,7 +38,16 @@ func (s *Session) Lesson() protocol.Lesson {
 		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), dateOf(o, 0)
 	}
 	for _, v := range sc.Variants {
-		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)})
+		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome), Counted: sc.BadText(v.ID) != ""})
+	}
+	out.Changes, out.KnobValues = []string{}, []string{}
+	if _, scripted := s.run.(*scriptedRun); scripted && !sc.Sandbox {
+		for _, v := range sc.Changes() {
+			out.Changes = append(out.Changes, v.ID)
+		}
+		if sc.Knob != nil {
+			out.KnobValues = sc.Knob.Values
+		}
 	}
 	values := map[string]string{}
 	for _, set := range r.Settings {

@@ -64,7 +64,7 @@ func (d *Display) compose() {
 	if !d.run.growing() && !d.run.Scene.Sandbox {
 		m.Settle()
 	}
-	if turn := d.turn(); turn != nil {
+	if turn := d.turn(); turn != nil && !d.inTrial {
 		m.Targets, m.CutTargets = d.targets(turn), d.dragged(turn)
 	} else if e := d.run.solved; d.run.solver != 0 && e <= m.Cursor.Event() {
 		m.Targets = []trace.NodeID{d.run.solver}
@@ -83,7 +83,9 @@ func (d *Display) matters(send trace.EventID) bool {
 // roomBesideLanes gives the lanes the right of a wide stage at a stop that asks for them, and returns what is left.
 func (d *Display) roomBesideLanes(stop int) draw.Point {
 	const leastWidth, nodesShare = 1200, 0.5
-	d.picture.lanes = draw.Rect{}
+	if d.picture.lanes = (draw.Rect{}); d.half.paired {
+		return d.halfSize()
+	}
 	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.run.growing() {
 		return d.size
 	}

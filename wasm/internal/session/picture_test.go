@@ -169,14 +169,6 @@ func TestTryingACurePlaysTheDecisiveMoment(t *testing.T) {
 	assert.Contains(t, s.Place().Caption, "answers from its memory: no table-1")
 	do(t, s, protocol.Intent{Type: "try", Variant: "read-index"})
 	assert.Contains(t, s.Place().Caption, "says table-1 exists")
-
-	count := func(variant string) protocol.BadRuns {
-		clock := int64(0)
-		return *s.CountBad(variant, func() int64 { clock++; return clock }, 101)
-	}
-	assert.Equal(t, protocol.BadRuns{Done: 100, Of: 1000}, count("read-index"))
-	assert.Positive(t, count("default").Wrong)
-	assert.Equal(t, 200, count("read-index").Done, "it goes on where it was left")
 }
 
 func TestAChallengeStopsAtTheMomentOfSuccess(t *testing.T) {

@@ -12,7 +12,6 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/scenes"
-	"tabletop/wasm/internal/protocol"
 )
 
 // Session carries out intents and puts the state together. It is copied to take back an intent that fails, so what an intent
@@ -29,7 +28,8 @@ type Session struct {
 	compared  string     // the variant to be shown beside the run, empty for none
 	rehearsal *rehearsal // the last one
 	censuses  censuses
-	badRuns   map[string]protocol.BadRuns // by scene, variant and settings
+	counts    counts
+	trial     *trial // nil unless a knob or a cure is shown
 	tape      tape
 	offers    []engine.Offer // the verb table, once a menu has needed it
 
@@ -41,8 +41,7 @@ type Session struct {
 
 // New returns a session with nothing open.
 func New() *Session {
-	return &Session{Library: newLibrary(), Display: Display{size: draw.Point{X: 860, Y: 568}}, censuses: censuses{},
-		badRuns: map[string]protocol.BadRuns{}}
+	return &Session{Library: newLibrary(), Display: Display{size: draw.Point{X: 860, Y: 568}}, censuses: censuses{}, counts: counts{}}
 }
 
 func (s *Session) isOpen() bool { return s.run != nil }
@@ -91,6 +90,9 @@ func (s *Session) Tick(now int64) bool {
 		return false
 	}
 	before, glided := s.player.Cursor().Event(), s.Display.glide(now)
+	if original := s.trial.session(); original != nil && original.Tick(now) {
+		glided = true
+	}
 	if !s.player.Tick(now) {
 		return glided
 	}
@@ -146,7 +148,10 @@ func (s *Session) review() {
 }
 
 // Moving reports whether the picture changes by itself.
-func (s *Session) Moving() bool { return s.isOpen() && (s.player.Moving() || s.Display.gliding()) }
+func (s *Session) Moving() bool {
+	original := s.trial.session()
+	return s.isOpen() && (s.player.Moving() || s.Display.gliding() || original != nil && original.Moving())
+}
 
 // Notice returns what came of the last intent beside what it asked for.
 func (s *Session) Notice() string { return s.notice }

@@ -60,6 +60,7 @@ func (s *Session) Place() protocol.State {
 	s.Display.describe(&out)
 	s.run.describePlace(&out, p)
 	s.Display.describeFocus(&out, s.run)
+	s.describeTrial(&out)
 	return out
 }
 

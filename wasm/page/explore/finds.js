@@ -41,6 +41,14 @@ export class Finds {
   }
 
   /**
+   * Returns the variants of a find that are cures, and nothing for another scene.
+   * @param {State} state
+   */
+  cures(state) {
+    return this.all.get(state.file)?.result.cures.map((cure) => cure.variant);
+  }
+
+  /**
    * Returns the variants of a find for its closing card: the cures as cards, and below them the runs that lack a command.
    * @param {State} state
    * @param {Variant[]} variants

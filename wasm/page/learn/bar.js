@@ -32,6 +32,8 @@ export class LearnBar {
     this.tabs = tabs;
     this.share = share;
     element("details").addEventListener("click", () => {
+      const { leaving, step } = simulator.query("place");
+      if (leaving) act({ type: "seek", step }); // the run of a knob or a cure stays, and stands alone
       chooseDetails(learning());
       refresh();
     });
@@ -82,12 +84,12 @@ export class LearnBar {
    */
   render(state, lesson) {
     const was = learning(), needsDetails = (lesson.trace && !lesson.recorded) || !!state.beside || state.rehearsal;
-    applyLearning(needsDetails);
+    applyLearning(needsDetails, !!state.leaving);
     this.tellSimulator();
     if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined)); // another tab would lie over the stage
     element("details").hidden = needsDetails;
     setText(element("details"), learning() ? "Details" : "Learn");
-    const variant = lesson.variants.slice(1).find((v) => v.id === lesson.variant);
+    const variant = !state.leaving && lesson.variants.slice(1).find((v) => v.id === lesson.variant);
     if (lesson.trace) setText(element("title"), `Your logs · ${lesson.variants.find((v) => v.id === lesson.variant)?.text}`);
     else setText(element("title"), [this.placeInSeries(state), lesson.title, variant && variantName(variant)].filter(Boolean).join(" · "));
   }

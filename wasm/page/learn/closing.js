@@ -3,32 +3,26 @@
 import { following, happened, happenedTitle, logsOfSource, recording } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
-import { thousands, variantName } from "../lib/format.js";
+import { variantName } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 import { Overflow } from "./overflow.js";
+import { changesOf } from "./screens.js";
 
 /** @import { Finds } from "../explore/finds.js" */
-/** @import { BadRuns, CatalogueEntry, Lesson, State, Variant } from "../protocol.js" */
+/** @import { CatalogueEntry, Lesson, State, Variant } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Steps } from "./steps.js" */
-
-/** Between two slices of counting the page has time for the viewer. */
-const restMs = 8;
 
 /** Of more variants than this, the cards have room for the names only. */
 const mostTold = 6;
 
-/** @param {Variant} variant */
-const gravity = (variant) => ["clean", "timeout", "anomaly"].indexOf(variant.outcome);
-
 export class Closing {
-  /** @type {Map<string, BadRuns | null>} the variants that were tried, and how far each is counted */
-  tried = new Map();
+  /** @type {Set<string>} variants */
+  tried = new Set();
   /** @type {Map<string, HTMLElement>} */
   results = new Map();
   lesson = "";
   shown = "";
-  timer = 0;
   overflow = new Overflow(element("closing"));
 
   /**
@@ -38,8 +32,10 @@ export class Closing {
    * @param {() => void} needs.refresh
    * @param {Finds} needs.finds
    * @param {Steps} needs.steps
+   * @param {(variant: string) => void} needs.besideRecording opens a variant of an incident's simulation
    */
-  constructor({ simulator, act, refresh, finds, steps }) {
+  constructor({ simulator, act, refresh, finds, steps, besideRecording }) {
+    this.besideRecording = besideRecording;
     this.finds = finds;
     this.simulator = simulator;
     this.act = act;
@@ -52,31 +48,42 @@ export class Closing {
    * @param {Lesson} lesson
    */
   render(state, lesson) {
-    const run = JSON.stringify([state.scene, state.file, lesson.settings.filter((s) => s.value !== s.default)]);
+    const changed = state.leaving?.changed ?? lesson.settings.filter((s) => s.value !== s.default).map((s) => `${s.key}:${s.value}`);
+    const run = JSON.stringify([state.scene, state.file, changed]);
     if (run !== this.lesson) this.tried.clear();
     this.lesson = run;
     const closing = this.steps.closing(state), solved = learning() && !!state.challenge?.solved;
-    const trying = learning() && !closing && !state.live && this.tried.size > 1;
-    if (closing && !this.tried.has(state.variant)) this.tried.set(state.variant, null);
-    const shown = JSON.stringify([state.version, closing && this.steps.card, solved, trying]);
-    if (shown === this.shown) return;
+    const trying = learning() && !closing && !state.live && !state.leaving && this.tried.size > 1;
+    if (closing || state.cure) this.tried.add(state.variant);
+    if (state.cure) this.tried.add(state.cure.original.variant);
+    const shown = JSON.stringify([state.version, closing && this.steps.card, solved, trying, !!state.cure, this.steps.ended(state)]);
+    if (shown !== this.shown) this.show(state, lesson, trying);
     this.shown = shown;
+    for (const id of this.counted()) this.showResult(id);
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   * @param {boolean} trying whether a variant that was chosen on the card plays alone
+   */
+  show(state, lesson, trying) {
+    const closing = this.steps.closing(state), solved = learning() && !!state.challenge?.solved;
     element("closing").hidden = !closing;
     document.body.classList.toggle("closed", closing);
-    fill(element("onward"), ...(closing || solved ? this.onward(state, solved || !this.steps.cardFollows) : []), trying && button("Results", () => {
+    fill(element("onward"), ...(closing || solved ? this.onward(state, solved || this.steps.ended(state)) : []), trying && button("Results", () => {
       this.steps.close();
       this.refresh();
-    }, { class: "big", title: "Back to the closing card, with this variant's share of bad runs" }));
-    clearTimeout(this.timer);
+    }, { class: "big", title: "Back to the closing card, with this variant's share of bad runs" }),
+    !!state.cure && button("Whole run", () => this.stepThrough(state), { class: "big", id: "whole-run", title: "Step through the run with this change" }));
+    this.results.clear();
     if (!closing) return;
     const box = element("closing"), { catalogue } = this.simulator, last = this.steps.card === "happened";
-    this.results.clear();
     box.setAttribute("aria-label", last ? happenedTitle : "What to remember");
     box.setAttribute("aria-live", last ? "polite" : "off"); // the caption stays as it is there, and no count runs
     fill(box, last ? happened(lesson, recording(catalogue, state) || logsOfSource(catalogue, state, lesson)) : this.summary(state, lesson));
     box.scrollTop = 0;
     this.overflow.changed();
-    this.count();
   }
 
   /**
@@ -84,10 +91,9 @@ export class Closing {
    * @param {Lesson} lesson
    */
   summary(state, lesson) {
-    const variants = lesson.recorded || this.finds.has(state) || lesson.variants.length < 2 ? [] : lesson.variants;
-    const cures = variants[0]?.outcome !== "clean" && variants.some((v) => v.outcome === "clean");
-    const worse = cures ? variants.filter((v) => gravity(v) > gravity(variants[0])) : [], offered = variants.filter((v) => !worse.includes(v));
-    const counted = lesson.variants.some((v) => v.outcome !== "clean"); // else bad runs are not what the lesson is about
+    const { cures, worse, offered: changes } = changesOf(this.finds.has(state) ? { ...lesson, changes: [] } : lesson);
+    const offered = changes.length + worse.length > 0 ? [lesson.variants[0], ...changes] : [];
+    const counted = lesson.variants[0]?.counted || lesson.variants.some((v) => v.outcome !== "clean"); // else bad runs are not what the lesson is about
     const card = (/** @type {Variant} */ variant) => this.card(variant, state, counted);
     return el("div", {},
       el("h2", {}, lesson.remember.length ? "What to remember" : "The end"),
@@ -122,36 +128,41 @@ export class Closing {
     const tried = this.tried.has(variant.id);
     const result = el("span", { class: "result" }, tried ? (counted ? "Counting…" : "✓ Seen") : el("span", { class: "try" }, "Try it"));
     if (counted) this.results.set(variant.id, result);
-    this.showResult(variant.id);
     const attempt = () => this.attempt(variant);
     return el("li", {}, el("button", { type: "button", "data-variant": variant.id, title: variant.text, "aria-current": variant.id === state.variant && "true", onclick: attempt },
       el("b", {}, variant.id === "default" && !variant.title ? "as it is" : variantName(variant)), el("span", { class: "does" }, variant.text), result));
   }
 
-  /** @param {Variant} variant */
+  /**
+   * Shows a change beside the original. The original itself, and a find without one of its commands, play alone.
+   * @param {Variant} variant
+   */
   attempt({ id }) {
-    if (!this.tried.has(id)) this.tried.set(id, null);
-    if (this.act({ type: "try", variant: id })) element("step").focus();
+    const paired = this.steps.cures(this.simulator.query("place")).includes(id);
+    this.tried.add(id);
+    if (this.act(paired ? { type: "cure", variant: id, on: true } : { type: "try", variant: id })) element("step").focus();
   }
 
-  /** Counts the bad runs of the variants that were tried, side by side. */
-  count() {
-    const open = [...this.tried].filter(([id, runs]) => this.results.has(id) && (!runs || runs.done < runs.of));
-    const [id] = open.sort(([, a], [, b]) => (a?.done ?? 0) - (b?.done ?? 0))[0] ?? [];
-    if (id === undefined || this.simulator.stopped) return;
-    const runs = this.simulator.query("badRuns", id);
-    if (!runs) return;
-    this.tried.set(id, runs);
-    this.showResult(id);
-    this.timer = setTimeout(() => this.count(), restMs);
+  /**
+   * Leaves a cure for the lesson with that change, at its first stop.
+   * @param {State} state
+   */
+  stepThrough(state) {
+    if (state.rehearsal) this.besideRecording(state.variant);
+    else this.act({ type: "seek", step: 1 });
+    element("step").focus();
+  }
+
+  /** Returns the variants whose bad runs the card shows. */
+  counted() {
+    return [...this.tried].filter((id) => this.results.has(id));
   }
 
   /** @param {string} id */
   showResult(id) {
-    const runs = this.tried.get(id), result = this.results.get(id);
-    if (!runs || !result) return;
-    const bad = runs.wrong + runs.timed_out, all = runs.done === runs.of;
-    const verdict = runs.wrong && runs.timed_out ? "Wrong or no answers" : runs.wrong ? "Wrong answers" : bad ? "Timeouts" : all ? "No bad run" : "Counting…";
-    fill(result, el("strong", { class: bad ? "bad" : all && "good" }, verdict), `${thousands(bad)} of ${thousands(runs.done)} runs`);
+    const { name, share, bad, done, of } = this.simulator.query("badRuns", id), result = this.results.get(id), text = `${bad} ${done}`;
+    if (!done || !result || result.dataset.counted === text) return;
+    result.dataset.counted = text;
+    fill(result, el("strong", { class: bad ? "bad" : done === of && "good" }, bad || done === of ? name : "Counting…"), share);
   }
 }

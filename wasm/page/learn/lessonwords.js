@@ -2,6 +2,7 @@
 
 import { following } from "../lesson/ending.js";
 import { variantName } from "../lib/format.js";
+import { currentLayout } from "../lib/look.js";
 
 /** @import { CatalogueEntry, Lesson, State } from "../protocol.js" */
 /** @import { Words } from "./text.js" */
@@ -50,6 +51,7 @@ export function closingWords(catalogue, state, lesson) {
   const note = [`${source}Details says what this ${lesson.recorded ? "recording" : "model"} leaves out.`];
   const next = following(catalogue, state);
   const name = next ? `Next${next.challenge ? ", a challenge" : ""}: ${next.title}` : "That was the last lesson.";
+  if (currentLayout() === "present") return { caption: lesson.next || lesson.title, note }; // what follows is the speaker's choice
   if (!lesson.next) return { caption: name, note };
   const later = next?.challenge && following(catalogue, { ...state, scene: next.id }); // which takes the problem up
   return { caption: lesson.next, below: later && later.core && !later.challenge ? `${name} · Then: ${later.title}` : name, note };

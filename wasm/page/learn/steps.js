@@ -1,12 +1,14 @@
-// What Step and Back mean in the Learn layout: a stop in a lesson, the next change without a script, and the cards at the end.
+// What Step and Back mean in the Learn layout: a stop in a lesson, the next change without a script, and the screens at the end.
 
 import { element } from "../lib/controls.js";
 import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
 import { handToDeck } from "../present/deck.js";
+import { changesOf, neighbour, screensOf, trialOf } from "./screens.js";
 
 /** @import { Intent, State } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
+/** @import { Screen } from "./screens.js" */
 
 export class Steps {
   /** @type {string | undefined} the place at which the closing card was opened */
@@ -14,8 +16,13 @@ export class Steps {
   /** @type {"remember" | "happened"} the card that is shown there */
   card = "remember";
 
-  /** @param {{simulator: Simulator}} needs */
-  constructor({ simulator }) {
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {(state: State) => string[] | undefined} needs.ownCures those of a find or an incident, not all of whose variants are cures
+   */
+  constructor({ simulator, ownCures }) {
+    this.ownCures = ownCures;
     this.simulator = simulator;
   }
 
@@ -24,13 +31,45 @@ export class Steps {
     return learning() && this.closedAt === placeOf(state);
   }
 
-  /** Whether another card follows the one that is shown. */
-  get cardFollows() {
-    return this.card === "remember" && this.simulator.lesson.happened.length > 0;
+  /**
+   * Returns the variants that have a screen beside the original.
+   * @param {State} state
+   */
+  cures(state) {
+    const { offered, worse } = changesOf(this.simulator.lesson);
+    return this.ownCures(state) ?? [...offered, ...worse].map((v) => v.id);
+  }
+
+  /**
+   * Returns what is shown in place of a stop, if anything is.
+   * @param {State} state
+   * @returns {Screen | undefined}
+   */
+  screen(state) {
+    return trialOf(state) ?? (this.closing(state) ? { kind: this.card } : undefined);
+  }
+
+  /**
+   * Returns the screen that Step leads to from another, or from the last stop.
+   * @param {Screen | undefined} shown
+   * @param {State} state
+   */
+  after(shown, state) {
+    const { lesson } = this.simulator;
+    return shown ? neighbour(shown, 1, lesson, this.cures(state)) : screensOf(lesson, this.cures(state))[0];
+  }
+
+  /**
+   * Reports whether a card is shown from which Step leads no further.
+   * @param {State} state
+   */
+  ended(state) {
+    return this.closing(state) && !this.after(this.screen(state), state);
   }
 
   /** Goes to the end of the run, and shows the closing card there. */
   close() {
+    this.simulator.call({ type: "leave" });
     this.simulator.call({ type: "seek", at_us: this.simulator.lesson.end_us });
     this.closedAt = placeOf(this.simulator.query("place"));
     this.card = "remember";
@@ -47,28 +86,41 @@ export class Steps {
     const state = this.simulator.query("place"), embedded = currentLayout() === "embed";
     if (state.live) return learning() && !unit ? { type, unit: "change" } : intent;
     const last = type === "step" && state.in_sight === state.steps, first = type === "back" && !state.event && !state.moving;
+    const shown = this.screen(state);
+    if (shown) return this.leaf(shown, type === "step" ? 1 : -1, state);
     if (embedded && (last || first) && handToDeck(last ? "next" : "prev")) return undefined;
     if (!learning() || !state.steps) return intent;
     if (state.trace) return last ? { type: "watch" } : type === "back" && state.in_sight <= 1 ? undefined : { type, unit: "stop" }; // an incident ends on its screen
-    if (this.closing(state)) return this.leaf(type, state);
-    if (!last) return { type, unit: "stop" };
-    this.close();
-    return undefined;
+    return last ? this.open(this.after(undefined, state)) : { type, unit: "stop" };
   }
 
   /**
-   * Goes from card to card, and from the first one back to the last stop.
-   * @param {"step" | "back"} type
+   * Goes from screen to screen, and from the first one back to the last stop.
+   * @param {Screen} shown
+   * @param {1 | -1} by
    * @param {State} state
    * @returns {Partial<Intent> | undefined}
    */
-  leaf(type, state) {
-    if (type === "back" && this.card === "remember") {
-      this.closedAt = undefined;
-      return { type: "seek", step: state.steps };
-    }
-    if (type === "back") this.card = "remember";
-    else if (this.cardFollows) this.card = "happened";
+  leaf(shown, by, state) {
+    const { cure, variant, seed } = state;
+    if (cure && by > 0 && state.moving) return { type: "stop" };
+    if (cure?.shown === (by > 0 ? "original" : "changed")) return { type: "cure", variant, on: by < 0, seed: cure.chosen ? seed : undefined };
+    const next = neighbour(shown, by, this.simulator.lesson, this.cures(state));
+    if (state.rehearsal && next?.kind !== "cure") return void element("to-logs").click(); // its card is the incident's table
+    if (next || by > 0) return next && this.open(next);
+    this.closedAt = undefined;
+    return state.knob ? { type: "leave" } : { type: "seek", step: state.steps };
+  }
+
+  /**
+   * @param {Screen | undefined} screen
+   * @returns {Partial<Intent> | undefined} what is left to do for it
+   */
+  open(screen) {
+    if (screen?.kind === "knob") return { type: "knob", value: screen.value };
+    if (screen?.kind === "cure") return { type: "cure", variant: screen.variant, on: true };
+    this.close();
+    this.card = screen?.kind ?? "remember";
     return undefined;
   }
 
@@ -76,9 +128,10 @@ export class Steps {
   render(state) {
     if (this.closedAt !== placeOf(state)) this.closedAt = undefined;
     const step = /** @type {HTMLButtonElement} */ (element("step")), next = document.querySelector("#onward .main");
-    const ended = this.closing(state) && !this.cardFollows;
+    const ended = this.ended(state);
     if (ended && document.activeElement === step && next instanceof HTMLElement) next.focus();
     if (learning() && !state.live && state.steps) step.disabled = ended;
+    if (trialOf(state)) /** @type {HTMLButtonElement} */ (element("back")).disabled = false;
   }
 }
 

@@ -4,6 +4,7 @@ import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
+import { cureWords, knobWords } from "../trial/words.js";
 import { closingWords, stopWords, watchWords } from "./lessonwords.js";
 import { liveWords } from "./livewords.js";
 import { withNames } from "./names.js";
@@ -70,7 +71,7 @@ export class LearnText {
       this.shown = "";
       return;
     }
-    this.heading = state.moving && !state.live ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
+    this.heading = state.moving && !state.live && !state.leaving ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
     const words = state.live ? liveWords(state, lesson, this.hints) : this.ofLesson(state, lesson);
     const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays
@@ -98,6 +99,8 @@ export class LearnText {
    * @returns {Words}
    */
   ofLesson(state, lesson) {
+    if (state.knob) return knobWords(state.knob);
+    if (state.cure) return cureWords(state.cure, state.moving);
     if (this.steps.closing(state)) {
       if (this.finds.has(state)) return { caption: "Try a change, or leave a command out.", note: ["A change that ends this failure may leave another. A new search looks for that."] };
       return closingWords(this.simulator.catalogue, state, lesson);
@@ -138,7 +141,7 @@ export class LearnText {
       const how = turn?.drag ? "Drag along the dotted line, or press Step." : turn?.nodes.length ? "Click what is marked, or press Step." : "Press Step.";
       fill(element("turn"), ...(turn ? [el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)), el("p", {}, how)] : []));
     }
-    const silent = !!state.live || !!this.heading || this.steps.closing(state) || (!turn && !this.quiz.box.firstChild);
+    const silent = !!state.live || !!this.heading || !!this.steps.screen(state) || (!turn && !this.quiz.box.firstChild);
     if (silent && box.contains(document.activeElement)) element("step").focus();
     if (box.hidden !== silent) this.overflow.changed();
     box.hidden = silent;

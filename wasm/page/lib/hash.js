@@ -23,7 +23,14 @@ export function readHash(hash) {
   if (fields.get("acts")) open.acts = reading((acts) => acts.split(";").map(readAct), fields.get("acts"));
   if (fields.has("do")) open.do = fields.getAll("do");
   const at = fields.get("at");
-  return { open, seek: at ? reading(readPlace, at) : undefined, problems };
+  return { open, seek: readTrial(fields) ?? (at ? reading(readPlace, at) : undefined), problems };
+}
+
+// readTrial returns the intent that shows a knob or a cure, if the address names one.
+function readTrial(fields) {
+  const seed = fields.get("run") || undefined;
+  if (fields.has("knob")) return { type: "knob", value: fields.get("knob"), seed };
+  return fields.get("cure") ? { type: "cure", variant: fields.get("cure"), seed } : undefined;
 }
 
 function readAct(text) {
@@ -41,6 +48,7 @@ function readPlace(at) {
 
 // writeHash names the exact state shown.
 export function writeHash(state, lesson) {
+  if (state.leaving) return join(trialFields(state));
   const fields = state.trace ? [] : [["scene", state.scene], ["variant", state.variant]];
   if (state.trace && lesson.recorded && lesson.variants.length > 1) fields.push(["variant", state.variant]); // a cluster
   if (!state.trace && !lesson.recorded) fields.push(["seed", state.seed_text]);
@@ -53,8 +61,16 @@ export function writeHash(state, lesson) {
   if (state.live) fields.push(...lesson.do.map((action) => ["do", action]), ["until", state.live.until]);
   if (state.show) fields.push(["show", state.show]);
   fields.push(["at", place(state, lesson)]);
-  return "#" + fields.map(([k, v]) => `${k}=${encode(v)}`).join("&");
+  return join(fields);
 }
+
+// trialFields names the lesson's own run, so that Back finds it after a reload, and then the knob's value or the cure.
+function trialFields({ scene, file, variant, seed, leaving, knob, cure }) {
+  return [["scene", scene], ["variant", leaving.variant], ["seed", leaving.seed], ["file", file], ["set", leaving.changed.join(",")],
+    knob ? ["knob", knob.value] : ["cure", variant], ["run", (knob ?? cure).chosen && seed]].filter(([, value]) => value);
+}
+
+const join = (fields) => "#" + fields.map(([k, v]) => `${k}=${encode(v)}`).join("&");
 
 function encode(value) {
   return encodeURIComponent(value).replace(/%2C/g, ",").replace(/%3A/g, ":").replace(/%3B/g, ";").replace(/%40/g, "@");

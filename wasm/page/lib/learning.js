@@ -21,9 +21,10 @@ export const valuesOnly = (state) => learning() && state.diagram === "values";
 /**
  * Sets the layout. A room and another page get Learn, unless their address says otherwise.
  * @param {boolean} needsDetails what is shown has no Learn layout
+ * @param {boolean} [needsLearn] it has no other
  */
-export function applyLearning(needsDetails) {
-  const details = needsDetails || (root.dataset.layout ? inAddress() : chosen);
+export function applyLearning(needsDetails, needsLearn) {
+  const details = !needsLearn && (needsDetails || (root.dataset.layout ? inAddress() : chosen));
   if (details === learning()) root.toggleAttribute("data-learn", !details);
 }
 

@@ -35,7 +35,7 @@ export class LastStop {
   heard({ type = "", step }) {
     this.opened ||= type === "open";
     if (["open", "step", "back", "reset"].includes(type) || (type === "seek" && step != null)) this.following = true;
-    else if (["seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send", "try", "add-node"].includes(type)) this.following = false;
+    else if (["seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send", "try", "add-node", "knob", "cure"].includes(type)) this.following = false;
   }
 
   /**

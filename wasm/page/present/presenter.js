@@ -2,9 +2,11 @@
 
 import { el, fill, paragraphs } from "../lib/dom.js";
 import { addFonts } from "../load.js";
-import { following, happenedTitle } from "../lesson/ending.js";
+import { following } from "../lesson/ending.js";
+import { announce, notesOf } from "./notes.js";
 
 /** @import { Front } from "../course/front.js" */
+/** @import { Steps } from "../learn/steps.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { LastStop } from "./laststop.js" */
@@ -27,9 +29,11 @@ export class Presenter {
    * @param {Toast} needs.toast
    * @param {Front} needs.front
    * @param {LastStop} needs.lastStop
+   * @param {Steps} needs.steps
    * @param {(event: KeyboardEvent) => void} needs.onKey
    */
-  constructor({ simulator, act, refresh, toast, front, lastStop, onKey }) {
+  constructor({ simulator, act, refresh, toast, front, lastStop, steps, onKey }) {
+    this.steps = steps;
     this.simulator = simulator;
     this.act = act;
     this.refresh = refresh;
@@ -104,23 +108,26 @@ export class Presenter {
    * @param {Lesson} lesson
    */
   render(state, lesson) {
-    const shown = `${state.revision} ${state.step} ${state.caption}`;
-    if (!this.window || this.window.closed || shown === this.shown) return;
+    if (!this.window || this.window.closed) return;
+    const screen = this.steps.screen(state), said = screen && notesOf(screen, state, lesson);
+    const shown = JSON.stringify([state.revision, state.step, state.caption, said]);
+    if (shown === this.shown) return;
     this.shown = shown;
     const { place } = this.lastStop, improvised = !!state.live || state.branch !== "main";
-    const stop = lesson.stops[state.step - 1], next = improvised ? undefined : lesson.stops[state.step];
+    const stop = lesson.stops[state.step - 1], next = improvised || screen ? undefined : lesson.stops[state.step];
     /** @type {(text: string) => HTMLElement[]} */
     const notes = (text) => paragraphs(text, new Set(state.nodes.map((n) => n.name)));
     const asked = state.questions.find((q) => q.stop === state.step);
-    fill(this.now, el("small", {}, improvised ? lesson.title : `${lesson.title} · stop ${state.step} of ${state.steps}`), el("h1", {}, (!state.event && lesson.question) || state.caption),
+    if (said) fill(this.now, el("small", {}, lesson.title), el("h1", {}, said.title), ...said.notes.flatMap(notes));
+    else fill(this.now, el("small", {}, improvised ? lesson.title : `${lesson.title} · stop ${state.step} of ${state.steps}`), el("h1", {}, (!state.event && lesson.question) || state.caption),
       ...notes(stop ? (stop.occurred && stop.note) || "" : lesson.story),
       asked && el("aside", {}, el("b", {}, `Ask: ${asked.text}`),
         el("ol", {}, ...asked.options.map((o, i) => el("li", {}, o.text, i === asked.answer && el("b", {}, " ✓")))), ...notes(asked.because)));
     if (next) fill(this.next, el("small", {}, "Next"), this.nextPicture(), el("h2", {}, next.caption), ...notes(next.occurred ? next.note : "This does not happen in this run."));
-    else if (improvised) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
+    else if (improvised && !screen) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
     else {
-      fill(this.next, el("small", {}, "The end"), ...lesson.remember.map((text) => el("h2", {}, text)), ...notes(lesson.next), this.onward(state),
-        lesson.happened.length > 0 && el("aside", {}, el("b", {}, happenedTitle), ...lesson.happened.flatMap(notes)));
+      const after = this.steps.after(screen, state), coming = after && announce(after, lesson);
+      fill(this.next, el("small", {}, coming ? "Next" : "The end"), coming && el("h2", {}, coming.title), ...(coming?.notes ?? []).flatMap(notes), this.onward(state));
     }
   }
 }

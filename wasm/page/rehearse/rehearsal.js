@@ -80,11 +80,12 @@ export class Rehearsal {
   }
 
   /**
-   * Opens a run beside the recording.
+   * Opens a cure beside the run without it, and that run itself beside the recording.
    * @param {Trial} trial
    * @param {string} variant
+   * @param {boolean} [paired] false puts a cure beside the recording too
    */
-  watch(trial, variant) {
+  watch(trial, variant, paired = variant !== "default") {
     const { version } = this.simulator.lesson;
     this.dialog.close();
     return this.attempt(async () => {
@@ -94,10 +95,20 @@ export class Rehearsal {
       if (!this.simulator.query("place").rehearsal) this.logs = location.hash;
       this.addressBar.leaves = true;
       this.opened = { trial, text };
-      if (!this.act({ type: "rehearse", files: [{ name: fileName, text }], variant, ids, at_us: begins_us, on: innerWidth > 700 && !lowWindow() })) return;
-      this.act({ type: "seek", step: 1 });
+      if (!this.act({ type: "rehearse", files: [{ name: fileName, text }], variant, ids, at_us: begins_us, on: !paired && innerWidth > 700 && !lowWindow() })) return;
+      this.act(paired ? { type: "cure", variant, on: true } : { type: "seek", step: 1 });
       element("step").focus();
     });
+  }
+
+  /** @param {string} variant */
+  besideRecording(variant) {
+    if (this.opened) this.watch(this.opened.trial, variant, false);
+  }
+
+  /** Returns the variants of the table of cures. */
+  cures() {
+    return (this.opened?.trial.result?.assessment.Cures ?? []).map((cure) => cure.Variant).filter((variant) => variant !== "default");
   }
 
   tell() {

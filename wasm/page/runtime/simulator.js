@@ -1,6 +1,6 @@
 // The page's side of the Go program: intents go in, answers come out. It shows nothing.
 
-/** @import { Action, BadRuns, CatalogueEntry, Census, Completion, DiagramChoice, Inspection, Intent, LegendEntry, Lesson, Message, Shortcut, State, Target, Term } from "../protocol.js" */
+/** @import { Action, BadRuns, CatalogueEntry, Census, Completion, DiagramChoice, Inspection, Intent, Job, LegendEntry, Lesson, Message, Shortcut, State, Target, Term } from "../protocol.js" */
 
 /** @typedef {Record<string, (...args: (string | number)[]) => string>} Go the object that main_js.go exports */
 /** @typedef {Lesson & {nodes: {has: (word: string) => boolean}}} ShownLesson nodes tells the names of nodes from terms such as t4 */
@@ -9,7 +9,7 @@
 /**
  * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string, complete: Completion, menu: Action[],
  *   messages: Message[], inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
- *   sceneText: string, sceneSource: string, sceneFile: string, count: Census | null, badRuns: BadRuns | null, isTurn: boolean, common: Shortcut[],
+ *   sceneText: string, sceneSource: string, sceneFile: string, count: Census | null, badRuns: BadRuns, nextJob: Job | null, runJob: Job | null, isTurn: boolean, common: Shortcut[],
  *   requests: Shortcut[] | null, previewPlace: State}} Answers
  */
 

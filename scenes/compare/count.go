@@ -1,0 +1,99 @@
+// Package compare sets runs of one scene against each other: those at the values of its knob, and those of a change against the
+// original. It counts bad runs, finds where two runs part and what a change costs, and words each of these, for the page and for exports.
+//
+//	counts, err := compare.Count(scene, scene.Knob.Options("10ms"), 1, compare.KnobRuns)
+//	counts.Bad(), counts.Typical()
+package compare
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/scenes"
+)
+
+// How many seeds, from 1, are run for each value of a knob and for each side of a pair.
+const (
+	KnobRuns = 100
+	PairRuns = 200
+)
+
+// Counts are the results of the first seeds under the same options. The first is that of seed 1.
+type Counts []scenes.Result
+
+// Count runs so many seeds, from the first one given.
+func Count(sc *scenes.Scene, o scenes.Options, first uint64, seeds int) (all Counts, err error) {
+	o.Acts, o.Details = nil, false
+	for o.Seed = first; len(all) < seeds; o.Seed++ {
+		r, err := sc.Result(o)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, r)
+	}
+	return all, nil
+}
+
+// Bad returns how many runs went wrong.
+func (c Counts) Bad() (n int) {
+	for _, r := range c {
+		if r.Bad {
+			n++
+		}
+	}
+	return n
+}
+
+// First returns the lowest seed whose run is bad, or is not. It is 0 if there is none.
+func (c Counts) First(bad bool) uint64 {
+	return uint64(1 + slices.IndexFunc(c, func(r scenes.Result) bool { return r.Bad == bad }))
+}
+
+// Typical returns the lowest seed that ends as most do, and 1 while none is counted.
+func (c Counts) Typical() uint64 { return max(1, c.First(2*c.Bad() > len(c))) }
+
+// BadName returns what the bad runs of a variant are called, in the plural: as its line "bad" says, else by how the counted runs
+// ended, else by how the scene's default variant is declared to.
+func BadName(sc *scenes.Scene, variant string, counts ...Counts) string {
+	if text := sc.BadText(variant); text != "" {
+		return text
+	}
+	seen := map[check.Outcome]bool{}
+	for _, r := range slices.Concat(counts...) {
+		seen[r.Outcome] = true
+	}
+	if !seen[check.Anomaly] && !seen[check.Timeout] {
+		seen[sc.Variants[0].Outcome] = true
+	}
+	switch {
+	case seen[check.Anomaly] == seen[check.Timeout]:
+		return "Wrong or no answers"
+	case seen[check.Anomaly]:
+		return "Wrong answers"
+	}
+	return "Timeouts"
+}
+
+// Share says how many runs are bad: "12 of 200 runs".
+func (c Counts) Share() string {
+	if c.Bad() == 0 {
+		return fmt.Sprintf("none in %d runs", len(c))
+	}
+	return fmt.Sprintf("%d of %d runs", c.Bad(), len(c))
+}
+
+// Sentence returns what is said of a run at a stop: its reason if that stands there, else what the stop tells.
+func Sentence(run *scenes.Run, stop int) string {
+	if stop == 0 {
+		return run.Variant.Text
+	}
+	switch s := run.Stops[stop-1]; {
+	case s.Reason != "":
+		return s.Reason
+	case s.Occurred:
+		return s.Caption
+	default:
+		return s.Instead
+	}
+}

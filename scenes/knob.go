@@ -1,0 +1,221 @@
+package scenes
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+)
+
+// Knob is a duration setting that the learner drags after the last stop, to see how the share of bad runs depends on it.
+type Knob struct {
+	Key     string
+	Values  []string // ascending, as settings are written
+	Label   string   // stands before a value: "The client asks after"
+	Caption string   // asks the learner to drag, empty for none
+	Variant string
+	// With are the settings in which the knob's runs differ from the lesson's, and WithText says so.
+	With     []trace.Setting
+	WithText string
+	// Real are the counts of a real cluster under the same conditions, and RealText says of which.
+	Real     []RealCount
+	RealText string
+
+	at   int // line number in the file
+	stop int // line of the stop that shows its effect
+}
+
+// RealCount is how many runs of a real cluster went wrong at one value of a knob.
+type RealCount struct {
+	Value     string
+	Bad, Runs int
+}
+
+// mostValues keeps the bars of a knob wide enough for a phone.
+const mostValues = 16
+
+// Options returns the options of a run at one of the knob's values. They do not depend on what a viewer has set, because the knob's
+// words and its real counts hold for these alone.
+func (k *Knob) Options(value string) Options {
+	return Options{Variant: k.Variant, Settings: append(slices.Clip(k.With), trace.Setting{Key: k.Key, Value: value})}
+}
+
+// Value returns the knob's value that a text means, in whatever unit it is written.
+func (k *Knob) Value(text string) (string, error) {
+	d, err := trace.ParseDuration(text)
+	if i := slices.Index(k.Values, settingText(d)); err == nil && i >= 0 {
+		return k.Values[i], nil
+	}
+	return "", usage("the knob %s has no value %q: want one of %s", k.Key, text, strings.Join(k.Values, ", "))
+}
+
+// RealAt returns what a real cluster did at a value, if that was measured.
+func (k *Knob) RealAt(value string) (RealCount, bool) {
+	if i := slices.IndexFunc(k.Real, func(r RealCount) bool { return r.Value == value }); i >= 0 {
+		return k.Real[i], true
+	}
+	return RealCount{}, false
+}
+
+// settingText writes a duration exactly, in the largest unit that can.
+func settingText(d trace.Time) string {
+	switch {
+	case d%1e6 == 0:
+		return fmt.Sprintf("%ds", d/1e6)
+	case d%1e3 == 0:
+		return fmt.Sprintf("%dms", d/1e3)
+	}
+	return fmt.Sprintf("%dus", d)
+}
+
+const knobForm = "SETTING FROM to TO by STEP : WORDS, or SETTING VALUE VALUE… : WORDS"
+
+// knobLine reads what follows the word knob.
+func (p *parser) knobLine(l line, text string) error {
+	before, label := claim(text)
+	words := strings.Fields(before)
+	switch {
+	case p.recorded() || p.scene.Sandbox:
+		return errors.New("want a simulated lesson: recordings and sandboxes have no knob")
+	case p.scene.Knob != nil:
+		return fmt.Errorf("line %d has one: want at most one in a scene", p.scene.Knob.at)
+	case p.last == nil:
+		return errors.New("want it below the stop that shows its effect")
+	case len(words) < 3 || label == "":
+		return errors.New("want " + knobForm)
+	case len(l.variants) > 1:
+		return errors.New("want one variant in the brackets")
+	}
+	k := &Knob{Key: words[0], Label: label, Variant: append(l.variants, p.scene.DefaultVariant)[0], at: l.at, stop: p.last.at}
+	if !(line{variants: p.lasts}).in(k.Variant) {
+		return fmt.Errorf("the stop above is not of the variant %s: want [%s] before the knob", k.Variant, p.lasts[0])
+	}
+	if !p.hasDuration(k.Key) {
+		return fmt.Errorf("%q: want a duration of the section settings", k.Key)
+	}
+	values, err := knobValues(words[1:])
+	for _, d := range values {
+		k.Values = append(k.Values, settingText(d))
+	}
+	p.scene.Knob, p.openKnob = k, k
+	return err
+}
+
+func (p *parser) hasDuration(key string) bool {
+	return slices.ContainsFunc(p.scene.Settings, func(s engine.Setting) bool { return s.Key == key && s.Type == "duration" })
+}
+
+// knobValues reads "FROM to TO by STEP" or a list.
+func knobValues(words []string) (all []trace.Time, err error) {
+	ranged := slices.Contains(words, "to") || slices.Contains(words, "by")
+	if ranged && (len(words) != 5 || words[1] != "to" || words[3] != "by") {
+		return nil, errors.New("want " + knobForm)
+	} else if ranged {
+		words = []string{words[0], words[2], words[4]}
+	}
+	for _, word := range words {
+		d, err := trace.ParseDuration(word)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, d)
+	}
+	if ranged {
+		from, to, step := all[0], all[1], all[2]
+		if step <= 0 || to <= from || (to-from)%step != 0 {
+			return nil, errors.New("want the shorter duration first, and a step that divides the range")
+		}
+		for all = nil; from <= to && len(all) <= mostValues; from += step {
+			all = append(all, from)
+		}
+	}
+	if len(all) > mostValues || !slices.IsSorted(all) || len(slices.Compact(slices.Clone(all))) < len(all) {
+		return nil, fmt.Errorf("want 2 to %d values, each longer than the one before", mostValues)
+	}
+	return all, nil
+}
+
+// belowKnob reads a line "caption", "with" or "real".
+func (p *parser) belowKnob(key, text string) error {
+	k := p.openKnob
+	if k == nil {
+		return errors.New("want it right below a knob")
+	}
+	before, words := claim(text)
+	switch key {
+	case "caption":
+		k.Caption = text
+	case "with":
+		if k.WithText = words; words == "" {
+			return errors.New("want [KEY=VALUE]… : TEXT, which tells the learner how these runs differ from the lesson")
+		}
+		for word := range strings.FieldsSeq(before) {
+			key, value, ok := strings.Cut(word, "=")
+			if !ok || key == k.Key {
+				return fmt.Errorf("%q: want KEY=VALUE, of another setting than the knob's", word)
+			}
+			k.With = append(k.With, trace.Setting{Key: key, Value: value})
+		}
+		_, err := p.scene.settings(Variant{}, k.With)
+		return err
+	case "real":
+		k.RealText = words
+		return k.readReal(before)
+	}
+	return nil
+}
+
+// readReal reads "VALUE BAD of RUNS", joined by commas.
+func (k *Knob) readReal(text string) error {
+	malformed := errors.New("want VALUE BAD of RUNS[, VALUE BAD of RUNS]… : WHAT WAS MEASURED")
+	for part := range strings.SplitSeq(text, ",") {
+		words := strings.Fields(part)
+		if len(words) != 4 || words[2] != "of" || k.RealText == "" {
+			return malformed
+		}
+		bad, err := strconv.Atoi(words[1])
+		runs, err2 := strconv.Atoi(words[3])
+		if err != nil || err2 != nil || bad < 0 || runs < max(bad, 1) {
+			return malformed
+		}
+		value, err := k.Value(words[0])
+		if err != nil {
+			return err
+		}
+		k.Real = append(k.Real, RealCount{value, bad, runs})
+	}
+	return nil
+}
+
+// completeKnob reports a value at which no cluster can be made.
+func (p *parser) completeKnob() error {
+	k := p.scene.Knob
+	if k == nil {
+		return nil
+	}
+	for _, value := range []string{k.Values[0], k.Values[len(k.Values)-1]} {
+		if _, _, err := p.scene.runner(k.Options(value), true); err != nil {
+			return p.errorf(k.at, "knob: %s", err)
+		}
+	}
+	return nil
+}
+
+// KnobStop returns the number of the stop that a run is shown at under the knob: the one with its reason, else the knob's own.
+func (r *Run) KnobStop() int {
+	if n, _ := r.Reason(); n > 0 || r.Scene.Knob == nil {
+		return n
+	}
+	return 1 + slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Line == r.Scene.Knob.stop })
+}
+
+// Changes returns the variants that can be tried beside the default one. One with a line "end" tells another story, and is none.
+func (s *Scene) Changes() []Variant {
+	return slices.DeleteFunc(slices.Clone(s.Variants), func(v Variant) bool {
+		return v.ID == s.DefaultVariant || slices.ContainsFunc(s.script, func(l line) bool { return l.end && l.in(v.ID) })
+	})
+}

@@ -1,0 +1,78 @@
+package scenes
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+)
+
+// Result is whether one run went wrong, and what it cost. A duration is 0 if the run has no such thing.
+type Result struct {
+	Outcome check.Outcome `json:"outcome"`
+	Bad     bool          `json:"bad"`
+	// Read and Write are the medians of the requests that ended, in whatever way.
+	Read         trace.Time `json:"read_us"`
+	QuickestRead trace.Time `json:"quickest_read_us"` // that a server answered
+	SlowestRead  trace.Time `json:"slowest_read_us"`
+	Write        trace.Time `json:"write_us"`
+	Failover     trace.Time `json:"failover_us"`
+	Messages     []int      `json:"messages"` // sent in each whole second
+}
+
+// Result runs the scene once, as a hunt does.
+func (s *Scene) Result(o Options) (Result, error) {
+	r, seed, err := s.runner(o, true)
+	if err == nil {
+		err = r.play()
+	}
+	if err != nil {
+		return Result{}, err
+	}
+	t := r.ended()
+	sample := r.sample(t, seed)
+	result := Result{Outcome: sample.Outcome, Bad: r.wentWrong(sample.Outcome), Messages: r.cluster.SentBySecond()}
+	var reads, answered, writes []trace.Time
+	for _, op := range trace.Operations(t) {
+		if !op.Open() && op.Reads() {
+			if reads = append(reads, op.Return-op.Call); op.Server != 0 {
+				answered = append(answered, op.Return-op.Call)
+			}
+		} else if !op.Open() {
+			writes = append(writes, op.Return-op.Call)
+		}
+	}
+	if d := Distribute(reads); d != nil {
+		result.Read, result.SlowestRead = d.P50, d.Max
+	}
+	if d := Distribute(answered); d != nil {
+		result.QuickestRead = d.Min
+	}
+	if d := Distribute(writes); d != nil {
+		result.Write = d.P50
+	}
+	if d := Distribute(slices.Concat(sample.Failovers, sample.BurntFailovers)); d != nil {
+		result.Failover = d.P50
+	}
+	return result, nil
+}
+
+// wentWrong reports whether a run is bad: by its line "bad" if it has one, else by a wrong answer or a timeout.
+func (r *runner) wentWrong(o check.Outcome) bool {
+	if r.scene.BadText(r.variant.ID) != "" {
+		return r.bad
+	}
+	return o != check.Clean
+}
+
+// BadText returns what the variant's line "bad" calls the runs that it counts, empty if it has none.
+func (s *Scene) BadText(variant string) string {
+	for _, l := range s.script {
+		if l.in(variant) && l.end {
+			break
+		} else if l.in(variant) && l.bad {
+			return l.count.text
+		}
+	}
+	return ""
+}

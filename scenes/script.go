@@ -1,0 +1,333 @@
+package scenes
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"tabletop/engine"
+	"tabletop/engine/trace"
+)
+
+// line is one line of a script: a command, a wait, a mark, an expectation or a stop.
+type line struct {
+	at       int // line number in the file
+	variants []string
+	command  *engine.Command
+	turn     string // what the learner is asked to do, if the command is theirs
+	wait     *wait
+	until    *engine.Position
+	mark     string
+	let      *let
+	expect   *expect
+	count    *expect // hunts count the runs in which it holds
+	bad      bool    // and calls those runs bad
+	stop     *stop
+	end      bool
+}
+
+func (l line) in(variant string) bool {
+	return len(l.variants) == 0 || slices.Contains(l.variants, variant)
+}
+
+// conditions returns what the line waits for or judges.
+func (l line) conditions() []condition {
+	switch {
+	case l.expect != nil:
+		return l.expect.conditions
+	case l.count != nil:
+		return l.count.conditions
+	case l.stop != nil:
+		return l.stop.conditions
+	}
+	return nil
+}
+
+// wait lets a duration pass, from now or from a mark. The duration may be a setting, "$pause", or lie anywhere between
+// two, "500ms to 3s": nobody's hand knows the phase of a heartbeat.
+type wait struct{ duration, to, after string }
+
+// let names the node that has a role now, for the rest of the script: roles move on.
+type let struct {
+	name, node string
+	otherwise  string // where that one does not run
+}
+
+type expect struct {
+	conditions []condition
+	text       string
+}
+
+type stop struct {
+	at         int // line number in the file
+	conditions []condition
+	within     trace.Time
+	caption    string
+	note       []prose
+	watch      []prose
+	shows      []show
+	points     []point
+	dims       [][]string // the variants of each line "dim"
+	reasons    []reason
+	questions  []*question // one in each variant
+}
+
+// prose is a paragraph beside a stop, for some variants or for all.
+type prose struct {
+	variants []string
+	text     string
+}
+
+// script reads a line of the script.
+func (p *parser) script(at int, text string) error {
+	key, rest, _ := strings.Cut(text, " ")
+	rest = strings.TrimSpace(rest)
+	l := line{at: at}
+	if strings.HasPrefix(key, "[") {
+		if !strings.HasSuffix(key, "]") {
+			return p.errorf(at, "%q: want variants in brackets without spaces, as in [one,two]", key)
+		}
+		names := strings.Trim(key, "[]")
+		for _, name := range strings.Split(names, ",") {
+			if _, err := p.scene.Variant(name); err != nil {
+				return p.errorf(at, "%s", err)
+			}
+			l.variants = append(l.variants, name)
+		}
+		key, rest, _ = strings.Cut(rest, " ")
+		rest = strings.TrimSpace(rest)
+	}
+	p.present = l.variants
+	if key == "with" || key == "real" || key == "caption" && p.openKnob != nil {
+		return p.at(l, key, p.belowKnob(key, rest))
+	}
+	p.openKnob = nil
+	switch key {
+	case "knob":
+		return cmp.Or(p.captioned(), p.at(l, key, p.knobLine(l, rest)))
+	case "caption", "note", "watch", "show", "point", "dim", "ask", "option", "because", "reason":
+		if len(l.variants) == 0 {
+			p.present = p.lasts
+		}
+		return p.prose(l, key, rest)
+	}
+	if err := p.captioned(); err != nil {
+		return err
+	}
+	if len(p.scene.script) >= maxLines {
+		return p.errorf(at, "the script has more than %d lines", maxLines)
+	}
+	if err := p.action(&l, key, strings.TrimSpace(rest)); err != nil {
+		return p.errorf(at, "%s", err)
+	}
+	p.scene.script = append(p.scene.script, l)
+	return nil
+}
+
+func (p *parser) prose(l line, key, text string) error {
+	if key == "show" {
+		return p.show(l, text)
+	}
+	if err := p.placeholders(text); err != nil {
+		return p.errorf(l.at, "%s: %s", key, err)
+	}
+	if key == "point" {
+		return p.at(l, key, p.point(l, text))
+	}
+	if key == "reason" {
+		return p.at(l, key, p.reason(l, text))
+	}
+	if key == "ask" || key == "option" || key == "because" {
+		if err := p.asks(l, key, text); err != nil {
+			return p.errorf(l.at, "%s", err)
+		}
+		return nil
+	}
+	switch {
+	case p.last == nil:
+		return p.errorf(l.at, "%s: there is no stop above it", key)
+	case key == "note":
+		p.last.note = append(p.last.note, prose{l.variants, text})
+	case key == "dim" && text != "":
+		return p.errorf(l.at, "dim: want nothing after it: all that the stop does not point at is dimmed")
+	case key == "dim":
+		p.last.dims = append(p.last.dims, l.variants)
+	case key == "watch" && text == "":
+		return p.errorf(l.at, "watch: want TEXT")
+	case key == "watch":
+		p.last.watch = append(p.last.watch, prose{l.variants, text})
+	case p.last.caption != "":
+		return p.errorf(l.at, "caption: the stop has one")
+	default:
+		p.last.caption = text
+	}
+	return nil
+}
+
+func (p *parser) action(l *line, key, rest string) (err error) {
+	switch key {
+	case "mark", "let", "expect", "stop":
+	default:
+		if p.recorded() {
+			return fmt.Errorf("a recorded scene commands nothing: want stop, mark, let or expect")
+		}
+	}
+	switch key {
+	case "wait":
+		l.wait, err = p.wait(rest)
+	case "until":
+		l.until = new(engine.Position)
+		*l.until, err = engine.ParsePosition(rest)
+	case "mark":
+		l.mark = rest
+		if len(strings.Fields(rest)) != 1 || p.marked(rest) {
+			return fmt.Errorf("mark: want one name that no other mark has")
+		}
+	case "let":
+		l.let, err = p.let(rest)
+	case "expect":
+		l.expect, err = p.expect(key, rest)
+	case "count", "bad":
+		l.bad = key == "bad"
+		l.count, err = p.expect(key, rest)
+	case "end":
+		if l.end = true; rest != "" || len(l.variants) == 0 || l.in(p.scene.DefaultVariant) {
+			return fmt.Errorf("end: want [VARIANT] end, of other variants than the default")
+		}
+	case "your-turn":
+		err = p.turn(l, rest)
+	case "stop":
+		l.stop = &stop{at: l.at, within: patience}
+		p.last, p.lasts = l.stop, l.variants
+		if before, within, ok := strings.Cut(rest, " within "); ok {
+			rest = before
+			if l.stop.within, err = trace.ParseDuration(strings.TrimSpace(within)); err != nil {
+				return err
+			}
+		}
+		l.stop.conditions, err = p.conditions(rest)
+	default:
+		var c engine.Command
+		if c, err = engine.ParseCommand(strings.TrimSpace(key + " " + rest)); err == nil {
+			err = p.cluster.Validate(p.bound(c))
+		}
+		l.command = &c
+	}
+	return err
+}
+
+// expect reads "CONDITION : TEXT" behind a key.
+func (p *parser) expect(key, rest string) (*expect, error) {
+	before, text := claim(rest)
+	if text == "" {
+		return nil, fmt.Errorf("%s: want CONDITION : TEXT", key)
+	}
+	conditions, err := p.conditions(before)
+	return &expect{conditions, text}, err
+}
+
+// claim cuts "CONDITION : TEXT" at the first colon between spaces, else at the first: a cell's text may have one.
+func claim(text string) (condition, words string) {
+	condition, words, ok := strings.Cut(text, " : ")
+	if !ok {
+		condition, words, _ = strings.Cut(text, ":")
+	}
+	return condition, strings.TrimSpace(words)
+}
+
+// let reads "NAME = NODE [or NODE]".
+func (p *parser) let(text string) (*let, error) {
+	name, node, _ := strings.Cut(text, "=")
+	node, otherwise, _ := strings.Cut(node, " or ")
+	l := &let{strings.TrimSpace(name), strings.TrimSpace(node), strings.TrimSpace(otherwise)}
+	if l.name == "" || l.node == "" || len(strings.Fields(l.name)) != 1 || engine.IsRole(l.name) {
+		return nil, fmt.Errorf("let: want NAME = NODE, as in: let first = leader")
+	}
+	if p.recorded() {
+		return l, nil
+	}
+	if _, err := p.cluster.Resolve(l.name); err == nil {
+		return nil, fmt.Errorf("let: %s is a node", l.name)
+	}
+	if p.named(l.name) {
+		return nil, fmt.Errorf("let: %s stands twice", l.name)
+	}
+	for _, node := range []string{l.node, l.otherwise} {
+		if err := p.known(node); err != nil && (node != otherFollower || !p.scene.system().Traits.Raft) {
+			return nil, err
+		}
+	}
+	return l, nil
+}
+
+// bound returns a command with a node in place of each name that a let above has given, and the defaults of its settings.
+func (p *parser) bound(c engine.Command) engine.Command {
+	settings, _ := p.scene.settings(Variant{}, nil) // only given values can be wrong
+	return bind(c, settings, func(name string) (string, bool) { return p.cluster.Record().Nodes()[0].ID, p.named(name) })
+}
+
+func (p *parser) named(name string) bool {
+	return slices.ContainsFunc(p.scene.script, func(l line) bool { return l.let != nil && l.let.name == name && p.sees(l) })
+}
+
+func (p *parser) wait(text string) (*wait, error) {
+	d, after, _ := strings.Cut(text, " after ")
+	d, to, _ := strings.Cut(d, " to ")
+	w := &wait{duration: strings.TrimSpace(d), to: strings.TrimSpace(to), after: strings.TrimSpace(after)}
+	if key, ok := strings.CutPrefix(w.duration, "$"); ok {
+		if !p.hasDuration(key) {
+			return nil, fmt.Errorf("wait: %q is no setting of the scene", key)
+		}
+	} else if _, err := trace.ParseDuration(w.duration); err != nil {
+		return nil, fmt.Errorf("wait: %w", err)
+	}
+	if w.to != "" {
+		least, err := trace.ParseDuration(w.duration)
+		most, err2 := trace.ParseDuration(w.to)
+		if err != nil || err2 != nil || most < least {
+			return nil, fmt.Errorf("wait: %q: want two durations, the shorter first, as in 500ms to 3s", text)
+		}
+	}
+	if w.after != "" && !p.marked(w.after) {
+		return nil, fmt.Errorf("wait: there is no mark %q above", w.after)
+	}
+	return w, nil
+}
+
+// placeholders reports one that could never be filled.
+func (p *parser) placeholders(text string) error {
+	for {
+		_, rest, ok := strings.Cut(text, "{")
+		if !ok {
+			return nil
+		}
+		name, after, closed := strings.Cut(rest, "}")
+		node, field, dotted := strings.Cut(name, ".")
+		mark, since := strings.CutPrefix(name, "since ")
+		switch {
+		case !closed:
+			return fmt.Errorf("%q is not closed", "{"+rest)
+		case since && p.marked(mark):
+		case since || dotted && field != "term" || p.unprintable(node) || p.known(node) != nil || node == "":
+			return fmt.Errorf("unknown placeholder %q: want {NODE}, {NODE.term} or {since MARK}, named above", "{"+name+"}")
+		}
+		text = after
+	}
+}
+
+// unprintable reports whether a name is a role that a finished run cannot look up: a let has to name its node.
+func (p *parser) unprintable(name string) bool {
+	return name == "paused" || strings.HasSuffix(name, "-follower") && !p.recorded() && p.cluster.HasRole(name) && !p.named(name)
+}
+
+// sees reports whether a line above is part of every variant that the line being read is part of.
+func (p *parser) sees(above line) bool {
+	if len(above.variants) == 0 {
+		return true
+	}
+	return len(p.present) > 0 && !slices.ContainsFunc(p.present, func(v string) bool { return !above.in(v) })
+}
+
+func (p *parser) marked(name string) bool {
+	return slices.ContainsFunc(p.scene.script, func(l line) bool { return l.mark == name && p.sees(l) })
+}

@@ -1,0 +1,93 @@
+package protocol
+
+import "tabletop/scenes"
+
+// Knob is the screen on which a setting is dragged. The run that is shown has its value.
+type Knob struct {
+	Key      string `json:"key"`
+	Value    string `json:"value"`
+	Bars     []Bar  `json:"bars"`
+	Label    string `json:"label"`   // stands before a value
+	Caption  string `json:"caption"` // asks the learner to drag, empty for none
+	With     string `json:"with"`    // how its runs differ from the lesson's, empty if they do not
+	BadName  string `json:"bad_name"`
+	RealText string `json:"real_text"` // what the real counts are of
+	Of       int    `json:"of"`        // how many runs a bar has when it is complete
+	Sentence string `json:"sentence"`  // of the run that is shown
+	Bad      bool   `json:"bad"`       // that run
+	Chosen   bool   `json:"chosen"`    // by the viewer, in place of a typical one
+	Other    uint64 `json:"other"`     // the seed of a run that ended otherwise, 0 for none so far
+}
+
+// Bar is how many of the first seeds go wrong at one value of a knob.
+type Bar struct {
+	Value string `json:"value"`
+	Runs  int    `json:"runs"`
+	Bad   int    `json:"bad"`
+	Label string `json:"label"`
+	Real  *Share `json:"real,omitempty"` // of a real cluster
+}
+
+// Share is how many of some runs went wrong.
+type Share struct {
+	Runs int `json:"runs"`
+	Bad  int `json:"bad"`
+}
+
+// Cure is the screen that has the run of a change, which is the one of the state, beside the original.
+type Cure struct {
+	Original Side   `json:"original"`
+	Changed  Side   `json:"changed"`
+	Sentence string `json:"sentence"`
+	Parts    int    `json:"parts"` // the first stop at which the runs differ, 0 for none
+	Parting  string `json:"parting"`
+	Price    string `json:"price"`  // empty while it is not known
+	Shown    string `json:"shown"`  // both, or on a narrow stage original or changed
+	Chosen   bool   `json:"chosen"` // the seed is the viewer's choice, and not the lesson's
+	Of       int    `json:"of"`     // how many runs a side has when it is complete
+}
+
+// Side is one of the two runs of a Cure, and the first seeds of its variant.
+type Side struct {
+	Variant  string  `json:"variant"`
+	Title    string  `json:"title"`
+	Stop     int     `json:"stop"`
+	Sentence string  `json:"sentence"`
+	BadName  string  `json:"bad_name"`
+	Share    string  `json:"share"`
+	Bad      []bool  `json:"bad"` // of each seed, from 1
+	Costs    []Spent `json:"costs"`
+}
+
+// Spent is what one side of a Cure pays of a cost that the change raises.
+type Spent struct {
+	Label  string  `json:"label"`
+	Figure string  `json:"figure"`
+	Part   float64 `json:"part"` // of the higher of the two
+}
+
+// BadRuns is in how many of the first seeds a variant goes wrong.
+type BadRuns struct {
+	Name  string `json:"name"`
+	Share string `json:"share"`
+	Bad   int    `json:"bad"`
+	Done  int    `json:"done"`
+	Of    int    `json:"of"`
+}
+
+// Leaving is the lesson's own run, which an address names while a knob or a cure shows another.
+type Leaving struct {
+	Variant string   `json:"variant"`
+	Seed    uint64   `json:"seed"`
+	Changed []string `json:"changed"` // settings, as key:value
+}
+
+// Job is some seeds that are to be run. It comes back with their results.
+type Job struct {
+	Text     string            `json:"text"` // of the scene
+	Variant  string            `json:"variant"`
+	Settings map[string]string `json:"settings"`
+	First    uint64            `json:"first"`
+	Seeds    int               `json:"seeds"`
+	Results  []scenes.Result   `json:"results,omitempty"`
+}

@@ -1,0 +1,38 @@
+package session
+
+import "tabletop/render/draw"
+
+// half makes a display one of the two of a cure. That of the change draws both.
+type half struct {
+	paired   bool
+	original *Display // nil in the original's own
+	turned   bool     // a narrow stage shows the original
+}
+
+// leastPairWidth is the narrowest stage that has room for two pictures.
+const leastPairWidth = 1000
+
+func (d *Display) showsBoth() bool { return d.size.X >= leastPairWidth }
+
+// halfSize returns the room of one picture of a pair.
+func (d *Display) halfSize() draw.Point {
+	if !d.showsBoth() {
+		return d.size
+	}
+	return draw.Point{X: float32(int(d.size.X / 2)), Y: d.size.Y}
+}
+
+// drawHalves draws the Learn picture, in a cure at the right of the original's or in turn with it.
+func (d *Display) drawHalves(l *draw.List) {
+	switch original := d.half.original; {
+	case original == nil || !d.showsBoth() && !d.half.turned:
+		d.drawPicture(l)
+	case !d.showsBoth():
+		original.drawPicture(l)
+	default:
+		original.drawPicture(l)
+		first := len(l.Ops)
+		d.drawPicture(l)
+		l.Move(first, d.halfSize().X)
+	}
+}

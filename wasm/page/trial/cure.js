@@ -1,0 +1,130 @@
+// What stands around the two pictures of a cure: a title above each, and below it the seeds as dots and the price.
+
+import { element } from "../lib/controls.js";
+import { el, fill, setText } from "../lib/dom.js";
+
+/** @import { Cure, Side, State } from "../protocol.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
+
+/** One of the two runs. */
+class Half {
+  title = el("button", { type: "button", class: "title", onclick: () => this.turn() });
+  count = el("strong", {});
+  dots = el("div", { class: "dots", role: "listbox", tabindex: 0, "aria-orientation": "horizontal" });
+  costs = el("dl", { class: "costs" });
+  under = el("div", { class: "under" }, el("p", {}, this.count, el("span", { class: "how" }, "Choose a run to see it")), this.dots, this.costs);
+  counted = "";
+  priced = "";
+  seed = 0;
+
+  /**
+   * @param {"original" | "changed"} name
+   * @param {(seed: number) => void} open
+   * @param {() => void} turn
+   */
+  constructor(name, open, turn) {
+    this.name = name;
+    this.turn = turn;
+    this.under.dataset.side = this.title.dataset.side = name;
+    this.dots.addEventListener("click", ({ target }) => target instanceof HTMLElement && target.dataset.seed && open(Number(target.dataset.seed)));
+    this.dots.addEventListener("keydown", (event) => {
+      const seed = this.seedFor(event.key);
+      if (seed === undefined) return;
+      event.preventDefault();
+      if (seed > 0 && seed <= this.dots.querySelectorAll("[data-seed]").length) open(seed);
+    });
+  }
+
+  /**
+   * Returns the seed that a key leads to, and nothing for a key that is not for the dots. Enter goes round the bad runs.
+   * @param {string} key
+   */
+  seedFor(key) {
+    const bad = [...this.dots.querySelectorAll(".bad")].map((dot) => Number(/** @type {HTMLElement} */ (dot).dataset.seed));
+    const next = this.seed + 1, before = this.seed - 1;
+    return { ArrowRight: next, ArrowDown: next, ArrowLeft: before, ArrowUp: before, Enter: bad.find((seed) => seed > this.seed) ?? bad[0] ?? 1 }[key];
+  }
+
+  /**
+   * @param {Cure} cure
+   * @param {number} seed of the runs that are shown
+   */
+  render(cure, seed) {
+    const side = cure[this.name], shown = cure.shown === "both" || cure.shown === this.name;
+    setText(this.title, side.title);
+    this.title.disabled = cure.shown === "both";
+    this.title.setAttribute("aria-pressed", String(shown));
+    this.under.hidden = !shown;
+    setText(this.count, `${side.bad_name}: ${side.bad.length ? side.share : "counting…"}`);
+    this.count.classList.toggle("bad", side.bad.includes(true));
+    this.showDots(side, cure.of);
+    this.seed = seed <= side.bad.length ? seed : 0;
+    for (const dot of this.dots.querySelectorAll("[aria-selected]")) dot.removeAttribute("aria-selected");
+    const dot = this.dots.children[this.seed - 1];
+    dot?.setAttribute("aria-selected", "true");
+    if (dot) this.dots.setAttribute("aria-activedescendant", dot.id);
+    else this.dots.removeAttribute("aria-activedescendant");
+    this.showCosts(side);
+  }
+
+  /**
+   * @param {Side} side
+   * @param {number} all how many there will be
+   */
+  showDots(side, all) {
+    const counted = `${side.variant} ${side.bad.map(Number).join("")}`;
+    if (counted === this.counted) return;
+    this.counted = counted;
+    this.dots.setAttribute("aria-label", `Runs of “${side.title}”. The arrow keys show another, and Enter the next bad one.`);
+    this.dots.setAttribute("aria-busy", String(side.bad.length < all));
+    this.dots.replaceChildren(...Array.from({ length: all }, (_, i) => {
+      if (i >= side.bad.length) return el("i", { "aria-hidden": "true" });
+      const name = `Run ${i + 1}${side.bad[i] ? ", which went wrong" : ""}`;
+      return el("i", { id: `${this.name}-run-${i + 1}`, role: "option", class: side.bad[i] && "bad", "data-seed": i + 1, "aria-label": name, title: name });
+    }));
+  }
+
+  /** @param {Side} side */
+  showCosts({ costs }) {
+    if (JSON.stringify(costs) === this.priced) return;
+    this.priced = JSON.stringify(costs);
+    fill(this.costs, ...costs.flatMap(({ label, figure, part }) => {
+      const bar = el("i", {});
+      bar.style.setProperty("--part", String(part));
+      return [el("dt", {}, label), el("dd", {}, bar, figure)];
+    }));
+  }
+}
+
+export class CurePanel {
+  box = element("cure");
+  /** @type {State | undefined} */
+  state;
+
+  /** @param {{act: Dispatch}} needs */
+  constructor({ act }) {
+    this.act = act;
+    this.halves = /** @type {const} */ (["original", "changed"]).map((name) => new Half(name, (seed) => this.show(name, seed), () => this.show(name)));
+    this.box.append(...this.halves.map((half) => half.title), ...this.halves.map((half) => half.under));
+  }
+
+  /**
+   * @param {"original" | "changed"} side which a narrow stage is to show
+   * @param {number} [seed]
+   */
+  show(side, seed) {
+    const { state } = this;
+    if (state?.cure) this.act({ type: "cure", variant: state.variant, on: side === "original", seed: seed ?? (state.cure.chosen ? state.seed : undefined) });
+  }
+
+  /** @param {State} state */
+  render(state) {
+    const { cure } = (this.state = state);
+    if (!cure && this.box.contains(document.activeElement)) element("step").focus();
+    this.box.hidden = !cure;
+    document.body.classList.toggle("with-cure", !!cure);
+    if (!cure) return;
+    this.box.classList.toggle("both", cure.shown === "both");
+    for (const half of this.halves) half.render(cure, state.seed);
+  }
+}

@@ -1,0 +1,95 @@
+// The knob below the picture: a bar for each value, and the slider that chooses one.
+
+import { element } from "../lib/controls.js";
+import { el, fill, setText } from "../lib/dom.js";
+import { currentLayout } from "../lib/look.js";
+
+/** @import { Bar, Knob, State } from "../protocol.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
+
+/** @param {{bad: number, runs: number}} share */
+const percent = ({ bad, runs }) => (runs ? (100 * bad) / runs : 0);
+
+/** @param {Bar} bar */
+export const barWords = (bar) => `${bar.bad} of ${bar.runs} runs${bar.real ? `; measured for real: ${bar.real.bad} of ${bar.real.runs}` : ""}`;
+
+export class KnobPanel {
+  box = element("knob");
+  heading = el("h2", {});
+  legend = el("p", { class: "real-key" });
+  other = el("button", { type: "button", class: "link", id: "other-run", onclick: () => this.showOther() });
+  bars = el("div", { class: "bars", "aria-hidden": "true" });
+  label = el("label", { for: "knob-slider" });
+  /** @type {HTMLInputElement} */
+  slider = el("input", { type: "range", id: "knob-slider", min: 0, step: 1 });
+  ticks = el("div", { class: "ticks", "aria-hidden": "true" });
+  /** @type {Knob | undefined} */
+  knob;
+  built = "";
+
+  /** @param {{act: Dispatch}} needs */
+  constructor({ act }) {
+    this.act = act;
+    this.slider.addEventListener("input", () => this.choose(Number(this.slider.value)));
+    // A clicker sends the keys that a focused slider would take for itself.
+    this.slider.addEventListener("pointerup", () => currentLayout() === "present" && setTimeout(() => this.slider.blur()));
+    this.bars.addEventListener("click", ({ target }) => this.choose([...this.bars.children].findIndex((bar) => bar.contains(/** @type {Node} */ (target)))));
+  }
+
+  /** @param {number} index */
+  choose(index) {
+    const value = this.knob?.bars[index]?.value;
+    if (value && value !== this.knob?.value) this.act({ type: "knob", value });
+  }
+
+  showOther() {
+    if (this.knob) this.act({ type: "knob", value: this.knob.value, seed: this.knob.chosen ? undefined : this.knob.other });
+  }
+
+  /** @param {State} state */
+  render({ knob }) {
+    if (!knob && this.box.contains(document.activeElement)) element("step").focus();
+    this.knob = knob ?? undefined;
+    this.box.hidden = !knob;
+    document.body.classList.toggle("with-knob", !!knob);
+    if (!knob) {
+      if (this.built) this.box.replaceChildren(); // no slider is left for a screen reader or a script to find
+      this.built = "";
+      return;
+    }
+    this.build(knob);
+    const at = knob.bars.findIndex((bar) => bar.value === knob.value), counting = knob.bars.some((bar) => bar.runs < knob.of);
+    setText(this.heading, counting ? `${knob.bad_name}: counting…` : `${knob.bad_name} in ${knob.of} runs`);
+    this.slider.value = String(at);
+    this.slider.style.setProperty("--part", String(at / (knob.bars.length - 1)));
+    this.slider.setAttribute("aria-valuetext", `${knob.bars[at].label}. ${knob.bad_name}: ${barWords(knob.bars[at])}`);
+    setText(/** @type {HTMLElement} */ (this.label.lastChild), knob.bars[at].label);
+    setText(this.other, knob.chosen ? "Show a typical run" : "Show a run that ended otherwise");
+    this.other.hidden = !knob.chosen && !knob.other;
+    knob.bars.forEach((bar, i) => {
+      const column = /** @type {HTMLElement} */ (this.bars.children[i]);
+      column.style.setProperty("--share", `${percent(bar)}%`);
+      column.classList.toggle("on", i === at);
+      column.title = `${bar.label}: ${barWords(bar)}`;
+      setText(/** @type {HTMLElement} */ (column.querySelector("b")), bar.runs < knob.of ? "" : String(bar.bad));
+    });
+  }
+
+  /** @param {Knob} knob */
+  build(knob) {
+    const built = JSON.stringify([knob.label, knob.bars.map((bar) => [bar.value, bar.real])]);
+    if (built === this.built) return;
+    this.built = built;
+    this.slider.max = String(knob.bars.length - 1);
+    this.box.style.setProperty("--values", String(knob.bars.length));
+    fill(this.label, `${knob.label} `, el("b", { "aria-hidden": "true" }));
+    fill(this.legend, knob.real_text && `Real: ${knob.real_text}`);
+    fill(this.ticks, ...knob.bars.map((bar) => el("span", {}, bar.label)));
+    fill(this.bars, ...knob.bars.map(({ real }) => {
+      const point = real && el("u", {});
+      point?.style.setProperty("bottom", `${real && percent(real)}%`);
+      return el("div", {}, el("i", {}, el("b", {})), point);
+    }));
+    fill(this.box, el("header", {}, this.heading, this.legend, this.other), this.bars, this.label, this.slider, this.ticks);
+  }
+}

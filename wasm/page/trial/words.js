@@ -1,0 +1,27 @@
+// What the Learn layout says on the screens of a knob and of a cure. A room is told what happens, and not what to do.
+
+import { currentLayout } from "../lib/look.js";
+
+/** @import { Cure, Knob } from "../protocol.js" */
+/** @import { Words } from "../learn/text.js" */
+
+/**
+ * @param {Knob} knob
+ * @returns {Words}
+ */
+export function knobWords(knob) {
+  if (currentLayout() || !knob.caption) return { caption: knob.sentence, below: currentLayout() && knob.with, note: [knob.with] };
+  return { caption: knob.caption, note: [knob.sentence, knob.with] };
+}
+
+/**
+ * @param {Cure} cure
+ * @param {boolean} moving whether the pictures are still on their way to what the sentence says
+ * @returns {Words}
+ */
+export function cureWords(cure, moving) {
+  const { original, changed, shown } = cure;
+  if (moving) return { caption: shown === "both" ? `Two runs: “${original.title}” and “${changed.title}”.` : `The run “${cure[shown === "original" ? shown : "changed"].title}”.`, note: [], watch: true };
+  if (shown === "original") return { caption: original.sentence, note: [`Next: the same run with “${changed.title}”.`] };
+  return { caption: cure.sentence, note: [`${cure.parting} ${cure.price}`] };
+}
