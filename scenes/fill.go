@@ -22,14 +22,18 @@ func (r filler) fill(t *trace.Trace, stops []Stop, aims [][]aim, expectations []
 	cursor, before := t.Cursor(), trace.NoEvent
 	for i := range stops {
 		s := &stops[i]
-		if s.shown.drawn = max(before, s.Event); s.Occurred { // the wait for a stop that was missed does not move the next one's picture
+		if s.shown.drawn = max(before, s.shown.drawn); !s.Occurred && s.Reason == "" {
+			s.shown.dim = false // it has no subjects
+		} else { // the wait for a stop that was missed does not move the next one's picture
 			cursor.Seek(s.shown.drawn)
 			r.subjects(cursor, s, aims[i], before)
 			before = s.shown.drawn
 		}
 		cursor.Seek(s.Event)
 		s.Caption, s.Note, s.Watch = r.filled(cursor, s.Caption), r.filled(cursor, s.Note), r.filled(cursor, s.Watch)
-		s.Reason = r.filled(cursor, s.Reason)
+		if s.Reason = r.filled(cursor, s.Reason); !s.Occurred && s.Reason != "" {
+			s.Instead = s.Reason
+		}
 		if s.Turn != nil {
 			s.Turn.Text = r.filled(cursor, s.Turn.Text)
 		}

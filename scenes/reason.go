@@ -6,15 +6,16 @@ import (
 	"strings"
 )
 
-// reason is a stop's sentence on why a run ends as it does. It is told only of a run that meets the stop and its own conditions.
+// reason is a stop's sentence on why a run ends as it does. It is told only of a run that meets its conditions, and the stop.
 type reason struct {
 	variants []string
+	instead bool // it is told of a run that misses the stop
 	expect
 }
 
-// reason reads "[CONDITION :] TEXT".
-func (p *parser) reason(l line, text string) (err error) {
-	r := reason{l.variants, expect{text: text}}
+// reason reads "[CONDITION :] TEXT" behind the word reason or instead.
+func (p *parser) reason(l line, key, text string) (err error) {
+	r := reason{l.variants, key == "instead", expect{text: text}}
 	if before, words, ok := strings.Cut(text, " : "); ok {
 		if r.conditions, err = p.conditions(before); err != nil {
 			return err
@@ -24,18 +25,29 @@ func (p *parser) reason(l line, text string) (err error) {
 	if p.last == nil || p.recorded() || r.text == "" {
 		return errors.New("want [CONDITION :] TEXT below a stop of a simulation")
 	}
+	if r.instead && r.conditions == nil {
+		return errors.New("want CONDITION : TEXT")
+	}
 	p.last.reasons = append(p.last.reasons, r)
 	return nil
 }
 
-// reasonOf returns the first of a stop's reasons that holds now, empty for none.
-func (r *runner) reasonOf(s *stop) string {
-	for _, why := range s.reasons {
-		if (line{variants: why.variants}).in(r.variant.ID) && r.judgeAll(why.conditions) == met {
-			return why.text
-		}
+// explain gives a stop the first of its reasons that holds now, and returns what the stop is about. One that was missed is then drawn
+// where the run did the other thing, without the author's words at its subjects: those tell what did not happen.
+func (r *runner) explain(s *stop, out *Stop) []aim {
+	i := slices.IndexFunc(s.reasons, func(why reason) bool {
+		return (line{variants: why.variants}).in(r.variant.ID) && why.instead != out.Occurred && r.judgeAll(why.conditions) == met
+	})
+	if i >= 0 {
+		out.Reason = s.reasons[i].text
 	}
-	return ""
+	if i < 0 || out.Occurred {
+		return s.aims(r.variant.ID, r.resolve)
+	}
+	other := stop{conditions: s.reasons[i].conditions}
+	out.shown.drawn = r.metByAll(other.conditions)
+	wordless := slices.DeleteFunc(s.aims(r.variant.ID, r.resolve), func(a aim) bool { return a.words != "" || a.of != nil })
+	return append(wordless, other.aims(r.variant.ID, r.resolve)...)
 }
 
 // Reason returns why the run ends as it does, and the number of the first stop that says so. It is 0 if none does.

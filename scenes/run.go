@@ -353,9 +353,10 @@ func (r *runner) stop(s *stop) error {
 	}
 	r.quiz.close(r, at, false)
 	if stop.Occurred {
-		stop.Question, stop.Reason = r.quiz.ask(s, r.variant.ID, at, r.cluster.Now()), r.reasonOf(s)
+		stop.Question = r.quiz.ask(s, r.variant.ID, at, r.cluster.Now())
 	}
-	r.stops, r.aims = append(r.stops, stop), append(r.aims, s.aims(r.variant.ID, r.resolve))
+	r.aims = append(r.aims, r.explain(s, &stop))
+	r.stops = append(r.stops, stop)
 	return nil
 }
 

@@ -105,7 +105,7 @@ func (p *parser) script(at int, text string) error {
 	switch key {
 	case "knob":
 		return cmp.Or(p.captioned(), p.at(l, key, p.knobLine(l, rest)))
-	case "caption", "note", "watch", "show", "point", "dim", "ask", "option", "because", "reason":
+	case "caption", "note", "watch", "show", "point", "dim", "ask", "option", "because", "reason", "instead":
 		if len(l.variants) == 0 {
 			p.present = p.lasts
 		}
@@ -134,8 +134,8 @@ func (p *parser) prose(l line, key, text string) error {
 	if key == "point" {
 		return p.at(l, key, p.point(l, text))
 	}
-	if key == "reason" {
-		return p.at(l, key, p.reason(l, text))
+	if key == "reason" || key == "instead" {
+		return p.at(l, key, p.reason(l, key, text))
 	}
 	if key == "ask" || key == "option" || key == "because" {
 		if err := p.asks(l, key, text); err != nil {

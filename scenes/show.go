@@ -51,7 +51,7 @@ func (r *Run) noteMoves() {
 }
 
 func (s *Stop) look(f query.Focus, lanes bool) {
-	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit}
+	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, drawn: s.Event, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit}
 	s.shown.count = copy(s.shown.nodes[:], f.Nodes)
 	s.Node = s.shown.nodes[0]
 }

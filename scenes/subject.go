@@ -243,7 +243,7 @@ func findAnswer(c *trace.Cursor, a aim) (s query.Subject, made trace.EventID, fo
 	for _, o := range trace.Operations(t) {
 		fits := a.of == nil || a.of.kind == wrongAnswer || begins(o.Op, a.of.op) && (a.of.want == "" || matches(a.of.want, o.Result))
 		sent := answerSent(t, o)
-		if fits && !o.Open() && (a.from == 0 || o.Client == a.from) && (o.End <= c.Event() || a.of != nil && sent == c.Event()) && (last == nil || o.End > last.End) {
+		if fits && !o.Open() && (a.from == 0 || o.Client == a.from) && (o.End <= c.Event() || sent == c.Event()) && (last == nil || o.End > last.End) {
 			last = &o
 		}
 	}

@@ -40,11 +40,12 @@ type exportFlags struct {
 
 // exported is what an export is made of: the trace as --trace would write it, and its story.
 type exported struct {
-	trace *trace.Trace
-	story slide.Story
-	place slide.Place
-	theme assets.Palette
-	scene *scenes.Run // nil for a trace and for logs
+	trace   *trace.Trace
+	story   slide.Story
+	place   slide.Place
+	theme   assets.Palette
+	scene   *scenes.Run    // nil for a trace and for logs
+	options scenes.Options // of the scene, as they were given
 	// source is the file that the scene is from, nil for one of the program's own.
 	source   *site.OpenedFile
 	progress io.Writer
@@ -69,6 +70,8 @@ func forms() []form {
 		{"svg", true, func(w io.Writer, x *exported) error { return export.SVG(w, &x.story, x.place, x.theme) }},
 		{"gif", false, func(w io.Writer, x *exported) error { return export.GIF(w, &x.story, x.theme) }},
 		{"sheet", false, writeSheet},
+		{"knob", false, writeKnob},
+		{"cure", false, writeCure},
 		{"html", true, writePage},
 		{"handout", false, writeHandout},
 		{"scene", false, writeScene},
@@ -254,7 +257,7 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 	if err != nil {
 		return nil, asUsage(err)
 	}
-	x := &exported{trace: lesson.Run.Trace, story: lesson.Story, scene: lesson.Run}
+	x := &exported{trace: lesson.Run.Trace, story: lesson.Story, scene: lesson.Run, options: f.run}
 	if lesson.Import != nil {
 		x.trace = lesson.Import.Trace
 		return x, nil

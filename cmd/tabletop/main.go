@@ -69,6 +69,8 @@ func subcommands() []subcommand {
 					"Its fit and what would have helped are printed.",
 				"ndjson: the trace, which \"tabletop run\" and the page can read.",
 				"sheet: all stops of a lesson as one PNG, to look over before a class.",
+				"knob: the share of bad runs at each value of a lesson's knob, as a PNG; --set chooses the value that is drawn.",
+				"cure: the run of --variant beside the default one, with their shares of bad runs and the price, as a PNG.",
 				"ticket: the incident in logs as Markdown, with its evidence and what would have helped.",
 				"shiviz, perfetto: the trace for bestchai.bitbucket.io/shiviz or ui.perfetto.dev.",
 				"The input is given as for run or replay. --variant, --seed and --set apply to scenes; " +

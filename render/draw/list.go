@@ -217,14 +217,15 @@ func (l *List) Text(at Point, text string, s TextStyle) {
 }
 
 // Move shifts what was added behind the first operations to the right, as for a second picture beside the first.
-func (l *List) Move(behind int, right float32) {
+func (l *List) Move(behind int, right float32) { l.Shift(behind, Point{X: right}) }
+
+// Shift is Move in both directions.
+func (l *List) Shift(behind int, by Point) {
 	for i := range l.Ops[behind:] {
 		op := &l.Ops[behind+i]
-		op.At.X += right
-		op.Rect.Min.X += right
-		op.Rect.Max.X += right
+		op.At, op.Rect = op.At.Add(by.X, by.Y), Rect{op.Rect.Min.Add(by.X, by.Y), op.Rect.Max.Add(by.X, by.Y)}
 		for k := range op.Count {
-			l.Points[op.First+k].X += right
+			l.Points[op.First+k] = l.Points[op.First+k].Add(by.X, by.Y)
 		}
 	}
 }

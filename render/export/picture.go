@@ -13,6 +13,7 @@ import (
 	"io"
 
 	"tabletop/assets"
+	"tabletop/render/draw"
 	"tabletop/render/raster"
 	"tabletop/render/slide"
 )
@@ -20,6 +21,14 @@ import (
 // PNG writes the stage at a place, with its caption.
 func PNG(w io.Writer, s *slide.Story, at slide.Place, p assets.Palette) error {
 	if err := (&png.Encoder{CompressionLevel: png.BestCompression}).Encode(w, slide.Picture(s, at, p)); err != nil {
+		return fmt.Errorf("write PNG: %w", err)
+	}
+	return nil
+}
+
+// Contrast writes the frame of a slide.Curve or a slide.Pair as a PNG, as large as a slide.
+func Contrast(w io.Writer, frame *draw.List, p assets.Palette) error {
+	if err := png.Encode(w, raster.Render(frame, p, slide.ContrastWidth, slide.ContrastHeight, 1.5)); err != nil {
 		return fmt.Errorf("write PNG: %w", err)
 	}
 	return nil

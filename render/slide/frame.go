@@ -49,8 +49,9 @@ type Camera struct {
 }
 
 // NewCamera returns a camera that stands before the first event.
-func NewCamera(s *Story) *Camera {
-	size := draw.Point{X: Width, Y: stageHeight}
+func NewCamera(s *Story) *Camera { return newCamera(s, draw.Point{X: Width, Y: stageHeight}) }
+
+func newCamera(s *Story, size draw.Point) *Camera {
 	return &Camera{story: s, says: s.Says, glided: 1, Player: s.player(), layouts: [...]view.Layout{view.NewLayout(size, s.Trace, 0), view.NewDiagramLayout(size, s.Trace, 0)},
 		model: view.Model{Group: s.Trace.MainGroup(), Illegal: s.Illegal,
 			Wall: s.Trace.Header.Origin.Known, Alone: true, ActiveClientsOnly: true}}
@@ -59,9 +60,7 @@ func NewCamera(s *Story) *Camera {
 // At returns the frame of a place, to be looked at by itself: where there is no stop it says what happened last, as the caption of
 // the stop before may be long over.
 func (c *Camera) At(p Place) *draw.List {
-	if c.Player.SeekTime(p.At); p.Event != c.Player.Cursor().Event() {
-		c.Player.SeekEvent(p.Event)
-	}
+	c.seek(p)
 	stop := slices.ContainsFunc(c.story.Stops, func(stop Stop) bool { return stop.Event == p.Event })
 	if c.says = c.story.Says; c.says == "" && !stop && p.Event >= 0 {
 		c.says = view.Sentence(c.story.Trace, p.Event)
@@ -69,25 +68,35 @@ func (c *Camera) At(p Place) *draw.List {
 	return c.Frame()
 }
 
+func (c *Camera) seek(p Place) {
+	if c.Player.SeekTime(p.At); p.Event != c.Player.Cursor().Event() {
+		c.Player.SeekEvent(p.Event)
+	}
+}
+
 // Frame draws where the player stands: the stage, what is said there, and below it what it is from.
 func (c *Camera) Frame() *draw.List {
 	c.list.Reset()
+	c.stage(&c.list)
+	c.list.Rect(draw.Box(0, stageHeight, Width, Height-stageHeight), 0, draw.Style{Fill: draw.Solid(draw.Panel)})
+	c.caption()
+	c.foot()
+	return &c.list
+}
+
+func (c *Camera) stage(l *draw.List) {
 	c.model.Cursor, c.model.At, c.model.Flights = c.Player.Cursor(), c.Player.At(), c.Player.Flights()
 	c.look()
 	layout := c.layouts[0]
 	switch {
 	case c.learns():
 		c.model.Settle()
-		layout = c.model.LearnLayout(draw.Point{X: Width, Y: stageHeight}).Glide(c.from, c.glided)
+		layout = c.model.LearnLayout(layout.Size).Glide(c.from, c.glided)
 		c.shown = layout
 	case c.model.HasDiagram():
 		layout = c.layouts[1]
 	}
-	c.model.Stage(&c.list, layout)
-	c.list.Rect(draw.Box(0, stageHeight, Width, Height-stageHeight), 0, draw.Style{Fill: draw.Solid(draw.Panel)})
-	c.caption()
-	c.foot()
-	return &c.list
+	c.model.Stage(l, layout)
 }
 
 func (c *Camera) learns() bool { return len(c.story.Stops) > 0 && !c.story.Details }

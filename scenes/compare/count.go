@@ -8,6 +8,7 @@ package compare
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/scenes"
@@ -81,6 +82,14 @@ func (c Counts) Share() string {
 		return fmt.Sprintf("none in %d runs", len(c))
 	}
 	return fmt.Sprintf("%d of %d runs", c.Bad(), len(c))
+}
+
+// Conditions says how the runs of a knob differ from the lesson's, and what its real points are of.
+func Conditions(k *scenes.Knob) string {
+	if k.RealText == "" {
+		return k.WithText
+	}
+	return strings.TrimSpace(k.WithText + " Real points: " + k.RealText + ".")
 }
 
 // Sentence returns what is said of a run at a stop: its reason if that stands there, else what the stop tells.

@@ -54,7 +54,9 @@ func prices(original, changed Counts) (all []Price, known bool) {
 			continue
 		}
 		p := Price{cost, median(before), median(after)}
-		repeats := slices.ContainsFunc(all, func(o Price) bool { return o.Original == p.Original && o.Changed == p.Changed }) // the only read is the slowest
+		repeats := slices.ContainsFunc(all, func(o Price) bool {
+			return o.Cost == Read && (cost == QuickestRead || o == Price{Read, p.Original, p.Changed})
+		})
 		if 100*higher >= leastHigher*len(before) && 100*p.Changed >= (100+leastRise)*p.Original && !repeats {
 			all = append(all, p)
 		}
@@ -83,13 +85,13 @@ func median(all []int64) int64 {
 
 // Label stands before a figure of the cost.
 func (c Cost) Label() string {
-	return [...]string{Read: "A read takes", QuickestRead: "The quickest read takes", SlowestRead: "The slowest read takes", Write: "A write takes", Failover: "A failover takes", Messages: "Each second has"}[c]
+	return [...]string{Read: "A read takes", QuickestRead: "The quickest read takes", SlowestRead: "The slowest read takes", Write: "A write takes", Failover: "A failover takes", Messages: "Messages a second"}[c]
 }
 
 // Figure writes an amount of the cost.
 func (c Cost) Figure(amount int64) string {
 	if c == Messages {
-		return strconv.FormatInt(amount, 10) + " messages"
+		return strconv.FormatInt(amount, 10)
 	}
 	return trace.Duration(trace.Time(amount))
 }
@@ -97,9 +99,12 @@ func (c Cost) Figure(amount int64) string {
 // priceSentence tells the steepest price, or that none was measured.
 func priceSentence(all []Price) string {
 	if len(all) == 0 {
-		return "No price shows in these runs: reads, writes, failovers and messages cost about the same, or less."
+		return "No price shows in the time of requests and failovers, or in the number of messages."
 	}
 	p, label := all[0], []byte(all[0].Cost.Label())
+	if p.Cost == Messages {
+		return fmt.Sprintf("The price: %d messages a second instead of %d.", p.Changed, p.Original)
+	}
 	label[0] += 'a' - 'A'
 	return fmt.Sprintf("The price: %s %s instead of %s.", label, p.Cost.Figure(p.Changed), p.Cost.Figure(p.Original))
 }

@@ -289,9 +289,8 @@ export interface Knob {
   bars: Bar[];
   label: string;
   caption: string;
-  with: string;
+  conditions: string;
   bad_name: string;
-  real_text: string;
   of: number;
   sentence: string;
   bad: boolean;

@@ -4,19 +4,18 @@ import "tabletop/scenes"
 
 // Knob is the screen on which a setting is dragged. The run that is shown has its value.
 type Knob struct {
-	Key      string `json:"key"`
-	Value    string `json:"value"`
-	Bars     []Bar  `json:"bars"`
-	Label    string `json:"label"`   // stands before a value
-	Caption  string `json:"caption"` // asks the learner to drag, empty for none
-	With     string `json:"with"`    // how its runs differ from the lesson's, empty if they do not
-	BadName  string `json:"bad_name"`
-	RealText string `json:"real_text"` // what the real counts are of
-	Of       int    `json:"of"`        // how many runs a bar has when it is complete
-	Sentence string `json:"sentence"`  // of the run that is shown
-	Bad      bool   `json:"bad"`       // that run
-	Chosen   bool   `json:"chosen"`    // by the viewer, in place of a typical one
-	Other    uint64 `json:"other"`     // the seed of a run that ended otherwise, 0 for none so far
+	Key        string `json:"key"`
+	Value      string `json:"value"`
+	Bars       []Bar  `json:"bars"`
+	Label      string `json:"label"`      // stands before a value
+	Caption    string `json:"caption"`    // asks the learner to drag, empty for none
+	Conditions string `json:"conditions"` // how its runs differ from the lesson's, and what the real counts are of
+	BadName    string `json:"bad_name"`
+	Of         int    `json:"of"`       // how many runs a bar has when it is complete
+	Sentence   string `json:"sentence"` // of the run that is shown
+	Bad        bool   `json:"bad"`      // that run
+	Chosen     bool   `json:"chosen"`   // by the viewer, in place of a typical one
+	Other      uint64 `json:"other"`    // the seed of a run that ended otherwise, 0 for none so far
 }
 
 // Bar is how many of the first seeds go wrong at one value of a knob.

@@ -50,7 +50,7 @@ func (s *Session) keepTypical() error {
 func (s *Session) describeKnob() *protocol.Knob {
 	sc, run, t := s.tree.scene, s.run.data().Run, s.trial
 	k := sc.Knob
-	out := &protocol.Knob{Key: k.Key, Value: t.value, Label: k.Label, Caption: k.Caption, With: k.WithText, RealText: k.RealText, Of: compare.KnobRuns,
+	out := &protocol.Knob{Key: k.Key, Value: t.value, Label: k.Label, Caption: k.Caption, Conditions: compare.Conditions(k), Of: compare.KnobRuns,
 		Sentence: compare.Sentence(run, run.KnobStop()), Bad: run.Bad, Chosen: t.chosen != 0, Other: s.counts.of(sc, k.Options(t.value)).First(!run.Bad)}
 	var all []compare.Counts
 	for _, value := range k.Values {

@@ -21,7 +21,7 @@ const counted = (side) => `${side.title}. ${side.bad_name}: ${side.share}.`;
 export function notesOf(screen, { knob, cure, variant }, lesson) {
   if (knob) {
     const bar = knob.bars.find(({ value }) => value === knob.value);
-    return { title: knob.sentence, notes: [bar ? `${knob.label} ${bar.label}. ${knob.bad_name}: ${barWords(bar)}.` : "", knob.with,
+    return { title: knob.sentence, notes: [bar ? `${knob.label} ${bar.label}. ${knob.bad_name}: ${barWords(bar)}.` : "", knob.conditions,
       "Each bar is the share of bad runs at one value. The picture shows a typical run. Drag the slider, or press Step for its other end."] };
   }
   if (!cure) return announce(screen, lesson);

@@ -17,7 +17,7 @@ export class KnobPanel {
   box = element("knob");
   heading = el("h2", {});
   legend = el("p", { class: "real-key" });
-  other = el("button", { type: "button", class: "link", id: "other-run", onclick: () => this.showOther() });
+  other = el("button", { type: "button", class: "big learn-only", id: "other-run", hidden: true, onclick: () => this.showOther() });
   bars = el("div", { class: "bars", "aria-hidden": "true" });
   label = el("label", { for: "knob-slider" });
   /** @type {HTMLInputElement} */
@@ -30,6 +30,7 @@ export class KnobPanel {
   /** @param {{act: Dispatch}} needs */
   constructor({ act }) {
     this.act = act;
+    element("transport").prepend(this.other);
     this.slider.addEventListener("input", () => this.choose(Number(this.slider.value)));
     // A clicker sends the keys that a focused slider would take for itself.
     this.slider.addEventListener("pointerup", () => currentLayout() === "present" && setTimeout(() => this.slider.blur()));
@@ -48,10 +49,12 @@ export class KnobPanel {
 
   /** @param {State} state */
   render({ knob }) {
-    if (!knob && this.box.contains(document.activeElement)) element("step").focus();
+    if (!knob && [this.slider, this.other].includes(document.activeElement)) element("step").focus();
     this.knob = knob ?? undefined;
     this.box.hidden = !knob;
     document.body.classList.toggle("with-knob", !!knob);
+    this.other.hidden = !knob;
+    this.other.classList.toggle("none", !knob?.chosen && !knob?.other); // it keeps its room, so that Step stays under the finger
     if (!knob) {
       if (this.built) this.box.replaceChildren(); // no slider is left for a screen reader or a script to find
       this.built = "";
@@ -59,17 +62,17 @@ export class KnobPanel {
     }
     this.build(knob);
     const at = knob.bars.findIndex((bar) => bar.value === knob.value), counting = knob.bars.some((bar) => bar.runs < knob.of);
-    setText(this.heading, counting ? `${knob.bad_name}: counting…` : `${knob.bad_name} in ${knob.of} runs`);
+    setText(this.heading, counting ? `${knob.bad_name}: counting…` : `${knob.bad_name} in\u00a0${knob.of}\u00a0runs`);
     this.slider.value = String(at);
     this.slider.style.setProperty("--part", String(at / (knob.bars.length - 1)));
     this.slider.setAttribute("aria-valuetext", `${knob.bars[at].label}. ${knob.bad_name}: ${barWords(knob.bars[at])}`);
     setText(/** @type {HTMLElement} */ (this.label.lastChild), knob.bars[at].label);
-    setText(this.other, knob.chosen ? "Show a typical run" : "Show a run that ended otherwise");
-    this.other.hidden = !knob.chosen && !knob.other;
+    setText(this.other, knob.chosen ? "Show a typical run" : "Show another ending");
     knob.bars.forEach((bar, i) => {
       const column = /** @type {HTMLElement} */ (this.bars.children[i]);
       column.style.setProperty("--share", `${percent(bar)}%`);
       column.classList.toggle("on", i === at);
+      column.classList.toggle("none", !bar.runs);
       column.title = `${bar.label}: ${barWords(bar)}`;
       setText(/** @type {HTMLElement} */ (column.querySelector("b")), bar.runs < knob.of ? "" : String(bar.bad));
     });
@@ -83,13 +86,13 @@ export class KnobPanel {
     this.slider.max = String(knob.bars.length - 1);
     this.box.style.setProperty("--values", String(knob.bars.length));
     fill(this.label, `${knob.label} `, el("b", { "aria-hidden": "true" }));
-    fill(this.legend, knob.real_text && `Real: ${knob.real_text}`);
+    fill(this.legend, knob.bars.some((bar) => bar.real) && "real");
     fill(this.ticks, ...knob.bars.map((bar) => el("span", {}, bar.label)));
     fill(this.bars, ...knob.bars.map(({ real }) => {
       const point = real && el("u", {});
       point?.style.setProperty("bottom", `${real && percent(real)}%`);
       return el("div", {}, el("i", {}, el("b", {})), point);
     }));
-    fill(this.box, el("header", {}, this.heading, this.legend, this.other), this.bars, this.label, this.slider, this.ticks);
+    fill(this.box, el("header", {}, this.heading, this.legend), this.bars, this.label, this.slider, this.ticks);
   }
 }

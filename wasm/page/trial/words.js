@@ -10,8 +10,10 @@ import { currentLayout } from "../lib/look.js";
  * @returns {Words}
  */
 export function knobWords(knob) {
-  if (currentLayout() || !knob.caption) return { caption: knob.sentence, below: currentLayout() && knob.with, note: [knob.with] };
-  return { caption: knob.caption, note: [knob.sentence, knob.with] };
+  const { conditions } = knob;
+  if (currentLayout() || !knob.caption) return { caption: knob.sentence, below: currentLayout() && conditions, note: [conditions] };
+  const counted = knob.bars.some((bar) => bar.value === knob.value && bar.runs === knob.of);
+  return { caption: knob.caption, note: [`${knob.chosen ? "Another run" : counted ? "A typical run" : "One run"}: ${knob.sentence}`, conditions] };
 }
 
 /**

@@ -2,8 +2,10 @@ package course
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed"
 	"encoding/base64"
+	"fmt"
 	"html/template"
 	"image/png"
 	"io"
@@ -11,6 +13,8 @@ import (
 	"strings"
 
 	"tabletop/assets"
+	"tabletop/render/draw"
+	"tabletop/render/export"
 	"tabletop/render/slide"
 	"tabletop/scenes"
 )
@@ -22,6 +26,7 @@ type handout struct {
 	*scenes.Run
 	Start     template.URL // the picture of a scene without stops
 	Pages     []handoutStop
+	Contrasts []handoutContrast // the knob, and the cures
 	Questions []handoutStop
 	Terms     []scenes.Term
 }
@@ -32,7 +37,14 @@ type handoutStop struct {
 	Picture template.URL
 }
 
-// WriteHandout writes a page for print that needs no other file: each stop with its picture, caption and notes, and the answers last.
+type handoutContrast struct {
+	Title string
+	slide.Words
+	Picture template.URL
+}
+
+// WriteHandout writes a page for print that needs no other file: each stop with its picture, caption and notes, then the knob and the
+// cures, and the answers last.
 func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	sc := l.Run.Scene
 	h, text := handout{Run: l.Run}, slices.Concat([]string{sc.Question, sc.Story, sc.Next}, sc.Remember, sc.Happened)
@@ -50,6 +62,9 @@ func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 			h.Questions = append(h.Questions, page)
 		}
 	}
+	if h.Contrasts, err = l.contrasts(); err != nil {
+		return err
+	}
 	h.Terms = sc.TermsIn(strings.Join(text, "\n"))
 	functions := template.FuncMap{
 		"lines":  func(text string) []string { return strings.FieldsFunc(text, func(r rune) bool { return r == '\n' }) },
@@ -61,5 +76,35 @@ func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 func (l *Lesson) picture(at slide.Place) (template.URL, error) {
 	var out bytes.Buffer
 	err := png.Encode(&out, slide.Stage(&l.Story, at, assets.Light(), 1.5))
-	return template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(out.Bytes())), err
+	return dataURL(out.Bytes()), err
+}
+
+func (l *Lesson) contrasts() (all []handoutContrast, err error) {
+	add := func(title string, words slide.Words, frame *draw.List) {
+		var out bytes.Buffer
+		err = cmp.Or(err, export.Contrast(&out, frame, assets.Light()))
+		all = append(all, handoutContrast{title, words, dataURL(out.Bytes())})
+	}
+	sc, o := l.Run.Scene, scenes.Options{Seed: l.Run.Seed, Settings: l.Run.Changed()}
+	if k := sc.Knob; k != nil {
+		curve, failed := Curve(sc, k.Values[0])
+		if failed != nil {
+			return nil, failed
+		}
+		add(fmt.Sprintf("%s %s to %s", k.Label, curve.Bars[0].Value, curve.Bars[len(curve.Bars)-1].Value), curve.Words, curve.Frame())
+	}
+	if cures := l.cures(o); len(cures) > 0 {
+		pairs, failed := Pairs(sc, o, cures...)
+		if failed != nil {
+			return nil, failed
+		}
+		for _, pair := range pairs {
+			add("A change: "+pair.Sides[1].Title, pair.Words, pair.Frame())
+		}
+	}
+	return all, err
+}
+
+func dataURL(png []byte) template.URL {
+	return template.URL("data:image/png;base64," + base64.StdEncoding.EncodeToString(png))
 }

@@ -39,7 +39,9 @@ func (p *Panels) Where(s query.Subject) (box draw.Rect, found bool) {
 	}
 	for _, choice := range choices {
 		for _, d := range p.drawn {
-			if choice.Includes(d.thing) {
+			if choice.Includes(d.thing) && s.Kind == query.MessageSubject { // one that is in an inbox too is marked on its way, which is drawn last
+				box = d.box
+			} else if choice.Includes(d.thing) {
 				box = paint.Union(box, d.box)
 			}
 		}

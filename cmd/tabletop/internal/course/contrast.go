@@ -1,0 +1,106 @@
+package course
+
+import (
+	"fmt"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/render/slide"
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+)
+
+// Curve counts the runs at each value of a scene's knob, and shows a typical one at the value given.
+func Curve(sc *scenes.Scene, value string) (*slide.Curve, error) {
+	k, curve := sc.Knob, &slide.Curve{Label: sc.Knob.Label}
+	shown, all := k.Options(value), []compare.Counts{}
+	for i, v := range k.Values {
+		counts, err := compare.Count(sc, k.Options(v), 1, compare.KnobRuns)
+		if err != nil {
+			return nil, err
+		}
+		if all = append(all, counts); v == value {
+			curve.Chosen, shown.Seed = i, counts.Typical()
+		}
+		d, _ := trace.ParseDuration(v) // the parser wrote it
+		real, _ := k.RealAt(v)
+		curve.Bars = append(curve.Bars, slide.Bar{Value: trace.Duration(d), Bad: counts.Bad(), Runs: len(counts), RealBad: real.Bad, RealRuns: real.Runs})
+	}
+	lesson, err := Play(sc, shown)
+	if err != nil {
+		return nil, err
+	}
+	run := lesson.Run
+	curve.Still, curve.Heading = still(run, run.KnobStop()), fmt.Sprintf("%s in %d runs", compare.BadName(sc, k.Variant, all...), compare.KnobRuns)
+	curve.Words = slide.Words{Sentence: compare.Sentence(run, run.KnobStop()), Note: compare.Conditions(k), Source: run.Heading()}
+	return curve, nil
+}
+
+// Pairs sets the runs of some changes against the default variant's, with the seed and the settings of the options.
+func Pairs(sc *scenes.Scene, o scenes.Options, changes ...string) (all []*slide.Pair, err error) {
+	count := func(variant string) (*scenes.Run, compare.Counts, error) {
+		o.Variant = variant
+		lesson, err := Play(sc, o)
+		if err != nil {
+			return nil, nil, err
+		}
+		counts, err := compare.Count(sc, o, 1, compare.PairRuns)
+		return lesson.Run, counts, err
+	}
+	original, before, err := count(sc.DefaultVariant)
+	if err != nil {
+		return nil, err
+	}
+	for _, variant := range changes {
+		changed, after, err := count(variant)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, pairOf(compare.NewPair(original, changed), before, after))
+	}
+	return all, nil
+}
+
+func pairOf(p compare.Pair, before, after compare.Counts) *slide.Pair {
+	prices, price := p.Prices(before, after)
+	out := &slide.Pair{Words: slide.Words{Sentence: p.Sentence(), Note: strings.TrimSpace(p.Parting() + " " + price), Source: p.Changed.Run.Heading()}}
+	for i, side := range []compare.Side{p.Original, p.Changed} {
+		counts, run := []compare.Counts{before, after}[i], side.Run
+		s := slide.Side{Still: still(run, side.Stop), Title: side.Title(), Heading: compare.BadName(run.Scene, run.Variant.ID, before, after) + ": " + counts.Share()}
+		for _, r := range counts {
+			s.Bad = append(s.Bad, r.Bad)
+		}
+		for _, price := range prices {
+			amount := []int64{price.Original, price.Changed}[i]
+			s.Costs = append(s.Costs, slide.Cost{Label: price.Cost.Label(), Figure: price.Cost.Figure(amount), Part: float32(amount) / float32(price.Changed)})
+		}
+		out.Sides[i] = s
+	}
+	return out
+}
+
+func still(run *scenes.Run, stop int) slide.Still {
+	story := storyOf(run, check.Illegal(run.Trace, run.Findings))
+	if stop == 0 {
+		return slide.Still{Story: &story, At: story.Telling()}
+	}
+	return slide.Still{Story: &story, At: story.Behind(story.Stops[stop-1].Event)}
+}
+
+// cures returns the changes that a handout shows: those that end otherwise than the original, or whose scene says why they do not.
+func (l *Lesson) cures(o scenes.Options) (ids []string) {
+	sc := l.Run.Scene
+	if sc.Kind == scenes.Recorded || sc.Sandbox || l.Run.Variant.ID != sc.DefaultVariant {
+		return nil
+	}
+	for _, v := range sc.Changes() {
+		o.Variant = v.ID
+		if run, err := sc.Run(o); err == nil {
+			if reason, _ := run.Reason(); reason > 0 || v.Outcome != l.Run.Variant.Outcome {
+				ids = append(ids, v.ID)
+			}
+		}
+	}
+	return ids
+}
