@@ -72,6 +72,9 @@ func (r filler) filled(c *trace.Cursor, text string) string {
 func (r filler) placeholder(c *trace.Cursor, name string) string {
 	const unfilled = "–"
 	t := c.Trace()
+	if name == whyPlaceholder {
+		return why(c)
+	}
 	if mark, ok := strings.CutPrefix(name, "since "); ok {
 		at, ok := r.marks[mark]
 		if !ok || c.Event() == trace.NoEvent {

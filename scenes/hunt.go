@@ -129,7 +129,7 @@ func (s *Scene) runner(o Options, outline bool) (*runner, uint64, error) {
 	}
 	config := s.config(variant, seed, settings)
 	config.Outline = outline && !s.traced(variant.ID)
-	config.Details = o.Details
+	config.Details = o.Details || !outline && s.asksWhy()
 	cluster, err := engine.New(config)
 	if err != nil {
 		return nil, 0, &UsageError{err.Error()}

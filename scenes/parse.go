@@ -565,7 +565,7 @@ func (p *parser) placeholders(text string) error {
 		switch {
 		case !closed:
 			return fmt.Errorf("%q is not closed", "{"+rest)
-		case since && p.marked(mark):
+		case since && p.marked(mark), name == whyPlaceholder:
 		case since || dotted && field != "term" || p.unprintable(node) || p.known(node) != nil || node == "":
 			return fmt.Errorf("unknown placeholder %q: want {NODE}, {NODE.term} or {since MARK}, named above", "{"+name+"}")
 		}

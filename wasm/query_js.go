@@ -26,6 +26,7 @@ func (p *page) addQueries(object js.Value) {
 		"diagrams":    func([]js.Value) any { return d.Diagrams() },
 		"diagramText": func([]js.Value) any { return d.DiagramText() },
 		"legend":      func([]js.Value) any { return d.Legend() },
+		"scrubbed":    func([]js.Value) any { return s.Scrubbed() },
 		"glossary":    func([]js.Value) any { return scenes.Glossary() },
 		"sceneText":   func([]js.Value) any { return s.SceneText() },
 		"sceneSource": func([]js.Value) any { return s.SceneSource() },

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"tabletop/cmd/tabletop/internal/firstfail"
+	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/scenes/explore"
@@ -40,6 +41,9 @@ type exploreReport struct {
 	Interrupted bool          `json:"interrupted"`
 	Trials      []trialReport `json:"trials,omitempty"`
 	Undrawn     string        `json:"undrawn,omitempty"`
+	Why         string        `json:"why,omitempty"`
+	Cause       string        `json:"cause,omitempty"`
+	Resembles   string        `json:"resembles,omitempty"` // the id of a scene
 }
 
 // trialReport says whether a setting cures what was found.
@@ -68,6 +72,7 @@ func exploreScene(args []string, s streams) error {
 	if err != nil {
 		return usagef("explore: %s", err)
 	}
+	tellGuarantee(s.err, search.Guarantee(), f.Find)
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()
 	report, story, err := runSearch(ctx, search, f, s.err)
@@ -86,6 +91,17 @@ func exploreScene(args []string, s streams) error {
 		_, err := io.WriteString(w, story.Scene)
 		return err
 	})
+}
+
+// tellGuarantee says that a search is expected to find nothing, if it is, and with which flags it would.
+func tellGuarantee(w io.Writer, g *sim.Guarantee, find string) {
+	if g == nil {
+		return
+	}
+	say(w, "These settings are expected to hold against %s. %s\n", find, g.Because)
+	for _, weaker := range g.Weaker {
+		say(w, "  To weaken them: --set %s=%s --faults %s  %s\n", weaker.Key, weaker.Value, strings.Join(weaker.Faults, ","), weaker.Text)
+	}
 }
 
 func runSearch(ctx context.Context, search *explore.Search, f exploreFlags, progress io.Writer) (exploreReport, *explore.Story, error) {
@@ -111,6 +127,9 @@ func runSearch(ctx context.Context, search *explore.Search, f exploreFlags, prog
 		return report, nil, err
 	}
 	report.Commands, report.Reproduces.Seeds, report.Reproduces.Failing = story.Commands, story.Seeds, story.Failing
+	if report.Why, report.Cause = story.Why, story.Cause; story.Resembles != nil {
+		report.Resembles = story.Resembles.ID
+	}
 	for _, t := range story.Trials {
 		report.Trials = append(report.Trials, trialReport{t.Setting.Key + "=" + t.Setting.Value, t.Cures(), t.Seeds, t.Failing, t.FailingWithout, t})
 	}
@@ -193,6 +212,14 @@ func summarizeSearch(w io.Writer, r exploreReport, f exploreFlags) {
 		for _, command := range r.Commands {
 			say(w, "  %s\n", command)
 		}
+	}
+	if r.Why != "" {
+		say(w, "Why: %s\n", r.Why)
+	}
+	if r.Resembles != "" {
+		say(w, "This is %s, as in the lesson %s.\n", r.Cause, r.Resembles)
+	} else if r.Cause != "" {
+		say(w, "This is %s.\n", r.Cause)
 	}
 	if r.Reproduces.Seeds > 0 {
 		say(w, "It fails with %d of %d other seeds too.\n", r.Reproduces.Failing, r.Reproduces.Seeds)

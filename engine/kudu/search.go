@@ -33,5 +33,13 @@ func (s *System) Hints() sim.Hints {
 	add(&h.AnswerCures, o.Reads == raftnode.ReadLocal, "read", "clock-lease", "A leader answers alone only while its lease runs.")
 	add(&h.LeaderCures, !o.CheckQuorum, "check-quorum", "true", checkQuorum)
 	add(&h.LeaderCures, !o.PreVote, "prevote", "true", "A candidate asks whether it could win before it raises its term.")
+	if o.Reads == raftnode.ReadIndex && !o.Behaviour.ComparesSchemas { // such a client can take another's table for the one that it created
+		h.AnswersHold = &sim.Guarantee{Because: "A majority stores each change, and confirms the leader for each read.", Weaker: []sim.Weakening{
+			{Setting: trace.Setting{Key: "read", Value: "local"}, Faults: []string{"split"}, Text: "A leader answers reads from its own memory."},
+			{Setting: trace.Setting{Key: "read", Value: "clock-lease"}, Faults: []string{"suspend"}, Text: "A leader answers alone while its own clock says that its lease runs."}}}
+	}
+	if o.CheckQuorum && o.PreVote {
+		h.LeaderHolds = raftnode.LeaderGuarantee()
+	}
 	return h
 }

@@ -52,6 +52,22 @@ type Hints struct {
 	AnswerCures, LeaderCures []Cure
 	// Undrawn says which wrong answers are known to be possible although a search never draws what leads to them, in a sentence or two.
 	Undrawn string
+	// AnswersHold and LeaderHolds are set if the settings are expected to withstand all faults that a search draws unasked: to give no
+	// wrong answer, and never to stay without a leader. Nil claims nothing.
+	AnswersHold, LeaderHolds *Guarantee
+}
+
+// Guarantee says why a search is expected to find nothing, and what to change so that it does.
+type Guarantee struct {
+	Because string // a sentence
+	Weaker  []Weakening
+}
+
+// Weakening is a setting that gives up a guarantee.
+type Weakening struct {
+	trace.Setting
+	Text   string   // what it changes, in a sentence
+	Faults []string // the verbs with which a search soon finds a failure then
 }
 
 // Cure is a setting that may prevent a failure. Whether it does is for many runs to show.

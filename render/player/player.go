@@ -76,6 +76,7 @@ type Player struct {
 	changed bool // since the last Tick
 	flights []flight
 	shown   []Flight
+	scrub   scrub
 }
 
 // New returns a stopped player before the first event. It steps by stops if the branch has any, else by events, plays
@@ -233,7 +234,7 @@ func (p *Player) StopNumber() int {
 // StopInSight is StopNumber, but counts the stop that the player is on its way to: what happens on the way belongs to that one.
 func (p *Player) StopInSight() int {
 	n, stops := p.StopNumber(), p.branch().Stops
-	if onward := p.playing || p.move != nil && p.unit == UnitStop; onward && n < len(stops) && (n == 0 || p.cursor.Event() > stops[n-1]) {
+	if onward := p.playing || p.scrub.held || p.move != nil && p.unit == UnitStop; onward && n < len(stops) && (n == 0 || p.cursor.Event() > stops[n-1]) {
 		return n + 1
 	}
 	return n
@@ -369,7 +370,7 @@ func (p *Player) complete() {
 }
 
 func (p *Player) halt() {
-	p.move = nil
+	p.move, p.scrub.held = nil, false
 	p.flights, p.shown = p.flights[:0], p.shown[:0]
 	p.ticked = false
 }

@@ -23,8 +23,9 @@ func (s *scene) cuts() {
 		from, ok := s.layout.place(f.A)
 		to, known := s.layout.place(f.B)
 		crowded := f.Verb == vocab.Filter && s.layout.arrangement == band // in a row its mark would lie on a node
+		client := to.Kind == trace.Client && s.layout.plan != nil // its cut link decides whom it can ask
 		if !ok || !known || crowded ||
-			f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master && to.Kind != trace.Member {
+			f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master && to.Kind != trace.Member && !client {
 			continue
 		}
 		v := moving{send: f.Since, event: trace.Event{Node: f.A, Peer: f.B}, text: s.faultWords(f), form: broken, left: 1, route: s.route(from, to, trace.Request)}
@@ -79,6 +80,9 @@ func (s *scene) markLinks(p *paint.Pen, panels *panel.Panels) {
 		v := &s.moving[i]
 		if v.form != broken {
 			continue
+		}
+		if s.trace.Node(v.event.Peer).Kind == trace.Client { // a client's links have no line of their own
+			p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: paint.StrokeLink}, v.way...)
 		}
 		line := draw.Style{Stroke: draw.Solid(draw.Text), Width: 2, Round: true}
 		switch {

@@ -52,6 +52,8 @@ type Search struct {
 	raft   bool
 	config engine.Config // of the scene's own run
 	system engine.System
+	// unharmed says that the scene's own script leaves the cluster's guarantees as they are.
+	unharmed bool
 }
 
 // New prepares a search that begins at the end of a scene's script. Every error is one in the options, or a scene that cannot run.
@@ -90,6 +92,7 @@ func New(scene *scenes.Scene, o Options) (*Search, error) {
 		return nil, err
 	}
 	cluster := first.Cluster()
+	s.unharmed = unharmed(run, cluster)
 	if s.hints, s.raft = cluster.Hints(), cluster.Group() != 0; !s.raft && s.target == search.NoLeader {
 		return nil, fmt.Errorf("%s: %s has no leader: want %s or a condition", NoLeader, scene.System, WrongAnswer)
 	}
@@ -206,6 +209,12 @@ type Story struct {
 	Cures []Cure
 	// Trials say of each setting that was tried whether it cures the script.
 	Trials []Trial
+	// Why is the note at the failure, with the engine's rule for a wrong answer. It is empty if there is nothing to add to the caption.
+	Why string
+	// Cause names the way in which the run fails, as "a stale leader". It is empty if that is none of the known ones.
+	Cause string
+	// Resembles is the lesson that has the same cause, nil for none.
+	Resembles *scenes.Scene
 }
 
 // Cure is a variant of a story in which a setting is changed. It need not help, but its run passes only if its Trial shows a cure.

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -41,6 +42,9 @@ func (t *teller) text() string {
 		faults = append(faults, f.Verb)
 	}
 	fmt.Fprintf(&b, "\n-- notes --\nFound by a search of the scene %s for %s, in the run of seed %d, with the faults %s.\n", t.scene.ID, t.o.Find, t.seed, listed(faults))
+	if like := t.story.Resembles; like != nil {
+		fmt.Fprintf(&b, "The lesson “%s” (%s) has the same cause.\n", like.Title, like.ID)
+	}
 	for _, trial := range t.story.Trials {
 		b.WriteString("Tried " + trial.String() + "\n")
 	}
@@ -57,17 +61,16 @@ func (t *teller) head() string {
 	var b strings.Builder
 	what := map[search.Target]string{search.WrongAnswer: "a wrong answer", search.NoLeader: "a cluster without a leader",
 		search.Condition: "the condition"}[t.target]
-	fmt.Fprintf(&b, "-- scene --\nid        found-%d\ntitle     Found: %s\nsystem    %s\nsource    a search\nseed      %d\n", t.seed, what, t.scene.System, t.script.Seed)
-	var verbs []string
-	for _, command := range t.story.Commands {
-		verbs = append(verbs, strings.Fields(command)[0])
-	}
-	if n := len(verbs); n == 0 {
+	fmt.Fprintf(&b, "-- scene --\nid        found-%d\ntitle     Found: %s\nsystem    %s\nsource    a search\nseed      %d\n", t.seed, cmp.Or(t.cause.name, what),
+		t.scene.System, t.script.Seed)
+	if len(t.story.Commands) == 0 {
 		fmt.Fprintf(&b, "story     A search looked for %s. No command had to be added to the scene's own script.\n", what)
 	} else {
-		fmt.Fprintf(&b, "story     Nobody wrote this lesson. A search gave faults and requests at random until it had %s, and then took away all that was not needed.\n", what)
-		fmt.Fprintf(&b, "remember  It took %s: %s.\n", trace.Counted(n, "command"), listed(verbs))
-		fmt.Fprintf(&b, "remember  No line can be removed. It fails with %d of %d other seeds too.\n", t.story.Failing, t.story.Seeds)
+		fmt.Fprintf(&b, "story     Nobody wrote this lesson. A search gave faults and requests at random until it had %s, and then took away all that was not needed. "+
+			"It fails with %d of %d other seeds too.\n", what, t.story.Failing, t.story.Seeds)
+	}
+	for _, sentence := range t.cause.remember {
+		b.WriteString("remember  " + sentence + "\n")
 	}
 	b.WriteString("\n-- cluster --\n")
 	counts := map[string]bool{}
@@ -186,6 +189,9 @@ func (t *teller) blocks(moments []moment, part int) (blocks []string) {
 		}
 		if m.note != "" {
 			block += "  note     " + m.note + "\n"
+		}
+		for _, point := range m.points[:min(len(m.points), mostPoints)] {
+			block += "  point    " + point + "\n"
 		}
 		blocks = append(blocks, block)
 	}

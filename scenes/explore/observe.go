@@ -16,6 +16,8 @@ type moment struct {
 	at            trace.Time // since the end of the scene's own script
 	conditions    []string
 	caption, note string
+	points        []string // what the sentences are about, as lines "point" have it
+	fails         bool     // the run's failure
 	// exact is for what no event marks: the script waits for its time, and then judges.
 	exact bool
 	// request is the Invoke of the operation that the moment sends, NoEvent for none.
@@ -123,14 +125,14 @@ func (o *observer) look() bool {
 	return o.failed
 }
 
-func (o *observer) fail(m *moment) { o.failed, o.failedAt = true, m.at }
+func (o *observer) fail(m *moment) { o.failed, o.failedAt, m.fails = true, m.at, true }
 
 func (o *observer) elected(e trace.Event) {
 	o.elections++
 	told := len(slices.DeleteFunc(slices.Clone(*o.present()), func(m moment) bool { return !m.election }))
 	if told < mostElections && !o.failed {
 		o.add(moment{at: e.At - o.p.Start, conditions: []string{fmt.Sprintf("elections %d since %s", o.elections, o.begin)},
-			caption: "{leader} is elected leader of term {leader.term}.", election: true})
+			caption: "{leader} is elected leader of term {leader.term}.", points: []string{"leader"}, election: true})
 	}
 }
 
@@ -175,20 +177,19 @@ func (o *observer) answered(e trace.Event) {
 		m.conditions, m.caption, m.note = append(m.conditions, WrongAnswer), m.caption+" That is wrong.", o.contradiction()
 		o.fail(&m)
 	}
+	o.markAnswer(&m, e)
 	o.add(m)
 }
 
 // contradiction says which earlier answer rules out the one that was just given.
 func (o *observer) contradiction() string {
 	t := o.record().Snapshot(o.p.Cluster().Now())
-	for _, f := range check.Findings(t) {
-		if i := slices.IndexFunc(f.Events, func(e trace.EventID) bool { return t.Events[e].Kind == trace.Return }); i >= 0 && check.Contradicts(f.Kind) {
-			earlier := t.Events[f.Events[i]]
-			return fmt.Sprintf("Earlier, “%s” was answered: %s. Both cannot be right.",
-				literal(t.Text(t.Events[earlier.Cause].Text)), literal(t.Text(earlier.Text)))
-		}
+	id, _, found := contradicting(t, check.Findings(t))
+	if !found {
+		return ""
 	}
-	return ""
+	earlier := t.Events[id]
+	return fmt.Sprintf("Earlier, “%s” was answered: %s.", literal(t.Text(t.Events[earlier.Cause].Text)), literal(t.Text(earlier.Text)))
 }
 
 // word returns what the script calls a node, so that a stop still holds when another seed has swapped the roles.
@@ -221,15 +222,14 @@ func (o *observer) state(word string) string {
 
 // anchor returns a condition that holds now, for a stop about no node.
 func (o *observer) anchor() string {
-	nodes := o.record().Nodes()
-	return o.state(nodes[max(0, slices.IndexFunc(nodes, func(n trace.Node) bool { return n.Kind == trace.Client }))].ID)
+	return o.state(o.record().Info(max(1, o.client())).ID)
 }
 
 func (o *observer) give(step search.Step) {
 	for _, n := range step.Names {
 		o.names = append(o.names, n.Name)
 	}
-	before := o.record().Len()
+	before, unreachable := o.record().Len(), o.unreachable()
 	given := o.p.Give(step)
 	o.given, o.moments = append(o.given, given), append(o.moments, nil)
 	o.commands = append(o.commands, step.Renamed(o.p.ID).Command().String())
@@ -248,6 +248,7 @@ func (o *observer) give(step search.Step) {
 	if idle := o.hints.Idle; idle > 0 && step.At >= idle && step.Kind == search.Fault && !o.idled {
 		m.note, o.idled = literal(o.hints.IdleSays), true
 	}
+	o.markStep(m, step, unreachable)
 	for _, node := range step.Named() {
 		m.conditions = append(m.conditions, o.state(node))
 	}
@@ -290,12 +291,14 @@ func (o *observer) conclude(end trace.Time) {
 		m.note = "Yet " + listed(names) + " run and reach each other, and they are a majority."
 		if id, err := o.p.Cluster().Resolve("leader"); err == nil && trace.Process(o.record().Node(id).Process.V) == trace.Running {
 			m.conditions = append(m.conditions, "role leader leader")
+			m.points = []string{"leader"}
 			m.note += " {leader} still believes that it leads, but no majority both hears it and can answer."
 		}
 		o.fail(m)
 	case o.target == search.WrongAnswer && unanswered != "":
-		o.add(moment{at: end, exact: true, conditions: []string{"not answered " + o.subject(unanswered), "not " + WrongAnswer},
+		m := o.add(moment{at: end, exact: true, conditions: []string{"not answered " + o.subject(unanswered), "not " + WrongAnswer},
 			caption: "No answer is wrong, but “" + literal(unanswered) + "” has none when the run ends."})
+		m.points = o.aboutClientLinks(m, o.unreachable(), "The client cannot reach ", ".")
 	case o.target == search.WrongAnswer && last != nil:
 		last.conditions, last.caption = append(last.conditions, "not "+WrongAnswer), last.caption+" No answer is wrong."
 	case o.target == search.WrongAnswer:

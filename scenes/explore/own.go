@@ -31,7 +31,7 @@ func readScript(text, variant string) (own ownScript) {
 		switch words[0] {
 		case "stop":
 			stopKept = wanted
-		case "caption", "note", "show":
+		case "caption", "note", "watch", "show", "point", "dim":
 			wanted, indent = wanted && stopKept, "  "
 		case "ask", "option", "because", "expect", "count":
 			wanted = false // what the scene claims need not hold under a cure

@@ -23,6 +23,7 @@ type teller struct {
 	// The marks: where the scene's own script ends, and from where on a leader is missed.
 	begin, quiet string
 	variants     []variant
+	cause        cause
 }
 
 type variant struct {
@@ -67,8 +68,12 @@ func (r *reducer) tell(story *Story, script search.Script, seed uint64) error {
 			story.Cures = append(story.Cures, Cure{v.id, v.cure})
 		}
 	}
+	if err := t.explain(told); err != nil {
+		return err
+	}
 	story.Scene = t.text()
-	return nil
+	story.Why, err = t.failingNote()
+	return err
 }
 
 // plan lists the variants.

@@ -42,6 +42,7 @@ import { Toast } from "./shell/toast.js";
 import { Caption } from "./stage/caption.js";
 import { Diagram } from "./stage/diagram.js";
 import { Stage } from "./stage/stage.js";
+import { Scrubber } from "./transport/scrubber.js";
 import { Tape } from "./transport/tape.js";
 import { Transport } from "./transport/transport.js";
 
@@ -62,7 +63,8 @@ export function createApp(go, front, extra) {
   const tabs = new Tabs({ front, refresh });
   const loader = new Loader({ simulator, act, archive, renderer, addressBar, toast });
   const opener = new Opener({ toast, openFiles: (files, together) => loader.openFiles(files, together) });
-  const links = new Links({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles: () => opener.show(), onFresh: startSandbox });
+  const links = new Links({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles: () => opener.show(), onFresh: startSandbox,
+    recall: (link) => finds.recall(link) });
   const lastStop = new LastStop({ act, toast, tabs, followLink: () => links.followAgain() });
 
   const problems = simulator.offer(extra);
@@ -77,7 +79,7 @@ export function createApp(go, front, extra) {
   const rehearsal = new Rehearsal({ simulator, act, refresh, archive, addressBar, toast, share, attempt: (work) => loader.attempt(work), openSweep: () => sweep.open() });
   const sweep = new Sweep({ simulator, act, addressBar, toast, rehearsal });
   const search = new SearchDialog({ simulator, act, onFound: (asked, result) => finds.open(asked, result) });
-  const finds = new Finds({ loader, share, searchAgain: (asked, cure) => search.again(asked, cure) });
+  const finds = new Finds({ simulator, toast, loader, share, searchAgain: (asked, cure) => search.again(asked, cure) });
   const keys = new Keys({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines });
   const logPane = new LogPane({ simulator, act, archive });
   const steps = new Steps({ simulator });
@@ -113,6 +115,7 @@ export function createApp(go, front, extra) {
     stage, lessonPane, text, handsOn,
     new Closing({ simulator, act, refresh, finds, steps }),
     steps,
+    new Scrubber({ simulator, act, steps }),
     new NodePane({ simulator, act, refresh, archive, actions }),
     new ChecksPane({ simulator, refresh, goTo }),
     new SetupPane({ act, opener, share, sweep, search }),

@@ -197,6 +197,12 @@ export interface Group {
   term: number | null;
 }
 
+export interface Guarantee {
+  because: string;
+  undrawn: string;
+  weaker: Weakening[];
+}
+
 export interface HuntReport {
   scene: string;
   variant: string;
@@ -449,6 +455,7 @@ export interface Rebuilt {
 export interface SearchChoices {
   targets: string[];
   families: FaultFamily[];
+  guarantees: Record<string, Guarantee>;
 }
 
 export interface SearchResult {
@@ -457,6 +464,10 @@ export interface SearchResult {
   scene: string;
   cures: Cure[];
   undrawn: string;
+  seeds: number;
+  failing: number;
+  cause: string;
+  resembles: string;
 }
 
 export interface Sentence {
@@ -606,4 +617,11 @@ export interface Variant {
 export interface Wall {
   clock: string;
   date: string;
+}
+
+export interface Weakening {
+  key: string;
+  value: string;
+  text: string;
+  faults: string[];
 }

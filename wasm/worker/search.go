@@ -21,12 +21,15 @@ func search(kind, request string, progress func(done, all int64)) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	s, err := explore.New(scene, explore.Options{Variant: x.Variant, Settings: inOrder(x.Settings), Find: x.Find, Faults: x.Faults})
+	o := explore.Options{Variant: x.Variant, Settings: inOrder(x.Settings), Find: x.Find, Faults: x.Faults}
+	s, err := explore.New(scene, o)
 	if err != nil {
 		return nil, err
 	}
 	if kind == "search-choices" {
-		return choices(s), nil
+		c := choices(s)
+		c.Guarantees, err = guarantees(scene, o, c.Targets)
+		return c, err
 	}
 	if x.From == 0 || x.From > scenes.MaxSeed-min(x.Runs, scenes.MaxSeed) {
 		return nil, fmt.Errorf("search: seeds from 1 to %d are expected", uint64(scenes.MaxSeed))
@@ -45,6 +48,24 @@ func choices(s *explore.Search) workerproto.SearchChoices {
 		c.Families[i].Verbs = append(c.Families[i].Verbs, f.Verb)
 	}
 	return c
+}
+
+func guarantees(scene *scenes.Scene, o explore.Options, targets []string) (map[string]workerproto.Guarantee, error) {
+	all := map[string]workerproto.Guarantee{}
+	for _, o.Find = range targets {
+		s, err := explore.New(scene, o)
+		if err != nil {
+			return nil, err
+		}
+		if g := s.Guarantee(); g != nil {
+			told := workerproto.Guarantee{Because: g.Because, Undrawn: s.Undrawn(), Weaker: []workerproto.Weakening{}}
+			for _, w := range g.Weaker {
+				told.Weaker = append(told.Weaker, workerproto.Weakening{Key: w.Key, Value: w.Value, Text: w.Text, Faults: w.Faults})
+			}
+			all[o.Find] = told
+		}
+	}
+	return all, nil
 }
 
 func findAndTell(s *explore.Search, x workerproto.Search, progress func(done, all int64)) (workerproto.SearchResult, error) {
@@ -66,7 +87,10 @@ func findAndTell(s *explore.Search, x workerproto.Search, progress func(done, al
 	if err != nil {
 		return r, err
 	}
-	r.Scene = story.Scene
+	r.Scene, r.Seeds, r.Failing, r.Cause = story.Scene, story.Seeds, story.Failing, story.Cause
+	if story.Resembles != nil {
+		r.Resembles = story.Resembles.ID
+	}
 	for _, c := range story.Cures {
 		r.Cures = append(r.Cures, workerproto.Cure{Variant: c.Variant, Key: c.Setting.Key, Value: c.Setting.Value})
 	}

@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
@@ -22,6 +23,13 @@ func (s *System) Hints() sim.Hints {
 	}
 	if o.AckBeforeSync {
 		h.AnswerCures = append(h.AnswerCures, cure("sync", "before-ack", "A member acknowledges a write only when its disk has it."))
+	} else {
+		h.AnswersHold = &sim.Guarantee{Because: "A majority has each write on disk before it is acknowledged, and confirms the leader for each read.",
+			Weaker: []sim.Weakening{{Setting: trace.Setting{Key: "sync", Value: "after-ack"}, Faults: []string{"power-off"},
+				Text: "A member acknowledges a write before its disk has it."}}}
+	}
+	if o.CheckQuorum && o.PreVote {
+		h.LeaderHolds = raftnode.LeaderGuarantee()
 	}
 	if !o.CheckQuorum {
 		h.LeaderCures = append(h.LeaderCures, cure("check-quorum", "true", "A leader steps down when it hears from no majority."))

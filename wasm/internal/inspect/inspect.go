@@ -1,5 +1,5 @@
 // Package inspect tells of one event of a trace: a message's fields and fate, and the events and rules that led to it. The rules
-// are those that the engine recorded; this package only follows causes.
+// are those that the engine recorded; this package only words them.
 package inspect
 
 import (
@@ -25,17 +25,17 @@ func Event(t *trace.Trace, findings []check.Finding, id trace.EventID) protocol.
 			out.Fate = append(out.Fate, step(t, e))
 		}
 	}
-	events := causes(t, id)
-	if rule := decisive(t, id, events); rule != "" && rule != out.Event.Text {
+	events := query.Causes(t, id)
+	if rule := query.DecidingRule(t, id); rule != "" && rule != out.Event.Text {
 		out.Rules = append(out.Rules, rule)
 	}
 	if e := t.Events[id]; e.Kind == trace.Return && e.Peer == 0 && e.Cause >= 0 && t.Text(e.Text) == vocab.ResultTimedOut {
-		events = append(events, faultsDuring(t, e.Cause, id)...)
+		events = append(events, query.FaultsDuring(t, e.Cause, id)...)
 	}
 	for _, f := range findings {
 		if check.Contradicts(f.Kind) && check.Illegal(t, []check.Finding{f})[id] {
 			out.Rules = append(out.Rules, check.Caption(f.Kind, f.Text))
-			events = append(events, missed(t, id, f)...)
+			events = append(events, query.Missed(t, id, f.Events)...)
 		}
 	}
 	slices.Sort(events)

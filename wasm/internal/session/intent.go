@@ -25,6 +25,7 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"back":      (*Session).step,
 		"next-send": (*Session).nextSend,
 		"seek":      (*Session).seek,
+		"scrub":     (*Session).scrub,
 		"reset":     (*Session).reset,
 		"unit":      (*Session).unit,
 		"speed":     (*Session).speed,

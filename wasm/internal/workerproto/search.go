@@ -15,6 +15,23 @@ type Search struct {
 type SearchChoices struct {
 	Targets  []string      `json:"targets"`
 	Families []FaultFamily `json:"families"`
+	// Guarantees has, by target, why a search with these settings is expected to find nothing.
+	Guarantees map[string]Guarantee `json:"guarantees"`
+}
+
+// Guarantee is why some settings are expected to hold, and what to weaken.
+type Guarantee struct {
+	Because string      `json:"because"`
+	Undrawn string      `json:"undrawn"` // as in SearchResult
+	Weaker  []Weakening `json:"weaker"`
+}
+
+// Weakening is a setting that gives up a guarantee, and the faults that then find a failure soon.
+type Weakening struct {
+	Key    string   `json:"key"`
+	Value  string   `json:"value"`
+	Text   string   `json:"text"`
+	Faults []string `json:"faults"`
 }
 
 // FaultFamily is some faults that are allowed together.
@@ -30,6 +47,11 @@ type SearchResult struct {
 	Scene   string `json:"scene"`   // the file of what was found, empty for nothing
 	Cures   []Cure `json:"cures"`
 	Undrawn string `json:"undrawn"` // failures that are known, and that the search cannot find
+	// What was found fails with Failing of Seeds other seeds too.
+	Seeds     int    `json:"seeds"`
+	Failing   int    `json:"failing"`
+	Cause     string `json:"cause"`     // as "a stale leader", empty if it is not known
+	Resembles string `json:"resembles"` // the id of the lesson with that cause, empty for none
 }
 
 // Cure is a variant of a find, and the setting that it changes.

@@ -1,11 +1,11 @@
 // "Break it for me": the dialog that has a worker search a sandbox for a failure.
 
 import { button, element } from "../lib/controls.js";
-import { el } from "../lib/dom.js";
+import { el, fill } from "../lib/dom.js";
 import { thousands } from "../lib/format.js";
 import { Desk } from "../runtime/archive.js";
 
-/** @import { Cure, SearchChoices, SearchResult } from "../protocol.js" */
+/** @import { Cure, SearchChoices, SearchResult, Weakening } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 
 /**
@@ -29,7 +29,10 @@ export class SearchDialog {
   progress = el("progress", { max: mostRuns, value: 0, hidden: true, "aria-label": "Runs done" });
   start = button("Search", () => this.search(), { class: "small-btn main", id: "search-start" });
   stop = button("Cancel", () => this.end(), { hidden: true, id: "search-cancel" });
-  form = el("div", { class: "choose" });
+  form = el("div", { class: "choose", onchange: () => this.warn() });
+  warning = el("div", { id: "search-holds", "aria-live": "polite" });
+  /** @type {SearchChoices["guarantees"]} */
+  guarantees = {};
   changed = el("p", { class: "muted" });
   /** @type {Desk | undefined} */
   desk;
@@ -52,7 +55,7 @@ export class SearchDialog {
     this.dialog.replaceChildren(
       el("div", { class: "head" }, el("h2", {}, "Break it for me"), button("Close", () => this.dialog.close())),
       el("p", { class: "muted" }, "Tries random faults on a fresh cluster like this one, and turns the first failure into a lesson."),
-      this.form, this.changed, el("div", { class: "faults" }, this.start, this.stop, this.progress, this.count), this.status);
+      this.form, this.changed, this.warning, el("div", { class: "faults" }, this.start, this.stop, this.progress, this.count), this.status);
   }
 
   /** Offers a search of the sandbox that is open. */
@@ -66,13 +69,30 @@ export class SearchDialog {
   /**
    * Repeats a search, with the same runs, under another setting.
    * @param {Asked} asked
-   * @param {Cure} cure
+   * @param {Pick<Cure, "key" | "value">} setting
    */
   async again({ scene, text, variant, settings, ...choices }, { key, value }) {
     if (!(await this.show({ scene, text, variant, settings: { ...settings, [key]: value } }))) return;
-    for (const input of this.inputs()) input.checked = input.type === "radio" ? input.value === choices.find : choices.faults.includes(input.value.split(",")[0]);
+    for (const input of this.inputs()) input.checked = input.type === "radio" ? input.value === choices.find : input.value.split(",").some((verb) => choices.faults.includes(verb));
     this.from = choices.from;
-    await this.search();
+    this.warn();
+    await this.search(choices.faults);
+  }
+
+  /** @returns {string} the target that is chosen */
+  get find() {
+    return this.inputs().find((input) => input.checked && input.type === "radio")?.value ?? "";
+  }
+
+  /** Says that the settings are expected to hold against what is looked for, if they are, and offers weaker ones. */
+  warn() {
+    const guarantee = this.guarantees[this.find], subject = /** @type {Subject} */ (this.subject);
+    /** @param {Weakening} weaker */
+    const offer = ({ key, value, text, faults }) => el("button", { type: "button", class: "weaken", "data-key": `${key}=${value}`,
+      onclick: () => this.again({ ...subject, find: this.find, faults, from: 1 }, { key, value }) }, el("b", {}, `Search with ${key}=${value}`), " ", text);
+    this.start.textContent = guarantee ? "Search anyway" : "Search";
+    this.start.classList.toggle("main", !guarantee?.weaker.length);
+    fill(this.warning, ...(guarantee ? [el("p", {}, el("b", {}, "These settings are expected to hold."), ` ${guarantee.because} ${guarantee.undrawn}`), ...guarantee.weaker.map(offer)] : []));
   }
 
   /**
@@ -85,14 +105,21 @@ export class SearchDialog {
     this.subject = subject;
     const settings = Object.entries(subject.settings).map(([key, value]) => `${key}=${value}`);
     this.changed.textContent = settings.length ? `With ${settings.join(", ")}.` : "";
-    this.status.textContent = sameForm ? "" : "Loading…";
-    this.start.disabled = !sameForm;
+    this.status.textContent = "Loading…";
+    this.start.disabled = true;
+    this.guarantees = {};
+    this.warn();
     if (!sameForm) this.form.replaceChildren();
-    this.dialog.showModal();
+    if (!this.dialog.open) this.dialog.showModal();
     try {
-      this.desk ??= new Desk();
-      if (!sameForm) this.offer((await this.desk.ask({ type: "search-choices", ...subject })).answer);
-      this.start.focus();
+      /** @type {{answer: SearchChoices}} */
+      const { answer } = await (this.desk ??= new Desk()).ask({ type: "search-choices", ...subject });
+      if (!sameForm) this.offer(answer);
+      this.guarantees = answer.guarantees;
+      this.warn();
+      this.status.textContent = "";
+      this.start.disabled = false;
+      (this.warning.querySelector("button") ?? this.start).focus();
       return true;
     } catch (error) {
       this.failed(error, "");
@@ -109,8 +136,6 @@ export class SearchDialog {
         choice(name, { type: "checkbox", name, value: verbs.join(","), checked: true }, verbs.join(", ")))),
       el("fieldset", {}, el("legend", {}, "What to look for"), ...targets.map((target, i) =>
         choice(targetNames[target], { type: "radio", name: "find", value: target, checked: i === 0 }))));
-    this.status.textContent = "";
-    this.start.disabled = false;
   }
 
   /** @returns {HTMLInputElement[]} */
@@ -118,14 +143,14 @@ export class SearchDialog {
     return [...this.form.querySelectorAll("input")];
   }
 
-  async search() {
-    const chosen = this.inputs().filter((input) => input.checked), families = chosen.filter((input) => input.type === "checkbox");
+  /** @param {string[]} [faults] to draw, if not all of the families that are chosen */
+  async search(faults) {
+    const families = this.inputs().filter((input) => input.checked && input.type === "checkbox"), { find } = this;
     if (!families.length) {
       this.status.textContent = "Choose at least one thing that may go wrong.";
       return;
     }
-    const find = chosen.find((input) => input.type === "radio")?.value ?? "";
-    const asked = { .../** @type {Subject} */ (this.subject), find, faults: families.flatMap((input) => input.value.split(",")), from: this.from };
+    const asked = { .../** @type {Subject} */ (this.subject), find, faults: faults ?? families.flatMap((input) => input.value.split(",")), from: this.from };
     let runs = 0, found = false;
     const tried = () => `${thousands(runs)} ${runs === 1 ? "run" : "runs"} with ${new Intl.ListFormat("en-GB").format(families.map((input) => input.name.toLowerCase()))}`;
     this.busy(true);
@@ -161,13 +186,13 @@ export class SearchDialog {
 
   /** @param {boolean} on */
   busy(on) {
-    const focused = document.activeElement === (on ? this.start : this.stop);
+    const focused = document.activeElement === (on ? this.start : this.stop) || this.warning.contains(document.activeElement);
     this.start.hidden = on;
     this.stop.hidden = this.progress.hidden = !on;
     this.progress.value = 0;
     this.count.textContent = "";
     if (on) this.status.textContent = "";
-    for (const input of this.inputs()) input.disabled = on;
+    for (const input of [...this.inputs(), ...this.warning.querySelectorAll("button")]) input.disabled = on;
     if (focused) (on ? this.stop : this.start).focus();
   }
 

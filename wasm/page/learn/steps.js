@@ -46,7 +46,7 @@ export class Steps {
     if ((type !== "step" && type !== "back") || (unit && unit !== "stop")) return intent;
     const state = this.simulator.query("place"), embedded = currentLayout() === "embed";
     if (state.live) return learning() && !unit ? { type, unit: "change" } : intent;
-    const last = type === "step" && state.in_sight === state.steps, first = type === "back" && !state.event && !state.moving;
+    const last = type === "step" && state.in_sight === state.steps && (state.moving || state.step === state.steps), first = type === "back" && !state.event && !state.moving;
     if (embedded && (last || first) && handToDeck(last ? "next" : "prev")) return undefined;
     if (!learning() || !state.steps) return intent;
     if (state.trace) return last ? { type: "watch" } : type === "back" && state.in_sight <= 1 ? undefined : { type, unit: "stop" }; // an incident ends on its screen

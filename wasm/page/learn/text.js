@@ -70,7 +70,7 @@ export class LearnText {
       this.shown = "";
       return;
     }
-    this.heading = state.moving && !state.live ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
+    this.heading = (state.moving || state.in_sight > state.step) && !state.live ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
     const words = state.live ? liveWords(state, lesson, this.hints) : this.ofLesson(state, lesson);
     const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays

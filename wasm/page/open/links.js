@@ -29,8 +29,9 @@ export class Links {
    * @param {() => void} needs.refresh
    * @param {() => void} needs.askForFiles
    * @param {() => void} needs.onFresh is told when a link has opened a scene at no place of its own
+   * @param {(link: Partial<Intent>) => void} needs.recall brings back the find that a link names, or throws why it cannot
    */
-  constructor({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles, onFresh }) {
+  constructor({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles, onFresh, recall }) {
     this.simulator = simulator;
     this.archive = archive;
     this.loader = loader;
@@ -40,6 +41,7 @@ export class Links {
     this.refresh = refresh;
     this.askForFiles = askForFiles;
     this.onFresh = onFresh;
+    this.recall = recall;
   }
 
   /**
@@ -78,8 +80,9 @@ export class Links {
     } catch (error) {
       problems.push(messageOf(error));
     }
-    const tries = [open];
-    if (open.acts || open.beside || open.do || open.until || open.show) tries.push({ ...open, show: undefined, acts: undefined, do: undefined, until: undefined, beside: undefined });
+    const lost = !open.files && !this.recalled(open, problems), tries = lost ? [] : [open];
+    if (lost && !simulator.lesson) tries.push({ scene: "sandbox" }); // where another can be searched for
+    if (!lost && (open.acts || open.beside || open.do || open.until || open.show)) tries.push({ ...open, show: undefined, acts: undefined, do: undefined, until: undefined, beside: undefined });
     if (!simulator.lesson) tries.push({}); // something must be shown
     const done = tries.find((x) => {
       try {
@@ -104,6 +107,21 @@ export class Links {
     simulator.readCatalogue();
     simulator.problem = problems.join(" · ");
     if (simulator.problem) this.toast.alert(simulator.problem);
+  }
+
+  /**
+   * Reports false if a link names a find that cannot be had.
+   * @param {Partial<Intent>} link
+   * @param {string[]} problems gets the reason
+   */
+  recalled(link, problems) {
+    try {
+      this.recall(link);
+      return true;
+    } catch (error) {
+      problems.push(messageOf(error));
+      return false;
+    }
   }
 
   /** Opens a link pasted into this tab, or what Back and Forward lead to. */

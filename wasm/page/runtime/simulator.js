@@ -8,7 +8,7 @@
 /** @typedef {(intent: Partial<Intent>) => Answer | undefined} Dispatch the type of `act`, which shows an error and then returns nothing */
 /**
  * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string, complete: Completion, menu: Action[],
- *   messages: Message[], inspection: Inspection | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
+ *   messages: Message[], inspection: Inspection | null, scrubbed: number | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
  *   sceneText: string, sceneSource: string, sceneFile: string, count: Census | null, badRuns: BadRuns | null, isTurn: boolean, common: Shortcut[],
  *   requests: Shortcut[] | null, previewPlace: State}} Answers
  */

@@ -1,17 +1,15 @@
-package inspect
+package query
 
 import (
 	"slices"
 
-	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 )
 
-// causes returns an event and the nearest events that led to it, nearest first. Messages on which nothing was decided are followed
+// Causes returns an event and the nearest events that led to it, nearest first. Messages on which nothing was decided are followed
 // but left out.
-func causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
+func Causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
 	const mostShown, mostVisited = 10, 80
 	queue := []trace.EventID{id}
 	for i := 0; i < min(len(queue), mostVisited) && len(found) < mostShown; i++ {
@@ -31,7 +29,7 @@ func causes(t *trace.Trace, id trace.EventID) (found []trace.EventID) {
 // ordinarySync reports whether an event is the note of a sync that delayed nothing.
 func ordinarySync(t *trace.Trace, id trace.EventID) bool {
 	text := t.Text(t.Events[id].Text)
-	return t.Events[id].Kind == trace.Note && (vocab.SyncBegins.Begins(text) || vocab.SyncEnds.Begins(text)) && !query.Noteworthy(t, id)
+	return t.Events[id].Kind == trace.Note && (vocab.SyncBegins.Begins(text) || vocab.SyncEnds.Begins(text)) && !Noteworthy(t, id)
 }
 
 const (
@@ -50,18 +48,18 @@ func parents(t *trace.Trace, id trace.EventID) []trace.EventID {
 	case e.Kind == trace.Drop && len(recorded) > 0:
 		return recorded // why it was sent does not explain its loss
 	case e.Kind == trace.Ready:
-		return []trace.EventID{latest(t, id, 0, func(o trace.Event) bool { return o.Kind == trace.Elected && o.Node == e.Node })}
+		return []trace.EventID{latestEvent(t, id, 0, func(o trace.Event) bool { return o.Kind == trace.Elected && o.Node == e.Node })}
 	case e.Kind == trace.Return && e.Peer == 0 && e.Cause >= 0: // no answer: what became of the last request?
-		last := latest(t, id, e.Cause, func(o trace.Event) bool {
+		last := latestEvent(t, id, e.Cause, func(o trace.Event) bool {
 			return (o.Kind == trace.Receive || o.Kind == trace.Drop) && o.Peer == e.Node && o.At < e.At-lastMoment && descends(t, o, e.Cause)
 		})
 		return slices.Concat([]trace.EventID{last, e.Cause}, recorded)
 	case e.Kind == trace.StepDown && e.Cause < 0: // check-quorum
-		return []trace.EventID{latest(t, id, t.At(e.At-recent), func(o trace.Event) bool {
+		return []trace.EventID{latestEvent(t, id, t.At(e.At-recent), func(o trace.Event) bool {
 			return o.Kind == trace.Drop && (o.Node == e.Node || o.Peer == e.Node)
 		}), stalled(t, id, func(n trace.NodeID) bool { return n != e.Node })}
 	case e.Kind == trace.Request: // the trace gives a change of role and the requests that it sends the same cause
-		return []trace.EventID{e.Cause, latest(t, id, t.At(e.At-1)+1, func(o trace.Event) bool {
+		return []trace.EventID{e.Cause, latestEvent(t, id, t.At(e.At-1)+1, func(o trace.Event) bool {
 			return o.Node == e.Node && o.Cause == e.Cause && (o.Kind == trace.PreCampaign || o.Kind == trace.Campaign || o.Kind == trace.Elected)
 		})}
 	case e.Kind == trace.Heartbeat:
@@ -79,7 +77,7 @@ func descends(t *trace.Trace, e trace.Event, from trace.EventID) bool {
 
 // silenced returns the last fault, between two events, that kept one node from hearing another.
 func silenced(t *trace.Trace, before trace.EventID, from, to trace.NodeID, since trace.EventID) trace.EventID {
-	fault := latest(t, before, since, func(e trace.Event) bool {
+	fault := latestEvent(t, before, since, func(e trace.Event) bool {
 		ends := e.Node == from || e.Node == to
 		lost := e.Kind == trace.Drop && (e.Peer == from || e.Peer == to) // a leader sends nothing while it waits for a lost reply
 		return ends && (lost || e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.StepDown)
@@ -91,15 +89,15 @@ func silenced(t *trace.Trace, before trace.EventID, from, to trace.NodeID, since
 func stalled(t *trace.Trace, at trace.EventID, of func(trace.NodeID) bool) trace.EventID {
 	const longest = 60_000_000
 	for id := at - 1; vocab.TraitsOf(t).Disks && id >= 0 && t.TimeOf(at)-t.TimeOf(id) < longest; id-- {
-		if w, slow := query.SlowSync(t, id); slow && of(t.Events[id].Node) && t.TimeOf(id)+w.Takes >= t.TimeOf(at) {
+		if w, slow := SlowSync(t, id); slow && of(t.Events[id].Node) && t.TimeOf(id)+w.Takes >= t.TimeOf(at) {
 			return id
 		}
 	}
 	return trace.NoEvent
 }
 
-// latest returns the last event between two that matches, NoEvent for none.
-func latest(t *trace.Trace, before, since trace.EventID, matches func(trace.Event) bool) trace.EventID {
+// latestEvent returns the last event between two that matches, NoEvent for none.
+func latestEvent(t *trace.Trace, before, since trace.EventID, matches func(trace.Event) bool) trace.EventID {
 	for id := before - 1; id >= max(since, 0); id-- {
 		if matches(t.Events[id]) {
 			return id
@@ -108,14 +106,15 @@ func latest(t *trace.Trace, before, since trace.EventID, matches func(trace.Even
 	return trace.NoEvent
 }
 
-// decisive returns the nearest rule of the node that decided an event: for a client's result, the server that answered.
-func decisive(t *trace.Trace, id trace.EventID, nearest []trace.EventID) string {
+// DecidingRule returns the nearest rule of the node that decided an event: for a client's result, the server that answered. It is
+// empty if there is none, as in a trace that keeps no details.
+func DecidingRule(t *trace.Trace, id trace.EventID) string {
 	e := t.Events[id]
 	node := e.Node
 	if e.Kind == trace.Return && e.Peer != 0 {
 		node = e.Peer
 	}
-	for _, cause := range nearest {
+	for _, cause := range Causes(t, id) {
 		c := t.Events[cause]
 		if rule := t.Reason(cause).Rule; rule != "" && c.Node == node && (c.At == e.At || e.Kind == trace.Return || e.Kind == trace.Ready) {
 			return rule
@@ -124,32 +123,32 @@ func decisive(t *trace.Trace, id trace.EventID, nearest []trace.EventID) string 
 	return t.Reason(id).Rule
 }
 
-// missed returns what the server of a wrong answer did not know of: the acknowledged operation, the election of the leader that
-// acknowledged it, and the fault that kept the news away.
-func missed(t *trace.Trace, id trace.EventID, f check.Finding) (events []trace.EventID) {
-	for _, other := range f.Events {
+// Missed returns what the server of a wrong answer did not know of: the acknowledged operation, the election of the leader that
+// acknowledged it, and the fault that kept the news away. The evidence is that of the answer's finding.
+func Missed(t *trace.Trace, id trace.EventID, evidence []trace.EventID) (events []trace.EventID) {
+	for _, other := range evidence {
 		done := t.Events[other]
 		if done.Kind != trace.Return || other >= id {
 			continue
 		}
-		elected := latest(t, other, 0, func(e trace.Event) bool { return e.Kind == trace.Elected && e.Node == done.Peer })
+		elected := latestEvent(t, other, 0, func(e trace.Event) bool { return e.Kind == trace.Elected && e.Node == done.Peer })
 		events = append(events, other, elected, stalled(t, id, func(n trace.NodeID) bool { return n == t.Events[id].Peer }))
 		if fault := silenced(t, id, done.Peer, t.Events[id].Peer, 0); fault >= 0 && t.Events[fault].Kind == trace.Drop {
 			events = append(events, t.Reason(fault).Causes...)
 		} else {
-			events = append(events, latest(t, elected, 0, func(e trace.Event) bool { return e.Kind == trace.Pause && e.Node == t.Events[id].Peer }))
+			events = append(events, latestEvent(t, elected, 0, func(e trace.Event) bool { return e.Kind == trace.Pause && e.Node == t.Events[id].Peer }))
 		}
 	}
 	return slices.DeleteFunc(events, func(e trace.EventID) bool { return e < 0 })
 }
 
-// faultsDuring returns the latest pauses, crashes, slow syncs and link faults that were in force at some time between two events.
-func faultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventID) {
+// FaultsDuring returns the latest pauses, crashes, slow syncs and link faults that were in force at some time between two events.
+func FaultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventID) {
 	const most = 4
 	stopped := func(id trace.EventID) bool {
 		e := t.Events[id]
-		_, slow := query.SlowSync(t, id)
-		return slow || e.Kind == trace.Pause || e.Kind == trace.Crash && !query.Absent(t, trace.Crashed, e.At)
+		_, slow := SlowSync(t, id)
+		return slow || e.Kind == trace.Pause || e.Kind == trace.Crash && !Absent(t, trace.Crashed, e.At)
 	}
 	cursor := t.Cursor()
 	cursor.Seek(from)
@@ -165,7 +164,7 @@ func faultsDuring(t *trace.Trace, from, to trace.EventID) (faults []trace.EventI
 		if stopped(id) {
 			faults = append(faults, id)
 		} else if id == from || t.Events[id].Kind == trace.Command {
-			for _, f := range query.LinkFaults(t, id) {
+			for _, f := range LinkFaults(t, id) {
 				faults = append(faults, f.Since)
 			}
 		}

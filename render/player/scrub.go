@@ -1,0 +1,110 @@
+package player
+
+import (
+	"math"
+	"slices"
+	"sort"
+
+	"tabletop/engine/trace"
+)
+
+// scrub is the state of a viewer who drags through a step.
+type scrub struct {
+	held  bool // the player was put between two stops by Scrub, so the later one is in sight
+	at    trace.Time
+	share float64 // that was asked for: many shares fall on one microsecond
+	scale stepScale
+}
+
+// stepScale spreads the step to a stop over the shares from 0 to 1, as a paced player spreads it over wall time. With an even scale
+// no message could be caught: it is on the wire for microseconds, in a step of seconds.
+type stepScale struct {
+	trace       *trace.Trace
+	first, last trace.EventID
+	times       []trace.Time
+	shares      []float64
+}
+
+// Scrub jumps to a share, from 0 to 1, of the step that leads to the stop in sight. That stop stays in sight. It reports false where
+// Scrubbed does.
+func (p *Player) Scrub(share float64) bool {
+	if _, ok := p.Scrubbed(); !ok {
+		return false
+	}
+	s, stop := p.scrub.scale, p.StopInSight()
+	if p.playing = false; share >= 1 {
+		p.SeekStop(stop)
+		return true
+	}
+	share = max(share, 0)
+	i := max(1, sort.SearchFloat64s(s.shares, share))
+	part := (share - s.shares[i-1]) / (s.shares[i] - s.shares[i-1])
+	at := s.times[i-1] + trace.Time(math.Round(part*float64(s.times[i]-s.times[i-1])))
+	event := min(s.trace.At(at), s.last-1)
+	if share == 0 { // many events may share the first instant
+		event = s.first
+	}
+	p.jump(event, at)
+	p.scrub = scrub{held: true, at: at, share: share, scale: s}
+	return true
+}
+
+// Scrubbed returns how far the player is in the step to the stop in sight. It reports false before the first stop, behind the one
+// in sight, and for a step in which no time passes.
+func (p *Player) Scrubbed() (share float64, ok bool) {
+	b, n := p.branch(), p.StopInSight()
+	if n == 0 || p.cursor.Event() > b.Stops[n-1] {
+		return 0, false
+	}
+	first, last := trace.EventID(0), b.Stops[n-1]
+	if before, _ := slices.BinarySearch(b.Stops, last); before > 0 {
+		first = b.Stops[before-1] + 1
+	}
+	if b.Trace.TimeOf(first) >= b.Trace.TimeOf(last) {
+		return 0, false
+	}
+	if s := p.scrub.scale; s.trace != b.Trace || s.first != first || s.last != last {
+		p.scrub.scale = p.scaleOf(first, last)
+	}
+	switch s := p.scrub.scale; {
+	case p.cursor.Event() == last:
+		return 1, true
+	case p.scrub.held && p.scrub.at == p.at:
+		return p.scrub.share, true
+	default:
+		i, _ := slices.BinarySearch(s.times, p.at)
+		if i == 0 {
+			return 0, true
+		}
+		return s.shares[i-1] + (s.shares[i]-s.shares[i-1])*float64(p.at-s.times[i-1])/float64(s.times[i]-s.times[i-1]), true
+	}
+}
+
+func (p *Player) scaleOf(first, last trace.EventID) stepScale {
+	t := p.branch().Trace
+	from, to := t.TimeOf(first), t.TimeOf(last)
+	s := stepScale{trace: t, first: first, last: last, times: []trace.Time{from, to}}
+	var flights [][2]trace.Time
+	for e := first; e <= last && p.Paced(); e++ {
+		if t.Events[e].Kind.IsSend() && p.matters(e) {
+			flights = append(flights, [2]trace.Time{t.TimeOf(e), due(t, e)})
+			s.times = append(s.times, t.TimeOf(e), min(due(t, e), to))
+		}
+	}
+	slices.Sort(s.times)
+	s.times = slices.Compact(s.times)
+	speeds := slices.Repeat([]float64{max(1, float64(to-from)/idlestStep)}, len(s.times)-1)
+	for _, f := range flights {
+		for i, _ := slices.BinarySearch(s.times, f[0]); i < len(speeds) && s.times[i] < f[1]; i++ {
+			speeds[i] = min(speeds[i], float64(f[1]-f[0])/TravelMicros)
+		}
+	}
+	s.shares = make([]float64, len(s.times))
+	for i, speed := range speeds {
+		s.shares[i+1] = s.shares[i] + float64(s.times[i+1]-s.times[i])/speed
+	}
+	for i, whole := 0, s.shares[len(speeds)]; i < len(s.shares); i++ {
+		s.shares[i] /= whole
+	}
+	return s
+}

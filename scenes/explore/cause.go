@@ -1,0 +1,214 @@
+package explore
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/scenes"
+	"tabletop/scenes/internal/search"
+)
+
+// cause is a known way to fail. The zero value is that of a run which shows none of them.
+type cause struct {
+	name     string   // follows "Found: "
+	adds     string   // what the rule behind the failing event does not say
+	remember []string // true of every failure of this kind
+	lesson   string   // the id of the scene that teaches it, empty for none
+}
+
+func staleLeader() cause {
+	return cause{name: "a stale leader", lesson: "kudu-3266", remember: []string{
+		"A leader that has been replaced believes that it leads until it hears of the new term.",
+		"If it answers reads without asking a majority, its answers can be stale."}}
+}
+
+func longLease() cause {
+	return cause{name: "a lease that lasted too long", lesson: "lease-clock",
+		adds: "But its clock has fallen behind another master's, and a new leader was elected meanwhile.", remember: []string{
+			"A leader measures its lease with its own clock.",
+			"If that clock falls behind the others, the lease outlasts the leadership, and answers can be stale."}}
+}
+
+func lostWrite() cause {
+	return cause{name: "a lost write", adds: "But the earlier write is not in its log: a power cut took a copy that was not synced yet.", remember: []string{
+		"A write that is acknowledged before it is synced can be lost in a power cut.",
+		"A majority keeps a write safe only if each of its members has it on disk."}}
+}
+
+func staleRing(coordinator string, unknown []string) cause {
+	return cause{name: "a stale ring", lesson: "cassandra-both-writes",
+		adds: fmt.Sprintf("When %s was asked, its ring lacked %s.", coordinator, listed(unknown)), remember: []string{
+			"Each coordinator takes the replicas of a key from its own ring.",
+			"Two quorums are sure to share a node only if all agree on who the replicas are."}}
+}
+
+func blockingLeader() cause {
+	return cause{name: "a leader that blocks the others", lesson: "raft-livelock", adds: "A node that still gets the leader's heartbeats starts no election.",
+		remember: []string{"A leader without a majority commits nothing.", "Unless it steps down, its heartbeats can keep the others from electing a new one."}}
+}
+
+// causeOf judges a run of the story that has failed.
+func (t *teller) causeOf(run *scenes.Run) cause {
+	x := examination{Run: run, index: &query.Index{}, group: run.Trace.MainGroup()}
+	switch t.target {
+	case search.WrongAnswer:
+		return x.ofWrongAnswer()
+	case search.NoLeader:
+		return x.ofNoLeader(t.table.Timeout)
+	}
+	return cause{}
+}
+
+// examination is a finished run whose states are looked up.
+type examination struct {
+	*scenes.Run
+	index *query.Index
+	group trace.GroupID
+}
+
+func (x examination) at(e trace.EventID) query.State {
+	cursor := x.Trace.Cursor()
+	cursor.Seek(e)
+	return x.index.At(cursor)
+}
+
+func (x examination) has(key, value string) bool {
+	return slices.Contains(x.Config.Settings, trace.Setting{Key: key, Value: value})
+}
+
+// contradicting returns the first answer that is wrong, and an earlier one that rules it out.
+func contradicting(t *trace.Trace, findings []check.Finding) (earlier, wrong trace.EventID, found bool) {
+	for _, f := range findings {
+		answers := slices.DeleteFunc(slices.Clone(f.Events), func(e trace.EventID) bool { return t.Events[e].Kind != trace.Return })
+		if n := len(answers); check.Contradicts(f.Kind) && n > 1 && (!found || answers[n-1] < wrong) {
+			earlier, wrong, found = answers[0], answers[n-1], true
+		}
+	}
+	return earlier, wrong, found
+}
+
+func (x examination) ofWrongAnswer() cause {
+	earlier, wrong, found := contradicting(x.Trace, x.Findings)
+	if !found || x.Trace.Events[wrong].Peer == 0 || x.Trace.Events[earlier].Peer == 0 {
+		return cause{}
+	}
+	if vocab.TraitsOf(x.Trace).Ring {
+		return x.ofRing(earlier, wrong)
+	}
+	server, sent := x.Trace.Events[wrong].Peer, x.sent(wrong)
+	switch state := x.at(sent); {
+	case x.has("sync", "after-ack") && x.powerCut(x.Trace.Events[earlier].Cause, sent) && x.lacks(sent, x.sent(earlier)):
+		return lostWrite()
+	case state.LaterTerm(server, x.group) == 0 || !vocab.TraitsOf(x.Trace).Catalog || x.has("read", "read-index"):
+		return cause{}
+	case x.has("read", "clock-lease") && clockBehind(state, server, x.Trace.TimeOf(sent)):
+		return longLease()
+	}
+	return staleLeader()
+}
+
+// sent returns the event in which the server gave an answer. It may have changed its mind by the time that the client reads it.
+func (x examination) sent(answer trace.EventID) trace.EventID {
+	told := x.Trace.Events[answer]
+	for id := answer; id > told.Cause; id-- {
+		if e := x.Trace.Events[id]; e.Kind == trace.Receive && e.Node == told.Node && e.Cause >= 0 && x.Trace.Events[e.Cause].Node == told.Peer {
+			return e.Cause
+		}
+	}
+	return answer
+}
+
+func (x examination) powerCut(from, to trace.EventID) bool {
+	return slices.ContainsFunc(x.Journal, func(a scenes.Action) bool {
+		return a.Command.Verb == "power-off" && a.Before > int(from) && a.Before <= int(to)
+	})
+}
+
+// lacks reports whether the sender of one message lacks the entry that the sender of an earlier one had applied last.
+func (x examination) lacks(later, earlier trace.EventID) bool {
+	logOf := func(send trace.EventID) query.Log { return x.at(send).Log(x.Trace.Events[send].Node, x.group) }
+	before := logOf(earlier)
+	applied, now := before.Entries(before.Applied), logOf(later).Entries(before.Applied)
+	return len(applied) > 0 && (len(now) == 0 || now[0].EntryID != applied[0].EntryID)
+}
+
+func clockBehind(s query.State, server trace.NodeID, now trace.Time) bool {
+	return slices.ContainsFunc(s.NodesOf(trace.Master), func(other trace.NodeID) bool { return s.Clock(other, now).Ahead > s.Clock(server, now).Ahead })
+}
+
+// ofRing looks for a coordinator of the two answers that did not know every node of the ring when it was asked.
+func (x examination) ofRing(answers ...trace.EventID) cause {
+	for _, id := range answers {
+		answer := x.Trace.Events[id]
+		var unknown []string
+		for _, n := range x.at(answer.Cause).Ring(answer.Peer, "", x.Trace.TimeOf(answer.Cause)).Nodes {
+			if n.Own.OwnsTokens() && n.Seen == "" && n.Node != answer.Peer {
+				unknown = append(unknown, literal(x.Trace.Node(n.Node).Name))
+			}
+		}
+		if slices.Sort(unknown); unknown != nil {
+			return staleRing(literal(x.Trace.Node(answer.Peer).Name), unknown)
+		}
+	}
+	return cause{}
+}
+
+// ofNoLeader looks for a heartbeat that was read within the run's last timeout, from a node that still believes that it leads.
+func (x examination) ofNoLeader(timeout trace.Time) cause {
+	t := x.Trace
+	end := x.at(trace.EventID(len(t.Events) - 1))
+	for _, e := range t.Events[t.At(t.End()-timeout)+1:] {
+		if e.Kind != trace.Receive || e.Cause < 0 {
+			continue
+		}
+		sent := t.Events[e.Cause]
+		if role, _, known := end.Role(sent.Node, x.group); sent.Kind == trace.Heartbeat && sent.Group == x.group && known && role == trace.Leader {
+			return blockingLeader()
+		}
+	}
+	return cause{}
+}
+
+// explain judges why the story's first variant fails, and keeps that for its file.
+func (t *teller) explain(told *scenes.Scene) error {
+	run, err := told.Run(scenes.Options{})
+	if err != nil {
+		return err
+	}
+	t.cause = t.causeOf(run)
+	t.story.Cause = t.cause.name
+	for _, part := range t.variants[0].moments {
+		for i := range part {
+			if m := &part[i]; m.fails && t.cause.adds != "" {
+				m.note += " " + t.cause.adds
+			}
+		}
+	}
+	if t.cause.lesson != "" {
+		if t.story.Resembles, err = scenes.Find(t.cause.lesson); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// failingNote returns the note of the stop at which a story's file fails, as its run fills it in.
+func (t *teller) failingNote() (string, error) {
+	told, err := scenes.ParseWith("the story", []byte(t.story.Scene), t.system)
+	if err != nil {
+		return "", err
+	}
+	run, err := told.Run(scenes.Options{})
+	if err != nil {
+		return "", err
+	}
+	moments := slices.Concat(t.variants[0].moments...)
+	if i := slices.IndexFunc(moments, func(m moment) bool { return m.fails }); i >= 0 && len(run.Stops) >= len(moments) {
+		return run.Stops[len(run.Stops)-len(moments)+i].Note, nil // the scene's own stops come first
+	}
+	return "", nil
+}

@@ -1,0 +1,30 @@
+package explore
+
+import (
+	"slices"
+
+	"tabletop/engine"
+	"tabletop/engine/check"
+	"tabletop/engine/sim"
+	"tabletop/scenes"
+	"tabletop/scenes/internal/search"
+)
+
+// Guarantee says why the search is expected to find nothing, and which of the scene's settings would change that. It is nil where
+// nothing is claimed: for a condition, with a fault that is drawn only when it is named, and behind a script that may have done harm.
+func (s *Search) Guarantee() *sim.Guarantee {
+	known := map[search.Target]*sim.Guarantee{search.WrongAnswer: s.hints.AnswersHold, search.NoLeader: s.hints.LeaderHolds}[s.target]
+	if known == nil || !s.unharmed || slices.ContainsFunc(s.table.Faults, func(v search.Verb) bool { return v.Kind == sim.OptionalFault }) {
+		return nil
+	}
+	return &sim.Guarantee{Because: known.Because, Weaker: slices.DeleteFunc(slices.Clone(known.Weaker), func(w sim.Weakening) bool {
+		return !slices.ContainsFunc(s.scene.Settings, func(offered engine.Setting) bool { return offered.Key == w.Key })
+	})}
+}
+
+// unharmed reports whether a scene's own run has done no more than to choose a leader and to write.
+func unharmed(run *scenes.Run, c *engine.Cluster) bool {
+	return run.Outcome == check.Clean && !slices.ContainsFunc(run.Journal, func(a scenes.Action) bool {
+		return a.Command.Verb != "lead" && c.Use(a.Command.Verb).Kind != sim.WriteRequest
+	})
+}

@@ -1,0 +1,97 @@
+// Drags through the step that was just played. It adds a handle to Learn's progress bar, whose part for that step is widened.
+
+import { element } from "../lib/controls.js";
+import { el, setText } from "../lib/dom.js";
+import { instant } from "../lib/format.js";
+import { learning } from "../lib/learning.js";
+import { currentLayout } from "../lib/look.js";
+
+/** @import { Steps } from "../learn/steps.js" */
+/** @import { State } from "../protocol.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+
+/** How far a key moves. Page Up and Page Down are left to a clicker. */
+const stride = 0.04;
+/** @type {Record<string, number>} */
+const moves = { ArrowLeft: -stride, ArrowDown: -stride, ArrowRight: stride, ArrowUp: stride, Home: -1, End: 1 };
+
+export class Scrubber {
+  box = el("div", { id: "scrubber", role: "slider", tabindex: 0, "aria-label": "Position in this step", title: "Drag through this step",
+    "aria-valuemin": 0, "aria-valuemax": 100 });
+  /** @type {HTMLElement | null} the part of the progress bar that is widened */
+  part = null;
+  share = 1;
+  resizes = new ResizeObserver(() => this.place());
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {Steps} needs.steps
+   */
+  constructor({ simulator, act, steps }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.steps = steps;
+    const { box } = this;
+    box.addEventListener("mousedown", (/** @type {MouseEvent} */ event) => event.preventDefault()); // with the focus here, the arrows would no longer step
+    box.addEventListener("pointerdown", (/** @type {PointerEvent} */ event) => {
+      if (event.button !== 0) return;
+      box.setPointerCapture(event.pointerId);
+      this.drag(event);
+    });
+    box.addEventListener("pointermove", (/** @type {PointerEvent} */ event) => box.hasPointerCapture(event.pointerId) && this.drag(event));
+    box.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
+      if (!(event.key in moves) || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
+      event.preventDefault();
+      this.go(Math.round((this.share + moves[event.key]) * 100) / 100);
+    });
+    this.resizes.observe(element("stops"));
+  }
+
+  /** @param {PointerEvent} event */
+  drag({ clientX }) {
+    const { left, width } = this.box.getBoundingClientRect();
+    this.go((clientX - left) / width);
+  }
+
+  /** @param {number} share */
+  go(share) {
+    this.act({ type: "scrub", slider: Math.max(0, Math.min(1, share)) });
+  }
+
+  /** @param {State} state */
+  render(state) {
+    const atStop = learning() && !currentLayout() && !state.live && !state.trace && !("knob" in state && state.knob) && !this.steps.closing(state);
+    this.widen(atStop ? element("stops").querySelector(`[data-stop="${state.in_sight}"]`) : null);
+    const share = this.part && this.simulator.query("scrubbed"), { box } = this;
+    this.part?.classList.toggle("covered", share !== null);
+    if (share === null) {
+      if (document.activeElement === box) element("step").focus();
+      box.remove(); // a lesson's knob is the only slider of its screen
+      return;
+    }
+    if (!box.isConnected) element("stops").after(box);
+    this.share = share;
+    box.style.setProperty("--share", String(share));
+    if (state.moving) return; // a screen reader would say every frame
+    box.setAttribute("aria-valuenow", String(Math.round(100 * share)));
+    box.setAttribute("aria-valuetext", share < 1 ? `${Math.round(100 * share)} % of the way to stop ${state.in_sight}, ${instant(state.at_us)}` : `Stop ${state.in_sight}`);
+    if (share < 1) setText(element("tempo-now"), instant(state.at_us));
+  }
+
+  /** @param {HTMLElement | null} part */
+  widen(part) {
+    if (part === this.part) return;
+    this.part?.classList.remove("widened", "covered");
+    this.part = part;
+    part?.classList.add("widened");
+    this.place();
+  }
+
+  place() {
+    if (!this.part) return;
+    this.box.style.marginLeft = `${this.part.offsetLeft}px`;
+    this.box.style.width = `${this.part.offsetWidth}px`;
+  }
+}
