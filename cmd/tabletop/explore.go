@@ -100,7 +100,11 @@ func tellGuarantee(w io.Writer, g *sim.Guarantee, find string) {
 	}
 	say(w, "These settings are expected to hold against %s. %s\n", find, g.Because)
 	for _, weaker := range g.Weaker {
-		say(w, "  To weaken them: --set %s=%s --faults %s  %s\n", weaker.Key, weaker.Value, strings.Join(weaker.Faults, ","), weaker.Text)
+		var sets string
+		for _, set := range weaker.Settings {
+			sets += "--set " + set.Key + "=" + set.Value + " "
+		}
+		say(w, "  To weaken them: %s--faults %s  %s\n", sets, strings.Join(weaker.Faults, ","), weaker.Text)
 	}
 }
 

@@ -6,7 +6,9 @@ import (
 	"encoding/json"
 	"io"
 	"path/filepath"
+	"regexp"
 	"runtime"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -75,4 +77,14 @@ func TestExploreRefusesWrongUsage(t *testing.T) {
 		assert.Empty(t, stdout)
 		assert.NotEmpty(t, stderr)
 	}
+}
+
+func TestExploreSaysWhatIsExpectedToHoldAndItsAdviceFindsAFailure(t *testing.T) {
+	status, _, stderr := call("explore", "sandbox-cassandra", "--runs", "1")
+	require.Equal(t, exitOK, status)
+	advice := regexp.MustCompile(`^These settings are expected to hold against wrong-answer\. .*\n  To weaken them: (.*?)  `).FindStringSubmatch(stderr)
+	require.NotNil(t, advice, stderr)
+	_, stdout, stderr := call(append([]string{"explore", "sandbox-cassandra"}, strings.Fields(advice[1])...)...)
+	assert.NotContains(t, stderr, "expected to hold")
+	assert.Regexp(t, `\nWhy: Earlier, .* its ring lacked .*\nThis is a stale ring, as in the lesson cassandra-both-writes\.\n`, stdout)
 }

@@ -38,7 +38,7 @@ func (s *System) Hints() sim.Hints {
 			Text: "A coordinator starts again if a replica that answers knows that its ring is old."}}
 	} else if s.options.ReplicationFactor >= 3 {
 		h.AnswersHold = &sim.Guarantee{Because: "Under Paxos v2 a coordinator starts again if a replica that answers knows that its ring is old.",
-			Weaker: []sim.Weakening{{Setting: trace.Setting{Key: "paxos", Value: "v1"}, Faults: []string{"forget", "partition"},
+			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "paxos", Value: "v1"}}, Faults: []string{"forget", "partition"},
 				Text: "A coordinator trusts its own ring, even if that is old."}}}
 	}
 	return h

@@ -35,11 +35,13 @@ func (s *System) Hints() sim.Hints {
 	add(&h.LeaderCures, !o.PreVote, "prevote", "true", "A candidate asks whether it could win before it raises its term.")
 	if o.Reads == raftnode.ReadIndex && !o.Behaviour.ComparesSchemas { // such a client can take another's table for the one that it created
 		h.AnswersHold = &sim.Guarantee{Because: "A majority stores each change, and confirms the leader for each read.", Weaker: []sim.Weakening{
-			{Setting: trace.Setting{Key: "read", Value: "local"}, Faults: []string{"split"}, Text: "A leader answers reads from its own memory."},
-			{Setting: trace.Setting{Key: "read", Value: "clock-lease"}, Faults: []string{"suspend"}, Text: "A leader answers alone while its own clock says that its lease runs."}}}
+			{Settings: []trace.Setting{{Key: "read", Value: "local"}}, Faults: []string{"split"}, Text: "A leader answers reads from its own memory."},
+			{Settings: []trace.Setting{{Key: "read", Value: "clock-lease"}}, Faults: []string{"suspend"}, Text: "A leader answers alone while its own clock says that its lease runs."}}}
 	}
 	if o.CheckQuorum && o.PreVote {
-		h.LeaderHolds = raftnode.LeaderGuarantee()
+		h.LeaderHolds = &sim.Guarantee{Because: "A leader that hears from no majority steps down, and a node that cannot win deposes nobody.",
+			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "check-quorum", Value: "false"}, {Key: "master-count", Value: "5"}}, // with three it is rare
+				Faults: []string{"crash", "partition"}, Text: "A leader of five masters stays although it hears from no majority."}}}
 	}
 	return h
 }

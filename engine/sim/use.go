@@ -63,11 +63,11 @@ type Guarantee struct {
 	Weaker  []Weakening
 }
 
-// Weakening is a setting that gives up a guarantee.
+// Weakening is some settings that give up a guarantee.
 type Weakening struct {
-	trace.Setting
-	Text   string   // what it changes, in a sentence
-	Faults []string // the verbs with which a search soon finds a failure then
+	Settings []trace.Setting
+	Text     string   // what they change, in a sentence
+	Faults   []string // the verbs with which a search soon finds a failure then
 }
 
 // Cure is a setting that may prevent a failure. Whether it does is for many runs to show.

@@ -190,6 +190,10 @@ func (p *Player) Back() {
 		}
 		return
 	}
+	if n := p.StopNumber(); p.unit == UnitStop && p.scrub.stop > n { // no event need have come since that stop
+		p.SeekStop(n)
+		return
+	}
 	to := p.branch().previous(p.unit, p.cursor.Event())
 	p.jump(to, t.TimeOf(to))
 }
@@ -234,10 +238,10 @@ func (p *Player) StopNumber() int {
 // StopInSight is StopNumber, but counts the stop that the player is on its way to: what happens on the way belongs to that one.
 func (p *Player) StopInSight() int {
 	n, stops := p.StopNumber(), p.branch().Stops
-	if onward := p.playing || p.scrub.held || p.move != nil && p.unit == UnitStop; onward && n < len(stops) && (n == 0 || p.cursor.Event() > stops[n-1]) {
+	if onward := p.playing || p.move != nil && p.unit == UnitStop; onward && n < len(stops) && (n == 0 || p.cursor.Event() > stops[n-1]) {
 		return n + 1
 	}
-	return n
+	return max(n, p.scrub.stop)
 }
 
 // Tick brings the player to an instant of the wall clock, in microseconds, and reports whether anything to be drawn
@@ -370,7 +374,7 @@ func (p *Player) complete() {
 }
 
 func (p *Player) halt() {
-	p.move, p.scrub.held = nil, false
+	p.move, p.scrub.stop = nil, 0
 	p.flights, p.shown = p.flights[:0], p.shown[:0]
 	p.ticked = false
 }

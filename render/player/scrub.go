@@ -10,7 +10,7 @@ import (
 
 // scrub is the state of a viewer who drags through a step.
 type scrub struct {
-	held  bool // the player was put between two stops by Scrub, so the later one is in sight
+	stop  int // that stays in sight although Scrub has put the player before it, 0 for none
 	at    trace.Time
 	share float64 // that was asked for: many shares fall on one microsecond
 	scale stepScale
@@ -45,7 +45,7 @@ func (p *Player) Scrub(share float64) bool {
 		event = s.first
 	}
 	p.jump(event, at)
-	p.scrub = scrub{held: true, at: at, share: share, scale: s}
+	p.scrub = scrub{stop: stop, at: at, share: share, scale: s}
 	return true
 }
 
@@ -58,7 +58,7 @@ func (p *Player) Scrubbed() (share float64, ok bool) {
 	}
 	first, last := trace.EventID(0), b.Stops[n-1]
 	if before, _ := slices.BinarySearch(b.Stops, last); before > 0 {
-		first = b.Stops[before-1] + 1
+		first = b.Stops[before-1]
 	}
 	if b.Trace.TimeOf(first) >= b.Trace.TimeOf(last) {
 		return 0, false
@@ -69,7 +69,7 @@ func (p *Player) Scrubbed() (share float64, ok bool) {
 	switch s := p.scrub.scale; {
 	case p.cursor.Event() == last:
 		return 1, true
-	case p.scrub.held && p.scrub.at == p.at:
+	case p.scrub.stop != 0 && p.scrub.at == p.at:
 		return p.scrub.share, true
 	default:
 		i, _ := slices.BinarySearch(s.times, p.at)
@@ -85,7 +85,7 @@ func (p *Player) scaleOf(first, last trace.EventID) stepScale {
 	from, to := t.TimeOf(first), t.TimeOf(last)
 	s := stepScale{trace: t, first: first, last: last, times: []trace.Time{from, to}}
 	var flights [][2]trace.Time
-	for e := first; e <= last && p.Paced(); e++ {
+	for e := first + 1; e <= last && p.Paced(); e++ {
 		if t.Events[e].Kind.IsSend() && p.matters(e) {
 			flights = append(flights, [2]trace.Time{t.TimeOf(e), due(t, e)})
 			s.times = append(s.times, t.TimeOf(e), min(due(t, e), to))

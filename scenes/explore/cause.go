@@ -12,7 +12,7 @@ import (
 	"tabletop/scenes/internal/search"
 )
 
-// cause is a known way to fail. The zero value is that of a run which shows none of them.
+// cause is a known way to fail. That of a run which shows none of them has no name.
 type cause struct {
 	name     string   // follows "Found: "
 	adds     string   // what the rule behind the failing event does not say
@@ -54,13 +54,18 @@ func blockingLeader() cause {
 // causeOf judges a run of the story that has failed.
 func (t *teller) causeOf(run *scenes.Run) cause {
 	x := examination{Run: run, index: &query.Index{}, group: run.Trace.MainGroup()}
+	var c cause
 	switch t.target {
 	case search.WrongAnswer:
-		return x.ofWrongAnswer()
+		if c = x.ofWrongAnswer(); c.name == "" {
+			c.remember = []string{"Each node can follow its rules, and two answers can still contradict each other."}
+		}
 	case search.NoLeader:
-		return x.ofNoLeader(t.table.Timeout)
+		if c = x.ofNoLeader(t.table.Timeout); c.name == "" {
+			c.remember = []string{"A majority that runs and is connected does not always get a leader."}
+		}
 	}
-	return cause{}
+	return c
 }
 
 // examination is a finished run whose states are looked up.

@@ -6,6 +6,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/sim"
+	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/scenes/internal/search"
 )
@@ -18,8 +19,13 @@ func (s *Search) Guarantee() *sim.Guarantee {
 		return nil
 	}
 	return &sim.Guarantee{Because: known.Because, Weaker: slices.DeleteFunc(slices.Clone(known.Weaker), func(w sim.Weakening) bool {
-		return !slices.ContainsFunc(s.scene.Settings, func(offered engine.Setting) bool { return offered.Key == w.Key })
+		return slices.ContainsFunc(w.Settings, s.fixed)
 	})}
+}
+
+// fixed reports whether the scene does not offer a setting.
+func (s *Search) fixed(set trace.Setting) bool {
+	return !slices.ContainsFunc(s.scene.Settings, func(offered engine.Setting) bool { return offered.Key == set.Key })
 }
 
 // unharmed reports whether a scene's own run has done no more than to choose a leader and to write.

@@ -620,8 +620,7 @@ export interface Wall {
 }
 
 export interface Weakening {
-  key: string;
-  value: string;
+  settings: Record<string, string>;
   text: string;
   faults: string[];
 }

@@ -60,7 +60,11 @@ func guarantees(scene *scenes.Scene, o explore.Options, targets []string) (map[s
 		if g := s.Guarantee(); g != nil {
 			told := workerproto.Guarantee{Because: g.Because, Undrawn: s.Undrawn(), Weaker: []workerproto.Weakening{}}
 			for _, w := range g.Weaker {
-				told.Weaker = append(told.Weaker, workerproto.Weakening{Key: w.Key, Value: w.Value, Text: w.Text, Faults: w.Faults})
+				settings := map[string]string{}
+				for _, set := range w.Settings {
+					settings[set.Key] = set.Value
+				}
+				told.Weaker = append(told.Weaker, workerproto.Weakening{Settings: settings, Text: w.Text, Faults: w.Faults})
 			}
 			all[o.Find] = told
 		}

@@ -1,7 +1,6 @@
 package etcd
 
 import (
-	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
@@ -25,11 +24,13 @@ func (s *System) Hints() sim.Hints {
 		h.AnswerCures = append(h.AnswerCures, cure("sync", "before-ack", "A member acknowledges a write only when its disk has it."))
 	} else {
 		h.AnswersHold = &sim.Guarantee{Because: "A majority has each write on disk before it is acknowledged, and confirms the leader for each read.",
-			Weaker: []sim.Weakening{{Setting: trace.Setting{Key: "sync", Value: "after-ack"}, Faults: []string{"power-off"},
+			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "sync", Value: "after-ack"}}, Faults: []string{"power-off"},
 				Text: "A member acknowledges a write before its disk has it."}}}
 	}
 	if o.CheckQuorum && o.PreVote {
-		h.LeaderHolds = raftnode.LeaderGuarantee()
+		h.LeaderHolds = &sim.Guarantee{Because: "A leader that hears from no majority steps down, and a node that cannot win deposes nobody.",
+			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "check-quorum", Value: "false"}}, Faults: []string{"cut"},
+				Text: "A leader stays although it hears from no majority."}}}
 	}
 	if !o.CheckQuorum {
 		h.LeaderCures = append(h.LeaderCures, cure("check-quorum", "true", "A leader steps down when it hears from no majority."))

@@ -26,12 +26,11 @@ type Guarantee struct {
 	Weaker  []Weakening `json:"weaker"`
 }
 
-// Weakening is a setting that gives up a guarantee, and the faults that then find a failure soon.
+// Weakening is some settings that give up a guarantee, and the faults that then find a failure soon.
 type Weakening struct {
-	Key    string   `json:"key"`
-	Value  string   `json:"value"`
-	Text   string   `json:"text"`
-	Faults []string `json:"faults"`
+	Settings map[string]string `json:"settings"`
+	Text     string            `json:"text"`
+	Faults   []string          `json:"faults"`
 }
 
 // FaultFamily is some faults that are allowed together.

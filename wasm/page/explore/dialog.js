@@ -22,6 +22,9 @@ const mostRuns = 5000;
 /** @type {Record<string, string>} */
 const targetNames = { "wrong-answer": "A wrong answer", "no-leader": "A long time without a leader" };
 
+/** @param {Record<string, string>} settings */
+const written = (settings) => Object.entries(settings).map(([key, value]) => `${key}=${value}`).join(", ");
+
 export class SearchDialog {
   dialog = /** @type {HTMLDialogElement} */ (element("search"));
   status = el("p", { id: "search-status", role: "status" });
@@ -69,10 +72,18 @@ export class SearchDialog {
   /**
    * Repeats a search, with the same runs, under another setting.
    * @param {Asked} asked
-   * @param {Pick<Cure, "key" | "value">} setting
+   * @param {Cure} cure
    */
-  async again({ scene, text, variant, settings, ...choices }, { key, value }) {
-    if (!(await this.show({ scene, text, variant, settings: { ...settings, [key]: value } }))) return;
+  again(asked, { key, value }) {
+    return this.run({ ...asked, settings: { ...asked.settings, [key]: value } });
+  }
+
+  /**
+   * Fills the form in, and searches at once.
+   * @param {Asked} asked
+   */
+  async run({ scene, text, variant, settings, ...choices }) {
+    if (!(await this.show({ scene, text, variant, settings }))) return;
     for (const input of this.inputs()) input.checked = input.type === "radio" ? input.value === choices.find : input.value.split(",").some((verb) => choices.faults.includes(verb));
     this.from = choices.from;
     this.warn();
@@ -88,8 +99,9 @@ export class SearchDialog {
   warn() {
     const guarantee = this.guarantees[this.find], subject = /** @type {Subject} */ (this.subject);
     /** @param {Weakening} weaker */
-    const offer = ({ key, value, text, faults }) => el("button", { type: "button", class: "weaken", "data-key": `${key}=${value}`,
-      onclick: () => this.again({ ...subject, find: this.find, faults, from: 1 }, { key, value }) }, el("b", {}, `Search with ${key}=${value}`), " ", text);
+    const offer = ({ settings, text, faults }) => el("button", { type: "button", class: "weaken", "data-key": written(settings),
+      onclick: () => this.run({ ...subject, settings: { ...subject.settings, ...settings }, find: this.find, faults, from: 1 }) },
+    el("b", {}, `Search with ${written(settings)}`), " ", text);
     this.start.textContent = guarantee ? "Search anyway" : "Search";
     this.start.classList.toggle("main", !guarantee?.weaker.length);
     fill(this.warning, ...(guarantee ? [el("p", {}, el("b", {}, "These settings are expected to hold."), ` ${guarantee.because} ${guarantee.undrawn}`), ...guarantee.weaker.map(offer)] : []));
@@ -103,9 +115,9 @@ export class SearchDialog {
     const sameForm = subject.text === this.subject?.text && this.inputs().length > 0;
     if (JSON.stringify(subject) !== JSON.stringify(this.subject)) this.from = 1;
     this.subject = subject;
-    const settings = Object.entries(subject.settings).map(([key, value]) => `${key}=${value}`);
-    this.changed.textContent = settings.length ? `With ${settings.join(", ")}.` : "";
-    this.status.textContent = "Loading…";
+    const settings = written(subject.settings);
+    this.changed.textContent = settings && `With ${settings}.`;
+    this.status.textContent = sameForm ? "" : "Loading…";
     this.start.disabled = true;
     this.guarantees = {};
     this.warn();
@@ -152,7 +164,11 @@ export class SearchDialog {
     }
     const asked = { .../** @type {Subject} */ (this.subject), find, faults: faults ?? families.flatMap((input) => input.value.split(",")), from: this.from };
     let runs = 0, found = false;
-    const tried = () => `${thousands(runs)} ${runs === 1 ? "run" : "runs"} with ${new Intl.ListFormat("en-GB").format(families.map((input) => input.name.toLowerCase()))}`;
+    const drawn = families.flatMap(({ name, value }) => {
+      const verbs = value.split(","), some = verbs.filter((verb) => asked.faults.includes(verb));
+      return some.length < verbs.length ? some : name.toLowerCase();
+    });
+    const tried = () => `${thousands(runs)} ${runs === 1 ? "run" : "runs"} with ${new Intl.ListFormat("en-GB").format(drawn)}`;
     this.busy(true);
     try {
       /** @type {{answer: SearchResult}} */
