@@ -76,6 +76,7 @@ type Player struct {
 	changed bool // since the last Tick
 	flights []flight
 	shown   []Flight
+	scrub   scrub
 }
 
 // New returns a stopped player before the first event. It steps by stops if the branch has any, else by events, plays
@@ -189,6 +190,10 @@ func (p *Player) Back() {
 		}
 		return
 	}
+	if n := p.StopNumber(); p.unit == UnitStop && p.scrub.stop > n { // no event need have come since that stop
+		p.SeekStop(n)
+		return
+	}
 	to := p.branch().previous(p.unit, p.cursor.Event())
 	p.jump(to, t.TimeOf(to))
 }
@@ -236,7 +241,7 @@ func (p *Player) StopInSight() int {
 	if onward := p.playing || p.move != nil && p.unit == UnitStop; onward && n < len(stops) && (n == 0 || p.cursor.Event() > stops[n-1]) {
 		return n + 1
 	}
-	return n
+	return max(n, p.scrub.stop)
 }
 
 // Tick brings the player to an instant of the wall clock, in microseconds, and reports whether anything to be drawn
@@ -369,7 +374,7 @@ func (p *Player) complete() {
 }
 
 func (p *Player) halt() {
-	p.move = nil
+	p.move, p.scrub.stop = nil, 0
 	p.flights, p.shown = p.flights[:0], p.shown[:0]
 	p.ticked = false
 }

@@ -206,6 +206,12 @@ export interface Group {
   term: number | null;
 }
 
+export interface Guarantee {
+  because: string;
+  undrawn: string;
+  weaker: Weakening[];
+}
+
 export interface HuntReport {
   scene: string;
   variant: string;
@@ -502,6 +508,7 @@ export interface Result {
 export interface SearchChoices {
   targets: string[];
   families: FaultFamily[];
+  guarantees: Record<string, Guarantee>;
 }
 
 export interface SearchResult {
@@ -510,6 +517,10 @@ export interface SearchResult {
   scene: string;
   cures: Cure[];
   undrawn: string;
+  seeds: number;
+  failing: number;
+  cause: string;
+  resembles: string;
 }
 
 export interface Sentence {
@@ -685,4 +696,10 @@ export interface Variant {
 export interface Wall {
   clock: string;
   date: string;
+}
+
+export interface Weakening {
+  settings: Record<string, string>;
+  text: string;
+  faults: string[];
 }

@@ -85,7 +85,8 @@ export class Steps {
     if ((type !== "step" && type !== "back") || (unit && unit !== "stop")) return intent;
     const state = this.simulator.query("place"), embedded = currentLayout() === "embed";
     if (state.live) return learning() && !unit ? { type, unit: "change" } : intent;
-    const last = type === "step" && state.in_sight === state.steps, first = type === "back" && !state.event && !state.moving;
+    const last = type === "step" && state.in_sight === state.steps && (state.moving || state.step === state.steps);
+    const first = type === "back" && !state.event && !state.moving;
     const shown = this.screen(state);
     if (shown) return this.leaf(shown, type === "step" ? 1 : -1, state);
     if (embedded && (last || first) && handToDeck(last ? "next" : "prev")) return undefined;
