@@ -9,7 +9,7 @@ import (
 // reason is a stop's sentence on why a run ends as it does. It is told only of a run that meets its conditions, and the stop.
 type reason struct {
 	variants []string
-	instead bool // it is told of a run that misses the stop
+	instead  bool // it is told of a run that misses the stop
 	expect
 }
 

@@ -40,12 +40,12 @@ type exportFlags struct {
 
 // exported is what an export is made of: the trace as --trace would write it, and its story.
 type exported struct {
-	trace   *trace.Trace
-	story   slide.Story
-	place   slide.Place
-	theme   assets.Palette
-	scene   *scenes.Run    // nil for a trace and for logs
-	options scenes.Options // of the scene, as they were given
+	trace  *trace.Trace
+	story  slide.Story
+	place  slide.Place
+	theme  assets.Palette
+	scene  *scenes.Run    // nil for a trace and for logs
+	chosen scenes.Options // of the scene, as they were given
 	// source is the file that the scene is from, nil for one of the program's own.
 	source   *site.OpenedFile
 	progress io.Writer
@@ -257,7 +257,7 @@ func (f *exportFlags) scene(sc *scenes.Scene, target string) (*exported, error) 
 	if err != nil {
 		return nil, asUsage(err)
 	}
-	x := &exported{trace: lesson.Run.Trace, story: lesson.Story, scene: lesson.Run, options: f.run}
+	x := &exported{trace: lesson.Run.Trace, story: lesson.Story, scene: lesson.Run, chosen: f.run}
 	if lesson.Import != nil {
 		x.trace = lesson.Import.Trace
 		return x, nil

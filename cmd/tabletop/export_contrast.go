@@ -17,7 +17,7 @@ func writeKnob(w io.Writer, x *exported) error {
 	}
 	k := x.scene.Scene.Knob
 	value, err := k.Values[0], error(nil)
-	for _, set := range x.options.Settings {
+	for _, set := range x.chosen.Settings {
 		if set.Key != k.Key {
 			return usagef("export: a knob has settings of its own: --set takes only %s here", k.Key)
 		}
@@ -25,7 +25,7 @@ func writeKnob(w io.Writer, x *exported) error {
 			return asUsage(err)
 		}
 	}
-	if x.options.Seed != 0 || x.options.Variant != "" && x.options.Variant != k.Variant {
+	if x.chosen.Seed != 0 || x.chosen.Variant != "" && x.chosen.Variant != k.Variant {
 		return usagef("export: a knob shows a typical run of the variant %s: it takes no other variant and no seed", k.Variant)
 	}
 	curve, err := course.Curve(x.scene.Scene, value)
@@ -58,7 +58,7 @@ func writeCure(w io.Writer, x *exported) error {
 	case !slices.Contains(changes, x.scene.Variant.ID):
 		return usagef("export: --to cure needs --variant; valid: %s", strings.Join(changes, ", "))
 	}
-	pairs, err := course.Pairs(x.scene.Scene, x.options, x.scene.Variant.ID)
+	pairs, err := course.Pairs(x.scene.Scene, x.chosen, x.scene.Variant.ID)
 	if err != nil {
 		return asUsage(err)
 	}
