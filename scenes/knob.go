@@ -213,9 +213,18 @@ func (r *Run) KnobStop() int {
 	return 1 + slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Line == r.Scene.Knob.stop })
 }
 
-// Changes returns the variants that can be tried beside the default one. One with a line "end" tells another story, and is none.
-func (s *Scene) Changes() []Variant {
-	return slices.DeleteFunc(slices.Clone(s.Variants), func(v Variant) bool {
-		return v.ID == s.DefaultVariant || slices.ContainsFunc(s.script, func(l line) bool { return l.end && l.in(v.ID) })
-	})
+// Changes returns the variants that can be tried beside the default one.
+func (s *Scene) Changes() []Variant { return s.Variants[min(1, len(s.Variants)):] }
+
+// setAside takes the variants with a line "end" off the scene's list. They tell no lesson, and run only for who names them.
+func (s *Scene) setAside() {
+	ends := func(v Variant) bool {
+		return slices.ContainsFunc(s.script, func(l line) bool { return l.end && l.in(v.ID) })
+	}
+	for _, v := range s.Variants {
+		if ends(v) {
+			s.unlisted = append(s.unlisted, v)
+		}
+	}
+	s.Variants = slices.DeleteFunc(s.Variants, ends)
 }

@@ -82,7 +82,9 @@ func ParseWith(name string, source []byte, systems ...engine.System) (*Scene, er
 			return nil, p.errorf(at, "there is no section %q", "-- "+want+" --")
 		}
 	}
-	return p.scene, p.complete(at)
+	err := p.complete(at)
+	p.scene.setAside()
+	return p.scene, err
 }
 
 // outline reads the first section of a scene that comes with the program. Its Challenge says only that it has one.

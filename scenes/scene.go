@@ -50,6 +50,7 @@ type Scene struct {
 	Knob           *Knob      // nil for none
 	Text           string     // the file that it was read from
 	script         []line
+	unlisted       []Variant
 	omit           query.Omitted
 	custom         *engine.System // given to ParseWith
 }
@@ -156,7 +157,7 @@ func (s *Scene) Variant(id string) (Variant, error) {
 		id = s.DefaultVariant
 	}
 	ids := make([]string, 0, len(s.Variants))
-	for _, v := range s.Variants {
+	for _, v := range slices.Concat(s.Variants, s.unlisted) {
 		if v.ID == id {
 			return v, nil
 		}

@@ -106,3 +106,27 @@ func TestExportOfAWholeRunTakesAPlace(t *testing.T) {
 	assert.Equal(t, "tabletop: --at 8 changes nothing: ndjson holds the whole run\n", stderr)
 	assert.FileExists(t, file)
 }
+
+func TestExportOfAKnobAndOfACure(t *testing.T) {
+	t.Parallel()
+	for _, args := range [][]string{{"raft-election", "--to", "knob", "--set", "timeout-spread=2s"}, {"why-replicate", "--to", "cure", "--variant", "ask-majority"}} {
+		status, stdout, stderr := call(append([]string{"export", "--out", "-"}, args...)...)
+		require.Equal(t, exitOK, status, stderr)
+		picture, err := png.DecodeConfig(strings.NewReader(stdout))
+		require.NoError(t, err)
+		assert.Equal(t, []int{1920, 1080}, []int{picture.Width, picture.Height})
+	}
+	for args, want := range map[string]string{
+		"raft-partition --to knob":                   "these lessons have one: raft-election, kudu-3266",
+		"kudu-3266 --to knob --set client-delay=7ms": "want one of 0s, 5ms",
+		"kudu-3266 --to knob --set machine=idle":     "--set takes only client-delay",
+		"kudu-3266 --to knob --seed 7":               "no seed",
+		"kudu-3266 --to cure":                        "needs --variant; valid: retry, read-index",
+		"kudu-3266-recorded --to cure":               "a variant of a simulated scene",
+	} {
+		status, stdout, stderr := call(append([]string{"export", "--out", "-"}, strings.Fields(args)...)...)
+		assert.Equal(t, exitUsage, status, args)
+		assert.Empty(t, stdout)
+		assert.Contains(t, stderr, want)
+	}
+}

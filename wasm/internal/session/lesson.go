@@ -11,6 +11,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -37,7 +38,11 @@ func (s *Session) Lesson() protocol.Lesson {
 	if o := r.Trace.Header.Origin; o.Known {
 		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), dateOf(o, 0)
 	}
-	for _, v := range sc.Variants {
+	variants := slices.Clip(sc.Variants)
+	if !slices.ContainsFunc(variants, func(v scenes.Variant) bool { return v.ID == r.Variant.ID }) && sc.Knob != nil {
+		variants = append(variants, r.Variant) // the knob's own
+	}
+	for _, v := range variants {
 		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome), Counted: sc.BadText(v.ID) != ""})
 	}
 	out.Changes, out.KnobValues = []string{}, []string{}

@@ -8,6 +8,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/render/draw"
+	"tabletop/render/slide"
 	"tabletop/scenes"
 )
 
@@ -67,4 +69,30 @@ func TestTheGlossaryOfAHandoutIsThatOfItsSystem(t *testing.T) {
 	assert.Contains(t, page, "can alter")
 	assert.NotContains(t, page, "<b>alter</b>")
 	assert.Contains(t, page, "<b>proposal</b>")
+}
+
+func TestAHandoutHasTheKnobAndEachCure(t *testing.T) {
+	lesson, page := handoutOf(t, "etcd-slow-disk", scenes.Options{})
+	assert.Equal(t, len(lesson.Run.Stops)+2, strings.Count(page, `src="data:image/png;base64,`))
+	assert.Contains(t, page, "The sync stalls for 500 ms to 2.2 s")
+	assert.Contains(t, page, "Real points: etcd 3.7.3.")
+	assert.Regexp(t, `outlasts the stall[^"]*The price: a failover takes`, page)
+}
+
+func TestTheExportsOfAKnobAndACureDrawWhatWasCounted(t *testing.T) {
+	texts := func(l *draw.List) (all []string) {
+		for _, op := range l.Ops {
+			all = append(all, op.String)
+		}
+		return all
+	}
+	sc, err := scenes.Find("cassandra-17461")
+	require.NoError(t, err)
+	curve, err := Curve(sc, "10ms")
+	require.NoError(t, err)
+	assert.Equal(t, slide.Bar{Value: "10 ms", Bad: 94, Runs: 100, RealBad: 29, RealRuns: 30}, curve.Bars[curve.Chosen])
+	assert.Subset(t, texts(curve.Frame()), []string{"Timeouts in 100 runs", "94", "real", "not asked"})
+	pairs, err := Pairs(sc, scenes.Options{}, "v2-wait")
+	require.NoError(t, err)
+	assert.Subset(t, texts(pairs[0].Frame()), []string{"Timeouts: 69 of 200 runs", "Timeouts: none in 200 runs", "The echo is too late", "The echo is in time"})
 }

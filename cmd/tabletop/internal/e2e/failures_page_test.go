@@ -34,6 +34,10 @@ func (p person) walk(want *scenes.Run) {
 		p.sees("#menu button", "your turn")
 		p.press("#menu button")
 	}
+	if want.Scene.Knob != nil {
+		p.until(`tabletop.state().knob`)
+		p.press("#step")
+	}
 	p.sees("#closing", want.Scene.Remember[0])
 	p.holds(fmt.Sprintf(`tabletop.state().trace_hash === %q`, want.Hash))
 }
@@ -48,10 +52,10 @@ func TestTheFailureLessonsByClicks(t *testing.T) {
 			p.walk(ran(t, sc, scenes.Options{}))
 			p.shot(id + "-closing")
 
-			cure := sc.Variants[1+slices.IndexFunc(sc.Variants[1:], func(v scenes.Variant) bool { return v.Linearizable })]
+			cure := sc.Changes()[slices.IndexFunc(sc.Changes(), func(v scenes.Variant) bool { return v.Linearizable })]
 			p.press(fmt.Sprintf("[data-variant=%q]", cure.ID))
 			p.until(fmt.Sprintf(`tabletop.state().variant === %q`, cure.ID))
-			p.press("#onward button")
+			p.press("#back")
 			p.sees("#closing", cure.Text)
 			if sc.Recording != "" {
 				p.press("#closing .recording a")

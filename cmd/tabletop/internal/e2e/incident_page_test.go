@@ -64,6 +64,11 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	p.press("#to-incident")
 
 	p.press(`[data-key="watch-longer-timeout"]`)
+	p.until(`tabletop.state().cure?.changed.variant === "longer-timeout" && "learn" in document.documentElement.dataset`)
+	p.sees("#caption", "With the change")
+	p.press("#back")
+	p.press(`[data-key="watch-longer-timeout"]`)
+	p.press("#whole-run")
 	p.until(`tabletop.state().beside?.variant === "recording" && tabletop.state().variant === "longer-timeout"`)
 	p.holds(`tabletop.state().nodes.map((n) => n.name).join() === "m1,m2,m3,c-m1,c-m2,c-m3"`)
 	p.press("#to-logs")

@@ -3,6 +3,7 @@ package e2e
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -176,10 +177,10 @@ func TestAClickerReachesWhatReallyHappened(t *testing.T) {
 	t.Parallel()
 	run := runOf(t, "kudu-3266")
 	p := learner(t, fmt.Sprintf("?present#scene=kudu-3266&at=%d", len(run.Stops)), 1920, 1080)
-	p.run(chromedp.KeyEvent("w"), chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown), chromedp.KeyEvent(kb.PageDown))
+	p.run(chromedp.KeyEvent("w"), chromedp.KeyEvent(strings.Repeat(kb.PageDown, 20))) // more than there are slides
 	p.sees("#closing", run.Scene.Happened[0])
 	p.holds(`!!document.querySelector('#closing a[href="#scene=kudu-3266-recorded"]') && !document.querySelector("#side").checkVisibility()`)
-	p.run(chromedp.KeyEvent(kb.PageUp))
+	p.run(chromedp.KeyEvent(strings.Repeat(kb.PageUp, 1+len(run.Scene.Changes()))))
 	p.sees("#closing", run.Scene.Remember[0])
 	p.quiet()
 }
@@ -188,7 +189,7 @@ func TestAWorseVariantIsNoFix(t *testing.T) {
 	long(t)
 	t.Parallel()
 	p := learner(t, fmt.Sprintf("#scene=cassandra-17461&at=%d", len(runOf(t, "cassandra-17461").Stops)), 1280, 720)
-	p.press("#step")
+	p.passKnob()
 	p.sees("#closing", "Now fix it")
 	p.holds(`[...document.querySelectorAll("#closing .worse [data-variant]")].map((e) => e.dataset.variant).join() === "v1"`)
 	p.holds(`document.querySelectorAll('[data-variant="v1"]').length === 1`)
@@ -212,7 +213,7 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 				p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
 			}
 		}
-		p.run(chromedp.KeyEvent(kb.PageDown))
+		p.run(chromedp.KeyEvent(kb.PageDown + kb.PageDown))
 		p.sees("#closing", "What to remember")
 		p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
 		p.until(`(box => getComputedStyle(box, "::after").content.includes("more") === box.scrollHeight > box.clientHeight + 14)(document.querySelector("#closing"))`)

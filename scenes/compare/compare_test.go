@@ -1,0 +1,230 @@
+package compare_test
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+)
+
+// seeds returns as many as the page counts in a long run, else enough to tell the ends of a knob apart.
+func seeds(long int) int {
+	if os.Getenv("TABLETOP_LONG") != "" {
+		return long
+	}
+	return 24
+}
+
+func find(t *testing.T, id string) *scenes.Scene {
+	sc, err := scenes.Find(id)
+	require.NoError(t, err)
+	return sc
+}
+
+func run(t *testing.T, sc *scenes.Scene, o scenes.Options) *scenes.Run {
+	o.Details = true
+	r, err := sc.Run(o)
+	require.NoError(t, err)
+	return r
+}
+
+func count(t *testing.T, sc *scenes.Scene, o scenes.Options, n int) compare.Counts {
+	c, err := compare.Count(sc, o, 1, n)
+	require.NoError(t, err)
+	return c
+}
+
+// knobs has for each what its sentence says of a bad run and of another, and at which end most runs are bad.
+func knobs() map[string]struct {
+	bad, good string
+	badFirst  bool
+} {
+	type knob = struct {
+		bad, good string
+		badFirst  bool
+	}
+	return map[string]knob{
+		"kudu-3266":       {"answers from its old memory", "gives no stale answer", true},
+		"cassandra-17461": {"the order times out", "It asks node4 too", false},
+		"kudu-1353":       {"It has to wait", "sent at once", true},
+		"raft-election":   {"neither wins", "gets the vote, and wins", true},
+		"etcd-slow-disk":  {"is elected", "still leads", false},
+		"lease-clock":     {"gives a stale answer", "gives no answer", false},
+	}
+}
+
+func TestTheBarsOfAKnobAreTheCountsOfAHunt(t *testing.T) {
+	for _, sc := range scenes.Catalogue() {
+		if sc.Knob == nil {
+			continue
+		}
+		require.Contains(t, knobs(), sc.ID)
+		t.Run(sc.ID, func(t *testing.T) {
+			t.Parallel()
+			for _, value := range sc.Knob.Values {
+				var tally scenes.Tally
+				o := sc.Knob.Options(value)
+				for o.Seed = 1; tally.Runs < seeds(compare.KnobRuns)/2; o.Seed++ {
+					sample, err := sc.Measure(o)
+					require.NoError(t, err)
+					tally.Add(sample)
+				}
+				want := tally.Anomalies + tally.Timeouts
+				if name := sc.BadText(o.Variant); name != "" {
+					want = tally.Counts[slices.IndexFunc(tally.Counts, func(c scenes.Count) bool { return c.Text == name })].Runs
+				}
+				assert.Equal(t, want, count(t, sc, o, tally.Runs).Bad(), value)
+			}
+		})
+	}
+}
+
+func TestTheEndsOfAKnobDifferAsItsSentencesSay(t *testing.T) {
+	for id, want := range knobs() {
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			sc := find(t, id)
+			k := sc.Knob
+			for i, value := range []string{k.Values[0], k.Values[len(k.Values)-1]} {
+				o := k.Options(value)
+				o.Seed = count(t, sc, o, seeds(compare.KnobRuns)).Typical()
+				assert.Equal(t, want.badFirst == (i == 0), run(t, sc, o).Bad, "a typical run at %s", value)
+			}
+			for n, value := range k.Values {
+				o := k.Options(value)
+				for i := range seeds(compare.KnobRuns) / 8 {
+					o.Seed = uint64(1 + i + n)
+					r := run(t, sc, o)
+					assert.Contains(t, compare.Sentence(r, r.KnobStop()), map[bool]string{true: want.bad, false: want.good}[r.Bad], "%s, seed %d", value, o.Seed)
+					assert.NotEmpty(t, r.Stops[r.KnobStop()-1].Focus().Subjects, "%s, seed %d", value, o.Seed)
+				}
+			}
+		})
+	}
+}
+
+func TestTheModelIsNearTheRealPoints(t *testing.T) {
+	for _, id := range []string{"etcd-slow-disk", "cassandra-17461"} {
+		sc := find(t, id)
+		require.NotEmpty(t, sc.Knob.Real)
+		for _, real := range sc.Knob.Real {
+			bad := count(t, sc, sc.Knob.Options(real.Value), compare.KnobRuns).Bad()
+			assert.InDelta(t, 100*real.Bad/real.Runs, bad, 15, "%s at %s", id, real.Value)
+		}
+	}
+}
+
+// history lists who was elected and what clients were told up to a stop, without the times.
+func history(r *scenes.Run, stop int) (all []string) {
+	t := r.Trace
+	for _, e := range t.Events[:r.Stops[stop-1].Event+1] {
+		if e.Kind == trace.Elected && e.Group == t.MainGroup() {
+			all = append(all, fmt.Sprint(t.Node(e.Node).ID, " leads ", e.Term))
+		} else if e.Kind == trace.Return {
+			all = append(all, t.Text(t.Events[e.Cause].Text)+": "+t.Text(e.Text))
+		}
+	}
+	return all
+}
+
+func TestRunsAreEqualBeforeTheStopAtWhichTheyPart(t *testing.T) {
+	pairs, differing := 0, 0
+	for _, sc := range scenes.Catalogue() {
+		if sc.Kind == scenes.Recorded || sc.Sandbox {
+			continue
+		}
+		original := run(t, sc, scenes.Options{})
+		for _, v := range sc.Changes() {
+			changed := run(t, sc, scenes.Options{Variant: v.ID})
+			p := compare.NewPair(original, changed)
+			same := p.Parts - 1
+			if p.Parts == 0 {
+				same = len(original.Stops)
+				assert.Len(t, changed.Stops, same)
+				assert.Equal(t, original.Outcome, changed.Outcome, "%s %s", sc.ID, v.ID)
+			}
+			for stop := 1; stop <= same; stop++ {
+				assert.Equal(t, history(original, stop), history(changed, stop), "%s %s, stop %d", sc.ID, v.ID, stop)
+			}
+			if pairs++; !slices.Equal(history(original, len(original.Stops)), history(changed, len(changed.Stops))) {
+				differing++
+			}
+		}
+	}
+	assert.Greater(t, differing, pairs/2, "the histories tell runs apart")
+}
+
+func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
+	for _, c := range []struct {
+		scene, variant string
+		parts, stop    int
+		sentence       string
+	}{
+		{"kudu-3266", "read-index", 8, 8, "A waits for a majority"},
+		{"kudu-3266", "clock-lease", 8, 8, "lease of A ran out"},
+		{"kudu-3266", "check-quorum", 0, 8, "does not help"},
+		{"kudu-3266", "no-prevote", 5, 8, "all the same"},
+		{"kudu-1353", "full-report", 8, 8, "full reports tell M1"},
+		{"kudu-1353", "hard-state", 9, 9, "on its disk"},
+		{"cassandra-17461", "v2-wait", 7, 7, "waits for the echo"},
+		{"etcd-slow-disk", "long-timeout", 5, 5, "outlasts the stall"},
+		{"recover-dead-master", "copy", 5, 10, "no table-1"},
+	} {
+		sc := find(t, c.scene)
+		p := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, scenes.Options{Variant: c.variant}))
+		assert.Equal(t, []int{c.parts, c.stop}, []int{p.Parts, p.Changed.Stop}, "%s %s", c.scene, c.variant)
+		assert.Contains(t, p.Sentence(), c.sentence)
+	}
+}
+
+func TestEveryChangeOfAFailureHasAReason(t *testing.T) {
+	for _, id := range slices.Concat(scenes.CorePath(), []string{"cassandra-17461", "lease-clock", "etcd-slow-disk", "etcd-rejoin", "raft-livelock"}) {
+		sc := find(t, id)
+		if sc.Sandbox || sc.Variants[0].Outcome == check.Clean && sc.BadText(sc.DefaultVariant) == "" {
+			continue
+		}
+		for _, v := range sc.Variants {
+			_, reason := run(t, sc, scenes.Options{Variant: v.ID}).Reason()
+			assert.NotEmpty(t, reason, "%s %s", id, v.ID)
+			assert.LessOrEqual(t, len([]rune(reason)), 110, reason)
+			assert.NotContains(t, reason, "–")
+		}
+	}
+}
+
+func TestPricesAreThoseOfTheChange(t *testing.T) {
+	for _, c := range []struct {
+		scene, variant string
+		want           compare.Cost
+		none           bool
+	}{
+		{scene: "etcd-slow-disk", variant: "long-timeout", want: compare.Failover},
+		{scene: "kudu-1353", variant: "heartbeat-all", want: compare.Messages},
+		{scene: "why-replicate", variant: "ask-majority", want: compare.SlowestRead},
+		{scene: "kudu-3266", variant: "check-quorum", none: true},
+		{scene: "kudu-1353", variant: "full-report", none: true}, // its runs are shorter, and no busier
+	} {
+		t.Run(c.variant, func(t *testing.T) {
+			t.Parallel()
+			sc, o, n := find(t, c.scene), scenes.Options{Variant: c.variant}, seeds(compare.PairRuns)
+			p, before, after := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, o)), count(t, sc, scenes.Options{}, n), count(t, sc, o, n)
+			prices, sentence := p.Prices(before, after)
+			assert.Equal(t, c.none, strings.HasPrefix(sentence, "No price"), sentence)
+			if !c.none {
+				assert.Equal(t, c.want, prices[0].Cost)
+				assert.Contains(t, sentence, prices[0].Cost.Figure(prices[0].Changed))
+			}
+			_, sentence = p.Prices(before, after[:5])
+			assert.Empty(t, sentence, "five runs do not tell")
+		})
+	}
+}
