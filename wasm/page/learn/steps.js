@@ -70,7 +70,7 @@ export class Steps {
   /** Goes to the end of the run, and shows the closing card there. */
   close() {
     this.simulator.call({ type: "leave" });
-    this.simulator.call({ type: "seek", at_us: this.simulator.lesson.end_us });
+    this.simulator.call({ type: "seek", at_us: this.simulator.query("lesson").end_us }); // not that of the run which was left
     this.closedAt = placeOf(this.simulator.query("place"));
     this.card = "remember";
   }
