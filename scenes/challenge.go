@@ -14,9 +14,11 @@ import (
 type Challenge struct {
 	Goal  string
 	Verbs []string // of the commands that the learner may give
-	Hints []string // the gentlest first
+	Hints []string // the gentlest first; the last one is the guide, if there is one
 
-	solutions []*expect         // any one of them solves it
+	solutions []*expect // any one of them solves it
+	failures  []*expect // say why an attempt has not worked
+	guide     []guideStep
 	labels    map[string]string // what the menus call each verb
 }
 
@@ -83,8 +85,8 @@ func (p *parser) challenge(at int, text string) error {
 
 func (p *parser) challengeLine(c *Challenge, key, value string) error {
 	switch {
-	case !slices.Contains([]string{"goal", "allow", "hint", "solved"}, key):
-		return fmt.Errorf("unknown key %q: want goal, allow, hint or solved", key)
+	case !slices.Contains([]string{"goal", "allow", "hint", "solved", "failed", "do", "await"}, key):
+		return fmt.Errorf("unknown key %q: want goal, allow, hint, solved, failed, do or await", key)
 	case value == "":
 		return fmt.Errorf("%q has no value", key)
 	case key == "goal":
@@ -104,6 +106,14 @@ func (p *parser) challengeLine(c *Challenge, key, value string) error {
 			}
 			c.Verbs = append(c.Verbs, verb)
 		}
+	case key == "do" || key == "await":
+		return p.guideLine(c, key, value)
+	case key == "failed":
+		failure, err := p.expect(key, value)
+		if c.failures = append(c.failures, failure); err != nil {
+			return err
+		}
+		return p.placeholders(failure.text)
 	default:
 		solution, err := p.expect(key, value)
 		c.solutions = append(c.solutions, solution)
@@ -117,13 +127,24 @@ func (p *parser) completeChallenge() error {
 	if c := p.scene.Challenge; c != nil && (c.Goal == "" || len(c.Verbs) == 0 || len(c.solutions) == 0) {
 		return p.errorf(p.lines["challenge"], "a challenge needs the lines goal, allow and solved")
 	}
+	if c := p.scene.Challenge; c != nil && c.Guided() {
+		var texts []string
+		for _, s := range c.guide {
+			texts = append(texts, s.text)
+		}
+		c.Hints = append(c.Hints, strings.Join(texts, " "))
+	}
 	return nil
 }
+
+// Guided reports whether the challenge has lines do and await.
+func (c *Challenge) Guided() bool { return len(c.guide) > 0 }
 
 // Goal watches a cluster that goes on behind the script of a challenge.
 type Goal struct {
 	judge *runner
 	start trace.EventID // the last event of the script
+	attempt
 }
 
 // Goal returns the judge of a cluster that repeats this run and goes on, nil if the scene is no challenge.
@@ -133,16 +154,17 @@ func (r *Run) Goal(cluster *engine.Cluster) *Goal {
 	}
 	judge := newRunner(r.Scene, r.Variant, r.Settings, cluster)
 	judge.names, judge.marks = r.names, r.marks
-	return &Goal{judge, trace.EventID(len(r.Trace.Events) - 1)}
+	start := trace.EventID(len(r.Trace.Events) - 1)
+	return &Goal{judge, start, attempt{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}}
 }
 
 // Reached reports whether the cluster meets the goal now, and returns what the scene says of that.
 func (g *Goal) Reached() (text string, ok bool) {
-	if trace.EventID(g.judge.cluster.Record().Len()-1) <= g.start {
+	if g.last() <= g.start {
 		return "", false
 	}
 	for _, s := range g.judge.scene.Challenge.solutions {
-		if !slices.ContainsFunc(s.conditions, func(c condition) bool { return !g.judge.holds(c, g.start) }) {
+		if g.all(s.conditions, g.start) {
 			return s.text, true
 		}
 	}

@@ -2,6 +2,7 @@
 // the earlier one gets a callback.
 
 import { Actions } from "./actions/actions.js";
+import { Classroom } from "./course/classroom.js";
 import { Hero } from "./course/hero.js";
 import { ChecksPane } from "./details/checkspane.js";
 import { Inspector } from "./details/inspector.js";
@@ -104,6 +105,8 @@ export function createApp(go, front, extra) {
   };
 
   const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo });
+  lessonPane.quiz.onAnswer = (state, lesson, stop, guess) => front.results.guessed(state, lesson, stop, guess);
+  new Classroom({ front, share, scenes: extra });
   const text = new LearnText({ simulator, act, steps, finds, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene, search });
   const closing = new Closing({ simulator, act, refresh, finds, steps, besideRecording: (variant) => rehearsal.besideRecording(variant) });

@@ -67,7 +67,7 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 		return d.lines(x), nil
 	case "cited":
 		return encode(d.cited(x.Refs)), nil
-	case "incident", "assess", "rehearse", "ticket", "hunt", "count", "search-choices", "search":
+	case "incident", "assess", "rehearse", "ticket", "hunt", "count", "class", "search-choices", "search":
 		return d.simulate(x.Type, text, progress), nil
 	}
 	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, cited, incident, assess, rehearse, ticket, hunt, search-choices or search is expected", x.Type)), nil

@@ -31,6 +31,8 @@ func (d *desk) simulate(kind, request string, progress func(done, all int64)) st
 		answer, err = d.rehearse(kind, request, progress)
 	case kind == "hunt":
 		answer, err = hunt(x, progress)
+	case kind == "class":
+		answer, err = readClass(request, progress)
 	case kind == "count":
 		answer, err = count(x)
 	default:

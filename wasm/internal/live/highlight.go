@@ -31,6 +31,7 @@ func (r *Run) observe(commanded bool) {
 	if solved := r.solves(); top > 0 || commanded || solved {
 		r.Highlights = append(r.Highlights, Highlight{Event: trace.EventID(best), End: trace.EventID(len(events) - 1)})
 	}
+	r.followAttempt(commanded)
 	r.lastStep, r.seen = r.seen, len(events)
 }
 

@@ -28,12 +28,13 @@ type Run struct {
 	Refused    []string // commands of the journal that this replay could not carry out, each with its reason
 	Solved     *Solved  // nil until the goal of a challenge is reached
 
-	goal     *scenes.Goal
-	cluster  *engine.Cluster
-	hasher   *trace.Hasher
-	seen     int // events that were searched for highlights
-	lastStep int // events before the last step or command that made any
-	failure  error
+	goal      *scenes.Goal
+	standings []Standing
+	cluster   *engine.Cluster
+	hasher    *trace.Hasher
+	seen      int // events that were searched for highlights
+	lastStep  int // events before the last step or command that made any
+	failure   error
 }
 
 // Solved is when a run first met the goal of its challenge, and what the scene says of that.
@@ -70,6 +71,7 @@ func Replay(script *scenes.Run, journal []scenes.Action) (*Run, error) {
 	}
 	r := &Run{cluster: cluster, goal: script.Goal(cluster), seen: cluster.Record().Len()}
 	r.hasher = r.Trace().Hasher()
+	r.followAttempt(false)
 	for _, a := range journal {
 		r.Redo(a)
 	}
@@ -109,6 +111,9 @@ func (r *Run) Do(c engine.Command) (err error) {
 
 func (r *Run) record(c engine.Command, before int) {
 	r.Journal = append(r.Journal, scenes.Action{Position: r.Present(), Command: c, Before: before, After: r.events()})
+	if r.goal != nil {
+		r.goal.Commanded(c)
+	}
 	r.observe(true)
 }
 

@@ -37,7 +37,8 @@ func (t Table) Common(id string) []protocol.Shortcut {
 		split.Args = split.Args[:1]
 		all = append(all, shortcut(split, split.Label))
 	}
-	return append(all, t.Requests("", id)...)
+	all = append(all, t.Requests("", id)...)
+	return append(t.needed(id, all), all...)
 }
 
 // Requests returns the Write and Read of a client, or of the first one, and a Local read where the system has one. They go to a server,
@@ -66,6 +67,9 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	add(read, "Read", "")
 	if read.Local != "" {
 		add(read, "Local read", "One server answers from its own copy and asks no other. That is fast, and may be out of date.", read.Local)
+	}
+	if server == "" {
+		return append(all, t.needed(client, all)...)
 	}
 	return all
 }

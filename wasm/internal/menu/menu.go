@@ -12,14 +12,16 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
 // Table is the verbs of a cluster at a place in its run.
 type Table struct {
-	Offers []engine.Offer
-	Cursor *trace.Cursor
-	Group  trace.GroupID // whose roles are named
+	Offers    []engine.Offer
+	Cursor    *trace.Cursor
+	Group     trace.GroupID     // whose roles are named
+	Challenge *scenes.Challenge // nil for none
 }
 
 // parameter is a word of a usage: NODE, [SCHEMA] or [by=CLIENT].

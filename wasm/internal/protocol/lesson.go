@@ -28,6 +28,7 @@ type Lesson struct {
 	Trace        bool                  `json:"trace"`      // a finished trace: nothing can be switched or commanded
 	Variant      string                `json:"variant"`
 	Variants     []Variant             `json:"variants"`
+	Original     bool                  `json:"original"`    // the run is the lesson's own: its variant, seed and settings, without an action
 	Changes      []string              `json:"changes"`     // the variants that can be tried beside the default one
 	KnobValues   []string              `json:"knob_values"` // empty for a lesson without a knob
 	Seed         uint64                `json:"seed"`

@@ -220,4 +220,13 @@ type Challenge struct {
 	Hints    []string `json:"hints"`
 	Solved   bool     `json:"solved"`
 	Solution string   `json:"solution"` // what the scene says of how it was solved
+	Failure  string   `json:"failure"`  // why the attempt has not worked, until the next action; empty for nothing
+	Guide    *Guide   `json:"guide"`    // nil where the scene has none
+}
+
+// Guide is the step of a challenge's last hint that the run has come to.
+type Guide struct {
+	Text    string `json:"text"`
+	Command string `json:"command"` // that does it, empty while it waits
+	Overdue bool   `json:"overdue"` // what it waits for has not come, or its action cannot be done
 }

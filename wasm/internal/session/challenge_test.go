@@ -121,3 +121,75 @@ func TestARefusalNamesEveryActionAsItsMenuDoes(t *testing.T) {
 		}
 	}
 }
+
+// followGuide does what the last hint says, as slowly as a person, and returns how many actions that took.
+func followGuide(t *testing.T, v viewer) (actions int) {
+	for range 200 {
+		c := v.Place().Challenge
+		if c.Solved {
+			return actions
+		}
+		require.Empty(t, c.Failure)
+		require.False(t, c.Guide.Overdue, c.Guide.Text)
+		if c.Guide.Command != "" {
+			v.script(c.Guide.Command)
+			actions++
+		}
+		v.script("700ms")
+	}
+	require.Fail(t, "the guide does not end")
+	return 0
+}
+
+func TestTheLastHintSolvesEveryChallengeAlsoAfterAFailedAttempt(t *testing.T) {
+	t.Parallel()
+	failures := map[string]struct {
+		lines []string
+		why   string
+	}{
+		"challenge-lost-entry":   {[]string{"split A", "6s", "heal", "3s"}, "A took no write while it was alone"},
+		"challenge-stale-answer": {[]string{"create-table t", "1s", "split A", "6s", "open-table t masters=A", "1s"}, "has the table, so its answer is right"},
+		"challenge-stuck-alter":  {[]string{"create-table t", "5s", "transfer-leadership M2", "5s", "alter-table t rename-to u", "5s"}, "A report had told M2"},
+		"challenge-both-writes":  {[]string{"insert 0 red at=node4", "3s", "insert 0 blue at=node1", "3s"}, "a node in common"},
+		"challenge-lose-leader":  {[]string{"slow-disk A 500ms", "put x 1", "3s"}, "before the timeout"},
+		"challenge-stale-lease":  {[]string{"split A", "20s", "create-table t masters=B,C", "1s", "open-table t masters=A within=1s", "2s"}, "no answer"},
+		"challenge-lost-disk":    {[]string{"restart C", "5s"}, ""},
+	}
+	for id, failed := range failures {
+		t.Run(id, func(t *testing.T) {
+			v := open(t, protocol.Intent{Scene: id})
+			assert.LessOrEqual(t, 2*followGuide(t, v), 12, "an action takes two clicks")
+
+			v = open(t, protocol.Intent{Scene: id})
+			v.script(failed.lines...)
+			assert.Contains(t, v.Place().Challenge.Failure, failed.why)
+			v.do(protocol.Intent{Type: "retry", On: failed.why == ""})
+			assert.Empty(t, v.Place().Challenge.Failure)
+			followGuide(t, v)
+		})
+	}
+}
+
+func TestGoingBackKeepsWhatCanStillWork(t *testing.T) {
+	v := open(t, protocol.Intent{Scene: "challenge-both-writes"})
+	v.script("forget node1 node4", "partition node4 node2", "insert 0 red at=node1", "3s", "insert 0 blue at=node1", "3s")
+	require.NotEmpty(t, v.Place().Challenge.Failure)
+	v.do(protocol.Intent{Type: "retry"})
+	assert.Equal(t, "Went back 2 actions, to where it can still work.", v.Notice())
+	assert.Len(t, v.Lesson().Do, 2)
+	v.do(protocol.Intent{Type: "retry", On: true})
+	assert.Len(t, v.Lesson().Do, 2, "from here the guide works")
+}
+
+func TestAChallengeOffersWhatItNeedsFirstAndWithoutAForm(t *testing.T) {
+	labels := func(id, node string) (all []string) {
+		for _, s := range open(t, protocol.Intent{Scene: id}).Menus().Common(node) {
+			all = append(all, s.Label)
+		}
+		return all
+	}
+	assert.Equal(t, "Transfer leadership here", labels("challenge-stuck-alter", "M2")[0])
+	assert.Contains(t, labels("challenge-stuck-alter", "client"), "Alter table")
+	assert.Subset(t, labels("challenge-both-writes", "node1"), []string{"Forget a node: node2", "Forget a node: node4", "Cut both ways: node3"})
+	assert.NotContains(t, labels("sandbox-cassandra", "node1"), "Forget a node: node4")
+}

@@ -38,6 +38,7 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"act":     (*Session).act,
 		"branch":  (*Session).branch,
 		"lesson":  (*Session).backToLesson,
+		"retry":   (*Session).retry,
 		"undo":    (*Session).undo,
 
 		"add-node": (*Session).addNode,

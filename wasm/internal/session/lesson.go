@@ -47,6 +47,7 @@ func (s *Session) Lesson() protocol.Lesson {
 	}
 	out.Changes, out.KnobValues = []string{}, []string{}
 	if _, scripted := s.run.(*scriptedRun); scripted && !sc.Sandbox {
+		out.Original = r.Variant.ID == sc.DefaultVariant && r.Seed == sc.Seed && len(r.Changed()) == 0 && b.parent < 0
 		for _, v := range sc.Changes() {
 			out.Changes = append(out.Changes, v.ID)
 		}

@@ -61,6 +61,7 @@ func (s *Session) Place() protocol.State {
 	s.run.describePlace(&out, p)
 	s.Display.describeFocus(&out, s.run)
 	s.describeTrial(&out)
+	s.describeAttempt(out.Challenge)
 	return out
 }
 
@@ -73,7 +74,7 @@ func (s *Session) Menus() menu.Table {
 			})
 		}
 	}
-	return menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.model.Group}
+	return menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.model.Group, Challenge: s.tree.scene.Challenge}
 }
 
 // Count goes on with the census of the original run until a time limit, in microseconds, has passed. It is nil for all but a scripted

@@ -3,11 +3,13 @@
 import { element } from "../lib/controls.js";
 import { currentLayout } from "../lib/look.js";
 import { Progress } from "./progress.js";
+import { Results } from "./results.js";
 
 /** @import { Lesson, State } from "../protocol.js" */
 
 export class Front {
   progress = new Progress();
+  results = new Results();
   page = element("front");
   /** @type {string | undefined} what the simulator showed when the front page came */
   behind;
@@ -16,6 +18,7 @@ export class Front {
   constructor() {
     element("forget").addEventListener("click", () => {
       this.progress.clear();
+      this.results.clear();
       this.showProgress();
     });
     if (this.wanted()) this.show();
@@ -28,7 +31,7 @@ export class Front {
   // wanted reports whether the address asks for the front page. A page that was made for its own files opens those.
   wanted() {
     const { view, opening } = document.documentElement.dataset;
-    return !currentLayout() && (location.hash === "#course" || (location.hash === "" && view === undefined && opening === undefined));
+    return !currentLayout() && (/^#(course$|result=)/.test(location.hash) || (location.hash === "" && view === undefined && opening === undefined));
   }
 
   show() {
@@ -80,12 +83,13 @@ export class Front {
   render(state, lesson) {
     const now = `${state.scene} ${state.version} ${state.event} ${state.playing} ${state.moving}`;
     if (this.shown && (this.behind ??= now) !== now) this.hide();
-    if (this.shown || lesson.trace || (state.live && !state.challenge) || currentLayout() === "embed") return;
+    if (this.shown || lesson.trace || state.leaving || (state.live && !state.challenge) || currentLayout() === "embed") return;
     const stop = state.challenge ? 0 : state.step;
     const done = state.challenge ? state.challenge.solved : stop === lesson.stops.length;
     const noted = `${state.scene} ${stop} ${done}`;
     const own = !state.challenge || this.noted === `${state.scene} 0 false`; // else a link has brought somebody else's solution
     if (noted !== this.noted && own && (stop || done)) this.progress.note(state.scene, { stop, done });
+    if (noted !== this.noted && own && state.challenge?.solved) this.results.solved(state, lesson);
     this.noted = noted;
   }
 }

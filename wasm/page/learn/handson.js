@@ -46,7 +46,7 @@ export class HandsOn {
     this.steps = steps;
     this.text = text;
     this.openScene = openScene;
-    this.hints = new Hints(text.glossary);
+    this.hints = new Hints({ glossary: text.glossary, act, toast, command: (line) => actions.command(line) });
     element("learn-why").addEventListener("click", () => inspect(this.subject()));
   }
 
@@ -109,6 +109,7 @@ export class HandsOn {
     const { length } = state.challenge.hints;
     const hint = () => {
       this.text.hints = (this.text.hints + 1) % (length + 1);
+      if (this.text.hints === length && this.simulator.query("place").challenge?.guide) this.hints.goBack(true);
       this.refresh();
     };
     const next = this.text.hints < length ? `Hint ${this.text.hints + 1} of ${length}` : "Hide the hints";

@@ -1,20 +1,41 @@
-// The hints of a challenge that were asked for. They have a row of their own, as the text has no room for them beside the goal.
+// What a challenge answers: why an attempt has not worked, and the hints that were asked for. They have a row of their own, as the text
+// has no room for them beside the goal. The last hint is a guide, which goes on when what it waits for has happened.
 
+import { button } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { withNames } from "./names.js";
 
 /** @import { Glossary } from "../lesson/glossary.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Guide, Lesson, State } from "../protocol.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
 
 export class Hints {
   list = el("ol", {});
-  box = el("section", { id: "hints", class: "learn-only", "aria-label": "Hints so far", "aria-live": "polite", tabindex: "0", hidden: true }, this.list);
+  failure = el("p", { id: "failure" });
+  box = el("section", { id: "hints", class: "learn-only", "aria-label": "Hints so far", "aria-live": "polite", tabindex: "0", hidden: true }, this.list, this.failure);
   shown = "";
 
-  /** @param {Glossary} glossary */
-  constructor(glossary) {
+  /**
+   * @param {object} needs
+   * @param {Glossary} needs.glossary
+   * @param {Dispatch} needs.act
+   * @param {Toast} needs.toast
+   * @param {(command: string) => void} needs.command
+   */
+  constructor({ glossary, act, toast, command }) {
+    this.toast = toast;
     this.glossary = glossary;
+    this.act = act;
+    this.command = command;
     document.body.append(this.box);
+  }
+
+  /** @param {boolean} [onlyIfNeeded] stay here if the guide works from here */
+  goBack(onlyIfNeeded) {
+    const { notice } = this.act({ type: "retry", on: onlyIfNeeded }) ?? {};
+    this.act({ type: "play" });
+    if (notice) this.toast.say(notice, undefined);
   }
 
   /**
@@ -23,13 +44,28 @@ export class Hints {
    * @param {number} count how many were asked for
    */
   render(state, lesson, count) {
-    const hints = state.challenge && !state.challenge.solved ? state.challenge.hints.slice(0, count) : [];
-    const shown = JSON.stringify(hints);
-    if (shown !== this.shown) {
-      this.box.hidden = !hints.length;
-      fill(this.list, ...this.glossary.explain(hints.map((text) => el("li", {}, ...withNames(text, state, lesson.names)))));
-      this.box.scrollTop = this.box.scrollHeight;
-    }
+    const open = state.challenge && !state.challenge.solved ? state.challenge : undefined, hints = open?.hints.slice(0, count) ?? [];
+    const guide = count === open?.hints.length ? open.guide : null, failure = open?.failure || (guide?.overdue ? "What the hint needs has not happened in this run." : "");
+    const shown = JSON.stringify([hints, guide, failure]), focused = this.box.contains(document.activeElement);
+    if (shown === this.shown) return;
     this.shown = shown;
+    this.box.hidden = !hints.length && !failure;
+    const named = (/** @type {string} */ text) => withNames(text, state, lesson.names);
+    fill(this.list, ...this.glossary.explain(hints.map((text, i) => el("li", {}, ...(guide && i === count - 1 ? this.step(guide, named) : named(text))))));
+    fill(this.failure, ...(failure ? [el("strong", { class: "bad" }, "That did not work. "), ...named(failure), " ", button("Go back", () => this.goBack(), { id: "retry" })] : []));
+    this.box.scrollTop = this.box.scrollHeight;
+    if (focused && !this.box.contains(document.activeElement)) (this.box.querySelector("button") ?? this.box).focus();
+  }
+
+  /**
+   * @param {Guide} guide
+   * @param {(text: string) => (string | HTMLElement)[]} named
+   */
+  step({ text, command }, named) {
+    const act = () => {
+      this.command(command);
+      this.act({ type: "play" });
+    };
+    return [el("b", { class: "now" }, "Now: "), ...named(text), " ", command ? button("Do it", act, { id: "do-it" }) : ""];
   }
 }

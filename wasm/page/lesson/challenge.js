@@ -40,7 +40,7 @@ export class ChallengeBox {
     const { challenge, scene } = state;
     if (scene !== this.scene) this.hints = 0;
     const news = scene === this.scene && !!challenge?.solved && !this.solved;
-    const shown = JSON.stringify([scene, challenge, this.hints]);
+    const shown = JSON.stringify([scene, { ...challenge, guide: null }, this.hints]);
     Object.assign(this, { scene, solved: !!challenge?.solved });
     if (shown === this.shown) return;
     this.shown = shown;
@@ -53,7 +53,7 @@ export class ChallengeBox {
    * @param {Lesson} lesson
    * @param {() => void} again
    */
-  parts({ goal, labels, hints, solved, solution }, lesson, again) {
+  parts({ goal, labels, hints, solved, solution, failure }, lesson, again) {
     const situation = lesson.variants.find((v) => v.id === lesson.variant)?.text;
     const head = [el("h2", {}, lesson.title), ...this.glossary.mark([el("p", {}, situation), el("p", {}, el("b", {}, "Goal: "), goal)])];
     const restart = button("Start again", () => this.act({ type: "reset" }));
@@ -67,6 +67,7 @@ export class ChallengeBox {
     };
     return [...head,
       el("p", { class: "small muted" }, `Click a node or the client to act, and press Play to see what comes of it. You may use: ${labels.join(", ")}.`),
+      !!failure && el("p", { role: "status" }, `That did not work. ${failure} `, button("Go back", () => this.act({ type: "retry" }))),
       el("ol", { "aria-label": "Hints", "aria-live": "polite" }, ...this.glossary.mark(hints.slice(0, this.hints).map((text) => el("li", {}, text)))),
       el("p", { class: "faults" }, this.hints < hints.length && button(`Hint ${this.hints + 1} of ${hints.length}`, hint, { "data-key": "hint" }), restart)];
   }

@@ -7,6 +7,7 @@ import { currentLayout } from "../lib/look.js";
 
 export class Quiz {
   constructor({ act, toast, pane }) {
+    this.onAnswer = (..._seen) => {}; // is told the state, the lesson, the stop and the guess when an answer is shown
     this.act = act;
     this.toast = toast;
     this.pane = pane;
@@ -32,6 +33,7 @@ export class Quiz {
     if (shown === this.shown) return;
     this.shown = shown;
     for (const q of asked) this.announce(q, decided(q), state.in_sight);
+    for (const q of asked.filter(decided)) this.onAnswer(state, lesson, q.stop, this.guesses.get(q.stop));
     const held = this.box.contains(document.activeElement);
     fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.stop < state.step ? this.waiting(q, lesson, state.step) : this.question(q))));
     if (held && !this.box.contains(document.activeElement)) (learning() ? document.getElementById("stage") : this.pane).focus();

@@ -1,0 +1,95 @@
+package main
+
+import (
+	"errors"
+	"io"
+	"os"
+	"strings"
+	"text/tabwriter"
+
+	"tabletop/cmd/tabletop/internal/site"
+	"tabletop/engine/trace"
+	"tabletop/replay/source"
+	"tabletop/scenes"
+	"tabletop/scenes/class"
+)
+
+func classResults(args []string, s streams) error {
+	fs := flags("class")
+	asJSON := fs.Bool("json", false, "print the table as JSON")
+	csv := fs.String("csv", "", "also write the learners to `FILE` as CSV")
+	dir := fs.String("scenes", "", "the course also has the scene files in `DIR`")
+	files, err := parse(fs, args)
+	if err != nil {
+		return err
+	}
+	if len(files) == 0 {
+		return usagef("class: a file with result links is expected; - is the standard input")
+	}
+	own, err := site.OwnScenes(*dir)
+	if err != nil {
+		return err
+	}
+	table := class.New(append(own, scenes.Catalogue()...))
+	for _, name := range files {
+		if err := spares("--csv", *csv, []source.File{{Name: name}}, s.in); err != nil {
+			return err
+		}
+		if err := readLinks(table, name, s.in); err != nil {
+			return err
+		}
+	}
+	report := table.Report()
+	for _, refusal := range report.Refused {
+		say(s.err, "tabletop: %s\n", oneLine(refusal.String()))
+	}
+	if len(report.Learners) == 0 {
+		return errors.New("class: no result link can be read; a learner copies one from the front page")
+	}
+	if *csv != "" {
+		if err := writeOut(*csv, s.out, report.WriteCSV); err != nil || *csv == "-" {
+			return err
+		}
+	}
+	if *asJSON {
+		return printJSON(s.out, report)
+	}
+	printClass(s.out, report)
+	return nil
+}
+
+func readLinks(table *class.Class, name string, stdin io.Reader) error {
+	if name == "-" {
+		return table.Read("standard input", stdin)
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	return table.Read(name, file)
+}
+
+func printClass(w io.Writer, r class.Report) {
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	for _, row := range r.Rows() {
+		say(table, "%s\n", strings.Join(row[:len(row)-1], "\t"))
+	}
+	table.Flush()
+	for i, row := range r.Rows()[1:] {
+		for _, note := range r.Learners[i].Notes {
+			say(w, "  %s: %s\n", row[0], note)
+		}
+	}
+	if rows := r.QuestionRows()[1:]; len(rows) > 0 {
+		say(w, "\nQuestions that the room got wrong\n")
+		for _, row := range rows {
+			say(w, "  %s  %s: %s\n      commonest wrong guess: %s\n      answer: %s\n", row[0], row[1], row[2], row[3], row[4])
+		}
+	}
+	say(w, "\n%s. ", trace.Counted(len(r.Learners), "learner"))
+	if r.Repeated > 0 {
+		say(w, "Left out as repeated: %s. ", trace.Counted(r.Repeated, "link"))
+	}
+	say(w, "%s\n", r.Trust)
+}

@@ -1,0 +1,232 @@
+package class
+
+import (
+	"bufio"
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+
+	"tabletop/scenes"
+)
+
+// Report is the table of a class.
+type Report struct {
+	Learners  []Learner  `json:"learners"`  // in the order of their links
+	Questions []Question `json:"questions"` // that somebody guessed at, those with the highest share of wrong guesses first
+	Refused   []Refusal  `json:"refused"`
+	Repeated  int        `json:"repeated"` // links with a name that were given before, and count once
+	Trust     string     `json:"trust"`
+}
+
+// Learner is a row of the table.
+type Learner struct {
+	Name     string   `json:"name"`
+	Lessons  []string `json:"lessons"`  // done, in the order of the course
+	Furthest string   `json:"furthest"` // the title of the last of them on the core path, or else of all
+	Guesses  int      `json:"guesses"`
+	Right    int      `json:"right"`
+	Solved   []string `json:"solved"` // challenges whose solution was run again
+	Drills   int      `json:"drills"`
+	Named    int      `json:"drills_right"` // in which cause and node were
+	Notes    []string `json:"notes"`        // what of the link does not count, and why
+}
+
+// Question is how a class did at a question.
+type Question struct {
+	Scene   string `json:"scene"`
+	Title   string `json:"title"`
+	Stop    int    `json:"stop"`
+	Text    string `json:"text"`
+	Answer  string `json:"answer"`
+	Guesses int    `json:"guesses"`
+	Wrong   int    `json:"wrong"`
+	Mistake string `json:"mistake"` // the commonest wrong guess, empty for none
+
+	asked *scenes.Question
+	votes []int
+}
+
+// Refusal is a link that does not count.
+type Refusal struct {
+	File string `json:"file"`
+	Line int    `json:"line"`
+	Why  string `json:"why"`
+}
+
+func (r Refusal) String() string { return fmt.Sprintf("%s:%d: %s", r.File, r.Line, r.Why) }
+
+const trust = "Solutions of challenges were run again, and drills graded again. Names, lessons done, and which guesses and answers came first are self-reported."
+
+// Class collects links.
+type Class struct {
+	// Progress, if it is not nil, is called after each line.
+	Progress func()
+
+	scenes    []*scenes.Scene
+	runs      map[string]*scenes.Run // that ask the questions, by scene
+	questions map[*scenes.Question]*Question
+	verified  map[string]error
+	seen      map[string]bool
+	report    Report
+}
+
+// New returns an empty class for the scenes of a course.
+func New(all []*scenes.Scene) *Class {
+	return &Class{scenes: all, runs: map[string]*scenes.Run{}, questions: map[*scenes.Question]*Question{}, verified: map[string]error{},
+		seen: map[string]bool{}, report: Report{Learners: []Learner{}, Questions: []Question{}, Refused: []Refusal{}, Trust: trust}}
+}
+
+// Read adds the links of a text, and ignores all around them. Only the reader's errors are returned: a bad link is a Refusal.
+func (c *Class) Read(name string, text io.Reader) error {
+	lines := bufio.NewReaderSize(text, 2*mostLinkBytes)
+	for number, more := 1, true; more; number++ {
+		part, err := lines.ReadSlice('\n')
+		line, long := string(part), errors.Is(err, bufio.ErrBufferFull)
+		for errors.Is(err, bufio.ErrBufferFull) {
+			_, err = lines.ReadSlice('\n')
+		}
+		if more = err == nil; !more && err != io.EOF {
+			return err
+		}
+		if long {
+			c.report.Refused = append(c.report.Refused, Refusal{name, number, fmt.Sprintf("the line is longer than %d kB", 2*mostLinkBytes>>10)})
+			continue
+		}
+		for _, content := range contents(line) {
+			if err := c.add(content); err != nil {
+				c.report.Refused = append(c.report.Refused, Refusal{name, number, err.Error()})
+			}
+		}
+		if c.Progress != nil {
+			c.Progress()
+		}
+	}
+	return nil
+}
+
+func (c *Class) add(content string) error {
+	r, err := decode(content)
+	if err != nil {
+		return err
+	}
+	if c.seen[content] && r.Name != "" { // two who give no name may well have done the same
+		c.report.Repeated++
+		return nil
+	}
+	c.seen[content] = true
+	l := Learner{Name: r.Name, Lessons: []string{}, Solved: []string{}, Notes: []string{}}
+	c.addLessons(&l, r)
+	c.addGuesses(&l, r.Guesses)
+	c.addSolutions(&l, r)
+	addDrills(&l, r.Drills)
+	c.report.Learners = append(c.report.Learners, l)
+	return nil
+}
+
+func (c *Class) find(id string) *scenes.Scene {
+	if i := slices.IndexFunc(c.scenes, func(sc *scenes.Scene) bool { return sc.ID == id }); i >= 0 {
+		return c.scenes[i]
+	}
+	return nil
+}
+
+func (c *Class) addLessons(l *Learner, r Result) {
+	core := scenes.CorePath()
+	for _, sc := range c.scenes {
+		if slices.Contains(r.Done, sc.ID) && !sc.Sandbox {
+			l.Lessons, l.Furthest = append(l.Lessons, sc.ID), sc.Title
+		}
+	}
+	for _, id := range core {
+		if slices.Contains(l.Lessons, id) {
+			l.Furthest = c.find(id).Title
+		}
+	}
+	if slices.ContainsFunc(r.Done, func(id string) bool { return c.find(id) == nil }) {
+		l.Notes = append(l.Notes, "lessons that this course does not have are left out")
+	}
+}
+
+func (c *Class) addGuesses(l *Learner, guesses []Guess) {
+	var had []*Question
+	for _, g := range guesses {
+		q := c.question(g)
+		if q == nil || g.Option < 0 || g.Option >= len(q.votes) || slices.Contains(had, q) {
+			continue
+		}
+		had = append(had, q)
+		q.votes[g.Option]++
+		if l.Guesses++; g.Option == q.asked.Answer {
+			l.Right++
+		}
+	}
+}
+
+// question returns what a lesson asks at a stop, nil for nothing that its run decides.
+func (c *Class) question(g Guess) *Question {
+	sc := c.find(g.Scene)
+	run, known := c.runs[g.Scene]
+	if !known && sc != nil && sc.Kind != scenes.Recorded {
+		run, _ = sc.Run(scenes.Options{}) // one that cannot run asks nothing
+		c.runs[g.Scene] = run
+	}
+	if run == nil || g.Stop < 1 || g.Stop > len(run.Stops) {
+		return nil
+	}
+	asked := run.Stops[g.Stop-1].Question
+	if asked != nil && asked.Answer >= 0 && c.questions[asked] == nil {
+		c.questions[asked] = &Question{Scene: sc.ID, Title: sc.Title, Stop: g.Stop, Text: asked.Text, Answer: asked.Options[asked.Answer], asked: asked,
+			votes: make([]int, len(asked.Options))}
+	}
+	return c.questions[asked]
+}
+
+func (c *Class) addSolutions(l *Learner, r Result) {
+	budget := mostSteps
+	for _, sc := range c.scenes {
+		i := slices.IndexFunc(r.Solutions, func(s Solution) bool { return s.Scene == sc.ID })
+		switch {
+		case sc.Challenge == nil:
+		case i >= 0:
+			key := fmt.Sprintf("%#v", r.Solutions[i])
+			err, known := c.verified[key]
+			if !known {
+				if err = verify(sc, r.Solutions[i], &budget); budget >= 0 {
+					c.verified[key] = err
+				}
+			}
+			if err == nil {
+				l.Solved = append(l.Solved, sc.ID)
+			} else {
+				l.Notes = append(l.Notes, fmt.Sprintf("the solution of “%s” does not count: %s", sc.Title, err))
+			}
+		case slices.Contains(r.Done, sc.ID): // as after a release that kept no solutions
+			l.Notes = append(l.Notes, fmt.Sprintf("“%s” is said to be solved, without a solution", sc.Title))
+		}
+	}
+}
+
+// Report returns the table so far.
+func (c *Class) Report() Report {
+	r := c.report
+	for _, q := range c.questions {
+		out, most := *q, 0
+		for option, votes := range q.votes {
+			if out.Guesses += votes; option == q.asked.Answer {
+				continue
+			}
+			if out.Wrong += votes; votes > most {
+				out.Mistake, most = q.asked.Options[option], votes
+			}
+		}
+		if out.Guesses > 0 {
+			r.Questions = append(r.Questions, out)
+		}
+	}
+	slices.SortFunc(r.Questions, func(a, b Question) int {
+		return cmp.Or(b.Wrong*a.Guesses-a.Wrong*b.Guesses, b.Wrong-a.Wrong, cmp.Compare(a.Scene, b.Scene), a.Stop-b.Stop)
+	})
+	return r
+}

@@ -1,0 +1,3 @@
+package class
+
+func addDrills(l *Learner, drills []Drill) {}

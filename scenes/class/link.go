@@ -1,0 +1,112 @@
+// Package class reads the links in which learners send their results, and makes a table of them. It trusts no link: solutions of
+// challenges are run again and drills are graded again, and all else is marked as the learner's own word.
+//
+//	table := class.New(scenes.Catalogue())
+//	err := table.Read("chat.txt", file)
+//	err = table.Report().WriteCSV(out)
+package class
+
+import (
+	"encoding/base64"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+)
+
+// Version is that of the links which this release writes and reads.
+const Version = 1
+
+// marker stands before the version and the content of a link: #result=1.eyJuYW1lIjoi…
+const marker = "#result="
+
+// The limits of a link. The whole course, solved at length, stays below a tenth of the first.
+const (
+	mostLinkBytes = 128 << 10
+	mostNameRunes = 80
+	mostItems     = 500 // of each list
+)
+
+// Result is what a link holds.
+type Result struct {
+	Name      string     `json:"name"`
+	Done      []string   `json:"done"` // the ids of lessons
+	Guesses   []Guess    `json:"guesses"`
+	Solutions []Solution `json:"solutions"`
+	Drills    []Drill    `json:"drills"`
+}
+
+// Guess is the option, from 0, that a learner chose before they first saw the answer to the question of a stop.
+type Guess struct {
+	Scene  string `json:"scene"`
+	Stop   int    `json:"stop"`
+	Option int    `json:"option"`
+}
+
+// Solution is a run of a challenge, as the fields do and until of the page's address have it.
+type Solution struct {
+	Scene string   `json:"scene"`
+	Seed  uint64   `json:"seed"`
+	Do    []string `json:"do"`
+	Until string   `json:"until"`
+}
+
+// Drill is a learner's first answer to a drill.
+type Drill struct {
+	Seed   uint64 `json:"seed"`
+	Cause  string `json:"cause"`
+	Node   string `json:"node"`
+	Change string `json:"change"`
+}
+
+// Fragment returns the end of the result's link, from the # on.
+func (r Result) Fragment() string {
+	text, _ := json.Marshal(r) // it has only texts and numbers
+	return fmt.Sprintf("%s%d.%s", marker, Version, base64.RawURLEncoding.EncodeToString(text))
+}
+
+// contents returns what follows each marker in a line, up to the first character that no link has.
+func contents(line string) (all []string) {
+	for _, part := range strings.Split(line, marker)[1:] {
+		end := strings.IndexFunc(part, func(r rune) bool {
+			return r > unicode.MaxASCII || !unicode.IsLetter(r) && !unicode.IsDigit(r) && !strings.ContainsRune("-_.", r)
+		})
+		if end >= 0 {
+			part = part[:end]
+		}
+		all = append(all, strings.TrimRight(part, ".")) // that of a sentence
+	}
+	return all
+}
+
+func decode(content string) (r Result, err error) {
+	version, data, _ := strings.Cut(content, ".")
+	switch {
+	case len(content) > mostLinkBytes:
+		return r, fmt.Errorf("the link is longer than %d kB", mostLinkBytes>>10)
+	case version != fmt.Sprint(Version) && len(version) > 0 && len(version) < 4 && strings.Trim(version, "0123456789") == "":
+		return r, fmt.Errorf("the link has version %s: this release reads version %d", version, Version)
+	}
+	text, err := base64.RawURLEncoding.DecodeString(data)
+	if version != fmt.Sprint(Version) || err != nil || !strings.HasPrefix(string(text), "{") || json.Unmarshal(text, &r) != nil {
+		return r, errors.New("the link is cut off or damaged: ask for it again")
+	}
+	switch {
+	case max(len(r.Done), len(r.Guesses), len(r.Solutions), len(r.Drills)) > mostItems:
+		return r, fmt.Errorf("the link lists more than %d lessons, guesses, solutions or drills", mostItems)
+	case utf8.RuneCountInString(r.Name) > mostNameRunes:
+		return r, fmt.Errorf("the name has more than %d characters", mostNameRunes)
+	}
+	r.Name = strings.TrimSpace(strings.Map(printable, r.Name))
+	return r, nil
+}
+
+// printable takes away what would move a terminal's cursor, or turn round the text that follows a name.
+func printable(r rune) rune {
+	if unicode.IsControl(r) || unicode.In(r, unicode.Bidi_Control, unicode.Zl, unicode.Zp) {
+		return ' '
+	}
+	return r
+}

@@ -1,0 +1,61 @@
+package menu
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+// needed returns, as shortcuts, the actions on a node that a challenge's guide uses and that the node's other shortcuts lack. One that
+// takes a second node is offered for each, so that the menu does not tell which is the right one.
+func (t Table) needed(id string, have []protocol.Shortcut) (all []protocol.Shortcut) {
+	if t.Challenge == nil {
+		return nil
+	}
+	node := t.Cursor.Trace().Lookup(id)
+	ofClient := node != 0 && t.Cursor.Trace().Node(node).Kind == trace.Client
+	for _, a := range t.For(protocol.Target{Node: id}) {
+		word, needed := t.Challenge.Needs(a.Verb)
+		if !needed || ofClient && (a.Submenu == "Process" || a.Submenu == "Links") || slices.ContainsFunc(have, func(s protocol.Shortcut) bool { return s.Verb == a.Verb }) {
+			continue
+		}
+		open := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool { return arg.Label != "" && !arg.Optional })
+		switch {
+		case open < 0:
+			all = append(all, shortcut(a, ""))
+		case a.Args[open].Closed:
+			for _, choice := range a.Args[open].Choices {
+				a.Args[open].Value = choice.Value
+				all = append(all, shortcut(a, a.Label+": "+choice.Value))
+			}
+		case word != "":
+			a.Args[open].Value = word
+			all = append(all, shortcut(a, a.Label+": "+word))
+		default:
+			all = append(all, shortcut(a, ""))
+		}
+	}
+	return all
+}
+
+// Advised returns the shortcut that does what a guide advises, false if there is none now.
+func (t Table) Advised(a scenes.Advice) (protocol.Shortcut, bool) {
+	all := t.Common(a.Node)
+	for i, n := range t.Cursor.Trace().Nodes() {
+		if a.Node == "" && n.Kind != trace.Client { // "Reconnect all nodes" is in the menu of one that is cut off
+			all = append(all, t.Common(t.Cursor.Trace().Node(trace.NodeID(i+1)).ID)...)
+		}
+	}
+	i := slices.IndexFunc(all, func(s protocol.Shortcut) bool {
+		words := strings.Fields(s.Command)
+		return s.Unavailable == "" && a.Fits(engine.Command{Verb: words[0], Args: words[1:]})
+	})
+	if i < 0 {
+		return protocol.Shortcut{}, false
+	}
+	return all[i], true
+}

@@ -1,0 +1,95 @@
+// What a learner can send to a trainer beside the lessons done: first guesses, solutions and drills. It is kept apart from the progress,
+// so that a release which knows only that goes on reading it. Where storage is blocked or from a later release, it lasts for this visit.
+
+/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Progress } from "./progress.js" */
+/**
+ * @typedef {{scene: string, stop: number, option: number}} Guess an option of -1 says that the answer was seen without a guess
+ * @typedef {{scene: string, seed: number, do: string[], until: string}} Solution
+ * @typedef {{seed: number, cause: string, node: string, change: string}} Drill
+ */
+
+const key = "tabletop-results";
+const version = 1;
+const linkVersion = 1;
+const mostDrills = 100;
+
+/** @param {unknown} value */
+const listOf = (value) => (Array.isArray(value) ? value.filter((item) => item && typeof item === "object") : []);
+
+export class Results {
+  name = "";
+  /** @type {Guess[]} */
+  guesses = [];
+  /** @type {Solution[]} */
+  solutions = [];
+  /** @type {Drill[]} */
+  drills = [];
+
+  constructor() {
+    this.read();
+  }
+
+  /** Takes what is stored, perhaps by another tab, and reports whether it may be overwritten. */
+  read() {
+    try {
+      const stored = JSON.parse(localStorage.getItem(key) ?? "null");
+      if (stored?.version !== version) return !(Number(stored?.version) > version);
+      this.name = typeof stored.name === "string" ? stored.name : "";
+      [this.guesses, this.solutions, this.drills] = [stored.guesses, stored.solutions, stored.drills].map(listOf);
+    } catch {
+      // nothing that can be read is lost by writing
+    }
+    return true;
+  }
+
+  /** @param {() => void} change */
+  update(change) {
+    const writable = this.read();
+    change();
+    const { name, guesses, solutions, drills } = this;
+    try {
+      if (writable) localStorage.setItem(key, JSON.stringify({ version, name, guesses, solutions, drills }));
+    } catch {
+      // blocked or full
+    }
+  }
+
+  /**
+   * Notes a guess when its answer is shown. Only the lesson's own run counts: another has other answers.
+   * @param {State} state
+   * @param {Lesson} lesson
+   * @param {number} stop
+   * @param {number} [option]
+   */
+  guessed({ scene, file, leaving }, lesson, stop, option = -1) {
+    const known = () => this.guesses.some((g) => g.scene === scene && g.stop === stop);
+    if (lesson.original && !file && !leaving && !known()) this.update(() => known() || this.guesses.push({ scene, stop, option }));
+  }
+
+  /**
+   * @param {State} state in which a challenge is solved
+   * @param {Lesson} lesson
+   */
+  solved({ scene, seed, live }, lesson) {
+    const solution = { scene, seed, do: lesson.do, until: live?.until ?? "" };
+    if (lesson.settings.every((s) => s.value === s.default)) this.update(() => (this.solutions = [...this.solutions.filter((s) => s.scene !== scene), solution]));
+  }
+
+  /** @param {Drill} drill */
+  answered({ seed, cause, node, change }) {
+    this.update(() => this.drills.some((d) => d.seed === seed) || (this.drills = [...this.drills, { seed, cause, node, change }].slice(-mostDrills)));
+  }
+
+  clear() {
+    this.update(() => Object.assign(this, { name: "", guesses: [], solutions: [], drills: [] }));
+  }
+
+  /** @param {Progress} progress */
+  link(progress) {
+    const { name, solutions, drills } = this, done = [...progress.lessons].filter(([, reached]) => reached.done).map(([id]) => id);
+    const bytes = new TextEncoder().encode(JSON.stringify({ name, done, guesses: this.guesses.filter((g) => g.option >= 0), solutions, drills }));
+    const content = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+    return `${location.href.replace(/[?#].*/, "")}#result=${linkVersion}.${content}`;
+  }
+}

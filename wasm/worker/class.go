@@ -1,0 +1,37 @@
+package main
+
+import (
+	"encoding/json"
+	"runtime/debug"
+	"strings"
+
+	"tabletop/scenes"
+	"tabletop/scenes/class"
+)
+
+// readClass makes the table of some result links. The page's own scenes come with them.
+func readClass(request string, progress func(done, all int64)) (any, error) {
+	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
+	var x struct {
+		Links  string
+		Scenes []struct{ Name, Text string }
+	}
+	if err := json.Unmarshal([]byte(request), &x); err != nil {
+		return nil, err
+	}
+	var own []*scenes.Scene
+	for _, file := range x.Scenes {
+		if sc, err := scenes.Parse(file.Name, []byte(file.Text)); err == nil { // the page has told what is wrong with the others
+			own = append(own, sc)
+		}
+	}
+	table, done, all := class.New(append(own, scenes.Catalogue()...)), int64(0), int64(1+strings.Count(x.Links, "\n"))
+	table.Progress = func() { done++; progress(done, all) }
+	if err := table.Read("", strings.NewReader(x.Links)); err != nil {
+		return nil, err
+	}
+	report, csv := table.Report(), &strings.Builder{}
+	err := report.WriteCSV(csv)
+	return map[string]any{"learners": report.Rows(), "questions": report.QuestionRows(), "refused": report.Refused, "repeated": report.Repeated,
+		"trust": report.Trust, "csv": csv.String()}, err
+}
