@@ -1,0 +1,130 @@
+// Package drill is the exercise that ends the course. A seed chooses an incident, the learner sees only what an operator could, and
+// names the cause, the node and a change.
+//
+// The package writes scripts and reads traces; package scenes runs them as the scene "drill".
+//
+//	grade, err := drill.Grade(drill.Answer{Seed: 7, Cause: "pause", Node: "B", Change: "restart"})
+//	grade.Cause, grade.Node, grade.Truth
+package drill
+
+import (
+	"slices"
+	"strings"
+)
+
+// ID is that of the scene, and Revealed its variant that shows the fault.
+const (
+	ID       = "drill"
+	Revealed = "revealed"
+)
+
+// Cause is a kind of fault.
+type Cause string
+
+// The causes.
+const (
+	Pause    Cause = "pause"
+	Crash    Cause = "crash"
+	Isolated Cause = "isolated"
+	Link     Cause = "link"
+	SlowDisk Cause = "slow-disk"
+	Nothing  Cause = "nothing"
+)
+
+const etcd, kudu = "etcd", "kudu"
+
+// Incident is what a seed has chosen.
+type Incident struct {
+	System string
+	Leader string // before the fault
+	Cause  Cause
+	Node   string // that has the fault: "B", a link as "A-C", or empty for Nothing
+}
+
+// nodes returns the ids of the servers.
+func nodes() []string { return []string{"A", "B", "C"} }
+
+// links returns the ids of the links between them.
+func links() []string { return []string{"A-B", "A-C", "B-C"} }
+
+// ends returns the servers that the id of a node or of a link names.
+func ends(node string) []string {
+	return strings.FieldsFunc(node, func(r rune) bool { return r == '-' })
+}
+
+// others returns the servers but some.
+func others(but ...string) []string {
+	return slices.DeleteFunc(nodes(), func(n string) bool { return slices.Contains(but, n) })
+}
+
+// kind is an incident without its nodes.
+type kind struct {
+	system   string
+	cause    Cause
+	ofLeader bool
+}
+
+// kinds returns what a seed chooses from. A bad link is always one of the leader: followers send each other nothing, so one between
+// them leaves no evidence. Kudu's disks are not modelled. Links and results name a drill by its seed, so this table must stay as it is.
+func kinds() []kind {
+	return []kind{
+		{etcd, Pause, true}, {etcd, Pause, false}, {etcd, Crash, true}, {etcd, Crash, false}, {etcd, Isolated, true}, {etcd, Isolated, false},
+		{etcd, Link, false}, {etcd, Link, false}, {etcd, SlowDisk, true}, {etcd, SlowDisk, false}, {etcd, Nothing, false},
+		{kudu, Pause, true}, {kudu, Crash, true}, {kudu, Isolated, true}, {kudu, Link, false}, {kudu, Nothing, false},
+	}
+}
+
+// Of returns the incident of a seed.
+func Of(seed uint64) Incident {
+	x := scramble(seed)
+	draw := func(n int) int {
+		i := x % uint64(n)
+		x /= uint64(n)
+		return int(i)
+	}
+	k := kinds()[draw(len(kinds()))]
+	in := Incident{System: k.system, Cause: k.cause, Leader: nodes()[draw(3)]}
+	switch follower := others(in.Leader)[draw(2)]; {
+	case k.cause == Nothing:
+	case k.cause == Link:
+		in.Node = min(in.Leader, follower) + "-" + max(in.Leader, follower)
+	case k.ofLeader:
+		in.Node = in.Leader
+	default:
+		in.Node = follower
+	}
+	return in
+}
+
+// scramble is SplitMix64, so that a seed says nothing of the next one's incident.
+func scramble(x uint64) uint64 {
+	x += 0x9e3779b97f4a7c15
+	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9
+	x = (x ^ x>>27) * 0x94d049bb133111eb
+	return x ^ x>>31
+}
+
+// Sentence says what the fault was: "B was paused."
+func (in Incident) Sentence() string { return claim(in.Cause, in.Node) }
+
+func claim(c Cause, node string) string {
+	switch node = strings.Join(ends(node), " and "); c {
+	case Pause:
+		return node + " was paused."
+	case Crash:
+		return node + " had crashed."
+	case Isolated:
+		return node + " was cut off from the other two."
+	case Link:
+		return "The link between " + node + " was cut."
+	case SlowDisk:
+		return "The disk of " + node + " was slow."
+	}
+	return "Nothing was wrong."
+}
+
+// Lesson returns the id of the scene that teaches the cause.
+func (in Incident) Lesson() string {
+	return map[Cause]string{Pause: "kudu-3266", Crash: "raft-election", Isolated: "raft-partition", Link: "etcd-flaky-link",
+		SlowDisk: "etcd-slow-disk", Nothing: "raft-replication"}[in.Cause]
+}
