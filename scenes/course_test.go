@@ -105,10 +105,14 @@ func TestMistakesInAChallenge(t *testing.T) {
 	for _, c := range [][3]string{
 		{"mode      sandbox\n", "", `a challenge needs "mode sandbox"`},
 		{"allow   create-table", "allow   explode", `allow: unknown command "explode"`},
-		{"goal ", "aim ", `unknown key "aim": want goal, allow, hint or solved`},
+		{"goal ", "aim ", `unknown key "aim": want goal, allow, hint, solved, failed, do or await`},
 		{"solved  wrong-answer :", "solved  wrong-answer A :", "wrong-answer: want wrong-answer"},
 		{"solved  wrong-answer :", "solved  truncated A since then :", `there is no mark "then"`},
-		{"solved ", "hint ", "a challenge needs the lines goal, allow and solved"},
+		{"do      split A", "do      crash A", `do: "crash": want a verb that a line allow above has`},
+		{"do      split A :", "do      split A B C :", "do: want VERB [NODE [WORD]] : TEXT"},
+		{"await   ready leader since start", "await   ready leader since then", `there is no mark "then"`},
+		{"failed  answered open * OK : The", "failed  answered open * OK : {nobody}", "unknown placeholder"},
+		{"solved  wrong", "hint  wrong", "a challenge needs the lines goal, allow and solved"},
 	} {
 		_, err := Parse("x.scene", []byte(strings.Replace(source, c[0], c[1], 1)))
 		assert.ErrorContains(t, err, c[2])

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"fmt"
 	"io"
 	"os"
 	"strings"
@@ -73,7 +74,7 @@ func readLinks(table *class.Class, name string, stdin io.Reader) error {
 func printClass(w io.Writer, r class.Report) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	for _, row := range r.Rows() {
-		say(table, "%s\n", strings.Join(row[:len(row)-1], "\t"))
+		fmt.Fprintln(table, strings.Join(row[:len(row)-1], "\t")) // names and titles have no control characters
 	}
 	table.Flush()
 	for i, row := range r.Rows()[1:] {

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"tabletop/scenes"
+	"tabletop/scenes/drill"
 )
 
 // Report is the table of a class.
@@ -204,6 +205,21 @@ func (c *Class) addSolutions(l *Learner, r Result) {
 			}
 		case slices.Contains(r.Done, sc.ID): // as after a release that kept no solutions
 			l.Notes = append(l.Notes, fmt.Sprintf("“%s” is said to be solved, without a solution", sc.Title))
+		}
+	}
+}
+
+// addDrills grades the first answer to each drill. One that its drill does not offer is no answer.
+func addDrills(l *Learner, answers []drill.Answer) {
+	var seeds []uint64
+	for _, a := range answers {
+		result, err := drill.Grade(a)
+		if err != nil || slices.Contains(seeds, a.Seed) {
+			continue
+		}
+		seeds = append(seeds, a.Seed)
+		if l.Drills++; result.Right() {
+			l.Named++
 		}
 	}
 }

@@ -14,6 +14,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"tabletop/scenes/drill"
 )
 
 // Version is that of the links which this release writes and reads.
@@ -31,11 +33,11 @@ const (
 
 // Result is what a link holds.
 type Result struct {
-	Name      string     `json:"name"`
-	Done      []string   `json:"done"` // the ids of lessons
-	Guesses   []Guess    `json:"guesses"`
-	Solutions []Solution `json:"solutions"`
-	Drills    []Drill    `json:"drills"`
+	Name      string         `json:"name"`
+	Done      []string       `json:"done"` // the ids of lessons
+	Guesses   []Guess        `json:"guesses"`
+	Solutions []Solution     `json:"solutions"`
+	Drills    []drill.Answer `json:"drills"`
 }
 
 // Guess is the option, from 0, that a learner chose before they first saw the answer to the question of a stop.
@@ -51,14 +53,6 @@ type Solution struct {
 	Seed  uint64   `json:"seed"`
 	Do    []string `json:"do"`
 	Until string   `json:"until"`
-}
-
-// Drill is a learner's first answer to a drill.
-type Drill struct {
-	Seed   uint64 `json:"seed"`
-	Cause  string `json:"cause"`
-	Node   string `json:"node"`
-	Change string `json:"change"`
 }
 
 // Fragment returns the end of the result's link, from the # on.

@@ -98,6 +98,8 @@ export interface Challenge {
   hints: string[];
   solved: boolean;
   solution: string;
+  failure: string;
+  guide: Guide | null;
 }
 
 export interface Choice {
@@ -210,6 +212,12 @@ export interface Guarantee {
   because: string;
   undrawn: string;
   weaker: Weakening[];
+}
+
+export interface Guide {
+  text: string;
+  command: string;
+  overdue: boolean;
 }
 
 export interface HuntReport {
@@ -352,6 +360,7 @@ export interface Lesson {
   trace: boolean;
   variant: string;
   variants: Variant[];
+  original: boolean;
   changes: string[];
   knob_values: string[];
   seed: number;

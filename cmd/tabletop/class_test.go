@@ -1,0 +1,42 @@
+package main
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes/class"
+)
+
+func TestClass(t *testing.T) {
+	dir := t.TempDir()
+	links, csv := filepath.Join(dir, "chat.txt"), filepath.Join(dir, "class.csv")
+	ada := class.Result{Name: "=Ada\x1b[2J", Done: []string{"kudu-3266"}, Guesses: []class.Guess{{Scene: "kudu-3266", Stop: 7, Option: 1}}}
+	require.NoError(t, os.WriteFile(links, []byte("mine: http://localhost/"+ada.Fragment()+"\r\n#result=1.e\r\n"), 0o600))
+
+	status, stdout, stderr := call("class", links, "--csv", csv)
+	require.Equal(t, exitOK, status, stderr)
+	assert.Equal(t, "tabletop: "+links+":2: the link is cut off or damaged: ask for it again\n", stderr)
+	assert.Regexp(t, `(?m)^=Ada \[2J +1 +The stale leader +0 of 1 +0`, stdout)
+	assert.Contains(t, stdout, "1 of 1  The stale leader, stop 7")
+	assert.Contains(t, stdout, "self-reported")
+	written, err := os.ReadFile(csv)
+	require.NoError(t, err)
+	assert.Contains(t, string(written), "\n'=Ada")
+
+	_, stdout, _ = call("class", "--json", links)
+	var report class.Report
+	require.NoError(t, json.Unmarshal([]byte(stdout), &report))
+	assert.Equal(t, []int{1, 1, 1}, []int{len(report.Learners), len(report.Questions), len(report.Refused)})
+
+	for want, args := range map[string][]string{"no result link can be read": {csv}, "is expected": {}, "no such file": {links + "x"}, "--csv": {links, "--csv", links}} {
+		status, stdout, stderr = call(append([]string{"class"}, args...)...)
+		assert.NotEqual(t, exitOK, status)
+		assert.Empty(t, stdout)
+		assert.Contains(t, stderr, want)
+	}
+}

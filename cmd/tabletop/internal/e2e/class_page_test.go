@@ -1,0 +1,145 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	cdpbrowser "github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// chooseOn clicks a node of the Learn picture, and the entry of its menu that begins so.
+func (p person) chooseOn(node, entry string) {
+	p.t.Helper()
+	p.stroke(p.place(node))
+	p.press(fmt.Sprintf("#menu [data-key^=%q]", entry))
+}
+
+// hurry lets a second of a live run pass, since its own pace is slow motion.
+func (p person) hurry() {
+	require.Empty(p.t, p.do(`{type: "seek", at_us: tabletop.state().at_us + 1e6}`))
+}
+
+func (p person) hurryUntil(expression string) {
+	p.t.Helper()
+	for i := 0; !p.is("!!(" + expression + ")"); i++ {
+		require.Less(p.t, i, 60, expression)
+		p.hurry()
+	}
+}
+
+// followHints asks for all hints, and does what the last one says until the challenge is solved. It returns the clicks.
+func (p person) followHints() (clicks int) {
+	p.t.Helper()
+	for ; !p.is(`!!document.querySelector("#hints .now")`); clicks++ {
+		p.press(`#hands [data-key="hint"]`)
+	}
+	for ; ; clicks++ {
+		require.Less(p.t, clicks, 20)
+		p.hurryUntil(`tabletop.state().challenge.solved || document.querySelector("#do-it")`)
+		if p.is(`tabletop.state().challenge.solved`) {
+			return clicks
+		}
+		p.press("#do-it")
+	}
+}
+
+func TestAChallengeIsFailedAndThenSolvedByItsHints(t *testing.T) {
+	t.Parallel()
+	type attempt struct {
+		scene, why string
+		fail       func(person)
+	}
+	write := func(p person) {
+		p.press(`#hands [data-key="Write"]`)
+		p.hurryUntil(`tabletop.state().operations.every((o) => o.return_us) && tabletop.state().operations.length`)
+	}
+	for _, c := range sampled([]attempt{
+		{"challenge-stuck-alter", "A report had told M1", func(p person) { write(p); p.press(`#hands [data-key="Alter table"]`) }},
+		{"challenge-lost-entry", "a committed entry is never removed", write},
+		{"challenge-stale-answer", "its answer is right", func(p person) { write(p); p.chooseOn("A", "Read here") }},
+		{"challenge-both-writes", "a node in common", func(p person) { p.chooseOn("node1", "Forget a node: node2"); write(p); write(p) }},
+	}, 4) {
+		t.Run(c.scene, func(t *testing.T) {
+			p := learner(t, "#scene="+c.scene, 1280, 720)
+			c.fail(p)
+			p.hurryUntil(`tabletop.state().challenge.failure`)
+			p.sees("#failure", c.why)
+			p.sees("#caption", "Goal:")
+			p.shot(c.scene + "-failed")
+			p.accessible()
+			p.press("#retry")
+			p.until(`!tabletop.state().challenge.failure`)
+			assert.LessOrEqual(t, p.followHints(), 12)
+			p.sees("#caption", "✓ Solved")
+			p.quiet()
+		})
+	}
+}
+
+// resultLink goes to the front page, types a name, and returns the learner's link.
+func (p person) resultLink(name string) (link string) {
+	p.press("#home")
+	p.press("#my-results")
+	p.run(chromedp.SendKeys("#result-name", name, chromedp.ByQuery), chromedp.Value("#result-link", &link, chromedp.ByQuery))
+	p.accessible()
+	p.press(`#classroom [data-key="Close"]`)
+	return link
+}
+
+func TestThreeLearnersLinksMakeATable(t *testing.T) {
+	t.Parallel()
+	browser := startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true))
+	p := person{openTab(t, context.WithValue(browser, newcomer{}, true), sharedServer(t), "#scene=kudu-3266&at=7", 1280, 720), "mouse"}
+	p.ready()
+	guess := func(option int) {
+		require.Empty(t, p.do(`{type: "open", scene: "kudu-3266"}`))
+		p.press(`#stops [data-stop="7"]`)
+		p.press(fmt.Sprintf("#ask label:nth-of-type(%d)", option))
+		p.press("#step")
+		p.sees("#ask", "xpected")
+	}
+	guess(2)
+	guess(1) // the answer is known by now
+	p.press(`#stops [data-stop="10"]`)
+	links := []string{"Ada: " + p.resultLink("Ada")}
+
+	p.press("#forget")
+	guess(1)
+	require.Empty(t, p.do(`{type: "open", scene: "challenge-stale-answer"}`))
+	p.followHints()
+	links = append(links, p.resultLink("=1+1"), "#result=1.cut")
+
+	// Progress as the second release stored it.
+	p.press("#forget")
+	p.run(chromedp.Evaluate(`localStorage.setItem("tabletop-progress", '{"version":1,"last":"why-replicate","lessons":{"why-replicate":{"stop":7,"done":true}}}')`, nil))
+	require.Empty(t, p.do(`{type: "open", scene: "raft-election"}`))
+	links = append(links, p.resultLink("<b>Cy</b>"))
+
+	p.press("#class-results")
+	p.run(chromedp.SetValue("#class-links", strings.Join(links, "\n"), chromedp.ByQuery))
+	p.press(`#classroom [data-key="Show the table"]`)
+	p.sees("#class-status", "3 learners. Solutions of challenges were run again")
+	var rows []string
+	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#class-tables tbody tr")].map((row) => [...row.cells].map((c) => c.textContent).join("|"))`, &rows))
+	assert.Equal(t, []string{"Ada|1|The stale leader|0 of 1|0||", "=1+1|0||1 of 1|1||", "<b>Cy</b>|1|Why keep copies?||0||"}, rows[:3])
+	assert.Contains(t, rows[3], "1 of 2|The stale leader, stop 7|")
+	p.sees("#class-tables .refused", "Line 3 does not count")
+	p.accessible()
+	p.shot("class")
+
+	dir := t.TempDir()
+	p.run(cdpbrowser.SetDownloadBehavior(cdpbrowser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	p.press(`#classroom [data-key="Save as CSV"]`)
+	eventually(t, "the CSV", func() bool {
+		text, _ := os.ReadFile(filepath.Join(dir, "class.csv"))
+		return strings.Contains(string(text), "\n'=1+1,0,")
+	})
+	p.quiet()
+}

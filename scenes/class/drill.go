@@ -1,3 +1,0 @@
-package class
-
-func addDrills(l *Learner, drills []Drill) {}
