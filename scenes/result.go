@@ -16,6 +16,7 @@ type Result struct {
 	QuickestRead trace.Time `json:"quickest_read_us"` // that a server answered
 	SlowestRead  trace.Time `json:"slowest_read_us"`
 	Write        trace.Time `json:"write_us"`
+	SlowestWrite trace.Time `json:"slowest_write_us"`
 	Failover     trace.Time `json:"failover_us"`
 	Messages     []int      `json:"messages"` // sent in each whole second
 }
@@ -49,7 +50,7 @@ func (s *Scene) Result(o Options) (Result, error) {
 		result.QuickestRead = d.Min
 	}
 	if d := Distribute(writes); d != nil {
-		result.Write = d.P50
+		result.Write, result.SlowestWrite = d.P50, d.Max
 	}
 	if d := Distribute(slices.Concat(sample.Failovers, sample.BurntFailovers)); d != nil {
 		result.Failover = d.P50

@@ -228,3 +228,34 @@ func TestPricesAreThoseOfTheChange(t *testing.T) {
 		})
 	}
 }
+
+func TestNoSentenceIsSaidOfABadRunAndOfAGoodOne(t *testing.T) {
+	for _, id := range []string{"kudu-3266", "cassandra-17461"} {
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			sc, bad, seen := find(t, id), map[string]bool{}, map[bool]bool{}
+			for seed := uint64(1); seed <= uint64(seeds(compare.PairRuns)); seed++ {
+				original := run(t, sc, scenes.Options{Seed: seed})
+				for _, v := range sc.Changes() {
+					p := compare.NewPair(original, run(t, sc, scenes.Options{Seed: seed, Variant: v.ID}))
+					for _, side := range []compare.Side{p.Original, p.Changed} {
+						if was, said := bad[side.Sentence()]; said {
+							require.Equal(t, was, side.Run.Bad, "seed %d, %s: %s", seed, v.ID, side.Sentence())
+						}
+						bad[side.Sentence()], seen[side.Run.Bad] = side.Run.Bad, true
+					}
+				}
+			}
+			assert.Len(t, seen, 2)
+		})
+	}
+}
+
+func TestWithoutAReasonASentenceSaysWhatTheRunShows(t *testing.T) {
+	sc := find(t, "raft-partition")
+	p := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, scenes.Options{Variant: "check-quorum"}))
+	assert.Equal(t, "The change makes no difference at any stop.", p.Sentence())
+	sc = find(t, "cassandra-range-movement")
+	p = compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, scenes.Options{Variant: "t1-v1"}))
+	assert.Contains(t, p.Sentence(), "This run now goes wrong. A second insert is applied as well.")
+}

@@ -29,6 +29,7 @@ type Pair struct {
 type difference struct {
 	leaders [2]leadership
 	answers [2]trace.Operation
+	served  [2]int // how many requests have ended, where that differs by more than timing explains
 }
 
 // leadership is who was elected last before an event.
@@ -78,8 +79,19 @@ func differenceAt(a, b *scenes.Run, stop int) (d difference) {
 	}
 	if first, second := leaderAt(a.Trace, x), leaderAt(b.Trace, y); first != second {
 		d.leaders = [2]leadership{first, second}
+	} else if own, other := ended(a.Trace, x), ended(b.Trace, y); 10*min(own, other)+30 < 9*max(own, other) { // by a tenth, and three more
+		d.served = [2]int{own, other}
 	}
 	return d
+}
+
+func ended(t *trace.Trace, at trace.EventID) (n int) {
+	for _, e := range t.Events[:at+1] {
+		if e.Kind == trace.Return {
+			n++
+		}
+	}
+	return n
 }
 
 // byClient returns the operations of each node, by its id.
@@ -140,18 +152,27 @@ func (s Side) Title() string {
 // Sentence returns what is said of the side where it is shown.
 func (s Side) Sentence() string { return Sentence(s.Run, s.Stop) }
 
-// Sentence says why the change worked or did not: as the scene does, else by what the runs differ in where they part.
+// Sentence says why the change worked or did not, if the scene does. Otherwise it says whether it did in this run, and what differs.
 func (p Pair) Sentence() string {
-	t, how, was, is := p.Changed.Run.Trace, p.how, p.how.leaders[0], p.how.leaders[1]
-	switch _, reason := p.Changed.Run.Reason(); {
-	case reason != "" || p.Changed.Stop != p.Parts:
+	if _, reason := p.Changed.Run.Reason(); reason != "" {
+		return reason
+	}
+	verdict := map[[2]bool]string{{true, true}: "This run still goes wrong. ", {true, false}: "This run no longer goes wrong. ",
+		{false, true}: "This run now goes wrong. "}[[2]bool{p.Original.Run.Bad, p.Changed.Run.Bad}]
+	how, was, is := p.how, p.how.leaders[0], p.how.leaders[1]
+	switch {
+	case p.Parts == 0:
+		return verdict + "The change makes no difference at any stop."
+	case p.Changed.Stop != p.Parts || p.Original.Stop != p.Parts && how.served != [2]int{}:
 	case how.answers[0].Op != "":
-		return fmt.Sprintf("With the change “%s” ends in %s; without it, in %s.", how.answers[0].Op, how.answers[1].Result, how.answers[0].Result)
+		return verdict + fmt.Sprintf("With the change “%s” ends in %s; without it, in %s.", how.answers[0].Op, how.answers[1].Result, how.answers[0].Result)
+	case how.served != [2]int{}:
+		return verdict + fmt.Sprintf("With the change %d requests have ended by now; without it, %d.", how.served[1], how.served[0])
 	case was.node != 0 && is.node != 0 && (was.node != is.node || was.term != is.term):
-		return fmt.Sprintf("With the change the last leader elected is %s, in term %d; without it, %s in term %d.", t.Node(is.node).Name, is.term,
+		return verdict + fmt.Sprintf("With the change %s was elected last, in term %d; without it, %s in term %d.", p.Changed.Run.Trace.Node(is.node).Name, is.term,
 			p.Original.Run.Trace.Node(was.node).Name, was.term)
 	}
-	return p.Changed.Sentence()
+	return verdict + p.Changed.Sentence()
 }
 
 // Prices returns what the change costs, and a sentence on that. Both are empty while too few runs are counted, and for runs that
@@ -168,7 +189,7 @@ func (p Pair) Prices(original, changed Counts) ([]Price, string) {
 func (p Pair) Parting() string {
 	switch {
 	case p.Parts == 0:
-		return "At no stop do the runs differ in who leads or in what clients are told."
+		return "At each stop both runs have the same leader, and the same requests the same answers."
 	case p.Parts == 1:
 		return "The runs differ from the first stop."
 	case p.Parts == p.Changed.Stop:

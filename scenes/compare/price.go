@@ -18,6 +18,7 @@ const (
 	QuickestRead
 	SlowestRead
 	Write
+	SlowestWrite
 	Failover
 	Messages
 )
@@ -69,7 +70,8 @@ func prices(original, changed Counts) (all []Price, known bool) {
 // sooner would else seem busier, since starting takes many.
 func (c Cost) of(r, other scenes.Result) int64 {
 	if c != Messages {
-		return int64([...]trace.Time{Read: r.Read, QuickestRead: r.QuickestRead, SlowestRead: r.SlowestRead, Write: r.Write, Failover: r.Failover}[c])
+		return int64([...]trace.Time{Read: r.Read, QuickestRead: r.QuickestRead, SlowestRead: r.SlowestRead, Write: r.Write,
+			SlowestWrite: r.SlowestWrite, Failover: r.Failover}[c])
 	}
 	seconds, sum := min(len(r.Messages), len(other.Messages)), 0
 	for _, n := range r.Messages[:seconds] {
@@ -85,7 +87,8 @@ func median(all []int64) int64 {
 
 // Label stands before a figure of the cost.
 func (c Cost) Label() string {
-	return [...]string{Read: "A read takes", QuickestRead: "The quickest read takes", SlowestRead: "The slowest read takes", Write: "A write takes", Failover: "A failover takes", Messages: "Messages a second"}[c]
+	return [...]string{Read: "A read takes", QuickestRead: "The quickest read takes", SlowestRead: "The slowest read takes", Write: "A write takes",
+		SlowestWrite: "The slowest write takes", Failover: "A failover takes", Messages: "Messages a second"}[c]
 }
 
 // Figure writes an amount of the cost.

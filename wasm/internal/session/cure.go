@@ -63,6 +63,9 @@ func (s *Session) describeCure() *protocol.Cure {
 		return side
 	}
 	out.Original, out.Changed = side(t.pair.Original, before), side(t.pair.Changed, after)
+	if s.rehearsal.madeScene(sc) { // its own title could be taken to mean the logs
+		out.Original.Title = "Simulated without a change"
+	}
 	prices, sentence := t.pair.Prices(before, after)
 	out.Price = sentence
 	for _, p := range prices {

@@ -15,6 +15,8 @@ import { applyLearning, chooseDetails, learning } from "../lib/learning.js";
 export class LearnBar {
   /** @type {boolean | undefined} what the simulator was told last */
   told;
+  /** @type {{hash: string, place: string} | undefined} the knob or the cure that was left for Details, and where that stood */
+  left;
 
   /**
    * @param {object} needs
@@ -32,15 +34,23 @@ export class LearnBar {
     this.tabs = tabs;
     this.share = share;
     element("details").addEventListener("click", () => {
-      const { leaving, step } = simulator.query("place");
-      if (leaving) act({ type: "seek", step }); // the run of a knob or a cure stays, and stands alone
-      chooseDetails(learning());
+      this.switchLayout();
       refresh();
     });
     element("more").addEventListener("click", () => this.openMenu());
     element("drawer-close").addEventListener("click", () => this.closeDrawer());
     element("side").addEventListener("keydown", (event) => event.key === "Escape" && learning() && this.closeDrawer());
     this.tellSimulator();
+  }
+
+  /** Details shows the run of a knob or a cure alone. Who has only looked at it comes back to that screen. */
+  switchLayout() {
+    const placeOf = (/** @type {State} */ { version, event }) => `${version} ${event}`;
+    const { left } = this, { hash } = location, state = this.simulator.query("place");
+    if (state.leaving) this.act({ type: "seek", step: state.step });
+    this.left = state.leaving && !state.rehearsal ? { hash, place: placeOf(this.simulator.query("place")) } : undefined;
+    chooseDetails(learning());
+    if (left?.place === placeOf(state)) location.hash = left.hash;
   }
 
   tellSimulator() {

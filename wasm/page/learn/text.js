@@ -44,8 +44,10 @@ export class LearnText {
    * @param {Finds} needs.finds
    * @param {Quiz} needs.quiz
    * @param {Glossary} needs.glossary
+   * @param {(state: State) => string} needs.verdict on an incident's cure
    */
-  constructor({ simulator, act, steps, finds, quiz, glossary }) {
+  constructor({ simulator, act, steps, finds, quiz, glossary, verdict }) {
+    this.verdict = verdict;
     this.finds = finds;
     this.simulator = simulator;
     this.steps = steps;
@@ -101,7 +103,7 @@ export class LearnText {
    */
   ofLesson(state, lesson) {
     if (state.knob) return knobWords(state.knob);
-    if (state.cure) return cureWords(state.cure, state.moving);
+    if (state.cure) return cureWords(state.cure, state.moving, this.verdict(state));
     if (this.steps.closing(state)) {
       if (this.finds.has(state)) return { caption: "Try a change, or leave a command out.", note: ["A change that ends this failure may leave another. A new search looks for that."] };
       return closingWords(this.simulator.catalogue, state, lesson);

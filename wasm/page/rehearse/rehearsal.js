@@ -111,6 +111,15 @@ export class Rehearsal {
     return (this.opened?.trial.result?.assessment.Cures ?? []).map((cure) => cure.Variant).filter((variant) => variant !== "default");
   }
 
+  /**
+   * Returns what the table of cures says of the variant that is shown, which rests on more than its timeouts. It is empty for another scene.
+   * @param {State} state
+   */
+  verdict({ rehearsal, variant }) {
+    const cure = rehearsal && this.opened?.trial.result?.assessment.Cures?.find(({ Variant }) => Variant === variant);
+    return cure ? `Judged over all runs: ${cure.Effect}.` : "";
+  }
+
   tell() {
     const { dialog } = this, trial = this.opened?.trial;
     if (!trial?.result) return;

@@ -73,6 +73,7 @@ export class KnobPanel {
       column.style.setProperty("--share", `${percent(bar)}%`);
       column.classList.toggle("on", i === at);
       column.classList.toggle("none", !bar.runs);
+      column.classList.toggle("counting", bar.runs < knob.of);
       column.title = `${bar.label}: ${barWords(bar)}`;
       setText(/** @type {HTMLElement} */ (column.querySelector("b")), bar.runs < knob.of ? "" : String(bar.bad));
     });

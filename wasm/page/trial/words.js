@@ -19,11 +19,12 @@ export function knobWords(knob) {
 /**
  * @param {Cure} cure
  * @param {boolean} moving whether the pictures are still on their way to what the sentence says
+ * @param {string} verdict of an incident's table of cures, empty for a lesson
  * @returns {Words}
  */
-export function cureWords(cure, moving) {
+export function cureWords(cure, moving, verdict) {
   const { original, changed, shown } = cure;
   if (moving) return { caption: shown === "both" ? `Two runs: “${original.title}” and “${changed.title}”.` : `The run “${cure[shown === "original" ? shown : "changed"].title}”.`, note: [], watch: true };
   if (shown === "original") return { caption: original.sentence, note: [`Next: the same run with “${changed.title}”.`] };
-  return { caption: cure.sentence, note: [`${cure.parting} ${cure.price}`] };
+  return { caption: verdict || cure.sentence, note: [`${verdict ? cure.sentence : cure.parting} ${cure.price}`] };
 }

@@ -65,7 +65,9 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 
 	p.press(`[data-key="watch-longer-timeout"]`)
 	p.until(`tabletop.state().cure?.changed.variant === "longer-timeout" && "learn" in document.documentElement.dataset`)
-	p.sees("#caption", "With the change")
+	p.sees("#caption", "Judged over all runs: ")
+	p.sees("#note", "With the change")
+	p.shot("incident-cure")
 	p.press("#back")
 	p.press(`[data-key="watch-longer-timeout"]`)
 	p.press("#whole-run")
