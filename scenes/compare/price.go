@@ -56,7 +56,7 @@ func prices(original, changed Counts) (all []Price, known bool) {
 		}
 		p := Price{cost, median(before), median(after)}
 		repeats := slices.ContainsFunc(all, func(o Price) bool {
-			return o.Cost == Read && (cost == QuickestRead || o == Price{Read, p.Original, p.Changed})
+			return o.Cost == Read && cost == QuickestRead || o.Original == p.Original && o.Changed == p.Changed // the only one is also the slowest
 		})
 		if 100*higher >= leastHigher*len(before) && 100*p.Changed >= (100+leastRise)*p.Original && !repeats {
 			all = append(all, p)
