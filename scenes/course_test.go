@@ -9,6 +9,8 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/trace/query"
+
 	"tabletop/engine/trace"
 )
 
@@ -126,12 +128,16 @@ func TestTheExamplesOfTheManual(t *testing.T) {
 	manual, err := os.ReadFile("../docs/scenes.md")
 	require.NoError(t, err)
 	lesson := strings.Split(string(manual), "```\n")[1]
-	assert.Equal(t, 20, strings.Count(lesson, "\n"))
+	assert.Equal(t, 32, strings.Count(lesson, "\n"))
 	s, err := Parse("lesson", []byte(lesson))
 	require.NoError(t, err)
 	r := run(t, s, Options{})
 	assert.True(t, r.AsDocumented)
-	assert.Regexp(t, `^[BC] is elected, [\d.]+ s after the crash.$`, r.Stops[1].Caption)
+	require.Len(t, r.Stops, 3)
+	assert.Equal(t, "C answers with the old price.", r.Stops[2].Caption)
+	assert.Equal(t, "split C", r.Stops[0].Turn.Command.String())
+	assert.Equal(t, query.ValuesDiagram, r.Stops[1].Focus().Diagram)
+	assert.Equal(t, "x = 1", r.Stops[1].Question.Options[r.Stops[1].Question.Answer])
 
 	_, section, _ := strings.Cut(string(manual), "    -- script --")
 	section, _, _ = strings.Cut(section, "\n\n")

@@ -32,9 +32,14 @@ type parser struct {
 	// The variants of the line being read, and of the last stop, empty for all.
 	present, lasts []string
 	openKnob       *Knob // what caption, with and real lines belong to, before the last stop
+
+	section string // that is being read
+	reading int    // the line that is being read
+	// excused are the mistakes that are known already: the parser reads past them, to find the others.
+	excused map[Mistake]bool
 }
 
-// Parse reads a scene file. Errors name the file, the line and what was expected.
+// Parse reads a scene file. Errors name the file, the line and what was expected. MistakesOf lists all that is wrong with the file.
 func Parse(name string, source []byte) (*Scene, error) { return ParseWith(name, source) }
 
 // ParseWith is Parse for a file that may name one of these systems, beside those that are built in.
@@ -42,13 +47,18 @@ func ParseWith(name string, source []byte, systems ...engine.System) (*Scene, er
 	if len(source) > maxFile {
 		return nil, fmt.Errorf("%s:1: the file has %d bytes: want at most %d", name, len(source), maxFile)
 	}
-	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1, Text: string(source)}, systems: systems, lines: map[string]int{}}
+	return parse(name, source, systems, nil)
+}
+
+func parse(name string, source []byte, systems []engine.System, excused map[Mistake]bool) (*Scene, error) {
+	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1, Text: string(source)}, systems: systems, lines: map[string]int{}, excused: excused}
 	sections := map[string]func(int, string) error{"scene": p.header, "cluster": p.nodes, "variants": p.variant,
 		"settings": p.setting, "script": p.script, "challenge": p.challenge, "notes": p.notes}
 	archive := txtar.Parse(plainLines(source))
 	at := 1 + strings.Count(string(archive.Comment), "\n")
 	var seen []string
 	for _, f := range archive.Files {
+		p.section, p.reading = "", at
 		read, ok := sections[f.Name]
 		if !ok {
 			return nil, p.errorf(at, "unknown section %q: want scene, cluster, variants, settings, script, challenge or notes", f.Name)
@@ -71,11 +81,16 @@ func ParseWith(name string, source []byte, systems ...engine.System) (*Scene, er
 			if f.Name != "notes" && (trimmed == "" || strings.HasPrefix(trimmed, "#")) {
 				continue
 			}
-			if err := read(at+1+i, trimmed); err != nil {
+			p.section, p.reading = f.Name, at+1+i
+			if err := p.unexcused(read(at+1+i, trimmed)); err != nil {
 				return nil, err
 			}
 		}
 		at += 1 + strings.Count(string(f.Data), "\n")
+	}
+	p.section, p.reading = "", at
+	if len(excused) > 0 && slices.Contains(seen, "scene") { // what a line that was passed over should have given is missing too
+		return nil, cmp.Or(p.captioned(), p.identified())
 	}
 	for _, want := range []string{"scene", "cluster", "variants", "script"} {
 		if !slices.Contains(seen, want) && (want != "cluster" || !p.recorded()) {
@@ -110,11 +125,10 @@ func (p *parser) recorded() bool { return p.scene.Kind == Recorded }
 
 // complete reports what only the whole file shows to be missing.
 func (p *parser) complete(at int) error {
+	if err := p.identified(); err != nil {
+		return err
+	}
 	switch {
-	case p.scene.ID == "":
-		return p.errorf(at, "the scene has no id: a line such as \"id my-scene\" is expected in its section scene")
-	case p.scene.Title == "":
-		return p.errorf(at, "the scene has no title: a line such as \"title Two leaders\" is expected in its section scene")
 	case len(p.scene.Variants) == 0:
 		return p.errorf(at, "the scene has no variant")
 	case len(p.scene.script) == 0 && !p.scene.Sandbox:
@@ -123,22 +137,35 @@ func (p *parser) complete(at int) error {
 	return cmp.Or(p.captioned(), p.completeChallenge(), p.completeKnob())
 }
 
+// identified reports a scene without an id or a title.
+func (p *parser) identified() error {
+	lacks := func(key, value, example string) error {
+		if value != "" {
+			return nil
+		}
+		return p.unexcused(p.errorf(p.reading, "the scene has no %s: a line such as %q is expected in its section scene", key, key+" "+example))
+	}
+	return cmp.Or(lacks("id", p.scene.ID, "my-scene"), lacks("title", p.scene.Title, "Two leaders"))
+}
+
 // captioned reports a stop without a caption, or with half a question.
 func (p *parser) captioned() error {
 	if p.last == nil {
 		return nil
 	}
 	if p.last.caption == "" {
-		return p.errorf(p.last.at, "the stop has no caption")
+		if err := p.unexcused(p.errorf(p.last.at, "the stop has no caption")); err != nil {
+			return err
+		}
 	}
 	if err := p.last.asked(); err != nil {
-		return p.errorf(p.last.questions[len(p.last.questions)-1].at, "%s", err)
+		return p.unexcused(p.errorf(p.last.questions[len(p.last.questions)-1].at, "%s", err))
 	}
 	return nil
 }
 
 func (p *parser) errorf(at int, format string, args ...any) error {
-	return fmt.Errorf("%s:%d: %s", p.file, at, fmt.Sprintf(format, args...))
+	return &parseError{Mistake{File: p.file, Line: at, Text: fmt.Sprintf(format, args...)}, p}
 }
 
 // at gives an error the place and the first word of its line.

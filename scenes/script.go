@@ -78,6 +78,13 @@ type prose struct {
 	text     string
 }
 
+// The words of a script that are no command, and that no error lists.
+const (
+	belowStop   = "caption note watch show point dim ask option because reason instead"
+	scriptWords = belowStop + " wait until mark let stop expect count bad end your-turn may-time-out knob with real " +
+		"and not within since after to from by or of otherwise only lanes inbox " + otherFollower
+)
+
 // script reads a line of the script.
 func (p *parser) script(at int, text string) error {
 	key, rest, _ := strings.Cut(text, " ")
@@ -102,10 +109,10 @@ func (p *parser) script(at int, text string) error {
 		return p.at(l, key, p.belowKnob(key, rest))
 	}
 	p.openKnob = nil
-	switch key {
-	case "knob":
+	switch {
+	case key == "knob":
 		return cmp.Or(p.captioned(), p.at(l, key, p.knobLine(l, rest)))
-	case "caption", "note", "watch", "show", "point", "dim", "ask", "option", "because", "reason", "instead":
+	case slices.Contains(strings.Fields(belowStop), key):
 		if len(l.variants) == 0 {
 			p.present = p.lasts
 		}

@@ -15,6 +15,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"tabletop/scenes"
 )
 
 // The exit statuses of every subcommand.
@@ -102,7 +104,9 @@ func Main(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 		fmt.Fprintln(stderr, "tabletop: "+oneLine(err.Error()))
 		return exitUsage
 	}
-	fmt.Fprintln(stderr, "tabletop: "+oneLine(err.Error()))
+	for _, line := range scenes.ErrorLines(err) {
+		fmt.Fprintln(stderr, "tabletop: "+oneLine(line))
+	}
 	return exitFail
 }
 

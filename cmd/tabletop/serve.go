@@ -24,7 +24,7 @@ const ports = 50
 func serve(args []string, s streams) error {
 	fs := flags("serve")
 	o := serverFlags(fs)
-	scenesDir := fs.String("scenes", "", "also offer the scene files in `DIR`")
+	scenesDir := fs.String("scenes", "", "also offer the scene files and the course in `DIR`, and reload them when they change")
 	rest, err := parse(fs, args)
 	if err != nil {
 		return err

@@ -29,6 +29,7 @@ func summarize(w io.Writer, run *scenes.Run) {
 			say(w, "  ✗ %2d %s  did not occur: %s Instead: %s\n", i+1, seconds(at), stop.Caption, stop.Instead)
 		}
 	}
+	questions(w, run.Stops)
 	expectations(w, run.Expectations)
 	if len(run.Refused) > 0 {
 		say(w, "\nRefused commands\n")

@@ -84,8 +84,10 @@ async function start() {
   }
 }
 
-// extraScenes reads the scene files that the server was given; a site without the list has none.
+// extraScenes reads the scene files that the server was given; a site without the list has none. Those that may change are
+// read by author/drafts.js.
 async function extraScenes() {
+  if (document.documentElement.dataset.drafts) return [];
   try {
     const list = await (await fetch("extra/scenes.json")).json();
     return await Promise.all(list.map(async ({ name, url }) => ({ name, text: await (await fetch(url)).text() })));

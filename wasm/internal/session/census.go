@@ -49,7 +49,7 @@ func (c *census) step() bool {
 
 // key tells whether a census is that of a scene, variant, settings and ending.
 func (c *census) key() string {
-	return fmt.Sprint(c.scene.ID, c.options.Variant, c.options.Settings, c.outcome, c.linearizable, c.documented)
+	return fmt.Sprint(c.scene.Text, c.options.Variant, c.options.Settings, c.outcome, c.linearizable, c.documented)
 }
 
 // censuses are kept by their keys, so that one goes on where it was left.

@@ -122,7 +122,11 @@ func (s *Session) attempt(x protocol.Intent) error {
 	return err
 }
 
+// offer adds the server's scene files; with On they take the place of all that were offered before.
 func (s *Session) offer(x protocol.Intent) error {
+	if x.On {
+		s.Library.withdraw()
+	}
 	if err := s.Library.offer(x.Files); err != nil {
 		return err
 	}

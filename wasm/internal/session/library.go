@@ -2,6 +2,7 @@ package session
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -27,6 +28,7 @@ type entry struct {
 	*scenes.Scene
 	file    string // it was opened from, empty for a scene that the page came with
 	outline bool   // its script was not read yet
+	offered bool   // it is of a file that the server was given
 }
 
 // unnamed is what a script gives without a name.
@@ -92,9 +94,14 @@ func (l *Library) offer(files []protocol.File) error {
 		if slices.ContainsFunc(l.catalogue, func(have entry) bool { return have.ID == sc.ID }) {
 			return fmt.Errorf("%s: there is already a scene with the id %s", f.Name, sc.ID)
 		}
-		l.catalogue = append(slices.Clone(l.catalogue), entry{Scene: sc})
+		l.catalogue = append(slices.Clone(l.catalogue), entry{Scene: sc, offered: true})
 	}
 	return nil
+}
+
+// withdraw takes away the scenes that were offered, so that their changed files can be offered again.
+func (l *Library) withdraw() {
+	l.catalogue = slices.DeleteFunc(slices.Clone(l.catalogue), func(e entry) bool { return e.offered })
 }
 
 // add reads a scene file that a person gave. A scene with a known id takes its place, so that a file can be changed and opened again;
@@ -102,7 +109,7 @@ func (l *Library) offer(files []protocol.File) error {
 func (l *Library) add(f protocol.File) (*scenes.Scene, error) {
 	sc, err := scenes.Parse(f.Name, []byte(f.Text))
 	if err != nil {
-		return nil, err
+		return nil, errors.New(strings.Join(scenes.ErrorLines(err), "\n"))
 	}
 	rest := slices.DeleteFunc(slices.Clone(l.catalogue), func(have entry) bool { return have.ID == sc.ID })
 	l.catalogue = append(rest, entry{Scene: sc, file: f.Name})

@@ -68,8 +68,8 @@ export class Front {
     const start = /** @type {HTMLAnchorElement} */ (element("start")), stop = reached(next)?.done ? 0 : reached(next)?.stop;
     start.href = next.hash + (stop ? `&at=${stop}` : "");
     start.textContent = last < 0 ? "Start the course" : `Continue: ${next.querySelector("h3")?.textContent}`;
-    element("done").textContent = last < 0 ? "" : `${done} of ${cards.length} done.`;
-    element("forget").hidden = last < 0;
+    element("done").textContent = last < 0 && !done ? "" : `${done} of ${cards.length} done.`;
+    element("forget").hidden = last < 0 && !done;
   }
 
   /**

@@ -1,6 +1,6 @@
 // What the Learn layout says of a lesson: its opening, its stops, the way to each, and what comes after it.
 
-import { following } from "../lesson/ending.js";
+import { following, leadsElsewhere } from "../lesson/ending.js";
 import { variantName } from "../lib/format.js";
 import { currentLayout } from "../lib/look.js";
 
@@ -52,7 +52,7 @@ export function closingWords(catalogue, state, lesson) {
   const next = following(catalogue, state);
   const name = next ? `Next${next.challenge ? ", a challenge" : ""}: ${next.title}` : "That was the last lesson.";
   if (currentLayout() === "present") return { caption: lesson.next || lesson.title, note }; // what follows is the speaker's choice
-  if (!lesson.next) return { caption: name, note };
+  if (!lesson.next || leadsElsewhere(catalogue, state)) return { caption: name, note };
   const later = next?.challenge && following(catalogue, { ...state, scene: next.id }); // which takes the problem up
   return { caption: lesson.next, below: later && later.core && !later.challenge ? `${name} · Then: ${later.title}` : name, note };
 }

@@ -30,16 +30,48 @@ export function source(text) {
 }
 
 /**
- * Returns the lesson that follows: the user's own scenes come first, then the core path, then the other cases as the catalogue has
- * them, which keeps a series together.
+ * Returns the lessons in their usual order: the user's own scenes come first, then the core path, then the other cases as the catalogue
+ * has them, which keeps a series together.
+ * @param {CatalogueEntry[]} catalogue
+ */
+function usualOrder(catalogue) {
+  const rank = (/** @type {CatalogueEntry} */ entry) => (entry.own ? 0 : entry.core || catalogue.length);
+  return catalogue.filter((entry) => entry.in_course && !entry.file).sort((a, b) => rank(a) - rank(b));
+}
+
+/**
+ * Returns the lessons of the trainer's course if there is one. The front page's list is the page's only copy of it.
+ * @param {CatalogueEntry[]} catalogue
+ */
+function order(catalogue) {
+  const cards = [...document.querySelectorAll("#chosen-course [data-scene]")];
+  return cards.length ? cards.flatMap((card) => catalogue.find((entry) => entry.id === card.getAttribute("data-scene")) ?? []) : usualOrder(catalogue);
+}
+
+/**
+ * @param {CatalogueEntry[]} course
+ * @param {string} scene
+ */
+function after(course, scene) {
+  const at = course.findIndex((entry) => entry.id === scene);
+  return at < 0 ? [] : course.slice(at + 1);
+}
+
+/**
+ * Returns the lesson that follows.
  * @param {CatalogueEntry[]} catalogue
  * @param {State} state
  */
-export function following(catalogue, state) {
-  const rank = (/** @type {CatalogueEntry} */ entry) => (entry.own ? 0 : entry.core || catalogue.length);
-  const course = catalogue.filter((entry) => entry.in_course && !entry.file).sort((a, b) => rank(a) - rank(b));
-  const at = course.findIndex((entry) => entry.id === state.scene);
-  return at < 0 ? undefined : course.at(at + 1);
+export const following = (catalogue, state) => after(order(catalogue), state.scene).at(0);
+
+/**
+ * Reports whether a trainer's course goes on with another lesson than the one that a built-in lesson's last words announce.
+ * @param {CatalogueEntry[]} catalogue
+ * @param {State} state
+ */
+export function leadsElsewhere(catalogue, state) {
+  const [usual, chosen] = [usualOrder(catalogue), order(catalogue)].map((course) => after(course, state.scene).find((entry) => !entry.challenge));
+  return usual !== chosen && !catalogue.find((entry) => entry.id === state.scene)?.own;
 }
 
 /**

@@ -2,6 +2,7 @@ package course
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed"
 	"fmt"
 	"html/template"
@@ -17,7 +18,13 @@ import (
 var listTemplate string
 
 // Entry is a scene on the front page.
-type Entry struct{ *scenes.Scene }
+type Entry struct {
+	*scenes.Scene
+	inCourse bool
+}
+
+// Counts reports whether the scene is among those of which the page says how many are done.
+func (e Entry) Counts() bool { return e.inCourse && e.InCourse() }
 
 // Length says how long the scene takes.
 func (e Entry) Length() string {
@@ -56,20 +63,32 @@ type group struct {
 }
 
 // List writes the front page's scenes as HTML: the user's own, as they are why the site was made; the core path; the series;
-// and the other cases of the catalogue, folded by system.
-func List(own, catalogue []*scenes.Scene) ([]byte, error) {
+// and the other cases of the catalogue, folded by system. A chosen course takes the place of the first three, and only its lessons count.
+func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error) {
 	var page struct {
-		Own, Core []Entry
-		Series    group
-		Others    []group
+		Own, Core      []Entry
+		Chosen, Series group
+		Others         []group
+	}
+	var listed []string
+	if chosen != nil {
+		listed = chosen.Lessons
+		page.Chosen = group{cmp.Or(chosen.Title, "The course"), inOrder(slices.Concat(own, catalogue), listed)}
+	} else {
+		core, series := scenes.CorePath(), scenes.SeveralMasters()
+		listed = slices.Concat(core, series.Scenes)
+		page.Core, page.Series = inOrder(catalogue, core), group{series.Title, inOrder(catalogue, series.Scenes)}
+	}
+	if len(page.Chosen.Entries) == 0 && chosen != nil { // none of its files can be read yet
+		return List(own, catalogue, nil)
 	}
 	for _, sc := range own {
-		page.Own = append(page.Own, Entry{sc})
+		if !slices.Contains(listed, sc.ID) {
+			page.Own = append(page.Own, Entry{sc, chosen == nil})
+		}
 	}
-	core, series := scenes.CorePath(), scenes.SeveralMasters()
-	page.Core, page.Series = inOrder(catalogue, core), group{series.Title, inOrder(catalogue, series.Scenes)}
 	for _, sc := range catalogue {
-		if slices.Contains(core, sc.ID) || slices.Contains(series.Scenes, sc.ID) {
+		if slices.Contains(listed, sc.ID) {
 			continue
 		}
 		system, err := engine.FindSystem(sc.System)
@@ -81,7 +100,7 @@ func List(own, catalogue []*scenes.Scene) ([]byte, error) {
 		if i < 0 {
 			i, page.Others = len(page.Others), append(page.Others, group{Title: title})
 		}
-		page.Others[i].Entries = append(page.Others[i].Entries, Entry{sc})
+		page.Others[i].Entries = append(page.Others[i].Entries, Entry{sc, chosen == nil})
 	}
 	var out bytes.Buffer
 	err := template.Must(template.New("list").Parse(listTemplate)).Execute(&out, page)
@@ -92,7 +111,7 @@ func List(own, catalogue []*scenes.Scene) ([]byte, error) {
 func inOrder(catalogue []*scenes.Scene, ids []string) (entries []Entry) {
 	for _, id := range ids {
 		if i := slices.IndexFunc(catalogue, func(sc *scenes.Scene) bool { return sc.ID == id }); i >= 0 {
-			entries = append(entries, Entry{catalogue[i]})
+			entries = append(entries, Entry{catalogue[i], true})
 		}
 	}
 	return entries

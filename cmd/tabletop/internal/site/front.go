@@ -21,7 +21,7 @@ const (
 // listed returns the page's files, with what index.html says of the lessons in the place of its markers. The words are the scenes'
 // own, so they stay the same when the simulator has come.
 func (p *Page) listed() (map[string][]byte, error) {
-	list, err := course.List(p.own.scenes, scenes.Catalogue())
+	list, err := course.List(p.own.scenes, scenes.Catalogue(), p.own.course)
 	if err != nil {
 		return nil, err
 	}

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"maps"
 	neturl "net/url"
-	"os"
-	"path/filepath"
 	"slices"
 
 	"tabletop/scenes"
@@ -21,75 +19,100 @@ type extraScene struct {
 // sceneList is the page's list of extra scenes.
 const sceneList = "extra/scenes.json"
 
-// offered are the scene files of a directory, and what is wrong with some of them, one line each. A broken file stays in
-// the list, so that the page names it too, each time it is loaded.
+// offered are the scene files and the course of a directory, and what is wrong with some of them, one line for each mistake.
 type offered struct {
-	files    map[string]string // path on the disk by name in the site
-	list     []extraScene
-	scenes   []*scenes.Scene // those that can be read
+	files    map[string][]byte // by name in the site
+	list     []extraScene      // with the broken files
+	scenes   []*scenes.Scene   // those that can be read, or could once
+	course   *scenes.Course    // nil for none
+	drafts   []draft
 	problems []string
 }
 
-// WithScenes returns the page with the scene files of a directory, if one is named, and their problems, one line each.
+// WithScenes returns the page with the scene files and the course of a directory, if one is named, and their problems, one line each.
 func (p *Page) WithScenes(dir string) (with *Page, problems []string, err error) {
-	with = &Page{Files: maps.Clone(p.Files), Inline: p.Inline}
-	if with.own, err = extraScenes(dir); err != nil {
+	own, err := extraScenes(dir)
+	if err != nil {
 		return nil, nil, err
 	}
-	with.Files[sceneList], err = json.Marshal(with.own.list)
-	return with, with.own.problems, err
+	with, err = p.with(own)
+	return with, own.problems, err
 }
 
-// read returns the files by their names in the site.
-func (o offered) read() (files map[string][]byte, err error) {
-	files = map[string][]byte{}
-	for name, file := range o.files {
-		if files[name], err = os.ReadFile(file); err != nil {
-			return nil, err
-		}
-	}
-	return files, nil
+func (p *Page) with(own offered) (with *Page, err error) {
+	with = &Page{Files: maps.Clone(p.Files), Inline: p.Inline, own: own}
+	maps.Copy(with.Files, own.files)
+	with.Files[sceneList], err = json.Marshal(own.list)
+	return with, err
 }
 
 func extraScenes(dir string) (offered, error) {
-	all := offered{files: map[string]string{}, list: []extraScene{}}
-	if dir == "" {
-		return all, nil
-	}
-	entries, err := os.ReadDir(dir)
-	if err != nil {
-		return all, err
-	}
-	taken := map[string]string{}
-	for _, sc := range scenes.Catalogue() {
-		taken[sc.ID] = "a scene of Tabletop"
-	}
-	for _, e := range entries {
-		if !slices.Contains([]string{".txtar", ".scene", ".txt"}, filepath.Ext(e.Name())) || e.IsDir() {
-			continue
-		}
-		file := filepath.Join(dir, e.Name())
-		sc, err := readScene(e.Name(), file)
-		if err != nil {
-			all.problems = append(all.problems, err.Error())
-		} else if other, known := taken[sc.ID]; known {
-			all.problems = append(all.problems, fmt.Sprintf("%s: left out: %s has the id %s already", e.Name(), other, sc.ID))
-			continue
-		}
-		if err == nil {
-			taken[sc.ID], all.scenes = e.Name(), append(all.scenes, sc)
-		}
-		url := "extra/" + e.Name()
-		all.files[url] = file
-		all.list = append(all.list, extraScene{e.Name(), (&neturl.URL{Path: url}).String()})
-	}
-	return all, nil
+	files, err := readFolder(dir)
+	return (&lastGood{}).offer(files), err
 }
 
-func readScene(name, file string) (*scenes.Scene, error) {
-	text, err := os.ReadFile(file)
-	if err != nil {
-		return nil, err
+// lastGood keeps what each file was when it last had no mistake. That is offered while the file has one, so that its author keeps
+// their place. A file that is gone is not forgotten: editors save by replacing it.
+type lastGood struct {
+	scenes map[string]*scenes.Scene
+	course *scenes.Course
+}
+
+func (good *lastGood) offer(files []ownFile) offered {
+	all := offered{files: map[string][]byte{}, list: []extraScene{}, drafts: []draft{}}
+	if good.scenes == nil {
+		good.scenes = map[string]*scenes.Scene{}
 	}
-	return scenes.Parse(name, text)
+	known, taken := scenes.Outlines(), map[string]string{}
+	for _, sc := range known {
+		taken[sc.ID] = "a scene of Tabletop"
+	}
+	for _, f := range files {
+		if f.isCourse() {
+			continue
+		}
+		sc, err := f.scene()
+		if err == nil && taken[sc.ID] != "" {
+			err = fmt.Errorf("%s: left out: %s has the id %s already", f.name, taken[sc.ID], sc.ID)
+		} else {
+			url := "extra/" + f.name
+			all.files[url], all.list = []byte(f.text), append(all.list, extraScene{f.name, (&neturl.URL{Path: url}).String()})
+		}
+		if err == nil {
+			good.scenes[f.name] = sc
+		}
+		d := all.note(f, err)
+		if sc = good.scenes[f.name]; sc != nil && taken[sc.ID] == "" {
+			d.ID, d.Text, d.Seed = sc.ID, sc.Text, fmt.Sprint(sc.Seed)
+			taken[sc.ID], all.scenes, known = f.name, append(all.scenes, sc), append(known, sc)
+		} else if d.ID = scenes.IDOf(err); d.ID != "" {
+			known = append(known, &scenes.Scene{ID: d.ID}) // that the course names it is no further mistake
+		}
+	}
+	good.offerCourse(&all, slices.DeleteFunc(slices.Clone(files), func(f ownFile) bool { return !f.isCourse() }), known)
+	return all
+}
+
+func (good *lastGood) offerCourse(all *offered, files []ownFile, known []*scenes.Scene) {
+	if len(files) == 0 {
+		return
+	}
+	course, err := files[0].course(known)
+	if err == nil {
+		good.course = course
+	}
+	all.note(files[0], err)
+	all.course = good.course
+	for _, f := range files[1:] {
+		all.note(f, fmt.Errorf("%s: left out: %s is the course already: want one in a directory", f.name, files[0].name))
+	}
+}
+
+// note adds a file's draft, and its problems if it has an error.
+func (o *offered) note(f ownFile, err error) *draft {
+	if err != nil {
+		o.problems = append(o.problems, scenes.ErrorLines(err)...)
+	}
+	o.drafts = append(o.drafts, draft{Name: f.name, Mistakes: mistakesOf(f, err)})
+	return &o.drafts[len(o.drafts)-1]
 }

@@ -8,7 +8,6 @@ import (
 	"encoding/hex"
 	"io"
 	"net/http"
-	"os"
 	"path"
 	"strconv"
 	"strings"
@@ -25,22 +24,24 @@ const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';
 // server answers the requests of the page.
 type server struct {
 	files  map[string][]byte
-	scenes map[string]string // read at each request, so that an author sees edits on reload
 	viewed map[string]source.File
 }
 
-// Handler serves the page with the scene files of a directory, if one is named. It returns their problems, one line each.
+// Handler serves the page with the scene files and the course of a directory, if one is named, and follows their changes. It returns
+// the problems that they have now, one line each.
 func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err error) {
-	if p, problems, err = p.WithScenes(scenesDir); err != nil {
-		return nil, nil, err
+	if scenesDir == "" {
+		h, err = p.server()
+		return h, nil, err
 	}
-	s, err := p.server()
-	return s, problems, err
+	w := &watcher{page: p, dir: scenesDir}
+	_, problems, err = w.update()
+	return w, problems, err
 }
 
 func (p *Page) server() (*server, error) {
 	files, err := p.listed()
-	return &server{files: files, scenes: p.own.files, viewed: map[string]source.File{}}, err
+	return &server{files: files, viewed: map[string]source.File{}}, err
 }
 
 // ServeHTTP serves one file; anything else does not exist.
@@ -70,10 +71,6 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	body, ok := s.files[name]
-	if file, own := s.scenes[name]; own {
-		text, err := os.ReadFile(file)
-		body, ok = text, err == nil
-	}
 	if !ok {
 		http.Error(w, "no such file", http.StatusNotFound)
 		return

@@ -49,13 +49,9 @@ func (p *Page) WriteSingle(w io.Writer, open Opening) error {
 		s.block(name, p.Files[name])
 	}
 	fmt.Fprintf(&s.blocks, `<script type="text/plain" id="worker-script">%s</script>`, p.Inline[workerScript])
-	own, err := p.own.read()
-	if err != nil {
-		return err
-	}
 	s.block(sceneList, pack(p.Files[sceneList]))
 	for _, scene := range p.own.list {
-		s.block(scene.URL, pack(own["extra/"+scene.Name]))
+		s.block(scene.URL, pack(p.Files["extra/"+scene.Name]))
 	}
 	if open.File != nil {
 		s.block("opened", pack(open.File.Text))

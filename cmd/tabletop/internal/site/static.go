@@ -42,11 +42,6 @@ func (p *Page) static() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	own, err := p.own.read()
-	if err != nil {
-		return nil, err
-	}
-	maps.Copy(files, own)
 	programs := map[string][]byte{}
 	for _, name := range []string{"main.wasm", "worker.wasm"} {
 		programs[name] = files[name]

@@ -1,0 +1,74 @@
+package site
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"tabletop/scenes"
+)
+
+const (
+	courseExtension = ".course"
+	// mostBytes is more than a scene may have. A larger file is not read, as the directory is read twice a second.
+	mostBytes = 1 << 20
+)
+
+// ownFile is a scene file or a course file as it lies on the disk.
+type ownFile struct {
+	name, text string
+	unread     string // why it could not be read, empty if it was
+}
+
+// readFolder reads the scene files and course files of a directory, if one is named, in the order of their names.
+func readFolder(dir string) (files []ownFile, err error) {
+	if dir == "" {
+		return nil, nil
+	}
+	entries, err := os.ReadDir(dir)
+	for _, e := range entries {
+		name := e.Name()
+		beside := strings.HasPrefix(name, ".#") || strings.HasPrefix(name, "._") // Emacs and macOS put these beside a file
+		if !slices.Contains([]string{".txtar", ".scene", ".txt", courseExtension}, filepath.Ext(name)) || e.IsDir() || beside {
+			continue
+		}
+		text, err := readSmall(filepath.Join(dir, name))
+		f := ownFile{name: name, text: string(text)}
+		if err != nil {
+			f.unread = name + ": " + err.Error()
+		}
+		files = append(files, f)
+	}
+	return files, err
+}
+
+func readSmall(path string) ([]byte, error) {
+	switch info, err := os.Stat(path); {
+	case err != nil:
+		return nil, err
+	case !info.Mode().IsRegular():
+		return nil, errors.New("is not a regular file")
+	case info.Size() > mostBytes:
+		return nil, fmt.Errorf("has %d bytes: too many for a scene or a course", info.Size())
+	}
+	return os.ReadFile(path)
+}
+
+func (f ownFile) isCourse() bool { return filepath.Ext(f.name) == courseExtension }
+
+func (f ownFile) scene() (*scenes.Scene, error) {
+	if f.unread != "" {
+		return nil, errors.New(f.unread)
+	}
+	return scenes.Parse(f.name, []byte(f.text))
+}
+
+func (f ownFile) course(among []*scenes.Scene) (*scenes.Course, error) {
+	if f.unread != "" {
+		return nil, errors.New(f.unread)
+	}
+	return scenes.ParseCourse(f.name, []byte(f.text), among)
+}

@@ -1,0 +1,160 @@
+// Follows the files of `tabletop serve --scenes`: a saved lesson is opened again at its stop, and a broken one keeps its last good version.
+// Only that server names a list to poll, so a static site asks for nothing.
+
+import { writeAddress } from "../lib/address.js";
+import { element } from "../lib/controls.js";
+import { readHash } from "../lib/hash.js";
+import { MistakeList, summary } from "./mistakes.js";
+
+/** @import { Front } from "../course/front.js" */
+/** @import { Intent, State } from "../protocol.js" */
+/** @import { Simulator } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
+/** @typedef {{line: number, text: string, source: string}} Mistake */
+/** @typedef {{name: string, id: string, text: string, seed: string, mistakes: Mistake[]}} Draft as cmd/tabletop/internal/site/watch.go has it */
+
+const pollMs = 500;
+
+/** @param {string} hash */
+const sceneOf = (hash) => new URLSearchParams(hash.slice(1)).get("scene");
+
+export class Drafts {
+  address = document.documentElement.dataset.drafts;
+  /** @type {Draft[]} */
+  files = [];
+  answer = ""; // the server's last
+  awaited = ""; // a link to a lesson that has no good version yet
+  list = new MistakeList();
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Front} needs.front
+   * @param {Toast} needs.toast
+   * @param {() => void} needs.refresh
+   */
+  constructor({ simulator, front, toast, refresh }) {
+    this.simulator = simulator;
+    this.front = front;
+    this.toast = toast;
+    this.refresh = refresh;
+  }
+
+  /** Offers the files before the address is opened, and returns a line for each broken one that is not about to be listed. */
+  async start() {
+    if (!this.address) return [];
+    await this.read();
+    this.offer();
+    this.holdBack();
+    addEventListener("hashchange", () => this.holdBack()); // before the link is followed
+    setTimeout(() => this.poll(), pollMs);
+    return this.unlisted(sceneOf(location.hash)).map(summary);
+  }
+
+  /** Reports whether the files have changed. */
+  async read() {
+    const answer = await fetchText(String(this.address));
+    if (!answer || answer === this.answer) return false;
+    this.answer = answer;
+    this.files = JSON.parse(answer).files;
+    return true;
+  }
+
+  async poll() {
+    const before = this.files;
+    try {
+      if (this.simulator.lesson && (await this.read())) await this.changed(before);
+    } catch (error) {
+      this.toast.alert(/** @type {Error} */ (error).message);
+    }
+    if (!this.simulator.stopped) setTimeout(() => this.poll(), pollMs);
+  }
+
+  offer() {
+    const dropped = new Set(this.simulator.catalogue.filter((entry) => entry.file).map((entry) => entry.id)); // which has taken its place
+    const files = this.files.filter(({ id, text }) => text && !dropped.has(id)).map(({ name, text }) => ({ name, text }));
+    this.simulator.call({ type: "offer", on: true, files });
+    this.simulator.readCatalogue();
+  }
+
+  /** Shows the front page in place of a lesson that cannot be opened yet: any other lesson would be taken for it. */
+  holdBack() {
+    const id = sceneOf(location.hash);
+    if (!id) return;
+    const unusable = this.files.some((file) => file.mistakes.length && !file.text && (file.id === id || !file.id));
+    this.awaited = unusable && !this.knows(id) ? location.hash : "";
+    if (!this.awaited) return;
+    writeAddress("#course");
+    if (this.front.wanted()) this.front.show();
+  }
+
+  /** @param {string | null} id */
+  knows(id) {
+    return this.simulator.catalogue.some((entry) => entry.id === id);
+  }
+
+  /** @param {Draft[]} before */
+  async changed(before) {
+    const page = new DOMParser().parseFromString(await fetchText("index.html"), "text/html"), lessons = page.getElementById("lesson-list");
+    if (lessons) element("lesson-list").replaceWith(lessons);
+    const { simulator, front, toast } = this, state = simulator.state();
+    const was = state.file || front.shown ? undefined : before.find((file) => file.text && file.id === state.scene);
+    const now = was && (this.files.find((file) => file.text && file.id === was.id) ?? this.files.find((file) => file.name === was.name));
+    simulator.problem = "";
+    toast.clear();
+    this.offer();
+    if (front.shown) front.show(); // with the progress on its new cards
+    if (was && !now) toast.say(`${was.name} is gone. This is its last version.`, undefined);
+    if (was && now?.text && now.text !== was.text) this.reopen(was, now, state);
+    const told = new Set(before.filter((file) => file.mistakes.length).map(summary));
+    const news = this.unlisted(now?.id ?? state.scene).map(summary).filter((line) => !told.has(line));
+    if (news.length) toast.alert(news.join("\n"));
+    if (this.knows(sceneOf(this.awaited))) location.hash = this.awaited;
+    this.refresh();
+  }
+
+  /**
+   * Opens the new version at the same stop, with as much of the address as it still allows.
+   * @param {Draft} was
+   * @param {Draft} now
+   * @param {State} state
+   */
+  reopen(was, now, state) {
+    const { simulator } = this;
+    /** @type {Partial<Intent>} */
+    const link = readHash(location.hash).open;
+    const plain = { type: "open", scene: now.id, seed: state.seed_text === was.seed ? now.seed : state.seed_text };
+    try {
+      simulator.call({ ...plain, variant: link.variant, settings: link.settings });
+    } catch {
+      simulator.call(plain); // the variant or a setting is gone
+    }
+    const opened = simulator.state();
+    if (!opened.live) simulator.call({ type: "seek", step: Math.min(state.step, opened.steps) });
+  }
+
+  /**
+   * Returns the broken files whose mistakes are listed: all of them on the front page, and over a lesson its own.
+   * @param {string | null} scene
+   */
+  listed(scene) {
+    return this.files.filter((file) => file.mistakes.length && (this.front.shown || this.awaited || (file.text && file.id === scene)));
+  }
+
+  /** @param {string | null} scene */
+  unlisted(scene) {
+    const listed = this.listed(scene);
+    return this.files.filter((file) => file.mistakes.length && !listed.includes(file));
+  }
+
+  /** @param {State} state */
+  render(state) {
+    if (this.address) this.list.show(this.listed(state.file ? null : state.scene));
+  }
+}
+
+/**
+ * Returns nothing while the server does not answer; it may be started again.
+ * @param {string} address
+ */
+const fetchText = (address) => fetch(address).then((response) => (response.ok ? response.text() : "")).catch(() => "");

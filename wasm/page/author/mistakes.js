@@ -1,0 +1,45 @@
+// The mistakes of a trainer's files, as a list over the page.
+
+import { el } from "../lib/dom.js";
+
+/** @import { Draft, Mistake } from "./drafts.js" */
+
+/** The length beyond which what was expected is folded away: that is a list of all valid words. */
+const fits = 140;
+
+/** @param {Draft} file */
+const counted = ({ mistakes }) => `${mistakes.length} ${mistakes.length === 1 ? "mistake" : "mistakes"}`;
+
+/**
+ * Tells in one line of a broken file that is not the open lesson's.
+ * @param {Draft} file
+ */
+export const summary = (file) => `${file.name}: ${counted(file)}, listed on the front page.`;
+
+/** @param {Mistake} mistake */
+function row({ line, text, source }) {
+  const cut = text.length > fits ? text.indexOf(": want ") : -1;
+  const words = cut < 0 ? el("p", {}, text) : el("details", {}, el("summary", {}, text.slice(0, cut)), text.slice(cut + 2));
+  return el("li", {}, el("b", {}, line ? `Line ${line}` : "File"), el("div", {}, words, !!source && el("code", {}, source)));
+}
+
+export class MistakeList {
+  /** @type {HTMLElement | undefined} */
+  box;
+  /** @type {Draft[]} */
+  files = [];
+
+  /** @param {Draft[]} files */
+  show(files) {
+    if (files.length === this.files.length && files.every((file, i) => file === this.files[i])) return;
+    this.files = files;
+    this.box?.remove();
+    if (!files.length) return;
+    const heading = files.map((file) => `${file.name} has ${counted(file)}`).join(", ");
+    this.box = el("aside", { id: "mistakes", class: "mistakes", "aria-label": "Mistakes", tabindex: 0 },
+      el("details", { open: true }, el("summary", {}, el("span", { role: "alert" }, heading)), ...files.flatMap((file) => [
+        files.length > 1 && el("h2", {}, file.name), el("ul", {}, ...file.mistakes.map(row)),
+        !!file.text && el("p", { class: "muted" }, "Until it is corrected, the page has its last good version.")])));
+    document.body.append(this.box);
+  }
+}
