@@ -2,7 +2,7 @@
 // the earlier one gets a callback.
 
 import { Actions } from "./actions/actions.js";
-import { Drafts } from "./author/drafts.js";
+import { followDrafts } from "./author/load.js";
 import { Hero } from "./course/hero.js";
 import { ChecksPane } from "./details/checkspane.js";
 import { Inspector } from "./details/inspector.js";
@@ -71,7 +71,6 @@ export function createApp(go, front, extra) {
     recall: (link) => finds.recall(link) });
   const lastStop = new LastStop({ act, toast, tabs, followLink: () => links.followAgain() });
 
-  const drafts = new Drafts({ simulator, front, toast, refresh });
   const problems = simulator.offer(extra);
   simulator.call({ type: "theme", theme: currentTheme() });
   simulator.call({ type: "motion", reduced: host.reduced });
@@ -128,7 +127,7 @@ export function createApp(go, front, extra) {
     logPane,
     new FilesPane({ act, refresh, archive, opener, share, goTo, correctClocks: (on) => loader.correctClocks(on) }),
     new Census({ simulator, busy: () => learning() || front.shown || archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running }),
-    actions, diagram, inspector, rehearsal, tabs, toast, menu, drafts,
+    actions, diagram, inspector, rehearsal, tabs, toast, menu,
   ];
 
   // act is what buttons and keys do: movements are shown, errors too.
@@ -183,7 +182,7 @@ export function createApp(go, front, extra) {
 
   let started = false;
   async function start(viewed) {
-    await links.start(viewed, [...problems, ...(await drafts.start())]);
+    await links.start(viewed, [...problems, ...(await followDrafts({ simulator, front, toast, renderer }))]);
     started = true;
     host.onChange = () => renderer.schedule();
     host.onFailure = broken;

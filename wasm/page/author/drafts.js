@@ -1,15 +1,16 @@
 // Follows the files of `tabletop serve --scenes`: a saved lesson is opened again at its stop, and a broken one keeps its last good version.
 // Only that server names a list to poll, so a static site asks for nothing.
 
-import { writeAddress } from "../lib/address.js";
 import { element } from "../lib/controls.js";
 import { readHash } from "../lib/hash.js";
 import { MistakeList, summary } from "./mistakes.js";
 
 /** @import { Front } from "../course/front.js" */
 /** @import { Intent, State } from "../protocol.js" */
+/** @import { Renderer } from "../runtime/renderer.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
+/** @typedef {{simulator: Simulator, front: Front, toast: Toast, renderer: Renderer}} Needs */
 /** @typedef {{line: number, text: string, source: string}} Mistake */
 /** @typedef {{name: string, id: string, text: string, seed: string, mistakes: Mistake[]}} Draft as cmd/tabletop/internal/site/watch.go has it */
 
@@ -19,30 +20,24 @@ const pollMs = 500;
 const sceneOf = (hash) => new URLSearchParams(hash.slice(1)).get("scene");
 
 export class Drafts {
-  address = document.documentElement.dataset.drafts;
+  address = String(document.documentElement.dataset.drafts);
   /** @type {Draft[]} */
   files = [];
   answer = ""; // the server's last
   awaited = ""; // a link to a lesson that has no good version yet
   list = new MistakeList();
 
-  /**
-   * @param {object} needs
-   * @param {Simulator} needs.simulator
-   * @param {Front} needs.front
-   * @param {Toast} needs.toast
-   * @param {() => void} needs.refresh
-   */
-  constructor({ simulator, front, toast, refresh }) {
+  /** @param {Needs} needs */
+  constructor({ simulator, front, toast, renderer }) {
     this.simulator = simulator;
     this.front = front;
     this.toast = toast;
-    this.refresh = refresh;
+    this.renderer = renderer;
   }
 
   /** Offers the files before the address is opened, and returns a line for each broken one that is not about to be listed. */
   async start() {
-    if (!this.address) return [];
+    this.renderer.parts.push(this);
     await this.read();
     this.offer();
     this.holdBack();
@@ -53,7 +48,7 @@ export class Drafts {
 
   /** Reports whether the files have changed. */
   async read() {
-    const answer = await fetchText(String(this.address));
+    const answer = await fetchText(this.address);
     if (!answer || answer === this.answer) return false;
     this.answer = answer;
     this.files = JSON.parse(answer).files;
@@ -73,7 +68,7 @@ export class Drafts {
   offer() {
     const dropped = new Set(this.simulator.catalogue.filter((entry) => entry.file).map((entry) => entry.id)); // which has taken its place
     const files = this.files.filter(({ id, text }) => text && !dropped.has(id)).map(({ name, text }) => ({ name, text }));
-    this.simulator.call({ type: "offer", on: true, files });
+    this.simulator.call({ type: "offer", on: true, files: files.length ? files : undefined });
     this.simulator.readCatalogue();
   }
 
@@ -84,7 +79,7 @@ export class Drafts {
     const unusable = this.files.some((file) => file.mistakes.length && !file.text && (file.id === id || !file.id));
     this.awaited = unusable && !this.knows(id) ? location.hash : "";
     if (!this.awaited) return;
-    writeAddress("#course");
+    history.replaceState(null, "", "#course");
     if (this.front.wanted()) this.front.show();
   }
 
@@ -110,7 +105,7 @@ export class Drafts {
     const news = this.unlisted(now?.id ?? state.scene).map(summary).filter((line) => !told.has(line));
     if (news.length) toast.alert(news.join("\n"));
     if (this.knows(sceneOf(this.awaited))) location.hash = this.awaited;
-    this.refresh();
+    this.renderer.refresh();
   }
 
   /**
@@ -149,7 +144,7 @@ export class Drafts {
 
   /** @param {State} state */
   render(state) {
-    if (this.address) this.list.show(this.listed(state.file ? null : state.scene));
+    this.list.show(this.listed(state.file ? null : state.scene));
   }
 }
 

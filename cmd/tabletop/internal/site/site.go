@@ -17,6 +17,8 @@ const (
 	pageDir       = "wasm/page"
 	bootScript    = pageDir + "/boot.js"
 	workerScript  = pageDir + "/worker.js"
+	authorScript  = pageDir + "/author/drafts.js"
+	authorStyle   = pageDir + "/author/mistakes.css"
 	runtimeScript = "wasm_exec.js"
 )
 
@@ -24,13 +26,14 @@ const (
 type Page struct {
 	Files  map[string][]byte // by path relative to index.html; .wasm files are gzipped
 	Inline map[string][]byte // the two scripts without any import, for the page in one file
+	Author map[string][]byte // what follows a served directory, by path as in Files; no other site has it
 
 	own offered // the user's scenes
 }
 
 // Assemble makes the page of its sources and its compiled programs. The fonts are in the wasm; their licences lie beside it.
 func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
-	p := &Page{Inline: map[string][]byte{}, Files: map[string][]byte{
+	p := &Page{Inline: map[string][]byte{}, Author: map[string][]byte{}, Files: map[string][]byte{
 		"main.wasm": programs.Main, "worker.wasm": programs.Worker, runtimeScript: programs.Runtime, sceneList: []byte("[]\n"),
 	}}
 	b := bundler{sources: sources, runtime: programs.Runtime}
@@ -49,6 +52,11 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 			if err != nil {
 				return nil, fmt.Errorf("build the page: %w", err)
 			}
+		}
+	}
+	for _, name := range []string{authorScript, authorStyle} {
+		if p.Author[name], err = b.bundle(name); err != nil {
+			return nil, fmt.Errorf("build the page: %w", err)
 		}
 	}
 	b.inline = true

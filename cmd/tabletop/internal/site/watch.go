@@ -1,8 +1,8 @@
 package site
 
 import (
-	"bytes"
 	"encoding/json"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -79,7 +79,9 @@ func (w *watcher) update() (s *server, problems []string, err error) {
 	if s.files[draftList], err = json.Marshal(drafts{page.own.drafts, page.own.course}); err != nil {
 		return w.current, nil, err
 	}
-	s.files["index.html"] = bytes.Replace(s.files["index.html"], []byte("<html "), []byte(`<html data-drafts="`+draftList+`" `), 1)
+	maps.Copy(s.files, w.page.Author)
+	s.files["index.html"] = []byte(strings.NewReplacer("<html ", `<html data-drafts="`+draftList+`" `,
+		"</head>", `<link rel="stylesheet" href="`+authorStyle+`"></head>`).Replace(string(s.files["index.html"])))
 	w.files, w.current = files, s
 	return s, page.own.problems, nil
 }
