@@ -23,7 +23,7 @@ func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
 	switch {
 	case len(source) > maxFile:
 		return nil, Mistakes{{File: name, Line: 1, Text: fmt.Sprintf("the file has %d bytes: want at most %d", len(source), maxFile)}}
-	case !utf8.Valid(source) || strings.Contains(strings.Trim(string(source), "\x00"), "\x00"):
+	case !utf8.Valid(source):
 		return nil, Mistakes{{File: name, Line: 1, Text: "the file has another encoding: want UTF-8"}}
 	}
 	for i, text := range strings.Split(string(plainLines(source)), "\n") {

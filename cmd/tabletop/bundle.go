@@ -14,7 +14,7 @@ import (
 func bundle(args []string, s streams) error {
 	fs := flags("bundle")
 	out := fs.String("out", "", "write the site into `DIR` (required)")
-	scenesDir := fs.String("scenes", "", "also offer the scene files and the course in `DIR`")
+	scenesDir := fs.String("scenes", "", "also offer the course and the scene files in `DIR`")
 	rest, err := parse(fs, args)
 	if err != nil {
 		return err

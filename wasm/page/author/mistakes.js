@@ -19,7 +19,7 @@ export const summary = (file) => `${file.name}: ${counted(file)}, listed on the 
 /** @param {Mistake} mistake */
 function row({ line, text, source }) {
   const cut = text.length > fits ? text.indexOf(": want ") : -1;
-  const words = cut < 0 ? el("p", {}, text) : el("details", {}, el("summary", {}, text.slice(0, cut)), text.slice(cut + 2));
+  const words = cut < 0 ? el("p", {}, text) : el("details", {}, el("summary", {}, `${text.slice(0, cut)}: want …`), text.slice(cut + ": want ".length));
   return el("li", {}, el("b", {}, line ? `Line ${line}` : "File"), el("div", {}, words, !!source && el("code", {}, source)));
 }
 

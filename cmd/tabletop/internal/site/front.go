@@ -33,10 +33,16 @@ func (p *Page) listed() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	const fromFirst = "From the first lesson"
+	origin := fromFirst
+	if c := p.own.course; c != nil && c.Lessons[0] != exampleScene {
+		origin = "Open this lesson"
+	}
 	files := maps.Clone(p.Files)
 	files["index.html"] = []byte(strings.NewReplacer(
 		"<!-- lessons -->", string(list),
 		"<!-- example -->", example,
+		fromFirst, origin,
 		"<!-- headline -->", html.EscapeString(cmp.Or(first.Question, first.Variants[0].Text)),
 		"<!-- story -->", html.EscapeString(first.Story),
 	).Replace(string(files["index.html"])))
