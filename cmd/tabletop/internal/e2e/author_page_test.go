@@ -64,7 +64,6 @@ func TestALessonFollowsItsFile(t *testing.T) {
 	listed()
 	at(2, "are two of three")
 	p.shot("broken-lesson")
-	p.accessible()
 
 	first, _, _ := strings.Cut(lesson, "your-turn")
 	saveInto(t, dir, "my.scene", strings.Replace(first, "default  anomaly  not-linearizable", "short clean linearizable", 1))
@@ -82,6 +81,9 @@ func TestALessonFollowsItsFile(t *testing.T) {
 	p.shows("other")
 	assert.Contains(t, p.do(`{type: "open", scene: "my-stale-read"}`), "unknown scene")
 	p.quiet()
+	save("other.scene", append(typos, "my-stale-read", "other")...)
+	listed()
+	p.accessible()
 }
 
 func TestATrainersCourse(t *testing.T) {
