@@ -92,7 +92,7 @@ export class Drafts {
   async changed(before) {
     const page = new DOMParser().parseFromString(await fetchText("index.html"), "text/html"), lessons = page.getElementById("lesson-list");
     if (lessons) element("lesson-list").replaceWith(lessons);
-    const { simulator, front, toast } = this, state = simulator.state();
+    const { simulator, front, toast } = this, state = simulator.query("state");
     const was = state.file || front.shown ? undefined : before.find((file) => file.text && file.id === state.scene);
     const now = was && (this.files.find((file) => file.text && file.id === was.id) ?? this.files.find((file) => file.name === was.name));
     simulator.problem = "";

@@ -36,10 +36,11 @@ export class MistakeList {
     this.box?.remove();
     if (!files.length) return;
     const heading = files.map((file) => `${file.name} has ${counted(file)}`).join(", ");
-    this.box = el("aside", { id: "mistakes", class: "mistakes", "aria-label": "Mistakes", tabindex: 0 },
+    const box = el("aside", { id: "mistakes", class: "mistakes", "aria-label": "Mistakes", tabindex: 0 },
       el("details", { open: true }, el("summary", {}, el("span", { role: "alert" }, heading)), ...files.flatMap((file) => [
         files.length > 1 && el("h2", {}, file.name), el("ul", {}, ...file.mistakes.map(row)),
         !!file.text && el("p", { class: "muted" }, "Until it is corrected, the page has its last good version.")])));
-    document.body.append(this.box);
+    this.box = box;
+    document.body.append(box);
   }
 }
