@@ -72,7 +72,7 @@ func TestALessonFollowsItsFile(t *testing.T) {
 	save("other.scene", "my-stale-read", "other", "stop cell", "stop cel")
 	p.until(`document.querySelector("#alert").textContent === "other.scene: 1 mistake, listed on the front page."`)
 	p.holds(`!document.querySelector("#mistakes")`)
-	p.press("#home")
+	p.press("#to-course")
 	p.until(`document.querySelectorAll("#mistakes li").length === 1`)
 	save("other.scene", "my-stale-read", "other")
 	require.NoError(t, os.Remove(filepath.Join(dir, "my.scene")))
