@@ -2,6 +2,7 @@
 // the earlier one gets a callback.
 
 import { Actions } from "./actions/actions.js";
+import { followDrafts } from "./author/load.js";
 import { Classroom } from "./course/classroom.js";
 import { Hero } from "./course/hero.js";
 import { ChecksPane } from "./details/checkspane.js";
@@ -184,7 +185,7 @@ export function createApp(go, front, extra) {
 
   let started = false;
   async function start(viewed) {
-    await links.start(viewed, problems);
+    await links.start(viewed, [...problems, ...(await followDrafts({ simulator, front, toast, renderer }))]);
     started = true;
     host.onChange = () => renderer.schedule();
     host.onFailure = broken;

@@ -21,7 +21,7 @@ const (
 // listed returns the page's files, with what index.html says of the lessons in the place of its markers. The words are the scenes'
 // own, so they stay the same when the simulator has come.
 func (p *Page) listed() (map[string][]byte, error) {
-	list, err := course.List(p.own.scenes, scenes.Catalogue())
+	list, err := course.List(p.own.scenes, scenes.Catalogue(), p.own.course)
 	if err != nil {
 		return nil, err
 	}
@@ -33,10 +33,16 @@ func (p *Page) listed() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	const fromFirst = "From the first lesson"
+	origin := fromFirst
+	if c := p.own.course; c != nil && c.Lessons[0] != exampleScene {
+		origin = "Open this lesson"
+	}
 	files := maps.Clone(p.Files)
 	files["index.html"] = []byte(strings.NewReplacer(
 		"<!-- lessons -->", string(list),
 		"<!-- example -->", example,
+		fromFirst, origin,
 		"<!-- headline -->", html.EscapeString(cmp.Or(first.Question, first.Variants[0].Text)),
 		"<!-- story -->", html.EscapeString(first.Story),
 	).Replace(string(files["index.html"])))
