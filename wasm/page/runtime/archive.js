@@ -80,7 +80,7 @@ export class Desk {
   constructor() {
     this.waiting = new Map();
     this.next = 1;
-    // in the bundle, import.meta.url is the address of boot.js
+    // in the bundle, import.meta.url is that of a script beside boot.js
     this.worker = new Worker(new URL("worker.js", import.meta.url), { type: "module", name: document.documentElement.dataset.programs });
     this.worker.onmessage = ({ data: { id, answer, trace, done, all } }) => {
       const waits = this.waiting.get(id);

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
+	"path/filepath"
 	"strconv"
 	"strings"
 
@@ -18,21 +19,46 @@ type bundler struct {
 }
 
 func (b bundler) bundle(entry string) ([]byte, error) {
+	files, err := build(entry, b.options(entry))
+	if err != nil {
+		return nil, err
+	}
+	return files[0].Contents, nil
+}
+
+// split bundles a script, and beside it what it imports only later, so that the first step does not wait for that. It returns the files
+// by their paths.
+func (b bundler) split(entry string) (map[string][]byte, error) {
+	options := b.options(entry)
+	options.Splitting, options.Outdir, options.EntryNames, options.ChunkNames = true, "parts", "[name]", "[name]-[hash]"
+	files, err := build(entry, options)
+	all := map[string][]byte{}
+	for _, f := range files {
+		all[path.Join(path.Dir(entry), filepath.Base(f.Path))] = f.Contents
+	}
+	return all, err
+}
+
+func (b bundler) options(entry string) api.BuildOptions {
 	options := api.BuildOptions{
 		EntryPoints: []string{entry}, Bundle: true, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
 		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true,
-		Plugins: []api.Plugin{{Name: "sources", Setup: func(build api.PluginBuild) {
-			build.OnResolve(api.OnResolveOptions{Filter: "."}, b.resolve)
-			build.OnLoad(api.OnLoadOptions{Filter: "."}, b.load)
+		Plugins: []api.Plugin{{Name: "sources", Setup: func(plugin api.PluginBuild) {
+			plugin.OnResolve(api.OnResolveOptions{Filter: "."}, b.resolve)
+			plugin.OnLoad(api.OnLoadOptions{Filter: "."}, b.load)
 		}}},
 	}
 	if b.inline {
 		options.Format, options.Banner = api.FormatIIFE, map[string]string{"js": `"use strict";`}
 		options.Define = map[string]string{"import.meta.url": strconv.Quote("file:///" + entry)} // single.js answers for these addresses
 	}
+	return options
+}
+
+func build(entry string, options api.BuildOptions) ([]api.OutputFile, error) {
 	result := api.Build(options)
 	if len(result.Errors) == 0 {
-		return result.OutputFiles[0].Contents, nil
+		return result.OutputFiles, nil
 	}
 	first := result.Errors[0]
 	if at := first.Location; at != nil {

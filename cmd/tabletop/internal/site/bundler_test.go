@@ -1,6 +1,7 @@
 package site
 
 import (
+	"strings"
 	"testing"
 	"testing/fstest"
 
@@ -20,4 +21,17 @@ func TestBundler(t *testing.T) {
 	assert.NotRegexp(t, "comment|import|</script", string(script))
 	_, err = b.bundle("bad.js")
 	assert.ErrorContains(t, err, "bad.js:2: ")
+}
+
+func TestWhatIsImportedLaterIsAFileOfItsOwn(t *testing.T) {
+	files, err := bundler{sources: fstest.MapFS{
+		"p/first.js":     {Data: []byte("import('./lib/later.js').then((m) => m.run());")},
+		"p/lib/later.js": {Data: []byte("export const run = () => alert('at last');")},
+	}}.split("p/first.js")
+	require.NoError(t, err)
+	require.Len(t, files, 2)
+	for name, script := range files {
+		assert.Regexp(t, `^p/(first|later-\w+)\.js$`, name)
+		assert.Equal(t, name != "p/first.js", strings.Contains(string(script), "at last"), name)
+	}
 }

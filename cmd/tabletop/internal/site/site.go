@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"path"
 
 	"tabletop/cmd/tabletop/internal/wasmbuild"
@@ -37,8 +38,12 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 		"main.wasm": programs.Main, "worker.wasm": programs.Worker, runtimeScript: programs.Runtime, sceneList: []byte("[]\n"),
 	}}
 	b := bundler{sources: sources, runtime: programs.Runtime}
-	var err error
-	for _, pattern := range []string{"index.html", "assets/fonts/*.txt", pageDir + "/*.svg", pageDir + "/*.css", bootScript, workerScript} {
+	scripts, err := b.split(bootScript)
+	if err != nil {
+		return nil, fmt.Errorf("build the page: %w", err)
+	}
+	maps.Copy(p.Files, scripts)
+	for _, pattern := range []string{"index.html", "assets/fonts/*.txt", pageDir + "/*.svg", pageDir + "/*.css", workerScript} {
 		names, _ := fs.Glob(sources, pattern) // the patterns are well-formed
 		if len(names) == 0 {
 			return nil, fmt.Errorf("build the page: %s is missing", pattern)
