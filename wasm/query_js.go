@@ -29,6 +29,7 @@ func (p *page) addQueries(object js.Value) {
 		"legend":      func([]js.Value) any { return d.Legend() },
 		"scrubbed":    func([]js.Value) any { return s.Scrubbed() },
 		"glossary":    func([]js.Value) any { return scenes.Glossary() },
+		"ownTexts":    func([]js.Value) any { return s.Library.OwnTexts() },
 		"sceneText":   func([]js.Value) any { return s.SceneText() },
 		"sceneSource": func([]js.Value) any { return s.SceneSource() },
 		"sceneFile":   func([]js.Value) any { return s.SceneFile() },

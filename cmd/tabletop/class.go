@@ -27,11 +27,14 @@ func classResults(args []string, s streams) error {
 	if len(files) == 0 {
 		return usagef("class: a file with result links is expected; - is the standard input")
 	}
-	own, err := site.OwnScenes(*dir)
+	own, course, err := site.OwnScenes(*dir)
 	if err != nil {
 		return err
 	}
 	table := class.New(append(own, scenes.Catalogue()...))
+	if course != nil {
+		table.Path = course.Lessons
+	}
 	for _, name := range files {
 		if err := spares("--csv", *csv, []source.File{{Name: name}}, s.in); err != nil {
 			return err

@@ -25,7 +25,7 @@ type Report struct {
 type Learner struct {
 	Name     string   `json:"name"`
 	Lessons  []string `json:"lessons"`  // done, in the order of the course
-	Furthest string   `json:"furthest"` // the title of the last of them on the core path, or else of all
+	Furthest string   `json:"furthest"` // the title of the last of them on the path, or else of all
 	Guesses  int      `json:"guesses"`
 	Right    int      `json:"right"`
 	Solved   []string `json:"solved"` // challenges whose solution was run again
@@ -64,6 +64,8 @@ const trust = "Solutions of challenges were run again, and drills graded again. 
 type Class struct {
 	// Progress, if it is not nil, is called after each line.
 	Progress func()
+	// Path is the lessons in the order in which the class takes them. New sets it to the core path.
+	Path []string
 
 	scenes    []*scenes.Scene
 	runs      map[string]*scenes.Run // that ask the questions, by scene
@@ -75,7 +77,7 @@ type Class struct {
 
 // New returns an empty class for the scenes of a course.
 func New(all []*scenes.Scene) *Class {
-	return &Class{scenes: all, runs: map[string]*scenes.Run{}, questions: map[*scenes.Question]*Question{}, verified: map[string]error{},
+	return &Class{Path: scenes.CorePath(), scenes: all, runs: map[string]*scenes.Run{}, questions: map[*scenes.Question]*Question{}, verified: map[string]error{},
 		seen: map[string]bool{}, report: Report{Learners: []Learner{}, Questions: []Question{}, Refused: []Refusal{}, Trust: trust}}
 }
 
@@ -134,13 +136,12 @@ func (c *Class) find(id string) *scenes.Scene {
 }
 
 func (c *Class) addLessons(l *Learner, r Result) {
-	core := scenes.CorePath()
 	for _, sc := range c.scenes {
 		if slices.Contains(r.Done, sc.ID) && !sc.Sandbox {
 			l.Lessons, l.Furthest = append(l.Lessons, sc.ID), sc.Title
 		}
 	}
-	for _, id := range core {
+	for _, id := range c.Path {
 		if slices.Contains(l.Lessons, id) {
 			l.Furthest = c.find(id).Title
 		}

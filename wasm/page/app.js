@@ -107,7 +107,7 @@ export function createApp(go, front, extra) {
 
   const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo });
   lessonPane.quiz.onAnswer = (state, lesson, stop, guess) => front.results.guessed(state, lesson, stop, guess);
-  new Classroom({ front, share, scenes: extra });
+  const classroom = new Classroom({ simulator, front, share });
   const text = new LearnText({ simulator, act, steps, finds, quiz: lessonPane.quiz, glossary: lessonPane.glossary, verdict: (state) => rehearsal.verdict(state) });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene, search });
   const closing = new Closing({ simulator, act, refresh, finds, steps, besideRecording: (variant) => rehearsal.besideRecording(variant) });
@@ -187,6 +187,7 @@ export function createApp(go, front, extra) {
   async function start(viewed) {
     await links.start(viewed, [...problems, ...(await followDrafts({ simulator, front, toast, renderer }))]);
     started = true;
+    classroom.followLink();
     host.onChange = () => renderer.schedule();
     host.onFailure = broken;
     window.addEventListener("hashchange", () => links.follow());

@@ -13,19 +13,20 @@ import (
 func readClass(request string, progress func(done, all int64)) (any, error) {
 	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
 	var x struct {
-		Links  string
-		Scenes []struct{ Name, Text string }
+		Links        string
+		Scenes, Path []string // their texts; the ids of the course
 	}
 	if err := json.Unmarshal([]byte(request), &x); err != nil {
 		return nil, err
 	}
 	var own []*scenes.Scene
-	for _, file := range x.Scenes {
-		if sc, err := scenes.Parse(file.Name, []byte(file.Text)); err == nil { // the page has told what is wrong with the others
+	for _, text := range x.Scenes {
+		if sc, err := scenes.Parse("the scene", []byte(text)); err == nil { // as it was in the page
 			own = append(own, sc)
 		}
 	}
 	table, done, all := class.New(append(own, scenes.Catalogue()...)), int64(0), int64(1+strings.Count(x.Links, "\n"))
+	table.Path = x.Path
 	table.Progress = func() { done++; progress(done, all) }
 	if err := table.Read("", strings.NewReader(x.Links)); err != nil {
 		return nil, err

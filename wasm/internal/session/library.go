@@ -132,6 +132,17 @@ func (l *Library) Receive(logs workerproto.Logs, r io.Reader) (int, error) {
 	return c.number, nil
 }
 
+// OwnTexts returns the files of the user's scenes.
+func (l *Library) OwnTexts() []string {
+	all := []string{}
+	for _, e := range l.catalogue {
+		if e.Chapter == "" {
+			all = append(all, e.Text)
+		}
+	}
+	return all
+}
+
 // Entries lists the scenes.
 func (l *Library) Entries() []protocol.CatalogueEntry {
 	out := []protocol.CatalogueEntry{}

@@ -5,7 +5,7 @@ import { el, fill, setText } from "../lib/dom.js";
 import { thousands } from "../lib/format.js";
 import { Desk } from "../runtime/archive.js";
 
-/** @import { Intent } from "../protocol.js" */
+/** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Front } from "./front.js" */
 /** @typedef {{learners: string[][], questions: string[][], refused: {line: number, why: string}[], repeated: number, trust: string, csv: string}} Table */
@@ -35,19 +35,18 @@ export class Classroom {
    * @param {object} needs
    * @param {Front} needs.front
    * @param {Share} needs.share
-   * @param {Intent["files"]} needs.scenes the trainer's own
+   * @param {Simulator} needs.simulator
    */
-  constructor({ front, share, scenes }) {
+  constructor({ simulator, front, share }) {
     this.front = front;
     this.share = share;
-    this.scenes = scenes;
+    this.simulator = simulator;
     document.body.append(this.dialog);
     this.dialog.addEventListener("close", () => this.desk?.end());
     element("my-results").addEventListener("click", () => this.showLink());
     element("class-results").addEventListener("click", () => this.showClass());
     for (const id of ["my-results", "class-results"]) element(id).removeAttribute("disabled");
     addEventListener("hashchange", () => this.followLink());
-    this.followLink();
   }
 
   /** A trainer who follows a learner's link gets it added to the class. */
@@ -93,10 +92,11 @@ export class Classroom {
   async read() {
     this.desk?.end();
     const desk = (this.desk = new Desk());
+    const path = [...this.front.page.querySelector(".path")?.querySelectorAll("a") ?? []].map((card) => card.dataset.scene);
     fill(this.tables);
     setText(this.status, "Running the solutions again…");
     try {
-      const { answer } = await desk.ask({ type: "class", links: this.links.value, scenes: this.scenes }, [],
+      const { answer } = await desk.ask({ type: "class", links: this.links.value, scenes: this.simulator.query("ownTexts"), path }, [],
         (done = 0, all = 1) => setText(this.status, `Running the solutions again: ${Math.round((100 * done) / all)} %`));
       this.show(answer);
     } catch (error) {

@@ -9,7 +9,7 @@
 /**
  * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string, complete: Completion, menu: Action[],
  *   messages: Message[], inspection: Inspection | null, scrubbed: number | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
- *   sceneText: string, sceneSource: string, sceneFile: string, count: Census | null, badRuns: BadRuns, nextJob: Job | null, runJob: Job | null, isTurn: boolean, common: Shortcut[],
+ *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: Census | null, badRuns: BadRuns, nextJob: Job | null, runJob: Job | null, isTurn: boolean, common: Shortcut[],
  *   requests: Shortcut[] | null, previewPlace: State}} Answers
  */
 

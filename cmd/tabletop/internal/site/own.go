@@ -6,11 +6,11 @@ import (
 	"tabletop/scenes"
 )
 
-// OwnScenes returns the scenes of a directory, none if no directory is named, or the first of its problems.
-func OwnScenes(dir string) ([]*scenes.Scene, error) {
+// OwnScenes returns the scenes of a directory and its course, none if no directory is named, or the first of its problems.
+func OwnScenes(dir string) ([]*scenes.Scene, *scenes.Course, error) {
 	own, err := extraScenes(dir)
 	if err == nil && len(own.problems) > 0 {
 		err = errors.New(own.problems[0])
 	}
-	return own.scenes, err
+	return own.scenes, own.course, err
 }
