@@ -17,6 +17,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/engine/calls"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/logfile"
@@ -51,6 +52,8 @@ type Options struct {
 	// Dialects are those to choose from; Source says how to unpack and how much.
 	Dialects []Dialect
 	Source   source.Options
+	// Fields corrects how a file of calls is read: for a name of the Raft paper, that in the file.
+	Fields map[string]string
 	// Progress is called now and then with the bytes read and the bytes there are.
 	Progress func(done, all int64)
 }
@@ -66,6 +69,8 @@ type Import struct {
 	Findings  []check.Finding
 	// Headlines are the summary of each cluster, with the moments and lines that it is about.
 	Headlines []report.Headline
+	// Calls is what a file of calls shows, nil for any other input.
+	Calls *calls.Result
 
 	refs     []logfile.Ref   // for each event the line it came from
 	shown    [][]logfile.Ref // for each finding the lines that show it, beside those of its events

@@ -37,6 +37,9 @@ func loneTrace(logs []*logfile.Log) *logfile.Log {
 // readTrace reads a trace that was written earlier and reports as far as a trace tells: not the evidence of pauses, nor the
 // clocks that were repaired. It returns nil for one that breaks a rule of the format, which its log then holds.
 func readTrace(logs []*logfile.Log, skipped []source.Skipped, o Options, l *logfile.Log) *Import {
+	if l.Calls {
+		return readCalls(logs, skipped, o, l)
+	}
 	read := func() io.Reader { return io.NewSectionReader(l.Entry, 0, max(l.Entry.Size, 1<<40)) }
 	t, err := trace.Read(read())
 	var line *trace.LineError

@@ -47,6 +47,7 @@ func table() map[string]row {
 		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {5, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
+		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil}, "engine/calls": {5, nil},
 		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 		"replay/internal/edn": {4, []string{"olympos.io/encoding/edn"}},
 		"scenes/recorded":     {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
@@ -74,8 +75,8 @@ func table() map[string]row {
 		"wasm": {13, []string{ebiten}}, "wasm/worker": {11, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
-		"cmd/tabletop/internal/course": {11, nil},
-		"cmd/tabletop/internal/site":   {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
+		"cmd/tabletop/internal/course": {11, nil}, "cmd/tabletop/internal/lab": {11, nil},
+		"cmd/tabletop/internal/site": {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {13, nil}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
 	}
 	for _, stage := range stages() {
@@ -200,11 +201,11 @@ func TestImportsPointDownwards(t *testing.T) {
 }
 
 // strangers reports whether two packages must not be joined whatever their layers: the engine and what reads logs, the
-// engine and what draws, the reading of logs and the drawing of them. All share engine/trace, and engine/check judges.
+// engine and what draws, the reading of logs and the drawing of them. All share engine/trace, and engine/check and engine/calls judge.
 func strangers(from, to string) bool {
 	side := func(p string) string {
 		switch top, _, _ := strings.Cut(p, "/"); {
-		case allowed(p, []string{"engine/trace"}) || p == "engine/check":
+		case allowed(p, []string{"engine/trace", "engine/calls"}) || p == "engine/check":
 			return ""
 		case allowed(p, []string{"render/view"}):
 			return "view"

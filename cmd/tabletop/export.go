@@ -142,7 +142,7 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	readingOptions(set, &f.reading)
 	rest, err := parse(set, args)
 	set.Visit(func(given *flag.Flag) {
-		if slices.Contains([]string{"cluster", "incident", "year", "zone", "since", "until"}, given.Name) {
+		if slices.Contains([]string{"cluster", "incident", "year", "zone", "since", "until", "field"}, given.Name) {
 			f.ofLogs = append(f.ofLogs, "--"+given.Name)
 		}
 	})
@@ -223,6 +223,11 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 		return nil, err
 	}
 	title := path.Base(targets[0])
+	if imported.Calls != nil {
+		for _, line := range imported.Calls.Warnings() {
+			say(s.err, "tabletop: %s: %s\n", title, line)
+		}
+	}
 	if len(targets) > 1 {
 		title = trace.Counted(len(files), "file")
 	}

@@ -59,6 +59,8 @@ func subcommands() []subcommand {
 				"A condition may count from there with \"since start\". The exit status is 0 whether or not something is found."}},
 		{"replay", replayLogs, "PATH…", "Read a cluster's logs, a client history or a trace, and report what happened.",
 			[]string{paths, "TIME is written like 2026-11-21T05:04:17Z, or is a date. Without a zone it is in UTC."}},
+		{"lab", runLab, "[DIR]", "Repeat the Raft tests of MIT's 6.5840 lab until one fails or a rule is broken, and show the calls.",
+			[]string{"DIR is the lab's folder, the current one by default. No file in it is changed. The exit status is 1 if a test failed or a rule was broken."}},
 		{"export", exportRun, "SCENE|FILE|PATH…", "Convert a run, a trace or logs to one of: " + strings.Join(formNames(), ", ") + ".",
 			[]string{
 				"png, svg: one instant as a slide.",

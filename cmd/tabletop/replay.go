@@ -72,6 +72,7 @@ func readingOptions(set *flag.FlagSet, o *replay.Options) {
 	set.Func("zone", "the time zone, as `±hh:mm`, of timestamps that have none (default: UTC)", zone(o))
 	set.Func("since", "show only what happened from `TIME` on (default: the start of the logs)", moment(&o.Since))
 	set.Func("until", "show only what happened up to `TIME` (default: the end of the logs)", moment(&o.Until))
+	fieldOption(set, &o.Fields)
 }
 
 func reportReplay(imported *replay.Import, failed error, f replayFlags, s streams) error {
@@ -92,6 +93,8 @@ func reportReplay(imported *replay.Import, failed error, f replayFlags, s stream
 	var err error
 	if f.asJSON {
 		err = printJSON(s.out, imported.Report)
+	} else if failed == nil && imported.Calls != nil {
+		summarizeCalls(s, imported.Report.Files[0].Path, imported.Calls)
 	} else if failed == nil {
 		summarizeReplay(s.out, imported, f.options)
 	}

@@ -146,6 +146,8 @@ func (e *notRun) Error() string { return e.text }
 // kindWords says what a file is that can be read but not run.
 func kindWords(kind string) string {
 	switch kind {
+	case "calls":
+		return "a file of calls"
 	case "trace":
 		return "a packed trace"
 	case "history", "jepsen":

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/cmd/tabletop/internal/logfs"
 	"tabletop/cmd/tabletop/internal/site"
+	"tabletop/engine/calls"
 	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/source"
@@ -19,6 +20,8 @@ import (
 func viewFiles(args []string, s streams) error {
 	fs := flags("view")
 	o := serverFlags(fs)
+	var fields map[string]string
+	fieldOption(fs, &fields)
 	paths, err := parse(fs, args)
 	if err != nil {
 		return err
@@ -51,7 +54,14 @@ func viewFiles(args []string, s streams) error {
 	if len(files) == 0 {
 		return deviation{}
 	}
-	if files, err = viewable(files); err != nil {
+	if len(files) == 1 && calls.Begins(head(files[0])) {
+		file, err := viewableCalls(files[0], fields, s)
+		if files = []source.File{file}; err != nil {
+			return err
+		}
+	} else if len(fields) > 0 {
+		return usagef("view: --field is for one file of calls that is not compressed")
+	} else if files, err = viewable(files); err != nil {
 		return err
 	}
 	return servePage(s, o, func(page *site.Page) (http.Handler, string, error) {

@@ -23,6 +23,13 @@ const (
 	StateMachineSafety  = "state-machine-safety"
 )
 
+// The kinds of findings that only a file of calls can prove.
+const (
+	VoteForOlderLog       = "vote-for-older-log"
+	CommitWithoutMajority = "commit-without-majority"
+	CommitOfEarlierTerm   = "commit-of-earlier-term"
+)
+
 // The kinds of findings that an import of logs makes beside those.
 const (
 	LostQuorum         = "lost-quorum"
@@ -87,6 +94,9 @@ func about(id string) kind {
 		{DoubleVote, "Two votes in one term", RankHappened},
 		{TermRegression, "Term went backwards", RankHappened},
 		{ElectionSafety, "Two leaders of one term", RankHappened},
+		{VoteForOlderLog, "Vote for an older log", RankHappened},
+		{CommitWithoutMajority, "Commit without a majority", RankHappened},
+		{CommitOfEarlierTerm, "Commit of an earlier term's entry", RankHappened},
 		{LostQuorum, "No leader", RankHappened},
 		{ElectionStorm, "Repeated elections", RankHappened},
 		{CutOff, "Cut off from the others", RankHappened},

@@ -177,6 +177,8 @@ type Header struct {
 	Traits   *Traits // nil if the system declared none
 	// Report is what package replay found in the logs that the trace was made from, as JSON; nil for none. The hash does not cover it.
 	Report []byte
+	// Lesson has the stops at which the trace is to be looked at; nil for none.
+	Lesson *Lesson
 }
 
 // Origin is when time 0 of a trace of logs was, in microseconds since 1970 UTC; not Known for a simulation. Where no line

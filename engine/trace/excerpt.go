@@ -16,6 +16,7 @@ type excerpt struct {
 func (t *Trace) excerpt(keep func(Node) bool) *excerpt {
 	x := &excerpt{of: t, to: NewBuilder(t.Header), nodes: make([]NodeID, len(t.nodes)+1), place: make([]EventID, len(t.Events))}
 	x.to.trace.Header.Report = nil // it is of the whole
+	x.to.trace.Header.Lesson = nil
 	for i := range x.place {
 		x.place[i] = NoEvent
 	}

@@ -35,6 +35,7 @@ type headerLine struct {
 	Nodes     []nodeLine      `json:"nodes"`
 	Groups    []string        `json:"groups,omitempty"`
 	Report    json.RawMessage `json:"report,omitempty"`
+	Lesson    json.RawMessage `json:"lesson,omitempty"`
 }
 
 type keyValue struct {
@@ -130,6 +131,7 @@ func (e *encoder) header() headerLine {
 	line := headerLine{
 		Format: Format, Version: Version, Producer: h.Producer, System: h.System, Scene: h.Scene, Variant: h.Variant,
 		Seed: h.Seed, Traits: h.Traits, Nodes: make([]nodeLine, 0, len(e.refs)), Groups: e.trace.groups, Report: h.Report,
+		Lesson: writeLesson(h.Lesson),
 	}
 	if o := h.Origin; o.Known {
 		line.Origin, line.YearKnown, line.ZoneKnown = &o.At, o.YearKnown, o.ZoneKnown

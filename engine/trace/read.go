@@ -80,6 +80,9 @@ func Read(r io.Reader) (*Trace, error) {
 	if d.build == nil {
 		return nil, &LineError{1, errors.New("expected a header, found the end of the file")}
 	}
+	if err := d.build.Header().Lesson.check(d.build.Len()); err != nil {
+		return nil, &LineError{1, err}
+	}
 	return d.build.Trace(), nil
 }
 
@@ -105,6 +108,10 @@ func (d *decoder) header(line []byte) error {
 			len(h.Nodes), len(h.Groups))
 	}
 	header := Header{Producer: h.Producer, System: h.System, Scene: h.Scene, Variant: h.Variant, Seed: h.Seed, Traits: h.Traits, Report: h.Report}
+	lesson, err := readLesson(h.Lesson)
+	if header.Lesson = lesson; err != nil {
+		return err
+	}
 	for _, s := range h.Settings {
 		header.Settings = append(header.Settings, Setting(s))
 	}

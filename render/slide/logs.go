@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 )
 
 // mostNoticed is how many stops the story of logs has: as many as somebody steps through.
@@ -31,7 +32,15 @@ func OfLogs(title string, t *trace.Trace, findings []check.Finding, cluster int)
 		return Story{}, fmt.Errorf("there is no cluster %d; valid: %s", cluster, strings.Trim(fmt.Sprint(all), "[]"))
 	}
 	t, findings = check.OfCluster(t, findings, cluster)
-	return Story{Trace: t, Title: title, Opening: opening(t), Stops: noticed(t, findings), Illegal: check.Illegal(t, findings)}, nil
+	story := Story{Trace: t, Title: title, Opening: opening(t), Illegal: check.Illegal(t, findings)}
+	if t.Header.Lesson == nil {
+		story.Stops = noticed(t, findings)
+		return story, nil
+	}
+	for _, stop := range t.Header.Lesson.Stops {
+		story.Stops, story.Shown = append(story.Stops, Stop{Event: stop.Event, Caption: stop.Caption}), append(story.Shown, query.FocusOf(t, stop))
+	}
+	return story, nil
 }
 
 // noticed makes stops of findings: those that misled somebody first, as far as there is room, and all in the order of time.

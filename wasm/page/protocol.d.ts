@@ -350,6 +350,7 @@ export interface Lesson {
   adds_nodes: boolean;
   file: string;
   trace: boolean;
+  carried: boolean;
   variant: string;
   variants: Variant[];
   changes: string[];
@@ -649,6 +650,7 @@ export interface Stop {
   watch: string;
   occurred: boolean;
   instead: string;
+  scene?: string;
 }
 
 export interface Target {

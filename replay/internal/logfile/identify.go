@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"strings"
 
+	"tabletop/engine/calls"
 	"tabletop/engine/trace"
 	"tabletop/replay/history"
 	"tabletop/replay/internal/format"
@@ -42,6 +43,10 @@ func sample(e *source.Entry, from int64) ([]byte, error) {
 func (r *reader) identify(l *Log, first []byte) {
 	if trace.Begins(first) {
 		l.Trace, l.Err = true, errNotAlone
+		return
+	}
+	if calls.Begins(first) {
+		l.Trace, l.Calls, l.Err = true, true, errCallsNotAlone
 		return
 	}
 	if isJepsenResult(l.Path, first) {

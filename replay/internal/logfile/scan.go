@@ -30,6 +30,7 @@ type Log struct {
 	Repeated    int              // how many of its lines only repeat others
 	Members     []history.Member // names of nodes, for a file that gives them
 	Trace       bool             // it is one that was written earlier
+	Calls       bool             // it is a file of calls, which is read alone as a Trace is
 	TraceLines  []int32          // of a trace: the lines that are not empty
 	// year is that of stamps without one, zone how far ahead of UTC stamps without one are.
 	year                 int
@@ -58,6 +59,8 @@ func (l *Log) Kind() string {
 		return "jepsen"
 	case l.History != nil, l.Members != nil:
 		return "history"
+	case l.Calls:
+		return "calls"
 	case l.Trace:
 		return "trace"
 	}
@@ -218,6 +221,8 @@ var errEmpty = errors.New("it is empty")
 
 // errNotAlone says why a trace is left out: its nodes are named, its clocks repaired, it has been judged already.
 var errNotAlone = errors.New("is a trace: only one is read at a time, and none together with logs")
+
+var errCallsNotAlone = errors.New("is a file of calls: only one is read at a time, and none together with logs")
 
 // Sink returns an empty sink for a log of which some stamps may have no zone.
 func (o Options) Sink() *text.Sink {

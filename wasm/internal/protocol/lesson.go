@@ -26,6 +26,7 @@ type Lesson struct {
 	AddsNodes    bool                  `json:"adds_nodes"` // a sandbox whose cluster can grow
 	File         string                `json:"file"`       // it was opened from
 	Trace        bool                  `json:"trace"`      // a finished trace: nothing can be switched or commanded
+	Carried      bool                  `json:"carried"`    // the stops are the trace's own
 	Variant      string                `json:"variant"`
 	Variants     []Variant             `json:"variants"`
 	Changes      []string              `json:"changes"`     // the variants that can be tried beside the default one
@@ -97,6 +98,7 @@ type Stop struct {
 	Watch    string     `json:"watch"` // what to look at on the way there, empty where nothing is said
 	Occurred bool       `json:"occurred"`
 	Instead  string     `json:"instead"`
+	Scene    string     `json:"scene,omitempty"` // the lesson that a stop of a trace links to
 }
 
 // Knot is a point of the tape's scale: a time and its place from 0 to 1.

@@ -44,6 +44,7 @@ func importTrace(f protocol.File) (*importedRun, error) {
 	}
 	r.opening += "."
 	r.fromLogs = slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Prov != trace.Simulated })
+	run.Stops = scenes.CarriedStops(t)
 	return r, nil
 }
 
@@ -68,7 +69,21 @@ func importCluster(c *capture, cluster int) (*importedRun, error) {
 	if who := serversOf(t.Nodes(), 12); who != "" {
 		r.opening = "Logs of " + who + "."
 	}
+	if run.Stops = scenes.CarriedStops(t); r.carries() {
+		r.opening = cmp.Or(t.Header.Lesson.Title, c.Name) + "."
+	}
 	return r, nil
+}
+
+// carries reports whether the trace has stops of its own, so that it plays as a lesson.
+func (r *importedRun) carries() bool { return r.Trace.Header.Lesson != nil }
+
+// showImported begins an imported run. One with stops of its own stands at the first.
+func (s *Session) showImported(r *importedRun) {
+	if s.start(r, scenes.Options{}); r.carries() {
+		s.player.SetUnit(player.UnitStop)
+		s.player.SeekEvent(r.StopEvents()[0])
+	}
 }
 
 func (r *importedRun) open() run { return r }
@@ -97,6 +112,12 @@ func (r *importedRun) describePlace(out *protocol.State, p *player.Player) {
 
 func (r *importedRun) describeLesson(out *protocol.Lesson) {
 	out.Trace, out.Heading, out.Verdict, out.Axis = true, r.heading, "", axis(*out)
+	if out.Carried = r.carries(); out.Carried {
+		out.Title = strings.TrimSuffix(r.file+" · "+r.Trace.Header.Lesson.Title, " · ")
+		for i, stop := range r.Trace.Header.Lesson.Stops {
+			out.Stops[i].Scene = stop.Scene
+		}
+	}
 }
 
 // foundAt tells the finding of the logs that a step by finding would have led here for, the alarming one first; empty for

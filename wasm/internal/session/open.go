@@ -104,7 +104,7 @@ func (s *Session) openFiles(x protocol.Intent) error {
 				return err
 			}
 			s.Library.played = nil
-			s.start(r, scenes.Options{})
+			s.showImported(r)
 			continue
 		}
 		sc, err := s.Library.add(f)
@@ -146,8 +146,9 @@ func (s *Session) openLogs(x protocol.Intent) error {
 // openCluster shows a cluster of some logs, if it could be imported, where there is something to see.
 func (s *Session) openCluster(r *importedRun, err error) error {
 	if err == nil {
-		s.start(r, scenes.Options{})
-		s.player.SeekTime(r.firstSight())
+		if s.showImported(r); !r.carries() {
+			s.player.SeekTime(r.firstSight())
+		}
 	}
 	return err
 }

@@ -19,6 +19,9 @@ func (s *Session) watch(x protocol.Intent) error {
 	if !ok || shown.capture == nil {
 		return errors.New("watch: logs must be open")
 	}
+	if shown.carries() {
+		return errors.New("watch: this trace has stops of its own")
+	}
 	r, run, at := *shown, *shown.Run, s.player.At()
 	if r.Run, run.Stops = &run, nil; x.Step == nil {
 		s.start(&r, scenes.Options{})

@@ -56,7 +56,7 @@ export class IncidentScreen {
    * @param {Lesson} lesson
    */
   render(_state, lesson) {
-    const logs = learning() && lesson.trace && lesson.recorded && !this.front.shown, on = logs && !lesson.stops.length, appears = on && this.screen.hidden;
+    const logs = learning() && lesson.trace && lesson.recorded && !lesson.carried && !this.front.shown, on = logs && !lesson.stops.length, appears = on && this.screen.hidden;
     element("to-incident").hidden = !logs || on;
     this.screen.hidden = !on;
     document.body.classList.toggle("incident-shown", on);

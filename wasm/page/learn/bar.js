@@ -83,14 +83,14 @@ export class LearnBar {
    * @param {Lesson} lesson
    */
   render(state, lesson) {
-    const was = learning(), needsDetails = (lesson.trace && !lesson.recorded) || !!state.beside || state.rehearsal;
+    const was = learning(), needsDetails = (lesson.trace && !lesson.recorded && !lesson.carried) || !!state.beside || state.rehearsal;
     applyLearning(needsDetails, !!state.leaving);
     this.tellSimulator();
     if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined)); // another tab would lie over the stage
     element("details").hidden = needsDetails;
     setText(element("details"), learning() ? "Details" : "Learn");
     const variant = !state.leaving && lesson.variants.slice(1).find((v) => v.id === lesson.variant);
-    if (lesson.trace) setText(element("title"), `Your logs · ${lesson.variants.find((v) => v.id === lesson.variant)?.text}`);
+    if (lesson.trace && !lesson.carried) setText(element("title"), `Your logs · ${lesson.variants.find((v) => v.id === lesson.variant)?.text}`);
     else setText(element("title"), [this.placeInSeries(state), lesson.title, variant && variantName(variant)].filter(Boolean).join(" · "));
   }
 

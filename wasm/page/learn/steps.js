@@ -91,6 +91,7 @@ export class Steps {
     if (shown) return this.leaf(shown, type === "step" ? 1 : -1, state);
     if (embedded && (last || first) && handToDeck(last ? "next" : "prev")) return undefined;
     if (!learning() || !state.steps) return intent;
+    if (last && this.simulator.lesson.carried) return state.moving ? { type, unit: "stop" } : undefined;
     if (state.trace) return last ? { type: "watch" } : type === "back" && state.in_sight <= 1 ? undefined : { type, unit: "stop" }; // an incident ends on its screen
     return last ? this.open(this.after(undefined, state)) : { type, unit: "stop" };
   }
@@ -131,7 +132,7 @@ export class Steps {
     const step = /** @type {HTMLButtonElement} */ (element("step")), next = document.querySelector("#onward .main");
     const ended = this.ended(state);
     if (ended && document.activeElement === step && next instanceof HTMLElement) next.focus();
-    if (learning() && !state.live && state.steps) step.disabled = ended;
+    if (learning() && !state.live && state.steps) step.disabled = ended || (this.simulator.lesson.carried && state.step === state.steps && !state.moving);
     if (trialOf(state)) /** @type {HTMLButtonElement} */ (element("back")).disabled = false;
   }
 }

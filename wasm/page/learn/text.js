@@ -4,6 +4,7 @@ import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
+import { lessonLink } from "../open/taught.js";
 import { cureWords, knobWords } from "../trial/words.js";
 import { closingWords, stopWords, watchWords } from "./lessonwords.js";
 import { liveWords } from "./livewords.js";
@@ -123,6 +124,8 @@ export class LearnText {
     if (watch) fill(element("caption"), el("span", { "aria-hidden": "true" }, ...named(caption)));
     else fill(element("caption"), struck && el("s", {}, struck), ...named(caption), below && el("small", {}, " ", below));
     fill(element("note"), ...this.glossary.explain(note.filter(Boolean).map((text) => el("p", {}, ...named(text)))));
+    const link = !watch && lessonLink(lesson.stops[state.step - 1], this.simulator.catalogue);
+    if (link) (element("note").lastElementChild ?? element("note")).append(" ", link);
     element("note").scrollTop = element("ask").scrollTop = 0;
     if (!state.live) element("text").scrollTop = 0; // a live run's text changes under the reader's finger
     this.overflow.changed();

@@ -1,0 +1,437 @@
+package callfile
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"unicode"
+
+	"tabletop/engine/trace"
+)
+
+const (
+	version   = 1
+	mostNodes = 64
+	// latest bounds the times, in both directions. It keeps them in years that a report can write, and refuses nanoseconds since 1970.
+	latest     = 5e16
+	headerForm = `{"tabletop":"calls","version":1,"nodes":["s0","s1","s2"]}`
+	byteOrder  = "\ufeff"
+)
+
+// Begins reports whether a text is the beginning of a file of calls, or of calls that lack their header.
+func Begins(text []byte) bool {
+	for line := range bytes.Lines(bytes.TrimPrefix(text, []byte(byteOrder))) {
+		if line = bytes.TrimSpace(line); len(line) == 0 {
+			continue
+		}
+		if !isObject(line) || !json.Valid(line) {
+			return bytes.HasPrefix(line, []byte(`{"tabletop":"calls"`))
+		}
+		l := split(line)
+		if string(unquote(l.tabletop)) == "calls" || l.times[Sent] != nil && l.args != nil {
+			return true
+		}
+		if l.at == nil && l.times[Handled] == nil && l.times[Returned] == nil {
+			return false
+		}
+	}
+	return false
+}
+
+// line is the values of a line's fields, nil for those that it lacks.
+type line struct {
+	tabletop, id, from, to, kind, args, reply, event, node, at []byte
+	times                                                      [3][]byte
+}
+
+func split(text []byte) (l line) {
+	for key, v := range members(text) {
+		if isNull(v) {
+			continue
+		}
+		switch string(key) {
+		case "tabletop":
+			l.tabletop = v
+		case "id":
+			l.id = v
+		case "from":
+			l.from = v
+		case "to":
+			l.to = v
+		case "type":
+			l.kind = v
+		case "sent_us":
+			l.times[Sent] = v
+		case "handled_us":
+			l.times[Handled] = v
+		case "returned_us":
+			l.times[Returned] = v
+		case "args":
+			l.args = v
+		case "reply":
+			l.reply = v
+		case "event":
+			l.event = v
+		case "node":
+			l.node = v
+		case "at_us":
+			l.at = v
+		}
+	}
+	return l
+}
+
+type reader struct {
+	File
+	fields map[string]string // the corrections
+	names  []string          // of all nodes met, since the header may come last
+	places map[string]int    // in names
+	types  map[string]*Type
+	byID   map[string]*Call
+	all    []*Call
+	order  order
+}
+
+// order follows whether lines are written as time goes on. Only then is it known which time a cut has taken away.
+type order struct {
+	first, last           int64 // the earliest and the latest time in the line before
+	lines                 int
+	firstFalls, lastFalls int
+}
+
+func (o *order) add(first, last int64) {
+	if o.lines++; o.lines > 1 && first < o.first {
+		o.firstFalls++
+	}
+	if o.lines > 1 && last < o.last {
+		o.lastFalls++
+	}
+	o.first, o.last = first, last
+}
+
+// reached returns the time before which all lines are there.
+func (o *order) reached() int64 {
+	if 4*min(o.firstFalls, o.lastFalls) > o.lines {
+		return math.MinInt64
+	}
+	return o.first
+}
+
+// Read reads a file of calls. The corrections give, for names of the paper, the names in the file; they win over those in its header.
+// A line that is wrong is a *trace.LineError. The calls refer to the text, which must not be changed.
+func Read(text []byte, corrections map[string]string) (*File, error) {
+	r := &reader{places: map[string]int{}, types: map[string]*Type{}, byID: map[string]*Call{}, fields: map[string]string{}}
+	r.CompleteUntil = Never
+	text = bytes.TrimRight(bytes.TrimPrefix(text, []byte(byteOrder)), " \t\r\n")
+	for raw := range bytes.Lines(text) {
+		r.Lines++
+		trimmed := bytes.TrimSpace(raw)
+		var err error
+		switch {
+		case len(trimmed) == 0:
+		case isObject(trimmed) && json.Valid(trimmed):
+			err = r.line(trimmed)
+		case raw[len(raw)-1] != '\n' && r.Lines > 1 && isObject(trimmed) && endsEarly(trimmed):
+			r.CutLine, r.CompleteUntil = r.Lines, r.order.reached()
+		default:
+			err = errors.New("expected one JSON object")
+			if syntax := json.Unmarshal(trimmed, new(json.RawMessage)); syntax != nil {
+				err = fmt.Errorf("%w: %w", err, syntax)
+			}
+		}
+		if err != nil {
+			return nil, &trace.LineError{Line: r.Lines, Err: err}
+		}
+	}
+	if r.Nodes == nil {
+		return nil, &trace.LineError{Line: 1, Err: errors.New("expected a header such as " + headerForm)}
+	}
+	for name, own := range corrections {
+		if err := r.correct(name, own); err != nil {
+			return nil, err
+		}
+	}
+	if err := r.finish(); err != nil {
+		return nil, err
+	}
+	return &r.File, nil
+}
+
+// endsEarly reports whether a text is the beginning of some JSON.
+func endsEarly(text []byte) bool {
+	var syntax *json.SyntaxError
+	return errors.As(json.Unmarshal(text, new(json.RawMessage)), &syntax) && syntax.Offset >= int64(len(text))
+}
+
+func (r *reader) line(text []byte) error {
+	switch l := split(text); {
+	case l.tabletop != nil:
+		return r.header(text)
+	case l.event != nil:
+		return r.event(&l)
+	default:
+		return r.call(&l)
+	}
+}
+
+func (r *reader) header(text []byte) error {
+	var h struct {
+		Tabletop string
+		Version  int
+		Nodes    []json.RawMessage
+		Fields   map[string]string
+	}
+	switch err := json.Unmarshal(text, &h); {
+	case err != nil || h.Tabletop != "calls":
+		return errors.New("expected a header such as " + headerForm)
+	case r.Nodes != nil:
+		return errors.New("a second header: expected one run in a file")
+	case h.Version != version:
+		return fmt.Errorf("expected version %d, found %d", version, h.Version)
+	case len(h.Nodes) == 0 || len(h.Nodes) > mostNodes:
+		return fmt.Errorf("expected 1 to %d nodes, found %d", mostNodes, len(h.Nodes))
+	}
+	for _, v := range h.Nodes {
+		name := string(unquote(v))
+		odd := func(c rune) bool { return unicode.IsSpace(c) || !unicode.IsPrint(c) || c == unicode.ReplacementChar }
+		if name == "" || slices.Contains(r.Nodes, name) || strings.ContainsFunc(name, odd) {
+			return fmt.Errorf("node %q: expected a name without spaces that no other node has", name)
+		}
+		r.Nodes = append(r.Nodes, name)
+	}
+	for _, name := range slices.Sorted(maps.Keys(h.Fields)) {
+		if err := r.correct(name, h.Fields[name]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (r *reader) correct(name, own string) error {
+	known, err := PaperName(name)
+	r.fields[known] = own
+	return err
+}
+
+// node returns the place of a name among those met, -1 for none.
+func (r *reader) node(v []byte) int {
+	if v == nil {
+		return -1
+	}
+	place, ok := r.places[string(unquote(v))]
+	if !ok {
+		place, r.names = len(r.names), append(r.names, string(unquote(v)))
+		r.places[r.names[place]] = place
+	}
+	return place
+}
+
+func microseconds(field string, v []byte) (int64, error) {
+	us, ok := number(v)
+	if !ok || us > latest || us < -latest {
+		return 0, fmt.Errorf("%s: expected microseconds, found %s", field, shortened(v))
+	}
+	return us, nil
+}
+
+func shortened(v []byte) string {
+	const most = 40
+	if len(v) > most {
+		return strings.ToValidUTF8(string(v[:most]), "") + "…"
+	}
+	return cmp.Or(string(v), "nothing")
+}
+
+func (r *reader) event(l *line) (err error) {
+	e := Event{Kind: EventKind(unquote(l.event)), Line: r.Lines}
+	switch e.Kind {
+	case Start, Crash:
+		if e.Node, e.Peer = r.node(l.node), r.node(l.node); e.Node < 0 {
+			return fmt.Errorf("%s: expected a node", e.Kind)
+		}
+	case Cut, Heal:
+		if e.Node, e.Peer = r.node(l.from), r.node(l.to); e.Node < 0 || e.Peer < 0 {
+			return fmt.Errorf("%s: expected from and to", e.Kind)
+		}
+	default:
+		return fmt.Errorf("event: expected start, crash, cut or heal, found %s", shortened(l.event))
+	}
+	e.At, err = microseconds("at_us", l.at)
+	r.Events = append(r.Events, e)
+	r.order.add(e.At, e.At)
+	return err
+}
+
+func (r *reader) call(l *line) error {
+	c := r.byID[string(unquote(l.id))]
+	if c == nil {
+		c = &Call{From: -1, To: -1, Sent: Never, Handled: Never, Returned: Never, Line: r.Lines, ReplyLine: r.Lines}
+		if r.all = append(r.all, c); len(unquote(l.id)) > 0 {
+			r.byID[string(unquote(l.id))] = c
+		}
+	}
+	agrees := merge(&c.From, r.node(l.from), -1) && merge(&c.To, r.node(l.to), -1) && merge(&c.Type, r.typeOf(l.kind), nil)
+	first, last := Never, -Never
+	for p, at := range []*int64{&c.Sent, &c.Handled, &c.Returned} {
+		if l.times[p] == nil {
+			continue
+		}
+		us, err := microseconds([...]string{"sent_us", "handled_us", "returned_us"}[p], l.times[p])
+		if err != nil {
+			return err
+		}
+		agrees, first, last = agrees && merge(at, us, Never), min(first, us), max(last, us)
+	}
+	switch {
+	case !agrees:
+		return fmt.Errorf("call %s has other nodes, times or another type in line %d: expected an id of its own for each call", shortened(l.id), c.Line)
+	case l.args != nil && !isObject(l.args):
+		return fmt.Errorf("args: expected an object, found %s", shortened(l.args))
+	case l.reply != nil && !isObject(l.reply):
+		return fmt.Errorf("reply: expected an object, found %s", shortened(l.reply))
+	case first != Never:
+		r.order.add(first, last)
+	}
+	if l.args != nil {
+		c.args, c.Line = l.args, r.Lines
+	}
+	if l.reply != nil {
+		c.reply, c.ReplyLine = l.reply, r.Lines
+	}
+	return nil
+}
+
+// merge sets what a line gives, and reports whether that agrees with the lines before it.
+func merge[T comparable](have *T, given, none T) bool {
+	if *have == none {
+		*have = given
+	}
+	return given == none || given == *have
+}
+
+func (r *reader) typeOf(v []byte) *Type {
+	if v == nil {
+		return nil
+	}
+	t := r.types[string(unquote(v))]
+	if t == nil {
+		t = newType(string(unquote(v)))
+		r.types[t.Name] = t
+	}
+	return t
+}
+
+// finish does what needs all lines.
+func (r *reader) finish() error {
+	r.byID = nil
+	if r.CutLine > 0 { // the beginning of a call may have been in that line
+		r.all = slices.DeleteFunc(r.all, func(c *Call) bool { return c.Sent == Never })
+	}
+	for _, c := range r.all {
+		if err := c.complete(); err != nil {
+			return &trace.LineError{Line: c.Line, Err: err}
+		}
+		c.Type.learn(c)
+	}
+	for _, name := range slices.Sorted(maps.Keys(r.types)) {
+		r.types[name].match(r.fields)
+		r.Types = append(r.Types, r.types[name])
+	}
+	for _, c := range r.all {
+		if c.Type.Kind == Other {
+			continue
+		}
+		if c.args == nil {
+			r.CompleteUntil = min(r.CompleteUntil, c.Sent)
+			continue
+		}
+		if err := cmp.Or(r.resolve(c.Line, &c.From, &c.To), c.Type.decode(c)); err != nil {
+			return err
+		}
+		r.Calls = append(r.Calls, c)
+	}
+	r.noteUnused()
+	slices.SortStableFunc(r.Calls, func(a, b *Call) int {
+		if a.Sent != b.Sent {
+			return cmp.Compare(a.Sent, b.Sent)
+		}
+		return cmp.Or(cmp.Compare(a.Handled, b.Handled), cmp.Compare(a.Returned, b.Returned), a.From-b.From, a.To-b.To)
+	})
+	r.countFromOne()
+	return r.sortEvents()
+}
+
+// complete checks a call whose lines are all read.
+func (c *Call) complete() error {
+	if c.From < 0 || c.To < 0 || c.Type == nil || c.Sent == Never {
+		return errors.New("expected a call with from, to, type and sent_us, or an event")
+	}
+	if c.Handled == Never && c.reply != nil { // recorded at the caller alone
+		c.Handled = c.Returned
+	}
+	if c.Handled == Never {
+		c.Returned, c.reply = Never, nil
+	}
+	if c.Handled < c.Sent || c.Returned < c.Handled {
+		return errors.New("expected sent_us, handled_us and returned_us in this order, by one clock")
+	}
+	return nil
+}
+
+// resolve turns places among the names met into places in the header.
+func (r *reader) resolve(line int, nodes ...*int) error {
+	for _, n := range nodes {
+		name := r.names[*n]
+		if *n = slices.Index(r.Nodes, name); *n < 0 {
+			return &trace.LineError{Line: line, Err: fmt.Errorf("node %q: expected one of the header's: %s", name, strings.Join(r.Nodes, ", "))}
+		}
+	}
+	return nil
+}
+
+func (r *reader) sortEvents() error {
+	for i := range r.Events {
+		e := &r.Events[i]
+		if err := r.resolve(e.Line, &e.Node, &e.Peer); err != nil {
+			return err
+		}
+	}
+	// At one time, crash comes before start and cut before heal, whatever the order of the lines.
+	slices.SortFunc(r.Events, func(a, b Event) int {
+		return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(a.Kind, b.Kind), a.Node-b.Node, a.Peer-b.Peer)
+	})
+	r.processes = make([][]Event, len(r.Nodes))
+	for _, e := range r.Events {
+		if e.Kind == Start || e.Kind == Crash {
+			r.processes[e.Node] = append(r.processes[e.Node], e)
+		}
+	}
+	return nil
+}
+
+// countFromOne gives the first entry the index 1 where a leader sends it after index -1. The commit index is moved only if it is
+// seen at -1 too: it may count entries, and one that is too low accuses nobody.
+func (r *reader) countFromOne() {
+	r.Shifted = slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Kind == Append && c.Last.Index == -1 && len(c.Entries) > 0 })
+	commits := r.Shifted && slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Commit == -1 })
+	for _, c := range r.Calls {
+		if r.Shifted {
+			c.Last.Index++
+			for i := range c.Entries {
+				c.Entries[i].Index++
+			}
+		}
+		if commits && c.Type.Has(LeaderCommit) {
+			c.Commit++
+		}
+		if c.Last.Index, c.Commit = max(0, c.Last.Index), max(0, c.Commit); c.Last.Term == 0 && r.Shifted && len(c.Entries) == 0 {
+			c.Last.Index = 0
+		}
+	}
+}

@@ -1,0 +1,229 @@
+// Package infer makes a trace of a file of calls. The messages, crashes and cuts are logged; roles, terms, votes, logs and commits are
+// what the calls imply, and are marked as inferred. They are for the picture: package rules proves nothing from them.
+package infer
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/calls/internal/callfile"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Traced is a trace with the places of the calls in it.
+type Traced struct {
+	Trace *trace.Trace
+	Lines []int32 // for each event the line that it comes from
+	// Sends has the events that send a call's request and its reply, by the phases Sent and Handled.
+	Sends map[*callfile.Call]*[2]trace.EventID
+}
+
+type builder struct {
+	Traced
+	*trace.Builder
+	file    *callfile.File
+	group   trace.GroupID
+	servers []server
+	origin  int64
+	now     trace.Time
+	line    int
+	cause   trace.EventID // of what is inferred next
+	events  []callfile.Event
+	cut     map[[2]int]bool
+	lost    []loss
+	latency trace.Time
+}
+
+// loss is a message that never arrived. When it was lost is not known: it is drawn as travelling for the usual time.
+type loss struct {
+	at   trace.Time
+	send trace.EventID
+}
+
+// Trace makes the trace of a file, whose moments are given.
+func Trace(f *callfile.File, moments []callfile.Moment) Traced {
+	b := &builder{file: f, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{}, latency: usualLatency(f)}
+	b.Sends = make(map[*callfile.Call]*[2]trace.EventID, len(f.Calls))
+	b.origin = callfile.Never
+	if len(moments) > 0 {
+		b.origin = moments[0].At
+	}
+	if len(f.Events) > 0 {
+		b.origin = min(b.origin, f.Events[0].At)
+	}
+	if b.origin == callfile.Never {
+		b.origin = 0
+	}
+	b.Builder = trace.NewBuilder(trace.Header{Producer: "tabletop", System: "raft", Traits: &trace.Traits{Raft: true},
+		Origin: trace.Origin{Known: true, At: b.origin, ZoneKnown: true}})
+	b.group = b.Group("")
+	for i, name := range f.Nodes {
+		b.servers[i].id = b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Member})
+	}
+	for _, m := range moments {
+		b.advance(m.At)
+		switch c := m.Call; m.Phase {
+		case callfile.Sent:
+			b.send(c)
+		case callfile.Handled:
+			b.handle(c)
+		case callfile.Returned:
+			b.line = c.ReplyLine
+			b.receive(b.Sends[c][callfile.Handled])
+			b.hear(&b.servers[c.From], c.ReplyTerm, c.Kind != callfile.PreVote || c.Outcome == callfile.Refused)
+		}
+	}
+	if n := len(b.events); n > 0 {
+		b.advance(b.events[n-1].At)
+	}
+	b.Traced.Trace = b.Builder.Trace()
+	return b.Traced
+}
+
+func usualLatency(f *callfile.File) trace.Time {
+	const sample = 1000
+	var all []int64
+	for i := 0; i < len(f.Calls) && len(all) < sample; i++ {
+		if c := f.Calls[i]; c.Handled != callfile.Never {
+			all = append(all, c.Handled-c.Sent)
+		}
+	}
+	if slices.Sort(all); len(all) == 0 {
+		return 1000
+	}
+	return trace.Time(max(1, all[len(all)/2]))
+}
+
+func (b *builder) emit(e trace.Event, text string) trace.EventID {
+	e.At, b.Lines = b.now, append(b.Lines, int32(b.line))
+	return b.EmitText(e, text)
+}
+
+// advance tells the losses and the file's events up to a time.
+func (b *builder) advance(to int64) {
+	for {
+		until := trace.Time(to - b.origin)
+		if len(b.events) > 0 {
+			until = min(until, trace.Time(b.events[0].At-b.origin))
+		}
+		for ; len(b.lost) > 0 && b.lost[0].at <= until; b.lost = b.lost[1:] {
+			send := b.lost[0].send
+			e := b.Events()[send]
+			b.now, b.line = b.lost[0].at, int(b.Lines[send])
+			b.emit(trace.Event{Kind: trace.Drop, Node: e.Peer, Peer: e.Node, Group: e.Group, Term: e.Term, Cause: send, Prov: trace.Inferred}, b.Text(e.Text))
+		}
+		if b.now = until; len(b.events) == 0 || b.events[0].At > to {
+			return
+		}
+		b.event(b.events[0])
+		b.events = b.events[1:]
+	}
+}
+
+func (b *builder) event(e callfile.Event) {
+	s := &b.servers[e.Node]
+	b.line = e.Line
+	command := func(verb vocab.LinkVerb, from, to int) {
+		b.emit(trace.Event{Kind: trace.Command, Cause: trace.NoEvent, Prov: trace.Logged},
+			vocab.LinkCommand{Verb: verb, Nodes: []string{b.file.Nodes[from], b.file.Nodes[to]}}.String())
+	}
+	switch link := [2]int{e.Node, e.Peer}; {
+	case e.Kind == callfile.Crash:
+		b.emit(trace.Event{Kind: trace.Crash, Node: s.id, Cause: trace.NoEvent, Prov: trace.Logged}, "")
+		b.SetProcess(s.id, trace.Crashed)
+		b.LoseMemory(s.id)
+		s.process, s.role, s.commit, s.leader = trace.Crashed, trace.Follower, 0, 0
+		s.seen, s.restarts = true, b.restarts(e.Node)
+	case e.Kind == callfile.Start:
+		b.start(s, trace.Logged)
+	case e.Node == e.Peer || b.cut[link] == (e.Kind == callfile.Cut):
+	case e.Kind == callfile.Cut:
+		b.cut[link] = true
+		command(vocab.Cut, e.Node, e.Peer)
+	default:
+		b.cut[link] = false
+		if command(vocab.HealLink, e.Node, e.Peer); b.cut[[2]int{e.Peer, e.Node}] { // which heals both directions
+			command(vocab.Cut, e.Peer, e.Node)
+		}
+	}
+}
+
+// restarts reports whether the file tells of a later start of a node.
+func (b *builder) restarts(node int) bool {
+	return slices.ContainsFunc(b.events, func(e callfile.Event) bool { return e.Kind == callfile.Start && e.Node == node })
+}
+
+func (b *builder) send(c *callfile.Call) {
+	b.line, b.cause = c.Line, trace.NoEvent
+	if s := &b.servers[c.From]; b.runs(s, c.Handled != callfile.Never) {
+		b.asSender(s, c)
+	}
+	kind, label, index := trace.Request, "", c.End().Index
+	switch {
+	case c.Kind == callfile.Vote:
+		label = vocab.Vote.String()
+	case c.Kind == callfile.PreVote:
+		label = vocab.PreVote.String()
+	case c.Kind == callfile.Snapshot:
+		label = "snapshot " + name(c.Last)
+	case len(c.Entries) > 0:
+		label = vocab.Append.With(name(c.End()))
+	case c.Unplaced:
+		label = c.Kind.String()
+	default:
+		kind, label, index = trace.Heartbeat, "heartbeat", c.Commit
+	}
+	b.Sends[c] = &[2]trace.EventID{b.message(trace.Event{Kind: kind, Term: uint32(c.Term), Index: uint64(index), Cause: b.cause}, c.From, c.To, label, c.Handled), trace.NoEvent}
+}
+
+func name(e callfile.EntryID) string {
+	return vocab.EntryID{Term: uint64(e.Term), Index: uint64(e.Index)}.String()
+}
+
+// message sends one. That of a node to itself has no way to travel, and is a note.
+func (b *builder) message(e trace.Event, from, to int, label string, arrives int64) trace.EventID {
+	e.Node, e.Peer, e.Group, e.Prov = b.servers[from].id, b.servers[to].id, b.group, trace.Logged
+	if from == to {
+		e.Kind, e.Peer, label = trace.Note, 0, "to itself: "+label
+	}
+	send := b.emit(e, label)
+	if arrives == callfile.Never && from != to {
+		b.lost = append(b.lost, loss{b.now + b.latency, send})
+	}
+	return send
+}
+
+func (b *builder) receive(send trace.EventID) {
+	if e := b.Events()[send]; e.Kind.IsSend() {
+		send = b.emit(trace.Event{Kind: trace.Receive, Node: e.Peer, Peer: e.Node, Group: e.Group, Term: e.Term, Index: e.Index, Cause: send, Prov: trace.Logged}, b.Text(e.Text))
+	}
+	b.cause = send
+}
+
+func (b *builder) handle(c *callfile.Call) {
+	b.line, b.cause = c.ReplyLine, trace.NoEvent
+	s := &b.servers[c.To]
+	runs := b.runs(s, true)
+	if b.receive(b.Sends[c][callfile.Sent]); runs {
+		b.asReceiver(s, c)
+	}
+	kind, label := trace.Answer, "ok"
+	switch vote := c.Kind == callfile.Vote || c.Kind == callfile.PreVote; {
+	case c.Outcome != callfile.Accepted && c.ReplyTerm > c.Term:
+		kind, label = trace.Refusal, "term is "+itoa(c.ReplyTerm)
+	case c.Outcome == callfile.Refused && vote:
+		kind, label = trace.Refusal, "vote denied"
+	case c.Outcome == callfile.Refused:
+		kind, label = trace.Refusal, "refused"
+	case c.Outcome == callfile.Unknown:
+		label = "reply"
+	case vote:
+		label = b.Text(b.Events()[b.Sends[c][callfile.Sent]].Text)
+	}
+	term := cmp.Or(c.ReplyTerm, c.Term)
+	if c.Outcome == callfile.Accepted { // some fill in their term before they raise it
+		term = max(term, c.Term)
+	}
+	b.Sends[c][callfile.Handled] = b.message(trace.Event{Kind: kind, Term: uint32(term), Cause: b.cause}, c.To, c.From, label, c.Returned)
+}

@@ -1,0 +1,197 @@
+// Package rules finds where calls prove that a rule of Raft was broken, and what stalls where none was.
+//
+// It claims only what holds however the calls were delayed. A request may leave long after its arguments were read, a handler runs at
+// some time between the sending and its reply, and a request without a reply may have taken effect. So two things at one node are
+// ordered by their terms, which never fall, and not by their times alone.
+package rules
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/calls/internal/callfile"
+)
+
+type (
+	call    = callfile.Call
+	entryID = callfile.EntryID
+)
+
+// Rule is a rule of Raft.
+type Rule uint8
+
+// The rules. Of two that are broken at one moment, the earlier one here is the cause.
+const (
+	OneVote Rule = iota
+	ElectionRestriction
+	ElectionSafety
+	CommitByMajority
+	CommitOwnTerm
+	LeaderCompleteness
+	LogMatching
+	ruleCount
+)
+
+// Claim is what a call shows.
+type Claim uint8
+
+// The claims. The sender makes those before Grants, and the receiver the others.
+const (
+	Leads        Claim = iota
+	Campaigns          // with a log that ends in the Entry
+	Holds              // the leader's log has the Entry
+	Precedes           // in the leader's log the Entry comes before the violation's
+	Commits            // the Entry, whose term may be unknown
+	Grants             // its vote
+	Acknowledges       // that its log matches the leader's up to the Entry
+)
+
+// Step is a call of a proof.
+type Step struct {
+	Call    *call
+	Claim   Claim
+	Entry   entryID
+	Command []byte // of the Entry, where that matters
+}
+
+// Phase returns the moment at which the call shows it.
+func (s Step) Phase() callfile.Phase {
+	if s.Claim >= Grants {
+		return callfile.Handled
+	}
+	return callfile.Sent
+}
+
+// At returns the time of that moment.
+func (s Step) At() int64 { return s.Call.At(s.Phase()) }
+
+// Node returns whom it is about.
+func (s Step) Node() int {
+	if s.Claim >= Grants {
+		return s.Call.To
+	}
+	return s.Call.From
+}
+
+// Mismatch is a way in which logs do not match.
+type Mismatch uint8
+
+// The mismatches.
+const (
+	OtherCommand     Mismatch = iota + 1 // one index and term, two commands
+	OtherPredecessor                     // one index and term, after entries of two terms
+	Overwritten                          // a leader has two terms at one index
+	NeverReceived                        // a follower accepts what follows an entry that it cannot have
+)
+
+// Violation is a broken rule with its proof.
+type Violation struct {
+	Rule     Rule
+	Mismatch Mismatch
+	// Earlier and Later contradict each other. Where a rule is broken by what is missing, Earlier has no call.
+	Earlier, Later Step
+	Support        []Step
+	Entry          entryID // that it is about
+	Copies         int     // how many servers had acknowledged the Entry, the leader included
+	Restarted      bool    // the node of Later crashed between the two
+}
+
+// Proof returns all steps by time.
+func (v *Violation) Proof() []Step {
+	all := slices.DeleteFunc(append(slices.Clone(v.Support), v.Earlier, v.Later), func(s Step) bool { return s.Call == nil })
+	slices.SortStableFunc(all, func(a, b Step) int { return cmp.Compare(a.At(), b.At()) })
+	return all
+}
+
+// At returns when the proof is complete.
+func (v *Violation) At() int64 {
+	if v.Earlier.Call == nil {
+		return v.Later.At()
+	}
+	return max(v.Earlier.At(), v.Later.At())
+}
+
+// checker holds what the rules share.
+type checker struct {
+	*callfile.File
+	moments []callfile.Moment
+	reigns  map[reignKey]*reign
+	ordered []*reign           // by their first calls
+	byTerm  map[int64][]*reign // more than one only where election safety is broken
+	carried map[entryID]bool   // the entries that some call carries
+	first   [ruleCount]*Violation
+}
+
+// Check returns the first violation of each rule, by time. The moments are those of the file.
+func Check(f *callfile.File, moments []callfile.Moment) []Violation {
+	k := &checker{File: f, moments: moments, reigns: map[reignKey]*reign{}, byTerm: map[int64][]*reign{}, carried: map[entryID]bool{}}
+	k.readReigns()
+	k.checkVotes()
+	k.checkCommits()
+	k.checkCompleteness()
+	k.checkAcceptances()
+	for _, off := range Unchecked(f) {
+		k.first[off.Rule] = nil
+	}
+	var all []Violation
+	for _, v := range k.first {
+		if v != nil {
+			all = append(all, *v)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Violation) int { return cmp.Compare(a.At(), b.At()) })
+	return all
+}
+
+func (k *checker) report(v Violation) {
+	if had := k.first[v.Rule]; had == nil || v.At() < had.At() {
+		k.first[v.Rule] = &v
+	}
+}
+
+// binds reports whether the receiver of a call is bound by having accepted it. It is not if its own term was higher, or if it crashed
+// meanwhile and nobody got the reply: a crashed instance may run on, and write to a disk that is no longer its own.
+func (k *checker) binds(c *call) bool {
+	return c.Outcome == callfile.Accepted && c.Term > 0 && c.ReplyTerm <= c.Term && !c.Flagged &&
+		(c.Returned != callfile.Never || !k.Interrupted(c.To, c.Sent, c.Handled))
+}
+
+// Gap is why a rule is not checked: the calls of a type lack a field, or, without a Field, they are unknown and may carry entries.
+type Gap struct {
+	Rule  Rule
+	Type  *callfile.Type
+	Field callfile.Field
+}
+
+// Unchecked returns the rules that a file does not allow to check, each with every reason.
+func Unchecked(f *callfile.File) (gaps []Gap) {
+	type need struct {
+		kind  callfile.Kind
+		field callfile.Field
+		rules []Rule
+	}
+	votes, commits := []Rule{OneVote, ElectionRestriction}, []Rule{CommitByMajority, CommitOwnTerm}
+	logs := append([]Rule{LeaderCompleteness, LogMatching}, commits...)
+	for _, t := range f.Types {
+		for _, n := range []need{
+			{callfile.Vote, callfile.Term, votes}, {callfile.Vote, callfile.VoteGranted, votes},
+			{callfile.Vote, callfile.LastLogIndex, votes[1:]}, {callfile.Vote, callfile.LastLogTerm, votes[1:]},
+			{callfile.Append, callfile.Term, append([]Rule{ElectionRestriction, ElectionSafety}, logs...)},
+			{callfile.Append, callfile.PrevLogIndex, logs}, {callfile.Append, callfile.Entries, logs},
+			{callfile.Append, callfile.PrevLogTerm, []Rule{LogMatching}},
+			{callfile.Append, callfile.EntryTerm, []Rule{CommitOwnTerm, LeaderCompleteness, LogMatching}},
+			{callfile.Append, callfile.LeaderCommit, append([]Rule{LeaderCompleteness}, commits...)}, {callfile.Append, callfile.Success, commits},
+			{callfile.Snapshot, callfile.Term, votes[1:]},
+			{callfile.Other, "", append([]Rule{ElectionRestriction}, commits...)},
+		} {
+			ofReply := n.field == callfile.VoteGranted || n.field == callfile.Success
+			if t.Kind != n.kind || t.Has(n.field) || ofReply && !t.Replied || n.field == callfile.EntryTerm && !t.Carried || n.field == "" && !t.Bulky {
+				continue
+			}
+			for _, rule := range n.rules {
+				gaps = append(gaps, Gap{rule, t, n.field})
+			}
+		}
+	}
+	return gaps
+}

@@ -1,0 +1,103 @@
+package rules
+
+import (
+	"slices"
+
+	"tabletop/engine/calls/internal/callfile"
+)
+
+// voter is what is known of a node's log as the calls go by.
+type voter struct {
+	// log shows an entry that it had. Only a leader of the term safeBelow or later can have taken that away.
+	log       Step
+	safeBelow int64
+	leaders   []int64 // the terms of those that have sent it anything, ascending
+}
+
+// checkVotes looks for two votes of a node in one term, and for a vote for a log that is behind the voter's.
+func (k *checker) checkVotes() {
+	votes, voters := map[reignKey]Step{}, make([]voter, len(k.Nodes))
+	for _, m := range k.moments {
+		c := m.Call
+		from, to := &voters[c.From], &voters[c.To]
+		switch {
+		case c.Term == 0:
+		case c.Kind == callfile.Vote && m.Phase == callfile.Sent:
+			// A request that nobody handled may be that of a crashed instance, which runs on for a while in the lab.
+			if step := (Step{Call: c, Claim: Campaigns, Entry: c.Last}); !c.Flagged && (c.Handled != callfile.Never || !k.Interrupted(c.From, k.Calls[0].Sent, c.Sent)) {
+				k.vote(votes, step)
+				k.learn(from, step, c.Term)
+			}
+		case c.Kind == callfile.Vote && m.Phase == callfile.Handled && k.binds(c):
+			k.vote(votes, Step{Call: c, Claim: Grants})
+			k.checkRestriction(to, c)
+		case c.Kind.FromLeader() && m.Phase == callfile.Sent:
+			if i, found := slices.BinarySearch(to.leaders, c.Term); !found {
+				to.leaders = slices.Insert(to.leaders, i, c.Term)
+			}
+			if c.Kind == callfile.Append && !c.Unplaced && (c.Handled != callfile.Never || !k.Interrupted(c.From, k.reigns[reignKey{c.Term, c.From}].first.Sent, c.Sent)) {
+				k.learn(from, Step{Call: c, Claim: Holds, Entry: c.End()}, c.Term+1)
+			}
+		case c.Kind == callfile.Append && m.Phase == callfile.Handled && k.binds(c) && !c.Unplaced:
+			// Some answer a heartbeat without a look at their logs, so the call that brought the entry is the better proof.
+			if len(c.Entries) > 0 || !k.carried[c.Last] {
+				k.learn(to, Step{Call: c, Claim: Acknowledges, Entry: c.End()}, c.Term+1)
+			}
+		}
+	}
+}
+
+// vote takes down a vote. A candidate's is for itself.
+func (k *checker) vote(votes map[reignKey]Step, step Step) {
+	key := reignKey{step.Call.Term, step.Node()}
+	had, voted := votes[key]
+	if !voted {
+		votes[key] = step
+		return
+	}
+	if had.Call.From == step.Call.From {
+		return
+	}
+	restarted := k.Interrupted(key.node, had.At(), step.At())
+	if restarted && had.Claim == Campaigns && k.reigns[key] == nil { // it may ask before its own vote is on disk, if it does not count that
+		votes[key] = step
+		return
+	}
+	k.report(Violation{Rule: OneVote, Earlier: had, Later: step, Restarted: restarted})
+}
+
+// learn keeps the better of two proofs of what a node's log holds.
+func (k *checker) learn(v *voter, step Step, safeBelow int64) {
+	switch {
+	case !step.Entry.Known() || safeBelow < v.safeBelow:
+	case v.log.Call == nil || v.log.Entry.Behind(step.Entry) || safeBelow > v.safeBelow && (v.log.Claim != Acknowledges || !k.survives(v, safeBelow)):
+		v.log, v.safeBelow = step, safeBelow
+	case safeBelow > v.safeBelow && k.survives(v, safeBelow-1):
+		v.safeBelow = safeBelow
+	}
+}
+
+// survives reports whether a node still has the entry that it had, after all leaders up to a term. Any call of a leader without that
+// entry may have removed it: one that was never answered, and even one that was refused, as some drop a conflicting entry at once.
+func (k *checker) survives(v *voter, term int64) bool {
+	i, _ := slices.BinarySearch(v.leaders, v.safeBelow)
+	for ; i < len(v.leaders) && v.leaders[i] <= term; i++ {
+		if slices.ContainsFunc(k.byTerm[v.leaders[i]], func(r *reign) bool { return !r.has(v.log.Entry) }) {
+			return false
+		}
+	}
+	return true
+}
+
+func (k *checker) checkRestriction(v *voter, c *call) {
+	if v.log.Call == nil || c.From == c.To || v.safeBelow > c.Term || !c.Last.Behind(v.log.Entry) || !k.survives(v, c.Term) {
+		return
+	}
+	// A leader may send an entry before it has written it, so only what a node has acknowledged must outlast a crash.
+	restarted := k.Interrupted(c.To, v.log.At(), c.Handled)
+	if restarted && v.log.Claim != Acknowledges {
+		return
+	}
+	k.report(Violation{Rule: ElectionRestriction, Earlier: v.log, Later: Step{Call: c, Claim: Grants}, Entry: v.log.Entry, Restarted: restarted,
+		Support: []Step{{Call: c, Claim: Campaigns, Entry: c.Last}}})
+}

@@ -1,0 +1,169 @@
+package calls
+
+import (
+	"fmt"
+
+	"tabletop/engine/calls/internal/callfile"
+	"tabletop/engine/calls/internal/infer"
+	"tabletop/engine/calls/internal/rules"
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+)
+
+// about returns a rule's kind of finding, the lesson on it, and the rule in the terms of the paper, with its section there.
+func about(r rules.Rule) (kind, scene, rule string) {
+	switch r {
+	case rules.OneVote:
+		return check.DoubleVote, "raft-election", "Each server votes for at most one candidate in a given term (§5.2)."
+	case rules.ElectionRestriction:
+		return check.VoteForOlderLog, "raft-figure-8", "A voter denies its vote if its own log is more up-to-date than the candidate's (§5.4.1)."
+	case rules.ElectionSafety:
+		return check.ElectionSafety, "raft-election", "Election Safety: at most one leader can be elected in a given term (§5.2)."
+	case rules.CommitByMajority:
+		return check.CommitWithoutMajority, "raft-replication", "An entry is committed once its leader has replicated it on a majority of the servers (§5.3)."
+	case rules.CommitOwnTerm:
+		return check.CommitOfEarlierTerm, "raft-figure-8", "Raft never commits entries from previous terms by counting replicas (§5.4.2)."
+	case rules.LeaderCompleteness:
+		return check.LeaderCompleteness, "raft-figure-8", "Leader Completeness: a committed entry is in the logs of the leaders of all higher terms (§5.4)."
+	}
+	return check.LogMatching, "raft-replication", "Log Matching: two logs with an entry of the same index and term are identical up to that entry (§5.3)."
+}
+
+func entry(e callfile.EntryID) string {
+	if e.Term == 0 {
+		return fmt.Sprintf("entry %d", e.Index)
+	}
+	return fmt.Sprintf("entry %d of term %d", e.Index, e.Term)
+}
+
+func logEnding(e callfile.EntryID) string {
+	if e.Index == 0 {
+		return "an empty log"
+	}
+	return "a log that ends with " + entry(e)
+}
+
+func (w teller) violation(v *rules.Violation) Finding {
+	var f Finding
+	f.Kind, f.Scene, f.Rule = about(v.Rule)
+	switch f.Text = w.accusation(v); {
+	case v.Mismatch == rules.Overwritten:
+		f.Rule = "Leader Append-Only: a leader never overwrites or deletes entries in its log (§5.3)."
+	case v.Mismatch == rules.NeverReceived:
+		f.Rule = "A follower refuses AppendEntries unless its log has an entry at prevLogIndex whose term is prevLogTerm (§5.3)."
+	case v.Restarted && v.Rule == rules.OneVote:
+		f.Rule += " It crashed in between: votedFor must be on disk before it answers."
+	case v.Restarted:
+		f.Rule += " It crashed in between: the log must be on disk before it answers."
+	}
+	nodes := []int{v.Later.Node()}
+	for _, s := range v.Proof() {
+		f.Proof, nodes = append(f.Proof, w.step(s.Call, s.Phase(), w.claim(s, v))), append(nodes, s.Node())
+		if s.Claim == rules.Grants {
+			nodes = append(nodes, s.Call.From)
+		}
+	}
+	return w.finding(f, nodes...)
+}
+
+// accusation says in a sentence how a rule was broken.
+func (w teller) accusation(v *rules.Violation) string {
+	c, who := v.Later.Call, w.Nodes[v.Later.Node()]
+	switch v.Rule {
+	case rules.OneVote:
+		choice := func(s rules.Step) string {
+			if s.Call.From == s.Node() {
+				return "itself"
+			}
+			return w.Nodes[s.Call.From]
+		}
+		return fmt.Sprintf("%s voted twice in term %d, for %s and for %s", who, c.Term, choice(v.Earlier), choice(v.Later))
+	case rules.ElectionRestriction:
+		return fmt.Sprintf("%s, which had %s, voted for %s, which had %s", who, entry(v.Entry), w.Nodes[c.From], logEnding(c.Last))
+	case rules.ElectionSafety:
+		return fmt.Sprintf("%s and %s both acted as the leader of term %d", w.Nodes[v.Earlier.Node()], who, c.Term)
+	case rules.CommitByMajority:
+		return fmt.Sprintf("%s committed %s when it could count only %d of %d servers, itself included", who, entry(v.Entry), v.Copies, len(w.Nodes))
+	case rules.CommitOwnTerm:
+		return fmt.Sprintf("%s committed %s in term %d, before an entry of term %[3]d was on a majority", who, entry(v.Entry), c.Term)
+	case rules.LeaderCompleteness:
+		return fmt.Sprintf("%s led term %d without %s, which %s had committed", who, c.Term, entry(v.Entry), w.Nodes[v.Earlier.Node()])
+	}
+	switch v.Mismatch {
+	case rules.OtherCommand:
+		return fmt.Sprintf("%s sent %s with another command than %s had sent", who, entry(v.Entry), w.Nodes[v.Earlier.Node()])
+	case rules.OtherPredecessor:
+		return fmt.Sprintf("%s sent %s after an entry of term %d, and %s after one of term %d", w.Nodes[v.Earlier.Node()], entry(v.Entry),
+			v.Earlier.Entry.Term, who, v.Later.Entry.Term)
+	case rules.Overwritten:
+		return fmt.Sprintf("%s, as the leader of term %d, had both %s and %s", who, c.Term, entry(v.Earlier.Entry), entry(v.Entry))
+	}
+	return fmt.Sprintf("%s accepted a call that follows %s, which no call had brought to it", who, entry(v.Entry))
+}
+
+// claim says in a sentence what a call shows.
+func (w teller) claim(s rules.Step, v *rules.Violation) string {
+	c := s.Call
+	from, to := w.Nodes[c.From], w.Nodes[c.To]
+	switch s.Claim {
+	case rules.Leads:
+		return fmt.Sprintf("%s sends %s to %s as the leader of term %d.", from, c.Kind, to, c.Term)
+	case rules.Campaigns:
+		if v.Rule == rules.OneVote {
+			return fmt.Sprintf("%s asks %s for a vote in term %d, so it votes for itself.", from, to, c.Term)
+		}
+		return fmt.Sprintf("%s asks %s for a vote in term %d, with %s.", from, to, c.Term, logEnding(s.Entry))
+	case rules.Holds:
+		if s.Command != nil {
+			return fmt.Sprintf("%s sends %s to %s, with the command %s.", from, entry(s.Entry), to, infer.CommandText(s.Command))
+		}
+		if s.Entry == c.Last {
+			return fmt.Sprintf("%s, the leader of term %d, tells %s that it has %s.", from, c.Term, to, entry(s.Entry))
+		}
+		return fmt.Sprintf("%s, the leader of term %d, sends %s to %s.", from, c.Term, entry(s.Entry), to)
+	case rules.Precedes:
+		return fmt.Sprintf("%s tells %s that %s follows %s.", from, to, entry(v.Entry), entry(s.Entry))
+	case rules.Commits:
+		return fmt.Sprintf("%s, the leader of term %d, tells %s that %s is committed.", from, c.Term, to, entry(s.Entry))
+	case rules.Grants:
+		return fmt.Sprintf("%s grants %s its vote in term %d.", to, from, c.Term)
+	}
+	return fmt.Sprintf("%s tells %s that its log matches up to %s.", to, from, entry(s.Entry))
+}
+
+func (w teller) stall(s rules.Stall) Finding {
+	first, last := s.First, s.Last
+	from, to, took := w.Nodes[first.From], w.Nodes[first.To], trace.Time(last.Sent-first.Sent)
+	var f Finding
+	var says func(c *callfile.Call) string
+	nodes := []int{first.To}
+	switch s.Kind {
+	case rules.Silent:
+		f.Text = fmt.Sprintf("%s answered none of the last %d requests, in %s, although no crash or cut is recorded for them", to, s.Count, seconds(took))
+		f.Rule = "A handler that never returns often waits for a lock that is held during an RPC or a send on a channel."
+		says = func(c *callfile.Call) string {
+			return fmt.Sprintf("%s sends %s to %s, which does not answer.", w.Nodes[c.From], c.Kind, to)
+		}
+	case rules.FailedElections:
+		f.Text = fmt.Sprintf("%d elections in a row, from term %d to term %d, gave no leader although a majority answered", s.Count, first.Term, last.Term)
+		f.Rule = "Election timeouts are chosen at random, so that split votes are rare. A new term clears votedFor (§5.2)."
+		f.Scene, nodes = "raft-election", []int{first.From, last.From}
+		says = func(c *callfile.Call) string {
+			return fmt.Sprintf("%s asks for votes in term %d, which gets no leader.", w.Nodes[c.From], c.Term)
+		}
+	default:
+		f.Text = fmt.Sprintf("%s caught %s up one entry at a time, with %d calls in %s", from, to, s.Count, seconds(took))
+		f.Rule, f.Scene = "One AppendEntries may carry all entries from nextIndex on (§5.3).", "raft-replication"
+		if s.Kind == rules.BacksUp {
+			f.Text = fmt.Sprintf("%s went back through the log of %s one entry at a time, with %d refusals in %s", from, to, s.Count, seconds(took))
+			f.Rule = "A refusal may name the conflicting term and its first index, so that the leader skips a term at a time (§5.3)."
+		}
+		says = func(c *callfile.Call) string {
+			return fmt.Sprintf("%s sends %s what follows entry %d.", from, to, c.Last.Index)
+		}
+	}
+	f.Proof = []Step{w.step(first, callfile.Sent, says(first)), w.step(last, callfile.Sent, says(last))}
+	return w.finding(f, nodes...)
+}
+
+func seconds(t trace.Time) string { return fmt.Sprintf("%.3g s", float64(t)/1e6) }

@@ -1,0 +1,20 @@
+package scenes
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+)
+
+// CarriedStops returns the stops that a trace carries in its header, nil if it has none.
+func CarriedStops(t *trace.Trace) (stops []Stop) {
+	if t.Header.Lesson == nil {
+		return nil
+	}
+	for _, carried := range t.Header.Lesson.Stops {
+		stop, f := Stop{Event: carried.Event, Caption: carried.Caption, Note: carried.Note, Occurred: true}, query.FocusOf(t, carried)
+		stop.look(f, false)
+		stop.shown.subjectCount = copy(stop.shown.subjects[:], f.Subjects)
+		stops = append(stops, stop)
+	}
+	return stops
+}
