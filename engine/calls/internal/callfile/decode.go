@@ -47,13 +47,19 @@ func (t *Type) decode(c *Call) error {
 	if c.reply != nil && (t.Has(VoteGranted) || t.Has(Success)) {
 		c.Outcome = Refused
 	}
+	var match int64
 	walk(c.reply, nil, 1, func(path, v []byte) {
 		if k := t.reply[string(path)]; k.field == ReplyTerm {
 			c.ReplyTerm = d.term(k.field, v)
+		} else if k.field == MatchIndex {
+			match = d.index(k.field, v)
 		} else if k.field != "" && d.truth(k.field, v) {
 			c.Outcome = Accepted
 		}
 	})
+	if c.Outcome == Accepted && match > 0 && match < c.End().Index {
+		c.Outcome = Unknown
+	}
 	if c.args, c.reply = nil, nil; d.err != nil {
 		return &trace.LineError{Line: c.ReplyLine, Err: d.err}
 	}

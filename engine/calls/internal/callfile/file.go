@@ -92,6 +92,8 @@ type Call struct {
 	Flagged bool
 	// Unplaced says that it may carry entries whose indexes are not known.
 	Unplaced bool
+	// Blocked says that it was sent over a link that was cut, and not handled.
+	Blocked bool
 
 	args, reply []byte
 }

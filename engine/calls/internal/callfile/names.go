@@ -11,7 +11,8 @@ import (
 // Field is a field of the paper's RPCs.
 type Field string
 
-// The fields. IsPreVote is not in the paper: it tells a pre-vote from a vote where one RPC does both.
+// The fields. IsPreVote is not in the paper: it tells a pre-vote from a vote where one RPC does both. Nor is MatchIndex, by which
+// a follower may accept less than it was sent.
 const (
 	Term              Field = "Term"
 	LastLogIndex      Field = "LastLogIndex"
@@ -26,6 +27,7 @@ const (
 	ReplyTerm         Field = "Reply.Term"
 	VoteGranted       Field = "VoteGranted"
 	Success           Field = "Success"
+	MatchIndex        Field = "MatchIndex"
 	EntryTerm         Field = "Entry.Term"
 	EntryIndex        Field = "Entry.Index"
 	EntryCommand      Field = "Entry.Command"
@@ -46,6 +48,7 @@ var spellings = map[Field]string{
 	ReplyTerm:         "term currentterm curterm currterm replyterm followerterm voterterm",
 	VoteGranted:       "votegranted granted grant grantvote votegrant isgranted isvotegranted voted vote agree success ok",
 	Success:           "success succeeded succeed succ issuccess successful accepted accept ok",
+	MatchIndex:        "matchindex match matchedindex",
 	EntryTerm:         "term terms entryterm logterm termreceived receivedterm termid",
 	EntryIndex:        "index logindex entryindex",
 	EntryCommand:      "command commands cmd cmds data value op logs payload",
@@ -62,7 +65,7 @@ func (k Kind) Fields() (args, reply []Field) {
 	case Vote, PreVote:
 		return []Field{LastLogIndex, LastLogTerm, IsPreVote, Term}, []Field{VoteGranted, ReplyTerm}
 	case Append:
-		return []Field{PrevLogIndex, PrevLogTerm, Entries, LeaderCommit, Term}, []Field{Success, ReplyTerm}
+		return []Field{PrevLogIndex, PrevLogTerm, Entries, LeaderCommit, Term}, []Field{Success, MatchIndex, ReplyTerm}
 	case Heartbeat:
 		return []Field{LeaderCommit, Term}, []Field{ReplyTerm}
 	case Snapshot:

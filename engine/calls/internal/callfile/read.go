@@ -120,7 +120,7 @@ func (o *order) reached() int64 {
 	if 4*min(o.firstFalls, o.lastFalls) > o.lines {
 		return math.MinInt64
 	}
-	return o.first
+	return o.first + 1
 }
 
 // Read reads a file of calls. The corrections give, for names of the paper, the names in the file; they win over those in its header.
@@ -364,7 +364,23 @@ func (r *reader) finish() error {
 		return cmp.Or(cmp.Compare(a.Handled, b.Handled), cmp.Compare(a.Returned, b.Returned), a.From-b.From, a.To-b.To)
 	})
 	r.countFromOne()
-	return r.sortEvents()
+	if err := r.sortEvents(); err != nil {
+		return err
+	}
+	r.markBlocked()
+	return nil
+}
+
+func (r *reader) markBlocked() {
+	cut, events := map[[2]int]bool{}, r.Events
+	for _, c := range r.Calls {
+		for ; len(events) > 0 && events[0].At <= c.Sent; events = events[1:] {
+			if e := events[0]; e.Kind == Cut || e.Kind == Heal {
+				cut[[2]int{e.Node, e.Peer}] = e.Kind == Cut
+			}
+		}
+		c.Blocked = c.Handled == Never && cut[[2]int{c.From, c.To}]
+	}
 }
 
 // complete checks a call whose lines are all read.

@@ -32,6 +32,7 @@ type builder struct {
 	events  []callfile.Event
 	cut     map[[2]int]bool
 	lost    []loss
+	chain   map[callfile.EntryID]chained
 	latency trace.Time
 }
 
@@ -43,7 +44,7 @@ type loss struct {
 
 // Trace makes the trace of a file, whose moments are given.
 func Trace(f *callfile.File, moments []callfile.Moment) Traced {
-	b := &builder{file: f, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{}, latency: usualLatency(f)}
+	b := &builder{file: f, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{}, latency: usualLatency(f), chain: chainOf(f)}
 	b.Sends = make(map[*callfile.Call]*[2]trace.EventID, len(f.Calls))
 	b.origin = callfile.Never
 	if len(moments) > 0 {
@@ -59,7 +60,7 @@ func Trace(f *callfile.File, moments []callfile.Moment) Traced {
 		Origin: trace.Origin{Known: true, At: b.origin, ZoneKnown: true}})
 	b.group = b.Group("")
 	for i, name := range f.Nodes {
-		b.servers[i].id = b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Member})
+		b.servers[i] = server{id: b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Member}), offered: map[callfile.EntryID]bool{}}
 	}
 	for _, m := range moments {
 		b.advance(m.At)
@@ -158,6 +159,11 @@ func (b *builder) send(c *callfile.Call) {
 	b.line, b.cause = c.Line, trace.NoEvent
 	if s := &b.servers[c.From]; b.runs(s, c.Handled != callfile.Never) {
 		b.asSender(s, c)
+	}
+	if c.Outcome == callfile.Unknown && !c.Blocked {
+		for _, e := range c.Entries {
+			b.servers[c.To].offered[e.EntryID] = true
+		}
 	}
 	kind, label, index := trace.Request, "", c.End().Index
 	switch {

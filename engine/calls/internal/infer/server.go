@@ -18,9 +18,10 @@ type server struct {
 	restarts       bool // the file tells when it starts again
 	role           trace.Role
 	term, commit   int64
-	stood, sounded int64              // the last terms of its campaigns and pre-votes
-	led            int64              // the last term that it led
-	log            []callfile.EntryID // by index, with gaps where no call tells
+	stood, sounded int64                     // the last terms of its campaigns and pre-votes
+	led            int64                     // the last term that it led
+	log            []callfile.EntryID        // by index, with gaps where no call tells
+	offered        map[callfile.EntryID]bool // in calls whose outcome is not known
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
@@ -101,7 +102,7 @@ func (b *builder) asSender(s *server, c *callfile.Call) {
 		b.setVote(s, s.id)
 		if c.Type.Has(callfile.LastLogIndex) {
 			b.truncate(s, c.Last.Index+1)
-			b.store(s, callfile.Entry{EntryID: c.Last})
+			b.storeUpTo(s, c.Last, s.commit)
 		}
 	case c.Kind.FromLeader():
 		if c.Term > s.led {
@@ -126,7 +127,7 @@ func (b *builder) ranOn(c *callfile.Call) bool {
 
 // fillFrom gives a leader the entries that its call shows.
 func (b *builder) fillFrom(s *server, c *callfile.Call) {
-	b.store(s, callfile.Entry{EntryID: c.Last})
+	b.storeUpTo(s, c.Last, s.commit)
 	for _, e := range c.Entries {
 		b.store(s, e)
 	}
@@ -176,8 +177,10 @@ func (b *builder) follow(s *server, c *callfile.Call) {
 		b.commit(s, c.Last.Index)
 		b.infer(s, trace.Event{Kind: trace.Note}, vocab.CompactionNote(uint64(c.Last.Index)))
 	case c.Kind == callfile.Append && c.Outcome == callfile.Accepted:
-		if len(s.log) == 0 && c.Last.Index <= c.Commit { // it had that before the file begins
-			b.store(s, callfile.Entry{EntryID: c.Last})
+		// It got those before the file begins, or in a call without a reply. A heartbeat may be accepted without a look at the log.
+		_, carried := b.chain[c.Last]
+		if (s.offered[c.Last] || !carried && s.last() < c.Last.Index) && (len(c.Entries) > 0 || c.Last.Index <= c.Commit) {
+			b.storeUpTo(s, c.Last, s.commit)
 		}
 		for _, e := range c.Entries {
 			b.store(s, e)
@@ -198,6 +201,49 @@ func (s *server) entry(index int64) callfile.EntryID {
 		return s.log[i]
 	}
 	return callfile.EntryID{Index: index}
+}
+
+// last returns the index of the last entry, 0 for none.
+func (s *server) last() int64 {
+	if len(s.log) == 0 {
+		return 0
+	}
+	return s.log[len(s.log)-1].Index
+}
+
+// chained is an entry with the one before it.
+type chained struct {
+	callfile.Entry
+	before callfile.EntryID
+}
+
+// chainOf returns the entries that any call carries. A leader may show the end of its log long before it sends what lies before that.
+func chainOf(f *callfile.File) map[callfile.EntryID]chained {
+	chain := map[callfile.EntryID]chained{}
+	for _, c := range f.Calls {
+		before := c.Last
+		for _, e := range c.Entries {
+			if !chain[e.EntryID].before.Known() {
+				chain[e.EntryID] = chained{e, before}
+			}
+			before = e.EntryID
+		}
+	}
+	return chain
+}
+
+// storeUpTo stores an entry with those that come before it and behind an index, as far as any call tells them.
+func (b *builder) storeUpTo(s *server, id callfile.EntryID, behind int64) {
+	if i, found := s.find(id.Index); !found && i < len(s.log) {
+		return
+	}
+	var missing []callfile.Entry
+	for ; id.Known() && s.entry(id.Index) != id && (missing == nil || id.Index > behind); id = b.chain[id].before {
+		missing = append(missing, callfile.Entry{EntryID: id, Command: b.chain[id].Command})
+	}
+	for _, e := range slices.Backward(missing) {
+		b.store(s, e)
+	}
 }
 
 // store appends an entry in place of those that conflict with it. One that falls into a gap is left out, as a trace can only append.

@@ -166,6 +166,7 @@ func (k *checker) checkAcceptances() {
 		}
 		for ; next < len(k.Calls) && k.Calls[next].Sent <= m.At; next++ {
 			switch sent := k.Calls[next]; {
+			case !k.mayArrive(sent):
 			case sent.Unplaced:
 				covered[sent.To] = callfile.Never
 			case sent.Kind == callfile.Snapshot:

@@ -156,6 +156,13 @@ func (k *checker) binds(c *call) bool {
 		(c.Returned != callfile.Never || !k.Interrupted(c.To, c.Sent, c.Handled))
 }
 
+// mayArrive reports whether a call may have taken effect, with or without a reply. One that met a cut has not, unless it slipped
+// through as its receiver was being cut off and crashed.
+func (k *checker) mayArrive(c *call) bool {
+	const momentUS = 1_000_000
+	return !c.Blocked || !k.Interrupted(c.To, c.Sent, c.Sent) && k.Interrupted(c.To, c.Sent, c.Sent+momentUS)
+}
+
 // Gap is why a rule is not checked: the calls of a type lack a field, or, without a Field, they are unknown and may carry entries.
 type Gap struct {
 	Rule  Rule

@@ -30,7 +30,7 @@ type Stall struct {
 const (
 	leastUnanswered = 8
 	leastSilenceUS  = 1_000_000
-	leastElections  = 5
+	leastElections  = 5 // at the end of the file; twice as many where a leader came after all
 	leastSingle     = 10
 )
 
@@ -58,19 +58,17 @@ func (s *Stall) keepLonger(other Stall) {
 
 // silence finds the requests that reached a running server over working links after its last answer.
 func silence(f *callfile.File) (longest Stall) {
-	cut, down, events := map[[2]int]bool{}, make([]bool, len(f.Nodes)), f.Events
+	down, events := make([]bool, len(f.Nodes)), f.Events
 	unanswered := make([]Stall, len(f.Nodes))
 	for _, c := range f.Calls {
 		for ; len(events) > 0 && events[0].At <= c.Sent; events = events[1:] {
-			if e := events[0]; e.Kind == callfile.Cut || e.Kind == callfile.Heal {
-				cut[[2]int{e.Node, e.Peer}] = e.Kind == callfile.Cut
-			} else {
+			if e := events[0]; e.Kind == callfile.Crash || e.Kind == callfile.Start {
 				down[e.Node] = e.Kind == callfile.Crash
 			}
 		}
 		if c.Handled != callfile.Never {
 			unanswered[c.To] = Stall{}
-		} else if !cut[[2]int{c.From, c.To}] && !down[c.From] && !down[c.To] {
+		} else if !c.Blocked && !down[c.From] && !down[c.To] {
 			unanswered[c.To].add(c)
 		}
 	}
@@ -104,9 +102,11 @@ func failedElections(f *callfile.File) (longest Stall) {
 			run = Stall{}
 			continue
 		}
-		run.add(reached[term])
-		longest.keepLonger(run)
+		if run.add(reached[term]); run.Count >= 2*leastElections {
+			longest.keepLonger(run)
+		}
 	}
+	longest.keepLonger(run)
 	return longest
 }
 

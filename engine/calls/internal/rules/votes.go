@@ -32,7 +32,7 @@ func (k *checker) checkVotes() {
 			k.vote(votes, Step{Call: c, Claim: Grants})
 			k.checkRestriction(to, c)
 		case c.Kind.FromLeader() && m.Phase == callfile.Sent:
-			if i, found := slices.BinarySearch(to.leaders, c.Term); !found {
+			if i, found := slices.BinarySearch(to.leaders, c.Term); !found && k.mayArrive(c) {
 				to.leaders = slices.Insert(to.leaders, i, c.Term)
 			}
 			if c.Kind == callfile.Append && !c.Unplaced && (c.Handled != callfile.Never || !k.Interrupted(c.From, k.reigns[reignKey{c.Term, c.From}].first.Sent, c.Sent)) {
