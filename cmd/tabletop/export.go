@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"flag"
+	"fmt"
 	"io"
 	"os"
 	"path"
@@ -224,6 +225,9 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 	}
 	title := path.Base(targets[0])
 	if imported.Calls != nil {
+		if f.rehearses() {
+			return nil, fmt.Errorf("export: %s is a file of calls: its Raft cannot be simulated, so there is nothing to rehearse", title)
+		}
 		for _, line := range imported.Calls.Warnings() {
 			say(s.err, "tabletop: %s: %s\n", title, line)
 		}

@@ -67,7 +67,7 @@ func Read(text []byte, fields map[string]string) (*Result, error) {
 		r.Findings = append(r.Findings, w.violation(&violations[i]))
 	}
 	if len(violations) > 0 {
-		r.Trace.Header.Lesson = w.proofLesson(r.Findings[0], violations[0].Proof(), violations[0].Entry.Index > 0)
+		r.Trace.Header.Lesson = w.proofLesson(r.Findings[0], &violations[0])
 		return r, nil
 	}
 	for _, s := range rules.Stalls(f) {

@@ -1,6 +1,7 @@
 package calls
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -12,12 +13,13 @@ import (
 const inferredNote = "Roles, terms and logs are inferred from the calls."
 
 // proofLesson has a stop for each call that proves a finding.
-func (w teller) proofLesson(f Finding, proof []rules.Step, withLogs bool) *trace.Lesson {
+func (w teller) proofLesson(f Finding, v *rules.Violation) *trace.Lesson {
+	withLogs := v.Entry.Index > 0
 	l := &trace.Lesson{Title: check.Title(f.Kind), Stops: w.stopsOf(f, withLogs)}
-	for _, s := range proof {
+	for _, s := range v.Proof() {
 		i := slices.IndexFunc(l.Stops, func(stop trace.Stop) bool { return stop.Event == w.Sends[s.Call][s.Phase()] })
-		if withLogs && s.Entry.Index > 0 {
-			l.Stops[i].Index = uint64(s.Entry.Index)
+		if withLogs {
+			l.Stops[i].Index = uint64(cmp.Or(s.Entry.Index, v.Entry.Index))
 		}
 	}
 	return l

@@ -88,7 +88,7 @@ func (s *Session) seek(x protocol.Intent) error {
 	switch {
 	case x.Step != nil:
 		steps, seekStep := len(s.run.data().Stops), s.player.SeekStop
-		if r, ok := s.run.(*importedRun); ok {
+		if r, ok := s.run.(*importedRun); ok && !r.carries() {
 			steps, seekStep = len(r.Trace.Events), func(n int) { s.player.SeekEvent(numbered(n)) }
 		}
 		if *x.Step < 0 || *x.Step > steps {

@@ -167,5 +167,5 @@ export class Rehearsal {
  * @param {Lesson} lesson
  * @param {number} [at_us]
  */
-export const rehearseButton = (rehearse, lesson, at_us) => lesson.recorded && lesson.traits.raft &&
+export const rehearseButton = (rehearse, lesson, at_us) => lesson.recorded && !lesson.carried && lesson.traits.raft &&
   button("Rehearse this", () => rehearse(at_us), { class: at_us === undefined ? "small-btn" : "link", "data-key": `rehearse-${at_us}`, title: "Repeat its faults in the simulator, and try cures" });

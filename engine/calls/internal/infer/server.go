@@ -19,7 +19,7 @@ type server struct {
 	role           trace.Role
 	term, commit   int64
 	stood, sounded int64                     // the last terms of its campaigns and pre-votes
-	led            int64                     // the last term that it led
+	led, followed  int64                     // the last terms in which it did
 	log            []callfile.EntryID        // by index, with gaps where no call tells
 	offered        map[callfile.EntryID]bool // in calls whose outcome is not known
 }
@@ -145,7 +145,12 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 		b.hear(s, c.Term, true)
 	}
 	switch {
-	case c.Term != s.term || c.From == c.To:
+	case c.From == c.To:
+	case c.Term != s.term:
+		// A reply of a higher term may have come back, and not been read yet.
+		if accepted && c.Kind == callfile.Append && c.Term >= max(s.followed, s.stood, s.led+1) {
+			b.follow(s, c)
+		}
 	case c.Kind == callfile.Vote && accepted:
 		b.infer(s, trace.Event{Kind: trace.Vote, Peer: sender, Term: uint32(c.Term)}, "")
 		b.setVote(s, sender)
@@ -163,7 +168,7 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 }
 
 func (b *builder) follow(s *server, c *callfile.Call) {
-	switch {
+	switch s.followed = c.Term; {
 	case c.Unplaced:
 	case c.Kind == callfile.Heartbeat:
 		if _, has := s.find(c.Commit); has && s.entry(c.Commit) == b.servers[c.From].entry(c.Commit) {
