@@ -47,7 +47,7 @@ func table() map[string]row {
 		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {5, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
-		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
+		"replay/text": {3, nil}, "replay/internal/stamp": {3, nil}, "replay/internal/message": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 		"replay/internal/edn": {4, []string{"olympos.io/encoding/edn"}},
 		"scenes/recorded":     {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 

@@ -22,11 +22,13 @@ package cassandra
 
 import (
 	"bytes"
+	"cmp"
 	"math"
 	"slices"
 	"strings"
 	"unicode/utf8"
 
+	"tabletop/replay/internal/message"
 	"tabletop/replay/text"
 )
 
@@ -83,7 +85,7 @@ type reader struct {
 	head   header
 	key    uint64
 	msg    []byte // the first maxMessage bytes of the message
-	holes
+	message.Match
 }
 
 const (
@@ -100,94 +102,65 @@ func (r *reader) record() {
 	case "", "?", "NoSpamLogger.java":
 		r.anyFile()
 	case "Gossiper.java", "EchoVerbHandler.java", "GossipDigestSynVerbHandler.java":
-		r.gossip()
+		r.read(gossipMessages)
 	case "FailureDetector.java":
-		r.detector()
+		r.read(detectorMessages)
 	case "StorageService.java", "TokenMetadata.java", "SystemKeyspace.java":
-		_ = r.phases() || r.ring()
+		r.read(ringMessages)
 	case "CassandraDaemon.java", "Config.java", "DseConfig.java", "BootStrapper.java", "Instance.java",
 		"AbstractCluster.java", "JVMStabilityInspector.java", "StartupClusterConnectivityChecker.java",
 		"Server.java", "PipelineConfigurator.java", "YamlConfigurationLoader.java":
-		r.process()
+		r.read(processMessages)
 	case "InboundConnectionInitiator.java", "OutboundConnection.java", "OutboundConnections.java",
 		"OutboundTcpConnection.java", "MessagingService.java", "MessagingMetrics.java":
-		r.messaging()
+		r.read(messagingMessages)
 	case "DiskBoundaryManager.java":
-		r.localRanges()
+		r.read(rangeMessages)
 	case "PaxosPrepare.java", "PaxosPropose.java", "PaxosCommit.java", "PaxosPrepareRefresh.java":
 		r.paxos()
 	case "Paxos.java", "PaxosRepair.java", "PaxosCleanupLocalCoordinator.java", "PaxosBallotTracker.java",
 		"ContentionStrategy.java", "PrepareCallback.java", "ProposeCallback.java", "AbstractPaxosCallback.java",
 		"AbstractPaxosVerbHandler.java", "PaxosRequestCallback.java", "CASTestBase.java":
-		r.paxosOther()
+		r.read(paxosMessages)
 	case "GCInspector.java", "MonitoringTask.java", "ReadCallback.java", "AbstractCommitLogService.java",
 		"CommitLog.java":
-		r.load()
+		r.read(loadMessages)
 	case "HintsDispatchExecutor.java", "HintsService.java", "HintVerbHandler.java", "StreamResultFuture.java",
 		"StreamCoordinator.java", "StreamSession.java", "RepairSession.java", "RepairJob.java", "StorageProxy.java":
-		r.transfer()
+		r.read(transferMessages)
 	}
 }
 
 // anyFile tries all patterns: the files that a test in one JVM writes for each node do not name the source, and what would
 // otherwise be written too often comes from one file, as since 4.0 that a connection failed.
 func (r *reader) anyFile() {
-	_ = r.gossip() || r.detector() || r.phases() || r.ring() || r.process() || r.messaging() || r.localRanges() ||
-		r.paxos() || r.paxosOther() || r.load() || r.transfer()
+	_ = r.read(gossipMessages) || r.read(detectorMessages) || r.read(ringMessages) || r.read(processMessages) || r.read(messagingMessages) ||
+		r.read(rangeMessages) || r.paxos() || r.read(paxosMessages) || r.read(loadMessages) || r.read(transferMessages)
 }
 
-// is reports whether the message fits a pattern. Most do not, by their first byte.
-func (r *reader) is(pattern string) bool {
-	return len(r.msg) > 0 && (pattern[0] == r.msg[0] || hole(pattern[0])) && r.match(pattern, r.msg)
+func (r *reader) read(t *message.Table[*reader]) bool { return t.Read(r, r.msg) }
+
+// placed returns a statement with where the line at hand is.
+func (r *reader) placed(st says) says {
+	st.At, st.Offset, st.Line, st.Writer, st.Key = r.head.at, int64(r.scan.Offset()), r.scan.Number(), r.head.writer, r.key
+	return st
 }
 
-// statement returns a new statement of this line.
-func (r *reader) statement(kind text.Kind) text.Statement {
-	return text.Statement{At: r.head.at, Kind: kind, Offset: int64(r.scan.Offset()), Line: r.scan.Number(),
-		Writer: r.head.writer, Key: r.key, Node: nodeID(r.head.node), Length: -1}
+// State adds a statement of the line at hand.
+func (r *reader) State(st says) {
+	st.Node = cmp.Or(st.Node, nodeID(r.head.node))
+	r.sink.State(r.placed(st))
 }
 
-// own says something of the writing node.
-func (r *reader) own(kind text.Kind, txt string) bool {
-	st := r.statement(kind)
-	st.Text = txt
-	r.sink.State(st)
-	return true
-}
+// Keep returns what can be shown of some bytes.
+func (*reader) Keep(b []byte) string { return clip(b) }
 
-// took says something of the writing node that lasted, in microseconds.
-func (r *reader) took(kind text.Kind, length int64, txt string) bool {
-	st := r.statement(kind)
-	st.Length, st.Text = length, txt
-	r.sink.State(st)
-	return true
-}
-
-// peer says something of the pattern's first endpoint.
-func (r *reader) peer(kind text.Kind, txt string) bool {
-	st := r.statement(kind)
-	st.Peer, st.PeerAddress, st.Text = r.endpoints[0].id(), r.endpoints[0].address(), txt
-	r.sink.State(st)
-	return true
-}
-
-// note keeps the message as it stands, with its first endpoint if the pattern had one.
-func (r *reader) note() bool {
-	if r.ends > 0 {
-		return r.peer(text.Note, clip(r.msg))
-	}
-	return r.own(text.Note, clip(r.msg))
-}
+// Field returns nil: logback's lines have none.
+func (*reader) Field(string) []byte { return nil }
 
 // named says under which address the writing node is known.
-func (r *reader) named(e *endpoint) bool {
-	st := r.statement(text.Named)
-	if st.Node == "" {
-		st.Node = e.id()
-	}
-	st.Text = e.address()
-	r.sink.State(st)
-	return true
+func (r *reader) named(e *endpoint) {
+	r.State(says{Kind: text.Named, Node: cmp.Or(nodeID(r.head.node), e.id()), Text: e.address(), Length: -1})
 }
 
 // stackTraceHead returns what the stack trace behind a header begins with and its root cause, which often say more than the message; nil if

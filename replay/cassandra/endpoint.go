@@ -1,6 +1,10 @@
 package cassandra
 
-import "bytes"
+import (
+	"bytes"
+
+	"tabletop/replay/internal/stamp"
+)
 
 // endpoint is an address as Cassandra prints it: "/127.0.0.1:7000", "localhost/127.0.0.1:7000", "/10.0.0.1" before 4.0,
 // "/[::1]:7000".
@@ -116,7 +120,7 @@ func nodeID(name []byte) string {
 		return ""
 	}
 	number := name[len("node"):]
-	if n, _ := digits(number); n < 1 || n > 255 || number[0] == '0' {
+	if n := stamp.Digits(number); n < 1 || n > 255 || number[0] == '0' {
 		return string(name)
 	}
 	return "127.0.0." + string(number)

@@ -83,7 +83,7 @@ func FuzzStamp(f *testing.F) {
 		f.Add([]byte(s))
 	}
 	f.Fuzz(func(t *testing.T, b []byte) {
-		at, ok := stamp(b)
+		at, ok := stampOf(b)
 		if len(b) < stampSize {
 			require.False(t, ok)
 			return

@@ -2,68 +2,35 @@ package cassandra
 
 import "tabletop/replay/text"
 
-// gossip reads what a node learns of its peers.
-func (r *reader) gossip() bool {
-	switch {
-	case r.is("InetAddress @ is now UP"), r.is("Node @ is now UP"):
-		return r.peer(text.PeerUp, "is now UP")
-	case r.is("InetAddress @ is now DOWN"), r.is("Node @ is now DOWN"):
-		return r.peer(text.PeerDown, "is now DOWN")
-	case r.is("marking as alive @"):
-		return r.peer(text.PeerUp, "marking as alive")
-	case r.is("marking as down @"), r.is("marking @ as DOWN*"):
-		return r.peer(text.PeerDown, "marking as down")
-	case r.is("Convicting @ with status *"):
-		return r.peer(text.PeerDown, "convicting")
-	case r.is("Marked @ as shutdown"):
-		return r.peer(text.PeerDown, "shutdown")
-	case r.is("Node @ state jump to shutdown"):
-		return r.peer(text.Phase, "state jump to shutdown")
-	case r.is("Node @ has restarted, now UP"):
-		return r.peer(text.PeerRestart, "has restarted")
-	case r.is("Node @ is now part of the cluster"):
-		return r.peer(text.Phase, "is now part of the cluster")
-	case r.is("removing endpoint @"):
-		return r.peer(text.Phase, "removed from gossip")
-	case r.is("Announcing shutdown"):
-		return r.own(text.Stop, "announces shutdown")
-	case r.is("FatClient @ has been silent for %ms, removing from gossip"):
-		st := r.statement(text.PeerSilent)
-		st.Peer, st.PeerAddress = r.endpoints[0].id(), r.endpoints[0].address()
-		st.Length, st.Text = duration(r.at[1], 1000), "removed from gossip"
-		r.sink.State(st)
-		return true
-	}
-	return r.gossipNote()
-}
+// gossipMessages say what a node learns of its peers.
+var gossipMessages = syntax.Table(
+	row(known, says{Kind: text.PeerUp, Text: "is now UP"}, "<InetAddress|Node> <peer> is now UP"),
+	row(known, says{Kind: text.PeerDown, Text: "is now DOWN"}, "<InetAddress|Node> <peer> is now DOWN"),
+	row(known, says{Kind: text.PeerUp, Text: "marking as alive"}, "marking as alive <peer>"),
+	row(known, says{Kind: text.PeerDown, Text: "marking as down"}, "marking as down <peer>", "marking <peer> as DOWN*"),
+	row(known, says{Kind: text.PeerDown, Reason: text.ReasonConvicted, Text: "convicting"}, "Convicting <peer> with status *"),
+	row(known, says{Kind: text.PeerDown, Reason: text.ReasonShutdown, Text: "shutdown"}, "Marked <peer> as shutdown"),
+	jumpsToShutdown,
+	row(known, says{Kind: text.PeerRestart, Text: "has restarted"}, "Node <peer> has restarted, now UP"),
+	row(known, says{Kind: text.Phase, Reason: text.ReasonNewPeer, Text: "is now part of the cluster"}, "Node <peer> is now part of the cluster"),
+	row(known, says{Kind: text.Phase, Reason: text.ReasonForgotten, Text: "removed from gossip"}, "removing endpoint <peer>"),
+	row(known, says{Kind: text.Stop, Text: "announces shutdown"}, "Announcing shutdown"),
+	row(known, says{Kind: text.PeerSilent, Reason: text.ReasonForgotten, Text: "removed from gossip"}, "FatClient <peer> has been silent for <ms>ms, removing from gossip"),
+	row(known, says{Reason: text.ReasonForcedRemoval, Text: "$0"}, "Assassinating <peer> via gossip"),
+	row(known, says{Reason: text.ReasonGossipBacklog, Text: "$0"}, "Gossip stage has <n> pending tasks; *"),
+	row(known, says{Text: "$0"}, "Sending ECHO_<REQ|RSP> to <peer>", "Not sending ECHO_RSP to <peer> - *", "evicting <peer> from gossip",
+		"Not marking <peer> alive due to dead state*", "<n> elapsed, <peer> gossip quarantine over", "time is expiring for endpoint : <peer> (*)",
+		"Clearing interval times for <peer> due to generation change", "received an invalid gossip generation for peer <peer>; *",
+		"Advertising removal for <peer>", "Completing removal of <peer>", "ClusterName mismatch from <peer> *",
+		"Ignoring gossip for <peer> because it is quarantined", "Removing host: *", "Waiting for gossip to settle*",
+		"No gossip backlog; proceeding*", "Gossip settled*"),
+)
 
-// gossipNote keeps the rest of what is worth showing.
-func (r *reader) gossipNote() bool {
-	switch {
-	case r.is("Sending ECHO_REQ to @"), r.is("Sending ECHO_RSP to @"), r.is("Not sending ECHO_RSP to @ - *"),
-		r.is("evicting @ from gossip"), r.is("Not marking @ alive due to dead state*"),
-		r.is("% elapsed, @ gossip quarantine over"), r.is("time is expiring for endpoint : @ (*)"),
-		r.is("Clearing interval times for @ due to generation change"),
-		r.is("received an invalid gossip generation for peer @; *"), r.is("Assassinating @ via gossip"),
-		r.is("Advertising removal for @"), r.is("Completing removal of @"), r.is("ClusterName mismatch from @ *"),
-		r.is("Ignoring gossip for @ because it is quarantined"):
-		return r.note()
-	case r.is("Gossip stage has % pending tasks; *"), r.is("Removing host: *"), r.is("Waiting for gossip to settle*"),
-		r.is("No gossip backlog; proceeding*"), r.is("Gossip settled*"):
-		return r.note()
-	}
-	return false
-}
+var jumpsToShutdown = row(known, says{Kind: text.Phase, Reason: text.ReasonShutdown, Text: "state jump to shutdown"}, "Node <peer> state jump to shutdown")
 
-// detector reads what the failure detector says. A start is followed by a pause that was none: the detector counts from
+// detectorMessages are those of the failure detector. A start is followed by a pause that was none: the detector counts from
 // the start of the process. What it says of a true one is up to one gossip round, a second, too long.
-func (r *reader) detector() bool {
-	switch {
-	case r.is("Not marking nodes down due to local pause of %ns > *"),
-		r.is("Not marking nodes down due to local pause of % > *"):
-		return r.took(text.Paused, duration(r.at[0], 0), "local pause")
-	case r.is("Unknown endpoint: @"), r.is("Node @ phi *"), r.is("Forcing conviction of @"):
-		return r.note()
-	}
-	return false
-}
+var detectorMessages = syntax.Table(
+	row(known, says{Kind: text.Paused, Reason: text.ReasonFailureDetector, Text: "local pause"}, "Not marking nodes down due to local pause of <ns><ns|> > *"),
+	row(known, says{Text: "$0"}, "Unknown endpoint: <peer>", "Node <peer> phi *", "Forcing conviction of <peer>"),
+)

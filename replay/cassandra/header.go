@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 
+	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
 
@@ -36,7 +37,7 @@ func (h *header) parse(line []byte) bool {
 		h.writer = h.own(nil)
 		return true
 	}
-	if len(line) == 0 || line[0] == '\t' || prefixed(line, row) { // what is in a row may be anything
+	if len(line) == 0 || line[0] == '\t' || prefixed(line, rowStart) { // what is in a row may be anything
 		return false
 	}
 	for i := 1; i < len(line) && i <= maxPrefix; i++ {
@@ -81,7 +82,7 @@ func (h *header) stamped(b []byte) bool {
 		h.node = b[:n]
 		b = b[n+1:]
 	}
-	at, ok := stamp(b)
+	at, ok := stampOf(b)
 	if !ok {
 		return false
 	}
@@ -95,6 +96,18 @@ func (h *header) stamped(b []byte) bool {
 		h.file, h.place, h.message = rest[:n], rest[:end], rest[end+len(" - "):]
 	}
 	return true
+}
+
+// stampSize is the length of a stamp.
+const stampSize = len("2026-11-21 05:04:17,123")
+
+// stampOf reads the stamp that some bytes begin with. Newer releases and changed configurations write ISO 8601.
+func stampOf(b []byte) (int64, bool) {
+	if len(b) < stampSize || b[4] != '-' || string(b[:4]) == "0000" || !digit(b[stampSize-1]) {
+		return 0, false
+	}
+	s, ok := stamp.ISO(b[:stampSize])
+	return s.At, ok
 }
 
 // own returns who wrote the line: its node in a log of several, and the name that another program put in front; 0 if

@@ -1,164 +1,89 @@
 package cassandra
 
 import (
-	"strconv"
+	"regexp"
 
+	"tabletop/replay/internal/message"
 	"tabletop/replay/text"
 )
 
-// messaging reads sockets and connections.
-func (r *reader) messaging() bool {
-	switch {
-	case r.is("Listening on address: (@)*"), r.is("Starting Messaging Service on @ (*"),
-		r.is("Starting Messaging Service on @"), r.is("Starting Messaging Service on port %"):
-		if r.ends == 0 {
-			return false
-		}
-		return r.named(&r.endpoints[0])
-	case r.is("@(@)->@(@)-* successfully connected, *"), r.is("@(@)->@-* successfully connected, *"):
-		return r.connected(text.Connects, 0, 2)
-	case r.is("@->@-* successfully connected, *"):
-		return r.connected(text.Connects, 0, 1)
-	case r.is("@(@)->@(@)-* connection established, *"), r.is("@(@)->@-* connection established, *"):
-		return r.connected(text.Accepts, 2, 0)
-	case r.is("@->@-* connection established, *"):
-		return r.connected(text.Accepts, 1, 0)
-	case r.is("@(@)->@(@)-* failed to connect*"), r.is("@(@)->@-* failed to connect*"):
-		return r.unreachable(2, r.whyNot())
-	case r.is("@->@-* failed to connect*"):
-		return r.unreachable(1, r.whyNot())
-	case r.is("@->@-* channel closed by provider"):
-		return r.unreachable(1, "channel closed")
-	case r.is("Handshaking version with @"), r.is("Cannot handshake version with @"),
-		r.is("Closing outbound connections to @, *"), r.is("Waiting for messaging service to quiesce"):
-		return r.note()
-	case r.is("* messages were dropped in last % ms: % internal and % cross node. " +
-		"Mean internal dropped latency: % ms and Mean cross-node dropped latency: % ms"):
-		return r.dropped(max(duration(r.at[4], 1000), duration(r.at[5], 1000)))
-	case r.is("* messages were dropped in last % ms: % for internal timeout and % for cross node timeout*"):
-		return r.dropped(-1)
-	case r.is("@->@-* overloaded; dropping *"), r.is("@->@-* dropping message of type *"):
-		r.endpoints[0] = r.endpoints[1]
-		return r.note()
-	}
-	return false
-}
+// messagingMessages tell of sockets and connections.
+var messagingMessages = syntax.Table(
+	row(known, says{Kind: text.Named}, "Listening on address: (<self>)*", "Starting Messaging Service on <self>< (*|>"),
+	row(known, says{Kind: text.Connects}, "<self>(<other>)-><peer>(<other>)-* successfully connected, *",
+		"<self>(<other>)-><peer>-* successfully connected, *").Then((*reader).connected),
+	row(known, says{Kind: text.Accepts}, "<peer>(<other>)-><self>(<other>)-* connection established, *",
+		"<peer>(<other>)-><self>-* connection established, *").Then((*reader).connected),
+	row(known, says{Kind: text.Named}, "<self>-><peer>-* successfully connected, *", "<peer>-><self>-* connection established, *").Then((*reader).connected),
+	row(known, says{Kind: text.Unreachable, Text: "failed to connect"}, "<other>(<other>)-><peer>(<other>)-* failed to connect*",
+		"<other>(<other>)-><peer>-* failed to connect*", "<other>-><peer>-* failed to connect*").Then((*reader).whyNot),
+	row(known, says{Kind: text.Unreachable, Reason: text.ReasonConnectionEnded, Text: "channel closed"}, "<other>-><peer>-* channel closed by provider"),
+	row(known, says{Text: "$0"}, "<Handshaking|Cannot handshake> version with <peer>", "Closing outbound connections to <peer>, *",
+		"Waiting for messaging service to quiesce", "<other>-><peer>-* <overloaded; dropping|dropping message of type> *"),
+	// After a pause they are about as late as it was long.
+	row(known, says{Kind: text.Slow, Reason: text.ReasonDropped, Text: "$1 messages were dropped"},
+		"* messages were dropped in last <within> ms: <count> internal and <count> cross node. "+
+			"Mean internal dropped latency: <ms> ms and Mean cross-node dropped latency: <n> ms").Then(func(r *reader, st says) {
+		st.Length = max(st.Length, duration(r.Values[6], 1000))
+		r.State(st)
+	}),
+	row("before 4.0", says{Kind: text.Slow, Reason: text.ReasonDropped, Text: "$1 messages were dropped"},
+		"* messages were dropped in last <within> ms: <count> for internal timeout and <count> for cross node timeout*"),
+)
 
 // connected reads a connection's two ends. The own one says who writes. Where the line gives the address and port from
 // which it was opened, in parentheses behind the first end, both nodes write the same of it.
-func (r *reader) connected(kind text.Kind, own, other int) bool {
-	st := r.statement(text.Named)
-	if st.Node == "" {
-		st.Node = r.endpoints[own].id()
+func (r *reader) connected(st says) {
+	kind, own := st.Kind, endpointOf([]byte(st.Text))
+	if st.Kind = text.Named; st.Peer == own.id() {
+		st.Peer, st.PeerAddress = "", ""
 	}
-	st.Text = r.endpoints[own].address()
-	if peer := &r.endpoints[other]; peer.id() != r.endpoints[own].id() {
-		st.Peer, st.PeerAddress = peer.id(), peer.address()
+	if r.State(st); kind != text.Named && st.Peer != "" {
+		from, to := endpointOf(r.Values[2]), endpointOf(r.Values[3])
+		st.Kind, st.Text = kind, from.address()+"->"+to.id()
+		r.State(st)
 	}
-	r.sink.State(st)
-	if r.ends > 2 && st.Peer != "" {
-		st.Kind, st.Text = kind, r.endpoints[1].address()+"->"+r.endpoints[2].id()
-		r.sink.State(st)
-	}
-	return true
-}
-
-func (r *reader) unreachable(other int, how string) bool {
-	r.endpoints[0] = r.endpoints[other]
-	return r.peer(text.Unreachable, how)
 }
 
 // whyNot tells from the exception below the line whether the peer's machine refused a connection, as no process listened there.
-func (r *reader) whyNot() string {
-	if index(r.body(), "Connection refused") >= 0 {
-		return text.Refused
+func (r *reader) whyNot(st says) {
+	if message.Contains(r.body(), "Connection refused") {
+		st.Text = text.Refused
 	}
-	return "failed to connect"
+	r.State(st)
 }
 
-// dropped reads how many messages were thrown away. After a pause they are about as late as it was long.
-func (r *reader) dropped(late int64) bool {
-	return r.reports(text.ReasonDropped, count(r.at[2])+count(r.at[3]), late, clip(r.at[0])+" messages were dropped")
-}
+// loadMessages say what took long.
+var loadMessages = syntax.Table(
+	row(known, says{}, "* Cycles GC in <n>ms. *").Skip(), // ZGC and Shenandoah work beside the program, and log their pauses apart
+	row(known, says{Kind: text.Paused, Reason: text.ReasonGarbage, Text: "gc"}, "* GC in <ms>ms. *"),
+	row(known, says{Kind: text.Slow, Reason: text.ReasonTimedOut, Text: "$0"}, "<count> operations timed out in the last <within> msecs*").Then((*reader).slowest),
+	row(known, says{Kind: text.Slow, Text: "$0"}, "<count> operations were slow in the last <within> msecs*").Then((*reader).slowest),
+	row(known, says{Kind: text.SlowDisk, Text: "$0"}, "Out of <n> commit log syncs over the past <decimal>s with average duration of <ms>ms, *"),
+	row(known, says{Text: "$0"}, "Some operations <timed out|were slow>, *", "<Timed out|Failed>; received <n> of <n> responses*",
+		"Replaying *", "Log replay complete, <n> replayed mutations*"),
+)
 
-// reports states what befell some requests in the last so many milliseconds, which the pattern's second hole has.
-func (r *reader) reports(verb text.Reason, requests, longest int64, txt string) bool {
-	st := r.statement(text.Slow)
-	st.Reason, st.Count, st.Index, st.Length, st.Text = verb, requests, uint64(1000*count(r.at[1])), longest, txt
-	r.sink.State(st)
-	return true
-}
+var operationTime = regexp.MustCompile(`time (\d+) msec`)
 
-// count reads a number, 0 for one that no counter reaches between two reports.
-func count(digits []byte) int64 {
-	n, err := strconv.ParseInt(string(digits), 10, 32)
-	if err != nil {
-		return 0
+// slowest reads the list below: "<SELECT …>, total time 612 msec, timeout 500 msec".
+func (r *reader) slowest(st says) {
+	for _, took := range operationTime.FindAllSubmatch(r.body(), -1) {
+		st.Length = max(st.Length, duration(took[1], 1000))
 	}
-	return n
+	r.State(st)
 }
 
-// load reads what took long.
-func (r *reader) load() bool {
-	switch {
-	case r.is("* Cycles GC in %ms. *"): // ZGC and Shenandoah work beside the program, and log their pauses apart
-		return false
-	case r.is("* GC in %ms. *"):
-		return r.took(text.Paused, duration(r.at[1], 1000), "gc")
-	case r.is("% operations timed out in the last % msecs*"):
-		return r.reports(text.ReasonTimedOut, count(r.at[0]), r.slowest(), clip(r.msg))
-	case r.is("% operations were slow in the last % msecs*"):
-		return r.reports(text.NoReason, count(r.at[0]), r.slowest(), clip(r.msg))
-	case r.is("Out of % commit log syncs over the past ~s with average duration of ~ms, *"):
-		return r.took(text.SlowDisk, duration(r.at[2], 1000), clip(r.msg))
-	case r.is("Some operations timed out, *"), r.is("Some operations were slow, *"),
-		r.is("Timed out; received % of % responses*"), r.is("Failed; received % of % responses*"),
-		r.is("Replaying *"), r.is("Log replay complete, % replayed mutations*"):
-		return r.note()
-	}
-	return false
-}
-
-// slowest reads the list below: "<SELECT …>, total time 612 msec, timeout 500 msec". -1 if it says no time.
-func (r *reader) slowest() int64 {
-	longest := int64(-1)
-	for rest := r.body(); ; {
-		i := index(rest, "time ")
-		if i < 0 {
-			return longest
-		}
-		rest = rest[i+len("time "):]
-		n := 0
-		for n < len(rest) && digit(rest[n]) {
-			n++
-		}
-		if n > 0 && len(rest) >= n+5 && string(rest[n:n+5]) == " msec" {
-			longest = max(longest, duration(rest[:n], 1000))
-		}
-	}
-}
-
-// transfer reads hints, streams and repairs.
-func (r *reader) transfer() bool {
-	switch {
-	case r.is("Finished hinted handoff of file * to endpoint @: *"), r.is("Transferring all hints to @: *"),
-		r.is("Paused hints dispatch"), r.is("Resumed hints dispatch"), r.is("Receiving hint(s) for token(s) *"),
-		r.is("Discarding hint for endpoint not part of ring: @"):
-		return r.note()
-	case r.is("[Stream #*] Session with @ is *"), r.is("[Stream #*] Beginning stream session with @"),
-		r.is("[Stream #*] Socket closed before session completion, peer @ is probably down."),
-		r.is("[Stream #*] Executing streaming plan for *"), r.is("[Stream #*] All sessions completed"),
-		r.is("[Stream #*] Stream failed*"), r.is("[Stream #*] Prepare completed. *"),
-		r.is("[Stream #*] Streaming error occurred on session with peer @"),
-		r.is("[Stream #*] Streaming error occurred on session with peer @ through *"):
-		return r.note()
-	case r.is("[repair #*] new session: *"), r.is("[repair #*] Session completed successfully"),
-		r.is("[repair #*] session completed with the following error"), r.is("* starting paxos repair"),
-		r.is("* paxos repair completed"), r.is("* paxos repair failed"):
-		return r.note()
-	case r.is("@ disagrees (*)"), r.is("Schemas are in agreement."), r.is("Failed paxos prepare locally*"),
-		r.is("Failed paxos propose locally*"), r.is("Failed to apply paxos commit locally*"), r.is("\"*\" while executing *"):
-		return r.note()
-	}
-	return false
-}
+// transferMessages tell of hints, streams and repairs.
+var transferMessages = syntax.Table(
+	row(known, says{Reason: text.ReasonStreamingFailed, Text: "$0"}, "[Stream #*] Streaming error occurred on session with peer <peer>< through *|>"),
+	row(known, says{Text: "$0"}, "Finished hinted handoff of file * to endpoint <peer>: *", "Transferring all hints to <peer>: *",
+		"<Paused|Resumed> hints dispatch", "Receiving hint(s) for token(s) *", "Discarding hint for endpoint not part of ring: <peer>"),
+	row(known, says{Text: "$0"}, "[Stream #*] Session with <peer> is *", "[Stream #*] Beginning stream session with <peer>",
+		"[Stream #*] Socket closed before session completion, peer <peer> is probably down.",
+		"[Stream #*] <Executing streaming plan for *|All sessions completed|Stream failed*|Prepare completed. *>"),
+	row(known, says{Text: "$0"}, "[repair #*] <new session: *|Session completed successfully|session completed with the following error>",
+		"* <starting paxos repair|paxos repair completed|paxos repair failed>"),
+	row(known, says{Text: "$0"}, "<peer> disagrees (*)", "Schemas are in agreement.", "Failed paxos <prepare|propose> locally*",
+		"Failed to apply paxos commit locally*", `"*" while executing *`),
+)

@@ -2,7 +2,6 @@ package cassandra
 
 import (
 	"bytes"
-	"strings"
 
 	"tabletop/replay/text"
 )
@@ -34,8 +33,8 @@ func (r *reader) paxos() bool {
 	if !prefixed(r.head.file, "Paxos") && !paxosWord(r.msg) {
 		return false
 	}
-	if r.is("Linearizability violation*") {
-		return r.note()
+	if violations.Read(r, r.msg) {
+		return true
 	}
 	var s step
 	if !s.cut(r.whole()) {
@@ -116,7 +115,7 @@ func (r *reader) fails(s *step) bool {
 	st := r.step(s)
 	st.Kind = text.Unreachable
 	st.Text = name + string(s.ballot) + ": " + clip(s.failure)
-	r.sink.State(st)
+	r.State(st)
 	return true
 }
 
@@ -130,7 +129,7 @@ func (r *reader) promise(s *step) bool {
 		return false
 	}
 	committed := ""
-	if at := index(w, "Committed("); at >= 0 {
+	if at := bytes.Index(w, []byte("Committed(")); at >= 0 {
 		committed = ", committed " + string(firstBallot(w[at:])) + change(w[at:i], "), true, ", "), false, ")
 	}
 	if !r.ballot(s, "promise ", firstBallot(w[i:]), committed) {
@@ -140,7 +139,7 @@ func (r *reader) promise(s *step) bool {
 	st.Kind, st.Text = text.Electorate, string(s.ballot)
 	st.Yes = electorate(w[:i])
 	if len(st.Yes) > 0 {
-		r.sink.State(st)
+		r.State(st)
 	}
 	return true
 }
@@ -149,7 +148,7 @@ func (r *reader) promise(s *step) bool {
 func electorate(w []byte) (nodes []string) {
 	const most, mark = 1000, "=EndpointState: "
 	for len(nodes) < most {
-		i := index(w, mark)
+		i := bytes.Index(w, []byte(mark))
 		if i < 0 {
 			break
 		}
@@ -172,23 +171,23 @@ func (r *reader) ballot(s *step, what string, ballot []byte, rest string) bool {
 	s.ballot = ballot
 	st := r.step(s)
 	st.Text = what + string(ballot) + rest
-	r.sink.State(st)
+	r.State(st)
 	if !s.sent && len(r.head.node) == 0 && prefixed(r.head.thread, "MutationStage-") {
 		r.named(&s.peer) // its own answer, which has not come over the network: no other line may say whose log this is
 	}
 	return true
 }
 
-// refreshed states the answer to a refresh, which does not name its ballot.
+// refreshed states an answer that does not name its ballot.
 func (r *reader) refreshed(s *step, words string) bool {
 	st := r.step(s)
 	st.Text = words
-	r.sink.State(st)
+	r.State(st)
 	return true
 }
 
 const (
-	row = "    Row: "
+	rowStart = "    Row: "
 	// nothing is the timestamp of a proposal that changes nothing: of a write that was refused, or of a read.
 	nothing = "1442880000000000"
 )
@@ -210,10 +209,10 @@ func change(proposal []byte, ends ...string) string {
 		return ""
 	}
 	rest = rest[:end]
-	rows := append(bytes.Split(rest, []byte("\n"+row)), nil)
+	rows := append(bytes.Split(rest, []byte("\n"+rowStart)), nil)
 	more := len(rows) - 3
 	for i := range rows {
-		if n := index(rows[i], "\n    Marker "); n >= 0 { // a part of the partition is deleted
+		if n := bytes.Index(rows[i], []byte("\n    Marker ")); n >= 0 { // a part of the partition is deleted
 			rows[i], more = rows[i][:n], more+1
 		}
 	}
@@ -240,7 +239,7 @@ func trimmedText(b []byte) string { return clip(bytes.TrimSpace(b)) }
 
 // step returns a statement of a step. Index orders ballots: it is the time in the ballot, in 100 ns since 1582.
 func (r *reader) step(s *step) text.Statement {
-	st := r.statement(text.Ballot)
+	st := says{Kind: text.Ballot, Length: -1}
 	st.Peer, st.PeerAddress, st.Index = s.peer.id(), s.peer.address(), ballotTime(s.ballot)
 	return st
 }
@@ -308,66 +307,37 @@ func (s *step) reason() {
 	s.failure, s.what = w[i+1:], w[:i]
 }
 
-// paxosOther reads the rest of Paxos: the first version, repairs, contention, and what a test drops.
-func (r *reader) paxosOther() bool {
-	switch {
-	case r.is("Remote electorate @ could not be found in Gossip"), r.is("Local electorate @ could not be found in Gossip"):
-		return r.peer(text.Electorate, clip(r.msg))
-	case prefixed(r.msg, "Prepare response PrepareResponse("):
-		return r.firstPromise()
-	case r.is("Propose response true from @"):
-		return r.peer(text.Ballot, "v1 accept")
-	case r.is("Propose response false from @"):
-		return r.peer(text.Ballot, "v1 refuse to accept")
-	case r.is("Received paxos propose/prepare failure response from @ reason *"):
-		return r.peer(text.Unreachable, clip(r.at[1]))
-	case r.is("Dropping * from % to %"):
-		return r.discards()
-	case r.is("Updating lower bound from * to *"),
-		r.is("Receiving Paxos operation(s) for token(s) neither owned nor pending. Example: from @ for *"),
-		r.is("Failed to apply * locally*"), r.is("Completing uncommitted paxos instances for *"),
-		r.is("Completed % uncommitted paxos instances*"), r.is("Failing paxos cleanup session *"),
-		r.is("PaxosRepair of * completing *"), r.is("PaxosRepair of * submitting empty proposal"),
-		r.is("PaxosRepair of * found incomplete promise or proposal; *"), r.is("Tracing contended paxos *"):
-		return r.note()
-	}
-	return false
-}
+// paxosMessages are the rest of Paxos: the first version, repairs, contention, and what a test drops.
+var paxosMessages = syntax.Table(
+	row(known, says{Kind: text.Electorate, Text: "$0"}, "<Remote|Local> electorate <peer> could not be found in Gossip"),
+	row(known, says{Text: "v1 promise"}, "Prepare response PrepareResponse(true, *").Then((*reader).firstPromise),
+	row(known, says{Text: "v1 refuse to promise"}, "Prepare response PrepareResponse(false, *").Then((*reader).firstPromise),
+	row(known, says{Kind: text.Ballot, Text: "v1 accept"}, "Propose response true from <peer>"),
+	row(known, says{Kind: text.Ballot, Text: "v1 refuse to accept"}, "Propose response false from <peer>"),
+	row(known, says{Kind: text.Unreachable}, "Received paxos propose/prepare failure response from <peer> reason <text>"),
+	row(known, says{Kind: text.Discards, Text: "prepare"}, "Dropping <PAXOS2_|PAXOS_|>PREPARE_REQ from <n> to <n>").Then((*reader).discards),
+	row(known, says{Kind: text.Discards, Text: "propose"}, "Dropping <PAXOS2_|PAXOS_|>PROPOSE_REQ from <n> to <n>").Then((*reader).discards),
+	row(known, says{Kind: text.Discards, Text: "commit"}, "Dropping <PAXOS2_|PAXOS_|>COMMIT_REQ from <n> to <n>").Then((*reader).discards),
+	row(known, says{Text: "$0"}, "Dropping * from <n> to <n>", "Updating lower bound from * to *", "Failed to apply * locally*",
+		"Receiving Paxos operation(s) for token(s) neither owned nor pending. Example: from <peer> for *",
+		"Completing uncommitted paxos instances for *", "Completed <n> uncommitted paxos instances*", "Failing paxos cleanup session *",
+		"PaxosRepair of * <completing *|submitting empty proposal|found incomplete promise or proposal; *>", "Tracing contended paxos *"),
+)
+
+// violations are the one message of the second version that is no step.
+var violations = syntax.Table(row(known, says{Text: "$0"}, "Linearizability violation*"))
 
 // firstPromise reads an answer to the first version of Paxos, which does not name its ballot.
-func (r *reader) firstPromise() bool {
-	var s step
-	if !s.cut(r.whole()) || s.sent {
-		return false
+func (r *reader) firstPromise(st says) {
+	if s := new(step); s.cut(r.whole()) && !s.sent {
+		r.refreshed(s, st.Text)
 	}
-	what := bytes.TrimPrefix(s.what, []byte("Prepare response PrepareResponse("))
-	st := r.step(&s)
-	switch {
-	case prefixed(what, "true, "):
-		st.Text = "v1 promise"
-	case prefixed(what, "false, "):
-		st.Text = "v1 refuse to promise"
-	default:
-		return false
-	}
-	r.sink.State(st)
-	return true
 }
 
-// discards reads what a test in one JVM keeps from a node: "Dropping PAXOS2_PREPARE_REQ from 4 to 2". The test writes it where the
-// request would have been read.
-func (r *reader) discards() bool {
-	var what string
-	switch verb := strings.TrimPrefix(strings.TrimPrefix(string(r.at[0]), "PAXOS2_"), "PAXOS_"); verb {
-	case "PREPARE_REQ", "PROPOSE_REQ", "COMMIT_REQ":
-		what = strings.ToLower(strings.TrimSuffix(verb, "_REQ"))
-	default:
-		return r.note()
-	}
-	st := r.statement(text.Discards)
-	st.Node, st.Peer, st.Text = nodeID(append([]byte("node"), r.at[2]...)), nodeID(append([]byte("node"), r.at[1]...)), what
-	r.sink.State(st)
-	return true
+// discards reads what a test in one JVM keeps from a node. The test writes it where the request would have been read.
+func (r *reader) discards(st says) {
+	st.Node, st.Peer = nodeID(append([]byte("node"), r.Values[2]...)), nodeID(append([]byte("node"), r.Values[1]...))
+	r.sink.State(r.placed(st))
 }
 
 func prefixed(b []byte, s string) bool { return len(b) >= len(s) && string(b[:len(s)]) == s }

@@ -161,6 +161,7 @@ func (t *twin) read(b []byte) (all []text.Statement, headers int) {
 			below := func() string { return t.below(h.prefix, b[offset+len(line):]) }
 			for _, st := range t.statements(h, below) {
 				st.At, st.Line, st.Offset = h.at, n, int64(offset)
+				classify(&st)
 				all = append(all, st)
 			}
 		} else if m := twinFailedStart.FindSubmatch(bytes.TrimRight(raw, " \t\r")); m != nil && headers > 0 &&

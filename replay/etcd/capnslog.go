@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"strings"
 
+	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
 
@@ -29,41 +31,41 @@ func (Capnslog) Score(sample []byte) int {
 // Parse states what the region's lines say, also those of the other forms that etcd has.
 func (Capnslog) Parse(r text.Region, s *text.Sink) { parse(r, s) }
 
-type capnslogParser struct{ *parser }
-
-// read states what a line says, if it is one of capnslog's, or what others write when its process ends.
-func (c capnslogParser) read(line []byte) {
+// capnslog states what a line says, if it is one of capnslog's, or what others write when its process ends.
+func (p *parser) capnslog(line []byte) {
 	l, ok := scanCapnslog(line)
 	if !ok {
-		c.crash(line)
-		c.manager(line)
-		c.hostAlarm(line)
+		p.Crash(line)
+		p.manager(line)
+		p.hostAlarm(line)
 		return
 	}
 	who := uint64(0)
 	if l.start > 0 {
-		who = writer(line[:l.start])
+		who = message.Writer(line[:l.start])
 	}
-	c.sink.Info = true // that old a member has no level for its log but debug
-	c.header(l.stamp, who, key(l.stamp.at, l.rest), l.start)
+	p.Sink.Info = true // that old a member has no level for its log but debug
+	p.header(l.stamp, who, message.Key(l.stamp.At, l.rest), l.start)
 	if l.warns || bytes.HasPrefix(l.message, []byte("rejected connection ")) { // etcd 3.3 has that at level info
-		c.warn(l.message, nil)
+		p.warn(l.message, nil)
 	}
 	switch {
-	case c.scanner.Cut(): // nothing says where a message ends but the line's end
+	case p.Scanner.Cut(): // nothing says where a message ends but the line's end
 	case l.fatal:
-		c.state(text.Statement{Kind: text.Dies, Text: "fatal: " + c.keepError(l.message)})
+		p.State(text.Statement{Kind: text.Dies, Text: "fatal: " + p.KeepError(l.message)})
 	case string(l.part) == "raft":
-		c.raft(l.message)
+		p.raft(l.message)
+	case string(l.part) == "pkg/flags":
+		p.State(text.Statement{Kind: text.Boot})
 	default:
-		c.server(l)
+		capnslogMessages.Read(p, l.message)
 	}
 }
 
 // capnslogLine is a header with what is needed of it.
 type capnslogLine struct {
 	start         int // of the stamp in the line
-	stamp         stamp
+	stamp         stamp.Stamp
 	rest          []byte // behind the stamp
 	part, message []byte // of "raft: newRaft …"
 	fatal         bool   // its process ends by it
@@ -71,7 +73,7 @@ type capnslogLine struct {
 }
 
 func scanCapnslog(line []byte) (capnslogLine, bool) {
-	head := line[:min(len(line), maxPrefix)]
+	head := line[:min(len(line), text.MaxPrefix)]
 	for i := 0; i < len(head); {
 		n := bytes.Index(head[i:], []byte(" | "))
 		if n < 0 {
@@ -103,8 +105,8 @@ func stampedAt(line []byte, i int) (capnslogLine, bool) {
 	if start < 0 || line[i-2] != ' ' || bytes.IndexByte([]byte("CEWNIDT"), line[i-1]) < 0 {
 		return capnslogLine{}, false
 	}
-	s, ok := isoStamp(line[start : start+size])
-	if !ok || s.zoned {
+	s, ok := stamp.ISO(line[start : start+size])
+	if !ok || s.Zoned {
 		return capnslogLine{}, false
 	}
 	l := capnslogLine{start: start, stamp: s, rest: line[start+size:], fatal: line[i-1] == 'C', warns: isWarning(line[i-1])}
@@ -122,11 +124,7 @@ func raftStamped(line []byte, i int) (capnslogLine, bool) {
 	if len(b) < size+1 || b[14] != ' ' || b[size] != ' ' {
 		return capnslogLine{}, false
 	}
-	days, ok := date(b[4:], '/')
-	if !ok {
-		return capnslogLine{}, false
-	}
-	clock, ok := clockTime(b[15:])
+	s, ok := stamp.Loose(b[len("raft"):size])
 	if !ok {
 		return capnslogLine{}, false
 	}
@@ -135,168 +133,9 @@ func raftStamped(line []byte, i int) (capnslogLine, bool) {
 	if !ok || len(level) > len("WARNING") {
 		return capnslogLine{}, false
 	}
-	return capnslogLine{start: i, stamp: stamp{at: days*day + clock, whole: true}, rest: b[size:], part: b[:4], message: c.b,
+	return capnslogLine{start: i, stamp: s, rest: b[size:], part: b[:4], message: c.b,
 		fatal: string(level) == "FATAL" || string(level) == "PANIC", warns: len(level) > 0 && isWarning(level[0])}, true
 }
 
 // isWarning reports whether a level that begins with a letter is warning or above.
 func isWarning(initial byte) bool { return strings.IndexByte("WECFP", initial&^0x20) >= 0 }
-
-// server states what a line of etcd itself says.
-func (p capnslogParser) server(l capnslogLine) {
-	c := cursor{l.message}
-	switch string(l.part) {
-	case "etcdmain":
-		if c.lit("etcd Version: ") {
-			p.state(text.Statement{Kind: text.Start, Text: "etcd " + p.keep(c.b)})
-		}
-	case "pkg/flags":
-		p.state(text.Statement{Kind: text.Boot})
-	case "etcdserver", "embed":
-		p.etcdserver(c)
-	case "etcdserver/membership":
-		p.membership(c)
-	case "rafthttp":
-		p.rafthttp(c)
-	case "wal":
-		if c.lit("sync duration of ") {
-			if took, ok := c.until(","); ok {
-				p.state(text.Statement{Kind: text.SlowDisk, Length: duration(took)})
-			}
-		}
-	case "osutil", "pkg/osutil":
-		if c.lit("received ") {
-			if signal, ok := c.until(" signal, shutting down"); ok {
-				p.state(text.Statement{Kind: text.Stop, Text: "signal: " + p.keep(signal)})
-			}
-		}
-	}
-}
-
-func (p capnslogParser) etcdserver(c cursor) {
-	whole := c.b
-	switch {
-	case c.lit("applying raft message exceeded backend quota"):
-		p.state(text.Statement{Kind: text.Full})
-	case c.lit("publish error: "):
-		p.state(text.Statement{Kind: text.Note, Reason: text.ReasonNotJoined, Length: -1, Text: notJoined})
-	case c.lit("starting server... [version: "):
-		if version, ok := c.until(","); ok {
-			p.state(text.Statement{Kind: text.Note, Reason: text.ReasonConfigured, Text: p.keep(version)})
-		}
-	case c.lit("heartbeat = "):
-		p.state(text.Statement{Kind: text.Note, Reason: text.ReasonConfigured, Index: uint64(max(0, duration(c.b)))})
-	case c.lit("election = "):
-		p.state(text.Statement{Kind: text.Note, Reason: text.ReasonConfigured, Length: duration(c.b)})
-	case c.lit("name = "):
-		p.named(nil, c.b, false)
-	case c.lit("initial advertise peer URLs = "):
-		for _, url := range bytes.Split(c.b, []byte{','}) {
-			p.named(nil, hostPort(url), false)
-		}
-	case c.lit("published "):
-		p.attributes(nil, c.b)
-	case c.lit("starting member "), c.lit("restarting member "):
-		if id, ok := c.id(); ok {
-			p.state(text.Statement{Kind: text.Note, Node: p.keep(id), Text: p.keep(whole)})
-		}
-	case c.lit("failed to send out heartbeat on time (exceeded the "):
-		p.late(c)
-	case c.lit("skipped leadership transfer"):
-		p.state(text.Statement{Kind: text.Stop, Text: p.keep(whole)})
-	case expelled(whole):
-		p.state(text.Statement{Kind: text.Stop, Text: "removed from the cluster"})
-	case c.lit("timed out waiting for read index response"):
-		p.state(text.Statement{Kind: text.Slow, Length: -1, Text: "waiting for ReadIndex response"})
-	case c.lit("ignored out-of-date read index response"):
-		p.state(text.Statement{Kind: text.Note, Text: "ignored out-of-date read index response"})
-	case c.lit("apply entries took too long ["):
-		if took, ok := c.until(" "); ok {
-			p.state(text.Statement{Kind: text.Slow, Length: duration(took), Text: "apply entries"})
-		}
-	default:
-		p.request(c)
-	}
-}
-
-// late: …100ms timeout for 1.220602923s, to d35e062b0036cc3a). Before 3.2 the peer is not given.
-func (p capnslogParser) late(c cursor) {
-	interval, ok := c.until(" timeout for ")
-	if !ok {
-		return
-	}
-	s := text.Statement{Kind: text.Late, Length: -1, Index: 2 * uint64(max(0, duration(interval))), Text: "heartbeat"}
-	if took, ok := c.until(", to "); ok {
-		peer, _ := c.id()
-		s.Length, s.Peer = duration(took), p.keep(peer)
-	} else if took, ok := c.until(")"); ok {
-		s.Length = duration(took)
-	}
-	p.state(s)
-}
-
-// request: read-only range request "key:…" with result "…" took too long (1.2s) to execute.
-func (p capnslogParser) request(c cursor) {
-	if !bytes.HasPrefix(c.b, []byte("read-only ")) && !bytes.HasPrefix(c.b, []byte("request ")) {
-		if node, ok := c.id(); ok && (c.lit(" starts leadership transfer from ") || c.lit(" finished leadership transfer from ")) {
-			p.state(text.Statement{Kind: text.Note, Node: p.keep(node), Text: "leadership transfer"})
-		}
-		return
-	}
-	n := bytes.LastIndex(c.b, []byte(" took too long ("))
-	if n < 0 {
-		return
-	}
-	what := c.b[:n]
-	if k := bytes.Index(what, []byte(` with result "`)); k >= 0 {
-		what = what[:k]
-	}
-	c.b = c.b[n+len(" took too long ("):]
-	if took, ok := c.until(")"); ok && !p.counted(duration(took)) {
-		p.state(text.Statement{Kind: text.Slow, Length: duration(took), Text: p.keep(what)})
-	}
-}
-
-// membership: added member <id> [http://a:2380 …] to cluster <id>. It may be the one that writes, which does not show.
-func (p capnslogParser) membership(c cursor) {
-	if !c.lit("added member ") {
-		return
-	}
-	id, ok := c.id()
-	if !ok || !c.lit(" [") {
-		return
-	}
-	if urls, ok := c.until("]"); ok {
-		for _, url := range bytes.Fields(urls) {
-			p.named(id, hostPort(url), true)
-		}
-	}
-}
-
-func (p capnslogParser) rafthttp(c cursor) {
-	whole := c.b
-	s := text.Statement{Kind: text.Unreachable}
-	up := false
-	switch {
-	case c.lit("peer "), c.lit("lost the TCP streaming connection with peer "), c.lit("health check for peer "),
-		c.lit("failed to dial "), c.lit("failed to read "), c.lit("failed to write "):
-	case c.lit("established a TCP streaming connection with peer "):
-		up = true
-	case c.lit("the clock difference against peer "):
-		s.Kind = text.Note
-	default:
-		return
-	}
-	id, ok := c.id()
-	if !ok {
-		return
-	}
-	switch {
-	case c.lit(" became active"), up:
-		s.Kind = text.PeerUp
-	case bytes.HasPrefix(whole, []byte("peer ")) && !c.lit(" became inactive"), cancelled(whole), expelled(whole):
-		return
-	}
-	s.Peer, s.Text = p.keep(id), p.keepError(whole)
-	p.state(s)
-}

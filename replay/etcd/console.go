@@ -1,37 +1,43 @@
 package etcd
 
-import "bytes"
+import (
+	"bytes"
+
+	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/stamp"
+	"tabletop/replay/text"
+)
 
 // column states what a line of --log-format=console says, and reports whether it is one.
-func (z *zapParser) column(line []byte) bool {
-	start, ok := z.line.columns(line)
+func (p *parser) column(line []byte) bool {
+	start, ok := p.line.columns(line)
 	if !ok {
 		return false
 	}
 	who := uint64(0)
 	if start > 0 {
-		who = writer(line[:start])
+		who = message.Writer(line[:start])
 	}
-	if z.scanner.Cut() {
-		z.line.message = nil // nothing says where it ends but the next column
+	if p.Scanner.Cut() {
+		p.line.message = nil // nothing says where it ends but the next column
 	}
-	z.object(who, start)
+	p.object(who, start)
 	return true
 }
 
 // columns reads stamp, level, logger, caller, message and fields, between tabs; logger, caller and fields may be missing. It
 // returns where the stamp begins: something may have been put in front of it.
 func (l *zapLine) columns(line []byte) (start int, ok bool) {
-	end := bytes.IndexByte(line[:min(len(line), maxPrefix)], '\t')
+	end := bytes.IndexByte(line[:min(len(line), text.MaxPrefix)], '\t')
 	if end < 0 {
 		return 0, false
 	}
 	start = bytes.LastIndexByte(line[:end], ' ') + 1
 	for start < end && line[start] == 0x1b { // the colours of docker compose end here
-		start = escapeEnd(line[:end], start)
+		start = message.EscapeEnd(line[:end], start)
 	}
 	*l = zapLine{rest: line[end:]}
-	if l.stamp, ok = isoStamp(line[start:end]); !ok {
+	if l.stamp, ok = stamp.ISO(line[start:end]); !ok {
 		return 0, false
 	}
 	c := cursor{line[end+1:]}
@@ -65,5 +71,5 @@ func isLevel(b []byte) bool {
 // isCaller reports whether a column is a place in a source file, such as etcdserver/server.go:312.
 func isCaller(b []byte) bool {
 	n := bytes.LastIndex(b, []byte(".go:"))
-	return n > 0 && n+4 < len(b) && digits(b[n+4:]) >= 0
+	return n > 0 && n+4 < len(b) && stamp.Digits(b[n+4:]) >= 0
 }

@@ -3,6 +3,7 @@ package etcd
 import (
 	"bytes"
 
+	"tabletop/replay/internal/message"
 	"tabletop/replay/text"
 )
 
@@ -23,10 +24,9 @@ func (d Raft) Score(sample []byte) int {
 
 // Parse states what the raft library's lines say.
 func (Raft) Parse(r text.Region, s *text.Sink) {
-	s.Profile = Profile()
-	for p := newParser(r, s); p.next(); {
-		if l, ok := scanForeign(p.scanner.Line()); ok {
-			if p.foreign(l); !p.scanner.Cut() {
+	for p := newParser(r, s); p.Next(); {
+		if l, ok := scanForeign(p.Scanner.Line()); ok {
+			if p.foreign(l); !p.Scanner.Cut() {
 				p.raftWithin(l.message)
 			}
 		}
@@ -78,39 +78,33 @@ func scanJournal(line []byte) (foreignLine, bool) {
 
 // Parse states what etcd's lines say. All get the journal's time, also those that have one: it may have no year.
 func (Journal) Parse(r text.Region, s *text.Sink) {
-	s.Profile = Profile()
 	p := newParser(r, s)
-	z, c := zapParser{parser: p}, capnslogParser{p}
-	for p.next() {
-		line := p.scanner.Line()
+	for p.Next() {
+		line := p.Scanner.Line()
 		l, ok := scanJournal(line)
 		if !ok {
 			p.manager(line)
 			continue
 		}
-		if z.line.holds(l.message) {
-			z.line.stamp = l.stamp
-			z.object(writer(line[:l.start]), l.start)
+		if p.line.holds(l.message) {
+			p.line.stamp = l.stamp
+			p.object(message.Writer(line[:l.start]), l.start)
 			continue
 		}
 		if own, ok := scanCapnslog(l.message); ok {
 			l.message, l.warns = own.message, own.warns
 		}
-		if p.foreign(l); !p.scanner.Cut() {
-			c.bare(l.message)
+		if p.foreign(l); !p.Scanner.Cut() {
+			p.bare(l.message)
 		}
 	}
 }
 
 // bare states what a message says of which nothing tells which part of etcd wrote it. No two parts write the same.
-func (c capnslogParser) bare(message []byte) {
-	if c.raft(message) {
-		return
-	}
-	if bytes.HasPrefix(message, []byte("panic: ")) || bytes.HasPrefix(message, []byte("fatal error: ")) {
-		c.state(text.Statement{Kind: text.Dies, Text: c.keep(message)})
-	}
-	for _, part := range [...]string{"etcdmain", "etcdserver", "etcdserver/membership", "rafthttp", "wal", "osutil"} {
-		c.server(capnslogLine{part: []byte(part), message: message})
+func (p *parser) bare(said []byte) {
+	if message.Panicked(said) {
+		p.State(text.Statement{Kind: text.Dies, Text: p.Keep(said)})
+	} else if !p.raft(said) {
+		capnslogMessages.Read(p, said)
 	}
 }

@@ -32,125 +32,55 @@
 package etcd
 
 import (
-	"bytes"
+	"cmp"
 
+	"tabletop/replay/internal/jsonscan"
+	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
 
-// parser is what the two dialects share while they go through a region.
+// parser is what the dialects share while they go through a region.
 type parser struct {
-	sink    *text.Sink
-	scanner *text.Scanner
-	// names holds one copy of each identity: a file repeats a handful of them thousands of times.
-	names map[string]string
-	// here is what every statement of the line at hand begins with.
-	here place
+	message.Lines
+	line zapLine // the one at hand, if it is zap's
+	// node writes the line of raft at hand, and state is what stands in brackets behind it.
+	node  string
+	state []byte
 	// latest has the last line of each recent writer, the newest last.
 	latest []prefixedLine
 }
 
-// place is when and where a line was written.
-type place struct {
-	at, blur    int64
-	offset      int64
-	line        int
-	writer, key uint64
-}
-
 func newParser(r text.Region, s *text.Sink) *parser {
-	s.Stacked = true
-	return &parser{sink: s, scanner: text.NewScanner(r), names: map[string]string{}}
+	s.Profile = Profile()
+	return &parser{Lines: message.NewLines(r, s)}
 }
 
 // parse states what lines say, each in the form that it has: a member that was upgraded, or given another --log-format, goes on
 // in the same log.
 func parse(r text.Region, s *text.Sink) {
-	s.Profile = Profile()
-	p := newParser(r, s)
-	z, c := zapParser{parser: p}, capnslogParser{p}
-	for p.next() {
-		if line := p.scanner.Line(); !z.read(line) && !z.column(line) {
-			c.read(line)
+	for p := newParser(r, s); p.Next(); {
+		if line := p.Scanner.Line(); !p.json(line) && !p.column(line) {
+			p.capnslog(line)
 		}
 	}
 }
 
-// next moves to the next line and counts it.
-func (p *parser) next() bool {
-	if !p.scanner.Next() {
-		return false
-	}
-	p.sink.Lines++
-	if p.scanner.Cut() {
-		p.sink.Cut++
-	}
-	return true
-}
-
 // header counts a header that begins start bytes into the line.
-func (p *parser) header(s stamp, writer, key uint64, start int) {
-	offset, at := int64(p.scanner.Offset()+start), s.at
-	p.sink.Yearless = p.sink.Yearless || s.yearless
-	if !s.zoned && p.sink.ZoneKnown {
-		at, s.zoned = at-p.sink.Zone, true
-	}
-	p.sink.Zoned, p.sink.Local = p.sink.Zoned || s.zoned, p.sink.Local || !s.zoned
-	p.here = place{at, 0, offset, p.scanner.Number(), writer, key}
-	if s.whole {
-		p.here.at, p.here.blur = p.sink.Within(at, writer, key, offset, p.scanner.Number())
-	} else {
-		p.sink.Header(at, writer, key, offset, p.scanner.Number())
-	}
-	if writer != 0 {
-		p.sink.Prefixed(writer, p.scanner.Line()[:start])
+func (p *parser) header(s stamp.Stamp, writer, key uint64, start int) {
+	if p.Header(s, writer, key, start); writer != 0 {
 		p.remember()
 	}
 }
 
 // warn counts the header at hand as a warning or an error.
-func (p *parser) warn(message, cause []byte) { p.sink.Warn(p.here.writer, p.here.line, message, cause) }
+func (p *parser) warn(message, cause []byte) { p.Sink.Warn(p.Here.Writer, p.Here.Line, message, cause) }
 
-// state adds a statement of the line at hand.
-func (p *parser) state(s text.Statement) {
-	s.At, s.Blur, s.Offset, s.Line, s.Writer, s.Key = p.here.at, p.here.blur, p.here.offset, p.here.line, p.here.writer, p.here.key
-	p.sink.State(s)
-}
+// Field returns a field of zap's line.
+func (p *parser) Field(name string) []byte { return jsonscan.Field(p.line.object, name) }
 
-// counted reports whether the sink has counted the line at hand as a slow request, so that it needs no statement.
-func (p *parser) counted(length int64) bool { return p.sink.CountSlow(p.here.at, p.here.line, length) }
-
-// crash states that Go ended the process. Such a line has no stamp: it was written behind the one before it.
-func (p *parser) crash(line []byte) {
-	if p.sink.Headers == 0 || !bytes.HasPrefix(line, []byte("panic: ")) && !bytes.HasPrefix(line, []byte("fatal error: ")) {
-		return
-	}
-	p.sink.State(text.Statement{Kind: text.Dies, Undated: true, At: p.sink.Latest(), Offset: int64(p.scanner.Offset()),
-		Line: p.scanner.Number(), Key: hash(0, line), Text: p.keep(line)})
-}
-
-// maxText is how much of a line's text is kept, in bytes: requests and errors repeat whole keys and addresses.
-const maxText = 200
-
-// keep returns b as a string, cut to maxText, the same one for equal bytes.
-func (p *parser) keep(b []byte) string {
-	if len(b) == 0 {
-		return ""
-	}
-	b = b[:min(len(b), maxText)]
-	if s, ok := p.names[string(b)]; ok {
-		return s
-	}
-	s := string(b)
-	p.names[s] = s
-	return s
-}
-
-// keepError is keep for an error, of which the end says most.
-func (p *parser) keepError(b []byte) string { return p.keep(text.WithoutMiddle(b, maxText)) }
-
-// named states that a node is known under a name or an address. Told says that another one writes so.
-func (p *parser) named(node, name []byte, told bool) {
-	if len(name) > 0 {
-		p.state(text.Statement{Kind: text.Named, Node: p.keep(node), Text: p.keep(name), Told: told})
-	}
+// State adds a statement of the line at hand.
+func (p *parser) State(s text.Statement) {
+	s.Node = cmp.Or(s.Node, p.node)
+	p.Lines.State(s)
 }

@@ -5,12 +5,14 @@ import (
 	"strings"
 
 	"tabletop/replay/internal/jsonscan"
+	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
 
 // foreignLine is a line under a header that is not etcd's.
 type foreignLine struct {
-	stamp stamp
+	stamp stamp.Stamp
 	// start is where what tells the writer ends.
 	start   int
 	message []byte
@@ -31,12 +33,12 @@ func scanForeign(line []byte) (foreignLine, bool) {
 
 // scanLogfmt reads time="2025-05-06T10:00:00.000Z" level=info msg="…", as Docker writes it.
 func scanLogfmt(line []byte) (l foreignLine, ok bool) {
-	if l.start = bytes.Index(line[:min(len(line), maxPrefix)], []byte(`time="`)); l.start < 0 {
+	if l.start = bytes.Index(line[:min(len(line), text.MaxPrefix)], []byte(`time="`)); l.start < 0 {
 		return l, false
 	}
 	c := cursor{line[l.start+len(`time="`):]}
 	written, _ := c.until(`" `)
-	if l.stamp, ok = foreignStamp(written); !ok {
+	if l.stamp, ok = stamp.Loose(written); !ok {
 		return l, false
 	}
 	fields, ok := c.until("msg=")
@@ -56,7 +58,7 @@ func scanLogfmt(line []byte) (l foreignLine, ok bool) {
 // scanKlog reads I0506 10:00:00.000000 20 log.go:34] …, as Dgraph writes it.
 func scanKlog(line []byte) (l foreignLine, ok bool) {
 	const stamped = len("I0506 10:00:00.000000")
-	head := line[:min(len(line), maxPrefix)]
+	head := line[:min(len(line), text.MaxPrefix)]
 	file := bytes.Index(head, []byte(".go:"))
 	if file < 0 {
 		return l, false
@@ -67,7 +69,7 @@ func scanKlog(line []byte) (l foreignLine, ok bool) {
 		if b[5] != ' ' || strings.IndexByte("IWEF", b[0]) < 0 {
 			continue
 		}
-		if s, found := yearlessStamp(digits(b[1:3]), digits(b[3:5]), b[6:stamped]); found {
+		if s, found := stamp.Yearless(stamp.Digits(b[1:3]), stamp.Digits(b[3:5]), b[6:stamped]); found {
 			l.stamp, l.warns = s, b[0] != 'I'
 			return l, true
 		}
@@ -78,7 +80,7 @@ func scanKlog(line []byte) (l foreignLine, ok bool) {
 // scanSyslog reads a time, a host and a program, as syslog and journalctl write them: May 06 10:00:00 host etcd[700]: …
 func scanSyslog(line []byte) (l foreignLine, ok bool) {
 	var rest []byte
-	if l.stamp, rest, ok = leadingStamp(line); !ok {
+	if l.stamp, rest, ok = stamp.Leading(line); !ok {
 		return l, false
 	}
 	const longest = 4 // words: a zone, a host and a program, or a pod and a bar
@@ -99,80 +101,28 @@ func scanSyslog(line []byte) (l foreignLine, ok bool) {
 
 // scanDated reads any line that begins with a time. Where its message begins is not known.
 func scanDated(line []byte) (l foreignLine, ok bool) {
-	l.stamp, l.message, ok = leadingStamp(bytes.TrimPrefix(line, []byte{'['}))
+	l.stamp, l.message, ok = stamp.Leading(bytes.TrimPrefix(line, []byte{'['}))
 	level := bytes.ToUpper(l.message[:min(len(l.message), len(" [WARNING]"))])
 	l.warns = bytes.Contains(level, []byte("WARN")) || bytes.Contains(level, []byte("ERROR"))
 	return l, ok
 }
 
 // alarming stands in for the level, which the text of a journal does not have.
-func alarming(message []byte) bool {
-	message = bytes.ToLower(message[:min(len(message), maxText)])
+func alarming(said []byte) bool {
+	said = bytes.ToLower(said[:min(len(said), message.MaxText)])
 	for _, words := range [...]string{"fail", "error", "could not", "cannot", "too long", "too high", "timed out", "unreachable", "overloaded",
 		"rejected connection", "permanently removed", "lost the tcp", "sync duration", "exceeded", "quorum is not active"} {
-		if bytes.Contains(message, []byte(words)) {
+		if message.Contains(said, words) {
 			return true
 		}
 	}
 	return false
 }
 
-// leadingStamp reads the time that a line begins with, in the forms of syslog and of journalctl's -o short, short-precise, short-iso,
-// short-full and short-unix, or as Go's package log writes it.
-func leadingStamp(line []byte) (s stamp, rest []byte, ok bool) {
-	c := cursor{line}
-	first := c.word()
-	if len(first) == 3 && strings.Contains("Mon Tue Wed Thu Fri Sat Sun", string(first)) && c.lit(" ") {
-		first = c.word()
-	}
-	if month := strings.Index("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec ", string(first)+" "); len(first) == 3 && month >= 0 {
-		c.b = bytes.TrimLeft(c.b, " ")
-		day := c.word()
-		c.lit(" ")
-		s, ok = yearlessStamp(month/4+1, digits(day[:min(len(day), 3)]), c.word())
-		return s, c.b, ok
-	}
-	const dateOnly, unix = len("2025-05-06"), len("1746525600.000000")
-	switch {
-	case len(first) == unix && first[10] == '.':
-		s, ok = zapStamp(first)
-	case len(first) == dateOnly && c.lit(" "):
-		s, ok = foreignStamp(bytes.Join([][]byte{bytes.ReplaceAll(first, []byte{'/'}, []byte{'-'}), c.word()}, []byte{' '}))
-	default:
-		s, ok = foreignStamp(first)
-	}
-	return s, c.b, ok
-}
-
-// foreignStamp is isoStamp for writers that may have whole seconds, a comma before the fraction, or a bracket behind it.
-func foreignStamp(b []byte) (stamp, bool) {
-	const longest = 40
-	if len(b) > longest {
-		return stamp{}, false
-	}
-	b = bytes.ReplaceAll(bytes.TrimSuffix(b, []byte{']'}), []byte{','}, []byte{'.'})
-	s, ok := isoStamp(b)
-	s.whole = bytes.IndexByte(b, '.') < 0
-	return s, ok
-}
-
-func yearlessStamp(month, dayOfMonth int, clock []byte) (stamp, bool) {
-	since, ok := clockTime(clock)
-	if !ok || month < 1 || month > 12 || dayOfMonth < 1 || dayOfMonth > monthDays(0, month) {
-		return stamp{}, false
-	}
-	s := stamp{at: daysSince1970(0, month, dayOfMonth)*day + since, yearless: true, whole: len(clock) == len("10:00:00")}
-	if !s.whole {
-		us, _ := fraction(clock[len("10:00:00."):])
-		s.at += us
-	}
-	return s, true
-}
-
 // foreign counts a line under another's header.
 func (p *parser) foreign(l foreignLine) {
-	p.sink.Info = true
-	p.header(l.stamp, writer(p.scanner.Line()[:l.start]), key(l.stamp.at, l.message), l.start)
+	p.Sink.Info = true
+	p.header(l.stamp, message.Writer(p.Scanner.Line()[:l.start]), message.Key(l.stamp.At, l.message), l.start)
 	if l.warns {
 		p.warn(l.message, nil)
 	}

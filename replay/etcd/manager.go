@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"slices"
 
+	"tabletop/replay/internal/message"
 	"tabletop/replay/text"
 )
 
@@ -19,12 +20,12 @@ const maxRemembered = 16
 
 // remember keeps the line at hand as the latest one of its writer.
 func (p *parser) remember() {
-	if i := slices.IndexFunc(p.latest, func(l prefixedLine) bool { return l.writer == p.here.writer }); i >= 0 {
+	if i := slices.IndexFunc(p.latest, func(l prefixedLine) bool { return l.writer == p.Here.Writer }); i >= 0 {
 		p.latest = slices.Delete(p.latest, i, i+1)
 	} else if len(p.latest) == maxRemembered {
 		p.latest = slices.Delete(p.latest, 0, 1)
 	}
-	p.latest = append(p.latest, prefixedLine{p.scanner.Line(), p.here.at, p.here.writer})
+	p.latest = append(p.latest, prefixedLine{p.Scanner.Line(), p.Here.At, p.Here.Writer})
 }
 
 // manager states that etcd's process failed, if systemd or the kernel says so in a journal. A killed process cannot say it itself.
@@ -40,9 +41,9 @@ func (p *parser) manager(line []byte) {
 	}
 	for _, before := range slices.Backward(p.latest) {
 		if own, ok := scanJournal(before.line); ok && bytes.Equal(own.host, l.host) {
-			p.sink.State(text.Statement{Kind: text.Dies, Undated: true, At: before.at + max(0, l.stamp.at-own.stamp.at),
-				Writer: before.writer, Offset: int64(p.scanner.Offset()), Line: p.scanner.Number(), Key: key(l.stamp.at, l.message),
-				Text: string(l.program) + ": " + p.keep(words)})
+			p.Sink.State(text.Statement{Kind: text.Dies, Undated: true, At: before.at + max(0, l.stamp.At-own.stamp.At),
+				Writer: before.writer, Offset: int64(p.Scanner.Offset()), Line: p.Scanner.Number(), Key: message.Key(l.stamp.At, l.message),
+				Text: string(l.program) + ": " + p.Keep(words)})
 			return
 		}
 	}

@@ -3,388 +3,214 @@ package etcd
 import (
 	"bytes"
 	"math"
+	"slices"
+	"strconv"
+	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
 
-// raft states what a line of the raft library says, and reports whether it is one. The templates are those of raft.go,
-// node.go and log.go from etcd 3.1 to raft v3.7.
-func (p *parser) raft(message []byte) bool {
-	c := cursor{message}
-	switch {
-	case c.lit("newRaft "):
-		return p.newRaft(c)
-	case c.lit("raft.node: "):
-		return p.leader(c)
-	case c.lit("found conflict at index "):
-		p.state(text.Statement{Kind: text.Note, Text: p.keep(message)})
-		return true
+// raft states what a line of the raft library says, and reports whether it is one.
+func (p *parser) raft(said []byte) bool {
+	n := idSpan(said)
+	if n < 0 || n == len(said) || said[n] != ' ' {
+		return raftMessages.Read(p, said)
 	}
-	node, ok := c.id()
-	if !ok || !c.lit(" ") {
-		return false
+	p.node, p.state, said = p.Keep(said[:n]), nil, said[n+1:]
+	if len(said) > 0 && said[0] == '[' { // its own log or term: "term: 4", "term 4", "logterm: 3, index: 66, vote: 0", "quorum:2"
+		p.state, said, _ = bytes.Cut(said[1:], []byte("] "))
 	}
-	r := raftLine{parser: p, node: node, c: c}
-	if !c.lit("[") {
-		return r.plain()
-	}
-	// The candidate's or voter's own log and term: "term: 4", "term 4", "logterm: 3, index: 66, vote: 0", "quorum:2".
-	inside, ok := c.until("] ")
-	if !ok {
-		return false
-	}
-	r.c, r.log = c, inside
-	own := cursor{inside}
-	if own.lit("term: ") || own.lit("term ") {
-		r.own, _ = own.number()
-	}
-	return r.bracketed()
+	known := memberMessages.Read(p, said)
+	p.node = ""
+	return known
 }
 
-// newRaft: <id> [peers: [a,b,c], term: T, commit: …]. A member that joins or starts for the first time has no peers yet.
-func (p *parser) newRaft(c cursor) bool {
-	node, ok := c.id()
-	if !ok || !c.lit(" [peers: [") {
-		return false
+// raftMessages are those of raft.go, node.go and log.go that do not begin with a member's id.
+var raftMessages = syntax.Table(
+	row("3.1+", says{Kind: text.TermIs, Reason: text.ReasonFromDisk, Text: "newRaft"}, "newRaft <node> [peers: [*], term: <term>, *").Then((*parser).newRaft),
+	row("3.1+", says{Kind: text.LeaderIs}, "raft.node: <node> elected leader <peer> at term <term>", "raft.node: <node> lost leader <no> at term <term>",
+		"raft.node: <node> changed leader from <no> to <peer> at term <term>"),
+	row("3.1+", says{Text: "$0"}, "found conflict at index *"),
+)
+
+const lowerTerm = " message with lower term from <peer> [term: <term>]*"
+
+// memberMessages are what stands behind the id and its brackets. One that ends in a number must end there: what goes on may be a line
+// that was cut short, with another one written behind it.
+var memberMessages = syntax.Table(
+	row("3.1+", says{Kind: text.RoleIs, Role: trace.Follower, Now: true}, "became follower at term <term>"),
+	row("3.1+", says{Kind: text.RoleIs, Role: trace.Learner, Now: true}, "became learner at term <term>"),
+	row("3.1+", says{Kind: text.RoleIs, Role: trace.Leader, Now: true}, "became leader at term <term>"),
+	row("3.1+", says{Kind: text.RoleIs, Role: trace.Candidate, Now: true}, "became candidate at term <term>").Then((*parser).campaigns),
+	row("3.1+", says{Kind: text.RoleIs, Role: trace.PreCandidate, Now: true}, "became pre-candidate at term <term>").Then((*parser).campaigns),
+	row("3.1+", says{Kind: text.AsksVotes}, "sent Msg<pre>Vote request to <yes> at term <term>").Then((*parser).ofCampaign),
+	row("3.1+", says{Kind: text.HearsVote, Won: true}, "received Msg<pre>VoteResp from <peer> at term <term>").Then((*parser).ofCampaign),
+	row("3.1+", says{Kind: text.HearsVote}, "received Msg<pre>VoteResp rejection from <peer> at term <term>").Then((*parser).ofCampaign),
+	row("3.1+", says{Kind: text.Tally, Text: "$0"}, "has received <n> Msg<pre>VoteResp votes and <n> vote rejections"),
+	row("3.1+", says{Kind: text.Votes, Won: true}, "cast Msg<pre>Vote for <peer> [<log>] at term <term>").Then((*parser).votes),
+	row("3.1+", says{Kind: text.Votes}, "rejected Msg<pre>Vote from <peer> [<log>] at term <term>").Then((*parser).votes),
+	row("3.1+", says{Kind: text.Votes}, "ignored Msg<pre>Vote from <peer> [<log>] at term <index>: <lease>"), // no answer is sent
+	row("3.1+", says{Kind: text.StepsDown, Reason: text.ReasonNoQuorum, Text: "quorum is not active"}, "stepped down to follower since quorum is not active"),
+	row("3.1+", says{Kind: text.HearsTerm}, "received a <type> message with higher term from <peer> [term: <term>]*").Then((*parser).otherTerm),
+	row("3.1+", says{Kind: text.Note}, "ignored a <type>"+lowerTerm).Then((*parser).otherTerm),
+	row("3.4+", says{Kind: text.Members}, "switched to configuration voters=*").Then((*parser).members),
+	row("3.1+", says{Kind: text.Late, Length: -1, Text: "a tick missed to fire"}, "A tick missed to fire.*"),
+	row("3.1+", says{Kind: text.Unreachable, Reason: text.ReasonNotConnected, Text: "raft: message not sent"}, "failed to send message to <peer> *"),
+	row("3.1+", says{Text: "$0"}, "<sends|sent> MsgTimeoutNow to <peer> *", "no leader at term <term>; *", "restored snapshot [*"),
+	row("3.1+", says{Kind: text.Urged, Text: "$0"}, "received MsgTimeoutNow from <peer>*").Then((*parser).inOwnTerm),
+	row("3.1+", says{Text: "$0"}, "<starts to transfer|abort previous transferring> leadership to <peer>*").Then((*parser).handsOver),
+)
+
+// newRaft has no peers in a member that joins or starts for the first time.
+func (p *parser) newRaft(st says) {
+	if st.Term > 0 {
+		p.State(st)
 	}
-	list, ok := c.until("], term: ")
-	if !ok {
-		return false
+	if voters := p.keepAll(ids(p.Values[2])); len(voters) > 0 {
+		p.State(says{Kind: text.Members, Node: st.Node, Yes: voters})
 	}
-	term, ok := c.number()
-	if !ok || !c.lit(", ") {
-		return false
-	}
-	if term > 0 {
-		p.state(text.Statement{Kind: text.TermIs, Node: p.keep(node), Term: term, Text: "newRaft"})
-	}
-	var voters []string
-	for _, id := range bytes.Split(list, []byte{','}) {
-		if len(id) > 0 && len(voters) < maxMembers {
-			voters = append(voters, p.keep(id))
-		}
-	}
-	if len(voters) > 0 {
-		p.state(text.Statement{Kind: text.Members, Node: p.keep(node), Yes: voters})
-	}
-	return true
 }
 
-// leader: <id> elected leader <id>|lost leader <id>|changed leader from <id> to <id> at term T.
-func (p *parser) leader(c cursor) bool {
-	node, ok := c.id()
-	if !ok {
-		return false
-	}
-	s := text.Statement{Kind: text.LeaderIs, Node: p.keep(node)}
-	lost := c.lit(" lost leader ")
-	if lost || c.lit(" changed leader from ") {
-		old, ok := c.id()
-		if !ok || !lost && !c.lit(" to ") {
-			return false
-		}
-		s.No = []string{p.keep(old)}
-	} else if !c.lit(" elected leader ") {
-		return false
-	}
-	if !lost {
-		peer, ok := c.id()
-		if !ok {
-			return false
-		}
-		s.Peer = p.keep(peer)
-	}
-	if s.Term, ok = c.lastTerm(); ok {
-		p.state(s)
-	}
-	return ok
+func (p *parser) campaigns(st says) {
+	p.State(st)
+	p.ofCampaign(says{Kind: text.Stands, Term: st.Term, Pre: st.Role == trace.PreCandidate})
 }
 
-// raftLine is a message that begins with the node that writes it.
-type raftLine struct {
-	*parser
-	node []byte
-	own  uint64 // its term, if the line gives it
-	log  []byte // what stands in those brackets
-	lead uint8  // of its log over a candidate's, once that is read
-	c    cursor // behind the node, and behind a group in brackets
+// ofCampaign gives a pre-election the term that is stood for: the one behind the candidate's own.
+func (p *parser) ofCampaign(st says) {
+	if st.Pre && st.Term < math.MaxUint64 {
+		st.Term++
+	}
+	p.State(st)
 }
 
-func (r *raftLine) state(s text.Statement) bool {
-	s.Node = r.keep(r.node)
-	r.parser.state(s)
-	return true
+func (p *parser) votes(st says) {
+	if st.Pre {
+		st.Index = st.Term
+	}
+	if st.Pre && !st.Won {
+		st.Term = 0
+		p.State(st)
+		return
+	}
+	p.ofCampaign(st)
 }
 
-// plain reads the lines that have no brackets behind the node.
-func (r *raftLine) plain() bool {
-	c := r.c
-	switch {
-	case c.lit("became "):
-		return r.became(c)
-	case c.lit("received "):
-		return r.hearsVote(c)
-	case c.lit("has received "):
-		return r.tally(r.c)
-	case c.lit("switched to configuration "):
-		return r.members(c)
-	case c.lit("stepped down to follower since "):
-		return r.state(text.Statement{Kind: text.StepsDown, Text: r.keep(c.b)})
-	case c.lit("A tick missed to fire."):
-		return r.state(text.Statement{Kind: text.Late, Length: -1, Text: "a tick missed to fire"})
-	case c.lit("failed to send message to "):
-		peer, ok := c.id()
-		return ok && r.state(text.Statement{Kind: text.Unreachable, Peer: r.keep(peer), Text: "raft: message not sent"})
-	case c.lit("sends MsgTimeoutNow to "), c.lit("sent MsgTimeoutNow to "):
-		peer, ok := c.id()
-		return ok && r.state(text.Statement{Kind: text.Note, Peer: r.keep(peer), Text: r.keep(r.c.b)})
-	case c.lit("no leader at term "):
-		term, ok := c.number()
-		return ok && c.lit("; ") && r.state(text.Statement{Kind: text.Note, Term: term, Text: r.keep(r.c.b)})
-	}
-	return false
+// ownTerm returns the term in the brackets behind the node, 0 if they have none.
+func (p *parser) ownTerm() uint64 {
+	return message.Number(bytes.TrimLeft(bytes.TrimPrefix(p.state, []byte("term")), ": "))
 }
 
-// became follower|pre-candidate|candidate|leader at term T. A candidate stands for T, a pre-candidate for the term behind
-// its own.
-func (r *raftLine) became(c cursor) bool {
-	role, ok := c.role()
-	if !ok {
-		return false
-	}
-	term, ok := c.lastTerm()
-	if !ok {
-		return false
-	}
-	r.state(text.Statement{Kind: text.RoleIs, Role: role, Term: term, Now: true})
-	switch role {
-	case trace.PreCandidate:
-		r.state(text.Statement{Kind: text.Stands, Term: after(term), Pre: true})
-	case trace.Candidate:
-		r.state(text.Statement{Kind: text.Stands, Term: term})
-	}
-	return true
+func (p *parser) inOwnTerm(st says) {
+	st.Term = p.ownTerm()
+	p.State(st)
 }
 
-// after returns the term that a pre-candidate of term stands for.
-func after(term uint64) uint64 {
-	if term == math.MaxUint64 {
-		return term
-	}
-	return term + 1
+// handsOver states also that the node leads: no other does that.
+func (p *parser) handsOver(st says) {
+	p.inOwnTerm(says{Kind: text.RoleIs, Role: trace.Leader})
+	p.inOwnTerm(st)
 }
 
-// hearsVote: received MsgVoteResp [rejection] from <id> at term T. The candidate's own vote is among them.
-func (r *raftLine) hearsVote(c cursor) bool {
-	pre, ok := c.vote("Resp")
-	if !ok {
-		return false
+// otherTerm tells by a message's type what it was. What a node ignores is a call of somebody who is behind, a leader or a candidate, or an
+// answer to what it sent in an earlier term: a leader that was stopped finds hundreds of MsgHeartbeatResp when it wakes.
+func (p *parser) otherTerm(st says) {
+	switch answer := strings.HasSuffix(st.Text, "Resp"); {
+	case st.Kind == text.HearsTerm && answer:
+		st.Reason = text.ReasonAnswer
+	case st.Kind == text.HearsTerm:
+	case answer:
+		st.Kind = text.AckLate
+	case st.Text == "MsgVote":
+		st.Kind = text.Votes
+	case st.Text == "MsgApp", st.Text == "MsgHeartbeat", st.Text == "MsgSnap":
+		st.Kind = text.RefusesOld
 	}
-	rejection := c.lit(" rejection")
-	if !c.lit(" from ") {
-		return false
-	}
-	peer, ok := c.id()
-	if !ok {
-		return false
-	}
-	term, ok := c.lastTerm()
-	if !ok {
-		return false
-	}
-	if pre {
-		term = after(term)
-	}
-	return r.state(text.Statement{Kind: text.HearsVote, Peer: r.keep(peer), Term: term, Pre: pre, Won: !rejection})
+	st.Index = p.ownTerm()
+	p.State(st)
 }
 
-// tally: has received N MsgVoteResp votes and M vote rejections. It does not say for which term, nor whether that decides
-// the election.
-func (r *raftLine) tally(c cursor) bool {
-	whole := c.b
-	if !c.lit("has received ") {
-		return false
-	}
-	if _, ok := c.number(); !ok || !c.lit(" ") {
-		return false
-	}
-	pre, ok := c.vote("Resp")
-	if !ok || !c.lit(" votes and ") {
-		return false
-	}
-	if _, ok := c.number(); !ok || !c.lit(" vote rejections") || !c.end() {
-		return false
-	}
-	return r.state(text.Statement{Kind: text.Tally, Pre: pre, Text: r.keep(whole)})
-}
-
-func (r *raftLine) members(c cursor) bool {
-	voters, others := c.configuration()
-	if len(voters) == 0 {
-		return false
-	}
-	hexadecimal(r.node, voters, others)
-	s := text.Statement{Kind: text.Members}
-	for _, id := range voters {
-		s.Yes = append(s.Yes, r.keep(id))
-	}
-	for _, id := range others {
-		s.No = append(s.No, r.keep(id))
-	}
-	return r.state(s)
-}
-
-// bracketed reads the lines that have the node's log or term in brackets behind the node.
-func (r *raftLine) bracketed() bool {
-	c := r.c
-	switch {
-	case c.lit("sent "):
-		return r.asks(c)
-	case c.lit("cast "):
-		return r.votes(c, " for ", true)
-	case c.lit("rejected "):
-		return r.votes(c, " from ", false)
-	case c.lit("received a "), c.lit("ignored a "):
-		return r.otherTerm(c)
-	case c.lit("ignored "):
-		return r.ignores(c)
-	case c.lit("has received "):
-		return r.tally(r.c)
-	case c.lit("received MsgTimeoutNow from "):
-		peer, ok := c.id()
-		return ok && r.state(text.Statement{Kind: text.Urged, Peer: r.keep(peer), Term: r.own, Text: r.keep(r.c.b)})
-	case c.lit("starts to transfer leadership to "), c.lit("abort previous transferring leadership to "):
-		return r.hands(c)
-	case c.lit("restored snapshot ["):
-		return r.state(text.Statement{Kind: text.Note, Text: r.keep(r.c.b)})
-	}
-	return false
-}
-
-// hands: [term 2] starts to transfer leadership to|abort previous transferring leadership to <id>. Only a leader does.
-func (r *raftLine) hands(c cursor) bool {
-	peer, ok := c.id()
-	if !ok {
-		return false
-	}
-	r.state(text.Statement{Kind: text.RoleIs, Role: trace.Leader, Term: r.own})
-	return r.state(text.Statement{Kind: text.Note, Peer: r.keep(peer), Term: r.own, Text: r.keep(r.c.b)})
-}
-
-// asks: sent MsgVote request to <id> at term T.
-func (r *raftLine) asks(c cursor) bool {
-	pre, ok := c.vote("")
-	if !ok || !c.lit(" request to ") {
-		return false
-	}
-	peer, ok := c.id()
-	if !ok {
-		return false
-	}
-	term, ok := c.lastTerm()
-	if !ok {
-		return false
-	}
-	if pre {
-		term = after(term)
-	}
-	return r.state(text.Statement{Kind: text.AsksVotes, Term: term, Pre: pre, Yes: []string{r.keep(peer)}})
-}
-
-// votes: cast MsgVote for|rejected MsgVote from <id> [logterm: 3, index: 66] at term T.
-func (r *raftLine) votes(c cursor, word string, won bool) bool {
-	pre, peer, ok := r.asked(&c, word)
-	if !ok {
-		return false
-	}
-	term, ok := c.lastTerm()
-	if !ok {
-		return false
-	}
-	s := text.Statement{Kind: text.Votes, Peer: r.keep(peer), Pre: pre, Won: won, Term: term, Ahead: r.lead}
-	switch {
-	case pre && won:
-		s.Term, s.Index = after(term), term
-	case pre:
-		s.Term, s.Index = 0, term
-	}
-	return r.state(s)
-}
-
-// ignores: ignored MsgVote from <id> [logterm: 7, index: 191] at term T: lease is not expired (remaining ticks: 1).
-// No answer is sent.
-func (r *raftLine) ignores(c cursor) bool {
-	pre, peer, ok := r.asked(&c, " from ")
-	if !ok || !c.lit(" at term ") {
-		return false
-	}
-	own, ok := c.number()
-	if !ok || !c.lit(": ") {
-		return false
-	}
-	return r.state(text.Statement{Kind: text.Votes, Peer: r.keep(peer), Pre: pre, Index: own, Ahead: r.lead, Text: r.keep(c.b)})
-}
-
-// asked reads who asked for what vote, and compares the candidate's log with the voter's.
-func (r *raftLine) asked(c *cursor, word string) (pre bool, peer []byte, ok bool) {
-	if pre, ok = c.vote(""); !ok || !c.lit(word) {
-		return pre, nil, false
-	}
-	if peer, ok = c.id(); !ok || !c.lit(" [") {
-		return pre, nil, false
-	}
-	theirs, ok := c.until("]")
-	ownTerm, own := logEnd(r.log)
+// ahead compares a candidate's log with the voter's.
+func (p *parser) ahead(st *says, theirs []byte) {
+	ownTerm, own := logEnd(p.state)
 	if term, index := logEnd(theirs); term > 0 && term == ownTerm && own > index {
-		r.lead = uint8(min(own-index, math.MaxUint8))
+		st.Ahead = uint8(min(own-index, math.MaxUint8))
 	}
-	return pre, peer, ok
 }
 
 // logEnd reads "logterm: 3, index: 66", and returns zeros for anything else.
 func logEnd(b []byte) (term, index uint64) {
-	c := cursor{b}
-	if !c.lit("logterm: ") {
-		return 0, 0
-	}
-	if term, _ = c.number(); !c.lit(", index: ") {
-		return 0, 0
-	}
-	index, _ = c.number()
-	return term, index
+	first, rest, _ := bytes.Cut(bytes.TrimPrefix(b, []byte("logterm: ")), []byte(", index: "))
+	second, _, _ := bytes.Cut(rest, []byte{','})
+	return message.Number(first), message.Number(second)
 }
 
-// otherTerm: received a MsgApp message with higher term from <id> [term: U]|ignored a MsgApp message with lower term from
-// <id> [term: U]. What a node ignores is a call of somebody who is behind, a leader or a candidate, or an answer to what it
-// sent in an earlier term: a leader that was stopped finds hundreds of MsgHeartbeatResp when it wakes.
-func (r *raftLine) otherTerm(c cursor) bool {
-	message := c.word()
-	s := text.Statement{Index: r.own}
-	switch {
-	case c.lit(" message with higher term from "):
-		s.Kind = text.HearsTerm
-	case c.lit(" message with lower term from "):
-		s.Kind = text.Note
-		switch string(message) {
-		case "MsgApp", "MsgHeartbeat", "MsgSnap":
-			s.Kind = text.RefusesOld
-		case "MsgVote":
-			s.Kind = text.Votes
+// lease reads "lease is not expired (remaining ticks: 1)".
+func (p *parser) lease(st *says, why []byte) {
+	if st.Text = p.Keep(why); strings.HasPrefix(st.Text, "lease ") {
+		_, left, _ := strings.Cut(st.Text, "remaining ticks: ")
+		ticks, _ := strconv.ParseInt(strings.TrimSuffix(left, ")"), 10, 32) // 0 where the line has none
+		st.Reason, st.Ticks = text.ReasonLease, int32(ticks)
+	}
+}
+
+// members reads "(1 2)&&(1 3) learners=(4) learners_next=(5) autoleave". In a joint configuration the voters of both halves count.
+func (p *parser) members(st says) {
+	whole := p.Values[1][:bytes.LastIndexByte(p.Values[1], ')')+1]
+	first, rest, _ := bytes.Cut(whole, []byte(" learners"))
+	voters, others := ids(first), ids(rest)
+	hexadecimal([]byte(p.node), voters, others)
+	if st.Yes, st.No = p.keepAll(voters), p.keepAll(others); len(voters) > 0 {
+		p.State(st)
+	}
+}
+
+// ids returns the numbers in a list, each once.
+func ids(list []byte) (all [][]byte) {
+	for word := range bytes.FieldsFuncSeq(list, func(c rune) bool { return strings.ContainsRune(" ,&()=", c) }) {
+		if len(all) < maxMembers && len(bytes.Trim(word, "0123456789abcdef")) == 0 && !slices.ContainsFunc(all, func(id []byte) bool { return bytes.Equal(id, word) }) {
+			all = append(all, word)
 		}
-		if bytes.HasSuffix(message, []byte("Resp")) {
-			s.Kind = text.AckLate
+	}
+	return all
+}
+
+func (p *parser) keepAll(ids [][]byte) (all []string) {
+	for _, id := range ids {
+		all = append(all, p.Keep(id))
+	}
+	return all
+}
+
+// maxMembers is how many members of a group are kept. etcd itself advises against more than seven.
+const maxMembers = 100
+
+// hexadecimal rewrites ids in base 16. raft prints a configuration's ids in base 10 up to v3.6 and in base 16 from v3.7
+// on, and everything else in base 16. Which one it is shows in a letter, in more digits than 16 bytes have, or in own,
+// the id of the node that writes. Where nothing shows, small numbers are the same in both.
+func hexadecimal(own []byte, sets ...[][]byte) {
+	base10 := false
+	self, err := strconv.ParseUint(string(own), 16, 64)
+	for _, set := range sets {
+		for _, id := range set {
+			if bytes.Equal(id, own) || stamp.Digits(id) < 0 && len(id) <= 16 {
+				return
+			}
+			n, bad := strconv.ParseUint(string(id), 10, 64)
+			base10 = base10 || bad == nil && (len(id) > 16 || err == nil && n == self)
 		}
-	default:
-		return false
 	}
-	peer, ok := c.id()
-	if !ok || !c.lit(" [term: ") {
-		return false
+	if !base10 {
+		return
 	}
-	if s.Term, ok = c.number(); !ok || !c.lit("]") {
-		return false
+	for _, set := range sets {
+		for i, id := range set {
+			if n, err := strconv.ParseUint(string(id), 10, 64); err == nil {
+				set[i] = strconv.AppendUint(nil, n, 16)
+			}
+		}
 	}
-	s.Peer, s.Text = r.keep(peer), r.keep(message)
-	return r.state(s)
 }

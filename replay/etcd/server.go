@@ -3,209 +3,179 @@ package etcd
 import (
 	"bytes"
 	"strconv"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/jsonscan"
+	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
 
-// server states what a line of etcd itself says, of which zap gives the message and its fields apart.
-func (z *zapParser) server(l *zapLine) {
-	switch string(l.message) {
-	case "starting an etcd server", "starting local member", "restarting local member", "forcing restart member",
-		"received signal; shutting down", "closed etcd server", "server error":
-		z.life(l)
-	case "Running: ", "Running:", "Running http and grpc server on single port. This is not recommended for production.",
-		"recognized and used environment variable", "configuring socket options", "configuring peer listeners",
-		"loaded server configuration, other configuration command line flags and environment variables will be ignored if provided":
-		z.state(text.Statement{Kind: text.Boot})
-	case "published local member to cluster through raft", "now serving peer/client/metrics", "added member",
-		"recovered/added member from store", "added remote peer", "removed member", "promote member":
-		z.member(l)
-	case "slow fdatasync":
-		z.state(text.Statement{Kind: text.SlowDisk, Length: z.length(l, "took")})
-	case "message exceeded backend quota; raising alarm":
-		z.state(text.Statement{Kind: text.Full, Text: z.keep(jsonscan.Field(l.object, "quota-size"))})
-	case "finished defragmenting directory":
-		z.defragmented(l)
-	case "failed to publish local member to cluster through raft":
-		z.attributes(jsonscan.Field(l.object, "local-member-id"), jsonscan.Field(l.object, "local-member-attributes"))
-		z.state(text.Statement{Kind: text.Note, Reason: text.ReasonNotJoined, Node: z.local(l), Length: z.length(l, "publish-timeout"), Text: notJoined})
-	case "apply request took too long":
-		z.slowRequest(l)
-	case "waiting for ReadIndex response took too long, retrying":
-		z.state(text.Statement{Kind: text.Slow, Length: z.length(l, "retry-timeout"), Text: "waiting for ReadIndex response"})
-	case "timed out waiting for read index response (local node might have slow network)":
-		z.state(text.Statement{Kind: text.Slow, Length: z.length(l, "timeout"), Text: "waiting for ReadIndex response"})
-	case "peer became active", "established TCP streaming connection with remote peer":
-		z.state(text.Statement{Kind: text.PeerUp, Node: z.local(l), Peer: z.peer(l), Text: z.keep(l.message)})
-		z.stream(l)
-	case "peer became inactive (message send to peer failed)", "peer deactivated again",
-		"lost TCP streaming connection with remote peer", "prober detected unhealthy status", "failed to reach the peer URL":
-		z.unreachable(l)
-	case "prober found high clock drift":
-		z.state(text.Statement{Kind: text.Note, Peer: z.peer(l),
-			Text: "clock drift of the peer: " + z.keep(jsonscan.Field(l.object, "clock-drift"))})
-	case "leadership transfer starting", "leadership transfer finished", "leadership transfer failed":
-		z.transfer(l)
-	default:
-		z.byPrefix(l)
-	}
-}
+const (
+	local     = " | local-member-id=<node>"
+	removed   = "the member has been permanently removed from the cluster"
+	notJoined = "could not announce itself to its cluster"
+	readIndex = "waiting for ReadIndex response"
+	outOfDate = "ignored out-of-date read index response"
+)
 
-const notJoined = "could not announce itself to its cluster"
+// zapMessages are etcd's own since 3.4, of which zap gives the message and its fields apart.
+var zapMessages = syntax.Table(
+	// The only line that every version prints once, also when etcd is embedded; those of its flags and listeners come a few lines earlier.
+	row("3.4+", says{Kind: text.Start, Text: "etcd $1"}, "starting an etcd server | etcd-version=* | election-timeout=<length> | heartbeat-interval=<interval>").Then((*parser).starts),
+	row("3.4+", says{Kind: text.Boot}, "Running:< |>", "Running http and grpc server on single port. This is not recommended for production.",
+		"recognized and used environment variable", "configuring <socket options|peer listeners>",
+		"loaded server configuration, other configuration command line flags and environment variables will be ignored if provided"),
+	row("3.4+", says{Text: "$0 of cluster $2"}, "<starting|restarting> local member"+local+" | cluster-id=*"),
+	row("3.4+", says{Text: text.Forced}, "forcing restart member"+local),
+	row("3.4+", says{Kind: text.Stop, Text: "signal: $1"}, "received signal; shutting down | signal=*"),
+	row("3.4+", says{Kind: text.Stop, Text: "$0"}, "skipped leadership transfer*"+local),
+	row("3.4+", says{Kind: text.Stop, Text: "closed"}, "closed etcd server | advertise-peer-urls=*").Then((*parser).closed),
+	row("3.4+", says{Kind: text.Stop, Reason: text.ReasonExpelled, Text: "removed from the cluster"}, "server error | error=*").Then((*parser).ifExpelled),
 
-// defragmented reads by how much the database has shrunk.
-func (z *zapParser) defragmented(l *zapLine) {
-	if grown, err := strconv.ParseInt(string(jsonscan.RawField(l.object, "current-db-size-bytes-diff")), 10, 63); err == nil {
-		z.state(text.Statement{Kind: text.Note, Reason: text.ReasonDefragmented, Index: uint64(max(0, -grown)), Text: "defragmented its database"})
-	}
-}
+	row("3.4+", says{}, "published local member to cluster through raft"+local+" | local-member-attributes=*").Then((*parser).published),
+	row("3.4+", says{Reason: text.ReasonNotJoined, Text: notJoined},
+		"failed to publish local member to cluster through raft"+local+" | local-member-attributes=* | publish-timeout=<length>").Then((*parser).published),
+	row("3.4+", says{}, "now serving peer/client/metrics"+local+" | local-member-id=<peer> | initial-advertise-peer-urls=*",
+		"recovered/added member from store"+local+" | recovered-remote-peer-id=<peer> | recovered-remote-peer-urls=*",
+		"added remote peer"+local+" | remote-peer-id=<peer> | remote-peer-urls=*").Then((*parser).member),
+	row("3.4+", says{Kind: text.Admits}, "added member"+local+" | added-peer-id=<peer> | added-peer-peer-urls=*", "promote member"+local).Then((*parser).member),
+	row("3.4+", says{Text: text.Removed}, "removed member"+local+" | removed-remote-peer-id=<peer>"),
 
-// slowRequest goes through the fields once: on a bad day most lines are of this kind.
-func (z *zapParser) slowRequest(l *zapLine) {
-	var took, prefix, request []byte
-	for f := jsonscan.Object(l.object); (took == nil || prefix == nil || request == nil) && f.Next(); {
-		switch key := string(f.Key); {
-		case key == "took" && took == nil:
-			took = f.Value
-		case key == "prefix" && prefix == nil:
-			prefix = f.Value
-		case key == "request" && request == nil:
-			request = f.Value
+	row("3.4+", says{Text: "$0"}, "leadership transfer starting"+local+" | transferee-member-id=<peer>"),
+	row("3.4+", says{Reason: text.ReasonTransferEnded, Text: "$0"}, "leadership transfer <finished|failed>"+local+" | new-leader-member-id=<peer>"),
+	row("3.4+", says{Reason: text.ReasonDefragmented, Text: "defragmented its database"},
+		"finished defragmenting directory | current-db-size-bytes-diff=*").Then((*parser).defragmented),
+	row("3.4+", says{Kind: text.Full}, "message exceeded backend quota; raising alarm | quota-size=<text>"),
+
+	row("3.4+", says{Kind: text.SlowDisk}, "slow fdatasync | took=<length>"),
+	row("3.4+", says{Kind: text.Late, Reason: text.ReasonHeartbeat, Text: "heartbeat"},
+		"leader failed to send out heartbeat on time* | to=<peer> | exceeded-duration=<length> | expected-duration=<interval>"),
+	row("3.4+", says{Kind: text.Slow}, "apply request took too long").Then((*parser).slowRequest),
+	row("3.4+", says{Kind: text.Slow, Text: readIndex}, "waiting for ReadIndex response took too long, retrying | retry-timeout=<length>",
+		"timed out waiting for read index response (local node might have slow network) | timeout=<length>"),
+	row("3.4+", says{Text: outOfDate}, outOfDate+"*"),
+
+	row("3.4+", says{Kind: text.PeerUp, Text: "$0"}, "peer became active | peer-id=<peer>"),
+	row("3.4+", says{Kind: text.PeerUp, Text: "$0"}, "established TCP streaming connection with remote peer"+local+" | remote-peer-id=<peer>").Then((*parser).stream),
+	row("3.4+", says{Kind: text.Unreachable}, "peer <became inactive (message send to peer failed)|deactivated again> | peer-id=<peer>",
+		"lost TCP streaming connection with remote peer | remote-peer-id=<peer>"+local, "prober detected unhealthy status | remote-peer-id=<peer>",
+		"failed to reach the peer URL | remote-member-id=<peer>").Then((*parser).unreachable),
+	row("3.4+", says{Reason: text.ReasonClockDifference, Text: "clock drift of the peer: $2"}, "prober found high clock drift | remote-peer-id=<peer> | clock-drift=<drift>"),
+)
+
+// capnslogMessages are etcd's own up to 3.4. No two of its parts write the same, and a journal does not name them.
+var capnslogMessages = syntax.Table(
+	row("3.1–3.4", says{Kind: text.Start, Text: "etcd $1"}, "etcd Version: *"),
+	row("3.1–3.4", says{Reason: text.ReasonConfigured}, "starting server... [version: <text>,*", "heartbeat = <interval>", "election = <length>"),
+	row("3.1–3.4", says{Text: "$0"}, "<starting|restarting> member <node>*"),
+	row("3.1–3.4", says{Kind: text.Stop, Text: "signal: $1"}, "received * signal, shutting down*"),
+	row("3.1–3.4", says{Kind: text.Stop, Text: "$0"}, "skipped leadership transfer*"),
+	row("3.1–3.4", says{Kind: text.Stop, Reason: text.ReasonExpelled, Text: "removed from the cluster"}, removed+"*"),
+
+	row("3.1–3.4", says{Kind: text.Named}, "name = <text>", "published {Name:<text> ClientURLs:[*"),
+	row("3.1–3.4", says{Reason: text.ReasonNotJoined, Length: -1, Text: notJoined}, "publish error: *"),
+	row("3.1–3.4", says{}, "initial advertise peer URLs = *").Then(func(p *parser, _ says) { p.addresses("", false, p.Values[1]) }),
+	// It may be the member that writes, which does not show.
+	row("3.1–3.4", says{}, "added member <peer> [*]*").Then(func(p *parser, st says) { p.addresses(st.Peer, true, p.Values[2]) }),
+	row("3.1–3.4", says{Text: "leadership transfer"}, "<node> <starts|finished> leadership transfer from *"),
+	row("3.1–3.4", says{Kind: text.Full}, "applying raft message exceeded backend quota*"),
+
+	row("3.1–3.4", says{Kind: text.SlowDisk}, "sync duration of <length>,*"),
+	row("3.1–3.4", says{Kind: text.Late, Reason: text.ReasonHeartbeat, Text: "heartbeat"},
+		"failed to send out heartbeat on time (exceeded the <interval> timeout for <length>, to <peer>*",
+		"failed to send out heartbeat on time (exceeded the <interval> timeout for <length>)*").Then(func(p *parser, st says) { st.Index *= 2; p.State(st) }),
+	row("3.1–3.4", says{Kind: text.Slow, Length: -1, Text: readIndex}, "timed out waiting for read index response*"),
+	row("3.1–3.4", says{Text: outOfDate}, outOfDate+"*"),
+	row("3.1–3.3", says{Kind: text.Slow, Text: "apply entries"}, "apply entries took too long [<length> *"),
+	row("3.2–3.4", says{Kind: text.Slow}, "<read-only|request> * took too long (<length>) to execute").Then((*parser).slowSentence),
+
+	row("3.1–3.4", says{Kind: text.PeerUp, Text: "$0"}, "peer <peer> became active*", "established a TCP streaming connection with peer <peer>*"),
+	row("3.1–3.4", says{Kind: text.Unreachable}, "peer <peer> became inactive*", "<lost the TCP streaming connection with|health check for> peer <peer>*",
+		"failed to <dial|read|write> <peer>*").Then(func(p *parser, st says) { p.failed(st, p.Values[0]) }),
+	row("3.1–3.4", says{Reason: text.ReasonClockDifference, Text: "$0"}, "the clock difference against peer <peer> is too high [<drift> *"),
+)
+
+func (p *parser) starts(st says) {
+	st.Length = max(0, st.Length)
+	p.State(st)
+	p.named("", false, p.Field("name"))
+	p.addresses("", false, p.Field("initial-advertise-peer-urls"))
+	// Who is to found the cluster: "n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380".
+	for i, founder := range bytes.SplitN(p.Field("initial-cluster"), []byte{','}, maxMembers+1) {
+		if name, url, ok := bytes.Cut(founder, []byte{'='}); ok && i < maxMembers {
+			p.State(says{Kind: text.Called, PeerAddress: p.Keep(hostPort(url)), Text: p.Keep(name)})
 		}
 	}
-	length := duration(jsonscan.Decoded(took))
-	if z.counted(length) {
-		return
-	}
-	what := append(append(make([]byte, 0, maxText), jsonscan.Decoded(prefix)...), jsonscan.Decoded(request)...)
-	z.state(text.Statement{Kind: text.Slow, Length: length, Text: z.keep(what)})
 }
 
-func (z *zapParser) byPrefix(l *zapLine) {
-	switch m := l.message; {
-	case bytes.HasPrefix(m, []byte("leader failed to send out heartbeat on time")):
-		z.state(text.Statement{Kind: text.Late, Peer: z.peer(l), Length: z.length(l, "exceeded-duration"),
-			Index: uint64(max(0, z.length(l, "expected-duration"))), Text: "heartbeat"})
-	case bytes.HasPrefix(m, []byte("ignored out-of-date read index response")):
-		z.state(text.Statement{Kind: text.Note, Text: "ignored out-of-date read index response"})
-	case bytes.HasPrefix(m, []byte("skipped leadership transfer")):
-		z.state(text.Statement{Kind: text.Stop, Node: z.local(l), Text: z.keep(m)})
-	case string(l.level) == "fatal", string(l.level) == "panic":
-		words := z.keep(l.level) + ": " + z.keep(jsonscan.Unescaped(m))
-		if why := jsonscan.Field(l.object, "error"); len(why) > 0 {
-			words += ": " + z.keepError(why)
-		}
-		z.state(text.Statement{Kind: text.Dies, Node: z.local(l), Yes: z.refusedBy(l), Text: words})
+func (p *parser) closed(st says) {
+	p.State(st)
+	p.addresses("", false, p.Values[1])
+}
+
+func (p *parser) ifExpelled(st says) {
+	if message.Contains(p.Values[1], removed) {
+		p.State(st)
 	}
 }
 
-// refusedBy returns the members of the cluster that a member was not let into, as its last error lists them: "discovery failed",
+// fatal states the line with which a process ends. The error of a member that was not let into a cluster lists its members:
 // "error validating peerURLs {ClusterID:… Members:[&{ID:… RaftAttributes:…} …]}: member count is unequal".
-func (z *zapParser) refusedBy(l *zapLine) (members []string) {
-	c := cursor{jsonscan.Field(l.object, "error")}
-	for len(members) < maxMembers {
-		if _, ok := c.until("&{ID:"); !ok {
-			break
-		}
-		if id, ok := c.id(); ok {
-			members = append(members, z.keep(id))
+func (p *parser) fatal() {
+	st, why := says{Kind: text.Dies, Text: p.Keep(p.line.level) + ": " + p.Keep(jsonscan.Unescaped(p.line.message))}, p.Field("error")
+	if syntax.Holes["node"].Set(p, &st, p.Field("local-member-id")); len(why) > 0 {
+		st.Text += ": " + p.KeepError(why)
+	}
+	for _, member := range bytes.SplitN(why, []byte("&{ID:"), maxMembers+1)[min(1, len(why)):] {
+		if n := idSpan(member); n > 0 {
+			st.Yes = append(st.Yes, p.Keep(member[:n]))
 		}
 	}
-	return members
+	p.State(st)
 }
 
-// life reads the lines that begin and end a process. "starting an etcd server" is the only one that every version since
-// 3.4 prints once, also when etcd is embedded; those of its flags and listeners come a few lines earlier.
-func (z *zapParser) life(l *zapLine) {
-	switch string(l.message) {
-	case "starting an etcd server":
-		z.state(text.Statement{Kind: text.Start, Text: "etcd " + z.keep(jsonscan.Field(l.object, "etcd-version")),
-			Length: max(0, z.length(l, "election-timeout")), Index: uint64(max(0, z.length(l, "heartbeat-interval")))})
-		z.named(nil, jsonscan.Field(l.object, "name"), false)
-		z.addresses(l, nil, "initial-advertise-peer-urls")
-		z.called(jsonscan.Field(l.object, "initial-cluster"))
-	case "received signal; shutting down":
-		z.state(text.Statement{Kind: text.Stop, Text: "signal: " + z.keep(jsonscan.Field(l.object, "signal"))})
-	case "closed etcd server":
-		z.state(text.Statement{Kind: text.Stop, Text: "closed"})
-		z.addresses(l, nil, "advertise-peer-urls")
-	case "server error":
-		if expelled(jsonscan.Field(l.object, "error")) {
-			z.state(text.Statement{Kind: text.Stop, Text: "removed from the cluster"})
-		}
-	case "forcing restart member":
-		z.state(text.Statement{Kind: text.Note, Node: z.local(l), Text: text.Forced})
-	default:
-		z.state(text.Statement{Kind: text.Note, Node: z.local(l),
-			Text: z.keep(l.message) + " of cluster " + z.keep(jsonscan.Field(l.object, "cluster-id"))})
+// published reads {Name:m1 ClientURLs:[http://127.0.0.1:12179 …]}. The URLs for clients are left alone: on many machines
+// they are "localhost:2379", which tells no member from another.
+func (p *parser) published(st says) {
+	if name, _, ok := bytes.Cut(p.Values[2], []byte(" ClientURLs:[")); ok {
+		p.named(st.Node, false, bytes.TrimPrefix(name, []byte("{Name:")))
+	}
+	if st.Reason == text.ReasonNotJoined {
+		p.State(st)
 	}
 }
 
-// member reads the lines that say under which names and addresses a member is known. etcdctl's "snapshot restore" writes
-// "added member" too, of a cluster that does not run, with a local member 0.
-func (z *zapParser) member(l *zapLine) {
-	local := jsonscan.Field(l.object, "local-member-id")
-	if len(local) == 0 || string(local) == "0" {
+// member reads under which addresses a member is known. etcdctl's "snapshot restore" writes "added member" too, of a cluster that
+// does not run, without a local member.
+func (p *parser) member(st says) {
+	if st.Node == "" {
 		return
 	}
-	switch string(l.message) {
-	case "published local member to cluster through raft":
-		z.attributes(local, jsonscan.Field(l.object, "local-member-attributes"))
-	case "now serving peer/client/metrics":
-		z.addresses(l, local, "initial-advertise-peer-urls")
-	case "added member":
-		z.peerAddresses(l, local, "added-peer-id", "added-peer-peer-urls")
-		st := text.Statement{Kind: text.Admits, Node: z.keep(local), Peer: z.keep(jsonscan.Field(l.object, "added-peer-id"))}
-		if string(jsonscan.Field(l.object, "added-peer-is-learner")) == "true" {
+	if st.Peer != "" {
+		p.addresses(st.Peer, st.Peer != st.Node, p.Values[3])
+	}
+	if st.Kind == text.Admits {
+		if string(p.Field("added-peer-is-learner")) == "true" {
 			st.Role = trace.Learner
 		}
-		z.state(st)
-	case "promote member":
-		z.state(text.Statement{Kind: text.Admits, Node: z.keep(local)})
-	case "recovered/added member from store":
-		z.peerAddresses(l, local, "recovered-remote-peer-id", "recovered-remote-peer-urls")
-	case "added remote peer":
-		z.peerAddresses(l, local, "remote-peer-id", "remote-peer-urls")
-	case "removed member":
-		z.state(text.Statement{Kind: text.Note, Node: z.keep(local), Peer: z.keep(jsonscan.Field(l.object, "removed-remote-peer-id")),
-			Text: text.Removed})
+		p.State(st)
 	}
 }
 
-// attributes reads {Name:m1 ClientURLs:[http://127.0.0.1:12179 …]}. The URLs for clients are left alone: on many machines
-// they are "localhost:2379", which tells no member from another.
-func (p *parser) attributes(node, b []byte) {
-	c := cursor{b}
-	if !c.lit("{Name:") {
-		return
-	}
-	if name, ok := c.until(" ClientURLs:["); ok {
-		p.named(node, name, false)
+// named states that a node is known under a name or an address. Told says that another one writes so.
+func (p *parser) named(node string, told bool, name []byte) {
+	if len(name) > 0 {
+		p.State(says{Kind: text.Named, Node: node, Text: p.Keep(name), Told: told})
 	}
 }
 
-// addresses names the local node after the URLs in a field.
-func (z *zapParser) addresses(l *zapLine, local []byte, name string) {
-	jsonscan.Each(jsonscan.RawField(l.object, name), func(url []byte) { z.named(local, hostPort(url), false) })
-}
-
-// peerAddresses names the node in one field after the URLs in another.
-func (z *zapParser) peerAddresses(l *zapLine, local []byte, id, name string) {
-	node := jsonscan.Field(l.object, id)
-	if len(node) == 0 {
-		return
-	}
-	told := !bytes.Equal(node, local)
-	jsonscan.Each(jsonscan.RawField(l.object, name), func(url []byte) { z.named(node, hostPort(url), told) })
-}
-
-// called reads who is to found a cluster: "n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380".
-func (z *zapParser) called(founders []byte) {
-	for i, founder := range bytes.SplitN(founders, []byte{','}, maxMembers+1) {
-		if name, url, ok := bytes.Cut(founder, []byte{'='}); ok && i < maxMembers {
-			z.state(text.Statement{Kind: text.Called, PeerAddress: z.keep(hostPort(url)), Text: z.keep(name)})
+// addresses names a node after a list of URLs, in JSON or not.
+func (p *parser) addresses(node string, told bool, urls []byte) {
+	for url := range bytes.FieldsFuncSeq(bytes.TrimSuffix(bytes.TrimPrefix(urls, []byte{'['}), []byte(`"]`)), func(c rune) bool { return c == ' ' || c == ',' || c == '"' }) {
+		if len(url) > 1 && string(url) != "null" {
+			p.named(node, told, hostPort(jsonscan.Unescaped(url)))
 		}
 	}
 }
@@ -221,67 +191,62 @@ func hostPort(url []byte) []byte {
 	return url
 }
 
-// unreachable reads the lines of failed calls. One that this process cancelled itself, when it closes, says nothing of the
-// peer, nor does one that the peer refused because this member was removed.
-func (z *zapParser) unreachable(l *zapLine) {
-	why := jsonscan.Field(l.object, "error")
-	if cancelled(why) || expelled(why) {
-		return
+// defragmented reads by how much the database has shrunk.
+func (p *parser) defragmented(st says) {
+	if grown, err := strconv.ParseInt(string(p.Values[1]), 10, 63); err == nil {
+		st.Index = uint64(max(0, -grown))
+		p.State(st)
 	}
-	if len(why) == 0 {
-		why = l.message
+}
+
+// slowRequest reads what was asked only if the line is not merely counted: on a bad day most lines are of this kind.
+func (p *parser) slowRequest(st says) {
+	if st.Length = stamp.Duration(p.Field("took")); !p.Sink.CountSlow(p.Here.At, p.Here.Line, st.Length) {
+		st.Text = p.Keep(append(append(make([]byte, 0, message.MaxText), p.Field("prefix")...), p.Field("request")...))
+		p.State(st)
 	}
-	z.state(text.Statement{Kind: text.Unreachable, Node: z.local(l), Peer: z.peer(l), Text: z.keepError(why)})
+}
+
+func (p *parser) slowSentence(st says) {
+	if !p.Sink.CountSlow(p.Here.At, p.Here.Line, st.Length) {
+		what, _, _ := bytes.Cut(p.Values[0][:bytes.LastIndex(p.Values[0], []byte(" took too long ("))], []byte(` with result "`))
+		st.Text = p.Keep(what)
+		p.State(st)
+	}
 }
 
 // stream states which end of a stream a node is. One that reads dials, and the other accepts it.
-func (z *zapParser) stream(l *zapLine) {
-	local, peer := z.local(l), z.peer(l)
-	if reads := jsonscan.Field(l.object, "stream-reader-type"); len(reads) > 0 {
-		z.state(text.Statement{Kind: text.Connects, Node: local, Peer: peer, Text: z.keep(reads) + " of " + peer + " to " + local})
-	} else if writes := jsonscan.Field(l.object, "stream-writer-type"); len(writes) > 0 {
-		z.state(text.Statement{Kind: text.Accepts, Node: local, Peer: peer, Text: z.keep(writes) + " of " + local + " to " + peer})
+func (p *parser) stream(st says) {
+	p.State(st)
+	if reads := p.Field("stream-reader-type"); len(reads) > 0 {
+		st.Kind, st.Text = text.Connects, p.Keep(reads)+" of "+st.Peer+" to "+st.Node
+	} else if writes := p.Field("stream-writer-type"); len(writes) > 0 {
+		st.Kind, st.Text = text.Accepts, p.Keep(writes)+" of "+st.Node+" to "+st.Peer
+	} else {
+		return
 	}
+	st.Stream = strings.HasPrefix(st.Text, "stream ")
+	p.State(st)
 }
 
-func cancelled(why []byte) bool { return bytes.Contains(why, []byte("context canceled")) }
-
-// expelled reports whether an error says that the member that writes it was removed: its process then ends by itself.
-func expelled(why []byte) bool {
-	return bytes.Contains(why, []byte("the member has been permanently removed from the cluster"))
-}
-
-func (z *zapParser) transfer(l *zapLine) {
-	var peer []byte
-	for _, name := range [...]string{"transferee-member-id", "new-leader-member-id"} {
-		if len(peer) == 0 {
-			peer = jsonscan.Field(l.object, name)
-		}
+func (p *parser) unreachable(st says) {
+	why := p.Field("error")
+	if len(why) == 0 {
+		why = p.Values[0]
 	}
-	z.state(text.Statement{Kind: text.Note, Node: z.local(l), Peer: z.keep(peer), Text: z.keep(l.message)})
+	p.failed(st, why)
 }
 
-// local returns the line's own identity, if it has one.
-func (z *zapParser) local(l *zapLine) string {
-	id := jsonscan.Field(l.object, "local-member-id")
-	if string(id) == "0" {
-		return ""
+// failed states a call that failed. One that this process cancelled itself, when it closes, says nothing of the peer, nor does one that
+// the peer refused because this member was removed.
+func (p *parser) failed(st says, why []byte) {
+	if message.Contains(why, "context canceled") || message.Contains(why, removed) {
+		return
 	}
-	return z.keep(id)
-}
-
-// peer returns the other node. The names of the field differ by the part of etcd that writes.
-func (z *zapParser) peer(l *zapLine) string {
-	for f := jsonscan.Object(l.object); f.Next(); {
-		switch string(f.Key) {
-		case "peer-id", "remote-peer-id", "remote-member-id", "to":
-			return z.keep(jsonscan.Decoded(f.Value))
-		}
+	st.Text = p.KeepError(why)
+	st.Stream = strings.HasPrefix(st.Text, "failed to ") && strings.Contains(st.Text, " on stream ")
+	if strings.HasPrefix(st.Text, "failed to read ") && strings.Contains(st.Text, "i/o timeout") {
+		st.Reason = text.ReasonReadTimeout
 	}
-	return ""
-}
-
-// length returns the duration in a field in microseconds, or -1.
-func (z *zapParser) length(l *zapLine, name string) int64 {
-	return duration(jsonscan.Field(l.object, name))
+	p.State(st)
 }

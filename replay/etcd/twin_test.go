@@ -40,6 +40,7 @@ func twin(t *testing.T, log []byte) []text.Statement {
 	for i, l := range lines {
 		for _, s := range twinStatements(t, rules, l) {
 			s.At, s.Line = l.at, i
+			classify(&s)
 			all = append(all, s)
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"bytes"
 
 	"tabletop/replay/internal/jsonscan"
+	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
 
@@ -32,20 +34,20 @@ func (Zap) Score(sample []byte) int {
 // Parse states what the region's lines say, also those of the other forms that etcd has.
 func (Zap) Parse(r text.Region, s *text.Sink) { parse(r, s) }
 
-// read states what a line of JSON says, and reports whether it is one.
-func (z *zapParser) read(line []byte) (known bool) {
+// json states what a line of JSON says, and reports whether it is one.
+func (p *parser) json(line []byte) (known bool) {
 	start := objectStart(line)
 	if start < 0 {
 		return false
 	}
 	who := uint64(0)
 	if start > 0 {
-		who = writer(line[:start])
+		who = message.Writer(line[:start])
 	}
 	for start >= 0 {
 		object, next := untorn(line, start)
-		if z.line.scan(object) {
-			z.object(who, start)
+		if p.line.scan(object) {
+			p.object(who, start)
 			known = true
 		}
 		start = next
@@ -74,35 +76,29 @@ func untorn(line []byte, start int) (object []byte, next int) {
 	return line[start:], next
 }
 
-type zapParser struct {
-	*parser
-	line zapLine // the one at hand
-}
-
 // zapLine is a header with what is needed of it.
 type zapLine struct {
 	object []byte
-	stamp  stamp
+	stamp  stamp.Stamp
 	// rest begins behind the stamp.
 	rest []byte
 	// level and message are as they stand between their quotes; message is nil if it does not end.
 	level, message []byte
 }
 
-func (z *zapParser) object(who uint64, start int) {
-	l := &z.line
-	z.sink.Exact = z.sink.Exact || l.stamp.fine
-	z.sink.Info = z.sink.Info || !warns(l.level)
-	z.header(l.stamp, who, key(l.stamp.at, l.rest), start)
+func (p *parser) object(who uint64, start int) {
+	l := &p.line
+	p.Sink.Exact = p.Sink.Exact || l.stamp.Fine
+	p.Sink.Info = p.Sink.Info || !warns(l.level)
+	p.header(l.stamp, who, message.Key(l.stamp.At, l.rest), start)
 	if string(l.level) == "warn" {
-		z.warn(jsonscan.Unescaped(l.message), l.cause())
+		p.warn(jsonscan.Unescaped(l.message), l.cause())
 	} else if warns(l.level) {
-		z.sink.Error(z.here.writer, z.here.line, jsonscan.Unescaped(l.message), l.cause())
+		p.Sink.Error(p.Here.Writer, p.Here.Line, jsonscan.Unescaped(l.message), l.cause())
 	}
-	if len(l.message) == 0 || z.raft(l.message) {
-		return
+	if len(l.message) > 0 && !p.raft(l.message) && !zapMessages.Read(p, l.message) && (string(l.level) == "fatal" || string(l.level) == "panic") {
+		p.fatal()
 	}
-	z.server(l)
 }
 
 // cause returns the error that a line quotes, nil if there is none. Most warnings have none, and a search is quicker than a walk.
@@ -132,7 +128,7 @@ func objectStart(line []byte) int {
 	if len(line) > 0 && line[0] == '{' {
 		return 0
 	}
-	return bytes.Index(line[:min(len(line), maxPrefix)], []byte(`{"`))
+	return bytes.Index(line[:min(len(line), text.MaxPrefix)], []byte(`{"`))
 }
 
 // torn returns where another object of zap's begins behind start, or -1. Inside a string its quotes would have
@@ -171,7 +167,7 @@ func (l *zapLine) scanInOrder(object []byte) (ok bool) {
 	if !ok {
 		return false
 	}
-	if l.stamp, ok = isoStamp(in); !ok {
+	if l.stamp, ok = stamp.ISO(in); !ok {
 		return false
 	}
 	l.rest = c.b
@@ -218,4 +214,13 @@ func (l *zapLine) scanAnyOrder(object []byte) bool {
 		}
 	}
 	return stamped && l.level != nil
+}
+
+// zapStamp reads the value of "ts": an ISO time in quotes, or seconds since 1970 as a number, which etcd writes before
+// its logger is configured (and ISO times behind it in the same file).
+func zapStamp(value []byte) (stamp.Stamp, bool) {
+	if in := jsonscan.Inner(value); in != nil {
+		return stamp.ISO(in)
+	}
+	return stamp.Unix(value)
 }

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 )
 
-// cursor reads a message from its beginning on.
+// cursor reads the prefix of a message, or a printed protobuf, from its beginning on.
 type cursor struct {
 	b []byte
 	// open says that the text may go on behind its end: a number that reaches it may have more digits.
@@ -18,11 +18,6 @@ type cursor struct {
 // lit goes behind words, if they come next. Most often their first byte shows that they do not.
 func (c *cursor) lit(words string) bool {
 	return len(c.b) >= len(words) && c.b[0] == words[0] && c.past(words)
-}
-
-// heading goes behind the words that lead a list. An empty list ends the line, which has lost its last blank then.
-func (c *cursor) heading(words string) bool {
-	return c.lit(words) && (c.lit(" ") || len(c.b) == 0 && !c.open)
 }
 
 func (c *cursor) past(words string) bool {
@@ -97,34 +92,6 @@ func (c *cursor) skip(words string) bool {
 	return ok
 }
 
-// address reads " (host:port)".
-func (c *cursor) address() []byte {
-	if !c.lit(" (") {
-		return nil
-	}
-	n := bytes.IndexByte(c.b, ')')
-	if n < 0 {
-		return nil
-	}
-	a := c.b[:n]
-	c.b = c.b[n+1:]
-	return a
-}
-
-// place reads host:port up to a space or the end.
-func (c *cursor) place() ([]byte, bool) {
-	n := 0
-	for n < len(c.b) && c.b[n] > ' ' && c.b[n] != ',' {
-		n++
-	}
-	if c.open && n == len(c.b) {
-		return nil, false
-	}
-	a := bytes.TrimRight(c.b[:n], ":")
-	c.b = c.b[n:]
-	return a, bytes.IndexByte(a, ':') > 0
-}
-
 // quoted reads a string in double quotes, as it is escaped.
 func (c *cursor) quoted() ([]byte, bool) {
 	if len(c.b) == 0 || c.b[0] != '"' {
@@ -141,65 +108,6 @@ func (c *cursor) quoted() ([]byte, bool) {
 		}
 	}
 	return nil, false
-}
-
-// duration reads 6.459s, 12ms or 1.2e+06us as microseconds.
-func (c *cursor) duration() (int64, bool) {
-	i, point := 0, -1
-	var mantissa float64
-	scale := 1.0
-	for ; i < len(c.b) && i < 32; i++ {
-		if d := c.b[i]; d-'0' <= 9 {
-			mantissa = mantissa*10 + float64(d-'0')
-			if point >= 0 {
-				scale *= 10
-			}
-		} else if d == '.' && point < 0 {
-			point = i
-		} else {
-			break
-		}
-	}
-	if i == 0 || i == 1 && point == 0 {
-		return 0, false
-	}
-	v := mantissa / scale
-	c.b = c.b[i:]
-	v *= c.exponent()
-	switch {
-	case c.lit("us"):
-	case c.lit("ms"):
-		v *= 1e3
-	case c.lit("s"):
-		v *= 1e6
-	default:
-		return 0, false
-	}
-	const most = 1e16 // 300 years: nothing lasts longer
-	if v > most {
-		return 0, false
-	}
-	return int64(v + 0.5), true
-}
-
-// exponent reads e+06 and returns its factor, 1 if there is none.
-func (c *cursor) exponent() float64 {
-	if len(c.b) < 3 || c.b[0] != 'e' || c.b[1] != '+' && c.b[1] != '-' {
-		return 1
-	}
-	n, end, ok := digits(c.b, 2)
-	if !ok || n > 18 {
-		return 1
-	}
-	f := 1.0
-	for range n {
-		f *= 10
-	}
-	if c.b[1] == '-' {
-		f = 1 / f
-	}
-	c.b = c.b[end:]
-	return f
 }
 
 // unescaped returns what a quoted string of a printed protobuf stands for: "K\303\244ufe" is Käufe. Those escape single quotes too, as Go
@@ -260,5 +168,5 @@ const maxText = 240
 
 func clip(b []byte) []byte { return bytes.TrimSpace(b[:min(len(b), maxText)]) }
 
-// text returns words that are worth showing.
-func (p *parser) text(b []byte) string { return p.intern(clip(b)) }
+// Keep returns words that are worth showing.
+func (p *parser) Keep(b []byte) string { return p.intern(clip(b)) }

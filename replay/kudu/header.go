@@ -5,7 +5,8 @@ import (
 	"encoding/binary"
 	"math/bits"
 	"strings"
-	"time"
+
+	"tabletop/replay/internal/stamp"
 )
 
 // header is the head of a glog line: I20261121 05:04:17.972628 15326 file.cc:381] message. Before Kudu 1.17 the year is
@@ -125,79 +126,27 @@ func micros(word uint64) (int64, bool) {
 	return int64(pairs&0xff*10000 + pairs>>16&0xff*100 + pairs>>32&0xff), true
 }
 
-// at goes to the second of a date and a time of day, which are given as words too; false if there is none such.
+// at goes to the second of a date, of eight digits or of four without the year, and a time of day. They are given as words too. It
+// reports whether there is such a second.
 func (r *headers) at(dateWord, clockWord uint64, date, clock []byte) bool {
-	midnight, ok := midnightOf(date)
-	if !ok {
-		return false
+	year := len(date) - len("1121")
+	midnight, exists := stamp.Midnight(stamp.Digits(date[:year]), stamp.Digits(date[year:year+2]), stamp.Digits(date[year+2:]))
+	since, ok := stamp.Clock(clock)
+	if string(clock[len("23:59"):]) == ":60" { // a leap second
+		since, ok = stamp.Clock(append(clock[:6:6], "59"...))
+		since += 1e6
 	}
-	since, ok := clockOf(clock)
-	if !ok {
-		return false
+	if exists && ok {
+		r.date, r.clock, r.second = dateWord, clockWord, midnight+since
 	}
-	r.date, r.clock, r.second = dateWord, clockWord, midnight+since
-	return true
-}
-
-// two returns the number of two digits, 255 if they are none.
-func two(a, b byte) byte {
-	if a -= '0'; a > 9 {
-		return 255
-	}
-	if b -= '0'; b > 9 {
-		return 255
-	}
-	return a*10 + b
-}
-
-// clockOf reads 05:04:17 as microseconds since midnight.
-func clockOf(b []byte) (int64, bool) {
-	_ = b[7]
-	if b[2] != ':' || b[5] != ':' {
-		return 0, false
-	}
-	h, m, s := two(b[0], b[1]), two(b[3], b[4]), two(b[6], b[7])
-	if h > 23 || m > 59 || s > 60 { // 60: a leap second
-		return 0, false
-	}
-	return ((int64(h)*60+int64(m))*60 + int64(s)) * 1e6, true
-}
-
-// midnightOf reads a date of eight digits, or of four without the year.
-func midnightOf(b []byte) (int64, bool) {
-	year := 0
-	if len(b) == 8 {
-		high, low := two(b[0], b[1]), two(b[2], b[3])
-		if high > 99 || low > 99 {
-			return 0, false
-		}
-		year, b = int(high)*100+int(low), b[4:]
-	}
-	return midnight(year, two(b[0], b[1]), two(b[2], b[3]))
-}
-
-// midnight returns the beginning of a day in microseconds since 1970. The year 0 is a leap year, so that a February 29
-// without a year exists.
-func midnight(year int, month, day byte) (int64, bool) {
-	t := time.Date(year, time.Month(month), int(day), 0, 0, 0, 0, time.UTC)
-	return t.UnixMicro(), t.Month() == time.Month(month) && t.Day() == int(day)
+	return exists && ok
 }
 
 // created reads the line that a file begins with: Log file created at: 2026/11/21 05:04:17.
 func created(b []byte) (int64, bool) {
-	b, ok := bytes.CutPrefix(b, []byte(fileCreated))
-	if !ok || len(b) < 19 {
-		return 0, false
-	}
-	if b[4] != '/' || b[7] != '/' || b[10] != ' ' {
-		return 0, false
-	}
-	midnight, ok := midnightOf([]byte{b[0], b[1], b[2], b[3], b[5], b[6], b[8], b[9]})
-	if !ok {
-		return 0, false
-	}
-	since, ok := clockOf(b[11:19])
-	return midnight + since, ok
+	b, begins := bytes.CutPrefix(b, []byte(fileCreated))
+	s, ok := stamp.ISO(b[:min(len(b), len("2026/11/21 05:04:17"))])
+	return s.At, begins && ok
 }
 
 // isPreamble reports whether the line is one of those that glog begins a file with.

@@ -31,7 +31,9 @@ package kudu
 
 import (
 	"bytes"
+	"cmp"
 
+	"tabletop/replay/internal/message"
 	"tabletop/replay/text"
 )
 
@@ -85,7 +87,7 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 	s.Profile = Profile()
 	p, ok := s.Cache.(*parser)
 	if !ok {
-		p = &parser{}
+		p = &parser{headers: headers{sites: sites{reader: reader}}}
 		s.Cache = p
 	}
 	p.begin(r, s)
@@ -115,8 +117,7 @@ type parser struct {
 	number int
 	writer uint64
 	key    uint64
-	// open says that the message may go on behind its end, which is not to be trusted then.
-	open bool
+	message.Match
 	// cut says that the line is cut short.
 	cut bool
 	// last says that no other header follows in the line, so that the lines behind it belong to this one.
@@ -125,6 +126,7 @@ type parser struct {
 	behind int
 	// What the message's own prefix tells.
 	node, group string
+	was         before
 }
 
 // maxStrings bounds how many strings are kept from region to region.
@@ -209,7 +211,7 @@ func (p *parser) message(line []byte, known int, dull bool) {
 		}
 		next := len(line) - len(p.h.msg) + glued
 		p.h.msg = p.h.msg[:glued]
-		p.cut, p.open, p.last = true, true, false
+		p.cut, p.Open, p.last = true, true, false
 		p.headed()
 		p.say()
 		p.offset = int64(p.scan.Offset() + next)
@@ -218,7 +220,7 @@ func (p *parser) message(line []byte, known int, dull bool) {
 			return // never: glued has seen it
 		}
 	}
-	p.open, p.last = p.scan.Cut(), !p.scan.Cut()
+	p.Open, p.last = p.scan.Cut(), !p.scan.Cut()
 	p.headed()
 	p.say()
 	p.counted()
@@ -267,12 +269,12 @@ func (p *parser) tracedError() []byte {
 const failedNegotiation = "Failed RPC negotiation. Trace:"
 
 // withoutReplica returns a message without "T 3af3… P ade1… [term 2 LEADER]: ", which would fill the room that a sample has.
-func withoutReplica(message []byte) []byte {
+func withoutReplica(msg []byte) []byte {
 	const longest = 200
-	if n := bytes.Index(message[:min(len(message), longest)], []byte(": ")); n > 0 && bytes.HasPrefix(message, []byte("T ")) {
-		return message[n+len(": "):]
+	if n := bytes.Index(msg[:min(len(msg), longest)], []byte(": ")); n > 0 && bytes.HasPrefix(msg, []byte("T ")) {
+		return msg[n+len(": "):]
 	}
-	return message
+	return msg
 }
 
 // How the lines begin that say something without a header.
@@ -319,7 +321,7 @@ func (p *parser) say() {
 	s := p.h.site
 	p.node, p.group = "", ""
 	if s.says != nil {
-		s.says(p, cursor{p.h.msg, p.open})
+		s.says(p, cursor{p.h.msg, p.Open})
 	}
 	switch {
 	case p.h.severity == 'F':
@@ -340,7 +342,7 @@ func (p *parser) dull(m cursor, n int) {
 
 func (p *parser) dies(how string) {
 	st := p.statement(text.Dies)
-	st.Text = p.text(text.WithoutMiddle(append([]byte(how), p.h.msg...), maxText))
+	st.Text = p.Keep(text.WithoutMiddle(append([]byte(how), p.h.msg...), maxText))
 	p.add(st)
 }
 
@@ -352,12 +354,15 @@ func (p *parser) statement(k text.Kind) text.Statement {
 
 func (p *parser) add(st text.Statement) { p.sink.State(st) }
 
-// note states what is worth showing as it stands.
-func (p *parser) note(peer string, words []byte) {
-	st := p.statement(text.Note)
-	st.Peer, st.Text = peer, p.text(words)
-	p.add(st)
+// State adds a statement of the line that the parser is at, of the replica that its prefix names unless the statement does.
+func (p *parser) State(st says) {
+	st.At, st.Offset, st.Line, st.Writer, st.Key = p.h.at, p.offset, p.number, p.writer, p.key
+	st.Node, st.Group = cmp.Or(st.Node, p.node), cmp.Or(st.Group, p.group)
+	p.sink.State(st)
 }
+
+// Field returns nil: glog's lines have none.
+func (*parser) Field(string) []byte { return nil }
 
 // body returns the lines behind the header that belong to it, at most 64 KiB.
 func (p *parser) body() []byte {

@@ -3,104 +3,96 @@ package kudu
 import (
 	"bytes"
 
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/message"
 	"tabletop/replay/text"
 )
 
 // sysCatalog reads sys_catalog.cc: what a master's tablet of the catalog is told by raft.
 func (p *parser) sysCatalog(m cursor) {
 	stated := len(p.sink.Statements)
-	p.ofCatalog(m)
+	if rest := m; p.who(&rest) && rest.lit(" [sys.catalog]: ") {
+		sysCatalogMessages.Read(p, rest.b)
+	}
 	if p.retold != nil && len(p.sink.Statements) == stated && !p.cut {
 		p.retold.dump, p.retold.stated = append(p.retold.dump[:0], m.b...), stated
 	}
 }
 
-func (p *parser) ofCatalog(m cursor) {
-	if !p.who(&m) || !m.lit(" [sys.catalog]: ") {
-		return
-	}
-	switch {
-	case m.lit("SysCatalogTable state changed. Reason: "):
-		p.stateChanged(m)
-	case m.lit("This master's current role is: "):
-		st := p.statement(text.RoleIs)
-		if role, ok := roleOf(&m); ok {
-			st.Role = role
-			p.add(st)
-		}
-	case m.lit("configured and running, proceeding with master startup"):
-		p.note("", []byte("configured and running, proceeding with master startup"))
-	}
-}
+var sysCatalogMessages = syntax.Table(
+	row(known, says{Kind: text.LeaderIs, Text: "New leader"}, "SysCatalogTable state changed. Reason: New leader*. Latest consensus state: *").Then((*parser).stateChanged),
+	row(known, says{Kind: text.LeaderIs}, "SysCatalogTable state changed. Reason: <text>. Latest consensus state: *").Then((*parser).stateChanged),
+	row(known, says{}, "SysCatalogTable state changed. Reason: *").Then((*parser).cutShort),
+	row(known, says{Kind: text.RoleIs, Role: trace.Leader}, "This master's current role is: LEADER*"),
+	row(known, says{Kind: text.RoleIs, Role: trace.Follower}, "This master's current role is: FOLLOWER*"),
+	row(known, says{Kind: text.RoleIs, Role: trace.Learner}, "This master's current role is: LEARNER*"),
+	row(known, says{Text: "configured and running, proceeding with master startup"}, "configured and running, proceeding with master startup*"),
+)
 
-// stateChanged reads "New leader X. Latest consensus state: …".
-func (p *parser) stateChanged(m cursor) {
-	words, ok := m.to(". Latest consensus state: ")
+func (p *parser) stateChanged(st says) {
+	s, ok := p.state(p.rest(2))
 	if !ok {
 		p.cut = true
 		return
 	}
-	s, ok := p.state(m)
-	if !ok {
-		p.cut = true
-		return
-	}
-	st := p.statement(text.LeaderIs)
 	st.Term, st.Peer = s.term, s.leader
-	const newLeader = "New leader"
-	if bytes.HasPrefix(words, []byte(newLeader)) {
-		words = words[:len(newLeader)] // Peer says who
-	}
-	st.Text = p.text(words)
-	p.add(st)
+	p.State(st)
 	p.membersOf(p.inForce(s.configs), false)
 }
 
 // catalogManager reads catalog_manager.cc.
 func (p *parser) catalogManager(m cursor) {
-	if len(m.b) == 0 || p.failure(m) {
-		return
-	}
-	switch m.b[0] {
-	case 'T':
-		if m.lit("TS ") {
-			p.ofServer(m)
-		} else {
-			p.reported(m)
-		}
-	case 'S':
-		if m.lit("Servicing ") {
-			p.servicing(m)
-		} else if m.lit("Successfully completed master ChangeConfig request to ") {
-			p.masterChange(m, "completed: ")
-		}
-	case 'C':
-		p.created(m)
-	case 'D':
-		if m.lit("Deleted table ") {
-			p.done(m, "deleted ")
-		}
-	case 'L':
-		if m.lit("Loaded metadata for table ") {
-			p.note("", append([]byte(text.LoadsTable), tableName(m.b)...))
-		} else if m.lit("Loading table and tablet metadata into memory") {
-			p.note("", []byte(text.LoadsCatalog))
-		}
-	case 'I':
-		if m.lit("Initiating ChangeConfig request to ") {
-			p.masterChange(m, "initiated: ")
-		} else if m.lit("Initializing in-progress tserver states") {
-			p.note("", []byte("has loaded the catalog"))
-		}
+	switch whole := m; {
+	case p.h.severity == 'W' && message.Contains(m.b, text.FailedChange): // "Aborted: an error occurred while updating the sys-catalog: …", with any status
+		p.State(says{Text: p.Keep(m.b), Length: -1})
+	case !bytes.HasPrefix(m.b, []byte("T ")):
+		catalogMessages.Read(p, m.b)
+	case !p.who(&m):
+	case m.lit(reportedState):
+		p.reported(whole, m)
+	default:
+		leaderMessages.Read(p, m.b)
 	}
 }
 
-// tableName returns the name in "orders [id=959d…]".
-func tableName(b []byte) []byte {
-	if at := bytes.LastIndex(b, []byte(" [id=")); at >= 0 {
-		b = b[:at]
+// A request stands in the lines behind its message, before Kudu 1.5 in the same one.
+var catalogMessages = syntax.Table(
+	row(known, says{Text: "create"}, "Servicing CreateTable request from *").Then((*parser).request),
+	row("before 1.5", says{Text: "create"}, "CreateTable from *").Then((*parser).request),
+	row(known, says{Text: "alter"}, "Servicing AlterTable request from *").Then((*parser).request),
+	row(known, says{Text: "delete"}, "Servicing DeleteTable request from *").Then((*parser).request),
+	row(known, says{Text: "soft-delete"}, "Servicing SoftDeleteTable request from *").Then((*parser).request),
+	row(known, says{Text: "recall"}, "Servicing RecallDeletedTableRpc request from *").Then((*parser).request),
+	row(known, says{Kind: text.Catalog, Text: "created "}, "Created table *").Then((*parser).ofTable),
+	row(known, says{Kind: text.Catalog, Text: "deleted "}, "Deleted table *").Then((*parser).ofTable),
+	row(known, says{Text: text.LoadsTable}, "Loaded metadata for table *").Then((*parser).ofTable),
+	row(known, says{Text: text.LoadsCatalog}, "Loading table and tablet metadata into memory*"),
+	row(known, says{Text: "has loaded the catalog"}, "Initializing in-progress tserver states*"),
+	row(known, says{Text: "initiated: $1 master"}, "Initiating ChangeConfig request to <id> master <address>*"),
+	row(known, says{Text: "completed: $1 master"}, "Successfully completed master ChangeConfig request to <id> master <address>*"),
+	row(known, says{Text: "failed: $1 master"}, "ChangeConfig request failed to <id> master <address>*"),
+	row(known, says{Text: "$0"}, "ChangeConfig:* RPC for tablet <group>*"),
+	row(known, says{}, "TS <peer><at><:|><text>").Then(func(p *parser, st says) {
+		if st.PeerAddress != "" {
+			p.State(st)
+		}
+	}),
+)
+
+// leaderMessages are the master's own lines with a prefix.
+var leaderMessages = syntax.Table(
+	row(known, says{Text: text.DeletesTablet + "$2"}, ": Sending DeleteTablet* tablet <id>*"),
+	row(known, says{Kind: text.Catalog, Text: "altered "}, ": * alter complete (version <index>*").Then((*parser).ofTable),
+)
+
+// ofTable adds to a statement's text the name in "orders [id=959d…]".
+func (p *parser) ofTable(st says) {
+	name := p.Values[1]
+	if at := bytes.LastIndex(name, []byte(" [id=")); at >= 0 {
+		name = name[:at]
 	}
-	return named(b)
+	st.Text = p.Keep(append([]byte(st.Text), named(name)...))
+	p.State(st)
 }
 
 // named returns as much of a table's name as every line about the table shows.
@@ -109,80 +101,9 @@ func named(b []byte) []byte {
 	return bytes.TrimSpace(b[:min(len(b), most)])
 }
 
-func (p *parser) done(m cursor, words string) {
-	st := p.statement(text.Catalog)
-	st.Text = p.text(append([]byte(words), tableName(m.b)...))
-	p.add(st)
-}
-
-// created reads the messages that begin with C.
-func (p *parser) created(m cursor) {
-	whole := m
-	switch {
-	case m.lit("Created table "):
-		p.done(m, "created ")
-	case m.lit("CreateTable from "): // before Kudu 1.5
-		p.request("create", cursor{})
-	case m.lit("ChangeConfig request failed to "):
-		p.masterChange(m, "failed: ")
-	case m.lit("ChangeConfig:") && m.skip(" RPC for tablet "):
-		if id, ok := m.id(); ok {
-			p.group = p.intern(id)
-			p.note("", whole.b)
-		}
-	}
-}
-
-// masterChange reads "add master host:port…".
-func (p *parser) masterChange(m cursor, words string) {
-	add := m.lit("add master ")
-	if !add && !m.lit("remove master ") {
-		return
-	}
-	address, ok := m.place()
-	if !ok {
-		return
-	}
-	verb := "remove master"
-	if add {
-		verb = "add master"
-	}
-	st := p.statement(text.Note)
-	st.PeerAddress = p.intern(address)
-	st.Text = p.intern([]byte(words + verb))
-	p.add(st)
-}
-
-// servicing reads "CreateTable request from {username='root'} at 127.0.0.1:60560:" and the request, which stands in the
-// lines behind it, before Kudu 1.5 in the same one.
-func (p *parser) servicing(m cursor) {
-	name, ok := m.to(" request from ")
-	if !ok {
-		return
-	}
-	var verb string
-	switch string(name) {
-	case "CreateTable":
-		verb = "create"
-	case "AlterTable":
-		verb = "alter"
-	case "DeleteTable":
-		verb = "delete"
-	case "SoftDeleteTable":
-		verb = "soft-delete"
-	case "RecallDeletedTableRpc":
-		verb = "recall"
-	default:
-		return
-	}
-	if !m.skip(": ") {
-		m.b = nil
-	}
-	p.request(verb, m)
-}
-
 // request states a change of the catalog that a client asks for.
-func (p *parser) request(verb string, m cursor) {
+func (p *parser) request(st says) {
+	verb, m := st.Text, p.rest(1)
 	var name, to []byte
 	added := 0
 	if verb == "create" {
@@ -210,9 +131,8 @@ func (p *parser) request(verb string, m cursor) {
 	if len(to) > 0 {
 		words = append(append(words, text.Becomes...), named(unescaped(to))...)
 	}
-	st := p.statement(text.Catalog)
-	st.Text, st.Index = p.intern(words), uint64(added)
-	p.add(st)
+	st.Kind, st.Text, st.Index = text.Catalog, p.intern(words), uint64(added)
+	p.State(st)
 }
 
 // table reads the fields of a TableIdentifierPB, and the name that an AlterTableRequestPB gives.
@@ -242,19 +162,8 @@ func reconfigures(diff []byte) bool {
 		bytes.Contains(diff, []byte("<none>"))
 }
 
-// reported reads "T tablet P uuid…": the master's own lines, and what a tablet server reported.
-func (p *parser) reported(m cursor) {
-	whole := m
-	if !p.who(&m) {
-		return
-	}
-	if m.lit(": ") {
-		p.own(m)
-		return
-	}
-	if !m.lit(reportedState) {
-		return
-	}
+// reported reads what a tablet server reported.
+func (p *parser) reported(whole, m cursor) {
 	diff, ok := m.to(newState)
 	if !ok {
 		p.cut = true
@@ -273,7 +182,7 @@ func (p *parser) reported(m cursor) {
 		c := p.inForce(s.configs)
 		p.placed(diff, c)
 		p.membersOf(c, true)
-	} else if p.retold != nil && !p.open && len(p.sink.Statements) == stated {
+	} else if p.retold != nil && !p.Open && len(p.sink.Statements) == stated {
 		p.retold.keep(whole.b)
 	}
 }
@@ -289,181 +198,41 @@ func (p *parser) placed(diff []byte, c *config) {
 	p.add(st)
 }
 
-// own reads the master's own lines with a prefix.
-func (p *parser) own(m cursor) {
-	if m.lit("Sending DeleteTablet") {
-		if m.skip(" tablet ") {
-			if id, ok := m.id(); ok {
-				p.note("", append([]byte(text.DeletesTablet), id...))
-			}
-		}
-		return
-	}
-	const complete = " alter complete (version "
-	n := bytes.LastIndex(m.b, []byte(complete))
-	if n < 0 {
-		return
-	}
-	version := cursor{m.b[n+len(complete):], m.open}
-	st := p.statement(text.Catalog)
-	st.Text = p.text(append([]byte("altered "), tableName(m.b[:n])...))
-	st.Index, _ = version.num()
-	p.add(st)
-}
+const voteRequest = "Received RequestConsensusVote() RPC: "
 
-// ofServer reads "TS uuid (host:port): …" and "TS uuid (host:port) …".
-func (p *parser) ofServer(m cursor) {
-	id, ok := m.id()
-	if !ok {
-		return
-	}
-	st := p.statement(text.Note)
-	st.Peer, st.PeerAddress = p.intern(id), p.intern(m.address())
-	if st.PeerAddress == "" {
-		return
-	}
-	m.lit(":")
-	st.Text = p.text(m.b)
-	p.add(st)
-}
+// serviceMessages are those of tablet_service.cc, which masters have as well.
+var serviceMessages = syntax.Table(
+	row(known, says{Kind: text.WasAsked}, voteRequest+`tablet_id: "<group>" candidate_uuid: "<peer>" candidate_term: <term> `+
+		`candidate_status { last_received { term: <n> index: <index> } }* dest_uuid: "<node>"*`).Then((*parser).wasAsked),
+	row(known, says{}, voteRequest+"*").Then((*parser).cutShort),
+	row(known, says{Text: "creates a tablet$2"}, "Processing CreateTablet for tablet <group>*"),
+	row(known, says{Text: "deletes a tablet$2"}, "Processing DeleteTablet for tablet <group>*"),
+	row(known, says{Text: "asked to start an election"}, "Received Run Leader Election RPC*"),
+	row(known, says{Text: "asked to step down"}, "Received LeaderStepDown RPC*"),
+	row(known, says{Text: "asked for an unsafe change of the configuration"}, "Received UnsafeChangeConfig RPC*"),
+	row(known, says{}, "Tablet server <node> set to <text>"),
+)
 
-// failure notes that a change of the catalog failed: "Aborted: an error occurred while updating the sys-catalog: …".
-// The status may be any.
-func (p *parser) failure(m cursor) bool {
-	if p.h.severity != 'W' || !bytes.Contains(m.b, []byte(text.FailedChange)) {
-		return false
-	}
-	p.note("", m.b)
-	return true
-}
-
-// tabletService reads tablet_service.cc, which masters have as well.
-func (p *parser) tabletService(m cursor) {
-	switch {
-	case m.lit("Received RequestConsensusVote() RPC: "):
-		p.wasAsked(m)
-	case m.lit("Processing CreateTablet for tablet "):
-		p.tabletNote(m, "creates a tablet")
-	case m.lit("Processing DeleteTablet for tablet "):
-		p.tabletNote(m, "deletes a tablet")
-	case m.lit("Received Run Leader Election RPC"):
-		p.note("", []byte("asked to start an election"))
-	case m.lit("Received LeaderStepDown RPC"):
-		p.note("", []byte("asked to step down"))
-	case m.lit("Received UnsafeChangeConfig RPC"):
-		p.note("", []byte("asked for an unsafe change of the configuration"))
-	case m.lit("Tablet server "):
-		if id, ok := m.id(); ok && m.lit(" set to ") {
-			p.node = p.intern(id)
-			p.note("", m.b)
-		}
+func (p *parser) wasAsked(st says) {
+	if st.Pre = bytes.HasPrefix(p.Values[8], []byte(" is_pre_election: true")); st.Pre || !p.Open { // that stands at the end
+		p.State(st)
 	}
 }
 
-func (p *parser) tabletNote(m cursor, words string) {
-	if id, ok := m.id(); ok {
-		p.group = p.intern(id)
-		p.note("", append([]byte(words), m.b[:min(len(m.b), maxText)]...))
-	}
-}
+// registrationMessages are what a master writes of tablet servers.
+var registrationMessages = syntax.Table(
+	row(known, says{Text: text.Registers}, "Registered new tserver with Master: <peer><at>*"),
+	row(known, says{Text: text.Registers + " again"}, "Re-registered known tserver with Master: <peer><at>*"),
+	row(known, says{Text: text.UnknownServer}, `Got heartbeat from unknown tserver (permanent_uuid: "<peer>"*`),
+	row(known, says{Text: "state of tablet server changed"}, "<Unset|Set> tserver state for <peer><at>*"),
+)
 
-// wasAsked reads a VoteRequestPB.
-func (p *parser) wasAsked(m cursor) {
-	if !m.lit("tablet_id: ") {
-		return
-	}
-	tablet, ok := m.quoted()
-	if !ok || !m.lit(" candidate_uuid: ") {
-		return
-	}
-	candidate, ok := m.quoted()
-	if !ok || !m.lit(" candidate_term: ") {
-		return
-	}
-	term, ok := m.num()
-	if !ok {
-		return
-	}
-	var index uint64
-	if m.lit(" candidate_status { last_received { term: ") && m.skip(" index: ") {
-		index, _ = m.num()
-		m.skip("} }")
-	}
-	if m.lit(" ignore_live_leader: ") {
-		m.value()
-	}
-	if m.lit(" dest_uuid: ") {
-		id, _ := m.quoted()
-		p.node = p.intern(id)
-	}
-	pre := m.lit(" is_pre_election: true")
-	if p.node == "" || m.open && !pre { // what makes it a pre-election is at its end
-		p.cut = true
-		return
-	}
-	p.group = p.intern(tablet)
-	st := p.statement(text.WasAsked)
-	st.Peer, st.Term, st.Index, st.Pre = p.intern(candidate), term, index, pre
-	p.add(st)
-}
-
-// registration reads what a master writes of tablet servers.
-func (p *parser) registration(m cursor) {
-	var words string
-	switch {
-	case m.lit("Registered new tserver with Master: "):
-		words = text.Registers
-	case m.lit("Re-registered known tserver with Master: "):
-		words = text.Registers + " again"
-	case m.lit("Got heartbeat from unknown tserver (permanent_uuid: "):
-		if id, ok := m.quoted(); ok {
-			p.note(p.intern(id), []byte(text.UnknownServer))
-		}
-		return
-	case m.lit("Unset tserver state for "), m.lit("Set tserver state for "):
-		words = "state of tablet server changed"
-	default:
-		return
-	}
-	id, ok := m.id()
-	if !ok {
-		return
-	}
-	st := p.statement(text.Note)
-	st.Peer, st.PeerAddress, st.Text = p.intern(id), p.intern(m.address()), words
-	p.add(st)
-}
-
-// heartbeater reads heartbeater.cc, the tablet server's side.
-func (p *parser) heartbeater(m cursor) {
-	st := p.statement(text.Note)
-	switch {
-	case m.lit("Connected to a master server at "):
-		st.Text = text.FindsMaster
-	case m.lit("Registering TS with master"):
-		p.note("", []byte(text.RegistersWith))
-		return
-	case m.lit("Failed to heartbeat to "):
-		st.Kind = text.Unreachable
-	case m.lit("Master "):
-		st.Text = "master"
-	default:
-		return
-	}
-	address, ok := m.place()
-	if !ok {
-		return
-	}
-	st.PeerAddress = p.intern(address)
-	switch {
-	case st.Kind == text.Unreachable:
-		if m.skip("): ") {
-			st.Text, st.Length = p.why(m)
-		}
-	case m.lit(" was elected leader"):
-		st.Text = text.ReportsAll
-	case m.lit(" requested a full tablet report"):
-		st.Text = "full report: the master asked for it"
-	}
-	p.add(st)
-}
+// heartbeatMessages are those of heartbeater.cc, the tablet server's side.
+var heartbeatMessages = syntax.Table(
+	row(known, says{Text: text.FindsMaster}, "Connected to a master server at <address>*"),
+	row(known, says{Text: text.RegistersWith}, "Registering TS with master*"),
+	row(known, says{Kind: text.Unreachable}, "Failed to heartbeat to <address>*): <why>", "Failed to heartbeat to <address><why>"),
+	row(known, says{Text: text.ReportsAll}, "Master <address> was elected leader*"),
+	row(known, says{Text: "full report: the master asked for it"}, "Master <address> requested a full tablet report*"),
+	row(known, says{Text: "master"}, "Master <address>*"),
+)

@@ -31,6 +31,8 @@ type sites struct {
 		*site
 	}
 	all map[string]*site
+	// reader gives a new site what reads its messages. It is nil where only headers are read.
+	reader func(file string) func(*parser, cursor)
 }
 
 const (
@@ -78,6 +80,9 @@ func (l *sites) search(b []byte, i int) (*site, int) {
 		if s = newSite(string(b[i : i+n])); s == nil {
 			return nil, 0
 		}
+		if l.reader != nil {
+			s.says = l.reader(s.file)
+		}
 		if l.all == nil || len(l.all) >= maxSites {
 			l.all = map[string]*site{}
 		}
@@ -94,7 +99,7 @@ func newSite(name string) *site {
 	if _, end, ok := digits([]byte(number), 0); !ok || end < len(number) {
 		return nil
 	}
-	s := &site{name: name, file: file, key: hash(0, []byte(name)), says: reader(file)}
+	s := &site{name: name, file: file, key: hash(0, []byte(name))}
 	switch file {
 	case "master_main.cc", "tablet_server_main.cc":
 		s.main = true
@@ -112,38 +117,37 @@ func reader(file string) func(*parser, cursor) {
 	case "raft_consensus.cc":
 		return (*parser).raftConsensus
 	case "leader_election.cc":
-		return (*parser).leaderElection
+		return ofReplica(electionMessages)
 	case "consensus_queue.cc":
 		return (*parser).consensusQueue
 	case "consensus_peers.cc":
 		return (*parser).consensusPeers
 	case "pending_rounds.cc":
-		return (*parser).pendingRounds
+		return ofReplica(roundMessages)
 	case "sys_catalog.cc":
 		return (*parser).sysCatalog
 	case "catalog_manager.cc":
 		return (*parser).catalogManager
 	case "tablet_service.cc":
-		return (*parser).tabletService
+		return anywhere(serviceMessages)
 	case "ts_manager.cc", "ts_descriptor.cc", "master_service.cc":
-		return (*parser).registration
+		return anywhere(registrationMessages)
 	case "heartbeater.cc":
-		return (*parser).heartbeater
+		return anywhere(heartbeatMessages)
 	case "ts_tablet_manager.cc", "tablet_copy_client.cc", "tablet_copy_service.cc", "tablet_copy_source_session.cc",
 		"tablet_replica.cc", "tablet_bootstrap.cc":
 		return (*parser).tablet
 	case "log.cc", "consensus_meta.cc":
 		return (*parser).disk
 	case "fs_manager.cc", "rpc_server.cc", "master_runner.cc", "tablet_server_runner.cc", "master_main.cc",
-		"tablet_server_main.cc", "master.cc", "tablet_server.cc":
-		return (*parser).process
-	case "flags.cc":
-		return (*parser).flags
-	case "connection.cc", "kernel_stack_watchdog.cc", "negotiation.cc", "outbound_call.cc", "proxy.cc", "reactor.cc", "rpcz_store.cc",
-		"service_pool.cc":
-		return (*parser).calls
+		"tablet_server_main.cc", "master.cc", "tablet_server.cc", "flags.cc":
+		return anywhere(processMessages)
+	case "service_pool.cc":
+		return (*parser).servicePool
+	case "connection.cc", "kernel_stack_watchdog.cc", "negotiation.cc", "outbound_call.cc", "proxy.cc", "reactor.cc", "rpcz_store.cc":
+		return anywhere(callMessages)
 	case "external_mini_cluster.cc":
-		return (*parser).driver
+		return anywhere(driverMessages)
 	}
 	return nil
 }

@@ -42,7 +42,7 @@ var reasons = map[text.Kind][]struct {
 	},
 }
 
-// classify gives a statement its reason.
+// classify gives a statement of the twin its reason.
 func classify(st *text.Statement) {
 	for _, r := range reasons[st.Kind] {
 		if prefix, open := strings.CutSuffix(r.says, "*"); st.Text == r.says || open && strings.HasPrefix(st.Text, prefix) {

@@ -1,17 +1,21 @@
-package etcd
+package etcd_test
 
 import (
 	"strconv"
 	"strings"
+	"time"
 
 	"tabletop/replay/text"
 )
 
-// classify gives a statement of either form of etcd's logs its reason.
+// classify gives a statement of the twin its reason, by its text.
 func classify(st *text.Statement) {
 	switch says := st.Text; st.Kind {
 	case text.Unreachable:
 		st.Stream = strings.HasPrefix(says, "failed to ") && strings.Contains(says, " on stream ")
+		if says == "raft: message not sent" {
+			st.Reason = text.ReasonNotConnected
+		}
 		if strings.HasPrefix(says, "failed to read ") && strings.Contains(says, "i/o timeout") {
 			st.Reason = text.ReasonReadTimeout
 		}
@@ -60,5 +64,6 @@ func clockDifference(says string) (us int64, ok bool) {
 		_, by, ok = strings.Cut(says, "[")
 		by, _, _ = strings.Cut(by, " ")
 	}
-	return duration([]byte(strings.TrimPrefix(by, "-"))), ok
+	d, _ := time.ParseDuration(strings.TrimPrefix(by, "-"))
+	return d.Microseconds(), ok
 }

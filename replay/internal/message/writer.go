@@ -1,25 +1,22 @@
-package etcd
+package message
 
 import (
 	"bytes"
 	"encoding/binary"
 	"math/bits"
 
-	"tabletop/replay/text"
+	"tabletop/replay/internal/stamp"
 )
 
-// maxPrefix is how far into a line its header may begin, in bytes.
-const maxPrefix = text.MaxPrefix
-
-// writer tells by what stands before a line's header who wrote it: docker compose, kubectl and journald put a name
+// Writer tells by what stands before a line's header who wrote it: docker compose, kubectl and journald put a name
 // there. Colours, stamps and dates in it change from line to line and do not count. Nothing gives 0.
-func writer(prefix []byte) uint64 {
+func Writer(prefix []byte) uint64 {
 	h := uint64(0)
 	for i := 0; i < len(prefix); {
 		token, next := prefixToken(prefix, i)
 		i = next
 		if len(token) > 0 && !isTime(token) {
-			h = hash(h, token)
+			h = Hash(h, token)
 		}
 	}
 	return h
@@ -28,7 +25,7 @@ func writer(prefix []byte) uint64 {
 // prefixToken returns what stands at i up to the next space or escape sequence, and where to go on.
 func prefixToken(b []byte, i int) (token []byte, next int) {
 	if b[i] == 0x1b {
-		return nil, escapeEnd(b, i)
+		return nil, EscapeEnd(b, i)
 	}
 	start := i
 	for i < len(b) && b[i] != ' ' && b[i] != '\t' && b[i] != 0x1b {
@@ -41,8 +38,8 @@ func prefixToken(b []byte, i int) (token []byte, next int) {
 	return token, i
 }
 
-// escapeEnd returns where the terminal sequence ends that begins at i, such as ESC [ 36 m.
-func escapeEnd(b []byte, i int) int {
+// EscapeEnd returns where the terminal sequence ends that begins at i, such as ESC [ 36 m.
+func EscapeEnd(b []byte, i int) int {
 	i++
 	if i < len(b) && b[i] == '[' {
 		i++
@@ -55,14 +52,14 @@ func escapeEnd(b []byte, i int) int {
 
 // isTime reports whether a token is a clock time, a date, a month's name or a day's number.
 func isTime(token []byte) bool {
-	if digits(token) >= 0 && len(token) <= 2 {
+	if stamp.Digits(token) >= 0 && len(token) <= 2 {
 		return true
 	}
-	if _, ok := date(token, '-'); ok {
+	if _, ok := stamp.Date(token); ok {
 		return true
 	}
 	for i := 0; i+8 <= len(token); i++ {
-		if _, ok := clockTime(token[i:]); ok {
+		if _, ok := stamp.Clock(token[i:]); ok {
 			return true
 		}
 	}
@@ -73,17 +70,17 @@ func isTime(token []byte) bool {
 // "added member" are written in the same microsecond and differ in their middle only.
 const maxHashed = 256
 
-// key identifies the rest of a line among lines of equal time.
-func key(at int64, rest []byte) uint64 {
+// Key identifies the rest of a line among lines of equal time.
+func Key(at int64, rest []byte) uint64 {
 	h := uint64(at) ^ uint64(len(rest))<<48
 	if len(rest) <= 2*maxHashed {
-		return hash(h, rest)
+		return Hash(h, rest)
 	}
-	return hash(hash(h, rest[:maxHashed]), rest[len(rest)-maxHashed:])
+	return Hash(Hash(h, rest[:maxHashed]), rest[len(rest)-maxHashed:])
 }
 
-// hash mixes b into h. The constants are arbitrary odd numbers with half of their bits set.
-func hash(h uint64, b []byte) uint64 {
+// Hash mixes b into h. The constants are arbitrary odd numbers with half of their bits set.
+func Hash(h uint64, b []byte) uint64 {
 	const p, q = 0x9e3779b97f4a7c15, 0xd6e8feb86659fd93
 	h ^= uint64(len(b)) * p
 	for len(b) >= 16 {
