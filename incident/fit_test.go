@@ -151,6 +151,14 @@ func TestCausesThatAreNotPlayed(t *testing.T) {
 	assert.ErrorIs(t, err, ErrNothing)
 }
 
+func TestHashicorpsTimingIsNotPlayed(t *testing.T) {
+	dir := capturetest.Path(t, "cases/hashicorp/isolate-consul")
+	logs := logsAnd(t, dir, dir+"/s1.log", dir+"/s2.log", dir+"/s3.log")
+	_, err := OfLogs(logs, -1, Options{})
+	assert.ErrorIs(t, err, ErrNothing)
+	assert.Contains(t, Ticket(&logs.Report, 0, nil, err), "Not simulated: the simulator cannot play the timing of hashicorp/raft, so no cures are offered.")
+}
+
 func TestNamesOfTheLogsStayWords(t *testing.T) {
 	in := ofLogs(t, trueCauses(t, "slow-leader-3.7"), Options{Incident: 2})
 	in.Members[0].Was, in.Members[1].Was, in.Members[2].Was, in.Clients[0].Was = "leader", "db.1\ncrash A", "db.1 crash A", ""

@@ -121,6 +121,8 @@ var (
 	ErrNothing = errors.New("there is nothing to rehearse: the logs show no pause, crash or cut in that time")
 	// ErrUnknown is an ErrNothing too.
 	ErrUnknown error = unplayable("an unknown cause")
+	// errTiming is an ErrNothing too. A cure that works with etcd's timers would say nothing of these.
+	errTiming error = unplayable("the timing of hashicorp/raft, so no cures are offered")
 )
 
 // reader holds a trace of one cluster while it is read.

@@ -86,6 +86,9 @@ func harm(r *report.Report, a, b report.Incident) int {
 }
 
 func ofCluster(logs *replay.Import, cluster int, o Options) (*Incident, error) {
+	if ofHashicorp(&logs.Report, cluster) {
+		return nil, errTiming
+	}
 	begins := logs.Trace.Begins()[cluster]
 	o.Since, o.Until = earlier(o.Since, begins), earlier(o.Until, begins)
 	o.Patience = cmp.Or(o.Patience, patience(logs, cluster))
@@ -106,6 +109,13 @@ func ofCluster(logs *replay.Import, cluster int, o Options) (*Incident, error) {
 		in.addAddresses(logs, cluster)
 	}
 	return in, err
+}
+
+// ofHashicorp reports whether a cluster is one of Consul, Vault or Nomad.
+func ofHashicorp(r *report.Report, cluster int) bool {
+	return slices.ContainsFunc(r.Files, func(f report.File) bool {
+		return f.Dialect == "hashicorp-raft" && slices.ContainsFunc(r.Nodes, func(n report.Node) bool { return n.Cluster == cluster && slices.Contains(f.Nodes, n.ID) })
+	})
 }
 
 // addAddresses says who is who where the logs give nodes no names but letters.

@@ -57,7 +57,7 @@ func withoutHistory(all []captured) []captured {
 	return slices.DeleteFunc(slices.Clone(all), func(c captured) bool { return strings.HasSuffix(c.name, ".ndjson") })
 }
 
-var warns = regexp.MustCompile(`"level":"(warn|error|fatal|panic)"|^[WEF]\d{4}|^(WARN|ERROR)| [WEC] \| `)
+var warns = regexp.MustCompile(`"level":"(warn|error|fatal|panic)"|^[WEF]\d{4}|^(WARN|ERROR)| [WEC] \| |"@level":"(warn|error)"| \[(WARN|ERROR)\] `)
 
 // parts returns what people may bring of some logs.
 func parts(all []captured, whole *replay.Import) map[string][]captured {

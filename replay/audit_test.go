@@ -127,7 +127,7 @@ func (a *audit) hasLine(what, stamp string) {
 	}
 }
 
-var saysThatItStops = regexp.MustCompile(`received signal; shutting down|received terminated signal|Announcing shutdown`)
+var saysThatItStops = regexp.MustCompile(`received signal; shutting down|received terminated signal|Announcing shutdown|marked as sealed`)
 
 func (a *audit) cause(k report.Cause) {
 	a.cited(k.Refs)

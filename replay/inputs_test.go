@@ -60,7 +60,7 @@ func TestInputsThatPeopleBring(t *testing.T) {
 		"neighbours/history.edn":                    {"file jepsen", "linearizable false"},
 		"neighbours/dgraph.log":                     {"file etcd-raft", "2 leads 7", "1 leads 8", "!finding "},
 		"neighbours/swarm.log":                      election,
-		"neighbours/vault.log":                      {"0 nodes", "Its first line is: 2025-05-06T10:00:00.000Z [WARN]", "Kudu, etcd or Cassandra", "Jepsen"},
+		"neighbours/vault.log":                      {"file hashicorp-raft", "2 nodes", "19 leads 8", "!\nfinding "},
 		"line-numbers":                              {"1 restarts", "10:01:00.000 one restarted", "!finding "},
 		"line-ends-and-colour/cassandra-spaces.log": peerView,
 		"line-ends-and-colour/cassandra-colour.log": peerView,

@@ -53,7 +53,7 @@ func table() map[string]row {
 
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
-		"replay/cassandra": {5, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {6, nil},
+		"replay/cassandra": {5, nil}, "replay/internal/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {6, nil},
 		"render/draw/glyph": {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.
@@ -63,7 +63,7 @@ func table() map[string]row {
 		"engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
 		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
-		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
+		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {8, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
 		"engine": {8, nil},

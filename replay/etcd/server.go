@@ -57,11 +57,11 @@ var zapMessages = syntax.Table(
 		"timed out waiting for read index response (local node might have slow network) | timeout=<length>"),
 	row("3.4+", says{Text: outOfDate}, outOfDate+"*"),
 
-	row("3.4+", says{Kind: text.PeerUp, Text: "$0"}, "peer became active | peer-id=<peer>"),
+	row("3.4+", says{Kind: text.PeerUp, Text: "$0"}, "peer became active"+local+" | peer-id=<peer> | remote-peer-id=<peer>"),
 	row("3.4+", says{Kind: text.PeerUp, Text: "$0"}, "established TCP streaming connection with remote peer"+local+" | remote-peer-id=<peer>").Then((*parser).stream),
-	row("3.4+", says{Kind: text.Unreachable}, "peer <became inactive (message send to peer failed)|deactivated again> | peer-id=<peer>",
-		"lost TCP streaming connection with remote peer | remote-peer-id=<peer>"+local, "prober detected unhealthy status | remote-peer-id=<peer>",
-		"failed to reach the peer URL | remote-member-id=<peer>").Then((*parser).unreachable),
+	row("3.4+", says{Kind: text.Unreachable}, "peer <became inactive (message send to peer failed)|deactivated again> | peer-id=<peer>"+local,
+		"lost TCP streaming connection with remote peer | remote-peer-id=<peer>"+local, "prober detected unhealthy status | remote-peer-id=<peer>"+local,
+		"failed to reach the peer URL | remote-member-id=<peer>"+local).Then((*parser).unreachable),
 	row("3.4+", says{Reason: text.ReasonClockDifference, Text: "clock drift of the peer: $2"}, "prober found high clock drift | remote-peer-id=<peer> | clock-drift=<drift>"),
 )
 

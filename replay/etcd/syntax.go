@@ -2,6 +2,7 @@ package etcd
 
 import (
 	"bytes"
+	"cmp"
 
 	"tabletop/replay/internal/message"
 	"tabletop/replay/internal/stamp"
@@ -22,7 +23,7 @@ var syntax = message.Syntax[*parser]{Holes: map[string]hole{
 			st.Node = p.Keep(b)
 		}
 	}},
-	"peer":  {Span: idSpan, Set: func(p *parser, st *says, b []byte) { st.Peer = p.Keep(b) }, Gives: message.Peer},
+	"peer":  {Span: idSpan, Set: func(p *parser, st *says, b []byte) { st.Peer = cmp.Or(p.Keep(b), st.Peer) }, Gives: message.Peer},
 	"yes":   {Span: idSpan, Set: func(p *parser, st *says, b []byte) { st.Yes = []string{p.Keep(b)} }},
 	"no":    {Span: idSpan, Set: func(p *parser, st *says, b []byte) { st.No = []string{p.Keep(b)} }},
 	"pre":   {Span: message.Optional("Pre"), Set: func(_ *parser, st *says, b []byte) { st.Pre = len(b) > 0 }},

@@ -11,6 +11,7 @@ import (
 	"tabletop/replay"
 	"tabletop/replay/cassandra"
 	"tabletop/replay/etcd"
+	"tabletop/replay/internal/hashicorp"
 	"tabletop/replay/kudu"
 	"tabletop/replay/source"
 	"tabletop/replay/source/unpack"
@@ -19,7 +20,7 @@ import (
 // All returns options with every dialect and every packing.
 func All() replay.Options {
 	return replay.Options{
-		Dialects: []replay.Dialect{kudu.Dialect{}, etcd.Zap{}, etcd.Capnslog{}, cassandra.Dialect{}, etcd.Journal{}, etcd.Raft{}},
+		Dialects: []replay.Dialect{kudu.Dialect{}, etcd.Zap{}, etcd.Capnslog{}, cassandra.Dialect{}, etcd.Journal{}, etcd.Raft{}, hashicorp.Dialect{}},
 		Source: source.Options{Tar: source.Tar(), Zip: source.Zip(),
 			Decoders: source.Decoders{Gzip: unpack.Gzip, Zstd: unpack.Zstd, Deflate: unpack.Deflate, XZ: unpack.XZ, Bzip2: unpack.Bzip2}},
 	}

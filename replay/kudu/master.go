@@ -204,6 +204,7 @@ const voteRequest = "Received RequestConsensusVote() RPC: "
 var serviceMessages = syntax.Table(
 	row(known, says{Kind: text.WasAsked}, voteRequest+`tablet_id: "<group>" candidate_uuid: "<peer>" candidate_term: <term> `+
 		`candidate_status { last_received { term: <n> index: <index> } }* dest_uuid: "<node>"*`).Then((*parser).wasAsked),
+	row(known, says{Text: "was asked for its vote by nobody"}, voteRequest+`tablet_id: "<group>" candidate_uuid: "" * dest_uuid: "<node>"*`),
 	row(known, says{}, voteRequest+"*").Then((*parser).cutShort),
 	row(known, says{Text: "creates a tablet$2"}, "Processing CreateTablet for tablet <group>*"),
 	row(known, says{Text: "deletes a tablet$2"}, "Processing DeleteTablet for tablet <group>*"),

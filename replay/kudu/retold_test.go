@@ -16,7 +16,7 @@ import (
 // before, or each line alone by a parser that knows nothing.
 func TestWhatIsToldAgainIsLeftOutTheSame(t *testing.T) {
 	var passed int
-	rapid.Check(t, func(t *rapid.T) {
+	property := func(t *rapid.T) {
 		few := rapid.SliceOfN(rapid.Custom(masterLine), 1, 6).Draw(t, "few")
 		lines := rapid.SliceOfN(rapid.SampledFrom(few), 1, 60).Draw(t, "lines")
 		for _, i := range rapid.SliceOfN(rapid.IntRange(0, len(lines)-1), 0, 3).Draw(t, "fatal") {
@@ -26,7 +26,10 @@ func TestWhatIsToldAgainIsLeftOutTheSame(t *testing.T) {
 			lines[i] = almost(t, lines[i])
 		}
 		passed += leftOut(t, lines)
-	})
+	}
+	for range map[bool]int{false: 1, true: 5}[testing.Short()] { // rapid then makes a fifth of its checks, too few for the count below
+		rapid.Check(t, property)
+	}
 	require.Greater(t, passed, 100)
 }
 

@@ -9,6 +9,9 @@ type Profile struct {
 	// Classify sets the Reason of a statement that Parse has left without one, with what belongs to it. Where it sets none, or is
 	// nil, CommonReason is asked.
 	Classify func(*Statement)
+	// Complete gets all logs of the system once they are parsed, and may rewrite their Statements, in the order of their lines, and their
+	// Timeouts. It is for what only other lines tell of a line.
+	Complete func([]*Sink)
 	// Timeouts that are left zero are taken from the first of Kudu, etcd and Cassandra that has such a timer.
 	Timeouts Timeouts
 
@@ -39,6 +42,9 @@ type Profile struct {
 	LeadersResign bool
 	// NamesLostLeader: a candidate names the leader that it missed, which may have called it once more before it fell silent.
 	NamesLostLeader bool
+	// MissesPeersInTime: a leader that runs logs within an election timeout that a follower does not answer, and a follower campaigns
+	// within Timeouts.Campaign. So a member that others miss, and that is silent for longer, did not run.
+	MissesPeersInTime bool
 	// TimersNeedNoDisk: a timer that is late cannot have waited for a slow disk.
 	TimersNeedNoDisk bool
 }

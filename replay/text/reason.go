@@ -89,6 +89,7 @@ const (
 	ReasonDropped      // Slow: Count messages were dropped, of the type that Text begins with
 	ReasonConfigured   // Note: the node's election timeout is Length, its heartbeats are Index apart, or Text is its version; it is no event
 	ReasonDisarmed     // Warning: an alarm was disarmed
+	ReasonReplicates   // PeerUp: the leader that writes has reached its follower
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

@@ -180,6 +180,7 @@ var causes = []struct {
 	reason Reason
 	words  []string
 }{
+	{NoReason, []string{"tls: internal error"}}, // a peer that is not ready to serve, as Vault's new leader is for a moment
 	{ReasonCertificate, []string{"x509: ", "tls: ", "certificate verify failed", "certificate expired", "sslhandshakeexception", "ssl handshake",
 		"tls handshake error", "certpathvalidatorexception", "certificateexpiredexception"}},
 	{ReasonClockDifference, []string{"clock drift", "clock difference", "clock skew", "clock considered unsynchronized", "clock unsynchronized"}},

@@ -14,7 +14,7 @@ func TraitsIn(h trace.Header) *trace.Traits {
 	switch h.System {
 	case "cassandra":
 		return &storedRing
-	case "etcd":
+	case "etcd", "hashicorp":
 		return &storedRaft
 	}
 	return &storedCatalog

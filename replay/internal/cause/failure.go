@@ -89,7 +89,8 @@ func (f *finder) failures() (all []failure) {
 		f.goesOn(&all[i], f.End(all[i].From)+threshold.LateReport)
 	}
 	return slices.DeleteFunc(all, func(b failure) bool {
-		passing := !b.Open && b.count() == 1 && b.Until.Sub(b.First) < threshold.TooLate
+		dial := f.Timers(b.From).Dial
+		passing := !b.Open && b.count() == 1 && b.Until.Sub(b.First) < threshold.TooLate && (dial == 0 || b.First.Sub(b.Begun) < dial)
 		return passing || b.Until.Sub(b.Begun) < threshold.TooLate || f.meeting(&b, b.From) || f.meeting(&b, b.To)
 	})
 }

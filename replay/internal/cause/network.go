@@ -174,7 +174,7 @@ func (c *cut) gather() {
 
 // window returns the time in which a working link tells what kind of cut it was. Later the links come back one by one, as TCP retries.
 func (c *cut) window() corrected.Span {
-	within := corrected.Span{From: c.at, To: c.at + noticed}
+	within := corrected.Span{From: c.at, To: c.at.Add(max(noticed, c.Timers(c.fresh[0].To).Campaign))}
 	for _, b := range c.fresh {
 		if !b.Open {
 			within.To = min(within.To, max(c.at, b.Until-threshold.TooLate))

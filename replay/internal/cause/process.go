@@ -31,6 +31,8 @@ type Stop struct {
 
 var starts = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Start) })
 
+var configurations = evidence.OfKind(text.Members)
+
 var elections = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Kind == text.RoleIs && f.Statement.Role == trace.Leader && check.OfGroup(timeline.GroupOf(f.Statement.Group)) == ""
 })
@@ -42,6 +44,9 @@ func (f *finder) findCalm(of roster.NodeIndex) {
 	if start, first := f.InCluster(of, starts).First(), elected.First(); start != nil && first != nil && first.Says(text.RoleIs) &&
 		start.At <= first.At && first.At.Sub(start.At) < threshold.StartupTime && len(f.InCluster(of, evidence.Campaigning).Before(start.At)) == 0 {
 		f.Founded[cluster] = first.At
+		if own := f.Stated(first.Node, configurations).Until(start.At + threshold.StartupTime); len(own) > 0 && len(own[0].Statement.Yes) == 1 && own[0].At < first.At {
+			f.Founded[cluster] = max(first.At, slices.MaxFunc(own, func(a, b *timeline.Fact) int { return len(a.Statement.Yes) - len(b.Statement.Yes) }).At) // it began alone, as Vault does
+		}
 	}
 	var ends []*roster.ProcessEnd
 	running := 0

@@ -139,7 +139,9 @@ func (r *Record) Timeout(n roster.NodeIndex) int64 {
 }
 
 // Patience returns within which time a member that runs campaigns after it last heard its leader: two timeouts and a tick.
-func (r *Record) Patience(n roster.NodeIndex) int64 { return r.Timeout(n) * 21 / 10 }
+func (r *Record) Patience(n roster.NodeIndex) int64 {
+	return max(r.Timeout(n)*21/10, r.Timers(n).Campaign)
+}
 
 // Led returns the leaderships of a group of a node's cluster that began from one moment until another.
 func (r *Record) Led(n roster.NodeIndex, group string, from, to corrected.Time) []election.Leadership {

@@ -77,6 +77,9 @@ func (g *gatherer) take(f *timeline.Fact) {
 	if f.Kind == text.PeerUp {
 		delete(g.leaving, f.Peer)
 	}
+	if f.Statement.Reason == text.ReasonReplicates {
+		g.follow(&timeline.Fact{Node: f.Peer, At: f.At}, f.Node)
+	}
 	// A Kudu node also names the leader that it has on its disk, long after it last heard of it.
 	if timeline.ShowsPeerRan(f) && !g.leaving[f.Peer] && (f.Kind != text.LeaderIs || g.Node(f.Node).Profile.FollowersLogLeader) {
 		g.contact(link, f)
@@ -110,6 +113,13 @@ func (g *gatherer) failure(l Link, f *timeline.Fact) {
 		}
 	case f.Kind == text.Unreachable && (profile.PeerStreams || profile.RepeatsFailures && reason != text.NoReason): // else the peer answered, with an error
 		loss.Sign, loss.Begun = FailedCall, f.At.Add(-min(max(0, f.Statement.Length), threshold.LateReport))
+		if dial := profile.Timeouts.Dial; dial > 0 && f.Statement.Length <= 0 && !loss.Closed { // a call may have waited behind one that hung
+			if loss.Since = f.At.Add(-dial - threshold.TooLate); reason == text.ReasonConnectTimeout || reason == text.ReasonReplyTimeout {
+				loss.Begun = f.At.Add(-dial)
+			}
+		} else if dial > 0 {
+			loss.Since = loss.Begun - 2*threshold.TooLate
+		}
 		if profile.PeerStreams && !loss.Closed { // it does not say how long it waited
 			loss.Begun -= threshold.TooLate
 		}
@@ -137,6 +147,9 @@ func (g *gatherer) raft(f *timeline.Fact) {
 	case text.Votes:
 		if st.Ahead >= replicated {
 			g.ahead = append(g.ahead, f)
+		}
+		if len(st.No) > 0 && len(g.nodes[f.Node].follows) == 0 { // the leader that it names, and has had as long as its log shows
+			g.follow(&timeline.Fact{Node: f.Node, At: g.First(f.Node)}, g.Roster.Index[st.No[0]])
 		}
 		if st.Won && f.Peer != f.Node && f.Peer != r.leader {
 			g.gaveUp(f, r, r.leader)
@@ -185,7 +198,7 @@ func (g *gatherer) stands(f *timeline.Fact, r *replica) {
 	r.call = len(g.calls)
 	switch {
 	case f.At.Sub(r.urged) < threshold.TooLate:
-	case g.Node(f.Node).Profile.NamesLostLeader:
+	case g.Node(f.Node).Profile.NamesLostLeader, g.Node(f.Node).Profile.MissesPeersInTime:
 		g.gaveUp(f, r, f.Peer)
 	default:
 		g.gaveUp(f, r, r.leader)

@@ -157,7 +157,7 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 			if timeline.MissesPeer(f) {
 				missed = f
 			}
-		case f.Kind == text.HangsUp, HangsUp(f), f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonCallRefused && !announced:
+		case f.Kind == text.HangsUp, HangsUp(f), Refused(f) && !announced:
 			ended = f
 		}
 	}
@@ -171,6 +171,11 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 // HangsUp reports whether a node says that a peer, or its machine, has ended a connection or refuses one.
 func HangsUp(f *timeline.Fact) bool {
 	return f.Kind == text.Unreachable && (f.Statement.Reason == text.ReasonConnectionEnded || f.Statement.Reason == text.ReasonDialRefused)
+}
+
+// Refused reports whether a peer's machine refused a call, as its process was gone.
+func Refused(f *timeline.Fact) bool {
+	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonCallRefused
 }
 
 // CallFailed reports whether a leader of Kudu says that it cannot reach a follower.

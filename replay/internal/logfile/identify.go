@@ -121,5 +121,5 @@ func refusal(sample []byte) error {
 	case cassandraConsole.Match(sample):
 		return fmt.Errorf("%s. This looks like Cassandra's console output, which has no dates: give its system.log instead. %s", UnknownFormat, begins)
 	}
-	return fmt.Errorf("%s. Also read: Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm). %s", UnknownFormat, begins)
+	return fmt.Errorf("%s. Also read: logs of Consul, Vault and Nomad servers that have a line of raft, Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm). %s", UnknownFormat, begins)
 }

@@ -151,6 +151,24 @@ func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
 	l.classify()
 }
 
+// complete has each system add to its logs what only other lines tell.
+func (r *reader) complete() {
+	bySystem := map[string][]*text.Sink{}
+	for _, l := range r.logs {
+		if l.Profile().Complete != nil {
+			l.Sink.Statements, bySystem[l.Profile().System] = l.Statements, append(bySystem[l.Profile().System], l.Sink)
+		}
+	}
+	for _, sinks := range bySystem {
+		sinks[0].Profile.Complete(sinks)
+	}
+	for _, l := range r.logs {
+		if l.Profile().Complete != nil {
+			l.Statements, l.Sink.Statements = l.Sink.Statements, nil
+		}
+	}
+}
+
 // classify gives reasons to the statements that have none yet.
 func (l *Log) classify() {
 	own := l.Profile().Classify
@@ -271,6 +289,7 @@ func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 func Parse(logs []*Log, o Options) {
 	r := reader{Options: o, logs: logs}
 	r.scan()
+	r.complete()
 	r.stamps()
 }
 

@@ -69,7 +69,7 @@ func (s *silence) killedAt() (corrected.Time, bool) {
 func (s *silence) missedAt() corrected.Time {
 	gone, refused := evidence.Dawn, false
 	for _, f := range s.About(s.node).After(s.lo).Before(s.hi) {
-		refused = refused || f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonCallRefused
+		refused = refused || evidence.Refused(f)
 		switch {
 		case timeline.ShowsPeerRan(f):
 			gone = evidence.Dawn

@@ -210,7 +210,7 @@ func (s *silence) proved(missed corrected.Time, still int64) bool {
 	}
 	s.pause.Evidence = report.BySilence
 	logged := s.gap.From >= s.Node(s.node).First // else it may have missed others before, and its log begins later
-	if logged && (s.hung() || s.missedButInactive()) {
+	if logged && (s.hung() || s.missedButInactive() || s.missedDeadline()) {
 		return true
 	}
 	asked := s.Asked(s.node, s.lo, s.hi)

@@ -148,6 +148,28 @@ func (s *silence) missedButInactive() bool {
 	return false
 }
 
+// missedDeadline reports whether others missed the silent node, and it did not miss them within the time in which one that runs does.
+func (s *silence) missedDeadline() bool {
+	first, deadline := s.meanwhile().Find(timeline.MissesPeer), s.Patience(s.node)
+	if first == nil || !s.Node(s.node).Profile.MissesPeersInTime || s.meanwhile().Find(evidence.Refused) != nil {
+		return false
+	}
+	since := first.Began()
+	if first.Kind == text.Stands {
+		since = first.At.Add(-s.timers.Election)
+	}
+	l := s.leader(first.Statement.Group, first.At)
+	if l != nil && l.Node == s.node && l.To >= s.hi || s.meanwhile().Find(func(f *timeline.Fact) bool { return f.Kind == text.PeerDown }) != nil { // gossip probes each second
+		deadline = s.timers.Election
+	}
+	if s.hi.Sub(max(s.lo, since)) < deadline || since < s.lo.Add(-s.timers.Election) { // or it wrote while it was missed
+		return false
+	}
+	s.start.hi, s.start.guess = min(s.start.hi, since), since
+	s.start.lo = max(s.start.lo, first.At.Add(-s.Patience(s.node)))
+	return true
+}
+
 func streamTimedOut(f *timeline.Fact) bool {
 	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReadTimeout
 }

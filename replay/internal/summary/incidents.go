@@ -74,6 +74,9 @@ func (c *cluster) twoLeaders(n *incidents.Incident) *analyze.Finding {
 
 // consequence tells the one finding of the worst incident that shows best how its cause did harm.
 func (c *cluster) consequence(n *incidents.Incident) {
+	if len(n.Changes) == 1 && n.Changes[0].HandedOver && len(n.Gaps) == 0 { // the old leader learns of it a moment later
+		return
+	}
 	for _, kind := range []string{check.LeaderDeposed, check.DualLeader, check.ElectionStorm} {
 		var all []*analyze.Finding
 		for _, i := range n.Findings {

@@ -578,6 +578,9 @@ func (n *emitter) stating(f *timeline.Fact) string {
 			return "sees " + peer + ": " + st.Text
 		}
 	case text.HearsTerm:
+		if st.Term == 0 {
+			return "hears of a newer term"
+		}
 		return "hears of term " + format.Number(st.Term)
 	case text.Slow:
 		if st.Length > 0 {

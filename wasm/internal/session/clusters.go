@@ -35,7 +35,8 @@ func (c *capture) clusters() []scenes.Variant {
 
 // systems names what runs on the nodes that wrote files, by their ids.
 func (c *capture) systems() map[string]string {
-	names := map[string]string{"kudu-glog": "Kudu", "etcd-zap": "etcd", "etcd-capnslog": "etcd", "cassandra-logback": "Cassandra"}
+	names := map[string]string{"kudu-glog": "Kudu", "etcd-zap": "etcd", "etcd-capnslog": "etcd", "cassandra-logback": "Cassandra",
+		"hashicorp-raft": "hashicorp/raft"}
 	systems := map[string]string{}
 	for _, f := range c.Files {
 		for _, id := range f.Nodes {

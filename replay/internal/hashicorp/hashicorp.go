@@ -1,0 +1,137 @@
+// Package hashicorp reads the logs of Consul, Vault and Nomad, which share the library hashicorp/raft: its older sentences, its lines
+// with key=value, and JSON.
+//
+// A server has up to three names: its raft id, its raft address and its node name. Its identity here is the node name where any log
+// states one, else the address. Many lines have neither their writer nor their term, so the logs are completed once all are parsed.
+package hashicorp
+
+import (
+	"bytes"
+	"cmp"
+	"regexp"
+
+	"tabletop/replay/internal/jsonscan"
+	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/numeric"
+	"tabletop/replay/internal/stamp"
+	"tabletop/replay/text"
+)
+
+// Dialect reads the logs of servers.
+type Dialect struct{}
+
+// ID names the dialect in reports.
+func (Dialect) ID() string { return "hashicorp-raft" }
+
+// Score counts the headers of a sample that has a line of the raft library. Many other programs log in the same forms.
+func (d Dialect) Score(sample []byte) (headers int) {
+	if !message.Contains(sample, "raft") {
+		return 0
+	}
+	p, ofRaft := &parser{}, false
+	for line := range bytes.Lines(sample) {
+		if p.scan(bytes.TrimSpace(line)) {
+			headers, ofRaft = headers+1, ofRaft || bytes.HasSuffix(p.module, []byte("raft"))
+		}
+	}
+	return headers * numeric.Bit(ofRaft)
+}
+
+// Parse states what single lines say. The profile's Complete adds what only the lines around them tell.
+func (Dialect) Parse(r text.Region, s *text.Sink) {
+	s.Profile = text.Profile{System: "hashicorp", Complete: complete, ElectionsAtInfo: true, FollowersLogLeader: true, RepeatsFailures: true, MissesPeersInTime: true}
+	for p := (&parser{Lines: message.NewLines(r, s)}); p.Next(); {
+		line := p.Scanner.Line()
+		if !p.scan(line) || s.Zoned && !p.stamp.Zoned { // its libraries write local time between its own lines
+			p.Crash(line)
+			continue
+		}
+		p.Header(p.stamp, message.Writer(line[:p.start]), message.Key(p.stamp.At, line[p.start:]), p.start)
+		switch p.level {
+		case 'w':
+			s.Warn(p.Here.Writer, p.Here.Line, p.said, p.Field("error"))
+		case 'e':
+			s.Error(p.Here.Writer, p.Here.Line, p.said, p.Field("error"))
+		default:
+			s.Info = true
+		}
+		if !p.Scanner.Cut() && !bytes.HasSuffix(p.module, []byte(".wan")) { // that pool has the servers of other clusters
+			messages.Read(p, p.said)
+		}
+	}
+}
+
+// parser is at one line.
+type parser struct {
+	message.Lines
+	stamp                stamp.Stamp
+	start                int  // of the header in the line
+	level                byte // its first letter
+	module, said, fields []byte
+}
+
+var (
+	level = regexp.MustCompile(`\[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\]:? +`)
+	// syslog is what a journal puts in front of a message that has no header of its own.
+	syslog = regexp.MustCompile(` (?:consul|vault|nomad)\[\d+\]: +`)
+)
+
+// scan reads a header: JSON, or "2026-01-02T15:04:05.000Z [INFO]  module: message: key=value", or the older "2019/01/02 15:04:05 [INFO] module: sentence".
+func (p *parser) scan(line []byte) (ok bool) {
+	head := line[:min(len(line), text.MaxPrefix)]
+	if p.start = bytes.Index(head, []byte(`{"@`)); p.start >= 0 {
+		p.fields = line[p.start:]
+		p.stamp, ok = stamp.ISO(p.Field("@timestamp"))
+		p.level, p.module, p.said = cmp.Or(string(p.Field("@level")), "info")[0], p.Field("@module"), withoutModule(p.Field("@message"))
+		return ok
+	}
+	at := level.FindIndex(head)
+	if at != nil {
+		p.level, ok = head[at[0]+1]|0x20, p.ownStamp(bytes.TrimRight(head[:at[0]], " "))
+	} else if at, p.level = syslog.FindIndex(head), 'i'; at == nil || bytes.IndexByte(line[at[1]:], ':') < 0 {
+		return false
+	}
+	if !ok {
+		p.stamp, _, ok = stamp.Leading(line)
+		p.start = at[0] + (at[1]-at[0])*numeric.Bit(head[at[0]] == ' ')
+	}
+	p.said, p.fields = withoutModule(line[at[1]:]), nil
+	p.module, _, _ = bytes.Cut(line[at[1]:len(line)-len(p.said)], []byte{':'})
+	if equals := bytes.IndexByte(p.said, '='); equals > 0 {
+		if colon := bytes.LastIndexByte(p.said[:equals], ' ') - 1; colon > 0 && p.said[colon] == ':' && colon+2 < equals {
+			p.said, p.fields = p.said[:colon], p.said[colon+1:]
+		}
+	}
+	return ok
+}
+
+// ownStamp reads the one or two words before a level.
+func (p *parser) ownStamp(before []byte) (ok bool) {
+	p.start = len(before) + 1
+	for words := 0; words < 2 && !ok && p.start > 0; words++ {
+		p.start = bytes.LastIndexByte(before[:p.start-1], ' ') + 1
+		p.stamp, ok = stamp.Loose(before[p.start:])
+	}
+	return ok
+}
+
+// withoutModule cuts "agent.server.serf.lan: serf: " off a message.
+func withoutModule(said []byte) []byte {
+	if rest, ok := bytes.CutPrefix(bytes.TrimLeft(said, "abcdefghijklmnopqrstuvwxyz._-"), []byte(": ")); ok {
+		said, _ = bytes.CutPrefix(bytes.TrimPrefix(rest, []byte("serf: ")), []byte("memberlist: "))
+	}
+	return said
+}
+
+// Field returns a field of the line at hand.
+func (p *parser) Field(name string) []byte {
+	if bytes.HasPrefix(p.fields, []byte{'{'}) {
+		return jsonscan.Field(p.fields, name)
+	}
+	_, value, _ := bytes.Cut(p.fields, []byte(" "+name+"="))
+	if end := jsonscan.StringEnd(value, 1); end > 0 && value[0] == '"' {
+		return jsonscan.Unescaped(value[1:end])
+	}
+	value, _, _ = bytes.Cut(value, []byte{' '})
+	return value
+}
