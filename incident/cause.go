@@ -45,6 +45,8 @@ func (c *causes) refusal(cause report.Cause) error {
 		return ErrUnknown
 	case cause.Kind == report.CauseError:
 		return unplayable("an error that a log states")
+	case cause.Kind == report.CauseMaintenance:
+		return unplayable("a planned operation")
 	case cause.Kind == report.CauseSlowDisk && !c.KeyValue:
 		return unplayable("a slow disk of Kudu")
 	case cause.Kind == report.CauseSlowDisk && cause.SyncUS == 0:

@@ -140,7 +140,7 @@ func TestTheSceneOfEtcdRunsInAllVariants(t *testing.T) {
 
 func TestCausesThatAreNotPlayed(t *testing.T) {
 	logs := trueCauses(t, "partial-3.4")
-	for _, kind := range []report.CauseKind{report.CauseUnknown, report.CauseError, report.CauseSlowDisk} {
+	for _, kind := range []report.CauseKind{report.CauseUnknown, report.CauseError, report.CauseSlowDisk, report.CauseMaintenance} {
 		logs.Report.Incidents[0].Cause.Kind = kind
 		_, err := OfLogs(logs, -1, Options{})
 		assert.ErrorIs(t, err, ErrNothing, kind)

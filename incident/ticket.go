@@ -94,6 +94,9 @@ func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
 		}
 		out.WriteString("\n")
 	}
+	if n.NextStep != nil {
+		fmt.Fprintf(out, "- **Usual next step:** %s See %s\n", markdown(n.NextStep.Text), markdown(n.NextStep.Link))
+	}
 	for _, l := range n.Unusual {
 		fmt.Fprintf(out, "- **Unusual:** %s (%s)\n", markdown(l.Text), markdown(report.RefWords(l.Refs, r.CommonFolder())))
 	}

@@ -52,10 +52,11 @@ func TestOnlyWhatTheLinesShowIsClaimed(t *testing.T) {
 	for folder, c := range map[string]caseRow{
 		"planned-stop": {[]string{"shutdown inferred oak"}, []string{"oak was probably stopped on purpose", "oak handed its place as leader to elm at 09:10:00"},
 			[]string{"!crash", "!could not reach"}},
-		"stated-cause/defragment": {[]string{"unknown inferred oak"}, []string{"12 slow requests", "no cause was recognised", `"finished defragmenting directory"`}, nil},
-		"stated-cause/failed-start": {[]string{"unknown inferred A"}, []string{"snitch's data center (north) differs from previous data center (south)"},
-			[]string{"!crashed"}},
-		"stated-cause/heartbeat": {nil, []string{"Failed to heartbeat", "master is no longer the leader"}, []string{"!healthy"}},
+		"stated-cause/defragment": {[]string{"maintenance stated oak"}, []string{"oak defragmented its database, and served nothing for 2.4 s (a planned operation)"},
+			[]string{"12 slow requests", "!no cause was recognised"}},
+		"stated-cause/failed-start": {[]string{"error stated A"}, []string{"failed to start 3 times", "snitch's data center (north) differs from previous data center (south)",
+			"Usual next step", "https://cassandra.apache.org/"}, []string{"!crashed"}},
+		"stated-cause/heartbeat": {[]string{"error stated tserver"}, []string{"heartbeats to a master that does not lead", "master is no longer the leader"}, []string{"!healthy"}},
 		"open-outage/all-die": {[]string{"error stated elm fir oak"}, []string{"there was no leader from 09:08:31 UTC on (the logs show no end)", "elm, fir and oak exited with an error"},
 			[]string{"open true", "!800 ms", "!crash"}},
 		"open-outage/two-members": {[]string{"unknown inferred B"}, []string{"At 09:00:40 (UTC assumed) others lost their connections to B", "for at least 7.3 s (the logs show no end)"},
@@ -74,7 +75,7 @@ func TestOnlyWhatTheLinesShowIsClaimed(t *testing.T) {
 
 func TestWhatOperatorsMeet(t *testing.T) {
 	for folder, c := range map[string]caseRow{
-		"defrag-3.5": {[]string{"unknown inferred m1"}, []string{"no cause was recognised", `m1 logged "starting defragment"`}, []string{"!healthy", "!paused"}},
+		"defrag-3.5": {[]string{"maintenance stated m1"}, []string{"m1 defragmented its database, and served nothing for 6.59 s"}, []string{"!healthy", "!paused"}},
 		"kill-two-3.5": {[]string{"crash inferred m1 m3"}, []string{"the cluster lost its quorum, and there was no leader for at least 8.76 s", "m1 crashed", "the leader m3 crashed"},
 			nil},
 		"loss-3.6":  {[]string{"partition inferred m2"}, []string{"the network between the leader m2 and the others failed"}, []string{"!paused", "!lost its quorum"}},

@@ -3,8 +3,6 @@ package replay
 import (
 	"cmp"
 	"fmt"
-	"strings"
-	"unicode"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/logfile"
@@ -112,7 +110,7 @@ func (m *Import) incarnations(cluster int, at trace.Time) (before, after map[tra
 func statedConfiguration(f *timeline.Fact) (c Configuration, ok bool) {
 	switch st := f.Statement; {
 	case f.Says(text.Start), f.Says(text.Note) && st.Reason == text.ReasonConfigured:
-		c = Configuration{Version: versionIn(st.Text), Heartbeat: trace.Time(st.Index), ElectionTimeout: trace.Time(max(0, st.Length))}
+		c = Configuration{Version: versionIn(st.Version()), Heartbeat: trace.Time(st.Index), ElectionTimeout: trace.Time(max(0, st.Length))}
 	case f.Says(text.Late) && st.Reason == text.ReasonHeartbeat:
 		c.Heartbeat = trace.Time(st.Index / 2) // etcd warns after two intervals
 	default:
@@ -121,12 +119,9 @@ func statedConfiguration(f *timeline.Fact) (c Configuration, ok bool) {
 	return c, true
 }
 
-// versionIn reads the version with which a statement's text ends.
-func versionIn(start string) (v Version) {
-	if i := strings.IndexFunc(start, unicode.IsDigit); i >= 0 {
-		if _, err := fmt.Sscanf(start[i:], "%3d.%3d", &v.Major, &v.Minor); err != nil {
-			return Version{}
-		}
+func versionIn(version string) (v Version) {
+	if _, err := fmt.Sscanf(version, "%3d.%3d", &v.Major, &v.Minor); err != nil {
+		return Version{}
 	}
 	return v
 }

@@ -18,7 +18,7 @@ func TestConsulAndVaultUnderFaults(t *testing.T) {
 		"quiet-consul":   {nil, []string{"No incident: s3 led throughout"}, []string{"3 nodes in 1 clusters, 0 restarts", "!finding "}},
 		"pause-vault":    {[]string{"pause inferred s1"}, []string{"the leader s1 was paused", "s1 in term 3, s3 in term 4"}, []string{"!cut off"}},
 		"partial-vault":  {[]string{"link inferred s1 s2"}, []string{"the link between s1 and s2 failed for about 25.", "s1 remained leader", "pre-elections for term 4"}, nil},
-		"stop-vault":     {[]string{"shutdown stated s1"}, []string{"s1 was shut down in order", "handed its place as leader to s2"}, []string{"!crash"}},
+		"stop-vault":     {[]string{"shutdown stated s1"}, []string{"s1 was shut down in order", "handed its place as leader to s2"}, []string{"!crash", "!elected again"}},
 	} {
 		t.Run(folder, func(t *testing.T) { c.check(t, logsOf(t, capturetest.Path(t, "cases/hashicorp/"+folder))) })
 	}

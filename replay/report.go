@@ -43,6 +43,7 @@ func (m *inference) report(done *Import) report.Report {
 	r.Restarts, r.Downtimes = m.restarts()
 	r.Lines.Duplicates = duplicateLines(m.Roster.Logs, m.Roster)
 	r.Warnings, r.Limits = m.warningReports()
+	r.WarningsByHour = m.warningsByHour()
 	r.Limits = append(m.limits(), r.Limits...)
 	m.skipCompanions(&r)
 	for _, f := range r.Files {

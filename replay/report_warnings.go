@@ -31,6 +31,31 @@ func (m *inference) warningReports() (all []report.Warning, limits []string) {
 	return all, nil
 }
 
+// warningsByHour counts the warnings of each node, if the logs of a node span more than a day. Where one kind of warning came in more
+// than a thousand hours its lines are known only by longer times, and count for the hour in the middle.
+func (m *inference) warningsByHour() (all []report.HourCount) {
+	const hour = 3_600_000_000
+	if !slices.ContainsFunc(m.Roster.Nodes, func(p roster.Node) bool { return p.HasLines && p.Last-p.First > 24*hour }) {
+		return nil
+	}
+	counts := map[report.HourCount]int{}
+	for _, g := range m.Warnings.Groups {
+		for _, b := range g.Bursts {
+			if middle := b.From + (b.To-b.From)/2; g.Node != roster.None {
+				counts[report.HourCount{Node: m.Roster.Nodes[g.Node].ID, Hour: stamp(middle - (middle%hour+hour)%hour)}] += b.Count
+			}
+		}
+	}
+	for h, n := range counts {
+		h.Count = n
+		all = append(all, h)
+	}
+	slices.SortFunc(all, func(a, b report.HourCount) int {
+		return cmp.Or(cmp.Compare(a.Hour, b.Hour), cmp.Compare(a.Node, b.Node))
+	})
+	return all
+}
+
 // Burst is some warnings and errors that a node wrote close together, whether a finding explains them or not.
 type Burst struct {
 	Node     string // its id

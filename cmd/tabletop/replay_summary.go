@@ -92,6 +92,7 @@ func summarizeReplay(w io.Writer, m *replay.Import, o replay.Options) {
 	}
 	writeFindings(w, r)
 	writeWarnings(w, r)
+	writeHours(w, r)
 	if len(r.Operations) > 0 {
 		say(w, "\n%s, linearizable: %s\n", trace.Counted(len(r.Operations), "client operation"), verdictWord(r.Linearizable))
 		writeCaveats(w, r.Caveats)

@@ -58,6 +58,10 @@ const (
 	NotJoined          = "not-joined"
 	PeerError          = "peer-error"
 	RepeatedError      = "repeated-error"
+	Corruption         = "corruption"
+	DiskFailure        = "disk-failure"
+	FailedRequest      = "failed-request"
+	Maintenance        = "maintenance"
 )
 
 // The ranks of findings: what misled somebody comes first, last what only explains a line that seems to say something else.
@@ -120,6 +124,10 @@ func about(id string) kind {
 		{NotJoined, "Could not join", RankHappened},
 		{PeerError, "Calls to a peer failed", RankHappened},
 		{RepeatedError, "Repeated error", RankBeside},
+		{Corruption, "Corrupt data", RankHappened},
+		{DiskFailure, "Disk failed or full", RankHappened},
+		{FailedRequest, "Request refused or failed", RankHappened},
+		{Maintenance, "Planned operation", RankHappened},
 	} {
 		if k.id == id {
 			return k
@@ -147,7 +155,7 @@ func Contradicts(kind string) bool {
 
 // Quotes reports whether the text of findings of a kind ends with an error from a log. It must not be cut short, as the reason comes last.
 func Quotes(kind string) bool {
-	return slices.Contains([]string{FatalError, TLSFailure, ClockDifference, PeerError, RepeatedError}, kind)
+	return slices.Contains([]string{FatalError, TLSFailure, ClockDifference, PeerError, RepeatedError, Corruption, DiskFailure, FailedRequest}, kind)
 }
 
 // Illegal returns the answers that contradict an acknowledged operation: the last Return among the evidence of each finding.

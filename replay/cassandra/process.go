@@ -20,6 +20,10 @@ var processMessages = syntax.Table(
 	}),
 	row(known, says{Text: "$0"}, "Exception in thread *").Then((*reader).exception),
 	row(known, says{Kind: text.Dies, Text: "$0"}, "JVM state determined to be unstable*", "Exception encountered during startup*").Then((*reader).exception),
+	row(known, says{Kind: text.Dies, Reason: text.ReasonStartFailed, Text: "$0"}, "Exiting due to error while processing commit log during initialization*",
+		"Cannot start node if *", "Detected unreadable sstables *", "Has no permission to create directory *", "Insufficient permissions on directory *",
+		"Fatal <exception during initialization|configuration error>*").Then((*reader).exception),
+	row(known, says{Reason: text.ReasonDiskPolicy, Text: "$0"}, "Stopping transports as disk_failure_policy is *"),
 	row(known, says{Reason: text.ReasonServes, Text: "$0"}, "Starting listening for CQL clients on *"),
 	row(known, says{Text: "$0"}, "uncaught exception in thread *", "Generated random tokens. *", "tokens manually specified as *",
 		"Ensured sufficient healthy connections with *", "Timed out after <n> milliseconds, was waiting for *", "Blocking coordination until *",
@@ -55,7 +59,9 @@ func (r *reader) exception(st says) {
 	switch what := clip(bytes.TrimSpace(thrown)); {
 	case what != "" && st.Kind == text.Note:
 		class, _, _ := strings.Cut(what, ":")
-		st.Text = what[strings.LastIndexByte(class, '.')+1:]
+		if st.Text = what[strings.LastIndexByte(class, '.')+1:]; strings.HasPrefix(st.Text, "FS") || strings.HasPrefix(st.Text, "CorruptSSTable") {
+			st.Reason = text.ReasonDiskError
+		}
 	case what != "":
 		st.Text += ": " + clip(text.WithoutMiddle(withRootCause(bytes.TrimSpace(thrown), r.body()), maxText))
 	}

@@ -47,7 +47,7 @@ func (p *parser) capnslog(line []byte) {
 	p.Sink.Info = true // that old a member has no level for its log but debug
 	p.header(l.stamp, who, message.Key(l.stamp.At, l.rest), l.start)
 	if l.warns || bytes.HasPrefix(l.message, []byte("rejected connection ")) { // etcd 3.3 has that at level info
-		p.warn(l.message, nil)
+		p.Warn(false, l.message, nil)
 	}
 	switch {
 	case p.Scanner.Cut(): // nothing says where a message ends but the line's end

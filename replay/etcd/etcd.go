@@ -73,9 +73,6 @@ func (p *parser) header(s stamp.Stamp, writer, key uint64, start int) {
 	}
 }
 
-// warn counts the header at hand as a warning or an error.
-func (p *parser) warn(message, cause []byte) { p.Sink.Warn(p.Here.Writer, p.Here.Line, message, cause) }
-
 // Field returns a field of zap's line.
 func (p *parser) Field(name string) []byte { return jsonscan.Field(p.line.object, name) }
 

@@ -124,7 +124,7 @@ func (p *parser) foreign(l foreignLine) {
 	p.Sink.Info = true
 	p.header(l.stamp, message.Writer(p.Scanner.Line()[:l.start]), message.Key(l.stamp.At, l.message), l.start)
 	if l.warns {
-		p.warn(l.message, nil)
+		p.Warn(false, l.message, nil)
 	}
 }
 

@@ -18,6 +18,8 @@ const (
 	notJoined = "could not announce itself to its cluster"
 	readIndex = "waiting for ReadIndex response"
 	outOfDate = "ignored out-of-date read index response"
+
+	defragments, defragEnded = "begins to defragment its database", "has defragmented its database"
 )
 
 // zapMessages are etcd's own since 3.4, of which zap gives the message and its fields apart.
@@ -48,6 +50,15 @@ var zapMessages = syntax.Table(
 	row("3.4+", says{Reason: text.ReasonDefragmented, Text: "defragmented its database"},
 		"finished defragmenting directory | current-db-size-bytes-diff=*").Then((*parser).defragmented),
 	row("3.4+", says{Kind: text.Full}, "message exceeded backend quota; raising alarm | quota-size=<text>"),
+	row("3.4+", says{Reason: text.ReasonDefragments, Text: defragments}, "starting defragment", "defragmenting"),
+	row("3.4+", says{Reason: text.ReasonDefragEnded, Text: defragEnded}, "finished defragment", "defragmented"),
+	row("3.4+", says{Reason: text.ReasonDefragFailed, Text: "$1"}, "failed to defragment | error=*"),
+	row("3.4+", says{Reason: text.ReasonSendsSnapshot, Text: "$0"}, "sending database snapshot | remote-peer-id=<peer>"),
+	row("3.4+", says{Reason: text.ReasonSentSnapshot, Text: "$0"}, "sent database snapshot | remote-peer-id=<peer>"),
+	row("3.4+", says{Reason: text.ReasonCorrupt, Text: "$0"}, "same compact revision then hashes must match | follower-peer-id=<peer>", "found hash mismatch"),
+	row("3.5+", says{Reason: text.ReasonCorrupt, Text: "$0"}, "Detected compaction hash mismatch*"),
+	row("3.4–3.5", says{Reason: text.ReasonCorrupt, Text: "alarm raised: $1"}, "alarm raised | alarm=*").Then((*parser).ifCorrupt),
+	row("3.4+", says{Reason: text.ReasonChangeRefused, Text: "$0"}, "rejecting <member|promote learner>*"),
 
 	row("3.4+", says{Kind: text.SlowDisk}, "slow fdatasync | took=<length>"),
 	row("3.4+", says{Kind: text.Late, Reason: text.ReasonHeartbeat, Text: "heartbeat"},
@@ -79,7 +90,17 @@ var capnslogMessages = syntax.Table(
 	row("3.1–3.4", says{}, "initial advertise peer URLs = *").Then(func(p *parser, _ says) { p.addresses("", false, p.Values[1]) }),
 	// It may be the member that writes, which does not show.
 	row("3.1–3.4", says{}, "added member <peer> [*]*").Then(func(p *parser, st says) { p.addresses(st.Peer, true, p.Values[2]) }),
-	row("3.1–3.4", says{Text: "leadership transfer"}, "<node> <starts|finished> leadership transfer from *"),
+	row("3.1–3.4", says{Text: text.Removed}, "removed member <peer> from cluster *"),
+	row("3.1–3.4", says{Text: "leadership transfer"}, "<node> starts leadership transfer from *"),
+	row("3.1–3.4", says{Reason: text.ReasonTransferEnded, Text: "leadership transfer"}, "<node> finished leadership transfer from * to <peer> *"),
+	row("3.1–3.4", says{Reason: text.ReasonDefragments, Text: defragments}, "starting to defragment the storage backend..."),
+	row("3.1–3.4", says{Reason: text.ReasonDefragEnded, Text: defragEnded}, "finished defragmenting the storage backend"),
+	row("3.1–3.4", says{Reason: text.ReasonDefragFailed, Text: "$1"}, "failed to defragment the storage backend (*)"),
+	row("3.1–3.4", says{Reason: text.ReasonSendsSnapshot, Text: "sending database snapshot"}, "start to send database snapshot [index: <n>, to <peer>*"),
+	row("3.1–3.4", says{Reason: text.ReasonSentSnapshot, Text: "sent database snapshot"}, "database snapshot [index: <n>, to: <peer>] sent out successfully"),
+	row("3.3–3.4", says{Reason: text.ReasonCorrupt, Text: "$0"}, "hash <n> at revision <n> from member <peer>, expected hash *", "alarm CORRUPT raised by peer *"),
+	row("3.1–3.4", says{Reason: text.ReasonChangeRefused, Text: "$0"},
+		"<not enough started members|not healthy for reconfigure|reconfigure breaks active quorum>, rejecting *"),
 	row("3.1–3.4", says{Kind: text.Full}, "applying raft message exceeded backend quota*"),
 
 	row("3.1–3.4", says{Kind: text.SlowDisk}, "sync duration of <length>,*"),
@@ -117,6 +138,12 @@ func (p *parser) closed(st says) {
 
 func (p *parser) ifExpelled(st says) {
 	if message.Contains(p.Values[1], removed) {
+		p.State(st)
+	}
+}
+
+func (p *parser) ifCorrupt(st says) {
+	if string(p.Values[1]) == "CORRUPT" {
 		p.State(st)
 	}
 }

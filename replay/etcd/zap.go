@@ -91,10 +91,8 @@ func (p *parser) object(who uint64, start int) {
 	p.Sink.Exact = p.Sink.Exact || l.stamp.Fine
 	p.Sink.Info = p.Sink.Info || !warns(l.level)
 	p.header(l.stamp, who, message.Key(l.stamp.At, l.rest), start)
-	if string(l.level) == "warn" {
-		p.warn(jsonscan.Unescaped(l.message), l.cause())
-	} else if warns(l.level) {
-		p.Sink.Error(p.Here.Writer, p.Here.Line, jsonscan.Unescaped(l.message), l.cause())
+	if warns(l.level) {
+		p.Warn(string(l.level) != "warn", jsonscan.Unescaped(l.message), l.cause())
 	}
 	if len(l.message) > 0 && !p.raft(l.message) && !zapMessages.Read(p, l.message) && (string(l.level) == "fatal" || string(l.level) == "panic") {
 		p.fatal()

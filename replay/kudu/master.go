@@ -212,6 +212,7 @@ var serviceMessages = syntax.Table(
 	row(known, says{Text: "asked to step down"}, "Received LeaderStepDown RPC*"),
 	row(known, says{Text: "asked for an unsafe change of the configuration"}, "Received UnsafeChangeConfig RPC*"),
 	row(known, says{}, "Tablet server <node> set to <text>"),
+	row(known, says{Reason: text.ReasonMemoryLimit, Text: "$0"}, "<Rejecting Write request: Soft|rejecting write request: soft> memory limit exceeded*"),
 )
 
 func (p *parser) wasAsked(st says) {
@@ -232,6 +233,8 @@ var registrationMessages = syntax.Table(
 var heartbeatMessages = syntax.Table(
 	row(known, says{Text: text.FindsMaster}, "Connected to a master server at <address>*"),
 	row(known, says{Text: text.RegistersWith}, "Registering TS with master*"),
+	row(known, says{Reason: text.ReasonNotLeader, Text: "$1Not the leader"}, "Failed to heartbeat to *Not the leader*"),
+	row("YugabyteDB, a fork", says{Reason: text.ReasonNotLeader, Text: "$2master is no longer the leader"}, "*Failed to heartbeat to *master is no longer the leader*"),
 	row(known, says{Kind: text.Unreachable}, "Failed to heartbeat to <address>*): <why>", "Failed to heartbeat to <address><why>"),
 	row(known, says{Text: text.ReportsAll}, "Master <address> was elected leader*"),
 	row(known, says{Text: "full report: the master asked for it"}, "Master <address> requested a full tablet report*"),

@@ -69,10 +69,18 @@ func (p *parser) tablet(m cursor) {
 }
 
 var tabletMessages = syntax.Table(
+	row(known, says{Reason: text.ReasonCorruptSegment, Text: "$0"}, "Tablet failed to *Log file corruption detected*"),
 	row(known, says{Text: "$0"}, "Bootstrap *", "No bootstrap required*", "stopping tablet replica*", "Tablet failed to *", "Deleting tablet data *",
 		"tablet deleted *", "failing tablet*", "Tablet Copy*", "Beginning tablet copy session *", "Tablet startup took *"),
 	row(known, says{Text: "copies the tablet from a peer"}, "Initiating tablet copy from peer <peer><at>*"),
 	row(known, says{Text: "$0"}, "<Beginning new tablet copy session on tablet|ending tablet copy session> * peer <peer>*"),
+)
+
+// storageMessages tell of directories and log segments that cannot be used. The torn end of the last segment is no failure, and has other words.
+var storageMessages = syntax.Table(
+	row(known, says{Reason: text.ReasonDirectoryFailed, Text: "$0"}, "*Directory * marked as failed"),
+	row(known, says{Reason: text.ReasonDirectoryFull, Text: "$0"}, "Insufficient disk space under path *"),
+	row(known, says{Reason: text.ReasonCorruptSegment, Text: "$0"}, "Found a corruption in a closed log segment*"),
 )
 
 // disk reads the warnings of the log and of the consensus metadata. The replica may stand before or behind their first two words.
@@ -111,10 +119,13 @@ const retrying = "Call had error, refreshing address and retrying: "
 
 // servicePool notes the warnings of service_pool.cc.
 func (p *parser) servicePool(m cursor) {
-	if !callMessages.Read(p, m.b) && p.h.severity == 'W' {
-		p.State(says{Text: p.Keep(m.b), Length: -1})
-	}
+	_ = callMessages.Read(p, m.b) || p.h.severity == 'W' && poolMessages.Read(p, m.b)
 }
+
+var poolMessages = syntax.Table(
+	row(known, says{Reason: text.ReasonQueueFull, Text: "$0"}, "* dropped due to backpressure*"),
+	row(known, says{Text: "$0"}, "*"),
+)
 
 // slow names the method of a slow call without its service.
 func (p *parser) slow(st says) {

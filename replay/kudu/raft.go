@@ -132,6 +132,7 @@ var raftMessages = syntax.Table(
 	row(known, says{Kind: text.Votes, Text: text.Led}, denying+" because replica is either leader or believes a valid leader to be alive*"),
 	row(known, says{Kind: text.Votes}, denying+"<text>"),
 
+	row(known, says{Reason: text.ReasonMemoryLimit, Text: "$0"}, "Rejecting consensus request: Soft memory limit exceeded*"),
 	row(known, says{Kind: text.RefusesOld}, "Rejecting Update request from peer <peer> for earlier term <term>. Current term is <index>*"),
 	row(known, says{Text: "refuses an update: log matching property violated"}, "Refusing update from remote peer <peer>: Log matching property violated*"),
 	row(known, says{Text: "signals the peer to start an election"}, "Signalling peer <peer>*"),

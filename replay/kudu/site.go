@@ -142,6 +142,8 @@ func reader(file string) func(*parser, cursor) {
 	case "fs_manager.cc", "rpc_server.cc", "master_runner.cc", "tablet_server_runner.cc", "master_main.cc",
 		"tablet_server_main.cc", "master.cc", "tablet_server.cc", "flags.cc":
 		return anywhere(processMessages)
+	case "dir_manager.cc", "data_dirs.cc", "log_util.cc", "log_reader.cc":
+		return anywhere(storageMessages)
 	case "service_pool.cc":
 		return (*parser).servicePool
 	case "connection.cc", "kernel_stack_watchdog.cc", "negotiation.cc", "outbound_call.cc", "proxy.cc", "reactor.cc", "rpcz_store.cc":

@@ -20,6 +20,14 @@ type Incident struct {
 	WrongAnswers     int `json:"wrong_answers"`
 	// Unusual are the lines around it whose template is new there, or far more frequent than elsewhere in their log; the most telling first.
 	Unusual []Unusual `json:"unusual"`
+	// NextStep is what operators usually do about a failure that a log states.
+	NextStep *NextStep `json:"next_step,omitempty"`
+}
+
+// NextStep is one sentence of advice, and the page of the system's own documentation that has the rest.
+type NextStep struct {
+	Text string `json:"text"`
+	Link string `json:"link"`
 }
 
 // Unusual is the message of a line that stands out.
@@ -43,6 +51,8 @@ const (
 	CauseSlowDisk  CauseKind = "slow-disk"
 	CauseError     CauseKind = "error"   // a log states it: configuration, certificate, quota
 	CauseUnknown   CauseKind = "unknown" // the nodes are those that suffered
+	// CauseMaintenance is a planned operation other than a stop. The nodes are those that did it.
+	CauseMaintenance CauseKind = "maintenance"
 )
 
 // How a cause is known.

@@ -21,27 +21,29 @@ import (
 // Report is an import as `tabletop replay --json` prints it. Times are RFC 3339 in UTC with nanoseconds, corrected by
 // the clock repair.
 type Report struct {
-	Summary      []string    `json:"summary"`   // the answer in at most six lines
-	Incidents    []Incident  `json:"incidents"` // in order of time; empty for a healthy cluster
-	Files        []File      `json:"files"`
-	Clusters     int         `json:"clusters"`
-	Nodes        []Node      `json:"nodes"`
-	Leaders      []Leader    `json:"leaders"`
-	Elections    []Election  `json:"elections"`
-	Pauses       []Pause     `json:"pauses"`
-	Restarts     []Restart   `json:"restarts"`
-	Downtimes    []Downtime  `json:"downtimes"`
-	Ends         []End       `json:"ends"`
-	Findings     []Finding   `json:"findings"`
-	Warnings     []Warning   `json:"warnings"`             // the most frequent first
-	RawClocks    bool        `json:"raw_clocks,omitempty"` // no stamp was corrected
-	Lines        Lines       `json:"lines"`
-	Limits       []string    `json:"limits,omitempty"` // what was left out because there was too much of it
-	Operations   []Operation `json:"operations,omitempty"`
-	Linearizable *bool       `json:"linearizable"`
-	Caveats      []Caveat    `json:"caveats,omitempty"`
-	Events       int         `json:"events"`
-	TraceHash    string      `json:"trace_hash"`
+	Summary   []string   `json:"summary"`   // the answer in at most six lines
+	Incidents []Incident `json:"incidents"` // in order of time; empty for a healthy cluster
+	Files     []File     `json:"files"`
+	Clusters  int        `json:"clusters"`
+	Nodes     []Node     `json:"nodes"`
+	Leaders   []Leader   `json:"leaders"`
+	Elections []Election `json:"elections"`
+	Pauses    []Pause    `json:"pauses"`
+	Restarts  []Restart  `json:"restarts"`
+	Downtimes []Downtime `json:"downtimes"`
+	Ends      []End      `json:"ends"`
+	Findings  []Finding  `json:"findings"`
+	Warnings  []Warning  `json:"warnings"` // the most frequent first
+	// WarningsByHour counts all warnings and errors, explained or not, where the logs span more than a day. It is in the order of time.
+	WarningsByHour []HourCount `json:"warnings_by_hour,omitempty"`
+	RawClocks      bool        `json:"raw_clocks,omitempty"` // no stamp was corrected
+	Lines          Lines       `json:"lines"`
+	Limits         []string    `json:"limits,omitempty"` // what was left out because there was too much of it
+	Operations     []Operation `json:"operations,omitempty"`
+	Linearizable   *bool       `json:"linearizable"`
+	Caveats        []Caveat    `json:"caveats,omitempty"`
+	Events         int         `json:"events"`
+	TraceHash      string      `json:"trace_hash"`
 }
 
 // File is a file, or a member of an archive.

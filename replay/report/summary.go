@@ -26,6 +26,13 @@ type Warning struct {
 	Refs     []Ref  `json:"refs"`   // the first few
 }
 
+// HourCount is how many warnings and errors a node logged in the hour that begins at Hour.
+type HourCount struct {
+	Node  string `json:"node"`
+	Hour  string `json:"hour"`
+	Count int    `json:"count"`
+}
+
 // CommonFolder returns the folder in which all files lie, with a slash behind it, empty if they have none in common.
 func (r *Report) CommonFolder() string {
 	common := ""

@@ -3,6 +3,7 @@ package report
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"tabletop/engine/trace"
@@ -56,6 +57,9 @@ func (r *Report) Within(since, until *int64, end int64) {
 		}
 	}
 	r.Warnings = slices.DeleteFunc(r.Warnings, func(w Warning) bool { return !shows(w.First, &w.Last) })
+	r.WarningsByHour = slices.DeleteFunc(r.WarningsByHour, func(h HourCount) bool {
+		return !shows(h.Hour, new(strings.Replace(h.Hour, ":00:00", ":59:59", 1)))
+	})
 	r.Operations = slices.DeleteFunc(r.Operations, func(o Operation) bool { return !shows(o.Call, o.Return) })
 }
 
@@ -90,6 +94,9 @@ func (r *Report) times() (all []*string) {
 	}
 	for i := range r.Warnings {
 		all = append(all, &r.Warnings[i].First, &r.Warnings[i].Last)
+	}
+	for i := range r.WarningsByHour {
+		all = append(all, &r.WarningsByHour[i].Hour)
 	}
 	for i := range r.Ends {
 		all = append(all, &r.Ends[i].At)

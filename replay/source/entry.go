@@ -17,6 +17,8 @@ const RegionSize = 1 << 20
 // without what Docker or Kubernetes keep with each line of a container or what a terminal or grep has added. Offsets are those of this text; lines have the
 // numbers that they have in the file. An Entry is never changed; several goroutines may read it.
 type Entry struct {
+	// OfPod says that it is the log of one container in a support bundle of Kubernetes, which has those of all programs.
+	OfPod bool
 	// Path is the file's name; for a member of an archive, with its name in the archive appended. It differs from that of
 	// every other entry.
 	Path string

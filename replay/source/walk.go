@@ -102,6 +102,9 @@ func (w *walker) walk(b blob, depth int) {
 		return
 	}
 	k, reason := sniff(head)
+	if dumped.Match(head) { // it may begin like a list in JSON
+		k = textKind
+	}
 	if k.cleanable(head) && w.cleans(b, head, depth) {
 		return
 	}
@@ -111,7 +114,7 @@ func (w *walker) walk(b blob, depth int) {
 	}
 	switch k {
 	case textKind:
-		w.add(b, head)
+		w.text(b, head)
 	case utf16Little:
 		w.convert(b, binary.LittleEndian, depth)
 	case utf16Big:

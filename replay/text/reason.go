@@ -90,6 +90,26 @@ const (
 	ReasonConfigured   // Note: the node's election timeout is Length, its heartbeats are Index apart, or Text is its version; it is no event
 	ReasonDisarmed     // Warning: an alarm was disarmed
 	ReasonReplicates   // PeerUp: the leader that writes has reached its follower
+
+	// Notes of planned operations.
+	ReasonDefragments   // the node begins to defragment its database, and serves nothing until it has
+	ReasonDefragEnded   // where the line does not say what that freed
+	ReasonSendsSnapshot // to Peer
+	ReasonSentSnapshot
+
+	// Notes of failures, which Text quotes.
+	ReasonDefragFailed
+	ReasonCorrupt       // the data of Peer differs from the writer's; without one, a corruption alarm is in force. Also a Warning
+	ReasonChangeRefused // of the members
+	ReasonDirectoryFailed
+	ReasonDirectoryFull
+	ReasonCorruptSegment // of a replica's log
+	ReasonMemoryLimit
+	ReasonQueueFull
+	ReasonNotLeader    // a master refused a heartbeat
+	ReasonDiskError    // an exception of the file system, which a policy may follow
+	ReasonDiskPolicy   // the node stopped serving after an error of a data disk
+	ReasonCommitPolicy // the same of its commit log
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

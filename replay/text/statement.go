@@ -9,7 +9,11 @@
 //	sink.Statements[0].Kind // text.RoleIs: this node believes to be leader of Term
 package text
 
-import "tabletop/engine/trace"
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+)
 
 // Statement is what one line says. Fields that the line does not give are zero.
 type Statement struct {
@@ -177,4 +181,12 @@ func (k Kind) String() string {
 		return "unknown"
 	}
 	return names[k]
+}
+
+// Version returns the one with which the text of a Start ends, empty if it has none.
+func (st *Statement) Version() string {
+	if i := strings.IndexAny(st.Text, "0123456789"); i >= 0 {
+		return st.Text[i:]
+	}
+	return ""
 }

@@ -39,10 +39,13 @@ const OtherWarnings = "other warnings, of too many kinds to tell apart"
 const (
 	maxWarnings = 4096 // pairs of a template and a writer; from half as many on, the threads behind one prefix are one writer
 	maxBursts   = 128
+	maxHours    = 1000 // bursts of an hour each, so that warnings can be counted by the hour
 	maxLines    = 5
 	maxTemplate = 120
 	maxSample   = 300
 )
+
+const hour = 3_600_000_000
 
 // warnings finds a file's warnings again.
 type warnings struct {
@@ -117,7 +120,7 @@ func (w *Warning) add(at int64, line int) {
 		w.Lines = append(w.Lines, line)
 	}
 	w.Bursts = w.joined(w.Bursts, Burst{at, at, 1, line})
-	for len(w.Bursts) > maxBursts {
+	for len(w.Bursts) > maxBursts && (w.grain < hour || len(w.Bursts) > maxHours) {
 		w.grain *= 2
 		all := w.Bursts
 		w.Bursts = all[:0]
@@ -130,7 +133,7 @@ func (w *Warning) add(at int64, line int) {
 // joined adds a burst to others, as a part of the last one if they are near enough.
 func (w *Warning) joined(all []Burst, b Burst) []Burst {
 	if n := len(all) - 1; n >= 0 {
-		if from, to := min(all[n].From, b.From), max(all[n].To, b.To); to-from < w.grain {
+		if from, to := min(all[n].From, b.From), max(all[n].To, b.To); to-from < w.grain && (from/hour == to/hour || w.grain > 2*hour) {
 			all[n] = Burst{from, to, all[n].Count + b.Count, all[n].Line}
 			return all
 		}
@@ -186,6 +189,7 @@ var causes = []struct {
 	{ReasonClockDifference, []string{"clock drift", "clock difference", "clock skew", "clock considered unsynchronized", "clock unsynchronized"}},
 	{ReasonExpelled, []string{"permanently removed from the cluster"}},
 	{ReasonOtherCluster, []string{"cluster id mismatch", "clustername mismatch"}},
+	{ReasonCorrupt, []string{"etcdserver: corrupt cluster"}},
 	{ReasonDisarmed, []string{"alarm disarmed"}},
 	{ReasonNoSpace, []string{"alarm:nospace", "database space exceeded"}},
 }

@@ -37,6 +37,10 @@ func All() []*Analyzer {
 		ofNodes("identity", "A node came back with another identity, or at another address.", (*pass).identities, check.IdentityChanged, check.AddressChanged),
 		ofCauses("fatal-error", "A process failed to start, or ended by an error. In an etcd journal also one that was killed, such as by the OOM killer.", check.FatalError),
 		ofCauses("no-space", "A database reached its quota. That lasts until the alarm is disarmed.", check.NoSpace),
+		ofCauses("corruption", "The data of etcd's members differ, or a log segment of Kudu is corrupt.", check.Corruption),
+		ofCauses("disk-failure", "A data directory of Kudu failed or is full, or Cassandra applied its disk or commit failure policy.", check.DiskFailure),
+		ofCauses("failed-request", "etcd failed to defragment or refused a change of members; Kudu refused calls for its memory limit or a full queue, or a master that does not lead did.", check.FailedRequest),
+		ofCauses("maintenance", "A member of etcd defragmented its database, or sent a snapshot.", check.Maintenance),
 		ofAll("membership", "A member was added, promoted or removed, or forced to go on alone.", (*pass).memberships, check.JoinPhase),
 		ofNodes("late-view", "A node saw a peer come up long after that saw it.", (*pass).lateViews, check.LateView),
 		ofNodes("unreachable", "A node's log ends when others lose contact with it.", (*pass).unreached, check.PeerView),
@@ -80,7 +84,8 @@ func ofCauses(name, doc, kind string) *Analyzer {
 		for i := range j.Causes.Faults {
 			for _, f := range j.Causes.Faults[i].Findings {
 				if f.Name == kind {
-					j.add(kind, f.Claim).Fault = &j.Causes.Faults[i]
+					added := j.add(kind, f.Claim)
+					added.Fault, added.Routine = &j.Causes.Faults[i], f.Routine
 				}
 			}
 		}

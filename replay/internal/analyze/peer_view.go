@@ -149,7 +149,9 @@ func (j *pass) downLate(v *view) claim.Claim {
 	case p != nil:
 		return after(claim.AfterPause, p.Span().From)
 	case muted != nil && muted.At <= at:
-		return after(claim.AfterMuting, claim.At(muted.At))
+		says := after(claim.AfterMuting, claim.At(muted.At))
+		says.Values = []claim.Value{claim.Flag(len(j.Stated(peer, evidence.FailurePolicies).Within(muted.At-threshold.ShutdownTime, muted.At)) > 0)}
+		return says
 	case announced != nil && announced.At <= at:
 		return after(claim.AfterAnnouncement, claim.At(announced.At))
 	case stop != nil && stop.Next > at:

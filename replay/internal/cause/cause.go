@@ -30,12 +30,14 @@ type Fault struct {
 	Sync       int64 // the median of a slow disk
 	Notice     int64 // for how long before it was down a node had said that it stops
 	Reason     string
+	Advice     claim.Advice // zero where there is no usual next step
 	Candidates claim.Causes
 	Details    claim.Claims    // what shows it
 	Findings   []claim.Finding // that tell it in a report's list
 	Parts      []Fault         // of each node, if several had it at once
 
 	samples evidence.Series // the lines of a slow disk
+	stops   bool            // it makes its node stop, so that is no shutdown of its own
 	recurs  int64           // the same fault within this time is one with several spans
 }
 
@@ -179,9 +181,10 @@ func spansOf(byNode [][]corrected.Span) []timeline.Spans {
 	return all
 }
 
-// Had returns the nodes that had a fault. An error names the peers that its node could not reach, too.
+// Had returns the nodes that had a fault. An error names the peers that its node could not reach too, and a planned operation the
+// member that it was for.
 func (f *Fault) Had() claim.Nodes {
-	if f.Kind == claim.Unreached || f.Kind == claim.UnreachedByTLS || f.Kind == claim.PeerClockOff {
+	if f.Cause == report.CauseMaintenance || f.Kind == claim.Unreached || f.Kind == claim.UnreachedByTLS || f.Kind == claim.PeerClockOff {
 		return f.Nodes[:1]
 	}
 	return f.Nodes

@@ -44,8 +44,12 @@ func (f *finder) findCalm(of roster.NodeIndex) {
 	if start, first := f.InCluster(of, starts).First(), elected.First(); start != nil && first != nil && first.Says(text.RoleIs) &&
 		start.At <= first.At && first.At.Sub(start.At) < threshold.StartupTime && len(f.InCluster(of, evidence.Campaigning).Before(start.At)) == 0 {
 		f.Founded[cluster] = first.At
-		if own := f.Stated(first.Node, configurations).Until(start.At + threshold.StartupTime); len(own) > 0 && len(own[0].Statement.Yes) == 1 && own[0].At < first.At {
-			f.Founded[cluster] = max(first.At, slices.MaxFunc(own, func(a, b *timeline.Fact) int { return len(a.Statement.Yes) - len(b.Statement.Yes) }).At) // it began alone, as Vault does
+		own := f.Stated(first.Node, configurations).Until(start.At + threshold.StartupTime)
+		if len(own) > 0 && len(own[0].Statement.Yes) == 1 && own[0].At < first.At { // it began alone, as Vault does
+			grown := slices.MaxFunc(own, func(a, b *timeline.Fact) int { return len(a.Statement.Yes) - len(b.Statement.Yes) })
+			if !f.Started(first.Node, first.At, grown.At) {
+				f.Founded[cluster] = max(first.At, grown.At)
+			}
 		}
 	}
 	var ends []*roster.ProcessEnd
@@ -129,7 +133,9 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 			fault.Cause = report.CauseCrash
 		}
 		if l.Died.Starting || l.Started && l.Died.At-l.From < threshold.StartupTime && f.Own(n).Within(f.Corrected(n, l.From), s.Last).Find(takesPart) == nil {
-			fault.Kind = claim.FailedToStart
+			if fault.Kind = claim.FailedToStart; f.Node(n).Profile.System == "cassandra" { // the advice links to its documentation
+				fault.Advice = claim.Advice(fault.Kind)
+			}
 		}
 		return fault
 	case l.Stopped, l.Drained:
@@ -186,6 +192,14 @@ var (
 	admissions  = evidence.OfKind(text.Admits)
 )
 
+// hungUp reports whether a call to a node was broken off by a moment, so that its process had taken it. Where streams are dialled all the
+// time, a proxy does that for a process that never ran.
+func (f *finder) hungUp(n roster.NodeIndex, by corrected.Time) bool {
+	return f.About(n).Within(by, by).Find(func(l *timeline.Fact) bool {
+		return l.Says(text.Unreachable) && l.Statement.Reason == text.ReasonConnectionEnded && !f.Node(l.Node).Profile.PeerStreams
+	}) != nil
+}
+
 // unloggedStops finds the stops that only peers tell of: the node announced its shutdown, or its machine closed its connections.
 func (f *finder) unloggedStops() {
 	stops := map[roster.NodeIndex][]Fault{}
@@ -200,7 +214,7 @@ func (f *finder) unloggedStops() {
 		}
 		if all := stops[n]; len(all) == 0 || b.Begun > all[len(all)-1].To() {
 			fault := f.lost(n, b.First, nil)
-			if !b.lasts() && !(f.Node(n).HasLines && f.First(n) < b.First) && len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) == 0 {
+			if !b.lasts() && !(f.Node(n).HasLines && f.First(n) < b.First) && len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) == 0 && !f.hungUp(n, b.First) {
 				fault = Fault{Claim: claim.New(claim.NeverAnswered), Cause: report.CauseUnknown}
 				if added := f.Reported(roster.None, n, admissions).Before(b.First).First(); added != nil {
 					fault.Claim = claim.New(claim.NeverAnswered, claim.At(added.At), claim.Flag(added.Statement.Role == trace.Learner)).By(added.Ref)

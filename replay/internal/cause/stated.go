@@ -1,8 +1,6 @@
 package cause
 
 import (
-	"cmp"
-	"maps"
 	"math"
 	"slices"
 
@@ -24,7 +22,9 @@ import (
 func (f *finder) statedErrors() {
 	inferred := len(f.Faults)
 	for _, c := range f.complaints(text.ReasonExpelled) {
-		f.stated(check.MemberRemoved, c.claim(claim.Removed), "it was removed from the cluster").Holds = true
+		fault := f.stated(check.MemberRemoved, c.claim(claim.Removed), "it was removed from the cluster")
+		fault.Holds, fault.stops = true, true
+		f.plannedRemoval(fault)
 	}
 	for _, c := range f.complaints(text.ReasonCertificate) {
 		if len(c.Nodes) == 1 { // a handshake with no known peer may be that of any client
@@ -42,13 +42,16 @@ func (f *finder) statedErrors() {
 	}
 	f.clusterMismatches()
 	f.noSpace()
+	f.corruption()
+	f.statedFailures(inferred)
+	f.maintenance()
 	f.peerErrors(inferred)
 	f.repeatedErrors()
 	stated := slices.Clone(f.Faults[inferred:])
 	f.Faults = append(slices.DeleteFunc(f.Faults[:inferred], func(k Fault) bool {
 		guessed := len(k.Others)+len(k.Links)+len(k.Candidates) > 0 && !k.Injected || k.Kind == claim.NeverAnswered
 		return (guessed || k.Cause == report.CauseShutdown) && slices.ContainsFunc(stated, func(s Fault) bool {
-			return s.Role == Explains && (guessed || s.Kind == claim.Removed) && k.Shares(s.Findings[0].Nodes) && k.Span().Overlaps(s.From(), s.To()+together)
+			return s.Role == Explains && (guessed || s.stops) && k.Shares(s.Findings[0].Nodes) && k.Span().Overlaps(s.From(), s.To()+together)
 		})
 	}), stated...)
 }
@@ -101,63 +104,6 @@ func (f *finder) complaints(cause text.Reason) (all []*complaint) {
 		}
 	}
 	return all
-}
-
-var (
-	full         = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Full) })
-	defragmented = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonDefragmented })
-)
-
-// noSpace finds clusters in which a database has reached its quota. etcd then refuses all writes until somebody disarms the alarm.
-func (f *finder) noSpace() {
-	type line struct {
-		corrected.Span
-		node  roster.NodeIndex
-		ref   logfile.Ref
-		quota string
-	}
-	lines, disarmed := map[int][]line{}, map[int][]warning.Burst{}
-	for n, p := range roster.ByNode(f.Roster.Nodes) {
-		for _, l := range f.Stated(n, full) {
-			lines[p.Cluster] = append(lines[p.Cluster], line{corrected.Span{From: l.At, To: l.At}, n, l.Ref, l.Statement.Text})
-		}
-	}
-	for _, g := range f.Warnings.Stating(text.ReasonNoSpace) { // the line that raised the alarm may be long gone
-		for _, b := range g.Bursts {
-			lines[f.Node(g.Node).Cluster] = append(lines[f.Node(g.Node).Cluster], line{b.Span, g.Node, b.First, ""})
-		}
-	}
-	for _, g := range f.Warnings.Stating(text.ReasonDisarmed) {
-		disarmed[f.Node(g.Node).Cluster] = append(disarmed[f.Node(g.Node).Cluster], g.Bursts...)
-	}
-	for _, cluster := range slices.Sorted(maps.Keys(lines)) {
-		left := lines[cluster]
-		slices.SortStableFunc(left, func(a, b line) int { return cmp.Compare(a.From, b.From) })
-		for len(left) > 0 {
-			says, quota, end := claim.Claim{Kind: claim.NoSpace}, "", warning.Burst{Span: corrected.Span{From: timeline.Forever}}
-			for _, b := range disarmed[cluster] {
-				if b.From > left[0].From && b.From < end.From {
-					end = b
-				}
-			}
-			span := claim.Unended(claim.At(left[0].From), f.End(left[0].node))
-			for ; len(left) > 0 && left[0].From-together < end.From; left = left[1:] { // each member logs the alarm
-				says.Nodes, says.Lines, quota = append(says.Nodes, left[0].node), append(says.Lines, left[0].ref), cmp.Or(quota, left[0].quota)
-			}
-			if end.Count > 0 {
-				span, says.Lines = claim.Between(span.From.At, end.From), slices.Insert(says.Lines, 1, end.First)
-			}
-			slices.Sort(says.Nodes)
-			says.Nodes = slices.Compact(says.Nodes)
-			tried := f.InCluster(says.Nodes[0], defragmented).Within(span.From.At, span.To.At)
-			inVain := len(tried) > 0 && tried.Find(func(l *timeline.Fact) bool { return l.Statement.Index > 0 }) == nil
-			if says.Values = []claim.Value{claim.Quote(quota), claim.Flag(inVain)}; inVain {
-				says = says.By(tried.Lines()...)
-			}
-			fault := f.stated(check.NoSpace, says.Over(span), "database space exceeded")
-			fault.Spans[0], fault.Holds = span, true // its finding shares the span
-		}
-	}
 }
 
 // repeatedErrors finds logs that are mostly one error, whatever its words, in clusters of which nothing else is known.

@@ -55,6 +55,20 @@ const (
 	PeerOfOtherCluster
 	NoSpace
 	RepeatedError
+	Corrupt
+	DefragFailed
+	ChangeRefused
+	DirectoryFailed
+	DirectoryFull
+	CorruptSegment
+	MemoryLimit
+	QueueFull
+	NotLeader
+	DiskPolicy
+	CommitPolicy
+	Planned
+	Defragmented
+	SentSnapshot
 
 	// Findings, and their parts.
 	Checked
@@ -177,6 +191,8 @@ const (
 	CallsAt
 	NoneFailed
 	RollingRestart
+	NextStep
+	AlsoPlanned
 	LikelyCause
 	UnusualLines
 	Quoted

@@ -101,6 +101,11 @@ var Campaigning = OfKind(text.Stands)
 // Transfers selects the lines in which a leader says how a handover ended.
 var Transfers = Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonTransferEnded })
 
+// FailurePolicies selects the lines in which a node of Cassandra says that it stops by itself. What it logs next blames an operator.
+var FailurePolicies = Where(func(f *timeline.Fact) bool {
+	return f.Statement.Reason == text.ReasonDiskPolicy || f.Statement.Reason == text.ReasonCommitPolicy
+})
+
 // StatedReason returns why a call to a peer failed, if its line says more than that the peer did not answer.
 func (r *Record) StatedReason(f *timeline.Fact) string {
 	if !f.Says(text.Unreachable) || f.Statement.Reason != text.NoReason {

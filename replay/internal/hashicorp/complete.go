@@ -15,7 +15,7 @@ type history struct {
 	self     string
 	term     uint64 // of its last campaign
 	leads    bool
-	campaign int   // 1 + the place of its last Stands, while that is undecided
+	stood    bool  // its last campaign is undecided
 	timeout  *says // the line that leads to its next campaign
 	vault    bool  // its start was logged before its raft began, and it was not sealed since
 	starting bool  // no member has joined its gossip since its start: the first is itself
@@ -31,10 +31,11 @@ type completion struct {
 
 // complete gives statements the identities of their servers and their terms, and the logs the timeouts that their lines show.
 func complete(logs []*text.Sink) {
-	all, lease := newDirectory(logs), int64(2_500_000)
+	all, lease := directory{map[string]string{}, map[string]string{}}, int64(2_500_000)
 	c := &completion{winners: map[uint64]string{}}
 	for _, l := range logs {
 		for _, st := range l.Statements {
+			all.learn(&st)
 			if c.preVotes = c.preVotes || st.Pre; st.Kind == text.Unreachable && st.Length >= threshold.WakeWindow {
 				lease = min(lease, st.Length)
 			}
@@ -42,7 +43,7 @@ func complete(logs []*text.Sink) {
 	}
 	for _, l := range logs {
 		c.directory, c.out = directory{maps.Clone(all.address), maps.Clone(all.name)}, nil // addresses change, as those of pods do
-		writers, named := map[uint64]*history{}, map[string]bool{"": true}
+		writers, named := map[uint64]*history{}, map[[2]string]bool{}
 		for _, st := range l.Statements {
 			if w := l.Writer(&st); c.rename(&st) {
 				writers[w] = cmp.Or(writers[w], &history{})
@@ -51,8 +52,7 @@ func complete(logs []*text.Sink) {
 			}
 		}
 		// A leader's lease is half the election timeout, and a follower looks at the time only every one to two timeouts.
-		l.Statements, l.Profile.Timeouts = c.out, text.Timeouts{Election: 2 * lease, LeaderFailure: 2 * lease, Campaign: 6 * lease, Heartbeat: lease / 5,
-			Call: rpcTimeout, Dial: rpcTimeout, FailureRepeat: rpcTimeout}.Or(l.Profile.Timeouts)
+		l.Statements, l.Profile.Timeouts = c.out, text.Timeouts{Election: 2 * lease, LeaderFailure: 2 * lease, Campaign: 6 * lease, Heartbeat: lease / 5}.Or(l.Profile.Timeouts)
 	}
 	for _, l := range logs {
 		for i := range l.Statements {
@@ -63,71 +63,52 @@ func complete(logs []*text.Sink) {
 	}
 }
 
-// rpcTimeout is that of the transport in all three programs, in microseconds.
-const rpcTimeout = 10_000_000
-
 // add states something of the line of another statement.
 func (c *completion) add(line, st says) {
 	st.At, st.Blur, st.Offset, st.Line, st.Writer, st.Key, st.Warning, st.Length = line.At, line.Blur, line.Offset, line.Line, line.Writer, line.Key, line.Warning, -1
 	c.out = append(c.out, st)
 }
 
-// introduce states once in a log how its servers are called. One without a node name is called after its host.
-func (c *completion) introduce(st says, self string, named map[string]bool) {
+// introduce states once in a log how its servers are called. One without a node name is called after its address.
+func (c *completion) introduce(st says, self string, named map[[2]string]bool) {
 	for _, id := range slices.Concat([]string{self, st.Peer}, st.Yes, st.No) {
-		key, address := id+map[bool]string{true: " itself"}[id == self && id != ""], c.address[id]
-		if named[key] || address == "" || len(named) > threshold.MaxVoters {
-			continue
-		}
-		name := cmp.Or(c.name[address], hostOf(c.at(hostOf(address))))
-		c.add(st, says{Kind: text.Named, Node: id, Told: true, Text: address})
-		if named[key] = true; id == self {
-			c.add(st, says{Kind: text.Named, Node: id, Text: name})
-		} else {
-			c.add(st, says{Kind: text.Called, PeerAddress: address, Text: name})
+		if address, key := c.address[id], [2]string{id, self}; address != "" && !named[key] && len(named) < 2*threshold.MaxVoters {
+			name := says{Kind: text.Called, PeerAddress: address, Text: cmp.Or(c.name[address], port.ReplaceAllString(address, ""))}
+			if named[key] = true; id == self {
+				name = says{Kind: text.Named, Node: id, Text: name.Text}
+			}
+			c.add(st, says{Kind: text.Named, Node: id, Told: true, Text: address})
+			c.add(st, name)
 		}
 	}
 }
 
 // take completes a statement by those before it.
 func (c *completion) take(h *history, st says) {
-	switch {
-	case st.Kind == text.PeerUp && h.starting, st.Kind == text.LeaderIs && h.leads && h.self == "" && st.At-c.out[len(c.out)-1].At < threshold.PromptRead:
+	h.self = cmp.Or(st.Node, h.self)
+	if st.Kind == text.PeerUp && h.starting || st.Kind == text.LeaderIs && h.leads && h.self == "" && st.At-c.out[len(c.out)-1].At < threshold.PromptRead {
 		h.self, h.starting = cmp.Or(h.self, st.Peer), false
-	case st.Node != "":
-		h.self = st.Node
 	}
-	switch st.Kind {
-	case text.Start:
-		if h.vault && st.Text == "" {
-			return
-		}
-		*h = history{vault: h.vault || st.Text != "", starting: st.Text == ""}
-	case text.Stop:
-		h.vault = false
-	case text.Note:
-		if st.Reason == text.ReasonTimedOut {
-			h.timeout = &st
-			return
-		}
-	case text.Stands:
+	switch {
+	case st.Kind == text.Start && (!h.vault || st.Text != ""):
+		*h, c.out = history{vault: st.Text != "", starting: st.Text == ""}, append(c.out, st)
+	case st.Reason == text.ReasonTimedOut:
+		h.timeout = &st
+	case st.Kind == text.Stands:
 		c.stands(h, st)
-		return
-	case text.Decided:
+	case st.Kind == text.Decided:
 		c.decided(h, st)
-		return
-	case text.StepsDown:
-		st.Term, h.leads = h.term, false
-	case text.RoleIs:
+	case st.Kind == text.RoleIs:
 		c.becomes(h, st)
-		return
-	case text.Called, text.Members:
-		if st.Text = ""; len(st.Yes) == 0 {
-			return
-		}
-	}
-	if st.Peer == "" || st.Peer != h.self || st.Kind == text.LeaderIs { // gossip speaks of a server as of others
+	case st.Kind == text.StepsDown:
+		st.Term, h.leads = h.term, false
 		c.out = append(c.out, st)
+	case st.Kind == text.Members && len(st.Yes) > 0:
+		st.Text = ""
+		c.out = append(c.out, st)
+	case st.Kind == text.Start, st.Kind == text.Called, st.Kind == text.Members: // they have told all that they can
+	case st.Peer == "" || st.Peer != h.self || st.Kind == text.LeaderIs: // gossip speaks of a server as of others
+		h.vault, c.out = h.vault && st.Kind != text.Stop, append(c.out, st)
 	}
 }
 
@@ -135,7 +116,7 @@ func (c *completion) take(h *history, st says) {
 func (c *completion) stands(h *history, st says) {
 	if h.timeout != nil {
 		st.Peer, st.PeerAddress, st.Pre = h.timeout.Peer, h.timeout.PeerAddress, c.preVotes || st.Term > 0 && st.Term == h.term
-	} else if st.Term > 1 && len(c.out) > 0 && h.campaign == 0 {
+	} else if st.Term > 1 && len(c.out) > 0 && !h.stood {
 		c.add(st, says{Kind: text.Urged, Term: st.Term - 1, Text: "was told to campaign"})
 	}
 	role := says{Kind: text.RoleIs, Node: st.Node, Role: trace.Candidate, Term: st.Term, Now: true}
@@ -144,18 +125,15 @@ func (c *completion) stands(h *history, st says) {
 	}
 	c.add(st, role)
 	c.out = append(c.out, st)
-	h.term, h.campaign, h.timeout = st.Term, len(c.out), nil
+	h.term, h.stood, h.timeout = st.Term, true, nil
 }
 
 func (c *completion) decided(h *history, st says) {
-	if h.term = cmp.Or(st.Term, h.term); !st.Pre && h.campaign > 0 && c.out[h.campaign-1].Pre { // this server knows no pre-votes
-		c.out[h.campaign-2].Role, c.out[h.campaign-2].Term, c.out[h.campaign-1].Pre = trace.Candidate, h.term, false
-	}
+	h.term = cmp.Or(st.Term, h.term)
 	st.Term = h.term
 	if c.out = append(c.out, st); st.Pre && st.Won {
 		c.add(st, says{Kind: text.RoleIs, Role: trace.Candidate, Term: h.term, Now: true})
 		c.add(st, says{Kind: text.Stands, Term: h.term})
-		h.campaign = len(c.out)
 	}
 }
 
@@ -167,7 +145,7 @@ func (c *completion) becomes(h *history, st says) {
 	} else if h.leads {
 		c.add(st, says{Kind: text.StepsDown, Term: h.term})
 	}
-	if c.out, h.leads, h.campaign = append(c.out, st), st.Role == trace.Leader, 0; leader.Peer != "" {
+	if c.out, h.leads, h.stood = append(c.out, st), st.Role == trace.Leader, false; leader.Peer != "" {
 		c.add(st, leader)
 	}
 }

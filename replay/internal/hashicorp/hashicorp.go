@@ -39,7 +39,8 @@ func (d Dialect) Score(sample []byte) (headers int) {
 
 // Parse states what single lines say. The profile's Complete adds what only the lines around them tell.
 func (Dialect) Parse(r text.Region, s *text.Sink) {
-	s.Profile = text.Profile{System: "hashicorp", Complete: complete, ElectionsAtInfo: true, FollowersLogLeader: true, RepeatsFailures: true, MissesPeersInTime: true}
+	s.Profile = text.Profile{System: "hashicorp", Complete: complete, ElectionsAtInfo: true, FollowersLogLeader: true, RepeatsFailures: true, MissesPeersInTime: true,
+		Timeouts: text.Timeouts{Call: 10_000_000, Dial: 10_000_000, FailureRepeat: 10_000_000}} // the transport's, in all three programs
 	for p := (&parser{Lines: message.NewLines(r, s)}); p.Next(); {
 		line := p.Scanner.Line()
 		if !p.scan(line) || s.Zoned && !p.stamp.Zoned { // its libraries write local time between its own lines
@@ -47,14 +48,10 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 			continue
 		}
 		p.Header(p.stamp, message.Writer(line[:p.start]), message.Key(p.stamp.At, line[p.start:]), p.start)
-		switch p.level {
-		case 'w':
-			s.Warn(p.Here.Writer, p.Here.Line, p.said, p.Field("error"))
-		case 'e':
-			s.Error(p.Here.Writer, p.Here.Line, p.said, p.Field("error"))
-		default:
-			s.Info = true
+		if p.level == 'w' || p.level == 'e' {
+			p.Warn(p.level == 'e', p.said, p.Field("error"))
 		}
+		s.Info = s.Info || p.level == 'i'
 		if !p.Scanner.Cut() && !bytes.HasSuffix(p.module, []byte(".wan")) { // that pool has the servers of other clusters
 			messages.Read(p, p.said)
 		}
@@ -71,7 +68,8 @@ type parser struct {
 }
 
 var (
-	level = regexp.MustCompile(`\[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\]:? +`)
+	level  = regexp.MustCompile(`(\d{4}[-/]\S+(?: \d\d:\S+)?)? *\[(TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\]:? +`)
+	module = regexp.MustCompile(`^(?:\S+\.go:\d+: )?(?:([a-z._-]+): )?(?:serf: |memberlist: )?`)
 	// syslog is what a journal puts in front of a message that has no header of its own.
 	syslog = regexp.MustCompile(` (?:consul|vault|nomad)\[\d+\]: +`)
 )
@@ -82,21 +80,23 @@ func (p *parser) scan(line []byte) (ok bool) {
 	if p.start = bytes.Index(head, []byte(`{"@`)); p.start >= 0 {
 		p.fields = line[p.start:]
 		p.stamp, ok = stamp.ISO(p.Field("@timestamp"))
-		p.level, p.module, p.said = cmp.Or(string(p.Field("@level")), "info")[0], p.Field("@module"), withoutModule(p.Field("@message"))
+		_, p.said = cutModule(p.Field("@message"))
+		p.level, p.module = cmp.Or(string(p.Field("@level")), "info")[0], p.Field("@module")
 		return ok
 	}
-	at := level.FindIndex(head)
+	at := level.FindSubmatchIndex(head)
 	if at != nil {
-		p.level, ok = head[at[0]+1]|0x20, p.ownStamp(bytes.TrimRight(head[:at[0]], " "))
+		p.level, p.start = head[at[4]]|0x20, at[0]
+		p.stamp, ok = stamp.Loose(head[at[0]:max(at[0], at[3])])
 	} else if at, p.level = syslog.FindIndex(head), 'i'; at == nil || bytes.IndexByte(line[at[1]:], ':') < 0 {
 		return false
 	}
 	if !ok {
 		p.stamp, _, ok = stamp.Leading(line)
-		p.start = at[0] + (at[1]-at[0])*numeric.Bit(head[at[0]] == ' ')
+		p.start = at[1]
 	}
-	p.said, p.fields = withoutModule(line[at[1]:]), nil
-	p.module, _, _ = bytes.Cut(line[at[1]:len(line)-len(p.said)], []byte{':'})
+	p.module, p.said = cutModule(line[at[1]:])
+	p.fields = nil
 	if equals := bytes.IndexByte(p.said, '='); equals > 0 {
 		if colon := bytes.LastIndexByte(p.said[:equals], ' ') - 1; colon > 0 && p.said[colon] == ':' && colon+2 < equals {
 			p.said, p.fields = p.said[:colon], p.said[colon+1:]
@@ -105,22 +105,10 @@ func (p *parser) scan(line []byte) (ok bool) {
 	return ok
 }
 
-// ownStamp reads the one or two words before a level.
-func (p *parser) ownStamp(before []byte) (ok bool) {
-	p.start = len(before) + 1
-	for words := 0; words < 2 && !ok && p.start > 0; words++ {
-		p.start = bytes.LastIndexByte(before[:p.start-1], ' ') + 1
-		p.stamp, ok = stamp.Loose(before[p.start:])
-	}
-	return ok
-}
-
-// withoutModule cuts "agent.server.serf.lan: serf: " off a message.
-func withoutModule(said []byte) []byte {
-	if rest, ok := bytes.CutPrefix(bytes.TrimLeft(said, "abcdefghijklmnopqrstuvwxyz._-"), []byte(": ")); ok {
-		said, _ = bytes.CutPrefix(bytes.TrimPrefix(rest, []byte("serf: ")), []byte("memberlist: "))
-	}
-	return said
+// cutModule cuts "raft/raft.go:892: agent.server.serf.lan: serf: " off a message.
+func cutModule(said []byte) (name, rest []byte) {
+	m := module.FindSubmatch(said[:min(len(said), text.MaxPrefix)])
+	return m[1], said[len(m[0]):]
 }
 
 // Field returns a field of the line at hand.

@@ -14,10 +14,7 @@ import (
 	"tabletop/replay/text"
 )
 
-type (
-	says = text.Statement
-	hole = message.Hole[*parser]
-)
+type says = text.Statement
 
 var row = message.NewRow[*parser]
 
@@ -31,11 +28,11 @@ const (
 	gossip = "gossip"
 )
 
-var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]hole{
+var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]message.Hole[*parser]{
 	"node":    {Set: (*parser).node},
 	"peer":    {Set: (*parser).peer, Gives: message.Peer},
 	"leader":  {Set: func(p *parser, st *says, b []byte) { st.No = strings.Fields(p.Keep(b)) }},
-	"address": {Set: func(p *parser, st *says, b []byte) { st.PeerAddress = p.Keep(bytes.TrimPrefix(b, []byte("tcp/"))) }},
+	"server":  {Set: (*parser).called},
 	"servers": {Set: (*parser).servers},
 	"why":     {Set: (*parser).why, Gives: message.Why},
 	"ago": {Gives: message.Length, Set: func(_ *parser, st *says, b []byte) { // JSON has nanoseconds
@@ -82,11 +79,11 @@ var messages = syntax.Table(
 	row(keyed, says{Kind: text.Unreachable}, "failed to <heartbeat|appendEntries> to | peer=<peer> | error=<why>", "failed to make requestVote RPC | target=<peer> | error=<why>"),
 	row(sentences, says{Kind: text.Unreachable}, "Failed to <heartbeat|AppendEntries|make RequestVote RPC> to <peer>: <why>"),
 
-	row(gossiping, says{Kind: text.Called}, "<Adding LAN|Removing LAN|adding|removing> server | server=*", "<A|a>dding <LAN |>server *", "<R|r>emoving <LAN |>server *").Then((*parser).called),
+	row(gossiping, says{Kind: text.Called}, "<Adding LAN|Removing LAN|adding|removing> server | server=<server>", "<A|a>dding <LAN |>server <server>", "<R|r>emoving <LAN |>server <server>"),
 	row(gossiping, says{Kind: text.LeaderIs, Group: gossip}, "New leader elected | payload=<peer>", "New leader elected: <peer>"),
-	row(gossiping, says{Kind: text.PeerUp, Group: gossip, Text: "gossip: alive"}, "EventMemberJoin: <peer> <address>"),
-	row(gossiping, says{Kind: text.PeerDown, Group: gossip, Text: "gossip: failed"}, "EventMemberFailed: <peer> <address>"),
-	row(gossiping, says{Kind: text.PeerDown, Reason: text.ReasonShutdown, Group: gossip, Text: "gossip: left"}, "EventMemberLeave: <peer> <address>"),
+	row(gossiping, says{Kind: text.PeerUp, Group: gossip, Text: "gossip: alive"}, "EventMemberJoin: <peer> *"),
+	row(gossiping, says{Kind: text.PeerDown, Group: gossip, Text: "gossip: failed"}, "EventMemberFailed: <peer> *"),
+	row(gossiping, says{Kind: text.PeerDown, Reason: text.ReasonShutdown, Group: gossip, Text: "gossip: left"}, "EventMemberLeave: <peer> *"),
 	row(gossiping, says{Kind: text.Unreachable, Reason: text.ReasonNotConnected, Group: gossip, Text: "gossip: no acks"}, "Suspect <peer> has failed, no acks received"),
 	row(gossiping, says{Kind: text.Unreachable, Group: gossip}, "<e|E>rror <getting|retrieving> server health from server | server=<peer> | error=<why>", `error getting server health from "<peer>": <why>`),
 	row("autopilot", says{Group: gossip, Text: "autopilot: $0"}, "<Promoting server|Attempting removal of failed server node> | address=<peer> | name=<peer>"),
@@ -135,10 +132,9 @@ func (p *parser) servers(st *says, b []byte) {
 }
 
 // called reads "s1 (Addr: tcp/192.0.2.1:8300) (DC: dc1)".
-func (p *parser) called(st says) {
-	if m := called.FindSubmatch(p.Values[1]); m != nil {
+func (p *parser) called(st *says, b []byte) {
+	if m := called.FindSubmatch(b); m != nil {
 		st.Text, st.PeerAddress = p.Keep(m[1]), p.Keep(m[2])
-		p.State(st)
 	}
 }
 

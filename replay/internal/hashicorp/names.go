@@ -2,12 +2,9 @@ package hashicorp
 
 import (
 	"cmp"
-	"maps"
 	"regexp"
-	"slices"
 	"strings"
 
-	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
 
@@ -17,7 +14,7 @@ type directory struct {
 	name    map[string]string // by address; empty for a server that has none
 }
 
-var generated = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f-]{27}$|:`)
+var generated, port = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f-]{27}$|:`), regexp.MustCompile(`:(8300|8201|4647)$`) // the default ones
 
 // learn takes in what a statement tells of names. In Vault a raft id is the node name, unless it was generated.
 func (d directory) learn(st *says) {
@@ -27,7 +24,7 @@ func (d directory) learn(st *says) {
 		}
 	}
 	switch {
-	case st.Kind == text.Called:
+	case st.Kind == text.Called && st.Text != "":
 		tie(st.Text, st.PeerAddress, !strings.HasPrefix(st.Text, d.name[st.PeerAddress]+".")) // older releases list s1.dc1 too
 	case st.Kind == text.Members:
 		for pair := range strings.FieldsSeq(st.Text) {
@@ -45,43 +42,10 @@ func (d directory) learn(st *says) {
 	}
 }
 
-// at returns the address of the one server on a host, empty if there is none or more than one.
-func (d directory) at(host string) (only string) {
-	for address := range d.name {
-		if strings.HasPrefix(address, host+":") && only != "" {
-			return ""
-		} else if strings.HasPrefix(address, host+":") {
-			only = address
-		}
-	}
-	return only
-}
-
 // identity returns that of the server which has a name of any kind, or else the name.
 func (d directory) identity(name string) string {
 	return cmp.Or(d.name[d.address[name]], d.address[name], name)
 }
-
-// newDirectory learns from all logs. Where raft's lines name nobody, gossip gives the name of the agent on a server's host.
-func newDirectory(logs []*text.Sink) directory {
-	d, agents := directory{map[string]string{}, map[string]string{}}, map[string]string{}
-	for _, l := range logs {
-		for i := range l.Statements {
-			st := &l.Statements[i]
-			if d.learn(st); st.Group == gossip && st.PeerAddress != "" && len(agents) < text.MaxNames && len(st.Peer) <= len(cmp.Or(agents[st.PeerAddress], st.Peer)) {
-				agents[st.PeerAddress] = st.Peer
-			}
-		}
-	}
-	for _, address := range slices.Sorted(maps.Keys(d.name))[:min(len(d.name), threshold.MaxVoters)] {
-		if host := hostOf(address); d.name[address] == "" && agents[host] != "" && d.at(host) == address {
-			d.address[agents[host]], d.name[address] = address, agents[host]
-		}
-	}
-	return d
-}
-
-func hostOf(address string) string { return address[:max(0, strings.LastIndexByte(address, ':'))] }
 
 // rename gives the servers of a statement their identities. It reports false for gossip about an agent that is no server.
 func (d directory) rename(st *says) bool {

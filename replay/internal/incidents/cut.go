@@ -64,8 +64,8 @@ func (c *cluster) cut() {
 }
 
 // errorKinds are the findings in which a log states a cause, the most telling first.
-var errorKinds = []string{check.MemberRemoved, check.FatalError, check.NoSpace, check.TLSFailure, check.ClusterMismatch, check.PeerError,
-	check.NotJoined, check.RepeatedError, check.ClockDifference}
+var errorKinds = []string{check.MemberRemoved, check.Corruption, check.DiskFailure, check.FatalError, check.NoSpace, check.TLSFailure, check.ClusterMismatch,
+	check.PeerError, check.FailedRequest, check.NotJoined, check.RepeatedError, check.ClockDifference}
 
 // errorRank returns the place of a fault's finding among those, -1 if it is no stated error.
 func errorRank(f *cause.Fault) int {
@@ -89,7 +89,7 @@ func sameError(a, b *cause.Fault) bool {
 		return false
 	}
 	exits := numeric.Bit(a.Findings[0].Name == check.FatalError) + numeric.Bit(b.Findings[0].Name == check.FatalError)
-	return exits == 0 && errorRank(a) == errorRank(b) || exits > 0 && a.Nodes[0] == b.Nodes[0] && (exits == 1 || a.Reason == b.Reason)
+	return exits == 0 && errorRank(a) == errorRank(b) && (a.Findings[0].Name != check.FailedRequest || a.Kind == b.Kind) || exits > 0 && a.Nodes[0] == b.Nodes[0] && (exits == 1 || a.Reason == b.Reason)
 }
 
 // gaps yields the times in which the cluster had no leader, or its leader no majority.

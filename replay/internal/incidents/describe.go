@@ -93,6 +93,7 @@ func (c *cluster) toldAsLeadership(n *Incident, f *analyze.Finding) bool {
 func (c *cluster) leadership(n *Incident) (all claim.Claims) {
 	switch same := !slices.ContainsFunc(n.Changes, func(k leadership.Change) bool { return k.Kind != claim.ElectedAgain }); {
 	case slices.ContainsFunc(n.Findings, func(i int) bool { return c.Findings[i].Kind == check.LeaderChurn }) && n.Cause.Kind == claim.Unrecognised: // that says it
+	case len(n.Changes) == 1 && n.Changes[0].HandedOver && n.Cause.Cause == report.CauseMaintenance && n.Cause.Findings[0].Kind == claim.HandoverOrdered: // so does that
 	case len(n.Changes) == 1:
 		all = append(all, n.Changes[0].Claim)
 	case len(n.Changes) > 1 && same:

@@ -70,13 +70,14 @@ type Input struct {
 // cluster is the input that is about one cluster, while its incidents are made.
 type cluster struct {
 	*Input
-	number    int
-	faults    []*cause.Fault
-	findings  []int
-	calls     []Call
-	groups    []*leadership.Group // that matter most
-	incidents []*Incident
-	spans     []span
+	number     int
+	faults     []*cause.Fault
+	findings   []int
+	operations []int // the findings that were planned
+	calls      []Call
+	groups     []*leadership.Group // that matter most
+	incidents  []*Incident
+	spans      []span
 }
 
 // Tie returns the incidents of all clusters, in order of time.
@@ -94,7 +95,10 @@ func Tie(in *Input) (all []*Incident) {
 		}
 	}
 	for i, f := range in.Findings {
-		of(f.Cluster).findings = append(of(f.Cluster).findings, i)
+		c := of(f.Cluster)
+		if c.findings = append(c.findings, i); Planned(&f) {
+			c.operations = append(c.operations, i)
+		}
 	}
 	for _, call := range in.Calls {
 		of(call.Cluster).calls = append(of(call.Cluster).calls, call)
@@ -129,7 +133,7 @@ func ByHarm(a, b *Incident) int {
 		if n.Cause.Role == cause.Passive {
 			return -1
 		}
-		return map[report.CauseKind]int{report.CauseError: 1, report.CauseUnknown: -1, report.CauseShutdown: -2}[n.Cause.Cause]
+		return map[report.CauseKind]int{report.CauseError: 1, report.CauseUnknown: -1, report.CauseShutdown: -2, report.CauseMaintenance: -2}[n.Cause.Cause]
 	}
 	if order := cmp.Or(b.Wrong-a.Wrong, len(b.Failed)-len(a.Failed), cmp.Compare(leaderless(b), leaderless(a))); order != 0 {
 		return order

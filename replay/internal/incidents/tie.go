@@ -101,6 +101,9 @@ func (c *cluster) tie() {
 			continue
 		}
 		n := c.owner(e)
+		if n == nil {
+			n = c.planned(e)
+		}
 		if n == nil && unknown != nil && e.From.Sub(unknown.To) < apart {
 			n = unknown
 		} else if n == nil && !c.Causes.Calm(c.number, e.From) {
@@ -128,6 +131,27 @@ func (c *cluster) tie() {
 			e.tie(n)
 		}
 	}
+}
+
+// planned makes an incident of the planned operation in which some harm began, nil if there is none.
+func (c *cluster) planned(e effect) *Incident {
+	for _, i := range slices.Backward(c.operations) {
+		if f := &c.Findings[i]; f.Claim.Span().Overlaps(e.From-lead, e.From+lead) {
+			f.Fault = new(cause.Planned(f.Claim, true))
+			f.Fault.Cluster = c.number
+			n := &Incident{Span: corrected.Span{From: f.Claim.From(), To: f.Claim.To()}, Cluster: c.number, Cause: f.Fault, Faults: []*cause.Fault{f.Fault}, Told: -1}
+			c.incidents = append(c.incidents, n)
+			c.indexSpans()
+			return n
+		}
+	}
+	return nil
+}
+
+// Planned reports whether a finding is an operation that somebody ordered. A node's joining a ring is none here: it may take days, and
+// would seem to explain all that happens in them.
+func Planned(f *analyze.Finding) bool {
+	return f.Kind == check.Handover || f.Kind == check.Maintenance || slices.Contains([]claim.Kind{claim.Added, claim.AddedAsLearner, claim.Promoted, claim.TakenOut}, f.Claim.Kind)
 }
 
 // effects returns the findings, changes of leader and failed operations, by time. A finding that tells a fault goes to its incident at once.

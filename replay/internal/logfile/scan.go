@@ -289,6 +289,7 @@ func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 func Parse(logs []*Log, o Options) {
 	r := reader{Options: o, logs: logs}
 	r.scan()
+	r.skipOtherContainers()
 	r.complete()
 	r.stamps()
 }

@@ -62,6 +62,15 @@ func (l *Lines) Header(s stamp.Stamp, writer, key uint64, start int) {
 	}
 }
 
+// Warn counts the header at hand as a warning or an error, with the error that its line has apart from the message.
+func (l *Lines) Warn(isError bool, message, cause []byte) {
+	if isError {
+		l.Sink.Error(l.Here.Writer, l.Here.Line, message, cause)
+	} else {
+		l.Sink.Warn(l.Here.Writer, l.Here.Line, message, cause)
+	}
+}
+
 // State adds a statement of the line at hand.
 func (l *Lines) State(s text.Statement) {
 	s.At, s.Blur, s.Offset, s.Line, s.Writer, s.Key = l.Here.At, l.Here.Blur, l.Here.Offset, l.Here.Line, l.Here.Writer, l.Here.Key

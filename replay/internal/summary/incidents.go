@@ -25,7 +25,7 @@ func (c *cluster) headline(n *incidents.Incident) {
 func (c *cluster) rollingRestart() bool {
 	all := slices.SortedFunc(slices.Values(c.incidents), func(a, b *incidents.Incident) int { return cmp.Compare(a.From, b.From) })
 	const hour = 3_600_000_000
-	says := claim.New(claim.RollingRestart, claim.Flag(len(c.calls) == 0))
+	says := claim.New(claim.RollingRestart, claim.Flag(len(c.calls) == 0), claim.Flag(false))
 	for i, n := range all {
 		if k := n.Cause; k.Kind != claim.ShutDown || n.Wrong > 0 || k.Span().Open || len(n.Suffered()) > 1 || i > 0 && (n.Cause.From() < all[i-1].Cause.To() || n.From.Sub(all[i-1].To) > hour) {
 			return false
@@ -35,8 +35,38 @@ func (c *cluster) rollingRestart() bool {
 	if !slices.ContainsFunc(says.Nodes, func(n roster.NodeIndex) bool { return n != says.Nodes[0] }) {
 		return false
 	}
+	if own := c.Evidence.Stated(says.Nodes[0], starts); len(own.Before(all[0].Cause.From())) > 0 && len(own.After(all[0].Cause.From())) > 0 {
+		was, is := own.Before(all[0].Cause.From()).Last().Statement.Version(), own.After(all[0].Cause.From())[0].Statement.Version()
+		if was != is && was != "" && is != "" {
+			says.Values = []claim.Value{says.Values[0], claim.Flag(true), claim.Quote(was), claim.Quote(is)}
+		}
+	}
 	c.say(says)
 	return true
+}
+
+// nextStep says what is usually done about the failure of the worst incident.
+func (c *cluster) nextStep(n *incidents.Incident) {
+	if n.Cause != nil && n.Cause.Advice != 0 {
+		c.say(claim.New(claim.NextStep, n.Cause.Advice))
+	}
+}
+
+// plannedOperations tells those that did no harm, as far as the files show.
+func (c *cluster) plannedOperations() {
+	const most = 2
+	if len(c.planned) == 0 {
+		return
+	}
+	told, harmless := claim.Claims{}, len(c.calls) > 0
+	for _, f := range c.planned[:min(len(c.planned), most)] {
+		told = append(told, claim.New(claim.Dated, f.Claim.Span().From, f.Claim))
+	}
+	for _, o := range c.calls {
+		harmless = harmless && (o.Answered || !slices.ContainsFunc(c.planned, func(f *analyze.Finding) bool { return f.Claim.Span().Overlaps(o.From, o.To) }))
+	}
+	first := c.planned[0].Claim
+	c.say(claim.New(claim.AlsoPlanned, told, claim.Counted(len(c.planned)-most), claim.Flag(harmless)).Over(first.Span()).By(first.Lines...))
 }
 
 // explanation says why the worst incident came about, where its headline cannot: by two leaders, or by the lines that are unusual.
@@ -51,7 +81,7 @@ func (c *cluster) explanation(n *incidents.Incident) {
 	says, quotes := claim.New(claim.UnusualLines), claim.Claims{}
 	for _, l := range n.Unusual { // a known cause may have followed from an error
 		unknown := n.Cause.Cause == report.CauseUnknown && n.Cause.Reason == ""
-		if len(quotes) < most && (unknown && (l.Error || !l.Known) || l.Error && !l.Known && l.At <= n.From && n.Cause.Cause != report.CauseError) {
+		if len(quotes) < most && (unknown && (l.Error || !l.Known) || l.Error && !l.Known && l.At <= n.From && n.Cause.Cause != report.CauseError && n.Cause.Cause != report.CauseMaintenance) {
 			quotes, says = append(quotes, claim.New(claim.Quoted, claim.Quote(l.Text)).Of(l.Node)), says.By(l.Ref).During(n.From, n.To)
 		}
 	}
@@ -167,7 +197,7 @@ func (c *cluster) looseChanges() (all claim.Claims) {
 	for _, g := range c.groups {
 		for _, k := range g.Changes {
 			ordered := func(f *analyze.Finding) bool {
-				return f.Kind == check.Handover && k.Span().Overlaps(f.Claim.From()-threshold.TooLate, f.Claim.To()+threshold.TooLate)
+				return f.Kind == check.Handover && k.Span().Overlaps(f.Claim.From()-2*threshold.TooLate, f.Claim.To()+threshold.TooLate)
 			}
 			if !tied[k.To()] && c.shows(k.From(), k.To()) && !c.Causes.Calm(c.number, k.To()) && !slices.ContainsFunc(c.findings, ordered) {
 				all = append(all, k.Claim)

@@ -49,6 +49,7 @@ type cluster struct {
 	incidents []*incidents.Incident // the worst first
 	findings  []*analyze.Finding    // that are still to be told
 	wrong     []*analyze.Finding
+	planned   []*analyze.Finding // that are in no incident
 	calls     []incidents.Call
 	warnings  []*warning.Group
 	groups    []*leadership.Group
@@ -90,11 +91,11 @@ func split(in *Input) []*cluster {
 			all[p.Cluster].members = append(all[p.Cluster].members, n)
 		}
 	}
-	told := map[int]bool{}
+	told, tied := map[int]bool{}, map[int]bool{}
 	for _, n := range slices.SortedStableFunc(slices.Values(in.Incidents), incidents.ByHarm) {
 		all[n.Cluster].incidents, told[n.Told] = append(all[n.Cluster].incidents, n), true
 		for _, i := range n.Findings {
-			told[i] = told[i] || n.Repeats(&in.Findings[i]) || slices.Contains(consequences, in.Findings[i].Kind)
+			tied[i], told[i] = true, told[i] || n.Repeats(&in.Findings[i]) || slices.Contains(consequences, in.Findings[i].Kind)
 		}
 	}
 	for i := range in.Findings {
@@ -103,6 +104,8 @@ func split(in *Input) []*cluster {
 		case !in.shows(f.Claim.From(), f.Claim.To()):
 		case check.Contradicts(f.Kind):
 			c.wrong = append(c.wrong, f)
+		case f.Routine && incidents.Planned(f) && !tied[i] && !in.Causes.Calm(f.Cluster, f.Claim.From()):
+			c.planned = append(c.planned, f)
 		case !told[i] && incidents.Matters(f) && !(in.Causes.Calm(f.Cluster, f.Claim.From()) && in.Causes.Calm(f.Cluster, f.Claim.To())):
 			c.findings = append(c.findings, f)
 		}
@@ -153,6 +156,7 @@ func (c *cluster) summarize() {
 	}
 	if len(c.incidents) > 0 || len(c.findings) > 0 || len(c.lines) > 0 || !c.healthy() {
 		c.clients(main)
+		c.nextStep(main)
 		c.explanation(main)
 		c.otherIncidents(others)
 		c.otherFindings()
@@ -163,6 +167,7 @@ func (c *cluster) summarize() {
 		counted := c.Clusters == 1 && (c.Lines.Understood > 0 || len(c.groups) == 0) // the counts are of all files, and a trace has none
 		c.say(claim.New(claim.NoFinding, claim.If(counted, claim.New(claim.LinesRead, claim.Counted(c.Lines.Matched), claim.Counted(c.Lines.Total), claim.Counted(c.Lines.Understood)))))
 	}
+	c.plannedOperations()
 	c.otherWarnings()
 	c.lines = c.lines[:min(len(c.lines), MaxLines)]
 }

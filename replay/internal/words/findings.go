@@ -83,7 +83,7 @@ var findingSentences = map[claim.Kind]string{
 	claim.UntilReplaced:     " until {node} took its place",
 	claim.UntilRemoved:      " until it removed {node} from its ring",
 	claim.AfterPause:        ", from {length} after {node} was paused",
-	claim.AfterMuting:       ", from {length} after an operator had stopped the gossip of {node}",
+	claim.AfterMuting:       ", from {length} after {0:its failure policy|an operator} had stopped the gossip of {node}",
 	claim.AfterAnnouncement: ", from {length} after {node} announced its shutdown",
 	claim.Since:             "[, from {0}]",
 	claim.AfterFailedCall:   "{length} after {node} first failed to reach it[ and {0} after its last line]",

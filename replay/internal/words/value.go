@@ -59,6 +59,10 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 		text = brief(w.Text(v.Claim))
 	case claim.Causes:
 		text = list(each(v, func(k report.CauseKind) string { return causeNames[k][numeric.Bit(form == "plural")] }), "or")
+	case claim.Advice:
+		if step := NextStep(v); step != nil {
+			text = strings.TrimSuffix(step.Text, ".") + " (" + step.Link + ")"
+		}
 	case claim.Claims:
 		text = strings.Join(each(v, w.Text), cmp.Or(form, "; "))
 	case claim.List:
@@ -104,7 +108,8 @@ func list(words []string, conjunction string) string {
 
 var causeNames = map[report.CauseKind][2]string{report.CauseLink: {"a bad link", "bad links"}, report.CausePartition: {"a partition", "partitions"},
 	report.CausePause: {"a pause", "pauses"}, report.CauseCrash: {"a crash", "crashes"}, report.CauseShutdown: {"a shutdown", "shutdowns"},
-	report.CauseSlowDisk: {"a slow disk", "slow disks"}, report.CauseError: {"an error", "errors"}, report.CauseUnknown: {"one of unknown cause", "of unknown cause"}}
+	report.CauseSlowDisk: {"a slow disk", "slow disks"}, report.CauseError: {"an error", "errors"}, report.CauseUnknown: {"one of unknown cause", "of unknown cause"},
+	report.CauseMaintenance: {"a planned operation", "planned operations"}}
 
 // count writes a number, how often, or a number with what it counts.
 func count(c claim.Count, what string) string {

@@ -25,7 +25,17 @@ export function evidence(report, incident, read) {
   });
   const unusual = (incident.unusual ?? []).map((line) =>
     row([`${report.nodes.find((n) => n.id === line.node)?.name ?? line.node}: `, el("code", {}, line.text)], line.refs, "", read));
-  return el("dl", {}, ...steps, ...section("Unusual", unusual, known ? 0 : mostUnusual));
+  return el("dl", {}, ...steps, ...section("Next", nextStep(incident), 1), ...section("Unusual", unusual, known ? 0 : mostUnusual));
+}
+
+/**
+ * A saved trace brings its own report, so its link is followed only to the documentation of a system that is read.
+ * @param {Incident} incident
+ */
+function nextStep({ next_step: step }) {
+  if (!step) return [];
+  const known = /^https:\/\/(etcd\.io|(kudu|cassandra)\.apache\.org)\//.test(step.link);
+  return [el("dd", {}, step.text, " ", known && el("a", { class: "link", href: step.link, target: "_blank", rel: "noreferrer" }, "documentation"))];
 }
 
 /**

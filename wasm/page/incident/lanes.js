@@ -10,7 +10,8 @@ import { since, when } from "../lib/format.js";
 const mostNodes = 9, mostMarks = 150;
 
 /** @type {Record<string, string>} */
-const faultWords = { link: "link cut", partition: "cut off", pause: "paused", crash: "down", shutdown: "stopped", "slow-disk": "slow disk", error: "error", unknown: "cause unknown" };
+const faultWords = { link: "link cut", partition: "cut off", pause: "paused", crash: "down", shutdown: "stopped", "slow-disk": "slow disk", error: "error",
+  maintenance: "planned", unknown: "cause unknown" };
 
 /** @param {Incident} incident */
 const parts = ({ cause }) => cause.parts ?? [cause];

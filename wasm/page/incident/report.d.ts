@@ -12,10 +12,12 @@ export interface Incident {
   cause: Cause;
   steps: Step[];
   unusual: Unusual[] | null;
+  next_step?: { text: string; link: string };
 }
 export interface Report {
   caveats?: { kind: string; text: string }[];
   trace_hash: string;
+  warnings_by_hour?: { node: string; hour: string; count: number }[];
   incidents: Incident[];
   headlines: { cluster: number; text: string }[] | null;
   files: { path: string; error: string }[];

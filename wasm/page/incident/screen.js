@@ -6,6 +6,7 @@ import { since, thousands, when } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 import { cureSection } from "../rehearse/tables.js";
 import { evidence } from "./evidence.js";
+import { hours } from "./hours.js";
 import { lanes } from "./lanes.js";
 
 /** @import { Front } from "../course/front.js" */
@@ -70,7 +71,8 @@ export class IncidentScreen {
       this.tabled = "";
     }
     if (shown !== this.shown) {
-      fill(this.screen, el("div", {}, ...(incident ? this.tell(lesson, report, incident) : healthy(lesson, report)), otherVerdict(report), unread(report), this.others(lesson, report, incident)));
+      fill(this.screen, el("div", {}, ...(incident ? this.tell(lesson, report, incident) : healthy(lesson, report)), hours(lesson, report),
+        otherVerdict(report), unread(report), this.others(lesson, report, incident)));
       this.screen.scrollTop = 0;
     }
     if (appears || shown !== this.shown) this.screen.focus({ preventScroll: true });

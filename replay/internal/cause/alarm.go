@@ -1,0 +1,103 @@
+package cause
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/warning"
+	"tabletop/replay/text"
+)
+
+var (
+	full         = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Full) })
+	corrupt      = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonCorrupt })
+	defragmented = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonDefragmented })
+)
+
+// alarmLine is a line that shows an alarm of etcd in force.
+type alarmLine struct {
+	at         corrected.Time
+	node, peer roster.NodeIndex
+	ref        logfile.Ref
+	text       string
+}
+
+// alarms calls tell for each time in which an alarm was in force in a cluster, with a claim that has its writers, lines and time. etcd
+// refuses all writes until somebody disarms it.
+func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(claim.Claim, []alarmLine) *Fault) {
+	lines, disarmed := map[int][]alarmLine{}, map[int][]warning.Burst{}
+	for n, p := range roster.ByNode(f.Roster.Nodes) {
+		for _, l := range f.Stated(n, raised) {
+			lines[p.Cluster] = append(lines[p.Cluster], alarmLine{l.At, n, l.Peer, l.Ref, l.Statement.Text})
+		}
+	}
+	for _, g := range f.Warnings.Stating(refuses) { // the line that raised the alarm may be long gone
+		for _, b := range g.Bursts {
+			lines[f.Node(g.Node).Cluster] = append(lines[f.Node(g.Node).Cluster], alarmLine{b.From, g.Node, roster.None, b.First, ""})
+		}
+	}
+	for _, g := range f.Warnings.Stating(text.ReasonDisarmed) {
+		disarmed[f.Node(g.Node).Cluster] = append(disarmed[f.Node(g.Node).Cluster], g.Bursts...)
+	}
+	for _, cluster := range slices.Sorted(maps.Keys(lines)) {
+		left := lines[cluster]
+		slices.SortStableFunc(left, func(a, b alarmLine) int { return cmp.Compare(a.at, b.at) })
+		for len(left) > 0 {
+			says, all, end := claim.Claim{}, left, warning.Burst{Span: corrected.Span{From: timeline.Forever}}
+			for _, b := range disarmed[cluster] {
+				if b.From > left[0].at && b.From < end.From {
+					end = b
+				}
+			}
+			span := claim.Unended(claim.At(left[0].at), f.End(left[0].node))
+			for ; len(left) > 0 && left[0].at-together < end.From; left = left[1:] { // each member logs the alarm
+				says.Nodes, says.Lines = append(says.Nodes, left[0].node), append(says.Lines, left[0].ref)
+			}
+			if end.Count > 0 {
+				span, says.Lines = claim.Between(span.From.At, end.From), slices.Insert(says.Lines, 1, end.First)
+			}
+			says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
+			fault := tell(says.Over(span), all[:len(all)-len(left)])
+			fault.Spans[0], fault.Holds, fault.Advice = span, true, claim.Advice(fault.Kind) // its finding shares the span
+		}
+	}
+}
+
+// noSpace finds clusters in which a database has reached its quota.
+func (f *finder) noSpace() {
+	f.alarms(full, text.ReasonNoSpace, func(says claim.Claim, lines []alarmLine) *Fault {
+		quota, tried := "", f.InCluster(says.Nodes[0], defragmented).Within(says.From(), says.To())
+		for _, l := range lines {
+			quota = cmp.Or(quota, l.text)
+		}
+		inVain := len(tried) > 0 && tried.Find(func(l *timeline.Fact) bool { return l.Statement.Index > 0 }) == nil
+		if says.Kind, says.Values = claim.NoSpace, []claim.Value{claim.Quote(quota), claim.Flag(inVain)}; inVain {
+			says = says.By(tried.Lines()...)
+		}
+		return f.stated(check.NoSpace, says, "database space exceeded")
+	})
+}
+
+// corruption finds clusters whose members' data differ. The fault is of those that the leader names, and else of those that log the alarm.
+func (f *finder) corruption() {
+	f.alarms(corrupt, text.ReasonCorrupt, func(says claim.Claim, lines []alarmLine) *Fault {
+		var differ, leaders claim.Nodes
+		for _, l := range lines {
+			if l.peer != roster.None && !slices.Contains(differ, l.peer) {
+				differ, leaders = append(differ, l.peer), append(leaders, l.node)
+			}
+		}
+		if says.Kind, says.Values = claim.Corrupt, []claim.Value{leaders, claim.Flag(len(differ) == 0), claim.Flag(len(differ) > 0)}; len(differ) > 0 {
+			says.Nodes = differ
+		}
+		return f.stated(check.Corruption, says, "corrupt cluster")
+	})
+}
