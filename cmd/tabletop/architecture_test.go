@@ -48,13 +48,13 @@ func table() map[string]row {
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil}, "engine/calls": {5, nil},
-		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
+		"replay/text": {3, nil}, "replay/internal/stamp": {3, nil}, "replay/internal/message": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 		"replay/internal/edn": {4, []string{"olympos.io/encoding/edn"}},
 		"scenes/recorded":     {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
-		"replay/cassandra": {5, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {6, nil},
+		"replay/cassandra": {5, nil}, "replay/internal/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {6, nil},
 		"render/draw/glyph": {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.
@@ -64,7 +64,7 @@ func table() map[string]row {
 		"engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
 		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
-		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
+		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {8, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
 		"engine": {8, nil},

@@ -147,8 +147,8 @@ func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFinding(t *testing.T) {
 		r := judge(t, callsOf(run))
 		require.Empty(t, r.Findings, "seed %d", seed+1)
 		require.Empty(t, r.Warnings(), "seed %d", seed+1)
-		require.Equal(t, leaders(run), leaders(r.Trace), "seed %d", seed+1)
-		require.Equal(t, fmt.Sprint(committed(run)), fmt.Sprint(committed(r.Trace)), "seed %d", seed+1)
+		assert.Equal(t, leaders(run), leaders(r.Trace), "seed %d", seed+1)
+		assert.Equal(t, fmt.Sprint(committed(run)), fmt.Sprint(committed(r.Trace)), "seed %d", seed+1)
 		for _, f := range check.Findings(r.Trace) { // as a saved trace is judged by run
 			require.Contains(t, []string{check.DualLeader, check.StaleLeader, check.BurntTerm}, f.Kind, "seed %d: %s", seed+1, f.Text)
 		}

@@ -160,9 +160,11 @@ func (b *builder) send(c *callfile.Call) {
 	if s := &b.servers[c.From]; b.runs(s, c.Handled != callfile.Never) {
 		b.asSender(s, c)
 	}
-	if c.Outcome == callfile.Unknown && !c.Blocked {
+	if c.Outcome != callfile.Refused && !c.Blocked {
 		for _, e := range c.Entries {
-			b.servers[c.To].offered[e.EntryID] = true
+			if to := &b.servers[c.To]; to.entry(e.Index) != e.EntryID {
+				to.offered[e.EntryID] = true
+			}
 		}
 	}
 	kind, label, index := trace.Request, "", c.End().Index

@@ -21,7 +21,7 @@ type server struct {
 	stood, sounded int64                     // the last terms of its campaigns and pre-votes
 	led, followed  int64                     // the last terms in which it did
 	log            []callfile.EntryID        // by index, with gaps where no call tells
-	offered        map[callfile.EntryID]bool // in calls whose outcome is not known
+	offered        map[callfile.EntryID]bool // sent to it, and not yet known to be stored
 }
 
 func itoa(n int64) string { return strconv.FormatInt(n, 10) }
@@ -258,6 +258,7 @@ func (b *builder) store(s *server, e callfile.Entry) {
 	}
 	b.truncate(s, e.Index)
 	s.log = append(s.log, e.EntryID)
+	delete(s.offered, e.EntryID)
 	b.infer(s, trace.Event{Kind: trace.Append, Index: uint64(e.Index), Term: uint32(e.Term)}, CommandText(e.Command))
 	b.SetCell(s.id, b.group, trace.Disk, vocab.KeyLastEntry, name(e.EntryID))
 }
