@@ -70,6 +70,15 @@ func TestLogsThatCountFromZero(t *testing.T) {
 	}
 }
 
+func TestOneCallAfterIndexMinusOneMovesNoOthers(t *testing.T) {
+	var s script
+	s.send(0, 1, 1, 0, 0, 0, 1, 1)
+	s.send(0, 2, 1, -1, 0, 2, 1, 1)
+	r := judge(t, s.text())
+	assert.Empty(t, r.Findings)
+	assert.Len(t, r.Mapping(), 1)
+}
+
 func TestAMissingFieldTurnsItsChecksOffUntilItIsNamed(t *testing.T) {
 	text := strings.ReplaceAll(sample(t, check.CommitWithoutMajority), "LeaderCommit", "Done")
 	r := judge(t, []byte(text))

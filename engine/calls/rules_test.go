@@ -18,10 +18,10 @@ var broken = map[string]struct {
 }{
 	check.DoubleVote:            {"s1 voted twice in term 1, for s0 and for s2", []int{2, 5}},
 	check.ElectionSafety:        {"s0 and s2 both acted as the leader of term 1", []int{4, 5}},
-	check.VoteForOlderLog:       {"s1, which had entry 2 of term 1, voted for s2, which had a log that ends with entry 1 of term 1", []int{3, 5, 5}},
+	check.VoteForOlderLog:       {"s1 had entry 2 of term 1, and voted for s2, whose last was entry 1 of term 1", []int{3, 5, 5}},
 	check.CommitWithoutMajority: {"s0 committed entry 1 of term 1 when it could count only 2 of 5 servers, itself included", []int{4, 4, 6}},
 	check.CommitOfEarlierTerm:   {"s0 committed entry 1 of term 1 in term 2, before an entry of term 2 was on a majority", []int{5, 5, 6}},
-	check.LogMatching:           {"s0 sent entry 1 of term 1 with another command than s0 had sent", []int{3, 4}},
+	check.LogMatching:           {"s0 sent entry 1 of term 1 with another command than before", []int{3, 4}},
 	check.LeaderCompleteness:    {"s2 led term 2 without entry 1 of term 1, which s0 had committed", []int{4, 5, 6}},
 }
 

@@ -79,7 +79,10 @@ func (w teller) accusation(v *rules.Violation) string {
 		}
 		return fmt.Sprintf("%s voted twice in term %d, for %s and for %s", who, c.Term, choice(v.Earlier), choice(v.Later))
 	case rules.ElectionRestriction:
-		return fmt.Sprintf("%s, which had %s, voted for %s, which had %s", who, entry(v.Entry), w.Nodes[c.From], logEnding(c.Last))
+		if c.Last.Index == 0 {
+			return fmt.Sprintf("%s had %s, and voted for %s, whose log was empty", who, entry(v.Entry), w.Nodes[c.From])
+		}
+		return fmt.Sprintf("%s had %s, and voted for %s, whose last was %s", who, entry(v.Entry), w.Nodes[c.From], entry(c.Last))
 	case rules.ElectionSafety:
 		return fmt.Sprintf("%s and %s both acted as the leader of term %d", w.Nodes[v.Earlier.Node()], who, c.Term)
 	case rules.CommitByMajority:
@@ -91,6 +94,9 @@ func (w teller) accusation(v *rules.Violation) string {
 	}
 	switch v.Mismatch {
 	case rules.OtherCommand:
+		if v.Earlier.Node() == v.Later.Node() {
+			return fmt.Sprintf("%s sent %s with another command than before", who, entry(v.Entry))
+		}
 		return fmt.Sprintf("%s sent %s with another command than %s had sent", who, entry(v.Entry), w.Nodes[v.Earlier.Node()])
 	case rules.OtherPredecessor:
 		return fmt.Sprintf("%s sent %s after an entry of term %d, and %s after one of term %d", w.Nodes[v.Earlier.Node()], entry(v.Entry),

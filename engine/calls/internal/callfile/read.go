@@ -431,10 +431,11 @@ func (r *reader) sortEvents() error {
 	return nil
 }
 
-// countFromOne gives the first entry the index 1 where a leader sends it after index -1. The commit index is moved only if it is
-// seen at -1 too: it may count entries, and one that is too low accuses nobody.
+// countFromOne gives the first entry the index 1 where a leader sends it after index -1, and none after an index 0 without a term.
+// The commit index is moved only if it is seen at -1 too: it may count entries, and one that is too low accuses nobody.
 func (r *reader) countFromOne() {
-	r.Shifted = slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Kind == Append && c.Last.Index == -1 && len(c.Entries) > 0 })
+	r.Shifted = slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Last.Index == -1 && len(c.Entries) > 0 }) &&
+		!slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Last == EntryID{} && len(c.Entries) > 0 })
 	commits := r.Shifted && slices.ContainsFunc(r.Calls, func(c *Call) bool { return c.Commit == -1 })
 	for _, c := range r.Calls {
 		if r.Shifted {
@@ -442,6 +443,8 @@ func (r *reader) countFromOne() {
 			for i := range c.Entries {
 				c.Entries[i].Index++
 			}
+		} else if c.Last.Index == -1 && len(c.Entries) > 0 {
+			c.Entries, c.Unplaced = nil, true
 		}
 		if commits && c.Type.Has(LeaderCommit) {
 			c.Commit++
