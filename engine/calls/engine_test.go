@@ -98,7 +98,7 @@ func callsOf(t *trace.Trace) []byte {
 				"leader_commit": field("commit index")})
 		case e.Kind == trace.Receive && replies[e.Cause] != nil && replies[e.Cause]["returned_us"] == nil:
 			replies[e.Cause]["returned_us"] = e.At
-		case strings.HasSuffix(m.Type, "Resp") && m.Type != "MsgReadIndexResp" && e.Cause != trace.NoEvent && requests[t.Events[e.Cause].Cause] != nil:
+		case strings.HasPrefix(m.Type, "Msg") && strings.HasSuffix(m.Type, "Resp") && e.Cause != trace.NoEvent && requests[t.Events[e.Cause].Cause] != nil:
 			call := requests[t.Events[e.Cause].Cause]
 			if call["reply"] != nil { // a duplicate is a call of its own
 				call = object{"from": call["from"], "to": call["to"], "type": call["type"], "sent_us": call["sent_us"], "args": call["args"]}

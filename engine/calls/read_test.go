@@ -110,6 +110,7 @@ func TestAMalformedLineIsNamed(t *testing.T) {
 		{`"s2"]`, `"s1"]`, 1, `node "s1": expected a name`},
 		{`{"tabletop":"calls","version":1,"nodes":["s0","s1","s2"]}`, ``, 1, "expected a header"},
 		{`"node":"s1","at_us":100000}`, `"node":"s1",`, 3, "expected one JSON object"},
+		{`"CandidateId":2,"LastLogIndex":0,"LastLogTerm":0},"reply":{"Term":1,"VoteGranted":true}`, `"CandidateId":2},`, 5, "expected one JSON object"},
 		{`"crash"`, `"pause"`, 3, "expected start, crash, cut or heal"},
 		{`"from":"s2"`, `"from":"s7"`, 5, `node "s7": expected one of the header's`},
 		{`"from":"s2",`, ``, 5, "expected a call with from"},

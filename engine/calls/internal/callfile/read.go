@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"math"
 	"slices"
@@ -165,8 +166,7 @@ func Read(text []byte, corrections map[string]string) (*File, error) {
 
 // endsEarly reports whether a text is the beginning of some JSON.
 func endsEarly(text []byte) bool {
-	var syntax *json.SyntaxError
-	return errors.As(json.Unmarshal(text, new(json.RawMessage)), &syntax) && syntax.Offset >= int64(len(text))
+	return errors.Is(json.NewDecoder(bytes.NewReader(text)).Decode(new(json.RawMessage)), io.ErrUnexpectedEOF)
 }
 
 func (r *reader) line(text []byte) error {
@@ -183,17 +183,18 @@ func (r *reader) line(text []byte) error {
 func (r *reader) header(text []byte) error {
 	var h struct {
 		Tabletop string
-		Version  int
+		Version  json.RawMessage
 		Nodes    []json.RawMessage
 		Fields   map[string]string
 	}
-	switch err := json.Unmarshal(text, &h); {
+	err := json.Unmarshal(text, &h)
+	switch given, _ := number(h.Version); {
 	case err != nil || h.Tabletop != "calls":
 		return errors.New("expected a header such as " + headerForm)
 	case r.Nodes != nil:
 		return errors.New("a second header: expected one run in a file")
-	case h.Version != version:
-		return fmt.Errorf("expected version %d, found %d", version, h.Version)
+	case given != version:
+		return fmt.Errorf("expected version %d, found %s", version, shortened(h.Version))
 	case len(h.Nodes) == 0 || len(h.Nodes) > mostNodes:
 		return fmt.Errorf("expected 1 to %d nodes, found %d", mostNodes, len(h.Nodes))
 	}

@@ -239,7 +239,7 @@ func chainOf(f *callfile.File) map[callfile.EntryID]chained {
 
 // storeUpTo stores an entry with those that come before it and behind an index, as far as any call tells them.
 func (b *builder) storeUpTo(s *server, id callfile.EntryID, behind int64) {
-	if i, found := s.find(id.Index); !found && i < len(s.log) {
+	if i, found := s.find(id.Index); !found && len(s.log)-i > mostRepeated {
 		return
 	}
 	var missing []callfile.Entry
@@ -251,16 +251,34 @@ func (b *builder) storeUpTo(s *server, id callfile.EntryID, behind int64) {
 	}
 }
 
-// store appends an entry in place of those that conflict with it. One that falls into a gap is left out, as a trace can only append.
+// mostRepeated bounds the entries that are appended again behind one that fills a gap, since a trace cannot insert. Beyond it the gap stays.
+const mostRepeated = 8
+
+// store puts an entry in place of those that conflict with it.
 func (b *builder) store(s *server, e callfile.Entry) {
-	if i, found := s.find(e.Index); !e.Known() || found && s.log[i] == e.EntryID || !found && i < len(s.log) {
+	i, found := s.find(e.Index)
+	if !e.Known() || found && s.log[i] == e.EntryID {
 		return
 	}
+	var behind []callfile.EntryID
+	if !found && i < len(s.log) && s.log[i].Term >= e.Term {
+		if len(s.log)-i > mostRepeated {
+			return
+		}
+		behind, s.log = slices.Clone(s.log[i:]), s.log[:i]
+	}
 	b.truncate(s, e.Index)
-	s.log = append(s.log, e.EntryID)
-	delete(s.offered, e.EntryID)
-	b.infer(s, trace.Event{Kind: trace.Append, Index: uint64(e.Index), Term: uint32(e.Term)}, CommandText(e.Command))
-	b.SetCell(s.id, b.group, trace.Disk, vocab.KeyLastEntry, name(e.EntryID))
+	b.append(s, e.EntryID, CommandText(e.Command))
+	for _, id := range behind {
+		b.append(s, id, "")
+	}
+}
+
+func (b *builder) append(s *server, e callfile.EntryID, command string) {
+	s.log = append(s.log, e)
+	delete(s.offered, e)
+	b.infer(s, trace.Event{Kind: trace.Append, Index: uint64(e.Index), Term: uint32(e.Term)}, command)
+	b.SetCell(s.id, b.group, trace.Disk, vocab.KeyLastEntry, name(e))
 }
 
 // truncate removes the entries from an index on.
