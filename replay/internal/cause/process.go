@@ -13,6 +13,7 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/warning"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -145,7 +146,8 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 	case last && !f.wouldShowShutdown(n, s):
 		return f.lost(n, f.Node(n).End.At, claim.At(s.Last))
 	}
-	if g, line := f.Warnings.LastError(n, s.Last); g != nil {
+	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate
+	if g, line := f.Warnings.LastError(n, s.Last); g != nil && !(outlived && warning.Symptom(g.Sample)) { // such an error was about a peer
 		return Fault{Claim: claim.New(claim.EndedAfterError, claim.Quote(g.Sample)).By(line), Cause: report.CauseUnknown, Reason: g.Sample,
 			Candidates: claim.Causes{report.CauseError, report.CauseCrash}, recurs: again}
 	}

@@ -142,6 +142,8 @@ func (p *parser) called(st *says, b []byte) {
 func (p *parser) why(st *says, b []byte) {
 	has := func(words string) bool { return message.Contains(b, words) }
 	switch st.Text = p.KeepError(b); {
+	case st.Group == gossip && has("EOF"): // either end closes autopilot's connection, long after a cut has healed
+		st.Kind = text.Note
 	case has("connection refused"), has("actively refused"):
 		st.Reason = text.ReasonCallRefused
 	case has("i/o timeout") && has("dial "):
