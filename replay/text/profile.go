@@ -29,6 +29,8 @@ type Profile struct {
 	IdentityFromCluster bool
 	// BootstrapsInTermOne: a member in term 1 after a higher one has a new or restored disk.
 	BootstrapsInTermOne bool
+	// StartupChecks: a start that fails names what to correct, and the documentation that the next step links to says how.
+	StartupChecks bool
 	// PeerStreams: members keep a stream to each peer and log when it breaks and when it is back, in place of a failure detector's
 	// verdicts. A process asks its peers before it takes part in raft.
 	PeerStreams bool

@@ -134,7 +134,7 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 			fault.Cause = report.CauseCrash
 		}
 		if l.Died.Starting || l.Started && l.Died.At-l.From < threshold.StartupTime && f.Own(n).Within(f.Corrected(n, l.From), s.Last).Find(takesPart) == nil {
-			if fault.Kind = claim.FailedToStart; f.Node(n).Profile.System == "cassandra" { // the advice links to its documentation
+			if fault.Kind = claim.FailedToStart; f.Node(n).Profile.StartupChecks {
 				fault.Advice = claim.Advice(fault.Kind)
 			}
 		}
