@@ -140,7 +140,7 @@ func TestTheSceneOfEtcdRunsInAllVariants(t *testing.T) {
 
 func TestCausesThatAreNotPlayed(t *testing.T) {
 	logs := trueCauses(t, "partial-3.4")
-	for _, kind := range []report.CauseKind{report.CauseUnknown, report.CauseError, report.CauseSlowDisk} {
+	for _, kind := range []report.CauseKind{report.CauseUnknown, report.CauseError, report.CauseSlowDisk, report.CauseMaintenance} {
 		logs.Report.Incidents[0].Cause.Kind = kind
 		_, err := OfLogs(logs, -1, Options{})
 		assert.ErrorIs(t, err, ErrNothing, kind)
@@ -149,6 +149,14 @@ func TestCausesThatAreNotPlayed(t *testing.T) {
 	assert.EqualError(t, err, "there is no incident 2: the logs have 1 incident")
 	_, err = OfLogs(recording(t, capturetest.Path(t, "captures/etcd-faults/teardown-3.7")), -1, Options{})
 	assert.ErrorIs(t, err, ErrNothing)
+}
+
+func TestHashicorpsTimingIsNotPlayed(t *testing.T) {
+	dir := capturetest.Path(t, "cases/hashicorp/isolate-consul")
+	logs := logsAnd(t, dir, dir+"/s1.log", dir+"/s2.log", dir+"/s3.log")
+	_, err := OfLogs(logs, -1, Options{})
+	assert.ErrorIs(t, err, ErrNothing)
+	assert.Contains(t, Ticket(&logs.Report, 0, nil, err), "Not simulated: the simulator cannot play the timing of hashicorp/raft, so no cures are offered.")
 }
 
 func TestNamesOfTheLogsStayWords(t *testing.T) {

@@ -47,13 +47,14 @@ func table() map[string]row {
 		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {5, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
-		"replay/text": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
+		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil}, "engine/calls": {5, nil},
+		"replay/text": {3, nil}, "replay/internal/stamp": {3, nil}, "replay/internal/message": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {4, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 		"replay/internal/edn": {4, []string{"olympos.io/encoding/edn"}},
 		"scenes/recorded":     {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
-		"replay/cassandra": {5, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {6, nil},
+		"replay/cassandra": {5, nil}, "replay/internal/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {6, nil},
 		"render/draw/glyph": {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.
@@ -63,7 +64,7 @@ func table() map[string]row {
 		"engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
 		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
-		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {7, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
+		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {8, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
 		"scenes/drill": {8, nil},
 
@@ -76,8 +77,8 @@ func table() map[string]row {
 		"wasm": {13, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
-		"cmd/tabletop/internal/course": {11, nil},
-		"cmd/tabletop/internal/site":   {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
+		"cmd/tabletop/internal/course": {11, nil}, "cmd/tabletop/internal/lab": {11, nil},
+		"cmd/tabletop/internal/site": {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {13, nil}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
 	}
 	for _, stage := range stages() {
@@ -202,11 +203,11 @@ func TestImportsPointDownwards(t *testing.T) {
 }
 
 // strangers reports whether two packages must not be joined whatever their layers: the engine and what reads logs, the
-// engine and what draws, the reading of logs and the drawing of them. All share engine/trace, and engine/check judges.
+// engine and what draws, the reading of logs and the drawing of them. All share engine/trace, and engine/check and engine/calls judge.
 func strangers(from, to string) bool {
 	side := func(p string) string {
 		switch top, _, _ := strings.Cut(p, "/"); {
-		case allowed(p, []string{"engine/trace"}) || p == "engine/check":
+		case allowed(p, []string{"engine/trace", "engine/calls"}) || p == "engine/check":
 			return ""
 		case allowed(p, []string{"render/view"}):
 			return "view"

@@ -23,6 +23,13 @@ const (
 	StateMachineSafety  = "state-machine-safety"
 )
 
+// The kinds of findings that only a file of calls can prove.
+const (
+	VoteForOlderLog       = "vote-for-older-log"
+	CommitWithoutMajority = "commit-without-majority"
+	CommitOfEarlierTerm   = "commit-of-earlier-term"
+)
+
 // The kinds of findings that an import of logs makes beside those.
 const (
 	LostQuorum         = "lost-quorum"
@@ -58,6 +65,10 @@ const (
 	NotJoined          = "not-joined"
 	PeerError          = "peer-error"
 	RepeatedError      = "repeated-error"
+	Corruption         = "corruption"
+	DiskFailure        = "disk-failure"
+	FailedRequest      = "failed-request"
+	Maintenance        = "maintenance"
 )
 
 // The ranks of findings: what misled somebody comes first, last what only explains a line that seems to say something else.
@@ -87,6 +98,9 @@ func about(id string) kind {
 		{DoubleVote, "Two votes in one term", RankHappened},
 		{TermRegression, "Term went backwards", RankHappened},
 		{ElectionSafety, "Two leaders of one term", RankHappened},
+		{VoteForOlderLog, "Vote for an older log", RankHappened},
+		{CommitWithoutMajority, "Commit without a majority", RankHappened},
+		{CommitOfEarlierTerm, "Commit of an earlier term's entry", RankHappened},
 		{LostQuorum, "No leader", RankHappened},
 		{ElectionStorm, "Repeated elections", RankHappened},
 		{CutOff, "Cut off from the others", RankHappened},
@@ -120,6 +134,10 @@ func about(id string) kind {
 		{NotJoined, "Could not join", RankHappened},
 		{PeerError, "Calls to a peer failed", RankHappened},
 		{RepeatedError, "Repeated error", RankBeside},
+		{Corruption, "Corrupt data", RankHappened},
+		{DiskFailure, "Disk failed or full", RankHappened},
+		{FailedRequest, "Request refused or failed", RankHappened},
+		{Maintenance, "Planned operation", RankHappened},
 	} {
 		if k.id == id {
 			return k
@@ -147,7 +165,7 @@ func Contradicts(kind string) bool {
 
 // Quotes reports whether the text of findings of a kind ends with an error from a log. It must not be cut short, as the reason comes last.
 func Quotes(kind string) bool {
-	return slices.Contains([]string{FatalError, TLSFailure, ClockDifference, PeerError, RepeatedError}, kind)
+	return slices.Contains([]string{FatalError, TLSFailure, ClockDifference, PeerError, RepeatedError, Corruption, DiskFailure, FailedRequest}, kind)
 }
 
 // Illegal returns the answers that contradict an acknowledged operation: the last Return among the evidence of each finding.

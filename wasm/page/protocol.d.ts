@@ -358,6 +358,7 @@ export interface Lesson {
   adds_nodes: boolean;
   file: string;
   trace: boolean;
+  carried: boolean;
   variant: string;
   variants: Variant[];
   original: boolean;
@@ -658,6 +659,7 @@ export interface Stop {
   watch: string;
   occurred: boolean;
   instead: string;
+  scene?: string;
 }
 
 export interface Target {

@@ -13,6 +13,7 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/warning"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -31,6 +32,8 @@ type Stop struct {
 
 var starts = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Start) })
 
+var configurations = evidence.OfKind(text.Members)
+
 var elections = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Kind == text.RoleIs && f.Statement.Role == trace.Leader && check.OfGroup(timeline.GroupOf(f.Statement.Group)) == ""
 })
@@ -42,6 +45,13 @@ func (f *finder) findCalm(of roster.NodeIndex) {
 	if start, first := f.InCluster(of, starts).First(), elected.First(); start != nil && first != nil && first.Says(text.RoleIs) &&
 		start.At <= first.At && first.At.Sub(start.At) < threshold.StartupTime && len(f.InCluster(of, evidence.Campaigning).Before(start.At)) == 0 {
 		f.Founded[cluster] = first.At
+		own := f.Stated(first.Node, configurations).Until(start.At + threshold.StartupTime)
+		if len(own) > 0 && len(own[0].Statement.Yes) == 1 && own[0].At < first.At { // it began alone, as Vault does
+			grown := slices.MaxFunc(own, func(a, b *timeline.Fact) int { return len(a.Statement.Yes) - len(b.Statement.Yes) })
+			if !f.Started(first.Node, first.At, grown.At) {
+				f.Founded[cluster] = max(first.At, grown.At)
+			}
+		}
 	}
 	var ends []*roster.ProcessEnd
 	running := 0
@@ -124,7 +134,9 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 			fault.Cause = report.CauseCrash
 		}
 		if l.Died.Starting || l.Started && l.Died.At-l.From < threshold.StartupTime && f.Own(n).Within(f.Corrected(n, l.From), s.Last).Find(takesPart) == nil {
-			fault.Kind = claim.FailedToStart
+			if fault.Kind = claim.FailedToStart; f.Node(n).Profile.StartupChecks {
+				fault.Advice = claim.Advice(fault.Kind)
+			}
 		}
 		return fault
 	case l.Stopped, l.Drained:
@@ -134,7 +146,8 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 	case last && !f.wouldShowShutdown(n, s):
 		return f.lost(n, f.Node(n).End.At, claim.At(s.Last))
 	}
-	if g, line := f.Warnings.LastError(n, s.Last); g != nil {
+	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate
+	if g, line := f.Warnings.LastError(n, s.Last); g != nil && !(outlived && warning.Symptom(g.Sample)) { // such an error was about a peer
 		return Fault{Claim: claim.New(claim.EndedAfterError, claim.Quote(g.Sample)).By(line), Cause: report.CauseUnknown, Reason: g.Sample,
 			Candidates: claim.Causes{report.CauseError, report.CauseCrash}, recurs: again}
 	}
@@ -181,6 +194,14 @@ var (
 	admissions  = evidence.OfKind(text.Admits)
 )
 
+// hungUp reports whether a call to a node was broken off by a moment, so that its process had taken it. Where streams are dialled all the
+// time, a proxy does that for a process that never ran.
+func (f *finder) hungUp(n roster.NodeIndex, by corrected.Time) bool {
+	return f.About(n).Within(by, by).Find(func(l *timeline.Fact) bool {
+		return l.Says(text.Unreachable) && l.Statement.Reason == text.ReasonConnectionEnded && !f.Node(l.Node).Profile.PeerStreams
+	}) != nil
+}
+
 // unloggedStops finds the stops that only peers tell of: the node announced its shutdown, or its machine closed its connections.
 func (f *finder) unloggedStops() {
 	stops := map[roster.NodeIndex][]Fault{}
@@ -195,7 +216,7 @@ func (f *finder) unloggedStops() {
 		}
 		if all := stops[n]; len(all) == 0 || b.Begun > all[len(all)-1].To() {
 			fault := f.lost(n, b.First, nil)
-			if !b.lasts() && !(f.Node(n).HasLines && f.First(n) < b.First) && len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) == 0 {
+			if !b.lasts() && !(f.Node(n).HasLines && f.First(n) < b.First) && len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) == 0 && !f.hungUp(n, b.First) {
 				fault = Fault{Claim: claim.New(claim.NeverAnswered), Cause: report.CauseUnknown}
 				if added := f.Reported(roster.None, n, admissions).Before(b.First).First(); added != nil {
 					fault.Claim = claim.New(claim.NeverAnswered, claim.At(added.At), claim.Flag(added.Statement.Role == trace.Learner)).By(added.Ref)

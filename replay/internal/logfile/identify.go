@@ -8,6 +8,7 @@ import (
 	"regexp"
 	"strings"
 
+	"tabletop/engine/calls"
 	"tabletop/engine/trace"
 	"tabletop/replay/history"
 	"tabletop/replay/internal/format"
@@ -42,6 +43,10 @@ func sample(e *source.Entry, from int64) ([]byte, error) {
 func (r *reader) identify(l *Log, first []byte) {
 	if trace.Begins(first) {
 		l.Trace, l.Err = true, errNotAlone
+		return
+	}
+	if calls.Begins(first) {
+		l.Trace, l.Calls, l.Err = true, true, errCallsNotAlone
 		return
 	}
 	if isJepsenResult(l.Path, first) {
@@ -121,5 +126,5 @@ func refusal(sample []byte) error {
 	case cassandraConsole.Match(sample):
 		return fmt.Errorf("%s. This looks like Cassandra's console output, which has no dates: give its system.log instead. %s", UnknownFormat, begins)
 	}
-	return fmt.Errorf("%s. Also read: Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm). %s", UnknownFormat, begins)
+	return fmt.Errorf("%s. Also read: logs of Consul, Vault and Nomad servers that have a line of raft, Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm). %s", UnknownFormat, begins)
 }

@@ -30,6 +30,7 @@ type Log struct {
 	Repeated    int              // how many of its lines only repeat others
 	Members     []history.Member // names of nodes, for a file that gives them
 	Trace       bool             // it is one that was written earlier
+	Calls       bool             // it is a file of calls, which is read alone as a Trace is
 	TraceLines  []int32          // of a trace: the lines that are not empty
 	// year is that of stamps without one, zone how far ahead of UTC stamps without one are.
 	year                 int
@@ -58,6 +59,8 @@ func (l *Log) Kind() string {
 		return "jepsen"
 	case l.History != nil, l.Members != nil:
 		return "history"
+	case l.Calls:
+		return "calls"
 	case l.Trace:
 		return "trace"
 	}
@@ -151,6 +154,24 @@ func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
 	l.classify()
 }
 
+// complete has each system add to its logs what only other lines tell.
+func (r *reader) complete() {
+	bySystem := map[string][]*text.Sink{}
+	for _, l := range r.logs {
+		if l.Profile().Complete != nil {
+			l.Sink.Statements, bySystem[l.Profile().System] = l.Statements, append(bySystem[l.Profile().System], l.Sink)
+		}
+	}
+	for _, sinks := range bySystem {
+		sinks[0].Profile.Complete(sinks)
+	}
+	for _, l := range r.logs {
+		if l.Profile().Complete != nil {
+			l.Statements, l.Sink.Statements = l.Sink.Statements, nil
+		}
+	}
+}
+
 // classify gives reasons to the statements that have none yet.
 func (l *Log) classify() {
 	own := l.Profile().Classify
@@ -219,6 +240,8 @@ var errEmpty = errors.New("it is empty")
 // errNotAlone says why a trace is left out: its nodes are named, its clocks repaired, it has been judged already.
 var errNotAlone = errors.New("is a trace: only one is read at a time, and none together with logs")
 
+var errCallsNotAlone = errors.New("is a file of calls: only one is read at a time, and none together with logs")
+
 // Sink returns an empty sink for a log of which some stamps may have no zone.
 func (o Options) Sink() *text.Sink {
 	s := text.NewSink()
@@ -271,6 +294,8 @@ func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 func Parse(logs []*Log, o Options) {
 	r := reader{Options: o, logs: logs}
 	r.scan()
+	r.skipOtherContainers()
+	r.complete()
 	r.stamps()
 }
 
