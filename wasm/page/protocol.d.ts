@@ -511,6 +511,7 @@ export interface Result {
   quickest_read_us: number;
   slowest_read_us: number;
   write_us: number;
+  slowest_write_us: number;
   failover_us: number;
   messages: number[];
 }
