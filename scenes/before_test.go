@@ -15,7 +15,7 @@ import (
 func TestFaultLeavesWhatCameBefore(t *testing.T) {
 	late := map[string]int{"kudu-1374": 3, "first-start": 1} // left: the script looks at these only some time after they came true
 	for _, s := range Catalogue() {
-		if s.Kind == Recorded || s.Sandbox {
+		if s.Kind == Recorded || s.Sandbox || s.IsDrill() {
 			continue
 		}
 		t.Run(s.ID, func(t *testing.T) {

@@ -50,7 +50,7 @@ func TestTheFirstLessonIsShortAndHasNoWordOfRaft(t *testing.T) {
 }
 
 func TestTheCorePathHasAtMostTenLessons(t *testing.T) {
-	lessons := slices.DeleteFunc(CorePath(), func(id string) bool { return find(t, id).Challenge != nil })
+	lessons := slices.DeleteFunc(CorePath(), func(id string) bool { return find(t, id).Challenge != nil || find(t, id).IsDrill() })
 	assert.LessOrEqual(t, len(lessons), 10)
 }
 

@@ -115,6 +115,13 @@ func (s *Scene) Judge(o Options) (Sample, []check.Finding, error) {
 
 // runner returns the runner of a run that has not begun.
 func (s *Scene) runner(o Options, outline bool) (*runner, uint64, error) {
+	if s.IsDrill() {
+		incident, err := s.incident(o)
+		if err != nil {
+			return nil, 0, err
+		}
+		s = incident
+	}
 	variant, err := s.Variant(o.Variant)
 	if err != nil {
 		return nil, 0, err

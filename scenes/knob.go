@@ -214,7 +214,12 @@ func (r *Run) KnobStop() int {
 }
 
 // Changes returns the variants that can be tried beside the default one.
-func (s *Scene) Changes() []Variant { return s.Variants[min(1, len(s.Variants)):] }
+func (s *Scene) Changes() []Variant {
+	if s.IsDrill() { // its other variant is the same run
+		return nil
+	}
+	return s.Variants[min(1, len(s.Variants)):]
+}
 
 // setAside takes the variants with a line "end" off the scene's list. They tell no lesson, and run only for who names them.
 func (s *Scene) setAside() {

@@ -142,6 +142,9 @@ func (s *Scene) Run(o Options) (*Run, error) {
 	if s.Kind == Recorded {
 		return nil, usage("%s is recorded: it is played from its logs", s.ID)
 	}
+	if s.IsDrill() {
+		return s.runDrill(o)
+	}
 	r, seed, err := s.runner(o, false)
 	if err != nil {
 		return nil, err

@@ -19,6 +19,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace/query"
+	"tabletop/scenes/drill"
 )
 
 // Scene is a parsed scene file.
@@ -168,6 +169,9 @@ func (s *Scene) Variant(id string) (Variant, error) {
 
 // Steps returns the number of caption stops in the default variant.
 func (s *Scene) Steps() int {
+	if s.IsDrill() {
+		return drill.Checks
+	}
 	n := 0
 	for _, l := range s.script {
 		if l.stop != nil && l.in(s.DefaultVariant) {

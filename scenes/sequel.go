@@ -24,6 +24,9 @@ func (s *Scene) Sequels(o Options, goal string) (func(seed uint64) (*Sequel, err
 	if s.Kind == Recorded {
 		return nil, usage("%s is recorded: it takes no commands", s.ID)
 	}
+	if s.IsDrill() {
+		return nil, usage("the drill takes no commands")
+	}
 	r, _, err := s.runner(o, true)
 	if err != nil {
 		return nil, err

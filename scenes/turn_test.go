@@ -52,7 +52,7 @@ func TestAMissedStopHasNoTurn(t *testing.T) {
 func TestEverySimulatedLessonHasATurnThatChangesNoRun(t *testing.T) {
 	turn := regexp.MustCompile(`your-turn (.*) : .*`)
 	for _, s := range simulations() {
-		if s.Sandbox {
+		if s.Sandbox || s.IsDrill() {
 			continue
 		}
 		plain, err := Parse("plain.scene", []byte(turn.ReplaceAllString(s.Text, "$1")))

@@ -38,6 +38,9 @@ func (p *page) addQueries(object js.Value) {
 		"badRuns":     func(args []js.Value) any { return s.BadRuns(args[0].String()) },
 		"nextJob":     func(args []js.Value) any { return s.NextJob(strings.Fields(args[0].String())) },
 		"runJob":      func(args []js.Value) any { return s.RunJob(strings.Fields(args[0].String()), now, censusSlice) },
+		"drillChoices": func(args []js.Value) any {
+			return s.DrillChoices(args[0].String(), args[1].String())
+		},
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
 		},

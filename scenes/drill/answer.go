@@ -34,6 +34,30 @@ type Result struct {
 // Right reports whether both the cause and the node are.
 func (r Result) Right() bool { return r.Cause && r.Node }
 
+// Sentence tells the learner how an answer has fared.
+func (r Result) Sentence(a Answer) string {
+	said := claim(Cause(a.Cause), a.Node)
+	switch {
+	case r.Right():
+		return "Your answer was right."
+	case r.Cause:
+		return "Right cause, wrong place. You said: " + said
+	case r.Node:
+		return "Right place, wrong cause. You said: " + said
+	}
+	return "You said: " + said
+}
+
+// ChangeTitle returns the answer's change as it was offered, empty for one that was not.
+func (a Answer) ChangeTitle() string {
+	for _, c := range Changes(Of(a.Seed).System, a.Node) {
+		if c.ID == a.Change {
+			return c.Title
+		}
+	}
+	return ""
+}
+
 // Grade compares an answer with the incident of its seed. It runs nothing.
 func Grade(a Answer) (Result, error) {
 	if err := a.check(); err != nil {
@@ -58,7 +82,7 @@ func (a Answer) check() error {
 	return among("change", a.Change, Changes(system, a.Node))
 }
 
-func among(what, id string, choices []Choice) error {
+func among(what, id string, choices []Option) error {
 	var ids []string
 	for _, c := range choices {
 		if c.ID == id {
@@ -69,27 +93,27 @@ func among(what, id string, choices []Choice) error {
 	return fmt.Errorf("unknown %s %.40q: want one of %s", what, id, strings.Join(ids, ", "))
 }
 
-// Choice is one way to answer a question of the drill.
-type Choice struct {
+// Option is one way to answer a question of the drill.
+type Option struct {
 	ID    string `json:"id"`
 	Title string `json:"title"`
 	Text  string `json:"text"` // what it means, empty where the title says all
 }
 
 // Causes returns the causes that are offered. They depend on the system alone, which the learner is told.
-func Causes(system string) []Choice {
-	return slices.DeleteFunc([]Choice{
+func Causes(system string) []Option {
+	return slices.DeleteFunc([]Option{
 		{string(Pause), "A pause", "A process is frozen. Connections stay open, but nothing answers."},
 		{string(Crash), "A crash", "A process is gone, so its machine refuses connections."},
 		{string(Isolated), "An isolated node", "It runs and clients reach it, but it reaches neither other node."},
 		{string(Link), "One bad link", "Two nodes cannot reach each other. Both reach the third."},
 		{string(SlowDisk), "A slow disk", "All messages arrive, but each write that needs this node waits."},
 		{string(Nothing), "Nothing", "The cluster works as it did before."},
-	}, func(c Choice) bool { return Cause(c.ID) == SlowDisk && system != etcd })
+	}, func(c Option) bool { return Cause(c.ID) == SlowDisk && system != etcd })
 }
 
 // Nodes returns where a cause can be. Nothing has one choice, with an empty id.
-func Nodes(c Cause) (all []Choice) {
+func Nodes(c Cause) (all []Option) {
 	ids := nodes()
 	switch c {
 	case Nothing:
@@ -98,28 +122,28 @@ func Nodes(c Cause) (all []Choice) {
 		ids = links()
 	}
 	for _, id := range ids {
-		all = append(all, Choice{ID: id, Title: strings.Join(ends(id), " and "), Text: claim(c, id)})
+		all = append(all, Option{ID: id, Title: strings.Join(ends(id), " and "), Text: claim(c, id)})
 	}
 	return all
 }
 
 // Changes returns what can be done about a node or a link. Without one, the only choice is to change nothing.
-func Changes(system, node string) []Choice {
-	none := Choice{NoChange, "Change nothing", "The cluster is left as it is."}
+func Changes(system, node string) []Option {
+	none := Option{NoChange, "Change nothing", "The cluster is left as it is."}
 	if node == "" {
-		return []Choice{none}
+		return []Option{none}
 	}
 	named, network := strings.Join(ends(node), " and "), "Repair the links of "
 	if len(ends(node)) > 1 {
 		network = "Repair the link between "
 	}
-	return slices.DeleteFunc([]Choice{
+	return slices.DeleteFunc([]Option{
 		{Restart, "Restart " + named, "A new process starts on the same disk."},
 		{Network, network + named, "The processes go on as they are."},
 		{Disk, "Give " + named + " faster storage", "The data stays."},
 		{HandOver, "Make " + successor(node) + " the leader", "The leader is asked to hand over."},
 		none,
-	}, func(c Choice) bool { return c.ID == Disk && system != etcd })
+	}, func(c Option) bool { return c.ID == Disk && system != etcd })
 }
 
 // successor returns the node that is to lead in place of those that the learner suspects.

@@ -8,6 +8,7 @@ import { Inspector } from "./details/inspector.js";
 import { NodePane } from "./details/nodepane.js";
 import { SetupPane } from "./details/setuppane.js";
 import { Tabs } from "./details/tabs.js";
+import { DrillCards } from "./drill/drill.js";
 import { SearchDialog } from "./explore/dialog.js";
 import { Finds } from "./explore/finds.js";
 import { IncidentScreen } from "./incident/screen.js";
@@ -74,7 +75,8 @@ export function createApp(go, front, extra) {
   simulator.call({ type: "theme", theme: currentTheme() });
   simulator.call({ type: "motion", reduced: host.reduced });
 
-  const steps = new Steps({ simulator, ownCures: (state) => (state.rehearsal ? rehearsal.cures() : finds.cures(state)) });
+  const drill = new DrillCards({ simulator, act, refresh, onAnswered: drillAnswered });
+  const steps = new Steps({ simulator, drill, ownCures: (state) => (state.rehearsal ? rehearsal.cures() : finds.cures(state)) });
   const presenter = new Presenter({ simulator, act, refresh, toast, front, lastStop, steps, onKey: (event) => keys.key(event) });
   const share = new Share({ simulator, archive, toast, menu, presenter, saveRehearsal: () => rehearsal.save() });
   const diagram = new Diagram({ simulator, act, menu });
@@ -117,7 +119,7 @@ export function createApp(go, front, extra) {
     new Tape({ act }),
     new Transport({ act }),
     new KnobPanel({ act }), new CurePanel({ act }),
-    stage, lessonPane, text, handsOn, closing, steps,
+    stage, lessonPane, text, handsOn, closing, steps, drill,
     new Scrubber({ simulator, act, steps }),
     new Counter({ simulator, changed: () => renderer.schedule(), onCard: () => closing.counted() }),
     new NodePane({ simulator, act, refresh, archive, actions }),
@@ -144,6 +146,9 @@ export function createApp(go, front, extra) {
       return undefined;
     }
   }
+
+  // drillAnswered gets the first answer to each drill: { seed, cause, node, change }.
+  function drillAnswered() {}
 
   function heard(intent) {
     lastStop.heard(intent);

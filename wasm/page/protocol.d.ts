@@ -14,6 +14,13 @@ export interface Action {
   args: Argument[];
 }
 
+export interface Answer {
+  seed: number;
+  cause: string;
+  node: string;
+  change: string;
+}
+
 export interface Argument {
   label: string;
   prefix: string;
@@ -146,6 +153,39 @@ export interface Distribution {
   max: number;
 }
 
+export interface Drill {
+  answer: Answer | null;
+  trial: DrillTrial | null;
+  revealed: DrillReveal | null;
+}
+
+export interface DrillChoices {
+  causes: Option[];
+  nodes: Option[];
+  changes: Option[];
+}
+
+export interface DrillReveal {
+  truth: string;
+  right: boolean;
+  graded: string;
+  lesson: string;
+}
+
+export interface DrillSide {
+  title: string;
+  share: string;
+  bad: boolean[];
+}
+
+export interface DrillTrial {
+  sides: DrillSide[];
+  of: number;
+  counts: string;
+  effect: string;
+  sentence: string;
+}
+
 export interface ExpectReport {
   text: string;
   ok: boolean;
@@ -269,6 +309,8 @@ export interface Intent {
   text: string;
   node: string;
   id: unknown;
+  cause: string;
+  change: string;
   unit: string;
   slider: number | null;
   speed: number | null;
@@ -473,6 +515,12 @@ export interface OperationReport {
   waited_us?: number;
 }
 
+export interface Option {
+  id: string;
+  title: string;
+  text: string;
+}
+
 export interface OptionReport {
   text: string;
   right: boolean;
@@ -631,6 +679,7 @@ export interface State {
   knob?: Knob | null;
   cure?: Cure | null;
   leaving?: Leaving | null;
+  drill?: Drill | null;
 }
 
 export interface Step {

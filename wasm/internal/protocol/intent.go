@@ -28,6 +28,8 @@ type Intent struct {
 	Text     string            `json:"text"`
 	Node     string            `json:"node"`
 	ID       any               `json:"id"`
+	Cause    string            `json:"cause"`  // of the drill, as the learner names it
+	Change   string            `json:"change"` // that the learner picks there
 	Unit     string            `json:"unit"`
 	Slider   *float64          `json:"slider"`
 	Speed    *float64          `json:"speed"`

@@ -69,6 +69,7 @@ type State struct {
 	Knob       *Knob                    `json:"knob,omitempty"`
 	Cure       *Cure                    `json:"cure,omitempty"`
 	Leaving    *Leaving                 `json:"leaving,omitempty"` // with a knob or a cure
+	Drill      *Drill                   `json:"drill,omitempty"`
 }
 
 // Turn is a command that a stop hands to the learner.

@@ -38,6 +38,9 @@ func (c counts) of(sc *scenes.Scene, o scenes.Options) compare.Counts { return c
 // wanted returns whose counts are shown, and how many runs of each. A knob's are wanted from the last stop on, so that they are there
 // when it comes.
 func (s *Session) wanted(variants []string) (all []scenes.Options, runs int) {
+	if r, ok := s.run.(*drillRun); ok {
+		return r.counted(), compare.PairRuns
+	}
 	sc, t := s.tree.scene, s.trial
 	if _, scripted := s.run.(*scriptedRun); !scripted || sc.Sandbox {
 		return nil, 0
@@ -65,7 +68,7 @@ func (s *Session) wanted(variants []string) (all []scenes.Options, runs int) {
 func (s *Session) NextJob(variants []string) (next *protocol.Job) {
 	all, runs := s.wanted(variants)
 	for _, o := range all {
-		job := jobOf(s.tree.scene, o)
+		job := jobOf(s.countedScene(), o)
 		if done := len(s.counts[keyOf(job)]); done < runs && (next == nil || uint64(done+1) < next.First) {
 			job.First, job.Seeds, next = uint64(done+1), min(runs-done, max(leastJob, min(done, mostJob))), job
 		}
@@ -84,7 +87,7 @@ func (s *Session) RunJob(variants []string, now func() int64, limit int64) *prot
 		o.Settings = append(o.Settings, trace.Setting{Key: key, Value: job.Settings[key]})
 	}
 	for end := now() + limit; len(job.Results) == 0 || len(job.Results) < job.Seeds && now() < end; {
-		more, err := compare.Count(s.tree.scene, o, job.First+uint64(len(job.Results)), 1)
+		more, err := compare.Count(s.countedScene(), o, job.First+uint64(len(job.Results)), 1)
 		if err != nil {
 			return nil
 		}

@@ -49,6 +49,9 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"learn":    (*Session).learn,
 		"point":    (*Session).point,
 
+		"answer": (*Session).answerDrill,
+		"reveal": (*Session).revealDrill,
+
 		"set":     (*Session).set,
 		"seed":    (*Session).seed,
 		"variant": (*Session).variant,

@@ -207,7 +207,7 @@ func TestARunStopsAtItsLimitAndIsKept(t *testing.T) {
 func TestEveryLessonCanBeTakenOverAndResumed(t *testing.T) {
 	t.Parallel()
 	for _, sc := range scenes.Catalogue() {
-		if sc.Kind == scenes.Recorded || sc.Sandbox {
+		if sc.Kind == scenes.Recorded || sc.Sandbox || sc.IsDrill() {
 			continue
 		}
 		v := open(t, protocol.Intent{Scene: sc.ID})

@@ -80,6 +80,9 @@ func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 		return err
 	}
 	o.Details = true
+	if sc.IsDrill() {
+		return s.openDrill(sc, o)
+	}
 	script, err := runScript(sc, o)
 	if err != nil {
 		return err

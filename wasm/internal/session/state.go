@@ -61,6 +61,7 @@ func (s *Session) Place() protocol.State {
 	s.run.describePlace(&out, p)
 	s.Display.describeFocus(&out, s.run)
 	s.describeTrial(&out)
+	out.Drill = s.describeDrill()
 	return out
 }
 

@@ -102,6 +102,7 @@ export class Actions {
       if (learning()) this.toast.say("This is a recording: it shows what happened, and takes no commands.", undefined);
       return;
     }
+    if ((!target.node || target.peer) && this.simulator.query("place").drill) return this.toast.say("The drill takes no commands. Click a node or a message to inspect it.", undefined);
     const stage = element("stage").getBoundingClientRect(), tools = element(learning() ? "more" : "tools").getBoundingClientRect();
     const name = nameOf(target);
     const more = submenu && ` › ${submenu}`;
@@ -126,7 +127,7 @@ export class Actions {
     const all = this.list(target);
     /** @type {(name: string, to: Target, level?: string) => Item} */
     const leadTo = (name, to, level) => ({ name, on: true, key: "›", run: () => this.open(to, at, level) });
-    const brief = learning() && !!target.node && !target.peer; // the first level is then the common actions, and More the usual one
+    const brief = learning() && !!target.node && !target.peer && !state.drill; // the first level is then the common actions, and More the usual one
     if (brief && !submenu) return [...this.common(state, target), leadTo("More", target, everything)];
     if (submenu === everything) submenu = "";
     const verbs = all.filter((a) => a.submenu === submenu).map((a) => ({

@@ -3,7 +3,7 @@
 import { currentLayout } from "../lib/look.js";
 
 /** @import { Lesson, State, Variant } from "../protocol.js" */
-/** @typedef {{kind: "knob", value: string} | {kind: "cure", variant: string} | {kind: "remember"} | {kind: "happened"}} Screen */
+/** @typedef {{kind: "knob", value: string} | {kind: "cure", variant: string} | {kind: "remember"} | {kind: "happened"} | {kind: "drill", title: string}} Screen */
 
 /** @param {Variant} variant */
 const gravity = (variant) => ["clean", "timeout", "anomaly"].indexOf(variant.outcome);

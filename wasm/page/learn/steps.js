@@ -6,6 +6,7 @@ import { currentLayout } from "../lib/look.js";
 import { handToDeck } from "../present/deck.js";
 import { changesOf, neighbour, screensOf, trialOf } from "./screens.js";
 
+/** @import { DrillCards } from "../drill/drill.js" */
 /** @import { Intent, State } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Screen } from "./screens.js" */
@@ -19,9 +20,11 @@ export class Steps {
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
+   * @param {DrillCards} needs.drill
    * @param {(state: State) => string[] | undefined} needs.ownCures those of a find or an incident, not all of whose variants are cures
    */
-  constructor({ simulator, ownCures }) {
+  constructor({ simulator, drill, ownCures }) {
+    this.drill = drill;
     this.ownCures = ownCures;
     this.simulator = simulator;
   }
@@ -46,6 +49,7 @@ export class Steps {
    * @returns {Screen | undefined}
    */
   screen(state) {
+    if (this.drill.cardAt(state)) return { kind: "drill", title: this.drill.words(state)?.caption ?? "" };
     return trialOf(state) ?? (this.closing(state) ? { kind: this.card } : undefined);
   }
 
@@ -53,8 +57,11 @@ export class Steps {
    * Returns the screen that Step leads to from another, or from the last stop.
    * @param {Screen | undefined} shown
    * @param {State} state
+   * @returns {Screen | undefined}
    */
   after(shown, state) {
+    const title = state.drill && this.drill.next(state);
+    if (state.drill) return title ? { kind: "drill", title } : undefined;
     const { lesson } = this.simulator;
     return shown ? neighbour(shown, 1, lesson, this.cures(state)) : screensOf(lesson, this.cures(state))[0];
   }
@@ -87,6 +94,7 @@ export class Steps {
     if (state.live) return learning() && !unit ? { type, unit: "change" } : intent;
     const last = type === "step" && state.in_sight === state.steps && (state.moving || state.step === state.steps);
     const first = type === "back" && !state.event && !state.moving;
+    if (state.drill && (learning() || last)) return this.drill.interpret(type, state, last);
     const shown = this.screen(state);
     if (shown) return this.leaf(shown, type === "step" ? 1 : -1, state);
     if (embedded && (last || first) && handToDeck(last ? "next" : "prev")) return undefined;
@@ -121,7 +129,7 @@ export class Steps {
     if (screen?.kind === "knob") return { type: "knob", value: screen.value };
     if (screen?.kind === "cure") return { type: "cure", variant: screen.variant, on: true };
     this.close();
-    this.card = screen?.kind ?? "remember";
+    this.card = screen?.kind === "happened" ? "happened" : "remember";
     return undefined;
   }
 

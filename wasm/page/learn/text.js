@@ -100,6 +100,8 @@ export class LearnText {
    * @returns {Words}
    */
   ofLesson(state, lesson) {
+    const ofDrill = this.steps.drill.words(state);
+    if (ofDrill) return ofDrill;
     if (state.knob) return knobWords(state.knob);
     if (state.cure) return cureWords(state.cure, state.moving);
     if (this.steps.closing(state)) {

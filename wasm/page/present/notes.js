@@ -43,6 +43,8 @@ export function announce(screen, lesson) {
       const variant = lesson.variants.find((v) => v.id === screen.variant);
       return { title: `A change: ${variant && variantName(variant)}`, notes: [variant?.text ?? "", "Ask the room first whether it helps."] };
     }
+    case "drill":
+      return { title: screen.title, notes: [] };
     case "happened":
       return { title: happenedTitle, notes: lesson.happened };
     default:

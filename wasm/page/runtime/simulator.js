@@ -10,7 +10,7 @@
  * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string, complete: Completion, menu: Action[],
  *   messages: Message[], inspection: Inspection | null, scrubbed: number | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
  *   sceneText: string, sceneSource: string, sceneFile: string, count: Census | null, badRuns: BadRuns, nextJob: Job | null, runJob: Job | null, isTurn: boolean, common: Shortcut[],
- *   requests: Shortcut[] | null, previewPlace: State}} Answers
+ *   requests: Shortcut[] | null, previewPlace: State, drillChoices: import("../protocol.js").DrillChoices}} Answers
  */
 
 export class Simulator {

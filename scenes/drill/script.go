@@ -1,0 +1,119 @@
+package drill
+
+import (
+	"fmt"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// The times of an incident's script that Look and Observe rely on.
+const (
+	callTime trace.Time = 1_200_000 // from the client's calls to each node until the last of them has ended
+	turnTime trace.Time = 1_500_000 // for which each node's messages are then watched
+	tail     trace.Time = 1_000_000 // behind that; no message of a running node waits as long to be read
+)
+
+// The variants of a Trial.
+const (
+	Unchanged = "default"
+	Changed   = "changed"
+)
+
+// Scene returns the scene file of the incident. Its client writes before the fault and after it, and then calls each node.
+func (in Incident) Scene() string {
+	calls := []string{"may-time-out open-table table-1 within=1s"} // a new client asks every master who leads
+	if in.System == etcd {
+		calls = throughEach("may-time-out get %s serializable at=%s within=1s")
+	}
+	return in.file([]string{Unchanged, Revealed},
+		in.writes("1", "1s"), []string{"wait 1s"}, in.fault(), in.writes("2", "5s"), []string{"wait 5500ms"}, calls,
+		[]string{fmt.Sprintf("wait %dms", (callTime+3*turnTime+tail)/1000+1000)})
+}
+
+// Trial returns a scene file in which the answer's change is made, in the variant Changed, while the incident lasts. A run is bad if a
+// later write fails, is slow or does not reach every node.
+func Trial(a Answer) (string, error) {
+	if err := a.check(); err != nil {
+		return "", err
+	}
+	in := Of(a.Seed)
+	judged := each(keys(), "bad not answered put %s OK : Bad runs") // a member answers only a write that has reached it
+	if in.System == kudu {
+		judged = append(each(nodes(), "bad not appended %s since later : Bad runs"), "bad not answered create table-1 OK : Bad runs")
+	}
+	return in.file([]string{Unchanged, Changed},
+		in.fault(), []string{"wait 4s to 6s"}, each(change(a), "["+Changed+"] %s"),
+		[]string{"wait 12s", "mark later"}, // a master waits 10 s for a lost reply before it sends again
+		in.writes("1", "250ms"), []string{"wait 1s"}, judged), nil
+}
+
+// BadRuns says what a Trial counts.
+const BadRuns = "A run is bad if, 12 s after the change, a write fails, takes over 250 ms or misses a node."
+
+func (in Incident) file(variants []string, parts ...[]string) string {
+	servers, settings := "members", "machine=idle rtt=10ms"
+	if in.System == kudu {
+		servers, settings = "masters", settings+" client=fresh"
+	}
+	lines := []string{"-- scene --", "id " + ID, "title The drill", "system " + in.System, "-- cluster --", servers + " A B C", "clients client", "-- variants --"}
+	lines = append(lines, each(variants, "%s clean linearizable "+settings+" An incident.")...)
+	lines = append(lines, "-- script --", "lead "+in.Leader, "wait 1s to 2s")
+	for _, part := range parts {
+		lines = append(lines, part...)
+	}
+	return strings.Join(lines, "\n") + "\n"
+}
+
+// writes returns one write through each member of etcd, or one to Kudu's leader, which alone takes them.
+func (in Incident) writes(number, within string) []string {
+	if in.System == etcd {
+		return throughEach("may-time-out put %s " + number + " at=%s within=" + within)
+	}
+	return []string{"may-time-out create-table table-" + number + " within=" + within}
+}
+
+// keys returns one for each member of etcd. A member's own copy of its key is never older than what a client was told.
+func keys() []string { return []string{"x", "y", "z"} }
+
+// throughEach returns a request for each member, from a form that takes its key and its id.
+func throughEach(form string) (lines []string) {
+	for i, node := range nodes() {
+		lines = append(lines, fmt.Sprintf(form, keys()[i], node))
+	}
+	return lines
+}
+
+func (in Incident) fault() []string {
+	form, ok := map[Cause]string{Pause: "pause %s", Crash: "crash %s", Isolated: "split %s", Link: "partition %s",
+		SlowDisk: "slow-disk %s 400ms"}[in.Cause] // two syncs in a row still end before an election timeout does
+	if !ok {
+		return nil
+	}
+	return []string{fmt.Sprintf(form, strings.Join(ends(in.Node), " "))}
+}
+
+// change returns the commands of an answer's change. The cluster refuses one that makes no sense, such as a crash of a crashed node.
+func change(a Answer) []string {
+	named := ends(a.Node)
+	switch {
+	case a.Change == Restart:
+		return append(append(each(named, "crash %s"), "wait 200ms"), each(named, "restart %s")...)
+	case a.Change == Network && len(named) > 1:
+		return []string{"heal-link " + strings.Join(named, " ")}
+	case a.Change == Network:
+		return each(others(a.Node), "heal-link "+a.Node+" %s")
+	case a.Change == Disk:
+		return each(named, "slow-disk %s 0s")
+	case a.Change == HandOver:
+		return []string{"transfer-leadership " + successor(a.Node)}
+	}
+	return nil
+}
+
+func each(words []string, form string) (lines []string) {
+	for _, word := range words {
+		lines = append(lines, fmt.Sprintf(form, word))
+	}
+	return lines
+}

@@ -1,0 +1,41 @@
+package protocol
+
+import "tabletop/scenes/drill"
+
+// Drill is how far the learner is with the drill. Until it is revealed, it says nothing of the fault.
+type Drill struct {
+	Answer   *drill.Answer `json:"answer"`   // nil until one is given
+	Trial    *DrillTrial   `json:"trial"`    // of the answer's change
+	Revealed *DrillReveal  `json:"revealed"` // nil while the fault is hidden
+}
+
+// DrillTrial is the first seeds of the incident, without and with the learner's change.
+type DrillTrial struct {
+	Sides    []DrillSide  `json:"sides"` // only the one without, if nothing is changed
+	Of       int          `json:"of"`    // how many runs a side has when it is complete
+	Counts   string       `json:"counts"`
+	Effect   drill.Effect `json:"effect"` // empty until all runs are counted
+	Sentence string       `json:"sentence"`
+}
+
+// DrillSide is the runs of one variant of a DrillTrial.
+type DrillSide struct {
+	Title string `json:"title"`
+	Share string `json:"share"`
+	Bad   []bool `json:"bad"` // of each seed, from 1
+}
+
+// DrillReveal is the solution.
+type DrillReveal struct {
+	Truth  string `json:"truth"`
+	Right  bool   `json:"right"`  // the answer's cause and node
+	Graded string `json:"graded"` // says so, and is empty without an answer
+	Lesson string `json:"lesson"` // the id of the scene to revisit
+}
+
+// DrillChoices is what can be answered, given the cause and the node that are chosen so far.
+type DrillChoices struct {
+	Causes  []drill.Option `json:"causes"`
+	Nodes   []drill.Option `json:"nodes"`
+	Changes []drill.Option `json:"changes"`
+}

@@ -1,0 +1,127 @@
+package session
+
+import (
+	"encoding/json"
+	"os"
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view"
+	"tabletop/scenes/drill"
+	"tabletop/wasm/internal/protocol"
+)
+
+func drillOf(t *testing.T, seed uint64, variant string) *Session {
+	s := New()
+	do(t, s, protocol.Intent{Type: "open", Scene: drill.ID, Seed: seed, Variant: variant})
+	s.Display.Arrange(draw.Point{X: 1280, Y: 460}, draw.Box(0, 460, 1280, 200))
+	return s
+}
+
+// tellAll hands over all that the page can show of a run, by where it stands: at each stop in both layouts, and of each event.
+func tellAll(t *testing.T, s *Session, tell func(where, text string)) {
+	say := func(where string, values ...any) {
+		text, err := json.Marshal(values)
+		require.NoError(t, err)
+		tell(where, string(text))
+	}
+	d := &s.Display
+	say("lesson", s.Lesson(), s.SceneText(), s.SceneSource(), s.SceneFile(), s.NextJob(nil))
+	for _, learn := range []bool{true, false} {
+		do(t, s, protocol.Intent{Type: "learn", On: learn})
+		for stop := range len(s.run.data().Stops) + 1 {
+			do(t, s, protocol.Intent{Type: "seek", Step: &stop})
+			var l draw.List
+			d.Draw(&l)
+			for _, op := range l.Ops {
+				tell("picture", op.String)
+			}
+			say("state", s.State())
+			say("screen reader", d.DiagramText(), d.Legend())
+		}
+	}
+	for _, node := range []string{"A", "B", "C"} {
+		do(t, s, protocol.Intent{Type: "select", Node: node}, protocol.Intent{Type: "belief", On: true})
+		say("beliefs", d.DiagramText(), s.Menus().For(protocol.Target{Node: node}))
+	}
+	for i, e := range s.Trace().Events {
+		tell("event", view.Sentence(s.Trace(), trace.EventID(i))+" "+s.Trace().Reason(trace.EventID(i)).Rule)
+		if !e.Kind.IsSend() && e.Kind != trace.Arrive && e.Kind != trace.Receive && e.Kind != trace.Drop || i%50 == 0 {
+			do(t, s, protocol.Intent{Type: "inspect", Event: number(i + 1)})
+			say("why", d.Inspection())
+		}
+	}
+}
+
+func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
+	t.Parallel()
+	marks := regexp.MustCompile(`(?i).{0,60}(paus|crash|frozen|isolat|\bcut\b|partition|\bsplit\b|slow.disk|\bsync|\bstall|pending write|SIG[A-Z]{4}).{0,60}`)
+	quick := regexp.MustCompile(`(?i)paus|crash|frozen|isolat|cut|partition|split|slow.disk|sync|stall|pending write|sig`)
+	leaks := func(seed uint64, variant string) map[string]string {
+		found := map[string]string{}
+		tellAll(t, drillOf(t, seed, variant), func(where, text string) {
+			if found[where] == "" && quick.MatchString(text) {
+				found[where] = marks.FindString(text)
+			}
+			if found[where] == "" {
+				delete(found, where)
+			}
+		})
+		return found
+	}
+	seen := map[drill.Incident]bool{}
+	for seed := uint64(1); seed <= 500; seed++ {
+		in := drill.Of(seed)
+		kind := drill.Incident{System: in.System, Cause: in.Cause}
+		if !seen[kind] || os.Getenv("TABLETOP_LONG") != "" {
+			require.Empty(t, leaks(seed, ""), "seed %d: %+v", seed, in)
+		}
+		if !seen[kind] && in.Cause != drill.Nothing {
+			twin := leaks(seed, drill.Revealed)
+			for _, where := range []string{"lesson", "state", "picture", "screen reader", "event", "why"} {
+				assert.Contains(t, twin, where, "seed %d: %+v", seed, in)
+			}
+		}
+		seen[kind] = true
+	}
+	assert.Len(t, seen, 11)
+}
+
+func TestNothingThatWouldRunTheDrillAgainIsDone(t *testing.T) {
+	s := drillOf(t, 1, "")
+	hash := s.Place().TraceHash
+	for _, x := range []protocol.Intent{
+		{Type: "act", Text: "put x 3"}, {Type: "command", Text: "put x 3"}, {Type: "cure", Variant: drill.Revealed}, {Type: "try", Variant: drill.Revealed},
+		{Type: "beside", Variant: drill.Revealed}, {Type: "open", Scene: drill.ID, Acts: []protocol.Act{{After: 5, Text: "put x 3"}}},
+		{Type: "open", Scene: drill.ID, Until: "9s"}, {Type: "answer", Cause: "pause", Node: "D", Change: "restart"},
+	} {
+		assert.Error(t, s.perform(x), x.Type)
+		assert.Equal(t, hash, s.Place().TraceHash)
+		assert.Equal(t, &protocol.Drill{}, s.Place().Drill)
+	}
+}
+
+func TestAnAnswerIsTriedAndThenGraded(t *testing.T) {
+	t.Parallel()
+	s := drillOf(t, 1, "")
+	do(t, s, protocol.Intent{Type: "answer", Cause: "crash", Node: "C", Change: drill.Restart})
+	assert.Empty(t, s.Place().Drill.Trial.Effect, "no verdict before the runs")
+	countAll(t, s)
+	assert.Equal(t, drill.Helps, s.Place().Drill.Trial.Effect)
+	assert.Nil(t, s.Place().Drill.Revealed)
+
+	do(t, s, protocol.Intent{Type: "reveal"})
+	state := s.Place()
+	assert.Equal(t, &protocol.DrillReveal{Truth: "C was paused.", Graded: "Right place, wrong cause. You said: C had crashed.", Lesson: "kudu-3266"}, state.Drill.Revealed)
+	assert.Equal(t, "paused", state.Nodes[2].Process)
+	assert.Error(t, s.perform(protocol.Intent{Type: "answer", Cause: "pause", Node: "C", Change: drill.Restart}))
+
+	do(t, s, protocol.Intent{Type: "open", Scene: drill.ID, Seed: 2})
+	assert.Equal(t, &protocol.Drill{}, s.Place().Drill)
+	assert.Equal(t, "kudu", s.Lesson().System)
+}
