@@ -175,7 +175,7 @@ func TestAChangeCalledHelpfulHelpsWithOtherSeedsToo(t *testing.T) {
 	t.Parallel()
 	runs, others, known := 10, 10, trials{}
 	if long() {
-		runs, others = compare.PairRuns, 50
+		runs, others = drill.Runs, 25
 	}
 	repair := map[drill.Cause]string{drill.Pause: drill.Restart, drill.Crash: drill.Restart, drill.Isolated: drill.Network, drill.Link: drill.Network,
 		drill.SlowDisk: drill.Disk}

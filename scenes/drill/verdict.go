@@ -1,5 +1,8 @@
 package drill
 
+// Runs is how many seeds, from 1, judge a change.
+const Runs = 100
+
 // Effect is what a change does to the number of bad runs.
 type Effect string
 

@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
+	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -39,7 +40,7 @@ func (c counts) of(sc *scenes.Scene, o scenes.Options) compare.Counts { return c
 // when it comes.
 func (s *Session) wanted(variants []string) (all []scenes.Options, runs int) {
 	if r, ok := s.run.(*drillRun); ok {
-		return r.counted(), compare.PairRuns
+		return r.counted(), drill.Runs
 	}
 	sc, t := s.tree.scene, s.trial
 	if _, scripted := s.run.(*scriptedRun); !scripted || sc.Sandbox {

@@ -6,7 +6,6 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/player"
 	"tabletop/scenes"
-	"tabletop/scenes/compare"
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 )
@@ -126,7 +125,7 @@ func (s *Session) describeDrill() *protocol.Drill {
 }
 
 func (r *drillRun) describeTrial(all counts) *protocol.DrillTrial {
-	out := &protocol.DrillTrial{Of: compare.PairRuns, Counts: drill.BadRuns, Sentence: "The engine tries the incident with many seeds…"}
+	out := &protocol.DrillTrial{Of: drill.Runs, Counts: drill.BadRuns, Sentence: "The engine tries the incident with many seeds…"}
 	var bad []int
 	complete := true
 	for _, o := range r.counted() {

@@ -54,7 +54,7 @@ export class DrillCards {
    */
   words(state) {
     const card = this.cardAt(state), { trial, revealed } = state.drill ?? {};
-    if (card === "trial" && trial) return { caption: trial.sentence, note: [trial.counts, "Step reveals the fault."] };
+    if (card === "trial" && trial) return { caption: trial.sentence, below: trial.counts, note: ["Step reveals the fault."] };
     if (card === "end") return { caption: this.simulator.lesson.next, note: [] };
     if (card && card !== "trial") return { caption: questions[card], note: [card === "change" ? "The engine will try it on the same incident." : "Back leads to the checks again."] };
     if (!revealed?.graded || state.step !== 1 || state.in_sight !== 1 || state.moving || state.between) return undefined;

@@ -34,8 +34,8 @@ func TestADrillIsSolvedByMouse(t *testing.T) {
 	p.until(`tabletop.state().drill.trial.sides[1].bad.length > 0`)
 	p.holds("!" + tellsOfACut)
 	p.sees("#caption", "Your change helps.")
-	p.sees("#drill", "200 of 200 runs")
-	p.sees("#drill", "none in 200 runs")
+	p.sees("#drill", "100 of 100 runs")
+	p.sees("#drill", "none in 100 runs")
 
 	p.press("#step")
 	p.sees("#caption", "Your answer was right.")
