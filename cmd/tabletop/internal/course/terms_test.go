@@ -114,6 +114,7 @@ var explainedAt = map[string][2]string{
 	"ring in Cassandra":        {"cassandra-both-writes 1", "decides who keeps a row"},
 	"gossip in Cassandra":      {"cassandra-both-writes 2", "pass news on to each other"},
 	"echo in Cassandra":        {"cassandra-both-writes checked 5", "checks that node4 is alive"},
+	"etcd":                     {"drill 0", "a store that uses Raft"},
 }
 
 // usedEarly returns the terms that are used before the place that explains them.
