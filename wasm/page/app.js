@@ -10,6 +10,7 @@ import { Inspector } from "./details/inspector.js";
 import { NodePane } from "./details/nodepane.js";
 import { SetupPane } from "./details/setuppane.js";
 import { Tabs } from "./details/tabs.js";
+import { DrillCards } from "./drill/drill.js";
 import { SearchDialog } from "./explore/dialog.js";
 import { Finds } from "./explore/finds.js";
 import { IncidentScreen } from "./incident/screen.js";
@@ -76,7 +77,8 @@ export function createApp(go, front, extra) {
   simulator.call({ type: "theme", theme: currentTheme() });
   simulator.call({ type: "motion", reduced: host.reduced });
 
-  const steps = new Steps({ simulator, ownCures: (state) => (state.rehearsal ? rehearsal.cures() : finds.cures(state)) });
+  const drill = new DrillCards({ simulator, act, refresh, onAnswered: drillAnswered });
+  const steps = new Steps({ simulator, drill, ownCures: (state) => (state.rehearsal ? rehearsal.cures() : finds.cures(state)) });
   const presenter = new Presenter({ simulator, act, refresh, toast, front, lastStop, steps, onKey: (event) => keys.key(event) });
   const share = new Share({ simulator, archive, toast, menu, presenter, saveRehearsal: () => rehearsal.save() });
   const diagram = new Diagram({ simulator, act, menu });
@@ -121,7 +123,7 @@ export function createApp(go, front, extra) {
     new Tape({ act }),
     new Transport({ act }),
     new KnobPanel({ act }), new CurePanel({ act }),
-    stage, lessonPane, text, handsOn, closing, steps,
+    stage, lessonPane, text, handsOn, closing, steps, drill,
     new Scrubber({ simulator, act, steps }),
     new Counter({ simulator, changed: () => renderer.schedule(), onCard: () => closing.counted() }),
     new NodePane({ simulator, act, refresh, archive, actions }),
@@ -147,6 +149,11 @@ export function createApp(go, front, extra) {
       refresh();
       return undefined;
     }
+  }
+
+  function drillAnswered(answer) {
+    front.results.answered(answer);
+    front.progress.note("drill", { stop: 0, done: true });
   }
 
   function heard(intent) {

@@ -33,8 +33,8 @@ type Share struct {
 	Bad  int `json:"bad"`
 }
 
-// Cure is the screen that has the run of a change, which is the one of the state, beside the original.
-type Cure struct {
+// Pair is the screen of a cure. It has the run of a change, which is the one of the state, beside the original.
+type Pair struct {
 	Original Side   `json:"original"`
 	Changed  Side   `json:"changed"`
 	Sentence string `json:"sentence"`
@@ -46,7 +46,7 @@ type Cure struct {
 	Of       int    `json:"of"`     // how many runs a side has when it is complete
 }
 
-// Side is one of the two runs of a Cure, and the first seeds of its variant.
+// Side is one of the two runs of a Pair, and the first seeds of its variant.
 type Side struct {
 	Variant  string  `json:"variant"`
 	Title    string  `json:"title"`
@@ -58,7 +58,7 @@ type Side struct {
 	Costs    []Spent `json:"costs"`
 }
 
-// Spent is what one side of a Cure pays of a cost that the change raises.
+// Spent is what one side of a Pair pays of a cost that the change raises.
 type Spent struct {
 	Label  string  `json:"label"`
 	Figure string  `json:"figure"`

@@ -67,8 +67,9 @@ type State struct {
 	Latest     *Latest                  `json:"latest"`    // nil but in a live run
 	News       *News                    `json:"news"`      // nil but in a live run in which something has happened
 	Knob       *Knob                    `json:"knob,omitempty"`
-	Cure       *Cure                    `json:"cure,omitempty"`
+	Cure       *Pair                    `json:"cure,omitempty"`
 	Leaving    *Leaving                 `json:"leaving,omitempty"` // with a knob or a cure
+	Drill      *Drill                   `json:"drill,omitempty"`
 }
 
 // Turn is a command that a stop hands to the learner.

@@ -46,9 +46,9 @@ func (t *trial) options(variant string) scenes.Options {
 	return o
 }
 
-func (s *Session) describeCure() *protocol.Cure {
+func (s *Session) describeCure() *protocol.Pair {
 	t, sc := s.trial, s.tree.scene
-	out := &protocol.Cure{Sentence: t.pair.Sentence(), Parts: t.pair.Parts, Parting: t.pair.Parting(), Shown: "both", Chosen: t.chosen != 0, Of: compare.PairRuns}
+	out := &protocol.Pair{Sentence: t.pair.Sentence(), Parts: t.pair.Parts, Parting: t.pair.Parting(), Shown: "both", Chosen: t.chosen != 0, Of: compare.PairRuns}
 	if d := &s.Display; !d.showsBoth() {
 		out.Shown = map[bool]string{true: "original", false: "changed"}[d.half.turned]
 	}

@@ -62,6 +62,7 @@ func (s *Session) Place() protocol.State {
 	s.Display.describeFocus(&out, s.run)
 	s.describeTrial(&out)
 	s.describeAttempt(out.Challenge)
+	out.Drill = s.describeDrill()
 	return out
 }
 

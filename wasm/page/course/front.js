@@ -83,7 +83,7 @@ export class Front {
   render(state, lesson) {
     const now = `${state.scene} ${state.version} ${state.event} ${state.playing} ${state.moving}`;
     if (this.shown && (this.behind ??= now) !== now) this.hide();
-    if (this.shown || lesson.trace || state.leaving || (state.live && !state.challenge) || currentLayout() === "embed") return;
+    if (this.shown || lesson.trace || state.leaving || state.drill || (state.live && !state.challenge) || currentLayout() === "embed") return;
     const stop = state.challenge ? 0 : state.step;
     const done = state.challenge ? state.challenge.solved : stop === lesson.stops.length;
     const noted = `${state.scene} ${stop} ${done}`;

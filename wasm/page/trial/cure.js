@@ -3,7 +3,7 @@
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 
-/** @import { Cure, Side, State } from "../protocol.js" */
+/** @import { Pair, Side, State } from "../protocol.js" */
 /** @import { Dispatch } from "../runtime/simulator.js" */
 
 /** One of the two runs. */
@@ -46,7 +46,7 @@ class Half {
   }
 
   /**
-   * @param {Cure} cure
+   * @param {Pair} cure
    * @param {number} seed of the runs that are shown
    */
   render(cure, seed) {

@@ -2,7 +2,7 @@
 
 import { currentLayout } from "../lib/look.js";
 
-/** @import { Cure, Knob } from "../protocol.js" */
+/** @import { Pair, Knob } from "../protocol.js" */
 /** @import { Words } from "../learn/text.js" */
 
 /**
@@ -17,7 +17,7 @@ export function knobWords(knob) {
 }
 
 /**
- * @param {Cure} cure
+ * @param {Pair} cure
  * @param {boolean} moving whether the pictures are still on their way to what the sentence says
  * @param {string} verdict of an incident's table of cures, empty for a lesson
  * @returns {Words}
