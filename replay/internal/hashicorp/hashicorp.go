@@ -25,7 +25,7 @@ func (Dialect) ID() string { return "hashicorp-raft" }
 
 // Score counts the headers of a sample that has a line of the raft library. Many other programs log in the same forms.
 func (d Dialect) Score(sample []byte) (headers int) {
-	if !message.Contains(sample, "raft") {
+	if !message.Contains(sample, "raft: ") && !message.Contains(sample, `"@module"`) { // spares the logs of other systems a search in each line
 		return 0
 	}
 	p, ofRaft := &parser{}, false
