@@ -11,7 +11,7 @@ import (
 // directory ties the names of servers together, as far as lines have told.
 type directory struct {
 	address map[string]string // by raft id or node name
-	name    map[string]string // by address; empty for a server that has none
+	name    map[string]string // by address
 }
 
 var generated, port = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f-]{27}$|:`), regexp.MustCompile(`:(8300|8201|4647)$`) // the default ones
@@ -19,7 +19,7 @@ var generated, port = regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f-]{27}$|:`), regex
 // learn takes in what a statement tells of names. In Vault a raft id is the node name, unless it was generated.
 func (d directory) learn(st *says) {
 	tie := func(id, address string, isName bool) {
-		if d.address[id], d.name[address] = address, d.name[address]; isName {
+		if d.address[id] = address; isName {
 			d.name[address] = id
 		}
 	}

@@ -40,6 +40,7 @@ type Match struct {
 	text      []byte
 }
 
+//lint:ignore U1000 it is called through a type parameter, which the check does not follow
 func (m *Match) matched() *Match { return m }
 
 // Row is one kind of message.
