@@ -26,8 +26,8 @@ class Half {
     this.name = name;
     this.turn = turn;
     this.under.dataset.side = this.title.dataset.side = name;
-    this.dots.addEventListener("click", ({ target }) => target instanceof HTMLElement && target.dataset.seed && open(Number(target.dataset.seed)));
-    this.dots.addEventListener("keydown", (event) => {
+    this.dots.addEventListener("click", (/** @type {MouseEvent} */ { target }) => target instanceof HTMLElement && target.dataset.seed && open(Number(target.dataset.seed)));
+    this.dots.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
       const seed = this.seedFor(event.key);
       if (seed === undefined) return;
       event.preventDefault();

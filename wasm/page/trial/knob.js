@@ -34,7 +34,7 @@ export class KnobPanel {
     this.slider.addEventListener("input", () => this.choose(Number(this.slider.value)));
     // A clicker sends the keys that a focused slider would take for itself.
     this.slider.addEventListener("pointerup", () => currentLayout() === "present" && setTimeout(() => this.slider.blur()));
-    this.bars.addEventListener("click", ({ target }) => this.choose([...this.bars.children].findIndex((bar) => bar.contains(/** @type {Node} */ (target)))));
+    this.bars.addEventListener("click", (/** @type {MouseEvent} */ { target }) => this.choose([...this.bars.children].findIndex((bar) => bar.contains(/** @type {Node} */ (target)))));
   }
 
   /** @param {number} index */
