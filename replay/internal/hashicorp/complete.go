@@ -86,7 +86,7 @@ func (c *completion) introduce(st says, self string, named map[[2]string]bool) {
 // take completes a statement by those before it.
 func (c *completion) take(h *history, st says) {
 	h.self = cmp.Or(st.Node, h.self)
-	if st.Kind == text.PeerUp && h.starting || st.Kind == text.LeaderIs && h.leads && h.self == "" && st.At-c.out[len(c.out)-1].At < threshold.PromptRead {
+	if st.Kind == text.PeerUp && st.Reason != text.ReasonReplicates && h.starting || st.Kind == text.LeaderIs && h.leads && h.self == "" && st.At-c.out[len(c.out)-1].At < threshold.PromptRead {
 		h.self, h.starting = cmp.Or(h.self, st.Peer), false
 	}
 	switch {
