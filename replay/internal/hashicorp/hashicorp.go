@@ -41,9 +41,10 @@ func (d Dialect) Score(sample []byte) (headers int) {
 func (Dialect) Parse(r text.Region, s *text.Sink) {
 	s.Profile = text.Profile{System: "hashicorp", Complete: complete, ElectionsAtInfo: true, FollowersLogLeader: true, RepeatsFailures: true, MissesPeersInTime: true,
 		Timeouts: text.Timeouts{Call: 10_000_000, Dial: 10_000_000, FailureRepeat: 10_000_000}} // the transport's, in all three programs
+	dated := ownDate.Match(r.Bytes[:min(len(r.Bytes), 64<<10)]) // then a line with only a journal's date is of a banner
 	for p := (&parser{Lines: message.NewLines(r, s)}); p.Next(); {
 		line := p.Scanner.Line()
-		if !p.scan(line) || s.Zoned && !p.stamp.Zoned { // its libraries write local time between its own lines
+		if !p.scan(line) || dated && p.stamp.Yearless || s.Zoned && !p.stamp.Zoned { // its libraries write local time between its own lines
 			p.Crash(line)
 			continue
 		}
@@ -68,8 +69,9 @@ type parser struct {
 }
 
 var (
-	level  = regexp.MustCompile(`(\d{4}[-/]\S+(?: \d\d:\S+)?)? *\[(TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\]:? +`)
-	module = regexp.MustCompile(`^(?:\S+\.go:\d+: )?(?:([a-z._-]+): )?(?:serf: |memberlist: )?`)
+	level   = regexp.MustCompile(`(\d{4}[-/]\S+(?: \d\d:\S+)?)? *\[(TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\]:? +`)
+	module  = regexp.MustCompile(`^(?:\S+\.go:\d+: )?(?:([a-z._-]+): )?(?:serf: |memberlist: )?`)
+	ownDate = regexp.MustCompile(`"@timestamp":|\d{4}[-/]\d\d[-/]\d\d[T ]\S+ +\[[A-Z]{3,5} ?\]`)
 	// syslog is what a journal puts in front of a message that has no header of its own.
 	syslog = regexp.MustCompile(` (?:consul|vault|nomad)\[\d+\]: +`)
 )
