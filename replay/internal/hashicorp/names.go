@@ -30,6 +30,7 @@ func (d directory) learn(st *says) {
 		for pair := range strings.FieldsSeq(st.Text) {
 			id, address, _ := strings.Cut(pair, "=")
 			tie(id, address, !generated.MatchString(id))
+			tie(address, address, false) // JSON has it in no other line
 		}
 	case st.Group != gossip && st.PeerAddress != "":
 		tie(st.Peer, st.PeerAddress, !generated.MatchString(st.Peer))
