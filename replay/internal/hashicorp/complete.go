@@ -34,8 +34,12 @@ func complete(logs []*text.Sink) {
 	all, lease := directory{map[string]string{}, map[string]string{}}, int64(2_500_000)
 	c := &completion{winners: map[uint64]string{}}
 	for _, l := range logs {
+		stood := map[uint64]says{} // by writer: only a pre-vote leaves the term as it was
 		for _, st := range l.Statements {
-			all.learn(&st)
+			if all.learn(&st); st.Kind == text.Stands && st.Term > 0 {
+				last := stood[l.Writer(&st)]
+				st.Pre, stood[l.Writer(&st)] = last.Term == st.Term && last.Node == st.Node && st.At-last.At > threshold.TooLate, st
+			}
 			if c.preVotes = c.preVotes || st.Pre; st.Kind == text.Unreachable && st.Length >= threshold.WakeWindow {
 				lease = min(lease, st.Length)
 			}
@@ -115,7 +119,7 @@ func (c *completion) take(h *history, st says) {
 // stands tells a pre-vote from an election, which the line does not. A campaign that no timeout led to was ordered by the leader.
 func (c *completion) stands(h *history, st says) {
 	if h.timeout != nil {
-		st.Peer, st.PeerAddress, st.Pre = h.timeout.Peer, h.timeout.PeerAddress, c.preVotes || st.Term > 0 && st.Term == h.term
+		st.Peer, st.PeerAddress, st.Pre = h.timeout.Peer, h.timeout.PeerAddress, c.preVotes
 	} else if st.Term > 1 && len(c.out) > 0 && !h.stood {
 		c.add(st, says{Kind: text.Urged, Term: st.Term - 1, Text: "was told to campaign"})
 	}
