@@ -18,6 +18,8 @@ type Profile struct {
 	// ElectionsAtInfo: starts, elections and recoveries are logged below level warn, so a log of warnings has none of them. A dialect
 	// that says so must set Sink.Info when it meets such a line.
 	ElectionsAtInfo bool
+	// OmitsStops: the log has only the lines of a raft library, so it would not show a shutdown.
+	OmitsStops bool
 	// TabletServers: nodes that are not in the raft group trace.SysCatalog are tablet servers.
 	TabletServers bool
 	// AddressesInConfigs: the Text of Members and AsksVotes lists members as ID=ADDRESS.

@@ -17,7 +17,7 @@ type Stop struct {
 	Process    roster.Incarnation
 	Last, Next corrected.Time // Next is Forever if none started
 	Missed     *Contact       // where others first missed it, if they did not hear of it again
-	// MayHaveStopped says that its last words may be among lines of which nothing tells whose they are.
+	// MayHaveStopped says that its last words may be among lines of which nothing tells whose they are, or that were filtered out.
 	MayHaveStopped bool
 	StartMissing   bool // the next process started at Next or before
 }
@@ -105,7 +105,7 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 		case !last, r.Node(n).End == nil, !r.Node(n).HasLines:
 			continue
 		}
-		s.MayHaveStopped = lifecycle.MayHaveStopped(r.Node(n), unattributed, process.To, next)
+		s.MayHaveStopped = r.Node(n).Profile.OmitsStops || lifecycle.MayHaveStopped(r.Node(n), unattributed, process.To, next)
 		for _, f := range r.Reported(roster.None, n, opinions).From(s.Last).Before(s.Next) {
 			if timeline.ShowsPeerRan(f) {
 				s.Missed = nil

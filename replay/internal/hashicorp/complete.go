@@ -17,7 +17,8 @@ type history struct {
 	leads    bool
 	stood    bool  // its last campaign is undecided
 	timeout  *says // the line that leads to its next campaign
-	vault    bool  // its start was logged before its raft began, and it was not sealed since
+	vault    bool  // its start was logged before its raft began
+	sealed   bool  // it said that it stops
 	starting bool  // no member has joined its gossip since its start: the first is itself
 }
 
@@ -47,6 +48,7 @@ func complete(logs []*text.Sink) {
 	}
 	for _, l := range logs {
 		c.directory, c.out = directory{maps.Clone(all.address), maps.Clone(all.name)}, nil // addresses change, as those of pods do
+		l.Profile.OmitsStops = !slices.ContainsFunc(l.Statements, func(st says) bool { return st.Group == gossip || st.Kind == text.Stop || st.Text == "Vault" })
 		writers, named := map[uint64]*history{}, map[[2]string]bool{}
 		for _, st := range l.Statements {
 			if w := l.Writer(&st); c.rename(&st) {
@@ -94,7 +96,7 @@ func (c *completion) take(h *history, st says) {
 		h.self, h.starting = cmp.Or(h.self, st.Peer), false
 	}
 	switch {
-	case st.Kind == text.Start && (!h.vault || st.Text != ""):
+	case st.Kind == text.Start && (st.Text != "" || h.sealed || st.Now && !h.vault):
 		*h, c.out = history{vault: st.Text != "", starting: st.Text == ""}, append(c.out, st)
 	case st.Reason == text.ReasonTimedOut:
 		h.timeout = &st
@@ -112,7 +114,7 @@ func (c *completion) take(h *history, st says) {
 		c.out = append(c.out, st)
 	case st.Kind == text.Start, st.Kind == text.Called, st.Kind == text.Members: // they have told all that they can
 	case st.Peer == "" || st.Peer != h.self || st.Kind == text.LeaderIs: // gossip speaks of a server as of others
-		h.vault, c.out = h.vault && st.Kind != text.Stop, append(c.out, st)
+		h.sealed, c.out = h.sealed || st.Kind == text.Stop, append(c.out, st)
 	}
 }
 

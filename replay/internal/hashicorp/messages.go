@@ -89,9 +89,9 @@ var messages = syntax.Table(
 	row("autopilot", says{Group: gossip, Text: "autopilot: $0"}, "<Promoting server|Attempting removal of failed server node> | address=<peer> | name=<peer>"),
 )
 
-// starts reads the line with which raft begins in a process.
+// starts reads the line with which raft begins in a process. Now is false where Vault is initialised or joins, which takes no new one.
 func (p *parser) starts(st says) {
-	p.State(says{Kind: text.Start, Node: st.Node})
+	p.State(says{Kind: text.Start, Node: st.Node, Now: !bytes.HasPrefix(p.module, []byte("storage")) || string(p.Field("index")) != "1"})
 	p.State(st)
 }
 
