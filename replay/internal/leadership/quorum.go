@@ -97,6 +97,9 @@ func (g *Group) findEnd(s *stretch) {
 	if f := g.back.After(at).Find(func(f *timeline.Fact) bool { return g.r.Restarted(f.Node, at, f.At) }); f != nil { // its leader may have no log
 		ends(claim.At(f.At), f.Ref)
 	}
+	if f := g.termless.After(at).First(); f != nil {
+		ends(claim.Moment{At: f.At, Bound: claim.Upper}, f.Ref)
+	}
 	for _, l := range g.led {
 		if f := g.r.Stated(l.node, logged).After(at).First(); f != nil {
 			if _, ok := l.Open(at, f.At); ok {

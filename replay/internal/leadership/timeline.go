@@ -38,18 +38,19 @@ type Group struct {
 	Gaps      []Gap // by time
 	Alone     []Gap // the times in which a leader could not reach a majority
 
-	r       *evidence.Record
-	pauses  *pause.Result
-	end     corrected.Time
-	won     map[uint64]timeline.Win
-	highest []uint64                                // the highest term of the Wins up to each
-	real    map[election.CampaignKey]*timeline.Fact // the last start of each real election, by node and term
-	naming  map[roster.NodeIndex]evidence.Series    // the configurations that name a node
-	voters  map[*timeline.Fact]claim.Nodes          // of those, once they have been asked for
-	led     []*led                                  // in the order in which they first led
-	seen    []leaderSeen
-	back    evidence.Series // of Follows, the first after each restart
-	failed  evidence.Series // a leader could not reach a follower
+	r        *evidence.Record
+	pauses   *pause.Result
+	end      corrected.Time
+	won      map[uint64]timeline.Win
+	highest  []uint64                                // the highest term of the Wins up to each
+	real     map[election.CampaignKey]*timeline.Fact // the last start of each real election, by node and term
+	naming   map[roster.NodeIndex]evidence.Series    // the configurations that name a node
+	voters   map[*timeline.Fact]claim.Nodes          // of those, once they have been asked for
+	led      []*led                                  // in the order in which they first led
+	seen     []leaderSeen
+	back     evidence.Series // of Follows, the first after each restart
+	termless evidence.Series // of Follows, those that name no term and a leader without a log: no win stands for them
+	failed   evidence.Series // a leader could not reach a follower
 }
 
 // led is when one node led a group.
@@ -177,7 +178,9 @@ func (g *Group) index() {
 		if g.r.Restarted(f.Node, cmp.Or(last[f.Node], evidence.Dawn), f.At) {
 			g.back = append(g.back, f)
 		}
-		last[f.Node] = f.At
+		if last[f.Node] = f.At; f.Statement.Term == 0 && g.r.Node(f.Node).Profile.FollowersLogLeader && !g.r.Covers(f.Peer, f.At) {
+			g.termless = append(g.termless, f)
+		}
 	}
 	g.findLeadersSeen()
 }
