@@ -57,7 +57,7 @@ var zapMessages = syntax.Table(
 	row("3.4+", says{Reason: text.ReasonSentSnapshot, Text: "$0"}, "sent database snapshot | remote-peer-id=<peer>"),
 	row("3.4+", says{Reason: text.ReasonCorrupt, Text: "$0"}, "same compact revision then hashes must match | follower-peer-id=<peer>", "found hash mismatch"),
 	row("3.5+", says{Reason: text.ReasonCorrupt, Text: "$0"}, "Detected compaction hash mismatch*"),
-	row("3.4–3.5", says{Reason: text.ReasonCorrupt, Text: "alarm raised: $1"}, "alarm raised | alarm=*").Then((*parser).ifCorrupt),
+	row("3.4–3.5", says{Reason: text.ReasonCorrupt, Text: "alarm raised: $1"}, "alarm raised | alarm=* | from=<peer>").Then((*parser).alarm),
 	row("3.4+", says{Reason: text.ReasonChangeRefused, Text: "$0"}, "rejecting <member|promote learner>*"),
 
 	row("3.4+", says{Kind: text.SlowDisk}, "slow fdatasync | took=<length>"),
@@ -142,8 +142,10 @@ func (p *parser) ifExpelled(st says) {
 	}
 }
 
-func (p *parser) ifCorrupt(st says) {
-	if string(p.Values[1]) == "CORRUPT" {
+func (p *parser) alarm(st says) {
+	if string(p.Values[1]) == "NOSPACE" {
+		p.State(says{Kind: text.Full, Peer: st.Peer})
+	} else if st.Peer = ""; string(p.Values[1]) == "CORRUPT" { // who raised it need not be who differs
 		p.State(st)
 	}
 }

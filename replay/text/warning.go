@@ -191,7 +191,7 @@ var causes = []struct {
 	{ReasonOtherCluster, []string{"cluster id mismatch", "clustername mismatch"}},
 	{ReasonCorrupt, []string{"etcdserver: corrupt cluster"}},
 	{ReasonDisarmed, []string{"alarm disarmed"}},
-	{ReasonNoSpace, []string{"alarm:nospace", "database space exceeded"}},
+	{ReasonNoSpace, []string{"alarm:nospace", "database space exceeded", "etcdserver: no space"}},
 }
 
 func statedCause(message []byte) Reason {

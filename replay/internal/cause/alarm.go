@@ -75,8 +75,11 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 func (f *finder) noSpace() {
 	f.alarms(full, text.ReasonNoSpace, func(says claim.Claim, lines []alarmLine) *Fault {
 		quota, tried := "", f.InCluster(says.Nodes[0], defragmented).Within(says.From(), says.To())
+		var raisers claim.Nodes // the others only refuse writes
 		for _, l := range lines {
-			quota = cmp.Or(quota, l.text)
+			if quota = cmp.Or(quota, l.text); l.peer != roster.None {
+				raisers, says.Nodes = append(raisers, l.peer), slices.Compact(slices.Sorted(slices.Values(append(raisers, l.peer))))
+			}
 		}
 		inVain := len(tried) > 0 && tried.Find(func(l *timeline.Fact) bool { return l.Statement.Index > 0 }) == nil
 		if says.Kind, says.Values = claim.NoSpace, []claim.Value{claim.Quote(quota), claim.Flag(inVain)}; inVain {
