@@ -148,7 +148,8 @@ func whyUnreachable(why string) Reason {
 		return ReasonSilentProcess
 	case strings.HasSuffix(why, "connection refused"):
 		return ReasonDialRefused
-	case strings.HasSuffix(strings.TrimSuffix(why, ")"), "EOF"), strings.HasSuffix(why, "connection reset by peer"):
+	case strings.HasSuffix(strings.TrimSuffix(why, ")"), "EOF"), strings.HasSuffix(why, "connection reset by peer"),
+		strings.Contains(why, "failed to find local node"): // a member of etcd that stops has dropped its peers
 		return ReasonConnectionEnded
 	}
 	return reasonIf(strings.Contains(why, "not connected"), ReasonNotConnected)
