@@ -287,7 +287,7 @@ func (c *cut) unknown(failures []*failure, nodes ...roster.NodeIndex) {
 		return
 	}
 	fault, all := c.fault(report.CauseUnknown, claim.MessagesLost, failures), ends(failures)
-	if len(nodes) == 0 {
+	if len(nodes) == 0 || len(c.members) == 2 { // of two, nothing tells whose fault it is
 		if nodes, fault.Candidates = all, (claim.Causes{report.CauseLink}); len(all) == 2 {
 			fault.Kind = claim.MessagesLostBetween
 		}
@@ -321,6 +321,9 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*failure)
 	fault.Spans, fault.Basis = estimated(from, min(back, last), back == timeline.Forever), claim.Inferred
 	if slices.ContainsFunc(failures, func(b *failure) bool { return c.Filtered(b.To) }) { // it may have ended in between
 		fault.Spans[0].From.Bound, fault.Spans[0].To.Bound = claim.Noticed, claim.Upper
+	}
+	if failures[0].earlier {
+		fault.Spans[0].From.Bound = claim.Upper
 	}
 	return fault
 }
