@@ -74,7 +74,8 @@ var messages = syntax.Table(
 	row(preVotes, says{Kind: text.Votes, Pre: true}, "rejecting pre-vote request since <text> | candidate=<peer> | from=<peer>"),
 	row(keyed, says{Kind: text.Votes}, "rejecting vote request since <text> | candidate=<peer> | from=<peer>", "Rejecting vote request from <peer> since <text>"),
 
-	row(keyed, says{Kind: text.PeerUp, Reason: text.ReasonReplicates, Text: "replicates to it"}, "pipelining replication | peer=<peer>", "pipelining replication to peer <peer>"),
+	row(keyed, says{Kind: text.PeerUp, Reason: text.ReasonReplicates, Text: "replicates to it"}, "pipelining replication | peer=<peer>", "pipelining replication to peer <peer>",
+		"appendEntries rejected, sending older logs | peer=<peer>", "AppendEntries to <peer> rejected, sending older logs*"), // all that a log of warnings has of an answer
 	row(keyed, says{Kind: text.Unreachable, Reason: text.ReasonReplyTimeout, Text: "no contact"}, "failed to contact | server-id=<peer> | time=<ago>", "Failed to contact <peer> in <ago>"),
 	row(keyed, says{Kind: text.Unreachable}, "failed to <heartbeat|appendEntries> to | peer=<peer> | error=<why>", "failed to make requestVote RPC | target=<peer> | error=<why>"),
 	row(sentences, says{Kind: text.Unreachable}, "Failed to <heartbeat|AppendEntries|make RequestVote RPC> to <peer>: <why>"),
