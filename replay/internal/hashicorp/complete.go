@@ -48,10 +48,12 @@ func complete(logs []*text.Sink) {
 	}
 	for _, l := range logs {
 		c.directory, c.out = directory{maps.Clone(all.address), maps.Clone(all.name)}, nil // addresses change, as those of pods do
-		l.Profile.OmitsStops = !slices.ContainsFunc(l.Statements, func(st says) bool { return st.Group == gossip || st.Kind == text.Stop || st.Text == "Vault" })
+		l.Profile.OmitsStops = !slices.ContainsFunc(l.Statements, func(st says) bool {
+			return st.Group == gossip && st.Kind == text.PeerUp || st.Kind == text.Stop || st.Text == "Vault"
+		})
 		writers, named := map[uint64]*history{}, map[[2]string]bool{}
 		for _, st := range l.Statements {
-			if w := l.Writer(&st); c.rename(&st) {
+			if w := l.Writer(&st); c.rename(&st) && (st.Text != rejoins || l.Profile.OmitsStops) {
 				writers[w] = cmp.Or(writers[w], &history{})
 				c.take(writers[w], st)
 				c.introduce(st, writers[w].self, named)

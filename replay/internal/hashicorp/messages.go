@@ -26,6 +26,8 @@ const (
 	gossiping = "Consul, Nomad"
 	// gossip is the Group, until complete, of what may be about an agent that is no server.
 	gossip = "gossip"
+	// rejoins is the Text of the start of Vault that counts where a log has only the lines about raft.
+	rejoins = "Vault, to join its cluster"
 )
 
 var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]message.Hole[*parser]{
@@ -48,6 +50,7 @@ var messages = syntax.Table(
 	row(gossiping, says{Kind: text.Members}, "<F|f>ound expected number of peers, attempting bootstrap | peers=<servers>",
 		"<F|f>ound expected number of peers<, attempting bootstrap:|> <servers>"),
 	row("Vault", says{Kind: text.Start, Text: "Vault"}, "proxy environment"),
+	row("Vault", says{Kind: text.Start, Text: rejoins}, "raft retry join initiated"),
 	row("Vault", says{Kind: text.Boot}, "creating Raft | config=<node>"),
 	row(gossiping, says{Kind: text.Boot}, "<starting restore|restored|Restored> from snapshot*", "detected plugin", "bootstrap_expect *"),
 	row(gossiping, says{Kind: text.Stop, Text: "$0"}, "shutting down server", "server starting leave", "<R|r>equesting shutdown"),
