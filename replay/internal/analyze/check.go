@@ -99,8 +99,12 @@ func (j *pass) reportChecked() {
 			if g := j.groupAt(f); g != nil && len(f.Nodes) > 0 {
 				f.Routine = g.Planned(g.Voters(index(f.Nodes[0]), f.Claim.From()), f.Claim.From())
 			}
-		case check.StaleLeader:
-			f.Claim.Values = append(f.Claim.Values, j.perhapsAwake(checked))
+		case check.DualLeader, check.StaleLeader: // who hands over may log that it follows only once it has cleared up
+			if g := j.groupAt(f); g != nil && f.Claim.To().Sub(f.Claim.From()) < threshold.PromptRead && g.HandsOver(f.Claim.From()) {
+				continue
+			} else if f.Kind == check.StaleLeader {
+				f.Claim.Values = append(f.Claim.Values, j.perhapsAwake(checked))
+			}
 		}
 		j.keep(f)
 	}

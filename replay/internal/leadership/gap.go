@@ -187,6 +187,12 @@ func (g *Gap) Outage() bool {
 	return !g.Routine && (g.Kind == claim.NoLeader || g.Kind == claim.KnewNoLeader || g.Kind == claim.NoMajority) && (g.Span().Open || g.To().Sub(g.From()) >= noticeable)
 }
 
+// HandsOver reports whether a leader handed over at about a moment.
+func (g *Group) HandsOver(at corrected.Time) bool {
+	i := sort.Search(len(g.Changes), func(i int) bool { return g.Changes[i].To() >= at-threshold.PromptRead })
+	return i < len(g.Changes) && g.Changes[i].HandedOver && g.Changes[i].To() <= at+threshold.PromptRead
+}
+
 // GapAt returns the gap that holds a moment, nil if there is none.
 func (g *Group) GapAt(at corrected.Time) *Gap {
 	if i := sort.Search(len(g.Gaps), func(i int) bool { return g.Gaps[i].From() > at }); i > 0 && g.Gaps[i-1].To() >= at {
