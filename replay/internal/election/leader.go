@@ -79,7 +79,7 @@ func inferFromClaims(facts []timeline.Fact, calls [][]VoteRead, c *roster.Roster
 			continue
 		}
 		inferred = append(inferred, leads(t.First, t.LeaderClaim, t.When(t.First)))
-		if t.Term < h.known[group] {
+		if t.Term < h.known[group] || t.First.Kind == text.Stands && c.Nodes[t.First.Node].Profile.MissesPeersInTime { // it is known only by being missed
 			inferred = append(inferred, t.EndFact(t.Until(nil)))
 		}
 	}
