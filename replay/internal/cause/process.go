@@ -147,7 +147,7 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 		return f.lost(n, f.Node(n).End.At, claim.At(s.Last))
 	}
 	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate
-	if g, line := f.Warnings.LastError(n, s.Last); g != nil && !(outlived && warning.Symptom(g.Sample)) { // such an error was about a peer
+	if g, line := f.Warnings.LastError(n, s.Last); g != nil && !f.Node(n).Profile.OmitsStops && !(outlived && warning.Symptom(g.Sample)) { // such an error was about a peer
 		return Fault{Claim: claim.New(claim.EndedAfterError, claim.Quote(g.Sample)).By(line), Cause: report.CauseUnknown, Reason: g.Sample,
 			Candidates: claim.Causes{report.CauseError, report.CauseCrash}, recurs: again}
 	}
