@@ -220,6 +220,8 @@ func (f *finder) unloggedStops() {
 				fault = Fault{Claim: claim.New(claim.NeverAnswered), Cause: report.CauseUnknown}
 				if added := f.Reported(roster.None, n, admissions).Before(b.First).First(); added != nil {
 					fault.Claim = claim.New(claim.NeverAnswered, claim.At(added.At), claim.Flag(added.Statement.Role == trace.Learner)).By(added.Ref)
+				} else if f.Filtered(b.To) { // a log of warnings would not show that it ran
+					fault.Kind = claim.DidNotAnswer
 				}
 			}
 			fault.Spans = []claim.Span{span}
