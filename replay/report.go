@@ -18,6 +18,7 @@ import (
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/incidents"
 	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
@@ -102,9 +103,7 @@ func (m *inference) limits() (all []string) {
 	copies, counted := 0, 0
 	for _, l := range m.Roster.Logs {
 		counted += len(l.Sink.Counted)
-		if l.KeyCopy {
-			copies++
-		}
+		copies += numeric.Bit(l.KeyCopy)
 		if l.History != nil && l.History.OtherWorkload > 0 {
 			all = append(all, fmt.Sprintf("%s:%d is no read, write or cas of a register, so this Jepsen history is not checked", l.Path, l.History.OtherWorkload))
 		}

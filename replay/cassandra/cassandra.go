@@ -29,6 +29,7 @@ import (
 	"unicode/utf8"
 
 	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/numeric"
 	"tabletop/replay/text"
 )
 
@@ -43,9 +44,7 @@ func (Dialect) Score(sample []byte) int {
 	n := 0
 	var h header
 	for s := text.NewScanner(text.Region{Bytes: sample, Own: len(sample)}); s.Next(); {
-		if h.parse(s.Line()) {
-			n++
-		}
+		n += numeric.Bit(h.parse(s.Line()))
 	}
 	return n
 }
@@ -56,9 +55,7 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 	rd := reader{region: r, scan: text.NewScanner(r), sink: s}
 	for rd.scan.Next() {
 		s.Lines++
-		if rd.scan.Cut() {
-			s.Cut++
-		}
+		s.Cut += numeric.Bit(rd.scan.Cut())
 		if !rd.head.parse(rd.scan.Line()) {
 			rd.failedStart()
 			continue

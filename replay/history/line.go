@@ -1,6 +1,7 @@
 package history
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"math"
@@ -249,11 +250,7 @@ func (l *reading) etcd() {
 			o.Text += " serializable"
 		}
 	case "create":
-		value := l.text("val")
-		if value == "" {
-			value = `""` // a create without a value is one of a table
-		}
-		o.Text += " = " + value
+		o.Text += " = " + cmp.Or(l.text("val"), `""`) // a create without a value is one of a table
 		if result = map[string]string{"succeeded=true": "OK", "succeeded=false": "AlreadyPresent"}[result]; result == "" {
 			o.Error = "an answer that says neither that it succeeded nor that it did not"
 		}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"math/bits"
+	"slices"
 	"strings"
 
 	"tabletop/replay/internal/stamp"
@@ -151,12 +152,7 @@ func created(b []byte) (int64, bool) {
 
 // isPreamble reports whether the line is one of those that glog begins a file with.
 func isPreamble(line []byte) bool {
-	for _, words := range [...]string{fileCreated, "Running on machine: ", "Log line format: [IWEF]"} {
-		if len(line) >= len(words) && string(line[:len(words)]) == words {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc([]string{fileCreated, "Running on machine: ", "Log line format: [IWEF]"}, func(words string) bool { return bytes.HasPrefix(line, []byte(words)) })
 }
 
 // begins reports whether a line has a header.

@@ -239,9 +239,7 @@ func (p *parser) headed() {
 		p.writer = writerOf(p.prefix, p.h.tid)
 	}
 	p.key = p.h.key()
-	if p.h.yearless {
-		p.sink.Yearless = true
-	}
+	p.sink.Yearless = p.sink.Yearless || p.h.yearless
 	if !p.sink.Info {
 		p.sink.Info = p.h.severity == 'I'
 	}

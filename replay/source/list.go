@@ -25,12 +25,7 @@ func listed(head []byte) bool {
 	if !object || !array && !spread {
 		return false
 	}
-	for _, name := range []string{`"MESSAGE"`, `"message"`, `"log"`, `"line"`, `"msg"`, `"textPayload"`} {
-		if bytes.Contains(head, []byte(name)) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc([]string{`"MESSAGE"`, `"message"`, `"log"`, `"line"`, `"msg"`, `"textPayload"`}, func(name string) bool { return bytes.Contains(head, []byte(name)) })
 }
 
 func newList(r io.Reader, head []byte) io.Reader {

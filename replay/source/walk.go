@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"encoding/binary"
 	"fmt"
 	"io"
@@ -356,9 +357,5 @@ func member(archive, name string) string {
 		}
 		return r
 	}, strings.ToValidUTF8(name, "\uFFFD"))
-	name = path.Clean("/" + name)[1:]
-	if name == "" {
-		name = "unnamed"
-	}
-	return archive + "/" + name
+	return archive + "/" + cmp.Or(path.Clean("/" + name)[1:], "unnamed")
 }

@@ -27,7 +27,6 @@ type failure struct {
 	both      bool             // the other direction was lost too
 	closedBy  roster.NodeIndex // whose machine closed or refused a connection, or None
 	announced bool
-	earlier   bool // its first line says that it began before Begun
 	resent    bool // the contact that ended it came with a new call
 	neverRead bool // nothing came from the candidate to the voter when it ended
 	voters    []roster.NodeIndex
@@ -83,7 +82,7 @@ func (f *finder) failures() (all []failure) {
 			since = b.Until
 		}
 		latest[pairOf(l.Link)] = len(all)
-		all = append(all, failure{Link: l.Link, Begun: l.At, since: since, First: l.At, Sign: l.Sign, earlier: l.Earlier && since == 0, closedBy: roster.None})
+		all = append(all, failure{Link: l.Link, Begun: l.At, since: since, First: l.At, Sign: l.Sign, closedBy: roster.None})
 		all[len(all)-1].take(l)
 	}
 	for i := range all {

@@ -322,7 +322,7 @@ func (c *cut) fault(kind report.CauseKind, says claim.Kind, failures []*failure)
 	if slices.ContainsFunc(failures, func(b *failure) bool { return c.Filtered(b.To) }) { // it may have ended in between
 		fault.Spans[0].From.Bound, fault.Spans[0].To.Bound = claim.Noticed, claim.Upper
 	}
-	if failures[0].earlier {
+	if b := failures[0]; b.Sign == evidence.FailedCall && b.First.Sub(b.Begun) >= threshold.LateReport { // its line may tell of much longer
 		fault.Spans[0].From.Bound = claim.Upper
 	}
 	return fault

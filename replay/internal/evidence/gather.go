@@ -112,7 +112,7 @@ func (g *gatherer) failure(l Link, f *timeline.Fact) {
 			loss.Begun = loss.Since.Add(profile.Timeouts.StreamHeartbeat)
 		}
 	case f.Kind == text.Unreachable && (profile.PeerStreams || profile.RepeatsFailures && reason != text.NoReason): // else the peer answered, with an error
-		loss.Sign, loss.Begun, loss.Earlier = FailedCall, f.At.Add(-min(max(0, f.Statement.Length), threshold.LateReport)), f.Statement.Length > threshold.LateReport
+		loss.Sign, loss.Begun = FailedCall, f.At.Add(-min(max(0, f.Statement.Length), threshold.LateReport))
 		if dial := profile.Timeouts.Dial; dial > 0 && f.Statement.Length <= 0 && !loss.Closed { // a call may have waited behind one that hung
 			if loss.Since = f.At.Add(-dial - threshold.TooLate); reason == text.ReasonConnectTimeout || reason == text.ReasonReplyTimeout {
 				loss.Begun = f.At.Add(-dial)

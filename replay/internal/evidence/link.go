@@ -46,7 +46,6 @@ type Loss struct {
 	Sign      Sign
 	Closed    bool // the sender's machine ended or refused the connection
 	Announced bool // the sender had said that it stops
-	Earlier   bool // its line says that it began before Begun
 	// At is the time of the line. The loss had begun at Begun, and its reason may lie as far back as Since.
 	At, Begun, Since corrected.Time
 	Ref              logfile.Ref

@@ -12,14 +12,13 @@ import (
 
 // history is what the lines of one writer have told so far.
 type history struct {
-	self     string
-	term     uint64 // of its last campaign
-	leads    bool
-	stood    bool  // its last campaign is undecided
-	timeout  *says // the line that leads to its next campaign
-	vault    bool  // its start was logged before its raft began
-	sealed   bool  // it said that it stops
-	starting bool  // no member has joined its gossip since its start: the first is itself
+	self          string
+	term          uint64 // of its last campaign
+	leads, sealed bool   // it is leader; it said that it stops
+	stood         bool   // its last campaign is undecided
+	timeout       *says  // the line that leads to its next campaign
+	vault         bool   // its start was logged before its raft began
+	starting      bool   // no member has joined its gossip since its start: the first is itself
 }
 
 // completion is the logs of an import while they are completed, one after the other.
@@ -137,9 +136,8 @@ func (c *completion) stands(h *history, st says) {
 }
 
 func (c *completion) decided(h *history, st says) {
-	h.term = cmp.Or(st.Term, h.term)
-	st.Term = h.term
-	if c.out = append(c.out, st); st.Pre && st.Won {
+	st.Term = cmp.Or(st.Term, h.term)
+	if h.term, c.out = st.Term, append(c.out, st); st.Pre && st.Won {
 		c.add(st, says{Kind: text.RoleIs, Role: trace.Candidate, Term: h.term, Now: true})
 		c.add(st, says{Kind: text.Stands, Term: h.term})
 	}

@@ -52,8 +52,7 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 		if p.level == 'w' || p.level == 'e' {
 			p.Warn(p.level == 'e', p.said, p.Field("error"))
 		}
-		s.Info = s.Info || p.level == 'i'
-		if !p.Scanner.Cut() && !bytes.HasSuffix(p.module, []byte(".wan")) { // that pool has the servers of other clusters
+		if s.Info = s.Info || p.level == 'i'; !p.Scanner.Cut() && !bytes.HasSuffix(p.module, []byte(".wan")) { // that pool has the servers of other clusters
 			messages.Read(p, p.said)
 		}
 	}
@@ -98,11 +97,10 @@ func (p *parser) scan(line []byte) (ok bool) {
 		p.start = at[1]
 	}
 	p.module, p.said = cutModule(line[at[1]:])
-	p.fields = nil
-	if equals := bytes.IndexByte(p.said, '='); equals > 0 {
-		if colon := bytes.LastIndexByte(p.said[:equals], ' ') - 1; colon > 0 && p.said[colon] == ':' && colon+2 < equals {
-			p.said, p.fields = p.said[:colon], p.said[colon+1:]
-		}
+	equals := max(0, bytes.IndexByte(p.said, '='))
+	colon := bytes.LastIndexByte(p.said[:equals], ' ') - 1
+	if p.fields = nil; colon > 0 && p.said[colon] == ':' && colon+2 < equals {
+		p.said, p.fields = p.said[:colon], p.said[colon+1:]
 	}
 	return ok
 }

@@ -22,12 +22,12 @@ var row = message.NewRow[*parser]
 const (
 	sentences = "raft 0.1–1.1.1"
 	keyed     = "raft 1.1.2+"
+	every     = "raft 0.1+"
 	preVotes  = "raft 1.7+"
 	gossiping = "Consul, Nomad"
 	// gossip is the Group, until complete, of what may be about an agent that is no server.
-	gossip = "gossip"
-	// rejoins is the Text of the start of Vault that counts where a log has only the lines about raft.
-	rejoins = "Vault, to join its cluster"
+	gossip  = "gossip"
+	rejoins = "Vault, to join its cluster" // the start that counts where a log has only the lines about raft
 )
 
 var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]message.Hole[*parser]{
@@ -43,28 +43,22 @@ var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]message.Hol
 }}
 
 var messages = syntax.Table(
-	row(keyed, says{Kind: text.Members}, "initial configuration | servers=<servers>").Then((*parser).starts),
-	row(sentences, says{Kind: text.Members}, "Initial configuration<servers>").Then((*parser).starts),
-	row(keyed, says{Kind: text.Members}, "updating configuration | servers=<servers>"),
-	row(sentences, says{Kind: text.Members}, "Updating configuration with * to <servers>"),
+	row(every, says{Kind: text.Members}, "initial configuration | servers=<servers>", "Initial configuration<servers>").Then((*parser).starts),
+	row(every, says{Kind: text.Members}, "updating configuration | servers=<servers>", "Updating configuration with * to <servers>"),
 	row(gossiping, says{Kind: text.Members}, "<F|f>ound expected number of peers, attempting bootstrap | peers=<servers>",
 		"<F|f>ound expected number of peers<, attempting bootstrap:|> <servers>"),
 	row("Vault", says{Kind: text.Start, Text: "Vault"}, "proxy environment"),
 	row("Vault", says{Kind: text.Start, Text: rejoins}, "raft retry join initiated"),
 	row("Vault", says{Kind: text.Boot}, "creating Raft | config=<node>"),
 	row(gossiping, says{Kind: text.Boot}, "<starting restore|restored|Restored> from snapshot*", "detected plugin", "bootstrap_expect *"),
-	row(gossiping, says{Kind: text.Stop, Text: "$0"}, "shutting down server", "server starting leave", "<R|r>equesting shutdown"),
-	row("Vault", says{Kind: text.Stop, Text: "$0"}, "marked as sealed"),
+	row(gossiping+", Vault", says{Kind: text.Stop, Text: "$0"}, "shutting down server", "server starting leave", "<R|r>equesting shutdown", "marked as sealed"),
 
 	row(keyed, says{Kind: text.RoleIs, Role: trace.Follower, Now: true}, "entering follower state | follower=<node> | leader=<peer> | leader-address=<peer>"),
 	row(sentences, says{Kind: text.RoleIs, Role: trace.Follower, Now: true}, `<node> entering Follower state (Leader: "<peer>")`, "<node> entering Follower state"),
-	row(keyed, says{Kind: text.Stands}, "entering candidate state | node=<node> | term=<term>"),
-	row(sentences, says{Kind: text.Stands}, "<node> entering Candidate state in term <term>", "<node> entering Candidate state"),
-	row(keyed, says{Kind: text.RoleIs, Role: trace.Leader, Now: true}, "entering leader state | leader=<node>"),
-	row(sentences, says{Kind: text.RoleIs, Role: trace.Leader, Now: true}, "<node> entering Leader state"),
-	row(keyed, says{Reason: text.ReasonTimedOut}, "heartbeat timeout reached, starting election | last-leader=<peer> | last-leader-addr=<peer>"),
-	row(sentences, says{Reason: text.ReasonTimedOut}, `Heartbeat timeout from "<peer>" reached, starting election`,
-		"Heartbeat timeout reached, starting election", "Election timeout reached, restarting election"),
+	row(every, says{Kind: text.Stands}, "entering candidate state | node=<node> | term=<term>", "<node> entering Candidate state in term <term>", "<node> entering Candidate state"),
+	row(every, says{Kind: text.RoleIs, Role: trace.Leader, Now: true}, "entering leader state | leader=<node>", "<node> entering Leader state"),
+	row(every, says{Reason: text.ReasonTimedOut}, "heartbeat timeout reached, starting election | last-leader=<peer> | last-leader-addr=<peer>",
+		`Heartbeat timeout from "<peer>" reached, starting election`, "Heartbeat timeout reached, starting election", "Election timeout reached, restarting election"),
 	row(preVotes, says{Kind: text.Decided, Pre: true, Won: true}, "pre-vote successful, starting election | term=<term>"),
 	row(preVotes, says{Kind: text.Decided, Pre: true}, "pre-vote campaign failed, waiting for election timeout"),
 	row(keyed, says{Kind: text.Decided, Won: true}, "election won | term=<term>", "Election won. Tally: *"),

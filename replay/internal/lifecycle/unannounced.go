@@ -1,6 +1,8 @@
 package lifecycle
 
 import (
+	"cmp"
+
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
@@ -80,9 +82,7 @@ func (o *priorProcess) stamp(at corrected.Time) int64 { return int64(at) + o.ahe
 func (o *priorProcess) heard(f *timeline.Fact) {
 	switch {
 	case timeline.ShowsPeerRan(f):
-		if o.first == 0 {
-			o.first = f.At
-		}
+		o.first = cmp.Or(o.first, f.At)
 		o.missed, o.failed = 0, false
 	case timeline.MissesPeer(f) && (o.first > 0 || f.Kind == text.PeerDown): // Cassandra says that only of one that it knew
 		if o.failed = o.failed || f.Kind != text.Stands; o.missed == 0 {

@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/numeric"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
@@ -195,9 +196,7 @@ func (c *resolver) shorten(writers []unnamedWriter) {
 		folder, _, nested := strings.Cut(u.place, "/")
 		inFolder := 0
 		for _, p := range paths {
-			if strings.HasPrefix(p, common+folder+"/") {
-				inFolder++
-			}
+			inFolder += numeric.Bit(strings.HasPrefix(p, common+folder+"/"))
 		}
 		switch parent := path.Base(path.Dir(whole)); {
 		case nested && folder != "" && inFolder == len(u.logs):

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/vocab"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
@@ -129,9 +130,7 @@ func (n *emitter) asksFor(f *timeline.Fact, c *catalogLog, verb, table string) {
 	d.was = n.knownTable(f, d.table)
 	switch {
 	case verb == "create" && d.was == "", verb == "alter" && f.Statement.Index > 0:
-		if d.at.Sub(c.latest) > atOnce {
-			c.burst++
-		}
+		c.burst += numeric.Bit(d.at.Sub(c.latest) > atOnce)
 		c.latest, d.burst = d.at, c.burst
 		c.creations = append(c.creations[max(0, len(c.creations)-most):], d)
 	case verb == "rename" && n.knownTable(f, d.to) == "":

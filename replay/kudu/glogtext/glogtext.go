@@ -73,9 +73,7 @@ const (
 
 // New makes a cluster and its history.
 func New(o Options) *Cluster {
-	if o.Elections == 0 {
-		o.Elections = max(8, int(o.Bytes*96>>30))
-	}
+	o.Elections = cmp.Or(o.Elections, max(8, int(o.Bytes*96>>30)))
 	o.Files = max(o.Files, 1)
 	c := &Cluster{options: o, Begin: time.Date(2026, 11, 21, 5, 4, 17, 0, time.UTC).UnixMicro()}
 	c.End = c.Begin + int64(o.Elections+1)*betweenUS
