@@ -1,6 +1,9 @@
 package clock
 
-import "math"
+import (
+	"math"
+	"slices"
+)
 
 // row is the inequality Σ value[i]·x[at[i]] ≤ limit. Places may repeat.
 type row struct {
@@ -334,12 +337,7 @@ func (v *vertex) atMost(goal []float64) float64 {
 
 // feasible reports whether the corner keeps all rows, as it does if rounding did no harm.
 func (v *vertex) feasible() bool {
-	for i := range v.program.rows {
-		if !(v.program.rows[i].times(v.x)-v.program.rows[i].limit <= 10*tolerance) {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(v.program.rows, func(r row) bool { return !(r.times(v.x)-r.limit <= 10*tolerance) })
 }
 
 // holding returns the edges that keep the goal from growing.

@@ -78,7 +78,8 @@ func (f *finder) noSpace() {
 		var raisers claim.Nodes // the others only refuse writes
 		for _, l := range lines {
 			if quota = cmp.Or(quota, l.text); l.peer != roster.None {
-				raisers, says.Nodes = append(raisers, l.peer), slices.Compact(slices.Sorted(slices.Values(append(raisers, l.peer))))
+				raisers = append(raisers, l.peer)
+				says.Nodes = slices.Compact(slices.Sorted(slices.Values(raisers)))
 			}
 		}
 		inVain := len(tried) > 0 && tried.Find(func(l *timeline.Fact) bool { return l.Statement.Index > 0 }) == nil

@@ -3,6 +3,7 @@ package message
 import (
 	"bytes"
 
+	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
@@ -37,9 +38,7 @@ func (l *Lines) Next() bool {
 		return false
 	}
 	l.Sink.Lines++
-	if l.Scanner.Cut() {
-		l.Sink.Cut++
-	}
+	l.Sink.Cut += numeric.Bit(l.Scanner.Cut())
 	return true
 }
 
