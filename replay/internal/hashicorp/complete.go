@@ -12,13 +12,13 @@ import (
 
 // history is what the lines of one writer have told so far.
 type history struct {
-	self     string
-	term     uint64 // of its last campaign
-	leads    bool
-	stood    bool  // its last campaign is undecided
-	timeout  *says // the line that leads to its next campaign
-	vault    bool  // its start was logged before its raft began, and it was not sealed since
-	starting bool  // no member has joined its gossip since its start: the first is itself
+	self          string
+	term          uint64 // of its last campaign
+	leads, sealed bool   // it is leader; it said that it stops
+	stood         bool   // its last campaign is undecided
+	timeout       *says  // the line that leads to its next campaign
+	vault         bool   // its start was logged before its raft began
+	starting      bool   // no member has joined its gossip since its start: the first is itself
 }
 
 // completion is the logs of an import while they are completed, one after the other.
@@ -34,8 +34,12 @@ func complete(logs []*text.Sink) {
 	all, lease := directory{map[string]string{}, map[string]string{}}, int64(2_500_000)
 	c := &completion{winners: map[uint64]string{}}
 	for _, l := range logs {
+		stood := map[uint64]says{} // by writer: only a pre-vote leaves the term as it was
 		for _, st := range l.Statements {
-			all.learn(&st)
+			if all.learn(&st); st.Kind == text.Stands && st.Term > 0 {
+				last := stood[l.Writer(&st)]
+				st.Pre, stood[l.Writer(&st)] = last.Term == st.Term && last.Node == st.Node && st.At-last.At > threshold.TooLate, st
+			}
 			if c.preVotes = c.preVotes || st.Pre; st.Kind == text.Unreachable && st.Length >= threshold.WakeWindow {
 				lease = min(lease, st.Length)
 			}
@@ -43,9 +47,12 @@ func complete(logs []*text.Sink) {
 	}
 	for _, l := range logs {
 		c.directory, c.out = directory{maps.Clone(all.address), maps.Clone(all.name)}, nil // addresses change, as those of pods do
+		l.Profile.OmitsStops = !slices.ContainsFunc(l.Statements, func(st says) bool {
+			return st.Group == gossip && st.Kind == text.PeerUp || st.Kind == text.Stop || st.Text == "Vault"
+		})
 		writers, named := map[uint64]*history{}, map[[2]string]bool{}
 		for _, st := range l.Statements {
-			if w := l.Writer(&st); c.rename(&st) {
+			if w := l.Writer(&st); c.rename(&st) && (st.Text != rejoins || l.Profile.OmitsStops) {
 				writers[w] = cmp.Or(writers[w], &history{})
 				c.take(writers[w], st)
 				c.introduce(st, writers[w].self, named)
@@ -86,11 +93,11 @@ func (c *completion) introduce(st says, self string, named map[[2]string]bool) {
 // take completes a statement by those before it.
 func (c *completion) take(h *history, st says) {
 	h.self = cmp.Or(st.Node, h.self)
-	if st.Kind == text.PeerUp && h.starting || st.Kind == text.LeaderIs && h.leads && h.self == "" && st.At-c.out[len(c.out)-1].At < threshold.PromptRead {
+	if st.Kind == text.PeerUp && st.Reason != text.ReasonReplicates && h.starting || st.Kind == text.LeaderIs && h.leads && h.self == "" && st.At-c.out[len(c.out)-1].At < threshold.PromptRead {
 		h.self, h.starting = cmp.Or(h.self, st.Peer), false
 	}
 	switch {
-	case st.Kind == text.Start && (!h.vault || st.Text != ""):
+	case st.Kind == text.Start && (st.Text != "" || h.sealed || st.Now && !h.vault):
 		*h, c.out = history{vault: st.Text != "", starting: st.Text == ""}, append(c.out, st)
 	case st.Reason == text.ReasonTimedOut:
 		h.timeout = &st
@@ -108,14 +115,14 @@ func (c *completion) take(h *history, st says) {
 		c.out = append(c.out, st)
 	case st.Kind == text.Start, st.Kind == text.Called, st.Kind == text.Members: // they have told all that they can
 	case st.Peer == "" || st.Peer != h.self || st.Kind == text.LeaderIs: // gossip speaks of a server as of others
-		h.vault, c.out = h.vault && st.Kind != text.Stop, append(c.out, st)
+		h.sealed, c.out = h.sealed || st.Kind == text.Stop, append(c.out, st)
 	}
 }
 
 // stands tells a pre-vote from an election, which the line does not. A campaign that no timeout led to was ordered by the leader.
 func (c *completion) stands(h *history, st says) {
 	if h.timeout != nil {
-		st.Peer, st.PeerAddress, st.Pre = h.timeout.Peer, h.timeout.PeerAddress, c.preVotes || st.Term > 0 && st.Term == h.term
+		st.Peer, st.PeerAddress, st.Pre = h.timeout.Peer, h.timeout.PeerAddress, c.preVotes
 	} else if st.Term > 1 && len(c.out) > 0 && !h.stood {
 		c.add(st, says{Kind: text.Urged, Term: st.Term - 1, Text: "was told to campaign"})
 	}
@@ -129,9 +136,8 @@ func (c *completion) stands(h *history, st says) {
 }
 
 func (c *completion) decided(h *history, st says) {
-	h.term = cmp.Or(st.Term, h.term)
-	st.Term = h.term
-	if c.out = append(c.out, st); st.Pre && st.Won {
+	st.Term = cmp.Or(st.Term, h.term)
+	if h.term, c.out = st.Term, append(c.out, st); st.Pre && st.Won {
 		c.add(st, says{Kind: text.RoleIs, Role: trace.Candidate, Term: h.term, Now: true})
 		c.add(st, says{Kind: text.Stands, Term: h.term})
 	}

@@ -41,9 +41,10 @@ func (d Dialect) Score(sample []byte) (headers int) {
 func (Dialect) Parse(r text.Region, s *text.Sink) {
 	s.Profile = text.Profile{System: "hashicorp", Complete: complete, ElectionsAtInfo: true, FollowersLogLeader: true, RepeatsFailures: true, MissesPeersInTime: true,
 		Timeouts: text.Timeouts{Call: 10_000_000, Dial: 10_000_000, FailureRepeat: 10_000_000}} // the transport's, in all three programs
+	dated := ownDate.Match(r.Bytes[:min(len(r.Bytes), 64<<10)]) // then a line with only a journal's date is of a banner
 	for p := (&parser{Lines: message.NewLines(r, s)}); p.Next(); {
 		line := p.Scanner.Line()
-		if !p.scan(line) || s.Zoned && !p.stamp.Zoned { // its libraries write local time between its own lines
+		if !p.scan(line) || dated && p.stamp.Yearless || s.Zoned && !p.stamp.Zoned { // its libraries write local time between its own lines
 			p.Crash(line)
 			continue
 		}
@@ -51,8 +52,7 @@ func (Dialect) Parse(r text.Region, s *text.Sink) {
 		if p.level == 'w' || p.level == 'e' {
 			p.Warn(p.level == 'e', p.said, p.Field("error"))
 		}
-		s.Info = s.Info || p.level == 'i'
-		if !p.Scanner.Cut() && !bytes.HasSuffix(p.module, []byte(".wan")) { // that pool has the servers of other clusters
+		if s.Info = s.Info || p.level == 'i'; !p.Scanner.Cut() && !bytes.HasSuffix(p.module, []byte(".wan")) { // that pool has the servers of other clusters
 			messages.Read(p, p.said)
 		}
 	}
@@ -68,8 +68,9 @@ type parser struct {
 }
 
 var (
-	level  = regexp.MustCompile(`(\d{4}[-/]\S+(?: \d\d:\S+)?)? *\[(TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\]:? +`)
-	module = regexp.MustCompile(`^(?:\S+\.go:\d+: )?(?:([a-z._-]+): )?(?:serf: |memberlist: )?`)
+	level   = regexp.MustCompile(`(\d{4}[-/]\S+(?: \d\d:\S+)?)? *\[(TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\]:? +`)
+	module  = regexp.MustCompile(`^(?:\S+\.go:\d+: )?(?:([a-z._-]+): )?(?:serf: |memberlist: )?`)
+	ownDate = regexp.MustCompile(`"@timestamp":|\d{4}[-/]\d\d[-/]\d\d[T ]\S+ +\[[A-Z]{3,5} ?\]`)
 	// syslog is what a journal puts in front of a message that has no header of its own.
 	syslog = regexp.MustCompile(` (?:consul|vault|nomad)\[\d+\]: +`)
 )
@@ -96,11 +97,10 @@ func (p *parser) scan(line []byte) (ok bool) {
 		p.start = at[1]
 	}
 	p.module, p.said = cutModule(line[at[1]:])
-	p.fields = nil
-	if equals := bytes.IndexByte(p.said, '='); equals > 0 {
-		if colon := bytes.LastIndexByte(p.said[:equals], ' ') - 1; colon > 0 && p.said[colon] == ':' && colon+2 < equals {
-			p.said, p.fields = p.said[:colon], p.said[colon+1:]
-		}
+	equals := max(0, bytes.IndexByte(p.said, '='))
+	colon := bytes.LastIndexByte(p.said[:equals], ' ') - 1
+	if p.fields = nil; colon > 0 && p.said[colon] == ':' && colon+2 < equals {
+		p.said, p.fields = p.said[:colon], p.said[colon+1:]
 	}
 	return ok
 }

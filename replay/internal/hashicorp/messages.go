@@ -22,10 +22,12 @@ var row = message.NewRow[*parser]
 const (
 	sentences = "raft 0.1–1.1.1"
 	keyed     = "raft 1.1.2+"
+	every     = "raft 0.1+"
 	preVotes  = "raft 1.7+"
 	gossiping = "Consul, Nomad"
 	// gossip is the Group, until complete, of what may be about an agent that is no server.
-	gossip = "gossip"
+	gossip  = "gossip"
+	rejoins = "Vault, to join its cluster" // the start that counts where a log has only the lines about raft
 )
 
 var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]message.Hole[*parser]{
@@ -41,27 +43,22 @@ var syntax = message.Syntax[*parser]{NoLength: -1, Holes: map[string]message.Hol
 }}
 
 var messages = syntax.Table(
-	row(keyed, says{Kind: text.Members}, "initial configuration | servers=<servers>").Then((*parser).starts),
-	row(sentences, says{Kind: text.Members}, "Initial configuration<servers>").Then((*parser).starts),
-	row(keyed, says{Kind: text.Members}, "updating configuration | servers=<servers>"),
-	row(sentences, says{Kind: text.Members}, "Updating configuration with * to <servers>"),
+	row(every, says{Kind: text.Members}, "initial configuration | servers=<servers>", "Initial configuration<servers>").Then((*parser).starts),
+	row(every, says{Kind: text.Members}, "updating configuration | servers=<servers>", "Updating configuration with * to <servers>"),
 	row(gossiping, says{Kind: text.Members}, "<F|f>ound expected number of peers, attempting bootstrap | peers=<servers>",
 		"<F|f>ound expected number of peers<, attempting bootstrap:|> <servers>"),
 	row("Vault", says{Kind: text.Start, Text: "Vault"}, "proxy environment"),
+	row("Vault", says{Kind: text.Start, Text: rejoins}, "raft retry join initiated"),
 	row("Vault", says{Kind: text.Boot}, "creating Raft | config=<node>"),
 	row(gossiping, says{Kind: text.Boot}, "<starting restore|restored|Restored> from snapshot*", "detected plugin", "bootstrap_expect *"),
-	row(gossiping, says{Kind: text.Stop, Text: "$0"}, "shutting down server", "server starting leave", "<R|r>equesting shutdown"),
-	row("Vault", says{Kind: text.Stop, Text: "$0"}, "marked as sealed"),
+	row(gossiping+", Vault", says{Kind: text.Stop, Text: "$0"}, "shutting down server", "server starting leave", "<R|r>equesting shutdown", "marked as sealed"),
 
 	row(keyed, says{Kind: text.RoleIs, Role: trace.Follower, Now: true}, "entering follower state | follower=<node> | leader=<peer> | leader-address=<peer>"),
 	row(sentences, says{Kind: text.RoleIs, Role: trace.Follower, Now: true}, `<node> entering Follower state (Leader: "<peer>")`, "<node> entering Follower state"),
-	row(keyed, says{Kind: text.Stands}, "entering candidate state | node=<node> | term=<term>"),
-	row(sentences, says{Kind: text.Stands}, "<node> entering Candidate state in term <term>", "<node> entering Candidate state"),
-	row(keyed, says{Kind: text.RoleIs, Role: trace.Leader, Now: true}, "entering leader state | leader=<node>"),
-	row(sentences, says{Kind: text.RoleIs, Role: trace.Leader, Now: true}, "<node> entering Leader state"),
-	row(keyed, says{Reason: text.ReasonTimedOut}, "heartbeat timeout reached, starting election | last-leader=<peer> | last-leader-addr=<peer>"),
-	row(sentences, says{Reason: text.ReasonTimedOut}, `Heartbeat timeout from "<peer>" reached, starting election`,
-		"Heartbeat timeout reached, starting election", "Election timeout reached, restarting election"),
+	row(every, says{Kind: text.Stands}, "entering candidate state | node=<node> | term=<term>", "<node> entering Candidate state in term <term>", "<node> entering Candidate state"),
+	row(every, says{Kind: text.RoleIs, Role: trace.Leader, Now: true}, "entering leader state | leader=<node>", "<node> entering Leader state"),
+	row(every, says{Reason: text.ReasonTimedOut}, "heartbeat timeout reached, starting election | last-leader=<peer> | last-leader-addr=<peer>",
+		`Heartbeat timeout from "<peer>" reached, starting election`, "Heartbeat timeout reached, starting election", "Election timeout reached, restarting election"),
 	row(preVotes, says{Kind: text.Decided, Pre: true, Won: true}, "pre-vote successful, starting election | term=<term>"),
 	row(preVotes, says{Kind: text.Decided, Pre: true}, "pre-vote campaign failed, waiting for election timeout"),
 	row(keyed, says{Kind: text.Decided, Won: true}, "election won | term=<term>", "Election won. Tally: *"),
@@ -74,7 +71,8 @@ var messages = syntax.Table(
 	row(preVotes, says{Kind: text.Votes, Pre: true}, "rejecting pre-vote request since <text> | candidate=<peer> | from=<peer>"),
 	row(keyed, says{Kind: text.Votes}, "rejecting vote request since <text> | candidate=<peer> | from=<peer>", "Rejecting vote request from <peer> since <text>"),
 
-	row(keyed, says{Kind: text.PeerUp, Reason: text.ReasonReplicates, Text: "replicates to it"}, "pipelining replication | peer=<peer>", "pipelining replication to peer <peer>"),
+	row(keyed, says{Kind: text.PeerUp, Reason: text.ReasonReplicates, Text: "replicates to it"}, "pipelining replication | peer=<peer>", "pipelining replication to peer <peer>",
+		"appendEntries rejected, sending older logs | peer=<peer>", "AppendEntries to <peer> rejected, sending older logs*"), // all that a log of warnings has of an answer
 	row(keyed, says{Kind: text.Unreachable, Reason: text.ReasonReplyTimeout, Text: "no contact"}, "failed to contact | server-id=<peer> | time=<ago>", "Failed to contact <peer> in <ago>"),
 	row(keyed, says{Kind: text.Unreachable}, "failed to <heartbeat|appendEntries> to | peer=<peer> | error=<why>", "failed to make requestVote RPC | target=<peer> | error=<why>"),
 	row(sentences, says{Kind: text.Unreachable}, "Failed to <heartbeat|AppendEntries|make RequestVote RPC> to <peer>: <why>"),
@@ -89,9 +87,9 @@ var messages = syntax.Table(
 	row("autopilot", says{Group: gossip, Text: "autopilot: $0"}, "<Promoting server|Attempting removal of failed server node> | address=<peer> | name=<peer>"),
 )
 
-// starts reads the line with which raft begins in a process.
+// starts reads the line with which raft begins in a process. Now is false where Vault is initialised or joins, which takes no new one.
 func (p *parser) starts(st says) {
-	p.State(says{Kind: text.Start, Node: st.Node})
+	p.State(says{Kind: text.Start, Node: st.Node, Now: !bytes.HasPrefix(p.module, []byte("storage")) || string(p.Field("index")) != "1"})
 	p.State(st)
 }
 
