@@ -25,6 +25,9 @@ type File struct {
 	CompleteUntil int64
 	// Shifted says that the logs count from 0, so that 1 was added to their indexes.
 	Shifted bool
+	// AtReceivers says that some call was recorded as handled before or without its return. In other files a call whose reply was
+	// lost looks like one that never arrived.
+	AtReceivers bool
 	// Unused are the corrections that fit nothing in the file, as they were given.
 	Unused []string
 
@@ -92,10 +95,13 @@ type Call struct {
 	Flagged bool
 	// Unplaced says that it may carry entries whose indexes are not known.
 	Unplaced bool
-	// Blocked says that it was sent over a link that was cut, and not handled.
+	// Blocked says that it was sent over a link that was cut, and that nothing shows that it was handled.
 	Blocked bool
+	// Healed is when the link of a Blocked call was healed next.
+	Healed int64
 
 	args, reply []byte
+	answered    bool // it has a reply, though perhaps no time for it
 }
 
 // End returns the last entry that the receiver of an Append or a Snapshot has if it accepts.

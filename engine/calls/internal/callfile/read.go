@@ -299,6 +299,7 @@ func (r *reader) call(l *line) error {
 	case first != Never:
 		r.order.add(first, last)
 	}
+	r.AtReceivers = r.AtReceivers || l.times[Handled] != nil && l.times[Returned] == nil
 	if l.args != nil {
 		c.args, c.Line = l.args, r.Lines
 	}
@@ -373,15 +374,28 @@ func (r *reader) finish() error {
 }
 
 func (r *reader) markBlocked() {
-	cut, events := map[[2]int]bool{}, r.Events
-	for _, c := range r.Calls {
-		for ; len(events) > 0 && events[0].At <= c.Sent; events = events[1:] {
-			if e := events[0]; e.Kind == Cut || e.Kind == Heal {
-				cut[[2]int{e.Node, e.Peer}] = e.Kind == Cut
+	cut, waiting, calls := map[[2]int]bool{}, map[[2]int][]*Call{}, r.Calls
+	sentBefore := func(at int64) {
+		for ; len(calls) > 0 && calls[0].Sent < at; calls = calls[1:] {
+			c, link := calls[0], [2]int{calls[0].From, calls[0].To}
+			if c.Blocked = c.Handled == Never && !c.answered && cut[link]; c.Blocked {
+				c.Healed, waiting[link] = Never, append(waiting[link], c)
 			}
 		}
-		c.Blocked = c.Handled == Never && cut[[2]int{c.From, c.To}]
 	}
+	for _, e := range r.Events {
+		sentBefore(e.At)
+		switch link := [2]int{e.Node, e.Peer}; e.Kind {
+		case Cut:
+			cut[link] = true
+		case Heal:
+			for _, c := range waiting[link] {
+				c.Healed = e.At
+			}
+			cut[link], waiting[link] = false, nil
+		}
+	}
+	sentBefore(Never)
 }
 
 // complete checks a call whose lines are all read.
@@ -389,11 +403,11 @@ func (c *Call) complete() error {
 	if c.From < 0 || c.To < 0 || c.Type == nil || c.Sent == Never {
 		return errors.New("expected a call with from, to, type and sent_us, or an event")
 	}
-	if c.Handled == Never && c.reply != nil { // recorded at the caller alone
+	if c.answered = c.reply != nil; c.Handled == Never { // it may be recorded at the caller alone
 		c.Handled = c.Returned
 	}
 	if c.Handled == Never {
-		c.Returned, c.reply = Never, nil
+		c.reply = nil
 	}
 	if c.Handled < c.Sent || c.Returned < c.Handled {
 		return errors.New("expected sent_us, handled_us and returned_us in this order, by one clock")

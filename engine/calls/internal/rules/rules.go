@@ -156,12 +156,20 @@ func (k *checker) binds(c *call) bool {
 		(c.Returned != callfile.Never || !k.Interrupted(c.To, c.Sent, c.Handled))
 }
 
-// mayArrive reports whether a call may have taken effect, with or without a reply. One that met a cut has not, unless it slipped
-// through as its receiver was being cut off and crashed.
-func (k *checker) mayArrive(c *call) bool {
+// earliest returns from when a call may have taken effect, with or without a reply, or Never. One that met a cut may have slipped through
+// as its receiver was being cut off and crashed. Or it may have waited for the link to heal, which only its receiver can record.
+func (k *checker) earliest(c *call) int64 {
 	const momentUS = 1_000_000
-	return !c.Blocked || !k.Interrupted(c.To, c.Sent, c.Sent) && k.Interrupted(c.To, c.Sent, c.Sent+momentUS)
+	switch {
+	case !c.Blocked || !k.Interrupted(c.To, c.Sent, c.Sent) && k.Interrupted(c.To, c.Sent, c.Sent+momentUS):
+		return c.Sent
+	case k.AtReceivers:
+		return callfile.Never
+	}
+	return c.Healed
 }
+
+func (k *checker) mayArrive(c *call) bool { return k.earliest(c) != callfile.Never }
 
 // Gap is why a rule is not checked: the calls of a type lack a field, or, without a Field, they are unknown and may carry entries.
 type Gap struct {
