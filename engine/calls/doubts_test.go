@@ -35,3 +35,16 @@ func TestACallThatReturnedMayHaveBeenAcknowledged(t *testing.T) {
 	s.send(0, 1, 1, 1, 1, 1)
 	assert.Empty(t, judge(t, s.text()).Findings)
 }
+
+func TestACallOfAnUnknownTypeMayHaveBroughtEntries(t *testing.T) {
+	var s script
+	s.send(0, 1, 1, 0, 0, 0, 1, 1)
+	s.call(0, 2, "Restore", object{"Term": 1, "LastIncludedIndex": 2, "LastIncludedTerm": 1, "Data": "AAAA"}, object{"Term": 1})
+	s.send(0, 2, 1, 2, 1, 2, 1)
+	r := judge(t, s.text())
+	assert.Empty(t, r.Findings)
+	assert.Equal(t, []string{
+		"not checked: vote-for-older-log, commit-without-majority, commit-of-earlier-term, since Restore may carry entries (if so, say --field InstallSnapshot=Restore)",
+		"log-matching does not check what followers accept, since Restore may carry entries",
+	}, r.Warnings())
+}

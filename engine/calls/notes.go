@@ -62,7 +62,7 @@ func (r *Result) Warnings() (lines []string) {
 	for _, gap := range rules.Unchecked(r.file) {
 		reason := fmt.Sprintf("%s has no field for %s (name it with --field %[2]s=NAME)", gap.Type.Name, gap.Field)
 		if gap.Field == "" {
-			reason = fmt.Sprintf("%s may carry entries (if so, say --field AppendEntries=%[1]s)", gap.Type.Name)
+			reason = fmt.Sprintf("%s may carry entries (if so, say --field %s=%[1]s)", gap.Type.Name, gap.Type.Resembles())
 		}
 		if kinds[reason] == nil {
 			reasons = append(reasons, reason)
@@ -74,6 +74,9 @@ func (r *Result) Warnings() (lines []string) {
 		lines = append(lines, "not checked: "+strings.Join(kinds[reason], ", ")+", since "+reason)
 	}
 	for _, t := range r.file.Types {
+		if t.MayCarry() {
+			lines = append(lines, fmt.Sprintf("log-matching does not check what followers accept, since %s may carry entries", t.Name))
+		}
 		if t.Carried && !t.Has(callfile.EntryCommand) {
 			lines = append(lines, fmt.Sprintf("log-matching compares no commands, since %s has no field for %s", t.Name, callfile.EntryCommand))
 		}

@@ -109,6 +109,8 @@ type Type struct {
 	Replied, Carried bool
 	// Bulky says that its arguments hold a list, so that it may carry entries even if it is of no known kind.
 	Bulky bool
+	// Internal says that some call of it goes from one voter to another.
+	Internal bool
 
 	args, reply map[string]*key
 	entryKeys   map[string]Field // what each key of an entry is, empty for nothing
@@ -127,6 +129,17 @@ func newType(name string) *Type {
 
 // Has reports whether a field was found. Where one call lacks it, it is zero: many encoders leave those out.
 func (t *Type) Has(f Field) bool { return t.Found[f] != "" }
+
+// MayCarry reports whether calls of no known kind may bring entries. A snapshot needs no list for that.
+func (t *Type) MayCarry() bool { return t.Kind == Other && (t.Bulky || t.Internal) }
+
+// Resembles returns the kind to suggest for calls that MayCarry.
+func (t *Type) Resembles() Kind {
+	if t.Bulky && t.find(LastIncludedTerm, t.args) == "" {
+		return Append
+	}
+	return Snapshot
+}
 
 // walk visits the fields of an object and of those in it, with their paths.
 func walk(object, path []byte, depth int, visit func(path, value []byte)) {

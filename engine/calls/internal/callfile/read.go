@@ -346,7 +346,8 @@ func (r *reader) finish() error {
 		r.Types = append(r.Types, r.types[name])
 	}
 	for _, c := range r.all {
-		if c.Type.Kind == Other {
+		if t := c.Type; t.Kind == Other {
+			t.Internal = t.Internal || c.From != c.To && slices.Contains(r.Nodes, r.names[c.From]) && slices.Contains(r.Nodes, r.names[c.To])
 			continue
 		}
 		if c.args == nil {

@@ -150,7 +150,7 @@ func (k *checker) checkCompleteness() {
 
 // checkAcceptances looks for a follower that accepts what follows an entry which nobody has sent to it.
 func (k *checker) checkAcceptances() {
-	if slices.ContainsFunc(k.Types, func(t *callfile.Type) bool { return t.Kind == callfile.Other && t.Bulky }) {
+	if slices.ContainsFunc(k.Types, (*callfile.Type).MayCarry) {
 		return
 	}
 	type offer struct {

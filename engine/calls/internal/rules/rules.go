@@ -200,7 +200,7 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 			{callfile.Other, "", append([]Rule{ElectionRestriction}, commits...)},
 		} {
 			ofReply := n.field == callfile.VoteGranted || n.field == callfile.Success
-			if t.Kind != n.kind || t.Has(n.field) || ofReply && !t.Replied || n.field == callfile.EntryTerm && !t.Carried || n.field == "" && !t.Bulky {
+			if t.Kind != n.kind || t.Has(n.field) || ofReply && !t.Replied || n.field == callfile.EntryTerm && !t.Carried || n.field == "" && !t.MayCarry() {
 				continue
 			}
 			for _, rule := range n.rules {
