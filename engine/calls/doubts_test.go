@@ -48,3 +48,29 @@ func TestACallOfAnUnknownTypeMayHaveBroughtEntries(t *testing.T) {
 		"log-matching does not check what followers accept, since Restore may carry entries",
 	}, r.Warnings())
 }
+
+func TestACallMayTakeEffectUntilItReturns(t *testing.T) {
+	for kind, write := range map[string]func(s *script) (slow object){
+		check.LogMatching: func(s *script) object {
+			s.send(0, 1, 1, 0, 0, 0, 1)
+			slow := s.send(0, 2, 1, 1, 1, 0, 1)
+			s.send(0, 2, 1, 0, 0, 0, 1, 1)
+			return slow
+		},
+		check.VoteForOlderLog: func(s *script) object {
+			s.nodes = 5
+			s.send(0, 1, 1, 0, 0, 0, 1, 1)
+			slow := s.vote(3, 1, 3, 1, 1, true)
+			lost(s.send(2, 1, 2, 0, 0, 0, 2))
+			return slow
+		},
+	} {
+		var s script
+		slow := write(&s)
+		assert.Equal(t, []string{kind}, kinds(judge(t, s.text())))
+		slow["returned_us"] = s.now + 50
+		assert.Empty(t, judge(t, s.text()).Findings, kind)
+		unreturned(slow)
+		assert.Empty(t, judge(t, s.text()).Findings, kind)
+	}
+}

@@ -158,15 +158,10 @@ func (k *checker) checkAcceptances() {
 		entryID
 	}
 	offered, covered := map[offer]bool{}, make([]int64, len(k.Nodes)) // covered by a snapshot, or by what cannot be placed
-	recorded, next := k.recorded(), 0
-	for _, m := range k.moments {
-		c := m.Call
-		if m.Phase != callfile.Handled || c.Kind != callfile.Append || m.At >= k.CompleteUntil {
-			continue
-		}
-		for ; next < len(k.Calls) && k.Calls[next].Sent <= m.At; next++ {
-			switch sent := k.Calls[next]; {
-			case !k.mayArrive(sent):
+	recorded, arrived := k.recorded(), k.arrived
+	for _, c := range k.appends(callfile.Accepted) {
+		for ; len(arrived) > 0 && arrived[0].At <= c.Returned; arrived = arrived[1:] {
+			switch sent := arrived[0].Call; {
 			case sent.Unplaced:
 				covered[sent.To] = callfile.Never
 			case sent.Kind == callfile.Snapshot:
@@ -179,7 +174,7 @@ func (k *checker) checkAcceptances() {
 		}
 		// Some answer a heartbeat without a look at their logs, which does no harm unless it commits the entry.
 		e, matters := c.Last, len(c.Entries) > 0 || c.Commit >= c.Last.Index
-		if matters && e.Known() && k.binds(c) && recorded(e.Term) && !offered[offer{c.To, e}] && covered[c.To] < e.Index && c.From != c.To && k.neverLed(c.To, e.Term) {
+		if matters && e.Known() && k.binds(c) && recorded(e.Term) && !offered[offer{c.To, e}] && covered[c.To] < e.Index && k.completeAt(c.Returned) && k.neverLed(c.To, e.Term) {
 			k.report(Violation{Rule: LogMatching, Mismatch: NeverReceived, Entry: e, Later: Step{Call: c, Claim: Acknowledges, Entry: c.End()},
 				Support: []Step{{Call: c, Claim: Holds, Entry: e}}})
 		}

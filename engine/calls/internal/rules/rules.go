@@ -1,7 +1,7 @@
 // Package rules finds where calls prove that a rule of Raft was broken, and what stalls where none was.
 //
 // It claims only what holds however the calls were delayed. A request may leave long after its arguments were read, a handler runs at
-// some time between the sending and its reply, and a request without a reply may have taken effect. So two things at one node are
+// some time between the sending and the return, and a request without a reply may have taken effect. So two things at one node are
 // ordered by their terms, which never fall, and not by their times alone.
 package rules
 
@@ -65,6 +65,14 @@ func (s Step) Phase() callfile.Phase {
 // At returns the time of that moment.
 func (s Step) At() int64 { return s.Call.At(s.Phase()) }
 
+// latest returns the time by which it was so.
+func (s Step) latest() int64 {
+	if s.Claim >= Grants {
+		return s.Call.Returned
+	}
+	return s.Call.Sent
+}
+
 // Node returns whom it is about.
 func (s Step) Node() int {
 	if s.Claim >= Grants {
@@ -115,6 +123,7 @@ func (v *Violation) At() int64 {
 type checker struct {
 	*callfile.File
 	moments []callfile.Moment
+	arrived []callfile.Moment // the arrivals
 	reigns  map[reignKey]*reign
 	ordered []*reign           // by their first calls
 	byTerm  map[int64][]*reign // more than one only where election safety is broken
@@ -125,6 +134,7 @@ type checker struct {
 // Check returns the first violation of each rule, by time. The moments are those of the file.
 func Check(f *callfile.File, moments []callfile.Moment) []Violation {
 	k := &checker{File: f, moments: moments, reigns: map[reignKey]*reign{}, byTerm: map[int64][]*reign{}, carried: map[entryID]bool{}}
+	k.arrived = k.arrivals()
 	k.readReigns()
 	k.checkVotes()
 	k.checkCommits()
@@ -169,7 +179,33 @@ func (k *checker) earliest(c *call) int64 {
 	return c.Healed
 }
 
-func (k *checker) mayArrive(c *call) bool { return k.earliest(c) != callfile.Never }
+// arrivals returns the calls of leaders that may have taken effect, by the earliest time for that.
+func (k *checker) arrivals() (all []callfile.Moment) {
+	for _, c := range k.Calls {
+		if at := k.earliest(c); c.Kind.FromLeader() && at != callfile.Never {
+			all = append(all, callfile.Moment{At: at, Call: c})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b callfile.Moment) int { return cmp.Compare(a.At, b.At) })
+	return all
+}
+
+// appends returns the calls of AppendEntries with an outcome, by the latest time at which they took effect. That is their return, or
+// Never: the time of handling may have been taken before the handler waited for a lock.
+func (k *checker) appends(outcome callfile.Outcome) (all []*call) {
+	for _, c := range k.Calls {
+		if c.Kind == callfile.Append && c.Outcome == outcome && c.From != c.To {
+			all = append(all, c)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *call) int { return cmp.Compare(a.Returned, b.Returned) })
+	return all
+}
+
+// completeAt reports whether no call up to a time is missing.
+func (k *checker) completeAt(at int64) bool {
+	return at < k.CompleteUntil || k.CompleteUntil == callfile.Never
+}
 
 // Gap is why a rule is not checked: the calls of a type lack a field, or, without a Field, they are unknown and may carry entries.
 type Gap struct {

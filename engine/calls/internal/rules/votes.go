@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/calls/internal/callfile"
@@ -11,12 +12,25 @@ type voter struct {
 	// log shows an entry that it had. Only a leader of the term safeBelow or later can have taken that away.
 	log       Step
 	safeBelow int64
-	leaders   []int64 // the terms of those that have sent it anything, ascending
+	leaders   []contact // those that send it anything, by term
+}
+
+// contact is the earliest time at which a call of a term's leader may have taken effect.
+type contact struct{ term, at int64 }
+
+func (v *voter) findLeader(term int64) (int, bool) {
+	return slices.BinarySearchFunc(v.leaders, term, func(c contact, term int64) int { return cmp.Compare(c.term, term) })
 }
 
 // checkVotes looks for two votes of a node in one term, and for a vote for a log that is behind the voter's.
 func (k *checker) checkVotes() {
 	votes, voters := map[reignKey]Step{}, make([]voter, len(k.Nodes))
+	for _, m := range k.arrived {
+		to := &voters[m.Call.To]
+		if i, found := to.findLeader(m.Call.Term); !found {
+			to.leaders = slices.Insert(to.leaders, i, contact{m.Call.Term, m.At})
+		}
+	}
 	for _, m := range k.moments {
 		c := m.Call
 		from, to := &voters[c.From], &voters[c.To]
@@ -32,9 +46,6 @@ func (k *checker) checkVotes() {
 			k.vote(votes, Step{Call: c, Claim: Grants})
 			k.checkRestriction(to, c)
 		case c.Kind.FromLeader() && m.Phase == callfile.Sent:
-			if i, found := slices.BinarySearch(to.leaders, c.Term); !found && k.mayArrive(c) {
-				to.leaders = slices.Insert(to.leaders, i, c.Term)
-			}
 			if c.Kind == callfile.Append && !c.Unplaced && (c.Handled != callfile.Never || !k.Interrupted(c.From, k.reigns[reignKey{c.Term, c.From}].first.Sent, c.Sent)) {
 				k.learn(from, Step{Call: c, Claim: Holds, Entry: c.End()}, c.Term+1)
 			}
@@ -70,19 +81,19 @@ func (k *checker) vote(votes map[reignKey]Step, step Step) {
 func (k *checker) learn(v *voter, step Step, safeBelow int64) {
 	switch {
 	case !step.Entry.Known() || safeBelow < v.safeBelow:
-	case v.log.Call == nil || v.log.Entry.Behind(step.Entry) || safeBelow > v.safeBelow && (v.log.Claim != Acknowledges || !k.survives(v, safeBelow)):
+	case v.log.Call == nil || v.log.Entry.Behind(step.Entry) || safeBelow > v.safeBelow && (v.log.Claim != Acknowledges || !k.survives(v, safeBelow, step.latest())):
 		v.log, v.safeBelow = step, safeBelow
-	case safeBelow > v.safeBelow && k.survives(v, safeBelow-1):
+	case safeBelow > v.safeBelow && k.survives(v, safeBelow-1, step.latest()):
 		v.safeBelow = safeBelow
 	}
 }
 
-// survives reports whether a node still has the entry that it had, after all leaders up to a term. Any call of a leader without that
-// entry may have removed it: one that was never answered, and even one that was refused, as some drop a conflicting entry at once.
-func (k *checker) survives(v *voter, term int64) bool {
-	i, _ := slices.BinarySearch(v.leaders, v.safeBelow)
-	for ; i < len(v.leaders) && v.leaders[i] <= term; i++ {
-		if slices.ContainsFunc(k.byTerm[v.leaders[i]], func(r *reign) bool { return !r.has(v.log.Entry) }) {
+// survives reports whether a node still has the entry that it had, after all leaders up to a term and a time. Any call of a leader
+// without that entry may have removed it: one that was never answered, and even one that was refused, as some drop a conflicting entry at once.
+func (k *checker) survives(v *voter, term, until int64) bool {
+	i, _ := v.findLeader(v.safeBelow)
+	for ; i < len(v.leaders) && v.leaders[i].term <= term; i++ {
+		if v.leaders[i].at <= until && slices.ContainsFunc(k.byTerm[v.leaders[i].term], func(r *reign) bool { return !r.has(v.log.Entry) }) {
 			return false
 		}
 	}
@@ -90,7 +101,7 @@ func (k *checker) survives(v *voter, term int64) bool {
 }
 
 func (k *checker) checkRestriction(v *voter, c *call) {
-	if v.log.Call == nil || c.From == c.To || v.safeBelow > c.Term || !c.Last.Behind(v.log.Entry) || !k.survives(v, c.Term) {
+	if v.log.Call == nil || c.From == c.To || v.safeBelow > c.Term || !c.Last.Behind(v.log.Entry) || !k.survives(v, c.Term, c.Returned) {
 		return
 	}
 	// A leader may send an entry before it has written it, so only what a node has acknowledged must outlast a crash.
