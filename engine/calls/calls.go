@@ -60,9 +60,13 @@ func Read(text []byte, fields map[string]string) (*Result, error) {
 		return nil, err
 	}
 	moments := f.Moments()
-	w := teller{f, infer.Trace(f, moments)}
-	r := &Result{Trace: w.Trace, EventLines: w.Traced.Lines, Calls: len(f.Calls), Lines: f.Lines, CutLine: f.CutLine, file: f}
 	violations := rules.Check(f, moments)
+	var lacking *callfile.Call
+	if i := slices.IndexFunc(violations, func(v rules.Violation) bool { return v.Mismatch == rules.Forgotten }); i >= 0 {
+		lacking = violations[i].Later.Call
+	}
+	w := teller{f, infer.Trace(f, moments, lacking)}
+	r := &Result{Trace: w.Trace, EventLines: w.Traced.Lines, Calls: len(f.Calls), Lines: f.Lines, CutLine: f.CutLine, file: f}
 	for i := range violations {
 		r.Findings = append(r.Findings, w.violation(&violations[i]))
 	}

@@ -1,11 +1,14 @@
 package calls_test
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/trace"
 )
 
 func (s *script) link(kind string, from, to int) {
@@ -72,5 +75,40 @@ func TestACallMayTakeEffectUntilItReturns(t *testing.T) {
 		assert.Empty(t, judge(t, s.text()).Findings, kind)
 		unreturned(slow)
 		assert.Empty(t, judge(t, s.text()).Findings, kind)
+	}
+}
+
+func TestAFollowerThatLostAnEntryIsNotBlamedForItsVote(t *testing.T) {
+	for _, refuses := range []bool{false, true} {
+		var s script
+		s.send(0, 1, 1, 0, 0, 0, 1, 1)
+		if s.send(0, 1, 1, 0, 0, 0, 1); refuses {
+			refused(s.send(0, 1, 1, 2, 1, 0))
+		}
+		s.vote(2, 1, 2, 1, 1, true)
+		r := judge(t, s.text())
+		require.Len(t, r.Findings, 1)
+		assert.Equal(t, pick(refuses, "s1 acknowledged entry 2 of term 1, and later in term 1 refused a call that follows it",
+			"s1 had entry 2 of term 1, and voted for s2, whose last was entry 1 of term 1: it had lost the entry, or compared the logs wrongly"), r.Findings[0].Text)
+		assert.Equal(t, refuses, slices.ContainsFunc(r.Trace.Events, func(e trace.Event) bool { return e.Kind == trace.Truncate }))
+	}
+}
+
+func TestARefusalWithAnotherReasonShowsNoLoss(t *testing.T) {
+	for reason, change := range map[string]func(s *script, ack, between, refusal object){
+		"":               func(_ *script, _, _, _ object) {},
+		"a later term":   func(_ *script, _, _, refusal object) { refusal["reply"].(object)["Term"] = 2 },
+		"it came first":  func(s *script, ack, _, _ object) { ack["returned_us"] = s.now + 50 },
+		"it may compact": func(_ *script, _, between, _ object) { between["args"].(object)["LeaderCommit"] = 2 },
+		"it is outdated": func(s *script, _, _, refusal object) {
+			s.send(0, 1, 1, 2, 1, 0, 1)
+			refusal["returned_us"] = s.now + 50
+		},
+	} {
+		var s script
+		ack, between, refusal := s.send(0, 1, 1, 0, 0, 0, 1, 1), s.send(0, 1, 1, 2, 1, 0), s.send(0, 1, 1, 2, 1, 0)
+		refused(refusal)
+		change(&s, ack, between, refusal)
+		assert.Equal(t, pick(reason == "", []string{check.LogMatching}, nil), kinds(judge(t, s.text())), reason)
 	}
 }

@@ -51,10 +51,18 @@ func (w teller) violation(v *rules.Violation) Finding {
 		f.Rule = "Leader Append-Only: a leader never overwrites or deletes entries in its log (§5.3)."
 	case v.Mismatch == rules.NeverReceived:
 		f.Rule = "A follower refuses AppendEntries unless its log has an entry at prevLogIndex whose term is prevLogTerm (§5.3)."
+	case v.Mismatch == rules.Forgotten && !v.Restarted:
+		f.Rule = "A follower deletes entries only where they conflict with new ones, and not because a shorter AppendEntries comes late (§5.3)."
+	case v.Mismatch == rules.Forgotten:
+		f.Rule = "A follower keeps what it has acknowledged (§5.3). It crashed in between: the log must be on disk before it answers."
 	case v.Restarted && v.Rule == rules.OneVote:
 		f.Rule += " It crashed in between: votedFor must be on disk before it answers."
 	case v.Restarted:
 		f.Rule += " It crashed in between: the log must be on disk before it answers."
+	}
+	if v.Shorter != nil {
+		f.Text += ": it had lost the entry, or compared the logs wrongly"
+		f.Rule += fmt.Sprintf(" The AppendEntries in line %d ends before the entry, and must not remove it (§5.3).", v.Shorter.Line)
 	}
 	nodes := []int{v.Later.Node()}
 	for _, s := range v.Proof() {
@@ -101,6 +109,8 @@ func (w teller) accusation(v *rules.Violation) string {
 	case rules.OtherPredecessor:
 		return fmt.Sprintf("%s sent %s after an entry of term %d, and %s after one of term %d", w.Nodes[v.Earlier.Node()], entry(v.Entry),
 			v.Earlier.Entry.Term, who, v.Later.Entry.Term)
+	case rules.Forgotten:
+		return fmt.Sprintf("%s acknowledged %s, and later in term %d refused a call that follows it", who, entry(v.Entry), c.Term)
 	case rules.Overwritten:
 		return fmt.Sprintf("%s, as the leader of term %d, had both %s and %s", who, c.Term, entry(v.Earlier.Entry), entry(v.Entry))
 	}
@@ -131,6 +141,8 @@ func (w teller) claim(s rules.Step, v *rules.Violation) string {
 		return fmt.Sprintf("%s tells %s that %s follows %s.", from, to, entry(v.Entry), entry(s.Entry))
 	case rules.Commits:
 		return fmt.Sprintf("%s, the leader of term %d, tells %s that %s is committed.", from, c.Term, to, entry(s.Entry))
+	case rules.Refuses:
+		return fmt.Sprintf("%s refuses what follows %s, as if it did not have that.", to, entry(s.Entry))
 	case rules.Grants:
 		return fmt.Sprintf("%s grants %s its vote in term %d.", to, from, c.Term)
 	}

@@ -34,6 +34,7 @@ type builder struct {
 	lost    []loss
 	chain   map[callfile.EntryID]chained
 	latency trace.Time
+	lacking *callfile.Call
 }
 
 // loss is a message that never arrived. When it was lost is not known: it is drawn as travelling for the usual time.
@@ -42,9 +43,9 @@ type loss struct {
 	send trace.EventID
 }
 
-// Trace makes the trace of a file, whose moments are given.
-func Trace(f *callfile.File, moments []callfile.Moment) Traced {
-	b := &builder{file: f, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{}, latency: usualLatency(f), chain: chainOf(f)}
+// Trace makes the trace of a file, whose moments are given. Lacking is a refusal that shows the loss of its previous entry, or nil.
+func Trace(f *callfile.File, moments []callfile.Moment, lacking *callfile.Call) Traced {
+	b := &builder{file: f, lacking: lacking, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{}, latency: usualLatency(f), chain: chainOf(f)}
 	b.Sends = make(map[*callfile.Call]*[2]trace.EventID, len(f.Calls))
 	b.origin = callfile.Never
 	if len(moments) > 0 {

@@ -170,6 +170,8 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 func (b *builder) follow(s *server, c *callfile.Call) {
 	switch s.followed = c.Term; {
 	case c.Unplaced:
+	case c == b.lacking:
+		b.truncate(s, c.Last.Index)
 	case c.Kind == callfile.Heartbeat:
 		if _, has := s.find(c.Commit); has && s.entry(c.Commit) == b.servers[c.From].entry(c.Commit) {
 			b.commit(s, c.Commit)

@@ -44,6 +44,7 @@ const (
 	Commits            // the Entry, whose term may be unknown
 	Grants             // its vote
 	Acknowledges       // that its log matches the leader's up to the Entry
+	Refuses            // what follows the Entry
 )
 
 // Step is a call of a proof.
@@ -90,6 +91,7 @@ const (
 	OtherPredecessor                     // one index and term, after entries of two terms
 	Overwritten                          // a leader has two terms at one index
 	NeverReceived                        // a follower accepts what follows an entry that it cannot have
+	Forgotten                            // a follower refuses what follows an entry that it has acknowledged
 )
 
 // Violation is a broken rule with its proof.
@@ -102,6 +104,7 @@ type Violation struct {
 	Entry          entryID // that it is about
 	Copies         int     // how many servers had acknowledged the Entry, the leader included
 	Restarted      bool    // the node of Later crashed between the two
+	Shorter        *call   // may have made a voter drop the Entry, which explains its vote as well
 }
 
 // Proof returns all steps by time.
@@ -122,26 +125,31 @@ func (v *Violation) At() int64 {
 // checker holds what the rules share.
 type checker struct {
 	*callfile.File
-	moments []callfile.Moment
-	arrived []callfile.Moment // the arrivals
-	reigns  map[reignKey]*reign
-	ordered []*reign           // by their first calls
-	byTerm  map[int64][]*reign // more than one only where election safety is broken
-	carried map[entryID]bool   // the entries that some call carries
-	first   [ruleCount]*Violation
+	moments   []callfile.Moment
+	arrived   []callfile.Moment // the arrivals
+	reigns    map[reignKey]*reign
+	ordered   []*reign           // by their first calls
+	byTerm    map[int64][]*reign // more than one only where election safety is broken
+	carried   map[entryID]bool   // the entries that some call carries
+	forgetful map[link]bool      // the followers that are known to have lost an entry
+	first     [ruleCount]*Violation
 }
 
 // Check returns the first violation of each rule, by time. The moments are those of the file.
 func Check(f *callfile.File, moments []callfile.Moment) []Violation {
 	k := &checker{File: f, moments: moments, reigns: map[reignKey]*reign{}, byTerm: map[int64][]*reign{}, carried: map[entryID]bool{}}
-	k.arrived = k.arrivals()
+	k.arrived, k.forgetful = k.arrivals(), map[link]bool{}
 	k.readReigns()
+	k.checkRefusals()
 	k.checkVotes()
 	k.checkCommits()
 	k.checkCompleteness()
 	k.checkAcceptances()
 	for _, off := range Unchecked(f) {
 		k.first[off.Rule] = nil
+	}
+	if v := k.first[ElectionRestriction]; v != nil {
+		v.Shorter = k.shorter(v)
 	}
 	var all []Violation
 	for _, v := range k.first {

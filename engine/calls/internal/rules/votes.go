@@ -104,6 +104,9 @@ func (k *checker) checkRestriction(v *voter, c *call) {
 	if v.log.Call == nil || c.From == c.To || v.safeBelow > c.Term || !c.Last.Behind(v.log.Entry) || !k.survives(v, c.Term, c.Returned) {
 		return
 	}
+	if v.log.Claim == Acknowledges && k.forgetful[linkOf(v.log.Call)] { // the vote may be right by the log that is left
+		return
+	}
 	// A leader may send an entry before it has written it, so only what a node has acknowledged must outlast a crash.
 	restarted := k.Interrupted(c.To, v.log.At(), c.Handled)
 	if restarted && v.log.Claim != Acknowledges {
