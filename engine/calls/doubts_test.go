@@ -112,3 +112,21 @@ func TestARefusalWithAnotherReasonShowsNoLoss(t *testing.T) {
 		assert.Equal(t, pick(reason == "", []string{check.LogMatching}, nil), kinds(judge(t, s.text())), reason)
 	}
 }
+
+func TestALeaderKnowsOfAnotherLeadersCommitOnlyIfItIsTold(t *testing.T) {
+	for how, tell := range map[string]func(s *script, vote object){
+		"":               func(*script, object) {},
+		"by a heartbeat": func(s *script, _ object) { lost(s.send(0, 1, 1, 1, 1, 1)) },
+		"by a snapshot": func(s *script, _ object) {
+			lost(s.call(0, 1, "InstallSnapshot", object{"Term": 1, "LastIncludedIndex": 1, "LastIncludedTerm": 1}, nil))
+		},
+		"with a vote": func(_ *script, vote object) { vote["reply"].(object)["CommitIndex"] = 1 },
+	} {
+		var s script
+		s.send(0, 1, 1, 0, 0, 0, 1)
+		tell(&s, s.vote(1, 0, 2, 1, 1, true))
+		s.send(1, 0, 2, 1, 1, 0)
+		s.send(1, 0, 2, 1, 1, 1)
+		assert.Equal(t, pick(how == "", []string{check.CommitOfEarlierTerm}, nil), kinds(judge(t, s.text())), how)
+	}
+}

@@ -133,6 +133,18 @@ func (t *Type) Has(f Field) bool { return t.Found[f] != "" }
 // MayCarry reports whether calls of no known kind may bring entries. A snapshot needs no list for that.
 func (t *Type) MayCarry() bool { return t.Kind == Other && (t.Bulky || t.Internal) }
 
+// MayTellCommits reports whether its calls may tell a commit index that is not read, as some do with a vote.
+func (t *Type) MayTellCommits() bool {
+	for _, keys := range []map[string]*key{t.args, t.reply} {
+		for path, k := range keys {
+			if name := plain(path); k.field == "" && (strings.Contains(name, "commit") || strings.Contains(name, "applied")) {
+				return true
+			}
+		}
+	}
+	return t.Kind == Heartbeat && !t.Has(LeaderCommit)
+}
+
 // Resembles returns the kind to suggest for calls that MayCarry.
 func (t *Type) Resembles() Kind {
 	if t.Bulky && t.find(LastIncludedTerm, t.args) == "" {

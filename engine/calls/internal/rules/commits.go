@@ -8,7 +8,8 @@ import (
 )
 
 // checkCommits looks for a commit index that no leader had the right to. Every doubt counts for the leader: an acknowledgement counts
-// once it is given, and an index once any leader could have committed it, whether or not that one told anybody.
+// once it is given, and an index once any leader has announced it, or this one could have committed it in any of its terms. Where a
+// commit may spread in ways that are not read, it is enough that any leader could have.
 func (k *checker) checkCommits() {
 	acknowledged, recorded := map[*reign][]Step{}, k.recorded()
 	var acks []Step
@@ -21,17 +22,25 @@ func (k *checker) checkCommits() {
 			acks = append(acks, step)
 		}
 	}
-	allowed := int64(0)
-	for _, c := range k.Calls {
+	var allowed, told int64
+	own, spreads := make([]int64, len(k.Nodes)), slices.ContainsFunc(k.Types, (*callfile.Type).MayTellCommits)
+	for i, c := range k.Calls {
 		for ; len(acks) > 0 && acks[0].At() <= c.Sent; acks = acks[1:] {
 			ack := acks[0]
 			r := k.reigns[reignKey{ack.Call.Term, ack.Call.From}]
 			acknowledged[r] = raise(acknowledged[r], ack)
 			if e := k.onMajority(acknowledged[r]); e.Term == r.term || e.Term == 0 {
-				allowed = max(allowed, e.Index)
+				allowed, own[r.node] = max(allowed, e.Index), max(own[r.node], e.Index)
 			}
 		}
-		if !c.Kind.FromLeader() || c.Term == 0 || c.Commit <= allowed || c.Sent >= k.CompleteUntil || len(k.Nodes) == 1 {
+		if !c.Kind.FromLeader() {
+			continue
+		}
+		known := max(told, own[c.From])
+		if told = max(told, c.Commit); c.Kind == callfile.Snapshot {
+			told = max(told, min(allowed, k.announced(c)))
+		}
+		if c.Term == 0 || c.Commit <= known || c.Commit <= allowed && (spreads || k.toldAtOnce(i)) || c.Sent >= k.CompleteUntil || len(k.Nodes) == 1 {
 			continue
 		}
 		r := k.reigns[reignKey{c.Term, c.From}]
@@ -40,8 +49,18 @@ func (k *checker) checkCommits() {
 		if recorded(e.Term) || r.candidacy != nil && r.candidacy.Type.Has(callfile.LastLogIndex) && r.candidacy.Last.Index < e.Index {
 			k.report(k.unjustCommit(r, c, e, acknowledged[r]))
 		}
-		allowed = c.Commit // the leaders after it only repeat that
 	}
+}
+
+// toldAtOnce reports whether another leader announces the commit index of a call at the same time, which a coarse clock leaves unordered.
+func (k *checker) toldAtOnce(i int) bool {
+	c := k.Calls[i]
+	for ; i < len(k.Calls) && k.Calls[i].Sent == c.Sent; i++ {
+		if other := k.Calls[i]; other.From != c.From && other.Kind.FromLeader() && k.announced(other) >= c.Commit {
+			return true
+		}
+	}
+	return false
 }
 
 // raise keeps the highest acknowledgement of each follower, the highest of all first.
