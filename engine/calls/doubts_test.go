@@ -130,3 +130,22 @@ func TestALeaderKnowsOfAnotherLeadersCommitOnlyIfItIsTold(t *testing.T) {
 		assert.Equal(t, pick(how == "", []string{check.CommitOfEarlierTerm}, nil), kinds(judge(t, s.text())), how)
 	}
 }
+
+func TestAFileWithoutRepliesNamesTheChecksThatAreOff(t *testing.T) {
+	var s script
+	delete(s.vote(0, 1, 1, 0, 0, true), "reply")
+	delete(s.send(0, 1, 1, 0, 0, 0, 1), "reply")
+	delete(s.send(0, 1, 1, 1, 1, 1), "reply")
+	r := judge(t, s.text())
+	assert.Equal(t, "No broken rule was found in 3 calls, but some rules could not be checked.", r.Verdict())
+	assert.Equal(t, []string{
+		"not checked: commit-without-majority, commit-of-earlier-term, since no call of AppendEntries has a reply",
+		"not checked: double-vote, vote-for-older-log, since no call of RequestVote has a reply",
+		"log-matching does not check what followers accept, since no call of AppendEntries has a reply",
+	}, r.Warnings())
+
+	for _, call := range s.lines {
+		lost(call)
+	}
+	assert.Empty(t, judge(t, s.text()).Findings)
+}

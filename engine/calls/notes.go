@@ -63,6 +63,8 @@ func (r *Result) Warnings() (lines []string) {
 		reason := fmt.Sprintf("%s has no field for %s (name it with --field %[2]s=NAME)", gap.Type.Name, gap.Field)
 		if gap.Field == "" {
 			reason = fmt.Sprintf("%s may carry entries (if so, say --field %s=%[1]s)", gap.Type.Name, gap.Type.Resembles())
+		} else if !gap.Type.Replied && (gap.Field == callfile.VoteGranted || gap.Field == callfile.Success) {
+			reason = fmt.Sprintf("no call of %s has a reply", gap.Type.Name)
 		}
 		if kinds[reason] == nil {
 			reasons = append(reasons, reason)
@@ -76,6 +78,9 @@ func (r *Result) Warnings() (lines []string) {
 	for _, t := range r.file.Types {
 		if t.MayCarry() {
 			lines = append(lines, fmt.Sprintf("log-matching does not check what followers accept, since %s may carry entries", t.Name))
+		}
+		if t.Kind == callfile.Append && t.Handled && !t.Replied {
+			lines = append(lines, fmt.Sprintf("log-matching does not check what followers accept, since no call of %s has a reply", t.Name))
 		}
 		if t.Carried && !t.Has(callfile.EntryCommand) {
 			lines = append(lines, fmt.Sprintf("log-matching compares no commands, since %s has no field for %s", t.Name, callfile.EntryCommand))

@@ -107,6 +107,8 @@ type Type struct {
 	Found map[Field]string
 	// Replied says that some call has a reply, and Carried that some has an entry: without one, their fields cannot be missed.
 	Replied, Carried bool
+	// Handled says that some call is known to have reached its receiver.
+	Handled bool
 	// Bulky says that its arguments hold a list, so that it may carry entries even if it is of no known kind.
 	Bulky bool
 	// Internal says that some call of it goes from one voter to another.
@@ -170,7 +172,7 @@ func walk(object, path []byte, depth int, visit func(path, value []byte)) {
 // learn takes down the names in a call.
 func (t *Type) learn(c *Call) {
 	t.Calls++
-	t.Replied = t.Replied || c.reply != nil
+	t.Replied, t.Handled = t.Replied || c.reply != nil, t.Handled || c.Handled != Never
 	note := func(keys map[string]*key, path, v []byte) {
 		k := keys[string(path)]
 		if k == nil {

@@ -231,7 +231,9 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 	}
 	votes, commits := []Rule{OneVote, ElectionRestriction}, []Rule{CommitByMajority, CommitOwnTerm}
 	logs := append([]Rule{LeaderCompleteness, LogMatching}, commits...)
+	replied := slices.ContainsFunc(f.Types, func(t *callfile.Type) bool { return t.Replied })
 	for _, t := range f.Types {
+		allLost := replied && !t.Handled // so that no reply is missing from the file
 		for _, n := range []need{
 			{callfile.Vote, callfile.Term, votes}, {callfile.Vote, callfile.VoteGranted, votes},
 			{callfile.Vote, callfile.LastLogIndex, votes[1:]}, {callfile.Vote, callfile.LastLogTerm, votes[1:]},
@@ -244,7 +246,7 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 			{callfile.Other, "", append([]Rule{ElectionRestriction}, commits...)},
 		} {
 			ofReply := n.field == callfile.VoteGranted || n.field == callfile.Success
-			if t.Kind != n.kind || t.Has(n.field) || ofReply && !t.Replied || n.field == callfile.EntryTerm && !t.Carried || n.field == "" && !t.MayCarry() {
+			if t.Kind != n.kind || t.Has(n.field) || ofReply && allLost || n.field == callfile.EntryTerm && !t.Carried || n.field == "" && !t.MayCarry() {
 				continue
 			}
 			for _, rule := range n.rules {
