@@ -79,3 +79,14 @@ func TestReplayOfCallsNamesBadLinesAndTakesCorrections(t *testing.T) {
 	assert.Equal(t, exitFail, status)
 	assert.Contains(t, stderr, "only one is read at a time")
 }
+
+func TestAPictureOfCallsHasTheTimeOfTheReportAndSpeaksOfNoLogFile(t *testing.T) {
+	t.Parallel()
+	out := filepath.Join(t.TempDir(), "picture.svg")
+	status, _, stderr := call("export", callsSamples+"commit-without-majority.ndjson", "--to", "svg", "--out", out)
+	require.Equal(t, exitOK, status, stderr)
+	picture, err := os.ReadFile(out)
+	require.NoError(t, err)
+	assert.Contains(t, string(picture), "0.200 s")
+	assert.Contains(t, string(picture), "no call shows an entry yet")
+}

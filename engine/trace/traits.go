@@ -50,3 +50,9 @@ func (t *Traits) model(verb string) *OperationModel {
 	}
 	return nil
 }
+
+// SystemOfCalls is the system of a trace that is made from a file of calls: any Raft.
+const SystemOfCalls = "raft"
+
+// OfCalls reports whether the trace is made from a file of calls. Its time counts from the first of them, and is no time of the day.
+func (h Header) OfCalls() bool { return h.Origin.Known && h.System == SystemOfCalls }

@@ -130,10 +130,10 @@ func (s *Story) player() *player.Player {
 	return player.New(b)
 }
 
-// when writes an instant as the page's clock has it: of a simulation the seconds since its start, of logs the time of the day.
+// when writes an instant as the page's clock has it: of a simulation or calls the seconds since its start, of logs the time of the day.
 func (s *Story) when(at trace.Time) string {
 	o := s.Trace.Header.Origin
-	if !o.Known {
+	if !o.Known || s.Trace.Header.OfCalls() {
 		return fmt.Sprintf("%.3f s", float64(at)/1e6)
 	}
 	t := time.UnixMicro(o.At + int64(at)).UTC()

@@ -57,8 +57,8 @@ func Trace(f *callfile.File, moments []callfile.Moment, lacking *callfile.Call) 
 	if b.origin == callfile.Never {
 		b.origin = 0
 	}
-	b.Builder = trace.NewBuilder(trace.Header{Producer: "tabletop", System: "raft", Traits: &trace.Traits{Raft: true},
-		Origin: trace.Origin{Known: true, At: b.origin, ZoneKnown: true}})
+	b.Builder = trace.NewBuilder(trace.Header{Producer: "tabletop", System: trace.SystemOfCalls, Traits: &trace.Traits{Raft: true},
+		Origin: trace.Origin{Known: true, ZoneKnown: true}})
 	b.group = b.Group("")
 	for i, name := range f.Nodes {
 		b.servers[i] = server{id: b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Member}), offered: map[callfile.EntryID]bool{}}

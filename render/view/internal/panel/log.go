@@ -120,6 +120,9 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 	line := middle(s.Panel, entryHigh)
 	line.Max.Y = line.Min.Y + entryHigh
 	switch _, started := p.Process(s.Node); {
+	case !log.Known && p.Trace().Header.OfCalls():
+		p.write(line, paint.Small(draw.Muted), "no call shows an entry yet", "no entry seen")
+		return
 	case !log.Known:
 		p.write(line, paint.Small(draw.Muted), "its log file names no entries", "entries not logged")
 		return
