@@ -149,3 +149,16 @@ func TestAFileWithoutRepliesNamesTheChecksThatAreOff(t *testing.T) {
 	}
 	assert.Empty(t, judge(t, s.text()).Findings)
 }
+
+func TestALeadersCallsComeAfterTheVoteThatElectedIt(t *testing.T) {
+	for _, needed := range []bool{false, true} {
+		var s script
+		s.send(0, 1, 1, 0, 0, 0, 1, 1)
+		s.vote(2, 0, 2, 1, 1, !needed)
+		vote := s.vote(2, 1, 2, 1, 1, true)
+		s.send(2, 1, 2, 1, 1, 0)["sent_us"] = vote["returned_us"]
+		s.event("crash", 0) // so that its own vote proves nothing
+		s.lines[len(s.lines)-1]["at_us"] = 150_000
+		assert.Equal(t, pick(needed, []string{check.VoteForOlderLog}, nil), kinds(judge(t, s.text())))
+	}
+}

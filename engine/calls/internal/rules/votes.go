@@ -101,7 +101,10 @@ func (k *checker) survives(v *voter, term, until int64) bool {
 }
 
 func (k *checker) checkRestriction(v *voter, c *call) {
-	if v.log.Call == nil || c.From == c.To || v.safeBelow > c.Term || !c.Last.Behind(v.log.Entry) || !k.survives(v, c.Term, c.Returned) {
+	if v.log.Call == nil || c.From == c.To || v.safeBelow > c.Term || !c.Last.Behind(v.log.Entry) {
+		return
+	}
+	if !k.survives(v, c.Term, c.Returned) && (!k.survives(v, c.Term-1, c.Returned) || !k.decisive(c)) {
 		return
 	}
 	if v.log.Claim == Acknowledges && k.forgetful[linkOf(v.log.Call)] { // the vote may be right by the log that is left
@@ -114,4 +117,22 @@ func (k *checker) checkRestriction(v *voter, c *call) {
 	}
 	k.report(Violation{Rule: ElectionRestriction, Earlier: v.log, Later: Step{Call: c, Claim: Grants}, Entry: v.log.Entry, Restarted: restarted,
 		Support: []Step{{Call: c, Claim: Campaigns, Entry: c.Last}}})
+}
+
+// decisive reports whether a candidate began to lead as a vote returned, and had no majority without it. Its calls as the leader then
+// come after the vote, although the clock does not tell them apart.
+func (k *checker) decisive(vote *call) bool {
+	reigns := k.byTerm[vote.Term]
+	if len(reigns) != 1 || reigns[0].node != vote.From || reigns[0].first.Sent != vote.Returned {
+		return false
+	}
+	asked, granted := map[int]bool{vote.From: true}, map[int]bool{vote.From: true}
+	for _, c := range k.Calls {
+		if c.Kind == callfile.Vote && c.From == vote.From && c.Term == vote.Term {
+			if asked[c.To] = true; c != vote && c.Outcome != callfile.Refused && c.Returned <= vote.Returned {
+				granted[c.To] = true
+			}
+		}
+	}
+	return len(asked) == len(k.Nodes) && len(granted) < k.Majority() && k.completeAt(vote.Returned)
 }
