@@ -45,7 +45,8 @@ type loss struct {
 
 // Trace makes the trace of a file, whose moments are given. Lacking is a refusal that shows the loss of its previous entry, or nil.
 func Trace(f *callfile.File, moments []callfile.Moment, lacking *callfile.Call) Traced {
-	b := &builder{file: f, lacking: lacking, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{}, latency: usualLatency(f), chain: chainOf(f)}
+	b := &builder{file: f, lacking: lacking, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{},
+		latency: usualLatency(f), chain: chainOf(f)}
 	b.Sends = make(map[*callfile.Call]*[2]trace.EventID, len(f.Calls))
 	b.origin = callfile.Never
 	if len(moments) > 0 {

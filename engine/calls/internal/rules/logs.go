@@ -174,7 +174,8 @@ func (k *checker) checkAcceptances() {
 		}
 		// Some answer a heartbeat without a look at their logs, which does no harm unless it commits the entry.
 		e, matters := c.Last, len(c.Entries) > 0 || c.Commit >= c.Last.Index
-		if matters && e.Known() && k.binds(c) && recorded(e.Term) && !offered[offer{c.To, e}] && covered[c.To] < e.Index && k.completeAt(c.Returned) && k.neverLed(c.To, e.Term) {
+		if matters && e.Known() && k.binds(c) && recorded(e.Term) && !offered[offer{c.To, e}] && covered[c.To] < e.Index &&
+			k.completeAt(c.Returned) && k.neverLed(c.To, e.Term) {
 			k.report(Violation{Rule: LogMatching, Mismatch: NeverReceived, Entry: e, Later: Step{Call: c, Claim: Acknowledges, Entry: c.End()},
 				Support: []Step{{Call: c, Claim: Holds, Entry: e}}})
 		}
