@@ -107,8 +107,12 @@ type Type struct {
 	Found map[Field]string
 	// Replied says that some call has a reply, and Carried that some has an entry: without one, their fields cannot be missed.
 	Replied, Carried bool
+	// Handled says that some call is known to have reached its receiver.
+	Handled bool
 	// Bulky says that its arguments hold a list, so that it may carry entries even if it is of no known kind.
 	Bulky bool
+	// Internal says that some call of it goes from one voter to another.
+	Internal bool
 
 	args, reply map[string]*key
 	entryKeys   map[string]Field // what each key of an entry is, empty for nothing
@@ -128,6 +132,29 @@ func newType(name string) *Type {
 // Has reports whether a field was found. Where one call lacks it, it is zero: many encoders leave those out.
 func (t *Type) Has(f Field) bool { return t.Found[f] != "" }
 
+// MayCarry reports whether calls of no known kind may bring entries. A snapshot needs no list for that.
+func (t *Type) MayCarry() bool { return t.Kind == Other && (t.Bulky || t.Internal) }
+
+// MayTellCommits reports whether its calls may tell a commit index that is not read, as some do with a vote.
+func (t *Type) MayTellCommits() bool {
+	for _, keys := range []map[string]*key{t.args, t.reply} {
+		for path, k := range keys {
+			if name := plain(path); k.field == "" && (strings.Contains(name, "commit") || strings.Contains(name, "applied")) {
+				return true
+			}
+		}
+	}
+	return t.Kind == Heartbeat && !t.Has(LeaderCommit)
+}
+
+// Resembles returns the kind to suggest for calls that MayCarry.
+func (t *Type) Resembles() Kind {
+	if t.Bulky && t.find(LastIncludedTerm, t.args) == "" {
+		return Append
+	}
+	return Snapshot
+}
+
 // walk visits the fields of an object and of those in it, with their paths.
 func walk(object, path []byte, depth int, visit func(path, value []byte)) {
 	const deepest = 3
@@ -145,7 +172,7 @@ func walk(object, path []byte, depth int, visit func(path, value []byte)) {
 // learn takes down the names in a call.
 func (t *Type) learn(c *Call) {
 	t.Calls++
-	t.Replied = t.Replied || c.reply != nil
+	t.Replied, t.Handled = t.Replied || c.reply != nil, t.Handled || c.Handled != Never
 	note := func(keys map[string]*key, path, v []byte) {
 		k := keys[string(path)]
 		if k == nil {

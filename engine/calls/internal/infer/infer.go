@@ -34,6 +34,7 @@ type builder struct {
 	lost    []loss
 	chain   map[callfile.EntryID]chained
 	latency trace.Time
+	lacking *callfile.Call
 }
 
 // loss is a message that never arrived. When it was lost is not known: it is drawn as travelling for the usual time.
@@ -42,9 +43,10 @@ type loss struct {
 	send trace.EventID
 }
 
-// Trace makes the trace of a file, whose moments are given.
-func Trace(f *callfile.File, moments []callfile.Moment) Traced {
-	b := &builder{file: f, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{}, latency: usualLatency(f), chain: chainOf(f)}
+// Trace makes the trace of a file, whose moments are given. Lacking is a refusal that shows the loss of its previous entry, or nil.
+func Trace(f *callfile.File, moments []callfile.Moment, lacking *callfile.Call) Traced {
+	b := &builder{file: f, lacking: lacking, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{},
+		latency: usualLatency(f), chain: chainOf(f)}
 	b.Sends = make(map[*callfile.Call]*[2]trace.EventID, len(f.Calls))
 	b.origin = callfile.Never
 	if len(moments) > 0 {
@@ -56,8 +58,8 @@ func Trace(f *callfile.File, moments []callfile.Moment) Traced {
 	if b.origin == callfile.Never {
 		b.origin = 0
 	}
-	b.Builder = trace.NewBuilder(trace.Header{Producer: "tabletop", System: "raft", Traits: &trace.Traits{Raft: true},
-		Origin: trace.Origin{Known: true, At: b.origin, ZoneKnown: true}})
+	b.Builder = trace.NewBuilder(trace.Header{Producer: "tabletop", System: trace.SystemOfCalls, Traits: &trace.Traits{Raft: true},
+		Origin: trace.Origin{Known: true, ZoneKnown: true}})
 	b.group = b.Group("")
 	for i, name := range f.Nodes {
 		b.servers[i] = server{id: b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Member}), offered: map[callfile.EntryID]bool{}}

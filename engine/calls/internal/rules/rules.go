@@ -1,7 +1,7 @@
 // Package rules finds where calls prove that a rule of Raft was broken, and what stalls where none was.
 //
 // It claims only what holds however the calls were delayed. A request may leave long after its arguments were read, a handler runs at
-// some time between the sending and its reply, and a request without a reply may have taken effect. So two things at one node are
+// some time between the sending and the return, and a request without a reply may have taken effect. So two things at one node are
 // ordered by their terms, which never fall, and not by their times alone.
 package rules
 
@@ -44,6 +44,7 @@ const (
 	Commits            // the Entry, whose term may be unknown
 	Grants             // its vote
 	Acknowledges       // that its log matches the leader's up to the Entry
+	Refuses            // what follows the Entry
 )
 
 // Step is a call of a proof.
@@ -65,6 +66,14 @@ func (s Step) Phase() callfile.Phase {
 // At returns the time of that moment.
 func (s Step) At() int64 { return s.Call.At(s.Phase()) }
 
+// latest returns the time by which it was so.
+func (s Step) latest() int64 {
+	if s.Claim >= Grants {
+		return s.Call.Returned
+	}
+	return s.Call.Sent
+}
+
 // Node returns whom it is about.
 func (s Step) Node() int {
 	if s.Claim >= Grants {
@@ -82,6 +91,7 @@ const (
 	OtherPredecessor                     // one index and term, after entries of two terms
 	Overwritten                          // a leader has two terms at one index
 	NeverReceived                        // a follower accepts what follows an entry that it cannot have
+	Forgotten                            // a follower refuses what follows an entry that it has acknowledged
 )
 
 // Violation is a broken rule with its proof.
@@ -94,6 +104,7 @@ type Violation struct {
 	Entry          entryID // that it is about
 	Copies         int     // how many servers had acknowledged the Entry, the leader included
 	Restarted      bool    // the node of Later crashed between the two
+	Shorter        *call   // may have made a voter drop the Entry, which explains its vote as well
 }
 
 // Proof returns all steps by time.
@@ -114,24 +125,31 @@ func (v *Violation) At() int64 {
 // checker holds what the rules share.
 type checker struct {
 	*callfile.File
-	moments []callfile.Moment
-	reigns  map[reignKey]*reign
-	ordered []*reign           // by their first calls
-	byTerm  map[int64][]*reign // more than one only where election safety is broken
-	carried map[entryID]bool   // the entries that some call carries
-	first   [ruleCount]*Violation
+	moments   []callfile.Moment
+	arrived   []callfile.Moment // the arrivals
+	reigns    map[reignKey]*reign
+	ordered   []*reign           // by their first calls
+	byTerm    map[int64][]*reign // more than one only where election safety is broken
+	carried   map[entryID]bool   // the entries that some call carries
+	forgetful map[link]bool      // the followers that are known to have lost an entry
+	first     [ruleCount]*Violation
 }
 
 // Check returns the first violation of each rule, by time. The moments are those of the file.
 func Check(f *callfile.File, moments []callfile.Moment) []Violation {
 	k := &checker{File: f, moments: moments, reigns: map[reignKey]*reign{}, byTerm: map[int64][]*reign{}, carried: map[entryID]bool{}}
+	k.arrived, k.forgetful = k.arrivals(), map[link]bool{}
 	k.readReigns()
+	k.checkRefusals()
 	k.checkVotes()
 	k.checkCommits()
 	k.checkCompleteness()
 	k.checkAcceptances()
 	for _, off := range Unchecked(f) {
 		k.first[off.Rule] = nil
+	}
+	if v := k.first[ElectionRestriction]; v != nil {
+		v.Shorter = k.shorter(v)
 	}
 	var all []Violation
 	for _, v := range k.first {
@@ -156,11 +174,45 @@ func (k *checker) binds(c *call) bool {
 		(c.Returned != callfile.Never || !k.Interrupted(c.To, c.Sent, c.Handled))
 }
 
-// mayArrive reports whether a call may have taken effect, with or without a reply. One that met a cut has not, unless it slipped
-// through as its receiver was being cut off and crashed.
-func (k *checker) mayArrive(c *call) bool {
+// earliest returns from when a call may have taken effect, with or without a reply, or Never. One that met a cut may have slipped through
+// as its receiver was being cut off and crashed. Or it may have waited for the link to heal, which only its receiver can record.
+func (k *checker) earliest(c *call) int64 {
 	const momentUS = 1_000_000
-	return !c.Blocked || !k.Interrupted(c.To, c.Sent, c.Sent) && k.Interrupted(c.To, c.Sent, c.Sent+momentUS)
+	switch {
+	case !c.Blocked || !k.Interrupted(c.To, c.Sent, c.Sent) && k.Interrupted(c.To, c.Sent, c.Sent+momentUS):
+		return c.Sent
+	case k.AtReceivers:
+		return callfile.Never
+	}
+	return c.Healed
+}
+
+// arrivals returns the calls of leaders that may have taken effect, by the earliest time for that.
+func (k *checker) arrivals() (all []callfile.Moment) {
+	for _, c := range k.Calls {
+		if at := k.earliest(c); c.Kind.FromLeader() && at != callfile.Never {
+			all = append(all, callfile.Moment{At: at, Call: c})
+		}
+	}
+	slices.SortStableFunc(all, func(a, b callfile.Moment) int { return cmp.Compare(a.At, b.At) })
+	return all
+}
+
+// appends returns the calls of AppendEntries with an outcome, by the latest time at which they took effect. That is their return, or
+// Never: the time of handling may have been taken before the handler waited for a lock.
+func (k *checker) appends(outcome callfile.Outcome) (all []*call) {
+	for _, c := range k.Calls {
+		if c.Kind == callfile.Append && c.Outcome == outcome && c.From != c.To {
+			all = append(all, c)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *call) int { return cmp.Compare(a.Returned, b.Returned) })
+	return all
+}
+
+// completeAt reports whether no call up to a time is missing.
+func (k *checker) completeAt(at int64) bool {
+	return at < k.CompleteUntil || k.CompleteUntil == callfile.Never
 }
 
 // Gap is why a rule is not checked: the calls of a type lack a field, or, without a Field, they are unknown and may carry entries.
@@ -179,7 +231,9 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 	}
 	votes, commits := []Rule{OneVote, ElectionRestriction}, []Rule{CommitByMajority, CommitOwnTerm}
 	logs := append([]Rule{LeaderCompleteness, LogMatching}, commits...)
+	replied := slices.ContainsFunc(f.Types, func(t *callfile.Type) bool { return t.Replied })
 	for _, t := range f.Types {
+		allLost := replied && !t.Handled // so that no reply is missing from the file
 		for _, n := range []need{
 			{callfile.Vote, callfile.Term, votes}, {callfile.Vote, callfile.VoteGranted, votes},
 			{callfile.Vote, callfile.LastLogIndex, votes[1:]}, {callfile.Vote, callfile.LastLogTerm, votes[1:]},
@@ -192,7 +246,7 @@ func Unchecked(f *callfile.File) (gaps []Gap) {
 			{callfile.Other, "", append([]Rule{ElectionRestriction}, commits...)},
 		} {
 			ofReply := n.field == callfile.VoteGranted || n.field == callfile.Success
-			if t.Kind != n.kind || t.Has(n.field) || ofReply && !t.Replied || n.field == callfile.EntryTerm && !t.Carried || n.field == "" && !t.Bulky {
+			if t.Kind != n.kind || t.Has(n.field) || ofReply && allLost || n.field == callfile.EntryTerm && !t.Carried || n.field == "" && !t.MayCarry() {
 				continue
 			}
 			for _, rule := range n.rules {
