@@ -144,7 +144,7 @@ func (c *Challenge) Guided() bool { return len(c.guide) > 0 }
 type Goal struct {
 	judge *runner
 	start trace.EventID // the last event of the script
-	attempt
+	*attempt
 }
 
 // Goal returns the judge of a cluster that repeats this run and goes on, nil if the scene is no challenge.
@@ -155,7 +155,7 @@ func (r *Run) Goal(cluster *engine.Cluster) *Goal {
 	judge := newRunner(r.Scene, r.Variant, r.Settings, cluster)
 	judge.names, judge.marks = r.names, r.marks
 	start := trace.EventID(len(r.Trace.Events) - 1)
-	return &Goal{judge, start, attempt{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}}
+	return &Goal{judge, start, &attempt{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}}
 }
 
 // Reached reports whether the cluster meets the goal now, and returns what the scene says of that.

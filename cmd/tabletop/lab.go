@@ -14,7 +14,6 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"syscall"
 	"time"
 
 	"tabletop/cmd/tabletop/internal/lab"
@@ -126,7 +125,7 @@ func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 	if err != nil {
 		return nil, err
 	}
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	ctx, stop := signal.NotifyContext(context.Background(), lab.EndSignals()...)
 	defer stop()
 	temporary, err := os.MkdirTemp("", "tabletop-build-")
 	if err != nil {
