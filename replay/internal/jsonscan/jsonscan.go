@@ -145,25 +145,6 @@ func RawField(object []byte, name string) []byte {
 	return nil
 }
 
-// Each calls do with the elements of an array of strings.
-func Each(array []byte, do func([]byte)) {
-	if len(array) == 0 || array[0] != '[' {
-		return
-	}
-	for i := 1; i < len(array); {
-		if array[i] != '"' {
-			i++
-			continue
-		}
-		end := StringEnd(array, i+1)
-		if end < 0 {
-			return
-		}
-		do(Decoded(array[i : end+1]))
-		i = end + 1
-	}
-}
-
 // Objects yields the objects that are elements of an array, the last one as far as it is there.
 func Objects(array []byte) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
