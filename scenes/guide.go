@@ -112,7 +112,11 @@ func (g *Goal) Follow() (failure string) {
 	if g.last() <= g.start {
 		return ""
 	}
-	for g.step < len(c.guide) && c.guide[g.step].conditions != nil && g.all(c.guide[g.step].conditions, g.acted) {
+	come := func(step int) bool {
+		return step < len(c.guide) && c.guide[step].conditions != nil && g.all(c.guide[step].conditions, g.acted)
+	}
+	// An action is passed over if the learner has brought about in another way what it is for.
+	for come(g.step) || come(g.step+1) && c.guide[g.step].verb != "" {
 		g.advance()
 	}
 	for i, f := range c.failures {

@@ -1,4 +1,4 @@
-// Package numeric has helpers on numbers that the stages of an import share.
+// Package numeric has helpers on numbers that the dialects and the stages of an import share.
 package numeric
 
 import "slices"

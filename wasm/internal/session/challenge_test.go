@@ -193,3 +193,9 @@ func TestAChallengeOffersWhatItNeedsFirstAndWithoutAForm(t *testing.T) {
 	assert.Subset(t, labels("challenge-both-writes", "node1"), []string{"Forget a node: node2", "Forget a node: node4", "Cut both ways: node3"})
 	assert.NotContains(t, labels("sandbox-cassandra", "node1"), "Forget a node: node4")
 }
+
+func TestTheGuidePassesOverWhatWasDoneInAnotherWay(t *testing.T) {
+	v := open(t, protocol.Intent{Scene: "challenge-lost-entry"})
+	v.script("split A", "create-table t", "8s")
+	assert.Equal(t, "heal", v.Place().Challenge.Guide.Command)
+}

@@ -83,7 +83,9 @@ func (s *Session) resume(before *player.Player, stop int) {
 // compare shows another variant beside the run, or with none the run alone.
 func (s *Session) compare(x protocol.Intent) error {
 	if x.Variant != "" && (x.Variant != theRecording || !s.rehearsal.madeScene(s.tree.scene)) {
-		if _, err := s.run.simulation(); err != nil {
+		if _, err := s.run.simulation(); err != nil && s.tree.scene.IsDrill() {
+			return errors.New("beside: a drill has no run beside it before its fault is revealed")
+		} else if err != nil {
 			return errors.New("beside: this is a recording: only simulated runs can be compared")
 		}
 		if _, err := s.tree.scene.Variant(x.Variant); err != nil {

@@ -90,7 +90,7 @@ export class HandsOn {
     document.body.classList.toggle("unsolved", !!state.challenge && !state.challenge.solved);
     if (!learning()) return;
     this.hints.render(state, lesson, this.text.hints);
-    element("learn-why").hidden = lesson.recorded || !state.event || valuesOnly(state) || this.steps.closing(state);
+    element("learn-why").hidden = lesson.recorded || !!state.drill || !state.event || valuesOnly(state) || this.steps.closing(state);
     const shown = JSON.stringify([state.scene, !!state.live, state.challenge?.solved, this.server, this.text.hints]);
     if (shown !== this.shown) fill(element("hands"), ...(state.live ? this.buttons(state) : []));
     this.shown = shown;

@@ -39,16 +39,18 @@ func benchCalls(b *bencher) ([]Figure, error) {
 func healthyCalls(n int) []byte {
 	const servers, roundsOfTerm = 5, 25
 	text := []byte(`{"tabletop":"calls","version":1,"nodes":["s0","s1","s2","s3","s4"]}` + "\n")
-	last, lastTerm := 0, 0
+	last, lastTerm, commit := 0, 0, 0
 	for id := 0; id < n; {
 		round := id / (servers - 1)
 		term := 1 + round/roundsOfTerm
 		kind, reply := "RequestVote", "VoteGranted"
 		args := fmt.Sprintf(`"CandidateId":%d,"LastLogIndex":%d,"LastLogTerm":%d`, term%servers, last, lastTerm)
 		if round%roundsOfTerm > 0 {
-			kind, reply = "AppendEntries", "Success"
-			args = fmt.Sprintf(`"LeaderId":%d,"PrevLogIndex":%d,"PrevLogTerm":%d,"Entries":[{"Term":%d,"Command":%d}],"LeaderCommit":%[2]d`,
-				term%servers, last, lastTerm, term, 1000+last)
+			if kind, reply = "AppendEntries", "Success"; lastTerm == term { // a leader counts copies of its own entries only
+				commit = last
+			}
+			args = fmt.Sprintf(`"LeaderId":%d,"PrevLogIndex":%d,"PrevLogTerm":%d,"Entries":[{"Term":%d,"Command":%d}],"LeaderCommit":%d`,
+				term%servers, last, lastTerm, term, 1000+last, commit)
 			last, lastTerm = last+1, term
 		}
 		for peer := 1; peer < servers && id < n; peer, id = peer+1, id+1 {
