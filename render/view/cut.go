@@ -23,7 +23,7 @@ func (s *scene) cuts() {
 		from, ok := s.layout.place(f.A)
 		to, known := s.layout.place(f.B)
 		crowded := f.Verb == vocab.Filter && s.layout.arrangement == band // in a row its mark would lie on a node
-		client := to.Kind == trace.Client && s.layout.plan != nil // its cut link decides whom it can ask
+		client := to.Kind == trace.Client && s.layout.plan != nil         // its cut link decides whom it can ask
 		if !ok || !known || crowded ||
 			f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master && to.Kind != trace.Member && !client {
 			continue
