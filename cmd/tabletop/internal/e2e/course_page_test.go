@@ -55,7 +55,9 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 			}
 			continue
 		}
-		lessons++
+		if !sc.IsDrill() { // which is done only when it is answered
+			lessons++
+		}
 		p.shows(sc.ID)
 		p.holds(`!document.querySelector("a.next")`)
 		p.run(chromedp.KeyEvent(kb.End))

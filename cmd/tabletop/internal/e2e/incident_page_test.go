@@ -1,7 +1,9 @@
 package e2e
 
 import (
+	"bytes"
 	"context"
+	"os"
 	"path/filepath"
 	"testing"
 
@@ -103,14 +105,21 @@ func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
 	t.Parallel()
 	logs, err := filepath.Glob(filepath.Join(capturetest.Path(t, "cases/field/defrag-3.5"), "m*.log"))
 	require.NoError(t, err)
-	saved := filepath.Join(t.TempDir(), "saved.ndjson")
+	dir := t.TempDir()
+	for i, file := range logs { // under another name the operation is one that replay does not know
+		text, err := os.ReadFile(file)
+		require.NoError(t, err)
+		logs[i] = filepath.Join(dir, filepath.Base(file))
+		require.NoError(t, os.WriteFile(logs[i], bytes.ReplaceAll(text, []byte("defragment"), []byte("repack")), 0o600))
+	}
+	saved := filepath.Join(dir, "saved.ndjson")
 	status, _, stderr := call(t, append([]string{"replay", "--trace", saved}, logs...)...)
 	require.Zero(t, status, stderr)
 	for _, files := range [][]string{logs, {saved}} {
 		p := learner(t, "#scene=kudu-3266", 1280, 720)
 		p.drop(files...)
 		p.sees("#incident h1", "no cause was recognised")
-		p.sees(".evidence dl", "starting defragment")
+		p.sees(".evidence dl", "starting repack")
 		p.inSight(".evidence dd > code")
 		p.accessible()
 		p.quiet()

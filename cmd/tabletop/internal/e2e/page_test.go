@@ -302,7 +302,7 @@ func ownFiles(t *testing.T, browser context.Context, base string) {
 	want := p.state()
 	require.Empty(t, p.give("bare.scene", bareScene))
 	require.Equal(t, "bare", p.state().Scene)
-	p.holds(`[...document.querySelectorAll("#scene optgroup")].map((g) => g.label).join() === "Foundations,A stale leader,Famous failures of Raft,Hard and soft state,Several masters,Paxos on a Cassandra ring,Challenges,Hands on,Your scenes"`)
+	p.holds(`[...document.querySelectorAll("#scene optgroup")].map((g) => g.label).join() === "Foundations,A stale leader,Famous failures of Raft,Hard and soft state,Several masters,Paxos on a Cassandra ring,Challenges,The drill,Hands on,Your scenes"`)
 	for _, pane := range []string{"setup", "checks", "node", "lesson"} {
 		p.click("#tab-" + pane)
 	}
