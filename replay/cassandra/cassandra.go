@@ -23,7 +23,6 @@ package cassandra
 import (
 	"bytes"
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -219,35 +218,6 @@ func (r *reader) body() []byte {
 		}
 	}
 	return r.scan.Body(func(line []byte) bool { return h.parse(line) || dateless(line) })
-}
-
-// duration reads an unsigned number, with decimals or without, as microseconds; unit is how many microseconds one of
-// it is, or 0 for nanoseconds. What is out of range is -1, not stated.
-func duration(b []byte, unit int64) int64 {
-	const most = math.MaxInt64 / 10
-	var n, scale int64 = 0, 1
-	point := false
-	for _, c := range b {
-		switch {
-		case c == '.' && !point:
-			point = true
-		case !digit(c) || n > most-9 || unit > 0 && n > most/unit:
-			return -1
-		case point && scale >= 1000:
-		default:
-			n = n*10 + int64(c-'0')
-			if point {
-				scale *= 10
-			}
-		}
-	}
-	if unit == 0 {
-		return n / scale / 1000
-	}
-	if n > math.MaxInt64/unit {
-		return -1
-	}
-	return n * unit / scale
 }
 
 // clip makes a text that can be shown of bytes that may be anything.

@@ -2,8 +2,9 @@ package cassandra
 
 import (
 	"bytes"
-	"encoding/binary"
 
+	"tabletop/replay/internal/clean"
+	"tabletop/replay/internal/message"
 	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
@@ -41,7 +42,7 @@ func (h *header) parse(line []byte) bool {
 		return false
 	}
 	for i := 1; i < len(line) && i <= maxPrefix; i++ {
-		if c := line[i]; c != 'I' && c != 'D' && c != 'W' && c != 'E' && c != 'T' || word(line[i-1]) && !coloured(line[:i]) {
+		if c := line[i]; c != 'I' && c != 'D' && c != 'W' && c != 'E' && c != 'T' || word(line[i-1]) && !clean.Coloured(line[:i]) {
 			continue
 		}
 		if n := level(line[i:]); n > 0 && h.behind(line[i:], n) {
@@ -119,34 +120,17 @@ func (h *header) own(name []byte) uint64 {
 	if len(h.node) == 0 && len(name) == 0 {
 		return 0
 	}
-	return mix(mix(1, h.node), name) | 1
+	return message.Hash(message.Hash(1, h.node), name) | 1
 }
 
 // key identifies the line's content.
 func (h *header) key() uint64 {
 	const most = 32
-	k := mix(mix(uint64(len(h.message)), h.level), h.place)
+	k := message.Hash(message.Hash(uint64(len(h.message)), h.level), h.place)
 	if n := len(h.message); n > 2*most {
-		return mix(mix(k, h.message[:most]), h.message[n-most:])
+		return message.Hash(message.Hash(k, h.message[:most]), h.message[n-most:])
 	}
-	return mix(k, h.message)
-}
-
-// mix adds bytes to a hash, eight at a time: a hash byte by byte would take most of the time that a line takes.
-func mix(h uint64, b []byte) uint64 {
-	const prime = 0x9E3779B97F4A7C15 // 2^64 divided by the golden ratio, odd
-	h ^= uint64(len(b)) * prime
-	for len(b) >= 8 {
-		h = (h ^ binary.LittleEndian.Uint64(b)) * prime
-		h ^= h >> 29
-		b = b[8:]
-	}
-	var last uint64
-	for i, c := range b {
-		last |= uint64(c) << (8 * i)
-	}
-	h = (h ^ last) * prime
-	return h ^ h>>32
+	return message.Hash(k, h.message)
 }
 
 // level returns the length of the level at the start, 0 if there is none.
@@ -186,35 +170,13 @@ func blanks(b []byte) []byte {
 			b = b[1:]
 			continue
 		}
-		n := escape(b)
+		n := clean.Sequence(b)
 		if n == 0 {
 			break
 		}
 		b = b[n:]
 	}
 	return b
-}
-
-// escape returns the length of an escape sequence for colours at the start, 0 if there is none.
-func escape(b []byte) int {
-	if len(b) < 3 || b[0] != 0x1b || b[1] != '[' {
-		return 0
-	}
-	for i := 2; i < len(b) && i < 32; i++ {
-		switch c := b[i]; {
-		case c == 'm':
-			return i + 1
-		case c != ';' && !digit(c):
-			return 0
-		}
-	}
-	return 0
-}
-
-// coloured reports whether bytes end with an escape sequence.
-func coloured(b []byte) bool {
-	i := bytes.LastIndexByte(b, 0x1b)
-	return i >= 0 && escape(b[i:]) == len(b)-i
 }
 
 // node returns the length of the node's name at the start, if a blank follows it.
@@ -288,15 +250,8 @@ func antTag(b []byte) bool {
 
 // trimmed cuts blanks and colours from the end.
 func trimmed(b []byte) []byte {
-	for len(b) > 0 {
-		if b[len(b)-1] == ' ' {
-			b = b[:len(b)-1]
-			continue
-		}
-		if !coloured(b) {
-			break
-		}
-		b = b[:bytes.LastIndexByte(b, 0x1b)]
+	for b = bytes.TrimRight(b, " "); clean.Coloured(b); {
+		b = bytes.TrimRight(clean.TrimColours(b), " ")
 	}
 	return b
 }
@@ -326,12 +281,8 @@ func place(b []byte) (file, end int) {
 // time. The same event stands elsewhere with its date, but the line does not belong to the record before.
 func dateless(b []byte) bool {
 	n := level(b)
-	if n == 0 {
-		return false
-	}
-	b = blanks(b[n:])
-	return len(b) > 8 && digit(b[0]) && digit(b[1]) && b[2] == ':' && digit(b[3]) && digit(b[4]) && b[5] == ':' &&
-		digit(b[6]) && digit(b[7])
+	_, timed := stamp.Clock(blanks(b[n:]))
+	return n > 0 && timed
 }
 
 func digit(c byte) bool  { return c >= '0' && c <= '9' }

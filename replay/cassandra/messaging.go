@@ -24,7 +24,7 @@ var messagingMessages = syntax.Table(
 	row(known, says{Kind: text.Slow, Reason: text.ReasonDropped, Text: "$1 messages were dropped"},
 		"* messages were dropped in last <within> ms: <count> internal and <count> cross node. "+
 			"Mean internal dropped latency: <ms> ms and Mean cross-node dropped latency: <n> ms").Then(func(r *reader, st says) {
-		st.Length = max(st.Length, duration(r.Values[6], 1000))
+		st.Length = max(st.Length, duration(r.Values[6], "ms"))
 		r.State(st)
 	}),
 	row("before 4.0", says{Kind: text.Slow, Reason: text.ReasonDropped, Text: "$1 messages were dropped"},
@@ -70,7 +70,7 @@ var operationTime = regexp.MustCompile(`time (\d+) msec`)
 // slowest reads the list below: "<SELECT …>, total time 612 msec, timeout 500 msec".
 func (r *reader) slowest(st says) {
 	for _, took := range operationTime.FindAllSubmatch(r.body(), -1) {
-		st.Length = max(st.Length, duration(took[1], 1000))
+		st.Length = max(st.Length, duration(took[1], "ms"))
 	}
 	r.State(st)
 }

@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"tabletop/replay/internal/message"
+	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
 )
 
@@ -32,8 +33,8 @@ var syntax = message.Syntax[*reader]{NoLength: -1, Holes: map[string]hole{
 	"other":   {Valid: isEndpoint},
 	"n":       {Valid: isNumber},
 	"decimal": {Valid: isDecimal},
-	"ms":      {Valid: isDecimal, Gives: message.Length, Set: func(_ *reader, st *says, b []byte) { st.Length = duration(b, 1000) }},
-	"ns":      {Valid: isNumber, Gives: message.Length, Set: func(_ *reader, st *says, b []byte) { st.Length = duration(b, 0) }},
+	"ms":      {Valid: isDecimal, Gives: message.Length, Set: func(_ *reader, st *says, b []byte) { st.Length = duration(b, "ms") }},
+	"ns":      {Valid: isNumber, Gives: message.Length, Set: func(_ *reader, st *says, b []byte) { st.Length = duration(b, "ns") }},
 	// count is of how many requests a line reports, and within is in how many milliseconds.
 	"count":  {Valid: isNumber, Set: func(_ *reader, st *says, b []byte) { st.Count += count(b) }},
 	"within": {Valid: isNumber, Set: func(_ *reader, st *says, b []byte) { st.Index = uint64(1000 * count(b)) }},
@@ -47,6 +48,9 @@ func endpointOf(b []byte) (e endpoint) {
 	e.parse(b)
 	return e
 }
+
+// duration reads a number of some unit as microseconds. What is out of range is -1, not stated.
+func duration(number []byte, unit string) int64 { return stamp.Duration([]byte(string(number) + unit)) }
 
 // count reads a number, 0 for one that no counter reaches between two reports.
 func count(b []byte) int64 {

@@ -3,6 +3,7 @@ package etcd
 import (
 	"bytes"
 
+	"tabletop/replay/internal/clean"
 	"tabletop/replay/internal/message"
 	"tabletop/replay/internal/stamp"
 	"tabletop/replay/text"
@@ -33,8 +34,8 @@ func (l *zapLine) columns(line []byte) (start int, ok bool) {
 		return 0, false
 	}
 	start = bytes.LastIndexByte(line[:end], ' ') + 1
-	for start < end && line[start] == 0x1b { // the colours of docker compose end here
-		start = message.EscapeEnd(line[:end], start)
+	for clean.Sequence(line[start:end]) > 0 { // the colours of docker compose end here
+		start += clean.Sequence(line[start:end])
 	}
 	*l = zapLine{rest: line[end:]}
 	if l.stamp, ok = stamp.ISO(line[start:end]); !ok {

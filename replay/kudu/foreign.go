@@ -3,6 +3,8 @@ package kudu
 import (
 	"bytes"
 
+	"tabletop/replay/internal/clean"
+	"tabletop/replay/internal/message"
 	"tabletop/replay/text"
 )
 
@@ -51,67 +53,17 @@ func separates(prefix []byte) bool {
 	case ' ', '\t', '|', ']', '>', ':', '"', 0xbf: // 0xbf ends a byte order mark
 		return true
 	case 'm':
-		return bytes.IndexByte(prefix, 0x1b) >= 0
+		return clean.Coloured(prefix)
 	}
 	return false
 }
 
-// uncoloured takes the colour codes from the end of a line.
-func uncoloured(b []byte) []byte {
-	for len(b) > 0 && b[len(b)-1] == 'm' {
-		i := len(b) - 2
-		for i >= 0 && (b[i] == ';' || b[i] == '[' || b[i]-'0' <= 9) {
-			i--
-		}
-		if i < 0 || b[i] != 0x1b {
-			break
-		}
-		b = b[:i]
-	}
-	return b
-}
-
 // writerOf tells apart the threads of several processes whose output was joined: the upper half is made of what stands in
 // front of the line, the lower half is the thread, so that the threads behind one prefix are known to belong together.
-// Colours, quotes and indentation tell nothing, and neither do times.
 func writerOf(prefix []byte, tid uint64) uint64 {
-	var plain [maxPrefix + 1]byte
-	n := 0
-	for i := 0; i < len(prefix) && n < len(plain); i++ {
-		if prefix[i] == 0x1b { // up to the letter that ends the code
-			for i < len(prefix) && prefix[i] != 'm' {
-				i++
-			}
-			continue
-		}
-		plain[n] = prefix[i]
-		n++
-	}
-	var h uint64
-	for rest := plain[:n]; len(rest) > 0; {
-		n := 0
-		for n < len(rest) && rest[n] > ' ' {
-			n++
-		}
-		if telling(rest[:n]) {
-			h = hash(h, rest[:n])
-		}
-		rest = rest[min(n+1, len(rest)):]
-	}
+	h := message.Writer(prefix)
 	if h == 0 {
 		return tid
 	}
 	return max(1, h>>32)<<32 | tid&(1<<32-1)
-}
-
-// telling reports whether a word has a letter or a digit, and is no time of day.
-func telling(word []byte) bool {
-	named := false
-	for i, c := range word {
-		if c == ':' && i > 0 && i+1 < len(word) && word[i-1]-'0' <= 9 && word[i+1]-'0' <= 9 {
-			return false
-		}
-		named = named || c-'0' <= 9 || c|0x20 >= 'a' && c|0x20 <= 'z'
-	}
-	return named
 }

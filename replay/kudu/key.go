@@ -1,13 +1,17 @@
 package kudu
 
-import "encoding/binary"
+import (
+	"encoding/binary"
+
+	"tabletop/replay/internal/message"
+)
 
 // key tells the line from others of the same time: by the thread, the place in the source, the message's length, its
 // first and its last 32 bytes.
 func (h *header) key() uint64 {
 	k := h.site.key + h.tid*mix0 + uint64(len(h.msg))*mix1
 	if len(h.msg) < 32 {
-		return hash(k, h.msg)
+		return message.Hash(k, h.msg)
 	}
 	first, last := (*[32]byte)(h.msg), (*[32]byte)(h.msg[len(h.msg)-32:])
 	return fold(k, low(first[:])*mix0+low(first[8:])*mix1+low(first[16:])*mix2+low(first[24:])*mix3+ // no product waits for another one
@@ -30,17 +34,6 @@ const (
 func low(b []byte) uint64 {
 	w := binary.LittleEndian.Uint64(b)
 	return w ^ w>>32
-}
-
-func hash(k uint64, b []byte) uint64 {
-	for ; len(b) >= 8; b = b[8:] {
-		k = fold(k, binary.LittleEndian.Uint64(b))
-	}
-	tail := uint64(len(b))
-	for _, c := range b {
-		tail = tail<<8 | uint64(c)
-	}
-	return fold(k, tail)
 }
 
 // fold takes a word into a hash. WebAssembly has no product of 128 bits, the usual way, so it is one of 64 whose upper half

@@ -33,6 +33,7 @@ import (
 	"bytes"
 	"cmp"
 
+	"tabletop/replay/internal/clean"
 	"tabletop/replay/internal/message"
 	"tabletop/replay/text"
 )
@@ -176,7 +177,7 @@ func (p *parser) odd() {
 			p.preamble(line)
 			return
 		}
-		p.prefix, p.h.msg, line = line[:at], uncoloured(p.h.msg), uncoloured(line)
+		p.prefix, p.h.msg, line = line[:at], clean.TrimColours(p.h.msg), clean.TrimColours(line)
 	}
 	known, dull := p.familiar()
 	p.message(line, known, dull)
@@ -289,7 +290,7 @@ func (p *parser) preamble(line []byte) {
 		start := max(0, bytes.Index(head, []byte(fileCreated)))
 		if at, ok := created(line[start:]); ok {
 			p.add(text.Statement{At: at, Kind: text.FileDate, Offset: p.offset, Line: p.number, Length: -1, Told: start > 0,
-				Key: hash(0, line)})
+				Key: message.Hash(0, line)})
 		}
 	}
 	p.answered(line)
@@ -308,7 +309,7 @@ func (p *parser) answered(line []byte) {
 	if !whole {
 		return
 	}
-	st := text.Statement{Kind: text.Answered, Offset: p.offset, Line: p.number, Length: -1, Key: hash(0, line), Told: true,
+	st := text.Statement{Kind: text.Answered, Offset: p.offset, Line: p.number, Length: -1, Key: message.Hash(0, line), Told: true,
 		Undated: true, Text: p.intern(append([]byte("open "), clip(table)...))}
 	st.At = p.sink.Latest()
 	p.add(st)

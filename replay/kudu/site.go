@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"encoding/binary"
 	"strings"
+
+	"tabletop/replay/internal/message"
 )
 
 // site is a place in the source that lines are written from: file.cc:381.
@@ -99,7 +101,7 @@ func newSite(name string) *site {
 	if _, end, ok := digits([]byte(number), 0); !ok || end < len(number) {
 		return nil
 	}
-	s := &site{name: name, file: file, key: hash(0, []byte(name))}
+	s := &site{name: name, file: file, key: message.Hash(0, []byte(name))}
 	switch file {
 	case "master_main.cc", "tablet_server_main.cc":
 		s.main = true

@@ -71,7 +71,7 @@ func appendVisible(out, b []byte) []byte {
 		if out, b = append(out, b[:n]...), b[n:]; len(b) == 0 {
 			return out
 		}
-		switch size := sequence(b); {
+		switch size := Sequence(b); {
 		case size > 0:
 			b = b[size:]
 		case b[0] == 0:
@@ -82,26 +82,6 @@ func appendVisible(out, b []byte) []byte {
 			out, b = append(out, b[0]), b[1:]
 		}
 	}
-}
-
-// sequence returns the length of the terminal sequence that b begins with, such as ESC [ 36 m or ESC ( B; 0 if there is none.
-func sequence(b []byte) int {
-	switch {
-	case len(b) < 3 || b[0] != escape:
-		return 0
-	case b[1] == '(' && b[2] == 'B':
-		return 3
-	case b[1] != '[':
-		return 0
-	}
-	n := 2
-	for n < len(b) && b[n] >= ' ' && b[n] <= '?' {
-		n++
-	}
-	if n < len(b) && b[n] >= '@' && b[n] <= '~' {
-		return n + 1
-	}
-	return 0
 }
 
 // Reader returns the clean text of r.

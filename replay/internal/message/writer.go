@@ -4,66 +4,53 @@ import (
 	"bytes"
 	"encoding/binary"
 	"math/bits"
+	"unicode"
 
+	"tabletop/replay/internal/clean"
 	"tabletop/replay/internal/stamp"
 )
 
 // Writer tells by what stands before a line's header who wrote it: docker compose, kubectl and journald put a name
-// there. Colours, stamps and dates in it change from line to line and do not count. Nothing gives 0.
+// there. Colours, stamps and dates in it change from line to line, and marks of quotation name nobody. Nothing else gives 0.
 func Writer(prefix []byte) uint64 {
-	h := uint64(0)
-	for i := 0; i < len(prefix); {
-		token, next := prefixToken(prefix, i)
-		i = next
-		if len(token) > 0 && !isTime(token) {
-			h = Hash(h, token)
+	var names, withNumbers uint64
+	dated := false // then a small number is a day
+	for len(prefix) > 0 {
+		n := bytes.IndexAny(prefix, " \t\x1b")
+		if n < 0 {
+			n = len(prefix)
+		}
+		word := prefix[:n]
+		prefix = prefix[min(len(prefix), n+max(1, clean.Sequence(prefix[n:]))):]
+		switch word = bytes.TrimPrefix(word, []byte("\ufeff")); {
+		case !bytes.ContainsFunc(word, isAlphanumeric):
+		case isTime(word):
+			dated = true
+		case len(word) <= 2 && stamp.Digits(word) >= 0:
+			withNumbers = Hash(withNumbers, word)
+		default:
+			names, withNumbers = Hash(names, word), Hash(withNumbers, word)
 		}
 	}
-	return h
+	if dated {
+		return names
+	}
+	return withNumbers
 }
 
-// prefixToken returns what stands at i up to the next space or escape sequence, and where to go on.
-func prefixToken(b []byte, i int) (token []byte, next int) {
-	if b[i] == 0x1b {
-		return nil, EscapeEnd(b, i)
-	}
-	start := i
-	for i < len(b) && b[i] != ' ' && b[i] != '\t' && b[i] != 0x1b {
-		i++
-	}
-	token = bytes.TrimPrefix(b[start:i], []byte("\xef\xbb\xbf")) // a file's byte order mark
-	if i < len(b) && b[i] != 0x1b {
-		i++
-	}
-	return token, i
-}
+func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// EscapeEnd returns where the terminal sequence ends that begins at i, such as ESC [ 36 m.
-func EscapeEnd(b []byte, i int) int {
-	i++
-	if i < len(b) && b[i] == '[' {
-		i++
-		for i < len(b) && (b[i] < 0x40 || b[i] > 0x7e) {
-			i++
-		}
-	}
-	return min(i+1, len(b))
-}
-
-// isTime reports whether a token is a clock time, a date, a month's name or a day's number.
-func isTime(token []byte) bool {
-	if stamp.Digits(token) >= 0 && len(token) <= 2 {
+// isTime reports whether a word is a date or a month's name, or has a time of day.
+func isTime(word []byte) bool {
+	if _, ok := stamp.Date(word); ok {
 		return true
 	}
-	if _, ok := stamp.Date(token); ok {
-		return true
-	}
-	for i := 0; i+8 <= len(token); i++ {
-		if _, ok := stamp.Clock(token[i:]); ok {
+	for i := range word {
+		if _, ok := stamp.Clock(word[i:]); ok {
 			return true
 		}
 	}
-	return len(token) == 3 && bytes.Contains([]byte("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec"), token)
+	return len(word) == 3 && bytes.Contains([]byte("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec"), word)
 }
 
 // maxHashed is how much of either end of a line counts for its key, in bytes. A few dozen would not do: lines such as
