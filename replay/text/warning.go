@@ -149,10 +149,7 @@ func appendTemplate(out, message []byte) []byte { return appendUpTo(out, message
 
 func appendUpTo(out, message []byte, most int) []byte {
 	for limit := len(out) + most; len(message) > 0 && len(out) < limit; {
-		n, variable := 0, false
-		for ; n < len(message) && inWord(message, n); n++ {
-			variable = variable || message[n] >= '0' && message[n] <= '9'
-		}
+		n, variable := leadingWord(message)
 		if n == 0 {
 			if n = 1; message[0] == '"' {
 				n, variable = 2+bytes.IndexByte(message[1:], '"'), true
@@ -168,14 +165,33 @@ func appendUpTo(out, message []byte, most int) []byte {
 	return bytes.TrimRight(out, " \t")
 }
 
-// inWord reports whether a byte belongs to a word, a number, an address or a path. Punctuation does if more follows.
-func inWord(b []byte, i int) bool {
-	switch c := b[i]; c {
-	case '.', ':', '-', '/', '+':
-		return i+1 < len(b) && b[i+1] != ' '
-	default:
-		return c >= '0' && c <= '9' || c|0x20 >= 'a' && c|0x20 <= 'z' || c == '_' || c >= 0x80
+// The classes of the bytes of a word.
+const letter, digit, punctuation = 1, 2, 4
+
+var classes = func() (of [256]uint8) {
+	for c := range of {
+		switch {
+		case c >= '0' && c <= '9':
+			of[c] = digit
+		case c|0x20 >= 'a' && c|0x20 <= 'z' || c == '_' || c >= 0x80:
+			of[c] = letter
+		case strings.IndexByte(".:-/+", byte(c)) >= 0:
+			of[c] = punctuation
+		}
 	}
+	return of
+}()
+
+// leadingWord returns the length of the word, number, address or path that some bytes begin with. Punctuation belongs to it if more follows.
+func leadingWord(b []byte) (n int, hasDigit bool) {
+	var seen uint8
+	for ; n < len(b) && classes[b[n]] != 0; n++ {
+		seen |= classes[b[n]]
+	}
+	if n > 0 && classes[b[n-1]] == punctuation && (n == len(b) || b[n] == ' ') {
+		n--
+	}
+	return n, seen&digit != 0
 }
 
 // causes are the words, in small letters, of libraries and operating systems that all systems pass on.

@@ -1,30 +1,29 @@
 package unusual
 
 import (
-	"encoding/json"
 	"regexp"
 	"slices"
 	"strings"
 
 	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/jsonscan"
 )
 
 // Message returns a record without its header, and whether its level is error or above.
 func Message(record string) (message string, isError bool) {
 	const longestHeader = 700 // with a prefix
 	record, more, _ := strings.Cut(record, "\n")
-	if at := max(strings.Index(record, `{"level":`), strings.Index(record, `{"@`)); at >= 0 {
-		var fields struct {
-			Level, Msg, Error string
-			AtLevel           string `json:"@level"`
-			AtMessage         string `json:"@message"`
-		}
-		if json.NewDecoder(strings.NewReader(record[at:])).Decode(&fields) == nil {
-			return format.ClipError(strings.TrimSuffix(fields.Msg+fields.AtMessage+": "+fields.Error, ": ")), isErrorLevel(fields.Level + fields.AtLevel)
-		}
+	head := record[:min(len(record), longestHeader)]
+	if at := strings.Index(head, `{"`); at >= 0 && (strings.HasPrefix(record[at+2:], `level":`) || strings.HasPrefix(record[at+2:], "@")) {
+		object := []byte(record[at:])
+		field := func(name string) string { return string(jsonscan.Field(object, name)) }
+		return format.ClipError(strings.TrimSuffix(field("msg")+field("@message")+": "+field("error"), ": ")), isErrorLevel(field("level") + field("@level"))
 	}
-	head, end := record[:min(len(record), longestHeader)], 0
+	end := 0
 	if at := sourcePlace.FindStringIndex(head); at != nil {
+		head, end = head[:at[1]], at[1]
+	}
+	if at := bracketedLevel.FindStringIndex(head); at != nil && at[0] > 0 && strings.Contains("0123456789Z", head[at[0]-1:at[0]]) { // behind a time
 		end = at[1]
 	}
 	for _, mark := range []string{" | ", " - "} { // of capnslog, and of logback without the source
@@ -41,8 +40,11 @@ func Message(record string) (message string, isError bool) {
 
 var replicaPrefix = regexp.MustCompile(`^(?:T [0-9a-f]{32} )?P [0-9a-f]{32}[^:]*: `)
 
-// sourcePlace is the place in the program that most headers end with, or else the level in brackets behind a time.
-var sourcePlace = regexp.MustCompile(`\.(?:cc|h|go|java):\d+(?:\] | - |\t)|[\dZ] \[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\] +`)
+// Most headers end with a place in the program, others with their level. One expression for both would have no literal to search for.
+var (
+	sourcePlace    = regexp.MustCompile(`\.(?:cc|h|go|java):\d+(?:\] | - |\t)`)
+	bracketedLevel = regexp.MustCompile(` \[(?:TRACE|DEBUG|INFO|WARN|ERR|ERROR) ?\] +`)
+)
 
 func isErrorLevel(word string) bool {
 	glog := len(word) >= 5 && strings.Trim(word[1:], "0123456789") == ""
