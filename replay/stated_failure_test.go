@@ -63,8 +63,11 @@ func TestStatedFailures(t *testing.T) {
 			kudu("I", "raft_consensus.cc", replica+" [term 2 FOLLOWER]: Deduplicated request from leader"), "kudu.apache.org"},
 		"a service queue of": {kudu("W", "service_pool.cc", "Write request on kudu.tserver.TabletServerService from 192.0.2.9:4 dropped due to backpressure: service queue is full with 50 items"),
 			kudu("W", "service_pool.cc", "Starting worker threads"), "kudu.apache.org"},
-		"a master that does not lead": {kudu("W", "heartbeater.cc", "Failed to heartbeat to m:7051 (3 consecutive failures): Illegal state: Not the leader."),
+		"a master that does not lead": {kudu("W", "heartbeater.cc", "Failed to heartbeat to m:7051 (0 consecutive failures): Remote error: Failed to send heartbeat to master: "+
+			"Illegal state: Failed to process tablet report: Replica 5a is not leader of this config. Role: FOLLOWER."),
 			kudu("I", "heartbeater.cc", "Connected to a master server at m:7051"), "kudu.apache.org"},
+		"master is no longer the leader": {kudu("W", "heartbeater.cc", "Failed to heartbeat to m:7051: Service unavailable: master is no longer the leader"),
+			kudu("I", "heartbeater.cc", "Connected to a leader master server at m:7051"), "kudu.apache.org"},
 
 		"as its commit_failure_policy says": {cassandra("CommitLog.java", "Failed to persist commits to disk. Commit disk failure policy is stop; terminating thread"),
 			cassandra("CommitLog.java", "Replaying /log/1.log"), "cassandra.apache.org"},

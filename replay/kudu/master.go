@@ -233,8 +233,9 @@ var registrationMessages = syntax.Table(
 var heartbeatMessages = syntax.Table(
 	row(known, says{Text: text.FindsMaster}, "Connected to a master server at <address>*"),
 	row(known, says{Text: text.RegistersWith}, "Registering TS with master*"),
-	row(known, says{Reason: text.ReasonNotLeader, Text: "$1Not the leader"}, "Failed to heartbeat to *Not the leader*"),
-	row("YugabyteDB, a fork", says{Reason: text.ReasonNotLeader, Text: "$2master is no longer the leader"}, "*Failed to heartbeat to *master is no longer the leader*"),
+	// Since 0.10 a follower accepts heartbeats. One fails only if its master stops leading while it writes what was reported.
+	row(known, says{Reason: text.ReasonNotLeader, Text: "$2is not leader of this config"}, "Failed to heartbeat to *Failed to process tablet report: *is not leader of this config*"),
+	row("0.7–0.9, and the fork YugabyteDB", says{Reason: text.ReasonNotLeader, Text: "$2master is no longer the leader"}, "*Failed to heartbeat to *master is no longer the leader*"),
 	row(known, says{Kind: text.Unreachable}, "Failed to heartbeat to <address>*): <why>", "Failed to heartbeat to <address><why>"),
 	row(known, says{Text: text.ReportsAll}, "Master <address> was elected leader*"),
 	row(known, says{Text: "full report: the master asked for it"}, "Master <address> requested a full tablet report*"),
