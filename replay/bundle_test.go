@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
@@ -42,8 +43,30 @@ func TestOnlyTheServersOfASupportBundleAreNodes(t *testing.T) {
 		assert.Equal(t, want.Incidents[0].Headline, r.Incidents[0].Headline, name)
 		assert.Equal(t, 4, strings.Count(gist(r), "a sidecar or of another pod"), name)
 	}
+	requireCitesLinesOf(t, whole, read(t, bundles["a dump in one file"], options()), members, want)
 	loose := read(t, append(members, captured{"elsewhere/fourth.log", []byte(proxy)}), options()).Report
 	assert.NotContains(t, gist(loose), "sidecar", "who gives a log by itself means it")
+}
+
+// requireCitesLinesOf checks that an import of a dump cites the same lines as that of the logs in it, by their numbers in the dump.
+func requireCitesLinesOf(t *testing.T, dump string, made *replay.Import, logs []captured, want report.Report) {
+	t.Helper()
+	inDump, inLogs := strings.Split(dump, "\n"), map[string][]string{}
+	for _, l := range logs {
+		inLogs[l.name] = strings.Split(string(l.data), "\n")
+	}
+	require.Len(t, made.Report.Findings, len(want.Findings))
+	for i, f := range want.Findings {
+		require.NotEmpty(t, f.Refs)
+		for k, ref := range f.Refs {
+			assert.Equal(t, inLogs[ref.File][ref.Line-1], inDump[made.Report.Findings[i].Refs[k].Line-1])
+		}
+	}
+	shown := made.Lines(replay.Around{Before: 50, After: 50})
+	require.NotEmpty(t, shown)
+	for _, l := range shown {
+		assert.Equal(t, l.Text, inDump[l.Number-1])
+	}
 }
 
 func TestWarningsAreCountedByNodeAndHourWhereLogsSpanDays(t *testing.T) {

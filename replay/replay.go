@@ -86,8 +86,7 @@ func (m *Import) Ref(e trace.EventID) (report.Ref, bool) {
 	if e < 0 || int(e) >= len(m.refs) || m.refs[e].Log < 0 {
 		return report.Ref{}, false
 	}
-	r := m.refs[e]
-	return report.Ref{File: m.logs[r.Log].Path, Line: int(r.Line) + 1}, true
+	return cite(m.logs[m.refs[e].Log], int(m.refs[e].Line)), true
 }
 
 // Illegal returns the answers that the findings call wrong, by cluster, as events of its own part of the trace.

@@ -343,7 +343,12 @@ func (m *inference) refReports(refs []logfile.Ref) []report.Ref {
 }
 
 func (m *inference) refReport(r logfile.Ref) report.Ref {
-	return report.Ref{File: m.Roster.Logs[r.Log].Path, Line: int(r.Line) + 1}
+	return cite(m.Roster.Logs[r.Log], int(r.Line))
+}
+
+// cite names a line of a log, counted from 0, by its number in the file.
+func cite(l *logfile.Log, line int) report.Ref {
+	return report.Ref{File: l.Path, Line: l.Entry.LinesBefore + line + 1}
 }
 
 func stamp(at corrected.Time) string { return report.Stamp(logfile.Shown(int64(at))) }

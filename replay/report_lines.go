@@ -167,7 +167,7 @@ func (v *viewing) page(i int) (lines []Line) {
 		b = rest
 		line = bytes.TrimSuffix(line, []byte("\r"))
 		if head, ok := v.header(line, number); ok {
-			head.Number = number + 1
+			head.Number = cite(v.log, number).Line
 			lines = append(lines, head)
 		} else if k := len(lines) - 1; k >= 0 && len(lines[k].Text) < maxShown && len(line) > 0 {
 			lines[k].Text += "\n" + shown(line)

@@ -19,6 +19,8 @@ const RegionSize = 1 << 20
 type Entry struct {
 	// OfPod says that it is the log of one container in a support bundle of Kubernetes, which has those of all programs.
 	OfPod bool
+	// LinesBefore is how many lines of its file precede it, where that holds the logs of several containers.
+	LinesBefore int
 	// Path is the file's name; for a member of an archive, with its name in the archive appended. It differs from that of
 	// every other entry.
 	Path string

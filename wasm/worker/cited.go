@@ -42,7 +42,7 @@ func (d *desk) cited(refs []report.Ref) []workerproto.Line {
 
 // readLines fills in the text of lines, by their numbers.
 func readLines(e *source.Entry, wanted map[int]*workerproto.Line) {
-	number := 0
+	number := e.LinesBefore
 	_ = e.Scan(0, new(source.Window), func(p source.Piece) { // what was read before an error stands
 		for at := 0; at < p.Own && len(wanted) > 0; {
 			text, _, _ := bytes.Cut(p.Bytes[at:], []byte("\n"))
