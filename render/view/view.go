@@ -54,7 +54,7 @@ type Model struct {
 	CutTargets bool
 	// ActiveClientsOnly leaves clients that never make a request out of the Learn picture.
 	ActiveClientsOnly bool
-	// Name stands in place of the mode's where two stages are drawn beside each other.
+	// Name stands in place of the mode's where two stages are drawn beside each other, or where the trace leaves something out.
 	Name string
 	// Hint stands muted behind the name, as "hold V to see what A believes".
 	Hint string

@@ -141,7 +141,7 @@ func Changes(system, node string) []Option {
 		{Restart, "Restart " + named, "A new process starts on the same disk."},
 		{Network, network + named, "The processes go on as they are."},
 		{Disk, "Give " + named + " faster storage", "The data stays."},
-		{HandOver, "Make " + successor(node) + " the leader", "The leader is asked to hand over."},
+		{HandOver, "Make " + successor(node) + " the leader", "If another node leads, it is asked to hand over."},
 		none,
 	}, func(c Option) bool { return c.ID == Disk && system != etcd })
 }

@@ -88,7 +88,7 @@ func (d *Display) show(r *runData, p *player.Player) {
 		d.model.Group, d.model.Inspected, d.model.At = r.Trace.MainGroup(), nil, 0
 	} else {
 		begins := r.Trace.Header.Origin
-		d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, ReducedMotion: d.reducedMotion,
+		d.model = view.Model{Group: r.Trace.MainGroup(), Selected: d.model.Selected, Mode: d.model.Mode, Name: r.viewName, ReducedMotion: d.reducedMotion,
 			Wall: begins.Known, Begins: begins.At, GaveUp: r.logs.gaveUp, Warnings: r.logs.warnings}
 	}
 	d.showMarks(d.marked)

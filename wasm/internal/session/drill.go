@@ -36,10 +36,15 @@ func (r *drillRun) describePlace(out *protocol.State, p *player.Player) {
 
 func (s *Session) openDrill(sc *scenes.Scene, o scenes.Options) error {
 	script, err := runScript(sc, o)
-	if err == nil {
-		s.start(&drillRun{runData: script.runData}, o)
+	if err != nil {
+		return err
 	}
-	return err
+	r := &drillRun{runData: script.runData}
+	if !r.revealed() {
+		r.viewName = "What an operator sees"
+	}
+	s.start(r, o)
+	return nil
 }
 
 // DrillChoices returns what the open drill offers, nil for any other scene.

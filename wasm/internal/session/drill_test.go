@@ -92,6 +92,23 @@ func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
 	assert.Len(t, seen, 11)
 }
 
+func TestThePictureOfAHiddenFaultIsNotCalledOmniscient(t *testing.T) {
+	words := func(s *Session) (all []string) {
+		do(t, s, protocol.Intent{Type: "learn", On: false})
+		var l draw.List
+		s.Display.Draw(&l)
+		for _, op := range l.Ops {
+			all = append(all, op.String)
+		}
+		return all
+	}
+	s := drillOf(t, 1, "")
+	assert.Contains(t, words(s), "What an operator sees")
+	assert.NotContains(t, words(s), "Omniscient view")
+	do(t, s, protocol.Intent{Type: "reveal"})
+	assert.Contains(t, words(s), "Omniscient view")
+}
+
 func TestNothingThatWouldRunTheDrillAgainIsDone(t *testing.T) {
 	s := drillOf(t, 1, "")
 	hash := s.Place().TraceHash

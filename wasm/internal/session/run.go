@@ -39,6 +39,7 @@ type runData struct {
 	*scenes.Run
 	opening  string     // the caption before the first stop
 	file     string     // the name of an imported run
+	viewName string     // stands above a picture that does not show all that happened
 	fromLogs bool       // the trace was made from logs, perhaps by an earlier import
 	hidesEnd bool       // the lanes show only what the viewer has seen, so as not to tell how a lesson ends
 	horizon  trace.Time // where tape and lanes of a live run end; 0 for a run with an end of its own
