@@ -41,7 +41,7 @@ func (s *Session) openDrill(sc *scenes.Scene, o scenes.Options) error {
 	}
 	r := &drillRun{runData: script.runData}
 	if !r.revealed() {
-		r.viewName = "What an operator sees"
+		r.viewName = "Operator's view"
 	}
 	s.start(r, o)
 	return nil

@@ -103,7 +103,7 @@ func TestThePictureOfAHiddenFaultIsNotCalledOmniscient(t *testing.T) {
 		return all
 	}
 	s := drillOf(t, 1, "")
-	assert.Contains(t, words(s), "What an operator sees")
+	assert.Contains(t, words(s), "Operator's view")
 	assert.NotContains(t, words(s), "Omniscient view")
 	do(t, s, protocol.Intent{Type: "reveal"})
 	assert.Contains(t, words(s), "Omniscient view")
