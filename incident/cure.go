@@ -147,7 +147,7 @@ type Cure struct {
 	Flag    string // of the real system, if it has one
 	Cost    string
 	Runs    int
-	// LeaderLost and WrongAnswers count runs: those with an election or a leader that stepped down, and those with a wrong answer. The others are medians.
+	// LeaderLost and WrongAnswers count runs: those with an election, won or still due, and those with a wrong answer. The others are medians.
 	LeaderLost, WrongAnswers int
 	Elections, Failed        int
 	Slow                     int // requests that failed or took over a second; counted for assumed clients only
@@ -175,8 +175,8 @@ const enoughWrong = 7
 
 func newCure(v variant, runs []Observed) Cure {
 	return Cure{Variant: v.id, Change: v.change, Flag: v.flag, Cost: v.cost, Runs: len(runs),
-		LeaderLost: countRuns(runs, func(o Observed) bool { return o.Elections > 0 || o.SteppedDown }), WrongAnswers: countRuns(runs, wrongAnswers),
-		Elections: typical(runs, elections), Failed: typical(runs, Observed.failures), Leaderless: typical(runs, leaderless),
+		LeaderLost: countRuns(runs, func(o Observed) bool { return o.neededElections() > 0 }), WrongAnswers: countRuns(runs, wrongAnswers),
+		Elections: typical(runs, Observed.neededElections), Failed: typical(runs, Observed.failures), Leaderless: typical(runs, leaderless),
 		Slow: typical(runs, func(o Observed) int { return o.Slow })}
 }
 

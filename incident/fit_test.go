@@ -125,6 +125,18 @@ func TestALeaderThatSteppedDownIsLostBeforeTheNextIsElected(t *testing.T) {
 	assert.Equal(t, 1, newCure(variant{}, []Observed{deposed, calm}).LeaderLost)
 }
 
+func TestAnElectionThatACrashMadeInevitableIsNoHarmWhenItComesSooner(t *testing.T) {
+	observe := func(verb string, reigns ...reign) Cure {
+		r := &reader{Incident: &Incident{}, trace: &trace.Trace{}, reigns: reigns}
+		return newCure(variant{}, []Observed{r.observe(span{1e6, 10e6}, []fault{{verb: verb, nodes: []trace.NodeID{1}, from: 1e6, until: 9e6}})})
+	}
+	stays, replaced := []reign{{0, never, 1, true}}, []reign{{0, 9e6, 1, true}, {9.1e6, never, 2, true}}
+	assert.Equal(t, 1, observe("crash", stays...).LeaderLost)
+	assert.Equal(t, NoChange, observe("crash", replaced...).against(observe("crash", stays...)))
+	assert.Zero(t, observe("pause", stays...).LeaderLost, "a leader may outlast a pause")
+	assert.Equal(t, Worse, observe("pause", replaced...).against(observe("pause", stays...)))
+}
+
 func TestTheSceneOfEtcdRunsInAllVariants(t *testing.T) {
 	r, scene := rehearse(t, ofLogs(t, trueCauses(t, "slow-leader-3.7"), Options{Incident: 2}), 3)
 	assert.Contains(t, r.Variants, readIndex)

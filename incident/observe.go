@@ -14,6 +14,7 @@ type Observed struct {
 	Elections     int  // that were won, by the old leader too
 	LeaderChanged bool // another member led
 	SteppedDown   bool // a leader gave up, whether or not the next was elected in time to be observed
+	ElectionDue   bool // the last leader crashed or gave up, and the next was not elected in time to be observed
 	// Leaderless is the time in which the member elected last was paused or down, or had stepped down.
 	Leaderless trace.Time
 	// Heard counts the campaigns that, during a cut, reached a member which the cut does not name. It tells one bad link from an isolated node.
@@ -42,6 +43,14 @@ func (o Observed) failures() (n int) {
 	return n
 }
 
+// neededElections counts one that is due too. Else a change that brings an inevitable election sooner would seem to cause it.
+func (o Observed) neededElections() int {
+	if o.ElectionDue {
+		return o.Elections + 1
+	}
+	return o.Elections
+}
+
 // observe reads the members' part of an observation off the trace.
 func (r *reader) observe(w span, faults []fault) (o Observed) {
 	first := r.leaderAt(w.from)
@@ -52,6 +61,11 @@ func (r *reader) observe(w span, faults []fault) (o Observed) {
 		}
 		if g.until > w.from && g.until <= w.to {
 			o.SteppedDown = true
+		}
+		if g.from <= w.to {
+			o.ElectionDue = g.until <= w.to || slices.ContainsFunc(faults, func(f fault) bool {
+				return f.verb == "crash" && f.touches(g.node) && g.from <= f.from && f.from <= w.to
+			})
 		}
 		led := span{max(g.from, w.from), min(g.until, w.to)}
 		if i == 0 && !g.elected {
