@@ -90,7 +90,7 @@ export function createApp(go, front, extra) {
   const finds = new Finds({ simulator, toast, loader, share, searchAgain: (asked, cure) => search.again(asked, cure) });
   const keys = new Keys({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines });
   const logPane = new LogPane({ simulator, act, archive });
-  const stage = new Stage({ simulator, act, toast, menu, actions, inspect, aim: (client, server) => handsOn.aim(client, server), webgl: host.webgl });
+  const stage = new Stage({ simulator, act, refresh, toast, menu, actions, inspect, aim: (client, server) => handsOn.aim(client, server), webgl: host.webgl });
 
   // where the rows of findings and of a summary lead
   const goTo = {

@@ -8,7 +8,7 @@ import { magnified } from "../lib/look.js";
 import { watchDrags } from "./wall.js";
 
 export class Stage {
-  constructor({ simulator, act, toast, menu, actions, inspect, aim, webgl }) {
+  constructor({ simulator, act, refresh, toast, menu, actions, inspect, aim, webgl }) {
     this.simulator = simulator;
     this.act = act;
     this.toast = toast;
@@ -27,7 +27,10 @@ export class Stage {
     });
     watchDrags({ simulator, toast, actions, aim }, this.box, () => this.scale);
     this.lanes = new Lanes({ simulator, act, inspect, resized: () => this.resized() });
-    const sizes = new ResizeObserver(() => this.resized());
+    const sizes = new ResizeObserver(() => {
+      this.resized();
+      if (this.cure) refresh(); // the width decides whether both of its runs are shown
+    });
     for (const part of [$("picture"), this.box, this.lanes.box]) sizes.observe(part);
     // on another screen pixels may have another size
     window.addEventListener("resize", () => this.resized());
@@ -99,6 +102,7 @@ export class Stage {
   render(state, lesson) {
     if (this.two !== !!state.beside) this.resized();
     this.two = !!state.beside;
+    this.cure = !!state.cure;
     this.lanes.render(state, lesson);
     const label = `Stage: ${state.nodes.map((n) => n.name).join(", ")}`;
     if (this.box.getAttribute("aria-label") !== label) this.box.setAttribute("aria-label", label);

@@ -184,6 +184,19 @@ func TestKnobsAndCuresFit(t *testing.T) {
 	p.quiet()
 }
 
+func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=cassandra-17461", 1280, 720)
+	require.Empty(t, p.do(`{type: "cure", variant: "v1"}`))
+	p.until(`document.querySelectorAll("#cure dd").length === 4 && document.querySelectorAll("#cure .dots[aria-busy=false]").length === 2`)
+	for _, size := range [][2]int64{{1280, 720}, {390, 844}, {1920, 1080}, {844, 390}} {
+		p.run(chromedp.EmulateViewport(size[0], size[1]))
+		p.until(fmt.Sprintf(`innerWidth === %d && document.querySelector("#cure").classList.contains("both") === %t && %s.length === 0`,
+			size[0], size[0] >= 1280, trialIsCut))
+	}
+	p.quiet()
+}
+
 // knobTimes opens the knob, and measures when it has its first bar and all of them, the longest wait of the page meanwhile, and the
 // median time from a move of the slider to its picture.
 const knobTimes = `(async () => {
