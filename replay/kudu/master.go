@@ -233,7 +233,7 @@ var registrationMessages = syntax.Table(
 var heartbeatMessages = syntax.Table(
 	row(known, says{Text: text.FindsMaster}, "Connected to a master server at <address>*"),
 	row(known, says{Text: text.RegistersWith}, "Registering TS with master*"),
-	// Since 0.10 a follower accepts heartbeats. One fails only if its master stops leading while it writes what was reported.
+	// Since 0.10 a follower accepts heartbeats. This is what a master answers that stops leading while it writes a tablet report.
 	row(known, says{Reason: text.ReasonNotLeader, Text: "$2is not leader of this config"}, "Failed to heartbeat to *Failed to process tablet report: *is not leader of this config*"),
 	row("0.7–0.9, and the fork YugabyteDB", says{Reason: text.ReasonNotLeader, Text: "$2master is no longer the leader"}, "*Failed to heartbeat to *master is no longer the leader*"),
 	row(known, says{Kind: text.Unreachable}, "Failed to heartbeat to <address>*): <why>", "Failed to heartbeat to <address><why>"),

@@ -11,7 +11,7 @@ import (
 )
 
 // Writer tells by what stands before a line's header who wrote it: docker compose, kubectl and journald put a name
-// there. Colours, stamps and dates in it change from line to line, and marks of quotation name nobody. Nothing else gives 0.
+// there. Colours, stamps and dates in it change from line to line, and punctuation names nobody. A prefix without a name gives 0.
 func Writer(prefix []byte) uint64 {
 	var names, withNumbers uint64
 	dated := false // then a small number is a day
@@ -40,14 +40,14 @@ func Writer(prefix []byte) uint64 {
 
 func isAlphanumeric(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }
 
-// isTime reports whether a word is a date or a month's name, or has a time of day.
+// isTime reports whether a word is a date or a month's name, or has a time of day or an elapsed one, as 10:00:00 and [03:12]. A port has more digits.
 func isTime(word []byte) bool {
 	if _, ok := stamp.Date(word); ok {
 		return true
 	}
-	for i := range word {
-		if _, ok := stamp.Clock(word[i:]); ok {
-			return true
+	for i := 1; i < len(word); i++ {
+		if word[i] == ':' && Digits(word[i-1:]) == 1 && Digits(word[i+1:]) == 2 {
+			return !Contains(word, "::") // of an IPv6 address
 		}
 	}
 	return len(word) == 3 && bytes.Contains([]byte("Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec"), word)
