@@ -38,13 +38,7 @@ func (c caseRow) check(t *testing.T, files []captured) report.Report {
 	for _, words := range c.summary {
 		assert.Contains(t, strings.Join(r.Summary, "\n"), words)
 	}
-	for _, words := range c.words {
-		if absent, ok := strings.CutPrefix(words, "!"); ok {
-			assert.NotContains(t, account(r), absent)
-		} else {
-			assert.Contains(t, account(r), words)
-		}
-	}
+	assertSays(t, account(r), c.words)
 	return r
 }
 

@@ -58,13 +58,7 @@ func TestIncidentsOfMadeUpLogs(t *testing.T) {
 			requireSoundIncidents(t, r)
 			assert.Equal(t, c.causes, causes(r))
 			assert.Contains(t, r.Summary[0], c.headline)
-			for _, words := range c.words {
-				if absent, ok := strings.CutPrefix(words, "!"); ok {
-					assert.NotContains(t, gist(r), absent)
-				} else {
-					assert.Contains(t, gist(r), words)
-				}
-			}
+			assertSays(t, gist(r), c.words)
 		})
 	}
 }

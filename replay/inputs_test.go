@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"tabletop/replay"
@@ -75,14 +76,7 @@ func TestInputsThatPeopleBring(t *testing.T) {
 	} {
 		t.Run(path, func(t *testing.T) {
 			m, _ := replay.Read(files(t, capturetest.Path(t, "inputs/"+path), func(string) bool { return true }), options())
-			got := gist(m.Report)
-			for _, words := range want {
-				if absent, ok := strings.CutPrefix(words, "!"); ok {
-					require.NotContains(t, got, absent)
-				} else {
-					require.Contains(t, got, words)
-				}
-			}
+			assertSays(t, gist(m.Report), want)
 		})
 	}
 }
@@ -246,4 +240,16 @@ func TestTheManualsExampleIsWhatIsPrinted(t *testing.T) {
 	require.NoError(t, err)
 	logs := slices.DeleteFunc(capturedBelow(t, "testdata/incidents/link-leader-follower-3.7"), func(c captured) bool { return c.name == "truth.ndjson" })
 	require.Contains(t, string(manual), "[cm]*\n    "+strings.Join(read(t, logs, options()).Report.Summary, "\n    ")+"\n\n")
+}
+
+// assertSays checks that a text has each of some words, and none of those that begin with an exclamation mark.
+func assertSays(t *testing.T, text string, all []string) {
+	t.Helper()
+	for _, words := range all {
+		if absent, ok := strings.CutPrefix(words, "!"); ok {
+			assert.NotContains(t, text, absent)
+		} else {
+			assert.Contains(t, text, words)
+		}
+	}
 }

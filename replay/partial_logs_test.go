@@ -50,13 +50,7 @@ func TestAPartOfTheLogsSaysNothingFalse(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			r := read(t, part(t, c.folder, c.pattern, c.logs...), options()).Report
 			requireSoundIncidents(t, r)
-			for _, words := range c.words {
-				if absent, ok := strings.CutPrefix(words, "!"); ok {
-					assert.NotContains(t, gist(r), absent)
-				} else {
-					assert.Contains(t, gist(r), words)
-				}
-			}
+			assertSays(t, gist(r), c.words)
 		})
 	}
 }
