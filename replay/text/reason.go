@@ -99,7 +99,7 @@ const (
 
 	// Notes of failures, which Text quotes.
 	ReasonDefragFailed
-	ReasonCorrupt       // the data of Peer differs from the writer's; without one, a corruption alarm is in force. Also a Warning
+	ReasonCorrupt       // the data of Peer differs from the writer's, and Index is its hash if stated; without a Peer, a corruption alarm is in force. Also a Warning
 	ReasonChangeRefused // of the members
 	ReasonDirectoryFailed
 	ReasonDirectoryFull
@@ -110,6 +110,8 @@ const (
 	ReasonDiskError    // an exception of the file system, which a policy may follow
 	ReasonDiskPolicy   // the node stopped serving after an error of a data disk
 	ReasonCommitPolicy // the same of its commit log
+
+	ReasonDiffersFromMajority // the data of Peer, which may be the writer, is not that of a majority
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

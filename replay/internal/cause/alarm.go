@@ -3,6 +3,7 @@ package cause
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 
 	"tabletop/engine/check"
@@ -17,9 +18,9 @@ import (
 )
 
 var (
-	full         = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Full) })
-	corrupt      = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonCorrupt })
-	defragmented = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonDefragmented })
+	full          = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Full) })
+	processStarts = evidence.OfKind(text.Start)
+	defragmented  = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonDefragmented })
 )
 
 // alarmLine is a line that shows an alarm of etcd in force.
@@ -27,7 +28,7 @@ type alarmLine struct {
 	at         corrected.Time
 	node, peer roster.NodeIndex
 	ref        logfile.Ref
-	text       string
+	stated     text.Statement // zero for a line that only refuses a write
 }
 
 // alarms calls tell for each time in which an alarm was in force in a cluster, with a claim that has its writers, lines and time. etcd
@@ -36,12 +37,12 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 	lines, disarmed := map[int][]alarmLine{}, map[int][]warning.Burst{}
 	for n, p := range roster.ByNode(f.Roster.Nodes) {
 		for _, l := range f.Stated(n, raised) {
-			lines[p.Cluster] = append(lines[p.Cluster], alarmLine{l.At, n, l.Peer, l.Ref, l.Statement.Text})
+			lines[p.Cluster] = append(lines[p.Cluster], alarmLine{l.At, n, l.Peer, l.Ref, *l.Statement})
 		}
 	}
 	for _, g := range f.Warnings.Stating(refuses) { // the line that raised the alarm may be long gone
 		for _, b := range g.Bursts {
-			lines[f.Node(g.Node).Cluster] = append(lines[f.Node(g.Node).Cluster], alarmLine{b.From, g.Node, roster.None, b.First, ""})
+			lines[f.Node(g.Node).Cluster] = append(lines[f.Node(g.Node).Cluster], alarmLine{b.From, g.Node, roster.None, b.First, text.Statement{}})
 		}
 	}
 	for _, g := range f.Warnings.Stating(text.ReasonDisarmed) {
@@ -58,6 +59,9 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 				}
 			}
 			span := claim.Unended(claim.At(left[0].at), f.End(left[0].node))
+			if !f.logsDisarming(left[0]) {
+				span = claim.Unended(claim.At(left[0].at), left[0].at) // later lines do not show that it lasted
+			}
 			for ; len(left) > 0 && left[0].at-together < end.From; left = left[1:] { // each member logs the alarm
 				says.Nodes, says.Lines = append(says.Nodes, left[0].node), append(says.Lines, left[0].ref)
 			}
@@ -71,37 +75,34 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 	}
 }
 
+var since36 = regexp.MustCompile(`^etcd (3\.([6-9]|\d\d)|[4-9]\.)`)
+
+// logsDisarming reports whether the writer of a line would log the end of an alarm, which etcd does up to 3.5.
+// So it is assumed of a member whose version no line states.
+func (f *finder) logsDisarming(l alarmLine) bool {
+	start := f.Stated(l.node, processStarts).Until(l.at).Last()
+	return start == nil || !since36.MatchString(start.Statement.Text)
+}
+
 // noSpace finds clusters in which a database has reached its quota.
 func (f *finder) noSpace() {
 	f.alarms(full, text.ReasonNoSpace, func(says claim.Claim, lines []alarmLine) *Fault {
 		quota, tried := "", f.InCluster(says.Nodes[0], defragmented).Within(says.From(), says.To())
 		var raisers claim.Nodes // the others only refuse writes
 		for _, l := range lines {
-			if quota = cmp.Or(quota, l.text); l.peer != roster.None {
+			if quota = cmp.Or(quota, l.stated.Text); l.peer != roster.None {
 				raisers = append(raisers, l.peer)
 				says.Nodes = slices.Compact(slices.Sorted(slices.Values(raisers)))
 			}
 		}
 		inVain := len(tried) > 0 && tried.Find(func(l *timeline.Fact) bool { return l.Statement.Index > 0 }) == nil
-		if says.Kind, says.Values = claim.NoSpace, []claim.Value{claim.Quote(quota), claim.Flag(inVain)}; inVain {
+		says.Kind, says.Values = claim.NoSpace, []claim.Value{claim.Quote(quota), claim.Flag(inVain)}
+		if says.Span().Open && !f.logsDisarming(lines[0]) {
+			says.Kind = claim.NoSpaceEndUnlogged
+		}
+		if inVain {
 			says = says.By(tried.Lines()...)
 		}
 		return f.stated(check.NoSpace, says, "database space exceeded")
-	})
-}
-
-// corruption finds clusters whose members' data differ. The fault is of those that the leader names, and else of those that log the alarm.
-func (f *finder) corruption() {
-	f.alarms(corrupt, text.ReasonCorrupt, func(says claim.Claim, lines []alarmLine) *Fault {
-		var differ, leaders claim.Nodes
-		for _, l := range lines {
-			if l.peer != roster.None && !slices.Contains(differ, l.peer) {
-				differ, leaders = append(differ, l.peer), append(leaders, l.node)
-			}
-		}
-		if says.Kind, says.Values = claim.Corrupt, []claim.Value{leaders, claim.Flag(len(differ) == 0), claim.Flag(len(differ) > 0)}; len(differ) > 0 {
-			says.Nodes = differ
-		}
-		return f.stated(check.Corruption, says, "corrupt cluster")
 	})
 }

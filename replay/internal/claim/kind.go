@@ -56,6 +56,12 @@ const (
 	NoSpace
 	RepeatedError
 	Corrupt
+	NoSpaceEndUnlogged  // in a version that does not log the disarming of an alarm
+	CorruptEndUnlogged  // likewise
+	DiffersFromMajority // as the line itself states
+	DiffersFromAgreeing // a leader, from a majority of followers that have one hash
+	DiffersFromLeader   // a minority of followers; the lines do not show that the rest agrees with the leader
+	DiffersUndecided    // several members, of which no majority is shown to agree
 	DefragFailed
 	ChangeRefused
 	DirectoryFailed

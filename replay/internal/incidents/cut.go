@@ -110,7 +110,8 @@ func (c *cluster) lostTogether(gap *leadership.Gap) (all []*cause.Fault) {
 	var hit claim.Nodes
 	for _, s := range slices.Backward(c.around(gap.From(), gap.To(), 0)) {
 		shared := min(s.To, gap.To()).Sub(max(s.From, gap.From()))
-		if s.fault.Kind != claim.NoSpace && s.fault.Shares(gap.Voters) && !slices.Contains(all, s.fault) && (shared >= min(threshold.TooLate, gap.To().Sub(gap.From())/2) || s.To == timeline.Forever && s.From <= gap.To()) {
+		noSpace := s.fault.Kind == claim.NoSpace || s.fault.Kind == claim.NoSpaceEndUnlogged
+		if !noSpace && s.fault.Shares(gap.Voters) && !slices.Contains(all, s.fault) && (shared >= min(threshold.TooLate, gap.To().Sub(gap.From())/2) || s.To == timeline.Forever && s.From <= gap.To()) {
 			all, hit = append(all, s.fault), append(hit, s.fault.Nodes...)
 		}
 	}

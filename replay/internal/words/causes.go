@@ -66,23 +66,32 @@ var causeSentences = map[claim.Kind]string{
 	claim.NoSpace: "the database of {nodes} reached its quota[ of {0}][{open}: the cluster refuses writes until space is freed and the NOSPACE alarm is disarmed, " +
 		"which the logs do not show][{closed}: the cluster refused writes for {length}, until the NOSPACE alarm was disarmed][{1}; defragmenting freed nothing]",
 	claim.RepeatedError: "most of the log of {node} is one error, {1:times} within {extent}: {0}",
-	claim.Corrupt: "[{2}the data of {nodes} differs from that of {0}, and ]a corruption alarm[{1} at {nodes}] {open:makes|made} the cluster refuse writes" +
+	claim.Corrupt: "[{0}, and ]a corruption alarm[{1} at {nodes}] {open:makes|made} the cluster refuse writes" +
 		"[{open}; the logs do not show it disarmed][{closed} for {length}, until it was disarmed]",
-	claim.DefragFailed:    "a defragmentation of {node} failed" + often + ": {0}",
-	claim.ChangeRefused:   "{node} refused to change the cluster's members" + often + ": {0}",
-	claim.DirectoryFailed: "a data directory of {node} failed: {0}",
-	claim.DirectoryFull:   "a data directory of {node} was full: {0}",
-	claim.CorruptSegment:  "a log segment of {node} is corrupt: {0}",
-	claim.MemoryLimit:     "{node} was over its memory limit, and logged" + often + " that it refused writes: {0}",
-	claim.QueueFull:       "a service queue of {node} was full, and it logged" + often + " that it dropped calls: {0}",
-	claim.NotLeader:       "{node} sent heartbeats to a master that does not lead" + often + ": {0}",
-	claim.DiskPolicy:      "{node} stopped serving after a disk error, as its disk_failure_policy says, and left its process running: {0}",
-	claim.CommitPolicy:    "{node} stopped taking writes after an error of its commit log, as its commit_failure_policy says: {0}",
+	claim.NoSpaceEndUnlogged: "the database of {nodes} reached its quota[ of {0}], and the NOSPACE alarm made the cluster refuse writes" +
+		"[{1}; defragmenting freed nothing]" + endUnlogged,
+	claim.CorruptEndUnlogged:  "[{0}, and ]a corruption alarm[{1} at {nodes}] made the cluster refuse writes" + endUnlogged,
+	claim.DiffersFromMajority: "the data of {nodes} differs from that of the majority",
+	claim.DiffersFromAgreeing: "the data of the leader {node} differs from that of {0}, which agree",
+	claim.DiffersFromLeader:   "the data of {nodes} differs from that of {0}",
+	claim.DiffersUndecided:    "the data of {nodes} is not all the same, with no majority shown to agree",
+	claim.DefragFailed:        "a defragmentation of {node} failed" + often + ": {0}",
+	claim.ChangeRefused:       "{node} refused to change the cluster's members" + often + ": {0}",
+	claim.DirectoryFailed:     "a data directory of {node} failed: {0}",
+	claim.DirectoryFull:       "a data directory of {node} was full: {0}",
+	claim.CorruptSegment:      "a log segment of {node} is corrupt: {0}",
+	claim.MemoryLimit:         "{node} was over its memory limit, and logged" + often + " that it refused writes: {0}",
+	claim.QueueFull:           "a service queue of {node} was full, and it logged" + often + " that it dropped calls: {0}",
+	claim.NotLeader:           "{node} sent heartbeats to a master that does not lead" + often + ": {0}",
+	claim.DiskPolicy:          "{node} stopped serving after a disk error, as its disk_failure_policy says, and left its process running: {0}",
+	claim.CommitPolicy:        "{node} stopped taking writes after an error of its commit log, as its commit_failure_policy says: {0}",
 
 	claim.Planned:      "{0} (a planned operation)",
 	claim.Defragmented: "{node} {open:began to defragment|defragmented} its database[{closed}, and served nothing for {length}][{open}, and the logs show no end of that]",
 	claim.SentSnapshot: "{node} {open:began to send|sent} a snapshot to {peer}[{closed}, which took {length}]",
 }
+
+const endUnlogged = "; this version of etcd does not log when an alarm ends"
 
 const lastWords = "[ {spans:times} within {extent}][{single}{closed} and restarted {length} later]{nodes:|, the first with this}: {0}"
 

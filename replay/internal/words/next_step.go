@@ -9,32 +9,92 @@ const (
 	etcdDocs      = "https://etcd.io/docs/v3.5/op-guide/"
 	kuduDocs      = "https://kudu.apache.org/docs/"
 	cassandraDocs = "https://cassandra.apache.org/doc/latest/cassandra/"
-	cassandraYAML = cassandraDocs + "managing/configuration/cass_yaml_file.html"
 )
 
-// nextSteps are a sentence and a link for each kind of fault that has a usual remedy.
-var nextSteps = map[claim.Kind][2]string{
-	claim.NoSpace:       {"Compact the history, defragment each member, and then disarm the alarm.", etcdDocs + "maintenance/"},
-	claim.Corrupt:       {"Find the member whose hash differs from the majority's, replace it or its data, and then disarm the alarm.", etcdDocs + "data_corruption/"},
-	claim.DefragFailed:  {"Make sure that the disk has room for a second copy of the database, and defragment that member again.", etcdDocs + "maintenance/#defragmentation"},
-	claim.ChangeRefused: {"Bring all members up or remove the dead one first, let a learner catch up, and change one member at a time.", etcdDocs + "runtime-configuration/"},
+var (
+	afterNoSpace = report.NextStep{
+		Text: "Run `etcdctl alarm list` to see whether the alarm still holds. If so, keep a copy with " +
+			"`etcdctl snapshot save`, because compacting discards history, and follow the procedure for the space quota.",
+		Link: etcdDocs + "maintenance/#space-quota",
+	}
+	afterCorruption = report.NextStep{
+		Text: "Run `etcdctl alarm list` and `etcdctl endpoint hashkv --cluster`, and compare the hashes at one revision: " +
+			"an alarm can name a healthy member. Keep a copy of every member's data directory, " +
+			"and follow the procedure only for a member that differs from a majority.",
+		Link: etcdDocs + "data_corruption/",
+	}
+	afterCassandraDisk = report.NextStep{
+		Text: "Run `nodetool status` on another node, and keep a copy of what can still be read before you remove any file. " +
+			"A disk that was only full needs space and a restart. A corrupt file must be dealt with first, " +
+			"and then needs `nodetool repair --full`. After a lost disk, or an absence longer than gc_grace_seconds, " +
+			"do not restart the node: follow the procedure for replacing it.",
+		Link: cassandraDocs + "managing/operating/topo_changes.html#replacing-a-dead-node",
+	}
+)
 
-	claim.DirectoryFailed: {"Check with ksck that the tablets were copied elsewhere, then replace the disk and restart the server.", kuduDocs + "administration.html#disk_failure_recovery"},
-	claim.DirectoryFull:   {"Free space on that disk, or add a data directory.", kuduDocs + "administration.html#disk_full_recovery"},
-	claim.CorruptSegment:  {"Check with ksck that the tablet has a healthy majority, from which the failed replica is then replaced.", kuduDocs + "administration.html#ksck"},
-	claim.MemoryLimit:     {"Give the server more memory, or more threads and disks to flush with, or write more slowly.", kuduDocs + "troubleshooting.html#memory_limits"},
-	claim.QueueFull:       {"Look for what slows the server's threads, such as its disk, before you raise --rpc_service_queue_length.", kuduDocs + "troubleshooting.html"},
-	claim.NotLeader:       {"Check that the masters have a leader, and that the tablet server is given the address of each of them.", kuduDocs + "administration.html#ksck"},
+// nextSteps has advice for each kind of fault with a usual remedy. Following it must not lose data, even where the
+// logs mislead. So it begins with a command that only looks, asks for a copy before anything is discarded, and leaves
+// the steps of a procedure to the system's own page.
+var nextSteps = map[claim.Kind]report.NextStep{
+	claim.NoSpace:            afterNoSpace,
+	claim.NoSpaceEndUnlogged: afterNoSpace,
+	claim.Corrupt:            afterCorruption,
+	claim.CorruptEndUnlogged: afterCorruption,
+	claim.DefragFailed: {
+		Text: "Run `df` on that member's data directory: defragmenting needs room for a second copy of the database. " +
+			"Keep a copy with `etcdctl snapshot save` before you try again.",
+		Link: etcdDocs + "maintenance/#defragmentation",
+	},
+	claim.ChangeRefused: {
+		Text: "Run `etcdctl endpoint status --cluster` to see which member is down or behind, and bring it back if you can. " +
+			"Keep a copy with `etcdctl snapshot save` before you follow the procedure for changing members.",
+		Link: etcdDocs + "runtime-configuration/",
+	},
 
-	claim.DiskPolicy:    {"Free or replace the disk, restart the node, and repair it.", cassandraYAML},
-	claim.CommitPolicy:  {"Free or replace the disk of the commit log, restart the node, and repair it.", cassandraYAML},
-	claim.FailedToStart: {"Correct what the error names before the next start, which would fail in the same way.", cassandraDocs + "troubleshooting/reading_logs.html"},
+	claim.DirectoryFailed: {
+		Text: "Run `kudu cluster ksck`. Until every tablet is healthy on other servers, leave this server's directories " +
+			"as they are, or keep a copy. Then follow the procedure for a failed disk.",
+		Link: kuduDocs + "administration.html#disk_failure_recovery",
+	},
+	claim.DirectoryFull: {
+		Text: "Run `df` on that directory and `kudu cluster ksck`, and follow the procedure for a full disk. " +
+			"Delete none of Kudu's data or WAL files by hand.",
+		Link: kuduDocs + "administration.html#disk_full_recovery",
+	},
+	claim.CorruptSegment: {
+		Text: "Run `kudu cluster ksck`. With a healthy majority, Kudu replaces the failed replica by itself. " +
+			"Without one, keep a copy of every replica's files before you change anything.",
+		Link: kuduDocs + "administration.html#ksck",
+	},
+	claim.MemoryLimit: {
+		Text: "Run `free` on that host, and open /mem-trackers on the server's web page to see what holds the memory. " +
+			"It may need more memory, more threads and disks to flush with, or slower writes.",
+		Link: kuduDocs + "troubleshooting.html#memory_limits",
+	},
+	claim.QueueFull: {
+		Text: "Run `iostat -x` on that host, and look for what slows the server's threads " +
+			"before you raise --rpc_service_queue_length.",
+		Link: kuduDocs + "troubleshooting.html",
+	},
+	claim.NotLeader: {
+		Text: "Run `kudu cluster ksck` to see whether the masters have a leader, " +
+			"and check that the tablet server is given the address of each of them.",
+		Link: kuduDocs + "administration.html#ksck",
+	},
+
+	claim.DiskPolicy:   afterCassandraDisk,
+	claim.CommitPolicy: afterCassandraDisk,
+	claim.FailedToStart: {
+		Text: "Run `nodetool status` on another node, and correct what the error names before the next start. " +
+			"Keep a copy of any file that you remove for that.",
+		Link: cassandraDocs + "troubleshooting/reading_logs.html",
+	},
 }
 
 // NextStep writes some advice, nil if there is none.
 func NextStep(a claim.Advice) *report.NextStep {
 	if step, ok := nextSteps[claim.Kind(a)]; ok {
-		return &report.NextStep{Text: step[0], Link: step[1]}
+		return &step
 	}
 	return nil
 }
