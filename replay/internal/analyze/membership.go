@@ -24,16 +24,23 @@ type change struct {
 // membershipLog is the search for changes in who belongs to a cluster.
 type membershipLog struct {
 	*pass
-	told     map[change]*claim.Claim
-	all      []*claim.Claim
-	learners []*timeline.Fact // by node: the last one that it saw admitted and that may have no vote yet
-	ready    []int64          // by node: the beginning of its last process that has caught up
+	told      map[change]*claim.Claim
+	announced map[change]bool // departures that the leaving node logged itself, which joins reports
+	all       []*claim.Claim
+	learners  []*timeline.Fact // by node: the last one that it saw admitted and that may have no vote yet
+	ready     []int64          // by node: the beginning of its last process that has caught up
 }
 
 // memberships finds who was taken into a cluster and out of it, by those that belong to it. A node that starts goes once more through
 // the changes before: these lines tell nothing of when they were.
 func (j *pass) memberships() {
-	r := &membershipLog{pass: j, told: map[change]*claim.Claim{}, learners: make([]*timeline.Fact, len(j.Roster.Nodes)), ready: make([]int64, len(j.Roster.Nodes))}
+	r := &membershipLog{
+		pass:      j,
+		told:      map[change]*claim.Claim{},
+		announced: map[change]bool{},
+		learners:  make([]*timeline.Fact, len(j.Roster.Nodes)),
+		ready:     make([]int64, len(j.Roster.Nodes)),
+	}
 	for i := range j.Facts {
 		f := &j.Facts[i]
 		if f.Statement == nil {
@@ -76,11 +83,13 @@ func (r *membershipLog) changed(f *timeline.Fact) (id string, what claim.Kind) {
 	case f.Kind != text.Phase:
 	case f.Peer == roster.None || f.Peer == f.Node:
 		if way, _, _ := stage(f); way == text.ReasonLeaving {
-			r.told[r.leaves(f.Node)] = &claim.Claim{}
+			r.announced[r.leaves(f.Node)] = true
+			delete(r.told, r.leaves(f.Node))
 		}
 	case f.Statement.Reason == text.ReasonTokensRemoved:
 		return r.Node(f.Peer).ID, claim.LeftRing
 	case timeline.IsNewPeer(f), f.Statement.Reason == text.ReasonNormal:
+		delete(r.announced, r.leaves(f.Peer))
 		if v := r.told[r.leaves(f.Peer)]; v != nil {
 			v.Lines = nil // it is back
 			delete(r.told, r.leaves(f.Peer))
@@ -99,6 +108,9 @@ func (r *membershipLog) says(f *timeline.Fact, id string, what claim.Kind) {
 		return
 	}
 	c := change{r.Node(f.Node).Cluster, id, what}
+	if r.announced[c] {
+		return
+	}
 	v := r.told[c]
 	if v == nil {
 		v = new(claim.New(what).Of(n).During(f.At, f.At))

@@ -76,8 +76,16 @@ func (j *pass) joins(n roster.NodeIndex) {
 		}
 		open.enters(format.Clip(phase), f)
 	}
+	if open != nil && open.what == text.ReasonLeaving { // the others may have seen what its own log lacks
+		if left := j.About(n).From(open.at[0]).Find(removesTokens); left != nil {
+			open.done = left.At
+			open.refs = append(open.refs, left.Ref)
+		}
+	}
 	finish(min(j.end(n), j.Last(n)), false) // what it did behind its last line nobody knows
 }
+
+func removesTokens(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonTokensRemoved }
 
 // stage returns which way a node is by a phase, what it does there, and whether that is the end of the way. That a node is
 // NORMAL again stands in its debug.log alone; its system.log has what its gossip says of itself, and that it is complete.

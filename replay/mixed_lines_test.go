@@ -1,0 +1,54 @@
+package replay_test
+
+import (
+	"bytes"
+	"math/rand/v2"
+	"os"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/replay"
+)
+
+// mixedLogs deals some lines of the given logs out to three files, so that nodes state what makes no sense together.
+func mixedLogs(seed uint64, from []captured) []captured {
+	random := rand.New(rand.NewPCG(seed, 0))
+	files := []captured{{name: "a.log"}, {name: "b.log"}, {name: "c.log"}}
+	for _, file := range from {
+		lines := bytes.SplitAfter(file.data, []byte("\n"))
+		for range 1 + random.IntN(min(2*len(lines), 150)) {
+			to := &files[random.IntN(len(files))]
+			to.data = append(to.data, lines[random.IntN(len(lines))]...)
+		}
+	}
+	return files
+}
+
+func TestLinesInAnyOrderAndAtAnyNodeAreRead(t *testing.T) {
+	t.Parallel()
+	folders := []string{"testdata/ring", "testdata/paxos", "testdata/masters", "testdata/etcd-accidents"}
+	cases, err := os.ReadDir("testdata/advice")
+	require.NoError(t, err)
+	for _, entry := range cases {
+		if entry.IsDir() {
+			folders = append(folders, "testdata/advice/"+entry.Name())
+		}
+	}
+	seeds := uint64(10)
+	if os.Getenv("TABLETOP_LONG") != "" {
+		seeds = 200
+	}
+	for _, folder := range folders {
+		logs := logsOf(t, folder)
+		require.NotEmpty(t, logs, folder)
+		for seed := range seeds {
+			assert.NotPanics(t, func() {
+				if _, err := replay.Read(sources(mixedLogs(seed, logs)), options()); err != nil {
+					assert.ErrorContains(t, err, "no node found")
+				}
+			}, "%s, seed %d", folder, seed)
+		}
+	}
+}
