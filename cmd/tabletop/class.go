@@ -51,7 +51,15 @@ func classResults(args []string, s streams) error {
 		return errors.New("class: no result link can be read; a learner copies one from the front page")
 	}
 	if *csv != "" {
-		if err := writeOut(*csv, s.out, report.WriteCSV); err != nil || *csv == "-" {
+		write := func(w io.Writer) error {
+			if *csv != "-" { // a spreadsheet needs the mark to read UTF-8, and a program in a pipe does not expect it
+				if _, err := io.WriteString(w, "\ufeff"); err != nil {
+					return err
+				}
+			}
+			return report.WriteCSV(w)
+		}
+		if err := writeOut(*csv, s.out, write); err != nil || *csv == "-" {
 			return err
 		}
 	}

@@ -27,6 +27,7 @@ func TestClass(t *testing.T) {
 	written, err := os.ReadFile(csv)
 	require.NoError(t, err)
 	assert.Contains(t, string(written), "\n'=Ada")
+	assert.Equal(t, "\ufeffname,", string(written[:8]))
 
 	_, stdout, _ = call("class", "--json", links)
 	var report class.Report

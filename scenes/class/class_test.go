@@ -102,7 +102,8 @@ func TestABadLinkIsRefusedInOneLineAndTheOthersCount(t *testing.T) {
 
 func TestNamesStayText(t *testing.T) {
 	var lines []string
-	for _, name := range []string{"=HYPERLINK(\"x\")", " \t+1", "-2", "@a", "a,\"b\"\r\nc", "\x1b[2J\u202eevil", "<b>Zoë</b>"} {
+	for _, name := range []string{"=HYPERLINK(\"x\")", " \t+1", "-2", "@a", "a,\"b\"\r\nc", "\x1b[2J\u202eevil", "<b>Zoë</b>",
+		"Ann;=1+1;", "Bo; @a;b"} {
 		lines = append(lines, link(Result{Name: name}))
 	}
 	var out strings.Builder
@@ -113,7 +114,8 @@ func TestNamesStayText(t *testing.T) {
 	for _, row := range rows[1:] {
 		names = append(names, row[0])
 	}
-	assert.Equal(t, []string{"'=HYPERLINK(\"x\")", "'+1", "'-2", "'@a", "a,\"b\"  c", "[2J evil", "<b>Zoë</b>"}, names)
+	assert.Equal(t, []string{"'=HYPERLINK(\"x\")", "'+1", "'-2", "'@a", "a,\"b\"  c", "[2J evil", "<b>Zoë</b>",
+		"Ann;'=1+1;", "Bo;' @a;b"}, names)
 }
 
 func TestFiveHundredLinks(t *testing.T) {

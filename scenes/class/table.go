@@ -5,6 +5,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"io"
+	"regexp"
 	"strconv"
 	"strings"
 )
@@ -37,14 +38,15 @@ func share(part, all int) string {
 	return fmt.Sprintf("%d of %d", part, all)
 }
 
-// WriteCSV writes the learners. A cell that a spreadsheet would take for a formula gets an apostrophe before it.
+// formulaStart also looks behind a semicolon, at which the spreadsheets of many countries begin a new cell.
+var formulaStart = regexp.MustCompile(`(^|;)([\s"]*[=+\-@＝＋－＠])`)
+
+// WriteCSV writes the learners. Whatever a spreadsheet could take for a formula gets an apostrophe before it.
 func (r Report) WriteCSV(w io.Writer) error {
 	rows := r.Rows()
 	for _, row := range rows {
 		for i, cell := range row {
-			if strings.IndexAny(cell, "=+-@＝＋－＠") == 0 {
-				row[i] = "'" + cell
-			}
+			row[i] = formulaStart.ReplaceAllString(cell, "${1}'${2}")
 		}
 	}
 	return csv.NewWriter(w).WriteAll(rows)
