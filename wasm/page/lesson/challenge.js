@@ -45,7 +45,7 @@ export class ChallengeBox {
     if (shown === this.shown) return;
     this.shown = shown;
     fill(this.box, ...(challenge ? this.parts(challenge, lesson, () => this.render(state, lesson)) : []));
-    if (news && !learning() && !this.box.checkVisibility()) this.toast.say(`Solved. ${challenge.solution}`, undefined);
+    if (news && !learning() && this.box.getClientRects().length === 0) this.toast.say(`Solved. ${challenge.solution}`, undefined);
   }
 
   /**
