@@ -105,7 +105,7 @@ func (b builder) writeOverlay() error {
 	return errors.Join(err, os.WriteFile(file, encoded.Bytes(), 0o644), os.WriteFile(filepath.Join(b.work, "overlay.json"), overlay, 0o644))
 }
 
-// archive compiles the command for a platform and packs it with the licence.
+// archive compiles the command for a platform and packs it with the licences.
 func (b builder) archive(platform string) (name string, data []byte, err error) {
 	goos, goarch, _ := strings.Cut(platform, "/")
 	binary, suffix, write := "tabletop", ".tar.gz", writeTar
@@ -127,7 +127,15 @@ func (b builder) archive(platform string) (name string, data []byte, err error) 
 	if err != nil {
 		return "", nil, err
 	}
+	others, err := thirdPartyLicences(b.checkout, goos, goarch)
+	if err != nil {
+		return "", nil, err
+	}
 	var archive bytes.Buffer
-	err = write(&archive, []member{{binary, 0o755, program}, {"LICENSE", 0o644, licence}})
+	err = write(&archive, []member{
+		{binary, 0o755, program},
+		{"LICENSE", 0o644, licence},
+		{"THIRD-PARTY-LICENSES", 0o644, others},
+	})
 	return fmt.Sprintf("tabletop-%s-%s-%s%s", b.version, goos, goarch, suffix), archive.Bytes(), err
 }
