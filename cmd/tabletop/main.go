@@ -51,7 +51,7 @@ func subcommands() []subcommand {
 		{"serve", serve, "", "Serve the page. This is the default command.", nil},
 		{"view", viewFiles, "PATH…", "Serve the page with these logs, this trace or this scene open.",
 			[]string{paths, "The address must be a loopback address, so that only this machine can fetch the files."}},
-		{"scenes", listScenes, "", "List the lessons with their variants and settings.", nil},
+		{"scenes", listScenes, "[ID…]", "List the lessons, or show the variants and settings of some.", nil},
 		{"run", runScene, "SCENE|FILE", "Run a scene, or check a trace, and report the outcome.",
 			[]string{scene + " FILE is a scene file or a trace."}},
 		{"hunt", huntScene, "SCENE|FILE", "Run a scene with many seeds, and report how often each outcome occurs.",

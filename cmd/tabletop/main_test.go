@@ -105,6 +105,12 @@ func TestScenes(t *testing.T) {
 	status, stdout, _ := call("scenes")
 	assert.Equal(t, exitOK, status)
 	assert.Contains(t, stdout, "kudu-3266")
+	assert.NotContains(t, stdout, "--set")
+	status, stdout, _ = call("scenes", "kudu-3266")
+	assert.Equal(t, exitOK, status)
+	assert.Contains(t, stdout, "read-index")
+	assert.Contains(t, stdout, "--set machine=slow-build")
+	assert.NotContains(t, stdout, "raft-election")
 	status, stdout, _ = call("scenes", "--json")
 	assert.Equal(t, exitOK, status)
 	type scene struct {

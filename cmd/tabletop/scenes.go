@@ -15,24 +15,52 @@ func listScenes(args []string, s streams) error {
 	if err != nil {
 		return err
 	}
-	if err := noArguments(fs, rest); err != nil {
-		return err
+	chosen := scenes.Catalogue()
+	if len(rest) > 0 {
+		chosen = nil
 	}
-	all := scenes.Catalogue()
-	if !*asJSON {
-		for i, sc := range all {
-			if i == 0 || sc.Chapter != all[i-1].Chapter {
-				fmt.Fprintf(s.out, "── %s ──\n\n", sc.Chapter)
-			}
+	for _, id := range rest {
+		sc, err := scenes.Find(id)
+		if err != nil {
+			return asUsage(err)
+		}
+		chosen = append(chosen, sc)
+	}
+
+	switch {
+	case *asJSON:
+		return printScenesJSON(s.out, chosen)
+	case len(rest) > 0:
+		for _, sc := range chosen {
 			describeScene(s.out, sc)
 		}
-		return nil
+	default:
+		printChapters(s.out, chosen)
 	}
+	return nil
+}
+
+// printChapters gives each scene one line.
+func printChapters(w io.Writer, all []*scenes.Scene) {
+	width := 0
+	for _, sc := range all {
+		width = max(width, len(sc.ID))
+	}
+	for i, sc := range all {
+		if i == 0 || sc.Chapter != all[i-1].Chapter {
+			fmt.Fprintln(w, sc.Chapter)
+		}
+		fmt.Fprintf(w, "  %-*s  %s\n", width, sc.ID, sc.Title)
+	}
+	fmt.Fprintln(w, "\n\"tabletop scenes ID\" shows a lesson's variants and settings.")
+}
+
+func printScenesJSON(w io.Writer, all []*scenes.Scene) error {
 	list := make([]any, 0, len(all))
 	for _, sc := range all {
 		list = append(list, sc.Describe())
 	}
-	return printJSON(s.out, list)
+	return printJSON(w, list)
 }
 
 func describeScene(w io.Writer, sc *scenes.Scene) {
