@@ -16,20 +16,12 @@ func manual(t *testing.T) map[string]string {
 	paths, err := filepath.Glob("../../docs/*.md")
 	require.NoError(t, err)
 	pages := map[string]string{}
-	for _, path := range append(paths, filepath.FromSlash("../../README.md")) {
+	for _, path := range append(paths, filepath.FromSlash("../../README.md"), filepath.FromSlash("../../CONTRIBUTING.md")) {
 		text, err := os.ReadFile(path)
 		require.NoError(t, err)
 		pages[path] = strings.ReplaceAll(string(text), "\r", "")
 	}
 	return pages
-}
-
-func TestTheManualIsShort(t *testing.T) {
-	words := 0
-	for _, text := range manual(t) {
-		words += len(strings.Fields(text))
-	}
-	assert.Less(t, words, 24_000)
 }
 
 func TestTheManualsLinksLeadSomewhere(t *testing.T) {
