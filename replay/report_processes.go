@@ -33,7 +33,7 @@ func (m *inference) pauses() []report.Pause {
 func (m *inference) restarts() (restarts []report.Restart, downtimes []report.Downtime) {
 	restarts, downtimes = []report.Restart{}, []report.Downtime{}
 	for _, s := range m.Causes.Stops {
-		if s.Span.Open {
+		if s.Span.Open || !m.Checker.Passes(claim.New(claim.WasDown).Of(s.Node).Over(s.Span)) {
 			continue
 		}
 		id := m.Node(s.Node).ID
@@ -66,6 +66,10 @@ func (m *inference) ends() []report.End {
 			continue
 		}
 		e := report.End{Node: p.ID, At: stamp(p.End.At), Abrupt: !p.End.Stopped, Drained: p.End.Drained, Unlogged: !p.HasLines || last[n].Unlogged}
+		silent := claim.New(claim.WasDown).Of(n).During(p.End.At, m.End(n))
+		if e.Abrupt && !m.Checker.Passes(silent) {
+			continue
+		}
 		if p.End.Died != nil {
 			e.LastWords = p.End.Died.Words
 		}

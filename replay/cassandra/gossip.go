@@ -26,7 +26,8 @@ var gossipMessages = syntax.Table(
 		"No gossip backlog; proceeding*", "Gossip settled*"),
 )
 
-var jumpsToShutdown = row(known, says{Kind: text.Phase, Reason: text.ReasonShutdown, Text: "state jump to shutdown"}, "Node <peer> state jump to shutdown")
+var jumpsToShutdown = row(known, says{Kind: text.Phase, Reason: text.ReasonShutdown, Text: "state jump to shutdown"}, "Node <peer> state jump to shutdown").
+	Then((*reader).jumps)
 
 // detectorMessages are those of the failure detector. A start is followed by a pause that was none: the detector counts from
 // the start of the process. What it says of a true one is up to one gossip round, a second, too long.

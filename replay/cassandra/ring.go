@@ -42,10 +42,20 @@ var ringMessages = syntax.Table(
 	row(known, says{Kind: text.Stop, Text: "shutdown complete"}, "Cassandra shutdown complete"), // all that one writes that had left the ring
 )
 
+const shutdownThread = "StorageServiceShutdownHook"
+
 // drains tells an operator's drain, behind which the process runs on, from that of a shutdown.
 func (r *reader) drains(st says) {
-	if string(r.head.thread) == "StorageServiceShutdownHook" {
+	if string(r.head.thread) == shutdownThread {
 		st.Kind, st.Reason = text.Note, text.NoReason
+	}
+	r.State(st)
+}
+
+// jumps reads a change of state. Gossip's threads write it of any node, the shutdown hook only of its own.
+func (r *reader) jumps(st says) {
+	if string(r.head.thread) == shutdownThread {
+		r.named(new(endpointOf(r.Values[1])))
 	}
 	r.State(st)
 }

@@ -1,9 +1,6 @@
 package analyze
 
 import (
-	"maps"
-	"slices"
-
 	"tabletop/engine/check"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
@@ -23,92 +20,60 @@ var (
 	muting = evidence.Where(func(f *timeline.Fact) bool {
 		return f.OfGossip(text.ReasonGossipStopped) || f.OfGossip(text.ReasonGossipStarted)
 	})
-	silences = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.PeerSilent) && f.Statement.Length != 0 && !removed(f) })
+	silences = evidence.Where(func(f *timeline.Fact) bool {
+		return f.Says(text.PeerSilent) && f.Statement.Length != 0 && !evidence.Removed(f)
+	})
 )
 
 // view is a time in which one node held another to be down.
-type view struct {
-	down      *timeline.Fact // the line that says so
-	orderly   bool           // the other one had said that it stops
-	restarted *timeline.Fact // in which it was heard of as another process
-}
+type view = evidence.PeerView
 
-// removed reports whether a node forgets a peer: it left the ring, was removed or replaced, or was never in it.
-func removed(f *timeline.Fact) bool {
-	r := f.Statement.Reason
-	return r == text.ReasonForgotten || r == text.ReasonTokensRemoved || r == text.ReasonReplaced
-}
-
-// views finds the times in which a node held others to be down: from the line that says so to the one that says that the
-// other is up again. Repetitions are one: after a pause, Cassandra may print `is now UP` twenty times within 20 ms.
+// views tells the times in which a node held others to be down.
 func (j *pass) views(n roster.NodeIndex) {
-	open := map[roster.NodeIndex]*view{}
-	left := map[roster.NodeIndex]bool{} // who is not of the ring any more: that such a node goes is no wonder
-	process := int64(0)                 // the beginning of the one whose views these are
-	for _, f := range j.Own(n) {
-		if l, _ := j.Process(n, f.Raw); l.From != process { // it remembers nothing
-			for _, peer := range slices.Sorted(maps.Keys(open)) {
-				j.viewed(open[peer], nil, min(f.At, j.processEnd(n, process)), claim.New(claim.UntilOwnEnd).Of(n))
-			}
-			clear(open)
-			process = l.From
-		}
-		if f.Peer == roster.None || f.Peer == n {
-			continue
-		}
-		if f.Kind == text.Phase {
-			left[f.Peer] = f.Statement.Reason == text.ReasonLeft || removed(f) || left[f.Peer] && !timeline.IsNewPeer(f) && f.Statement.Reason != text.ReasonNormal
-		}
-		v, orderly := open[f.Peer], f.Statement.Reason == text.ReasonShutdown
-		switch down, up := timeline.MarksPeer(f); {
-		case v == nil:
-			if down && !left[f.Peer] {
-				open[f.Peer] = &view{down: f, orderly: orderly}
-			}
-		case f.Kind == text.PeerRestart:
-			v.restarted = f
-		case down && f.Kind == text.Unreachable && j.Filtered(n): // etcd says so only of a peer that was back
-			j.viewed(v, f, f.At, claim.Claim{})
-			open[f.Peer] = &view{down: f}
-		case down, orderly:
-			v.orderly = v.orderly || orderly
-		case up || removed(f):
-			j.viewed(v, f, f.At, j.until(f, up))
-			delete(open, f.Peer)
+	for _, v := range j.PeerViews(n) {
+		if v.End != evidence.Open {
+			j.viewed(v, v.To)
+		} else if !j.expelled(v) && !j.passing(v, j.Last(n)) {
+			j.viewed(v, j.end(n))
 		}
 	}
-	for _, peer := range slices.Sorted(maps.Keys(open)) {
-		v := open[peer]
-		expelled := j.Reported(roster.None, peer, expelling).Before(v.down.At).Last() // who joins later hears of it as down, and for good
-		if (expelled == nil || len(j.Reported(roster.None, peer, ups).From(expelled.At).Before(v.down.At)) > 0) && !j.passing(v, j.Last(n)) {
-			j.viewed(v, nil, j.end(n), claim.New(claim.UntilLogEnds))
-		}
-	}
+}
+
+// expelled reports whether a peer had been removed from the ring. A node that joins later hears of it as down for good.
+func (j *pass) expelled(v *view) bool {
+	removal := j.Reported(roster.None, v.Down.Peer, expelling).Before(v.Down.At).Last()
+	return removal != nil && len(j.Reported(roster.None, v.Down.Peer, ups).From(removal.At).Before(v.Down.At)) == 0
 }
 
 // passing reports whether a stream was down for too short a time to tell.
 func (j *pass) passing(v *view, end corrected.Time) bool {
-	return j.Node(v.down.Node).Profile.PeerStreams && end.Sub(v.down.At) < threshold.TooLate
+	return j.Node(v.Down.Node).Profile.PeerStreams && end.Sub(v.Down.At) < threshold.TooLate
 }
 
 // until says how a view ended, unless its node came up.
-func (j *pass) until(f *timeline.Fact, up bool) claim.Claim {
-	if f.Statement.Reason == text.ReasonReplaced && len(f.Statement.Yes) > 0 {
-		if by, ok := j.Roster.Index[f.Statement.Yes[0]]; ok {
-			return claim.New(claim.UntilReplaced).Of(by)
+func (j *pass) until(v *view) claim.Claim {
+	switch v.End {
+	case evidence.Open:
+		return claim.New(claim.UntilLogEnds)
+	case evidence.ProcessEnded:
+		return claim.New(claim.UntilOwnEnd).Of(v.Down.Node)
+	case evidence.PeerRemoved:
+		if said := v.Last.Statement; said.Reason == text.ReasonReplaced && len(said.Yes) > 0 {
+			if by, ok := j.Roster.Index[said.Yes[0]]; ok {
+				return claim.New(claim.UntilReplaced).Of(by)
+			}
 		}
+		return claim.New(claim.UntilRemoved).Of(v.Down.Peer)
 	}
-	if up {
-		return claim.Claim{}
-	}
-	return claim.New(claim.UntilRemoved).Of(f.Peer)
+	return claim.Claim{}
 }
 
-// viewed tells a view that lasted until a moment, by a line if there is one.
-func (j *pass) viewed(v *view, last *timeline.Fact, to corrected.Time, until claim.Claim) {
-	n, peer, from := v.down.Node, v.down.Peer, v.down.At
+// viewed tells a view that lasted until a moment.
+func (j *pass) viewed(v *view, to corrected.Time) {
+	last := v.Last
+	n, peer, from := v.Down.Node, v.Down.Peer, v.Down.At
 	to = max(from, to)
-	says := claim.New(claim.SawDown).Of(n, peer).During(from, to).By(v.down.Ref)
+	says := claim.New(claim.SawDown).Of(n, peer).During(from, to).By(v.Down.Ref)
 	if last != nil {
 		says = says.By(last.Ref)
 	} else {
@@ -123,16 +88,16 @@ func (j *pass) viewed(v *view, last *timeline.Fact, to corrected.Time, until cla
 		if last != nil {
 			says = says.With("atMost", claim.AtMost(to.Sub(from))).With("ended", claim.Flag(true))
 		}
-		j.add(check.PeerView, says).Routine = v.orderly || j.announced(v) != nil
+		j.add(check.PeerView, says).Routine = v.Orderly || j.announced(v) != nil
 	default:
-		j.explainView(v, says, until)
+		j.explainView(v, says, j.until(v))
 	}
 }
 
 // explainView adds to a view how its beginning and its end relate to what the peer did.
 func (j *pass) explainView(v *view, says, until claim.Claim) {
 	to := says.To()
-	orderly := (v.orderly || j.announced(v) != nil) && j.muted(v) == nil
+	orderly := (v.Orderly || j.announced(v) != nil) && j.muted(v) == nil
 	since := j.downLate(v)
 	says = says.With("announced", claim.Flag(orderly && since.Kind != claim.AfterAnnouncement))
 	if since.Kind == claim.PreviousProcess { // that takes a sentence of its own
@@ -147,22 +112,22 @@ func (j *pass) explainView(v *view, says, until claim.Claim) {
 	}
 
 	stale := false // it held the peer down long after it had heard of its restart
-	if v.restarted != nil {
+	if v.Restarted != nil {
 		if until.Kind == claim.UntilLogEnds {
-			to = j.Last(v.down.Node)
+			to = j.Last(v.Down.Node)
 		}
-		heard := to.Sub(v.restarted.At)
+		heard := to.Sub(v.Restarted.At)
 		stale = heard > threshold.RejoinTime
 		says = says.
 			With("heardOfRestart", claim.If(stale, claim.Exactly(heard))).
-			With("thenRestarted", claim.Flag(!stale && !j.Node(v.down.Peer).HasLines))
+			With("thenRestarted", claim.Flag(!stale && !j.Node(v.Down.Peer).HasLines))
 	}
 	j.add(check.PeerView, says).Routine = orderly && !stale
 }
 
 // downLate says how long after its cause a node marked another down, where a log shows that cause.
 func (j *pass) downLate(v *view) claim.Claim {
-	n, peer, at := v.down.Node, v.down.Peer, v.down.At
+	n, peer, at := v.Down.Node, v.Down.Peer, v.Down.At
 	after := func(kind claim.Kind, from claim.Moment) claim.Claim {
 		return claim.New(kind).Of(peer, n).Over(claim.Span{From: from, To: claim.At(at)})
 	}
@@ -189,10 +154,10 @@ func (j *pass) downLate(v *view) claim.Claim {
 // sinceEnd says how long after the end of its process a node was marked down. A killed one may have been silent before: that somebody
 // could not connect to it before some moment tells better when it was gone. Nothing is said of one without a log of which nobody noticed more.
 func (j *pass) sinceEnd(v *view, stop *evidence.Stop, before corrected.Time) claim.Value {
-	peer, sinceLast := v.down.Peer, claim.Exactly(v.down.At.Sub(stop.Last))
+	peer, sinceLast := v.Down.Peer, claim.Exactly(v.Down.At.Sub(stop.Last))
 	if f := j.Reported(roster.None, peer, refusals).From(stop.Last).Before(before).First(); f != nil { // Cassandra writes such a line once in half a minute
 		silentBefore := !j.Node(f.Node).Profile.PeerStreams && f.At.Sub(stop.Last) > threshold.TooLate
-		return claim.New(claim.AfterFailedCall).Of(f.Node).During(f.At, v.down.At).
+		return claim.New(claim.AfterFailedCall).Of(f.Node).During(f.At, v.Down.At).
 			With("sinceLastLine", claim.If(silentBefore, sinceLast))
 	}
 	return claim.If(!stop.Process.ReportedOnly, claim.New(claim.AfterLastLine).With("sinceLastLine", sinceLast).Of(peer))
@@ -201,23 +166,23 @@ func (j *pass) sinceEnd(v *view, stop *evidence.Stop, before corrected.Time) cla
 // unaware reports whether a node marked another down that had started again, and said only after that that it had.
 func (j *pass) unaware(v *view, start corrected.Time) bool {
 	const latest = 5 * 60_000_000
-	told := j.Reported(v.down.Node, v.down.Peer, restartsSeen).Within(start, start+latest).First()
-	return told != nil && v.down.At <= told.At && !j.Started(v.down.Peer, start, told.At)
+	told := j.Reported(v.Down.Node, v.Down.Peer, restartsSeen).Within(start, start+latest).First()
+	return told != nil && v.Down.At <= told.At && !j.Started(v.Down.Peer, start, told.At)
 }
 
 // latest returns the last of some lines of a node for which another may have marked it down, as far as their clocks tell.
 func (j *pass) latest(v *view, lines *evidence.Filter) *timeline.Fact {
-	until := v.down.At
-	if off, known := j.Apart(v.down.Peer, until, v.down.Node, until); known {
+	until := v.Down.At
+	if off, known := j.Apart(v.Down.Peer, until, v.Down.Node, until); known {
 		until = until.Add(off)
 	}
-	return j.Stated(v.down.Peer, lines).Until(until).Last()
+	return j.Stated(v.Down.Peer, lines).Until(until).Last()
 }
 
 // announced returns the line in which a node that was marked down had said that it stops, if its process had.
 func (j *pass) announced(v *view) *timeline.Fact {
 	f := j.latest(v, evidence.Stopping)
-	if f == nil || j.Started(v.down.Peer, f.At, v.down.At) {
+	if f == nil || j.Started(v.Down.Peer, f.At, v.Down.At) {
 		return nil
 	}
 	return f
@@ -226,7 +191,7 @@ func (j *pass) announced(v *view) *timeline.Fact {
 // muted returns the line in which its gossip had been stopped, if it was not started since.
 func (j *pass) muted(v *view) *timeline.Fact {
 	f := j.latest(v, muting)
-	if f == nil || f.OfGossip(text.ReasonGossipStarted) || j.Started(v.down.Peer, f.At, v.down.At) {
+	if f == nil || f.OfGossip(text.ReasonGossipStarted) || j.Started(v.Down.Peer, f.At, v.Down.At) {
 		return nil
 	}
 	return f
@@ -234,12 +199,12 @@ func (j *pass) muted(v *view) *timeline.Fact {
 
 // upLate says how long it took until a node that was back was marked up.
 func (j *pass) upLate(v *view, to corrected.Time) claim.Value {
-	peer := v.down.Peer
-	if p := j.Pauses.During(peer, to, v.down.At); p != nil && p.To <= to {
+	peer := v.Down.Peer
+	if p := j.Pauses.During(peer, to, v.Down.At); p != nil && p.To <= to {
 		return claim.New(claim.AfterResume).Of(peer).Over(claim.Span{From: p.Span().To, To: claim.At(to)})
 	}
 	start, _ := j.Start(peer, to)
-	return claim.If(j.Restarted(peer, v.down.At, to), claim.New(claim.AfterRestart).Of(peer).During(start, to))
+	return claim.If(j.Restarted(peer, v.Down.At, to), claim.New(claim.AfterRestart).Of(peer).During(start, to))
 }
 
 // lateViews finds pairs of Cassandra nodes of which one first saw the other up long after that one had seen it: each has its

@@ -24,6 +24,7 @@ type failure struct {
 	Refs                      []logfile.Ref       // the first few of them, and the next contact
 
 	since     corrected.Time   // the end of the failure before
+	held      corrected.Time   // until when a node held the other to be down, 0 if none did
 	both      bool             // the other direction was lost too
 	closedBy  roster.NodeIndex // whose machine closed or refused a connection, or None
 	announced bool
@@ -44,9 +45,8 @@ func (b *failure) count() (n int) {
 	return n
 }
 
-func (b *failure) lasts() bool {
-	return b.Counts[evidence.BrokenStream]+b.Counts[evidence.MarkedDown] > 0
-}
+// lasts reports whether a node held the other to be down, and so would log when it is back.
+func (b *failure) lasts() bool { return b.held != 0 }
 
 // sure reports whether a failure is more than one node's impression. A busy machine makes a follower miss its leader once, or a failure
 // detector mark a peer as down.
@@ -106,6 +106,9 @@ func (b *failure) take(l *evidence.Loss) {
 	if (l.Closed || l.Announced) && b.closedBy == roster.None {
 		b.closedBy = l.From
 	}
+	if l.View != nil {
+		b.held = max(b.held, l.View.To)
+	}
 	if b.voters == nil {
 		b.voters = l.Voters
 	}
@@ -124,7 +127,7 @@ func (f *finder) goesOn(b *failure, at corrected.Time) bool {
 	b.Until, b.Open, b.neverRead = b.Last, true, !heard || next.At > b.Last+threshold.LateReport
 	forgotten := b.Last + threshold.LateReport
 	if b.lasts() && !f.Filtered(b.To) {
-		b.Until, forgotten = max(b.Last, f.End(b.To)), max(at, next.At)
+		b.Until, forgotten = max(b.Last, min(b.held, f.End(b.To))), max(at, next.At)
 	}
 	if heard && next.At <= min(at, forgotten) {
 		b.Until, b.Open, b.resent, b.Refs = next.At, false, f.Resent(link, next), append(b.Refs, next.Ref)

@@ -13,6 +13,7 @@ const (
 	ShutDown
 	HandedOverAndStopped
 	Stopped
+	WasDown // a row of the table of restarts, which gives no cause
 	EndedAfterError
 	Exited
 	FailedToStart

@@ -46,6 +46,7 @@ type node struct {
 	lost       []election.Leadership // those that ended, by their ends
 	stops      []Stop
 	seals      []Seal
+	views      []*PeerView
 	down       timeline.Spans
 	filtered   bool // its logs have warnings only
 	coverage   *coverage

@@ -24,6 +24,7 @@ type gatherer struct {
 	replicas map[election.Replica]*replica
 	leaving  map[roster.NodeIndex]bool // they announced their shutdown, and still take connections for a while
 	voting   map[roster.NodeIndex]bool // their logs have lines of raft, so they would have one for a call that they read
+	viewers  []viewer
 	calls    []call
 	ahead    []*timeline.Fact // votes of those whose log is far ahead of the candidate's
 }
@@ -46,6 +47,7 @@ type call struct {
 func newGatherer(r *Record) *gatherer {
 	g := &gatherer{Record: r, led: map[election.Replica][]election.Leadership{}, replicas: map[election.Replica]*replica{},
 		leaving: map[roster.NodeIndex]bool{}, voting: map[roster.NodeIndex]bool{}}
+	g.viewers = make([]viewer, len(r.nodes))
 	for _, l := range r.Leaderships {
 		who := election.Replica{Node: l.Node, Group: l.Group}
 		g.led[who] = append(g.led[who], l)
@@ -54,6 +56,7 @@ func newGatherer(r *Record) *gatherer {
 }
 
 func (g *gatherer) take(f *timeline.Fact) {
+	view := g.view(f)
 	if timeline.IsRaft(f.Kind) || f.Kind == text.Urged {
 		g.raft(f)
 	}
@@ -84,7 +87,7 @@ func (g *gatherer) take(f *timeline.Fact) {
 	if timeline.ShowsPeerRan(f) && !g.leaving[f.Peer] && (f.Kind != text.LeaderIs || g.Node(f.Node).Profile.FollowersLogLeader) {
 		g.contact(link, f)
 	}
-	g.failure(link, f)
+	g.failure(link, f, view)
 }
 
 func (g *gatherer) contact(l Link, f *timeline.Fact) {
@@ -96,8 +99,8 @@ func (g *gatherer) contact(l Link, f *timeline.Fact) {
 	}
 }
 
-// failure takes in a line in which a node says that it does not hear a peer.
-func (g *gatherer) failure(l Link, f *timeline.Fact) {
+// failure takes in a line in which a node says that it does not hear a peer. The node then holds that view of it.
+func (g *gatherer) failure(l Link, f *timeline.Fact, view *PeerView) {
 	profile, reason := &g.Node(f.Node).Profile, f.Statement.Reason
 	loss := Loss{Link: l, At: f.At, Begun: f.At, Since: f.At - threshold.LateReport, Ref: f.Ref,
 		Closed: reason == text.ReasonConnectionEnded || reason == text.ReasonDialRefused || reason == text.ReasonCallRefused}
@@ -125,6 +128,9 @@ func (g *gatherer) failure(l Link, f *timeline.Fact) {
 		}
 	default:
 		return
+	}
+	if loss.Sign != FailedCall {
+		loss.View = view
 	}
 	g.Losses = append(g.Losses, loss)
 }

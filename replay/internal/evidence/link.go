@@ -50,6 +50,7 @@ type Loss struct {
 	At, Begun, Since corrected.Time
 	Ref              logfile.Ref
 	Voters           []roster.NodeIndex // all who were asked, where that is known
+	View             *PeerView          // which the line began or kept up; nil if no line would say when the loss ended
 }
 
 // following is whom a member follows from a moment on, None for nobody.

@@ -92,7 +92,8 @@ func (c *cluster) allWell() []Line {
 	}
 	says := claim.New(claim.NoIncident).Of(c.members[0]).During(c.extent().From, c.extent().To).
 		With("clients", clients).
-		With("stopped", c.stoppedAtEnd())
+		With("stopped", c.stoppedAtEnd()).
+		With("changesAtEnd", c.changesAtEnd())
 
 	leader, missing := c.lastLeader(), c.missingLogs()
 	logged := c.Evidence.Logged(c.members[0])
@@ -131,6 +132,20 @@ func (c *cluster) stoppedAtEnd() (stopped claim.Nodes) {
 		}
 	}
 	return stopped
+}
+
+// changesAtEnd counts the changes of leader while the cluster was torn down. A leader that stops hands over its place.
+func (c *cluster) changesAtEnd() claim.Count {
+	end, torn := c.Causes.Teardown[c.number]
+	count := 0
+	for _, g := range c.groups {
+		for _, change := range g.Changes {
+			if torn && change.To() >= end && c.shows(change.From(), change.To()) {
+				count++
+			}
+		}
+	}
+	return claim.Counted(count)
 }
 
 // noFinding is the line for a cluster of which nothing at all can be said.

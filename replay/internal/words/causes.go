@@ -21,6 +21,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.ShutDown:     were + " shut down in order" + away,
 	claim.HandedOverAndStopped: "{nodes} was probably stopped on purpose: it closed its connections right after a " +
 		"handover[{closed}, and answered again {length} later]",
+	claim.WasDown:         "{node} was down",
 	claim.Stopped:         "{nodes} stopped running" + away + fits,
 	claim.EndedAfterError: "{nodes} stopped running after an error" + away + fits + ": {error}",
 	claim.Exited:          "{nodes} exited with an error" + lastWords,

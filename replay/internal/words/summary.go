@@ -6,7 +6,8 @@ import (
 	"tabletop/replay/internal/claim"
 )
 
-const restOfHealthy = "; {clients}[; {stopped} stopped at the end of the logs]"
+const restOfHealthy = "; {clients}[; {stopped} stopped at the end of the logs]" +
+	"[, with {changesAtEnd:change} of leader]"
 
 // summarySentences are the patterns of incidents and of the summary.
 var summarySentences = map[claim.Kind]string{
