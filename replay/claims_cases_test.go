@@ -153,7 +153,7 @@ func TestOddLogs(t *testing.T) {
 	}{
 		"a line before the next start": {panics(0) + zap(60*s-27, "server has been already initialized") + zap(60*s-1, "Running: ") + panics(60*s),
 			caseRow{[]string{"error stated m0"}, []string{"failed to start twice"}, []string{"restarted 59 s later", "!µs"}}},
-		"a log that was pasted twice": {pasted + pasted, caseRow{nil, []string{"No incident"}, []string{"0 restarts"}}},
+		"a log that was pasted twice": {pasted + pasted, caseRow{nil, []string{"show no fault"}, []string{"0 restarts"}}},
 		"one attempt to join":         {starts(0) + unpublished(7*s) + published, caseRow{nil, nil, []string{"!could not join"}}},
 		"several attempts": {starts(0) + unpublished(7*s) + unpublished(14*s) + published,
 			caseRow{[]string{"unknown inferred m0"}, []string{"served no client until 12:00:20"}, []string{"open false"}}},

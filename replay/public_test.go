@@ -118,3 +118,37 @@ func TestAKilledLeaderDoesNotLeadOnInTheTable(t *testing.T) {
 	assert.Less(t, *r.Leaders[0].Until(), killed)
 	assert.Equal(t, report.OrEarlier, r.Incidents[0].Cause.Spans[0].FromBound)
 }
+
+// A text that begins with ! must not be in the report.
+func TestRecordingsWithOneLogLeftOut(t *testing.T) {
+	for _, c := range []struct {
+		folder, without string
+		says            []string
+	}{
+		{"cases/hashicorp/kill-consul", "s2.log", []string{"s1 lost its place as leader to s2 by 16:57:43"}},
+		{"cases/hashicorp/stop-vault", "s1.log", []string{"s2 was elected at 17:00:34", "!No finding"}},
+		{"cases/hashicorp/pause-vault", "s3.log", []string{"these logs show no running leader", "!s1 knew of no leader"}},
+		{"captures/etcd-faults/flap-3.4", "m1.log", []string{"!remained leader"}},
+		{"captures/etcd-faults/flap-3.4", "m2.log", []string{"without winning", "!believed it was leader"}},
+		{"captures/etcd-faults/kill-pause-3.4", "m1.log", []string{"By 09:30:33", "!At 09:30:34"}},
+	} {
+		t.Run(c.folder+" without "+c.without, func(t *testing.T) {
+			logs := withoutHistory(logsOf(t, capturetest.Path(t, c.folder)))
+			r := reportOf(t, slices.DeleteFunc(logs, func(l captured) bool { return l.name == c.without }))
+			assertSays(t, strings.Join(r.Summary, "\n"), c.says)
+		})
+	}
+}
+
+func TestALoneCassandraNodeWithTheSameTokensAtAnotherAddressIsOneNode(t *testing.T) {
+	start := func(minute, address string) string {
+		head := "INFO  [main] 2031-04-08 09:" + minute
+		return head + ":00,000 YamlConfigurationLoader.java:101 - Configuration location: file:/etc/cassandra.yaml\n" +
+			head + ":01,000 Config.java:1286 - Node configuration:[a=b; listen_address=" + address + "; storage_port=7000]\n" +
+			head + ":02,000 CassandraDaemon.java:609 - JVM vendor/version: OpenJDK 64-Bit Server VM/17.0.15\n" +
+			head + ":05,000 StorageService.java:1100 - Using saved tokens [-12, 34]\n"
+	}
+	r := reportOf(t, []captured{{"system.log", []byte(start("00", "192.0.2.1") + start("30", "192.0.2.9"))}})
+	assert.Len(t, r.Nodes, 1)
+	assert.Len(t, r.Restarts, 1)
+}

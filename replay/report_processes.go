@@ -33,7 +33,7 @@ func (m *inference) pauses() []report.Pause {
 func (m *inference) restarts() (restarts []report.Restart, downtimes []report.Downtime) {
 	restarts, downtimes = []report.Restart{}, []report.Downtime{}
 	for _, s := range m.Causes.Stops {
-		if s.Span.Open || !m.Checker.Passes(claim.New(claim.WasDown).Of(s.Node).Over(s.Span)) {
+		if s.Span.Open {
 			continue
 		}
 		id := m.Node(s.Node).ID
@@ -48,7 +48,10 @@ func (m *inference) restarts() (restarts []report.Restart, downtimes []report.Do
 		if length.Bound == claim.Exact || length.Bound == claim.Lower {
 			down.AtLeastUS = trace.Time(length.US)
 		}
-		restarts, downtimes = append(restarts, restart), append(downtimes, down)
+		restarts = append(restarts, restart)
+		if m.Checker.Passes(claim.New(claim.WasDown).Of(s.Node).Over(s.Span)) {
+			downtimes = append(downtimes, down)
+		}
 	}
 	slices.SortStableFunc(restarts, func(a, b report.Restart) int { return cmp.Compare(a.At, b.At) })
 	slices.SortStableFunc(downtimes, func(a, b report.Downtime) int { return cmp.Compare(a.From, b.From) })

@@ -2,6 +2,7 @@ package cassandra
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"math"
 	"regexp"
@@ -238,6 +239,10 @@ func (t *twin) statements(h twinHeader, below func() string) []text.Statement {
 			if st.Peer == id {
 				st.Peer, st.PeerAddress = "", ""
 			}
+		}
+		if h.thread == "StorageServiceShutdownHook" && st.Text == "state jump to shutdown" {
+			own := text.Statement{Kind: text.Named, Node: cmp.Or(st.Node, st.Peer), Text: st.PeerAddress, Length: -1}
+			return []text.Statement{own, st}
 		}
 		return t.special(r, st, m, h, below)
 	}

@@ -136,6 +136,12 @@ func (j *pass) clusterRecreated() {
 
 var notJoined, published = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonNotJoined }), evidence.OfKind(text.Named)
 
+// endedBy reports whether a line is of a process's stop, or of a later process. A member also names itself then.
+func (j *pass) endedBy(n roster.NodeIndex, from, at corrected.Time) bool {
+	stops := j.Stated(n, evidence.Stopping).Within(from, at+threshold.TooLate)
+	return len(stops) > 0 || j.Started(n, from, at+threshold.StartBanner)
+}
+
 // failedJoins finds members that run, and cannot get their cluster to take note of that. Until it has they serve no client.
 func (j *pass) failedJoins(n roster.NodeIndex) {
 	for _, tries := range j.Stated(n, notJoined).Split(func(before, next *timeline.Fact) bool {
@@ -144,7 +150,8 @@ func (j *pass) failedJoins(n roster.NodeIndex) {
 		says := claim.New(claim.NotJoined).
 			With("lasted", claim.AtLeast(tries.Last().At.Sub(tries[0].Began()))).
 			Of(n).Over(claim.Unended(claim.At(tries[0].At), tries.Last().At)).By(tries.Telling()...)
-		if joined := j.Stated(n, published).From(says.To()).First(); joined != nil && !j.Started(n, says.To(), joined.At+threshold.StartBanner) {
+		joined := j.Stated(n, published).After(says.To()).First()
+		if joined != nil && !j.endedBy(n, says.From(), joined.At) {
 			says = says.During(says.From(), joined.At).By(joined.Ref)
 		}
 		if says.Span().Open || len(tries) > 1 { // one attempt may time out while a cluster forms

@@ -96,7 +96,9 @@ func (j *pass) storm(g *leadership.Group, s storm) {
 	says = says.With("count", claim.Counted(len(s.run))).With("within", claim.Exactly(last.Sub(first))).With("terms", terms)
 	says = withOutcome(j.Record, g, says.During(first, to), g.VotersOf(s.run[0]), low, high)
 	if s.leader != roster.None && !slices.Contains(says.Nodes, s.leader) {
-		says = says.With("leader", claim.Nodes{s.leader})
+		leader := claim.Nodes{s.leader}
+		lacking, _ := j.Uncovered(leader, corrected.Span{From: first, To: to})
+		says = says.With("leader", claim.If(len(lacking) == 0, leader))
 	}
 	j.add(check.ElectionStorm, says).Routine = g.Planned(g.VotersOf(s.run[0]), first)
 }
@@ -114,5 +116,8 @@ func withOutcome(r *evidence.Record, g *leadership.Group, says claim.Claim, vote
 		voters = r.Peers(says.Nodes[0])
 	}
 	lacking, _ := r.Uncovered(slices.Concat(voters, says.Nodes), corrected.Span{From: says.From(), To: says.To()})
-	return says.With("voters", voters).With("nobodyWon", claim.Flag(len(lacking) == 0 && len(voters) > 1))
+	// A log that merely seems idle may have been collected before its node won.
+	endsEarly := func(n roster.NodeIndex) bool { return r.Last(n) < says.From() && r.Node(n).End == nil }
+	known := len(lacking) == 0 && len(voters) > 1 && !slices.ContainsFunc(voters, endsEarly)
+	return says.With("voters", voters).With("nobodyWon", claim.Flag(known))
 }

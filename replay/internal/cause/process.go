@@ -43,8 +43,12 @@ var elections = evidence.Where(func(f *timeline.Fact) bool {
 // killed at once, so that the logs end too. The last one has nobody to miss it. Where a member ran on for longer, that was an outage.
 func (f *finder) findCalm(of roster.NodeIndex) {
 	cluster, elected := f.Node(of).Cluster, f.InCluster(of, elections)
+	founding := int64(threshold.StartupTime)
+	if len(f.Logged(of)) < len(f.Members(of)) { // one without a log may have led in between
+		founding = threshold.ClusterRestart
+	}
 	if start, first := f.InCluster(of, starts).First(), elected.First(); start != nil && first != nil && first.Says(text.RoleIs) &&
-		start.At <= first.At && first.At.Sub(start.At) < threshold.StartupTime && len(f.InCluster(of, evidence.Campaigning).Before(start.At)) == 0 {
+		start.At <= first.At && first.At.Sub(start.At) < founding && len(f.InCluster(of, evidence.Campaigning).Before(start.At)) == 0 {
 		f.Founded[cluster] = first.At
 		own := f.Stated(first.Node, configurations).Until(start.At + threshold.StartupTime)
 		if len(own) > 0 && len(own[0].Statement.Yes) == 1 && own[0].At < first.At { // it began alone, as Vault does
@@ -265,7 +269,8 @@ func (f *finder) unloggedStops() {
 		}
 		if all := stops[n]; len(all) == 0 || b.Begun > all[len(all)-1].To() {
 			fault := f.lost(n, b.First, nil)
-			if !b.lasts() && !(f.Node(n).HasLines && f.First(n) < b.First) && len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) == 0 && !f.hungUp(n, b.First) {
+			wasConnected := b.lasts() && !f.Unstarted(b.To, b.First-threshold.ClusterRestart)
+			if !wasConnected && !(f.Node(n).HasLines && f.First(n) < b.First) && len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) == 0 && !f.hungUp(n, b.First) {
 				fault = Fault{Claim: claim.New(claim.NeverAnswered), Cause: report.CauseUnknown}
 				if added := f.Reported(roster.None, n, admissions).Before(b.First).First(); added != nil {
 					fault.Claim = claim.New(claim.NeverAnswered).

@@ -82,6 +82,9 @@ func (f *finder) collections(n roster.NodeIndex) {
 	}
 }
 
+// notedWithin is how far apart short delays may be that are told as one run.
+const notedWithin = 30_000_000
+
 var waiting = evidence.Where(func(f *timeline.Fact) bool {
 	const little = 100_000 // the time between two heartbeats, by default
 	return f.Says(text.SlowDisk) && f.Statement.Length > 0 || f.Says(text.Late) && f.Statement.Reason == text.ReasonHeartbeat && f.Statement.Length >= little
@@ -90,7 +93,7 @@ var waiting = evidence.Where(func(f *timeline.Fact) bool {
 // disks finds the runs of slow syncs that a node states, and those of late heartbeats: a leader that waits for its disk sends none, and
 // etcd warns of a sync only when it takes a second. Shorter syncs and fewer heartbeats are only noted, as a busy machine has them too.
 func (f *finder) disks(n roster.NodeIndex) {
-	const apart, often, notedWithin = 5_000_000, 5, 30_000_000
+	const apart, often = 5_000_000, 5
 	absent := timeline.NewSpans(f.absent[n])
 	lines := slices.DeleteFunc(slices.Clone(f.Stated(n, waiting)), func(l *timeline.Fact) bool {
 		_, paused := absent.Open(l.At, l.Began())
@@ -115,10 +118,12 @@ func (f *finder) disks(n roster.NodeIndex) {
 
 // split returns the slow syncs among some lines, and one line for each late heartbeat: each follower has its own.
 func split(lines evidence.Series) (syncs, beats evidence.Series) {
-	for i, l := range lines {
-		if l.Kind == text.SlowDisk {
+	for _, l := range lines {
+		last := beats.Last()
+		switch {
+		case l.Kind == text.SlowDisk:
 			syncs = append(syncs, l)
-		} else if i == 0 || l.Node != lines[i-1].Node || l.At.Sub(lines[i-1].At) > threshold.ReorderWindow {
+		case last == nil || l.Node != last.Node || l.At.Sub(last.At) > threshold.ReorderWindow:
 			beats = append(beats, l)
 		}
 	}
@@ -130,6 +135,34 @@ func interval(beats evidence.Series) int64 {
 	return numeric.Median(beats.Lengths()) + int64(min(beats[0].Statement.Index, threshold.MaxHeartbeatInterval))
 }
 
+// extendBeats makes a run of late heartbeats go on through the slow syncs that interrupt it, so that its figures are
+// those of the whole run. It reports false if the run began earlier, and so is told already.
+func (f *finder) extendBeats(fault *Fault) bool {
+	if len(fault.Nodes) != 1 {
+		return true
+	}
+	n := fault.Nodes[0]
+	absent := timeline.NewSpans(f.absent[n])
+	counts := func(l *timeline.Fact) bool {
+		_, paused := absent.Open(l.At, l.Began())
+		return l.Kind == text.Late && !paused
+	}
+	if f.Stated(n, waiting).From(fault.From()-notedWithin).Before(fault.From()).Find(counts) != nil {
+		return false
+	}
+	last := fault.To()
+	for _, l := range f.Stated(n, waiting).After(last) {
+		if l.Began().Sub(last) > notedWithin {
+			break
+		}
+		if counts(l) {
+			fault.samples, last = append(fault.samples, l), l.At
+		}
+	}
+	fault.Claim = fault.During(fault.From(), last)
+	return true
+}
+
 // describeDisk gives a slow disk the figures of all its lines, and its finding.
 func (f *finder) describeDisk(fault *Fault) {
 	const often, worth = 3, 500_000 // less than half an election timeout troubles no follower
@@ -138,9 +171,12 @@ func (f *finder) describeDisk(fault *Fault) {
 		fault.samples = append(fault.samples, f.Stated(n, waiting).Within(fault.From(), fault.To())...)
 	}
 	lines, beats := split(fault.samples)
+	toldBefore := false
 	if fault.Kind == claim.SlowMachine || len(lines) == 0 {
 		if lines, fault.Sync = beats, interval(beats); fault.Kind != claim.SlowMachine {
 			fault.Kind = claim.LateHeartbeats
+			toldBefore = !f.extendBeats(fault)
+			_, lines = split(fault.samples)
 		}
 	} else if fault.Sync = numeric.Median(lines.Lengths()); len(lines) == 1 {
 		fault.Kind = claim.SlowSync
@@ -156,8 +192,26 @@ func (f *finder) describeDisk(fault *Fault) {
 		With("median", claim.Exactly(numeric.Median(lines.Lengths()))).
 		With("call", claim.Quote(format.Clip(worst.Statement.Text))).
 		With("mayBePause", claim.Flag(mayBePause))
-	if fault.Lines = fault.samples.Telling(); fault.Kind != claim.LateHeartbeats || len(lines) >= often && worst.Statement.Length >= worth {
+	fault.Lines = fault.samples.Telling()
+	if fault.Kind == claim.LateHeartbeats && f.hasShorterDelays(fault) {
+		fault.Claim = fault.With("count", claim.Count{N: len(lines), Bound: claim.Lower})
+	}
+	notable := len(lines) >= often && worst.Statement.Length >= worth && !toldBefore
+	if fault.Kind != claim.LateHeartbeats || notable {
 		fault.Findings = []claim.Finding{{Claim: fault.Claim, Name: check.SlowDisk}}
 	}
 	fault.samples, fault.Parts = nil, nil
+}
+
+var lateBeats = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Says(text.Late) && f.Statement.Reason == text.ReasonHeartbeat
+})
+
+// hasShorterDelays reports whether a fault's nodes logged late heartbeats in its time that are too short to be counted.
+func (f *finder) hasShorterDelays(fault *Fault) bool {
+	all := 0
+	for _, n := range fault.Nodes {
+		all += len(f.Stated(n, lateBeats).Within(fault.From(), fault.To()))
+	}
+	return all > len(fault.samples)
 }

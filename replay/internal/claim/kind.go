@@ -89,6 +89,7 @@ const (
 	Checked
 	Because
 	NoLeader
+	NoLeaderSeen
 	KnewNoLeader
 	EndUnlogged
 	WarningsOnly
@@ -101,6 +102,7 @@ const (
 	NoLogOf
 	CouldNotReach
 	Replaced
+	ReplacedInUnknownTerm
 	HandedOver
 	ElectedAgain
 	CutOffFrom

@@ -1,10 +1,13 @@
 package evidence
 
 import (
+	"slices"
+
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
 )
 
 // That something did not happen can only be said of a time that full logs cover.
@@ -30,7 +33,11 @@ func (r *Record) lacks(n roster.NodeIndex, during corrected.Span) (corrected.Tim
 		return during.From, true
 	}
 	idle := r.coverage(n).idle
-	if r.First(n).Sub(during.From) > idle && !r.Unstarted(n, during.From) {
+	if r.Unstarted(n, during.From) {
+		if r.missedBeforeStart(n, during.From) {
+			return during.From, true
+		}
+	} else if r.First(n).Sub(during.From) > idle {
 		return during.From, true
 	}
 	if end := r.Node(n).End; end != nil && end.At.Sub(r.Last(n)) <= idle { // there is no more to log
@@ -40,6 +47,14 @@ func (r *Record) lacks(n roster.NodeIndex, during corrected.Span) (corrected.Tim
 		idle = 0
 	}
 	return max(during.From, r.Last(n)), during.To.Sub(r.Last(n)) > idle
+}
+
+// missedBeforeStart reports whether a node's log begins with a start, and one that was running already had failed to
+// reach it. Then it was a member before, and its earlier log is missing.
+func (r *Record) missedBeforeStart(n roster.NodeIndex, from corrected.Time) bool {
+	return slices.ContainsFunc(r.About(n).From(from).Before(r.First(n)), func(f *timeline.Fact) bool {
+		return timeline.MissesPeer(f) && !r.Unstarted(f.Node, r.First(f.Node)-1)
+	})
 }
 
 // Excerpt reports whether a node's logs seem to have been filtered for a word.

@@ -90,6 +90,9 @@ func (c *cluster) headline(n *Incident, causes claim.Claims) claim.Claim {
 	if n.From < n.Faults[0].Began().At {
 		when = claim.Moment{At: n.From, Bound: claim.Upper}
 	}
+	if began, _ := when.(claim.Moment); len(n.Changes) > 0 && n.Changes[0].To() < began.At-threshold.TooLate/2 && n.beginningIsEstimated() {
+		when = claim.Moment{At: n.Changes[0].To(), Bound: claim.Upper}
+	}
 	leader := c.leadership(n)
 	var last claim.Claims
 	switch {
@@ -121,9 +124,9 @@ func (c *cluster) headline(n *Incident, causes claim.Claims) claim.Claim {
 // tellsItsTime reports whether the words for a change of leader, or for a time without one, say when that began.
 func tellsItsTime(says claim.Claim) bool {
 	switch says.Kind {
-	case claim.Replaced, claim.ElectedAgain:
+	case claim.Replaced, claim.ReplacedInUnknownTerm, claim.ElectedAgain:
 		return says.From() == says.To()
-	case claim.NoLeader, claim.KnewNoLeader:
+	case claim.NoLeader, claim.NoLeaderSeen, claim.KnewNoLeader:
 		return says.Span().Open
 	}
 	return false
@@ -233,6 +236,10 @@ func (c *cluster) remained(n *Incident) (all claim.Claims) {
 	for _, g := range c.groups {
 		l := g.Latest(n.From)
 		if l == nil || l != g.Latest(n.To) || g.Leading(n.From) != l.Node || l.To <= n.To || g.GapAt(n.To) != nil {
+			continue
+		}
+		deposedSoon := l.SteppedDown && l.To <= n.To+tail && !c.Causes.Calm(c.number, l.To)
+		if deposedSoon && n.Cause.Cause == report.CauseLink { // the other end brings a higher term as the link heals
 			continue
 		}
 		leader := claim.Nodes{l.Node}

@@ -50,6 +50,7 @@ type stretch struct {
 // findGaps joins the times between leaders with those without a quorum.
 func (g *Group) findGaps() {
 	all := append(g.withoutQuorum(), g.betweenLeaders()...)
+	g.addChangesWithoutTerms()
 	slices.SortStableFunc(all, func(a, b stretch) int { return cmp.Compare(a.from.At, b.from.At) })
 	for len(all) > 0 {
 		s := all[0]
@@ -85,7 +86,10 @@ func (g *Group) betweenLeaders() (all []stretch) {
 		highest = i
 		elected, by := claim.At(next.From), next.First
 		if w, ok := g.won[next.Term]; ok && w.At < next.From && w.At > old.From {
-			elected.At, by = w.At, w.By
+			elected.At = w.At
+			if !next.Elected || next.From.Sub(w.At) > threshold.ReorderWindow { // else its own line says it best
+				by = w.By
+			}
 		}
 		if !next.Elected && !g.toldAtOnce(next) {
 			elected.Bound = claim.Upper

@@ -1,6 +1,9 @@
 package leadership
 
 import (
+	"cmp"
+	"slices"
+
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
@@ -36,4 +39,27 @@ func (g *Group) statedLack() (found []stretch) {
 		}
 	}
 	return found
+}
+
+// addChangesWithoutTerms adds the changes of leader that followers state, and for which no leadership stands: their
+// lines give no term, and the logs of the leaders are missing.
+func (g *Group) addChangesWithoutTerms() {
+	var previous *timeline.Fact
+	for _, f := range g.termless {
+		old := roster.None
+		l := g.Latest(f.At)
+		switch {
+		case previous != nil && (l == nil || l.From < previous.At):
+			old = previous.Peer
+		case l != nil:
+			old = l.Node
+		}
+		if old != roster.None && old != f.Peer {
+			by := claim.Moment{At: f.At, Bound: claim.Upper}
+			says := claim.New(claim.ReplacedInUnknownTerm).Of(old, f.Peer).In(g.Group).Over(claim.Span{From: by, To: by})
+			g.Changes = append(g.Changes, Change{Claim: says.By(f.Ref)})
+		}
+		previous = f
+	}
+	slices.SortStableFunc(g.Changes, func(a, b Change) int { return cmp.Compare(a.To(), b.To()) })
 }

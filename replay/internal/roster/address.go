@@ -155,6 +155,7 @@ type AddressLeft struct{ By, ID string }
 func (c *resolver) moved() {
 	var all []*text.Statement
 	for i, l := range c.Logs {
+		all = append(all, c.movedWithinLog(i)...)
 		for k := range l.Statements {
 			st := &l.Statements[k]
 			if st.Kind != text.Moved || len(st.Yes) != 1 {
@@ -223,4 +224,22 @@ func reaches(l *logfile.Log, tell func(id, address string, at int64)) {
 			}
 		}
 	}
+}
+
+// movedWithinLog finds the moves that no peer tells of: the next process in a log finds the same tokens on its disk,
+// and has another address.
+func (c *resolver) movedWithinLog(log int) (moves []*text.Statement) {
+	holders := map[string]string{} // by tokens
+	for k := range c.Logs[log].Statements {
+		st := &c.Logs[log].Statements[k]
+		if st.Kind != text.Reuses {
+			continue
+		}
+		before, now := holders[st.Text], c.owner(log, st)
+		if before != "" && now != "" && before != now {
+			moves = append(moves, &text.Statement{Kind: text.Moved, At: st.At, Text: st.Text, Peer: now, Yes: []string{before}})
+		}
+		holders[st.Text] = now
+	}
+	return moves
 }

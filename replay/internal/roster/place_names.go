@@ -2,7 +2,6 @@ package roster
 
 import (
 	"maps"
-
 	"path"
 	"regexp"
 	"slices"
@@ -79,6 +78,8 @@ func readableID(p *Node) string {
 var (
 	// pathPart is an address, or what stands between slashes and dots.
 	pathPart = regexp.MustCompile(`[^./]*\d{1,3}(?:\.\d{1,3}){3}|[^./]+`)
+	// versioned is a file like etcd-3.3.json.
+	versioned = regexp.MustCompile(`^[^.]*\d\.\d{1,2}\b`)
 	// numbered is how one of several machines is called. A file that is alone may as well be etcd.log or crash.txt.
 	numbered = regexp.MustCompile(`^[\w-]*[a-zA-Z_-]\d{1,3}$`)
 )
@@ -128,9 +129,13 @@ func isName(part string) bool {
 
 // soleFileName returns the name of the file of the only member that has logs, if that is like the name of a machine.
 func (c *Roster) soleFileName(n NodeIndex) string {
-	first := slices.Min(slices.Collect(maps.Keys(c.Nodes[n].FirstInLog)))
-	stem := pathPart.FindString(path.Base(c.Logs[first].Path))
-	if numbered.MatchString(stem) || hasAddress(stem) {
+	first := c.Logs[slices.Min(slices.Collect(maps.Keys(c.Nodes[n].FirstInLog)))]
+	parts := pathPart.FindAllString(first.Path, -1)
+	if i := slices.IndexFunc(parts, hasAddress); i >= 0 {
+		return parts[i]
+	}
+	base := path.Base(first.Path)
+	if stem := pathPart.FindString(base); numbered.MatchString(stem) && !versioned.MatchString(base) {
 		return stem
 	}
 	return ""

@@ -105,7 +105,7 @@ func (c *cluster) allWell() []Line {
 		says = says.As(claim.NoFaultSeen).With("leader", claim.Nodes{leader.Node})
 	case len(missing) > 0:
 		says.Kind = claim.NoFaultSeen
-	case leader == nil && len(c.members) == 1 && c.Evidence.Node(c.members[0]).Profile.ElectionsAtInfo:
+	case leader == nil && len(c.members) == 1:
 		says = says.As(claim.NoFaultSeen).With("peersUnknown", claim.Flag(true))
 	case leader == nil:
 	case len(c.calls) > 0:

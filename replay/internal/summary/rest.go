@@ -10,8 +10,10 @@ import (
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/incidents"
 	"tabletop/replay/internal/leadership"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
@@ -157,16 +159,33 @@ func (c *cluster) looseChanges() (all claim.Claims) {
 // start of the cluster.
 func (c *cluster) firstElection(g *leadership.Group) (claim.Claim, bool) {
 	const firstTerm = 2 // of a new cluster of etcd or hashicorp/raft
-	if len(g.Leaders) == 0 || !g.Leaders[0].Elected || g.Leaders[0].Term <= firstTerm {
+	if len(g.Leaders) == 0 || g.Leaders[0].Term <= firstTerm {
 		return claim.Claim{}, false
 	}
 	l := g.Leaders[0]
 	within := func(n *incidents.Incident) bool { return n.From <= l.From && l.From <= n.To }
-	started := c.Evidence.Started(l.Node, l.From-threshold.StartupTime, l.From)
-	if started || !c.shows(l.From, l.From) || c.Causes.Calm(c.number, l.From) || slices.ContainsFunc(c.incidents, within) {
+	if !c.shows(l.From, l.From) || c.Causes.Calm(c.number, l.From) {
+		return claim.Claim{}, false
+	}
+	if old, ok := c.lostBefore(l); ok && !l.Elected {
+		by := claim.Moment{At: l.From, Bound: claim.Upper}
+		return claim.New(claim.Replaced).Of(old, l.Node).In(g.Group).Over(claim.Span{From: by, To: by}).By(l.First), true
+	}
+	started := c.Evidence.Started(l.Node, l.From-threshold.ClusterRestart, l.From)
+	if !l.Elected || started || slices.ContainsFunc(c.incidents, within) {
 		return claim.Claim{}, false
 	}
 	return claim.New(claim.Elected).Of(l.Node).In(g.Group).During(l.From, l.From).By(l.First), true
+}
+
+// lostBefore returns the other leader that a member gave up just before it found one.
+func (c *cluster) lostBefore(l election.Leadership) (roster.NodeIndex, bool) {
+	lost := c.Evidence.InCluster(l.Node, leaderLost).Within(l.From-threshold.StormWindow, l.From).Last()
+	if lost == nil || len(lost.Statement.No) == 0 {
+		return roster.None, false
+	}
+	old, ok := c.Evidence.Roster.Index[lost.Statement.No[0]]
+	return old, ok && old != l.Node
 }
 
 // plannedOperations tells those that did no harm, as far as the files show.

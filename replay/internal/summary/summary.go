@@ -63,7 +63,8 @@ type cluster struct {
 	wrong     []*analyze.Finding
 	planned   []*analyze.Finding // that are in no incident
 	calls     []incidents.Call
-	warnings  []*warning.Group
+	warnings  []*warning.Group // that are news
+	kinds     int              // of all its warnings that no finding explains
 	groups    []*leadership.Group
 }
 
@@ -121,6 +122,7 @@ func split(in *Input) []*cluster {
 		if w.Node != roster.None {
 			c = all[in.Nodes[w.Node].Cluster]
 		}
+		c.kinds++
 		if c.isNews(w) {
 			c.warnings = append(c.warnings, w)
 		}

@@ -61,7 +61,7 @@ func (c *cluster) unexplained(room int) (all []Line) {
 			With("isError", claim.Flag(w.Error)).
 			With("text", claim.Quote(sample))
 		if i == len(quoted)-1 {
-			says = says.With("otherKinds", claim.Counted(len(c.warnings)-len(quoted)))
+			says = says.With("otherKinds", claim.Counted(c.kinds-len(quoted)))
 		}
 		if w.Node != roster.None {
 			says = says.Of(w.Node)
