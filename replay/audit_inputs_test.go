@@ -25,7 +25,7 @@ import (
 // auditedFolders returns the folders of all test inputs that are logs.
 func auditedFolders(t *testing.T) (all []string) {
 	patterns := []string{"testdata/*", "testdata/public/*", "testdata/incidents/*", "testdata/kudu-pauses/*", "../scenes/recorded/*"}
-	for _, below := range []string{"captures/*/*", "cases/*/*", "cases/claims/*/*"} {
+	for _, below := range []string{"captures/*/*", "cases/*/*", "cases/claims/*/*", "trials/kudu/*"} {
 		patterns = append(patterns, "capturetest/_recorded/"+below)
 	}
 	for _, pattern := range patterns {

@@ -293,7 +293,7 @@ func (a *audit) summary() {
 		if slices.Index(a.Summary, line) < i {
 			a.wrong("said twice: %s", line)
 		}
-		if strings.Contains(line, "was healthy") && len(a.Operations) == 0 {
+		if strings.Contains(line, "cluster was healthy") && len(a.Operations) == 0 {
 			a.wrong("healthy without a history: %s", line)
 		}
 		if calls >= 0 && a.Clusters == 1 {

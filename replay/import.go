@@ -17,6 +17,7 @@ import (
 	"tabletop/replay/internal/pause"
 	"tabletop/replay/internal/paxos"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/tracegen"
 	"tabletop/replay/internal/verify"
@@ -72,20 +73,26 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 	pauses := pause.Find(known)
 	facts = lifecycle.SettleEnds(nodes, clocks, facts, leaders.Evidence, pauses.Killed, pauses.Still)
 
-	// 8. Trace. The order of the facts is final from here on, so campaigns can refer to their places.
+	// 8. Causes, and the trace. The order of the facts is final from here on, so campaigns can refer to their places.
 	calls := paxos.Calls(facts)
 	facts = timeline.Merge(nodes, facts, timeline.Operations(nodes), pause.Facts(pauses.All), paxos.UnloggedFacts(calls))
 	campaigns := election.Campaigns(facts, nodes, clocks.Between)
-	t, refs := tracegen.Build(nodes, facts, campaigns, calls)
 	known.Index(facts)
-	named := t
+	lettered, names := nodes.WithOwnNames(), []string(nil)
 	if !o.StageNames {
-		named = t.Renamed(nodes.ReplaceLetters())
+		names = nodes.ReplaceLetters()
+	}
+	causes := cause.Find(known, pauses)
+	t, refs := tracegen.Build(lettered, facts, campaigns, calls, causes.Unreached(known))
+	named := t
+	if names != nil {
+		named = t.Renamed(names)
 	}
 
-	// 9. Claims: causes, who led when, and the findings, most of which are views of those two. Each is checked.
-	in := analyze.Input{Record: known, Pauses: pauses, Causes: cause.Find(known, pauses), Generations: generations, Trace: named, Refs: refs,
+	// 9. Claims: who led when, and the findings, most of which are views of that and of the causes. Each is checked.
+	in := analyze.Input{Record: known, Pauses: pauses, Causes: causes, Generations: generations, Trace: named, Refs: refs,
 		Leadership: leadership.Build(known, pauses, campaigns, leaders.Evidence)}
+	in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At))
 	in.Checker = verify.New(known, in.Leadership.Leaders)
 	made := &inference{
 		Input:     in,

@@ -73,8 +73,8 @@ func faultRecordings(t *testing.T) (all []faultRun) {
 
 func decompressed(t *testing.T, c captured) captured {
 	t.Helper()
-	name, packed := strings.CutSuffix(c.name, ".xz")
-	if !packed {
+	name := strings.TrimSuffix(strings.TrimSuffix(c.name, ".xz"), ".gz")
+	if name == c.name {
 		return c
 	}
 	entries, skipped := source.Open([]source.File{c.file()}, options().Source)
@@ -239,7 +239,7 @@ func linesBetween(c captured, from, to time.Time) captured {
 	var kept []byte
 	at := ""
 	for line := range bytes.Lines(c.data) {
-		if m := clockOfLine.FindSubmatch(line); m != nil {
+		if m := clockOfLine.FindSubmatch(line); m != nil && !bytes.HasPrefix(line, []byte("built by")) {
 			at = max(at, string(m[1]))
 		}
 		if from.Format("15:04:05.000") <= at && at < to.Format("15:04:05.000") {

@@ -43,6 +43,7 @@ func (m *inference) report(done *Import) report.Report {
 	}
 	r.Findings = m.findingReports(done)
 	r.Restarts, r.Downtimes = m.restarts()
+	r.Tables, r.Copies = m.tableReports(), m.copyReports(done.Trace)
 	r.Lines.Duplicates = duplicateLines(m.Roster.Logs, m.Roster)
 	r.Warnings, r.Limits = m.warningReports()
 	r.WarningsByHour = m.warningsByHour()

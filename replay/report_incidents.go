@@ -28,6 +28,7 @@ func (m *inference) conclude(done *Import, o Options) {
 		Evidence:   m.Record,
 		Causes:     m.Causes,
 		Leadership: m.Leadership,
+		Tables:     m.Tables,
 		Findings:   m.Findings,
 		Calls:      m.calls,
 	}

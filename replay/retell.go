@@ -15,6 +15,7 @@ import (
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/retold"
+	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
@@ -77,6 +78,7 @@ func (done *Import) ofTrace(skipped []source.Skipped, o Options) error {
 	known, pauses := retold.Evidence(t, origin, done.logs, done.refs)
 	m := &inference{origin: origin, skipped: skipped, Result: analyze.Result{Checked: check.CheckBy(t, agreeing(t), check.Shown(t))},
 		Input: analyze.Input{Record: known, Pauses: pauses, Causes: cause.OfTrace(known, pauses), Leadership: leadership.Build(known, pauses, nil, nil)}}
+	m.Tables = tables.Read(t, done.refs, origin)
 	for _, f := range m.Checked.Findings {
 		m.Findings = append(m.Findings, analyze.OfChecker(f, origin, done.refs))
 	}

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/netsim"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Tablet copy: how a server that was added to a tablet's group comes by its replica. The leader's update finds no replica
@@ -41,7 +42,7 @@ func (s *TabletServer) fetch(in *netsim.Message, c startCopy, at trace.EventID) 
 		s.refuse(in, catalog.AlreadyPresent, at)
 		return
 	}
-	s.copying[c.tablet] = s.rpc.Call(&netsim.Message{To: in.From, Kind: trace.Request, Name: "fetch " + s.tablets.of(c.tablet),
+	s.copying[c.tablet] = s.rpc.Call(&netsim.Message{To: in.From, Kind: trace.Request, Name: vocab.FetchLabel + s.tablets.of(c.tablet),
 		Body: fetchTablet{c.tablet}}, 0, copyTimeout, at)
 	s.done(in, "", at)
 }

@@ -46,7 +46,7 @@ func (p *parser) catalogManager(m cursor) {
 	case p.h.severity == 'W' && message.Contains(m.b, text.FailedChange): // "Aborted: an error occurred while updating the sys-catalog: …", with any status
 		p.State(says{Text: p.Keep(m.b), Length: -1})
 	case !bytes.HasPrefix(m.b, []byte("T ")):
-		catalogMessages.Read(p, m.b)
+		_ = catalogMessages.Read(p, m.b) || loaderMessages.Read(p, m.b)
 	case !p.who(&m):
 	case m.lit(reportedState):
 		p.reported(whole, m)
@@ -67,17 +67,46 @@ var catalogMessages = syntax.Table(
 	row(known, says{Kind: text.Catalog, Text: "deleted "}, "Deleted table *").Then((*parser).ofTable),
 	row(known, says{Text: text.LoadsTable}, "Loaded metadata for table *").Then((*parser).ofTable),
 	row(known, says{Text: text.LoadsCatalog}, "Loading table and tablet metadata into memory*"),
-	row(known, says{Text: "has loaded the catalog"}, "Initializing in-progress tserver states*"),
+	row(known, says{Reason: text.ReasonCatalogLoaded, Text: "has loaded the catalog"}, "Initializing in-progress tserver states*"),
 	row(known, says{Text: "initiated: $1 master"}, "Initiating ChangeConfig request to <id> master <address>*"),
 	row(known, says{Text: "completed: $1 master"}, "Successfully completed master ChangeConfig request to <id> master <address>*"),
 	row(known, says{Text: "failed: $1 master"}, "ChangeConfig request failed to <id> master <address>*"),
 	row(known, says{Text: "$0"}, "ChangeConfig:* RPC for tablet <group>*"),
 	row(known, says{}, "TS <peer><at><:|><text>").Then(func(p *parser, st says) {
 		if st.PeerAddress != "" {
-			p.State(st)
+			p.withTable(st)
 		}
 	}),
+	row(known, says{Reason: text.ReasonNoSpareServer, Text: "finds no server for a new replica"},
+		"*no extra replica candidate found for tablet <group>*").Then((*parser).withTable),
 )
+
+// loaderMessages are those of tablet_loader.cc, which catalog_manager.cc wrote in older releases.
+var loaderMessages = syntax.Table(
+	row(known, says{Kind: text.InTable, Reason: text.ReasonLoadsTablet}, "<L|l>oaded metadata for tablet *").Then((*parser).inTable),
+)
+
+// withTable states something, and which table the tablet is of that its message names.
+func (p *parser) withTable(st says) {
+	p.State(st)
+	p.inTable(says{Kind: text.InTable, Length: -1})
+}
+
+// inTable reads "tablet 5e1f… (table orders [id=959d…])", which a server writes as "(DEFAULT_TABLE table=orders [id=…".
+func (p *parser) inTable(st says) {
+	m := cursor{p.h.msg, p.Open}
+	if !m.skip("tablet ") {
+		return
+	}
+	id, ok := p.identity(&m)
+	if !ok || !m.lit(" (") || !m.skip("table") || !m.lit("=") && !m.lit(" ") {
+		return
+	}
+	if name, whole := m.to(" [id="); whole {
+		st.Group, st.Text = id, p.intern(named(name))
+		p.State(st)
+	}
+}
 
 // leaderMessages are the master's own lines with a prefix.
 var leaderMessages = syntax.Table(
@@ -206,11 +235,14 @@ var serviceMessages = syntax.Table(
 		`candidate_status { last_received { term: <n> index: <index> } }* dest_uuid: "<node>"*`).Then((*parser).wasAsked),
 	row(known, says{Text: "was asked for its vote by nobody"}, voteRequest+`tablet_id: "<group>" candidate_uuid: "" * dest_uuid: "<node>"*`),
 	row(known, says{}, voteRequest+"*").Then((*parser).cutShort),
-	row(known, says{Text: "creates a tablet$2"}, "Processing CreateTablet for tablet <group>*"),
+	row(known, says{Reason: text.ReasonCreatesReplica, Text: "creates a tablet$2"},
+		"Processing CreateTablet for tablet <group>*").Then((*parser).withTable),
 	row(known, says{Text: "deletes a tablet$2"}, "Processing DeleteTablet for tablet <group>*"),
 	row(known, says{Text: "asked to start an election"}, "Received Run Leader Election RPC*"),
 	row(known, says{Text: "asked to step down"}, "Received LeaderStepDown RPC*"),
 	row(known, says{Text: "asked for an unsafe change of the configuration"}, "Received UnsafeChangeConfig RPC*"),
+	row(known, says{Reason: text.ReasonQuiescing, Text: "quiescing"}, "Tablet server <node> set to quiescing"),
+	row(known, says{Reason: text.ReasonQuiescingEnds, Text: "not quiescing"}, "Tablet server <node> set to not quiescing"),
 	row(known, says{}, "Tablet server <node> set to <text>"),
 	row(known, says{Reason: text.ReasonMemoryLimit, Text: "$0"}, "<Rejecting Write request: Soft|rejecting write request: soft> memory limit exceeded*"),
 )
@@ -226,6 +258,10 @@ var registrationMessages = syntax.Table(
 	row(known, says{Text: text.Registers}, "Registered new tserver with Master: <peer><at>*"),
 	row(known, says{Text: text.Registers + " again"}, "Re-registered known tserver with Master: <peer><at>*"),
 	row(known, says{Text: text.UnknownServer}, `Got heartbeat from unknown tserver (permanent_uuid: "<peer>"*`),
+	row(known, says{Reason: text.ReasonMaintenanceOn, Text: "puts the peer into maintenance mode"},
+		"Set tserver state for <peer><at> to MAINTENANCE_MODE*"),
+	row(known, says{Reason: text.ReasonMaintenanceOff, Text: "takes the peer out of maintenance mode"},
+		"Unset tserver state for <peer><at> from MAINTENANCE_MODE*"),
 	row(known, says{Text: "state of tablet server changed"}, "<Unset|Set> tserver state for <peer><at>*"),
 )
 
@@ -238,6 +274,7 @@ var heartbeatMessages = syntax.Table(
 	row("0.7–0.9, and the fork YugabyteDB", says{Reason: text.ReasonNotLeader, Text: "$2master is no longer the leader"}, "*Failed to heartbeat to *master is no longer the leader*"),
 	row(known, says{Kind: text.Unreachable}, "Failed to heartbeat to <address>*): <why>", "Failed to heartbeat to <address><why>"),
 	row(known, says{Text: text.ReportsAll}, "Master <address> was elected leader*"),
-	row(known, says{Text: "full report: the master asked for it"}, "Master <address> requested a full tablet report*"),
+	row(known, says{Reason: text.ReasonReportRequested, Text: "full report: the master asked for it"},
+		"Master <address> requested a full tablet report*"),
 	row(known, says{Text: "master"}, "Master <address>*"),
 )

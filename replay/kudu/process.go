@@ -70,10 +70,18 @@ func (p *parser) tablet(m cursor) {
 
 var tabletMessages = syntax.Table(
 	row(known, says{Reason: text.ReasonCorruptSegment, Text: "$0"}, "Tablet failed to *Log file corruption detected*"),
-	row(known, says{Text: "$0"}, "Bootstrap *", "No bootstrap required*", "stopping tablet replica*", "Tablet failed to *", "Deleting tablet data *",
-		"tablet deleted *", "failing tablet*", "Tablet Copy*", "Beginning tablet copy session *", "Tablet startup took *"),
-	row(known, says{Text: "copies the tablet from a peer"}, "Initiating tablet copy from peer <peer><at>*"),
-	row(known, says{Text: "$0"}, "<Beginning new tablet copy session on tablet|ending tablet copy session> * peer <peer>*"),
+	row(known, says{Reason: text.ReasonReplicaFailed, Text: "$0"}, "Tablet failed to *", "failing tablet*"),
+	row(known, says{Reason: text.ReasonReplicaRemoved, Text: "$0"}, "Deleting tablet data *TABLET_DATA_TOMBSTONED*"),
+	row(known, says{Reason: text.ReasonReplicaDeleted, Text: "$0"}, "Deleting tablet data *TABLET_DATA_DELETED*"),
+	row(known, says{Reason: text.ReasonCopyComplete, Text: "$0"}, "Tablet Copy complete*"),
+	row(known, says{Text: "$0"}, "Bootstrap *", "No bootstrap required*", "stopping tablet replica*", "Deleting tablet data *",
+		"tablet deleted *", "Tablet Copy*", "Beginning tablet copy session *", "Tablet startup took *"),
+	row(known, says{Reason: text.ReasonCopyBegins, Text: "copies the tablet from a peer"},
+		"Initiating tablet copy from peer <peer><at>*"),
+	row(known, says{Reason: text.ReasonServesCopy, Text: "$0"},
+		"Beginning new tablet copy session on tablet <group> from peer <peer>*"),
+	row(known, says{Reason: text.ReasonServedCopy, Text: "$0"},
+		"ending tablet copy session * on tablet <group> with peer <peer>*"),
 )
 
 // storageMessages tell of directories and log segments that cannot be used. The torn end of the last segment is no failure, and has other words.

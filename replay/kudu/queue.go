@@ -27,6 +27,8 @@ var queueMessages = syntax.Table(
 	row(known, says{Kind: text.HearsTerm}, "Peer responded invalid term"+tracked).Then((*parser).tracked),
 	row(known, says{Text: "peer needs a copy of the tablet"}, "Peer needs tablet copy"+tracked).Then((*parser).tracked),
 	row(known, says{}, "Peer <responded invalid term|needs tablet copy>: *").Skip(),
+	row(known, says{Reason: text.ReasonPeerReplicaFailed, Text: "peer has failed"},
+		"The tablet replica hosted on peer <peer> has failed*"),
 	row(known, says{Text: "peer$2"}, "<Peer|The logs necessary to catch up peer|The tablet replica hosted on peer> <peer>*"),
 )
 
@@ -54,6 +56,8 @@ const unsent = " -> Peer <peer><at>: Couldn't send request to peer "
 
 var peerMessages = syntax.Table(
 	row(known, says{Kind: text.Unreachable}, "Error getting permanent uuid from config peer <address><why>"),
+	row(known, says{Kind: text.Unreachable, Reason: text.ReasonReplicaAbsent, Text: "error: TABLET_NOT_$4"},
+		unsent+"*Error code: TABLET_NOT_<id>*"),
 	row(known, says{Kind: text.Unreachable, Text: "error: $4"}, unsent+"*Error code: <id>*"),
 	row(known, says{Kind: text.Unreachable}, unsent+"*Status: <why>", unsent+"<id><why>"),
 	row(known, says{Text: "unable to start tablet copy on peer: $3"}, " -> Peer <peer>*: <u|U>nable to start Tablet Copy on peer: *"),

@@ -130,6 +130,8 @@ func reader(file string) func(*parser, cursor) {
 		return (*parser).sysCatalog
 	case "catalog_manager.cc":
 		return (*parser).catalogManager
+	case "tablet_loader.cc":
+		return anywhere(loaderMessages)
 	case "tablet_service.cc":
 		return anywhere(serviceMessages)
 	case "ts_manager.cc", "ts_descriptor.cc", "master_service.cc":

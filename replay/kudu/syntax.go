@@ -88,6 +88,9 @@ func (p *parser) why(st *says, status []byte) {
 	default:
 		status, _, _ = bytes.Cut(status, []byte(". This is attempt "))
 		st.Text = p.Keep(text.WithoutMiddle(status, maxText))
+		if message.Contains(status, "dropped due to backpressure") || message.Contains(status, "memory limit exceeded") {
+			st.Reason = text.ReasonRefusesCalls
+		}
 	}
 }
 

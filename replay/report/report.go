@@ -32,6 +32,8 @@ type Report struct {
 	Restarts  []Restart  `json:"restarts"`
 	Downtimes []Downtime `json:"downtimes"`
 	Ends      []End      `json:"ends"`
+	Tables    []Table    `json:"tables"` // of Kudu
+	Copies    []Copy     `json:"copies"`
 	Findings  []Finding  `json:"findings"`
 	Warnings  []Warning  `json:"warnings"` // the most frequent first
 	// WarningsByHour counts all warnings and errors, explained or not, where the logs span more than a day. It is in the order of time.

@@ -40,6 +40,11 @@ func (r *Report) Within(since, until *int64, end int64) {
 	r.Restarts = slices.DeleteFunc(r.Restarts, func(s Restart) bool { return !shows(s.At, &s.At) })
 	r.Downtimes = slices.DeleteFunc(r.Downtimes, func(d Downtime) bool { return !shows(d.From, &d.To) })
 	r.Ends = slices.DeleteFunc(r.Ends, func(e End) bool { return !shows(e.At, &e.At) })
+	for i := range r.Tables {
+		health := &r.Tables[i].Health
+		*health = slices.DeleteFunc(*health, func(h TableHealth) bool { return !shows(h.From, h.To) })
+	}
+	r.Copies = slices.DeleteFunc(r.Copies, func(c Copy) bool { return !shows(c.From, cmp.Or(c.To, &c.From)) })
 	places := map[int]int{} // of the findings that stay
 	for i, f := range r.Findings {
 		if shows(f.From, &f.To) {
@@ -76,6 +81,14 @@ func (r *Report) Restamp(anew func(at string) string) {
 func (r *Report) times() (all []*string) {
 	for i := range r.Files {
 		all = append(all, r.Files[i].First, r.Files[i].Last)
+	}
+	for _, table := range r.Tables {
+		for i := range table.Health {
+			all = append(all, &table.Health[i].From, table.Health[i].To)
+		}
+	}
+	for i := range r.Copies {
+		all = append(all, &r.Copies[i].From, r.Copies[i].To)
 	}
 	for i := range r.Leaders {
 		all = append(all, &r.Leaders[i].From, r.Leaders[i].To, r.Leaders[i].HeardUntil)

@@ -125,6 +125,29 @@ const (
 	ReasonNoLeader       // the node could not do something, as it knows of no leader
 	ReasonNameConflict   // another node has the same name; Text is the message
 	ReasonAddedPeerAhead // a leader steps down, as a peer that it has just added has a newer term
+
+	// Notes of a tablet server of Kudu about its replica of Group.
+	ReasonCreatesReplica
+	ReasonCopyBegins // from Peer
+	ReasonCopyComplete
+	ReasonServesCopy // to Peer
+	ReasonServedCopy
+	ReasonReplicaFailed
+	ReasonPeerReplicaFailed // that of Peer
+	ReasonReplicaAbsent     // of Unreachable: Peer answered that it has no replica, or none that runs
+	ReasonReplicaRemoved    // a tombstone stays
+	ReasonReplicaDeleted    // with its table or partition
+
+	// Other notes of Kudu.
+	ReasonQuiescing // the server gives up what it leads
+	ReasonQuiescingEnds
+	ReasonRefusesCalls    // of Unreachable: Peer answered that it is overloaded
+	ReasonMaintenanceOn   // a master will not replace the replicas of Peer
+	ReasonMaintenanceOff  // it will again
+	ReasonReportRequested // the server sends a full report to the master Peer, which asked for it
+	ReasonCatalogLoaded
+	ReasonNoSpareServer // a master finds no server for a new replica of Group
+	ReasonLoadsTablet   // of InTable: a master loads its whole catalog
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

@@ -170,6 +170,7 @@ const (
 	HangsUp                 // Peer, or its machine for a process that is gone, has ended a connection
 	NewIdentity             // the node's process found no identity on its disk, and made itself one: Text
 	Discards                // threw away unread what Peer had asked for in Paxos: Text is prepare, propose or commit
+	InTable                 // the tablet Group is of the table Text
 	Kinds                   // how many there are
 )
 
@@ -179,7 +180,7 @@ func (k Kind) String() string {
 		"votes", "hears-vote", "decided", "leader", "steps-down", "refuses-old", "hears-term", "unreachable", "peer-silent",
 		"late", "paused", "slow-disk", "catalog", "peer-up", "peer-down", "peer-restart", "phase", "electorate", "ballot",
 		"ack-late", "slow", "file-date", "stuck", "answered", "connects", "accepts", "boot", "alias", "tally", "urged", "dies",
-		"called", "full", "moved", "reuses", "admits", "hangs-up", "new-identity", "discards"}
+		"called", "full", "moved", "reuses", "admits", "hangs-up", "new-identity", "discards", "in-table"}
 	if int(k) >= len(names) {
 		return "unknown"
 	}

@@ -227,7 +227,7 @@ func (b *mapBuilder) readServer(n trace.NodeID) {
 	onDisk := false
 	for c := range b.cells(n, trace.Disk, vocab.Replica) {
 		data, known := vocab.ParseReplicaData(c.Text)
-		if onDisk = true; data.Tombstone {
+		if onDisk = true; vocab.ParseReplicaState(c.Text).Removed() {
 			continue
 		}
 		if tablet := add(c.Name, c.Group, c.Source); known {

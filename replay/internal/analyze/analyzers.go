@@ -42,6 +42,8 @@ func All() []*Analyzer {
 			"Cassandra applied its disk or commit failure policy, or hashicorp/raft could not write its log.", check.DiskFailure),
 		ofCauses("failed-request", "etcd failed to defragment or refused a change of members; Kudu refused calls for its memory limit or a full queue, or a master that does not lead did.", check.FailedRequest),
 		ofCauses("maintenance", "A member of etcd defragmented its database, or sent a snapshot.", check.Maintenance),
+		ofAll("tablet-operations", "A tablet server of Kudu was added, quiesced or in maintenance mode, or replicas of healthy tablets were moved.",
+			(*pass).tabletOperations, check.Maintenance),
 		ofAll("membership", "A member was added, promoted or removed, or forced to go on alone.", (*pass).memberships, check.JoinPhase),
 		ofNodes("late-view", "A node saw a peer come up long after that saw it.", (*pass).lateViews, check.LateView),
 		ofNodes("unreachable", "A node's log ends when others lose contact with it.", (*pass).unreached, check.PeerView),

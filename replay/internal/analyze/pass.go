@@ -21,6 +21,7 @@ import (
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/pause"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/verify"
@@ -42,6 +43,7 @@ type Input struct {
 	Pauses      *pause.Result
 	Causes      *cause.Result
 	Leadership  *leadership.Timeline
+	Tables      *tables.Result
 	Checker     *verify.Checker
 	Generations []lifecycle.Generation
 	Trace       *trace.Trace

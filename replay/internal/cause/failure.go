@@ -60,8 +60,9 @@ func (f *finder) failures() (all []failure) {
 	explained := func(l *evidence.Loss, n roster.NodeIndex) bool {
 		_, gone := absent[n].Open(l.At+threshold.TooLate, l.Since-threshold.TooLate)
 		_, waited := slow[n].Open(l.At+threshold.TooLate, l.Since-threshold.TooLate)
-		early := f.Unstarted(n, l.Begun-threshold.TooLate) || l.Closed && f.Unstarted(n, l.Since-threshold.TooLate) // a refusal may be reported long after
-		return gone || early || waited && l.Sign <= evidence.MissedQuorum                                           // raft's messages wait for the disk, a stream's do not
+		refusedBeforeStart := l.Closed && n == l.From && f.Unstarted(n, l.Since-threshold.TooLate) // it may be reported long after
+		early := f.Unstarted(n, l.Begun-threshold.TooLate) || refusedBeforeStart
+		return gone || early || waited && l.Sign <= evidence.MissedQuorum // raft's messages wait for the disk, a stream's do not
 	}
 	latest := map[pair]int{}
 	for i := range f.Losses {

@@ -11,6 +11,7 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
+	"tabletop/replay/text"
 )
 
 // callsTo are a node's calls to one peer that failed for one reason.
@@ -44,6 +45,10 @@ func (f *finder) peerErrors(earlier int) {
 	}
 }
 
+var overloads = evidence.Where(func(f *timeline.Fact) bool {
+	return f.Statement.Reason == text.ReasonQueueFull || f.Statement.Reason == text.ReasonMemoryLimit
+})
+
 // lastingFailures returns the calls of a node that failed for a while with no word from their peer, or to a peer of which it never
 // heard. Peers that start or stop together refuse each other for a moment, and any error may follow from a peer that is paused or down.
 func (f *finder) lastingFailures(n roster.NodeIndex, absent []timeline.Spans) (all []evidence.Series) {
@@ -60,6 +65,8 @@ func (f *finder) lastingFailures(n roster.NodeIndex, absent []timeline.Spans) (a
 			if to.address = l.Statement.PeerAddress; to.address == "" {
 				continue
 			}
+		} else if evidence.Overloaded(l) && len(f.Stated(l.Peer, overloads).Within(l.At-again, l.At+again)) > 0 {
+			continue // its own lines tell that
 		} else if _, away := absent[l.Peer].Open(l.At, l.At-threshold.TooLate); away {
 			continue
 		}
@@ -92,6 +99,9 @@ func (f *finder) peerError(n roster.NodeIndex, reason string, all []evidence.Ser
 		if g.Node == n && strings.HasSuffix(g.Sample, reason) {
 			says.Lines = append(says.Lines, g.Refs[0])
 		}
+	}
+	if evidence.Overloaded(all[0][0]) {
+		says.Kind = claim.PeerRefuses
 	}
 	return says.During(all[0][0].At, last).
 		With("error", claim.Quote(reason)).

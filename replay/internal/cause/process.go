@@ -190,7 +190,11 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 		return Fault{Claim: claim.New(claim.ShutDown), Cause: report.CauseShutdown}
 	case l.Killed:
 		return Fault{Claim: claim.New(claim.Crashed), Cause: report.CauseCrash}
-	case last && !f.wouldShowShutdown(n, s):
+	}
+	if line, ok := f.Prepared(n, corrected.Span{From: s.Last, To: s.Last}); ok { // Kudu logs no stop at its usual level
+		return Fault{Claim: claim.New(claim.StoppedAsPrepared).By(line).Known(claim.Inferred), Cause: report.CauseShutdown}
+	}
+	if last && !f.wouldShowShutdown(n, s) {
 		return f.lost(n, f.Node(n).End.At, claim.At(s.Last))
 	}
 	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate

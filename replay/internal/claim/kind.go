@@ -1,7 +1,7 @@
 package claim
 
 // Kind says what is claimed. The pattern of each, in package words, shows which values it has.
-type Kind uint8
+type Kind uint16
 
 // The kinds.
 const (
@@ -257,6 +257,32 @@ const (
 	TooManyFindings
 	TooManyLines
 	TooManyIncidents
+
+	// Kudu's tables, tablet servers and soft state.
+	TabletsSuffered
+	TabletsOfTable
+	TabletsOfNoTable
+	MoreTables
+	Recovery
+	TabletsElected
+	ReplicasCopied
+	NothingCopied
+	ExitFollowed
+	NoSpareServer
+	TabletsRecovered
+	TabletsNotRecovered
+	StoppedAsPrepared
+	InMaintenanceMode
+	Quiesced
+	ServerAdded
+	ReplicasMoved
+	PeerRefuses
+	SoftState
+	CatalogLoaded
+	ServersReported
+	ServersRegistered
+	AlterCompleted
+	AlterNotCompleted
 
 	Kinds // how many there are
 )

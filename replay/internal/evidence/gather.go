@@ -114,7 +114,7 @@ func (g *gatherer) failure(l Link, f *timeline.Fact, view *PeerView) {
 		if reason == text.ReasonReadTimeout {
 			loss.Begun = loss.Since.Add(profile.Timeouts.StreamHeartbeat)
 		}
-	case f.Kind == text.Unreachable && (profile.PeerStreams || profile.RepeatsFailures && reason != text.NoReason): // else the peer answered, with an error
+	case f.Kind == text.Unreachable && (profile.PeerStreams || profile.RepeatsFailures && reason != text.NoReason && !timeline.PeerAnswered(f)): // else the peer answered, with an error
 		loss.Sign, loss.Begun = FailedCall, f.At.Add(-min(max(0, f.Statement.Length), threshold.LateReport))
 		if dial := profile.Timeouts.Dial; dial > 0 && f.Statement.Length <= 0 && !loss.Closed { // a call may have waited behind one that hung
 			if loss.Since = f.At.Add(-dial - threshold.TooLate); reason == text.ReasonConnectTimeout || reason == text.ReasonReplyTimeout {

@@ -107,12 +107,18 @@ var FailurePolicies = Where(func(f *timeline.Fact) bool {
 	return f.Statement.Reason == text.ReasonDiskPolicy || f.Statement.Reason == text.ReasonCommitPolicy
 })
 
+// Overloaded reports whether a call failed because its peer refused it for a full queue or for lack of memory.
+func Overloaded(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonRefusesCalls }
+
 // StatedReason returns why a call to a peer failed, if its line says more than that the peer did not answer.
 func (r *Record) StatedReason(f *timeline.Fact) string {
-	if !f.Says(text.Unreachable) || f.Statement.Reason != text.NoReason {
+	if !f.Says(text.Unreachable) || f.Statement.Reason != text.NoReason && !Overloaded(f) {
 		return ""
 	}
 	said, g := f.Statement.Text, r.Warnings.Of(f)
+	if Overloaded(f) {
+		return "it was overloaded"
+	}
 	if g == nil || g.Reason != text.NoReason || warning.Symptom(said) { // a cause that is known by its words has its own rule
 		return ""
 	}

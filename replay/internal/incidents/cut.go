@@ -44,6 +44,8 @@ func (c *cluster) cut() {
 	c.joinSequels(of)
 	c.indexSpans()
 	c.joinLostQuorums(of)
+	c.ofServer = c.faultsByServer()
+	c.joinLostTablets(of)
 
 	c.incidents = slices.DeleteFunc(c.incidents, func(n *Incident) bool { return len(n.Faults) == 0 })
 	for _, n := range c.incidents {

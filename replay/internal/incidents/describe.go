@@ -6,6 +6,7 @@ import (
 	"sort"
 
 	"tabletop/engine/check"
+	"tabletop/engine/trace"
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
@@ -29,6 +30,10 @@ func (c *cluster) describe(n *Incident) {
 	n.Missing = c.missingLogs(n)
 	causes := c.causes(n)
 	n.Headline = c.headline(n, causes)
+	n.Recovery = c.recovery(n)
+	if parts := c.softState(n); len(parts) > 0 {
+		n.SoftState = claim.New(claim.SoftState).With("parts", parts).During(parts[0].From(), parts[0].From()).By(parts[0].Lines...)
+	}
 	n.Steps = slices.Concat(causeSteps(n, causes), c.clusterSteps(n), c.clientSteps(n))
 }
 
@@ -36,7 +41,7 @@ func (c *cluster) describe(n *Incident) {
 func (c *cluster) standInForCause(n *Incident) {
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
-		if n.Wrong > 0 || !Alarming(f) || toldAsGap(n, f) {
+		if n.Wrong > 0 || !Alarming(f) || n.Harm != nil && OfOneTablet(f) || toldAsGap(n, f) {
 			continue
 		}
 		if n.Told < 0 || Weight(f.Kind) < Weight(c.Findings[n.Told].Kind) {
@@ -94,6 +99,9 @@ func (c *cluster) headline(n *Incident, causes claim.Claims) claim.Claim {
 		when = claim.Moment{At: n.Changes[0].To(), Bound: claim.Upper}
 	}
 	leader := c.leadership(n)
+	if n.Harm != nil {
+		leader = append(leader, c.suffered(n))
+	}
 	var last claim.Claims
 	switch {
 	case n.Cause.Kind == claim.Unrecognised:
@@ -111,6 +119,9 @@ func (c *cluster) headline(n *Incident, causes claim.Claims) claim.Claim {
 		causes = slices.Concat(causes[:shown-1], claim.Claims{more})
 	}
 
+	if n.Harm != nil {
+		causes = withLaterTimes(causes)
+	}
 	if n.quorum == nil || len(n.Gaps) == 0 {
 		return claim.New(claim.Dated).With("when", when).With("what", slices.Concat(causes, leader, c.suffering(n), last))
 	}
@@ -119,6 +130,17 @@ func (c *cluster) headline(n *Incident, causes claim.Claims) claim.Claim {
 		With("when", claim.If(!longest.Open, n.Gaps[0].Span().From)).
 		With("leaderless", leaderless(n.Gaps)).
 		With("causes", slices.Concat(causes, c.changes(n), c.suffering(n)))
+}
+
+// withLaterTimes dates the causes that began well after the first. For tablets the time between two faults decides.
+func withLaterTimes(causes claim.Claims) claim.Claims {
+	causes = slices.Clone(causes)
+	for i, says := range causes {
+		if i > 0 && len(says.Spans) > 0 && says.From() > causes[0].From()+lead {
+			causes[i] = claim.New(claim.Dated).With("when", says.Span().From).With("what", says)
+		}
+	}
+	return causes
 }
 
 // tellsItsTime reports whether the words for a change of leader, or for a time without one, say when that began.
@@ -139,6 +161,9 @@ func (n *Incident) hasStatedErrorBesideExits() bool {
 
 // otherExits counts the processes that ended in an incident whose cause is told alone.
 func otherExits(n *Incident) claim.Claims {
+	if len(n.Faults) == 2 && n.Faults[1] != n.Cause && n.Faults[1].Kind == claim.Exited {
+		return claim.Claims{n.Faults[1].As(claim.ExitFollowed)}
+	}
 	var tally Tally
 	for _, f := range n.Faults {
 		if f != n.Cause {
@@ -204,6 +229,12 @@ func (c *cluster) leadership(n *Incident) claim.Claims {
 	all := c.changes(n)
 	if len(n.Gaps) > 0 {
 		return append(all, leaderless(n.Gaps))
+	}
+	onlyServers := !slices.ContainsFunc(n.Cause.Nodes, func(node roster.NodeIndex) bool {
+		return c.Nodes[node].Kind != trace.TabletServer
+	})
+	if onlyServers && len(n.Cause.Nodes) > 0 { // they have no say in who leads the masters
+		return all
 	}
 	if len(n.Changes) == 0 && n.Cause.Role != cause.Passive && n.Cause.Cause != report.CauseUnknown {
 		return c.remained(n)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/check"
+	"tabletop/engine/trace"
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
@@ -174,6 +175,13 @@ func Alarming(f *analyze.Finding) bool {
 // does more than explain a line.
 func Matters(f *analyze.Finding) bool {
 	twoLeaders := f.Kind == check.DualLeader || f.Kind == check.StaleLeader
-	asInAnyHandover := twoLeaders && f.To-f.From < threshold.ReorderWindow
+	usual := trace.Time(threshold.ReorderWindow)
+	if OfOneTablet(f) { // of the many on a busy server, one or another is late
+		usual = threshold.TooLate
+	}
+	asInAnyHandover := twoLeaders && f.To-f.From < usual
+	if f.Kind == check.BurntTerm && OfOneTablet(f) { // among many elections some votes are split
+		return false
+	}
 	return !f.Routine && !f.Doubtful && !asInAnyHandover && check.Rank(f.Kind, false) <= check.RankBeside
 }

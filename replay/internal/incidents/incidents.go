@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
@@ -15,6 +16,7 @@ import (
 	"tabletop/replay/internal/leadership"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/unusual"
 	"tabletop/replay/internal/verify"
@@ -40,7 +42,12 @@ type Incident struct {
 	Steps          []Step
 	Unusual        []unusual.Line
 
+	Harm *tables.Harm // to Kudu's tablets, nil for none
+	// Recovery says how those tablets fared, and SoftState what masters rebuilt. Each may have no kind.
+	Recovery, SoftState claim.Claim
+
 	quorum *leadership.Gap // that its faults lost together
+	spells []*tables.Spell
 }
 
 // Call is an operation of a client.
@@ -61,6 +68,7 @@ type Input struct {
 	Evidence   *evidence.Record
 	Causes     *cause.Result
 	Leadership *leadership.Timeline
+	Tables     *tables.Result
 	Findings   []analyze.Finding
 	Calls      []Call // by time
 }
@@ -76,6 +84,8 @@ type cluster struct {
 	groups     []*leadership.Group // that matter most
 	incidents  []*Incident
 	spans      []span
+	spells     []*tables.Spell
+	ofServer   map[roster.NodeIndex][]*cause.Fault
 }
 
 // Tie returns the incidents of all clusters, in order of time.
@@ -99,6 +109,9 @@ func Tie(in *Input) (all []*Incident) {
 			c.operations = append(c.operations, i)
 		}
 	}
+	for _, s := range in.Tables.Spells {
+		of(s.Tablet.Cluster).spells = append(of(s.Tablet.Cluster).spells, s)
+	}
 	for _, call := range in.Calls {
 		of(call.Cluster).calls = append(of(call.Cluster).calls, call)
 	}
@@ -110,6 +123,7 @@ func Tie(in *Input) (all []*Incident) {
 	for _, number := range slices.Sorted(maps.Keys(clusters)) {
 		c := clusters[number]
 		c.cut()
+		c.assignSpells()
 		c.assignEffects()
 		for _, n := range c.incidents {
 			c.describe(n)
@@ -125,6 +139,7 @@ func ByHarm(a, b *Incident) int {
 	return cmp.Or(
 		cmp.Compare(b.Wrong, a.Wrong),
 		cmp.Compare(len(b.Failed), len(a.Failed)),
+		cmp.Compare(b.Harm.Count(query.Unavailable), a.Harm.Count(query.Unavailable)),
 		cmp.Compare(b.leaderless(), a.leaderless()),
 		cmp.Compare(b.weight(), a.weight()),
 		cmp.Compare(min(1, b.lostLeaders()), min(1, a.lostLeaders())),
@@ -169,6 +184,8 @@ func (n *Incident) weight() int {
 // Verify checks what is said of an incident. What fails gives way to its lines.
 func (n *Incident) Verify(k *verify.Checker) {
 	n.Headline, _ = k.Checked(n.Headline)
+	n.Recovery, _ = k.Checked(n.Recovery)
+	n.SoftState, _ = k.Checked(n.SoftState)
 	for i := range n.Steps {
 		n.Steps[i].Claim, _ = k.Checked(n.Steps[i].Claim)
 	}

@@ -36,10 +36,18 @@ func (c *cluster) clusterSteps(n *Incident) (all []Step) {
 	seen := map[string]bool{}
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
+		if n.Harm != nil && OfOneTablet(f) {
+			continue
+		}
 		if Matters(f) && !check.Contradicts(f.Kind) && !seen[f.Kind] && !n.Repeats(f) {
 			seen[f.Kind] = true
 			all = append(all, Step{report.StepCluster, Gist(f)})
 		}
+	}
+	all = append(all, c.tabletSteps(n)...)
+	rebuilt, _ := n.SoftState.Value("parts").(claim.Claims)
+	for _, says := range rebuilt {
+		all = append(all, Step{report.StepCluster, says})
 	}
 	slices.SortStableFunc(all, func(a, b Step) int { return cmp.Compare(a.From(), b.From()) })
 	return all

@@ -37,6 +37,7 @@ type span struct {
 //  2. What is left of them makes incidents of unknown cause.
 //  3. The other effects go to any incident that explains them, those of step 2 too.
 func (c *cluster) assignEffects() {
+	c.indexSpans()
 	effects := c.effects()
 	var unknown *Incident // the latest of unknown cause
 	for _, e := range effects {
@@ -55,8 +56,7 @@ func (c *cluster) assignEffects() {
 			if c.Causes.Calm(c.number, e.From) {
 				continue
 			}
-			fault := &cause.Fault{Claim: claim.New(claim.Unrecognised), Cause: report.CauseUnknown, Cluster: c.number}
-			unknown = c.addIncident(fault, e.Span)
+			unknown = c.addUnknown(e.Span)
 		}
 		c.extendUnknown(unknown, e)
 	}
@@ -76,6 +76,11 @@ func (c *cluster) addIncident(f *cause.Fault, during corrected.Span) *Incident {
 	n := &Incident{Span: during, Cluster: c.number, Cause: f, Faults: []*cause.Fault{f}, Told: -1}
 	c.incidents = append(c.incidents, n)
 	return n
+}
+
+func (c *cluster) addUnknown(during corrected.Span) *Incident {
+	fault := &cause.Fault{Claim: claim.New(claim.Unrecognised), Cause: report.CauseUnknown, Cluster: c.number}
+	return c.addIncident(fault, during)
 }
 
 // extendUnknown adds an effect to an incident of unknown cause, whose nodes and time are those of its effects.

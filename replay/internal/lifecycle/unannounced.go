@@ -84,11 +84,16 @@ func (o *priorProcess) heard(f *timeline.Fact) {
 	case timeline.ShowsPeerRan(f):
 		o.first = cmp.Or(o.first, f.At)
 		o.missed, o.failed = 0, false
-	case timeline.MissesPeer(f) && (o.first > 0 || f.Kind == text.PeerDown): // Cassandra says that only of one that it knew
+	case timeline.MissesPeer(f) && (o.first > 0 || f.Kind == text.PeerDown || ofTablet(f)): // that is said only of one that was known
 		if o.failed = o.failed || f.Kind != text.Stands; o.missed == 0 {
 			o.missed = f.At
 		}
 	}
+}
+
+// ofTablet reports whether a fact is about a tablet of Kudu. Only a server that has run is given a replica.
+func ofTablet(f *timeline.Fact) bool {
+	return f.Statement.Group != "" && f.Statement.Group != trace.SysCatalog
 }
 
 // answered takes in whose votes a candidate counted. Kudu counts a call that failed as a no, but has said so before: "RPC error from
@@ -108,7 +113,7 @@ func (l *tracker) answered(f *timeline.Fact) {
 // alone may be of this process, by other clocks, unless they missed it since.
 func (l *tracker) returns(f *timeline.Fact) {
 	r, fresh := &l.runs[f.Node], l.runs[f.Node].fresh
-	fresh.reuses = f.Kind == text.Reuses
+	fresh.reuses = f.Kind == text.Reuses || ofTablet(f) && f.Statement.Term > 0 && fresh.missed > 0
 	if r.fresh = nil; f.Statement.Term < 2 && !fresh.reuses {
 		return
 	}

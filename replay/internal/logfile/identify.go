@@ -12,6 +12,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/history"
 	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/ksck"
 	"tabletop/replay/source"
 )
 
@@ -53,7 +54,7 @@ func (r *reader) identify(l *Log, first []byte) {
 		l.readJepsenResult()
 		return
 	}
-	if r.recognize(l, first) || l.readMembers(first) {
+	if r.recognize(l, first) || l.readMembers(first) || l.readKsck(first) {
 		return
 	}
 	for from := int64(len(first)); ; {
@@ -109,6 +110,16 @@ func (l *Log) readMembers(sample []byte) bool {
 		l.Err = err
 	}
 	return l.Members != nil || l.Err != nil
+}
+
+// readKsck reads saved output of ksck, and reports whether it is that.
+func (l *Log) readKsck(sample []byte) bool {
+	if !ksck.Begins(sample) {
+		return false
+	}
+	l.IsKsck = true
+	l.Ksck, l.Err = ksck.Read(io.NewSectionReader(l.Entry, 0, max(l.Entry.Size, 1<<40)))
+	return true
 }
 
 // UnknownFormat begins the error of a file that nothing reads.

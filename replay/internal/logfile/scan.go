@@ -10,6 +10,7 @@ import (
 	"sync"
 
 	"tabletop/replay/history"
+	"tabletop/replay/internal/ksck"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
@@ -29,9 +30,11 @@ type Log struct {
 	KeyCopy     bool             // it is skipped, since it only repeats one key of a Jepsen history
 	Repeated    int              // how many of its lines only repeat others
 	Members     []history.Member // names of nodes, for a file that gives them
-	Trace       bool             // it is one that was written earlier
-	Calls       bool             // it is a file of calls, which is read alone as a Trace is
-	TraceLines  []int32          // of a trace: the lines that are not empty
+	IsKsck      bool
+	Ksck        *ksck.Report // nil if it is none, or names no table
+	Trace       bool         // it is one that was written earlier
+	Calls       bool         // it is a file of calls, which is read alone as a Trace is
+	TraceLines  []int32      // of a trace: the lines that are not empty
 	// year is that of stamps without one, zone how far ahead of UTC stamps without one are.
 	year                 int
 	zone                 int64
@@ -59,6 +62,8 @@ func (l *Log) Kind() string {
 		return "jepsen"
 	case l.History != nil, l.Members != nil:
 		return "history"
+	case l.IsKsck:
+		return "ksck"
 	case l.Calls:
 		return "calls"
 	case l.Trace:

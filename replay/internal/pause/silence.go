@@ -159,6 +159,9 @@ func (s *silence) judge() bool {
 	still := max(s.slept(missed), s.abandoned(), s.leased())
 	s.clusterResumed()
 	s.resumedWithOthers()
+	if (p.Evidence == "" || p.Doubtful()) && s.didNotCampaign() {
+		p.Evidence, p.Doubt = cmp.Or(p.Evidence, report.BySilence), Certain
+	}
 	if p.Evidence == "" && !s.proved(missed, still) {
 		return false
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
@@ -221,4 +222,34 @@ func (s *silence) missingLeaders() evidence.Series {
 		return nil
 	}
 	return s.InCluster(s.node, missingLeader)
+}
+
+// didNotCampaign reports whether a silent tablet server lost one tablet to another server without hearing of it, and
+// all the while did not campaign for another tablet which that server led. One that is only cut off from it would have.
+func (s *silence) didNotCampaign() bool {
+	if s.Node(s.node).Kind != trace.TabletServer || s.Filtered(s.node) {
+		return false
+	}
+	unheard := map[roster.NodeIndex]bool{}
+	for _, l := range s.Lost(s.node, s.hi, s.hi+replacedWithin) {
+		next := successor(s.Record, l, s.lo, s.hi)
+		if l.Own && l.From < s.hi && next != nil && s.hi.Sub(next.From) >= s.Patience(s.node) {
+			unheard[next.Node] = true
+		}
+	}
+	if len(unheard) == 0 {
+		return false
+	}
+	seen := map[string]bool{}
+	for _, f := range slices.Backward(s.Own(s.node).Until(s.lo)) {
+		group := f.Statement.Group
+		if seen[group] || f.Kind != text.RoleIs && f.Kind != text.Stop {
+			continue
+		}
+		seen[group] = true
+		if l := s.leader(group, s.hi); f.Kind == text.RoleIs && f.Statement.Role == trace.Follower && l != nil && unheard[l.Node] {
+			return true
+		}
+	}
+	return false
 }

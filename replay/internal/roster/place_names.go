@@ -41,6 +41,13 @@ func (c *Roster) ReplaceLetters() (all []string) {
 	return all
 }
 
+// WithOwnNames returns a copy whose nodes keep the names that they have now.
+func (c *Roster) WithOwnNames() *Roster {
+	copied := *c
+	copied.Nodes = slices.Clone(c.Nodes)
+	return &copied
+}
+
 // nameBy gives those of some names that tell a member from all others.
 func (c *Roster) nameBy(members []NodeIndex, names map[NodeIndex]string) {
 	bearers := map[string]int{}

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/evidence"
@@ -22,6 +23,14 @@ func headline(n *incidents.Incident) Line {
 	return Line{Says: n.Headline, At: &n.From, Lines: n.Cause.Lines, Alarm: n.Wrong > 0}
 }
 
+// linesOf returns the line of a claim, none if it has no kind.
+func linesOf(says claim.Claim) []Line {
+	if says.Kind == claim.None {
+		return nil
+	}
+	return []Line{lineOf(says)}
+}
+
 var starts = evidence.OfKind(text.Start)
 
 // rollingRestart tells in one line of several nodes that were restarted in turn, if that is all that happened.
@@ -32,9 +41,11 @@ func (c *cluster) rollingRestart() (Line, bool) {
 	})
 	says := claim.New(claim.RollingRestart)
 	var tally incidents.Tally
+	prepared, underReplicated := true, 0
 	for i, n := range all {
-		restartOfOne := n.Cause.Kind == claim.ShutDown && !n.Cause.Span().Open && len(n.Suffered()) <= 1
-		needsAttention := n.Advice() != 0 || n.Wrong > 0
+		stopped := n.Cause.Kind == claim.ShutDown || n.Cause.Kind == claim.StoppedAsPrepared
+		restartOfOne := stopped && !n.Cause.Span().Open && len(n.Suffered()) <= 1
+		needsAttention := n.Advice() != 0 || n.Wrong > 0 || n.Harm.Count(query.Unavailable) > 0
 		outOfTurn := i > 0 && (n.Cause.From() < all[i-1].Cause.To() || n.From.Sub(all[i-1].To) > hour)
 		if !restartOfOne || needsAttention || outOfTurn {
 			return Line{}, false
@@ -43,6 +54,8 @@ func (c *cluster) rollingRestart() (Line, bool) {
 		says.Lines = append(says.Lines, n.Cause.Lines...)
 		says.Spans = append(says.Spans, claim.Between(n.From, n.To))
 		tally.Add(n)
+		prepared = prepared && n.Cause.Kind == claim.StoppedAsPrepared
+		underReplicated = max(underReplicated, n.Harm.Count(query.UnderReplicated))
 	}
 	if !slices.ContainsFunc(says.Nodes, func(n roster.NodeIndex) bool { return n != says.Nodes[0] }) {
 		return Line{}, false
@@ -56,6 +69,7 @@ func (c *cluster) rollingRestart() (Line, bool) {
 			says = says.With("upgrade", claim.Flag(true)).With("oldVersion", claim.Quote(was)).With("newVersion", claim.Quote(is))
 		}
 	}
+	says = says.With("prepared", claim.Flag(prepared)).With("underReplicated", claim.Counted(underReplicated))
 	return lineOf(says.With("counts", tally.Claims()).With("noHistory", claim.Flag(len(c.calls) == 0))), true
 }
 
@@ -131,7 +145,9 @@ func (c *cluster) consequence(n *incidents.Incident) []Line {
 		}
 		var all []*analyze.Finding
 		for _, i := range n.Findings {
-			if f := &c.Findings[i]; f.Kind == kind && incidents.Matters(f) && i != n.Told {
+			f := &c.Findings[i]
+			toldByHarm := n.Harm != nil && incidents.OfOneTablet(f)
+			if f.Kind == kind && incidents.Matters(f) && i != n.Told && !toldByHarm {
 				all = append(all, f)
 			}
 		}

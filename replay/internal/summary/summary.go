@@ -64,7 +64,7 @@ type cluster struct {
 	planned   []*analyze.Finding // that are in no incident
 	calls     []incidents.Call
 	warnings  []*warning.Group // that are news
-	kinds     int              // of all its warnings that no finding explains
+	templates []string         // of all its warnings that no finding explains
 	groups    []*leadership.Group
 }
 
@@ -122,7 +122,7 @@ func split(in *Input) []*cluster {
 		if w.Node != roster.None {
 			c = all[in.Nodes[w.Node].Cluster]
 		}
-		c.kinds++
+		c.templates = append(c.templates, w.Template)
 		if c.isNews(w) {
 			c.warnings = append(c.warnings, w)
 		}
@@ -175,9 +175,9 @@ func (c *cluster) summarize() []Line {
 	case len(c.incidents) > 0:
 		main := c.incidents[0]
 		left.incidents = c.incidents[1:]
-		lines = slices.Concat(lines, []Line{headline(main)}, c.clients(main), nextStep(main), c.explanation(main))
+		lines = slices.Concat(lines, []Line{headline(main)}, linesOf(main.Recovery), c.clients(main), nextStep(main), c.explanation(main))
 		lines = lines[:min(len(lines), MaxLines-min(1, left.size()))]
-		lines = slices.Concat(lines, c.tell(left, MaxLines-len(lines)), c.consequence(main))
+		lines = slices.Concat(lines, c.tell(left, MaxLines-len(lines)), c.consequence(main), linesOf(main.SoftState))
 	case len(lines) == 0 && left.size() == 0 && c.quiet():
 		lines = c.allWell()
 	default:

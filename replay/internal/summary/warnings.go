@@ -50,6 +50,7 @@ func (c *cluster) unexplained(room int) (all []Line) {
 			quoted = append(quoted, w)
 		}
 	}
+	kinds := len(slices.Compact(slices.Sorted(slices.Values(c.templates))))
 	for i, w := range quoted {
 		sample := w.Sample
 		if w.Count > 1 { // only what the lines share
@@ -61,7 +62,7 @@ func (c *cluster) unexplained(room int) (all []Line) {
 			With("isError", claim.Flag(w.Error)).
 			With("text", claim.Quote(sample))
 		if i == len(quoted)-1 {
-			says = says.With("otherKinds", claim.Counted(c.kinds-len(quoted)))
+			says = says.With("otherKinds", claim.Counted(kinds-len(quoted)))
 		}
 		if w.Node != roster.None {
 			says = says.Of(w.Node)

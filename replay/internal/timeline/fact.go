@@ -185,8 +185,8 @@ func limitGroups(facts []Fact) (kept []Fact, beyond int) {
 	return kept, beyond
 }
 
-// MaxReplicas is how many raft groups of one node are told apart. Each takes two cells, other nodes one each, and trace.Read, by which
-// the page gets an import, refuses a node with more than 16,384.
+// MaxReplicas is how many raft groups of one node are told apart. Each takes up to four cells, and trace.Read, by which
+// the page gets an import, refuses a node with more than 32,768.
 const MaxReplicas = 6000
 
 // limitReplicas drops the facts of groups that are too many for one of their nodes, in the order of time. Those of the other replicas
@@ -196,6 +196,7 @@ func limitReplicas(facts []Fact) (kept []Fact, beyond int) {
 	for i := range facts {
 		switch f := &facts[i]; {
 		case f.Statement == nil || f.Statement.Told || f.Statement.Group == "" || f.Statement.Group == trace.SysCatalog || held[f.Node][f.Statement.Group]:
+		case f.Kind == text.Note, f.Kind == text.InTable: // a master writes these of all tablets
 		case held[f.Node] == nil:
 			held[f.Node] = map[string]bool{f.Statement.Group: true}
 		case len(held[f.Node]) < MaxReplicas:
@@ -291,6 +292,20 @@ func MarksPeer(f *Fact) (down, up bool) {
 	return false, false
 }
 
+// PeerAnswered reports whether a call failed because its peer, which ran, refused it.
+func PeerAnswered(f *Fact) bool {
+	return f.Statement != nil && (f.Statement.Reason == text.ReasonRefusesCalls || f.Statement.Reason == text.ReasonReplicaAbsent)
+}
+
+// CreatesTable returns the table that a master of Kudu is asked to create, or has created.
+func CreatesTable(f *Fact) (name string, ok bool) {
+	if f.Kind != text.Catalog {
+		return "", false
+	}
+	verb, name, named := strings.Cut(f.Statement.Text, " ")
+	return name, named && (verb == "create" || verb == "created")
+}
+
 // Says reports whether a fact is a node's own statement of a kind.
 func (f *Fact) Says(k text.Kind) bool {
 	return f.Statement != nil && f.Kind == k && f.Provenance != trace.Inferred
@@ -326,7 +341,9 @@ func ShowsPeerRan(f *Fact) bool {
 
 func MissesPeer(f *Fact) bool {
 	switch f.Kind {
-	case text.Stands, text.Unreachable, text.PeerSilent, text.PeerDown:
+	case text.Unreachable:
+		return !PeerAnswered(f)
+	case text.Stands, text.PeerSilent, text.PeerDown:
 		return true
 	}
 	return false

@@ -44,7 +44,8 @@ type emitter struct {
 	kept          map[kept]uint64                         // the latest ballot of each
 	catalogs      map[roster.NodeIndex]*catalogLog        // by node
 	registrations map[*timeline.Fact]*registration        // by what either side says
-	holders       map[string][]roster.NodeIndex           // by tablet: the nodes that have it, of those without logs
+	tablets       *tablets
+	holders       map[string][]roster.NodeIndex // by tablet: the nodes that have it, of those without logs
 }
 
 type sending struct{ call, answer trace.EventID }
@@ -71,6 +72,7 @@ func newEmitter(b *trace.Builder, origin corrected.Time, c *roster.Roster, facts
 		calls: map[*history.Operation]trace.EventID{},
 		asked: byLine(calls), ballots: paxos.BallotNumbers(calls, c), kept: map[kept]uint64{},
 		catalogs: map[roster.NodeIndex]*catalogLog{}, registrations: registrations(facts), holders: map[string][]roster.NodeIndex{}}
+	n.tablets = gatherTablets(c, facts)
 	for i := range roster.ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		n.ids = append(n.ids, b.AddNode(trace.Node{ID: p.ID, Name: p.Name, Kind: p.Kind, Cluster: p.Cluster, History: p.History}))
@@ -104,11 +106,13 @@ func (n *emitter) emitAll() {
 	for i := range n.facts {
 		f := &n.facts[i]
 		n.arrive(f.At)
+		n.assumeReplicas(f)
 		before := n.b.Len()
 		if f.Statement == nil || f.Ends {
 			n.inferred(f)
 		} else {
 			n.stated(i, f)
+			n.followReplica(f, n.b.Len() > before)
 		}
 		if n.b.Len() > before && f.InferredKind == 0 {
 			if state := n.b.Node(n.ids[f.Node]); !state.Process.Known() {
@@ -212,6 +216,7 @@ func (n *emitter) stated(i int, f *timeline.Fact) {
 	case text.Start:
 		n.emit(f, trace.Event{Kind: trace.Start, Cause: trace.NoEvent}, "")
 		delete(n.catalogs, f.Node)
+		n.restartReplicas(f.Node)
 		n.b.SetProcess(n.ids[f.Node], trace.Running)
 	case text.Stands:
 		n.stands(i, f)
@@ -245,7 +250,8 @@ func (n *emitter) stated(i int, f *timeline.Fact) {
 		if len(st.Yes) == 0 { // else the promise that told of it is on the stage
 			n.note(f, e)
 		}
-	case text.Named, text.FileDate, text.AsksVotes, text.Connects, text.Accepts, text.Boot, text.Alias, text.Called, text.Moved, text.Reuses, text.Admits, text.HangsUp, text.NewIdentity:
+	case text.Named, text.FileDate, text.AsksVotes, text.Connects, text.Accepts, text.Boot, text.Alias, text.Called, text.Moved, text.Reuses, text.Admits, text.HangsUp, text.NewIdentity,
+		text.InTable:
 	default:
 		n.note(f, e)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/logfile"
@@ -95,7 +96,9 @@ func (n *emitter) operation(f *timeline.Fact) {
 }
 
 // Build writes facts, which are in their final order, as a trace that begins with the first. It also returns each event's line.
-func Build(ro *roster.Roster, facts []timeline.Fact, campaigns []election.Campaign, calls []*timeline.PaxosCall) (*trace.Trace, []logfile.Ref) {
+func Build(ro *roster.Roster, facts []timeline.Fact, campaigns []election.Campaign, calls []*timeline.PaxosCall,
+	absences []cause.Absence,
+) (*trace.Trace, []logfile.Ref) {
 	header := trace.Header{Producer: "tabletop replay", Origin: trace.Origin{Known: true, YearKnown: true, ZoneKnown: true}}
 	for _, l := range slices.Backward(ro.Logs) {
 		header.Origin.YearKnown = header.Origin.YearKnown && (l.YearKnown || len(l.IDs) == 0)
@@ -110,6 +113,7 @@ func Build(ro *roster.Roster, facts []timeline.Fact, campaigns []election.Campai
 	}
 	b := trace.NewBuilder(header)
 	n := newEmitter(b, corrected.Time(header.Origin.At), ro, facts, campaigns, calls)
+	n.expectAbsences(absences)
 	n.emitAll()
 	return b.Trace(), n.refs
 }

@@ -50,6 +50,9 @@ func (n *emitter) stating(f *timeline.Fact) string {
 	case text.Stop:
 		return "stops"
 	case text.Unreachable:
+		if st.Reason == text.ReasonRefusesCalls {
+			return peer + " refuses its call: " + st.Text
+		}
 		if words, ok := n.unanswered(f); ok {
 			return words
 		}

@@ -96,7 +96,7 @@ func (k *Checker) covered(c *claim.Claim) verdict {
 	switch {
 	case c.Kind == claim.NoIncident, c.Kind == claim.LedThroughout, c.Kind == claim.Healthy:
 		concerned = k.r.Members(c.Nodes[0])
-	case c.Kind == claim.RemainedLeader:
+	case c.Kind == claim.RemainedLeader, c.Kind == claim.NothingCopied:
 		concerned = c.Nodes
 	case c.Value("nobodyWon") == claim.Flag(true):
 		voters, _ := c.Value("voters").(claim.Nodes)

@@ -30,7 +30,8 @@ var summarySentences = map[claim.Kind]string{
 	claim.NoneFailed:        "no client operation failed",
 
 	claim.RollingRestart: "A rolling {upgrade:upgrade|restart}[ from {oldVersion} to {newVersion}]: {nodes} were " +
-		"shut down in order and restarted, one after the other[ {from:from}]" +
+		"{prepared:prepared, stopped|shut down in order} and restarted, one after the other[ {from:from}]" +
+		"[; up to {underReplicated:tablet} at a time {underReplicated:was|were} under-replicated, and none unavailable]" +
 		"[, with {counts}][{noHistory}; without a history, what clients saw is unknown]",
 	claim.NextStep: "Usual next step: {advice}",
 	claim.AlsoPlanned: "Planned: {operations}[; and {more:more operation}][{harmless}; no client operation failed " +
@@ -94,5 +95,5 @@ var summarySentences = map[claim.Kind]string{
 
 // pattern returns that of a kind.
 func pattern(k claim.Kind) string {
-	return cmp.Or(findingSentences[k], causeSentences[k], summarySentences[k])
+	return cmp.Or(findingSentences[k], causeSentences[k], summarySentences[k], tableSentences[k])
 }

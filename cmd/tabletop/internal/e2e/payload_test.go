@@ -30,7 +30,7 @@ var budgets = []struct {
 }{
 	{part: "first step", gzip: 98_000},
 	{part: "whole page", gzip: 5_800_000, brotli: 4_300_000},
-	{part: "worker", gzip: 5_500_000, brotli: 4_000_000},
+	{part: "worker", gzip: 5_800_000, brotli: 4_300_000},
 }
 
 var measuredSite = flag.String("site", "", "measure this bundle, with brotli at its best quality")

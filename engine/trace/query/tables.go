@@ -1,0 +1,138 @@
+package query
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"tabletop/engine/trace"
+)
+
+// TableCounts is how a table's tablets are, from one event on.
+type TableCounts struct {
+	Since                        trace.EventID
+	Tablets                      int // that the trace shows
+	UnderReplicated, Unavailable int
+}
+
+// Health returns that of the table's worst tablet.
+func (c TableCounts) Health() Health {
+	switch {
+	case c.Unavailable > 0:
+		return Unavailable
+	case c.UnderReplicated > 0:
+		return UnderReplicated
+	}
+	return Healthy
+}
+
+func (c *TableCounts) add(s TabletStatus, n int) {
+	if len(s.Replicas) == 0 {
+		return
+	}
+	c.Tablets += n
+	switch s.Health {
+	case UnderReplicated:
+		c.UnderReplicated += n
+	case Unavailable:
+		c.Unavailable += n
+	}
+}
+
+// TableHistory is a table through a whole trace.
+type TableHistory struct {
+	Name    string // empty for all tablets whose table is not known
+	Cluster int
+	Tablets []*TabletHistory
+	Counts  []TableCounts // each differs from the one before
+	// Size is how many tablets it had at most. Unless SizeKnown, it may have had more, of which no log tells.
+	Size      int
+	SizeKnown bool
+
+	unseen int // of Size, the tablets that the trace never shows
+}
+
+// At returns the table's counts behind an event.
+func (h *TableHistory) At(e trace.EventID) TableCounts {
+	i := sort.Search(len(h.Counts), func(i int) bool { return h.Counts[i].Since > e })
+	if i == 0 {
+		return TableCounts{Since: trace.NoEvent}
+	}
+	return h.Counts[i-1]
+}
+
+// SizeAt returns how many tablets the table had behind an event, with those that the trace never shows.
+func (h *TableHistory) SizeAt(e trace.EventID) int {
+	if seen := h.At(e).Tablets; seen > 0 {
+		return seen + h.unseen
+	}
+	return 0
+}
+
+// Tables returns the tables by cluster, the largest first. The tablets of no known table come last.
+func (t *Tablets) Tables() []*TableHistory {
+	if t.tables != nil {
+		return t.tables
+	}
+	type key struct {
+		cluster int
+		name    string
+	}
+	byName := map[key]*TableHistory{}
+	for _, tablet := range t.All {
+		k := key{tablet.Cluster, tablet.Table}
+		if byName[k] == nil {
+			byName[k] = &TableHistory{Name: k.name, Cluster: k.cluster}
+			t.tables = append(t.tables, byName[k])
+		}
+		byName[k].Tablets = append(byName[k].Tablets, tablet)
+	}
+	for _, table := range t.tables {
+		table.count()
+	}
+	t.tables = slices.DeleteFunc(t.tables, func(h *TableHistory) bool { return h.Size == 0 })
+	rank := func(h *TableHistory) int {
+		if h.Name == "" {
+			return 0
+		}
+		return -h.Size
+	}
+	slices.SortFunc(t.tables, func(a, b *TableHistory) int {
+		return cmp.Or(cmp.Compare(a.Cluster, b.Cluster), cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Name, b.Name))
+	})
+	return t.tables
+}
+
+// count sums up the statuses of the table's tablets.
+func (h *TableHistory) count() {
+	var steps []TableCounts // what each status adds
+	for _, tablet := range h.Tablets {
+		h.Size = max(h.Size, tablet.tableSize)
+		h.SizeKnown = h.SizeKnown || tablet.tableSize > 0 || tablet.Number > 0
+		var before TabletStatus
+		for _, s := range tablet.Statuses {
+			step := TableCounts{Since: s.Since}
+			step.add(before, -1)
+			step.add(s, 1)
+			if step != (TableCounts{Since: s.Since}) {
+				steps = append(steps, step)
+			}
+			before = s
+		}
+	}
+	slices.SortFunc(steps, func(a, b TableCounts) int { return cmp.Compare(a.Since, b.Since) })
+
+	var now, last TableCounts
+	for i, step := range steps {
+		now.Tablets += step.Tablets
+		now.UnderReplicated += step.UnderReplicated
+		now.Unavailable += step.Unavailable
+		if i+1 < len(steps) && steps[i+1].Since == step.Since || now == last {
+			continue
+		}
+		now.Since = step.Since
+		h.Counts, last = append(h.Counts, now), now
+		h.Size = max(h.Size, now.Tablets)
+	}
+	h.unseen = max(0, h.Size-len(h.Tablets))
+}

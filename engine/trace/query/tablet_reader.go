@@ -1,0 +1,398 @@
+package query
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// usualReplicas is Kudu's default replication factor.
+const usualReplicas = 3
+
+// tabletReader follows the changes of a trace, and makes the statuses of tablets from them.
+type tabletReader struct {
+	*Tablets
+	t                   *trace.Trace
+	events, annotations int // read so far
+
+	byGroup   map[trace.GroupID]*tabletState
+	byID      map[string]*tabletState // by the name in a Replica cell's key
+	names     map[string]vocab.TabletName
+	byNode    map[string]trace.NodeID // by cluster and name, and by cluster and id
+	nodesRead int
+	processes map[trace.NodeID]trace.Process
+	unreached map[trace.NodeID]bool
+	hosted    map[trace.NodeID][]*tabletState
+	changed   []*tabletState // by the event at hand
+	offered   []offer        // likewise
+}
+
+// tabletState is a tablet as far as the trace has been read.
+type tabletState struct {
+	*TabletHistory
+	config  tabletConfig
+	wanted  int // 0 until a configuration is known
+	holders []*holder
+	deleted bool
+	changed bool
+}
+
+type tabletConfig struct {
+	index             uint64
+	voters, nonVoters []trace.NodeID
+}
+
+// offer is a server's list of voters from logs. Its index is in a cell of its own, which the same event sets.
+type offer struct {
+	tablet *tabletState
+	holder *holder
+}
+
+// holder is a server that has, had or should have a replica.
+type holder struct {
+	server trace.NodeID
+	phase  vocab.ReplicaPhase // empty if no cell tells
+	role   trace.Role
+	term   uint64
+	config tabletConfig // from logs
+	copy   *TabletCopy  // that is under way
+}
+
+func newTabletReader() *tabletReader {
+	return &tabletReader{
+		Tablets:   &Tablets{},
+		byGroup:   map[trace.GroupID]*tabletState{},
+		byID:      map[string]*tabletState{},
+		names:     map[string]vocab.TabletName{},
+		byNode:    map[string]trace.NodeID{},
+		processes: map[trace.NodeID]trace.Process{},
+		unreached: map[trace.NodeID]bool{},
+		hosted:    map[trace.NodeID][]*tabletState{},
+	}
+}
+
+func (r *tabletReader) readAll(t *trace.Trace) {
+	r.t = t
+	r.readNodes()
+	if len(r.byNode) == 0 {
+		return
+	}
+	annotations := t.Annotations()
+	for ; r.events < len(t.Events); r.events++ {
+		id := trace.EventID(r.events)
+		r.readFetch(id, &t.Events[id])
+		for _, c := range t.Changes(id) {
+			r.readChange(c)
+		}
+		for ; r.annotations < len(annotations) && annotations[r.annotations].Event <= id; r.annotations++ {
+			r.readAnnotation(annotations[r.annotations])
+		}
+		r.finishEvent(id)
+	}
+}
+
+func nodeKey(cluster int, name string) string { return strconv.Itoa(cluster) + " " + name }
+
+func (r *tabletReader) readNodes() {
+	for ; r.nodesRead < len(r.t.Nodes()); r.nodesRead++ {
+		if node := r.t.Nodes()[r.nodesRead]; node.Kind == trace.TabletServer {
+			r.byNode[nodeKey(node.Cluster, node.Name)] = trace.NodeID(r.nodesRead + 1)
+			r.byNode[nodeKey(node.Cluster, node.ID)] = trace.NodeID(r.nodesRead + 1)
+		}
+	}
+}
+
+// tablet returns the tablet of a server's group, nil if it is none.
+func (r *tabletReader) tablet(n trace.NodeID, g trace.GroupID) *tabletState {
+	if g == 0 || r.t.Node(n).Kind != trace.TabletServer || r.t.Group(g) == trace.SysCatalog {
+		return nil
+	}
+	if r.byGroup[g] == nil {
+		h := &TabletHistory{Group: g, Cluster: r.t.Node(n).Cluster}
+		h.Tablet = ShortID(r.t.Group(g))
+		r.byGroup[g] = &tabletState{TabletHistory: h}
+		r.All = append(r.All, h)
+	}
+	return r.byGroup[g]
+}
+
+// holder returns a server's part in a tablet, which is about to change.
+func (r *tabletReader) holder(t *tabletState, n trace.NodeID) *holder {
+	r.touch(t)
+	i, found := slices.BinarySearchFunc(t.holders, n, func(h *holder, n trace.NodeID) int { return cmp.Compare(h.server, n) })
+	if !found {
+		t.holders = slices.Insert(t.holders, i, &holder{server: n})
+		r.hosted[n] = append(r.hosted[n], t)
+	}
+	return t.holders[i]
+}
+
+func (r *tabletReader) touch(t *tabletState) {
+	if !t.changed {
+		t.changed = true
+		r.changed = append(r.changed, t)
+	}
+}
+
+func (r *tabletReader) touchAll(server trace.NodeID) {
+	for _, t := range r.hosted[server] {
+		r.touch(t)
+	}
+}
+
+// readFetch begins a simulated copy. It completes when the replica's cell is written.
+func (r *tabletReader) readFetch(id trace.EventID, e *trace.Event) {
+	if e.Kind != trace.Request {
+		return
+	}
+	if name, ok := strings.CutPrefix(r.t.Text(e.Text), vocab.FetchLabel); ok && r.byID[name] != nil {
+		r.beginCopy(r.byID[name], r.holder(r.byID[name], e.Node), e.Peer, id)
+	}
+}
+
+func (r *tabletReader) beginCopy(t *tabletState, h *holder, source trace.NodeID, id trace.EventID) {
+	h.phase = vocab.ReplicaCopying
+	h.copy = &TabletCopy{Tablet: t.TabletHistory, Source: source, Target: h.server, Began: id, Completed: trace.NoEvent}
+	t.Copies = append(t.Copies, h.copy)
+	r.Copies = append(r.Copies, h.copy)
+}
+
+func (r *tabletReader) readChange(c trace.Change) {
+	switch c.Field {
+	case trace.FieldProcess:
+		r.processes[c.Node] = trace.Process(c.Value)
+		r.touchAll(c.Node)
+	case trace.FieldRole, trace.FieldTerm:
+		t := r.tablet(c.Node, c.Group)
+		switch {
+		case t == nil:
+		case c.Field == trace.FieldTerm:
+			r.holder(t, c.Node).term = c.Value
+		case c.Forget:
+			r.holder(t, c.Node).role = trace.Follower
+		default:
+			r.holder(t, c.Node).role = trace.Role(c.Value)
+		}
+	case trace.FieldCell, trace.FieldCellGone:
+		if c.Shelf == trace.Disk {
+			r.readCell(c)
+		} else if c.Group == 0 && r.t.Text(c.Key) == vocab.KeyUnreached {
+			r.unreached[c.Node] = c.Field == trace.FieldCell
+			r.touchAll(c.Node)
+		}
+	}
+}
+
+func (r *tabletReader) readCell(c trace.Change) {
+	key, text := r.t.Text(c.Key), ""
+	if c.Field == trace.FieldCell {
+		text = r.t.Text(trace.StringID(c.Value))
+	}
+	if id, ok := vocab.Tablet.Name(key); ok && r.byID[id] != nil && vocab.ParseTabletRow(text).State.Gone() {
+		r.byID[id].deleted = true
+		r.touch(r.byID[id])
+	}
+	t := r.tablet(c.Node, c.Group)
+	if t == nil {
+		return
+	}
+	if id, ok := vocab.Replica.Name(key); ok {
+		r.identify(t, id)
+		r.readReplica(t, c, text)
+		return
+	}
+	switch key {
+	case vocab.KeyTable:
+		if table, ok := vocab.ParseTableOf(text); ok {
+			t.Table, t.tableSize, r.tables = table.Name, table.Tablets, nil
+		}
+	case vocab.KeyConfig:
+		if config, ok := vocab.ParseConfig(text); ok {
+			r.adopt(t, r.configOf(t, config))
+		}
+	case vocab.KeyVoters:
+		h := r.holder(t, c.Node)
+		h.config.voters = r.servers(t, vocab.ParseVoterList(text))
+		r.offered = append(r.offered, offer{t, h})
+	case vocab.KeyConfigIndex:
+		h := r.holder(t, c.Node)
+		h.config.index, _ = strconv.ParseUint(text, 10, 64)
+		r.offered = append(r.offered, offer{t, h})
+	}
+}
+
+// identify notes under which id a tablet goes in keys, labels and annotations.
+func (r *tabletReader) identify(t *tabletState, id string) {
+	if r.byID[id] == t {
+		return
+	}
+	r.byID[id], t.Tablet = t, id
+	if name, ok := r.names[id]; ok {
+		t.TabletName, r.tables = name, nil
+	}
+}
+
+func (r *tabletReader) readReplica(t *tabletState, c trace.Change, text string) {
+	h, state := r.holder(t, c.Node), vocab.ParseReplicaState(text)
+	if c.Field == trace.FieldCellGone {
+		state.Phase = vocab.ReplicaTombstone
+	}
+	switch {
+	case state.Phase == vocab.ReplicaCopying:
+		r.beginCopy(t, h, r.byNode[nodeKey(t.Cluster, state.Source)], c.Event)
+		return
+	case state.Phase == vocab.ReplicaStored && h.copy != nil:
+		h.copy.Completed = c.Event
+	case state.Phase == vocab.ReplicaDeleted:
+		t.deleted = true
+	}
+	h.phase, h.copy = state.Phase, nil
+}
+
+func (r *tabletReader) readAnnotation(a trace.Annotation) {
+	switch v := a.Value.(type) {
+	case vocab.Config:
+		if t := r.tablet(a.Node, a.Group); t != nil {
+			r.adopt(t, r.configOf(t, v))
+		}
+	case vocab.TabletName:
+		r.names[v.Tablet] = v
+		if t := r.byID[v.Tablet]; t != nil && t.TabletName != v {
+			t.TabletName, r.tables = v, nil
+		}
+	}
+}
+
+// servers returns those of some names or ids, nil if the trace lacks one.
+func (r *tabletReader) servers(t *tabletState, names []string) (all []trace.NodeID) {
+	for _, name := range names {
+		n, ok := r.byNode[nodeKey(t.Cluster, name)]
+		if !ok {
+			return nil
+		}
+		all = append(all, n)
+	}
+	return all
+}
+
+func (r *tabletReader) configOf(t *tabletState, c vocab.Config) tabletConfig {
+	ids := func(members []vocab.Member) (all []string) {
+		for _, m := range members {
+			all = append(all, m.Node)
+		}
+		return all
+	}
+	return tabletConfig{index: c.Index, voters: r.servers(t, ids(c.Voters)), nonVoters: r.servers(t, ids(c.NonVoters))}
+}
+
+// adopt makes a configuration the tablet's, unless it has a later one.
+func (r *tabletReader) adopt(t *tabletState, c tabletConfig) {
+	if len(c.voters) == 0 || c.index < t.config.index {
+		return
+	}
+	t.config = c
+	for _, n := range slices.Concat(c.voters, c.nonVoters) {
+		r.holder(t, n)
+	}
+	if t.wanted == 0 {
+		t.wanted = replicationFactor(len(c.voters))
+	}
+}
+
+// replicationFactor returns that of a tablet whose first known configuration has so many voters. Kudu allows only odd
+// factors by default, so an even number is that of a change under way.
+func replicationFactor(voters int) int {
+	if voters%2 == 1 {
+		return voters
+	}
+	return max(usualReplicas, voters-1)
+}
+
+// finishEvent gives a new status to each tablet that an event changed.
+func (r *tabletReader) finishEvent(id trace.EventID) {
+	for _, o := range r.offered {
+		r.adopt(o.tablet, o.holder.config)
+	}
+	for _, t := range r.changed {
+		t.changed = false
+		now := r.status(t, id)
+		before, _ := t.At(id)
+		if now.Health != before.Health || now.Partial != before.Partial || !slices.Equal(now.Replicas, before.Replicas) {
+			t.Statuses = append(t.Statuses, now)
+			r.changes.set(id, struct{}{})
+			r.tables = nil
+		}
+	}
+	r.offered, r.changed = r.offered[:0], r.changed[:0]
+}
+
+func (r *tabletReader) status(t *tabletState, id trace.EventID) TabletStatus {
+	s := TabletStatus{Since: id, Wanted: t.wanted, Partial: t.wanted == 0}
+	leader, highest, stored := -1, uint64(0), false
+	for _, h := range t.holders {
+		replica, member := r.replica(t, h)
+		if !member {
+			continue
+		}
+		if h.role == trace.Leader && replica.Status == ReplicaRuns && h.term >= highest {
+			leader, highest = len(s.Replicas), h.term
+		}
+		stored = stored || h.phase != vocab.ReplicaTombstone
+		s.Replicas = append(s.Replicas, replica)
+	}
+	if t.deleted || !stored {
+		return TabletStatus{Since: id}
+	}
+	if leader >= 0 {
+		s.Replicas[leader].Leads = true
+	}
+	if s.Partial {
+		s.Wanted = max(len(s.Replicas), usualReplicas)
+	}
+
+	running, of := s.Voters()
+	voters := of
+	if !s.Partial {
+		voters = len(t.config.voters)
+	}
+	switch {
+	case running <= voters/2:
+		s.Health = Unavailable
+	case running < of:
+		s.Health = UnderReplicated
+	}
+	return s
+}
+
+// replica returns what a server is for a tablet, and whether it is a member.
+func (r *tabletReader) replica(t *tabletState, h *holder) (_ TabletReplica, member bool) {
+	replica := TabletReplica{Server: h.server, Voter: slices.Contains(t.config.voters, h.server)}
+	joins := h.phase == vocab.ReplicaCopying || h.phase == vocab.ReplicaStored && h.role == trace.Learner
+	if t.wanted == 0 { // any server that has it is a member
+		replica.Voter = !joins && h.phase != vocab.ReplicaTombstone
+	}
+	if h.copy != nil {
+		replica.Source = h.copy.Source
+	}
+	switch {
+	case r.processes[h.server] == trace.Crashed:
+		replica.Status = ServerDown
+	case r.processes[h.server] == trace.Paused:
+		replica.Status = ServerPaused
+	case r.unreached[h.server]:
+		replica.Status = ServerUnreached
+	case h.phase == vocab.ReplicaStarting:
+		replica.Status = ReplicaStarting
+	case h.phase == vocab.ReplicaCopying:
+		replica.Status = ReplicaCopying
+	case h.phase == vocab.ReplicaFailed:
+		replica.Status = ReplicaFailed
+	case h.phase == vocab.ReplicaTombstone, h.phase == "" && !replica.Voter:
+		replica.Status = ReplicaMissing
+	}
+	return replica, replica.Voter || joins || slices.Contains(t.config.nonVoters, h.server)
+}

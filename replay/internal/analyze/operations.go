@@ -1,0 +1,93 @@
+package analyze
+
+import (
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/tables"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/text"
+)
+
+var (
+	registers      = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonRegisters })
+	tabletFacts    = evidence.Where(func(f *timeline.Fact) bool { return check.OfGroup(timeline.GroupOf(f.Statement.Group)) != "" })
+	replicaReasons = map[text.Reason]bool{text.ReasonCopyBegins: true, text.ReasonCreatesReplica: true}
+)
+
+// tabletOperations tells what operators did to Kudu's tablet servers.
+func (j *pass) tabletOperations() {
+	for n, p := range roster.ByNode(j.Roster.Nodes) {
+		if p.Kind != trace.TabletServer {
+			continue
+		}
+		for _, m := range j.Maintenance(n) {
+			span := claim.Between(m.From, m.To)
+			if m.To == timeline.Forever {
+				span = claim.Unended(claim.At(m.From), j.end(n))
+			}
+			says := claim.New(claim.InMaintenanceMode).Of(n).Over(span).By(m.Lines...)
+			if m.Quiescing {
+				says.Kind = claim.Quiesced
+			}
+			j.add(check.Maintenance, says).Routine = true
+		}
+		j.newServer(n)
+	}
+	j.moves()
+	j.explainAbsentReplicas()
+}
+
+var absentReplicas = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonReplicaAbsent })
+
+// explainAbsentReplicas accounts for the warnings with which each copy begins: a leader finds that a new member has no
+// replica yet.
+func (j *pass) explainAbsentReplicas() {
+	for _, copied := range j.Tables.Copies {
+		c := j.Tables.CopyOf(copied)
+		during := corrected.Span{From: c.From - threshold.LateReport, To: c.To + threshold.LateReport}
+		if f := j.Reported(c.Source, c.Target, absentReplicas).Within(during.From, during.To).First(); f != nil {
+			j.Warnings.Explain(f.Ref, during)
+		}
+	}
+}
+
+// newServer tells of one that started without replicas when its cluster had tablets already.
+func (j *pass) newServer(n roster.NodeIndex) {
+	started, older := j.First(n), j.InCluster(n, tabletFacts).First()
+	if !j.Unstarted(n, started-threshold.StartBanner) || older == nil || started.Sub(older.At) < threshold.TooLate {
+		return
+	}
+	first := j.Stated(n, tabletFacts).First()
+	if first != nil && !replicaReasons[first.Statement.Reason] || j.About(n).Before(started).Find(timeline.MissesPeer) != nil {
+		return
+	}
+	if f := j.Reported(roster.None, n, registers).From(started).First(); f != nil {
+		j.add(check.Maintenance, claim.New(claim.ServerAdded).Of(n).During(f.At, f.At).By(f.Ref)).Routine = true
+	}
+}
+
+// moves tells the copies of healthy tablets, as one finding while they follow each other.
+func (j *pass) moves() {
+	runs := map[int][]tables.Copy{} // by cluster
+	tell := func(run []tables.Copy) {
+		if len(run) > 0 {
+			j.add(check.Maintenance, tables.Copying(claim.ReplicasMoved, run)).Routine = true
+		}
+	}
+	for _, c := range j.Tables.Moves {
+		run := runs[c.Tablet.Cluster]
+		if len(run) > 0 && c.From.Sub(run[len(run)-1].To) > episodeGap {
+			tell(run)
+			run = nil
+		}
+		runs[c.Tablet.Cluster] = append(run, c)
+	}
+	for cluster := range len(j.Roster.Nodes) {
+		tell(runs[cluster])
+	}
+}

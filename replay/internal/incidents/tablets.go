@@ -1,0 +1,194 @@
+package incidents
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/cause"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/report"
+	"tabletop/replay/text"
+)
+
+// What an incident did to Kudu's tablets.
+
+// faultsByServer returns the faults of each tablet server, by their beginnings.
+func (c *cluster) faultsByServer() map[roster.NodeIndex][]*cause.Fault {
+	all := map[roster.NodeIndex][]*cause.Fault{}
+	for _, f := range c.faults {
+		for _, n := range f.Had() {
+			if c.Nodes[n].Kind == trace.TabletServer {
+				all[n] = append(all[n], f)
+			}
+		}
+	}
+	return all
+}
+
+// faultBehind returns the last fault of a server that had begun at a moment, nil if there is none. It need not hold
+// any more: replicas take time to start, and a failed one stays so.
+func (c *cluster) faultBehind(server roster.NodeIndex, at corrected.Time) *cause.Fault {
+	var latest *cause.Fault
+	for _, f := range c.ofServer[server] {
+		if f.From() > at+lead {
+			break
+		}
+		if latest == nil || f.Role == cause.Explains && f.From() <= at || latest.To() < at-lead {
+			latest = f
+		}
+	}
+	return latest
+}
+
+// joinLostTablets joins the faults that together cost a tablet its majority.
+func (c *cluster) joinLostTablets(of grouping) {
+	for _, s := range c.spells {
+		if s.Health != query.Unavailable || c.Causes.Calm(c.number, s.From) {
+			continue
+		}
+		var first *cause.Fault
+		for _, server := range s.Lost {
+			if f := c.faultBehind(server, s.From); f != nil {
+				first = cmp.Or(first, f)
+				of.join(of[first], f)
+			}
+		}
+	}
+}
+
+// assignSpells gives each spell to the incident of the fault that began it.
+func (c *cluster) assignSpells() {
+	incidentOf := map[*cause.Fault]*Incident{}
+	for _, n := range c.incidents {
+		for _, f := range n.Faults {
+			incidentOf[f] = n
+		}
+	}
+	var unknown *Incident
+	for _, s := range c.spells {
+		if c.Causes.Calm(c.number, s.From) {
+			continue
+		}
+		n := incidentOf[c.faultBehind(s.Latest, s.From)]
+		if n == nil {
+			if s.To.Sub(s.From) < threshold.TooLate && !s.Open { // the lines of one change come one after the other
+				continue
+			}
+			if unknown == nil || s.From.Sub(unknown.To) >= apart {
+				unknown = c.addUnknown(s.Span)
+			}
+			n = unknown
+			c.extendUnknown(n, effect{Span: s.Span, nodes: s.Lost, open: s.Open, addTo: func(*Incident) {}})
+		}
+		n.spells = append(n.spells, s)
+		n.To = max(n.To, s.To)
+	}
+	for _, n := range c.incidents {
+		n.Harm = c.Tables.HarmOf(n.spells)
+	}
+}
+
+// suffered says what an incident did to tablets. A server's peers miss it within a heartbeat, but the masters only
+// much later, and of a process that nobody missed only the last line is known.
+func (c *cluster) suffered(n *Incident) claim.Claim {
+	logged := func(node roster.NodeIndex) bool {
+		return c.Nodes[node].Kind == trace.TabletServer && c.Nodes[node].HasLines
+	}
+	lost := n.spells[0].Lost
+	switch {
+	case len(lost) == 0:
+	case !slices.ContainsFunc(c.Evidence.Members(lost[0]), logged), c.beginsWithLogs(n, lost[0]):
+		return n.Harm.Suffered(claim.Noticed)
+	case n.Faults[0].Span().From.Bound == claim.Lower:
+		return n.Harm.Suffered(claim.Lower)
+	}
+	return n.Harm.Suffered(claim.About)
+}
+
+// beginsWithLogs reports whether an incident may have begun before its cluster's logs do. Failed calls are logged again
+// and again, so the first such line need not be of the first one.
+func (c *cluster) beginsWithLogs(n *Incident, lost roster.NodeIndex) bool {
+	sinceFirstLine := n.From.Sub(c.Evidence.Extent(lost).From)
+	return n.beginningIsEstimated() && sinceFirstLine <= c.Evidence.Timers(lost).FailureRepeat
+}
+
+var noSpareServer = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonNoSpareServer })
+
+// recovery says how an incident's tablets became healthy again, or that they have not. It has no kind without a harm.
+func (c *cluster) recovery(n *Incident) claim.Claim {
+	if n.Harm == nil {
+		return claim.Claim{}
+	}
+	parts := claim.Claims{n.Harm.Elections(), c.copied(n), c.noSpare(n), n.Harm.Outcome()}
+	parts = slices.DeleteFunc(parts, func(says claim.Claim) bool { return says.Kind == claim.None })
+	if len(parts) == 0 {
+		return claim.Claim{}
+	}
+	says := claim.New(claim.Recovery).With("parts", parts)
+	for _, part := range parts {
+		if len(part.Lines) > 0 {
+			says = says.During(part.From(), part.From()).By(part.Lines[0])
+		}
+	}
+	return says
+}
+
+// copied tells an incident's copies, or that there was none if the logs of the servers that ran would show one.
+func (c *cluster) copied(n *Incident) claim.Claim {
+	if says := n.Harm.Copied(); says.Kind != claim.None || len(n.spells[0].Lost) == 0 {
+		return says
+	}
+	others := slices.DeleteFunc(c.Evidence.Peers(n.spells[0].Lost[0]), func(server roster.NodeIndex) bool {
+		return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Shares(claim.Nodes{server}) })
+	})
+	if lacking, _ := c.Evidence.Uncovered(others, n.Span); len(lacking) > 0 || len(others) == 0 {
+		return claim.Claim{}
+	}
+	return claim.New(claim.NothingCopied).Of(others...).During(n.From, n.To)
+}
+
+// noSpare says that a master found no server for a new replica.
+func (c *cluster) noSpare(n *Incident) claim.Claim {
+	if len(n.spells[0].Lost) == 0 {
+		return claim.Claim{}
+	}
+	f := c.Evidence.InCluster(n.spells[0].Lost[0], noSpareServer).Within(n.From, n.To).First()
+	if f == nil {
+		return claim.Claim{}
+	}
+	return claim.New(claim.NoSpareServer).Of(f.Node).During(f.At, f.At).By(f.Ref)
+}
+
+// tabletSteps are what the tablets suffered, and how that ended.
+func (c *cluster) tabletSteps(n *Incident) (all []Step) {
+	if n.Harm == nil {
+		return nil
+	}
+	suffered := c.suffered(n)
+	elections := n.Harm.Elections()
+	for _, says := range []claim.Claim{suffered, elections, n.Harm.Copied(), c.noSpare(n), n.Harm.Outcome()} {
+		if says.Kind != claim.None {
+			all = append(all, Step{report.StepCluster, says})
+		}
+	}
+	return all
+}
+
+// OfOneTablet reports whether a finding is about the elections of a single tablet. Hundreds may follow from one fault,
+// and an incident that has harmed tablets tells them in one sentence.
+func OfOneTablet(f *analyze.Finding) bool {
+	return check.OfGroup(f.Group) != "" && !check.Contradicts(f.Kind) && slices.Contains(ofElections, f.Kind)
+}
+
+var ofElections = []string{
+	check.ElectionStorm, check.DualLeader, check.StaleLeader, check.BurntTerm, check.LostQuorum, check.LeaderDeposed,
+}

@@ -1,0 +1,187 @@
+// Package tables is the stage of an import that says how Kudu's tablets fared. It is a view of query.Tablets, in
+// corrected time and with the lines behind it, and infers nothing of its own.
+package tables
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+)
+
+// Result is the tablets of an import.
+type Result struct {
+	*query.Tablets
+	Spells []*Spell // by their beginnings
+	Moves  []Copy   // the copies of tablets that were healthy, likewise
+
+	t      *trace.Trace
+	refs   []logfile.Ref
+	origin corrected.Time
+}
+
+// Spell is a time in which a tablet was not healthy, to the same degree and for the same reason.
+type Spell struct {
+	corrected.Span
+	Open   bool // the logs end first
+	Tablet *query.TabletHistory
+	Health query.Health
+	// Lost are the servers whose replicas did not run, and Latest is the one among them that was lost last.
+	Lost   claim.Nodes
+	Latest roster.NodeIndex
+	Line   logfile.Ref // that ended it
+	// Recovered says that the tablet was healthy when it ended, and Replaced that a lost server was no member then.
+	Recovered, Replaced bool
+	Election            *Election // in which another server took the place of a lost leader, nil if none did
+	Copies              []Copy
+
+	event trace.EventID // with which it began
+}
+
+// Election is when a tablet had a new leader.
+type Election struct {
+	At   corrected.Time
+	Line logfile.Ref
+}
+
+// Copy is a tablet copy.
+type Copy struct {
+	corrected.Span
+	Completed      bool
+	Tablet         *query.TabletHistory
+	Source, Target roster.NodeIndex // Source may be None
+	Line           logfile.Ref      // with which it began
+}
+
+// Read reads the tablets of a trace. Refs has the line of each event.
+func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time) *Result {
+	r := &Result{Tablets: query.ReadTablets(t), t: t, refs: refs, origin: origin}
+	for _, tablet := range r.All {
+		r.follow(tablet)
+	}
+	slices.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
+	slices.SortStableFunc(r.Moves, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
+	return r
+}
+
+// At returns the time of an event.
+func (r *Result) At(e trace.EventID) corrected.Time { return r.origin.Add(int64(r.t.Events[e].At)) }
+
+func node(n trace.NodeID) roster.NodeIndex {
+	if n == 0 {
+		return roster.None
+	}
+	return roster.NodeIndex(n - 1)
+}
+
+// CopyOf returns a copy in corrected time. One that did not complete has no length.
+func (r *Result) CopyOf(c *query.TabletCopy) Copy {
+	told := Copy{Tablet: c.Tablet, Source: node(c.Source), Target: node(c.Target), Line: r.refs[c.Began]}
+	told.From, told.To = r.At(c.Began), r.At(c.Began)
+	if c.Completed != trace.NoEvent {
+		told.To, told.Completed = r.At(c.Completed), true
+	}
+	return told
+}
+
+// lostIn returns the servers of a status whose voters do not run.
+func lostIn(s query.TabletStatus) (lost claim.Nodes) {
+	for _, replica := range s.Replicas {
+		if replica.Voter && replica.Status != query.ReplicaRuns {
+			lost = append(lost, node(replica.Server))
+		}
+	}
+	return lost
+}
+
+// follow finds the spells and the moves of one tablet.
+func (r *Result) follow(tablet *query.TabletHistory) {
+	first := len(r.Spells)
+	var open *Spell
+	var before query.TabletStatus
+	leader := roster.None
+	for _, s := range tablet.Statuses {
+		next := r.nextSpell(open, before, s)
+		if open != nil && next != open {
+			r.end(open, s)
+		}
+		if next != nil && next != open {
+			next.Tablet = tablet
+			r.Spells = append(r.Spells, next)
+		}
+		if now := node(s.Leader()); now != roster.None {
+			if spell := cmp.Or(next, open); spell != nil && slices.Contains(spell.Lost, leader) && now != leader {
+				spell.Election = cmp.Or(spell.Election, &Election{r.At(s.Since), r.refs[s.Since]})
+			}
+			leader = now
+		}
+		open, before = next, s
+	}
+	r.placeCopies(tablet, r.Spells[first:])
+}
+
+// nextSpell returns the spell that a tablet is in with a new status: the open one, a new one, or nil.
+func (r *Result) nextSpell(open *Spell, before, s query.TabletStatus) *Spell {
+	if s.Health == query.Healthy {
+		return nil
+	}
+	lost := lostIn(s)
+	newly := slices.IndexFunc(lost, func(n roster.NodeIndex) bool { return open == nil || !slices.Contains(open.Lost, n) })
+	if open != nil && open.Health == s.Health && newly < 0 {
+		return open
+	}
+	next := &Spell{Open: true, Health: s.Health, Lost: lost, Latest: roster.None, Line: logfile.NoLine, event: s.Since}
+	next.From, next.To = r.At(s.Since), r.origin.Add(int64(r.t.End()))
+	switch {
+	case newly >= 0:
+		next.Latest = lost[newly]
+	case open != nil:
+		next.Lost, next.Latest = open.Lost, open.Latest
+	default: // a voter was evicted before any line said that it had failed
+		next.Lost = evicted(before, s)
+		if len(next.Lost) > 0 {
+			next.Latest = next.Lost[0]
+		}
+	}
+	return next
+}
+
+// evicted returns the voters of one status that a later one lacks.
+func evicted(before, now query.TabletStatus) (all claim.Nodes) {
+	for _, was := range before.Replicas {
+		stays := func(r query.TabletReplica) bool { return r.Server == was.Server }
+		if was.Voter && !slices.ContainsFunc(now.Replicas, stays) {
+			all = append(all, node(was.Server))
+		}
+	}
+	return all
+}
+
+func (r *Result) end(spell *Spell, s query.TabletStatus) {
+	spell.To, spell.Open, spell.Line = r.At(s.Since), false, r.refs[s.Since]
+	spell.Recovered = s.Health == query.Healthy && len(s.Replicas) > 0
+	for _, lost := range spell.Lost {
+		member := func(r query.TabletReplica) bool { return node(r.Server) == lost }
+		spell.Replaced = spell.Replaced || spell.Recovered && !slices.ContainsFunc(s.Replicas, member)
+	}
+}
+
+// placeCopies gives each copy of a tablet to the spell in which it began. The others are moves.
+func (r *Result) placeCopies(tablet *query.TabletHistory, spells []*Spell) {
+	for _, c := range tablet.Copies {
+		told := r.CopyOf(c)
+		// Kudu decides on a copy a moment before it begins, and the lost server may be back by then.
+		during := func(s *Spell) bool { return s.From <= told.From && told.From <= s.To+threshold.TooLate }
+		if i := slices.IndexFunc(spells, during); i >= 0 {
+			spells[i].Copies = append(spells[i].Copies, told)
+		} else {
+			r.Moves = append(r.Moves, told)
+		}
+	}
+}
