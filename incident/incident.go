@@ -281,6 +281,11 @@ func (r *reader) nameNodes(faults []fault) error {
 			r.remark(Unmodelled, "the tablet servers, which no fault touched")
 		}
 		servers = nil
+	} else if !slices.ContainsFunc(faults, func(f fault) bool { return f.touches(members...) }) {
+		return unplayable("faults of tablet servers alone, as it would have none of their tablets. " +
+			"The lesson kudu-server-dies shows what they do")
+	} else {
+		r.remark(Unmodelled, "the tablets, and so what the faults did to tables")
 	}
 	switch {
 	case len(members) > system.Kinds[0].Most:

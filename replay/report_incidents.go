@@ -184,6 +184,10 @@ func (m *inference) incidentReport(n *incidents.Incident, quoted bool) report.In
 			Nodes: m.ids(s.Nodes),
 			Refs:  m.refReports(s.Lines),
 		}
+		step.About = s.About
+		if last, ok := s.Value("last").(claim.Moment); ok && s.About != "" {
+			step.Until = new(stamp(last.At))
+		}
 		if quoted {
 			step.Quote = m.quote(s.Lines)
 		}

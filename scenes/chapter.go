@@ -12,7 +12,8 @@ type chapter struct {
 // recordings of the same failure, other failures of Raft, what Kudu rests on, how a cluster of several masters lives, and then things to do.
 func chapters() []chapter {
 	return []chapter{
-		{"Foundations", []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics"}},
+		{"Foundations", []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics",
+			"kudu-server-dies"}},
 		{"A stale leader", []string{"kudu-3266", "kudu-3266-log", "kudu-3266-recorded", "kudu-3266-recovered", "lease-clock"}},
 		{"Famous failures of Raft", []string{"raft-figure-8", "etcd-rejoin", "etcd-rejoin-recorded", "etcd-flaky-link", "etcd-flaky-link-recorded",
 			"raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},

@@ -45,6 +45,7 @@ func forms() []form {
 		{elections, "N since MARK", (*parser).group},
 		{twoLeaders, "since MARK", (*parser).group},
 		{leaderless, "DURATION since MARK", (*parser).group},
+		{tabletsAre, "healthy|under-replicated|unavailable|copying", (*parser).tabletsAre},
 		{wrongAnswer, "", (*parser).wrongAnswer},
 	}
 }
@@ -255,7 +256,7 @@ func (p *parser) known(node string) error {
 
 // traced reports whether the condition is read off what an outline of a run leaves out.
 func (c condition) traced() bool {
-	return slices.Contains([]string{"cell", "sent", "received", "noted", "appended", "truncated"}, c.kind)
+	return slices.Contains([]string{"cell", "sent", "received", "noted", "appended", "truncated", tabletsAre}, c.kind)
 }
 
 // happens reports whether the condition asks for an event, and not for how things stand.

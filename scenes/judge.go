@@ -99,6 +99,9 @@ func (r *runner) judge(c condition) verdict {
 	if c.kind == "answered" {
 		return r.judgeAnswer(c)
 	}
+	if c.kind == tabletsAre && r.tabletsMeet(c) {
+		return met
+	}
 	if c.kind == wrongAnswer && r.misled() || c.ofGroup() && r.groupMeets(c) != trace.NoEvent {
 		return met
 	}
@@ -307,6 +310,9 @@ func (r *runner) isNode(id trace.NodeID, name string) bool {
 func (r *runner) instead(c condition) string {
 	if c.ofGroup() {
 		return r.insteadOfGroup(c)
+	}
+	if c.kind == tabletsAre {
+		return r.insteadOfTablets(c)
 	}
 	if c.kind == wrongAnswer {
 		return map[bool]string{false: "no answer was wrong", true: "an answer was wrong"}[c.not]

@@ -9,6 +9,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 )
 
 // MaxSeed is the largest seed: the largest whole number that a browser's numbers hold exactly.
@@ -182,6 +183,7 @@ func (s *Scene) settings(v Variant, given []trace.Setting) ([]trace.Setting, err
 // runner executes a script on a cluster.
 type runner struct {
 	scene        *Scene
+	tablets      query.TabletReader
 	variant      Variant
 	settings     []trace.Setting
 	cluster      *engine.Cluster

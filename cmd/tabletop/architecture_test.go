@@ -49,9 +49,10 @@ func table() map[string]row {
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil}, "engine/calls": {5, nil},
 		"replay/text": {3, nil}, "replay/internal/stamp": {3, nil}, "replay/internal/message": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
-		"replay/internal/ksck": {0, nil},
-		"replay/internal/edn":  {4, []string{"olympos.io/encoding/edn"}},
-		"scenes/recorded":      {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/internal/numeric": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
+		"render/view/internal/matrix": {3, nil},
+		"replay/internal/ksck":        {0, nil},
+		"replay/internal/edn":         {4, []string{"olympos.io/encoding/edn"}},
+		"scenes/recorded":             {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/internal/numeric": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},

@@ -55,6 +55,9 @@ func (s *scene) diagram() *diagram.Diagram {
 
 // DiagramText returns the diagram in sentences, for screen readers; nil without one.
 func (m *Model) DiagramText(layout Layout) []string {
+	if m.showsTablets(layout) {
+		return m.matrixOf(layout).Text(m.matrixInstant())
+	}
 	if !m.HasDiagram() {
 		return nil
 	}
@@ -63,6 +66,9 @@ func (m *Model) DiagramText(layout Layout) []string {
 
 // DiagramAt returns in words what the diagram shows under a point, "" for nothing.
 func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
+	if m.showsTablets(layout) {
+		return m.matrixOf(layout).Describe(m.matrixInstant(), at)
+	}
 	if !m.HasDiagram() || !layout.Diagram.Contains(at) {
 		return ""
 	}

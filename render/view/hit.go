@@ -32,6 +32,9 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 			hit.Node, nearest = p.Node, d
 		}
 	}
+	if layout.tablets { // it draws no messages
+		return hit
+	}
 	s := m.scene(layout)
 	if layout.plan != nil { // a message stands where the words leave room for it
 		m.Stage(&draw.List{}, layout)

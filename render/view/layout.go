@@ -58,6 +58,7 @@ type Layout struct {
 	index []int
 	// plan is that of the Learn picture, nil for the others.
 	plan    *plan.Plan
+	tablets bool // it is the Learn picture of tablet servers by tablets
 	quiet   bool // for learners: messages of upkeep recede
 	gliding bool // the nodes are on their way to their places
 }

@@ -23,15 +23,21 @@ func LearnScale(stage draw.Point) float32 {
 	return max(1, float32(math.Floor(float64(min(stage.X/width, stage.Y/plan.Height))*16))/16)
 }
 
-// LearnLayout lays out the Learn picture for the model's focus: each node once, with its state at it. A cluster that is too large for
-// that, and a belief lens, get the layout with a diagram. The layout holds until the focus or the leader changes, or which of many
+// LearnLayout lays out the Learn picture for the model's focus: each node once, with its state at it. Too many tablet servers for
+// that are drawn by their tablets. Any other cluster that is too large, and a belief lens, get the layout with a diagram. The layout holds until the focus or the leader changes, or which of many
 // clients acted last.
 func (m *Model) LearnLayout(size draw.Point) Layout {
 	t := m.Cursor.Trace()
+	if m.focus().Diagram == query.TabletsDiagram {
+		return m.tabletsLayout(size)
+	}
 	request, ok := m.request(size)
 	var p *plan.Plan
 	if ok {
 		p, ok = plan.New(request)
+		if !ok && m.hasTablets() && m.Focus.Diagram == query.NoDiagram { // too many servers for a card each
+			return m.tabletsLayout(size)
+		}
 	}
 	if !ok {
 		l := NewLayout(size, t, 0)
@@ -72,7 +78,7 @@ func (m *Model) Settle() {
 }
 
 // Pictured reports whether the layout is one of the Learn picture.
-func (l Layout) Pictured() bool { return l.plan != nil }
+func (l Layout) Pictured() bool { return l.plan != nil || l.tablets }
 
 // request chooses the arrangement. It reports false for what the Learn picture does not draw.
 func (m *Model) request(size draw.Point) (plan.Request, bool) {

@@ -16,6 +16,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/player"
+	"tabletop/render/view/internal/matrix"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -86,9 +87,10 @@ type Model struct {
 
 // kept is what a frame leaves to the next one: buffers, and an index of the trace. Neither changes what is drawn.
 type kept struct {
-	scene scene
-	pen   paint.Pen
-	index query.Index
+	matrix *matrix.Matrix
+	scene  scene
+	pen    paint.Pen
+	index  query.Index
 }
 
 // memory returns the room that earlier frames made.
@@ -107,6 +109,10 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 	s, p := m.scene(layout), &m.memory().pen
 	if p.Reset(l, layout.Size); layout.plan != nil {
 		s.learn(p)
+		return
+	}
+	if layout.tablets {
+		s.tabletsPicture(p)
 		return
 	}
 	s.links(p)
@@ -137,7 +143,11 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 	s.legend(p)
 	s.heading(p)
 	s.messageLabels(p)
-	if m.HasDiagram() && !layout.Diagram.Empty() {
+	switch {
+	case !m.HasDiagram() || layout.Diagram.Empty():
+	case m.showsTablets(layout):
+		m.matrixOf(layout).Draw(p, m.matrixInstant())
+	default:
 		s.diagram().Draw(p, layout.Diagram)
 	}
 }

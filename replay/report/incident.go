@@ -147,6 +147,10 @@ type Step struct {
 	Nodes []string `json:"nodes"` // ids of those that it is about
 	Refs  []Ref    `json:"refs"`
 	Quote *Quote   `json:"quote,omitempty"` // of the line that decides it
+	// About says which picture shows it, where that is not the usual one.
+	About StepSubject `json:"about,omitempty"`
+	// Until is when the last of the things happened that it counts, if it counts several.
+	Until *string `json:"until,omitempty"`
 }
 
 // Quote is what a line says, without its header.
@@ -192,7 +196,16 @@ func (n *Incident) times() []*string {
 		all = append(all, &n.Unusual[i].At)
 	}
 	for i := range n.Steps {
-		all = append(all, &n.Steps[i].At)
+		all = append(all, &n.Steps[i].At, n.Steps[i].Until)
 	}
 	return all
 }
+
+// StepSubject is what a step of an incident is about.
+type StepSubject string
+
+// The subjects.
+const (
+	AboutTablets   StepSubject = "tablets"
+	AboutSoftState StepSubject = "soft-state" // of the master that the step names first
+)

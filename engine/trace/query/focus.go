@@ -19,7 +19,8 @@ const (
 	MembersDiagram Diagram = "members"
 	BeliefsDiagram Diagram = "beliefs"
 	RingDiagram    Diagram = "ring"
-	ValuesDiagram  Diagram = "values" // Learn then leaves out roles, terms and logs
+	TabletsDiagram Diagram = "tablets" // tablet servers by tablets
+	ValuesDiagram  Diagram = "values"  // Learn then leaves out roles, terms and logs
 )
 
 // Focus is what a viewer is to look at.
@@ -68,9 +69,9 @@ func ParseShow(text string) (Show, error) {
 	switch s.Diagram {
 	case "nodes":
 		s.Diagram = NoDiagram
-	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram, ValuesDiagram:
+	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram, ValuesDiagram, TabletsDiagram:
 	default:
-		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs, ring, values or nodes", words[0])
+		return s, fmt.Errorf("unknown diagram %q: want map, tablets, log, members, beliefs, ring, values or nodes", words[0])
 	}
 	if s.Diagram == ValuesDiagram {
 		if s.WithLeader = slices.Equal(names[max(0, len(names)-2):], []string{"with", "leader"}); s.WithLeader {

@@ -81,8 +81,8 @@ type Index struct {
 	machines            map[trace.NodeID]history[machine]
 	hasValues           bool
 	cache               mapCache
-	tabletReader        *tabletReader // made when it is first asked
-	rounds              []*round      // of Paxos, in the order in which they began
+	tabletReader        TabletReader
+	rounds              []*round // of Paxos, in the order in which they began
 	ballots             map[uint32]*round
 }
 

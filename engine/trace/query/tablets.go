@@ -120,21 +120,20 @@ type Tablets struct {
 	tables  []*TableHistory   // made when they are asked for
 }
 
-// ReadTablets reads the tablets of a trace.
-func ReadTablets(t *trace.Trace) *Tablets {
-	r := newTabletReader()
-	r.readAll(t)
-	return r.Tablets
+// TabletReader reads the tablets of one run, and goes on where it was as that grows. The zero value is ready.
+type TabletReader struct{ reader *tabletReader }
+
+// Read returns the tablets of a trace, which extends any that was read before.
+func (r *TabletReader) Read(t *trace.Trace) *Tablets {
+	if r.reader == nil {
+		r.reader = newTabletReader()
+	}
+	r.reader.readAll(t)
+	return r.reader.Tablets
 }
 
 // AllTablets returns those of the whole trace, also behind the cursor.
-func (s State) AllTablets() *Tablets {
-	if s.index.tabletReader == nil {
-		s.index.tabletReader = newTabletReader()
-	}
-	s.index.tabletReader.readAll(s.Trace())
-	return s.index.tabletReader.Tablets
-}
+func (s State) AllTablets() *Tablets { return s.index.tabletReader.Read(s.Trace()) }
 
 // LastChange returns the last event up to one at which any tablet changed, NoEvent if none had.
 func (t *Tablets) LastChange(e trace.EventID) trace.EventID {

@@ -14,7 +14,8 @@ import (
 
 // Step is one claim of an incident's chain of evidence. The first of its lines is the one that decides it.
 type Step struct {
-	Kind report.StepKind
+	Kind  report.StepKind
+	About report.StepSubject
 	claim.Claim
 }
 
@@ -22,7 +23,7 @@ type Step struct {
 func causeSteps(n *Incident, causes claim.Claims) (all []Step) {
 	details := n.Cause.Details[:min(len(n.Cause.Details), shown)]
 	for _, says := range slices.Concat(causes, details) {
-		all = append(all, Step{report.StepCause, says})
+		all = append(all, Step{Kind: report.StepCause, Claim: says})
 	}
 	return all
 }
@@ -31,7 +32,7 @@ func causeSteps(n *Incident, causes claim.Claims) (all []Step) {
 func (c *cluster) clusterSteps(n *Incident) (all []Step) {
 	for _, change := range n.Changes[:min(len(n.Changes), shown)] {
 		elected := change.Span().To
-		all = append(all, Step{report.StepCluster, change.Over(claim.Span{From: elected, To: elected})})
+		all = append(all, Step{Kind: report.StepCluster, Claim: change.Over(claim.Span{From: elected, To: elected})})
 	}
 	seen := map[string]bool{}
 	for _, i := range n.Findings {
@@ -41,13 +42,13 @@ func (c *cluster) clusterSteps(n *Incident) (all []Step) {
 		}
 		if Matters(f) && !check.Contradicts(f.Kind) && !seen[f.Kind] && !n.Repeats(f) {
 			seen[f.Kind] = true
-			all = append(all, Step{report.StepCluster, Gist(f)})
+			all = append(all, Step{Kind: report.StepCluster, Claim: Gist(f)})
 		}
 	}
 	all = append(all, c.tabletSteps(n)...)
 	rebuilt, _ := n.SoftState.Value("parts").(claim.Claims)
 	for _, says := range rebuilt {
-		all = append(all, Step{report.StepCluster, says})
+		all = append(all, Step{Kind: report.StepCluster, Claim: says, About: report.AboutSoftState})
 	}
 	slices.SortStableFunc(all, func(a, b Step) int { return cmp.Compare(a.From(), b.From()) })
 	return all
@@ -70,7 +71,7 @@ func (n *Incident) Repeats(f *analyze.Finding) bool {
 func (c *cluster) clientSteps(n *Incident) (all []Step) {
 	if i := slices.IndexFunc(n.Findings, func(i int) bool { return check.Contradicts(c.Findings[i].Kind) }); i >= 0 {
 		says := Gist(&c.Findings[n.Findings[i]])
-		all = append(all, Step{report.StepClients, says.During(says.To(), says.To())})
+		all = append(all, Step{Kind: report.StepClients, Claim: says.During(says.To(), says.To())})
 	}
 	if len(n.Failed) == 0 {
 		return all
@@ -93,5 +94,5 @@ func (c *cluster) clientSteps(n *Incident) (all []Step) {
 		}
 		says = says.As(claim.CallsFailedAt).With("servers", servers)
 	}
-	return append(all, Step{report.StepClients, says})
+	return append(all, Step{Kind: report.StepClients, Claim: says})
 }

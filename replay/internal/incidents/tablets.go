@@ -177,7 +177,7 @@ func (c *cluster) tabletSteps(n *Incident) (all []Step) {
 	elections := n.Harm.Elections()
 	for _, says := range []claim.Claim{suffered, elections, n.Harm.Copied(), c.noSpare(n), n.Harm.Outcome()} {
 		if says.Kind != claim.None {
-			all = append(all, Step{report.StepCluster, says})
+			all = append(all, Step{Kind: report.StepCluster, Claim: says, About: report.AboutTablets})
 		}
 	}
 	return all

@@ -140,11 +140,15 @@ func (h *Harm) byTable(health query.Health) (all claim.List) {
 func (h *Harm) Elections() claim.Claim {
 	elected := map[*query.TabletHistory]bool{}
 	var first *Election
+	var last corrected.Time
 	for _, s := range h.spells {
 		if s.Election == nil {
 			continue
 		}
 		elected[s.Tablet] = true
+		if first == nil || s.Election.At > last {
+			last = s.Election.At
+		}
 		if first == nil || s.Election.At < first.At {
 			first = s.Election
 		}
@@ -152,7 +156,9 @@ func (h *Harm) Elections() claim.Claim {
 	if first == nil {
 		return claim.Claim{}
 	}
-	return claim.New(claim.TabletsElected).During(first.At, first.At).By(first.Line).With("count", claim.Counted(len(elected)))
+	return claim.New(claim.TabletsElected).During(first.At, first.At).By(first.Line).
+		With("count", claim.Counted(len(elected))).
+		With("last", claim.At(last))
 }
 
 // Copied tells the copies that were made to replace lost replicas. The claim has no kind if there is none.
@@ -186,6 +192,7 @@ func Copying(kind claim.Kind, copies []Copy) claim.Claim {
 	says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
 	return says.During(copies[0].From, last).
 		With("count", claim.Counted(len(copies))).
+		With("last", claim.At(copies[len(copies)-1].From)).
 		With("unfinished", claim.Counted(len(copies)-completed))
 }
 

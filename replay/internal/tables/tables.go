@@ -61,7 +61,7 @@ type Copy struct {
 
 // Read reads the tablets of a trace. Refs has the line of each event.
 func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time) *Result {
-	r := &Result{Tablets: query.ReadTablets(t), t: t, refs: refs, origin: origin}
+	r := &Result{Tablets: new(query.TabletReader).Read(t), t: t, refs: refs, origin: origin}
 	for _, tablet := range r.All {
 		r.follow(tablet)
 	}

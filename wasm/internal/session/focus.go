@@ -184,7 +184,9 @@ func (d *Display) diagramText() []string {
 	if p := &d.picture; d.learning() && p.layout.Pictured() && m.Focus.Diagram == query.ValuesDiagram { // it hides roles, terms and logs
 		return p.model.Sentences(p.layout)
 	}
-	if d.learning() && !m.HasDiagram() { // a sandbox's picture has one all the same
+	if p := &d.picture; d.learning() && p.model.Focus.Diagram == query.TabletsDiagram {
+		m, layout = &p.model, p.layout
+	} else if d.learning() && !m.HasDiagram() { // a sandbox's picture has one all the same
 		m, layout = &d.picture.model, view.NewDiagramLayout(d.layout.Size, d.run.Trace, 0)
 	}
 	lines := append([]string{}, m.DiagramText(layout)...)
@@ -219,6 +221,7 @@ func (d *Display) Diagrams() []protocol.DiagramChoice {
 	}
 	masters := state.NodesOf(trace.Master)
 	if len(masters) > 0 && len(state.NodesOf(trace.TabletServer)) > 0 {
+		offer("", "Tablets", query.Show{Diagram: query.TabletsDiagram})
 		offer("", "Replica map", query.Show{Diagram: query.MapDiagram})
 		for i, a := range masters[:min(len(masters), 9)] {
 			for _, b := range masters[:i] {

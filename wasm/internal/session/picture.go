@@ -52,6 +52,9 @@ func (d *Display) compose() {
 	p.model = d.model
 	m := &p.model
 	m.Alone, m.Pointed, m.ActiveClientsOnly = true, p.pointed, !d.run.Scene.Sandbox
+	if d.chosen == nil && m.Focus.Diagram == query.NoDiagram && d.isAboutTablets() {
+		m.Focus.Diagram = query.TabletsDiagram
+	}
 	if d.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
 		if len(m.State().NodesOf(trace.TabletServer)) > 0 {
@@ -72,6 +75,32 @@ func (d *Display) compose() {
 	d.player.SetPace(d.matters)
 	p.layOut(d.roomBesideLanes(n))
 }
+
+// isAboutTablets reports whether a run that does not say what to look at is best drawn by its tablets. The node that is
+// looked at decides. Without one it is so in logs in which tablets suffer or move, and in a sandbox while they suffer.
+func (d *Display) isAboutTablets() bool {
+	if !d.run.Scene.Sandbox && !d.run.ownLogs() {
+		return false
+	}
+	state := d.model.State()
+	tablets := state.AllTablets()
+	if d.run.ownLogs() && len(d.run.Stops) > 0 { // the stops of an incident say what they are about
+		return false
+	}
+	if nodes := d.model.Focus.Nodes; len(nodes) > 0 {
+		return len(tablets.All) > 0 && d.run.Trace.Node(nodes[0]).Kind == trace.TabletServer
+	}
+	suffers := func(c query.TableCounts) bool { return c.Health() != query.Healthy }
+	for _, table := range tablets.Tables() {
+		if suffers(table.At(state.Event())) || d.run.ownLogs() && slices.ContainsFunc(table.Counts, suffers) {
+			return true
+		}
+	}
+	return d.run.ownLogs() && len(tablets.Copies) > 0
+}
+
+// ownLogs reports whether a run is of logs that no scene tells.
+func (r *runData) ownLogs() bool { return r.fromLogs && r.Scene.ID == "" }
 
 // matters reports whether time slows down for a message. The player asks while it moves, before the model has followed.
 func (d *Display) matters(send trace.EventID) bool {

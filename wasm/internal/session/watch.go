@@ -1,11 +1,14 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/player"
 	"tabletop/replay/report"
 	"tabletop/scenes"
@@ -51,12 +54,19 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 		return trace.TimeOfDay(t.Header.Origin.At + int64(t.TimeOf(e)))[:len("15:04:05")]
 	}
 	var stops []scenes.Stop
+	about := subjectOf(n)
 	told := map[report.StepKind]int{}
 	for _, step := range n.Steps {
-		if told[step.Kind]++; told[step.Kind] > mostAlike {
+		if step.About == "" {
+			told[step.Kind]++
+		}
+		if step.About == "" && told[step.Kind] > mostAlike {
 			continue
 		}
 		stop := scenes.Stop{Event: firstFrom(t, at(step.At)), Caption: step.Text, Occurred: true}
+		if step.About != "" { // all that it tells has happened by then
+			stop.Event = max(0, t.At(at(*cmp.Or(step.Until, &step.At))))
+		}
 		for e := t.At(at(n.From)) + 1; step.Kind == report.StepClients && n.WrongAnswers > 0 && e <= t.At(at(n.To)); e++ {
 			if r.illegal[e] {
 				stop.Event = e
@@ -70,6 +80,7 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 		if len(step.Nodes) > 0 && !hasKind(t.Nodes(), trace.TabletServer) {
 			stop.Node = t.Lookup(step.Nodes[0])
 		}
+		stop.Show(focusOf(t, step, about))
 		stop.Note = "At " + clock(stop.Event) + "."
 		if step.Kind == report.StepCause && n.Cause.Evidence != report.Stated && n.Cause.Kind != report.CauseUnknown {
 			stop.Note += " No line states this cause."
@@ -80,6 +91,29 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 	if len(stops) > 0 {
 		first = max(0, min(first, stops[0].Event-1))
 	}
-	stops = append([]scenes.Stop{{Event: first, Caption: "The cluster just before the incident.", Note: n.Headline, Occurred: true}}, stops...)
+	opening := scenes.Stop{Event: first, Caption: "The cluster just before the incident.", Note: n.Headline, Occurred: true}
+	opening.Show(focusOf(t, report.Step{}, about))
+	stops = append([]scenes.Stop{opening}, stops...)
 	return stops[:min(len(stops), len(t.Events))]
+}
+
+// subjectOf returns what an incident is about as a whole: its tablets, if it harmed any.
+func subjectOf(n report.Incident) report.StepSubject {
+	if slices.ContainsFunc(n.Steps, func(s report.Step) bool { return s.About == report.AboutTablets }) {
+		return report.AboutTablets
+	}
+	return ""
+}
+
+// focusOf returns the picture for a step of an incident. Soft state is drawn as in the lessons, by a master's map.
+func focusOf(t *trace.Trace, step report.Step, whole report.StepSubject) query.Focus {
+	switch cmp.Or(step.About, whole) {
+	case report.AboutTablets:
+		return query.Focus{Diagram: query.TabletsDiagram}
+	case report.AboutSoftState:
+		if len(step.Nodes) > 0 && t.Lookup(step.Nodes[0]) != 0 {
+			return query.Focus{Diagram: query.MapDiagram, Nodes: []trace.NodeID{t.Lookup(step.Nodes[0])}}
+		}
+	}
+	return query.Focus{}
 }

@@ -4,10 +4,10 @@ import { el } from "../lib/dom.js";
 import { since, when } from "../lib/format.js";
 
 /** @import { Lesson } from "../protocol.js" */
-/** @import { Incident, Report } from "./report.js" */
+/** @import { Incident, Report, Table } from "./report.js" */
 /** @typedef {[number, number]} Span */
 
-const mostNodes = 9, mostMarks = 150;
+const mostNodes = 9, mostMarks = 150, mostTables = 6;
 
 /** @type {Record<string, string>} */
 const faultWords = { link: "link cut", partition: "cut off", pause: "paused", crash: "down", shutdown: "stopped", "slow-disk": "slow disk", error: "error",
@@ -88,6 +88,46 @@ class Lanes {
       ...wrong.map((s, i) => this.mark("wrong", s, i ? "" : "✗ wrong answer"))])];
   }
 
+  /** Returns a lane for each table that suffered in the time shown, the worst first. */
+  tables() {
+    const suffered = (this.report.tables ?? [])
+      .filter((table) => table.cluster === this.lesson.cluster)
+      .map((table) => this.harm(table))
+      .filter((harm) => harm.unhealthy.length > 0)
+      .sort((a, b) => b.mostUnavailable - a.mostUnavailable || b.mostUnhealthy - a.mostUnhealthy);
+    const lanes = suffered.slice(0, mostTables).map((harm) => this.table(harm));
+    const more = suffered.length - mostTables;
+    return more > 0 ? [...lanes, el("p", { class: "muted more" }, `and ${more} more ${more === 1 ? "table" : "tables"}`)] : lanes;
+  }
+
+  /**
+   * Sums up what a table suffered in the time shown.
+   * @param {Table} table
+   */
+  harm(table) {
+    const { lesson } = this;
+    const times = table.health
+      .map((h) => ({ ...h, span: /** @type {Span} */ ([since(lesson, h.from), h.to ? since(lesson, h.to) : this.to]) }))
+      .filter((h) => this.shows(h.span));
+    return {
+      table,
+      unhealthy: this.joined(times.map((h) => h.span)),
+      unavailable: this.joined(times.filter((h) => h.unavailable > 0).map((h) => h.span)),
+      mostUnavailable: times.reduce((most, h) => Math.max(most, h.unavailable), 0),
+      mostUnhealthy: times.reduce((most, h) => Math.max(most, h.unavailable + h.under_replicated), 0),
+    };
+  }
+
+  /** @param {ReturnType<Lanes["harm"]>} harm */
+  table({ table, unhealthy, unavailable, mostUnavailable, mostUnhealthy }) {
+    const count = (/** @type {number} */ n) => (table.at_least ? `at least ${n}` : `${n} of ${table.tablets}`);
+    const degraded = unavailable.length ? "" : `${count(mostUnhealthy)} under-replicated`;
+    return row(table.name || "tablets", [
+      ...unhealthy.map((s, i) => this.mark("under-replicated", s, i ? "" : degraded)),
+      ...unavailable.map((s, i) => this.mark("failed", s, i ? "" : `${count(mostUnavailable)} unavailable`)),
+    ]);
+  }
+
   /** @param {Report["nodes"][number]} node */
   node({ id, name }) {
     let labelled = -Infinity;
@@ -115,7 +155,7 @@ class Lanes {
     const { incident, lesson } = this, clock = (/** @type {number} */ at) => when(lesson, at).slice(0, this.to - this.from < 3e6 ? undefined : -4);
     return el("figure", { class: "time", role: "img", "aria-label": `Leaders, faults and failed requests from ${clock(this.from)} to ${clock(this.to)}` },
       incident && el("div", { class: "extent" }, this.mark("", this.span(incident))),
-      ...this.clients(), ...this.nodes().map((n) => this.node(n)),
+      ...this.clients(), ...this.tables(), ...this.nodes().map((n) => this.node(n)),
       el("p", { class: "axis" }, ...[0, 0.5, 1].map((part) => el("span", {}, clock(this.from + part * (this.to - this.from))))));
   }
 }

@@ -22,6 +22,15 @@ export interface Report {
   headlines: { cluster: number; text: string }[] | null;
   files: { path: string; error: string }[];
   nodes: { id: string; name: string; kind: string; cluster: number }[];
+  tables?: Table[];
   leaders: { cluster: number; group: string; node: string; term: number; from: string; to: string | null; heard_until?: string }[];
   operations?: { cluster?: number; call: string; return: string | null; gave_up?: { waited_us: number } }[];
+}
+
+export interface Table {
+  cluster: number;
+  name: string;
+  tablets: number;
+  at_least: boolean;
+  health: { from: string; to: string | null; under_replicated: number; unavailable: number }[];
 }

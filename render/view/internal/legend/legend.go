@@ -43,6 +43,9 @@ const (
 	ReplicaFollows
 	ReplicaNonVoter
 	ReplicaStored
+	ReplicaStopped
+	ReplicaFailed
+	ReplicaCopying
 	NotReported
 	Lost
 	Differs
@@ -112,6 +115,9 @@ func (m Mark) Entry() Entry {
 		ReplicaLeads:    {"Crown in the map", "leader"},
 		ReplicaFollows:  {"Filled square", "follower"},
 		ReplicaNonVoter: {"Ring in the map", "non-voter"},
+		ReplicaStopped:  {"Empty square", "a replica that does not run"},
+		ReplicaFailed:   {"Square with a cross", "a replica that has failed"},
+		ReplicaCopying:  {"Dashed square", "a new replica; an arrow shows where its copy comes from"},
 		ReplicaStored:   {"Outlined square", "role unknown"},
 		NotReported:     {"Question mark", "not reported"},
 		Lost:            {"Crossed square", "lost"},

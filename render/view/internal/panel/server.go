@@ -20,14 +20,28 @@ func ReplicaMark(role query.ReplicaRole) legend.Mark {
 		query.Following: legend.ReplicaFollows, query.Leading: legend.ReplicaLeads}[role]
 }
 
-// markBoxes centres so many marks in a row. In place of those that have no room it writes how many they are.
-func (p *Panels) markBoxes(row draw.Rect, n int, widest float32) []draw.Rect {
-	const least, rest = 14, 28
-	if float32(n)*(least+2) > row.Dx()+1 {
-		row.Max.X -= rest
-		more := n - max(0, int((row.Dx()+1)/(least+2)))
-		p.write(draw.Box(row.Max.X, row.Min.Y, rest, row.Dy()), paint.Centred(paint.Small(draw.Muted)), "+"+strconv.Itoa(more), "…")
+// leastMark is the size of the smallest mark of a replica.
+const leastMark = 14
+
+// countReplicas says how many replicas a server has whose marks have no room. The picture of tablets shows them all.
+func (p *Panels) countReplicas(row draw.Rect, squares []query.Square) {
+	leading := 0
+	for _, q := range squares {
+		if q.Actual == query.Leading {
+			leading++
+		}
 	}
+	replicas := trace.Counted(len(squares), "replica")
+	wordings := []string{replicas, strconv.Itoa(len(squares))}
+	if leading > 0 {
+		wordings = slices.Insert(wordings, 0, replicas+", leads "+strconv.Itoa(leading))
+	}
+	p.write(row, paint.Centred(paint.Small(draw.Muted)), wordings...)
+}
+
+// markBoxes centres so many marks in a row.
+func markBoxes(row draw.Rect, n int, widest float32) []draw.Rect {
+	const least = leastMark
 	pitch := max(least+2, min(widest, row.Dx()/float32(max(1, n))))
 	size := paint.Round(max(least, min(26, row.Dy(), pitch-6)))
 	boxes := make([]draw.Rect, max(0, min(n, int((row.Dx()+1)/pitch))))
@@ -87,8 +101,12 @@ func (p *Panels) drawServers() {
 		if len(squares) == 0 && !m.Logged {
 			p.write(draw.Box(row.Min.X, row.Min.Y+8, row.Dx(), row.Dy()), paint.Centred(paint.Small(draw.Muted)), "empty")
 		}
+		if float32(len(squares))*(leastMark+2) > row.Dx()+1 {
+			p.countReplicas(row, squares)
+			continue
+		}
 		wide := min(96, row.Dx()/float32(max(1, len(squares))))
-		for i, mark := range p.markBoxes(row, len(squares), wide) {
+		for i, mark := range markBoxes(row, len(squares), wide) {
 			q := squares[i]
 			if p.Pen.Mark(ReplicaMark(q.Actual), mark, 0); m.LeftOver(q) {
 				p.Pen.Mark(legend.LeftOver, mark, 0)

@@ -1,0 +1,237 @@
+package matrix
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"tabletop/engine/trace/query"
+	"tabletop/render/view/internal/paint"
+)
+
+// column is a tablet, or several that are alike.
+type column struct {
+	tablets     []tablet
+	health      query.Health
+	running, of int    // voters; of is 0 if its tablets differ in that
+	cells       []cell // by row
+	left        float32
+}
+
+// cell counts the replicas that the tablets of a column have in a row.
+type cell struct {
+	leading, following, learning, copying, stopped, failed int
+}
+
+func (c cell) runs() int { return c.leading + c.following }
+
+func (c *cell) add(r query.TabletReplica) {
+	switch {
+	case r.Status == query.ReplicaFailed, r.Status == query.ReplicaMissing && r.Voter:
+		c.failed++
+	case r.Status == query.ReplicaCopying, r.Status == query.ReplicaMissing:
+		c.copying++
+	case r.Status != query.ReplicaRuns:
+		c.stopped++
+	case !r.Voter:
+		c.learning++
+	case r.Leads:
+		c.leading++
+	default:
+		c.following++
+	}
+}
+
+// tableSpan is a table's columns.
+type tableSpan struct {
+	table
+	columns     []*column
+	left, right float32
+}
+
+const (
+	leastPitch, mostPitch = 11, 64
+	mergedPitch           = 46 // has room for a count
+	tableGap              = 12
+)
+
+// arrangeColumns gives each tablet a column if there is room. Otherwise it merges those that look the same, or else
+// those of the same health, and at last whole tables.
+func (m *Matrix) arrangeColumns(tables []table) {
+	const leastTable = 44 // for its name
+	fits := func(pitch float32, titled bool) bool {
+		for _, t := range m.tables {
+			if titled && len(m.tables) > 1 && float32(len(t.columns))*m.widestPitch() < leastTable {
+				return false
+			}
+		}
+		return m.widestPitch() >= pitch
+	}
+	m.merged = true
+	switch {
+	case m.split(tables, nil) && fits(leastPitch, true):
+		m.merged = false
+	case m.split(tables, m.look) && fits(mergedPitch, false):
+	default:
+		for keep := min(len(tables), int(m.Grid.Dx()/mergedPitch)); ; keep-- {
+			m.split(foldTables(tables, keep), healthOf)
+			if keep <= 0 || fits(2*mergedPitch, false) || keep == len(tables) && fits(mergedPitch, false) {
+				break
+			}
+		}
+	}
+	m.place()
+}
+
+// widestPitch returns how wide the columns can be.
+func (m *Matrix) widestPitch() float32 {
+	columns := 0
+	for _, t := range m.tables {
+		columns += len(t.columns)
+	}
+	return (m.Grid.Dx() - m.gap()*float32(len(m.tables)-1)) / float32(max(1, columns))
+}
+
+func (m *Matrix) gap() float32 {
+	if m.narrow {
+		return tableGap / 2
+	}
+	return 2 * tableGap
+}
+
+// split makes the columns of some tables. Tablets with the same key share one; without a key each has its own. It
+// reports false if there are far too many.
+func (m *Matrix) split(tables []table, key func(tablet) string) bool {
+	m.tables, m.columns = nil, map[*query.TabletHistory]*column{}
+	room := int(m.Grid.Dx() / leastPitch)
+	for _, t := range tables {
+		span, byKey := tableSpan{table: t}, map[string]*column{}
+		for i, tablet := range t.tablets {
+			k := strconv.Itoa(i)
+			if key != nil {
+				k = key(tablet)
+			}
+			if byKey[k] == nil {
+				byKey[k] = &column{cells: make([]cell, len(m.Rows))}
+				span.columns = append(span.columns, byKey[k])
+				room--
+			}
+			m.add(byKey[k], tablet)
+			if room < 0 {
+				return false
+			}
+		}
+		if key == nil {
+			slices.SortStableFunc(span.columns, byHistory)
+		} else {
+			slices.SortStableFunc(span.columns, bySize)
+		}
+		m.tables = append(m.tables, span)
+	}
+	return true
+}
+
+func (m *Matrix) add(c *column, t tablet) {
+	running, of := t.Voters()
+	if len(c.tablets) == 0 {
+		c.health, c.running, c.of = t.Health, running, of
+	} else if c.running != running || c.of != of {
+		c.of = 0
+	}
+	c.tablets = append(c.tablets, t)
+	m.columns[t.TabletHistory] = c
+	for _, r := range t.Replicas {
+		c.cells[m.row(r.Server)].add(r)
+	}
+}
+
+// look is the same for tablets whose columns would look the same, but for who leads.
+func (m *Matrix) look(t tablet) string {
+	key := []byte{byte(t.Health)}
+	folded := byte(0)
+	for _, r := range t.Replicas {
+		if row, shown := m.rowOf[r.Server]; shown {
+			key = append(key, byte(row), byte(r.Status), byte(strconv.FormatBool(r.Voter)[0]))
+		} else if r.Voter && r.Status == query.ReplicaRuns {
+			folded++
+		}
+	}
+	return string(append(key, folded))
+}
+
+func healthOf(t tablet) string { return t.Health.String() }
+
+// byHistory is an order that holds through a whole trace, so that no column moves while it plays: the tablets that fare
+// worst come first, and those that began on the same servers stand together.
+func byHistory(a, b *column) int {
+	x, y := a.tablets[0], b.tablets[0]
+	byServers := slices.CompareFunc(firstPlacement(x), firstPlacement(y), func(r, s query.TabletReplica) int {
+		return cmp.Compare(r.Server, s.Server)
+	})
+	return cmp.Or(cmp.Compare(x.Number, y.Number), cmp.Compare(worst(y), worst(x)), byServers)
+}
+
+func worst(t tablet) (health query.Health) {
+	for _, s := range t.Statuses {
+		health = max(health, s.Health)
+	}
+	return health
+}
+
+func firstPlacement(t tablet) []query.TabletReplica {
+	for _, s := range t.Statuses {
+		if !s.Partial {
+			return s.Replicas
+		}
+	}
+	return t.Replicas
+}
+
+func bySize(a, b *column) int {
+	return cmp.Or(cmp.Compare(b.health, a.health), cmp.Compare(len(b.tablets), len(a.tablets)))
+}
+
+// foldTables keeps so many tables, those that suffer most, and makes one of the others.
+func foldTables(tables []table, keep int) []table {
+	if keep >= len(tables) {
+		return tables
+	}
+	tables = slices.Clone(tables)
+	slices.SortStableFunc(tables, func(a, b table) int {
+		return cmp.Or(
+			cmp.Compare(b.counts.Unavailable, a.counts.Unavailable),
+			cmp.Compare(b.counts.UnderReplicated, a.counts.UnderReplicated),
+		)
+	})
+	if keep == len(tables)-1 {
+		return tables
+	}
+	rest := table{others: len(tables) - keep}
+	for _, t := range tables[keep:] {
+		rest.tablets = append(rest.tablets, t.tablets...)
+		rest.size += t.size
+		rest.atLeast = rest.atLeast || t.atLeast
+		rest.counts.Unavailable += t.counts.Unavailable
+		rest.counts.UnderReplicated += t.counts.UnderReplicated
+	}
+	return append(tables[:keep], rest)
+}
+
+// place gives tables and columns their places from left to right.
+func (m *Matrix) place() {
+	m.pitch = m.widestPitch()
+	if len(m.tables) == 1 || !m.merged {
+		m.pitch = min(m.pitch, 2*mostPitch)
+	}
+	x := m.Grid.Min.X
+	for i := range m.tables {
+		t := &m.tables[i]
+		t.left = paint.Round(x)
+		for _, c := range t.columns {
+			c.left = x
+			x += m.pitch
+		}
+		t.right = paint.Round(x)
+		x += m.gap()
+	}
+}

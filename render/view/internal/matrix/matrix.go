@@ -1,0 +1,184 @@
+// Package matrix draws Kudu's tablet servers by its tablets: a row for each server, a column for each tablet, and a mark
+// where a server has a replica. With too many of either, equal columns merge and healthy servers fold into one row.
+package matrix
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// Instant is what is to be drawn.
+type Instant struct {
+	query.State
+	Now   trace.Time
+	Since trace.EventID // the stop before, NoEvent for none. Copies since then are still shown
+	// Wall says that times are told as the time of the day: Begins is when the trace began, in microseconds since 1970.
+	// What comes later is then no secret.
+	Wall   bool
+	Begins int64
+}
+
+// Matrix is the arrangement of an instant in an area. It holds until a tablet changes.
+type Matrix struct {
+	Rows []Row
+	Grid draw.Rect // the part with the columns
+
+	area    draw.Rect
+	narrow  bool
+	tables  []tableSpan
+	merged  bool // a column may stand for several tablets
+	pitch   float32
+	columns map[*query.TabletHistory]*column
+	rowOf   map[trace.NodeID]int
+	below   float32 // the top of the line under the rows
+	strip   draw.Rect
+	key     cacheKey
+
+	// What the strip shows, made when it is first drawn.
+	unavailable, unhealthy []int
+	stripEnd               trace.Time
+}
+
+// Row is one server, or all that are folded away.
+type Row struct {
+	Server trace.NodeID // 0 for the folded ones
+	Folded int
+	Box    draw.Rect
+	Head   draw.Rect // the part with its name
+}
+
+type cacheKey struct {
+	tablets       *query.Tablets
+	change, final trace.EventID
+	nodes         int
+	area          draw.Rect
+}
+
+const (
+	titleHigh, statusHigh = 22, 18
+	belowHigh             = 22
+	stripHigh, stripRoom  = 16, 44
+	leastRow, mostRow     = 22, 54
+	rowGap                = 5
+	narrowWidth           = 560
+)
+
+// Arrange returns the matrix of an instant. It returns the one before if that still holds.
+func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
+	tablets := in.AllTablets()
+	key := cacheKey{
+		tablets: tablets,
+		change:  tablets.LastChange(in.Event()),
+		final:   tablets.LastChange(trace.EventID(len(in.Trace().Events))),
+		nodes:   len(in.Trace().Nodes()),
+		area:    area,
+	}
+	if before != nil && before.key == key {
+		return before
+	}
+	m := &Matrix{area: area, narrow: area.Dx() < narrowWidth, key: key}
+	shown := tabletsAt(tablets, in.Event())
+	m.arrangeRows(chooseServers(in, shown, m.mostRows()))
+	m.arrangeColumns(shown)
+	return m
+}
+
+// tablet is one at the instant.
+type tablet struct {
+	*query.TabletHistory
+	query.TabletStatus
+}
+
+// table is one at the instant.
+type table struct {
+	name    string
+	others  int // how many tables it stands for, if more than one
+	counts  query.TableCounts
+	size    int
+	atLeast bool
+	tablets []tablet
+}
+
+func tabletsAt(all *query.Tablets, e trace.EventID) (tables []table) {
+	for _, h := range all.Tables() {
+		t := table{name: h.Name, counts: h.At(e), size: h.SizeAt(e), atLeast: !h.SizeKnown}
+		for _, history := range h.Tablets {
+			if status, exists := history.At(e); exists {
+				t.tablets = append(t.tablets, tablet{history, status})
+			}
+		}
+		if len(t.tablets) > 0 {
+			tables = append(tables, t)
+		}
+	}
+	return tables
+}
+
+func (m *Matrix) rowsRoom() float32 {
+	return m.area.Dy() - titleHigh - statusHigh - rowGap - belowHigh - stripRoom
+}
+
+func (m *Matrix) mostRows() int { return max(2, int(m.rowsRoom()/leastRow)) }
+
+// chooseServers returns the servers that get a row each, and how many do not. Those with lost replicas come first.
+func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID, folded int) {
+	servers = in.NodesOf(trace.TabletServer)
+	if len(servers) <= room {
+		return servers, 0
+	}
+	lost := map[trace.NodeID]int{}
+	for _, t := range tables {
+		for _, tablet := range t.tablets {
+			for _, r := range tablet.Replicas {
+				if r.Voter && r.Status != query.ReplicaRuns {
+					lost[r.Server]++
+				}
+			}
+		}
+	}
+	chosen := slices.DeleteFunc(slices.Clone(servers), func(n trace.NodeID) bool {
+		process, known := in.Process(n)
+		return lost[n] == 0 && (!known || process == trace.Running)
+	})
+	slices.SortStableFunc(chosen, func(a, b trace.NodeID) int { return cmp.Compare(lost[b], lost[a]) })
+	chosen = chosen[:min(len(chosen), room-1)]
+	slices.Sort(chosen)
+	return chosen, len(servers) - len(chosen)
+}
+
+func (m *Matrix) arrangeRows(servers []trace.NodeID, folded int) {
+	m.rowOf = map[trace.NodeID]int{}
+	for i, n := range servers {
+		m.Rows, m.rowOf[n] = append(m.Rows, Row{Server: n}), i
+	}
+	if folded > 0 {
+		m.Rows = append(m.Rows, Row{Folded: folded})
+	}
+	head := min(170, paint.Round(m.area.Dx()*0.19))
+	pitch := paint.Round(max(leastRow, min(mostRow, m.rowsRoom()/float32(max(1, len(m.Rows))))) - 0.5)
+	spare := max(0, m.rowsRoom()-pitch*float32(len(m.Rows)))
+	top := m.area.Min.Y + paint.Round(spare/3) + titleHigh + statusHigh + rowGap
+	for i := range m.Rows {
+		box := draw.Box(m.area.Min.X, top+float32(i)*pitch, m.area.Dx(), pitch-rowGap)
+		m.Rows[i].Box, m.Rows[i].Head = box, draw.Box(box.Min.X, box.Min.Y, head, box.Dy())
+	}
+	m.below = top + float32(len(m.Rows))*pitch
+	m.Grid = draw.Rect{
+		Min: draw.Point{X: m.area.Min.X + head, Y: top - rowGap/2 - 1},
+		Max: draw.Point{X: m.area.Max.X - 6, Y: m.below + belowHigh},
+	}
+	m.strip = draw.Box(m.Grid.Min.X, m.Grid.Max.Y+10, m.Grid.Dx(), stripHigh)
+}
+
+// row returns the place of a server's row, which may be that of the folded ones.
+func (m *Matrix) row(server trace.NodeID) int {
+	if i, ok := m.rowOf[server]; ok {
+		return i
+	}
+	return len(m.Rows) - 1
+}

@@ -1,0 +1,130 @@
+package matrix
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+)
+
+// Text returns the matrix in sentences, its title first.
+func (m *Matrix) Text(in Instant) []string {
+	lines := []string{"Tablet servers by tablets."}
+	for _, r := range m.Rows {
+		if r.Server == 0 {
+			continue
+		}
+		if away := absence(in, r.Server); away != nil {
+			lines = append(lines, in.Trace().Node(r.Server).Name+" is "+away[len(away)-1]+".")
+		}
+	}
+	for _, t := range m.tables {
+		line := t.title() + ": " + t.status()[0]
+		if t.counts.Unavailable > 0 && t.counts.UnderReplicated > 0 {
+			line += ", " + strconv.Itoa(t.counts.UnderReplicated) + " under-replicated"
+		}
+		lines = append(lines, line+".")
+	}
+	return lines
+}
+
+// Describe returns the history of the tablet under a point, "" if there is none.
+func (m *Matrix) Describe(in Instant, at draw.Point) string {
+	for _, t := range m.tables {
+		for _, c := range t.columns {
+			if !m.Grid.Contains(at) || at.X < c.left || at.X >= c.left+m.pitch {
+				continue
+			}
+			if len(c.tablets) == 1 {
+				return history(in, c.tablets[0])
+			}
+			return trace.Counted(len(c.tablets), c.health.String()+" tablet") + ". One of them: " + history(in, c.tablets[0])
+		}
+	}
+	return ""
+}
+
+// history tells where a tablet is now, and what happened to it last.
+func history(in Instant, t tablet) string {
+	const most = 7
+	name := t.TabletName.String()
+	if t.Number == 0 {
+		id := in.Trace().Group(t.Group)
+		name = "Tablet " + id[:min(len(id), 8)]
+		if t.Table != "" {
+			name += " of " + t.Table
+		}
+	}
+	var servers, told []string
+	for _, r := range t.Replicas {
+		servers = append(servers, in.Trace().Node(r.Server).Name)
+	}
+	before := query.TabletStatus{}
+	leader := trace.NodeID(0)
+	for _, s := range t.Statuses {
+		if s.Since > in.Event() {
+			break
+		}
+		if words := changes(in.Trace(), before, s, leader); len(words) > 0 {
+			told = append(told, in.Clock(in.Trace().TimeOf(s.Since))+" "+strings.Join(words, ", "))
+		}
+		if before = s; s.Leader() != 0 {
+			leader = s.Leader()
+		}
+	}
+	text := name + " is " + t.Health.String() + ", on " + strings.Join(servers, ", ") + "."
+	if len(told) > most {
+		told = append([]string{"…"}, told[len(told)-most:]...)
+	}
+	if len(told) > 0 {
+		text += " " + strings.Join(told, "; ") + "."
+	}
+	return text
+}
+
+var statusWords = [...]string{
+	query.ReplicaRuns:     " runs",
+	query.ServerDown:      " is down",
+	query.ServerPaused:    " is silent",
+	query.ServerUnreached: " is not reached",
+	query.ReplicaStarting: " starts",
+	query.ReplicaCopying:  " copies it",
+	query.ReplicaFailed:   "'s replica fails",
+	query.ReplicaMissing:  " has no replica",
+}
+
+// changes says what is new in a status. Leader is the last one before it.
+func changes(t *trace.Trace, before, now query.TabletStatus, leader trace.NodeID) (words []string) {
+	find := func(s query.TabletStatus, server trace.NodeID) (query.TabletReplica, bool) {
+		i := slices.IndexFunc(s.Replicas, func(r query.TabletReplica) bool { return r.Server == server })
+		if i < 0 {
+			return query.TabletReplica{}, false
+		}
+		return s.Replicas[i], true
+	}
+	for _, r := range now.Replicas {
+		name := t.Node(r.Server).Name
+		switch was, member := find(before, r.Server); {
+		case r.Leads && r.Server != leader:
+			words = append(words, name+" leads")
+		case r.Source != 0 && was.Source == 0:
+			words = append(words, name+" copies it from "+t.Node(r.Source).Name)
+		case member && r.Voter && !was.Voter:
+			words = append(words, name+" gets a vote")
+		case member && r.Voter && r.Status != was.Status:
+			words = append(words, name+statusWords[r.Status])
+		}
+	}
+	for _, r := range before.Replicas {
+		if _, member := find(now, r.Server); !member && r.Voter && !before.Partial {
+			words = append(words, t.Node(r.Server).Name+" is evicted")
+		}
+	}
+	if now.Health != before.Health {
+		words = append(words, "so it is "+now.Health.String())
+	}
+	return words
+}
