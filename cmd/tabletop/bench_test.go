@@ -57,7 +57,7 @@ func TestBenchOfSomeRows(t *testing.T) {
 	assert.Equal(t, exitOK, status)
 	assert.Equal(t, len(bench.Rows()), strings.Count(stdout, "\n"))
 
-	for args, says := range map[string]string{"bench none": "hunt, engine, catalog, frame, seek, import, dense, calls, node", "bench --all": "--json"} {
+	for args, says := range map[string]string{"bench none": "hunt, engine, catalog, frame, seek, import, dense, tablets, calls, node", "bench --all": "--json"} {
 		status, stdout, stderr := call(strings.Fields(args)...)
 		assert.Equal(t, exitUsage, status, args)
 		assert.Empty(t, stdout, args)

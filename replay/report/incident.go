@@ -149,8 +149,8 @@ type Step struct {
 	Quote *Quote   `json:"quote,omitempty"` // of the line that decides it
 	// About says which picture shows it, where that is not the usual one.
 	About StepSubject `json:"about,omitempty"`
-	// Until is when the last of the things happened that it counts, if it counts several.
-	Until *string `json:"until,omitempty"`
+	// ShownAt is the moment at which that picture shows it best, if that is later than At.
+	ShownAt *string `json:"shown_at,omitempty"`
 }
 
 // Quote is what a line says, without its header.
@@ -196,7 +196,7 @@ func (n *Incident) times() []*string {
 		all = append(all, &n.Unusual[i].At)
 	}
 	for i := range n.Steps {
-		all = append(all, &n.Steps[i].At, n.Steps[i].Until)
+		all = append(all, &n.Steps[i].At, n.Steps[i].ShownAt)
 	}
 	return all
 }

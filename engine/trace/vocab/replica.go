@@ -12,6 +12,9 @@ const KeyTable = "table"
 // KeyUnreached is the key of a cell that a tablet server has while, by their logs, the others cannot reach it.
 const KeyUnreached = "not reached"
 
+// ReportedAll is the text of a Server cell, from logs, once that server has sent the leading master a full report.
+const ReportedAll = "reported all"
+
 // FetchLabel begins the label of the request with which a server fetches a copy of a tablet. The tablet's id follows.
 const FetchLabel = "fetch "
 

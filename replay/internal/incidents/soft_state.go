@@ -120,7 +120,9 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, did func(ros
 	}
 	last := slices.MaxFunc(lines, func(a, b *timeline.Fact) int { return int(a.At.Sub(b.At)) })
 	delay := c.Evidence.Elapsed(says.Nodes[0], since, last.Node, max(since, last.At))
-	return says.During(last.At, last.At).By(last.Ref).With("delay", delay)
+	return says.During(last.At, last.At).By(last.Ref).
+		With("delay", delay).
+		With("shownAt", claim.At(last.At+threshold.CallLatency)) // the master has read it by then
 }
 
 // pendingAlter says what became of the first alter that was asked for around a failover.

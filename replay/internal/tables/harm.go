@@ -64,8 +64,20 @@ func (h *Harm) Suffered(began claim.Bound) claim.Claim {
 		With("total", claim.If(total.Bound == claim.Exact, total)).
 		With("unavailable", claim.Flag(health == query.Unavailable)).
 		With("uneven", claim.Flag(!even && began == claim.About)).
+		With("shownAt", claim.At(h.lastHit(health))).
 		With("tables", h.byTable(health)).
 		With("lesser", claim.If(others > 0, claim.Count{N: others, Bound: total.Bound}))
+}
+
+// lastHit returns when the last tablet began to have a health for the first time.
+func (h *Harm) lastHit(health query.Health) (at corrected.Time) {
+	hit := map[*query.TabletHistory]bool{}
+	for _, s := range h.spells {
+		if s.Health == health && !hit[s.Tablet] {
+			hit[s.Tablet], at = true, s.From
+		}
+	}
+	return at
 }
 
 // total returns how many tablets the cluster has. A tablet that no log mentions is not counted, so that may be a bound.
@@ -110,8 +122,9 @@ func (h *Harm) longest(health query.Health, began claim.Bound) (longest claim.Sp
 // byTable counts the tablets of each named table that had a health as their worst.
 func (h *Harm) byTable(health query.Health) (all claim.List) {
 	const most = 4
-	counts := map[string]int{}
+	counts, harmed := map[string]int{}, map[string]int{}
 	for tablet, worst := range h.worst {
+		harmed[tablet.Table]++
 		if worst == health {
 			counts[tablet.Table]++
 		}
@@ -119,7 +132,9 @@ func (h *Harm) byTable(health query.Health) (all claim.List) {
 	named := slices.DeleteFunc(slices.Clone(h.tables), func(t *query.TableHistory) bool {
 		return t.Name == "" || counts[t.Name] == 0
 	})
-	slices.SortStableFunc(named, func(a, b *query.TableHistory) int { return cmp.Compare(counts[b.Name], counts[a.Name]) })
+	slices.SortStableFunc(named, func(a, b *query.TableHistory) int {
+		return cmp.Or(cmp.Compare(counts[b.Name], counts[a.Name]), cmp.Compare(harmed[b.Name], harmed[a.Name]))
+	})
 	for i, table := range named {
 		if i == most-1 && len(named) > most {
 			all = append(all, claim.New(claim.MoreTables).With("count", claim.Counted(len(named)-i)))
@@ -158,7 +173,7 @@ func (h *Harm) Elections() claim.Claim {
 	}
 	return claim.New(claim.TabletsElected).During(first.At, first.At).By(first.Line).
 		With("count", claim.Counted(len(elected))).
-		With("last", claim.At(last))
+		With("shownAt", claim.At(last))
 }
 
 // Copied tells the copies that were made to replace lost replicas. The claim has no kind if there is none.
@@ -192,7 +207,7 @@ func Copying(kind claim.Kind, copies []Copy) claim.Claim {
 	says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
 	return says.During(copies[0].From, last).
 		With("count", claim.Counted(len(copies))).
-		With("last", claim.At(copies[len(copies)-1].From)).
+		With("shownAt", claim.At(copies[len(copies)/2].From)).
 		With("unfinished", claim.Counted(len(copies)-completed))
 }
 

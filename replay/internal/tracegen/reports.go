@@ -80,7 +80,7 @@ func (n *emitter) readsReport(sent *timeline.Fact, call trace.EventID) {
 		e.Kind = trace.Drop
 	}
 	if n.emit(&f, e, vocab.FullReport.String()); e.Kind == trace.Receive && n.leads(n.ids[f.Node], trace.SysCatalog) { // others do not read it
-		n.hasServer(&f, "reported all")
+		n.hasServer(&f, vocab.ReportedAll)
 	}
 }
 

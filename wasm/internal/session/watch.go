@@ -16,7 +16,7 @@ import (
 )
 
 // watch plays an incident of the logs that are shown as a lesson is played, with a stop for each step of its evidence. Step is its
-// number in their report, from 1. Without one the stops go again, and the place stays.
+// number in their report, from 1; 0 plays the tablet copies. Without one the stops go again, and the place stays.
 func (s *Session) watch(x protocol.Intent) error {
 	shown, ok := s.run.(*importedRun)
 	if !ok || shown.capture == nil {
@@ -32,10 +32,14 @@ func (s *Session) watch(x protocol.Intent) error {
 		return nil
 	}
 	all, i := r.capture.Incidents, *x.Step-1
-	if i < 0 || i >= len(all) || all[i].Cluster != r.logs.cluster {
+	if *x.Step == 0 {
+		run.Stops = stopsOfCopies(r.Trace)
+	} else if 0 <= i && i < len(all) && all[i].Cluster == r.logs.cluster {
+		run.Stops = r.stopsOf(all[i])
+	}
+	if len(run.Stops) == 0 {
 		return fmt.Errorf("watch: this cluster has no incident %d", *x.Step)
 	}
-	run.Stops = r.stopsOf(all[i])
 	s.start(&r, scenes.Options{})
 	s.player.SetUnit(player.UnitStop)
 	s.player.SeekEvent(run.StopEvents()[0])
@@ -65,7 +69,7 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 		}
 		stop := scenes.Stop{Event: firstFrom(t, at(step.At)), Caption: step.Text, Occurred: true}
 		if step.About != "" { // all that it tells has happened by then
-			stop.Event = max(0, t.At(at(*cmp.Or(step.Until, &step.At))))
+			stop.Event = max(0, t.At(at(*cmp.Or(step.ShownAt, &step.At))))
 		}
 		for e := t.At(at(n.From)) + 1; step.Kind == report.StepClients && n.WrongAnswers > 0 && e <= t.At(at(n.To)); e++ {
 			if r.illegal[e] {
@@ -116,4 +120,31 @@ func focusOf(t *trace.Trace, step report.Step, whole report.StepSubject) query.F
 		}
 	}
 	return query.Focus{}
+}
+
+// stopsOfCopies returns a stop before a trace's first tablet copy, one at it, and one when the tablets last changed.
+func stopsOfCopies(t *trace.Trace) []scenes.Stop {
+	tablets := new(query.TabletReader).Read(t)
+	if len(tablets.Copies) == 0 {
+		return nil
+	}
+	first, completed := tablets.Copies[0], 0
+	for _, c := range tablets.Copies {
+		if c.Completed != trace.NoEvent {
+			completed++
+		}
+	}
+	stops := []scenes.Stop{
+		{Event: max(0, first.Began-1), Caption: "The tablets before the first copy."},
+		{Event: first.Began, Caption: t.Node(first.Target).Name + " begins to copy a tablet."},
+		{
+			Event:   tablets.LastChange(trace.EventID(len(t.Events))),
+			Caption: "In all, the servers have copied " + trace.Counted(completed, "replica") + ".",
+		},
+	}
+	for i := range stops {
+		stops[i].Occurred = true
+		stops[i].Show(query.Focus{Diagram: query.TabletsDiagram})
+	}
+	return stops
 }

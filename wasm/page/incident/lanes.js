@@ -30,7 +30,7 @@ class Lanes {
     this.from = Math.max(Math.min(0, from), from - margin);
     this.to = Math.max(this.from + 1, Math.min(Math.max(lesson.end_us, to), to + margin));
     this.leaders = report.leaders.filter((l) => l.cluster === lesson.cluster && l.group === lesson.group)
-      .map((l) => ({ ...l, span: /** @type {Span} */ ([since(lesson, l.from), l.to ? since(lesson, l.heard_until ?? l.to) : lesson.end_us]) }))
+      .map((l) => ({ ...l, span: /** @type {Span} */ ([since(lesson, l.from), l.to ? since(lesson, l.heard_until ?? l.to) : this.to]) }))
       .filter((l) => this.shows(l.span)).slice(0, mostMarks);
   }
 
@@ -128,6 +128,18 @@ class Lanes {
     ]);
   }
 
+  /** Returns a lane for the tablet copies in the time shown, if there are any. */
+  copies() {
+    const { lesson, report } = this;
+    const own = new Set(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => n.id));
+    const spans = (report.copies ?? [])
+      .filter((c) => own.has(c.target))
+      .map((c) => this.span({ from: c.from, to: c.to ?? c.from }))
+      .filter((s) => this.shows(s));
+    const label = spans.length === 1 ? "1 replica" : `${spans.length} replicas`;
+    return spans.length ? [row("copied", this.joined(spans).map((s, i) => this.mark("copied", s, i ? "" : label)))] : [];
+  }
+
   /** @param {Report["nodes"][number]} node */
   node({ id, name }) {
     let labelled = -Infinity;
@@ -155,7 +167,7 @@ class Lanes {
     const { incident, lesson } = this, clock = (/** @type {number} */ at) => when(lesson, at).slice(0, this.to - this.from < 3e6 ? undefined : -4);
     return el("figure", { class: "time", role: "img", "aria-label": `Leaders, faults and failed requests from ${clock(this.from)} to ${clock(this.to)}` },
       incident && el("div", { class: "extent" }, this.mark("", this.span(incident))),
-      ...this.clients(), ...this.tables(), ...this.nodes().map((n) => this.node(n)),
+      ...this.clients(), ...this.tables(), ...this.copies(), ...this.nodes().map((n) => this.node(n)),
       el("p", { class: "axis" }, ...[0, 0.5, 1].map((part) => el("span", {}, clock(this.from + part * (this.to - this.from))))));
   }
 }

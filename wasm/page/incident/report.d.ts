@@ -22,6 +22,7 @@ export interface Report {
   headlines: { cluster: number; text: string }[] | null;
   files: { path: string; error: string }[];
   nodes: { id: string; name: string; kind: string; cluster: number }[];
+  copies?: { target: string; from: string; to: string | null }[];
   tables?: Table[];
   leaders: { cluster: number; group: string; node: string; term: number; from: string; to: string | null; heard_until?: string }[];
   operations?: { cluster?: number; call: string; return: string | null; gave_up?: { waited_us: number } }[];

@@ -71,7 +71,7 @@ export class IncidentScreen {
       this.tabled = "";
     }
     if (shown !== this.shown) {
-      fill(this.screen, el("div", {}, ...(incident ? this.tell(lesson, report, incident) : healthy(lesson, report)), hours(lesson, report),
+      fill(this.screen, el("div", {}, ...(incident ? this.tell(lesson, report, incident) : healthy(lesson, report, this.act)), hours(lesson, report),
         otherVerdict(report), unread(report), this.others(lesson, report, incident)));
       this.screen.scrollTop = 0;
     }
@@ -125,11 +125,18 @@ export class IncidentScreen {
  * Tells of a cluster without an incident, in the summary's first line. The others matter only if something was found.
  * @param {Lesson} lesson
  * @param {Report} report
+ * @param {Dispatch} act
  */
-function healthy(lesson, report) {
+function healthy(lesson, report, act) {
   const [first, ...rest] = (report.headlines ?? []).filter((h) => h.cluster === lesson.cluster).map((h) => h.text);
+  const own = new Set(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => n.id));
+  const copied = (report.copies ?? []).some((c) => own.has(c.target));
+  const told = copied || lesson.findings.some((f) => f.rank < 3) ? rest : [];
+  const watch = () => act({ type: "watch", step: 0 }) && element("step").focus();
   return [headline(first ?? "These logs show no incident."),
-    ...(lesson.findings.some((f) => f.rank < 3) ? rest : []).map((text) => el("p", { class: "also" }, text)), lanes(lesson, report)];
+    ...told.map((text) => el("p", { class: "also" }, text)),
+    copied && el("p", { class: "also" }, button("Watch the copies", watch, { class: "big main" })),
+    lanes(lesson, report)];
 }
 
 /**

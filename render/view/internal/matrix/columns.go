@@ -11,7 +11,8 @@ import (
 
 // column is a tablet, or several that are alike.
 type column struct {
-	tablets     []tablet
+	first       tablet
+	count       int // of its tablets
 	health      query.Health
 	running, of int    // voters; of is 0 if its tablets differ in that
 	cells       []cell // by row
@@ -53,6 +54,7 @@ const (
 	leastPitch, mostPitch = 11, 64
 	mergedPitch           = 46 // has room for a count
 	tableGap              = 12
+	healths               = 3
 )
 
 // arrangeColumns gives each tablet a column if there is room. Otherwise it merges those that look the same, or else
@@ -67,18 +69,17 @@ func (m *Matrix) arrangeColumns(tables []table) {
 		}
 		return m.widestPitch() >= pitch
 	}
+	count, wide := 0, int(m.Grid.Dx()/mergedPitch)
+	for _, t := range tables {
+		count += t.counts.Tablets
+	}
 	m.merged = true
 	switch {
-	case m.split(tables, nil) && fits(leastPitch, true):
+	case float32(count)*leastPitch <= m.Grid.Dx() && m.split(tables, nil) && fits(leastPitch, true):
 		m.merged = false
-	case m.split(tables, m.look) && fits(mergedPitch, false):
+	case 2*len(tables) <= wide && m.split(tables, m.look) && fits(mergedPitch, false):
 	default:
-		for keep := min(len(tables), int(m.Grid.Dx()/mergedPitch)); ; keep-- {
-			m.split(foldTables(tables, keep), healthOf)
-			if keep <= 0 || fits(2*mergedPitch, false) || keep == len(tables) && fits(mergedPitch, false) {
-				break
-			}
-		}
+		m.split(foldTables(tables, m.Grid.Dx(), m.gap()), healthOf)
 	}
 	m.place()
 }
@@ -101,22 +102,24 @@ func (m *Matrix) gap() float32 {
 
 // split makes the columns of some tables. Tablets with the same key share one; without a key each has its own. It
 // reports false if there are far too many.
-func (m *Matrix) split(tables []table, key func(tablet) string) bool {
+func (m *Matrix) split(tables []table, key func([]byte, tablet) []byte) bool {
 	m.tables, m.columns = nil, map[*query.TabletHistory]*column{}
-	room := int(m.Grid.Dx() / leastPitch)
+	room := max(int(m.Grid.Dx()/leastPitch), 2*healths) // the coarsest split always succeeds
+	var buffer []byte
 	for _, t := range tables {
 		span, byKey := tableSpan{table: t}, map[string]*column{}
-		for i, tablet := range t.tablets {
-			k := strconv.Itoa(i)
+		for _, tablet := range t.tablets {
+			var c *column
 			if key != nil {
-				k = key(tablet)
+				buffer = key(buffer[:0], tablet)
+				c = byKey[string(buffer)]
 			}
-			if byKey[k] == nil {
-				byKey[k] = &column{cells: make([]cell, len(m.Rows))}
-				span.columns = append(span.columns, byKey[k])
+			if c == nil {
+				c = &column{first: tablet, cells: make([]cell, len(m.Rows))}
+				byKey[string(buffer)], span.columns = c, append(span.columns, c)
 				room--
 			}
-			m.add(byKey[k], tablet)
+			m.add(c, tablet)
 			if room < 0 {
 				return false
 			}
@@ -133,38 +136,39 @@ func (m *Matrix) split(tables []table, key func(tablet) string) bool {
 
 func (m *Matrix) add(c *column, t tablet) {
 	running, of := t.Voters()
-	if len(c.tablets) == 0 {
+	if c.count == 0 {
 		c.health, c.running, c.of = t.Health, running, of
 	} else if c.running != running || c.of != of {
 		c.of = 0
 	}
-	c.tablets = append(c.tablets, t)
-	m.columns[t.TabletHistory] = c
+	c.count++
+	if len(t.Copies) > 0 {
+		m.columns[t.TabletHistory] = c
+	}
 	for _, r := range t.Replicas {
 		c.cells[m.row(r.Server)].add(r)
 	}
 }
 
 // look is the same for tablets whose columns would look the same, but for who leads.
-func (m *Matrix) look(t tablet) string {
-	key := []byte{byte(t.Health)}
+func (m *Matrix) look(key []byte, t tablet) []byte {
 	folded := byte(0)
 	for _, r := range t.Replicas {
-		if row, shown := m.rowOf[r.Server]; shown {
-			key = append(key, byte(row), byte(r.Status), byte(strconv.FormatBool(r.Voter)[0]))
+		if row := m.row(r.Server); m.Rows[row].Server != 0 {
+			key = strconv.AppendBool(append(key, byte(row), byte(r.Status)), r.Voter)
 		} else if r.Voter && r.Status == query.ReplicaRuns {
 			folded++
 		}
 	}
-	return string(append(key, folded))
+	return append(key, folded, byte(t.Health))
 }
 
-func healthOf(t tablet) string { return t.Health.String() }
+func healthOf(key []byte, t tablet) []byte { return append(key, byte(t.Health)) }
 
 // byHistory is an order that holds through a whole trace, so that no column moves while it plays: the tablets that fare
 // worst come first, and those that began on the same servers stand together.
 func byHistory(a, b *column) int {
-	x, y := a.tablets[0], b.tablets[0]
+	x, y := a.first, b.first
 	byServers := slices.CompareFunc(firstPlacement(x), firstPlacement(y), func(r, s query.TabletReplica) int {
 		return cmp.Compare(r.Server, s.Server)
 	})
@@ -188,14 +192,21 @@ func firstPlacement(t tablet) []query.TabletReplica {
 }
 
 func bySize(a, b *column) int {
-	return cmp.Or(cmp.Compare(b.health, a.health), cmp.Compare(len(b.tablets), len(a.tablets)))
+	return cmp.Or(cmp.Compare(b.health, a.health), cmp.Compare(b.count, a.count))
 }
 
-// foldTables keeps so many tables, those that suffer most, and makes one of the others.
-func foldTables(tables []table, keep int) []table {
-	if keep >= len(tables) {
-		return tables
+// columnsByHealth returns how many columns a table takes if its tablets are told apart by their health alone.
+func (t table) columnsByHealth() (n int) {
+	healthy := t.counts.Tablets - t.counts.Unavailable - t.counts.UnderReplicated
+	for _, count := range []int{healthy, t.counts.UnderReplicated, t.counts.Unavailable} {
+		n += min(1, count)
 	}
+	return n
+}
+
+// foldTables keeps the tables that suffer most, as many as have room with a column for each health, and makes one of
+// the others.
+func foldTables(tables []table, room, gap float32) []table {
 	tables = slices.Clone(tables)
 	slices.SortStableFunc(tables, func(a, b table) int {
 		return cmp.Or(
@@ -203,10 +214,21 @@ func foldTables(tables []table, keep int) []table {
 			cmp.Compare(b.counts.UnderReplicated, a.counts.UnderReplicated),
 		)
 	})
-	if keep == len(tables)-1 {
+	keep := 0
+	for room -= healths * mergedPitch; keep < len(tables); keep++ {
+		room -= float32(max(2, tables[keep].columnsByHealth()))*mergedPitch + gap
+		if room < 0 {
+			break
+		}
+	}
+	if keep >= len(tables)-1 {
 		return tables
 	}
-	rest := table{others: len(tables) - keep}
+	rest := table{others: len(tables) - keep, alone: keep == 0}
+	for _, t := range tables[keep:] {
+		rest.counts.Tablets += t.counts.Tablets
+	}
+	rest.tablets = make([]tablet, 0, rest.counts.Tablets)
 	for _, t := range tables[keep:] {
 		rest.tablets = append(rest.tablets, t.tablets...)
 		rest.size += t.size

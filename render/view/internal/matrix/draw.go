@@ -79,7 +79,7 @@ func absence(in Instant, server trace.NodeID) []string {
 	if lasted < second {
 		return []string{word}
 	}
-	return []string{word + " " + trace.Duration(lasted/second*second), word}
+	return []string{word + " " + trace.Duration((lasted+second/2)/second*second), word}
 }
 
 func (m *Matrix) drawRow(p *paint.Pen, in Instant, r Row) {
@@ -116,6 +116,8 @@ func (m *Matrix) drawRow(p *paint.Pen, in Instant, r Row) {
 
 func (t table) title() string {
 	switch {
+	case t.alone:
+		return "all " + trace.Counted(t.others, "table")
 	case t.others > 0:
 		return trace.Counted(t.others, "other table")
 	case t.name == "":
@@ -132,7 +134,7 @@ func (t table) status() []string {
 	}
 	short := "down"
 	if health == query.UnderReplicated {
-		count, short = t.counts.UnderReplicated, "short"
+		count, short = t.counts.UnderReplicated, "at risk"
 	}
 	n := strconv.Itoa(count)
 	whole := n + " of " + strconv.Itoa(t.size) + " " + health.String()
@@ -176,7 +178,7 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 		running, of := strconv.Itoa(c.running), strconv.Itoa(c.of)
 		words := []string{running + " of " + of, running + "/" + of, running}
 		if m.merged {
-			words = []string{strconv.Itoa(len(c.tablets))}
+			words = []string{strconv.Itoa(c.count)}
 		}
 		p.Write(draw.Box(box.Min.X, m.below-2, box.Dx(), belowHigh), paint.Centred(style), words...)
 		first = end
@@ -210,7 +212,7 @@ func (m *Matrix) drawCell(p *paint.Pen, c *column, cell cell, row int) {
 		return
 	}
 	box := m.box(c, row)
-	if count != len(c.tablets) && m.pitch >= mergedPitch {
+	if count != c.count && m.Rows[row].Server != 0 && m.pitch >= mergedPitch {
 		label := strconv.Itoa(count)
 		wide := paint.Measure(paint.Small(draw.Muted), label)
 		size := max(8, min(box.Dx(), m.pitch-wide-10))
@@ -247,7 +249,11 @@ func (m *Matrix) drawCopies(p *paint.Pen, in Instant) {
 			continue
 		}
 		drawn[w] = true
-		m.drawCopy(p, m.box(w.column, w.from), m.box(w.column, w.to), float32(in.Now-began)/float32(lasts))
+		progress := float32(in.Now-began) / float32(lasts)
+		if cell := w.column.cells[w.to]; cell.copying+cell.learning == 0 { // it has its vote, so it has long arrived
+			progress = 1
+		}
+		m.drawCopy(p, m.box(w.column, w.from), m.box(w.column, w.to), progress)
 	}
 }
 

@@ -33,9 +33,9 @@ type Matrix struct {
 	tables  []tableSpan
 	merged  bool // a column may stand for several tablets
 	pitch   float32
-	columns map[*query.TabletHistory]*column
-	rowOf   map[trace.NodeID]int
-	below   float32 // the top of the line under the rows
+	columns map[*query.TabletHistory]*column // of the tablets that are ever copied
+	rowOf   []int                            // by node, counted from 1
+	below   float32                          // the top of the line under the rows
 	strip   draw.Rect
 	key     cacheKey
 
@@ -97,7 +97,8 @@ type tablet struct {
 // table is one at the instant.
 type table struct {
 	name    string
-	others  int // how many tables it stands for, if more than one
+	others  int  // how many tables it stands for, if more than one
+	alone   bool // it stands for all
 	counts  query.TableCounts
 	size    int
 	atLeast bool
@@ -107,6 +108,7 @@ type table struct {
 func tabletsAt(all *query.Tablets, e trace.EventID) (tables []table) {
 	for _, h := range all.Tables() {
 		t := table{name: h.Name, counts: h.At(e), size: h.SizeAt(e), atLeast: !h.SizeKnown}
+		t.tablets = make([]tablet, 0, t.counts.Tablets)
 		for _, history := range h.Tablets {
 			if status, exists := history.At(e); exists {
 				t.tablets = append(t.tablets, tablet{history, status})
@@ -131,7 +133,7 @@ func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID
 	if len(servers) <= room {
 		return servers, 0
 	}
-	lost := map[trace.NodeID]int{}
+	lost := make([]int, len(in.Trace().Nodes())+1)
 	for _, t := range tables {
 		for _, tablet := range t.tablets {
 			for _, r := range tablet.Replicas {
@@ -152,9 +154,9 @@ func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID
 }
 
 func (m *Matrix) arrangeRows(servers []trace.NodeID, folded int) {
-	m.rowOf = map[trace.NodeID]int{}
+	m.rowOf = make([]int, m.key.nodes+1)
 	for i, n := range servers {
-		m.Rows, m.rowOf[n] = append(m.Rows, Row{Server: n}), i
+		m.Rows, m.rowOf[n] = append(m.Rows, Row{Server: n}), i+1
 	}
 	if folded > 0 {
 		m.Rows = append(m.Rows, Row{Folded: folded})
@@ -177,8 +179,8 @@ func (m *Matrix) arrangeRows(servers []trace.NodeID, folded int) {
 
 // row returns the place of a server's row, which may be that of the folded ones.
 func (m *Matrix) row(server trace.NodeID) int {
-	if i, ok := m.rowOf[server]; ok {
-		return i
+	if i := m.rowOf[server]; i > 0 {
+		return i - 1
 	}
 	return len(m.Rows) - 1
 }

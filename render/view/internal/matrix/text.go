@@ -38,10 +38,10 @@ func (m *Matrix) Describe(in Instant, at draw.Point) string {
 			if !m.Grid.Contains(at) || at.X < c.left || at.X >= c.left+m.pitch {
 				continue
 			}
-			if len(c.tablets) == 1 {
-				return history(in, c.tablets[0])
+			if c.count == 1 {
+				return history(in, c.first)
 			}
-			return trace.Counted(len(c.tablets), c.health.String()+" tablet") + ". One of them: " + history(in, c.tablets[0])
+			return trace.Counted(c.count, c.health.String()+" tablet") + ". One of them: " + history(in, c.first)
 		}
 	}
 	return ""

@@ -11,6 +11,7 @@ var Dashed = draw.Dash{On: 4, Off: 3}
 // Mark draws a mark into a box. Entries have the colour of their term.
 func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 	at, size := Centre(box), min(box.Dx(), box.Dy())
+	corner := min(3, Round(size/5)) // a small square must not look round
 	p.Marks.Add(m)
 	line := func(color draw.Token, dash draw.Dash) draw.Style {
 		return draw.Style{Stroke: draw.Solid(color), Width: StrokeChip, Dash: dash}
@@ -20,18 +21,18 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 		p.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, Hexagon(at, size*0.58)...)
 		p.Crown(at.Add(0, 0.4), size/34, draw.Background)
 	case legend.ReplicaFollows:
-		p.List.Rect(Inset(box, size*0.08), 3, draw.Style{Fill: draw.Solid(draw.Muted)})
+		p.List.Rect(Inset(box, size*0.08), corner, draw.Style{Fill: draw.Solid(draw.Muted)})
 	case legend.ReplicaNonVoter:
 		p.List.Circle(at, size*0.34, draw.Style{Stroke: draw.Solid(draw.Muted), Width: 2.5})
 	case legend.ReplicaStored:
 		p.List.Rect(Inset(box, size*0.12), 3, line(draw.Muted, draw.Dash{}))
 	case legend.ReplicaStopped:
-		p.List.Rect(Inset(box, size*0.1), 3, line(draw.Hair, draw.Dash{}))
+		p.List.Rect(Inset(box, size*0.1), corner/2, line(draw.Hair, draw.Dash{}))
 	case legend.ReplicaFailed:
-		p.List.Rect(Inset(box, size*0.1), 3, line(draw.Hair, draw.Dash{}))
+		p.List.Rect(Inset(box, size*0.1), corner/2, line(draw.Hair, draw.Dash{}))
 		p.Cross(at, size*0.22, 2.2, draw.AlarmGlyph)
 	case legend.ReplicaCopying:
-		p.List.Rect(Inset(box, size*0.1), 3, line(draw.Text, Dashed))
+		p.List.Rect(Inset(box, size*0.1), corner/2, line(draw.Text, Dashed))
 	case legend.NotReported:
 		p.List.Rect(Inset(box, size*0.08), 3, line(draw.Hair, Dashed))
 		p.Write(box, Centred(Strong(color)), "?")

@@ -202,6 +202,9 @@ func (m *master) serverChip(server query.Server) (chip piece.Chip) {
 		chip.Short = name + "?"
 	case m.ReplicaMap.Logged:
 		chip = piece.Filled(name + " has registered")
+		if cell, _ := query.Find(m.Trace(), m.Node(m.Master), trace.Memory, vocab.Server.Key(name)); cell.Text == vocab.ReportedAll {
+			chip = piece.Filled(name + " has reported")
+		}
 		chip.Short = name
 	case started && process == trace.Crashed:
 		chip = piece.Outlined("✗ "+name+" is alive", draw.Alarm, draw.AlarmGlyph)
