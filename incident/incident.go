@@ -20,6 +20,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/replay"
 	"tabletop/replay/report"
@@ -268,6 +269,11 @@ func (in *Incident) system() engine.System {
 	return system
 }
 
+// hasLoggedTablets reports whether the trace is of logs that show tablets.
+func (r *reader) hasLoggedTablets() bool {
+	return r.trace.Header.Origin.Known && len(new(query.TabletReader).Read(r.trace).All) > 0
+}
+
 // nameNodes gives new names to the members, and to the tablet servers if a fault touches one.
 func (r *reader) nameNodes(faults []fault) error {
 	system := r.system()
@@ -281,7 +287,7 @@ func (r *reader) nameNodes(faults []fault) error {
 			r.remark(Unmodelled, "the tablet servers, which no fault touched")
 		}
 		servers = nil
-	} else if !slices.ContainsFunc(faults, func(f fault) bool { return f.touches(members...) }) {
+	} else if r.hasLoggedTablets() && !slices.ContainsFunc(faults, func(f fault) bool { return f.touches(members...) }) {
 		return unplayable("faults of tablet servers alone, as it would have none of their tablets. " +
 			"The lesson kudu-server-dies shows what they do")
 	} else {

@@ -185,8 +185,8 @@ func (m *inference) incidentReport(n *incidents.Incident, quoted bool) report.In
 			Refs:  m.refReports(s.Lines),
 		}
 		step.About = s.About
-		if shown, ok := s.Value("shownAt").(claim.Moment); ok && s.About != "" {
-			step.ShownAt = new(stamp(shown.At))
+		if s.ShownAt != 0 && s.About != "" {
+			step.ShownAt = new(stamp(s.ShownAt))
 		}
 		if quoted {
 			step.Quote = m.quote(s.Lines)

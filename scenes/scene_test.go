@@ -245,7 +245,8 @@ func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 		got = append(got, s.ID)
 	}
 	require.Equal(t, listed, got)
-	require.Equal(t, []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-3266"}, got[:6])
+	require.Equal(t, []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-server-dies",
+		"kudu-3266"}, got[:7])
 }
 
 func FuzzParse(f *testing.F) {

@@ -88,6 +88,7 @@ func (s *scene) tabletsPicture(p *paint.Pen) {
 	}
 	m.matrix(area).Draw(p, in)
 	s.pointers(p)
+	s.markServers(p)
 	if place, ok := s.layout.place(m.Selected); ok && place.tabletServer() {
 		p.List.Rect(s.layout.area(place), 8, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeLink})
 	}
@@ -122,4 +123,18 @@ func (n *node) badge(p *paint.Pen) {
 		p.List.Circle(at, r-2, style)
 	}
 	p.Write(draw.Box(at.X-r+2, at.Y-r, 2*r-4, 2*r), paint.Centred(paint.Strong(ink)), n.id)
+}
+
+// markServers puts corners around the nodes that a stop is about.
+func (s *scene) markServers(p *paint.Pen) {
+	if !s.atStop() {
+		return
+	}
+	for _, about := range s.model.Focus.Subjects {
+		if place, ok := s.layout.place(about.Node); ok && about.Kind == query.NodeSubject {
+			box := paint.Inset(s.layout.bounds(place), 3)
+			s.marks = append(s.marks, Mark{Subject: about, Box: box})
+			corners(p, box)
+		}
+	}
 }

@@ -53,12 +53,13 @@ func knobs() map[string]struct {
 		badFirst  bool
 	}
 	return map[string]knob{
-		"kudu-3266":       {"answers from its old memory", "gives no stale answer", true},
-		"cassandra-17461": {"the order times out", "It asks node4 too", false},
-		"kudu-1353":       {"It has to wait", "sent at once", true},
-		"raft-election":   {"neither wins", "gets the vote, and wins", true},
-		"etcd-slow-disk":  {"is elected", "still leads", false},
-		"lease-clock":     {"gives a stale answer", "gives no answer", false},
+		"kudu-3266":        {"answers from its old memory", "gives no stale answer", true},
+		"cassandra-17461":  {"the order times out", "It asks node4 too", false},
+		"kudu-server-dies": {"lose their majority", "copied in time", true},
+		"kudu-1353":        {"It has to wait", "sent at once", true},
+		"raft-election":    {"neither wins", "gets the vote, and wins", true},
+		"etcd-slow-disk":   {"is elected", "still leads", false},
+		"lease-clock":      {"gives a stale answer", "gives no answer", false},
 	}
 }
 

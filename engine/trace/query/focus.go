@@ -71,7 +71,7 @@ func ParseShow(text string) (Show, error) {
 		s.Diagram = NoDiagram
 	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram, ValuesDiagram, TabletsDiagram:
 	default:
-		return s, fmt.Errorf("unknown diagram %q: want map, tablets, log, members, beliefs, ring, values or nodes", words[0])
+		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs, ring, values, tablets or nodes", words[0])
 	}
 	if s.Diagram == ValuesDiagram {
 		if s.WithLeader = slices.Equal(names[max(0, len(names)-2):], []string{"with", "leader"}); s.WithLeader {

@@ -12,6 +12,9 @@ import (
 
 // Claim is one thing that is said of the logs. A part of a sentence is a claim too, and may have only a kind and values.
 type Claim struct {
+	// ShownAt is the moment at which a picture shows it best, 0 if that is its beginning.
+	ShownAt corrected.Time
+
 	Kind  Kind
 	Basis Basis
 	Nodes Nodes  // the one that it is about first
@@ -143,3 +146,9 @@ func (c *Claim) From() corrected.Time { return c.Span().From.At }
 
 // To returns when it ended, or was last known to hold.
 func (c *Claim) To() corrected.Time { return c.Span().To.At }
+
+// Shown returns the claim with the moment at which a picture shows it best.
+func (c Claim) Shown(at corrected.Time) Claim {
+	c.ShownAt = at
+	return c
+}

@@ -122,7 +122,7 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, did func(ros
 	delay := c.Evidence.Elapsed(says.Nodes[0], since, last.Node, max(since, last.At))
 	return says.During(last.At, last.At).By(last.Ref).
 		With("delay", delay).
-		With("shownAt", claim.At(last.At+threshold.CallLatency)) // the master has read it by then
+		Shown(last.At + threshold.CallLatency) // the master has read it by then
 }
 
 // pendingAlter says what became of the first alter that was asked for around a failover.

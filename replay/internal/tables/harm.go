@@ -64,7 +64,7 @@ func (h *Harm) Suffered(began claim.Bound) claim.Claim {
 		With("total", claim.If(total.Bound == claim.Exact, total)).
 		With("unavailable", claim.Flag(health == query.Unavailable)).
 		With("uneven", claim.Flag(!even && began == claim.About)).
-		With("shownAt", claim.At(h.lastHit(health))).
+		Shown(h.lastHit(health)).
 		With("tables", h.byTable(health)).
 		With("lesser", claim.If(others > 0, claim.Count{N: others, Bound: total.Bound}))
 }
@@ -173,7 +173,7 @@ func (h *Harm) Elections() claim.Claim {
 	}
 	return claim.New(claim.TabletsElected).During(first.At, first.At).By(first.Line).
 		With("count", claim.Counted(len(elected))).
-		With("shownAt", claim.At(last))
+		Shown(last)
 }
 
 // Copied tells the copies that were made to replace lost replicas. The claim has no kind if there is none.
@@ -207,7 +207,7 @@ func Copying(kind claim.Kind, copies []Copy) claim.Claim {
 	says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
 	return says.During(copies[0].From, last).
 		With("count", claim.Counted(len(copies))).
-		With("shownAt", claim.At(copies[len(copies)/2].From)).
+		Shown(copies[len(copies)/2].From).
 		With("unfinished", claim.Counted(len(copies)-completed))
 }
 

@@ -158,7 +158,9 @@ export class LearnText {
 
   /** @param {State} state */
   showProgress(state) {
-    const stops = state.live ? 0 : state.steps, bar = element("stops"), progress = `${state.in_sight}/${stops}`;
+    const mostStops = 200; // logs without stops of their own have one for each event
+    const stops = state.live || state.steps > mostStops ? 0 : state.steps;
+    const bar = element("stops"), progress = `${state.in_sight}/${stops}`;
     if (progress === this.progress) return;
     this.progress = progress;
     bar.classList.toggle("none", !stops);

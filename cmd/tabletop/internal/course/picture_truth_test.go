@@ -38,7 +38,7 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		{"cassandra-17461", 4, []string{"unknown to node1"}, []string{"drops some"}},
 		{"cassandra-17461", 5, []string{"node1 counts it as down"}, []string{"unknown to node1"}},
 		{"kudu-1353", 9, []string{"begun, not yet done"}, []string{"OK"}},
-		{"kudu-1353-recorded", 3, []string{"t1 has registered", "events"}, nil},
+		{"kudu-1353-recorded", 3, []string{"t1 has reported", "events"}, nil},
 		{"kudu-3266-log", 5, []string{"none known", "in fact B leads"}, nil},
 		{"failover", 7, []string{"full report: v0", "v0"}, []string{"? not reported"}},
 		{"failover", 9, []string{"OK", "lacks invoices", "lacks entry 8", "lacks entry 9"}, nil},

@@ -211,11 +211,14 @@ func (n TabletServer) DrawTablets(p *paint.Pen, c Card) {
 	} else if inRow > most {
 		inRow, line = (inRow+1)/2, tabletFirst
 	}
+	free := float32(0) // from where on a name has room among marks that stand too close for all
 	for i, r := range all {
 		row, column := float32(i/inRow), float32(i%inRow)
 		at := c.Area.Min.Add(paint.Round(widest/2+column*pitch), line+row*tabletRows)
 		n.tablet(p, at, r)
-		if named || line == tabletLine && r.questioned {
+		wide := paint.Width(draw.MonoSemi, paint.SizeSmall, r.name)
+		if named || line == tabletLine && r.questioned && at.X-wide/2 >= free {
+			free = at.X + wide/2 + 6
 			n.tabletName(p, draw.Point{X: at.X, Y: paint.Baseline(c.Area.Min.Y+tabletNames, paint.LineHeight, paint.SizeSmall)}, r)
 		}
 	}
