@@ -83,13 +83,13 @@ var catalogMessages = syntax.Table(
 
 // loaderMessages are those of tablet_loader.cc, which catalog_manager.cc wrote in older releases.
 var loaderMessages = syntax.Table(
-	row(known, says{Kind: text.InTable, Reason: text.ReasonLoadsTablet}, "<L|l>oaded metadata for tablet *").Then((*parser).inTable),
+	row(known, says{Kind: text.Called, Reason: text.ReasonLoadsTablet}, "<L|l>oaded metadata for tablet *").Then((*parser).inTable),
 )
 
 // withTable states something, and which table the tablet is of that its message names.
 func (p *parser) withTable(st says) {
 	p.State(st)
-	p.inTable(says{Kind: text.InTable, Length: -1})
+	p.inTable(says{Kind: text.Called, Length: -1})
 }
 
 // inTable reads "tablet 5e1f… (table orders [id=959d…])", which a server writes as "(DEFAULT_TABLE table=orders [id=…".

@@ -247,7 +247,7 @@ func agree(t *testing.T, name string, log []byte) int {
 	s := parse(log)
 	byLine := map[int][]string{}
 	for _, st := range s.Statements {
-		if st.Kind != text.Note && st.Kind != text.FileDate && st.Kind != text.InTable { // ksck is the twin of that one
+		if st.Kind != text.Note && st.Kind != text.FileDate && !st.NamesTable() { // ksck is the twin of that one
 			byLine[st.Line] = append(byLine[st.Line], shown(st))
 		}
 	}

@@ -147,7 +147,7 @@ const (
 	ReasonReportRequested // the server sends a full report to the master Peer, which asked for it
 	ReasonCatalogLoaded
 	ReasonNoSpareServer // a master finds no server for a new replica of Group
-	ReasonLoadsTablet   // of InTable: a master loads its whole catalog
+	ReasonLoadsTablet   // of Called: a master loads its whole catalog
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

@@ -141,8 +141,7 @@ func lead(s string) uint64 {
 // passing reports whether a statement changes nothing that a node believes about its group.
 func (st *Statement) passing() bool {
 	switch st.Kind {
-	case Note, Named, Unreachable, PeerSilent, Late, Stuck, SlowDisk, Slow, Catalog, AckLate, FileDate, Connects, Accepts, Boot, Alias, Dies, Called, Full, Moved, Discards,
-		InTable:
+	case Note, Named, Unreachable, PeerSilent, Late, Stuck, SlowDisk, Slow, Catalog, AckLate, FileDate, Connects, Accepts, Boot, Alias, Dies, Called, Full, Moved, Discards:
 		return true
 	}
 	return st.Told

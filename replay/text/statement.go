@@ -162,7 +162,7 @@ const (
 	Tally                   // counted votes; whether that decides the election, the node's next line of raft tells
 	Urged                   // was told by Peer, who leads Term, to stand at once
 	Dies                    // the node's process ends by an error of its own: Text
-	Called                  // whoever is reached at PeerAddress is called Text
+	Called                  // whoever is reached at PeerAddress is called Text; with a Group, the table of that tablet is
 	Full                    // its database has reached its quota, Text: it takes no more writes
 	Moved                   // Peer is the same node as Yes was, at another address; Text: by which both are known
 	Reuses                  // the node's process found on its disk what one before it had left
@@ -170,7 +170,6 @@ const (
 	HangsUp                 // Peer, or its machine for a process that is gone, has ended a connection
 	NewIdentity             // the node's process found no identity on its disk, and made itself one: Text
 	Discards                // threw away unread what Peer had asked for in Paxos: Text is prepare, propose or commit
-	InTable                 // the tablet Group is of the table Text
 	Kinds                   // how many there are
 )
 
@@ -180,7 +179,7 @@ func (k Kind) String() string {
 		"votes", "hears-vote", "decided", "leader", "steps-down", "refuses-old", "hears-term", "unreachable", "peer-silent",
 		"late", "paused", "slow-disk", "catalog", "peer-up", "peer-down", "peer-restart", "phase", "electorate", "ballot",
 		"ack-late", "slow", "file-date", "stuck", "answered", "connects", "accepts", "boot", "alias", "tally", "urged", "dies",
-		"called", "full", "moved", "reuses", "admits", "hangs-up", "new-identity", "discards", "in-table"}
+		"called", "full", "moved", "reuses", "admits", "hangs-up", "new-identity", "discards"}
 	if int(k) >= len(names) {
 		return "unknown"
 	}
@@ -193,4 +192,9 @@ func (st *Statement) Version() string {
 		return st.Text[i:]
 	}
 	return ""
+}
+
+// NamesTable reports whether a statement says that the tablet Group is of the table Text.
+func (st *Statement) NamesTable() bool {
+	return st.Kind == Called && st.Group != "" && st.PeerAddress == ""
 }

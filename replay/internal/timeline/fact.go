@@ -196,7 +196,7 @@ func limitReplicas(facts []Fact) (kept []Fact, beyond int) {
 	for i := range facts {
 		switch f := &facts[i]; {
 		case f.Statement == nil || f.Statement.Told || f.Statement.Group == "" || f.Statement.Group == trace.SysCatalog || held[f.Node][f.Statement.Group]:
-		case f.Kind == text.Note, f.Kind == text.InTable: // a master writes these of all tablets
+		case f.Kind == text.Note, f.Statement.NamesTable(): // a master writes these of all tablets
 		case held[f.Node] == nil:
 			held[f.Node] = map[string]bool{f.Statement.Group: true}
 		case len(held[f.Node]) < MaxReplicas:

@@ -250,8 +250,7 @@ func (n *emitter) stated(i int, f *timeline.Fact) {
 		if len(st.Yes) == 0 { // else the promise that told of it is on the stage
 			n.note(f, e)
 		}
-	case text.Named, text.FileDate, text.AsksVotes, text.Connects, text.Accepts, text.Boot, text.Alias, text.Called, text.Moved, text.Reuses, text.Admits, text.HangsUp, text.NewIdentity,
-		text.InTable:
+	case text.Named, text.FileDate, text.AsksVotes, text.Connects, text.Accepts, text.Boot, text.Alias, text.Called, text.Moved, text.Reuses, text.Admits, text.HangsUp, text.NewIdentity:
 	default:
 		n.note(f, e)
 	}

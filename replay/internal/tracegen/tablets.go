@@ -72,7 +72,7 @@ func gatherTablets(ro *roster.Roster, facts []timeline.Fact) *tablets {
 // take takes in a fact about the tablet.
 func (t *tablet) take(ro *roster.Roster, f *timeline.Fact) {
 	st := f.Statement
-	if f.Kind == text.InTable {
+	if st.NamesTable() {
 		t.table = st.Text
 		t.loaded = t.loaded || st.Reason == text.ReasonLoadsTablet
 		return
