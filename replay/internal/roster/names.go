@@ -33,7 +33,7 @@ func (c *resolver) ownNames() {
 	for i, l := range c.Logs {
 		for k := range l.Statements {
 			st := &l.Statements[k]
-			if st.Kind == text.Called {
+			if st.Kind == text.Called && !st.NamesTable() {
 				called[st.PeerAddress] = st.Text
 			}
 			if st.Kind != text.Named || st.Told || st.Text == "" || len(st.Text) > longest || strings.Contains(st.Text, ":") {
