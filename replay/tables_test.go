@@ -222,6 +222,37 @@ func TestTheMastersLogsAloneGiveBounds(t *testing.T) {
 	assert.Regexp(t, `at least \d+ tablets were under-replicated for at least`, r.Summary[0])
 }
 
+func TestADeathIsNoRebalanceWithoutTheMastersLogs(t *testing.T) {
+	logs, truth := kuduTrial(t, "kill")
+	r := reportOf(t, slices.DeleteFunc(logs, func(c captured) bool { return strings.HasPrefix(c.name, "m") }))
+	assertTotalsAreKscks(t, r, truth)
+	assertSays(t, strings.Join(r.Summary, "\n"), []string{"t2 crashed", "!rebalance"})
+}
+
+func TestWarningsAloneTellNothingOfHealth(t *testing.T) {
+	logs, _ := kuduTrial(t, "majority")
+	for i, c := range logs {
+		if c.name != "members.json" {
+			kept := slices.DeleteFunc(slices.Collect(bytes.Lines(c.data)), func(line []byte) bool { return line[0] != 'W' })
+			logs[i].data = bytes.Join(kept, nil)
+		}
+	}
+	r := reportOf(t, logs)
+	assert.Empty(t, r.Tables)
+	assertSays(t, r.Summary[0], []string{"lost their connections to t1 and t3", "!tablets"})
+}
+
+func TestARenamedTableIsOneTable(t *testing.T) {
+	logs, _ := kuduTrial(t, "disk-failed")
+	for i, c := range logs { // the master names a table when a replica has been deleted, long after its creation
+		logs[i].data = bytes.ReplaceAll(c.data, []byte("(table orders [id="), []byte("(table sales [id="))
+	}
+	r := reportOf(t, logs)
+	require.Len(t, r.Tables, 3)
+	assert.Equal(t, "sales", r.Tables[0].Name)
+	assert.Equal(t, 12, r.Tables[0].Tablets)
+}
+
 func TestSavedKsckOutputNamesTables(t *testing.T) {
 	logs, truth := kuduTrial(t, "majority")
 	cut := cutBeforeFault(logs, truth)

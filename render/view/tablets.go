@@ -74,10 +74,13 @@ func (s *scene) tabletsPicture(p *paint.Pen) {
 		}
 	}
 	in := m.matrixInstant()
-	clock, style := in.Clock(in.Now), paint.Code(draw.Text)
-	if wide := paint.Measure(style, clock); m.Wall && wide < line.Dx() {
+	words, style := s.lastAnswer(), paint.Strong(draw.Text)
+	if m.Wall {
+		words, style = in.Clock(in.Now), paint.Code(draw.Text)
+	}
+	if wide := paint.Measure(style, words); wide < line.Dx() {
 		line.Max.X -= wide + 1
-		p.Write(draw.Box(line.Max.X, line.Min.Y, wide+1, line.Dy()), style, clock)
+		p.Write(draw.Box(line.Max.X, line.Min.Y, wide+1, line.Dy()), style, words)
 		line.Max.X -= paint.WordGap
 	}
 	switch {
@@ -92,6 +95,18 @@ func (s *scene) tabletsPicture(p *paint.Pen) {
 	if place, ok := s.layout.place(m.Selected); ok && place.tabletServer() {
 		p.List.Rect(s.layout.area(place), 8, draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeLink})
 	}
+}
+
+// lastAnswer says what a client has just been told, as the picture has no place for clients. It is empty for nothing.
+func (s *scene) lastAnswer() string {
+	const lately = 1_000_000
+	t := s.trace
+	for id := s.model.Cursor.Event(); id >= 0 && s.now()-t.Events[id].At < lately; id-- {
+		if e := &t.Events[id]; e.Kind == trace.Return && e.Cause != trace.NoEvent {
+			return "client: " + t.Text(t.Events[e.Cause].Text) + ": " + t.Text(e.Text)
+		}
+	}
+	return ""
 }
 
 // showsTablets reports whether the diagram of a layout is the one of tablets.

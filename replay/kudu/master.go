@@ -103,7 +103,8 @@ func (p *parser) inTable(st says) {
 		return
 	}
 	if name, whole := m.to(" [id="); whole {
-		st.Group, st.Text = id, p.intern(named(name))
+		table, _ := m.id()
+		st.Group, st.Text, st.Index = id, p.intern(named(name)), message.Hash(0, table)
 		p.State(st)
 	}
 }

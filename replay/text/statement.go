@@ -194,7 +194,8 @@ func (st *Statement) Version() string {
 	return ""
 }
 
-// NamesTable reports whether a statement says that the tablet Group is of the table Text.
+// NamesTable reports whether a statement says that the tablet Group is of the table Text. Index stands for the
+// table's id, which a rename keeps.
 func (st *Statement) NamesTable() bool {
 	return st.Kind == Called && st.Group != "" && st.PeerAddress == ""
 }

@@ -159,6 +159,10 @@ func (f *finder) ran(n roster.NodeIndex, b *failure) bool {
 	if !b.Open {
 		within.To -= threshold.PromptRead + corrected.Time(rounding*numeric.Bit(f.Roster.Logs[b.Refs[0].Log].Sink.Coarse))
 	}
+	if f.Filtered(n) && b.closedBy == n && b.Last.Sub(b.First) > 2*threshold.StartBanner {
+		// Its next start has warnings, and nothing that says that it is one.
+		return f.Acted(n, corrected.Span{From: b.First, To: b.Last - threshold.StartBanner})
+	}
 	if b.resent || f.Acted(n, within) || f.Grew(n, b.Until) {
 		return true
 	}

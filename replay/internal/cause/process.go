@@ -191,7 +191,11 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 	case l.Killed:
 		return Fault{Claim: claim.New(claim.Crashed), Cause: report.CauseCrash}
 	}
-	if line, ok := f.Prepared(n, corrected.Span{From: s.Last, To: s.Last}); ok { // Kudu logs no stop at its usual level
+	ended := corrected.Span{From: s.Last, To: s.Last}
+	if s.Missed != nil { // an idle server's last line may be older than the preparation
+		ended.To = s.Missed.At
+	}
+	if line, ok := f.Prepared(n, ended); ok { // Kudu logs no stop at its usual level
 		return Fault{Claim: claim.New(claim.StoppedAsPrepared).By(line).Known(claim.Inferred), Cause: report.CauseShutdown}
 	}
 	if last && !f.wouldShowShutdown(n, s) {
@@ -274,6 +278,7 @@ func (f *finder) unloggedStops() {
 		if all := stops[n]; len(all) == 0 || b.Begun > all[len(all)-1].To() {
 			fault := f.lost(n, b.First, nil)
 			wasConnected := b.lasts() && !f.Unstarted(b.To, b.First-threshold.ClusterRestart)
+			wasConnected = wasConnected || f.Node(n).Kind == trace.TabletServer // it would have been given no replica
 			if !wasConnected && !(f.Node(n).HasLines && f.First(n) < b.First) && len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) == 0 && !f.hungUp(n, b.First) {
 				fault = Fault{Claim: claim.New(claim.NeverAnswered), Cause: report.CauseUnknown}
 				if added := f.Reported(roster.None, n, admissions).Before(b.First).First(); added != nil {

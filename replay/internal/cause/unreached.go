@@ -1,6 +1,8 @@
 package cause
 
 import (
+	"slices"
+
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
@@ -26,6 +28,9 @@ func (r *Result) Unreached(known *evidence.Record) (all []Absence) {
 		}
 		for _, n := range f.Had() {
 			server := known.Node(n)
+			if !slices.ContainsFunc(known.Logged(n), func(m roster.NodeIndex) bool { return !known.Filtered(m) }) {
+				continue
+			}
 			unlogged := !server.HasLines || known.Filtered(n) || f.Kind == claim.LostContact
 			if server.Kind != trace.TabletServer || !unlogged && f.Cause != report.CausePartition {
 				continue

@@ -2,6 +2,7 @@ package evidence
 
 import (
 	"math"
+	"slices"
 	"sort"
 
 	"tabletop/replay/internal/corrected"
@@ -163,10 +164,25 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 		}
 	}
 	// Who repeats its failures does not say that the node is back: it only stops repeating them.
-	if missed == nil || r.Node(missed.Node).Profile.RepeatsFailures && r.Last(missed.Node).Sub(missed.At) >= 3*r.Timers(n).FailureRepeat {
+	if missed == nil {
+		return nil, back
+	}
+	ceased := r.Node(missed.Node).Profile.RepeatsFailures && r.Last(missed.Node).Sub(missed.At) >= 3*r.Timers(n).FailureRepeat
+	if ceased && !r.evictedAfter(n, missed) {
 		return nil, back
 	}
 	return ended, back
+}
+
+// evictedAfter reports whether a node that missed another in a raft group went on to a configuration without it. Then
+// it has no reason to call it again.
+func (r *Record) evictedAfter(n roster.NodeIndex, missed *timeline.Fact) bool {
+	id := r.Node(n).ID
+	soon := r.Own(missed.Node).Within(missed.At-threshold.TooLate, missed.At.Add(3*r.Timers(n).FailureRepeat))
+	return soon.Find(func(f *timeline.Fact) bool {
+		st := f.Statement
+		return f.Kind == text.Members && st.Group == missed.Statement.Group && !slices.Contains(st.Yes, id) && !slices.Contains(st.No, id)
+	}) != nil
 }
 
 // HangsUp reports whether a node says that a peer, or its machine, has ended a connection or refuses one.

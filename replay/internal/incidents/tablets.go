@@ -99,19 +99,33 @@ func (c *cluster) assignSpells() {
 
 // suffered says what an incident did to tablets. A server's peers miss it within a heartbeat, but the masters only
 // much later, and of a process that nobody missed only the last line is known.
-func (c *cluster) suffered(n *Incident) claim.Claim {
+func (c *cluster) suffered(n *Incident) claim.Claim { return n.Harm.Suffered(c.began(n)) }
+
+func (c *cluster) began(n *Incident) claim.Bound {
 	logged := func(node roster.NodeIndex) bool {
 		return c.Nodes[node].Kind == trace.TabletServer && c.Nodes[node].HasLines
 	}
-	lost := n.spells[0].Lost
-	switch {
+	switch lost := n.spells[0].Lost; {
 	case len(lost) == 0:
 	case !slices.ContainsFunc(c.Evidence.Members(lost[0]), logged), c.beginsWithLogs(n, lost[0]):
-		return n.Harm.Suffered(claim.Noticed)
+		return claim.Noticed
 	case n.Faults[0].Span().From.Bound == claim.Lower:
-		return n.Harm.Suffered(claim.Lower)
+		return claim.Lower
 	}
-	return n.Harm.Suffered(claim.About)
+	return claim.About
+}
+
+// elections counts the tablets that replaced a lost leader. That is a bound where a winner's log may be missing, and
+// where tablets had no majority, as those elect once it is back.
+func (c *cluster) elections(n *Incident) claim.Claim {
+	lost := n.spells[0].Lost
+	unlogged := func(server roster.NodeIndex) bool {
+		return !c.Nodes[server].HasLines && !slices.Contains(lost, server)
+	}
+	if n.Harm.Count(query.Unavailable) > 0 || len(lost) == 0 || slices.ContainsFunc(c.Evidence.Peers(lost[0]), unlogged) {
+		return n.Harm.Elections(claim.Lower)
+	}
+	return n.Harm.Elections(claim.Exact)
 }
 
 // beginsWithLogs reports whether an incident may have begun before its cluster's logs do. Failed calls are logged again
@@ -128,7 +142,7 @@ func (c *cluster) recovery(n *Incident) claim.Claim {
 	if n.Harm == nil {
 		return claim.Claim{}
 	}
-	parts := claim.Claims{n.Harm.Elections(), c.copied(n), c.noSpare(n), n.Harm.Outcome()}
+	parts := claim.Claims{c.elections(n), c.copied(n), c.noSpare(n), n.Harm.Outcome()}
 	parts = slices.DeleteFunc(parts, func(says claim.Claim) bool { return says.Kind == claim.None })
 	if len(parts) == 0 {
 		return claim.Claim{}
@@ -144,7 +158,7 @@ func (c *cluster) recovery(n *Incident) claim.Claim {
 
 // copied tells an incident's copies, or that there was none if the logs of the servers that ran would show one.
 func (c *cluster) copied(n *Incident) claim.Claim {
-	if says := n.Harm.Copied(); says.Kind != claim.None || len(n.spells[0].Lost) == 0 {
+	if says := n.Harm.Copied(c.began(n)); says.Kind != claim.None || len(n.spells[0].Lost) == 0 {
 		return says
 	}
 	others := slices.DeleteFunc(c.Evidence.Peers(n.spells[0].Lost[0]), func(server roster.NodeIndex) bool {
@@ -153,7 +167,16 @@ func (c *cluster) copied(n *Incident) claim.Claim {
 	if lacking, _ := c.Evidence.Uncovered(others, n.Span); len(lacking) > 0 || len(others) == 0 {
 		return claim.Claim{}
 	}
-	return claim.New(claim.NothingCopied).Of(others...).During(n.From, n.To)
+	var exempt claim.Nodes
+	for _, f := range n.Faults {
+		for _, server := range f.Had() {
+			held := func(m evidence.Maintenance) bool { return !m.Quiescing && m.From <= f.From()+lead && f.To() <= m.To }
+			if slices.ContainsFunc(c.Evidence.Maintenance(server), held) {
+				exempt = append(exempt, server)
+			}
+		}
+	}
+	return claim.New(claim.NothingCopied).Of(others...).During(n.From, n.To).With("exempt", exempt)
 }
 
 // noSpare says that a master found no server for a new replica.
@@ -174,8 +197,8 @@ func (c *cluster) tabletSteps(n *Incident) (all []Step) {
 		return nil
 	}
 	suffered := c.suffered(n)
-	elections := n.Harm.Elections()
-	for _, says := range []claim.Claim{suffered, elections, n.Harm.Copied(), c.noSpare(n), n.Harm.Outcome()} {
+	elections := c.elections(n)
+	for _, says := range []claim.Claim{suffered, elections, n.Harm.Copied(c.began(n)), c.noSpare(n), n.Harm.Outcome()} {
 		if says.Kind != claim.None {
 			all = append(all, Step{Kind: report.StepCluster, Claim: says, About: report.AboutTablets})
 		}

@@ -152,7 +152,7 @@ func (h *Harm) byTable(health query.Health) (all claim.List) {
 }
 
 // Elections counts the tablets whose lost leader was replaced. The claim has no kind if there is none.
-func (h *Harm) Elections() claim.Claim {
+func (h *Harm) Elections(bound claim.Bound) claim.Claim {
 	elected := map[*query.TabletHistory]bool{}
 	var first *Election
 	var last corrected.Time
@@ -172,12 +172,12 @@ func (h *Harm) Elections() claim.Claim {
 		return claim.Claim{}
 	}
 	return claim.New(claim.TabletsElected).During(first.At, first.At).By(first.Line).
-		With("count", claim.Counted(len(elected))).
+		With("count", claim.Count{N: len(elected), Bound: bound}).
 		Shown(last)
 }
 
 // Copied tells the copies that were made to replace lost replicas. The claim has no kind if there is none.
-func (h *Harm) Copied() claim.Claim {
+func (h *Harm) Copied(began claim.Bound) claim.Claim {
 	var copies []Copy
 	for _, s := range h.spells {
 		copies = append(copies, s.Copies...)
@@ -186,7 +186,8 @@ func (h *Harm) Copied() claim.Claim {
 	if len(copies) == 0 {
 		return claim.Claim{}
 	}
-	return Copying(claim.ReplicasCopied, copies).With("wait", claim.Length{US: copies[0].From.Sub(h.spells[0].From), Bound: claim.About})
+	wait := claim.Length{US: copies[0].From.Sub(h.spells[0].From), Bound: claim.About}
+	return Copying(claim.ReplicasCopied, copies).With("wait", claim.If(began == claim.About, wait))
 }
 
 // Copying makes a claim of some copies, which are in the order of their beginnings. Its nodes are their targets.
@@ -212,7 +213,7 @@ func Copying(kind claim.Kind, copies []Copy) claim.Claim {
 }
 
 // Outcome says when the last tablet was healthy again, or how many were not when the logs end. It has no kind if
-// another fault hit them first, or if they were deleted.
+// another fault hit them first.
 func (h *Harm) Outcome() claim.Claim {
 	last := map[*query.TabletHistory]*Spell{}
 	for _, s := range h.spells {
@@ -223,7 +224,7 @@ func (h *Harm) Outcome() claim.Claim {
 	end, line := corrected.Time(h.spells[0].From), logfile.NoLine
 	for _, s := range h.spells {
 		switch {
-		case last[s.Tablet] != s:
+		case last[s.Tablet] != s, s.Deleted:
 			continue
 		case s.Open && s.Health == query.Unavailable:
 			unavailable++
@@ -243,7 +244,7 @@ func (h *Harm) Outcome() claim.Claim {
 		return claim.New(claim.TabletsNotRecovered).During(end, end).
 			With("unavailable", claim.Counted(unavailable)).
 			With("underReplicated", claim.Counted(open))
-	case overtaken > 0:
+	case overtaken > 0, line == logfile.NoLine && end == h.spells[0].From:
 		return claim.Claim{}
 	}
 	back = slices.DeleteFunc(back, func(n roster.NodeIndex) bool { return n == roster.None })

@@ -38,6 +38,7 @@ type Spell struct {
 	Line   logfile.Ref // that ended it
 	// Recovered says that the tablet was healthy when it ended, and Replaced that a lost server was no member then.
 	Recovered, Replaced bool
+	Deleted             bool      // that ended it
 	Election            *Election // in which another server took the place of a lost leader, nil if none did
 	Copies              []Copy
 
@@ -165,7 +166,8 @@ func evicted(before, now query.TabletStatus) (all claim.Nodes) {
 
 func (r *Result) end(spell *Spell, s query.TabletStatus) {
 	spell.To, spell.Open, spell.Line = r.At(s.Since), false, r.refs[s.Since]
-	spell.Recovered = s.Health == query.Healthy && len(s.Replicas) > 0
+	spell.Deleted = len(s.Replicas) == 0
+	spell.Recovered = s.Health == query.Healthy && !spell.Deleted
 	for _, lost := range spell.Lost {
 		member := func(r query.TabletReplica) bool { return node(r.Server) == lost }
 		spell.Replaced = spell.Replaced || spell.Recovered && !slices.ContainsFunc(s.Replicas, member)

@@ -25,6 +25,7 @@ type tableKey struct {
 
 type tablet struct {
 	id, table string
+	tableID   uint64
 	cluster   int
 	created   bool // in the time of the logs
 	loaded    bool // a master named it as it loaded its whole catalog
@@ -41,9 +42,10 @@ func gatherTablets(ro *roster.Roster, facts []timeline.Fact) *tablets {
 	}
 	var inOrder []*tablet
 	createdTables := map[tableKey]bool{}
+	lastNames := map[uint64]string{} // by the id of a table
 	for i := range facts {
 		f := &facts[i]
-		if f.Statement == nil {
+		if f.Statement == nil || !all.fullLog[f.Node] && ro.Nodes[f.Node].HasLines { // warnings tell of no recovery
 			continue
 		}
 		cluster := ro.Nodes[f.Node].Cluster
@@ -59,8 +61,14 @@ func gatherTablets(ro *roster.Roster, facts []timeline.Fact) *tablets {
 			inOrder = append(inOrder, all.byID[id])
 		}
 		all.byID[id].take(ro, f)
+		if f.Statement.NamesTable() {
+			lastNames[f.Statement.Index] = f.Statement.Text
+		}
 	}
 	for _, t := range inOrder {
+		if t.table != "" {
+			t.table = lastNames[t.tableID]
+		}
 		if !t.created && len(t.holders) > 0 {
 			all.older[t.cluster] = append(all.older[t.cluster], t)
 		}
@@ -73,7 +81,7 @@ func gatherTablets(ro *roster.Roster, facts []timeline.Fact) *tablets {
 func (t *tablet) take(ro *roster.Roster, f *timeline.Fact) {
 	st := f.Statement
 	if st.NamesTable() {
-		t.table = st.Text
+		t.table, t.tableID = st.Text, st.Index
 		t.loaded = t.loaded || st.Reason == text.ReasonLoadsTablet
 		return
 	}

@@ -15,9 +15,9 @@ var tableSentences = map[claim.Kind]string{
 	claim.MoreTables:       "others in {count:more table}",
 	claim.Recovery:         "{parts}",
 	claim.TabletsElected:   "{count:tablet} elected {count:a new leader|new leaders}",
-	claim.ReplicasCopied: "after {wait} Kudu began to copy {count:replica} to {nodes}" +
+	claim.ReplicasCopied: "[after {wait} ]Kudu began to copy {count:replica} to {nodes}" +
 		"[, and {unfinished} of these copies did not complete]",
-	claim.NothingCopied:    "Kudu copied no replica",
+	claim.NothingCopied:    "Kudu copied no replica[, and it does not replace {exempt} while in maintenance mode]",
 	claim.ExitFollowed:     "{node} then exited with an error[{open}, and the logs show no restart]",
 	claim.NoSpareServer:    "{node} found no server for a new replica",
 	claim.TabletsRecovered: "the last of these tablets was healthy again {to}[, with {back} back]",

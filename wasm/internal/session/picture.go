@@ -76,8 +76,8 @@ func (d *Display) compose() {
 	p.layOut(d.roomBesideLanes(n))
 }
 
-// isAboutTablets reports whether a run that does not say what to look at is best drawn by its tablets. The node that is
-// looked at decides. Without one it is so in logs in which tablets suffer or move, and in a sandbox while they suffer.
+// isAboutTablets reports whether a run that does not say what to look at is best drawn by its tablets. A sandbox is, while
+// they suffer. In logs the node that is looked at decides, and without one whether tablets ever suffer or move.
 func (d *Display) isAboutTablets() bool {
 	if !d.run.Scene.Sandbox && !d.run.ownLogs() {
 		return false
@@ -87,7 +87,7 @@ func (d *Display) isAboutTablets() bool {
 	if d.run.ownLogs() && len(d.run.Stops) > 0 { // the stops of an incident say what they are about
 		return false
 	}
-	if nodes := d.model.Focus.Nodes; len(nodes) > 0 {
+	if nodes := d.model.Focus.Nodes; len(nodes) > 0 && !d.run.Scene.Sandbox {
 		return len(tablets.All) > 0 && d.run.Trace.Node(nodes[0]).Kind == trace.TabletServer
 	}
 	suffers := func(c query.TableCounts) bool { return c.Health() != query.Healthy }

@@ -58,7 +58,7 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 		return trace.TimeOfDay(t.Header.Origin.At + int64(t.TimeOf(e)))[:len("15:04:05")]
 	}
 	var stops []scenes.Stop
-	about := subjectOf(n)
+	about, last := subjectOf(n), trace.EventID(0)
 	told := map[report.StepKind]int{}
 	for _, step := range n.Steps {
 		if step.About == "" {
@@ -77,8 +77,9 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 				break
 			}
 		}
-		if len(stops) > 0 { // the steps keep their order: clients may suffer before the cluster reacts
-			stop.Event = max(stop.Event, stops[len(stops)-1].Event)
+		if step.About == "" { // these keep their order: clients may suffer before the cluster reacts
+			stop.Event = max(electedAt(t, step, stop.Event), last)
+			last = stop.Event
 		}
 		// Among tablet servers a marked master is laid out in another way, and the nodes would move from stop to stop.
 		if len(step.Nodes) > 0 && !hasKind(t.Nodes(), trace.TabletServer) {
@@ -91,7 +92,8 @@ func (r *importedRun) stopsOf(n report.Incident) []scenes.Stop {
 		}
 		stops = append(stops, stop)
 	}
-	first := max(0, t.At(at(n.From)-before))
+	slices.SortStableFunc(stops, func(a, b scenes.Stop) int { return cmp.Compare(a.Event, b.Event) })
+	first := max(0, min(t.At(at(n.From)-before), beforeCrash(t, n, t.At(at(n.From)))))
 	if len(stops) > 0 {
 		first = max(0, min(first, stops[0].Event-1))
 	}
@@ -147,4 +149,34 @@ func stopsOfCopies(t *trace.Trace) []scenes.Stop {
 		stops[i].Show(query.Focus{Diagram: query.TabletsDiagram})
 	}
 	return stops
+}
+
+// electedAt returns the event with which the second node of a step becomes leader, if that follows at once on the step's
+// own event. A candidate counts its votes a moment before it leads.
+func electedAt(t *trace.Trace, step report.Step, e trace.EventID) trace.EventID {
+	const atOnce = 20_000
+	if step.Kind != report.StepCluster || len(step.Nodes) != 2 {
+		return e
+	}
+	for next := e; int(next) < len(t.Events) && t.TimeOf(next) <= t.TimeOf(e)+atOnce; next++ {
+		if event := &t.Events[next]; event.Kind == trace.Elected && t.Node(event.Node).ID == step.Nodes[1] {
+			return next
+		}
+	}
+	return e
+}
+
+// beforeCrash returns the last event up to one at which an incident's crashed nodes still ran. A trace has a crash
+// earlier than the moment at which others noticed it.
+func beforeCrash(t *trace.Trace, n report.Incident, e trace.EventID) trace.EventID {
+	c := t.Cursor()
+	c.Seek(e)
+	for _, id := range n.Cause.Nodes {
+		if node := t.Lookup(id); node != 0 && n.Cause.Kind == report.CauseCrash {
+			if process := c.Node(node).Process; process.Known() && trace.Process(process.V) == trace.Crashed {
+				e = min(e, process.Source-1)
+			}
+		}
+	}
+	return e
 }

@@ -30,7 +30,7 @@ func (c *cell) add(r query.TabletReplica) {
 	switch {
 	case r.Status == query.ReplicaFailed, r.Status == query.ReplicaMissing && r.Voter:
 		c.failed++
-	case r.Status == query.ReplicaCopying, r.Status == query.ReplicaMissing:
+	case r.Status == query.ReplicaCopying, !r.Voter && r.Status != query.ReplicaRuns: // it is meant to get a copy
 		c.copying++
 	case r.Status != query.ReplicaRuns:
 		c.stopped++

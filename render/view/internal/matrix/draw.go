@@ -132,16 +132,15 @@ func (t table) status() []string {
 	if health == query.Healthy {
 		return []string{"healthy", "ok"}
 	}
-	short := "down"
 	if health == query.UnderReplicated {
-		count, short = t.counts.UnderReplicated, "at risk"
+		count = t.counts.UnderReplicated
 	}
 	n := strconv.Itoa(count)
 	whole := n + " of " + strconv.Itoa(t.size) + " " + health.String()
 	if t.atLeast {
 		whole = "at least " + n + " " + health.String()
 	}
-	return []string{whole, n + " " + health.String(), health.String(), n + " " + short, n}
+	return []string{whole, n + " " + health.String(), health.String(), n + " of " + strconv.Itoa(t.size), n}
 }
 
 func (m *Matrix) drawHeading(p *paint.Pen, t tableSpan, right float32) {
