@@ -14,7 +14,7 @@ func TestFourClicksLeadToTheReportsOfAFailover(t *testing.T) {
 	p.until(`tabletop.state().playing`)
 	p.press(`.switch [data-key="Kudu tablets"]`)
 	p.sees("#caption", "Click M1 and crash it")
-	p.holds(`!!document.querySelector('.switch [data-key="Kudu masters"][aria-pressed=false]')`)
+	p.until(`!!document.querySelector('.switch [data-key="Kudu masters"][aria-pressed=false]')`)
 	p.verb("M1", "crash")
 	p.sees("#caption", "has full reports from")
 	p.until(`tabletop.state().nodes.some((n) => n.id !== "M1" && n.role === "leader" && n.rebuilt?.known === 3)`)
