@@ -24,8 +24,8 @@ func LearnScale(stage draw.Point) float32 {
 }
 
 // LearnLayout lays out the Learn picture for the model's focus: each node once, with its state at it. Too many tablet servers for
-// that are drawn by their tablets. Any other cluster that is too large, and a belief lens, get the layout with a diagram. The layout holds until the focus or the leader changes, or which of many
-// clients acted last.
+// that are drawn by their tablets. Any other cluster that is too large, and a belief lens, get the layout with a
+// diagram. The layout holds until the focus or the leader changes, or which of many clients acted last.
 func (m *Model) LearnLayout(size draw.Point) Layout {
 	t := m.Cursor.Trace()
 	if m.focus().Diagram == query.TabletsDiagram {

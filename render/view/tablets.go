@@ -97,11 +97,11 @@ func (s *scene) tabletsPicture(p *paint.Pen) {
 	}
 }
 
-// lastAnswer says what a client has just been told, as the picture has no place for clients. It is empty for nothing.
+// lastAnswer says what a client has just been told, since the stop before. The picture has no place for clients.
 func (s *scene) lastAnswer() string {
 	const lately = 1_000_000
 	t := s.trace
-	for id := s.model.Cursor.Event(); id >= 0 && s.now()-t.Events[id].At < lately; id-- {
+	for id := s.model.Cursor.Event(); id > s.model.since() && s.now()-t.Events[id].At < lately; id-- {
 		if e := &t.Events[id]; e.Kind == trace.Return && e.Cause != trace.NoEvent {
 			return "client: " + t.Text(t.Events[e.Cause].Text) + ": " + t.Text(e.Text)
 		}

@@ -263,6 +263,15 @@ func (f *finder) hungUp(n roster.NodeIndex, by corrected.Time) bool {
 	}) != nil
 }
 
+// ranBefore reports whether a node is known to have run before a link to it failed.
+func (f *finder) ranBefore(n roster.NodeIndex, b *failure) bool {
+	wasConnected := b.lasts() && !f.Unstarted(b.To, b.First-threshold.ClusterRestart)
+	hasReplicas := f.Node(n).Kind == trace.TabletServer // only a server that has run is given one
+	wrote := f.Node(n).HasLines && f.First(n) < b.First
+	wasHeard := len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) > 0
+	return wasConnected || hasReplicas || wrote || wasHeard || f.hungUp(n, b.First)
+}
+
 // unloggedStops finds the stops that only peers tell of: the node announced its shutdown, or its machine closed its connections.
 func (f *finder) unloggedStops() {
 	stops := map[roster.NodeIndex][]Fault{}
@@ -277,9 +286,7 @@ func (f *finder) unloggedStops() {
 		}
 		if all := stops[n]; len(all) == 0 || b.Begun > all[len(all)-1].To() {
 			fault := f.lost(n, b.First, nil)
-			wasConnected := b.lasts() && !f.Unstarted(b.To, b.First-threshold.ClusterRestart)
-			wasConnected = wasConnected || f.Node(n).Kind == trace.TabletServer // it would have been given no replica
-			if !wasConnected && !(f.Node(n).HasLines && f.First(n) < b.First) && len(f.Reported(roster.None, n, signsOfLife).Before(b.First)) == 0 && !f.hungUp(n, b.First) {
+			if !f.ranBefore(n, &b) {
 				fault = Fault{Claim: claim.New(claim.NeverAnswered), Cause: report.CauseUnknown}
 				if added := f.Reported(roster.None, n, admissions).Before(b.First).First(); added != nil {
 					fault.Claim = claim.New(claim.NeverAnswered).

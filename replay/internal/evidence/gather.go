@@ -104,6 +104,7 @@ func (g *gatherer) failure(l Link, f *timeline.Fact, view *PeerView) {
 	profile, reason := &g.Node(f.Node).Profile, f.Statement.Reason
 	loss := Loss{Link: l, At: f.At, Begun: f.At, Since: f.At - threshold.LateReport, Ref: f.Ref,
 		Closed: reason == text.ReasonConnectionEnded || reason == text.ReasonDialRefused || reason == text.ReasonCallRefused}
+	unanswered := reason != text.NoReason && !timeline.PeerAnswered(f) // else the peer answered, with an error
 	switch down, _ := timeline.MarksPeer(f); {
 	case reason == text.ReasonShutdown && (f.Kind == text.PeerDown || f.Kind == text.Phase):
 		loss.Sign, loss.Announced, g.leaving[f.Peer] = MarkedDown, true, true
@@ -114,7 +115,7 @@ func (g *gatherer) failure(l Link, f *timeline.Fact, view *PeerView) {
 		if reason == text.ReasonReadTimeout {
 			loss.Begun = loss.Since.Add(profile.Timeouts.StreamHeartbeat)
 		}
-	case f.Kind == text.Unreachable && (profile.PeerStreams || profile.RepeatsFailures && reason != text.NoReason && !timeline.PeerAnswered(f)): // else the peer answered, with an error
+	case f.Kind == text.Unreachable && (profile.PeerStreams || profile.RepeatsFailures && unanswered):
 		loss.Sign, loss.Begun = FailedCall, f.At.Add(-min(max(0, f.Statement.Length), threshold.LateReport))
 		if dial := profile.Timeouts.Dial; dial > 0 && f.Statement.Length <= 0 && !loss.Closed { // a call may have waited behind one that hung
 			if loss.Since = f.At.Add(-dial - threshold.TooLate); reason == text.ReasonConnectTimeout || reason == text.ReasonReplyTimeout {

@@ -136,7 +136,8 @@ func (k *Checker) countOfLines(c *claim.Claim) verdict {
 
 // down has the kinds of claims that say that their nodes did not run.
 var down = []claim.Kind{
-	claim.Crashed, claim.ShutDown, claim.Stopped, claim.WasDown, claim.StoppedAsPrepared, claim.EndedAfterError, claim.Exited, claim.FailedToStart,
+	claim.Crashed, claim.ShutDown, claim.Stopped, claim.WasDown, claim.StoppedAsPrepared,
+	claim.EndedAfterError, claim.Exited, claim.FailedToStart,
 	claim.Paused, claim.Silent,
 }
 

@@ -71,7 +71,8 @@ export class IncidentScreen {
       this.tabled = "";
     }
     if (shown !== this.shown) {
-      fill(this.screen, el("div", {}, ...(incident ? this.tell(lesson, report, incident) : healthy(lesson, report, this.act)), hours(lesson, report),
+      const told = incident ? this.tell(lesson, report, incident) : healthy(lesson, report, this.act);
+      fill(this.screen, el("div", {}, ...told, hours(lesson, report),
         otherVerdict(report), unread(report), this.others(lesson, report, incident)));
       this.screen.scrollTop = 0;
     }

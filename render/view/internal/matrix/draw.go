@@ -103,7 +103,8 @@ func (m *Matrix) drawRow(p *paint.Pen, in Instant, r Row) {
 	}
 	p.List.Rect(paint.Inset(r.Box, 1), 8, draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip, Dash: paint.Dashed})
 	status := head
-	sideBySide := paint.Measure(name, in.Trace().Node(r.Server).Name)+paint.WordGap+paint.Measure(paint.Strong(draw.Alarm), away[0]) <= head.Dx()
+	nameWide := paint.Measure(name, in.Trace().Node(r.Server).Name)
+	sideBySide := nameWide+paint.WordGap+paint.Measure(paint.Strong(draw.Alarm), away[0]) <= head.Dx()
 	if !sideBySide && head.Dy() >= 2*paint.LineHeight-2 {
 		head.Max.Y = paint.Centre(head).Y + 2
 		status.Min.Y = head.Max.Y - 4

@@ -80,7 +80,9 @@ func (m *Matrix) drawStrip(p *paint.Pen, in Instant) {
 		}
 		turns := first > 0 && (m.unhealthy[first] == 0) != (m.unhealthy[first-1] == 0)
 		if label := draw.Box(box.Min.X-34, m.strip.Max.Y+1, 68, 16); turns && label.Min.X >= labelled && label.Max.X <= m.area.Max.X {
-			p.Write(label, paint.Centred(paint.Small(draw.Muted)), in.Clock(turnAt(in, trace.Time(int64(first)*int64(end)/int64(slices)), end/trace.Time(slices))))
+			begins := trace.Time(int64(first) * int64(end) / int64(slices))
+			turned := turnAt(in, begins, end/trace.Time(slices))
+			p.Write(label, paint.Centred(paint.Small(draw.Muted)), in.Clock(turned))
 			labelled = label.Max.X
 		}
 		first = last
