@@ -15,6 +15,7 @@ import (
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/scenes"
+	"tabletop/scenes/impact"
 )
 
 const slowProfile = "cases/advice/etcd-slow-profile"
@@ -142,7 +143,7 @@ func TestRareWrongAnswersGetMoreRuns(t *testing.T) {
 }
 
 func TestFewWrongAnswersNameNoCure(t *testing.T) {
-	for wrong, want := range map[int]Effect{1: TooRare, enoughWrong - 1: TooRare, enoughWrong: Helps} {
+	for wrong, want := range map[int]Effect{1: TooRare, impact.EnoughBad - 1: TooRare, impact.EnoughBad: Helps} {
 		assert.Equal(t, want, Cure{Runs: 200}.against(Cure{Runs: 200, WrongAnswers: wrong}), wrong)
 	}
 	assert.Equal(t, HelpsThisTime, Cure{Variant: longerTimeout}.against(Cure{WrongAnswers: 50}))

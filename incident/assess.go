@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/scenes"
+	"tabletop/scenes/impact"
 )
 
 // Assessment is how well a scene fits its incident, and what would have helped.
@@ -42,8 +43,9 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 	if err != nil || !a.Fit.Good() {
 		return a, err
 	}
-	if wrong := countRuns(recorded, wrongAnswers); !in.KeyValue && wrong > 0 && wrong < enoughWrong && seeds < Seeds { // Kudu's runs are short
-		seeds = min(Seeds, (2*enoughWrong+wrong-1)/wrong*seeds)
+	wrong := countRuns(recorded, wrongAnswers)
+	if !in.KeyValue && wrong > 0 && wrong < impact.EnoughBad && seeds < Seeds { // Kudu's runs are short
+		seeds = min(Seeds, (2*impact.EnoughBad+wrong-1)/wrong*seeds)
 		m.all = m.done + len(cures)*seeds
 		if recorded, _, err = in.simulate(a.scene, asRecorded, "", seeds, m); err != nil {
 			return nil, err

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/incident/internal/etcdconf"
+	"tabletop/scenes/impact"
 )
 
 // The variants that are more than a setting, so that the script has lines for them.
@@ -166,12 +167,9 @@ const (
 	NoChange Effect = "no change"
 	// HelpsThisTime is Helps of a change that only outlasts the recorded fault.
 	HelpsThisTime Effect = "helps this time"
-	// TooRare says that fewer answers were wrong with the change, but too few without it to rule out chance.
+	// TooRare says that the change has another number of wrong answers, but that they are too few to rule out chance.
 	TooRare Effect = "too rare to tell"
 )
-
-// enoughWrong is in how many runs an answer must be wrong for none among as many runs to be unlikely by chance: under 1 %.
-const enoughWrong = 7
 
 func newCure(v variant, runs []Observed) Cure {
 	return Cure{Variant: v.id, Change: v.change, Flag: v.flag, Cost: v.cost, Runs: len(runs),
@@ -188,13 +186,16 @@ func (c Cure) against(was Cure) Effect {
 		}
 		return cmp.Compare(now, before)
 	}
-	wrong := change(c.WrongAnswers, was.WrongAnswers, 50, 2)
-	if c.WrongAnswers < was.WrongAnswers && was.WrongAnswers < enoughWrong {
+	wrong := 0
+	switch impact.Of(was.WrongAnswers, c.WrongAnswers, was.Runs) {
+	case impact.Unclear:
 		return TooRare
-	} else if c.WrongAnswers == 0 && was.WrongAnswers > 0 {
-		wrong = -1
-	} else if wrong == 0 && was.WrongAnswers > 0 {
+	case impact.None:
 		return NoChange
+	case impact.Harms:
+		return Worse
+	case impact.Partly, impact.Helps, impact.Cures:
+		wrong = -1
 	}
 	failed, leaderless := change(c.Failed, was.Failed, 20, 1), change(int(c.Leaderless/1000), int(was.Leaderless/1000), 30, 300)
 	first := cmp.Or(wrong, failed, leaderless, change(c.Elections, was.Elections, 34, 0))

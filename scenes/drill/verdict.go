@@ -1,5 +1,7 @@
 package drill
 
+import "tabletop/scenes/impact"
+
 // Runs is how many seeds, from 1, judge a change.
 const Runs = 100
 
@@ -15,20 +17,19 @@ const (
 	NotNeeded Effect = "not-needed"
 )
 
-// Judge compares the bad runs of a Trial's variants, each of as many seeds. A difference under a fifth of the runs may be chance.
-// A change helps if it saves at least that many, and also nine in ten of the runs that were bad.
+// Judge compares the bad runs of a Trial's variants, each of as many seeds, by the rule of package impact.
 func Judge(unchanged, changed, runs int) Effect {
-	switch margin := runs / 5; {
-	case changed-unchanged >= margin:
-		return Harms
-	case unchanged == 0 && changed == 0:
-		return NotNeeded
-	case unchanged-changed < margin:
-		return NoEffect
-	case changed*10 <= unchanged:
+	switch impact.Of(unchanged, changed, runs) {
+	case impact.Cures, impact.Helps:
 		return Helps
+	case impact.Partly:
+		return Partly
+	case impact.Harms:
+		return Harms
+	case impact.NotNeeded:
+		return NotNeeded
 	}
-	return Partly
+	return NoEffect
 }
 
 // Sentence says what came of one of the changes.

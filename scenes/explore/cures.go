@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/scenes/impact"
 	"tabletop/scenes/internal/search"
 )
 
@@ -15,11 +16,11 @@ type Trial struct {
 	Seeds, Failing, FailingWithout int
 }
 
-// A script must fail with enoughFailures seeds for none among as many to be unlikely by chance. Up to mostSeeds are tried for that.
-const enoughFailures, mostSeeds = 10, 1000
+// mostSeeds is how many are tried for a script to fail often enough to judge a cure.
+const mostSeeds = 1000
 
 // Cures reports whether the setting is shown to prevent the failure of this script. Another script may still fail with it.
-func (t Trial) Cures() bool { return t.Failing == 0 && t.FailingWithout >= enoughFailures }
+func (t Trial) Cures() bool { return impact.Of(t.FailingWithout, t.Failing, t.Seeds) == impact.Cures }
 
 func (t Trial) String() string {
 	verdict := "no cure"
@@ -92,7 +93,7 @@ func (t *teller) tryCures(r *reducer) error {
 		if err != nil {
 			return err
 		}
-		for seeds < mostSeeds && r.err == nil && found.failing(seeds, t.script.Seed, false) < enoughFailures {
+		for seeds < mostSeeds && r.err == nil && found.failing(seeds, t.script.Seed, false) < impact.EnoughBad {
 			seeds += otherSeeds
 		}
 		if under[v.id] = (&outcomes{r, start, t.script, map[uint64]string{}}); under[v.id].failing(seeds, t.script.Seed, true) > 0 {
