@@ -33,6 +33,9 @@ func (m *Master) explainRead(request *netsim.Message) {
 	if !m.record.Detailed() || !m.serves() {
 		return
 	}
+	if m.explainDone(request) {
+		return
+	}
 	check := map[raftnode.ReadMode]string{
 		raftnode.ReadLocal:      "With local reads it asks nobody whether it still leads.",
 		raftnode.ReadIndex:      "With read-index, a majority first confirmed that it still leads.",
@@ -46,6 +49,27 @@ func (m *Master) explainRead(request *netsim.Message) {
 	}
 	m.explainReply(request.Sent, "%s answers from its own memory as leader of term %d, with its log applied up to index %d (tables: %s). %s",
 		m.name, m.raft.Term(), m.raft.Applied(), list(names), check)
+}
+
+// explainDone explains the last reply of a create or an alter, and reports whether the request got that. The client
+// only polls there, so what decided its result is the write.
+func (m *Master) explainDone(request *netsim.Message) bool {
+	var done bool
+	var status catalog.Status
+	var rule string
+	switch body := request.Body.(type) {
+	case createDone:
+		done, status = m.image.CreateDone(m.tableID(body.table))
+		rule = "A majority of the masters has stored the table on disk, and none of its tablets is still being created."
+	case alterDone:
+		done, status = m.image.AlterDone(m.tableID(body.table))
+		rule = "A majority of the masters has stored the change on disk, and no tablet is still being altered."
+	}
+	if !done || status != catalog.OK {
+		return false
+	}
+	m.explainReply(request.Sent, "%s So %s tells the client that it is done.", rule, m.name)
+	return true
 }
 
 func (m *Master) explainWrite(request *netsim.Message, status catalog.Status) {
