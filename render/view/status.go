@@ -214,11 +214,17 @@ func (c *client) earlier(p *paint.Pen, spot plan.Spot) {
 			break
 		}
 	}
-	above := draw.Box(spot.Status.Min.X, spot.Box.Min.Y-2*paint.LineHeight-4, spot.Status.Dx(), 2*paint.LineHeight)
-	if before.invoke == c.invoke || target(before.invoke) != target(c.invoke) || spot.Align != draw.Center || !p.Free(above) {
+	if before.invoke == c.invoke || target(before.invoke) != target(c.invoke) || spot.Align != draw.Center {
 		return
 	}
-	for i, words := range []string{"was told before:", paint.Quoted(before.says())} {
-		p.WriteAndTake(draw.Box(above.Min.X, above.Min.Y+float32(i)*paint.LineHeight, above.Dx(), paint.LineHeight), paint.Centred(paint.Small(draw.Muted)), words)
+	style, width := paint.Centred(paint.Small(draw.Muted)), spot.Status.Dx()
+	lines := append([]string{"was told before:"}, paint.Wrap(style, paint.Quoted(before.says()), width)...)
+	height := float32(len(lines)) * paint.LineHeight
+	above := draw.Box(spot.Status.Min.X, spot.Box.Min.Y-height-4, width, height)
+	if above.Min.Y < 0 || !p.Free(above) {
+		return
+	}
+	for i, words := range lines {
+		p.WriteAndTake(draw.Box(above.Min.X, above.Min.Y+float32(i)*paint.LineHeight, width, paint.LineHeight), style, words)
 	}
 }

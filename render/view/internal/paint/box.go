@@ -50,16 +50,28 @@ func (p *Pen) Write(box draw.Rect, s draw.TextStyle, wordings ...string) float32
 
 // Paragraph sets a text in as many lines as it needs and the area has, and returns where it ends.
 func (p *Pen) Paragraph(area draw.Rect, s draw.TextStyle, text string) float32 {
-	y, words := area.Min.Y, strings.Fields(text)
-	for len(words) > 0 && y+LineHeight <= area.Max.Y {
-		n := 1
-		for n < len(words) && Measure(s, strings.Join(words[:n+1], " ")) <= area.Dx() {
-			n++
+	y := area.Min.Y
+	for _, line := range Wrap(s, text, area.Dx()) {
+		if y+LineHeight > area.Max.Y {
+			break
 		}
-		p.Write(draw.Box(area.Min.X, y, area.Dx(), LineHeight), s, strings.Join(words[:n], " "))
-		y, words = y+LineHeight, words[n:]
+		p.Write(draw.Box(area.Min.X, y, area.Dx(), LineHeight), s, line)
+		y += LineHeight
 	}
 	return y
+}
+
+// Wrap breaks a text between its words into lines of at most a width. A longer word has a line of its own.
+func Wrap(s draw.TextStyle, text string, width float32) (lines []string) {
+	for words := strings.Fields(text); len(words) > 0; {
+		n := 1
+		for n < len(words) && Measure(s, strings.Join(words[:n+1], " ")) <= width {
+			n++
+		}
+		lines = append(lines, strings.Join(words[:n], " "))
+		words = words[n:]
+	}
+	return lines
 }
 
 // WriteAndTake is Write, and keeps other words off what it has set.
