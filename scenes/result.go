@@ -11,6 +11,9 @@ import (
 type Result struct {
 	Outcome check.Outcome `json:"outcome"`
 	Bad     bool          `json:"bad"`
+	// Linearizable is false where the checker gave up.
+	Linearizable bool `json:"linearizable"`
+	AsDocumented bool `json:"as_documented"`
 	// Read and Write are the medians of the requests that ended, in whatever way.
 	Read         trace.Time `json:"read_us"`
 	QuickestRead trace.Time `json:"quickest_read_us"` // that a server answered
@@ -33,6 +36,8 @@ func (s *Scene) Result(o Options) (Result, error) {
 	t := r.ended()
 	sample := r.sample(t, seed)
 	result := Result{Outcome: sample.Outcome, Bad: r.wentWrong(sample.Outcome), Messages: r.cluster.SentBySecond()}
+	result.Linearizable = sample.Linearizable != nil && *sample.Linearizable
+	result.AsDocumented = sample.AsDocumented
 	var reads, answered, writes []trace.Time
 	for _, op := range trace.Operations(t) {
 		if !op.Open() && op.Reads() {

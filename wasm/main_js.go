@@ -17,6 +17,7 @@ import (
 	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/wasm/internal/navigator"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/session"
 	"tabletop/wasm/internal/workerproto"
@@ -37,17 +38,19 @@ type picture interface {
 
 // page is the boundary to the browser: one object each way.
 type page struct {
-	session *session.Session
-	preview *session.Session // plays on the front page in its place, nil while that is not shown
-	host    js.Value
-	picture picture
-	palette assets.Palette
+	navigator *navigator.Navigator
+	session   *session.Session
+	preview   *session.Session // plays on the front page in its place, nil while that is not shown
+	host      js.Value
+	picture   picture
+	palette   assets.Palette
 }
 
 func main() {
 	debug.SetGCPercent(300) // a collection takes as long as a frame, and the page holds some ten megabytes
 	runtime.GC()            // the first takes as long as five others, for the browser has to compile it: better now than in front of logs
 	p := &page{session: session.New(), host: js.Global().Get("tabletopHost"), palette: assets.Dark()}
+	p.navigator = navigator.New(p.session)
 	defer p.recover()
 	if p.host.Get("webgl").Bool() {
 		p.picture = newScreen(p)
@@ -65,7 +68,7 @@ func (p *page) object() js.Value {
 	object := js.Global().Get("Object").New()
 	object.Set("call", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.call(args[0].String()) }))
 	object.Set("state", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.state()) }))
-	object.Set("place", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Place()) }))
+	object.Set("place", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Place()) }))
 	p.addQueries(object)
 	object.Set("receive", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		go p.receive(args[0].String(), args[1], args[2])
@@ -73,7 +76,7 @@ func (p *page) object() js.Value {
 	}))
 	object.Set("lesson", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Lesson()) }))
 	object.Set("catalogue", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Library.Entries()) }))
-	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.session.Count(now, censusSlice)) }))
+	object.Set("count", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.count()) }))
 	object.Set("lane", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		node, at := p.session.Display.Lane(float32(args[0].Float()), float32(args[1].Float()))
 		if node != "" {
@@ -145,8 +148,16 @@ func (p *page) write(answered js.Value) {
 	answered.Invoke(given("Uint8Array", text.Bytes()))
 }
 
-// censusSlice is how long the page may be busy counting at a time, in microseconds.
-const censusSlice = 12_000
+// count runs seeds that the screen lacks for a moment, and reports whether it ran any.
+func (p *page) count() bool {
+	const sliceMicros = 12_000
+	end, shown := now()+sliceMicros, p.session.Run()
+	ran := p.navigator.Count(func() bool { return now() < end })
+	if p.session.Run() != shown { // another run has become the typical one
+		p.picture.wake()
+	}
+	return ran
+}
 
 // faceJSON names a font as style sheets do.
 type faceJSON struct {
@@ -163,7 +174,7 @@ func faces() []faceJSON {
 }
 
 func (p *page) state() protocol.State {
-	state := p.session.State()
+	state := p.navigator.State()
 	state.Frame = p.picture.stats()
 	return state
 }
@@ -234,26 +245,20 @@ func breathe() {
 	<-awake
 }
 
-// call performs one intent. The answer is an object, with the field error when it could not be done, and notice when there is more to tell.
+// call performs one intent. The answer is a protocol.Reply.
 func (p *page) call(text string) (answer string) {
 	defer func() {
 		if r := recover(); r != nil {
-			answer = encode(map[string]string{"error": fmt.Sprintf("the simulator failed: %v", r)})
+			answer = encode(protocol.Reply{Error: fmt.Sprintf("the simulator failed: %v", r)})
 			js.Global().Get("console").Call("error", string(debug.Stack()))
 		}
 	}()
 	if p.arrange(text) {
 		return "{}"
 	}
-	err := p.session.Ask([]byte(text))
+	reply := p.navigator.Ask([]byte(text))
 	p.picture.wake()
-	if err != nil {
-		return encode(map[string]string{"error": err.Error()})
-	}
-	if p.session.Notice() != "" {
-		return encode(map[string]string{"notice": p.session.Notice()})
-	}
-	return "{}"
+	return encode(reply)
 }
 
 // place is a part of the canvas, in the pixels of the drawing.

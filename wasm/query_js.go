@@ -3,45 +3,47 @@
 package main
 
 import (
-	"strings"
 	"syscall/js"
 
 	"tabletop/render/draw"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/navigator"
 	"tabletop/wasm/internal/protocol"
 )
 
 // addQueries adds what the controls ask of the session. None changes it, and each answers in JSON.
 func (p *page) addQueries(object js.Value) {
-	s, d := p.session, &p.session.Display
+	n, s, d := p.navigator, p.session, &p.session.Display
 	point := func(args []js.Value) draw.Point {
 		return draw.Point{X: float32(args[0].Float()), Y: float32(args[1].Float())}
 	}
 	for name, query := range map[string]func(args []js.Value) any{
-		"hit":         func(args []js.Value) any { return d.Hit(point(args).X, point(args).Y) },
-		"laneMessage": func(args []js.Value) any { return d.LaneMessage(point(args).X, point(args).Y) },
-		"split":       func(args []js.Value) any { return d.Split(point(args), point(args[2:])) },
-		"complete":    func(args []js.Value) any { return s.Menus().Complete(args[0].String()) },
-		"messages":    func([]js.Value) any { return d.Messages() },
-		"inspection":  func([]js.Value) any { return d.Inspection() },
-		"diagrams":    func([]js.Value) any { return d.Diagrams() },
-		"diagramText": func([]js.Value) any { return d.DiagramText() },
-		"legend":      func([]js.Value) any { return d.Legend() },
-		"scrubbed":    func([]js.Value) any { return s.Scrubbed() },
-		"glossary":    func([]js.Value) any { return scenes.Glossary() },
-		"ownTexts":    func([]js.Value) any { return s.Library.OwnTexts() },
-		"sceneText":   func([]js.Value) any { return s.SceneText() },
-		"sceneSource": func([]js.Value) any { return s.SceneSource() },
-		"sceneFile":   func([]js.Value) any { return s.SceneFile() },
-		"isTurn":      func(args []js.Value) any { return d.IsTurn(args[0].String()) },
-		"common":      func(args []js.Value) any { return s.Menus().Common(args[0].String()) },
-		"requests":    func(args []js.Value) any { return s.Menus().Requests(args[0].String(), args[1].String()) },
-		"badRuns":     func(args []js.Value) any { return s.BadRuns(args[0].String()) },
-		"nextJob":     func(args []js.Value) any { return s.NextJob(strings.Fields(args[0].String())) },
-		"runJob":      func(args []js.Value) any { return s.RunJob(strings.Fields(args[0].String()), now, censusSlice) },
-		"drillChoices": func(args []js.Value) any {
-			return s.DrillChoices(args[0].String(), args[1].String())
-		},
+		"hit":           func(args []js.Value) any { return d.Hit(point(args).X, point(args).Y) },
+		"laneMessage":   func(args []js.Value) any { return d.LaneMessage(point(args).X, point(args).Y) },
+		"split":         func(args []js.Value) any { return d.Split(point(args), point(args[2:])) },
+		"complete":      func(args []js.Value) any { return s.Menus().Complete(args[0].String()) },
+		"messages":      func([]js.Value) any { return d.Messages() },
+		"inspection":    func([]js.Value) any { return d.Inspection() },
+		"diagrams":      func([]js.Value) any { return d.Diagrams() },
+		"diagramText":   func([]js.Value) any { return d.DiagramText() },
+		"legend":        func([]js.Value) any { return d.Legend() },
+		"scrubbed":      func([]js.Value) any { return s.Scrubbed() },
+		"glossary":      func([]js.Value) any { return scenes.Glossary() },
+		"ownTexts":      func([]js.Value) any { return s.Library.OwnTexts() },
+		"sceneText":     func([]js.Value) any { return s.SceneText() },
+		"sceneSource":   func([]js.Value) any { return s.SceneSource() },
+		"sceneFile":     func([]js.Value) any { return s.SceneFile() },
+		"isTurn":        func(args []js.Value) any { return d.IsTurn(args[0].String()) },
+		"common":        func(args []js.Value) any { return s.Menus().Common(args[0].String()) },
+		"requests":      func(args []js.Value) any { return s.Menus().Requests(args[0].String(), args[1].String()) },
+		"view":          func([]js.Value) any { return n.View() },
+		"address":       func([]js.Value) any { return n.Address().String() },
+		"sharedAddress": func([]js.Value) any { return n.SharedAddress().String() },
+		"stopAddress":   func([]js.Value) any { return n.StopAddress().String() },
+		"link":          func(args []js.Value) any { return navigator.Link(args[0].String()) },
+		"results":       func(args []js.Value) any { return n.Results(args[0].String()) },
+		"census":        func([]js.Value) any { return n.Census() },
+		"nextJob":       func([]js.Value) any { return n.NextJob() },
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
 		},

@@ -76,7 +76,9 @@ func table() map[string]row {
 		"incident/internal/etcdconf": {9, nil},
 		"incident":                   {10, nil}, "wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
 		"wasm/internal/menu": {11, nil}, "wasm/internal/inspect": {11, nil}, "wasm/internal/session": {12, nil},
-		"wasm": {13, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
+		"wasm/internal/screen": {0, nil}, "wasm/internal/address": {11, nil}, "wasm/internal/seeds": {11, nil},
+		"wasm/internal/course": {13, nil}, "wasm/internal/navigator": {14, nil},
+		"wasm": {15, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
 		"cmd/tabletop/internal/course": {11, nil}, "cmd/tabletop/internal/lab": {11, nil},

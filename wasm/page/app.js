@@ -10,14 +10,12 @@ import { Inspector } from "./details/inspector.js";
 import { NodePane } from "./details/nodepane.js";
 import { SetupPane } from "./details/setuppane.js";
 import { Tabs } from "./details/tabs.js";
-import { DrillCards } from "./drill/drill.js";
 import { SearchDialog } from "./explore/dialog.js";
 import { Finds } from "./explore/finds.js";
 import { IncidentScreen } from "./incident/screen.js";
 import { LearnBar } from "./learn/bar.js";
-import { Closing } from "./learn/closing.js";
 import { HandsOn } from "./learn/handson.js";
-import { Steps } from "./learn/steps.js";
+import { ProgressBar } from "./learn/progressbar.js";
 import { LearnText } from "./learn/text.js";
 import { LessonPane } from "./lesson/lessonpane.js";
 import { $, el } from "./lib/dom.js";
@@ -30,6 +28,7 @@ import { Links } from "./open/links.js";
 import { Loader } from "./open/loader.js";
 import { Opener } from "./open/opener.js";
 import { scriptedIntent } from "./open/scripted.js";
+import { handToDeck } from "./present/deck.js";
 import { LastStop } from "./present/laststop.js";
 import { Presenter } from "./present/presenter.js";
 import { Rehearsal } from "./rehearse/rehearsal.js";
@@ -37,7 +36,10 @@ import { Sweep } from "./rehearse/sweep.js";
 import { Archive } from "./runtime/archive.js";
 import { Renderer } from "./runtime/renderer.js";
 import { Simulator } from "./runtime/simulator.js";
-import { Census, Header } from "./shell/header.js";
+import { Card } from "./screens/card.js";
+import { Onward } from "./screens/onward.js";
+import { Census } from "./shell/census.js";
+import { Header } from "./shell/header.js";
 import { Keys } from "./shell/keys.js";
 import { Menu } from "./shell/menu.js";
 import { Share } from "./shell/share.js";
@@ -62,24 +64,23 @@ export function createApp(go, front, extra) {
 
   const simulator = new Simulator({ go, onIntent: heard });
   const archive = new Archive(go);
-  const addressBar = new AddressBar({ front });
-  const renderer = new Renderer({ simulator, host, onNewLesson: () => markLines(undefined), onRendered: (state, lesson) => addressBar.update(state, lesson) });
+  const addressBar = new AddressBar({ simulator, front });
+  const renderer = new Renderer({ simulator, host, onNewLesson: () => markLines(undefined), onRendered: (state) => addressBar.update(state) });
   const toast = new Toast({ act });
   const menu = new Menu({ simulator });
-  const tabs = new Tabs({ front, refresh });
+  const tabs = new Tabs({ refresh });
   const loader = new Loader({ simulator, act, archive, renderer, addressBar, toast });
   const opener = new Opener({ toast, openFiles: (files, together) => loader.openFiles(files, together) });
   const links = new Links({ simulator, archive, loader, addressBar, front, toast, refresh, askForFiles: () => opener.show(), onFresh: startSandbox,
     recall: (link) => finds.recall(link) });
-  const lastStop = new LastStop({ act, toast, tabs, followLink: () => links.followAgain() });
+  const lastStop = new LastStop({ simulator, act, toast, tabs, followLink: () => links.followAgain() });
 
   const problems = simulator.offer(extra);
   simulator.call({ type: "theme", theme: currentTheme() });
   simulator.call({ type: "motion", reduced: host.reduced });
+  simulator.call({ type: "course", list: front.chosenLessons() });
 
-  const drill = new DrillCards({ simulator, act, refresh, onAnswered: drillAnswered });
-  const steps = new Steps({ simulator, drill, ownCures: (state) => (state.rehearsal ? rehearsal.cures() : finds.cures(state)) });
-  const presenter = new Presenter({ simulator, act, refresh, toast, front, lastStop, steps, onKey: (event) => keys.key(event) });
+  const presenter = new Presenter({ simulator, act, refresh, toast, lastStop, services: () => services, onKey: (event) => keys.key(event) });
   const share = new Share({ simulator, archive, toast, menu, presenter, saveRehearsal: () => rehearsal.save() });
   const diagram = new Diagram({ simulator, act, menu });
   const actions = new Actions({ simulator, act, toast, menu, diagram, share, inspect });
@@ -110,28 +111,32 @@ export function createApp(go, front, extra) {
   const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo });
   lessonPane.quiz.onAnswer = (state, lesson, stop, guess) => front.results.guessed(state, lesson, stop, guess);
   const classroom = new Classroom({ simulator, front, share });
-  const text = new LearnText({ simulator, act, steps, finds, quiz: lessonPane.quiz, glossary: lessonPane.glossary, verdict: (state) => rehearsal.verdict(state) });
-  const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene, search });
-  const closing = new Closing({ simulator, act, refresh, finds, steps, besideRecording: (variant) => rehearsal.besideRecording(variant) });
+  const services = { simulator, act, front, finds, rehearsal };
+  const text = new LearnText({ services, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
+  const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search });
+  const bar = new LearnBar({ simulator, act, menu, tabs, share });
+  const census = new Census({ simulator });
+  const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
 
   renderer.parts = [
-    new LearnBar({ simulator, act, refresh, menu, tabs, share }),
-    new IncidentScreen({ act, refresh, archive, front, share, rehearsal, goTo }),
-    front, new Hero({ simulator, front, reduced: host.reduced, resized: () => stage.resized() }), lastStop, presenter,
-    new Header({ simulator, act, archive, front, tabs, share, presenter, keys, openScene }),
+    bar, keys,
+    new IncidentScreen({ act, archive, share, rehearsal, goTo }),
+    front, new Hero({ simulator, reduced: host.reduced, resized: () => stage.resized() }), lastStop, presenter,
+    new Header({ simulator, act, archive, tabs, share, presenter, keys, openScene, onLayout: () => bar.tellLayout() }),
     new Caption(),
     new Tape({ act }),
+    new Onward(services),
     new Transport({ act }),
     new KnobPanel({ act }), new CurePanel({ act }),
-    stage, lessonPane, text, handsOn, closing, steps, drill,
-    new Scrubber({ simulator, act, steps }),
-    new Counter({ simulator, changed: () => renderer.schedule(), onCard: () => closing.counted() }),
+    stage, lessonPane, text, handsOn, new Card(services), new ProgressBar({ act }),
+    new Scrubber({ simulator, act }),
+    new Counter({ simulator, changed: () => renderer.schedule(), changedIdly: () => census.render(), busy }),
     new NodePane({ simulator, act, refresh, archive, actions }),
     new ChecksPane({ simulator, refresh, goTo }),
     new SetupPane({ act, opener, share, sweep, search }),
     logPane,
     new FilesPane({ act, refresh, archive, opener, share, goTo, correctClocks: (on) => loader.correctClocks(on) }),
-    new Census({ simulator, busy: () => learning() || front.shown || archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running }),
+    census,
     actions, diagram, inspector, rehearsal, tabs, toast, menu,
   ];
 
@@ -139,7 +144,7 @@ export function createApp(go, front, extra) {
   function act(intent) {
     simulator.problem = "";
     try {
-      const meant = steps.interpret(intent), answer = meant ? simulator.call({ ...meant, animate: true }) : {};
+      const answer = simulator.call({ ...intent, animate: true });
       toast.clear();
       if (answer.notice) toast.alert(answer.notice);
       refresh();
@@ -151,13 +156,13 @@ export function createApp(go, front, extra) {
     }
   }
 
-  function drillAnswered(answer) {
-    front.results.answered(answer);
-    front.progress.note("drill", { stop: 0, done: true });
-  }
-
-  function heard(intent) {
+  // heard does the browser's part of an intent, whoever has sent it.
+  function heard(intent, { exit }) {
     lastStop.heard(intent);
+    if (exit === "logs") rehearsal.backToLogs();
+    else if (exit) handToDeck(exit === "next-slide" ? "next" : "prev");
+    if (["next", "previous", "screen", "leave"].includes(intent.type) && learning()) tabs.close("inspect");
+    if (["choose", "answer"].includes(intent.type)) front.drillAnswered(simulator.query("place"));
     if (intent.type !== "open") return;
     toast.hide(); // it spoke of what was open before
     toast.clear();
@@ -171,7 +176,6 @@ export function createApp(go, front, extra) {
   // perform is window.tabletop.do: movements are complete when it resolves.
   async function perform(given) {
     simulator.problem = "";
-    front.hide();
     try {
       const intent = await scriptedIntent(loader, given);
       if (intent?.logs) await loader.show(intent);

@@ -4,7 +4,7 @@ import { $, el } from "./lib/dom.js";
 import { Front } from "./course/front.js";
 import { addFonts, load } from "./load.js";
 import { applyLayout, applyTheme } from "./lib/look.js";
-import { applyLearning } from "./lib/learning.js";
+import { renderLearn, wantsLearn } from "./lib/learning.js";
 import { listenToDeck } from "./present/deck.js";
 import { watchIdleness } from "./present/idle.js";
 import { keepForOffline } from "./runtime/program.js";
@@ -19,7 +19,7 @@ const ready = new Promise((resolve, reject) => {
 // told on the page; scripts that wait for ready get their own rejection
 ready.catch(() => {});
 
-const waiting = { source: "simulation", scene: "", variant: "", seed: 0, settings: {}, unit: "stop", step: 0, steps: 0, event: 0, events: 0,
+const waiting = { source: "simulation", screen: "", scene: "", variant: "", seed: 0, settings: {}, unit: "stop", step: 0, steps: 0, event: 0, events: 0,
   at_us: 0, playing: false, caption: "", branch: "main", branches: [], trace_hash: "", cluster: 0, nodes: [], messages: [], operations: [], findings: [], focus: [],
   frame: { draw_ms_p50: 0, draw_ms_p95: 0 }, error: "" };
 
@@ -33,7 +33,7 @@ window.tabletop = {
 };
 
 applyLayout();
-applyLearning(document.documentElement.dataset.view !== undefined);
+renderLearn(wantsLearn() && document.documentElement.dataset.view === undefined);
 watchIdleness();
 listenToDeck();
 applyTheme();
@@ -41,8 +41,7 @@ introduceLink();
 const front = new Front();
 addEventListener("hashchange", () => { // the app does this once it runs
   if (app?.started()) return;
-  if (front.wanted()) front.show();
-  else if (location.hash !== "#log") front.hide();
+  if (location.hash !== "#log") front.cover(front.wanted());
   introduceLink();
 });
 $("sandbox").addEventListener("click", () => {
@@ -54,7 +53,7 @@ $("front-theme").addEventListener("click", () => $("theme").click());
 // introduceLink takes away what index.html says of the first lesson, if the address leads elsewhere.
 function introduceLink() {
   const fields = new URLSearchParams(location.hash.slice(1));
-  const name = fields.get("file") ?? fields.get("scene");
+  const name = fields.has("results") ? "Your results" : fields.get("file") ?? fields.get("scene");
   const introduced = $("first").querySelector("h1")?.dataset.scene; // none on a page that was made for its own files
   if (!name || !introduced || name === introduced) return;
   $("first").replaceChildren(el("p", { class: "kind" }, "Opening"), el("h1", { "data-scene": name }, name), $("load"));

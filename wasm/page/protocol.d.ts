@@ -30,14 +30,6 @@ export interface Argument {
   optional: boolean;
 }
 
-export interface BadRuns {
-  name: string;
-  share: string;
-  bad: number;
-  done: number;
-  of: number;
-}
-
 export interface Bar {
   value: string;
   runs: number;
@@ -109,6 +101,22 @@ export interface Challenge {
   guide: Guide | null;
 }
 
+export interface Change {
+  variant: string;
+  tried: boolean;
+  counting: boolean;
+  verdict: string;
+  share: string;
+  bad: boolean;
+}
+
+export interface Changes {
+  fixes: boolean;
+  original: Change;
+  offered: Change[];
+  worse: Change[];
+}
+
 export interface Choice {
   value: string;
   label: string;
@@ -119,6 +127,12 @@ export interface Clock {
   ahead_us: number;
 }
 
+export interface Coming {
+  screen: Screen;
+  value: string;
+  variant: string;
+}
+
 export interface Completion {
   usage: string;
   choices: Choice[];
@@ -127,6 +141,18 @@ export interface Completion {
 export interface Count {
   text: string;
   runs: number;
+}
+
+export interface CourseResults {
+  lessons: Score;
+  challenges: Score;
+  guesses: Score;
+  drills: Score;
+  right: Graded[];
+  revisit: Graded[];
+  left: CatalogueEntry[];
+  further: CatalogueEntry[];
+  problem: string;
 }
 
 export interface Cure {
@@ -161,10 +187,9 @@ export interface Drill {
   revealed: DrillReveal | null;
 }
 
-export interface DrillChoices {
-  causes: Option[];
-  nodes: Option[];
-  changes: Option[];
+export interface DrillQuestion {
+  options: Option[];
+  chosen: string;
 }
 
 export interface DrillReveal {
@@ -240,6 +265,14 @@ export interface Frame {
   draw_ms_p95: number;
   frames: number;
   backend: string;
+}
+
+export interface Graded {
+  scene: string;
+  title: string;
+  stop: number;
+  question: string;
+  answer: string;
 }
 
 export interface Group {
@@ -319,6 +352,9 @@ export interface Intent {
   id: unknown;
   cause: string;
   change: string;
+  screen: string;
+  option: number | null;
+  list: string[];
   unit: string;
   slider: number | null;
   speed: number | null;
@@ -336,6 +372,7 @@ export interface Job {
   settings: Record<string, string>;
   first: number;
   seeds: number;
+  idle: boolean;
   results?: Result[];
 }
 
@@ -404,8 +441,6 @@ export interface Lesson {
   variant: string;
   variants: Variant[];
   original: boolean;
-  changes: string[];
-  knob_values: string[];
   seed: number;
   settings: Setting[];
   stops: Stop[];
@@ -435,6 +470,12 @@ export interface Lesson {
   begins_us: string;
   date: string;
   history_marks: number;
+}
+
+export interface Link {
+  open: Intent;
+  placed: boolean;
+  problems: string[];
 }
 
 export interface Live {
@@ -513,6 +554,13 @@ export interface Node {
   y: number;
 }
 
+export interface Onward {
+  next: CatalogueEntry | null;
+  lesson: CatalogueEntry | null;
+  ends_course: boolean;
+  announced: boolean;
+}
+
 export interface OperationReport {
   client: string;
   op: string;
@@ -548,6 +596,12 @@ export interface Pair {
   of: number;
 }
 
+export interface Progress {
+  stops: number;
+  after: Screen[];
+  at: number;
+}
+
 export interface QuestionReport {
   stop: number;
   text: string;
@@ -564,9 +618,17 @@ export interface Rebuilt {
   of: number;
 }
 
+export interface Reply {
+  error?: string;
+  notice?: string;
+  exit?: string;
+}
+
 export interface Result {
   outcome: string;
   bad: boolean;
+  linearizable: boolean;
+  as_documented: boolean;
   read_us: number;
   quickest_read_us: number;
   slowest_read_us: number;
@@ -575,6 +637,32 @@ export interface Result {
   failover_us: number;
   messages: number[];
 }
+
+export interface Score {
+  got: number;
+  of: number;
+}
+
+export type Screen =
+  | "changes"
+  | "course-end"
+  | "cure"
+  | "drill-cause"
+  | "drill-change"
+  | "drill-check"
+  | "drill-node"
+  | "drill-solution"
+  | "drill-trial"
+  | "front"
+  | "happened"
+  | "incident"
+  | "knob"
+  | "live"
+  | "remember"
+  | "results"
+  | "stop"
+  | "trace"
+  | "watch";
 
 export interface SearchChoices {
   targets: string[];
@@ -641,6 +729,7 @@ export interface Spent {
 
 export interface State {
   source: string;
+  screen: Screen;
   scene: string;
   file: string;
   trace: boolean;
@@ -763,7 +852,21 @@ export interface Variant {
   title: string;
   text: string;
   outcome: string;
-  counted: boolean;
+}
+
+export interface View {
+  learn: boolean;
+  switchable: boolean;
+  step: boolean;
+  back: boolean;
+  coming: Coming | null;
+  progress: Progress;
+  guesses: Record<string, number>;
+  incident: number;
+  onward: Onward;
+  trying: boolean;
+  changes: Changes | null;
+  question: DrillQuestion | null;
 }
 
 export interface Wall {

@@ -65,15 +65,6 @@ type Spent struct {
 	Part   float64 `json:"part"` // of the higher of the two
 }
 
-// BadRuns is in how many of the first seeds a variant goes wrong.
-type BadRuns struct {
-	Name  string `json:"name"`
-	Share string `json:"share"`
-	Bad   int    `json:"bad"`
-	Done  int    `json:"done"`
-	Of    int    `json:"of"`
-}
-
 // Leaving is the lesson's own run, which an address names while a knob or a cure shows another.
 type Leaving struct {
 	Variant string   `json:"variant"`
@@ -88,5 +79,6 @@ type Job struct {
 	Settings map[string]string `json:"settings"`
 	First    uint64            `json:"first"`
 	Seeds    int               `json:"seeds"`
+	Idle     bool              `json:"idle"` // nobody waits for it, so it is worth no worker
 	Results  []scenes.Result   `json:"results,omitempty"`
 }

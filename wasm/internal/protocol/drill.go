@@ -33,9 +33,8 @@ type DrillReveal struct {
 	Lesson string `json:"lesson"` // the id of the scene to revisit
 }
 
-// DrillChoices is what can be answered, given the cause and the node that are chosen so far.
-type DrillChoices struct {
-	Causes  []drill.Option `json:"causes"`
-	Nodes   []drill.Option `json:"nodes"`
-	Changes []drill.Option `json:"changes"`
+// DrillQuestion is what can be answered on one of the drill's screens.
+type DrillQuestion struct {
+	Options []drill.Option `json:"options"`
+	Chosen  string         `json:"chosen"` // empty for none
 }

@@ -30,6 +30,9 @@ type Intent struct {
 	ID       any               `json:"id"`
 	Cause    string            `json:"cause"`  // of the drill, as the learner names it
 	Change   string            `json:"change"` // that the learner picks there
+	Screen   string            `json:"screen"`
+	Option   *int              `json:"option"` // that the learner guesses, from 0
+	List     []string          `json:"list"`   // the lessons of a course, or the changes of a scene
 	Unit     string            `json:"unit"`
 	Slider   *float64          `json:"slider"`
 	Speed    *float64          `json:"speed"`

@@ -29,9 +29,7 @@ type Lesson struct {
 	Carried      bool                  `json:"carried"`    // the stops are the trace's own
 	Variant      string                `json:"variant"`
 	Variants     []Variant             `json:"variants"`
-	Original     bool                  `json:"original"`    // the run is the lesson's own: its variant, seed and settings, without an action
-	Changes      []string              `json:"changes"`     // the variants that can be tried beside the default one
-	KnobValues   []string              `json:"knob_values"` // empty for a lesson without a knob
+	Original     bool                  `json:"original"` // the run is the lesson's own: its variant, seed and settings, without an action
 	Seed         uint64                `json:"seed"`
 	Settings     []Setting             `json:"settings"`
 	Stops        []Stop                `json:"stops"`
@@ -78,7 +76,6 @@ type Variant struct {
 	Title   string `json:"title"` // empty where the id says enough
 	Text    string `json:"text"`
 	Outcome string `json:"outcome"`
-	Counted bool   `json:"counted"` // the scene says which of its runs are bad
 }
 
 type Setting struct {

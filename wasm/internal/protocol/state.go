@@ -3,11 +3,13 @@ package protocol
 import (
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/wasm/internal/screen"
 )
 
 // State is what window.tabletop.state() answers. Fields are added, never renamed.
 type State struct {
 	Source     string                   `json:"source"`
+	Screen     screen.Kind              `json:"screen"`
 	Scene      string                   `json:"scene"`
 	File       string                   `json:"file"`  // it was opened from
 	Trace      bool                     `json:"trace"` // a finished trace is shown, and not a run

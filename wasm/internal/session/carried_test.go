@@ -17,12 +17,12 @@ func TestATraceWithStopsOfItsOwnPlaysAsALesson(t *testing.T) {
 {"at":9,"kind":"receive","node":"B","peer":"A","text":"ping","cause":1}
 {"at":20,"kind":"crash","node":"B"}`
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "t.ndjson", Text: text}}}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "t.ndjson", Text: text}}}))
 	st, lesson := s.State(), s.Lesson()
 	assert.Equal(t, []any{1, 2, "A asks.", []string{"A"}}, []any{st.Step, st.Steps, st.Caption, st.Focus})
 	assert.Equal(t, []any{true, "t.ndjson · A ping", "raft-election"}, []any{lesson.Carried, lesson.Title, lesson.Stops[1].Scene})
-	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 	assert.Equal(t, "B is gone.", s.State().Caption)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(1)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(1)}))
 	assert.Equal(t, 2, s.State().Event)
 }

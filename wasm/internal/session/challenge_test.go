@@ -73,16 +73,16 @@ func TestAChallengeAllowsOnlyItsActions(t *testing.T) {
 		{Type: "act", Text: "crash M1"}, {Type: "command", Text: "crash M1"},
 		{Type: "open", Do: []string{"5s crash M1"}}, {Type: "open", Acts: []protocol.Act{{After: len(v.Trace().Events) + 9, Text: "crash M1"}}},
 	} {
-		assert.ErrorContains(t, v.perform(x), refusal)
+		assert.ErrorContains(t, v.Do(x), refusal)
 	}
 	for _, a := range v.Menus().For(protocol.Target{Node: "M2"}) {
 		assert.Equal(t, "transfer-leadership", a.Verb)
 	}
 	const early = "the challenge has not begun"
-	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "open", From: "3@0s", Until: "9s"}), early)
-	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "open", Do: []string{"1s create-table t"}}), early)
+	assert.ErrorContains(t, v.Do(protocol.Intent{Type: "open", From: "3@0s", Until: "9s"}), early)
+	assert.ErrorContains(t, v.Do(protocol.Intent{Type: "open", Do: []string{"1s create-table t"}}), early)
 	v.do(protocol.Intent{Type: "seek", Event: new(3)})
-	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "act", Text: "create-table t"}), early)
+	assert.ErrorContains(t, v.Do(protocol.Intent{Type: "act", Text: "create-table t"}), early)
 }
 
 func TestAChallengeAllowsOtherFormsOfItsActions(t *testing.T) {
@@ -97,7 +97,7 @@ func TestAChallengeAllowsOtherFormsOfItsActions(t *testing.T) {
 		offered = append(offered, a.Verb)
 	}
 	assert.ElementsMatch(t, []string{"partition", "heal-link"}, offered)
-	assert.EqualError(t, v.perform(protocol.Intent{Type: "act", Text: "cut node1 node2"}),
+	assert.EqualError(t, v.Do(protocol.Intent{Type: "act", Text: "cut node1 node2"}),
 		"“Cut one way” is not part of this challenge: it allows “Insert if absent”, “Forget a node”, “Cut both ways” or “Heal all links”",
 		"no number of cuts both ways makes a cut one way")
 }

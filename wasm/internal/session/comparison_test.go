@@ -15,7 +15,7 @@ import (
 func besides(t *testing.T, variant string) *Session {
 	t.Helper()
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Beside: variant}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Beside: variant}))
 	return s
 }
 
@@ -23,7 +23,7 @@ func besides(t *testing.T, variant string) *Session {
 func TestTheFailureVanishes(t *testing.T) {
 	s := besides(t, "read-index")
 	alone := New()
-	require.NoError(t, alone.perform(protocol.Intent{Type: "open", Variant: "read-index"}))
+	require.NoError(t, alone.Do(protocol.Intent{Type: "open", Variant: "read-index"}))
 	at := s.State()
 	assert.Equal(t, "default", at.Variant)
 	assert.Equal(t, "read-index", at.Beside.Variant)
@@ -31,20 +31,20 @@ func TestTheFailureVanishes(t *testing.T) {
 
 	parted := at.Beside.PartedUs
 	require.Positive(t, parted)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(parted - 1)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(parted - 1)}))
 	assert.Equal(t, s.player.Cursor().Event(), s.Display.beside.player.Cursor().Event())
 	assert.Equal(t, "the same so far", s.Display.beside.model.Hint)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(parted)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(parted)}))
 	assert.Contains(t, s.Display.beside.model.Hint, "parted at")
 
 	for want := 3; want <= 7; want++ { // the runs have parted, and reach the same stops milliseconds after each other
-		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		assert.Equal(t, want, s.player.StopNumber())
 		assert.Equal(t, want, s.Display.beside.player.StopNumber())
 	}
 	told := map[string]bool{}
 	for !s.State().AtEnd {
-		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		assert.Equal(t, s.player.At(), s.Display.beside.model.At)
 		told[s.State().Beside.Caption] = true
 	}
@@ -61,18 +61,18 @@ func TestTheFailureVanishes(t *testing.T) {
 
 func TestWhatCanStandBeside(t *testing.T) {
 	s := besides(t, "read-index")
-	require.ErrorContains(t, s.perform(protocol.Intent{Type: "beside", Variant: "nothing"}), "want one of default")
-	require.ErrorContains(t, s.perform(protocol.Intent{Type: "beside", Variant: "default"}), "is already shown")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "beside", Variant: "nothing"}), "want one of default")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "beside", Variant: "default"}), "is already shown")
 	assert.Equal(t, "read-index", s.State().Beside.Variant, "what was shown stays")
-	require.NoError(t, s.perform(protocol.Intent{Type: "set", Key: "pause", Value: "7s"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "set", Key: "pause", Value: "7s"}))
 	assert.Equal(t, s.run.data().Settings, s.Display.beside.run.Settings)
-	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "read-index"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "variant", Variant: "read-index"}))
 	assert.Equal(t, "default", s.State().Beside.Variant, "they change places")
-	require.NoError(t, s.perform(protocol.Intent{Type: "beside"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "beside"}))
 	assert.Nil(t, s.State().Beside)
 	assert.Equal(t, s.run.data().Trace.End(), s.Lesson().EndUs)
-	require.NoError(t, s.perform(protocol.Intent{Type: "beside", Variant: "retry"}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "hard-soft"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "beside", Variant: "retry"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "hard-soft"}))
 	assert.Nil(t, s.State().Beside, "another lesson begins alone")
 }
 
@@ -81,8 +81,8 @@ func TestBothTakeTheCommand(t *testing.T) {
 	s := besides(t, "read-index")
 	const late = 5_000_000 // behind the first difference
 	require.Greater(t, trace.Time(late), s.State().Beside.PartedUs)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "crash C"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "crash C"}))
 	crashed := func(run *runData) trace.Time {
 		for _, e := range run.Trace.Events {
 			if e.Kind == trace.Crash && e.Node == 3 {
@@ -93,7 +93,7 @@ func TestBothTakeTheCommand(t *testing.T) {
 	}
 	require.Positive(t, crashed(s.run.data()))
 	assert.InDelta(t, int64(crashed(s.run.data())), int64(crashed(s.Display.beside.run)), 1000, "behind the event that was the last by then")
-	require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
 	assert.Zero(t, crashed(s.Display.beside.run))
 }
 
@@ -101,12 +101,12 @@ func TestBothTakeTheCommand(t *testing.T) {
 func TestACommandThatTheOtherRunCannotTake(t *testing.T) {
 	s := besides(t, "read-index")
 	const late = 9_800_000 // B runs here, and is paused there
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause B"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number[trace.Time](late)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "pause B"}))
 	require.Len(t, s.tree.branches, 2)
 	require.Nil(t, s.State().Beside)
 	require.Contains(t, s.notice, "the comparison ends here: with read-index, ")
-	require.Error(t, s.perform(protocol.Intent{Type: "beside", Variant: "read-index"}))
+	require.Error(t, s.Do(protocol.Intent{Type: "beside", Variant: "read-index"}))
 	require.Len(t, s.tree.branches, 2, "what was shown stays")
 	require.Empty(t, s.notice)
 }
@@ -116,7 +116,7 @@ func TestHalves(t *testing.T) {
 	s := besides(t, "read-index")
 	s.Display.area = draw.Box(0, 445, 1280, 172)
 	s.Display.Arrange(draw.Point{X: 1280, Y: 396}, s.Display.area)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(8)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(8)}))
 	var l draw.List
 	s.Display.Draw(&l)
 	var names []float32

@@ -148,6 +148,12 @@ func (d *Display) follow() {
 	d.compose()
 }
 
+// followAtOnce is follow without the nodes gliding to their places.
+func (d *Display) followAtOnce() {
+	d.follow()
+	d.picture.glided = 1
+}
+
 // end is when the longer of what is shown ends.
 func (d *Display) end() trace.Time {
 	end := d.run.Trace.End()

@@ -31,7 +31,7 @@ func tellAll(t *testing.T, s *Session, tell func(where, text string)) {
 		tell(where, string(text))
 	}
 	d := &s.Display
-	say("lesson", s.Lesson(), s.SceneText(), s.SceneSource(), s.SceneFile(), s.NextJob(nil))
+	say("lesson", s.Lesson(), s.SceneText(), s.SceneSource(), s.SceneFile())
 	for _, learn := range []bool{true, false} {
 		do(t, s, protocol.Intent{Type: "learn", On: learn})
 		for stop := range len(s.run.data().Stops) + 1 {
@@ -105,40 +105,6 @@ func TestThePictureOfAHiddenFaultIsNotCalledOmniscient(t *testing.T) {
 	s := drillOf(t, 1, "")
 	assert.Contains(t, words(s), "Operator's view")
 	assert.NotContains(t, words(s), "Omniscient view")
-	do(t, s, protocol.Intent{Type: "reveal"})
+	do(t, s, protocol.Intent{Type: "variant", Variant: drill.Revealed})
 	assert.Contains(t, words(s), "Omniscient view")
-}
-
-func TestNothingThatWouldRunTheDrillAgainIsDone(t *testing.T) {
-	s := drillOf(t, 1, "")
-	hash := s.Place().TraceHash
-	for _, x := range []protocol.Intent{
-		{Type: "act", Text: "put x 3"}, {Type: "command", Text: "put x 3"}, {Type: "cure", Variant: drill.Revealed}, {Type: "try", Variant: drill.Revealed},
-		{Type: "beside", Variant: drill.Revealed}, {Type: "open", Scene: drill.ID, Acts: []protocol.Act{{After: 5, Text: "put x 3"}}},
-		{Type: "open", Scene: drill.ID, Until: "9s"}, {Type: "answer", Cause: "pause", Node: "D", Change: "restart"},
-	} {
-		assert.Error(t, s.perform(x), x.Type)
-		assert.Equal(t, hash, s.Place().TraceHash)
-		assert.Equal(t, &protocol.Drill{}, s.Place().Drill)
-	}
-}
-
-func TestAnAnswerIsTriedAndThenGraded(t *testing.T) {
-	t.Parallel()
-	s := drillOf(t, 1, "")
-	do(t, s, protocol.Intent{Type: "answer", Cause: "crash", Node: "C", Change: drill.Restart})
-	assert.Empty(t, s.Place().Drill.Trial.Effect, "no verdict before the runs")
-	countAll(t, s)
-	assert.Equal(t, drill.Helps, s.Place().Drill.Trial.Effect)
-	assert.Nil(t, s.Place().Drill.Revealed)
-
-	do(t, s, protocol.Intent{Type: "reveal"})
-	state := s.Place()
-	assert.Equal(t, &protocol.DrillReveal{Truth: "C was paused.", Graded: "Right place, wrong cause. You said: C had crashed.", Lesson: "kudu-3266"}, state.Drill.Revealed)
-	assert.Equal(t, "paused", state.Nodes[2].Process)
-	assert.Error(t, s.perform(protocol.Intent{Type: "answer", Cause: "pause", Node: "C", Change: drill.Restart}))
-
-	do(t, s, protocol.Intent{Type: "open", Scene: drill.ID, Seed: 2})
-	assert.Equal(t, &protocol.Drill{}, s.Place().Drill)
-	assert.Equal(t, "kudu", s.Lesson().System)
 }

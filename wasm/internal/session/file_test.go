@@ -67,15 +67,15 @@ func TestListsAreNeverNull(t *testing.T) {
 	for _, e := range s.Library.catalogue {
 		x := protocol.Intent{Type: "open", Scene: e.ID}
 		if e.Kind == scenes.Recorded {
-			require.ErrorContains(t, s.perform(x), "not read yet")
+			require.ErrorContains(t, s.Do(x), "not read yet")
 			x.Logs = read(t, s, e.ID)
 		}
-		require.NoError(t, s.perform(x))
+		require.NoError(t, s.Do(x))
 		requireShown(t, s)
 	}
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "bare.scene", Text: bare}}}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "bare.scene", Text: bare}}}))
 	requireShown(t, s)
-	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 	assert.Equal(t, 1, s.State().Step)
 }
 
@@ -91,7 +91,7 @@ func TestTraceFile(t *testing.T) {
 	s := opened(t)
 	want, findings := s.State(), len(s.run.data().Findings)
 	f := traceOf(t, s)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{f}}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{f}}))
 	requireShown(t, s)
 	got := s.State()
 	assert.Equal(t, "simulation", got.Source)
@@ -104,20 +104,20 @@ func TestTraceFile(t *testing.T) {
 	assert.NotEmpty(t, s.Lesson().Findings)
 	assert.LessOrEqual(t, len(s.run.data().Findings), findings)
 	for n := range got.Events {
-		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		require.Equal(t, n+1, s.State().Step)
 		require.NotEmpty(t, s.State().Caption)
 	}
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(7)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(7)}))
 	assert.Equal(t, 7, s.State().Event)
 	for _, x := range []protocol.Intent{{Type: "command", Text: "pause A"}, {Type: "set", Key: "machine", Value: "idle"},
 		{Type: "seed", Seed: "2"}, {Type: "variant", Variant: "default"}, {Type: "undo"},
 		{Type: "open", Files: []protocol.File{f}, Acts: []protocol.Act{{After: 1, Text: "pause A"}}}} {
-		require.Error(t, s.perform(x), "%+v", x)
+		require.Error(t, s.Do(x), "%+v", x)
 	}
 	assert.Equal(t, 7, s.State().Event)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", File: "mine.ndjson"}), "it is still there")
-	require.NoError(t, s.perform(protocol.Intent{Type: "open"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", File: "mine.ndjson"}), "it is still there")
+	require.NoError(t, s.Do(protocol.Intent{Type: "open"}))
 	assert.Equal(t, want.TraceHash, s.State().TraceHash)
 	assert.False(t, s.State().Trace)
 }
@@ -129,12 +129,12 @@ func TestForeignTrace(t *testing.T) {
 	var text bytes.Buffer
 	require.NoError(t, trace.Write(&text, b.Trace()))
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "empty.ndjson", Text: text.String()}}}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "empty.ndjson", Text: text.String()}}}))
 	requireShown(t, s)
 	assert.Equal(t, "18446744073709551615", s.State().SeedText)
 	assert.Equal(t, "log", s.State().Source, "its event was logged")
 	for _, name := range []string{"step", "back", "play", "stop", "reset"} {
-		require.NoError(t, s.perform(protocol.Intent{Type: name}))
+		require.NoError(t, s.Do(protocol.Intent{Type: name}))
 	}
 	require.GreaterOrEqual(t, len(s.Lesson().Axis), 2, "a scale has two ends")
 }
@@ -147,33 +147,33 @@ func TestOfferedScenes(t *testing.T) {
 	known := len(s.Library.catalogue)
 	for name, text := range map[string]string{"known id": string(builtIn), "broken": "nonsense",
 		"no id": "-- scene --\ntitle x\n" + bare[len("-- scene --\nid      bare\ntitle   Two words\n"):]} {
-		require.Error(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: text}}}), name)
+		require.Error(t, s.Do(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: text}}}), name)
 	}
 	require.Len(t, s.Library.catalogue, known)
-	require.NoError(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: bare}}}))
-	require.Error(t, s.perform(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "b.scene", Text: bare}}}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "bare"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "a.scene", Text: bare}}}))
+	require.Error(t, s.Do(protocol.Intent{Type: "offer", Files: []protocol.File{{Name: "b.scene", Text: bare}}}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "bare"}))
 	assert.Empty(t, s.State().File, "the server has it after a reload, too")
 }
 
 // TestReloadLosesFiles: an address can name a file, but not hold it.
 func TestReloadLosesFiles(t *testing.T) {
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "bare.scene", Text: bare}}}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "bare", File: "bare.scene"}), "in the same visit it is there")
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "bare.scene", Text: bare}}}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "bare", File: "bare.scene"}), "in the same visit it is there")
 	again := New()
-	err := again.perform(protocol.Intent{Type: "open", Scene: "bare", File: "bare.scene"})
+	err := again.Do(protocol.Intent{Type: "open", Scene: "bare", File: "bare.scene"})
 	require.EqualError(t, err, "the page keeps no files when it is reloaded: open bare.scene again")
 }
 
 // TestActsBeforeTheFirstEvent: a command may be given at the very start.
 func TestActsBeforeTheFirstEvent(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause C"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "pause C"}))
 	acts := s.Lesson().Acts
 	require.Zero(t, acts[0].After)
 	again := New()
-	require.NoError(t, again.perform(protocol.Intent{Type: "open", Acts: acts}))
+	require.NoError(t, again.Do(protocol.Intent{Type: "open", Acts: acts}))
 	assert.Equal(t, s.State().TraceHash, again.State().TraceHash)
 }
 
@@ -183,10 +183,10 @@ func TestTraceWithoutEvents(t *testing.T) {
 	var text bytes.Buffer
 	require.NoError(t, trace.Write(&text, b.Trace()))
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "empty.ndjson", Text: text.String()}}}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "empty.ndjson", Text: text.String()}}}))
 	requireShown(t, s)
 	for _, name := range []string{"step", "back", "play", "stop", "reset"} {
-		require.NoError(t, s.perform(protocol.Intent{Type: name}))
+		require.NoError(t, s.Do(protocol.Intent{Type: name}))
 	}
 	require.GreaterOrEqual(t, len(s.Lesson().Axis), 2, "a scale has two ends")
 }

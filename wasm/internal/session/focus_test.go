@@ -137,7 +137,7 @@ func TestAChosenDiagramStaysUntilTheLessonChoosesAgain(t *testing.T) {
 	v.stop(4)
 	assert.Equal(t, "log of orders #2", v.Place().Show)
 	assert.Contains(t, v.Display.DiagramText()[0], "Log of orders #2")
-	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "show", Text: "map M9"}), `unknown node "M9"`)
+	assert.ErrorContains(t, v.Do(protocol.Intent{Type: "show", Text: "map M9"}), `unknown node "M9"`)
 	v.do(protocol.Intent{Type: "show"})
 	assert.Equal(t, "map", v.Place().Diagram)
 }

@@ -13,7 +13,7 @@ import (
 func TestACommandAtTheStartIsSeenAtOnce(t *testing.T) {
 	for _, at := range []trace.EventID{-1, 0, 1, 2, 3} {
 		s := New()
-		sc, err := s.Library.find("kudu-3266")
+		sc, err := s.Library.Find("kudu-3266")
 		require.NoError(t, err)
 		require.NoError(t, s.openScene(sc, scenes.Options{}))
 		if at >= 0 {

@@ -12,11 +12,12 @@ type half struct {
 // leastPairWidth is the narrowest stage that has room for two pictures.
 const leastPairWidth = 1000
 
-func (d *Display) showsBoth() bool { return d.size.X >= leastPairWidth }
+// ShowsBoth reports whether the stage has room for both runs of a cure.
+func (d *Display) ShowsBoth() bool { return d.size.X >= leastPairWidth }
 
 // halfSize returns the room of one picture of a pair.
 func (d *Display) halfSize() draw.Point {
-	if !d.showsBoth() {
+	if !d.ShowsBoth() {
 		return d.size
 	}
 	return draw.Point{X: float32(int(d.size.X / 2)), Y: d.size.Y}
@@ -25,9 +26,9 @@ func (d *Display) halfSize() draw.Point {
 // drawHalves draws the Learn picture, in a cure at the right of the original's or in turn with it.
 func (d *Display) drawHalves(l *draw.List) {
 	switch original := d.half.original; {
-	case original == nil || !d.showsBoth() && !d.half.turned:
+	case original == nil || !d.ShowsBoth() && !d.half.turned:
 		d.drawPicture(l)
-	case !d.showsBoth():
+	case !d.ShowsBoth():
 		original.drawPicture(l)
 	default:
 		original.drawPicture(l)

@@ -43,15 +43,8 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 
 		"add-node": (*Session).addNode,
 		"try":      (*Session).try,
-		"knob":     (*Session).knob,
-		"cure":     (*Session).cure,
-		"leave":    (*Session).leave,
-		"counted":  (*Session).counted,
 		"learn":    (*Session).learn,
 		"point":    (*Session).point,
-
-		"answer": (*Session).answerDrill,
-		"reveal": (*Session).revealDrill,
 
 		"set":     (*Session).set,
 		"seed":    (*Session).seed,
@@ -70,16 +63,16 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 
 // Ask does what a text in the form of the page's intents says.
 func (s *Session) Ask(source []byte) error {
-	x, err := parseIntent(source)
+	x, err := ParseIntent(source)
 	if err != nil {
 		s.err = err.Error()
 		return err
 	}
-	return s.perform(x)
+	return s.Do(x)
 }
 
-// perform does what the page asks for. An error leaves everything as it was.
-func (s *Session) perform(x protocol.Intent) error {
+// Do does what the page asks for. An error leaves everything as it was.
+func (s *Session) Do(x protocol.Intent) error {
 	s.notice = ""
 	if err := s.attempt(x); err != nil {
 		s.err = err.Error()
@@ -107,9 +100,6 @@ func (s *Session) attempt(x protocol.Intent) error {
 	before := *s
 	if err := handle(s, x); err != nil {
 		return err
-	}
-	if !keepsTrial(x) {
-		s.endTrial()
 	}
 	err := s.runComparison()
 	switch {
@@ -167,9 +157,9 @@ func (s *Session) motion(x protocol.Intent) error {
 	return nil
 }
 
-// seedOf reads a seed from a number or from text. Scripts hold whole numbers exactly up to maxSafe only, so that a larger
+// SeedOf reads a seed from a number or from text. Scripts hold whole numbers exactly up to maxSafe only, so that a larger
 // seed would silently become another one.
-func seedOf(v any) (uint64, error) {
+func SeedOf(v any) (uint64, error) {
 	word := text(v)
 	seed, err := strconv.ParseUint(word, 10, 64)
 	if err != nil || seed < 1 || seed > maxSafe {

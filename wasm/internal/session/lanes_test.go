@@ -15,18 +15,18 @@ func TestLanesFollow(t *testing.T) {
 	s := opened(t)
 	require.Equal(t, 1.0, s.State().Lanes.Zoom)
 	require.Equal(t, s.run.data().Trace.End(), s.State().Lanes.ToUs)
-	require.NoError(t, s.perform(protocol.Intent{Type: "zoom", Factor: number(20.0)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "zoom", Factor: number(20.0)}))
 	for n := range s.State().Steps {
-		require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(n)}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(n)}))
 		at := s.State()
 		assert.InDelta(t, 20, at.Lanes.Zoom, 1e-9)
 		assert.True(t, at.Lanes.FromUs <= at.AtUs && at.AtUs <= at.Lanes.ToUs, "stop %d", n)
 	}
 	before := s.State().Lanes
-	require.NoError(t, s.perform(protocol.Intent{Type: "zoom", By: number(-0.5)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "zoom", By: number(-0.5)}))
 	assert.Less(t, s.State().Lanes.FromUs, before.FromUs)
-	require.Error(t, s.perform(protocol.Intent{Type: "zoom", Factor: number(0.0)}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "zoom"}))
+	require.Error(t, s.Do(protocol.Intent{Type: "zoom", Factor: number(0.0)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "zoom"}))
 	assert.Equal(t, 1.0, s.State().Lanes.Zoom)
 }
 

@@ -30,7 +30,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		Operations: len(r.report.Operations), Checkable: check.Checkable(r.Trace), Caveats: r.caveats, Findings: r.findingList,
 		Recorded: r.logs.number > 0, Import: r.logs.number, Cluster: r.logs.cluster, HistoryMarks: r.logs.allMarks,
 		LanesHeight: d.lanes.Height(), LanesText: strings.Join(d.lanes.Sentences(0), " "),
-		Names: namesOf(r), Do: []string{}, Acts: []protocol.Act{}, Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
+		Names: namesOf(r), Do: []string{}, Acts: b.describeActs(), Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
 	traits := vocab.TraitsOf(r.Trace)
 	out.Traits = protocol.Traits{Raft: traits.Raft, Ballots: traits.Ballots, Ring: traits.Ring, Catalog: traits.Catalog, Disks: traits.Disks, Clocks: traits.Clocks}
@@ -43,17 +43,10 @@ func (s *Session) Lesson() protocol.Lesson {
 		variants = append(variants, r.Variant) // the knob's own
 	}
 	for _, v := range variants {
-		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome), Counted: sc.BadText(v.ID) != ""})
+		out.Variants = append(out.Variants, protocol.Variant{ID: v.ID, Title: v.Title, Text: v.Text, Outcome: fmt.Sprint(v.Outcome)})
 	}
-	out.Changes, out.KnobValues = []string{}, []string{}
 	if _, scripted := s.run.(*scriptedRun); scripted && !sc.Sandbox {
 		out.Original = r.Variant.ID == sc.DefaultVariant && r.Seed == sc.Seed && len(r.Changed()) == 0 && b.parent < 0
-		for _, v := range sc.Changes() {
-			out.Changes = append(out.Changes, v.ID)
-		}
-		if sc.Knob != nil {
-			out.KnobValues = sc.Knob.Values
-		}
 	}
 	values := map[string]string{}
 	for _, set := range r.Settings {
@@ -68,9 +61,6 @@ func (s *Session) Lesson() protocol.Lesson {
 		subject := s.run.subject(i)
 		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(subject), Event: ordinal(events[i]), AtUs: r.Trace.TimeOf(events[i]),
 			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)), Occurred: stop.Occurred, Instead: stop.Instead})
-	}
-	for _, a := range b.acts {
-		out.Acts = append(out.Acts, protocol.Act{After: ordinal(a.After), Text: a.Command.String()})
 	}
 	s.run.describeLesson(&out)
 	return out

@@ -41,8 +41,8 @@ func newLibrary() (l Library) {
 	return l
 }
 
-// find returns a scene of the catalogue or one that the page was given.
-func (l *Library) find(id string) (*scenes.Scene, error) {
+// Find returns a scene of the catalogue or one that the page was given.
+func (l *Library) Find(id string) (*scenes.Scene, error) {
 	for i := range l.catalogue {
 		e := &l.catalogue[i]
 		if e.ID != id {

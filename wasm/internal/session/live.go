@@ -196,9 +196,7 @@ func (r *liveRun) subject(stop int) trace.EventID {
 func (r *liveRun) describePlace(out *protocol.State, p *player.Player) {
 	b := r.branch
 	out.Live = &protocol.Live{Sandbox: r.Scene.Sandbox, Until: b.present.String(), PresentUs: b.present.At, Limit: live.Limit()}
-	if !r.Scene.Sandbox || b.scripted < len(b.script.Journal) {
-		out.Live.From = fmt.Sprintf("%d@%s", b.from.Events, engine.Position{At: b.from.At})
-	}
+	out.Live.From = r.leftScriptAt()
 	if err := r.engine.Stopped(); err != nil {
 		out.Live.Stopped = err.Error()
 	}
@@ -214,6 +212,15 @@ func (r *liveRun) describePlace(out *protocol.State, p *player.Player) {
 			out.Challenge.Solved, out.Challenge.Solution = true, solved.Text
 		}
 	}
+}
+
+// leftScriptAt returns where the run left its script, as a link has it. It is empty behind a sandbox's whole script.
+func (r *liveRun) leftScriptAt() string {
+	b := r.branch
+	if r.Scene.Sandbox && b.scripted >= len(b.script.Journal) {
+		return ""
+	}
+	return fmt.Sprintf("%d@%s", b.from.Events, engine.Position{At: b.from.At})
 }
 
 // alarms returns the findings that tell what went wrong.

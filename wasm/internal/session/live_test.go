@@ -40,7 +40,7 @@ func sandbox(t testing.TB, settings map[string]any) viewer {
 
 func (v viewer) do(x protocol.Intent) {
 	v.t.Helper()
-	require.NoError(v.t, v.perform(x))
+	require.NoError(v.t, v.Do(x))
 }
 
 func (v viewer) wait(d trace.Time) { v.do(protocol.Intent{Type: "seek", AtUs: new(v.player.At() + d)}) }
@@ -108,7 +108,7 @@ func (v viewer) randomAction(random *rand.Rand) {
 			text += " " + arg.Prefix + arg.Value
 		}
 	}
-	if err := v.perform(protocol.Intent{Type: "act", Text: text}); err != nil {
+	if err := v.Do(protocol.Intent{Type: "act", Text: text}); err != nil {
 		require.Equal(v.t, state.TraceHash, v.State().TraceHash, "%s: %v", text, err)
 	}
 }
@@ -198,7 +198,7 @@ func TestARunStopsAtItsLimitAndIsKept(t *testing.T) {
 	v.wait(2 * live.MaxTime)
 	assert.Equal(t, live.MaxTime, v.State().AtUs)
 	assert.Contains(t, v.State().Caption, "limit of 30 min")
-	assert.ErrorContains(t, v.perform(protocol.Intent{Type: "act", Text: "crash A"}), "limit")
+	assert.ErrorContains(t, v.Do(protocol.Intent{Type: "act", Text: "crash A"}), "limit")
 	v.reproduces()
 	v.wait(5e6 - live.MaxTime)
 	v.script("crash leader", "→ is elected in term 2")
@@ -283,7 +283,7 @@ func FuzzLinkAndCommandLine(f *testing.F) {
 		v := open(t, protocol.Intent{})
 		before := v.State().TraceHash
 		v.Menus().Complete(action)
-		if v.perform(protocol.Intent{Type: "open", From: from, Do: []string{action}, Until: until}) != nil {
+		if v.Do(protocol.Intent{Type: "open", From: from, Do: []string{action}, Until: until}) != nil {
 			require.Equal(t, before, v.State().TraceHash)
 		}
 		require.Equal(t, trace.Hash(v.Trace()), v.State().TraceHash)

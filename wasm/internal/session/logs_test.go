@@ -46,21 +46,21 @@ func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs
 
 func TestARecordedSceneIsWalkedAsOthersAre(t *testing.T) {
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
 	st := s.State()
 	require.Equal(t, "log", st.Source)
 	require.Equal(t, 8, st.Steps)
 	for range st.Steps {
-		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 	}
 	require.Contains(t, s.State().Caption, "there it is")
 	require.Equal(t, "2026-11-21", s.State().Wall.Date)
 	require.Regexp(t, `^05:05:1`, s.State().Wall.Clock)
-	require.ErrorContains(t, s.perform(protocol.Intent{Type: "command", Text: "pause m1"}), "is recorded")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "command", Text: "pause m1"}), "is recorded")
 	again := protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded"), Beside: "recorded"}
-	require.ErrorContains(t, s.perform(again), "only simulated runs can be compared")
-	require.ErrorContains(t, s.perform(protocol.Intent{Type: "set", Key: "rtt", Value: "1ms"}), "is recorded")
-	require.Nil(t, s.Count(func() int64 { return 0 }, 1))
+	require.ErrorContains(t, s.Do(again), "only simulated runs can be compared")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "set", Key: "rtt", Value: "1ms"}), "is recorded")
+	require.False(t, s.Status().Scripted)
 	found := 0
 	for _, f := range s.Lesson().Findings {
 		require.NotEmpty(t, f.Refs)
@@ -74,53 +74,53 @@ func TestARecordedSceneIsWalkedAsOthersAre(t *testing.T) {
 // What a client history says beside its operations is drawn when the viewer asks for it.
 func TestMarksOfAHistoryAreShownOnDemand(t *testing.T) {
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "kudu-3266-recorded", Logs: read(t, s, "kudu-3266-recorded")}))
 	require.Equal(t, 2, s.Lesson().HistoryMarks)
 	require.Empty(t, s.Display.model.Marks)
-	require.NoError(t, s.perform(protocol.Intent{Type: "marks", On: true}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "marks", On: true}))
 	require.True(t, s.State().Marked)
 	require.Len(t, s.Display.model.Marks, 2)
 	require.Equal(t, "m1", s.run.data().Trace.Node(s.Display.model.Marks[0].Node).Name)
-	require.NoError(t, s.perform(protocol.Intent{Type: "marks"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "marks"}))
 	require.Empty(t, s.Display.model.Marks)
 }
 
 func TestTheTwoClustersOfTheTicket(t *testing.T) {
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266-log", Logs: read(t, s, "kudu-3266-log")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "kudu-3266-log", Logs: read(t, s, "kudu-3266-log")}))
 	require.Len(t, s.State().Nodes, 3)
 	require.Regexp(t, "year unknown", s.State().Wall.Date)
 	first := s.State().Nodes[0].Name
-	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "second"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "variant", Variant: "second"}))
 	require.NotEqual(t, first, s.State().Nodes[0].Name)
 	require.Len(t, s.State().Nodes, 3)
 }
 
 func TestLogsThatSomebodyDropped(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log")}))
 	st := s.State()
 	require.Equal(t, "log", st.Source)
 	require.True(t, st.Trace)
 	require.Equal(t, []protocol.Variant{{ID: "cluster 0", Text: "Kudu: cd7, cba, 6fb, 17 March 09:18", Outcome: ""},
 		{ID: "cluster 1", Text: "Kudu: B, A, C, 17 March 17:04", Outcome: ""}}, s.Lesson().Variants)
-	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "cluster 1"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "variant", Variant: "cluster 1"}))
 	require.Equal(t, 1, s.State().Cluster)
 	require.Contains(t, s.Lesson().Date, "year unknown")
-	require.NoError(t, s.perform(protocol.Intent{Type: "reset"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "reset"}))
 	require.Equal(t, "Logs of B, A, C.", s.State().Caption, "the caption names the servers of every cluster")
-	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 	require.NotEmpty(t, s.State().Caption)
 	_, err := s.Library.Receive(workerproto.Logs{}, strings.NewReader("{"))
 	require.Error(t, err)
-	require.ErrorContains(t, s.perform(protocol.Intent{Type: "open", Logs: new(99)}), "no logs were received as number 99")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "open", Logs: new(99)}), "no logs were received as number 99")
 	require.Equal(t, 1, s.State().Cluster, "what was open stays")
 }
 
 // What the page's state, its checks and a step by finding know of logs is what their report says.
 func TestFindingsOfLogsAreThoseOfTheReport(t *testing.T) {
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
 	l := s.run.(*importedRun).capture.Logs
 	st, shown := s.State(), s.Lesson().Findings
 	require.Len(t, st.Findings, len(l.Findings))
@@ -135,21 +135,21 @@ func TestFindingsOfLogsAreThoseOfTheReport(t *testing.T) {
 	}
 	slices.Sort(at)
 	at = slices.Compact(at)
-	require.NoError(t, s.perform(protocol.Intent{Type: "reset"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "reset"}))
 	for _, want := range at {
-		require.NoError(t, s.perform(protocol.Intent{Type: "step", Unit: "finding"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "step", Unit: "finding"}))
 		require.Equal(t, want, s.State().AtUs)
 		require.Contains(t, s.State().Caption, ": ", "the caption tells the finding")
 	}
 	require.NotContains(t, s.Lesson().Units, "stop")
-	require.ErrorContains(t, s.perform(protocol.Intent{Type: "step", Unit: "stop"}), "there is no stop here; valid: event")
-	require.ErrorContains(t, s.perform(protocol.Intent{Type: "unit", Unit: "stop"}), "there is no stop here")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "step", Unit: "stop"}), "there is no stop here; valid: event")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "unit", Unit: "stop"}), "there is no stop here")
 }
 
 // Logs open at what stands out first: what misled somebody, and not the late line before it.
 func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
 	first := slices.IndexFunc(s.Lesson().Findings, func(f protocol.Finding) bool { return f.Alarm })
 	require.Positive(t, first)
 	require.Equal(t, s.Lesson().Findings[first].AtUs, s.State().AtUs)
@@ -160,10 +160,10 @@ func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 			l.Findings[i].Kind, l.Findings[i].Routine = "peer-view", true
 		}
 	}
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", routine)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", routine)}))
 	require.Equal(t, trace.Pause, s.run.data().Trace.Events[numbered(s.State().Event)].Kind, "what was done on purpose does not stand out; an accident does")
 	require.Equal(t, "m3 is paused (begun up to 4 s earlier).", s.State().Caption)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *workerproto.Logs) { l.Findings = nil })}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log", func(l *workerproto.Logs) { l.Findings = nil })}))
 	require.True(t, slices.ContainsFunc(s.State().Nodes, func(n protocol.Node) bool { return n.Role != "" || n.Process != "unknown" }),
 		"without findings at the first sign of a node")
 }
@@ -171,16 +171,16 @@ func TestLogsOpenWhereSomethingIsToBeSeen(t *testing.T) {
 // A node that was selected before is not the one with its number in other logs; in the same logs read again it is.
 func TestASelectionEndsWithItsLogs(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "select", Node: "B"}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "select", Node: "B"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
 	require.Empty(t, s.State().Selected)
 	second := s.State().Nodes[1].ID
-	require.NoError(t, s.perform(protocol.Intent{Type: "select", Node: second}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "select", Node: second}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
 	require.Equal(t, second, s.State().Selected)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-log")}))
 	require.Empty(t, s.State().Selected)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "kudu-3266"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "kudu-3266"}))
 	require.Empty(t, s.State().Selected)
 }
 

@@ -55,7 +55,7 @@ func (s *Session) openLink(x protocol.Intent) (err error) {
 	case x.File != "":
 		sc, err = s.Library.findInFile(x.Scene, x.File)
 	case x.Scene != "" || imported || !s.isOpen():
-		sc, err = s.Library.find(cmp.Or(x.Scene, firstScene))
+		sc, err = s.Library.Find(cmp.Or(x.Scene, firstScene))
 	}
 	if err != nil {
 		return err
@@ -135,7 +135,7 @@ func (s *Session) openLogs(x protocol.Intent) error {
 	if x.Scene == "" {
 		return s.openCluster(importCluster(c, 0))
 	}
-	sc, err := s.Library.find(x.Scene)
+	sc, err := s.Library.Find(x.Scene)
 	if err != nil {
 		return err
 	}
@@ -257,7 +257,7 @@ func (s *Session) redoActions(script *scriptedRun, from live.Cursor, actions []s
 func optionsOf(x protocol.Intent) (o scenes.Options, err error) {
 	o.Variant = x.Variant
 	if x.Seed != nil {
-		if o.Seed, err = seedOf(x.Seed); err != nil {
+		if o.Seed, err = SeedOf(x.Seed); err != nil {
 			return o, err
 		}
 	}

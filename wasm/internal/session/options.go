@@ -26,7 +26,7 @@ func (s *Session) set(x protocol.Intent) error {
 }
 
 func (s *Session) seed(x protocol.Intent) error {
-	seed, err := seedOf(x.Seed)
+	seed, err := SeedOf(x.Seed)
 	if err != nil {
 		return err
 	}

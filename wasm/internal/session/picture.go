@@ -164,10 +164,20 @@ func (d *Display) drawPicture(l *draw.List) {
 	}
 }
 
-// learn switches between the Learn picture at a human pace and the stage of Details.
 func (s *Session) learn(x protocol.Intent) error {
-	s.Display.picture = picture{on: x.On}
+	s.Display.SetLearn(x.On)
 	return nil
+}
+
+// SetLearn switches between the Learn picture at a human pace and the stage of Details.
+func (d *Display) SetLearn(on bool) {
+	if d.picture.on == on {
+		return
+	}
+	d.picture = picture{on: on}
+	if !d.isEmpty() {
+		d.followAtOnce()
+	}
 }
 
 // point marks the node whose name the viewer points at, or none.

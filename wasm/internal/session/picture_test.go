@@ -19,7 +19,7 @@ const frameMicros = 20_000
 func do(t *testing.T, s *Session, intents ...protocol.Intent) {
 	t.Helper()
 	for _, x := range intents {
-		require.NoError(t, s.perform(x), x.Type)
+		require.NoError(t, s.Do(x), x.Type)
 	}
 }
 
@@ -126,8 +126,8 @@ func TestPlusAddsANode(t *testing.T) {
 	}
 	assert.Equal(t, 6, running)
 
-	assert.ErrorContains(t, learning(t, "kudu-3266").perform(protocol.Intent{Type: "add-node"}), "in a sandbox")
-	assert.ErrorContains(t, learning(t, "challenge-lost-entry").perform(protocol.Intent{Type: "add-node"}), "no node can be added")
+	assert.ErrorContains(t, learning(t, "kudu-3266").Do(protocol.Intent{Type: "add-node"}), "in a sandbox")
+	assert.ErrorContains(t, learning(t, "challenge-lost-entry").Do(protocol.Intent{Type: "add-node"}), "no node can be added")
 }
 
 func TestWriteAndReadWorkInEverySandbox(t *testing.T) {

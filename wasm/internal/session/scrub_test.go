@@ -69,7 +69,7 @@ func TestScrubbingIsRefusedWithoutAStep(t *testing.T) {
 	for _, scene := range []string{"kudu-3266", "sandbox"} {
 		s := learning(t, scene)
 		assert.Nil(t, s.Scrubbed())
-		assert.ErrorContains(t, s.perform(scrubTo(0.5)), "no step here")
-		assert.ErrorContains(t, s.perform(protocol.Intent{Type: "scrub"}), "slider is missing")
+		assert.ErrorContains(t, s.Do(scrubTo(0.5)), "no step here")
+		assert.ErrorContains(t, s.Do(protocol.Intent{Type: "scrub"}), "slider is missing")
 	}
 }

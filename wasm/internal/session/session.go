@@ -1,8 +1,9 @@
-// Package session is the page without the browser: a scene, its branches and a place in one of them. Intents come in and state goes
+// Package session is the stage without the browser: a scene, its branches and a place in one of them. Intents come in and state goes
 // out as package protocol declares them, so all of it is tested as ordinary Go.
 //
 // A Session opens what its Library holds and keeps the branches in a tree. The current branch has a run, whose type is the mode:
-// scripted, live or imported. A player is the place in that run, and the Display draws it.
+// scripted, live or imported. A player is the place in that run, and the Display draws it. Which screen the page
+// shows of it is for package navigator to say.
 package session
 
 import (
@@ -27,9 +28,7 @@ type Session struct {
 
 	compared  string     // the variant to be shown beside the run, empty for none
 	rehearsal *rehearsal // the last one
-	censuses  censuses
-	counts    counts
-	trial     *trial // nil unless a knob or a cure is shown
+	original  *Session   // of a cure, the run without the change
 	tape      tape
 	offers    []engine.Offer // the verb table, once a menu has needed it
 
@@ -41,7 +40,7 @@ type Session struct {
 
 // New returns a session with nothing open.
 func New() *Session {
-	return &Session{Library: newLibrary(), Display: Display{size: draw.Point{X: 860, Y: 568}}, censuses: censuses{}, counts: counts{}}
+	return &Session{Library: newLibrary(), Display: Display{size: draw.Point{X: 860, Y: 568}}}
 }
 
 func (s *Session) isOpen() bool { return s.run != nil }
@@ -90,7 +89,7 @@ func (s *Session) Tick(now int64) bool {
 		return false
 	}
 	before, glided := s.player.Cursor().Event(), s.Display.glide(now)
-	if original := s.trial.session(); original != nil && original.Tick(now) {
+	if s.original != nil && s.original.Tick(now) {
 		glided = true
 	}
 	if !s.player.Tick(now) {
@@ -149,8 +148,7 @@ func (s *Session) review() {
 
 // Moving reports whether the picture changes by itself.
 func (s *Session) Moving() bool {
-	original := s.trial.session()
-	return s.isOpen() && (s.player.Moving() || s.Display.gliding() || original != nil && original.Moving())
+	return s.isOpen() && (s.player.Moving() || s.Display.gliding() || s.original != nil && s.original.Moving())
 }
 
 // Notice returns what came of the last intent beside what it asked for.

@@ -18,7 +18,7 @@ import (
 func opened(t *testing.T) *Session {
 	t.Helper()
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open"}))
 	return s
 }
 
@@ -30,7 +30,7 @@ func TestWalkThereAndBack(t *testing.T) {
 	require.Zero(t, at.Step)
 	var events []int
 	for n := 1; n <= at.Steps; n++ {
-		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		at = s.State()
 		require.Equal(t, n, at.Step)
 		assert.False(t, at.Moving, "without animate a step is complete at once")
@@ -39,53 +39,53 @@ func TestWalkThereAndBack(t *testing.T) {
 		events = append(events, at.Event)
 	}
 	for n := at.Steps - 1; n > 0; n-- {
-		require.NoError(t, s.perform(protocol.Intent{Type: "back"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "back"}))
 		assert.Equal(t, events[n-1], s.State().Event)
 	}
-	require.NoError(t, s.perform(protocol.Intent{Type: "reset"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "reset"}))
 	assert.Zero(t, s.State().Event)
 }
 
 // TestAShorterStepTellsItsEvent: between two stops the caption of the last one tells what is over.
 func TestAShorterStepTellsItsEvent(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(8)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(8)}))
 	stop := s.State()
 	require.False(t, stop.Between)
-	require.NoError(t, s.perform(protocol.Intent{Type: "unit", Unit: "event"}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "unit", Unit: "event"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 	at := s.State()
 	assert.True(t, at.Between)
 	assert.Equal(t, 8, at.Step)
 	assert.Equal(t, view.Sentence(s.run.data().Trace, numbered(stop.Event+1)), at.Caption)
-	require.NoError(t, s.perform(protocol.Intent{Type: "back"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "back"}))
 	assert.Equal(t, stop.Caption, s.State().Caption)
-	require.NoError(t, s.perform(protocol.Intent{Type: "step", Unit: "role change"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step", Unit: "role change"}))
 	assert.True(t, s.State().Between || s.State().Step == 9)
-	require.NoError(t, s.perform(protocol.Intent{Type: "step", Unit: "stop"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step", Unit: "stop"}))
 	assert.False(t, s.State().Between)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", AtUs: number(s.run.data().Trace.End())}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", AtUs: number(s.run.data().Trace.End())}))
 	assert.Equal(t, s.run.data().Stops[9].Caption, s.State().Caption, "the end of the run is the end of the lesson")
 }
 
 // TestAStopIsAboutANode: the page shows that node's memory beside the stage.
 func TestAStopIsAboutANode(t *testing.T) {
 	s := New()
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "hard-soft"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "hard-soft"}))
 	assert.Empty(t, s.State().About)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(4)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(4)}))
 	assert.Equal(t, "M3", s.State().About)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Scene: "failover"}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(7)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Scene: "failover"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(7)}))
 	leader := s.State().About
 	assert.NotEqual(t, "M1", leader, "which is paused")
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(8)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(8)}))
 	assert.Equal(t, leader, s.State().About, "rows are counted, whoever leads")
 }
 
 func TestWhatHasNotStartedHasNotCrashed(t *testing.T) {
 	s := New()
-	sc, err := s.Library.find("one-to-three")
+	sc, err := s.Library.Find("one-to-three")
 	require.NoError(t, err)
 	require.NoError(t, s.openScene(sc, scenes.Options{}))
 	crashes := 0
@@ -100,7 +100,7 @@ func TestWhatHasNotStartedHasNotCrashed(t *testing.T) {
 
 func TestAnimatedStepTakesTime(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "step", Animate: true}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step", Animate: true}))
 	assert.True(t, s.Tick(1_000_000))
 	assert.Zero(t, s.State().Step)
 	for now := int(1_100_000); s.player.Moving(); now += 100_000 {
@@ -113,55 +113,55 @@ func TestAnimatedStepTakesTime(t *testing.T) {
 // TestARefusedCommand: the run plays on as if nobody had said anything.
 func TestARefusedCommand(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "play"}))
-	require.Error(t, s.perform(protocol.Intent{Type: "command", Text: "crash nobody"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "play"}))
+	require.Error(t, s.Do(protocol.Intent{Type: "command", Text: "crash nobody"}))
 	assert.True(t, s.State().Playing)
 }
 
 // TestUndoOfASwitch: what was chosen last is taken back first, and the place stays.
 func TestUndoOfASwitch(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(3)}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "crash C"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(3)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "crash C"}))
 	crashed := s.State()
-	require.NoError(t, s.perform(protocol.Intent{Type: "variant", Variant: "read-index"}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "set", Key: "machine", Value: "idle"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "variant", Variant: "read-index"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "set", Key: "machine", Value: "idle"}))
 	for _, want := range []string{"read-index slow-build", "default slow-build"} {
-		require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
 		now := s.State()
 		assert.Equal(t, want, now.Variant+" "+now.Settings["machine"])
 		assert.Equal(t, 3, now.Step)
 	}
 	assert.Equal(t, []any{crashed.TraceHash, crashed.Branch}, []any{s.State().TraceHash, s.State().Branch}, "what was done by hand is there again")
-	require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
-	require.Error(t, s.perform(protocol.Intent{Type: "undo"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
+	require.Error(t, s.Do(protocol.Intent{Type: "undo"}))
 }
 
 // TestBranch: a command by hand changes what follows and nothing before; the original is kept.
 func TestBranch(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(1)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(1)}))
 	before := s.State()
-	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause C"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "pause C"}))
 	after := s.State()
 	assert.Len(t, after.Branches, 2)
 	assert.NotEqual(t, before.TraceHash, after.TraceHash)
 	original, branch := s.tree.branches[0].source.open().data().Trace, s.tree.branches[1].source.open().data().Trace
 	assert.Equal(t, original.PrefixHash(numbered(before.Event)), branch.PrefixHash(numbered(before.Event)))
-	require.NoError(t, s.perform(protocol.Intent{Type: "undo"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "undo"}))
 	undone := s.State()
 	assert.Equal(t, before.TraceHash, undone.TraceHash)
 	assert.Equal(t, before.Event, undone.Event)
 	assert.Equal(t, before.AtUs, undone.AtUs)
-	require.Error(t, s.perform(protocol.Intent{Type: "undo"}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "branch", ID: "1"}))
+	require.Error(t, s.Do(protocol.Intent{Type: "undo"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "branch", ID: "1"}))
 	assert.Equal(t, after.TraceHash, s.State().TraceHash)
 }
 
 // TestErrorsChangeNothing: what cannot be done leaves the page where it was and says why.
 func TestErrorsChangeNothing(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(2)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(2)}))
 	before := s.State()
 	for _, x := range []protocol.Intent{
 		{Type: "nonsense"}, {Type: ""},
@@ -199,28 +199,28 @@ func TestErrorsChangeNothing(t *testing.T) {
 		{Type: "command", Text: "nonsense A"},
 		{Type: "command", Text: ""},
 	} {
-		err := s.perform(x)
+		err := s.Do(x)
 		require.Error(t, err, "%+v", x)
 		after := s.State()
 		assert.Equal(t, err.Error(), after.Error)
 		after.Error = ""
 		assert.Equal(t, before, after, "%+v", x)
 	}
-	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 	assert.Empty(t, s.State().Error)
 }
 
 // TestLinkRestoresBranches: what an address holds leads to the very same state.
 func TestLinkRestoresBranches(t *testing.T) {
 	s := opened(t)
-	require.NoError(t, s.perform(protocol.Intent{Type: "seek", Step: number(1)}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "pause C"}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
-	require.NoError(t, s.perform(protocol.Intent{Type: "command", Text: "crash B"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: number(1)}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "pause C"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "command", Text: "crash B"}))
 	want := s.State()
 	again := New()
-	require.NoError(t, again.perform(protocol.Intent{Type: "open", Scene: want.Scene, Acts: s.Lesson().Acts}))
-	require.NoError(t, again.perform(protocol.Intent{Type: "seek", Event: &want.Event}))
+	require.NoError(t, again.Do(protocol.Intent{Type: "open", Scene: want.Scene, Acts: s.Lesson().Acts}))
+	require.NoError(t, again.Do(protocol.Intent{Type: "seek", Event: &want.Event}))
 	assert.Equal(t, want.TraceHash, again.State().TraceHash)
 	assert.Equal(t, want.Event, again.State().Event)
 }
@@ -250,7 +250,7 @@ func TestOwnSceneFile(t *testing.T) {
 	s := opened(t)
 	want := s.State().TraceHash
 	known := len(s.Library.catalogue)
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "mine.scene", Text: string(source)}}}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "mine.scene", Text: string(source)}}}))
 	assert.Equal(t, want, s.State().TraceHash)
 	assert.Len(t, s.Library.catalogue, known, "a scene with a known id takes its place")
 	assert.Equal(t, "mine.scene", s.State().File)

@@ -99,16 +99,17 @@ func shapes() map[string]shape {
 	return all
 }
 
-// parseIntent reads what the page or a script asks for. Its errors are sentences for whoever wrote the script.
-func parseIntent(source []byte) (protocol.Intent, error) {
+// ParseIntent reads what the page or a script asks for. Its errors are sentences for whoever wrote the script.
+// Others are the types that the caller carries out itself.
+func ParseIntent(source []byte, others ...string) (protocol.Intent, error) {
 	var fields map[string]any
 	err := json.Unmarshal(source, &fields)
 	name, named := fields["type"].(string)
 	if err != nil || !named {
-		return protocol.Intent{}, fmt.Errorf("do: a type is expected: one of %s", strings.Join(typeNames(), ", "))
+		return protocol.Intent{}, fmt.Errorf("do: a type is expected: one of %s", strings.Join(typeNames(others...), ", "))
 	}
-	if !slices.Contains(typeNames(), name) {
-		return protocol.Intent{}, unknownType(name)
+	if !slices.Contains(typeNames(others...), name) {
+		return protocol.Intent{}, unknownType(name, others...)
 	}
 	all := shapes()
 	for _, key := range slices.Sorted(maps.Keys(fields)) {
@@ -126,14 +127,14 @@ func parseIntent(source []byte) (protocol.Intent, error) {
 	return x, nil
 }
 
-func unknownType(name string) error {
-	return fmt.Errorf("do: unknown type %q: one of %s is expected", name, strings.Join(typeNames(), ", "))
+func unknownType(name string, others ...string) error {
+	return fmt.Errorf("do: unknown type %q: one of %s is expected", name, strings.Join(typeNames(others...), ", "))
 }
 
 // typeNames lists the types of intents, those of the page's own controls last.
-func typeNames() []string {
+func typeNames(others ...string) []string {
 	public := []string{"step", "back", "play", "stop", "seek", "open", "set", "command", "select", "branch", "reset"}
-	for _, name := range slices.Sorted(maps.Keys(handlers())) {
+	for _, name := range slices.Concat(others, slices.Sorted(maps.Keys(handlers()))) {
 		if !slices.Contains(public, name) {
 			public = append(public, name)
 		}

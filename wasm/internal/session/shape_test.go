@@ -34,20 +34,20 @@ func TestMalformedIntents(t *testing.T) {
 		`{"type": "select", "node": []}`:          "select: node: text is expected",
 		`{"type": "speed", "slider": "fast"}`:     "speed: slider: a number is expected",
 	} {
-		_, err := parseIntent([]byte(source))
+		_, err := ParseIntent([]byte(source))
 		require.Error(t, err, source)
 		assert.Contains(t, err.Error(), want)
 	}
 }
 
 func TestIntentsKeepTheirDigits(t *testing.T) {
-	x, err := parseIntent([]byte(`{"type": "open", "seed": 9007199254740993, "settings": {"clients": 3, "prevote": true}, "scene": null}`))
+	x, err := ParseIntent([]byte(`{"type": "open", "seed": 9007199254740993, "settings": {"clients": 3, "prevote": true}, "scene": null}`))
 	require.NoError(t, err)
-	_, err = seedOf(x.Seed)
+	_, err = SeedOf(x.Seed)
 	require.EqualError(t, err, "seed 9007199254740993: a whole number from 1 to 9007199254740991 is expected")
 	assert.Equal(t, "3", text(x.Settings["clients"]))
 	assert.Equal(t, "true", text(x.Settings["prevote"]))
-	seed, err := seedOf(json.Number("9007199254740991"))
+	seed, err := SeedOf(json.Number("9007199254740991"))
 	require.NoError(t, err)
 	assert.EqualValues(t, maxSafe, seed)
 }
@@ -59,11 +59,11 @@ func FuzzIntent(f *testing.F) {
 		f.Add([]byte(seed))
 	}
 	f.Fuzz(func(t *testing.T, source []byte) {
-		x, err := parseIntent(source)
+		x, err := ParseIntent(source)
 		if err == nil && x.Type != "open" && x.Type != "command" {
 			s := New()
-			if s.perform(protocol.Intent{Type: "open"}) == nil {
-				_ = s.perform(x) // an error is fine, a panic is not
+			if s.Do(protocol.Intent{Type: "open"}) == nil {
+				_ = s.Do(x) // an error is fine, a panic is not
 			}
 		}
 	})

@@ -60,9 +60,7 @@ func (s *Session) Place() protocol.State {
 	s.Display.describe(&out)
 	s.run.describePlace(&out, p)
 	s.Display.describeFocus(&out, s.run)
-	s.describeTrial(&out)
 	s.describeAttempt(out.Challenge)
-	out.Drill = s.describeDrill()
 	return out
 }
 
@@ -76,15 +74,6 @@ func (s *Session) Menus() menu.Table {
 		}
 	}
 	return menu.Table{Offers: s.offers, Cursor: s.player.Cursor(), Group: s.Display.model.Group, Challenge: s.tree.scene.Challenge}
-}
-
-// Count goes on with the census of the original run until a time limit, in microseconds, has passed. It is nil for all but a scripted
-// run: no other has an ending that other seeds could share.
-func (s *Session) Count(now func() int64, limit int64) *protocol.Census {
-	if _, scripted := s.run.(*scriptedRun); !scripted {
-		return nil
-	}
-	return s.censuses.count(s.tree.branches[0].source.open().data().Run, s.tree.options, now, limit)
 }
 
 // SceneFile returns the run that is shown as a scene file, empty for what is not simulated.

@@ -43,6 +43,16 @@ func (s *Session) step(x protocol.Intent) error {
 	return nil
 }
 
+// stop halts the run, and completes a step under way.
+func (s *Session) stop(protocol.Intent) error {
+	s.player.Stop()
+	if s.original != nil {
+		s.original.player.Stop()
+		s.original.Display.follow()
+	}
+	return nil
+}
+
 // nextSend goes to the next event that sends a message: it is on the wire for too short a time to be caught by playing.
 func (s *Session) nextSend(protocol.Intent) error {
 	s.player.Stop()
@@ -88,7 +98,7 @@ func (s *Session) seek(x protocol.Intent) error {
 	switch {
 	case x.Step != nil:
 		steps, seekStep := len(s.run.data().Stops), s.player.SeekStop
-		if r, ok := s.run.(*importedRun); ok && !r.carries() {
+		if r, ok := s.run.(*importedRun); ok && len(r.Stops) == 0 {
 			steps, seekStep = len(r.Trace.Events), func(n int) { s.player.SeekEvent(numbered(n)) }
 		}
 		if *x.Step < 0 || *x.Step > steps {

@@ -31,6 +31,14 @@ type branch struct {
 	source runSource
 }
 
+func (b *branch) describeActs() []protocol.Act {
+	all := []protocol.Act{}
+	for _, a := range b.acts {
+		all = append(all, protocol.Act{After: ordinal(a.After), Text: a.Command.String()})
+	}
+	return all
+}
+
 // runSource is what a branch keeps while it is not shown: a complete run, or the journal of a live one.
 type runSource interface{ open() run }
 

@@ -1,47 +1,72 @@
 package session
 
 import (
-	"errors"
-	"slices"
-
 	"tabletop/render/player"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
-	"tabletop/wasm/internal/protocol"
 )
 
-// trial is a knob or a cure: other runs of a lesson are shown, and its own is kept to come back to.
-type trial struct {
-	lesson  tree
+// Bookmark is a simulated lesson with its branches, kept while a knob or a cure shows other runs of it.
+type Bookmark struct {
+	tree    tree
 	earlier []replaced
-	chosen  uint64 // the seed that the viewer has asked for, 0 for none
-
-	value string // of the knob, empty for a cure
-
-	original *Session // of a cure
-	pair     compare.Pair
 }
 
-// session returns that of a cure's original run, nil for none.
-func (t *trial) session() *Session {
-	if t == nil {
-		return nil
-	}
-	return t.original
+// Bookmark returns one of what is open.
+func (s *Session) Bookmark() Bookmark { return Bookmark{tree: s.tree, earlier: s.earlier} }
+
+// Options returns those that the lesson was opened with.
+func (b Bookmark) Options() scenes.Options { return b.tree.options }
+
+// Run returns the lesson's run without any command given by hand.
+func (b Bookmark) Run() *scenes.Run { return b.tree.branches[0].source.open().data().Run }
+
+// Return shows a lesson again, at its last stop.
+func (s *Session) Return(b Bookmark) {
+	s.EndTrial()
+	s.start(b.tree.branches[0].source, b.tree.options)
+	s.tree, s.earlier = b.tree, b.earlier
+	s.enter(b.tree.current)
+	s.player.SeekStop(len(s.run.data().Stops))
+	s.Display.followAtOnce()
 }
 
-// newTrial returns a trial of the open lesson, for the seed of an intent.
-func (s *Session) newTrial(x protocol.Intent) (t *trial, err error) {
-	if _, scripted := s.run.(*scriptedRun); !scripted || s.tree.scene.Sandbox {
-		return nil, errors.New(x.Type + ": only a simulated lesson has that")
+// ShowKnob shows another run of the open scene, at the stop that has the effect of its knob.
+func (s *Session) ShowKnob(o scenes.Options) error {
+	o.Details = true
+	run, err := runScript(s.tree.scene, o)
+	if err != nil {
+		return err
 	}
-	if t = (&trial{lesson: s.tree, earlier: s.earlier}); s.trial != nil {
-		t.lesson, t.earlier = s.trial.lesson, s.trial.earlier
+	s.EndTrial()
+	s.showTrial(run, o, run.KnobStop(), false)
+	return nil
+}
+
+// PairOptions says which two runs to show, and how.
+type PairOptions struct {
+	Original, Changed scenes.Options
+	OriginalInFront   bool // where the stage has room for one
+	Animate           bool
+}
+
+// ShowPair shows two runs of the open scene beside each other, each at the stop that explains its outcome.
+func (s *Session) ShowPair(o PairOptions) (compare.Pair, error) {
+	original, err := runScript(s.tree.scene, o.Original)
+	if err != nil {
+		return compare.Pair{}, err
 	}
-	if x.Seed != nil {
-		t.chosen, err = seedOf(x.Seed)
+	changed, err := runScript(s.tree.scene, o.Changed)
+	if err != nil {
+		return compare.Pair{}, err
 	}
-	return t, err
+	pair := compare.NewPair(original.Run, changed.Run)
+	own := &s.Display
+	s.original = &Session{Display: Display{size: own.size, reducedMotion: own.reducedMotion, half: half{paired: true}}}
+	own.half = half{paired: true, original: &s.original.Display, turned: o.OriginalInFront}
+	s.original.showTrial(original, o.Original, pair.Original.Stop, o.Animate && (o.OriginalInFront || own.ShowsBoth()))
+	s.showTrial(changed, o.Changed, pair.Changed.Stop, o.Animate && (!o.OriginalInFront || own.ShowsBoth()))
+	return pair, nil
 }
 
 // showTrial shows a run at a stop, and with animate the step that leads there.
@@ -57,57 +82,16 @@ func (s *Session) showTrial(run *scriptedRun, o scenes.Options, stop int, animat
 		s.Display.follow()
 		s.player.Step()
 	}
-	s.Display.follow()
-	s.Display.picture.glided = 1
+	s.Display.followAtOnce()
 }
 
-// keepsTrial reports whether an intent leaves a knob or a cure on the screen. After any other the run that is shown stands alone.
-func keepsTrial(x protocol.Intent) bool {
-	return x.Type == "learn" && x.On || x.Type == "belief" && !x.On ||
-		slices.Contains([]string{"knob", "cure", "counted", "point", "select", "motion", "stop", "offer"}, x.Type)
-}
-
-func (s *Session) endTrial() {
-	s.trial, s.Display.half, s.Display.inTrial = nil, half{}, false
-}
-
-// leave goes back from a knob or a cure to the last stop of the lesson.
-func (s *Session) leave(protocol.Intent) error {
-	t := s.trial
-	if t == nil {
-		return nil
-	}
-	s.endTrial()
-	s.start(t.lesson.branches[0].source.open().(*scriptedRun), t.lesson.options)
-	s.tree, s.earlier = t.lesson, t.earlier
-	s.enter(t.lesson.current)
-	s.player.SeekStop(len(s.run.data().Stops))
-	return nil
-}
-
-// stop halts the run, and completes a step under way.
-func (s *Session) stop(protocol.Intent) error {
-	s.player.Stop()
-	if original := s.trial.session(); original != nil {
-		original.player.Stop()
-		original.Display.follow()
-	}
-	return nil
-}
-
-func (s *Session) describeTrial(out *protocol.State) {
-	t := s.trial
-	if t == nil {
+// EndTrial has the run of a knob or a cure stand alone, as a lesson with that change.
+func (s *Session) EndTrial() {
+	if !s.Display.inTrial {
 		return
 	}
-	lesson := t.lesson.branches[0].source.open().data()
-	out.Turn, out.Leaving = nil, &protocol.Leaving{Variant: lesson.Variant.ID, Seed: lesson.Seed, Changed: []string{}}
-	for _, set := range lesson.Changed() {
-		out.Leaving.Changed = append(out.Leaving.Changed, set.Key+":"+set.Value)
-	}
-	if t.original == nil {
-		out.Knob = s.describeKnob()
-		return
-	}
-	out.Cure, out.Moving = s.describeCure(), out.Moving || t.original.player.Moving()
+	s.original = nil
+	s.Display.half = half{}
+	s.Display.inTrial = false
+	s.Display.followAtOnce()
 }

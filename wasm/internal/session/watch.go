@@ -31,11 +31,10 @@ func (s *Session) watch(x protocol.Intent) error {
 		s.player.SeekTime(at)
 		return nil
 	}
-	all, i := r.capture.Incidents, *x.Step-1
 	if *x.Step == 0 {
 		run.Stops = stopsOfCopies(r.Trace)
-	} else if 0 <= i && i < len(all) && all[i].Cluster == r.logs.cluster {
-		run.Stops = r.stopsOf(all[i])
+	} else if s.HasIncident(*x.Step) {
+		run.Stops = r.stopsOf(r.capture.Incidents[*x.Step-1])
 	}
 	if len(run.Stops) == 0 {
 		return fmt.Errorf("watch: this cluster has no incident %d", *x.Step)
@@ -44,6 +43,25 @@ func (s *Session) watch(x protocol.Intent) error {
 	s.player.SetUnit(player.UnitStop)
 	s.player.SeekEvent(run.StopEvents()[0])
 	return nil
+}
+
+// HasIncident reports whether the cluster that is shown has the incident of a number in its report, from 1.
+func (s *Session) HasIncident(number int) bool {
+	r, ok := s.run.(*importedRun)
+	if !ok || r.capture == nil || number < 1 || number > len(r.capture.Incidents) {
+		return false
+	}
+	return r.capture.Incidents[number-1].Cluster == r.logs.cluster
+}
+
+// mainIncident returns the number of the cluster's main incident, else that of its first, 0 for none.
+func (r *importedRun) mainIncident() int {
+	if r.capture == nil {
+		return 0
+	}
+	own := func(n report.Incident) bool { return n.Cluster == r.logs.cluster }
+	main := func(n report.Incident) bool { return own(n) && n.Main }
+	return cmp.Or(1+slices.IndexFunc(r.capture.Incidents, main), 1+slices.IndexFunc(r.capture.Incidents, own))
 }
 
 // stopsOf returns one stop just before an incident, and one for each of its first steps of each kind.

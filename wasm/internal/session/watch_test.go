@@ -13,18 +13,18 @@ import (
 
 func TestAnIncidentIsWatchedInStops(t *testing.T) {
 	s, logs := New(), workerproto.Logs{}
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", func(l *workerproto.Logs) { logs = *l })}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded", func(l *workerproto.Logs) { logs = *l })}))
 	events, last := s.State().Events, len(logs.Incidents)
-	require.ErrorContains(t, s.perform(protocol.Intent{Type: "watch", Step: new(last + 1)}), "no incident")
-	require.NoError(t, s.perform(protocol.Intent{Type: "watch", Step: &last}))
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "watch", Step: new(last + 1)}), "no incident")
+	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: &last}))
 	assert.Equal(t, "The cluster just before the incident.", s.State().Caption)
 	steps := logs.Incidents[last-1].Steps
 	for _, step := range steps[:min(len(steps), 3)] {
-		require.NoError(t, s.perform(protocol.Intent{Type: "step"}))
+		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
 		assert.Equal(t, step.Text, s.State().Caption)
 	}
 	at := s.State().AtUs
-	require.NoError(t, s.perform(protocol.Intent{Type: "watch"}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "watch"}))
 	assert.Equal(t, []any{events, at}, []any{s.State().Steps, s.State().AtUs}, "steps are events again, and the place stays")
 }
 
@@ -32,11 +32,11 @@ func TestARehearsalHasTheNodesOfItsRecordingInTheSamePlaces(t *testing.T) {
 	const scene = "-- scene --\nid incident\ntitle t\nsystem kudu\n-- cluster --\nmasters m1 m2 m3\nclients c\n-- variants --\n" +
 		"default clean linearizable As it was.\nother clean linearizable Another.\n-- script --\nwait 9s\n"
 	s, ids := New(), map[string]string{}
-	require.NoError(t, s.perform(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
 	for _, n := range s.Trace().Nodes() {
 		ids[n.Name] = n.ID
 	}
-	require.NoError(t, s.perform(protocol.Intent{Type: "rehearse", Files: []protocol.File{{Name: "a.scene", Text: scene}}, Variant: "other",
+	require.NoError(t, s.Do(protocol.Intent{Type: "rehearse", Files: []protocol.File{{Name: "a.scene", Text: scene}}, Variant: "other",
 		IDs: ids, AtUs: new(trace.Time(5e6)), On: true}))
 	assert.Equal(t, "other", s.State().Variant)
 	assert.Equal(t, s.Display.layout.Places, s.Display.beside.layout.Places)

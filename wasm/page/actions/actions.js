@@ -49,7 +49,7 @@ export class Actions {
    * @returns {boolean} whether it was carried out
    */
   command(text) {
-    if (learning() && this.simulator.query("isTurn", text)) return !!this.act({ type: "step" });
+    if (learning() && this.simulator.query("isTurn", text)) return !!this.act({ type: "next" });
     const before = this.simulator.query("place");
     const scripted = !before.live && (this.keepScript || before.beside);
     if (!this.act({ type: scripted ? "command" : "act", text })) return false;
@@ -161,7 +161,7 @@ export class Actions {
     const items = this.simulator.query("common", node).map((s) => ({ name: s.label, verb: s.verb, title: s.help, on: !s.unavailable, why: s.unavailable,
       key: this.simulator.query("isTurn", s.command) ? "your turn" : "", run: () => this.command(s.command) }));
     if (!turn?.nodes.includes(node)) return items;
-    const own = items.find((item) => item.key) ?? { name: turn.text.replace(/\.$/, ""), key: "your turn", on: true, run: () => this.act({ type: "step" }) };
+    const own = items.find((item) => item.key) ?? { name: turn.text.replace(/\.$/, ""), key: "your turn", on: true, run: () => this.act({ type: "next" }) };
     return [own, ...items.filter((item) => item !== own)];
   }
 

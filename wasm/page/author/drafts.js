@@ -2,11 +2,10 @@
 // Only that server names a list to poll, so a static site asks for nothing.
 
 import { element } from "../lib/controls.js";
-import { readHash } from "../lib/hash.js";
 import { MistakeList, summary } from "./mistakes.js";
 
 /** @import { Front } from "../course/front.js" */
-/** @import { Intent, State } from "../protocol.js" */
+/** @import { State } from "../protocol.js" */
 /** @import { Renderer } from "../runtime/renderer.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
@@ -80,7 +79,6 @@ export class Drafts {
     this.awaited = unusable && !this.knows(id) ? location.hash : "";
     if (!this.awaited) return;
     history.replaceState(null, "", "#course");
-    if (this.front.wanted()) this.front.show();
   }
 
   /** @param {string | null} id */
@@ -93,12 +91,13 @@ export class Drafts {
     const page = new DOMParser().parseFromString(await fetchText("index.html"), "text/html"), lessons = page.getElementById("lesson-list");
     if (lessons) element("lesson-list").replaceWith(lessons);
     const { simulator, front, toast } = this, state = simulator.query("state");
-    const was = state.file || front.shown ? undefined : before.find((file) => file.text && file.id === state.scene);
+    const was = state.file || state.screen === "front" ? undefined : before.find((file) => file.text && file.id === state.scene);
     const now = was && (this.files.find((file) => file.text && file.id === was.id) ?? this.files.find((file) => file.name === was.name));
     simulator.problem = "";
     toast.clear();
     this.offer();
-    if (front.shown) front.show(); // with the progress on its new cards
+    simulator.call({ type: "course", list: front.chosenLessons() });
+    front.showProgress(); // on its new cards
     if (was && !now) toast.say(`${was.name} is gone. This is its last version.`, undefined);
     if (was && now?.text && now.text !== was.text) this.reopen(was, now, state);
     const told = new Set(before.filter((file) => file.mistakes.length).map(summary));
@@ -116,8 +115,7 @@ export class Drafts {
    */
   reopen(was, now, state) {
     const { simulator } = this;
-    /** @type {Partial<Intent>} */
-    const link = readHash(location.hash).open;
+    const link = simulator.query("link", location.hash).open;
     const plain = { type: "open", scene: now.id, seed: state.seed_text === was.seed ? now.seed : state.seed_text };
     try {
       simulator.call({ ...plain, variant: link.variant, settings: link.settings });
@@ -133,7 +131,7 @@ export class Drafts {
    * @param {string | null} scene
    */
   listed(scene) {
-    return this.files.filter((file) => file.mistakes.length && (this.front.shown || this.awaited || (file.text && file.id === scene)));
+    return this.files.filter((file) => file.mistakes.length && (this.front.wanted() || this.awaited || (file.text && file.id === scene)));
   }
 
   /** @param {string | null} scene */

@@ -1,4 +1,4 @@
-// The two dialogs of the front page by which results get from a learner to a trainer: the learner's link, and the table of a class.
+// The dialog of the front page in which a trainer makes a table of the learners' result links.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
@@ -43,9 +43,8 @@ export class Classroom {
     this.simulator = simulator;
     document.body.append(this.dialog);
     this.dialog.addEventListener("close", () => this.desk?.end());
-    element("my-results").addEventListener("click", () => this.showLink());
     element("class-results").addEventListener("click", () => this.showClass());
-    for (const id of ["my-results", "class-results"]) element(id).removeAttribute("disabled");
+    element("class-results").removeAttribute("disabled");
     addEventListener("hashchange", () => this.followLink());
   }
 
@@ -57,36 +56,14 @@ export class Classroom {
     this.read();
   }
 
-  /**
-   * @param {string} title
-   * @param {HTMLElement[]} parts
-   */
-  open(title, ...parts) {
-    fill(this.dialog, el("div", { class: "head" }, el("h2", { id: "classroom-title" }, title), button("Close", () => this.dialog.close())), ...parts);
-    if (!this.dialog.open) this.dialog.showModal();
-  }
-
-  showLink() {
-    const { results, progress } = this.front, copied = el("p", { role: "status" });
-    results.read();
-    progress.merge();
-    const link = el("input", { id: "result-link", readonly: true, value: results.link(progress), onfocus: () => link.select() });
-    const name = el("input", { id: "result-name", maxlength: 80, value: results.name, autocomplete: "name", oninput: () => {
-      results.update(() => (results.name = name.value));
-      link.value = results.link(progress);
-      setText(copied, "");
-    } });
-    const copy = () => navigator.clipboard.writeText(link.value).then(() => "The link is copied.");
-    this.open("Your results",
-      el("p", {}, "The link holds the lessons that you have done, your first guesses, your solutions and your drills. Nothing is sent: you give it to your trainer."),
-      el("label", {}, "Your name, if you like", name), el("label", {}, "The link", link),
-      el("p", {}, button("Copy the link", async () => setText(copied, await Promise.resolve().then(copy).catch(() => "The browser did not allow copying. Select the link, and copy it.")),
-        { class: "small-btn main" })), copied);
-  }
-
   showClass() {
-    this.open("Results of a class", el("label", {}, "Paste the learners' links, one a line. Text around them is ignored.", this.links),
-      el("p", {}, button("Show the table", () => this.read(), { class: "small-btn main" })), this.status, this.tables);
+    fill(this.dialog,
+      el("div", { class: "head" }, el("h2", { id: "classroom-title" }, "Results of a class"), button("Close", () => this.dialog.close())),
+      el("label", {}, "Paste the learners' links, one a line. Text around them is ignored.", this.links),
+      el("p", {}, button("Show the table", () => this.read(), { class: "small-btn main" })),
+      this.status,
+      this.tables);
+    if (!this.dialog.open) this.dialog.showModal();
   }
 
   async read() {

@@ -7,12 +7,16 @@ import { Results } from "./results.js";
 
 /** @import { Lesson, State } from "../protocol.js" */
 
+/** @param {HTMLElement} card */
+const idOf = (card) => card.dataset.scene ?? "";
+
 export class Front {
   progress = new Progress();
   results = new Results();
   page = element("front");
-  /** @type {string | undefined} what the simulator showed when the front page came */
-  behind;
+  covers = false; // as it was rendered last
+  /** @type {Set<number>} the seeds of drills that were revealed, so that an answer is no first one */
+  revealed = new Set();
   noted = "";
 
   constructor() {
@@ -21,11 +25,7 @@ export class Front {
       this.results.clear();
       this.showProgress();
     });
-    if (this.wanted()) this.show();
-  }
-
-  get shown() {
-    return !this.page.hidden;
+    this.cover(this.wanted());
   }
 
   // wanted reports whether the address asks for the front page. A page that was made for its own files opens those.
@@ -34,56 +34,81 @@ export class Front {
     return !currentLayout() && (/^#(course$|result=)/.test(location.hash) || (location.hash === "" && view === undefined && opening === undefined));
   }
 
-  show() {
-    this.behind = undefined;
-    this.progress.merge();
-    this.showProgress();
-    this.cover(true);
-    document.title = "Tabletop";
+  /** Returns the ids of a trainer's course, which the site has written into the list of lessons. */
+  chosenLessons() {
+    return this.cards("#chosen-course a").map(idOf);
   }
 
-  hide() {
-    if (!this.shown) return;
-    const focused = this.page.contains(document.activeElement);
-    this.cover(false);
-    if (focused) element("text").focus();
+  /** @param {string} selector */
+  cards(selector) {
+    return /** @type {HTMLAnchorElement[]} */ ([...this.page.querySelectorAll(selector)]);
   }
 
   /** @param {boolean} on */
   cover(on) {
+    if (on === this.covers) return;
+    this.covers = on;
+    const focused = this.page.contains(document.activeElement);
     this.page.hidden = !on;
     document.body.classList.toggle("fronted", on);
     for (const id of ["bar", "stage", "text", "transport", "side", "tools"]) element(id).inert = on;
     (on ? element("front-load") : element("first")).append(element("load"));
+    if (on) {
+      this.progress.merge();
+      this.showProgress();
+      document.title = "Tabletop";
+    } else if (focused) {
+      element("text").focus();
+    }
   }
 
   showProgress() {
-    const cards = /** @type {HTMLAnchorElement[]} */ ([...this.page.querySelectorAll("a[data-course]")]);
-    /** @type {(card: HTMLElement) => import("./progress.js").Reached | undefined} */
-    const reached = (card) => this.progress.lessons.get(card.dataset.scene ?? "");
-    for (const card of cards) {
-      const { done = false, stop = 0 } = reached(card) ?? {};
+    const all = this.cards("a.card"), course = this.cards("a[data-course]");
+    const reached = (/** @type {HTMLElement} */ card) => this.progress.lessons.get(idOf(card)) ?? { done: false, stop: 0 };
+    for (const card of all) {
+      const { done, stop } = reached(card);
       card.classList.toggle("done", done);
       card.querySelector("b")?.replaceChildren(done ? " ✓ Done" : stop ? ` At stop ${stop}` : "");
     }
-    const last = cards.findIndex((card) => card.dataset.scene === this.progress.last), done = cards.filter((card) => reached(card)?.done).length;
-    const next = [...cards.slice(Math.max(0, last)), ...cards].find((card) => !reached(card)?.done) ?? cards[0];
-    const start = /** @type {HTMLAnchorElement} */ (element("start")), stop = reached(next)?.done ? 0 : reached(next)?.stop;
-    start.href = next.hash + (stop ? `&at=${stop}` : "");
-    start.textContent = last < 0 ? "Start the course" : `Continue: ${next.querySelector("h3")?.textContent}`;
-    element("done").textContent = last < 0 && !done ? "" : `${done} of ${cards.length} done.`;
-    element("forget").hidden = last < 0 && !done;
+    const begun = all.some((card) => this.progress.lessons.has(idOf(card)));
+    const done = course.filter((card) => reached(card).done).length;
+    element("done").textContent = begun ? `${done} of ${course.length} done.` : "";
+    element("forget").hidden = !begun;
+
+    // The lesson that was left comes first, even one beside the course; then what follows it; then what was skipped.
+    const last = all.filter((card) => idOf(card) === this.progress.last);
+    const next = [...last, ...course.slice(course.indexOf(last[0]) + 1), ...course].find((card) => !reached(card).done);
+    const start = /** @type {HTMLAnchorElement} */ (element("start"));
+    if (next) {
+      start.href = next.hash + (reached(next).stop ? `&at=${reached(next).stop}` : "");
+      start.textContent = begun ? `Continue: ${next.querySelector("h3")?.textContent}` : "Start the course";
+    } else if (course.length) {
+      start.href = "#results";
+      start.textContent = "See your results";
+    }
   }
 
   /**
-   * Notes the learner's progress, and gives way as soon as anything is done with the run behind the front page.
+   * Notes the answer that the learner has just given to a drill, if it is whole.
+   * @param {State} state
+   */
+  drillAnswered({ drill, scene, seed }) {
+    if (!drill?.answer) return;
+    if (!this.revealed.has(seed)) this.results.answered(drill.answer);
+    this.progress.note(scene, { stop: 0, done: true });
+  }
+
+  /**
+   * Lies over the stage on its own screen, and on others notes the learner's progress.
    * @param {State} state
    * @param {Lesson} lesson
    */
   render(state, lesson) {
-    const now = `${state.scene} ${state.version} ${state.event} ${state.playing} ${state.moving}`;
-    if (this.shown && (this.behind ??= now) !== now) this.hide();
-    if (this.shown || lesson.trace || state.leaving || state.drill || (state.live && !state.challenge) || currentLayout() === "embed") return;
+    this.cover(state.screen === "front");
+    if (state.drill?.revealed) this.revealed.add(state.seed);
+    const covered = state.screen === "front" || state.screen === "results";
+    const hasProgress = !lesson.trace && !state.leaving && !state.drill && (!state.live || state.challenge);
+    if (covered || !hasProgress || currentLayout() === "embed") return;
     const stop = state.challenge ? 0 : state.step;
     const done = state.challenge ? state.challenge.solved : stop === lesson.stops.length;
     const noted = `${state.scene} ${stop} ${done}`;

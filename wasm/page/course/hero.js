@@ -6,7 +6,6 @@ import { withNames } from "../learn/names.js";
 
 /** @import { Intent, State } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
-/** @import { Front } from "./front.js" */
 
 const [pollMs, readMs] = [200, 5000];
 
@@ -24,13 +23,11 @@ export class Hero {
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
-   * @param {Front} needs.front
    * @param {boolean} needs.reduced whether the viewer asks for little motion
    * @param {() => void} needs.resized tells the simulator where the canvas lies
    */
-  constructor({ simulator, front, reduced, resized }) {
+  constructor({ simulator, reduced, resized }) {
     this.simulator = simulator;
-    this.front = front;
     this.reduced = this.paused = reduced;
     this.resized = resized;
     element("hero-pause").addEventListener("click", () => {
@@ -47,9 +44,11 @@ export class Hero {
     return JSON.parse(this.simulator.go.preview(JSON.stringify(intent)));
   }
 
-  render() {
-    if (this.front.shown === this.running) return;
-    this.running = this.front.shown;
+  /** @param {State} state */
+  render(state) {
+    const wanted = state.screen === "front";
+    if (wanted === this.running) return;
+    this.running = wanted;
     clearInterval(this.timer);
     if (this.running) {
       element("hero").append(element("picture"));

@@ -85,10 +85,18 @@ export class Results {
     this.update(() => Object.assign(this, { name: "", guesses: [], solutions: [], drills: [] }));
   }
 
+  /**
+   * Returns what the link holds.
+   * @param {Progress} progress
+   */
+  json(progress) {
+    const { name, solutions, drills } = this, done = [...progress.lessons].filter(([, reached]) => reached.done).map(([id]) => id);
+    return JSON.stringify({ name, done, guesses: this.guesses.filter((g) => g.option >= 0), solutions, drills });
+  }
+
   /** @param {Progress} progress */
   link(progress) {
-    const { name, solutions, drills } = this, done = [...progress.lessons].filter(([, reached]) => reached.done).map(([id]) => id);
-    const bytes = new TextEncoder().encode(JSON.stringify({ name, done, guesses: this.guesses.filter((g) => g.option >= 0), solutions, drills }));
+    const bytes = new TextEncoder().encode(this.json(progress));
     const content = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
     return `${location.href.replace(/[?#].*/, "")}#result=${linkVersion}.${content}`;
   }

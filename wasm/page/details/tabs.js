@@ -4,10 +4,10 @@ import { $ } from "../lib/dom.js";
 import { learning } from "../lib/learning.js";
 
 export class Tabs {
-  constructor({ front, refresh }) {
-    this.front = front;
+  constructor({ refresh }) {
     this.refresh = refresh;
     this.tabs = [...$("tabs").querySelectorAll("[role=tab]")];
+    this.current = this.tabs[0];
     $("tabs").addEventListener("click", (e) => {
       const tab = e.target.closest("[role=tab]");
       if (tab) this.show(tab);
@@ -17,6 +17,7 @@ export class Tabs {
   }
 
   show(tab) {
+    this.current = tab;
     for (const t of this.tabs) {
       const on = t === tab;
       t.setAttribute("aria-selected", String(on));
@@ -29,9 +30,9 @@ export class Tabs {
   // render leaves a tab that what is shown, or the page in its present size, does not have. Whatever is opened begins on the
   // first tab, which has its text.
   render(state) {
-    const now = this.tabs.find((t) => t.getAttribute("aria-selected") === "true");
+    const now = this.current;
     const before = this.opened;
-    if (state) this.opened = this.front.shown ? "" : `${state.scene} ${state.file}`;
+    if (state) this.opened = state.screen === "front" ? "" : `${state.scene} ${state.file}`;
     if (now !== this.tabs[0] && before !== this.opened) return this.show(this.tabs[0]);
     if (now !== this.tabs[0] && !now?.offsetParent && (now.hidden || (now.id !== "tab-inspect" && !learning()))) this.show(this.tabs[0]);
   }
@@ -40,6 +41,13 @@ export class Tabs {
   open(name, part) {
     this.show($(`tab-${name}`));
     if (part) $(`pane-${name}`).querySelector(part).focus();
+  }
+
+  // close leaves a tab for the first one, if it is open.
+  close(name) {
+    if (this.current !== $(`tab-${name}`)) return;
+    if ($("side").contains(document.activeElement)) $("step").focus();
+    this.show(this.tabs[0]);
   }
 
   key(event) {

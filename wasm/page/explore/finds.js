@@ -1,4 +1,4 @@
-// The lessons that searches have found: opening one, also after a reload, and what its closing card has beyond that of any other.
+// The lessons that searches have found: opening one, also after a reload, and what its last cards have beyond those of any other.
 
 import { button } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
@@ -42,7 +42,7 @@ export class Finds {
   async open(asked, result) {
     const numbers = [...this.all.keys(), ...keptNames()].map((name) => Number(name.match(findName)?.[1] ?? 0));
     const find = { name: `search-${Math.max(0, ...numbers) + 1}.scene`, id: "", asked, result };
-    this.all.set(find.name, find);
+    this.add(find);
     await this.loader.openFiles([new File([result.scene], find.name)]);
     const { scene, file } = this.simulator.query("place");
     if (file !== find.name) return; // the loader has said why
@@ -63,10 +63,17 @@ export class Finds {
       const find = this.all.get(file) ?? readFinds().find(({ name }) => name === file);
       if (find?.id !== scene) throw new Error("it is not among the latest ones of this browser");
       this.simulator.call({ type: "open", files: [{ name: file, text: find.result.scene }] });
-      this.all.set(file, find);
+      this.add(find);
     } catch (error) {
       throw new Error(`The find cannot be opened: ${/** @type {Error} */ (error).message}. “Break it for me” searches again.`, { cause: error });
     }
+  }
+
+  /** @param {Find} find */
+  add(find) {
+    const { scene, cures } = find.result;
+    this.all.set(find.name, find);
+    this.simulator.call({ type: "list-changes", text: scene, list: cures.map((cure) => cure.variant) });
   }
 
   /** @param {State} state */
@@ -81,46 +88,42 @@ export class Finds {
 
   /**
    * Returns the sentence that leads to the lesson with the same cause, if there is one.
-   * @param {SearchResult} result
+   * @param {State} state
    */
-  resemblance({ cause, resembles }) {
+  resemblance(state) {
+    const { cause, resembles } = this.all.get(state.file)?.result ?? {};
     const lesson = this.simulator.catalogue.find(({ id }) => id === resembles);
     return !!lesson && el("p", { class: "resembles" }, `This is ${cause}, as in the lesson `, el("a", { href: `#scene=${encodeURIComponent(lesson.id)}` }, lesson.title), ".");
   }
 
   /**
-   * Returns the variants of a find that are cures, and nothing for another scene.
+   * Returns the button below a find's cure, and nothing for another scene.
    * @param {State} state
+   * @param {string} variant
    */
-  cures(state) {
-    return this.all.get(state.file)?.result.cures.map((cure) => cure.variant);
+  searchAgainButton(state, variant) {
+    const found = this.all.get(state.file);
+    const cure = found?.result.cures.find((cure) => cure.variant === variant);
+    const attributes = { class: "again", "data-key": `again-${variant}` };
+    return found && cure && button("Search again with this change", () => this.searchAgain(found.asked, cure), attributes);
   }
 
   /**
-   * Returns the variants of a find for its closing card: the cures as cards, and below them the runs that lack a command.
+   * Returns the buttons for the runs of a find that lack one command, with their heading.
    * @param {State} state
    * @param {Variant[]} variants
-   * @param {(variant: Variant) => HTMLElement} card
-   * @param {(variant: Variant) => void} attempt
+   * @param {(variant: string) => void} play
    */
-  variants(state, [original, ...others], card, attempt) {
+  omissions(state, variants, play) {
     const found = this.all.get(state.file);
     if (!found) return [];
-    const cureOf = (/** @type {Variant} */ variant) => found.result.cures.find((cure) => cure.variant === variant.id);
-    const cards = [original, ...others.filter(cureOf)].map((variant) => {
-      const item = card(variant), cure = cureOf(variant);
-      if (cure) item.append(button("Search again with this change", () => this.searchAgain(found.asked, cure), { class: "again", "data-key": `again-${variant.id}` }));
-      return item;
-    });
-    const without = others.filter((variant) => !cureOf(variant)).map((variant) =>
-      button(variant.title ?? variant.id, () => attempt(variant), { "data-variant": variant.id, "aria-current": variant.id === state.variant && "true" }));
-    const { seeds, failing } = found.result;
+    const { seeds, failing, cures } = found.result;
+    const without = variants.slice(1).filter(({ id }) => !cures.some((cure) => cure.variant === id));
+    const tally = `No line can be removed. It fails with ${failing} of ${seeds} other seeds too.`;
     return [
-      this.resemblance(found.result),
-      cards.length > 1 && el("h3", {}, "Now fix it. Which change helps?"),
-      cards.length > 1 && el("ul", { class: "cures found" }, ...cards),
-      without.length > 0 && el("h3", {}, "Was each command needed? ", el("small", { class: "tally" }, `No line can be removed. It fails with ${failing} of ${seeds} other seeds too.`)),
-      el("p", { class: "faults without" }, ...without),
+      without.length > 0 && el("h3", {}, "Was each command needed? ", el("small", { class: "tally" }, tally)),
+      el("p", { class: "faults without" }, ...without.map(({ id, title }) =>
+        button(title || id, () => play(id), { "data-variant": id, "aria-current": id === state.variant && "true" }))),
     ];
   }
 

@@ -3,15 +3,13 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { since, thousands, when } from "../lib/format.js";
-import { learning } from "../lib/learning.js";
 import { cureSection } from "../rehearse/tables.js";
 import { evidence } from "./evidence.js";
 import { hours } from "./hours.js";
 import { lanes } from "./lanes.js";
 
-/** @import { Front } from "../course/front.js" */
 /** @import { GoTo } from "../logs/goto.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Lesson, State, View } from "../protocol.js" */
 /** @import { Rehearsal } from "../rehearse/rehearsal.js" */
 /** @import { Trial } from "../rehearse/trial.js" */
 /** @import { Archive } from "../runtime/archive.js" */
@@ -24,28 +22,23 @@ const mostOthers = 50;
 export class IncidentScreen {
   screen = element("incident");
   helps = el("section", { class: "helps" });
-  /** @type {Map<string, number>} the index of the incident that was chosen, by logs and cluster */
-  chosen = new Map();
   /** @type {Trial | undefined} */
   trial;
+  rendered = false;
   shown = "";
   tabled = "";
 
   /**
    * @param {object} needs
    * @param {Dispatch} needs.act
-   * @param {() => void} needs.refresh
    * @param {Archive} needs.archive
-   * @param {Front} needs.front
    * @param {Share} needs.share
    * @param {Rehearsal} needs.rehearsal
    * @param {GoTo} needs.goTo
    */
-  constructor({ act, refresh, archive, front, share, rehearsal, goTo }) {
+  constructor({ act, archive, share, rehearsal, goTo }) {
     this.act = act;
-    this.refresh = refresh;
     this.archive = archive;
-    this.front = front;
     this.share = share;
     this.rehearsal = rehearsal;
     this.goTo = goTo;
@@ -53,19 +46,21 @@ export class IncidentScreen {
   }
 
   /**
-   * @param {State} _state
+   * @param {State} state
    * @param {Lesson} lesson
+   * @param {View} view
    */
-  render(_state, lesson) {
-    const logs = learning() && lesson.trace && lesson.recorded && !lesson.carried && !this.front.shown, on = logs && !lesson.stops.length, appears = on && this.screen.hidden;
-    element("to-incident").hidden = !logs || on;
+  render(state, lesson, view) {
+    const on = view.learn && state.screen === "incident";
+    const appears = on && !this.rendered;
+    this.rendered = on;
+    element("to-incident").hidden = state.screen !== "watch";
     this.screen.hidden = !on;
-    document.body.classList.toggle("incident-shown", on);
     if (!on) return;
     /** @type {Report} */
-    const report = this.archive.report(lesson.import), own = report.incidents.filter((n) => n.cluster === lesson.cluster);
-    const incident = report.incidents[this.chosen.get(`${report.trace_hash} ${lesson.cluster}`) ?? -1] ?? own.find((n) => n.main) ?? own[0];
-    const number = report.incidents.indexOf(incident) + 1, shown = `${lesson.import} ${lesson.cluster} ${number}`;
+    const report = this.archive.report(lesson.import);
+    const number = view.incident, incident = report.incidents[number - 1];
+    const shown = `${lesson.import} ${lesson.cluster} ${number}`;
     if (shown !== this.shown || appears) {
       this.trial = incident && this.rehearsal.trialOf({ number });
       this.tabled = "";
@@ -111,9 +106,8 @@ export class IncidentScreen {
     const all = report.incidents.filter((n) => n !== shown), left = all.length - mostOthers;
     const mains = all.filter((n) => n.main).slice(0, mostOthers), kept = new Set([...mains, ...all.filter((n) => !n.main)].slice(0, mostOthers));
     const choose = (/** @type {Incident} */ n) => {
-      this.chosen.set(`${report.trace_hash} ${n.cluster}`, report.incidents.indexOf(n));
-      if (n.cluster === lesson.cluster) this.refresh();
-      else this.goTo.cluster(lesson.variants[n.cluster].id);
+      if (n.cluster !== lesson.cluster) this.goTo.cluster(lesson.variants[n.cluster].id);
+      this.act({ type: "screen", screen: "incident", step: report.incidents.indexOf(n) + 1 });
     };
     return all.length > 0 && el("section", { class: "others" }, el("h2", {}, shown ? "Other incidents" : "Incidents of other clusters"),
       el("ul", {}, ...all.filter((n) => kept.has(n)).map((n) => el("li", {}, el("button", { type: "button", onclick: () => choose(n) },

@@ -3,58 +3,45 @@
 import { element } from "../lib/controls.js";
 import { setText } from "../lib/dom.js";
 import { variantName } from "../lib/format.js";
-import { applyLearning, chooseDetails, learning } from "../lib/learning.js";
+import { chooseDetails, learning, renderLearn, wantsLearn } from "../lib/learning.js";
+import { currentLayout } from "../lib/look.js";
 
 /** @import { Item } from "../actions/actions.js" */
 /** @import { Tabs } from "../details/tabs.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Lesson, State, View } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Menu } from "../shell/menu.js" */
 /** @import { Share } from "../shell/share.js" */
 
 export class LearnBar {
-  /** @type {boolean | undefined} what the simulator was told last */
-  told;
-  /** @type {{hash: string, place: string} | undefined} the knob or the cure that was left for Details, and where that stood */
-  left;
-
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
    * @param {Dispatch} needs.act
-   * @param {() => void} needs.refresh
    * @param {Menu} needs.menu
    * @param {Tabs} needs.tabs
    * @param {Share} needs.share
    */
-  constructor({ simulator, act, refresh, menu, tabs, share }) {
+  constructor({ simulator, act, menu, tabs, share }) {
     this.simulator = simulator;
     this.act = act;
     this.menu = menu;
     this.tabs = tabs;
     this.share = share;
     element("details").addEventListener("click", () => {
-      this.switchLayout();
-      refresh();
+      chooseDetails(learning());
+      act({ type: "learn", on: !learning() });
     });
     element("more").addEventListener("click", () => this.openMenu());
     element("drawer-close").addEventListener("click", () => this.closeDrawer());
     element("side").addEventListener("keydown", (event) => event.key === "Escape" && learning() && this.closeDrawer());
-    this.tellSimulator();
+    this.tellLayout();
   }
 
-  /** Details shows the run of a knob or a cure alone. Who has only looked at it comes back to that screen. */
-  switchLayout() {
-    const placeOf = (/** @type {State} */ { version, event }) => `${version} ${event}`;
-    const { left } = this, { hash } = location, state = this.simulator.query("place");
-    if (state.leaving) this.act({ type: "seek", step: state.step });
-    this.left = state.leaving && !state.rehearsal ? { hash, place: placeOf(this.simulator.query("place")) } : undefined;
-    chooseDetails(learning());
-    if (left?.place === placeOf(state)) location.hash = left.hash;
-  }
-
-  tellSimulator() {
-    if (this.told !== learning()) this.simulator.call({ type: "learn", on: (this.told = learning()) });
+  /** Tells the simulator how the page is used, which decides where Step leads. */
+  tellLayout() {
+    this.simulator.call({ type: "layout", text: currentLayout(), on: parent !== window });
+    this.simulator.call({ type: "learn", on: wantsLearn() });
   }
 
   closeDrawer() {
@@ -82,7 +69,7 @@ export class LearnBar {
       state.live?.sandbox && !state.challenge ? press("All actions", "actions", "M") : press("Sandbox", "sandbox"),
       press("Open your logs", "open", "O"),
       { name: "Share", key: "›", on: true, run: () => this.share.offer(element("more")) },
-      press(document.documentElement.dataset.layout === "present" ? "Leave Present" : "Present", "present", "Ctrl+Enter"),
+      press(currentLayout() === "present" ? "Leave Present" : "Present", "present", "Ctrl+Enter"),
       press("Theme", "theme", "T"),
       press("Keys and marks", "help", "?"),
     ];
@@ -91,25 +78,27 @@ export class LearnBar {
   /**
    * @param {State} state
    * @param {Lesson} lesson
+   * @param {View} view
    */
-  render(state, lesson) {
-    const was = learning(), needsDetails = (lesson.trace && !lesson.recorded && !lesson.carried) || !!state.beside || state.rehearsal;
-    applyLearning(needsDetails, !!state.leaving);
-    this.tellSimulator();
+  render(state, lesson, view) {
+    const was = learning();
+    renderLearn(view.learn);
+    document.body.dataset.screen = state.screen;
     if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined)); // another tab would lie over the stage
-    element("details").hidden = needsDetails;
+    element("details").hidden = !view.switchable;
     setText(element("details"), learning() ? "Details" : "Learn");
     const variant = !state.leaving && lesson.variants.slice(1).find((v) => v.id === lesson.variant);
-    if (lesson.trace && !lesson.carried) setText(element("title"), `Your logs · ${lesson.variants.find((v) => v.id === lesson.variant)?.text}`);
+    if (state.screen === "results" || state.screen === "course-end") setText(element("title"), "Your results");
+    else if (lesson.trace && !lesson.carried) setText(element("title"), `Your logs · ${lesson.variants.find((v) => v.id === lesson.variant)?.text}`);
     else setText(element("title"), [this.placeInSeries(state), lesson.title, variant && variantName(variant)].filter(Boolean).join(" · "));
   }
 
   /**
-   * Returns words such as "3 of 7", and none for a lesson that stands alone.
+   * Returns words such as "Part 3 of 7", and none for a lesson that stands alone.
    * @param {State} state
    */
   placeInSeries(state) {
     const { catalogue } = this.simulator, place = catalogue.find((entry) => entry.id === state.scene)?.series;
-    return place ? `${place} of ${catalogue.filter((entry) => entry.series).length}` : "";
+    return place ? `Part ${place} of ${catalogue.filter((entry) => entry.series).length}` : "";
   }
 }

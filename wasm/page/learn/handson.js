@@ -3,6 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { learning, valuesOnly } from "../lib/learning.js";
+import { showsRun } from "../screens/table.js";
 import { Hints } from "./hints.js";
 import { lastStep } from "./livewords.js";
 
@@ -12,7 +13,6 @@ import { lastStep } from "./livewords.js";
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Toast } from "../shell/toast.js" */
-/** @import { Steps } from "./steps.js" */
 /** @import { LearnText } from "./text.js" */
 
 export class HandsOn {
@@ -29,13 +29,12 @@ export class HandsOn {
    * @param {Toast} needs.toast
    * @param {Actions} needs.actions
    * @param {Share} needs.share
-   * @param {Steps} needs.steps
    * @param {LearnText} needs.text
    * @param {(event?: number) => void} needs.inspect
    * @param {(id: string) => void} needs.openScene
    * @param {SearchDialog} needs.search
    */
-  constructor({ simulator, act, refresh, toast, actions, share, steps, text, inspect, openScene, search }) {
+  constructor({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search }) {
     this.search = search;
     this.simulator = simulator;
     this.act = act;
@@ -43,7 +42,6 @@ export class HandsOn {
     this.toast = toast;
     this.actions = actions;
     this.share = share;
-    this.steps = steps;
     this.text = text;
     this.openScene = openScene;
     this.hints = new Hints({ glossary: text.glossary, act, toast, command: (line) => actions.command(line) });
@@ -86,13 +84,13 @@ export class HandsOn {
    */
   render(state, lesson) {
     if (state.scene !== this.scene || (this.server && !state.nodes.some((n) => n.id === this.server))) Object.assign(this, { scene: state.scene, client: "", server: "" });
-    document.body.classList.toggle("live", !!state.live);
-    document.body.classList.toggle("unsolved", !!state.challenge && !state.challenge.solved);
+    document.body.classList.toggle("live", state.screen === "live");
+    document.body.classList.toggle("unsolved", state.screen === "live" && !!state.challenge && !state.challenge.solved);
     if (!learning()) return;
     this.hints.render(state, lesson, this.text.hints);
-    element("learn-why").hidden = lesson.recorded || !!state.drill || !state.event || valuesOnly(state) || this.steps.closing(state);
-    const shown = JSON.stringify([state.scene, !!state.live, state.challenge?.solved, this.server, this.text.hints]);
-    if (shown !== this.shown) fill(element("hands"), ...(state.live ? this.buttons(state) : []));
+    element("learn-why").hidden = lesson.recorded || !!state.drill || !state.event || valuesOnly(state) || !showsRun(state);
+    const shown = JSON.stringify([state.scene, state.screen, state.challenge?.solved, this.server, this.text.hints]);
+    if (shown !== this.shown) fill(element("hands"), ...(state.screen === "live" ? this.buttons(state) : []));
     this.shown = shown;
   }
 

@@ -44,7 +44,8 @@ export class Hints {
    * @param {number} count how many were asked for
    */
   render(state, lesson, count) {
-    const open = state.challenge && !state.challenge.solved ? state.challenge : undefined, hints = open?.hints.slice(0, count) ?? [];
+    const open = state.screen === "live" && !state.challenge?.solved ? state.challenge : undefined;
+    const hints = open?.hints.slice(0, count) ?? [];
     const guide = count === open?.hints.length ? open.guide : null, failure = open?.failure || (guide?.overdue ? "What the hint needs has not happened in this run." : "");
     const shown = JSON.stringify([hints, guide, failure]), focused = this.box.contains(document.activeElement);
     if (shown === this.shown) return;

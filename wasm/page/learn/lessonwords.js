@@ -1,10 +1,8 @@
-// What the Learn layout says of a lesson: its opening, its stops, the way to each, and what comes after it.
+// What the Learn layout says of a lesson: its opening, its stops, and the way to each.
 
-import { following, leadsElsewhere } from "../lesson/ending.js";
 import { variantName } from "../lib/format.js";
-import { currentLayout } from "../lib/look.js";
 
-/** @import { CatalogueEntry, Lesson, State } from "../protocol.js" */
+/** @import { Lesson } from "../protocol.js" */
 /** @import { Words } from "./text.js" */
 
 /**
@@ -38,21 +36,4 @@ function openingWords(lesson) {
 export function watchWords(lesson, number) {
   const stop = lesson.stops[number - 1];
   return stop?.occurred && stop.watch ? { caption: stop.watch, note: [], watch: true } : stopWords(lesson, number - 1);
-}
-
-/**
- * @param {CatalogueEntry[]} catalogue
- * @param {State} state
- * @param {Lesson} lesson
- * @returns {Words}
- */
-export function closingWords(catalogue, state, lesson) {
-  const source = !lesson.happened.length && lesson.source && lesson.source !== "no ticket" ? `Source: ${lesson.source}. ` : "";
-  const note = [`${source}Details says what this ${lesson.recorded ? "recording" : "model"} leaves out.`];
-  const next = following(catalogue, state);
-  const name = next ? `Next${next.challenge ? ", a challenge" : ""}: ${next.title}` : "That was the last lesson.";
-  if (currentLayout() === "present") return { caption: lesson.next || lesson.title, note }; // what follows is the speaker's choice
-  if (!lesson.next || leadsElsewhere(catalogue, state)) return { caption: name, note };
-  const later = next?.challenge && following(catalogue, { ...state, scene: next.id }); // which takes the problem up
-  return { caption: lesson.next, below: later && later.core && !later.challenge ? `${name} · Then: ${later.title}` : name, note };
 }

@@ -27,8 +27,8 @@ export function liveWords(state, lesson, hints) {
   const { challenge, news } = state;
   const main = state.at_end ? state.caption : marked(news?.main), step = lastStep(state);
   if (challenge?.solved) {
-    const wrong = [news?.main, news?.aside].find((s) => s?.wrong);
-    return { caption: `✓ Solved. ${challenge.solution}`, note: [wrong?.text ?? "", ...lesson.remember], tone: "good" };
+    const [takeaway, ...note] = [lesson.remember.join(" "), challenge.solution].filter(Boolean);
+    return { caption: `✓ Solved. ${takeaway ?? ""}`, note, tone: "good" };
   }
   const more = [marked(news?.aside), step ? `Last step: ${step.text}` : ""].filter(Boolean);
   const stopped = state.playing || state.moving || state.at_end ? "" : "The run is stopped: press ▶ or Step.";

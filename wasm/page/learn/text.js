@@ -1,22 +1,20 @@
-// The one text of the Learn layout: caption, note and what is asked, with the progress above it.
+// The one text of the Learn layout: caption, note and what is asked.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 import { lessonLink } from "../open/taught.js";
-import { cureWords, knobWords } from "../trial/words.js";
-import { closingWords, stopWords, watchWords } from "./lessonwords.js";
+import { screens, showsRun } from "../screens/table.js";
+import { stopWords, watchWords } from "./lessonwords.js";
 import { liveWords } from "./livewords.js";
 import { withNames } from "./names.js";
 import { Overflow } from "./overflow.js";
 
-/** @import { Finds } from "../explore/finds.js" */
 /** @import { Glossary } from "../lesson/glossary.js" */
 /** @import { Quiz } from "../lesson/quiz.js" */
-/** @import { Lesson, State } from "../protocol.js" */
-/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
-/** @import { Steps } from "./steps.js" */
+/** @import { Lesson, State, View } from "../protocol.js" */
+/** @import { Services } from "../screens/table.js" */
 /**
  * @typedef {object} Words
  * @property {string} caption
@@ -30,7 +28,6 @@ import { Overflow } from "./overflow.js";
 export class LearnText {
   shown = "";
   turn = "";
-  progress = "";
   hints = 0;
   scene = "";
   /** @type {{version: number, stop: number} | undefined} where the step that is playing leads */
@@ -39,35 +36,28 @@ export class LearnText {
 
   /**
    * @param {object} needs
-   * @param {Simulator} needs.simulator
-   * @param {Dispatch} needs.act
-   * @param {Steps} needs.steps
-   * @param {Finds} needs.finds
+   * @param {Services} needs.services
    * @param {Quiz} needs.quiz
    * @param {Glossary} needs.glossary
-   * @param {(state: State) => string} needs.verdict on an incident's cure
    */
-  constructor({ simulator, act, steps, finds, quiz, glossary, verdict }) {
-    this.verdict = verdict;
-    this.finds = finds;
+  constructor({ services, quiz, glossary }) {
+    const { simulator } = services;
+    this.services = services;
     this.simulator = simulator;
-    this.steps = steps;
     this.quiz = quiz;
     this.glossary = glossary;
     /** @param {EventTarget | null} target */
     const point = (target) => learning() && simulator.call({ type: "point", node: (target instanceof HTMLElement && target.dataset.node) || "" });
     element("text").addEventListener("pointerover", (event) => point(event.target));
     element("text").addEventListener("pointerleave", () => point(null));
-    element("stops").addEventListener("click", ({ target }) => {
-      if (target instanceof HTMLElement && target.dataset.stop) act({ type: "seek", step: Number(target.dataset.stop) });
-    });
   }
 
   /**
    * @param {State} state
    * @param {Lesson} lesson
+   * @param {View} view
    */
-  render(state, lesson) {
+  render(state, lesson, view) {
     if (state.scene !== this.scene) this.hints = 0;
     this.scene = state.scene;
     if (!learning()) {
@@ -76,13 +66,12 @@ export class LearnText {
     }
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
     this.heading = underWay ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
-    const words = state.live ? liveWords(state, lesson, this.hints) : this.ofLesson(state, lesson);
+    const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ?? this.ofRun(state, lesson);
     const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays
     if (fresh) this.write(words, state, lesson);
     this.shown = shown;
     this.ask(state, lesson, fresh);
-    this.showProgress(state);
     setText(element("tempo-now"), state.moving && (state.playing || state.in_sight !== state.step || state.live) ? `${state.speed_words} · ${instant(state.at_us)}` : "");
   }
 
@@ -102,15 +91,8 @@ export class LearnText {
    * @param {Lesson} lesson
    * @returns {Words}
    */
-  ofLesson(state, lesson) {
-    const ofDrill = this.steps.drill.words(state);
-    if (ofDrill) return ofDrill;
-    if (state.knob) return knobWords(state.knob);
-    if (state.cure) return cureWords(state.cure, state.moving, this.verdict(state));
-    if (this.steps.closing(state)) {
-      if (this.finds.has(state)) return { caption: "Try a change, or leave a command out.", note: ["A change that ends this failure may leave another. A new search looks for that."] };
-      return closingWords(this.simulator.catalogue, state, lesson);
-    }
+  ofRun(state, lesson) {
+    if (state.live) return liveWords(state, lesson, this.hints);
     if (this.heading) return watchWords(lesson, this.heading.stop);
     return state.between ? { caption: state.caption, note: [] } : stopWords(lesson, state.step);
   }
@@ -128,7 +110,7 @@ export class LearnText {
     if (watch) fill(element("caption"), el("span", { "aria-hidden": "true" }, ...named(caption)));
     else fill(element("caption"), struck && el("s", {}, struck), ...named(caption), below && el("small", {}, " ", below));
     fill(element("note"), ...this.glossary.explain(note.filter(Boolean).map((text) => el("p", {}, ...named(text)))));
-    const link = !watch && lessonLink(lesson.stops[state.step - 1], this.simulator.catalogue);
+    const link = !watch && showsRun(state) && lessonLink(lesson.stops[state.step - 1], this.simulator.catalogue);
     if (link) (element("note").lastElementChild ?? element("note")).append(" ", link);
     element("note").scrollTop = element("ask").scrollTop = 0;
     if (!state.live) element("text").scrollTop = 0; // a live run's text changes under the reader's finger
@@ -149,24 +131,10 @@ export class LearnText {
       const how = turn?.drag ? "Drag along the dotted line, or press Step." : turn?.nodes.length ? "Click what is marked, or press Step." : "Press Step.";
       fill(element("turn"), ...(turn ? [el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)), el("p", {}, how)] : []));
     }
-    const silent = !!state.live || !!this.heading || !!this.steps.screen(state) || (!turn && !this.quiz.box.firstChild);
+    const silent = !!state.live || !!this.heading || !showsRun(state) || (!turn && !this.quiz.box.firstChild);
     if (silent && box.contains(document.activeElement)) element("step").focus();
     if (box.hidden !== silent) this.overflow.changed();
     box.hidden = silent;
     if (fresh || !this.heading) element("text").classList.toggle("asks", !silent);
-  }
-
-  /** @param {State} state */
-  showProgress(state) {
-    const mostStops = 200; // logs without stops of their own have one for each event
-    const stops = state.live || state.steps > mostStops ? 0 : state.steps;
-    const bar = element("stops"), progress = `${state.in_sight}/${stops}`;
-    if (progress === this.progress) return;
-    this.progress = progress;
-    bar.classList.toggle("none", !stops);
-    bar.setAttribute("aria-valuemax", String(stops));
-    bar.setAttribute("aria-valuenow", String(Math.min(stops, state.in_sight)));
-    bar.setAttribute("aria-valuetext", `Stop ${state.in_sight} of ${stops}`);
-    fill(bar, ...Array.from({ length: stops }, (_, i) => el("i", { class: i < state.in_sight && "reached", "data-stop": i + 1, title: `Stop ${i + 1}` })));
   }
 }

@@ -2,7 +2,10 @@
 
 import { el } from "../lib/dom.js";
 
-/** @import { CatalogueEntry, Lesson, State } from "../protocol.js" */
+/** @import { CatalogueEntry, Lesson, Onward, State } from "../protocol.js" */
+
+/** @param {string} id */
+export const sceneLink = (id) => `#scene=${encodeURIComponent(id)}`;
 
 /** @param {Lesson} lesson */
 export const remember = (lesson) => lesson.remember.length > 0 &&
@@ -30,51 +33,6 @@ export function source(text) {
 }
 
 /**
- * Returns the lessons in their usual order: the user's own scenes come first, then the core path, then the other cases as the catalogue
- * has them, which keeps a series together.
- * @param {CatalogueEntry[]} catalogue
- */
-function usualOrder(catalogue) {
-  const rank = (/** @type {CatalogueEntry} */ entry) => (entry.own ? 0 : entry.core || catalogue.length);
-  return catalogue.filter((entry) => entry.in_course && !entry.file).sort((a, b) => rank(a) - rank(b));
-}
-
-/**
- * Returns the lessons of the trainer's course if there is one. The front page's list is the page's only copy of it.
- * @param {CatalogueEntry[]} catalogue
- */
-function order(catalogue) {
-  const cards = [...document.querySelectorAll("#chosen-course [data-scene]")];
-  return cards.length ? cards.flatMap((card) => catalogue.find((entry) => entry.id === card.getAttribute("data-scene")) ?? []) : usualOrder(catalogue);
-}
-
-/**
- * @param {CatalogueEntry[]} course
- * @param {string} scene
- */
-function after(course, scene) {
-  const at = course.findIndex((entry) => entry.id === scene);
-  return at < 0 ? [] : course.slice(at + 1);
-}
-
-/**
- * Returns the lesson that follows.
- * @param {CatalogueEntry[]} catalogue
- * @param {State} state
- */
-export const following = (catalogue, state) => after(order(catalogue), state.scene).at(0);
-
-/**
- * Reports whether a trainer's course goes on with another lesson than the one that a built-in lesson's last words announce.
- * @param {CatalogueEntry[]} catalogue
- * @param {State} state
- */
-export function leadsElsewhere(catalogue, state) {
-  const [usual, chosen] = [usualOrder(catalogue), order(catalogue)].map((course) => after(course, state.scene).find((entry) => !entry.challenge));
-  return usual !== chosen && !catalogue.find((entry) => entry.id === state.scene)?.own;
-}
-
-/**
  * Returns links to the real logs that have the lesson's source, if there are any.
  * @param {CatalogueEntry[]} catalogue
  * @param {State} state
@@ -82,7 +40,7 @@ export function leadsElsewhere(catalogue, state) {
  */
 export function logsOfSource(catalogue, state, lesson) {
   const logs = catalogue.filter((entry) => entry.kind === "recorded" && entry.source === lesson.source && entry.id !== state.scene);
-  return logs.length > 0 && el("p", {}, "In real logs: ", ...logs.flatMap((entry, i) => [i ? " · " : "", el("a", { href: `#scene=${encodeURIComponent(entry.id)}` }, entry.title)]));
+  return logs.length > 0 && el("p", {}, "In real logs: ", ...logs.flatMap((entry, i) => [i ? " · " : "", el("a", { href: sceneLink(entry.id) }, entry.title)]));
 }
 
 /**
@@ -92,15 +50,20 @@ export function logsOfSource(catalogue, state, lesson) {
  */
 export function recording(catalogue, state) {
   const id = catalogue.find((entry) => entry.id === state.scene)?.recording, logs = catalogue.find((entry) => entry.id === id);
-  return !!logs && el("p", { class: "recording" }, "The same fault in real logs: ", el("a", { href: `#scene=${encodeURIComponent(logs.id)}` }, logs.title));
+  return !!logs && el("p", { class: "recording" }, "The same fault in real logs: ", el("a", { href: sceneLink(logs.id) }, logs.title));
 }
 
 /**
- * @param {CatalogueEntry[]} catalogue
- * @param {State} state
+ * Returns where a lesson's end leads, and what a button calls that.
+ * @param {Onward} onward
  */
-export function nextLesson(catalogue, state) {
-  const next = following(catalogue, state);
-  if (!next) return el("a", { class: "next", href: "#course" }, "To the list of lessons");
-  return el("a", { class: "next", rel: "next", href: `#scene=${encodeURIComponent(next.id)}` }, `Next: ${next.title}`);
+export function onwardLink({ next, ends_course }) {
+  if (next) return { href: sceneLink(next.id), name: next.challenge ? "Challenge" : "Next lesson" };
+  return ends_course ? { href: "#results", name: "Your results" } : { href: "#course", name: "All lessons" };
+}
+
+/** @param {Onward} onward */
+export function nextLesson(onward) {
+  const { href, name } = onwardLink(onward);
+  return el("a", { class: "next", rel: "next", href }, onward.next ? `Next: ${onward.next.title}` : name);
 }

@@ -14,7 +14,7 @@ import { lookOf, shelves, subject } from "../details/nodepane.js";
 import { modelled } from "../details/setuppane.js";
 
 /** @import { GoTo } from "../logs/goto.js" */
-/** @import { State } from "../protocol.js" */
+/** @import { State, View } from "../protocol.js" */
 /** @import { Archive } from "../runtime/archive.js" */
 /** @import { Dispatch, ShownLesson, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
@@ -60,21 +60,22 @@ export class LessonPane {
   /**
    * @param {State} state
    * @param {ShownLesson} lesson
+   * @param {View} view
    */
-  render(state, lesson) {
+  render(state, lesson, view) {
     const shown = `${lesson.version} ${lesson.trace || state.step} ${Math.min(state.step, lesson.stops.length)} ${lesson.findings.length} ${state.challenge?.solved}`;
     const fresh = shown !== this.shown;
     if (fresh) {
       this.shown = shown;
       this.pane.classList.toggle("lesson", !lesson.trace);
       setText(element("tab-lesson"), lesson.recorded && lesson.trace ? "Summary" : state.challenge ? "Challenge" : state.live ? "Live" : "Lesson");
-      this.tell(state, lesson);
+      this.tell(state, lesson, view);
     }
     this.challenge.render(state, lesson);
     if (state.challenge && !this.challenge.box.isConnected) this.read.prepend(this.challenge.box);
     else if (!state.challenge) this.challenge.box.remove();
     if (!learning() && this.quiz.box.parentNode !== this.read) this.note.after(this.quiz.box); // the Learn layout had it
-    this.quiz.render(state, lesson);
+    this.quiz.render(state, lesson, view);
     this.hold(state);
     if (!this.pane.hidden) this.legend.render(state, lesson);
     this.fresh ||= fresh && !(state.live && state.playing);
@@ -93,8 +94,9 @@ export class LessonPane {
    * tell shows the note to a stop, whose caption stands below the stage; before the first one, what the lesson is about and how to read the stage.
    * @param {State} state
    * @param {ShownLesson} lesson
+   * @param {View} view
    */
-  tell(state, lesson) {
+  tell(state, lesson, view) {
     const stop = lesson.stops[state.step - 1];
     const missed = "This did not happen in this run, so the lesson's note does not apply. What happened instead is told below the stage.";
     if (state.live) fill(this.note, ...feed({ act: this.act, inspect: this.inspect }, state, lesson));
@@ -107,7 +109,7 @@ export class LessonPane {
     }
     else fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed, lesson.nodes)));
     const ended = stop && !state.live && state.step === lesson.stops.length;
-    fill(this.next, (ended || state.challenge?.solved) && nextLesson(this.simulator.catalogue, state));
+    fill(this.next, (ended || state.challenge?.solved) && nextLesson(view.onward));
     fill(this.ending, ...(ended ? this.end(state, lesson) : []));
   }
 

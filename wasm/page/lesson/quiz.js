@@ -12,31 +12,43 @@ export class Quiz {
     this.toast = toast;
     this.pane = pane;
     this.box = el("div", { class: "quiz", "aria-live": "polite" });
-    // of the run that is shown, by the stop that asks
-    this.guesses = new Map();
+    // the stops whose question was shown open: a guess that only a link has brought is not this learner's
+    this.posed = new Set();
     // the stops whose answer was shown
     this.told = new Set();
   }
 
-  render(state, lesson) {
+  render(state, lesson, view) {
     if (learning() && state.moving && !state.live) return; // Learn asks and answers when the picture is at rest
     if (lesson.version !== this.version) {
-      this.guesses.clear();
+      this.posed.clear();
       this.told.clear();
     }
     this.version = lesson.version;
+    this.guesses = view.guesses;
     this.set = (text) => (learning() ? withNames(text, state, lesson.names) : withTags(text, lesson.nodes));
     const asked = lesson.trace ? [] : state.questions.filter((q) => q.stop <= state.step && state.step <= Math.max(q.stop, answerStop(q, lesson)));
     // which counts from 0, as traces do
     const decided = (q) => state.event > q.event;
     const shown = JSON.stringify([lesson.version, learning(), state.step, asked.map((q) => [q.stop, decided(q)])]);
-    if (shown === this.shown) return;
+    if (shown === this.shown) return this.markGuesses(asked);
     this.shown = shown;
     for (const q of asked) this.announce(q, decided(q), state.in_sight);
-    for (const q of asked.filter(decided)) this.onAnswer(state, lesson, q.stop, this.guesses.get(q.stop));
+    for (const q of asked) {
+      if (decided(q)) this.onAnswer(state, lesson, q.stop, this.posed.has(q.stop) ? this.guesses[q.stop] : undefined);
+      else this.posed.add(q.stop);
+    }
     const held = this.box.contains(document.activeElement);
     fill(this.box, ...asked.flatMap((q) => (decided(q) ? this.answer(q, lesson) : q.stop < state.step ? this.waiting(q, lesson, state.step) : this.question(q))));
     if (held && !this.box.contains(document.activeElement)) (learning() ? document.getElementById("stage") : this.pane).focus();
+  }
+
+  // markGuesses shows those that a script has made.
+  markGuesses(asked) {
+    for (const { stop } of asked) {
+      const input = this.box.querySelector(`[data-key="ask-${stop}-${this.guesses[stop]}"]`);
+      if (input) input.checked = true;
+    }
   }
 
   // announce tells a room, which sees no side panel but while it is asked, what the answer was.
@@ -45,7 +57,7 @@ export class Quiz {
     if (!decided && this.told.has(q.stop)) this.toast.hide(); // it is asked again
     this.told[decided ? "add" : "delete"](q.stop);
     const { version } = this;
-    if (news && currentLayout() === "present" && !learning()) this.toast.sayWhile((state) => state.version === version && state.step <= step, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses.get(q.stop))}`);
+    if (news && currentLayout() === "present" && !learning()) this.toast.sayWhile((state) => state.version === version && state.step <= step, `${q.text} ${q.options[q.answer].text} ${verdict(q, this.guesses[q.stop])}`);
   }
 
   // reveal brings what is asked into view, where the lesson's text leaves it no room. A page that scrolls stays where it is,
@@ -64,8 +76,8 @@ export class Quiz {
       el("p", { class: "lead", id }, el("span", { class: "k" }, "What do you expect?"), ...this.set(q.text)),
       el("fieldset", { role: "radiogroup", "aria-labelledby": id, "aria-live": "off", onkeydown: (e) => this.enter(e) },
         ...q.options.map((o, i) => el("label", {},
-          el("input", { type: "radio", name: id, value: i, "data-key": `${id}-${i}`, checked: this.guesses.get(q.stop) === i,
-            onchange: () => this.guesses.set(q.stop, i) }),
+          el("input", { type: "radio", name: id, value: i, "data-key": `${id}-${i}`, checked: this.guesses[q.stop] === i,
+            onchange: () => this.act({ type: "guess", step: q.stop, option: i }) }),
           el("span", {}, ...this.set(o.text))))),
     ];
   }
@@ -73,13 +85,13 @@ export class Quiz {
   enter(event) {
     if (event.key !== "Enter") return;
     event.preventDefault();
-    this.act({ type: "step" });
+    this.act({ type: "next" });
   }
 
   // waiting keeps a guess as it is: what the next stops tell may hint at the answer.
   waiting(q, lesson, step) {
-    if (learning() && !this.guesses.has(q.stop)) return [];
-    const stop = answerStop(q, lesson), ahead = stop - step; // Learn numbers no stops
+    if (learning() && !(q.stop in this.guesses)) return [];
+    const stop = answerStop(q, lesson), ahead = stop - step;
     const when = !learning() ? `at stop ${stop}` : ahead > 1 ? `in ${ahead} steps` : "with the next step";
     return [el("p", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), `The answer comes ${when}.`),
       this.expected(q)];
@@ -87,13 +99,13 @@ export class Quiz {
 
   // expected repeats a guess.
   expected(q) {
-    const guess = this.guesses.get(q.stop);
+    const guess = this.guesses[q.stop];
     return guess !== undefined && el("p", { class: "muted" }, "You expected: ", ...this.set(q.options[guess].text));
   }
 
   // answer tells what the run has done, beside what the viewer expected; why, it tells who asks.
   answer(q, lesson) {
-    const guess = this.guesses.get(q.stop), missed = learning() && q.answer !== null && guess !== undefined && guess !== q.answer;
+    const guess = this.guesses[q.stop], missed = learning() && q.answer !== null && guess !== undefined && guess !== q.answer;
     const came = missed ? `✗ You expected: ${q.options[guess].text}` : verdict(q, guess);
     return [el("details", {},
       el("summary", { class: "lead" }, el("span", { class: "k" }, ...this.set(q.text)), q.answer !== null && el("span", {}, ...this.set(q.options[q.answer].text)), ...(came ? [" ", el("strong", { class: q.answer !== null && (guess === q.answer ? "good" : "bad") }, came)] : [])),

@@ -9,14 +9,16 @@ const key = "tabletop-theme";
 export const prefersLight = matchMedia("(prefers-color-scheme: light)");
 
 let chosen = remembered();
+/** @type {string | undefined} */
+let layout;
 
 export function currentTheme() {
-  return document.documentElement.dataset.theme;
+  return chosen ?? (prefersLight.matches ? "light" : "dark");
 }
 
 // applyTheme sets the theme that was chosen, or else the system's.
 export function applyTheme() {
-  document.documentElement.dataset.theme = chosen ?? (prefersLight.matches ? "light" : "dark");
+  document.documentElement.dataset.theme = currentTheme();
 }
 
 /** @param {"dark" | "light"} name */
@@ -39,13 +41,13 @@ function remembered() {
 
 // currentLayout returns "present", "embed" or nothing.
 export function currentLayout() {
-  return document.documentElement.dataset.layout;
+  return layout;
 }
 
 // applyLayout takes the layout that the address names.
 export function applyLayout(search = location.search) {
-  const [, name] = search.match(/[?&](present|embed)\b/) ?? [];
-  if (name) document.documentElement.dataset.layout = name;
+  [, layout] = search.match(/[?&](present|embed)\b/) ?? [];
+  if (layout) document.documentElement.dataset.layout = layout;
   else delete document.documentElement.dataset.layout;
 }
 
@@ -64,8 +66,8 @@ export const lowWindow = () => !currentLayout() && matchMedia("(max-height: 559p
 
 // magnified is how many times its usual size the stage is drawn: for a room as large as the whole of it can be, and smaller where
 // another page or a phone held across leaves it little room. Two stages take less room each.
-export function magnified({ width, height }) {
+export function magnified({ width, height }, two) {
   if (learning()) return Math.max(0.7, Math.min(1, height / 384)); // the Learn picture grows by itself
-  const fits = Math.min(width / (document.body.classList.contains("two") ? 1280 : 860), height / 396);
+  const fits = Math.min(width / (two ? 1280 : 860), height / 396);
   return { present: Math.max(1, fits), embed: Math.max(0.7, Math.min(1, fits)) }[currentLayout()] ?? (lowWindow() ? Math.max(0.85, Math.min(1, height / 396)) : 1);
 }

@@ -1,11 +1,11 @@
 // Keeps the page's address at the place that is shown.
 
 import { writeAddress } from "../lib/address.js";
-import { writeHash } from "../lib/hash.js";
 import { learning } from "../lib/learning.js";
 
 /** @import { Front } from "../course/front.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { State } from "../protocol.js" */
+/** @import { Simulator } from "../runtime/simulator.js" */
 
 /** How often the address of a run that plays on is written. */
 const playingMs = 1000;
@@ -20,23 +20,23 @@ export class AddressBar {
   writtenAt = 0;
   leaves = false; // something else was opened: the browser's Back is to lead to what was there before
 
-  /** @param {{front: Front}} needs */
-  constructor({ front }) {
+  /** @param {{simulator: Simulator, front: Front}} needs */
+  constructor({ simulator, front }) {
+    this.simulator = simulator;
     this.front = front;
   }
 
-  /**
-   * @param {State} state
-   * @param {Lesson} lesson
-   */
-  update(state, lesson) {
+  /** @param {State} state */
+  update(state) {
     // An action in a run that plays on must survive a reload too, and in Learn what came of it.
     const acted = state.live && (state.version !== this.version || (learning() && performance.now() - this.writtenAt > playingMs));
-    if ((!acted && (state.playing || state.moving)) || this.following || this.front.shown) return;
+    if ((!acted && (state.playing || (state.moving && !state.cure))) || this.following) return;
     this.version = state.version;
     this.writtenAt = performance.now();
-    const hash = writeHash(state, lesson);
-    if (hash !== this.hash) writeAddress(hash, this.leaves || location.hash === "#course");
+    const hash = this.simulator.query("address");
+    const namesFront = state.screen === "front" && this.front.wanted(); // it has several addresses
+    const leavesPage = ["#course", "#results"].includes(location.hash) && hash !== location.hash;
+    if (hash !== this.hash && !namesFront) writeAddress(hash, this.leaves || leavesPage);
     this.hash = hash;
     this.leaves = false;
   }

@@ -1,7 +1,6 @@
 // Opens what the page's address names: at the start, and when a link or the browser's Back changes it.
 
 import { writeAddress } from "../lib/address.js";
-import { readHash } from "../lib/hash.js";
 import { lowWindow } from "../lib/look.js";
 
 /** @import { Front } from "../course/front.js" */
@@ -10,7 +9,7 @@ import { lowWindow } from "../lib/look.js";
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { AddressBar } from "./addressbar.js" */
-/** @import { Loader } from "./loader.js" */
+/** @import { Failure, Loader } from "./loader.js" */
 
 const messageOf = (/** @type {unknown} */ error) => /** @type {Error} */ (error).message;
 
@@ -67,8 +66,9 @@ export class Links {
   async restore(told) {
     const { simulator, loader } = this;
     simulator.readCatalogue();
-    /** @type {{open: Partial<Intent>, seek?: Partial<Intent>, problems: string[]}} */
-    const { open, seek, problems } = readHash(location.hash);
+    const hash = this.front.wanted() ? "#course" : location.hash.replace(/^#course$/, "");
+    /** @type {{open: Partial<Intent>, placed: boolean, problems: string[]}} */
+    const { open, placed, problems } = simulator.query("link", hash);
     problems.unshift(...told);
     const cramped = open.beside && (innerWidth <= 700 || lowWindow());
     if (cramped) delete open.beside;
@@ -78,6 +78,7 @@ export class Links {
       if (this.viewed.length && !simulator.lesson && (open.file || !open.scene)) Object.assign(open, await loader.intentFor(this.viewed));
       open.logs = await loader.logsOf(open);
     } catch (error) {
+      if (simulator.lesson && /** @type {Failure} */ (error).cancelled) return;
       problems.push(messageOf(error));
     }
     const lost = !open.files && !this.recalled(open, problems), tries = lost ? [] : [open];
@@ -94,16 +95,16 @@ export class Links {
         return false;
       }
     });
-    if (done?.scene === open.scene && done?.file === open.file && seek) {
+    if (done && (done.scene ?? "") === (open.scene ?? "") && done.file === open.file) {
       try {
-        if (open.logs && !open.scene && open.variant) simulator.call({ type: "variant", variant: open.variant });
-        simulator.call({ type: "seek", ...seek });
+        const { notice } = simulator.call({ type: "address", text: hash });
+        if (notice) problems.push(notice);
       } catch (error) {
         problems.push(messageOf(error));
       }
     }
     if (cramped) this.toast.say("This window has room for one run only. Setup has the other variants.", undefined);
-    if (done === open && !seek && !open.do && !open.until && !open.acts) this.onFresh();
+    if (done === open && !placed && !open.do && !open.until && !open.acts) this.onFresh();
     simulator.readCatalogue();
     simulator.problem = problems.join(" · ");
     if (simulator.problem) this.toast.alert(simulator.problem);
@@ -127,10 +128,10 @@ export class Links {
   /** Opens a link pasted into this tab, or what Back and Forward lead to. */
   async follow() {
     const { addressBar, front } = this;
-    if (front.wanted()) {
-      addressBar.hash = location.hash;
-      this.simulator.call({ type: "stop" });
-      front.show();
+    if (front.wanted() || location.hash === "#results") { // what is open stays behind them
+      this.archive.cancel();
+      addressBar.following = undefined;
+      this.simulator.call({ type: "screen", screen: front.wanted() ? "front" : "results" });
       this.refresh();
       return;
     }
@@ -138,16 +139,16 @@ export class Links {
     const fields = new URLSearchParams(location.hash.slice(1));
     // what is shown stays until something is opened
     if (fields.has("log")) {
-      writeAddress(front.shown ? "#course" : String(addressBar.hash));
+      writeAddress(this.simulator.query("address"));
       this.askForFiles();
       return;
     }
+    this.archive.cancel(); // the last link counts
     // what cannot be had is dropped from the address
     addressBar.hash = undefined;
-    front.hide();
     const link = (addressBar.following = location.hash);
     const wish = this.archive.wishes.get(fields.get("file"));
-    await (wish ? this.loader.reopen(wish, readHash(link)) : this.restore([]));
+    await (wish ? this.loader.reopen(wish, link) : this.restore([]));
     // another one was followed meanwhile
     if (addressBar.following !== link) return;
     addressBar.following = undefined;

@@ -1,6 +1,7 @@
 // Opens scenes, traces and logs, and says how far the reading is and why it failed.
 
-import { element } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
 import { isLog } from "../runtime/archive.js";
 import { yieldToBrowser } from "../runtime/renderer.js";
 
@@ -21,6 +22,8 @@ export class Loader {
   /** @type {Map<string, TextFile>} scenes and traces that were opened, by their name, for the browser's Back */
   texts = new Map();
   opening = 0; // how many calls of show are under way
+  /** @type {Promise<number> | undefined} the logs of the recorded lesson that was asked for last */
+  recorded;
 
   /**
    * @param {object} needs
@@ -81,12 +84,11 @@ export class Loader {
   /**
    * Reads logs that were left once more, and goes to the cluster and the place in them that an address names.
    * @param {Wish} wish
-   * @param {{open?: Partial<Intent>, seek?: Partial<Intent>}} [address]
+   * @param {string} [address]
    */
-  reopen(wish, { open = {}, seek } = {}) {
+  reopen(wish, address) {
     return this.attempt(async () => this.show({ type: "open", logs: await this.reading(wish.name, (progress) => this.archive.read(wish, progress)) }, () => {
-      if (open.variant) this.simulator.call({ type: "variant", variant: open.variant });
-      if (seek) this.simulator.call({ type: "seek", ...seek });
+      if (address) this.simulator.call({ type: "address", text: address });
     }));
   }
 
@@ -185,7 +187,17 @@ export class Loader {
   async logsOf({ type, scene, logs }) {
     const entry = type && type !== "open" ? undefined : this.simulator.catalogue.find((s) => s.id === scene);
     if (entry?.kind !== "recorded" || logs) return logs;
-    return this.archive.recorded(entry.id, undefined);
+    // The lesson before would be taken for this one. Before the first, the page's own opening says that it loads.
+    const notice = element("opening");
+    notice.hidden = !this.simulator.lesson;
+    const cancel = button("Cancel", () => this.archive.cancel());
+    fill(notice, el("p", {}, `Loading the logs of “${entry.title}”…`), el("progress", { "aria-label": "Loading" }), cancel);
+    const reading = (this.recorded = this.archive.recorded(entry.id, undefined));
+    try {
+      return await reading;
+    } finally {
+      if (this.recorded === reading) notice.hidden = true;
+    }
   }
 
   /** @param {File[]} all scenes and traces */

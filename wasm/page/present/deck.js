@@ -15,12 +15,10 @@ export function listenToDeck() {
 }
 
 /**
- * Turns the deck's page, gives it the keys, and reports whether there is a page around this one.
+ * Turns the deck's page, and gives it the keys.
  * @param {"next" | "prev"} method
  */
 export function handToDeck(method) {
-  if (parent === window) return false;
   parent.postMessage(JSON.stringify({ method, args: [] }), "*");
   parent.focus();
-  return true;
 }

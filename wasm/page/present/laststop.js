@@ -1,10 +1,10 @@
 // The stop that a speaker last stepped to, and the way back to it from whatever they did since.
 
 import { writeAddress } from "../lib/address.js";
-import { writeHash } from "../lib/hash.js";
+import { showsRun } from "../screens/table.js";
 
 /** @import { Tabs } from "../details/tabs.js" */
-/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { Intent, Lesson, State } from "../protocol.js" */
 
@@ -16,12 +16,14 @@ export class LastStop {
 
   /**
    * @param {object} needs
+   * @param {Simulator} needs.simulator
    * @param {Dispatch} needs.act
    * @param {Toast} needs.toast
    * @param {Tabs} needs.tabs
    * @param {() => Promise<void>} needs.followLink
    */
-  constructor({ act, toast, tabs, followLink }) {
+  constructor({ simulator, act, toast, tabs, followLink }) {
+    this.simulator = simulator;
     this.act = act;
     this.toast = toast;
     this.tabs = tabs;
@@ -34,7 +36,8 @@ export class LastStop {
    */
   heard({ type = "", step }) {
     this.opened ||= type === "open";
-    if (["open", "step", "back", "reset"].includes(type) || (type === "seek" && step != null)) this.following = true;
+    const steps = ["open", "next", "previous", "step", "back", "reset"].includes(type);
+    if (steps || (type === "seek" && step != null)) this.following = true;
     else if (["seek", "play", "act", "command", "variant", "beside", "seed", "set", "branch", "undo", "next-send", "try", "add-node", "knob", "cure"].includes(type)) this.following = false;
   }
 
@@ -44,7 +47,8 @@ export class LastStop {
    */
   render(state, lesson) {
     if (!this.following || state.live || state.branch !== "main" || !lesson.stops.length) return;
-    const hash = writeHash({ ...state, show: "" }, lesson).replace(/&at=[^&]*$/, `&at=${state.step}`);
+    if (!showsRun(state) || state.screen === "front") return;
+    const hash = this.simulator.query("stopAddress");
     const { place, opened } = this, run = (/** @type {string} */ address) => address.replace(/&at=.*/, "");
     if (place?.step && !opened && run(hash) !== run(place.hash)) return; // steps in another variant are part of the improvisation
     this.opened = false;

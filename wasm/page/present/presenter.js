@@ -2,15 +2,14 @@
 
 import { el, fill, paragraphs } from "../lib/dom.js";
 import { addFonts } from "../load.js";
-import { following } from "../lesson/ending.js";
-import { announce, notesOf } from "./notes.js";
+import { sceneLink } from "../lesson/ending.js";
+import { announce, notesOf } from "../screens/table.js";
 
-/** @import { Front } from "../course/front.js" */
-/** @import { Steps } from "../learn/steps.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Services } from "../screens/table.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { LastStop } from "./laststop.js" */
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Lesson, State, View } from "../protocol.js" */
 
 export class Presenter {
   /** @type {Window | null} */
@@ -27,18 +26,16 @@ export class Presenter {
    * @param {Dispatch} needs.act
    * @param {() => void} needs.refresh
    * @param {Toast} needs.toast
-   * @param {Front} needs.front
+   * @param {() => Services} needs.services
    * @param {LastStop} needs.lastStop
-   * @param {Steps} needs.steps
    * @param {(event: KeyboardEvent) => void} needs.onKey
    */
-  constructor({ simulator, act, refresh, toast, front, lastStop, steps, onKey }) {
-    this.steps = steps;
+  constructor({ simulator, act, refresh, toast, services, lastStop, onKey }) {
+    this.services = services;
     this.simulator = simulator;
     this.act = act;
     this.refresh = refresh;
     this.toast = toast;
-    this.front = front;
     this.lastStop = lastStop;
     this.onKey = onKey;
     addEventListener("pagehide", () => this.window?.close()); // nothing would drive it
@@ -53,7 +50,7 @@ export class Presenter {
     // Firefox may replace the first empty document of a window when it has loaded.
     opened.addEventListener("load", () => this.furnish(opened));
     this.furnish(opened);
-    this.front.hide();
+    if (this.simulator.query("place").screen === "front") this.act({ type: "leave" });
     this.refresh();
   }
 
@@ -73,7 +70,8 @@ export class Presenter {
       if (e.detail) /** @type {HTMLElement} */ (e.currentTarget).blur(); // else a clicker's space bar would press it again
     } }, name);
     page.body.replaceChildren(el("main", {}, this.now, this.next), el("footer", {},
-      control("Back", () => this.act({ type: "back", unit: "stop" })), control("Step", () => this.act({ type: "step", unit: "stop" })),
+      control("Back", () => this.act({ type: "previous", unit: "stop" })),
+      control("Step", () => this.act({ type: "next", unit: "stop" })),
       control("Return to the last stop (Backspace)", () => this.lastStop.goBack()), this.timer, control("Restart the timer", () => {
         this.began = Date.now();
         this.tick();
@@ -84,10 +82,9 @@ export class Presenter {
     this.tick();
   }
 
-  /** @param {State} state */
-  onward(state) {
-    const next = following(this.simulator.catalogue, state);
-    return next && el("button", { type: "button", onclick: () => (location.hash = `#scene=${encodeURIComponent(next.id)}`) }, `Next: ${next.title}`);
+  /** @param {View} view */
+  onward({ onward: { next } }) {
+    return next && el("button", { type: "button", onclick: () => (location.hash = sceneLink(next.id)) }, `Next: ${next.title}`);
   }
 
   nextPicture() {
@@ -106,15 +103,17 @@ export class Presenter {
   /**
    * @param {State} state
    * @param {Lesson} lesson
+   * @param {View} view
    */
-  render(state, lesson) {
+  render(state, lesson, view) {
     if (!this.window || this.window.closed) return;
-    const screen = this.steps.screen(state), said = screen && notesOf(screen, state, lesson);
-    const shown = JSON.stringify([state.revision, state.step, state.caption, said]);
+    const context = { ...this.services(), state, lesson, view };
+    const said = notesOf(context);
+    const shown = JSON.stringify([state.revision, state.step, state.caption, said, view.coming]);
     if (shown === this.shown) return;
     this.shown = shown;
     const { place } = this.lastStop, improvised = !!state.live || state.branch !== "main";
-    const stop = lesson.stops[state.step - 1], next = improvised || screen ? undefined : lesson.stops[state.step];
+    const stop = lesson.stops[state.step - 1], next = improvised || said ? undefined : lesson.stops[state.step];
     /** @type {(text: string) => HTMLElement[]} */
     const notes = (text) => paragraphs(text, new Set(state.nodes.map((n) => n.name)));
     const asked = state.questions.find((q) => q.stop === state.step);
@@ -124,10 +123,10 @@ export class Presenter {
       asked && el("aside", {}, el("b", {}, `Ask: ${asked.text}`),
         el("ol", {}, ...asked.options.map((o, i) => el("li", {}, o.text, i === asked.answer && el("b", {}, " ✓")))), ...notes(asked.because)));
     if (next) fill(this.next, el("small", {}, "Next"), this.nextPicture(), el("h2", {}, next.caption), ...notes(next.occurred ? next.note : "This does not happen in this run."));
-    else if (improvised && !screen) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
+    else if (improvised && !said) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
     else {
-      const after = this.steps.after(screen, state), coming = after && announce(after, lesson);
-      fill(this.next, el("small", {}, coming ? "Next" : "The end"), coming && el("h2", {}, coming.title), ...(coming?.notes ?? []).flatMap(notes), this.onward(state));
+      const coming = view.coming && announce(context, view.coming);
+      fill(this.next, el("small", {}, coming ? "Next" : "The end"), coming && el("h2", {}, coming.title), ...(coming?.notes ?? []).flatMap(notes), this.onward(view));
     }
   }
 }

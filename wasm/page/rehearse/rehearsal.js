@@ -49,7 +49,11 @@ export class Rehearsal {
     this.attempt = attempt;
     this.openSweep = openSweep;
     element("fit").addEventListener("click", () => this.tell());
-    element("to-logs").addEventListener("click", () => (location.hash = this.logs));
+    element("to-logs").addEventListener("click", () => this.backToLogs());
+  }
+
+  backToLogs() {
+    location.hash = this.logs;
   }
 
   /**
@@ -95,6 +99,7 @@ export class Rehearsal {
       if (!this.simulator.query("place").rehearsal) this.logs = location.hash;
       this.addressBar.leaves = true;
       this.opened = { trial, text };
+      this.simulator.call({ type: "list-changes", text, list: this.cures() });
       if (!this.act({ type: "rehearse", files: [{ name: fileName, text }], variant, ids, at_us: begins_us, on: !paired && innerWidth > 700 && !lowWindow() })) return;
       this.act(paired ? { type: "cure", variant, on: true } : { type: "seek", step: 1 });
       element("step").focus();

@@ -1,12 +1,12 @@
 // The render loop: it hands the simulator's state to each part of the page in turn.
 
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { State, View } from "../protocol.js" */
 /** @import { ShownLesson, Simulator } from "./simulator.js" */
 
 /**
  * @typedef {object} Part
- * @property {(state: State, lesson: ShownLesson) => void} [render]
- * @property {(state: State, lesson: ShownLesson) => void} [settle] runs after all parts have rendered, for what needs the page's layout
+ * @property {(state: State, lesson: ShownLesson, view: View) => void} [render]
+ * @property {(state: State, lesson: ShownLesson, view: View) => void} [settle] runs after all parts have rendered, for what needs the page's layout
  */
 /** @typedef {{shown: () => Promise<void>}} Aside */
 
@@ -24,7 +24,7 @@ export class Renderer {
    * @param {Simulator} needs.simulator
    * @param {{aside?: Aside}} needs.host
    * @param {() => void} needs.onNewLesson
-   * @param {(state: State, lesson: Lesson) => void} needs.onRendered
+   * @param {(state: State) => void} needs.onRendered
    */
   constructor({ simulator, host, onNewLesson, onRendered }) {
     this.simulator = simulator;
@@ -64,6 +64,7 @@ export class Renderer {
   /** Brings the page up to date part by part. A refresh ends when a later one has begun. */
   *steps() {
     const { simulator } = this, turn = ++this.turn, state = simulator.query("place");
+    const view = simulator.query("view");
     if (simulator.updateLesson(state)) {
       this.onNewLesson();
       yield;
@@ -72,12 +73,12 @@ export class Renderer {
       for (const part of this.parts) {
         if (!part[phase]) continue;
         if (turn !== this.turn) return;
-        part[phase](state, simulator.lesson);
+        part[phase](state, simulator.lesson, view);
         yield;
       }
     }
     document.body.classList.toggle("playing", state.playing);
-    this.onRendered(state, simulator.lesson);
+    this.onRendered(state);
   }
 
   /** Resolves after the next paint, or soon in a hidden tab, where nothing is painted. */

@@ -1,16 +1,17 @@
 // The page's side of the Go program: intents go in, answers come out. It shows nothing.
 
-/** @import { Action, BadRuns, CatalogueEntry, Census, Completion, DiagramChoice, DrillChoices, Inspection, Intent, Job, LegendEntry, Lesson, Message, Shortcut, State, Target, Term } from "../protocol.js" */
+/** @import { Action, CatalogueEntry, Census, Completion, CourseResults, DiagramChoice, Inspection, Intent, Job, LegendEntry, Lesson,
+ *   Link, Message, Reply, Shortcut, State, Target, Term, View } from "../protocol.js" */
 
 /** @typedef {Record<string, (...args: (string | number)[]) => string>} Go the object that main_js.go exports */
 /** @typedef {Lesson & {nodes: {has: (word: string) => boolean}}} ShownLesson nodes tells the names of nodes from terms such as t4 */
-/** @typedef {{notice?: string}} Answer */
-/** @typedef {(intent: Partial<Intent>) => Answer | undefined} Dispatch the type of `act`, which shows an error and then returns nothing */
+/** @typedef {(intent: Partial<Intent>) => Reply | undefined} Dispatch the type of `act`, which shows an error and then returns nothing */
 /**
  * @typedef {{state: State, place: State, lesson: Lesson, catalogue: CatalogueEntry[], hit: Target, split: string, complete: Completion, menu: Action[],
  *   messages: Message[], inspection: Inspection | null, scrubbed: number | null, diagrams: DiagramChoice[], diagramText: string[], legend: LegendEntry[], glossary: Term[],
- *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: Census | null, badRuns: BadRuns, nextJob: Job | null, runJob: Job | null, isTurn: boolean, common: Shortcut[],
- *   requests: Shortcut[] | null, previewPlace: State, drillChoices: DrillChoices}} Answers
+ *   ownTexts: string[], sceneText: string, sceneSource: string, sceneFile: string, count: boolean, census: Census | null, nextJob: Job | null, isTurn: boolean, common: Shortcut[],
+ *   requests: Shortcut[] | null, previewPlace: State, view: View, results: CourseResults, link: Link,
+ *   address: string, sharedAddress: string, stopAddress: string}} Answers
  */
 
 export class Simulator {
@@ -25,7 +26,7 @@ export class Simulator {
   /**
    * @param {object} needs
    * @param {Go} needs.go
-   * @param {(intent: Partial<Intent>) => void} needs.onIntent is told of each intent that was carried out
+   * @param {(intent: Partial<Intent>, reply: Reply) => void} needs.onIntent is told of each intent that was carried out
    */
   constructor({ go, onIntent }) {
     this.go = go;
@@ -35,12 +36,12 @@ export class Simulator {
   /**
    * Carries out an intent, or throws why it is refused.
    * @param {Partial<Intent> | null} intent
-   * @returns {Answer}
+   * @returns {Reply}
    */
   call(intent) {
     const answer = JSON.parse(this.go.call(JSON.stringify(intent)));
     if (answer.error) throw new Error(answer.error);
-    if (intent) this.onIntent(intent);
+    if (intent) this.onIntent(intent, answer);
     return answer;
   }
 

@@ -1,18 +1,18 @@
 // The header: which scene, variant and seed, the clock, who leads, and the page's own buttons.
 
 import { $, fill, el, options, setText, tag } from "../lib/dom.js";
-import { clock, ending, variantName } from "../lib/format.js";
+import { clock, variantName } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 import { applyTheme, chooseTheme, currentLayout, currentTheme, prefersLight, togglePresent } from "../lib/look.js";
 
 const narrow = matchMedia("(max-width: 700px)");
 
 export class Header {
-  constructor({ simulator, act, archive, front, tabs, share, presenter, keys, openScene }) {
+  constructor({ simulator, act, archive, tabs, share, presenter, keys, openScene, onLayout }) {
     this.simulator = simulator;
     this.act = act;
     this.archive = archive;
-    this.front = front;
+    this.onLayout = onLayout;
     this.tabs = tabs;
     this.share = share;
     this.presenter = presenter;
@@ -51,8 +51,8 @@ export class Header {
   }
 
   present() {
-    this.front.hide();
     togglePresent();
+    this.onLayout();
     this.tabs.open("lesson"); // which has what is asked
     if (currentLayout() === "present") $("stage").focus(); // a clicker's keys would press the button again
   }
@@ -83,7 +83,8 @@ export class Header {
     $("raw").hidden = !(lesson.recorded && this.archive.report(lesson.import).raw_clocks);
     $("theme").setAttribute("aria-pressed", String(currentTheme() === "light"));
     setText($("present"), currentLayout() === "present" ? "Leave" : "Present");
-    if (!this.front.shown) document.title = `Tabletop · ${learning() && lesson.happened.length ? lesson.title : lesson.heading}`; // its last card names the source
+    if (state.screen === "results") document.title = "Tabletop · Your results";
+    else if (state.screen !== "front") document.title = `Tabletop · ${learning() && lesson.happened.length ? lesson.title : lesson.heading}`; // its last card names the source
     this.leaders(state);
   }
 
@@ -102,52 +103,5 @@ export class Header {
     const box = $("leaders");
     box.classList.remove("brief");
     box.classList.toggle("brief", box.scrollHeight > box.clientHeight);
-  }
-}
-
-// Between two slices the machine has time for other things, where it has few cores for more of them.
-const rest = navigator.hardwareConcurrency > 2 ? 24 : 200; // ms
-
-// Census counts how many of seeds 1 to 1000 end as this run does, in small slices while the viewer does nothing.
-export class Census {
-  constructor({ simulator, busy }) {
-    this.simulator = simulator;
-    this.busy = busy;
-    this.playing = false;
-    this.counted = false;
-  }
-
-  render(state, lesson) {
-    this.playing = state.playing;
-    if (lesson.version !== this.version) {
-      this.version = lesson.version;
-      this.counted = false;
-      this.show(null);
-    }
-    if (!this.counted) this.again(1000); // the next steps come first
-  }
-
-  again(ms) {
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.slice(), ms);
-  }
-
-  slice() {
-    if (this.simulator.stopped) return;
-    if (this.playing || document.hidden || this.busy()) return this.again(500);
-    const count = this.simulator.query("count");
-    this.show(count);
-    this.counted = !count || count.done === count.of;
-    if (!this.counted) this.again(rest);
-  }
-
-  show(count) {
-    const all = count && count.done === count.of;
-    // no seed has what was done by hand
-    const like = this.simulator.lesson.branch === "main" ? "this" : "the original";
-    setText($("census"), all ? `${count.same.toLocaleString("en")} of ${count.of.toLocaleString("en")} end like ${like}` : "");
-    $("census").title = all ? `${count.same} of seeds 1–${count.done} end like ${like}: ${ending(count.outcome)}. ${count.settings}` : "";
-    const line = $("census-line");
-    if (line) setText(line, count ? `${all ? "" : "So far, "}${count.same} of seeds 1–${count.done} end like ${like}: ${ending(count.outcome)}. Settings: ${count.settings}.` : "");
   }
 }

@@ -10,7 +10,7 @@ import { currentLayout } from "../lib/look.js";
 /** @import { Opener } from "../open/opener.js" */
 /** @import { LastStop } from "../present/laststop.js" */
 /** @import { Presenter } from "../present/presenter.js" */
-/** @import { Intent } from "../protocol.js" */
+/** @import { Intent, Lesson, Screen, State, View } from "../protocol.js" */
 /** @import { Sweep } from "../rehearse/sweep.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Diagram } from "../stage/diagram.js" */
@@ -41,9 +41,10 @@ import { currentLayout } from "../lib/look.js";
  * side in the help.
  * @param {Needs} needs
  * @param {() => void} help
+ * @param {() => void} blank
  * @returns {Row[]}
  */
-function table({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines }, help) {
+function table({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines }, help, blank) {
   const send = (/** @type {Partial<Intent>} */ x) => () => act(x);
   const toggle = () => act({ type: simulator.state().playing ? "stop" : "play" });
   /** @type {(kind: string, by: number) => void} */
@@ -51,12 +52,12 @@ function table({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, 
   return [
     [["Space", "K"], "play or stop", toggle],
     [["1…9"], "select a node", null],
-    [["→"], "step", send({ type: "step" })],
-    [["←"], "back", send({ type: "back" })],
+    [["→"], "step", send({ type: "next" })],
+    [["←"], "back", send({ type: "previous" })],
     [["Shift+→"], "next role change", send({ type: "step", unit: "role change" })],
     [["Shift+←"], "previous role change", send({ type: "back", unit: "role change" })],
-    [["PgDn"], "next stop", send({ type: "step", unit: "stop" }), "stops"],
-    [["PgUp"], "previous stop", send({ type: "back", unit: "stop" }), "stops"],
+    [["PgDn"], "next stop", send({ type: "next", unit: "stop" }), "stops"],
+    [["PgUp"], "previous stop", send({ type: "previous", unit: "stop" }), "stops"],
     [["Ctrl+→"], "one second on", () => shift({ simulator, act }, 1e6)],
     [["Ctrl+←"], "one second back", () => shift({ simulator, act }, -1e6)],
     [["Home"], "to the start, all in view", send({ type: "reset" })],
@@ -89,24 +90,35 @@ function table({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, 
     [["Ctrl+Enter"], "fill the screen, or go back", () => element("present").click()],
     [["S"], "presenter window: notes, next stop, timer", () => presenter.open()],
     [["Backspace"], "return to the last stop, from anything", () => lastStop.goBack()],
-    [["B", "."], "blank the screen; any key shows it again", () => document.body.classList.add("blank"), "room"],
-    [["G"], "Learn or Details", () => element("details").hidden || element("details").click()],
+    [["B", "."], "blank the screen; any key shows it again", blank, "room"],
+    [["G"], "Learn or Details", () => simulator.query("view").switchable && element("details").click()],
     [["T"], "dark or projector theme", () => element("theme").click()],
     [["?"], "this help", () => help()],
     [["Esc"], "close, deselect", send({ type: "select", node: "" })],
   ];
 }
 
+/** @type {Partial<Record<Screen, string[]>>} These screens are pages of text, which the other keys scroll. */
+const keysOfPages = {
+  "front": ["O", "T", "?", "S", "Ctrl+Enter"],
+  "incident": ["O", "T", "?", "G", "→"],
+  "results": ["O", "T", "?", "←"],
+  "course-end": ["O", "T", "?", "G", "←", "PgUp"],
+};
+
 export class Keys {
   /** @type {number | undefined} the version of the run for which a key was refused */
   refused;
+  blanked = false;
+  /** @type {string[] | undefined} the only keys that are ours on this screen */
+  only;
 
   /** @param {Needs} needs */
   constructor({ simulator, act, toast, ...targets }) {
     this.simulator = simulator;
     this.act = act;
     this.toast = toast;
-    this.rows = table({ simulator, act, toast, ...targets }, () => this.help());
+    this.rows = table({ simulator, act, toast, ...targets }, () => this.help(), () => this.blank(true));
     this.letters = true;
     document.addEventListener("keydown", (e) => this.key(e));
     document.addEventListener("keyup", (e) => {
@@ -114,16 +126,30 @@ export class Keys {
     });
   }
 
+  /**
+   * @param {State} state
+   * @param {Lesson} _lesson
+   * @param {View} view
+   */
+  render(state, _lesson, view) {
+    this.only = view.learn || state.screen === "front" ? keysOfPages[state.screen] : undefined;
+  }
+
+  /** @param {boolean} on */
+  blank(on) {
+    this.blanked = on;
+    document.body.classList.toggle("blank", on);
+  }
+
   /** @param {KeyboardEvent} event */
   key(event) {
     if (!this.simulator.lesson || event.defaultPrevented || document.querySelector("dialog[open]") || typing(event)) return;
     const name = nameOf(event);
-    if (document.body.classList.contains("incident-shown") && !["O", "T", "?", "G"].includes(name)) return; // the others scroll it
-    if (document.body.classList.contains("fronted") && !["O", "T", "?", "S", "Ctrl+Enter"].includes(name)) return; // the others scroll it
+    if (this.only && !this.only.includes(name)) return;
     if (!this.letters && /^(Shift\+)?[A-Z]$/.test(name)) return;
     // who presses a key there means to see what is behind
-    if (document.body.classList.contains("blank")) {
-      document.body.classList.remove("blank");
+    if (this.blanked) {
+      this.blank(false);
       event.preventDefault();
       return;
     }

@@ -4,7 +4,6 @@
 import { verdictLines } from "../details/checkspane.js";
 import { el } from "../lib/dom.js";
 import { since, when } from "../lib/format.js";
-import { writeHash } from "../lib/hash.js";
 import { answerText, warningCount } from "../logs/answer.js";
 import { whose } from "../logs/summary.js";
 
@@ -39,8 +38,8 @@ export class Share {
   link() {
     if (this.simulator.lesson.trace) return this.toast.say(local);
     // the address waits until nothing moves
-    const state = this.simulator.state(), { file } = state;
-    const { href } = new URL(writeHash(state, this.simulator.lesson), location.href);
+    const { file } = this.simulator.lesson;
+    const { href } = new URL(this.simulator.query("sharedAddress"), location.href);
     return this.copy(href, `Link to this instant copied.${file ? ` It does not contain ${file}: whoever follows it must open that file first.` : ""}`,
       // in a frame the browser shows the address of the page around it
       parent === window ? () => this.toast.say("The page's address is the link to this instant.") : () => this.toast.alert(`The browser did not allow copying. The link is ${href}`));

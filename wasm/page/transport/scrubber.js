@@ -1,12 +1,12 @@
-// Drags through the step that was just played. It adds a handle to Learn's progress bar, whose part for that step is widened.
+// Drags through the step that was just played.
 
 import { element } from "../lib/controls.js";
 import { el, setText } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
+import { showsRun } from "../screens/table.js";
 
-/** @import { Steps } from "../learn/steps.js" */
 /** @import { State } from "../protocol.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 
@@ -19,21 +19,16 @@ export class Scrubber {
   /** It has the role of a scroll bar, because programs and screen readers find a lesson's knob as its one slider. */
   box = el("div", { id: "scrubber", role: "scrollbar", "aria-controls": "stage", "aria-orientation": "horizontal", "aria-valuenow": 100, tabindex: 0, "aria-label": "Position in this step", title: "Drag through this step",
     "aria-valuemin": 0, "aria-valuemax": 100 });
-  /** @type {HTMLElement | null} the part of the progress bar that is widened */
-  part = null;
   share = 1;
-  resizes = new ResizeObserver(() => this.place());
 
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
    * @param {Dispatch} needs.act
-   * @param {Steps} needs.steps
    */
-  constructor({ simulator, act, steps }) {
+  constructor({ simulator, act }) {
     this.simulator = simulator;
     this.act = act;
-    this.steps = steps;
     const { box } = this;
     box.addEventListener("mousedown", (/** @type {MouseEvent} */ event) => event.preventDefault()); // with the focus here, the arrows would no longer step
     box.addEventListener("pointerdown", (/** @type {PointerEvent} */ event) => {
@@ -47,7 +42,6 @@ export class Scrubber {
       event.preventDefault();
       this.go(Math.round((this.share + moves[event.key]) * 100) / 100);
     });
-    this.resizes.observe(element("stops"));
   }
 
   /** @param {PointerEvent} event */
@@ -63,36 +57,19 @@ export class Scrubber {
 
   /** @param {State} state */
   render(state) {
-    const atStop = learning() && !currentLayout() && !state.live && !state.trace && !this.steps.screen(state);
-    this.widen(atStop ? element("stops").querySelector(`[data-stop="${state.in_sight}"]`) : null);
-    const share = this.part && this.simulator.query("scrubbed"), { box } = this;
-    this.part?.classList.toggle("covered", share !== null);
+    const atStop = learning() && !currentLayout() && !state.live && !state.trace && showsRun(state);
+    const share = atStop ? this.simulator.query("scrubbed") : null, { box } = this;
     if (share === null) {
       if (document.activeElement === box) element("step").focus();
       box.remove();
       return;
     }
-    if (!box.isConnected) element("stops").after(box);
+    if (!box.isConnected) element("learn-why").after(box);
     this.share = share;
     box.style.setProperty("--share", String(share));
     if (state.moving) return; // a screen reader would say every frame
     box.setAttribute("aria-valuenow", String(Math.round(100 * share)));
     box.setAttribute("aria-valuetext", share < 1 ? `${Math.round(100 * share)} % of the way to stop ${state.in_sight}, ${instant(state.at_us)}` : `Stop ${state.in_sight}`);
     if (share < 1) setText(element("tempo-now"), instant(state.at_us));
-  }
-
-  /** @param {HTMLElement | null} part */
-  widen(part) {
-    if (part === this.part) return;
-    this.part?.classList.remove("widened", "covered");
-    this.part = part;
-    part?.classList.add("widened");
-    this.place();
-  }
-
-  place() {
-    if (!this.part) return;
-    this.box.style.marginLeft = `${this.part.offsetLeft}px`;
-    this.box.style.width = `${this.part.offsetWidth}px`;
   }
 }

@@ -1,12 +1,11 @@
 // Buttons, step unit, speed and branch.
 
 import { $, options, setText } from "../lib/dom.js";
-import { learning } from "../lib/learning.js";
 
 export class Transport {
   constructor({ act }) {
-    for (const id of ["step", "back", "play", "stop", "reset"]) {
-      $(id).addEventListener("click", () => act({ type: id }));
+    for (const [id, type] of Object.entries({ step: "next", back: "previous", play: "play", stop: "stop", reset: "reset" })) {
+      $(id).addEventListener("click", () => act({ type }));
     }
     $("unit").addEventListener("change", (e) => act({ type: "unit", unit: e.target.value }));
     $("speed").addEventListener("input", (e) => act({ type: "speed", slider: (Number(e.target.value) + 3) / 6 }));
@@ -20,10 +19,10 @@ export class Transport {
     $("pace").setAttribute("aria-expanded", String(open));
   }
 
-  render(state, lesson) {
-    const atStart = !state.event && !state.at_us;
-    $("step").disabled = state.at_end && !(learning() && !state.live && state.steps); // which ends on a card
-    $("back").disabled = $("reset").disabled = atStart;
+  render(state, lesson, view) {
+    $("step").disabled = !view.step;
+    $("back").disabled = !view.back;
+    $("reset").disabled = !state.event && !state.at_us;
     $("play").disabled = state.playing;
     $("play").title = !state.live && state.step < lesson.stops.length ? "Play to the next stop (Space)" : "Play (Space)";
     $("stop").disabled = !state.playing;

@@ -1,13 +1,16 @@
-// Has the seeds run that a knob, a cure or the closing card counts. The simulator says which; a worker runs them.
+// Has the seeds run that the screen counts. The simulator says which; a worker runs them.
 
-import { learning } from "../lib/learning.js";
 import { Desk } from "../runtime/archive.js";
 
-/** @import { Job } from "../protocol.js" */
+/** @import { Job, State } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 
 /** Between two slices of its own counting the page has time for the viewer. */
 const restMs = 16;
+
+/** A count that nobody waits for begins when the viewer has done nothing for a while, and leaves a small machine more time. */
+const untouchedMs = 1000;
+const idleRestMs = navigator.hardwareConcurrency > 2 ? 24 : 200;
 
 /** A worker holds tens of megabytes, so an idle one is ended. */
 const idleMs = 30_000;
@@ -21,23 +24,34 @@ export class Counter {
   failed = false;
   slice = 0;
   idle = 0;
+  idleSlice = 0;
 
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
    * @param {() => void} needs.changed
-   * @param {() => string[]} needs.onCard the variants whose counts the closing card shows
+   * @param {() => void} needs.changedIdly is told of a count that nobody waits for
+   * @param {() => boolean} needs.busy whether other work is to come before such a count
    */
-  constructor({ simulator, changed, onCard }) {
+  constructor({ simulator, changed, changedIdly, busy }) {
     this.simulator = simulator;
     this.changed = changed;
-    this.onCard = onCard;
+    this.changedIdly = changedIdly;
+    this.busy = busy;
   }
 
-  render() {
-    if (!learning() || this.simulator.stopped || (this.asking && (this.warm || this.slice))) return;
-    const job = this.simulator.query("nextJob", this.onCard().join(" "));
-    if (!job) return;
+  /** @param {State} state */
+  render(state) {
+    clearTimeout(this.idleSlice);
+    if (state.playing) return;
+    this.idleSlice = setTimeout(() => this.countIdly(), untouchedMs);
+    this.goOn();
+  }
+
+  goOn() {
+    if (this.simulator.stopped || (this.asking && (this.warm || this.slice))) return;
+    const job = this.simulator.query("nextJob");
+    if (!job || job.idle) return;
     if (!this.asking && !this.failed) this.ask(job);
     if (!this.warm) this.slice ||= setTimeout(() => this.countHere(), restMs);
   }
@@ -51,12 +65,14 @@ export class Counter {
       this.warm = true;
       this.idle = setTimeout(() => this.endWorker(), idleMs);
       this.asking = false;
-      this.take({ ...job, results: answer.results });
+      this.simulator.call({ type: "counted", job: { ...job, results: answer.results }, animate: true });
+      this.changed();
+      this.goOn();
     } catch {
       this.failed = true;
       this.asking = false;
       this.endWorker();
-      this.render();
+      this.goOn();
     }
   }
 
@@ -68,14 +84,19 @@ export class Counter {
 
   countHere() {
     this.slice = 0;
-    const job = !this.warm && !this.simulator.stopped && this.simulator.query("runJob", this.onCard().join(" "));
-    if (job) this.take(job);
+    if (this.warm || this.simulator.stopped || !this.simulator.query("count")) return;
+    this.changed();
+    this.goOn();
   }
 
-  /** @param {Job} job */
-  take(job) {
-    this.simulator.call({ type: "counted", job, animate: true });
-    this.changed();
-    this.render();
+  countIdly() {
+    const { simulator } = this;
+    if (simulator.stopped || !simulator.query("nextJob")?.idle) return;
+    if (document.hidden || this.busy()) {
+      this.idleSlice = setTimeout(() => this.countIdly(), untouchedMs);
+    } else if (simulator.query("count")) {
+      this.changedIdly();
+      this.idleSlice = setTimeout(() => this.countIdly(), idleRestMs);
+    }
   }
 }

@@ -63,7 +63,8 @@ type group struct {
 }
 
 // List writes the front page's scenes as HTML: the user's own, as they are why the site was made; the core path; the series;
-// and the other cases of the catalogue, folded by system. A chosen course takes the place of the first three, and only its lessons count.
+// and the other cases of the catalogue, folded by system. A chosen course takes the place of the first three. Only the
+// first two count as the course, or else the chosen one.
 func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error) {
 	var page struct {
 		Own, Core      []Entry
@@ -73,11 +74,12 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 	var listed []string
 	if chosen != nil {
 		listed = chosen.Lessons
-		page.Chosen = group{cmp.Or(chosen.Title, "The course"), inOrder(slices.Concat(own, catalogue), listed)}
+		page.Chosen = group{cmp.Or(chosen.Title, "The course"), inOrder(slices.Concat(own, catalogue), listed, true)}
 	} else {
 		core, series := scenes.CorePath(), scenes.SeveralMasters()
 		listed = slices.Concat(core, series.Scenes)
-		page.Core, page.Series = inOrder(catalogue, core), group{series.Title, inOrder(catalogue, series.Scenes)}
+		page.Core = inOrder(catalogue, core, true)
+		page.Series = group{series.Title, inOrder(catalogue, series.Scenes, false)}
 	}
 	if len(page.Chosen.Entries) == 0 && chosen != nil { // none of its files can be read yet
 		return List(own, catalogue, nil)
@@ -100,7 +102,7 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 		if i < 0 {
 			i, page.Others = len(page.Others), append(page.Others, group{Title: title})
 		}
-		page.Others[i].Entries = append(page.Others[i].Entries, Entry{sc, chosen == nil})
+		page.Others[i].Entries = append(page.Others[i].Entries, Entry{Scene: sc})
 	}
 	var out bytes.Buffer
 	err := template.Must(template.New("list").Parse(listTemplate)).Execute(&out, page)
@@ -108,10 +110,10 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 }
 
 // inOrder returns the scenes of a catalogue that have these ids, in the order of the ids.
-func inOrder(catalogue []*scenes.Scene, ids []string) (entries []Entry) {
+func inOrder(catalogue []*scenes.Scene, ids []string, inCourse bool) (entries []Entry) {
 	for _, id := range ids {
 		if i := slices.IndexFunc(catalogue, func(sc *scenes.Scene) bool { return sc.ID == id }); i >= 0 {
-			entries = append(entries, Entry{catalogue[i], true})
+			entries = append(entries, Entry{catalogue[i], inCourse})
 		}
 	}
 	return entries

@@ -112,10 +112,12 @@ func TestATrainersCourse(t *testing.T) {
 				p.run(chromedp.KeyEvent(kb.End))
 				p.until(`!!document.querySelector("a.next")`)
 				if i == len(course)-1 {
-					assert.Equal(t, "#course", p.attribute("a.next", "href"))
+					assert.Equal(t, "#results", p.attribute("a.next", "href"))
 				}
 				p.press("a.next")
 			}
+			p.sees("#closing", "You have finished the course")
+			p.press("#onward .main")
 			p.until(`document.querySelector("#done").textContent === "3 of 3 done."`)
 			p.mu.Lock()
 			defer p.mu.Unlock()

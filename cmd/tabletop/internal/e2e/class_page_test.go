@@ -89,7 +89,7 @@ func (p person) resultLink(name string) (link string) {
 	p.press("#my-results")
 	p.run(chromedp.SendKeys("#result-name", name, chromedp.ByQuery), chromedp.Value("#result-link", &link, chromedp.ByQuery))
 	p.accessible()
-	p.press(`#classroom [data-key="Close"]`)
+	p.press("#back")
 	return link
 }
 

@@ -1,7 +1,6 @@
 package e2e
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -40,10 +39,11 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	p.holds(`location.hash === "" && tabletop.state().scene === "kudu-3266"`)
 	p.shot("front")
 	p.press("#start")
-	course := slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return !sc.InCourse() })
-	rank := func(sc *scenes.Scene) int { return cmp.Or(1+slices.Index(scenes.CorePath(), sc.ID), len(course)) }
-	slices.SortStableFunc(course, func(a, b *scenes.Scene) int { return rank(a) - rank(b) })
-	lessons, next := 0, "challenge-lost-entry"
+	var course []*scenes.Scene
+	for _, id := range scenes.CorePath() {
+		course = append(course, runOf(t, id).Scene)
+	}
+	lessons, next := 0, "challenge-both-writes"
 	for i, sc := range course {
 		if sc.Sandbox { // a challenge leads on only when it is solved
 			if p.shows(sc.ID); i+1 < len(course) {
@@ -60,11 +60,13 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 		p.until(fmt.Sprintf(`document.querySelector(".remember")?.textContent.includes(%q)`, sc.Remember[0]))
 		p.press("a.next")
 	}
-	p.press("#to-course")
+	p.sees("#closing .scores", fmt.Sprintf("%d of 11 lessons done", lessons))
+	p.press("#onward .main")
 	p.until(`!document.querySelector("#front").hidden`)
 	p.run(chromedp.Reload())
 	p.ready()
 	p.holds(fmt.Sprintf(`document.querySelectorAll(".card.done").length === %d`, lessons))
+	p.sees("#done", fmt.Sprintf("%d of %d done.", lessons, len(course)))
 	assert.Equal(t, "#scene="+next, p.attribute("#start", "href"))
 	p.holds(`JSON.parse(localStorage.getItem("tabletop-progress")).version === 1`)
 

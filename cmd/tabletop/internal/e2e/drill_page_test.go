@@ -1,11 +1,7 @@
 package e2e
 
 import (
-	"strings"
 	"testing"
-
-	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
 
 	"tabletop/scenes/drill"
 )
@@ -23,19 +19,20 @@ func TestADrillIsSolvedByMouse(t *testing.T) {
 	}
 	p.press("#step")
 	p.sees("#caption", "What is the cause?")
-	p.sees("#drill .checks", "A read 9 of 9. C read 0 of 10.")
+	p.sees("#closing .checks", "A read 9 of 9. C read 0 of 10.")
 	p.holds(`document.querySelector("#step").disabled`)
 	p.accessible()
 	p.press(`[data-choice="crash"]`)
 	p.press("#back")
 	p.press(`[data-choice="link"]`)
 	p.press(`[data-choice="B-C"]`)
+	p.reload()
 	p.press(`[data-choice="hand-over"]`)
 	p.until(`tabletop.state().drill.trial.sides[1].bad.length > 0`)
 	p.holds("!" + tellsOfACut)
 	p.sees("#caption", "Your change helps.")
-	p.sees("#drill", "100 of 100 runs")
-	p.sees("#drill", "none in 100 runs")
+	p.sees("#closing", "100 of 100 runs")
+	p.sees("#closing", "none in 100 runs")
 
 	p.press("#step")
 	p.sees("#caption", "Your answer was right.")
@@ -44,21 +41,11 @@ func TestADrillIsSolvedByMouse(t *testing.T) {
 	p.sees("#note", "so it is not isolated")
 	p.press("#step")
 	p.press("#step")
-	p.sees(`#drill [href="#scene=etcd-flaky-link"]`, "One bad link")
-	p.press("#drill .main")
-	p.until(`tabletop.state().seed === 8 && !tabletop.state().drill.revealed && document.querySelector("#drill").hidden`)
-	p.quiet()
-}
-
-func TestAClickerLeadsARoomThroughADrill(t *testing.T) {
-	t.Parallel()
-	p := learner(t, "?present#scene=drill&seed=7&at=6", 1280, 720)
-	p.run(chromedp.KeyEvent(kb.PageDown))
-	p.sees("#caption", "What is the cause?")
-	p.holds("!" + tellsOfACut)
-	p.run(chromedp.KeyEvent(kb.PageDown))
-	p.sees("#caption", drill.Of(7).Sentence())
-	p.run(chromedp.KeyEvent(strings.Repeat(kb.PageDown, 3)))
-	p.sees("#drill", "What to remember")
+	p.sees(`#closing [href="#scene=etcd-flaky-link"]`, "One bad link")
+	p.press("#step")
+	p.sees("#closing .scores", "1 of 1 drills right")
+	p.press("#back")
+	p.press(`[data-key="another"]`)
+	p.until(`tabletop.state().seed === 8 && !tabletop.state().drill.revealed && document.querySelector("#closing").hidden`)
 	p.quiet()
 }

@@ -38,7 +38,7 @@ func (p person) walk(want *scenes.Run) {
 		p.until(`tabletop.state().knob`)
 		p.press("#step")
 	}
-	p.sees("#closing", want.Scene.Remember[0])
+	p.sees("#closing", "Which change helps?")
 	p.holds(fmt.Sprintf(`tabletop.state().trace_hash === %q`, want.Hash))
 }
 
@@ -57,6 +57,8 @@ func TestTheFailureLessonsByClicks(t *testing.T) {
 			p.until(fmt.Sprintf(`tabletop.state().variant === %q`, cure.ID))
 			p.press("#back")
 			p.sees("#closing", cure.Text)
+			p.stepToScreen("remember")
+			p.sees("#closing", sc.Remember[0])
 			if sc.Recording != "" {
 				p.press("#closing .recording a")
 				p.shows(sc.Recording)

@@ -31,7 +31,9 @@ func TestAWeakenedSearchFindsALessonThatExplainsItselfAndSurvivesAReload(t *test
 	assert.Equal(t, []any{before.TraceHash, before.Event}, []any{p.state().TraceHash, p.state().Event})
 
 	p.press("#step")
+	p.stepToScreen("remember")
 	p.sees("#closing", "its answers can be stale")
+	p.press(`#stops [data-screen="changes"]`)
 	p.sees("#closing", "Search again with this change")
 	p.press("#closing .resembles a")
 	p.shows("kudu-3266")

@@ -124,8 +124,10 @@ func TestALessonInFirefox(t *testing.T) {
 		f.until(fmt.Sprintf(`document.querySelector("#caption").textContent === %q && !tabletop.state().moving`, stop.Caption))
 	}
 	f.until(`tabletop.state().frame.frames > 0`)
-	f.click("#step")
-	f.until(`!document.querySelector("#closing").hidden`)
+	for _, screen := range []string{"changes", "cure", "remember"} {
+		f.click("#step")
+		f.until(fmt.Sprintf(`tabletop.state().screen === %q && !tabletop.state().moving`, screen))
+	}
 	f.click("#step")
 	f.until(`document.querySelector("#closing").textContent.includes("This really happened")`)
 	f.click("#onward .main")

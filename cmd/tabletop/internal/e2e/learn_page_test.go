@@ -160,18 +160,13 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 	p.sees("#ask strong.bad", "✗ You expected")
 
 	p.press(`#stops [data-stop="10"]`)
-	p.passKnob()
-	p.sees("#closing", "A paused leader still believes")
+	p.stepToScreen("changes")
 	p.press(`[data-variant="read-index"]`)
 	p.until(`tabletop.state().variant === "read-index" && tabletop.state().step === 8`)
 	p.press("#back")
-	p.sees(`[data-variant="read-index"]`, "none in 200 runs")
+	p.sees(`[data-variant="read-index"]`, "0 of 200 runs")
 	p.accessible()
-	p.press("#back")
-	p.until(`tabletop.state().knob`)
-	p.press("#back")
-	p.until(`document.querySelector("#closing").hidden && tabletop.state().step === tabletop.state().steps`)
-	p.passKnob()
+	p.stepToScreen("happened")
 	p.press("#onward a:last-child")
 	p.shows("challenge-stale-answer")
 	p.sees("#caption", "Goal:")
@@ -179,7 +174,7 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 }
 
 // whatIsCut lists, of every stop of the open lesson, the parts that cannot be seen whole without scrolling. On a phone the text scrolls
-// so that the stage keeps its size: there a question may lie below the edge, if a sign says so and scrolling brings each part whole.
+// so that the stage keeps its size: held across, a question may lie below the edge, if a sign says so and scrolling brings each part whole.
 const whatIsCut = `(async () => {
 	const cut = [], {scene, steps} = tabletop.state();
 	for (let step = 0; step <= steps; step++) {
@@ -188,6 +183,7 @@ const whatIsCut = `(async () => {
 		const scrolls = getComputedStyle(panel).overflowY === "auto";
 		for (const part of document.querySelectorAll("#stage, #caption, #ask .lead[id], #ask label, #turn .lead, #step")) {
 			if (scrolls && ask.contains(part) && part.getBoundingClientRect().bottom > text.bottom + 1) {
+				if (innerHeight > 800) cut.push([scene, step, "below the edge:", part.textContent].join(" "));
 				await new Promise(requestAnimationFrame);
 				if (!panel.matches(".overflows")) cut.push([scene, step, "no sign of more"].join(" "));
 				part.scrollIntoView({block: "nearest"});
@@ -224,7 +220,7 @@ func TestPresentIsASlide(t *testing.T) {
 	p := learner(t, "?present#scene=kudu-3266&at=9", 1920, 1080)
 	p.until(`getComputedStyle(document.querySelector(".bar")).opacity === "0" && getComputedStyle(document.querySelector(".buttons")).opacity === "0"`)
 	p.run(chromedp.KeyEvent(strings.Repeat(kb.PageDown, 4))) // the last stop, both ends of the knob, the card
-	p.sees("#closing", "What to remember")
+	p.sees("#closing", "Which change helps?")
 	p.run(chromedp.MouseEvent("mouseMoved", 500, 500))
 	p.until(`getComputedStyle(document.querySelector(".bar")).opacity === "1"`)
 	p.quiet()

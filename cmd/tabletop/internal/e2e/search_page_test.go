@@ -24,7 +24,7 @@ func TestBreakItForMeFindsAStaleAnswerAndSearchesAgainWithACure(t *testing.T) {
 	p.sees("#closing", "No line can be removed.")
 	p.press(`#closing [data-variant="without-1"]`)
 	p.sees("#caption", "No answer is wrong.")
-	p.press(`#onward [data-key="Results"]`)
+	p.press(`#onward [data-key="Changes"]`)
 
 	// However fast the machine is, the search ends without a find: by Cancel, or by itself.
 	p.press(`#closing [data-key="again-read-index"]`)

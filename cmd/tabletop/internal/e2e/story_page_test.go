@@ -2,8 +2,6 @@ package e2e
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -148,21 +146,20 @@ func TestALessonOpensOnItsQuestionAndEndsOnWhatHappened(t *testing.T) {
 	assert.Equal(t, sc.Story, p.text("#note"))
 	p.press(fmt.Sprintf(`#stops [data-stop="%d"]`, last))
 	p.press("#step")
+	p.sees("#closing", "Which change helps?")
+	p.holds(fmt.Sprintf(`!document.body.innerText.includes(%q)`, sc.Remember[0]))
+	p.stepToScreen("remember")
 	p.sees("#closing", sc.Remember[0])
-	p.sees("#caption", sc.Next)
-	p.sees("#caption", runOf(t, scenes.CorePath()[1]).Scene.Title)
 	p.holds(fmt.Sprintf(`!(document.title + document.body.innerText).includes(%q)`, sc.Source))
 	p.press("#step")
 	for _, text := range append([]string{"This really happened", sc.Source}, sc.Happened...) {
 		p.sees("#closing", text)
 	}
+	p.sees("#caption", sc.Next)
+	p.sees("#caption", runOf(t, scenes.CorePath()[1]).Scene.Title)
 	assert.Equal(t, []int{last, last}, []int{p.state().Step, p.state().Steps})
 	p.holds(`document.querySelector("#step").disabled && document.activeElement.matches("#onward .main")`)
 	p.accessible()
-	p.press("#back")
-	p.sees("#closing", sc.Remember[0])
-	p.press("#back")
-	p.sees("#caption", run.Stops[last-1].Caption)
 
 	p.press("#details")
 	p.sees("#pane-lesson", sc.Next)
@@ -170,29 +167,6 @@ func TestALessonOpensOnItsQuestionAndEndsOnWhatHappened(t *testing.T) {
 	p.press("#reset")
 	p.sees("#pane-lesson", sc.Question)
 	p.quiet()
-}
-
-func TestAClickerReachesWhatReallyHappened(t *testing.T) {
-	t.Parallel()
-	run := runOf(t, "kudu-3266")
-	p := learner(t, fmt.Sprintf("?present#scene=kudu-3266&at=%d", len(run.Stops)), 1920, 1080)
-	p.run(chromedp.KeyEvent("w"), chromedp.KeyEvent(strings.Repeat(kb.PageDown, 20))) // more than there are slides
-	p.sees("#closing", run.Scene.Happened[0])
-	p.holds(`!!document.querySelector('#closing a[href="#scene=kudu-3266-recorded"]') && !document.querySelector("#side").checkVisibility()`)
-	p.run(chromedp.KeyEvent(strings.Repeat(kb.PageUp, 1+len(run.Scene.Changes()))))
-	p.sees("#closing", run.Scene.Remember[0])
-	p.quiet()
-}
-
-func TestAWorseVariantIsNoFix(t *testing.T) {
-	t.Parallel()
-	p := learner(t, fmt.Sprintf("#scene=cassandra-17461&at=%d", len(runOf(t, "cassandra-17461").Stops)), 1280, 720)
-	p.passKnob()
-	p.sees("#closing", "Now fix it")
-	p.holds(`[...document.querySelectorAll("#closing .worse [data-variant]")].map((e) => e.dataset.variant).join() === "v1"`)
-	p.holds(`document.querySelectorAll('[data-variant="v1"]').length === 1`)
-	p.press(`[data-variant="v1"]`)
-	p.until(`tabletop.state().variant === "v1"`)
 }
 
 func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
@@ -212,10 +186,10 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 			}
 		}
 		p.run(chromedp.KeyEvent(kb.PageDown + kb.PageDown))
-		p.sees("#closing", "What to remember")
+		p.sees("#closing", "Which change helps?")
 		p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
 		p.until(`(box => getComputedStyle(box, "::after").content.includes("more") === box.scrollHeight > box.clientHeight + 14)(document.querySelector("#closing"))`)
-		for _, variant := range runOf(t, "kudu-3266").Scene.Variants {
+		for _, variant := range runOf(t, "kudu-3266").Scene.Changes() {
 			p.holds(fmt.Sprintf(`(card => {
 				card.scrollIntoView({block: "center"});
 				const {x, y, width, height} = card.getBoundingClientRect();
@@ -256,7 +230,7 @@ func TestTheFrontPageShowsAWrongAnswerInPlainWords(t *testing.T) {
 	p.quiet()
 }
 
-func TestASeriesIsNumberedAndLeadsOn(t *testing.T) {
+func TestASeriesIsNumbered(t *testing.T) {
 	t.Parallel()
 	series := scenes.SeveralMasters()
 	p := learner(t, "", 1280, 720)
@@ -265,14 +239,8 @@ func TestASeriesIsNumberedAndLeadsOn(t *testing.T) {
 	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#series ol .card")].map((e) => e.dataset.scene)`, &listed))
 	assert.Equal(t, series.Scenes, listed)
 	p.press("#series .card")
-	for i, id := range series.Scenes {
-		p.shows(id)
-		p.sees("#title", fmt.Sprintf("%d of %d", i+1, len(series.Scenes)))
-		p.run(chromedp.KeyEvent(kb.End), chromedp.KeyEvent(kb.PageDown))
-		p.press("#onward a:last-child")
-	}
-	p.until(fmt.Sprintf(`tabletop.state().scene !== %q`, series.Scenes[len(series.Scenes)-1]))
-	assert.False(t, slices.Contains(series.Scenes, p.state().Scene))
+	p.sees("#title", fmt.Sprintf("Part 1 of %d", len(series.Scenes)))
+	require.Empty(t, p.do(`{type: "open", scene: "hard-soft"}`))
 	assert.NotRegexp(t, `\d of \d`, p.text("#title"))
 }
 

@@ -15,14 +15,6 @@ import (
 
 const knobCounted = `tabletop.state().knob?.bars.every((bar) => bar.runs === 100)`
 
-// passKnob steps from the last stop to the knob, and on to the closing card.
-func (p person) passKnob() {
-	p.t.Helper()
-	p.press("#step")
-	p.until(`tabletop.state().knob`)
-	p.press("#step")
-}
-
 // dragKnob drags the slider from its thumb to the middle of a bar.
 func (p person) dragKnob(bar int) {
 	var at [3]float64
@@ -93,16 +85,16 @@ func TestTheCuresAreWalked(t *testing.T) {
 				p.press(`.under[data-side=original] .dots .bad`)
 			}
 			p.until(`(s => s.cure.chosen && s.cure.original.bad[s.seed - 1] && location.hash.endsWith("cure=read-index&run=" + s.seed))(tabletop.state())`)
-			p.press("#step")
-			p.sees("#caption", "The lease of A ran out")
-			p.press("#step")
+			p.press("#back")
+			p.press(`[data-variant="check-quorum"]`)
 			p.sees("#caption", "Check-quorum does not help")
 			p.press("#details")
 			p.until(`!tabletop.state().cure && location.hash.includes("variant=check-quorum")`)
 			p.press("#details")
 			p.sees("#caption", "Check-quorum does not help")
 			p.press("#back")
-			p.sees(`#closing [data-variant="read-index"]`, "none in 200 runs")
+			p.sees(`#closing [data-variant="read-index"]`, "No wrong answers")
+			p.sees(`#closing [data-variant="check-quorum"]`, "Still wrong answers")
 			p.holds(`tabletop.state().variant === "default" && tabletop.state().seed === 4334`)
 			p.press(`[data-variant="retry"]`)
 			p.press("#whole-run")
@@ -128,7 +120,7 @@ func TestAPhoneShowsTheRunsOfACureInTurn(t *testing.T) {
 	p.quiet()
 }
 
-func TestAClickerReachesTheKnobAndEachCure(t *testing.T) {
+func TestARoomIsGivenNoInstructions(t *testing.T) {
 	t.Parallel()
 	const noInstructions = `!/\b(Drag|Click|Choose|Try it|press Step|Next)\b/.test([...document.querySelectorAll("#text, #knob, #cure, #closing")].map((e) => e.checkVisibility() ? e.innerText : "").join(" "))`
 	sc := runOf(t, "kudu-3266").Scene
@@ -140,7 +132,7 @@ func TestAClickerReachesTheKnobAndEachCure(t *testing.T) {
 	for _, v := range sc.Changes() {
 		slides = append(slides, fmt.Sprintf(`tabletop.state().cure?.changed.variant === %q && !tabletop.state().moving`, v.ID))
 	}
-	for _, slide := range slides {
+	for _, slide := range append(slides, `tabletop.state().screen === "remember"`) {
 		p.run(chromedp.KeyEvent(kb.PageDown))
 		p.until(slide)
 		p.holds(noInstructions)
@@ -148,10 +140,7 @@ func TestAClickerReachesTheKnobAndEachCure(t *testing.T) {
 	p.run(chromedp.KeyEvent(kb.PageDown))
 	p.sees("#closing", sc.Happened[0])
 	p.holds(`!!document.querySelector('#closing a[href="#scene=kudu-3266-recorded"]')`)
-	for i := range slides {
-		p.run(chromedp.KeyEvent(kb.PageUp))
-		p.until(slides[len(slides)-1-i])
-	}
+	require.Empty(t, p.do(`{type: "knob"}`))
 	p.dragKnob(3)
 	p.until(`tabletop.state().knob.value === "15ms" && document.activeElement.id !== "knob-slider"`)
 	p.run(chromedp.KeyEvent(kb.PageDown))

@@ -1,0 +1,107 @@
+package e2e
+
+import (
+	"encoding/json"
+	"fmt"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+)
+
+// stepToScreen presses Step until a screen is shown. Package navigator tests which ones come on the way.
+func (p person) stepToScreen(screen string) {
+	p.t.Helper()
+	for presses := 0; !p.is(fmt.Sprintf(`tabletop.state().screen === %q`, screen)); presses++ {
+		require.Less(p.t, presses, 20, screen)
+		p.press("#step")
+	}
+}
+
+// reload waits for the new document itself: chromedp takes a late change of the address for the end of the reload.
+func (p person) reload() {
+	p.t.Helper()
+	p.run(chromedp.Evaluate(`globalThis.replaced = true`, nil), chromedp.Reload())
+	eventually(p.t, "the page is loaded again", func() bool {
+		var loaded bool
+		err := chromedp.Run(p.ctx, chromedp.Evaluate(`!globalThis.replaced && !!globalThis.tabletop`, &loaded))
+		return err == nil && loaded
+	})
+	p.ready()
+}
+
+func TestAReloadAndTheBrowsersBackKeepTheScreenAndItsAnswers(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-3266&at=7", 1280, 720)
+	p.press(`#ask label:nth-of-type(3)`)
+	p.reload()
+	p.holds(`document.querySelector("#ask input:checked").value === "2"`)
+	p.stepToScreen("changes")
+	p.press(`[data-variant="retry"]`)
+	p.press("#back")
+	p.press("#home")
+	p.press("#my-results")
+	p.sees("#revisit", "The stale leader")
+	p.reload()
+	p.sees("#closing .scores", "0 of 1 first guesses right")
+	p.accessible()
+
+	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.until(`tabletop.state().screen === "front"`)
+	p.run(chromedp.Evaluate(`history.back()`, nil))
+	p.sees(`[data-variant="retry"]`, "Still wrong answers")
+	p.sees(`[data-variant="read-index"]`, "Try it")
+	p.quiet()
+}
+
+func TestAGuessThatALinkBringsWithItsAnswerIsNotTheLearners(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-3266&guess=7:0&at=8", 1280, 720)
+	p.press("#home")
+	p.press("#my-results")
+	p.sees("#closing", "You have answered no question yet.")
+}
+
+func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
+	t.Parallel()
+	lessons := object{}
+	for _, id := range scenes.CorePath() {
+		lessons[id] = object{"stop": 0, "done": true}
+	}
+	progress, err := json.Marshal(object{"version": 1, "last": "drill", "lessons": lessons})
+	require.NoError(t, err)
+	p := person{openWithStorage(t, sharedBrowser(t), map[string]string{"tabletop-progress": string(progress)}, ""), "mouse"}
+	p.sees("#done", "15 of 15 done.")
+	p.press("#start")
+	p.sees("#closing", "You have finished the course")
+	p.press("#go-on a")
+	p.shows("kudu-server-dies")
+	p.quiet()
+}
+
+func TestWhyExplainsAWriteAndClosesOnStep(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=hard-soft&at=2", 390, 844)
+	p.sees("#position", "Stop 2 of 11")
+	p.press("#learn-why")
+	p.sees("#pane-inspect .rule", "A majority of the masters has stored the table")
+	p.press("#step")
+	p.sees("#position", "Stop 3 of 11")
+	p.holds(`!document.querySelector("#side").checkVisibility()`)
+	p.quiet()
+}
+
+func TestARecordedLessonSaysThatItLoads(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=hard-soft&at=2", 1280, 720)
+	const open = `location.hash = "#scene=kudu-3266-log"`
+	p.run(chromedp.Evaluate(`var post = Worker.prototype.postMessage; Worker.prototype.postMessage = () => {}; `+open, nil))
+	p.sees("#opening", "The ticket's own lines")
+	p.press("#opening button")
+	p.until(`document.querySelector("#opening").hidden && location.hash.startsWith("#scene=hard-soft")`)
+	p.run(chromedp.Evaluate(`Worker.prototype.postMessage = post; `+open, nil))
+	p.shows("kudu-3266-log")
+	p.holds(`document.querySelector("#opening").hidden && document.querySelector("#alert").hidden`)
+}

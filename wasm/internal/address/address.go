@@ -1,0 +1,128 @@
+// Package address reads and writes the fragment of the page's address: #scene=ID&variant=V&seed=N&set=k:v,…&at=STOP.
+// It names a run, a screen with the learner's answers, and a place in the run.
+package address
+
+import (
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// The addresses of the screens that belong to no run.
+const (
+	Front   = "#course"
+	Results = "#results"
+)
+
+// Address is what a fragment names.
+type Address struct {
+	Open    protocol.Intent // that opens the run
+	Screen  screen.Screen   // without a kind, it is the run's own
+	Answers screen.Answers
+	Seek    *protocol.Intent // that goes to the place, nil for none
+}
+
+func (a Address) String() string {
+	switch a.Screen.Kind {
+	case screen.Front:
+		return Front
+	case screen.Results:
+		return Results
+	}
+	var w writer
+	w.run(a.Open)
+	w.answers(a.Answers)
+	w.screen(a.Screen)
+	w.place(a.Seek)
+	return "#" + strings.Join(w.fields, "&")
+}
+
+type writer struct{ fields []string }
+
+// readable keeps the punctuation of lists and positions as it is.
+var readable = strings.NewReplacer("+", "%20", "%2C", ",", "%3A", ":", "%3B", ";", "%40", "@")
+
+// add leaves out a field that has no value.
+func (w *writer) add(name, value string) {
+	if value != "" {
+		w.fields = append(w.fields, name+"="+readable.Replace(url.QueryEscape(value)))
+	}
+}
+
+func (w *writer) run(x protocol.Intent) {
+	w.add("scene", x.Scene)
+	w.add("variant", x.Variant)
+	if x.Seed != nil {
+		w.add("seed", fmt.Sprint(x.Seed))
+	}
+	w.add("beside", x.Beside)
+	w.add("file", x.File)
+	w.add("set", pairs(x.Settings))
+	var acts []string
+	for _, a := range x.Acts {
+		acts = append(acts, fmt.Sprintf("%d:%s", a.After, a.Text))
+	}
+	w.add("acts", strings.Join(acts, ";"))
+	w.add("from", x.From)
+	for _, action := range x.Do {
+		w.add("do", action)
+	}
+	w.add("until", x.Until)
+	w.add("show", x.Show)
+}
+
+func (w *writer) answers(a screen.Answers) {
+	w.add("guess", pairs(a.Guesses))
+	w.add("tried", strings.Join(a.Tried, ","))
+	w.add("chosen", a.Chosen)
+	w.add("cause", a.Drill.Cause)
+	w.add("node", a.Drill.Node)
+	w.add("change", a.Drill.Change)
+}
+
+func (w *writer) screen(s screen.Screen) {
+	switch {
+	case s.Kind == screen.Knob:
+		w.add("knob", s.Value)
+	case s.Kind == screen.Cure:
+		w.add("cure", s.Variant)
+	case s.Kind == screen.Watch || !s.Kind.OfRun(): // the others follow from the run
+		w.add("screen", string(s.Kind))
+	}
+	if s.Original {
+		w.add("side", "original")
+	}
+	if s.Seed != 0 {
+		w.add("run", strconv.FormatUint(s.Seed, 10))
+	}
+	if s.Incident != 0 {
+		w.add("incident", strconv.Itoa(s.Incident))
+	}
+}
+
+func (w *writer) place(seek *protocol.Intent) {
+	switch {
+	case seek == nil:
+	case seek.Step != nil:
+		w.add("at", strconv.Itoa(*seek.Step))
+	case seek.Event != nil:
+		w.add("at", "e"+strconv.Itoa(*seek.Event))
+	case seek.AtUs != nil:
+		w.add("at", fmt.Sprintf("%d.%06ds", *seek.AtUs/1e6, *seek.AtUs%1e6))
+	}
+}
+
+// pairs writes a map as KEY:VALUE,…
+func pairs[K int | string, V any](m map[K]V) string {
+	var all []string
+	for _, key := range slices.Sorted(maps.Keys(m)) {
+		all = append(all, fmt.Sprintf("%v:%v", key, m[key]))
+	}
+	return strings.Join(all, ",")
+}

@@ -1,0 +1,179 @@
+package address
+
+import (
+	"fmt"
+	"math"
+	"net/url"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// Parse reads a fragment. A field that cannot be read is left out, and has a sentence among the problems.
+func Parse(fragment string) (a Address, problems []string) {
+	r := reader{fields: fieldsOf(fragment), problems: []string{}}
+	a = Address{Open: r.run(), Screen: r.screen(), Answers: r.answers()}
+	switch fragment {
+	case Front:
+		a.Screen.Kind = screen.Front
+	case Results:
+		a.Screen.Kind = screen.Results
+	}
+	if a.Screen.Kind == "" || a.Screen.Kind.OfRun() {
+		a.Seek = r.place()
+	}
+	return a, r.problems
+}
+
+// fieldsOf splits a fragment as a browser does. url.ParseQuery would refuse the semicolons of acts.
+func fieldsOf(fragment string) url.Values {
+	fields := url.Values{}
+	for field := range strings.SplitSeq(strings.TrimPrefix(fragment, "#"), "&") {
+		name, value, _ := strings.Cut(field, "=")
+		if plain, err := url.QueryUnescape(value); err == nil {
+			value = plain
+		}
+		fields.Add(name, value)
+	}
+	return fields
+}
+
+type reader struct {
+	fields   url.Values
+	problems []string
+}
+
+func (r *reader) refuse(name, value, expected string) {
+	r.problems = append(r.problems, fmt.Sprintf("%s=%.80s: %s expected", name, value, expected))
+}
+
+func (r *reader) list(name string, separator rune) []string {
+	return strings.FieldsFunc(r.fields.Get(name), func(c rune) bool { return c == separator })
+}
+
+// number returns a field's whole number of at most so many bits, 0 if there is none.
+func (r *reader) number(name string, bits int) uint64 {
+	text := r.fields.Get(name)
+	n, err := strconv.ParseUint(text, 10, bits)
+	if text != "" && (err != nil || n == 0) {
+		r.refuse(name, text, fmt.Sprintf("a whole number from 1 to %d is", uint64(1)<<bits-1))
+		return 0
+	}
+	return n
+}
+
+func (r *reader) run() protocol.Intent {
+	f := r.fields
+	x := protocol.Intent{
+		Type:    "open",
+		Scene:   f.Get("scene"),
+		Variant: f.Get("variant"),
+		Beside:  f.Get("beside"),
+		File:    f.Get("file"),
+		Acts:    r.acts(),
+		From:    f.Get("from"),
+		Do:      f["do"],
+		Until:   f.Get("until"),
+		Show:    f.Get("show"),
+	}
+	if seed := f.Get("seed"); seed != "" {
+		x.Seed = seed
+	}
+	x.Settings = map[string]any{}
+	for _, pair := range r.list("set", ',') {
+		key, value, _ := strings.Cut(pair, ":")
+		x.Settings[key] = value
+	}
+	return x
+}
+
+func (r *reader) acts() (all []protocol.Act) {
+	for _, text := range r.list("acts", ';') {
+		number, command, _ := strings.Cut(text, ":")
+		after, err := strconv.Atoi(number)
+		if err != nil || command == "" {
+			r.refuse("acts", text, "a number, a colon and a command are")
+			return nil
+		}
+		all = append(all, protocol.Act{After: after, Text: command})
+	}
+	return all
+}
+
+func (r *reader) screen() screen.Screen {
+	const seedBits = 53 // what a script holds exactly
+	f := r.fields
+	if f.Has("knob") {
+		return screen.Screen{Kind: screen.Knob, Value: f.Get("knob"), Seed: r.number("run", seedBits)}
+	}
+	if variant := f.Get("cure"); variant != "" {
+		original := f.Get("side") == "original"
+		return screen.Screen{Kind: screen.Cure, Variant: variant, Original: original, Seed: r.number("run", seedBits)}
+	}
+	s := screen.Screen{Incident: int(r.number("incident", 31))}
+	if name := f.Get("screen"); name != "" {
+		var err error
+		if s.Kind, err = screen.ParseKind(name); err != nil {
+			r.problems = append(r.problems, err.Error())
+		}
+	}
+	return s
+}
+
+func (r *reader) answers() screen.Answers {
+	f := r.fields
+	a := screen.Answers{
+		Guesses: map[int]int{},
+		Chosen:  f.Get("chosen"),
+		Tried:   r.list("tried", ','),
+		Drill:   screen.DrillAnswer{Cause: f.Get("cause"), Node: f.Get("node"), Change: f.Get("change")},
+	}
+	for _, pair := range r.list("guess", ',') {
+		before, after, _ := strings.Cut(pair, ":")
+		stop, isStop := whole(before)
+		option, isOption := whole(after)
+		if !isStop || !isOption {
+			r.refuse("guess", pair, "a stop, a colon and an option are")
+			break
+		}
+		a.Guesses[stop] = option
+	}
+	return a
+}
+
+func (r *reader) place() *protocol.Intent {
+	at := r.fields.Get("at")
+	if at == "" {
+		return nil
+	}
+	if stop, ok := whole(at); ok {
+		return &protocol.Intent{Type: "seek", Step: &stop}
+	}
+	if event, ok := whole(strings.TrimPrefix(at, "e")); ok {
+		return &protocol.Intent{Type: "seek", Event: &event}
+	}
+	if instant, ok := seconds(at); ok {
+		return &protocol.Intent{Type: "seek", AtUs: &instant}
+	}
+	r.refuse("at", at, "a stop number, e and an event number, or seconds such as 12.345s are")
+	return nil
+}
+
+func whole(text string) (int, bool) {
+	n, err := strconv.ParseUint(text, 10, strconv.IntSize-1)
+	return int(n), err == nil
+}
+
+// seconds reads an instant such as 12.345s.
+func seconds(text string) (trace.Time, bool) {
+	const most = 1e12 // its microseconds fit a Time
+	digits, hasUnit := strings.CutSuffix(text, "s")
+	n, err := strconv.ParseFloat(digits, 64)
+	if !hasUnit || err != nil || strings.Trim(digits, "0123456789.") != "" || n > most {
+		return 0, false
+	}
+	return trace.Time(math.Round(n * 1e6)), true
+}

@@ -1,0 +1,84 @@
+// Package course puts the page's lessons in order, and tells a learner how they have done.
+package course
+
+import (
+	"cmp"
+	"slices"
+
+	"tabletop/wasm/internal/protocol"
+)
+
+type entries = []protocol.CatalogueEntry
+
+// Course is the lessons and challenges that a learner is meant to take, and the others.
+type Course struct {
+	lessons entries
+	usual   entries // the user's own scenes and the core path
+	others  entries // as the catalogue has them, which keeps a series together
+}
+
+// New returns a trainer's choice of a catalogue, and without one the usual course.
+func New(catalogue entries, chosen []string) Course {
+	var c Course
+	for _, e := range catalogue {
+		if e.InCourse && e.File == "" && (e.Own || e.Core > 0) {
+			c.usual = append(c.usual, e)
+		}
+	}
+	slices.SortStableFunc(c.usual, func(a, b protocol.CatalogueEntry) int { return cmp.Compare(a.Core, b.Core) })
+	for _, id := range chosen {
+		if i := indexOf(catalogue, id); i >= 0 {
+			c.lessons = append(c.lessons, catalogue[i])
+		}
+	}
+	if len(c.lessons) == 0 {
+		c.lessons = c.usual
+	}
+	for _, e := range catalogue {
+		if e.InCourse && e.File == "" && indexOf(c.lessons, e.ID) < 0 {
+			c.others = append(c.others, e)
+		}
+	}
+	return c
+}
+
+// After returns what follows a scene.
+func (c Course) After(id string) protocol.Onward {
+	var out protocol.Onward
+	rest := after(c.others, id)
+	if i := indexOf(c.lessons, id); i >= 0 {
+		rest = c.lessons[i+1:]
+		out.EndsCourse = len(rest) == 0
+	}
+	if len(rest) > 0 {
+		out.Next = &rest[0]
+	}
+	if len(rest) > 1 && rest[0].Challenge && !rest[1].Challenge {
+		out.Lesson = &rest[1]
+	}
+	// The last words of a lesson on the core path announce the next one there, which a trainer may have left out.
+	i := indexOf(c.usual, id)
+	out.Announced = i < 0 || c.usual[i].Own || firstLesson(rest) == firstLesson(c.usual[i+1:])
+	return out
+}
+
+func indexOf(list entries, id string) int {
+	return slices.IndexFunc(list, func(e protocol.CatalogueEntry) bool { return e.ID == id })
+}
+
+func after(list entries, id string) entries {
+	if i := indexOf(list, id); i >= 0 {
+		return list[i+1:]
+	}
+	return nil
+}
+
+// firstLesson returns the id of the first entry that is no challenge, empty for none.
+func firstLesson(list entries) string {
+	for _, e := range list {
+		if !e.Challenge {
+			return e.ID
+		}
+	}
+	return ""
+}

@@ -1,0 +1,98 @@
+package navigator
+
+import (
+	"maps"
+	"slices"
+
+	"tabletop/wasm/internal/address"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// Address returns the one that restores all that is shown.
+func (n *Navigator) Address() address.Address {
+	a := address.Address{Open: n.session.Opening(), Screen: n.shown, Answers: n.answers}
+	if n.trial != nil { // Back must find the lesson's own run after a reload
+		a.Open = n.trial.opening
+	}
+	if n.shown.Kind.OfRun() {
+		a.Seek = new(n.session.Seeking())
+	}
+	return a
+}
+
+// SharedAddress returns the address for somebody else, who is to make their own guesses.
+func (n *Navigator) SharedAddress() address.Address {
+	a := n.Address()
+	a.Answers.Guesses = nil
+	if n.shown.Kind.OfRun() || n.shown.Kind == screen.DrillCause {
+		a.Answers = screen.Answers{}
+	}
+	return a
+}
+
+// StopAddress returns that of the stop which was reached last, without what the viewer has chosen or answered there.
+func (n *Navigator) StopAddress() address.Address {
+	a := address.Address{Open: n.session.Opening(), Screen: n.shown}
+	a.Open.Show = ""
+	a.Seek = &protocol.Intent{Type: "seek", Step: new(n.session.Status().Stop)}
+	return a
+}
+
+// Link reads an address. The page fetches the files that it names, opens its run, and then sends the intent "address".
+func Link(fragment string) protocol.Link {
+	a, problems := address.Parse(fragment)
+	return protocol.Link{Open: a.Open, Placed: a.Seek != nil || a.Screen != screen.Screen{}, Problems: problems}
+}
+
+// goToAddress takes the answers of the address in Text, and goes to its screen and place in the open run.
+func (n *Navigator) goToAddress(x protocol.Intent) error {
+	a, _ := address.Parse(x.Text) // Link has told the problems
+	if a.Screen.Kind == screen.Front || a.Screen.Kind == screen.Results {
+		return n.show(a.Screen, false)
+	}
+	if n.outline().Has(screen.Incident) && a.Screen.Kind == "" {
+		a.Screen.Kind = screen.Incident
+	}
+	if cluster := a.Open.Variant; a.Open.Scene == "" && cluster != "" && cluster != n.session.Run().Variant.ID {
+		if err := n.forward(protocol.Intent{Type: "variant", Variant: cluster}); err != nil {
+			return err
+		}
+	}
+	if err := n.takeAnswers(a.Answers); err != nil { // the lesson may have changed since; its place is still worth showing
+		n.answers = screen.Answers{}
+		defer func() { n.reply.Notice = "the answers in this address are left out: " + err.Error() }()
+	}
+	if a.Screen.Kind != screen.Incident && a.Screen.Kind != screen.Watch {
+		a.Screen.Incident = 0
+	}
+	if a.Screen.Kind != "" {
+		if err := n.show(a.Screen, false); err != nil {
+			return err
+		}
+	}
+	if a.Seek != nil {
+		return n.forward(*a.Seek)
+	}
+	return nil
+}
+
+// takeAnswers holds the answers of an address to the same rules as a click.
+func (n *Navigator) takeAnswers(a screen.Answers) error {
+	n.answers = screen.Answers{Chosen: a.Chosen}
+	for _, stop := range slices.Sorted(maps.Keys(a.Guesses)) {
+		if err := n.guess(protocol.Intent{Step: &stop, Option: new(a.Guesses[stop])}); err != nil {
+			return err
+		}
+	}
+	if a.Chosen != "" {
+		a.Tried = append(a.Tried, a.Chosen)
+	}
+	for _, variant := range a.Tried {
+		if err := n.checkChange(variant); err != nil {
+			return err
+		}
+		n.noteTried(variant)
+	}
+	return n.takeDrillAnswer(a.Drill)
+}

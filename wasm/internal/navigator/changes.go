@@ -1,0 +1,180 @@
+package navigator
+
+import (
+	"fmt"
+	"slices"
+	"unicode"
+
+	"tabletop/engine/check"
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+	"tabletop/scenes/impact"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// variantOf is a variant of a scene.
+type variantOf struct {
+	scene *scenes.Scene
+	id    string
+}
+
+// listChanges says which variants of the scene in Text are changes. A find and an incident have others too.
+func (n *Navigator) listChanges(x protocol.Intent) error {
+	n.listed[x.Text] = x.List
+	return nil
+}
+
+// candidates returns the variants that can be shown beside the original.
+func (n *Navigator) candidates() []string {
+	sc := n.scene()
+	if listed, ok := n.listed[sc.Text]; ok {
+		return slices.DeleteFunc(slices.Clone(listed), func(id string) bool { return n.checkChange(id) != nil })
+	}
+	var all []string
+	for _, v := range sc.Changes() {
+		all = append(all, v.ID)
+	}
+	return all
+}
+
+// cures returns the changes with which the lesson's own run no longer goes wrong. That decides only what Step shows:
+// what is said of a change rests on its counts.
+func (n *Navigator) cures() []string {
+	all := n.candidates()
+	if len(all) == 0 || n.session.Status().Rehearsal || !n.goesWrong(n.scene().DefaultVariant) {
+		return nil
+	}
+	return slices.DeleteFunc(all, n.goesWrong)
+}
+
+func (n *Navigator) goesWrong(variant string) bool {
+	key := variantOf{n.scene(), variant}
+	if _, known := n.wrong[key]; !known {
+		result, err := key.scene.Result(scenes.Options{Variant: variant})
+		n.wrong[key] = err != nil || result.Bad
+	}
+	return n.wrong[key]
+}
+
+// changes sets apart, in a lesson that has a cure, the changes that turn its timeout into a wrong answer.
+func (n *Navigator) changes() (offered, worse []string) {
+	sc := n.scene()
+	curesTimeout := sc.Variants[0].Outcome == check.Timeout && len(n.cures()) > 0
+	for _, id := range n.candidates() {
+		if v, _ := sc.Variant(id); curesTimeout && v.Outcome == check.Anomaly {
+			worse = append(worse, id)
+		} else {
+			offered = append(offered, id)
+		}
+	}
+	return offered, worse
+}
+
+func (n *Navigator) checkChange(variant string) error {
+	if !n.session.Status().Lesson && n.shown.Kind != screen.Live {
+		return fmt.Errorf("cure %.40s: only a lesson has changes", variant)
+	}
+	v, err := n.scene().Variant(variant)
+	if err == nil && v.ID == n.scene().DefaultVariant {
+		return fmt.Errorf("cure: %s is the original run: another variant is expected", v.ID)
+	}
+	return err
+}
+
+// try plays a variant alone.
+func (n *Navigator) try(x protocol.Intent) error {
+	err := n.forward(x)
+	if err == nil && n.checkChange(x.Variant) == nil {
+		n.noteTried(x.Variant)
+	}
+	return err
+}
+
+func (n *Navigator) noteTried(variant string) {
+	if !slices.Contains(n.answers.Tried, variant) {
+		n.answers.Tried = append(slices.Clip(n.answers.Tried), variant)
+	}
+}
+
+// updateChoice keeps the cure that is shown on the way of Step and Back, and drops a choice that has failed when the
+// question is asked again.
+func (n *Navigator) updateChoice() {
+	switch {
+	case n.shown.Kind == screen.Cure && !slices.Contains(n.outline().ChangesOnTheWay(), n.shown.Variant):
+		n.answers.Chosen = n.shown.Variant
+	case n.shown.Kind == screen.Changes && !slices.Contains(n.cures(), n.answers.Chosen):
+		n.answers.Chosen = ""
+	}
+}
+
+// countsBadRuns reports whether bad runs are what the lesson is about.
+func countsBadRuns(sc *scenes.Scene) bool {
+	fails := func(v scenes.Variant) bool { return v.Outcome != check.Clean }
+	return sc.BadText(sc.DefaultVariant) != "" || slices.ContainsFunc(sc.Variants, fails)
+}
+
+func (n *Navigator) describeChanges() *protocol.Changes {
+	describe := func(variants []string) []protocol.Change {
+		all := []protocol.Change{}
+		for _, id := range variants {
+			all = append(all, n.describeChange(id))
+		}
+		return all
+	}
+	offered, worse := n.changes()
+	return &protocol.Changes{
+		Fixes:    len(n.cures()) > 0,
+		Original: n.describeChange(n.scene().DefaultVariant),
+		Offered:  describe(offered),
+		Worse:    describe(worse),
+	}
+}
+
+func (n *Navigator) describeChange(variant string) protocol.Change {
+	sc := n.scene()
+	isOriginal := variant == sc.DefaultVariant
+	out := protocol.Change{Variant: variant, Tried: isOriginal || slices.Contains(n.answers.Tried, variant)}
+	if !out.Tried || !countsBadRuns(sc) {
+		return out
+	}
+	before, after := n.countsOf(sc.DefaultVariant), n.countsOf(variant)
+	if min(len(before), len(after)) < compare.PairRuns {
+		out.Counting = true
+		return out
+	}
+	out.Bad = after.Bad() > 0
+	out.Share = fmt.Sprintf("%d of %d runs", after.Bad(), len(after))
+	name := compare.BadName(sc, variant, after)
+	switch {
+	case !out.Bad && sc.BadText(variant) == "" && sc.Variants[0].Outcome == check.Clean: // there is nothing to name
+		out.Verdict = "No bad runs"
+	case !out.Bad:
+		out.Verdict = "No " + lowerFirst(name)
+	case isOriginal || before.Bad() == 0 || name != compare.BadName(sc, sc.DefaultVariant, before):
+		out.Verdict = name
+	default:
+		out.Verdict = compared(impact.Of(before.Bad(), after.Bad(), len(after))) + " " + lowerFirst(name)
+	}
+	return out
+}
+
+// compared returns the word that stands before the name of bad runs, where a change leaves some.
+func compared(i impact.Impact) string {
+	switch i {
+	case impact.Helps, impact.Partly:
+		return "Fewer"
+	case impact.Harms:
+		return "More"
+	}
+	return "Still"
+}
+
+// lowerFirst has a phrase go on within a sentence, unless it begins with a name such as M1.
+func lowerFirst(phrase string) string {
+	runes := []rune(phrase)
+	if len(runes) > 1 && unicode.IsLower(runes[1]) {
+		runes[0] = unicode.ToLower(runes[0])
+	}
+	return string(runes)
+}

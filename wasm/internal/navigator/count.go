@@ -1,0 +1,101 @@
+package navigator
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+	"tabletop/wasm/internal/seeds"
+)
+
+// censusSeeds is how many seeds the share beside the seed in Details speaks of.
+const censusSeeds = 1000
+
+// demand returns the counts that the screen shows.
+func (n *Navigator) demand() seeds.Demand {
+	status, sc := n.session.Status(), n.scene()
+	// A knob's are wanted from the last stop on, so that they are there when it comes.
+	knobIsNext := n.shown.Kind == screen.Stop && sc.Knob != nil && status.InSight == status.Stops
+	switch {
+	case n.answers.Drill.Complete():
+		return n.drillDemand()
+	case !status.Scripted:
+	case n.shown.Kind == screen.Stop && !n.learning():
+		return n.censusDemand()
+	case n.shown.Kind == screen.Knob:
+		return n.knobDemand(append([]string{n.shown.Value}, sc.Knob.Values...))
+	case knobIsNext:
+		return n.knobDemand(sc.Knob.Values)
+	case n.shown.Kind == screen.Cure:
+		return n.changesDemand([]string{n.shown.Variant})
+	case n.shown.Kind == screen.Changes && countsBadRuns(sc):
+		untried := func(variant string) bool { return !slices.Contains(n.answers.Tried, variant) }
+		return n.changesDemand(slices.DeleteFunc(n.candidates(), untried))
+	}
+	return seeds.Demand{}
+}
+
+func (n *Navigator) knobDemand(values []string) seeds.Demand {
+	d := seeds.Demand{Scene: n.scene(), Runs: compare.KnobRuns}
+	for _, value := range values {
+		d.Options = append(d.Options, d.Scene.Knob.Options(value))
+	}
+	return d
+}
+
+func (n *Navigator) changesDemand(variants []string) seeds.Demand {
+	d := seeds.Demand{Scene: n.scene(), Runs: compare.PairRuns}
+	for _, variant := range append([]string{d.Scene.DefaultVariant}, variants...) {
+		d.Options = append(d.Options, n.optionsWith(variant, 0))
+	}
+	return d
+}
+
+func (n *Navigator) censusDemand() seeds.Demand {
+	o := n.optionsWith(n.session.Run().Variant.ID, 0)
+	return seeds.Demand{Scene: n.scene(), Options: []scenes.Options{o}, Runs: censusSeeds, Idle: true}
+}
+
+// NextJob returns seeds that the screen lacks, nil when all are counted.
+func (n *Navigator) NextJob() *protocol.Job { return n.counter.NextJob(n.demand()) }
+
+// Count runs seeds of the next job while there is time, and reports whether it ran any.
+func (n *Navigator) Count(hasTime func() bool) bool {
+	return n.counter.Run(n.demand(), hasTime) && n.keepTypical() == nil
+}
+
+// counted takes the results of a job that a worker has run.
+func (n *Navigator) counted(x protocol.Intent) error {
+	if err := n.counter.Add(x.Job); err != nil {
+		return err
+	}
+	return n.keepTypical()
+}
+
+// Census returns how many of the seeds that were run so far end as the original run does. It is nil for all but a
+// scripted run: no other has an ending that other seeds could share.
+func (n *Navigator) Census() *protocol.Census {
+	if !n.session.Status().Scripted {
+		return nil
+	}
+	run, d := n.session.Bookmark().Run(), n.censusDemand()
+	counts := n.counter.Of(d.Scene, d.Options[0], d.Runs)
+	out := &protocol.Census{Done: len(counts), Of: d.Runs, Outcome: string(run.Outcome)}
+	linearizable := run.Linearizable != nil && *run.Linearizable
+	for _, r := range counts {
+		if r.Outcome == run.Outcome && r.AsDocumented == run.AsDocumented && r.Linearizable == linearizable {
+			out.Same++
+		}
+	}
+	var settings []string
+	for _, set := range run.Settings {
+		if set.Value != "" {
+			settings = append(settings, set.Key+" "+set.Value)
+		}
+	}
+	out.Settings = strings.Join(settings, ", ")
+	return out
+}

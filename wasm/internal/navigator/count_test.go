@@ -1,0 +1,74 @@
+package navigator
+
+import (
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+	"tabletop/scenes/impact"
+	"tabletop/wasm/internal/protocol"
+)
+
+func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
+	t.Parallel()
+	n := learning(t, "kudu-3266")
+	do(t, n, protocol.Intent{Type: "learn", On: false})
+	require.True(t, n.NextJob().Idle)
+	require.True(t, n.Count(func() bool { return false }))
+	assert.Equal(t, 1, n.Census().Done, "a slice has at least one seed")
+	assert.Contains(t, n.Census().Settings, "machine slow-build")
+
+	countAll(t, n)
+	anomalies := 0
+	for seed := uint64(1); seed <= censusSeeds; seed++ {
+		sample, err := n.scene().Measure(scenes.Options{Seed: seed})
+		require.NoError(t, err)
+		if sample.Outcome == n.session.Run().Outcome {
+			anomalies++
+		}
+	}
+	assert.Equal(t, anomalies, n.Census().Same)
+
+	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index"})
+	assert.Equal(t, "10 of 200 runs", n.Place().Cure.Original.Share, "a cure uses the same seeds, and only its first")
+	do(t, n, protocol.Intent{Type: "learn", On: false})
+	assert.Zero(t, n.Census().Done, "another variant has a count of its own")
+	assert.Nil(t, learning(t, "sandbox").Census())
+}
+
+func TestSeedsThatAreCountedTwiceCountOnce(t *testing.T) {
+	n := learning(t, "raft-election&cure=pre-vote")
+	job := n.NextJob()
+	var err error
+	job.Results, err = compare.Count(n.scene(), scenes.Options{Variant: job.Variant}, job.First, job.Seeds)
+	require.NoError(t, err)
+	counted := protocol.Intent{Type: "counted", Job: job}
+	do(t, n, counted, counted)
+	assert.Equal(t, "10 of 10 runs", n.Place().Cure.Original.Share)
+	job.First = 50
+	do(t, n, counted)
+	assert.Equal(t, "10 of 10 runs", n.Place().Cure.Original.Share, "the seeds between are missing")
+}
+
+// Step picks a lesson's cures by one run of each.
+func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
+	t.Parallel()
+	for _, sc := range scenes.Outlines() {
+		inShortRun := sc.ID == "kudu-3266" || sc.ID == "cassandra-17461"
+		if sc.Sandbox || sc.Kind == scenes.Recorded || !inShortRun && os.Getenv("TABLETOP_LONG") == "" {
+			continue
+		}
+		n := learning(t, sc.ID)
+		for _, variant := range n.candidates() {
+			do(t, n, protocol.Intent{Type: "cure", Variant: variant})
+			countAll(t, n)
+			counted := impact.Of(n.countsOf(n.scene().DefaultVariant).Bad(), n.countsOf(variant).Bad(), compare.PairRuns)
+			assert.Equal(t, counted == impact.Cures, slices.Contains(n.cures(), variant), "%s %s", sc.ID, variant)
+		}
+	}
+}

@@ -1,0 +1,32 @@
+package navigator
+
+import (
+	"encoding/json"
+
+	"tabletop/scenes/class"
+	"tabletop/wasm/internal/course"
+	"tabletop/wasm/internal/protocol"
+)
+
+// chooseCourse takes the lessons that a trainer has chosen. Without any, the course is the usual one.
+func (n *Navigator) chooseCourse(x protocol.Intent) error {
+	n.lessons = x.List
+	n.readCourse()
+	return nil
+}
+
+func (n *Navigator) readCourse() { n.course = course.New(n.session.Library.Entries(), n.lessons) }
+
+// Results grades what the browser has stored, given as the JSON of a result link.
+func (n *Navigator) Results(stored string) protocol.CourseResults {
+	var r class.Result
+	err := json.Unmarshal([]byte(stored), &r)
+	if err != nil { // a half-read guess would be graded as another
+		r = class.Result{Done: r.Done}
+	}
+	out := n.course.Results(r, n.session.Library.Find)
+	if err != nil {
+		out.Problem = "The answers that this browser has stored are damaged, so only the lessons done are shown."
+	}
+	return out
+}

@@ -1,0 +1,66 @@
+package navigator
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes"
+	"tabletop/scenes/class"
+	"tabletop/wasm/internal/protocol"
+)
+
+func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
+	n := learning(t, "drill")
+	chain := func(first string, most int) []string {
+		ids := []string{first}
+		for next := n.course.After(first).Next; next != nil && len(ids) < most; next = n.course.After(next.ID).Next {
+			ids = append(ids, next.ID)
+		}
+		return ids
+	}
+	assert.Equal(t, scenes.CorePath(), chain("why-replicate", 100))
+	assert.True(t, n.View().Onward.EndsCourse)
+	series := scenes.SeveralMasters().Scenes
+	assert.Equal(t, series, chain(series[0], len(series)))
+	assert.True(t, n.course.After("why-replicate").Announced)
+
+	chosen := []string{"why-replicate", "hard-soft"}
+	do(t, n, protocol.Intent{Type: "course", List: chosen})
+	assert.Equal(t, chosen, chain("why-replicate", 100))
+	assert.False(t, n.course.After("why-replicate").Announced, "its last words are about elections")
+	follow(t, n, "#scene=hard-soft&screen=remember", nil)
+	assert.Equal(t, []string{"happened", "course-end"}, pressAll(t, n, "next"))
+	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, n.Results(`{"done": ["hard-soft", "drill"]}`).Lessons)
+}
+
+func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
+	n := visit(t, desktop, "#results")
+	got := n.Results(`{"done": ["why-replicate", "challenge-lost-entry", "failover", "gone"],
+		"guesses": [{"scene": "kudu-3266", "stop": 7, "option": 2}, {"scene": "hard-soft", "stop": 2, "option": 2},
+			{"scene": "gone", "stop": 1, "option": 0}],
+		"drills": [{"seed": 7, "cause": "crash", "node": "A", "change": "restart"}]}`)
+	assert.Equal(t, protocol.Score{Got: 1, Of: 11}, got.Lessons)
+	assert.Equal(t, protocol.Score{Got: 1, Of: 4}, got.Challenges)
+	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, got.Guesses)
+	assert.Equal(t, protocol.Score{Got: 0, Of: 1}, got.Drills)
+	require.Len(t, got.Revisit, 2)
+	assert.Equal(t, "A answers: there is no table-1.", got.Revisit[0].Answer)
+	assert.Equal(t, "etcd-flaky-link", got.Revisit[1].Scene)
+	assert.Equal(t, "hard-soft", got.Right[0].Scene)
+	assert.Equal(t, "raft-election", got.Left[0].ID)
+
+	all, err := json.Marshal(class.Result{Done: scenes.CorePath()})
+	require.NoError(t, err)
+	finished := n.Results(string(all))
+	assert.Empty(t, finished.Left)
+	assert.Empty(t, finished.Revisit)
+	assert.Equal(t, "kudu-server-dies", finished.Further[0].ID)
+
+	damaged := n.Results(`{"done": ["hard-soft"], "guesses": [{"scene": "hard-soft", "stop": 2, "option": "2"}]}`)
+	assert.NotEmpty(t, damaged.Problem)
+	assert.Equal(t, []protocol.Score{{Got: 1, Of: 11}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
+	assert.Equal(t, []string{"front"}, pressAll(t, n, "previous"))
+}

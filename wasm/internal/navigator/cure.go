@@ -1,0 +1,110 @@
+package navigator
+
+import (
+	"tabletop/scenes/compare"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+	"tabletop/wasm/internal/session"
+)
+
+// cure shows the run of a variant beside that of the default one, with the lesson's seed unless the intent has another.
+// With On, a stage that has room for one run shows the original.
+func (n *Navigator) cure(x protocol.Intent) error {
+	seed, err := pickedSeed(x)
+	if err != nil {
+		return err
+	}
+	if x.Variant != n.shown.Variant {
+		n.answers.Chosen = x.Variant
+	}
+	return n.show(screen.Screen{Kind: screen.Cure, Variant: x.Variant, Seed: seed, Original: x.On}, x.Animate)
+}
+
+// stageCure returns the screen as the stage's width allows it.
+func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, error) {
+	t, err := n.newTrial(to.Kind)
+	if err != nil {
+		return to, err
+	}
+	if err := n.checkChange(to.Variant); err != nil {
+		return to, err
+	}
+	to.Original = to.Original && !n.session.Display.ShowsBoth()
+	t.pair, err = n.session.ShowPair(session.PairOptions{
+		Original:        n.optionsWith(n.scene().DefaultVariant, to.Seed),
+		Changed:         n.optionsWith(to.Variant, to.Seed),
+		OriginalInFront: to.Original,
+		Animate:         animate && to.Seed == 0, // who picks a run among the dots is comparing pictures
+	})
+	if err != nil {
+		return to, err
+	}
+	n.trial = t
+	n.noteTried(to.Variant)
+	return to, nil
+}
+
+func (n *Navigator) countsOf(variant string) compare.Counts {
+	return n.counter.Of(n.scene(), n.optionsWith(variant, 0), compare.PairRuns)
+}
+
+func (n *Navigator) describeCure() *protocol.Pair {
+	pair, sc := n.trial.pair, n.scene()
+	before, after := n.countsOf(sc.DefaultVariant), n.countsOf(n.shown.Variant)
+	side := func(of compare.Side, counts compare.Counts) protocol.Side {
+		return protocol.Side{
+			Variant:  of.Run.Variant.ID,
+			Title:    of.Title(),
+			Stop:     of.Stop,
+			Sentence: of.Sentence(),
+			BadName:  compare.BadName(sc, of.Run.Variant.ID, before, after),
+			Share:    counts.Share(),
+			Bad:      badSeeds(counts),
+			Costs:    []protocol.Spent{},
+		}
+	}
+	prices, price := pair.Prices(before, after)
+	out := &protocol.Pair{
+		Original: side(pair.Original, before),
+		Changed:  side(pair.Changed, after),
+		Sentence: pair.Sentence(),
+		Parts:    pair.Parts,
+		Parting:  pair.Parting(),
+		Price:    price,
+		Shown:    n.shownSide(),
+		Chosen:   n.shown.Seed != 0,
+		Of:       compare.PairRuns,
+	}
+	if n.session.Status().Rehearsal { // its own title could be taken to mean the logs
+		out.Original.Title = "Simulated without a change"
+	}
+	for _, p := range prices {
+		out.Original.Costs = append(out.Original.Costs, spent(p, p.Original))
+		out.Changed.Costs = append(out.Changed.Costs, spent(p, p.Changed))
+	}
+	return out
+}
+
+func (n *Navigator) shownSide() string {
+	switch {
+	case n.session.Display.ShowsBoth():
+		return "both"
+	case n.shown.Original:
+		return "original"
+	}
+	return "changed"
+}
+
+func spent(p compare.Price, amount int64) protocol.Spent {
+	part := float64(amount) / float64(p.Changed)
+	return protocol.Spent{Label: p.Cost.Label(), Figure: p.Cost.Figure(amount), Part: part}
+}
+
+// badSeeds says of each seed, from 1, whether its run is bad.
+func badSeeds(counts compare.Counts) []bool {
+	all := []bool{}
+	for _, r := range counts {
+		all = append(all, r.Bad)
+	}
+	return all
+}

@@ -1,0 +1,75 @@
+package navigator
+
+import (
+	"encoding/json"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes/drill"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+func TestNothingThatWouldRunTheDrillAgainIsDone(t *testing.T) {
+	n := learning(t, "drill&seed=1")
+	hash := n.Place().TraceHash
+	for _, x := range []protocol.Intent{
+		{Type: "act", Text: "put x 3"}, {Type: "command", Text: "put x 3"}, {Type: "cure", Variant: drill.Revealed}, {Type: "try", Variant: drill.Revealed},
+		{Type: "beside", Variant: drill.Revealed}, {Type: "open", Scene: drill.ID, Acts: []protocol.Act{{After: 5, Text: "put x 3"}}},
+		{Type: "open", Scene: drill.ID, Until: "9s"}, {Type: "answer", Cause: "pause", Node: "D", Change: "restart"},
+	} {
+		assert.NotEmpty(t, n.Do(x).Error, x.Type)
+		assert.Equal(t, hash, n.Place().TraceHash)
+		assert.Equal(t, &protocol.Drill{}, n.Place().Drill)
+	}
+}
+
+func TestAnAnswerIsTriedAndThenGraded(t *testing.T) {
+	t.Parallel()
+	n := learning(t, "drill&seed=1")
+	do(t, n, protocol.Intent{Type: "answer", Cause: "crash", Node: "C", Change: drill.Restart})
+	assert.Empty(t, n.Place().Drill.Trial.Effect, "no verdict before the runs")
+	countAll(t, n)
+	assert.Equal(t, drill.Helps, n.Place().Drill.Trial.Effect)
+	assert.Nil(t, n.Place().Drill.Revealed)
+
+	do(t, n, protocol.Intent{Type: "reveal"})
+	state := n.Place()
+	assert.Equal(t, &protocol.DrillReveal{Truth: "C was paused.", Graded: "Right place, wrong cause. You said: C had crashed.", Lesson: "kudu-3266"}, state.Drill.Revealed)
+	assert.Equal(t, "paused", state.Nodes[2].Process)
+	assert.NotEmpty(t, n.Do(protocol.Intent{Type: "answer", Cause: "pause", Node: "C", Change: drill.Restart}).Error)
+
+	do(t, n, protocol.Intent{Type: "open", Scene: drill.ID, Seed: 2})
+	assert.Equal(t, &protocol.Drill{}, n.Place().Drill)
+	assert.Equal(t, "kudu", n.session.Lesson().System)
+}
+
+func TestALearnerAnswersTheDrillAndARoomNeedNot(t *testing.T) {
+	n := learning(t, "drill&seed=7&at=6")
+	assert.Equal(t, []string{"drill-cause"}, pressAll(t, n, "next"))
+	assert.Contains(t, n.Do(protocol.Intent{Type: "choose", Text: "fire"}).Error, "no cause")
+	do(t, n, protocol.Intent{Type: "choose", Text: string(drill.Nothing)})
+	assert.Equal(t, screen.DrillTrial, n.Place().Screen, "nothing has no place, and needs no change")
+	do(t, n, previous)
+	assert.Equal(t, string(drill.Nothing), n.View().Question.Chosen)
+
+	room := visit(t, present, "#scene=drill&seed=7&at=6")
+	assert.Equal(t, []string{"drill-cause", "drill-solution", "remember"}, pressAll(t, room, "next"))
+}
+
+func TestNoScreenBeforeTheSolutionTellsTheFault(t *testing.T) {
+	n, truth := learning(t, "drill&seed=7"), drill.Of(7).Sentence()
+	told := func() string {
+		text, err := json.Marshal([]any{n.State(), n.View(), n.Address().String()})
+		require.NoError(t, err)
+		return string(text)
+	}
+	for n.Place().Screen != screen.Solution {
+		assert.NotContains(t, told(), truth)
+		assert.Equal(t, n.Place().Screen == screen.DrillTrial, n.NextJob() != nil, "a job has the fault's script")
+		require.True(t, goOn(t, n))
+	}
+	assert.Contains(t, told(), truth)
+}

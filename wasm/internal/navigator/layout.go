@@ -1,0 +1,61 @@
+package navigator
+
+import (
+	"fmt"
+
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// setAside is a screen that was left for Details. Who only looks there comes back to it.
+type setAside struct {
+	shown screen.Screen
+	trial *trial
+}
+
+// learning reports whether the Learn layout is in effect: by the viewer's choice, unless what is shown has only one.
+func (n *Navigator) learning() bool {
+	switch {
+	case !n.isOpen():
+	case n.shown.Kind.NeedsLearn():
+		return true
+	case n.needsDetails():
+		return false
+	}
+	return !n.layout.Details
+}
+
+func (n *Navigator) needsDetails() bool {
+	status := n.session.Status()
+	return status.Kind == screen.Trace || status.Beside || status.Rehearsal
+}
+
+// chooseLearn takes the viewer's choice between Learn and Details.
+func (n *Navigator) chooseLearn(x protocol.Intent) error {
+	n.layout.Details = !x.On
+	switch {
+	case x.On && n.aside != nil:
+		n.trial = n.aside.trial
+		return n.show(n.aside.shown, false)
+	case !x.On && n.isOpen() && n.shown.Kind.NeedsLearn():
+		aside := &setAside{shown: n.shown, trial: n.trial}
+		n.showRunAlone()
+		n.aside = aside
+	}
+	return nil
+}
+
+// chooseLayout takes "present", "embed" or nothing as Text. On says that there is a page around this one.
+func (n *Navigator) chooseLayout(x protocol.Intent) error {
+	if x.Text != "" && x.Text != "present" && x.Text != "embed" {
+		return fmt.Errorf("layout %.40q: present, embed or nothing is expected", x.Text)
+	}
+	n.layout.Present = x.Text == "present"
+	n.layout.Embed = x.Text == "embed"
+	n.layout.Deck = n.layout.Embed && x.On
+	if n.shown.Kind == screen.Front && !n.outline().Has(screen.Front) {
+		n.showRunAlone()
+	}
+	n.updateChoice()
+	return nil
+}

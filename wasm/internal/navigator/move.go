@@ -1,0 +1,177 @@
+package navigator
+
+import (
+	"fmt"
+
+	"tabletop/scenes/drill"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+	"tabletop/wasm/internal/session"
+)
+
+// outline gathers what package screen decides by.
+func (n *Navigator) outline() screen.Outline {
+	status := n.session.Status()
+	o := screen.Outline{Shown: n.shown, Answers: n.answers, Run: status.Run, Ending: n.ending(status), Layout: n.layout}
+	o.Layout.Details = !n.learning()
+	o.Layout.Narrow = !n.session.Display.ShowsBoth()
+	return o
+}
+
+func (n *Navigator) ending(status session.Status) (e screen.Ending) {
+	if !status.Lesson {
+		return e
+	}
+	sc := n.scene()
+	e.Remember = true
+	e.Happened = len(sc.Happened) > 0 && !sc.IsDrill() // whose incidents are made up
+	e.EndsCourse = n.course.After(sc.ID).EndsCourse
+	if !status.Scripted {
+		return e
+	}
+	if sc.Knob != nil {
+		e.KnobValues = sc.Knob.Values
+	}
+	e.Asks = len(sc.Changes()) > 0
+	if n.shown.Kind.EndsLesson() { // before that, nothing depends on what takes a run of each variant
+		offered, worse := n.changes()
+		e.Changes = append(offered, worse...)
+		e.Cures = n.cures()
+	}
+	return e
+}
+
+// press does what the button Step or Back does.
+func (n *Navigator) press(x protocol.Intent) error {
+	// A press during a step counts from where that step ends.
+	if status := n.session.Status(); n.shown.Kind.OfRun() && status.Moving && !status.Playing {
+		if err := n.session.Do(protocol.Intent{Type: "stop", Animate: true}); err != nil {
+			return err
+		}
+	}
+	o, step := n.outline(), protocol.Intent{Type: "step", Unit: x.Unit, Animate: x.Animate}
+	move, slide := o.Step(), protocol.NextSlide
+	if x.Type == "previous" {
+		move, slide = o.Back(), protocol.PreviousSlide
+		step.Type = "back"
+		x.Animate = false // going back, a cure is not played again
+	}
+	switch move.Action {
+	case screen.Show:
+		return n.show(move.To, x.Animate)
+	case screen.StepByStop:
+		step.Unit = "stop"
+		return n.forward(step)
+	case screen.StepByChange:
+		step.Unit = "change"
+		return n.forward(step)
+	case screen.StepByUnit:
+		return n.forward(step)
+	case screen.FinishStep:
+		return n.forward(protocol.Intent{Type: "stop"})
+	case screen.ExitToDeck:
+		n.reply.Exit = slide
+	case screen.ExitToLogs:
+		n.reply.Exit = protocol.Logs
+	}
+	return nil
+}
+
+// goToScreen shows the screen that an intent names. Step is the number of an incident.
+func (n *Navigator) goToScreen(x protocol.Intent) error {
+	kind, err := screen.ParseKind(x.Screen)
+	if err != nil {
+		return err
+	}
+	to := screen.Screen{Kind: kind}
+	switch {
+	case kind == screen.Knob:
+		return n.knob(x)
+	case kind == screen.Cure:
+		return n.cure(x)
+	case x.Step != nil && (kind == screen.Incident || kind == screen.Watch):
+		to.Incident = *x.Step
+	}
+	return n.show(to, x.Animate)
+}
+
+// leave returns to the run that lies behind the screen.
+func (n *Navigator) leave(protocol.Intent) error {
+	n.returnToLesson()
+	n.showRunAlone()
+	return nil
+}
+
+// watch plays the incident that has the number Step. Without one it returns to the summary.
+func (n *Navigator) watch(x protocol.Intent) error {
+	if x.Step == nil {
+		return n.show(screen.Screen{Kind: screen.Incident, Incident: n.shown.Incident}, false)
+	}
+	return n.show(screen.Screen{Kind: screen.Watch, Incident: *x.Step}, false)
+}
+
+// show makes a screen the one that is shown, and puts on the stage what it needs there.
+func (n *Navigator) show(to screen.Screen, animate bool) error {
+	var err error
+	switch {
+	case to.Kind == screen.Knob:
+		to, err = n.stageKnob(to)
+	case to.Kind == screen.Cure:
+		to, err = n.stageCure(to, animate)
+	case !n.outline().Has(to.Kind):
+		err = fmt.Errorf("there is no screen %s here", to.Kind)
+	case to.Kind == screen.Incident || to.Kind == screen.Watch:
+		err = n.stageIncident(to)
+	default:
+		err = n.stageLesson(to.Kind)
+	}
+	if err != nil {
+		return err
+	}
+	n.shown = to
+	n.aside = nil
+	n.updateChoice()
+	return nil
+}
+
+// stageLesson puts the open run itself on the stage, at the place that a screen begins or covers.
+func (n *Navigator) stageLesson(to screen.Kind) error {
+	n.returnToLesson()
+	switch {
+	case to == screen.Check || to.AsksDrill():
+		if err := n.stageDrill(n.scene().DefaultVariant); err != nil {
+			return err
+		}
+	case to == screen.Solution || to.EndsLesson():
+		if err := n.stageDrill(drill.Revealed); err != nil {
+			return err
+		}
+	default:
+		return n.session.Do(protocol.Intent{Type: "stop"})
+	}
+	stop := n.session.Status().Stops
+	if to == screen.Solution && !n.shown.Kind.EndsLesson() {
+		stop = 1
+	}
+	return n.session.Do(protocol.Intent{Type: "seek", Step: &stop})
+}
+
+func (n *Navigator) stageIncident(to screen.Screen) error {
+	switch {
+	case to.Kind == screen.Watch:
+		return n.session.Do(protocol.Intent{Type: "watch", Step: &to.Incident})
+	case to.Incident != 0 && !n.session.HasIncident(to.Incident):
+		return fmt.Errorf("this cluster has no incident %d", to.Incident)
+	case n.session.Status().Kind == screen.Watch:
+		return n.session.Do(protocol.Intent{Type: "watch"})
+	}
+	return nil
+}
+
+// showRunAlone shows whichever run is on the stage by its own screen. That of a knob or a cure becomes the lesson.
+func (n *Navigator) showRunAlone() {
+	n.session.EndTrial()
+	n.trial = nil
+	n.aside = nil
+	n.shown = screen.Screen{Kind: n.session.Status().Kind, Incident: n.shown.Incident}
+}

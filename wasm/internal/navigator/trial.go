@@ -1,0 +1,70 @@
+package navigator
+
+import (
+	"cmp"
+	"fmt"
+
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+	"tabletop/wasm/internal/session"
+)
+
+// trial is a knob or a cure: other runs of a lesson are on the stage, and its own is kept to come back to.
+type trial struct {
+	lesson  session.Bookmark
+	opening protocol.Intent // of the lesson
+	stops   int             // of the lesson
+	pair    compare.Pair    // of a cure
+}
+
+// newTrial returns a trial of the open lesson.
+func (n *Navigator) newTrial(kind screen.Kind) (*trial, error) {
+	status := n.session.Status()
+	switch {
+	case !status.Scripted:
+		return nil, fmt.Errorf("%s: only a simulated lesson has that", kind)
+	case n.trial != nil:
+		return new(*n.trial), nil
+	}
+	t := &trial{lesson: n.session.Bookmark(), opening: n.session.Opening(), stops: status.Stops}
+	t.opening.Beside = "" // a trial ends the comparison
+	t.opening.Show = ""
+	return t, nil
+}
+
+func (n *Navigator) returnToLesson() {
+	if n.trial != nil {
+		n.session.Return(n.trial.lesson)
+		n.trial = nil
+	}
+}
+
+// optionsWith returns the lesson's options with another variant, and with another seed unless that is 0.
+func (n *Navigator) optionsWith(variant string, seed uint64) scenes.Options {
+	o := n.session.Bookmark().Options()
+	if n.trial != nil {
+		o = n.trial.lesson.Options()
+	}
+	o.Variant = variant
+	o.Seed = cmp.Or(seed, o.Seed)
+	return o
+}
+
+// pickedSeed returns the seed of an intent, 0 for none.
+func pickedSeed(x protocol.Intent) (uint64, error) {
+	if x.Seed == nil {
+		return 0, nil
+	}
+	return session.SeedOf(x.Seed)
+}
+
+func (t *trial) describeLesson() *protocol.Leaving {
+	run := t.lesson.Run()
+	out := &protocol.Leaving{Variant: run.Variant.ID, Seed: run.Seed, Changed: []string{}}
+	for _, set := range run.Changed() {
+		out.Changed = append(out.Changed, set.Key+":"+set.Value)
+	}
+	return out
+}

@@ -1,0 +1,81 @@
+package navigator
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/render/draw"
+	"tabletop/wasm/internal/protocol"
+)
+
+func TestAKnobShowsATypicalRunAndLeavesTheLessonAsItWas(t *testing.T) {
+	n := learning(t, "kudu-3266")
+	assert.Nil(t, n.NextJob())
+	do(t, n, protocol.Intent{Type: "seek", Step: new(10)})
+	lesson := n.Place()
+	assert.Nil(t, lesson.Knob)
+	assert.NotNil(t, n.NextJob(), "counting begins at the last stop")
+
+	do(t, n, protocol.Intent{Type: "knob", Value: "0.01s"})
+	countAll(t, n)
+	state := n.Place()
+	assert.Equal(t, protocol.Bar{Value: "10ms", Label: "10 ms", Runs: 100, Bad: 38}, state.Knob.Bars[2])
+	assert.Equal(t, []string{"10ms", "10ms", "connected"}, []string{state.Knob.Value, state.Settings["client-delay"], state.Settings["client"]})
+	assert.False(t, state.Knob.Bad, "most runs are not")
+	assert.Equal(t, &protocol.Leaving{Variant: "default", Seed: 4334, Changed: []string{}}, state.Leaving)
+
+	do(t, n, protocol.Intent{Type: "knob", Value: "10ms", Seed: state.Knob.Other})
+	assert.True(t, n.Place().Knob.Bad)
+	assert.Contains(t, n.Place().Knob.Sentence, "old memory")
+	assert.Contains(t, n.Do(protocol.Intent{Type: "knob", Value: "7ms"}).Error, "want one of 0s, 5ms")
+	assert.True(t, n.Place().Knob.Chosen, "an error changes nothing")
+
+	do(t, n, protocol.Intent{Type: "leave"})
+	assert.Nil(t, n.Place().Knob)
+	assert.Equal(t, []any{lesson.TraceHash, lesson.Step}, []any{n.Place().TraceHash, n.Place().Step})
+}
+
+func TestACureDrawsBothRunsOrOneInTurn(t *testing.T) {
+	n := learning(t, "kudu-3266")
+	places := func(text string) (xs []float32) {
+		var l draw.List
+		n.session.Display.Draw(&l)
+		for _, op := range l.Ops {
+			if op.Kind == draw.TextOp && op.String == text {
+				xs = append(xs, op.At.X)
+			}
+		}
+		return xs
+	}
+	n.session.Display.Arrange(draw.Point{X: 1280, Y: 400}, draw.Rect{})
+	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index", On: true})
+	countAll(t, n)
+	cure := n.Place().Cure
+	assert.Equal(t, []string{"both", "10 of 200 runs", "none in 200 runs"}, []string{cure.Shown, cure.Original.Share, cure.Changed.Share})
+	assert.Contains(t, cure.Price, "a read takes")
+	require.Len(t, places("STALE"), 1)
+	assert.Less(t, places("STALE")[0], float32(640))
+	require.Len(t, places("“I lead. Do you agree?”"), 1)
+	assert.Greater(t, places("“I lead. Do you agree?”")[0], float32(640))
+	assert.Contains(t, n.session.Display.DiagramText(), "With the change:")
+
+	n.session.Display.Arrange(draw.Point{X: 390, Y: 440}, draw.Rect{})
+	assert.Equal(t, "changed", n.Place().Cure.Shown, "the sentence stays that of the change")
+	do(t, n, previous)
+	assert.Equal(t, "original", n.Place().Cure.Shown)
+	assert.Len(t, places("STALE"), 1)
+	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index"})
+	assert.Empty(t, places("STALE"))
+
+	do(t, n, protocol.Intent{Type: "seek", Step: new(1)})
+	assert.Nil(t, n.Place().Cure, "the run stands alone")
+	assert.Equal(t, "read-index", n.Place().Variant)
+	assert.Contains(t, n.Do(protocol.Intent{Type: "cure", Variant: "default"}).Error, "another variant is expected")
+}
+
+func TestOnlyASimulatedLessonHasAKnobOrACure(t *testing.T) {
+	assert.Contains(t, learning(t, "sandbox").Do(protocol.Intent{Type: "knob"}).Error, "only a simulated lesson")
+	assert.Contains(t, learning(t, "raft-partition").Do(protocol.Intent{Type: "knob"}).Error, "this lesson has none")
+}

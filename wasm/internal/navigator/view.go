@@ -1,0 +1,75 @@
+package navigator
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"tabletop/scenes/drill"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// State is what window.tabletop.state() answers.
+func (n *Navigator) State() protocol.State { return n.withScreen(n.session.State()) }
+
+// Place is State without the lists that are too long for every frame.
+func (n *Navigator) Place() protocol.State { return n.withScreen(n.session.Place()) }
+
+func (n *Navigator) withScreen(out protocol.State) protocol.State {
+	out.Screen = n.shown.Kind
+	out.Error = n.err
+	if !n.isOpen() {
+		return out
+	}
+	if n.trial != nil {
+		out.Turn = nil
+		out.Leaving = n.trial.describeLesson()
+		out.Moving = n.session.Status().Moving
+	}
+	switch {
+	case n.shown.Kind == screen.Knob:
+		out.Knob = n.describeKnob()
+	case n.shown.Kind == screen.Cure:
+		out.Cure = n.describeCure()
+	case n.scene().IsDrill():
+		out.Drill = n.describeDrill()
+	}
+	return out
+}
+
+// View returns what the page needs beside the state to render the screen.
+func (n *Navigator) View() protocol.View {
+	o := n.outline()
+	step, back := o.Step(), o.Back()
+	out := protocol.View{
+		Learn:      !o.Layout.Details,
+		Switchable: !n.needsDetails() && n.shown.Kind != screen.Results,
+		Step:       step.Action != screen.Stay,
+		Back:       back.Action != screen.Stay && back.Action != screen.ExitToDeck, // the page around may be no deck
+		Progress:   o.Progress(n.lessonStops()),
+		Guesses:    map[int]int{},
+		Incident:   cmp.Or(n.shown.Incident, o.Run.MainIncident),
+		Onward:     n.course.After(n.scene().ID),
+		Trying:     n.shown.Kind == screen.Stop && slices.Contains(n.answers.Tried, n.session.Run().Variant.ID),
+		Question:   n.describeQuestion(),
+	}
+	maps.Copy(out.Guesses, n.answers.Guesses)
+	if step.Action == screen.Show {
+		out.Coming = &protocol.Coming{Screen: step.To.Kind, Value: step.To.Value, Variant: step.To.Variant}
+	}
+	if n.shown.Kind == screen.Changes {
+		out.Changes = n.describeChanges()
+	}
+	return out
+}
+
+func (n *Navigator) lessonStops() int {
+	switch {
+	case n.trial != nil:
+		return n.trial.stops
+	case n.scene().IsDrill():
+		return drill.Checks
+	}
+	return len(n.session.Run().Stops)
+}

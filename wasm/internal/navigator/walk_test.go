@@ -1,0 +1,152 @@
+package navigator
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// place is what must be the same however a screen was reached.
+type place struct {
+	Screen   string
+	Run      string
+	Event    int
+	Progress screen.Progress
+}
+
+func placeOf(n *Navigator) place {
+	state := n.Place()
+	return place{Screen: nameOf(n), Run: state.TraceHash, Event: state.Event, Progress: n.View().Progress}
+}
+
+func TestEveryLessonIsWalkedForwardAndBackAndReopenedFromEachAddress(t *testing.T) {
+	for _, sc := range scenes.Outlines() {
+		devices := []device{desktop}
+		if sc.ID == "kudu-3266" || os.Getenv("TABLETOP_LONG") != "" {
+			devices = append(devices, phone, present)
+		}
+		for _, d := range devices {
+			if !sc.Sandbox {
+				t.Run(fmt.Sprint(sc.ID, d), func(t *testing.T) {
+					t.Parallel()
+					walk(t, sc, d)
+				})
+			}
+		}
+	}
+}
+
+func walk(t *testing.T, sc *scenes.Scene, d device) {
+	n, reloaded := newPage(t, d), newPage(t, d)
+	var logs *int
+	if sc.Kind == scenes.Recorded {
+		logs = receive(t, sc.ID, n, reloaded)
+	}
+	follow(t, n, "#scene="+sc.ID, logs)
+
+	var way []place
+	var kinds string
+	for more := true; more; more = goOn(t, n) {
+		require.Less(t, len(way), 100)
+		state := n.Place()
+		asks := func(q scenes.QuestionReport) bool { return q.Stop == state.Step }
+		if state.Screen == screen.Stop && slices.ContainsFunc(state.Questions, asks) {
+			do(t, n, protocol.Intent{Type: "guess", Step: &state.Step, Option: new(1)})
+		}
+		way = append(way, placeOf(n))
+		kinds += string(state.Screen) + " "
+
+		address := n.Address().String()
+		follow(t, reloaded, address, logs)
+		require.Equal(t, placeOf(n), placeOf(reloaded), address)
+		require.Equal(t, n.View(), reloaded.View(), address)
+		require.Equal(t, state.Drill, reloaded.Place().Drill, address)
+		require.Equal(t, address, reloaded.Address().String())
+	}
+	const lesson = `(stop )+(knob )*(changes (cure )*)?remember (happened )?`
+	const drill = `(drill-check )+drill-cause (drill-node drill-change drill-trial )?(drill-solution )+remember (course-end )?`
+	assert.Regexp(t, "^("+lesson+"|"+drill+")$", kinds)
+	if n.session.Status().Scripted {
+		assert.Subset(t, n.answers.Tried, n.cures())
+	}
+
+	whole := way[len(way)-1].Progress
+	assert.Equal(t, whole.Stops+len(whole.After), whole.At)
+	for i := len(way) - 2; i >= 0; i-- {
+		do(t, n, previous)
+		do(t, reloaded, previous)
+		require.Equal(t, way[i], placeOf(n))
+		require.Equal(t, way[i], placeOf(reloaded))
+
+		progress := way[i].Progress
+		assert.Contains(t, []int{0, 1}, way[i+1].Progress.At-progress.At, way[i].Screen)
+		assert.Equal(t, screen.Progress{Stops: whole.Stops, After: whole.After, At: progress.At}, progress)
+	}
+	assert.False(t, n.View().Back)
+}
+
+func TestWhereStepLeadsInAnEnding(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		device  device
+		address string
+		choice  string
+		want    string
+	}{
+		{"no choice", desktop, "kudu-3266&at=10", "", "knob 0s, changes, cure read-index, cure clock-lease"},
+		{"a choice that works", desktop, "kudu-3266", "clock-lease", ""},
+		{"a choice that fails", desktop, "kudu-3266", "retry", "cure read-index, cure clock-lease"},
+		{"a released link", desktop, "kudu-3266&cure=no-prevote&run=7", "", "cure read-index, cure clock-lease"},
+		{"a released end", desktop, "kudu-1353&at=e2994", "", "knob 0s, changes, cure full-report, cure hard-state, cure shipped"},
+		{"nothing to cure", desktop, "raft-partition&at=8", "", "changes"},
+		{"one run at a time", phone, "why-replicate&at=7", "", "changes, cure ask-majority original, cure ask-majority changed"},
+		{"a room", present, "kudu-3266&knob=15ms", "",
+			"knob 60ms, changes, cure retry, cure read-index, cure clock-lease, cure check-quorum, cure no-prevote"},
+	} {
+		n := visit(t, c.device, "#scene="+c.address)
+		if c.choice != "" {
+			do(t, n, protocol.Intent{Type: "cure", Variant: c.choice})
+		}
+		want := strings.TrimPrefix(c.want+", remember, happened", ", ")
+		assert.Equal(t, want, strings.Join(pressAll(t, n, "next"), ", "), c.name)
+	}
+}
+
+func TestLogsLeadFromTheirSummaryThroughAnIncidentAndBack(t *testing.T) {
+	n, reloaded := newPage(t, desktop), newPage(t, desktop)
+	logs := receive(t, "kudu-3266-recorded", n, reloaded)
+	do(t, n, protocol.Intent{Type: "open", Logs: logs})
+	assert.Equal(t, screen.Incident, n.Place().Screen)
+	assert.Contains(t, n.Do(protocol.Intent{Type: "screen", Screen: "incident", Step: new(99)}).Error, "no incident 99")
+
+	do(t, n, protocol.Intent{Type: "screen", Screen: "incident", Step: new(2)}, next)
+	stops := n.Place().Steps
+	for stop := 1; stop <= stops; stop++ {
+		require.Equal(t, fmt.Sprintf("#file=my%%20logs&screen=watch&incident=2&at=%d", stop), n.Address().String())
+		follow(t, reloaded, n.Address().String(), logs)
+		assert.Equal(t, placeOf(n), placeOf(reloaded))
+		do(t, n, next)
+	}
+	assert.Equal(t, []string{"watch", "incident"}, pressAll(t, reloaded, "previous"))
+	assert.Equal(t, screen.Incident, n.Place().Screen)
+	assert.Equal(t, 2, n.View().Incident)
+
+	text := learning(t, "kudu-3266").scene().Text
+	do(t, n, protocol.Intent{Type: "list-changes", Text: text, List: []string{"clock-lease", "retry"}},
+		protocol.Intent{Type: "rehearse", Files: []protocol.File{{Name: "a.scene", Text: text}}, AtUs: new(trace.Time(0))},
+		protocol.Intent{Type: "cure", Variant: "clock-lease"})
+	assert.Equal(t, protocol.Logs, n.Do(previous).Exit)
+	do(t, n, next)
+	assert.Equal(t, "cure retry", nameOf(n))
+	assert.Equal(t, protocol.Logs, n.Do(next).Exit)
+}

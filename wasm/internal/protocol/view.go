@@ -1,0 +1,104 @@
+package protocol
+
+import "tabletop/wasm/internal/screen"
+
+// View is what the page needs beside the State to render its screen. Unlike the State, it depends on the layout.
+type View struct {
+	Learn      bool            `json:"learn"`
+	Switchable bool            `json:"switchable"` // between Learn and Details
+	Step       bool            `json:"step"`       // the button does something
+	Back       bool            `json:"back"`
+	Coming     *Coming         `json:"coming"` // nil unless Step leads to another screen
+	Progress   screen.Progress `json:"progress"`
+	Guesses    map[int]int     `json:"guesses"`  // the option, from 0, by the stop that asks
+	Incident   int             `json:"incident"` // its number in the report, 0 for none
+	Onward     Onward          `json:"onward"`
+	Trying     bool            `json:"trying"` // a change that was tried plays alone
+	Changes    *Changes        `json:"changes"`
+	Question   *DrillQuestion  `json:"question"`
+}
+
+// Coming is the screen that Step leads to.
+type Coming struct {
+	Screen  screen.Kind `json:"screen"`
+	Value   string      `json:"value"`   // of a knob
+	Variant string      `json:"variant"` // of a cure
+}
+
+// Onward is what follows the open lesson.
+type Onward struct {
+	Next       *CatalogueEntry `json:"next"`
+	Lesson     *CatalogueEntry `json:"lesson"` // that follows Next, if that is a challenge
+	EndsCourse bool            `json:"ends_course"`
+	Announced  bool            `json:"announced"` // what follows takes up the lesson's own last words
+}
+
+// Changes is the question "Which change helps?".
+type Changes struct {
+	Fixes    bool     `json:"fixes"` // one of them is a cure
+	Original Change   `json:"original"`
+	Offered  []Change `json:"offered"`
+	Worse    []Change `json:"worse"` // make a failure graver, and are not offered as fixes
+}
+
+// Change is a variant, and what came of it if it was tried.
+type Change struct {
+	Variant  string `json:"variant"`
+	Tried    bool   `json:"tried"`
+	Counting bool   `json:"counting"`
+	Verdict  string `json:"verdict"` // empty until all is counted, and where the lesson is not about bad runs
+	Share    string `json:"share"`
+	Bad      bool   `json:"bad"` // some run is
+}
+
+// Link is an address as the page needs it to fetch what it names.
+type Link struct {
+	Open     Intent   `json:"open"`
+	Placed   bool     `json:"placed"` // it names a screen or a place in the run
+	Problems []string `json:"problems"`
+}
+
+// Reply is what came of an intent.
+type Reply struct {
+	Error  string `json:"error,omitempty"`
+	Notice string `json:"notice,omitempty"`
+	Exit   Exit   `json:"exit,omitempty"`
+}
+
+// Exit is where Step or Back leads if only the browser can go there.
+type Exit string
+
+// The exits.
+const (
+	NextSlide     Exit = "next-slide"
+	PreviousSlide Exit = "previous-slide"
+	Logs          Exit = "logs"
+)
+
+// CourseResults is how a learner has done.
+type CourseResults struct {
+	Lessons    Score            `json:"lessons"` // done, of those of the course
+	Challenges Score            `json:"challenges"`
+	Guesses    Score            `json:"guesses"` // right, of the first guesses in any lesson
+	Drills     Score            `json:"drills"`
+	Right      []Graded         `json:"right"`
+	Revisit    []Graded         `json:"revisit"`
+	Left       []CatalogueEntry `json:"left"`    // of the course
+	Further    []CatalogueEntry `json:"further"` // beyond it
+	Problem    string           `json:"problem"` // why the stored results cannot be read
+}
+
+// Score is a part of a whole.
+type Score struct {
+	Got int `json:"got"`
+	Of  int `json:"of"`
+}
+
+// Graded is a question that the learner has answered, with the lesson that teaches it.
+type Graded struct {
+	Scene    string `json:"scene"`
+	Title    string `json:"title"`
+	Stop     int    `json:"stop"` // 0 for a drill
+	Question string `json:"question"`
+	Answer   string `json:"answer"` // the right one
+}

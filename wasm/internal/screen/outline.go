@@ -1,0 +1,167 @@
+package screen
+
+import (
+	"cmp"
+	"slices"
+)
+
+// Outline is all that decides where Step and Back lead.
+type Outline struct {
+	Shown   Screen
+	Answers Answers
+	Run     Run
+	Ending  Ending
+	Layout  Layout
+}
+
+// Run is what is open, and where its player stands.
+type Run struct {
+	Kind           Kind // its own screen
+	Stop, Stops    int  // reached, of all
+	InSight        int  // the stop that is reached, or that a step leads to
+	AtStart, AtEnd bool
+	Moving         bool
+	Rehearsal      bool // it simulates an incident, whose screen lists its cures
+	MainIncident   int  // of logs, 0 for none
+}
+
+// Ending is what a lesson has after its last stop. It is zero for what is no lesson.
+type Ending struct {
+	KnobValues []string
+	Asks       bool     // it has variants to choose from
+	Changes    []string // the variants that are shown beside the original
+	Cures      []string // those of them that work
+	Remember   bool
+	Happened   bool
+	EndsCourse bool
+}
+
+// Layout is how the page is used.
+type Layout struct {
+	Details bool
+	Present bool // by a speaker, who may have only a clicker
+	Embed   bool // within another page
+	Deck    bool // that page gets Step and Back beyond the lesson's stops
+	Narrow  bool // the stage has room for one run
+}
+
+// Has reports whether what is open has a kind of screen.
+func (o Outline) Has(k Kind) bool {
+	switch k {
+	case Front:
+		return o.Layout.ofLearner()
+	case Results:
+		return true
+	case Incident, Watch:
+		return o.Run.Kind == Incident || o.Run.Kind == Watch
+	case Check, Solution:
+		return o.isDrill()
+	case Cure:
+		return o.Ending.Asks
+	case CourseEnd:
+		return o.Ending.EndsCourse
+	}
+	return k == o.Run.Kind || indexOf(o.ending(), k) >= 0 || indexOf(o.questions(), k) >= 0
+}
+
+func (l Layout) ofLearner() bool { return !l.Present && !l.Embed }
+
+func (o Outline) isDrill() bool { return o.Run.Kind == Check || o.Run.Kind == Solution }
+
+func (o Outline) atLastStop() bool { return o.Run.Stops > 0 && o.Run.Stop == o.Run.Stops }
+
+// ending returns the screens after a lesson's last stop, in the order in which Step leads through them.
+func (o Outline) ending() []Screen {
+	var all []Screen
+	for _, value := range o.knobValuesOnTheWay() {
+		all = append(all, Screen{Kind: Knob, Value: value})
+	}
+	if o.Ending.Asks && !o.Run.Rehearsal {
+		all = append(all, Screen{Kind: Changes})
+	}
+	for _, variant := range o.ChangesOnTheWay() {
+		if o.Layout.Narrow {
+			all = append(all, Screen{Kind: Cure, Variant: variant, Original: true})
+		}
+		all = append(all, Screen{Kind: Cure, Variant: variant})
+	}
+	if o.Ending.Remember {
+		all = append(all, Screen{Kind: Remember})
+	}
+	if o.Ending.Happened {
+		all = append(all, Screen{Kind: Happened})
+	}
+	if o.Ending.EndsCourse && o.Layout.ofLearner() || o.Shown.Kind == CourseEnd {
+		all = append(all, Screen{Kind: CourseEnd})
+	}
+	return all
+}
+
+// knobValuesOnTheWay returns the values that Step shows. A learner drags the knob, so one is enough. A room gets both
+// ends, and between them any value that the speaker has dragged to.
+func (o Outline) knobValuesOnTheWay() []string {
+	all := o.Ending.KnobValues
+	if len(all) == 0 {
+		return nil
+	}
+	shown := cmp.Or(o.Shown.Value, all[0])
+	if o.Layout.Present {
+		return slices.Compact([]string{all[0], shown, all[len(all)-1]})
+	}
+	return []string{shown}
+}
+
+// ChangesOnTheWay returns the variants that Step shows. A learner sees the change of their choice, and unless that
+// works, those that do. A room, and the engineer whose incident it is, see all.
+func (o Outline) ChangesOnTheWay() []string {
+	chosen, way := o.Answers.Chosen, o.Ending.Cures
+	if o.Layout.Present || o.Run.Rehearsal {
+		way = o.Ending.Changes
+	} else if slices.Contains(way, chosen) {
+		return []string{chosen}
+	}
+	if chosen == "" || slices.Contains(way, chosen) {
+		return way
+	}
+	return append([]string{chosen}, way...)
+}
+
+// questions returns the drill's screens before its solution, up to the first that is not answered.
+func (o Outline) questions() []Screen {
+	if !o.isDrill() {
+		return nil
+	}
+	a := o.Answers.Drill
+	all := []Screen{{Kind: DrillCause}}
+	hasNoPlace := a.Complete() && a.Node == ""
+	if a.Cause != "" && !hasNoPlace {
+		all = append(all, Screen{Kind: DrillNode})
+	}
+	if a.Node != "" {
+		all = append(all, Screen{Kind: DrillChange})
+	}
+	if a.Complete() {
+		all = append(all, Screen{Kind: DrillTrial})
+	}
+	return all
+}
+
+// neighbour returns the screen after (by 1) or before (by -1) the one that is shown, and false beyond a list's ends.
+func (o Outline) neighbour(list []Screen, by int) (Screen, bool) {
+	shown := o.Shown
+	shown.Seed = 0
+	shown.Original = shown.Original && o.Layout.Narrow // the window may have grown
+	i := slices.Index(list, shown) + by
+	if i < 0 || i >= len(list) {
+		return Screen{}, false
+	}
+	to := list[i]
+	if to.Kind == Cure && to.Variant == shown.Variant { // the other run of the same pair
+		to.Seed = o.Shown.Seed
+	}
+	return to, true
+}
+
+func indexOf(list []Screen, k Kind) int {
+	return slices.IndexFunc(list, func(s Screen) bool { return s.Kind == k })
+}

@@ -1,0 +1,49 @@
+package screen
+
+import "slices"
+
+// Progress is how far a lesson has come. Its parts are the same on all of the lesson's screens, whatever is answered.
+type Progress struct {
+	Stops int    `json:"stops"`
+	After []Kind `json:"after"` // the parts that follow the stops, each by its first screen
+	At    int    `json:"at"`    // how many parts are reached, stops included
+}
+
+// Progress returns that of a lesson with so many stops. They need not be those of the run that is shown: a knob, a
+// cure and the drill's solution show other runs.
+func (o Outline) Progress(stops int) Progress {
+	p := Progress{After: []Kind{}}
+	switch o.Shown.Kind {
+	case Live, Trace, Incident, Front, Results:
+		return p
+	}
+	if o.Run.Rehearsal || stops == 0 {
+		return p
+	}
+	p.Stops = stops
+	if o.isDrill() {
+		p.After = append(p.After, DrillCause, Solution)
+	}
+	endsAtLastStop := o.Layout.Deck && o.Shown.Kind == Stop
+	for _, s := range o.ending() {
+		if part := partOf(s.Kind); !slices.Contains(p.After, part) && !endsAtLastStop {
+			p.After = append(p.After, part)
+		}
+	}
+	p.At = o.Run.InSight
+	if i := slices.Index(p.After, partOf(o.Shown.Kind)); i >= 0 {
+		p.At = stops + i + 1
+	}
+	return p
+}
+
+// partOf joins the screens whose number depends on the learner's answers.
+func partOf(k Kind) Kind {
+	switch {
+	case k == Cure:
+		return Changes
+	case k.AsksDrill():
+		return DrillCause
+	}
+	return k
+}

@@ -1,0 +1,99 @@
+// Package screen says which screens the page has, and what Step and Back do on each. It runs nothing: an Outline tells
+// it what is open, and package navigator carries out the Move that it returns.
+package screen
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+// Kind is a screen's name in the page's state and address.
+type Kind string
+
+// The screens of a run. What is open decides which of them it has.
+const (
+	Stop     Kind = "stop"     // a lesson, at or between its stops
+	Live     Kind = "live"     // a sandbox, a challenge, or a lesson that the viewer has taken over
+	Trace    Kind = "trace"    // a trace file without stops
+	Incident Kind = "incident" // the summary of some logs
+	Watch    Kind = "watch"    // the stops of an incident
+	Check    Kind = "drill-check"
+	Solution Kind = "drill-solution"
+)
+
+// The screens after a lesson's last stop, in their order.
+const (
+	Knob     Kind = "knob"
+	Changes  Kind = "changes" // "Which change helps?"
+	Cure     Kind = "cure"    // a change beside the original run
+	Remember Kind = "remember"
+	Happened Kind = "happened"
+)
+
+// The screens between the drill's checks and its solution, in their order.
+const (
+	DrillCause  Kind = "drill-cause"
+	DrillNode   Kind = "drill-node"
+	DrillChange Kind = "drill-change"
+	DrillTrial  Kind = "drill-trial"
+)
+
+// The screens of the course.
+const (
+	Front     Kind = "front"
+	Results   Kind = "results"    // opened from the front page
+	CourseEnd Kind = "course-end" // the same results, after the last lesson
+)
+
+// Screen is what the page shows. Where the run stands is not part of it, but is the player's.
+type Screen struct {
+	Kind     Kind
+	Value    string // of the knob
+	Variant  string // of a cure
+	Seed     uint64 // that the viewer has picked for a knob or a cure, 0 for none
+	Original bool   // a stage with room for one run of a cure shows the one without the change
+	Incident int    // its number in the report, from 1; 0 is the main one, and in Watch the tablet copies
+}
+
+// Answers is what the learner has said in the open lesson. It outlasts the screens on which it was said.
+type Answers struct {
+	Guesses map[int]int // the option, from 0, by the stop that asks
+	Chosen  string      // the change that was picked under "Which change helps?"
+	Tried   []string    // the changes that were shown
+	Drill   DrillAnswer
+}
+
+// DrillAnswer is filled question by question. A cause that has no place comes with its change, and has no node.
+type DrillAnswer struct{ Cause, Node, Change string }
+
+// Complete reports whether all questions are answered.
+func (a DrillAnswer) Complete() bool { return a.Change != "" }
+
+// ParseKind returns the kind that has a name.
+func ParseKind(name string) (Kind, error) {
+	if _, ok := table[Kind(name)]; ok {
+		return Kind(name), nil
+	}
+	var names []string
+	for _, k := range Kinds() {
+		names = append(names, string(k))
+	}
+	return "", fmt.Errorf("unknown screen %.40q: want one of %s", name, strings.Join(names, ", "))
+}
+
+// Kinds returns all kinds, sorted by name.
+func Kinds() []Kind { return slices.Sorted(maps.Keys(table)) }
+
+// OfRun reports whether the screen shows the open run wherever the player stands.
+func (k Kind) OfRun() bool { return table[k].group == ofRun }
+
+// EndsLesson reports whether the screen is one of those after a lesson's last stop.
+func (k Kind) EndsLesson() bool { return table[k].group == ofEnding }
+
+// AsksDrill reports whether the screen lies between the drill's checks and its solution.
+func (k Kind) AsksDrill() bool { return table[k].group == ofDrill }
+
+// NeedsLearn reports whether the Details layout lacks the screen.
+func (k Kind) NeedsLearn() bool { return !k.OfRun() && k != Front }

@@ -1,0 +1,237 @@
+package screen
+
+// Move is what a press of Step or Back does.
+type Move struct {
+	Action Action
+	To     Screen // for Show
+}
+
+// Action is a kind of Move.
+type Action uint8
+
+// The actions.
+const (
+	Stay         Action = iota
+	Show                // another screen
+	StepByStop          // through the run
+	StepByChange        // to the next thing that matters, where there is no script
+	StepByUnit          // the one that the viewer has chosen in Details
+	FinishStep          // complete the movement that is under way
+	ExitToDeck          // turn the page of the slide deck around this one
+	ExitToLogs          // return to the logs that a simulation was made from
+)
+
+type group uint8
+
+const (
+	ofRun group = iota
+	ofEnding
+	ofDrill
+	ofCourse
+)
+
+type row struct {
+	group      group
+	step, back func(Outline) Move
+}
+
+// table is what Step and Back do on each screen.
+var table = map[Kind]row{
+	Stop:     {ofRun, stepInLesson, backInLesson},
+	Live:     {ofRun, stepInRun, backInRun},
+	Trace:    {ofRun, stepInRun, backInRun},
+	Incident: {ofRun, stepFromIncident, backFromIncident},
+	Watch:    {ofRun, stepInWatch, backInWatch},
+	Check:    {ofRun, stepInChecks, backInRun},
+	Solution: {ofRun, stepInSolution, backInSolution},
+
+	Knob:      {ofEnding, stepInEnding, backInEnding},
+	Changes:   {ofEnding, stepInEnding, backInEnding},
+	Cure:      {ofEnding, stepFromCure, backFromCure},
+	Remember:  {ofEnding, stepInEnding, backInEnding},
+	Happened:  {ofEnding, stepInEnding, backInEnding},
+	CourseEnd: {ofEnding, stay, backInEnding},
+
+	DrillCause:  {ofDrill, stepInQuestions, backInQuestions},
+	DrillNode:   {ofDrill, stepInQuestions, backInQuestions},
+	DrillChange: {ofDrill, stepInQuestions, backInQuestions},
+	DrillTrial:  {ofDrill, stepInQuestions, backInQuestions},
+
+	Front:   {ofCourse, stepInRun, stay}, // it has no Step, but scripts drive the run behind it
+	Results: {ofCourse, stay, backToFront},
+}
+
+// Step returns what the button Step does.
+func (o Outline) Step() Move { return table[o.Shown.Kind].step(o) }
+
+// Back returns what the button Back does.
+func (o Outline) Back() Move { return table[o.Shown.Kind].back(o) }
+
+func stay(Outline) Move { return Move{Action: Stay} }
+
+func show(s Screen) Move { return Move{Action: Show, To: s} }
+
+// throughRun moves the player by the unit that suits the run and the layout.
+func throughRun(o Outline) Move {
+	switch {
+	case o.Layout.Details:
+		return Move{Action: StepByUnit}
+	case o.Run.Kind == Live:
+		return Move{Action: StepByChange}
+	case o.Run.Stops == 0:
+		return Move{Action: StepByUnit}
+	}
+	return Move{Action: StepByStop}
+}
+
+func stepInRun(o Outline) Move {
+	if o.Run.AtEnd {
+		return stay(o)
+	}
+	return throughRun(o)
+}
+
+func backInRun(o Outline) Move {
+	if o.Run.AtStart {
+		return stay(o)
+	}
+	return throughRun(o)
+}
+
+func stepInLesson(o Outline) Move {
+	switch {
+	case o.atLastStop() && o.Layout.Deck:
+		return Move{Action: ExitToDeck}
+	case o.atLastStop() && !o.Layout.Details:
+		return beginEnding(o)
+	}
+	return stepInRun(o)
+}
+
+func backInLesson(o Outline) Move {
+	if o.Run.AtStart && o.Layout.Deck {
+		return Move{Action: ExitToDeck}
+	}
+	return backInRun(o)
+}
+
+func beginEnding(o Outline) Move {
+	if all := o.ending(); len(all) > 0 {
+		return show(all[0])
+	}
+	return stay(o)
+}
+
+func stepInEnding(o Outline) Move {
+	if to, ok := o.neighbour(o.ending(), 1); ok {
+		return show(to)
+	}
+	return stay(o)
+}
+
+func backInEnding(o Outline) Move {
+	if to, ok := o.neighbour(o.ending(), -1); ok {
+		return show(to)
+	}
+	return show(Screen{Kind: o.Run.Kind})
+}
+
+func stepFromCure(o Outline) Move {
+	if o.Run.Moving { // its sentence is not shown before the pictures rest
+		return Move{Action: FinishStep}
+	}
+	move := stepInEnding(o)
+	if o.Run.Rehearsal && move.To.Kind != Cure {
+		return Move{Action: ExitToLogs}
+	}
+	return move
+}
+
+func backFromCure(o Outline) Move {
+	move := backInEnding(o)
+	leavesChosen := o.Shown.Variant == o.Answers.Chosen && move.To.Variant != o.Shown.Variant
+	if o.Run.Rehearsal && (leavesChosen || move.To.Kind != Cure) {
+		return Move{Action: ExitToLogs}
+	}
+	return move
+}
+
+func stepFromIncident(o Outline) Move {
+	switch {
+	case o.Layout.Details:
+		return stepInRun(o)
+	case o.Shown.Incident > 0:
+		return show(Screen{Kind: Watch, Incident: o.Shown.Incident})
+	case o.Run.MainIncident > 0:
+		return show(Screen{Kind: Watch, Incident: o.Run.MainIncident})
+	}
+	return stay(o)
+}
+
+func backFromIncident(o Outline) Move {
+	if o.Layout.Details {
+		return backInRun(o)
+	}
+	return stay(o)
+}
+
+func stepInWatch(o Outline) Move {
+	if o.atLastStop() && !o.Layout.Details {
+		return show(Screen{Kind: Incident, Incident: o.Shown.Incident})
+	}
+	return stepInRun(o)
+}
+
+func backInWatch(o Outline) Move {
+	if o.Run.InSight <= 1 && !o.Layout.Details {
+		return show(Screen{Kind: Incident, Incident: o.Shown.Incident})
+	}
+	return backInRun(o)
+}
+
+func stepInChecks(o Outline) Move {
+	if o.atLastStop() {
+		return show(Screen{Kind: DrillCause})
+	}
+	return stepInRun(o)
+}
+
+// stepInQuestions waits for the learner's answer. A room answers aloud.
+func stepInQuestions(o Outline) Move {
+	if to, ok := o.neighbour(o.questions(), 1); ok {
+		return show(to)
+	}
+	if o.Answers.Drill.Complete() || o.Layout.Present {
+		return show(Screen{Kind: Solution})
+	}
+	return stay(o)
+}
+
+func backInQuestions(o Outline) Move {
+	if to, ok := o.neighbour(o.questions(), -1); ok {
+		return show(to)
+	}
+	return show(Screen{Kind: Check})
+}
+
+func stepInSolution(o Outline) Move {
+	if o.atLastStop() {
+		return beginEnding(o)
+	}
+	return stepInRun(o)
+}
+
+func backInSolution(o Outline) Move {
+	if o.Run.InSight <= 1 && !o.Layout.Details {
+		asked := o.questions()
+		return show(asked[len(asked)-1])
+	}
+	return backInRun(o)
+}
+
+func backToFront(o Outline) Move {
+	if o.Has(Front) {
+		return show(Screen{Kind: Front})
+	}
+	return stay(o)
+}

@@ -1,0 +1,52 @@
+// How far a lesson has come: a bar with a part for each stop and each screen after them, and the number in words.
+
+import { element } from "../lib/controls.js";
+import { el, fill, setText } from "../lib/dom.js";
+import { screens } from "../screens/table.js";
+
+/** @import { Lesson, State, View } from "../protocol.js" */
+/** @import { Dispatch } from "../runtime/simulator.js" */
+
+/** More parts would be thinner than the gaps between them. */
+const mostParts = 200;
+
+export class ProgressBar {
+  bar = element("stops");
+  shown = "";
+
+  /** @param {{act: Dispatch}} needs */
+  constructor({ act }) {
+    this.act = act;
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} _lesson
+   * @param {View} view
+   */
+  render(state, _lesson, { progress }) {
+    const shown = JSON.stringify([progress, !!state.drill]);
+    if (shown === this.shown) return;
+    this.shown = shown;
+
+    const { bar, act } = this;
+    const { stops, after, at } = progress;
+    const all = stops + after.length;
+    const position = at > stops ? `Review ${at - stops} of ${after.length}` : `Stop ${at} of ${stops}`;
+    setText(element("position"), at > 0 ? position : "");
+    bar.classList.toggle("none", !all);
+    bar.setAttribute("aria-valuemax", String(all));
+    bar.setAttribute("aria-valuenow", String(at));
+    bar.setAttribute("aria-valuetext", position);
+
+    const goToStop = (/** @type {number} */ step) =>
+      act(state.drill ? { type: "screen", screen: "drill-check" } : { type: "leave" }) && act({ type: "seek", step });
+    const parts = [
+      ...Array.from({ length: stops }, (_, i) => ({ "data-stop": i + 1, title: `Stop ${i + 1}`, onclick: () => goToStop(i + 1) })),
+      // A stray click must not give the drill's solution away.
+      ...after.map((screen) => (state.drill ? { title: screens[screen].title } :
+        { "data-screen": screen, title: screens[screen].title, onclick: () => act({ type: "screen", screen }) })),
+    ];
+    fill(bar, ...(all > mostParts ? [] : parts.map((part, i) => el("i", { class: i < at && "reached", ...part }))));
+  }
+}

@@ -1,0 +1,82 @@
+// The buttons beside Step that lead out of a screen: to the next lesson, or to a whole run.
+
+import { onwardLink, sceneLink } from "../lesson/ending.js";
+import { button, element } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
+
+/** @import { Lesson, State, View } from "../protocol.js" */
+/** @import { Context, Services } from "./table.js" */
+
+export class Onward {
+  box = element("onward");
+  shown = "";
+
+  /** @param {Services} services */
+  constructor(services) {
+    this.services = services;
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   * @param {View} view
+   */
+  render(state, lesson, view) {
+    const shown = JSON.stringify([state.screen, state.version, state.challenge?.solved, view.step, view.trying]);
+    if (shown === this.shown) return;
+    this.shown = shown;
+    fill(this.box, ...buttons({ ...this.services, state, lesson, view }));
+
+    // This comes before the transport switches Step off, which would hand the focus to Back.
+    if (view.learn && !view.step && document.activeElement === element("step")) {
+      const main = /** @type {HTMLElement | null} */ (this.box.querySelector(".main"));
+      if (main) main.focus();
+      else if (view.question) element("text").focus(); // the card's options are next for Tab
+    }
+  }
+}
+
+/** @param {Context} context */
+function buttons(context) {
+  const { state, view, act, finds } = context;
+  switch (state.screen) {
+    case "cure":
+      return [wholeRun(context)];
+    case "results":
+    case "course-end":
+      return [link("#course", "All lessons", true)];
+    case "remember":
+    case "happened":
+      if (finds.has(state)) return finds.onward(state);
+      return view.step ? [] : nextLesson(view);
+  }
+  if (state.challenge?.solved) return nextLesson(view);
+  const back = () => act({ type: "screen", screen: "changes" });
+  return view.trying ? [button("Changes", back, { class: "big", title: "Back to the choice of changes" })] : [];
+}
+
+/**
+ * @param {string} href
+ * @param {string} name
+ * @param {boolean} main
+ */
+const link = (href, name, main) => el("a", { class: main ? "big main" : "big", "data-key": name, href }, name);
+
+/** @param {View} view */
+function nextLesson({ onward }) {
+  const { href, name } = onwardLink(onward);
+  return [onward.lesson && link(sceneLink(onward.lesson.id), "Skip it", false), link(href, name, true)];
+}
+
+/**
+ * Returns the button that leaves a cure for the lesson with that change, at its first stop.
+ * @param {Context} context
+ */
+function wholeRun({ state, act, rehearsal }) {
+  const open = () => {
+    if (state.rehearsal) rehearsal.besideRecording(state.variant);
+    else act({ type: "seek", step: 1 });
+    element("step").focus();
+  };
+  return button("Whole run", open, { class: "big", id: "whole-run", title: "Step through the run with this change" });
+}

@@ -1,0 +1,104 @@
+// The learner's own results, on which the course ends: the scores, what to revisit, where to go on, and the link.
+
+import { sceneLink } from "../lesson/ending.js";
+import { button } from "../lib/controls.js";
+import { el, setText } from "../lib/dom.js";
+
+/** @import { Front } from "../course/front.js" */
+/** @import { CourseResults, Graded, Score } from "../protocol.js" */
+/** @import { Row } from "./table.js" */
+
+/** Of what is left of the course, so many parts are named. */
+const mostLeft = 3;
+
+/** @type {Row} */
+export const results = {
+  title: "Your results",
+  words: () => ({ caption: "Your results stay in this browser, unless you send the link.", note: [] }),
+
+  card({ simulator, front }) {
+    front.results.read(); // another tab may have added to them
+    front.progress.merge();
+    const graded = simulator.query("results", front.results.json(front.progress));
+    return el("div", { class: "course-results" },
+      el("h2", { class: "point" }, graded.left.length ? "Your results so far" : "You have finished the course"),
+      !!graded.problem && el("p", { class: "bad" }, graded.problem),
+      el("ul", { class: "scores" },
+        score(graded.lessons, "lessons done"),
+        score(graded.challenges, "challenges solved"),
+        score(graded.guesses, "first guesses right"),
+        score(graded.drills, "drills right")),
+      el("div", { class: "columns" }, answers(graded), onward(graded), link(front)));
+  },
+};
+
+/**
+ * @param {Score} score
+ * @param {string} what
+ */
+const score = ({ got, of }, what) => of > 0 && el("li", {}, el("b", {}, `${got} of ${of}`), ` ${what}`);
+
+/** @param {CourseResults} graded */
+function answers({ revisit, right }) {
+  const nothing = right.length ? "Nothing: each of your answers was right." : "You have answered no question yet.";
+  return el("section", {},
+    el("h3", {}, "To revisit"),
+    revisit.length ? el("ul", { id: "revisit" }, ...byLesson(revisit)) : el("p", {}, nothing),
+    right.length > 0 && el("details", { id: "right", open: !revisit.length },
+      el("summary", {}, `What you got right (${right.length})`),
+      el("ul", {}, ...byLesson(right))));
+}
+
+/** @param {Graded[]} questions */
+function byLesson(questions) {
+  return [...new Set(questions.map((q) => q.scene))].map((scene) => {
+    const own = questions.filter((q) => q.scene === scene);
+    const [{ title, stop }] = own;
+    return el("li", {},
+      el("a", { href: sceneLink(scene) + (stop ? `&at=${stop}` : "") }, title),
+      ...own.map(({ question, answer }) => el("p", {}, `${question} `, el("span", {}, `Right: ${answer}`))));
+  });
+}
+
+/** @param {CourseResults} graded */
+function onward({ left, further }) {
+  /** @type {(href: string, name: string) => HTMLElement} */
+  const item = (href, name) => el("li", {}, el("a", { href }, name));
+  const entries = left.length ? left.slice(0, mostLeft) : further;
+  const more = left.length - mostLeft;
+  return el("section", { id: "go-on" },
+    el("h3", {}, "Where to go on"),
+    el("ul", {},
+      ...entries.map(({ id, title, challenge }) => item(sceneLink(id), challenge ? `Challenge: ${title}` : title)),
+      more > 0 && el("li", {}, el("p", {}, `and ${more} more of the course`)),
+      item(sceneLink("sandbox"), "Break a cluster in the sandbox"),
+      item("#log", "Open your own logs")));
+}
+
+/** @param {Front} front */
+function link({ results, progress }) {
+  const status = el("p", { role: "status" });
+  const address = el("input", { id: "result-link", readonly: true, onfocus: () => address.select() });
+  const name = el("input", { id: "result-name", maxlength: 80, autocomplete: "name" });
+  address.value = results.link(progress);
+  name.value = results.name;
+  name.addEventListener("input", () => {
+    results.update(() => (results.name = name.value));
+    address.value = results.link(progress);
+    setText(status, "");
+  });
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(address.value);
+      setText(status, "The link is copied.");
+    } catch {
+      setText(status, "The browser did not allow copying. Select the link, and copy it.");
+    }
+  };
+  return el("section", {},
+    el("h3", {}, "For your trainer"),
+    el("label", {}, "Your name, if you like", name),
+    el("label", {}, "The link, with these results and your solutions", address),
+    button("Copy the link", copy, { class: "big" }),
+    status);
+}

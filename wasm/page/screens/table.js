@@ -1,0 +1,79 @@
+// How each screen is rendered in the Learn layout. Which one is shown, and where Step and Back lead, is decided in
+// wasm/internal/screen.
+
+import { changes } from "./changes.js";
+import { drillQuestion, drillSolution, drillTrial } from "./drill.js";
+import { happened, remember } from "./ending.js";
+import { results } from "./results.js";
+import { cure, knob } from "./trial.js";
+
+/** @import { Front } from "../course/front.js" */
+/** @import { Finds } from "../explore/finds.js" */
+/** @import { Words } from "../learn/text.js" */
+/** @import { Coming, Lesson, Screen, State, View } from "../protocol.js" */
+/** @import { Rehearsal } from "../rehearse/rehearsal.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+
+/** @typedef {{simulator: Simulator, act: Dispatch, front: Front, finds: Finds, rehearsal: Rehearsal}} Services */
+/** @typedef {Services & {state: State, lesson: Lesson, view: View}} Context */
+/** @typedef {{title: string, notes: string[]}} Notes for a speaker */
+/**
+ * @typedef {object} Row
+ * @property {string} [title] in the progress bar, and for the speaker; the stops of a run have none
+ * @property {(context: Context) => Words | undefined} [words] the text below the stage, unless it is the run's own
+ * @property {(context: Context) => HTMLElement} [card] lies over the stage
+ * @property {(context: Context) => Notes | undefined} [notes] while it is shown; without them its announcement stays
+ * @property {(context: Context, coming: Coming) => Notes} [announce] before it is shown
+ */
+
+/** @type {Record<Screen, Row>} */
+export const screens = {
+  "stop": {},
+  "live": {},
+  "trace": {},
+  "watch": {},
+  "incident": { title: "The summary" }, // incident/screen.js fills the page with it
+  "front": {}, // course/front.js, which works before the simulator has come
+
+  knob,
+  changes,
+  cure,
+  remember,
+  happened,
+
+  "drill-check": {},
+  "drill-cause": drillQuestion("What is the cause?", "Back leads to the checks again."),
+  "drill-node": drillQuestion("Where is it?", "Back leads to the cause again."),
+  "drill-change": drillQuestion("What do you change?", "Your change will be tried on the same incident."),
+  "drill-trial": drillTrial,
+  "drill-solution": drillSolution,
+
+  results,
+  "course-end": results,
+};
+
+/**
+ * Reports whether the stage shows the open run wherever it stands, and no card, knob or cure.
+ * @param {State} state
+ */
+export const showsRun = (state) => !screens[state.screen].card && !state.leaving;
+
+/**
+ * @param {Context} context
+ * @param {Coming} coming
+ * @returns {Notes}
+ */
+export function announce(context, coming) {
+  const row = screens[coming.screen];
+  return row.announce?.(context, coming) ?? { title: row.title ?? "", notes: [] };
+}
+
+/**
+ * Returns the speaker's notes on the screen that is shown, and nothing at a stop, which has its own.
+ * @param {Context} context
+ */
+export function notesOf(context) {
+  const { state } = context;
+  if (showsRun(state)) return undefined;
+  return screens[state.screen].notes?.(context) ?? announce(context, { screen: state.screen, value: "", variant: "" });
+}

@@ -1,0 +1,73 @@
+// What is said on the screens of a knob and of a cure. A room is told what happens, and not what to do.
+
+import { variantName } from "../lib/format.js";
+import { currentLayout } from "../lib/look.js";
+import { barWords } from "../trial/knob.js";
+import { variantOf } from "./changes.js";
+
+/** @import { Side } from "../protocol.js" */
+/** @import { Row } from "./table.js" */
+
+/** @type {Row} */
+export const knob = {
+  title: "The knob",
+
+  words({ state: { knob } }) {
+    if (!knob) return undefined;
+    const { conditions, sentence, caption } = knob;
+    if (currentLayout()) return { caption: sentence, below: conditions, note: [conditions] };
+    if (!caption) return { caption: sentence, note: [conditions] };
+    const counted = knob.bars.some((bar) => bar.value === knob.value && bar.runs === knob.of);
+    const which = knob.chosen ? "Another run" : counted ? "A typical run" : "One run";
+    return { caption, note: [`${which}: ${sentence}`, conditions] };
+  },
+
+  notes({ state: { knob } }) {
+    const bar = knob?.bars.find(({ value }) => value === knob.value);
+    if (!knob || !bar) return undefined;
+    return { title: knob.sentence, notes: [
+      `${knob.label} ${bar.label}. ${knob.bad_name}: ${barWords(bar)}.`,
+      knob.conditions,
+      "Each bar is the share of bad runs at one value. The picture shows a typical run.",
+    ] };
+  },
+
+  announce: (_context, { value }) => ({ title: `The knob, at ${value}`, notes: [] }),
+};
+
+/** @param {Side} side */
+const counted = (side) => `${side.title}. ${side.bad_name}: ${side.share}.`;
+
+/** @type {Row} */
+export const cure = {
+  words({ state, view: { coming }, rehearsal }) {
+    if (!state.cure) return undefined;
+    const { original, changed, shown, sentence, parting, price } = state.cure;
+    if (state.moving) {
+      const both = `Two runs: “${original.title}” and “${changed.title}”.`;
+      const one = `The run “${shown === "original" ? original.title : changed.title}”.`;
+      return { caption: shown === "both" ? both : one, note: [], watch: true };
+    }
+    if (shown === "original") return { caption: original.sentence, note: [`Next: the same run with “${changed.title}”.`] };
+    const verdict = rehearsal.verdict(state);
+    if (verdict) return { caption: verdict, note: [`${sentence} ${price}`] };
+    const ahead = coming?.screen === "cure" ? "Step shows another change." : "";
+    return { caption: sentence, note: [[parting, price, ahead].filter(Boolean).join(" ")] };
+  },
+
+  notes({ state: { cure, variant }, lesson }) {
+    if (!cure) return undefined;
+    return { title: cure.sentence, notes: [
+      `The change: ${variantOf(lesson, variant).text}`,
+      `Without it: ${cure.original.sentence}`,
+      `${cure.parting} ${cure.price}`,
+      counted(cure.original),
+      counted(cure.changed),
+    ] };
+  },
+
+  announce({ lesson }, coming) {
+    const variant = lesson.variants.find((v) => v.id === coming.variant);
+    return { title: `A change: ${variantName(variant ?? { id: coming.variant })}`, notes: [variant?.text ?? ""] };
+  },
+};

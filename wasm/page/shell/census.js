@@ -1,0 +1,27 @@
+// Says in Details how many of the first seeds end as this run does.
+
+import { element } from "../lib/controls.js";
+import { setText } from "../lib/dom.js";
+import { ending, thousands } from "../lib/format.js";
+import { learning } from "../lib/learning.js";
+
+/** @import { Simulator } from "../runtime/simulator.js" */
+
+export class Census {
+  /** @param {{simulator: Simulator}} needs */
+  constructor({ simulator }) {
+    this.simulator = simulator;
+  }
+
+  render() {
+    const count = learning() ? null : this.simulator.query("census");
+    const { same = 0, done = 0, of = 0, outcome = "", settings = "" } = count ?? {};
+    const complete = done > 0 && done === of;
+    const like = this.simulator.lesson.branch === "main" ? "this" : "the original"; // no seed has what was done by hand
+    const sentence = done ? `${same} of seeds 1–${done} end like ${like}: ${ending(outcome)}. Settings: ${settings}.` : "";
+    setText(element("census"), complete ? `${thousands(same)} of ${thousands(of)} end like ${like}` : "");
+    element("census").title = complete ? sentence : "";
+    const line = document.getElementById("census-line");
+    if (line) setText(line, done && !complete ? `So far, ${sentence}` : sentence);
+  }
+}
