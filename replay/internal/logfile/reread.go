@@ -59,6 +59,13 @@ var (
 // CommonWord returns a word that each line of a short log has, as after grep. It is empty if there is none. A word of the
 // header does not count, so it must be in the message of most lines.
 func (l *Log) CommonWord() string {
+	if l.commonWord == nil { // each of the log's nodes asks, and there may be thousands
+		l.commonWord = new(l.findCommonWord())
+	}
+	return *l.commonWord
+}
+
+func (l *Log) findCommonWord() string {
 	const short, enough = 1 << 20, 16
 	if l.Dialect == nil || l.Entry.Size <= 0 || l.Entry.Size > short {
 		return ""

@@ -44,6 +44,7 @@ type Log struct {
 	begins int64
 	// SoleWriter is the node that alone names itself in it, empty if none does or several do.
 	SoleWriter string
+	commonWord *string // nil until it is asked for
 	// BackSteps are where its node's clock was set back, in order; behind is by how much it had been when the log began.
 	BackSteps     []BackStep
 	behind        int64
