@@ -65,7 +65,8 @@ export function createApp(go, front, extra) {
   const simulator = new Simulator({ go, onIntent: heard });
   const archive = new Archive(go);
   const addressBar = new AddressBar({ simulator, front });
-  const renderer = new Renderer({ simulator, host, onNewLesson: () => markLines(undefined), onRendered: (state) => addressBar.update(state) });
+  const renderer = new Renderer({ simulator, host, onNewLesson: () => markLines(undefined),
+    onRendered: (state) => addressBar.update(state) });
   const toast = new Toast({ act });
   const menu = new Menu({ simulator });
   const tabs = new Tabs({ refresh });
@@ -80,7 +81,8 @@ export function createApp(go, front, extra) {
   simulator.call({ type: "motion", reduced: host.reduced });
   simulator.call({ type: "course", list: front.chosenLessons() });
 
-  const presenter = new Presenter({ simulator, act, refresh, toast, lastStop, services: () => services, onKey: (event) => keys.key(event) });
+  const presenter = new Presenter({ simulator, act, refresh, toast, lastStop, services: () => services,
+    onKey: (event) => keys.key(event) });
   const share = new Share({ simulator, archive, toast, menu, presenter, saveRehearsal: () => rehearsal.save() });
   const diagram = new Diagram({ simulator, act, menu });
   const actions = new Actions({ simulator, act, toast, menu, diagram, share, inspect });

@@ -19,7 +19,8 @@ const ready = new Promise((resolve, reject) => {
 // told on the page; scripts that wait for ready get their own rejection
 ready.catch(() => {});
 
-const waiting = { source: "simulation", screen: "", scene: "", variant: "", seed: 0, settings: {}, unit: "stop", step: 0, steps: 0, event: 0, events: 0,
+const waiting = { source: "simulation", screen: "", scene: "", variant: "", seed: 0, settings: {},
+  unit: "stop", step: 0, steps: 0, event: 0, events: 0,
   at_us: 0, playing: false, caption: "", branch: "main", branches: [], trace_hash: "", cluster: 0, nodes: [], messages: [], operations: [], findings: [], focus: [],
   frame: { draw_ms_p50: 0, draw_ms_p95: 0 }, error: "" };
 

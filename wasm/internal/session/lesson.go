@@ -30,7 +30,8 @@ func (s *Session) Lesson() protocol.Lesson {
 		Operations: len(r.report.Operations), Checkable: check.Checkable(r.Trace), Caveats: r.caveats, Findings: r.findingList,
 		Recorded: r.logs.number > 0, Import: r.logs.number, Cluster: r.logs.cluster, HistoryMarks: r.logs.allMarks,
 		LanesHeight: d.lanes.Height(), LanesText: strings.Join(d.lanes.Sentences(0), " "),
-		Names: namesOf(r), Do: []string{}, Acts: b.describeActs(), Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
+		Names: namesOf(r), Do: []string{}, Acts: b.describeActs(),
+		Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
 	traits := vocab.TraitsOf(r.Trace)
 	out.Traits = protocol.Traits{Raft: traits.Raft, Ballots: traits.Ballots, Ring: traits.Ring, Catalog: traits.Catalog, Disks: traits.Disks, Clocks: traits.Clocks}

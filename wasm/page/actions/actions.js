@@ -161,7 +161,8 @@ export class Actions {
     const items = this.simulator.query("common", node).map((s) => ({ name: s.label, verb: s.verb, title: s.help, on: !s.unavailable, why: s.unavailable,
       key: this.simulator.query("isTurn", s.command) ? "your turn" : "", run: () => this.command(s.command) }));
     if (!turn?.nodes.includes(node)) return items;
-    const own = items.find((item) => item.key) ?? { name: turn.text.replace(/\.$/, ""), key: "your turn", on: true, run: () => this.act({ type: "next" }) };
+    const own = items.find((item) => item.key) ??
+      { name: turn.text.replace(/\.$/, ""), key: "your turn", on: true, run: () => this.act({ type: "next" }) };
     return [own, ...items.filter((item) => item !== own)];
   }
 

@@ -131,7 +131,8 @@ export class Drafts {
    * @param {string | null} scene
    */
   listed(scene) {
-    return this.files.filter((file) => file.mistakes.length && (this.front.wanted() || this.awaited || (file.text && file.id === scene)));
+    const all = this.front.wanted() || this.awaited;
+    return this.files.filter((file) => file.mistakes.length && (all || (file.text && file.id === scene)));
   }
 
   /** @param {string | null} scene */

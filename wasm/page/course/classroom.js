@@ -58,7 +58,9 @@ export class Classroom {
 
   showClass() {
     fill(this.dialog,
-      el("div", { class: "head" }, el("h2", { id: "classroom-title" }, "Results of a class"), button("Close", () => this.dialog.close())),
+      el("div", { class: "head" },
+        el("h2", { id: "classroom-title" }, "Results of a class"),
+        button("Close", () => this.dialog.close())),
       el("label", {}, "Paste the learners' links, one a line. Text around them is ignored.", this.links),
       el("p", {}, button("Show the table", () => this.read(), { class: "small-btn main" })),
       this.status,

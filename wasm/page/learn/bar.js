@@ -87,10 +87,19 @@ export class LearnBar {
     if (learning() && !was) queueMicrotask(() => this.tabs.open("lesson", undefined)); // another tab would lie over the stage
     element("details").hidden = !view.switchable;
     setText(element("details"), learning() ? "Details" : "Learn");
-    const variant = !state.leaving && lesson.variants.slice(1).find((v) => v.id === lesson.variant);
-    if (state.screen === "results" || state.screen === "course-end") setText(element("title"), "Your results");
-    else if (lesson.trace && !lesson.carried) setText(element("title"), `Your logs · ${lesson.variants.find((v) => v.id === lesson.variant)?.text}`);
-    else setText(element("title"), [this.placeInSeries(state), lesson.title, variant && variantName(variant)].filter(Boolean).join(" · "));
+    setText(element("title"), this.title(state, lesson));
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  title(state, lesson) {
+    if (state.screen === "results" || state.screen === "course-end") return "Your results";
+    const variant = lesson.variants.find((v) => v.id === lesson.variant);
+    if (lesson.trace && !lesson.carried) return `Your logs · ${variant?.text}`;
+    const namesVariant = variant && variant !== lesson.variants[0] && !state.leaving;
+    return [this.placeInSeries(state), lesson.title, namesVariant && variantName(variant)].filter(Boolean).join(" · ");
   }
 
   /**

@@ -40,7 +40,8 @@ export function source(text) {
  */
 export function logsOfSource(catalogue, state, lesson) {
   const logs = catalogue.filter((entry) => entry.kind === "recorded" && entry.source === lesson.source && entry.id !== state.scene);
-  return logs.length > 0 && el("p", {}, "In real logs: ", ...logs.flatMap((entry, i) => [i ? " · " : "", el("a", { href: sceneLink(entry.id) }, entry.title)]));
+  return logs.length > 0 && el("p", {}, "In real logs: ",
+    ...logs.flatMap((entry, i) => [i ? " · " : "", el("a", { href: sceneLink(entry.id) }, entry.title)]));
 }
 
 /**
@@ -50,7 +51,8 @@ export function logsOfSource(catalogue, state, lesson) {
  */
 export function recording(catalogue, state) {
   const id = catalogue.find((entry) => entry.id === state.scene)?.recording, logs = catalogue.find((entry) => entry.id === id);
-  return !!logs && el("p", { class: "recording" }, "The same fault in real logs: ", el("a", { href: sceneLink(logs.id) }, logs.title));
+  return !!logs && el("p", { class: "recording" }, "The same fault in real logs: ",
+    el("a", { href: sceneLink(logs.id) }, logs.title));
 }
 
 /**

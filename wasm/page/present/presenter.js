@@ -123,10 +123,13 @@ export class Presenter {
       asked && el("aside", {}, el("b", {}, `Ask: ${asked.text}`),
         el("ol", {}, ...asked.options.map((o, i) => el("li", {}, o.text, i === asked.answer && el("b", {}, " ✓")))), ...notes(asked.because)));
     if (next) fill(this.next, el("small", {}, "Next"), this.nextPicture(), el("h2", {}, next.caption), ...notes(next.occurred ? next.note : "This does not happen in this run."));
-    else if (improvised && !said) fill(this.next, el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
-    else {
+    else if (improvised && !said) {
+      fill(this.next, el("small", {}, "Improvising"),
+        place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`));
+    } else {
       const coming = view.coming && announce(context, view.coming);
-      fill(this.next, el("small", {}, coming ? "Next" : "The end"), coming && el("h2", {}, coming.title), ...(coming?.notes ?? []).flatMap(notes), this.onward(view));
+      fill(this.next, el("small", {}, coming ? "Next" : "The end"), coming && el("h2", {}, coming.title),
+        ...(coming?.notes ?? []).flatMap(notes), this.onward(view));
     }
   }
 }

@@ -6,7 +6,8 @@
 /**
  * @typedef {object} Part
  * @property {(state: State, lesson: ShownLesson, view: View) => void} [render]
- * @property {(state: State, lesson: ShownLesson, view: View) => void} [settle] runs after all parts have rendered, for what needs the page's layout
+ * @property {(state: State, lesson: ShownLesson, view: View) => void} [settle] runs after all parts have rendered,
+ *   for what needs the page's layout
  */
 /** @typedef {{shown: () => Promise<void>}} Aside */
 

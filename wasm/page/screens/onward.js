@@ -3,6 +3,7 @@
 import { onwardLink, sceneLink } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
+import { showsRun } from "./table.js";
 
 /** @import { Lesson, State, View } from "../protocol.js" */
 /** @import { Context, Services } from "./table.js" */
@@ -45,11 +46,9 @@ function buttons(context) {
     case "results":
     case "course-end":
       return [link("#course", "All lessons", true)];
-    case "remember":
-    case "happened":
-      if (finds.has(state)) return finds.onward(state);
-      return view.step ? [] : nextLesson(view);
   }
+  const onLastCard = !showsRun(state) && !view.step && !view.question;
+  if (onLastCard) return finds.has(state) ? finds.onward(state) : nextLesson(view);
   if (state.challenge?.solved) return nextLesson(view);
   const back = () => act({ type: "screen", screen: "changes" });
   return view.trying ? [button("Changes", back, { class: "big", title: "Back to the choice of changes" })] : [];

@@ -83,8 +83,8 @@ export class Header {
     $("raw").hidden = !(lesson.recorded && this.archive.report(lesson.import).raw_clocks);
     $("theme").setAttribute("aria-pressed", String(currentTheme() === "light"));
     setText($("present"), currentLayout() === "present" ? "Leave" : "Present");
-    if (state.screen === "results") document.title = "Tabletop · Your results";
-    else if (state.screen !== "front") document.title = `Tabletop · ${learning() && lesson.happened.length ? lesson.title : lesson.heading}`; // its last card names the source
+    const title = learning() && lesson.happened.length ? lesson.title : lesson.heading; // its last card names the source
+    if (state.screen !== "front") document.title = `Tabletop · ${state.screen === "results" ? "Your results" : title}`;
     this.leaders(state);
   }
 

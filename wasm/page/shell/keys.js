@@ -44,7 +44,9 @@ import { currentLayout } from "../lib/look.js";
  * @param {() => void} blank
  * @returns {Row[]}
  */
-function table({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines }, help, blank) {
+function table(needs, help, blank) {
+  const { simulator, act, toast, tabs, actions, inspect, diagram, sweep, share } = needs;
+  const { opener, presenter, lastStop, markLines } = needs;
   const send = (/** @type {Partial<Intent>} */ x) => () => act(x);
   const toggle = () => act({ type: simulator.state().playing ? "stop" : "play" });
   /** @type {(kind: string, by: number) => void} */
