@@ -224,6 +224,9 @@ func (p *parser) variant(at int, text string) error {
 	if words[0] == "title" && (len(words) < 3 || words[2] != "linearizable" && words[2] != "not-linearizable") { // else a variant of that name
 		return p.variantTitle(at, words[1:])
 	}
+	if words[0] == "luck" && len(words) == 2 {
+		return p.variantLuck(at, words[1])
+	}
 	if len(words) < 4 {
 		return p.errorf(at, "want ID OUTCOME linearizable|not-linearizable [KEY=VALUE]… TEXT")
 	}
@@ -264,6 +267,16 @@ func (p *parser) variant(at int, text string) error {
 		p.scene.DefaultVariant = v.ID
 	}
 	p.scene.Variants, p.lines["variant "+v.ID] = append(p.scene.Variants, v), at
+	return nil
+}
+
+// variantLuck reads the id behind the word luck.
+func (p *parser) variantLuck(at int, id string) error {
+	i := slices.IndexFunc(p.scene.Variants, func(v Variant) bool { return v.ID == id })
+	if i < 0 {
+		return p.errorf(at, "luck: there is no variant %q above", id)
+	}
+	p.scene.Variants[i].Luck = true
 	return nil
 }
 

@@ -75,6 +75,7 @@ type Variant struct {
 	Text         string
 	Outcome      check.Outcome
 	Linearizable bool
+	Luck         bool // it meets a milder fault and changes nothing in the system, so it is no cure
 	set          engine.Settings
 	cluster      int // of a recorded scene
 }

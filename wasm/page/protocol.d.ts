@@ -108,6 +108,7 @@ export interface Change {
   verdict: string;
   share: string;
   bad: boolean;
+  cures: boolean;
 }
 
 export interface Changes {
@@ -273,6 +274,7 @@ export interface Graded {
   stop: number;
   question: string;
   answer: string;
+  mistake: string;
 }
 
 export interface Group {

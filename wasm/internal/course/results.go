@@ -42,7 +42,14 @@ func (c Course) Results(r class.Result, find Finder) protocol.CourseResults {
 		}
 	}
 	for _, q := range c.questions(r.Guesses, find) {
-		graded := protocol.Graded{Scene: q.Scene, Title: q.Title, Stop: q.Stop, Question: q.Text, Answer: q.Answer}
+		graded := protocol.Graded{
+			Scene:    q.Scene,
+			Title:    q.Title,
+			Stop:     q.Stop,
+			Question: q.Text,
+			Answer:   q.Answer,
+			Mistake:  q.Mistake,
+		}
 		add(&out, &out.Guesses, graded, q.Wrong == 0)
 	}
 	for _, answer := range r.Drills {

@@ -24,9 +24,9 @@ func (n *Navigator) Address() address.Address {
 // SharedAddress returns the address for somebody else, who is to make their own guesses.
 func (n *Navigator) SharedAddress() address.Address {
 	a := n.Address()
-	a.Answers.Guesses = nil
-	if n.shown.Kind.OfRun() || n.shown.Kind == screen.DrillCause {
-		a.Answers = screen.Answers{}
+	a.Answers = screen.Answers{}
+	if n.shown.Kind.AsksDrill() && n.shown.Kind != screen.DrillCause { // these screens follow from the answers
+		a.Answers.Drill = n.answers.Drill
 	}
 	return a
 }

@@ -45,7 +45,12 @@ func (n *Navigator) cures() []string {
 	if len(all) == 0 || n.session.Status().Rehearsal || !n.goesWrong(n.scene().DefaultVariant) {
 		return nil
 	}
-	return slices.DeleteFunc(all, n.goesWrong)
+	return slices.DeleteFunc(all, func(variant string) bool { return n.isLuck(variant) || n.goesWrong(variant) })
+}
+
+func (n *Navigator) isLuck(variant string) bool {
+	v, err := n.scene().Variant(variant)
+	return err == nil && v.Luck
 }
 
 func (n *Navigator) goesWrong(variant string) bool {
@@ -144,14 +149,21 @@ func (n *Navigator) describeChange(variant string) protocol.Change {
 		return out
 	}
 	out.Bad = after.Bad() > 0
-	out.Share = fmt.Sprintf("%d of %d runs", after.Bad(), len(after))
+	out.Cures = !n.isLuck(variant) && impact.Of(before.Bad(), after.Bad(), len(after)) == impact.Cures
+	out.Share = fmt.Sprintf("in %d runs", len(after))
+	if out.Bad {
+		out.Share = "in " + after.Share()
+	}
 	name := compare.BadName(sc, variant, after)
+	failsAlike := before.Bad() > 0 && name == compare.BadName(sc, sc.DefaultVariant, before)
 	switch {
 	case !out.Bad && sc.BadText(variant) == "" && sc.Variants[0].Outcome == check.Clean: // there is nothing to name
-		out.Verdict = "No bad runs"
+		out.Verdict = "No failure"
+	case !out.Bad && n.isLuck(variant):
+		out.Verdict = "By luck, no " + lowerFirst(name)
 	case !out.Bad:
 		out.Verdict = "No " + lowerFirst(name)
-	case isOriginal || before.Bad() == 0 || name != compare.BadName(sc, sc.DefaultVariant, before):
+	case isOriginal || !failsAlike || len(n.cures()) == 0:
 		out.Verdict = name
 	default:
 		out.Verdict = compared(impact.Of(before.Bad(), after.Bad(), len(after))) + " " + lowerFirst(name)

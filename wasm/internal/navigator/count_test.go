@@ -68,7 +68,7 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 			do(t, n, protocol.Intent{Type: "cure", Variant: variant})
 			countAll(t, n)
 			counted := impact.Of(n.countsOf(n.scene().DefaultVariant).Bad(), n.countsOf(variant).Bad(), compare.PairRuns)
-			assert.Equal(t, counted == impact.Cures, slices.Contains(n.cures(), variant), "%s %s", sc.ID, variant)
+			assert.Equal(t, counted == impact.Cures && !n.isLuck(variant), slices.Contains(n.cures(), variant), "%s %s", sc.ID, variant)
 		}
 	}
 }

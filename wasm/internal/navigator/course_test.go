@@ -48,6 +48,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 	assert.Equal(t, protocol.Score{Got: 0, Of: 1}, got.Drills)
 	require.Len(t, got.Revisit, 2)
 	assert.Equal(t, "A answers: there is no table-1.", got.Revisit[0].Answer)
+	assert.Equal(t, "Nothing for 25 seconds.", got.Revisit[0].Mistake)
 	assert.Equal(t, "etcd-flaky-link", got.Revisit[1].Scene)
 	assert.Equal(t, "hard-soft", got.Right[0].Scene)
 	assert.Equal(t, "raft-election", got.Left[0].ID)

@@ -2,6 +2,7 @@ package navigator
 
 import (
 	"fmt"
+	"slices"
 
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
@@ -13,6 +14,7 @@ import (
 func (n *Navigator) outline() screen.Outline {
 	status := n.session.Status()
 	o := screen.Outline{Shown: n.shown, Answers: n.answers, Run: status.Run, Ending: n.ending(status), Layout: n.layout}
+	o.Run.Tried = n.shown.Kind == screen.Stop && slices.Contains(n.answers.Tried, n.session.Run().Variant.ID)
 	o.Layout.Details = !n.learning()
 	o.Layout.Narrow = !n.session.Display.ShowsBoth()
 	return o
@@ -95,11 +97,20 @@ func (n *Navigator) goToScreen(x protocol.Intent) error {
 	return n.show(to, x.Animate)
 }
 
-// leave returns to the run that lies behind the screen.
-func (n *Navigator) leave(protocol.Intent) error {
+// leave returns to the run that lies behind the screen, and with Step to that stop of it. The drill's are its checks.
+func (n *Navigator) leave(x protocol.Intent) error {
+	if stops := n.lessonStops(); x.Step != nil && (*x.Step < 0 || *x.Step > stops) {
+		return fmt.Errorf("leave: there is no stop %d; valid: 0 to %d", *x.Step, stops)
+	}
 	n.returnToLesson()
-	n.showRunAlone()
-	return nil
+	if x.Step == nil {
+		n.showRunAlone()
+		return nil
+	}
+	if err := n.stageDrill(n.scene().DefaultVariant); err != nil {
+		return err
+	}
+	return n.forward(protocol.Intent{Type: "seek", Step: x.Step, Animate: x.Animate})
 }
 
 // watch plays the incident that has the number Step. Without one it returns to the summary.

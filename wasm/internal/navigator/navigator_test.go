@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -22,8 +24,8 @@ func TestTheQuestionTellsOnlyOfChangesThatWereTried(t *testing.T) {
 	assert.Equal(t, protocol.Change{Variant: "retry", Tried: true, Counting: true}, n.View().Changes.Offered[0])
 	countAll(t, n)
 	assert.Equal(t, []protocol.Change{
-		{Variant: "retry", Tried: true, Verdict: "Still wrong answers", Share: "10 of 200 runs", Bad: true},
-		{Variant: "read-index", Tried: true, Verdict: "No wrong answers", Share: "0 of 200 runs"},
+		{Variant: "retry", Tried: true, Verdict: "Still wrong answers", Share: "in 10 of 200 runs", Bad: true},
+		{Variant: "read-index", Tried: true, Verdict: "No wrong answers", Share: "in 200 runs", Cures: true},
 		{Variant: "clock-lease"},
 	}, n.View().Changes.Offered[:3])
 	assert.Equal(t, "read-index", n.View().Coming.Variant, "Step does not repeat the choice that failed")
@@ -37,6 +39,16 @@ func TestAWorseVariantIsNoFix(t *testing.T) {
 	assert.True(t, changes.Fixes)
 	assert.Equal(t, []protocol.Change{{Variant: "v1"}}, changes.Worse)
 	assert.NotContains(t, changes.Offered, changes.Worse[0])
+}
+
+func TestLuckIsNoCure(t *testing.T) {
+	n := learning(t, "cassandra-17461&tried=v2&screen=changes")
+	countAll(t, n)
+	want := protocol.Change{Variant: "v2", Tried: true, Verdict: "By luck, no timeouts", Share: "in 200 runs"}
+	assert.Equal(t, want, n.View().Changes.Offered[0])
+
+	_, err := scenes.Parse("a.scene", []byte(strings.Replace(n.scene().Text, "luck  v2", "luck v3", 1)))
+	assert.ErrorContains(t, err, `luck: there is no variant "v3" above`)
 }
 
 func TestStepAndBackOfScriptsStayInTheRun(t *testing.T) {
@@ -94,6 +106,8 @@ func TestALinkForSomebodyElseHasNoGuesses(t *testing.T) {
 	n := learning(t, "kudu-3266&guess=7:1&at=7")
 	assert.Equal(t, map[int]int{7: 1}, n.View().Guesses)
 	assert.Equal(t, "#scene=kudu-3266&variant=default&seed=4334&at=7", n.SharedAddress().String())
+	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index"}, previous)
+	assert.Equal(t, "#scene=kudu-3266&variant=default&seed=4334&screen=changes", n.SharedAddress().String())
 }
 
 func TestAnAddressThatDoesNotFitItsLessonIsTold(t *testing.T) {
@@ -122,7 +136,7 @@ func TestAnySequenceOfIntentsLeavesAScreenWithAnAddress(t *testing.T) {
 	intents := []protocol.Intent{
 		next, next, next, next, previous, previous,
 		{Type: "learn"}, {Type: "learn", On: true}, {Type: "leave"}, {Type: "reset"}, {Type: "undo"}, {Type: "lesson"},
-		{Type: "layout"}, {Type: "layout", Text: "present"},
+		{Type: "leave", Step: new(4)}, {Type: "layout"}, {Type: "layout", Text: "present"},
 		{Type: "knob", Value: "10ms"}, {Type: "cure", Variant: "retry", On: true}, {Type: "cure", Variant: "read-index", Seed: 7},
 		{Type: "try", Variant: "retry"}, {Type: "beside", Variant: "clock-lease"}, {Type: "seed", Seed: 3},
 		{Type: "seek", Step: new(6)}, {Type: "guess", Step: new(7), Option: new(1)},

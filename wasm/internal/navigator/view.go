@@ -3,7 +3,6 @@ package navigator
 import (
 	"cmp"
 	"maps"
-	"slices"
 
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
@@ -51,7 +50,7 @@ func (n *Navigator) View() protocol.View {
 		Guesses:    map[int]int{},
 		Incident:   cmp.Or(n.shown.Incident, o.Run.MainIncident),
 		Onward:     n.course.After(n.scene().ID),
-		Trying:     n.shown.Kind == screen.Stop && slices.Contains(n.answers.Tried, n.session.Run().Variant.ID),
+		Trying:     o.Run.Tried,
 		Question:   n.describeQuestion(),
 	}
 	maps.Copy(out.Guesses, n.answers.Guesses)

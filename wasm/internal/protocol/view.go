@@ -48,7 +48,8 @@ type Change struct {
 	Counting bool   `json:"counting"`
 	Verdict  string `json:"verdict"` // empty until all is counted, and where the lesson is not about bad runs
 	Share    string `json:"share"`
-	Bad      bool   `json:"bad"` // some run is
+	Bad      bool   `json:"bad"`   // some run is
+	Cures    bool   `json:"cures"` // the counts show it
 }
 
 // Link is an address as the page needs it to fetch what it names.
@@ -100,5 +101,6 @@ type Graded struct {
 	Title    string `json:"title"`
 	Stop     int    `json:"stop"` // 0 for a drill
 	Question string `json:"question"`
-	Answer   string `json:"answer"` // the right one
+	Answer   string `json:"answer"`  // the right one
+	Mistake  string `json:"mistake"` // the learner's wrong guess, empty for none
 }

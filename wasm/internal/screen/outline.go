@@ -22,6 +22,7 @@ type Run struct {
 	AtStart, AtEnd bool
 	Moving         bool
 	Rehearsal      bool // it simulates an incident, whose screen lists its cures
+	Tried          bool // it is the whole run of a change that the learner has tried
 	MainIncident   int  // of logs, 0 for none
 }
 
@@ -112,7 +113,7 @@ func (o Outline) knobValuesOnTheWay() []string {
 }
 
 // ChangesOnTheWay returns the variants that Step shows. A learner sees the change of their choice, and unless that
-// works, those that do. A room, and the engineer whose incident it is, see all.
+// works, those that do. A room, and the engineer whose incident it is, see all others after their choice.
 func (o Outline) ChangesOnTheWay() []string {
 	chosen, way := o.Answers.Chosen, o.Ending.Cures
 	if o.Layout.Present || o.Run.Rehearsal {
@@ -120,10 +121,11 @@ func (o Outline) ChangesOnTheWay() []string {
 	} else if slices.Contains(way, chosen) {
 		return []string{chosen}
 	}
-	if chosen == "" || slices.Contains(way, chosen) {
+	if chosen == "" {
 		return way
 	}
-	return append([]string{chosen}, way...)
+	others := slices.DeleteFunc(slices.Clone(way), func(variant string) bool { return variant == chosen })
+	return append([]string{chosen}, others...)
 }
 
 // questions returns the drill's screens before its solution, up to the first that is not answered.

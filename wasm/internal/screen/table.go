@@ -116,6 +116,9 @@ func backInLesson(o Outline) Move {
 }
 
 func beginEnding(o Outline) Move {
+	if o.Run.Tried && o.Has(Changes) { // the knob's runs lack the change
+		return show(Screen{Kind: Changes})
+	}
 	if all := o.ending(); len(all) > 0 {
 		return show(all[0])
 	}
@@ -149,8 +152,7 @@ func stepFromCure(o Outline) Move {
 
 func backFromCure(o Outline) Move {
 	move := backInEnding(o)
-	leavesChosen := o.Shown.Variant == o.Answers.Chosen && move.To.Variant != o.Shown.Variant
-	if o.Run.Rehearsal && (leavesChosen || move.To.Kind != Cure) {
+	if o.Run.Rehearsal && move.To.Kind != Cure {
 		return Move{Action: ExitToLogs}
 	}
 	return move

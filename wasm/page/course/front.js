@@ -5,7 +5,7 @@ import { currentLayout } from "../lib/look.js";
 import { Progress } from "./progress.js";
 import { Results } from "./results.js";
 
-/** @import { Lesson, State } from "../protocol.js" */
+/** @import { Lesson, State, View } from "../protocol.js" */
 
 /** @param {HTMLElement} card */
 const idOf = (card) => card.dataset.scene ?? "";
@@ -17,12 +17,15 @@ export class Front {
   covers = false; // as it was rendered last
   /** @type {Set<number>} the seeds of drills that were revealed, so that an answer is no first one */
   revealed = new Set();
+  /** @type {Map<string, View["guesses"]>} by lesson, so that Continue keeps one whose answer is still to come */
+  guesses = new Map();
   noted = "";
 
   constructor() {
     element("forget").addEventListener("click", () => {
       this.progress.clear();
       this.results.clear();
+      this.guesses.clear();
       this.showProgress();
     });
     this.cover(this.wanted());
@@ -80,7 +83,9 @@ export class Front {
     const next = [...last, ...course.slice(course.indexOf(last[0]) + 1), ...course].find((card) => !reached(card).done);
     const start = /** @type {HTMLAnchorElement} */ (element("start"));
     if (next) {
-      start.href = next.hash + (reached(next).stop ? `&at=${reached(next).stop}` : "");
+      const { stop } = reached(next);
+      const guesses = Object.entries(this.guesses.get(idOf(next)) ?? {}).map((pair) => pair.join(":")).join(",");
+      start.href = [next.hash, guesses && `guess=${guesses}`, stop && `at=${stop}`].filter(Boolean).join("&");
       start.textContent = begun ? `Continue: ${next.querySelector("h3")?.textContent}` : "Start the course";
     } else if (course.length) {
       start.href = "#results";
@@ -102,13 +107,15 @@ export class Front {
    * Lies over the stage on its own screen, and on others notes the learner's progress.
    * @param {State} state
    * @param {Lesson} lesson
+   * @param {View} view
    */
-  render(state, lesson) {
+  render(state, lesson, view) {
     this.cover(state.screen === "front");
     if (state.drill?.revealed) this.revealed.add(state.seed);
     const covered = state.screen === "front" || state.screen === "results";
     const hasProgress = !lesson.trace && !state.leaving && !state.drill && (!state.live || state.challenge);
     if (covered || !hasProgress || currentLayout() === "embed") return;
+    if (lesson.original) this.guesses.set(state.scene, view.guesses);
     const stop = state.challenge ? 0 : state.step;
     const done = state.challenge ? state.challenge.solved : stop === lesson.stops.length;
     const noted = `${state.scene} ${stop} ${done}`;

@@ -39,8 +39,7 @@ export class ProgressBar {
     bar.setAttribute("aria-valuenow", String(at));
     bar.setAttribute("aria-valuetext", position);
 
-    const goToStop = (/** @type {number} */ step) =>
-      act(state.drill ? { type: "screen", screen: "drill-check" } : { type: "leave" }) && act({ type: "seek", step });
+    const goToStop = (/** @type {number} */ step) => act({ type: "leave", step });
     const parts = [
       ...Array.from({ length: stops }, (_, i) => ({ "data-stop": i + 1, title: `Stop ${i + 1}`, onclick: () => goToStop(i + 1) })),
       // A stray click must not give the drill's solution away.

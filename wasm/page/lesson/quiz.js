@@ -4,6 +4,7 @@ import { el, fill, paragraphs, withTags } from "../lib/dom.js";
 import { withNames } from "../learn/names.js";
 import { learning } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
+import { showsRun } from "../screens/table.js";
 
 export class Quiz {
   constructor({ act, toast, pane }) {
@@ -19,6 +20,7 @@ export class Quiz {
   }
 
   render(state, lesson, view) {
+    if (!showsRun(state)) return; // an answer behind a card is not seen
     if (learning() && state.moving && !state.live) return; // Learn asks and answers when the picture is at rest
     if (lesson.version !== this.version) {
       this.posed.clear();

@@ -67,7 +67,7 @@ function baseline({ state, lesson, act }, { variant, counting, verdict, share, b
   const watch = button("Watch it", () => act({ type: "try", variant }), { class: "link", "data-variant": variant });
   return el("div", { class: "baseline" },
     el("p", {}, el("b", {}, "Without a change: "), variantOf(lesson, variant).text, " ", variant !== state.variant && watch),
-    el("p", {}, counting && "Counting…", !!verdict && el("strong", { class: bad && "bad" }, `${verdict}: ${share}`)));
+    el("p", {}, counting && "Counting…", !!verdict && el("strong", { class: bad && "bad" }, `${verdict} ${share}`)));
 }
 
 /**
@@ -84,8 +84,8 @@ function option({ lesson, act }, change) {
 }
 
 /** @param {Change} change */
-function result({ tried, counting, verdict, share, bad }) {
+function result({ tried, counting, verdict, share, bad, cures }) {
   if (!tried) return [el("span", { class: "try" }, "Try it")];
   if (counting) return ["Counting…"];
-  return verdict ? [el("strong", { class: bad ? "bad" : "good" }, verdict), share] : ["✓ Seen"];
+  return verdict ? [el("strong", { class: bad ? "bad" : cures && "good" }, verdict), " ", share] : ["✓ Seen"];
 }

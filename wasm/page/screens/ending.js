@@ -49,7 +49,7 @@ function whatComesNext({ lesson, view: { coming, onward } }) {
 
   // What follows in a talk is the speaker's choice.
   if (currentLayout() === "present") return { caption: (!coming && lesson.next) || lesson.title, note };
-  if (coming?.screen === "happened") return { caption: "Next: where this really happened.", note };
+  if (coming?.screen === "happened") return { caption: "Next: from the model to real systems.", note };
   if (coming?.screen === "course-end") return { caption: "That was the course's last part. Next: your results.", note };
   if (!next) return { caption: lesson.next || "That is the end of this lesson.", note };
 

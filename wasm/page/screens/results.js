@@ -8,7 +8,7 @@ import { el, setText } from "../lib/dom.js";
 /** @import { CourseResults, Graded, Score } from "../protocol.js" */
 /** @import { Row } from "./table.js" */
 
-/** Of what is left of the course, so many parts are named. */
+/** So many lessons are named to go on with: first those that are left of the course. */
 const mostLeft = 3;
 
 /** @type {Row} */
@@ -21,7 +21,7 @@ export const results = {
     front.progress.merge();
     const graded = simulator.query("results", front.results.json(front.progress));
     return el("div", { class: "course-results" },
-      el("h2", { class: "point" }, graded.left.length ? "Your results so far" : "You have finished the course"),
+      el("h2", { class: "point" }, heading(graded)),
       !!graded.problem && el("p", { class: "bad" }, graded.problem),
       el("ul", { class: "scores" },
         score(graded.lessons, "lessons done"),
@@ -32,6 +32,12 @@ export const results = {
   },
 };
 
+/** @param {CourseResults} graded */
+function heading({ left, lessons }) {
+  if (!left.length) return "You have finished the course";
+  return lessons.got > 0 && lessons.got === lessons.of ? "You have finished the course's lessons" : "Your results so far";
+}
+
 /**
  * @param {Score} score
  * @param {string} what
@@ -40,10 +46,11 @@ const score = ({ got, of }, what) => of > 0 && el("li", {}, el("b", {}, `${got} 
 
 /** @param {CourseResults} graded */
 function answers({ revisit, right }) {
-  const nothing = right.length ? "Nothing: each of your answers was right." : "You have answered no question yet.";
+  const nothing = right.length ? "Nothing: no answer that counts was wrong." : "No answer counts yet.";
+  const counts = "A question at a stop or in the drill counts if you answer it before you have seen its solution.";
   return el("section", {},
     el("h3", {}, "To revisit"),
-    revisit.length ? el("ul", { id: "revisit" }, ...byLesson(revisit)) : el("p", {}, nothing),
+    revisit.length ? el("ul", { id: "revisit" }, ...byLesson(revisit)) : el("p", {}, `${nothing} ${counts}`),
     right.length > 0 && el("details", { id: "right", open: !revisit.length },
       el("summary", {}, `What you got right (${right.length})`),
       el("ul", {}, ...byLesson(right))));
@@ -56,7 +63,9 @@ function byLesson(questions) {
     const [{ title, stop }] = own;
     return el("li", {},
       el("a", { href: sceneLink(scene) + (stop ? `&at=${stop}` : "") }, title),
-      ...own.map(({ question, answer }) => el("p", {}, `${question} `, el("span", {}, `Right: ${answer}`))));
+      ...own.map(({ question, answer, mistake }) => el("p", {},
+        mistake ? `${question} You expected: “${mistake}” ` : `${question} `,
+        el("span", {}, `The answer: “${answer}”`))));
   });
 }
 
@@ -64,7 +73,7 @@ function byLesson(questions) {
 function onward({ left, further }) {
   /** @type {(href: string, name: string) => HTMLElement} */
   const item = (href, name) => el("li", {}, el("a", { href }, name));
-  const entries = left.length ? left.slice(0, mostLeft) : further;
+  const entries = [...left, ...further].slice(0, mostLeft);
   const more = left.length - mostLeft;
   return el("section", { id: "go-on" },
     el("h3", {}, "Where to go on"),

@@ -164,7 +164,7 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 	p.press(`[data-variant="read-index"]`)
 	p.until(`tabletop.state().variant === "read-index" && tabletop.state().step === 8`)
 	p.press("#back")
-	p.sees(`[data-variant="read-index"]`, "0 of 200 runs")
+	p.sees(`[data-variant="read-index"]`, "No wrong answers in 200 runs")
 	p.accessible()
 	p.stepToScreen("happened")
 	p.press("#onward a:last-child")

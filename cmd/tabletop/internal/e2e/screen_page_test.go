@@ -61,7 +61,23 @@ func TestAGuessThatALinkBringsWithItsAnswerIsNotTheLearners(t *testing.T) {
 	p := learner(t, "#scene=kudu-3266&guess=7:0&at=8", 1280, 720)
 	p.press("#home")
 	p.press("#my-results")
-	p.sees("#closing", "You have answered no question yet.")
+	p.sees("#closing", "No answer counts yet.")
+}
+
+func TestAGuessCountsAfterALookAtTheLastCardAndAtTheFrontPage(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=why-replicate&at=6", 1280, 720)
+	p.press(`#ask label:nth-of-type(1)`)
+	p.press("#home")
+	p.press("#start")
+	p.shows("why-replicate")
+	p.press(`#stops [data-screen="remember"]`)
+	p.press(`#stops [data-stop="6"]`)
+	p.holds(`document.querySelector("#ask input:checked").value === "0"`)
+	const atStop6 = `JSON.parse(localStorage["tabletop-results"] ?? "{}").guesses?.find((g) => g.stop === 6)`
+	p.holds("!" + atStop6)
+	p.press("#step")
+	p.until(atStop6 + "?.option === 0")
 }
 
 func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
