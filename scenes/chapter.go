@@ -29,7 +29,8 @@ func chapters() []chapter {
 
 // CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
 func CorePath() []string {
-	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics", "kudu-3266",
+	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics",
+		"kudu-server-dies", "kudu-3266",
 		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-both-writes", "challenge-both-writes", "drill"}
 }
 

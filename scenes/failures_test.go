@@ -49,9 +49,9 @@ func TestTheFirstLessonIsShortAndHasNoWordOfRaft(t *testing.T) {
 	}
 }
 
-func TestTheCorePathHasAtMostTenLessons(t *testing.T) {
+func TestTheCorePathHasAtMostElevenLessons(t *testing.T) {
 	lessons := slices.DeleteFunc(CorePath(), func(id string) bool { return find(t, id).Challenge != nil || find(t, id).IsDrill() })
-	assert.LessOrEqual(t, len(lessons), 10)
+	assert.LessOrEqual(t, len(lessons), 11)
 }
 
 func TestALessonsRecordingIsOneAndTellsItsStory(t *testing.T) {

@@ -135,6 +135,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"raft-partition 5":        {`create drafts`, `dropped`},
 		"kudu-basics 4":           {`ts-2 leads`, `\|report`},
 		"kudu-basics 8":           {`Crashed|crashed`, `10 rows`},
+		"kudu-server-dies 3":      {`under-replicated`},
 		"kudu-3266 4":             {`I lead term 1`, `I lead term 2`},
 		"kudu-3266 7":             {`lacks table-1`, `Has read\|.*open table-1\|Unread\|.*term is 2`, `No table-1`},
 		"hard-soft 2":             {`Disk.*ts-2 leads.*Memory.*version.*\?`},

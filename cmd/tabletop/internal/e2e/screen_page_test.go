@@ -89,11 +89,11 @@ func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
 	progress, err := json.Marshal(object{"version": 1, "last": "drill", "lessons": lessons})
 	require.NoError(t, err)
 	p := person{openWithStorage(t, sharedBrowser(t), map[string]string{"tabletop-progress": string(progress)}, ""), "mouse"}
-	p.sees("#done", "15 of 15 done.")
+	p.sees("#done", "16 of 16 done.")
 	p.press("#start")
 	p.sees("#closing", "You have finished the course")
 	p.press("#go-on a")
-	p.shows("kudu-server-dies")
+	p.shows("kudu-3266-log")
 	p.quiet()
 }
 
