@@ -2,7 +2,6 @@
 // itself it shows: all of it, what a room can read with ?present, or what fits into another page with ?embed.
 
 import { writeAddress } from "./address.js";
-import { learning } from "./learning.js";
 
 const key = "tabletop-theme";
 
@@ -66,8 +65,8 @@ export const lowWindow = () => !currentLayout() && matchMedia("(max-height: 559p
 
 // magnified is how many times its usual size the stage is drawn: for a room as large as the whole of it can be, and smaller where
 // another page or a phone held across leaves it little room. Two stages take less room each.
-export function magnified({ width, height }, two) {
-  if (learning()) return Math.max(0.7, Math.min(1, height / 384)); // the Learn picture grows by itself
+export function magnified({ width, height }, { learn, two }) {
+  if (learn) return Math.max(0.7, Math.min(1, height / 384)); // the Learn picture grows by itself
   const fits = Math.min(width / (two ? 1280 : 860), height / 396);
   return { present: Math.max(1, fits), embed: Math.max(0.7, Math.min(1, fits)) }[currentLayout()] ?? (lowWindow() ? Math.max(0.85, Math.min(1, height / 396)) : 1);
 }

@@ -42,7 +42,7 @@ export class Stage {
     const canvas = $("picture").getBoundingClientRect();
     if (!canvas.width || !canvas.height) return; // it is on the front page, which was just left
     const box = $("picture").closest("#hero") ?? this.box;
-    const scale = (this.scale = magnified(box.getBoundingClientRect(), this.two));
+    const scale = (this.scale = magnified(box.getBoundingClientRect(), { learn: learning(), two: this.two }));
     const place = (part) => {
       const { x, y, width, height } = part.getBoundingClientRect();
       return { x: (x - canvas.x) / scale, y: (y - canvas.y) / scale, w: width / scale, h: height / scale };
