@@ -33,14 +33,14 @@ func (m *Master) explainRead(request *netsim.Message) {
 	if !m.record.Detailed() || !m.serves() {
 		return
 	}
-	if m.explainDone(request) {
-		return
-	}
 	check := map[raftnode.ReadMode]string{
 		raftnode.ReadLocal:      "With local reads it asks nobody whether it still leads.",
 		raftnode.ReadIndex:      "With read-index, a majority first confirmed that it still leads.",
 		raftnode.ReadClockLease: "With a clock lease, a majority has confirmed recently that it still leads.",
 	}[m.options.Reads]
+	if m.explainDone(request, check) {
+		return
+	}
 	var names []string
 	for _, t := range m.image.Tables() {
 		if _, ok := m.image.Find(t.Name); ok {
@@ -53,7 +53,7 @@ func (m *Master) explainRead(request *netsim.Message) {
 
 // explainDone explains the last reply of a create or an alter, and reports whether the request got that. The client
 // only polls there, so what decided its result is the write.
-func (m *Master) explainDone(request *netsim.Message) bool {
+func (m *Master) explainDone(request *netsim.Message, check string) bool {
 	var done bool
 	var status catalog.Status
 	var rule string
@@ -68,7 +68,11 @@ func (m *Master) explainDone(request *netsim.Message) bool {
 	if !done || status != catalog.OK {
 		return false
 	}
-	m.explainReply(request.Sent, "%s So %s tells the client that it is done.", rule, m.name)
+	rule += fmt.Sprintf(" So %s tells the client that it is done.", m.name)
+	if m.options.Reads != raftnode.ReadLocal { // that a local read asks nobody would seem to be said of the write
+		rule += " " + check
+	}
+	m.explainReply(request.Sent, "%s", rule)
 	return true
 }
 
