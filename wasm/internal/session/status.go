@@ -113,6 +113,7 @@ func (s *Session) Opening() protocol.Intent {
 func (s *Session) Seeking() protocol.Intent {
 	r, stop := s.run.data(), s.player.StopNumber()
 	event, at := s.player.Position()
+	at = min(at, s.Display.end()) // a longer run that was beside this one may have led further
 	switch {
 	case ordinal(event) == 0 && at == 0:
 		return protocol.Intent{Type: "seek", Step: new(0)}
