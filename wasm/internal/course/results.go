@@ -4,13 +4,26 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"tabletop/scenes"
-	"tabletop/scenes/class"
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 )
+
+// Stored is what the browser keeps of a learner, in the form of a result link. Package class reads whole links, but
+// with its checks of them and its tables it would make the page's first download larger.
+type Stored struct {
+	Done    []string       `json:"done"`
+	Guesses []Guess        `json:"guesses"`
+	Drills  []drill.Answer `json:"drills"`
+}
+
+// Guess is the option, from 0, that a learner chose at a stop before they first saw its answer.
+type Guess struct {
+	Scene  string `json:"scene"`
+	Stop   int    `json:"stop"`
+	Option int    `json:"option"`
+}
 
 // Finder returns the scene that has an id.
 type Finder func(id string) (*scenes.Scene, error)
@@ -19,7 +32,7 @@ type Finder func(id string) (*scenes.Scene, error)
 const mostFurther = 3
 
 // Results grades what a learner's link holds.
-func (c Course) Results(r class.Result, find Finder) protocol.CourseResults {
+func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 	out := protocol.CourseResults{
 		Right:   []protocol.Graded{},
 		Revisit: []protocol.Graded{},
@@ -41,16 +54,10 @@ func (c Course) Results(r class.Result, find Finder) protocol.CourseResults {
 			out.Left = append(out.Left, e)
 		}
 	}
-	for _, q := range c.questions(r.Guesses, find) {
-		graded := protocol.Graded{
-			Scene:    q.Scene,
-			Title:    q.Title,
-			Stop:     q.Stop,
-			Question: q.Text,
-			Answer:   q.Answer,
-			Mistake:  q.Mistake,
+	for _, e := range slices.Concat(c.lessons, c.others) {
+		for _, graded := range gradeGuesses(e, r.Guesses, find) {
+			add(&out, &out.Guesses, graded, graded.Mistake == "")
 		}
-		add(&out, &out.Guesses, graded, q.Wrong == 0)
 	}
 	for _, answer := range r.Drills {
 		result, err := drill.Grade(answer)
@@ -80,21 +87,37 @@ func add(out *protocol.CourseResults, score *protocol.Score, graded protocol.Gra
 	}
 }
 
-// questions grades guesses as a class of one, so that learner and trainer see the same. They come in the course's order.
-func (c Course) questions(guesses []class.Guess, find Finder) []class.Question {
-	var asked []*scenes.Scene
-	for _, g := range guesses {
-		if sc, err := find(g.Scene); err == nil {
-			asked = append(asked, sc)
-		}
+// gradeGuesses grades the first guess at each question of a lesson. As in the table of a class, only a question that
+// the lesson's own simulated run decides counts.
+func gradeGuesses(e protocol.CatalogueEntry, guesses []Guess, find Finder) (all []protocol.Graded) {
+	guesses = slices.DeleteFunc(slices.Clone(guesses), func(g Guess) bool { return g.Scene != e.ID })
+	if len(guesses) == 0 || e.Kind == scenes.Recorded {
+		return nil
 	}
-	table := class.New(asked)
-	_ = table.Read("", strings.NewReader(class.Result{Guesses: guesses}.Fragment())) // only a reader can fail it
-	all := table.Report().Questions
-	order := slices.Concat(c.lessons, c.others)
-	slices.SortFunc(all, func(a, b class.Question) int {
-		return cmp.Or(indexOf(order, a.Scene)-indexOf(order, b.Scene), a.Stop-b.Stop)
-	})
+	sc, err := find(e.ID)
+	if err != nil {
+		return nil
+	}
+	run, err := sc.Run(scenes.Options{})
+	if err != nil {
+		return nil
+	}
+	for i, stop := range run.Stops {
+		q := stop.Question
+		if q == nil || q.Answer < 0 {
+			continue
+		}
+		answers := func(g Guess) bool { return g.Stop == i+1 && 0 <= g.Option && g.Option < len(q.Options) }
+		first := slices.IndexFunc(guesses, answers)
+		if first < 0 {
+			continue
+		}
+		graded := protocol.Graded{Scene: e.ID, Title: e.Title, Stop: i + 1, Question: q.Text, Answer: q.Options[q.Answer]}
+		if option := guesses[first].Option; option != q.Answer {
+			graded.Mistake = q.Options[option]
+		}
+		all = append(all, graded)
+	}
 	return all
 }
 

@@ -3,7 +3,6 @@ package navigator
 import (
 	"encoding/json"
 
-	"tabletop/scenes/class"
 	"tabletop/wasm/internal/course"
 	"tabletop/wasm/internal/protocol"
 )
@@ -19,10 +18,10 @@ func (n *Navigator) readCourse() { n.course = course.New(n.session.Library.Entri
 
 // Results grades what the browser has stored, given as the JSON of a result link.
 func (n *Navigator) Results(stored string) protocol.CourseResults {
-	var r class.Result
+	var r course.Stored
 	err := json.Unmarshal([]byte(stored), &r)
 	if err != nil { // a half-read guess would be graded as another
-		r = class.Result{Done: r.Done}
+		r = course.Stored{Done: r.Done}
 	}
 	out := n.course.Results(r, n.session.Library.Find)
 	if err != nil {

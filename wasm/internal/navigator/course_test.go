@@ -2,6 +2,7 @@ package navigator
 
 import (
 	"encoding/json"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -64,4 +65,23 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 	assert.NotEmpty(t, damaged.Problem)
 	assert.Equal(t, []protocol.Score{{Got: 1, Of: 12}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
 	assert.Equal(t, []string{"front"}, pressAll(t, n, "previous"))
+}
+
+func TestALearnerAndTheirTrainerSeeTheSameScore(t *testing.T) {
+	var result class.Result
+	for _, id := range append(scenes.CorePath(), "failover", "kudu-3266-recorded") {
+		for stop := range 12 {
+			first := class.Guess{Scene: id, Stop: stop, Option: stop % 4}
+			result.Guesses = append(result.Guesses, first, class.Guess{Scene: id, Stop: stop})
+		}
+	}
+	table := class.New(scenes.Catalogue())
+	require.NoError(t, table.Read("", strings.NewReader(result.Fragment())))
+	row := table.Report().Learners[0]
+	require.True(t, 0 < row.Right && row.Right < row.Guesses)
+
+	stored, err := json.Marshal(result)
+	require.NoError(t, err)
+	got := visit(t, desktop, "#results").Results(string(stored))
+	assert.Equal(t, protocol.Score{Got: row.Right, Of: row.Guesses}, got.Guesses)
 }
