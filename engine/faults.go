@@ -19,8 +19,7 @@ func (c *Cluster) faults() []sim.Verb {
 	return withUses([]sim.Verb{
 		{Name: "pause", Usage: "NODE", Help: "stop the process where it stands (SIGSTOP)", Args: node,
 			Do: c.process("is not running", (*proc.Process).Pause)},
-		{Name: "resume", Usage: "NODE", Help: "let a paused process go on (SIGCONT)", Args: node,
-			Do: c.process("is not paused", (*proc.Process).Resume)},
+		c.resumeVerb(),
 		{Name: "crash", Usage: "NODE", Help: "end the process; its disk stays (SIGKILL)", Args: node,
 			Do: c.process("has crashed already", (*proc.Process).Crash)},
 		{Name: "restart", Usage: "NODE", Help: "start a crashed process on its disk", Args: node,

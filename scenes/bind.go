@@ -8,7 +8,7 @@ import (
 	"tabletop/engine/trace"
 )
 
-// bind returns a command with a node's id in place of each name that has one, be it an argument or the value of the option at=, and
+// bind returns a command with a node's id in place of each name that has one, be it an argument or the value of at= or first=, and
 // with its value in place of each $setting.
 func bind(c engine.Command, settings []trace.Setting, node func(name string) (id string, ok bool)) engine.Command {
 	c.Args = slices.Clone(c.Args)
@@ -16,7 +16,7 @@ func bind(c engine.Command, settings []trace.Setting, node func(name string) (id
 		if k := slices.IndexFunc(settings, func(s trace.Setting) bool { return strings.HasPrefix(arg, "$") && s.Key == arg[1:] }); k >= 0 {
 			c.Args[i] = settings[k].Value
 		}
-		name := strings.TrimPrefix(arg, "at=")
+		name := strings.TrimPrefix(strings.TrimPrefix(arg, "at="), "first=")
 		if id, ok := node(name); ok {
 			c.Args[i] = strings.TrimSuffix(arg, name) + id
 		}

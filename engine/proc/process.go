@@ -72,8 +72,10 @@ type Process struct {
 	setups   []work // for the threads that set up connections
 	busy     []job
 	timers   []armed
-	reactors [reactors]bool // asleep after a resume
-	resumed  uint64         // counts resumes; reactors woken by an earlier one sleep on
+	reactors [reactors]bool  // asleep after a resume
+	resumed  uint64          // counts resumes; reactors woken by an earlier one sleep on
+	priority *priority       // nil unless one sender is served first
+	handling *netsim.Message // that the program is handling now
 
 	router    Router   // the program, if it has executors
 	queues    [][]work // of the executors
@@ -172,6 +174,7 @@ func (p *Process) pause(text string, cause trace.EventID) bool {
 		return false
 	}
 	p.state = trace.Paused
+	p.priority = nil
 	for i := range p.busy {
 		p.busy[i].left = p.busy[i].done - p.Now()
 		p.busy[i].seq = p.next()
@@ -187,8 +190,15 @@ func (p *Process) Resume(cause trace.EventID) bool {
 	if p.state != trace.Paused {
 		return false
 	}
+	p.wakeReactors(p.resume(0, cause))
+	return true
+}
+
+// resume lets the jobs under way go on, and leaves the reactors asleep. It returns when the process gets a processor.
+func (p *Process) resume(first trace.NodeID, cause trace.EventID) trace.Time {
 	p.state = trace.Running
-	at := p.event(trace.Resume, "", cause)
+	at := p.record.EmitText(trace.Event{At: p.Now(), Kind: trace.Resume, Node: p.ID, Peer: first, Cause: cause}, "")
+	p.record.SetProcess(p.ID, p.state)
 	p.restartClock()
 	if p.options.LoseSockets {
 		p.loseSockets(at)
@@ -202,10 +212,15 @@ func (p *Process) Resume(cause trace.EventID) bool {
 	p.resumed++
 	for i := range p.reactors {
 		p.reactors[i] = true
-		p.kernel.Schedule(sim.Event{At: turn + p.options.Machine.Wake.Draw(p.waking), Proc: p.proc, Kind: awake,
+	}
+	return turn
+}
+
+func (p *Process) wakeReactors(from trace.Time) {
+	for i := range p.reactors {
+		p.kernel.Schedule(sim.Event{At: from + p.options.Machine.Wake.Draw(p.waking), Proc: p.proc, Kind: awake,
 			Arg: p.resumed*reactors + uint64(i)})
 	}
-	return true
 }
 
 // Crash ends the process, as SIGKILL does. It reports whether the process was alive. Its kernel resets its connections.
@@ -238,6 +253,7 @@ func (p *Process) crash(text string, cause trace.EventID) (at trace.EventID, ali
 	clear(p.queues)
 	p.queue, p.setups, p.busy, p.timers, p.sockets = nil, nil, nil, nil, nil
 	p.reactors = [reactors]bool{}
+	p.priority = nil
 	p.seq++
 	p.restartClock()
 	p.program.Crash()
@@ -257,6 +273,7 @@ func (p *Process) Restart(cause trace.EventID) bool {
 func (p *Process) Send(m *netsim.Message, cause trace.EventID) {
 	m.From = p.ID
 	p.socket(m.Conn, m.To)
+	p.sentWithPriority(m)
 	p.network.Send(m, cause)
 }
 

@@ -8,9 +8,10 @@ import (
 
 // The kinds of a process's kernel events.
 const (
-	served uint8 = iota // a thread has finished a job
-	due                 // a timer runs out
-	awake               // a reactor thread runs again after a resume
+	served      uint8 = iota // a thread has finished a job
+	due                      // a timer runs out
+	awake                    // a reactor thread runs again after a resume
+	priorityDue              // the reactor that comes first runs, or has waited long enough
 )
 
 // Handle runs the process's threads.
@@ -20,6 +21,8 @@ func (p *Process) Handle(e sim.Event) {
 		p.finish(e.Arg)
 	case due:
 		p.runOut(e.Arg)
+	case priorityDue:
+		p.handlePriority(e.Arg)
 	case awake:
 		if p.state == trace.Running && e.Arg/reactors == p.resumed {
 			p.wake(int(e.Arg % reactors))
@@ -45,6 +48,7 @@ func (p *Process) Arrive(m *netsim.Message) {
 	s := p.socket(m.Conn, m.From)
 	if p.state != trace.Running || p.reactors[int(m.Conn)%reactors] {
 		s.waiting = append(s.waiting, m)
+		p.arriveWithPriority(m)
 		return
 	}
 	p.read(m)
@@ -171,6 +175,7 @@ func (p *Process) finish(seq uint64) {
 		p.timers = remove(p.timers, k)
 		p.program.Fire(t)
 	}
+	p.servedWithPriority(w.message)
 	p.serve()
 }
 
@@ -180,7 +185,9 @@ func (p *Process) receive(m *netsim.Message) {
 		at = p.record.Emit(trace.Event{At: p.Now(), Kind: trace.Receive, Node: p.ID, Peer: m.From, Group: m.Group,
 			Term: m.Term, Index: m.Index, Cause: m.Sent, Text: m.Text})
 	}
+	p.handling = m
 	p.program.Receive(m, at)
+	p.handling = nil
 }
 
 // loseSockets resets every connection at both ends.

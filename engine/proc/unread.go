@@ -32,6 +32,7 @@ func (p *Process) Discard(m *netsim.Message) {
 		p.queues[i] = slices.DeleteFunc(p.queues[i], is)
 	}
 	p.busy = slices.DeleteFunc(p.busy, func(j job) bool { return is(j.work) })
+	p.servedWithPriority(m)
 	p.serve()
 }
 

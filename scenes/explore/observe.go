@@ -241,6 +241,9 @@ func (o *observer) give(step search.Step) {
 	if step.Kind == search.Recovery {
 		says = cmp.Or(use.Ended, says)
 	}
+	if step.ChoosesFirst() {
+		says = "{1} is resumed, and turns to {2} first."
+	}
 	if says == "" {
 		says = "“" + step.Verb + " " + step.Args + "” is carried out."
 	}

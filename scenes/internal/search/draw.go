@@ -317,9 +317,29 @@ func (d *drawing) invert(unit int) {
 }
 
 func (d *drawing) recover(i int) {
+	if d.ChoosesFirst && d.active[i].Verb == "resume" {
+		d.active[i] = d.withFirst(d.active[i])
+	}
 	d.give(d.active[i])
 	d.involved = append(d.involved, d.active[i].Named()...)
 	d.active = slices.Delete(d.active, i, i+1)
+}
+
+// withFirst has a resume name a sender. Mostly that is a client, which has just asked, so that something of it waits.
+func (d *drawing) withFirst(resume Step) Step {
+	ofClient := !d.chance(4)
+	sender := d.node(ofClient, resume.Named())
+	if sender == "" || slices.Contains(resume.Named(), sender) {
+		return resume
+	}
+	if ofClient && d.key > 0 {
+		d.request(d.Reads)
+	}
+	resume.Args += firstArgument
+	resume.Nodes = append(slices.Clip(resume.Nodes), len(resume.Values))
+	resume.Values = append(slices.Clip(resume.Values), sender)
+	resume.Placeholders = append(slices.Clip(resume.Placeholders), "process")
+	return resume
 }
 
 func (d *drawing) request(of []Verb) {

@@ -65,6 +65,13 @@ func (s Step) Command() engine.Command {
 	return engine.Command{Verb: s.Verb, Args: strings.Fields(Fill(s.Args, s.Values))}
 }
 
+const firstArgument = " first={2}"
+
+// ChoosesFirst reports whether the step is a resume whose second value is the sender that is served first.
+func (s Step) ChoosesFirst() bool {
+	return s.Verb == "resume" && strings.HasSuffix(s.Args, firstArgument)
+}
+
 // Named returns the nodes that the step names.
 func (s Step) Named() (nodes []string) {
 	for _, i := range s.Nodes {

@@ -57,6 +57,8 @@ func Sentence(t *trace.Trace, id trace.EventID) string {
 		told = "$node shuts down"
 	case e.Kind == trace.Crash && text == vocab.PoweredOff:
 		told = "$node loses power"
+	case e.Kind == trace.Resume && e.Peer != 0:
+		told = "$node wakes, and turns to $peer first"
 	case e.Kind == trace.Pause && text == vocab.Suspended:
 		told = "$node is suspended, and its clock stands still"
 	case e.Kind == trace.Note && (vocab.SyncBegins.Begins(text) || vocab.SyncEnds.Begins(text) || vocab.SyncLost.Begins(text)):
