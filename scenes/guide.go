@@ -119,6 +119,9 @@ func (g *Goal) Follow() (failure string) {
 	for come(g.step) || come(g.step+1) && c.guide[g.step].verb != "" {
 		g.advance()
 	}
+	if g.advisesNeedlessResume() {
+		g.advance()
+	}
 	for i, f := range c.failures {
 		held := g.holding[i]
 		if g.holding[i] = g.all(f.conditions, g.acted); g.holding[i] && !held && failure == "" {
@@ -128,6 +131,17 @@ func (g *Goal) Follow() (failure string) {
 		}
 	}
 	return failure
+}
+
+// advisesNeedlessResume reports whether the guide has come to the resume of a node that runs: the learner has woken it
+// in another order, or has cut it off in place of a pause.
+func (g *Goal) advisesNeedlessResume() bool {
+	a, ok := g.Advice()
+	if !ok || a.Verb != "resume" {
+		return false
+	}
+	node, err := g.judge.cluster.Resolve(a.Node)
+	return err == nil && trace.Process(g.judge.cluster.Record().Node(node).Process.V) == trace.Running
 }
 
 // Overdue reports whether the guide has waited in vain.

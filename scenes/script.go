@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
 	"tabletop/engine"
 	"tabletop/engine/trace"
 )

@@ -33,6 +33,7 @@ func (p *page) addQueries(object js.Value) {
 		"sceneText":     func([]js.Value) any { return s.SceneText() },
 		"sceneSource":   func([]js.Value) any { return s.SceneSource() },
 		"sceneFile":     func([]js.Value) any { return s.SceneFile() },
+		"guideWorks":    func([]js.Value) any { return s.GuideWorks() },
 		"isTurn":        func(args []js.Value) any { return d.IsTurn(args[0].String()) },
 		"common":        func(args []js.Value) any { return s.Menus().Common(args[0].String()) },
 		"requests":      func(args []js.Value) any { return s.Menus().Requests(args[0].String(), args[1].String()) },

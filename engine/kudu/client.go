@@ -186,7 +186,7 @@ func (c *Client) believe(o *operation, leader trace.NodeID) {
 
 // configurationError is the end of an operation whose client knows fewer masters than there are, none of which leads
 // (KUDU-2200): "the cluster indicates it expects" more.
-const configurationError = "ConfigurationError"
+const configurationError = vocab.ResultConfigurationError
 
 // unled counts an answer without a leader. Only when all are in is the round over; then the client backs off.
 func (c *Client) unled(o *operation, call uint64) {

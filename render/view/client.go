@@ -228,6 +228,8 @@ func (c *client) says() string {
 		return paint.Clip(what, 14) + " exists."
 	case result == vocab.ResultTimedOut:
 		return "No answer in time."
+	case result == vocab.ResultConfigurationError:
+		return "No leader there."
 	case result == vocab.ResultOK && verb == "create":
 		return paint.Clip(what, 12) + " is created."
 	case result == vocab.ResultOK && verb == "open":

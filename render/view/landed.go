@@ -12,7 +12,12 @@ import (
 func (s *scene) landed() {
 	m := s.model
 	for _, f := range m.Cursor.Flights() {
-		if n := s.member(s.trace.Events[f.Send].Peer); f.Arrive != trace.NoEvent && (n == nil || n.process != trace.Paused) && s.prominence(f.Send) == query.Shown && !s.onlySubjects() {
+		if f.Arrive == trace.NoEvent || s.onlySubjects() {
+			continue
+		}
+		n := s.member(s.trace.Events[f.Send].Peer)
+		cameInPause := n != nil && (n.process == trace.Paused || f.Arrive < n.state.Process.Source)
+		if !cameInPause && s.prominence(f.Send) == query.Shown {
 			s.land(f.Send)
 		}
 	}

@@ -272,7 +272,7 @@ func (s *scene) pointers(p *paint.Pen) {
 			continue
 		}
 		if place.Radius == 0 {
-			p.List.Rect(paint.Inset(s.layout.area(place), -6), 16, style)
+			p.List.Rect(paint.Inset(s.layout.area(place), -3), 18, style)
 		} else {
 			p.List.Circle(place.At, place.Radius+8, style)
 		}

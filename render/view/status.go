@@ -1,6 +1,7 @@
 package view
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -45,7 +46,7 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 			kudu.Retry{Task: k, At: spot.At, Radius: spot.Radius, Scale: spot.Radius / radius, Color: draw.Term(n.term), Side: -1}.Draw(p)
 		}
 		left, bottom := spot.At.X-spot.Radius-sliverWidth-6, spot.At.Y+n.pileHeight()/2
-		if n.process == trace.Paused && len(n.pile) > 0 && p.Free(draw.Box(left, bottom-n.pileHeight(), sliverWidth, n.pileHeight())) {
+		if n.hasBacklog() && p.Free(draw.Box(left, bottom-n.pileHeight(), sliverWidth, n.pileHeight())) {
 			n.slivers(p, left, bottom)
 		}
 	}
@@ -98,10 +99,19 @@ func (n *node) remarks() (all []remark.Remark) {
 	if tally := n.tallyWords(); tally != nil {
 		all = append(all, remark.Remark{Words: tally})
 	}
-	if n.process == trace.Paused && len(n.pile) > 0 && !n.scene.model.Focus.Inbox {
+	if n.hasBacklog() && !n.scene.model.Focus.Inbox {
 		all = append(all, remark.Plain(draw.SansMedium, draw.Muted, strconv.Itoa(len(n.pile))+" unread"))
 	}
 	return all
+}
+
+// hasBacklog reports whether messages are unread that were sent to a node in its pause.
+func (n *node) hasBacklog() bool {
+	if len(n.pile) == 0 || !n.state.Process.Known() {
+		return false
+	}
+	since := n.state.Process.Source
+	return n.process == trace.Paused || n.scene.trace.Events[since].Kind == trace.Resume && slices.Min(n.pile) < since
 }
 
 func (n *node) diskRemark() []remark.Remark {

@@ -131,6 +131,9 @@ func (s *Search) goal() string {
 func (s *Search) Faults() (all []Fault) {
 	for _, v := range s.table.Faults {
 		all = append(all, Fault{v.Name, v.Family})
+		if v.Name == "pause" && s.table.ChoosesFirst {
+			all = append(all, Fault{search.ResumeFirst, v.Family})
+		}
 	}
 	return all
 }

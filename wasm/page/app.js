@@ -15,6 +15,7 @@ import { Finds } from "./explore/finds.js";
 import { IncidentScreen } from "./incident/screen.js";
 import { LearnBar } from "./learn/bar.js";
 import { HandsOn } from "./learn/handson.js";
+import { InboxPanel } from "./learn/inbox.js";
 import { ProgressBar } from "./learn/progressbar.js";
 import { LearnText } from "./learn/text.js";
 import { LessonPane } from "./lesson/lessonpane.js";
@@ -85,7 +86,8 @@ export function createApp(go, front, extra) {
     onKey: (event) => keys.key(event) });
   const share = new Share({ simulator, archive, toast, menu, presenter, saveRehearsal: () => rehearsal.save() });
   const diagram = new Diagram({ simulator, act, menu });
-  const actions = new Actions({ simulator, act, toast, menu, diagram, share, inspect });
+  const inbox = new InboxPanel({ act, command: (line) => actions.command(line) });
+  const actions = new Actions({ simulator, act, toast, menu, diagram, share, inspect, inbox });
   const inspector = new Inspector({ simulator, act, tabs, actions });
   const rehearsal = new Rehearsal({ simulator, act, refresh, archive, addressBar, toast, share, attempt: (work) => loader.attempt(work), openSweep: () => sweep.open() });
   const sweep = new Sweep({ simulator, act, addressBar, toast, rehearsal });
@@ -114,7 +116,7 @@ export function createApp(go, front, extra) {
   lessonPane.quiz.onAnswer = (state, lesson, stop, guess) => front.results.guessed(state, lesson, stop, guess);
   const classroom = new Classroom({ simulator, front, share });
   const services = { simulator, act, front, finds, rehearsal };
-  const text = new LearnText({ services, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
+  const text = new LearnText({ services, inbox, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search });
   const bar = new LearnBar({ simulator, act, menu, tabs, share });
   const census = new Census({ simulator });
@@ -129,7 +131,7 @@ export function createApp(go, front, extra) {
     new Tape({ act }),
     new Onward(services),
     new Transport({ act }),
-    new KnobPanel({ act }), new CurePanel({ act }),
+    new KnobPanel({ act }), new CurePanel({ act }), inbox,
     stage, lessonPane, text, handsOn, new Card(services), new ProgressBar({ act }),
     new Scrubber({ simulator, act }),
     new Counter({ simulator, changed: () => renderer.schedule(), changedIdly: () => census.render(), busy }),

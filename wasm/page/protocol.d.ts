@@ -320,6 +320,20 @@ export interface HuntReport {
   durations?: Record<string, Distribution | null>;
 }
 
+export interface Inbox {
+  node: string;
+  rows: InboxRow[];
+  blocks: boolean;
+  ask: string;
+}
+
+export interface InboxRow {
+  sender: string;
+  text: string;
+  detail: string;
+  request: boolean;
+}
+
 export interface Inspection {
   event: Step;
   message: Message | null;
@@ -615,6 +629,20 @@ export interface QuestionReport {
   event: number;
 }
 
+export interface Race {
+  title: string;
+  racers: Racer[];
+  sentence: string;
+  other: string;
+}
+
+export interface Racer {
+  text: string;
+  when: string;
+  happened: boolean;
+  risky: boolean;
+}
+
 export interface Rebuilt {
   known: number;
   of: number;
@@ -857,6 +885,8 @@ export interface Variant {
 }
 
 export interface View {
+  inbox: Inbox | null;
+  race: Race | null;
   learn: boolean;
   switchable: boolean;
   step: boolean;

@@ -95,11 +95,12 @@ func NamesTablet(label, tablet string) bool {
 
 // The results of a client's operation that readers tell apart.
 const (
-	ResultOK             = "OK"
-	ResultNotFound       = "NotFound"
-	ResultAlreadyPresent = "AlreadyPresent"
-	ResultTimedOut       = "TimedOut"
-	ResultUnavailable    = "Unavailable" // the connection was refused or reset, or the server could not serve
-	ResultNotApplied     = "not applied"
-	ResultDropped        = "ProposalDropped" // a leader of etcd that hands over has refused the write
+	ResultOK                 = "OK"
+	ResultNotFound           = "NotFound"
+	ResultAlreadyPresent     = "AlreadyPresent"
+	ResultConfigurationError = "ConfigurationError" // no master that the client was given leads
+	ResultTimedOut           = "TimedOut"
+	ResultUnavailable        = "Unavailable" // the connection was refused or reset, or the server could not serve
+	ResultNotApplied         = "not applied"
+	ResultDropped            = "ProposalDropped" // a leader of etcd that hands over has refused the write
 )

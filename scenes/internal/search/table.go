@@ -25,9 +25,9 @@ type Table struct {
 	ChoosesFirst          bool // a resume says whose messages are read first
 }
 
-// resumeFirst is the name of pauses that end with "resume NODE first=SENDER". They are drawn only when named, so that
+// ResumeFirst is the name of pauses that end with "resume NODE first=SENDER". They are drawn only when named, so that
 // the seeds of other searches keep their finds.
-const resumeFirst = "resume-first"
+const ResumeFirst = "resume-first"
 
 // These keep a script's times within what a scene file can wait for.
 const longestTimeout, longestIdle = 3_000_000, 100_000_000
@@ -41,11 +41,11 @@ func NewTable(c *engine.Cluster, faults []string) (Table, error) {
 			t.Servers = append(t.Servers, n.ID)
 		}
 	}
-	if t.ChoosesFirst = slices.Contains(faults, resumeFirst); t.ChoosesFirst {
+	if t.ChoosesFirst = slices.Contains(faults, ResumeFirst); t.ChoosesFirst {
 		faults = append(slices.Clip(faults), "pause")
 	}
 	var offered []string
-	understood := []string{resumeFirst}
+	understood := []string{ResumeFirst}
 	for _, offer := range c.Offers() {
 		switch v := (Verb{offer.Name, c.Use(offer.Name)}); v.Kind {
 		case sim.WriteRequest:
@@ -60,7 +60,7 @@ func NewTable(c *engine.Cluster, faults []string) (Table, error) {
 			}
 		}
 	}
-	offered = append(offered, resumeFirst)
+	offered = append(offered, ResumeFirst)
 	for _, name := range faults {
 		if name == "" || !slices.Contains(understood, name) {
 			return t, fmt.Errorf("unknown fault %q: want some of %s", name, strings.Join(offered, ", "))

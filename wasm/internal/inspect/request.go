@@ -212,10 +212,10 @@ func (r request) failure(w wording) string {
 
 // refusals has the reasons for the refusals that the buttons and menus can lead to.
 var refusals = map[string]string{
-	vocab.ResultDropped:           ": the leader is handing over",
-	"ConfigurationError":          ": no master that the client asked is the leader",
-	"REPLICATION_FACTOR_TOO_HIGH": ": there are too few tablet servers",
-	"EVEN_REPLICATION_FACTOR":     ": the number of replicas must be odd",
-	"TOO_MANY_TABLETS":            ": that would be too many tablets",
-	"NotSupported":                ": this version cannot do that",
+	vocab.ResultDropped:            ": the leader is handing over",
+	vocab.ResultConfigurationError: ": no master that the client asked is the leader",
+	"REPLICATION_FACTOR_TOO_HIGH":  ": there are too few tablet servers",
+	"EVEN_REPLICATION_FACTOR":      ": the number of replicas must be odd",
+	"TOO_MANY_TABLETS":             ": that would be too many tablets",
+	"NotSupported":                 ": this version cannot do that",
 }

@@ -23,6 +23,9 @@ func (t Table) needed(id string, have []protocol.Shortcut) (all []protocol.Short
 		if !needed || ofClient && (a.Submenu == "Process" || a.Submenu == "Links") || slices.ContainsFunc(have, func(s protocol.Shortcut) bool { return s.Verb == a.Verb }) {
 			continue
 		}
+		if a.Verb == "pause" || a.Verb == "resume" { // the one that can be given is among the shortcuts
+			continue
+		}
 		open := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool { return arg.Label != "" && !arg.Optional })
 		switch {
 		case open < 0:
@@ -48,6 +51,11 @@ func (t Table) Advised(a scenes.Advice) (protocol.Shortcut, bool) {
 	for i, n := range t.Cursor.Trace().Nodes() {
 		if a.Node == "" && n.Kind != trace.Client { // "Reconnect all nodes" is in the menu of one that is cut off
 			all = append(all, t.Common(t.Cursor.Trace().Node(trace.NodeID(i+1)).ID)...)
+		}
+	}
+	for i := range all {
+		if all[i].Verb == "resume" && a.Word != "" { // the inbox offers this, and no menu
+			all[i].Command += " first=" + a.Word
 		}
 	}
 	i := slices.IndexFunc(all, func(s protocol.Shortcut) bool {

@@ -74,6 +74,16 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	return all
 }
 
+// ReadAt returns the command by which the first client reads at a server, empty if it cannot.
+func (t Table) ReadAt(server string) string {
+	for _, s := range t.Requests("", server) {
+		if s.Verb == t.offerFor(sim.Read).Name && s.Unavailable == "" {
+			return s.Command
+		}
+	}
+	return ""
+}
+
 // choose gives a value to the argument that has it among its fixed choices, and reports whether there is one.
 func choose(a protocol.Action, value string) bool {
 	i := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool {

@@ -60,6 +60,11 @@ func (n *Navigator) View() protocol.View {
 	if n.shown.Kind == screen.Changes {
 		out.Changes = n.describeChanges()
 	}
+	if out.Learn && (n.shown.Kind == screen.Live || n.shown.Kind == screen.Stop) {
+		if out.Race = n.session.Waking(); out.Race == nil {
+			out.Inbox = n.session.Inbox()
+		}
+	}
 	return out
 }
 

@@ -4,6 +4,9 @@ import "tabletop/wasm/internal/screen"
 
 // View is what the page needs beside the State to render its screen. Unlike the State, it depends on the layout.
 type View struct {
+	Inbox *Inbox `json:"inbox"` // nil unless the learner can wake a node
+	Race  *Race  `json:"race"`  // of a waking or a knob, in place of an inbox
+
 	Learn      bool            `json:"learn"`
 	Switchable bool            `json:"switchable"` // between Learn and Details
 	Step       bool            `json:"step"`       // the button does something

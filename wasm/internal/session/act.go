@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine"
+	"tabletop/engine/trace"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
 )
@@ -43,6 +44,14 @@ func (s *Session) fork(a engine.Act) error {
 
 // act carries out a command at the cursor, in a new live branch. A script stops there.
 func (s *Session) act(x protocol.Intent) error {
+	if !s.player.Playing() {
+		s.player.Stop() // completes a step under way
+	}
+	event, at := s.player.Position()
+	return s.actAt(live.Cursor{Events: ordinal(event), At: at}, x)
+}
+
+func (s *Session) actAt(cursor live.Cursor, x protocol.Intent) error {
 	sim, err := s.run.simulation()
 	if err != nil {
 		return err
@@ -51,11 +60,6 @@ func (s *Session) act(x protocol.Intent) error {
 	if err != nil {
 		return err
 	}
-	if !s.player.Playing() {
-		s.player.Stop() // completes a step under way
-	}
-	event, at := s.player.Position()
-	cursor := live.Cursor{Events: ordinal(event), At: at}
 	if err := sim.script().breaksChallenge(cursor, command); err != nil {
 		return err
 	}
@@ -63,9 +67,10 @@ func (s *Session) act(x protocol.Intent) error {
 	if err := running.Do(command); err != nil {
 		return err
 	}
-	n := s.tree.addLive(s.tree.current, next, running, event)
+	n := s.tree.addLive(s.tree.current, next, running, numbered(cursor.Events))
 	s.enterWith(n, newLiveRun(next, running))
 	s.player.SeekTime(s.Trace().End())
+	s.paceAction(trace.EventID(cursor.Events), x.Animate)
 	return nil
 }
 

@@ -29,13 +29,15 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"reset":     (*Session).reset,
 		"unit":      (*Session).unit,
 		"speed":     (*Session).speed,
-		"play":      onPlayer((*player.Player).Play),
+		"play":      (*Session).play,
+		"hold":      (*Session).hold,
 		"stop":      (*Session).stop,
 		"faster":    onPlayer((*player.Player).Faster),
 		"slower":    onPlayer((*player.Player).Slower),
 
 		"command": (*Session).command,
 		"act":     (*Session).act,
+		"reorder": (*Session).reorder,
 		"branch":  (*Session).branch,
 		"lesson":  (*Session).backToLesson,
 		"retry":   (*Session).retry,
@@ -79,6 +81,9 @@ func (s *Session) Do(x protocol.Intent) error {
 		return err
 	}
 	s.err = ""
+	if !keepsPacing(x) {
+		s.pacing = pacing{}
+	}
 	if s.isOpen() {
 		s.review()
 		if s.Display.follow(); !x.Animate {

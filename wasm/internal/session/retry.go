@@ -2,6 +2,7 @@ package session
 
 import (
 	"errors"
+	"strings"
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
@@ -16,8 +17,7 @@ func (s *Session) retry(x protocol.Intent) error {
 	if !ok || r.Scene.Challenge == nil {
 		return errors.New("retry: no challenge is open")
 	}
-	event, at := s.player.Position()
-	if x.On && s.guideSolves(r.branch, live.Cursor{Events: ordinal(event), At: at}) {
+	if x.On && s.GuideWorks() {
 		return nil
 	}
 	b, undone := s.tree.branch(), 1
@@ -34,6 +34,13 @@ func (s *Session) retry(x protocol.Intent) error {
 	seekCursor(s.player, b.from, b.at)
 	s.notice = "Went back " + trace.Counted(undone, "action") + ", to where it can still work."
 	return nil
+}
+
+// GuideWorks reports whether a challenge's guide can still be followed from the place that is shown.
+func (s *Session) GuideWorks() bool {
+	r, ok := s.run.(*liveRun)
+	event, at := s.player.Position()
+	return ok && r.Scene.Challenge != nil && s.guideSolves(r.branch, live.Cursor{Events: ordinal(event), At: at})
 }
 
 // guideSolves reports whether following the guide from a place solves the challenge. Without a guide nothing says that it cannot.
@@ -68,7 +75,10 @@ func (s *Session) describeAttempt(out *protocol.Challenge) {
 		return
 	}
 	standing := r.engine.StandingAt(s.player.Cursor().Event())
-	if out.Failure = standing.Failure; standing.Advice == nil {
+	if standing.Failure != "" {
+		out.Failure = strings.TrimSpace(standing.Failure + " " + s.lateRequest())
+	}
+	if standing.Advice == nil {
 		return
 	}
 	out.Guide = &protocol.Guide{Text: standing.Advice.Text, Overdue: standing.Overdue}

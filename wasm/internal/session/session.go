@@ -30,6 +30,8 @@ type Session struct {
 	rehearsal *rehearsal // the last one
 	original  *Session   // of a cure, the run without the change
 	tape      tape
+	pacing    pacing
+	asking    asking
 	offers    []engine.Offer // the verb table, once a menu has needed it
 
 	version  int // counts whatever makes the lesson on the page out of date
@@ -92,6 +94,7 @@ func (s *Session) Tick(now int64) bool {
 	if s.original != nil && s.original.Tick(now) {
 		glided = true
 	}
+	s.tickWaking(now)
 	if !s.player.Tick(now) {
 		return glided
 	}
@@ -148,8 +151,11 @@ func (s *Session) review() {
 
 // Moving reports whether the picture changes by itself.
 func (s *Session) Moving() bool {
-	return s.isOpen() && (s.player.Moving() || s.Display.gliding() || s.original != nil && s.original.Moving())
+	return s.isOpen() && (s.playerMoves() || s.Display.gliding() || s.original != nil && s.original.Moving())
 }
+
+// playerMoves counts the rests of a waking too.
+func (s *Session) playerMoves() bool { return s.player.Moving() || len(s.pacing.ahead) > 0 }
 
 // Notice returns what came of the last intent beside what it asked for.
 func (s *Session) Notice() string { return s.notice }

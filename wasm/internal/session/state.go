@@ -48,7 +48,8 @@ func (s *Session) Place() protocol.State {
 	event, at := p.Position()
 	out.Event, out.Events, out.AtUs, out.EventAtUs = ordinal(event), len(r.Trace.Events), at, r.Trace.TimeOf(event)
 	out.AtEnd = out.Event == out.Events && at >= s.Display.end()
-	out.Unit, out.Playing, out.Moving, out.Slider, out.SpeedWords = p.Unit().String(), p.Playing(), p.Moving(), p.Slider(), p.SpeedWords()
+	out.Playing, out.Moving = p.Playing(), s.playerMoves()
+	out.Unit, out.Slider, out.SpeedWords = p.Unit().String(), p.Slider(), p.SpeedWords()
 	if o := r.Trace.Header.Origin; o.Known {
 		out.Wall = &protocol.Wall{Clock: trace.TimeOfDay(o.At + int64(at)), Date: dateOf(o, at)}
 	}

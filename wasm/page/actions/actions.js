@@ -4,6 +4,7 @@ import { button, element } from "../lib/controls.js";
 import { learning } from "../lib/learning.js";
 import { askArguments, commandLine, commandOf } from "./prompt.js";
 
+/** @import { InboxPanel } from "../learn/inbox.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Menu } from "../shell/menu.js" */
 /** @import { Share } from "../shell/share.js" */
@@ -28,8 +29,10 @@ export class Actions {
    * @param {Diagram} needs.diagram
    * @param {Share} needs.share
    * @param {(event?: number) => void} needs.inspect
+   * @param {InboxPanel} needs.inbox
    */
-  constructor({ simulator, act, toast, menu, diagram, share, inspect }) {
+  constructor({ simulator, act, toast, menu, diagram, share, inspect, inbox }) {
+    this.inbox = inbox;
     this.simulator = simulator;
     this.act = act;
     this.toast = toast;
@@ -54,7 +57,7 @@ export class Actions {
     const scripted = !before.live && (this.keepScript || before.beside);
     if (!this.act({ type: scripted ? "command" : "act", text })) return false;
     if (!scripted && !before.live) {
-      if (learning()) this.act({ type: "play" });
+      if (learning()) this.act({ type: "play", on: true });
       this.toast.say("You have taken over: the script has stopped.", { name: "Keep the script running", run: () => {
         this.keepScript = true;
         if (this.act({ type: "lesson" })) this.command(text);
@@ -157,9 +160,13 @@ export class Actions {
    * @param {Target} target
    * @returns {Item[]}
    */
-  common({ turn }, { node = "" }) {
+  common({ turn, live }, { node = "" }) {
+    /** @type {Item[]} */
     const items = this.simulator.query("common", node).map((s) => ({ name: s.label, verb: s.verb, title: s.help, on: !s.unavailable, why: s.unavailable,
       key: this.simulator.query("isTurn", s.command) ? "your turn" : "", run: () => this.command(s.command) }));
+    const resume = items.findIndex((item) => item.verb === "resume" && (live || item.key));
+    const chooseFirst = { name: "Choose what it reads first", on: true, run: () => this.inbox.open(node) };
+    if (resume >= 0) items.splice(resume + 1, 0, chooseFirst);
     if (!turn?.nodes.includes(node)) return items;
     const own = items.find((item) => item.key) ??
       { name: turn.text.replace(/\.$/, ""), key: "your turn", on: true, run: () => this.act({ type: "next" }) };

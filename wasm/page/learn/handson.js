@@ -44,7 +44,7 @@ export class HandsOn {
     this.share = share;
     this.text = text;
     this.openScene = openScene;
-    this.hints = new Hints({ glossary: text.glossary, act, toast, command: (line) => actions.command(line) });
+    this.hints = new Hints({ simulator, glossary: text.glossary, act, toast, command: (line) => actions.command(line) });
     element("learn-why").addEventListener("click", () => inspect(this.subject()));
   }
 
@@ -107,7 +107,6 @@ export class HandsOn {
     const { length } = state.challenge.hints;
     const hint = () => {
       this.text.hints = (this.text.hints + 1) % (length + 1);
-      if (this.text.hints === length && this.simulator.query("place").challenge?.guide) this.hints.goBack(true);
       this.refresh();
     };
     const next = this.text.hints < length ? `Hint ${this.text.hints + 1} of ${length}` : "Hide the hints";

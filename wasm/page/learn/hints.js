@@ -7,7 +7,7 @@ import { withNames } from "./names.js";
 
 /** @import { Glossary } from "../lesson/glossary.js" */
 /** @import { Guide, Lesson, State } from "../protocol.js" */
-/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
 
 export class Hints {
@@ -15,15 +15,18 @@ export class Hints {
   failure = el("p", { id: "failure" });
   box = el("section", { id: "hints", class: "learn-only", "aria-label": "Hints so far", "aria-live": "polite", tabindex: "0", hidden: true }, this.list, this.failure);
   shown = "";
+  tried = { at: "", works: true };
 
   /**
    * @param {object} needs
+   * @param {Simulator} needs.simulator
    * @param {Glossary} needs.glossary
    * @param {Dispatch} needs.act
    * @param {Toast} needs.toast
    * @param {(command: string) => void} needs.command
    */
-  constructor({ glossary, act, toast, command }) {
+  constructor({ simulator, glossary, act, toast, command }) {
+    this.simulator = simulator;
     this.toast = toast;
     this.glossary = glossary;
     this.act = act;
@@ -31,10 +34,22 @@ export class Hints {
     document.body.append(this.box);
   }
 
-  /** @param {boolean} [onlyIfNeeded] stay here if the guide works from here */
-  goBack(onlyIfNeeded) {
-    const { notice } = this.act({ type: "retry", on: onlyIfNeeded }) ?? {};
-    this.act({ type: "play" });
+  /**
+   * Says why the guide cannot be followed, and nothing if it can. Finding out takes a run, so it is done once a step.
+   * @param {State} state
+   * @param {Guide} guide
+   */
+  obstacle(state, guide) {
+    if (guide.overdue) return "What the hint needs has not happened in this run.";
+    if (!guide.command) return "";
+    const at = `${state.version} ${guide.text}`;
+    if (at !== this.tried.at) this.tried = { at, works: this.simulator.query("guideWorks") };
+    return this.tried.works ? "" : "The steps of the hint no longer lead to the goal from here.";
+  }
+
+  goBack() {
+    const { notice } = this.act({ type: "retry" }) ?? {};
+    this.act({ type: "play", on: true });
     if (notice) this.toast.say(notice, undefined);
   }
 
@@ -46,7 +61,8 @@ export class Hints {
   render(state, lesson, count) {
     const open = state.screen === "live" && !state.challenge?.solved ? state.challenge : undefined;
     const hints = open?.hints.slice(0, count) ?? [];
-    const guide = count === open?.hints.length ? open.guide : null, failure = open?.failure || (guide?.overdue ? "What the hint needs has not happened in this run." : "");
+    const guide = count === open?.hints.length ? open.guide : null;
+    const failure = open?.failure || (guide ? this.obstacle(state, guide) : "");
     const shown = JSON.stringify([hints, guide, failure]), focused = this.box.contains(document.activeElement);
     if (shown === this.shown) return;
     this.shown = shown;
@@ -65,7 +81,7 @@ export class Hints {
   step({ text, command }, named) {
     const act = () => {
       this.command(command);
-      this.act({ type: "play" });
+      this.act({ type: "play", on: true });
     };
     return [el("b", { class: "now" }, "Now: "), ...named(text), " ", command ? button("Do it", act, { id: "do-it" }) : ""];
   }

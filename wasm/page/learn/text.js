@@ -15,6 +15,7 @@ import { Overflow } from "./overflow.js";
 /** @import { Quiz } from "../lesson/quiz.js" */
 /** @import { Lesson, State, View } from "../protocol.js" */
 /** @import { Services } from "../screens/table.js" */
+/** @import { InboxPanel } from "./inbox.js" */
 /**
  * @typedef {object} Words
  * @property {string} caption
@@ -37,13 +38,15 @@ export class LearnText {
   /**
    * @param {object} needs
    * @param {Services} needs.services
+   * @param {InboxPanel} needs.inbox
    * @param {Quiz} needs.quiz
    * @param {Glossary} needs.glossary
    */
-  constructor({ services, quiz, glossary }) {
+  constructor({ services, inbox, quiz, glossary }) {
     const { simulator } = services;
     this.services = services;
     this.simulator = simulator;
+    this.inbox = inbox;
     this.quiz = quiz;
     this.glossary = glossary;
     /** @param {EventTarget | null} target */
@@ -66,7 +69,8 @@ export class LearnText {
     }
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
     this.heading = underWay ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
-    const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ?? this.ofRun(state, lesson);
+    const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??
+      this.inbox.words(state, view) ?? this.ofRun(state, lesson);
     const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays
     if (fresh) this.write(words, state, lesson);

@@ -1,0 +1,181 @@
+// Package inbox reads from a trace what waits for a paused node, and in which order the node reads it when it wakes.
+package inbox
+
+import (
+	"slices"
+
+	"tabletop/engine/kudu"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Kind says what a sender has for a node. Of several things the one of the highest kind is told.
+type Kind uint8
+
+// The kinds.
+const (
+	Handshake  Kind = iota // and nothing is known of what is to follow it
+	Upkeep                 // such as a heartbeat without news
+	Message                // any other
+	HigherTerm             // than the node knows
+	Leads                  // the sender does, in such a term
+	Request                // of a client that still waits
+)
+
+// Item is what one sender has for a node.
+type Item struct {
+	Sender trace.NodeID
+	Kind   Kind
+	Send   trace.EventID // of the message that stands for it
+	Invoke trace.EventID // of a Request
+	Term   uint64        // of HigherTerm and Leads
+	// Connects says that only a handshake waits. The sender holds the rest back until that is answered.
+	Connects bool
+	Count    int // of the sender's unread messages
+}
+
+// Inbox is what waits for a node.
+type Inbox struct {
+	Node  trace.NodeID
+	Items []Item // in the order in which their first messages were sent
+	// Blocks says that a client has asked this node alone, and so waits for nothing else.
+	Blocks bool
+}
+
+// At returns the inbox of a node at a cursor.
+func At(c *trace.Cursor, node trace.NodeID) Inbox {
+	t, in := c.Trace(), Inbox{Node: node}
+	for _, f := range c.Flights() {
+		e := &t.Events[f.Send]
+		if e.Peer != node || e.Node == node || f.Arrive == trace.NoEvent {
+			continue
+		}
+		item := classify(c, f.Send)
+		i := slices.IndexFunc(in.Items, func(have Item) bool { return have.Sender == item.Sender })
+		if i < 0 {
+			i = len(in.Items)
+			in.Items = append(in.Items, item)
+		}
+		item.Count = in.Items[i].Count + 1
+		if item.Kind >= in.Items[i].Kind {
+			in.Items[i] = item
+		}
+		in.Items[i].Count = item.Count
+		in.Blocks = in.Blocks || item.Kind == Request && IsOnlyCall(t, f.Send)
+	}
+	return in
+}
+
+// Choices returns the items that are worth putting first: news and requests, and behind them the rest. Mere handshakes
+// are among them only where nothing else waits.
+func (in Inbox) Choices() []Item {
+	var weighty, rest []Item
+	for _, item := range in.Items {
+		if item.Kind >= HigherTerm {
+			weighty = append(weighty, item)
+		} else if item.Kind != Handshake {
+			rest = append(rest, item)
+		}
+	}
+	if len(weighty)+len(rest) == 0 {
+		return in.Items
+	}
+	return append(weighty, rest...)
+}
+
+// Request returns the latest request that waits.
+func (in Inbox) Request() (latest Item, found bool) {
+	for _, item := range in.Items {
+		if item.Kind == Request && (!found || item.Invoke > latest.Invoke) {
+			latest, found = item, true
+		}
+	}
+	return latest, found
+}
+
+// classify says what a message means to its receiver, as both ends stand at a cursor.
+func classify(c *trace.Cursor, send trace.EventID) Item {
+	t := c.Trace()
+	e, routine := &t.Events[send], vocab.RoutineOf(t, send)
+	item := Item{Sender: e.Node, Kind: Upkeep, Send: send, Invoke: operationOf(t, send)}
+	item.Connects = routine == vocab.Handshake
+	_, ownTerm := roleOf(c, e.Peer)
+	role, term := roleOf(c, e.Node)
+	ofGroup := e.Group != 0 && e.Group == t.MainGroup()
+	leadsLater := role == trace.Leader && ownTerm != 0 && term > ownTerm
+	isPreVote := vocab.KindOf(t, &t.Events[vocab.RequestOf(t, send)]) == vocab.PreVote // its term is only proposed
+	switch {
+	case item.Invoke != trace.NoEvent && answerOf(t, item.Invoke, c.Event()) == trace.NoEvent:
+		item.Kind = Request
+	case leadsLater && (item.Connects || ofGroup && uint64(e.Term) == term && isUpdate(t, e)):
+		item.Kind, item.Term = Leads, term
+	case ofGroup && uint64(e.Term) > ownTerm && !isPreVote:
+		item.Kind, item.Term = HigherTerm, uint64(e.Term)
+	case item.Connects:
+		item.Kind = Handshake
+	case routine == vocab.NotRoutine:
+		item.Kind = Message
+	}
+	return item
+}
+
+// isUpdate reports whether a message is one that only a leader sends.
+func isUpdate(t *trace.Trace, e *trace.Event) bool {
+	return e.Kind == trace.Heartbeat || e.Kind == trace.Request && vocab.KindOf(t, e) == vocab.Append
+}
+
+// roleOf returns what a node is in the main raft group. The term is 0 for one that is no member.
+func roleOf(c *trace.Cursor, node trace.NodeID) (role trace.Role, term uint64) {
+	g := c.Node(node).In(c.Trace().MainGroup())
+	if g == nil || !g.Role.Known() {
+		return trace.Follower, 0
+	}
+	return trace.Role(g.Role.V), g.Term.V
+}
+
+// operationOf returns the Invoke of the request that a client's message serves. It is NoEvent for a server's message,
+// and for the background workload, which nobody waits for.
+func operationOf(t *trace.Trace, send trace.EventID) trace.EventID {
+	sender := t.Events[send].Node
+	if client := t.Node(sender); client.Kind != trace.Client || client.ID == kudu.WorkloadClient {
+		return trace.NoEvent
+	}
+	for e := send; e >= 0; e = t.Events[e].Cause {
+		if t.Events[e].Kind == trace.Invoke && t.Events[e].Node == sender {
+			return e
+		}
+	}
+	return trace.NoEvent
+}
+
+// answerOf returns the event that ends a request, or the crash of its client. It is NoEvent if none has come by then.
+func answerOf(t *trace.Trace, invoke, by trace.EventID) trace.EventID {
+	client := t.Events[invoke].Node
+	for id := invoke; id <= by; id++ {
+		e := &t.Events[id]
+		if e.Node == client && (e.Kind == trace.Return && e.Cause == invoke || e.Kind == trace.Crash) {
+			return id
+		}
+	}
+	return trace.NoEvent
+}
+
+// IsOnlyCall reports whether a message serves a request that its client has put to this receiver alone.
+func IsOnlyCall(t *trace.Trace, send trace.EventID) bool {
+	invoke := operationOf(t, send)
+	return invoke != trace.NoEvent && askedAlone(t, invoke) == t.Events[send].Peer
+}
+
+// askedAlone returns the one node that a client turned to when it began a request, 0 if there were several.
+func askedAlone(t *trace.Trace, invoke trace.EventID) (node trace.NodeID) {
+	for _, e := range t.Events[invoke+1 : t.At(t.TimeOf(invoke))+1] {
+		if !e.Kind.IsSend() || e.Cause != invoke {
+			continue
+		}
+		if node != 0 && e.Peer != node {
+			return 0
+		}
+		node = e.Peer
+	}
+	return node
+}

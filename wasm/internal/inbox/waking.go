@@ -1,0 +1,196 @@
+package inbox
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+)
+
+// Reading is an item, and the event in which the node read it.
+type Reading struct {
+	Item
+	Event trace.EventID
+	// Deposes says that it made the node stop leading.
+	Deposes bool
+}
+
+// Waking is what a node has done with its inbox since a resume.
+type Waking struct {
+	Inbox  // as it was at the resume
+	Resume trace.EventID
+	First  trace.NodeID  // the sender that was to come first, 0 if that was left to chance
+	Read   []Reading     // in order, one for each sender
+	Invoke trace.EventID // of the request that waited, else of the first one that came later; NoEvent for none
+	Answer trace.EventID // that ended it, NoEvent for none
+}
+
+// Wake follows a node from its resume up to an event, or to its next pause or crash.
+func Wake(t *trace.Trace, resume, by trace.EventID) Waking {
+	c := t.Cursor()
+	c.Seek(resume)
+	w := Waking{Inbox: At(c, t.Events[resume].Node), Resume: resume, First: t.Events[resume].Peer}
+	w.Invoke, w.Answer = trace.NoEvent, trace.NoEvent
+	if request, waits := w.Request(); waits {
+		w.Invoke = request.Invoke
+	}
+	for id := resume + 1; id <= by; id++ {
+		e := &t.Events[id]
+		if e.Node != w.Node {
+			continue
+		}
+		if e.Kind == trace.Pause || e.Kind == trace.Crash {
+			break
+		}
+		switch {
+		case e.Kind == trace.StepDown && e.Group == t.MainGroup():
+			w.noteStepDown(c, id)
+		case e.Kind != trace.Receive || vocab.RoutineOf(t, e.Cause) == vocab.Handshake:
+		case t.Node(e.Peer).Kind == trace.Client:
+			w.noteRequest(c, id)
+		default:
+			w.noteMessage(c, id)
+		}
+	}
+	if w.Invoke != trace.NoEvent {
+		w.Answer = answerOf(t, w.Invoke, by)
+	}
+	return w
+}
+
+func (w Waking) hasRead(sender trace.NodeID) bool {
+	return slices.ContainsFunc(w.Read, func(r Reading) bool { return r.Sender == sender })
+}
+
+// noteMessage adds the message that stood for its sender in the inbox, or the first call behind a handshake.
+func (w *Waking) noteMessage(atResume *trace.Cursor, read trace.EventID) {
+	t := atResume.Trace()
+	send := t.Events[read].Cause
+	i := slices.IndexFunc(w.Items, func(item Item) bool { return item.Sender == t.Events[send].Node })
+	if i < 0 || w.hasRead(w.Items[i].Sender) {
+		return
+	}
+	isCall := t.Events[send].Kind == trace.Request || t.Events[send].Kind == trace.Heartbeat
+	if waited := w.Items[i]; waited.Send == send || waited.Connects && isCall && send > w.Resume {
+		w.Read = append(w.Read, Reading{Item: classify(atResume, send), Event: read})
+	}
+}
+
+// noteRequest adds a client's request. A client that first asks who leads gets no further with a node that does not,
+// so there that question stands for the request.
+func (w *Waking) noteRequest(atResume *trace.Cursor, read trace.EventID) {
+	t := atResume.Trace()
+	send := t.Events[read].Cause
+	invoke := operationOf(t, send)
+	if w.Invoke == trace.NoEvent && invoke > w.Resume {
+		w.Invoke = invoke
+	}
+	waited := slices.ContainsFunc(w.Items, func(item Item) bool { return item.Kind == Request && item.Invoke == invoke })
+	if invoke == trace.NoEvent || invoke != w.Invoke && !waited {
+		w.noteLeftOver(read, send)
+		return
+	}
+	role, _ := roleOf(atResume, w.Node)
+	_, deposed := w.News()
+	requestFollows := vocab.RoutineOf(t, send) == vocab.Discovery && role == trace.Leader && !deposed
+	known := slices.ContainsFunc(w.Read, func(r Reading) bool { return r.Kind == Request && r.Invoke == invoke })
+	if !requestFollows && !known {
+		item := Item{Sender: t.Events[send].Node, Kind: Request, Send: send, Invoke: invoke}
+		w.Read = append(w.Read, Reading{Item: item, Event: read})
+	}
+}
+
+// noteLeftOver adds a client's message that nobody waits for any more, if it stood in the inbox.
+func (w *Waking) noteLeftOver(read, send trace.EventID) {
+	if i := slices.IndexFunc(w.Items, func(item Item) bool { return item.Send == send }); i >= 0 {
+		w.Read = append(w.Read, Reading{Item: w.Items[i], Event: read})
+	}
+}
+
+// noteStepDown has the message that told of a higher term stand for its sender.
+func (w *Waking) noteStepDown(atResume *trace.Cursor, stepDown trace.EventID) {
+	t := atResume.Trace()
+	send := query.MessageOf(t, stepDown)
+	if _, known := w.News(); known || send == trace.NoEvent || t.Events[send].Term <= t.Events[stepDown].Term {
+		return
+	}
+	news := Reading{Item: classify(atResume, send), Event: stepDown, Deposes: true}
+	if news.Kind != Leads {
+		news.Kind, news.Term = HigherTerm, uint64(t.Events[send].Term)
+	}
+	w.Read = append(slices.DeleteFunc(w.Read, func(r Reading) bool { return r.Sender == news.Sender }), news)
+}
+
+func (w Waking) find(wanted func(Reading) bool) (Reading, bool) {
+	if i := slices.IndexFunc(w.Read, wanted); i >= 0 {
+		return w.Read[i], true
+	}
+	return Reading{}, false
+}
+
+// News returns what made the node stop leading.
+func (w Waking) News() (Reading, bool) { return w.find(func(r Reading) bool { return r.Deposes }) }
+
+// Question returns the reading of the request.
+func (w Waking) Question() (Reading, bool) {
+	return w.find(func(r Reading) bool { return r.Kind == Request && r.Invoke == w.Invoke })
+}
+
+// Rival returns what the request has raced with: the news, else the first thing from another sender.
+func (w Waking) Rival() (Reading, bool) {
+	if news, ok := w.News(); ok {
+		return news, true
+	}
+	if slices.ContainsFunc(w.Unread(), func(item Item) bool { return item.Term != 0 }) {
+		return Reading{}, false
+	}
+	return w.find(func(r Reading) bool { return r.Invoke != w.Invoke })
+}
+
+// Unread returns the items that the node has not come to. A mere handshake may have nothing behind it, and is left out.
+func (w Waking) Unread() []Item {
+	return slices.DeleteFunc(slices.Clone(w.Items), func(item Item) bool {
+		return item.Kind == Handshake || w.hasRead(item.Sender)
+	})
+}
+
+// Matters reports whether an item is worth a learner's attention. Where a request races with news of a higher term,
+// only those are, and what the learner has put first.
+func (w Waking) Matters(item Item) bool {
+	_, asked := w.Request()
+	newsWaits := slices.ContainsFunc(w.Items, func(item Item) bool { return item.Term != 0 })
+	return !asked || !newsWaits || item.Kind >= HigherTerm || item.Sender == w.First
+}
+
+// Decided reports whether there is no more to see: the request is answered, or without one all is read.
+func (w Waking) Decided() bool {
+	if _, waited := w.Request(); waited {
+		return w.Answer != trace.NoEvent
+	}
+	return len(w.Read) > 0 && len(w.Unread()) == 0
+}
+
+// ChangedBy reports whether a later event can add to the waking.
+func (w Waking) ChangedBy(e trace.Event) bool {
+	if e.Kind == trace.Receive {
+		return e.Node == w.Node && !w.hasRead(e.Peer)
+	}
+	return e.Kind == trace.Return || e.Kind == trace.StepDown
+}
+
+// Other returns the sender with which another order begins, 0 if there is none: of those that did not come first,
+// the one with the most to say.
+func (w Waking) Other() trace.NodeID {
+	cameFirst := w.First
+	if cameFirst == 0 && len(w.Read) > 0 {
+		cameFirst = w.Read[0].Sender
+	}
+	var best Item
+	for _, item := range w.Items {
+		if item.Sender != cameFirst && item.Kind > best.Kind {
+			best = item
+		}
+	}
+	return best.Sender
+}

@@ -1,0 +1,151 @@
+package session
+
+import (
+	"errors"
+	"slices"
+
+	"tabletop/engine"
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/inbox"
+	"tabletop/wasm/internal/inspect"
+	"tabletop/wasm/internal/live"
+	"tabletop/wasm/internal/protocol"
+)
+
+// pacing is set while the session, and not the learner, has stopped a live run: for a request that waits at a paused
+// node, or to show a waking. That takes a few milliseconds, most of them without a message on the wire.
+type pacing struct {
+	held       bool
+	wasPlaying bool            // the next action lets the run go on
+	ahead      []trace.EventID // where the waking is still to rest
+	restsUntil int64           // wall clock; 0 while the player moves
+}
+
+const (
+	restMicros    = 900_000
+	longestWaking = 1_000_000 // of simulated time
+)
+
+// keepsPacing reports whether an intent leaves a waking to play on, or sees to that itself.
+func keepsPacing(x protocol.Intent) bool {
+	return slices.Contains([]string{"act", "reorder", "hold", "play", "point", "select", "motion", "belief"}, x.Type)
+}
+
+// paceAction decides how the run goes on behind an action of the learner, whose first event is given.
+func (s *Session) paceAction(action trace.EventID, animate bool) {
+	wasPlaying := s.player.Playing() || s.pacing.wasPlaying
+	s.pacing = pacing{}
+	if !animate || !s.Display.learning() {
+		return
+	}
+	switch w, wakes := s.lastWaking(); {
+	case wakes:
+		s.player.Stop()
+		s.pacing = pacing{held: true, wasPlaying: wasPlaying, ahead: s.runWaking(w)}
+	case s.holdForRequest(action):
+		s.pacing = pacing{held: true, wasPlaying: wasPlaying}
+	case wasPlaying && !s.player.Playing():
+		s.player.Play()
+	}
+}
+
+// runWaking runs on until a waking is decided, and returns the events to rest at: each reading, and the end.
+func (s *Session) runWaking(w inbox.Waking) (rests []trace.EventID) {
+	s.grow(func(r *liveRun) bool {
+		seen := len(r.engine.Events())
+		r.engine.Until(engine.Position{At: r.Trace.End() + longestWaking}, func() bool {
+			fresh := r.engine.Events()[seen:]
+			seen += len(fresh)
+			if slices.ContainsFunc(fresh, w.ChangedBy) {
+				w = inbox.Wake(r.engine.Trace(), w.Resume, numbered(seen))
+			}
+			return w.Decided() || r.engine.Solved != nil && r.engine.Solved.Event > w.Resume
+		})
+		return true
+	})
+	t := s.Trace()
+	for _, reading := range w.Read {
+		if w.Matters(reading.Item) {
+			rests = append(rests, t.At(t.TimeOf(reading.Event))) // with all that it causes at once
+		}
+	}
+	return slices.Compact(append(rests, numbered(len(t.Events))))
+}
+
+// tickWaking goes on to the next reading after a rest; now is the wall clock in microseconds.
+func (s *Session) tickWaking(now int64) {
+	switch p := &s.pacing; {
+	case len(p.ahead) == 0 || s.player.Moving():
+	case p.restsUntil == 0:
+		p.restsUntil = now + restMicros
+	case now >= p.restsUntil:
+		s.player.StepTo(p.ahead[0])
+		p.ahead, p.restsUntil = p.ahead[1:], 0
+	}
+}
+
+func (s *Session) actionsSoFar() []scenes.Action {
+	event, at := s.player.Position()
+	return live.Cursor{Events: ordinal(event), At: at}.Before(s.run.data().Journal)
+}
+
+// wakingOf returns what has come of an action so far, if that has resumed a node.
+func (s *Session) wakingOf(a scenes.Action) (inbox.Waking, bool) {
+	if a.Before >= a.After || s.Trace().Events[a.Before].Kind != trace.Resume {
+		return inbox.Waking{}, false
+	}
+	return inbox.Wake(s.Trace(), trace.EventID(a.Before), s.player.Cursor().Event()), true
+}
+
+// lastWaking returns the waking that the learner's last action has begun, if its order was chosen or a request waited.
+func (s *Session) lastWaking() (inbox.Waking, bool) {
+	r, isLive := s.run.(*liveRun)
+	actions := s.actionsSoFar()
+	if !isLive || len(actions) <= r.branch.scripted {
+		return inbox.Waking{}, false
+	}
+	w, wakes := s.wakingOf(actions[len(actions)-1])
+	_, asked := w.Request()
+	return w, wakes && (asked || w.First != 0)
+}
+
+// Waking describes the order in which a node reads what has waited for it. It is nil once the run has gone on.
+func (s *Session) Waking() *protocol.Race {
+	actions := s.actionsSoFar()
+	if s.player.Playing() || len(actions) == 0 || s.player.At() > actions[len(actions)-1].At+longestWaking {
+		return nil
+	}
+	if w, ok := s.lastWaking(); ok {
+		return inspect.Waking(s.Display.model.State(), w)
+	}
+	return nil
+}
+
+// reorder gives the last resume again, with another sender first. The order before is kept in its branch.
+func (s *Session) reorder(x protocol.Intent) error {
+	w, ok := s.lastWaking()
+	if !ok || w.Other() == 0 {
+		return errors.New("reorder: the last action has woken no node that had two senders to choose from")
+	}
+	t := s.Trace()
+	s.player.Stop()
+	x.Text = "resume " + t.Node(w.Node).ID + " first=" + t.Node(w.Other()).ID
+	return s.actAt(live.Cursor{Events: int(w.Resume), At: t.TimeOf(w.Resume)}, x)
+}
+
+// lateRequest explains a request that the learner has sent only after the resume of a stale leader. It is empty for
+// any other.
+func (s *Session) lateRequest() string {
+	actions := s.actionsSoFar()
+	if len(actions) < 2 {
+		return ""
+	}
+	w, wakes := s.wakingOf(actions[len(actions)-2])
+	news, deposed := w.News()
+	question, asked := w.Question()
+	if !wakes || !deposed || !asked || question.Event < news.Event || w.Invoke < w.Resume {
+		return ""
+	}
+	return inspect.RaceSentence(s.Trace(), w) + " A request can come first if it waits there before the node wakes."
+}
