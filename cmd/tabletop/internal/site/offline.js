@@ -3,7 +3,7 @@
 
 /**
  * @typedef {object} Scope the global object of this worker; bundle writes `site` in front of this script
- * @property {{version: string, files: string[]}} site
+ * @property {{version: string, files: string[], digests: string[]}} site
  * @property {{scope: string}} registration
  * @property {{claim(): Promise<void>}} clients
  * @property {() => Promise<void>} skipWaiting
@@ -22,9 +22,20 @@ let failedAt = -Infinity;
 
 worker.addEventListener("install", (event) => event.waitUntil((async () => {
   const cache = await caches.open(cacheName);
-  await cache.addAll(addresses.map((address) => new Request(address, { cache: "no-cache" })));
+  await Promise.all(addresses.map((address, i) => keep(cache, address, worker.site.digests[i])));
   await worker.skipWaiting();
 })()));
+
+/**
+ * Stores a file. The page has just loaded most of them, so the browser's copy is taken if it is of this version.
+ * @param {Cache} cache
+ * @param {string} address
+ * @param {string} integrity
+ */
+function keep(cache, address, integrity) {
+  return cache.add(new Request(address, { cache: "force-cache", integrity }))
+    .catch(() => cache.add(new Request(address, { cache: "no-cache" })));
+}
 
 worker.addEventListener("activate", (event) => event.waitUntil((async () => {
   for (const name of await caches.keys()) if (name.startsWith(family) && name !== cacheName) await caches.delete(name);

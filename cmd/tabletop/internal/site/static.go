@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 	_ "embed"
+	"encoding/base64"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
@@ -51,7 +52,12 @@ func (p *Page) static() (map[string][]byte, error) {
 	page := regexp.MustCompile(`(?m)^<link rel="preload".*\n`).ReplaceAll(files["index.html"], nil)
 	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, version(programs)), 1)
 	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, "assets/") })
-	site, err := json.Marshal(map[string]any{"version": version(files), "files": kept})
+	var digests []string
+	for _, name := range kept {
+		sum := sha256.Sum256(files[name])
+		digests = append(digests, "sha256-"+base64.StdEncoding.EncodeToString(sum[:]))
+	}
+	site, err := json.Marshal(map[string]any{"version": version(files), "files": kept, "digests": digests})
 	if err != nil {
 		return nil, err
 	}
