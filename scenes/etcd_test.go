@@ -30,8 +30,8 @@ func TestTheWhatIfsUnderEtcdsTimers(t *testing.T) {
 	var lines []string
 	skip := false
 	for l := range strings.Lines(text) {
-		if strings.HasPrefix(l, "[") {
-			skip = true // lines of the scene's own variants, with their captions
+		if strings.HasPrefix(l, "[") || strings.Contains(l, "] ask ") {
+			skip = true // lines of the scene's own variants, with their captions and options
 			continue
 		}
 		if strings.HasPrefix(l, " ") && (skip || strings.HasPrefix(strings.TrimSpace(l), "[")) {

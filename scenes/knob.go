@@ -24,6 +24,8 @@ type Knob struct {
 	// Real are the counts of a real cluster under the same conditions, and RealText says of which.
 	Real     []RealCount
 	RealText string
+	// FailoverText names the time without a leader, if that is charted as the cost of each value.
+	FailoverText string
 
 	at   int // line number in the file
 	stop int // line of the stop that shows its effect
@@ -139,7 +141,7 @@ func knobValues(words []string) (all []trace.Time, err error) {
 	return all, nil
 }
 
-// belowKnob reads a line "caption", "with" or "real".
+// belowKnob reads a line "caption", "with", "cost" or "real".
 func (p *parser) belowKnob(key, text string) error {
 	k := p.openKnob
 	if k == nil {
@@ -162,6 +164,11 @@ func (p *parser) belowKnob(key, text string) error {
 		}
 		_, err := p.scene.settings(Variant{}, k.With)
 		return err
+	case "cost":
+		if strings.TrimSpace(before) != "failover" || words == "" {
+			return errors.New("want failover : TEXT")
+		}
+		k.FailoverText = words
 	case "real":
 		k.RealText = words
 		return k.readReal(before)
@@ -211,6 +218,16 @@ func (r *Run) KnobStop() int {
 		return n
 	}
 	return 1 + slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Line == r.Scene.Knob.stop })
+}
+
+// KnobFollowsChanges reports whether the knob's runs have one of the changes switched on. A learner meets that first.
+func (s *Scene) KnobFollowsChanges() bool {
+	if s.Knob == nil {
+		return false
+	}
+	own, _ := s.Variant(s.Knob.Variant) // the parser has found it
+	hasItsSettings := func(v Variant) bool { return slices.Equal(v.set, own.set) }
+	return !hasItsSettings(s.Variants[0]) && slices.ContainsFunc(s.Changes(), hasItsSettings)
 }
 
 // Changes returns the variants that can be tried beside the default one.

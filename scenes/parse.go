@@ -221,7 +221,11 @@ func (p *parser) header(at int, text string) error {
 // variant reads "ID OUTCOME linearizable|not-linearizable [KEY=VALUE]… TEXT".
 func (p *parser) variant(at int, text string) error {
 	words := strings.Fields(text)
-	if words[0] == "title" && (len(words) < 3 || words[2] != "linearizable" && words[2] != "not-linearizable") { // else a variant of that name
+	declares := len(words) >= 3 && (words[2] == "linearizable" || words[2] == "not-linearizable") // whatever its name
+	if words[0] == "assumes" && !declares {
+		return p.variantAssumes(at, words[1:])
+	}
+	if words[0] == "title" && !declares {
 		return p.variantTitle(at, words[1:])
 	}
 	if words[0] == "luck" && len(words) == 2 {
@@ -277,6 +281,16 @@ func (p *parser) variantLuck(at int, id string) error {
 		return p.errorf(at, "luck: there is no variant %q above", id)
 	}
 	p.scene.Variants[i].Luck = true
+	return nil
+}
+
+// variantAssumes reads "ID TEXT" behind the word assumes.
+func (p *parser) variantAssumes(at int, words []string) error {
+	i := slices.IndexFunc(p.scene.Variants, func(v Variant) bool { return len(words) > 1 && v.ID == words[0] })
+	if i < 0 {
+		return p.errorf(at, "assumes: want the id of a variant above, and a sentence")
+	}
+	p.scene.Variants[i].Assumes = strings.Join(words[1:], " ")
 	return nil
 }
 

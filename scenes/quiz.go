@@ -21,6 +21,7 @@ type question struct {
 
 type option struct {
 	conditions []condition // none: when no other option holds
+	never      bool        // it denies that something can happen, which no single run shows
 	text       string
 	because    []prose
 }
@@ -84,13 +85,13 @@ func (p *parser) option(q *question, rest string) error {
 	if text == "" {
 		return fmt.Errorf("option: want CONDITION : TEXT or otherwise : TEXT")
 	}
-	o := option{text: text}
-	if strings.TrimSpace(before) != "otherwise" {
+	o := option{text: text, never: strings.TrimSpace(before) == "never"}
+	if strings.TrimSpace(before) != "otherwise" && !o.never {
 		var err error
 		if o.conditions, err = p.conditions(before); err != nil {
 			return err
 		}
-	} else if q.otherwise() >= 0 {
+	} else if q.otherwise() >= 0 && !o.never {
 		return fmt.Errorf("option: otherwise stands twice")
 	}
 	if len(q.options) == mostOptions {
@@ -123,7 +124,7 @@ func (s *stop) asked() error {
 		return fmt.Errorf("ask: the question in line %d has too few options: want %d to %d", q.at, fewestOptions, mostOptions)
 	}
 	for _, o := range q.options {
-		if len(q.because)+len(o.because) == 0 {
+		if len(q.because)+len(o.because) == 0 && !o.never {
 			return fmt.Errorf("ask: the option %q has no because: want one below it, or one for all below the question", o.text)
 		}
 	}
@@ -131,7 +132,7 @@ func (s *stop) asked() error {
 }
 
 func (q *question) otherwise() int {
-	return slices.IndexFunc(q.options, func(o option) bool { return len(o.conditions) == 0 })
+	return slices.IndexFunc(q.options, func(o option) bool { return len(o.conditions) == 0 && !o.never })
 }
 
 // Question is asked at a stop and decided by the run.

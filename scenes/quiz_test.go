@@ -41,10 +41,16 @@ func answers(t *testing.T, s *Scene, variant, operation string) {
 			at := fmt.Sprintf("%s %s seed %d %v", s.ID, variant, seed, settings)
 			r := run(t, s, Options{Variant: variant, Seed: seed, Settings: settings})
 			for _, q := range questionsOf(r) {
+				asksIfPossible := strings.Contains(q.Text, "Can it be told")
+				if asksIfPossible && r.Outcome != check.Anomaly {
+					require.Equal(t, -1, q.Answer, "%s: a lost race does not show that it cannot be won", at)
+					given[1]++
+					continue
+				}
 				require.GreaterOrEqual(t, q.Answer, 0, "%s: %s", at, q.Text)
 				require.NotEmpty(t, q.Because, at)
 				require.NotContains(t, q.Text+strings.Join(q.Options, "")+q.Because, "–", at)
-				if strings.HasSuffix(q.Text, "What is it told first?") {
+				if asksIfPossible || strings.HasSuffix(q.Text, "What is it told first?") {
 					given[q.Answer]++
 					agrees(t, r, q, operation, at)
 				}
@@ -103,9 +109,11 @@ func TestTheReportHasTheQuestions(t *testing.T) {
 	encoded, err := json.Marshal(r.Report().Questions[1])
 	require.NoError(t, err)
 	asked, told := r.Trace.Events[r.Stops[6].Event], r.Trace.Events[r.Stops[7].Event]
-	require.JSONEq(t, fmt.Sprintf(`{"stop":7,"text":"The client now opens table-1. What is it told first?","options":[
-		{"text":"A answers: there is no table-1.","right":true},{"text":"A leader answers: table-1 exists.","right":false},
-		{"text":"Nothing for 25 seconds.","right":false}],"answer":0,
+	require.JSONEq(t, fmt.Sprintf(`{"stop":7,"text":"The client now opens table-1. Can it be told that there is no such table?",
+		"options":[
+		{"text":"Yes, if A reads the question first.","right":true},
+		{"text":"No, it is told that table-1 exists.","right":false},
+		{"text":"No, it is told nothing.","right":false}],"answer":0,
 		"because":"A answered from its own memory, which had not changed since before the pause. It asked nobody whether it still leads.",
 		"asked_us":%d,"decided_us":%d,"event":%d}`, asked.At, told.At, r.Stops[7].Event), string(encoded))
 }
@@ -223,4 +231,22 @@ stop process B running within 20s
 	q := r.Stops[0].Question
 	require.GreaterOrEqual(t, q.Answer, 0)
 	require.Equal(t, "It is A or not.", q.Because)
+}
+
+// With another seed a question may stay open, but it has no other right answer.
+func TestNoQuestionGradesAGuessAtARace(t *testing.T) {
+	t.Parallel()
+	for _, s := range Catalogue() {
+		if s.Kind == Recorded || s.IsDrill() || !strings.Contains(s.Text, " ask ") {
+			continue
+		}
+		taught := run(t, s, Options{})
+		for seed := uint64(1); seed <= seedsOf(3, 30); seed++ {
+			for i, stop := range run(t, s, Options{Seed: seed}).Stops {
+				if q := stop.Question; q != nil && q.Answer >= 0 {
+					require.Equal(t, taught.Stops[i].Question.Answer, q.Answer, "%s, seed %d: %s", s.ID, seed, q.Text)
+				}
+			}
+		}
+	}
 }

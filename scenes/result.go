@@ -22,6 +22,7 @@ type Result struct {
 	SlowestWrite trace.Time `json:"slowest_write_us"`
 	Failover     trace.Time `json:"failover_us"`
 	Messages     []int      `json:"messages"` // sent in each whole second
+	Roles        Roles      `json:"roles,omitempty"`
 }
 
 // Result runs the scene once, as a hunt does.
@@ -38,6 +39,7 @@ func (s *Scene) Result(o Options) (Result, error) {
 	result := Result{Outcome: sample.Outcome, Bad: r.wentWrong(sample.Outcome), Messages: r.cluster.SentBySecond()}
 	result.Linearizable = sample.Linearizable != nil && *sample.Linearizable
 	result.AsDocumented = sample.AsDocumented
+	result.Roles = r.roles
 	var reads, answered, writes []trace.Time
 	for _, op := range trace.Operations(t) {
 		if !op.Open() && op.Reads() {

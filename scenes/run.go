@@ -41,6 +41,8 @@ type Run struct {
 	AsDocumented bool
 	Bad          bool // as in Result
 	Hash         string
+	Roles        Roles
+	Racers       []Racer
 	// Config, Journal and End reproduce a simulated run without its script.
 	Config  engine.Config
 	Journal []Action
@@ -193,6 +195,8 @@ type runner struct {
 	acted        trace.Time // when the last act was carried out
 	marks        map[string]trace.Time
 	names        map[string]trace.NodeID // given by let
+	roles        Roles
+	racers       []watchedRacer
 	stops        []Stop
 	aims         [][]aim // of each stop
 	expectations []Expectation
@@ -296,7 +300,9 @@ func (r *runner) line(l line) error {
 	case l.until != nil:
 		return r.reach(*l.until)
 	case l.let != nil:
-		r.names[l.let.name] = r.find(l.let)
+		r.giveRole(l.let)
+	case l.racer != nil:
+		r.startRacer(l.racer)
 	case l.mark != "":
 		r.marks[l.mark] = r.cluster.Now()
 	case l.expect != nil:
@@ -329,6 +335,7 @@ func (r *runner) reach(p engine.Position) error {
 	err := r.until(p.At-1, func() bool { return false })
 	for err == nil && r.cluster.StepTowards(p) {
 		r.quiz.watch(r)
+		r.watchRacers()
 	}
 	return err
 }
@@ -397,6 +404,7 @@ func (r *runner) until(limit trace.Time, done func() bool) error {
 	for {
 		asked := b.Len()
 		r.quiz.watch(r)
+		r.watchRacers()
 		if done() {
 			return nil
 		}
@@ -481,7 +489,8 @@ func (r *runner) scan() {
 
 func (r *runner) finish(seed uint64) *Run {
 	t := r.cluster.Record().Trace()
-	filler{r.names, r.marks, r.cluster.Group()}.fill(t, r.stops, r.aims, r.expectations)
+	texts := filler{r.names, r.marks, r.cluster.Group()}
+	texts.fill(t, r.stops, r.aims, r.expectations)
 	inOrder(r.stops)
 	report := check.Check(t)
 	if len(r.ops) == 0 && report.Linearizable == nil {
@@ -490,6 +499,7 @@ func (r *runner) finish(seed uint64) *Run {
 	run := &Run{Scene: r.scene, Variant: r.variant, Seed: seed, Settings: r.settings, Trace: t, Stops: r.stops,
 		Expectations: r.expectations, Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings),
 		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
+	run.Roles, run.Racers = r.roles, texts.racers(t, r.racers)
 	run.noteMoves()
 	run.Bad = r.wentWrong(run.Outcome)
 	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)

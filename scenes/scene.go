@@ -75,7 +75,8 @@ type Variant struct {
 	Text         string
 	Outcome      check.Outcome
 	Linearizable bool
-	Luck         bool // it meets a milder fault and changes nothing in the system, so it is no cure
+	Luck         bool   // it meets a milder fault and changes nothing in the system, so it is no cure
+	Assumes      string // what the change relies on and no run measures, empty for nothing
 	set          engine.Settings
 	cluster      int // of a recorded scene
 }

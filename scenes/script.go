@@ -21,6 +21,7 @@ type line struct {
 	mark     string
 	let      *let
 	expect   *expect
+	racer    *expect
 	count    *expect // hunts count the runs in which it holds
 	bad      bool    // and calls those runs bad
 	stop     *stop
@@ -82,7 +83,8 @@ type prose struct {
 // The words of a script that are no command, and that no error lists.
 const (
 	belowStop   = "caption note watch show point dim ask option because reason instead"
-	scriptWords = belowStop + " wait until mark let stop expect count bad end your-turn may-time-out knob with real " +
+	scriptWords = belowStop + " wait until mark let stop expect count bad end your-turn may-time-out knob with real cost " +
+		"racer never " +
 		"and not within since after to from by or of otherwise only lanes inbox " + otherFollower
 )
 
@@ -106,7 +108,7 @@ func (p *parser) script(at int, text string) error {
 		rest = strings.TrimSpace(rest)
 	}
 	p.present = l.variants
-	if key == "with" || key == "real" || key == "caption" && p.openKnob != nil {
+	if key == "with" || key == "real" || key == "cost" && p.openKnob != nil || key == "caption" && p.openKnob != nil {
 		return p.at(l, key, p.belowKnob(key, rest))
 	}
 	p.openKnob = nil
@@ -195,6 +197,8 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 		l.let, err = p.let(rest)
 	case "expect":
 		l.expect, err = p.expect(key, rest)
+	case "racer":
+		l.racer, err = p.racer(rest)
 	case "count", "bad":
 		l.bad = key == "bad"
 		l.count, err = p.expect(key, rest)

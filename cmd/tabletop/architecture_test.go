@@ -44,6 +44,7 @@ func table() map[string]row {
 		"render/view/internal/lanes": {3, nil}, "render/view/internal/kudu": {3, nil}, "render/view/internal/cassandra": {3, nil},
 		"render/view/internal/diagram": {4, nil}, "render/view/internal/plan": {2, nil}, "render/view/internal/panel": {4, nil},
 		"render/view/internal/piece": {3, nil}, "render/view/internal/subject": {3, nil},
+		"render/view/internal/facts":      {5, nil},
 		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {5, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},

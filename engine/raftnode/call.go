@@ -170,6 +170,7 @@ func (n *Node) updated(call uint64, a Answer) {
 		n.step(a.Message)
 	}
 	if done {
+		n.annotateLease()
 		n.release(p)
 	}
 	n.exchanged(p)

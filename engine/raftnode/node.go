@@ -290,22 +290,6 @@ func (n *Node) Read(read uint64) {
 	n.advance()
 }
 
-// leased reports whether a quorum heard from this leader so recently that none of it can have voted for another since:
-// every voter withholds its vote for E after an update, counted from no earlier than its sending. An etcd voter does so
-// under check-quorum only. A leader that has offered its place to another has given the promises away.
-func (n *Node) leased() bool {
-	if n.offered || !n.timing.withholdsVotes() {
-		return false
-	}
-	recent := 1 // itself
-	for _, p := range n.peers {
-		if p.votes && n.Clock.Local()-p.acked < n.timeout()*9/10 {
-			recent++
-		}
-	}
-	return n.role == trace.Leader && recent > len(n.disk.members.Voters)/2
-}
-
 // Transfer hands leadership to the voter on a node without an interval in which nobody leads.
 func (n *Node) Transfer(to trace.NodeID) error {
 	i := slices.IndexFunc(n.peers, func(p *peer) bool { return p.votes && p.id.Node() == to })
@@ -313,6 +297,7 @@ func (n *Node) Transfer(to trace.NodeID) error {
 		return fmt.Errorf("transfer to %s: %w", n.Record.Info(to).ID, NotVoter)
 	}
 	n.offered = true
+	n.annotateLease()
 	n.raft.TransferLeader(uint64(n.peers[i].id))
 	n.timing.armTick()
 	n.advance()

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"tabletop/render/draw"
+	"tabletop/render/view"
 )
 
 // The size of a Curve and of a Pair, which have more on them than a stop.
@@ -16,6 +17,7 @@ const (
 type Still struct {
 	Story *Story
 	At    Place
+	Brief *view.Brief // nil for the whole picture
 }
 
 // Words are what stands below a Curve or a Pair.
@@ -50,7 +52,7 @@ type Side struct {
 	Costs          []Cost
 }
 
-// Cost is a figure, and which part it is of the higher one of both sides.
+// Cost is a figure, and which part it is of the highest one in the same unit.
 type Cost struct {
 	Label, Figure string
 	Part          float32
@@ -65,6 +67,7 @@ func (s Still) stage(l *draw.List, box draw.Rect) *Camera {
 	c := newCamera(s.Story, draw.Point{X: box.Dx(), Y: box.Dy()})
 	c.seek(s.At)
 	first := len(l.Ops)
+	c.model.Brief = s.Brief
 	c.stage(l)
 	l.Shift(first, box.Min)
 	return c

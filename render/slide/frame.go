@@ -91,6 +91,12 @@ func (c *Camera) stage(l *draw.List) {
 	switch {
 	case c.learns():
 		c.model.Settle()
+		if brief, scale, ok := c.model.BriefLayout(layout.Size); ok {
+			first := len(l.Ops)
+			c.model.Stage(l, brief)
+			l.Scale(first, scale)
+			return
+		}
 		layout = c.model.LearnLayout(layout.Size).Glide(c.from, c.glided)
 		c.shown = layout
 	case c.model.HasDiagram():

@@ -192,7 +192,7 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 		return false // the tablets' own raft groups are not what the diagram is about
 	}
 	prominence := s.prominence(send)
-	if prominence == query.Hidden || s.onlySubjects() && s.model.Focus.Dim && !s.model.isSubject(send) {
+	if prominence == query.Hidden || s.onlySubjects() && (s.model.Focus.Dim || s.isBrief()) && !s.model.isSubject(send) {
 		return false
 	}
 	if s.model.ReducedMotion && done < 1 {

@@ -47,6 +47,11 @@ func (m *Model) LearnLayout(size draw.Point) Layout {
 		l.quiet = true
 		return l
 	}
+	return m.layoutOf(p)
+}
+
+func (m *Model) layoutOf(p *plan.Plan) Layout {
+	t, size := m.Cursor.Trace(), p.Size
 	p.Without(m.leavesOut)
 	l := Layout{Size: size, plan: p, quiet: true, short: true, floor: size.Y, high: pillHeight}
 	var places []Place

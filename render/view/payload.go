@@ -120,6 +120,9 @@ func (s *scene) still(v *moving) bool {
 // carry draws a message with its payload, and reports whether there was room.
 func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 	c := payload.Of(panels, v.send).Within(s.layout.card.X) // the reports of all servers are to stand side by side
+	if s.isBrief() {
+		c = c.Reworded(func(own string) string { return s.briefWords(v.send, own) })
+	}
 	size, total := c.Size(), v.way.length()
 	boxAt := func(at draw.Point) draw.Rect {
 		return draw.Box(p.Within(at.X-size.X/2, size.X), paint.Round(at.Y-size.Y/2), size.X, size.Y)

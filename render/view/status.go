@@ -90,8 +90,9 @@ func (n *node) remarks() (all []remark.Remark) {
 	if n.stale {
 		all = append(all, remark.Remark{Words: []paint.Word{paint.Say(draw.SansSemi, draw.Text, "STALE")}, Chip: true})
 	}
+	all = append(all, n.leaseRemark()...)
 	if stuck {
-		all = append(all, remark.Plain(draw.SansSemi, draw.AlarmGlyph, "try "+strconv.Itoa(task.Try)+": never sent"))
+		all = append(all, neverSent(task))
 	}
 	if all = append(all, signed(paint.ClockGlyph, n.machine.ClockWordings())...); !n.machine.Disk.Syncing {
 		all = append(all, n.diskRemark()...)
@@ -103,6 +104,24 @@ func (n *node) remarks() (all []remark.Remark) {
 		all = append(all, remark.Plain(draw.SansMedium, draw.Muted, strconv.Itoa(len(n.pile))+" unread"))
 	}
 	return all
+}
+
+func neverSent(task kudu.Task) remark.Remark {
+	return remark.Plain(draw.SansSemi, draw.AlarmGlyph, "try "+strconv.Itoa(task.Try)+": never sent")
+}
+
+// leaseRemark shows a leader's lease run down, also while the leader is paused.
+func (n *node) leaseRemark() []remark.Remark {
+	lease, ok := n.scene.model.State().Lease(n.place.Node, n.scene.group, n.scene.now())
+	if !ok || !n.leads() || lease.Term != uint64(n.term) {
+		return nil
+	}
+	r := remark.Plain(draw.SansSemi, draw.Text, "Lease over")
+	if lease.Left > 0 { // a figure would change too fast to be read
+		r = remark.Plain(draw.SansSemi, draw.Text, "Lease")
+		r.Meter, r.Done = true, float32(lease.Left)/float32(lease.Length)
+	}
+	return []remark.Remark{r}
 }
 
 // hasBacklog reports whether messages are unread that were sent to a node in its pause.
@@ -224,7 +243,7 @@ func (c *client) earlier(p *paint.Pen, spot plan.Spot) {
 			break
 		}
 	}
-	if before.invoke == c.invoke || target(before.invoke) != target(c.invoke) || spot.Align != draw.Center {
+	if before.invoke == c.invoke || target(before.invoke) != target(c.invoke) || spot.Align != draw.Center || s.isBrief() {
 		return
 	}
 	style, width := paint.Centred(paint.Small(draw.Muted)), spot.Status.Dx()

@@ -43,6 +43,8 @@ type Model struct {
 	Mode      Mode
 	// Focus is what to look at. Its diagram is drawn where the layout has room for one.
 	Focus query.Focus
+	// Brief is what BriefLayout draws, nil for a run that is compared with none.
+	Brief *Brief
 	// Since is the event of the stop before: what changed after it is marked. Nil marks nothing.
 	Since *trace.EventID
 	// About is the event that the viewer is told about. The Learn picture shows its message, also one of upkeep. Nil is none.
@@ -107,7 +109,12 @@ func (m *Model) lens() bool { return m.Mode == Belief && m.Selected != 0 }
 // Stage draws the stage into a list.
 func (m *Model) Stage(l *draw.List, layout Layout) {
 	s, p := m.scene(layout), &m.memory().pen
-	if p.Reset(l, layout.Size); layout.plan != nil {
+	p.Reset(l, layout.Size)
+	if s.isBrief() {
+		s.brief(p)
+		return
+	}
+	if layout.plan != nil {
 		s.learn(p)
 		return
 	}

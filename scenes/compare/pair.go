@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"unicode"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/scenes"
 )
 
@@ -149,6 +151,14 @@ func (s Side) Title() string {
 	return string(title)
 }
 
+// Focus returns what the side's stop is about.
+func (s Side) Focus() query.Focus {
+	if s.Stop == 0 {
+		return query.Focus{}
+	}
+	return s.Run.Stops[s.Stop-1].Focus()
+}
+
 // Sentence returns what is said of the side where it is shown.
 func (s Side) Sentence() string { return Sentence(s.Run, s.Stop) }
 
@@ -177,12 +187,14 @@ func (p Pair) Sentence() string {
 
 // Prices returns what the change costs, and a sentence on that. Both are empty while too few runs are counted, and for runs that
 // differ from their first stop: those do different things, and one is not the price of the other.
+// What the change assumes is always said.
 func (p Pair) Prices(original, changed Counts) ([]Price, string) {
 	all, known := prices(original, changed)
-	if !known || p.Parts == 1 {
-		return nil, ""
+	assumes := p.Changed.Run.Variant.Assumes
+	if !known || p.Parts == 1 || len(all) == 0 && assumes != "" {
+		return nil, assumes
 	}
-	return all, priceSentence(all)
+	return all, strings.TrimSpace(assumes + " " + priceSentence(all))
 }
 
 // Parting says where the runs part, seen from where the changed one is shown.

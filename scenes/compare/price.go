@@ -111,3 +111,14 @@ func priceSentence(all []Price) string {
 	label[0] += 'a' - 'A'
 	return fmt.Sprintf("The price: %s %s instead of %s.", label, p.Cost.Figure(p.Changed), p.Cost.Figure(p.Original))
 }
+
+// Scale returns the amount that fills a bar of a price. Times share one scale, so that their bars can be compared.
+func (p Price) Scale(among []Price) int64 {
+	scale := p.Changed
+	for _, other := range among {
+		if p.Cost != Messages && other.Cost != Messages {
+			scale = max(scale, other.Changed)
+		}
+	}
+	return scale
+}

@@ -335,3 +335,14 @@ func TestTheNoteOnIdleConnectionsFitsAStoryWithoutAPause(t *testing.T) {
 	require.Contains(t, told.Scene, "Over a minute has passed")
 	assert.NotContains(t, told.Scene, "paused")
 }
+
+func TestAResumeNamesItsFirstSenderOnlyWhereThatIsAskedFor(t *testing.T) {
+	for faults, chooses := range map[string]bool{"pause": false, "resume-first": true} {
+		s := search(t, "sandbox", options("", faults, ""))
+		seed := firstFailure(t, s, 1, 5000)
+		require.NotZero(t, seed, faults)
+		find, err := s.Tell(seed, nil)
+		require.NoError(t, err)
+		assert.Equal(t, chooses, strings.Contains(strings.Join(find.Commands, "\n"), " first=client"), faults)
+	}
+}

@@ -33,6 +33,10 @@ func readScript(text, variant string) (own ownScript) {
 			stopKept = wanted
 		case "caption", "note", "watch", "show", "point", "dim":
 			wanted, indent = wanted && stopKept, "  "
+		case "knob": // it is of the lesson, and so is the caption below it
+			wanted, stopKept = false, false
+		case "with", "real", "cost", "racer", "reason", "instead", "bad":
+			wanted = false
 		case "ask", "option", "because", "expect", "count":
 			wanted = false // what the scene claims need not hold under a cure
 		case "mark":

@@ -35,6 +35,7 @@ export interface Bar {
   runs: number;
   bad: number;
   label: string;
+  cost_us?: number;
   real?: Share | null;
 }
 
@@ -116,6 +117,7 @@ export interface Changes {
   original: Change;
   offered: Change[];
   worse: Change[];
+  conditions: string;
 }
 
 export interface Choice {
@@ -400,6 +402,7 @@ export interface Knob {
   caption: string;
   conditions: string;
   bad_name: string;
+  cost_name?: string;
   of: number;
   sentence: string;
   bad: boolean;
@@ -607,6 +610,8 @@ export interface Pair {
   parts: number;
   parting: string;
   price: string;
+  assumes: string;
+  conditions: string;
   shown: string;
   chosen: boolean;
   of: number;
@@ -666,6 +671,13 @@ export interface Result {
   slowest_write_us: number;
   failover_us: number;
   messages: number[];
+  roles?: Role[];
+}
+
+export interface Role {
+  name: string;
+  node: number;
+  stops: number;
 }
 
 export interface Score {

@@ -48,6 +48,7 @@ func (h history[T]) at(e trace.EventID) (T, trace.EventID) { return h.upTo(e).la
 
 // member is the history of one node in one raft group.
 type member struct {
+	leases     history[vocab.Lease]
 	log        history[Log]
 	configs    history[vocab.Config]
 	identities history[vocab.Identity]
@@ -191,6 +192,8 @@ func (x *Index) readAnnotation(a trace.Annotation) {
 		}
 	case vocab.EntryName:
 		x.entries[entryKey{a.Group, v.EntryID}] = v.Name
+	case vocab.Lease:
+		setIfChanged(&m.leases, a.Event, v)
 	case vocab.Identity:
 		setIfChanged(&m.identities, a.Event, v)
 	case vocab.Match:

@@ -63,7 +63,7 @@ func (w Waking) hasRead(sender trace.NodeID) bool {
 	return slices.ContainsFunc(w.Read, func(r Reading) bool { return r.Sender == sender })
 }
 
-// noteMessage adds the message that stood for its sender in the inbox, or the first call behind a handshake.
+// noteMessage adds a sender's first message that says as much as its item in the inbox.
 func (w *Waking) noteMessage(atResume *trace.Cursor, read trace.EventID) {
 	t := atResume.Trace()
 	send := t.Events[read].Cause
@@ -71,9 +71,8 @@ func (w *Waking) noteMessage(atResume *trace.Cursor, read trace.EventID) {
 	if i < 0 || w.hasRead(w.Items[i].Sender) {
 		return
 	}
-	isCall := t.Events[send].Kind == trace.Request || t.Events[send].Kind == trace.Heartbeat
-	if waited := w.Items[i]; waited.Send == send || waited.Connects && isCall && send > w.Resume {
-		w.Read = append(w.Read, Reading{Item: classify(atResume, send), Event: read})
+	if item := classify(atResume, send); item.Kind >= w.Items[i].Kind {
+		w.Read = append(w.Read, Reading{Item: item, Event: read})
 	}
 }
 

@@ -129,10 +129,11 @@ func (n *Navigator) describeChanges() *protocol.Changes {
 	}
 	offered, worse := n.changes()
 	return &protocol.Changes{
-		Fixes:    len(n.cures()) > 0,
-		Original: n.describeChange(n.scene().DefaultVariant),
-		Offered:  describe(offered),
-		Worse:    describe(worse),
+		Fixes:      len(n.cures()) > 0,
+		Original:   n.describeChange(n.scene().DefaultVariant),
+		Conditions: n.conditionsOfChanges(),
+		Offered:    describe(offered),
+		Worse:      describe(worse),
 	}
 }
 

@@ -49,7 +49,7 @@ func (n *Navigator) knobDemand(values []string) seeds.Demand {
 func (n *Navigator) changesDemand(variants []string) seeds.Demand {
 	d := seeds.Demand{Scene: n.scene(), Runs: compare.PairRuns}
 	for _, variant := range append([]string{d.Scene.DefaultVariant}, variants...) {
-		d.Options = append(d.Options, n.optionsWith(variant, 0))
+		d.Options = append(d.Options, n.optionsOfChange(variant, 0))
 	}
 	return d
 }

@@ -16,7 +16,7 @@ import (
 
 func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
 	t.Parallel()
-	n := learning(t, "kudu-3266")
+	n := learning(t, "kudu-3266&set=client:connected")
 	do(t, n, protocol.Intent{Type: "learn", On: false})
 	require.True(t, n.NextJob().Idle)
 	require.True(t, n.Count(func() bool { return false }))
@@ -26,7 +26,7 @@ func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
 	countAll(t, n)
 	anomalies := 0
 	for seed := uint64(1); seed <= censusSeeds; seed++ {
-		sample, err := n.scene().Measure(scenes.Options{Seed: seed})
+		sample, err := n.scene().Measure(scenes.Options{Seed: seed, Settings: n.scene().Knob.With})
 		require.NoError(t, err)
 		if sample.Outcome == n.session.Run().Outcome {
 			anomalies++
@@ -35,7 +35,7 @@ func TestTheCensusCountsWhatARunEndsAs(t *testing.T) {
 	assert.Equal(t, anomalies, n.Census().Same)
 
 	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index"})
-	assert.Equal(t, "10 of 200 runs", n.Place().Cure.Original.Share, "a cure uses the same seeds, and only its first")
+	assert.Equal(t, "160 of 200 runs", n.Place().Cure.Original.Share, "a cure uses the same seeds, and only its first")
 	do(t, n, protocol.Intent{Type: "learn", On: false})
 	assert.Zero(t, n.Census().Done, "another variant has a count of its own")
 	assert.Nil(t, learning(t, "sandbox").Census())

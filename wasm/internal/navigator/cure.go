@@ -1,6 +1,8 @@
 package navigator
 
 import (
+	"cmp"
+
 	"tabletop/scenes/compare"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
@@ -30,9 +32,13 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 		return to, err
 	}
 	to.Original = to.Original && !n.session.Display.ShowsBoth()
+	seed := to.Seed
+	if seed == 0 {
+		seed = compare.PairSeed(n.scene(), n.optionsWith("", 0), to.Variant)
+	}
 	t.pair, err = n.session.ShowPair(session.PairOptions{
-		Original:        n.optionsWith(n.scene().DefaultVariant, to.Seed),
-		Changed:         n.optionsWith(to.Variant, to.Seed),
+		Original:        n.optionsOfChange(n.scene().DefaultVariant, seed),
+		Changed:         n.optionsOfChange(to.Variant, seed),
 		OriginalInFront: to.Original,
 		Animate:         animate && to.Seed == 0, // who picks a run among the dots is comparing pictures
 	})
@@ -45,7 +51,7 @@ func (n *Navigator) stageCure(to screen.Screen, animate bool) (screen.Screen, er
 }
 
 func (n *Navigator) countsOf(variant string) compare.Counts {
-	return n.counter.Of(n.scene(), n.optionsWith(variant, 0), compare.PairRuns)
+	return n.counter.Of(n.scene(), n.optionsOfChange(variant, 0), compare.PairRuns)
 }
 
 func (n *Navigator) describeCure() *protocol.Pair {
@@ -65,22 +71,24 @@ func (n *Navigator) describeCure() *protocol.Pair {
 	}
 	prices, price := pair.Prices(before, after)
 	out := &protocol.Pair{
-		Original: side(pair.Original, before),
-		Changed:  side(pair.Changed, after),
-		Sentence: pair.Sentence(),
-		Parts:    pair.Parts,
-		Parting:  pair.Parting(),
-		Price:    price,
-		Shown:    n.shownSide(),
-		Chosen:   n.shown.Seed != 0,
-		Of:       compare.PairRuns,
+		Original:   side(pair.Original, before),
+		Changed:    side(pair.Changed, after),
+		Sentence:   pair.Sentence(),
+		Parts:      pair.Parts,
+		Parting:    pair.Parting(),
+		Price:      price,
+		Assumes:    pair.Changed.Run.Variant.Assumes,
+		Conditions: cmp.Or(pair.Original.OtherRoles(n.trial.roles), n.conditionsOfChanges()),
+		Shown:      n.shownSide(),
+		Chosen:     n.shown.Seed != 0,
+		Of:         compare.PairRuns,
 	}
 	if n.session.Status().Rehearsal { // its own title could be taken to mean the logs
 		out.Original.Title = "Simulated without a change"
 	}
 	for _, p := range prices {
-		out.Original.Costs = append(out.Original.Costs, spent(p, p.Original))
-		out.Changed.Costs = append(out.Changed.Costs, spent(p, p.Changed))
+		out.Original.Costs = append(out.Original.Costs, spent(p, p.Original, p.Scale(prices)))
+		out.Changed.Costs = append(out.Changed.Costs, spent(p, p.Changed, p.Scale(prices)))
 	}
 	return out
 }
@@ -95,8 +103,8 @@ func (n *Navigator) shownSide() string {
 	return "changed"
 }
 
-func spent(p compare.Price, amount int64) protocol.Spent {
-	part := float64(amount) / float64(p.Changed)
+func spent(p compare.Price, amount, scale int64) protocol.Spent {
+	part := float64(amount) / float64(scale)
 	return protocol.Spent{Label: p.Cost.Label(), Figure: p.Cost.Figure(amount), Part: part}
 }
 

@@ -4,8 +4,11 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/scenes"
 	"tabletop/scenes/compare"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
@@ -38,7 +41,9 @@ func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 		return to, err
 	}
 	o := k.Options(to.Value)
-	o.Seed = cmp.Or(to.Seed, n.countsAt(to.Value).Typical())
+	if o.Seed = to.Seed; o.Seed == 0 {
+		o.Seed = n.typicalSeed(to.Value, t.roles)
+	}
 	if err := n.session.ShowKnob(o); err != nil {
 		return to, err
 	}
@@ -50,10 +55,26 @@ func (n *Navigator) countsAt(value string) compare.Counts {
 	return n.counter.Of(n.scene(), n.scene().Knob.Options(value), compare.KnobRuns)
 }
 
+// typicalSeed returns a run that ends as most do so far, with the nodes in the lesson's roles. It counts a few more if
+// there is none yet, so that the nodes do not change their roles when the counts come.
+func (n *Navigator) typicalSeed(value string, lesson scenes.Roles) uint64 {
+	const mostAtOnce = 30
+	demand := n.knobDemand([]string{value})
+	demand.Runs = mostAtOnce
+	lacking := func() bool { return len(lesson) > 0 && n.countsAt(value).TypicalIn(lesson) == 0 }
+	for lacking() {
+		if !n.counter.Run(demand, lacking) {
+			break
+		}
+	}
+	counts := n.countsAt(value)
+	return cmp.Or(counts.TypicalIn(lesson), counts.Typical())
+}
+
 // keepTypical shows another run when the counts no longer call this one typical.
 func (n *Navigator) keepTypical() error {
 	showsTypical := n.shown.Kind == screen.Knob && n.shown.Seed == 0
-	if showsTypical && n.countsAt(n.shown.Value).Typical() != n.session.Run().Seed {
+	if showsTypical && n.typicalSeed(n.shown.Value, n.trial.roles) != n.session.Run().Seed {
 		return n.show(n.shown, false)
 	}
 	return nil
@@ -71,8 +92,11 @@ func (n *Navigator) describeKnob() *protocol.Knob {
 		Sentence:   compare.Sentence(run, run.KnobStop()),
 		Bad:        run.Bad,
 		Chosen:     n.shown.Seed != 0,
-		Other:      n.countsAt(n.shown.Value).First(!run.Bad),
+		Other:      n.countsAt(n.shown.Value).FirstIn(n.trial.roles, !run.Bad),
+		CostName:   k.FailoverText,
 	}
+	otherRoles := compare.Side{Run: run, Stop: run.KnobStop()}.OtherRoles(n.trial.roles)
+	out.Conditions = strings.TrimSpace(otherRoles + " " + out.Conditions)
 	var all []compare.Counts
 	for _, value := range k.Values {
 		counts := n.countsAt(value)
@@ -81,9 +105,35 @@ func (n *Navigator) describeKnob() *protocol.Knob {
 		if real, ok := k.RealAt(value); ok {
 			bar.Real = &protocol.Share{Runs: real.Runs, Bad: real.Bad}
 		}
+		if k.FailoverText != "" {
+			bar.CostUs = counts.Failover()
+		}
 		out.Bars = append(out.Bars, bar)
 		all = append(all, counts)
 	}
 	out.BadName = compare.BadName(run.Scene, k.Variant, all...)
+	return out
+}
+
+// describeRacers puts a run's racers in their order. It is nil for a scene that names none.
+func describeRacers(run *scenes.Run) *protocol.Race {
+	if len(run.Racers) != 2 {
+		return nil
+	}
+	risky, safe := run.Racers[0], run.Racers[1]
+	order := []scenes.Racer{risky, safe}
+	if safe.Event != trace.NoEvent && (risky.Event == trace.NoEvent || safe.Event < risky.Event) {
+		slices.Reverse(order)
+	}
+	out := &protocol.Race{Title: "What happens first"}
+	for i, racer := range order {
+		row := protocol.Racer{Text: racer.Text, Happened: racer.Event != trace.NoEvent, Risky: racer == risky}
+		if !row.Happened {
+			row.When = "not in this run"
+		} else if i > 0 {
+			row.When = trace.Duration(run.Trace.TimeOf(racer.Event)-run.Trace.TimeOf(order[0].Event)) + " later"
+		}
+		out.Racers = append(out.Racers, row)
+	}
 	return out
 }

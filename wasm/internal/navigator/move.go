@@ -33,6 +33,7 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 	}
 	if sc.Knob != nil {
 		e.KnobValues = sc.Knob.Values
+		e.KnobLater = sc.KnobFollowsChanges()
 	}
 	e.Asks = len(sc.Changes()) > 0
 	if n.shown.Kind.EndsLesson() { // before that, nothing depends on what takes a run of each variant

@@ -15,6 +15,7 @@ import (
 type trial struct {
 	lesson  session.Bookmark
 	opening protocol.Intent // of the lesson
+	roles   scenes.Roles    // of the lesson
 	stops   int             // of the lesson
 	pair    compare.Pair    // of a cure
 }
@@ -29,6 +30,7 @@ func (n *Navigator) newTrial(kind screen.Kind) (*trial, error) {
 		return new(*n.trial), nil
 	}
 	t := &trial{lesson: n.session.Bookmark(), opening: n.session.Opening(), stops: status.Stops}
+	t.roles = t.lesson.Run().Roles
 	t.opening.Beside = "" // a trial ends the comparison
 	t.opening.Show = ""
 	return t, nil
@@ -50,6 +52,18 @@ func (n *Navigator) optionsWith(variant string, seed uint64) scenes.Options {
 	o.Variant = variant
 	o.Seed = cmp.Or(seed, o.Seed)
 	return o
+}
+
+// optionsOfChange is optionsWith under the setup in which changes are counted and shown.
+func (n *Navigator) optionsOfChange(variant string, seed uint64) scenes.Options {
+	o, _ := compare.Setup(n.scene(), n.optionsWith(variant, seed))
+	return o
+}
+
+// conditionsOfChanges says how that setup differs from the lesson, and is empty if it does not.
+func (n *Navigator) conditionsOfChanges() string {
+	_, sentence := compare.Setup(n.scene(), n.optionsWith("", 0))
+	return sentence
 }
 
 // pickedSeed returns the seed of an intent, 0 for none.

@@ -60,6 +60,9 @@ func (n *Navigator) View() protocol.View {
 	if n.shown.Kind == screen.Changes {
 		out.Changes = n.describeChanges()
 	}
+	if n.shown.Kind == screen.Knob {
+		out.Race = describeRacers(n.session.Run())
+	}
 	if out.Learn && (n.shown.Kind == screen.Live || n.shown.Kind == screen.Stop) {
 		if out.Race = n.session.Waking(); out.Race == nil {
 			out.Inbox = n.session.Inbox()

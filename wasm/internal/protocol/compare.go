@@ -1,6 +1,9 @@
 package protocol
 
-import "tabletop/scenes"
+import (
+	"tabletop/engine/trace"
+	"tabletop/scenes"
+)
 
 // Knob is the screen on which a setting is dragged. The run that is shown has its value.
 type Knob struct {
@@ -11,20 +14,22 @@ type Knob struct {
 	Caption    string `json:"caption"`    // asks the learner to drag, empty for none
 	Conditions string `json:"conditions"` // how its runs differ from the lesson's, and what the real counts are of
 	BadName    string `json:"bad_name"`
-	Of         int    `json:"of"`       // how many runs a bar has when it is complete
-	Sentence   string `json:"sentence"` // of the run that is shown
-	Bad        bool   `json:"bad"`      // that run
-	Chosen     bool   `json:"chosen"`   // by the viewer, in place of a typical one
-	Other      uint64 `json:"other"`    // the seed of a run that ended otherwise, 0 for none so far
+	CostName   string `json:"cost_name,omitempty"` // of what each value costs, where that is charted
+	Of         int    `json:"of"`                  // how many runs a bar has when it is complete
+	Sentence   string `json:"sentence"`            // of the run that is shown
+	Bad        bool   `json:"bad"`                 // that run
+	Chosen     bool   `json:"chosen"`              // by the viewer, in place of a typical one
+	Other      uint64 `json:"other"`               // the seed of a run that ended otherwise, 0 for none so far
 }
 
 // Bar is how many of the first seeds go wrong at one value of a knob.
 type Bar struct {
-	Value string `json:"value"`
-	Runs  int    `json:"runs"`
-	Bad   int    `json:"bad"`
-	Label string `json:"label"`
-	Real  *Share `json:"real,omitempty"` // of a real cluster
+	Value  string     `json:"value"`
+	Runs   int        `json:"runs"`
+	Bad    int        `json:"bad"`
+	Label  string     `json:"label"`
+	CostUs trace.Time `json:"cost_us,omitempty"` // the median; 0 if most runs end before it is known
+	Real   *Share     `json:"real,omitempty"`    // of a real cluster
 }
 
 // Share is how many of some runs went wrong.
@@ -35,15 +40,17 @@ type Share struct {
 
 // Pair is the screen of a cure. It has the run of a change, which is the one of the state, beside the original.
 type Pair struct {
-	Original Side   `json:"original"`
-	Changed  Side   `json:"changed"`
-	Sentence string `json:"sentence"`
-	Parts    int    `json:"parts"` // the first stop at which the runs differ, 0 for none
-	Parting  string `json:"parting"`
-	Price    string `json:"price"`  // empty while it is not known
-	Shown    string `json:"shown"`  // both, or on a narrow stage original or changed
-	Chosen   bool   `json:"chosen"` // the seed is the viewer's choice, and not the lesson's
-	Of       int    `json:"of"`     // how many runs a side has when it is complete
+	Original   Side   `json:"original"`
+	Changed    Side   `json:"changed"`
+	Sentence   string `json:"sentence"`
+	Parts      int    `json:"parts"` // the first stop at which the runs differ, 0 for none
+	Parting    string `json:"parting"`
+	Price      string `json:"price"`      // empty while it is not known
+	Assumes    string `json:"assumes"`    // the part of the price that no run measures
+	Conditions string `json:"conditions"` // how these runs differ from the lesson's
+	Shown      string `json:"shown"`      // both, or on a narrow stage original or changed
+	Chosen     bool   `json:"chosen"`     // the seed is the viewer's choice, and not the lesson's
+	Of         int    `json:"of"`         // how many runs a side has when it is complete
 }
 
 // Side is one of the two runs of a Pair, and the first seeds of its variant.
@@ -62,7 +69,7 @@ type Side struct {
 type Spent struct {
 	Label  string  `json:"label"`
 	Figure string  `json:"figure"`
-	Part   float64 `json:"part"` // of the higher of the two
+	Part   float64 `json:"part"` // of the highest figure in the same unit
 }
 
 // Leaving is the lesson's own run, which an address names while a knob or a cure shows another.

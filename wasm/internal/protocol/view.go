@@ -42,6 +42,8 @@ type Changes struct {
 	Original Change   `json:"original"`
 	Offered  []Change `json:"offered"`
 	Worse    []Change `json:"worse"` // make a failure graver, and are not offered as fixes
+	// Conditions says how the counted runs differ from the lesson's.
+	Conditions string `json:"conditions"`
 }
 
 // Change is a variant, and what came of it if it was tried.

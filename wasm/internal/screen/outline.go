@@ -29,6 +29,7 @@ type Run struct {
 // Ending is what a lesson has after its last stop. It is zero for what is no lesson.
 type Ending struct {
 	KnobValues []string
+	KnobLater  bool     // it follows the changes, because its runs have one of them
 	Asks       bool     // it has variants to choose from
 	Changes    []string // the variants that are shown beside the original
 	Cures      []string // those of them that work
@@ -73,9 +74,9 @@ func (o Outline) atLastStop() bool { return o.Run.Stops > 0 && o.Run.Stop == o.R
 
 // ending returns the screens after a lesson's last stop, in the order in which Step leads through them.
 func (o Outline) ending() []Screen {
-	var all []Screen
+	var knobs, all []Screen
 	for _, value := range o.knobValuesOnTheWay() {
-		all = append(all, Screen{Kind: Knob, Value: value})
+		knobs = append(knobs, Screen{Kind: Knob, Value: value})
 	}
 	if o.Ending.Asks && !o.Run.Rehearsal {
 		all = append(all, Screen{Kind: Changes})
@@ -85,6 +86,11 @@ func (o Outline) ending() []Screen {
 			all = append(all, Screen{Kind: Cure, Variant: variant, Original: true})
 		}
 		all = append(all, Screen{Kind: Cure, Variant: variant})
+	}
+	if o.Ending.KnobLater {
+		all = append(all, knobs...)
+	} else {
+		all = append(knobs, all...)
 	}
 	if o.Ending.Remember {
 		all = append(all, Screen{Kind: Remember})

@@ -51,6 +51,7 @@ func (d *Display) compose() {
 	d.model.State() // makes the index, which the copy then shares
 	p.model = d.model
 	m := &p.model
+	m.Brief = d.brief
 	m.Alone, m.Pointed, m.ActiveClientsOnly = true, p.pointed, !d.run.Scene.Sandbox
 	if d.chosen == nil && m.Focus.Diagram == query.NoDiagram && d.isAboutTablets() {
 		m.Focus.Diagram = query.TabletsDiagram
@@ -67,7 +68,7 @@ func (d *Display) compose() {
 	if !d.run.growing() && !d.run.Scene.Sandbox {
 		m.Settle()
 	}
-	if turn := d.turn(); turn != nil && !d.inTrial {
+	if turn := d.turn(); turn != nil && d.brief == nil {
 		m.Targets, m.CutTargets = d.targets(turn), d.dragged(turn)
 	} else if e := d.run.solved; d.run.solver != 0 && e <= m.Cursor.Event() {
 		m.Targets = []trace.NodeID{d.run.solver}
@@ -115,7 +116,7 @@ func (d *Display) roomBesideLanes(stop int) draw.Point {
 	if d.picture.lanes = (draw.Rect{}); d.half.paired {
 		return d.halfSize()
 	}
-	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.run.growing() {
+	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.run.growing() || d.brief != nil {
 		return d.size
 	}
 	left, height := d.size.X*nodesShare/lanesScale, min(d.lanes.Height()*1.4, d.size.Y/lanesScale)
@@ -125,8 +126,13 @@ func (d *Display) roomBesideLanes(stop int) draw.Point {
 
 // layOut places the nodes, and has them glide there if they stood elsewhere.
 func (p *picture) layOut(room draw.Point) {
-	was, shown, scale := p.layout, p.shown(), view.LearnScale(room)
-	p.layout = p.model.LearnLayout(draw.Point{X: room.X / scale, Y: room.Y / scale})
+	was, shown := p.layout, p.shown()
+	layout, scale, isBrief := p.model.BriefLayout(room)
+	if !isBrief {
+		scale = view.LearnScale(room)
+		layout = p.model.LearnLayout(draw.Point{X: room.X / scale, Y: room.Y / scale})
+	}
+	p.layout = layout
 	switch {
 	case scale != p.scale || p.model.ReducedMotion || !was.Pictured() || !p.layout.Pictured():
 		p.glided = 1

@@ -42,17 +42,19 @@ const counted = (side) => `${side.title}. ${side.bad_name}: ${side.share}.`;
 export const cure = {
   words({ state, view: { coming }, rehearsal }) {
     if (!state.cure) return undefined;
-    const { original, changed, shown, sentence, parting, price } = state.cure;
+    const { original, changed, shown, sentence, parting, price, assumes, conditions } = state.cure;
     if (state.moving) {
       const both = `Two runs: “${original.title}” and “${changed.title}”.`;
       const one = `The run “${shown === "original" ? original.title : changed.title}”.`;
       return { caption: shown === "both" ? both : one, note: [], watch: true };
     }
-    if (shown === "original") return { caption: original.sentence, note: [`Next: the same run with “${changed.title}”.`] };
+    const next = `Next: the same run with “${changed.title}”.`;
+    if (shown === "original") return { caption: original.sentence, note: [conditions, next] };
     const verdict = rehearsal.verdict(state);
     if (verdict) return { caption: verdict, note: [`${sentence} ${price}`] };
     const ahead = coming?.screen === "cure" ? "Step shows another change." : "";
-    return { caption: sentence, note: [[parting, price, ahead].filter(Boolean).join(" ")] };
+    const note = [price, conditions || parting, ahead].filter(Boolean).join(" ");
+    return { caption: sentence, below: currentLayout() ? assumes : undefined, note: [note] };
   },
 
   notes({ state: { cure, variant }, lesson }) {

@@ -13,10 +13,14 @@ const percent = ({ bad, runs }) => (runs ? (100 * bad) / runs : 0);
 /** @param {Bar} bar */
 export const barWords = (bar) => `${bar.bad} of ${bar.runs} runs${bar.real ? `; measured for real: ${bar.real.bad} of ${bar.real.runs}` : ""}`;
 
+/** @param {Bar} bar */
+const costWords = ({ cost_us }) => (cost_us ? `${(cost_us / 1e6).toFixed(1)}\u00a0s` : "longer");
+
 export class KnobPanel {
   box = element("knob");
   heading = el("h2", {});
   legend = el("p", { class: "real-key" });
+  cost = el("p", { class: "cost-key" });
   other = el("button", { type: "button", class: "big learn-only", id: "other-run", hidden: true, onclick: () => this.showOther() });
   bars = el("div", { class: "bars", "aria-hidden": "true" });
   label = el("label", { for: "knob-slider" });
@@ -65,7 +69,8 @@ export class KnobPanel {
     setText(this.heading, counting ? `${knob.bad_name}: counting…` : `${knob.bad_name} in\u00a0${knob.of}\u00a0runs`);
     this.slider.value = String(at);
     this.slider.style.setProperty("--part", String(at / (knob.bars.length - 1)));
-    this.slider.setAttribute("aria-valuetext", `${knob.bars[at].label}. ${knob.bad_name}: ${barWords(knob.bars[at])}`);
+    const chosen = knob.bars[at], cost = knob.cost_name && !counting ? `. ${knob.cost_name}: ${costWords(chosen)}` : "";
+    this.slider.setAttribute("aria-valuetext", `${chosen.label}. ${knob.bad_name}: ${barWords(chosen)}${cost}`);
     setText(/** @type {HTMLElement} */ (this.label.lastChild), knob.bars[at].label);
     setText(this.other, knob.chosen ? "Show a typical run" : "Show another ending");
     knob.bars.forEach((bar, i) => {
@@ -76,6 +81,22 @@ export class KnobPanel {
       column.classList.toggle("counting", bar.runs < knob.of);
       column.title = `${bar.label}: ${barWords(bar)}`;
       setText(/** @type {HTMLElement} */ (column.querySelector("b")), bar.runs < knob.of ? "" : String(bar.bad));
+    });
+    this.showCosts(knob);
+  }
+
+  /**
+   * Draws what each value costs as a second bar. One whose runs mostly end before the cost is known fills the chart.
+   * @param {Knob} knob
+   */
+  showCosts({ cost_name, bars, of, value }) {
+    const chosen = bars.find((bar) => bar.value === value && bar.runs === of);
+    setText(this.cost, cost_name ? `${cost_name}: ${chosen ? costWords(chosen) : "…"}` : "");
+    const highest = Math.max(1, ...bars.map((bar) => bar.cost_us ?? 0));
+    this.bars.querySelectorAll("s").forEach((/** @type {HTMLElement} */ column, /** @type {number} */ i) => {
+      column.hidden = bars[i].runs < of;
+      column.style.setProperty("--share", `${(100 * (bars[i].cost_us ?? highest)) / highest}%`);
+      setText(/** @type {HTMLElement} */ (column.firstChild), costWords(bars[i]));
     });
   }
 
@@ -92,8 +113,8 @@ export class KnobPanel {
     fill(this.bars, ...knob.bars.map(({ real }) => {
       const point = real && el("u", {});
       point?.style.setProperty("bottom", `${real && percent(real)}%`);
-      return el("div", {}, el("i", {}, el("b", {})), point);
+      return el("div", {}, el("i", {}, el("b", {})), point, !!knob.cost_name && el("s", {}, el("b", {})));
     }));
-    fill(this.box, el("header", {}, this.heading, this.legend), this.bars, this.label, this.slider, this.ticks);
+    fill(this.box, el("header", {}, this.heading, this.legend, this.cost), this.bars, this.label, this.slider, this.ticks);
   }
 }

@@ -1,12 +1,14 @@
 package course
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/slide"
+	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 )
@@ -15,13 +17,17 @@ import (
 func Curve(sc *scenes.Scene, value string) (*slide.Curve, error) {
 	k, curve := sc.Knob, &slide.Curve{Label: sc.Knob.Label}
 	shown, all := k.Options(value), []compare.Counts{}
+	taught, err := sc.Result(scenes.Options{})
+	if err != nil {
+		return nil, err
+	}
 	for i, v := range k.Values {
 		counts, err := compare.Count(sc, k.Options(v), 1, compare.KnobRuns)
 		if err != nil {
 			return nil, err
 		}
 		if all = append(all, counts); v == value {
-			curve.Chosen, shown.Seed = i, counts.Typical()
+			curve.Chosen, shown.Seed = i, cmp.Or(counts.TypicalIn(taught.Roles), counts.Typical())
 		}
 		d, _ := trace.ParseDuration(v) // the parser wrote it
 		real, _ := k.RealAt(v)
@@ -38,42 +44,43 @@ func Curve(sc *scenes.Scene, value string) (*slide.Curve, error) {
 }
 
 // Pairs sets the runs of some changes against the default variant's, with the seed and the settings of the options.
-func Pairs(sc *scenes.Scene, o scenes.Options, changes ...string) (all []*slide.Pair, err error) {
-	count := func(variant string) (*scenes.Run, compare.Counts, error) {
-		o.Variant = variant
-		lesson, err := Play(sc, o)
-		if err != nil {
-			return nil, nil, err
-		}
-		counts, err := compare.Count(sc, o, 1, compare.PairRuns)
-		return lesson.Run, counts, err
-	}
-	original, before, err := count(sc.DefaultVariant)
+func Pairs(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []*slide.Pair, err error) {
+	original, conditions := compare.Setup(sc, lesson)
+	original.Variant, original.Details = sc.DefaultVariant, true
+	before, err := compare.Count(sc, original, 1, compare.PairRuns)
 	if err != nil {
 		return nil, err
 	}
 	for _, variant := range changes {
-		changed, after, err := count(variant)
-		if err != nil {
+		original.Seed = compare.PairSeed(sc, lesson, variant)
+		changed := original
+		changed.Variant = variant
+		after, errCount := compare.Count(sc, changed, 1, compare.PairRuns)
+		without, errWithout := sc.Run(original)
+		with, errWith := sc.Run(changed)
+		if err := cmp.Or(errCount, errWithout, errWith); err != nil {
 			return nil, err
 		}
-		all = append(all, pairOf(compare.NewPair(original, changed), before, after))
+		all = append(all, pairOf(compare.NewPair(without, with), before, after, conditions))
 	}
 	return all, nil
 }
 
-func pairOf(p compare.Pair, before, after compare.Counts) *slide.Pair {
+func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *slide.Pair {
 	prices, price := p.Prices(before, after)
-	out := &slide.Pair{Words: slide.Words{Sentence: p.Sentence(), Note: strings.TrimSpace(p.Parting() + " " + price), Source: p.Changed.Run.Heading()}}
+	note := strings.TrimSpace(cmp.Or(conditions, p.Parting()) + " " + price)
+	out := &slide.Pair{Words: slide.Words{Sentence: p.Sentence(), Note: note, Source: p.Changed.Run.Heading()}}
 	for i, side := range []compare.Side{p.Original, p.Changed} {
 		counts, run := []compare.Counts{before, after}[i], side.Run
 		s := slide.Side{Still: still(run, side.Stop), Title: side.Title(), Heading: compare.BadName(run.Scene, run.Variant.ID, before, after) + ": " + counts.Share()}
+		s.Brief = view.NewBrief(p.Original.Focus(), p.Changed.Focus())
 		for _, r := range counts {
 			s.Bad = append(s.Bad, r.Bad)
 		}
 		for _, price := range prices {
 			amount := []int64{price.Original, price.Changed}[i]
-			s.Costs = append(s.Costs, slide.Cost{Label: price.Cost.Label(), Figure: price.Cost.Figure(amount), Part: float32(amount) / float32(price.Changed)})
+			part := float32(amount) / float32(price.Scale(prices))
+			s.Costs = append(s.Costs, slide.Cost{Label: price.Cost.Label(), Figure: price.Cost.Figure(amount), Part: part})
 		}
 		out.Sides[i] = s
 	}

@@ -94,5 +94,6 @@ func TestTheExportsOfAKnobAndACureDrawWhatWasCounted(t *testing.T) {
 	assert.Subset(t, texts(curve.Frame()), []string{"Timeouts in 100 runs", "94", "real", "not asked"})
 	pairs, err := Pairs(sc, scenes.Options{}, "v2-wait")
 	require.NoError(t, err)
-	assert.Subset(t, texts(pairs[0].Frame()), []string{"Timeouts: 69 of 200 runs", "Timeouts: none in 200 runs", "The echo is too late", "The echo is in time"})
+	assert.Subset(t, texts(pairs[0].Frame()), []string{"Timeouts: 69 of 200 runs", "Timeouts: none in 200 runs",
+		"1. chooses whom", "1. reads the echo"})
 }

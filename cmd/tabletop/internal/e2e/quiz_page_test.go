@@ -48,7 +48,7 @@ func quiz(t *testing.T, browser context.Context, base string) {
 
 	p.run(chromedp.Navigate("about:blank"), chromedp.Navigate(base+"#scene=kudu-3266&at=8"))
 	p.ready()
-	p.until(verdict + ` === "A answers: there is no table-1."`)
+	p.until(verdict + ` === "Yes, if A reads the question first."`)
 	p.holds(`!document.querySelector(".quiz details").open`) // why is told to who asks
 	p.shot("quiz-unanswered")
 
@@ -59,7 +59,7 @@ func quiz(t *testing.T, browser context.Context, base string) {
 	p.click(`.quiz label:nth-of-type(3)`)
 	require.Empty(t, p.do(`{type: "step"}`))
 	p.until(verdict + ` === "The answer comes at stop 9."`)
-	p.holds(guesses + ` === 0 && document.querySelector(".quiz").textContent.endsWith("You expected: Nothing for 25 seconds.")`)
+	p.holds(guesses + ` === 0 && document.querySelector(".quiz").textContent.endsWith("You expected: No, it is told nothing.")`)
 	p.shot("quiz-waits")
 	require.Empty(t, p.do(`{type: "step"}`))
 	p.until(verdict + ` === "✗ Not what you expected."`)

@@ -228,10 +228,10 @@ func (m *master) consequence() (wordings []string, ink draw.Token) {
 	case m.process == trace.Paused:
 		return []string{"kept through the pause"}, draw.Text
 	case !m.leadsIn(m.Master, m.Main) || m.ReplicaMap.Logged:
-	case !slices.ContainsFunc(m.Servers, func(s query.Server) bool { return s.Heard != trace.NoEvent }):
-		return []string{"Cannot create a table: it knows no server", "Cannot create a table"}, draw.AlarmGlyph
 	case slices.ContainsFunc(kudu.ReadTasks(m.Trace(), m.Node(m.Master), m.Main).All, func(k kudu.Task) bool { return k.Obstacle == vocab.NoLeaderKnown }):
 		return []string{"Cannot send the change: it does not know who leads the tablet", "Cannot send the change"}, draw.AlarmGlyph
+	case !slices.ContainsFunc(m.Servers, func(s query.Server) bool { return s.Heard != trace.NoEvent }):
+		return []string{"Cannot create a table: it knows no server", "Cannot create a table"}, draw.AlarmGlyph
 	case rebuilt.Of == 0 || m.MapsLeaders || !m.ShowsVersions(m.ReplicaMap):
 	case rebuilt.Known < rebuilt.Of:
 		return []string{"Cannot tell whether each tablet has the newest schema", "Cannot tell if the schema has arrived"}, draw.AlarmGlyph

@@ -92,7 +92,7 @@ func (p *Panels) drawAcceptors() {
 			p.drawRace(n.Node, race, below)
 		}
 	}
-	p.drawVerdict(r)
+	p.DrawVerdict()
 	p.drawKey(r)
 }
 
@@ -155,8 +155,9 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) float32
 	return box.Max.Y
 }
 
-// drawVerdict writes inside the ring whose ring it is, and what the two quorums come to.
-func (p *Panels) drawVerdict(r query.Ring) {
+// DrawVerdict writes inside the ring whose ring it is, and what the two quorums come to.
+func (p *Panels) DrawVerdict() {
+	r := p.ViewedRing()
 	var lines []piece.Chip
 	if r.Tokens && r.Natural != nil && p.Omit&query.OmitRing == 0 {
 		var names []string
@@ -176,7 +177,7 @@ func (p *Panels) drawVerdict(r query.Ring) {
 	boxes := make([]draw.Rect, len(lines))
 	for _, up := range []float32{1, 2, 3} { // on a small ring nodes or the race can be in the way
 		for i, l := range lines {
-			span := min(paint.Measure(paint.Strong(0), l.Text)+8, 1.7*p.Plan.Radii.X)
+			span := min(paint.Measure(paint.Strong(0), l.Text)+8, max(1.7*p.Plan.Radii.X, 130))
 			boxes[i] = draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+(float32(i)-up)*paint.LineHeight, span, paint.LineHeight)
 		}
 		if slices.ContainsFunc(boxes, func(box draw.Rect) bool { return !p.Pen.Free(paint.Inset(box, 1)) }) {

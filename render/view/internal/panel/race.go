@@ -21,26 +21,42 @@ func (p *Panels) drawRace(n trace.NodeID, race query.EchoRace, area draw.Rect) {
 	p.Pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Rule), Width: 1})
 	p.Pen.Take(box)
 	p.Drew(query.Subject{Kind: query.RaceSubject, Node: n}, box)
-	done := func(e trace.EventID) bool { return e != trace.NoEvent && e <= p.Event() }
+	verdict, ink := "Which will be first?", draw.Muted
+	if p.echoWins(race) {
+		verdict, ink = "The echo is in time", draw.Text
+	} else if p.done(race.Chosen) {
+		if verdict, ink = "The echo is too late", draw.AlarmGlyph; p.done(race.Alive) && !p.Logged() {
+			verdict = "The echo is " + trace.Duration(p.Trace().TimeOf(race.Alive)-p.Trace().TimeOf(race.Chosen)) + " too late"
+		}
+	}
+	for i, chip := range p.RaceSteps(race) {
+		chip.Draw(p.Pen, draw.Box(box.Min.X+6, box.Min.Y+5+float32(i)*rowHigh, box.Dx()-12, piece.ChipHigh))
+	}
+	p.Pen.Write(draw.Box(box.Min.X+4, box.Max.Y-paint.LineHeight-3, box.Dx()-8, paint.LineHeight), paint.Centred(paint.Strong(ink)), verdict, strings.TrimPrefix(verdict, "The echo is "))
+}
+
+func (p *Panels) done(e trace.EventID) bool { return e != trace.NoEvent && e <= p.Event() }
+
+func (p *Panels) echoWins(race query.EchoRace) bool {
+	return p.done(race.Alive) && (!p.done(race.Chosen) || race.Alive < race.Chosen)
+}
+
+// RaceSteps returns the two things that a coordinator has to do, numbered as far as they are done.
+func (p *Panels) RaceSteps(race query.EchoRace) (chips []piece.Chip) {
 	steps := [2]struct {
 		words, short string
 		event        trace.EventID
 	}{{"chooses whom to ask", "chooses", race.Chosen}, {"reads the echo reply", "reads the echo", race.Alive}}
-	verdict, ink := "Which will be first?", draw.Muted
-	if done(race.Alive) && (!done(race.Chosen) || race.Alive < race.Chosen) {
-		steps[0], steps[1], verdict, ink = steps[1], steps[0], "The echo is in time", draw.Text
-	} else if done(race.Chosen) {
-		if verdict, ink = "The echo is too late", draw.AlarmGlyph; done(race.Alive) && !p.Logged() {
-			verdict = "The echo is " + trace.Duration(p.Trace().TimeOf(race.Alive)-p.Trace().TimeOf(race.Chosen)) + " too late"
-		}
+	if p.echoWins(race) {
+		steps[0], steps[1] = steps[1], steps[0]
 	}
 	for i, step := range steps {
 		chip := piece.Dashed(step.words, draw.Hair, draw.Muted)
-		if chip.Short = step.short; done(step.event) {
+		if chip.Short = step.short; p.done(step.event) {
 			chip = piece.Filled(strconv.Itoa(i+1) + ". " + step.words)
 			chip.Short = strconv.Itoa(i+1) + ". " + step.short
 		}
-		chip.Draw(p.Pen, draw.Box(box.Min.X+6, box.Min.Y+5+float32(i)*rowHigh, box.Dx()-12, piece.ChipHigh))
+		chips = append(chips, chip)
 	}
-	p.Pen.Write(draw.Box(box.Min.X+4, box.Max.Y-paint.LineHeight-3, box.Dx()-8, paint.LineHeight), paint.Centred(paint.Strong(ink)), verdict, strings.TrimPrefix(verdict, "The echo is "))
+	return chips
 }

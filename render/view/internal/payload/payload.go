@@ -60,6 +60,12 @@ func (c Payload) Within(room float32) Payload {
 	return c
 }
 
+// Reworded returns the payload with other words.
+func (c Payload) Reworded(reword func(own string) string) Payload {
+	c.words = reword(c.words)
+	return c
+}
+
 func (v message) payload() Payload {
 	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
 	out, kind := Payload{words: plainResult(v.WithTabletNames(v.text))}, vocab.KindOf(v.trace, request)

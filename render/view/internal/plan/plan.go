@@ -43,6 +43,7 @@ const MostClients = 3
 // Request says what is to be laid out.
 type Request struct {
 	Kind                      Kind
+	Brief                     bool // of a Ring, or else Bare with any servers below
 	Size                      draw.Point
 	Members, Servers, Clients []trace.NodeID // the members of a ring in the order of their tokens
 	Open                      trace.NodeID   // in Tiers: the master whose disk and memory are shown, 0 for none
@@ -96,7 +97,13 @@ const (
 func New(r Request) (*Plan, bool) {
 	p := &Plan{Request: r, Walls: draw.Rect{Max: r.Size}}
 	if len(r.Members) == 0 || len(r.Members) > mostMembers || len(r.Servers) > mostServers || len(r.Clients) > MostClients ||
-		r.Size.X < leastWidth || r.Size.Y < leastLow {
+		r.Size.X < leastWidth {
+		return nil, false
+	}
+	if r.Brief {
+		return p, r.Size.Y >= briefLeastHeight && p.brief()
+	}
+	if r.Size.Y < leastLow {
 		return nil, false
 	}
 	switch r.Kind {

@@ -1,0 +1,113 @@
+package compare
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/scenes"
+)
+
+// Setup returns the options under which a lesson's changes are counted and shown, and a sentence if those are not the
+// lesson's own. A knob that counts the lesson's own failure brings its settings, so that both count the same.
+// A viewer's settings come before that.
+func Setup(sc *scenes.Scene, lesson scenes.Options) (_ scenes.Options, sentence string) {
+	k := sc.Knob
+	if k == nil || k.Variant != sc.DefaultVariant || len(k.With) == 0 {
+		return lesson, ""
+	}
+	o := lesson
+	for _, set := range k.With {
+		i := slices.IndexFunc(lesson.Settings, func(own trace.Setting) bool { return own.Key == set.Key })
+		if i < 0 {
+			o.Settings = append(slices.Clip(o.Settings), set)
+		} else if lesson.Settings[i] != set {
+			return lesson, ""
+		}
+	}
+	return o, k.WithText
+}
+
+// PairSeed returns the seed with which a change is shown. That is the lesson's, unless its run goes otherwise under
+// Setup. Then it is the first with which the original ends as in the lesson, and both runs have the lesson's roles.
+func PairSeed(sc *scenes.Scene, lesson scenes.Options, change string) uint64 {
+	lesson.Variant, lesson.Details = sc.DefaultVariant, false
+	o, differs := Setup(sc, lesson)
+	if differs == "" {
+		return lesson.Seed
+	}
+	taught, err := sc.Result(lesson)
+	fits := func(seed uint64) bool {
+		o.Seed, o.Variant = seed, sc.DefaultVariant
+		original, err := sc.Result(o)
+		if err != nil || original.Bad != taught.Bad || !original.Roles.Match(taught.Roles) {
+			return false
+		}
+		o.Variant = change
+		changed, err := sc.Result(o)
+		return err == nil && changed.Roles.Match(taught.Roles) && (changed.AsDocumented || !taught.AsDocumented)
+	}
+	if err != nil || fits(lesson.Seed) {
+		return lesson.Seed
+	}
+	for seed := uint64(1); seed <= PairRuns; seed++ {
+		if fits(seed) {
+			return seed
+		}
+	}
+	return lesson.Seed
+}
+
+// FirstIn is First among the runs whose nodes have the lesson's roles.
+func (c Counts) FirstIn(lesson scenes.Roles, bad bool) uint64 {
+	return uint64(1 + slices.IndexFunc(c, func(r scenes.Result) bool { return r.Bad == bad && r.Roles.Match(lesson) }))
+}
+
+// TypicalIn is Typical among the runs whose nodes have the lesson's roles. It is 0 if no such run is counted.
+func (c Counts) TypicalIn(lesson scenes.Roles) uint64 { return c.FirstIn(lesson, 2*c.Bad() > len(c)) }
+
+// OtherRoles warns of a run that has, by its stop, other nodes in the lesson's roles. It is empty for any other.
+func (s Side) OtherRoles(lesson scenes.Roles) string {
+	role, inLesson, swapped := s.Run.Roles.Swapped(lesson)
+	t := s.Run.Trace
+	if !swapped || role.Stops > s.Stop || int(inLesson) > len(t.Nodes()) {
+		return ""
+	}
+	return fmt.Sprintf("In this run %s has the role that %s has in the lesson.",
+		t.Node(role.Node).Name, t.Node(inLesson).Name)
+}
+
+// Failover returns the median time from the loss of a leader to the election of the next. It is 0 if half of the runs
+// or more end without one.
+func (c Counts) Failover() trace.Time {
+	var ended []trace.Time
+	for _, r := range c {
+		if r.Failover > 0 {
+			ended = append(ended, r.Failover)
+		}
+	}
+	if len(ended) <= len(c)/2 {
+		return 0
+	}
+	slices.Sort(ended)
+	return ended[len(c)/2]
+}
+
+// KnobFocus returns what a run under a knob is about: its stop, the clients that ask, and the servers of a map. Runs
+// that end otherwise have other stops, and their nodes are to stay in their places while the knob is dragged.
+func KnobFocus(run *scenes.Run) []query.Focus {
+	own := Side{Run: run, Stop: run.KnobStop()}.Focus()
+	all := []query.Focus{own}
+	for _, o := range trace.Operations(run.Trace) {
+		if own.Diagram != query.RingDiagram { // whose clients take the room of the race
+			all = append(all, query.Focus{Nodes: []trace.NodeID{o.Client}})
+		}
+	}
+	for i, n := range run.Trace.Nodes() {
+		if n.Kind == trace.TabletServer && own.Diagram == query.MapDiagram {
+			all = append(all, query.Focus{Nodes: []trace.NodeID{trace.NodeID(i + 1)}})
+		}
+	}
+	return all
+}

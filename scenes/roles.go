@@ -1,0 +1,44 @@
+package scenes
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// Role is a name that a line "let" has given to a node. Elections give it to another node with another seed.
+type Role struct {
+	Name  string       `json:"name"`
+	Node  trace.NodeID `json:"node"`
+	Stops int          `json:"stops"` // how many came before the line
+}
+
+// Roles are those of a run, in the order of the script.
+type Roles []Role
+
+// Swapped returns the first role that another node has than in the lesson's run, and the node that has it there.
+// A second name for a node does not count: "the next leader" is the old one in a run without an election.
+func (all Roles) Swapped(lesson Roles) (role Role, inLesson trace.NodeID, swapped bool) {
+	for i, role := range all {
+		k := slices.IndexFunc(lesson, func(other Role) bool { return other.Name == role.Name })
+		namedBefore := slices.ContainsFunc(all[:i], func(other Role) bool { return other.Node == role.Node })
+		if k >= 0 && !namedBefore && lesson[k].Node != role.Node {
+			return role, lesson[k].Node, true
+		}
+	}
+	return Role{}, 0, false
+}
+
+// Match reports whether the nodes have the roles that they have in the lesson's run.
+func (all Roles) Match(lesson Roles) bool {
+	_, _, swapped := all.Swapped(lesson)
+	return !swapped
+}
+
+func (r *runner) giveRole(l *let) {
+	node := r.find(l)
+	r.names[l.name] = node
+	if node != 0 {
+		r.roles = append(r.roles, Role{Name: l.name, Node: node, Stops: len(r.stops)})
+	}
+}

@@ -1,0 +1,121 @@
+package navigator
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/scenes"
+	"tabletop/wasm/internal/protocol"
+)
+
+// leaders names those of the main group in their order, up to the stop that is shown.
+func leaders(run *scenes.Run, by trace.EventID) string {
+	var names []string
+	for _, e := range run.Trace.Events[:by+1] {
+		serves := e.Kind == trace.Ready || e.Kind == trace.Elected && run.Scene.System != "kudu"
+		if serves && e.Group == run.Trace.MainGroup() {
+			names = append(names, run.Trace.Node(e.Node).ID)
+		}
+	}
+	return strings.Join(slices.Compact(names), " ")
+}
+
+func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T) {
+	for _, sc := range scenes.Catalogue() {
+		if sc.Knob == nil {
+			continue
+		}
+		t.Run(sc.ID, func(t *testing.T) {
+			t.Parallel()
+			n := learning(t, sc.ID)
+			lesson := n.session.Run()
+			check := func(value string) {
+				run := n.session.Run()
+				assert.True(t, run.Roles.Match(lesson.Roles), "%s: %v", value, run.Roles)
+				taught := leaders(lesson, trace.EventID(len(lesson.Trace.Events)-1))
+				stop := run.KnobStop() - 1
+				drawn := run.StopEvents()[stop] - run.Stops[stop].Focus().Moved
+				assert.Contains(t, taught, leaders(run, drawn), value)
+				if race := n.View().Race; race != nil {
+					assert.Equal(t, run.Bad, race.Racers[0].Risky, "%s, seed %d: %v", value, run.Seed, race)
+				}
+			}
+			for _, value := range sc.Knob.Values {
+				do(t, n, protocol.Intent{Type: "knob", Value: value})
+				check(value)
+			}
+			if os.Getenv("TABLETOP_LONG") == "" || len(lesson.Roles) == 0 { // then no seed has other ones
+				return
+			}
+			countAll(t, n)
+			for _, value := range sc.Knob.Values {
+				do(t, n, protocol.Intent{Type: "knob", Value: value})
+				check(value)
+				if other := n.Place().Knob.Other; other != 0 {
+					do(t, n, protocol.Intent{Type: "knob", Value: value, Seed: other})
+					check(value)
+				}
+			}
+		})
+	}
+}
+
+func TestTheKnobAndTheCuresCountTheSameRuns(t *testing.T) {
+	n := learning(t, "kudu-3266&cure=clock-lease")
+	countAll(t, n)
+	cure := n.Place().Cure
+	assert.Contains(t, cure.Price, "A lease assumes")
+	bad := slices.DeleteFunc(cure.Original.Bad[:100], func(bad bool) bool { return !bad })
+	do(t, n, protocol.Intent{Type: "knob", Value: "0s"})
+	for n.counter.Run(n.knobDemand([]string{"0s"}), func() bool { return true }) {
+		continue
+	}
+	assert.Len(t, bad, n.Place().Knob.Bars[0].Bad)
+
+	for _, change := range n.scene().Changes() {
+		do(t, n, protocol.Intent{Type: "cure", Variant: change.ID})
+		assert.True(t, n.trial.pair.Original.Run.Bad, change.ID)
+		assert.True(t, n.trial.pair.Changed.Run.Roles.Match(n.trial.roles), change.ID)
+		assert.Equal(t, n.scene().Knob.WithText, n.Place().Cure.Conditions)
+	}
+	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index", Seed: 1})
+	assert.Equal(t, "In this run B has the role that A has in the lesson.", n.Place().Cure.Conditions)
+}
+
+func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
+	t.Parallel()
+	number := regexp.MustCompile(`^(t?\d+|\?)$`) // a term in its node, or an index in its entry
+	for _, sc := range scenes.Catalogue() {
+		if sc.Kind == scenes.Recorded || sc.Sandbox {
+			continue
+		}
+		for _, change := range sc.Changes() {
+			n := learning(t, sc.ID+"&cure="+change.ID)
+			n.session.Display.Arrange(draw.Point{X: 1280, Y: 398}, draw.Rect{})
+			var list draw.List
+			n.session.Display.Draw(&list)
+			var labels [2][]string
+			for _, op := range list.Ops {
+				if op.Kind != draw.TextOp || number.MatchString(op.String) {
+					continue
+				}
+				assert.GreaterOrEqual(t, op.Text.Size, float32(16), "%s %s: %s", sc.ID, change.ID, op.String)
+				assert.NotContains(t, op.String, "…", "%s %s", sc.ID, change.ID)
+				side := int(op.At.X / 640)
+				labels[side] = append(labels[side], op.String)
+			}
+			for _, side := range labels {
+				require.NotEmpty(t, side)
+				assert.LessOrEqual(t, len(side), 15, "lines, names included, in %s %s: %q", sc.ID, change.ID, side)
+			}
+		}
+	}
+}
