@@ -22,7 +22,7 @@ func chapters() []chapter {
 		{"Paxos on a Cassandra ring", []string{"paxos-basics", "cassandra-both-writes", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
 		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes",
 			"challenge-lose-leader", "challenge-stale-lease"}},
-		{"The drill", []string{"drill"}},
+		{"The drill", []string{"drill", "drill-kudu"}},
 		{"Hands on", []string{"sandbox", "sandbox-kudu", "sandbox-etcd", "sandbox-cassandra"}},
 	}
 }
@@ -31,7 +31,8 @@ func chapters() []chapter {
 func CorePath() []string {
 	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics",
 		"kudu-server-dies", "kudu-3266",
-		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-both-writes", "challenge-both-writes", "drill"}
+		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-both-writes", "challenge-both-writes",
+		"drill", "drill-kudu"}
 }
 
 // Series is lessons beside the core path that tell one story, in order.

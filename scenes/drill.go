@@ -2,6 +2,7 @@ package scenes
 
 import (
 	"cmp"
+	"slices"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -9,9 +10,16 @@ import (
 	"tabletop/scenes/drill"
 )
 
-// IsDrill reports whether the scene is the drill, whose seed chooses its script. A user's own scene with that id is not.
+// IsDrill reports whether the scene is a drill, whose seed chooses its script. A user's own scene with that id is not.
 func (s *Scene) IsDrill() bool {
-	return s.ID == drill.ID && (s.Chapter != "" || s.Text == string(read(drill.ID+".scene")))
+	_, named := drill.SetOf(s.ID)
+	return named && (s.Chapter != "" || s.Text == string(read(s.ID+".scene")))
+}
+
+// DrillSet returns the incidents of a scene that is a drill.
+func (s *Scene) DrillSet() drill.Set {
+	set, _ := drill.SetOf(s.ID)
+	return set
 }
 
 // incident returns the scene that the drill runs for some options.
@@ -19,7 +27,7 @@ func (s *Scene) incident(o Options) (*Scene, error) {
 	if len(o.Acts) > 0 {
 		return nil, usage("the drill takes no commands")
 	}
-	return Parse(drill.ID, []byte(drill.Of(cmp.Or(o.Seed, s.Seed)).Scene()))
+	return Parse(s.ID, []byte(s.DrillSet().Of(cmp.Or(o.Seed, s.Seed)).Scene()))
 }
 
 // runDrill runs an incident and tells its checks. Unless the variant reveals it, the run has nothing but what drill.Observe keeps: no
@@ -38,25 +46,28 @@ func (s *Scene) runDrill(o Options) (*Run, error) {
 	if err != nil {
 		return nil, err
 	}
-	in, t, revealed := drill.Of(o.Seed), whole.Trace, variant.ID == drill.Revealed
+	in, t, revealed := s.DrillSet().Of(o.Seed), whole.Trace, variant.ID == drill.Revealed
 	if !revealed {
 		t = drill.Observe(t)
 	}
-	evidence, err := drill.Look(t)
+	telling, err := in.Tell(t)
 	if err != nil {
 		return nil, err
 	}
-	told, err := Find(drill.ID) // s may be what an earlier run was told as
+	told, err := Find(s.ID) // s may be what an earlier run was told as
 	if err != nil {
 		return nil, err
 	}
-	told.System, told.Question, told.Story = in.System, evidence.Complaint(), drill.Story(in.System)
-	stops := evidence.Stops(t)
+	told.System, told.Question, told.Story = in.System, telling.Complaint, telling.Story
+	stops := telling.Checks
 	if revealed {
-		stops, told.Story, told.Remember = in.Reveal(t, evidence), "Nothing is hidden now.", []string{in.Remember()}
+		stops, told.Story, told.Remember = telling.Solution, "Nothing is hidden now.", []string{in.Remember()}
 	}
 	run := &Run{Scene: told, Variant: variant, Seed: o.Seed, Trace: t, Findings: check.Check(t).Findings, Outcome: whole.Outcome,
 		Linearizable: whole.Linearizable, Caveats: whole.Caveats, AsDocumented: whole.AsDocumented, Bad: whole.Bad, Hash: trace.Hash(t)}
+	if !revealed { // this finding says that a node was awake, which the observed trace cannot tell
+		run.Findings = slices.DeleteFunc(run.Findings, func(f check.Finding) bool { return f.Kind == check.StaleLeader })
+	}
 	for _, stop := range stops {
 		run.addCheck(stop)
 	}
@@ -66,7 +77,14 @@ func (s *Scene) runDrill(o Options) (*Run, error) {
 
 func (r *Run) addCheck(c drill.Stop) {
 	stop := Stop{Line: len(r.Stops) + 1, Event: c.Event, Caption: c.Caption, Note: c.Note, Watch: c.Watch, Occurred: true}
-	focus := query.Focus{Diagram: query.LogDiagram, Omit: query.OmitTimeouts}
+	focus := query.Focus{Diagram: c.Diagram, Omit: query.OmitTimeouts | query.OmitVersions}
+	switch c.Diagram {
+	case query.NoDiagram:
+		focus.Diagram = query.LogDiagram // for Details
+		focus.Omit |= query.OmitState
+	case query.BeliefsDiagram:
+		focus.Nodes = []trace.NodeID{c.Subjects[0].Node}
+	}
 	stop.look(focus, false)
 	stop.shown.subjectCount = copy(stop.shown.subjects[:], c.Subjects)
 	r.Expectations = append(r.Expectations, Expectation{c.Caption, true, r.Trace.TimeOf(c.Event), len(r.Stops)})

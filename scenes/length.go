@@ -5,7 +5,7 @@ import "strings"
 // Minutes estimates how long a learner takes for the default variant: 150 words a minute, and a quarter of a minute to look at each stop.
 func (s *Scene) Minutes() int {
 	if s.IsDrill() {
-		return 5 // most of it is thinking
+		return 5 * int(s.DrillSet().CourseSeeds()) // most of it is thinking
 	}
 	const wordsPerMinute, wordsPerStop = 150, 38
 	words := len(strings.Fields(s.Story + " " + strings.Join(s.Remember, " ")))

@@ -19,7 +19,6 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace/query"
-	"tabletop/scenes/drill"
 )
 
 // Scene is a parsed scene file.
@@ -172,7 +171,7 @@ func (s *Scene) Variant(id string) (Variant, error) {
 // Steps returns the number of caption stops in the default variant.
 func (s *Scene) Steps() int {
 	if s.IsDrill() {
-		return drill.Checks
+		return len(s.DrillSet().CheckTitles())
 	}
 	n := 0
 	for _, l := range s.script {

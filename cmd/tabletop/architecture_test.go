@@ -69,7 +69,7 @@ func table() map[string]row {
 
 		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {8, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
-		"scenes/drill": {8, nil}, "scenes/impact": {0, nil},
+		"scenes/drill": {8, nil}, "scenes/impact": {0, nil}, "render/view/internal/finding": {5, nil},
 
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
 		"engine": {8, nil},

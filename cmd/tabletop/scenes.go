@@ -74,7 +74,7 @@ func describeScene(w io.Writer, sc *scenes.Scene) {
 		fmt.Fprintf(w, "  %s %-22s %-8s %s\n", mark, v.ID, v.Outcome, v.Text)
 	}
 	if sc.IsDrill() {
-		fmt.Fprintln(w, "    --seed N  chooses the incident, in etcd or in Kudu's masters")
+		fmt.Fprintln(w, "    --seed N  chooses the incident")
 	}
 	for _, set := range sc.Settings {
 		fmt.Fprintf(w, "    --set %s=%s  %s\n", set.Key, set.Default, set.Help)

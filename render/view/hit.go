@@ -32,7 +32,7 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 			hit.Node, nearest = p.Node, d
 		}
 	}
-	if layout.tablets { // it draws no messages
+	if layout.tablets || layout.finding != nil { // they draw no messages
 		return hit
 	}
 	s := m.scene(layout)

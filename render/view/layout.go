@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/finding"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
 )
@@ -61,6 +62,8 @@ type Layout struct {
 	tablets bool // it is the Learn picture of tablet servers by tablets
 	quiet   bool // for learners: messages of upkeep recede
 	gliding bool // the nodes are on their way to their places
+	// finding is the Learn picture of a check, nil for the others.
+	finding *finding.Picture
 }
 
 // NewLayout places the masters and clients of one cluster, 0 for that of the first node. Up to 480 px wide the phone's

@@ -28,6 +28,9 @@ func LearnScale(stage draw.Point) float32 {
 // diagram. The layout holds until the focus or the leader changes, or which of many clients acted last.
 func (m *Model) LearnLayout(size draw.Point) Layout {
 	t := m.Cursor.Trace()
+	if m.showsFinding() {
+		return m.findingLayout(size)
+	}
 	if m.focus().Diagram == query.TabletsDiagram {
 		return m.tabletsLayout(size)
 	}
@@ -83,7 +86,7 @@ func (m *Model) Settle() {
 }
 
 // Pictured reports whether the layout is one of the Learn picture.
-func (l Layout) Pictured() bool { return l.plan != nil || l.tablets }
+func (l Layout) Pictured() bool { return l.plan != nil || l.tablets || l.finding != nil }
 
 // request chooses the arrangement. It reports false for what the Learn picture does not draw.
 func (m *Model) request(size draw.Point) (plan.Request, bool) {

@@ -118,6 +118,10 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 		s.learn(p)
 		return
 	}
+	if layout.finding != nil {
+		s.findingPicture(p)
+		return
+	}
 	if layout.tablets {
 		s.tabletsPicture(p)
 		return

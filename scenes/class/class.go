@@ -212,13 +212,14 @@ func (c *Class) addSolutions(l *Learner, r Result) {
 
 // addDrills grades the first answer to each drill. One that its drill does not offer is no answer.
 func addDrills(l *Learner, answers []drill.Answer) {
-	var seeds []uint64
+	var graded []drill.Answer
 	for _, a := range answers {
 		result, err := drill.Grade(a)
-		if err != nil || slices.Contains(seeds, a.Seed) {
+		sameDrill := func(b drill.Answer) bool { return b.Set == a.Set && b.Seed == a.Seed }
+		if err != nil || slices.ContainsFunc(graded, sameDrill) {
 			continue
 		}
-		seeds = append(seeds, a.Seed)
+		graded = append(graded, a)
 		if l.Drills++; result.Right() {
 			l.Named++
 		}

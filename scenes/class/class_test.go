@@ -65,6 +65,12 @@ func TestASolutionIsRunAgainAndNotTrusted(t *testing.T) {
 	assert.Contains(t, l.Notes[0], "without a solution")
 }
 
+func TestOneSeedCountsOnceInEachDrill(t *testing.T) {
+	first, second := drill.Answer{Seed: 1}.Corrected(), drill.Answer{Seed: 1, Set: drill.Lessons}.Corrected()
+	l := read(t, link(Result{Drills: []drill.Answer{first, second, second}})).Learners[0]
+	assert.Equal(t, []int{2, 2}, []int{l.Named, l.Drills})
+}
+
 func TestADrillIsGradedAgain(t *testing.T) {
 	var answers []drill.Answer
 	for seed := uint64(1); seed <= 3; seed++ {

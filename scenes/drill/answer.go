@@ -22,7 +22,11 @@ type Answer struct {
 	Cause  string `json:"cause"`  // a Cause
 	Node   string `json:"node"`   // as in Incident
 	Change string `json:"change"` // one of the changes
+	Set    Set    `json:"set,omitempty"`
 }
+
+// Incident returns the one that is answered.
+func (a Answer) Incident() Incident { return a.Set.Of(a.Seed) }
 
 // Result is how an answer compares with the incident. Its change is not graded: only runs can judge that.
 type Result struct {
@@ -50,7 +54,7 @@ func (r Result) Sentence(a Answer) string {
 
 // ChangeTitle returns the answer's change as it was offered, empty for one that was not.
 func (a Answer) ChangeTitle() string {
-	for _, c := range Changes(Of(a.Seed).System, a.Node) {
+	for _, c := range a.Incident().Changes(a.Node) {
 		if c.ID == a.Change {
 			return c.Title
 		}
@@ -63,7 +67,7 @@ func Grade(a Answer) (Result, error) {
 	if err := a.check(); err != nil {
 		return Result{}, err
 	}
-	in := Of(a.Seed)
+	in := a.Incident()
 	return Result{Cause: Cause(a.Cause) == in.Cause, Node: a.Node == in.Node, Truth: in.Sentence()}, nil
 }
 
@@ -72,14 +76,17 @@ func (a Answer) check() error {
 	if a.Seed == 0 {
 		return errors.New("seed 0: a whole number from 1 is expected")
 	}
-	system := Of(a.Seed).System
-	if err := among("cause", a.Cause, Causes(system)); err != nil {
+	if a.Set != Faults && a.Set != Lessons {
+		return fmt.Errorf("unknown set of incidents %d: want %d or none", a.Set, Lessons)
+	}
+	in := a.Incident()
+	if err := among("cause", a.Cause, in.Causes()); err != nil {
 		return err
 	}
 	if err := among("node", a.Node, Nodes(Cause(a.Cause))); err != nil {
 		return err
 	}
-	return among("change", a.Change, Changes(system, a.Node))
+	return among("change", a.Change, in.Changes(a.Node))
 }
 
 func among(what, id string, choices []Option) error {
@@ -100,7 +107,23 @@ type Option struct {
 	Text  string `json:"text"` // what it means, empty where the title says all
 }
 
-// Causes returns the causes that are offered. They depend on the system alone, which the learner is told.
+// Causes returns the causes that are offered for the incident.
+func (in Incident) Causes() []Option {
+	if in.set() == Lessons {
+		return lessonCauses()
+	}
+	return Causes(in.System)
+}
+
+// Changes returns the changes that are offered to a learner who has named a node.
+func (in Incident) Changes(node string) []Option {
+	if in.set() == Lessons {
+		return in.lessonChanges(node)
+	}
+	return Changes(in.System, node)
+}
+
+// Causes returns the causes of the set Faults. They depend on the system alone, which the learner is told.
 func Causes(system string) []Option {
 	return slices.DeleteFunc([]Option{
 		{string(Pause), "A pause", "A process is frozen. Connections stay open, but nothing answers."},
@@ -120,6 +143,8 @@ func Nodes(c Cause) (all []Option) {
 		ids = []string{""}
 	case Link:
 		ids = links()
+	case NoMajority:
+		ids = serverPairs()
 	}
 	for _, id := range ids {
 		all = append(all, Option{ID: id, Title: strings.Join(ends(id), " and "), Text: claim(c, id)})
@@ -129,21 +154,26 @@ func Nodes(c Cause) (all []Option) {
 
 // Changes returns what can be done about a node or a link. Without one, the only choice is to change nothing.
 func Changes(system, node string) []Option {
-	none := Option{NoChange, "Change nothing", "The cluster is left as it is."}
 	if node == "" {
-		return []Option{none}
+		return []Option{noChange()}
 	}
 	named, network := strings.Join(ends(node), " and "), "Repair the links of "
 	if len(ends(node)) > 1 {
 		network = "Repair the link between "
 	}
 	return slices.DeleteFunc([]Option{
-		{Restart, "Restart " + named, "A new process starts on the same disk."},
+		restartOf(node),
 		{Network, network + named, "The processes go on as they are."},
 		{Disk, "Give " + named + " faster storage", "The data stays."},
 		{HandOver, "Make " + successor(node) + " the leader", "If another node leads, it is asked to hand over."},
-		none,
+		noChange(),
 	}, func(c Option) bool { return c.ID == Disk && system != etcd })
+}
+
+func noChange() Option { return Option{NoChange, "Change nothing", "The cluster is left as it is."} }
+
+func restartOf(node string) Option {
+	return Option{Restart, "Restart " + listed(ends(node)), "A new process starts on the same disk."}
 }
 
 // successor returns the node that is to lead in place of those that the learner suspects.

@@ -151,6 +151,22 @@ func TestTheEvidenceFitsOnlyTheTrueAnswer(t *testing.T) {
 	}
 }
 
+func TestAComplaintSaysOnlyWhatTheWritesShow(t *testing.T) {
+	t.Parallel()
+	for seed := uint64(1); seed <= seeds(); seed++ {
+		hidden := run(t, seed, "")
+		ev, err := drill.Look(hidden.Trace)
+		require.NoError(t, err)
+		want := "gives no details"
+		if slices.ContainsFunc(ev.After, func(o trace.Operation) bool { return o.Server == 0 }) {
+			want = "writes fail"
+		} else if slices.ContainsFunc(ev.After, func(o trace.Operation) bool { return o.Return-o.Call > 250_000 }) {
+			want = "writes are slow"
+		}
+		assert.Contains(t, hidden.Scene.Question, want, "seed %d", seed)
+	}
+}
+
 // trials runs each trial once: many seeds share one.
 type trials map[string]int
 
@@ -177,8 +193,6 @@ func TestAChangeCalledHelpfulHelpsWithOtherSeedsToo(t *testing.T) {
 	if long() {
 		runs, others = drill.Runs, 25
 	}
-	repair := map[drill.Cause]string{drill.Pause: drill.Restart, drill.Crash: drill.Restart, drill.Isolated: drill.Network, drill.Link: drill.Network,
-		drill.SlowDisk: drill.Disk}
 	for seed := uint64(1); seed <= seeds(); seed++ {
 		in := drill.Of(seed)
 		for _, change := range drill.Changes(in.System, in.Node) {
@@ -187,7 +201,7 @@ func TestAChangeCalledHelpfulHelpsWithOtherSeedsToo(t *testing.T) {
 			switch {
 			case in.Cause == drill.Nothing:
 				assert.Equal(t, drill.NotNeeded, effect, "%+v", a)
-			case change.ID == repair[in.Cause]:
+			case change.ID == a.Corrected().Change:
 				assert.Equal(t, drill.Helps, effect, "%+v of %+v", a, in)
 			case change.ID == drill.NoChange || change.ID == drill.Disk:
 				assert.Equal(t, drill.NoEffect, effect, "%+v of %+v", a, in)

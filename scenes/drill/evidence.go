@@ -8,7 +8,8 @@ import (
 	"tabletop/engine/trace"
 )
 
-// Evidence is what the drill's checks find. They are the same for every incident of a system, so the checks themselves tell nothing.
+// Evidence is what the checks of the set Faults find. They are the same for every incident of a system, so the checks
+// themselves tell nothing.
 type Evidence struct {
 	Leader        trace.NodeID // before the complaint
 	Before, After []trace.Operation
@@ -62,11 +63,11 @@ func Look(t *trace.Trace) (Evidence, error) {
 			ev.Leader = e.Node
 		}
 	}
-	calls, read := ops[2*n], readMessages(t)
+	calls, read := ops[2*n], readMessages(t.Events)
 	for i, id := range nodes() {
 		node, until := t.Lookup(id), t.At(calls.Call+callTime+trace.Time(i+1)*turnTime)
 		ev.Replies = append(ev.Replies, replyOf(t, node, calls.Client, calls.Invoke, ev.Called))
-		ev.Traffic = append(ev.Traffic, trafficOf(t, read, node, ev.After[0].Invoke, until))
+		ev.Traffic = append(ev.Traffic, trafficOf(t, read, node, others(id), ev.After[0].Invoke, until))
 	}
 	return ev, nil
 }
@@ -101,9 +102,9 @@ func closes(t *trace.Trace, id trace.EventID) bool {
 }
 
 // trafficOf counts the messages that have ended between two events.
-func trafficOf(t *trace.Trace, read []bool, node trace.NodeID, from, until trace.EventID) Traffic {
+func trafficOf(t *trace.Trace, read []bool, node trace.NodeID, peers []string, from, until trace.EventID) Traffic {
 	traffic := Traffic{Node: node, Until: until}
-	for _, peer := range others(t.Node(node).ID) {
+	for _, peer := range peers {
 		flow := Flow{Peer: t.Lookup(peer), Last: trace.NoEvent}
 		for id := from; id <= until; id++ {
 			e := t.Events[id]

@@ -1,7 +1,7 @@
 // Package drill is the exercise that ends the course. A seed chooses an incident, the learner sees only what an operator could, and
 // names the cause, the node and a change.
 //
-// The package writes scripts and reads traces; package scenes runs them as the scene "drill".
+// The package writes scripts and reads traces; package scenes runs them as one scene for each Set.
 //
 //	grade, err := drill.Grade(drill.Answer{Seed: 7, Cause: "pause", Node: "B", Change: "restart"})
 //	grade.Cause, grade.Node, grade.Truth
@@ -38,7 +38,7 @@ type Incident struct {
 	System string
 	Leader string // before the fault
 	Cause  Cause
-	Node   string // that has the fault: "B", a link as "A-C", or empty for Nothing
+	Node   string // that has the fault: "B", a link as "A-C", two tablet servers as "ts-1,ts-3", or empty for Nothing
 }
 
 // nodes returns the ids of the servers.
@@ -47,8 +47,11 @@ func nodes() []string { return []string{"A", "B", "C"} }
 // links returns the ids of the links between them.
 func links() []string { return []string{"A-B", "A-C", "B-C"} }
 
-// ends returns the servers that the id of a node or of a link names.
+// ends returns the servers that the id of a node, a link or a pair names.
 func ends(node string) []string {
+	if strings.Contains(node, ",") {
+		return strings.Split(node, ",")
+	}
 	return strings.FieldsFunc(node, func(r rune) bool { return r == '-' })
 }
 
@@ -74,14 +77,9 @@ func kinds() []kind {
 	}
 }
 
-// Of returns the incident of a seed.
+// Of returns the incident of a seed in the set Faults.
 func Of(seed uint64) Incident {
-	x := scramble(seed)
-	draw := func(n int) int {
-		i := x % uint64(n)
-		x /= uint64(n)
-		return int(i)
-	}
+	draw := drawsOf(seed)
 	k := kinds()[draw(len(kinds()))]
 	in := Incident{System: k.system, Cause: k.cause, Leader: nodes()[draw(3)]}
 	switch follower := others(in.Leader)[draw(2)]; {
@@ -94,6 +92,16 @@ func Of(seed uint64) Incident {
 		in.Node = follower
 	}
 	return in
+}
+
+// drawsOf returns a function that gives a seed's next number below n.
+func drawsOf(seed uint64) func(n int) int {
+	x := scramble(seed)
+	return func(n int) int {
+		i := x % uint64(n)
+		x /= uint64(n)
+		return int(i)
+	}
 }
 
 // scramble is SplitMix64, so that a seed says nothing of the next one's incident.
@@ -119,12 +127,30 @@ func claim(c Cause, node string) string {
 		return "The link between " + node + " was cut."
 	case SlowDisk:
 		return "The disk of " + node + " was slow."
+	case PausedLeader:
+		return node + " was paused, and still believed that it led."
+	case CutOffLeader:
+		return node + " was cut off, and still believed that it led."
+	case MissingReport:
+		return node + " had no report of who leads the tablet."
+	case NoMajority:
+		return node + " were down, so the tablet had no majority."
 	}
 	return "Nothing was wrong."
 }
 
 // Lesson returns the id of the scene that teaches the cause.
 func (in Incident) Lesson() string {
-	return map[Cause]string{Pause: "kudu-3266", Crash: "raft-election", Isolated: "raft-partition", Link: "etcd-flaky-link",
-		SlowDisk: "etcd-slow-disk", Nothing: "raft-replication"}[in.Cause]
+	return map[Cause]string{
+		Pause:         "kudu-3266",
+		Crash:         "raft-election",
+		Isolated:      "raft-partition",
+		Link:          "etcd-flaky-link",
+		SlowDisk:      "etcd-slow-disk",
+		Nothing:       "raft-replication",
+		PausedLeader:  "kudu-3266",
+		CutOffLeader:  "raft-partition",
+		MissingReport: "kudu-1353",
+		NoMajority:    "kudu-server-dies",
+	}[in.Cause]
 }

@@ -13,7 +13,7 @@ import (
 //
 // The end of the run is left out, because a message that is unread there might still have been read.
 func Observe(t *trace.Trace) *trace.Trace {
-	read, until := readMessages(t), t.End()-tail
+	read, until := readMessages(t.Events), t.End()-tail
 	return t.Filtered(t.Header, trace.Filter{
 		Event: func(id trace.EventID) (trace.Event, trace.Reason, bool) {
 			e := t.Events[id]
@@ -53,10 +53,10 @@ func observable(t *trace.Trace, e trace.Event) bool {
 	return e.Kind.IsSend()
 }
 
-// readMessages reports for each event whether it sends a message that is read.
-func readMessages(t *trace.Trace) []bool {
-	read := make([]bool, len(t.Events))
-	for _, e := range t.Events {
+// readMessages reports for each of a trace's first events whether it sends a message that is read among them.
+func readMessages(events []trace.Event) []bool {
+	read := make([]bool, len(events))
+	for _, e := range events {
 		if e.Kind == trace.Receive && e.Cause >= 0 {
 			read[e.Cause] = true
 		}

@@ -20,8 +20,12 @@ const (
 	Changed   = "changed"
 )
 
-// Scene returns the scene file of the incident. Its client writes before the fault and after it, and then calls each node.
+// Scene returns the scene file of the incident. In the set Faults its client writes before the fault and after it,
+// and then calls each node.
 func (in Incident) Scene() string {
+	if in.set() == Lessons {
+		return in.lessonScene()
+	}
 	calls := []string{"may-time-out open-table table-1 within=1s"} // a new client asks every master who leads
 	if in.System == etcd {
 		calls = throughEach("may-time-out get %s serializable at=%s within=1s")
@@ -31,25 +35,41 @@ func (in Incident) Scene() string {
 		[]string{fmt.Sprintf("wait %dms", (callTime+3*turnTime+tail)/1000+1000)})
 }
 
-// Trial returns a scene file in which the answer's change is made, in the variant Changed, while the incident lasts. A run is bad if a
-// later write fails, is slow or does not reach every node.
+// Trial returns a scene file in which the answer's change is made, in the variant Changed. Incident.BadRuns says which of
+// its runs are bad.
 func Trial(a Answer) (string, error) {
 	if err := a.check(); err != nil {
 		return "", err
 	}
-	in := Of(a.Seed)
+	in := a.Incident()
+	if a.Set == Lessons {
+		return in.lessonTrial(a), nil
+	}
 	judged := each(keys(), "bad not answered put %s OK : Bad runs") // a member answers only a write that has reached it
 	if in.System == kudu {
 		judged = append(each(nodes(), "bad not appended %s since later : Bad runs"), "bad not answered create table-1 OK : Bad runs")
 	}
 	return in.file([]string{Unchanged, Changed},
-		in.fault(), []string{"wait 4s to 6s"}, each(change(a), "["+Changed+"] %s"),
+		in.fault(), []string{"wait 4s to 6s"}, ifChanged(change(a)),
 		[]string{"wait 12s", "mark later"}, // a master waits 10 s for a lost reply before it sends again
 		in.writes("1", "250ms"), []string{"wait 1s"}, judged), nil
 }
 
-// BadRuns says what a Trial counts.
+// BadRuns says what a Trial of the set Faults counts.
 const BadRuns = "A run is bad if, 12 s after the change, a write fails, takes over 250 ms or misses a node."
+
+// BadRuns says what a Trial of the incident counts.
+func (in Incident) BadRuns() string {
+	switch {
+	case in.answersStale():
+		return "The fault comes again after the change. A run is bad if bob gets the wrong answer."
+	case in.blocksAlter():
+		return "A run is bad if the alter is not done in 5 s. A new setting holds from the run's start."
+	}
+	return BadRuns
+}
+
+func ifChanged(lines []string) []string { return each(lines, "["+Changed+"] %s") }
 
 func (in Incident) file(variants []string, parts ...[]string) string {
 	servers, settings := "members", "machine=idle rtt=10ms"

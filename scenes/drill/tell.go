@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,6 +15,8 @@ type Stop struct {
 	Event                trace.EventID
 	Watch, Caption, Note string
 	Subjects             []query.Subject
+	// Diagram shows the state of the nodes. A check has none: its picture has only its subjects.
+	Diagram query.Diagram
 }
 
 // Where the checks stand among the Stops. That of the first node's messages is followed by the other two.
@@ -22,7 +25,7 @@ const (
 	writesStop
 	callsStop
 	messagesStop
-	// Checks is how many stops a drill has before it is revealed.
+	// Checks is how many stops a drill of the set Faults has before it is revealed.
 	Checks = messagesStop + 3
 )
 
@@ -31,21 +34,28 @@ func (ev Evidence) Complaint() string {
 	if slices.ContainsFunc(ev.After, failed) {
 		return "Users say that writes fail. What has happened?"
 	}
-	return "Users say that writes feel slow. What has happened?"
+	if duration(slowest(ev.After)) > noticeablySlower*duration(slowest(ev.Before)) {
+		return "Users say that writes are slow. What has happened?"
+	}
+	return "A user complains, but gives no details. Is anything wrong?"
 }
+
+// noticeablySlower is a factor by which the writes of a healthy cluster do not differ.
+const noticeablySlower = 3
+
+const task = "Make the checks in any order, and name the cause as soon as you know it."
 
 // Story returns what the learner is told of a system's drill.
 func Story(system string) string {
 	cluster := map[string]string{etcd: "three nodes of etcd, a store that uses Raft", kudu: "three Kudu masters"}[system]
-	return "You look after " + cluster + ". At most one thing is wrong. The picture does not mark it, and draws each node as it was last seen. " +
-		"Step through six checks, and then name the cause."
+	return "You look after " + cluster + ". At most one thing is wrong. " + task
 }
 
 // Stops tells the evidence that was found in a trace.
 func (ev Evidence) Stops(t *trace.Trace) []Stop {
 	all := []Stop{ev.before(t), ev.writes(t), ev.calls(t)}
 	for _, traffic := range ev.Traffic {
-		all = append(all, traffic.stop(t))
+		all = append(all, traffic.stop(t, "since the complaint"))
 	}
 	return all
 }
@@ -57,36 +67,80 @@ func took(o trace.Operation) string {
 	if failed(o) {
 		return "failed"
 	}
-	return trace.Duration((o.Return - o.Call + 500) / 1000 * 1000)
+	return lasted(o)
+}
+
+func duration(o trace.Operation) trace.Time { return o.Return - o.Call }
+
+func lasted(o trace.Operation) string { return trace.Duration((duration(o) + 500) / 1000 * 1000) }
+
+func slowest(ops []trace.Operation) trace.Operation {
+	return slices.MaxFunc(ops, func(a, b trace.Operation) int { return cmp.Compare(duration(a), duration(b)) })
+}
+
+// listed joins names: "A, B and C".
+func listed(names []string) string {
+	last := len(names) - 1
+	if last < 1 {
+		return strings.Join(names, "")
+	}
+	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
 func mark(node trace.NodeID, words string) query.Subject {
 	return query.Subject{Kind: query.NodeSubject, Node: node, Words: words}
 }
 
+func arrow(from, to trace.NodeID, words string, succeeded bool) query.Subject {
+	s := query.Subject{Kind: query.FlowSubject, Node: from, Peer: to, Words: words}
+	if !succeeded {
+		s.Fate = query.Failed
+	}
+	return s
+}
+
 func (ev Evidence) before(t *trace.Trace) Stop {
-	slowest := slices.MaxFunc(ev.Before, func(a, b trace.Operation) int { return int(a.Return - a.Call - (b.Return - b.Call)) })
+	write := slowest(ev.Before)
 	return Stop{Event: lastEnd(ev.Before), Watch: "First look at the time before the complaint.",
-		Caption:  fmt.Sprintf("Before the complaint, %s leads, and a write takes up to %s.", t.Node(ev.Leader).Name, took(slowest)),
-		Note:     "This is the cluster when all is well. Compare what follows with it.",
-		Subjects: []query.Subject{mark(ev.Leader, "")}}
+		Caption:  fmt.Sprintf("Before the complaint, %s leads, and a write takes up to %s.", t.Node(ev.Leader).Name, took(write)),
+		Note:     "This is the cluster when all is well. Compare the other checks with it.",
+		Subjects: append(writeArrows(t, ev.Before), mark(ev.Leader, "leads"))}
+}
+
+// writeArrows draws a round of writes: one through each node, or one to whichever has answered it.
+func writeArrows(t *trace.Trace, writes []trace.Operation) (all []query.Subject) {
+	for i, o := range writes {
+		through := o.Server
+		if len(writes) > 1 {
+			through = t.Lookup(nodes()[i])
+		}
+		if through == 0 {
+			all = append(all, mark(o.Client, "write: "+took(o)))
+		} else {
+			all = append(all, arrow(o.Client, through, "write: "+took(o), !failed(o)))
+		}
+	}
+	return all
+}
+
+func writeCaption(t *trace.Trace, o trace.Operation) string {
+	if failed(o) {
+		return "Now a write fails."
+	}
+	return fmt.Sprintf("Now a write takes %s, and %s answers it.", took(o), t.Node(o.Server).Name)
 }
 
 func (ev Evidence) writes(t *trace.Trace) Stop {
 	s := Stop{Event: lastEnd(ev.After), Watch: "Now the client writes again. Watch how long that takes."}
+	s.Subjects = writeArrows(t, ev.After)
 	if len(ev.After) == 1 {
-		o := ev.After[0]
-		s.Caption, s.Note = "Now a write fails.", "The client looks for the leader, and writes there."
-		if !failed(o) {
-			s.Caption = fmt.Sprintf("Now a write takes %s, and %s answers it.", took(o), t.Node(o.Server).Name)
-		}
-		s.Subjects = []query.Subject{mark(o.Client, "write: "+took(o))}
+		s.Caption = writeCaption(t, ev.After[0])
+		s.Note = "The client looks for the leader, and writes there."
 		return s
 	}
 	var ends []string
 	for i, o := range ev.After {
 		ends = append(ends, nodes()[i]+" "+took(o))
-		s.Subjects = append(s.Subjects, mark(t.Lookup(nodes()[i]), "write: "+took(o)))
 	}
 	s.Caption = "Now one write through each node: " + strings.Join(ends, ", ") + "."
 	s.Note = "Each write needs the leader, and the node that it goes through."
@@ -96,34 +150,45 @@ func (ev Evidence) writes(t *trace.Trace) Stop {
 func (ev Evidence) calls(t *trace.Trace) Stop {
 	s := Stop{Event: ev.Called, Watch: "The client calls each node directly. Watch who answers.",
 		Caption: "The client calls each node.", Note: "To answer this call, a node needs no other node."}
-	for _, manner := range []Manner{Answers, Refuses, Silent} {
+	for _, words := range []struct {
+		manner              Manner
+		label, one, several string
+	}{
+		{Answers, "answered", "answers", "answer"},
+		{Refuses, "refused", "refuses the connection", "refuse the connection"},
+		{Silent, "no answer", "stays silent", "stay silent"},
+	} {
 		var names []string
-		words := map[Manner][2]string{Answers: {"answers", "answer"}, Refuses: {"refuses the connection", "refuse the connection"},
-			Silent: {"stays silent", "stay silent"}}[manner]
 		for _, r := range ev.Replies {
-			if r.Manner == manner {
-				names, s.Subjects = append(names, t.Node(r.Node).Name), append(s.Subjects, mark(r.Node, words[0]))
+			if r.Manner == words.manner {
+				names = append(names, t.Node(r.Node).Name)
+				s.Subjects = append(s.Subjects, arrow(ev.After[0].Client, r.Node, words.label, r.Manner == Answers))
 			}
 		}
-		if last := len(names) - 1; last == 0 {
-			s.Caption += " " + names[0] + " " + words[0] + "."
-		} else if last > 0 {
-			s.Caption += " " + strings.Join(names[:last], ", ") + " and " + names[last] + " " + words[1] + "."
+		if len(names) == 1 {
+			s.Caption += " " + names[0] + " " + words.one + "."
+		} else if len(names) > 1 {
+			s.Caption += " " + listed(names) + " " + words.several + "."
 		}
 	}
 	return s
 }
 
-func (traffic Traffic) stop(t *trace.Trace) Stop {
+// stop tells the traffic of a time, such as "since the complaint".
+func (traffic Traffic) stop(t *trace.Trace, when string) Stop {
 	name := t.Node(traffic.Node).Name
-	s := Stop{Event: traffic.Until, Watch: "Watch the messages that " + name + " sends to the other two.", Caption: "Messages from " + name + " since the complaint:",
-		Note: "A leader sends to both others. A follower only answers its leader, unless it asks for votes."}
+	s := Stop{
+		Event:   traffic.Until,
+		Watch:   "Watch the messages that " + name + " sends to the other two.",
+		Caption: "Messages from " + name + " " + when + ":",
+		Note:    "A leader sends to both others. A follower only answers its leader, unless it asks for votes.",
+	}
 	for _, flow := range traffic.To {
 		s.Caption += " " + t.Node(flow.Peer).Name + " " + flow.words() + "."
-		s.Subjects = append(s.Subjects, mark(flow.Peer, "from "+name+": "+flow.short()))
+		s.Subjects = append(s.Subjects, flow.arrow(traffic.Node))
 	}
 	if !slices.ContainsFunc(traffic.To, func(f Flow) bool { return f.Sent > 0 }) {
-		s.Caption, s.Subjects = "Since the complaint, "+name+" has sent the other two nothing.", []query.Subject{mark(traffic.Node, "sent nothing")}
+		s.Caption = name + " sent the other two nothing " + when + "."
 	}
 	return s
 }
@@ -132,12 +197,14 @@ func (f Flow) words() string {
 	if f.Sent == 0 {
 		return "was sent none"
 	}
-	return f.short()
+	return fmt.Sprintf("read %d of %d", f.Read, f.Sent)
 }
 
-func (f Flow) short() string {
+func (f Flow) arrow(from trace.NodeID) query.Subject {
+	s := arrow(from, f.Peer, fmt.Sprintf("%d of %d read", f.Read, f.Sent), f.Read > 0)
 	if f.Sent == 0 {
-		return "none sent"
+		s.Words = "none sent"
+		s.Fate = query.NotSent
 	}
-	return fmt.Sprintf("read %d of %d", f.Read, f.Sent)
+	return s
 }

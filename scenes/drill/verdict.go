@@ -38,8 +38,29 @@ func (e Effect) Sentence(change string) string {
 	case e == NotNeeded:
 		return "No change was needed: no run is bad."
 	case change == NoChange:
-		return "Left alone, the cluster does not recover."
+		return "Without a change, the trouble stays."
 	}
 	return map[Effect]string{Helps: "Your change helps.", Partly: "Your change helps in some runs only.", NoEffect: "Your change does not help.",
 		Harms: "Your change makes it worse."}[e]
 }
+
+// Corrected returns the right answer to the same drill, with a change that is meant to help. Only its Trial proves that.
+func (a Answer) Corrected() Answer {
+	in := a.Incident()
+	useful := map[Cause]string{
+		Pause:         Restart,
+		Crash:         Restart,
+		Isolated:      Network,
+		Link:          Network,
+		SlowDisk:      Disk,
+		Nothing:       NoChange,
+		PausedLeader:  ReadIndex,
+		CutOffLeader:  ReadIndex,
+		MissingReport: FullReports,
+		NoMajority:    Restart,
+	}[in.Cause]
+	return Answer{Set: a.Set, Seed: a.Seed, Cause: string(in.Cause), Node: in.Node, Change: useful}
+}
+
+// Advice names the answer's change as one that helps.
+func (a Answer) Advice() string { return "What helps: " + a.ChangeTitle() + "." }

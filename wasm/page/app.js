@@ -38,6 +38,7 @@ import { Archive } from "./runtime/archive.js";
 import { Renderer } from "./runtime/renderer.js";
 import { Simulator } from "./runtime/simulator.js";
 import { Card } from "./screens/card.js";
+import { DrillChecks } from "./screens/checks.js";
 import { Onward } from "./screens/onward.js";
 import { Census } from "./shell/census.js";
 import { Header } from "./shell/header.js";
@@ -130,6 +131,7 @@ export function createApp(go, front, extra) {
     new Caption(),
     new Tape({ act }),
     new Onward(services),
+    new DrillChecks({ act }),
     new Transport({ act }),
     new KnobPanel({ act }), new CurePanel({ act }), inbox,
     stage, lessonPane, text, handsOn, new Card(services), new ProgressBar({ act }),
@@ -165,7 +167,7 @@ export function createApp(go, front, extra) {
     lastStop.heard(intent);
     if (exit === "logs") rehearsal.backToLogs();
     else if (exit) handToDeck(exit === "next-slide" ? "next" : "prev");
-    if (["next", "previous", "screen", "leave"].includes(intent.type) && learning()) tabs.close("inspect");
+    if (["next", "previous", "screen", "leave", "check"].includes(intent.type) && learning()) tabs.close("inspect");
     if (["choose", "answer"].includes(intent.type)) front.drillAnswered(simulator.query("place"));
     if (intent.type !== "open") return;
     toast.hide(); // it spoke of what was open before

@@ -19,6 +19,7 @@ export interface Answer {
   cause: string;
   node: string;
   change: string;
+  set?: number;
 }
 
 export interface Argument {
@@ -190,6 +191,12 @@ export interface Drill {
   revealed: DrillReveal | null;
 }
 
+export interface DrillCheck {
+  stop: number;
+  title: string;
+  made: boolean;
+}
+
 export interface DrillQuestion {
   options: Option[];
   chosen: string;
@@ -200,6 +207,7 @@ export interface DrillReveal {
   right: boolean;
   graded: string;
   lesson: string;
+  left: number;
 }
 
 export interface DrillSide {
@@ -214,6 +222,8 @@ export interface DrillTrial {
   counts: string;
   effect: string;
   sentence: string;
+  useful: DrillSide | null;
+  advice: string;
 }
 
 export interface ExpectReport {
@@ -911,6 +921,7 @@ export interface View {
   trying: boolean;
   changes: Changes | null;
   question: DrillQuestion | null;
+  checks: DrillCheck[];
 }
 
 export interface Wall {

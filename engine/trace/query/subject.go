@@ -24,6 +24,17 @@ const (
 	QuorumsSubject              // those of the last two ballots
 	RaceSubject                 // the EchoRace of Node
 	NoLeaderSubject             // the time before the last election in which no node led
+	FlowSubject                 // what Node has sent Peer, with its Fate; drawn only with OmitState
+)
+
+// Fate is what has become of the messages of a FlowSubject.
+type Fate uint8
+
+// The fates.
+const (
+	Delivered Fate = iota
+	Failed
+	NotSent
 )
 
 // Subject is a thing that a stop is about. The Learn picture always draws it, and marks it.
@@ -33,6 +44,7 @@ type Subject struct {
 	Event      trace.EventID
 	Index      uint64
 	Shelf      trace.Shelf
+	Fate       Fate
 	// Name is the key of a cell, or how the keys of several begin if it ends in a star. Of an entry it is how its name begins.
 	Name  string
 	Words string // that stand beside it, empty for none
@@ -72,6 +84,7 @@ const (
 	OmitTimeouts Omitted = 1 << iota // the arcs of election timeouts
 	OmitVersions                     // schema versions
 	OmitRing                         // the ring's line, its key, and whose ring it is
+	OmitState                        // all but the names of the nodes, and the subjects
 )
 
 // Started returns the event by which the processes of a simulation have started, NoEvent if it does not begin with that.

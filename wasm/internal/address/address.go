@@ -81,6 +81,11 @@ func (w *writer) answers(a screen.Answers) {
 	w.add("guess", pairs(a.Guesses))
 	w.add("tried", strings.Join(a.Tried, ","))
 	w.add("chosen", a.Chosen)
+	var checks []string
+	for _, stop := range a.Checks {
+		checks = append(checks, strconv.Itoa(stop))
+	}
+	w.add("checks", strings.Join(checks, ","))
 	w.add("cause", a.Drill.Cause)
 	w.add("node", a.Drill.Node)
 	w.add("change", a.Drill.Change)

@@ -131,6 +131,14 @@ func (r *reader) answers() screen.Answers {
 		Tried:   r.list("tried", ','),
 		Drill:   screen.DrillAnswer{Cause: f.Get("cause"), Node: f.Get("node"), Change: f.Get("change")},
 	}
+	for _, text := range r.list("checks", ',') {
+		stop, ok := whole(text)
+		if !ok {
+			r.refuse("checks", text, "the number of a check is")
+			break
+		}
+		a.Checks = append(a.Checks, stop)
+	}
 	for _, pair := range r.list("guess", ',') {
 		before, after, _ := strings.Cut(pair, ":")
 		stop, isStop := whole(before)

@@ -1,7 +1,6 @@
 package course
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -64,9 +63,13 @@ func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 		if err != nil {
 			continue
 		}
+		name := "drill"
+		if answer.Set == drill.Lessons {
+			name = "Kudu drill"
+		}
 		graded := protocol.Graded{
-			Scene:    cmp.Or(drill.Of(answer.Seed).Lesson(), drill.ID),
-			Question: fmt.Sprintf("What was the cause in drill %d?", answer.Seed),
+			Scene:    answer.Incident().Lesson(),
+			Question: fmt.Sprintf("What was the cause in %s %d?", name, answer.Seed),
 			Answer:   result.Truth,
 		}
 		if sc, err := find(graded.Scene); err == nil {

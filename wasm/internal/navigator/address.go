@@ -24,7 +24,7 @@ func (n *Navigator) Address() address.Address {
 // SharedAddress returns the address for somebody else, who is to make their own guesses.
 func (n *Navigator) SharedAddress() address.Address {
 	a := n.Address()
-	a.Answers = screen.Answers{}
+	a.Answers = screen.Answers{Checks: n.answers.Checks}
 	if n.shown.Kind.AsksDrill() && n.shown.Kind != screen.DrillCause { // these screens follow from the answers
 		a.Answers.Drill = n.answers.Drill
 	}
@@ -93,6 +93,11 @@ func (n *Navigator) takeAnswers(a screen.Answers) error {
 			return err
 		}
 		n.noteTried(variant)
+	}
+	for _, stop := range a.Checks {
+		if err := n.noteCheck(stop); err != nil {
+			return err
+		}
 	}
 	return n.takeDrillAnswer(a.Drill)
 }

@@ -14,7 +14,7 @@ import (
 )
 
 func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
-	n := learning(t, "drill")
+	n := learning(t, "drill-kudu&seed=3")
 	chain := func(first string, most int) []string {
 		ids := []string{first}
 		for next := n.course.After(first).Next; next != nil && len(ids) < most; next = n.course.After(next.ID).Next {

@@ -5,11 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"tabletop/scenes"
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
-	"tabletop/wasm/internal/seeds"
 )
 
 // stageDrill shows the drill's run with its fault hidden or revealed. Any other scene stays as it is.
@@ -81,7 +79,7 @@ func (n *Navigator) takeDrillAnswer(a screen.DrillAnswer) error {
 		if err := n.prepareDrillTrial(a); err != nil {
 			return err
 		}
-	case !offers(drill.Causes(n.scene().System), a.Cause):
+	case !offers(n.incident().Causes(), a.Cause):
 		return fmt.Errorf("this drill offers no cause %.40q", a.Cause)
 	case a.Node != "" && !offers(drill.Nodes(drill.Cause(a.Cause)), a.Node):
 		return fmt.Errorf("this cause cannot be at %.40q", a.Node)
@@ -91,39 +89,31 @@ func (n *Navigator) takeDrillAnswer(a screen.DrillAnswer) error {
 }
 
 func (n *Navigator) withSeed(a screen.DrillAnswer) drill.Answer {
-	return drill.Answer{Seed: n.session.Run().Seed, Cause: a.Cause, Node: a.Node, Change: a.Change}
+	set, seed := n.scene().DrillSet(), n.session.Run().Seed
+	return drill.Answer{Set: set, Seed: seed, Cause: a.Cause, Node: a.Node, Change: a.Change}
 }
 
-// prepareDrillTrial checks a whole answer, and makes the scene that judges its change.
-func (n *Navigator) prepareDrillTrial(a screen.DrillAnswer) error {
-	answer := n.withSeed(a)
-	text, err := drill.Trial(answer)
-	if err == nil {
-		n.drillTrials[answer], err = scenes.Parse(drill.ID, []byte(text))
-	}
-	return err
-}
+func (n *Navigator) incident() drill.Incident { return n.scene().DrillSet().Of(n.session.Run().Seed) }
 
-// drillDemand returns the counts that judge the answer's change.
-func (n *Navigator) drillDemand() seeds.Demand {
-	answer := n.withSeed(n.answers.Drill)
-	d := seeds.Demand{Scene: n.drillTrials[answer], Options: []scenes.Options{{Variant: drill.Unchanged}}, Runs: drill.Runs}
-	if answer.Change != drill.NoChange {
-		d.Options = append(d.Options, scenes.Options{Variant: drill.Changed})
+// incidentsLeft returns how many more of the open drill's incidents the course leads through.
+func (n *Navigator) incidentsLeft() int {
+	last := n.scene().DrillSet().CourseSeeds()
+	if !n.scene().IsDrill() || n.session.Run().Seed >= last {
+		return 0
 	}
-	return d
+	return int(last - n.session.Run().Seed)
 }
 
 // describeQuestion returns nil unless a question of the drill is shown.
 func (n *Navigator) describeQuestion() *protocol.DrillQuestion {
-	a, system := n.answers.Drill, n.scene().System
+	a := n.answers.Drill
 	switch n.shown.Kind {
 	case screen.DrillCause:
-		return &protocol.DrillQuestion{Options: drill.Causes(system), Chosen: a.Cause}
+		return &protocol.DrillQuestion{Options: n.incident().Causes(), Chosen: a.Cause}
 	case screen.DrillNode:
 		return &protocol.DrillQuestion{Options: drill.Nodes(drill.Cause(a.Cause)), Chosen: a.Node}
 	case screen.DrillChange:
-		return &protocol.DrillQuestion{Options: drill.Changes(system, a.Node), Chosen: a.Change}
+		return &protocol.DrillQuestion{Options: n.incident().Changes(a.Node), Chosen: a.Change}
 	}
 	return nil
 }
@@ -137,34 +127,12 @@ func (n *Navigator) describeDrill() *protocol.Drill {
 	if n.session.Status().Kind != screen.Solution {
 		return out
 	}
-	in := drill.Of(n.session.Run().Seed)
-	out.Revealed = &protocol.DrillReveal{Truth: in.Sentence(), Lesson: in.Lesson()}
+	in := n.incident()
+	out.Revealed = &protocol.DrillReveal{Truth: in.Sentence(), Lesson: in.Lesson(), Left: n.incidentsLeft()}
 	if out.Answer != nil {
 		result, _ := drill.Grade(*out.Answer) // it was checked when it was given
 		out.Revealed.Right = result.Right()
 		out.Revealed.Graded = result.Sentence(*out.Answer)
 	}
-	return out
-}
-
-func (n *Navigator) describeDrillTrial(answer drill.Answer) *protocol.DrillTrial {
-	d := n.drillDemand()
-	out := &protocol.DrillTrial{Of: d.Runs, Counts: drill.BadRuns}
-	var bad []int
-	for _, o := range d.Options {
-		counts := n.counter.Of(d.Scene, o, d.Runs)
-		side := protocol.DrillSide{Title: "Without a change", Share: counts.Share(), Bad: badSeeds(counts)}
-		if o.Variant == drill.Changed {
-			side.Title = answer.ChangeTitle()
-		}
-		out.Sides = append(out.Sides, side)
-		bad = append(bad, counts.Bad())
-	}
-	if n.counter.NextJob(d) != nil {
-		out.Sentence = fmt.Sprintf("The same incident is being run %d times…", d.Runs)
-		return out
-	}
-	out.Effect = drill.Judge(bad[0], bad[len(bad)-1], d.Runs)
-	out.Sentence = out.Effect.Sentence(answer.Change)
 	return out
 }

@@ -73,3 +73,54 @@ func TestNoScreenBeforeTheSolutionTellsTheFault(t *testing.T) {
 	}
 	assert.Contains(t, told(), truth)
 }
+
+func TestChecksAreMadeInAnyOrderAndTheCauseIsNamedAtAnyTime(t *testing.T) {
+	n := learning(t, "drill&seed=7")
+	do(t, n, protocol.Intent{Type: "check", Step: new(6)}, protocol.Intent{Type: "check", Step: new(3)})
+	assert.Equal(t, "#scene=drill&variant=default&seed=7&checks=6,3&at=3", n.Address().String())
+	assert.Equal(t, 2, n.View().Progress.At)
+
+	n = visit(t, desktop, n.Address().String())
+	do(t, n, protocol.Intent{Type: "screen", Screen: "drill-cause"})
+	var stops []int
+	for _, press := range []protocol.Intent{previous, previous, previous, next, next, next} {
+		do(t, n, press)
+		stops = append(stops, n.Place().Step)
+	}
+	assert.Equal(t, []int{3, 6, 0, 6, 3, 1}, stops)
+
+	for _, step := range []*int{nil, new(0), new(7)} {
+		assert.NotEmpty(t, n.Do(protocol.Intent{Type: "check", Step: step}).Error)
+	}
+	assert.Equal(t, []int{6, 3, 1}, n.answers.Checks)
+	assert.Contains(t, learning(t, "kudu-3266").Do(protocol.Intent{Type: "check", Step: new(1)}).Error, "only the drill")
+}
+
+func TestTheUsefulChangeIsNamedAfterAUselessOne(t *testing.T) {
+	t.Parallel()
+	for address, want := range map[string]string{
+		"drill&seed=1&cause=pause&node=A&change=restart":                   "What helps: Restart C.",
+		"drill&seed=1&cause=pause&node=C&change=restart":                   "",
+		"drill&seed=2&cause=nothing":                                       "What helps: Repair the link between A and C.",
+		"drill&seed=4&cause=pause&node=A&change=restart":                   "",
+		"drill-kudu&seed=2&cause=paused-leader&node=C&change=check-quorum": "What helps: Use read index.",
+	} {
+		n := learning(t, address)
+		for n.NextJob() != nil {
+			require.Empty(t, n.Place().Drill.Trial.Advice, "it is not measured yet")
+			require.True(t, n.Count(func() bool { return true }))
+		}
+		trial := n.Place().Drill.Trial
+		assert.Equal(t, want, trial.Advice, address)
+		assert.Equal(t, want != "", trial.Useful != nil, address)
+	}
+}
+
+func TestTheCourseEndsAfterTheThirdIncidentOfTheKuduDrill(t *testing.T) {
+	assert.Equal(t, drill.LessonsID, learning(t, "drill").View().Onward.Next.ID)
+	for seed, left := range map[string]int{"1": 2, "2": 1, "3": 0, "9": 0} {
+		n := learning(t, "drill-kudu&screen=remember&seed="+seed)
+		assert.Equal(t, left, n.Place().Drill.Revealed.Left)
+		assert.Equal(t, left == 0, n.View().Step)
+	}
+}

@@ -27,7 +27,7 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 	sc := n.scene()
 	e.Remember = true
 	e.Happened = len(sc.Happened) > 0 && !sc.IsDrill() // whose incidents are made up
-	e.EndsCourse = n.course.After(sc.ID).EndsCourse
+	e.EndsCourse = n.course.After(sc.ID).EndsCourse && n.incidentsLeft() == 0
 	if !status.Scripted {
 		return e
 	}
@@ -62,6 +62,8 @@ func (n *Navigator) press(x protocol.Intent) error {
 	switch move.Action {
 	case screen.Show:
 		return n.show(move.To, x.Animate)
+	case screen.GoToStop:
+		return n.goToStop(move.Stop)
 	case screen.StepByStop:
 		step.Unit = "stop"
 		return n.forward(step)
@@ -162,7 +164,10 @@ func (n *Navigator) stageLesson(to screen.Kind) error {
 		return n.session.Do(protocol.Intent{Type: "stop"})
 	}
 	stop := n.session.Status().Stops
-	if to == screen.Solution && !n.shown.Kind.EndsLesson() {
+	switch {
+	case to == screen.Check || to.AsksDrill():
+		stop = n.lastCheck()
+	case to == screen.Solution && !n.shown.Kind.EndsLesson():
 		stop = 1
 	}
 	return n.session.Do(protocol.Intent{Type: "seek", Step: &stop})

@@ -65,6 +65,7 @@ var handlers = map[string]handler{
 	"cure":     {do: (*Navigator).cure, needsRun: true},
 	"try":      {do: (*Navigator).try, needsRun: true},
 	"guess":    {do: (*Navigator).guess, needsRun: true},
+	"check":    {do: (*Navigator).check, needsRun: true},
 	"choose":   {do: (*Navigator).choose, needsRun: true},
 	"answer":   {do: (*Navigator).answer, needsRun: true},
 	"reveal":   {do: (*Navigator).reveal, needsRun: true},
@@ -142,6 +143,7 @@ func (n *Navigator) forward(x protocol.Intent) error {
 		n.shown.Incident = 0
 	}
 	n.showRunAlone()
+	n.notePassedChecks()
 	return nil
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 
-	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -52,6 +51,7 @@ func (n *Navigator) View() protocol.View {
 		Onward:     n.course.After(n.scene().ID),
 		Trying:     o.Run.Tried,
 		Question:   n.describeQuestion(),
+		Checks:     n.describeChecks(),
 	}
 	maps.Copy(out.Guesses, n.answers.Guesses)
 	if step.Action == screen.Show {
@@ -76,7 +76,7 @@ func (n *Navigator) lessonStops() int {
 	case n.trial != nil:
 		return n.trial.stops
 	case n.scene().IsDrill():
-		return drill.Checks
+		return n.scene().Steps()
 	}
 	return len(n.session.Run().Stops)
 }

@@ -2,7 +2,7 @@ package protocol
 
 import "tabletop/scenes/drill"
 
-// Drill is how far the learner is with the drill. Until it is revealed, it says nothing of the fault.
+// Drill is how far the learner is with the drill. Until it is revealed, only the useful change hints at the fault.
 type Drill struct {
 	Answer   *drill.Answer `json:"answer"`   // nil until one is given
 	Trial    *DrillTrial   `json:"trial"`    // of the answer's change
@@ -16,6 +16,8 @@ type DrillTrial struct {
 	Counts   string       `json:"counts"`
 	Effect   drill.Effect `json:"effect"` // empty until all runs are counted
 	Sentence string       `json:"sentence"`
+	Useful   *DrillSide   `json:"useful"` // another change, nil unless that of the learner has failed
+	Advice   string       `json:"advice"` // names it once its runs have shown that it helps
 }
 
 // DrillSide is the runs of one variant of a DrillTrial.
@@ -31,10 +33,18 @@ type DrillReveal struct {
 	Right  bool   `json:"right"`  // the answer's cause and node
 	Graded string `json:"graded"` // says so, and is empty without an answer
 	Lesson string `json:"lesson"` // the id of the scene to revisit
+	Left   int    `json:"left"`   // how many incidents of this drill follow in the course
 }
 
 // DrillQuestion is what can be answered on one of the drill's screens.
 type DrillQuestion struct {
 	Options []drill.Option `json:"options"`
 	Chosen  string         `json:"chosen"` // empty for none
+}
+
+// DrillCheck is a check that the learner can make.
+type DrillCheck struct {
+	Stop  int    `json:"stop"` // that tells what it finds
+	Title string `json:"title"`
+	Made  bool   `json:"made"`
 }

@@ -19,6 +19,7 @@ type View struct {
 	Trying     bool            `json:"trying"` // a change that was tried plays alone
 	Changes    *Changes        `json:"changes"`
 	Question   *DrillQuestion  `json:"question"`
+	Checks     []DrillCheck    `json:"checks"`
 }
 
 // Coming is the screen that Step leads to.

@@ -31,6 +31,9 @@ func (o Outline) Progress(stops int) Progress {
 		}
 	}
 	p.At = o.Run.InSight
+	if o.Shown.Kind == Check {
+		p.At = o.checksReached()
+	}
 	if i := slices.Index(p.After, partOf(o.Shown.Kind)); i >= 0 {
 		p.At = stops + i + 1
 	}

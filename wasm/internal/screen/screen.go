@@ -62,6 +62,7 @@ type Answers struct {
 	Guesses map[int]int // the option, from 0, by the stop that asks
 	Chosen  string      // the change that was picked under "Which change helps?"
 	Tried   []string    // the changes that were shown
+	Checks  []int       // the stops of the drill's checks that were made, in that order
 	Drill   DrillAnswer
 }
 

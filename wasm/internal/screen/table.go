@@ -4,6 +4,7 @@ package screen
 type Move struct {
 	Action Action
 	To     Screen // for Show
+	Stop   int    // for GoToStop
 }
 
 // Action is a kind of Move.
@@ -13,6 +14,7 @@ type Action uint8
 const (
 	Stay         Action = iota
 	Show                // another screen
+	GoToStop            // of a drill, without playing the run between
 	StepByStop          // through the run
 	StepByChange        // to the next thing that matters, where there is no script
 	StepByUnit          // the one that the viewer has chosen in Details
@@ -42,7 +44,7 @@ var table = map[Kind]row{
 	Trace:    {ofRun, stepInRun, backInRun},
 	Incident: {ofRun, stepFromIncident, backFromIncident},
 	Watch:    {ofRun, stepInWatch, backInWatch},
-	Check:    {ofRun, stepInChecks, backInRun},
+	Check:    {ofRun, stepInChecks, backInChecks},
 	Solution: {ofRun, stepInSolution, backInSolution},
 
 	Knob:      {ofEnding, stepInEnding, backInEnding},
@@ -191,13 +193,6 @@ func backInWatch(o Outline) Move {
 	return backInRun(o)
 }
 
-func stepInChecks(o Outline) Move {
-	if o.atLastStop() {
-		return show(Screen{Kind: DrillCause})
-	}
-	return stepInRun(o)
-}
-
 // stepInQuestions waits for the learner's answer. A room answers aloud.
 func stepInQuestions(o Outline) Move {
 	if to, ok := o.neighbour(o.questions(), 1); ok {
@@ -217,18 +212,24 @@ func backInQuestions(o Outline) Move {
 }
 
 func stepInSolution(o Outline) Move {
-	if o.atLastStop() {
+	switch {
+	case o.atLastStop():
 		return beginEnding(o)
+	case o.Layout.Details:
+		return stepInRun(o)
 	}
-	return stepInRun(o)
+	return Move{Action: GoToStop, Stop: o.Run.Stop + 1}
 }
 
 func backInSolution(o Outline) Move {
-	if o.Run.InSight <= 1 && !o.Layout.Details {
+	switch {
+	case o.Layout.Details:
+		return backInRun(o)
+	case o.Run.InSight <= 1:
 		asked := o.questions()
 		return show(asked[len(asked)-1])
 	}
-	return backInRun(o)
+	return Move{Action: GoToStop, Stop: o.Run.InSight - 1}
 }
 
 func backToFront(o Outline) Move {

@@ -16,7 +16,7 @@ type drillRun struct{ runData }
 func (r *drillRun) open() run { return r }
 
 func (r *drillRun) simulation() (simulation, error) {
-	return nil, errors.New("the drill takes no commands: step through it, and then name the cause")
+	return nil, errors.New("the drill takes no commands: make its checks, and then name the cause")
 }
 
 func (r *drillRun) revealed() bool { return r.Variant.ID == drill.Revealed }

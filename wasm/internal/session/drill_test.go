@@ -16,9 +16,9 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-func drillOf(t *testing.T, seed uint64, variant string) *Session {
+func drillOf(t *testing.T, id string, seed uint64, variant string) *Session {
 	s := New()
-	do(t, s, protocol.Intent{Type: "open", Scene: drill.ID, Seed: seed, Variant: variant})
+	do(t, s, protocol.Intent{Type: "open", Scene: id, Seed: seed, Variant: variant})
 	s.Display.Arrange(draw.Point{X: 1280, Y: 460}, draw.Box(0, 460, 1280, 200))
 	return s
 }
@@ -62,9 +62,9 @@ func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
 	t.Parallel()
 	marks := regexp.MustCompile(`(?i).{0,60}(paus|crash|frozen|isolat|\bcut\b|partition|\bsplit\b|slow.disk|\bsync|\bstall|pending write|SIG[A-Z]{4}).{0,60}`)
 	quick := regexp.MustCompile(`(?i)paus|crash|frozen|isolat|cut|partition|split|slow.disk|sync|stall|pending write|sig`)
-	leaks := func(seed uint64, variant string) map[string]string {
+	leaks := func(id string, seed uint64, variant string) map[string]string {
 		found := map[string]string{}
-		tellAll(t, drillOf(t, seed, variant), func(where, text string) {
+		tellAll(t, drillOf(t, id, seed, variant), func(where, text string) {
 			if found[where] == "" && quick.MatchString(text) {
 				found[where] = marks.FindString(text)
 			}
@@ -79,10 +79,10 @@ func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
 		in := drill.Of(seed)
 		kind := drill.Incident{System: in.System, Cause: in.Cause}
 		if !seen[kind] || os.Getenv("TABLETOP_LONG") != "" {
-			require.Empty(t, leaks(seed, ""), "seed %d: %+v", seed, in)
+			require.Empty(t, leaks(drill.ID, seed, ""), "seed %d: %+v", seed, in)
 		}
 		if !seen[kind] && in.Cause != drill.Nothing {
-			twin := leaks(seed, drill.Revealed)
+			twin := leaks(drill.ID, seed, drill.Revealed)
 			for _, where := range []string{"lesson", "state", "picture", "screen reader", "event", "why"} {
 				assert.Contains(t, twin, where, "seed %d: %+v", seed, in)
 			}
@@ -90,6 +90,9 @@ func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
 		seen[kind] = true
 	}
 	assert.Len(t, seen, 11)
+	for seed := uint64(1); seed <= 4; seed++ {
+		assert.Empty(t, leaks(drill.LessonsID, seed, ""), "%+v", drill.Lessons.Of(seed))
+	}
 }
 
 func TestThePictureOfAHiddenFaultIsNotCalledOmniscient(t *testing.T) {
@@ -102,9 +105,27 @@ func TestThePictureOfAHiddenFaultIsNotCalledOmniscient(t *testing.T) {
 		}
 		return all
 	}
-	s := drillOf(t, 1, "")
+	s := drillOf(t, drill.ID, 1, "")
 	assert.Contains(t, words(s), "Operator's view")
 	assert.NotContains(t, words(s), "Omniscient view")
 	do(t, s, protocol.Intent{Type: "variant", Variant: drill.Revealed})
 	assert.Contains(t, words(s), "Omniscient view")
+}
+
+func TestACheckDrawsOnlyTheNodesAndWhatItHasFound(t *testing.T) {
+	s := drillOf(t, drill.ID, 3, "") // C is cut off, and still believes that it leads
+	do(t, s, protocol.Intent{Type: "learn", On: true})
+	for stop, found := range map[int][]string{0: nil, 2: {"write: failed"}, 6: {"0 of 5 read", "0 of 5 read"}} {
+		do(t, s, protocol.Intent{Type: "seek", Step: &stop})
+		var l draw.List
+		s.Display.Draw(&l)
+		var words []string
+		for _, op := range l.Ops {
+			if op.String != "" {
+				words = append(words, op.String)
+			}
+		}
+		assert.Equal(t, append([]string{"A", "B", "C", "Client"}, found...), words)
+		assert.Len(t, s.Display.DiagramText(), len(found))
+	}
 }

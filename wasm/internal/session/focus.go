@@ -120,6 +120,7 @@ func (d *Display) look(p *pane) {
 	if d.chosen != nil {
 		chosen := d.chosen.Resolve(func(name string) trace.NodeID { return nodeNamed(run.Trace, name) })
 		f.Diagram, f.Tablet, f.ValuesStyle, pinned = chosen.Diagram, chosen.Tablet, chosen.ValuesStyle, chosen.Nodes
+		f.Omit &^= query.OmitState
 	}
 	switch selected := d.selection(); {
 	case pinned != nil:
@@ -181,6 +182,9 @@ func (d *Display) DiagramText() []string {
 
 func (d *Display) diagramText() []string {
 	m, layout := &d.model, d.layout
+	if d.learning() && m.Focus.Omit&query.OmitState != 0 && m.Mode != view.Belief { // its marks are all that it has
+		return []string{}
+	}
 	if p := &d.picture; d.learning() && p.layout.Pictured() && m.Focus.Diagram == query.ValuesDiagram { // it hides roles, terms and logs
 		return p.model.Sentences(p.layout)
 	}

@@ -15,7 +15,7 @@ export class Front {
   results = new Results();
   page = element("front");
   covers = false; // as it was rendered last
-  /** @type {Set<number>} the seeds of drills that were revealed, so that an answer is no first one */
+  /** @type {Set<string>} scene and seed of the drills that were revealed, so that an answer is no first one */
   revealed = new Set();
   /** @type {Map<string, View["guesses"]>} by lesson, so that Continue keeps one whose answer is still to come */
   guesses = new Map();
@@ -99,7 +99,7 @@ export class Front {
    */
   drillAnswered({ drill, scene, seed }) {
     if (!drill?.answer) return;
-    if (!this.revealed.has(seed)) this.results.answered(drill.answer);
+    if (!this.revealed.has(`${scene} ${seed}`)) this.results.answered(drill.answer);
     this.progress.note(scene, { stop: 0, done: true });
   }
 
@@ -111,7 +111,7 @@ export class Front {
    */
   render(state, lesson, view) {
     this.cover(state.screen === "front");
-    if (state.drill?.revealed) this.revealed.add(state.seed);
+    if (state.drill?.revealed) this.revealed.add(`${state.scene} ${state.seed}`);
     const covered = state.screen === "front" || state.screen === "results";
     const hasProgress = !lesson.trace && !state.leaving && !state.drill && (!state.live || state.challenge);
     if (covered || !hasProgress || currentLayout() === "embed") return;

@@ -6,7 +6,7 @@
 /**
  * @typedef {{scene: string, stop: number, option: number}} Guess an option of -1 says that the answer was seen without a guess
  * @typedef {{scene: string, seed: number, do: string[], until: string}} Solution
- * @typedef {{seed: number, cause: string, node: string, change: string}} Drill
+ * @typedef {{seed: number, cause: string, node: string, change: string, set?: number}} Drill set is the version of its incidents
  */
 
 const key = "tabletop-results";
@@ -77,8 +77,11 @@ export class Results {
   }
 
   /** @param {Drill} drill */
-  answered({ seed, cause, node, change }) {
-    this.update(() => this.drills.some((d) => d.seed === seed) || (this.drills = [...this.drills, { seed, cause, node, change }].slice(-mostDrills)));
+  answered({ seed, cause, node, change, set }) {
+    this.update(() => {
+      if (this.drills.some((d) => d.seed === seed && d.set === set)) return;
+      this.drills = [...this.drills, { seed, cause, node, change, set }].slice(-mostDrills);
+    });
   }
 
   clear() {

@@ -24,24 +24,26 @@ export class ProgressBar {
    * @param {Lesson} _lesson
    * @param {View} view
    */
-  render(state, _lesson, { progress }) {
-    const shown = JSON.stringify([progress, !!state.drill]);
+  render(state, _lesson, { progress, checks }) {
+    const shown = JSON.stringify([progress, checks]);
     if (shown === this.shown) return;
     this.shown = shown;
 
     const { bar, act } = this;
     const { stops, after, at } = progress;
     const all = stops + after.length;
-    const position = at > stops ? `Review ${at - stops} of ${after.length}` : `Stop ${at} of ${stops}`;
+    const name = state.drill ? "Check" : "Stop";
+    const position = at > stops ? `Review ${at - stops} of ${after.length}` : `${name} ${at} of ${stops}`;
     setText(element("position"), at > 0 ? position : "");
     bar.classList.toggle("none", !all);
     bar.setAttribute("aria-valuemax", String(all));
     bar.setAttribute("aria-valuenow", String(at));
     bar.setAttribute("aria-valuetext", position);
 
-    const goToStop = (/** @type {number} */ step) => act({ type: "leave", step });
+    const goToStop = (/** @type {number} */ step) =>
+      act(state.drill ? { type: "check", step: checks[step - 1].stop } : { type: "leave", step });
     const parts = [
-      ...Array.from({ length: stops }, (_, i) => ({ "data-stop": i + 1, title: `Stop ${i + 1}`, onclick: () => goToStop(i + 1) })),
+      ...Array.from({ length: stops }, (_, i) => ({ "data-stop": i + 1, title: `${name} ${i + 1}`, onclick: () => goToStop(i + 1) })),
       // A stray click must not give the drill's solution away.
       ...after.map((screen) => (state.drill ? { title: screens[screen].title } :
         { "data-screen": screen, title: screens[screen].title, onclick: () => act({ type: "screen", screen }) })),

@@ -3,7 +3,7 @@
 import { sceneLink } from "../lesson/ending.js";
 import { el } from "../lib/dom.js";
 
-/** @import { DrillSide, Option } from "../protocol.js" */
+/** @import { DrillSide, Option, State } from "../protocol.js" */
 /** @import { Context, Row } from "./table.js" */
 
 /**
@@ -18,10 +18,17 @@ export const drillQuestion = (question, note) => ({
   card: (context) => el("div", { class: "drill question" },
     el("div", {},
       el("h2", {}, "What you have seen"),
-      el("ol", { class: "checks" }, ...context.lesson.stops.map((stop) => el("li", {}, stop.caption)))),
+      findings(context)),
     el("ul", { class: "cures", "aria-label": question },
       ...(context.view.question?.options ?? []).map((option) => el("li", {}, choice(context, option))))),
 });
+
+/** @param {Context} context */
+function findings({ view, lesson }) {
+  const made = view.checks.filter((check) => check.made);
+  if (!made.length) return el("p", { class: "outcome" }, "You have made no check yet.");
+  return el("ol", { class: "checks" }, ...made.map(({ stop }) => el("li", {}, lesson.stops[stop - 1].caption)));
+}
 
 /**
  * @param {Context} context
@@ -40,12 +47,15 @@ export const drillTrial = {
 
   words({ state }) {
     const trial = state.drill?.trial;
-    return trial ? { caption: trial.sentence, below: trial.counts, note: ["Step reveals the fault."] } : undefined;
+    return trial ? { caption: `${trial.sentence} ${trial.advice}`.trim(), note: ["Step reveals the fault."] } : undefined;
   },
 
   card({ state }) {
-    const { sides = [], of = 0 } = state.drill?.trial ?? {};
-    return el("div", { class: "drill sides" }, ...sides.map((side) => runs(side, of)));
+    const { sides = [], of = 0, useful, counts } = state.drill?.trial ?? {};
+    const all = useful ? [...sides, { ...useful, title: `Instead: ${useful.title}` }] : sides;
+    return el("div", { class: "drill trial" },
+      el("div", { class: "sides" }, ...all.map((side) => runs(side, of))),
+      el("p", { class: "outcome" }, `Each mark is one run. ${counts}`));
   },
 };
 
@@ -68,26 +78,32 @@ export const drillSolution = {
 
   words({ state, lesson }) {
     const revealed = state.drill?.revealed;
-    const atFirstStop = state.step === 1 && state.in_sight === 1 && !state.moving && !state.between;
-    if (!revealed?.graded || !atFirstStop) return undefined;
+    const stop = lesson.stops[state.step - 1];
+    if (!stop || state.in_sight !== state.step || state.moving || state.between) return undefined;
+    if (state.step > 1) return { caption: stop.caption, below: stop.note, note: [] }; // a room sees no note
+    if (!revealed?.graded) return undefined;
     const tone = revealed.right ? "good" : undefined;
-    return { caption: revealed.truth, below: revealed.graded, note: [lesson.stops[0].note], tone };
+    return { caption: revealed.truth, below: revealed.graded, note: [stop.note], tone };
   },
 };
+
+/** @param {State} state */
+export const nextIncident = ({ scene, seed }) => `${sceneLink(scene)}&seed=${seed < Number.MAX_SAFE_INTEGER ? seed + 1 : 1}`;
 
 /**
  * Returns a drill's solution in short, and the ways on. Any other lesson has neither.
  * @param {Context} context
  */
-export function drillOutcome({ state: { drill, seed }, simulator }) {
+export function drillOutcome({ state, simulator }) {
+  const { drill } = state;
   if (!drill?.revealed) return [];
-  const { truth, graded, lesson } = drill.revealed;
+  const { truth, graded, lesson, left } = drill.revealed;
   const teaches = simulator.catalogue.find((entry) => entry.id === lesson);
-  const another = seed < Number.MAX_SAFE_INTEGER ? seed + 1 : 1;
+  const tried = drill.trial?.effect ? [drill.trial.sentence, drill.trial.advice] : [];
   return [
-    el("p", { class: "outcome" }, [truth, graded, drill.trial?.effect && drill.trial.sentence].filter(Boolean).join(" ")),
+    el("p", { class: "outcome" }, [truth, graded, ...tried].filter(Boolean).join(" ")),
     el("p", { class: "ways" },
-      el("a", { class: "big", "data-key": "another", href: `#scene=drill&seed=${another}` }, "Another drill"),
+      !left && el("a", { class: "big", "data-key": "another", href: nextIncident(state) }, "Another drill"),
       teaches && el("a", { class: "big", href: sceneLink(teaches.id) }, `Revisit: ${teaches.title}`)),
   ];
 }

@@ -41,12 +41,14 @@ export const happened = {
  * @param {Context} context
  * @returns {Words}
  */
-function whatComesNext({ lesson, view: { coming, onward } }) {
+function whatComesNext({ state, lesson, view: { coming, onward } }) {
   const namesSource = !lesson.happened.length && lesson.source && lesson.source !== "no ticket";
   const source = namesSource ? `Source: ${lesson.source}. ` : "";
   const note = [`${source}Details says what this ${lesson.recorded ? "recording" : "model"} leaves out.`];
   const { next } = onward;
 
+  const left = state.drill?.revealed?.left;
+  if (left) return { caption: left > 1 ? `${left} more incidents follow.` : "One more incident follows.", note };
   // What follows in a talk is the speaker's choice.
   if (currentLayout() === "present") return { caption: (!coming && lesson.next) || lesson.title, note };
   if (coming?.screen === "happened") return { caption: "Next: from the model to real systems.", note };

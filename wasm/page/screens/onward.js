@@ -3,6 +3,7 @@
 import { onwardLink, sceneLink } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
+import { nextIncident } from "./drill.js";
 import { showsRun } from "./table.js";
 
 /** @import { Lesson, State, View } from "../protocol.js" */
@@ -48,6 +49,7 @@ function buttons(context) {
       return [link("#course", "All lessons", true)];
   }
   const onLastCard = !showsRun(state) && !view.step && !view.question;
+  if (onLastCard && state.drill?.revealed?.left) return [link(nextIncident(state), "Next incident", true)];
   if (onLastCard) return finds.has(state) ? finds.onward(state) : nextLesson(view);
   if (state.challenge?.solved) return nextLesson(view);
   const back = () => act({ type: "screen", screen: "changes" });

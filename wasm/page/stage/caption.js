@@ -20,6 +20,7 @@ export class Caption {
       else fill($("caption"), ...withTags(state.caption, lesson.nodes));
       if (other) $("caption").append(el("span", { class: "other" }, ...withTags(other, lesson.nodes)));
     }
-    setText($("twin"), valuesOnly(state) ? "" : state.twin); // then the diagram's text tells the picture
+    const hidesRoles = valuesOnly(state) || (learning() && state.screen === "drill-check");
+    setText($("twin"), hidesRoles ? "" : state.twin); // then the diagram's text tells the picture
   }
 }

@@ -3,6 +3,9 @@ package e2e
 import (
 	"testing"
 
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
 	"tabletop/scenes/drill"
 )
 
@@ -38,14 +41,58 @@ func TestADrillIsSolvedByMouse(t *testing.T) {
 	p.sees("#caption", "Your answer was right.")
 	p.holds(tellsOfACut)
 	p.press("#step")
-	p.sees("#note", "so it is not isolated")
+	p.sees("#caption", "so it is not isolated")
 	p.press("#step")
 	p.press("#step")
 	p.sees(`#closing [href="#scene=etcd-flaky-link"]`, "One bad link")
-	p.press("#step")
-	p.sees("#closing .scores", "1 of 1 drills right")
-	p.press("#back")
 	p.press(`[data-key="another"]`)
 	p.until(`tabletop.state().seed === 8 && !tabletop.state().drill.revealed && document.querySelector("#closing").hidden`)
+	p.quiet()
+}
+
+func TestTheCourseLeadsThroughBothDrillsToTheResults(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=drill", 390, 844)
+	for _, c := range []struct {
+		complaint, check, finding string
+		choices                   []string
+		verdict                   string
+		clues                     int
+	}{
+		{"writes fail", "3", "C stays silent", []string{"pause", "C", "restart"}, "Your change helps.", 2},
+		{"hangs", "7", "names no server", []string{"missing-report", "B", "none"}, "What helps: Send full reports.", 3},
+		{"was not there", "5", "nothing", []string{"cut-off-leader", "C", "read-index"}, "Your change helps.", 2},
+		{"hangs", "6", "only from ts-3", []string{"no-majority", "ts-1,ts-2", "restart"}, "Your change helps.", 1},
+	} {
+		p.sees("#caption", c.complaint)
+		p.press(`[data-key="check-` + c.check + `"]`)
+		p.sees("#caption", c.finding)
+		p.accessible()
+		p.press(`[data-key="answer"]`)
+		p.sees("#closing .checks li:only-child", c.finding)
+		for _, choice := range c.choices {
+			p.press(`[data-choice="` + choice + `"]`)
+		}
+		p.sees("#caption", c.verdict)
+		p.holds(`!/engine|seed/i.test(document.body.innerText)`)
+		for range c.clues + 2 {
+			p.press("#step")
+		}
+		p.sees("#closing", "What to remember")
+		p.press("#step:enabled, #onward .main")
+	}
+	p.sees("#closing .scores", "3 of 4 drills right")
+	p.quiet()
+}
+
+func TestADrillIsInvestigatedByKeys(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=drill&seed=1", 1280, 720)
+	p.run(chromedp.Focus(`[data-key="check-5"]`, chromedp.ByQuery), chromedp.KeyEvent(kb.Tab+kb.Enter))
+	p.sees("#caption", "C sent the other two nothing")
+	p.run(chromedp.KeyEvent(kb.Tab + kb.Enter))
+	p.sees("#caption", "What is the cause?")
+	p.run(chromedp.KeyEvent(kb.ArrowLeft))
+	p.sees("#caption", "C sent the other two nothing")
 	p.quiet()
 }

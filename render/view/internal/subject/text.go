@@ -37,6 +37,8 @@ func place(t *trace.Trace, s query.Subject) string {
 		return "what " + node + " is told"
 	case query.LinkSubject:
 		return "the link between " + node + " and " + name(t, s.Peer)
+	case query.FlowSubject:
+		return "what " + node + " sends to " + name(t, s.Peer)
 	case query.QuorumsSubject:
 		return "who takes part in each write"
 	case query.RaceSubject:

@@ -1,0 +1,147 @@
+package drill
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+)
+
+// Where the checks of the set Lessons stand among its stops. That of the first master is followed by the other two.
+const (
+	requestStop = iota
+	leadersStop
+	mastersStop
+	serversStop   = mastersStop + 3
+	knowledgeStop = serversStop + 1
+)
+
+const countedWords = "in the 10 s before the request"
+
+func (ev lessonEvidence) complaint() string {
+	if ev.request.Verb == "alter" {
+		return "alice says that her change to the table orders hangs. Why?"
+	}
+	return "bob says that the new table invoices was not there. Why?"
+}
+
+func (ev lessonEvidence) story() string {
+	system := "a Kudu cluster"
+	if ev.mapsLeaders {
+		system = "a cluster of the early Kudu"
+	}
+	return "You look after " + system + ": the masters A, B and C, and three tablet servers. " + task
+}
+
+// stops tells the checks. All are made after the incident, each at an instant of its own.
+func (ev lessonEvidence) stops(t *trace.Trace) []Stop {
+	const apart trace.Time = 1_000_000 // longer than from one heartbeat to the next
+	all := []Stop{ev.requestStop(t), ev.leadersStop(t)}
+	for _, traffic := range ev.masters {
+		all = append(all, traffic.stop(t, countedWords))
+	}
+	all = append(all, ev.serversStop(t), ev.knowledgeStop(t), ev.writeStop(t))
+	for i := range all {
+		all[i].Event = t.At(ev.write.Return + trace.Time(i)*apart)
+		all[i].Watch = "Next check: " + Lessons.CheckTitles()[i] + "."
+	}
+	return all
+}
+
+func (ev lessonEvidence) requestStop(t *trace.Trace) Stop {
+	s := Stop{Note: "An alter goes from the leading master to the tablet's leader, which needs a majority of its replicas."}
+	requests := []trace.Operation{ev.request}
+	if ev.request.Verb != "alter" {
+		s.Note = "A master answers such a question from its memory, if it believes that it leads."
+		requests = []trace.Operation{ev.previous, ev.request}
+	}
+	var sentences []string
+	for _, o := range requests {
+		client := t.Node(o.Client).Name
+		if failed(o) {
+			sentences = append(sentences, fmt.Sprintf("%s waited %s for the %s to end, and gave up.", client, lasted(o), o.Verb))
+			s.Subjects = append(s.Subjects, mark(o.Client, o.Verb+": not done in "+lasted(o)))
+			continue
+		}
+		table, _, _ := strings.Cut(o.Target, " ")
+		answer := cmp.Or(map[string]string{"OK": table + " exists", "NotFound": "no " + table}[o.Result], o.Result)
+		sentences = append(sentences, fmt.Sprintf("%s told %s: “%s”.", t.Node(o.Server).Name, client, answer))
+		s.Subjects = append(s.Subjects, mark(o.Server, "to "+client+": "+answer))
+	}
+	s.Caption = strings.Join(sentences, " Later ")
+	return s
+}
+
+func (ev lessonEvidence) leadersStop(t *trace.Trace) Stop {
+	s := Stop{Note: "A master that becomes leader has the catalog on its disk. The rest it must learn from reports."}
+	var terms []string
+	for i, e := range ev.elections {
+		words := "led term %d"
+		if i == len(ev.elections)-1 {
+			words = "leads term %d"
+		}
+		terms = append(terms, fmt.Sprintf("%s in term %d", t.Node(e.Node).Name, e.Term))
+		s.Subjects = append(s.Subjects, mark(e.Node, fmt.Sprintf(words, e.Term)))
+	}
+	s.Caption = "The masters elected " + strings.Join(terms, ", then ") + "."
+	if len(terms) == 1 {
+		s.Caption = t.Node(ev.leader()).Name + " has led the masters all the time."
+	}
+	return s
+}
+
+func (ev lessonEvidence) serversStop(t *trace.Trace) Stop {
+	s := Stop{Note: "A tablet server that runs sends the leading master a heartbeat each second. Each holds a replica."}
+	var heard []string
+	for _, traffic := range ev.servers {
+		flow := traffic.To[0]
+		s.Subjects = append(s.Subjects, flow.arrow(traffic.Node))
+		if flow.Read > 0 {
+			heard = append(heard, t.Node(traffic.Node).Name)
+		}
+	}
+	from := "only from " + listed(heard)
+	switch len(heard) {
+	case 0:
+		from = "from no tablet server"
+	case len(ev.servers):
+		from = "from all three tablet servers"
+	}
+	s.Caption = fmt.Sprintf("The leader %s heard %s %s.", t.Node(ev.leader()).Name, from, countedWords)
+	return s
+}
+
+func (ev lessonEvidence) knowledgeStop(t *trace.Trace) Stop {
+	leader := ev.leader()
+	name := t.Node(leader).Name
+	if !ev.mapsLeaders {
+		return Stop{
+			Caption:  fmt.Sprintf("The leader %s has the tables %s in its memory.", name, listed(ev.tables)),
+			Note:     "A leader loads the catalog from its disk, and then adds what it commits.",
+			Subjects: []query.Subject{mark(leader, "memory: "+strings.Join(ev.tables, ", "))},
+		}
+	}
+	disk, memory := cmp.Or(ev.tablet.Leader, "no server"), cmp.Or(ev.tablet.MappedLeader, "no server")
+	return Stop{
+		Caption:  fmt.Sprintf("Who leads the tablet? The disk of %s names %s, and its memory names %s.", name, disk, memory),
+		Note:     "The early Kudu looks for a tablet's leader only in the leading master's memory, which reports fill.",
+		Subjects: []query.Subject{mark(leader, "disk: "+leads(ev.tablet.Leader)), mark(leader, "memory: "+leads(ev.tablet.MappedLeader))},
+	}
+}
+
+func leads(server string) string {
+	if server == "" {
+		return "no leader"
+	}
+	return server + " leads"
+}
+
+func (ev lessonEvidence) writeStop(t *trace.Trace) Stop {
+	return Stop{
+		Caption:  writeCaption(t, ev.write),
+		Note:     "The client asks the leading master who leads the tablet of orders, and writes a row there.",
+		Subjects: []query.Subject{mark(cmp.Or(ev.write.Server, ev.write.Client), "write: "+took(ev.write))},
+	}
+}

@@ -1,0 +1,55 @@
+package drill
+
+// Set is the version of the table from which a seed chooses its incident. Every seed has an incident in each set, and
+// stored answers rely on that one, so new incidents need a new set. Each set is a scene.
+type Set int
+
+// The sets.
+const (
+	Faults  Set = 0 // one fault among three nodes; its answers name no set
+	Lessons Set = 2 // the failures that the course's lessons on Kudu teach
+)
+
+// LessonsID is the id of the scene that runs the set Lessons.
+const LessonsID = "drill-kudu"
+
+// SetOf returns the set of the scene that has an id, and false if that is no drill.
+func SetOf(id string) (Set, bool) {
+	if id == LessonsID {
+		return Lessons, true
+	}
+	return Faults, id == ID
+}
+
+// Of returns the incident of a seed.
+func (s Set) Of(seed uint64) Incident {
+	if s == Lessons {
+		return lessonIncident(seed)
+	}
+	return Of(seed)
+}
+
+// CourseSeeds returns through how many seeds, from 1, the course leads a learner.
+func (s Set) CourseSeeds() uint64 {
+	if s == Lessons {
+		return taughtCauses
+	}
+	return 1
+}
+
+// CheckTitles returns the names under which the checks are offered, in the order of their stops.
+func (s Set) CheckTitles() []string {
+	messages := each(nodes(), "Messages from %s")
+	if s == Lessons {
+		titles := append([]string{"The failed request", "Who has led"}, messages...)
+		return append(titles, "The tablet servers", "What the leader knows", "Try a write")
+	}
+	return append([]string{"Before the complaint", "Try a write", "Call each node"}, messages...)
+}
+
+func (in Incident) set() Set {
+	if in.answersStale() || in.blocksAlter() {
+		return Lessons
+	}
+	return Faults
+}

@@ -1,0 +1,75 @@
+package navigator
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// check makes the drill's check that has the number Step, and shows what it finds.
+func (n *Navigator) check(x protocol.Intent) error {
+	if x.Step == nil {
+		return errors.New("check: step is missing: the number of a check is expected")
+	}
+	if err := n.noteCheck(*x.Step); err != nil {
+		return err
+	}
+	return n.leave(protocol.Intent{Step: x.Step})
+}
+
+func (n *Navigator) noteCheck(stop int) error {
+	if !n.scene().IsDrill() {
+		return errors.New("only the drill has checks")
+	}
+	if checks := n.scene().Steps(); stop < 1 || stop > checks {
+		return fmt.Errorf("there is no check %d; valid: 1 to %d", stop, checks)
+	}
+	if !slices.Contains(n.answers.Checks, stop) {
+		n.answers.Checks = append(slices.Clip(n.answers.Checks), stop)
+	}
+	return nil
+}
+
+// notePassedChecks counts all checks up to the one that is shown as made, if the viewer has not chosen that one: Details,
+// a script or a link has then led through the run in the order of time.
+func (n *Navigator) notePassedChecks() {
+	if n.shown.Kind != screen.Check {
+		return
+	}
+	if stop := n.session.Status().Stop; stop > 0 && !slices.Contains(n.answers.Checks, stop) {
+		n.answers.Checks = n.answers.CheckOrder(stop)
+	}
+}
+
+// goToStop shows a check or a stop of the solution at once. Their pictures are findings, between which nothing moves.
+func (n *Navigator) goToStop(stop int) error {
+	if n.shown.Kind == screen.Check && stop > 0 {
+		return n.check(protocol.Intent{Step: &stop})
+	}
+	return n.forward(protocol.Intent{Type: "seek", Step: &stop})
+}
+
+// lastCheck returns the stop of the check that was made last, 0 for none.
+func (n *Navigator) lastCheck() int {
+	if made := n.answers.Checks; len(made) > 0 {
+		return made[len(made)-1]
+	}
+	return 0
+}
+
+// describeChecks returns a drill's checks in the order in which Step leads through them. Other scenes have none.
+func (n *Navigator) describeChecks() []protocol.DrillCheck {
+	all := []protocol.DrillCheck{}
+	if !n.scene().IsDrill() {
+		return all
+	}
+	titles := n.scene().DrillSet().CheckTitles()
+	for _, stop := range n.answers.CheckOrder(len(titles)) {
+		made := slices.Contains(n.answers.Checks, stop)
+		all = append(all, protocol.DrillCheck{Stop: stop, Title: titles[stop-1], Made: made})
+	}
+	return all
+}

@@ -1,0 +1,40 @@
+package screen
+
+import "slices"
+
+// CheckOrder returns the stops of a drill with so many checks, in the order in which Step leads through them: those
+// that the learner has made, and then the others.
+func (a Answers) CheckOrder(checks int) []int {
+	order := slices.Clone(a.Checks)
+	for stop := 1; stop <= checks; stop++ {
+		if !slices.Contains(order, stop) {
+			order = append(order, stop)
+		}
+	}
+	return order
+}
+
+// checksReached returns where the check in sight stands in that order, from 1. It is 0 at the complaint.
+func (o Outline) checksReached() int {
+	return slices.Index(o.Answers.CheckOrder(o.Run.Stops), o.Run.InSight) + 1
+}
+
+func stepInChecks(o Outline) Move {
+	order, reached := o.Answers.CheckOrder(o.Run.Stops), o.checksReached()
+	switch {
+	case o.Layout.Details && !o.atLastStop():
+		return stepInRun(o)
+	case o.Layout.Details || reached == len(order):
+		return show(Screen{Kind: DrillCause})
+	}
+	return Move{Action: GoToStop, Stop: order[reached]}
+}
+
+func backInChecks(o Outline) Move {
+	reached := o.checksReached()
+	if o.Layout.Details || reached == 0 {
+		return backInRun(o)
+	}
+	fromComplaint := append([]int{0}, o.Answers.CheckOrder(o.Run.Stops)...)
+	return Move{Action: GoToStop, Stop: fromComplaint[reached-1]}
+}
