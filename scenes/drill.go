@@ -83,7 +83,7 @@ func (r *Run) addCheck(c drill.Stop) {
 		focus.Diagram = query.LogDiagram // for Details
 		focus.Omit |= query.OmitState
 	case query.BeliefsDiagram:
-		focus.Nodes = []trace.NodeID{c.Subjects[0].Node}
+		focus.Nodes = []trace.NodeID{c.Believer}
 	}
 	stop.look(focus, false)
 	stop.shown.subjectCount = copy(stop.shown.subjects[:], c.Subjects)

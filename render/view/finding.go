@@ -1,6 +1,8 @@
 package view
 
 import (
+	"slices"
+
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/finding"
@@ -37,8 +39,10 @@ func (s *scene) findingPicture(p *paint.Pen) {
 	s.layout.finding.Draw(p, s.trace, found)
 	s.pointers(p)
 	for _, about := range found {
-		if place, ok := s.layout.place(about.Node); ok {
-			s.marks = append(s.marks, Mark{Subject: about, Box: s.layout.bounds(place)})
+		box := s.layout.finding.Box(about.Node)
+		if !slices.ContainsFunc(s.marks, func(m Mark) bool { return m.Box == box }) {
+			corners(p, paint.Inset(box, -4))
 		}
+		s.marks = append(s.marks, Mark{Subject: about, Box: box})
 	}
 }

@@ -1,6 +1,7 @@
 package drill
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -10,22 +11,39 @@ import (
 
 // revealLesson shows the fault in the picture of the lesson that teaches it, and then the checks that gave it away.
 func (in Incident) revealLesson(t *trace.Trace, ev lessonEvidence) []Stop {
-	fault := in.faultStop(ev.request.Invoke - 1)
+	const secondBefore trace.Time = 1_000_000
+	fault, checks := in.faultStop(t.At(ev.request.Call-secondBefore)), ev.stops(t)
 	for _, id := range ends(in.Node) {
 		fault.Subjects = append(fault.Subjects, mark(t.Lookup(id), ""))
 	}
 	switch in.Cause {
 	case NoMajority:
 		fault.Diagram = query.TabletsDiagram
+		checks[serversStop].Subjects = fault.Subjects
 	case MissingReport:
 		fault.Diagram = query.MapDiagram
 		fault.Event = ev.request.End
 		key := vocab.Replicas.Key(ev.tablet.Tablet)
 		fault.Subjects = []query.Subject{{Kind: query.CellSubject, Node: ev.leader(), Shelf: trace.Memory, Name: key}}
+		checks[leadersStop].Subjects = []query.Subject{mark(ev.leader(), "")}
+		checks[knowledgeStop].Subjects = fault.Subjects
 	default:
 		fault.Diagram = query.BeliefsDiagram
+		fault.Believer = t.Lookup(in.Node)
+		// This fault is over when the checks are made, so they are shown at the times that they tell of.
+		silence := &checks[mastersStop+slices.Index(nodes(), in.Node)]
+		silence.Event = ev.request.Invoke - 1
+		silence.Subjects = fault.Subjects
+
+		o := ev.request
+		answer := replyOf(t, fault.Believer, o.Client, o.Invoke, o.End).Send // by its arrival the node may have stepped down
+		checks[requestStop].Event = answer
+		message := query.Subject{Kind: query.MessageSubject, Node: fault.Believer, Peer: o.Client, Event: answer}
+		checks[requestStop].Subjects = []query.Subject{message}
 	}
-	return withClues(fault, ev.stops(t), in.lessonClues())
+	all := withClues(t, fault, checks, in.lessonClues())
+	slices.SortStableFunc(all, func(a, b Stop) int { return cmp.Compare(a.Event, b.Event) })
+	return all
 }
 
 // lessonClues returns what follows from each check that decides.
@@ -33,7 +51,9 @@ func (in Incident) lessonClues() map[int]string {
 	n := in.Node
 	switch in.Cause {
 	case NoMajority:
-		return map[int]string{serversStop: "Two of three replicas are silent. One alone can commit neither an alter nor a write."}
+		return map[int]string{
+			serversStop: "Two of three replicas are silent. One alone can commit neither an alter nor a write.",
+		}
 	case MissingReport:
 		return map[int]string{
 			leadersStop:   n + " had full reports in its first term, so it asked for none when it led again.",
@@ -43,7 +63,7 @@ func (in Incident) lessonClues() map[int]string {
 	}
 	silence := "So " + n + " stood still. A leader that is only cut off would go on sending."
 	if in.Cause == CutOffLeader {
-		silence = "So " + n + " ran, but nobody heard it. A paused leader would send nothing."
+		silence = "So " + n + " ran, but no master heard it. A paused leader would send nothing."
 	}
 	return map[int]string{
 		requestStop:                            "So " + n + " answered as the leader after another master had taken over.",

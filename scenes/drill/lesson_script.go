@@ -10,6 +10,7 @@ func (in Incident) lessonScene() string {
 	return in.lessonFile(Revealed, "",
 		in.lessonFault(),
 		in.failingRequest(),
+		[]string{"wait 7s"}, // a master waits 10 s for a lost reply before it sends again
 		[]string{"may-time-out write orders 1 by=alice within=2s", "wait 12s"})
 }
 
@@ -55,7 +56,7 @@ func (in Incident) lessonFault() []string {
 	case PausedLeader:
 		return append(table, "pause "+in.Node)
 	case CutOffLeader:
-		return append(table, "split "+in.Node)
+		return append(table, each(others(in.Node), "partition "+in.Node+" %s")...)
 	case NoMajority:
 		return append(table, each(ends(in.Node), "crash %s")...)
 	}
@@ -80,6 +81,6 @@ func (in Incident) failingRequest() []string {
 		"may-time-out open-table invoices by=bob within=5s",
 		"wait 200ms",
 		faultEnds,
-		"wait 12s", // a master waits 10 s for a lost reply before it sends again
+		"wait 5s",
 	}
 }

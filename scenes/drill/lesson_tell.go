@@ -22,9 +22,9 @@ const countedWords = "in the 10 s before the request"
 
 func (ev lessonEvidence) complaint() string {
 	if ev.request.Verb == "alter" {
-		return "alice says that her change to the table orders hangs. Why?"
+		return "alice says that her change to the table “orders” hangs. Why?"
 	}
-	return "bob says that the new table invoices was not there. Why?"
+	return "bob says that the new table “invoices” was not there. Why?"
 }
 
 func (ev lessonEvidence) story() string {
@@ -93,7 +93,7 @@ func (ev lessonEvidence) leadersStop(t *trace.Trace) Stop {
 }
 
 func (ev lessonEvidence) serversStop(t *trace.Trace) Stop {
-	s := Stop{Note: "A tablet server that runs sends the leading master a heartbeat each second. Each holds a replica."}
+	s := Stop{Note: "A tablet server that runs sends the leading master a heartbeat at least each second. Each holds a replica."}
 	var heard []string
 	for _, traffic := range ev.servers {
 		flow := traffic.To[0]
@@ -125,9 +125,12 @@ func (ev lessonEvidence) knowledgeStop(t *trace.Trace) Stop {
 	}
 	disk, memory := cmp.Or(ev.tablet.Leader, "no server"), cmp.Or(ev.tablet.MappedLeader, "no server")
 	return Stop{
-		Caption:  fmt.Sprintf("Who leads the tablet? The disk of %s names %s, and its memory names %s.", name, disk, memory),
-		Note:     "The early Kudu looks for a tablet's leader only in the leading master's memory, which reports fill.",
-		Subjects: []query.Subject{mark(leader, "disk: "+leads(ev.tablet.Leader)), mark(leader, "memory: "+leads(ev.tablet.MappedLeader))},
+		Caption: fmt.Sprintf("Who leads the tablet? The disk of %s names %s, and its memory names %s.", name, disk, memory),
+		Note:    "The early Kudu looks for a tablet's leader only in the leading master's memory, which reports fill.",
+		Subjects: []query.Subject{
+			mark(leader, "disk: "+leads(ev.tablet.Leader)),
+			mark(leader, "memory: "+leads(ev.tablet.MappedLeader)),
+		},
 	}
 }
 

@@ -40,7 +40,9 @@ func diagnoses(r *scenes.Run) (fits []string) {
 		return ids
 	}
 	says := func(title, id, words string) bool {
-		return slices.ContainsFunc(drawn(title), func(s query.Subject) bool { return s.Node == r.Trace.Lookup(id) && s.Words == words })
+		return slices.ContainsFunc(drawn(title), func(s query.Subject) bool {
+			return s.Node == r.Trace.Lookup(id) && s.Words == words
+		})
 	}
 	hangs := says("The failed request", "alice", "alter: not done in 5 s")
 	if silent := senders("The tablet servers", query.NotSent); hangs && len(silent) > 0 {
@@ -52,7 +54,7 @@ func diagnoses(r *scenes.Run) (fits []string) {
 		for cause, holds := range map[drill.Cause]bool{
 			drill.PausedLeader:  stale && len(senders("Messages from "+id, query.NotSent)) == 2,
 			drill.CutOffLeader:  stale && len(senders("Messages from "+id, query.Failed)) == 2,
-			drill.MissingReport: hangs && allRun && says("What the leader knows", id, "memory: no leader"),
+			drill.MissingReport: hangs && allRun && says("The leader's memory", id, "memory: no leader"),
 		} {
 			if holds {
 				fits = append(fits, fmt.Sprint(cause, " ", id))
@@ -144,7 +146,7 @@ func TestWithReadIndexBobIsToldThatTheTableExists(t *testing.T) {
 		require.NoError(t, err)
 		sc, err := scenes.Parse("trial", []byte(text))
 		require.NoError(t, err)
-		for seed := uint64(1); seed <= seeds(); seed++ {
+		for seed := uint64(1); seed <= min(seeds(), drill.Runs); seed++ {
 			r, err := sc.Run(scenes.Options{Seed: seed, Variant: drill.Changed})
 			require.NoError(t, err)
 			ops := trace.Operations(r.Trace)

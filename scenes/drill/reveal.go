@@ -15,7 +15,7 @@ func (in Incident) Reveal(t *trace.Trace, ev Evidence) []Stop {
 	} else if len(named) == 1 {
 		fault.Subjects = []query.Subject{mark(t.Lookup(in.Node), "")}
 	}
-	return withClues(fault, ev.Stops(t), in.clues())
+	return withClues(t, fault, ev.Stops(t), in.clues())
 }
 
 func (in Incident) faultStop(at trace.EventID) Stop {
@@ -28,13 +28,34 @@ func (in Incident) faultStop(at trace.EventID) Stop {
 	}
 }
 
-// withClues returns the fault, and then the checks that decide, each with what follows from it as its note.
-func withClues(fault Stop, checks []Stop, clues map[int]string) []Stop {
+// withClues returns the fault, and then the checks that decide, each with what follows from it as its note. They keep
+// the picture of the fault, so that it is seen beside what it caused.
+func withClues(t *trace.Trace, fault Stop, checks []Stop, clues map[int]string) []Stop {
 	all := []Stop{fault}
 	for i, check := range checks {
 		if clue, decides := clues[i]; decides {
 			check.Note = clue
+			check.Diagram = fault.Diagram
+			check.Believer = fault.Believer
+			check.Subjects = atNodes(t, check.Subjects)
 			all = append(all, check)
+		}
+	}
+	return all
+}
+
+// atNodes moves the words of arrows to the nodes in which they differ. A diagram has messages and faults on its links.
+func atNodes(t *trace.Trace, subjects []query.Subject) (all []query.Subject) {
+	for _, s := range subjects {
+		switch sender := t.Node(s.Node); {
+		case s.Kind != query.FlowSubject:
+			all = append(all, s)
+		case sender.Kind == trace.TabletServer:
+			all = append(all, mark(s.Node, s.Words))
+		case sender.Kind == trace.Client:
+			all = append(all, mark(s.Peer, s.Words))
+		default:
+			all = append(all, mark(s.Peer, "from "+sender.Name+": "+s.Words))
 		}
 	}
 	return all

@@ -42,7 +42,7 @@ func (s Set) CheckTitles() []string {
 	messages := each(nodes(), "Messages from %s")
 	if s == Lessons {
 		titles := append([]string{"The failed request", "Who has led"}, messages...)
-		return append(titles, "The tablet servers", "What the leader knows", "Try a write")
+		return append(titles, "The tablet servers", "The leader's memory", "Try a write")
 	}
 	return append([]string{"Before the complaint", "Try a write", "Call each node"}, messages...)
 }

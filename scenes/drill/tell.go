@@ -16,7 +16,8 @@ type Stop struct {
 	Watch, Caption, Note string
 	Subjects             []query.Subject
 	// Diagram shows the state of the nodes. A check has none: its picture has only its subjects.
-	Diagram query.Diagram
+	Diagram  query.Diagram
+	Believer trace.NodeID // whose beliefs a diagram shows
 }
 
 // Where the checks stand among the Stops. That of the first node's messages is followed by the other two.

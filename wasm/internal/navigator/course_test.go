@@ -43,7 +43,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 		"guesses": [{"scene": "kudu-3266", "stop": 7, "option": 2}, {"scene": "hard-soft", "stop": 2, "option": 2},
 			{"scene": "gone", "stop": 1, "option": 0}],
 		"drills": [{"seed": 7, "cause": "crash", "node": "A", "change": "restart"}]}`)
-	assert.Equal(t, protocol.Score{Got: 1, Of: 12}, got.Lessons)
+	assert.Equal(t, protocol.Score{Got: 1, Of: 13}, got.Lessons)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 4}, got.Challenges)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, got.Guesses)
 	assert.Equal(t, protocol.Score{Got: 0, Of: 1}, got.Drills)
@@ -63,7 +63,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 
 	damaged := n.Results(`{"done": ["hard-soft"], "guesses": [{"scene": "hard-soft", "stop": 2, "option": "2"}]}`)
 	assert.NotEmpty(t, damaged.Problem)
-	assert.Equal(t, []protocol.Score{{Got: 1, Of: 12}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
+	assert.Equal(t, []protocol.Score{{Got: 1, Of: 13}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
 	assert.Equal(t, []string{"front"}, pressAll(t, n, "previous"))
 }
 

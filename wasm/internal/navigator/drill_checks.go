@@ -44,9 +44,9 @@ func (n *Navigator) notePassedChecks() {
 	}
 }
 
-// goToStop shows a check or a stop of the solution at once. Their pictures are findings, between which nothing moves.
-func (n *Navigator) goToStop(stop int) error {
-	if n.shown.Kind == screen.Check && stop > 0 {
+// goToCheck shows a check, or with 0 the complaint.
+func (n *Navigator) goToCheck(stop int) error {
+	if stop > 0 {
 		return n.check(protocol.Intent{Step: &stop})
 	}
 	return n.forward(protocol.Intent{Type: "seek", Step: &stop})

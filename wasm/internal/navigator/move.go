@@ -62,8 +62,8 @@ func (n *Navigator) press(x protocol.Intent) error {
 	switch move.Action {
 	case screen.Show:
 		return n.show(move.To, x.Animate)
-	case screen.GoToStop:
-		return n.goToStop(move.Stop)
+	case screen.GoToCheck:
+		return n.goToCheck(move.Stop)
 	case screen.StepByStop:
 		step.Unit = "stop"
 		return n.forward(step)

@@ -27,7 +27,7 @@ func stepInChecks(o Outline) Move {
 	case o.Layout.Details || reached == len(order):
 		return show(Screen{Kind: DrillCause})
 	}
-	return Move{Action: GoToStop, Stop: order[reached]}
+	return Move{Action: GoToCheck, Stop: order[reached]}
 }
 
 func backInChecks(o Outline) Move {
@@ -36,5 +36,5 @@ func backInChecks(o Outline) Move {
 		return backInRun(o)
 	}
 	fromComplaint := append([]int{0}, o.Answers.CheckOrder(o.Run.Stops)...)
-	return Move{Action: GoToStop, Stop: fromComplaint[reached-1]}
+	return Move{Action: GoToCheck, Stop: fromComplaint[reached-1]}
 }

@@ -4,7 +4,7 @@ package screen
 type Move struct {
 	Action Action
 	To     Screen // for Show
-	Stop   int    // for GoToStop
+	Stop   int    // for GoToCheck; 0 is the complaint
 }
 
 // Action is a kind of Move.
@@ -14,7 +14,7 @@ type Action uint8
 const (
 	Stay         Action = iota
 	Show                // another screen
-	GoToStop            // of a drill, without playing the run between
+	GoToCheck           // of a drill, without playing the run between
 	StepByStop          // through the run
 	StepByChange        // to the next thing that matters, where there is no script
 	StepByUnit          // the one that the viewer has chosen in Details
@@ -212,24 +212,18 @@ func backInQuestions(o Outline) Move {
 }
 
 func stepInSolution(o Outline) Move {
-	switch {
-	case o.atLastStop():
+	if o.atLastStop() {
 		return beginEnding(o)
-	case o.Layout.Details:
-		return stepInRun(o)
 	}
-	return Move{Action: GoToStop, Stop: o.Run.Stop + 1}
+	return stepInRun(o)
 }
 
 func backInSolution(o Outline) Move {
-	switch {
-	case o.Layout.Details:
-		return backInRun(o)
-	case o.Run.InSight <= 1:
+	if o.Run.InSight <= 1 && !o.Layout.Details {
 		asked := o.questions()
 		return show(asked[len(asked)-1])
 	}
-	return Move{Action: GoToStop, Stop: o.Run.InSight - 1}
+	return backInRun(o)
 }
 
 func backToFront(o Outline) Move {

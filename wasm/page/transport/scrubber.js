@@ -57,7 +57,7 @@ export class Scrubber {
 
   /** @param {State} state */
   render(state) {
-    const atStop = learning() && !currentLayout() && !state.live && !state.trace && !state.drill && showsRun(state);
+    const atStop = learning() && !currentLayout() && !state.live && !state.trace && state.screen !== "drill-check" && showsRun(state);
     const share = atStop ? this.simulator.query("scrubbed") : null, { box } = this;
     if (share === null) {
       if (document.activeElement === box) element("step").focus();

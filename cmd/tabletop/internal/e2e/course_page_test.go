@@ -60,7 +60,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 		p.until(fmt.Sprintf(`document.querySelector(".remember")?.textContent.includes(%q)`, sc.Remember[0]))
 		p.press("a.next")
 	}
-	p.sees("#closing .scores", fmt.Sprintf("%d of 12 lessons done", lessons))
+	p.sees("#closing .scores", fmt.Sprintf("%d of 13 lessons done", lessons))
 	p.press("#onward .main")
 	p.until(`!document.querySelector("#front").hidden`)
 	p.run(chromedp.Reload())

@@ -89,7 +89,7 @@ func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
 	progress, err := json.Marshal(object{"version": 1, "last": "drill", "lessons": lessons})
 	require.NoError(t, err)
 	p := person{openWithStorage(t, sharedBrowser(t), map[string]string{"tabletop-progress": string(progress)}, ""), "mouse"}
-	p.sees("#done", "16 of 16 done.")
+	p.sees("#done", "17 of 17 done.")
 	p.press("#start")
 	p.sees("#closing", "You have finished the course")
 	p.press("#go-on a")

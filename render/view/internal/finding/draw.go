@@ -29,7 +29,7 @@ func (p *Picture) Draw(pen *paint.Pen, t *trace.Trace, found []query.Subject) {
 	}
 	for _, s := range found {
 		if s.Kind == query.NodeSubject && s.Words != "" {
-			subject.Callout(pen, paint.Inset(p.spot(s.Node).box(), 3), p.roomForWords(s.Node), s.Words)
+			subject.Callout(pen, p.spot(s.Node).box(), p.roomForWords(s.Node), s.Words)
 		}
 	}
 	pen.List.Scale(first, p.Scale)
@@ -111,26 +111,20 @@ func (p *Picture) arrow(pen *paint.Pen, flow query.Subject) {
 
 // label writes a flow's words on its arrow, away from the end at which several arrows meet.
 func (p *Picture) label(pen *paint.Pen, flow query.Subject) {
-	const narrow, lineHeight = 64, 16
 	style := paint.Centred(paint.Strong(ink(flow.Fate)))
-	lines := []string{flow.Words}
-	if p.size.X < fullLong {
-		lines = paint.Wrap(style, flow.Words, narrow)
-	}
-	var width float32
-	for _, line := range lines {
-		width = max(width, paint.Measure(style, line))
-	}
 	from, to := p.way(flow)
-	part := float32(0.5)
-	if p.spot(flow.Node).Kind == trace.TabletServer {
-		part = 0.33
+	at := paint.Between(from, to, 0.45)
+	switch sender := p.spot(flow.Node); {
+	case sender.Kind != trace.TabletServer:
+	case p.upright: // three labels stand side by side
+		at = paint.Between(from, to, 0.24)
+		at.X = (at.X + sender.At.X) / 2
+	default:
+		at = paint.Between(from, to, 0.37)
 	}
-	box := around(paint.Between(from, to, part), width+12, float32(len(lines))*lineHeight+6)
+	box := around(at, paint.Measure(style, flow.Words)+10, paint.RowHeight)
 	pen.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: style.Color, Width: 1})
-	for i, line := range lines {
-		pen.Write(draw.Box(box.Min.X, box.Min.Y+3+float32(i)*lineHeight, box.Dx(), lineHeight), style, line)
-	}
+	pen.Write(box, style, flow.Words)
 	pen.Take(box)
 }
 

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // Sizes before the picture is magnified.
@@ -39,7 +40,7 @@ type Picture struct {
 // members' triangle opens towards the tablet servers, or else the clients, so that no arrow from these crosses a node.
 func Arrange(state query.State, size draw.Point) *Picture {
 	const steps = 8 // each size of a glyph is rasterized once
-	p := &Picture{upright: size.X < 1.25*size.Y}
+	p := &Picture{upright: size.X < max(paint.PhoneWidth, 1.25*size.Y)}
 	fits := min(size.X/fullLong, size.Y/fullAcross)
 	p.Scale = max(1, float32(math.Floor(float64(fits*steps)))/steps)
 	p.size = draw.Point{X: size.X / p.Scale, Y: size.Y / p.Scale}
@@ -78,6 +79,12 @@ func (p *Picture) spot(n trace.NodeID) Spot {
 		}
 	}
 	return Spot{}
+}
+
+// Box returns where a node stands on the stage.
+func (p *Picture) Box(n trace.NodeID) draw.Rect {
+	box := p.spot(n).box()
+	return draw.Box(box.Min.X*p.Scale, box.Min.Y*p.Scale, box.Dx()*p.Scale, box.Dy()*p.Scale)
 }
 
 func (s Spot) box() draw.Rect {
