@@ -59,7 +59,7 @@ func quiz(t *testing.T, browser context.Context, base string) {
 	p.click(`.quiz label:nth-of-type(3)`)
 	require.Empty(t, p.do(`{type: "step"}`))
 	p.until(verdict + ` === "The answer comes at stop 9."`)
-	p.holds(guesses + ` === 0 && document.querySelector(".quiz").textContent.endsWith("You expected: No, it is told nothing.")`)
+	p.holds(guesses + ` === 0 && document.querySelector(".quiz").textContent.endsWith("You expected: Nothing for 25 seconds.")`)
 	p.shot("quiz-waits")
 	require.Empty(t, p.do(`{type: "step"}`))
 	p.until(verdict + ` === "✗ Not what you expected."`)

@@ -34,6 +34,14 @@ var corrected = map[string]string{
 	"t1-07356f16e0b96fe1e15cab2c6d35c615a5f92eac11726696abd8658793018933": "t1-3cab5be211ac2a5925995288331b1807e1b9520fc686e843e50218b395deb8b2",
 }
 
+// reworded has the texts of a question that graded a guess at a race. Its options keep their order, and so their grades.
+var reworded = map[string]string{
+	"The client now opens table-1. What is it told first?": "The client now opens table-1. " +
+		"Can it be told that there is no such table?",
+	"A answers: there is no table-1.":   "Yes, if A reads the question first.",
+	"A leader answers: table-1 exists.": "No, it is told that table-1 exists.",
+}
+
 // renamed has the nodes that a release called by letters, and that now go by their addresses.
 var renamed = map[string]string{
 	released + ": replay logs --json.nodes[3].name": "127.0.0.21",
@@ -63,6 +71,9 @@ func keeps(t *testing.T, where string, want, got any) {
 			keeps(t, fmt.Sprintf("%s[%d]", where, i), value, got.([]any)[i])
 		}
 	case string:
+		if strings.HasPrefix(where, releasedFourth) { // the others ask it in scene files of their own
+			want = cmp.Or(reworded[want], want)
+		}
 		assert.Equal(t, cmp.Or(corrected[want], renamed[where], want), got, where)
 	default:
 		assert.Equal(t, want, got, where)
@@ -97,6 +108,9 @@ func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
 		var links map[string]any
 		readJSON(t, dir+"links.json", &links)
 		require.NotEmpty(t, links)
+		if dir == releasedFourth {
+			correctTrialLinks(t, links)
+		}
 		for _, link := range slices.Sorted(maps.Keys(links)) {
 			inSharedBrowser(t, link, func(t *testing.T, browser context.Context, base string) {
 				p := openTab(t, browser, base, link, 1280, 720)
@@ -108,6 +122,20 @@ func TestReleasedLinksKeepTheirMeaning(t *testing.T) {
 				p.quiet()
 			})
 		}
+	}
+}
+
+// correctTrialLinks has today's states of three links into kudu-3266. Its cures counted another setup than its knob,
+// whose typical run had other nodes in the lesson's roles. With the old setup spelled out, a cure is as it was released.
+func correctTrialLinks(t *testing.T, links map[string]any) {
+	var today map[string]any
+	readJSON(t, "testdata/corrected-links.json", &today)
+	for link, state := range today {
+		require.Contains(t, links, link)
+		if strings.Contains(link, "&cure=") {
+			links[link+"&set=client:fresh"] = links[link]
+		}
+		links[link] = state
 	}
 }
 

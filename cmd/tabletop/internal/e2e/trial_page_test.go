@@ -34,7 +34,7 @@ func TestAKnobIsDragged(t *testing.T) {
 			p.holds(`!("knob" in tabletop.state()) && !document.querySelector("input[type=range]:not(#speed)")`)
 			p.press("#step")
 			p.until(knobCounted)
-			p.sees("#note", "A typical run: B reads the question before the news")
+			p.sees("#note", "A typical run: A reads the question before the news")
 
 			if device == "keyboard" {
 				p.typeInto("#knob-slider", strings.Repeat(kb.ArrowRight, 4))
@@ -73,9 +73,9 @@ func TestTheCuresAreWalked(t *testing.T) {
 			p.press("#step")
 			p.press(`[data-variant="read-index"]`)
 			p.sees("#caption", "With read index, A waits for a majority")
-			p.sees(`.under[data-side=original]`, "Wrong answers: 10 of 200 runs")
+			p.sees(`.under[data-side=original]`, "Wrong answers: 160 of 200 runs")
 			p.sees(`.under[data-side=changed]`, "Wrong answers: none in 200 runs")
-			p.sees("#note", "The price: a read takes")
+			p.sees("#note", "The price: the slowest read takes")
 			p.accessible()
 			p.shot("cure-" + device)
 

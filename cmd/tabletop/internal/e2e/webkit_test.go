@@ -118,7 +118,7 @@ func TestALessonInWebKit(t *testing.T) {
 		w.click("#step")
 		w.until(fmt.Sprintf(`tabletop.state().screen === %q`, screen))
 	}
-	w.until(`tabletop.state().cure.original.share === "10 of 200 runs"`)
+	w.until(`tabletop.state().cure.original.share === "160 of 200 runs"`)
 	w.click(`#stops [data-screen="remember"]`)
 	w.until(fmt.Sprintf(`document.querySelector("#closing").innerText.includes(%q)`, want.Scene.Remember[0]))
 }
