@@ -31,7 +31,8 @@ func chapters() []chapter {
 func CorePath() []string {
 	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics",
 		"kudu-server-dies", "kudu-3266",
-		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter", "paxos-basics", "cassandra-both-writes", "challenge-both-writes",
+		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter",
+		"paxos-basics", "cassandra-both-writes", "challenge-both-writes",
 		"drill", "drill-kudu"}
 }
 

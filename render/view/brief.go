@@ -171,7 +171,7 @@ func (n *node) briefRemarks(p *paint.Pen, hasFacts bool) (all []remark.Remark) {
 		return all
 	}
 	if lease, ok := s.model.State().Lease(n.place.Node, s.group, s.now()); ok && (n.leads() || lease.Left <= 0) {
-		return append(all, facts.Lease(p, lease))
+		return append(all, facts.Lease(p, lease, s.layout.plan.Spot(n.place.Node).Status.Dx()))
 	}
 	if !hasFacts && n.group != nil {
 		all = append(all, remark.Remark{Bubble: n.belief()})

@@ -38,7 +38,8 @@ func TestTheTableTellsWhoGotHowFarAndWhatTheRoomGotWrong(t *testing.T) {
 		"<"+link(Result{Guesses: []Guess{{"kudu-3266", 7, 1}, {"kudu-3266", 2, 0}, {"kudu-3266", 4, 9}, {"gone", 1, 0}}})+">")
 	assert.Empty(t, r.Refused)
 	assert.Equal(t, [][]string{{"Ada", "3", "The stale leader", "1 of 2", "1", "", ""}, {"(no name)", "0", "", "0 of 1", "0", "", ""}}, r.Rows()[1:])
-	assert.Equal(t, [][]string{{"2 of 2", "The stale leader, stop 7", "The client now opens table-1. Can it be told that there is no such table?",
+	assert.Equal(t, [][]string{{"2 of 2", "The stale leader, stop 7",
+		"The client now opens table-1. Can it be told that there is no such table?",
 		"No, it is told that table-1 exists.",
 		"Yes, if A reads the question first."}}, r.QuestionRows()[1:])
 }

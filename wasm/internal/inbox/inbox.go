@@ -31,7 +31,9 @@ type Item struct {
 	Term   uint64        // of HigherTerm and Leads
 	// Connects says that only a handshake waits. The sender holds the rest back until that is answered.
 	Connects bool
-	Count    int // of the sender's unread messages
+	// Discovers says that the client asks several nodes who leads, and may then take its Request to another.
+	Discovers bool
+	Count     int // of the sender's unread messages
 }
 
 // Inbox is what waits for a node.
@@ -107,6 +109,7 @@ func classify(c *trace.Cursor, send trace.EventID) Item {
 	switch {
 	case item.Invoke != trace.NoEvent && answerOf(t, item.Invoke, c.Event()) == trace.NoEvent:
 		item.Kind = Request
+		item.Discovers = discovers(t, send)
 	case leadsLater && (item.Connects || ofGroup && uint64(e.Term) == term && isUpdate(t, e)):
 		item.Kind, item.Term = Leads, term
 	case ofGroup && uint64(e.Term) > ownTerm && !isPreVote:
@@ -117,6 +120,12 @@ func classify(c *trace.Cursor, send trace.EventID) Item {
 		item.Kind = Message
 	}
 	return item
+}
+
+func discovers(t *trace.Trace, send trace.EventID) bool {
+	routine := vocab.RoutineOf(t, send)
+	toMaster := t.Node(t.Events[send].Peer).Kind == trace.Master
+	return toMaster && (routine == vocab.Handshake || routine == vocab.Discovery) && !IsOnlyCall(t, send)
 }
 
 // isUpdate reports whether a message is one that only a leader sends.

@@ -92,11 +92,14 @@ func (w *Waking) noteRequest(atResume *trace.Cursor, read trace.EventID) {
 	}
 	role, _ := roleOf(atResume, w.Node)
 	_, deposed := w.News()
-	requestFollows := vocab.RoutineOf(t, send) == vocab.Discovery && role == trace.Leader && !deposed
-	known := slices.ContainsFunc(w.Read, func(r Reading) bool { return r.Kind == Request && r.Invoke == invoke })
-	if !requestFollows && !known {
-		item := Item{Sender: t.Events[send].Node, Kind: Request, Send: send, Invoke: invoke}
-		w.Read = append(w.Read, Reading{Item: item, Event: read})
+	item := Item{Sender: t.Events[send].Node, Kind: Request, Send: send, Invoke: invoke, Discovers: discovers(t, send)}
+	asksWhoLeads := vocab.RoutineOf(t, send) == vocab.Discovery
+	if requestFollows := asksWhoLeads && role == trace.Leader && !deposed; requestFollows && !item.Discovers {
+		return
+	}
+	same := func(r Reading) bool { return r.Kind == Request && r.Invoke == invoke }
+	if before, known := w.find(same); !known || before.Discovers && !asksWhoLeads {
+		w.Read = append(slices.DeleteFunc(w.Read, same), Reading{Item: item, Event: read})
 	}
 }
 
@@ -144,7 +147,7 @@ func (w Waking) Rival() (Reading, bool) {
 	if slices.ContainsFunc(w.Unread(), func(item Item) bool { return item.Term != 0 }) {
 		return Reading{}, false
 	}
-	return w.find(func(r Reading) bool { return r.Invoke != w.Invoke })
+	return w.find(func(r Reading) bool { return r.Invoke != w.Invoke && w.Matters(r.Item) })
 }
 
 // Unread returns the items that the node has not come to. A mere handshake may have nothing behind it, and is left out.

@@ -21,7 +21,7 @@ func Inbox(state query.State, in inbox.Inbox) *protocol.Inbox {
 		switch {
 		case item.Kind == inbox.Handshake:
 		case item.Connects:
-			row.Detail = "once it is connected"
+			row.Detail = "is calling to say this"
 		case item.Count > 1:
 			row.Detail = fmt.Sprintf("one of %d messages", item.Count)
 		}
@@ -39,8 +39,14 @@ func itemText(state query.State, item inbox.Item) string {
 	case inbox.Leads:
 		return fmt.Sprintf("%s: I lead term %d", sender, item.Term)
 	case inbox.HigherTerm:
+		if kind := t.Events[item.Send].Kind; kind == trace.Answer || kind == trace.Refusal {
+			sender += " answers"
+		}
 		return fmt.Sprintf("%s: the term is %d", sender, item.Term)
 	case inbox.Request:
+		if item.Discovers {
+			return sender + ": " + vocab.DiscoveryLabel
+		}
 		return sender + ": " + requestAt(t, item.Invoke).spoken()
 	}
 	if e := &t.Events[item.Send]; e.Kind == trace.Request && vocab.KindOf(t, e) == vocab.PreVote {
@@ -83,9 +89,13 @@ func Waking(state query.State, w inbox.Waking) *protocol.Race {
 		if !w.Matters(item) {
 			continue
 		}
+		when := "not read yet"
+		if item.Invoke == w.Invoke && w.Answer != trace.NoEvent {
+			when = "the client no longer waits for this"
+		}
 		out.Racers = append(out.Racers, protocol.Racer{
 			Text:  itemText(state, item),
-			When:  "not read yet",
+			When:  when,
 			Risky: item.Kind == inbox.Request,
 		})
 	}
@@ -97,21 +107,27 @@ func Waking(state query.State, w inbox.Waking) *protocol.Race {
 }
 
 // RaceSentence says whether a node read a request or something else first, and by how much. It is empty until the
-// request is read.
+// request is read, and where nothing else waited.
 func RaceSentence(t *trace.Trace, w inbox.Waking) string {
 	question, asked := w.Question()
 	if !asked {
 		return ""
 	}
-	node := nameOf(t, w.Node)
+	node, request := nameOf(t, w.Node), "the request"
+	if question.Discovers {
+		request = "the question who leads"
+	}
 	rival, contested := w.Rival()
 	if !contested {
 		for _, item := range w.Unread() {
 			if item.Term != 0 {
-				return fmt.Sprintf("%s read the request before the news of term %d.", node, item.Term)
+				return fmt.Sprintf("%s read %s before the news of term %d.", node, request, item.Term)
 			}
 		}
-		return node + " read the request first."
+		if len(w.Choices()) < 2 {
+			return ""
+		}
+		return node + " read " + request + " first."
 	}
 	other := "the message of " + nameOf(t, rival.Sender)
 	if rival.Deposes {
@@ -119,9 +135,9 @@ func RaceSentence(t *trace.Trace, w inbox.Waking) string {
 	}
 	lead := t.TimeOf(question.Event) - t.TimeOf(rival.Event)
 	if question.Event < rival.Event {
-		return fmt.Sprintf("%s read the request %s before %s.", node, trace.Duration(-lead), other)
+		return fmt.Sprintf("%s read %s %s before %s.", node, request, trace.Duration(-lead), other)
 	}
-	sentence := fmt.Sprintf("%s read %s first, %s before the request.", node, other, trace.Duration(lead))
+	sentence := fmt.Sprintf("%s read %s first, %s before %s.", node, other, trace.Duration(lead), request)
 	if rival.Deposes {
 		sentence += " So it had stepped down."
 	}

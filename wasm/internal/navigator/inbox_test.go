@@ -120,3 +120,12 @@ func TestEverySandboxHasAnInbox(t *testing.T) {
 		}
 	}
 }
+
+func TestAClientThatAsksAllMastersOnlyAsksWhoLeads(t *testing.T) {
+	h := playing(t, "challenge-stale-answer")
+	h.act(15, "pause A")
+	h.act(0, "create-table table-1")
+	h.send(protocol.Intent{Type: "seek", AtUs: new(h.Place().AtUs + 500)})
+	assert.Equal(t, "Client: who leads?", h.View().Inbox.Rows[1].Text)
+	assert.False(t, h.View().Inbox.Blocks)
+}

@@ -53,7 +53,8 @@ func TestACureDrawsBothRunsOrOneInTurn(t *testing.T) {
 	do(t, n, protocol.Intent{Type: "cure", Variant: "read-index", On: true})
 	countAll(t, n)
 	cure := n.Place().Cure
-	assert.Equal(t, []string{"both", "160 of 200 runs", "none in 200 runs"}, []string{cure.Shown, cure.Original.Share, cure.Changed.Share})
+	assert.Equal(t, []string{"both", "160 of 200 runs", "none in 200 runs"},
+		[]string{cure.Shown, cure.Original.Share, cure.Changed.Share})
 	assert.Contains(t, cure.Price, "read takes")
 	require.Len(t, places("Wrong answer"), 1)
 	assert.Less(t, places("Wrong answer")[0], float32(640))

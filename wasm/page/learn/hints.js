@@ -63,13 +63,17 @@ export class Hints {
     const hints = open?.hints.slice(0, count) ?? [];
     const guide = count === open?.hints.length ? open.guide : null;
     const failure = open?.failure || (guide ? this.obstacle(state, guide) : "");
-    const shown = JSON.stringify([hints, guide, failure]), focused = this.box.contains(document.activeElement);
+    const stopped = !state.playing && !state.moving;
+    const shown = JSON.stringify([hints, guide, failure, stopped]), focused = this.box.contains(document.activeElement);
     if (shown === this.shown) return;
     this.shown = shown;
     this.box.hidden = !hints.length && !failure;
     const named = (/** @type {string} */ text) => withNames(text, state, lesson.names);
     fill(this.list, ...this.glossary.explain(hints.map((text, i) => el("li", {}, ...(guide && i === count - 1 ? this.step(guide, named) : named(text))))));
     fill(this.failure, ...(failure ? [el("strong", { class: "bad" }, "That did not work. "), ...named(failure), " ", button("Go back", () => this.goBack(), { id: "retry" })] : []));
+    if (guide && !guide.command && stopped && !failure) { // what it waits for cannot come
+      this.list.lastElementChild.append(button("Let time run", () => this.act({ type: "play" })));
+    }
     this.box.scrollTop = this.box.scrollHeight;
     if (focused && !this.box.contains(document.activeElement)) (this.box.querySelector("button") ?? this.box).focus();
   }

@@ -117,9 +117,9 @@ export class InboxPanel {
   /** @param {Inbox} inbox */
   choice(inbox) {
     const { node, rows, ask } = inbox;
-    const chance = this.first && button("Leave it to chance", () => this.wake(""), { class: "quiet" });
+    const chance = this.first && rows.length > 1 && button("Leave it to chance", () => this.wake(""), { class: "quiet" });
     return [
-      el("h2", {}, `Waiting for ${node}`),
+      el("h2", {}, `Waiting for ${node}`, rows.length > 1 && el("span", {}, ". What does it read first?")),
       rows.length ? el("ul", {}, ...this.sorted(inbox).map((row) => this.row(row))) : el("p", {}, "Nothing so far."),
       !!ask && button(`+ Send ${node} a read`, () => this.command(ask), { class: "add", id: "inbox-ask" }),
       el("footer", {},

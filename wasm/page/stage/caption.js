@@ -20,7 +20,7 @@ export class Caption {
       else fill($("caption"), ...withTags(state.caption, lesson.nodes));
       if (other) $("caption").append(el("span", { class: "other" }, ...withTags(other, lesson.nodes)));
     }
-    const hidesRoles = valuesOnly(state) || (learning() && state.screen === "drill-check");
+    const hidesRoles = valuesOnly(state) || (learning() && state.drill && !state.drill.revealed);
     setText($("twin"), hidesRoles ? "" : state.twin); // then the diagram's text tells the picture
   }
 }

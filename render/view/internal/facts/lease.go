@@ -10,14 +10,16 @@ import (
 // leaseWordings say how a lease stands by its holder's clock, the longest first.
 func leaseWordings(lease query.Lease) []string {
 	if lease.Left > 0 {
-		return []string{"Lease: " + paint.Elapsed(lease.Left) + " left", "Lease"}
+		left := paint.Elapsed(lease.Left) + " left"
+		return []string{"Lease by its clock: " + left, "Lease: " + left, "Lease"}
 	}
 	return []string{"Lease ended " + paint.Elapsed(-lease.Left) + " ago", "Lease over"}
 }
 
 // Lease draws the time since a lease began as a line, with the lease as a bar on it and a mark for the present.
-func Lease(p *paint.Pen, lease query.Lease) remark.Remark {
-	const wide, high, barHigh = 160, 34, 8
+func Lease(p *paint.Pen, lease query.Lease, room float32) remark.Remark {
+	const high, barHigh = 34, 8
+	wide := min(room, 200)
 	elapsed := float32(lease.Length - lease.Left)
 	span := max(elapsed, float32(lease.Length))
 	return remark.Remark{Figure: &remark.Figure{Size: draw.Point{X: wide, Y: high}, Draw: func(box draw.Rect) {

@@ -32,7 +32,8 @@ func (p *Panels) drawRace(n trace.NodeID, race query.EchoRace, area draw.Rect) {
 	for i, chip := range p.RaceSteps(race) {
 		chip.Draw(p.Pen, draw.Box(box.Min.X+6, box.Min.Y+5+float32(i)*rowHigh, box.Dx()-12, piece.ChipHigh))
 	}
-	p.Pen.Write(draw.Box(box.Min.X+4, box.Max.Y-paint.LineHeight-3, box.Dx()-8, paint.LineHeight), paint.Centred(paint.Strong(ink)), verdict, strings.TrimPrefix(verdict, "The echo is "))
+	below := draw.Box(box.Min.X+4, box.Max.Y-paint.LineHeight-3, box.Dx()-8, paint.LineHeight)
+	p.Pen.Write(below, paint.Centred(paint.Strong(ink)), verdict, strings.TrimPrefix(verdict, "The echo is "))
 }
 
 func (p *Panels) done(e trace.EventID) bool { return e != trace.NoEvent && e <= p.Event() }
