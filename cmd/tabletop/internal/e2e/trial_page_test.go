@@ -189,7 +189,7 @@ func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
 // median time from a move of the slider to its picture.
 const knobTimes = `(async () => {
 	const began = performance.now(), bars = () => tabletop.state().knob.bars, times = {stall: 0};
-	document.querySelector("#step").click();
+	await tabletop.do({type: "knob"});
 	for (let last = began; !bars().every((bar) => bar.runs === 100); last = performance.now()) {
 		await new Promise((resolve) => setTimeout(resolve, 50));
 		times.stall = Math.max(times.stall, performance.now() - last - 50);
