@@ -173,7 +173,8 @@ func faultsIn(t *trace.Trace) (all []string) {
 func TestRoundTrip(t *testing.T) {
 	t.Parallel()
 	for _, scene := range scenes.Catalogue() {
-		if scene.Kind == scenes.Recorded || scene.System != "kudu" || scene.Sandbox {
+		// The run of a drill hides its faults.
+		if scene.Kind == scenes.Recorded || scene.System != "kudu" || scene.Sandbox || scene.IsDrill() {
 			continue
 		}
 		for seed := range uint64(seeds(1, 3)) {

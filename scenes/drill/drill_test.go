@@ -28,7 +28,12 @@ func seeds() uint64 {
 
 func run(t *testing.T, seed uint64, variant string) *scenes.Run {
 	t.Helper()
-	sc, err := scenes.Find(drill.ID)
+	return runOf(t, drill.ID, seed, variant)
+}
+
+func runOf(t *testing.T, id string, seed uint64, variant string) *scenes.Run {
+	t.Helper()
+	sc, err := scenes.Find(id)
 	require.NoError(t, err)
 	r, err := sc.Run(scenes.Options{Seed: seed, Variant: variant, Details: true})
 	require.NoError(t, err)

@@ -19,11 +19,7 @@ import (
 
 func runLesson(t *testing.T, seed uint64, variant string) *scenes.Run {
 	t.Helper()
-	sc, err := scenes.Find(drill.LessonsID)
-	require.NoError(t, err)
-	r, err := sc.Run(scenes.Options{Seed: seed, Variant: variant, Details: true})
-	require.NoError(t, err)
-	return r
+	return runOf(t, drill.LessonsID, seed, variant)
 }
 
 // diagnoses returns every cause and node that fits what the checks draw, by what the choices say of themselves.
