@@ -21,6 +21,7 @@ import (
 	"tabletop/replay/formats"
 	"tabletop/replay/source"
 	"tabletop/scenes"
+	"tabletop/scenes/drill"
 )
 
 var rewrite = flag.Bool("rewrite", false, "write the golden scene")
@@ -173,14 +174,21 @@ func faultsIn(t *trace.Trace) (all []string) {
 func TestRoundTrip(t *testing.T) {
 	t.Parallel()
 	for _, scene := range scenes.Catalogue() {
-		// The run of a drill hides its faults.
-		if scene.Kind == scenes.Recorded || scene.System != "kudu" || scene.Sandbox || scene.IsDrill() {
+		if scene.Kind == scenes.Recorded || scene.System != "kudu" || scene.Sandbox {
 			continue
 		}
 		for seed := range uint64(seeds(1, 3)) {
-			run, err := scene.Run(scenes.Options{Seed: seed * 7})
+			options := scenes.Options{Seed: seed * 7}
+			if scene.IsDrill() {
+				options.Variant = drill.Revealed // the default hides its faults
+			}
+			run, err := scene.Run(options)
 			require.NoError(t, err)
 			in, err := Find(run.Trace, run.Findings, Options{})
+			if scene.IsDrill() && len(faultsIn(run.Trace)) == 0 { // not every incident has a pause, a crash or a cut
+				require.ErrorIs(t, err, ErrNothing)
+				continue
+			}
 			require.NoError(t, err, scene.ID)
 			_, again := rehearse(t, in, 30)
 			repeated, err := again.Run(scenes.Options{})
