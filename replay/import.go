@@ -104,7 +104,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 	}
 
 	// 10. Incidents, the summary, and the words for all of it.
-	return made.finish(t, o)
+	return made.finish(t, lettered.Nodes, o)
 }
 
 // reading returns the options that concern single files.

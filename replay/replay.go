@@ -21,6 +21,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
@@ -48,6 +49,8 @@ type Options struct {
 	// StageNames makes the report call nodes as the trace does, for a report that is shown beside the stage. Otherwise a node
 	// that its logs do not name is called by its file or address, where the trace has a letter.
 	StageNames bool
+	// Stops gives the worst and the earliest incidents their turning points. That reads parts of the files again.
+	Stops bool
 	// Since and Until bound what is shown, in microseconds since 1970; nil for no bound.
 	Since, Until *int64
 	// RegionSize is how many bytes are parsed at a time, source.RegionSize if 0. Workers is how many logs are read side by side, 1 if 0.
@@ -82,6 +85,8 @@ type Import struct {
 	options  logfile.Options
 	settings []setting
 	unlogged []string
+	// stageNodes are the nodes with the names that the trace has; nil for a trace that was read again.
+	stageNodes []roster.Node
 }
 
 // Ref returns the line that an event came from, false for one that no line states.
@@ -90,6 +95,18 @@ func (m *Import) Ref(e trace.EventID) (report.Ref, bool) {
 		return report.Ref{}, false
 	}
 	return cite(m.logs[m.refs[e].Log], int(m.refs[e].Line)), true
+}
+
+// GaveUp returns the operations that ended without a definite answer, by the Index of their Invoke.
+func (m *Import) GaveUp() map[uint64]report.GaveUp {
+	all := map[uint64]report.GaveUp{}
+	traced := slices.DeleteFunc(slices.Clone(m.Report.Operations), func(o report.Operation) bool { return o.NoEffect })
+	for i, o := range trace.Operations(m.Trace) {
+		if i < len(traced) && traced[i].GaveUp != nil {
+			all[m.Trace.Events[o.Invoke].Index] = *traced[i].GaveUp
+		}
+	}
+	return all
 }
 
 // Illegal returns the answers that the findings call wrong, by cluster, as events of its own part of the trace.

@@ -311,9 +311,10 @@ type inference struct {
 }
 
 // finish returns the import, with its report, cut to the bounds that were asked for.
-func (m *inference) finish(t *trace.Trace, o Options) (*Import, error) {
+func (m *inference) finish(t *trace.Trace, stageNodes []roster.Node, o Options) (*Import, error) {
 	t.Header.Origin.At = logfile.Shown(t.Header.Origin.At)
 	done := &Import{Trace: t, Origin: t.Header.Origin.At, YearKnown: t.Header.Origin.YearKnown, refs: m.Refs, logs: m.Roster.Logs, made: m, options: o.reading(), settings: m.settings()}
+	done.stageNodes = stageNodes
 	for n, p := range roster.ByNode(m.Roster.Nodes) {
 		if p.Kind != trace.Client && (!p.HasLines || m.Filtered(n)) {
 			done.unlogged = append(done.unlogged, p.ID)

@@ -45,7 +45,7 @@ func (m *inference) conclude(done *Import, o Options) {
 	if done.made != nil {
 		done.findUnusual(worst)
 	}
-	m.addIncidents(r, worst)
+	m.addIncidents(r, worst, m.newStopTeller(done, in, all, o))
 	done.Headlines = m.headlines(summary.Of(&summary.Input{
 		Input:         in,
 		Window:        window,
@@ -73,7 +73,7 @@ func (m *inference) window(done *Import, o Options) corrected.Span {
 
 // addIncidents lists the worst incidents in the order of time. Only the very worst have their lines quoted, as that
 // reads the files again.
-func (m *inference) addIncidents(r *report.Report, worst []*incidents.Incident) {
+func (m *inference) addIncidents(r *report.Report, worst []*incidents.Incident, teller *stopTeller) {
 	if more := len(worst) - threshold.MaxFindings; more > 0 {
 		limit := claim.New(claim.TooManyIncidents).
 			With("limit", claim.Counted(threshold.MaxFindings)).
@@ -82,7 +82,10 @@ func (m *inference) addIncidents(r *report.Report, worst []*incidents.Incident) 
 		worst = worst[:threshold.MaxFindings]
 	}
 	for i, n := range worst {
-		r.Incidents = append(r.Incidents, m.incidentReport(n, n.Main || i < unusualIncidents))
+		quoted := n.Main || i < unusualIncidents
+		told := m.incidentReport(n, quoted)
+		told.Stops = teller.stops(n, quoted)
+		r.Incidents = append(r.Incidents, told)
 	}
 	slices.SortStableFunc(r.Incidents, func(a, b report.Incident) int { return cmp.Compare(a.From, b.From) })
 }
@@ -168,6 +171,7 @@ func (m *inference) incidentReport(n *incidents.Incident, quoted bool) report.In
 		WrongAnswers:     n.Wrong,
 		Unusual:          []report.Unusual{},
 		NextStep:         words.NextStep(n.Advice()),
+		Scene:            m.lessonOn(n),
 	}
 	if since, ok := n.Missing.Value("since").(claim.Moment); ok {
 		told.Missing = &report.MissingLogs{

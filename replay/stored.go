@@ -29,6 +29,7 @@ type stored struct {
 	Names    []string          `json:"names,omitempty"` // by which its sentences call the servers, in their order
 	Leaders  []report.Leader   `json:"leaders,omitempty"`
 	Withheld []report.Withheld `json:"withheld,omitempty"`
+	Stops    [][]report.Stop   `json:"stops,omitempty"` // of each incident
 }
 
 type storedFinding struct {
@@ -50,7 +51,7 @@ func (m *Import) store() {
 	const room = 12 << 20
 	r := &m.Report
 	s := stored{Version: storedVersion, TraceHash: r.TraceHash, Incidents: r.Incidents, Headlines: m.Headlines, Settings: m.settings, Unlogged: m.unlogged}
-	s.Leaders, s.Withheld = r.Leaders, r.Withheld
+	s.Leaders, s.Withheld, s.Stops = r.Leaders, r.Withheld, report.StopsOf(r.Incidents)
 	for _, n := range r.Nodes {
 		s.Names = append(s.Names, n.Name)
 	}
@@ -72,7 +73,7 @@ func (m *Import) store() {
 			m.Trace.Header.Report = b
 			return
 		}
-		s.Leaders = nil // the events tell nearly the same
+		s.Leaders, s.Stops = nil, nil // the events and the steps tell nearly the same
 	}
 	r.Limits = append(r.Limits, "there are too many incidents and findings for a trace to keep: read again, it tells only of pauses and crashes")
 }
@@ -93,6 +94,7 @@ func (m *Import) restore(o Options) (bool, error) {
 	r := &m.Report
 	r.Incidents, r.Findings, m.Headlines, m.Findings = s.Incidents, []report.Finding{}, s.Headlines, nil
 	r.Withheld = append(r.Withheld, s.Withheld...)
+	report.SetStops(r.Incidents, s.Stops)
 	if len(s.Names) == len(r.Nodes) {
 		for i, name := range s.Names {
 			r.Nodes[i].Name = name
@@ -138,6 +140,11 @@ func (s *stored) check(m *Import) error {
 		if outside(n.Cluster, clusters) || !isTime(n.From) || !isTime(n.To) || len(n.Cause.Spans) == 0 || len(n.Steps) == 0 ||
 			slices.ContainsFunc(n.Findings, func(i int) bool { return outside(i, len(s.Findings)) }) {
 			return fmt.Errorf("incident %d", i+1)
+		}
+	}
+	for i, stops := range s.Stops {
+		if slices.ContainsFunc(stops, func(stop report.Stop) bool { return !isTime(stop.At) || stop.Caption == "" }) {
+			return fmt.Errorf("the stops of incident %d", i+1)
 		}
 	}
 	for i, f := range s.Findings {

@@ -116,10 +116,3 @@ func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.Node
 	}
 	return f, lanes
 }
-
-// Show gives a stop that no scene has made its picture. A focus without a diagram changes nothing.
-func (s *Stop) Show(f query.Focus) {
-	if f.Diagram != query.NoDiagram {
-		s.look(f, false)
-	}
-}

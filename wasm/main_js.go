@@ -89,7 +89,12 @@ func (p *page) object() js.Value {
 	object.Set("preview", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.previewed(args[0].String()) }))
 	object.Set("previewPlace", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.shown().Place()) }))
 	object.Set("trace", js.FuncOf(func(_ js.Value, args []js.Value) any {
-		go p.write(args[0])
+		shown := p.session.TraceToSave()
+		go write(args[0], func(w io.Writer) error { return trace.Write(w, shown) })
+		return nil
+	}))
+	object.Set("postMortem", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		go write(args[0], p.session.WritePostMortem)
 		return nil
 	}))
 	object.Set("faces", js.FuncOf(func(js.Value, []js.Value) any { return encode(faces()) }))
@@ -138,10 +143,10 @@ func (p *page) previewed(intent string) string {
 // shown returns the session that is on the canvas.
 func (p *page) shown() *session.Session { return cmp.Or(p.preview, p.session) }
 
-// write calls back with the trace that is shown, as a file.
-func (p *page) write(answered js.Value) {
+// write calls back with a file.
+func write(answered js.Value, file func(io.Writer) error) {
 	var text bytes.Buffer
-	if err := trace.Write(&unhurried{to: &text}, p.session.Trace()); err != nil {
+	if err := file(&unhurried{to: &text}); err != nil {
 		answered.Invoke(nil, err.Error())
 		return
 	}

@@ -67,7 +67,7 @@ func table() map[string]row {
 		"engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
 		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
-		"render/slide": {7, nil}, "render/export": {8, nil}, "replay/formats": {8, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
+		"render/slide": {7, nil}, "render/export": {8, nil}, "render/postmortem": {8, nil}, "replay/formats": {8, nil}, "replay/playback": {6, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
 		"scenes/drill": {8, nil}, "scenes/impact": {0, nil}, "render/view/internal/finding": {5, nil},
 
@@ -97,7 +97,7 @@ func table() map[string]row {
 // stages are the packages of an import, which share a layer. Each may import those before it, and nothing else of that layer.
 func stages() (all []string) {
 	for name := range strings.FieldsSeq("corrected format threshold logfile roster timeline claim words election align lifecycle warning evidence verify pause retold " +
-		"cause leadership paxos tracegen tables analyze unusual incidents summary") {
+		"cause leadership paxos tracegen tables analyze unusual incidents turning quote summary") {
 		all = append(all, "replay/internal/"+name)
 	}
 	return append(all, "replay")

@@ -85,7 +85,7 @@ func forms() []form {
 
 func writeHandout(w io.Writer, x *exported) error {
 	if x.scene == nil {
-		return usagef("export: a handout is made of a scene: %s has no stops with notes", x.story.Title)
+		return writePostMortem(w, x)
 	}
 	return (&course.Lesson{Run: x.scene, Story: x.story}).WriteHandout(w)
 }
@@ -134,11 +134,11 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	set.StringVar(&f.to, "to", "", "write this `FORMAT`: "+strings.Join(formNames(), ", ")+" (required)")
 	set.StringVar(&f.out, "out", "", "write to `FILE`, or to standard output if it is - (required)")
 	set.StringVar(&f.at, "at", "", "for png, svg and html, show this `STEP`: a stop (4), an event (e123) or a time (12.345s) "+
-		"(default: the first stop that shows a wrong answer, else the last stop)")
+		"(default: the first stop that shows a wrong answer, else an incident's harm, else the last stop)")
 	theme := set.String("theme", "dark", "draw pictures in this `THEME`: dark or light")
 	set.IntVar(&f.cluster, "cluster", -1, "if the logs have several clusters, export cluster `N`, counted from 0 "+
 		"(default: the first; for --to scene, the one whose clients suffered most)")
-	set.IntVar(&f.incident, "incident", 0, "for scene and ticket, take incident `N` of the logs, counted from 1 (default: the one that hurt clients most)")
+	set.IntVar(&f.incident, "incident", 0, "take incident `N` of the logs, counted from 1 (default: the one that hurt clients most)")
 	runOptions(set, &f.run)
 	readingOptions(set, &f.reading)
 	rest, err := parse(set, args)
@@ -150,8 +150,8 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	switch {
 	case err != nil:
 		return f, nil, err
-	case slices.Contains(f.ofLogs, "--incident") && (f.incident < 1 || !f.rehearses()):
-		return f, nil, usagef("export: --incident takes a number from 1, and goes with --to scene or --to ticket")
+	case slices.Contains(f.ofLogs, "--incident") && (f.incident < 1 || !f.rehearses() && !f.followsStops()):
+		return f, nil, usagef("export: --incident takes a number from 1, and goes with a form that shows stops, with scene or with ticket")
 	case f.incident > 0 && (f.reading.Since != nil || f.reading.Until != nil):
 		return f, nil, usagef("export: --incident and --since or --until both choose a time: give one")
 	case f.rehearses() && f.reading.Since != nil && f.reading.Until != nil && *f.reading.Since > *f.reading.Until:
@@ -162,6 +162,7 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 		return f, nil, usagef("export: --out FILE is missing; - is the standard output")
 	}
 	f.reading.StageNames = !f.rehearses() && f.to != "ndjson"
+	f.reading.Stops = f.followsStops() || f.to == "ndjson"
 	var known bool
 	if f.theme, known = assets.Theme(*theme); !known {
 		return f, nil, usagef("export: unknown theme %q; valid: dark, light", *theme)
@@ -195,6 +196,9 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 		if err := spares("--out", f.out, []source.File{{Name: targets[0]}}, s.in); err != nil {
 			return nil, err
 		}
+		if saved, err := savedPostMortem(targets[0]); saved != nil || err != nil {
+			return f.reopened(path.Base(targets[0]), saved, err)
+		}
 		sc, t, err := sceneOf(targets[0])
 		switch {
 		case errors.As(err, &logs):
@@ -202,7 +206,7 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 			return nil, err
 		case sc != nil:
 			return f.scene(sc, targets[0])
-		case len(f.ofLogs) == 0 && (len(t.Header.Report) == 0 || !f.rehearses()):
+		case len(f.ofLogs) == 0 && (len(t.Header.Report) == 0 || !f.rehearses() && !f.followsStops()):
 			return f.logs(path.Base(targets[0]), t, check.Findings(t))
 		}
 	}
@@ -237,10 +241,14 @@ func (f *exportFlags) open(targets []string, s streams) (*exported, error) {
 		title = trace.Counted(len(files), "file")
 	}
 	x, err := f.logs(title, imported.Trace, imported.Findings)
-	if err == nil {
-		x.logs, x.since, x.until, x.cluster, x.incident = imported, f.reading.Since, f.reading.Until, f.cluster, f.incident
+	if err != nil {
+		return nil, err
 	}
-	return x, err
+	x.logs, x.since, x.until, x.cluster, x.incident = imported, f.reading.Since, f.reading.Until, f.cluster, f.incident
+	if f.followsStops() {
+		return x, x.playIncident()
+	}
+	return x, nil
 }
 
 // logs makes the story of logs or of a trace, which have no variants and settings to choose from.

@@ -58,7 +58,7 @@ func replayLogs(args []string, s streams) error {
 	// take twice the memory. Others leave so little that it costs nothing.
 	defer debug.SetGCPercent(debug.SetGCPercent(45))
 	progress := newMeter(s.err, f.asJSON)
-	f.options.Progress = progress.show
+	f.options.Progress, f.options.Stops = progress.show, f.trace != ""
 	imported, err := replay.Read(files, f.options)
 	progress.done()
 	imported.Unread(unread)

@@ -10,6 +10,12 @@ import (
 type Lesson struct {
 	Title string `json:"title,omitempty"`
 	Stops []Stop `json:"stops"` // by ascending event
+	// Summary tells the whole of an incident in one sentence.
+	Summary string `json:"summary,omitempty"`
+	// Wrong are the answers that the report on the logs calls wrong. It knows the clocks, and the trace does not.
+	Wrong []EventID `json:"wrong,omitempty"`
+	// Excerpt says that the trace begins in the middle of the clients' history, so that its answers cannot be judged.
+	Excerpt bool `json:"excerpt,omitempty"`
 }
 
 // Stop is a place at which a lesson holds. It is about its event's node, and about the message if the event sends one.
@@ -20,6 +26,19 @@ type Stop struct {
 	Log     bool    `json:"log,omitempty"`   // the logs are drawn
 	Index   uint64  `json:"index,omitempty"` // of an entry to mark in the node's log
 	Scene   string  `json:"scene,omitempty"` // the id of a lesson that teaches what happens here
+	// Turn is what a stop of an incident has beside that, nil for any other stop.
+	Turn *TurningPoint `json:"turn,omitempty"`
+	// Remark is a note that a user has added, and Reworded says that the caption is theirs too.
+	Remark   string `json:"remark,omitempty"`
+	Reworded bool   `json:"reworded,omitempty"`
+}
+
+// Lines returns the log lines that a stop rests on.
+func (s Stop) Lines() []LogLine {
+	if s.Turn == nil {
+		return nil
+	}
+	return s.Turn.Lines
 }
 
 const lessonVersion = 1
@@ -61,6 +80,11 @@ func readLesson(text json.RawMessage) (*Lesson, error) {
 func (l *Lesson) check(events int) error {
 	if l == nil {
 		return nil
+	}
+	for _, e := range l.Wrong {
+		if e < 0 || int(e) >= events {
+			return fmt.Errorf("lesson: wrong: expected an event from 0 to %d, found %d", events-1, e)
+		}
 	}
 	before := NoEvent
 	for i, s := range l.Stops {

@@ -37,7 +37,7 @@ func GIF(w io.Writer, s *slide.Story, p assets.Palette) error {
 	stops := s.Stops
 	if len(s.Shown) > 0 && len(stops) > 0 { // before a lesson's first stop its nodes only start
 		f.camera.Player.SeekStop(1)
-		f.shoot(hold(stops[0].Caption + stops[0].Instead))
+		f.shoot(hold(stops[0].Caption+stops[0].Instead) + groundsHold(s, 0))
 		stops = stops[1:]
 	} else {
 		f.shoot(hold(s.Opening))
@@ -48,9 +48,9 @@ func GIF(w io.Writer, s *slide.Story, p assets.Palette) error {
 			f.shoot(frameDelay)
 		}
 	}
-	for _, stop := range stops {
+	for i, stop := range stops {
 		f.move()
-		f.shoot(hold(stop.Caption + stop.Instead))
+		f.shoot(hold(stop.Caption+stop.Instead) + groundsHold(s, len(s.Stops)-len(stops)+i))
 	}
 	f.out.Delay[len(f.out.Delay)-1] += lastHold
 	if err := gif.EncodeAll(w, &f.out); err != nil {
@@ -62,6 +62,16 @@ func GIF(w io.Writer, s *slide.Story, p assets.Palette) error {
 // hold returns how long a caption is shown.
 func hold(caption string) int {
 	return max(leastHold, min(lookHold+holdPerRune*utf8.RuneCountInString(caption), mostHold))
+}
+
+// groundsHold returns how much longer a stop is shown for the lines and the note below its caption.
+func groundsHold(s *slide.Story, stop int) int {
+	const perLine = 150
+	if stop >= len(s.Grounds) {
+		return 0
+	}
+	g := s.Grounds[stop]
+	return perLine*len(g.Lines) + min(holdPerRune*utf8.RuneCountInString(g.Remark), mostHold)
 }
 
 // film is an animation that is being made.

@@ -128,7 +128,9 @@ func fitted(text string, font draw.Font, size, width float32) string {
 	if assets.Width(int(font), size, text) <= width {
 		return text
 	}
+	const widest = 400 // letters of a frame; each one that is cut costs another measurement
 	runes := []rune(text)
+	runes = runes[:min(len(runes), widest)]
 	for len(runes) > 0 && assets.Width(int(font), size, string(runes)+"…") > width {
 		runes = runes[:len(runes)-1]
 	}

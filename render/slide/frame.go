@@ -3,6 +3,7 @@ package slide
 import (
 	"fmt"
 	"image"
+	"io"
 	"slices"
 
 	"tabletop/assets"
@@ -33,7 +34,15 @@ func Picture(s *Story, at Place, p assets.Palette) *image.RGBA {
 
 // Stage returns the stage alone at a place, with so many pixels for each of its own.
 func Stage(s *Story, at Place, p assets.Palette, pixels float32) *image.RGBA {
-	return raster.Render(NewCamera(s).At(at), p, Width, stageHeight, pixels)
+	return raster.Render(stageCamera(s).At(at), p, Width, stageHeight, pixels)
+}
+
+// StageSVG writes the same as lines and text.
+func StageSVG(w io.Writer, s *Story, at Place, p assets.Palette) error {
+	c := stageCamera(s)
+	c.seek(at)
+	c.stage(&c.list)
+	return raster.SVG(w, &c.list, p, Width, stageHeight)
 }
 
 // Camera draws the frames of a story. Its Player says where it stands.
@@ -49,12 +58,19 @@ type Camera struct {
 }
 
 // NewCamera returns a camera that stands before the first event.
-func NewCamera(s *Story) *Camera { return newCamera(s, draw.Point{X: Width, Y: stageHeight}) }
+func NewCamera(s *Story) *Camera {
+	if s.hasGrounds() {
+		return newCamera(s, draw.Point{X: Width, Y: stageAboveGrounds})
+	}
+	return stageCamera(s)
+}
+
+func stageCamera(s *Story) *Camera { return newCamera(s, draw.Point{X: Width, Y: stageHeight}) }
 
 func newCamera(s *Story, size draw.Point) *Camera {
 	return &Camera{story: s, says: s.Says, glided: 1, Player: s.player(), layouts: [...]view.Layout{view.NewLayout(size, s.Trace, 0), view.NewDiagramLayout(size, s.Trace, 0)},
 		model: view.Model{Group: s.Trace.MainGroup(), Illegal: s.Illegal,
-			Wall: s.Trace.Header.Origin.Known, Alone: true, ActiveClientsOnly: true}}
+			Wall: s.Trace.Header.Origin.Known, Begins: s.Trace.Header.Origin.At, Alone: true, ActiveClientsOnly: true}}
 }
 
 // At returns the frame of a place, to be looked at by itself: where there is no stop it says what happened last, as the caption of
@@ -78,7 +94,8 @@ func (c *Camera) seek(p Place) {
 func (c *Camera) Frame() *draw.List {
 	c.list.Reset()
 	c.stage(&c.list)
-	c.list.Rect(draw.Box(0, stageHeight, Width, Height-stageHeight), 0, draw.Style{Fill: draw.Solid(draw.Panel)})
+	top := c.layouts[0].Size.Y
+	c.list.Rect(draw.Box(0, top, Width, Height-top), 0, draw.Style{Fill: draw.Solid(draw.Panel)})
 	c.caption()
 	c.foot()
 	return &c.list
@@ -145,8 +162,12 @@ func (c *Camera) look() {
 // caption sets what is said there, at the last stop, or what the last event was where nothing is said.
 func (c *Camera) caption() {
 	s, event := c.story, c.Player.Cursor().Event()
-	box := draw.Box(frameMargin, stageHeight+8, Width-2*frameMargin, footTop-stageHeight-10)
+	top := c.layouts[0].Size.Y
+	box := draw.Box(frameMargin, top+8, Width-2*frameMargin, footTop-top-10)
 	n := c.Player.StopNumber()
+	if 0 < n && n <= len(s.Grounds) && (c.says == "" || s.Stops[n-1].Event == event) {
+		box.Max.Y = c.grounds(box, s.Grounds[n-1])
+	}
 	switch {
 	case c.says != "":
 		c.say(box, c.says)
@@ -178,7 +199,7 @@ func (c *Camera) foot() {
 	muted := draw.TextStyle{Font: draw.SansMedium, Size: size, Color: draw.Solid(draw.Muted)}
 	right := muted
 	right.Font, right.Align = draw.MonoMedium, draw.Right
-	place := c.story.when(c.Player.At())
+	place := c.story.When(c.Player.At())
 	if n := len(c.story.Stops); n > 0 {
 		place = fmt.Sprintf("%d/%d   %s", c.Player.StopNumber(), n, place)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -37,10 +38,21 @@ func OfLogs(title string, t *trace.Trace, findings []check.Finding, cluster int)
 		story.Stops = noticed(t, findings)
 		return story, nil
 	}
-	for _, stop := range t.Header.Lesson.Stops {
-		story.Stops, story.Shown = append(story.Stops, Stop{Event: stop.Event, Caption: stop.Caption}), append(story.Shown, query.FocusOf(t, stop))
+	carried := OfLesson(title, t)
+	maps.Copy(carried.Illegal, story.Illegal)
+	return carried, nil
+}
+
+// OfLesson returns the story of a trace of one cluster that carries its stops.
+func OfLesson(title string, t *trace.Trace) Story {
+	lesson := t.Header.Lesson
+	story := Story{Trace: t, Title: title, Opening: opening(t), Summary: lesson.Summary, Illegal: query.WrongAnswers(lesson)}
+	for _, stop := range lesson.Stops {
+		story.Stops = append(story.Stops, Stop{Event: stop.Event, Caption: trace.Visible(stop.Caption)})
+		story.Shown = append(story.Shown, query.FocusOf(t, stop))
+		story.Grounds = append(story.Grounds, Grounds{Note: stop.Note, Lines: stop.Lines(), Remark: stop.Remark, Reworded: stop.Reworded})
 	}
-	return story, nil
+	return story
 }
 
 // noticed makes stops of findings: those that misled somebody first, as far as there is room, and all in the order of time.

@@ -9,6 +9,7 @@ package slide
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"sort"
 	"strconv"
 	"strings"
@@ -34,6 +35,10 @@ type Story struct {
 	// Details draws the stage as the page's Details layout does. A story without stops always is; others are drawn as Learn draws them.
 	Details bool
 	Stops   []Stop // by ascending event
+	// Grounds are what each stop rests on, and what a user has added to it. It may be empty.
+	Grounds []Grounds
+	// Summary tells the whole of an incident, and is empty for any other story.
+	Summary string
 	// Illegal holds the Return events of answers that a checker found illegal.
 	Illegal map[trace.EventID]bool
 }
@@ -44,13 +49,21 @@ type Stop struct {
 	Caption, Instead string
 }
 
+// Grounds is what stands below the caption of a stop.
+type Grounds struct {
+	Note     string
+	Lines    []trace.LogLine
+	Remark   string // a user's own
+	Reworded bool   // the caption is a user's
+}
+
 // Place is an instant of a trace: the last event that has happened, and the time, which may lie behind it.
 type Place struct {
 	Event trace.EventID
 	At    trace.Time
 }
 
-// Telling returns the place that says most: the first stop at which a wrong answer has been given, else the last one.
+// Telling returns the place that says most: the first stop at which a wrong answer has been given, else the gravest.
 func (s *Story) Telling() Place {
 	first := trace.EventID(len(s.Trace.Events))
 	for e := range s.Illegal {
@@ -58,12 +71,26 @@ func (s *Story) Telling() Place {
 	}
 	i := sort.Search(len(s.Stops), func(i int) bool { return s.Stops[i].Event >= first })
 	if i == len(s.Stops) {
-		i--
+		i = s.gravest()
 	}
 	if i < 0 {
 		return Place{trace.EventID(len(s.Trace.Events) - 1), s.Trace.End()}
 	}
 	return s.Behind(s.Stops[i].Event)
+}
+
+// gravest returns the index of the stop that shows the harm of an incident, or else its fault. Of any other story that
+// is the last one.
+func (s *Story) gravest() int {
+	if lesson := s.Trace.Header.Lesson; lesson != nil && len(lesson.Stops) == len(s.Stops) {
+		for _, phase := range []trace.Phase{trace.PhaseHarm, trace.PhaseElection, trace.PhaseFault} {
+			has := func(stop trace.Stop) bool { return stop.Turn != nil && stop.Turn.Phase == phase }
+			if i := slices.IndexFunc(lesson.Stops, has); i >= 0 {
+				return i
+			}
+		}
+	}
+	return len(s.Stops) - 1
 }
 
 // Place reads a place as the page's address has it: the number of a stop, e and that of an event, or seconds such as 12.345s.
@@ -130,8 +157,8 @@ func (s *Story) player() *player.Player {
 	return player.New(b)
 }
 
-// when writes an instant as the page's clock has it: of a simulation or calls the seconds since its start, of logs the time of the day.
-func (s *Story) when(at trace.Time) string {
+// When writes an instant as the page's clock has it: of a simulation or calls the seconds since its start, of logs the time of the day.
+func (s *Story) When(at trace.Time) string {
 	o := s.Trace.Header.Origin
 	if !o.Known || s.Trace.Header.OfCalls() {
 		return fmt.Sprintf("%.3f s", float64(at)/1e6)

@@ -100,9 +100,18 @@ func (s *scene) markLinks(p *paint.Pen, panels *panel.Panels) {
 	}
 }
 
-// labelLink says what is wrong with a link. A wall says that by itself.
+// isInferred reports whether no line of the logs states a fault.
+func (s *scene) isInferred(f query.LinkFault) bool {
+	return s.trace.Events[f.Since].Prov == trace.Inferred
+}
+
+const inferredCut = "cut, inferred"
+
+// labelLink says what is wrong with a link. A wall says that by itself, unless it is inferred.
 func (v *moving) labelLink(p *paint.Pen) {
-	if fault, _, _ := strings.Cut(v.text, " "); !v.blocked {
+	if v.text == inferredCut {
+		v.placeLabel(p, label{text: v.text})
+	} else if fault, _, _ := strings.Cut(v.text, " "); !v.blocked {
 		v.placeLabel(p, label{text: map[bool]string{true: "slow", false: fault}[fault == delays]})
 	}
 }
@@ -117,6 +126,8 @@ func (v *moving) gap(p *paint.Pen) {
 // faultWords says what is wrong with a link.
 func (s *scene) faultWords(f query.LinkFault) string {
 	switch {
+	case f.Severed && s.isInferred(f):
+		return inferredCut
 	case f.Severed:
 		return "cut"
 	case f.Verb == vocab.Cut:

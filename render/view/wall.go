@@ -18,9 +18,25 @@ func (s *scene) walls(p *paint.Pen) {
 			cut = append(cut, [2]trace.NodeID{f.A, f.B})
 		}
 	}
-	for _, b := range s.borders(cut) {
+	borders := s.borders(cut)
+	for _, b := range borders {
 		s.wall(p, b)
 	}
+	if len(borders) > 0 && slices.ContainsFunc(s.faults, s.isInferred) {
+		s.labelWall(p, borders[0])
+	}
+}
+
+// labelWall writes on a wall that it is inferred, near the end that lies higher.
+func (s *scene) labelWall(p *paint.Pen, along paint.Segment) {
+	if along.To.Y < along.From.Y {
+		along.From, along.To = along.To, along.From
+	}
+	style := paint.Centred(paint.Small(draw.Text))
+	at, wide := paint.Between(along.From, along.To, 0.15), paint.Measure(style, inferredCut)+12
+	box := draw.Box(max(0, min(at.X-wide/2, s.layout.Size.X-wide)), at.Y-paint.LineHeight/2, wide, paint.LineHeight)
+	p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+	p.WriteAndTake(box, style, inferredCut)
 }
 
 func (s *scene) wall(p *paint.Pen, along paint.Segment) {

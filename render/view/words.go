@@ -129,6 +129,8 @@ func (n *node) life() []paint.Word {
 		return []paint.Word{paint.Say(draw.SansSemi, draw.Text, paused)}
 	case n.process == trace.Crashed:
 		return []paint.Word{paint.Say(draw.SansMedium, draw.Muted, crashed)}
+	case cut && slices.ContainsFunc(n.scene.faults, n.scene.isInferred):
+		return []paint.Word{paint.Say(draw.SansSemi, draw.Text, "Cut off, inferred")}
 	case cut && n.scene.layout.plan != nil && n.scene.now()-since < 1e6:
 		return []paint.Word{paint.Say(draw.SansSemi, draw.Text, "Cut off")}
 	case cut:

@@ -29,6 +29,10 @@ type Incident struct {
 	NextStep *NextStep `json:"next_step,omitempty"`
 	// Missing says which logs would settle an unknown cause.
 	Missing *MissingLogs `json:"missing_logs,omitempty"`
+	// Scene is the lesson on its kind, empty for none.
+	Scene string `json:"scene,omitempty"`
+	// Stops are its turning points, if the import was asked for them. A saved trace keeps them beside its incidents.
+	Stops []Stop `json:"-"`
 }
 
 // MissingLogs are the nodes that have no full log of an incident, and from when on one is wanted.

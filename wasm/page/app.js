@@ -12,6 +12,7 @@ import { SetupPane } from "./details/setuppane.js";
 import { Tabs } from "./details/tabs.js";
 import { SearchDialog } from "./explore/dialog.js";
 import { Finds } from "./explore/finds.js";
+import { StopEditor } from "./incident/editor.js";
 import { IncidentScreen } from "./incident/screen.js";
 import { LearnBar } from "./learn/bar.js";
 import { HandsOn } from "./learn/handson.js";
@@ -22,6 +23,7 @@ import { LessonPane } from "./lesson/lessonpane.js";
 import { $, el } from "./lib/dom.js";
 import { learning } from "./lib/learning.js";
 import { currentTheme } from "./lib/look.js";
+import { Lines } from "./lines/lines.js";
 import { FilesPane } from "./logs/filespane.js";
 import { LogPane } from "./logs/logpane.js";
 import { AddressBar } from "./open/addressbar.js";
@@ -113,11 +115,12 @@ export function createApp(go, front, extra) {
     rehearsal: (at_us) => rehearsal.begin(at_us),
   };
 
-  const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo });
+  const lines = new Lines({ archive });
+  const lessonPane = new LessonPane({ simulator, act, archive, toast, share, inspect, openScene, goTo, lines });
   lessonPane.quiz.onAnswer = (state, lesson, stop, guess) => front.results.guessed(state, lesson, stop, guess);
   const classroom = new Classroom({ simulator, front, share });
   const services = { simulator, act, front, finds, rehearsal };
-  const text = new LearnText({ services, inbox, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
+  const text = new LearnText({ services, inbox, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search });
   const bar = new LearnBar({ simulator, act, menu, tabs, share });
   const census = new Census({ simulator });
@@ -125,7 +128,8 @@ export function createApp(go, front, extra) {
 
   renderer.parts = [
     bar, keys,
-    new IncidentScreen({ act, archive, share, rehearsal, goTo }),
+    new IncidentScreen({ simulator, act, archive, share, rehearsal, goTo }),
+    new StopEditor({ simulator, act, share, toast }),
     front, new Hero({ simulator, reduced: host.reduced, resized: () => stage.resized() }), lastStop, presenter,
     new Header({ simulator, act, archive, tabs, share, presenter, keys, openScene, onLayout: () => bar.tellLayout() }),
     new Caption(),

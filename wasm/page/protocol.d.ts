@@ -226,6 +226,14 @@ export interface DrillTrial {
   advice: string;
 }
 
+export interface Editing {
+  title: string;
+  dropped: number;
+  longest_caption: number;
+  longest_remark: number;
+  holds: string;
+}
+
 export interface ExpectReport {
   text: string;
   ok: boolean;
@@ -467,6 +475,7 @@ export interface Lesson {
   file: string;
   trace: boolean;
   carried: boolean;
+  editing: Editing | null;
   variant: string;
   variants: Variant[];
   original: boolean;
@@ -522,6 +531,16 @@ export interface LogEntry {
   text: string;
   committed: boolean;
   applied: boolean;
+}
+
+export interface LogLine {
+  node: string;
+  file: string;
+  line: number;
+  text: string;
+  cut: boolean;
+  heading: string;
+  excerpt: Phrase[];
 }
 
 export interface Mark {
@@ -625,6 +644,11 @@ export interface Pair {
   shown: string;
   chosen: boolean;
   of: number;
+}
+
+export interface Phrase {
+  text: string;
+  deciding: boolean;
 }
 
 export interface Progress {
@@ -831,6 +855,7 @@ export interface State {
   focus: string[];
   subject: string;
   subjects: string[];
+  lines: LogLine[];
   diagram: string;
   show: string;
   rehearsal: boolean;
@@ -863,6 +888,10 @@ export interface Stop {
   occurred: boolean;
   instead: string;
   scene?: string;
+  clock?: string;
+  lines?: LogLine[];
+  remark?: string;
+  reworded?: boolean;
 }
 
 export interface Target {

@@ -21,7 +21,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -41,7 +40,7 @@ type desk struct {
 
 func (d *desk) options(x workerproto.Request, progress func(done, all int64)) replay.Options {
 	o := formats.All()
-	o.StageNames = true
+	o.StageNames, o.Stops = true, true
 	o.Year, o.RawClocks, o.Progress = x.Year, x.Raw, progress
 	return o
 }
@@ -99,13 +98,7 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 	for _, w := range made.Bursts() {
 		logs.Warnings = append(logs.Warnings, workerproto.Burst{FromUs: trace.Time(w.From - made.Origin), ToUs: trace.Time(w.To - made.Origin), Node: w.Node, Count: w.Count})
 	}
-	logs.GaveUp = map[uint64]report.GaveUp{}
-	traced := slices.DeleteFunc(slices.Clone(r.Operations), func(o report.Operation) bool { return o.NoEffect })
-	for i, o := range trace.Operations(made.Trace) {
-		if i < len(traced) && traced[i].GaveUp != nil {
-			logs.GaveUp[made.Trace.Events[o.Invoke].Index] = *traced[i].GaveUp
-		}
-	}
+	logs.GaveUp, logs.Stops, logs.Quotes = made.GaveUp(), report.StopsOf(r.Incidents), quotes(made, x.Scene)
 	for _, f := range r.Files {
 		logs.Files = append(logs.Files, report.File{Dialect: f.Dialect, Nodes: f.Nodes})
 	}

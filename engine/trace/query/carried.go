@@ -1,9 +1,16 @@
 package query
 
-import "tabletop/engine/trace"
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
 
 // FocusOf returns what to look at in a stop that a trace carries.
 func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
+	if s.Turn != nil {
+		return focusOfTurn(t, s.Turn)
+	}
 	e := &t.Events[s.Event]
 	if s.Log {
 		f.Diagram = LogDiagram
@@ -21,4 +28,40 @@ func FocusOf(t *trace.Trace, s trace.Stop) (f Focus) {
 		f.Subjects = append(f.Subjects, Subject{Kind: EntrySubject, Node: e.Node, Index: s.Index})
 	}
 	return f
+}
+
+// focusOfTurn leaves out what the trace does not have, since a file may name anything.
+func focusOfTurn(t *trace.Trace, turn *trace.TurningPoint) (f Focus) {
+	for _, about := range turn.Subjects {
+		s := Subject{Kind: NodeSubject, Node: t.Lookup(about.Node), Peer: t.Lookup(about.Peer), Words: about.Words}
+		switch {
+		case s.Node == 0:
+			continue
+		case t.Node(s.Node).Kind == trace.Client:
+			s.Kind, s.Event = AnswerSubject, trace.NoEvent
+		case s.Peer != 0:
+			s.Kind = LinkSubject
+		}
+		f.Subjects = append(f.Subjects, s)
+	}
+	if len(f.Subjects) > 0 && t.Node(f.Subjects[0].Node).Kind != trace.Client {
+		f.Nodes = []trace.NodeID{f.Subjects[0].Node}
+	}
+	isServer := func(n trace.Node) bool { return n.Kind == trace.TabletServer }
+	switch d := Diagram(turn.Diagram); {
+	case d == TabletsDiagram || d == MapDiagram:
+		f.Diagram = d
+	case slices.ContainsFunc(t.Nodes(), isServer): // a master in focus has another arrangement, so the nodes would move
+		f.Nodes = nil
+	}
+	return f
+}
+
+// WrongAnswers returns those that a trace's lesson calls so.
+func WrongAnswers(l *trace.Lesson) map[trace.EventID]bool {
+	wrong := map[trace.EventID]bool{}
+	for _, e := range l.Wrong {
+		wrong[e] = true
+	}
+	return wrong
 }

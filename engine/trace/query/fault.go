@@ -19,7 +19,7 @@ type LinkFault struct {
 // Links reports whether the link is that between two nodes.
 func (f LinkFault) Links(a, b trace.NodeID) bool { return f.A == a && f.B == b || f.A == b && f.B == a }
 
-// LinkFaults returns the faulty links behind an event. Only simulations have the commands that tell of them.
+// LinkFaults returns the faulty links behind an event. Simulations and the playback of an incident have the commands that tell of them.
 func LinkFaults(t *trace.Trace, behind trace.EventID) (all []LinkFault) {
 	for _, id := range t.Commands() {
 		if id > behind {

@@ -284,5 +284,50 @@ const (
 	AlterCompleted
 	AlterNotCompleted
 
+	// The stops of an incident. Each tells what the picture shows at one instant.
+	NowBefore
+	NowAfter
+	NowLogsEnd
+	NowUnended
+	NowLeads
+	NowNoLeader
+	NowRunning
+	NowDown
+	NowStillPaused
+	NowTablets
+	NowPaused
+	NowCrashed
+	NowShutDown
+	NowStopping
+	NowSealed
+	NowSlowDisk
+	NowSlowMachine
+	NowCutOff
+	NowSplit
+	NowLinkFailed
+	NowUnreached
+	NowMarkedDown
+	NowCampaigns
+	NowCampaignsInVain
+	NowTabletCampaignFails
+	NowElected
+	NowHandedOver
+	NowLeaderless
+	NowRefused
+	NowStepsDown
+	NowWrongAnswer
+	NowUndatedAnswer
+	NowGivesUp
+	NowWakes
+	NowWakesAsLeader
+	NowStarts
+	NowHeardAgain
+	NowHealed
+	NowUnsealed
+	NowLastSlowSync
+	NowLastSign
+	NowOver
+	NowMarkedUp
+
 	Kinds // how many there are
 )

@@ -11,13 +11,19 @@ import (
 
 // Message returns a record without its header, and whether its level is error or above.
 func Message(record string) (message string, isError bool) {
+	message, isError = wholeMessage(record)
+	return format.ClipError(message), isError
+}
+
+func wholeMessage(record string) (message string, isError bool) {
 	const longestHeader = 700 // with a prefix
 	record, more, _ := strings.Cut(record, "\n")
 	head := record[:min(len(record), longestHeader)]
 	if at := strings.Index(head, `{"`); at >= 0 && isJSONRecord(record[at:]) {
 		object := []byte(record[at:])
 		field := func(name string) string { return string(jsonscan.Field(object, name)) }
-		return format.ClipError(strings.TrimSuffix(field("msg")+field("@message")+": "+field("error"), ": ")), isErrorLevel(field("level") + field("@level"))
+		message = strings.TrimSuffix(field("msg")+field("@message")+": "+field("error"), ": ")
+		return message, isErrorLevel(field("level") + field("@level"))
 	}
 	end := 0
 	if at := sourcePlace.FindStringIndex(head); at != nil {
@@ -38,7 +44,7 @@ func Message(record string) (message string, isError bool) {
 	if exception, _, _ := strings.Cut(more, "\n"); isError && strings.Contains(exception, ": ") {
 		message += ": " + strings.TrimSpace(exception)
 	}
-	return format.ClipError(message), isError
+	return message, isError
 }
 
 // isJSONRecord reports whether a text begins as a record of zap or of hclog does.

@@ -28,6 +28,20 @@ func (l *Log) Quote(line int) (stamp, words string) {
 	return timeOfDay.FindString(first), words
 }
 
+// standardHeader is that of Go's own logger, by which older versions of raft write.
+var standardHeader = regexp.MustCompile(`^raft\d{4}/\d\d/\d\d \d\d:\d\d:\d\d [A-Z]+: `)
+
+// Words is Quote for a record that was read already, without a limit on the length.
+func Words(record string) (stamp, words string) {
+	first, _, _ := strings.Cut(record, "\n")
+	words, _ = wholeMessage(record)
+	words = standardHeader.ReplaceAllString(words, "")
+	if at := strings.Index(first, `{"`); at >= 0 && isJSONRecord(first[at:]) {
+		words += otherFields(first[at:])
+	}
+	return timeOfDay.FindString(first), words
+}
+
 // unquoted are the fields of a record in JSON that Message has, or that belong to the header.
 var unquoted = []string{
 	"level", "ts", "caller", "logger", "msg", "error", "stacktrace", "local-member-id",

@@ -95,5 +95,5 @@ var summarySentences = map[claim.Kind]string{
 
 // pattern returns that of a kind.
 func pattern(k claim.Kind) string {
-	return cmp.Or(findingSentences[k], causeSentences[k], summarySentences[k], tableSentences[k])
+	return cmp.Or(findingSentences[k], causeSentences[k], summarySentences[k], tableSentences[k], stopSentences[k])
 }

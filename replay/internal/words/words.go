@@ -1,6 +1,6 @@
 // Package words puts claims into words. It is the only stage that writes a time, a length or a count, and writes each with its bound.
 //
-// Each kind of claim has a pattern, in causes.go, findings.go or summary.go:
+// Each kind of claim has a pattern, in causes.go, findings.go, summary.go, tables.go or stops.go:
 //
 //   - {longest} is the value of that name. Some names, such as {nodes} and {length}, are parts of every claim: see part.
 //   - A form may follow a colon. {nodes:was|were} chooses by number or by a flag, {count:times} and {count:sync} count,
@@ -44,9 +44,18 @@ func New(nodes []roster.Node, oneDay, zoneKnown bool) *Writer {
 	return w
 }
 
+// For returns a writer that calls the same nodes by other names.
+func (w Writer) For(nodes []roster.Node) *Writer {
+	other := New(nodes, w.oneDay, true)
+	other.zone = w.zone
+	return other
+}
+
 // Text writes a claim as a clause.
-func (w *Writer) Text(c claim.Claim) string {
-	text, _ := w.fill(pattern(c.Kind), &c)
+func (w *Writer) Text(c claim.Claim) string { return w.clause(pattern(c.Kind), c) }
+
+func (w *Writer) clause(pattern string, c claim.Claim) string {
+	text, _ := w.fill(pattern, &c)
 	if c.Basis != claim.Stated && c.Kind != claim.None {
 		text += " (inferred)"
 	}
@@ -54,8 +63,10 @@ func (w *Writer) Text(c claim.Claim) string {
 }
 
 // Sentence writes a claim with a capital and a full stop. A node's name at its beginning stays as it is.
-func (w *Writer) Sentence(c claim.Claim) string {
-	text := strings.TrimLeft(w.Text(c), " ")
+func (w *Writer) Sentence(c claim.Claim) string { return w.sentence(w.Text(c)) }
+
+func (w *Writer) sentence(clause string) string {
+	text := strings.TrimLeft(clause, " ")
 	if first := firstWord(text); first != "" && !w.nameBeginnings[first] {
 		initial, size := utf8.DecodeRuneInString(text)
 		text = string(unicode.ToUpper(initial)) + text[size:]

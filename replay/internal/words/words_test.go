@@ -31,7 +31,8 @@ func writer(names ...string) *Writer {
 }
 
 func TestEachKindHasOnePattern(t *testing.T) {
-	assert.Equal(t, int(claim.Kinds)-1, len(causeSentences)+len(findingSentences)+len(summarySentences)+len(tableSentences))
+	assert.Equal(t, int(claim.Kinds)-1, len(causeSentences)+len(findingSentences)+len(summarySentences)+len(tableSentences)+
+		len(stopSentences))
 	for k := claim.None + 1; k < claim.Kinds; k++ {
 		p := pattern(k)
 		require.NotEmpty(t, p, "kind %d", k)
@@ -45,7 +46,7 @@ func TestEachKindHasOnePattern(t *testing.T) {
 func TestEachValueHasANameThatPatternsUse(t *testing.T) {
 	var patterns strings.Builder
 	for k := range claim.Kinds {
-		patterns.WriteString(pattern(k))
+		patterns.WriteString(pattern(k) + stopNotes[k] + stopLabels[k])
 	}
 	files, err := filepath.Glob("../*/*.go")
 	require.NoError(t, err)

@@ -152,6 +152,8 @@ func (n *Navigator) keepsScreen(x protocol.Intent) bool {
 	switch x.Type {
 	case "point", "motion", "stop", "offer", "speed", "faster", "slower":
 		return true
+	case "edit-stop", "drop-stop", "restore-stops": // the incident stays the one that is watched
+		return true
 	case "belief":
 		return !x.On
 	case "select":

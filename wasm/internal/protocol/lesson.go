@@ -27,6 +27,7 @@ type Lesson struct {
 	File         string                `json:"file"`       // it was opened from
 	Trace        bool                  `json:"trace"`      // a finished trace: nothing can be switched or commanded
 	Carried      bool                  `json:"carried"`    // the stops are the trace's own
+	Editing      *Editing              `json:"editing"`    // nil unless they are those of an incident
 	Variant      string                `json:"variant"`
 	Variants     []Variant             `json:"variants"`
 	Original     bool                  `json:"original"` // the run is the lesson's own: its variant, seed and settings, without an action
@@ -97,6 +98,37 @@ type Stop struct {
 	Occurred bool       `json:"occurred"`
 	Instead  string     `json:"instead"`
 	Scene    string     `json:"scene,omitempty"` // the lesson that a stop of a trace links to
+	// These are of a stop in logs.
+	Clock    string    `json:"clock,omitempty"` // its time of day
+	Lines    []LogLine `json:"lines,omitempty"`
+	Remark   string    `json:"remark,omitempty"`   // a note that the user has added
+	Reworded bool      `json:"reworded,omitempty"` // the caption is the user's
+}
+
+// LogLine is a line that a stop quotes.
+type LogLine struct {
+	Node    string   `json:"node"` // the id of its writer, empty if that is not known
+	File    string   `json:"file"`
+	Line    int      `json:"line"`
+	Text    string   `json:"text"` // as it stands in the file, and only its beginning if it is cut
+	Cut     bool     `json:"cut"`
+	Heading string   `json:"heading"` // who wrote it, and when
+	Excerpt []Phrase `json:"excerpt"`
+}
+
+// Phrase is some words of a line's excerpt.
+type Phrase struct {
+	Text     string `json:"text"`
+	Deciding bool   `json:"deciding"`
+}
+
+// Editing is what the page needs to let a user change and save the stops of an incident.
+type Editing struct {
+	Title          string `json:"title"` // of the incident
+	Dropped        int    `json:"dropped"`
+	LongestCaption int    `json:"longest_caption"`
+	LongestRemark  int    `json:"longest_remark"`
+	Holds          string `json:"holds"` // what of the logs a saved file has
 }
 
 // Knot is a point of the tape's scale: a time and its place from 0 to 1.

@@ -59,6 +59,7 @@ type State struct {
 	Focus      []string                 `json:"focus"`     // the ids of the nodes that the stop is about
 	Subject    string                   `json:"subject"`   // the node that was selected at this stop, else About
 	Subjects   []string                 `json:"subjects"`  // what the stop last reached is about, in words
+	Lines      []LogLine                `json:"lines"`     // of the logs, that the stop rests on
 	Diagram    string                   `json:"diagram"`   // on the stage: map, log, members, beliefs, ring, values, or empty
 	Show       string                   `json:"show"`      // what the viewer has chosen in place of the lesson's diagrams, empty for nothing
 	Rehearsal  bool                     `json:"rehearsal"` // the scene was made from logs that can be shown beside it

@@ -95,10 +95,7 @@ func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.Ev
 	case n > 1:
 		since = &b.Stops[n-2]
 	}
-	if f = run.Stops[n-1].Focus(); len(f.Nodes) == 0 && run.Stops[n-1].Line == 0 && run.fromLogs && run.Stops[n-1].Node != 0 { // of an incident
-		f.Nodes = []trace.NodeID{run.Stops[n-1].Node}
-	}
-	return f, since
+	return run.Stops[n-1].Focus(), since
 }
 
 // selection returns the node that was selected at this stop, 0 for none.

@@ -2,14 +2,18 @@ package session
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/player"
+	"tabletop/render/postmortem"
 	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -22,15 +26,23 @@ type importedRun struct {
 	refusal error              // of commands and settings
 	capture *capture           // has the clusters that are the scene's variants; a trace from a file has no variants
 	told    []protocol.Finding // those that take the place of an event's caption
+
+	whole    *importedRun  // the logs, while one of their incidents is watched
+	original *trace.Lesson // the stops that the trace came with, nil for none
+	key      lessonKey     // of the edits to those
 }
 
 // importTrace reads a trace that was written earlier.
 func importTrace(f protocol.File) (*importedRun, error) {
-	t, err := trace.Read(strings.NewReader(f.Text))
+	t, err := readTrace(f.Text)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", f.Name, err)
 	}
-	checked, h := check.Check(t), t.Header
+	h := t.Header
+	var checked check.Report
+	if h.Lesson == nil || !h.Lesson.Excerpt {
+		checked = check.Check(t)
+	}
 	run := &scenes.Run{
 		Scene:   &scenes.Scene{ID: h.Scene, Title: f.Name, System: h.System, Source: f.Name},
 		Variant: scenes.Variant{ID: h.Variant}, Seed: h.Seed, Settings: h.Settings, Trace: t, Hash: trace.Hash(t),
@@ -44,8 +56,25 @@ func importTrace(f protocol.File) (*importedRun, error) {
 	}
 	r.opening += "."
 	r.fromLogs = slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Prov != trace.Simulated })
-	run.Stops = scenes.CarriedStops(t)
-	return r, nil
+	if !r.carries() {
+		return r, nil
+	}
+	if h.Lesson.Excerpt {
+		r.caveats = []string{"This file holds only the time of one incident, so its answers are not checked again."}
+	}
+	maps.Copy(r.illegal, query.WrongAnswers(h.Lesson))
+	r.original, r.key = h.Lesson, lessonKey{hash: fmt.Sprintf("%x", sha256.Sum256([]byte(f.Text)))}
+	return r.withLesson(h.Lesson), nil
+}
+
+// readTrace reads a trace, or the one that a saved post-mortem holds.
+func readTrace(text string) (t *trace.Trace, err error) {
+	if postmortem.Is(text) {
+		if text, err = postmortem.Trace(text); err != nil {
+			return nil, err
+		}
+	}
+	return trace.Read(strings.NewReader(text))
 }
 
 // importCluster returns one cluster of some logs. The clusters are offered as variants are: nothing is compared across them.
@@ -78,8 +107,11 @@ func importCluster(c *capture, cluster int) (*importedRun, error) {
 // carries reports whether the trace has stops of its own, so that it plays as a lesson.
 func (r *importedRun) carries() bool { return r.Trace.Header.Lesson != nil }
 
-// showImported begins an imported run. One with stops of its own stands at the first.
+// showImported begins an imported run. One with stops of its own stands at the first, and has them as they were edited.
 func (s *Session) showImported(r *importedRun) {
+	if edited := s.Library.edits[r.key]; edited != nil && r.original != nil {
+		r = r.withLesson(edited)
+	}
 	if s.start(r, scenes.Options{}); r.carries() {
 		s.player.SetUnit(player.UnitStop)
 		s.player.SeekEvent(r.StopEvents()[0])
@@ -112,10 +144,23 @@ func (r *importedRun) describePlace(out *protocol.State, p *player.Player) {
 
 func (r *importedRun) describeLesson(out *protocol.Lesson) {
 	out.Trace, out.Heading, out.Verdict, out.Axis = true, r.heading, "", axis(*out)
-	if out.Carried = r.carries(); out.Carried {
-		out.Title = strings.TrimSuffix(r.file+" · "+r.Trace.Header.Lesson.Title, " · ")
-		for i, stop := range r.Trace.Header.Lesson.Stops {
-			out.Stops[i].Scene = stop.Scene
+	if !r.carries() {
+		return
+	}
+	lesson := r.Trace.Header.Lesson
+	if out.Carried = r.whole == nil; out.Carried {
+		out.Title = strings.TrimSuffix(r.file+" · "+lesson.Title, " · ")
+	}
+	for i, stop := range lesson.Stops {
+		out.Stops[i].Scene = stop.Scene
+	}
+	if r.editable() {
+		out.Editing = &protocol.Editing{
+			Title:          lesson.Title,
+			Dropped:        len(r.original.Stops) - len(lesson.Stops),
+			LongestCaption: longestCaption,
+			LongestRemark:  longestRemark,
+			Holds:          postmortem.Holds,
 		}
 	}
 }
@@ -195,6 +240,7 @@ func playRecorded(sc *scenes.Scene, o scenes.Options, c *capture) (*recordedRun,
 	}
 	r := &recordedRun{c.describe(run, run.Variant.Cluster())}
 	r.hidesEnd = true
+	r.quoteStops(c.Quotes[run.Variant.Cluster()])
 	return r, nil
 }
 

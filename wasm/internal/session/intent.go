@@ -21,6 +21,10 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"rehearse": (*Session).rehearse,
 		"watch":    (*Session).watch,
 
+		"edit-stop":     (*Session).editStop,
+		"drop-stop":     (*Session).dropStop,
+		"restore-stops": (*Session).restoreStops,
+
 		"step":      (*Session).step,
 		"back":      (*Session).step,
 		"next-send": (*Session).nextSend,

@@ -62,6 +62,7 @@ func (s *Session) Lesson() protocol.Lesson {
 		subject := s.run.subject(i)
 		out.Stops = append(out.Stops, protocol.Stop{Subject: ordinal(subject), Event: ordinal(events[i]), AtUs: r.Trace.TimeOf(events[i]),
 			Caption: stop.Caption, Note: stop.Note, Watch: cmp.Or(stop.Watch, view.Watch(r.Trace, stop.Focus().Subjects)), Occurred: stop.Occurred, Instead: stop.Instead})
+		r.describeGrounds(&out.Stops[i], i+1)
 	}
 	s.run.describeLesson(&out)
 	return out

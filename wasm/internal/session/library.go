@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/replay/report"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/workerproto"
@@ -19,8 +20,9 @@ import (
 type Library struct {
 	catalogue []entry
 	received  map[int]*capture
-	imports   int                 // how many were received
-	played    map[string]*capture // the logs that were opened last, by their scene, if they have one
+	imports   int                         // how many were received
+	played    map[string]*capture         // the logs that were opened last, by their scene, if they have one
+	edits     map[lessonKey]*trace.Lesson // the stops of incidents, as the user has changed them
 }
 
 // entry is a scene that can be opened.
@@ -123,6 +125,7 @@ func (l *Library) Receive(logs workerproto.Logs, r io.Reader) (int, error) {
 		return 0, err
 	}
 	logs.Name = cmp.Or(logs.Name, unnamed)
+	report.SetStops(logs.Incidents, logs.Stops)
 	l.imports++
 	c := &capture{Logs: logs, number: l.imports, whole: t, begins: t.Begins()}
 	if err := c.place(); err != nil {

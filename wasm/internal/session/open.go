@@ -11,6 +11,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/render/player"
+	"tabletop/render/postmortem"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
 	"tabletop/wasm/internal/protocol"
@@ -101,7 +102,7 @@ func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 func (s *Session) openFiles(x protocol.Intent) error {
 	for _, f := range x.Files {
 		f.Name = cmp.Or(f.Name, unnamed)
-		if isTrace(f.Text) {
+		if isTrace(f.Text) || postmortem.Is(f.Text) {
 			r, err := importTrace(f)
 			if err != nil {
 				return err
@@ -159,6 +160,9 @@ func (s *Session) openCluster(r *importedRun, err error) error {
 // rehearse opens a scene that was made from the logs which are shown. It begins at AtUs of them, and with On they stay beside it.
 func (s *Session) rehearse(x protocol.Intent) error {
 	logs := s.run.data()
+	if r, ok := s.run.(*importedRun); ok && r.whole != nil {
+		logs = r.whole.data()
+	}
 	if s.rehearsal.madeScene(s.tree.scene) { // which is replaced by a better one
 		logs = s.rehearsal.logs
 	}

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/render/player"
+	"tabletop/render/slide"
 	"tabletop/render/view"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/live"
@@ -44,8 +45,9 @@ type runData struct {
 	hidesEnd bool       // the lanes show only what the viewer has seen, so as not to tell how a lesson ends
 	horizon  trace.Time // where tape and lanes of a live run end; 0 for a run with an end of its own
 	logs     logNotes
-	solved   trace.EventID // the end of the step that met a challenge's goal, 0 for none
-	solver   trace.NodeID  // that took that step
+	grounds  []slide.Grounds // of each stop of logs
+	solved   trace.EventID   // the end of the step that met a challenge's goal, 0 for none
+	solver   trace.NodeID    // that took that step
 
 	report        scenes.Report          // as `run --json` prints it
 	illegal       map[trace.EventID]bool // the answers that contradict an acknowledged operation
@@ -79,7 +81,7 @@ func (r *runData) describeStop(out *protocol.State, p *player.Player, between bo
 	if between {
 		out.Caption = view.Sentence(r.Trace, numbered(out.Event))
 	} else if out.Step > 0 {
-		out.Caption = told(r.Stops[out.Step-1])
+		out.Caption, out.Lines = told(r.Stops[out.Step-1]), r.linesOf(out.Step)
 	}
 	for _, stop := range slices.Backward(r.Stops[:out.Step]) {
 		if stop.Node != 0 { // a stop that names nobody goes on with the node before

@@ -45,6 +45,7 @@ func (s *Session) NextPicture(p assets.Palette) *image.RGBA {
 
 func slideOf(run *runData, m *view.Model, learning bool, title, caption string, at slide.Place, p assets.Palette) *image.RGBA {
 	story := slide.Story{Trace: run.Trace, Title: title, Says: caption, Illegal: m.Illegal, Focus: &m.Focus, Details: !learning}
+	story.Grounds = run.grounds
 	for _, e := range run.StopEvents() {
 		story.Stops = append(story.Stops, slide.Stop{Event: e})
 	}

@@ -30,7 +30,8 @@ func (s *Session) State() protocol.State {
 func (s *Session) Place() protocol.State {
 	out := protocol.State{Source: "simulation", Settings: map[string]string{}, Branches: []protocol.Branch{}, Nodes: []protocol.Node{},
 		Operations: []scenes.OperationReport{}, Findings: []scenes.FindingReport{}, Questions: []scenes.QuestionReport{}, Error: s.err,
-		Version: s.version, Revision: s.revision, Messages: []protocol.Message{}, Focus: []string{}, Subjects: []string{}}
+		Version: s.version, Revision: s.revision, Messages: []protocol.Message{}, Focus: []string{}, Subjects: []string{},
+		Lines: []protocol.LogLine{}}
 	if !s.isOpen() {
 		return out
 	}

@@ -59,12 +59,12 @@ func (s *Session) Status() Status {
 
 func (r *importedRun) screen() screen.Kind {
 	switch {
+	case r.whole != nil:
+		return screen.Watch
 	case r.carries():
 		return screen.Stop
 	case r.capture == nil:
 		return screen.Trace
-	case len(r.Stops) > 0:
-		return screen.Watch
 	}
 	return screen.Incident
 }

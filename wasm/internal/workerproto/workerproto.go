@@ -62,6 +62,10 @@ type Logs struct {
 	Illegal map[int][]trace.EventID `json:"illegal"`
 	// GaveUp has the operations that ended without a definite answer, by the Index of their Invoke.
 	GaveUp map[uint64]report.GaveUp `json:"gave_up"`
+	// Stops are the turning points of each incident.
+	Stops [][]report.Stop `json:"stops"`
+	// Quotes are the lines at the stops of a recorded scene, or of tablet copies: by cluster, and by the events of its own part.
+	Quotes map[int]map[trace.EventID][]trace.LogLine `json:"quotes"`
 }
 
 // Mark is a line of a client history that is no operation, by the whole import's clock.

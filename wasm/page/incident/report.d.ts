@@ -9,6 +9,7 @@ export interface Incident {
   to: string;
   headline: string;
   main: boolean;
+  scene?: string;
   cause: Cause;
   steps: Step[];
   unusual: Unusual[] | null;

@@ -3,6 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { since, thousands, when } from "../lib/format.js";
+import { lessonLink } from "../open/taught.js";
 import { cureSection } from "../rehearse/tables.js";
 import { evidence } from "./evidence.js";
 import { hours } from "./hours.js";
@@ -13,7 +14,7 @@ import { lanes } from "./lanes.js";
 /** @import { Rehearsal } from "../rehearse/rehearsal.js" */
 /** @import { Trial } from "../rehearse/trial.js" */
 /** @import { Archive } from "../runtime/archive.js" */
-/** @import { Dispatch } from "../runtime/simulator.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Incident, Report } from "./report.js" */
 
@@ -30,13 +31,15 @@ export class IncidentScreen {
 
   /**
    * @param {object} needs
+   * @param {Simulator} needs.simulator
    * @param {Dispatch} needs.act
    * @param {Archive} needs.archive
    * @param {Share} needs.share
    * @param {Rehearsal} needs.rehearsal
    * @param {GoTo} needs.goTo
    */
-  constructor({ act, archive, share, rehearsal, goTo }) {
+  constructor({ simulator, act, archive, share, rehearsal, goTo }) {
+    this.simulator = simulator;
     this.act = act;
     this.archive = archive;
     this.share = share;
@@ -86,7 +89,8 @@ export class IncidentScreen {
     const copy = async () => this.trial && this.share.copy(await this.trial.ticket, "Copied as Markdown.");
     return [headline(incident.headline),
       el("div", { class: "evidence" }, evidence(report, incident, async (refs) => (await this.archive.desk?.ask({ type: "cited", refs }))?.answer),
-        el("p", {}, button("Watch it", watch, { class: "big main" }), button("Copy for a ticket", copy, { class: "big" }))),
+        el("p", {}, button("Watch it", watch, { class: "big main" }), button("Copy for a ticket", copy, { class: "big" }),
+          lessonLink(incident, this.simulator.catalogue, { class: "taught" }))),
       lanes(lesson, report, incident), this.helps];
   }
 

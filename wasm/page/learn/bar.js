@@ -5,6 +5,7 @@ import { setText } from "../lib/dom.js";
 import { variantName } from "../lib/format.js";
 import { chooseDetails, learning, renderLearn, wantsLearn } from "../lib/learning.js";
 import { currentLayout } from "../lib/look.js";
+import { exampleNamed } from "../open/examples.js";
 
 /** @import { Item } from "../actions/actions.js" */
 /** @import { Tabs } from "../details/tabs.js" */
@@ -64,6 +65,7 @@ export class LearnBar {
     const press = (name, id, key) => ({ name, key, on: true, run: () => element(id).click() });
     return [
       { name: "Start again", key: "Home", on: true, run: () => this.act({ type: "reset" }) },
+      ...(this.simulator.lesson.editing ? [press("Edit this stop", "edit-stop"), press("Save for the post-mortem", "save-stops")] : []),
       ...(state.undoable ? [press("Undo", "undo", "U")] : []),
       { name: "Setup", on: true, run: () => this.tabs.open("setup", "select, input, button") },
       state.live?.sandbox && !state.challenge ? press("All actions", "actions", "M") : press("Sandbox", "sandbox"),
@@ -97,6 +99,8 @@ export class LearnBar {
   title(state, lesson) {
     if (state.screen === "results" || state.screen === "course-end") return "Your results";
     const variant = lesson.variants.find((v) => v.id === lesson.variant);
+    const example = lesson.recorded && exampleNamed(lesson.file);
+    if (example) return `Example · ${example.title}`;
     if (lesson.trace && !lesson.carried) return `Your logs · ${variant?.text}`;
     const namesVariant = variant && variant !== lesson.variants[0] && !state.leaving;
     return [this.placeInSeries(state), lesson.title, namesVariant && variantName(variant)].filter(Boolean).join(" · ");

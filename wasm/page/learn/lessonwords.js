@@ -14,7 +14,7 @@ export function stopWords(lesson, number) {
   const stop = lesson.stops[number - 1];
   if (!stop) return openingWords(lesson);
   if (!stop.occurred) return { struck: stop.caption, caption: stop.instead, note: ["This run did not go as the lesson tells."] };
-  return { caption: stop.caption, note: [stop.note.replace(/\n\s*\n/g, " ")] };
+  return { caption: stop.caption, note: [stop.note.replace(/\n\s*\n/g, " ")], stop };
 }
 
 /**

@@ -13,7 +13,8 @@ import { Overflow } from "./overflow.js";
 
 /** @import { Glossary } from "../lesson/glossary.js" */
 /** @import { Quiz } from "../lesson/quiz.js" */
-/** @import { Lesson, State, View } from "../protocol.js" */
+/** @import { Lines } from "../lines/lines.js" */
+/** @import { Lesson, State, Stop, View } from "../protocol.js" */
 /** @import { Services } from "../screens/table.js" */
 /** @import { InboxPanel } from "./inbox.js" */
 /**
@@ -22,6 +23,7 @@ import { Overflow } from "./overflow.js";
  * @property {string[]} note
  * @property {string} [struck] what the lesson would have said
  * @property {string} [below] a smaller line of the caption, which a room sees too
+ * @property {Stop} [stop] whose time of day and log lines are shown, if it has any
  * @property {"good" | "bad"} [tone]
  * @property {boolean} [watch] the caption says what to look at, and is no result
  */
@@ -39,14 +41,16 @@ export class LearnText {
    * @param {object} needs
    * @param {Services} needs.services
    * @param {InboxPanel} needs.inbox
+   * @param {Lines} needs.lines
    * @param {Quiz} needs.quiz
    * @param {Glossary} needs.glossary
    */
-  constructor({ services, inbox, quiz, glossary }) {
+  constructor({ services, inbox, lines, quiz, glossary }) {
     const { simulator } = services;
     this.services = services;
     this.simulator = simulator;
     this.inbox = inbox;
+    this.lines = lines;
     this.quiz = quiz;
     this.glossary = glossary;
     /** @param {EventTarget | null} target */
@@ -67,6 +71,7 @@ export class LearnText {
       this.shown = "";
       return;
     }
+    document.body.classList.toggle("quotes", showsRun(state) && lesson.stops.some((stop) => stop.lines?.length));
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
     this.heading = underWay ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
     const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??
@@ -106,13 +111,16 @@ export class LearnText {
    * @param {State} state
    * @param {Lesson} lesson
    */
-  write({ caption, struck, below, note, tone, watch }, state, lesson) {
+  write({ caption, struck, below, note, tone, watch, stop }, state, lesson) {
     const named = (/** @type {string} */ text) => withNames(text, state, lesson.names);
     element("caption").className = [tone, watch && "watch", caption.length > 100 && "longer"].filter(Boolean).join(" ");
     element("caption").title = "";
     // A screen reader would still be saying what to look at when the result comes.
     if (watch) fill(element("caption"), el("span", { "aria-hidden": "true" }, ...named(caption)));
     else fill(element("caption"), struck && el("s", {}, struck), ...named(caption), below && el("small", {}, " ", below));
+    if (stop?.clock) element("caption").dataset.clock = stop.clock;
+    else delete element("caption").dataset.clock;
+    fill(element("lines"), ...this.lines.of(stop, lesson));
     fill(element("note"), ...this.glossary.explain(note.filter(Boolean).map((text) => el("p", {}, ...named(text)))));
     const link = !watch && showsRun(state) && lessonLink(lesson.stops[state.step - 1], this.simulator.catalogue);
     if (link) (element("note").lastElementChild ?? element("note")).append(" ", link);

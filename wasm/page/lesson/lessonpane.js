@@ -17,6 +17,7 @@ import { modelled } from "../details/setuppane.js";
 /** @import { State, View } from "../protocol.js" */
 /** @import { Archive } from "../runtime/archive.js" */
 /** @import { Dispatch, ShownLesson, Simulator } from "../runtime/simulator.js" */
+/** @import { Lines } from "../lines/lines.js" */
 /** @import { Share } from "../shell/share.js" */
 /** @import { Toast } from "../shell/toast.js" */
 
@@ -35,8 +36,10 @@ export class LessonPane {
    * @param {(event: number) => void} needs.inspect
    * @param {(id: string) => void} needs.openScene
    * @param {GoTo} needs.goTo
+   * @param {Lines} needs.lines
    */
-  constructor({ simulator, act, archive, toast, share, inspect, openScene, goTo }) {
+  constructor({ simulator, act, archive, toast, share, inspect, openScene, goTo, lines }) {
+    this.lines = lines;
     this.simulator = simulator;
     this.act = act;
     this.archive = archive;
@@ -108,6 +111,7 @@ export class LessonPane {
         el("p", { class: "source small muted" }, el("a", { href: "#course" }, "All lessons")));
     }
     else fill(this.note, ...this.glossary.mark(paragraphs(stop.occurred ? stop.note : missed, lesson.nodes)));
+    if (!learning()) this.note.prepend(...this.lines.of(stop, lesson));
     const ended = stop && !state.live && state.step === lesson.stops.length;
     fill(this.next, (ended || state.challenge?.solved) && nextLesson(view.onward));
     fill(this.ending, ...(ended ? this.end(state, lesson) : []));

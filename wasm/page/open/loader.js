@@ -4,6 +4,7 @@ import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { isLog } from "../runtime/archive.js";
 import { yieldToBrowser } from "../runtime/renderer.js";
+import { exampleNamed } from "./examples.js";
 
 /** @import { File as TextFile, Intent } from "../protocol.js" */
 /** @import { Archive } from "../runtime/archive.js" */
@@ -166,7 +167,7 @@ export class Loader {
   /** @returns {Wish | undefined} the files whose logs are shown, if somebody opened some */
   get ownLogs() {
     const { recorded, trace } = this.simulator.lesson;
-    return recorded && trace ? this.archive.last : undefined;
+    return recorded && trace && this.archive.last.files.length ? this.archive.last : undefined;
   }
 
   /**
@@ -180,19 +181,32 @@ export class Loader {
   }
 
   /**
-   * Has the worker read the logs of a recorded scene, if that is what an intent opens.
+   * Has the worker read the logs of a recorded scene or of an example, if that is what an intent opens.
    * @param {Partial<Intent>} intent
    * @returns {Promise<number | null | undefined>}
    */
-  async logsOf({ type, scene, logs }) {
-    const entry = type && type !== "open" ? undefined : this.simulator.catalogue.find((s) => s.id === scene);
-    if (entry?.kind !== "recorded" || logs) return logs;
+  async logsOf({ type, scene, file, logs }) {
+    if (logs || (type && type !== "open")) return logs;
+    const entry = this.simulator.catalogue.find((s) => s.id === scene);
+    if (entry?.kind === "recorded") return this.builtIn(entry.title, entry.id, entry.id);
+    const example = exampleNamed(file);
+    const isShown = this.simulator.lesson?.recorded && this.simulator.lesson.file === file;
+    return example && !scene && !isShown ? this.builtIn(example.title, example.logs, example.name) : logs;
+  }
+
+  /**
+   * Has the worker read logs that it carries.
+   * @param {string} title
+   * @param {string} folder
+   * @param {string} name under which they are shown
+   */
+  async builtIn(title, folder, name) {
     // The lesson before would be taken for this one. Before the first, the page's own opening says that it loads.
     const notice = element("opening");
     notice.hidden = !this.simulator.lesson;
     const cancel = button("Cancel", () => this.archive.cancel());
-    fill(notice, el("p", {}, `Loading the logs of “${entry.title}”…`), el("progress", { "aria-label": "Loading" }), cancel);
-    const reading = (this.recorded = this.archive.recorded(entry.id, undefined));
+    fill(notice, el("p", {}, `Loading the logs of “${title}”…`), el("progress", { "aria-label": "Loading" }), cancel);
+    const reading = (this.recorded = this.archive.recorded(folder, undefined, name));
     try {
       return await reading;
     } finally {

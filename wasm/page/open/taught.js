@@ -1,15 +1,16 @@
-// The link from a stop that a trace carries to the lesson on what happens there.
+// The link from an incident, or from a stop that a trace carries, to the lesson on what happens there.
 
 import { el } from "../lib/dom.js";
 
-/** @import { CatalogueEntry, Stop } from "../protocol.js" */
+/** @import { CatalogueEntry } from "../protocol.js" */
 
 /**
  * Returns the link, or nothing if the stop names no lesson that is here.
- * @param {Stop | undefined} stop
+ * @param {{scene?: string} | undefined} stop
  * @param {CatalogueEntry[]} catalogue
+ * @param {object} [attributes]
  */
-export function lessonLink(stop, catalogue) {
+export function lessonLink(stop, catalogue, attributes = { id: "taught" }) {
   const entry = stop?.scene ? catalogue.find(({ id }) => id === stop.scene) : undefined;
-  return entry && el("a", { id: "taught", href: `#scene=${encodeURIComponent(entry.id)}` }, `Lesson: ${entry.title}`);
+  return entry && el("a", { ...attributes, href: `#scene=${encodeURIComponent(entry.id)}` }, `Lesson: ${entry.title}`);
 }

@@ -22,8 +22,8 @@ export class Archive {
   }
 
   // recorded has the logs of a recorded scene read.
-  recorded(scene, progress) {
-    return this.read({ request: { type: "recorded", scene }, name: scene, files: [] }, progress);
+  recorded(scene, progress, name = scene) {
+    return this.read({ request: { type: "recorded", scene }, name, files: [] }, progress);
   }
 
   // read has logs read, or read again in another way. What is being read is given up: the last wish counts.
@@ -114,5 +114,6 @@ export class Desk {
 export async function isLog(blob) {
   const begin = async (bytes) => new TextDecoder().decode(await blob.slice(0, bytes).arrayBuffer()), head = await begin(4096);
   if (/^\ufeff?\s*\{\s*"format"\s*:\s*"tabletop-trace"/.test(head)) return /^[^\n]*[\]}],"report":\{"version":1,/.test(await begin(4 << 20));
+  if (/^<!doctype html>\s*<!-- tabletop-post-mortem /.test(head)) return false;
   return !/^-- [a-z]+ --\s*$/m.test(head);
 }

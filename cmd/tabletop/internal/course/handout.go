@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"tabletop/assets"
+	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/export"
 	"tabletop/render/slide"
@@ -35,6 +36,7 @@ type handoutStop struct {
 	scenes.Stop
 	Number  int
 	Picture template.URL
+	Lines   []trace.LogLine
 }
 
 type handoutContrast struct {
@@ -55,6 +57,9 @@ func (l *Lesson) WriteHandout(w io.Writer) (err error) {
 	}
 	for i, stop := range l.Run.Stops {
 		page := handoutStop{Stop: stop, Number: i + 1}
+		if i < len(l.Story.Grounds) {
+			page.Lines = l.Story.Grounds[i].Lines
+		}
 		if page.Picture, err = l.picture(l.Story.Behind(l.Story.Stops[i].Event)); err != nil {
 			return err
 		}

@@ -62,6 +62,13 @@ func playRecorded(sc *scenes.Scene, variant string) (*Lesson, error) {
 	}
 	story := storyOf(run, logs.Illegal)
 	story.Trace = logs.Trace // the same events, with the time of the day
+	var events []trace.EventID
+	for _, stop := range run.Stops {
+		events = append(events, stop.Event)
+	}
+	for _, lines := range imported.Quotes(run.Variant.Cluster(), events) {
+		story.Grounds = append(story.Grounds, slide.Grounds{Lines: lines})
+	}
 	return &Lesson{run, story, imported}, nil
 }
 

@@ -1,0 +1,106 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/render/postmortem"
+	"tabletop/render/slide"
+	"tabletop/replay/playback"
+)
+
+// The exports that follow the stops of an incident.
+
+// followsStops reports whether a form shows stops. A place that is given by its event or its time is one of the logs.
+func (f *exportFlags) followsStops() bool {
+	if slices.Contains([]string{"png", "svg", "html"}, f.to) {
+		_, err := strconv.Atoi(f.at)
+		return f.at == "" || err == nil
+	}
+	return slices.Contains([]string{"gif", "sheet", "handout"}, f.to)
+}
+
+// playIncident makes the story that of the incident which was asked for. Logs without one keep theirs.
+func (x *exported) playIncident() error {
+	r := &x.logs.Report
+	cluster, index := max(0, x.cluster), x.incident-1
+	switch {
+	case x.incident > len(r.Incidents):
+		return usagef("export: there is no incident %d: these logs have %s", x.incident, trace.Counted(len(r.Incidents), "incident"))
+	case x.incident == 0:
+		index = r.MainIncident(cluster)
+	case x.cluster >= 0 && x.cluster != r.Incidents[index].Cluster:
+		return usagef("export: incident %d is not of cluster %d", x.incident, x.cluster)
+	default:
+		cluster = r.Incidents[index].Cluster
+	}
+	if index < 0 || x.logs.Trace.Header.Lesson != nil || len(x.logs.Trace.Events) == 0 {
+		return nil
+	}
+	source := playback.Source{
+		Trace:     x.logs.Trace,
+		Cluster:   cluster,
+		Incidents: r.Incidents,
+		GaveUp:    x.logs.GaveUp(),
+		Wrong:     x.logs.Illegal()[cluster],
+	}
+	if source.Trace.Clusters() > 1 {
+		source.Trace, _ = source.Trace.OfCluster(cluster)
+	}
+	x.story = slide.OfLesson(x.story.Title, source.Incident(index).Trace)
+	return nil
+}
+
+func writePostMortem(w io.Writer, x *exported) error {
+	if x.story.Trace.Header.Lesson == nil {
+		return usagef("export: a handout is made of a scene or of an incident: %s has neither", x.story.Title)
+	}
+	x.sayWhatItHolds()
+	return postmortem.Write(w, x.story.Title, x.story.Trace)
+}
+
+func (x *exported) sayWhatItHolds() {
+	say(x.progress, "tabletop: check the file before you pass it on. %s\n", postmortem.Holds)
+}
+
+// savedPostMortem returns the trace in a file that is a post-mortem, and nil for any other name.
+func savedPostMortem(name string) (*trace.Trace, error) {
+	if info, err := os.Stat(name); err != nil || !info.Mode().IsRegular() {
+		return nil, nil // whoever reads it next says what is wrong
+	}
+	file, err := os.Open(name)
+	if err != nil {
+		return nil, nil
+	}
+	defer file.Close()
+	head := make([]byte, 128)
+	n, _ := io.ReadFull(file, head) // a shorter file is none
+	if !postmortem.Is(string(head[:n])) {
+		return nil, nil
+	}
+	rest, err := io.ReadAll(file)
+	if err != nil {
+		return nil, err
+	}
+	ndjson, err := postmortem.Trace(string(head[:n]) + string(rest))
+	if err != nil {
+		return nil, err
+	}
+	return trace.Read(strings.NewReader(ndjson))
+}
+
+// reopened makes the story of a saved post-mortem, or says why it could not be read.
+func (f *exportFlags) reopened(name string, t *trace.Trace, readErr error) (*exported, error) {
+	switch {
+	case readErr != nil:
+		return nil, fmt.Errorf("export: %s: %w", name, readErr)
+	case f.rehearses() || len(f.ofLogs) > 0:
+		return nil, usagef("export: %s is a post-mortem: it has the stops of one incident, and not its logs", name)
+	}
+	return f.logs(name, t, nil)
+}

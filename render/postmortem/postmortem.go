@@ -1,0 +1,132 @@
+// Package postmortem writes the stops of a trace as one page that needs no other file and runs no script: each stop with
+// its picture, its sentence, its log lines and its author's note. The page also holds the events of that time, so that
+// Tabletop can open it again.
+//
+//	err = postmortem.Write(w, "3 files", playback.Trace)
+//	ndjson, err := postmortem.Trace(saved)
+package postmortem
+
+import (
+	"bytes"
+	_ "embed"
+	"encoding/base64"
+	"fmt"
+	"html"
+	"io"
+	"strings"
+
+	"tabletop/assets"
+	"tabletop/engine/trace"
+	"tabletop/render/slide"
+)
+
+//go:embed postmortem.css
+var styles string
+
+// Holds says what of the logs is in a page, for whoever is about to pass it on.
+const Holds = "It holds the quoted log lines, the names of the nodes and of their files, and the events of that time, " +
+	"with the names of tables and the clients' requests."
+
+// Write writes the page of a trace that carries its stops. Source names the logs.
+func Write(w io.Writer, source string, t *trace.Trace) error {
+	story := slide.OfLesson(source, t)
+	var p page
+	p.raw(signature + version + ` -->
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
+`)
+	p.element("title", "", t.Header.Lesson.Title)
+	p.raw("<style>\n" + styles + "</style>\n</head>\n<body>\n<main>\n")
+	p.element("h1", "", t.Header.Lesson.Title)
+	p.element("p", "small", source+" · "+story.When(t.TimeOf(story.Stops[0].Event)))
+	p.element("p", "summary", story.Summary)
+	for i := range story.Stops {
+		if err := p.stop(&story, i); err != nil {
+			return err
+		}
+	}
+	p.element("p", "small", "Made by Tabletop from logs. What is marked as inferred is stated by no line. "+
+		"The times of stops are corrected for the nodes' clocks; those of lines are as logged.")
+	p.raw("</main>\n")
+	if err := p.embed(t); err != nil {
+		return err
+	}
+	p.raw("</body>\n</html>\n")
+	_, err := w.Write(p.Bytes())
+	return err
+}
+
+// page is HTML that is being written. Only raw takes markup.
+type page struct{ bytes.Buffer }
+
+func (p *page) raw(markup string) { p.WriteString(markup) }
+
+func (p *page) text(text string) { p.WriteString(html.EscapeString(trace.Visible(text))) }
+
+// element writes one with a text, and nothing for an empty text.
+func (p *page) element(tag, class, text string) {
+	if text == "" {
+		return
+	}
+	p.raw("<" + tag)
+	if class != "" {
+		p.raw(` class="` + class + `"`)
+	}
+	p.raw(">")
+	p.text(text)
+	p.raw("</" + tag + ">")
+}
+
+func (p *page) stop(story *slide.Story, i int) error {
+	stop, grounds := story.Stops[i], story.Grounds[i]
+	place := story.Behind(stop.Event)
+	var picture bytes.Buffer
+	if err := slide.StageSVG(&picture, story, place, assets.Light()); err != nil {
+		return err
+	}
+	p.raw("\n<section>")
+	p.element("p", "small", story.When(place.At))
+	p.element("h2", "", fmt.Sprintf("%d. %s", i+1, stop.Caption))
+	if grounds.Reworded {
+		p.element("p", "small", slide.RewordedMark)
+	}
+	p.raw(fmt.Sprintf(`<img alt="The cluster at stop %d" src="data:image/svg+xml;base64,%s">`, i+1,
+		base64.StdEncoding.EncodeToString(picture.Bytes())))
+	for _, line := range grounds.Lines {
+		p.line(line)
+	}
+	p.element("p", "note", grounds.Note)
+	if grounds.Remark != "" {
+		p.raw(`<div class="remark">`)
+		p.element("b", "", slide.RemarkMark)
+		for paragraph := range strings.Lines(grounds.Remark) {
+			p.element("p", "", strings.TrimSpace(paragraph))
+		}
+		p.raw("</div>")
+	}
+	p.raw("</section>\n")
+	return nil
+}
+
+func (p *page) line(l trace.LogLine) {
+	p.raw(`<div class="line">`)
+	p.element("p", "small", l.Heading())
+	p.raw("<p><code>")
+	for _, phrase := range l.Excerpt {
+		if phrase.Deciding {
+			p.element("mark", "", phrase.Text)
+		} else {
+			p.text(phrase.Text)
+		}
+	}
+	p.raw("</code></p><details>")
+	p.element("summary", "small", fmt.Sprintf("%s:%d", l.File, l.Line))
+	p.element("code", "", l.Text)
+	if l.Cut {
+		p.element("span", "small", " (shortened)")
+	}
+	p.raw("</details></div>")
+}

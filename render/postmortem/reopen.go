@@ -1,0 +1,108 @@
+package postmortem
+
+import (
+	"bytes"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+)
+
+// A page begins with the signature and its version, and has its trace between the two marks.
+const (
+	signature  = "<!doctype html>\n<!-- tabletop-post-mortem "
+	version    = "1"
+	traceOpens = `<script type="text/plain" id="trace">`
+	traceEnds  = "</script>"
+)
+
+// mostEvents keeps a page small enough for a mail. One with more has only its pictures.
+const mostEvents = 100_000
+
+func (p *page) embed(t *trace.Trace) error {
+	part := excerpt(t)
+	if len(part.Events) > mostEvents {
+		return nil
+	}
+	var text bytes.Buffer
+	if err := trace.Write(&text, part); err != nil {
+		return err
+	}
+	p.raw(traceOpens + base64.StdEncoding.EncodeToString(text.Bytes()) + traceEnds + "\n")
+	return nil
+}
+
+// excerpt returns the part of a trace that its stops need, with those.
+func excerpt(t *trace.Trace) *trace.Trace {
+	lesson := *t.Header.Lesson
+	from := beginning(t, lesson.Stops[0].Event)
+	part, was := t.Between(from, t.TimeOf(lesson.Stops[len(lesson.Stops)-1].Event))
+	places := map[trace.EventID]trace.EventID{}
+	for place, e := range was {
+		places[e] = trace.EventID(place)
+	}
+	lesson.Stops = slices.Clone(lesson.Stops)
+	for i := range lesson.Stops {
+		lesson.Stops[i].Event = places[lesson.Stops[i].Event]
+	}
+	lesson.Wrong = nil
+	for _, e := range t.Header.Lesson.Wrong {
+		if place, ok := places[e]; ok {
+			lesson.Wrong = append(lesson.Wrong, place)
+		}
+	}
+	lesson.Excerpt = lesson.Excerpt || len(part.Events) < len(t.Events) || from > 0
+	part.Header.Lesson = &lesson
+	return part
+}
+
+// beginning returns from when on the picture at an event needs the trace: for the requests that are open then, and to say
+// since when a node has been down or a link cut.
+func beginning(t *trace.Trace, e trace.EventID) trace.Time {
+	const longestRequest = 10_000_000
+	from := t.TimeOf(e) - longestRequest
+	for _, f := range query.LinkFaults(t, e) {
+		from = min(from, t.TimeOf(f.Since))
+	}
+	cursor := t.Cursor()
+	cursor.Seek(e)
+	for i := range t.Nodes() {
+		if p := cursor.Node(trace.NodeID(i + 1)).Process; p.Known() && trace.Process(p.V) != trace.Running {
+			from = min(from, t.TimeOf(p.Source))
+		}
+	}
+	return max(0, from)
+}
+
+// Is reports whether a text begins as a page that Write has written. Mail and editors may have changed its line ends.
+func Is(text string) bool {
+	_, ok := afterSignature(text)
+	return ok
+}
+
+func afterSignature(text string) (string, bool) {
+	head := strings.TrimPrefix(text[:min(len(text), 2*len(signature))], "\ufeff")
+	return strings.CutPrefix(strings.ReplaceAll(head, "\r\n", "\n"), signature)
+}
+
+// Trace returns the trace in a page, as NDJSON.
+func Trace(text string) (string, error) {
+	rest, _ := afterSignature(text)
+	if found, _, _ := strings.Cut(rest, " "); found != version {
+		return "", fmt.Errorf("it is a post-mortem of version %.8q, and this program reads version %s", found, version)
+	}
+	_, rest, found := strings.Cut(text, traceOpens)
+	if !found {
+		return "", errors.New("it holds no events to play, as it is of too many or was cut short: read it in a browser")
+	}
+	encoded, _, whole := strings.Cut(rest, traceEnds)
+	ndjson, err := base64.StdEncoding.DecodeString(encoded)
+	if err != nil || !whole {
+		return "", errors.New("its events are damaged: it can still be read in a browser")
+	}
+	return string(ndjson), nil
+}

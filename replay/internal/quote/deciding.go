@@ -1,0 +1,104 @@
+package quote
+
+import (
+	"regexp"
+	"strings"
+	"sync"
+)
+
+// phrases are the words by which a reader tells what a line says. They are only for the eye: the dialects decide what
+// it means. Where two begin at one place, the earlier one counts.
+var phrases = []string{
+	// Elections.
+	`Starting (?:leader |pre-)election`,
+	`detected failure of leader [^\s)]+`,
+	`Becoming (?:Leader|Follower/Learner)`,
+	`became (?:leader|follower|(?:pre-)?candidate) at term \d+`,
+	`entering (?:leader|follower|candidate) state`,
+	`(?:elected|lost) leader \S+`,
+	`changed leader from \S+ to \S+`,
+	`current role is: \w+`,
+	`New leader(?: elected)?:? [^\s.]+`,
+	`leader-id=\S+`,
+	`candidate (?:lost|won)`,
+	`\d+ yes votes`,
+	`(?:Granting yes|Denying) (?:pre-)?vote`,
+	`Received RequestConsensusVote`,
+	`(?:cast|rejected|received(?: a)?|ignored(?: a)?) Msg\w+`,
+	`Advancing to term \d+`,
+	`(?:higher|lower|invalid|newer) term`,
+	`Stepping down as leader of term \d+`,
+	`stepped down to follower since quorum is not active`,
+	`stepping down`,
+	`Rejecting Update request`,
+	`earlier term \d+`,
+	`heartbeat timeout reached`,
+	`Election timeout reached`,
+
+	// Peers.
+	`Failed to heartbeat to \S+`,
+	`unable to successfully communicate with peer \S+`,
+	`[Cc]onnection (?:refused|reset)`,
+	`Couldn't send request to peer [^\s.]+`,
+	`lost (?:the )?TCP streaming connection`,
+	`established (?:a )?TCP streaming connection`,
+	`became (?:in)?active`,
+	`failed to (?:contact|heartbeat to|appendEntries to|make requestVote RPC|connect)`,
+	`aborting pipeline replication`,
+	`pipelining replication`,
+	`\S+ is now (?:UP|DOWN)`,
+	`has restarted, now UP`,
+	`channel closed by provider`,
+	`Suspect \S+ has failed`,
+	`EventMember\w+: \S+`,
+
+	// Pauses and disks.
+	`delayed by [\d.]+s`,
+	`local pause of \d+\w*`,
+	`GC in \d+ms`,
+	`slow fdatasync`,
+	`failed to send out heartbeat on time`,
+	`took too long`,
+	`(?:took|exceeded-duration)=\S+`,
+	`sync duration of [^\s,]+`,
+	`messages were dropped`,
+
+	// Processes.
+	`received (?:\w+ )?signal`,
+	`Announcing shutdown`,
+	`starting (?:an )?etcd server`,
+	`(?:Master|Tablet) server (?:version|non-default flags)`,
+	`(?:etcd|Cassandra) [Vv]ersion`,
+	`Startup complete|Configuration location|JVM vendor`,
+	`closed etcd server`,
+	`Failed RPC negotiation`,
+	`vault is (?:un)?sealed`,
+	`marked as sealed`,
+	`database space exceeded`,
+	`NOSPACE|CORRUPT`,
+	`(?:finished )?defragment\w*`,
+
+	// Tablets and soft state.
+	`Initiating tablet copy`,
+	`Replica starting`,
+	`Queue going to \w+ mode`,
+	`Initializing in-progress tserver states`,
+	`sending a full tablet report`,
+	`Registered new tserver`,
+	`alter complete`,
+	`No space left on device|Input/output error`,
+	`[Ss]oft memory limit exceeded`,
+	`queue is full`,
+
+	// Paxos.
+	`\b(?:Promise|PromiseWithout\w+|Reject|Accept\w*)\b`,
+	`\b(?:Requesting|Proposing|Committing|Promising|Rejecting)\b`,
+	`PAXOS\w+`,
+
+	// Clients.
+	`the table does not exist`,
+	`[Tt]imed out|[Dd]eadline exceeded`,
+}
+
+// deciding is compiled when the first line is quoted, since most imports quote none.
+var deciding = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(strings.Join(phrases, "|")) })

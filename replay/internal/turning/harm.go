@@ -1,0 +1,219 @@
+package turning
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/analyze"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/incidents"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/report"
+)
+
+// The points at which tablets and clients suffer, and at which state is rebuilt.
+
+// tablets is how all tablets of a cluster are.
+type tablets struct {
+	query.TableCounts
+	partial bool // there may be others, which no line names
+}
+
+func (s *search) tabletsAt(p Place) (all tablets) {
+	for _, table := range s.Tables.Tables() {
+		if counts := table.At(p.After); table.Cluster == s.incident.Cluster && counts.Tablets > 0 {
+			all.Tablets += table.SizeAt(p.After)
+			all.Unavailable += counts.Unavailable
+			all.UnderReplicated += counts.UnderReplicated
+			all.partial = all.partial || !table.SizeKnown
+		}
+	}
+	return all
+}
+
+func (t tablets) claim() claim.Claim {
+	total := claim.Counted(t.Tablets)
+	if t.partial && t.Health() != query.Healthy {
+		total.Bound = claim.Lower
+	}
+	return claim.New(claim.NowTablets).
+		With("total", total).
+		With("several", claim.Flag(t.Tablets > 1)).
+		With("partial", claim.Flag(t.partial)).
+		With("unavailable", claim.Counted(t.Unavailable)).
+		With("anyUnavailable", claim.Flag(t.Unavailable > 0)).
+		With("underReplicated", claim.Counted(t.UnderReplicated))
+}
+
+// addTablets adds the steps about tablets. How they end is told by the last point.
+func (s *search) addTablets() {
+	for _, step := range s.incident.Steps {
+		switch {
+		case step.About != report.AboutTablets, step.Kind == report.StepCause:
+		case step.Claim.Kind == claim.TabletsSuffered:
+			s.addSuffering(step.Claim)
+		case step.Claim.Kind == claim.TabletsElected:
+			s.addStep(step.Claim, trace.PhaseElection, query.TabletsDiagram, important)
+		case step.Claim.Kind == claim.ReplicasCopied, step.Claim.Kind == claim.NoSpareServer:
+			s.addStep(step.Claim, trace.PhaseRebuilt, query.TabletsDiagram, important)
+		}
+	}
+}
+
+// addStep adds a step of the evidence in its own words, where the picture shows it best.
+func (s *search) addStep(says claim.Claim, phase trace.Phase, diagram query.Diagram, need need) {
+	p := Point{Place: s.placeAt(max(says.ShownAt, says.From())), Phase: phase, Says: says, Diagram: diagram, need: need}
+	p.Subjects = s.subjects(says.Nodes...)
+	if fact := s.factOf(says.Lines); fact != nil && len(p.Subjects) == 0 {
+		p.Subjects = s.subjects(fact.Node)
+	}
+	s.add(p)
+}
+
+// addSuffering adds the moment at which most tablets suffer. An election that one of them cannot win shows that best.
+func (s *search) addSuffering(suffered claim.Claim) {
+	place := last(s.began, s.placeAt(suffered.ShownAt))
+	worst := s.tabletsAt(place)
+	if worst.Health() == query.Healthy {
+		return
+	}
+	if e, ok := s.lostElection(place, worst); ok {
+		says := s.ofEvent(claim.NowTabletCampaignFails, e).Of(nodeIndex(s.Trace.Events[e].Node)).
+			With("tablets", worst.claim().With("underReplicated", nil)).
+			With("onlyTablet", claim.Flag(worst.Unavailable == 1))
+		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseHarm, Says: says, need: essential})
+		return
+	}
+	fault := s.incident.Cause
+	says := worst.claim().By(s.Refs[s.Tables.LastChange(place.After)])
+	if call := s.firstReport(failedCallsOfTablets, place, s.placeAt(s.incident.To)); call != nil {
+		if missed := s.placeOfLine(call.Ref, call.At); s.tabletsAt(missed) == worst {
+			place, says = missed, worst.claim().By(call.Ref)
+		}
+	}
+	s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says.By(fault.Lines...), Subjects: s.subjects(fault.Had()...), need: essential})
+}
+
+// lostElection returns the first one of an unavailable tablet, while as many are unavailable as at a place.
+func (s *search) lostElection(from Place, worst tablets) (trace.EventID, bool) {
+	for e := range s.within(s.cluster.lost, from.At, s.incident.To) {
+		if worst.Unavailable == 0 || s.tabletsAt(s.placeOf(e)).Unavailable != worst.Unavailable {
+			break
+		}
+		i := slices.IndexFunc(s.Tables.All, func(t *query.TabletHistory) bool { return t.Group == s.Trace.Events[e].Group })
+		if i < 0 {
+			continue
+		}
+		if status, _ := s.Tables.All[i].At(e); status.Health == query.Unavailable {
+			return e, true
+		}
+	}
+	return trace.NoEvent, false
+}
+
+// addRebuilding adds what masters rebuilt in memory.
+func (s *search) addRebuilding() {
+	diagram := query.NoDiagram
+	if slices.ContainsFunc(s.cluster.servers, func(n roster.NodeIndex) bool { return !s.isVoter(n) && s.Nodes[n].HasLines }) {
+		diagram = query.MapDiagram // only the logs of tablet servers tell of reports
+	}
+	for _, step := range s.incident.Steps {
+		if step.About == report.AboutSoftState {
+			s.addStep(step.Claim, trace.PhaseRebuilt, diagram, useful)
+		}
+	}
+}
+
+// addClients adds the first wrong answer, and the first request that got no definite one.
+func (s *search) addClients() {
+	n := s.incident
+	if i := slices.IndexFunc(n.Findings, func(i int) bool { return check.Contradicts(s.Findings[i].Kind) }); i >= 0 {
+		s.addWrongAnswer(&s.Findings[n.Findings[i]])
+	}
+	if len(n.Failed) == 0 {
+		return
+	}
+	afterFault := func(c incidents.Call) bool { return c.To > s.began.At }
+	atFault := func(c incidents.Call) bool { return afterFault(c) && slices.Contains(n.Cause.Had(), c.Server) }
+	i := slices.IndexFunc(n.Failed, atFault)
+	if i < 0 {
+		i = max(0, slices.IndexFunc(n.Failed, afterFault))
+	}
+	s.addFailedCall(n.Failed[i])
+}
+
+func (s *search) addWrongAnswer(f *analyze.Finding) {
+	if f.Claim.Kind == claim.UndatedAnswer {
+		s.add(Point{Place: s.placeAt(f.Claim.From()), Phase: trace.PhaseHarm, Says: f.Claim.As(claim.NowUndatedAnswer), need: essential})
+		return
+	}
+	for _, e := range slices.Backward(f.Events) {
+		answer := &s.Trace.Events[e]
+		if answer.Kind != trace.Return || answer.Cause == trace.NoEvent {
+			continue
+		}
+		says := s.ofEvent(claim.NowWrongAnswer, e).Of(nodeIndex(answer.Node)).
+			With("operation", claim.Quote(s.Trace.Text(s.Trace.Events[answer.Cause].Text))).
+			With("result", claim.Quote(s.Trace.Text(answer.Text))).
+			With("why", incidents.Gist(f))
+		if answer.Peer != 0 {
+			says = says.Of(nodeIndex(answer.Node), nodeIndex(answer.Peer))
+		}
+		s.add(Point{Place: Place{At: s.timeOf(e), After: e}, Phase: trace.PhaseHarm, Says: says, need: essential})
+		return
+	}
+	s.addStep(incidents.Gist(f).Shown(f.Claim.To()), trace.PhaseHarm, query.NoDiagram, essential)
+}
+
+func (s *search) addFailedCall(call incidents.Call) {
+	const worthTelling = 100_000
+	waited := call.To.Sub(call.From)
+	says := claim.New(claim.NowGivesUp).During(call.To, call.To).By(call.Line).
+		With("timedOut", claim.Flag(call.TimedOut)).
+		With("waited", claim.If(waited >= worthTelling, claim.Exactly(waited))).
+		With("failed", claim.Counted(len(s.incident.Failed)))
+	if call.Server != roster.None {
+		says = says.Of(call.Server)
+	}
+	p := Point{Place: s.placeAt(call.To), Phase: trace.PhaseHarm, Says: says, need: essential}
+	if e, ok := s.eventOf(call.Line, call.From); ok {
+		invoke := &s.Trace.Events[e]
+		p.Says = says.With("operation", claim.Quote(s.Trace.Text(invoke.Text)))
+		if s.diagram != query.TabletsDiagram { // which has no place for clients
+			p.Subjects = s.subjects(nodeIndex(invoke.Node))
+		}
+	}
+	s.add(p)
+}
+
+// toldByOthers has the findings that the points about elections tell already.
+var toldByOthers = []string{
+	check.DualLeader, check.StaleLeader, check.ElectionStorm, check.BurntTerm, check.LeaderDeposed, check.PeerView,
+	check.LostQuorum,
+}
+
+// addFindings adds the first finding of each other kind in its own words, at its line.
+func (s *search) addFindings() {
+	n := s.incident
+	seen := map[string]bool{}
+	for _, i := range n.Findings {
+		f := &s.Findings[i]
+		told := seen[f.Kind] || n.Repeats(f) || check.Contradicts(f.Kind) || slices.Contains(toldByOthers, f.Kind)
+		if i != n.Told && (told || !incidents.Matters(f) || incidents.OfOneTablet(f)) {
+			continue
+		}
+		seen[f.Kind] = true
+		p := Point{Place: s.placeAt(f.Claim.From()), Phase: trace.PhaseHarm, Says: incidents.Gist(f), need: useful}
+		if fact := s.factOf(f.Claim.Lines); fact != nil && f.Claim.Span().Overlaps(fact.At, fact.At) {
+			p.Place = s.placeOfLine(fact.Ref, fact.At)
+		}
+		if i == n.Told {
+			p.need = essential
+		}
+		if p.At <= s.horizon {
+			s.add(p)
+		}
+	}
+}

@@ -1,0 +1,210 @@
+package turning
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/replay/internal/cause"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/leadership"
+	"tabletop/replay/internal/logfile"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+)
+
+// The first and the last point, which tell how the whole cluster is.
+
+// addBefore adds the cluster just before the first point, if anything is known of it by then.
+func (s *search) addBefore() {
+	if len(s.points) == 0 {
+		return
+	}
+	first := s.points[0].Place
+	if s.began.compare(first) < 0 {
+		first = s.began
+	}
+	if s.incident.From < first.At {
+		first = s.placeAt(s.incident.From)
+	}
+	place := s.justBefore(first)
+	for _, n := range s.incident.Faults[0].Had() { // of several that stopped together, the point is at the last
+		if d := s.drawnAfter(place.After, n); d.stopped() && stopsProcess(s.incident.Faults[0]) {
+			place = s.justBefore(Place{At: s.timeOf(d.process.Source), After: d.process.Source})
+		}
+	}
+	if place.After < s.cluster.first {
+		return
+	}
+	rest := s.points
+	s.points = nil
+	s.addState(place, trace.PhaseBefore, claim.NowBefore)
+	s.points = append(s.points, rest...)
+}
+
+// justBefore returns a place before another one, and before what is inferred along with that. Where the trace begins
+// with a fault, that is just before the fault's own event.
+func (s *search) justBefore(p Place) Place {
+	const alongWith = 100
+	if earlier := s.placeAt(p.At - alongWith); earlier.At < p.At && earlier.After >= s.cluster.first {
+		return earlier
+	}
+	return Place{At: p.At, After: p.After - 1}
+}
+
+// addEnd adds the cluster when it has recovered, or else when the logs end.
+func (s *search) addEnd() {
+	n := s.incident
+	lastPoint := s.began
+	if len(s.points) > 0 {
+		lastPoint = s.points[len(s.points)-1].Place
+	}
+	place := last(s.placeAt(n.To), lastPoint)
+	for _, i := range n.Findings { // an answer may reach its client after the node that gave it has learnt better
+		if f := &s.Findings[i]; check.Contradicts(f.Kind) && f.Exact {
+			place = last(place, s.placeAt(min(s.horizon, f.Claim.To())))
+		}
+	}
+	recovered := false
+	if n.Harm != nil {
+		outcome := n.Harm.Outcome()
+		if recovered = outcome.Kind == claim.TabletsRecovered; recovered {
+			place = last(s.placeAt(outcome.To()), lastPoint)
+		}
+	}
+	place = last(place, s.rejoined(place))
+
+	kind := claim.NowAfter
+	logsEnd := s.placeAt(max(s.timeOf(s.cluster.last), s.Leadership.End(n.Cluster), s.Evidence.End(s.anyNode())))
+	if !recovered && s.isOpen() {
+		kind = claim.NowUnended
+		if logsEnd.At <= s.horizon {
+			place = last(place, logsEnd)
+		}
+	}
+	if place.At >= logsEnd.At-threshold.ReorderWindow {
+		kind, place = claim.NowLogsEnd, last(place, logsEnd)
+	}
+	s.addState(place, trace.PhaseEnd, kind)
+}
+
+func (s *search) anyNode() roster.NodeIndex { return nodeIndex(s.Trace.Events[s.cluster.first].Node) }
+
+// isOpen reports whether the logs show no end of a fault, or of a time without a leader.
+func (s *search) isOpen() bool {
+	n := s.incident
+	return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Span().Open }) ||
+		slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open })
+}
+
+// rejoined returns the place by which the members follow the leader, as far as their logs show that soon after another.
+func (s *search) rejoined(from Place) Place {
+	leader := s.leaderAfter(from.After, runs)
+	place := from
+	for _, n := range s.cluster.servers {
+		d := s.drawnAfter(from.After, n)
+		if leader == roster.None || n == leader || !s.isVoter(n) || d.stopped() || d.has(trace.Follower) && d.follows() == leader {
+			continue
+		}
+		until := from.At + threshold.TooLate
+		if _, hadFault := s.returned[n]; hadFault {
+			until = from.At + threshold.RejoinTime
+		}
+		isLeader := func(v uint64) bool { return trace.NodeID(v) == nodeID(leader) }
+		if e, ok := s.firstChange(n, trace.FieldLeader, from.At, min(until, s.horizon), isLeader); ok {
+			place = last(place, s.placeOf(e))
+		}
+	}
+	return place
+}
+
+func runs(_ roster.NodeIndex, d drawn) bool { return !d.stopped() }
+
+// state is what a picture says of a whole cluster.
+type state struct {
+	parts    claim.Claims
+	subjects claim.Nodes
+	sources  []trace.EventID // that have made it so, the one that decides first
+}
+
+func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
+	var now state
+	switch {
+	case s.diagram == query.TabletsDiagram && s.tabletsAt(place).Tablets > 0:
+		now.parts = claim.Claims{s.tabletsAt(place).claim()}
+		now.sources = []trace.EventID{s.Tables.LastChange(place.After)}
+	case s.cluster.group != 0:
+		now = s.raftState(place, phase)
+	}
+	s.addProcesses(&now, place)
+	if len(now.parts) == 0 {
+		return
+	}
+	says := claim.New(kind).With("state", now.parts).By(s.lineOfState(now, place))
+	s.add(Point{Place: place, Phase: phase, Says: says, Subjects: s.subjects(now.subjects...)})
+}
+
+func (s *search) raftState(place Place, phase trace.Phase) (now state) {
+	leader := s.leaderAfter(place.After, runs)
+	if leader == roster.None {
+		return state{parts: claim.Claims{claim.New(claim.NowNoLeader)}}
+	}
+	own := s.drawnAfter(place.After, leader)
+	now.sources = []trace.EventID{own.role.Source}
+	var followers claim.Nodes
+	for _, n := range s.cluster.servers {
+		d := s.drawnAfter(place.After, n)
+		if n == leader || d.stopped() || !d.has(trace.Follower) || d.follows() != leader || s.Evidence.Sealed(n, place.At) {
+			continue
+		}
+		followers = append(followers, n)
+		if phase == trace.PhaseEnd && d.leader.Source > now.sources[0] { // the last one to come back completes the recovery
+			now.sources = slices.Insert(now.sources, 0, d.leader.Source)
+		}
+	}
+	says := claim.New(claim.NowLeads).Of(leader).With("term", own.termValue()).With("followers", followers)
+	if s.Trace.Events[own.role.Source].Prov == trace.Inferred {
+		says = says.Known(claim.Inferred)
+	}
+	now.parts, now.subjects = claim.Claims{says}, claim.Nodes{leader}
+	return now
+}
+
+// addProcesses says which nodes do not run. It names those that do only if there is nothing else to say.
+func (s *search) addProcesses(now *state, place Place) {
+	byProcess := map[trace.Process]claim.Nodes{}
+	for _, n := range s.cluster.servers {
+		if d := s.drawnAfter(place.After, n); d.process.Known() {
+			byProcess[trace.Process(d.process.V)] = append(byProcess[trace.Process(d.process.V)], n)
+		}
+	}
+	tell := func(p trace.Process, kind claim.Kind) {
+		if nodes := byProcess[p]; len(nodes) > 0 {
+			now.parts = append(now.parts, claim.New(kind).Of(nodes...))
+		}
+	}
+	if len(now.parts) == 0 {
+		tell(trace.Running, claim.NowRunning)
+	}
+	tell(trace.Crashed, claim.NowDown)
+	tell(trace.Paused, claim.NowStillPaused)
+}
+
+// lineOfState returns the line that has made a state, else the last one that shows a node of the incident at work.
+func (s *search) lineOfState(now state, place Place) logfile.Ref {
+	for _, e := range now.sources {
+		if e != trace.NoEvent && s.Refs[e].Log >= 0 {
+			return s.Refs[e]
+		}
+	}
+	for _, n := range slices.Concat(s.incident.Cause.Had(), s.cluster.servers) {
+		if !s.inTrace(n) {
+			continue
+		}
+		if f := s.Evidence.Own(n).Until(place.At).Last(); f != nil {
+			return f.Ref
+		}
+	}
+	return logfile.NoLine
+}

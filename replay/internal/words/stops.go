@@ -1,0 +1,142 @@
+package words
+
+import (
+	"strings"
+
+	"tabletop/replay/internal/claim"
+)
+
+const (
+	firstOfSeveral = "[, which happens {spans:times} in all]"
+	lastOfSeveral  = "[, after {spans} such failures]"
+)
+
+// stopSentences are the patterns of an incident's stops. They are in the present, as each tells of its picture.
+var stopSentences = map[claim.Kind]string{
+	claim.NowBefore:  "before the incident, {state:, and }",
+	claim.NowAfter:   "after the incident, {state:, and }",
+	claim.NowLogsEnd: "when the logs end, {state:, and }",
+	claim.NowUnended: "the logs show no end of the fault: {state:, and }",
+
+	claim.NowLeads:       "{node} leads[ term {term}][, followed by {followers}]",
+	claim.NowNoLeader:    "no running node is known to lead",
+	claim.NowRunning:     "{nodes} {nodes:runs|run}",
+	claim.NowDown:        "{nodes} {nodes:is|are} down",
+	claim.NowStillPaused: "{nodes} {nodes:is|are} paused",
+	claim.NowTablets: "[{!unavailable}{!underReplicated}{total:the one tablet|all}[{several} {total:tablet}]" +
+		"[{partial} that the logs name] {total:is|are} healthy]" +
+		"[{unavailable} of {total:tablet} {unavailable:is|are} unavailable[ and {underReplicated} under-replicated]]" +
+		"[{!unavailable}{underReplicated} of {total:tablet} {underReplicated:is|are} under-replicated]",
+
+	claim.NowPaused:   "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
+	claim.NowCrashed:  "{nodes} {nodes:crashes or is|crash or are} killed" + firstOfSeveral,
+	claim.NowShutDown: "{nodes} {nodes:has|have} shut down in order" + firstOfSeveral,
+	claim.NowStopping: "{nodes} {nodes:is|are} told to stop",
+	claim.NowSealed:   "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
+	claim.NowSlowDisk: "the {nodes:disk|disks} of {nodes} {nodes:is|are} slow: a sync takes up to {longest}" +
+		orPause,
+	claim.NowSlowMachine: "the disk or the machine of {nodes} is slow: its heartbeats are late by up to {longest}" +
+		orPause,
+	claim.NowCutOff:     "{nodes} {nodes:is|are} cut off from the others" + firstOfSeveral,
+	claim.NowSplit:      "the network splits, {nodes} against {otherSide}" + firstOfSeveral,
+	claim.NowLinkFailed: "{links} {oneLink:fails|fail} while other links work" + firstOfSeveral,
+
+	claim.NowUnreached:  "{node} cannot reach {peer}",
+	claim.NowMarkedDown: "{node} marks {peer} as down[{runsAgain}, although it runs again by now]",
+	claim.NowCampaigns: "{node} [times out waiting for the leader {peer}, and ]asks for " +
+		"{pre:pre-votes|votes}[{!pre} for term {term}]",
+	claim.NowCampaignsInVain:     "{node} has campaigned {count:times} by now, and has not won",
+	claim.NowTabletCampaignFails: "{tablets}, and {node} cannot win an election in {onlyTablet:the unavailable one|those}",
+	claim.NowElected: "{node} {elected:is elected leader|is seen to lead}[ in term {term}]" +
+		"[, while {peer} still believes that it leads[ term {oldTerm}][{clocksUnknown}, if their clocks agree]]",
+	claim.NowHandedOver: "{peer} has handed over to {node}, which leads[ term {term}]",
+	claim.NowLeaderless: "the cluster has no leader[{closed} for {length}][{open}, and the logs show none later]" +
+		"[: {candidate} campaigns in vain]",
+	claim.NowRefused:   "{node} refuses {peer}, which still writes to it as leader of term {term}",
+	claim.NowStepsDown: "{node} steps down as leader[ of term {term}][, {delay} after it woke]",
+
+	claim.NowWrongAnswer:   "a client gets a wrong answer[ from {peer}]: “{operation}” returns “{result}”",
+	claim.NowUndatedAnswer: "a client is told that the table {table} does not exist",
+	claim.NowGivesUp:       "a client's [“{operation}”][{!operation}request][ at {node}] {timedOut:times out|fails}[ after {waited}]",
+
+	claim.NowWakes: "{nodes} {nodes:wakes|wake}[ as {asLeader:leader|follower} in term {term}]" + lastOfSeveral,
+	claim.NowWakesAsLeader: "{node} wakes[{inferred} (inferred)] and still believes that it leads[ term {oldTerm}], " +
+		"but {peer} leads[ term {term}][{!term} too]",
+	claim.NowStarts:       "{nodes} {nodes:starts|start} again" + lastOfSeveral,
+	claim.NowHeardAgain:   "{nodes} {nodes:is|are} heard from again",
+	claim.NowHealed:       "messages get through again[ between {ends}][{!ends} to and from {nodes}]" + lastOfSeveral,
+	claim.NowUnsealed:     "{nodes} {nodes:is|are} unsealed, and {nodes:takes|take} part again",
+	claim.NowLastSlowSync: "{node} logs the last sign of a slow {ofDisk:disk|disk or machine} in this incident",
+	claim.NowLastSign:     "this is the last sign of the fault at {nodes} in this incident",
+	claim.NowOver:         "{planned:the operation|the fault} at {nodes} is over",
+	claim.NowMarkedUp:     "{node} marks {peer} as up again",
+}
+
+const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others log."
+
+// stopNotes say how a stop is known, or what it means.
+var stopNotes = map[claim.Kind]string{
+	claim.NowPaused:  whatSilenceShows,
+	claim.Silent:     whatSilenceShows,
+	claim.NowCrashed: "A process that is killed cannot say so. Its log just ends.",
+
+	claim.NowCutOff:     "A network writes no log. Both sides ran on, and missed each other.",
+	claim.NowSplit:      "A network writes no log. Both sides ran on, and missed each other.",
+	claim.NowLinkFailed: "A network writes no log. Both ends ran on, and missed each other.",
+	claim.NowHealed:     "[{!injected}No line says when the network was mended. It may have been earlier.]",
+
+	claim.NowTablets: "[{unavailable:An unavailable tablet has|Unavailable tablets have}{anyUnavailable} " +
+		"no running majority.][{!anyUnavailable}An under-replicated tablet lacks a replica, but has a majority.]",
+	claim.NowTabletCampaignFails: "An unavailable tablet has no running majority. The line is of one such tablet.",
+
+	claim.NowCampaigns:     "[{pre}A pre-vote asks whether it would win. No term changes yet.]",
+	claim.NowLeaderless:    "[{why}.]",
+	claim.NowStepsDown:     "[{why}.]",
+	claim.NowWakesAsLeader: "A pause leaves memory as it was, so {node} knows nothing of the election.",
+	claim.NowStarts:        "The new process lacks all that the old one had only in memory.",
+
+	claim.NowWrongAnswer:   "{why}.",
+	claim.NowUndatedAnswer: "The line has no time of its own. It is placed by the lines around it.",
+	claim.NowGivesUp:       "In this incident {failed:client operation} got no definite answer.",
+}
+
+// stopLabels stand in the picture beside a stop's first subject, where it has no sign of its own for what a line says.
+var stopLabels = map[claim.Kind]string{
+	claim.NowUnreached:       "cannot reach {peer}",
+	claim.NowMarkedDown:      "sees {peer} as down",
+	claim.NowMarkedUp:        "sees {peer} as up",
+	claim.NowRefused:         "refuses {peer}",
+	claim.NowCampaignsInVain: "{count:campaign}",
+	claim.CatalogLoaded:      "catalog loaded",
+	claim.NowStopping:        "stopping",
+	claim.NowSlowMachine:     "late heartbeats",
+	claim.NowSealed:          "sealed",
+	claim.SealedAfterStart:   "sealed",
+	claim.NoSpace:            "database full",
+	claim.NoSpaceEndUnlogged: "database full",
+	claim.Defragmented:       "defragments",
+}
+
+// Caption writes the sentence of a stop. The error that a claim quotes is left out if the stop shows its line.
+func (w *Writer) Caption(c claim.Claim, showsLine bool) string {
+	p := pattern(c.Kind)
+	if showsLine {
+		p = strings.TrimSuffix(p, ": {error}")
+	}
+	return w.sentence(w.clause(p, c))
+}
+
+// Note writes what stands below the sentence of a stop, if anything.
+func (w *Writer) Note(c claim.Claim) string {
+	text, _ := w.fill(stopNotes[c.Kind], &c)
+	if text == "" {
+		return ""
+	}
+	return w.sentence(text)
+}
+
+// Label writes what stands beside the subject of a stop, if anything.
+func (w *Writer) Label(c claim.Claim) string {
+	text, _ := w.fill(stopLabels[c.Kind], &c)
+	return text
+}

@@ -1,0 +1,51 @@
+package replay
+
+import (
+	"slices"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/incidents"
+	"tabletop/replay/report"
+)
+
+// lessonOn returns the scene that teaches an incident's kind, empty if there is none.
+func (m *inference) lessonOn(n *incidents.Incident) string {
+	found := func(kind string) bool {
+		return slices.ContainsFunc(n.Findings, func(i int) bool { return m.Findings[i].Kind == kind && !incidents.OfOneTablet(&m.Findings[i]) })
+	}
+	stopped := slices.Contains([]report.CauseKind{report.CauseCrash, report.CauseShutdown, report.CausePause}, n.Cause.Cause)
+	hasRaft := false
+	for _, g := range m.Leadership.Groups {
+		hasRaft = hasRaft || g.Cluster == n.Cluster
+	}
+	ofServer := len(n.Cause.Nodes) > 0 && int(n.Cause.Nodes[0]) < len(m.Roster.Nodes) && m.Node(n.Cause.Nodes[0]).Kind == trace.TabletServer
+	switch {
+	case found(check.ElectorateMismatch):
+		return "cassandra-17461"
+	case n.Harm != nil, ofServer && stopped:
+		return "kudu-server-dies"
+	case !hasRaft && stopped:
+		return "why-replicate"
+	case !hasRaft:
+		return ""
+	case n.Cause.Cause == report.CausePause && found(check.DualLeader):
+		return "kudu-3266"
+	case n.Cause.Cause == report.CauseSlowDisk:
+		return "etcd-slow-disk"
+	case n.Cause.Cause == report.CauseLink:
+		return "etcd-flaky-link"
+	case n.Cause.Cause == report.CausePartition && len(n.Changes) == 0:
+		return "etcd-rejoin"
+	case n.Cause.Cause == report.CausePartition:
+		return "raft-partition"
+	case n.SoftState.Kind != claim.None:
+		return "hard-soft"
+	case len(n.Changes) > 0 || len(n.Gaps) > 0:
+		return "raft-election"
+	case stopped:
+		return "raft-replication"
+	}
+	return ""
+}

@@ -1,0 +1,53 @@
+package session
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/render/slide"
+	"tabletop/wasm/internal/protocol"
+)
+
+// The log lines below a stop's caption.
+
+// groundsOf returns what a stop rests on, by its number from 1.
+func (r *runData) groundsOf(stop int) slide.Grounds {
+	if stop < 1 || stop > len(r.grounds) {
+		return slide.Grounds{}
+	}
+	return r.grounds[stop-1]
+}
+
+// linesOf returns the lines of a stop as the page shows them.
+func (r *runData) linesOf(stop int) []protocol.LogLine {
+	all := []protocol.LogLine{}
+	for _, l := range r.groundsOf(stop).Lines {
+		shown := protocol.LogLine{Node: l.Node, File: l.File, Line: l.Line, Text: l.Text, Cut: l.Cut, Heading: l.Heading()}
+		shown.Excerpt = []protocol.Phrase{}
+		for _, p := range l.Excerpt {
+			shown.Excerpt = append(shown.Excerpt, protocol.Phrase{Text: trace.Visible(p.Text), Deciding: p.Deciding})
+		}
+		all = append(all, shown)
+	}
+	return all
+}
+
+// quoteStops gives the stops of a recorded lesson the lines that the worker has read for their events.
+func (r *runData) quoteStops(quotes map[trace.EventID][]trace.LogLine) {
+	r.grounds = make([]slide.Grounds, len(r.Stops))
+	for i, stop := range r.Stops {
+		if stop.Occurred {
+			r.grounds[i].Lines = quotes[stop.Event]
+		}
+	}
+}
+
+// describeGrounds adds to a stop of logs its time of day, its lines and what a user has added.
+func (r *runData) describeGrounds(out *protocol.Stop, stop int) {
+	if len(r.grounds) == 0 || r.Trace.Header.OfCalls() {
+		return
+	}
+	g := r.groundsOf(stop)
+	out.Lines, out.Remark, out.Reworded = r.linesOf(stop), g.Remark, g.Reworded
+	if o := r.Trace.Header.Origin; o.Known {
+		out.Clock = trace.TimeOfDay(o.At + int64(out.AtUs))[:len("15:04:05.000")]
+	}
+}

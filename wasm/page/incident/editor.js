@@ -1,0 +1,108 @@
+// Lets an engineer change the stops of their incident, and save them as one file for the post-mortem.
+
+import { button, element } from "../lib/controls.js";
+import { el, fill } from "../lib/dom.js";
+
+/** @import { Editing, Lesson, State } from "../protocol.js" */
+/** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
+/** @import { Share } from "../shell/share.js" */
+/** @import { Toast } from "../shell/toast.js" */
+/** @typedef {(done: (bytes: Uint8Array<ArrayBuffer>, error?: string) => void) => void} Writer */
+
+export class StopEditor {
+  dialog = /** @type {HTMLDialogElement} */ (element("editor"));
+  /** @type {Set<string>} the incidents whose stops were changed since they were saved */
+  unsaved = new Set();
+  shown = "";
+
+  /**
+   * @param {object} needs
+   * @param {Simulator} needs.simulator
+   * @param {Dispatch} needs.act
+   * @param {Share} needs.share
+   * @param {Toast} needs.toast
+   */
+  constructor({ simulator, act, share, toast }) {
+    this.simulator = simulator;
+    this.act = act;
+    this.share = share;
+    this.toast = toast;
+    element("edit-stop").addEventListener("click", () => this.edit());
+    element("save-stops").addEventListener("click", () => this.offerSaving());
+    addEventListener("beforeunload", (event) => this.unsaved.size > 0 && event.preventDefault());
+  }
+
+  /**
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  render(state, lesson) {
+    const editable = !!lesson.editing && state.screen !== "front" && state.screen !== "results";
+    element("edit-stop").hidden = element("save-stops").hidden = !editable;
+    this.shown = `${state.trace_hash} ${lesson.cluster} ${lesson.editing?.title}`;
+  }
+
+  edit() {
+    if (this.simulator.query("place").moving) this.act({ type: "stop" });
+    const { stops, editing } = this.simulator.lesson;
+    const step = Math.max(1, this.simulator.query("place").step);
+    if (!editing) return;
+    const stop = stops[step - 1];
+    const caption = el("textarea", { rows: 2, maxlength: editing.longest_caption }, stop.caption);
+    const remark = el("textarea", { rows: 4, maxlength: editing.longest_remark }, stop.remark ?? "");
+
+    /** @param {string} type */
+    const change = (type) => {
+      if (!this.act({ type, step, text: caption.value, value: remark.value })) return;
+      this.unsaved.add(this.shown);
+      this.dialog.close();
+    };
+    const restore = `Bring back ${editing.dropped === 1 ? "the dropped stop" : `${editing.dropped} dropped stops`}`;
+    this.open(`Stop ${step} of ${stops.length}`,
+      el("label", {}, "Sentence. Empty it to get the first one back.", caption),
+      el("label", {}, "Your note. It is marked as the author's, like a sentence that you change.", remark),
+      el("div", { class: "foot" },
+        el("span", {},
+          stops.length > 1 && button("Drop this stop", () => change("drop-stop")),
+          editing.dropped > 0 && button(restore, () => change("restore-stops"))),
+        button("Keep", () => change("edit-stop"), { class: "small-btn main" })));
+    caption.focus();
+  }
+
+  offerSaving() {
+    const { stops, editing } = this.simulator.lesson;
+    if (!editing) return;
+    const count = stops.length === 1 ? "this stop" : `these ${stops.length} stops`;
+    this.open("Save for the post-mortem",
+      el("p", {}, `One file with ${count}, their pictures and your notes. It opens in any browser, without Tabletop.`),
+      el("p", {}, el("b", {}, editing.holds)),
+      el("p", {}, "Open it here to play it, or to go on editing."),
+      el("div", { class: "foot" },
+        el("span", { class: "small muted" }, "The file is made in this browser. Nothing is sent anywhere."),
+        button("Save the file", () => this.save(editing), { class: "small-btn main" })));
+  }
+
+  /** @param {Editing} editing */
+  save({ title }) {
+    const saved = this.shown;
+    const write = /** @type {Writer} */ (/** @type {unknown} */ (this.simulator.go.postMortem));
+    write((bytes, error) => {
+      this.dialog.close();
+      if (error) return this.toast.alert(error);
+      this.unsaved.delete(saved);
+      const name = title.toLowerCase().replace(/\W+/g, "-") || "incident";
+      this.share.save(new Blob([bytes], { type: "text/html" }), `${name}.html`);
+    });
+  }
+
+  /**
+   * @param {string} title
+   * @param {HTMLElement[]} parts
+   */
+  open(title, ...parts) {
+    const head = el("div", { class: "head" }, el("h2", {}, title), button("Cancel", () => this.dialog.close()));
+    fill(this.dialog, head, ...parts);
+    this.dialog.ariaLabel = title;
+    this.dialog.showModal();
+  }
+}

@@ -1,0 +1,52 @@
+package main
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/replay"
+	"tabletop/replay/playback"
+	"tabletop/scenes"
+)
+
+// quotes returns the lines at the stops that the page makes by itself: those of a recorded scene in each of its variants,
+// and those of tablet copies.
+func quotes(made *replay.Import, scene string) map[int]map[trace.EventID][]trace.LogLine {
+	all := map[int]map[trace.EventID][]trace.LogLine{}
+	for cluster, events := range stopEvents(made, scene) {
+		all[cluster] = map[trace.EventID][]trace.LogLine{}
+		for i, lines := range made.Quotes(cluster, events) {
+			all[cluster][events[i]] = lines
+		}
+	}
+	return all
+}
+
+func stopEvents(made *replay.Import, scene string) map[int][]trace.EventID {
+	byCluster := map[int][]trace.EventID{}
+	for _, c := range made.Report.Copies {
+		target := made.Trace.Lookup(c.Target)
+		if target == 0 {
+			continue
+		}
+		if cluster := made.Trace.Node(target).Cluster; byCluster[cluster] == nil && made.Report.MainIncident(cluster) < 0 {
+			own, _ := made.Trace.OfCluster(cluster)
+			byCluster[cluster] = playback.CopyEvents(own)
+		}
+	}
+	if scene == "" {
+		return byCluster
+	}
+	sc, err := scenes.Find(scene)
+	if err != nil { // the logs of an example have no scene
+		return byCluster
+	}
+	for _, v := range sc.Variants {
+		run, err := sc.Play(made.Trace, v.ID)
+		if err != nil { // the page plays it too, and says why
+			continue
+		}
+		for _, stop := range run.Stops {
+			byCluster[v.Cluster()] = append(byCluster[v.Cluster()], stop.Event)
+		}
+	}
+	return byCluster
+}
