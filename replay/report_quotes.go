@@ -48,6 +48,9 @@ func (q *quoter) line(ref logfile.Ref, cluster int) (trace.LogLine, bool) {
 		line.Node, line.Writer = q.stageNodes[writer].ID, q.stageNodes[writer].Name
 	}
 	if log.Dialect == nil {
+		if line.Writer != "" && !strings.HasPrefix(line.Writer, "client") {
+			line.Writer = "client " + line.Writer
+		}
 		line.Excerpt = quote.Operation(raw)
 		return line, true
 	}
@@ -58,6 +61,20 @@ func (q *quoter) line(ref logfile.Ref, cluster int) (trace.LogLine, bool) {
 	line.Stamp, message = logfile.Words(record)
 	line.Excerpt = quote.Excerpt(q.names[cluster].In(message))
 	return line, true
+}
+
+// adding returns some lines with others, each once. What others logged of a silence stands between its two sides.
+func (q *quoter) adding(lines []trace.LogLine, cluster int, refs ...logfile.Ref) []trace.LogLine {
+	for _, ref := range refs {
+		line, ok := q.line(ref, cluster)
+		same := func(l trace.LogLine) bool { return l.File == line.File && l.Line == line.Line }
+		if ok && !slices.ContainsFunc(lines, same) {
+			lines = append(lines, line)
+		}
+	}
+	order := map[trace.Side]int{trace.BeforeSilence: -1, trace.AfterSilence: 1}
+	slices.SortStableFunc(lines, func(a, b trace.LogLine) int { return order[a.Side] - order[b.Side] })
+	return lines
 }
 
 // writer returns the node or the client that wrote a line, None if that is not known.
@@ -104,12 +121,9 @@ func (q *quoter) aroundSilence(n roster.NodeIndex, moment corrected.Time) (all [
 		if _, wrote := node.FirstInLog[i]; !wrote || log.Dialect == nil {
 			continue
 		}
-		for _, l := range q.linesAround(i, at) {
-			side, isNearer := trace.BeforeSilence, l.At >= sides[trace.BeforeSilence].at
-			if l.At > at {
-				side, isNearer = trace.AfterSilence, l.At < sides[trace.AfterSilence].at
-			}
-			if _, met := sides[side]; l.Node == node.ID && (!met || isNearer) {
+		for side, l := range sidesOf(q.linesAround(i, at), node.ID, at) {
+			other, met := sides[side]
+			if !met || side == trace.BeforeSilence && l.At > other.at || side == trace.AfterSilence && l.At < other.at {
 				sides[side] = found{l.At, logfile.Ref{Log: int32(i), Line: int32(l.Number - cite(log, 0).Line)}}
 			}
 		}
@@ -125,6 +139,25 @@ func (q *quoter) aroundSilence(n roster.NodeIndex, moment corrected.Time) (all [
 		}
 	}
 	return all
+}
+
+// sidesOf returns a node's lines on both sides of a moment. Of stamps within one second the order in the file decides,
+// as a log may mix whole seconds with finer ones.
+func sidesOf(lines []Line, node string, at int64) map[trace.Side]Line {
+	const second = 1_000_000
+	sides := map[trace.Side]Line{}
+	for _, l := range lines {
+		before, hasBefore := sides[trace.BeforeSilence]
+		after, hasAfter := sides[trace.AfterSilence]
+		switch {
+		case l.Node != node:
+		case l.At <= at && (!hasBefore || l.At > before.At-second):
+			sides[trace.BeforeSilence] = l
+		case l.At > at && (!hasAfter || l.At <= after.At-second):
+			sides[trace.AfterSilence] = l
+		}
+	}
+	return sides
 }
 
 // linesAround returns the lines of a log that lie near a moment. A small log with several writers may be a ticket,
@@ -147,59 +180,4 @@ func (q *quoter) linesAround(number int, at int64) (all []Line) {
 		all = append(all, q.pages[key]...)
 	}
 	return all
-}
-
-// Quotes returns the lines that some events of a cluster's own part of the trace rest on. A pause, a resume or a crash
-// that is inferred has the lines on both sides of its silence.
-func (m *Import) Quotes(cluster int, events []trace.EventID) [][]trace.LogLine {
-	all := make([][]trace.LogLine, len(events))
-	if m.made == nil {
-		return all
-	}
-	_, was := m.Trace.OfCluster(cluster)
-	q := m.newQuoter()
-	for i, e := range events {
-		if e >= 0 && int(e) < len(was) {
-			all[i] = q.ofEvent(was[e], cluster)
-		}
-	}
-	return all
-}
-
-func (q *quoter) ofEvent(id trace.EventID, cluster int) []trace.LogLine {
-	t := q.Trace
-	e := &t.Events[id]
-	at := func(since trace.Time) corrected.Time {
-		return q.made.origin.Add(q.Origin - logfile.Shown(int64(q.made.origin)) + int64(since))
-	}
-	if e.Prov == trace.Inferred && (e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.Resume) {
-		if lines := q.aroundSilence(roster.NodeIndex(e.Node)-1, at(middleOfPause(t, id))); len(lines) > 0 {
-			return lines
-		}
-	}
-	for ; id != trace.NoEvent; id = t.Events[id].Cause { // the arrival of a message has no line, but its sending may
-		if line, ok := q.line(q.refs[id], cluster); ok {
-			return []trace.LogLine{line}
-		}
-	}
-	return nil
-}
-
-// middleOfPause returns the middle of the pause that an event begins or ends, as its ends are estimates. For any other
-// event it returns the event's time.
-func middleOfPause(t *trace.Trace, id trace.EventID) trace.Time {
-	e := &t.Events[id]
-	step, wanted := trace.EventID(1), trace.Resume
-	switch e.Kind {
-	case trace.Resume:
-		step, wanted = -1, trace.Pause
-	case trace.Crash:
-		return e.At
-	}
-	for other := id + step; other >= 0 && int(other) < len(t.Events); other += step {
-		if o := &t.Events[other]; o.Node == e.Node && o.Kind == wanted {
-			return (e.At + o.At) / 2
-		}
-	}
-	return e.At
 }

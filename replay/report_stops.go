@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -101,17 +100,5 @@ func (s *stopTeller) lines(p turning.Point, cluster int) (all []trace.LogLine) {
 	if p.Second != nil {
 		refs = append(refs, *p.Second)
 	}
-	for _, ref := range refs {
-		line, ok := s.quoter.line(ref, cluster)
-		same := func(l trace.LogLine) bool { return l.File == line.File && l.Line == line.Line }
-		if ok && !slices.ContainsFunc(all, same) {
-			all = append(all, line)
-		}
-	}
-	slices.SortStableFunc(all, func(a, b trace.LogLine) int { // what others logged of the silence lies within it
-		return cmp.Compare(sideOrder[a.Side], sideOrder[b.Side])
-	})
-	return all
+	return s.quoter.adding(all, cluster, refs...)
 }
-
-var sideOrder = map[trace.Side]int{trace.BeforeSilence: -1, trace.AfterSilence: 1}

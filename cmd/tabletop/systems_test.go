@@ -31,6 +31,7 @@ func namers() map[string]string {
 		"replay/etcd":                       "the system's own dialect",
 		"engine/trace/vocab/traits.go":      "what stored traces without traits have always meant",
 		"wasm/internal/session/clusters.go": "the titles of logged clusters, which are only shown",
+		"wasm/page/open/examples.js":        "the titles of the examples, which are only shown",
 		"scenes/drill/incident.go":          "it chooses a cluster of Kudu or of etcd",
 		"incident":                          "it writes a scene of Kudu or of etcd",
 		"cmd/tabletop/internal/bench":       "each benchmark is of one system",

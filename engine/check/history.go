@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // answer is what a client learned from an operation.
@@ -216,7 +217,7 @@ func counterAnswer(o trace.Operation) (answer, int64) {
 // endless reports whether a result says that the operation ended without an answer.
 func endless(result string) bool {
 	r := strings.ToLower(result)
-	return r == "" || r == "unknown" || strings.Contains(r, "timedout") || strings.Contains(r, "timed out") ||
+	return r == "" || r == "unknown" || r == vocab.ResultIndefinite || strings.Contains(r, "timedout") || strings.Contains(r, "timed out") ||
 		strings.Contains(r, "timeout") || strings.Contains(r, "deadline exceeded")
 }
 

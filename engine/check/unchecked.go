@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // anyWrite is the verb of an action that stands in for an operation without a model: it leaves any value in its key.
@@ -134,7 +135,7 @@ func unreadAnswer(o trace.Operation, a action) bool {
 		return false
 	}
 	if a.verb == "get" {
-		return o.Result != "TimedOut"
+		return o.Result != "TimedOut" && o.Result != vocab.ResultIndefinite
 	}
 	got := nameAnswer(trace.Operation{Result: o.Result, Logged: true})
 	return hasAnswer(o) && got != absent && got != present // a known error leaves the effect open, like any other error

@@ -91,7 +91,10 @@ func afterSignature(text string) (string, bool) {
 
 // Trace returns the trace in a page, as NDJSON.
 func Trace(text string) (string, error) {
-	rest, _ := afterSignature(text)
+	rest, ok := afterSignature(text)
+	if !ok {
+		return "", errors.New("it is no post-mortem")
+	}
 	if found, _, _ := strings.Cut(rest, " "); found != version {
 		return "", fmt.Errorf("it is a post-mortem of version %.8q, and this program reads version %s", found, version)
 	}

@@ -84,6 +84,11 @@ func (s Source) commandsOf(k report.Cause) (begin, end []string) {
 	return begin, end
 }
 
+func isOfDisk(x insertion) bool {
+	_, ok := vocab.ParseMachineCommand(x.Text)
+	return ok
+}
+
 // rounded cuts a median to what the picture has room for.
 func rounded(d trace.Time) trace.Time {
 	const step = 100_000
@@ -111,7 +116,7 @@ func (s Source) lastAnswers() (all []insertion) {
 			continue
 		}
 		answer := trace.Event{At: o.Call + max(0, g.WaitedUS), Kind: trace.Return, Node: o.Client, Cause: o.Invoke, Prov: trace.Logged}
-		result := vocab.ResultUnavailable
+		result := vocab.ResultIndefinite
 		if g.TimedOut() {
 			result = vocab.ResultTimedOut
 		}

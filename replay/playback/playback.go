@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/replay/report"
 )
 
@@ -86,6 +87,11 @@ func (s Source) play(stops []report.Stop) Playback {
 		lesson.Wrong = append(lesson.Wrong, places[e])
 	}
 	t.Header.Lesson = lesson
+	if slices.ContainsFunc(all, isOfDisk) { // else the picture has no place for disks
+		traits := *vocab.TraitsOf(t)
+		traits.Disks = true
+		t.Header.Traits = &traits
+	}
 	return Playback{Trace: t, Places: places}
 }
 

@@ -889,7 +889,7 @@ export interface Stop {
   instead: string;
   scene?: string;
   clock?: string;
-  lines?: LogLine[];
+  lines: LogLine[];
   remark?: string;
   reworded?: boolean;
 }

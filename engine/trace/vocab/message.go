@@ -100,7 +100,8 @@ const (
 	ResultAlreadyPresent     = "AlreadyPresent"
 	ResultConfigurationError = "ConfigurationError" // no master that the client was given leads
 	ResultTimedOut           = "TimedOut"
-	ResultUnavailable        = "Unavailable" // the connection was refused or reset, or the server could not serve
+	ResultUnavailable        = "Unavailable"        // the connection was refused or reset, or the server could not serve
+	ResultIndefinite         = "no definite answer" // a client of a real cluster got an error that leaves the effect open
 	ResultNotApplied         = "not applied"
 	ResultDropped            = "ProposalDropped" // a leader of etcd that hands over has refused the write
 )

@@ -16,7 +16,7 @@ var phrases = []string{
 	`became (?:leader|follower|(?:pre-)?candidate) at term \d+`,
 	`entering (?:leader|follower|candidate) state`,
 	`(?:elected|lost) leader \S+`,
-	`changed leader from \S+ to \S+`,
+	`(?:changed leader|leader changed) from \S+ to [^\s.]+`,
 	`current role is: \w+`,
 	`New leader(?: elected)?:? [^\s.]+`,
 	`leader-id=\S+`,
@@ -85,13 +85,17 @@ var phrases = []string{
 	`Initializing in-progress tserver states`,
 	`sending a full tablet report`,
 	`Registered new tserver`,
+	`Loaded metadata for table \S+`,
 	`alter complete`,
 	`No space left on device|Input/output error`,
 	`[Ss]oft memory limit exceeded`,
 	`queue is full`,
 
 	// Paxos.
-	`\b(?:Promise|PromiseWithout\w+|Reject|Accept\w*)\b`,
+	`removing endpoint \S+`,
+	`\S+ is now part of the cluster`,
+	`Propose response \w+|Refresh Success`,
+	`\b(?:Prepare|Promise|PromiseWithout\w+|Reject|Accept\w*)\b`,
 	`\b(?:Requesting|Proposing|Committing|Promising|Rejecting)\b`,
 	`PAXOS\w+`,
 

@@ -72,17 +72,18 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowMarkedUp:     "{node} marks {peer} as up again",
 }
 
-const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others log."
+const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others write."
 
 // stopNotes say how a stop is known, or what it means.
 var stopNotes = map[claim.Kind]string{
 	claim.NowPaused:  whatSilenceShows,
 	claim.Silent:     whatSilenceShows,
-	claim.NowCrashed: "A process that is killed cannot say so. Its log just ends.",
+	claim.NowCrashed: "A process that is killed cannot say so. Its lines just end.",
 
-	claim.NowCutOff:     "A network writes no log. Both sides ran on, and missed each other.",
-	claim.NowSplit:      "A network writes no log. Both sides ran on, and missed each other.",
-	claim.NowLinkFailed: "A network writes no log. Both ends ran on, and missed each other.",
+	claim.NowSlowDisk:   "Such a line is written only when the sync is over.",
+	claim.NowCutOff:     "No line states a cut. Both sides ran on, and missed each other.",
+	claim.NowSplit:      "No line states a cut. Both sides ran on, and missed each other.",
+	claim.NowLinkFailed: "No line states a cut. Both ends ran on, and missed each other.",
 	claim.NowHealed:     "[{!injected}No line says when the network was mended. It may have been earlier.]",
 
 	claim.NowTablets: "[{unavailable:An unavailable tablet has|Unavailable tablets have}{anyUnavailable} " +

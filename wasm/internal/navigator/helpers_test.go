@@ -83,7 +83,9 @@ func receive(t *testing.T, scene string, pages ...*Navigator) *int {
 	for _, f := range recorded.Files(scene) {
 		files = append(files, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
 	}
-	imported, err := replay.Read(files, formats.All())
+	o := formats.All()
+	o.Stops = true
+	imported, err := replay.Read(files, o)
 	require.NoError(t, err)
 	var text bytes.Buffer
 	require.NoError(t, trace.Write(&text, imported.Trace))

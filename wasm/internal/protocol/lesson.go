@@ -100,7 +100,7 @@ type Stop struct {
 	Scene    string     `json:"scene,omitempty"` // the lesson that a stop of a trace links to
 	// These are of a stop in logs.
 	Clock    string    `json:"clock,omitempty"` // its time of day
-	Lines    []LogLine `json:"lines,omitempty"`
+	Lines    []LogLine `json:"lines"`
 	Remark   string    `json:"remark,omitempty"`   // a note that the user has added
 	Reworded bool      `json:"reworded,omitempty"` // the caption is the user's
 }

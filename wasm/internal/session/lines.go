@@ -42,12 +42,9 @@ func (r *runData) quoteStops(quotes map[trace.EventID][]trace.LogLine) {
 
 // describeGrounds adds to a stop of logs its time of day, its lines and what a user has added.
 func (r *runData) describeGrounds(out *protocol.Stop, stop int) {
-	if len(r.grounds) == 0 || r.Trace.Header.OfCalls() {
-		return
-	}
 	g := r.groundsOf(stop)
 	out.Lines, out.Remark, out.Reworded = r.linesOf(stop), g.Remark, g.Reworded
-	if o := r.Trace.Header.Origin; o.Known {
+	if o := r.Trace.Header.Origin; o.Known && len(r.grounds) > 0 && !r.Trace.Header.OfCalls() {
 		out.Clock = trace.TimeOfDay(o.At + int64(out.AtUs))[:len("15:04:05.000")]
 	}
 }

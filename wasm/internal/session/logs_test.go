@@ -12,6 +12,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/formats"
+	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/scenes/recorded"
 	"tabletop/wasm/internal/protocol"
@@ -25,14 +26,17 @@ func read(t *testing.T, s *Session, scene string, edit ...func(*workerproto.Logs
 	for _, f := range recorded.Files(scene) {
 		files = append(files, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
 	}
-	m, err := replay.Read(files, formats.All())
+	o := formats.All()
+	o.Stops = true
+	m, err := replay.Read(files, o)
 	require.NoError(t, err)
 	var b strings.Builder
 	require.NoError(t, trace.Write(&b, m.Trace))
 	l := workerproto.Logs{Name: "my logs", Illegal: m.Illegal()}
-	report, err := json.Marshal(m.Report)
+	l.Stops, l.GaveUp = report.StopsOf(m.Report.Incidents), m.GaveUp()
+	reported, err := json.Marshal(m.Report)
 	require.NoError(t, err)
-	require.NoError(t, json.Unmarshal(report, &l)) // findings and verdict have the same names in both
+	require.NoError(t, json.Unmarshal(reported, &l)) // findings and verdict have the same names in both
 	for _, k := range m.Marks() {
 		l.Marks = append(l.Marks, workerproto.Mark{AtUs: trace.Time(k.At - m.Origin), Node: k.Node, Text: k.Text})
 	}

@@ -17,12 +17,15 @@ func TestAnIncidentIsWatchedInStops(t *testing.T) {
 	events, last := s.State().Events, len(logs.Incidents)
 	require.ErrorContains(t, s.Do(protocol.Intent{Type: "watch", Step: new(last + 1)}), "no incident")
 	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: &last}))
-	assert.Equal(t, "The cluster just before the incident.", s.State().Caption)
-	steps := logs.Incidents[last-1].Steps
-	for _, step := range steps[:min(len(steps), 3)] {
-		require.NoError(t, s.Do(protocol.Intent{Type: "step"}))
-		assert.Equal(t, step.Text, s.State().Caption)
+	for i, stop := range logs.Stops[last-1] {
+		require.NoError(t, s.Do(protocol.Intent{Type: "seek", Step: new(i + 1)}))
+		state := s.State()
+		assert.Equal(t, stop.Caption, state.Caption)
+		assert.NotEmpty(t, state.Subjects)
+		require.Len(t, state.Lines, len(stop.Lines))
+		assert.Equal(t, stop.Lines[0].Text, state.Lines[0].Text)
 	}
+	assert.Len(t, s.TraceToSave().Events, events, "the trace that is saved is that of the logs")
 	at := s.State().AtUs
 	require.NoError(t, s.Do(protocol.Intent{Type: "watch"}))
 	assert.Equal(t, []any{events, at}, []any{s.State().Steps, s.State().AtUs}, "steps are events again, and the place stays")

@@ -71,7 +71,7 @@ export class LearnText {
       this.shown = "";
       return;
     }
-    document.body.classList.toggle("quotes", showsRun(state) && lesson.stops.some((stop) => stop.lines?.length));
+    document.body.classList.toggle("quotes", showsRun(state) && lesson.stops.some((stop) => stop.lines.length));
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
     this.heading = underWay ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
     const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??

@@ -62,7 +62,7 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	p.until(`/^## .*disk[^]*simulated, not measured[^]*--election-timeout=5000/.test(copied)`)
 
 	p.press(`[data-key="Watch it"]`)
-	p.sees("#caption", "just before the incident")
+	p.sees("#caption", "Before the incident")
 	p.press("#step")
 	p.sees("#caption", "disk")
 	p.press("#to-incident")

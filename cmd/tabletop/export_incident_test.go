@@ -1,0 +1,93 @@
+package main
+
+import (
+	"html"
+	"image/gif"
+	"image/png"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/render/slide"
+)
+
+const slowDisk = "../../scenes/recorded/etcd-slow-disk-recorded"
+
+func handoutCaptions(t *testing.T, args ...string) (all []string) {
+	t.Helper()
+	status, page, stderr := call(append([]string{"export", "--to", "handout", "--out", "-"}, args...)...)
+	require.Equal(t, exitOK, status, stderr)
+	assert.Contains(t, stderr, "It holds the quoted log lines")
+	for _, found := range regexp.MustCompile(`<h2>\d+\. (.*?)</h2>`).FindAllStringSubmatch(page, -1) {
+		all = append(all, html.UnescapeString(found[1]))
+	}
+	return all
+}
+
+func TestExportsFollowTheStopsOfAnIncident(t *testing.T) {
+	captions := handoutCaptions(t, slowDisk)
+	require.Len(t, captions, 7)
+	assert.Equal(t, "m1 is elected leader in term 3.", captions[3])
+	assert.Contains(t, handoutCaptions(t, slowDisk, "--incident", "1")[1], "its heartbeats are late")
+
+	_, picture, _ := call("export", slowDisk, "--to", "svg", "--at", "4", "--out", "-")
+	assert.Contains(t, picture, captions[3])
+	assert.Contains(t, picture, "became leader at term 3")
+
+	_, file, _ := call("export", slowDisk, "--to", "sheet", "--out", "-")
+	sheet, err := png.DecodeConfig(strings.NewReader(file))
+	require.NoError(t, err)
+	assert.Equal(t, 4, sheet.Height/slide.Height, "two stops a row")
+
+	_, file, _ = call("export", slowDisk, "--to", "gif", "--out", "-")
+	film, err := gif.DecodeAll(strings.NewReader(file))
+	require.NoError(t, err)
+	held := 0
+	for _, delay := range film.Delay {
+		if delay >= 200 {
+			held++
+		}
+	}
+	assert.Equal(t, len(captions), held)
+}
+
+func TestASavedTraceAndASavedHandoutHaveTheSameStops(t *testing.T) {
+	saved, handout := filepath.Join(t.TempDir(), "saved.ndjson"), filepath.Join(t.TempDir(), "saved.html")
+	require.Equal(t, exitOK, first(call("replay", slowDisk, "--trace", saved)))
+	require.Equal(t, exitOK, first(call("export", slowDisk, "--to", "handout", "--out", handout)))
+	want := handoutCaptions(t, slowDisk)
+	assert.Equal(t, want, handoutCaptions(t, saved))
+	assert.Equal(t, want, handoutCaptions(t, handout))
+}
+
+func TestAnIncidentThatIsNotThereIsRefused(t *testing.T) {
+	for says, args := range map[string][]string{
+		"there is no incident 3: these logs have 2 incidents": {slowDisk, "--incident", "3"},
+		"has neither":                    {"../../replay/testdata/incidents/healthy-five-3.7/m1.log.xz"},
+		"incident 2 is not of cluster 0": {"../../scenes/recorded/kudu-3266-log", "--incident", "2", "--cluster", "0"},
+	} {
+		status, stdout, stderr := call(append([]string{"export", "--to", "handout", "--out", "-"}, args...)...)
+		assert.Equal(t, exitUsage, status)
+		assert.Empty(t, stdout)
+		assert.Contains(t, stderr, says)
+	}
+}
+
+func TestTheTraceOfAnEarlierReleaseIsStillWatched(t *testing.T) {
+	traces, err := filepath.Glob("internal/e2e/testdata/beda305/*.ndjson")
+	require.NoError(t, err)
+	watched := 0
+	for _, file := range traces {
+		if _, report, _ := call("replay", "--json", file); strings.Contains(report, `"headline"`) {
+			captions := handoutCaptions(t, file)
+			assert.Equal(t, "The cluster shortly before the incident.", captions[0])
+			assert.Greater(t, len(captions), 2)
+			watched++
+		}
+	}
+	assert.Positive(t, watched)
+}

@@ -1,0 +1,109 @@
+package e2e
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/cmd/tabletop/internal/site"
+)
+
+const textFits = `(e => e.scrollHeight <= e.clientHeight + 1)(document.querySelector("#text"))`
+
+func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"stale-leader", "lost-tablets", "slow-disk", "cassandra-node"} {
+		p := learner(t, "#course", 1280, 720)
+		link := `a[href="#file=example-` + name + `"]`
+		p.run(chromedp.ScrollIntoView("#front " + link))
+		p.press("#front " + link)
+		p.sees("#title", "Example · ")
+		p.sees("#incident .taught", "Lesson: ")
+		p.press(`[data-key="Watch it"]`)
+		p.sees("#caption", "Before the incident")
+		for range p.state().Steps - 1 {
+			require.Empty(t, p.do(`{type: "next"}`))
+			p.holds(`tabletop.state().lines.length === document.querySelectorAll("#lines code").length && tabletop.state().lines.length > 0`)
+			p.holds(textFits)
+		}
+		p.sees("#caption", "After the incident")
+		p.shot("example-" + name)
+		p.accessible()
+
+		p.run(chromedp.Reload())
+		p.ready()
+		p.sees("#caption", "After the incident")
+		p.run(chromedp.Evaluate(`location.hash = "#log"`, nil))
+		p.until(`document.querySelector('#opener[open] ` + link + `') !== null`)
+		p.quiet()
+	}
+}
+
+func TestAnExampleOpensWithoutANetwork(t *testing.T) {
+	t.Parallel()
+	command(t)
+	p := openFile(t, startBrowser(t), filepath.Join(work, "site", site.SingleName))
+	p.run(chromedp.Evaluate(`location.hash = "#file=example-lost-tablets&screen=watch&incident=1&at=4"`, nil))
+	p.until(`tabletop.state().lines[0]?.text.includes("candidate lost")`)
+	p.alone()
+}
+
+func TestARecordedLessonShowsItsLineAmongItsNeighbours(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-3266-log&at=3", 1280, 720)
+	p.sees("#lines mark", "current role is: LEADER")
+	p.holds(`(l => l.file === "ticket.log" && l.line === 2)(tabletop.state().lines[0])`)
+	p.press("#lines button")
+	p.sees("#raw-lines [aria-current]", "3978845170a24b80a8903036a6e97382")
+	p.until(`document.querySelectorAll("#raw-lines li").length === 8`)
+	p.accessible()
+	p.quiet()
+}
+
+func TestEditedStopsAreSavedAndOpenedAgain(t *testing.T) {
+	t.Parallel()
+	const note = "<img src=x> We were paged here."
+	dir := t.TempDir()
+	p := learner(t, "#file=example-slow-disk&screen=watch&incident=2&at=2", 1280, 720)
+	p.run(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
+	p.sees("#caption", "is slow")
+	steps := p.state().Steps
+	p.press("#edit-stop")
+	p.accessible()
+	p.run(chromedp.SetValue("#editor label:nth-of-type(1) textarea", "The <b>SAN</b> stalls."),
+		chromedp.SetValue("#editor label:nth-of-type(2) textarea", note))
+	p.press(`#editor [data-key="Keep"]`)
+	p.sees("#caption", "The <b>SAN</b> stalls.")
+	p.sees("#lines .remark", "Reworded by the author. Author's note: "+note)
+	require.Empty(t, p.do(`{type: "next"}`))
+	p.press("#edit-stop")
+	p.press(`#editor [data-key="Drop this stop"]`)
+	p.press("#save-stops")
+	p.sees("#editor", "It holds the quoted log lines, the names of the nodes")
+	p.press(`#editor [data-key="Save the file"]`)
+	saved := filepath.Join(dir, "incident-at-09-20-23.html")
+	eventually(t, saved, func() bool {
+		_, err := os.Stat(saved)
+		return err == nil
+	})
+	p.quiet()
+
+	colleague := learner(t, "#scene=kudu-3266", 1280, 720)
+	colleague.drop(saved)
+	colleague.sees("#caption", "Before the incident")
+	require.Empty(t, colleague.do(`{type: "next"}`))
+	colleague.sees("#lines .remark", note)
+	assert.Equal(t, []any{steps - 1, "The <b>SAN</b> stalls."}, []any{colleague.state().Steps, colleague.state().Caption})
+	colleague.quiet()
+
+	file := openTab(t, startBrowser(t), "file://"+filepath.ToSlash(saved), "", 1280, 720)
+	file.until(`document.readyState === "complete" && document.images.length > 0`)
+	file.holds(`[...document.images].every((picture) => picture.naturalWidth === 960)`)
+	assert.Contains(t, file.text("main"), note)
+	file.alone()
+}

@@ -1,0 +1,208 @@
+package playback_test
+
+import (
+	"bytes"
+	"encoding/json"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view"
+	"tabletop/replay"
+	"tabletop/replay/formats"
+	"tabletop/replay/report"
+	"tabletop/replay/source"
+)
+
+// recordings returns the folders that have a truth.
+func recordings(t *testing.T) (all []string) {
+	require.NoError(t, filepath.WalkDir("..", func(path string, entry fs.DirEntry, err error) error {
+		if err == nil && entry.Name() == truthFile {
+			all = append(all, filepath.Dir(path))
+		}
+		return err
+	}))
+	return all
+}
+
+// done is one thing that was done to a recorded cluster.
+type done struct {
+	At    time.Time `json:"ts"`
+	Kind  string
+	Node  string
+	Nodes []string
+}
+
+// endedBy has what ends each cause, and how long before and after that the logs may show the end. A slow disk's last
+// line comes with its last sync, and over a link that is mended TCP tries again only after its back-off.
+var endedBy = map[report.CauseKind]struct {
+	kind          string
+	before, after time.Duration
+}{
+	report.CausePause:       {"resume", time.Second, time.Second},
+	report.CauseCrash:       {"start", time.Second, 3 * time.Second},
+	report.CauseShutdown:    {"start", time.Second, 3 * time.Second},
+	report.CauseLink:        {"heal", time.Second, 15 * time.Second},
+	report.CausePartition:   {"heal", time.Second, 15 * time.Second},
+	report.CauseSlowDisk:    {"disk-normal", 3 * time.Second, 4 * time.Second},
+	report.CauseMaintenance: {"defrag-done", time.Second, time.Second},
+}
+
+func truthOf(t *testing.T, dir string) (all []done) {
+	text, err := os.ReadFile(filepath.Join(dir, truthFile))
+	require.NoError(t, err)
+	for line := range bytes.Lines(text) {
+		var d done
+		require.NoError(t, json.Unmarshal(line, &d))
+		all = append(all, d)
+	}
+	return all
+}
+
+// showsEnd reports whether a stop of a return lies at a time at which the truth ends a cause of that kind, and near the
+// end that the report gives it.
+func showsEnd(played *trace.Trace, cause report.Cause, truth []done) bool {
+	rule := endedBy[cause.Kind]
+	reported, _ := time.Parse(time.RFC3339Nano, cause.Spans[len(cause.Spans)-1].To)
+	return slices.ContainsFunc(played.Header.Lesson.Stops, func(stop trace.Stop) bool {
+		at := time.UnixMicro(played.Header.Origin.At + int64(played.TimeOf(stop.Event)))
+		ends := func(d done) bool {
+			return d.Kind == rule.kind && at.After(d.At.Add(-rule.before)) && at.Before(d.At.Add(rule.after))
+		}
+		return stop.Turn.Phase == trace.PhaseReturn && at.Sub(reported).Abs() < 2*time.Second && slices.ContainsFunc(truth, ends)
+	})
+}
+
+func TestEveryRecordingPlaysToItsRecovery(t *testing.T) {
+	all, ends, quoted := recordings(t), 0, 0
+	require.GreaterOrEqual(t, len(all), 40)
+	for _, dir := range all {
+		t.Run(filepath.Base(dir), func(t *testing.T) {
+			files, truth := filesBelow(t, dir), truthOf(t, dir)
+			m, lines := read(t, files...), linesOf(t, files)
+			verdict := check.Check(m.Trace).Linearizable
+			for i, n := range m.Report.Incidents {
+				played := play(m, i)
+				ends += requireEnds(t, played, n, truth)
+				quoted += requireStops(t, played, lines)
+				if n.Main {
+					assert.Equal(t, verdict, check.Check(played).Linearizable, "that clients gave up changes no verdict")
+				}
+			}
+		})
+	}
+	t.Logf("%d ends, %d lines", ends, quoted)
+	assert.GreaterOrEqual(t, ends, 40)
+	assert.GreaterOrEqual(t, quoted, 300)
+}
+
+// requireEnds returns how many ends of an incident's faults it has compared with the truth.
+func requireEnds(t *testing.T, played *trace.Trace, n report.Incident, truth []done) (compared int) {
+	causes := n.Cause.Parts
+	if len(causes) == 0 {
+		causes = []report.Cause{n.Cause}
+	}
+	for _, cause := range causes {
+		if _, known := endedBy[cause.Kind]; !known || cause.Spans[len(cause.Spans)-1].Open || cause.Reason == report.Sealed {
+			continue
+		}
+		compared++
+		assert.True(t, showsEnd(played, cause, truth), "%s of %s: %q", cause.Kind, n.Headline, captionsOf(played))
+		assert.GreaterOrEqual(t, len(n.Stops), 5, n.Headline)
+	}
+	return compared
+}
+
+// requireStops returns how many lines it has found in their files.
+func requireStops(t *testing.T, played *trace.Trace, files map[string][]string) (quoted int) {
+	stops := played.Header.Lesson.Stops
+	require.LessOrEqual(t, len(stops), 12)
+	assert.Equal(t, trace.PhaseBefore, stops[0].Turn.Phase, stops[0].Caption)
+	assert.Equal(t, trace.PhaseEnd, stops[len(stops)-1].Turn.Phase, stops[len(stops)-1].Caption)
+	for i, stop := range stops {
+		if i > 0 {
+			assert.Greater(t, stop.Event, stops[i-1].Event)
+			assert.GreaterOrEqual(t, played.TimeOf(stop.Event), played.TimeOf(stops[i-1].Event))
+		}
+		assert.NotRegexp(t, `[{}\[\]]|  | [,.:]`, stop.Caption+stop.Note)
+		assert.Empty(t, undrawn(played, stop), stop.Caption)
+		assert.NotEmpty(t, stop.Lines(), stop.Caption)
+		for _, line := range stop.Lines() {
+			require.LessOrEqual(t, line.Line, len(files[line.File]), line.File)
+			whole := files[line.File][line.Line-1]
+			assert.True(t, whole == line.Text || line.Cut && strings.HasPrefix(whole, line.Text), "%s:%d", line.File, line.Line)
+			quoted++
+		}
+	}
+	return quoted
+}
+
+// undrawn names the subjects of a stop that its picture does not draw and mark, on a laptop or in an export.
+func undrawn(t *trace.Trace, stop trace.Stop) (all []string) {
+	m := view.Model{Cursor: t.Cursor(), At: t.TimeOf(stop.Event), Group: t.MainGroup(), Focus: query.FocusOf(t, stop), About: &stop.Event}
+	m.Alone, m.ActiveClientsOnly, m.Wall = true, true, true
+	m.Cursor.Seek(stop.Event)
+	if len(m.Focus.Subjects) == 0 || len(m.Focus.Subjects) != len(stop.Turn.Subjects) {
+		return []string{"a subject"}
+	}
+	for _, size := range []draw.Point{{X: 1280, Y: 448}, {X: 960, Y: 384}} {
+		marks := m.Marked(m.LearnLayout(size))
+		for _, s := range m.Focus.Subjects {
+			if !slices.ContainsFunc(marks, func(k view.Mark) bool { return k.Subject == s && !k.Told }) {
+				all = append(all, view.SubjectText(t, s))
+			}
+		}
+	}
+	return all
+}
+
+// linesOf unpacks files.
+func linesOf(t *testing.T, files []source.File) map[string][]string {
+	entries, _ := source.Open(files, formats.All().Source)
+	all := map[string][]string{}
+	for _, e := range entries {
+		var text strings.Builder
+		require.NoError(t, e.Scan(0, new(source.Window), func(p source.Piece) { text.Write(p.Bytes[:p.Own]) }))
+		all[e.Path] = strings.Split(text.String(), "\n")
+	}
+	return all
+}
+
+// The unsafe twins: stops that end with the evidence's steps, as for a trace of an earlier release, miss the resume,
+// and a link that was never cut cannot be marked.
+func TestTheChecksOfStopsCatchWhatIsMissing(t *testing.T) {
+	dir := "../capturetest/_recorded/cases/hashicorp/pause-vault"
+	m, truth := read(t, filesBelow(t, dir)...), truthOf(t, dir)
+	played := play(m, 0)
+	require.True(t, showsEnd(played, m.Report.Incidents[0].Cause, truth))
+
+	stop := played.Header.Lesson.Stops[0]
+	stop.Turn = &trace.TurningPoint{Subjects: []trace.StopSubject{{Node: played.Node(1).ID, Peer: played.Node(2).ID}}}
+	assert.NotEmpty(t, undrawn(played, stop))
+
+	m.Report.Incidents[0].Stops = nil
+	assert.False(t, showsEnd(play(m, 0), m.Report.Incidents[0].Cause, truth))
+}
+
+func TestEveryStopOfARecordingsTraceIsKept(t *testing.T) {
+	m := read(t, filesBelow(t, "../testdata/incidents/overlap-3.7")...)
+	var saved bytes.Buffer
+	require.NoError(t, trace.Write(&saved, m.Trace))
+	again, err := replay.Read([]source.File{fileOf("saved.ndjson", saved.Bytes())}, formats.All())
+	require.NoError(t, err)
+	require.Len(t, again.Report.Incidents, len(m.Report.Incidents))
+	for i := range m.Report.Incidents {
+		assert.Equal(t, play(m, i).Header.Lesson, play(again, i).Header.Lesson)
+	}
+}

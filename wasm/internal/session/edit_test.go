@@ -1,0 +1,87 @@
+package session
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/wasm/internal/protocol"
+)
+
+const staleLeaderIncident = 2
+
+func watching(t *testing.T) *Session {
+	t.Helper()
+	s := New()
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: new(staleLeaderIncident)}))
+	return s
+}
+
+// wordsOf returns the stops without their places, which a saved file counts from its own beginning.
+func wordsOf(s *Session) []protocol.Stop {
+	stops := s.Lesson().Stops
+	for i := range stops {
+		stops[i].Event, stops[i].AtUs = 0, 0
+	}
+	return stops
+}
+
+func TestEditsSurviveLeavingSavingAndOpening(t *testing.T) {
+	s := watching(t)
+	before := wordsOf(s)
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(2), Text: "The VM <b>froze</b>.", Value: "See\nthe ticket."}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(4), Text: before[3].Caption, Value: "Only a note."}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(3)}))
+	edited := wordsOf(s)
+	require.Len(t, edited, len(before)-1)
+	assert.Equal(t, []any{"The VM <b>froze</b>.", "See\nthe ticket.", true}, []any{edited[1].Caption, edited[1].Remark, edited[1].Reworded})
+	assert.Equal(t, []any{before[3].Caption, "Only a note.", false}, []any{edited[2].Caption, edited[2].Remark, edited[2].Reworded})
+	assert.Equal(t, 3, s.State().Step, "the next stop takes the place of one that is dropped")
+
+	require.NoError(t, s.Do(protocol.Intent{Type: "open", Logs: read(t, s, "kudu-3266-recorded")}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: new(1)}))
+	assert.False(t, s.Lesson().Stops[1].Reworded, "another incident has its own stops")
+	require.NoError(t, s.Do(protocol.Intent{Type: "watch", Step: new(staleLeaderIncident)}))
+	assert.Equal(t, edited, wordsOf(s), "the logs were read again")
+
+	var file strings.Builder
+	require.NoError(t, s.WritePostMortem(&file))
+	assert.NotContains(t, file.String(), before[2].Caption)
+	colleague := New()
+	require.NoError(t, colleague.Do(protocol.Intent{Type: "open", Files: []protocol.File{{Name: "a.html", Text: file.String()}}}))
+	assert.Equal(t, edited, wordsOf(colleague))
+	assert.Len(t, colleague.run.data().illegal, 12, "the answers are still wrong, although the create may lie before the file")
+	require.NoError(t, colleague.Do(protocol.Intent{Type: "edit-stop", Step: new(1), Value: "Mine."}))
+	assert.Equal(t, "Mine.", colleague.Lesson().Stops[0].Remark)
+}
+
+func TestEditsCanBeTakenBack(t *testing.T) {
+	s := watching(t)
+	before := wordsOf(s)
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(3), Text: "Mine."}))
+	require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}))
+	assert.Equal(t, 1, s.Lesson().Editing.Dropped)
+	require.NoError(t, s.Do(protocol.Intent{Type: "restore-stops", Step: new(2)}))
+	assert.Equal(t, []any{3, "Mine."}, []any{s.State().Step, s.State().Caption})
+	require.NoError(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(3)}))
+	assert.Equal(t, before, wordsOf(s))
+}
+
+func TestAnEditThatCannotBeMadeChangesNothing(t *testing.T) {
+	s := watching(t)
+	before := wordsOf(s)
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(99)}), "a step from 1 to")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "drop-stop"}), "a step from 1 to")
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(1), Text: strings.Repeat("x", 241)}), "at most 240")
+	assert.Equal(t, before, wordsOf(s))
+	for range len(before) - 1 {
+		require.NoError(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}))
+	}
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "drop-stop", Step: new(1)}), "the only stop")
+	require.NoError(t, s.Do(protocol.Intent{Type: "watch"}))
+	require.ErrorContains(t, s.Do(protocol.Intent{Type: "edit-stop", Step: new(1)}), "must be watched")
+	require.ErrorContains(t, s.WritePostMortem(&strings.Builder{}), "must be watched")
+}
