@@ -9,6 +9,7 @@ package recorded
 
 import (
 	"embed"
+	"io/fs"
 	"path"
 )
 
@@ -23,17 +24,25 @@ type File struct {
 
 // Files returns the files of a scene in the order of their names, none for a scene that has none.
 func Files(scene string) []File {
-	entries, err := files.ReadDir(scene)
+	all, err := folder(files, scene)
 	if err != nil {
-		return nil
+		panic("recorded: " + err.Error())
+	}
+	return all
+}
+
+func folder(folders fs.FS, scene string) ([]File, error) {
+	entries, err := fs.ReadDir(folders, scene)
+	if err != nil {
+		return nil, nil
 	}
 	all := make([]File, 0, len(entries))
 	for _, e := range entries {
-		b, err := files.ReadFile(path.Join(scene, e.Name()))
+		b, err := fs.ReadFile(folders, path.Join(scene, e.Name()))
 		if err != nil {
-			panic("recorded: " + err.Error())
+			return nil, err
 		}
 		all = append(all, File{e.Name(), b})
 	}
-	return all
+	return all, nil
 }

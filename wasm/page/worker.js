@@ -1,7 +1,7 @@
 // The worker's first script: it starts the Go program that reads logs and passes it what the page asks for.
 
 import "../../wasm_exec.js";
-import { compilable, fetchProgram } from "./runtime/program.js";
+import { compilable, fetchProgram, unpacked } from "./runtime/program.js";
 
 const go = new globalThis.Go();
 const desk = new Promise((resolve) => (globalThis.attachDesk = resolve));
@@ -16,11 +16,24 @@ async function start() {
   return desk;
 }
 
+// The logs of the recorded scenes and of the examples.
+async function recordings() {
+  const name = "recordings.zip";
+  const { response, keep } = await fetchProgram(new URL(`../../${name}`, import.meta.url), self.name)
+    .catch(() => Promise.reject(new Error("Recorded logs need the network once")));
+  if (!response.ok) throw new Error(`${name}: the server answered ${response.status}`);
+  const blob = await new Response(await unpacked(response)).blob();
+  const isZip = (await blob.slice(0, 2).text()) === "PK";
+  if (isZip) await keep();
+  return { name, blob };
+}
+
 const started = start();
 started.catch(() => {}); // told to whoever asks
 
 onmessage = async ({ data: { id, request, files } }) => {
   try {
+    if (request.type === "recorded") files = [await recordings()];
     const answer = await started;
     let last = 0;
     const progress = (done, all) => {

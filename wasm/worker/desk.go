@@ -3,7 +3,7 @@
 // It is fetched when a recorded scene or a log is opened first. It knows nothing of the screen: it is asked with one JSON
 // object and answers with one; the bytes of logs stay in the worker, which hands out lines when they are looked at.
 //
-//	{"type":"recorded","scene":"kudu-3266-log"}            → the report on a scene's logs, and their trace
+//	{"type":"recorded","scene":"kudu-3266-log"}            → the report on a scene's logs in recordings.zip, and their trace
 //	{"type":"open","raw_clocks":true}                      → the same of files that were given, no stamp corrected
 //	{"type":"lines","at_us":1200,"before":60,"after":60}   → lines about a moment
 //	{"type":"cited","refs":[{"file":"a.log","line":7}]}    → these lines
@@ -54,13 +54,11 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 	}
 	switch x.Type {
 	case "recorded":
-		for _, f := range recorded.Files(x.Scene) {
-			files = append(files, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
+		logs, err := recordedLogs(files, x.Scene)
+		if err != nil {
+			return failed(err), nil
 		}
-		if len(files) == 0 {
-			return failed(fmt.Errorf("%s: no logs of this scene are here", x.Scene)), nil
-		}
-		return d.open(x, files, progress)
+		return d.open(x, logs, progress)
 	case "open":
 		return d.open(x, files, progress)
 	case "lines":
@@ -71,6 +69,24 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 		return d.simulate(x.Type, text, progress), nil
 	}
 	return failed(fmt.Errorf("worker: unknown request %q: recorded, open, lines, cited, incident, assess, rehearse, ticket, hunt, search-choices or search is expected", x.Type)), nil
+}
+
+// recordedLogs takes the logs of a scene out of the archive that comes with the request.
+func recordedLogs(archives []source.File, scene string) ([]source.File, error) {
+	var logs []source.File
+	for _, archive := range archives {
+		files, err := recorded.FilesIn(archive.ReaderAt, archive.Size, scene)
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range files {
+			logs = append(logs, source.File{Name: f.Name, Size: int64(len(f.Bytes)), ReaderAt: bytes.NewReader(f.Bytes)})
+		}
+	}
+	if len(logs) == 0 {
+		return nil, fmt.Errorf("%s: no logs of this scene are here", scene)
+	}
+	return logs, nil
 }
 
 func (d *desk) open(x workerproto.Request, files []source.File, progress func(done, all int64)) (answer string, ndjson []byte) {

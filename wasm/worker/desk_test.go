@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/source"
+	"tabletop/scenes/recorded"
 	"tabletop/wasm/internal/workerproto"
 )
 
@@ -19,10 +20,17 @@ func ask(t *testing.T, d *desk, text string, files []source.File, answer any) {
 	require.NoError(t, json.Unmarshal([]byte(got), answer), got)
 }
 
+func recordings(t *testing.T) []source.File {
+	t.Helper()
+	archive, err := recorded.Archive()
+	require.NoError(t, err)
+	return []source.File{{Name: "recordings.zip", Size: int64(len(archive)), ReaderAt: bytes.NewReader(archive)}}
+}
+
 func TestARecordedSceneAndItsLines(t *testing.T) {
 	d := &desk{}
 	var a workerproto.Imported
-	text, ndjson := d.answer(`{"type":"recorded","scene":"kudu-3266-log"}`, nil, func(int64, int64) {})
+	text, ndjson := d.answer(`{"type":"recorded","scene":"kudu-3266-log"}`, recordings(t), func(int64, int64) {})
 	require.NoError(t, json.Unmarshal([]byte(text), &a), text)
 	read, err := trace.Read(bytes.NewReader(ndjson))
 	require.NoError(t, err)
@@ -50,4 +58,8 @@ func TestWhatTheWorkerRefuses(t *testing.T) {
 	var a struct{ Error string }
 	ask(t, d, `{"type":"open"}`, []source.File{file}, &a)
 	require.Contains(t, a.Error, "<b>.txt: unknown format")
+	ask(t, d, `{"type":"recorded","scene":"kudu-1"}`, recordings(t), &a)
+	require.Contains(t, a.Error, "no logs of this scene")
+	ask(t, d, `{"type":"recorded","scene":"kudu-3266-log"}`, []source.File{file}, &a)
+	require.Contains(t, a.Error, "not a valid zip file")
 }

@@ -19,7 +19,7 @@ func TestEachStopOfARecordedLessonHasALine(t *testing.T) {
 		sc, err := scenes.Find(outline.ID)
 		require.NoError(t, err)
 		d, answer := &desk{}, workerproto.Imported{}
-		ask(t, d, `{"type":"recorded","scene":"`+sc.ID+`"}`, nil, &answer)
+		ask(t, d, `{"type":"recorded","scene":"`+sc.ID+`"}`, recordings(t), &answer)
 		for _, v := range sc.Variants {
 			run, err := sc.Play(d.made.Trace, v.ID)
 			require.NoError(t, err)

@@ -1,4 +1,4 @@
-// Real recordings for a visitor who has no logs. The worker has their files, so they open offline too.
+// Real recordings for a visitor who has no logs. Their files lie with those of the recorded lessons.
 
 import { el } from "../lib/dom.js";
 

@@ -1,5 +1,5 @@
-// Fetches one of the two Go programs. A static site has them gzipped, because its server may not compress, and the browser keeps them
-// for a visit without a network.
+// Fetches one of the two Go programs, or the recorded logs. A static site has them gzipped, because its server may not
+// compress, and the browser keeps them for a visit without a network.
 
 const cacheName = "tabletop programs";
 
@@ -10,7 +10,7 @@ const cacheName = "tabletop programs";
  */
 
 /**
- * @param {string | URL} address of the .wasm file
+ * @param {string | URL} address of the file
  * @param {string | null | undefined} version of a static site's programs; any other server sends the file in its own way
  * @returns {Promise<Program>}
  */
@@ -48,21 +48,30 @@ async function store(cache, address, response) {
 }
 
 /**
- * Returns a response that WebAssembly can compile. The first byte tells whether it is still gzipped: some servers declare a .gz file
- * as encoded, and then the browser has unpacked it.
+ * Returns a response that WebAssembly can compile.
  * @param {Response} response
  */
 export async function compilable(response) {
   if (response.headers.get("Content-Type")?.startsWith("application/wasm") && !response.url.includes(".gz")) return response;
-  if (!response.body) return response;
-  const [head, whole] = response.body.tee(), reader = head.getReader();
-  const gzipped = (await reader.read()).value?.[0] === 0x1f;
-  reader.cancel().catch(() => {});
-  return new Response(gzipped ? whole.pipeThrough(new DecompressionStream("gzip")) : whole, { headers: { "Content-Type": "application/wasm" } });
+  return new Response(await unpacked(response), { headers: { "Content-Type": "application/wasm" } });
 }
 
 /**
- * Prepares a static site for a visit without a network. The program that reads logs is fetched late, when a class has loaded the page.
+ * Returns the plain body. The first byte tells whether it is still gzipped: some servers declare a .gz file as encoded, and
+ * then the browser has unpacked it.
+ * @param {Response} response
+ */
+export async function unpacked(response) {
+  if (!response.body) return null;
+  const [head, whole] = response.body.tee(), reader = head.getReader();
+  const gzipped = (await reader.read()).value?.[0] === 0x1f;
+  reader.cancel().catch(() => {});
+  return gzipped ? whole.pipeThrough(new DecompressionStream("gzip")) : whole;
+}
+
+/**
+ * Prepares a static site for a visit without a network. What the worker needs is fetched late, when a class has loaded
+ * the page.
  * @param {string | undefined} version
  */
 export function keepForOffline(version) {
@@ -71,7 +80,9 @@ export function keepForOffline(version) {
   (async () => {
     await navigator.serviceWorker.register("offline.js");
     await new Promise((resolve) => setTimeout(resolve, later));
-    const { response, keep } = await fetchProgram("worker.wasm", version);
-    if (!response.headers.get("Content-Type")?.startsWith("text/html")) await keep();
+    for (const name of ["worker.wasm", "recordings.zip"]) {
+      const { response, keep } = await fetchProgram(name, version);
+      if (!response.headers.get("Content-Type")?.startsWith("text/html")) await keep();
+    }
   })().catch(() => {}); // the page works without it
 }

@@ -131,6 +131,8 @@ func mediaType(name string) (string, bool) {
 		return "application/json", true
 	case ".wasm":
 		return "application/wasm", true
+	case ".zip":
+		return "application/zip", true
 	case ".txt":
 		return "text/plain; charset=utf-8", true
 	case ".jpg":

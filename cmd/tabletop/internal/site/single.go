@@ -45,7 +45,7 @@ type single struct {
 // WriteSingle writes the page in one file.
 func (p *Page) WriteSingle(w io.Writer, open Opening) error {
 	s := &single{Page: p}
-	for _, name := range []string{"main.wasm", "worker.wasm"} {
+	for _, name := range largeFiles {
 		s.block(name, p.Files[name])
 	}
 	fmt.Fprintf(&s.blocks, `<script type="text/plain" id="worker-script">%s</script>`, p.Inline[workerScript])

@@ -10,8 +10,10 @@ import (
 	"io/fs"
 	"maps"
 	"path"
+	"slices"
 
 	"tabletop/cmd/tabletop/internal/wasmbuild"
+	"tabletop/scenes/recorded"
 )
 
 const (
@@ -21,11 +23,15 @@ const (
 	authorScript  = pageDir + "/author/drafts.js"
 	authorStyle   = pageDir + "/author/mistakes.css"
 	runtimeScript = "wasm_exec.js"
+	recordings    = "recordings.zip"
 )
+
+// largeFiles are gzipped in a Page. The page fetches each when it needs it, and keeps it for a visit without a network.
+var largeFiles = []string{"main.wasm", "worker.wasm", recordings}
 
 // Page is the finished page. Its fields are exported for encoding/gob, in which a packaged binary carries it.
 type Page struct {
-	Files  map[string][]byte // by path relative to index.html; .wasm files are gzipped
+	Files  map[string][]byte // by path relative to index.html; largeFiles are gzipped
 	Inline map[string][]byte // the two scripts without any import, for the page in one file
 	Author map[string][]byte // what follows a served directory, by path as in Files; no other site has it
 
@@ -37,6 +43,11 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 	p := &Page{Inline: map[string][]byte{}, Author: map[string][]byte{}, Files: map[string][]byte{
 		"main.wasm": programs.Main, "worker.wasm": programs.Worker, runtimeScript: programs.Runtime, sceneList: []byte("[]\n"),
 	}}
+	logs, err := recorded.Archive()
+	if err != nil {
+		return nil, fmt.Errorf("build the page: %w", err)
+	}
+	p.Files[recordings] = pack(logs)
 	b := bundler{sources: sources, runtime: programs.Runtime}
 	scripts, err := b.split(bootScript)
 	if err != nil {
@@ -73,7 +84,7 @@ func Assemble(sources fs.FS, programs wasmbuild.Programs) (*Page, error) {
 	return p, nil
 }
 
-func gzipped(name string) bool { return path.Ext(name) == ".wasm" }
+func gzipped(name string) bool { return slices.Contains(largeFiles, name) }
 
 func gunzip(data []byte) ([]byte, error) {
 	z, err := gzip.NewReader(bytes.NewReader(data))

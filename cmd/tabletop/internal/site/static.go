@@ -44,7 +44,7 @@ func (p *Page) static() (map[string][]byte, error) {
 		return nil, err
 	}
 	programs := map[string][]byte{}
-	for _, name := range []string{"main.wasm", "worker.wasm"} {
+	for _, name := range largeFiles {
 		programs[name] = files[name]
 		delete(files, name)
 	}
