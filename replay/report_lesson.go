@@ -13,14 +13,17 @@ import (
 // lessonOn returns the scene that teaches an incident's kind, empty if there is none.
 func (m *inference) lessonOn(n *incidents.Incident) string {
 	found := func(kind string) bool {
-		return slices.ContainsFunc(n.Findings, func(i int) bool { return m.Findings[i].Kind == kind && !incidents.OfOneTablet(&m.Findings[i]) })
+		return slices.ContainsFunc(n.Findings, func(i int) bool {
+			return m.Findings[i].Kind == kind && !incidents.OfOneTablet(&m.Findings[i])
+		})
 	}
 	stopped := slices.Contains([]report.CauseKind{report.CauseCrash, report.CauseShutdown, report.CausePause}, n.Cause.Cause)
 	hasRaft := false
 	for _, g := range m.Leadership.Groups {
 		hasRaft = hasRaft || g.Cluster == n.Cluster
 	}
-	ofServer := len(n.Cause.Nodes) > 0 && int(n.Cause.Nodes[0]) < len(m.Roster.Nodes) && m.Node(n.Cause.Nodes[0]).Kind == trace.TabletServer
+	named := len(n.Cause.Nodes) > 0 && int(n.Cause.Nodes[0]) < len(m.Roster.Nodes)
+	ofServer := named && m.Node(n.Cause.Nodes[0]).Kind == trace.TabletServer
 	switch {
 	case found(check.ElectorateMismatch):
 		return "cassandra-17461"

@@ -11,7 +11,8 @@ func CarriedStops(t *trace.Trace) (stops []Stop) {
 		return nil
 	}
 	for _, carried := range t.Header.Lesson.Stops {
-		stop, f := Stop{Event: carried.Event, Caption: trace.Visible(carried.Caption), Note: carried.Note, Occurred: true}, query.FocusOf(t, carried)
+		stop := Stop{Event: carried.Event, Caption: trace.Visible(carried.Caption), Note: carried.Note, Occurred: true}
+		f := query.FocusOf(t, carried)
 		stop.look(f, false)
 		stop.shown.subjectCount = copy(stop.shown.subjects[:], f.Subjects)
 		stops = append(stops, stop)

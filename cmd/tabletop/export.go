@@ -151,7 +151,8 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	case err != nil:
 		return f, nil, err
 	case slices.Contains(f.ofLogs, "--incident") && (f.incident < 1 || !f.rehearses() && !f.followsStops()):
-		return f, nil, usagef("export: --incident takes a number from 1, and goes with a form that shows stops, with scene or with ticket")
+		return f, nil, usagef("export: --incident takes a number from 1, " +
+			"and goes with a form that shows stops, with scene or with ticket")
 	case f.incident > 0 && (f.reading.Since != nil || f.reading.Until != nil):
 		return f, nil, usagef("export: --incident and --since or --until both choose a time: give one")
 	case f.rehearses() && f.reading.Since != nil && f.reading.Until != nil && *f.reading.Since > *f.reading.Until:

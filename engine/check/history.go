@@ -217,7 +217,8 @@ func counterAnswer(o trace.Operation) (answer, int64) {
 // endless reports whether a result says that the operation ended without an answer.
 func endless(result string) bool {
 	r := strings.ToLower(result)
-	return r == "" || r == "unknown" || r == vocab.ResultIndefinite || strings.Contains(r, "timedout") || strings.Contains(r, "timed out") ||
+	return r == "" || r == "unknown" || r == vocab.ResultIndefinite ||
+		strings.Contains(r, "timedout") || strings.Contains(r, "timed out") ||
 		strings.Contains(r, "timeout") || strings.Contains(r, "deadline exceeded")
 }
 

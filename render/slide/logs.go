@@ -50,7 +50,8 @@ func OfLesson(title string, t *trace.Trace) Story {
 	for _, stop := range lesson.Stops {
 		story.Stops = append(story.Stops, Stop{Event: stop.Event, Caption: trace.Visible(stop.Caption)})
 		story.Shown = append(story.Shown, query.FocusOf(t, stop))
-		story.Grounds = append(story.Grounds, Grounds{Note: stop.Note, Lines: stop.Lines(), Remark: stop.Remark, Reworded: stop.Reworded})
+		grounds := Grounds{Note: stop.Note, Lines: stop.Lines(), Remark: stop.Remark, Reworded: stop.Reworded}
+		story.Grounds = append(story.Grounds, grounds)
 	}
 	return story
 }

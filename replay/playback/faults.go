@@ -49,7 +49,8 @@ func (s Source) commands(texts []string, at trace.Time, k report.Cause) (all []i
 		command.Prov = trace.Logged
 	}
 	for _, text := range texts {
-		all = append(all, insertion{Insertion: trace.Insertion{After: s.Trace.At(at - 1), Event: command, Text: text}, order: commandsFirst})
+		placed := trace.Insertion{After: s.Trace.At(at - 1), Event: command, Text: text}
+		all = append(all, insertion{Insertion: placed, order: commandsFirst})
 	}
 	return all
 }
@@ -120,7 +121,8 @@ func (s Source) lastAnswers() (all []insertion) {
 		if g.TimedOut() {
 			result = vocab.ResultTimedOut
 		}
-		all = append(all, insertion{Insertion: trace.Insertion{After: s.Trace.At(answer.At), Event: answer, Text: result}, order: thenAnswers})
+		placed := trace.Insertion{After: s.Trace.At(answer.At), Event: answer, Text: result}
+		all = append(all, insertion{Insertion: placed, order: thenAnswers})
 	}
 	return all
 }

@@ -50,7 +50,8 @@ func stopsOfSteps(n *report.Incident) []report.Stop {
 	for _, step := range steps {
 		s := stop(*cmp.Or(step.ShownAt, &step.At), step.Text, phases[step.Kind], step.About, step.Nodes)
 		if q := step.Quote; q != nil {
-			s.Lines = []trace.LogLine{{File: q.File, Line: q.Line, Stamp: q.Stamp, Text: q.Text, Cut: true, Excerpt: []trace.Phrase{{Text: q.Text}}}}
+			excerpt := []trace.Phrase{{Text: q.Text}}
+			s.Lines = []trace.LogLine{{File: q.File, Line: q.Line, Stamp: q.Stamp, Text: q.Text, Cut: true, Excerpt: excerpt}}
 		}
 		stops, first, end = append(stops, s), min(first, s.At), max(end, s.At)
 	}
@@ -96,7 +97,8 @@ func (s Source) Copies(lines map[trace.EventID][]trace.LogLine) (Playback, bool)
 	var stops []report.Stop
 	for i, phase := range []trace.Phase{trace.PhaseBefore, trace.PhaseRebuilt, trace.PhaseEnd} {
 		e := events[i]
-		stop := report.Stop{At: report.Stamp(t.Header.Origin.At + int64(t.TimeOf(e))), Ahead: int(t.At(t.TimeOf(e)) - e), Caption: captions[i]}
+		at := t.TimeOf(e)
+		stop := report.Stop{At: report.Stamp(t.Header.Origin.At + int64(at)), Ahead: int(t.At(at) - e), Caption: captions[i]}
 		stop.Phase, stop.Diagram, stop.Lines = phase, string(query.TabletsDiagram), lines[e]
 		stop.Subjects = []trace.StopSubject{{Node: target.ID}}
 		stops = append(stops, stop)

@@ -80,7 +80,8 @@ func (s Source) play(stops []report.Stop) Playback {
 	lesson := &trace.Lesson{}
 	for i, x := range all {
 		if x.stop != nil {
-			lesson.Stops = append(lesson.Stops, trace.Stop{Event: inserted[i], Caption: x.stop.Caption, Note: x.stop.Note, Turn: &x.stop.TurningPoint})
+			stop := trace.Stop{Event: inserted[i], Caption: x.stop.Caption, Note: x.stop.Note, Turn: &x.stop.TurningPoint}
+			lesson.Stops = append(lesson.Stops, stop)
 		}
 	}
 	for _, e := range s.Wrong {

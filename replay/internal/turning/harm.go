@@ -93,7 +93,8 @@ func (s *search) addSuffering(suffered claim.Claim) {
 			place, says = missed, worst.claim().By(call.Ref)
 		}
 	}
-	s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says.By(fault.Lines...), Subjects: s.subjects(fault.Had()...), need: essential})
+	s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says.By(fault.Lines...),
+		Subjects: s.subjects(fault.Had()...), need: essential})
 }
 
 // lostElection returns the first one of an unavailable tablet, while as many are unavailable as at a place.

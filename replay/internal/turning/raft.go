@@ -137,7 +137,8 @@ func (s *search) addElection(change leadership.Change, need need) {
 	leads := func(v uint64) bool { return trace.Role(v) == trace.Leader }
 	e, ok := s.firstChange(leader, trace.FieldRole, change.To(), min(s.horizon, change.To()+threshold.LateReport), leads)
 	if !ok {
-		s.add(Point{Place: s.placeAt(change.To()), Phase: trace.PhaseElection, Says: change.Claim, Subjects: s.subjects(leader), need: need})
+		s.add(Point{Place: s.placeAt(change.To()), Phase: trace.PhaseElection, Says: change.Claim,
+			Subjects: s.subjects(leader), need: need})
 		return
 	}
 	place := s.placeOf(e)
@@ -180,7 +181,8 @@ func (s *search) addStepDowns() {
 		}
 		says, need := s.ofEvent(claim.NowStepsDown, e).Of(node).With("term", was.termValue()), useful
 		says = says.With("why", s.whyDeposed(node, s.timeOf(e)))
-		if resume := was.process.Source; resume != trace.NoEvent && s.Trace.Events[resume].Kind == trace.Resume && resume > s.began.After {
+		resume := was.process.Source
+		if resume != trace.NoEvent && s.Trace.Events[resume].Kind == trace.Resume && resume > s.began.After {
 			awake := s.timeOf(e).Sub(s.timeOf(resume))
 			says, need = says.With("delay", claim.If(awake >= shortestDelay, claim.AtLeast(awake))), essential
 			s.addRefusal(node, s.placeOf(resume), s.placeOf(e))

@@ -42,7 +42,8 @@ export class Opener {
     const text = el("textarea", { rows: "5", "aria-label": "Paste log lines", placeholder: "or paste lines here, even with a ticket's text around them", spellcheck: "false" });
     const close = el("button", { type: "button", class: "small-btn", onclick: () => box.close() }, "Close");
     box.replaceChildren(el("div", { class: "head" }, el("h2", {}, together ? "Add logs" : "Open"), close),
-      el("p", {}, "Logs of Kudu, etcd, Cassandra, Consul, Vault or Nomad, from one node or from all, compressed or not, with a client history if there is one. Or a scene, a trace or a saved post-mortem. You can also drop files on the page."),
+      el("p", {}, "Logs of Kudu, etcd, Cassandra, Consul, Vault or Nomad, from one node or from all, compressed or not, " +
+        "with a client history if there is one. Or a scene, a trace or a saved post-mortem. You can also drop files on the page."),
       el("p", { class: "faults" },
         el("button", { type: "button", class: "small-btn main", onclick: () => pick(false) }, "Files…"),
         el("button", { type: "button", class: "small-btn", onclick: () => pick(true) }, "A folder…")),
