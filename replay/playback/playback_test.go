@@ -65,6 +65,14 @@ func TestAPausedLeaderIsToldUpToItsRecovery(t *testing.T) {
 	assert.Equal(t, vocab.ResultTimedOut, played.Text(played.Events[stops[4].Event-1].Text), "the client no longer waits")
 }
 
+func TestAnIncidentDoesNotTellOfTheNextOnesFault(t *testing.T) {
+	m := read(t, filesBelow(t, capturetest.Path(t, "captures/etcd/run1"))...) // each leader is paused as the one before wakes
+	first, third := captionsOf(play(m, 0)), captionsOf(play(m, 2))
+	assert.Equal(t, "The next incident has already begun: no running node is known to lead, and m1 is paused.", first[len(first)-1])
+	assert.Equal(t, "After the incident, m3 leads term 5, followed by m1 and m2.", third[len(third)-1])
+	assert.NotContains(t, third, "m3 steps down as leader of term 5.")
+}
+
 func TestACutIsDrawnFromItsStopToItsEnd(t *testing.T) {
 	m := read(t, filesBelow(t, "../testdata/incidents/link-leader-follower-3.7")...)
 	played, cut := play(m, m.Report.MainIncident(0)), false

@@ -289,6 +289,7 @@ const (
 	NowAfter
 	NowLogsEnd
 	NowUnended
+	NowNextBegun
 	NowLeads
 	NowNoLeader
 	NowRunning

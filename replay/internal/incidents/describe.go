@@ -306,7 +306,7 @@ func leaderless(gaps []*leadership.Gap) claim.Claim {
 func (c *cluster) suffering(n *Incident) (all claim.Claims) {
 	dropsTold := len(n.Drops) == 1 && n.Told >= 0 && c.Findings[n.Told].Claim.Kind == claim.ReportedDrops
 	if len(n.Drops) > 0 && !dropsTold {
-		all = append(all, dropped(n.Drops))
+		all = append(all, Dropped(n.Drops))
 	}
 	if n.Wrong > 0 {
 		all = append(all, claim.New(claim.WrongAnswers).With("count", claim.Counted(n.Wrong)))
@@ -327,8 +327,8 @@ func (c *cluster) suffering(n *Incident) (all claim.Claims) {
 	return all
 }
 
-// dropped sums up what nodes reported to have dropped.
-func dropped(reports claim.Claims) claim.Claim {
+// Dropped sums up what nodes reported to have dropped.
+func Dropped(reports claim.Claims) claim.Claim {
 	var nodes claim.Nodes
 	var writes, others int
 	for _, r := range reports {

@@ -31,7 +31,7 @@ func Operation(line string) []trace.Phrase {
 	}
 	return []trace.Phrase{
 		{Text: shortened(request, Longest/3, false, false) + " "},
-		{Text: shortened(outcome, 2*Longest/3, false, false), Deciding: true},
+		{Text: shortened(outcome, 2*Longest/3, false, true), Deciding: true},
 	}
 }
 

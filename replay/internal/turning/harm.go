@@ -207,6 +207,9 @@ func (s *search) addFindings() {
 		}
 		seen[f.Kind] = true
 		p := Point{Place: s.placeAt(f.Claim.From()), Phase: trace.PhaseHarm, Says: incidents.Gist(f), need: useful}
+		if f.Claim.Kind == claim.ReportedDrops { // its own sentence lists every type of message
+			p.Says = incidents.Dropped(claim.Claims{f.Claim}).By(f.Claim.Lines...)
+		}
 		if fact := s.factOf(f.Claim.Lines); fact != nil && f.Claim.Span().Overlaps(fact.At, fact.At) {
 			p.Place = s.placeOfLine(fact.Ref, fact.At)
 		}

@@ -175,6 +175,9 @@ func (s *search) addStepDowns() {
 		if !mayEnd || event.Group != s.cluster.group || event.Prov == trace.Inferred {
 			continue
 		}
+		if _, hadFault := s.returned[node]; !hadFault && s.timeOf(e) > s.nextFault {
+			continue
+		}
 		was := s.drawnAfter(e-1, node)
 		if !was.has(trace.Leader) || !s.drawnAfter(e, node).has(trace.Follower) {
 			continue

@@ -60,7 +60,7 @@ func (s *search) addEnd() {
 	if len(s.points) > 0 {
 		lastPoint = s.points[len(s.points)-1].Place
 	}
-	place := last(s.placeAt(n.To), lastPoint)
+	place := last(s.placeAt(min(n.To, s.nextFault)), lastPoint)
 	for _, i := range n.Findings { // an answer may reach its client after the node that gave it has learnt better
 		if f := &s.Findings[i]; check.Contradicts(f.Kind) && f.Exact {
 			place = last(place, s.placeAt(min(s.horizon, f.Claim.To())))
@@ -82,6 +82,9 @@ func (s *search) addEnd() {
 		if logsEnd.At <= s.horizon {
 			place = last(place, logsEnd)
 		}
+	}
+	if kind == claim.NowAfter && place.At > s.nextFault && s.nextFault < n.To {
+		kind = claim.NowNextBegun
 	}
 	if place.At >= logsEnd.At-threshold.ReorderWindow {
 		kind, place = claim.NowLogsEnd, last(place, logsEnd)
@@ -112,7 +115,7 @@ func (s *search) rejoined(from Place) Place {
 			until = from.At + threshold.RejoinTime
 		}
 		isLeader := func(v uint64) bool { return trace.NodeID(v) == nodeID(leader) }
-		if e, ok := s.firstChange(n, trace.FieldLeader, from.At, min(until, s.horizon), isLeader); ok {
+		if e, ok := s.firstChange(n, trace.FieldLeader, from.At, min(until, s.nextFault), isLeader); ok {
 			place = last(place, s.placeOf(e))
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"tabletop/replay/internal/incidents"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/verify"
 )
 
@@ -81,8 +82,10 @@ type search struct {
 	diagram  query.Diagram
 	began    Place          // of the first fault
 	horizon  corrected.Time // from which on what happens belongs to the next incident, or to the teardown
-	points   []Point
-	returned map[roster.NodeIndex]Place // the nodes whose fault has ended
+	// nextFault is where another incident's fault begins, while the harm of this one may last. Else it is the horizon.
+	nextFault corrected.Time
+	points    []Point
+	returned  map[roster.NodeIndex]Place // the nodes whose fault has ended
 }
 
 // Points returns those of an incident, in the order of time.
@@ -101,6 +104,7 @@ func (f *Finder) Points(n *incidents.Incident) []Point {
 		s.diagram = query.TabletsDiagram
 	}
 	s.horizon = s.findHorizon()
+	s.nextFault = s.findNextFault()
 
 	s.addFaults()
 	s.addGaps()
@@ -140,6 +144,23 @@ func (s *search) findHorizon() corrected.Time {
 		}
 	}
 	return horizon
+}
+
+func (s *search) findNextFault() corrected.Time {
+	n := s.incident
+	over := n.From
+	for _, f := range n.Faults {
+		if f.Span().Open {
+			return s.horizon
+		}
+		over = max(over, f.To()-threshold.CauseEstimate)
+	}
+	for _, next := range s.Incidents {
+		if next.Cluster == n.Cluster && next.From > over {
+			return min(s.horizon, next.From-1)
+		}
+	}
+	return s.horizon
 }
 
 // add keeps a point whose claim passes its check. Without subjects it is about the first node of its claim.

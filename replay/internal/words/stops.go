@@ -13,10 +13,11 @@ const (
 
 // stopSentences are the patterns of an incident's stops. They are in the present, as each tells of its picture.
 var stopSentences = map[claim.Kind]string{
-	claim.NowBefore:  "before the incident, {state:, and }",
-	claim.NowAfter:   "after the incident, {state:, and }",
-	claim.NowLogsEnd: "when the logs end, {state:, and }",
-	claim.NowUnended: "the logs show no end of the fault: {state:, and }",
+	claim.NowBefore:    "before the incident, {state:, and }",
+	claim.NowAfter:     "after the incident, {state:, and }",
+	claim.NowLogsEnd:   "when the logs end, {state:, and }",
+	claim.NowNextBegun: "the next incident has already begun: {state:, and }",
+	claim.NowUnended:   "the logs show no end of the fault: {state:, and }",
 
 	claim.NowLeads:       "{node} leads[ term {term}][, followed by {followers}]",
 	claim.NowNoLeader:    "no running node is known to lead",
