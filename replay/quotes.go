@@ -35,6 +35,8 @@ func (q *quoter) ofEvent(id trace.EventID, cluster int) (lines []trace.LogLine) 
 			return lines
 		}
 		ref = q.nearestLine(id, 1, inCluster) // what another node wrote then
+	case e.Prov == trace.Inferred && e.Kind == trace.Receive && e.Cause != trace.NoEvent: // only its sender has logged it
+		return q.ofEvent(e.Cause, cluster)
 	case ref.Log < 0:
 		ref = q.nearestLine(id, -1, inCluster)
 	case q.isTally(ref): // only the node's next line says what came of it

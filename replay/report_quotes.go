@@ -59,6 +59,9 @@ func (q *quoter) line(ref logfile.Ref, cluster int) (trace.LogLine, bool) {
 	}
 	var message string
 	line.Stamp, message = logfile.Words(record)
+	if strings.TrimSpace(message) == "" { // as of a record in JSON that is too long to be read whole
+		message = line.Text
+	}
 	line.Excerpt = quote.Excerpt(q.names[cluster].In(message))
 	return line, true
 }

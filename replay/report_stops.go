@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -60,7 +61,7 @@ func (s *stopTeller) stops(n *incidents.Incident, amongWorst bool) (all []report
 			stop.Subjects = append(stop.Subjects, trace.StopSubject{Node: s.id(about.Node), Peer: s.id(about.Peer)})
 		}
 		if len(stop.Subjects) > 0 {
-			stop.Subjects[0].Words = s.words.Label(p.Says)
+			stop.Subjects[0].Words = s.words.Label(*cmp.Or(p.Marked, &p.Says))
 		}
 		all = append(all, stop)
 	}

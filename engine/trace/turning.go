@@ -70,7 +70,7 @@ func (l LogLine) Heading() string {
 	heading := l.Writer + " logged"
 	switch {
 	case l.Writer == "":
-		heading = "A line of " + l.File[strings.LastIndexByte(l.File, '/')+1:]
+		heading = "From " + l.File[strings.LastIndexByte(l.File, '/')+1:]
 	case l.Side == BeforeSilence:
 		heading = "Before the silence, " + heading
 	case l.Side == AfterSilence:

@@ -142,7 +142,7 @@ func TestTheExamplesPlayFromBeforeToTheirEnd(t *testing.T) {
 		main := m.Report.MainIncident(0)
 		captions := captionsOf(play(m, main))
 		assert.True(t, slices.ContainsFunc(captions, func(c string) bool { return strings.HasPrefix(c, shows) }), "%q", captions)
-		assert.Contains(t, captions[len(captions)-1], "After the incident")
+		assert.Regexp(t, "^After the (incident|last sign)", captions[len(captions)-1])
 		assert.GreaterOrEqual(t, len(captions), 5)
 		assert.NotEmpty(t, m.Report.Incidents[main].Scene)
 	}

@@ -290,6 +290,11 @@ const (
 	NowLogsEnd
 	NowUnended
 	NowNextBegun
+	NowAfterLastSign
+	NowFaultUnended
+	NowTabletsUnled
+	NowAcknowledged
+	NowAsks
 	NowLeads
 	NowNoLeader
 	NowRunning

@@ -54,7 +54,15 @@ func (r *reader) identify(l *Log, first []byte) {
 		l.readJepsenResult()
 		return
 	}
-	if r.recognize(l, first) || l.readMembers(first) || l.readKsck(first) {
+	// The warnings of ksck itself are in the form of Kudu's logs, but none is a replica's.
+	if ksck.Begins(first) && !ofReplica.Match(first) && l.readKsck(first) {
+		return
+	}
+	if r.recognize(l, first) {
+		l.Legend = legendIn(first)
+		return
+	}
+	if l.readMembers(first) || l.readKsck(first) {
 		return
 	}
 	for from := int64(len(first)); ; {
@@ -70,6 +78,25 @@ func (r *reader) identify(l *Log, first []byte) {
 			from += max(0, l.Entry.Size/probes)
 		}
 	}
+}
+
+var (
+	ofReplica  = regexp.MustCompile(`\] (?:T [0-9a-f]{32} )?P [0-9a-f]{32}`)
+	legendLine = regexp.MustCompile(`^([A-Za-z]\d?) ?= ?([0-9a-f]{32})$`)
+)
+
+// legendIn returns the letters by which the author of a ticket calls the servers, in lines such as "A=eb86…".
+func legendIn(sample []byte) (all []history.Member) {
+	const longest = 64
+	for line := range bytes.Lines(sample) {
+		if line = bytes.TrimSpace(line); len(line) > longest {
+			continue
+		}
+		if match := legendLine.FindSubmatch(line); match != nil {
+			all = append(all, history.Member{Name: string(match[1]), ID: string(match[2])})
+		}
+	}
+	return all
 }
 
 // recognize gives a log the form that knows most lines of a sample, and reads it whole if that is a history's.

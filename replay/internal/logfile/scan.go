@@ -29,6 +29,7 @@ type Log struct {
 	JepsenValid *bool            // the verdict of the checker's result, nil for none
 	KeyCopy     bool             // it is skipped, since it only repeats one key of a Jepsen history
 	Repeated    int              // how many of its lines only repeat others
+	Legend      []history.Member // the letters that a ticket has for nodes
 	Members     []history.Member // names of nodes, for a file that gives them
 	IsKsck      bool
 	Ksck        *ksck.Report // nil if it is none, or names no table

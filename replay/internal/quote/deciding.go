@@ -19,7 +19,7 @@ var phrases = []string{
 	`(?:changed leader|leader changed) from \S+ to [^\s.]+`,
 	`current role is: \w+`,
 	`New leader(?: elected)?:? [^\s.]+`,
-	`leader-id=\S+`,
+	`rejecting (?:pre-)?vote request`,
 	`candidate (?:lost|won)`,
 	`\d+ yes votes`,
 	`(?:Granting yes|Denying) (?:pre-)?vote`,
@@ -59,7 +59,8 @@ var phrases = []string{
 	`slow fdatasync`,
 	`failed to send out heartbeat on time`,
 	`took too long`,
-	`(?:took|exceeded-duration)=\S+`,
+	`(?:took|exceeded-duration)=[\d.]+m?s\b`,
+	`slow disk`,
 	`sync duration of [^\s,]+`,
 	`messages were dropped`,
 
@@ -74,7 +75,7 @@ var phrases = []string{
 	`Failed RPC negotiation`,
 	`vault is (?:un)?sealed`,
 	`marked as sealed`,
-	`database space exceeded`,
+	`database space exceeded|no space`,
 	`NOSPACE|CORRUPT`,
 	`(?:finished )?defragment\w*`,
 

@@ -83,12 +83,15 @@ func (c *Roster) nameByLetters() {
 		taken[p.Name] = true
 	}
 	for i := range ByNode(c.Nodes) {
+		c.Nodes[i].lettered = c.Nodes[i].Name == ""
+	}
+	given := c.nameByLegends(taken)
+	for i := range ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		if p.Cluster != cluster {
 			cluster, letters, servers = p.Cluster, 0, 0
 		}
-		p.lettered = p.Name == ""
-		for named := p.Name != ""; !named; named = !taken[p.Name] { // by a file that names some of them
+		for named := p.Name != ""; !named; named = !taken[p.Name] && !given[NameKey{p.Cluster, p.Name}] { // by a file that names some of them
 			if p.Kind == trace.TabletServer {
 				servers++
 				p.Name = "T" + format.Number(uint64(servers))
@@ -99,6 +102,23 @@ func (c *Roster) nameByLetters() {
 			}
 		}
 	}
+}
+
+// nameByLegends gives nodes without a name the letters that a ticket has for them, and returns those.
+func (c *Roster) nameByLegends(taken map[string]bool) map[NameKey]bool {
+	given := map[NameKey]bool{}
+	for _, l := range c.Logs {
+		for _, m := range l.Legend {
+			i, known := c.Index[m.ID]
+			if !known || c.Nodes[i].Name != "" {
+				continue
+			}
+			if as := (NameKey{c.Nodes[i].Cluster, m.Name}); !taken[m.Name] && !given[as] {
+				c.Nodes[i].Name, given[as] = m.Name, true
+			}
+		}
+	}
+	return given
 }
 
 // shortestID is the length of an id that nobody takes for a word.

@@ -49,7 +49,7 @@ func (s *search) addFaults() {
 		if notice, ok := s.notice(f, beginning); ok {
 			s.add(notice)
 			first = notice.Place
-			beginning.Says.Lines = slices.Concat(s.lastLines(f), f.Lines)
+			beginning.Silence = &Silence{Node: f.Nodes[0], At: f.From()}
 		}
 		if i == 0 || first.compare(s.began) < 0 {
 			s.began = first
@@ -63,6 +63,9 @@ func (s *search) addFaults() {
 		}
 	}
 }
+
+// noticeablyLater is how much later than its estimated beginning the picture may show a fault without a word on that.
+const noticeablyLater = 500_000
 
 func isOfNetwork(f *cause.Fault) bool {
 	return f.Cause == report.CauseLink || f.Cause == report.CausePartition ||
@@ -89,6 +92,7 @@ func (s *search) beginning(f *cause.Fault) Point {
 		p.Place = s.placeOf(slices.Max(stops))
 		if !f.Stated() {
 			p.Silence = s.silenceAfter(slices.Max(stops))
+			p.Says = p.Says.With("earlier", claim.Flag(p.At.Sub(f.From()) > noticeablyLater))
 		}
 	case isOfNetwork(f):
 		if contact, ok := s.firstContact(f, f.Spans[0]); ok && !f.Injected {
@@ -122,14 +126,6 @@ func (s *search) notice(f *cause.Fault, stopped Point) (Point, bool) {
 		p.Says.Led = claim.Nodes{fact.Node}
 	}
 	return p, p.compare(stopped.Place) < 0
-}
-
-// lastLines returns the line with a statement that a node wrote last before it had shut down, if there is one.
-func (s *search) lastLines(f *cause.Fault) []logfile.Ref {
-	if last := s.Evidence.Own(f.Nodes[0]).Until(f.From()).Last(); last != nil {
-		return []logfile.Ref{last.Ref}
-	}
-	return nil
 }
 
 // subjectsOf returns the links of a fault if the picture has lines for them, and else its nodes.
@@ -279,6 +275,7 @@ func (s *search) runsAgain(e trace.EventID, says claim.Claim) Point {
 	if len(says.Nodes) > 1 {
 		return p
 	}
+	p.Says = p.Says.With("replaced", claim.Counted(s.replacedAsLeader(node, s.drawnAfter(e-1, node).process.Source, e)))
 	own, leader := s.drawnAfter(e, node), s.leaderAfter(e, anyLeader)
 	switch {
 	case own.has(trace.Leader) && leader != node:

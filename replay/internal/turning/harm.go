@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/incidents"
@@ -13,54 +14,7 @@ import (
 	"tabletop/replay/report"
 )
 
-// The points at which tablets and clients suffer, and at which state is rebuilt.
-
-// tablets is how all tablets of a cluster are.
-type tablets struct {
-	query.TableCounts
-	partial bool // there may be others, which no line names
-}
-
-func (s *search) tabletsAt(p Place) (all tablets) {
-	for _, table := range s.Tables.Tables() {
-		if counts := table.At(p.After); table.Cluster == s.incident.Cluster && counts.Tablets > 0 {
-			all.Tablets += table.SizeAt(p.After)
-			all.Unavailable += counts.Unavailable
-			all.UnderReplicated += counts.UnderReplicated
-			all.partial = all.partial || !table.SizeKnown
-		}
-	}
-	return all
-}
-
-func (t tablets) claim() claim.Claim {
-	total := claim.Counted(t.Tablets)
-	if t.partial && t.Health() != query.Healthy {
-		total.Bound = claim.Lower
-	}
-	return claim.New(claim.NowTablets).
-		With("total", total).
-		With("several", claim.Flag(t.Tablets > 1)).
-		With("partial", claim.Flag(t.partial)).
-		With("unavailable", claim.Counted(t.Unavailable)).
-		With("anyUnavailable", claim.Flag(t.Unavailable > 0)).
-		With("underReplicated", claim.Counted(t.UnderReplicated))
-}
-
-// addTablets adds the steps about tablets. How they end is told by the last point.
-func (s *search) addTablets() {
-	for _, step := range s.incident.Steps {
-		switch {
-		case step.About != report.AboutTablets, step.Kind == report.StepCause:
-		case step.Claim.Kind == claim.TabletsSuffered:
-			s.addSuffering(step.Claim)
-		case step.Claim.Kind == claim.TabletsElected:
-			s.addStep(step.Claim, trace.PhaseElection, query.TabletsDiagram, important)
-		case step.Claim.Kind == claim.ReplicasCopied, step.Claim.Kind == claim.NoSpareServer:
-			s.addStep(step.Claim, trace.PhaseRebuilt, query.TabletsDiagram, important)
-		}
-	}
-}
+// The points at which clients suffer, and at which state is rebuilt.
 
 // addStep adds a step of the evidence in its own words, where the picture shows it best.
 func (s *search) addStep(says claim.Claim, phase trace.Phase, diagram query.Diagram, need need) {
@@ -70,48 +24,6 @@ func (s *search) addStep(says claim.Claim, phase trace.Phase, diagram query.Diag
 		p.Subjects = s.subjects(fact.Node)
 	}
 	s.add(p)
-}
-
-// addSuffering adds the moment at which most tablets suffer. An election that one of them cannot win shows that best.
-func (s *search) addSuffering(suffered claim.Claim) {
-	place := last(s.began, s.placeAt(suffered.ShownAt))
-	worst := s.tabletsAt(place)
-	if worst.Health() == query.Healthy {
-		return
-	}
-	if e, ok := s.lostElection(place, worst); ok {
-		says := s.ofEvent(claim.NowTabletCampaignFails, e).Of(nodeIndex(s.Trace.Events[e].Node)).
-			With("tablets", worst.claim().With("underReplicated", nil)).
-			With("onlyTablet", claim.Flag(worst.Unavailable == 1))
-		s.add(Point{Place: s.placeOf(e), Phase: trace.PhaseHarm, Says: says, need: essential})
-		return
-	}
-	fault := s.incident.Cause
-	says := worst.claim().By(s.Refs[s.Tables.LastChange(place.After)])
-	if call := s.firstReport(failedCallsOfTablets, place, s.placeAt(s.incident.To)); call != nil {
-		if missed := s.placeOfLine(call.Ref, call.At); s.tabletsAt(missed) == worst {
-			place, says = missed, worst.claim().By(call.Ref)
-		}
-	}
-	s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says.By(fault.Lines...),
-		Subjects: s.subjects(fault.Had()...), need: essential})
-}
-
-// lostElection returns the first one of an unavailable tablet, while as many are unavailable as at a place.
-func (s *search) lostElection(from Place, worst tablets) (trace.EventID, bool) {
-	for e := range s.within(s.cluster.lost, from.At, s.incident.To) {
-		if worst.Unavailable == 0 || s.tabletsAt(s.placeOf(e)).Unavailable != worst.Unavailable {
-			break
-		}
-		i := slices.IndexFunc(s.Tables.All, func(t *query.TabletHistory) bool { return t.Group == s.Trace.Events[e].Group })
-		if i < 0 {
-			continue
-		}
-		if status, _ := s.Tables.All[i].At(e); status.Health == query.Unavailable {
-			return e, true
-		}
-	}
-	return trace.NoEvent, false
 }
 
 // addRebuilding adds what masters rebuilt in memory.
@@ -158,14 +70,37 @@ func (s *search) addWrongAnswer(f *analyze.Finding) {
 		says := s.ofEvent(claim.NowWrongAnswer, e).Of(nodeIndex(answer.Node)).
 			With("operation", claim.Quote(s.Trace.Text(s.Trace.Events[answer.Cause].Text))).
 			With("result", claim.Quote(s.Trace.Text(answer.Text))).
-			With("why", incidents.Gist(f))
+			With("why", incidents.Gist(f)).
+			With("serverUnknown", claim.Flag(answer.Peer == 0))
 		if answer.Peer != 0 {
 			says = says.Of(nodeIndex(answer.Node), nodeIndex(answer.Peer))
 		}
+		s.addWhatMakesItWrong(f, answer.Cause)
 		s.add(Point{Place: Place{At: s.timeOf(e), After: e}, Phase: trace.PhaseHarm, Says: says, need: essential})
 		return
 	}
 	s.addStep(incidents.Gist(f).Shown(f.Claim.To()), trace.PhaseHarm, query.NoDiagram, essential)
+}
+
+// addWhatMakesItWrong adds the write that a wrong answer ignores, and its request if two nodes believed to lead then.
+func (s *search) addWhatMakesItWrong(f *analyze.Finding, request trace.EventID) {
+	add := func(e, invoke trace.EventID, says claim.Claim) {
+		says = says.Of(nodeIndex(s.Trace.Events[e].Node)).With("operation", claim.Quote(s.Trace.Text(s.Trace.Events[invoke].Text)))
+		if e > s.began.After {
+			s.add(Point{Place: Place{At: s.timeOf(e), After: e}, Phase: trace.PhaseHarm, Says: says, need: important})
+		}
+	}
+	for _, e := range slices.Backward(f.Events) {
+		write := &s.Trace.Events[e]
+		if e < request && write.Kind == trace.Return && write.Cause != trace.NoEvent && s.Trace.Text(write.Text) == vocab.ResultOK {
+			add(e, write.Cause, s.ofEvent(claim.NowAcknowledged, e))
+			break
+		}
+	}
+	isOther := func(n roster.NodeIndex) bool { return !s.drawnAfter(request, n).has(trace.Leader) }
+	if leaders := slices.DeleteFunc(slices.Clone(s.cluster.servers), isOther); len(leaders) == 2 {
+		add(request, request, s.ofEvent(claim.NowAsks, request).With("leaders", leaders))
+	}
 }
 
 func (s *search) addFailedCall(call incidents.Call) {

@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
 )
 
 // The first and the last point, which tell how the whole cluster is.
@@ -34,6 +35,7 @@ func (s *search) addBefore() {
 			place = s.justBefore(Place{At: s.timeOf(d.process.Source), After: d.process.Source})
 		}
 	}
+	place = s.whileSurelyRunning(place)
 	if place.After < s.cluster.first {
 		return
 	}
@@ -41,6 +43,26 @@ func (s *search) addBefore() {
 	s.points = nil
 	s.addState(place, trace.PhaseBefore, claim.NowBefore)
 	s.points = append(s.points, rest...)
+}
+
+// whileSurelyRunning moves a place back to the last that is known of a node, if its crash may have been long before the
+// picture shows it. It does not go behind a change of the cluster.
+func (s *search) whileSurelyRunning(p Place) Place {
+	first := s.points[0]
+	if first.Says.Kind != claim.NowCrashed || first.At.Sub(s.incident.From) <= noticeablyLater {
+		return p
+	}
+	heard := s.Evidence.Own(first.Says.Nodes[0]).Until(p.At).Last()
+	if heard == nil {
+		return p
+	}
+	earlier := s.placeAt(heard.At)
+	for e := range s.within(s.cluster.changes, heard.At, p.At) {
+		if e <= p.After {
+			earlier = last(earlier, s.placeOf(e))
+		}
+	}
+	return earlier
 }
 
 // justBefore returns a place before another one, and before what is inferred along with that. Where the trace begins
@@ -66,16 +88,19 @@ func (s *search) addEnd() {
 			place = last(place, s.placeAt(min(s.horizon, f.Claim.To())))
 		}
 	}
-	recovered := false
-	if n.Harm != nil {
-		outcome := n.Harm.Outcome()
-		if recovered = outcome.Kind == claim.TabletsRecovered; recovered {
-			place = last(s.placeAt(outcome.To()), lastPoint)
+	healthy, recovered := s.recovery()
+	if recovered {
+		place = last(healthy, lastPoint)
+		for _, election := range s.awaitedLeaders(healthy) {
+			place = last(place, s.placeOf(election))
 		}
 	}
 	place = last(place, s.rejoined(place))
 
 	kind := claim.NowAfter
+	if n.Cause.Cause == report.CauseSlowDisk { // the picture has it as slow up to its last line
+		kind, place = claim.NowAfterLastSign, last(place, s.placeAt(n.Cause.To()+1))
+	}
 	logsEnd := s.placeAt(max(s.timeOf(s.cluster.last), s.Leadership.End(n.Cluster), s.Evidence.End(s.anyNode())))
 	if !recovered && s.isOpen() {
 		kind = claim.NowUnended
@@ -89,7 +114,27 @@ func (s *search) addEnd() {
 	if place.At >= logsEnd.At-threshold.ReorderWindow {
 		kind, place = claim.NowLogsEnd, last(place, logsEnd)
 	}
+	if i := slices.IndexFunc(n.Faults, func(f *cause.Fault) bool { return s.lastsUnseen(f, place) }); i >= 0 && !recovered {
+		s.addUnended(n.Faults[i], place)
+		return
+	}
 	s.addState(place, trace.PhaseEnd, kind)
+}
+
+// lastsUnseen reports whether a fault has no end in the logs, although its nodes run. Their state would sound healthy.
+func (s *search) lastsUnseen(f *cause.Fault, p Place) bool {
+	stopped := func(n roster.NodeIndex) bool { return s.drawnAfter(p.After, n).stopped() }
+	unended := f.Span().Open || f.Kind == claim.NoSpaceEndUnlogged
+	return unended && len(f.Had()) > 0 && !slices.ContainsFunc(f.Had(), stopped)
+}
+
+func (s *search) addUnended(f *cause.Fault, place Place) {
+	beginning := s.beginning(f)
+	says := claim.New(claim.NowFaultUnended).Of(f.Had()...).By(f.Lines...)
+	if s.cluster.group != 0 && s.diagram != query.TabletsDiagram {
+		says = says.With("state", s.raftState(place, trace.PhaseEnd).parts)
+	}
+	s.add(Point{Place: place, Phase: trace.PhaseEnd, Says: says, Subjects: beginning.Subjects, Marked: &beginning.Says})
 }
 
 func (s *search) anyNode() roster.NodeIndex { return nodeIndex(s.Trace.Events[s.cluster.first].Node) }
@@ -129,14 +174,16 @@ type state struct {
 	parts    claim.Claims
 	subjects claim.Nodes
 	sources  []trace.EventID // that have made it so, the one that decides first
+	lines    []logfile.Ref   // that show it better than those of the sources
+	silence  *Silence        // whose end has made it so
 }
 
 func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
 	var now state
+	ofTablets := s.diagram == query.TabletsDiagram && s.tabletsAt(place).Tablets > 0
 	switch {
-	case s.diagram == query.TabletsDiagram && s.tabletsAt(place).Tablets > 0:
-		now.parts = claim.Claims{s.tabletsAt(place).claim()}
-		now.sources = []trace.EventID{s.Tables.LastChange(place.After)}
+	case ofTablets:
+		now = s.tabletsState(place, phase)
 	case s.cluster.group != 0:
 		now = s.raftState(place, phase)
 	}
@@ -144,8 +191,31 @@ func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
 	if len(now.parts) == 0 {
 		return
 	}
-	says := claim.New(kind).With("state", now.parts).By(s.lineOfState(now, place))
-	s.add(Point{Place: place, Phase: phase, Says: says, Subjects: s.subjects(now.subjects...)})
+	line := s.lineOfState(now, place, phase)
+	if line.Log < 0 && phase == trace.PhaseBefore {
+		return
+	}
+	says := claim.New(kind).With("state", now.parts).With("ofTablets", claim.Flag(ofTablets)).By(line)
+	s.add(Point{Place: place, Phase: phase, Says: says, Subjects: s.subjects(now.subjects...), Silence: now.silence})
+}
+
+// tabletsState shows tablets that still suffer by the lines of the fault, and those that a resume has healed by its silence.
+func (s *search) tabletsState(place Place, phase trace.Phase) state {
+	all := s.tabletsAt(place)
+	now := state{parts: claim.Claims{all.claim()}, sources: []trace.EventID{s.Tables.LastChange(place.After)}}
+	healthy, recovered := s.recovery()
+	switch {
+	case phase != trace.PhaseEnd:
+	case all.Health() != query.Healthy:
+		now.lines = s.incident.Cause.Lines
+	case recovered && len(s.awaitedLeaders(healthy)) == 0:
+		for _, p := range s.points {
+			if p.Says.Kind == claim.NowWakes && p.At+threshold.TooLate >= healthy.At {
+				now.silence = p.Silence
+			}
+		}
+	}
+	return now
 }
 
 func (s *search) raftState(place Place, phase trace.Phase) (now state) {
@@ -195,7 +265,10 @@ func (s *search) addProcesses(now *state, place Place) {
 }
 
 // lineOfState returns the line that has made a state, else the last one that shows a node of the incident at work.
-func (s *search) lineOfState(now state, place Place) logfile.Ref {
+func (s *search) lineOfState(now state, place Place, phase trace.Phase) logfile.Ref {
+	if len(now.lines) > 0 {
+		return now.lines[0]
+	}
 	for _, e := range now.sources {
 		if e != trace.NoEvent && s.Refs[e].Log >= 0 {
 			return s.Refs[e]
@@ -205,7 +278,11 @@ func (s *search) lineOfState(now state, place Place) logfile.Ref {
 		if !s.inTrace(n) {
 			continue
 		}
-		if f := s.Evidence.Own(n).Until(place.At).Last(); f != nil {
+		until := place.At
+		if phase == trace.PhaseBefore && slices.Contains(s.incident.Cause.Had(), n) { // its last lines may tell of the fault
+			until -= threshold.TooLate
+		}
+		if f := s.Evidence.Own(n).Until(until).Last(); f != nil {
 			return f.Ref
 		}
 	}

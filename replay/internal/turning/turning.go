@@ -31,6 +31,8 @@ type Point struct {
 	Silence  *Silence // from which it is inferred, nil for none
 	// Second is a line to show below the first, where the two enclose what is inferred.
 	Second *logfile.Ref
+	// Marked is the claim whose label stands beside the first subject, if that is not Says.
+	Marked *claim.Claim
 
 	need need
 }
@@ -113,6 +115,7 @@ func (f *Finder) Points(n *incidents.Incident) []Point {
 	s.addElections()
 	s.addStepDowns()
 	s.addTablets()
+	s.addUnled()
 	s.addClients()
 	s.addFindings()
 	s.addRebuilding()

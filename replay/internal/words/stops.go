@@ -13,11 +13,13 @@ const (
 
 // stopSentences are the patterns of an incident's stops. They are in the present, as each tells of its picture.
 var stopSentences = map[claim.Kind]string{
-	claim.NowBefore:    "before the incident, {state:, and }",
-	claim.NowAfter:     "after the incident, {state:, and }",
-	claim.NowLogsEnd:   "when the logs end, {state:, and }",
-	claim.NowNextBegun: "the next incident has already begun: {state:, and }",
-	claim.NowUnended:   "the logs show no end of the fault: {state:, and }",
+	claim.NowBefore:        "before the incident, {state:, and }",
+	claim.NowAfter:         "after the incident, {state:, and }",
+	claim.NowLogsEnd:       "when the logs end, {state:, and }",
+	claim.NowNextBegun:     "the next incident has already begun: {state:, and }",
+	claim.NowAfterLastSign: "after the last sign of the fault, {state:, and }",
+	claim.NowFaultUnended:  "the logs show no end of the fault at {nodes}[; {state:, and }]",
+	claim.NowUnended:       "the logs show no end of the fault: {state:, and }",
 
 	claim.NowLeads:       "{node} leads[ term {term}][, followed by {followers}]",
 	claim.NowNoLeader:    "no running node is known to lead",
@@ -29,8 +31,9 @@ var stopSentences = map[claim.Kind]string{
 		"[{unavailable} of {total:tablet} {unavailable:is|are} unavailable[ and {underReplicated} under-replicated]]" +
 		"[{!unavailable}{underReplicated} of {total:tablet} {underReplicated:is|are} under-replicated]",
 
-	claim.NowPaused:   "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
-	claim.NowCrashed:  "{nodes} {nodes:crashes or is|crash or are} killed" + firstOfSeveral,
+	claim.NowPaused: "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
+	claim.NowCrashed: "{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
+		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral,
 	claim.NowShutDown: "{nodes} {nodes:has|have} shut down in order" + firstOfSeveral,
 	claim.NowStopping: "{nodes} {nodes:is|are} told to stop",
 	claim.NowSealed:   "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
@@ -47,7 +50,8 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowCampaigns: "{node} [times out waiting for the leader {peer}, and ]asks for " +
 		"{pre:pre-votes|votes}[{!pre} for term {term}]",
 	claim.NowCampaignsInVain:     "{node} has campaigned {count:times} by now, and has not won",
-	claim.NowTabletCampaignFails: "{tablets}, and {node} cannot win an election in {onlyTablet:the unavailable one|those}",
+	claim.NowTabletCampaignFails: "{tablets}, and {node} cannot win an election in {onlyTablet:that one|one of them}",
+	claim.NowTabletsUnled:        "each tablet has a majority again, but {count} {count:has|have} no leader yet",
 	claim.NowElected: "{node} {elected:is elected leader|is seen to lead}[ in term {term}]" +
 		"[, while {peer} still believes that it leads[ term {oldTerm}][{clocksUnknown}, if their clocks agree]]",
 	claim.NowHandedOver: "{peer} has handed over to {node}, which leads[ term {term}]",
@@ -56,6 +60,8 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowRefused:   "{node} refuses {peer}, which still writes to it as leader of term {term}",
 	claim.NowStepsDown: "{node} steps down as leader[ of term {term}][, {delay} after it woke]",
 
+	claim.NowAcknowledged:  "a client's “{operation}” is acknowledged",
+	claim.NowAsks:          "a client asks “{operation}”, while {leaders} both believe that they lead",
 	claim.NowWrongAnswer:   "a client gets a wrong answer[ from {peer}]: “{operation}” returns “{result}”",
 	claim.NowUndatedAnswer: "a client is told that the table {table} does not exist",
 	claim.NowGivesUp:       "a client's [“{operation}”][{!operation}request][ at {node}] {timedOut:times out|fails}[ after {waited}]",
@@ -75,11 +81,13 @@ var stopSentences = map[claim.Kind]string{
 
 const whatSilenceShows = "A process that stands still writes no line. That shows as silence, and in what others write."
 
+const howHealthIsKnown = "[{ofTablets}No line states the health of a tablet. It follows from which of its replicas run.]"
+
 // stopNotes say how a stop is known, or what it means.
 var stopNotes = map[claim.Kind]string{
 	claim.NowPaused:  whatSilenceShows,
 	claim.Silent:     whatSilenceShows,
-	claim.NowCrashed: "A process that is killed cannot say so. Its lines just end.",
+	claim.NowCrashed: "A process that is killed cannot say so. Its lines just end, so the time is an estimate.",
 
 	claim.NowSlowDisk:   "Such a line is written only when the sync is over.",
 	claim.NowCutOff:     "No line states a cut. Both sides ran on, and missed each other.",
@@ -97,7 +105,12 @@ var stopNotes = map[claim.Kind]string{
 	claim.NowWakesAsLeader: "A pause leaves memory as it was, so {node} knows nothing of the election.",
 	claim.NowStarts:        "The new process lacks all that the old one had only in memory.",
 
-	claim.NowWrongAnswer:   "{why}.",
+	claim.NowWakes:         "[It does not know yet that {replaced:tablet} that it led {replaced:has another leader|have other leaders}.]",
+	claim.NowLastSlowSync:  "Only a write shows that a disk is slow. It may have stayed so for longer.",
+	claim.NowAfter:         howHealthIsKnown,
+	claim.NowLogsEnd:       howHealthIsKnown,
+	claim.NowAcknowledged:  "From now on every answer must take that into account.",
+	claim.NowWrongAnswer:   "{why}.[{serverUnknown} The client's line does not say who answered.]",
 	claim.NowUndatedAnswer: "The line has no time of its own. It is placed by the lines around it.",
 	claim.NowGivesUp:       "In this incident {failed:client operation} got no definite answer.",
 }

@@ -9,6 +9,17 @@ import { el, fill } from "../lib/dom.js";
 /** @import { Toast } from "../shell/toast.js" */
 /** @typedef {(done: (bytes: Uint8Array<ArrayBuffer>, error?: string) => void) => void} Writer */
 
+/**
+ * Tells the user if a field is too long. The attribute maxlength would cut what is pasted without a word.
+ * @param {HTMLTextAreaElement} field
+ * @param {number} most characters
+ */
+function fits(field, most) {
+  const length = [...field.value.trim()].length;
+  field.setCustomValidity(length > most ? `This has ${length} characters. There is room for ${most}.` : "");
+  return field.reportValidity();
+}
+
 export class StopEditor {
   dialog = /** @type {HTMLDialogElement} */ (element("editor"));
   /** @type {Set<string>} the incidents whose stops were changed since they were saved */
@@ -48,18 +59,20 @@ export class StopEditor {
     const step = Math.max(1, this.simulator.query("place").step);
     if (!editing) return;
     const stop = stops[step - 1];
-    const caption = el("textarea", { rows: 2, maxlength: editing.longest_caption }, stop.caption);
-    const remark = el("textarea", { rows: 4, maxlength: editing.longest_remark }, stop.remark ?? "");
+    const caption = el("textarea", { rows: 2 }, stop.caption);
+    const remark = el("textarea", { rows: 4 }, stop.remark ?? "");
 
     /** @param {string} type */
     const change = (type) => {
+      const fitting = () => fits(caption, editing.longest_caption) && fits(remark, editing.longest_remark);
+      if (type === "edit-stop" && !fitting()) return;
       if (!this.act({ type, step, text: caption.value, value: remark.value })) return;
       this.unsaved.add(this.shown);
       this.dialog.close();
     };
     const restore = `Bring back ${editing.dropped === 1 ? "the dropped stop" : `${editing.dropped} dropped stops`}`;
     this.open(`Stop ${step} of ${stops.length}`,
-      el("label", {}, "Sentence. Empty it to get the first one back.", caption),
+      el("label", {}, "Sentence. Empty it to get back the one that was opened.", caption),
       el("label", {}, "Your note. It is marked as the author's, like a sentence that you change.", remark),
       el("div", { class: "foot" },
         el("span", {},
