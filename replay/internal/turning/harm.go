@@ -84,22 +84,22 @@ func (s *search) addWrongAnswer(f *analyze.Finding) {
 
 // addWhatMakesItWrong adds the write that a wrong answer ignores, and its request if two nodes believed to lead then.
 func (s *search) addWhatMakesItWrong(f *analyze.Finding, request trace.EventID) {
-	add := func(e, invoke trace.EventID, says claim.Claim) {
+	add := func(e, invoke trace.EventID, says claim.Claim, subjects []Subject) {
 		says = says.Of(nodeIndex(s.Trace.Events[e].Node)).With("operation", claim.Quote(s.Trace.Text(s.Trace.Events[invoke].Text)))
 		if e > s.began.After {
-			s.add(Point{Place: Place{At: s.timeOf(e), After: e}, Phase: trace.PhaseHarm, Says: says, need: important})
+			s.add(Point{Place: Place{At: s.timeOf(e), After: e}, Phase: trace.PhaseHarm, Says: says, Subjects: subjects, need: important})
 		}
 	}
 	for _, e := range slices.Backward(f.Events) {
 		write := &s.Trace.Events[e]
 		if e < request && write.Kind == trace.Return && write.Cause != trace.NoEvent && s.Trace.Text(write.Text) == vocab.ResultOK {
-			add(e, write.Cause, s.ofEvent(claim.NowAcknowledged, e))
+			add(e, write.Cause, s.ofEvent(claim.NowAcknowledged, e), nil)
 			break
 		}
 	}
 	isOther := func(n roster.NodeIndex) bool { return !s.drawnAfter(request, n).has(trace.Leader) }
 	if leaders := slices.DeleteFunc(slices.Clone(s.cluster.servers), isOther); len(leaders) == 2 {
-		add(request, request, s.ofEvent(claim.NowAsks, request).With("leaders", leaders))
+		add(request, request, s.ofEvent(claim.NowAsks, request).With("leaders", leaders), s.subjects(leaders...))
 	}
 }
 

@@ -85,7 +85,9 @@ func (p *Panels) drawAcceptors() {
 		}
 		holds := max(n.Promised.Source, n.Accepted.Source, n.Committed.Source) != trace.NoEvent
 		below := s.Panel
-		if holds || r.Natural == nil || slices.Contains(r.Natural, n.Node) || slices.Contains(r.Pending, n.Node) {
+		isReplica := r.Natural == nil || slices.Contains(r.Natural, n.Node) || slices.Contains(r.Pending, n.Node)
+		// Where no line tells of a replica's state, empty cells would say that it has none.
+		if holds || isReplica && !p.Logged() {
 			below.Min.Y = p.drawAcceptor(*s, n, r.Key) + 4
 		}
 		if race, ok := p.EchoRace(n.Node); ok && n.Node == r.Viewer {
