@@ -57,13 +57,24 @@ func readCalls(logs []*logfile.Log, skipped []source.Skipped, o Options, l *logf
 	return m
 }
 
-// tellCalls adds the findings, and the summary: a line for each of them, else the verdict and a line for each stall.
+// tellCalls adds the findings and the stalls, and the summary: how the test failed, and a line for each of those.
 func (m *Import) tellCalls(path string) {
-	if len(m.Calls.Findings) == 0 {
-		m.Headlines = []report.Headline{{Text: m.Calls.Verdict(), Refs: []report.Ref{}}}
+	judged := m.Calls
+	say := func(texts ...string) {
+		for _, text := range texts {
+			if text != "" {
+				m.Headlines = append(m.Headlines, report.Headline{Text: text, Refs: []report.Ref{}})
+			}
+		}
 	}
-	for _, f := range slices.Concat(m.Calls.Findings, m.Calls.Stalls) {
-		told := report.Finding{Kind: f.Kind, From: m.stamp(f.From), To: m.stamp(f.To), Exact: true, Text: f.Text, Scene: f.Scene}
+	say(judged.Failure())
+	if len(judged.Findings) == 0 {
+		say(judged.Verdict())
+	}
+	m.Report.Stalls = []report.Stall{}
+	for _, f := range slices.Concat(judged.Findings, judged.Stalls) {
+		told := report.Finding{Kind: f.Kind, From: m.stamp(f.From), To: m.stamp(f.To), Exact: true, Text: f.Text, Scene: f.Scene,
+			Nodes: []string{}, Refs: []report.Ref{}}
 		for _, n := range f.Nodes {
 			told.Nodes = append(told.Nodes, m.Trace.Node(n).ID)
 		}
@@ -71,11 +82,16 @@ func (m *Import) tellCalls(path string) {
 			told.Refs = append(told.Refs, report.Ref{File: path, Line: step.Line})
 		}
 		told.Refs = slices.Compact(told.Refs)
-		line := report.Headline{At: told.To, Text: f.Text + ".", Refs: told.Refs}
-		if f.Kind != "" {
-			line.Text = check.Title(f.Kind) + ": " + line.Text
+		line := report.Headline{At: told.To, Text: f.Sentence(), Refs: told.Refs}
+		if f.Stall != "" {
+			stall := report.Stall{Kind: string(f.Stall), Nodes: told.Nodes, Text: f.Text, Advice: f.Advice, Refs: told.Refs}
+			m.Report.Stalls = append(m.Report.Stalls, stall)
+		} else {
+			line.Text = check.Title(f.Kind) + ": " + f.Text + "."
 			m.Findings, m.shown, m.Report.Findings = append(m.Findings, f.Finding), append(m.shown, nil), append(m.Report.Findings, told)
 		}
 		m.Headlines = append(m.Headlines, line)
 	}
+	say(judged.Conclusion, judged.Advice)
+	say(judged.Remarks...)
 }

@@ -48,7 +48,8 @@ func table() map[string]row {
 		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {5, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
-		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil}, "engine/calls": {5, nil},
+		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil},
+		"engine/calls/internal/progress": {2, nil}, "engine/calls": {5, nil},
 		"replay/text": {3, nil}, "replay/internal/stamp": {3, nil}, "replay/internal/message": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
 		"render/view/internal/matrix": {3, nil},
 		"replay/internal/ksck":        {0, nil},

@@ -8,6 +8,7 @@ import (
 	"flag"
 	"io"
 	"maps"
+	"slices"
 	"strings"
 
 	"tabletop/engine/calls"
@@ -35,6 +36,9 @@ func fieldOption(set *flag.FlagSet, fields *map[string]string) {
 
 // summarizeCalls prints what a file of calls shows, for people.
 func summarizeCalls(s streams, path string, r *calls.Result) {
+	if failure := r.Failure(); failure != "" {
+		say(s.out, "%s\n\n", failure)
+	}
 	say(s.out, "%s\n", r.Verdict())
 	for i, f := range r.Findings {
 		if i == 0 {
@@ -47,8 +51,17 @@ func summarizeCalls(s streams, path string, r *calls.Result) {
 		say(s.out, "  %s: %s (%s:%d)\n", check.Title(f.Kind), f.Text, path, f.Proof[len(f.Proof)-1].Line)
 	}
 	for _, f := range r.Stalls {
-		say(s.out, "\nWhat stalls: %s.\n", f.Text)
+		heading := "What stalls"
+		if len(r.Findings) > 0 {
+			heading = "What stalled before that"
+		}
+		say(s.out, "\n%s: %s.\n", heading, f.Text)
 		writeProof(s.out, path, r.Trace, f)
+	}
+	for _, line := range slices.Concat([]string{r.Conclusion, r.Advice}, r.Remarks) {
+		if line != "" {
+			say(s.out, "%s\n", line)
+		}
 	}
 	say(s.out, "\n%s of %s. Roles, terms, votes, logs and commits are inferred from them.\n",
 		trace.Counted(r.Calls, "call"), trace.Counted(len(r.Trace.Nodes()), "server"))
@@ -62,8 +75,11 @@ func summarizeCalls(s streams, path string, r *calls.Result) {
 
 func writeProof(w io.Writer, path string, t *trace.Trace, f calls.Finding) {
 	say(w, "%s\n\n", f.Rule)
-	for _, step := range f.Proof {
+	for _, step := range f.Steps() {
 		say(w, "  %8.3f s  %s (%s:%d)\n", float64(t.TimeOf(step.Event))/1e6, step.Text, path, step.Line)
+	}
+	if f.Advice != "" {
+		say(w, "\n%s\n", f.Reasons())
 	}
 	if f.Scene != "" {
 		say(w, "\nThe lesson on it: tabletop view %s\n", f.Scene)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"tabletop/engine/calls/internal/rules"
 	"tabletop/engine/check"
@@ -12,9 +13,34 @@ import (
 
 const inferredNote = "Roles, terms and logs are inferred from the calls."
 
-// proofLesson has a stop for each call that proves a finding.
-func (w teller) proofLesson(f Finding, v *rules.Violation) *trace.Lesson {
-	withLogs := v.Entry.Index > 0
+// lesson plays the first finding, else the first stall. A failed test comes before either. First is nil without a finding.
+func (w teller) lesson(r *Result, first *rules.Violation) *trace.Lesson {
+	var l *trace.Lesson
+	onward := "Step to where progress stopped."
+	switch {
+	case first != nil:
+		l, onward = w.proofLesson(r, first), "Step through the calls that break a rule of Raft."
+	case len(r.Stalls) > 0:
+		l = w.stallLesson(r.Stalls[0])
+	case r.Failure() != "":
+		note := joined(r.Verdict(), r.Conclusion, r.Advice, strings.Join(r.Remarks, " "))
+		return &trace.Lesson{Title: "A failed test", Stops: []trace.Stop{{Event: w.Ended, Log: true, Caption: r.Failure(), Note: note}}}
+	default:
+		return w.soundLesson(r)
+	}
+	if r.Failure() != "" {
+		l.Stops = slices.Insert(l.Stops, 0, trace.Stop{Event: w.Began, Caption: r.Failure(), Note: onward})
+	}
+	return l
+}
+
+func joined(sentences ...string) string {
+	return strings.Join(slices.DeleteFunc(sentences, func(s string) bool { return s == "" }), " ")
+}
+
+// proofLesson has a stop for each call that proves the first finding, and before those one for an earlier stall.
+func (w teller) proofLesson(r *Result, v *rules.Violation) *trace.Lesson {
+	f, withLogs := r.Findings[0], v.Entry.Index > 0
 	l := &trace.Lesson{Title: check.Title(f.Kind), Stops: w.stopsOf(f, withLogs)}
 	for _, s := range v.Proof() {
 		i := slices.IndexFunc(l.Stops, func(stop trace.Stop) bool { return stop.Event == w.Sends[s.Call][s.Phase()] })
@@ -22,15 +48,40 @@ func (w teller) proofLesson(f Finding, v *rules.Violation) *trace.Lesson {
 			l.Stops[i].Index = uint64(cmp.Or(s.Entry.Index, v.Entry.Index))
 		}
 	}
+	if len(r.Stalls) > 0 && r.Stalls[0].Events[0] < l.Stops[0].Event {
+		s := r.Stalls[0]
+		stop := trace.Stop{Event: s.Events[0], Caption: s.Sentence(), Note: joined("That begins here, and breaks no rule.", s.Reasons()), Scene: s.Scene}
+		l.Stops = slices.Insert(l.Stops, 0, stop)
+	}
 	return l
+}
+
+func (w teller) stallLesson(s Finding) *trace.Lesson {
+	l := &trace.Lesson{Title: "A stall, and no broken rule", Stops: w.stopsOf(s, s.Scene == "raft-replication")}
+	if len(l.Stops) == 0 { // no call was made
+		l.Stops = []trace.Stop{{Event: s.Events[0], Caption: s.Sentence(), Note: joined(s.Rule, s.Reasons()), Scene: s.Scene}}
+	}
+	return l
+}
+
+// Sentence returns the text with a full stop. It begins with a capital, unless it begins with the name of a server.
+func (f Finding) Sentence() string {
+	text := f.Text
+	for _, word := range []string{"a ", "no ", "the "} {
+		if strings.HasPrefix(text, word) {
+			return strings.ToUpper(text[:1]) + text[1:] + "."
+		}
+	}
+	return text + "."
 }
 
 // stopsOf returns a stop for each step of a finding. The last one says what they come to.
 func (w teller) stopsOf(f Finding, withLogs bool) (stops []trace.Stop) {
-	for i, s := range f.Proof {
+	steps := f.Steps()
+	for i, s := range steps {
 		stop := trace.Stop{Event: s.Event, Caption: s.Text, Note: f.Rule, Log: withLogs, Scene: f.Scene}
-		if i == len(f.Proof)-1 {
-			stop.Caption, stop.Note = f.Text+".", s.Text+" "+f.Rule
+		if i == len(steps)-1 {
+			stop.Caption, stop.Note = f.Sentence(), joined(s.Text, f.Rule, f.Reasons())
 		}
 		stop.Note += fmt.Sprintf(" Line %d of the file.", s.Line)
 		if i == 0 {
@@ -44,27 +95,34 @@ func (w teller) stopsOf(f Finding, withLogs bool) (stops []trace.Stop) {
 	return stops
 }
 
-// soundLesson is the lesson of calls that break no rule: the gravest stall, else the first elections and the end.
+// soundLesson is the lesson of calls in which nothing was found: the first elections and the end.
 func (w teller) soundLesson(r *Result) *trace.Lesson {
 	const mostElections = 6
-	events := w.Trace.Events
-	if len(r.Stalls) > 0 {
-		return &trace.Lesson{Title: "A stall, and no broken rule", Stops: w.stopsOf(r.Stalls[0], r.Stalls[0].Scene == "raft-replication")}
-	}
 	if r.Calls == 0 {
 		return nil
 	}
 	l := &trace.Lesson{Title: "No broken rule found"}
-	last := trace.EventID(len(events) - 1)
-	for events[last].Kind != trace.Receive && !events[last].Kind.IsSend() && last > 0 { // a test ends by stopping its servers
-		last--
-	}
-	for id, e := range events[:last] {
+	last := w.lastEvent()
+	for id, e := range w.Trace.Events[:last] {
 		if e.Kind == trace.Elected && len(l.Stops) < mostElections {
 			l.Stops = append(l.Stops, trace.Stop{Event: trace.EventID(id), Log: true, Note: inferredNote,
 				Caption: fmt.Sprintf("%s leads term %d.", w.Trace.Node(e.Node).Name, e.Term)})
 		}
 	}
-	l.Stops = append(l.Stops, trace.Stop{Event: last, Log: true, Caption: r.Verdict(), Note: "Calls do not show what a server applies or keeps on disk."})
+	note := joined(r.Conclusion, cmp.Or(r.Advice, "Calls do not show what a server applies or keeps on disk."), strings.Join(r.Remarks, " "))
+	l.Stops = append(l.Stops, trace.Stop{Event: last, Log: true, Caption: r.Verdict(), Note: note})
 	return l
+}
+
+// lastEvent returns the last before a test stops its servers.
+func (w teller) lastEvent() trace.EventID {
+	if w.Ended != trace.NoEvent {
+		return w.Ended
+	}
+	events := w.Trace.Events
+	last := trace.EventID(len(events) - 1)
+	for len(w.Calls) > 0 && events[last].Kind != trace.Receive && !events[last].Kind.IsSend() && last > 0 {
+		last--
+	}
+	return last
 }

@@ -27,6 +27,10 @@ func (r *Result) Verdict() string {
 // Mapping says, in a line for each type of call, what it was taken for and which of its fields for which of the paper's.
 func (r *Result) Mapping() (lines []string) {
 	for _, t := range r.file.Types {
+		if t.Handover {
+			lines = append(lines, fmt.Sprintf("%s hands leadership over, and carries no entries: %s left out", t.Name, trace.Counted(t.Calls, "call")))
+			continue
+		}
 		if t.Kind == callfile.Other {
 			lines = append(lines, fmt.Sprintf("%s is no RPC of Raft that is known: %s left out", t.Name, trace.Counted(t.Calls, "call")))
 			continue

@@ -7,12 +7,15 @@ import (
 	"tabletop/engine/calls/internal/infer"
 	"tabletop/engine/calls/internal/rules"
 	"tabletop/engine/check"
-	"tabletop/engine/trace"
 )
 
 // about returns a rule's kind of finding, the lesson on it, and the rule in the terms of the paper, with its section there.
 func about(r rules.Rule) (kind, scene, rule string) {
 	switch r {
+	case rules.TermNeverFalls:
+		return check.TermRegression, "raft-election", "currentTerm only increases, and is on disk before a server answers (figure 2)."
+	case rules.EntriesOutlastCrashes:
+		return check.EntryLostInCrash, "raft-replication", "A server's log is on disk before it acknowledges an entry (figure 2)."
 	case rules.OneVote:
 		return check.DoubleVote, "raft-election", "Each server votes for at most one candidate in a given term (§5.2)."
 	case rules.ElectionRestriction:
@@ -46,7 +49,9 @@ func logEnding(e callfile.EntryID) string {
 func (w teller) violation(v *rules.Violation) Finding {
 	var f Finding
 	f.Kind, f.Scene, f.Rule = about(v.Rule)
-	switch f.Text = w.accusation(v); {
+	f.Text, f.Advice, f.Crash = w.accusation(v), w.advice(v), w.crashIn(v)
+	switch {
+	case v.Rule == rules.EntriesOutlastCrashes:
 	case v.Mismatch == rules.Overwritten:
 		f.Rule = "Leader Append-Only: a leader never overwrites or deletes entries in its log (§5.3)."
 	case v.Mismatch == rules.NeverReceived:
@@ -54,15 +59,10 @@ func (w teller) violation(v *rules.Violation) Finding {
 	case v.Mismatch == rules.Forgotten && !v.Restarted:
 		f.Rule = "A follower deletes entries only where they conflict with new ones, and not because a shorter AppendEntries comes late (§5.3)."
 	case v.Mismatch == rules.Forgotten:
-		f.Rule = "A follower keeps what it has acknowledged (§5.3). It crashed in between: the log must be on disk before it answers."
-	case v.Restarted && v.Rule == rules.OneVote:
-		f.Rule += " It crashed in between: votedFor must be on disk before it answers."
-	case v.Restarted:
-		f.Rule += " It crashed in between: the log must be on disk before it answers."
+		f.Rule = "A follower keeps what it has acknowledged (§5.3)."
 	}
-	if v.Shorter != nil {
+	if v.Shorter != nil && v.Rule == rules.ElectionRestriction {
 		f.Text += ": it had lost the entry, or compared the logs wrongly"
-		f.Rule += fmt.Sprintf(" The AppendEntries in line %d ends before the entry, and must not remove it (§5.3).", v.Shorter.Line)
 	}
 	nodes := []int{v.Later.Node()}
 	for _, s := range v.Proof() {
@@ -78,6 +78,16 @@ func (w teller) violation(v *rules.Violation) Finding {
 func (w teller) accusation(v *rules.Violation) string {
 	c, who := v.Later.Call, w.Nodes[v.Later.Node()]
 	switch v.Rule {
+	case rules.TermNeverFalls:
+		if v.Restarted {
+			return fmt.Sprintf("the term of %s went back in a crash, from %d to %s", who, v.Earlier.Call.Term, termAfter(v.Later))
+		}
+		return fmt.Sprintf("the term of %s went back, from %d to %d", who, v.Earlier.Call.Term, c.Term)
+	case rules.EntriesOutlastCrashes:
+		if v.Shorter != nil {
+			return fmt.Sprintf("%s acknowledged %s, and no longer had it after a crash", who, entry(v.Entry))
+		}
+		return fmt.Sprintf("%s lost %s in a crash, although it had acknowledged it", who, entry(v.Entry))
 	case rules.OneVote:
 		choice := func(s rules.Step) string {
 			if s.Call.From == s.Node() {
@@ -102,6 +112,9 @@ func (w teller) accusation(v *rules.Violation) string {
 	}
 	switch v.Mismatch {
 	case rules.OtherCommand:
+		if v.Shifted.Known() {
+			return fmt.Sprintf("%s sent %s with the command that entry %d had before", who, entry(v.Entry), v.Shifted.Index)
+		}
 		if v.Earlier.Node() == v.Later.Node() {
 			return fmt.Sprintf("%s sent %s with another command than before", who, entry(v.Entry))
 		}
@@ -115,6 +128,14 @@ func (w teller) accusation(v *rules.Violation) string {
 		return fmt.Sprintf("%s, as the leader of term %d, had both %s and %s", who, c.Term, entry(v.Earlier.Entry), entry(v.Entry))
 	}
 	return fmt.Sprintf("%s accepted a call that follows %s, which no call had brought to it", who, entry(v.Entry))
+}
+
+// termAfter returns the term that a call shows a server to have had. A candidate has just raised its own.
+func termAfter(s rules.Step) string {
+	if s.Claim == rules.Campaigns {
+		return fmt.Sprint("below ", s.Call.Term)
+	}
+	return fmt.Sprint(s.Call.Term, " or less")
 }
 
 // claim says in a sentence what a call shows.
@@ -143,45 +164,10 @@ func (w teller) claim(s rules.Step, v *rules.Violation) string {
 		return fmt.Sprintf("%s, the leader of term %d, tells %s that %s is committed.", from, c.Term, to, entry(s.Entry))
 	case rules.Refuses:
 		return fmt.Sprintf("%s refuses what follows %s, as if it did not have that.", to, entry(s.Entry))
+	case rules.Follows:
+		return fmt.Sprintf("%s accepts %s as the leader of term %d.", to, from, c.Term)
 	case rules.Grants:
 		return fmt.Sprintf("%s grants %s its vote in term %d.", to, from, c.Term)
 	}
 	return fmt.Sprintf("%s tells %s that its log matches up to %s.", to, from, entry(s.Entry))
 }
-
-func (w teller) stall(s rules.Stall) Finding {
-	first, last := s.First, s.Last
-	from, to, took := w.Nodes[first.From], w.Nodes[first.To], trace.Time(last.Sent-first.Sent)
-	var f Finding
-	var says func(c *callfile.Call) string
-	nodes := []int{first.To}
-	switch s.Kind {
-	case rules.Silent:
-		f.Text = fmt.Sprintf("%s answered none of the last %d requests, in %s, although no crash or cut is recorded for them", to, s.Count, seconds(took))
-		f.Rule = "A handler that never returns often waits for a lock that is held during an RPC or a send on a channel."
-		says = func(c *callfile.Call) string {
-			return fmt.Sprintf("%s sends %s to %s, which does not answer.", w.Nodes[c.From], c.Kind, to)
-		}
-	case rules.FailedElections:
-		f.Text = fmt.Sprintf("%d elections in a row, from term %d to term %d, gave no leader although a majority answered", s.Count, first.Term, last.Term)
-		f.Rule = "Election timeouts are chosen at random, so that split votes are rare. A new term clears votedFor (§5.2)."
-		f.Scene, nodes = "raft-election", []int{first.From, last.From}
-		says = func(c *callfile.Call) string {
-			return fmt.Sprintf("%s asks for votes in term %d, which gets no leader.", w.Nodes[c.From], c.Term)
-		}
-	default:
-		f.Text = fmt.Sprintf("%s caught %s up one entry at a time, with %d calls in %s", from, to, s.Count, seconds(took))
-		f.Rule, f.Scene = "One AppendEntries may carry all entries from nextIndex on (§5.3).", "raft-replication"
-		if s.Kind == rules.BacksUp {
-			f.Text = fmt.Sprintf("%s went back through the log of %s one entry at a time, with %d refusals in %s", from, to, s.Count, seconds(took))
-			f.Rule = "A refusal may name the conflicting term and its first index, so that the leader skips a term at a time (§5.3)."
-		}
-		says = func(c *callfile.Call) string {
-			return fmt.Sprintf("%s sends %s what follows entry %d.", from, to, c.Last.Index)
-		}
-	}
-	f.Proof = []Step{w.step(first, callfile.Sent, says(first)), w.step(last, callfile.Sent, says(last))}
-	return w.finding(f, nodes...)
-}
-
-func seconds(t trace.Time) string { return fmt.Sprintf("%.3g s", float64(t)/1e6) }

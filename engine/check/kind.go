@@ -28,6 +28,7 @@ const (
 	VoteForOlderLog       = "vote-for-older-log"
 	CommitWithoutMajority = "commit-without-majority"
 	CommitOfEarlierTerm   = "commit-of-earlier-term"
+	EntryLostInCrash      = "entry-lost-in-crash"
 )
 
 // The kinds of findings that an import of logs makes beside those.
@@ -101,6 +102,7 @@ func about(id string) kind {
 		{VoteForOlderLog, "Vote for an older log", RankHappened},
 		{CommitWithoutMajority, "Commit without a majority", RankHappened},
 		{CommitOfEarlierTerm, "Commit of an earlier term's entry", RankHappened},
+		{EntryLostInCrash, "Entry lost in a crash", RankHappened},
 		{LostQuorum, "No leader", RankHappened},
 		{ElectionStorm, "Repeated elections", RankHappened},
 		{CutOff, "Cut off from the others", RankHappened},

@@ -35,7 +35,8 @@ type Report struct {
 	Tables    []Table    `json:"tables"` // of Kudu
 	Copies    []Copy     `json:"copies"`
 	Findings  []Finding  `json:"findings"`
-	Warnings  []Warning  `json:"warnings"` // the most frequent first
+	Stalls    []Stall    `json:"stalls,omitzero"` // of a file of calls
+	Warnings  []Warning  `json:"warnings"`        // the most frequent first
 	// WarningsByHour counts all warnings and errors, explained or not, where the logs span more than a day. It is in the order of time.
 	WarningsByHour []HourCount `json:"warnings_by_hour,omitempty"`
 	RawClocks      bool        `json:"raw_clocks,omitempty"` // no stamp was corrected
@@ -47,6 +48,15 @@ type Report struct {
 	Caveats        []Caveat    `json:"caveats,omitempty"`
 	Events         int         `json:"events"`
 	TraceHash      string      `json:"trace_hash"`
+}
+
+// Stall is a step of Raft that did not happen although the network allowed it.
+type Stall struct {
+	Kind   string   `json:"kind"`
+	Nodes  []string `json:"nodes"`
+	Text   string   `json:"text"`
+	Advice string   `json:"advice"` // the usual reasons, which the calls do not prove
+	Refs   []Ref    `json:"refs"`
 }
 
 // Withheld is something that the report would have told, and why it does not.

@@ -19,6 +19,7 @@ type File struct {
 	Events []Event // by time
 	Types  []*Type // by name
 	Lines  int
+	Test   *Test // nil if the file does not say how its test ended
 	// CutLine is the number of a last line that was cut off, 0 for none.
 	CutLine int
 	// CompleteUntil is the time up to which no call is missing: Never unless the file is cut off or a call has no arguments.
@@ -141,6 +142,17 @@ func (f *File) Interrupted(node int, from, to int64) bool {
 	// A start without a crash before it is a restart all the same, unless it is the first thing known of the node.
 	return i > 0 && events[i-1].Kind == Crash && slices.ContainsFunc(events[i:], func(e Event) bool { return e.Kind == Start }) ||
 		i < len(events) && events[i].At <= to && (events[i].Kind == Crash || i > 0 || events[i].At > from)
+}
+
+// FirstEvent returns a node's first start or crash within two times, whichever of some kinds comes first.
+func (f *File) FirstEvent(node int, from, to int64, kinds ...EventKind) (Event, bool) {
+	events := f.processes[node]
+	for i := sort.Search(len(events), func(i int) bool { return events[i].At >= from }); i < len(events) && events[i].At <= to; i++ {
+		if slices.Contains(kinds, events[i].Kind) {
+			return events[i], true
+		}
+	}
+	return Event{}, false
 }
 
 // Phase is one of the moments of a call.

@@ -113,6 +113,8 @@ type Type struct {
 	Bulky bool
 	// Internal says that some call of it goes from one voter to another.
 	Internal bool
+	// Handover says that it is TimeoutNow, by which a leader has another server campaign at once. It carries no entries.
+	Handover bool
 
 	args, reply map[string]*key
 	entryKeys   map[string]Field // what each key of an entry is, empty for nothing
@@ -133,7 +135,7 @@ func newType(name string) *Type {
 func (t *Type) Has(f Field) bool { return t.Found[f] != "" }
 
 // MayCarry reports whether calls of no known kind may bring entries. A snapshot needs no list for that.
-func (t *Type) MayCarry() bool { return t.Kind == Other && (t.Bulky || t.Internal) }
+func (t *Type) MayCarry() bool { return t.Kind == Other && (t.Bulky || t.Internal && !t.Handover) }
 
 // MayTellCommits reports whether its calls may tell a commit index that is not read, as some do with a vote.
 func (t *Type) MayTellCommits() bool {
@@ -192,6 +194,7 @@ func (t *Type) learn(c *Call) {
 func (t *Type) match(corrections map[string]string) {
 	t.corrections = corrections
 	t.Kind = t.kind()
+	t.Handover = t.Kind == Other && strings.Contains(plain(t.Name), "timeoutnow")
 	args, reply := t.Kind.Fields()
 	for _, side := range []struct {
 		fields []Field

@@ -186,6 +186,7 @@ func (r *reader) header(text []byte) error {
 		Version  json.RawMessage
 		Nodes    []json.RawMessage
 		Fields   map[string]string
+		Test     json.RawMessage
 	}
 	err := json.Unmarshal(text, &h)
 	switch given, _ := number(h.Version); {
@@ -197,6 +198,9 @@ func (r *reader) header(text []byte) error {
 		return fmt.Errorf("expected version %d, found %s", version, shortened(h.Version))
 	case len(h.Nodes) == 0 || len(h.Nodes) > mostNodes:
 		return fmt.Errorf("expected 1 to %d nodes, found %d", mostNodes, len(h.Nodes))
+	}
+	if r.Test, err = readTest(h.Test); err != nil {
+		return err
 	}
 	for _, v := range h.Nodes {
 		name := string(unquote(v))

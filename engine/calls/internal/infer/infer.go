@@ -17,6 +17,17 @@ type Traced struct {
 	Lines []int32 // for each event the line that it comes from
 	// Sends has the events that send a call's request and its reply, by the phases Sent and Handled.
 	Sends map[*callfile.Call]*[2]trace.EventID
+	// Processes has the event of each start and crash, by its line.
+	Processes map[int]trace.EventID
+	// Began and Ended are notes before the first call and after the last, for a test that failed. Else they are NoEvent.
+	Began, Ended trace.EventID
+}
+
+// Losses are the calls which prove that a server has lost something. Without a proof the picture takes nothing away.
+type Losses struct {
+	Entry *callfile.Call // a refusal of what follows an entry
+	Term  *callfile.Call // of an earlier term than its Node had reached
+	Node  int
 }
 
 type builder struct {
@@ -34,7 +45,7 @@ type builder struct {
 	lost    []loss
 	chain   map[callfile.EntryID]chained
 	latency trace.Time
-	lacking *callfile.Call
+	losses  Losses
 }
 
 // loss is a message that never arrived. When it was lost is not known: it is drawn as travelling for the usual time.
@@ -43,11 +54,12 @@ type loss struct {
 	send trace.EventID
 }
 
-// Trace makes the trace of a file, whose moments are given. Lacking is a refusal that shows the loss of its previous entry, or nil.
-func Trace(f *callfile.File, moments []callfile.Moment, lacking *callfile.Call) Traced {
-	b := &builder{file: f, lacking: lacking, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{},
+// Trace makes the trace of a file, whose moments are given.
+func Trace(f *callfile.File, moments []callfile.Moment, losses Losses) Traced {
+	b := &builder{file: f, losses: losses, events: f.Events, servers: make([]server, len(f.Nodes)), cut: map[[2]int]bool{},
 		latency: usualLatency(f), chain: chainOf(f)}
 	b.Sends = make(map[*callfile.Call]*[2]trace.EventID, len(f.Calls))
+	b.Processes = map[int]trace.EventID{}
 	b.origin = callfile.Never
 	if len(moments) > 0 {
 		b.origin = moments[0].At
@@ -64,6 +76,10 @@ func Trace(f *callfile.File, moments []callfile.Moment, lacking *callfile.Call) 
 	for i, name := range f.Nodes {
 		b.servers[i] = server{id: b.AddNode(trace.Node{ID: name, Name: name, Kind: trace.Member}), offered: map[callfile.EntryID]bool{}}
 	}
+	if len(moments) > 0 { // so that its picture has the servers
+		b.advance(moments[0].At)
+	}
+	b.Began = b.noteOfTest("the test begins")
 	for _, m := range moments {
 		b.advance(m.At)
 		switch c := m.Call; m.Phase {
@@ -77,11 +93,23 @@ func Trace(f *callfile.File, moments []callfile.Moment, lacking *callfile.Call) 
 			b.hear(&b.servers[c.From], c.ReplyTerm, c.Kind != callfile.PreVote || c.Outcome == callfile.Refused)
 		}
 	}
+	if n := len(b.events); n > 0 && len(moments) == 0 {
+		b.advance(b.events[n-1].At)
+	}
+	b.Ended = b.noteOfTest("the last call of the test")
 	if n := len(b.events); n > 0 {
 		b.advance(b.events[n-1].At)
 	}
 	b.Traced.Trace = b.Builder.Trace()
 	return b.Traced
+}
+
+func (b *builder) noteOfTest(text string) trace.EventID {
+	if !b.file.Test.Is(callfile.Failed, callfile.Hung) {
+		return trace.NoEvent
+	}
+	b.line = max(1, b.line)
+	return b.emit(trace.Event{Kind: trace.Note, Cause: trace.NoEvent, Prov: trace.Inferred}, text)
 }
 
 func usualLatency(f *callfile.File) trace.Time {
@@ -133,13 +161,14 @@ func (b *builder) event(e callfile.Event) {
 	}
 	switch link := [2]int{e.Node, e.Peer}; {
 	case e.Kind == callfile.Crash:
-		b.emit(trace.Event{Kind: trace.Crash, Node: s.id, Cause: trace.NoEvent, Prov: trace.Logged}, "")
+		b.Processes[e.Line] = b.emit(trace.Event{Kind: trace.Crash, Node: s.id, Cause: trace.NoEvent, Prov: trace.Logged}, "")
 		b.SetProcess(s.id, trace.Crashed)
 		b.LoseMemory(s.id)
 		s.process, s.role, s.commit, s.leader = trace.Crashed, trace.Follower, 0, 0
 		s.seen, s.restarts = true, b.restarts(e.Node)
 	case e.Kind == callfile.Start:
 		b.start(s, trace.Logged)
+		b.Processes[e.Line] = trace.EventID(len(b.Events()) - 1)
 	case e.Node == e.Peer || b.cut[link] == (e.Kind == callfile.Cut):
 	case e.Kind == callfile.Cut:
 		b.cut[link] = true
@@ -154,12 +183,14 @@ func (b *builder) event(e callfile.Event) {
 
 // restarts reports whether the file tells of a later start of a node.
 func (b *builder) restarts(node int) bool {
-	return slices.ContainsFunc(b.events, func(e callfile.Event) bool { return e.Kind == callfile.Start && e.Node == node })
+	_, found := b.file.FirstEvent(node, b.events[0].At, callfile.Never, callfile.Start)
+	return found
 }
 
 func (b *builder) send(c *callfile.Call) {
 	b.line, b.cause = c.Line, trace.NoEvent
 	if s := &b.servers[c.From]; b.runs(s, c.Handled != callfile.Never) {
+		b.forgetTerm(c.From, c)
 		b.asSender(s, c)
 	}
 	if c.Outcome != callfile.Refused && !c.Blocked {
@@ -216,6 +247,7 @@ func (b *builder) handle(c *callfile.Call) {
 	s := &b.servers[c.To]
 	runs := b.runs(s, true)
 	if b.receive(b.Sends[c][callfile.Sent]); runs {
+		b.forgetTerm(c.To, c)
 		b.asReceiver(s, c)
 	}
 	kind, label := trace.Answer, "ok"

@@ -86,6 +86,13 @@ func (b *builder) hear(s *server, term int64, binds bool) {
 	b.setRole(s, trace.Follower)
 }
 
+// forgetTerm lets a node take the term of a call which proves that it has lost a later one.
+func (b *builder) forgetTerm(node int, c *callfile.Call) {
+	if s := &b.servers[node]; c == b.losses.Term && node == b.losses.Node {
+		s.term, s.stood, s.sounded, s.led, s.followed = 0, 0, 0, 0, 0
+	}
+}
+
 // asSender infers what a request shows of its sender. One of an older term has only left late.
 func (b *builder) asSender(s *server, c *callfile.Call) {
 	switch {
@@ -170,7 +177,7 @@ func (b *builder) asReceiver(s *server, c *callfile.Call) {
 func (b *builder) follow(s *server, c *callfile.Call) {
 	switch s.followed = c.Term; {
 	case c.Unplaced:
-	case c == b.lacking:
+	case c == b.losses.Entry:
 		b.truncate(s, c.Last.Index)
 	case c.Kind == callfile.Heartbeat:
 		if _, has := s.find(c.Commit); has && s.entry(c.Commit) == b.servers[c.From].entry(c.Commit) {

@@ -24,6 +24,7 @@ func (k *checker) checkCommits() {
 	}
 	var allowed, told int64
 	own, spreads := make([]int64, len(k.Nodes)), slices.ContainsFunc(k.Types, (*callfile.Type).MayTellCommits)
+	everywhere := make([]int64, len(k.Nodes)) // what a node has known to be on every server
 	for i, c := range k.Calls {
 		for ; len(acks) > 0 && acks[0].At() <= c.Sent; acks = acks[1:] {
 			ack := acks[0]
@@ -31,6 +32,9 @@ func (k *checker) checkCommits() {
 			acknowledged[r] = raise(acknowledged[r], ack)
 			if e := k.onMajority(acknowledged[r]); e.Term == r.term || e.Term == 0 {
 				allowed, own[r.node] = max(allowed, e.Index), max(own[r.node], e.Index)
+			}
+			if best := acknowledged[r]; len(best) == len(k.Nodes)-1 {
+				everywhere[r.node] = max(everywhere[r.node], best[len(best)-1].Entry.Index)
 			}
 		}
 		if !c.Kind.FromLeader() {
@@ -41,6 +45,10 @@ func (k *checker) checkCommits() {
 			told = max(told, min(allowed, k.announced(c)))
 		}
 		if c.Term == 0 || c.Commit <= known || c.Commit <= allowed && (spreads || k.toldAtOnce(i)) || c.Sent >= k.CompleteUntil || len(k.Nodes) == 1 {
+			continue
+		}
+		if c.Commit <= everywhere[c.From] {
+			k.everywhere = cmp.Or(k.everywhere, c)
 			continue
 		}
 		r := k.reigns[reignKey{c.Term, c.From}]
@@ -95,6 +103,8 @@ func (k *checker) unjustCommit(r *reign, c *call, e entryID, best []Step) Violat
 	}
 	if v.Copies >= k.Majority() {
 		v.Rule = CommitOwnTerm
+	} else { // the others' last acknowledgements show how far the leader could count
+		v.Support = slices.Clone(best)
 	}
 	if sent, ok := r.log[e.Index]; ok && sent.Call != c && sent.At() <= c.Sent {
 		v.Support = slices.Insert(v.Support, 0, sent)

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"bytes"
 	"cmp"
 	"maps"
 	"slices"
@@ -109,6 +110,25 @@ func (k *checker) compare(seen map[entryID]*sighting, c *call, e callfile.Entry,
 	} else if before.Known() && before != s.predecessor.Entry {
 		k.report(Violation{Rule: LogMatching, Mismatch: OtherPredecessor, Earlier: s.predecessor, Later: step, Entry: e.EntryID})
 	}
+}
+
+// formerPlace returns the one entry of another index that had the command of a step, as after a wrong offset.
+func (k *checker) formerPlace(s Step) (former entryID) {
+	for _, c := range k.Calls {
+		if c == s.Call {
+			break
+		}
+		for _, e := range c.Entries {
+			if !bytes.Equal(e.Command, s.Command) || e.EntryID == former {
+				continue
+			}
+			if former.Known() || e.Index == s.Entry.Index { // a command that is given often says nothing
+				return entryID{}
+			}
+			former = e.EntryID
+		}
+	}
+	return former
 }
 
 // checkCompleteness looks for a leader without an entry that the leader of an earlier term called committed.

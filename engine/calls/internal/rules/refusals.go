@@ -40,8 +40,12 @@ func (k *checker) checkRefusals() {
 			continue
 		}
 		k.forgetful[linkOf(c)] = true
-		k.report(Violation{Rule: LogMatching, Mismatch: Forgotten, Entry: e, Restarted: k.Interrupted(c.To, ack.Handled, c.Handled),
-			Earlier: Step{Call: ack, Claim: Acknowledges, Entry: ack.End()}, Later: Step{Call: c, Claim: Refuses, Entry: e}})
+		v := Violation{Rule: LogMatching, Mismatch: Forgotten, Entry: e, Restarted: k.Interrupted(c.To, ack.Handled, c.Handled),
+			Earlier: Step{Call: ack, Claim: Acknowledges, Entry: ack.End()}, Later: Step{Call: c, Claim: Refuses, Entry: e}}
+		if k.report(v); v.Restarted {
+			v.Rule = EntriesOutlastCrashes
+			k.report(v)
+		}
 	}
 }
 
@@ -86,12 +90,13 @@ func (k *checker) shorter(v *Violation) *call {
 	if v.Earlier.Claim != Acknowledges {
 		return nil
 	}
+	voter, until := v.Later.Node(), v.Later.At()
 	for _, m := range slices.Backward(k.arrived) {
 		c := m.Call
 		late := c.Handled != callfile.Never && c.Handled >= ack.Sent || c.Returned != callfile.Never && c.Returned >= ack.Sent ||
 			c.Handled == callfile.Never && !k.AtReceivers
-		if late && c.To == vote.To && c.Kind == callfile.Append && c.Outcome != callfile.Refused && c.End().Index < v.Entry.Index &&
-			ack.Term <= c.Term && c.Term <= vote.Term && m.At <= vote.Handled {
+		if late && c.To == voter && c.Kind == callfile.Append && c.Outcome != callfile.Refused && c.End().Index < v.Entry.Index &&
+			ack.Term <= c.Term && c.Term <= vote.Term && m.At <= until {
 			return c
 		}
 	}

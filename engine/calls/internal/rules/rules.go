@@ -1,4 +1,4 @@
-// Package rules finds where calls prove that a rule of Raft was broken, and what stalls where none was.
+// Package rules finds where calls prove that a rule of Raft was broken.
 //
 // It claims only what holds however the calls were delayed. A request may leave long after its arguments were read, a handler runs at
 // some time between the sending and the return, and a request without a reply may have taken effect. So two things at one node are
@@ -22,7 +22,9 @@ type Rule uint8
 
 // The rules. Of two that are broken at one moment, the earlier one here is the cause.
 const (
-	OneVote Rule = iota
+	TermNeverFalls Rule = iota
+	EntriesOutlastCrashes
+	OneVote
 	ElectionRestriction
 	ElectionSafety
 	CommitByMajority
@@ -45,6 +47,7 @@ const (
 	Grants             // its vote
 	Acknowledges       // that its log matches the leader's up to the Entry
 	Refuses            // what follows the Entry
+	Follows            // the sender, as the leader of its term
 )
 
 // Step is a call of a proof.
@@ -104,7 +107,9 @@ type Violation struct {
 	Entry          entryID // that it is about
 	Copies         int     // how many servers had acknowledged the Entry, the leader included
 	Restarted      bool    // the node of Later crashed between the two
-	Shorter        *call   // may have made a voter drop the Entry, which explains its vote as well
+	// Shifted is the entry that had the command of Later before, if that is another one than Entry.
+	Shifted entryID
+	Shorter *call // may have made a voter drop the Entry, which explains its vote as well
 }
 
 // Proof returns all steps by time.
@@ -125,21 +130,31 @@ func (v *Violation) At() int64 {
 // checker holds what the rules share.
 type checker struct {
 	*callfile.File
-	moments   []callfile.Moment
-	arrived   []callfile.Moment // the arrivals
-	reigns    map[reignKey]*reign
-	ordered   []*reign           // by their first calls
-	byTerm    map[int64][]*reign // more than one only where election safety is broken
-	carried   map[entryID]bool   // the entries that some call carries
-	forgetful map[link]bool      // the followers that are known to have lost an entry
-	first     [ruleCount]*Violation
+	moments    []callfile.Moment
+	arrived    []callfile.Moment // the arrivals
+	reigns     map[reignKey]*reign
+	ordered    []*reign           // by their first calls
+	byTerm     map[int64][]*reign // more than one only where election safety is broken
+	carried    map[entryID]bool   // the entries that some call carries
+	forgetful  map[link]bool      // the followers that are known to have lost an entry
+	first      [ruleCount]*Violation
+	everywhere *call
 }
 
-// Check returns the first violation of each rule, by time. The moments are those of the file.
-func Check(f *callfile.File, moments []callfile.Moment) []Violation {
+// Result is what the rules come to.
+type Result struct {
+	Violations []Violation // the first of each rule, by time
+	// Everywhere is the first call that commits an entry of an earlier term because every server has it. That departs
+	// from figure 2, but is safe. It is nil if there is none.
+	Everywhere *call
+}
+
+// Check judges a file, whose moments are given.
+func Check(f *callfile.File, moments []callfile.Moment) Result {
 	k := &checker{File: f, moments: moments, reigns: map[reignKey]*reign{}, byTerm: map[int64][]*reign{}, carried: map[entryID]bool{}}
 	k.arrived, k.forgetful = k.arrivals(), map[link]bool{}
 	k.readReigns()
+	k.checkTerms()
 	k.checkRefusals()
 	k.checkVotes()
 	k.checkCommits()
@@ -147,9 +162,17 @@ func Check(f *callfile.File, moments []callfile.Moment) []Violation {
 	k.checkAcceptances()
 	for _, off := range Unchecked(f) {
 		k.first[off.Rule] = nil
+		if off.Rule == ElectionRestriction { // both go by the logs of candidates
+			k.first[EntriesOutlastCrashes] = nil
+		}
 	}
-	if v := k.first[ElectionRestriction]; v != nil {
-		v.Shorter = k.shorter(v)
+	for _, v := range []*Violation{k.first[ElectionRestriction], k.first[EntriesOutlastCrashes]} {
+		if v != nil && v.Mismatch != Forgotten {
+			v.Shorter = k.shorter(v)
+		}
+	}
+	if v := k.first[LogMatching]; v != nil && v.Mismatch == OtherCommand {
+		v.Shifted = k.formerPlace(v.Later)
 	}
 	var all []Violation
 	for _, v := range k.first {
@@ -158,7 +181,7 @@ func Check(f *callfile.File, moments []callfile.Moment) []Violation {
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Violation) int { return cmp.Compare(a.At(), b.At()) })
-	return all
+	return Result{all, k.everywhere}
 }
 
 func (k *checker) report(v Violation) {

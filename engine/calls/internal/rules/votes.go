@@ -40,6 +40,7 @@ func (k *checker) checkVotes() {
 			// A request that nobody handled may be that of a crashed instance, which runs on for a while in the lab.
 			if step := (Step{Call: c, Claim: Campaigns, Entry: c.Last}); !c.Flagged && (c.Handled != callfile.Never || !k.Interrupted(c.From, k.Calls[0].Sent, c.Sent)) {
 				k.vote(votes, step)
+				k.checkLogAfterRestart(from, c)
 				k.learn(from, step, c.Term)
 			}
 		case c.Kind == callfile.Vote && m.Phase == callfile.Handled && k.binds(c):

@@ -1,0 +1,71 @@
+package calls
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/calls/internal/callfile"
+	"tabletop/engine/calls/internal/rules"
+)
+
+// advice returns the usual reasons for a broken rule. The calls prove none of them.
+func (w teller) advice(v *rules.Violation) string {
+	if v.Shorter != nil {
+		return joined(w.usualReason(v), fmt.Sprintf("The AppendEntries in line %d ends before the entry, and must not remove it (§5.3).",
+			v.Shorter.Line))
+	}
+	return w.usualReason(v)
+}
+
+func (w teller) usualReason(v *rules.Violation) string {
+	const logOnDisk = "It crashed in between: the log must be on disk before it answers"
+	forItself := v.Earlier.Claim == rules.Campaigns || v.Later.Claim == rules.Campaigns
+	restartsAreRecorded := slices.ContainsFunc(w.Events, func(e callfile.Event) bool { return e.Kind == callfile.Start })
+	switch {
+	case v.Rule == rules.TermNeverFalls && v.Restarted:
+		return "Save currentTerm before each reply, and restore it after a crash."
+	case v.Rule == rules.TermNeverFalls:
+		return "A request whose term is below currentTerm must be refused, and must not change currentTerm."
+	case v.Rule == rules.OneVote && v.Restarted:
+		return "It crashed in between: votedFor must be on disk before it answers."
+	case v.Rule == rules.OneVote && forItself:
+		return "A candidate sets votedFor to itself, and only a new term clears that. " +
+			"Or it did not mean to campaign in this term: it read its term for the request after releasing the lock."
+	case v.Rule == rules.OneVote:
+		return "Only a new term clears votedFor."
+	case v.Rule == rules.ElectionRestriction && v.Restarted:
+		return logOnDisk + ". If it is, the logs are compared wrongly."
+	case v.Restarted:
+		return logOnDisk + ", and be restored."
+	case v.Rule == rules.ElectionRestriction && v.Earlier.Claim == rules.Holds && !restartsAreRecorded:
+		return "If it restarted in between, record its crash and start: a leader may send an entry before it has written it."
+	case v.Rule == rules.CommitByMajority:
+		return "matchIndex is the request's PrevLogIndex plus its entries, and not the log's end when the reply comes. " +
+			"It begins at 0 in each term, and a reply to an earlier term's request does not count."
+	case v.Shifted.Known():
+		return "The indexes have shifted. If the log is cut for a snapshot, check the snapshot's offset."
+	}
+	return ""
+}
+
+// crashIn returns the crash that lies between the calls of a proof, nil for none.
+func (w teller) crashIn(v *rules.Violation) *Step {
+	if !v.Restarted {
+		return nil
+	}
+	node := v.Later.Node()
+	e, found := w.FirstEvent(node, v.Earlier.At(), v.Later.At(), callfile.Crash, callfile.Start)
+	if !found {
+		return nil
+	}
+	text := w.Nodes[node] + " crashes, and keeps only what it has saved."
+	if e.Kind == callfile.Start {
+		text = w.Nodes[node] + " starts again, with only what it has saved."
+	}
+	return &Step{Event: w.Processes[e.Line], Line: e.Line, Text: text}
+}
+
+func (w teller) committedEverywhere(c *callfile.Call) string {
+	return fmt.Sprintf("In line %d, %s commits an entry of an earlier term that every server has. That departs from figure 2, "+
+		"but is safe (section 3.6.2 of Ongaro's dissertation).", c.Line, w.Nodes[c.From])
+}

@@ -1,0 +1,148 @@
+package progress
+
+import (
+	"slices"
+
+	"tabletop/engine/calls/internal/callfile"
+)
+
+// The first step: a leader exists.
+
+// electionLimit is how long a cluster may be without a leader. The lab allows five seconds.
+const electionLimit = 4 * second
+
+// campaign is the replies that a candidate got while it was still in its term.
+type campaign struct {
+	first             *call
+	answered, granted map[int]bool
+	refusals          []*call
+}
+
+// noLeader looks at the elections since the group last heard from a leader.
+func (w *window) noLeader() (Stall, bool) {
+	const several, many = 3, 5
+	calls, since := w.calls, w.waitingSince
+	for i, c := range w.calls {
+		if c.Kind.FromLeader() && c.Term == w.leader.term && c.ReplyTerm <= c.Term {
+			calls, since = w.calls[i+1:], c.Sent
+		}
+	}
+	long := w.to-since >= electionLimit
+	if !slices.ContainsFunc(calls, func(c *call) bool { return !c.Kind.FromLeader() }) {
+		return Stall{Kind: NoCandidate, Length: w.to - since}, long
+	}
+	campaigns := w.answeredCampaigns(calls)
+	failed, won := Stall{Kind: SplitVotes}, Stall{Kind: NeverLeads}
+	for _, k := range campaigns {
+		if failed.Last == nil || k.first.Term > failed.Last.Term {
+			failed.add(k.first)
+		}
+		if len(k.granted) >= w.Majority() {
+			won.add(k.first)
+			won.Node = k.first.From
+		}
+	}
+	if failed.Count < many && (failed.Count < several || !long) {
+		return Stall{}, false
+	}
+	if won.Count >= several {
+		return won, true
+	}
+	if s := w.neverAsks(calls, campaigns); s.Count >= several {
+		return s, true
+	}
+	return failed, true
+}
+
+// answeredCampaigns returns those that a majority answered in time, and whose terms got no leader.
+func (w *window) answeredCampaigns(calls []*call) (all []*campaign) {
+	led := map[int64]bool{}
+	for l := range w.leaders {
+		led[l.term] = true
+	}
+	campaigns := map[leadership]*campaign{}
+	for _, c := range calls {
+		inTime := c.Returned != callfile.Never && c.Returned < w.leftAt(leadershipOf(c))
+		if c.Kind != callfile.Vote || !inTime || led[c.Term] {
+			continue
+		}
+		k := campaigns[leadershipOf(c)]
+		if k == nil {
+			k = &campaign{first: c, answered: map[int]bool{c.From: true}, granted: map[int]bool{c.From: true}}
+			campaigns[leadershipOf(c)], all = k, append(all, k)
+		}
+		k.answered[c.To] = true
+		if c.Outcome == callfile.Accepted && answeredInTime(c) {
+			k.granted[c.To] = true
+		} else if c.Outcome == callfile.Refused {
+			k.refusals = append(k.refusals, c)
+		}
+	}
+	return slices.DeleteFunc(all, func(k *campaign) bool { return len(k.answered) < w.Majority() })
+}
+
+// neverAsks finds the server with the latest log, if it refuses those that are behind it and does not campaign.
+func (w *window) neverAsks(calls []*call, campaigns []*campaign) Stall {
+	best := w.group[0]
+	for _, n := range w.group {
+		if w.servers[best].log.Behind(w.servers[n].log) {
+			best = n
+		}
+	}
+	s := Stall{Kind: NeverAsks, Node: best, Entry: w.servers[best].log, Needed: len(w.group) == w.Majority()}
+	if slices.ContainsFunc(calls, func(c *call) bool { return c.From == best && !c.Kind.FromLeader() }) {
+		return s
+	}
+	for _, k := range campaigns {
+		if i := slices.IndexFunc(k.refusals, func(c *call) bool { return c.To == best && c.Last.Behind(s.Entry) }); i >= 0 {
+			s.add(k.refusals[i])
+		}
+	}
+	return s
+}
+
+// contact is a time in which a follower accepted every heartbeat of one leader.
+type contact struct {
+	first, last *call
+	calls       int
+}
+
+func (c contact) length() int64 { return c.last.Handled - c.first.Handled }
+
+// timerNotReset finds followers that campaign in the middle of a leader's heartbeats. If any follower stays quiet for
+// much longer than those did, heartbeats do reset the timer.
+func (h *history) timerNotReset() (Stall, bool) {
+	const (
+		shortestTimeout = 140_000 // a little less than the paper's
+		longestTimeout  = 3 * second
+		fewestCalls     = 3
+	)
+	if slices.ContainsFunc(h.Types, func(t *callfile.Type) bool { return t.Handover }) {
+		return Stall{}, false
+	}
+	steady := max(shortestTimeout, h.heartbeat*4/3)
+	s, contacts := Stall{Kind: TimerNotReset}, make([]contact, len(h.Nodes))
+	var longestQuiet, longestWait int64
+	for _, m := range h.moments {
+		c := m.Call
+		switch from, to := &contacts[c.From], &contacts[c.To]; {
+		case m.Phase == callfile.Handled && c.Kind != callfile.Snapshot && accepted(c):
+			if to.calls == 0 || leadershipOf(to.last) != leadershipOf(c) || c.Handled-to.last.Handled > steady {
+				*to = contact{first: c}
+			}
+			to.last, to.calls = c, to.calls+1
+			longestQuiet = max(longestQuiet, to.length())
+		case m.Phase == callfile.Sent && c.Kind == callfile.Vote && from.calls > 0 && c.Term > from.last.Term:
+			hearsLeader := from.calls >= fewestCalls && c.Sent-from.last.Handled <= steady && from.length() >= shortestTimeout
+			if hearsLeader && from.length() <= longestTimeout && !h.Interrupted(c.From, from.first.Handled, c.Sent) {
+				if s.add(c); s.Count == 1 {
+					s.Node, s.Peer, s.Ground = c.From, from.last.From, from.last
+				}
+				longestWait = max(longestWait, from.length())
+			}
+			*from = contact{}
+		}
+	}
+	once := s.Count == 1 && longestWait >= second/2 && longestQuiet <= longestWait+second/2
+	return s, once || s.Count > 1 && longestQuiet <= 2*longestWait+second/2
+}

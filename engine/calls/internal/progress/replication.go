@@ -1,0 +1,244 @@
+package progress
+
+import (
+	"bytes"
+	"slices"
+
+	"tabletop/engine/calls/internal/callfile"
+)
+
+// The steps from a leader's sending an entry to the followers' hearing of its commit.
+
+// longEnough is for how long a leader's calls must lack something. The lab's tester waits two seconds.
+const longEnough = 3 * second / 2
+
+// commandUnsent finds that no call has the command, although a leader was heard.
+func (w *window) commandUnsent(command string) (Stall, bool) {
+	const longestRecorded = 64 // lab records a hash of a longer one
+	unread := func(t *callfile.Type) bool { return t.Carried && !t.Has(callfile.EntryCommand) }
+	if command == "" || len(command) > longestRecorded || w.followers() == nil || slices.ContainsFunc(w.Types, unread) {
+		return Stall{}, false
+	}
+	mayBeIt := func(e callfile.Entry) bool { return e.Command == nil || bytes.Contains(e.Command, []byte(command)) }
+	if slices.ContainsFunc(w.Calls, func(c *call) bool { return c.Unplaced || slices.ContainsFunc(c.Entries, mayBeIt) }) {
+		return Stall{}, false
+	}
+	s := Stall{Kind: CommandUnsent, Node: w.leader.node}
+	for _, c := range w.callsFrom(max(w.from, w.to-2*second)) {
+		if accepted(c) && leadershipOf(c) == w.leader.leadership {
+			s.add(c)
+		}
+	}
+	return s, s.repeats(longEnough)
+}
+
+// entryUnsent finds a follower to which the leader does not send the next entry, or nothing at all.
+func (w *window) entryUnsent() (Stall, bool) {
+	for _, follower := range w.followers() {
+		l, next := w.leader, w.leader.match[follower].last()+1
+		due := l.own.reaching(next)
+		s := Stall{Kind: EntryUnsent, Node: l.node, Peer: follower, Entry: callfile.EntryID{Index: next}, Ground: due.call}
+		toOthers := s
+		sent := false
+		for _, c := range w.calls {
+			switch {
+			case !c.Kind.FromLeader() || leadershipOf(c) != l.leadership || c.Sent < due.at:
+			case c.To != follower:
+				toOthers.add(c)
+			case c.End().Index >= next || c.Outcome == callfile.Refused || c.Unplaced:
+				sent = true
+			default:
+				s.add(c)
+			}
+		}
+		if !sent && s.repeats(longEnough) {
+			return s, true
+		}
+		if !sent && s.Count == 0 && toOthers.repeats(longEnough) {
+			toOthers.Count = 0
+			return toOthers, true
+		}
+	}
+	return Stall{}, false
+}
+
+// notAccepted finds a follower that the leaders do not bring up to date, or only by one entry for each call.
+func (w *window) notAccepted() (Stall, bool) {
+	if w.leader == nil {
+		return Stall{}, false
+	}
+	for _, follower := range w.group {
+		if s := w.refusalLoop(follower); s.repeats(patience) {
+			return s, true
+		}
+		for _, s := range w.singleSteps(follower) {
+			if s.repeats(patience) {
+				return s, true
+			}
+		}
+	}
+	return Stall{}, false
+}
+
+// refusalLoop returns the call that a follower has refused most often since it last accepted one.
+func (w *window) refusalLoop(follower int) (most Stall) {
+	refused := map[int64]Stall{}
+	for _, c := range w.calls {
+		if c.Kind != callfile.Append || c.To != follower || !answeredInTime(c) || c.Unplaced {
+			continue
+		}
+		if c.Outcome != callfile.Refused {
+			if len(c.Entries) > 0 {
+				clear(refused)
+				most = Stall{}
+			}
+			continue
+		}
+		s := refused[c.Last.Index]
+		if s.Count > 0 && c.Sent < s.Last.Returned { // its sender could not know better yet
+			continue
+		}
+		s.Kind, s.Node, s.Peer, s.Entry = RefusalLoop, c.From, follower, c.Last
+		s.add(c)
+		refused[c.Last.Index] = s
+		most.keepLonger(s)
+	}
+	return most
+}
+
+// singleSteps returns the longest runs of calls that move a follower by one index each: backwards as it refuses,
+// forwards as it accepts. A follower that has caught up since has none.
+func (w *window) singleSteps(follower int) []Stall {
+	backs, forwards := Stall{}, Stall{}
+	if w.to-w.waitOf(follower) < patience {
+		return nil
+	}
+	var run Stall
+	for _, c := range w.calls {
+		if c.Kind != callfile.Append || c.To != follower || c.Unplaced || c.Outcome == callfile.Unknown || c.Returned == callfile.Never {
+			continue
+		}
+		kind, step, longest := BacksUp, int64(-1), &backs
+		if c.Outcome == callfile.Accepted {
+			kind, step, longest = SendsSingly, 1, &forwards
+		}
+		goesOn := run.Count > 0 && run.Kind == kind && leadershipOf(run.Last) == leadershipOf(c)
+		if goesOn && run.Last.Last.Index == c.Last.Index { // sent again
+			continue
+		}
+		if !goesOn || run.Last.Last.Index+step != c.Last.Index {
+			run = Stall{Kind: kind, Node: c.From, Peer: follower}
+		}
+		if kind == SendsSingly && (len(c.Entries) != 1 || !w.hadMore(c)) {
+			run = Stall{}
+			continue
+		}
+		run.add(c)
+		longest.keepLonger(run)
+	}
+	return []Stall{backs, forwards}
+}
+
+// hadMore reports whether the sender of a call had shown at least two later entries by then.
+func (h *history) hadMore(c *call) bool {
+	l, later := h.leaders[leadershipOf(c)], c.End().Index+2
+	shown := func(match rises) bool { return match.reaching(later).at <= c.Sent }
+	return l.own.reaching(later).at <= c.Sent || l.commit.reaching(later).at <= c.Sent || slices.ContainsFunc(l.match, shown)
+}
+
+// neverCommits finds an entry of the leader's term that a majority has accepted, and that its later calls do not commit.
+func (w *window) neverCommits() (Stall, bool) {
+	followers := w.followers()
+	if followers == nil || slices.ContainsFunc(w.Types, (*callfile.Type).MayTellCommits) {
+		return Stall{}, false
+	}
+	l := w.leader
+	own := l.own.reaching(l.commit.last() + 1)
+	if own.call == nil {
+		return Stall{}, false
+	}
+	s := Stall{Kind: NeverCommits, Node: l.node, Entry: callfile.EntryID{Index: own.to, Term: l.term}}
+	holds := map[int]bool{l.node: true}
+	for _, c := range w.calls {
+		if !accepted(c) || !answeredInTime(c) || leadershipOf(c) != l.leadership {
+			continue
+		}
+		if s.Ground != nil && holds[c.To] && c.Sent > s.Ground.Returned {
+			s.add(c)
+		}
+		if c.Kind == callfile.Append && c.Outcome == callfile.Accepted && c.End().Index >= own.to {
+			holds[c.To] = true
+		}
+		if s.Ground == nil && len(holds) >= w.Majority() {
+			s.Ground = c
+		}
+	}
+	return s, s.repeats(longEnough)
+}
+
+// commitUntold finds a follower that has an entry which is committed, and is not told so.
+func (w *window) commitUntold() (Stall, bool) {
+	for _, follower := range w.followers() {
+		l, next := w.leader, w.servers[follower].heard.last()+1
+		committed, holds := l.commit.reaching(next), l.match[follower].reaching(next)
+		s := Stall{Kind: CommitUntold, Node: l.node, Peer: follower, Entry: callfile.EntryID{Index: next}, Ground: committed.call}
+		for _, c := range w.toFollower(follower) {
+			if c.Sent > max(committed.at, holds.at) && accepted(c) && c.Type.Has(callfile.LeaderCommit) {
+				s.add(c)
+			}
+		}
+		if s.repeats(longEnough) {
+			return s, true
+		}
+	}
+	return Stall{}, false
+}
+
+// snapshotLoop finds the snapshot that a follower answered most often, without getting any further.
+func (h *history) snapshotLoop() (Stall, bool) {
+	var longest Stall
+	runs := make([]Stall, len(h.Nodes))
+	for _, c := range h.Calls {
+		run := &runs[c.To]
+		switch {
+		case c.Kind == callfile.Append && c.Outcome == callfile.Accepted && len(c.Entries) > 0:
+			*run = Stall{}
+		case c.Kind != callfile.Snapshot || !answeredInTime(c) || c.Unplaced || c.Outcome == callfile.Refused:
+		case run.Count > 0 && c.Sent < run.Last.Returned: // its sender could not know better yet
+		default:
+			if run.Count == 0 || run.Entry != c.Last || h.Interrupted(c.To, run.Last.Sent, c.Sent) {
+				*run = Stall{Kind: SnapshotLoop, Peer: c.To, Entry: c.Last}
+			}
+			run.Node = c.From
+			run.add(c)
+			if run.repeats(patience) {
+				longest.keepLonger(*run)
+			}
+		}
+	}
+	return longest, longest.Count > 0
+}
+
+// logResent finds the longest run of calls that bring a follower entries again, which it had acknowledged in time.
+func (h *history) logResent() (Stall, bool) {
+	var longest Stall
+	runs := map[link]Stall{}
+	for _, c := range h.Calls {
+		if c.Kind != callfile.Append || !answeredInTime(c) {
+			continue
+		}
+		run := runs[linkOf(c)]
+		switch {
+		case c.Outcome != callfile.Accepted || len(c.Entries) == 0:
+			run = Stall{}
+		case run.Ground == nil || run.Ground.Last != c.Last:
+			run = Stall{Kind: LogResent, Node: c.From, Peer: c.To, Entry: c.Entries[0].EntryID, Ground: c}
+		case c.Sent > run.Ground.Returned+promptly/2: // the leader has had time to take the reply in
+			run.add(c)
+		}
+		if runs[linkOf(c)] = run; run.repeats(patience / 2) {
+			longest.keepLonger(run)
+		}
+	}
+	return longest, longest.Count > 0
+}
