@@ -27,7 +27,7 @@ type point struct {
 
 // pointForms lists what may follow the word point.
 const pointForms = "NODE, message FROM TO NAME [since MARK], entry NODE NAME, cell NODE [disk|memory] KEY, disk NODE, memory NODE, inbox NODE, " +
-	"answer CLIENT, link NODE NODE, race NODE, quorums or no-leader"
+	"full-reports NODE, answer CLIENT, link NODE NODE, race NODE, quorums or no-leader"
 
 // point reads "THING [: WORDS]".
 func (p *parser) point(l line, text string) error {
@@ -99,7 +99,8 @@ func readPoint(words []string) (point, bool) {
 	case kind == "disk" || kind == "memory":
 		return point{kind: query.ShelfSubject, node: words[1], shelf: kind}, n == 1
 	}
-	of := map[string]query.SubjectKind{"inbox": query.InboxSubject, "answer": query.AnswerSubject, "race": query.RaceSubject}[kind]
+	of := map[string]query.SubjectKind{"inbox": query.InboxSubject, "answer": query.AnswerSubject, "race": query.RaceSubject,
+		"full-reports": query.FullReportsSubject}[kind]
 	return point{kind: of, node: words[1]}, n == 1 && of != query.NoSubject
 }
 

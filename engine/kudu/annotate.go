@@ -16,6 +16,26 @@ func (m *Master) annotateIdentity() {
 	}
 }
 
+// setReported notes whether a server has sent a full report.
+func (m *Master) setReported(d *descriptor, server trace.NodeID, reported bool) {
+	changes := d.reported != reported
+	d.reported = reported
+	if !changes || !m.options.Behaviour.StickyReport || !m.record.Detailed() {
+		return
+	}
+	note := vocab.FullReportHad{Server: server}
+	if reported {
+		note.Term = m.raft.Term()
+	}
+	m.record.Annotate(m.id, m.group, note)
+}
+
+func (m *Master) annotateServers(w catalog.Write) {
+	if len(w.Servers) > 0 && m.record.Detailed() {
+		m.record.Annotate(m.id, m.group, vocab.StoredServers{Names: slices.Clone(m.rows.Servers)})
+	}
+}
+
 // annotateTablets names the tablets that an applied write creates or renames. Only a leader does: a follower that catches up would
 // bring back old names.
 func (m *Master) annotateTablets(w catalog.Write) {

@@ -87,7 +87,8 @@ func (m *Master) heartbeat(in *netsim.Message, h tsHeartbeat, at trace.EventID) 
 			m.beat(in, heartbeatAnswer{status: catalog.AlreadyPresent, leader: leads}, at)
 			return
 		}
-		d.instance, d.reported = h.instance, false
+		d.instance = h.instance
+		m.setReported(d, in.From, false)
 	case d != nil && d.instance == 0: // known from disk: whichever process says its name
 		d.instance = h.instance
 	case d == nil || d.instance != h.instance:
@@ -126,7 +127,7 @@ func (m *Master) report(in *netsim.Message, d *descriptor, h tsHeartbeat, at tra
 			m.beat(in, heartbeatAnswer{status: s}, at)
 			return
 		}
-		d.reported = d.reported || h.report.Full
+		m.setReported(d, in.From, d.reported || h.report.Full)
 		m.beat(in, heartbeatAnswer{leader: true, full: m.options.Behaviour.StickyReport && !d.reported}, at)
 		for _, t := range tasks {
 			m.start(t)

@@ -144,6 +144,7 @@ func (m *Master) Apply(e raftnode.Entry) {
 	m.rows.Apply(w)
 	m.shelve(trace.Disk, w)
 	m.annotateTablets(w)
+	m.annotateServers(w)
 	if m.serves() {
 		m.image.Commit(w)
 		m.shelve(trace.Memory, w)

@@ -216,6 +216,7 @@ func (c *client) says() string {
 	}
 	result := c.scene.text(c.answer)
 	verb, what, _ := strings.Cut(c.scene.text(c.invoke), " ")
+	table, _, _ := strings.Cut(what, " ")
 	if told, ok := narrate.Conclusion(c.scene.traits, c.scene.text(c.invoke), result); ok {
 		return told
 	}
@@ -223,7 +224,7 @@ func (c *client) says() string {
 	case what == "" || !traits.Catalog && !traits.Ring && !c.scene.model.Wall: // the words below are those of tables and rows
 		return paint.Clip(result, 24)
 	case result == vocab.ResultNotFound:
-		return "No " + paint.Clip(what, 14) + " here."
+		return "No " + paint.Clip(table, 14) + " here."
 	case result == vocab.ResultAlreadyPresent:
 		return paint.Clip(what, 14) + " exists."
 	case result == vocab.ResultTimedOut:
@@ -234,6 +235,8 @@ func (c *client) says() string {
 		return paint.Clip(what, 12) + " is created."
 	case result == vocab.ResultOK && verb == "open":
 		return "I have " + paint.Clip(what, 14) + "."
+	case result == vocab.ResultOK && traits.Catalog && doneWords[verb] != "":
+		return paint.Clip(table, 12) + " " + doneWords[verb] + "."
 	}
 	const most = 24
 	if len(verb)+len(": ")+len(result) > most || verb == "insert" || verb == "cas" { // what it was told matters more than what it asked for
@@ -241,3 +244,6 @@ func (c *client) says() string {
 	}
 	return verb + ": " + result
 }
+
+// doneWords follow a table's name when an operation on it has succeeded.
+var doneWords = map[string]string{"alter": "is altered", "rename": "is renamed", "delete": "is deleted", "write": "has the rows"}

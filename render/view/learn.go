@@ -110,8 +110,11 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 		}
 		return r, f.Diagram == query.RingDiagram || f.Diagram == query.BeliefsDiagram || f.Diagram == query.NoDiagram
 	case f.Diagram == query.MapDiagram:
-		r.Kind, r.Open = plan.Tiers, m.openMaster()
-		return r, len(r.Servers) > 0 && slices.Contains(r.Members, r.Open)
+		r.Kind, r.Open = plan.Tiers, m.openMasters()
+		if size.X < plan.WideFrom && slices.ContainsFunc(f.Subjects, hasWordsOnShelf) {
+			r.Open = r.Open[:1] // half of a narrow stage has no room for them
+		}
+		return r, len(r.Servers) > 0 && slices.Contains(r.Members, r.Open[0])
 	case f.Tablet != "":
 		r.Kind, r.TallServers = plan.Tiers, true
 		return r, f.Diagram != query.MembersDiagram && len(r.Servers) > 0
@@ -129,20 +132,25 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || first == 0 || slices.Contains(r.Members, first))
 }
 
+// hasWordsOnShelf reports whether an author's words are to stand within a node's disk or memory.
+func hasWordsOnShelf(s query.Subject) bool {
+	onShelf := s.Kind == query.CellSubject || s.Kind == query.ShelfSubject || s.Kind == query.FullReportsSubject
+	return onShelf && s.Words != ""
+}
+
 // leavesOut reports whether the focus is to be drawn without a node, because it names only others of that kind.
 func (m *Model) leavesOut(n trace.NodeID) bool {
 	t, named := m.Cursor.Trace(), m.Focus.Nodes
 	return m.Focus.Only && !slices.Contains(named, n) && slices.ContainsFunc(named, func(o trace.NodeID) bool { return t.Node(o).Kind == t.Node(n).Kind })
 }
 
-// openMaster returns the master whose map is meant.
-func (m *Model) openMaster() trace.NodeID {
-	for _, n := range m.Focus.Nodes {
-		if m.Cursor.Trace().Node(n).Kind == trace.Master {
-			return n
-		}
+// openMasters returns the masters whose maps are meant: those that the focus names, or else all.
+func (m *Model) openMasters() []trace.NodeID {
+	isOther := func(n trace.NodeID) bool { return m.Cursor.Trace().Node(n).Kind != trace.Master }
+	if named := slices.DeleteFunc(slices.Clone(m.Focus.Nodes), isOther); len(named) > 0 {
+		return named
 	}
-	return m.State().DefaultSubject(m.group())
+	return m.State().MastersByLeadership(m.group())
 }
 
 func (m *Model) group() trace.GroupID {
@@ -210,7 +218,7 @@ func (s *scene) grounds(p *paint.Pen, panels *panel.Panels) {
 	layout := s.layout.plan
 	for i := range s.nodes[:s.masters] {
 		n, spot := &s.nodes[i], layout.Spots[i]
-		if !spot.Band.Empty() && !s.layout.gliding && spot.Node != layout.Open {
+		if !spot.Band.Empty() && !s.layout.gliding && !layout.IsOpen(spot.Node) {
 			style := draw.Style{Fill: draw.Fade(draw.Panel, 0.6)}
 			if n.focused() {
 				style = draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
@@ -221,12 +229,14 @@ func (s *scene) grounds(p *paint.Pen, panels *panel.Panels) {
 	switch {
 	case layout.Kind == plan.Ring:
 		panels.DrawRing()
-	case layout.Open != 0:
-		line := draw.Hair
-		if n := s.member(layout.Open); n.known && n.process == trace.Running {
-			line = draw.Term(n.term)
+	case layout.Open != nil:
+		for _, id := range layout.Open {
+			line := draw.Hair
+			if n := s.member(id); n.known && n.process == trace.Running && (n.leads() || len(layout.Open) == 1) {
+				line = draw.Term(n.term)
+			}
+			panel.Card(p, layout.Spot(id).Band, layout.Spot(id).Box, line)
 		}
-		panel.Card(p, layout.Spot(layout.Open).Band, layout.Spot(layout.Open).Box, line)
 	case layout.Kind != plan.Tiers:
 		s.links(p)
 	}

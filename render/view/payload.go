@@ -91,7 +91,8 @@ func (s *scene) payloads(p *paint.Pen, panels *panel.Panels) {
 			v.labelLink(p)
 			continue
 		case v.faint:
-			if open := s.layout.plan.Spot(s.layout.plan.Open); v.form != answer && !recede && (open == nil || !open.Box.Contains(v.at)) {
+			covers := func(open trace.NodeID) bool { return s.layout.plan.Spot(open).Box.Contains(v.at) }
+			if v.form != answer && !recede && !slices.ContainsFunc(s.layout.plan.Open, covers) {
 				p.List.Circle(v.at, 4, draw.Style{Fill: draw.Fade(v.line(), 0.5)})
 			}
 		case room > 0 && s.carry(p, v, panels):
@@ -140,7 +141,12 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 	case fills && v.held && !s.atStop(): // it waits in its place to be read
 		v.at = slot
 	case s.still(v):
-		box, room := s.settle(p, panels, v, func(shift float32) draw.Rect { return boxAt(along(max(0, min(v.done+shift, 1)))) })
+		box, room := s.settle(p, panels, v, func(shift float32) draw.Rect {
+			if above, ok := s.aboveServer(v); ok && shift == 0 {
+				return boxAt(above)
+			}
+			return boxAt(along(max(0, min(v.done+shift, 1))))
+		})
 		if room {
 			v.at = paint.Centre(box)
 			c.Draw(p, box, v.line())

@@ -1,6 +1,7 @@
 package view
 
 import (
+	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -52,10 +53,17 @@ func (m *Model) Prominence(send trace.EventID) query.Prominence {
 		return p
 	}
 	kind := t.Node(other).Kind
-	if kind == trace.TabletServer && m.Focus.Tablet == "" || kind == trace.Master && m.Focus.Diagram == query.MapDiagram && other != m.openMaster() {
+	if kind == trace.TabletServer && m.Focus.Tablet == "" || kind == trace.Master && m.Focus.Diagram == query.MapDiagram && !m.followsReportsTo(other) {
 		return max(p, query.Faint)
 	}
 	return p
+}
+
+// followsReportsTo reports whether a map shows what a master and the tablet servers tell each other. With several
+// masters open, the heartbeats of all would hide those that matter.
+func (m *Model) followsReportsTo(master trace.NodeID) bool {
+	open := m.openMasters()
+	return master == open[0] || master == m.State().DefaultSubject(m.group()) && slices.Contains(open, master)
 }
 
 // aboutValues reports whether a message between members makes sense to somebody who knows nothing of raft. Its heartbeats, its votes and the appends

@@ -29,12 +29,21 @@ func (s *scene) wayInTiers(from, to Place) (way, bool) {
 	if state.Empty() || other.At.Y < state.Min.Y {
 		return nil, false
 	}
-	edge := draw.Point{X: max(state.Min.X+16, min(other.At.X, state.Max.X-16-aside)), Y: state.Max.Y}
+	inside := float32(16)
+	if len(layout.Open) > 1 { // at its corner it would seem to be the neighbour's
+		inside = state.Dx() / 4
+	}
+	edge := draw.Point{X: max(state.Min.X+inside, min(other.At.X, state.Max.X-16-aside)), Y: state.Max.Y}
 	w := way{s.rim(other, paint.Direction(other.At, edge)), edge}
 	if other.tabletServer() {
-		w[0].X, w[1].X = w[0].X+aside, w[1].X+aside
+		w = way{{X: other.At.X + aside, Y: s.layout.area(other).Min.Y}, edge.Add(aside, 0)}
+		if paint.Abs(edge.X-other.At.X) > 1 && len(layout.Open) > 1 { // it runs along below the other masters, and enters its own at the side
+			y := state.Max.Y + 16 - aside/4
+			x := edge.X + aside
+			w = way{w[0], {X: w[0].X, Y: y}, {X: x, Y: y}, {X: x, Y: state.Max.Y}}
+		}
 	} else if paint.Abs(edge.X-other.At.X) < 40 { // the pill is too near for a message to stand between the two
-		w = way{s.rim(other, draw.Point{X: 1}), {X: s.layout.area(other).Max.X + 20 + aside, Y: edge.Y}}
+		w = way{s.rim(other, draw.Point{X: 1}), {X: s.layout.area(other).Max.X + 44 + aside, Y: edge.Y}}
 	}
 	if from.Radius != 0 {
 		slices.Reverse(w)
@@ -87,4 +96,19 @@ func (s *scene) wayPastRace(from, to Place) (way, bool) {
 		slices.Reverse(w)
 	}
 	return w, true
+}
+
+// aboveServer returns where a message between a tablet server and one of several open masters rests: above the server,
+// since the ways to a master meet. It reports false for any other message.
+func (s *scene) aboveServer(v *moving) (draw.Point, bool) {
+	layout := s.layout.plan
+	server, master := v.event.Node, v.event.Peer
+	if layout.IsOpen(server) {
+		server, master = master, server
+	}
+	if len(layout.Open) < 2 || !layout.IsOpen(master) || !slices.Contains(layout.Servers, server) {
+		return draw.Point{}, false
+	}
+	card := layout.Spot(server)
+	return draw.Point{X: card.At.X, Y: card.Box.Min.Y - 20}, true
 }

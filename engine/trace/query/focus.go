@@ -26,7 +26,7 @@ const (
 // Focus is what a viewer is to look at.
 type Focus struct {
 	Diagram Diagram
-	Nodes   []trace.NodeID // the first matters most; a map compares the first two masters
+	Nodes   []trace.NodeID // the first matters most; a map opens its masters, as many as have room
 	Tablet  string         // whose log or members are meant, by its name or id; empty for the main group. Of a ring: the key
 	ValuesStyle
 	// The rest is for the Learn picture.
@@ -46,7 +46,7 @@ type ValuesStyle struct {
 
 // Opening returns what is shown before a first stop with this focus: the same arrangement, with nothing to look at yet.
 func (f Focus) Opening() Focus {
-	if !f.Only {
+	if !f.Only && f.Diagram != MapDiagram { // these arrange the nodes by those that they name
 		f.Nodes = nil
 	}
 	f.Tablet, f.Subjects, f.Dim, f.Moved = "", nil, false, 0

@@ -55,6 +55,9 @@ type member struct {
 	campaigns  history[campaign]
 	matches    map[trace.NodeID]history[vocab.Match]
 	reports    map[string]history[[]report] // by tablet
+
+	fullReports   history[[]vocab.FullReportHad]
+	storedServers history[[]string]
 }
 
 type memberKey struct {
@@ -75,6 +78,8 @@ type Index struct {
 	members             map[memberKey]*member
 	entries             map[entryKey]string
 	mapsLeaders         bool // a master has a map of replicas anywhere in the trace
+	notesFullReports    bool // and a note of a full report
+	storesServers       bool // and a list of servers on disk
 	tablets             map[string]history[vocab.TabletName]
 	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
 	leaders             map[trace.GroupID]history[struct{}]      // the events that show an election
@@ -153,6 +158,8 @@ func (x *Index) readEvent(id trace.EventID) {
 		}
 	case trace.Invoke:
 		x.callers[e.Node] = true
+	case trace.Crash:
+		x.forgetFullReports(id, e.Node)
 	case trace.Wipe:
 		x.wipe(id, e)
 	case trace.PreCampaign, trace.Campaign, trace.Elected, trace.Receive:
@@ -174,6 +181,7 @@ func (x *Index) wipe(id trace.EventID, e *trace.Event) {
 		if m := x.members[memberKey{e.Node, g + 1}]; m != nil && (e.Group == 0 || e.Group == g+1) {
 			m.log.set(id, Log{Known: true})
 			m.configs.set(id, vocab.Config{})
+			m.storedServers.set(id, nil)
 			if e.Group == 0 {
 				m.identities.set(id, vocab.Identity{})
 			}
@@ -194,6 +202,12 @@ func (x *Index) readAnnotation(a trace.Annotation) {
 		x.entries[entryKey{a.Group, v.EntryID}] = v.Name
 	case vocab.Lease:
 		setIfChanged(&m.leases, a.Event, v)
+	case vocab.FullReportHad:
+		x.notesFullReports = true
+		m.noteFullReport(a.Event, v)
+	case vocab.StoredServers:
+		x.storesServers = true
+		m.storedServers.set(a.Event, v.Names)
 	case vocab.Identity:
 		setIfChanged(&m.identities, a.Event, v)
 	case vocab.Match:

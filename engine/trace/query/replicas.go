@@ -72,6 +72,8 @@ type Tablet struct {
 	Disk, Reported, Lowest, Highest vocab.Version
 	// The server that leads it by its row on the master's disk, and by the master's map of replicas. Each is empty for none.
 	Leader, MappedLeader string
+	// StoredTable is its table's name on the master's disk, which may have missed a rename. It is empty without a row.
+	StoredTable string
 }
 
 // VersionDiffers reports whether a schema version of the master's is not that of every replica.
@@ -98,6 +100,9 @@ func differs(believed, actual ReplicaRole) bool {
 type Server struct {
 	Node  trace.NodeID
 	Heard trace.EventID // what last refreshed its registration, NoEvent if it is not registered
+	// FullReport is the term of the full report after which the master asks for no other, 0 for none.
+	FullReport uint64
+	Stored     bool // in the list on the master's disk
 }
 
 // ReplicaMap is what a master knows of tablets and their servers, beside the truth.
@@ -109,6 +114,10 @@ type ReplicaMap struct {
 	Logged  bool     // from logs, which tell neither the master's disk nor what each report carried
 	// MapsLeaders says that masters keep the tablets' leaders in a map in memory, which only reports fill, as in Kudu 0.7.
 	MapsLeaders bool
+	// NotesFullReports and StoresServers say whether masters have what Server.FullReport and Server.Stored tell.
+	NotesFullReports, StoresServers bool
+	// BeforeCrash is the map as it was when the master crashed, nil for one that has not. It must not be changed.
+	BeforeCrash *ReplicaMap
 }
 
 // LeftOver reports whether a server still has a replica of a tablet that the master's disk has as deleted or replaced.
@@ -189,7 +198,7 @@ func (s State) newMapBuilder() *mapBuilder {
 	b := &mapBuilder{State: s, servers: map[string]int{}, tablets: map[string]int{}, squares: map[[2]int]int{}}
 	b.ReplicaMap.Logged, b.MapsLeaders = s.Logged(), s.index.mapsLeaders
 	for i, n := range s.NodesOf(trace.TabletServer) {
-		b.servers[s.Trace().Node(n).Name], b.Servers = i, append(b.Servers, Server{n, trace.NoEvent})
+		b.servers[s.Trace().Node(n).Name], b.Servers = i, append(b.Servers, Server{Node: n, Heard: trace.NoEvent})
 		b.readServer(n)
 	}
 	return b
@@ -200,14 +209,7 @@ func (s State) HostedTablets() []Tablet { return s.cachedMap(0, 0).Tablets }
 
 // ReplicaMap returns what a master knows of tablets. The group is that of the masters. Its tablets and squares must not be changed.
 func (s State) ReplicaMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
-	m := s.cachedMap(master, g)
-	m.Servers = slices.Clone(m.Servers)
-	for c := range s.cells(master, trace.Memory, vocab.Server) {
-		if i := slices.IndexFunc(m.Servers, func(server Server) bool { return s.Trace().Node(server.Node).Name == c.Name }); i >= 0 {
-			m.Servers[i].Heard = c.Source
-		}
-	}
-	return m
+	return s.withServers(s.cachedMap(master, g), g)
 }
 
 func (b *mapBuilder) readServer(n trace.NodeID) {
@@ -263,7 +265,13 @@ func (b *mapBuilder) readDisk() {
 		}
 		i := b.tablet(c.Name)
 		b.Tablets[i].State, b.Tablets[i].Leader = row.State, row.Leader
-		if v, ok := versions[b.Tablets[i].Table]; ok && !row.State.Gone() {
+		b.Tablets[i].StoredTable = b.Tablets[i].Table
+		for _, name := range b.index.tablets[c.Name].upTo(b.Event()) {
+			if _, stored := versions[name.value.Table]; stored {
+				b.Tablets[i].StoredTable = name.value.Table
+			}
+		}
+		if v, ok := versions[b.Tablets[i].StoredTable]; ok && !row.State.Gone() {
 			b.Tablets[i].Disk = v
 		}
 		for _, server := range slices.Concat(row.Voters, row.NonVoters) {

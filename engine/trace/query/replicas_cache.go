@@ -45,13 +45,30 @@ func (s State) cachedMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
 	}
 	m, ok := cache.maps[key]
 	if !ok {
-		b := s.newMapBuilder()
-		if b.Master = master; master != 0 {
-			b.readDisk()
-			b.readMemory(g)
-		}
-		m = b.sorted()
+		m = s.newMap(master, g)
+		m.BeforeCrash = s.mapBeforeCrash(master, g)
 		cache.maps[key] = m
 	}
 	return m
+}
+
+func (s State) newMap(master trace.NodeID, g trace.GroupID) ReplicaMap {
+	b := s.newMapBuilder()
+	if b.Master = master; master != 0 {
+		b.readDisk()
+		b.readMemory(g)
+	}
+	return b.sorted()
+}
+
+func (s State) mapBeforeCrash(master trace.NodeID, g trace.GroupID) *ReplicaMap {
+	if master == 0 {
+		return nil
+	}
+	if process, started := s.Process(master); !started || process != trace.Crashed {
+		return nil
+	}
+	before := State{s.Trace().Cursor(), s.index}
+	before.Seek(s.Node(master).Process.Source - 1)
+	return new(before.withServers(before.newMap(master, g), g))
 }

@@ -11,20 +11,21 @@ type SubjectKind uint8
 
 // The kinds of subject, each with the fields that name one.
 const (
-	NoSubject       SubjectKind = iota
-	NodeSubject                 // Node
-	MessageSubject              // Event sends it, from Node to Peer
-	EntrySubject                // in the log of Node, or missing there: Index, or Name
-	DroppedSubject              // what Node has last removed from its log
-	CellSubject                 // Node, Shelf and Name; Index is that of the entry that set it, 0 for none
-	ShelfSubject                // Node and Shelf
-	InboxSubject                // what Node has read since its last pause, and what waits
-	AnswerSubject               // what the client Node was told last; Event sends that, NoEvent if nobody answered
-	LinkSubject                 // the fault between Node and Peer
-	QuorumsSubject              // those of the last two ballots
-	RaceSubject                 // the EchoRace of Node
-	NoLeaderSubject             // the time before the last election in which no node led
-	FlowSubject                 // what Node has sent Peer, with its Fate; drawn only with OmitState
+	NoSubject          SubjectKind = iota
+	NodeSubject                    // Node
+	MessageSubject                 // Event sends it, from Node to Peer
+	EntrySubject                   // in the log of Node, or missing there: Index, or Name
+	DroppedSubject                 // what Node has last removed from its log
+	CellSubject                    // Node, Shelf and Name; Index is that of the entry that set it, 0 for none
+	ShelfSubject                   // Node and Shelf
+	InboxSubject                   // what Node has read since its last pause, and what waits
+	AnswerSubject                  // what the client Node was told last; Event sends that, NoEvent if nobody answered
+	LinkSubject                    // the fault between Node and Peer
+	QuorumsSubject                 // those of the last two ballots
+	RaceSubject                    // the EchoRace of Node
+	NoLeaderSubject                // the time before the last election in which no node led
+	FlowSubject                    // what Node has sent Peer, with its Fate; drawn only with OmitState
+	FullReportsSubject             // the notes of the master Node on who has sent it a full report
 )
 
 // Fate is what has become of the messages of a FlowSubject.

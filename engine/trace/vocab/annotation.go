@@ -47,5 +47,15 @@ func (n TabletName) String() string {
 	return n.Table + " #" + strconv.Itoa(n.Number)
 }
 
+// FullReportHad is a master's note that a tablet server has sent it a full report, so that it need not ask for one.
+// Only masters that never ask twice have such notes. A Term of 0 drops the note.
+type FullReportHad struct {
+	Server trace.NodeID
+	Term   uint64
+}
+
+// StoredServers is the list of tablet servers on a master's disk, where masters keep one.
+type StoredServers struct{ Names []string }
+
 // NoOp is the EntryName of the empty entry with which a leader begins its term.
 const NoOp = "no-op"

@@ -62,6 +62,9 @@ func (d *Display) compose() {
 			m.Focus.Diagram = query.MapDiagram
 		}
 	}
+	if d.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.MapDiagram {
+		m.Focus.Nodes = withOtherMasters(m.Focus.Nodes, m.State().MastersByLeadership(m.Group))
+	}
 	if b, _ := d.player.Branch(); n > 0 && !d.run.growing() {
 		m.About = &b.Stops[n-1]
 	}
@@ -75,6 +78,12 @@ func (d *Display) compose() {
 	}
 	d.player.SetPace(d.matters)
 	p.layOut(d.roomBesideLanes(n))
+}
+
+// withOtherMasters keeps the other masters open beside a node that was clicked, so that a failover can be watched.
+func withOtherMasters(clicked, masters []trace.NodeID) []trace.NodeID {
+	others := slices.DeleteFunc(masters, func(n trace.NodeID) bool { return slices.Contains(clicked, n) })
+	return slices.Concat(clicked, others)
 }
 
 // isAboutTablets reports whether a run that does not say what to look at is best drawn by its tablets. A sandbox is, while

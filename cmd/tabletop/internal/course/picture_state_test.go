@@ -151,7 +151,7 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 }
 
 func TestAMastersKnownReplicasAreTheEngines(t *testing.T) {
-	atRandom(t, "kudu", query.MapDiagram, func(t *testing.T, m *view.Model, p *picture) int {
+	atRandom(t, "kudu", query.MapDiagram, func(t *testing.T, m *view.Model, _ *picture) int {
 		master := m.State().DefaultSubject(m.Group)
 		cell, _ := query.Find(m.Cursor.Trace(), m.Cursor.Node(master), trace.Memory, vocab.KeyRebuilt)
 		rebuilt, ok := vocab.ParseRebuilt(cell.Text)
@@ -161,6 +161,8 @@ func TestAMastersKnownReplicasAreTheEngines(t *testing.T) {
 		if len(m.State().Tables(master, trace.Disk)) == 0 { // the engine does not count anew when a table is deleted
 			return 0
 		}
+		m.Focus.Nodes = []trace.NodeID{master}
+		p := pictureOf(m, desktop)
 		var unknown, leaders []string
 		for c := range query.Cells(m.Cursor.Trace(), m.Cursor.Node(master), trace.Disk, vocab.Tablet) {
 			row := vocab.ParseTabletRow(c.Text)
@@ -176,7 +178,7 @@ func TestAMastersKnownReplicasAreTheEngines(t *testing.T) {
 			}
 		}
 		require.Equal(t, unknown, p.wordsWhere(func(op draw.Op) bool { return op.String == "? not reported" }))
-		disk, memory, _ := strings.Cut(strings.ReplaceAll(strings.Join(p.words(), "\n"), "✗ ", ""), "\nMemory\n")
+		disk, memory, _ := strings.Cut(strings.ReplaceAll(strings.Join(p.words(), "\n"), "✗ ", ""), "'s memory\n")
 		require.Subset(t, strings.Split(disk, "\n"), leaders)
 		if !m.State().ReplicaMap(master, m.Group).MapsLeaders {
 			require.NotRegexp(t, `(?m)^ts-\d leads`, memory)

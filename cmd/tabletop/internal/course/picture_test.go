@@ -169,10 +169,11 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		words []string
 	}{
 		{"kudu-basics", 2, []string{"heartbeat", "tablet server"}},
-		{"hard-soft", 4, []string{"schema version, as reported", "? not reported", "ts-2 leads", "Cannot tell whether each tablet has the newest schema"}},
-		{"hard-soft", 5, []string{"full report: v0 v0 v0", "v0", "Can tell that each tablet has reported the newest schema"}},
-		{"hard-soft", 7, []string{"emptied by the crash", "lost", "orders, tablet #3"}},
-		{"kudu-1353", 8, []string{"empty report: no news", "? not reported", "looks only here", "ts-1 leads", "never looks here"}},
+		{"hard-soft", 4, []string{"M3's memory", "schema version", "?", "ts-2 leads", "Lacks the versions"}},
+		{"hard-soft", 5, []string{"full report: v0 v0 v0", "v0", "Has the versions"}},
+		{"hard-soft", 7, []string{"lost in the crash", "M3's disk", "orders #3"}},
+		{"kudu-1353", 7, []string{"? not reported", "looks only here", "ts-1 leads", "never looks here"}},
+		{"kudu-1353", 8, []string{"empty report: no news", "has had a full report from", "all 3, in term 1", "so asks for none"}},
 		{"kudu-3266", 8, []string{"Wrong answer", "STALE", "lacks table-1", "2. Client: open table-1", "C: term is 2", "“table-1 is created.”"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
 		{"cassandra-17461", 7, []string{"1. chooses whom to ask", "echo reply", "still not read", "The echo is too late"}},

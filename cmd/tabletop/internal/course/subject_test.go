@@ -138,8 +138,8 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-server-dies 3":      {`under-replicated`},
 		"kudu-3266 4":             {`I lead term 1`, `I lead term 2`},
 		"kudu-3266 7":             {`lacks table-1`, `Has read\|.*open table-1\|Unread\|.*term is 2`, `No table-1`},
-		"hard-soft 2":             {`Disk.*ts-2 leads.*Memory.*version.*\?`},
-		"kudu-1353 6":             {`Disk.*ts-1 leads.*Memory.*Cannot send the change.*\?`, `No answer`},
+		"hard-soft 2":             {`disk.*ts-2.*memory.*version.*\?`},
+		"kudu-1353 6":             {`disk.*ts-1 leads.*memory.*\?`, `No answer`},
 		"paxos-basics 6":          {`its row\|red`, `not applied`},
 		"cassandra-both-writes 3": {`its row\|blue.*its row\|red`, `share no node`},
 		"cassandra-17461 3":       {`1\. chooses.*\|2\. reads the echo`, `the only promise`},
@@ -197,7 +197,7 @@ func TestAReportStaysUntilItIsReadAndNoOlderOneComesBack(t *testing.T) {
 		read := slices.ContainsFunc(tr.Events[l.Story.Stops[3].Event:e+1], func(ev trace.Event) bool {
 			return ev.Kind == trace.Note && ev.Node == m.Focus.Nodes[0] && strings.HasPrefix(tr.Text(ev.Text), "full report")
 		})
-		require.Equal(t, !read, strings.Contains(words, "not reported"), "event %d", e)
+		require.Equal(t, !read, strings.Contains(words, "Lacks the versions"), "event %d", e)
 	}
 	assert.Equal(t, 3, full)
 }
@@ -228,11 +228,11 @@ func TestWordsAboutACellStandOnItsShelf(t *testing.T) {
 	l := lessonNamed(t, "kudu-1353")
 	for _, stage := range stages {
 		top := map[string]float32{}
-		for _, op := range pictureOf(l.toStop(l.model(), 8), stage).texts() {
+		for _, op := range pictureOf(l.toStop(l.model(), 7), stage).texts() {
 			top[op.String] = op.At.Y
 		}
-		assert.Less(t, top["never looks here"], top["Memory"]-10, stage)
-		assert.GreaterOrEqual(t, top["looks only here"], top["Memory"]-5, stage)
+		assert.Less(t, top["never looks here"], top["M1's memory"]+top["memory"]-10, stage)
+		assert.GreaterOrEqual(t, top["looks only here"], top["M1's memory"]+top["memory"]-5, stage)
 		assert.Less(t, top["looks only here"], top["servers"]+top["tablet servers that it knows"]+5, stage)
 	}
 }

@@ -51,6 +51,8 @@ func Of(p *panel.Panels, subjects []query.Subject, node trace.NodeID, room float
 			f.cell(s)
 		} else if s.Node == node && s.Kind == query.RaceSubject {
 			f.echoRace()
+		} else if s.Node == node && s.Kind == query.FullReportsSubject {
+			f.fullReports()
 		}
 	}
 	if f.all == nil && p.Diagram == query.MapDiagram && slices.Contains(p.Nodes, node) {
@@ -149,6 +151,8 @@ func (f *facts) cell(s query.Subject) {
 		f.tabletLeader(name, s.Shelf)
 	case is(vocab.Reported):
 		f.schemaVersions()
+	case is(vocab.Server) && s.Shelf == trace.Disk:
+		f.storedServers()
 	case is(vocab.Server):
 		f.servers()
 	case is(vocab.Value) && f.isNew("values"):
@@ -211,6 +215,21 @@ func (f *facts) servers() {
 		}
 	}
 	f.has("knows " + trace.Counted(known, "server"))
+}
+
+func (f *facts) storedServers() {
+	isMissing := func(s query.Server) bool { return !s.Stored }
+	if stored := slices.DeleteFunc(f.ReplicaMap(f.node, f.Main).Servers, isMissing); len(stored) > 0 {
+		f.has("On disk: a list of " + trace.Counted(len(stored), "server"))
+	} else {
+		f.lacks("On disk: no list of servers")
+	}
+}
+
+func (f *facts) fullReports() {
+	if chip, had := piece.FullReports(f.ReplicaMap(f.node, f.Main)); had {
+		f.has("Full reports: " + chip.Text)
+	}
 }
 
 func (f *facts) paxosValue(key string, committed bool) {

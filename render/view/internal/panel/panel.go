@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
 )
 
@@ -61,8 +62,10 @@ func (p *Panels) Draw() {
 	switch {
 	case p.Plan.Kind == plan.Ring:
 		p.drawAcceptors()
-	case p.Plan.Open != 0:
-		p.drawMaster()
+	case p.Plan.Open != nil:
+		for _, id := range p.Plan.Open {
+			p.drawMaster(id)
+		}
 	case p.Plan.Kind == plan.Bare || p.Plan.Values == plan.ValuesAlone:
 	case p.Diagram == query.LogDiagram:
 		p.drawLogs()
@@ -76,7 +79,7 @@ func (p *Panels) Draw() {
 	}
 }
 
-const lineHigh = 20
+const lineHigh, rowHigh = 20, piece.ChipHigh + 3
 
 // write sets words and keeps others off them.
 func (p *Panels) write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {

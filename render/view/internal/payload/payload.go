@@ -116,6 +116,12 @@ func (v message) payload() Payload {
 	return out
 }
 
+var plainWords = map[string]string{
+	vocab.ResultNotFound:       "not found",
+	vocab.ResultAlreadyPresent: "exists already",
+	vocab.HandshakeLabel:       "connect",
+}
+
 // plainResult puts words in place of the names that programs give to results.
 func plainResult(text string) string {
 	if strings.HasPrefix(text, "connection ") {
@@ -124,7 +130,7 @@ func plainResult(text string) string {
 	if strings.Contains(text, "_") && text == strings.ToUpper(text) {
 		return strings.ToLower(strings.ReplaceAll(text, "_", " "))
 	}
-	return cmp.Or(map[string]string{vocab.ResultNotFound: "not found", vocab.ResultAlreadyPresent: "exists already"}[text], text)
+	return cmp.Or(plainWords[text], text)
 }
 
 // written returns an append as it is drawn where no log is: it goes to its receiver's values, and without terms it is just a value.

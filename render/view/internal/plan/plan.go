@@ -46,7 +46,7 @@ type Request struct {
 	Brief                     bool // of a Ring, or else Bare with any servers below
 	Size                      draw.Point
 	Members, Servers, Clients []trace.NodeID // the members of a ring in the order of their tokens
-	Open                      trace.NodeID   // in Tiers: the master whose disk and memory are shown, 0 for none
+	Open                      []trace.NodeID // in Tiers: the masters whose disk and memory are shown, as many of the first as have room
 	TallState                 bool           // in Rows: the state needs the second line of the status
 	Columns                   bool           // in Tiers: each master has its state below it
 	Values                    Values
@@ -171,3 +171,6 @@ func (p *Plan) serverRow(area draw.Rect) {
 		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: box, Panel: box})
 	}
 }
+
+// IsOpen reports whether a master's disk and memory are shown.
+func (p *Plan) IsOpen(n trace.NodeID) bool { return slices.Contains(p.Open, n) }

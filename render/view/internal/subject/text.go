@@ -39,6 +39,8 @@ func place(t *trace.Trace, s query.Subject) string {
 		return "the link between " + node + " and " + name(t, s.Peer)
 	case query.FlowSubject:
 		return "what " + node + " sends to " + name(t, s.Peer)
+	case query.FullReportsSubject:
+		return "which full reports " + node + " remembers"
 	case query.QuorumsSubject:
 		return "who takes part in each write"
 	case query.RaceSubject:

@@ -1,0 +1,80 @@
+package query
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+func (m *member) noteFullReport(id trace.EventID, note vocab.FullReportHad) {
+	had, _ := m.fullReports.last()
+	others := slices.DeleteFunc(slices.Clone(had), func(o vocab.FullReportHad) bool { return o.Server == note.Server })
+	m.fullReports.set(id, append(others, note))
+}
+
+// forgetFullReports drops a node's notes, which are only in its memory.
+func (x *Index) forgetFullReports(id trace.EventID, node trace.NodeID) {
+	for g := range trace.GroupID(len(x.trace.Groups())) {
+		if m := x.members[memberKey{node, g + 1}]; m != nil && len(m.fullReports) > 0 {
+			m.fullReports.set(id, nil)
+		}
+	}
+}
+
+// withServers adds to a map what its master knows of each tablet server. Heartbeats change that, so it is not cached.
+func (s State) withServers(m ReplicaMap, g trace.GroupID) ReplicaMap {
+	m.NotesFullReports, m.StoresServers = s.index.notesFullReports, s.index.storesServers
+	m.Servers = slices.Clone(m.Servers)
+	for c := range s.cells(m.Master, trace.Memory, vocab.Server) {
+		named := func(server Server) bool { return s.Trace().Node(server.Node).Name == c.Name }
+		if i := slices.IndexFunc(m.Servers, named); i >= 0 {
+			m.Servers[i].Heard = c.Source
+		}
+	}
+	master := s.member(m.Master, g)
+	notes, _ := master.fullReports.at(s.Event())
+	stored, _ := master.storedServers.at(s.Event())
+	for i := range m.Servers {
+		server := &m.Servers[i]
+		server.Stored = slices.Contains(stored, s.Trace().Node(server.Node).Name)
+		for _, note := range notes {
+			if note.Server == server.Node {
+				server.FullReport = note.Term
+			}
+		}
+	}
+	return m
+}
+
+// FullReports returns from how many servers the master has a note of a full report, and the latest term of those.
+func (m ReplicaMap) FullReports() (servers int, term uint64) {
+	for _, server := range m.Servers {
+		if server.FullReport != 0 {
+			servers++
+			term = max(term, server.FullReport)
+		}
+	}
+	return servers, term
+}
+
+// MastersByLeadership returns all masters: the leader, then those that have led, the latest first, then the others.
+func (s State) MastersByLeadership(g trace.GroupID) []trace.NodeID {
+	all := []trace.NodeID{s.DefaultSubject(g)}
+	add := func(n trace.NodeID) {
+		if !slices.Contains(all, n) {
+			all = append(all, n)
+		}
+	}
+	masters := s.NodesOf(trace.Master)
+	for _, election := range slices.Backward(s.index.elections[g].upTo(s.Event())) {
+		if len(all) >= len(masters) {
+			break
+		}
+		add(s.Trace().Events[election.value].Node)
+	}
+	for _, n := range masters {
+		add(n)
+	}
+	return all
+}

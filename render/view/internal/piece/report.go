@@ -1,0 +1,23 @@
+package piece
+
+import (
+	"fmt"
+
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+)
+
+// FullReports says from how many servers a master remembers a full report, and of which term. It reports false for none.
+func FullReports(m query.ReplicaMap) (Chip, bool) {
+	servers, term := m.FullReports()
+	if servers == 0 {
+		return Dashed("none", draw.Hair, draw.Muted), false
+	}
+	from := fmt.Sprintf("%d of %d", servers, len(m.Servers))
+	if servers == len(m.Servers) {
+		from = fmt.Sprintf("all %d", servers)
+	}
+	chip := Filled(fmt.Sprintf("%s, in term %d", from, term))
+	chip.Short = from
+	return chip, true
+}
