@@ -27,6 +27,7 @@ const goodSync = 10_000
 type variant struct {
 	id, settings, text string
 	change, flag, cost string // for the table
+	price              string // the quantity that the scene measures for it, empty for none
 	bears              bool   // on the incident's cause, so that the table has it
 }
 
@@ -52,7 +53,7 @@ func (in *Incident) readCures() []variant {
 		wrong = in.Recording.LeaderChanged && !in.onlyStops()
 	}
 	index := variant{id: readIndex, settings: "read=read-index", text: "A leader asks a majority before it answers a read.",
-		change: "confirm each read with a majority", cost: "a round trip for each read; needs a change of code", bears: wrong}
+		change: "confirm each read with a majority", cost: "a round trip for each read; needs a change of code", price: "quickest-read", bears: wrong}
 	if in.KeyValue {
 		index.settings, index.change, index.flag, index.cost = "", "only linearizable reads", "etcdctl get --consistency=l", "a round trip to a majority for each read"
 		if in.Read == readIndex {
@@ -77,7 +78,7 @@ func (in *Incident) electionCures() []variant {
 	}
 	elected, was := in.Recording.Elections > 0, in.electionTimeout()
 	if v, ok := in.timeoutCure(longerTimeout, "five times as long", 5*was); ok {
-		v.bears = elected && !in.onlyStops()
+		v.bears, v.price = elected && !in.onlyStops(), "failover"
 		all = append(all, v)
 	}
 	if v, ok := in.timeoutCure("shorter-timeout", "half as long", was/2); ok && in.KeyValue {

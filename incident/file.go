@@ -65,6 +65,9 @@ func (in *Incident) file(c choice) string {
 		if v.change != "" {
 			s.line("title %s %s", v.id, v.change)
 		}
+		if v.price != "" {
+			s.line("price %s %s", v.id, v.price)
+		}
 	}
 	s.line("\n-- settings --")
 	for _, set := range in.settings(c) {

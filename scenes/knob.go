@@ -235,7 +235,8 @@ func (s *Scene) Changes() []Variant {
 	if s.IsDrill() { // its other variant is the same run
 		return nil
 	}
-	return s.Variants[min(1, len(s.Variants)):]
+	others := slices.Clone(s.Variants[min(1, len(s.Variants)):])
+	return slices.DeleteFunc(others, func(v Variant) bool { return v.Aside })
 }
 
 // setAside takes the variants with a line "end" off the scene's list. They tell no lesson, and run only for who names them.

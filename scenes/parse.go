@@ -134,7 +134,7 @@ func (p *parser) complete(at int) error {
 	case len(p.scene.script) == 0 && !p.scene.Sandbox:
 		return p.errorf(at, "the script is empty: want a command, a wait, a stop or an expectation")
 	}
-	return cmp.Or(p.captioned(), p.completeChallenge(), p.completeKnob())
+	return cmp.Or(p.captioned(), p.completeChallenge(), p.completeKnob(), p.completeQuantities())
 }
 
 // identified reports a scene without an id or a title.
@@ -228,6 +228,12 @@ func (p *parser) variant(at int, text string) error {
 	if words[0] == "title" && !declares {
 		return p.variantTitle(at, words[1:])
 	}
+	if (words[0] == "measure" || words[0] == "price") && !declares {
+		return p.variantQuantity(at, words[0], strings.Join(words[1:], " "))
+	}
+	if words[0] == "aside" && len(words) > 1 && !declares {
+		return p.variantsAside(at, words[1:])
+	}
 	if words[0] == "luck" && len(words) == 2 {
 		return p.variantLuck(at, words[1])
 	}
@@ -281,6 +287,18 @@ func (p *parser) variantLuck(at int, id string) error {
 		return p.errorf(at, "luck: there is no variant %q above", id)
 	}
 	p.scene.Variants[i].Luck = true
+	return nil
+}
+
+// variantsAside reads the ids behind the word aside.
+func (p *parser) variantsAside(at int, ids []string) error {
+	for _, id := range ids {
+		i := slices.IndexFunc(p.scene.Variants, func(v Variant) bool { return v.ID == id })
+		if i < 1 {
+			return p.errorf(at, "aside %q: want variants above, other than the first", id)
+		}
+		p.scene.Variants[i].Aside = true
+	}
 	return nil
 }
 

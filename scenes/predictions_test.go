@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
@@ -12,6 +13,7 @@ import (
 func continued(t *testing.T, id, line, script string) *Scene {
 	head, _, found := strings.Cut(string(read(id+".scene")), "\n"+line+"\n")
 	require.True(t, found, "%s has no line %q", id, line)
+	head = regexp.MustCompile(`(?m)^(measure|price) .*$`).ReplaceAllString(head, "") // their marks may be cut off
 	s, err := Parse(id, []byte(head+"\n"+line+"\n"+script+"\n"))
 	require.NoError(t, err)
 	return s

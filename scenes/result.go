@@ -15,14 +15,21 @@ type Result struct {
 	Linearizable bool `json:"linearizable"`
 	AsDocumented bool `json:"as_documented"`
 	// Read and Write are the medians of the requests that ended, in whatever way.
-	Read         trace.Time `json:"read_us"`
-	QuickestRead trace.Time `json:"quickest_read_us"` // that a server answered
-	SlowestRead  trace.Time `json:"slowest_read_us"`
-	Write        trace.Time `json:"write_us"`
-	SlowestWrite trace.Time `json:"slowest_write_us"`
-	Failover     trace.Time `json:"failover_us"`
-	Messages     []int      `json:"messages"` // sent in each whole second
-	Roles        Roles      `json:"roles,omitempty"`
+	Read         trace.Time      `json:"read_us"`
+	QuickestRead trace.Time      `json:"quickest_read_us"` // that a server answered
+	SlowestRead  trace.Time      `json:"slowest_read_us"`
+	Write        trace.Time      `json:"write_us"`
+	SlowestWrite trace.Time      `json:"slowest_write_us"`
+	Failover     trace.Time      `json:"failover_us"`
+	Messages     []int           `json:"messages"` // sent in each whole second
+	Roles        Roles           `json:"roles,omitempty"`
+	Marks        map[string]Mark `json:"marks,omitempty"`
+}
+
+// Mark is where a run passed a line "mark" of its script.
+type Mark struct {
+	At     trace.Time `json:"at_us"`
+	Missed int        `json:"missed"` // stops before it
 }
 
 // Result runs the scene once, as a hunt does.
@@ -39,7 +46,7 @@ func (s *Scene) Result(o Options) (Result, error) {
 	result := Result{Outcome: sample.Outcome, Bad: r.wentWrong(sample.Outcome), Messages: r.cluster.SentBySecond()}
 	result.Linearizable = sample.Linearizable != nil && *sample.Linearizable
 	result.AsDocumented = sample.AsDocumented
-	result.Roles = r.roles
+	result.Roles, result.Marks = r.roles, r.passed
 	var reads, answered, writes []trace.Time
 	for _, op := range trace.Operations(t) {
 		if !op.Open() && op.Reads() {

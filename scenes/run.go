@@ -194,6 +194,7 @@ type runner struct {
 	acts         []engine.Act
 	acted        trace.Time // when the last act was carried out
 	marks        map[string]trace.Time
+	passed       map[string]Mark
 	names        map[string]trace.NodeID // given by let
 	roles        Roles
 	racers       []watchedRacer
@@ -304,7 +305,7 @@ func (r *runner) line(l line) error {
 	case l.racer != nil:
 		r.startRacer(l.racer)
 	case l.mark != "":
-		r.marks[l.mark] = r.cluster.Now()
+		r.mark(l.mark)
 	case l.expect != nil:
 		ok := r.judgeAll(l.expect.conditions) == met
 		if !ok {
@@ -318,6 +319,20 @@ func (r *runner) line(l line) error {
 		return r.stop(l.stop)
 	}
 	return nil
+}
+
+func (r *runner) mark(name string) {
+	r.marks[name] = r.cluster.Now()
+	m := Mark{At: r.cluster.Now()}
+	for _, s := range r.stops {
+		if !s.Occurred {
+			m.Missed++
+		}
+	}
+	if r.passed == nil {
+		r.passed = map[string]Mark{}
+	}
+	r.passed[name] = m
 }
 
 // do carries out a command and writes it into the journal.

@@ -74,8 +74,10 @@ type Variant struct {
 	Text         string
 	Outcome      check.Outcome
 	Linearizable bool
-	Luck         bool   // it meets a milder fault and changes nothing in the system, so it is no cure
-	Assumes      string // what the change relies on and no run measures, empty for nothing
+	Luck         bool       // it meets a milder fault and changes nothing in the system, so it is no cure
+	Assumes      string     // what the change relies on and no run measures, empty for nothing
+	Aside        bool       // it is another case, and is not set against the default variant as a change
+	Quantities   []Quantity // its measures and prices
 	set          engine.Settings
 	cluster      int // of a recorded scene
 }

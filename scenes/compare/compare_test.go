@@ -4,13 +4,11 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
@@ -178,55 +176,14 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 		{"kudu-1353", "hard-state", 9, 9, "on its disk"},
 		{"cassandra-17461", "v2-wait", 7, 7, "waits for the echo"},
 		{"etcd-slow-disk", "long-timeout", 5, 5, "outlasts the stall"},
-		{"recover-dead-master", "copy", 5, 10, "no table-1"},
+		{"recover-dead-master", "copy", 5, 5, "begins too late"},
+		{"raft-partition", "check-quorum", 6, 6, "steps down while it is still cut off"},
+		{"failover", "serial", 0, 6, "asks the paused M1 first"},
 	} {
 		sc := find(t, c.scene)
 		p := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, scenes.Options{Variant: c.variant}))
 		assert.Equal(t, []int{c.parts, c.stop}, []int{p.Parts, p.Changed.Stop}, "%s %s", c.scene, c.variant)
 		assert.Contains(t, p.Sentence(), c.sentence)
-	}
-}
-
-func TestEveryChangeOfAFailureHasAReason(t *testing.T) {
-	for _, id := range slices.Concat(scenes.CorePath(), []string{"cassandra-17461", "lease-clock", "etcd-slow-disk", "etcd-rejoin", "raft-livelock"}) {
-		sc := find(t, id)
-		if sc.Sandbox || sc.Variants[0].Outcome == check.Clean && sc.BadText(sc.DefaultVariant) == "" {
-			continue
-		}
-		for _, v := range sc.Variants {
-			_, reason := run(t, sc, scenes.Options{Variant: v.ID}).Reason()
-			assert.NotEmpty(t, reason, "%s %s", id, v.ID)
-			assert.LessOrEqual(t, len([]rune(reason)), 110, reason)
-			assert.NotContains(t, reason, "–")
-		}
-	}
-}
-
-func TestPricesAreThoseOfTheChange(t *testing.T) {
-	for _, c := range []struct {
-		scene, variant string
-		want           compare.Cost
-		none           bool
-	}{
-		{scene: "etcd-slow-disk", variant: "long-timeout", want: compare.Failover},
-		{scene: "kudu-1353", variant: "heartbeat-all", want: compare.Messages},
-		{scene: "why-replicate", variant: "ask-majority", want: compare.SlowestRead},
-		{scene: "kudu-3266", variant: "check-quorum", none: true},
-		{scene: "kudu-1353", variant: "full-report", none: true}, // its runs are shorter, and no busier
-	} {
-		t.Run(c.variant, func(t *testing.T) {
-			t.Parallel()
-			sc, o, n := find(t, c.scene), scenes.Options{Variant: c.variant}, seeds(compare.PairRuns)
-			p, before, after := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, o)), count(t, sc, scenes.Options{}, n), count(t, sc, o, n)
-			prices, sentence := p.Prices(before, after)
-			assert.Equal(t, c.none, strings.HasPrefix(sentence, "No price"), sentence)
-			if !c.none {
-				assert.Equal(t, c.want, prices[0].Cost)
-				assert.Contains(t, sentence, prices[0].Cost.Figure(prices[0].Changed))
-			}
-			_, sentence = p.Prices(before, after[:5])
-			assert.Empty(t, sentence, "five runs do not tell")
-		})
 	}
 }
 
@@ -250,13 +207,4 @@ func TestNoSentenceIsSaidOfABadRunAndOfAGoodOne(t *testing.T) {
 			assert.Len(t, seen, 2)
 		})
 	}
-}
-
-func TestWithoutAReasonASentenceSaysWhatTheRunShows(t *testing.T) {
-	sc := find(t, "raft-partition")
-	p := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, scenes.Options{Variant: "check-quorum"}))
-	assert.Equal(t, "The change makes no difference at any stop.", p.Sentence())
-	sc = find(t, "cassandra-range-movement")
-	p = compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, scenes.Options{Variant: "t1-v1"}))
-	assert.Contains(t, p.Sentence(), "This run now goes wrong. A second insert is applied as well.")
 }

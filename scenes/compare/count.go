@@ -1,5 +1,6 @@
 // Package compare sets runs of one scene against each other: those at the values of its knob, and those of a change against the
-// original. It counts bad runs, finds where two runs part and what a change costs, and words each of these, for the page and for exports.
+// original. It counts bad runs, finds where two runs part, measures what the scene names for a change, and
+// words each of these, for the page and for exports.
 //
 //	counts, err := compare.Count(scene, scene.Knob.Options("10ms"), 1, compare.KnobRuns)
 //	counts.Bad(), counts.Typical()
@@ -9,8 +10,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"tabletop/engine/check"
+	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
 
@@ -82,6 +85,30 @@ func (c Counts) Share() string {
 		return fmt.Sprintf("none in %d runs", len(c))
 	}
 	return fmt.Sprintf("%d of %d runs", c.Bad(), len(c))
+}
+
+// CountsBadRuns reports whether bad runs are what a scene is about.
+func CountsBadRuns(sc *scenes.Scene) bool {
+	fails := func(v scenes.Variant) bool { return v.Outcome != check.Clean }
+	return sc.BadText(sc.DefaultVariant) != "" || slices.ContainsFunc(sc.Variants, fails)
+}
+
+// Heading returns what stands above the runs of one side of a pair: the name of its bad runs, and their share. Where
+// the scene is not about bad runs and neither side has one, there is no name, and the runs are only counted.
+func Heading(sc *scenes.Scene, variant string, own, other Counts) (badName, share string) {
+	if !CountsBadRuns(sc) && own.Bad()+other.Bad() == 0 {
+		return "", trace.Counted(len(own), "run")
+	}
+	return BadName(sc, variant, own, other), own.Share()
+}
+
+// LowerFirst has a phrase go on within a sentence, unless it begins with a name such as M1.
+func LowerFirst(phrase string) string {
+	runes := []rune(phrase)
+	if len(runes) > 1 && (unicode.IsLower(runes[1]) || strings.HasPrefix(phrase, "A ")) {
+		runes[0] = unicode.ToLower(runes[0])
+	}
+	return string(runes)
 }
 
 // Conditions says how the runs of a knob differ from the lesson's, and what its real points are of.

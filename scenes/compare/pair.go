@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"unicode"
 
 	"tabletop/engine/check"
@@ -24,14 +23,6 @@ type Pair struct {
 	Original, Changed Side
 	// Parts is the first stop at which the runs differ, 0 if they never do.
 	Parts int
-	how   difference
-}
-
-// difference is what two runs differ in at a stop. It is empty if that is only what the stop waited for.
-type difference struct {
-	leaders [2]leadership
-	answers [2]trace.Operation
-	served  [2]int // how many requests have ended, where that differs by more than timing explains
 }
 
 // leadership is who was elected last before an event.
@@ -46,7 +37,7 @@ type leadership struct {
 func NewPair(original, changed *scenes.Run) Pair {
 	p := Pair{Original: Side{Run: original}, Changed: Side{Run: changed}}
 	for n := 1; n <= max(len(original.Stops), len(changed.Stops)) && p.Parts == 0; n++ {
-		if p.how = differenceAt(original, changed, n); p.how != (difference{}) || !original.SameStop(changed, n) {
+		if !original.SameStop(changed, n) || differAt(original, changed, n) {
 			p.Parts = n
 		}
 	}
@@ -60,31 +51,23 @@ func NewPair(original, changed *scenes.Run) Pair {
 	return p
 }
 
-// differenceAt compares who leads, and what clients were told. Times are not compared: a change that adds one message moves all
-// later ones a little.
-func differenceAt(a, b *scenes.Run, stop int) (d difference) {
-	if stop > len(a.Stops) || stop > len(b.Stops) {
-		return d
-	}
+// differAt compares who leads, and what clients were told, at a stop that two runs share. Times are not compared: a
+// change that adds one message moves all later ones a little.
+func differAt(a, b *scenes.Run, stop int) bool {
 	x, y := a.Stops[stop-1].Event, b.Stops[stop-1].Event
 	theirs := byClient(b.Trace)
 	for client, own := range byClient(a.Trace) {
 		for i, op := range own[:min(len(own), len(theirs[client]))] {
-			if other := theirs[client][i]; !op.Open() && op.End <= x && !other.Open() && other.End <= y && op.Op == other.Op && op.Result != other.Result {
-				return difference{answers: [2]trace.Operation{op, other}}
+			other := theirs[client][i]
+			bothEnded := !op.Open() && op.End <= x && !other.Open() && other.End <= y
+			if bothEnded && op.Op == other.Op && op.Result != other.Result {
+				return true
 			}
 		}
 	}
-	if !a.SameStop(b, stop) { // the stops may lie far apart
-		later := max(a.Trace.TimeOf(x), b.Trace.TimeOf(y))
-		x, y = a.Trace.At(later), b.Trace.At(later)
-	}
-	if first, second := leaderAt(a.Trace, x), leaderAt(b.Trace, y); first != second {
-		d.leaders = [2]leadership{first, second}
-	} else if own, other := ended(a.Trace, x), ended(b.Trace, y); 10*min(own, other)+30 < 9*max(own, other) { // by a tenth, and three more
-		d.served = [2]int{own, other}
-	}
-	return d
+	own, other := ended(a.Trace, x), ended(b.Trace, y)
+	servedFarFewer := 10*min(own, other)+30 < 9*max(own, other) // by a tenth, and three more
+	return servedFarFewer || leaderAt(a.Trace, x) != leaderAt(b.Trace, y)
 }
 
 func ended(t *trace.Trace, at trace.EventID) (n int) {
@@ -162,52 +145,24 @@ func (s Side) Focus() query.Focus {
 // Sentence returns what is said of the side where it is shown.
 func (s Side) Sentence() string { return Sentence(s.Run, s.Stop) }
 
-// Sentence says why the change worked or did not, if the scene does. Otherwise it says whether it did in this run, and what differs.
+// Sentence says why the change worked or did not, if the scene does. Otherwise it is the caption of the change's stop.
 func (p Pair) Sentence() string {
 	if _, reason := p.Changed.Run.Reason(); reason != "" {
 		return reason
 	}
-	verdict := map[[2]bool]string{{true, true}: "This run still goes wrong. ", {true, false}: "This run no longer goes wrong. ",
-		{false, true}: "This run now goes wrong. "}[[2]bool{p.Original.Run.Bad, p.Changed.Run.Bad}]
-	how, was, is := p.how, p.how.leaders[0], p.how.leaders[1]
-	switch {
-	case p.Parts == 0:
-		return verdict + "The change makes no difference at any stop."
-	case p.Changed.Stop != p.Parts || p.Original.Stop != p.Parts && how.served != [2]int{}:
-	case how.answers[0].Op != "":
-		return verdict + fmt.Sprintf("With the change “%s” ends in %s; without it, in %s.", how.answers[0].Op, how.answers[1].Result, how.answers[0].Result)
-	case how.served != [2]int{}:
-		return verdict + fmt.Sprintf("With the change %d requests have ended by now; without it, %d.", how.served[1], how.served[0])
-	case was.node != 0 && is.node != 0 && (was.node != is.node || was.term != is.term):
-		return verdict + fmt.Sprintf("With the change %s was elected last, in term %d; without it, %s in term %d.", p.Changed.Run.Trace.Node(is.node).Name, is.term,
-			p.Original.Run.Trace.Node(was.node).Name, was.term)
-	}
-	return verdict + p.Changed.Sentence()
+	return p.Changed.Sentence()
 }
 
-// Prices returns what the change costs, and a sentence on that. Both are empty while too few runs are counted, and for runs that
-// differ from their first stop: those do different things, and one is not the price of the other.
-// What the change assumes is always said.
-func (p Pair) Prices(original, changed Counts) ([]Price, string) {
-	all, known := prices(original, changed)
-	assumes := p.Changed.Run.Variant.Assumes
-	if !known || p.Parts == 1 || len(all) == 0 && assumes != "" {
-		return nil, assumes
-	}
-	return all, strings.TrimSpace(assumes + " " + priceSentence(all))
-}
-
-// Parting says where the runs part, seen from where the changed one is shown.
+// Parting says where the runs have parted, seen from where the changed one is shown. It is empty unless they have by
+// then: runs with the same leaders and answers may still differ in their times.
 func (p Pair) Parting() string {
 	switch {
-	case p.Parts == 0:
-		return "At each stop both runs have the same leader, and the same requests the same answers."
+	case p.Parts == 0 || p.Parts > p.Changed.Stop:
+		return ""
 	case p.Parts == 1:
 		return "The runs differ from the first stop."
 	case p.Parts == p.Changed.Stop:
 		return "Before this stop both runs went the same way."
-	case p.Parts < p.Changed.Stop:
-		return fmt.Sprintf("The runs parted earlier, at stop %d.", p.Parts)
 	}
-	return fmt.Sprintf("Both runs go the same way until stop %d.", p.Parts)
+	return fmt.Sprintf("The runs parted earlier, at stop %d.", p.Parts)
 }

@@ -3,7 +3,6 @@ package navigator
 import (
 	"fmt"
 	"slices"
-	"unicode"
 
 	"tabletop/engine/check"
 	"tabletop/scenes"
@@ -113,12 +112,6 @@ func (n *Navigator) updateChoice() {
 	}
 }
 
-// countsBadRuns reports whether bad runs are what the lesson is about.
-func countsBadRuns(sc *scenes.Scene) bool {
-	fails := func(v scenes.Variant) bool { return v.Outcome != check.Clean }
-	return sc.BadText(sc.DefaultVariant) != "" || slices.ContainsFunc(sc.Variants, fails)
-}
-
 func (n *Navigator) describeChanges() *protocol.Changes {
 	describe := func(variants []string) []protocol.Change {
 		all := []protocol.Change{}
@@ -141,7 +134,7 @@ func (n *Navigator) describeChange(variant string) protocol.Change {
 	sc := n.scene()
 	isOriginal := variant == sc.DefaultVariant
 	out := protocol.Change{Variant: variant, Tried: isOriginal || slices.Contains(n.answers.Tried, variant)}
-	if !out.Tried || !countsBadRuns(sc) {
+	if !out.Tried || !compare.CountsBadRuns(sc) {
 		return out
 	}
 	before, after := n.countsOf(sc.DefaultVariant), n.countsOf(variant)
@@ -161,13 +154,13 @@ func (n *Navigator) describeChange(variant string) protocol.Change {
 	case !out.Bad && sc.BadText(variant) == "" && sc.Variants[0].Outcome == check.Clean: // there is nothing to name
 		out.Verdict = "No failure"
 	case !out.Bad && n.isLuck(variant):
-		out.Verdict = "By luck, no " + lowerFirst(name)
+		out.Verdict = "By luck, no " + compare.LowerFirst(name)
 	case !out.Bad:
-		out.Verdict = "No " + lowerFirst(name)
+		out.Verdict = "No " + compare.LowerFirst(name)
 	case isOriginal || !failsAlike || len(n.cures()) == 0:
 		out.Verdict = name
 	default:
-		out.Verdict = compared(impact.Of(before.Bad(), after.Bad(), len(after))) + " " + lowerFirst(name)
+		out.Verdict = compared(impact.Of(before.Bad(), after.Bad(), len(after))) + " " + compare.LowerFirst(name)
 	}
 	return out
 }
@@ -181,13 +174,4 @@ func compared(i impact.Impact) string {
 		return "More"
 	}
 	return "Still"
-}
-
-// lowerFirst has a phrase go on within a sentence, unless it begins with a name such as M1.
-func lowerFirst(phrase string) string {
-	runes := []rune(phrase)
-	if len(runes) > 1 && unicode.IsLower(runes[1]) {
-		runes[0] = unicode.ToLower(runes[0])
-	}
-	return string(runes)
 }

@@ -31,7 +31,7 @@ func (n *Navigator) demand() seeds.Demand {
 		return n.knobDemand(sc.Knob.Values)
 	case n.shown.Kind == screen.Cure:
 		return n.changesDemand([]string{n.shown.Variant})
-	case n.shown.Kind == screen.Changes && countsBadRuns(sc):
+	case n.shown.Kind == screen.Changes && compare.CountsBadRuns(sc):
 		untried := func(variant string) bool { return !slices.Contains(n.answers.Tried, variant) }
 		return n.changesDemand(slices.DeleteFunc(n.candidates(), untried))
 	}

@@ -57,22 +57,23 @@ func (n *Navigator) countsOf(variant string) compare.Counts {
 func (n *Navigator) describeCure() *protocol.Pair {
 	pair, sc := n.trial.pair, n.scene()
 	before, after := n.countsOf(sc.DefaultVariant), n.countsOf(n.shown.Variant)
-	side := func(of compare.Side, counts compare.Counts) protocol.Side {
+	side := func(of compare.Side, counts, other compare.Counts) protocol.Side {
+		badName, share := compare.Heading(sc, of.Run.Variant.ID, counts, other)
 		return protocol.Side{
 			Variant:  of.Run.Variant.ID,
 			Title:    of.Title(),
 			Stop:     of.Stop,
 			Sentence: of.Sentence(),
-			BadName:  compare.BadName(sc, of.Run.Variant.ID, before, after),
-			Share:    counts.Share(),
+			BadName:  badName,
+			Share:    share,
 			Bad:      badSeeds(counts),
 			Costs:    []protocol.Spent{},
 		}
 	}
 	prices, price := pair.Prices(before, after)
 	out := &protocol.Pair{
-		Original:   side(pair.Original, before),
-		Changed:    side(pair.Changed, after),
+		Original:   side(pair.Original, before, after),
+		Changed:    side(pair.Changed, after, before),
 		Sentence:   pair.Sentence(),
 		Parts:      pair.Parts,
 		Parting:    pair.Parting(),
@@ -105,7 +106,7 @@ func (n *Navigator) shownSide() string {
 
 func spent(p compare.Price, amount, scale int64) protocol.Spent {
 	part := float64(amount) / float64(scale)
-	return protocol.Spent{Label: p.Cost.Label(), Figure: p.Cost.Figure(amount), Part: part}
+	return protocol.Spent{Label: p.Label, Figure: p.Cost.Figure(amount), Part: part}
 }
 
 // badSeeds says of each seed, from 1, whether its run is bad.

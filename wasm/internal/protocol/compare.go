@@ -65,7 +65,7 @@ type Side struct {
 	Costs    []Spent `json:"costs"`
 }
 
-// Spent is what one side of a Pair pays of a cost that the change raises.
+// Spent is one side's figure of a measure or a price that the scene names.
 type Spent struct {
 	Label  string  `json:"label"`
 	Figure string  `json:"figure"`

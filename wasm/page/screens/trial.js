@@ -2,6 +2,7 @@
 
 import { variantName } from "../lib/format.js";
 import { currentLayout } from "../lib/look.js";
+import { sideCount } from "../trial/cure.js";
 import { barWords } from "../trial/knob.js";
 import { variantOf } from "./changes.js";
 
@@ -36,7 +37,7 @@ export const knob = {
 };
 
 /** @param {Side} side */
-const counted = (side) => `${side.title}. ${side.bad_name}: ${side.share}.`;
+const counted = (side) => `${side.title}. ${sideCount(side)}.`;
 
 /** @type {Row} */
 export const cure = {
@@ -62,7 +63,7 @@ export const cure = {
     return { title: cure.sentence, notes: [
       `The change: ${variantOf(lesson, variant).text}`,
       `Without it: ${cure.original.sentence}`,
-      `${cure.parting} ${cure.price}`,
+      `${cure.price} ${cure.parting}`.trim(),
       counted(cure.original),
       counted(cure.changed),
     ] };

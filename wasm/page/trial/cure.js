@@ -6,6 +6,15 @@ import { el, fill, setText } from "../lib/dom.js";
 /** @import { Pair, Side, State } from "../protocol.js" */
 /** @import { Dispatch } from "../runtime/simulator.js" */
 
+/**
+ * Says how many runs of a side are bad, or only how many there are if the lesson is not about bad runs.
+ * @param {Side} side
+ */
+export function sideCount({ bad_name, bad, share }) {
+  const count = bad.length ? share : "counting…";
+  return bad_name ? `${bad_name}: ${count}` : count;
+}
+
 /** One of the two runs. */
 class Half {
   title = el("button", { type: "button", class: "title", onclick: () => this.turn() });
@@ -55,7 +64,7 @@ class Half {
     this.title.disabled = cure.shown === "both";
     this.title.setAttribute("aria-pressed", String(shown));
     this.under.hidden = !shown;
-    setText(this.count, `${side.bad_name}: ${side.bad.length ? side.share : "counting…"}`);
+    setText(this.count, sideCount(side));
     this.count.classList.toggle("bad", side.bad.includes(true));
     this.showDots(side, cure.of);
     this.seed = seed <= side.bad.length ? seed : 0;

@@ -68,11 +68,16 @@ func Pairs(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []*s
 
 func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *slide.Pair {
 	prices, price := p.Prices(before, after)
-	note := strings.TrimSpace(cmp.Or(conditions, p.Parting()) + " " + price)
+	note := strings.TrimSpace(price + " " + cmp.Or(conditions, p.Parting()))
 	out := &slide.Pair{Words: slide.Words{Sentence: p.Sentence(), Note: note, Source: p.Changed.Run.Heading()}}
 	for i, side := range []compare.Side{p.Original, p.Changed} {
-		counts, run := []compare.Counts{before, after}[i], side.Run
-		s := slide.Side{Still: still(run, side.Stop), Title: side.Title(), Heading: compare.BadName(run.Scene, run.Variant.ID, before, after) + ": " + counts.Share()}
+		both, run := []compare.Counts{before, after}, side.Run
+		counts := both[i]
+		badName, heading := compare.Heading(run.Scene, run.Variant.ID, counts, both[1-i])
+		if badName != "" {
+			heading = badName + ": " + heading
+		}
+		s := slide.Side{Still: still(run, side.Stop), Title: side.Title(), Heading: heading}
 		s.Brief = view.NewBrief(p.Original.Focus(), p.Changed.Focus())
 		for _, r := range counts {
 			s.Bad = append(s.Bad, r.Bad)
@@ -80,7 +85,7 @@ func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *sl
 		for _, price := range prices {
 			amount := []int64{price.Original, price.Changed}[i]
 			part := float32(amount) / float32(price.Scale(prices))
-			s.Costs = append(s.Costs, slide.Cost{Label: price.Cost.Label(), Figure: price.Cost.Figure(amount), Part: part})
+			s.Costs = append(s.Costs, slide.Cost{Label: price.Label, Figure: price.Cost.Figure(amount), Part: part})
 		}
 		out.Sides[i] = s
 	}

@@ -76,7 +76,7 @@ func TestAHandoutHasTheKnobAndEachCure(t *testing.T) {
 	assert.Equal(t, len(lesson.Run.Stops)+2, strings.Count(page, `src="data:image/png;base64,`))
 	assert.Contains(t, page, "The sync stalls for 500 ms to 2.2 s")
 	assert.Contains(t, page, "Real points: etcd 3.7.3.")
-	assert.Regexp(t, `outlasts the stall[^"]*The price: a failover takes`, page)
+	assert.Regexp(t, `outlasts the stall[^"]*The price: replacing a leader takes`, page)
 }
 
 func TestTheExportsOfAKnobAndACureDrawWhatWasCounted(t *testing.T) {

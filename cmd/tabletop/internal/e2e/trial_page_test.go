@@ -75,7 +75,7 @@ func TestTheCuresAreWalked(t *testing.T) {
 			p.sees("#caption", "With read index, A waits for a majority")
 			p.sees(`.under[data-side=original]`, "Wrong answers: 160 of 200 runs")
 			p.sees(`.under[data-side=changed]`, "Wrong answers: none in 200 runs")
-			p.sees("#note", "The price: the slowest read takes")
+			p.sees("#note", "The price: a healthy read takes")
 			p.accessible()
 			p.shot("cure-" + device)
 
@@ -174,8 +174,8 @@ func TestKnobsAndCuresFit(t *testing.T) {
 
 func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
 	t.Parallel()
-	p := learner(t, "#scene=cassandra-17461", 1280, 720)
-	require.Empty(t, p.do(`{type: "cure", variant: "v1"}`))
+	p := learner(t, "#scene=kudu-3266", 1280, 720)
+	require.Empty(t, p.do(`{type: "cure", variant: "read-index"}`))
 	p.until(`document.querySelectorAll("#cure dd").length === 4 && document.querySelectorAll("#cure .dots[aria-busy=false]").length === 2`)
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}, {1920, 1080}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
