@@ -19,7 +19,7 @@ func chapters() []chapter {
 			"raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},
 		{"Hard and soft state", []string{"hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
 		{"Several masters", SeveralMasters().Scenes},
-		{"Paxos on a Cassandra ring", []string{"paxos-basics", "cassandra-both-writes", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
+		{"Paxos on a Cassandra ring", []string{"paxos-basics", "paxos-late-proposal", "cassandra-both-writes", "cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2", "cassandra-17461-recorded"}},
 		{"Challenges", []string{"challenge-lost-entry", "challenge-stale-answer", "challenge-stuck-alter", "challenge-lost-disk", "challenge-both-writes",
 			"challenge-lose-leader", "challenge-stale-lease"}},
 		{"The drill", []string{"drill", "drill-kudu"}},
@@ -35,6 +35,9 @@ func CorePath() []string {
 		"paxos-basics", "cassandra-both-writes", "challenge-both-writes",
 		"drill", "drill-kudu"}
 }
+
+// unlisted are the lessons that teach nothing beyond another. Their links keep working.
+func unlisted() []string { return []string{"kudu-3266-recovered"} }
 
 // Series is lessons beside the core path that tell one story, in order.
 type Series struct {

@@ -19,6 +19,7 @@ type Report struct {
 	Operations   []OperationReport `json:"operations"`
 	Expectations []ExpectReport    `json:"expectations"`
 	Refused      []RefusalReport   `json:"refused"`
+	UnknownCells []UnknownCell     `json:"unknown_cells,omitempty"`
 	Findings     []FindingReport   `json:"findings"`
 	Questions    []QuestionReport  `json:"questions"`
 	Events       int               `json:"events"`
@@ -144,6 +145,7 @@ func (r *Run) Report() Report {
 		report.Expectations = append(report.Expectations, ExpectReport{e.Text, e.OK, e.At})
 		report.SimUS = max(report.SimUS, e.At) // nothing may happen in the time before it
 	}
+	report.UnknownCells = r.UnknownCells
 	for _, c := range r.Refused {
 		report.Refused = append(report.Refused, RefusalReport{c.At, c.Command, c.Why})
 	}

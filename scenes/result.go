@@ -15,19 +15,19 @@ type Result struct {
 	Linearizable bool `json:"linearizable"`
 	AsDocumented bool `json:"as_documented"`
 	// Read and Write are the medians of the requests that ended, in whatever way.
-	Read         trace.Time      `json:"read_us"`
-	QuickestRead trace.Time      `json:"quickest_read_us"` // that a server answered
-	SlowestRead  trace.Time      `json:"slowest_read_us"`
-	Write        trace.Time      `json:"write_us"`
-	SlowestWrite trace.Time      `json:"slowest_write_us"`
-	Failover     trace.Time      `json:"failover_us"`
-	Messages     []int           `json:"messages"` // sent in each whole second
-	Roles        Roles           `json:"roles,omitempty"`
-	Marks        map[string]Mark `json:"marks,omitempty"`
+	Read         trace.Time            `json:"read_us"`
+	QuickestRead trace.Time            `json:"quickest_read_us"` // that a server answered
+	SlowestRead  trace.Time            `json:"slowest_read_us"`
+	Write        trace.Time            `json:"write_us"`
+	SlowestWrite trace.Time            `json:"slowest_write_us"`
+	Failover     trace.Time            `json:"failover_us"`
+	Messages     []int                 `json:"messages"` // sent in each whole second
+	Roles        Roles                 `json:"roles,omitempty"`
+	Marks        map[string]PassedMark `json:"marks,omitempty"`
 }
 
-// Mark is where a run passed a line "mark" of its script.
-type Mark struct {
+// PassedMark is where a run passed a line "mark" of its script.
+type PassedMark struct {
 	At     trace.Time `json:"at_us"`
 	Missed int        `json:"missed"` // stops before it
 }

@@ -34,6 +34,7 @@ type Run struct {
 	Stops        []Stop
 	Expectations []Expectation
 	Refused      []Refusal
+	UnknownCells []UnknownCell
 	Findings     []check.Finding
 	Outcome      check.Outcome
 	Linearizable *bool          // nil: unknown
@@ -194,7 +195,7 @@ type runner struct {
 	acts         []engine.Act
 	acted        trace.Time // when the last act was carried out
 	marks        map[string]trace.Time
-	passed       map[string]Mark
+	passed       map[string]PassedMark
 	names        map[string]trace.NodeID // given by let
 	roles        Roles
 	racers       []watchedRacer
@@ -298,6 +299,9 @@ func (r *runner) line(l line) error {
 			d = r.cluster.Between(d, r.duration(l.wait.to))
 		}
 		return r.until(from+d, func() bool { return false })
+	case l.waitFor != nil:
+		_, err := r.await(l.waitFor)
+		return err
 	case l.until != nil:
 		return r.reach(*l.until)
 	case l.let != nil:
@@ -323,14 +327,14 @@ func (r *runner) line(l line) error {
 
 func (r *runner) mark(name string) {
 	r.marks[name] = r.cluster.Now()
-	m := Mark{At: r.cluster.Now()}
+	m := PassedMark{At: r.cluster.Now()}
 	for _, s := range r.stops {
 		if !s.Occurred {
 			m.Missed++
 		}
 	}
 	if r.passed == nil {
-		r.passed = map[string]Mark{}
+		r.passed = map[string]PassedMark{}
 	}
 	r.passed[name] = m
 }
@@ -355,12 +359,18 @@ func (r *runner) reach(p engine.Position) error {
 	return err
 }
 
-func (r *runner) stop(s *stop) error {
+// await runs until the conditions of a stop are decided, or its time is over.
+func (r *runner) await(s *stop) (verdict, error) {
 	v := r.judgeAll(s.conditions)
 	err := r.until(r.cluster.Now()+s.within, func() bool {
 		v = r.judgeAll(s.conditions)
 		return v != pending
 	})
+	return v, err
+}
+
+func (r *runner) stop(s *stop) error {
+	v, err := r.await(s)
 	if err != nil {
 		return err
 	}
@@ -515,6 +525,7 @@ func (r *runner) finish(seed uint64) *Run {
 		Expectations: r.expectations, Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings),
 		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
 	run.Roles, run.Racers = r.roles, texts.racers(t, r.racers)
+	run.UnknownCells = unknownCells(t, r.aims)
 	run.noteMoves()
 	run.Bad = r.wentWrong(run.Outcome)
 	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)

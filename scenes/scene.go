@@ -26,6 +26,7 @@ type Scene struct {
 	ID             string
 	Title          string
 	Chapter        string // of the catalogue, empty for a scene from elsewhere
+	Unlisted       bool   // neither the front page nor another lesson leads to it
 	System         string
 	Kind           string // simulation or recorded
 	Source         string // the ticket
@@ -106,6 +107,7 @@ func Outlines() []*Scene {
 	for i, e := range entries {
 		all[i] = outline(e.Name(), read(e.Name()))
 		all[i].Chapter, _ = place(all[i].ID)
+		all[i].Unlisted = slices.Contains(unlisted(), all[i].ID)
 	}
 	slices.SortStableFunc(all, func(a, b *Scene) int {
 		_, i := place(a.ID)
@@ -139,7 +141,7 @@ func (s *Scene) whole() *Scene {
 	if err != nil {
 		panic("scenes: " + err.Error()) // a test parses them all
 	}
-	sc.Chapter = s.Chapter
+	sc.Chapter, sc.Unlisted = s.Chapter, s.Unlisted
 	return sc
 }
 

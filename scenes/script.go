@@ -17,6 +17,7 @@ type line struct {
 	command  *engine.Command
 	turn     string // what the learner is asked to do, if the command is theirs
 	wait     *wait
+	waitFor  *stop // its conditions and its patience; the lesson does not hold there
 	until    *engine.Position
 	mark     string
 	let      *let
@@ -41,6 +42,8 @@ func (l line) conditions() []condition {
 		return l.count.conditions
 	case l.stop != nil:
 		return l.stop.conditions
+	case l.waitFor != nil:
+		return l.waitFor.conditions
 	}
 	return nil
 }
@@ -84,7 +87,7 @@ type prose struct {
 const (
 	belowStop   = "caption note watch show point dim ask option because reason instead"
 	scriptWords = belowStop + " wait until mark let stop expect count bad end your-turn may-time-out knob with real cost " +
-		"racer never " +
+		"racer never for " +
 		"and not within since after to from by or of otherwise only lanes inbox " + otherFollower
 )
 
@@ -184,6 +187,10 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 	}
 	switch key {
 	case "wait":
+		if conditions, ok := strings.CutPrefix(rest, "for "); ok {
+			l.waitFor = &stop{at: l.at}
+			return p.awaited(l.waitFor, conditions)
+		}
 		l.wait, err = p.wait(rest)
 	case "until":
 		l.until = new(engine.Position)
@@ -209,15 +216,9 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 	case "your-turn":
 		err = p.turn(l, rest)
 	case "stop":
-		l.stop = &stop{at: l.at, within: patience}
+		l.stop = &stop{at: l.at}
 		p.last, p.lasts = l.stop, l.variants
-		if before, within, ok := strings.Cut(rest, " within "); ok {
-			rest = before
-			if l.stop.within, err = trace.ParseDuration(strings.TrimSpace(within)); err != nil {
-				return err
-			}
-		}
-		l.stop.conditions, err = p.conditions(rest)
+		err = p.awaited(l.stop, rest)
 	default:
 		var c engine.Command
 		if c, err = engine.ParseCommand(strings.TrimSpace(key + " " + rest)); err == nil {
@@ -225,6 +226,19 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 		}
 		l.command = &c
 	}
+	return err
+}
+
+// awaited reads "CONDITION [within DURATION]".
+func (p *parser) awaited(s *stop, text string) (err error) {
+	s.within = patience
+	conditions, within, limited := strings.Cut(text, " within ")
+	if limited {
+		if s.within, err = trace.ParseDuration(strings.TrimSpace(within)); err != nil {
+			return err
+		}
+	}
+	s.conditions, err = p.conditions(conditions)
 	return err
 }
 

@@ -15,6 +15,7 @@ const mostSubjects = 6 // of one stop
 
 // point names a subject, as a line "point" or a condition does. Only the finished trace tells which message or cell that is.
 type point struct {
+	line       int // of the file; 0 for one of a condition
 	variants   []string
 	kind       query.SubjectKind
 	node, peer string
@@ -43,6 +44,7 @@ func (p *parser) point(l line, text string) error {
 	if at.variants, at.words, at.since = l.variants, words, strings.TrimSpace(since); since != "" && !p.marked(at.since) {
 		return fmt.Errorf("there is no mark %q above", at.since)
 	}
+	at.line = l.at
 	p.last.points = append(p.last.points, at)
 	for _, v := range p.scene.Variants {
 		if len(p.last.pointsIn(v.ID)) > mostSubjects {

@@ -37,6 +37,12 @@ func summarize(w io.Writer, run *scenes.Run) {
 	for _, c := range run.Refused {
 		say(w, "     %s  %s: %s\n", seconds(c.At), c.Command, c.Why)
 	}
+	if len(run.UnknownCells) > 0 {
+		say(w, "\nUnknown cells\n")
+	}
+	for _, c := range run.UnknownCells {
+		say(w, "     %s\n", c)
+	}
 	operations(w, run.Trace)
 	findings(w, run.Findings)
 	lasted := trace.Duration(run.Trace.End())

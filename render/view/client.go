@@ -235,6 +235,12 @@ func (c *client) says() string {
 		return paint.Clip(what, 12) + " is created."
 	case result == vocab.ResultOK && verb == "open":
 		return "I have " + paint.Clip(what, 14) + "."
+	case traits.Ballots && result == vocab.ResultNoRow:
+		return "There is no row."
+	case verb == "add-master" && result == vocab.ResultUnrecoverable:
+		return paint.Clip(table, 12) + " cannot catch up."
+	case traits.Ballots && refusedFor(result) != "":
+		return "Refused: already " + paint.Clip(refusedFor(result), 8)
 	case result == vocab.ResultOK && traits.Catalog && doneWords[verb] != "":
 		return paint.Clip(table, 12) + " " + doneWords[verb] + "."
 	}
@@ -245,5 +251,17 @@ func (c *client) says() string {
 	return verb + ": " + result
 }
 
-// doneWords follow a table's name when an operation on it has succeeded.
-var doneWords = map[string]string{"alter": "is altered", "rename": "is renamed", "delete": "is deleted", "write": "has the rows"}
+// doneWords follow the name of a table or a master when an operation on it has succeeded.
+var doneWords = map[string]string{
+	"alter": "is altered", "rename": "is renamed", "delete": "is deleted", "write": "has the rows",
+	"add-master": "is added", "remove-master": "is removed",
+}
+
+// refusedFor returns the row that made a conditional write fail, empty for any other result.
+func refusedFor(result string) string {
+	if _, refused := vocab.ParseNotApplied(result); !refused {
+		return ""
+	}
+	_, row := vocab.CarriedValue(result)
+	return row
+}

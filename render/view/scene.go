@@ -167,22 +167,17 @@ func Absent(t *trace.Trace, p trace.Process, since trace.Time) bool {
 	return query.Absent(t, p, since)
 }
 
-// timerLeft returns the part of the election timer that is left; a paused node's timer stands still.
+// timerLeft returns how long the arc of the election timer is, as a part of the circle; a paused node's timer stands still.
 func (n *node) timerLeft() float32 {
-	deadline, ok := n.group.Timer.Get()
-	if !ok || deadline == 0 {
-		return -1
-	}
 	now := n.scene.now()
 	if n.process == trace.Paused {
 		now = min(now, n.since)
 	}
-	armed := n.scene.trace.TimeOf(n.group.Timer.Source)
-	if trace.Time(deadline) <= armed {
-		return 0
+	left, longest, runs := n.scene.model.State().ElectionTimeout(n.place.Node, n.group.Group, now)
+	if !runs {
+		return -1
 	}
-	left := float64(trace.Time(deadline)-now) / float64(trace.Time(deadline)-armed)
-	return float32(max(0, min(left, 1)))
+	return min(1, float32(left)/float32(longest))
 }
 
 // roleBefore returns the last role a node had before it crashed: its silhouette stays.

@@ -249,7 +249,7 @@ func (c *client) earlier(p *paint.Pen, spot plan.Spot) {
 	style, width := paint.Centred(paint.Small(draw.Muted)), spot.Status.Dx()
 	lines := append([]string{"was told before:"}, paint.Wrap(style, paint.Quoted(before.says()), width)...)
 	height := float32(len(lines)) * paint.LineHeight
-	above := draw.Box(spot.Status.Min.X, spot.Box.Min.Y-height-4, width, height)
+	above := draw.Box(spot.Status.Min.X, spot.Box.Min.Y-height-7, width, height)
 	if above.Min.Y < 0 || !p.Free(above) {
 		return
 	}

@@ -30,7 +30,7 @@ func (s *scene) wayInTiers(from, to Place) (way, bool) {
 		return nil, false
 	}
 	inside := float32(16)
-	if len(layout.Open) > 1 { // at its corner it would seem to be the neighbour's
+	if len(layout.Open) > 1 || layout.Columns { // at its corner it would seem to be the neighbour's
 		inside = state.Dx() / 4
 	}
 	edge := draw.Point{X: max(state.Min.X+inside, min(other.At.X, state.Max.X-16-aside)), Y: state.Max.Y}

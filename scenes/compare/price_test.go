@@ -88,7 +88,7 @@ func claims() map[string][]effect {
 		"cassandra-17461 v2":                   {lower},
 		"cassandra-17461 v2-wait":              {lower},
 		"cassandra-17461 v2-retry":             {lower, higher},
-		"cassandra-range-movement t1":          {lower, higher},
+		"cassandra-range-movement t3":          {lower, higher},
 	}
 }
 

@@ -85,6 +85,7 @@ type Index struct {
 	leaders             map[trace.GroupID]history[struct{}]      // the events that show an election
 	callers             map[trace.NodeID]bool
 	machines            map[trace.NodeID]history[machine]
+	longestTimeouts     map[trace.GroupID]trace.Time
 	hasValues           bool
 	cache               mapCache
 	tabletReader        TabletReader
@@ -104,7 +105,7 @@ func (x *Index) At(c *trace.Cursor) State {
 	if !t.Extends(x.trace) {
 		*x = Index{members: map[memberKey]*member{}, entries: map[entryKey]string{}, tablets: map[string]history[vocab.TabletName]{},
 			elections: map[trace.GroupID]history[trace.EventID]{}, leaders: map[trace.GroupID]history[struct{}]{}, callers: map[trace.NodeID]bool{}, ballots: map[uint32]*round{},
-			machines: map[trace.NodeID]history[machine]{}}
+			machines: map[trace.NodeID]history[machine]{}, longestTimeouts: map[trace.GroupID]trace.Time{}}
 	}
 	x.trace = t
 	for annotations := t.Annotations(); ; x.events++ {
@@ -147,6 +148,7 @@ func (x *Index) readEvent(id trace.EventID) {
 	if e.Node == 0 {
 		return
 	}
+	x.readTimeouts(id, e)
 	if ShowsElection(e) {
 		x.leaders[e.Group] = append(x.leaders[e.Group], version[struct{}]{since: id})
 	}

@@ -98,7 +98,8 @@ const (
 	ResultOK                 = "OK"
 	ResultNotFound           = "NotFound"
 	ResultAlreadyPresent     = "AlreadyPresent"
-	ResultConfigurationError = "ConfigurationError" // no master that the client was given leads
+	ResultUnrecoverable      = "FAILED_UNRECOVERABLE" // a new master cannot catch up from the leader's log
+	ResultConfigurationError = "ConfigurationError"   // no master that the client was given leads
 	ResultTimedOut           = "TimedOut"
 	ResultUnavailable        = "Unavailable"        // the connection was refused or reset, or the server could not serve
 	ResultIndefinite         = "no definite answer" // a client of a real cluster got an error that leaves the effect open

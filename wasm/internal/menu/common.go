@@ -68,10 +68,15 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 	if read.Local != "" {
 		add(read, "Local read", "One server answers from its own copy and asks no other. That is fast, and may be out of date.", read.Local)
 	}
-	if server == "" {
-		return append(all, t.needed(client, all)...)
+	if server != "" {
+		return all
 	}
-	return all
+	needed := t.needed(client, all)
+	write, offered := t.action(t.offerFor(sim.Write).Name, protocol.Target{Node: client})
+	if len(needed) > 0 && offered { // beside other requests, "Write" would not say which one it is
+		all[0].Label = write.Label
+	}
+	return append(all, needed...)
 }
 
 // ReadAt returns the command by which the first client reads at a server, empty if it cannot.

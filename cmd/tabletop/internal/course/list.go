@@ -90,7 +90,7 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 		}
 	}
 	for _, sc := range catalogue {
-		if slices.Contains(listed, sc.ID) {
+		if sc.Unlisted || slices.Contains(listed, sc.ID) {
 			continue
 		}
 		system, err := engine.FindSystem(sc.System)

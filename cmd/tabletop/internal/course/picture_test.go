@@ -251,6 +251,11 @@ func TestNodesGlideBetweenSubjects(t *testing.T) {
 func TestEchoRaceTellsWhichThreadEndedFirst(t *testing.T) {
 	for id, late := range map[string]bool{"cassandra-17461": true, "cassandra-range-movement": false} {
 		l := lessonNamed(t, id)
+		if !late {
+			var err error
+			l, err = Play(l.Run.Scene, scenes.Options{Variant: "t1"})
+			require.NoError(t, err)
+		}
 		m, tr, found := l.model(), l.Story.Trace, false
 		_, early := l.toStop(m, 1).State().EchoRace(tr.Lookup("node1"))
 		assert.False(t, early, id)

@@ -102,6 +102,7 @@ func TestASubjectThatThePictureLacksIsNoticedAndTold(t *testing.T) {
 
 func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
 	for _, l := range allLessons(t) {
+		assert.Empty(t, l.Run.UnknownCells, l.name())
 		lines := strings.Split(l.Run.Scene.Text, "\n")
 		for i, stop := range l.Run.Stops {
 			points := 0
@@ -140,7 +141,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-3266 7":             {`lacks table-1`, `Has read\|.*open table-1\|Unread\|.*term is 2`, `No table-1`},
 		"hard-soft 2":             {`disk.*ts-2.*memory.*version.*\?`},
 		"kudu-1353 6":             {`disk.*ts-1 leads.*memory.*\?`, `No answer`},
-		"paxos-basics 6":          {`its row\|red`, `not applied`},
+		"paxos-basics 6":          {`its row\|red`, `Refused:.already.red`},
 		"cassandra-both-writes 3": {`its row\|blue.*its row\|red`, `share no node`},
 		"cassandra-17461 3":       {`1\. chooses.*\|2\. reads the echo`, `the only promise`},
 	}

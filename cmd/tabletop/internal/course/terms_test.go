@@ -76,7 +76,7 @@ var explainedAt = map[string][2]string{
 	"candidate":                {"raft-election 2", "It is then a candidate"},
 	"heartbeat":                {"raft-election 4", "A heartbeat is a message"},
 	"split vote":               {"raft-election 7", "Each refuses the other"},
-	"pre-vote":                 {"raft-election 11", "first asks whether it could win"},
+	"pre-vote":                 {"raft-election card", "asks the others whether it could win"},
 	"log":                      {"raft-replication 0", "a numbered list on its disk"},
 	"committed":                {"raft-replication 1", "which means final"},
 	"entry":                    {"raft-replication 1", "Each item of the log"},

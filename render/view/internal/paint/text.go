@@ -86,8 +86,13 @@ func ClientName(name string) string {
 
 // Asked writes an operation as it is to be read: of a table's two names the first one is the old one.
 func Asked(text string) string {
-	if words := strings.Fields(text); len(words) == 3 && words[0] == "rename" {
+	switch words := strings.Fields(text); {
+	case len(words) == 3 && words[0] == "rename":
 		return words[1] + " → " + words[2]
+	case len(words) == 3 && words[0] == "get" && words[2] == "serializable":
+		return "get " + words[1] + " from one copy"
+	case len(words) > 3 && words[0] == "alter" && words[2] == "add-column":
+		return "add a column to " + words[1]
 	}
 	return text
 }

@@ -20,13 +20,17 @@ type chipLine struct {
 	each    []query.Subject // of the first chips
 }
 
+func linesHigh(width float32, lines []chipLine) float32 {
+	high := float32(-4) // no gap follows the last
+	for _, l := range lines {
+		high += piece.FlowHigh(width, l.heading, l.chips)
+	}
+	return high
+}
+
 // drawLines sets lines of chips in the middle of an area.
 func (p *Panels) drawLines(area draw.Rect, lines ...chipLine) {
-	var high float32
-	for _, l := range lines {
-		high += piece.FlowHigh(area.Dx(), l.heading, l.chips)
-	}
-	area = middle(area, high-4)
+	area = middle(area, linesHigh(area.Dx(), lines))
 	for _, l := range lines {
 		boxes, bottom := piece.Flow(p.Pen, area, l.heading, l.chips)
 		for i, box := range boxes[:min(len(boxes), len(l.each))] {
@@ -102,34 +106,9 @@ func (p *Panels) inbox(n trace.NodeID, room float32) (lines []chipLine) {
 		add(&waiting, send, piece.Dashed(words(send), draw.Text, draw.Text))
 	}
 	if in.Handshakes > 0 && len(in.Read)+len(in.Waiting) == 0 {
-		waiting.chips = []piece.Chip{piece.Dashed(trace.Counted(in.Handshakes, "call")+" to connect", draw.Hair, draw.Muted)}
+		waiting.chips = []piece.Chip{piece.Dashed("no message yet", draw.Hair, draw.Muted)}
 	} else if len(in.Read)+len(in.Waiting) == 0 {
 		waiting.chips = []piece.Chip{{Text: "nothing", Ink: draw.Muted}}
 	}
 	return slices.DeleteFunc([]chipLine{read, waiting}, func(l chipLine) bool { return l.chips == nil })
-}
-
-// drawMembers writes at each node whom it takes for the members.
-func (p *Panels) drawMembers() {
-	m := p.Membership(p.Main)
-	for _, v := range m.Views {
-		s := p.Plan.Spot(v.Node)
-		if s == nil {
-			continue
-		}
-		l := chipLine{heading: "Its voters", whole: shelf(v.Node, trace.Disk)}
-		for i, standing := range v.Standings {
-			member := m.Members[i].Member
-			if chip, listed := piece.Member(p.MemberNames([]vocab.Member{member})[0], standing); listed {
-				l.chips, l.each = append(l.chips, chip), append(l.each, cell(v.Node, trace.Disk, vocab.UUID.Key(member.Node)))
-			}
-		}
-		if len(v.Config.Voters) == 0 {
-			l.heading = "No voters yet"
-		}
-		if _, started := p.Process(v.Node); l.chips == nil && started && !p.Logged() {
-			l.heading, l.chips = "Its disk", []piece.Chip{piece.Dashed("is empty", draw.Hair, draw.Muted)}
-		}
-		p.drawLines(s.Panel, l)
-	}
 }

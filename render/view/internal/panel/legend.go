@@ -61,10 +61,8 @@ func (p *Panels) drawSample(k key, box draw.Rect) {
 	at, line := paint.Centre(box), draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}
 	square := draw.Box(at.X-sampleHigh/2, box.Min.Y, sampleHigh, sampleHigh)
 	switch k.mark {
-	case legend.Committed, legend.Uncommitted: // wide and in colour, or it would look like a replica
-		p.Pen.Mark(k.mark, box, draw.Term(p.term))
-	case legend.Unsynced, legend.WaitingValue, legend.OutdatedValue:
-		p.Pen.Mark(k.mark, box, draw.Muted)
+	case legend.Committed, legend.Uncommitted, legend.Unsynced, legend.WaitingValue, legend.OutdatedValue:
+		p.Pen.Mark(k.mark, box, draw.Muted) // wide, or it would look like a replica; a colour would mean a term
 	case legend.Quorum:
 		if k.dashed {
 			line.Dash = paint.Dashed

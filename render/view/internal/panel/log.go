@@ -153,7 +153,7 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 		case len(entries) > 0 && entries[0].Index == c.index:
 			piece.Entry(p.Pen, box, entries[0], disk.Pending(c.index))
 			p.Drew(entry(s.Node, entries[0]), box)
-			if p.term = max(p.term, uint32(entries[0].Term)); c.committed != nil && c.committed.Term != entries[0].Term {
+			if c.committed != nil && c.committed.Term != entries[0].Term {
 				p.Pen.Mark(legend.Conflict, paint.Inset(box, -2), 0)
 			}
 			entries = entries[1:]

@@ -218,7 +218,9 @@ func (m *master) serverNames(servers []query.Server, listed func(query.Server) b
 
 // listChip names some servers, or counts them where the names have no room.
 func (m *master) listChip(names []string) piece.Chip {
-	if len(names) == 0 {
+	if len(names) == 0 && m.ReplicaMap.Logged {
+		return piece.Dashed("none logged", draw.Hair, draw.Muted)
+	} else if len(names) == 0 {
 		return piece.Dashed("none", draw.Hair, draw.Muted)
 	}
 	chip := piece.Filled(strings.Join(names, ", "))

@@ -24,6 +24,8 @@ func (m *master) memoryRows() []row {
 	}
 	if m.NotesFullReports {
 		rows = append(rows, m.drawFullReports)
+	} else if m.ReplicaMap.Logged && !m.alone {
+		rows = append(rows, m.drawLoggedReports)
 	}
 	return append(rows, m.drawKnownServers)
 }
@@ -122,6 +124,19 @@ func (m *master) drawFullReports(top float32) {
 	chip, known := piece.FullReports(m.remembered())
 	m.drawFact(chip, known, box)
 	m.Drew(query.Subject{Kind: query.FullReportsSubject, Node: m.Master}, box)
+}
+
+// drawLoggedReports lists the servers whose full report logs tell of. Above the servers, their own chips say so.
+func (m *master) drawLoggedReports(top float32) {
+	names := m.serverNames(m.Servers, func(s query.Server) bool {
+		key := vocab.Server.Key(m.Trace().Node(s.Node).Name)
+		cell, _ := query.Find(m.Trace(), m.Node(m.Master), trace.Memory, key)
+		return cell.Text == vocab.ReportedAll
+	})
+	if box := m.column(0, 1, top); len(names) > 0 {
+		m.label(box, "has had a full report from", "full reports from", "reports")
+		m.listChip(names).Draw(m.Pen, box)
+	}
 }
 
 // drawKnownServers draws each server above its own card. Beside another master it lists them, since a column there is a tablet.

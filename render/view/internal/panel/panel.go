@@ -26,7 +26,6 @@ type Panels struct {
 	slots map[Slot]draw.Point
 	drawn []drawn
 	ring  query.Ring // read once for a frame
-	term  uint32     // the latest of the entries that were drawn
 }
 
 // Slot is a place in a node's state that a message can fill, or that it comes from.

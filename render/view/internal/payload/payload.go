@@ -68,7 +68,7 @@ func (c Payload) Reworded(reword func(own string) string) Payload {
 
 func (v message) payload() Payload {
 	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
-	out, kind := Payload{words: plainResult(v.WithTabletNames(v.text))}, vocab.KindOf(v.trace, request)
+	out, kind := Payload{words: paint.Asked(plainResult(v.WithTabletNames(v.text)))}, vocab.KindOf(v.trace, request)
 	if request.Group == 0 && !kind.IsReport() { // only raft votes
 		kind = vocab.OtherMessage
 	}
@@ -221,6 +221,10 @@ func (v message) paxos() (out Payload) {
 	e := v.event
 	step, value := vocab.CarriedValue(v.text)
 	out.words, out.value = paint.Clip(step, 24), value
+	if _, refused := vocab.ParseNotApplied(v.text); refused && value != "" { // the value is the one that was applied
+		out.words = "refused: already"
+	}
+	out.words = strings.Replace(out.words, vocab.ResultNoRow, "not found", 1)
 	switch _, accepted, _ := query.Acceptor(v.trace, v.Node(e.Node), ""); {
 	case step == vocab.ProposeLabel:
 		out.Slot = panel.Slot{Node: e.Peer, Kind: panel.AcceptedSlot}

@@ -1,0 +1,45 @@
+package course
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace/query"
+	"tabletop/scenes"
+)
+
+func TestEveryListedLessonHasAQuestionOneArrangementAndSomethingToDo(t *testing.T) {
+	checked := 0
+	for _, l := range allLessons(t) {
+		sc := l.Run.Scene
+		if sc.Sandbox || sc.IsDrill() || sc.Unlisted {
+			continue
+		}
+		checked++
+		assert.NotEmpty(t, sc.Question, sc.ID)
+		var diagrams []query.Diagram
+		hasTask := false
+		for i, stop := range l.Run.Stops {
+			diagrams = append(diagrams, stop.Focus().Diagram)
+			hasTask = hasTask || stop.Turn != nil || stop.Question != nil
+			if sc.Kind != scenes.Recorded && l.Run.Variant.ID == sc.DefaultVariant {
+				assert.NotEmpty(t, stop.Watch, "%s, stop %d", l.name(), i+1)
+				assert.NotRegexp(t, `(?i)\b(tickets?|uuids?|killed|(KUDU|CASSANDRA)-\d+)\b`, stop.Caption+" "+stop.Note, l.name())
+			}
+		}
+		assert.Len(t, slices.Compact(diagrams), 1, l.name())
+		assert.True(t, hasTask || l.Run.Variant.ID != sc.DefaultVariant, l.name())
+	}
+	assert.Greater(t, checked, 60)
+}
+
+func TestAnUnlistedLessonIsOffTheFrontPageAndStillOpens(t *testing.T) {
+	front, err := List(nil, scenes.Catalogue(), nil)
+	require.NoError(t, err)
+	assert.Contains(t, string(front), "scene=kudu-3266-recorded")
+	assert.NotContains(t, string(front), "scene=kudu-3266-recovered")
+	assert.True(t, lessonNamed(t, "kudu-3266-recovered").Run.AsDocumented)
+}
