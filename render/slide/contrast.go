@@ -128,7 +128,7 @@ func (p *Pair) Frame() *draw.List {
 
 // figures draws a dot for each seed, a cross if it is bad, and a bar for each cost.
 func (s Side) figures(l *draw.List, box draw.Rect) {
-	const columns, row, labelWidth, figureWidth = 50, 12, 170, 110
+	const columns, row, labelWidth, figureWidth = 50, 12, 210, 80
 	l.Text(box.Min.Add(0, 20), fitted(s.Heading, draw.SansBold, 16, box.Dx()), style(draw.SansBold, 16, draw.Text, draw.Left))
 	for i, bad := range s.Bad {
 		at := box.Min.Add((float32(i%columns)+0.5)*box.Dx()/columns, 36+float32(i/columns)*row)
@@ -142,7 +142,7 @@ func (s Side) figures(l *draw.List, box draw.Rect) {
 	}
 	for i, cost := range s.Costs {
 		at, width := box.Min.Add(0, 102+float32(i)*20), max(2, cost.Part*(box.Dx()-labelWidth-figureWidth))
-		l.Text(at, cost.Label, style(draw.SansMedium, 14, draw.Muted, draw.Left))
+		l.Text(at, fitted(cost.Label, draw.SansMedium, 14, labelWidth-6), style(draw.SansMedium, 14, draw.Muted, draw.Left))
 		l.Rect(draw.Box(at.X+labelWidth, at.Y-11, width, 12), 2, draw.Style{Fill: draw.Solid(draw.Muted)})
 		l.Text(at.Add(labelWidth+width+8, 0), cost.Figure, style(draw.SansMedium, 14, draw.Text, draw.Left))
 	}

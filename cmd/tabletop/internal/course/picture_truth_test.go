@@ -46,7 +46,7 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		{"kudu-1353-recorded", 3, []string{"has had a full report from", "t1, t2, t3, t4", "events"}, nil},
 		{"kudu-3266-log", 5, []string{"none known", "in fact B leads"}, nil},
 		{"failover", 7, []string{"full report: v0", "v0", "Has the versions"}, nil},
-		{"failover", 6, []string{"connect", "not answered"}, nil},
+		{"failover", 6, []string{"connect", "not waited for"}, nil},
 		{"failover", 9, []string{"OK", "invoices #1", "orders, tablet #1"}, nil},
 		{"alter-delete-through-failover", 3, []string{"orders, tablet #1, v1", "#1 v0"}, nil},
 		{"alter-delete-through-failover", 7, []string{"no tables", "orders, tablet #1, v1"}, nil},

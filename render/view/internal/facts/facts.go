@@ -35,11 +35,12 @@ func Of(p *panel.Panels, subjects []query.Subject, node trace.NodeID, room float
 		return nil
 	}
 	isEntry := func(s query.Subject) bool { return s.Kind == query.EntrySubject || s.Kind == query.DroppedSubject }
+	isLog := func(s query.Subject) bool { return s.Kind == query.CellSubject && s.Name == vocab.KeyLastEntry }
 	switch {
 	case p.Diagram == query.ValuesDiagram: // a copy is old or new only beside the others
 		f.values()
 		return f.all
-	case p.Diagram == query.MembersDiagram:
+	case p.Diagram == query.MembersDiagram && !slices.ContainsFunc(subjects, isLog):
 		f.members()
 		return f.all
 	case p.Diagram == query.LogDiagram && slices.ContainsFunc(subjects, isEntry): // and an entry counts by who has it
@@ -160,6 +161,10 @@ func (f *facts) cell(s query.Subject) {
 	case is(vocab.Value):
 	case is(vocab.Committed), is(vocab.Accepted):
 		f.paxosValue(name, is(vocab.Committed))
+	case s.Name == vocab.KeyLastEntry:
+		f.has("Its log: " + piece.LogExtent(f.Log(f.node, f.Main)).Text)
+	case s.Name == vocab.KeyConfig:
+		f.has(trace.Counted(len(f.LatestConfig(f.Main).Voters), "voter"))
 	case is(vocab.Owners):
 		f.owners(name)
 	default:

@@ -1,7 +1,6 @@
 package panel
 
 import (
-	"fmt"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -96,13 +95,7 @@ func (p *Panels) tablesLine(n trace.NodeID) chipLine {
 }
 
 func (p *Panels) logLine(n trace.NodeID) chipLine {
-	log := p.Log(n, p.Main)
-	chip := piece.Chip{Text: "empty", Ink: draw.Muted}
-	if first := log.Compacted + 1; first == log.Last {
-		chip = piece.Filled(fmt.Sprintf("entry %d", first))
-	} else if first < log.Last {
-		chip = piece.Filled(fmt.Sprintf("entries %d to %d", first, log.Last))
-	}
+	chip := piece.LogExtent(p.Log(n, p.Main))
 	return chipLine{heading: "Its log", chips: []piece.Chip{chip}, whole: cell(n, trace.Disk, vocab.KeyLastEntry)}
 }
 

@@ -7,6 +7,17 @@ import (
 	"tabletop/render/draw"
 )
 
+// LogExtent says which entries a log still has.
+func LogExtent(log query.Log) Chip {
+	switch first := log.Compacted + 1; {
+	case first == log.Last:
+		return Filled(fmt.Sprintf("entry %d only", first))
+	case first < log.Last:
+		return Filled(fmt.Sprintf("entries %d to %d", first, log.Last))
+	}
+	return Chip{Text: "empty", Ink: draw.Muted}
+}
+
 // FullReports says from how many servers a master remembers a full report, and of which term. It reports false for none.
 func FullReports(m query.ReplicaMap) (Chip, bool) {
 	servers, term := m.FullReports()
