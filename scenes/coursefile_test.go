@@ -15,7 +15,7 @@ func TestACourseKeepsTheOrderOfItsFile(t *testing.T) {
 	const text = "\ufeff# Monday\r\nversion 1\r\ntitle\tRaft, C# and us\r\n\r\nlesson hard-soft  # first\r\n  lesson mine\r\nlesson challenge-lost-entry"
 	course, err := ParseCourse("x.course", []byte(text), append(Outlines(), &Scene{ID: "mine"}))
 	require.NoError(t, err)
-	assert.Equal(t, &Course{"Raft, C# and us", []string{"hard-soft", "mine", "challenge-lost-entry"}}, course)
+	assert.Equal(t, &Course{Title: "Raft, C# and us", Lessons: []string{"hard-soft", "mine", "challenge-lost-entry"}}, course)
 }
 
 func TestTheMistakesOfACourse(t *testing.T) {

@@ -1,86 +1,15 @@
 package scenes
 
-import (
-	_ "embed"
-	"maps"
-	"regexp"
-	"slices"
-	"strings"
-)
+import "tabletop/scenes/internal/glossary"
 
 // Term is an entry of the glossary.
-type Term struct {
-	Forms   []string `json:"forms"` // the first is its heading
-	Meaning string   `json:"meaning"`
-	Systems []string `json:"systems,omitempty"` // in whose scenes it has this meaning; empty for all
-	After   []string `json:"after,omitempty"`   // if not empty, it counts only after one of these words, or before "of"
-}
-
-//go:embed glossary.txt
-var glossary string
-
-// beforeNoun are words that a noun can follow and a verb cannot.
-const beforeNoun = "a an the each every no its their own whose 's in of from with"
+type Term = glossary.Term
 
 // Glossary returns the words that lessons use, each with one sentence. A word may have an entry for each system.
-func Glossary() (all []Term) {
-	var systems []string
-	for line := range strings.Lines(glossary) {
-		if line[0] == '[' {
-			systems = strings.Fields(strings.Trim(line, "[]\r\n"))
-		} else if forms, meaning, ok := strings.Cut(line, ": "); ok && line[0] != '#' {
-			forms, noun := strings.CutSuffix(forms, " (noun)")
-			t := Term{Forms: strings.Split(forms, ", "), Meaning: strings.TrimSpace(meaning), Systems: slices.Clone(systems)}
-			if noun {
-				t.After = strings.Fields(beforeNoun)
-			}
-			all = append(all, t)
-		}
-	}
-	return all
-}
+func Glossary() []Term { return glossary.All() }
 
-// TermsIn returns the terms that a text of this scene uses, in alphabetical order. They are those of the scene's system, and
-// of two that overlap, such as "full report" and "report", only the longer one counts. The page's glossary.js has the same rule.
-func (s *Scene) TermsIn(text string) (used []Term) {
-	terms := map[string]Term{}
-	for _, t := range Glossary() {
-		if len(t.Systems) == 0 || slices.Contains(t.Systems, s.System) {
-			for _, form := range t.Forms {
-				terms[strings.ToLower(form)] = t
-			}
-		}
-	}
-	longestFirst := slices.SortedFunc(maps.Keys(terms), func(a, b string) int { return len(b) - len(a) })
-	text = strings.ToLower(text)
-	words := regexp.MustCompile(`'?[\w-]+`).FindAllStringIndex(text, -1)
-	end := 0 // of the last form found
-	for i, word := range words {
-		start := word[0]
-		if text[start] == '\'' {
-			start++
-		}
-		found := slices.IndexFunc(longestFirst, func(form string) bool {
-			return strings.HasPrefix(text[start:], form) && slices.ContainsFunc(words[i:], func(w []int) bool { return w[1] == start+len(form) })
-		})
-		if start < end || found < 0 {
-			continue
-		}
-		end = start + len(longestFirst[found])
-		t := terms[longestFirst[found]]
-		follows := i > 0 && slices.Contains(t.After, strings.TrimSuffix(text[words[i-1][0]:start], " "))
-		if len(t.After) == 0 || follows || strings.HasPrefix(text[end:], " of ") {
-			used = append(used, t)
-		}
-	}
-	slices.SortFunc(used, func(a, b Term) int { return strings.Compare(strings.ToLower(a.Forms[0]), strings.ToLower(b.Forms[0])) })
-	return slices.CompactFunc(used, func(a, b Term) bool { return a.Forms[0] == b.Forms[0] })
-}
+// TermsIn returns the terms that a text of this scene uses, in alphabetical order.
+func (s *Scene) TermsIn(text string) []Term { return glossary.InSystem(s.System, text) }
 
 // TermsIn returns the entries, of any system, whose forms occur in a text. [Scene.TermsIn] leaves out those that mean something else there.
-func TermsIn(text string) []Term {
-	words := " " + regexp.MustCompile(`[^\w-]+`).ReplaceAllString(strings.ToLower(text), " ") + " "
-	return slices.DeleteFunc(Glossary(), func(t Term) bool {
-		return !slices.ContainsFunc(t.Forms, func(form string) bool { return strings.Contains(words, " "+strings.ToLower(form)+" ") })
-	})
-}
+func TermsIn(text string) []Term { return glossary.InAnySystem(text) }

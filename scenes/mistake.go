@@ -2,51 +2,22 @@ package scenes
 
 import (
 	"errors"
-	"fmt"
 	"strings"
+
+	"tabletop/scenes/internal/proofread"
 )
 
 // Mistake is one thing that is wrong in a scene file or a course file.
-type Mistake struct {
-	File    string
-	Line    int
-	Text    string // what is wrong, and what was expected
-	Nearest string // the valid word that was probably meant, empty for none
-}
-
-// Brief says what is wrong. The nearest valid word stands in the place of the list of them all.
-func (m Mistake) Brief() string {
-	if m.Nearest == "" {
-		return m.Text
-	}
-	what, _, _ := strings.Cut(m.Text, ": want ")
-	return what + ": did you mean " + m.Nearest + "?"
-}
-
-func (m Mistake) placed(text string) string { return fmt.Sprintf("%s:%d: %s", m.File, m.Line, text) }
+type Mistake = proofread.Mistake
 
 // Mistakes are those of one file, in the order of their lines. As an error they are the first.
-type Mistakes []Mistake
-
-func (all Mistakes) Error() string { return all[0].placed(all[0].Text) }
-
-// mostMistakes is how many are listed: a file with more is of another kind.
-const mostMistakes = 30
-
-// limited ends a list that is too long with a line that says so.
-func (all Mistakes) limited() Mistakes {
-	if len(all) <= mostMistakes {
-		return all
-	}
-	next := all[mostMistakes]
-	return append(all[:mostMistakes], Mistake{File: next.File, Line: next.Line, Text: "there are more mistakes from here on: correct those above first"})
-}
+type Mistakes = proofread.Mistakes
 
 // MistakesOf returns all mistakes of the file that an error of Parse or ParseCourse is about, and nil for any other error. Of a scene
 // file that takes many times as long as Parse.
 func MistakesOf(err error) Mistakes {
 	if first, ok := errors.AsType[*parseError](err); ok {
-		return proofread(first)
+		return first.proofread()
 	}
 	all, _ := errors.AsType[Mistakes](err)
 	return all
@@ -59,10 +30,10 @@ func ErrorLines(err error) (lines []string) {
 		return []string{err.Error()}
 	}
 	for _, m := range all {
-		lines = append(lines, m.placed(m.Brief()))
+		lines = append(lines, proofread.Placed(m, m.Brief()))
 	}
 	if first := all[0]; first.Nearest != "" && strings.Contains(first.Text, ": want ") {
-		lines[0] = first.placed(first.Text + "; did you mean " + first.Nearest + "?")
+		lines[0] = proofread.Placed(first, first.Text+"; did you mean "+first.Nearest+"?")
 	}
 	return lines
 }
@@ -81,7 +52,7 @@ type parseError struct {
 	parser *parser
 }
 
-func (e *parseError) Error() string { return e.placed(e.Text) }
+func (e *parseError) Error() string { return proofread.Placed(e.Mistake, e.Text) }
 
 // unexcused returns an error unless it is known already.
 func (p *parser) unexcused(err error) error {
@@ -89,4 +60,50 @@ func (p *parser) unexcused(err error) error {
 		return nil
 	}
 	return err
+}
+
+// proofread returns the mistakes of the file in which a parser has found this one.
+func (e *parseError) proofread() Mistakes {
+	first := e.parser
+	language := proofread.Language{
+		Keywords:  scriptWords,
+		Forms:     pointForms,
+		BelowStop: belowStop + " with real",
+		Parse: func(text string, excused map[Mistake]bool) *proofread.Failure {
+			_, err := parse(first.file, []byte(text), first.systems, excused)
+			next, _ := errors.AsType[*parseError](err)
+			return next.failure()
+		},
+	}
+	return proofread.All(language, string(plainLines([]byte(first.scene.Text))), e.failure())
+}
+
+func (e *parseError) failure() *proofread.Failure {
+	if e == nil {
+		return nil
+	}
+	p := e.parser
+	return &proofread.Failure{
+		Mistake: e.Mistake, Reading: p.reading, Section: p.section, Names: p.names,
+		HasStop: p.last != nil, HasChallenge: p.scene.Challenge != nil,
+	}
+}
+
+// names returns those that the file has given so far.
+func (p *parser) names() []string {
+	all := nodeIDs(p.scene.system(), p.scene.cluster())
+	for _, v := range p.scene.Variants {
+		all = append(all, v.ID)
+	}
+	for _, s := range p.scene.Settings {
+		all = append(all, s.Key)
+	}
+	for _, l := range p.scene.script {
+		if l.let != nil {
+			all = append(all, l.let.name)
+		} else if l.mark != "" {
+			all = append(all, l.mark)
+		}
+	}
+	return all
 }

@@ -9,6 +9,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/scenes/internal/proofread"
 )
 
 const proofed = `-- scene --
@@ -132,8 +134,8 @@ func TestTheFirstLineOfAnErrorIsTheOneThatParseGives(t *testing.T) {
 
 func TestALongListOfMistakesSaysThatItEndsEarly(t *testing.T) {
 	lines := briefly(t, "lead alpha\n", strings.Repeat("puase alpha\n", 1000))
-	require.Len(t, lines, mostMistakes+1)
-	assert.Equal(t, "45 there are more mistakes from here on: correct those above first", lines[mostMistakes])
+	require.Len(t, lines, proofread.MostMistakes+1)
+	assert.Equal(t, "45 there are more mistakes from here on: correct those above first", lines[proofread.MostMistakes])
 }
 
 func FuzzMistakes(f *testing.F) {

@@ -19,6 +19,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace/query"
+	"tabletop/scenes/internal/course"
 )
 
 // Scene is a parsed scene file.
@@ -106,12 +107,12 @@ func Outlines() []*Scene {
 	all := make([]*Scene, len(entries))
 	for i, e := range entries {
 		all[i] = outline(e.Name(), read(e.Name()))
-		all[i].Chapter, _ = place(all[i].ID)
-		all[i].Unlisted = slices.Contains(unlisted(), all[i].ID)
+		all[i].Chapter, _ = course.Place(all[i].ID)
+		all[i].Unlisted = course.IsUnlisted(all[i].ID)
 	}
 	slices.SortStableFunc(all, func(a, b *Scene) int {
-		_, i := place(a.ID)
-		_, k := place(b.ID)
+		_, i := course.Place(a.ID)
+		_, k := course.Place(b.ID)
 		return i - k
 	})
 	return all

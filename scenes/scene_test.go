@@ -12,6 +12,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/scenes/internal/course"
 )
 
 func find(t testing.TB, id string) *Scene {
@@ -237,8 +238,8 @@ func TestBrokenSceneFilesAreOneLineWithFileAndLine(t *testing.T) {
 // The foundations come first; every scene has its place.
 func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 	var listed, got []string
-	for _, c := range chapters() {
-		listed = append(listed, c.scenes...)
+	for _, c := range course.Chapters() {
+		listed = append(listed, c.Scenes...)
 	}
 	for _, s := range Catalogue() {
 		require.NotEmpty(t, s.Chapter, "%s is in no chapter", s.ID)

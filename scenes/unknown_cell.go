@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/scenes/internal/proofread"
 )
 
 // UnknownCell is a line "point" that names a cell which no node has at any time of a run. It is no mistake of the
@@ -36,7 +37,7 @@ func unknownCells(t *trace.Trace, aims [][]aim) (all []UnknownCell) {
 			keys = cellKeys(t)
 		}
 		if !slices.ContainsFunc(keys, func(key string) bool { return matches(a.name, key) }) {
-			all = append(all, UnknownCell{Line: a.line, Key: a.name, Nearest: nearest(a.name, keys)})
+			all = append(all, UnknownCell{Line: a.line, Key: a.name, Nearest: proofread.Nearest(a.name, keys)})
 		}
 	}
 	return all

@@ -1,4 +1,4 @@
-package scenes
+package proofread
 
 import (
 	"cmp"
@@ -33,8 +33,8 @@ func corrections(wrong, valid []string) (all []correction) {
 	return all
 }
 
-// nearest returns the valid word that is nearest to a wrong one, empty if none is near.
-func nearest(wrong string, valid []string) string {
+// Nearest returns the valid word that is nearest to a wrong one, empty if none is near.
+func Nearest(wrong string, valid []string) string {
 	if all := corrections([]string{wrong}, valid); len(all) > 0 {
 		return all[0].right
 	}

@@ -1,17 +1,19 @@
-package scenes
+// Package course has the order of the built-in lessons, and reads a trainer's own order from a file. It knows
+// lessons only by their ids.
+package course
 
 import "slices"
 
-// chapter is a part of the catalogue.
-type chapter struct {
-	title  string
-	scenes []string
+// Chapter is a part of the catalogue.
+type Chapter struct {
+	Title  string
+	Scenes []string
 }
 
-// chapters is the order in which a newcomer meets the lessons: the foundations, the story that is told in most detail with the
+// Chapters is the order in which a newcomer meets the lessons: the foundations, the story that is told in most detail with the
 // recordings of the same failure, other failures of Raft, what Kudu rests on, how a cluster of several masters lives, and then things to do.
-func chapters() []chapter {
-	return []chapter{
+func Chapters() []Chapter {
+	return []Chapter{
 		{"Foundations", []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics",
 			"kudu-server-dies"}},
 		{"A stale leader", []string{"kudu-3266", "kudu-3266-log", "kudu-3266-recorded", "kudu-3266-recovered", "lease-clock"}},
@@ -36,8 +38,8 @@ func CorePath() []string {
 		"drill", "drill-kudu"}
 }
 
-// unlisted are the lessons that teach nothing beyond another. Their links keep working.
-func unlisted() []string { return []string{"kudu-3266-recovered"} }
+// IsUnlisted reports whether a lesson teaches nothing beyond another. Its links keep working.
+func IsUnlisted(id string) bool { return id == "kudu-3266-recovered" }
 
 // Series is lessons beside the core path that tell one story, in order.
 type Series struct {
@@ -51,13 +53,13 @@ func SeveralMasters() Series {
 		"alter-delete-through-failover", "wrong-master-write", "one-to-three", "recover-dead-master"}}
 }
 
-// place returns the chapter of a scene and where it stands in the catalogue; a scene in no chapter stands last.
-func place(id string) (title string, at int) {
-	for _, c := range chapters() {
-		if i := slices.Index(c.scenes, id); i >= 0 {
-			return c.title, at + i
+// Place returns the chapter of a scene and where it stands in the catalogue; a scene in no chapter stands last.
+func Place(id string) (title string, at int) {
+	for _, c := range Chapters() {
+		if i := slices.Index(c.Scenes, id); i >= 0 {
+			return c.Title, at + i
 		}
-		at += len(c.scenes)
+		at += len(c.Scenes)
 	}
 	return "", at
 }

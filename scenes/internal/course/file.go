@@ -1,11 +1,12 @@
-package scenes
+package course
 
 import (
 	"fmt"
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
+
+	"tabletop/scenes/internal/proofread"
 )
 
 // Course is a trainer's choice of lessons, in the order in which they are taken.
@@ -17,16 +18,16 @@ type Course struct {
 // courseVersion is that of the format. A file names its own, so that a later format is refused and not misread.
 const courseVersion = "1"
 
-// ParseCourse reads a course file, whose lessons are among these scenes. Its error is of the type Mistakes.
-func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
+// Known is a scene that a course file can name.
+type Known struct {
+	ID     string
+	HasEnd bool // it is a lesson or a challenge, and no sandbox
+}
+
+// Parse reads the text of a course file, whose lessons are among these scenes. Its error is of the type proofread.Mistakes.
+func Parse(name, source string, among []Known) (*Course, error) {
 	r := &courseReader{file: name, among: among, lines: map[string]int{}}
-	switch {
-	case len(source) > maxFile:
-		return nil, Mistakes{{File: name, Line: 1, Text: fmt.Sprintf("the file has %d bytes: want at most %d", len(source), maxFile)}}
-	case !utf8.Valid(source):
-		return nil, Mistakes{{File: name, Line: 1, Text: "the file has another encoding: want UTF-8"}}
-	}
-	for i, text := range strings.Split(string(plainLines(source)), "\n") {
+	for i, text := range strings.Split(source, "\n") {
 		words := strings.Fields(text)
 		if comment := slices.IndexFunc(words, func(word string) bool { return word == "#" }); comment >= 0 {
 			words = words[:comment]
@@ -36,10 +37,10 @@ func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
 		}
 		r.at = i + 1
 		if words[0] == "version" && len(words) > 1 && words[1] != courseVersion { // its other lines may be right for that version
-			return nil, Mistakes{{File: name, Line: r.at, Text: fmt.Sprintf("version %q: want %s, the only one that this release of Tabletop reads", words[1], courseVersion)}}
+			return nil, proofread.Mistakes{{File: name, Line: r.at, Text: fmt.Sprintf("version %q: want %s, the only one that this release of Tabletop reads", words[1], courseVersion)}}
 		}
-		if r.line(words[0], strings.Join(words[1:], " ")); len(r.mistakes) > mostMistakes {
-			return nil, r.mistakes.limited()
+		if r.line(words[0], strings.Join(words[1:], " ")); len(r.mistakes) > proofread.MostMistakes {
+			return nil, proofread.Limited(r.mistakes)
 		}
 	}
 	if r.at = 1; r.lines["version"] == 0 {
@@ -49,7 +50,7 @@ func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
 		r.wrong("", "the course has no lesson: want a line such as %q", "lesson "+CorePath()[0])
 	}
 	if len(r.mistakes) > 0 {
-		slices.SortStableFunc(r.mistakes, func(a, b Mistake) int { return a.Line - b.Line })
+		slices.SortStableFunc(r.mistakes, func(a, b proofread.Mistake) int { return a.Line - b.Line })
 		return nil, r.mistakes
 	}
 	return &r.course, nil
@@ -57,26 +58,26 @@ func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
 
 type courseReader struct {
 	file     string
-	among    []*Scene
+	among    []Known
 	at       int            // the line that is being read
 	lines    map[string]int // where each key stood last, and each lesson
 	course   Course
-	mistakes Mistakes
+	mistakes proofread.Mistakes
 }
 
 func (r *courseReader) wrong(nearest, format string, args ...any) {
-	r.mistakes = append(r.mistakes, Mistake{File: r.file, Line: r.at, Text: fmt.Sprintf(format, args...), Nearest: nearest})
+	r.mistakes = append(r.mistakes, proofread.Mistake{File: r.file, Line: r.at, Text: fmt.Sprintf(format, args...), Nearest: nearest})
 }
 
 func (r *courseReader) line(key, value string) {
 	if keys := []string{"version", "title", "lesson"}; !slices.Contains(keys, key) {
-		meant := nearest(key, keys)
-		if slices.ContainsFunc(r.among, func(sc *Scene) bool { return sc.ID == key }) {
-			r.wrong("lesson "+key, "unknown key %q: want %s", key, oneOf(keys))
+		meant := proofread.Nearest(key, keys)
+		if slices.ContainsFunc(r.among, func(sc Known) bool { return sc.ID == key }) {
+			r.wrong("lesson "+key, "unknown key %q: want version, title or lesson", key)
 			r.lines["lesson"] = r.at
 			return
 		}
-		if r.wrong(meant, "unknown key %q: want %s", key, oneOf(keys)); meant == "" {
+		if r.wrong(meant, "unknown key %q: want version, title or lesson", key); meant == "" {
 			return
 		}
 		key = meant
@@ -104,8 +105,8 @@ func (r *courseReader) lesson(id string) {
 	}
 	switch i, before := slices.Index(ids, id), r.lines["lesson "+id]; {
 	case i < 0:
-		r.wrong(nearest(id, ids), "unknown lesson %q: want the id of a scene file beside the course, or one that \"tabletop scenes\" lists", id)
-	case !r.among[i].InCourse():
+		r.wrong(proofread.Nearest(id, ids), "unknown lesson %q: want the id of a scene file beside the course, or one that \"tabletop scenes\" lists", id)
+	case !r.among[i].HasEnd:
 		r.wrong("", "%s is a sandbox, which has no end: want a lesson or a challenge", id)
 	case before > 0:
 		r.wrong("", "%s stands in line %d already: want each lesson once", id, before)

@@ -1,0 +1,87 @@
+// Package glossary has the words that lessons use, and finds them in a text.
+package glossary
+
+import (
+	_ "embed"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// Term is an entry of the glossary.
+type Term struct {
+	Forms   []string `json:"forms"` // the first is its heading
+	Meaning string   `json:"meaning"`
+	Systems []string `json:"systems,omitempty"` // in whose scenes it has this meaning; empty for all
+	After   []string `json:"after,omitempty"`   // if not empty, it counts only after one of these words, or before "of"
+}
+
+//go:embed glossary.txt
+var entries string
+
+// beforeNoun are words that a noun can follow and a verb cannot.
+const beforeNoun = "a an the each every no its their own whose 's in of from with"
+
+// All returns the words that lessons use, each with one sentence. A word may have an entry for each system.
+func All() (all []Term) {
+	var systems []string
+	for line := range strings.Lines(entries) {
+		if line[0] == '[' {
+			systems = strings.Fields(strings.Trim(line, "[]\r\n"))
+		} else if forms, meaning, ok := strings.Cut(line, ": "); ok && line[0] != '#' {
+			forms, noun := strings.CutSuffix(forms, " (noun)")
+			t := Term{Forms: strings.Split(forms, ", "), Meaning: strings.TrimSpace(meaning), Systems: slices.Clone(systems)}
+			if noun {
+				t.After = strings.Fields(beforeNoun)
+			}
+			all = append(all, t)
+		}
+	}
+	return all
+}
+
+// InSystem returns the terms that a text about a system uses, in alphabetical order. They are those of that system, and
+// of two that overlap, such as "full report" and "report", only the longer one counts. The page's glossary.js has the same rule.
+func InSystem(system, text string) (used []Term) {
+	terms := map[string]Term{}
+	for _, t := range All() {
+		if len(t.Systems) == 0 || slices.Contains(t.Systems, system) {
+			for _, form := range t.Forms {
+				terms[strings.ToLower(form)] = t
+			}
+		}
+	}
+	longestFirst := slices.SortedFunc(maps.Keys(terms), func(a, b string) int { return len(b) - len(a) })
+	text = strings.ToLower(text)
+	words := regexp.MustCompile(`'?[\w-]+`).FindAllStringIndex(text, -1)
+	end := 0 // of the last form found
+	for i, word := range words {
+		start := word[0]
+		if text[start] == '\'' {
+			start++
+		}
+		found := slices.IndexFunc(longestFirst, func(form string) bool {
+			return strings.HasPrefix(text[start:], form) && slices.ContainsFunc(words[i:], func(w []int) bool { return w[1] == start+len(form) })
+		})
+		if start < end || found < 0 {
+			continue
+		}
+		end = start + len(longestFirst[found])
+		t := terms[longestFirst[found]]
+		follows := i > 0 && slices.Contains(t.After, strings.TrimSuffix(text[words[i-1][0]:start], " "))
+		if len(t.After) == 0 || follows || strings.HasPrefix(text[end:], " of ") {
+			used = append(used, t)
+		}
+	}
+	slices.SortFunc(used, func(a, b Term) int { return strings.Compare(strings.ToLower(a.Forms[0]), strings.ToLower(b.Forms[0])) })
+	return slices.CompactFunc(used, func(a, b Term) bool { return a.Forms[0] == b.Forms[0] })
+}
+
+// InAnySystem returns the entries, of any system, whose forms occur in a text. [InSystem] leaves out those that mean something else there.
+func InAnySystem(text string) []Term {
+	words := " " + regexp.MustCompile(`[^\w-]+`).ReplaceAllString(strings.ToLower(text), " ") + " "
+	return slices.DeleteFunc(All(), func(t Term) bool {
+		return !slices.ContainsFunc(t.Forms, func(form string) bool { return strings.Contains(words, " "+strings.ToLower(form)+" ") })
+	})
+}
