@@ -72,6 +72,7 @@ func table() map[string]row {
 
 		"scenes/drill": {8, nil}, "scenes/impact": {0, nil}, "render/view/internal/finding": {5, nil},
 
+		"scenes/internal/proofread": {0, nil}, "scenes/internal/glossary": {0, nil}, "scenes/internal/course": {1, nil},
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
 		"engine": {8, nil},
 		"scenes": {9, []string{txtar}}, "engine/protocol": {9, nil},

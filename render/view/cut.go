@@ -24,8 +24,9 @@ func (s *scene) cuts() {
 		to, known := s.layout.place(f.B)
 		crowded := f.Verb == vocab.Filter && s.layout.arrangement == band // in a row its mark would lie on a node
 		client := to.Kind == trace.Client && s.layout.plan != nil         // its cut link decides whom it can ask
-		if !ok || !known || crowded ||
-			f.Verb == vocab.Split || f.Verb == vocab.Isolate && to.Kind != trace.Master && to.Kind != trace.Member && !client {
+		walled := f.Verb == vocab.Split && !s.showsMap()
+		fromAll := f.Verb == vocab.Isolate || f.Verb == vocab.Split
+		if !ok || !known || crowded || walled || fromAll && to.Kind != trace.Master && to.Kind != trace.Member && !client {
 			continue
 		}
 		v := moving{send: f.Since, event: trace.Event{Node: f.A, Peer: f.B}, text: s.faultWords(f), form: broken, left: 1, route: s.route(from, to, trace.Request)}
@@ -60,16 +61,35 @@ func (s *scene) cutAt(from, to trace.NodeID) float32 {
 	i := slices.IndexFunc(s.faults, func(f query.LinkFault) bool { return f.Links(from, to) })
 	part := float32(0.5)
 	switch layout := s.layout.plan; {
-	case s.faults[i].Verb == vocab.Split:
+	case s.faults[i].Verb == vocab.Split && !s.showsMap():
 	case layout.Kind == plan.Ring:
 		part = 0.78
 	case layout.Kind == plan.Tiers && slices.Contains(layout.Members, from) && slices.Contains(layout.Members, to):
 		part = 0.2
+	case len(layout.Open) > 1 && slices.Contains(layout.Servers, s.faults[i].A) != slices.Contains(layout.Servers, s.faults[i].B):
+		part = s.nearServer(s.faults[i])
 	}
 	if s.faults[i].A != from {
 		return 1 - part
 	}
 	return part
+}
+
+// nearServer returns the part of a faulty link between a master and a tablet server, from its first node, that is just
+// above the server. Further on the ways of several servers meet.
+func (s *scene) nearServer(f query.LinkFault) float32 {
+	const above = 20
+	a, _ := s.layout.place(f.A)
+	b, _ := s.layout.place(f.B)
+	w, ok := s.wayInTiers(a, b)
+	if !ok {
+		return 0.5
+	}
+	part := min(0.5, above/max(1, w.length()))
+	if a.tabletServer() {
+		return part
+	}
+	return 1 - part
 }
 
 // markLinks draws the faulty links of the Learn picture. They come before all words, so that a mark stays where it is. What blocks

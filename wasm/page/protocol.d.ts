@@ -65,6 +65,7 @@ export interface CatalogueEntry {
   file: string;
   in_course: boolean;
   system: string;
+  unlisted: boolean;
   system_title: string;
   core: number;
   series: number;
@@ -646,6 +647,11 @@ export interface Pair {
   of: number;
 }
 
+export interface PassedMark {
+  at_us: number;
+  missed: number;
+}
+
 export interface Phrase {
   text: string;
   deciding: boolean;
@@ -706,6 +712,7 @@ export interface Result {
   failover_us: number;
   messages: number[];
   roles?: Role[];
+  marks?: Record<string, PassedMark>;
 }
 
 export interface Role {

@@ -35,7 +35,7 @@ func New(catalogue entries, chosen []string) Course {
 		c.lessons = c.usual
 	}
 	for _, e := range catalogue {
-		if e.InCourse && e.File == "" && indexOf(c.lessons, e.ID) < 0 {
+		if e.InCourse && !e.Unlisted && e.File == "" && indexOf(c.lessons, e.ID) < 0 {
 			c.others = append(c.others, e)
 		}
 	}

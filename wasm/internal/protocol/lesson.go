@@ -179,6 +179,7 @@ type CatalogueEntry struct {
 	File        string `json:"file"`      // it was opened from; it is gone when the page is loaded again
 	InCourse    bool   `json:"in_course"` // a lesson or a challenge
 	System      string `json:"system"`
+	Unlisted    bool   `json:"unlisted"`     // no other lesson leads to it
 	SystemTitle string `json:"system_title"` // its name as people write it
 	Core        int    `json:"core"`         // its place on the core path, from 1; 0 for a scene beside it
 	Series      int    `json:"series"`       // its place in the series on several masters, from 1; 0 for a scene outside it

@@ -79,6 +79,17 @@ func TestListsAreNeverNull(t *testing.T) {
 	assert.Equal(t, 1, s.State().Step)
 }
 
+func TestAnAuthorIsToldOfAnUnknownCell(t *testing.T) {
+	for key, notice := range map[string]string{
+		"term": "",
+		"trem": `The scene, line 17: no node has a cell "trem" in this run: did you mean term?`,
+	} {
+		s, file := New(), protocol.File{Name: "bare.scene", Text: bare + "  point cell A " + key + "\n"}
+		require.NoError(t, s.Do(protocol.Intent{Type: "open", Files: []protocol.File{file}}))
+		assert.Equal(t, notice, s.Notice())
+	}
+}
+
 // traceOf returns the file form of the run shown.
 func traceOf(t *testing.T, s *Session) protocol.File {
 	t.Helper()

@@ -73,6 +73,9 @@ func (s *Session) show() {
 	s.revision++
 	s.offers = nil
 	s.Display.show(s.run.data(), s.player)
+	if unknown := s.run.data().UnknownCells; len(unknown) > 0 { // for the author, who may only ever look at the page
+		s.notice = "The scene, " + unknown[0].String()
+	}
 }
 
 // playable returns the run as the player has it.

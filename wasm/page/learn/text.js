@@ -28,6 +28,17 @@ import { Overflow } from "./overflow.js";
  * @property {boolean} [watch] the caption says what to look at, and is no result
  */
 
+/**
+ * Names the node to click, since the picture also marks what the stop is about.
+ * @param {NonNullable<State["turn"]>} turn
+ * @param {State} state
+ */
+function howToAct({ drag, nodes }, state) {
+  if (drag) return "Drag along the dotted line, or press Step.";
+  const names = state.nodes.filter(({ id }) => nodes.includes(id)).map(({ name }) => name);
+  return names.length ? `Click ${names.join(" or ")}, or press Step.` : "Press Step.";
+}
+
 export class LearnText {
   shown = "";
   turn = "";
@@ -140,7 +151,7 @@ export class LearnText {
     if (this.quiz.box.parentNode !== box) box.append(this.quiz.box);
     if (JSON.stringify(turn) !== this.turn) {
       this.turn = JSON.stringify(turn);
-      const how = turn?.drag ? "Drag along the dotted line, or press Step." : turn?.nodes.length ? "Click what is marked, or press Step." : "Press Step.";
+      const how = turn ? howToAct(turn, state) : "";
       fill(element("turn"), ...(turn ? [el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)), el("p", {}, how)] : []));
     }
     const silent = !!state.live || !!this.heading || !showsRun(state) || (!turn && !this.quiz.box.firstChild);

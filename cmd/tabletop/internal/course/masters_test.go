@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
 	"tabletop/scenes"
 )
 
@@ -64,4 +65,26 @@ func TestAMapThatNamesNoMasterOpensTheNewAndTheOldLeaderFirst(t *testing.T) {
 	assert.Contains(t, phone, "M3's memory")
 	assert.NotContains(t, phone, "M1's memory")
 	assert.Contains(t, pictureOf(m, desktop).words(), "M1's memory")
+}
+
+func TestAPartitionIsMarkedOnItsLinksAndCrossesNoMemory(t *testing.T) {
+	sc, err := scenes.Find("sandbox-kudu")
+	require.NoError(t, err)
+	script := "wait 4s\nsplit M1\nstop process M1 running\ncaption Cut.\nshow map M1 M2\npoint link M1 M2\npoint memory M1\n"
+	sc, err = scenes.Parse("own.scene", []byte(strings.Replace(sc.Text, "wait 4s\n", script, 1)))
+	require.NoError(t, err)
+	l, err := Play(sc, scenes.Options{})
+	require.NoError(t, err)
+	m := l.toStop(l.model(), 1)
+	require.Empty(t, unmarked(m, desktop))
+
+	p := pictureOf(m, desktop)
+	memory, walls := m.Marked(p.Layout)[1].Box, 0
+	for _, op := range p.Ops {
+		if op.Kind == draw.PolylineOp && op.Style.Width == 8 {
+			walls++
+			assert.Less(t, max(p.Points[op.First].Y, p.Points[op.First+1].Y), memory.Min.Y)
+		}
+	}
+	assert.Positive(t, walls)
 }

@@ -151,7 +151,7 @@ func (m *master) drawTabletNames(top float32) {
 		head.Min.X = max(head.Min.X, rest.Min.X-3)
 		wordings := []string{name + ", tablet " + versioned, name + " " + versioned, name + " " + number, paint.Clip(name, 5) + " " + number}
 		if len(m.tableNames()) == 1 {
-			wordings = append(wordings[:2], versioned, number)
+			wordings = append(wordings[:2], "tablet "+versioned, versioned, number)
 		}
 		m.write(head, paint.Centred(paint.Strong(draw.Text)), wordings...)
 		m.drewTablet(t, head)
