@@ -8,16 +8,16 @@ import (
 )
 
 // Course is a trainer's choice of lessons, in the order in which they are taken.
-type Course = course.Course
+type Course course.Course
 
 // Series is lessons beside the core path that tell one story, in order.
-type Series = course.Series
+type Series course.Series
 
 // CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
 func CorePath() []string { return course.CorePath() }
 
 // SeveralMasters returns the series on what it took to give Kudu more than one master.
-func SeveralMasters() Series { return course.SeveralMasters() }
+func SeveralMasters() Series { return Series(course.SeveralMasters()) }
 
 // ParseCourse reads a course file, whose lessons are among these scenes. Its error is of the type Mistakes.
 func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
@@ -32,5 +32,9 @@ func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
 	for _, sc := range among {
 		known = append(known, course.Known{ID: sc.ID, HasEnd: sc.InCourse()})
 	}
-	return course.Parse(name, string(plainLines(source)), known)
+	c, wrong := course.Parse(name, string(plainLines(source)), known)
+	if wrong != nil {
+		return nil, mistakes(wrong)
+	}
+	return (*Course)(c), nil
 }

@@ -2,16 +2,37 @@ package scenes
 
 import (
 	"errors"
+	"fmt"
 	"strings"
 
 	"tabletop/scenes/internal/proofread"
 )
 
 // Mistake is one thing that is wrong in a scene file or a course file.
-type Mistake = proofread.Mistake
+type Mistake proofread.Mistake
+
+// Brief says what is wrong. The nearest valid word stands in the place of the list of them all.
+func (m Mistake) Brief() string {
+	if m.Nearest == "" {
+		return m.Text
+	}
+	what, _, _ := strings.Cut(m.Text, ": want ")
+	return what + ": did you mean " + m.Nearest + "?"
+}
+
+func (m Mistake) placed(text string) string { return fmt.Sprintf("%s:%d: %s", m.File, m.Line, text) }
 
 // Mistakes are those of one file, in the order of their lines. As an error they are the first.
-type Mistakes = proofread.Mistakes
+type Mistakes []Mistake
+
+func (all Mistakes) Error() string { return all[0].placed(all[0].Text) }
+
+func mistakes(found proofread.Mistakes) (all Mistakes) {
+	for _, m := range found {
+		all = append(all, Mistake(m))
+	}
+	return all
+}
 
 // MistakesOf returns all mistakes of the file that an error of Parse or ParseCourse is about, and nil for any other error. Of a scene
 // file that takes many times as long as Parse.
@@ -30,10 +51,10 @@ func ErrorLines(err error) (lines []string) {
 		return []string{err.Error()}
 	}
 	for _, m := range all {
-		lines = append(lines, proofread.Placed(m, m.Brief()))
+		lines = append(lines, m.placed(m.Brief()))
 	}
 	if first := all[0]; first.Nearest != "" && strings.Contains(first.Text, ": want ") {
-		lines[0] = proofread.Placed(first, first.Text+"; did you mean "+first.Nearest+"?")
+		lines[0] = first.placed(first.Text + "; did you mean " + first.Nearest + "?")
 	}
 	return lines
 }
@@ -52,11 +73,11 @@ type parseError struct {
 	parser *parser
 }
 
-func (e *parseError) Error() string { return proofread.Placed(e.Mistake, e.Text) }
+func (e *parseError) Error() string { return e.placed(e.Text) }
 
 // unexcused returns an error unless it is known already.
 func (p *parser) unexcused(err error) error {
-	if e, ok := errors.AsType[*parseError](err); ok && p.excused[e.Mistake] {
+	if e, ok := errors.AsType[*parseError](err); ok && p.excused[proofread.Mistake(e.Mistake)] {
 		return nil
 	}
 	return err
@@ -69,13 +90,13 @@ func (e *parseError) proofread() Mistakes {
 		Keywords:  scriptWords,
 		Forms:     pointForms,
 		BelowStop: belowStop + " with real",
-		Parse: func(text string, excused map[Mistake]bool) *proofread.Failure {
+		Parse: func(text string, excused map[proofread.Mistake]bool) *proofread.Failure {
 			_, err := parse(first.file, []byte(text), first.systems, excused)
 			next, _ := errors.AsType[*parseError](err)
 			return next.failure()
 		},
 	}
-	return proofread.All(language, string(plainLines([]byte(first.scene.Text))), e.failure())
+	return mistakes(proofread.All(language, string(plainLines([]byte(first.scene.Text))), e.failure()))
 }
 
 func (e *parseError) failure() *proofread.Failure {
@@ -84,7 +105,7 @@ func (e *parseError) failure() *proofread.Failure {
 	}
 	p := e.parser
 	return &proofread.Failure{
-		Mistake: e.Mistake, Reading: p.reading, Section: p.section, Names: p.names,
+		Mistake: proofread.Mistake(e.Mistake), Reading: p.reading, Section: p.section, Names: p.names,
 		HasStop: p.last != nil, HasChallenge: p.scene.Challenge != nil,
 	}
 }

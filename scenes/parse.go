@@ -13,6 +13,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/scenes/internal/proofread"
 )
 
 // The limits of a scene file.
@@ -36,7 +37,7 @@ type parser struct {
 	section string // that is being read
 	reading int    // the line that is being read
 	// excused are the mistakes that are known already: the parser reads past them, to find the others.
-	excused map[Mistake]bool
+	excused map[proofread.Mistake]bool
 }
 
 // Parse reads a scene file. Errors name the file, the line and what was expected. MistakesOf lists all that is wrong with the file.
@@ -50,7 +51,7 @@ func ParseWith(name string, source []byte, systems ...engine.System) (*Scene, er
 	return parse(name, source, systems, nil)
 }
 
-func parse(name string, source []byte, systems []engine.System, excused map[Mistake]bool) (*Scene, error) {
+func parse(name string, source []byte, systems []engine.System, excused map[proofread.Mistake]bool) (*Scene, error) {
 	p := &parser{file: name, scene: &Scene{Kind: "simulation", Seed: 1, Text: string(source)}, systems: systems, lines: map[string]int{}, excused: excused}
 	sections := map[string]func(int, string) error{"scene": p.header, "cluster": p.nodes, "variants": p.variant,
 		"settings": p.setting, "script": p.script, "challenge": p.challenge, "notes": p.notes}

@@ -525,10 +525,12 @@ func (r *runner) finish(seed uint64) *Run {
 		Expectations: r.expectations, Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings),
 		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
 	run.Roles, run.Racers = r.roles, texts.racers(t, r.racers)
-	run.UnknownCells = unknownCells(t, r.aims)
 	run.noteMoves()
 	run.Bad = r.wentWrong(run.Outcome)
 	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)
+	if run.AsDocumented { // one that has left the story may lack any cell
+		run.UnknownCells = unknownCells(t, r.aims)
+	}
 	return run
 }
 

@@ -24,8 +24,8 @@ type Known struct {
 	HasEnd bool // it is a lesson or a challenge, and no sandbox
 }
 
-// Parse reads the text of a course file, whose lessons are among these scenes. Its error is of the type proofread.Mistakes.
-func Parse(name, source string, among []Known) (*Course, error) {
+// Parse reads the text of a course file, whose lessons are among these scenes. It returns a course, or else its mistakes.
+func Parse(name, source string, among []Known) (*Course, proofread.Mistakes) {
 	r := &courseReader{file: name, among: among, lines: map[string]int{}}
 	for i, text := range strings.Split(source, "\n") {
 		words := strings.Fields(text)

@@ -73,8 +73,8 @@ func (s *Session) show() {
 	s.revision++
 	s.offers = nil
 	s.Display.show(s.run.data(), s.player)
-	if unknown := s.run.data().UnknownCells; len(unknown) > 0 { // for the author, who may only ever look at the page
-		s.notice = "The scene, " + unknown[0].String()
+	if r := s.run.data(); len(r.UnknownCells) > 0 && r.Scene.Chapter == "" { // its author may only ever look at the page
+		s.notice = "The scene, " + r.UnknownCells[0].String()
 	}
 }
 

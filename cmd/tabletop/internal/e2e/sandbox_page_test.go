@@ -43,7 +43,7 @@ func TestAChallengeKeepsItsGoalAndItsHintsInView(t *testing.T) {
 	t.Parallel()
 	for _, size := range [][2]int64{{1280, 720}, {390, 844}} {
 		p := learner(t, "#scene=challenge-stuck-alter&at=4s", size[0], size[1])
-		p.press(`#hands [data-key="Write"]`)
+		p.press(`#hands [data-key="Create table"]`)
 		p.sees("#note", "to create table-1")
 		p.sees("#caption", "Goal: Make the leading master")
 		for range 3 {
