@@ -56,12 +56,16 @@ func TestAChallengeIsFailedAndThenSolvedByItsHints(t *testing.T) {
 		scene, why string
 		fail       func(person)
 	}
-	write := func(p person) {
-		p.press(`#hands [data-key="Write"]`)
+	request := func(p person, label string) {
+		p.press(`#hands [data-key="` + label + `"]`)
 		p.hurryUntil(`tabletop.state().operations.every((o) => o.return_us) && tabletop.state().operations.length`)
 	}
+	write := func(p person) { request(p, "Write") }
 	for _, c := range []attempt{
-		{"challenge-stuck-alter", "A report had told M1", func(p person) { write(p); p.press(`#hands [data-key="Alter table"]`) }},
+		{"challenge-stuck-alter", "A report had told M1", func(p person) {
+			request(p, "Create table")
+			p.press(`#hands [data-key="Alter table"]`)
+		}},
 		{"challenge-lost-entry", "a committed entry is never removed", write},
 		{"challenge-stale-answer", "its answer is right", func(p person) { write(p); p.chooseOn("A", "Read here") }},
 		{"challenge-both-writes", "a node in common", func(p person) { p.chooseOn("node1", "Forget a node: node2"); write(p); write(p) }},
