@@ -2,17 +2,14 @@ package main
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"os/signal"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"time"
 
@@ -35,6 +32,7 @@ type labFlags struct {
 // labRun is a run of one test, with the calls that say most.
 type labRun struct {
 	lab.Run
+	folder      *lab.Folder
 	name        string
 	text        []byte        // nil if it recorded nothing
 	judged      *calls.Result // nil too if the calls cannot be read
@@ -42,7 +40,23 @@ type labRun struct {
 	interrupted bool
 }
 
+// stalls reports whether the calls show a mistake that the tester has let pass, or has failed the test for.
+func (r *labRun) stalls() bool { return r.judged != nil && len(r.judged.Stalls) > 0 }
+
 func (r *labRun) broken() bool { return r.judged != nil && len(r.judged.Findings) > 0 }
+
+// replaces reports whether a run says more than the one before it. An interrupted one may have only just begun.
+func (r *labRun) replaces(before *labRun) bool {
+	switch {
+	case before == nil:
+		return true
+	case !r.interrupted:
+		return r.text != nil || r.Failed
+	case r.judged == nil:
+		return false
+	}
+	return r.broken() || len(r.judged.Stalls) > 0 || before.judged == nil || r.judged.Calls >= before.judged.Calls
+}
 
 func runLab(args []string, s streams) error {
 	f, err := labArgs(args)
@@ -56,15 +70,29 @@ func runLab(args []string, s streams) error {
 	if err != nil {
 		return err
 	}
-	if last.Failed && !last.interrupted {
-		sayLines(s.out, failureLines(last.Output))
+	if last.interrupted && (last.judged == nil && last.unread == nil || last.judged != nil && last.judged.Calls == 0) {
+		return errors.New("interrupted before the first call, so nothing was saved")
+	}
+	failed := last.Failed && !last.interrupted
+	if failed {
+		writeFailure(s.out, last)
+	}
+	var path string
+	if last.text != nil {
+		if path, err = f.save(last); err != nil {
+			return err
+		}
+	}
+	if failed || f.out == "" {
+		output, err := f.saveOutput(last, path)
+		if err != nil {
+			return err
+		}
+		say(s.out, "\nThe output of %s is in %s", last.name, output)
 	}
 	if last.text == nil {
+		say(s.out, "\n")
 		return fmt.Errorf("%s added no server to a labrpc network, so there are no calls", last.name)
-	}
-	path, err := f.save(last)
-	if err != nil {
-		return err
 	}
 	say(s.out, "\nThe calls of %s are in %s\n", last.name, path)
 	if last.unread != nil {
@@ -119,7 +147,7 @@ func labArgs(args []string) (f labFlags, err error) {
 	return f, nil
 }
 
-// repeat runs the tests until one fails, a rule is broken or it is interrupted, and returns the last run.
+// repeat runs the tests until one fails, a rule is broken, something stalls or it is interrupted, and returns the last run.
 func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 	folder, err := lab.Find(f.dir)
 	if err != nil {
@@ -154,13 +182,16 @@ func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 		if err != nil {
 			return nil, err
 		}
-		now := f.judge(name, run)
-		now.interrupted = ctx.Err() != nil
+		now := &labRun{Run: run, folder: folder, name: name, interrupted: ctx.Err() != nil}
+		f.judge(now)
 		say(s.out, "%s, %.1f s\n", now.words(), time.Since(began).Seconds())
-		if now.text != nil || last == nil || now.Failed && !now.interrupted {
+		for _, warning := range now.Warnings() {
+			say(s.out, "  | warning: %s\n", warning)
+		}
+		if now.replaces(last) {
 			last = now
 		}
-		if last.interrupted = now.interrupted; now.Failed || now.broken() || now.interrupted || now.unread != nil {
+		if last.interrupted = now.interrupted; now.Failed || now.broken() || now.stalls() || now.interrupted || now.unread != nil {
 			break
 		}
 	}
@@ -168,15 +199,31 @@ func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 }
 
 // judge takes, of a test's networks, the first on which a rule is broken, else the last.
-func (f *labFlags) judge(name string, run lab.Run) *labRun {
-	r := &labRun{Run: run, name: name}
-	for _, text := range run.Calls {
-		r.text = withFields(text, f.fields)
+func (f *labFlags) judge(r *labRun) {
+	for i, network := range r.Networks {
+		test := r.test(network)
+		if i < len(r.Networks)-1 { // the test was done with it
+			test = calls.Test{Version: calls.TestVersion, Name: r.name, Result: calls.TestPassed}
+		}
+		r.text = withTest(withFields(network.Calls, f.fields), test)
 		if r.judged, r.unread = calls.Read(r.text, nil); r.broken() || r.unread != nil {
 			break
 		}
 	}
-	return r
+}
+
+func (r *labRun) test(network lab.Network) calls.Test {
+	test := calls.Test{Version: calls.TestVersion, Name: r.name, Result: calls.TestPassed, Message: r.Message(), Warnings: r.Warnings(),
+		EndedUS: network.Lasted.Microseconds()}
+	switch {
+	case r.interrupted:
+		test.Result, test.Message = calls.TestInterrupted, ""
+	case r.Hung():
+		test.Result = calls.TestHung
+	case r.Failed:
+		test.Result = calls.TestFailed
+	}
+	return test
 }
 
 func (r *labRun) words() string {
@@ -189,6 +236,8 @@ func (r *labRun) words() string {
 	}
 	if r.broken() {
 		words += ", a rule is broken"
+	} else if r.stalls() && !r.Failed {
+		words += ", but something stalls"
 	}
 	if r.judged == nil {
 		return words
@@ -196,31 +245,14 @@ func (r *labRun) words() string {
 	return words + ", " + trace.Counted(r.judged.Calls, "call")
 }
 
-// save writes the calls. What a failed test printed goes beside them, unless that could be a folder of the student's.
 func (f *labFlags) save(r *labRun) (string, error) {
-	if f.out != "" {
-		return f.out, os.WriteFile(f.out, r.text, 0o644)
+	path := f.out
+	if path == "" {
+		dir, err := os.MkdirTemp("", "tabletop-lab-")
+		if err != nil {
+			return "", err
+		}
+		path = filepath.Join(dir, r.name+".ndjson")
 	}
-	dir, err := os.MkdirTemp("", "tabletop-lab-")
-	if err != nil {
-		return "", err
-	}
-	path := filepath.Join(dir, r.name+".ndjson")
-	return path, cmp.Or(os.WriteFile(path, r.text, 0o644), os.WriteFile(filepath.Join(dir, r.name+".txt"), []byte(r.Output), 0o644))
-}
-
-// failureLines returns what a test printed from its panic on, else at its end.
-func failureLines(output string) []string {
-	const most = 20
-	lines := strings.Split(strings.TrimSpace(output), "\n")
-	if i := slices.IndexFunc(lines, func(l string) bool { return strings.HasPrefix(l, "panic: ") || strings.HasPrefix(l, "fatal error: ") }); i >= 0 {
-		return lines[i:min(len(lines), i+most)]
-	}
-	return lines[max(0, len(lines)-most):]
-}
-
-func sayLines(w io.Writer, lines []string) {
-	for _, line := range lines {
-		say(w, "  | %s\n", strings.ReplaceAll(line, "\t", "    "))
-	}
+	return path, os.WriteFile(path, r.text, 0o644)
 }

@@ -4,19 +4,23 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
+
+	"tabletop/engine/calls"
 )
 
 // editions turn the stand-in, which is laid out as the lab was until 2024, into each edition.
 var editions = map[string]*strings.Replacer{
+	"2017": strings.NewReplacer("processReq", "ProcessReq"),
 	"2024": strings.NewReplacer(),
 	"2025": strings.NewReplacer("src/raft/", "src/raft1/", "src/main/raft1d.go", "src/main/other.go", "{ return i }", `{ return fmt.Sprint("server-0-", i) }`),
-	"processes": strings.NewReplacer("src/raft/", "src/raft1/", "{ return i }", `{ return fmt.Sprint("server-0-", i) }`,
+	"processes": strings.NewReplacer("src/raft/", "src/raft1/", "standin/raft", "standin/raft1", "{ return i }", `{ return fmt.Sprint("server-0-", i) }`,
 		"dispatch(l letter) answer {", "dispatch(name interface{},\n\tl letter) (given answer) {", "dispatch(l)", "dispatch(nil, l)"),
 }
 
@@ -85,6 +89,43 @@ func TestATestThatPanicsOrHangsLeavesItsCalls(t *testing.T) {
 		assert.Contains(t, printed, want[0])
 		assert.Contains(t, saved, want[1])
 	}
+}
+
+func TestAHangNamesTheStudentsLinesAndTheFileWithTheOutput(t *testing.T) {
+	t.Setenv("TMPDIR", t.TempDir())
+	t.Setenv("STANDIN_NOTE", filepath.Join(t.TempDir(), "pids")) // so that it starts a server's process
+	_, printed, saved := inLab(t, standIn(t, editions["processes"]), "--run", "Hangs", "--timeout", "4s")
+	assert.Regexp(t, `(?s) 1  chan send +raft.go:\d+ in Apply\n.* 1  sleep +raft.go:\d+ in \(\*Raft\).RequestVote\n`, printed)
+	assert.NotContains(t, printed, "testing.go")
+	assert.Contains(t, saved, `"result":"hung"`)
+	output, err := os.ReadFile(regexp.MustCompile(`The output of TestHangs is in (.+)`).FindStringSubmatch(printed)[1])
+	require.NoError(t, err)
+	assert.Contains(t, string(output), "testing.go")
+}
+
+func TestTheTestersWordsAreSavedWithTheCalls(t *testing.T) {
+	t.Parallel()
+	dir := standIn(t, editions["2024"])
+	status, printed, saved := inLab(t, dir, "--run", "Disagrees")
+	assert.Equal(t, exitFail, status)
+	assert.Contains(t, printed, "  | warning: term changed\n")
+	assert.Contains(t, printed, "TestDisagrees failed: “one(102) failed to reach agreement”")
+	assert.Contains(t, saved, `"message":"one(102) failed to reach agreement","warnings":["term changed"]`)
+
+	status, printed, _ = inLab(t, dir, "--run", "Exits")
+	assert.Equal(t, exitFail, status, "as under go test")
+	assert.Contains(t, printed, "os.Exit(0)")
+}
+
+func TestAnInterruptedRunReplacesOnlyOneThatSaysLess(t *testing.T) {
+	run := func(interrupted bool, made int, stalls ...calls.Finding) *labRun {
+		return &labRun{interrupted: interrupted, text: []byte("{}"), judged: &calls.Result{Calls: made, Stalls: stalls}}
+	}
+	full := run(false, 100)
+	assert.False(t, run(true, 0).replaces(full))
+	assert.False(t, run(true, 7).replaces(full))
+	assert.True(t, run(true, 7, calls.Finding{}).replaces(full), "its user saw that it hung")
+	assert.True(t, run(false, 7).replaces(full))
 }
 
 func TestLabSaysWhatItCannotUse(t *testing.T) {

@@ -88,20 +88,37 @@ func writeProof(w io.Writer, path string, t *trace.Trace, f calls.Finding) {
 
 // withFields returns a file of calls whose header has these corrections too, so that whoever opens it needs no flag.
 func withFields(text []byte, fields map[string]string) []byte {
+	if len(fields) == 0 {
+		return text
+	}
+	return withHeader(text, "fields", func(old json.RawMessage) any {
+		had, all := map[string]string{}, map[string]string{}
+		_ = json.Unmarshal(old, &had) // there may be none
+		for name, own := range had {
+			proper, _ := calls.FieldName(name)
+			all[cmp.Or(proper, name)] = own
+		}
+		maps.Copy(all, fields)
+		return all
+	})
+}
+
+// withTest returns a file of calls whose header says how its test ended.
+func withTest(text []byte, test calls.Test) []byte {
+	return withHeader(text, "test", func(json.RawMessage) any { return test })
+}
+
+// withHeader changes one field in the header of a file of calls.
+func withHeader(text []byte, field string, change func(old json.RawMessage) any) []byte {
 	at := 0
 	for line := range bytes.Lines(text) {
 		var header map[string]json.RawMessage
-		if len(fields) > 0 && json.Unmarshal(bytes.TrimPrefix(line, []byte("\ufeff")), &header) == nil && header["tabletop"] != nil {
-			had, all := map[string]string{}, map[string]string{}
-			_ = json.Unmarshal(header["fields"], &had) // there may be none
-			for name, own := range had {
-				proper, _ := calls.FieldName(name)
-				all[cmp.Or(proper, name)] = own
-			}
-			maps.Copy(all, fields)
-			header["fields"], _ = json.Marshal(all) // of strings, and below of JSON, which cannot fail
-			changed, _ := json.Marshal(header)
-			return bytes.Join([][]byte{text[:at], changed, []byte("\n"), text[at+len(line):]}, nil)
+		if json.Unmarshal(bytes.TrimPrefix(line, []byte("\ufeff")), &header) == nil && header["tabletop"] != nil {
+			header[field], _ = json.Marshal(change(header[field])) // of strings and numbers, and below of JSON, which cannot fail
+			mark := header["tabletop"]
+			delete(header, "tabletop") // it stays first, by which a header that is too long for a sample is still known
+			rest, _ := json.Marshal(header)
+			return slices.Concat(text[:at], []byte(`{"tabletop":`), mark, []byte(","), rest[1:], []byte("\n"), text[at+len(line):])
 		}
 		at += len(line)
 	}

@@ -41,7 +41,8 @@ func faultyRun(t *testing.T, seed uint64, settings ...trace.Setting) *trace.Trac
 		c.Advance(until)
 	}
 	faults := []string{"crash A", "power-off A", "power-off leader", "restart A", "restart A", "restart B", "pause leader", "resume A", "isolate leader", "cut A B",
-		"partition A B", "heal", "drop A B 30%", "delay A B 400ms", "duplicate A B 50%", "slow-disk A 300ms", "campaign A"}
+		"partition A B", "heal", "drop A B 30%", "delay A B 400ms", "delay B A 2500ms",
+		"duplicate A B 50%", "slow-disk A 300ms", "campaign A"}
 	for i := range 40 {
 		order := random.Perm(len(members))
 		do(fmt.Sprintf("put x %d at=%s", i, members[random.IntN(len(members))]))
@@ -139,13 +140,14 @@ func committed(t *trace.Trace) map[string][]vocab.EntryID {
 
 func schedules() uint64 { return pick[uint64](os.Getenv("TABLETOP_LONG") != "", 1000, 25) }
 
-func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFinding(t *testing.T) {
+func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFindingOrStall(t *testing.T) {
 	t.Parallel()
 	terms, entries := 0, 0
 	for seed := range schedules() {
 		run := faultyRun(t, seed+1)
 		r := judge(t, callsOf(run))
 		require.Empty(t, r.Findings, "seed %d", seed+1)
+		require.Empty(t, r.Stalls, "seed %d", seed+1)
 		require.Empty(t, r.Warnings(), "seed %d", seed+1)
 		assert.Equal(t, leaders(run), leaders(r.Trace), "seed %d", seed+1)
 		assert.Equal(t, fmt.Sprint(committed(run)), fmt.Sprint(committed(r.Trace)), "seed %d", seed+1)

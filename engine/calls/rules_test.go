@@ -16,7 +16,7 @@ var broken = map[string]struct {
 	text  string
 	lines []int
 }{
-	check.DoubleVote:            {"s1 voted twice in term 1, for s0 and for s2", []int{2, 5}},
+	check.DoubleVote:            {"s1 voted twice in term 1, for s0 and for s2", []int{2, 3, 5}},
 	check.ElectionSafety:        {"s0 and s2 both acted as the leader of term 1", []int{4, 5}},
 	check.VoteForOlderLog:       {"s1 had entry 2 of term 1, and voted for s2, whose last was entry 1 of term 1", []int{3, 5, 5}},
 	check.CommitWithoutMajority: {"s0 committed entry 1 of term 1 when it could count only 2 of 5 servers, itself included", []int{4, 4, 6}},
@@ -33,10 +33,10 @@ func TestEachRuleHasAFileThatBreaksIt(t *testing.T) {
 			f, lesson := r.Findings[0], r.Trace.Header.Lesson
 			assert.Equal(t, want.text, f.Text)
 			require.Len(t, lesson.Stops, len(want.lines))
-			for i, step := range f.Proof {
+			for i, step := range f.Steps() {
 				assert.Equal(t, want.lines[i], step.Line)
 				assert.EqualValues(t, step.Line, r.EventLines[step.Event])
-				assert.True(t, r.Trace.Events[lesson.Stops[i].Event].Kind.IsSend())
+				assert.Equal(t, step.Event, lesson.Stops[i].Event)
 				assert.Contains(t, lesson.Stops[i].Note, f.Rule)
 				_, err := scenes.Find(lesson.Stops[i].Scene)
 				assert.NoError(t, err)
@@ -152,6 +152,53 @@ func TestWhatOnlyLooksWrongIsNotAccused(t *testing.T) {
 			lost(s.send(0, 2, 1, 0, 0, 0, 1))
 			s.send(1, 2, 2, 1, 1, 0, 2)
 		}},
+		"a request of an old term that is repeated": {check.TermRegression, func(s *script, wrong bool) {
+			s.vote(1, 0, 2, 0, 0, false)
+			s.vote(2, 1, 5, 0, 0, true)
+			if wrong {
+				s.event("crash", 1)
+				s.event("start", 1)
+			}
+			s.vote(1, 0, 2, 0, 0, false)
+		}},
+		"a term that only a candidate had": {check.TermRegression, func(s *script, wrong bool) {
+			if s.vote(0, 1, 3, 0, 0, true); wrong {
+				s.send(0, 1, 3, 0, 0, 0)
+			}
+			s.event("crash", 0)
+			s.event("start", 0)
+			s.vote(0, 2, 2, 0, 0, false)
+		}},
+		"a reply with the term from before the call": {check.TermRegression, func(s *script, wrong bool) {
+			s.send(0, 1, 3, 0, 0, 0)
+			s.send(2, 1, pick(wrong, 2, 4), 0, 0, 0)["reply"].(object)["Term"] = 2
+		}},
+		"an entry that a later leader may have removed before the crash": {check.EntryLostInCrash, func(s *script, wrong bool) {
+			s.send(0, 1, 1, 0, 0, 0, 1, 1)
+			lost(s.send(2, pick(wrong, 0, 1), 2, 0, 0, 0, 2))
+			s.event("crash", 1)
+			s.event("start", 1)
+			s.vote(1, 0, 3, 0, 0, false)
+		}},
+		"an entry that its leader had not written yet": {check.EntryLostInCrash, func(s *script, wrong bool) {
+			s.send(pick(wrong, 0, 1), pick(wrong, 1, 0), 1, 0, 0, 0, 1)
+			s.event("crash", 1)
+			s.event("start", 1)
+			s.vote(1, 2, 2, 0, 0, false)
+		}},
+		"an old entry that every server has": {check.CommitOfEarlierTerm, func(s *script, wrong bool) {
+			s.vote(0, 1, 1, 0, 0, true)
+			lost(s.send(0, 1, 1, 0, 0, 0, 1))
+			s.vote(0, 1, 2, 1, 1, true)
+			s.send(0, 1, 2, 0, 0, 0, 1)
+			s.send(0, pick(wrong, 1, 2), 2, 0, 0, 0, 1)
+			s.send(0, 1, 2, 1, 1, 1)
+		}},
+		"a commit after a handover": {check.CommitWithoutMajority, func(s *script, wrong bool) {
+			s.vote(0, 1, 1, 0, 0, true)
+			s.call(0, 1, "TimeoutNow", object{"Term": 1}, object{"Term": 1})
+			lost(s.send(0, 2, 1, 0, 0, pick(wrong, 1, 0), 1))
+		}},
 		"a command whose keys are in another order": {check.LogMatching, func(s *script, wrong bool) {
 			for to, command := range []string{`{"k":"a","v":1}`, pick(wrong, `{"v":2,"k":"a"}`, `{"v":1.0,"k":"\u0061"}`)} {
 				s.send(0, to+1, 1, 0, 0, 0, 1)["args"].(object)["Entries"] = []object{{"Term": 1, "Command": raw(command)}}
@@ -190,45 +237,4 @@ func pick[T any](first bool, a, b T) T {
 		return a
 	}
 	return b
-}
-
-func TestStallsAreToldAndAreNoFindings(t *testing.T) {
-	for want, write := range map[string]func(s *script, stalls bool){
-		"6 elections in a row, from term 1 to term 6, gave no leader although a majority answered": func(s *script, stalls bool) {
-			for term := 1; term <= 6; term++ {
-				if c := s.vote(term%3, (term+1)%3, term, 0, 0, false); !stalls {
-					lost(c)
-				}
-			}
-		},
-		"s1 answered none of the last 12 requests, in 1.1 s, although no crash or cut is recorded for them": func(s *script, stalls bool) {
-			if s.send(0, 1, 1, 0, 0, 0); !stalls {
-				s.lines = append(s.lines, object{"event": "cut", "from": "s0", "to": "s1", "at_us": s.now + 50})
-			}
-			for range 12 {
-				lost(s.send(0, 1, 1, 0, 0, 0))
-			}
-		},
-		"s0 went back through the log of s1 one entry at a time, with 12 refusals in 1.1 s": func(s *script, stalls bool) {
-			for i := range 12 {
-				refused(s.send(0, 1, 2, 50-i*pick(stalls, 1, 3), 1, 0))
-			}
-		},
-		"s0 caught s1 up one entry at a time, with 12 calls in 1.1 s": func(s *script, stalls bool) {
-			s.send(0, 2, 1, 0, 0, 0, make([]int, pick(stalls, 20, 1))...)
-			for i := range 12 {
-				s.send(0, 1, 1, i, min(i, 1), 0, 1)
-			}
-		},
-	} {
-		var sound, stalling script
-		write(&sound, false)
-		write(&stalling, true)
-		assert.Empty(t, judge(t, sound.text()).Stalls, want)
-		r := judge(t, stalling.text())
-		assert.Empty(t, r.Findings, want)
-		require.Len(t, r.Stalls, 1, want)
-		assert.Equal(t, want, r.Stalls[0].Text)
-		assert.Equal(t, want+".", r.Trace.Header.Lesson.Stops[1].Caption)
-	}
 }

@@ -18,6 +18,7 @@ type object = map[string]any
 type script struct {
 	nodes, now int
 	lines      []object
+	test       object // for the header
 }
 
 func node(n int) string { return fmt.Sprint("s", n) }
@@ -68,7 +69,7 @@ func (s *script) text() []byte {
 		names = append(names, node(n))
 	}
 	var text strings.Builder
-	for _, line := range append([]object{{"tabletop": "calls", "version": 1, "nodes": names}}, s.lines...) {
+	for _, line := range append([]object{{"tabletop": "calls", "version": 1, "nodes": names, "test": s.test}}, s.lines...) {
 		if err := json.NewEncoder(&text).Encode(line); err != nil {
 			panic(err)
 		}

@@ -147,14 +147,21 @@ func (w teller) stallText(s progress.Stall) string {
 }
 
 func (w teller) noAnswerText(s progress.Stall) string {
-	text := fmt.Sprintf("%s answered none of %d requests in %s", w.Nodes[s.Node], s.Count, duration(s.Length))
+	which := ""
+	if s.Lasts {
+		which = "the last "
+	}
+	text := fmt.Sprintf("%s answered none of %s%d requests, in %s", w.Nodes[s.Node], which, s.Count, duration(s.Length))
 	if s.Count == 1 {
 		text = fmt.Sprintf("%s left a request unanswered for %s", w.Nodes[s.Node], duration(s.Length))
 	}
 	if s.Ground != nil {
 		return text + fmt.Sprintf(", while its own call to %s had no answer", w.Nodes[s.Ground.To])
 	}
-	return text + ", although no crash or cut is recorded for that time"
+	if s.Count == 1 {
+		return text + ", although it ran and was connected"
+	}
+	return text + ", although no crash or cut is recorded for them"
 }
 
 func (w teller) silenceText(s progress.Stall) string {

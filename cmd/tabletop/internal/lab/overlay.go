@@ -45,7 +45,11 @@ func (f *Folder) overlay() (map[string][]byte, error) {
 	p.hook("Network", "Enable", 2, "tabletopEnable(%s, %s, %s)")
 	p.hook("Network", "AddServer", 2, "tabletopAddServer(%s, %s, %s)")
 	p.hook("Network", "DeleteServer", 1, "tabletopDeleteServer(%s, %s)")
-	request := p.hook("Network", "processReq", 1, "defer tabletopSend(%s, &%s)()")
+	process := "processReq"
+	if exported, _ := p.method("Network", "ProcessReq"); exported != nil { // until 2018
+		process = "ProcessReq"
+	}
+	request := p.hook("Network", process, 1, "defer tabletopSend(%s, &%s)()")
 	reply := p.hookDispatch(request)
 	names := []string{"_PACKAGE_", files[0].Name.Name, "_REQUEST_", request, "_REPLY_", reply}
 	if len(p.missing) == 0 {
@@ -111,7 +115,9 @@ func (p *patcher) hookDispatch(request string) string {
 		i = slices.IndexFunc(fn.Type.Params.List, func(f *ast.Field) bool { return len(f.Names) == 1 && types.ExprString(f.Type) == request })
 	}
 	if i < 0 {
-		p.missing = append(p.missing, "the method Server.dispatch")
+		if fn == nil || request != "" { // without the type of requests nothing is known of its parameters
+			p.missing = append(p.missing, "the method Server.dispatch")
+		}
 		return ""
 	}
 	result, name := fn.Type.Results.List[0], "tabletopReply"

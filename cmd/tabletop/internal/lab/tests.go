@@ -52,7 +52,7 @@ func (f *Folder) Build(ctx context.Context, temporary string) (*Tests, error) {
 	if err := os.MkdirAll(t.dir, 0o700); err != nil {
 		return nil, err
 	}
-	return t, f.goCommand(ctx, temporary, "build", "-o", filepath.Join(temporary, "src", "main", strings.TrimSuffix(filepath.Base(f.daemon), ".go")), f.daemon)
+	return t, f.goCommand(ctx, temporary, "build", "-overlay", listed, "-o", filepath.Join(temporary, "src", "main", strings.TrimSuffix(filepath.Base(f.daemon), ".go")), f.daemon)
 }
 
 func (f *Folder) goCommand(ctx context.Context, temporary string, args ...string) error {
@@ -91,8 +91,15 @@ func (t *Tests) List(ctx context.Context, pattern string) (names []string, err e
 // Run is how one run of a test went.
 type Run struct {
 	Failed bool
-	Output string   // the beginning and the end of what it printed
-	Calls  [][]byte // a file for each network that it made
+	// Output is what it printed, without the middle of very much. After a hang the stacks of its servers' processes follow.
+	Output   string
+	Networks []Network
+}
+
+// Network is one that a test has made.
+type Network struct {
+	Calls  []byte        // its file
+	Lasted time.Duration // from its first server until the test's process ended
 }
 
 // Run runs a test in a process of its own. One that fails, hangs, panics or is interrupted leaves its calls all the same.
@@ -106,10 +113,14 @@ func (t *Tests) Run(ctx context.Context, name string, limit time.Duration) (run 
 	const grace = 5 * time.Second
 	ctx, cancel := context.WithTimeout(ctx, limit+grace)
 	defer cancel()
-	cmd := exec.CommandContext(ctx, t.binary, "-test.run", "^"+name+"$", "-test.timeout", limit.String())
+	cmd := exec.CommandContext(ctx, t.binary, "-test.run", "^"+name+"$", "-test.timeout", limit.String(), "-test.paniconexit0")
 	cmd.Dir = t.dir
 	cmd.Env = append(cmd.Environ(), "TABLETOP_CALLS="+dir)
+	// Servers that are processes write their stacks just before that, since they end with the test.
+	stacksAt := time.Now().Add(limit - min(limit/4, time.Second/2))
+	cmd.Env = append(cmd.Env, "TABLETOP_STACKS_AT="+strconv.FormatInt(stacksAt.UnixNano(), 10))
 	run.Output, err = runGroup(cmd)
+	ended := time.Now()
 	if exit := (*exec.ExitError)(nil); err != nil && !errors.As(err, &exit) && ctx.Err() == nil {
 		return run, err
 	}
@@ -120,7 +131,12 @@ func (t *Tests) Run(ctx context.Context, name string, limit time.Duration) (run 
 		if err != nil {
 			return run, err
 		}
-		run.Calls = append(run.Calls, text)
+		began, isOfCalls := strings.CutSuffix(file.Name(), ".ndjson")
+		if nanoseconds, _ := strconv.ParseInt(began, 10, 64); isOfCalls { // the recorder has named it so
+			run.Networks = append(run.Networks, Network{text, ended.Sub(time.Unix(0, nanoseconds))})
+		} else if run.Hung() {
+			run.Output += "\n\nThe goroutines of a server's process:\n\n" + string(text)
+		}
 	}
 	return run, err
 }
@@ -149,7 +165,7 @@ type ends struct {
 	dropped    bool
 }
 
-const keptBytes = 1 << 20
+const keptBytes = 16 << 20
 
 func (e *ends) Write(p []byte) (int, error) {
 	n := min(len(p), keptBytes-len(e.head))

@@ -178,12 +178,16 @@ func usualHeartbeat(f *callfile.File) int64 {
 	const fewest = 5
 	var gaps []int64
 	last := map[link]*call{}
+	busyUntil := -callfile.Never // many leaders send at once whenever anything happens
 	for _, c := range f.Calls {
+		if len(c.Entries) > 0 || c.Kind == callfile.Vote && c.Handled != callfile.Never {
+			busyUntil = c.Sent + promptly
+		}
 		if c.Kind != callfile.Append && c.Kind != callfile.Heartbeat {
 			continue
 		}
 		before := last[linkOf(c)]
-		if before != nil && len(c.Entries) == 0 && len(before.Entries) == 0 && before.Last == c.Last && before.Commit == c.Commit {
+		if before != nil && c.Sent > busyUntil && before.Last == c.Last && before.Commit == c.Commit {
 			gaps = append(gaps, c.Sent-before.Sent)
 		}
 		last[linkOf(c)] = c

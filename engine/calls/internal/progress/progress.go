@@ -82,6 +82,8 @@ type Stall struct {
 	Ground *call
 	// Needed says that no candidate can win without the vote of Node.
 	Needed bool
+	// Lasts says that Node did not answer again.
+	Lasts bool
 }
 
 // Agreement says that an entry took every step.

@@ -45,13 +45,17 @@ func (w *window) silenceOf(l *leader) (longest Stall) {
 	until := min(w.to, w.leftAt(l.leadership))
 	since := max(w.waitingSince, l.calls[0].Sent)
 	var last *call // to anybody
+	contacted := false
 	end := func(at int64) {
 		if last == nil || at-since <= longest.Length || w.Interrupted(l.node, last.Sent, at) {
 			return
 		}
-		longest = Stall{Kind: LeaderSilent, Node: l.node, First: last, Last: last, Length: at - since}
+		s := Stall{Kind: LeaderSilent, Node: l.node, First: last, Last: last, Length: at - since}
 		if waits := last.Returned >= at-promptly; waits && last.Sent <= since+max(2*w.heartbeat, promptly) {
-			longest.Ground, longest.Length = last, at-max(since, last.Sent)
+			s.Ground, s.Length = last, at-max(since, last.Sent)
+		}
+		if s.Ground != nil || contacted {
+			longest = s
 		}
 	}
 	for _, c := range l.calls {
@@ -62,7 +66,7 @@ func (w *window) silenceOf(l *leader) (longest Stall) {
 			end(c.Sent)
 			since = c.Sent
 		}
-		last = c
+		last, contacted = c, contacted || w.inGroup[c.To]
 	}
 	end(until)
 	// A campaign shows that the others missed it.
@@ -95,7 +99,7 @@ func (w *window) noAnswer() (Stall, bool) {
 		}
 		if s := silences[key]; s != nil {
 			s.add(c)
-			s.Length = key.until - s.First.Sent
+			s.Length, s.Lasts = key.until-s.First.Sent, key.until == w.to
 		}
 	}
 	var longest Stall

@@ -28,8 +28,15 @@ func (h *history) lastWindow() (*window, bool) {
 		return nil, false
 	}
 	w := &window{history: h, from: callfile.Never, to: -callfile.Never}
-	if n := len(h.moments); n > 0 {
-		w.from, w.to = h.moments[0].At, h.moments[n-1].At
+	lastAnswered := -callfile.Never
+	for _, c := range h.Calls { // a reply may still come back when the recording is over for everything else
+		w.from, w.to = min(w.from, c.Sent), max(w.to, c.Sent)
+		if c.Handled != callfile.Never {
+			lastAnswered = c.Sent
+		}
+		if c.Handled != callfile.Never && c.Handled != c.Returned {
+			w.to = max(w.to, c.Handled)
+		}
 	}
 	events := h.Events
 	if n := len(events); n > 0 {
@@ -40,7 +47,7 @@ func (h *history) lastWindow() (*window, bool) {
 	}
 	for end := w.to; len(events) > 0; events = events[:len(events)-1] { // a test ends by stopping its servers
 		e := events[len(events)-1]
-		if e.Kind != callfile.Crash && e.Kind != callfile.Cut || end-e.At >= patience {
+		if e.Kind != callfile.Crash && e.Kind != callfile.Cut || end-e.At >= patience || lastAnswered > e.At+promptly {
 			break
 		}
 		w.to = e.At
