@@ -58,7 +58,7 @@ var stallKinds = map[progress.Kind]struct {
 	progress.BacksUp:     {SlowCatchUp, "A refusal may name the conflicting term and its first index, so that the leader skips a term at a time."},
 	progress.SendsSingly: {SlowCatchUp, "One AppendEntries may carry all entries from nextIndex on."},
 	progress.NeverCommits: {NeverCommits, "The leader counts too: with it, half of the others are a majority. " +
-		"And matchIndex must advance with each success."},
+		"matchIndex must advance with each success, and LeaderCommit be the commitIndex."},
 	progress.CommitUntold: {CommitNotTold, "LeaderCommit must be the leader's commitIndex in every AppendEntries, heartbeats included."},
 }
 

@@ -103,6 +103,16 @@ var stalls = map[string]struct {
 			lost(s.send(0, 2, 1, 1, 1, 1, 1))
 			s.fail("one(101) failed to reach agreement", 2_000_000)
 		}},
+	"s0, the leader of term 1, sent nothing for 1.4 s to the servers that it could reach": {calls.SilentServer,
+		func(s *script, stalls bool) {
+			s.agreed()
+			s.rounds(1, 1, 1, 1)
+			s.now += pick(stalls, 1_300_000, 200_000)
+			s.vote(1, 0, 2, 2, 1, true)
+			s.send(1, 0, 2, 2, 1, 1)
+			s.send(1, 2, 2, 2, 1, 1)
+			s.fail("one(101) failed to reach agreement", 0)
+		}},
 	"s1 asked for votes 0.1 s after it had accepted a heartbeat of the leader s0": {calls.TimerNotReset,
 		func(s *script, stalls bool) {
 			s.agreed()

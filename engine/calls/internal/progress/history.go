@@ -175,7 +175,7 @@ func (h *history) leftAt(l leadership) int64 { return h.servers[l.node].term.rea
 
 // usualHeartbeat returns the median time between two calls to a follower that tell it nothing new.
 func usualHeartbeat(f *callfile.File) int64 {
-	const fewest = 5
+	const fewest, slowest = 5, second / 2
 	var gaps []int64
 	last := map[link]*call{}
 	busyUntil := -callfile.Never // many leaders send at once whenever anything happens
@@ -187,7 +187,7 @@ func usualHeartbeat(f *callfile.File) int64 {
 			continue
 		}
 		before := last[linkOf(c)]
-		if before != nil && c.Sent > busyUntil && before.Last == c.Last && before.Commit == c.Commit {
+		if before != nil && c.Sent > busyUntil && before.Last == c.Last && before.Commit == c.Commit && c.Sent-before.Sent <= slowest {
 			gaps = append(gaps, c.Sent-before.Sent)
 		}
 		last[linkOf(c)] = c
@@ -199,10 +199,10 @@ func usualHeartbeat(f *callfile.File) int64 {
 	slices.Sort(gaps)
 	var all, sum int64
 	for _, gap := range gaps {
-		all += min(gap, patience)
+		all += gap
 	}
 	for _, gap := range gaps {
-		if sum += min(gap, patience); 2*sum >= all {
+		if sum += gap; 2*sum >= all {
 			return gap
 		}
 	}

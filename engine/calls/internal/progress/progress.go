@@ -130,11 +130,15 @@ func Follow(f *callfile.File, moments []callfile.Moment, command string) Result 
 	add(loop, loops)
 
 	if w, connected := h.lastWindow(); connected {
+		agreed := w.agreement(command)
+		if agreed == nil && command != "" {
+			w.waitFor(command)
+		}
 		stall, stalls := w.firstMissingStep(command)
 		// The elections and refusals that go along with a snapshot loop are its effects.
 		add(stall, stalls && !(loops && loop.Last.Sent >= w.waitingSince))
 		if !stalls {
-			r.Agreed = w.agreement(command)
+			r.Agreed = agreed
 		}
 	}
 	slices.SortStableFunc(r.Stalls, func(a, b Stall) int { return int(max(-1, min(1, a.Began()-b.Began()))) })

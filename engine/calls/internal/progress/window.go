@@ -130,6 +130,22 @@ func (w *window) waitOf(n int) int64 {
 	return max(since, min(due, lastHeard))
 }
 
+// waitFor moves the wait back to where a leader first sent a command that was never agreed on. A later leader may have
+// nothing of its own to wait for.
+func (w *window) waitFor(command string) {
+	carries := func(c *call) bool {
+		return slices.ContainsFunc(c.Entries, func(e callfile.Entry) bool { return hasCommand(e, command) })
+	}
+	all := w.callsFrom(w.from)
+	if i := slices.IndexFunc(all, carries); i >= 0 && all[i].Sent < w.waitingSince {
+		w.waitingSince, w.calls = all[i].Sent, all[i:]
+	}
+}
+
+func hasCommand(e callfile.Entry, command string) bool {
+	return string(bytes.Trim(e.Command, `"`)) == command
+}
+
 // toFollower returns the leader's calls to a follower that were answered in time, while somebody was waiting.
 func (w *window) toFollower(follower int) (all []*call) {
 	for _, c := range w.calls {
@@ -182,7 +198,7 @@ func (w *window) entryWith(command string) (entry callfile.EntryID, found bool) 
 	for _, c := range w.Calls {
 		for _, e := range c.Entries {
 			if c.Term > latest[e.Index].byLeaderOf {
-				latest[e.Index] = sighting{e.EntryID, c.Term, string(bytes.Trim(e.Command, `"`)) == command}
+				latest[e.Index] = sighting{e.EntryID, c.Term, hasCommand(e, command)}
 			}
 		}
 	}
