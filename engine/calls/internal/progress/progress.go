@@ -132,7 +132,7 @@ func Follow(f *callfile.File, moments []callfile.Moment, command string) Result 
 	if w, connected := h.lastWindow(); connected {
 		agreed := w.agreement(command)
 		if agreed == nil && command != "" {
-			w.waitFor(command)
+			w.waitFromLastCommit()
 		}
 		stall, stalls := w.firstMissingStep(command)
 		// The elections and refusals that go along with a snapshot loop are its effects.

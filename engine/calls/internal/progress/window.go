@@ -130,20 +130,17 @@ func (w *window) waitOf(n int) int64 {
 	return max(since, min(due, lastHeard))
 }
 
-// waitFor moves the wait back to where a leader first sent a command that was never agreed on. A later leader may have
-// nothing of its own to wait for.
-func (w *window) waitFor(command string) {
-	carries := func(c *call) bool {
-		return slices.ContainsFunc(c.Entries, func(e callfile.Entry) bool { return hasCommand(e, command) })
+// waitFromLastCommit moves the wait back to when the group last learnt of a commit. The tester has waited for the next
+// one, even where the calls show none that is due: a leader may never have sent it, or a later one has no entry of its own.
+func (w *window) waitFromLastCommit() {
+	since := w.from
+	for _, n := range w.group {
+		if heard := w.servers[n].heard; len(heard) > 0 {
+			since = max(since, heard[len(heard)-1].at)
+		}
 	}
-	all := w.callsFrom(w.from)
-	if i := slices.IndexFunc(all, carries); i >= 0 && all[i].Sent < w.waitingSince {
-		w.waitingSince, w.calls = all[i].Sent, all[i:]
-	}
-}
-
-func hasCommand(e callfile.Entry, command string) bool {
-	return string(bytes.Trim(e.Command, `"`)) == command
+	w.waitingSince = min(w.waitingSince, since)
+	w.calls = w.callsFrom(w.waitingSince)
 }
 
 // toFollower returns the leader's calls to a follower that were answered in time, while somebody was waiting.
@@ -198,7 +195,7 @@ func (w *window) entryWith(command string) (entry callfile.EntryID, found bool) 
 	for _, c := range w.Calls {
 		for _, e := range c.Entries {
 			if c.Term > latest[e.Index].byLeaderOf {
-				latest[e.Index] = sighting{e.EntryID, c.Term, hasCommand(e, command)}
+				latest[e.Index] = sighting{e.EntryID, c.Term, string(bytes.Trim(e.Command, `"`)) == command}
 			}
 		}
 	}
