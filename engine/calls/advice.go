@@ -58,9 +58,9 @@ func (w teller) crashIn(v *rules.Violation) *Step {
 	if !found {
 		return nil
 	}
-	text := w.Nodes[node] + " crashes, and keeps only what it has saved."
+	text := w.Nodes[node] + " crashes. Its next calls will show what it had saved."
 	if e.Kind == callfile.Start {
-		text = w.Nodes[node] + " starts again, with only what it has saved."
+		text = w.Nodes[node] + " starts again. Its next calls will show what it had saved."
 	}
 	return &Step{Event: w.Processes[e.Line], Line: e.Line, Text: text}
 }

@@ -132,10 +132,14 @@ func (w teller) accusation(v *rules.Violation) string {
 
 // termAfter returns the term that a call shows a server to have had. A candidate has just raised its own.
 func termAfter(s rules.Step) string {
+	term := s.Call.Term
 	if s.Claim == rules.Campaigns {
-		return fmt.Sprint("below ", s.Call.Term)
+		term--
 	}
-	return fmt.Sprint(s.Call.Term, " or less")
+	if term == 0 {
+		return "0"
+	}
+	return fmt.Sprint(term, " or less")
 }
 
 // claim says in a sentence what a call shows.
