@@ -19,7 +19,7 @@ import (
 )
 
 // faultyRun runs etcd under a random schedule of writes and faults, and lets it recover.
-func faultyRun(t *testing.T, seed uint64, settings ...trace.Setting) *trace.Trace {
+func faultyRun(t *testing.T, seed uint64, delay string, settings ...trace.Setting) *trace.Trace {
 	random := rand.New(rand.NewPCG(seed, 55))
 	members := []string{"s0", "s1", "s2", "s3", "s4"}[:3+2*random.IntN(2)]
 	for _, key := range []string{"prevote", "check-quorum"} {
@@ -41,7 +41,7 @@ func faultyRun(t *testing.T, seed uint64, settings ...trace.Setting) *trace.Trac
 		c.Advance(until)
 	}
 	faults := []string{"crash A", "power-off A", "power-off leader", "restart A", "restart A", "restart B", "pause leader", "resume A", "isolate leader", "cut A B",
-		"partition A B", "heal", "drop A B 30%", "delay A B 400ms", "delay B A 2500ms",
+		"partition A B", "heal", "drop A B 30%", "delay A B " + delay,
 		"duplicate A B 50%", "slow-disk A 300ms", "campaign A"}
 	for i := range 40 {
 		order := random.Perm(len(members))
@@ -144,7 +144,7 @@ func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFindingOrStall(t *testing.T
 	t.Parallel()
 	terms, entries := 0, 0
 	for seed := range schedules() {
-		run := faultyRun(t, seed+1)
+		run := faultyRun(t, seed+1, "400ms")
 		r := judge(t, callsOf(run))
 		require.Empty(t, r.Findings, "seed %d", seed+1)
 		require.Empty(t, r.Stalls, "seed %d", seed+1)
@@ -161,10 +161,19 @@ func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFindingOrStall(t *testing.T
 	assert.Greater(t, entries, 5*int(schedules()))
 }
 
+func TestTheEnginesCallsGiveNoFindingOrStallWhenRepliesComeVeryLate(t *testing.T) {
+	t.Parallel()
+	for seed := range schedules() {
+		r := judge(t, callsOf(faultyRun(t, seed+1, "2500ms")))
+		require.Empty(t, r.Findings, "seed %d", seed+1)
+		require.Empty(t, r.Stalls, "seed %d", seed+1)
+	}
+}
+
 func TestTheSameSchedulesCatchAnEngineThatAnswersBeforeItSyncs(t *testing.T) {
 	t.Parallel()
 	for seed := range schedules() {
-		if r := judge(t, callsOf(faultyRun(t, seed+1, trace.Setting{Key: "sync", Value: "after-ack"}))); len(r.Findings) > 0 {
+		if r := judge(t, callsOf(faultyRun(t, seed+1, "400ms", trace.Setting{Key: "sync", Value: "after-ack"}))); len(r.Findings) > 0 {
 			t.Logf("seed %d: %s", seed+1, r.Verdict())
 			return
 		}

@@ -148,6 +148,11 @@ func FuzzRead(f *testing.F) {
 	f.Add([]byte(sample(f, "healthy") + `{"from":"s0","to":"s0","type":"Snap","sent_us":1,"handled_us":1,"args":{"Term":9,"Last":{"Index":4,"Term":2}}}
 {"from":"s1","to":"s0","type":"AppendEntries","sent_us":2,"args":{"Term":9,"Entries":{"Terms":[1],"Logs":[{"a":[]}]}}}
 {"event":"heal","from":"s0","to":"s1","at_us":-4}`))
+	for _, c := range stalls {
+		var s script
+		c.write(&s, true)
+		f.Add(s.text())
+	}
 	f.Fuzz(func(t *testing.T, text []byte) {
 		calls.Begins(text)
 		r, err := calls.Read(text, nil)
