@@ -106,7 +106,7 @@ func (p *Panels) inbox(n trace.NodeID, room float32) (lines []chipLine) {
 		add(&waiting, send, piece.Dashed(words(send), draw.Text, draw.Text))
 	}
 	if in.Handshakes > 0 && len(in.Read)+len(in.Waiting) == 0 {
-		waiting.chips = []piece.Chip{piece.Dashed("no message yet", draw.Hair, draw.Muted)}
+		waiting.chips = []piece.Chip{piece.Dashed("attempts to connect", draw.Hair, draw.Muted)}
 	} else if len(in.Read)+len(in.Waiting) == 0 {
 		waiting.chips = []piece.Chip{{Text: "nothing", Ink: draw.Muted}}
 	}

@@ -21,6 +21,10 @@ type key struct {
 
 // keys returns the lines for the marks that were drawn. Those that matter most come first.
 func (p *Panels) keys() []key {
+	short := "too few"
+	if slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return q.Needed == 0 }) { // logs do not tell how many are enough
+		short = "answered so far"
+	}
 	all := []key{
 		{mark: legend.Unsynced, words: "not yet on disk"}, {mark: legend.OutdatedValue, words: "outdated"},
 		{mark: legend.WaitingValue, words: "received, not yet in effect"},
@@ -28,7 +32,7 @@ func (p *Panels) keys() []key {
 		{mark: legend.ReplicaLeads, words: "leads its tablet"}, {mark: legend.ReplicaFollows, words: "follows"},
 		{mark: legend.ReplicaNonVoter, words: "has no vote"}, {mark: legend.ReplicaStored, words: "role not known"},
 		{mark: legend.LeftOver, words: "to be deleted"}, {mark: legend.Conflict, words: "conflicts"}, {mark: legend.Truncated, words: "dropped"},
-		{mark: legend.Quorum, words: "a quorum"}, {mark: legend.Quorum, words: "too few", dashed: true},
+		{mark: legend.Quorum, words: "a quorum"}, {mark: legend.Quorum, words: short, dashed: true},
 		{mark: legend.Timer, words: "election timeout"},
 	}
 	return slices.DeleteFunc(all, func(k key) bool {
