@@ -147,7 +147,7 @@ func labArgs(args []string) (f labFlags, err error) {
 	return f, nil
 }
 
-// repeat runs the tests until one fails, a rule is broken, something stalls or it is interrupted, and returns the last run.
+// repeat runs the tests until one fails, a rule is broken, something stalls, the tester warns or it is interrupted, and returns the last run.
 func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 	folder, err := lab.Find(f.dir)
 	if err != nil {
@@ -191,7 +191,7 @@ func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 		if now.replaces(last) {
 			last = now
 		}
-		if last.interrupted = now.interrupted; now.Failed || now.broken() || now.stalls() || now.interrupted || now.unread != nil {
+		if last.interrupted = now.interrupted; now.Failed || now.broken() || now.stalls() || now.Warnings() != nil || now.interrupted || now.unread != nil {
 			break
 		}
 	}
@@ -247,6 +247,9 @@ func (r *labRun) words() string {
 
 func (f *labFlags) save(r *labRun) (string, error) {
 	path := f.out
+	if had, err := os.Stat(path); err == nil && had.Size() > 0 && r.interrupted && !r.broken() && !r.stalls() {
+		path = "" // the file that is there may be of a failure
+	}
 	if path == "" {
 		dir, err := os.MkdirTemp("", "tabletop-lab-")
 		if err != nil {

@@ -19,6 +19,7 @@ func writeFailure(w io.Writer, r *labRun) {
 		return
 	}
 	sayLines(w, r.LastLines()[:1]) // the rest is the testing package's own
+	say(w, "If it was only slow, give it more time with --timeout.\n")
 	const mostGroups, mostFrames = 8, 3
 	waiting := r.folder.Waiting(r.Output)
 	if len(waiting) == 0 {

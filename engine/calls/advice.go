@@ -40,10 +40,19 @@ func (w teller) usualReason(v *rules.Violation) string {
 	case v.Rule == rules.ElectionRestriction && v.Earlier.Claim == rules.Holds && !restartsAreRecorded:
 		return "If it restarted in between, record its crash and start: a leader may send an entry before it has written it."
 	case v.Rule == rules.CommitByMajority:
-		return "matchIndex is the request's PrevLogIndex plus its entries, and not the log's end when the reply comes. " +
+		return "A majority is more than half of all servers. " +
+			"matchIndex is the request's PrevLogIndex plus its entries, and not the log's end when the reply comes. " +
 			"It begins at 0 in each term, and a reply to an earlier term's request does not count."
 	case v.Shifted.Known():
 		return "The indexes have shifted. If the log is cut for a snapshot, check the snapshot's offset."
+	case v.Rule == rules.ElectionRestriction:
+		return "Compare the last entries' terms first, and the logs' lengths only if those are equal."
+	case v.Rule == rules.ElectionSafety:
+		return "A server becomes a follower when it sees a later term, and counts only the votes of its current term."
+	case v.Rule == rules.CommitOwnTerm:
+		return "Advance commitIndex only to an entry of the current term."
+	case v.Mismatch == rules.NeverReceived:
+		return "Check PrevLogIndex and PrevLogTerm in every AppendEntries, heartbeats included."
 	}
 	return ""
 }

@@ -105,9 +105,12 @@ func Read(text []byte, fields map[string]string) (*Result, error) {
 		}
 	}
 	if first == nil && len(r.Stalls) == 0 {
-		r.Conclusion, r.Advice = w.conclusion(followed.Agreed)
+		r.Conclusion, r.Advice = w.conclusion(followed)
 	}
 	r.Remarks = w.rates(followed.Heartbeat)
+	if len(r.Stalls) == 0 {
+		r.Remarks = append(r.Remarks, w.whyTermChanged()...)
+	}
 	if judged.Everywhere != nil {
 		r.Remarks = append(r.Remarks, w.committedEverywhere(judged.Everywhere))
 	}

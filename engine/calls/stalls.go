@@ -42,19 +42,25 @@ var stallKinds = map[progress.Kind]struct {
 	name   StallKind
 	advice string
 }{
-	progress.NoAnswer:      {SilentServer, lockHeld + " Or does some path return without unlocking?"},
-	progress.LeaderSilent:  {SilentServer, lockHeld + " Each peer needs its own goroutine, and heartbeats must be shorter than the election timeout."},
-	progress.NoCandidate:   {FailedElections, "The election timer is not started, is reset all the time, or waits for a lock."},
-	progress.NeverAsks:     {FailedElections, "A refused vote must not reset the election timer. Only a granted vote and a call of the leader do."},
-	progress.NeverLeads:    {FailedElections, "A candidate counts its own vote too, and leads at once, without waiting for the other replies."},
-	progress.SplitVotes:    {FailedElections, "Election timeouts must be chosen at random, anew each time. A new term clears votedFor."},
+	progress.NoAnswer:     {SilentServer, lockHeld + " Or does some path return without unlocking?"},
+	progress.LeaderSilent: {SilentServer, lockHeld + " Each peer needs its own goroutine, and heartbeats must be shorter than the election timeout."},
+	progress.NoCandidate:  {FailedElections, "The election timer is not started, is reset all the time, or waits for a lock."},
+	progress.NeverAsks:    {FailedElections, "A refused vote must not reset the election timer. Only a granted vote and a call of the leader do."},
+	progress.NeverLeads:   {FailedElections, "A candidate counts its own vote too, and leads at once, without waiting for the other replies."},
+	progress.AsksLate:     {FailedElections, "Send each RequestVote from a goroutine of its own: a call to a server that is cut off takes seconds."},
+	progress.VotesRefused: {FailedElections, "A new term clears votedFor, and a log that equals the voter's is up to date enough."},
+	progress.NeverAccepts: {RefusalLoop, "nextIndex must go back a term at a time, and a late reply must not raise it again. " +
+		"Where the entries are gone from the leader's log, it must send InstallSnapshot."},
+	progress.SplitVotes:    {FailedElections, "Election timeouts must be chosen at random, anew each time. A new term clears votedFor, and equal logs get the vote."},
 	progress.TimerNotReset: {TimerNotReset, "Every AppendEntries of the current leader must reset the election timer."},
-	progress.CommandUnsent: {EntryNotSent, "Start does not append the command, or heartbeats are sent without the entries from nextIndex on."},
-	progress.EntryUnsent:   {EntryNotSent, "Heartbeats must carry the entries from nextIndex on, so that what was lost is sent again."},
-	progress.LogResent:     {LogResent, "nextIndex does not advance. After a success it is the request's PrevLogIndex plus its entries, plus 1."},
+	progress.CommandUnsent: {EntryNotSent, "Start must append the command, and say that it leads only if it does. " +
+		"Heartbeats must carry the entries from nextIndex on."},
+	progress.EntryUnsent: {EntryNotSent, "Heartbeats must carry the entries from nextIndex on, so that what was lost is sent again."},
+	progress.LogResent:   {LogResent, "nextIndex does not advance. After a success it is the request's PrevLogIndex plus its entries, plus 1."},
 	progress.SnapshotLoop: {SnapshotLoop, "After InstallSnapshot nextIndex must pass LastIncludedIndex, " +
 		"and the follower must accept an AppendEntries that follows its snapshot."},
-	progress.RefusalLoop: {RefusalLoop, "nextIndex does not go back after a refusal, or the follower compares the wrong entry."},
+	progress.RefusalLoop: {RefusalLoop, "nextIndex must go back after a refusal. PrevLogTerm must be the term of the entry at " +
+		"PrevLogIndex, and the follower must compare just that entry."},
 	progress.BacksUp:     {SlowCatchUp, "A refusal may name the conflicting term and its first index, so that the leader skips a term at a time."},
 	progress.SendsSingly: {SlowCatchUp, "One AppendEntries may carry all entries from nextIndex on."},
 	progress.NeverCommits: {NeverCommits, "The leader counts too: with it, half of the others are a majority. " +
@@ -70,7 +76,7 @@ func (w teller) stall(s progress.Stall) Finding {
 	switch s.Kind {
 	case progress.NoCandidate:
 		nodes = nil
-	case progress.SplitVotes:
+	case progress.SplitVotes, progress.VotesRefused, progress.AsksLate:
 		nodes = []int{s.First.From, s.Last.From}
 	case progress.NoAnswer, progress.LeaderSilent, progress.NeverAsks, progress.NeverLeads, progress.CommandUnsent, progress.NeverCommits:
 		nodes = nodes[:1]
@@ -111,7 +117,11 @@ func (w teller) stallText(s progress.Stall) string {
 		return text
 	case progress.NeverLeads:
 		return fmt.Sprintf("%d times in %s a candidate got the votes of a majority, and sent nothing as the leader", s.Count, took)
-	case progress.SplitVotes:
+	case progress.AsksLate:
+		return fmt.Sprintf("%d times in %s a candidate asked a server that it could not reach, and the others late or never", s.Count, took)
+	case progress.NeverAccepts:
+		return fmt.Sprintf("%s refused %d calls in %s and accepted none, although it was connected", peer, s.Count, took)
+	case progress.SplitVotes, progress.VotesRefused:
 		return fmt.Sprintf("%d elections in a row, from term %d to term %d, gave no leader although a majority answered",
 			s.Count, s.First.Term, s.Last.Term)
 	case progress.TimerNotReset:
@@ -206,7 +216,9 @@ func (w teller) stallStep(s progress.Stall, c *callfile.Call) Step {
 		text = fmt.Sprintf("%s sends %s to %s, which does not answer.", from, c.Kind, to)
 	case kind == progress.NeverAsks:
 		return w.step(c, callfile.Handled, fmt.Sprintf("%s has had %s, and refuses %s its vote in term %d.", to, entry(s.Entry), from, c.Term))
-	case kind == progress.SplitVotes, kind == progress.NeverLeads:
+	case kind == progress.AsksLate:
+		text = fmt.Sprintf("%s asks %s for a vote in term %d, and gets no answer.", from, to, c.Term)
+	case kind == progress.SplitVotes, kind == progress.VotesRefused, kind == progress.NeverLeads:
 		text = fmt.Sprintf("%s asks for votes in term %d, which gets no leader.", from, c.Term)
 	case c.Kind == callfile.Vote:
 		text = fmt.Sprintf("%s asks for votes in term %d.", from, c.Term)

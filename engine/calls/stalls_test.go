@@ -164,6 +164,30 @@ var stalls = map[string]struct {
 				}
 			}
 		}},
+	"s2 refused 6 calls in 5 s and accepted none, although it was connected": {calls.RefusalLoop,
+		func(s *script, stalls bool) {
+			for i := range 6 {
+				c := s.send(0, 2, 2, 50-3*i, 1, 0)
+				if refused(c); !stalls {
+					late(c)
+				}
+				for range 9 {
+					s.send(0, 1, 2, 50, 1, 0)
+				}
+			}
+		}},
+	"5 times in 4 s a candidate asked a server that it could not reach, and the others late or never": {calls.FailedElections,
+		func(s *script, stalls bool) {
+			s.isolate(0)
+			for term := 1; term <= 5; term++ {
+				if lost(s.vote(1, 0, term, 0, 0, false)); !stalls {
+					s.now -= 100_000
+					unreturned(s.vote(1, 2, term, 0, 0, true))
+				}
+				s.now += 900_000
+			}
+			s.fail("expected one leader, got none", 0)
+		}},
 	"s0 went back through the log of s1 one entry at a time, with 12 refusals in 1.1 s": {calls.SlowCatchUp,
 		func(s *script, stalls bool) {
 			for i := range 12 {
@@ -233,8 +257,8 @@ func requireItCanBeSaved(t *testing.T, played *trace.Trace) {
 
 func TestALessonOpensOnTheTestersMessage(t *testing.T) {
 	for message, want := range map[string]string{
-		"one(100) failed to reach agreement":          "the command 100 is entry 1 of term 1, and s0, s1 and s2 have it.*mistake is in applying",
-		"one(7) failed to reach agreement":            "The calls do not show why",
+		"one(100) failed to reach agreement":          "the command 100 is entry 1 of term 1, and s0, s1 and s2 have it.*mistake is likely in applying",
+		"one(7) failed to reach agreement":            "no agreement is not known",
 		"apply error: server 2 apply out of order 5":  "Replication looks sound.*from one goroutine",
 		"cmd 101 missing in [104 1 100]":              "the index that Start returns",
 		"too many RPCs (70) for 1 second of idleness": "a heartbeat every 0.1 s, which is 10 a second. Of 19 calls in 0.901 s, 1 asked for votes",
@@ -251,6 +275,44 @@ func TestALessonOpensOnTheTestersMessage(t *testing.T) {
 		assert.Regexp(t, want, stop.Note)
 		requireItCanBeSaved(t, r.Trace)
 	}
+}
+
+func TestReplicationIsNotCalledSoundAgainstTheEvidence(t *testing.T) {
+	for want, write := range map[string]func(s *script){
+		"answers a request of term 1 with success, although its own term is 2": func(s *script) {
+			s.send(0, 1, 1, 1, 1, 1)["reply"].(object)["Term"] = 2
+		},
+		"No command was recognised": func(s *script) {
+			for _, line := range s.lines[1:3] {
+				line["args"].(object)["Entries"] = []object{{"Term": 1}}
+			}
+		},
+		"could not be followed": func(s *script) {
+			for _, line := range s.lines[1:] {
+				delete(line["reply"].(object), "Success")
+			}
+		},
+	} {
+		var s script
+		s.agreed()
+		write(&s)
+		s.fail("apply error: commit index=1", 0)
+		assert.Contains(t, judge(t, s.text()).Conclusion, want)
+	}
+}
+
+func TestAFileThatIsCutOffHasNoSilenceAtItsEnd(t *testing.T) {
+	var s script
+	stalls["s0, the leader of term 1, was silent for 2 s after its call to s2, which had no answer"].write(&s, true)
+	assert.Empty(t, judge(t, append(s.text(), `{"id":99,"fr`...)).Stalls)
+}
+
+func TestAWarningThatTheTermChangedIsExplained(t *testing.T) {
+	s := script{test: object{"version": 1, "result": "passed", "warnings": []string{"term changed even though there were no failures"}}}
+	s.agreed()
+	s.now += 400_000
+	s.vote(1, 2, 2, 1, 1, true)
+	assert.Contains(t, judge(t, s.text()).Remarks[0], "0.5 s after it last heard from the leader s0")
 }
 
 func TestAStallIsNotHiddenByALaterFinding(t *testing.T) {

@@ -3,10 +3,10 @@ package calls
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"tabletop/engine/calls/internal/callfile"
-	"tabletop/engine/calls/internal/progress"
 	"tabletop/engine/trace"
 )
 
@@ -34,6 +34,7 @@ const (
 	appliedWrongly
 	wrongIndex
 	tooManyCalls
+	panicked
 )
 
 var (
@@ -42,6 +43,8 @@ var (
 		words string
 		is    complaint
 	}{
+		{"panic: ", panicked},
+		{"fatal error: ", panicked},
 		{"failed to reach agreement", noAgreement},
 		{"apply out of order", appliedOutOfOrder},
 		{"apply error", appliedWrongly},
@@ -96,48 +99,6 @@ func clipped(text string) string {
 	return string(runes[:half]) + "…" + string(runes[len(runes)-half:])
 }
 
-// Advice on what calls do not show.
-const (
-	applyInOrder = "Send on applyCh from one goroutine, each entry once and in order."
-	checkIndex   = "Check the index that Start returns: it must be taken under the same lock under which the entry is appended."
-	applyAll     = "Followers set commitIndex from LeaderCommit, and every server sends all entries up to it on applyCh, " +
-		"from one goroutine and with their indexes."
-)
-
-// conclusion says where to look if the calls show neither a broken rule nor a stall.
-func (w teller) conclusion(agreed *progress.Agreement) (proven, advice string) {
-	about, command := complaintOf(w.Test)
-	switch {
-	case w.Test.Is(TestPassed, TestInterrupted), about == tooManyCalls:
-		return "", ""
-	case agreed == nil && about == noAgreement:
-		return "The calls do not show why there was no agreement: no step of Raft was missing for long while a majority was connected.", ""
-	case agreed == nil || agreed.Entry.Index == 0:
-		return "", ""
-	}
-	var names []string
-	for _, n := range agreed.Servers {
-		names = append(names, w.Nodes[n])
-	}
-	last := len(names) - 1
-	servers := strings.Join(names[:last], ", ") + " and " + names[last]
-	proven = fmt.Sprintf("Replication looks sound: %s have the log up to entry %d, and know that it is committed.", servers, agreed.Entry.Index)
-	switch {
-	case agreed.Command:
-		return fmt.Sprintf("Replication looks sound: the command %s is %s, and %s have it and were told that it is committed.",
-			clipped(command), entry(agreed.Entry), servers), "So the mistake is in applying. " + applyAll + " " + checkIndex
-	case about == appliedOutOfOrder:
-		return proven, "So the mistake is in applying. " + applyInOrder
-	case about == appliedWrongly:
-		return proven, "So look at what is applied. " + applyAll
-	case about == wrongIndex:
-		return proven, checkIndex
-	case w.Test == nil:
-		return proven, "If a test failed all the same, look at what calls do not show. " + applyInOrder + " " + checkIndex
-	}
-	return proven, ""
-}
-
 // rates says how many calls there were, if the tester has counted too many or heartbeats are faster than it allows.
 func (w teller) rates(heartbeat int64) (remarks []string) {
 	const fastest = 30_000 // the lab allows two followers 60 calls in an idle second
@@ -165,4 +126,23 @@ func (w teller) rates(heartbeat int64) (remarks []string) {
 		counts += fmt.Sprintf(" The others carried entries %d times, where %d would do.", sent, len(distinct)*(len(w.Nodes)-1))
 	}
 	return append(remarks, counts)
+}
+
+// whyTermChanged tells of the first campaign against a leader, if the tester has warned that the term changed.
+func (w teller) whyTermChanged() []string {
+	if w.Test == nil || !slices.ContainsFunc(w.Test.Warnings, func(text string) bool { return strings.Contains(text, "term changed") }) {
+		return nil
+	}
+	heard := make([]*callfile.Call, len(w.Nodes))
+	for _, c := range w.Calls {
+		if c.Kind.FromLeader() && c.Handled != callfile.Never {
+			heard[c.To] = c
+		}
+		if last := heard[c.From]; c.Kind == callfile.Vote && last != nil && last.Handled <= c.Sent && c.Term > last.Term {
+			return []string{fmt.Sprintf("The term changed because %s asked for votes in line %d, %s after it last heard from the leader %s. "+
+				"Heartbeats must come several times within the shortest election timeout.",
+				w.Nodes[c.From], c.Line, duration(c.Sent-last.Handled), w.Nodes[last.From])}
+		}
+	}
+	return nil
 }

@@ -49,7 +49,7 @@ var spellings = map[Field]string{
 	VoteGranted:       "votegranted granted grant grantvote votegrant isgranted isvotegranted voted vote agree success ok",
 	Success:           "success succeeded succeed succ issuccess successful accepted accept ok",
 	MatchIndex:        "matchindex match matchedindex",
-	EntryTerm:         "term terms entryterm logterm termreceived receivedterm termid",
+	EntryTerm:         "term terms entryterm logterm commandterm termreceived receivedterm termid",
 	EntryIndex:        "index logindex entryindex",
 	EntryCommand:      "command commands cmd cmds data value op logs payload",
 }

@@ -28,7 +28,8 @@ func (w *window) noLeader() (Stall, bool) {
 		}
 	}
 	long := w.to-since >= electionLimit
-	if !slices.ContainsFunc(calls, func(c *call) bool { return !c.Kind.FromLeader() }) {
+	asks := func(c *call) bool { return !c.Kind.FromLeader() && w.inGroup[c.From] && c.Sent >= since && c.Sent <= w.to }
+	if !slices.ContainsFunc(w.Calls, asks) {
 		return Stall{Kind: NoCandidate, Length: w.to - since}, long
 	}
 	campaigns := w.answeredCampaigns(calls)
@@ -43,7 +44,8 @@ func (w *window) noLeader() (Stall, bool) {
 		}
 	}
 	if failed.Count < many && (failed.Count < several || !long) {
-		return Stall{}, false
+		late := w.asksLate(since)
+		return late, long && late.Count >= several
 	}
 	if won.Count >= several {
 		return won, true
@@ -51,7 +53,37 @@ func (w *window) noLeader() (Stall, bool) {
 	if s := w.neverAsks(calls, campaigns); s.Count >= several {
 		return s, true
 	}
+	contested := func(k *campaign) bool { return len(k.granted) > 1 || len(k.refusals) < w.Majority()-1 }
+	if len(campaigns) == failed.Count && !slices.ContainsFunc(campaigns, contested) {
+		failed.Kind = VotesRefused
+	}
 	return failed, true
+}
+
+// asksLate finds the candidates of the group that asked a server outside of it, and none within it at that time.
+func (w *window) asksLate(since int64) Stall {
+	var firsts []*call
+	asked := map[leadership]*call{} // the first request within the group
+	met := map[leadership]bool{}
+	for _, c := range w.Calls {
+		if c.Kind != callfile.Vote || !w.inGroup[c.From] || c.Sent > w.to {
+			continue
+		}
+		if !met[leadershipOf(c)] && c.Sent >= since && c.Sent < w.to-promptly {
+			firsts = append(firsts, c)
+		}
+		if met[leadershipOf(c)] = true; w.inGroup[c.To] && asked[leadershipOf(c)] == nil {
+			asked[leadershipOf(c)] = c
+		}
+	}
+	s := Stall{Kind: AsksLate}
+	for _, first := range firsts {
+		if within := asked[leadershipOf(first)]; within == nil || within.Sent > first.Sent+promptly {
+			s.Node = first.From
+			s.add(first)
+		}
+	}
+	return s
 }
 
 // answeredCampaigns returns those that a majority answered in time, and whose terms got no leader.

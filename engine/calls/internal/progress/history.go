@@ -187,7 +187,8 @@ func usualHeartbeat(f *callfile.File) int64 {
 			continue
 		}
 		before := last[linkOf(c)]
-		if before != nil && c.Sent > busyUntil && before.Last == c.Last && before.Commit == c.Commit && c.Sent-before.Sent <= slowest {
+		retried := before != nil && (before.Outcome == callfile.Refused || c.Kind == callfile.Append && !c.Type.Has(callfile.Success))
+		if before != nil && !retried && c.Sent > busyUntil && before.Last == c.Last && before.Commit == c.Commit && c.Sent-before.Sent <= slowest {
 			gaps = append(gaps, c.Sent-before.Sent)
 		}
 		last[linkOf(c)] = c

@@ -39,6 +39,8 @@ const (
 	NoCandidate               // nobody asks for votes
 	NeverAsks                 // Node has the latest log, and only refuses Count candidates
 	NeverLeads                // Node got a majority, as Count candidates did, and sends nothing
+	AsksLate                  // Count candidates did not ask the connected servers at once
+	VotesRefused              // to Count candidates, each the only one of its term
 	SplitVotes                // in Count terms
 	TimerNotReset             // Node campaigns although it hears from Peer, as followers did Count times
 	CommandUnsent             // in none of Count calls of Node
@@ -46,6 +48,7 @@ const (
 	LogResent                 // by Node to Peer, Count times
 	SnapshotLoop              // likewise
 	RefusalLoop               // Peer refuses the same call of Node Count times
+	NeverAccepts              // Peer refuses all of Count calls
 	BacksUp                   // Node looks for the matching entry of Peer one index at a time
 	SendsSingly               // Node sends one entry at a time to Peer, which is far behind
 	NeverCommits              // in Count calls of Node
@@ -57,7 +60,7 @@ func (k Kind) Step() Step {
 	switch k {
 	case NoAnswer:
 		return ServersRun
-	case LeaderSilent, NoCandidate, NeverAsks, NeverLeads, SplitVotes, TimerNotReset:
+	case LeaderSilent, NoCandidate, NeverAsks, NeverLeads, AsksLate, VotesRefused, SplitVotes, TimerNotReset:
 		return LeaderExists
 	case CommandUnsent, EntryUnsent, LogResent:
 		return EntryIsSent
@@ -101,6 +104,8 @@ type Result struct {
 	Agreed *Agreement
 	// Heartbeat is the usual time between two heartbeats of an idle leader to one follower, 0 if that is not known.
 	Heartbeat int64
+	// Followed says that the calls have the fields which tell what is accepted and committed.
+	Followed bool
 }
 
 // Times, in microseconds.
@@ -115,7 +120,7 @@ const (
 // Follow follows the last entries of a file, whose moments are given. Command is the one that the tester missed, if any.
 func Follow(f *callfile.File, moments []callfile.Moment, command string) Result {
 	h := readHistory(f, moments)
-	r := Result{Heartbeat: h.heartbeat}
+	r := Result{Heartbeat: h.heartbeat, Followed: h.knowsCommits}
 	add := func(s Stall, found bool) {
 		if found {
 			r.Stalls = append(r.Stalls, s)

@@ -76,8 +76,28 @@ func (w *window) notAccepted() (Stall, bool) {
 				return s, true
 			}
 		}
+		if s := w.neverAccepts(follower); s.Count >= fewestRefusals && s.Length >= electionLimit {
+			return s, true
+		}
 	}
 	return Stall{}, false
+}
+
+const fewestRefusals = 5
+
+// neverAccepts returns the refusals of a follower since it last accepted anything, from whichever leader.
+func (w *window) neverAccepts(follower int) (s Stall) {
+	for _, c := range w.calls {
+		switch {
+		case c.To != follower || c.Kind != callfile.Append && c.Kind != callfile.Snapshot:
+		case accepted(c):
+			s = Stall{}
+		case answeredInTime(c):
+			s.Kind, s.Node, s.Peer = NeverAccepts, c.From, follower
+			s.add(c)
+		}
+	}
+	return s
 }
 
 // refusalLoop returns the call that a follower has refused most often since it last accepted one.

@@ -25,7 +25,8 @@ func (w *window) silentLeader() (Stall, bool) {
 		}
 	}
 	longest.Count = count
-	return longest, count > 0 && longest.Length >= patience || count >= several
+	decided := longest.Length >= patience || w.overdue && longest.Ground != nil
+	return longest, count > 0 && decided || count >= several
 }
 
 // recentLeaders returns those of the group that sent anything from just before the wait on. Any other may have resigned.

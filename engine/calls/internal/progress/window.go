@@ -20,6 +20,7 @@ type window struct {
 	// waitingSince is since when some server of the group has lacked a leader, or the commit of an entry.
 	waitingSince int64
 	calls        []*call // within the group, since then
+	overdue      bool    // the tester has waited in vain
 }
 
 // lastWindow returns false if no majority is connected at the end.
@@ -42,7 +43,7 @@ func (h *history) lastWindow() (*window, bool) {
 	if n := len(events); n > 0 {
 		w.to = max(w.to, events[n-1].At)
 	}
-	if h.Test != nil && h.Test.EndedUS != 0 {
+	if h.Test != nil && h.Test.EndedUS != 0 && h.CompleteUntil == callfile.Never {
 		w.to = max(w.to, h.Test.EndedUS)
 	}
 	for end := w.to; len(events) > 0; events = events[:len(events)-1] { // a test ends by stopping its servers
@@ -139,7 +140,7 @@ func (w *window) waitFromLastCommit() {
 			since = max(since, heard[len(heard)-1].at)
 		}
 	}
-	w.waitingSince = min(w.waitingSince, since)
+	w.waitingSince, w.overdue = min(w.waitingSince, since), true
 	w.calls = w.callsFrom(w.waitingSince)
 }
 
