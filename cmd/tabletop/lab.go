@@ -147,7 +147,7 @@ func labArgs(args []string) (f labFlags, err error) {
 	return f, nil
 }
 
-// repeat runs the tests until one fails, a rule is broken, something stalls, the tester warns or it is interrupted, and returns the last run.
+// repeat runs the tests until one shows a mistake or is interrupted, and returns the last run.
 func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 	folder, err := lab.Find(f.dir)
 	if err != nil {
@@ -191,7 +191,9 @@ func (f *labFlags) repeat(s streams) (last *labRun, err error) {
 		if now.replaces(last) {
 			last = now
 		}
-		if last.interrupted = now.interrupted; now.Failed || now.broken() || now.stalls() || now.Warnings() != nil || now.interrupted || now.unread != nil {
+		last.interrupted = now.interrupted
+		showsMistake := now.Failed || now.broken() || now.stalls() || now.Warnings() != nil
+		if showsMistake || now.interrupted || now.unread != nil {
 			break
 		}
 	}

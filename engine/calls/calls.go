@@ -90,7 +90,8 @@ func Read(text []byte, fields map[string]string) (*Result, error) {
 	judged := rules.Check(f, moments)
 	violations := judged.Violations
 	w := teller{f, infer.Trace(f, moments, lossesIn(violations))}
-	r := &Result{Trace: w.Trace, EventLines: w.Traced.Lines, Calls: len(f.Calls), Lines: f.Lines, CutLine: f.CutLine, Test: f.Test, file: f}
+	r := &Result{Trace: w.Trace, EventLines: w.Traced.Lines, Calls: len(f.Calls), Lines: f.Lines, CutLine: f.CutLine,
+		Test: f.Test, file: f}
 	var first *rules.Violation
 	for i := range violations {
 		first = cmp.Or(first, &violations[i])

@@ -70,7 +70,8 @@ func (w teller) oddity() (proven, advice string) {
 		}
 	}
 	if slices.ContainsFunc(w.Types, func(t *callfile.Type) bool { return t.Carried && !t.Has(callfile.EntryCommand) }) {
-		return "No command was recognised in the entries that were sent.", "A field whose name begins with a lower-case letter is not sent."
+		return "No command was recognised in the entries that were sent.",
+			"A field whose name begins with a lower-case letter is not sent."
 	}
 	return "", ""
 }
@@ -88,13 +89,15 @@ func (w teller) unseenSteps() string {
 		}
 	}
 	if replaced > 0 {
-		all = append(all, fmt.Sprintf("Entry %d was sent in two versions: a follower must delete an entry that conflicts, and all behind it.",
+		all = append(all, fmt.Sprintf("Entry %d was sent in two versions: "+
+			"a follower must delete an entry that conflicts, and all behind it.",
 			replaced))
 	}
 	if slices.ContainsFunc(w.Types, func(t *callfile.Type) bool { return t.Kind == callfile.Snapshot }) {
 		all = append(all, "A snapshot that is installed must be sent on applyCh, before any later entry.")
 	}
-	if slices.ContainsFunc(w.Events, func(e callfile.Event) bool { return e.Kind == callfile.Start && w.Interrupted(e.Node, e.At-1, e.At-1) }) {
+	isRestart := func(e callfile.Event) bool { return e.Kind == callfile.Start && w.Interrupted(e.Node, e.At-1, e.At-1) }
+	if slices.ContainsFunc(w.Events, isRestart) {
 		all = append(all, "A server that restarts must find its snapshot saved, and apply from there on.")
 	}
 	return joined(all...)

@@ -50,7 +50,8 @@ func (w teller) proofLesson(r *Result, v *rules.Violation) *trace.Lesson {
 	}
 	if len(r.Stalls) > 0 && r.Stalls[0].Events[0] < l.Stops[0].Event {
 		s := r.Stalls[0]
-		stop := trace.Stop{Event: s.Events[0], Caption: s.Sentence(), Note: joined("That begins here, and breaks no rule.", s.Reasons()), Scene: s.Scene}
+		note := joined("That begins here, and breaks no rule.", s.Reasons())
+		stop := trace.Stop{Event: s.Events[0], Caption: s.Sentence(), Note: note, Scene: s.Scene}
 		l.Stops = slices.Insert(l.Stops, 0, stop)
 	}
 	return l
@@ -109,7 +110,8 @@ func (w teller) soundLesson(r *Result) *trace.Lesson {
 				Caption: fmt.Sprintf("%s leads term %d.", w.Trace.Node(e.Node).Name, e.Term)})
 		}
 	}
-	note := joined(r.Conclusion, cmp.Or(r.Advice, "Calls do not show what a server applies or keeps on disk."), strings.Join(r.Remarks, " "))
+	advice := cmp.Or(r.Advice, "Calls do not show what a server applies or keeps on disk.")
+	note := joined(r.Conclusion, advice, strings.Join(r.Remarks, " "))
 	l.Stops = append(l.Stops, trace.Stop{Event: last, Log: true, Caption: r.Verdict(), Note: note})
 	return l
 }

@@ -28,7 +28,8 @@ func (r *Result) Verdict() string {
 func (r *Result) Mapping() (lines []string) {
 	for _, t := range r.file.Types {
 		if t.Handover {
-			lines = append(lines, fmt.Sprintf("%s hands leadership over, and carries no entries: %s left out", t.Name, trace.Counted(t.Calls, "call")))
+			lines = append(lines, fmt.Sprintf("%s hands leadership over, and carries no entries: %s left out",
+				t.Name, trace.Counted(t.Calls, "call")))
 			continue
 		}
 		if t.Kind == callfile.Other {

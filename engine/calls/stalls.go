@@ -42,30 +42,41 @@ var stallKinds = map[progress.Kind]struct {
 	name   StallKind
 	advice string
 }{
-	progress.NoAnswer:     {SilentServer, lockHeld + " Or does some path return without unlocking?"},
-	progress.LeaderSilent: {SilentServer, lockHeld + " Each peer needs its own goroutine, and heartbeats must be shorter than the election timeout."},
-	progress.NoCandidate:  {FailedElections, "The election timer is not started, is reset all the time, or waits for a lock."},
-	progress.NeverAsks:    {FailedElections, "A refused vote must not reset the election timer. Only a granted vote and a call of the leader do."},
-	progress.NeverLeads:   {FailedElections, "A candidate counts its own vote too, and leads at once, without waiting for the other replies."},
-	progress.AsksLate:     {FailedElections, "Send each RequestVote from a goroutine of its own: a call to a server that is cut off takes seconds."},
-	progress.VotesRefused: {FailedElections, "A new term clears votedFor, and a log that equals the voter's is up to date enough."},
+	progress.NoAnswer: {SilentServer, lockHeld + " Or does some path return without unlocking?"},
+	progress.LeaderSilent: {SilentServer,
+		lockHeld + " Each peer needs its own goroutine, and heartbeats must be shorter than the election timeout."},
+	progress.NoCandidate: {FailedElections, "The election timer is not started, is reset all the time, or waits for a lock."},
+	progress.NeverAsks: {FailedElections,
+		"A refused vote must not reset the election timer. Only a granted vote and a call of the leader do."},
+	progress.NeverLeads: {FailedElections,
+		"A candidate counts its own vote too, and leads at once, without waiting for the other replies."},
+	progress.AsksLate: {FailedElections,
+		"Send each RequestVote from a goroutine of its own: a call to a server that is cut off takes seconds."},
+	progress.VotesRefused: {FailedElections,
+		"A new term clears votedFor, and a log that equals the voter's is up to date enough."},
 	progress.NeverAccepts: {RefusalLoop, "nextIndex must go back a term at a time, and a late reply must not raise it again. " +
 		"Where the entries are gone from the leader's log, it must send InstallSnapshot."},
-	progress.SplitVotes:    {FailedElections, "Election timeouts must be chosen at random, anew each time. A new term clears votedFor, and equal logs get the vote."},
+	progress.SplitVotes: {FailedElections,
+		"Election timeouts must be chosen at random, anew each time. A new term clears votedFor, and equal logs get the vote."},
 	progress.TimerNotReset: {TimerNotReset, "Every AppendEntries of the current leader must reset the election timer."},
 	progress.CommandUnsent: {EntryNotSent, "Start must append the command, and say that it leads only if it does. " +
 		"Heartbeats must carry the entries from nextIndex on."},
-	progress.EntryUnsent: {EntryNotSent, "Heartbeats must carry the entries from nextIndex on, so that what was lost is sent again."},
-	progress.LogResent:   {LogResent, "nextIndex does not advance. After a success it is the request's PrevLogIndex plus its entries, plus 1."},
+	progress.EntryUnsent: {EntryNotSent,
+		"Heartbeats must carry the entries from nextIndex on, so that what was lost is sent again."},
+	progress.LogResent: {LogResent,
+		"nextIndex does not advance. After a success it is the request's PrevLogIndex plus its entries, plus 1."},
 	progress.SnapshotLoop: {SnapshotLoop, "After InstallSnapshot nextIndex must pass LastIncludedIndex, " +
 		"and the follower must accept an AppendEntries that follows its snapshot."},
-	progress.RefusalLoop: {RefusalLoop, "nextIndex must go back after a refusal. PrevLogTerm must be the term of the entry at " +
-		"PrevLogIndex, and the follower must compare just that entry."},
-	progress.BacksUp:     {SlowCatchUp, "A refusal may name the conflicting term and its first index, so that the leader skips a term at a time."},
+	progress.RefusalLoop: {RefusalLoop,
+		"nextIndex must go back after a refusal. PrevLogTerm must be the term of the entry at " +
+			"PrevLogIndex, and the follower must compare just that entry."},
+	progress.BacksUp: {SlowCatchUp,
+		"A refusal may name the conflicting term and its first index, so that the leader skips a term at a time."},
 	progress.SendsSingly: {SlowCatchUp, "One AppendEntries may carry all entries from nextIndex on."},
 	progress.NeverCommits: {NeverCommits, "The leader counts too: with it, half of the others are a majority. " +
 		"matchIndex must advance with each success, and LeaderCommit be the commitIndex."},
-	progress.CommitUntold: {CommitNotTold, "LeaderCommit must be the leader's commitIndex in every AppendEntries, heartbeats included."},
+	progress.CommitUntold: {CommitNotTold,
+		"LeaderCommit must be the leader's commitIndex in every AppendEntries, heartbeats included."},
 }
 
 func (w teller) stall(s progress.Stall) Finding {
@@ -110,15 +121,18 @@ func (w teller) stallText(s progress.Stall) string {
 	case progress.NoCandidate:
 		return fmt.Sprintf("a majority was connected for %s without a leader, and none of them asked for votes", took)
 	case progress.NeverAsks:
-		text := fmt.Sprintf("%s refused %d candidates in %s, whose logs were behind its own, and never asked for votes itself", node, s.Count, took)
+		text := fmt.Sprintf("%s refused %d candidates in %s, whose logs were behind its own, and never asked for votes itself",
+			node, s.Count, took)
 		if s.Needed {
 			text += ": only " + node + " can win"
 		}
 		return text
 	case progress.NeverLeads:
-		return fmt.Sprintf("%d times in %s a candidate got the votes of a majority, and sent nothing as the leader", s.Count, took)
+		return fmt.Sprintf("%d times in %s a candidate got the votes of a majority, and sent nothing as the leader",
+			s.Count, took)
 	case progress.AsksLate:
-		return fmt.Sprintf("%d times in %s a candidate asked a server that it could not reach, and the others late or never", s.Count, took)
+		return fmt.Sprintf("%d times in %s a candidate asked a server that it could not reach, and the others late or never",
+			s.Count, took)
 	case progress.NeverAccepts:
 		return fmt.Sprintf("%s refused %d calls in %s and accepted none, although it was connected", peer, s.Count, took)
 	case progress.SplitVotes, progress.VotesRefused:
@@ -132,12 +146,15 @@ func (w teller) stallText(s progress.Stall) string {
 		}
 		return text
 	case progress.CommandUnsent:
-		return fmt.Sprintf("no call carries the command, although followers accepted %d calls of the leader %s in the last %s", s.Count, node, took)
+		return fmt.Sprintf("no call carries the command, although followers accepted %d calls of the leader %s in the last %s",
+			s.Count, node, took)
 	case progress.EntryUnsent:
 		if s.Count == 0 {
-			return fmt.Sprintf("the leader %s sent %s nothing for %s, although that had not acknowledged %s", node, peer, took, entry(s.Entry))
+			return fmt.Sprintf("the leader %s sent %s nothing for %s, although that had not acknowledged %s",
+				node, peer, took, entry(s.Entry))
 		}
-		return fmt.Sprintf("the leader %s made %d calls to %s in %s, and none carried %s", node, s.Count, peer, took, entry(s.Entry))
+		return fmt.Sprintf("the leader %s made %d calls to %s in %s, and none carried %s",
+			node, s.Count, peer, took, entry(s.Entry))
 	case progress.LogResent:
 		return fmt.Sprintf("%s sent %s its log from %s on %d more times in %s, after %[2]s had acknowledged that entry",
 			node, peer, entry(callfile.EntryID{Index: s.Entry.Index}), s.Count, took)
@@ -145,15 +162,19 @@ func (w teller) stallText(s progress.Stall) string {
 		return fmt.Sprintf("%s answered the same snapshot, up to entry %d, %d times in %s, and accepted no entry meanwhile",
 			peer, s.Entry.Index, s.Count, took)
 	case progress.RefusalLoop:
-		return fmt.Sprintf("%s refused what follows entry %d, and was sent the same again: %d times in %s", peer, s.Entry.Index, s.Count, took)
+		return fmt.Sprintf("%s refused what follows entry %d, and was sent the same again: %d times in %s",
+			peer, s.Entry.Index, s.Count, took)
 	case progress.BacksUp:
-		return fmt.Sprintf("%s went back through the log of %s one entry at a time, with %d refusals in %s", node, peer, s.Count, took)
+		return fmt.Sprintf("%s went back through the log of %s one entry at a time, with %d refusals in %s",
+			node, peer, s.Count, took)
 	case progress.SendsSingly:
 		return fmt.Sprintf("%s caught %s up one entry at a time, with %d calls in %s", node, peer, s.Count, took)
 	case progress.NeverCommits:
-		return fmt.Sprintf("a majority had %s, but %d more calls of its leader %s in %s did not commit it", entry(s.Entry), s.Count, node, took)
+		return fmt.Sprintf("a majority had %s, but %d more calls of its leader %s in %s did not commit it",
+			entry(s.Entry), s.Count, node, took)
 	}
-	return fmt.Sprintf("%s had committed %s, but %d calls to %s in %s did not say so", node, entry(s.Entry), s.Count, peer, took)
+	return fmt.Sprintf("%s had committed %s, but %d calls to %s in %s did not say so",
+		node, entry(s.Entry), s.Count, peer, took)
 }
 
 func (w teller) noAnswerText(s progress.Stall) string {
@@ -196,11 +217,13 @@ func (w teller) groundStep(s progress.Stall) Step {
 	case progress.NoAnswer:
 		return w.step(c, callfile.Sent, fmt.Sprintf("%s sends %s to %s, and waits.", from, c.Kind, to))
 	case progress.TimerNotReset:
-		return w.step(c, callfile.Handled, fmt.Sprintf("%s accepts a heartbeat of %s, the leader of term %d.", to, from, c.Term))
+		return w.step(c, callfile.Handled, fmt.Sprintf("%s accepts a heartbeat of %s, the leader of term %d.",
+			to, from, c.Term))
 	case progress.LogResent:
 		return w.step(c, callfile.Handled, fmt.Sprintf("%s acknowledges %s.", to, entry(s.Entry)))
 	case progress.NeverCommits:
-		return w.step(c, callfile.Handled, fmt.Sprintf("%s tells %s that it has %s. That makes a majority.", to, from, entry(s.Entry)))
+		return w.step(c, callfile.Handled, fmt.Sprintf("%s tells %s that it has %s. That makes a majority.",
+			to, from, entry(s.Entry)))
 	case progress.CommitUntold:
 		return w.step(c, callfile.Sent, fmt.Sprintf("%s tells %s that %s is committed.", from, to, entry(s.Entry)))
 	}
@@ -215,7 +238,8 @@ func (w teller) stallStep(s progress.Stall, c *callfile.Call) Step {
 	case kind == progress.NoAnswer, kind == progress.LeaderSilent && c == s.Ground:
 		text = fmt.Sprintf("%s sends %s to %s, which does not answer.", from, c.Kind, to)
 	case kind == progress.NeverAsks:
-		return w.step(c, callfile.Handled, fmt.Sprintf("%s has had %s, and refuses %s its vote in term %d.", to, entry(s.Entry), from, c.Term))
+		return w.step(c, callfile.Handled, fmt.Sprintf("%s has had %s, and refuses %s its vote in term %d.",
+			to, entry(s.Entry), from, c.Term))
 	case kind == progress.AsksLate:
 		text = fmt.Sprintf("%s asks %s for a vote in term %d, and gets no answer.", from, to, c.Term)
 	case kind == progress.SplitVotes, kind == progress.VotesRefused, kind == progress.NeverLeads:

@@ -139,8 +139,8 @@ func (w teller) whyTermChanged() []string {
 			heard[c.To] = c
 		}
 		if last := heard[c.From]; c.Kind == callfile.Vote && last != nil && last.Handled <= c.Sent && c.Term > last.Term {
-			return []string{fmt.Sprintf("The term changed because %s asked for votes in line %d, %s after it last heard from the leader %s. "+
-				"Heartbeats must come several times within the shortest election timeout.",
+			return []string{fmt.Sprintf("The term changed because %s asked for votes in line %d, "+
+				"%s after it last heard from the leader %s. Heartbeats must come several times within the shortest election timeout.",
 				w.Nodes[c.From], c.Line, duration(c.Sent-last.Handled), w.Nodes[last.From])}
 		}
 	}

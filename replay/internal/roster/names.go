@@ -91,7 +91,8 @@ func (c *Roster) nameByLetters() {
 		if p.Cluster != cluster {
 			cluster, letters, servers = p.Cluster, 0, 0
 		}
-		for named := p.Name != ""; !named; named = !taken[p.Name] && !given[NameKey{p.Cluster, p.Name}] { // by a file that names some of them
+		// A file or a ticket may name some of them.
+		for named := p.Name != ""; !named; named = !taken[p.Name] && !given[NameKey{p.Cluster, p.Name}] {
 			if p.Kind == trace.TabletServer {
 				servers++
 				p.Name = "T" + format.Number(uint64(servers))

@@ -3,6 +3,7 @@ package lab
 import (
 	"cmp"
 	"path"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -81,7 +82,8 @@ func (f *Folder) goroutine(lines []string) (w Waiting) {
 		function := path.Base(lines[i-1][:max(0, strings.LastIndexByte(lines[i-1], '('))])
 		dir, file := path.Base(path.Dir(place[1])), path.Base(place[1])
 		w.InCall = w.InCall || len(w.Frames) == 0 && strings.HasSuffix(function, "(*ClientEnd).Call")
-		if dir == path.Base(strings.ReplaceAll(f.Raft, `\`, "/")) && !strings.HasSuffix(file, "_test.go") && !slices.Contains(testerFiles, file) {
+		isTesters := strings.HasSuffix(file, "_test.go") || slices.Contains(testerFiles, file)
+		if dir == filepath.Base(f.Raft) && !isTesters {
 			line, _ := strconv.Atoi(place[2]) // of digits
 			_, function, _ = strings.Cut(function, ".")
 			w.Frames = append(w.Frames, Frame{function, file, line})

@@ -13,9 +13,10 @@ var (
 	ownFatal     = regexp.MustCompile(`(?m)^Fatal: (.+)$`)
 	testingFatal = regexp.MustCompile(`(?m)^--- FAIL: .*\n((?:[ \t]+.*\n?)*)`)
 	testingLine  = regexp.MustCompile(`(?m)^\s+\w+\.go:\d+: (.+)$`)
-	applyError   = regexp.MustCompile(`(?m)^(?:[\d/]+ [\d:.]+ )?((?:apply error|snapshot Decode\(\) error|nil snapshot|server \d+ snapshot).*)$`)
-	crash        = regexp.MustCompile(`(?m)^((?:panic|fatal error): .+)$`)
-	warning      = regexp.MustCompile(`(?m)^warning: (.+?)(?:\s+\.\.\. Passed.*|PASS)?$`)
+	applyError   = regexp.MustCompile(`(?m)^(?:[\d/]+ [\d:.]+ )?` +
+		`((?:apply error|snapshot Decode\(\) error|nil snapshot|server \d+ snapshot).*)$`)
+	crash   = regexp.MustCompile(`(?m)^((?:panic|fatal error): .+)$`)
+	warning = regexp.MustCompile(`(?m)^warning: (.+?)(?:\s+\.\.\. Passed.*|PASS)?$`)
 )
 
 const timedOut = "panic: test timed out after"

@@ -52,7 +52,8 @@ func (f *Folder) Build(ctx context.Context, temporary string) (*Tests, error) {
 	if err := os.MkdirAll(t.dir, 0o700); err != nil {
 		return nil, err
 	}
-	return t, f.goCommand(ctx, temporary, "build", "-overlay", listed, "-o", filepath.Join(temporary, "src", "main", strings.TrimSuffix(filepath.Base(f.daemon), ".go")), f.daemon)
+	server := filepath.Join(temporary, "src", "main", strings.TrimSuffix(filepath.Base(f.daemon), ".go"))
+	return t, f.goCommand(ctx, temporary, "build", "-overlay", listed, "-o", server, f.daemon)
 }
 
 func (f *Folder) goCommand(ctx context.Context, temporary string, args ...string) error {

@@ -42,7 +42,8 @@ func readTest(text json.RawMessage) (*Test, error) {
 	t := &Test{}
 	switch err := json.Unmarshal(text, t); {
 	case err != nil:
-		return nil, fmt.Errorf(`test: expected an object such as {"version":1,"name":"TestA","result":"failed"}, found %s`, shortened(text))
+		return nil, fmt.Errorf(`test: expected an object such as {"version":1,"name":"TestA","result":"failed"}, found %s`,
+			shortened(text))
 	case t.Version != TestVersion:
 		return nil, fmt.Errorf("test: expected version %d, found %d", TestVersion, t.Version)
 	case !t.Is(Passed, Failed, Hung, Interrupted):

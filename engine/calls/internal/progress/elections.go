@@ -28,7 +28,9 @@ func (w *window) noLeader() (Stall, bool) {
 		}
 	}
 	long := w.to-since >= electionLimit
-	asks := func(c *call) bool { return !c.Kind.FromLeader() && w.inGroup[c.From] && c.Sent >= since && c.Sent <= w.to }
+	asks := func(c *call) bool {
+		return !c.Kind.FromLeader() && w.inGroup[c.From] && c.Sent >= since && c.Sent <= w.to
+	}
 	if !slices.ContainsFunc(w.Calls, asks) {
 		return Stall{Kind: NoCandidate, Length: w.to - since}, long
 	}

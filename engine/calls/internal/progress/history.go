@@ -188,7 +188,8 @@ func usualHeartbeat(f *callfile.File) int64 {
 		}
 		before := last[linkOf(c)]
 		retried := before != nil && (before.Outcome == callfile.Refused || c.Kind == callfile.Append && !c.Type.Has(callfile.Success))
-		if before != nil && !retried && c.Sent > busyUntil && before.Last == c.Last && before.Commit == c.Commit && c.Sent-before.Sent <= slowest {
+		same := before != nil && before.Last == c.Last && before.Commit == c.Commit
+		if same && !retried && c.Sent > busyUntil && c.Sent-before.Sent <= slowest {
 			gaps = append(gaps, c.Sent-before.Sent)
 		}
 		last[linkOf(c)] = c
