@@ -173,6 +173,7 @@ func (x *Index) readEvent(id trace.EventID) {
 	}
 	if kind := x.trace.Node(e.Node).Kind; kind == trace.Master {
 		x.readReports(id, e)
+		x.renewFullReport(id, e)
 	} else if e.Group == 0 && MayRunPaxos(x.trace, e.Node) {
 		x.readPaxos(id, e)
 	}

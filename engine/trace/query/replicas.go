@@ -100,7 +100,7 @@ func differs(believed, actual ReplicaRole) bool {
 type Server struct {
 	Node  trace.NodeID
 	Heard trace.EventID // what last refreshed its registration, NoEvent if it is not registered
-	// FullReport is the term of the full report after which the master asks for no other, 0 for none.
+	// FullReport is the term of the latest full report, after which the master asks for no other, 0 for none.
 	FullReport uint64
 	Stored     bool // in the list on the master's disk
 }

@@ -13,6 +13,25 @@ func (m *member) noteFullReport(id trace.EventID, note vocab.FullReportHad) {
 	m.fullReports.set(id, append(others, note))
 }
 
+// renewFullReport moves a leader's note of a full report to its present term when it reads another. The trace has a note
+// only of the first.
+func (x *Index) renewFullReport(id trace.EventID, e *trace.Event) {
+	if !x.notesFullReports || e.Kind != trace.Receive || e.Cause < 0 ||
+		vocab.KindOf(x.trace, &x.trace.Events[e.Cause]) != vocab.FullReport {
+		return
+	}
+	g := x.trace.MainGroup()
+	election, since := x.elections[g].last()
+	if since == trace.NoEvent || x.trace.Events[election].Node != e.Node {
+		return
+	}
+	m := x.member(e.Node, g)
+	had, _ := m.fullReports.last()
+	if slices.ContainsFunc(had, func(o vocab.FullReportHad) bool { return o.Server == e.Peer && o.Term != 0 }) {
+		m.noteFullReport(id, vocab.FullReportHad{Server: e.Peer, Term: uint64(x.trace.Events[election].Term)})
+	}
+}
+
 // forgetFullReports drops a node's notes, which are only in its memory.
 func (x *Index) forgetFullReports(id trace.EventID, node trace.NodeID) {
 	for g := range trace.GroupID(len(x.trace.Groups())) {

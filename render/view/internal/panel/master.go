@@ -175,7 +175,8 @@ func (m *master) drawStoredLeaders(top float32) {
 		return
 	}
 	if first := m.column(0, len(m.shown), top); m.more > 0 {
-		m.label(first, "+"+trace.Counted(m.more, "tablet"), "+"+strconv.Itoa(m.more))
+		part := strconv.Itoa(len(m.shown)) + " of " + strconv.Itoa(len(m.shown)+m.more)
+		m.label(first, "who leads "+part+" tablets", part+" tablets", part)
 	} else {
 		m.label(first, m.whoLeads(), "who leads", "leader")
 	}

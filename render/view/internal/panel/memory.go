@@ -92,6 +92,10 @@ func (m *master) drawReported(top float32) {
 	for i, t := range m.shown {
 		chip, known := piece.Dashed("? not reported", draw.Hair, missing), false
 		chip.Short = "?"
+		if t.State != vocab.Running { // no report is missed of a tablet that is still being created
+			chip = piece.Dashed("none yet", draw.Hair, draw.Muted)
+			chip.Short = "–"
+		}
 		if k := slices.IndexFunc(remembered, func(r query.Tablet) bool { return r.Tablet == t.Tablet }); k >= 0 {
 			if reported, ok := m.reportedChip(remembered[k]); ok {
 				chip, known = reported, true

@@ -127,6 +127,22 @@ func (p *Panels) drawRows(rows int, mark draw.Rect, room float32) {
 	}
 }
 
+// tableWordings returns a table's name and ever shorter beginnings of it. One that would fit another table too keeps
+// the last letter.
+func tableWordings(table string, among []query.Tablet) []string {
+	const longest = 8 // beginning that a replica's label may have room for
+	all, letters := []string{table}, []rune(table)
+	for n := min(longest, len(letters)-2); n > 0; n-- {
+		start, end := string(letters[:n]), ""
+		fitsOther := func(t query.Tablet) bool { return t.Table != table && strings.HasPrefix(t.Table, start) }
+		if slices.ContainsFunc(among, fitsOther) {
+			end = string(letters[len(letters)-1])
+		}
+		all = append(all, start+"…"+end)
+	}
+	return all
+}
+
 // replicaLabels returns wordings for a replica, the longest first. It has its table's name where there are several tables.
 func (p *Panels) replicaLabels(m query.ReplicaMap, q query.Square) (all []string) {
 	t := m.Tablets[q.Tablet]
@@ -134,8 +150,11 @@ func (p *Panels) replicaLabels(m query.ReplicaMap, q query.Square) (all []string
 	if t.Table == "" {
 		names[0] = t.Tablet
 	} else if m.Tablets[0].Table != m.Tablets[len(m.Tablets)-1].Table {
-		letters := []rune(t.Table)
-		names = []string{t.String(), string(letters[0]) + "…" + string(letters[len(letters)-1]) + names[0]}
+		number := names[0]
+		names = []string{t.String()}
+		for _, table := range tableWordings(t.Table, m.Tablets) {
+			names = append(names, table+number)
+		}
 	}
 	var details []string
 	if p.ShowsVersions(m) && q.Data.Version != query.NoVersion {

@@ -2,6 +2,7 @@ package piece
 
 import (
 	"fmt"
+	"slices"
 
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -28,7 +29,11 @@ func FullReports(m query.ReplicaMap) (Chip, bool) {
 	if servers == len(m.Servers) {
 		from = fmt.Sprintf("all %d", servers)
 	}
-	chip := Filled(fmt.Sprintf("%s, in term %d", from, term))
+	when := "in"
+	if slices.ContainsFunc(m.Servers, func(s query.Server) bool { return s.FullReport != 0 && s.FullReport != term }) {
+		when = "last in"
+	}
+	chip := Filled(fmt.Sprintf("%s, %s term %d", from, when, term))
 	chip.Short = from
 	return chip, true
 }
