@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/engine/check"
 	"tabletop/engine/trace"
 )
 
@@ -58,6 +59,14 @@ func (q Quantity) Of(r Result) int64 {
 		SlowestWriteTime: r.SlowestWrite, FailoverTime: r.Failover, MarkedTime: max(0, to.At-from.At),
 	}
 	return int64(times[q.Kind])
+}
+
+// EndsInGivingUp reports whether the quantity is, in a run, only how long a client was willing to wait: the run has
+// timed out, and the time is exactly that of its slowest request. A deadline is whole seconds, and an answer is not.
+func (q Quantity) EndsInGivingUp(r Result) bool {
+	const second = 1_000_000
+	took := trace.Time(q.Of(r))
+	return q.Kind != MessageRate && r.Outcome == check.Timeout && took == max(r.SlowestRead, r.SlowestWrite) && took%second == 0
 }
 
 // messageRate returns the mean of the whole seconds between two times.

@@ -176,7 +176,7 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 		{"kudu-1353", "hard-state", 9, 9, "on its disk"},
 		{"cassandra-17461", "v2-wait", 7, 7, "waits for the echo"},
 		{"etcd-slow-disk", "long-timeout", 5, 5, "outlasts the stall"},
-		{"recover-dead-master", "copy", 5, 5, "begins too late"},
+		{"recover-dead-master", "copy", 5, 6, "begins too late"},
 		{"raft-partition", "check-quorum", 6, 6, "steps down while it is still cut off"},
 		{"failover", "serial", 0, 6, "asks the paused M1 first"},
 	} {

@@ -13,7 +13,6 @@ import (
 	"unicode"
 
 	"tabletop/engine/check"
-	"tabletop/engine/trace"
 	"tabletop/scenes"
 )
 
@@ -94,10 +93,10 @@ func CountsBadRuns(sc *scenes.Scene) bool {
 }
 
 // Heading returns what stands above the runs of one side of a pair: the name of its bad runs, and their share. Where
-// the scene is not about bad runs and neither side has one, there is no name, and the runs are only counted.
+// the scene is not about bad runs and neither side has one, timeouts are not denied: the story may have some.
 func Heading(sc *scenes.Scene, variant string, own, other Counts) (badName, share string) {
 	if !CountsBadRuns(sc) && own.Bad()+other.Bad() == 0 {
-		return "", trace.Counted(len(own), "run")
+		return "Wrong answers", own.Share()
 	}
 	return BadName(sc, variant, own, other), own.Share()
 }

@@ -145,24 +145,23 @@ func (s Side) Focus() query.Focus {
 // Sentence returns what is said of the side where it is shown.
 func (s Side) Sentence() string { return Sentence(s.Run, s.Stop) }
 
-// Sentence says why the change worked or did not, if the scene does. Otherwise it is the caption of the change's stop.
+// Sentence says why the change worked or did not, if the scene does. Otherwise it only tells what the change is: a
+// caption may have been written for the original run alone.
 func (p Pair) Sentence() string {
 	if _, reason := p.Changed.Run.Reason(); reason != "" {
 		return reason
 	}
-	return p.Changed.Sentence()
+	return "The change: " + cmp.Or(p.Changed.Run.Variant.Text, p.Changed.Title())
 }
 
-// Parting says where the runs have parted, seen from where the changed one is shown. It is empty unless they have by
-// then: runs with the same leaders and answers may still differ in their times.
+// Parting names an earlier stop at which the runs differ, if there is one. It never says that they were the same: runs
+// with the same leaders and answers may still differ in their times and messages.
 func (p Pair) Parting() string {
 	switch {
-	case p.Parts == 0 || p.Parts > p.Changed.Stop:
+	case p.Parts == 0 || p.Parts >= p.Changed.Stop:
 		return ""
 	case p.Parts == 1:
 		return "The runs differ from the first stop."
-	case p.Parts == p.Changed.Stop:
-		return "Before this stop both runs went the same way."
 	}
-	return fmt.Sprintf("The runs parted earlier, at stop %d.", p.Parts)
+	return fmt.Sprintf("The runs already differ at stop %d.", p.Parts)
 }

@@ -32,6 +32,8 @@ type Price struct {
 	Original, Changed int64
 	Label             string // stands before a figure
 	IsMeasure         bool   // it is what the change is about, and not what it costs
+	// These say that a figure ends with a client giving up, and not with an answer.
+	OriginalGivesUp, ChangedGivesUp bool
 }
 
 // leastSeeds must have a quantity before its median is told.
@@ -43,7 +45,9 @@ func (p Pair) Prices(original, changed Counts) (all []Price, sentences string) {
 	var measured, paid []string
 	variant := p.Changed.Run.Variant
 	for _, q := range variant.Quantities {
-		price := Price{Cost: Cost(q.Kind), Original: original.median(q), Changed: changed.median(q), IsMeasure: !q.IsPrice}
+		price := Price{Cost: Cost(q.Kind), IsMeasure: !q.IsPrice}
+		price.Original, price.OriginalGivesUp = original.median(q)
+		price.Changed, price.ChangedGivesUp = changed.median(q)
 		price.Label = cmp.Or(q.Label, price.Cost.Label())
 		if price.Original == 0 || price.Changed == 0 {
 			continue
@@ -61,24 +65,31 @@ func (p Pair) Prices(original, changed Counts) (all []Price, sentences string) {
 	return all, strings.TrimSpace(strings.Join(append(measured, variant.Assumes), " "))
 }
 
-// median returns that of the runs which have a quantity, 0 if they are too few.
-func (c Counts) median(q scenes.Quantity) int64 {
-	var all []int64
-	for _, r := range c {
-		if amount := q.Of(r); amount > 0 {
-			all = append(all, amount)
-		}
-	}
+// median returns that of the runs which have a quantity, 0 if they are too few, and whether a client gives up in that run.
+func (c Counts) median(q scenes.Quantity) (amount int64, givesUp bool) {
+	all := slices.DeleteFunc(slices.Clone(c), func(r scenes.Result) bool { return q.Of(r) <= 0 })
 	if len(all) < leastSeeds {
-		return 0
+		return 0, false
 	}
-	slices.Sort(all)
-	return all[(len(all)-1)/2]
+	slices.SortFunc(all, func(a, b scenes.Result) int { return cmp.Compare(q.Of(a), q.Of(b)) })
+	middle := all[(len(all)-1)/2]
+	return q.Of(middle), q.EndsInGivingUp(middle)
+}
+
+// figures writes both amounts for a sentence.
+func (p Price) figures() (original, changed string) {
+	write := func(amount int64, givesUp bool) string {
+		if givesUp {
+			return p.Cost.Figure(amount) + " (the client gives up)"
+		}
+		return p.Cost.Figure(amount)
+	}
+	return write(p.Original, p.OriginalGivesUp), write(p.Changed, p.ChangedGivesUp)
 }
 
 // phrase tells both figures.
 func (p Price) phrase() string {
-	with, without := p.Cost.Figure(p.Changed), p.Cost.Figure(p.Original)
+	without, with := p.figures()
 	said := p.Label + " " + with
 	if p.Cost == Messages {
 		said = "The nodes send " + with + " messages a second"

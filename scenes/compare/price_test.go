@@ -87,7 +87,7 @@ func claims() map[string][]effect {
 		"cassandra-17461 v1":                   {higher},
 		"cassandra-17461 v2":                   {lower},
 		"cassandra-17461 v2-wait":              {lower},
-		"cassandra-17461 v2-retry":             {lower, higher},
+		"cassandra-17461 v2-retry":             {lower},
 		"cassandra-range-movement t3":          {lower, higher},
 	}
 }
@@ -144,13 +144,24 @@ func TestChangesShareTheirBaselineAndTimesTheirScale(t *testing.T) {
 
 		prices, sentences := pair.Prices(before, after[:5])
 		assert.Empty(t, prices, "five runs do not tell")
-		assert.Empty(t, sentences)
+		assert.Equal(t, pair.Changed.Run.Variant.Assumes, sentences)
 	}
 	assert.Equal(t, baselines[0], baselines[1])
 
 	among := []compare.Price{{Cost: compare.Read, Original: 10, Changed: 20}, {Cost: compare.MarkedTime, Original: 900, Changed: 30},
 		{Cost: compare.Messages, Original: 2000, Changed: 3000}}
 	assert.Equal(t, []int64{900, 900, 3000}, []int64{among[0].Scale(among), among[1].Scale(among), among[2].Scale(among)})
+}
+
+func TestATimeThatEndsWithGivingUpSaysSo(t *testing.T) {
+	changes := map[string]string{"kudu-1353": "full-report", "kudu-1374": "after", "raft-livelock": "check-quorum"}
+	for id, variant := range changes {
+		sc, o := find(t, id), scenes.Options{Variant: variant}
+		pair := compare.NewPair(run(t, sc, scenes.Options{}), run(t, sc, o))
+		_, sentences := pair.Prices(count(t, sc, scenes.Options{}, 24), count(t, sc, o, 24))
+		assert.Regexp(t, `s instead of \d+ s \(the client gives up\)\.`, sentences, id)
+		assert.Empty(t, pair.Parting(), "runs are never said to have been the same")
+	}
 }
 
 func ownScene(variantLines string) (*scenes.Scene, error) {
@@ -190,10 +201,10 @@ func TestAChangeThatNamesNothingGetsItsCountsAndNoVerdict(t *testing.T) {
 		before, after := count(t, sc, scenes.Options{}, 24), count(t, sc, far, 24)
 		_, sentences := pair.Prices(before, after)
 		assert.Regexp(t, want, sentences)
-		assert.Equal(t, "x is written.", pair.Sentence())
+		assert.Equal(t, "The change: Far apart.", pair.Sentence(), "a caption may be false of the changed run")
 		assert.Empty(t, pair.Parting())
 		badName, share := compare.Heading(sc, "far", after, before)
-		assert.Equal(t, "24 runs", badName+share)
+		assert.Equal(t, "Wrong answers: none in 24 runs", badName+": "+share)
 	}
 }
 

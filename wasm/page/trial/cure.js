@@ -7,12 +7,11 @@ import { el, fill, setText } from "../lib/dom.js";
 /** @import { Dispatch } from "../runtime/simulator.js" */
 
 /**
- * Says how many runs of a side are bad, or only how many there are if the lesson is not about bad runs.
+ * Says how many runs of a side are bad.
  * @param {Side} side
  */
 export function sideCount({ bad_name, bad, share }) {
-  const count = bad.length ? share : "counting…";
-  return bad_name ? `${bad_name}: ${count}` : count;
+  return `${bad_name}: ${bad.length ? share : "counting…"}`;
 }
 
 /** One of the two runs. */
