@@ -61,12 +61,13 @@ func (q Quantity) Of(r Result) int64 {
 	return int64(times[q.Kind])
 }
 
-// EndsInGivingUp reports whether the quantity is, in a run, only how long a client was willing to wait: the run has
-// timed out, and the time is exactly that of its slowest request. A deadline is whole seconds, and an answer is not.
+// EndsInGivingUp reports whether the quantity is, in a run, only how long a client was willing to wait. That is so if
+// the run has timed out, and the time is that of its slowest request and ends at a deadline, which is whole seconds.
 func (q Quantity) EndsInGivingUp(r Result) bool {
-	const second = 1_000_000
+	const second, noticedWithin = 1_000_000, 10_000
 	took := trace.Time(q.Of(r))
-	return q.Kind != MessageRate && r.Outcome == check.Timeout && took == max(r.SlowestRead, r.SlowestWrite) && took%second == 0
+	atDeadline := took >= second && took%second < noticedWithin
+	return r.Outcome == check.Timeout && took == max(r.SlowestRead, r.SlowestWrite) && atDeadline
 }
 
 // messageRate returns the mean of the whole seconds between two times.
