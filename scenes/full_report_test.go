@@ -1,0 +1,26 @@
+package scenes_test
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace/query"
+	"tabletop/scenes"
+)
+
+func TestAFullReportIsDatedByTheLatest(t *testing.T) {
+	sc, err := scenes.Find("kudu-1353")
+	require.NoError(t, err)
+	for variant, want := range map[string]uint64{"default": 1, "full-report": 3} {
+		run, err := sc.Run(scenes.Options{Variant: variant, Details: true})
+		require.NoError(t, err)
+		at := run.Trace.Cursor()
+		at.Seek(run.Stops[7].Event)
+		m := new(query.Index).At(at).ReplicaMap(run.Trace.Lookup("M1"), run.Trace.MainGroup())
+		servers, term := m.FullReports()
+		assert.Equal(t, 3, servers, variant)
+		assert.Equal(t, want, term, variant)
+	}
+}
