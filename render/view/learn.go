@@ -99,6 +99,9 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	if len(r.Clients) > plan.MostClients {
 		r.Crowd, r.Clients = len(r.Clients), []trace.NodeID{cmp.Or(m.lastClient(), r.Clients[0])}
 	}
+	if m.serversAreIdle() {
+		r.Servers = nil
+	}
 	first := append(slices.Clip(f.Nodes), 0)[0]
 	switch {
 	case m.lens() || slices.ContainsFunc(state.Trace().Nodes(), func(n trace.Node) bool { return n.Cluster != state.Trace().Node(1).Cluster }):
@@ -130,6 +133,20 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	}
 	r.Kind, r.TallState = plan.Rows, f.Inbox
 	return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || first == 0 || slices.Contains(r.Members, first))
+}
+
+// serversAreIdle reports whether a stop of an incident would draw tablet servers of which there is nothing to tell. They
+// would only take the masters' room.
+func (m *Model) serversAreIdle() bool {
+	t, f := m.Cursor.Trace(), m.Focus
+	lesson := t.Header.Lesson
+	if lesson == nil || len(lesson.Stops) == 0 || lesson.Stops[0].Turn == nil {
+		return false
+	}
+	isServer := func(n trace.NodeID) bool { return n != 0 && t.Node(n).Kind == trace.TabletServer }
+	aboutServer := func(s query.Subject) bool { return isServer(s.Node) || isServer(s.Peer) }
+	return m.State().Logged() && !m.State().ServersLog() && f.Diagram == query.NoDiagram && f.Tablet == "" &&
+		!slices.ContainsFunc(f.Nodes, isServer) && !slices.ContainsFunc(f.Subjects, aboutServer)
 }
 
 // hasWordsOnShelf reports whether an author's words are to stand within a node's disk or memory.

@@ -80,6 +80,7 @@ type Index struct {
 	mapsLeaders         bool // a master has a map of replicas anywhere in the trace
 	notesFullReports    bool // and a note of a full report
 	storesServers       bool // and a list of servers on disk
+	serversLog          bool // a tablet server has an event that a log tells of
 	tablets             map[string]history[vocab.TabletName]
 	elections           map[trace.GroupID]history[trace.EventID] // the Elected event of the highest term
 	leaders             map[trace.GroupID]history[struct{}]      // the events that show an election
@@ -122,6 +123,9 @@ func (x *Index) At(c *trace.Cursor) State {
 // EverCalls reports whether a client makes a request anywhere in the trace.
 func (s State) EverCalls(client trace.NodeID) bool { return s.index.callers[client] }
 
+// ServersLog reports whether a log tells of anything that a tablet server did, anywhere in the trace.
+func (s State) ServersLog() bool { return s.index.serversLog }
+
 // member returns a history to write to.
 func (x *Index) member(n trace.NodeID, g trace.GroupID) *member {
 	m := x.members[memberKey{n, g}]
@@ -149,6 +153,7 @@ func (x *Index) readEvent(id trace.EventID) {
 		return
 	}
 	x.readTimeouts(id, e)
+	x.serversLog = x.serversLog || e.Prov == trace.Logged && x.trace.Node(e.Node).Kind == trace.TabletServer
 	if ShowsElection(e) {
 		x.leaders[e.Group] = append(x.leaders[e.Group], version[struct{}]{since: id})
 	}
