@@ -89,7 +89,8 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 func frontPageAlone(t *testing.T, browser context.Context) {
 	p := openTab(t, browser, serveWithoutSimulator(t), "", 1280, 720)
 	p.until(`document.querySelector("#front .failed")?.checkVisibility()`)
-	p.holds(fmt.Sprintf(`document.querySelectorAll("#front .card").length === %d`, len(scenes.Catalogue())))
+	listed := slices.DeleteFunc(scenes.Outlines(), func(sc *scenes.Scene) bool { return sc.Unlisted })
+	p.holds(fmt.Sprintf(`document.querySelectorAll("#front .card").length === %d`, len(listed)))
 	assert.Contains(t, p.text(`[data-scene="raft-partition"]`), "8 stops · about 5 min")
 }
 

@@ -70,7 +70,7 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	p.press(`[data-key="watch-longer-timeout"]`)
 	p.until(`tabletop.state().cure?.changed.variant === "longer-timeout" && "learn" in document.documentElement.dataset`)
 	p.sees("#caption", "Judged over all runs: ")
-	p.sees("#note", "With the change")
+	p.sees("#note", "five times as long")
 	p.shot("incident-cure")
 	p.press("#back")
 	p.press(`[data-key="watch-longer-timeout"]`)
