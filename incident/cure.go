@@ -53,7 +53,8 @@ func (in *Incident) readCures() []variant {
 		wrong = in.Recording.LeaderChanged && !in.onlyStops()
 	}
 	index := variant{id: readIndex, settings: "read=read-index", text: "A leader asks a majority before it answers a read.",
-		change: "confirm each read with a majority", cost: "a round trip for each read; needs a change of code", price: "quickest-read", bears: wrong}
+		change: "confirm each read with a majority", cost: "a round trip for each read; needs a change of code",
+		price: "quickest-read", bears: wrong}
 	if in.KeyValue {
 		index.settings, index.change, index.flag, index.cost = "", "only linearizable reads", "etcdctl get --consistency=l", "a round trip to a majority for each read"
 		if in.Read == readIndex {

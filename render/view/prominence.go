@@ -53,7 +53,8 @@ func (m *Model) Prominence(send trace.EventID) query.Prominence {
 		return p
 	}
 	kind := t.Node(other).Kind
-	if kind == trace.TabletServer && m.Focus.Tablet == "" || kind == trace.Master && m.Focus.Diagram == query.MapDiagram && !m.followsReportsTo(other) {
+	if kind == trace.TabletServer && m.Focus.Tablet == "" ||
+		kind == trace.Master && m.Focus.Diagram == query.MapDiagram && !m.followsReportsTo(other) {
 		return max(p, query.Faint)
 	}
 	return p

@@ -42,7 +42,8 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 	}
 	for i := range s.nodes[:s.masters] { // these take what room the words leave
 		n, spot := &s.nodes[i], layout.Spots[i]
-		if k, stuck := n.retrying(); stuck && layout.IsOpen(spot.Node) && !spot.Band.Empty() && spot.At.X-spot.Radius-spot.Band.Min.X > kudu.RetryWide {
+		if k, stuck := n.retrying(); stuck && layout.IsOpen(spot.Node) && !spot.Band.Empty() &&
+			spot.At.X-spot.Radius-spot.Band.Min.X > kudu.RetryWide {
 			kudu.Retry{Task: k, At: spot.At, Radius: spot.Radius, Scale: spot.Radius / radius, Color: draw.Term(n.term), Side: -1}.Draw(p)
 		}
 		left, bottom := spot.At.X-spot.Radius-sliverWidth-6, spot.At.Y+n.pileHeight()/2

@@ -37,7 +37,8 @@ func (s *scene) wayInTiers(from, to Place) (way, bool) {
 	w := way{s.rim(other, paint.Direction(other.At, edge)), edge}
 	if other.tabletServer() {
 		w = way{{X: other.At.X + aside, Y: s.layout.area(other).Min.Y}, edge.Add(aside, 0)}
-		if paint.Abs(edge.X-other.At.X) > 1 && len(layout.Open) > 1 { // it runs along below the other masters, and enters its own at the side
+		// It runs along below the other masters, and enters its own at the side.
+		if paint.Abs(edge.X-other.At.X) > 1 && len(layout.Open) > 1 {
 			y := state.Max.Y + 16 - aside/4
 			x := edge.X + aside
 			w = way{w[0], {X: w[0].X, Y: y}, {X: x, Y: y}, {X: x, Y: state.Max.Y}}

@@ -37,7 +37,9 @@ func Parse(name, source string, among []Known) (*Course, proofread.Mistakes) {
 		}
 		r.at = i + 1
 		if words[0] == "version" && len(words) > 1 && words[1] != courseVersion { // its other lines may be right for that version
-			return nil, proofread.Mistakes{{File: name, Line: r.at, Text: fmt.Sprintf("version %q: want %s, the only one that this release of Tabletop reads", words[1], courseVersion)}}
+			return nil, proofread.Mistakes{{File: name, Line: r.at,
+				Text: fmt.Sprintf("version %q: want %s, the only one that this release of Tabletop reads", words[1],
+					courseVersion)}}
 		}
 		if r.line(words[0], strings.Join(words[1:], " ")); len(r.mistakes) > proofread.MostMistakes {
 			return nil, proofread.Limited(r.mistakes)
@@ -105,7 +107,8 @@ func (r *courseReader) lesson(id string) {
 	}
 	switch i, before := slices.Index(ids, id), r.lines["lesson "+id]; {
 	case i < 0:
-		r.wrong(proofread.Nearest(id, ids), "unknown lesson %q: want the id of a scene file beside the course, or one that \"tabletop scenes\" lists", id)
+		r.wrong(proofread.Nearest(id, ids),
+			"unknown lesson %q: want the id of a scene file beside the course, or one that \"tabletop scenes\" lists", id)
 	case !r.among[i].HasEnd:
 		r.wrong("", "%s is a sandbox, which has no end: want a lesson or a challenge", id)
 	case before > 0:

@@ -62,7 +62,8 @@ func InSystem(system, text string) (used []Term) {
 			start++
 		}
 		found := slices.IndexFunc(longestFirst, func(form string) bool {
-			return strings.HasPrefix(text[start:], form) && slices.ContainsFunc(words[i:], func(w []int) bool { return w[1] == start+len(form) })
+			return strings.HasPrefix(text[start:], form) && slices.ContainsFunc(words[i:],
+				func(w []int) bool { return w[1] == start+len(form) })
 		})
 		if start < end || found < 0 {
 			continue

@@ -20,5 +20,6 @@ func Limited(all Mistakes) Mistakes {
 		return all
 	}
 	next := all[MostMistakes]
-	return append(all[:MostMistakes], Mistake{File: next.File, Line: next.Line, Text: "there are more mistakes from here on: correct those above first"})
+	return append(all[:MostMistakes], Mistake{File: next.File, Line: next.Line,
+		Text: "there are more mistakes from here on: correct those above first"})
 }

@@ -63,7 +63,8 @@ func All(language Language, text string, e *Failure) (all Mistakes) {
 	r := &proofreader{Language: language, lines: strings.Split(text, "\n"), excused: map[Mistake]bool{}, passed: map[int]string{}}
 	for e != nil && !r.excused[e.Mistake] && len(all) <= MostMistakes { // an excused one comes again where the parser cannot go on
 		if r.parses >= mostParses {
-			all = append(all, Mistake{File: e.File, Line: e.Reading, Text: "the file was not checked from here on: correct the mistakes above first"})
+			all = append(all, Mistake{File: e.File, Line: e.Reading,
+				Text: "the file was not checked from here on: correct the mistakes above first"})
 			break
 		}
 		if !r.missesLostName(e) {

@@ -155,7 +155,8 @@ func (l *Library) Entries() []protocol.CatalogueEntry {
 			words += " (" + e.file + ")"
 		}
 		system, _ := engine.FindSystem(e.System) // a recording may be of one that is not simulated
-		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(), Unlisted: e.Unlisted, Own: e.Chapter == "", File: e.file,
+		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(),
+			Unlisted: e.Unlisted, Own: e.Chapter == "", File: e.file,
 			System: e.System, SystemTitle: cmp.Or(system.Title, e.System), Core: 1 + slices.Index(scenes.CorePath(), e.ID), Challenge: e.Challenge != nil,
 			Series: 1 + slices.Index(scenes.SeveralMasters().Scenes, e.ID), Title: e.Title, Source: e.Source, Recording: e.Recording, Chapter: cmp.Or(e.Chapter, "Your scenes")})
 	}

@@ -149,7 +149,8 @@ func (m *master) drawTabletNames(top float32) {
 		}
 		head := m.column(i, len(m.shown), top)
 		head.Min.X = max(head.Min.X, rest.Min.X-3)
-		wordings := []string{name + ", tablet " + versioned, name + " " + versioned, name + " " + number, paint.Clip(name, 5) + " " + number}
+		wordings := []string{name + ", tablet " + versioned, name + " " + versioned, name + " " + number,
+			paint.Clip(name, 5) + " " + number}
 		if len(m.tableNames()) == 1 {
 			wordings = append(wordings[:2], "tablet "+versioned, versioned, number)
 		}

@@ -206,17 +206,22 @@ func (m *master) consequence() (wordings []string, ink draw.Token) {
 	case m.process == trace.Paused:
 		return []string{"kept through the pause", "kept"}, draw.Text
 	case !m.leadsIn(m.Master, m.Main) || m.ReplicaMap.Logged:
-	case slices.ContainsFunc(kudu.ReadTasks(m.Trace(), m.Node(m.Master), m.Main).All, func(k kudu.Task) bool { return k.Obstacle == vocab.NoLeaderKnown }):
-		return []string{"Cannot send the change: it does not know who leads the tablet", "Cannot send the change", "Cannot send"}, draw.AlarmGlyph
+	case slices.ContainsFunc(kudu.ReadTasks(m.Trace(), m.Node(m.Master), m.Main).All,
+		func(k kudu.Task) bool { return k.Obstacle == vocab.NoLeaderKnown }):
+		return []string{"Cannot send the change: it does not know who leads the tablet", "Cannot send the change",
+			"Cannot send"}, draw.AlarmGlyph
 	case !slices.ContainsFunc(m.Servers, func(s query.Server) bool { return s.Heard != trace.NoEvent }):
 		return []string{"Cannot create a table: it knows no server", "Cannot create a table", ""}, draw.AlarmGlyph
 	case rebuilt.Of == 0 || m.MapsLeaders || !m.ShowsVersions(m.ReplicaMap):
 	case rebuilt.Known < rebuilt.Of:
-		return []string{"Cannot tell whether each tablet has the newest schema", "Cannot tell if the schema has arrived", "Lacks the versions", ""}, draw.AlarmGlyph
+		return []string{"Cannot tell whether each tablet has the newest schema",
+			"Cannot tell if the schema has arrived", "Lacks the versions", ""}, draw.AlarmGlyph
 	case behind >= 0:
-		return []string{"Can tell that " + m.Tablets[behind].String() + " has not reported the newest schema", "A tablet still has an old schema", "Sees an old version", ""}, draw.Text
+		return []string{"Can tell that " + m.Tablets[behind].String() + " has not reported the newest schema",
+			"A tablet still has an old schema", "Sees an old version", ""}, draw.Text
 	default:
-		return []string{"Can tell that each tablet has reported the newest schema", "Can tell that the schema has arrived", "Has the versions", ""}, draw.Text
+		return []string{"Can tell that each tablet has reported the newest schema",
+			"Can tell that the schema has arrived", "Has the versions", ""}, draw.Text
 	}
 	return []string{""}, draw.Text
 }

@@ -168,7 +168,8 @@ func (p *Panels) DrawVerdict() {
 		}
 		lines = append(lines, piece.Chip{Text: "For " + p.name(r.Viewer) + ", key " + r.Key + " is on", Ink: draw.Muted}, piece.Chip{Text: strings.Join(names, ", "), Ink: draw.Text})
 	}
-	if len(r.Quorums) == 2 && r.Quorums[0].Reached() && r.Quorums[1].Reached() && !p.About(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key))) {
+	twoQuorums := len(r.Quorums) == 2 && r.Quorums[0].Reached() && r.Quorums[1].Reached()
+	if twoQuorums && !p.About(cell(r.Viewer, trace.Memory, vocab.Owners.Key(r.Key))) {
 		switch shared := r.Quorums[0].Shares(r.Quorums[1]); {
 		case len(shared) == 1:
 			lines = []piece.Chip{{Text: p.name(shared[0]) + " is in", Ink: draw.Text}, {Text: "both quorums", Ink: draw.Text}}
