@@ -22,9 +22,10 @@ const (
 	releasedLater  = "testdata/564a4c5/"
 	releasedThird  = "testdata/e6fb5be/"
 	releasedFourth = "testdata/beda305/"
+	releasedFifth  = "testdata/4c574812/"
 )
 
-var releases = []string{released, releasedLater, releasedThird, releasedFourth}
+var releases = []string{released, releasedLater, releasedThird, releasedFourth, releasedFifth}
 
 // corrected maps the hashes of released runs that had a wrong result to today's.
 var corrected = map[string]string{
