@@ -21,3 +21,22 @@ func BenchmarkMeasure(b *testing.B) {
 		}
 	}
 }
+
+// BenchmarkVerdict is one run of each knob's count.
+func BenchmarkVerdict(b *testing.B) {
+	for _, s := range Catalogue() {
+		if s.Knob == nil {
+			continue
+		}
+		b.Run(s.ID, func(b *testing.B) {
+			b.ReportAllocs()
+			for i := 0; b.Loop(); i++ {
+				o := s.Knob.Options(s.Knob.Values[i%len(s.Knob.Values)])
+				o.Seed = uint64(1 + i)
+				if _, err := s.Verdict(o); err != nil {
+					b.Fatal(err)
+				}
+			}
+		})
+	}
+}

@@ -220,6 +220,8 @@ type runner struct {
 	lookout      lookout
 	quiz         quiz
 	hunted       bool // nobody is there to be told or asked anything
+
+	endsAtVerdict bool
 }
 
 // operation is what the runner knows of a client's operation.
@@ -239,14 +241,12 @@ const aftermath = 5_000_000
 const longest = 7_200_000_000
 
 func (r *runner) play() error {
-	for _, l := range r.scene.script {
-		if !l.in(r.variant.ID) {
-			continue
+	lines := r.scene.linesOf(r.variant.ID)
+	for i, l := range lines {
+		if r.endsAtVerdict && r.verdictIsKnown(lines[i:]) {
+			return nil
 		}
-		if l.end {
-			break
-		}
-		if err := r.line(l); err != nil {
+		if err := r.line(*l); err != nil {
 			return err
 		}
 	}

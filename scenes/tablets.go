@@ -27,7 +27,7 @@ func (p *parser) tabletsAre(c *condition, words []string) error {
 
 // tabletsNow returns the health of the worst tablet, and whether one is being copied.
 func (r *runner) tabletsNow() (worst query.Health, copied bool) {
-	t := r.cluster.Record().Trace()
+	t := r.cluster.Record().Snapshot(r.cluster.Now())
 	for _, tablet := range r.tablets.Read(t).All {
 		status, _ := tablet.At(trace.EventID(len(t.Events)))
 		worst = max(worst, status.Health)

@@ -2,7 +2,7 @@
 // original. It counts bad runs, finds where two runs part, measures what the scene names for a change, and
 // words each of these, for the page and for exports.
 //
-//	counts, err := compare.Count(scene, scene.Knob.Options("10ms"), 1, compare.KnobRuns)
+//	counts, err := compare.CountKnob(scene, scene.Knob.Options("10ms"), 1, compare.KnobRuns)
 //	counts.Bad(), counts.Typical()
 package compare
 
@@ -26,10 +26,23 @@ const (
 type Counts []scenes.Result
 
 // Count runs so many seeds, from the first one given.
-func Count(sc *scenes.Scene, o scenes.Options, first uint64, seeds int) (all Counts, err error) {
+func Count(sc *scenes.Scene, o scenes.Options, first uint64, seeds int) (Counts, error) {
+	return countWith(sc.Result, o, first, seeds)
+}
+
+// CountKnob is Count for a bar of the scene's knob. Unless that charts a cost too, each run ends at its verdict.
+func CountKnob(sc *scenes.Scene, o scenes.Options, first uint64, seeds int) (Counts, error) {
+	if sc.Knob != nil && sc.Knob.FailoverText != "" {
+		return Count(sc, o, first, seeds)
+	}
+	return countWith(sc.Verdict, o, first, seeds)
+}
+
+func countWith(run func(scenes.Options) (scenes.Result, error), o scenes.Options, first uint64, seeds int) (Counts, error) {
+	var all Counts
 	o.Acts, o.Details = nil, false
 	for o.Seed = first; len(all) < seeds; o.Seed++ {
-		r, err := sc.Result(o)
+		r, err := run(o)
 		if err != nil {
 			return nil, err
 		}

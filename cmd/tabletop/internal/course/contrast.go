@@ -22,7 +22,7 @@ func Curve(sc *scenes.Scene, value string) (*slide.Curve, error) {
 		return nil, err
 	}
 	for i, v := range k.Values {
-		counts, err := compare.Count(sc, k.Options(v), 1, compare.KnobRuns)
+		counts, err := compare.CountKnob(sc, k.Options(v), 1, compare.KnobRuns)
 		if err != nil {
 			return nil, err
 		}
