@@ -53,7 +53,7 @@ func Knobs() []Setting {
 			"where a master looks up a tablet's leader: in the rows on its disk, or in what reports have told it; empty: as in the chosen version"},
 		{"tserver-list", "enum", "memory", []string{"memory", "disk"}, "where masters keep their list of tablet servers"},
 		{"write-failure", "enum", "", []string{"", "refuse", "crash"},
-			"what a write does that fails because the master no longer leads: it is refused, or ends the process; empty: as in the chosen version"},
+			"what a write does that fails because the master no longer leads: it is refused, or ends the process as until early 2015; empty: it is refused"},
 		{"discovery", "enum", "parallel", []string{"parallel", "serial"}, "a client asks all masters at once who leads, or one by one"},
 		{"result-cache", "bool", "false", []string{"true", "false"}, "a master that is asked for the same create again says that it has been carried out"},
 		{"rpc-timeout", "duration", "10s", nil,

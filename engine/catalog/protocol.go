@@ -19,6 +19,7 @@ type Replica struct {
 	Consensus Consensus // zero until there is a consensus to report
 	Pending   bool      // its leader has appended another configuration, which is not committed yet
 	Failed    []string  // members that the leader has not heard from for too long; of its leader's report only
+	Unknown   []string  // voters that have not failed, but did not answer the leader's last call
 	Version   int       // of the schema that the replica has
 }
 

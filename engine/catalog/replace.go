@@ -4,14 +4,19 @@ import "slices"
 
 // replace decides what a tablet's configuration lacks or has too much of, with health as its leader sees it: the 3-4-3
 // scheme, which adds a replica as non-voter, waits until the leader has promoted it, and only then evicts the failed one
-// (ShouldEvictReplica and ShouldAddReplica in quorum_util). Each change needs a majority of the voters that can commit it.
+// (ShouldEvictReplica and ShouldAddReplica in quorum_util). Each change needs a healthy majority of the voters to commit it.
 // The member to add is for the master to choose when it sends the task.
-func replace(c Consensus, failed []string, factor int) (Task, bool) {
+func replace(c Consensus, failed, unknown []string, factor int) (Task, bool) {
 	out := func(server string) bool { return slices.Contains(failed, server) }
-	voters, viable := len(c.Voters), 0
+	voters := len(c.Voters)
+	kept, healthy := 0, 0 // a voter of unknown health is neither replaced nor counted on
 	for _, v := range c.Voters {
-		if !out(v) {
-			viable++
+		if out(v) {
+			continue
+		}
+		kept++
+		if !slices.Contains(unknown, v) {
+			healthy++
 		}
 	}
 	joining := 0
@@ -21,24 +26,29 @@ func replace(c Consensus, failed []string, factor int) (Task, bool) {
 		}
 	}
 	// Excess non-voters go first: they may still be copying data. Failed ones go at once, as they take up a place.
-	excess := len(c.NonVoters) > 0 && viable >= factor || joining < len(c.NonVoters)
-	if excess && viable >= majority(voters) {
-		return Task{Kind: EvictReplica, Consensus: c, Member: candidate(c.NonVoters, c.Leader, out)}, true
+	excess := len(c.NonVoters) > 0 && healthy >= factor || joining < len(c.NonVoters)
+	if excess && healthy >= majority(voters) {
+		return Task{Kind: EvictReplica, Consensus: c, Member: candidate(c.NonVoters, c.Leader, failed, unknown)}, true
 	}
-	tooMany := viable > factor || viable < voters
-	if tooMany && voters > factor && viable >= majority(voters-1) {
-		return Task{Kind: EvictReplica, Consensus: c, Member: candidate(c.Voters, c.Leader, out)}, true
+	tooMany := healthy >= factor || kept < voters
+	if tooMany && voters > factor && healthy >= majority(voters-1) {
+		return Task{Kind: EvictReplica, Consensus: c, Member: candidate(c.Voters, c.Leader, failed, unknown)}, true
 	}
-	if viable+joining < factor && viable >= majority(voters) {
+	if kept+joining < factor && healthy >= majority(voters) {
 		return Task{Kind: AddReplica, Consensus: c}, true
 	}
 	return Task{}, false
 }
 
-// candidate returns whom to evict: a failed member, else the one that came last. A leader cannot be evicted.
-func candidate(members []string, leader string, out func(string) bool) string {
-	if at := slices.IndexFunc(members, out); at >= 0 {
-		return members[at]
+// candidate returns whom to evict: a failed member, else one of unknown health, else the one that came last. A leader
+// cannot be evicted.
+func candidate(members []string, leader string, failed, unknown []string) string {
+	for _, suspects := range [][]string{failed, unknown} {
+		for _, member := range members {
+			if slices.Contains(suspects, member) {
+				return member
+			}
+		}
 	}
 	last := members[len(members)-1]
 	if last == leader {

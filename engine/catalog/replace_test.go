@@ -8,7 +8,7 @@ import (
 )
 
 // TestThreeFourThree has one row per configuration: voters, with "~" non-voters, with "!" those that the leader, A, has
-// not heard from for too long.
+// not heard from for too long, with "?" those that did not answer its last call.
 func TestThreeFourThree(t *testing.T) {
 	for _, c := range []struct {
 		config string
@@ -33,6 +33,11 @@ func TestThreeFourThree(t *testing.T) {
 		{"A B C D! E!", 3, "evict D"},
 		{"A B! C! D", 3, "evict B"},
 		{"A B! C! D!", 3, ""},
+		{"A B C?", 3, ""},
+		{"A B! C?", 3, ""}, // no healthy majority
+		{"A B? C D", 3, "evict B"},
+		{"A B? C? D", 3, ""},
+		{"A B C? ~D", 3, ""},
 		{"A", 1, ""},
 		{"A B", 1, "evict B"},
 		{"A B!", 1, "evict B"},
@@ -44,7 +49,12 @@ func TestThreeFourThree(t *testing.T) {
 		{"A B C! D! E!", 5, ""},
 	} {
 		config, failed := Consensus{Leader: "A", Index: 9}, []string(nil)
+		var unknown []string
 		for word := range strings.FieldsSeq(c.config) {
+			word, silent := strings.CutSuffix(word, "?")
+			if silent {
+				unknown = append(unknown, word)
+			}
 			server, out := strings.CutSuffix(word, "!")
 			if out {
 				failed = append(failed, strings.TrimPrefix(server, "~"))
@@ -55,7 +65,7 @@ func TestThreeFourThree(t *testing.T) {
 				config.Voters = append(config.Voters, server)
 			}
 		}
-		task, ok := replace(config, failed, c.factor)
+		task, ok := replace(config, failed, unknown, c.factor)
 		got := map[TaskKind]string{AddReplica: "add", EvictReplica: "evict " + task.Member}[task.Kind]
 		require.Equal(t, c.want, got, "%s of %d", c.config, c.factor)
 		require.Equal(t, c.want != "", ok, c.config)

@@ -23,7 +23,10 @@ type (
 )
 
 // configAnswer is what a master says of its cluster.
-type configAnswer struct{ raftnode.Config }
+type configAnswer struct {
+	raftnode.Config
+	members raftnode.Membership
+}
 
 // catalogCopy is the sys catalog as its leader has it.
 type catalogCopy struct {
@@ -109,11 +112,15 @@ func (m *Master) joinAnswered(in *netsim.Message, at trace.EventID) {
 		if len(j.calls) > 0 {
 			return
 		}
-		if leader := j.agreed(); leader != 0 {
+		leader := j.agreed()
+		switch {
+		case leader == 0:
+			m.joinLater()
+		case m.hasOldIdentityIn(answer.members):
+			m.doomed = "NotSupported: Kudu only supports adding one master at a time; the old " + m.name + " is still a member"
+		default:
 			m.callToJoin(leader, "add me", addMaster{m.id}, at)
-			return
 		}
-		m.joinLater()
 	case reply:
 		if answer.status != catalog.OK && answer.status != catalog.AlreadyPresent { // by an attempt before
 			m.joinLater()
@@ -123,6 +130,14 @@ func (m *Master) joinAnswered(in *netsim.Message, at trace.EventID) {
 	case catalogCopy:
 		m.startOnCopy(in.From, answer, at)
 	}
+}
+
+// hasOldIdentityIn reports whether a configuration still has this master as it was before its disk was wiped.
+// Kudu then ends the start (VerifyMastersGetHostPorts): the old member has to be removed first.
+func (m *Master) hasOldIdentityIn(c raftnode.Membership) bool {
+	return slices.ContainsFunc(slices.Concat(c.Voters, nonVoters(c)), func(member raftnode.Member) bool {
+		return member.Node() == m.id && member != m.member()
+	})
 }
 
 // agreed returns the leader that all masters name, 0 when they do not agree on the term or the configuration.

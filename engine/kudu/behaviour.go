@@ -27,7 +27,8 @@ type Behaviour struct {
 	DeleteUnknown bool
 	// TwoWrites persists a new table's tablets first and the table after them (0.7); later ones write both at once.
 	TwoWrites bool
-	// CrashOnFailedWrite ends a master whose write to the sys catalog fails because it does not lead any more (0.7).
+	// CrashOnFailedWrite ends a master whose write to the sys catalog fails because it does not lead any more
+	// (until early 2015, before any version that is modelled).
 	CrashOnFailedWrite bool
 	// ComparesSchemas has a client whose create was retried and met the table compare schemas, and take the same one for its
 	// own work (2014-12 to 2016-07).
@@ -46,7 +47,7 @@ type Behaviour struct {
 
 // Version07 is Kudu 0.7.0, which KUDU-1353 was seen in.
 func Version07() Behaviour {
-	return Behaviour{ReplicaMap: true, StickyReport: true, DeleteUnknown: true, TwoWrites: true, CrashOnFailedWrite: true, ComparesSchemas: true,
+	return Behaviour{ReplicaMap: true, StickyReport: true, DeleteUnknown: true, TwoWrites: true, ComparesSchemas: true,
 		StaticMasters: true, PerServer: 20}
 }
 

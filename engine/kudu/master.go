@@ -141,7 +141,7 @@ func (m *Master) Receive(in *netsim.Message, at trace.EventID) {
 	case nodeInstance:
 		m.rpc.Reply(in, trace.Answer, m.uuid(), 0, instance{m.uuid(), m.member()}, at)
 	case clusterConfig:
-		m.rpc.Reply(in, trace.Answer, m.role(), 0, configAnswer{m.raft.Config()}, at)
+		m.rpc.Reply(in, trace.Answer, m.role(), 0, configAnswer{m.raft.Config(), m.raft.Members()}, at)
 	case fetchCatalog:
 		m.catalogOut(in, at)
 	case connectToMaster:

@@ -37,6 +37,7 @@ type replica struct {
 	config  uint64 // index of the last configuration known
 	leading bool
 	failed  []string // members that are silent for too long, to a leader
+	unknown []string // voters that have not failed, but did not answer its last call
 	waiting []proposal
 	applied uint64
 }
@@ -88,6 +89,7 @@ func (r *replica) report() catalog.Replica {
 		out.Consensus.NonVoters = append(out.Consensus.NonVoters, r.server.uuid(v))
 	}
 	out.Pending, out.Failed = r.raft.Pending(), slices.Clone(r.failed)
+	out.Unknown = slices.Clone(r.unknown)
 	return out
 }
 
@@ -136,7 +138,9 @@ func (r *replica) examine(peer trace.NodeID) {
 	if !r.leading {
 		return
 	}
-	silent := r.raft.HealthOf(raftnode.NewMember(peer, 0), r.server.silence()) >= raftnode.Failed
+	state := r.raft.HealthOf(raftnode.NewMember(peer, 0), r.server.silence())
+	r.trackUnknown(peer, state)
+	silent := state >= raftnode.Failed
 	name, health := r.server.uuid(peer), "healthy"
 	i := slices.Index(r.failed, name)
 	switch {
@@ -149,6 +153,29 @@ func (r *replica) examine(peer trace.NodeID) {
 	}
 	r.server.mark(r.tablet, r.server.record.EmitText(trace.Event{At: r.Now(), Kind: trace.Note, Node: r.server.id, Peer: peer,
 		Group: r.group, Cause: r.raft.Cause()}, name+" is considered "+health))
+}
+
+// trackUnknown keeps the list of voters whose health is unknown. Kudu reports each change of it at once. The model
+// does so only where the master may be waiting for a healthy majority, in order to add or evict a replica.
+func (r *replica) trackUnknown(peer trace.NodeID, health raftnode.Health) {
+	name := r.server.uuid(peer)
+	i := slices.Index(r.unknown, name)
+	wasUnknown, isUnknown := i >= 0, health == raftnode.HealthUnknown
+	if wasUnknown == isUnknown {
+		return
+	}
+	members := r.raft.Members()
+	if isUnknown {
+		if members.Votes(raftnode.NewMember(peer, 0)) {
+			r.unknown = append(r.unknown, name)
+		}
+		return
+	}
+	r.unknown = slices.Delete(r.unknown, i, i+1)
+	needsChange := len(r.failed) > 0 || len(members.NonVoters) > 0 || len(members.Voters) != r.table.Replicas
+	if health == raftnode.Healthy && needsChange {
+		r.dirty()
+	}
 }
 
 // Arm sets a raft timer.
@@ -164,7 +191,7 @@ func (r *replica) timer(t raftnode.Timer) proc.Timer {
 // Changed notes a leader that has become known, and another configuration. That a leader is lost is not told to anybody.
 func (r *replica) Changed() {
 	if leads := r.raft.Role() == trace.Leader; leads != r.leading {
-		r.leading, r.failed = leads, nil
+		r.leading, r.failed, r.unknown = leads, nil, nil
 	}
 	leader, term, config := r.raft.Leader(), r.raft.Term(), r.raft.Members().Index
 	known := leader != 0 && (leader != r.leader || term != r.term)

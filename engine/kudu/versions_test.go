@@ -29,7 +29,7 @@ func TestVersions(t *testing.T) {
 		{"an unknown tablet in a report", unknownTablet, [3]string{"is deleted", "is ignored", "is ignored"}},
 		{"a request to a master that does not lead", leaderCheck, [3]string{"NOT_THE_LEADER", "NOT_THE_LEADER", "NOT_THE_LEADER"}},
 		{"a created table is written", createWrites, [3]string{"after its tablets", "with its tablets", "with its tablets"}},
-		{"a write to the sys catalog that fails", failedWrite, [3]string{"crashes the master", "is an error to the client",
+		{"a write to the sys catalog that fails", failedWrite, [3]string{"is an error to the client", "is an error to the client",
 			"is an error to the client"}},
 		{"a table with 20, 21, 60 and 61 replicas a server", mostReplicas, [3]string{
 			"OK TOO_MANY_TABLETS TOO_MANY_TABLETS TOO_MANY_TABLETS", "OK TOO_MANY_TABLETS TOO_MANY_TABLETS TOO_MANY_TABLETS",

@@ -201,6 +201,7 @@ func (n *Node) Failed(call uint64, to trace.NodeID, timedOut bool) {
 		return
 	}
 	p.outstanding, p.held, p.idle = false, nil, false
+	p.unanswered = true
 	if n.role == trace.Leader {
 		n.raft.ReportUnreachable(uint64(p.id))
 		n.advance()

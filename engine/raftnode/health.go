@@ -13,6 +13,7 @@ type Health uint8
 
 // The states of health. A peer is failed when it has been silent for follower_unavailable_considered_failed_sec, and
 // beyond recovery when it needs entries that the leader's log does not hold any more: Kudu copies no catalog by itself.
+// Otherwise it is healthy if it answered the last call, and unknown if not.
 const (
 	HealthUnknown Health = iota
 	Healthy
@@ -37,7 +38,7 @@ func (n *Node) HealthOf(m Member, silent trace.Time) Health {
 		return FailedUnrecoverable
 	case n.Clock.Local()-p.heard > silent:
 		return Failed
-	case p.exchanges == 0:
+	case p.exchanges == 0 || p.unanswered:
 		return HealthUnknown
 	}
 	return Healthy
@@ -52,6 +53,7 @@ func (n *Node) exchanged(p *peer) {
 	}
 	p.heard = n.Clock.Local()
 	p.exchanges++
+	p.unanswered = false
 	if !p.promotes && n.disk.collected == 0 {
 		return
 	}

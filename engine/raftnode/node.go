@@ -175,6 +175,7 @@ type peer struct {
 	acked       trace.Time  // when the last update that was answered had been sent
 	heard       trace.Time  // when it last answered, or the leader first looked
 	exchanges   int         // how often it has answered this leader
+	unanswered  bool        // the last call to it failed
 	match       uint64      // its log is known to agree with the leader's at least up to here
 	idle        bool        // since match was measured, raft has had nothing to send to it
 	received    uint64      // match as of its last answer, where that matters
