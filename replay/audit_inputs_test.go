@@ -70,7 +70,10 @@ var warns = regexp.MustCompile(`"level":"(warn|error|fatal|panic)"|^[WEF]\d{4}|^
 // parts returns what people may bring of some logs.
 func parts(all []captured, whole *replay.Import) map[string][]captured {
 	logs := withoutHistory(all)
-	parts := map[string][]captured{"all": all, "without a history": logs}
+	parts := map[string][]captured{}
+	if len(logs) < len(all) {
+		parts["without a history"] = logs
+	}
 	for _, c := range logs {
 		kept := slices.DeleteFunc(slices.Collect(bytes.Lines(c.data)), func(line []byte) bool { return !warns.Match(line) })
 		parts["warnings only"] = append(parts["warnings only"], captured{c.name, bytes.Join(kept, nil)})
@@ -110,13 +113,16 @@ func TestAuditOfAllInputs(t *testing.T) {
 		t.Run(dir, func(t *testing.T) {
 			t.Parallel()
 			all := logsOf(t, dir)
-			whole, err := replay.Read(sources(all), options())
+			withStops := options()
+			withStops.Stops = true
+			whole, err := replay.Read(sources(all), withStops)
 			if err != nil || len(whole.Report.Nodes) == 0 { // a history alone, or files that are refused
 				return
 			}
-			counts := runAudit(whole.Report, whole.Report, all).compared
+			result := runAudit(whole.Report, whole.Report, all)
+			assert.Empty(t, result.problems)
 			mu.Lock()
-			for rule, n := range counts {
+			for rule, n := range result.compared {
 				compared[rule] += n
 			}
 			mu.Unlock()
@@ -165,6 +171,9 @@ func TestTheAuditCatchesPlantedFaults(t *testing.T) {
 		}},
 		"a leader that is dead": {"cases/hashicorp/kill-consul", "but was down", func(r *report.Report) {
 			r.Leaders[0].HeardUntil = new("2026-12-26T16:57:31.702105000Z")
+		}},
+		"a quote of another line": {"cases/field/defrag-3.5", "is not in", func(r *report.Report) {
+			r.Incidents[0].Steps[0].Quote.Line++
 		}},
 		"a shutdown as a crash": {"cases/field/rolling-3.6", "said that it stops", func(r *report.Report) {
 			r.Incidents[0].Cause.Kind, r.Incidents[0].Cause.Evidence = report.CauseCrash, report.Inferred

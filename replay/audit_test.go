@@ -56,6 +56,7 @@ func audited(r, read report.Report, files []captured) []string {
 // auditRules are those that find a figure by its wording or need certain lines, and so could come to compare nothing.
 var auditRules = []string{
 	"silence", "line at the end", "same figure", "count", "opening time", "length", "inferred", "cited time", "slow disk", "leader",
+	"quoted warning", "quoted in the summary", "quoted error", "quoted step", "quoted unusual line", "quoted at a stop",
 }
 
 func runAudit(r, read report.Report, files []captured) *audit {
@@ -85,6 +86,7 @@ func runAudit(r, read report.Report, files []captured) *audit {
 		a.wrong("withheld: %s %v", w.Reason, w.Refs)
 	}
 	a.leaders()
+	a.quotes()
 	return a
 }
 
@@ -217,10 +219,6 @@ func (a *audit) incident(n report.Incident) {
 	}
 	for _, u := range n.Unusual {
 		a.cited(u.Refs)
-		word := regexp.MustCompile(`\w+`).FindString(u.Text)
-		if lines, ok := a.files[u.Refs[0].File]; ok && !strings.Contains(lines[u.Refs[0].Line-1], word) {
-			a.wrong("%q is not in %v", u.Text, u.Refs[0])
-		}
 	}
 }
 

@@ -26,6 +26,7 @@ func reportOf(t *testing.T, files []captured) report.Report {
 func TestLogsLikePublicOnes(t *testing.T) {
 	for folder, c := range map[string]struct{ causes, summary []string }{
 		"split-count": {[]string{"slow-disk stated m1"}, []string{"5 syncs within 3 min 1 s took up to 20 s"}},
+		"misquote":    {[]string{"unknown inferred m1"}, []string{"(120.5ms) to execute. (m1.log:12)", "!timed out"}},
 		"election-untold": {
 			[]string{"slow-disk stated m2 m3", "slow-disk stated m1", "slow-disk stated m1"},
 			[]string{"the leader m1 took 1.7 s for a sync; m1 lost its place as leader to m2 at 10:02:40"},

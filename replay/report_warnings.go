@@ -18,7 +18,15 @@ func (m *inference) warningReports() (all []report.Warning, limits []string) {
 	all = []report.Warning{}
 	for _, g := range m.Unexplained {
 		span := g.Span()
-		w := report.Warning{Template: g.Template, Error: g.Error, Count: g.Count, First: stamp(span.From), Last: stamp(span.To), Sample: g.Sample, Refs: m.refReports(g.Refs)}
+		w := report.Warning{
+			Template: g.Template,
+			Error:    g.Error,
+			Count:    g.Count,
+			First:    stamp(span.From),
+			Last:     stamp(span.To),
+			Sample:   m.Warnings.Quote(g.Refs[0]),
+			Refs:     m.refReports(g.Refs),
+		}
 		if g.Node != roster.None {
 			w.Node = m.Roster.Nodes[g.Node].ID
 		}

@@ -42,9 +42,10 @@ func (f *finder) clusterMismatches() {
 			}
 			return belongs
 		})
+		message := format.ClipError(f.Warnings.Quote(own[0].Refs[0]))
 		says := claim.New(claim.OtherCluster).With("peers", others).Of(odd)
 		if len(others) == 0 {
-			says = claim.New(claim.PeerOfOtherCluster).With("error", claim.Quote(format.ClipError(own[0].Sample))).Of(odd)
+			says = claim.New(claim.PeerOfOtherCluster).With("error", claim.Quote(message)).Of(odd)
 		} else if len(others) == 1 {
 			says = claim.New(claim.DifferentClusters).Of(odd, others[0])
 		}
@@ -52,7 +53,7 @@ func (f *finder) clusterMismatches() {
 		for _, r := range own {
 			last, says.Lines = max(last, r.Span().To), append(says.Lines, r.Refs[0])
 		}
-		f.stated(check.ClusterMismatch, says.During(own[0].Span().From, last), format.ClipError(own[0].Sample))
+		f.stated(check.ClusterMismatch, says.During(own[0].Span().From, last), message)
 	}
 }
 
@@ -60,7 +61,8 @@ func (f *finder) clusterMismatches() {
 func (f *finder) refusals() (all []refusal) {
 	for _, g := range f.Warnings.Stating(text.ReasonOtherCluster) {
 		r := refusal{g, roster.None}
-		for word := range strings.FieldsFuncSeq(g.Sample, func(c rune) bool { return c != '.' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
+		message := f.Warnings.Quote(g.Refs[0])
+		for word := range strings.FieldsFuncSeq(message, func(c rune) bool { return c != '.' && !unicode.IsLetter(c) && !unicode.IsDigit(c) }) {
 			if n, ok := f.Roster.Index[word]; ok && n != g.Node && r.peer == roster.None {
 				r.peer = n
 			}

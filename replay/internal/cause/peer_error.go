@@ -96,7 +96,7 @@ func (f *finder) peerError(n roster.NodeIndex, reason string, all []evidence.Ser
 		}
 	}
 	for _, g := range f.Warnings.Groups { // each layer may log the error that it passes on
-		if g.Node == n && strings.HasSuffix(g.Sample, reason) {
+		if g.Node == n && strings.HasSuffix(f.Warnings.Quote(g.Refs[0]), reason) {
 			says.Lines = append(says.Lines, g.Refs[0])
 		}
 	}

@@ -202,13 +202,17 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 		return f.lost(n, f.Node(n).End.At, claim.At(s.Last))
 	}
 	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate
-	if g, line := f.Warnings.LastError(n, s.Last); g != nil && !f.Node(n).Profile.OmitsStops && !(outlived && warning.Symptom(g.Sample)) { // such an error was about a peer
-		return Fault{
-			Claim:      claim.New(claim.EndedAfterError).By(line).With("error", claim.Quote(g.Sample)),
-			Cause:      report.CauseUnknown,
-			Reason:     g.Sample,
-			Candidates: claim.Causes{report.CauseError, report.CauseCrash},
-			recurs:     again,
+	if line, ok := f.Warnings.LastError(n, s.Last); ok && !f.Node(n).Profile.OmitsStops {
+		message := f.Warnings.Quote(line)
+		aboutPeer := outlived && warning.Symptom(message)
+		if !aboutPeer {
+			return Fault{
+				Claim:      claim.New(claim.EndedAfterError).By(line).With("error", claim.Quote(message)),
+				Cause:      report.CauseUnknown,
+				Reason:     message,
+				Candidates: claim.Causes{report.CauseError, report.CauseCrash},
+				recurs:     again,
+			}
 		}
 	}
 	if l.ReportedOnly || s.MayHaveStopped || f.Filtered(n) || !l.Started && l.To-l.From < threshold.ShutdownTime {

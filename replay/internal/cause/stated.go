@@ -100,7 +100,7 @@ func (f *finder) complaints(cause text.Reason) (all []*complaint) {
 	}
 	for _, g := range f.Warnings.Stating(cause) {
 		if !stated[g] {
-			add(evidence.Link{From: g.Node, To: roster.None}, g.Span(), g.Sample, g.Count, g.Refs...)
+			add(evidence.Link{From: g.Node, To: roster.None}, g.Span(), f.Warnings.Quote(g.Refs[0]), g.Count, g.Refs...)
 		}
 	}
 	return all
@@ -114,11 +114,12 @@ func (f *finder) repeatedErrors() {
 		known[k.Cluster] = known[k.Cluster] || k.Role != Noted || len(k.Findings) > 0
 	}
 	for _, g := range f.Warnings.Groups {
-		if g.Node == roster.None || g.Count < often || g.Template == text.OtherWarnings || known[f.Node(g.Node).Cluster] || !g.Error && !warning.Failure(g.Sample) ||
+		if g.Node == roster.None || g.Count < often || g.Template == text.OtherWarnings || known[f.Node(g.Node).Cluster] ||
+			!g.Error && !warning.Failure(f.Warnings.Quote(g.Refs[0])) ||
 			2*g.Count <= f.Records(g.Node) || len(f.InCluster(g.Node, troubles)) > 0 {
 			continue
 		}
-		span, words := g.Span(), format.ClipError(g.Sample)
+		span, words := g.Span(), format.ClipError(f.Warnings.Quote(g.Refs[0]))
 		says := claim.New(claim.RepeatedError).Of(g.Node).During(span.From, span.To).By(g.Refs...).
 			With("error", claim.Quote(words)).
 			With("count", claim.Counted(g.Count))

@@ -28,6 +28,24 @@ func (l *Log) Quote(line int) (stamp, words string) {
 	return timeOfDay.FindString(first), words
 }
 
+// QuoteWarning returns the message of the warning in a line, counted from 0, with the error that it passes on.
+// Lines of one template can differ in all that matters, so the text of one never stands for another.
+func (l *Log) QuoteWarning(line int) string {
+	byFirstLine := func(w text.Warning, line int) int { return w.Lines[0] - line }
+	if i, kept := slices.BinarySearchFunc(l.Sink.Warnings, line, byFirstLine); kept {
+		return l.Sink.Warnings[i].Sample
+	}
+	record := l.Record(line)
+	sink := text.NewSink()
+	sink.Brief = true
+	l.Dialect.Parse(text.Region{Bytes: []byte(record + "\n"), Own: len(record) + 1, First: true, Last: true}, sink)
+	if len(sink.Warnings) > 0 {
+		return sink.Warnings[0].Sample
+	}
+	message, _ := Message(record)
+	return message
+}
+
 // standardHeader is that of Go's own logger, by which older versions of raft write.
 var standardHeader = regexp.MustCompile(`^raft\d{4}/\d\d/\d\d \d\d:\d\d:\d\d [A-Z]+: `)
 

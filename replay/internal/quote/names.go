@@ -33,8 +33,9 @@ func NamesOf(nodes []roster.Node, cluster int) Names {
 	return names
 }
 
-// token is an id, a host, or a host with its port. Java writes a slash before an address.
-var token = regexp.MustCompile(`/{0,2}\w+(?:[.-]\w+)*(?::\d{2,5}\b)?`)
+// token is an id, a host, or a host with its port. Java writes a slash before an address. A slash that follows
+// a word is no part of it.
+var token = regexp.MustCompile(`(?:\B/{1,2})?\w+(?:[.-]\w+)*(?::\d{2,5}\b)?`)
 
 // In replaces the ids and addresses in a message. A name that then stands twice, as in "m1 (m1)", stands once.
 func (names Names) In(message string) string {

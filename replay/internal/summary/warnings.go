@@ -52,7 +52,7 @@ func (c *cluster) unexplained(room int) (all []Line) {
 	}
 	kinds := len(slices.Compact(slices.Sorted(slices.Values(c.templates))))
 	for i, w := range quoted {
-		sample := w.Sample
+		sample := c.Evidence.Warnings.Quote(w.Refs[0])
 		if w.Count > 1 { // only what the lines share
 			sample = text.Template(sample)
 		}

@@ -12,7 +12,6 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
-	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 )
 
@@ -173,7 +172,7 @@ func (k *Checker) quoted(c claim.Claim) claim.Claim {
 		if line.Log < 0 || len(quotes) == most {
 			continue
 		}
-		if message, _ := logfile.Message(k.r.Roster.Logs[line.Log].Record(int(line.Line))); message != "" {
+		if _, message := k.r.Roster.Logs[line.Log].Quote(int(line.Line)); message != "" {
 			quotes = append(quotes, claim.New(claim.LineSays).With("text", claim.Quote(message)))
 		}
 	}

@@ -17,13 +17,13 @@ import (
 
 // Group is what one node wrote after one template.
 type Group struct {
-	Node             roster.NodeIndex // None where nothing tells who wrote it
-	Template, Sample string
-	Reason           text.Reason
-	Error            bool // its level is error or above
-	Count            int
-	Bursts           []Burst // by time
-	Refs             []logfile.Ref
+	Node     roster.NodeIndex // None where nothing tells who wrote it
+	Template string
+	Reason   text.Reason
+	Error    bool // its level is error or above
+	Count    int
+	Bursts   []Burst       // by time
+	Refs     []logfile.Ref // the first few, the earliest first
 
 	explained []corrected.Span
 }
@@ -65,7 +65,7 @@ func Gather(nodes *roster.Roster, clocks *align.Clocks) *Set {
 			n := writerOf(nodes, i, w)
 			g := groups[key{n, w.Template}]
 			if g == nil {
-				g = &Group{Node: n, Template: w.Template, Sample: w.Sample, Reason: w.Reason}
+				g = &Group{Node: n, Template: w.Template, Reason: w.Reason}
 				groups[key{n, w.Template}], s.Groups = g, append(s.Groups, g)
 			}
 			g.Error = g.Error || w.Error
@@ -142,10 +142,16 @@ func (g *Group) join(parts []*part) {
 	}
 	slices.SortStableFunc(g.Bursts, byTime)
 	slices.SortFunc(g.Refs, func(a, b logfile.Ref) int { return cmp.Or(cmp.Compare(a.Log, b.Log), cmp.Compare(a.Line, b.Line)) })
+	earliest := g.Bursts[0].First
+	g.Refs = slices.DeleteFunc(g.Refs, func(r logfile.Ref) bool { return r == earliest })
+	g.Refs = slices.Insert(g.Refs, 0, earliest)
 	g.Refs = g.Refs[:min(len(g.Refs), shownRefs)]
 }
 
 const shownRefs = 5
+
+// Quote returns the message of a warning's line. A group has no text of its own but its template.
+func (s *Set) Quote(line logfile.Ref) string { return s.logs[line.Log].QuoteWarning(int(line.Line)) }
 
 // Of returns the group of a fact's line, nil if that is no warning.
 func (s *Set) Of(f *timeline.Fact) *Group {
@@ -172,14 +178,14 @@ func (s *Set) When(line logfile.Ref) (corrected.Span, bool) {
 	return corrected.Span{}, false
 }
 
-// LastError returns the error that a node wrote as the last line before a silence, nil if it wrote none then.
-func (s *Set) LastError(n roster.NodeIndex, last corrected.Time) (*Group, logfile.Ref) {
+// LastError returns the line of the error that a node wrote last before a silence, and false if it wrote none then.
+func (s *Set) LastError(n roster.NodeIndex, last corrected.Time) (logfile.Ref, bool) {
 	for _, g := range s.errors[n] {
 		if i := slices.IndexFunc(g.Bursts, func(b Burst) bool { return b.To == last }); i >= 0 {
-			return g, g.Bursts[i].First
+			return g.Bursts[i].First, true
 		}
 	}
-	return nil, logfile.Ref{}
+	return logfile.Ref{}, false
 }
 
 // Explain takes note that a finding or a pause rests on a line. It accounts for the other lines of that template in its time.
@@ -197,7 +203,7 @@ func (s *Set) Explain(line logfile.Ref, during corrected.Span) {
 	}
 }
 
-// Unexplained returns of each group the lines that are not accounted for. The sample stays that of the whole group.
+// Unexplained returns of each group the lines that are not accounted for.
 func (s *Set) Unexplained() (all []*Group) {
 	for _, g := range s.Groups {
 		if rest := g.unexplained(); rest.Count > 0 {
@@ -213,7 +219,7 @@ func (g *Group) unexplained() *Group {
 		_, ok := spans.Open(at, at-1)
 		return ok
 	}
-	rest := &Group{Node: g.Node, Template: g.Template, Sample: g.Sample, Reason: g.Reason, Error: g.Error}
+	rest := &Group{Node: g.Node, Template: g.Template, Reason: g.Reason, Error: g.Error}
 	for _, b := range g.Bursts {
 		if covered(b.From) && covered(b.To) {
 			continue

@@ -1,0 +1,69 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/incident"
+	"tabletop/replay"
+	"tabletop/replay/formats"
+)
+
+// printedQuotes are the ways in which the terminal and a ticket put a quote beside its line.
+var printedQuotes = map[string]*regexp.Regexp{
+	"timeline":       regexp.MustCompile(`(?m)^      (?P<file>\S+):(?P<line>\d+): (?P<text>.*)`),
+	"summary":        regexp.MustCompile(`that no finding explains.*?: (?P<text>.*) \((?P<file>\S+):(?P<line>\d+)`),
+	"warning":        regexp.MustCompile(`, (?:once|the first time): (?P<text>.*)\n +(?P<file>\S+):(?P<line>\d+)`),
+	"ticket":         regexp.MustCompile(`\((?P<file>\S+):(?P<line>\d+)[^()\n]*\)\n  > (?P<text>.*)`),
+	"ticket unusual": regexp.MustCompile(`Unusual:\*\* (?P<text>.*) \((?P<file>\S+):(?P<line>\d+)\)`),
+}
+
+func terminalAndTickets(t *testing.T, dir string) (printed, folder string) {
+	status, printed, stderr := call("replay", dir)
+	require.Zero(t, status, stderr)
+	files, _, err := logfs.Collect([]string{dir}, nil)
+	require.NoError(t, err)
+	defer logfs.Close(files)
+	imported, err := replay.Read(files, formats.All())
+	require.NoError(t, err)
+	for i := range imported.Report.Incidents {
+		printed += incident.Ticket(&imported.Report, i, nil, nil)
+	}
+	return printed, imported.Report.CommonFolder()
+}
+
+// The audit in package replay checks the report of every input. This checks what is printed of it.
+func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
+	t.Parallel()
+	folders, err := filepath.Glob("../../replay/testdata/public/[a-z]*")
+	require.NoError(t, err)
+	word, compared := regexp.MustCompile(`[[:alpha:]]+|\d+`), map[string]int{}
+	for _, dir := range folders {
+		printed, folder := terminalAndTickets(t, dir)
+		for form, pattern := range printedQuotes {
+			for _, m := range pattern.FindAllStringSubmatch(printed, -1) {
+				part := func(name string) string { return m[pattern.SubexpIndex(name)] }
+				file, err := os.ReadFile(filepath.Join(folder, strings.ReplaceAll(part("file"), `\`, "")))
+				require.NoError(t, err)
+				number, err := strconv.Atoi(part("line"))
+				require.NoError(t, err)
+				lines := strings.Split(string(file), "\n")
+				record := lines[number-1]
+				if strings.HasPrefix(record, "ERROR") { // Java's exception is on the next line
+					record += lines[number]
+				}
+				assert.Subset(t, word.FindAllString(record, -1), word.FindAllString(part("text"), -1), "%s: %s", dir, m[0])
+				compared[form]++
+			}
+		}
+	}
+	assert.Len(t, compared, len(printedQuotes), "%v", compared)
+}
