@@ -65,6 +65,9 @@ type QuestionReport struct {
 	AskedUS   trace.Time     `json:"asked_us"`
 	DecidedUS trace.Time     `json:"decided_us"`
 	Event     trace.EventID  `json:"event"` // that decided it
+	// ID and OptionIDs are how result links name the question and its options.
+	ID        string   `json:"id"`
+	OptionIDs []string `json:"option_ids"`
 }
 
 // OptionReport is one of the answers offered.
@@ -154,18 +157,20 @@ func (r *Run) Report() Report {
 
 func (r *Run) questions() []QuestionReport {
 	reports := []QuestionReport{}
+	ids := r.QuestionIDs()
 	for i, s := range r.Stops {
 		q := s.Question
 		if q == nil {
 			continue
 		}
 		report := QuestionReport{Stop: i + 1, Text: q.Text, Options: []OptionReport{}, Because: q.Because,
-			AskedUS: r.Trace.TimeOf(q.asked), DecidedUS: r.Trace.TimeOf(q.Decided), Event: q.Decided}
+			AskedUS: r.Trace.TimeOf(q.asked), DecidedUS: r.Trace.TimeOf(q.Decided), Event: q.Decided, ID: ids[i]}
 		if q.Answer >= 0 {
 			report.Answer = &q.Answer
 		}
 		for n, o := range q.Options {
 			report.Options = append(report.Options, OptionReport{o, n == q.Answer})
+			report.OptionIDs = append(report.OptionIDs, q.OptionID(n))
 		}
 		reports = append(reports, report)
 	}

@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"slices"
 
+	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/scenes/drill"
 )
@@ -45,6 +47,7 @@ type Question struct {
 	Wrong   int    `json:"wrong"`
 	Mistake string `json:"mistake"` // the commonest wrong guess, empty for none
 
+	id    string
 	asked *scenes.Question
 	votes []int
 }
@@ -68,17 +71,26 @@ type Class struct {
 	Path []string
 
 	scenes    []*scenes.Scene
-	runs      map[string]*scenes.Run // that ask the questions, by scene
-	questions map[*scenes.Question]*Question
+	graders   map[string]*Grader // by scene
+	questions map[questionKey]*Question
 	verified  map[string]error
 	seen      map[string]bool
 	report    Report
 }
 
+type questionKey struct{ scene, id string }
+
 // New returns an empty class for the scenes of a course.
 func New(all []*scenes.Scene) *Class {
-	return &Class{Path: scenes.CorePath(), scenes: all, runs: map[string]*scenes.Run{}, questions: map[*scenes.Question]*Question{}, verified: map[string]error{},
-		seen: map[string]bool{}, report: Report{Learners: []Learner{}, Questions: []Question{}, Refused: []Refusal{}, Trust: trust}}
+	return &Class{
+		Path:      scenes.CorePath(),
+		scenes:    all,
+		graders:   map[string]*Grader{},
+		questions: map[questionKey]*Question{},
+		verified:  map[string]error{},
+		seen:      map[string]bool{},
+		report:    Report{Learners: []Learner{}, Questions: []Question{}, Refused: []Refusal{}, Trust: trust},
+	}
 }
 
 // Read adds the links of a text, and ignores all around them. Only the reader's errors are returned: a bad link is a Refusal.
@@ -120,9 +132,9 @@ func (c *Class) add(content string) error {
 	}
 	c.seen[content] = true
 	l := Learner{Name: r.Name, Lessons: []string{}, Solved: []string{}, Notes: []string{}}
-	c.addLessons(&l, r)
+	c.addLessons(&l, r.Result)
 	c.addGuesses(&l, r.Guesses)
-	c.addSolutions(&l, r)
+	c.addSolutions(&l, r.Result)
 	addDrills(&l, r.Drills)
 	c.report.Learners = append(c.report.Learners, l)
 	return nil
@@ -151,38 +163,52 @@ func (c *Class) addLessons(l *Learner, r Result) {
 	}
 }
 
-func (c *Class) addGuesses(l *Learner, guesses []Guess) {
-	var had []*Question
-	for _, g := range guesses {
-		q := c.question(g)
-		if q == nil || g.Option < 0 || g.Option >= len(q.votes) || slices.Contains(had, q) {
+func (c *Class) addGuesses(l *Learner, guesses []Choice) {
+	byLesson := ByLesson(guesses)
+	for _, id := range slices.Sorted(maps.Keys(byLesson)) {
+		sc := c.find(id)
+		if sc == nil {
 			continue
 		}
-		had = append(had, q)
-		q.votes[g.Option]++
-		if l.Guesses++; g.Option == q.asked.Answer {
-			l.Right++
+		if c.graders[id] == nil {
+			c.graders[id] = NewGrader(sc)
+		}
+		grades := c.graders[id].Grade(byLesson[id])
+		for _, grade := range grades.Graded {
+			c.vote(sc, grade)
+			l.Guesses++
+			if grade.Right() {
+				l.Right++
+			}
+		}
+		if grades.Changed > 0 {
+			l.Notes = append(l.Notes, fmt.Sprintf("“%s” has changed since it was answered: %s not graded",
+				sc.Title, trace.Counted(grades.Changed, "question")))
+		}
+		if grades.ByPosition {
+			l.Notes = append(l.Notes, fmt.Sprintf(
+				"“%s” was answered in an older release: the grade holds only if its questions were not edited since", sc.Title))
 		}
 	}
 }
 
-// question returns what a lesson asks at a stop, nil for nothing that its run decides.
-func (c *Class) question(g Guess) *Question {
-	sc := c.find(g.Scene)
-	run, known := c.runs[g.Scene]
-	if !known && sc != nil && sc.Kind != scenes.Recorded {
-		run, _ = sc.Run(scenes.Options{}) // one that cannot run asks nothing
-		c.runs[g.Scene] = run
+func (c *Class) vote(sc *scenes.Scene, grade Grade) {
+	key, asked := questionKey{scene: sc.ID, id: grade.QuestionID}, grade.Question
+	if c.questions[key] == nil {
+		c.questions[key] = &Question{
+			Scene:  sc.ID,
+			Title:  sc.Title,
+			Stop:   grade.Stop,
+			Text:   asked.Text,
+			Answer: asked.Options[asked.Answer],
+			id:     key.id,
+			asked:  asked,
+			votes:  make([]int, len(asked.Options)),
+		}
 	}
-	if run == nil || g.Stop < 1 || g.Stop > len(run.Stops) {
-		return nil
-	}
-	asked := run.Stops[g.Stop-1].Question
-	if asked != nil && asked.Answer >= 0 && c.questions[asked] == nil {
-		c.questions[asked] = &Question{Scene: sc.ID, Title: sc.Title, Stop: g.Stop, Text: asked.Text, Answer: asked.Options[asked.Answer], asked: asked,
-			votes: make([]int, len(asked.Options))}
-	}
-	return c.questions[asked]
+	// An earlier release may have had the same options in another order.
+	q := c.questions[key]
+	q.votes[slices.Index(q.asked.Options, asked.Options[grade.Option])]++
 }
 
 func (c *Class) addSolutions(l *Learner, r Result) {
@@ -244,7 +270,8 @@ func (c *Class) Report() Report {
 		}
 	}
 	slices.SortFunc(r.Questions, func(a, b Question) int {
-		return cmp.Or(b.Wrong*a.Guesses-a.Wrong*b.Guesses, b.Wrong-a.Wrong, cmp.Compare(a.Scene, b.Scene), a.Stop-b.Stop)
+		return cmp.Or(b.Wrong*a.Guesses-a.Wrong*b.Guesses, b.Wrong-a.Wrong,
+			cmp.Compare(a.Scene, b.Scene), a.Stop-b.Stop, cmp.Compare(a.id, b.id))
 	})
 	return r
 }

@@ -40,6 +40,12 @@ type Result struct {
 	Drills    []drill.Answer `json:"drills"`
 }
 
+// identifiedResult is a Result whose guesses keep their ids.
+type identifiedResult struct {
+	Result
+	Guesses []Choice `json:"guesses"`
+}
+
 // Guess is the option, from 0, that a learner chose before they first saw the answer to the question of a stop.
 type Guess struct {
 	Scene  string `json:"scene"`
@@ -55,7 +61,7 @@ type Solution struct {
 	Until string   `json:"until"`
 }
 
-// Fragment returns the end of the result's link, from the # on.
+// Fragment returns the end of the result's link, from the # on. Its guesses have no ids: see Choice.
 func (r Result) Fragment() string {
 	text, _ := json.Marshal(r) // it has only texts and numbers
 	return fmt.Sprintf("%s%d.%s", marker, Version, base64.RawURLEncoding.EncodeToString(text))
@@ -75,7 +81,7 @@ func contents(line string) (all []string) {
 	return all
 }
 
-func decode(content string) (r Result, err error) {
+func decode(content string) (r identifiedResult, err error) {
 	version, data, _ := strings.Cut(content, ".")
 	switch {
 	case len(content) > mostLinkBytes:

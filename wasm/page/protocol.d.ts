@@ -155,6 +155,7 @@ export interface CourseResults {
   drills: Score;
   right: Graded[];
   revisit: Graded[];
+  changed: string[];
   left: CatalogueEntry[];
   further: CatalogueEntry[];
   problem: string;
@@ -410,6 +411,7 @@ export interface Job {
   first: number;
   seeds: number;
   idle: boolean;
+  knob: boolean;
   results?: Result[];
 }
 
@@ -672,6 +674,8 @@ export interface QuestionReport {
   asked_us: number;
   decided_us: number;
   event: number;
+  id: string;
+  option_ids: string[];
 }
 
 export interface Race {

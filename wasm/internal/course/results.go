@@ -1,27 +1,22 @@
 package course
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 
 	"tabletop/scenes"
+	"tabletop/scenes/class"
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 )
 
-// Stored is what the browser keeps of a learner, in the form of a result link. Package class reads whole links, but
-// with its checks of them and its tables it would make the page's first download larger.
+// Stored is what the browser keeps of a learner, in the form of a result link.
 type Stored struct {
 	Done    []string       `json:"done"`
-	Guesses []Guess        `json:"guesses"`
+	Guesses []class.Choice `json:"guesses"`
 	Drills  []drill.Answer `json:"drills"`
-}
-
-// Guess is the option, from 0, that a learner chose at a stop before they first saw its answer.
-type Guess struct {
-	Scene  string `json:"scene"`
-	Stop   int    `json:"stop"`
-	Option int    `json:"option"`
 }
 
 // Finder returns the scene that has an id.
@@ -35,6 +30,7 @@ func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 	out := protocol.CourseResults{
 		Right:   []protocol.Graded{},
 		Revisit: []protocol.Graded{},
+		Changed: []string{},
 		Left:    entries{},
 		Further: c.further(r.Done),
 	}
@@ -53,11 +49,7 @@ func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 			out.Left = append(out.Left, e)
 		}
 	}
-	for _, e := range slices.Concat(c.lessons, c.others) {
-		for _, graded := range gradeGuesses(e, r.Guesses, find) {
-			add(&out, &out.Guesses, graded, graded.Mistake == "")
-		}
-	}
+	c.addGuesses(&out, r.Guesses, find)
 	for _, answer := range r.Drills {
 		result, err := drill.Grade(answer)
 		if err != nil {
@@ -90,38 +82,35 @@ func add(out *protocol.CourseResults, score *protocol.Score, graded protocol.Gra
 	}
 }
 
-// gradeGuesses grades the first guess at each question of a lesson. As in the table of a class, only a question that
-// the lesson's own simulated run decides counts.
-func gradeGuesses(e protocol.CatalogueEntry, guesses []Guess, find Finder) (all []protocol.Graded) {
-	guesses = slices.DeleteFunc(slices.Clone(guesses), func(g Guess) bool { return g.Scene != e.ID })
-	if len(guesses) == 0 || e.Kind == scenes.Recorded {
-		return nil
+// addGuesses grades the guesses in the course's lessons, and then those in any other, listed or not.
+func (c Course) addGuesses(out *protocol.CourseResults, guesses []class.Choice, find Finder) {
+	byLesson := class.ByLesson(guesses)
+	listed := slices.Concat(c.lessons, c.others)
+	rank := func(id string) int {
+		if i := indexOf(listed, id); i >= 0 {
+			return i
+		}
+		return len(listed)
 	}
-	sc, err := find(e.ID)
-	if err != nil {
-		return nil
-	}
-	run, err := sc.Run(scenes.Options{})
-	if err != nil {
-		return nil
-	}
-	for i, stop := range run.Stops {
-		q := stop.Question
-		if q == nil || q.Answer < 0 {
+	inCourseOrder := func(a, b string) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a, b)) }
+	for _, id := range slices.SortedFunc(maps.Keys(byLesson), inCourseOrder) {
+		sc, err := find(id)
+		if err != nil {
 			continue
 		}
-		answers := func(g Guess) bool { return g.Stop == i+1 && 0 <= g.Option && g.Option < len(q.Options) }
-		first := slices.IndexFunc(guesses, answers)
-		if first < 0 {
-			continue
+		grades := class.NewGrader(sc).Grade(byLesson[id])
+		for _, grade := range grades.Graded {
+			q := grade.Question
+			graded := protocol.Graded{Scene: id, Title: sc.Title, Stop: grade.Stop, Question: q.Text, Answer: q.Options[q.Answer]}
+			if !grade.Right() {
+				graded.Mistake = q.Options[grade.Option]
+			}
+			add(out, &out.Guesses, graded, grade.Right())
 		}
-		graded := protocol.Graded{Scene: e.ID, Title: e.Title, Stop: i + 1, Question: q.Text, Answer: q.Options[q.Answer]}
-		if option := guesses[first].Option; option != q.Answer {
-			graded.Mistake = q.Options[option]
+		if grades.Changed > 0 {
+			out.Changed = append(out.Changed, sc.Title)
 		}
-		all = append(all, graded)
 	}
-	return all
 }
 
 // further returns the first lesson that is not done of each chapter beyond the course.

@@ -87,5 +87,6 @@ type Job struct {
 	First    uint64            `json:"first"`
 	Seeds    int               `json:"seeds"`
 	Idle     bool              `json:"idle"` // nobody waits for it, so it is worth no worker
+	Knob     bool              `json:"knob"` // it is for a bar of the knob, whose runs may end at their verdict
 	Results  []scenes.Result   `json:"results,omitempty"`
 }

@@ -90,6 +90,7 @@ type CourseResults struct {
 	Drills     Score            `json:"drills"`
 	Right      []Graded         `json:"right"`
 	Revisit    []Graded         `json:"revisit"`
+	Changed    []string         `json:"changed"` // the titles of lessons in which a guessed question has changed
 	Left       []CatalogueEntry `json:"left"`    // of the course
 	Further    []CatalogueEntry `json:"further"` // beyond it
 	Problem    string           `json:"problem"` // why the stored results cannot be read

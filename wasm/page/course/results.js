@@ -4,7 +4,8 @@
 /** @import { Lesson, State } from "../protocol.js" */
 /** @import { Progress } from "./progress.js" */
 /**
- * @typedef {{scene: string, stop: number, option: number}} Guess an option of -1 says that the answer was seen without a guess
+ * @typedef {{scene: string, stop: number, option: number, question_id?: string, option_id?: string}} Guess
+ *   an option of -1 says that the answer was seen without a guess; older releases stored no ids
  * @typedef {{scene: string, seed: number, do: string[], until: string}} Solution
  * @typedef {{seed: number, cause: string, node: string, change: string, set?: number}} Drill set is the version of its incidents
  */
@@ -62,9 +63,16 @@ export class Results {
    * @param {number} stop
    * @param {number} [option]
    */
-  guessed({ scene, file, leaving }, lesson, stop, option = -1) {
-    const known = () => this.guesses.some((g) => g.scene === scene && g.stop === stop);
-    if (lesson.original && !file && !leaving && !known()) this.update(() => known() || this.guesses.push({ scene, stop, option }));
+  guessed({ scene, file, leaving, questions }, lesson, stop, option = -1) {
+    const question = questions.find((q) => q.stop === stop);
+    if (!question || !lesson.original || file || leaving) return;
+    /** @param {Guess} g */
+    const isSame = (g) => g.scene === scene && (g.question_id ? g.question_id === question.id : g.stop === stop);
+    if (this.guesses.some(isSame)) return;
+    const guess = { scene, stop, option, question_id: question.id, option_id: question.option_ids[option] };
+    this.update(() => {
+      if (!this.guesses.some(isSame)) this.guesses.push(guess); // another tab may have been first
+    });
   }
 
   /**

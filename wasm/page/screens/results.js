@@ -45,12 +45,14 @@ function heading({ left, lessons }) {
 const score = ({ got, of }, what) => of > 0 && el("li", {}, el("b", {}, `${got} of ${of}`), ` ${what}`);
 
 /** @param {CourseResults} graded */
-function answers({ revisit, right }) {
+function answers({ revisit, right, changed }) {
   const nothing = right.length ? "Nothing: no answer that counts was wrong." : "No answer counts yet.";
   const counts = "A question at a stop or in the drill counts if you answer it before you have seen its solution.";
   return el("section", {},
     el("h3", {}, "To revisit"),
     revisit.length ? el("ul", { id: "revisit" }, ...byLesson(revisit)) : el("p", {}, `${nothing} ${counts}`),
+    ...changed.map((title) => el("p", { class: "changed" },
+      `“${title}” has changed since you took it. Your guesses at its old questions are not graded.`)),
     right.length > 0 && el("details", { id: "right", open: !revisit.length },
       el("summary", {}, `What you got right (${right.length})`),
       el("ul", {}, ...byLesson(right))));

@@ -1,0 +1,146 @@
+package class
+
+import (
+	"slices"
+
+	"tabletop/scenes"
+)
+
+// Choice is a guess as the page stores it. Its ids still hold when the lesson is edited, while its stop and its option
+// may not. Releases up to 4c574812 wrote no ids.
+type Choice struct {
+	Guess
+	QuestionID string `json:"question_id,omitempty"`
+	OptionID   string `json:"option_id,omitempty"`
+}
+
+// Grade is a guess with the question that it answers.
+type Grade struct {
+	Question   *scenes.Question
+	QuestionID string
+	Stop       int
+	Option     int // of Question
+}
+
+// Right reports whether the guess was.
+func (g Grade) Right() bool { return g.Option == g.Question.Answer }
+
+// Grades is how one learner did in one lesson.
+type Grades struct {
+	Graded  []Grade // the first guess at each question that the lesson's own run decides, by stop
+	Changed int     // guesses that are not graded, because their question has changed or gone
+	// ByPosition says that some guesses have no ids, and the lesson is not built in. An edit may have gone unnoticed.
+	ByPosition bool
+}
+
+// Grader grades the guesses in one lesson, for the learner's page and for the table of a class alike.
+type Grader struct {
+	current  []askedQuestion
+	released []askedQuestion
+	builtIn  bool
+	recorded bool // its questions need the logs, and are never graded
+}
+
+type askedQuestion struct {
+	*scenes.Question
+	id   string
+	stop int
+}
+
+// NewGrader runs a lesson to learn its questions. One that cannot run has none.
+func NewGrader(sc *scenes.Scene) *Grader {
+	g := &Grader{recorded: sc.Kind == scenes.Recorded}
+	original, err := scenes.Find(sc.ID)
+	if err == nil && original.Text == sc.Text {
+		g.builtIn = true
+		g.released = releasedQuestions()[sc.ID]
+	}
+	run, err := sc.Run(scenes.Options{})
+	if err != nil {
+		return g
+	}
+	for i, id := range run.QuestionIDs() {
+		if id != "" {
+			g.current = append(g.current, askedQuestion{Question: run.Stops[i].Question, id: id, stop: i + 1})
+		}
+	}
+	return g
+}
+
+// Grade grades a learner's guesses in the lesson, given in the order in which they were made.
+func (g *Grader) Grade(choices []Choice) Grades {
+	var out Grades
+	if g.recorded {
+		return out
+	}
+	// If one position has no question any more, the lesson was edited, and the other positions cannot be trusted.
+	positionsMoved := slices.ContainsFunc(choices, func(c Choice) bool {
+		_, found := byPosition(g.current, c.Guess)
+		return c.QuestionID == "" && !found
+	})
+	for _, c := range choices {
+		switch {
+		case c.QuestionID != "":
+			grade, found := byID(g.current, c)
+			if found {
+				out.add(grade)
+			} else {
+				out.Changed++
+			}
+		case g.builtIn:
+			grade, found := byPosition(g.released, c.Guess)
+			if found {
+				out.add(grade)
+			}
+		case positionsMoved:
+			out.Changed++
+		default:
+			grade, _ := byPosition(g.current, c.Guess)
+			out.add(grade)
+			out.ByPosition = true
+		}
+	}
+	slices.SortStableFunc(out.Graded, func(a, b Grade) int { return a.Stop - b.Stop })
+	return out
+}
+
+func (g *Grades) add(grade Grade) {
+	decided := grade.Question.Answer >= 0
+	repeated := slices.ContainsFunc(g.Graded, func(other Grade) bool { return other.QuestionID == grade.QuestionID })
+	if decided && !repeated {
+		g.Graded = append(g.Graded, grade)
+	}
+}
+
+func byID(questions []askedQuestion, c Choice) (Grade, bool) {
+	for _, q := range questions {
+		for option := range q.Options {
+			if q.id == c.QuestionID && q.OptionID(option) == c.OptionID {
+				return q.grade(option), true
+			}
+		}
+	}
+	return Grade{}, false
+}
+
+func byPosition(questions []askedQuestion, g Guess) (Grade, bool) {
+	for _, q := range questions {
+		if q.stop == g.Stop && 0 <= g.Option && g.Option < len(q.Options) {
+			return q.grade(g.Option), true
+		}
+	}
+	return Grade{}, false
+}
+
+func (q askedQuestion) grade(option int) Grade {
+	return Grade{Question: q.Question, QuestionID: q.id, Stop: q.stop, Option: option}
+}
+
+// ByLesson groups guesses by the id of their lesson.
+func ByLesson(choices []Choice) map[string][]Choice {
+	groups := map[string][]Choice{}
+	for _, c := range choices {
+		groups[c.Scene] = append(groups[c.Scene], c)
+	}
+	return groups
+}
