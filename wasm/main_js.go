@@ -287,6 +287,7 @@ func (p *page) arrange(text string) bool {
 	case x.Type == "size" && x.Width > 0 && x.Height > 0 && x.Ratio > 0:
 		p.shown().Display.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
 		p.picture.resize(x.Width, x.Height, x.Ratio)
+	case x.Type == "repaint":
 	case x.Type == "theme":
 		if palette, known := assets.Theme(x.Theme); known {
 			p.palette = palette

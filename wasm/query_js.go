@@ -3,6 +3,7 @@
 package main
 
 import (
+	"encoding/json"
 	"syscall/js"
 
 	"tabletop/render/draw"
@@ -44,7 +45,11 @@ func (p *page) addQueries(object js.Value) {
 		"link":          func(args []js.Value) any { return navigator.Link(args[0].String()) },
 		"results":       func(args []js.Value) any { return n.Results(args[0].String()) },
 		"census":        func([]js.Value) any { return n.Census() },
-		"nextJob":       func([]js.Value) any { return n.NextJob() },
+		"nextJob": func(args []js.Value) any {
+			var running []*protocol.Job
+			_ = json.Unmarshal([]byte(args[0].String()), &running) // at worst some seeds are run twice
+			return n.NextJob(running...)
+		},
 		"menu": func(args []js.Value) any {
 			return s.Menus().For(protocol.Target{Node: args[0].String(), Peer: args[1].String(), Message: args[2].Int()})
 		},

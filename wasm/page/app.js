@@ -57,6 +57,7 @@ import { Transport } from "./transport/transport.js";
 import { Counter } from "./trial/counter.js";
 import { CurePanel } from "./trial/cure.js";
 import { KnobPanel } from "./trial/knob.js";
+import { StalePicture } from "./trial/stalepicture.js";
 
 // createApp builds the page and returns what boot.js needs of it. Extra are the scene files that the server was given.
 export function createApp(go, front, extra) {
@@ -124,6 +125,7 @@ export function createApp(go, front, extra) {
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search });
   const bar = new LearnBar({ simulator, act, menu, tabs, share });
   const census = new Census({ simulator });
+  const stalePicture = new StalePicture({ painted, onShown: () => renderer.schedule() });
   const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
 
   renderer.parts = [
@@ -137,10 +139,10 @@ export function createApp(go, front, extra) {
     new Onward(services),
     new DrillChecks({ act }),
     new Transport({ act }),
-    new KnobPanel({ act }), new CurePanel({ act }), inbox,
+    new KnobPanel({ act }), new CurePanel({ act }), stalePicture, inbox,
     stage, lessonPane, text, handsOn, new Card(services), new ProgressBar({ act }),
     new Scrubber({ simulator, act }),
-    new Counter({ simulator, changed: () => renderer.schedule(), changedIdly: () => census.render(), busy }),
+    new Counter({ simulator, toast, stalePicture, changed: () => renderer.schedule(), changedIdly: () => census.render(), busy }),
     new NodePane({ simulator, act, refresh, archive, actions }),
     new ChecksPane({ simulator, refresh, goTo }),
     new SetupPane({ act, opener, share, sweep, search }),
@@ -164,6 +166,12 @@ export function createApp(go, front, extra) {
       refresh();
       return undefined;
     }
+  }
+
+  // painted resolves when the stage shows the present state, however long that takes.
+  function painted() {
+    simulator.call({ type: "repaint" }); // this state may have been painted already
+    return host.nextPicture();
   }
 
   // heard does the browser's part of an intent, whoever has sent it.

@@ -4,11 +4,13 @@ import "../../wasm_exec.js";
 import { compilable, fetchProgram, unpacked } from "./runtime/program.js";
 
 const go = new globalThis.Go();
+let exited = false;
+go.exit = () => (exited = true); // only a fatal error ends the program
 const desk = new Promise((resolve) => (globalThis.attachDesk = resolve));
 
 async function start() {
   const { response, keep } = await fetchProgram(new URL("../../worker.wasm", import.meta.url), self.name) // the page names it by the version
-    .catch(() => Promise.reject(new Error("Logs and sweeps need the network once, to fetch their program")));
+    .catch(() => Promise.reject(Object.assign(new Error("Logs and sweeps need the network once, to fetch their program"), { offline: true })));
   if (!response.ok) throw new Error(`worker.wasm: the server answered ${response.status}`);
   const { instance } = await WebAssembly.instantiateStreaming(compilable(response), go.importObject);
   await keep();
@@ -44,6 +46,7 @@ onmessage = async ({ data: { id, request, files } }) => {
     const { text, trace } = answer(JSON.stringify(request), files ?? [], progress);
     postMessage({ id, answer: text, trace }, [trace.buffer]);
   } catch (error) {
-    postMessage({ id, answer: JSON.stringify({ error: String(error?.message ?? error) }) });
+    const why = exited ? "the worker crashed, perhaps because it ran out of memory" : String(error?.message ?? error);
+    postMessage({ id, answer: JSON.stringify({ error: why, offline: error?.offline }) });
   }
 };

@@ -18,6 +18,7 @@ type simulation struct {
 	Settings map[string]string `json:"settings"`
 	Seeds    int               `json:"seeds"`
 	First    uint64            `json:"first"` // of the seeds of a count
+	Knob     bool              `json:"knob"`  // the count is for a bar of the knob
 }
 
 // simulate answers the requests that need the engine.
@@ -75,7 +76,11 @@ func count(x simulation) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	results, err := compare.Count(scene, scenes.Options{Variant: x.Variant, Settings: inOrder(x.Settings)}, x.First, x.Seeds)
+	run := compare.Count
+	if x.Knob {
+		run = compare.CountKnob
+	}
+	results, err := run(scene, scenes.Options{Variant: x.Variant, Settings: inOrder(x.Settings)}, x.First, x.Seeds)
 	return map[string]any{"results": results}, err
 }
 

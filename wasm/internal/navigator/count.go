@@ -39,7 +39,7 @@ func (n *Navigator) demand() seeds.Demand {
 }
 
 func (n *Navigator) knobDemand(values []string) seeds.Demand {
-	d := seeds.Demand{Scene: n.scene(), Runs: compare.KnobRuns}
+	d := seeds.Demand{Scene: n.scene(), Runs: compare.KnobRuns, Knob: true}
 	for _, value := range values {
 		d.Options = append(d.Options, d.Scene.Knob.Options(value))
 	}
@@ -59,8 +59,10 @@ func (n *Navigator) censusDemand() seeds.Demand {
 	return seeds.Demand{Scene: n.scene(), Options: []scenes.Options{o}, Runs: censusSeeds, Idle: true}
 }
 
-// NextJob returns seeds that the screen lacks, nil when all are counted.
-func (n *Navigator) NextJob() *protocol.Job { return n.counter.NextJob(n.demand()) }
+// NextJob returns seeds that the screen lacks, nil when all are counted or in one of the running jobs.
+func (n *Navigator) NextJob(running ...*protocol.Job) *protocol.Job {
+	return n.counter.NextJob(n.demand(), running)
+}
 
 // Count runs seeds of the next job while there is time, and reports whether it ran any.
 func (n *Navigator) Count(hasTime func() bool) bool {

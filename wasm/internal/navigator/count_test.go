@@ -72,3 +72,25 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 		}
 	}
 }
+
+func TestWorkersShareTheSeedsAndFinishInAnyOrder(t *testing.T) {
+	n := learning(t, "why-replicate&cure=ask-majority")
+	var running []*protocol.Job
+	seeds := 0
+	for job := n.NextJob(); job != nil; job = n.NextJob(running...) {
+		running = append(running, job)
+		seeds += job.Seeds
+	}
+	assert.Equal(t, 2*compare.PairRuns, seeds, "no seed is given out twice")
+
+	for i, job := range slices.Backward(running) {
+		var err error
+		job.Results, err = compare.Count(n.scene(), scenes.Options{Variant: job.Variant}, job.First, job.Seeds)
+		require.NoError(t, err)
+		do(t, n, protocol.Intent{Type: "counted", Job: job})
+		assert.Nil(t, n.NextJob(running[:i]...))
+	}
+	alone := learning(t, "why-replicate&cure=ask-majority")
+	countAll(t, alone)
+	assert.Equal(t, alone.Place().Cure, n.Place().Cure)
+}

@@ -52,7 +52,7 @@ func (n *Navigator) stageKnob(to screen.Screen) (screen.Screen, error) {
 }
 
 func (n *Navigator) countsAt(value string) compare.Counts {
-	return n.counter.Of(n.scene(), n.scene().Knob.Options(value), compare.KnobRuns)
+	return n.counter.AtKnob(n.scene(), value)
 }
 
 // typicalSeed returns a run that ends as most do so far, with the nodes in the lesson's roles. It counts a few more if

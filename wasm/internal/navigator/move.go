@@ -46,10 +46,13 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 
 // press does what the button Step or Back does.
 func (n *Navigator) press(x protocol.Intent) error {
-	// A press during a step counts from where that step ends.
 	if status := n.session.Status(); n.shown.Kind.OfRun() && status.Moving && !status.Playing {
 		if err := n.session.Do(protocol.Intent{Type: "stop", Animate: true}); err != nil {
 			return err
+		}
+		// A person has yet to read the stop at which the motion ends. Back, and a script's step, count from there.
+		if x.Type == "next" && x.Animate {
+			return nil
 		}
 	}
 	o, step := n.outline(), protocol.Intent{Type: "step", Unit: x.Unit, Animate: x.Animate}

@@ -60,9 +60,23 @@ func TestStepAndBackOfScriptsStayInTheRun(t *testing.T) {
 	assert.Equal(t, screen.Stop, n.Place().Screen)
 }
 
+func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
+	for _, d := range []device{desktop, phone, present, deck} {
+		n, press := visit(t, d, "#scene=kudu-3266&at=7"), protocol.Intent{Type: "next", Animate: true}
+		do(t, n, press)
+		require.True(t, n.Place().Moving)
+		do(t, n, press)
+		assert.False(t, n.Place().Moving)
+		assert.Equal(t, 8, n.Place().Step)
+
+		do(t, n, press, next)
+		assert.Equal(t, 10, n.Place().Step, "a script's step always goes on")
+	}
+}
+
 func TestQuickPressesSkipNoScreen(t *testing.T) {
 	n, press := learning(t, "why-replicate&at=6"), protocol.Intent{Type: "next", Animate: true}
-	do(t, n, press, press)
+	do(t, n, press, press, press)
 	assert.Equal(t, "changes", nameOf(n))
 	do(t, n, press)
 	require.True(t, n.Place().Moving)

@@ -1,10 +1,11 @@
 // Package seeds keeps the results of a scene's first seeds, for all that the page counts. A Counter says which seeds
-// it lacks, and the page has them run, by a worker or in short slices of its own time.
+// it lacks, and the page has them run, by workers or in short slices of its own time.
 package seeds
 
 import (
 	"errors"
 	"fmt"
+	"slices"
 
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
@@ -12,10 +13,36 @@ import (
 )
 
 // Counter has the results of the seeds that were run so far.
-type Counter map[setup]compare.Counts
+type Counter map[setup]*results
 
-// setup is a scene under one variant and settings.
-type setup struct{ text, variant, settings string }
+// setup is a scene under one variant and settings. A knob's runs may end early, so no other count can use them.
+type setup struct {
+	text, variant, settings string
+	knob                    bool
+}
+
+// results are those of one setup. Workers finish in any order, but only seeds without a gap before them are shown.
+type results struct {
+	counts compare.Counts
+	ahead  map[uint64]scenes.Result // by seed
+}
+
+func (r *results) nextSeed() uint64 { return uint64(len(r.counts)) + 1 }
+
+func (r *results) add(seed uint64, result scenes.Result) {
+	if seed < r.nextSeed() {
+		return
+	}
+	r.ahead[seed] = result
+	for {
+		next, known := r.ahead[r.nextSeed()]
+		if !known {
+			return
+		}
+		delete(r.ahead, r.nextSeed())
+		r.counts = append(r.counts, next)
+	}
+}
 
 // Demand is the counts that a screen shows.
 type Demand struct {
@@ -23,13 +50,14 @@ type Demand struct {
 	Options []scenes.Options // of each count; only variant and settings matter
 	Runs    int              // of each
 	Idle    bool             // nobody waits for them
+	Knob    bool             // they are the bars of the scene's knob
 }
 
-// Jobs grow from so few seeds that each bar soon has a height, to as many as leave the worker free within a moment.
+// Jobs grow from so few seeds that each bar soon has a height, to as many as leave a worker free within a moment.
 const leastJob, mostJob = 10, 40
 
-func jobOf(sc *scenes.Scene, o scenes.Options) *protocol.Job {
-	job := &protocol.Job{Text: sc.Text, Variant: o.Variant, Settings: map[string]string{}}
+func (d Demand) job(o scenes.Options) *protocol.Job {
+	job := &protocol.Job{Text: d.Scene.Text, Variant: o.Variant, Settings: map[string]string{}, Idle: d.Idle, Knob: d.Knob}
 	for _, set := range o.Settings {
 		job.Settings[set.Key] = set.Value
 	}
@@ -37,51 +65,79 @@ func jobOf(sc *scenes.Scene, o scenes.Options) *protocol.Job {
 }
 
 func setupOf(job *protocol.Job) setup {
-	return setup{text: job.Text, variant: job.Variant, settings: fmt.Sprint(job.Settings)} // Sprint sorts them
+	settings := fmt.Sprint(job.Settings) // Sprint sorts them
+	return setup{text: job.Text, variant: job.Variant, settings: settings, knob: job.Knob}
+}
+
+func (c Counter) resultsOf(job *protocol.Job) *results {
+	key := setupOf(job)
+	if c[key] == nil {
+		c[key] = &results{ahead: map[uint64]scenes.Result{}}
+	}
+	return c[key]
 }
 
 // Of returns the results of at most so many seeds. Another screen may have asked for more.
 func (c Counter) Of(sc *scenes.Scene, o scenes.Options, runs int) compare.Counts {
-	all := c[setupOf(jobOf(sc, o))]
+	all := c.resultsOf(Demand{Scene: sc}.job(o)).counts
 	return all[:min(len(all), runs)]
 }
 
-// NextJob returns seeds of the count that has the fewest, nil when all are complete.
-func (c Counter) NextJob(d Demand) *protocol.Job {
-	job, _ := c.next(d)
+// AtKnob returns the results at one value of a scene's knob.
+func (c Counter) AtKnob(sc *scenes.Scene, value string) compare.Counts {
+	return c.resultsOf(Demand{Scene: sc, Knob: true}.job(sc.Knob.Options(value))).counts
+}
+
+// NextJob returns seeds of the count that has the fewest. It is nil when all are counted or in one of the running jobs.
+func (c Counter) NextJob(d Demand, running []*protocol.Job) *protocol.Job {
+	job, _ := c.next(d, running)
 	return job
 }
 
-func (c Counter) next(d Demand) (job *protocol.Job, of scenes.Options) {
-	fewest := d.Runs
+func (c Counter) next(d Demand, running []*protocol.Job) (next *protocol.Job, of scenes.Options) {
 	for _, o := range d.Options {
-		if done := len(c.Of(d.Scene, o, d.Runs)); done < fewest {
-			fewest, of = done, o
+		job := d.job(o)
+		job.First = c.firstFreeSeed(job, running)
+		taken := int(job.First) - 1
+		job.Seeds = min(d.Runs-taken, max(leastJob, min(taken, mostJob)))
+		if job.Seeds > 0 && (next == nil || job.First < next.First) {
+			next, of = job, o
 		}
 	}
-	if fewest == d.Runs {
-		return nil, of
+	return next, of
+}
+
+// firstFreeSeed returns the lowest seed of a job's setup that is neither counted nor being run.
+func (c Counter) firstFreeSeed(job *protocol.Job, running []*protocol.Job) uint64 {
+	r, key := c.resultsOf(job), setupOf(job)
+	running = slices.DeleteFunc(slices.Clone(running), func(other *protocol.Job) bool { return setupOf(other) != key })
+	for seed := r.nextSeed(); ; seed++ {
+		_, counted := r.ahead[seed]
+		hasSeed := func(other *protocol.Job) bool { return other.First <= seed && seed < other.First+uint64(other.Seeds) }
+		if !counted && !slices.ContainsFunc(running, hasSeed) {
+			return seed
+		}
 	}
-	job = jobOf(d.Scene, of)
-	job.First = uint64(fewest + 1)
-	job.Seeds = min(d.Runs-fewest, max(leastJob, min(fewest, mostJob)))
-	job.Idle = d.Idle
-	return job, of
 }
 
 // Run runs at least one seed of the next job, and more while there is time. It reports whether it ran any.
 func (c Counter) Run(d Demand, hasTime func() bool) bool {
-	job, o := c.next(d)
+	job, o := c.next(d, nil)
 	if job == nil {
 		return false
 	}
-	key := setupOf(job)
+	count := compare.Count
+	if d.Knob {
+		count = compare.CountKnob
+	}
+	r := c.resultsOf(job)
 	for i := 0; i == 0 || i < job.Seeds && hasTime(); i++ {
-		result, err := compare.Count(d.Scene, o, job.First+uint64(i), 1)
+		seed := job.First + uint64(i)
+		result, err := count(d.Scene, o, seed, 1)
 		if err != nil {
 			return i > 0
 		}
-		c[key] = append(c[key], result...)
+		r.add(seed, result[0])
 	}
 	return true
 }
@@ -91,9 +147,9 @@ func (c Counter) Add(job *protocol.Job) error {
 	if job == nil || job.First == 0 {
 		return errors.New("counted: a job with its results is expected")
 	}
-	key := setupOf(job)
-	if known := len(c[key]) + 1 - int(job.First); known >= 0 && known < len(job.Results) {
-		c[key] = append(c[key], job.Results[known:]...)
+	r := c.resultsOf(job)
+	for i, result := range job.Results {
+		r.add(job.First+uint64(i), result)
 	}
 	return nil
 }

@@ -93,17 +93,19 @@ export class Desk {
   }
 
   async ask(request, files = [], progress = (..._counts) => {}) {
+    if (this.ended) throw this.ended;
     const id = this.next++;
     const { text, trace } = await new Promise((resolve, reject) => {
       this.waiting.set(id, { resolve, reject, progress });
       this.worker.postMessage({ id, request, files });
     });
     const answer = JSON.parse(text);
-    if (answer.error) throw new Error(answer.error);
+    if (answer.error) throw Object.assign(new Error(answer.error), { offline: answer.offline });
     return { answer, trace };
   }
 
   end(why = cancelled()) {
+    this.ended = why;
     this.worker.terminate();
     for (const { reject } of this.waiting.values()) reject(why);
     this.waiting.clear();

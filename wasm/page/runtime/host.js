@@ -16,7 +16,12 @@ export function prepareStage() {
   const aside = /swiftshader|llvmpipe|softpipe|software|basic render/i.test(card) ? new Aside(painter(picture)) : undefined;
   borrowBody(picture, aside);
   watchPixelRatio();
-  return { onChange() {}, onFailure() {}, paint: painter(picture), webgl: card !== undefined, aside, reduced: matchMedia("(prefers-reduced-motion: reduce)").matches };
+  const webgl = card !== undefined;
+  const nextPicture = () => aside?.shown() ?? new Promise((resolve) => {
+    if (webgl) requestAnimationFrame(resolve);
+    else picture.addEventListener("painted", resolve, { once: true });
+  });
+  return { onChange() {}, onFailure() {}, paint: painter(picture), nextPicture, webgl, aside, reduced: matchMedia("(prefers-reduced-motion: reduce)").matches };
 }
 
 function borrowBody(picture, aside) {
@@ -45,6 +50,7 @@ function painter(picture) {
     }
     if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
     canvas.getContext("2d").putImageData(new ImageData(pixels, width, height), 0, 0);
+    picture.dispatchEvent(new Event("painted"));
   };
 }
 

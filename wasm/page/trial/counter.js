@@ -1,9 +1,11 @@
-// Has the seeds run that the screen counts. The simulator says which; a worker runs them.
+// Has the seeds run that the screen counts. The simulator says which; workers run them.
 
-import { Desk } from "../runtime/archive.js";
+import { Workers } from "./workers.js";
 
 /** @import { Job, State } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
+/** @import { Toast } from "../shell/toast.js" */
+/** @import { StalePicture } from "./stalepicture.js" */
 
 /** Between two slices of its own counting the page has time for the viewer. */
 const restMs = 16;
@@ -12,29 +14,26 @@ const restMs = 16;
 const untouchedMs = 1000;
 const idleRestMs = navigator.hardwareConcurrency > 2 ? 24 : 200;
 
-/** A worker holds tens of megabytes, so an idle one is ended. */
-const idleMs = 30_000;
-
 export class Counter {
-  /** @type {Desk | undefined} */
-  desk;
-  asking = false;
-  /** The worker has answered. Until then, and where there is none as in a saved page without a network, the page counts in slices. */
-  warm = false;
+  /** Until one has answered, and where there is none as in a saved page without a network, the page counts in slices. */
+  workers = new Workers();
   failed = false;
   slice = 0;
-  idle = 0;
   idleSlice = 0;
 
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
+   * @param {Toast} needs.toast
+   * @param {StalePicture} needs.stalePicture
    * @param {() => void} needs.changed
    * @param {() => void} needs.changedIdly is told of a count that nobody waits for
    * @param {() => boolean} needs.busy whether other work is to come before such a count
    */
-  constructor({ simulator, changed, changedIdly, busy }) {
+  constructor({ simulator, toast, stalePicture, changed, changedIdly, busy }) {
     this.simulator = simulator;
+    this.toast = toast;
+    this.stalePicture = stalePicture;
     this.changed = changed;
     this.changedIdly = changedIdly;
     this.busy = busy;
@@ -48,50 +47,58 @@ export class Counter {
     this.goOn();
   }
 
+  /** Counting waits for the picture, with which it would compete for the processor. */
+  get mayCount() {
+    return !this.simulator.stopped && !this.stalePicture.hidden;
+  }
+
+  /** @param {Job[]} running */
+  nextJob(running) {
+    return this.simulator.query("nextJob", JSON.stringify(running));
+  }
+
   goOn() {
-    if (this.simulator.stopped || (this.asking && (this.warm || this.slice))) return;
-    const job = this.simulator.query("nextJob");
-    if (!job || job.idle) return;
-    if (!this.asking && !this.failed) this.ask(job);
-    if (!this.warm) this.slice ||= setTimeout(() => this.countHere(), restMs);
+    if (!this.mayCount) return;
+    while (!this.failed && this.workers.hasRoom) {
+      const job = this.nextJob(this.workers.jobs);
+      if (!job || job.idle) return;
+      this.ask(job);
+    }
+    if (this.workers.warm || this.slice) return;
+    const job = this.nextJob([]);
+    if (job && !job.idle) this.slice = setTimeout(() => this.countHere(), restMs);
   }
 
   /** @param {Job} job */
   async ask(job) {
-    this.asking = true;
-    clearTimeout(this.idle);
     try {
-      const { answer } = await (this.desk ??= new Desk()).ask({ type: "count", ...job });
-      this.warm = true;
-      this.idle = setTimeout(() => this.endWorker(), idleMs);
-      this.asking = false;
-      this.simulator.call({ type: "counted", job: { ...job, results: answer.results }, animate: true });
+      const done = await this.workers.run(job);
+      this.simulator.call({ type: "counted", job: done, animate: true });
       this.changed();
-      this.goOn();
-    } catch {
-      this.failed = true;
-      this.asking = false;
-      this.endWorker();
-      this.goOn();
+    } catch (error) {
+      this.giveUpWorkers(/** @type {Error} */ (error));
     }
+    this.goOn();
   }
 
-  endWorker() {
-    this.desk?.end();
-    this.desk = undefined;
-    this.warm = false;
+  /** @param {Error & {offline?: boolean}} error */
+  giveUpWorkers({ message, offline }) {
+    if (this.failed) return;
+    this.failed = true;
+    this.workers.end();
+    if (!offline) this.toast.alert(`Counting in the background has stopped: ${message}. The page counts by itself, which is slower.`);
   }
 
   countHere() {
     this.slice = 0;
-    if (this.warm || this.simulator.stopped || !this.simulator.query("count")) return;
+    if (this.workers.warm || !this.mayCount || !this.simulator.query("count")) return;
     this.changed();
     this.goOn();
   }
 
   countIdly() {
     const { simulator } = this;
-    if (simulator.stopped || !simulator.query("nextJob")?.idle) return;
+    if (simulator.stopped || !this.nextJob([])?.idle) return;
     if (document.hidden || this.busy()) {
       this.idleSlice = setTimeout(() => this.countIdly(), untouchedMs);
     } else if (simulator.query("count")) {
