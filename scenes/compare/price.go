@@ -67,21 +67,13 @@ func (p Pair) Prices(original, changed Counts) (all []Price, sentences string) {
 
 // median returns that of the runs which have a quantity, 0 if they are too few, and whether a client gives up in that run.
 func (c Counts) median(q scenes.Quantity) (amount int64, givesUp bool) {
-	var all []int64
-	for _, r := range c {
-		if amount := q.Of(r); amount > 0 {
-			all = append(all, amount)
-		}
-	}
+	all := slices.DeleteFunc(slices.Clone(c), func(r scenes.Result) bool { return q.Of(r) <= 0 })
 	if len(all) < leastSeeds {
 		return 0, false
 	}
-	slices.Sort(all)
-	amount = all[(len(all)-1)/2]
-	for _, r := range c {
-		givesUp = givesUp || q.Of(r) == amount && q.EndsInGivingUp(r)
-	}
-	return amount, givesUp
+	slices.SortFunc(all, func(a, b scenes.Result) int { return cmp.Compare(q.Of(a), q.Of(b)) })
+	middle := all[(len(all)-1)/2]
+	return q.Of(middle), q.EndsInGivingUp(middle)
 }
 
 // figures writes both amounts for a sentence.

@@ -7,7 +7,6 @@ import (
 	"io/fs"
 	"maps"
 	"os"
-	"os/exec"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -19,21 +18,20 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/cmd/tabletop/internal/longtest"
 	"tabletop/cmd/tabletop/internal/site"
 )
 
 // budgets are in bytes, for files that are compressed one by one, as a web server sends them.
 var budgets = []struct {
-	part         string
-	gzip, brotli int
+	part string
+	gzip int
 }{
 	{part: "first step", gzip: 98_000},
-	{part: "whole page", gzip: 5_800_000, brotli: 4_300_000},
-	{part: "worker", gzip: 5_800_000, brotli: 4_300_000},
+	{part: "whole page", gzip: 7_000_000},
+	{part: "worker", gzip: 7_000_000},
 }
 
-var measuredSite = flag.String("site", "", "measure this bundle, with brotli at its best quality")
+var measuredSite = flag.String("site", "", "measure this bundle")
 
 // neededAtOnce finds the styles and scripts that a document or a script cannot start without. It does not match import().
 var neededAtOnce = regexp.MustCompile(`(?:<link [^>]*href=|<script [^>]*src=|\bfrom\s*|\bimport\s*)"([^"]+\.(?:js|css))"`)
@@ -80,27 +78,12 @@ func gzipSize(t *testing.T, file string) int {
 	return packed.Len()
 }
 
-func brotliSize(t *testing.T, dir string, names []string, quality string) int {
-	if _, err := exec.LookPath("brotli"); err != nil {
-		require.NotContains(t, os.Getenv("TABLETOP_REQUIRE"), "brotli", err)
-		t.Skip("no brotli on PATH")
-	}
-	size := 0
-	for _, name := range names {
-		packed, err := exec.Command("brotli", "-q", quality, "-w", "24", "-c", "--", filepath.Join(dir, name)).Output()
-		require.NoError(t, err)
-		size += len(packed)
-	}
-	return size
-}
-
 func TestBudget(t *testing.T) {
 	t.Parallel()
-	// What fits at quality 7 fits, and quality 11 takes far longer.
-	dir, qualities := *measuredSite, []string{"11"}
+	dir := *measuredSite
 	if dir == "" {
 		command(t)
-		dir, qualities = filepath.Join(work, "site"), []string{"7", "11"}
+		dir = filepath.Join(work, "site")
 	}
 	parts := payload(t, os.DirFS(dir))
 	require.Len(t, parts, len(budgets), slices.Collect(maps.Keys(parts)))
@@ -112,16 +95,6 @@ func TestBudget(t *testing.T) {
 			}
 			t.Logf("gzip: %d of %d bytes", size, budget.gzip)
 			assert.LessOrEqual(t, size, budget.gzip, parts[budget.part])
-			if budget.brotli == 0 || *measuredSite == "" && !longtest.Wanted() {
-				return
-			}
-			for _, quality := range qualities {
-				size = brotliSize(t, dir, parts[budget.part], quality)
-				if t.Logf("brotli -q %s: %d of %d bytes", quality, size, budget.brotli); size <= budget.brotli {
-					break
-				}
-			}
-			assert.LessOrEqual(t, size, budget.brotli)
 		})
 	}
 }

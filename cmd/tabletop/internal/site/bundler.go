@@ -11,6 +11,9 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
+// oldestBrowsers are those that docs/install.md promises. Nested style rules, for one, are flattened for them.
+var oldestBrowsers = []api.Engine{{Name: api.EngineSafari, Version: "16.4"}}
+
 // bundler joins and minifies scripts and styles with esbuild.
 type bundler struct {
 	sources fs.FS
@@ -42,7 +45,7 @@ func (b bundler) split(entry string) (map[string][]byte, error) {
 func (b bundler) options(entry string) api.BuildOptions {
 	options := api.BuildOptions{
 		EntryPoints: []string{entry}, Bundle: true, Format: api.FormatESModule, Target: api.ES2022, Charset: api.CharsetUTF8,
-		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true,
+		MinifyWhitespace: true, MinifyIdentifiers: true, MinifySyntax: true, Engines: oldestBrowsers,
 		Plugins: []api.Plugin{{Name: "sources", Setup: func(plugin api.PluginBuild) {
 			plugin.OnResolve(api.OnResolveOptions{Filter: "."}, b.resolve)
 			plugin.OnLoad(api.OnLoadOptions{Filter: "."}, b.load)

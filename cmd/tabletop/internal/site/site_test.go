@@ -141,3 +141,18 @@ func TestTokens(t *testing.T) {
 		}
 	}
 }
+
+// Safari 16.4 drops a rule that stands inside another one, unless the outer one is an at-rule such as @media.
+func TestNoStyleRuleIsNested(t *testing.T) {
+	nested := regexp.MustCompile(`(?:^|[{}])[^@{}]+\{[^{}]*\{`)
+	require.Regexp(t, nested, "@media print{html{color:red;body{margin:0}}}")
+	sheets, err := filepath.Glob("../../../../wasm/page/*.css")
+	require.NoError(t, err)
+	require.NotEmpty(t, sheets)
+	s := testSite(t, "")
+	for _, sheet := range sheets {
+		answer := get(s, "/wasm/page/"+filepath.Base(sheet))
+		require.Equal(t, http.StatusOK, answer.Code)
+		assert.Empty(t, nested.FindString(answer.Body.String()), sheet)
+	}
+}

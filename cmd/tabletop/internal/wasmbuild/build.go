@@ -29,12 +29,7 @@ func buildFlags() []string {
 		"github.com/anishathalye/...", "archive/zip", "bufio", "container/...", "context", "crypto/...", "embed",
 		"encoding/base...", "encoding/csv", "encoding/gob", "encoding/hex", "encoding/json", // not binary, by which logs are read
 		"fmt", "go/...", "hash/...", "html", "image/...", "io/...", "iter", "log/...", "math/big", "math/rand/...", "net", "net/netip", "net/url",
-		"os/...", "path/...", "reflect", "regexp/...", "syscall", "syscall/js", "text/...", "unique", "weak",
-		// Ours that run once for an incident or a result.
-		"tabletop/incident/...", "tabletop/replay/internal/turning", "tabletop/replay/internal/summary", "tabletop/replay/internal/words",
-		"tabletop/replay/internal/incidents", "tabletop/replay/playback", "tabletop/replay/report", "tabletop/render/postmortem",
-		"tabletop/render/slide", "tabletop/scenes/class", "tabletop/scenes/drill", "tabletop/scenes/compare", "tabletop/engine/calls",
-		"tabletop/wasm/internal/navigator", "tabletop/wasm/internal/menu"} {
+		"os/...", "path/...", "reflect", "regexp/...", "syscall", "syscall/js", "text/...", "unique", "weak"} {
 		flags = append(flags, "-gcflags="+pattern+"=-l")
 	}
 	return flags
