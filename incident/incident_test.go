@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
@@ -26,12 +27,7 @@ import (
 
 var rewrite = flag.Bool("rewrite", false, "write the golden scene")
 
-func seeds(short, long int) int {
-	if os.Getenv("TABLETOP_LONG") != "" {
-		return long
-	}
-	return short
-}
+func seeds(short, long int) int { return sweeptest.Size(short, long) }
 
 // logsBelow reads a folder, with some words of its files replaced.
 func logsBelow(t *testing.T, dir string, replace ...string) *replay.Import {

@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/incident/internal/etcdconf"
 	"tabletop/replay"
@@ -98,6 +99,9 @@ func TestRealEtcdStartsWithEveryAdvisedSetOfFlags(t *testing.T) {
 	var all sync.WaitGroup // they mostly wait for their first election, so more run at once than there are processors
 	// The defaults, OpenShift's slow profile, the limits, and timers that do not divide.
 	for _, logged := range [][2]trace.Time{{100, 1000}, {500, 2500}, {100, 500}, {20, 100}, {1000, 10_000}, {3000, 15_000}, {333, 1667}, {100, 5000}} {
+		if waitsLong := logged[1] > 2500; waitsLong && !sweeptest.Whole() {
+			continue
+		}
 		all.Go(func() {
 			t.Run(fmt.Sprint(logged), func(t *testing.T) { followAdvice(t, withTimers(version, logged[0], logged[1])) })
 		})

@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
@@ -60,6 +61,39 @@ func logsOf(t *testing.T, dir string) (all []captured) {
 	}
 	return all
 }
+
+// input is a folder of logs. The sweeps share it, and must not change it.
+type input struct {
+	read  sync.Once
+	files []captured
+	// whole imports all files, and ofServers those that are no client history.
+	whole, ofServers func() (*replay.Import, error)
+}
+
+var inputs sync.Map // by folder
+
+// inputOf reads and imports each folder only once.
+func inputOf(t *testing.T, dir string) *input {
+	entry, _ := inputs.LoadOrStore(dir, &input{})
+	in := entry.(*input)
+	in.read.Do(func() {
+		o := options()
+		o.Stops = true
+		importOnce := func(files []captured) func() (*replay.Import, error) {
+			return sync.OnceValues(func() (*replay.Import, error) { return replay.Read(sources(files), o) })
+		}
+		in.files = logsOf(t, dir)
+		in.whole = importOnce(in.files)
+		in.ofServers = in.whole
+		if logs := withoutHistory(in.files); len(logs) < len(in.files) {
+			in.ofServers = importOnce(logs)
+		}
+	})
+	return in
+}
+
+// isVaried reports whether a folder is among those whose logs are also cut, mixed and taken apart.
+func isVaried(dir string) bool { return sweeptest.Takes(filepath.Base(dir), 4) }
 
 func withoutHistory(all []captured) []captured {
 	return slices.DeleteFunc(slices.Clone(all), func(c captured) bool { return strings.HasSuffix(c.name, ".ndjson") })
@@ -112,10 +146,9 @@ func TestAuditOfAllInputs(t *testing.T) {
 	for _, dir := range folders {
 		t.Run(dir, func(t *testing.T) {
 			t.Parallel()
-			all := logsOf(t, dir)
-			withStops := options()
-			withStops.Stops = true
-			whole, err := replay.Read(sources(all), withStops)
+			in := inputOf(t, dir)
+			all := in.files
+			whole, err := in.whole()
 			if err != nil || len(whole.Report.Nodes) == 0 { // a history alone, or files that are refused
 				return
 			}
@@ -126,9 +159,11 @@ func TestAuditOfAllInputs(t *testing.T) {
 				compared[rule] += n
 			}
 			mu.Unlock()
-			for how, files := range parts(all, whole) {
-				m, _ := replay.Read(sources(files), options()) // a part may have no line left
-				assert.Empty(t, audited(m.Report, m.Report, files), how)
+			if isVaried(dir) {
+				for how, files := range parts(all, whole) {
+					m, _ := replay.Read(sources(files), options()) // a part may have no line left
+					assert.Empty(t, audited(m.Report, m.Report, files), how)
+				}
 			}
 			var file bytes.Buffer
 			require.NoError(t, trace.Write(&file, whole.Trace))

@@ -78,7 +78,7 @@ func TestAClaimThatFailsGivesWayToItsLines(t *testing.T) {
 		faults[0].Claim = faults[0].With("count", claim.Counted(4))
 	})
 	require.NoError(t, err)
-	assertSays(t, strings.Join(m.Report.Summary, "\n"), []string{"is withheld", `"slow fdatasync"`, "incomplete", "!4 syncs"})
+	assertSays(t, strings.Join(m.Report.Summary, "\n"), []string{"is withheld", `"slow fdatasync took=20s`, "incomplete", "!4 syncs"})
 	require.Len(t, m.Report.Withheld, 1)
 	assert.Contains(t, m.Report.Withheld[0].Quotes[0].Text, "took=20s")
 }

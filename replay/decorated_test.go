@@ -15,18 +15,14 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
 
 // seeds returns how many seeds a property is tried with.
-func seeds(usual int) uint64 {
-	if long() {
-		return uint64(20 * usual)
-	}
-	return uint64(usual)
-}
+func seeds(usual int) uint64 { return sweeptest.Size(uint64(usual), uint64(20*usual)) }
 
 func eachLine(log []byte, change func(number int, line string) string) (out []byte) {
 	number := 0
@@ -144,7 +140,7 @@ func TestAnExcerptInventsNothing(t *testing.T) {
 	for _, path := range []string{"kudu/run1-3266", "kudu/run2-ddl", "kudu/run4-migrate", "etcd/run1", "etcd/run3-debug", "cassandra/run1-lwt"} {
 		logs := capturedBelow(t, capturetest.Path(t, "captures/"+path))
 		whole := read(t, logs, options()).Report
-		for seed := range seeds(12) {
+		for seed := range sweeptest.Size[uint64](4, 240) {
 			part, how := excerpt(logs, rand.New(rand.NewPCG(seed, 1)))
 			m, _ := replay.Read(sources(part), options())
 			for _, f := range m.Report.Findings {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/report"
 )
 
@@ -296,7 +297,7 @@ func peerThings() []many {
 // What happens again and again is told in a report of a size that can be read, and what was left out is said.
 func TestManyThings(t *testing.T) {
 	times := 120
-	if long() {
+	if sweeptest.Whole() {
 		times = 300
 	}
 	for _, c := range manyThings() {

@@ -11,6 +11,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/report"
 )
 
@@ -93,7 +94,7 @@ func TestCutAtEveryLine(t *testing.T) {
 			continue
 		}
 		for n, at := range headers(c.data)[1:] {
-			if n%4 != i%4 && !long() {
+			if n%4 != i%4 && !sweeptest.Whole() {
 				continue
 			}
 			pieces := slices.Concat(all[:i], []captured{{c.name + ".1", c.data[:at]}, {c.name, c.data[at:]}}, all[i+1:])

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/source"
@@ -69,7 +70,7 @@ func TestLimitsOfNodesAndGroups(t *testing.T) {
 		{crowd, func(i int) string { return leads(int64(i), masters, uuid(i), 1) }, "more than 4096 nodes: at least 95904 left out, with their lines"},
 		{crowd, func(i int) string { return leads(int64(i), uuid(i+7), uuid(i%12), 1) }, "more than 60000 raft groups: at least 40001 left out"},
 	}
-	if !long() {
+	if !sweeptest.Whole() {
 		limits = limits[1:2]
 	}
 	for _, c := range limits {

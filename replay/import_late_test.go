@@ -10,6 +10,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/report"
 )
 
@@ -43,7 +44,7 @@ func TestNothingIsMadeUpBeforeALogBegins(t *testing.T) {
 				continue
 			}
 			for n, at := range headers(c.data) {
-				if n%4 != i%4 && !long() {
+				if n%4 != i%4 && !sweeptest.Whole() {
 					continue
 				}
 				r := read(t, without(all, i, at), options()).Report

@@ -7,7 +7,6 @@ import (
 	"compress/gzip"
 	"encoding/json"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
@@ -39,6 +39,9 @@ func recordings(t *testing.T) map[string][]captured {
 		all[id] = capturedBelow(t, filepath.Join("..", "scenes", "recorded", id))
 	}
 	for _, path := range []string{"kudu/run1-3266", "kudu/run2-ddl", "etcd/run1", "cassandra/run2-trace"} {
+		if strings.HasPrefix(path, "kudu/") && !sweeptest.Whole() { // the cuts above stand for these large ones
+			continue
+		}
 		if dir, ok := capturetest.Find(t, "captures/"+path); ok {
 			all[path] = capturedBelow(t, dir)
 		}
@@ -102,9 +105,6 @@ func essence(t testing.TB, m *replay.Import) string {
 func isLog(name string) bool {
 	return !strings.HasSuffix(name, "members.json") && !strings.HasSuffix(name, ".ndjson")
 }
-
-// long says whether a test tries all that it can, or some of it.
-func long() bool { return os.Getenv("TABLETOP_LONG") != "" }
 
 // eachLog changes the logs of a set, and leaves histories and names alone.
 func eachLog(all []captured, change func(c captured) []captured) (out []captured) {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay"
 )
 
@@ -36,12 +37,12 @@ func TestLinesInAnyOrderAndAtAnyNodeAreRead(t *testing.T) {
 			folders = append(folders, "testdata/advice/"+entry.Name())
 		}
 	}
-	seeds := uint64(3)
-	if os.Getenv("TABLETOP_LONG") != "" {
-		seeds = 60
-	}
+	seeds := sweeptest.Size[uint64](3, 60)
 	for _, folder := range folders {
-		logs := logsOf(t, folder)
+		if !isVaried(folder) {
+			continue
+		}
+		logs := inputOf(t, folder).files
 		require.NotEmpty(t, logs, folder)
 		for seed := range seeds {
 			assert.NotPanics(t, func() {

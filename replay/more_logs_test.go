@@ -18,11 +18,15 @@ import (
 func eachWholeInput(t *testing.T, test func(t *testing.T, logs []captured, whole report.Report)) {
 	t.Parallel()
 	for _, dir := range auditedFolders(t) {
+		if !isVaried(dir) {
+			continue
+		}
 		t.Run(dir, func(t *testing.T) {
 			t.Parallel()
-			logs := withoutHistory(logsOf(t, dir))
-			if whole, err := replay.Read(sources(logs), options()); err == nil && whole.Report.Clusters == 1 {
-				test(t, logs, whole.Report)
+			in := inputOf(t, dir)
+			whole, err := in.ofServers()
+			if err == nil && whole.Report.Clusters == 1 {
+				test(t, withoutHistory(in.files), whole.Report)
 			}
 		})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -83,10 +84,7 @@ func hunt(t *testing.T, s *Scene, o Options, seeds uint64) (tally Tally) {
 func TestCalibration(t *testing.T) {
 	t.Parallel()
 	s := find(t, "kudu-3266")
-	seeds := uint64(150)
-	if os.Getenv("TABLETOP_LONG") != "" {
-		seeds = 2000
-	}
+	seeds := sweeptest.Size[uint64](150, 2000)
 	var b strings.Builder
 	var tallies []Tally
 	for _, c := range clusters() {
@@ -129,10 +127,7 @@ func TestABurntTermBesideAKilledVoter(t *testing.T) {
 	require.NoError(t, err)
 	s, err := Parse("killed-leader.scene", source)
 	require.NoError(t, err)
-	seeds := uint64(300)
-	if os.Getenv("TABLETOP_LONG") != "" {
-		seeds = 2000
-	}
+	seeds := sweeptest.Size[uint64](300, 2000)
 	tally := hunt(t, s, Options{}, seeds)
 	burnt := Distribute(tally.Measures.BurntFailovers)
 	t.Log(share(len(tally.Measures.BurntFailovers), tally.Runs), milliseconds(burnt))

@@ -1,22 +1,17 @@
 package scenes
 
 import (
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
 // seedsOf returns how many seeds a claim is tried with: few in an ordinary test, many in a long one.
-func seedsOf(few, many uint64) uint64 {
-	if os.Getenv("TABLETOP_LONG") != "" {
-		return many
-	}
-	return few
-}
+func seedsOf(few, many uint64) uint64 { return sweeptest.Size(few, many) }
 
 // What docs/figures.md says of the switches, beside the table of the recorded cluster.
 func TestWhatTheSwitchesDo(t *testing.T) {
@@ -67,7 +62,7 @@ func TestElectionsOfKudu(t *testing.T) {
 		require.Greater(t, d, trace.Time(5_500_000))
 		require.Less(t, d, trace.Time(9_000_000))
 	}
-	if os.Getenv("TABLETOP_LONG") != "" {
+	if sweeptest.Whole() {
 		require.NotEmpty(t, tally.Measures.BurntFailovers)
 	}
 }

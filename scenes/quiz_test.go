@@ -115,6 +115,7 @@ func TestTheReportHasTheQuestions(t *testing.T) {
 		{"text":"No, it is told that table-1 exists.","right":false},
 		{"text":"No, it is told nothing.","right":false}],"answer":0,
 		"because":"A answered from its own memory, which had not changed since before the pause. It asked nobody whether it still leads.",
+		"id":"q1-9e41df3f","option_ids":["5eaa8077","3dac47ad","19af012a"],
 		"asked_us":%d,"decided_us":%d,"event":%d}`, asked.At, told.At, r.Stops[7].Event), string(encoded))
 }
 

@@ -2,7 +2,6 @@ package scenes
 
 import (
 	"fmt"
-	"os"
 	"runtime"
 	"strings"
 	"sync"
@@ -11,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -131,7 +131,7 @@ func exerciseSeeds(from, to uint64) exercise {
 
 func TestRandomSchedules(t *testing.T) {
 	t.Parallel()
-	long := os.Getenv("TABLETOP_LONG") != ""
+	long := sweeptest.Whole()
 	n := seedsOf(150, 10_000)
 	shares := make([]exercise, runtime.GOMAXPROCS(0))
 	var running sync.WaitGroup

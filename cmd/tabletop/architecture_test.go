@@ -88,6 +88,7 @@ func table() map[string]row {
 		"cmd/tabletop/internal/course": {11, nil}, "cmd/tabletop/internal/lab": {11, nil},
 		"cmd/tabletop/internal/site": {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {13, nil}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
+		"engine/sweeptest":               {0, nil},
 		"cmd/tabletop/internal/longtest": {0, nil},
 	}
 	for _, stage := range stages() {
@@ -239,7 +240,7 @@ func pure(own string) bool {
 	switch own {
 	case "engine", "replay", "render/draw", "render/view", "render/player", "wasm/internal/live", "scenes/explore", "scenes/compare", "scenes/internal/search":
 		return true
-	case "replay/capturetest": // only tests import it
+	case "replay/capturetest", "engine/sweeptest": // only tests import them
 		return false
 	}
 	return strings.HasPrefix(own, "engine/") || strings.HasPrefix(own, "replay/") || strings.HasPrefix(own, "render/view/")

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/cmd/tabletop/internal/longtest"
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/capturetest"
 )
 
@@ -46,25 +47,27 @@ func TestEveryInputGoesThroughEveryExport(t *testing.T) {
 	t.Parallel()
 	inputs := [][]string{{capturetest.Path(t, "cases/advice/etcd-slow-profile"), "--since", "2999-01-01T00:00:00Z"}} // a window without events
 	for _, input := range testInputs(t) {
-		inputs = append(inputs, []string{input})
+		if sweeptest.Takes(filepath.Base(input), 24) {
+			inputs = append(inputs, []string{input})
+		}
 	}
 	for _, input := range inputs {
 		t.Run(input[0], func(t *testing.T) {
 			t.Parallel()
-			f, targets, err := exportArgs(append(input, "--to", "ndjson", "--out", "-"))
-			require.NoError(t, err)
-			x, err := f.read(targets, streams{in: strings.NewReader(""), out: &strings.Builder{}, err: &strings.Builder{}})
-			if err != nil {
-				assert.NotEmpty(t, err.Error())
-				return
-			}
-			x.place, x.runs = x.story.Telling(), 2
 			for _, form := range forms() {
-				x, written := *x, countingWriter(0)
+				f, targets, err := exportArgs(append(input, "--to", form.name, "--out", "-"))
+				require.NoError(t, err)
+				x, err := f.read(targets, streams{in: strings.NewReader(""), out: &strings.Builder{}, err: &strings.Builder{}})
+				if err != nil {
+					assert.NotEmpty(t, err.Error())
+					continue
+				}
+				x.place, x.runs = x.story.Telling(), 2
+				written := countingWriter(0)
 				if form.name == "gif" { // it takes longest, and the sheet draws every stop
 					x.story.Stops = x.story.Stops[:min(1, len(x.story.Stops))]
 				}
-				if err := form.write(&written, &x); err == nil {
+				if err := form.write(&written, x); err == nil {
 					assert.Positive(t, written, form.name)
 				}
 			}

@@ -58,7 +58,7 @@ func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
 				lines := strings.Split(string(file), "\n")
 				record := lines[number-1]
 				if strings.HasPrefix(record, "ERROR") { // Java's exception is on the next line
-					record += lines[number]
+					record += "\n" + lines[number]
 				}
 				assert.Subset(t, word.FindAllString(record, -1), word.FindAllString(part("text"), -1), "%s: %s", dir, m[0])
 				compared[form]++

@@ -3,7 +3,6 @@ package calls_test
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"strconv"
 	"strings"
 	"testing"
@@ -13,6 +12,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -150,7 +150,7 @@ func committed(t *trace.Trace) map[string][]vocab.EntryID {
 	return all
 }
 
-func schedules() uint64 { return pick[uint64](os.Getenv("TABLETOP_LONG") != "", 1000, 25) }
+func schedules() uint64 { return sweeptest.Size[uint64](25, 1000) }
 
 func TestTheEnginesCallsShowItsLeadersAndCommitsAndNoFindingOrStall(t *testing.T) {
 	t.Parallel()

@@ -13,6 +13,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -103,12 +104,7 @@ var casTests = map[string]string{
 	"T6": booting + partial + dropFrom1 + w2 + "node1;" + joined + "filter node3 node2 prepare,propose;" + w2 + "node3",
 }
 
-func seeds(few, many uint64) uint64 {
-	if os.Getenv("TABLETOP_LONG") != "" {
-		return many
-	}
-	return few
-}
+func seeds(few, many uint64) uint64 { return sweeptest.Size(few, many) }
 
 func TestTheOutcomesOfCASTest(t *testing.T) {
 	const refused, none = "not applied: v1=1", "<not found>"

@@ -2,7 +2,6 @@ package cassandra
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"testing"
 
@@ -11,6 +10,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/netsim"
 	"tabletop/engine/sim"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -89,12 +89,7 @@ func randomRun(t testing.TB, seed uint64, o Options) []trace.Operation {
 }
 
 // randomRuns is the budget of a safe ring, and of its unsafe twin.
-func randomRuns() uint64 {
-	if os.Getenv("TABLETOP_LONG") != "" {
-		return 10_000
-	}
-	return 300
-}
+func randomRuns() uint64 { return sweeptest.Size[uint64](300, 10_000) }
 
 func TestRandomFaultsLeaveAStableRingLinearizable(t *testing.T) {
 	runs := randomRuns()

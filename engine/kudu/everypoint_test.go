@@ -3,7 +3,6 @@ package kudu
 import (
 	"cmp"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -11,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -127,7 +127,7 @@ func outages(moments []int) (all []outage) {
 func TestAnyProcessMayFailAtEveryMomentOfAChange(t *testing.T) {
 	t.Parallel()
 	masters, others := 311, 997 // one of so many
-	if os.Getenv("TABLETOP_LONG") != "" {
+	if sweeptest.Whole() {
 		masters, others = 1, 11
 	}
 	for name, b := range map[string]Behaviour{"0.10": Version010(), "1.17": Version117()} {

@@ -2,7 +2,6 @@ package kudu
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +12,7 @@ import (
 	"tabletop/engine/proc"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -36,12 +36,7 @@ type stress struct {
 }
 
 // stressSeeds is how many seeds of each version are tried: thousands on demand.
-func stressSeeds() uint64 {
-	if os.Getenv("TABLETOP_LONG") != "" {
-		return 700
-	}
-	return 10
-}
+func stressSeeds() uint64 { return sweeptest.Size[uint64](10, 700) }
 
 func newStress(t *testing.T, seed uint64, b Behaviour) *stress {
 	s := &stress{seed: seed, rig: rig{t: t, k: sim.New(seed), b: trace.NewBuilder(trace.Header{Seed: seed})}}

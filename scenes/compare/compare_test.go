@@ -2,25 +2,21 @@ package compare_test
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 )
 
-// seeds returns as many as the page counts in a long run, else enough to tell the ends of a knob apart.
-func seeds(long int) int {
-	if os.Getenv("TABLETOP_LONG") != "" {
-		return long
-	}
-	return 24
-}
+// seeds returns as many as the page counts in a whole sweep, else enough to tell the ends of a knob apart.
+func seeds(long int) int { return sweeptest.Size(24, long) }
 
 func find(t *testing.T, id string) *scenes.Scene {
 	sc, err := scenes.Find(id)
@@ -39,6 +35,16 @@ func count(t *testing.T, sc *scenes.Scene, o scenes.Options, n int) compare.Coun
 	c, err := compare.Count(sc, o, 1, n)
 	require.NoError(t, err)
 	return c
+}
+
+func countKnob(t *testing.T, sc *scenes.Scene, o scenes.Options, n int) compare.Counts {
+	c, err := compare.CountKnob(sc, o, 1, n)
+	require.NoError(t, err)
+	return c
+}
+
+func scenesWithAKnob() []*scenes.Scene {
+	return slices.DeleteFunc(scenes.Catalogue(), func(sc *scenes.Scene) bool { return sc.Knob == nil })
 }
 
 // knobs has for each what its sentence says of a bad run and of another, and at which end most runs are bad.
@@ -62,17 +68,13 @@ func knobs() map[string]struct {
 }
 
 func TestTheBarsOfAKnobAreTheCountsOfAHunt(t *testing.T) {
-	for _, sc := range scenes.Catalogue() {
-		if sc.Knob == nil {
-			continue
-		}
-		require.Contains(t, knobs(), sc.ID)
+	for _, sc := range scenesWithAKnob() {
 		t.Run(sc.ID, func(t *testing.T) {
 			t.Parallel()
 			for _, value := range sc.Knob.Values {
 				var tally scenes.Tally
 				o := sc.Knob.Options(value)
-				for o.Seed = 1; tally.Runs < seeds(compare.KnobRuns)/2; o.Seed++ {
+				for o.Seed = 1; tally.Runs < sweeptest.Size(4, compare.KnobRuns); o.Seed++ {
 					sample, err := sc.Measure(o)
 					require.NoError(t, err)
 					tally.Add(sample)
@@ -81,21 +83,26 @@ func TestTheBarsOfAKnobAreTheCountsOfAHunt(t *testing.T) {
 				if name := sc.BadText(o.Variant); name != "" {
 					want = tally.Counts[slices.IndexFunc(tally.Counts, func(c scenes.Count) bool { return c.Text == name })].Runs
 				}
-				assert.Equal(t, want, count(t, sc, o, tally.Runs).Bad(), value)
+				bar := countKnob(t, sc, o, tally.Runs)
+				assert.Equal(t, want, bar.Bad(), value)
+				for i, whole := range count(t, sc, o, tally.Runs) {
+					assert.Equal(t, whole.Bad, bar[i].Bad, "%s, seed %d", value, i+1)
+					assert.Equal(t, whole.Roles, bar[i].Roles, "%s, seed %d", value, i+1)
+				}
 			}
 		})
 	}
 }
 
 func TestTheEndsOfAKnobDifferAsItsSentencesSay(t *testing.T) {
-	for id, want := range knobs() {
-		t.Run(id, func(t *testing.T) {
+	for _, sc := range scenesWithAKnob() {
+		require.Contains(t, knobs(), sc.ID)
+		t.Run(sc.ID, func(t *testing.T) {
 			t.Parallel()
-			sc := find(t, id)
-			k := sc.Knob
+			k, want := sc.Knob, knobs()[sc.ID]
 			for i, value := range []string{k.Values[0], k.Values[len(k.Values)-1]} {
 				o := k.Options(value)
-				o.Seed = count(t, sc, o, seeds(compare.KnobRuns)).Typical()
+				o.Seed = countKnob(t, sc, o, seeds(compare.KnobRuns)).Typical()
 				assert.Equal(t, want.badFirst == (i == 0), run(t, sc, o).Bad, "a typical run at %s", value)
 			}
 			for n, value := range k.Values {
@@ -112,14 +119,24 @@ func TestTheEndsOfAKnobDifferAsItsSentencesSay(t *testing.T) {
 }
 
 func TestTheModelIsNearTheRealPoints(t *testing.T) {
-	for _, id := range []string{"etcd-slow-disk", "cassandra-17461"} {
-		sc := find(t, id)
-		require.NotEmpty(t, sc.Knob.Real)
+	points := 0
+	for _, sc := range scenesWithAKnob() {
 		for _, real := range sc.Knob.Real {
-			bad := count(t, sc, sc.Knob.Options(real.Value), compare.KnobRuns).Bad()
-			assert.InDelta(t, 100*real.Bad/real.Runs, bad, 15, "%s at %s", id, real.Value)
+			bad := countKnob(t, sc, sc.Knob.Options(real.Value), compare.KnobRuns).Bad()
+			assert.InDelta(t, 100*real.Bad/real.Runs, bad, 15, "%s at %s", sc.ID, real.Value)
+			points++
 		}
 	}
+	assert.Positive(t, points)
+}
+
+func TestAKnobsRunEndsAtItsVerdict(t *testing.T) {
+	sc := find(t, "kudu-server-dies")
+	o := sc.Knob.Options("0s")
+	whole, early := count(t, sc, o, 1)[0], countKnob(t, sc, o, 1)[0]
+	assert.True(t, whole.Bad && early.Bad)
+	assert.Equal(t, check.Timeout, whole.Outcome)
+	assert.Equal(t, check.Clean, early.Outcome, "the write that times out comes after the verdict")
 }
 
 // history lists who was elected and what clients were told up to a stop, without the times.

@@ -2,7 +2,6 @@ package drill_test
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/scenes"
@@ -17,14 +17,7 @@ import (
 	"tabletop/scenes/drill"
 )
 
-func long() bool { return os.Getenv("TABLETOP_LONG") != "" }
-
-func seeds() uint64 {
-	if long() {
-		return 500
-	}
-	return 40
-}
+func seeds() uint64 { return sweeptest.Size[uint64](40, 500) }
 
 func run(t *testing.T, seed uint64, variant string) *scenes.Run {
 	t.Helper()
@@ -195,7 +188,7 @@ func (known trials) bad(t *testing.T, a drill.Answer, variant string, first uint
 func TestAChangeCalledHelpfulHelpsWithOtherSeedsToo(t *testing.T) {
 	t.Parallel()
 	runs, others, known := 10, 10, trials{}
-	if long() {
+	if sweeptest.Whole() {
 		runs, others = drill.Runs, 25
 	}
 	for seed := uint64(1); seed <= seeds(); seed++ {

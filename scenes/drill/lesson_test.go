@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/scenes"
@@ -97,7 +98,7 @@ func (known trials) effect(t *testing.T, a drill.Answer, first uint64, runs int)
 func TestTheUsefulChangeHelpsInEachIncidentOfTheLessons(t *testing.T) {
 	t.Parallel()
 	runs, known := 10, trials{}
-	if long() {
+	if sweeptest.Whole() {
 		runs = drill.Runs
 	}
 	for seed := uint64(1); seed <= seeds(); seed++ {

@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/scenes"
@@ -91,7 +92,7 @@ func TestWhatIsExpectedToHoldHoldsAndWhatIsOfferedDoesNot(t *testing.T) {
 		t.Run(c.scene+" "+c.find, func(t *testing.T) {
 			t.Parallel()
 			o, runs := options(c.find, "", c.settings), uint64(50)
-			if long() {
+			if sweeptest.Whole() {
 				runs = 3000
 			}
 			s := search(t, c.scene, o)

@@ -12,12 +12,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/scenes/explore"
 )
-
-func long() bool { return os.Getenv("TABLETOP_LONG") != "" }
 
 // options takes the faults and the settings as the command line has them.
 func options(find, faults, settings string) explore.Options {
@@ -134,7 +133,7 @@ func TestKnownFailuresAreFound(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s, from := search(t, c.scene, c.Options), []uint64{1}
-			if long() {
+			if sweeptest.Whole() {
 				from = append(from, 1_000_000)
 			}
 			for _, from := range from {
@@ -180,7 +179,7 @@ func TestNothingIsFoundWhereItIsSafe(t *testing.T) {
 		"etcd":                   {"sandbox-etcd", "", "", "", "sync=after-ack", 100, 1000},
 		"etcd with check-quorum": {"sandbox-etcd", explore.NoLeader, "partition,crash,cut", "", "check-quorum=false", 0, 300},
 	} {
-		if long() {
+		if os.Getenv("TABLETOP_LONG") != "" { // some twins are caught only in that many runs
 			c.runs = c.longRuns
 		}
 		if c.runs > 0 {

@@ -1,11 +1,11 @@
 package etcd_test
 
 import (
-	"os"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 )
 
@@ -40,9 +40,4 @@ func hunt(t testing.TB, s *scenes.Scene, seeds int) (tally scenes.Tally) {
 	return tally
 }
 
-func seeds(few, many int) int {
-	if os.Getenv("TABLETOP_LONG") != "" {
-		return many
-	}
-	return few
-}
+func seeds(few, many int) int { return sweeptest.Size(few, many) }

@@ -29,7 +29,11 @@ var (
 )
 
 // Begins reports whether the beginning of a file is like ksck's output.
-func Begins(sample []byte) bool { return heading.Match(sample) || tabletLine.Match(sample) }
+func Begins(sample []byte) bool {
+	// Every log is asked, and the expression alone would try each of its lines.
+	hasHeading := bytes.Contains(sample, []byte("Summary")) && heading.Match(sample)
+	return hasHeading || tabletLine.Match(sample)
+}
 
 // longestName is how much of a table's name the lines of logs are read for.
 const longestName = 200

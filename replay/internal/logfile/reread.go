@@ -39,14 +39,15 @@ func (l *Log) Record(line int) string {
 		next()
 	}
 	record := next()
-	if below := next(); len(record) > 0 && len(below) > 0 && l.Dialect != nil && !l.isHeader(below) {
+	if below := next(); len(record) > 0 && len(below) > 0 && l.Dialect != nil && !l.isHeader(below, text.NewSink()) {
 		record = slices.Concat(record, []byte("\n"), below)
 	}
 	return strings.ToValidUTF8(string(record), "\uFFFD")
 }
 
-func (l *Log) isHeader(line []byte) bool {
-	s := text.NewSink()
+// isHeader parses a line into a sink, in which the dialect keeps its parser for the next call.
+func (l *Log) isHeader(line []byte, s *text.Sink) bool {
+	s.Reset()
 	l.Dialect.Parse(text.Region{Bytes: line, Own: len(line), First: true, Last: true}, s)
 	return s.Headers > 0
 }
@@ -73,12 +74,12 @@ func (l *Log) findCommonWord() string {
 	b := make([]byte, l.Entry.Size)
 	n, _ := l.Entry.ReadAt(b, 0) // what could be read is enough
 	var messages []string
-	tried := 0
+	tried, sink := 0, text.NewSink()
 	for line := range bytes.Lines(b[:n]) {
 		if tried++; len(messages) == enough || tried > 8*enough {
 			break
 		}
-		if line = bytes.TrimSpace(line); l.isHeader(line) {
+		if line = bytes.TrimSpace(line); l.isHeader(line, sink) {
 			message, _ := Message(string(line))
 			messages = append(messages, strings.ToLower(loggerName.ReplaceAllString(message, "")))
 		}

@@ -1,13 +1,13 @@
 package navigator
 
 import (
-	"os"
 	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 	"tabletop/scenes/compare"
 	"tabletop/scenes/impact"
@@ -59,8 +59,8 @@ func TestSeedsThatAreCountedTwiceCountOnce(t *testing.T) {
 func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 	t.Parallel()
 	for _, sc := range scenes.Outlines() {
-		inShortRun := sc.ID == "kudu-3266" || sc.ID == "cassandra-17461"
-		if sc.Sandbox || sc.Kind == scenes.Recorded || !inShortRun && os.Getenv("TABLETOP_LONG") == "" {
+		sampled := sc.ID == "kudu-3266" || sc.ID == "cassandra-17461" || sweeptest.Takes(sc.ID, 12)
+		if sc.Sandbox || sc.Kind == scenes.Recorded || !sampled {
 			continue
 		}
 		n := learning(t, sc.ID)

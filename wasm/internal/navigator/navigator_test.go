@@ -3,13 +3,13 @@ package navigator
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
@@ -161,10 +161,7 @@ func TestAnySequenceOfIntentsLeavesAScreenWithAnAddress(t *testing.T) {
 	for _, kind := range screen.Kinds() {
 		intents = append(intents, protocol.Intent{Type: "screen", Screen: string(kind)})
 	}
-	sequences := uint64(8)
-	if os.Getenv("TABLETOP_LONG") != "" {
-		sequences = 100
-	}
+	sequences := sweeptest.Size[uint64](8, 100)
 	for seed := range sequences {
 		random, d := rand.New(rand.NewPCG(seed, 0)), []device{desktop, phone}[seed%2]
 		n := visit(t, d, []string{"#scene=kudu-3266&at=10", "#scene=drill&at=6"}[seed/2%2])

@@ -2,7 +2,6 @@ package navigator
 
 import (
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -32,7 +32,7 @@ func placeOf(n *Navigator) place {
 func TestEveryLessonIsWalkedForwardAndBackAndReopenedFromEachAddress(t *testing.T) {
 	for _, sc := range scenes.Outlines() {
 		devices := []device{desktop}
-		if sc.ID == "kudu-3266" || os.Getenv("TABLETOP_LONG") != "" {
+		if sc.ID == "kudu-3266" || sweeptest.Whole() {
 			devices = append(devices, phone, present)
 		}
 		for _, d := range devices {

@@ -2,13 +2,13 @@ package session
 
 import (
 	"encoding/json"
-	"os"
 	"regexp"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view"
@@ -78,7 +78,7 @@ func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
 	for seed := uint64(1); seed <= 500; seed++ {
 		in := drill.Of(seed)
 		kind := drill.Incident{System: in.System, Cause: in.Cause}
-		if !seen[kind] || os.Getenv("TABLETOP_LONG") != "" {
+		if !seen[kind] || sweeptest.Whole() {
 			require.Empty(t, leaks(drill.ID, seed, ""), "seed %d: %+v", seed, in)
 		}
 		if !seen[kind] && in.Cause != drill.Nothing {

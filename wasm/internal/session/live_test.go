@@ -3,7 +3,6 @@ package session
 import (
 	"fmt"
 	"math/rand/v2"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +12,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/scenes"
@@ -115,10 +115,7 @@ func (v viewer) randomAction(random *rand.Rand) {
 
 func TestRandomActionsSeeksAndUndos(t *testing.T) {
 	t.Parallel()
-	seeds := uint64(16)
-	if os.Getenv("TABLETOP_LONG") != "" {
-		seeds = 400
-	}
+	seeds := sweeptest.Size[uint64](16, 400)
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()

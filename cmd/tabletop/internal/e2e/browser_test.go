@@ -163,13 +163,13 @@ func (p *tab) until(expression string) {
 	}
 }
 
-// holds asserts an expression of the page.
+// holds asserts an expression of the page. If it is false at first, the page gets time to render its state.
 func (p *tab) holds(expression string) {
 	p.t.Helper()
 	var ok bool
 	p.run(chromedp.Evaluate(expression, &ok))
-	if !ok { // the state is fetched only now, as that takes longer than most expressions
-		require.Failf(p.t, "does not hold", "%s at %+v", expression, p.state())
+	if !ok {
+		p.until(expression)
 	}
 }
 

@@ -147,3 +147,21 @@ func TestThreeLearnersLinksMakeATable(t *testing.T) {
 	})
 	p.quiet()
 }
+
+func TestALinkFromThePageKeepsItsGradeAfterAnEdit(t *testing.T) {
+	t.Parallel()
+	const yes, no = "  option process A crashed : Yes\n", "  option otherwise : No\n"
+	browser, dir := context.WithValue(sharedBrowser(t), newcomer{}, true), t.TempDir()
+	saveInto(t, dir, "own.scene", unwatched)
+	p := person{openTab(t, browser, startServe(t, dir), "#scene=unwatched&at=1", 1280, 720), "mouse"}
+	p.ready()
+	p.press("#ask label:nth-of-type(1)")
+	p.press("#step")
+	p.seesStop(2)
+	saveInto(t, dir, "link.txt", p.resultLink(""))
+
+	require.Contains(t, unwatched, yes+no)
+	saveInto(t, dir, "own.scene", strings.Replace(unwatched, yes+no, no+yes, 1))
+	_, table, stderr := call(t, "class", dir+"/link.txt", "--scenes", dir, "--json")
+	assert.Contains(t, table, `"right": 1`, stderr)
+}

@@ -43,7 +43,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 	for _, id := range scenes.CorePath() {
 		course = append(course, runOf(t, id).Scene)
 	}
-	lessons, next := 0, "challenge-both-writes"
+	lessons, drills, next := 0, 0, "challenge-both-writes"
 	for i, sc := range course {
 		if sc.Sandbox { // a challenge leads on only when it is solved
 			if p.shows(sc.ID); i+1 < len(course) {
@@ -53,6 +53,8 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 		}
 		if !sc.IsDrill() { // which is done only when it is answered
 			lessons++
+		} else {
+			drills++
 		}
 		p.shows(sc.ID)
 		p.holds(`!document.querySelector("a.next")`)
@@ -60,7 +62,7 @@ func courseByNext(t *testing.T, browser context.Context, base string) {
 		p.until(fmt.Sprintf(`document.querySelector(".remember")?.textContent.includes(%q)`, sc.Remember[0]))
 		p.press("a.next")
 	}
-	p.sees("#closing .scores", fmt.Sprintf("%d of 13 lessons done", lessons))
+	p.sees("#closing .scores", fmt.Sprintf("%d of %d lessons done", lessons, lessons+drills))
 	p.press("#onward .main")
 	p.until(`!document.querySelector("#front").hidden`)
 	p.run(chromedp.Reload())

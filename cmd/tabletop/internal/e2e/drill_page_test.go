@@ -44,7 +44,7 @@ func TestADrillIsSolvedByMouse(t *testing.T) {
 	p.sees("#caption", "so it is not isolated")
 	p.press("#step")
 	p.press("#step")
-	p.sees(`#closing [href="#scene=etcd-flaky-link"]`, "One bad link")
+	p.sees(`#closing [href="#scene=etcd-flaky-link"]`, runOf(t, "etcd-flaky-link").Scene.Title)
 	p.press(`[data-key="another"]`)
 	p.until(`tabletop.state().seed === 8 && !tabletop.state().drill.revealed && document.querySelector("#closing").hidden`)
 	p.quiet()
@@ -78,7 +78,7 @@ func TestTheCourseLeadsThroughBothDrillsToTheResults(t *testing.T) {
 		for range c.clues + 2 {
 			p.press("#step")
 		}
-		p.sees("#closing", "What to remember")
+		p.seesCard("remember")
 		p.press("#step:enabled, #onward .main")
 	}
 	p.sees("#closing .scores", "3 of 4 drills right")

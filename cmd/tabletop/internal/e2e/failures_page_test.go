@@ -8,6 +8,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 )
 
@@ -38,13 +39,16 @@ func (p person) walk(want *scenes.Run) {
 		p.until(`tabletop.state().knob`)
 		p.press("#step")
 	}
-	p.sees("#closing", "Which change helps?")
+	p.seesCard("changes")
 	p.holds(fmt.Sprintf(`tabletop.state().trace_hash === %q`, want.Hash))
 }
 
 func TestTheFailureLessonsByClicks(t *testing.T) {
 	t.Parallel()
 	for _, id := range []string{"why-replicate", "raft-figure-8", "etcd-rejoin", "etcd-flaky-link", "raft-livelock", "etcd-slow-disk", "lease-clock"} {
+		if id != "etcd-slow-disk" && !sweeptest.Takes(id, 8) { // that one has a knob and a recording
+			continue
+		}
 		t.Run(id, func(t *testing.T) {
 			sc, err := scenes.Find(id)
 			require.NoError(t, err)
@@ -64,7 +68,7 @@ func TestTheFailureLessonsByClicks(t *testing.T) {
 				p.press("#closing .recording a")
 				p.shows(sc.Recording)
 				p.press("#step")
-				p.sees("#caption", "is elected in term 2")
+				p.seesStop(1)
 			}
 			p.quiet()
 			p.accessible()

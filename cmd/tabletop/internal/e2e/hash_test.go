@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 )
 
@@ -33,6 +34,9 @@ func sameEngine(t *testing.T, browser context.Context, base string) {
 	for _, sc := range simulations() {
 		for _, v := range sc.Variants {
 			for _, seed := range []uint64{sc.Seed, 1, 17} {
+				if !sweeptest.Takes(fmt.Sprint(sc.ID, v.ID, seed), 20) {
+					continue
+				}
 				run := ran(t, sc, scenes.Options{Variant: v.ID, Seed: seed})
 				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q, variant: %q, seed: %d}`, sc.ID, v.ID, seed)))
 				assert.Equal(t, run.Hash, p.state().TraceHash, "%s %s seed %d", sc.ID, v.ID, seed)
@@ -49,6 +53,9 @@ func everyVariant(t *testing.T, browser context.Context, base string) {
 	p.ready()
 	for _, sc := range slices.DeleteFunc(simulations(), func(sc *scenes.Scene) bool { return sc.Sandbox }) {
 		for _, v := range sc.Variants {
+			if !sweeptest.Takes(sc.ID+" "+v.ID, 16) {
+				continue
+			}
 			run := ran(t, sc, scenes.Options{Variant: v.ID})
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q, variant: %q, settings: {}}`, sc.ID, v.ID)))
 			p.until(fmt.Sprintf(`tabletop.state().variant === %q && tabletop.state().step === 0`, v.ID))

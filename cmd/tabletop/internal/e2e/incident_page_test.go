@@ -62,9 +62,9 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	p.until(`/^## .*disk[^]*simulated, not measured[^]*--election-timeout=5000/.test(copied)`)
 
 	p.press(`[data-key="Watch it"]`)
-	p.sees("#caption", "Before the incident")
+	p.seesStop(1)
 	p.press("#step")
-	p.sees("#caption", "disk")
+	p.seesStop(2)
 	p.press("#to-incident")
 
 	p.press(`[data-key="watch-longer-timeout"]`)

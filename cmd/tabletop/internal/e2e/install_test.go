@@ -33,7 +33,11 @@ func output(t *testing.T, cmd *exec.Cmd) string {
 // doesEverything uses a binary from an empty folder.
 func doesEverything(t *testing.T, browser context.Context, binary string, env []string) {
 	empty := t.TempDir()
-	walk(t, browser, serving(t, inFolder(empty, env, binary, "serve")))
+	p := person{openTab(t, browser, serving(t, inFolder(empty, env, binary, "serve")), "#scene=kudu-3266", 1280, 720), "mouse"}
+	p.ready()
+	p.press("#step")
+	p.seesStop(1)
+	p.quiet()
 	assert.NotContains(t, output(t, inFolder(empty, env, binary, "bundle", "--out", "site")), "building", "the page is built once")
 	assert.FileExists(t, filepath.Join(empty, "site", "main.wasm"))
 	output(t, inFolder(empty, env, binary, "export", "kudu-3266", "--to", "html", "--at", "2", "--out", "page.html"))

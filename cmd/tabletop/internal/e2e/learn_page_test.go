@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 )
 
@@ -29,6 +30,27 @@ func learner(t *testing.T, address string, width, height int64) person {
 func (p person) sees(selector, text string) {
 	p.t.Helper()
 	p.until(fmt.Sprintf(`(e => e?.checkVisibility() && e.textContent.includes(%q))(document.querySelector(%q))`, text, selector))
+}
+
+// seesState waits until an element shows a text of tabletop.state(), such as "cure.sentence". Native tests assert the
+// wording, so that a reworded sentence fails within seconds, and in one place.
+func (p person) seesState(selector, field string) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`((e, text) => !!text && e?.checkVisibility() && e.textContent.includes(text))(
+		document.querySelector(%q), tabletop.state().%s)`, selector, strings.ReplaceAll(field, ".", "?.")))
+}
+
+// seesStop waits until the run rests at a stop, and the page shows its caption.
+func (p person) seesStop(stop int) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`(s => s.step === %d && !s.moving)(tabletop.state())`, stop))
+	p.seesState("#caption", "caption")
+}
+
+// seesCard waits for a screen that covers the stage with a card.
+func (p person) seesCard(screen string) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`tabletop.state().screen === %q && document.querySelector("#closing > *")?.checkVisibility()`, screen))
 }
 
 func (p person) place(id string) [2]float64 {
@@ -150,7 +172,7 @@ func TestTheLearnerCausesTheFailureAndTriesACure(t *testing.T) {
 
 	require.Empty(t, p.do(`{type: "open", scene: "kudu-3266"}`))
 	p.press(`#stops [data-stop="3"]`)
-	p.sees("#turn", "Pause A")
+	p.seesState("#turn", "turn.text")
 	hash = p.state().TraceHash
 	p.verb("A", "pause")
 	p.until(fmt.Sprintf(`tabletop.state().step === 4 && tabletop.state().trace_hash === %q`, hash))
@@ -204,7 +226,7 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		for _, sc := range scenes.Outlines() {
-			if sc.Sandbox {
+			if sc.Sandbox || !sweeptest.Takes(fmt.Sprint(sc.ID, size), 6) {
 				continue
 			}
 			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, sc.ID)))
@@ -220,7 +242,7 @@ func TestPresentIsASlide(t *testing.T) {
 	p := learner(t, "?present#scene=kudu-3266&at=9", 1920, 1080)
 	p.until(`getComputedStyle(document.querySelector(".bar")).opacity === "0" && getComputedStyle(document.querySelector(".buttons")).opacity === "0"`)
 	p.run(chromedp.KeyEvent(strings.Repeat(kb.PageDown, 4))) // the last stop, both ends of the knob, the card
-	p.sees("#closing", "Which change helps?")
+	p.seesCard("changes")
 	p.run(chromedp.MouseEvent("mouseMoved", 500, 500))
 	p.until(`getComputedStyle(document.querySelector(".bar")).opacity === "1"`)
 	p.quiet()

@@ -43,7 +43,7 @@ func TestAReloadAndTheBrowsersBackKeepTheScreenAndItsAnswers(t *testing.T) {
 	p.press("#back")
 	p.press("#home")
 	p.press("#my-results")
-	p.sees("#revisit", "The stale leader")
+	p.sees("#revisit", runOf(t, "kudu-3266").Scene.Title)
 	p.reload()
 	p.sees("#closing .scores", "0 of 1 first guesses right")
 	p.accessible()
@@ -89,7 +89,7 @@ func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
 	progress, err := json.Marshal(object{"version": 1, "last": "drill", "lessons": lessons})
 	require.NoError(t, err)
 	p := person{openWithStorage(t, sharedBrowser(t), map[string]string{"tabletop-progress": string(progress)}, ""), "mouse"}
-	p.sees("#done", "17 of 17 done.")
+	p.sees("#done", fmt.Sprintf("%[1]d of %[1]d done.", len(scenes.CorePath())))
 	p.press("#start")
 	p.sees("#closing", "You have finished the course")
 	p.press("#go-on a")
@@ -100,11 +100,11 @@ func TestAFinishedCourseLeadsToItsResults(t *testing.T) {
 func TestWhyExplainsAWriteAndClosesOnStep(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=hard-soft&at=2", 390, 844)
-	p.sees("#position", "Stop 2 of 11")
+	p.sees("#position", fmt.Sprintf("Stop 2 of %d", p.state().Steps))
 	p.press("#learn-why")
 	p.sees("#pane-inspect .rule", "A majority of the masters has stored the table")
 	p.press("#step")
-	p.sees("#position", "Stop 3 of 11")
+	p.sees("#position", fmt.Sprintf("Stop 3 of %d", p.state().Steps))
 	p.holds(`!document.querySelector("#side").checkVisibility()`)
 	p.quiet()
 }

@@ -94,6 +94,25 @@ func TestAStepSaysWhatToWatchAndThenItsResult(t *testing.T) {
 	}
 }
 
+func TestStepDuringMotionFinishesItAndStays(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-3266", 1280, 720)
+	p.withMotion()
+	p.run(chromedp.Evaluate(`{ const now = Date.now(); Date.prototype.getTime = () => now; }`, nil)) // no motion ends by itself
+	for _, step := range []func(){
+		func() { p.press("#step") },
+		func() { p.run(chromedp.KeyEvent(kb.ArrowRight)) },
+		func() { p.run(chromedp.KeyEvent(kb.PageDown)) },
+	} {
+		require.Empty(t, p.do(`{type: "seek", step: 7}`))
+		step()
+		p.until(`tabletop.state().moving`)
+		step()
+		p.seesStop(8)
+	}
+	p.quiet()
+}
+
 // unwatched has a question at its first stop, and nothing to watch on the way to its second: a condition on a client gives no subject.
 const unwatched = `-- scene --
 id unwatched
@@ -146,7 +165,7 @@ func TestALessonOpensOnItsQuestionAndEndsOnWhatHappened(t *testing.T) {
 	assert.Equal(t, sc.Story, p.text("#note"))
 	p.press(fmt.Sprintf(`#stops [data-stop="%d"]`, last))
 	p.press("#step")
-	p.sees("#closing", "Which change helps?")
+	p.seesCard("changes")
 	p.holds(fmt.Sprintf(`!document.body.innerText.includes(%q)`, sc.Remember[0]))
 	p.stepToScreen("remember")
 	p.sees("#closing", sc.Remember[0])
@@ -186,7 +205,7 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 			}
 		}
 		p.run(chromedp.KeyEvent(kb.PageDown + kb.PageDown))
-		p.sees("#closing", "Which change helps?")
+		p.seesCard("changes")
 		p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
 		p.until(`(box => getComputedStyle(box, "::after").content.includes("more") === box.scrollHeight > box.clientHeight + 14)(document.querySelector("#closing"))`)
 		for _, variant := range runOf(t, "kudu-3266").Scene.Changes() {

@@ -1,11 +1,13 @@
 package e2e
 
 import (
-	"context"
 	"encoding/json"
 	"fmt"
 	"strings"
 	"testing"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/scenes"
 
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
@@ -23,6 +25,25 @@ func (p person) dragKnob(bar int) {
 	p.stroke([2]float64{at[0], at[2]}, [2]float64{(at[0] + at[1]) / 2, at[2]}, [2]float64{at[1], at[2]})
 }
 
+func (p person) seesKnobRun(bad bool) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`tabletop.state().knob?.bad === %t`, bad))
+	p.seesState("#note", "knob.sentence")
+}
+
+func (p person) seesCure(variant string) {
+	p.t.Helper()
+	p.until(fmt.Sprintf(`tabletop.state().cure?.changed.variant === %q`, variant))
+	p.seesState("#caption", "cure.sentence")
+}
+
+// seesCount waits for the complete count below one side of a cure.
+func (p person) seesCount(side string) {
+	p.t.Helper()
+	p.until(allRunsCounted)
+	p.seesState(".under[data-side="+side+"]", "cure."+side+".share")
+}
+
 func TestAKnobIsDragged(t *testing.T) {
 	t.Parallel()
 	for _, device := range []string{"mouse", "touch", "keyboard"} {
@@ -34,7 +55,7 @@ func TestAKnobIsDragged(t *testing.T) {
 			p.holds(`!("knob" in tabletop.state()) && !document.querySelector("input[type=range]:not(#speed)")`)
 			p.press("#step")
 			p.until(knobCounted)
-			p.sees("#note", "A typical run: A reads the question before the news")
+			p.seesKnobRun(true)
 
 			if device == "keyboard" {
 				p.typeInto("#knob-slider", strings.Repeat(kb.ArrowRight, 4))
@@ -42,7 +63,7 @@ func TestAKnobIsDragged(t *testing.T) {
 				p.dragKnob(4)
 			}
 			p.until(`tabletop.state().knob.value === "20ms" && tabletop.state().settings["client-delay"] === "20ms" && location.hash.includes("knob=20ms")`)
-			p.sees("#note", "gives no stale answer")
+			p.seesKnobRun(false)
 			status, stdout, stderr := call(t, "hunt", "kudu-3266", "--seeds", "100", "--set", "client=connected", "--set", "client-delay=20ms", "--json")
 			require.Equal(t, exitOK, status, stderr)
 			var hunted struct{ Anomalies int }
@@ -50,7 +71,7 @@ func TestAKnobIsDragged(t *testing.T) {
 			assert.Equal(t, fmt.Sprintf("20 ms. Wrong answers: %d of 100 runs", hunted.Anomalies), p.attribute("#knob-slider", "aria-valuetext"))
 
 			p.press("#other-run")
-			p.sees("#note", "answers from its old memory")
+			p.seesKnobRun(true)
 			p.accessible()
 			p.shot("knob-" + device)
 			other := p.state().TraceHash
@@ -72,10 +93,10 @@ func TestTheCuresAreWalked(t *testing.T) {
 			p.device = device
 			p.press("#step")
 			p.press(`[data-variant="read-index"]`)
-			p.sees("#caption", "With read index, A waits for a majority")
-			p.sees(`.under[data-side=original]`, "Wrong answers: 160 of 200 runs")
-			p.sees(`.under[data-side=changed]`, "Wrong answers: none in 200 runs")
-			p.sees("#note", "The price: a healthy read takes")
+			p.seesCure("read-index")
+			p.seesCount("original")
+			p.seesCount("changed")
+			p.seesState("#note", "cure.price")
 			p.accessible()
 			p.shot("cure-" + device)
 
@@ -87,11 +108,11 @@ func TestTheCuresAreWalked(t *testing.T) {
 			p.until(`(s => s.cure.chosen && s.cure.original.bad[s.seed - 1] && location.hash.endsWith("cure=read-index&run=" + s.seed))(tabletop.state())`)
 			p.press("#back")
 			p.press(`[data-variant="check-quorum"]`)
-			p.sees("#caption", "Check-quorum does not help")
+			p.seesCure("check-quorum")
 			p.press("#details")
 			p.until(`!tabletop.state().cure && location.hash.includes("variant=check-quorum")`)
 			p.press("#details")
-			p.sees("#caption", "Check-quorum does not help")
+			p.seesCure("check-quorum")
 			p.press("#back")
 			p.sees(`#closing [data-variant="read-index"]`, "No wrong answers")
 			p.sees(`#closing [data-variant="check-quorum"]`, "Still wrong answers")
@@ -109,13 +130,13 @@ func TestAPhoneShowsTheRunsOfACureInTurn(t *testing.T) {
 	p := learner(t, "#scene=why-replicate&at=7", 390, 844)
 	p.press("#step")
 	p.press(`[data-variant="ask-majority"]`)
-	p.sees("#caption", "A answers from its own copy")
-	p.sees(`.under[data-side=original]`, "200 of 200 runs")
+	p.seesState("#caption", "cure.original.sentence")
+	p.seesCount("original")
 	p.press("#step")
-	p.sees("#caption", "A asks the others first")
-	p.sees(`.under[data-side=changed]`, "none in 200 runs")
+	p.seesCure("ask-majority")
+	p.seesCount("changed")
 	p.press(`.title[data-side=original]`)
-	p.sees("#caption", "A answers from its own copy")
+	p.seesState("#caption", "cure.original.sentence")
 	p.accessible()
 	p.quiet()
 }
@@ -125,7 +146,7 @@ func TestARoomIsGivenNoInstructions(t *testing.T) {
 	const noInstructions = `!/\b(Drag|Click|Choose|Try it|press Step|Next)\b/.test([...document.querySelectorAll("#text, #knob, #cure, #closing")].map((e) => e.checkVisibility() ? e.innerText : "").join(" "))`
 	sc := runOf(t, "kudu-3266").Scene
 	p := learner(t, "?present#scene=kudu-3266&at=3", 1920, 1080)
-	p.sees("#turn", "Pause A")
+	p.seesState("#turn", "turn.text")
 	p.holds(noInstructions)
 	require.Empty(t, p.do(`{type: "seek", step: 10}`))
 	slides := []string{`tabletop.state().knob?.value === "0s"`, `tabletop.state().knob?.value === "60ms"`, `document.querySelector("#closing").checkVisibility()`}
@@ -154,18 +175,29 @@ const trialIsCut = `[...document.querySelectorAll("#caption, #step, #knob-slider
 	return part.checkVisibility() && (box.top < within.top - 1 || box.bottom > within.bottom + 1 || box.right > innerWidth + 1);
 }).map((part) => part.id || part.textContent)`
 
+// trialsOf returns the intents that show a lesson's knob, and its cures as far as they are in the sample.
+func trialsOf(sc *scenes.Scene) (intents []string) {
+	if sc.Knob != nil {
+		intents = append(intents, `{type: "knob"}`)
+	}
+	for _, v := range sc.Changes() {
+		if !sc.Sandbox && sweeptest.Takes(sc.ID+" "+v.ID, 8) {
+			intents = append(intents, fmt.Sprintf(`{type: "cure", variant: %q}`, v.ID))
+		}
+	}
+	return intents
+}
+
 func TestKnobsAndCuresFit(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
-	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
-		p.run(chromedp.EmulateViewport(size[0], size[1]))
-		for _, id := range []string{"kudu-3266", "cassandra-17461", "kudu-1353", "raft-election", "etcd-slow-disk", "lease-clock"} {
-			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, id)))
-			for _, intent := range []string{`{type: "knob"}`, fmt.Sprintf(`{type: "cure", variant: %q}`, runOf(t, id).Scene.Changes()[0].ID)} {
+	for _, sc := range simulations() {
+		for _, intent := range trialsOf(sc) {
+			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, sc.ID)))
+			for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
+				p.run(chromedp.EmulateViewport(size[0], size[1]))
 				require.Empty(t, p.do(intent))
-				var cut []string
-				p.run(chromedp.Evaluate(trialIsCut, &cut))
-				assert.Empty(t, cut, "%s %s at %v", id, intent, size)
+				p.holds(trialIsCut + `.length === 0`)
 			}
 		}
 	}
@@ -183,46 +215,4 @@ func TestACureWithTwoPricesFitsAndFollowsTheWindow(t *testing.T) {
 			size[0], size[0] >= 1280, trialIsCut))
 	}
 	p.quiet()
-}
-
-// knobTimes opens the knob, and measures when it has its first bar and all of them, the longest wait of the page meanwhile, and the
-// median time from a move of the slider to its picture.
-const knobTimes = `(async () => {
-	const began = performance.now(), bars = () => tabletop.state().knob.bars, times = {stall: 0};
-	await tabletop.do({type: "knob"});
-	for (let last = began; !bars().every((bar) => bar.runs === 100); last = performance.now()) {
-		await new Promise((resolve) => setTimeout(resolve, 50));
-		times.stall = Math.max(times.stall, performance.now() - last - 50);
-		if (bars().every((bar) => bar.runs)) times.first ??= performance.now() - began;
-	}
-	times.all = performance.now() - began;
-	const slider = document.querySelector("#knob-slider"), drags = [];
-	for (let value = 1; value <= Number(slider.max); value++) {
-		const moved = performance.now();
-		slider.value = value;
-		slider.dispatchEvent(new Event("input"));
-		await (tabletopHost.aside?.shown() ?? new Promise(requestAnimationFrame));
-		drags.push(performance.now() - moved);
-	}
-	times.drag = drags.sort((a, b) => a - b)[drags.length >> 1];
-	return times;
-})()`
-
-func BenchmarkKnob(b *testing.B) {
-	for _, id := range []string{"kudu-3266", "kudu-1353"} {
-		b.Run(id, func(b *testing.B) {
-			p := person{openTab(b, context.WithValue(startBrowser(b, chromedp.Flag("js-flags", "")), newcomer{}, true), sharedServer(b), "#scene="+id, 1280, 720), "mouse"}
-			var times struct{ First, All, Stall, Drag float64 }
-			for b.Loop() {
-				p.run(chromedp.Reload())
-				p.ready()
-				require.Empty(b, p.do(`{type: "seek", step: tabletop.state().steps}`))
-				p.run(chromedp.Evaluate(knobTimes, &times, awaited))
-			}
-			b.ReportMetric(times.First, "ms-first-bars")
-			b.ReportMetric(times.All, "ms-curve")
-			b.ReportMetric(times.Stall, "ms-longest-stall")
-			b.ReportMetric(times.Drag, "ms-drag")
-		})
-	}
 }

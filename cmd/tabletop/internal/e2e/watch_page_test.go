@@ -25,19 +25,19 @@ func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
 		p.sees("#title", "Example · ")
 		p.sees("#incident .taught", "Lesson: ")
 		p.press(`[data-key="Watch it"]`)
-		p.sees("#caption", "Before the incident")
+		p.seesStop(1)
 		for range p.state().Steps - 1 {
 			require.Empty(t, p.do(`{type: "next"}`))
 			p.holds(`tabletop.state().lines.length === document.querySelectorAll("#lines code").length && tabletop.state().lines.length > 0`)
 			p.holds(textFits)
 		}
-		p.sees("#caption", "After the ")
+		p.seesStop(p.state().Steps)
 		p.shot("example-" + name)
 		p.accessible()
 
 		p.run(chromedp.Reload())
 		p.ready()
-		p.sees("#caption", "After the ")
+		p.seesStop(p.state().Steps)
 		p.run(chromedp.Evaluate(`location.hash = "#log"`, nil))
 		p.until(`document.querySelector('#opener[open] ` + link + `') !== null`)
 		p.quiet()
@@ -71,7 +71,7 @@ func TestEditedStopsAreSavedAndOpenedAgain(t *testing.T) {
 	dir := t.TempDir()
 	p := learner(t, "#file=example-slow-disk&screen=watch&incident=2&at=2", 1280, 720)
 	p.run(browser.SetDownloadBehavior(browser.SetDownloadBehaviorBehaviorAllow).WithDownloadPath(dir))
-	p.sees("#caption", "is slow")
+	p.seesStop(2)
 	steps := p.state().Steps
 	p.press("#edit-stop")
 	p.accessible()
@@ -95,7 +95,7 @@ func TestEditedStopsAreSavedAndOpenedAgain(t *testing.T) {
 
 	colleague := learner(t, "#scene=kudu-3266", 1280, 720)
 	colleague.drop(saved)
-	colleague.sees("#caption", "Before the incident")
+	colleague.seesStop(1)
 	require.Empty(t, colleague.do(`{type: "next"}`))
 	colleague.sees("#lines .remark", note)
 	assert.Equal(t, []any{steps - 1, "The <b>SAN</b> stalls."}, []any{colleague.state().Steps, colleague.state().Caption})

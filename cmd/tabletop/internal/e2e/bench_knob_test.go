@@ -1,0 +1,80 @@
+package e2e
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"regexp"
+	"strconv"
+	"testing"
+
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/systeminfo"
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/require"
+)
+
+// knobTimes opens the knob, and measures when it has its first bar and all of them, the longest wait of the page meanwhile, and the
+// median time from a move of the slider to its picture.
+const knobTimes = `(async () => {
+	const began = performance.now(), bars = () => tabletop.state().knob.bars, times = {stall: 0};
+	await tabletop.do({type: "knob"});
+	for (let last = began; !bars().every((bar) => bar.runs === 100); last = performance.now()) {
+		await new Promise((resolve) => setTimeout(resolve, 200));
+		times.stall = Math.max(times.stall, performance.now() - last - 200);
+		if (bars().every((bar) => bar.runs)) times.first ??= performance.now() - began;
+	}
+	times.all = performance.now() - began;
+	const slider = document.querySelector("#knob-slider"), drags = [];
+	for (let value = 1; value <= Number(slider.max); value++) {
+		const moved = performance.now();
+		slider.value = value;
+		slider.dispatchEvent(new Event("input"));
+		await (tabletopHost.aside?.shown() ?? new Promise(requestAnimationFrame));
+		drags.push(performance.now() - moved);
+	}
+	times.drag = drags.sort((a, b) => a - b)[drags.length >> 1];
+	return times;
+})()`
+
+var peakResident = regexp.MustCompile(`VmHWM:\s*(\d+) kB`)
+
+// peakMegabytes returns the most memory that a page's process has had, workers included. It is 0 except on Linux.
+func peakMegabytes(b *testing.B, browser context.Context) (peak float64) {
+	processes, err := systeminfo.GetProcessInfo().Do(cdp.WithExecutor(browser, chromedp.FromContext(browser).Browser))
+	require.NoError(b, err)
+	for _, process := range processes {
+		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", process.ID))
+		if m := peakResident.FindSubmatch(status); m != nil && process.Type == "renderer" {
+			kibibytes, _ := strconv.ParseFloat(string(m[1]), 64)
+			peak = max(peak, kibibytes*1024/1e6)
+		}
+	}
+	return peak
+}
+
+// BenchmarkKnob counts each knob's whole curve in a new browser. The targets are 10 s and 500 MB on two cores.
+//
+//	TABLETOP_LONG=1 go test ./cmd/tabletop/internal/e2e -run '^$' -bench Knob -benchtime 1x
+func BenchmarkKnob(b *testing.B) {
+	for _, sc := range simulations() {
+		if sc.Knob == nil {
+			continue
+		}
+		b.Run(sc.ID, func(b *testing.B) {
+			var times struct{ First, All, Stall, Drag float64 }
+			for b.Loop() {
+				browser := context.WithValue(startBrowser(b, chromedp.Flag("js-flags", "")), newcomer{}, true)
+				p := openTab(b, browser, sharedServer(b), "#scene="+sc.ID, 1280, 720)
+				p.ready()
+				b.ReportMetric(peakMegabytes(b, browser), "MB-before")
+				p.run(chromedp.Evaluate(knobTimes, &times, awaited))
+				b.ReportMetric(peakMegabytes(b, browser), "MB-peak")
+			}
+			b.ReportMetric(times.First, "ms-first-bars")
+			b.ReportMetric(times.All, "ms-curve")
+			b.ReportMetric(times.Stall, "ms-longest-stall")
+			b.ReportMetric(times.Drag, "ms-drag")
+		})
+	}
+}

@@ -1,0 +1,86 @@
+package e2e
+
+import (
+	"context"
+	"net/http"
+	"net/http/httptest"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+	"github.com/stretchr/testify/require"
+)
+
+// threeCores also counts the workers that the page starts.
+const threeCores = `
+	Object.defineProperty(navigator, "hardwareConcurrency", {value: 3});
+	globalThis.started = 0;
+	globalThis.Worker = class extends Worker {
+		constructor(...args) {
+			super(...args);
+			started++;
+		}
+	};`
+
+func TestACountUsesEveryCore(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-server-dies", 1280, 720)
+	p.run(beforeEachPage(threeCores), chromedp.Reload())
+	p.ready()
+	require.Empty(t, p.do(`{type: "knob"}`))
+	p.until(`started === 3`)
+	p.quiet()
+}
+
+// fatalError has the worker's program exit in its first job, as Go does when it runs out of memory.
+const fatalError = `
+	const run = Go.prototype.run;
+	Go.prototype.run = function (instance) {
+		const ended = run.call(this, instance);
+		this._resume = () => this.importObject.gojs["runtime.wasmExit"](0);
+		return ended;
+	};`
+
+func TestThePageSaysThatAWorkerHasDiedAndCountsOn(t *testing.T) {
+	t.Parallel()
+	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
+	dir := filepath.Join(work, "site")
+	script := readText(t, filepath.Join(dir, "wasm/page/worker.js")) + "{" + fatalError + "}"
+	site := http.NewServeMux()
+	site.Handle("/", http.FileServer(http.Dir(dir)))
+	site.HandleFunc("/wasm/page/worker.js", func(w http.ResponseWriter, r *http.Request) {
+		http.ServeContent(w, r, "worker.js", time.Time{}, strings.NewReader(script))
+	})
+	server := httptest.NewServer(site)
+	t.Cleanup(server.Close)
+
+	p := person{openTab(t, browser, server.URL+"/", "#scene=why-replicate&cure=ask-majority", 1280, 720), "mouse"}
+	p.ready()
+	p.sees("#alert", "the worker crashed")
+	p.seesCount("changed")
+}
+
+// stallPainting keeps the emulated graphics card from finishing a picture, until the test lets it.
+const stallPainting = `{
+	const gl = WebGL2RenderingContext.prototype, status = gl.getSyncParameter;
+	gl.getSyncParameter = () => gl.UNSIGNALED;
+	globalThis.finishPainting = () => { gl.getSyncParameter = status; };
+}`
+
+func TestACureIsNeverShownWithThePreviousPicture(t *testing.T) {
+	t.Parallel()
+	const pictureIsSeen = `document.querySelector("#picture").checkVisibility({visibilityProperty: true})`
+	p := learner(t, "?present#scene=kudu-3266&cure=retry", 1280, 720)
+	p.until(pictureIsSeen)
+	p.run(chromedp.Evaluate(stallPainting, nil), chromedp.KeyEvent(kb.PageDown))
+	p.seesCure("read-index")
+	require.False(t, p.is(pictureIsSeen))
+	require.True(t, p.is(`tabletop.state().cure.changed.bad.length === 0`), "it draws first, and then counts")
+
+	p.run(chromedp.Evaluate(`finishPainting()`, nil))
+	p.until(pictureIsSeen + ` && tabletop.state().cure.changed.bad.length > 0`)
+	p.quiet()
+}

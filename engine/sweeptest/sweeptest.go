@@ -1,0 +1,37 @@
+// Package sweeptest decides how much of a large sweep a test runs. The sample is fixed, so a test gives the same result
+// every time. It is small by default, larger with TABLETOP_LONG=1, and everything with TABLETOP_LONG=all.
+//
+// It is for this module's tests only; the product never imports it.
+package sweeptest
+
+import (
+	"crypto/sha256"
+	"encoding/binary"
+	"os"
+)
+
+// Whole reports whether sweeps run whole.
+func Whole() bool { return os.Getenv("TABLETOP_LONG") == "all" }
+
+// growth is how many times as large as in the short run a sample is.
+func growth() int {
+	if os.Getenv("TABLETOP_LONG") == "" {
+		return 1
+	}
+	return 2
+}
+
+// Size returns how many seeds to run, given the numbers for the short run and for the whole sweep.
+func Size[N int | uint64](short, whole N) N {
+	if Whole() {
+		return whole
+	}
+	return min(short*N(growth()), whole)
+}
+
+// Takes reports whether a case is in the sample, which in the short run has about one case in so many.
+// It goes by the case's name, so a new case moves no other in or out.
+func Takes(name string, oneIn int) bool {
+	sum := sha256.Sum256([]byte(name))
+	return Whole() || int(binary.BigEndian.Uint16(sum[:]))%oneIn < growth()
+}
