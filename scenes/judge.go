@@ -105,6 +105,9 @@ func (r *runner) judge(c condition) verdict {
 	if c.kind == wrongAnswer && r.misled() || c.ofGroup() && r.groupMeets(c) != trace.NoEvent {
 		return met
 	}
+	if c.node == "" { // to resolve it would word an error after every event
+		return pending
+	}
 	id, err := r.resolve(c.node)
 	if err != nil {
 		return pending

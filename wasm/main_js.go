@@ -262,7 +262,9 @@ func (p *page) call(text string) (answer string) {
 		return "{}"
 	}
 	reply := p.navigator.Ask([]byte(text))
-	p.picture.wake()
+	if !p.navigator.KeptPicture() {
+		p.picture.wake()
+	}
 	return encode(reply)
 }
 

@@ -71,7 +71,8 @@ func hunt(x simulation, progress func(done, all int64)) (any, error) {
 
 // count runs some seeds, and tells of each how it ended and what it cost.
 func count(x simulation) (any, error) {
-	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
+	const sparingCollection = 200 // each core has a worker, and WebAssembly never gives memory back
+	defer debug.SetGCPercent(debug.SetGCPercent(sparingCollection))
 	scene, err := scenes.Parse("the scene", []byte(x.Text))
 	if err != nil {
 		return nil, err

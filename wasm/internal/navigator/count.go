@@ -74,8 +74,15 @@ func (n *Navigator) counted(x protocol.Intent) error {
 	if err := n.counter.Add(x.Job); err != nil {
 		return err
 	}
-	return n.keepTypical()
+	shown := n.session.Run()
+	err := n.keepTypical()
+	n.keptPicture = n.session.Run() == shown
+	return err
 }
+
+// KeptPicture reports whether the stage needs no painting after the last intent. Without a graphics card, painting
+// takes a core from the workers.
+func (n *Navigator) KeptPicture() bool { return n.keptPicture }
 
 // Census returns how many of the seeds that were run so far end as the original run does. It is nil for all but a
 // scripted run: no other has an ending that other seeds could share.

@@ -32,8 +32,9 @@ type Navigator struct {
 	drillTrials map[drill.Answer]*scenes.Scene
 	counter     seeds.Counter
 
-	reply protocol.Reply // to the intent that is being carried out
-	err   string         // of the last intent
+	reply       protocol.Reply // to the intent that is being carried out
+	err         string         // of the last intent
+	keptPicture bool           // the last intent only added to a count
 }
 
 // New returns a navigator in the Learn layout, for a session with nothing open.
@@ -89,7 +90,7 @@ func (n *Navigator) Ask(source []byte) protocol.Reply {
 
 // Do carries out an intent.
 func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
-	n.reply = protocol.Reply{}
+	n.reply, n.keptPicture = protocol.Reply{}, false
 	answers := n.answers // whose map and slice are replaced, never changed
 	if err := n.dispatch(x); err != nil {
 		n.answers = answers

@@ -6,8 +6,10 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
+	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
@@ -71,14 +73,22 @@ func TestAnEmbeddedLessonHandsTheClickerBackToItsDeck(t *testing.T) {
 	}
 	eventually(t, "the deck is ready", func() bool { return person{tab: p}.is(`Reveal.isReady()`) })
 	press(`Reveal.getIndices().h === 1 && document.activeElement.tagName === "IFRAME"`)
-	presses := 0
-	eventually(t, "the deck turns its page", func() bool { // keys do nothing until the lesson has loaded
-		if presses++; (person{tab: p}).is(`Reveal.getIndices().h === 2`) {
-			return true
-		}
-		p.run(chromedp.KeyEvent(kb.PageDown), chromedp.Sleep(300e6))
-		return false
-	})
-	require.Greater(t, presses, 2, "the last stop comes first")
+	// The frame has another origin, so only its address tells where the lesson is.
+	reaches := func(stop string) {
+		t.Helper()
+		eventually(t, "stop "+stop, func() bool {
+			var frames *page.FrameTree
+			p.run(chromedp.ActionFunc(func(ctx context.Context) (err error) {
+				frames, err = page.GetFrameTree().Do(ctx)
+				return err
+			}))
+			address := frames.ChildFrames[0].Frame.URLFragment
+			return strings.Contains(address, "variant=") && strings.HasSuffix(address, "at="+stop)
+		})
+	}
+	reaches("9")
+	press(`Reveal.getIndices().h === 1`)
+	reaches("10")
+	press(`Reveal.getIndices().h === 2 && document.activeElement.tagName !== "IFRAME"`)
 	press(`Reveal.getIndices().h === 3`)
 }
