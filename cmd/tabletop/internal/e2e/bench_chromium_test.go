@@ -33,7 +33,7 @@ async function bench(...args) {
 //
 //	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Chromium -benchtime 1x
 func BenchmarkChromium(b *testing.B) {
-	browser := startBrowser(b, chromedp.Flag("js-flags", "")) // as people have it
+	browser := startBrowser(b)
 	build := wasmbuild.New(io.Discard)
 	tools, err := build.Toolchain(b.Context())
 	require.NoError(b, err)
@@ -72,7 +72,7 @@ func BenchmarkChromium(b *testing.B) {
 //
 //	go test ./cmd/tabletop/internal/e2e -run '^$' -bench Drop -benchtime 5x
 func BenchmarkDrop(b *testing.B) {
-	browser := startBrowser(b, chromedp.Flag("js-flags", "")) // as people have it
+	browser := startBrowser(b)
 	base, paths := sharedServer(b), mastersLogs(b, 35<<20)
 	shown, longest := math.Inf(1), 0.0
 	for b.Loop() {

@@ -64,7 +64,7 @@ func BenchmarkKnob(b *testing.B) {
 		b.Run(sc.ID, func(b *testing.B) {
 			var times struct{ First, All, Stall, Drag float64 }
 			for b.Loop() {
-				browser := context.WithValue(startBrowser(b, chromedp.Flag("js-flags", "")), newcomer{}, true)
+				browser := context.WithValue(startBrowser(b), newcomer{}, true)
 				p := openTab(b, browser, sharedServer(b), "#scene="+sc.ID, 1280, 720)
 				p.ready()
 				b.ReportMetric(peakMegabytes(b, browser), "MB-before")

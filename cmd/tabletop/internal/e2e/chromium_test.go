@@ -44,8 +44,7 @@ func profile(t testing.TB) string {
 	return dir
 }
 
-// launch starts Chromium. It compiles each function once: to compile again what runs often takes a third of a page's start on two
-// cores. Its pages share a process, and in it what a page that is still open has compiled.
+// launch starts Chromium. Its pages share a process, and in it what a page that is still open has compiled.
 func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context.Context, stop func()) {
 	t.Helper()
 	const never = 24 * time.Hour // chromedp's own limits do not allow for the machine's load
@@ -57,7 +56,7 @@ func launch(t testing.TB, more ...chromedp.ExecAllocatorOption) (browser context
 		chromedp.Flag("disable-quic", true), chromedp.Flag("no-first-run", true),
 		chromedp.Flag("disable-background-networking", true), chromedp.Flag("disable-component-update", true),
 		chromedp.Flag("disable-sync", true), chromedp.Flag("enable-unsafe-swiftshader", true),
-		chromedp.Flag("hide-scrollbars", true), chromedp.Flag("js-flags", "--liftoff-only"),
+		chromedp.Flag("hide-scrollbars", true),
 		chromedp.Flag("blink-settings", "preferredColorScheme=0"), // dark, whatever the machine prefers
 		chromedp.Flag("process-per-site", true), chromedp.Flag("disable-extensions", true),
 		chromedp.Flag("disable-hang-monitor", true), chromedp.Flag("disable-gpu-watchdog", true), // both take load for a hang

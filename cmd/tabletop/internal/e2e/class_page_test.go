@@ -158,10 +158,10 @@ func TestALinkFromThePageKeepsItsGradeAfterAnEdit(t *testing.T) {
 	p.press("#ask label:nth-of-type(1)")
 	p.press("#step")
 	p.seesStop(2)
-	saveInto(t, dir, "link.txt", p.resultLink(""))
+	saveInto(t, dir, "links", p.resultLink(""))
 
 	require.Contains(t, unwatched, yes+no)
 	saveInto(t, dir, "own.scene", strings.Replace(unwatched, yes+no, no+yes, 1))
-	_, table, stderr := call(t, "class", dir+"/link.txt", "--scenes", dir, "--json")
+	_, table, stderr := call(t, "class", dir+"/links", "--scenes", dir, "--json")
 	assert.Contains(t, table, `"right": 1`, stderr)
 }

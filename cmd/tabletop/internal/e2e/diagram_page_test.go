@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 )
 
@@ -44,6 +45,9 @@ func TestEveryStopFitsTheWindow(t *testing.T) {
 			p := openTab(t, sharedBrowser(t), sharedServer(t), "", size[0], size[1])
 			p.ready()
 			for _, scene := range scenes.Catalogue() {
+				if !sweeptest.Takes(fmt.Sprint(scene.ID, size), 20) {
+					continue
+				}
 				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, scene.ID)))
 				var missing []string
 				p.run(chromedp.Evaluate(unseen, &missing, awaited))

@@ -175,7 +175,7 @@ func BenchmarkSandbox(b *testing.B) {
 }
 
 func actInAnOldSandbox(b *testing.B, layout string) {
-	browser := context.WithValue(startBrowser(b, chromedp.Flag("js-flags", "")), newcomer{}, true)
+	browser := context.WithValue(startBrowser(b), newcomer{}, true)
 	p := openTab(b, browser, sharedServer(b), layout+"#scene=sandbox&set=tablet-servers:3,workload:light&at=0", 1280, 720)
 	p.ready()
 	for second := 10; second <= 600; second += 10 {

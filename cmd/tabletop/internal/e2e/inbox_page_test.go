@@ -93,7 +93,7 @@ func BenchmarkReorder(b *testing.B) {
 		}
 		return times.sort((a, b) => a - b)[5];
 	})()`
-	browser := context.WithValue(startBrowser(b, chromedp.Flag("js-flags", "")), newcomer{}, true)
+	browser := context.WithValue(startBrowser(b), newcomer{}, true)
 	p := openTab(b, browser, sharedServer(b), link, 1280, 720)
 	p.ready()
 	var ms float64

@@ -129,7 +129,7 @@ func TestUnusualLinesAreOnTheIncidentScreen(t *testing.T) {
 func BenchmarkIncidentTable(b *testing.B) {
 	for _, name := range []string{"slow-leader-3.7", "flap-3.4"} {
 		b.Run(name, func(b *testing.B) {
-			files, browser := etcdRecording(b, name), context.WithValue(startBrowser(b, chromedp.Flag("js-flags", "")), newcomer{}, true)
+			files, browser := etcdRecording(b, name), context.WithValue(startBrowser(b), newcomer{}, true)
 			for b.Loop() {
 				b.StopTimer()
 				p := openTab(b, browser, sharedServer(b), "#scene=kudu-3266", 1280, 720)

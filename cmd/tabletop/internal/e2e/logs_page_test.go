@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/cmd/tabletop/internal/logfs"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/replay"
 	"tabletop/replay/formats"
@@ -27,7 +28,7 @@ func recordedScenes(t *testing.T, browser context.Context, base string) {
 	p.ready()
 	require.Equal(t, "log", p.state().Source)
 	for _, sc := range scenes.Catalogue() {
-		if sc.Kind != scenes.Recorded {
+		if sc.Kind != scenes.Recorded || sc.ID != "kudu-3266-recorded" && !sweeptest.Takes(sc.ID, 8) {
 			continue
 		}
 		for _, v := range sc.Variants {

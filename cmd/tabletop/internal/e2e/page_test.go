@@ -19,7 +19,7 @@ import (
 // TestPage uses the first lesson as a person would: with the mouse, the keyboard and the address bar.
 func TestPage(t *testing.T) {
 	t.Parallel()
-	browser := startBrowser(t, chromedp.Flag("js-flags", "")) // as everybody has it
+	browser := startBrowser(t)
 	base := sharedServer(t)
 	t.Run("load", func(t *testing.T) { loading(t, browser, base) })
 	openTab(t, browser, base, "", 1280, 720).ready() // what it compiles serves the others

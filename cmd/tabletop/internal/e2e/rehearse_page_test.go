@@ -75,7 +75,7 @@ func TestRehearsalAndSweep(t *testing.T) {
 
 // BenchmarkSweep is 20 cells of 500 seeds. It also reports the longest time for which the page did not answer.
 func BenchmarkSweep(b *testing.B) {
-	p := person{openTab(b, startBrowser(b, chromedp.Flag("js-flags", "")), sharedServer(b), "#scene=kudu-3266", 1280, 720), "mouse"}
+	p := person{openTab(b, startBrowser(b), sharedServer(b), "#scene=kudu-3266", 1280, 720), "mouse"}
 	p.ready()
 	p.run(chromedp.KeyEvent("h"))
 	p.press(`#sweep [value="retry"]`)

@@ -16,9 +16,9 @@ func TestAStalledDiskCostsTheLeaderItsPlace(t *testing.T) {
 	p.holds(`!document.querySelector('[aria-label="Add a node"]')`)
 
 	p.press(`#hands [data-key="Write"]`)
-	p.until(`tabletop.state().nodes.filter((n) => n.cells.some((c) => c.key === "key/x" && c.value === "1")).length === 3`)
+	p.hurryUntil(`tabletop.state().nodes.filter((n) => n.cells.some((c) => c.key === "key/x" && c.value === "1")).length === 3`)
 	p.press(`#hands [data-key="Read"]`)
-	p.until(`tabletop.state().operations[1]?.result === "1"`)
+	p.hurryUntil(`tabletop.state().operations[1]?.result === "1"`)
 
 	p.stroke(p.place(old))
 	for _, item := range []string{`[data-key="More"]`, `[data-key="Disk and clock"]`, `[data-verb="stall-disk"]`} {
@@ -30,8 +30,8 @@ func TestAStalledDiskCostsTheLeaderItsPlace(t *testing.T) {
 	p.shot("stalled-disk")
 	p.accessible()
 	p.verb(old, "put")
-	p.until(fmt.Sprintf(`tabletop.state().nodes.some((n) => n.role === "leader" && n.id !== %q) && %s.role === "follower"`, old, node))
+	p.hurryUntil(fmt.Sprintf(`tabletop.state().nodes.some((n) => n.role === "leader" && n.id !== %q) && %s.role === "follower"`, old, node))
 	p.press(`#hands [data-key="Read"]`)
-	p.until(`tabletop.state().operations[3]?.result === "2"`)
+	p.hurryUntil(`tabletop.state().operations[3]?.result === "2"`)
 	p.quiet()
 }

@@ -13,7 +13,7 @@ import (
 // It is the one browser test of the short run: startBrowser and sharedBrowser skip all others.
 func TestALessonIsSteppedThrough(t *testing.T) {
 	t.Parallel()
-	browser, stop := launch(t, chromedp.Flag("js-flags", "")) // as everybody has it
+	browser, stop := launch(t)
 	t.Cleanup(stop)
 	walk(t, browser, sharedServer(t))
 }

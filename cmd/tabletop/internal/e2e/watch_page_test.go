@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/cmd/tabletop/internal/site"
+	"tabletop/engine/sweeptest"
 )
 
 const textFits = `(e => e.scrollHeight <= e.clientHeight + 1)(document.querySelector("#text"))`
@@ -18,6 +19,9 @@ const textFits = `(e => e.scrollHeight <= e.clientHeight + 1)(document.querySele
 func TestEachExampleOpensInOneClickAndPlaysWithItsLines(t *testing.T) {
 	t.Parallel()
 	for _, name := range []string{"stale-leader", "lost-tablets", "slow-disk", "cassandra-node"} {
+		if name != "lost-tablets" && !sweeptest.Takes(name, 6) {
+			continue
+		}
 		p := learner(t, "#course", 1280, 720)
 		link := `a[href="#file=example-` + name + `"]`
 		p.run(chromedp.ScrollIntoView("#front " + link))

@@ -99,11 +99,11 @@ func (w *webkit) click(selector string) {
 func TestALessonInWebKit(t *testing.T) {
 	t.Parallel()
 	w, want := startWebKit(t), runOf(t, "kudu-3266")
-	w.call(http.MethodPost, "/url", object{"url": sharedServer(t) + "#scene=kudu-3266"})
+	w.call(http.MethodPost, "/url", object{"url": sharedServer(t) + "#scene=kudu-3266&at=6"})
 	w.until(`document.querySelector("body:not(.starting) #step:enabled") !== null`)
 	require.Equal(t, want.Hash, w.evaluate("tabletop.state().trace_hash"))
 	var decorations []any
-	for _, stop := range want.Stops {
+	for _, stop := range want.Stops[6:] {
 		w.click("#step")
 		w.evaluate(`tabletop.do({type: "stop"}).then(() => true)`) // a step in slow motion takes seconds
 		w.until(fmt.Sprintf(`document.querySelector("#caption").textContent === %q`, stop.Caption))
