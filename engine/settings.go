@@ -10,6 +10,7 @@ import (
 	"tabletop/engine/raftnode"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Setting is a knob: its type, the values it takes and what it does, in words for the page.
@@ -60,6 +61,8 @@ func Knobs() []Setting {
 			"how long a client waits for one answer before it looks for the leader again; the Java client waits as long as the whole operation may take"},
 		{"considered-failed", "duration", "5m", nil,
 			"Kudu's follower_unavailable_considered_failed_sec: how long a tablet's leader waits for a silent replica before it has it replaced"},
+		{vocab.UnresponsiveSetting, "duration", "1m", nil,
+			"Kudu's tserver_unresponsive_timeout_ms: how long a tablet server may be silent before a master gives it no new replica"},
 		{"workload", "enum", "off", []string{"off", "light", "busy"},
 			"one more client that keeps opening, renaming, writing and scanning a table of its own: every 2 s, or every 250 ms"},
 		{"timeout-spread", "duration", "", nil,
@@ -139,6 +142,9 @@ func (s Settings) kudu() (kudu.Options, error) {
 		return kudu.Options{}, fmt.Errorf("setting heartbeat-interval: %s is too short: want at least 10ms",
 			s.Get("heartbeat-interval"))
 	}
+	if s.Duration(vocab.UnresponsiveSetting) == 0 {
+		return kudu.Options{}, fmt.Errorf("setting %s: want more than 0s", vocab.UnresponsiveSetting)
+	}
 	reads := map[string]raftnode.ReadMode{"local": raftnode.ReadLocal, "read-index": raftnode.ReadIndex,
 		"clock-lease": raftnode.ReadClockLease}
 	masters, lengths := s.Get("masters"), 0
@@ -151,8 +157,9 @@ func (s Settings) kudu() (kudu.Options, error) {
 		Readers: s.Int("clients"), Connected: s.Get("client") == "connected",
 		LoseSockets: s.Get("sockets") == "reset", Behaviour: s.behaviour(), SerialDiscovery: s.Get("discovery") == "serial",
 		ResultCache: s.Get("result-cache") == "true", ConsideredFailed: s.Duration("considered-failed"),
-		Workload:   map[string]trace.Time{"light": 2_000_000, "busy": 250_000}[s.Get("workload")],
-		RPCTimeout: s.Duration("rpc-timeout")}, nil
+		PresumedDead: s.Duration(vocab.UnresponsiveSetting),
+		Workload:     map[string]trace.Time{"light": 2_000_000, "busy": 250_000}[s.Get("workload")],
+		RPCTimeout:   s.Duration("rpc-timeout")}, nil
 }
 
 // behaviour returns what the version does, changed by what is set by itself.

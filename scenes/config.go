@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // system returns the scene's entry in the table of systems. A recorded scene of another system is read with Kudu's words, and so
@@ -98,6 +99,11 @@ func (s *Scene) config(v Variant, seed uint64, settings []trace.Setting) engine.
 	c := sized.cluster()
 	c.Settings = given
 	c.Header = trace.Header{Producer: "tabletop", System: s.System, Scene: s.ID, Variant: v.ID, Seed: seed, Settings: settings}
+	// A master's beliefs are drawn by this setting, so the trace needs it even if only the variant has it.
+	if vocab.UnresponsiveIn(given) != vocab.UnresponsiveIn(settings) {
+		set := trace.Setting{Key: vocab.UnresponsiveSetting, Value: given.Get(vocab.UnresponsiveSetting)}
+		c.Header.Settings = append(slices.Clip(settings), set)
+	}
 	return c
 }
 

@@ -2,7 +2,10 @@ package scenes
 
 import (
 	"os"
+	"slices"
 	"testing"
+
+	"tabletop/engine/trace/query"
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
@@ -23,4 +26,19 @@ func TestTheModelDoesWhatKuduDoes(t *testing.T) {
 		}
 		assert.True(t, r.AsDocumented, name)
 	}
+}
+
+// With Kudu's defaults a master gives up on a server long before a tablet's leader does.
+func TestTheLessonPlacesNoReplicaOnADeadServer(t *testing.T) {
+	t.Parallel()
+	hasNewReplica := func(o Options) bool {
+		r := run(t, find(t, "kudu-server-dies"), o)
+		failedWrite := r.Stops[7].Event // no running server is left to take a replica
+		return slices.ContainsFunc(new(query.TabletReader).Read(r.Trace).All, func(h *query.TabletHistory) bool {
+			status, _ := h.At(failedWrite)
+			return len(status.Replicas) > 3
+		})
+	}
+	assert.False(t, hasNewReplica(Options{}))
+	assert.True(t, hasNewReplica(Options{Settings: set("presumed-dead", "60s")}))
 }

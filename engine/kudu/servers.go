@@ -42,7 +42,7 @@ func (m *Master) descriptor(server string) *descriptor {
 func (m *Master) alive() []*descriptor {
 	var all []*descriptor
 	for _, d := range m.servers {
-		if d.heard != never && m.process.Local()-d.heard < unresponsive {
+		if d.heard != never && m.process.Local()-d.heard < cmp.Or(m.options.PresumedDead, unresponsive) {
 			all = append(all, d)
 		}
 	}

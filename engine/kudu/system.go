@@ -44,6 +44,8 @@ type Options struct {
 	LoseSockets    bool // a resume resets the process's connections
 	// ConsideredFailed is follower_unavailable_considered_failed_sec, 300 s.
 	ConsideredFailed trace.Time
+	// PresumedDead is tserver_unresponsive_timeout_ms; 0 is its default of 60 s.
+	PresumedDead trace.Time
 	// RPCTimeout is how long a client waits for one answer, 10 s in the C++ client. The Java client has no such limit: it
 	// waits for a frozen master until the operation is over.
 	RPCTimeout trace.Time

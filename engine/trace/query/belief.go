@@ -151,7 +151,7 @@ func (s State) Opinion(n, of trace.NodeID, g trace.GroupID, now trace.Time) (Opi
 			return NoOpinion, trace.NoEvent
 		case !ok:
 			return Unaware, trace.NoEvent
-		case !s.Logged() && (t.Events[c.Source].Kind != trace.Receive || now-t.TimeOf(c.Source) >= vocab.Unresponsive):
+		case !s.Logged() && (t.Events[c.Source].Kind != trace.Receive || now-t.TimeOf(c.Source) >= vocab.UnresponsiveIn(t.Header.Settings)):
 			return PresumedDown, c.Source
 		default:
 			return PresumedAlive, c.Source

@@ -1,6 +1,7 @@
 package vocab
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -11,6 +12,20 @@ import (
 
 // Unresponsive is how long after its last heartbeat a master presumes a tablet server dead (tserver_unresponsive_timeout_ms).
 const Unresponsive trace.Time = 60_000_000
+
+// UnresponsiveSetting is the key of the setting that replaces Unresponsive.
+const UnresponsiveSetting = "presumed-dead"
+
+// UnresponsiveIn returns that time for the run with these settings.
+func UnresponsiveIn(settings []trace.Setting) trace.Time {
+	for _, set := range slices.Backward(settings) {
+		if set.Key == UnresponsiveSetting {
+			d, _ := trace.ParseDuration(set.Value) // 0 if it is malformed
+			return cmp.Or(d, Unresponsive)
+		}
+	}
+	return Unresponsive
+}
 
 // Version is a schema version: "v2".
 type Version int
