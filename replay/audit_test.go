@@ -235,7 +235,7 @@ func (a *audit) counts(text, pattern string, least, most int) {
 // recounted are the findings that count lines of etcd. Slow requests that a pause or a restart explains are not counted.
 var recounted = []struct{ kind, figure, line string }{
 	{"slow-disk", `(\d+) syncs`, `"slow fdatasync"`},
-	{"slow-requests", `logged (\d+) slow requests`, `(request|response) took too long|timed out waiting for read index`},
+	{"slow-requests", `had (\d+) slow requests`, `(request|response) took too long|timed out waiting for read index`},
 	{"election-storm", `campaigned (\d+) times`, `became (pre-)?candidate`},
 	{"cut-off", `campaigned (\d+) times`, `became (pre-)?candidate`},
 }

@@ -31,7 +31,7 @@ func TestSlowRequestsAreCountedAndNotKept(t *testing.T) {
 		"overlapping copies": {piece("a.log", 0, 3*requests/4), piece("b.log", requests/4, requests)},
 	} {
 		r := read(t, logs, options()).Report
-		require.Equal(t, []string{"A logged 5000 slow requests within 8 min 20 s: 100 ms to 9 s, median 484 ms"}, texts(r, "slow-requests"), name)
+		require.Equal(t, []string{"A had 5000 slow requests within 8 min 20 s: 100 ms to 9 s, median 484 ms"}, texts(r, "slow-requests"), name)
 		assert.Less(t, r.Events, requests/2, name)
 		assert.Empty(t, r.Warnings, name)
 		assert.Contains(t, strings.Join(r.Limits, "\n"), "are counted, but are no events of the trace", name)

@@ -87,7 +87,7 @@ func nextStep(n *incidents.Incident) []Line {
 // explanation says why an incident came about, where its headline cannot: by two leaders, or by the lines that are
 // unusual.
 func (c *cluster) explanation(n *incidents.Incident) (all []Line) {
-	const most = 3
+	const most = 2 // a line of the summary cites no more
 	if dual := c.twoLeaders(n); dual != nil && n.Wrong > 0 {
 		says := dual.Claim.Wrapped(claim.LikelyCause, "what", incidents.Gist(dual))
 		all = append(all, lineOf(says.With("masters", claim.Flag(dual.Group == trace.SysCatalog))))

@@ -160,7 +160,7 @@ var findingSentences = map[claim.Kind]string{
 		"is now {new}",
 	claim.EmptyDisk: "{node} at {address} came back with an empty disk[ after {away}]",
 
-	claim.SlowRequests: "{node} logged {count:slow request}[ within {within}][: {shortest} to {longest}, median " +
+	claim.SlowRequests: "{node} had {count:slow request}[ within {within}][: {shortest} to {longest}, median " +
 		"{median}]" + besideOutage,
 	claim.ReportedSlow: "{node} reported {count:slow operation} in {within}, in {reports:report}[: the slowest " +
 		"took {longest}]" + besideOutage,
