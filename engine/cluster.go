@@ -179,13 +179,16 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 		_, err = trace.ParseDuration(arg)
 	case "PERCENT":
 		err = setShare(new(int), arg)
-	case "NODE", "MASTER", "MEMBER", "SENDER", "RECEIVER":
+	case "NODE", "MASTER", "TSERVER", "MEMBER", "SENDER", "RECEIVER":
 		if c.HasRole(arg) {
 			return nil
 		}
 		id, err := c.Resolve(arg)
 		if err == nil && what == "MASTER" && c.record.Info(id).Kind != trace.Master {
 			return fmt.Errorf("%s: %s is not a master", cmd, arg)
+		}
+		if err == nil && what == "TSERVER" && c.record.Info(id).Kind != trace.TabletServer {
+			return fmt.Errorf("%s: %s is not a tablet server", cmd, arg)
 		}
 		if err == nil && what == "MEMBER" && c.record.Info(id).Kind != trace.Member {
 			return fmt.Errorf("%s: %s is not %s", cmd, arg, map[bool]string{false: "a member", true: "a node of the ring"}[c.entry.Traits.Ring])

@@ -13,6 +13,8 @@ const mostClients = 32
 
 func letter(i int) string { return strings.Repeat(string(rune('A'+i%26)), 1+i/26) }
 
+func serverName(i int) string { return "ts-" + strconv.Itoa(i+1) }
+
 func kuduSystem() System {
 	const mostMasters, mostServers = 9, 40
 	return System{
@@ -24,9 +26,11 @@ func kuduSystem() System {
 				Count: countSetting("master-count", 3, 1, mostMasters, "how many masters the cluster starts with")},
 			{Name: "joining", Most: mostMasters, NameOf: letter,
 				Count: countSetting("spare-masters", 0, 0, mostMasters, "masters that are not members and do not run: restart one, then add it")},
-			{Name: "servers", Most: mostServers, NameOf: func(i int) string { return "ts-" + strconv.Itoa(i+1) },
+			{Name: "servers", Most: mostServers, NameOf: serverName,
 				Count: countSetting("tablet-servers", 0, 0, mostServers, "with tablet servers, tables have tablets, and rows can be written and scanned")},
 			{Name: "clients", Most: mostClients},
+			{Name: "spare-servers", Most: mostServers, NameOf: serverName,
+				Count: countSetting("spare-servers", 0, 0, mostServers, "tablet servers that do not run until add-server starts them")},
 		},
 		Settings: Knobs(),
 		Operations: []Operation{{Verb: "create", Targets: 1}, {Verb: "open", Targets: 1}, {Verb: "alter", Targets: 1}, {Verb: "rename", Targets: 2},
@@ -44,5 +48,6 @@ func startKudu(k *sim.Kernel, record *trace.Builder, c Config) (Model, error) {
 		return nil, err
 	}
 	options.Masters, options.Joining, options.Servers, options.Clients = c.Of("masters"), c.Of("joining"), c.Of("servers"), c.Of("clients")
+	options.SpareServers = c.Of("spare-servers")
 	return kudu.New(k, record, options), nil
 }

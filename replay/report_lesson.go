@@ -44,7 +44,7 @@ func (m *inference) lessonOn(n *incidents.Incident) string {
 	case n.Cause.Cause == report.CausePartition:
 		return "raft-partition"
 	case n.SoftState.Kind != claim.None:
-		return "hard-soft"
+		return "soft-state"
 	case len(n.Changes) > 0 || len(n.Gaps) > 0:
 		return "raft-election"
 	case stopped:

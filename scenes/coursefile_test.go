@@ -45,7 +45,7 @@ func TestTheWorkshopLeavesAQuarterOfAnHour(t *testing.T) {
 	require.NoError(t, err)
 	course, err := ParseCourse("workshop.course", source, Outlines())
 	require.NoError(t, err)
-	assert.Contains(t, course.Lessons, "hard-soft")
+	assert.Contains(t, course.Lessons, "soft-state")
 	begins, minutes := map[string]int{}, 0
 	for _, id := range course.Lessons {
 		begins[id] = minutes

@@ -42,23 +42,24 @@ func table() map[string]row {
 		"engine/trace": {0, nil}, "render/draw": {0, nil}, "assets": {0, nil}, "wasm/tune": {0, nil},
 		"engine/trace/vocab": {1, nil}, "engine/trace/query": {2, nil}, "render/view/internal/legend": {0, nil}, "render/view/internal/paint": {1, nil},
 		"render/view/internal/lanes": {3, nil}, "render/view/internal/kudu": {3, nil}, "render/view/internal/cassandra": {3, nil},
-		"render/view/internal/diagram": {4, nil}, "render/view/internal/plan": {2, nil}, "render/view/internal/panel": {4, nil},
+		"render/view/internal/diagram": {4, nil}, "render/view/internal/plan": {2, nil}, "render/view/internal/panel": {5, nil},
 		"render/view/internal/piece": {3, nil}, "render/view/internal/subject": {3, nil},
-		"render/view/internal/facts":      {5, nil},
-		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {5, nil},
+		"render/view/internal/facts":      {6, nil},
+		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {6, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil},
 		"engine/calls/internal/progress": {2, nil}, "engine/calls": {5, nil},
 		"replay/text": {3, nil}, "replay/internal/stamp": {3, nil}, "replay/internal/message": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
-		"render/view/internal/matrix": {3, nil},
+		"render/view/internal/master": {6, nil},
+		"render/view/internal/matrix": {4, nil},
 		"replay/internal/ksck":        {0, nil},
 		"replay/internal/edn":         {4, []string{"olympos.io/encoding/edn"}},
 		"scenes/recorded":             {4, nil}, "replay/kudu/glogtext": {0, nil}, "replay/internal/numeric": {0, nil}, "replay/capturetest": {0, nil}, "render/player": {4, nil},
 
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
-		"replay/cassandra": {5, nil}, "replay/internal/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {6, nil},
+		"replay/cassandra": {5, nil}, "replay/internal/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {7, nil},
 		"render/draw/glyph": {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
 		// A process reads its messages from the network's sockets, so it stands above the network.
@@ -68,7 +69,7 @@ func table() map[string]row {
 		"engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
 		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
-		"render/slide": {7, nil}, "render/export": {8, nil}, "render/postmortem": {8, nil}, "replay/formats": {8, nil}, "replay/playback": {6, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
+		"render/slide": {8, nil}, "render/export": {9, nil}, "render/postmortem": {9, nil}, "replay/formats": {8, nil}, "replay/playback": {6, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
 		"scenes/drill": {8, nil}, "scenes/impact": {0, nil}, "render/view/internal/finding": {5, nil},
 

@@ -20,7 +20,9 @@ type Replica struct {
 	Pending   bool      // its leader has appended another configuration, which is not committed yet
 	Failed    []string  // members that the leader has not heard from for too long; of its leader's report only
 	Unknown   []string  // voters that have not failed, but did not answer the leader's last call
-	Version   int       // of the schema that the replica has
+	// Unrecoverable are the failed voters that cannot come back, because their server has lost its disk.
+	Unrecoverable []string
+	Version       int // of the schema that the replica has
 }
 
 // ReplicaState is what a server makes of a replica.

@@ -40,6 +40,17 @@ func replace(c Consensus, failed, unknown []string, factor int) (Task, bool) {
 	return Task{}, false
 }
 
+// evictUnrecoverable is the exception to that scheme: a voter that cannot come back goes before its successor is added.
+func evictUnrecoverable(r Replica) (Task, bool) {
+	if len(r.Unrecoverable) == 0 {
+		return Task{}, false
+	}
+	unhealthy := slices.Concat(r.Failed, r.Unknown, r.Unrecoverable)
+	healthy := slices.DeleteFunc(slices.Clone(r.Consensus.Voters), func(v string) bool { return slices.Contains(unhealthy, v) })
+	task := Task{Kind: EvictReplica, Consensus: r.Consensus, Member: r.Unrecoverable[0]}
+	return task, len(healthy) >= majority(len(r.Consensus.Voters)-1)
+}
+
 // candidate returns whom to evict: a failed member, else one of unknown health, else the one that came last. A leader
 // cannot be evicted.
 func candidate(members []string, leader string, failed, unknown []string) string {

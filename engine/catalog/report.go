@@ -71,7 +71,11 @@ func (p *reporting) replica(t *tablet, r Replica) {
 	}
 	// 5. Members that are missing or too many, as the leader knows them.
 	if r.Consensus.Leader == p.server && !r.Pending {
-		if task, ok := replace(r.Consensus, r.Failed, r.Unknown, of.Replicas); ok {
+		task, ok := evictUnrecoverable(r)
+		if !ok {
+			task, ok = replace(r.Consensus, r.Failed, r.Unknown, of.Replicas)
+		}
+		if ok {
 			task.Tablet = t.ID
 			p.order(task)
 		}

@@ -113,5 +113,21 @@ func (*replica) NameEntry(data []byte) string {
 	case e.Alter != nil:
 		return "alter to " + vocab.Version(e.Alter.Version).String()
 	}
-	return "write " + trace.Counted(len(e.Rows), "row")
+	return vocab.WriteEntry(len(e.Rows))
+}
+
+// annotateTimeout notes the step that an operation did not get past. A client that cannot reach a tablet asks a master
+// for its location again and again, so the tablet is to blame as long as a master answers.
+func (c *Client) annotateTimeout(o *operation) {
+	if !c.record.Detailed() {
+		return
+	}
+	unfinished := vocab.Unfinished{Step: vocab.AskingMaster}
+	switch {
+	case o.leader == 0 && o.step.server == "":
+		unfinished.Step = vocab.FindingMaster
+	case len(o.parts) > 0:
+		unfinished = vocab.Unfinished{Step: vocab.AskingTablet, Tablet: c.tablets.peek(o.parts[0].location.Tablet)}
+	}
+	c.record.Annotate(c.id, 0, unfinished)
 }

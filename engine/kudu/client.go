@@ -21,6 +21,7 @@ type Client struct {
 	name     string
 	roster   *roster
 	servers  directory
+	tablets  tabletNames
 	compares bool       // a create that finds the table there compares schemas, if it may have made the table itself
 	serial   bool       // it asks masters one by one who leads
 	timeout  trace.Time // of one RPC
@@ -50,6 +51,7 @@ func newClient(id trace.NodeID, o Options, env environment) *Client {
 	name := env.record.Info(id).ID
 	c := &Client{id: id, name: name, roster: env.roster, servers: env.servers, compares: o.Behaviour.ComparesSchemas,
 		located: map[string]located{}, serial: o.SerialDiscovery, timeout: cmp.Or(o.RPCTimeout, rpcTimeout), jitter: env.kernel.Stream("client " + name)}
+	c.tablets = env.tablets
 	p := proc.New(env.kernel, env.network, env.record, id, o.process())
 	c.endpoint = newEndpoint(p, env.record, c)
 	return c
@@ -245,7 +247,11 @@ func (c *Client) poll(o *operation) {
 
 // again asks anew where the rows are: the tablet server that was asked is not there, or does not lead.
 func (c *Client) again(o *operation) {
-	c.mislay(o.body.(useRows).table)
+	if rows := o.body.(useRows); !rows.remembers {
+		c.mislay(rows.table)
+	} else if c.tryNextReplica(o) {
+		return
+	}
 	o.step, o.count = o.first(), 0
 	o.resend = true
 	c.backOff(o, c.jitter.Between(10_000, 19_000)<<min(8, o.retries-1))
@@ -298,6 +304,9 @@ func (c *Client) finish(o *operation, result string, server trace.NodeID) {
 	end := c.record.EmitText(trace.Event{At: c.process.Now(), Kind: trace.Return, Node: c.id, Peer: server, Index: o.number,
 		Digest: uint64(o.attempts), Cause: o.invoke}, result)
 	c.result = result
+	if result == vocab.ResultTimedOut {
+		c.annotateTimeout(o)
+	}
 	c.explainResult(end, o, server)
 	c.ops = slices.DeleteFunc(c.ops, func(other *operation) bool { return other == o })
 	c.roster.follow(o.body, result)

@@ -5,7 +5,6 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/netsim"
-	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
@@ -23,7 +22,7 @@ const copyTimeout = 30_000_000
 
 // offer has a member that has no replica fetch one.
 func (r *replica) offer(member trace.NodeID, at trace.EventID) {
-	if !r.leading || !r.raft.Members().Has(raftnode.NewMember(member, 0)) {
+	if !r.leading || !r.raft.Members().Has(r.server.member(member)) {
 		return
 	}
 	s := r.server
@@ -54,7 +53,7 @@ func (s *TabletServer) copyOut(in *netsim.Message, f fetchTablet, at trace.Event
 	if r == nil {
 		return
 	}
-	if !r.raft.Members().Has(raftnode.NewMember(in.From, 0)) {
+	if !r.raft.Members().Has(s.member(in.From)) {
 		s.refuse(in, catalog.NotFound, at)
 		return
 	}

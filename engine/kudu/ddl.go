@@ -36,6 +36,9 @@ type reply struct {
 	table     string             // its id
 	text      string             // the schema, the names or the count asked for
 	locations []catalog.Location // of locate
+	scanned   string             // of scanRows: the tablet
+
+	liveServers, neededServers int // of NotEnoughServers
 }
 
 func (m *Master) refuse(in *netsim.Message, s catalog.Status, cause trace.EventID) {
@@ -45,7 +48,8 @@ func (m *Master) refuse(in *netsim.Message, s catalog.Status, cause trace.EventI
 // answer answers a request with its outcome.
 func (m *Master) answer(in *netsim.Message, r reply, cause trace.EventID) {
 	if r.status != catalog.OK {
-		m.refuse(in, r.status, cause)
+		refusal := reply{status: r.status, liveServers: r.liveServers, neededServers: r.neededServers}
+		m.rpc.Reply(in, trace.Refusal, r.status.String(), 0, refusal, cause)
 		return
 	}
 	name := "OK"
@@ -154,11 +158,15 @@ func (m *Master) createTable(in *netsim.Message, c createTable, at trace.EventID
 	}
 	image, table, status := m.image, catalog.Table{}, catalog.OK
 	var rest catalog.Write // 0.7 wrote the tablets first and then, in a write of its own, the table
+	var liveServers int
 	done := func(s catalog.Status, w catalog.Write) {
 		r := reply{status: cmp.Or(s, status)}
 		switch {
 		case r.status != catalog.OK:
 			image.Free(c.Name)
+			if r.status == catalog.NotEnoughServers {
+				r.liveServers, r.neededServers = liveServers, c.Replicas
+			}
 		case m.options.whole():
 			r.table = table.ID
 			m.wake()
@@ -167,7 +175,8 @@ func (m *Master) createTable(in *netsim.Message, c createTable, at trace.EventID
 	}
 	m.write(func() catalog.Write {
 		var w catalog.Write
-		limits := catalog.Limits{Alive: len(m.alive()), PerServer: m.options.Behaviour.PerServer, Whole: m.options.whole()}
+		liveServers = len(m.alive())
+		limits := catalog.Limits{Alive: liveServers, PerServer: m.options.Behaviour.PerServer, Whole: m.options.whole()}
 		w, table, status = m.image.Create(c.CreateTable, limits, m.newID)
 		for i := range w.Tables {
 			w.Tables[i].By = c.by

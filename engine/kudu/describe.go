@@ -3,7 +3,7 @@ package kudu
 import (
 	"cmp"
 	"fmt"
-	"maps"
+	"strconv"
 	"strings"
 
 	"tabletop/engine/catalog"
@@ -12,6 +12,7 @@ import (
 	"tabletop/engine/proc"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // describer gives the inspector the fields of messages.
@@ -21,7 +22,7 @@ type describer struct {
 }
 
 func (d describer) describe(m *netsim.Message) trace.Message {
-	out := trace.Message{Type: "request"}
+	out := trace.Message{Type: "request", Content: d.content(m.Body)}
 	add := func(name string, value any) {
 		if text := fmt.Sprint(value); text != "" {
 			out.Attributes = append(out.Attributes, trace.Attribute{Name: name, Value: text})
@@ -47,7 +48,7 @@ func (d describer) describe(m *netsim.Message) trace.Message {
 		if r := body.report; r != nil {
 			var tablets []string
 			for _, t := range r.Tablets {
-				tablets = append(tablets, fmt.Sprintf("%s %s (schema v%d, leader %s)", d.tablet(t.Tablet), t.State, t.Version, cmp.Or(t.Consensus.Leader, unknown)))
+				tablets = append(tablets, fmt.Sprintf("%s %s (schema v%d, leader %s)", d.tablets.peek(t.Tablet), t.State, t.Version, cmp.Or(t.Consensus.Leader, unknown)))
 			}
 			add("full report", r.Full)
 			add("tablets", list(tablets))
@@ -60,7 +61,7 @@ func (d describer) describe(m *netsim.Message) trace.Message {
 		add("needs full report", body.full)
 	case catalog.Task:
 		out.Type = body.Kind.String()
-		add("tablet", d.tablet(body.Tablet))
+		add("tablet", d.tablets.peek(body.Tablet))
 		add("table", body.Table.Name)
 		add("member", body.Member)
 	case createTable:
@@ -72,14 +73,14 @@ func (d describer) describe(m *netsim.Message) trace.Message {
 		add("table", body.name)
 	case writeRows:
 		out.Type = "Write"
-		add("tablet", d.tablet(body.tablet))
+		add("tablet", d.tablets.peek(body.tablet))
 		add("rows", len(body.keys))
 	case reply:
 		out.Type = "response"
 		add("status", body.status)
 		add("result", body.text)
 		for _, l := range body.locations {
-			add("tablet "+d.tablet(l.Tablet), list(l.Members)+"; leader "+cmp.Or(l.Leader, unknown))
+			add("tablet "+d.tablets.peek(l.Tablet), list(l.Members)+"; leader "+cmp.Or(l.Leader, unknown))
 		}
 	default:
 		out.Type = m.Kind.String()
@@ -87,8 +88,37 @@ func (d describer) describe(m *netsim.Message) trace.Message {
 	return out
 }
 
-// tablet returns a short name without assigning one: inspecting must not change the run.
-func (d describer) tablet(id string) string { return maps.Clone(d.tablets).of(id) }
+// content returns what the stage draws in a message.
+func (d describer) content(body any) (c vocab.Content) {
+	add := func(tablet, leader string, version vocab.Version) {
+		c.Tablets = append(c.Tablets, vocab.TabletInfo{Tablet: d.tablets.peek(tablet), Leader: leader, Version: version})
+	}
+	switch body := body.(type) {
+	case tsHeartbeat:
+		for _, t := range body.report.Tablets {
+			if t.State != catalog.ReplicaTombstoned {
+				add(t.Tablet, t.Consensus.Leader, vocab.Version(t.Version))
+			}
+		}
+	case catalog.Task:
+		add(body.Tablet, "", vocab.Version(body.Table.Version))
+	case writeRows:
+		add(body.tablet, "", 0)
+		c.Rows = len(body.keys)
+	case scanRows:
+		add(body.tablet, "", 0)
+	case reply:
+		for _, l := range body.locations {
+			add(l.Tablet, l.Leader, 0)
+		}
+		if body.scanned != "" {
+			add(body.scanned, "", 0)
+			c.Rows, _ = strconv.Atoi(body.text)
+		}
+		c.LiveServers, c.NeededServers = body.liveServers, body.neededServers
+	}
+	return c
+}
 
 func catalogEntry(data []byte) string {
 	w, err := catalog.Decoder{}.Decode(data)

@@ -35,12 +35,15 @@ type directory map[string]trace.NodeID
 type tabletNames map[string]string // ids by name
 
 func (n tabletNames) of(id string) string {
+	name := n.peek(id)
+	n[name] = id
+	return name
+}
+
+// peek returns a short name without assigning one: inspecting must not change the run.
+func (n tabletNames) peek(id string) string {
 	for digits := 4; digits < len(id); digits++ {
-		switch n[id[:digits]] {
-		case id:
-			return id[:digits]
-		case "":
-			n[id[:digits]] = id
+		if owner := n[id[:digits]]; owner == id || owner == "" {
 			return id[:digits]
 		}
 	}

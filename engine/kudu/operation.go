@@ -62,6 +62,7 @@ type step struct {
 type part struct {
 	location catalog.Location
 	keys     []int64
+	tried    int // replicas that did not serve it
 }
 
 // useRows is the order of an operation on rows: to write those with the given keys, or to count all.
@@ -69,6 +70,8 @@ type useRows struct {
 	table string
 	keys  []int64
 	scan  bool
+	// remembers says that the client goes by the locations that it knows, and tries each replica before it asks a master.
+	remembers bool
 }
 
 // first returns an operation's first request.

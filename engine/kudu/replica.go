@@ -36,8 +36,9 @@ type replica struct {
 	term    uint64
 	config  uint64 // index of the last configuration known
 	leading bool
-	failed  []string // members that are silent for too long, to a leader
-	unknown []string // voters that have not failed, but did not answer its last call
+	failed  []string          // members that are silent for too long, to a leader
+	unknown []string          // voters that have not failed, but did not answer its last call
+	wiped   []raftnode.Member // in whose place another server has answered
 	waiting []proposal
 	applied uint64
 }
@@ -59,7 +60,8 @@ func (r *replica) open(cause trace.EventID) {
 	o := r.server.options
 	r.raft = raftnode.Start(r.tabletDisk.raft, raftnode.Options{ID: r.server.id, Group: r.group, Heartbeat: o.Heartbeat,
 		UpdateTimeout: o.UpdateTimeout, PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, Etcd: o.Etcd,
-		Random: r.elections, Phases: r.phases, Record: r.server.record, Clock: r.server.process}, r, cause)
+		Generation: r.server.generations[r.server.id],
+		Random:     r.elections, Phases: r.phases, Record: r.server.record, Clock: r.server.process}, r, cause)
 	r.config = r.raft.Members().Index
 	r.dirty()
 }
@@ -90,6 +92,11 @@ func (r *replica) report() catalog.Replica {
 	}
 	out.Pending, out.Failed = r.raft.Pending(), slices.Clone(r.failed)
 	out.Unknown = slices.Clone(r.unknown)
+	for _, member := range r.wiped {
+		if r.raft.Members().Votes(member) {
+			out.Unrecoverable = append(out.Unrecoverable, r.server.uuid(member.Node()))
+		}
+	}
 	return out
 }
 
@@ -133,12 +140,34 @@ func (r *replica) Call(to trace.NodeID, q raftnode.Request, timeout trace.Time) 
 		0, timeout, r.raft.Cause())
 }
 
+// memberOn returns the member that the configuration has on a server, which may have been wiped since.
+func (r *replica) memberOn(server trace.NodeID) raftnode.Member {
+	for generation := range r.server.generations[server] {
+		if member := raftnode.NewMember(server, generation); r.raft.Members().Has(member) {
+			return member
+		}
+	}
+	return r.server.member(server)
+}
+
+// noteWiped takes WRONG_SERVER_UUID for a failure that no waiting mends, as Kudu does.
+func (r *replica) noteWiped(server trace.NodeID) {
+	member := r.memberOn(server)
+	if member != r.server.member(server) && !slices.Contains(r.wiped, member) {
+		r.wiped = append(r.wiped, member)
+		r.dirty()
+	}
+}
+
 // examine notes that a peer's health has changed in its leader's eyes.
 func (r *replica) examine(peer trace.NodeID) {
 	if !r.leading {
 		return
 	}
-	state := r.raft.HealthOf(raftnode.NewMember(peer, 0), r.server.silence())
+	state := r.raft.HealthOf(r.memberOn(peer), r.server.silence())
+	if slices.Contains(r.wiped, r.memberOn(peer)) {
+		state = raftnode.FailedUnrecoverable
+	}
 	r.trackUnknown(peer, state)
 	silent := state >= raftnode.Failed
 	name, health := r.server.uuid(peer), "healthy"
@@ -166,7 +195,7 @@ func (r *replica) trackUnknown(peer trace.NodeID, health raftnode.Health) {
 	}
 	members := r.raft.Members()
 	if isUnknown {
-		if members.Votes(raftnode.NewMember(peer, 0)) {
+		if members.Votes(r.memberOn(peer)) {
 			r.unknown = append(r.unknown, name)
 		}
 		return

@@ -28,6 +28,7 @@ type Options struct {
 	Masters        []string
 	Servers        []string // tablet servers
 	Joining        []string // masters that are not members yet, and do not run
+	SpareServers   []string // tablet servers that do not run yet
 	Clients        []string
 	Machine        proc.Machine
 	Heartbeat      trace.Time // raft_heartbeat_interval_ms, 500 ms
@@ -79,7 +80,8 @@ type System struct {
 	servers []*TabletServer
 	clients []*Client
 	roster  *roster
-	lenient bool // what clients are asked to do now may end without an answer
+	lenient bool  // what clients are asked to do now may end without an answer
+	nextKey int64 // above the key of every row that a client was asked to write
 }
 
 type environment struct {
@@ -91,19 +93,21 @@ type environment struct {
 	servers directory
 	tablets tabletNames
 	roster  *roster
+	identities
 }
 
 // New returns a cluster whose processes have not started.
 func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	env := environment{kernel: k, record: record, group: record.Group(trace.SysCatalog), writes: catalog.Decoder{},
 		servers: directory{}, tablets: tabletNames{}, roster: &roster{}}
+	env.identities = newIdentities()
 	for n := len(o.Clients); n > 0 && n < o.Readers; n++ {
 		o.Clients = append(slices.Clip(o.Clients), fmt.Sprintf("%s-%d", o.Clients[0], n+1))
 	}
 	if o.Workload > 0 && !slices.Contains(o.Clients, WorkloadClient) {
 		o.Clients = append(slices.Clip(o.Clients), WorkloadClient)
 	}
-	nodes := len(o.Masters) + len(o.Joining) + len(o.Servers) + len(o.Clients)
+	nodes := len(o.Masters) + len(o.Joining) + len(o.Servers) + len(o.SpareServers) + len(o.Clients)
 	env.network = netsim.New(k, record, netsim.Options{Nodes: nodes, Latency: o.Machine.Wire})
 	s := &System{options: o, record: record, network: env.network, roster: env.roster}
 	masters := make([]trace.NodeID, 0, len(o.Masters))
@@ -118,7 +122,7 @@ func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 		s.masters = append(s.masters, newMaster(record.AddNode(trace.Node{ID: id, Kind: trace.Master}), masters, o,
 			env))
 	}
-	for _, id := range o.Servers {
+	for _, id := range slices.Concat(o.Servers, o.SpareServers) {
 		env.servers[id] = record.AddNode(trace.Node{ID: id, Kind: trace.TabletServer})
 		s.servers = append(s.servers, newTabletServer(env.servers[id], o, env))
 	}
@@ -141,8 +145,12 @@ func (s *System) Start() {
 			m.process.Install(m)
 		}
 	}
-	for _, t := range s.servers {
-		t.process.Run(t)
+	for i, t := range s.servers {
+		if i < len(s.options.Servers) {
+			t.process.Run(t)
+		} else {
+			t.process.Install(t)
+		}
 	}
 	for _, c := range s.clients {
 		c.process.Run(c)

@@ -28,6 +28,7 @@ type TabletServer struct {
 	servers directory
 	tablets tabletNames
 	opening *sim.Stream
+	identities
 
 	// Kept through a crash.
 	disks    []*tabletDisk // in the order of creation
@@ -56,7 +57,7 @@ const peerBits = 32
 func newTabletServer(id trace.NodeID, o Options, env environment) *TabletServer {
 	name := env.record.Info(id).ID
 	s := &TabletServer{id: id, name: name, options: o, kernel: env.kernel, roster: env.roster, servers: env.servers,
-		tablets: env.tablets, opening: env.kernel.Stream("open " + name)}
+		identities: env.identities, tablets: env.tablets, opening: env.kernel.Stream("open " + name)}
 	s.endpoint = newEndpoint(proc.New(env.kernel, env.network, env.record, id, o.process()), env.record, s)
 	return s
 }
@@ -166,6 +167,9 @@ func (s *TabletServer) answered(in *netsim.Message, at trace.EventID) {
 	r.raft.Because(at)
 	if a, ok := in.Body.(raftnode.Answer); ok {
 		r.raft.Answered(in.Call, in.From, a)
+		if a.Stranger {
+			r.noteWiped(in.From)
+		}
 		r.examine(in.From)
 		return
 	}
@@ -238,6 +242,12 @@ func (s *TabletServer) uuid(id trace.NodeID) string {
 // consensus handles an RPC of another member of a tablet's group. The caller of a group that is not here is told so: its
 // call has failed.
 func (s *TabletServer) consensus(in *netsim.Message, q raftnode.Request, at trace.EventID) {
+	if raftnode.Member(q.Message.GetTo()) != s.member(s.id) {
+		answer := raftnode.Answer{Stranger: true}
+		kind, name, term := answer.Describe(q)
+		s.rpc.Reply(in, kind, name, term, answer, at)
+		return
+	}
 	r := s.byGroup[in.Group]
 	if r == nil || r.raft == nil {
 		status := catalog.NotFound
@@ -276,7 +286,7 @@ func (s *TabletServer) scan(in *netsim.Message, q scanRows, at trace.EventID) {
 	case !r.leading:
 		s.refuse(in, catalog.NotTheLeader, at)
 	default:
-		s.done(in, strconv.Itoa(len(r.rows)), at)
+		s.rpc.Reply(in, trace.Answer, "OK", 0, reply{text: strconv.Itoa(len(r.rows)), scanned: q.tablet}, at)
 	}
 }
 
@@ -300,14 +310,22 @@ func (s *TabletServer) create(in *netsim.Message, t catalog.Task, at trace.Event
 		s.refuse(in, catalog.AlreadyPresent, at)
 		return
 	}
-	voters := make([]trace.NodeID, 0, len(t.Consensus.Voters))
+	voters := make([]raftnode.Member, 0, len(t.Consensus.Voters))
 	for _, v := range t.Consensus.Voters {
 		id, ok := s.servers[v]
 		if !ok {
 			s.refuse(in, catalog.InvalidArgument, at)
 			return
 		}
-		voters = append(voters, id)
+		voters = append(voters, s.member(id))
+	}
+	if s.founders[t.Tablet] == nil {
+		s.founders[t.Tablet] = voters
+	}
+	voters = s.founders[t.Tablet]
+	if !slices.Contains(voters, s.member(s.id)) { // the task was for this server before it was wiped
+		s.refuse(in, catalog.InvalidArgument, at)
+		return
 	}
 	s.keep(&tabletDisk{tablet: t.Tablet, group: s.record.Group(t.Tablet), table: t.Table, raft: raftnode.NewDisk(voters),
 		rows: map[int64]bool{}})
@@ -375,9 +393,9 @@ func (s *TabletServer) reconfigure(in *netsim.Message, t catalog.Task, at trace.
 		s.refuse(in, catalog.InvalidArgument, at)
 		return
 	}
-	change := raftnode.Change{Kind: raftnode.AddNonVoter, Member: raftnode.NewMember(id, 0), Promote: true}
+	change := raftnode.Change{Kind: raftnode.AddNonVoter, Member: s.member(id), Promote: true}
 	if t.Kind == catalog.EvictReplica {
-		change.Kind, change.Promote = raftnode.Remove, false
+		change = raftnode.Change{Kind: raftnode.Remove, Member: r.memberOn(id)}
 	}
 	r.raft.Because(at)
 	index, err := r.raft.ProposeChange(change, t.Consensus.Index)

@@ -86,7 +86,8 @@ func newCluster(t *testing.T, masters, servers int, change func(*Options)) *clus
 		change(&o)
 	}
 	env := environment{kernel: c.k, record: c.b, servers: directory{}, tablets: tabletNames{}, roster: &roster{},
-		network: netsim.New(c.k, c.b, netsim.Options{Nodes: masters + servers, Latency: o.Machine.Wire})}
+		identities: newIdentities(),
+		network:    netsim.New(c.k, c.b, netsim.Options{Nodes: masters + servers, Latency: o.Machine.Wire})}
 	c.network = env.network
 	var ids []trace.NodeID
 	for i := range masters {
@@ -206,7 +207,7 @@ func TestARestartedServerKeepsItsTabletsAndRegistersWithAGreaterInstance(t *test
 	require.Equal(t, "0: registers instance 2, full ab12 v0 BOOTSTRAPPING led by nobody in term 0", told[0])
 	require.Contains(t, strings.Join(told, "\n"), "ab12 v0 RUNNING led by "+c.leader(tabletID).name)
 	require.EqualValues(t, 2, m.known[leader.name])
-	require.Equal(t, reply{text: "3"}, c.order(c.leader(tabletID), scanRows{tabletID}))
+	require.Equal(t, reply{text: "3", scanned: tabletID}, c.order(c.leader(tabletID), scanRows{tabletID}))
 }
 
 func TestRowsAreThereAfterTheirLeaderCrashed(t *testing.T) {
@@ -227,7 +228,7 @@ func TestRowsAreThereAfterTheirLeaderCrashed(t *testing.T) {
 	second := c.leader(tabletID)
 	require.NotEqual(t, first, second)
 	require.Equal(t, catalog.OK, c.order(second, writeRows{tabletID, []int64{3}}).status)
-	require.Equal(t, reply{text: "3"}, c.order(second, scanRows{tabletID}))
+	require.Equal(t, reply{text: "3", scanned: tabletID}, c.order(second, scanRows{tabletID}))
 	require.Equal(t, catalog.NotFound, c.order(second, scanRows{"another"}).status)
 }
 
@@ -363,7 +364,7 @@ func TestAReplicaIsReplaced(t *testing.T) {
 	require.Contains(t, config().Voters, out.name)
 	require.Equal(t, "v0, 3 rows", c.cell(out, "replica/ab12"))
 	require.Equal(t, catalog.ConfigChanged, c.order(out, tombstone).status, "it is a member again")
-	require.Equal(t, reply{text: "3"}, c.order(c.leader(tabletID), scanRows{tabletID}))
+	require.Equal(t, reply{text: "3", scanned: tabletID}, c.order(c.leader(tabletID), scanRows{tabletID}))
 }
 
 // A member that is silent for too long is reported by its leader, once, and again when it is back.

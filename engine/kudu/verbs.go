@@ -15,7 +15,7 @@ import (
 // Verbs returns what can be asked of a Kudu cluster, beside the faults that any cluster knows.
 func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 	master := [2]int{1, 1}
-	return append(append(s.requests(),
+	return slices.Concat(append(s.requests(),
 		sim.Verb{Name: "campaign", Usage: "MASTER", Help: "a master starts an election now", Args: master, Use: campaignUse,
 			Do: s.master(resolve, func(m *Master) { m.raft.Campaign() })},
 		sim.Verb{Name: "lead", Usage: "MASTER", Help: "a master is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
@@ -23,7 +23,7 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 		sim.Verb{Name: "fail-tasks", Usage: "MASTER", Help: "what a master asks of tablet servers fails for good from now on, until it is restarted",
 			Args: master, Do: s.master(resolve, func(m *Master) { m.failsTasks = true })},
 		sim.Verb{Name: "transfer-leadership", Usage: "MASTER", Help: "the leader hands over to a master", Args: master, Use: transferUse,
-			Do: s.transfer(resolve)}), s.administration(resolve)...)
+			Do: s.transfer(resolve)}), s.administration(resolve), s.serverVerbs(resolve), s.rowVerbs())
 }
 
 // requests returns what clients can be told to do.
@@ -106,6 +106,12 @@ func (s *System) client(v sim.Verb, read func(*arguments) (order, error)) sim.Ve
 func (s *System) begin(what order, c *Client, cause trace.EventID) error {
 	created, creates := what.body.(createTable)
 	what.fresh, what.timeOut = !s.options.Connected || creates, s.lenient
+	if rows, ok := what.body.(useRows); ok {
+		what.fresh = what.fresh && !rows.remembers
+		if len(rows.keys) > 0 {
+			s.nextKey = max(s.nextKey, slices.Max(rows.keys)+1)
+		}
+	}
 	if creates && s.options.ResultCache {
 		created.by = fmt.Sprintf("%s/%d", c.name, c.numbers+1)
 		what.body = created

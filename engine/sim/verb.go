@@ -46,6 +46,10 @@ const (
 	Write
 	Read
 	AddNode
+	// These take the place of the three above in a sandbox with tablet servers.
+	WriteRow
+	ReadRows
+	AddServer
 )
 
 // Always is a Menu's Shortcut that does not depend on the cursor.

@@ -10,6 +10,8 @@ type Message struct {
 	Type       string // its name in the protocol, such as MsgVoteResp
 	Attributes []Attribute
 	Due        Time // when it reaches the receiver's socket, unless it is lost or held
+	// Content is what the stage draws in the message, nil for nothing. Package vocab has its types.
+	Content any `json:"-"`
 }
 
 // Reason says why an event happened. It is recorded where the decision was made.

@@ -114,8 +114,14 @@ func (c *Camera) stage(l *draw.List) {
 			l.Scale(first, scale)
 			return
 		}
-		layout = c.model.LearnLayout(layout.Size).Glide(c.from, c.glided)
-		c.shown = layout
+		first, scale := len(l.Ops), float32(1)
+		if c.model.HasTabletServers() {
+			scale = c.model.LearnScale(layout.Size)
+		}
+		c.shown = c.model.LearnLayout(draw.Point{X: layout.Size.X / scale, Y: layout.Size.Y / scale}).Glide(c.from, c.glided)
+		c.model.Stage(l, c.shown)
+		l.Scale(first, scale)
+		return
 	case c.model.HasDiagram():
 		layout = c.layouts[1]
 	}

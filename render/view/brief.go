@@ -40,7 +40,7 @@ func NewBrief(stops ...query.Focus) *Brief {
 func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool) {
 	state := m.State()
 	ofTablets := m.Focus.Diagram == query.TabletsDiagram || m.Focus.Tablet != "" && !state.HasRing()
-	if m.Brief == nil || ofTablets {
+	if m.Brief == nil || ofTablets || m.HasTabletServers() {
 		return l, 0, false
 	}
 	scale = min(stage.X/plan.BriefWidth, stage.Y/plan.BriefHeight)
@@ -51,14 +51,10 @@ func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool)
 		Brief:   true,
 		Size:    draw.Point{X: stage.X / scale, Y: stage.Y / scale},
 		Members: whole.Members,
-		Servers: slices.DeleteFunc(whole.Servers, unnamed),
 		Clients: slices.DeleteFunc(state.NodesOf(trace.Client), unnamed),
 	}
 	if whole.Kind == plan.Ring {
 		r.Kind = plan.Ring
-	}
-	if len(r.Servers) > 0 || m.Focus.Diagram == query.MapDiagram {
-		r.Members = slices.DeleteFunc(r.Members, unnamed)
 	}
 	p, ok := plan.New(r)
 	if !ok {
@@ -129,14 +125,8 @@ func (s *scene) thinOutMessages() {
 	}
 }
 
-// briefBody draws a node without its election timeout, and a tablet server without its replicas.
+// briefBody draws a node without its election timeout.
 func (n *node) briefBody(p *paint.Pen) {
-	if n.place.tabletServer() {
-		area := n.scene.layout.area(n.place)
-		p.Write(area, paint.Centred(paint.Strong(n.frame(p, area))), n.id)
-		p.Take(area)
-		return
-	}
 	n.timer = -1
 	n.body(p)
 }
@@ -163,9 +153,6 @@ func (n *node) briefRemarks(p *paint.Pen, hasFacts bool) (all []remark.Remark) {
 	if i := slices.IndexFunc(s.model.Focus.Subjects, isSubject); i >= 0 && s.atStop() {
 		all = append(all, remark.Plain(draw.SansSemi, draw.Text, s.model.Focus.Subjects[i].Words))
 		hasFacts = hasFacts || s.model.Focus.Subjects[i].Words != ""
-	}
-	if task, stuck := n.retrying(); stuck {
-		all = append(all, neverSent(task))
 	}
 	if !n.focused() && !slices.ContainsFunc(s.model.Brief.subjects, isSubject) {
 		return all

@@ -229,6 +229,8 @@ func (c *client) says() string {
 		return paint.Clip(what, 14) + " exists."
 	case result == vocab.ResultTimedOut:
 		return "No answer in time."
+	case result == vocab.ResultTooFewServers:
+		return "Too few servers."
 	case result == vocab.ResultConfigurationError:
 		return "No leader there."
 	case result == vocab.ResultOK && verb == "create":

@@ -24,7 +24,7 @@ func (s *scene) cuts() {
 		to, known := s.layout.place(f.B)
 		crowded := f.Verb == vocab.Filter && s.layout.arrangement == band // in a row its mark would lie on a node
 		client := to.Kind == trace.Client && s.layout.plan != nil         // its cut link decides whom it can ask
-		walled := f.Verb == vocab.Split && !s.showsMap()
+		walled := f.Verb == vocab.Split && !s.layout.isKudu()
 		fromAll := f.Verb == vocab.Isolate || f.Verb == vocab.Split
 		if !ok || !known || crowded || walled || fromAll && to.Kind != trace.Master && to.Kind != trace.Member && !client {
 			continue
@@ -56,17 +56,15 @@ func (s *scene) endsAtCut(v *moving) bool {
 }
 
 // cutAt returns after which part of the way from one node to another the Learn picture marks their link's fault. In the middle
-// of a ring links cross and words stand, and in that of a row of masters there is a third one.
+// of a ring links cross and words stand.
 func (s *scene) cutAt(from, to trace.NodeID) float32 {
 	i := slices.IndexFunc(s.faults, func(f query.LinkFault) bool { return f.Links(from, to) })
 	part := float32(0.5)
 	switch layout := s.layout.plan; {
-	case s.faults[i].Verb == vocab.Split && !s.showsMap():
+	case s.faults[i].Verb == vocab.Split && !s.layout.isKudu():
 	case layout.Kind == plan.Ring:
 		part = 0.78
-	case layout.Kind == plan.Tiers && slices.Contains(layout.Members, from) && slices.Contains(layout.Members, to):
-		part = 0.2
-	case len(layout.Open) > 1 && slices.Contains(layout.Servers, s.faults[i].A) != slices.Contains(layout.Servers, s.faults[i].B):
+	case slices.Contains(layout.Servers, from) != slices.Contains(layout.Servers, to):
 		part = s.nearServer(s.faults[i])
 	}
 	if s.faults[i].A != from {
@@ -75,17 +73,12 @@ func (s *scene) cutAt(from, to trace.NodeID) float32 {
 	return part
 }
 
-// nearServer returns the part of a faulty link between a master and a tablet server, from its first node, that is just
-// above the server. Further on the ways of several servers meet.
+// nearServer returns the part of a faulty link to a tablet server, from its first node, that is just
+// beside the server. Further on the ways of several servers meet.
 func (s *scene) nearServer(f query.LinkFault) float32 {
-	const above = 20
+	const beside = 24
 	a, _ := s.layout.place(f.A)
-	b, _ := s.layout.place(f.B)
-	w, ok := s.wayInTiers(a, b)
-	if !ok {
-		return 0.5
-	}
-	part := min(0.5, above/max(1, w.length()))
+	part := min(0.5, beside/max(1, way(s.layout.plan.Way(f.A, f.B)).length()))
 	if a.tabletServer() {
 		return part
 	}
@@ -106,6 +99,9 @@ func (s *scene) markLinks(p *paint.Pen, panels *panel.Panels) {
 		}
 		line := draw.Style{Stroke: draw.Solid(draw.Text), Width: 2, Round: true}
 		switch {
+		case v.blocked && s.layout.isKudu(): // there is no room for a wall between its links
+			p.Marks.Add(legend.FaultyLink)
+			p.Cross(v.at, 5, 2.6, draw.AlarmGlyph)
 		case v.blocked:
 			s.wall(p, paint.Segment{From: v.at.Add(v.toward.Y*half, -v.toward.X*half), To: v.at.Add(-v.toward.Y*half, v.toward.X*half)})
 		case strings.HasPrefix(v.text, delays):
@@ -114,7 +110,7 @@ func (s *scene) markLinks(p *paint.Pen, panels *panel.Panels) {
 		default:
 			v.gap(p)
 		}
-		box := paint.Inset(draw.Rect{Min: v.at, Max: v.at}, -12)
+		box := paint.Inset(draw.Rect{Min: v.at, Max: v.at}, -min(12, v.at.X, v.at.Y))
 		p.Take(box)
 		panels.Drew(query.Subject{Kind: query.LinkSubject, Node: v.event.Node, Peer: v.event.Peer}, box)
 	}

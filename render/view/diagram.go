@@ -54,20 +54,20 @@ func (s *scene) diagram() *diagram.Diagram {
 }
 
 // DiagramText returns the diagram in sentences, for screen readers; nil without one.
-func (m *Model) DiagramText(layout Layout) []string {
+func (m *Model) DiagramText(layout Layout) (lines []string) {
+	if m.HasDiagram() && m.focus().Diagram != query.TabletsDiagram {
+		lines = m.scene(layout).diagram().Text()
+	}
 	if m.showsTablets(layout) {
-		return m.matrixOf(layout).Text(m.matrixInstant())
+		lines = append(lines, m.matrixOf(layout).Text(m.matrixInstant(layout))...)
 	}
-	if !m.HasDiagram() {
-		return nil
-	}
-	return m.scene(layout).diagram().Text()
+	return lines
 }
 
 // DiagramAt returns in words what the diagram shows under a point, "" for nothing.
 func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
 	if m.showsTablets(layout) {
-		return m.matrixOf(layout).Describe(m.matrixInstant(), at)
+		return m.matrixOf(layout).Describe(m.matrixInstant(layout), at)
 	}
 	if !m.HasDiagram() || !layout.Diagram.Contains(at) {
 		return ""

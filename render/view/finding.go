@@ -14,6 +14,10 @@ import (
 func (m *Model) showsFinding() bool { return m.Focus.Omit&query.OmitState != 0 && !m.lens() }
 
 func (m *Model) findingLayout(size draw.Point) Layout {
+	if l, ok := m.kuduLayout(size); ok {
+		l.finding = finding.Of(m.Cursor.Trace(), l.plan)
+		return l
+	}
 	t, picture := m.Cursor.Trace(), finding.Arrange(m.State(), size)
 	scale := picture.Scale
 	l := Layout{Size: size, quiet: true, short: true, floor: size.Y, finding: picture}
@@ -40,7 +44,8 @@ func (s *scene) findingPicture(p *paint.Pen) {
 	s.pointers(p)
 	for _, about := range found {
 		box := s.layout.finding.Box(about.Node)
-		if !slices.ContainsFunc(s.marks, func(m Mark) bool { return m.Box == box }) {
+		hasArrow := about.Kind == query.FlowSubject && s.layout.isKudu() // corners of neighbouring rows would meet
+		if !hasArrow && !slices.ContainsFunc(s.marks, func(m Mark) bool { return m.Box == box }) {
 			corners(p, paint.Inset(box, -4))
 		}
 		s.marks = append(s.marks, Mark{Subject: about, Box: box})

@@ -31,6 +31,9 @@ type moving struct {
 	colorless bool    // no term is drawn
 	held      bool    // it has arrived, and stands at the end of its way
 	blocked   bool    // its way ends at a cut
+	wordless  bool    // it is drawn without what it carries
+	inColumn  bool    // it goes from one replica of a tablet to another
+	failed    bool    // its client has given up on it
 	rank      int     // of its label
 	left      float32 // how much is left to see of a report that rests on its way, 0 for other messages
 }
@@ -148,6 +151,9 @@ func (s *scene) flights() {
 	if s.layout.plan != nil {
 		s.landed()
 	}
+	if s.layout.isKudu() {
+		s.arrangeKuduMessages()
+	}
 }
 
 // delivered returns the answer that a client is given at the very instant shown: a step ends when it has arrived, and
@@ -188,11 +194,22 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	if !ok || !known || e.Node == e.Peer {
 		return false
 	}
-	if from.Kind == trace.TabletServer && to.Kind == trace.TabletServer && !s.layout.Diagram.Empty() && s.model.Focus.Tablet == "" {
+	betweenServers := from.tabletServer() && to.tabletServer()
+	if betweenServers && !s.layout.isKudu() && !s.layout.Diagram.Empty() && s.model.Focus.Tablet == "" {
 		return false // the tablets' own raft groups are not what the diagram is about
 	}
 	prominence := s.prominence(send)
-	if prominence == query.Hidden || s.onlySubjects() && (s.model.Focus.Dim || s.isBrief()) && !s.model.isSubject(send) {
+	if prominence == query.Hidden || s.onlySubjects() && (s.model.Focus.Dim || s.isBrief() || s.layout.isKudu()) && !s.features(send) {
+		return false
+	}
+	var route int32
+	inColumn := betweenServers && s.layout.isKudu() && !s.model.isSubject(send) && !s.model.showsTabletLog()
+	if inColumn {
+		route, ok = s.routeInColumn(e)
+	} else {
+		route = s.route(from, to, e.Kind)
+	}
+	if !ok {
 		return false
 	}
 	if s.model.ReducedMotion && done < 1 {
@@ -201,13 +218,13 @@ func (s *scene) fly(send trace.EventID, done float32) bool {
 	s.moving = append(s.moving, moving{}) // filled in place: thousands of them may be under way
 	v := &s.moving[len(s.moving)-1]
 	v.send, v.event, v.text, v.done = send, e, vocab.WithoutVerb(s.trace.Text(e.Text)), done
-	v.faint, v.colorless = prominence == query.Faint, s.valuesOnly()
+	v.faint, v.colorless = prominence == query.Faint, s.valuesOnly() || s.layout.isKudu()
 	v.lane = from.Kind == trace.Client || to.Kind == trace.Client
 	kind := vocab.KindOf(s.trace, &v.event)
 	if v.form = formOf(e.Kind, kind, from.Kind == trace.Client); kind.IsReport() {
 		v.form, v.count = sheet, s.server(e.Node).Carried(&v.event)
 	}
-	v.route = s.route(from, to, e.Kind)
+	v.route, v.inColumn = route, inColumn
 	v.way = s.ways[v.route]
 	total, head := s.lengths[v.route], v.headLength()
 	if s.layout.plan != nil && s.endsAtCut(v) {
@@ -299,13 +316,10 @@ func (s *scene) route(from, to Place, kind trace.Kind) int32 {
 // lay returns the path between two rims. A client's requests and answers run beside each other, and a way that would
 // lead through a third node bends around it.
 func (s *scene) lay(from, to Place, answer bool) way {
-	if w, ok := s.wayInTiers(from, to); ok {
-		return s.keep(w)
+	if s.layout.isKudu() {
+		return s.layout.plan.Way(from.Node, to.Node)
 	}
 	if w, ok := s.wayPastRace(from, to); ok {
-		return s.keep(w)
-	}
-	if w, ok := s.wayOverServers(from, to); ok {
 		return s.keep(w)
 	}
 	room := [mostCorners]draw.Point{from.At, to.At}

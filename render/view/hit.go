@@ -32,7 +32,10 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 			hit.Node, nearest = p.Node, d
 		}
 	}
-	if layout.tablets || layout.finding != nil { // they draw no messages
+	if layout.isKudu() && m.Wall && layout.Diagram.Contains(at) { // in logs a click there asks for a tablet's history
+		return Target{Message: trace.NoEvent}
+	}
+	if layout.finding != nil { // it draws no messages
 		return hit
 	}
 	s := m.scene(layout)
@@ -40,7 +43,7 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 		m.Stage(&draw.List{}, layout)
 	}
 	for _, v := range s.moving {
-		if d := paint.Distance(v.at, at); d <= hitRadius && d < nearest && v.form != broken {
+		if d := paint.Distance(v.at, at); d <= hitRadius && d < nearest && v.form != broken && !v.inColumn {
 			hit, nearest = Target{Message: v.send}, d
 		}
 	}

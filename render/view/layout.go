@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/finding"
+	"tabletop/render/view/internal/master"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
 )
@@ -59,9 +60,9 @@ type Layout struct {
 	index []int
 	// plan is that of the Learn picture, nil for the others.
 	plan    *plan.Plan
-	tablets bool // it is the Learn picture of tablet servers by tablets
-	quiet   bool // for learners: messages of upkeep recede
-	gliding bool // the nodes are on their way to their places
+	shelves *master.Choice // what the masters show beside tablet servers
+	quiet   bool           // for learners: messages of upkeep recede
+	gliding bool           // the nodes are on their way to their places
 	// finding is the Learn picture of a check, nil for the others.
 	finding *finding.Picture
 }

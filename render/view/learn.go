@@ -1,12 +1,12 @@
 package view
 
 import (
-	"cmp"
 	"math"
 	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/panel"
@@ -23,24 +23,21 @@ func LearnScale(stage draw.Point) float32 {
 	return max(1, float32(math.Floor(float64(min(stage.X/width, stage.Y/plan.Height))*16))/16)
 }
 
-// LearnLayout lays out the Learn picture for the model's focus: each node once, with its state at it. Too many tablet servers for
-// that are drawn by their tablets. Any other cluster that is too large, and a belief lens, get the layout with a
-// diagram. The layout holds until the focus or the leader changes, or which of many clients acted last.
+// LearnLayout lays out the Learn picture for the model's focus: each node once, with its state at it.
+// A cluster that is too large for that, and a belief lens, get the layout with a diagram. The layout holds until the focus,
+// the leader or a process changes, or which of many clients acted last.
 func (m *Model) LearnLayout(size draw.Point) Layout {
 	t := m.Cursor.Trace()
 	if m.showsFinding() {
 		return m.findingLayout(size)
 	}
-	if m.focus().Diagram == query.TabletsDiagram {
-		return m.tabletsLayout(size)
+	if l, ok := m.kuduLayout(size); ok {
+		return l
 	}
 	request, ok := m.request(size)
 	var p *plan.Plan
 	if ok {
 		p, ok = plan.New(request)
-		if !ok && m.hasTablets() && m.Focus.Diagram == query.NoDiagram { // too many servers for a card each
-			return m.tabletsLayout(size)
-		}
 	}
 	if !ok {
 		l := NewLayout(size, t, 0)
@@ -60,9 +57,6 @@ func (m *Model) layoutOf(p *plan.Plan) Layout {
 	var places []Place
 	for _, s := range p.Spots {
 		places = append(places, Place{Node: s.Node, Kind: t.Node(s.Node).Kind, At: s.At, Radius: s.Radius})
-		if t.Node(s.Node).Kind == trace.TabletServer {
-			l.card = draw.Point{X: s.Box.Dx(), Y: s.Box.Dy()}
-		}
 	}
 	l.list(t, places, nil, nil)
 	return l
@@ -75,9 +69,15 @@ func (m *Model) Settle() {
 	switch {
 	case to == trace.NoEvent:
 		to = query.Started(t)
-	case m.Focus.Moved != 0 && to == m.about() && m.At == t.TimeOf(to):
-		to -= m.Focus.Moved
-		m.About, m.At, m.Flights = &to, t.TimeOf(to), nil
+	case to == m.about() && m.At == t.TimeOf(to):
+		to = afterReport(t, to-m.Focus.Moved)
+		if to == m.about() {
+			return
+		}
+		if m.Focus.Moved != 0 {
+			m.Flights = nil
+		}
+		m.About, m.At = &to, t.TimeOf(to)
 	default:
 		return
 	}
@@ -85,23 +85,28 @@ func (m *Model) Settle() {
 	m.Cursor.Seek(to)
 }
 
+// afterReport returns the event at which a master has taken in the report that it reads at another, if it does so at
+// once. Any other event is returned as it is.
+func afterReport(t *trace.Trace, read trace.EventID) trace.EventID {
+	if read < 0 || int(read)+1 >= len(t.Events) {
+		return read
+	}
+	e, next := &t.Events[read], &t.Events[read+1]
+	readsReport := e.Kind == trace.Receive && e.Cause >= 0 && vocab.KindOf(t, &t.Events[e.Cause]).IsReport()
+	if readsReport && next.Kind == trace.Note && next.Cause == read && next.At == e.At {
+		return read + 1
+	}
+	return read
+}
+
 // Pictured reports whether the layout is one of the Learn picture.
-func (l Layout) Pictured() bool { return l.plan != nil || l.tablets || l.finding != nil }
+func (l Layout) Pictured() bool { return l.plan != nil || l.finding != nil }
 
 // request chooses the arrangement. It reports false for what the Learn picture does not draw.
 func (m *Model) request(size draw.Point) (plan.Request, bool) {
 	state, f := m.State(), m.Focus
-	r := plan.Request{Size: size, Members: state.NodesOf(trace.Master, trace.Member), Servers: state.NodesOf(trace.TabletServer),
-		Clients: state.NodesOf(trace.Client)}
-	if m.ActiveClientsOnly {
-		r.Clients = slices.DeleteFunc(r.Clients, func(n trace.NodeID) bool { return !state.EverCalls(n) })
-	}
-	if len(r.Clients) > plan.MostClients {
-		r.Crowd, r.Clients = len(r.Clients), []trace.NodeID{cmp.Or(m.lastClient(), r.Clients[0])}
-	}
-	if m.serversAreIdle() {
-		r.Servers = nil
-	}
+	r := plan.Request{Size: size, Members: state.NodesOf(trace.Master, trace.Member)}
+	r.Clients, r.Crowd = m.clientsOnStage(plan.MostClients)
 	first := append(slices.Clip(f.Nodes), 0)[0]
 	switch {
 	case m.lens() || slices.ContainsFunc(state.Trace().Nodes(), func(n trace.Node) bool { return n.Cluster != state.Trace().Node(1).Cluster }):
@@ -112,18 +117,8 @@ func (m *Model) request(size draw.Point) (plan.Request, bool) {
 			r.Members = append(r.Members, n.Node)
 		}
 		return r, f.Diagram == query.RingDiagram || f.Diagram == query.BeliefsDiagram || f.Diagram == query.NoDiagram
-	case f.Diagram == query.MapDiagram:
-		r.Kind, r.Open = plan.Tiers, m.openMasters()
-		if size.X < plan.WideFrom && slices.ContainsFunc(f.Subjects, hasWordsOnShelf) {
-			r.Open = r.Open[:1] // half of a narrow stage has no room for them
-		}
-		return r, len(r.Servers) > 0 && slices.Contains(r.Members, r.Open[0])
-	case f.Tablet != "":
-		r.Kind, r.TallServers = plan.Tiers, true
-		return r, f.Diagram != query.MembersDiagram && len(r.Servers) > 0
-	case len(r.Servers) > 0: // logs tell what masters believe, and little of the servers
-		r.Kind, r.Columns = plan.Tiers, f.Diagram != query.NoDiagram || state.Logged() && slices.Contains(r.Members, first)
-		return r, f.Diagram != query.RingDiagram && (f.Diagram != query.BeliefsDiagram || first == 0 || slices.Contains(r.Members, first))
+	case m.HasTabletServers() || f.Diagram == query.MapDiagram || f.Diagram == query.TabletsDiagram || f.Tablet != "":
+		return r, false
 	case f.Diagram == query.ValuesDiagram || f.Diagram == query.NoDiagram && state.HasValues():
 		r.Values = plan.ValuesAlone
 	case f.Diagram == query.NoDiagram:
@@ -149,25 +144,10 @@ func (m *Model) serversAreIdle() bool {
 		!slices.ContainsFunc(f.Nodes, isServer) && !slices.ContainsFunc(f.Subjects, aboutServer)
 }
 
-// hasWordsOnShelf reports whether an author's words are to stand within a node's disk or memory.
-func hasWordsOnShelf(s query.Subject) bool {
-	onShelf := s.Kind == query.CellSubject || s.Kind == query.ShelfSubject || s.Kind == query.FullReportsSubject
-	return onShelf && s.Words != ""
-}
-
 // leavesOut reports whether the focus is to be drawn without a node, because it names only others of that kind.
 func (m *Model) leavesOut(n trace.NodeID) bool {
 	t, named := m.Cursor.Trace(), m.Focus.Nodes
 	return m.Focus.Only && !slices.Contains(named, n) && slices.ContainsFunc(named, func(o trace.NodeID) bool { return t.Node(o).Kind == t.Node(n).Kind })
-}
-
-// openMasters returns the masters whose maps are meant: those that the focus names, or else all.
-func (m *Model) openMasters() []trace.NodeID {
-	isOther := func(n trace.NodeID) bool { return m.Cursor.Trace().Node(n).Kind != trace.Master }
-	if named := slices.DeleteFunc(slices.Clone(m.Focus.Nodes), isOther); len(named) > 0 {
-		return named
-	}
-	return m.State().MastersByLeadership(m.group())
 }
 
 func (m *Model) group() trace.GroupID {
@@ -180,7 +160,7 @@ func (m *Model) group() trace.GroupID {
 // Glide returns a Learn layout with its nodes a part of the way from where another layout has them, so that nobody loses track of
 // them when the subject changes. Their state is drawn once they have arrived.
 func (l Layout) Glide(from Layout, part float32) Layout {
-	if l.plan == nil || from.plan == nil || part >= 1 {
+	if l.plan == nil || from.plan == nil || l.isKudu() || part >= 1 {
 		return l
 	}
 	if !slices.ContainsFunc(l.plan.Spots, func(s plan.Spot) bool { was := from.plan.Spot(s.Node); return was != nil && was.At != s.At }) {
@@ -235,7 +215,7 @@ func (s *scene) grounds(p *paint.Pen, panels *panel.Panels) {
 	layout := s.layout.plan
 	for i := range s.nodes[:s.masters] {
 		n, spot := &s.nodes[i], layout.Spots[i]
-		if !spot.Band.Empty() && !s.layout.gliding && !layout.IsOpen(spot.Node) {
+		if !spot.Band.Empty() && !s.layout.gliding {
 			style := draw.Style{Fill: draw.Fade(draw.Panel, 0.6)}
 			if n.focused() {
 				style = draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
@@ -243,18 +223,9 @@ func (s *scene) grounds(p *paint.Pen, panels *panel.Panels) {
 			p.List.Rect(spot.Band, 12, style)
 		}
 	}
-	switch {
-	case layout.Kind == plan.Ring:
+	if layout.Kind == plan.Ring {
 		panels.DrawRing()
-	case layout.Open != nil:
-		for _, id := range layout.Open {
-			line := draw.Hair
-			if n := s.member(id); n.known && n.process == trace.Running && (n.leads() || len(layout.Open) == 1) {
-				line = draw.Term(n.term)
-			}
-			panel.Card(p, layout.Spot(id).Band, layout.Spot(id).Box, line)
-		}
-	case layout.Kind != plan.Tiers:
+	} else {
 		s.links(p)
 	}
 }
@@ -263,38 +234,12 @@ func (n *node) focused() bool { return slices.Contains(n.scene.model.Focus.Nodes
 
 // body draws a node without its state.
 func (n *node) body(p *paint.Pen) {
-	if n.place.tabletServer() {
-		n.serverCard(p)
-		return
-	}
 	if n.ballot { // on a ring a colour means a value
 		n.known = false
 	}
 	r := n.place.Radius + 1
 	n.silhouette(p)
 	p.Take(draw.Box(n.place.At.X-r, n.place.At.Y-r, 2*r, 2*r))
-}
-
-func (n *node) serverCard(p *paint.Pen) {
-	area := n.scene.layout.area(n.place)
-	ink := n.frame(p, area)
-	p.Take(area)
-	title := draw.Box(area.Min.X+10, area.Min.Y+4, area.Dx()-20, paint.LineHeight)
-	title.Min.X += p.Write(title, draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(ink)}, n.id) + paint.WordGap
-	words := n.life()
-	if words == nil {
-		words = n.machine.Words()
-	}
-	if words == nil {
-		words = []paint.Word{paint.Say(draw.SansMedium, draw.Muted, "tablet server")}
-	} else if paint.LineWidth(words) > title.Dx() && n.born {
-		if words[0].Text = n.process.String(); n.process == trace.Running && n.machine.ClockOff() {
-			words = []paint.Word{{Glyph: paint.ClockGlyph}}
-		}
-	}
-	if span := paint.LineWidth(words); span <= title.Dx() {
-		p.Line(title.Max.X-span, title.Min.Y, words)
-	}
 }
 
 // pointers rings the nodes that the learner is to act on, and the one whose name they point at.
@@ -306,7 +251,9 @@ func (s *scene) pointers(p *paint.Pen) {
 		} else if place.Node != s.model.Pointed {
 			continue
 		}
-		if place.Radius == 0 {
+		if place.tabletServer() {
+			p.List.Rect(paint.Inset(s.layout.area(place), -2), 9, style)
+		} else if place.Radius == 0 {
 			p.List.Rect(paint.Inset(s.layout.area(place), -3), 18, style)
 		} else {
 			p.List.Circle(place.At, place.Radius+8, style)

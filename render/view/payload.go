@@ -16,14 +16,13 @@ import (
 
 const (
 	mostPayloads = 12   // more would hide the nodes
-	outOfSlot    = 0.36 // of a message's time, in which it moves from its place in its sender onto its way
 	intoSlot     = 0.72 // of a message's time, after which it moves from its receiver into its place
 )
 
 // line returns the colour of a message in the Learn picture, where a ballot has none.
 func (v *moving) line() draw.Token {
 	switch {
-	case v.form == refusal:
+	case v.form == refusal || v.failed:
 		return draw.Alarm
 	case v.event.Term == 0 || v.event.Group == 0 || v.colorless:
 		return draw.Muted
@@ -43,7 +42,7 @@ func (s *scene) tracks(p *paint.Pen) {
 		if v.form == broken && s.layout.plan.Kind != plan.Bare && s.layout.plan.Kind != plan.Rows { // these have their links drawn anyway
 			p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: paint.StrokeLink}, v.way...)
 		}
-		if v.faint || v.form == broken || drawn[v.route] && !s.model.isSubject(v.send) {
+		if v.faint || v.inColumn || v.form == broken || drawn[v.route] && !s.model.isSubject(v.send) {
 			continue
 		}
 		drawn[v.route] = true
@@ -91,16 +90,17 @@ func (s *scene) payloads(p *paint.Pen, panels *panel.Panels) {
 			v.labelLink(p)
 			continue
 		case v.faint:
-			covers := func(open trace.NodeID) bool { return s.layout.plan.Spot(open).Box.Contains(v.at) }
-			if v.form != answer && !recede && !slices.ContainsFunc(s.layout.plan.Open, covers) {
+			if v.form != answer && !recede {
 				p.List.Circle(v.at, 4, draw.Style{Fill: draw.Fade(v.line(), 0.5)})
 			}
+		case v.wordless:
+			s.drawWordless(p, v)
 		case room > 0 && s.carry(p, v, panels):
 			room--
 		case !v.held && !recede:
 			p.List.Circle(v.at, heartbeatSmall, draw.Style{Fill: draw.Solid(v.line()), Stroke: draw.Solid(draw.Background), Width: 2})
 		}
-		for i := first; i < len(p.List.Ops) && recede && !s.model.isSubject(v.send); i++ {
+		for i := first; i < len(p.List.Ops) && recede && !s.features(v.send); i++ {
 			paint.Fade(&p.List.Ops[i], 0.6)
 		}
 	}
@@ -120,7 +120,7 @@ func (s *scene) still(v *moving) bool {
 
 // carry draws a message with its payload, and reports whether there was room.
 func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
-	c := payload.Of(panels, v.send).Within(s.layout.card.X) // the reports of all servers are to stand side by side
+	c := payload.Of(panels, v.send)
 	if s.isBrief() {
 		c = c.Reworded(func(own string) string { return s.briefWords(v.send, own) })
 	}
@@ -135,16 +135,12 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 		return at
 	}
 	slot, fills := panels.Place(c.Slot)
-	fills = fills && !s.model.isSubject(v.send) // a subject stays in sight
-	source, leaves := panels.Place(c.Source)
+	fills = fills && (v.form == sheet || !s.model.isSubject(v.send)) // a subject stays in sight, but a report must be seen to land
 	switch at := along(v.done); {
 	case fills && v.held && !s.atStop(): // it waits in its place to be read
 		v.at = slot
 	case s.still(v):
 		box, room := s.settle(p, panels, v, func(shift float32) draw.Rect {
-			if above, ok := s.aboveServer(v); ok && shift == 0 {
-				return boxAt(above)
-			}
 			return boxAt(along(max(0, min(v.done+shift, 1))))
 		})
 		if room {
@@ -161,8 +157,6 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 			p.Line(v.at.X+16, v.at.Y-paint.LineHeight/2, []paint.Word{paint.Say(draw.SansSemi, draw.AlarmGlyph, "lost")})
 			return true
 		}
-	case fills && leaves && v.done < outOfSlot:
-		v.at = paint.Between(source, along(outOfSlot/intoSlot), v.done/outOfSlot)
 	case fills && v.done > intoSlot:
 		v.at = paint.Between(along(1), slot, (v.done-intoSlot)/(1-intoSlot))
 	case fills:

@@ -18,15 +18,13 @@ func (m *Model) about() trace.EventID {
 
 // prominence ranks a message; in Details all are shown.
 func (s *scene) prominence(send trace.EventID) query.Prominence {
-	if m := s.model; !s.layout.quiet || m.Inspected != nil && *m.Inspected == send {
+	if m := s.model; !s.layout.quiet || m.Inspected != nil && *m.Inspected == send || slices.Contains(s.causes, send) {
 		return query.Shown
 	}
 	return s.model.Prominence(send)
 }
 
-// Prominence returns how much of a learner's attention a message deserves under the model's focus. The tablets' own raft groups
-// recede unless a tablet is the subject, and so does what servers tell other masters than the one whose map is shown. At a
-// stop about a map the masters' own replication recedes too: no log is drawn that it could go into.
+// Prominence returns how much of a learner's attention a message deserves under the model's focus.
 func (m *Model) Prominence(send trace.EventID) query.Prominence {
 	t := m.Cursor.Trace()
 	p, e := query.ProminenceOf(t, send, m.about()), &t.Events[send]
@@ -42,29 +40,10 @@ func (m *Model) Prominence(send trace.EventID) query.Prominence {
 	if m.Focus.Diagram == query.ValuesDiagram && t.Node(e.Node).Kind != trace.Client && t.Node(e.Peer).Kind != trace.Client && !m.aboutValues(send) {
 		return query.Hidden
 	}
-	if m.Focus.Diagram == query.MapDiagram && m.About != nil && e.Group == m.group() && send != query.MessageOf(t, *m.About) &&
-		vocab.KindOf(t, &t.Events[vocab.RequestOf(t, send)]) == vocab.Append {
-		return max(p, query.Faint)
-	}
-	other := e.Node
-	if t.Node(other).Kind == trace.TabletServer {
-		other = e.Peer
-	} else if t.Node(e.Peer).Kind != trace.TabletServer {
-		return p
-	}
-	kind := t.Node(other).Kind
-	if kind == trace.TabletServer && m.Focus.Tablet == "" ||
-		kind == trace.Master && m.Focus.Diagram == query.MapDiagram && !m.followsReportsTo(other) {
-		return max(p, query.Faint)
+	if m.HasTabletServers() {
+		return m.kuduProminence(send, p)
 	}
 	return p
-}
-
-// followsReportsTo reports whether a map shows what a master and the tablet servers tell each other. With several
-// masters open, the heartbeats of all would hide those that matter.
-func (m *Model) followsReportsTo(master trace.NodeID) bool {
-	open := m.openMasters()
-	return master == open[0] || master == m.State().DefaultSubject(m.group()) && slices.Contains(open, master)
 }
 
 // aboutValues reports whether a message between members makes sense to somebody who knows nothing of raft. Its heartbeats, its votes and the appends

@@ -12,6 +12,7 @@ import (
 	"tabletop/render/view/internal/cassandra"
 	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/machine"
+	"tabletop/render/view/internal/matrix"
 	"tabletop/render/view/internal/paint"
 )
 
@@ -42,6 +43,9 @@ type scene struct {
 	queued      []queued       // where unread messages were drawn
 	marks       []Mark
 	subjectWays []int // the operations that draw the ways of the subjects
+
+	matrix *matrix.Matrix  // of the picture with tablet servers
+	causes []trace.EventID // the messages that explain what its stop shows
 }
 
 // node is one master or tablet server as it is drawn.
@@ -94,6 +98,9 @@ func (m *Model) scene(layout Layout) *scene {
 			}
 		}
 	}
+	if layout.isKudu() {
+		s.matrix = m.matrixOf(layout)
+	}
 	s.terms()
 	s.flights()
 	return s
@@ -111,7 +118,7 @@ func (s *scene) reset() {
 
 // valuesOnly reports whether the picture leaves out roles, terms and logs.
 func (s *scene) valuesOnly() bool {
-	return s.layout.plan != nil && s.model.Focus.Diagram == query.ValuesDiagram
+	return s.layout.plan != nil && !s.layout.isKudu() && s.model.Focus.Diagram == query.ValuesDiagram
 }
 
 // now is the cursor's instant. A run that has ended stands still, also where another one goes on beside it.

@@ -127,7 +127,7 @@ func (l *Layout) area(p Place) draw.Rect {
 
 // inWay reports whether another node stands in a row with two and between them. Rings and triangles have no such three.
 func (l *Layout) inWay(from, to Place) bool {
-	return l.cards() && (l.plan == nil || from.tabletServer()) && from.At.Y == to.At.Y && slices.ContainsFunc(l.Places, func(p Place) bool {
+	return l.cards() && from.At.Y == to.At.Y && slices.ContainsFunc(l.Places, func(p Place) bool {
 		return p.At.Y == from.At.Y && min(from.At.X, to.At.X) < p.At.X && p.At.X < max(from.At.X, to.At.X)
 	})
 }

@@ -9,7 +9,6 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/panel"
 	"tabletop/render/view/internal/plan"
@@ -42,10 +41,6 @@ func (s *scene) statuses(p *paint.Pen, panels *panel.Panels) {
 	}
 	for i := range s.nodes[:s.masters] { // these take what room the words leave
 		n, spot := &s.nodes[i], layout.Spots[i]
-		if k, stuck := n.retrying(); stuck && layout.IsOpen(spot.Node) && !spot.Band.Empty() &&
-			spot.At.X-spot.Radius-spot.Band.Min.X > kudu.RetryWide {
-			kudu.Retry{Task: k, At: spot.At, Radius: spot.Radius, Scale: spot.Radius / radius, Color: draw.Term(n.term), Side: -1}.Draw(p)
-		}
 		left, bottom := spot.At.X-spot.Radius-sliverWidth-6, spot.At.Y+n.pileHeight()/2
 		if n.hasBacklog() && p.Free(draw.Box(left, bottom-n.pileHeight(), sliverWidth, n.pileHeight())) {
 			n.slivers(p, left, bottom)
@@ -70,11 +65,10 @@ func (n *node) remarks() (all []remark.Remark) {
 	if n.machine.Disk.Syncing { // it is why the node is silent
 		all = append(all, n.diskRemark()...)
 	}
-	task, stuck := n.retrying()
 	switch {
 	case n.role == trace.Leader && n.scene.valuesOnly():
 		all = append(all, remark.Plain(draw.SansSemi, draw.Text, "leader"))
-	case stuck || n.role == trace.Leader:
+	case n.role == trace.Leader:
 		all = append(all, remark.Remark{Bubble: n.belief()})
 	case n.role == trace.Candidate || n.role == trace.PreCandidate:
 		all = append(all, remark.Plain(draw.SansSemi, draw.Text, n.role.String()))
@@ -92,9 +86,6 @@ func (n *node) remarks() (all []remark.Remark) {
 		all = append(all, remark.Remark{Words: []paint.Word{paint.Say(draw.SansSemi, draw.Text, "STALE")}, Chip: true})
 	}
 	all = append(all, n.leaseRemark()...)
-	if stuck {
-		all = append(all, neverSent(task))
-	}
 	if all = append(all, signed(paint.ClockGlyph, n.machine.ClockWordings())...); !n.machine.Disk.Syncing {
 		all = append(all, n.diskRemark()...)
 	}
@@ -105,10 +96,6 @@ func (n *node) remarks() (all []remark.Remark) {
 		all = append(all, remark.Plain(draw.SansMedium, draw.Muted, strconv.Itoa(len(n.pile))+" unread"))
 	}
 	return all
-}
-
-func neverSent(task kudu.Task) remark.Remark {
-	return remark.Plain(draw.SansSemi, draw.AlarmGlyph, "try "+strconv.Itoa(task.Try)+": never sent")
 }
 
 // leaseRemark shows a leader's lease run down, also while the leader is paused.

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/master"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/panel"
 	"tabletop/render/view/internal/subject"
@@ -65,6 +66,9 @@ func (s *scene) markSubjects(p *paint.Pen, panels *panel.Panels, first int) {
 	}
 	for _, about := range s.model.Focus.Subjects {
 		box, drawn := panels.Where(about)
+		if s.layout.isKudu() && about.Kind == query.CellSubject && !master.Draws(about.Name) {
+			drawn = false
+		}
 		if place, ok := s.layout.place(about.Node); !drawn && ok {
 			box = paint.Inset(s.layout.bounds(place), 2)
 		} else if !drawn {
@@ -76,7 +80,9 @@ func (s *scene) markSubjects(p *paint.Pen, panels *panel.Panels, first int) {
 		s.dim(p, first)
 	}
 	for i, mark := range s.marks {
-		if !slices.ContainsFunc(s.marks[:i], func(earlier Mark) bool { return earlier.Box == mark.Box }) {
+		if s.layout.isKudu() {
+			s.emphasize(p, mark)
+		} else if !slices.ContainsFunc(s.marks[:i], func(earlier Mark) bool { return earlier.Box == mark.Box }) {
 			corners(p, paint.Inset(mark.Box, -4))
 		}
 	}
@@ -84,6 +90,13 @@ func (s *scene) markSubjects(p *paint.Pen, panels *panel.Panels, first int) {
 		var shelf draw.Rect // on another one the words would seem to be about that
 		if mark.Kind == query.CellSubject {
 			shelf, _ = panels.Where(query.Subject{Kind: query.ShelfSubject, Node: mark.Node, Shelf: mark.Shelf})
+		}
+		if mark.Words != "" && subject.Below(p, s.shelfOf(mark), mark.Words) {
+			continue
+		}
+		if place, ok := s.layout.place(mark.Node); ok && place.tabletServer() && mark.Kind != query.MessageSubject {
+			mark.Box = s.layout.area(place) // the words stand beside its row
+			shelf = s.layout.plan.Space
 		}
 		if mark.Told {
 			subject.Callout(p, mark.Box, shelf, cmp.Or(mark.Words, subject.Tell(s.model.State(), mark.Subject)))

@@ -114,23 +114,28 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 		s.brief(p)
 		return
 	}
-	if layout.plan != nil {
-		s.learn(p)
-		return
-	}
 	if layout.finding != nil {
 		s.findingPicture(p)
 		return
 	}
-	if layout.tablets {
-		s.tabletsPicture(p)
+	if layout.isKudu() {
+		s.kuduPicture(p)
+		return
+	}
+	if layout.plan != nil {
+		s.learn(p)
 		return
 	}
 	s.links(p)
 	s.walls(p)
 	s.trails(p)
-	s.cards(p)
-	s.heads(p)
+	if layout.arrangement == band { // a card there is no larger than its name, which a message must not hide
+		s.heads(p)
+		s.cards(p)
+	} else {
+		s.cards(p)
+		s.heads(p)
+	}
 	s.inspected(p)
 	for i := range s.nodes[:s.masters] {
 		s.nodes[i].silhouette(p)
@@ -157,7 +162,7 @@ func (m *Model) Stage(l *draw.List, layout Layout) {
 	switch {
 	case !m.HasDiagram() || layout.Diagram.Empty():
 	case m.showsTablets(layout):
-		m.matrixOf(layout).Draw(p, m.matrixInstant())
+		m.matrixOf(layout).Draw(p, m.matrixInstant(layout))
 	default:
 		s.diagram().Draw(p, layout.Diagram)
 	}

@@ -12,7 +12,7 @@ import (
 
 // walls draws partitions. A wall is the border between the Voronoi cells of the two sides, so it fits any layout and any set of nodes.
 func (s *scene) walls(p *paint.Pen) {
-	if s.showsMap() {
+	if s.layout.isKudu() { // a wall would cross the masters' shelves, so the links are marked one by one
 		return
 	}
 	var cut [][2]trace.NodeID
@@ -41,10 +41,6 @@ func (s *scene) labelWall(p *paint.Pen, along paint.Segment) {
 	p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
 	p.WriteAndTake(box, style, inferredCut)
 }
-
-// showsMap reports whether masters' disks and memories fill the stage. A wall would cross those, so the links of a
-// partition are marked one by one.
-func (s *scene) showsMap() bool { return s.layout.plan != nil && s.layout.plan.Open != nil }
 
 func (s *scene) wall(p *paint.Pen, along paint.Segment) {
 	stripes := draw.Hair

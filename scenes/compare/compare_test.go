@@ -60,6 +60,7 @@ func knobs() map[string]struct {
 		"kudu-3266":        {"answers from its old memory", "gives no stale answer", true},
 		"cassandra-17461":  {"the order times out", "It asks node4 too", false},
 		"kudu-server-dies": {"lose their majority", "copied in time", true},
+		"soft-state":       {"knows too few servers", "the table is created", true},
 		"kudu-1353":        {"It has to wait", "sent at once", true},
 		"raft-election":    {"neither wins", "gets the vote, and wins", true},
 		"etcd-slow-disk":   {"is elected", "still leads", false},

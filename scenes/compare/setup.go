@@ -94,7 +94,7 @@ func (c Counts) Failover() trace.Time {
 	return ended[len(c)/2]
 }
 
-// KnobFocus returns what a run under a knob is about: its stop, the clients that ask, and the servers of a map. Runs
+// KnobFocus returns what a run under a knob is about: its stop, and the clients that ask. Runs
 // that end otherwise have other stops, and their nodes are to stay in their places while the knob is dragged.
 func KnobFocus(run *scenes.Run) []query.Focus {
 	own := Side{Run: run, Stop: run.KnobStop()}.Focus()
@@ -102,11 +102,6 @@ func KnobFocus(run *scenes.Run) []query.Focus {
 	for _, o := range trace.Operations(run.Trace) {
 		if own.Diagram != query.RingDiagram { // whose clients take the room of the race
 			all = append(all, query.Focus{Nodes: []trace.NodeID{o.Client}})
-		}
-	}
-	for i, n := range run.Trace.Nodes() {
-		if n.Kind == trace.TabletServer && own.Diagram == query.MapDiagram {
-			all = append(all, query.Focus{Nodes: []trace.NodeID{trace.NodeID(i + 1)}})
 		}
 	}
 	return all

@@ -475,6 +475,7 @@ export interface Lesson {
   system: string;
   traits: Traits;
   adds_nodes: boolean;
+  adds_servers: boolean;
   file: string;
   trace: boolean;
   carried: boolean;

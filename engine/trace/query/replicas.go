@@ -340,8 +340,11 @@ func (b *mapBuilder) sorted() ReplicaMap {
 }
 
 // TabletName returns a tablet's place in its table at the cursor, or only its id where the trace does not tell.
-func (s State) TabletName(id string) vocab.TabletName {
-	name, _ := s.index.tablets[id].at(s.Event())
+func (s State) TabletName(id string) vocab.TabletName { return s.TabletNameAt(s.Event(), id) }
+
+// TabletNameAt is TabletName as of another event.
+func (s State) TabletNameAt(e trace.EventID, id string) vocab.TabletName {
+	name, _ := s.index.tablets[id].at(e)
 	name.Tablet = id
 	return name
 }

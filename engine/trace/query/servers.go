@@ -97,3 +97,12 @@ func (s State) MastersByLeadership(g trace.GroupID) []trace.NodeID {
 	}
 	return all
 }
+
+// KnownServers returns the Servers of a master's ReplicaMap, without the cost of its tablets.
+func (s State) KnownServers(master trace.NodeID, g trace.GroupID) []Server {
+	m := ReplicaMap{Master: master}
+	for _, n := range s.NodesOf(trace.TabletServer) {
+		m.Servers = append(m.Servers, Server{Node: n, Heard: trace.NoEvent})
+	}
+	return s.withServers(m, g).Servers
+}

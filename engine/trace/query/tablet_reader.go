@@ -240,6 +240,9 @@ func (r *tabletReader) readReplica(t *tabletState, c trace.Change, text string) 
 	h, state := r.holder(t, c.Node), vocab.ParseReplicaState(text)
 	if c.Field == trace.FieldCellGone {
 		state.Phase = vocab.ReplicaTombstone
+		if e := &r.t.Events[c.Event]; e.Kind == trace.Wipe && e.Group == 0 { // lost with its disk, and not deleted
+			state.Phase = vocab.ReplicaFailed
+		}
 	}
 	switch {
 	case state.Phase == vocab.ReplicaCopying:

@@ -117,9 +117,7 @@ func (s *search) addFailedCall(call incidents.Call) {
 	if e, ok := s.eventOf(call.Line, call.From); ok {
 		invoke := &s.Trace.Events[e]
 		p.Says = says.With("operation", claim.Quote(s.Trace.Text(invoke.Text)))
-		if s.diagram != query.TabletsDiagram { // which has no place for clients
-			p.Subjects = s.subjects(nodeIndex(invoke.Node))
-		}
+		p.Subjects = s.subjects(nodeIndex(invoke.Node))
 	}
 	s.add(p)
 }

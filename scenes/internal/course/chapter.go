@@ -19,7 +19,7 @@ func Chapters() []Chapter {
 		{"A stale leader", []string{"kudu-3266", "kudu-3266-log", "kudu-3266-recorded", "kudu-3266-recovered", "lease-clock"}},
 		{"Famous failures of Raft", []string{"raft-figure-8", "etcd-rejoin", "etcd-rejoin-recorded", "etcd-flaky-link", "etcd-flaky-link-recorded",
 			"raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},
-		{"Hard and soft state", []string{"hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
+		{"Hard and soft state", []string{"soft-state", "hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
 		{"Several masters", SeveralMasters().Scenes},
 		{"Paxos on a Cassandra ring", []string{"paxos-basics", "paxos-late-proposal", "cassandra-both-writes",
 			"cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2",
@@ -35,13 +35,13 @@ func Chapters() []Chapter {
 func CorePath() []string {
 	return []string{"why-replicate", "raft-election", "raft-replication", "raft-partition", "challenge-lost-entry", "kudu-basics",
 		"kudu-server-dies", "kudu-3266",
-		"challenge-stale-answer", "hard-soft", "kudu-1353", "challenge-stuck-alter",
+		"challenge-stale-answer", "soft-state", "kudu-1353", "challenge-stuck-alter",
 		"paxos-basics", "cassandra-both-writes", "challenge-both-writes",
 		"drill", "drill-kudu"}
 }
 
 // IsUnlisted reports whether a lesson teaches nothing beyond another. Its links keep working.
-func IsUnlisted(id string) bool { return id == "kudu-3266-recovered" }
+func IsUnlisted(id string) bool { return id == "kudu-3266-recovered" || id == "hard-soft" }
 
 // Series is lessons beside the core path that tell one story, in order.
 type Series struct {

@@ -78,7 +78,8 @@ func weight(t *trace.Trace, group trace.GroupID, id trace.EventID) int {
 		return 2
 	default:
 		rank := slices.Index([]trace.Kind{trace.Commit, trace.Append, trace.Truncate, trace.Invoke, trace.VoteDenied, trace.Vote, trace.PreCampaign, trace.Campaign,
-			trace.ElectionLost, trace.StepDown, trace.Elected, trace.Return, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Command}, e.Kind)
+			trace.ElectionLost, trace.StepDown, trace.Elected, trace.Return, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Wipe,
+			trace.Command}, e.Kind)
 		if rank < 0 {
 			return 0
 		}

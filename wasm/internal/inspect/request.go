@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -34,6 +35,12 @@ func requestAt(t *trace.Trace, id trace.EventID) request {
 // sentence says who asked whom for what, and how that ended. Of a wrong answer it names the one among the findings that it contradicts.
 func (r request) sentence(findings []check.Finding) string {
 	client, w := nameOf(r.t, r.Client), r.wording()
+	if r.Open() && r.usesRows() { // whom it asks changes from step to step
+		return fmt.Sprintf("%s wants %s, and waits.", client, w.wish)
+	}
+	if step := r.failedStep(); step != "" {
+		return fmt.Sprintf("%s wanted %s, but %s.", client, w.wish, step)
+	}
 	if r.Open() {
 		return fmt.Sprintf("%s asks %s %s, and waits.", client, r.asked(), w.wish)
 	}
@@ -53,6 +60,29 @@ func (r request) sentence(findings []check.Finding) string {
 		return fmt.Sprintf("%s, and was told that %s, which is wrong: %s had already said that %s.", begun, r.claim(), other.asked(), other.claim())
 	}
 	return fmt.Sprintf("%s, and was told that %s, which cannot be: %s has just said that %s.", begun, r.claim(), other.asked(), other.claim())
+}
+
+func (r request) usesRows() bool {
+	return vocab.TraitsOf(r.t).Catalog && (r.Verb == "write" || r.Verb == "scan")
+}
+
+// failedStep says at which step a request for rows timed out, empty for any other end.
+func (r request) failedStep() string {
+	if r.Open() || !r.usesRows() {
+		return ""
+	}
+	step, tablet := query.UnfinishedStep(r.t, r.End)
+	switch {
+	case step == vocab.FindingMaster:
+		return "found no leading master to ask where the tablets are"
+	case step == vocab.AskingMaster:
+		return "the master did not say in time where the tablets are"
+	case step == vocab.AskingTablet && r.Verb == "write":
+		return fmt.Sprintf("tablet %d did not confirm it in time, so it may or may not have happened", tablet.Number)
+	case step == vocab.AskingTablet:
+		return fmt.Sprintf("no leader of tablet %d answered in time", tablet.Number)
+	}
+	return ""
 }
 
 // contradicted returns the request whose answer cannot be true together with this one's.
@@ -76,7 +106,7 @@ func answersIn(t *trace.Trace, f check.Finding) []trace.EventID {
 // asked names the server that answered, or else whom the client turned to at first: its later tries would change the sentence while
 // it is read.
 func (r request) asked() string {
-	if r.Server != 0 {
+	if r.Server != 0 && !(r.Verb == "scan" && r.t.Node(r.Server).Kind == trace.TabletServer) { // each has only some rows
 		return nameOf(r.t, r.Server)
 	}
 	var peers []trace.NodeID
@@ -89,7 +119,7 @@ func (r request) asked() string {
 		}
 	}
 	switch {
-	case r.Verb == "write" || r.Verb == "scan": // a master only says where the rows are
+	case r.usesRows(): // a master only says where the rows are
 		return "the tablet servers"
 	case len(peers) == 1:
 		return nameOf(r.t, peers[0])
@@ -214,7 +244,7 @@ func (r request) failure(w wording) string {
 var refusals = map[string]string{
 	vocab.ResultDropped:            ": the leader is handing over",
 	vocab.ResultConfigurationError: ": no master that the client asked is the leader",
-	"REPLICATION_FACTOR_TOO_HIGH":  ": there are too few tablet servers",
+	vocab.ResultTooFewServers:      ": the master knows too few live tablet servers",
 	"EVEN_REPLICATION_FACTOR":      ": the number of replicas must be odd",
 	"TOO_MANY_TABLETS":             ": that would be too many tablets",
 	"NotSupported":                 ": this version cannot do that",

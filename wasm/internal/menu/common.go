@@ -19,10 +19,15 @@ func (t Table) Common(id string) []protocol.Shortcut {
 	tr, all := t.Cursor.Trace(), []protocol.Shortcut{}
 	node := tr.Lookup(id)
 	if node == 0 || tr.Node(node).Kind == trace.Client {
-		return append(all, t.Requests(id, "")...)
+		all = append(all, t.Requests(id, "")...)
+		create, ok := t.action(t.offerFor(sim.Write).Name, protocol.Target{Node: id})
+		if ok && t.WorksWithRows() {
+			all = append(all, shortcut(create, ""))
+		}
+		return all
 	}
 	offered := t.For(protocol.Target{Node: id})
-	for _, verbs := range [][]string{{"pause", "resume"}, {"crash", "restart"}} {
+	for _, verbs := range [][]string{{"pause", "resume"}, {"crash", "restart"}, {"wipe-server"}} {
 		i := slices.IndexFunc(offered, func(a protocol.Action) bool { return slices.Contains(verbs, a.Verb) && a.Unavailable == "" })
 		if i >= 0 {
 			all = append(all, shortcut(offered[i], offered[i].Label))
@@ -40,6 +45,9 @@ func (t Table) Common(id string) []protocol.Shortcut {
 	all = append(all, t.Requests("", id)...)
 	return append(t.needed(id, all), all...)
 }
+
+// WorksWithRows reports whether the learner's buttons are about rows and tablet servers, and not about the catalog.
+func (t Table) WorksWithRows() bool { return t.Challenge == nil && t.offerFor(sim.WriteRow).Name != "" }
 
 // Requests returns the Write and Read of a client, or of the first one, and a Local read where the system has one. They go to a server,
 // or without one to whichever the client would choose.
@@ -62,6 +70,15 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 			all = append(all, s)
 		}
 	}
+	if t.WorksWithRows() && server != "" { // a row goes where its tablet is
+		return nil
+	}
+	if t.WorksWithRows() {
+		for _, which := range []sim.Shortcut{sim.WriteRow, sim.ReadRows} {
+			add(t.offerFor(which), t.offerFor(which).Label, "")
+		}
+		return all
+	}
 	read := t.offerFor(sim.Read)
 	add(t.offerFor(sim.Write), "Write", "")
 	add(read, "Read", "")
@@ -81,12 +98,16 @@ func (t Table) Requests(client, server string) (all []protocol.Shortcut) {
 
 // ReadAt returns the command by which the first client reads at a server, empty if it cannot.
 func (t Table) ReadAt(server string) string {
-	for _, s := range t.Requests("", server) {
-		if s.Verb == t.offerFor(sim.Read).Name && s.Unavailable == "" {
-			return s.Command
-		}
+	nodes := t.Cursor.Trace().Nodes()
+	client := slices.IndexFunc(nodes, func(n trace.Node) bool { return n.Kind == trace.Client })
+	if client < 0 {
+		return ""
 	}
-	return ""
+	read, ok := t.action(t.offerFor(sim.Read).Name, protocol.Target{Node: nodes[client].ID})
+	if !ok || read.Unavailable != "" || !choose(read, server) {
+		return ""
+	}
+	return shortcut(read, "").Command
 }
 
 // choose gives a value to the argument that has it among its fixed choices, and reports whether there is one.
@@ -104,8 +125,8 @@ func choose(a protocol.Action, value string) bool {
 func (t Table) AddsNodes() bool { return t.offerFor(sim.AddNode).Name != "" }
 
 // AddNode returns the commands that add a spare node, or why none can be added. Both are empty if only a spare node is missing.
-func (t Table) AddNode() (commands []string, why string) {
-	tr, o := t.Cursor.Trace(), t.offerFor(sim.AddNode)
+func (t Table) AddNode(which sim.Shortcut) (commands []string, why string) {
+	tr, o := t.Cursor.Trace(), t.offerFor(which)
 	if o.Name == "" {
 		return nil, "this cluster has no command for it"
 	}

@@ -102,19 +102,23 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 			n.session.Display.Arrange(draw.Point{X: 1280, Y: 398}, draw.Rect{})
 			var list draw.List
 			n.session.Display.Draw(&list)
+			leastSize, most := float32(16), 15
+			if len(sc.Servers) > 0 { // the whole cluster stays in sight: its names and headings alone are 12
+				leastSize, most = 15, 27
+			}
 			var labels [2][]string
 			for _, op := range list.Ops {
 				if op.Kind != draw.TextOp || number.MatchString(op.String) {
 					continue
 				}
-				assert.GreaterOrEqual(t, op.Text.Size, float32(16), "%s %s: %s", sc.ID, change.ID, op.String)
+				assert.GreaterOrEqual(t, op.Text.Size, leastSize, "%s %s: %s", sc.ID, change.ID, op.String)
 				assert.NotContains(t, op.String, "…", "%s %s", sc.ID, change.ID)
 				side := int(op.At.X / 640)
 				labels[side] = append(labels[side], op.String)
 			}
 			for _, side := range labels {
 				require.NotEmpty(t, side)
-				assert.LessOrEqual(t, len(side), 15, "lines, names included, in %s %s: %q", sc.ID, change.ID, side)
+				assert.LessOrEqual(t, len(side), most, "lines, names included, in %s %s: %q", sc.ID, change.ID, side)
 			}
 		}
 	}

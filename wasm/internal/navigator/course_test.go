@@ -61,7 +61,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 	assert.Empty(t, finished.Revisit)
 	assert.Equal(t, "kudu-3266-log", finished.Further[0].ID)
 
-	damaged := n.Results(`{"done": ["hard-soft"], "guesses": [{"scene": "hard-soft", "stop": 2, "option": "2"}]}`)
+	damaged := n.Results(`{"done": ["soft-state"], "guesses": [{"scene": "hard-soft", "stop": 2, "option": "2"}]}`)
 	assert.NotEmpty(t, damaged.Problem)
 	assert.Equal(t, []protocol.Score{{Got: 1, Of: 13}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
 	assert.Equal(t, []string{"front"}, pressAll(t, n, "previous"))

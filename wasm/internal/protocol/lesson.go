@@ -23,11 +23,12 @@ type Lesson struct {
 	Notes        string                `json:"notes"`
 	System       string                `json:"system"`
 	Traits       Traits                `json:"traits"`
-	AddsNodes    bool                  `json:"adds_nodes"` // a sandbox whose cluster can grow
-	File         string                `json:"file"`       // it was opened from
-	Trace        bool                  `json:"trace"`      // a finished trace: nothing can be switched or commanded
-	Carried      bool                  `json:"carried"`    // the stops are the trace's own
-	Editing      *Editing              `json:"editing"`    // nil unless they are those of an incident
+	AddsNodes    bool                  `json:"adds_nodes"`   // a sandbox whose cluster can grow
+	AddsServers  bool                  `json:"adds_servers"` // by tablet servers
+	File         string                `json:"file"`         // it was opened from
+	Trace        bool                  `json:"trace"`        // a finished trace: nothing can be switched or commanded
+	Carried      bool                  `json:"carried"`      // the stops are the trace's own
+	Editing      *Editing              `json:"editing"`      // nil unless they are those of an incident
 	Variant      string                `json:"variant"`
 	Variants     []Variant             `json:"variants"`
 	Original     bool                  `json:"original"` // the run is the lesson's own: its variant, seed and settings, without an action

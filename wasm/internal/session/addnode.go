@@ -7,22 +7,28 @@ import (
 	"strconv"
 	"strings"
 
+	"tabletop/engine"
+	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 	"tabletop/wasm/internal/protocol"
 )
 
 // addNode starts a spare node and has it join. Where none is left, the run is computed again with one more.
-func (s *Session) addNode(protocol.Intent) (err error) {
+func (s *Session) addNode(x protocol.Intent) (err error) {
 	if !s.tree.scene.Sandbox {
 		return errors.New("add-node: nodes are added in a sandbox")
 	}
+	which, setting := sim.AddNode, "spare-"
+	if x.Type == "add-server" {
+		which, setting = sim.AddServer, spareServers
+	}
 	before, playing := *s, s.player.Playing()
-	commands, why := s.Menus().AddNode()
+	commands, why := s.Menus().AddNode(which)
 	if commands == nil && why == "" {
-		if err := s.addSpare(); err != nil {
+		if err := s.addSpare(setting); err != nil {
 			return err
 		}
-		commands, why = s.Menus().AddNode()
+		commands, why = s.Menus().AddNode(which)
 	}
 	if commands == nil {
 		err = fmt.Errorf("no node can be added: %s", why)
@@ -44,9 +50,9 @@ func (s *Session) addNode(protocol.Intent) (err error) {
 	return err
 }
 
-func (s *Session) addSpare() error {
+func (s *Session) addSpare(prefix string) error {
 	settings := s.run.data().Settings
-	i := slices.IndexFunc(settings, func(set trace.Setting) bool { return strings.HasPrefix(set.Key, "spare-") })
+	i := slices.IndexFunc(settings, func(set trace.Setting) bool { return strings.HasPrefix(set.Key, prefix) })
 	if i < 0 {
 		return errors.New("no node can be added: the scene has no setting for spare nodes")
 	}
@@ -55,4 +61,12 @@ func (s *Session) addSpare() error {
 		return fmt.Errorf("no more nodes can be added: %w", err)
 	}
 	return nil
+}
+
+const spareServers = "spare-servers"
+
+// addsServers reports whether the sandbox's button adds a tablet server.
+func (s *Session) addsServers() bool {
+	offered := slices.ContainsFunc(s.tree.scene.Settings, func(set engine.Setting) bool { return set.Key == spareServers })
+	return offered && s.Menus().WorksWithRows()
 }

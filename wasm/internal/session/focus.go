@@ -185,7 +185,7 @@ func (d *Display) diagramText() []string {
 	if p := &d.picture; d.learning() && p.layout.Pictured() && m.Focus.Diagram == query.ValuesDiagram { // it hides roles, terms and logs
 		return p.model.Sentences(p.layout)
 	}
-	if p := &d.picture; d.learning() && p.model.Focus.Diagram == query.TabletsDiagram {
+	if p := &d.picture; d.learning() && p.model.HasTabletServers() {
 		m, layout = &p.model, p.layout
 	} else if d.learning() && !m.HasDiagram() { // a sandbox's picture has one all the same
 		m, layout = &d.picture.model, view.NewDiagramLayout(d.layout.Size, d.run.Trace, 0)

@@ -47,10 +47,11 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"retry":   (*Session).retry,
 		"undo":    (*Session).undo,
 
-		"add-node": (*Session).addNode,
-		"try":      (*Session).try,
-		"learn":    (*Session).learn,
-		"point":    (*Session).point,
+		"add-node":   (*Session).addNode,
+		"add-server": (*Session).addNode,
+		"try":        (*Session).try,
+		"learn":      (*Session).learn,
+		"point":      (*Session).point,
 
 		"set":     (*Session).set,
 		"seed":    (*Session).seed,

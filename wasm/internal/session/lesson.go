@@ -36,6 +36,7 @@ func (s *Session) Lesson() protocol.Lesson {
 	traits := vocab.TraitsOf(r.Trace)
 	out.Traits = protocol.Traits{Raft: traits.Raft, Ballots: traits.Ballots, Ring: traits.Ring, Catalog: traits.Catalog, Disks: traits.Disks, Clocks: traits.Clocks}
 	out.AddsNodes = sc.Sandbox && s.Menus().AddsNodes()
+	out.AddsServers = out.AddsNodes && s.addsServers()
 	if o := r.Trace.Header.Origin; o.Known {
 		out.BeginsUs, out.Date = strconv.FormatInt(o.At, 10), dateOf(o, 0)
 	}

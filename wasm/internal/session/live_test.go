@@ -237,7 +237,7 @@ func TestTheSandboxHasEverySettingAndVerb(t *testing.T) {
 		assert.Contains(t, v.State().Settings, k.Key)
 	}
 	offered := map[string]bool{}
-	for _, target := range []protocol.Target{{}, {Node: "A"}, {Node: "client"}, {Message: v.Display.Messages()[0].ID}} {
+	for _, target := range []protocol.Target{{}, {Node: "A"}, {Node: "ts-1"}, {Node: "client"}, {Message: v.Display.Messages()[0].ID}} {
 		for _, a := range v.Menus().For(target) {
 			offered[a.Verb] = true
 		}

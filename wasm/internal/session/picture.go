@@ -53,9 +53,6 @@ func (d *Display) compose() {
 	m := &p.model
 	m.Brief = d.brief
 	m.Alone, m.Pointed, m.ActiveClientsOnly = true, p.pointed, !d.run.Scene.Sandbox
-	if d.chosen == nil && m.Focus.Diagram == query.NoDiagram && d.isAboutTablets() {
-		m.Focus.Diagram = query.TabletsDiagram
-	}
 	if d.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
 		if len(m.State().NodesOf(trace.TabletServer)) > 0 {
@@ -84,29 +81,6 @@ func (d *Display) compose() {
 func withOtherMasters(clicked, masters []trace.NodeID) []trace.NodeID {
 	others := slices.DeleteFunc(masters, func(n trace.NodeID) bool { return slices.Contains(clicked, n) })
 	return slices.Concat(clicked, others)
-}
-
-// isAboutTablets reports whether a run that does not say what to look at is best drawn by its tablets. A sandbox is, while
-// they suffer. In logs the node that is looked at decides, and without one whether tablets ever suffer or move.
-func (d *Display) isAboutTablets() bool {
-	if !d.run.Scene.Sandbox && !d.run.ownLogs() {
-		return false
-	}
-	state := d.model.State()
-	tablets := state.AllTablets()
-	if d.run.ownLogs() && len(d.run.Stops) > 0 { // the stops of an incident say what they are about
-		return false
-	}
-	if nodes := d.model.Focus.Nodes; len(nodes) > 0 && !d.run.Scene.Sandbox {
-		return len(tablets.All) > 0 && d.run.Trace.Node(nodes[0]).Kind == trace.TabletServer
-	}
-	suffers := func(c query.TableCounts) bool { return c.Health() != query.Healthy }
-	for _, table := range tablets.Tables() {
-		if suffers(table.At(state.Event())) || d.run.ownLogs() && slices.ContainsFunc(table.Counts, suffers) {
-			return true
-		}
-	}
-	return d.run.ownLogs() && len(tablets.Copies) > 0
 }
 
 // ownLogs reports whether a run is of logs that no scene tells.
@@ -138,7 +112,7 @@ func (p *picture) layOut(room draw.Point) {
 	was, shown := p.layout, p.shown()
 	layout, scale, isBrief := p.model.BriefLayout(room)
 	if !isBrief {
-		scale = view.LearnScale(room)
+		scale = p.model.LearnScale(room)
 		layout = p.model.LearnLayout(draw.Point{X: room.X / scale, Y: room.Y / scale})
 	}
 	p.layout = layout

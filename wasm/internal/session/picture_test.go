@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"strings"
 	"testing"
 
@@ -137,7 +138,11 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 		}
 		s := learning(t, sc.ID)
 		begun, scripted := s.State().AtUs, len(s.State().Operations)
-		for i, label := range []string{"Write", "Write", "Read"} {
+		labels := []string{"Write", "Write", "Read"}
+		if sc.ID == "sandbox-kudu" {
+			labels = []string{"Write a row", "Write a row", "Read the rows"}
+		}
+		for i, label := range labels {
 			do(t, s, protocol.Intent{Type: "seek", AtUs: new(begun + trace.Time(5e6*(i+1)))})
 			press(t, s, "", label)
 		}
@@ -146,8 +151,8 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 		for _, op := range s.State().Operations {
 			assert.NotRegexp(t, `(?i)not |NotFound|time`, op.Result, sc.ID)
 		}
-		localReads := map[string]int{"etcd": 1}
-		assert.Len(t, s.Menus().Common(s.State().Nodes[0].ID), 5+localReads[sc.System], sc.ID)
+		actions := map[string]int{"sandbox-etcd": 6, "sandbox-kudu": 3}
+		assert.Len(t, s.Menus().Common(s.State().Nodes[0].ID), cmp.Or(actions[sc.ID], 5), sc.ID)
 	}
 }
 

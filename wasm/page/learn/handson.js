@@ -101,8 +101,7 @@ export class HandsOn {
       button(this.server ? `${label} at ${this.server}` : label, () => this.request(label), { class: "big", "data-key": label, title: help || false }));
     if (!state.live?.sandbox) return [...requests, button("Back to the lesson", () => this.act({ type: "lesson" }), { class: "big" })];
     if (!state.challenge) {
-      const plus = this.simulator.lesson.adds_nodes && button("+", () => this.act({ type: "add-node" }), { class: "big plus", "aria-label": "Add a node", title: "Add a node" });
-      return [...requests, plus, button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" }), this.systems(state)];
+      return [...requests, this.addButton(), button("Break it for me", () => this.search.open(), { class: "big", id: "break-it" }), this.systems(state)];
     }
     const { length } = state.challenge.hints;
     const hint = () => {
@@ -111,6 +110,13 @@ export class HandsOn {
     };
     const next = this.text.hints < length ? `Hint ${this.text.hints + 1} of ${length}` : "Hide the hints";
     return [...requests, length > 0 && button(next, hint, { class: "big", "data-key": "hint" })];
+  }
+
+  addButton() {
+    const { lesson } = this.simulator;
+    if (lesson.adds_servers) return button("Add a server", () => this.act({ type: "add-server" }), { class: "big" });
+    const attributes = { class: "big plus", "aria-label": "Add a node", title: "Add a node" };
+    return lesson.adds_nodes && button("+", () => this.act({ type: "add-node" }), attributes);
   }
 
   /** @param {State} state */

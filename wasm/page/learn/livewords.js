@@ -3,7 +3,11 @@
 /** @import { Lesson, Sentence, State } from "../protocol.js" */
 /** @import { Words } from "./text.js" */
 
-const howToAct = "Click a node to pause or crash it. Drag a line between nodes to cut the network, or from the client to a node to ask that one.";
+/** @param {Lesson} lesson */
+function howToAct(lesson) {
+  const anywhere = "Click a node to pause or crash it. Drag a line between nodes to cut the network";
+  return lesson.adds_servers ? `${anywhere}.` : `${anywhere}, or from the client to a node to ask that one.`;
+}
 
 /** @param {Sentence | null | undefined} sentence */
 const marked = (sentence) => (sentence ? `${sentence.wrong ? "✗ " : ""}${sentence.text}` : "");
@@ -39,5 +43,5 @@ export function liveWords(state, lesson, hints) {
   const untouched = state.live?.sandbox && !lesson.do.length;
   const caption = main || (state.live?.sandbox ? lesson.intro : state.latest?.text ?? state.caption);
   if (news?.main.wrong) return { caption, note: more, tone: "bad" };
-  return { caption, note: [...more, stopped || (untouched && lesson.story) || (more.length ? "" : howToAct)] };
+  return { caption, note: [...more, stopped || (untouched && lesson.story) || (more.length ? "" : howToAct(lesson))] };
 }

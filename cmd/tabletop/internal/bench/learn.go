@@ -69,7 +69,7 @@ func measureLearn(m *view.Model, triangles *mesh.Mesh, frames int) learnFrame {
 
 func drawLearn(m *view.Model, list *draw.List) {
 	const stageHeight = 468 // what the page leaves of the window
-	scale := view.LearnScale(draw.Point{X: benchWidth, Y: stageHeight})
+	scale := m.LearnScale(draw.Point{X: benchWidth, Y: stageHeight})
 	list.Reset()
 	m.Stage(list, m.LearnLayout(draw.Point{X: benchWidth / scale, Y: stageHeight / scale}))
 	list.Scale(0, scale)

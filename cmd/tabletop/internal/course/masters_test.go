@@ -10,17 +10,13 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view"
 	"tabletop/scenes"
 )
 
-// shelfWords returns the words on a master's disk or in its memory, at a stop of a variant of kudu-1353.
-func shelfWords(t *testing.T, variant string, stop int, master string, on trace.Shelf) string {
-	sc, err := scenes.Find("kudu-1353")
-	require.NoError(t, err)
-	l, err := Play(sc, scenes.Options{Variant: variant})
-	require.NoError(t, err)
-	m := l.toStop(l.model(), stop)
-	m.Focus.Subjects = []query.Subject{{Kind: query.ShelfSubject, Node: l.Story.Trace.Lookup(master), Shelf: on}}
+// cellWords returns the words that are drawn for some of a master's cells when a stop is about them.
+func cellWords(t *testing.T, m *view.Model, master trace.NodeID, on trace.Shelf, key string) string {
+	m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: master, Shelf: on, Name: key}}
 	p := pictureOf(m, desktop)
 	marks := m.Marked(p.Layout)
 	require.Len(t, marks, 1)
@@ -28,43 +24,80 @@ func shelfWords(t *testing.T, variant string, stop int, master string, on trace.
 	return p.wordsIn(marks[0].Box)
 }
 
-func TestTwoMastersShowWhoKnewTheLeaderAndWhyNobodyAsks(t *testing.T) {
+func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
+	sc, err := scenes.Find("kudu-1353")
+	require.NoError(t, err)
 	for _, c := range []struct {
-		variant string
-		stop    int
-		master  string
-		on      trace.Shelf
-		words   []string
+		variant    string
+		stop       int
+		master     string
+		on         trace.Shelf
+		key, words string
 	}{
-		{"default", 1, "M1", trace.Memory, []string{"full report from none"}},
-		{"default", 5, "M1", trace.Disk, []string{"ts-1 leads"}},
-		{"default", 5, "M2", trace.Disk, []string{"ts-1 leads"}},
-		{"default", 5, "M2", trace.Memory, []string{"ts-1 leads", "all 3, in term 2"}},
-		{"default", 8, "M2", trace.Memory, []string{"lost in the crash", "ts-1 leads"}},
-		{"default", 8, "M1", trace.Memory, []string{"? not reported", "full report from all 3, in term 1"}},
-		{"default", 10, "M1", trace.Disk, []string{"purchases"}},
-		{"default", 10, "M2", trace.Disk, []string{"orders"}},
-		{"full-report", 9, "M1", trace.Memory, []string{"ts-1 leads"}},
-		{"persist-tservers", 9, "M1", trace.Disk, []string{"list of tablet servers ts-1, ts-2, ts-3"}},
+		{"default", 5, "M1", trace.Disk, "tablet/*", "1 ts-1"},
+		{"default", 5, "M2", trace.Memory, "replicas/*", "1 ts-1"},
+		{"default", 8, "M2", trace.Memory, "replicas/*", "lost"},
+		{"default", 8, "M1", trace.Memory, "replicas/*", "1 ?"},
+		{"default", 10, "M1", trace.Disk, "table/*", "purchases v1 1"},
+		{"default", 10, "M2", trace.Disk, "table/*", "orders v0 1"},
+		{"full-report", 9, "M1", trace.Memory, "replicas/*", "1 ts-1"},
+		{"persist-tservers", 9, "M1", trace.Disk, "server/*", "ts-1 ts-2 ts-3"},
+		{"default", 9, "M1", trace.Disk, "server/*", "no servers"},
 	} {
-		words := shelfWords(t, c.variant, c.stop, c.master, c.on)
-		for _, want := range c.words {
-			assert.Contains(t, words, want, "%s, stop %d, %s of %s", c.variant, c.stop, c.on, c.master)
-		}
+		l, err := Play(sc, scenes.Options{Variant: c.variant})
+		require.NoError(t, err)
+		assert.Equal(t, c.words, cellWords(t, l.toStop(l.model(), c.stop), l.Story.Trace.Lookup(c.master), c.on, c.key), c)
 	}
-	assert.NotContains(t, shelfWords(t, "default", 9, "M1", trace.Disk), "list of tablet servers")
-	assert.NotContains(t, shelfWords(t, "shipped", 9, "M1", trace.Memory), "full report")
 }
 
-func TestAMapThatNamesNoMasterOpensTheNewAndTheOldLeaderFirst(t *testing.T) {
-	l := lessonNamed(t, "hard-soft")
-	m := l.toStop(l.model(), 7) // M2 has followed M3, which followed M1
-	m.Focus = query.Focus{Diagram: query.MapDiagram}
-	phone := strings.Join(pictureOf(m, upright).words(), "|")
-	assert.Contains(t, phone, "M2's memory")
-	assert.Contains(t, phone, "M3's memory")
-	assert.NotContains(t, phone, "M1's memory")
-	assert.Contains(t, pictureOf(m, desktop).words(), "M1's memory")
+func TestAClickOpensAMasterAndMovesNoNode(t *testing.T) {
+	l := lessonNamed(t, "kudu-server-dies")
+	m := l.toStop(l.model(), 1)
+	before := pictureOf(m, desktop)
+	m.Selected = l.Story.Trace.Lookup("M2")
+	m.Focus.Nodes = []trace.NodeID{m.Selected}
+	after := pictureOf(m, desktop)
+	assert.Equal(t, before.Places, after.Places)
+	assert.Equal(t, 1, strings.Count(strings.Join(before.words(), " "), "ts-2"))
+	assert.Greater(t, strings.Count(strings.Join(after.words(), " "), "ts-2"), 1)
+}
+
+func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
+	l := lessonNamed(t, "soft-state")
+	m := l.toStop(l.model(), 5)
+	send, marks := *m.About, m.Marked(pictureOf(m, desktop).Layout)
+	memory := marks[1].Box
+	seek(m, l.Story.Trace.Arrival(send))
+	early, late := wordsAt(m, send, 0.05, "full report"), wordsAt(m, send, 0.999, "full report")
+	require.Len(t, early, 1)
+	require.Len(t, late, 1)
+	assert.Greater(t, early[0].X, memory.Max.X+100)
+	assert.True(t, memory.Contains(late[0]))
+}
+
+func TestRowsThatAreNotYetAppliedAreDashed(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	for stop, wantDashed := range map[int]int{7: 10, 10: 0} {
+		var rows, dashed int
+		for _, op := range pictureOf(l.toStop(l.model(), stop), desktop).Ops {
+			if op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.Ink {
+				rows++
+				dashed += min(1, int(op.Style.Dash.On))
+			}
+		}
+		assert.Equal(t, []int{30, wantDashed}, []int{rows, dashed}, "ten rows on three servers, stop %d", stop)
+	}
+}
+
+func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
+	for _, l := range allLessons(t) {
+		m := l.model()
+		for i := 0; i < len(l.Story.Stops) && len(l.Run.Scene.Servers) > 0 && !l.Run.Scene.Unlisted; i++ {
+			labels := pictureOf(l.toStop(m, i+1), desktop).wordsWhere(func(op draw.Op) bool { return len(op.String) > 1 })
+			assert.LessOrEqual(t, len(labels), 33, "%s, stop %d", l.name(), i+1)
+			assert.NotRegexp(t, `[A-Z]_[A-Z]|[a-z][A-Z]`, strings.Join(labels, " "), "%s, stop %d", l.name(), i+1)
+		}
+	}
 }
 
 func TestAPartitionIsMarkedOnItsLinksAndCrossesNoMemory(t *testing.T) {
@@ -78,13 +111,6 @@ func TestAPartitionIsMarkedOnItsLinksAndCrossesNoMemory(t *testing.T) {
 	m := l.toStop(l.model(), 1)
 	require.Empty(t, unmarked(m, desktop))
 
-	p := pictureOf(m, desktop)
-	memory, walls := m.Marked(p.Layout)[1].Box, 0
-	for _, op := range p.Ops {
-		if op.Kind == draw.PolylineOp && op.Style.Width == 8 {
-			walls++
-			assert.Less(t, max(p.Points[op.First].Y, p.Points[op.First+1].Y), memory.Min.Y)
-		}
-	}
-	assert.Positive(t, walls)
+	marks := m.Marked(pictureOf(m, desktop).Layout)
+	assert.Less(t, marks[0].Box.Max.X, marks[1].Box.Min.X)
 }

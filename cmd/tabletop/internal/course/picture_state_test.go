@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,7 +25,7 @@ func atRandom(t *testing.T, system string, d query.Diagram, check func(t *testin
 	random, compared := rand.New(rand.NewPCG(3, 4)), 0
 	for _, l := range allLessons(t) {
 		m, tr := l.model(), l.Story.Trace
-		if m.Wall || l.Run.Scene.System != system || len(l.Story.Stops) == 0 || d == query.MapDiagram && len(l.Run.Scene.Servers) == 0 {
+		if m.Wall || l.Run.Scene.System != system || len(l.Story.Stops) == 0 || (d == query.MapDiagram) != m.HasTabletServers() {
 			continue
 		}
 		t.Run(l.name(), func(t *testing.T) {
@@ -55,11 +56,8 @@ func (p *picture) members() []view.Place {
 	return slices.DeleteFunc(slices.Clone(p.Places), func(n view.Place) bool { return n.Radius == 0 })
 }
 
-// standsAt reports whether a point is in a member's row, or in its column where the members stand above tablet servers.
+// standsAt reports whether a point is in a member's row.
 func (p *picture) standsAt(n view.Place, at draw.Point, half float32) bool {
-	if members := p.members(); slices.ContainsFunc(p.Places, func(n view.Place) bool { return n.Kind == trace.TabletServer }) {
-		return members[min(len(members)-1, int(at.X/p.Size.X*float32(len(members))))].Node == n.Node && at.Y < p.Size.Y*0.64
-	}
 	return apart(at.Y, n.At.Y) < half
 }
 
@@ -150,39 +148,25 @@ func TestLogEntriesAreTheEngines(t *testing.T) {
 	})
 }
 
-func TestAMastersKnownReplicasAreTheEngines(t *testing.T) {
+func TestAMastersShelvesHoldItsCells(t *testing.T) {
 	atRandom(t, "kudu", query.MapDiagram, func(t *testing.T, m *view.Model, _ *picture) int {
-		master := m.State().DefaultSubject(m.Group)
-		cell, _ := query.Find(m.Cursor.Trace(), m.Cursor.Node(master), trace.Memory, vocab.KeyRebuilt)
-		rebuilt, ok := vocab.ParseRebuilt(cell.Text)
-		if leader, _ := m.State().Leader(m.Group); !ok || rebuilt.Of == 0 || leader != master || m.Cursor.Node(master).Process.V != uint64(trace.Running) {
+		master, tr := m.State().DefaultSubject(m.Group), m.Cursor.Trace()
+		if _, started := m.State().Process(master); !started {
 			return 0
 		}
-		if len(m.State().Tables(master, trace.Disk)) == 0 { // the engine does not count anew when a table is deleted
-			return 0
+		var servers, leaders []string
+		for c := range query.Cells(tr, m.Cursor.Node(master), trace.Memory, vocab.Server) {
+			servers = append(servers, c.Name)
 		}
-		m.Focus.Nodes = []trace.NodeID{master}
-		p := pictureOf(m, desktop)
-		var unknown, leaders []string
-		for c := range query.Cells(m.Cursor.Trace(), m.Cursor.Node(master), trace.Disk, vocab.Tablet) {
-			row := vocab.ParseTabletRow(c.Text)
-			reported, _ := query.Find(m.Cursor.Trace(), m.Cursor.Node(master), trace.Memory, vocab.Reported.Key(c.Name))
-			if mapped, maps := query.Find(m.Cursor.Trace(), m.Cursor.Node(master), trace.Memory, vocab.Replicas.Key(c.Name)); maps {
-				reported.Text = map[bool]string{true: "known"}[vocab.ParsePlacement(mapped.Text).Leader != ""]
-			}
-			if !row.State.Gone() && (reported.Text == "" || reported.Text == vocab.Unknown) {
-				unknown = append(unknown, "? not reported")
-			}
-			if row.Leader != "" {
-				leaders = append(leaders, row.Leader+" leads")
+		for c := range query.Cells(tr, m.Cursor.Node(master), trace.Disk, vocab.Tablet) {
+			if leader := vocab.ParseTabletRow(c.Text).Leader; leader != "" {
+				leaders = append(leaders, leader)
 			}
 		}
-		require.Equal(t, unknown, p.wordsWhere(func(op draw.Op) bool { return op.String == "? not reported" }))
-		disk, memory, _ := strings.Cut(strings.ReplaceAll(strings.Join(p.words(), "\n"), "✗ ", ""), "'s memory\n")
-		require.Subset(t, strings.Split(disk, "\n"), leaders)
-		if !m.State().ReplicaMap(master, m.Group).MapsLeaders {
-			require.NotRegexp(t, `(?m)^ts-\d leads`, memory)
-		}
+		m.About = new(m.Cursor.Event())
+		names := regexp.MustCompile(`ts-\d`)
+		require.ElementsMatch(t, servers, names.FindAllString(cellWords(t, m, master, trace.Memory, "server/*"), -1))
+		require.ElementsMatch(t, leaders, names.FindAllString(cellWords(t, m, master, trace.Disk, "tablet/*"), -1))
 		return 1
 	})
 }

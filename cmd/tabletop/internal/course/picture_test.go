@@ -93,7 +93,7 @@ type picture struct {
 }
 
 func pictureOf(m *view.Model, stage draw.Point) *picture {
-	p := &picture{scale: view.LearnScale(stage)}
+	p := &picture{scale: m.LearnScale(stage)}
 	p.Layout = m.LearnLayout(draw.Point{X: stage.X / p.scale, Y: stage.Y / p.scale})
 	m.Stage(&p.List, p.Layout)
 	return p
@@ -168,12 +168,14 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		stop  int
 		words []string
 	}{
-		{"kudu-basics", 2, []string{"heartbeat", "tablet server"}},
-		{"hard-soft", 4, []string{"M3's memory", "schema version", "?", "ts-2 leads", "Lacks the versions"}},
-		{"hard-soft", 5, []string{"full report: v0 v0 v0", "v0", "Has the versions"}},
-		{"hard-soft", 7, []string{"lost in the crash", "M3's disk", "orders #3"}},
-		{"kudu-1353", 7, []string{"? not reported", "looks only here", "ts-1 leads", "never looks here"}},
-		{"kudu-1353", 8, []string{"empty report: no news", "has had a full report from", "all 3, in term 1", "so asks for none"}},
+		{"kudu-basics", 7, []string{"ask ts-2", "5 rows", "✓ 10 rows written"}},
+		{"kudu-server-dies", 8, []string{"write timed out at tablet 2", "2 rows", "1 of 3"}},
+		{"soft-state", 2, []string{"orders", "lost", "crashed"}},
+		{"soft-state", 4, []string{"cannot create: 0 of 3 servers known"}},
+		{"soft-state", 5, []string{"full report"}},
+		{"kudu-1353", 7, []string{"?", "looks only here", "never looks here", "lost"}},
+		{"kudu-1353", 8, []string{"no news", "so asks for none"}},
+		{"kudu-1353", 10, []string{"rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
 		{"kudu-3266", 8, []string{"Wrong answer", "STALE", "lacks table-1", "2. Client: open table-1", "C: term is 2", "“table-1 is created.”"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
 		{"cassandra-17461", 7, []string{"1. chooses whom to ask", "echo reply", "still not read", "The echo is too late"}},
@@ -331,7 +333,8 @@ func imported(t *testing.T) (all []*Lesson) {
 
 func TestAnyInstantCanBeDrawnAtAnySize(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
-	diagrams := []query.Diagram{query.NoDiagram, query.LogDiagram, query.MapDiagram, query.MembersDiagram, query.BeliefsDiagram, query.RingDiagram}
+	diagrams := []query.Diagram{query.NoDiagram, query.LogDiagram, query.MapDiagram, query.MembersDiagram, query.BeliefsDiagram, query.RingDiagram,
+		query.TabletsDiagram, query.ValuesDiagram}
 	for _, l := range slices.Concat(madeUp(t), imported(t), allLessons(t)) {
 		m, tr, frames := l.model(), l.Story.Trace, 20
 		if l.Run.Scene.Sandbox || m.Wall {
@@ -350,6 +353,7 @@ func TestAnyInstantCanBeDrawnAtAnySize(t *testing.T) {
 			}
 			m.Focus = query.Focus{Diagram: diagrams[random.IntN(len(diagrams))], Nodes: []trace.NodeID{node(), node()}[:random.IntN(3)],
 				Tablet: []string{"", "", "", "orders #1"}[random.IntN(4)]}
+			m.Selected = node()
 			m.Targets, m.CutTargets, m.Pointed = []trace.NodeID{node()}, random.IntN(2) == 0, node()
 			stage := []draw.Point{desktop, upright, across, {X: 1 + 2000*random.Float32(), Y: 1 + 900*random.Float32()}}[random.IntN(4)]
 			require.NotPanics(t, func() {

@@ -21,20 +21,26 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		stop       int
 		has, lacks []string
 	}{
-		{"kudu-basics", 3, []string{"orders, tablet #1", "orders, tablet #2"}, []string{"full report"}},
-		{"kudu-basics", 5, []string{"ts-2 leads", "being created", "report"}, nil},
-		{"kudu-basics", 7, []string{"leads its tablet", "#1, 5 rows"}, nil},
-		{"kudu-basics", 8, []string{"✗ ts-3 is alive", "no longer true"}, []string{"heartbeat"}},
-		{"hard-soft", 5, nil, []string{"empty report: no news", "election timeout"}},
+		{"kudu-basics", 3, []string{"orders", "1", "2"}, []string{"full report"}},
+		{"kudu-basics", 5, []string{"ts-2 leads it", "?"}, nil},
+		{"kudu-basics", 8, []string{"thinks that ts-3 is alive", "down"}, []string{"no news", "✓ 10 rows written"}},
+		{"hard-soft", 4, []string{"schema ?"}, nil},
+		{"hard-soft", 5, []string{"full report"}, []string{"no news", "schema ?"}},
+		{"recover-dead-master", 3, []string{"no tables"}, nil},
+		{"recover-dead-master", 9, []string{"lacks table-1", "Wrong answer: there is no table-1"}, nil},
+		{"one-to-three", 3, []string{"M2: no vote", "log: empty"}, nil},
+		{"one-to-three", 4, []string{"✓ M2 added"}, []string{"M2: no vote"}},
+		{"kudu-1353", 9, []string{"asks to rename orders"}, []string{"OK"}},
+		{"kudu-1353-recorded", 6, []string{"t1 reported", "t1: full report", "events"}, []string{"?"}},
+		{"failover", 6, []string{"connect", "not waited for", "?"}, nil},
+		{"failover", 7, []string{"full report"}, []string{"?"}},
+		{"failover", 9, []string{"✓ invoices created", "lacks invoices"}, nil},
+		{"alter-delete-through-failover", 3, []string{"orders v1", "v0"}, nil},
+		{"alter-delete-through-failover", 7, []string{"no tables", "orders v1", "delete orders", "deleted"}, nil},
 		{"why-replicate", 2, []string{"x = 1", "on its disk, out of reach"}, nil},
 		{"raft-election", 8, []string{"A led", "no leader: 2.13 s", "C leads"}, nil},
 		{"raft-replication", 8, nil, []string{"1 of 3 confirm entry 3"}},
 		{"raft-replication", 9, []string{"caught up", "1 of 3 confirm entry 4"}, []string{"lacks invoices"}},
-		{"recover-dead-master", 3, []string{"Its disk", "is empty"}, nil},
-		{"recover-dead-master", 10, []string{"lacks table-1"}, nil},
-		{"one-to-three", 3, []string{"M2: no vote", "empty"}, nil},
-		{"one-to-three", 4, []string{"M2: voter, not told yet"}, []string{"M2: no vote"}},
-		{"one-to-three", 9, []string{"invoices", "lacks invoices"}, nil},
 		{"cassandra-both-writes", 3, []string{"cut"}, nil},
 		{"paxos-basics", 10, []string{"refused: already"}, nil},
 		{"paxos-late-proposal", 5, []string{"✗ refuse to accept", "ballot 2"}, nil},
@@ -42,14 +48,7 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		{"paxos-basics", 3, []string{"a quorum"}, []string{"too few"}},
 		{"cassandra-17461", 4, []string{"unknown to node1"}, []string{"drops some"}},
 		{"cassandra-17461", 5, []string{"node1 counts it as down"}, []string{"unknown to node1"}},
-		{"kudu-1353", 9, []string{"begun, not yet done"}, []string{"OK"}},
-		{"kudu-1353-recorded", 3, []string{"has had a full report from", "t1, t2, t3, t4", "events"}, nil},
 		{"kudu-3266-log", 5, []string{"none known", "in fact B leads"}, nil},
-		{"failover", 7, []string{"full report: v0", "v0", "Has the versions"}, nil},
-		{"failover", 6, []string{"connect", "not waited for"}, nil},
-		{"failover", 9, []string{"OK", "invoices #1", "orders, tablet #1"}, nil},
-		{"alter-delete-through-failover", 3, []string{"orders, tablet #1, v1", "#1 v0"}, nil},
-		{"alter-delete-through-failover", 7, []string{"no tables", "orders, tablet #1, v1"}, nil},
 		{"first-start", 1, nil, []string{"negotiate"}},
 		{"first-start", 2, []string{"M2: id known"}, []string{"negotiate"}},
 		{"cassandra-17461", 1, []string{"key 0"}, nil},
@@ -71,7 +70,7 @@ func TestALogOfNoTabletSaysSo(t *testing.T) {
 	l := lessonNamed(t, "kudu-basics")
 	m := l.toStop(l.model(), 7)
 	m.Focus = query.Focus{Diagram: query.LogDiagram, Tablet: "ordrs #1"}
-	assert.Contains(t, pictureOf(m, desktop).words(), "No tablet is known by the name ordrs #1")
+	assert.Contains(t, pictureOf(m, desktop).words(), "No tablet ordrs #1")
 }
 
 func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
@@ -81,7 +80,7 @@ func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
 			if l.Run.Scene.ID == "recover-dead-master" && strings.Contains(stop.Caption, "is stale") {
 				m := l.toStop(l.model(), i+1)
 				leads := trace.Role(m.Cursor.Node(l.Story.Trace.Lookup("M1")).In(m.Group).Role.V) == trace.Leader
-				assert.Equal(t, leads, slices.Contains(pictureOf(m, desktop).words(), "STALE"), l.name())
+				assert.Equal(t, leads, slices.Contains(pictureOf(m, desktop).words(), "stale leader"), l.name())
 				found++
 			}
 		}
@@ -100,19 +99,6 @@ func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
 	}
 	assert.True(t, crossed("node3"))
 	assert.False(t, crossed("node2"))
-}
-
-func TestATabletGoesFromTheMastersDiskToAServer(t *testing.T) {
-	l := lessonNamed(t, "kudu-basics")
-	m := l.toStop(l.model(), 4)
-	send := query.MessageOf(l.Story.Trace, *m.About)
-	m.About, m.Focus.Subjects = nil, nil
-	for l.Story.Trace.Events[m.Cursor.Event()].Cause != send {
-		seek(m, m.Cursor.Event()+1)
-	}
-	leaving, chip := wordsAt(m, send, 0.001, "create orders #1"), wordsAt(m, send, 0.001, "being created")
-	require.Len(t, chip, 2)
-	assert.True(t, slices.ContainsFunc(leaving, func(at draw.Point) bool { return apart(at.Y, chip[0].Y) < 3 }))
 }
 
 func TestSandboxesAndChallengesBeginWithThePicture(t *testing.T) {
@@ -140,17 +126,16 @@ func TestTablesWithoutRoomAreCounted(t *testing.T) {
 	l := lessonNamed(t, "kudu-3266-recorded")
 	for width := float32(340); width < 700; width += 10 {
 		words := strings.Join(pictureOf(l.toStop(l.model(), 7), draw.Point{X: width, Y: 500}).words(), " ")
-		assert.Regexp(t, `In its memory( first| table-\d)* (table-3|\+\d)`, words[strings.LastIndex(words, "In its memory"):], width)
+		assert.Regexp(t, `table-3|\d tables|\d more`, words, width)
 	}
 }
 
-func TestAMessageBetweenMastersCoversNeitherAboveTheirState(t *testing.T) {
+func TestAMessageBetweenMastersCoversNeither(t *testing.T) {
 	l := lessonNamed(t, "kudu-basics")
 	m, tr := l.toStop(l.model(), 3), l.Story.Trace
 	send := trace.EventID(slices.IndexFunc(tr.Events, func(e trace.Event) bool { return e.Group == m.Group && tr.Text(e.Text) == "append 1.3" }))
 	require.Positive(t, send)
 	m.About, m.Flights = nil, []player.Flight{{Send: send, Progress: 0.5}}
 	p := pictureOf(m, desktop)
-	assert.Contains(t, p.words(), "create orders")
 	assert.Empty(t, p.covered())
 }

@@ -30,7 +30,9 @@ func TestEveryListedLessonHasAQuestionOneArrangementAndSomethingToDo(t *testing.
 				assert.NotRegexp(t, `(?i)\b(tickets?|uuids?|killed|(KUDU|CASSANDRA)-\d+)\b`, stop.Caption+" "+stop.Note, l.name())
 			}
 		}
-		assert.Len(t, slices.Compact(diagrams), 1, l.name())
+		if len(sc.Servers) == 0 { // with them all diagrams have the same arrangement
+			assert.Len(t, slices.Compact(diagrams), 1, l.name())
+		}
 		assert.True(t, hasTask || l.Run.Variant.ID != sc.DefaultVariant, l.name())
 	}
 	assert.Greater(t, checked, 60)

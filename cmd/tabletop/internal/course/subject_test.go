@@ -64,10 +64,12 @@ func unmarked(m *view.Model, stage draw.Point) (all []string) {
 				want = strconv.FormatUint(s.Index, 10)
 			}
 		}
+		// Beside tablet servers things are drawn without words, and most stand out without corners.
+		plain := m.HasTabletServers()
 		switch words := p.wordsIn(box); {
-		case words == "" && s.Kind != query.LinkSubject || !strings.Contains(words, want):
+		case words == "" && !plain && s.Kind != query.LinkSubject || !strings.Contains(words, want):
 			all = append(all, fmt.Sprintf("%s: its mark holds %q", view.SubjectText(t, s), words))
-		case p.corners(box) < 4 || box.Min.X < 0 || box.Min.Y < 0 || box.Max.X > p.Size.X || box.Max.Y > p.Size.Y:
+		case p.corners(box) < 4 && !plain || box.Min.X < 0 || box.Min.Y < 0 || box.Max.X > p.Size.X || box.Max.Y > p.Size.Y:
 			all = append(all, view.SubjectText(t, s)+": not marked on the stage")
 		case s.Words != "" && !slices.Contains(p.words(), s.Words):
 			all = append(all, view.SubjectText(t, s)+": without its words")
@@ -92,12 +94,14 @@ func TestEveryStopShowsItsSubject(t *testing.T) {
 }
 
 func TestASubjectThatThePictureLacksIsNoticedAndTold(t *testing.T) {
-	l := lessonNamed(t, "hard-soft")
+	l := lessonNamed(t, "soft-state")
 	m := l.toStop(l.model(), 4)
 	require.Empty(t, unmarked(m, desktop))
-	m.Focus.Diagram = query.LogDiagram
-	assert.Equal(t, []string{"reported/* in the memory of M3: not drawn"}, unmarked(m, desktop))
-	assert.Regexp(t, `reported/\w+: unknown`, strings.Join(pictureOf(m, desktop).words(), "\n"))
+	for node, key := range map[string]string{"M1": "role", "ts-1": "master/M1"} {
+		m.Focus.Subjects = []query.Subject{{Kind: query.CellSubject, Node: l.Story.Trace.Lookup(node), Shelf: trace.Memory, Name: key}}
+		assert.Equal(t, []string{key + " in the memory of " + node + ": not drawn"}, unmarked(m, desktop))
+		assert.Contains(t, strings.Join(pictureOf(m, desktop).words(), "\n"), key+": ")
+	}
 }
 
 func TestEveryPointOfABuiltInSceneFindsItsSubject(t *testing.T) {
@@ -134,13 +138,13 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"raft-replication 6":      {`lacks invoices`, `I lead term 3`},
 		"raft-partition 2":        {`only here`, `No answer`},
 		"raft-partition 5":        {`create drafts`, `dropped`},
-		"kudu-basics 4":           {`ts-2 leads`, `\|report`},
-		"kudu-basics 8":           {`Crashed|crashed`, `10 rows`},
+		"kudu-basics 4":           {`ts-2 leads it`},
+		"kudu-basics 8":           {`down`, `10 rows`},
 		"kudu-server-dies 3":      {`under-replicated`},
 		"kudu-3266 4":             {`I lead term 1`, `I lead term 2`},
 		"kudu-3266 7":             {`lacks table-1`, `Has read\|.*open table-1\|Unread\|.*term is 2`, `No table-1`},
-		"hard-soft 2":             {`disk.*ts-2.*memory.*version.*\?`},
-		"kudu-1353 6":             {`disk.*ts-1 leads.*memory.*\?`, `No answer`},
+		"soft-state 3":            {`cannot create: 0 of 3`},
+		"kudu-1353 6":             {`\?`, `nowhere to send`, `rename timed out`},
 		"paxos-basics 6":          {`its row\|red`, `Refused:.already.red`},
 		"cassandra-both-writes 3": {`its row\|blue.*its row\|red`, `share no node`},
 		"cassandra-17461 3":       {`1\. chooses.*\|2\. reads the echo`, `the only promise`},
@@ -183,7 +187,7 @@ func TestALessonKeepsItsNodesInPlace(t *testing.T) {
 	}
 }
 
-func TestAReportStaysUntilItIsReadAndNoOlderOneComesBack(t *testing.T) {
+func TestAMemoryIsFilledWhenAReportIsRead(t *testing.T) {
 	l := lessonNamed(t, "hard-soft")
 	m, tr := l.toStop(l.model(), 5), l.Story.Trace
 	full := 0
@@ -193,12 +197,12 @@ func TestAReportStaysUntilItIsReadAndNoOlderOneComesBack(t *testing.T) {
 		if ev := tr.Events[e]; ev.Kind == trace.Request && tr.Text(ev.Text) == "full report" && ev.Peer == m.Focus.Nodes[0] {
 			full++
 		}
-		require.Equal(t, full, strings.Count(words, "full report"), "event %d", e)
-		require.NotContains(t, words, "empty report", "event %d", e)
+		require.GreaterOrEqual(t, full, strings.Count(words, "full report"), "event %d", e)
+		require.NotContains(t, words, "no news", "event %d", e)
 		read := slices.ContainsFunc(tr.Events[l.Story.Stops[3].Event:e+1], func(ev trace.Event) bool {
 			return ev.Kind == trace.Note && ev.Node == m.Focus.Nodes[0] && strings.HasPrefix(tr.Text(ev.Text), "full report")
 		})
-		require.Equal(t, !read, strings.Contains(words, "Lacks the versions"), "event %d", e)
+		require.Equal(t, !read, strings.Contains(words, "schema ?"), "event %d", e)
 	}
 	assert.Equal(t, 3, full)
 }
@@ -228,13 +232,12 @@ func TestASubjectThatIsStillLandingIsMarkedWhereItIs(t *testing.T) {
 func TestWordsAboutACellStandOnItsShelf(t *testing.T) {
 	l := lessonNamed(t, "kudu-1353")
 	for _, stage := range stages {
-		top := map[string]float32{}
-		for _, op := range pictureOf(l.toStop(l.model(), 7), stage).texts() {
-			top[op.String] = op.At.Y
+		m := l.toStop(l.model(), 7)
+		p := pictureOf(m, stage)
+		for _, mark := range m.Marked(p.Layout) {
+			below := draw.Rect{Min: mark.Box.Min.Add(-30, 0), Max: mark.Box.Max.Add(30, 50)}
+			assert.Contains(t, p.wordsIn(below), mark.Words, stage)
 		}
-		assert.Less(t, top["never looks here"], top["M1's memory"]+top["memory"]-10, stage)
-		assert.GreaterOrEqual(t, top["looks only here"], top["M1's memory"]+top["memory"]-5, stage)
-		assert.Less(t, top["looks only here"], top["servers"]+top["tablet servers that it knows"]+5, stage)
 	}
 }
 

@@ -14,8 +14,8 @@ import (
 const (
 	// firstScene is what the page opens where its address names no other, and what index.html introduces.
 	firstScene = "kudu-3266"
-	// The front page plays the step that leads to this stop: a wrong answer that needs no word of Raft.
-	exampleScene, exampleStop = "why-replicate", 6
+	// The front page plays the step that leads to this stop: reports fill a master's memory.
+	exampleScene, exampleStop = "soft-state", 6
 )
 
 // listed returns the page's files, with what index.html says of the lessons in the place of its markers. The words are the scenes'
@@ -33,16 +33,10 @@ func (p *Page) listed() (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	const fromFirst = "From the first lesson"
-	origin := fromFirst
-	if c := p.own.course; c != nil && c.Lessons[0] != exampleScene {
-		origin = "Open this lesson"
-	}
 	files := maps.Clone(p.Files)
 	files["index.html"] = []byte(strings.NewReplacer(
 		"<!-- lessons -->", string(list),
 		"<!-- example -->", example,
-		fromFirst, origin,
 		"<!-- headline -->", html.EscapeString(cmp.Or(first.Question, first.Variants[0].Text)),
 		"<!-- story -->", html.EscapeString(first.Story),
 	).Replace(string(files["index.html"])))

@@ -52,12 +52,7 @@ func Of(p *panel.Panels, subjects []query.Subject, node trace.NodeID, room float
 			f.cell(s)
 		} else if s.Node == node && s.Kind == query.RaceSubject {
 			f.echoRace()
-		} else if s.Node == node && s.Kind == query.FullReportsSubject {
-			f.fullReports()
 		}
-	}
-	if f.all == nil && p.Diagram == query.MapDiagram && slices.Contains(p.Nodes, node) {
-		f.schemaVersions()
 	}
 	return f.all
 }
@@ -148,14 +143,6 @@ func (f *facts) cell(s query.Subject) {
 	switch {
 	case is(vocab.Table) && !strings.HasSuffix(name, "*"):
 		f.table(name, s.Shelf)
-	case is(vocab.Tablet), is(vocab.Replicas):
-		f.tabletLeader(name, s.Shelf)
-	case is(vocab.Reported):
-		f.schemaVersions()
-	case is(vocab.Server) && s.Shelf == trace.Disk:
-		f.storedServers()
-	case is(vocab.Server):
-		f.servers()
 	case is(vocab.Value) && f.isNew("values"):
 		f.values()
 	case is(vocab.Value):
@@ -177,63 +164,6 @@ func (f *facts) table(name string, shelf trace.Shelf) {
 		f.has("has " + name)
 	} else if !slices.Contains(f.Tables(f.node, trace.Disk), name) { // a follower has none in its memory
 		f.lacks("lacks " + name)
-	}
-}
-
-func (f *facts) tabletLeader(id string, shelf trace.Shelf) {
-	m := f.ReplicaMap(f.node, f.Main)
-	i := slices.IndexFunc(m.Tablets, func(t query.Tablet) bool { return t.Tablet == id || id == "*" })
-	if i < 0 || shelf == trace.Memory && !m.MapsLeaders {
-		return
-	}
-	where, leader := "On disk: ", m.Tablets[i].Leader
-	if shelf == trace.Memory {
-		where, leader = "In memory: ", m.Tablets[i].MappedLeader
-	}
-	if leader == "" {
-		f.lacks(where + "leader unknown")
-	} else {
-		f.has(where + leader + " leads")
-	}
-}
-
-// schemaVersions compares the catalog's with the reported one, of the first tablet whose schema has changed.
-func (f *facts) schemaVersions() {
-	tablets := f.ReplicaMap(f.node, f.Main).Tablets
-	i := slices.IndexFunc(tablets, func(t query.Tablet) bool { return t.Disk > 0 })
-	if i < 0 {
-		return
-	}
-	f.has("On disk: schema " + tablets[i].Disk.String())
-	if reported := tablets[i].Reported; reported == query.NoVersion {
-		f.lacks("Reported: nothing")
-	} else {
-		f.has("Reported: schema " + reported.String())
-	}
-}
-
-func (f *facts) servers() {
-	known := 0
-	for _, server := range f.ReplicaMap(f.node, f.Main).Servers {
-		if server.Heard != trace.NoEvent {
-			known++
-		}
-	}
-	f.has("knows " + trace.Counted(known, "server"))
-}
-
-func (f *facts) storedServers() {
-	isMissing := func(s query.Server) bool { return !s.Stored }
-	if stored := slices.DeleteFunc(f.ReplicaMap(f.node, f.Main).Servers, isMissing); len(stored) > 0 {
-		f.has("On disk: a list of " + trace.Counted(len(stored), "server"))
-	} else {
-		f.lacks("On disk: no list of servers")
-	}
-}
-
-func (f *facts) fullReports() {
-	if chip, had := piece.FullReports(f.ReplicaMap(f.node, f.Main)); had {
-		f.has("Full reports: " + chip.Text)
 	}
 }
 

@@ -15,7 +15,7 @@ func (p *Picture) Draw(pen *paint.Pen, t *trace.Trace, found []query.Subject) {
 	first := len(pen.List.Ops)
 	pen.Reset(pen.List, p.size)
 	flows := slices.DeleteFunc(slices.Clone(found), func(s query.Subject) bool { return s.Kind != query.FlowSubject })
-	if len(flows) == 0 {
+	if len(flows) == 0 && p.plan == nil {
 		p.links(pen)
 	}
 	for _, flow := range flows {
@@ -29,7 +29,7 @@ func (p *Picture) Draw(pen *paint.Pen, t *trace.Trace, found []query.Subject) {
 	}
 	for _, s := range found {
 		if s.Kind == query.NodeSubject && s.Words != "" {
-			subject.Callout(pen, p.spot(s.Node).box(), p.roomForWords(s.Node), s.Words)
+			subject.Callout(pen, p.spot(s.Node).Box, p.roomForWords(s.Node), s.Words)
 		}
 	}
 	pen.List.Scale(first, p.Scale)
@@ -62,21 +62,24 @@ func (s Spot) draw(pen *paint.Pen, name string) {
 	case s.Round():
 		style.Fill = draw.Solid(draw.Raise)
 		text.Size = 20
-		pen.List.Circle(s.At, Radius, style)
+		pen.List.Circle(s.At, s.Box.Dx()/2, style)
 	case s.Kind == trace.Client:
 		name = paint.ClientName(name)
-		pen.List.Rect(s.box(), BoxHeight/2, style)
+		pen.List.Rect(s.Box, s.Box.Dy()/2, style)
 	default:
-		pen.List.Rect(s.box(), 6, style)
+		pen.List.Rect(s.Box, 6, style)
 	}
-	pen.Write(s.box(), text, name)
-	pen.Take(s.box())
+	pen.Write(s.Box, text, name)
+	pen.Take(s.Box)
 }
 
 // way returns the line of a flow, from the edge of one node to that of the other.
-func (p *Picture) way(flow query.Subject) (from, to draw.Point) {
+func (p *Picture) way(flow query.Subject) []draw.Point {
+	if p.plan != nil && p.plan.Spot(flow.Node) != nil && p.plan.Spot(flow.Peer) != nil {
+		return p.plan.Way(flow.Node, flow.Peer)
+	}
 	sender, receiver := p.spot(flow.Node), p.spot(flow.Peer)
-	return sender.edge(receiver.At), receiver.edge(sender.At)
+	return []draw.Point{sender.edge(receiver.At), receiver.edge(sender.At)}
 }
 
 func (s Spot) edge(towards draw.Point) draw.Point {
@@ -91,7 +94,8 @@ func (s Spot) edge(towards draw.Point) draw.Point {
 // arrow tells the fates apart by shape as well as by colour: a head, a cross, or a dotted line without an end.
 func (p *Picture) arrow(pen *paint.Pen, flow query.Subject) {
 	const head = 10
-	from, to := p.way(flow)
+	way := p.way(flow)
+	from, to := way[len(way)-2], way[len(way)-1]
 	d := paint.Direction(from, to)
 	neck := to.Add(-d.X*head, -d.Y*head)
 	line := draw.Style{Stroke: draw.Solid(ink(flow.Fate)), Width: paint.StrokeLink}
@@ -105,24 +109,19 @@ func (p *Picture) arrow(pen *paint.Pen, flow query.Subject) {
 	case query.NotSent:
 		line.Dash = draw.Dash{On: 2, Off: 5}
 	}
-	pen.List.Polyline(line, from, neck)
+	pen.List.Polyline(line, append(way[:len(way)-1], neck)...)
 	pen.Lines = append(pen.Lines, paint.Segment{From: from, To: to})
 }
 
 // label writes a flow's words on its arrow, away from the end at which several arrows meet.
 func (p *Picture) label(pen *paint.Pen, flow query.Subject) {
 	style := paint.Centred(paint.Strong(ink(flow.Fate)))
-	from, to := p.way(flow)
-	at := paint.Between(from, to, 0.45)
-	switch sender := p.spot(flow.Node); {
-	case sender.Kind != trace.TabletServer:
-	case p.upright: // three labels stand side by side
-		at = paint.Between(from, to, 0.24)
-		at.X = (at.X + sender.At.X) / 2
-	default:
-		at = paint.Between(from, to, 0.37)
+	way, width := p.way(flow), paint.Measure(style, flow.Words)+10
+	at := paint.Between(way[(len(way)-1)/2], way[len(way)/2], 0.45)
+	if p.spot(flow.Node).Kind == trace.TabletServer {
+		at = way[0].Add(-width/2-8, 0)
 	}
-	box := around(at, paint.Measure(style, flow.Words)+10, paint.RowHeight)
+	box := draw.Box(pen.Within(at.X-width/2, width), at.Y-paint.RowHeight/2, width, paint.RowHeight)
 	pen.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: style.Color, Width: 1})
 	pen.Write(box, style, flow.Words)
 	pen.Take(box)

@@ -9,12 +9,13 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
 )
 
 // Sizes before the picture is magnified.
 const (
 	Radius               = 26
-	BoxWidth, BoxHeight  = 64, 32 // of a client or a tablet server
+	BoxWidth, BoxHeight  = 64, 32 // of a client
 	fullLong, fullAcross = 600, 300
 )
 
@@ -23,6 +24,7 @@ type Spot struct {
 	Node trace.NodeID
 	At   draw.Point
 	Kind trace.NodeKind
+	Box  draw.Rect
 }
 
 // Round reports whether the node is drawn as a circle.
@@ -34,10 +36,24 @@ type Picture struct {
 	Scale   float32
 	size    draw.Point
 	upright bool
+	plan    *plan.Plan // where there are tablet servers
 }
 
-// Arrange puts clients, members and tablet servers from left to right, or on a narrow stage from top to bottom. The
-// members' triangle opens towards the tablet servers, or else the clients, so that no arrow from these crosses a node.
+// Of takes the places from the plan of a cluster with tablet servers.
+func Of(t *trace.Trace, places *plan.Plan) *Picture {
+	p := &Picture{Scale: 1, size: places.Size, plan: places}
+	for _, s := range places.Spots {
+		spot := Spot{Node: s.Node, At: s.At, Kind: t.Node(s.Node).Kind, Box: s.Box}
+		if s.Radius > 0 {
+			spot.Kind, spot.Box = trace.Member, paint.Around(s.At, 2*s.Radius, 2*s.Radius)
+		}
+		p.Spots = append(p.Spots, spot)
+	}
+	return p
+}
+
+// Arrange puts clients and members from left to right, or on a narrow stage from top to bottom. The members' triangle
+// opens towards the clients, so that no arrow from these crosses a node.
 func Arrange(state query.State, size draw.Point) *Picture {
 	const steps = 8 // each size of a glyph is rasterized once
 	p := &Picture{upright: size.X < max(paint.PhoneWidth, 1.25*size.Y)}
@@ -45,24 +61,17 @@ func Arrange(state query.State, size draw.Point) *Picture {
 	p.Scale = max(1, float32(math.Floor(float64(fits*steps)))/steps)
 	p.size = draw.Point{X: size.X / p.Scale, Y: size.Y / p.Scale}
 
-	servers := state.NodesOf(trace.TabletServer)
-	var clients, base, tip float32 = 0.1, 0.48, 0.84
-	if len(servers) > 0 {
-		clients, base, tip = 0.08, 0.58, 0.25
-	}
+	const clientsAt, base, tip = 0.1, 0.48, 0.84
 	for i, n := range state.NodesOf(trace.Master, trace.Member) {
-		along := []float32{base, tip}[i%2]
-		p.Spots = append(p.Spots, Spot{Node: n, At: p.point(along, 0.14+0.36*float32(i)), Kind: trace.Member})
+		at := p.point([]float32{base, tip}[i%2], 0.14+0.36*float32(i))
+		p.Spots = append(p.Spots, Spot{Node: n, At: at, Kind: trace.Member, Box: paint.Around(at, 2*Radius, 2*Radius)})
 	}
-	p.line(servers, trace.TabletServer, 0.92)
-	p.line(state.NodesOf(trace.Client), trace.Client, clients)
+	clients := state.NodesOf(trace.Client)
+	for i, n := range clients {
+		at := p.point(clientsAt, (float32(i)+0.5)/float32(len(clients)))
+		p.Spots = append(p.Spots, Spot{Node: n, At: at, Kind: trace.Client, Box: paint.Around(at, BoxWidth, BoxHeight)})
+	}
 	return p
-}
-
-func (p *Picture) line(nodes []trace.NodeID, kind trace.NodeKind, along float32) {
-	for i, n := range nodes {
-		p.Spots = append(p.Spots, Spot{Node: n, Kind: kind, At: p.point(along, (float32(i)+0.5)/float32(len(nodes)))})
-	}
 }
 
 func (p *Picture) point(along, across float32) draw.Point {
@@ -83,17 +92,6 @@ func (p *Picture) spot(n trace.NodeID) Spot {
 
 // Box returns where a node stands on the stage.
 func (p *Picture) Box(n trace.NodeID) draw.Rect {
-	box := p.spot(n).box()
+	box := p.spot(n).Box
 	return draw.Box(box.Min.X*p.Scale, box.Min.Y*p.Scale, box.Dx()*p.Scale, box.Dy()*p.Scale)
-}
-
-func (s Spot) box() draw.Rect {
-	if s.Round() {
-		return around(s.At, 2*Radius, 2*Radius)
-	}
-	return around(s.At, BoxWidth, BoxHeight)
-}
-
-func around(at draw.Point, width, height float32) draw.Rect {
-	return draw.Box(at.X-width/2, at.Y-height/2, width, height)
 }

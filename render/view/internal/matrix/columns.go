@@ -51,8 +51,9 @@ type tableSpan struct {
 }
 
 const (
-	leastPitch, mostPitch = 11, 64
-	mergedPitch           = 46 // has room for a count
+	leastPitch, mostPitch = 7, 64
+	mergedPitch           = 40 // has room for a count
+	numberedPitch         = 22 // has room for a number, and for rows
 	tableGap              = 12
 	healths               = 3
 )
@@ -60,7 +61,7 @@ const (
 // arrangeColumns gives each tablet a column if there is room. Otherwise it merges those that look the same, or else
 // those of the same health, and at last whole tables.
 func (m *Matrix) arrangeColumns(tables []table) {
-	const leastTable = 44 // for its name
+	const leastTable = 26 // for its name
 	fits := func(pitch float32, titled bool) bool {
 		for _, t := range m.tables {
 			if titled && len(m.tables) > 1 && float32(len(t.columns))*m.widestPitch() < leastTable {
@@ -245,6 +246,11 @@ func (m *Matrix) place() {
 	if len(m.tables) == 1 || !m.merged {
 		m.pitch = min(m.pitch, 2*mostPitch)
 	}
+	if all := m.key.tablets; !m.merged && m.hues.count > 0 && len(all.All) <= FewTablets { // leaves room for later ones
+		gaps := m.gap() * float32(len(all.Tables())-1)
+		m.pitch = min(m.pitch, max(numberedPitch, (m.Grid.Dx()-gaps)/float32(len(all.All))))
+	}
+	m.numbered = !m.merged && m.hues.count > 0 && m.pitch >= numberedPitch
 	x := m.Grid.Min.X
 	for i := range m.tables {
 		t := &m.tables[i]

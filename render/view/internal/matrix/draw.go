@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"cmp"
 	"strconv"
 
 	"tabletop/engine/trace"
@@ -9,56 +10,79 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
 // Draw draws the matrix.
 func (m *Matrix) Draw(p *paint.Pen, in Instant) {
-	for _, r := range m.Rows {
-		m.drawRow(p, in, r)
-	}
-	if len(m.tables) == 0 {
-		p.Write(draw.Box(m.Grid.Min.X, m.Grid.Min.Y-statusHigh-4, m.Grid.Dx(), statusHigh), paint.Small(draw.Muted), "no tablet yet")
-		return
-	}
+	m.DrawServers(p, in)
+	suffers := false
 	for i, t := range m.tables {
 		right := m.area.Max.X
 		if i+1 < len(m.tables) {
-			right = m.tables[i+1].left - 4
+			right = m.tables[i+1].left - 2
 		}
-		m.drawHeading(p, t, right)
+		m.drawHeading(p, in, t, right)
 		m.drawHealth(p, t)
+		suffers = suffers || t.counts.Health() != query.Healthy
 		for _, c := range t.columns {
-			for row, cell := range c.cells {
-				m.drawCell(p, c, cell, row)
+			if m.numbered {
+				m.drawColumnHead(p, c)
+			}
+			for row := range c.cells {
+				m.drawCell(p, in, c, row)
 			}
 		}
 	}
-	label := []string{"replicas that run", "running", "run"}
-	if m.merged {
-		label = []string{"tablets"}
+	if below := m.margin(m.below-2, belowHigh); m.merged {
+		p.Write(below, paint.Small(draw.Muted), "tablets")
+	} else if suffers {
+		p.Write(below, paint.Small(draw.Muted), "replicas run", "running", "run")
 	}
-	p.Write(m.margin(m.below, belowHigh), paint.Small(draw.Muted), label...)
+	if m.numbered && len(m.tables) > 0 {
+		p.Write(m.margin(m.Grid.Min.Y-statusHigh, statusHigh), paint.Strong(draw.Muted), "servers", "")
+	} else if len(m.tables) == 0 {
+		m.DrawTitle(p, "tablet servers")
+	}
 	m.drawCopies(p, in)
-	m.drawStrip(p, in)
-}
-
-// margin returns the room to the left of the columns.
-func (m *Matrix) margin(top, high float32) draw.Rect {
-	left := m.area.Min.X + m.indent()
-	return draw.Box(left, top, m.Grid.Min.X-left-2, high)
-}
-
-func (m *Matrix) indent() float32 {
-	if m.narrow {
-		return 5
+	if in.Strip && len(m.tables) > 0 {
+		m.drawStrip(p, in)
 	}
-	return 12
+}
+
+// DrawServers draws the rows without their replicas.
+func (m *Matrix) DrawServers(p *paint.Pen, in Instant) {
+	for _, r := range m.Rows {
+		m.drawRow(p, in, r)
+	}
+	p.Take(draw.Rect{Min: draw.Point{X: m.area.Min.X, Y: m.Columns().Min.Y}, Max: m.area.Max})
+}
+
+// DrawTitle writes words in place of the columns' headings.
+func (m *Matrix) DrawTitle(p *paint.Pen, wordings ...string) {
+	box := draw.Box(m.area.Min.X, m.Grid.Min.Y-statusHigh, m.area.Dx(), statusHigh)
+	p.Write(box, paint.Centred(paint.Strong(draw.Muted)), wordings...)
+}
+
+// Columns returns the area of the columns with their headings.
+func (m *Matrix) Columns() draw.Rect {
+	return draw.Rect{Min: m.Grid.Min.Add(0, -statusHigh-titleHigh), Max: m.Grid.Max}
+}
+
+// margin returns the room to the right of the columns.
+func (m *Matrix) margin(top, high float32) draw.Rect {
+	return draw.Box(m.Grid.Max.X+8, top, m.area.Max.X-m.Grid.Max.X-10, high)
+}
+
+func nameStyle(ink draw.Token) draw.TextStyle {
+	return draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Color: draw.Solid(ink)}
 }
 
 // absence returns wordings for why a server takes no part, the longest first, and nil if it does.
 func absence(in Instant, server trace.NodeID) []string {
 	t, state := in.Trace(), in.Node(server)
 	process, known := in.Process(server)
+	_, cutOff := query.CutOff(t, in.Faults, server)
 	word, since := "", state.Process.Source
 	switch cell, unreached := query.Find(t, state, trace.Memory, vocab.KeyUnreached); {
 	case known && process == trace.Crashed && t.ShutDown(since):
@@ -71,51 +95,56 @@ func absence(in Instant, server trace.NodeID) []string {
 		word = "paused"
 	case unreached:
 		word, since = "missed", cell.Source
+	case !known && !in.Logged():
+		return []string{paint.Unstarted, "spare"}
+	case cutOff:
+		return []string{"cut off"}
 	default:
 		return nil
 	}
 	const second = 1_000_000
 	lasted := in.Now - t.TimeOf(since)
-	if lasted < second {
+	if lasted < second || !in.Strip {
 		return []string{word}
 	}
 	return []string{word + " " + trace.Duration((lasted+second/2)/second*second), word}
 }
 
 func (m *Matrix) drawRow(p *paint.Pen, in Instant, r Row) {
-	name := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizePill, Color: draw.Solid(draw.Text)}
+	style := draw.Style{Fill: draw.Solid(draw.Panel), Stroke: draw.Solid(draw.Hair), Width: 1}
 	head := m.margin(r.Box.Min.Y, r.Box.Dy())
 	if r.Server == 0 {
-		p.List.Rect(r.Box, 8, draw.Style{Fill: draw.Solid(draw.Panel)})
+		p.List.Rect(r.Box, 7, style)
 		count := strconv.Itoa(r.Folded)
 		if len(m.Rows) == 1 {
 			p.Write(head, paint.Strong(draw.Muted), "all "+count+" servers", "all "+count)
 		} else {
-			p.Write(head, paint.Strong(draw.Muted), count+" other servers", count+" others", count)
+			p.Write(head, paint.Strong(draw.Muted), count+" other servers", count+" others", count+" more", count)
 		}
 		return
 	}
-	away := absence(in, r.Server)
-	if away == nil {
-		p.List.Rect(r.Box, 8, draw.Style{Fill: draw.Solid(draw.Panel)})
-		p.Write(head, name, in.Trace().Node(r.Server).Name)
-		return
+	name, away := in.Trace().Node(r.Server).Name, absence(in, r.Server)
+	process, _ := in.Process(r.Server)
+	if process == trace.Paused {
+		style.Hatch = draw.Fade(draw.Muted, 0.2)
+	} else if away != nil {
+		style.Fill, style.Dash = draw.Solid(draw.Background), paint.Dashed
 	}
-	p.List.Rect(paint.Inset(r.Box, 1), 8, draw.Style{Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip, Dash: paint.Dashed})
-	status := head
-	nameWide := paint.Measure(name, in.Trace().Node(r.Server).Name)
-	sideBySide := nameWide+paint.WordGap+paint.Measure(paint.Strong(draw.Alarm), away[0]) <= head.Dx()
-	if !sideBySide && head.Dy() >= 2*paint.LineHeight-2 {
-		head.Max.Y = paint.Centre(head).Y + 2
-		status.Min.Y = head.Max.Y - 4
-		p.Write(head, name, in.Trace().Node(r.Server).Name)
-	} else {
-		status.Min.X += p.Write(head, name, in.Trace().Node(r.Server).Name) + paint.WordGap
+	p.List.Rect(r.Box, 7, style)
+	const line = 14
+	switch middle := paint.Centre(head).Y; {
+	case away == nil:
+		p.Write(head, nameStyle(draw.Text), name)
+	case head.Dy() >= 2*line:
+		p.Write(m.margin(middle-line, line), nameStyle(draw.Muted), name)
+		p.Write(m.margin(middle, line), paint.Strong(draw.AlarmGlyph), away...)
+	default:
+		head.Min.X += p.Write(head, nameStyle(draw.Muted), name) + 4
+		p.Write(head, paint.Strong(draw.AlarmGlyph), append(away, "✗", "")...)
 	}
-	p.Write(status, paint.Strong(draw.Alarm), away...)
 }
 
-func (t table) title() string {
+func (t table) title(in Instant) string {
 	switch {
 	case t.alone:
 		return "all " + trace.Counted(t.others, "table")
@@ -124,12 +153,25 @@ func (t table) title() string {
 	case t.name == "":
 		return "table not known"
 	}
-	return t.name
+	if in.Logged() {
+		return t.name
+	}
+	// A new name stands here once a replica has changed since the rename.
+	first := t.tablets[0]
+	changed := first.Statuses[0].Since
+	for _, r := range first.Replicas {
+		cell, _ := query.Find(in.Trace(), in.Node(r.Server), trace.Disk, vocab.Replica.Key(first.Tablet))
+		changed = max(changed, cell.Source)
+	}
+	return cmp.Or(in.TabletNameAt(changed, first.Tablet).Table, t.name)
 }
 
 // status returns wordings for how a table is, the longest first.
 func (t table) status() []string {
 	health, count := t.counts.Health(), t.counts.Unavailable
+	if t.counts.Tablets == 0 {
+		return []string{"deleted"}
+	}
 	if health == query.Healthy {
 		return []string{"healthy", "ok"}
 	}
@@ -144,25 +186,43 @@ func (t table) status() []string {
 	return []string{whole, n + " " + health.String(), health.String(), n + " of " + strconv.Itoa(t.size), n}
 }
 
-func (m *Matrix) drawHeading(p *paint.Pen, t tableSpan, right float32) {
-	title := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizePill + 1, Color: draw.Solid(draw.Text)}
-	if m.narrow {
-		title.Size = paint.SizeBubble
+func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, right float32) {
+	top := m.Grid.Min.Y - statusHigh - 1
+	title, status := draw.Box(t.left, top-titleHigh, right-t.left, titleHigh), draw.Box(t.left, top, right-t.left, statusHigh)
+	name, healthy := t.title(in), t.counts.Health() == query.Healthy && t.counts.Tablets > 0
+	switch {
+	case m.numbered && len(m.tables) > 1 && t.counts.Tablets > 0: // the columns tell how each is
+		if paint.Measure(paint.Strong(0), name) < t.right-t.left {
+			title.Min.X += (t.right - t.left - paint.Measure(paint.Strong(0), name)) / 2
+		}
+		p.Write(title, paint.Strong(draw.Text), name)
+	case m.numbered && healthy:
+		long := "tablets of " + name
+		if len(t.columns) == 1 {
+			long = "tablet of " + name
+		}
+		p.Write(title, paint.Strong(draw.Text), long, name)
+	case m.numbered: // the numbers have the line of the status
+		title.Min.X += p.Write(title, paint.Strong(draw.Text), name) + paint.WordGap
+		words := t.status()
+		p.Write(title, paint.Strong(draw.AlarmGlyph), append(words[:min(3, len(words))], "")...)
+	case healthy && in.Logged() && !in.ServersLog():
+		p.Write(title, paint.Strong(draw.Text), name)
+		p.Write(status, paint.Small(draw.Muted), "health not logged", "")
+	case healthy:
+		p.Write(title, paint.Strong(draw.Text), name)
+		p.Write(status, paint.Small(draw.Muted), t.status()...)
+	default:
+		p.Write(title, paint.Strong(draw.Text), name)
+		p.Write(status, paint.Strong(draw.AlarmGlyph), t.status()...)
 	}
-	top := m.Grid.Min.Y - statusHigh - 2
-	p.Write(draw.Box(t.left, top-titleHigh+2, right-t.left, titleHigh), title, t.title())
-	style := paint.Strong(draw.Alarm)
-	if t.counts.Health() == query.Healthy {
-		style = paint.Small(draw.Muted)
-	}
-	p.Write(draw.Box(t.left, top, right-t.left, statusHigh), style, t.status()...)
 }
 
 // drawHealth marks each run of columns that fare alike, and writes below it how many replicas run.
 func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 	for first := 0; first < len(t.columns); {
 		c, end := t.columns[first], first+1
-		for !m.merged && end < len(t.columns) && t.columns[end].running == c.running && t.columns[end].of == c.of {
+		for !m.merged && !m.numbered && end < len(t.columns) && t.columns[end].running == c.running && t.columns[end].of == c.of {
 			end++
 		}
 		box := draw.Box(paint.Round(c.left)+1, m.Grid.Min.Y, paint.Round(float32(end-first)*m.pitch)-2, m.Grid.Dy())
@@ -170,30 +230,27 @@ func (m *Matrix) drawHealth(p *paint.Pen, t tableSpan) {
 		switch c.health {
 		case query.Unavailable:
 			style = paint.Strong(draw.Alarm)
-			p.List.Rect(box, 6, draw.Style{Fill: draw.Fade(draw.Alarm, 0.16), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip})
+			p.List.Rect(box, 6, draw.Style{Fill: draw.Fade(draw.Alarm, 0.08), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip})
 		case query.UnderReplicated:
-			style = paint.Strong(draw.Text)
-			p.List.Rect(draw.Box(box.Min.X, box.Max.Y-3, box.Dx(), 3), 1, draw.Style{Fill: draw.Fade(draw.Alarm, 0.45)})
+			if !m.numbered { // says which columns the words are about
+				p.List.Rect(draw.Box(box.Min.X, m.below-3, box.Dx(), 2), 0, draw.Style{Fill: draw.Fade(draw.Alarm, 0.6)})
+			}
 		}
 		running, of := strconv.Itoa(c.running), strconv.Itoa(c.of)
 		words := []string{running + " of " + of, running + "/" + of, running}
 		if m.merged {
 			words = []string{strconv.Itoa(c.count)}
 		}
-		p.Write(draw.Box(box.Min.X, m.below-2, box.Dx(), belowHigh), paint.Centred(style), words...)
+		if m.merged || c.health != query.Healthy {
+			p.Write(draw.Box(box.Min.X, m.below-1, box.Dx(), belowHigh), paint.Centred(style), words...)
+		}
 		first = end
 	}
 }
 
-// box returns the place of a column's mark in a row.
-func (m *Matrix) box(c *column, row int) draw.Rect {
-	size := paint.Round(min(26, m.pitch*0.8, m.Rows[row].Box.Dy()*0.72))
-	at := draw.Point{X: c.left + m.pitch/2, Y: paint.Centre(m.Rows[row].Box).Y}
-	return draw.Box(paint.Round(at.X-size/2), paint.Round(at.Y-size/2), size, size)
-}
-
 // drawCell draws the mark of the worst replica in a cell. Where that is not one for each tablet, it has their number.
-func (m *Matrix) drawCell(p *paint.Pen, c *column, cell cell, row int) {
+func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
+	cell := c.cells[row]
 	mark, count := legend.ReplicaFollows, cell.runs()
 	switch folded := m.Rows[row].Server == 0; {
 	case folded && count > 0:
@@ -201,14 +258,16 @@ func (m *Matrix) drawCell(p *paint.Pen, c *column, cell cell, row int) {
 		mark, count = legend.ReplicaFailed, cell.failed
 	case cell.stopped > 0:
 		mark, count = legend.ReplicaStopped, cell.stopped
-	case count == 0 && cell.copying > 0:
-		mark, count = legend.ReplicaCopying, cell.copying
 	case count == 0:
-		mark, count = legend.ReplicaNonVoter, cell.learning
+		mark, count = legend.ReplicaCopying, cell.copying+cell.learning
 	case cell.following == 0 && c.health != query.Unavailable: // without a majority it leads in name only
 		mark = legend.ReplicaLeads
 	}
 	if count == 0 {
+		return
+	}
+	if m.numbered && m.Rows[row].Server != 0 {
+		m.drawStored(p, in, c, row, mark)
 		return
 	}
 	box := m.box(c, row)
@@ -219,7 +278,8 @@ func (m *Matrix) drawCell(p *paint.Pen, c *column, cell cell, row int) {
 		box = draw.Box(paint.Round(paint.Centre(box).X-(size+3+wide)/2), paint.Round(paint.Centre(box).Y-size/2), size, size)
 		p.Write(draw.Box(box.Max.X+3, m.Rows[row].Box.Min.Y, wide+1, m.Rows[row].Box.Dy()), paint.Small(draw.Muted), label)
 	}
-	p.Mark(mark, box, draw.Muted)
+	color, _ := m.markOf(c).Colors()
+	drawReplica(p, mark, box, color)
 }
 
 // copyShown is for how long a copy is drawn at least. That of a small tablet takes milliseconds.
@@ -253,12 +313,12 @@ func (m *Matrix) drawCopies(p *paint.Pen, in Instant) {
 		if cell := w.column.cells[w.to]; cell.copying+cell.learning == 0 { // it has its vote, so it has long arrived
 			progress = 1
 		}
-		m.drawCopy(p, m.box(w.column, w.from), m.box(w.column, w.to), progress)
+		m.drawCopy(p, m.box(w.column, w.from), m.box(w.column, w.to), m.markOf(w.column), progress)
 	}
 }
 
 // drawCopy draws beside the marks, so that it covers none of the rows between.
-func (m *Matrix) drawCopy(p *paint.Pen, from, to draw.Rect, progress float32) {
+func (m *Matrix) drawCopy(p *paint.Pen, from, to draw.Rect, mark piece.Tablet, progress float32) {
 	aside := min(from.Dx()/2+9, m.pitch/2)
 	a, b := paint.Centre(from), paint.Centre(to)
 	start, end := a.Add(aside, 0), b.Add(aside, 0)
@@ -268,7 +328,6 @@ func (m *Matrix) drawCopy(p *paint.Pen, from, to draw.Rect, progress float32) {
 	p.List.Polyline(line, a.Add(from.Dx()/2, 0), start, end, tip)
 	p.List.Polygon(draw.Style{Fill: draw.Solid(draw.Text)}, tip.Add(-2, 0), tip.Add(5, -4), tip.Add(5, 4))
 	if progress < 1 {
-		at, half := paint.Between(start, end, 0.15+0.7*progress), max(3, from.Dx()/4)
-		p.List.Rect(draw.Box(at.X-half, at.Y-half, 2*half, 2*half), 2, draw.Style{Fill: draw.Solid(draw.Text)})
+		mark.Draw(p, paint.Between(start, end, 0.4+0.5*progress), max(6, min(piece.TabletSize, from.Dx()/2)))
 	}
 }

@@ -21,6 +21,10 @@ type Instant struct {
 	// What comes later is then no secret.
 	Wall   bool
 	Begins int64
+
+	Strip    bool // the health over time stands below the rows
+	Versions bool // replicas show their schema versions
+	Faults   []query.LinkFault
 }
 
 // Matrix is the arrangement of an instant in an area. It holds until a tablet changes.
@@ -28,16 +32,18 @@ type Matrix struct {
 	Rows []Row
 	Grid draw.Rect // the part with the columns
 
-	area    draw.Rect
-	narrow  bool
-	tables  []tableSpan
-	merged  bool // a column may stand for several tablets
-	pitch   float32
-	columns map[*query.TabletHistory]*column // of the tablets that are ever copied
-	rowOf   []int                            // by node, counted from 1
-	below   float32                          // the top of the line under the rows
-	strip   draw.Rect
-	key     cacheKey
+	area     draw.Rect
+	narrow   bool
+	tables   []tableSpan
+	merged   bool // a column may stand for several tablets
+	numbered bool // each column has the colour and number of its tablet, and its replicas show their rows
+	hues     hues
+	pitch    float32
+	columns  map[*query.TabletHistory]*column // of the tablets that are ever copied
+	rowOf    []int                            // by node, counted from 1
+	below    float32                          // the top of the line under the rows
+	strip    draw.Rect
+	key      cacheKey
 
 	// What the strip shows, made when it is first drawn.
 	unavailable, unhealthy []int
@@ -57,15 +63,18 @@ type cacheKey struct {
 	change, final trace.EventID
 	nodes         int
 	area          draw.Rect
+	strip         bool
 }
 
 const (
-	titleHigh, statusHigh = 22, 18
-	belowHigh             = 22
+	titleHigh, statusHigh = 20, 20
+	belowHigh             = 17
 	stripHigh, stripRoom  = 16, 44
-	leastRow, mostRow     = 22, 54
+	leastRow, mostRow     = 22, 74
 	rowGap                = 5
-	narrowWidth           = 560
+	// FewTablets is up to how many tablets in a whole run each keeps its column from beginning to end.
+	FewTablets  = 12
+	narrowWidth = 560
 )
 
 // Arrange returns the matrix of an instant. It returns the one before if that still holds.
@@ -77,13 +86,17 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 		final:   tablets.LastChange(trace.EventID(len(in.Trace().Events))),
 		nodes:   len(in.Trace().Nodes()),
 		area:    area,
+		strip:   in.Strip,
+	}
+	if hasFewTablets(in) { // the replicas of a deleted tablet go without a change of its status
+		key.change = in.Event()
 	}
 	if before != nil && before.key == key {
 		return before
 	}
-	m := &Matrix{area: area, narrow: area.Dx() < narrowWidth, key: key}
-	shown := tabletsAt(tablets, in.Event())
-	m.arrangeRows(chooseServers(in, shown, m.mostRows()))
+	m := &Matrix{area: area, narrow: area.Dx() < narrowWidth, key: key, hues: huesOf(tablets)}
+	shown := m.tabletsAt(in)
+	m.arrangeRows(in, shown)
 	m.arrangeColumns(shown)
 	return m
 }
@@ -105,24 +118,47 @@ type table struct {
 	tablets []tablet
 }
 
-func tabletsAt(all *query.Tablets, e trace.EventID) (tables []table) {
-	for _, h := range all.Tables() {
+func hasFewTablets(in Instant) bool { return !in.Logged() && len(in.AllTablets().All) <= FewTablets }
+
+func (m *Matrix) tabletsAt(in Instant) (tables []table) {
+	e, few := in.Event(), hasFewTablets(in)
+	for _, h := range in.AllTablets().Tables() {
 		t := table{name: h.Name, counts: h.At(e), size: h.SizeAt(e), atLeast: !h.SizeKnown}
 		t.tablets = make([]tablet, 0, t.counts.Tablets)
 		for _, history := range h.Tablets {
-			if status, exists := history.At(e); exists {
-				t.tablets = append(t.tablets, tablet{history, status})
+			status, exists := history.At(e)
+			if !exists && few {
+				status.Replicas = leftOver(in, history)
+			}
+			if len(status.Replicas) > 0 {
+				t.tablets = append(t.tablets, tablet{TabletHistory: history, TabletStatus: status})
 			}
 		}
 		if len(t.tablets) > 0 {
 			tables = append(tables, t)
 		}
 	}
+	// In a simulation a new table moves no column.
+	slices.SortStableFunc(tables, func(a, b table) int { return m.hues.first[a.name] - m.hues.first[b.name] })
 	return tables
 }
 
+// leftOver returns the replicas that servers still have of a deleted tablet.
+func leftOver(in Instant, t *query.TabletHistory) (replicas []query.TabletReplica) {
+	for _, server := range in.NodesOf(trace.TabletServer) {
+		if _, stored := replicaData(in, server, t.Tablet); stored {
+			replicas = append(replicas, query.TabletReplica{Server: server, Voter: true, Status: query.ServerDown})
+		}
+	}
+	return replicas
+}
+
 func (m *Matrix) rowsRoom() float32 {
-	return m.area.Dy() - titleHigh - statusHigh - rowGap - belowHigh - stripRoom
+	room := m.area.Dy() - titleHigh - statusHigh - rowGap - belowHigh
+	if m.key.strip {
+		room -= stripRoom
+	}
+	return room
 }
 
 func (m *Matrix) mostRows() int { return max(2, int(m.rowsRoom()/leastRow)) }
@@ -153,26 +189,29 @@ func chooseServers(in Instant, tables []table, room int) (servers []trace.NodeID
 	return chosen, len(servers) - len(chosen)
 }
 
-func (m *Matrix) arrangeRows(servers []trace.NodeID, folded int) {
+func (m *Matrix) arrangeRows(in Instant, tables []table) {
+	servers, folded := chooseServers(in, tables, m.mostRows())
+	var nameWidth float32
 	m.rowOf = make([]int, m.key.nodes+1)
 	for i, n := range servers {
 		m.Rows, m.rowOf[n] = append(m.Rows, Row{Server: n}), i+1
+		nameWidth = max(nameWidth, paint.Measure(nameStyle(draw.Text), in.Trace().Node(n).Name))
 	}
 	if folded > 0 {
 		m.Rows = append(m.Rows, Row{Folded: folded})
 	}
-	head := min(170, paint.Round(m.area.Dx()*0.19))
+	head := paint.Round(min(max(62, nameWidth+12, m.area.Dx()*0.15), m.area.Dx()*0.45))
 	pitch := paint.Round(max(leastRow, min(mostRow, m.rowsRoom()/float32(max(1, len(m.Rows))))) - 0.5)
 	spare := max(0, m.rowsRoom()-pitch*float32(len(m.Rows)))
 	top := m.area.Min.Y + paint.Round(spare/3) + titleHigh + statusHigh + rowGap
 	for i := range m.Rows {
 		box := draw.Box(m.area.Min.X, top+float32(i)*pitch, m.area.Dx(), pitch-rowGap)
-		m.Rows[i].Box, m.Rows[i].Head = box, draw.Box(box.Min.X, box.Min.Y, head, box.Dy())
+		m.Rows[i].Box, m.Rows[i].Head = box, draw.Box(box.Max.X-head, box.Min.Y, head, box.Dy())
 	}
 	m.below = top + float32(len(m.Rows))*pitch
 	m.Grid = draw.Rect{
-		Min: draw.Point{X: m.area.Min.X + head, Y: top - rowGap/2 - 1},
-		Max: draw.Point{X: m.area.Max.X - 6, Y: m.below + belowHigh},
+		Min: draw.Point{X: m.area.Min.X + 6, Y: top - rowGap/2 - 1},
+		Max: draw.Point{X: m.area.Max.X - head, Y: m.below + belowHigh},
 	}
 	m.strip = draw.Box(m.Grid.Min.X, m.Grid.Max.Y+10, m.Grid.Dx(), stripHigh)
 }

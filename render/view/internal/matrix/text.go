@@ -22,7 +22,7 @@ func (m *Matrix) Text(in Instant) []string {
 		}
 	}
 	for _, t := range m.tables {
-		line := t.title() + ": " + t.status()[0]
+		line := t.title(in) + ": " + t.status()[0]
 		if t.counts.Unavailable > 0 && t.counts.UnderReplicated > 0 {
 			line += ", " + strconv.Itoa(t.counts.UnderReplicated) + " under-replicated"
 		}
@@ -35,7 +35,7 @@ func (m *Matrix) Text(in Instant) []string {
 func (m *Matrix) Describe(in Instant, at draw.Point) string {
 	for _, t := range m.tables {
 		for _, c := range t.columns {
-			if !m.Grid.Contains(at) || at.X < c.left || at.X >= c.left+m.pitch {
+			if !m.Columns().Contains(at) || at.X < c.left || at.X >= c.left+m.pitch {
 				continue
 			}
 			if c.count == 1 {
@@ -50,7 +50,7 @@ func (m *Matrix) Describe(in Instant, at draw.Point) string {
 // history tells where a tablet is now, and what happened to it last.
 func history(in Instant, t tablet) string {
 	const most = 7
-	name := t.TabletName.String()
+	name := in.TabletName(t.Tablet).String()
 	if t.Number == 0 {
 		id := in.Trace().Group(t.Group)
 		name = "Tablet " + id[:min(len(id), 8)]

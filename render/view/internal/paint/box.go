@@ -93,3 +93,8 @@ func Union(a, b draw.Rect) draw.Rect {
 	}
 	return draw.Rect{Min: draw.Point{X: min(a.Min.X, b.Min.X), Y: min(a.Min.Y, b.Min.Y)}, Max: draw.Point{X: max(a.Max.X, b.Max.X), Y: max(a.Max.Y, b.Max.Y)}}
 }
+
+// Around returns the rectangle of a size whose middle is a point.
+func Around(at draw.Point, width, height float32) draw.Rect {
+	return draw.Box(at.X-width/2, at.Y-height/2, width, height)
+}

@@ -26,13 +26,6 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 		p.List.Circle(at, size*0.34, draw.Style{Stroke: draw.Solid(draw.Muted), Width: 2.5})
 	case legend.ReplicaStored:
 		p.List.Rect(Inset(box, size*0.12), 3, line(draw.Muted, draw.Dash{}))
-	case legend.ReplicaStopped:
-		p.List.Rect(Inset(box, size*0.1), corner/2, line(draw.Hair, draw.Dash{}))
-	case legend.ReplicaFailed:
-		p.List.Rect(Inset(box, size*0.1), corner/2, line(draw.Hair, draw.Dash{}))
-		p.Cross(at, size*0.22, 2.2, draw.AlarmGlyph)
-	case legend.ReplicaCopying:
-		p.List.Rect(Inset(box, size*0.1), corner/2, line(draw.Text, Dashed))
 	case legend.NotReported:
 		p.List.Rect(Inset(box, size*0.08), 3, line(draw.Hair, Dashed))
 		p.Write(box, Centred(Strong(color)), "?")

@@ -29,9 +29,7 @@ func (p *Panels) keys() []key {
 		{mark: legend.Unsynced, words: "not yet on disk"}, {mark: legend.OutdatedValue, words: "outdated"},
 		{mark: legend.WaitingValue, words: "received, not yet in effect"},
 		{mark: legend.Committed, words: "committed"}, {mark: legend.Uncommitted, words: map[bool]string{true: "not committed, as far as it knows", false: "commit not known"}[p.Plan.Legend.Dx() > 300]},
-		{mark: legend.ReplicaLeads, words: "leads its tablet"}, {mark: legend.ReplicaFollows, words: "follows"},
-		{mark: legend.ReplicaNonVoter, words: "has no vote"}, {mark: legend.ReplicaStored, words: "role not known"},
-		{mark: legend.LeftOver, words: "to be deleted"}, {mark: legend.Conflict, words: "conflicts"}, {mark: legend.Truncated, words: "dropped"},
+		{mark: legend.Conflict, words: "conflicts"}, {mark: legend.Truncated, words: "dropped"},
 		{mark: legend.Quorum, words: "a quorum"}, {mark: legend.Quorum, words: short, dashed: true},
 		{mark: legend.Timer, words: "election timeout"},
 	}
@@ -80,9 +78,6 @@ func (p *Panels) drawSample(k key, box draw.Rect) {
 		}
 		line.Width = 2
 		p.Pen.List.Polyline(line, arc...)
-	case legend.LeftOver: // a stroke through a replica
-		p.Pen.Mark(legend.ReplicaFollows, square, 0)
-		fallthrough
 	default:
 		p.Pen.Mark(k.mark, square, draw.Muted)
 	}

@@ -42,13 +42,6 @@ type column struct {
 
 func (p *Panels) drawLogs() {
 	group, spots := p.Group(), slices.Clone(p.Plan.Spots[:len(p.Plan.Members)])
-	if p.Tablet != "" {
-		hosts := p.Hosts(group)
-		spots = slices.DeleteFunc(slices.Clone(p.Plan.Spots), func(s plan.Spot) bool { return group == 0 || !slices.Contains(hosts, s.Node) })
-		for i := range spots {
-			spots[i].Panel = draw.Rect{Min: spots[i].Box.Min.Add(8, 50), Max: spots[i].Box.Max.Add(-8, -4)}
-		}
-	}
 	if len(spots) == 0 {
 		return
 	}
@@ -133,9 +126,6 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 	}
 	end, disk := columns[len(columns)-1].box, p.Disk(s.Node)
 	corner, entries := middle(s.Panel, end.Max.Y).Min, log.Entries(columns[0].index)
-	if p.Plan.Columns { // a log grows downwards
-		corner = s.Panel.Min
-	}
 	for _, c := range columns {
 		box := draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), entryHigh)
 		if !c.earlier && !c.dropped {

@@ -1,5 +1,5 @@
-// Package panel draws a node's state at the node itself, for the Learn picture: its log, its beliefs, its members, a master's disk
-// and memory, a server's replicas, a replica's Paxos state. The content comes from package query and the room from package plan.
+// Package panel draws a node's state at the node itself, for the Learn picture: its log, its beliefs, its members,
+// a replica's Paxos state. The content comes from package query and the room from package plan.
 package panel
 
 import (
@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/matrix"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
@@ -23,6 +24,9 @@ type Panels struct {
 	Now   trace.Time
 	Since trace.EventID // the stop before; NoEvent for none
 
+	Matrix   *matrix.Matrix // of the tablet servers, nil without any
+	Versions bool           // schema versions are drawn
+
 	slots map[Slot]draw.Point
 	drawn []drawn
 	ring  query.Ring // read once for a frame
@@ -33,7 +37,7 @@ type Slot struct {
 	Node   trace.NodeID
 	Kind   SlotKind
 	Index  uint64 // of an entry
-	Tablet string
+	Server string
 }
 
 // SlotKind says what goes into a slot.
@@ -44,8 +48,7 @@ const (
 	EntrySlot SlotKind = iota
 	AcceptedSlot
 	RowSlot
-	ReplicaSlot
-	TabletSlot // on a master's disk
+	ServerSlot // in a master's memory
 	ValueSlot  // behind a member's values
 )
 
@@ -55,25 +58,29 @@ func (p *Panels) Place(s Slot) (draw.Point, bool) {
 	return at, ok
 }
 
+// AddSlot notes where a slot was drawn.
+func (p *Panels) AddSlot(s Slot, at draw.Point) {
+	if p.slots == nil {
+		p.slots = map[Slot]draw.Point{}
+	}
+	p.slots[s] = at
+}
+
 // Draw draws the state of all nodes.
 func (p *Panels) Draw() {
 	p.slots = map[Slot]draw.Point{}
 	switch {
 	case p.Plan.Kind == plan.Ring:
 		p.drawAcceptors()
-	case p.Plan.Open != nil:
-		for _, id := range p.Plan.Open {
-			p.drawMaster(id)
-		}
 	case p.Plan.Kind == plan.Bare || p.Plan.Values == plan.ValuesAlone:
 	case p.Diagram == query.LogDiagram:
 		p.drawLogs()
-	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && (p.Plan.Kind == plan.Rows || p.Plan.Columns):
+	case p.Diagram == query.BeliefsDiagram || p.Diagram == query.NoDiagram && p.Plan.Kind == plan.Rows:
 		p.drawBeliefs()
 	case p.Diagram == query.MembersDiagram:
 		p.drawMembers()
 	}
-	if p.drawServers(); p.Plan.Values != plan.NoValues {
+	if p.Plan.Values != plan.NoValues {
 		p.drawValues()
 	}
 }

@@ -20,21 +20,17 @@ import (
 
 // Payload is what a message carries, as the Learn picture draws it.
 type Payload struct {
-	words    string
-	brief    string // in place of the words where they are wider than a server; "" for none
-	entry    *query.Entry
-	written  *query.Value
-	value    string
-	replicas []legend.Mark
-	Slot     panel.Slot // where it goes; of no node if it changes nothing that is drawn
-	Source   panel.Slot // where it comes from, likewise
+	words   string
+	entry   *query.Entry
+	written *query.Value
+	value   string
+	card    *card      // in place of all the above
+	Slot    panel.Slot // where it goes; of no node if it changes nothing that is drawn
 }
 
 const (
 	payloadHigh, payloadPadding = 24, 9
 	promiseWithValue            = "promise; I accepted"
-	createTablet                = "create tablet "
-	payloadMark                 = 14
 )
 
 // message is one whose payload is read.
@@ -52,14 +48,6 @@ func Of(panels *panel.Panels, send trace.EventID) Payload {
 	return message{panels, t, send, &t.Events[send], vocab.WithoutVerb(t.Text(t.Events[send].Text))}.payload()
 }
 
-// Within returns the payload in its brief words, if it has such and is wider than a room.
-func (c Payload) Within(room float32) Payload {
-	if c.brief != "" && c.Size().X > room {
-		c.words = c.brief
-	}
-	return c
-}
-
 // Reworded returns the payload with other words.
 func (c Payload) Reworded(reword func(own string) string) Payload {
 	c.words = reword(c.words)
@@ -67,6 +55,9 @@ func (c Payload) Reworded(reword func(own string) string) Payload {
 }
 
 func (v message) payload() Payload {
+	if out, ok := v.ofTablets(); ok {
+		return out
+	}
 	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
 	out, kind := Payload{words: paint.Asked(plainResult(v.WithTabletNames(v.text)))}, vocab.KindOf(v.trace, request)
 	if request.Group == 0 && !kind.IsReport() { // only raft votes
@@ -83,6 +74,9 @@ func (v message) payload() Payload {
 		out.words = kind.String() + "?"
 	case kind == vocab.Append:
 		if entries := v.LogAt(max(v.send, min(v.Event(), v.trace.At(e.At))), e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
+			if v.Plan.Kind == plan.Kudu { // where a colour means a tablet, and not a term
+				return Payload{words: entries[0].Name}
+			}
 			out.entry, out.Slot = &entries[0], panel.Slot{Node: e.Peer, Kind: panel.EntrySlot, Index: e.Index}
 			if v.Plan.Values == plan.ValuesAlone {
 				return v.written(entries, out)
@@ -92,14 +86,8 @@ func (v message) payload() Payload {
 		if out.words = "anything newer?"; e.Kind == trace.Answer {
 			out.words = "✓ checked"
 		}
-	case vocab.KindOf(v.trace, e).IsReport():
-		return v.report()
 	case e.Kind == trace.Heartbeat:
 		out.words = "heartbeat"
-	case catalog && e.Kind == trace.Request && strings.HasPrefix(out.words, createTablet):
-		tablet := strings.TrimPrefix(out.words, createTablet)
-		out.words, out.replicas = "create "+tablet, []legend.Mark{legend.ReplicaStored}
-		out.Source, out.Slot = panel.Slot{Node: e.Node, Kind: panel.TabletSlot, Tablet: tablet}, panel.Slot{Node: e.Peer, Kind: panel.ReplicaSlot}
 	case catalog && e.Kind == trace.Answer && v.trace.Text(request.Text) == vocab.IdentityLabel:
 		out.words = "my uuid: " + out.words
 	case e.Kind == trace.Answer && v.trace.Node(e.Peer).Kind == trace.Client && v.pollsAfter():
@@ -119,6 +107,7 @@ func (v message) payload() Payload {
 var plainWords = map[string]string{
 	vocab.ResultNotFound:       "not found",
 	vocab.ResultAlreadyPresent: "exists already",
+	vocab.ResultTooFewServers:  "too few servers",
 	vocab.HandshakeLabel:       "connect",
 }
 
@@ -127,7 +116,7 @@ func plainResult(text string) string {
 	if strings.HasPrefix(text, "connection ") {
 		return "no connection"
 	}
-	if strings.Contains(text, "_") && text == strings.ToUpper(text) {
+	if plainWords[text] == "" && strings.Contains(text, "_") && text == strings.ToUpper(text) {
 		return strings.ToLower(strings.ReplaceAll(text, "_", " "))
 	}
 	return cmp.Or(plainWords[text], text)
@@ -182,41 +171,6 @@ func (v message) pollsAfter() bool {
 	return false
 }
 
-// report draws the replicas in a report. Its label names the tablets; their roles are the server's, unless one has changed since.
-func (v message) report() Payload {
-	kind := vocab.KindOf(v.trace, v.event)
-	out := Payload{words: kind.String()}
-	hosted, m := v.Hosted(v.event.Node)
-	if kind == vocab.EmptyReport {
-		if len(hosted) > 0 {
-			out.words, out.brief = "empty report: no news", "empty report"
-		}
-		return out
-	}
-	if role, _, known := v.Role(v.event.Peer, v.Main); kind == vocab.Register && (!known || role != trace.Leader) { // only a leader takes in the replicas
-		return out
-	}
-	const most = 5
-	var versions []string
-	for _, q := range hosted {
-		if kind == vocab.Report && !vocab.NamesTablet(v.text, m.Tablets[q.Tablet].Tablet) || len(out.replicas) == most {
-			continue
-		}
-		if q.ActualSource > v.send {
-			q.Actual = query.Stored
-		}
-		if out.replicas = append(out.replicas, panel.ReplicaMark(q.Actual)); q.Data.Version != query.NoVersion && q.DataSource < v.send {
-			versions = append(versions, q.Data.Version.String())
-		}
-	}
-	if v.ShowsVersions(m) && !m.MapsLeaders && len(versions) > 0 && len(versions) == len(out.replicas) { // they are what the master lacks
-		out.words, out.brief, out.replicas = out.words+": "+strings.Join(versions, " "), out.words, nil
-	} else if kind == vocab.FullReport {
-		out.brief = vocab.Report.String()
-	}
-	return out
-}
-
 func (v message) paxos() (out Payload) {
 	e := v.event
 	step, value := vocab.CarriedValue(v.text)
@@ -240,13 +194,16 @@ func (v message) paxos() (out Payload) {
 
 // Size returns the room that Draw needs.
 func (c Payload) Size() draw.Point {
+	if c.card != nil {
+		return c.card.size()
+	}
 	if c.entry != nil {
 		return draw.Point{X: piece.EntryWidth(*c.entry), Y: payloadHigh + 2}
 	}
 	if c.written != nil {
 		return draw.Point{X: piece.ValueWidth(c.written.String()), Y: payloadHigh + 2}
 	}
-	wide := paint.Measure(paint.Strong(0), c.words) + 2*payloadPadding + float32(len(c.replicas))*(payloadMark+4)
+	wide := paint.Measure(paint.Strong(0), c.words) + 2*payloadPadding
 	if c.value != "" {
 		wide += piece.ValueWidth(c.value) + 2
 	}
@@ -256,6 +213,10 @@ func (c Payload) Size() draw.Point {
 // Draw draws the payload into a box, framed in a colour.
 func (c Payload) Draw(p *paint.Pen, box draw.Rect, line draw.Token) {
 	p.Marks.Add(legend.Message)
+	if c.card != nil {
+		c.card.draw(p, box, line)
+		return
+	}
 	if c.entry != nil {
 		piece.Entry(p, box, *c.entry, false)
 		return
@@ -268,10 +229,6 @@ func (c Payload) Draw(p *paint.Pen, box draw.Rect, line draw.Token) {
 	p.List.Rect(box, payloadHigh/2, draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(line), Width: 2})
 	x := box.Min.X + payloadPadding
 	x += p.Write(draw.Box(x, box.Min.Y, box.Dx(), box.Dy()), paint.Strong(draw.Text), c.words) + 5
-	for _, mark := range c.replicas {
-		p.Mark(mark, draw.Box(x, box.Min.Y+(payloadHigh-payloadMark)/2, payloadMark, payloadMark), 0)
-		x += payloadMark + 4
-	}
 	if c.value != "" {
 		piece.Value(p, draw.Box(x, box.Min.Y+3, piece.ValueWidth(c.value), payloadHigh-6), c.value)
 	}

@@ -8,7 +8,6 @@ const BriefWidth, BriefHeight = 448, 272
 const (
 	briefLeastHeight = 200
 	briefClients     = 134 // the width of their column
-	briefServerHigh  = 30
 )
 
 // brief gives each node room for a few words, and none for its whole state.
@@ -25,18 +24,12 @@ func (p *Plan) brief() bool {
 	default:
 		area.Min.X = clients.Max.X
 	}
-	servers := between(area.Min.X, area.Max.Y-briefServerHigh-6, area.Max.X, area.Max.Y-6)
 	var fits bool
-	switch {
-	case p.Kind == Ring:
+	if p.Kind == Ring {
 		fits = p.briefRing(area)
-	case len(p.Servers) > 0:
-		area.Max.Y -= area.Dy() * 0.5 // their messages stand between the two
-		fits = p.briefRows(area)
-	default:
+	} else {
 		fits = p.briefRows(area)
 	}
-	p.serverRow(servers)
 	if clientsOnTop {
 		p.clientRow()
 	} else {

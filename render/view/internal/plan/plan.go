@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
 
 // Kind is one of the arrangements.
@@ -14,9 +15,9 @@ type Kind uint8
 
 // The arrangements.
 const (
-	Bare  Kind = iota // a raft group, with no state beside its nodes
-	Rows              // a raft group, each member in a row of its own with its state
-	Tiers             // masters above tablet servers
+	Bare Kind = iota // a raft group, with no state beside its nodes
+	Rows             // a raft group, each member in a row of its own with its state
+	Kudu             // masters, and tablet servers as rows with a column for each tablet
 	Ring
 )
 
@@ -42,24 +43,27 @@ const MostClients = 3
 
 // Request says what is to be laid out.
 type Request struct {
-	Kind                      Kind
-	Brief                     bool // of a Ring, or else Bare with any servers below
-	Size                      draw.Point
-	Members, Servers, Clients []trace.NodeID // the members of a ring in the order of their tokens
-	Open                      []trace.NodeID // in Tiers: the masters whose disk and memory are shown, as many of the first as have room
-	TallState                 bool           // in Rows: the state needs the second line of the status
-	Columns                   bool           // in Tiers: each master has its state below it
-	Values                    Values
-	TallServers               bool // each server shows a log
-	Crowd                     int  // how many clients there are where one stands for all, else 0
+	Kind             Kind
+	Brief            bool // of a Ring, or else Bare
+	Size             draw.Point
+	Members, Clients []trace.NodeID // the members of a ring in the order of their tokens
+	TallState        bool           // in Rows: the state needs the second line of the status
+	Values           Values
+	Crowd            int // how many clients there are where one stands for all, else 0
+
+	// The rest is for Kudu.
+	ServerCount, Tablets int // to leave room for
+	Open                 map[trace.NodeID]Opening
+	LargeShelves         bool // an open shelf takes the room that a closed one leaves
+	NoShelves            bool // the masters are drawn without disk and memory
 }
 
 // Spot is where a node stands.
 type Spot struct {
 	Node   trace.NodeID
 	At     draw.Point
-	Radius float32    // 0 for a client or a server, which fills its Box
-	Box    draw.Rect  // also where a master in Tiers has its state
+	Radius float32 // 0 for a client or a server, which fills its Box
+	Box    draw.Rect
 	Band   draw.Rect  // ties a node to its state
 	Status draw.Rect  // for its role and its process; of a client, for what it was told
 	More   draw.Rect  // for what has no room in Status, unless its state has taken that; empty for none
@@ -67,6 +71,8 @@ type Spot struct {
 	Panel  draw.Rect  // for its state
 	Values draw.Rect  // for its values
 	Tie    draw.Point // where a line from the node meets a state that stands apart from it; zero for none
+
+	Disk, Memory draw.Rect // of a master in Kudu
 }
 
 // Plan is a stage laid out.
@@ -76,27 +82,31 @@ type Plan struct {
 	Legend draw.Rect // empty where there is no room
 	// Middle is the centre of a ring, and Radii are its half axes.
 	Middle, Radii draw.Point
-	// Lane is the height at which masters in Tiers send each other messages.
-	Lane float32
+	// In Kudu, Matrix is the area of the tablet servers, and Servers are those with a row of their own there. Messages
+	// travel in Space.
+	Matrix, Space draw.Rect
+	Servers       []trace.NodeID
 	// Walls is where a partition is drawn, clear of clients and words.
 	Walls draw.Rect
 }
 
-// Lengths are in pixels. With more than mostMembers members or mostServers tablet servers, or on a stage smaller than leastWidth by
+// Lengths are in pixels. With more than mostMembers members, or on a stage smaller than leastWidth by
 // leastLow, there is no plan, and Learn shows the diagram of Details instead.
 const (
 	margin               = 12
 	pillWidth, pillHigh  = 104, 36
 	line                 = 20
 	mostMembers          = 7
-	mostServers          = 6
 	leastWidth, leastLow = 320, 250
 )
 
 // New lays a stage out. It reports false where no arrangement has room for the nodes.
 func New(r Request) (*Plan, bool) {
 	p := &Plan{Request: r, Walls: draw.Rect{Max: r.Size}}
-	if len(r.Members) == 0 || len(r.Members) > mostMembers || len(r.Servers) > mostServers || len(r.Clients) > MostClients ||
+	if r.Kind == Kudu {
+		return p, r.Size.X >= leastWidth && r.Size.Y >= briefLeastHeight && p.kudu()
+	}
+	if len(r.Members) == 0 || len(r.Members) > mostMembers || len(r.Clients) > MostClients ||
 		r.Size.X < leastWidth {
 		return nil, false
 	}
@@ -106,10 +116,7 @@ func New(r Request) (*Plan, bool) {
 	if r.Size.Y < leastLow {
 		return nil, false
 	}
-	switch r.Kind {
-	case Tiers:
-		return p, p.tiers()
-	case Ring:
+	if r.Kind == Ring {
 		return p, p.ring()
 	}
 	return p, p.rows()
@@ -138,15 +145,13 @@ func between(left, top, right, bottom float32) draw.Rect {
 	return draw.Rect{Min: draw.Point{X: left, Y: top}, Max: draw.Point{X: right, Y: bottom}}
 }
 
-func around(at draw.Point, w, h float32) draw.Rect { return draw.Box(at.X-w/2, at.Y-h/2, w, h) }
-
 // clientColumn stacks the clients in an area, each with its words below it.
 func (p *Plan) clientColumn(area draw.Rect) {
 	pitch := area.Dy() / float32(max(1, len(p.Clients)))
 	for i, n := range p.Clients {
 		top := area.Min.Y + float32(i)*pitch
 		at := draw.Point{X: (area.Min.X + area.Max.X) / 2, Y: top + max(pillHigh/2, min(pitch/2, pitch-pillHigh/2-4*line))}
-		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: around(at, min(pillWidth, area.Dx()), pillHigh), Align: draw.Center,
+		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: paint.Around(at, min(pillWidth, area.Dx()), pillHigh), Align: draw.Center,
 			Status: between(area.Min.X, at.Y+pillHigh/2+6, area.Max.X, top+pitch)})
 	}
 }
@@ -161,16 +166,3 @@ func (p *Plan) clientRow() (bottom float32) {
 	}
 	return bottom
 }
-
-// serverRow spreads the servers over an area.
-func (p *Plan) serverRow(area draw.Rect) {
-	pitch := area.Dx() / float32(max(1, len(p.Servers)))
-	for i, n := range p.Servers {
-		at := draw.Point{X: area.Min.X + (float32(i)+0.5)*pitch, Y: (area.Min.Y + area.Max.Y) / 2}
-		box := around(at, min(200, pitch-min(16, pitch/20)), area.Dy())
-		p.Spots = append(p.Spots, Spot{Node: n, At: at, Box: box, Panel: box})
-	}
-}
-
-// IsOpen reports whether a master's disk and memory are shown.
-func (p *Plan) IsOpen(n trace.NodeID) bool { return slices.Contains(p.Open, n) }

@@ -5,97 +5,174 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
 )
+
+// The size that the arrangement with tablet servers is made for. It has few words, so a stage magnifies it more than
+// the others.
+const KuduWidth, KuduHeight = 848, 310
+
+// KuduHalfWidth is the least width with the masters at the left, as in half a stage beside another run.
+const KuduHalfWidth = 500
+
+// MostKuduClients is how many clients have a place each beside tablet servers.
+const MostKuduClients = 2
+
+// Opening is which of a master's shelves show their content. A closed one is a small picture.
+type Opening struct{ Disk, Memory bool }
 
 const (
-	serverHigh = 76
-	// The widths of a column: the least for a master with its disk and memory, and that of one without them.
-	leastOpenColumn, closedColumn = 300, 124
-	statusBesideFrom              = 170 // in a narrower column the status stands below the node
+	narrowBelow     = 700 // such a stage gives up margins
+	masterRadius    = 23
+	minMasterRadius = 12
+	closedWidth     = 38
+	closedHeight    = 32
+	shelfHeight     = 80
+	shelfGap        = 16
+	kuduPillWidth   = 76
+	kuduPillHeight  = 28
+	serverNameWidth = 76
+	tabletPitch     = 46
+	matrixHeadings  = 62 // the height of what stands above and below the rows
+	serverPitch     = 41 // has room for a report beside each row
 )
 
-// openColumns returns the width of each master's column where several open masters have their state in their own.
-// It closes the last ones until the others have room, and returns nil if two have none.
-func (p *Plan) openColumns() (widths []float32) {
-	for open := len(p.Open); open >= 2; open-- {
-		width := (p.Size.X - 2*margin - closedColumn*float32(len(p.Members)-open)) / float32(open)
-		if width < leastOpenColumn || !p.wide() {
-			continue
-		}
-		p.Open = p.Open[:open]
-		for _, id := range p.Members {
-			if slices.Contains(p.Open, id) {
-				widths = append(widths, width)
-			} else {
-				widths = append(widths, closedColumn)
-			}
-		}
-		return widths
+// MastersAbove reports whether the masters stand above the tablet servers, and not at their left.
+func (p *Plan) MastersAbove() bool { return p.Size.X < max(KuduHalfWidth, 1.1*p.Size.Y) }
+
+// kudu places the masters, the clients and the area of the tablet servers. What is open moves no node.
+func (p *Plan) kudu() bool {
+	if p.MastersAbove() {
+		p.mastersOnTop()
+	} else {
+		p.mastersAtLeft()
 	}
-	p.Open = p.Open[:min(2, len(p.Open))]
-	return nil
+	return len(p.Members) == 0 || p.Spots[0].Radius >= minMasterRadius
 }
 
-// halfOf returns the half of an area that one of two open masters has. They stand in the order of the members.
-func (p *Plan) halfOf(area draw.Rect, id trace.NodeID) draw.Rect {
-	other := p.Open[1-slices.Index(p.Open, id)]
-	if slices.Index(p.Members, id) < slices.Index(p.Members, other) {
-		return between(area.Min.X-margin/2, area.Min.Y, p.Size.X/2-3, area.Max.Y)
-	}
-	return between(p.Size.X/2+3, area.Min.Y, area.Max.X+margin/2, area.Max.Y)
+// PlaceServer adds a tablet server, with its row and the point at which its name stands.
+func (p *Plan) PlaceServer(n trace.NodeID, row draw.Rect, name draw.Point) {
+	p.Spots = slices.Insert(p.Spots, len(p.Members)+len(p.Servers), Spot{Node: n, At: name, Box: row})
+	p.Servers = append(p.Servers, n)
 }
 
-// tiers puts the masters in a row at the top and the tablet servers in one at the bottom. Whatever is shown of the masters lies
-// between the two, so that no node moves when that changes, unless some open masters take the room of closed ones.
-func (p *Plan) tiers() bool {
-	servers := between(p.Size.X*0.2+8, p.Size.Y-6-serverHigh, p.Size.X*0.8-8, p.Size.Y-6)
-	pitch, radius, gap := (p.Size.X-2*margin)/float32(len(p.Members)), float32(28), float32(56)
-	if p.Lane = 17; !p.wide() {
-		servers.Min.X, servers.Max.X = margin+4, p.Size.X-margin-4
-		p.Lane, radius, gap = pillHigh+24, 25, 48
+// shareShelves divides a length between the disks and the memories. A kind that no master has open needs little.
+func (p *Plan) shareShelves(both, closed, alone float32) (disk, memory float32) {
+	var open Opening
+	for _, n := range p.Members {
+		open.Disk = open.Disk || p.Open[n].Disk
+		open.Memory = open.Memory || p.Open[n].Memory
 	}
-	widths := p.openColumns()
-	y := p.Lane + 14 + radius
-	top := y + radius + 6
-	if pitch < statusBesideFrom && widths == nil {
-		top += 2 * line
+	if p.LargeShelves {
+		alone = both
 	}
-	state := between(margin, top, p.Size.X-margin, min(top+176, servers.Min.Y-gap))
-	left := float32(margin)
-	for i, id := range p.Members {
-		width := pitch
-		if widths != nil {
-			width = widths[i]
+	switch {
+	case open.Disk && open.Memory:
+		return both / 2, both / 2
+	case open.Disk:
+		return min(alone, both-closed), closed
+	case open.Memory:
+		return closed, min(alone, both-closed)
+	}
+	return closed, closed
+}
+
+// shelf returns the part of its room that a disk or a memory takes.
+func shelf(room draw.Rect, open bool) draw.Rect {
+	if open {
+		return room
+	}
+	return paint.Around(paint.Centre(room), min(closedWidth, room.Dx()), min(closedHeight, room.Dy()))
+}
+
+func (p *Plan) mastersAtLeft() {
+	const widestShelves = 256
+	size := p.Size
+	var nodeX, shelvesLeft, matrixTop, fewestColumns float32 = 58, 98, 2, 2
+	narrow := size.X < narrowBelow
+	if narrow { // the client's words run on above the servers
+		nodeX, shelvesLeft, matrixTop, fewestColumns = 44, 80, line, 1.4
+	}
+	both := min(widestShelves, paint.Round(size.X*0.35))
+	spaceLeft := shelvesLeft + both + shelfGap
+	if len(p.Members) == 0 {
+		spaceLeft = margin
+	}
+	columns := max(fewestColumns, float32(p.Tablets)) * min(tabletPitch, size.X/20)
+	width := min(serverNameWidth+columns, size.X*0.82-spaceLeft)
+	p.Matrix = between(paint.Round(size.X-width-8), matrixTop, size.X-8, size.Y-2)
+
+	band := min((size.Y-line)/float32(max(1, len(p.Members))), 132)
+	height := paint.Round(max(band*0.7, min(band-shelfGap, shelfHeight+shelfGap)))
+	top := line + (size.Y-line-band*float32(len(p.Members)))/2
+	disk, memory := p.shareShelves(both, closedWidth+4, widestShelves/2)
+	for i, n := range p.Members {
+		y := paint.Round(top + float32(i)*band)
+		s := Spot{Node: n, At: draw.Point{X: nodeX, Y: y + height/2}, Radius: min(masterRadius, band/2-2), Align: draw.Center}
+		s.Status = between(2*nodeX-shelvesLeft, s.At.Y+s.Radius+2, shelvesLeft, min(size.Y, s.At.Y+band-s.Radius))
+		s.Disk = shelf(draw.Box(shelvesLeft, y, disk, height), p.Open[n].Disk)
+		s.Memory = shelf(draw.Box(shelvesLeft+disk+shelfGap, y, memory, height), p.Open[n].Memory)
+		p.Spots = append(p.Spots, s)
+	}
+	p.Space = between(shelvesLeft+disk+shelfGap+memory+6, 0, p.Matrix.Min.X, size.Y)
+	p.Walls.Max.X = p.Space.Min.X
+
+	x := paint.Round((spaceLeft + p.Matrix.Min.X) / 2)
+	wordsLeft := shelvesLeft + disk + shelfGap + memory/2 + 38 // clear of the heading
+	for i, n := range p.Clients {
+		s := Spot{Node: n, At: draw.Point{X: x, Y: line + 4 + kuduPillHeight/2}, Align: draw.Center}
+		s.Status = between(wordsLeft, 0, p.Matrix.Min.X-8, line)
+		if narrow {
+			s.Status.Max.X = size.X - 4
 		}
-		s := Spot{Node: id, At: draw.Point{X: left + radius + min(44, width/2-radius, max(8, width-220)), Y: y}, Radius: radius}
-		s.Status = between(s.At.X+radius+10, y-radius-2, left+width-6, top-2)
-		if width < statusBesideFrom {
-			s.At.X, s.Align = left+width/2, draw.Center
-			s.Status = between(left+3, y+radius+2, left+width-3, y+radius+6+2*line)
+		if i > 0 {
+			s.At.Y = size.Y - s.At.Y
+			s.Status.Min.Y, s.Status.Max.Y = size.Y-2-line, size.Y-2
 		}
-		switch column, open := between(left+2, y-radius-4, left+width-2, state.Max.Y), slices.Contains(p.Open, id); {
-		case open && len(p.Open) == 1:
-			s.Band, s.Box = between(column.Min.X-2, column.Min.Y, column.Max.X+2, top), state
-		case open && widths != nil:
-			s.Band = between(column.Min.X, column.Min.Y, column.Max.X-2, top)
-			s.Box = between(column.Min.X, top-4, column.Max.X-2, state.Max.Y)
-		case open:
-			s.Box = p.halfOf(state, id)
-		case p.Columns:
-			s.Band, s.Box, s.Panel = column, column, between(column.Min.X+8, top+2, column.Max.X-8, column.Max.Y-4)
+		s.Box = paint.Around(s.At, kuduPillWidth, kuduPillHeight)
+		p.Spots = append(p.Spots, s)
+	}
+}
+
+func (p *Plan) mastersOnTop() {
+	const nodeY, shelvesTop, lane, clientPitch, spaceWidth = 34, 74, 30, kuduPillHeight + 4, 140
+	size := p.Size
+	bottom := size.Y - clientPitch*float32(len(p.Clients))
+	needed := matrixHeadings + serverPitch*min(float32(p.ServerCount), 4) + lane
+	both := paint.Round(max(closedHeight+12, min(2*(shelfHeight-4), bottom-needed-shelvesTop-shelfGap)))
+	if p.ServerCount <= 3 { // so few can do with lower rows, but a shelf cannot do without its lines
+		both = max(both, min(124, size.Y-250))
+	}
+	p.Space = between(0, shelvesTop+both+shelfGap, max(spaceWidth, size.X*0.36), bottom)
+	if len(p.Members) == 0 {
+		p.Space.Min.Y = 0
+	}
+	if p.Tablets > 8 {
+		p.Space.Max.X = kuduPillWidth / 2
+	}
+	p.Matrix = between(paint.Round(p.Space.Max.X), p.Space.Min.Y+lane, size.X-4, bottom)
+	p.Walls.Max.Y = p.Space.Min.Y
+
+	column := size.X / float32(max(1, len(p.Members)))
+	width := paint.Round(min(column-12, 190))
+	disk, memory := p.shareShelves(both, min(closedHeight, both/2), shelfHeight)
+	for i, n := range p.Members {
+		x := paint.Round((float32(i) + 0.5) * column)
+		s := Spot{Node: n, At: draw.Point{X: x, Y: nodeY}, Radius: min(masterRadius-2, column/2-2)}
+		s.At.X = min(x, max(x-width/2+s.Radius, x-36))
+		s.Status = between(s.At.X+s.Radius+6, nodeY-16, x+column/2, nodeY+20)
+		s.Disk = shelf(draw.Box(x-width/2, shelvesTop, width, disk), p.Open[n].Disk)
+		s.Memory = shelf(draw.Box(x-width/2, shelvesTop+disk+shelfGap+2, width, memory), p.Open[n].Memory)
+		if p.Open[n] == (Opening{}) { // right below their master
+			s.Disk = paint.Around(draw.Point{X: s.At.X + 4, Y: paint.Centre(s.Disk).Y}, s.Disk.Dx(), s.Disk.Dy())
+			s.Memory = paint.Around(draw.Point{X: s.At.X + 4, Y: paint.Centre(s.Memory).Y}, s.Memory.Dx(), s.Memory.Dy())
 		}
 		p.Spots = append(p.Spots, s)
-		left += width
 	}
-	if p.TallServers {
-		servers.Min.Y -= 76
+	for i, n := range p.Clients {
+		indent := float32(len(p.Clients)-1-i) * 30 // leaves a way for the messages of the one below
+		box := draw.Box(6+indent, bottom+float32(i)*clientPitch, kuduPillWidth, kuduPillHeight)
+		status := between(box.Max.X+8, box.Min.Y, size.X-4, box.Max.Y)
+		p.Spots = append(p.Spots, Spot{Node: n, At: paint.Centre(box), Box: box, Status: status})
 	}
-	p.serverRow(servers)
-	if p.wide() {
-		p.clientColumn(between(margin, state.Max.Y+8, servers.Min.X-margin, p.Size.Y-4))
-		p.Legend = between(servers.Max.X+20, p.Size.Y-6-4*line, p.Size.X-4, p.Size.Y-6)
-	} else {
-		p.clientRow()
-	}
-	return pitch >= 70 && state.Dy() >= 124
 }

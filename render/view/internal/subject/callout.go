@@ -59,3 +59,17 @@ func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 func nearest(r draw.Rect, to draw.Point) draw.Point {
 	return draw.Point{X: max(r.Min.X, min(to.X, r.Max.X)), Y: max(r.Min.Y, min(to.Y, r.Max.Y))}
 }
+
+// Below sets words at the lower edge of a box, and reports whether there was room.
+func Below(p *paint.Pen, box draw.Rect, words string) bool {
+	style := paint.Centred(paint.Strong(draw.Background))
+	width := paint.Ceil(paint.Measure(style, words)) + 12
+	label := draw.Box(p.Within(paint.Centre(box).X-width/2, width), box.Max.Y-6, width, paint.LineHeight)
+	if box.Empty() || !p.Free(paint.Inset(label, 4)) {
+		return false
+	}
+	p.List.Rect(label, label.Dy()/2, draw.Style{Fill: draw.Solid(draw.Text)})
+	p.Write(label, style, words)
+	p.Take(label)
+	return true
+}

@@ -1,0 +1,46 @@
+package matrix
+
+import (
+	"cmp"
+
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/piece"
+)
+
+// hues gives out colours to the numbered tablets of a run, table by table in the order of their creation.
+type hues struct {
+	first   map[string]int    // the hue of each table's first tablet, by the table's last name
+	tableOf map[string]string // that name, by tablet
+	count   int
+}
+
+func huesOf(tablets *query.Tablets) hues {
+	h := hues{first: map[string]int{}, tableOf: map[string]string{}}
+	var order []string
+	sizes := map[string]int{}
+	for _, t := range tablets.All {
+		if t.Number == 0 {
+			continue
+		}
+		if sizes[t.Table] == 0 {
+			order = append(order, t.Table)
+		}
+		sizes[t.Table] = max(sizes[t.Table], t.Number)
+		h.tableOf[t.Tablet] = t.Table
+	}
+	for _, table := range order {
+		h.first[table] = h.count
+		h.count += sizes[table]
+	}
+	return h
+}
+
+// Mark returns a tablet's colour and number, also before any server has a replica of it.
+func (m *Matrix) Mark(t vocab.TabletName) piece.Tablet {
+	first, known := m.hues.first[cmp.Or(m.hues.tableOf[t.Tablet], t.Table)]
+	if !known {
+		first = m.hues.count
+	}
+	return piece.Tablet{Number: t.Number, Hue: first + t.Number - 1}
+}

@@ -1,0 +1,100 @@
+package narrate
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/paint"
+)
+
+// Outcome says how a request of a Kudu client stands, in ever shorter wordings. End is NoEvent while it waits.
+func Outcome(t *trace.Trace, invoke, end trace.EventID) (wordings []string, failed bool) {
+	o := trace.ParseOperation(t.Text(t.Events[invoke].Text))
+	target, argument, _ := strings.Cut(o.Target, " ")
+	verb := strings.TrimSuffix(o.Verb, "-master")
+	switch verb {
+	case "scan":
+		verb = "read"
+	case "created", "altered":
+		verb = "check"
+	}
+	if end == trace.NoEvent {
+		return []string{"asks to " + verb + " " + target, "waits"}, false
+	}
+	result := t.Text(t.Events[end].Text)
+	rows, err := strconv.Atoi(strings.TrimSuffix(result, " rows"))
+	switch {
+	case verb == "read" && err == nil:
+		return []string{"✓ " + trace.Counted(rows, "row") + " read"}, false
+	case result == vocab.ResultOK:
+		return []string{"✓ " + success(verb, paint.Clip(target, 20), argument), "✓ done"}, false
+	case result == vocab.ResultTimedOut:
+		return []string{verb + " timed out" + unfinished(t, end), verb + " timed out"}, true
+	case result == vocab.ResultNotFound:
+		return []string{"there is no " + target, "not found"}, true
+	case result == vocab.ResultAlreadyPresent && verb == "create":
+		return []string{target + " exists already", "exists already"}, true
+	case result == vocab.ResultTooFewServers:
+		return tooFewServers(t, end, target), true
+	case refusals[result] != "":
+		return []string{verb + " failed: " + refusals[result], refusals[result]}, true
+	case verb == "list":
+		return []string{"✓ " + result}, false
+	}
+	return []string{verb + ": " + result}, true // from a history, as it was written
+}
+
+var refusals = map[string]string{
+	vocab.ResultAlreadyPresent:     "it exists already",
+	vocab.ResultConfigurationError: "no leader there",
+	vocab.ResultUnrecoverable:      "it cannot catch up",
+	"EVEN_REPLICATION_FACTOR":      "an even number of replicas",
+	"TOO_MANY_TABLETS":             "too many tablets",
+	"NotSupported":                 "not in this version",
+	"InvalidArgument":              "not a valid request",
+	"NetworkError":                 "no connection",
+	"Gone":                         "the table was deleted",
+}
+
+func success(verb, target, argument string) string {
+	rows, err := strconv.Atoi(argument)
+	switch verb {
+	case "write":
+		if err == nil {
+			return trace.Counted(rows, "row") + " written"
+		}
+	case "rename":
+		return "renamed to " + argument
+	case "open":
+		return target + " found"
+	case "check":
+		return target + " is ready"
+	case "create", "delete", "remove", "add", "alter":
+		return target + " " + strings.TrimSuffix(verb, "e") + "ed"
+	}
+	return verb + " done"
+}
+
+func unfinished(t *trace.Trace, end trace.EventID) string {
+	switch step, tablet := query.UnfinishedStep(t, end); step {
+	case vocab.FindingMaster:
+		return ": no master found"
+	case vocab.AskingTablet:
+		return " at tablet " + strconv.Itoa(tablet.Number)
+	}
+	return ""
+}
+
+func tooFewServers(t *trace.Trace, end trace.EventID, table string) []string {
+	const short = "refused: too few servers"
+	refusal := vocab.ContentOf(t, query.MessageOf(t, end-1))
+	if refusal.NeededServers == 0 {
+		return []string{table + " " + short, short}
+	}
+	known := fmt.Sprintf("%d of %d servers", refusal.LiveServers, refusal.NeededServers)
+	return []string{"cannot create: " + known + " known", "cannot create: " + known, short}
+}
