@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 const mostSubjects = 6 // of one stop
@@ -269,7 +270,7 @@ func answerSent(t *trace.Trace, o trace.Operation) trace.EventID {
 	return trace.NoEvent
 }
 
-// findCell returns the cells that a key names. Those that are absent are a subject too, on the disk unless the key says where.
+// findCell returns the cells that a key names. Those that are absent are a subject too, on their usual shelf unless one is named.
 func findCell(c *trace.Cursor, a aim, s query.Subject) (_ query.Subject, made trace.EventID, found bool) {
 	t, want := c.Trace(), condition{key: a.name, shelf: a.shelf}
 	cells := want.cells(c.Node(a.from), t.Text)
@@ -285,7 +286,7 @@ func findCell(c *trace.Cursor, a aim, s query.Subject) (_ query.Subject, made tr
 	}
 	if len(cells) == 0 {
 		if a.shelf == "" {
-			s.Shelf = trace.Disk
+			s.Shelf = usualShelf(a.name)
 		}
 		return s, c.Event(), true
 	}
@@ -299,4 +300,14 @@ func findCell(c *trace.Cursor, a aim, s query.Subject) (_ query.Subject, made tr
 		s.Index = t.Events[made].Index
 	}
 	return s, made, true
+}
+
+// usualShelf returns where a node would have a cell: soft state in its memory, and anything else on its disk.
+func usualShelf(key string) trace.Shelf {
+	for _, soft := range []vocab.Family{vocab.Server, vocab.Reported, vocab.Replicas, vocab.Tasks} {
+		if _, ok := soft.Name(key); ok {
+			return trace.Memory
+		}
+	}
+	return trace.Disk
 }

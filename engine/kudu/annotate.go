@@ -105,7 +105,7 @@ func (m *Master) tableChange(t catalog.Table) string {
 }
 
 // NameEntry says what an entry of a tablet's log does.
-func (*replica) NameEntry(data []byte) string {
+func (r *replica) NameEntry(data []byte) string {
 	var e entry
 	switch {
 	case json.Unmarshal(data, &e) != nil:
@@ -113,7 +113,8 @@ func (*replica) NameEntry(data []byte) string {
 	case e.Alter != nil:
 		return "alter to " + vocab.Version(e.Alter.Version).String()
 	}
-	return vocab.WriteEntry(len(e.Rows))
+	added := slices.DeleteFunc(slices.Clone(e.Rows), func(key int64) bool { return r.rows[key] })
+	return vocab.WriteEntry(len(added), len(e.Rows)-len(added))
 }
 
 // annotateTimeout notes the step that an operation did not get past. A client that cannot reach a tablet asks a master

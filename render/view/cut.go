@@ -26,6 +26,9 @@ func (s *scene) cuts() {
 		client := to.Kind == trace.Client && s.layout.plan != nil         // its cut link decides whom it can ask
 		walled := f.Verb == vocab.Split && !s.layout.isKudu()
 		fromAll := f.Verb == vocab.Isolate || f.Verb == vocab.Split
+		if s.layout.isKudu() && from.tabletServer() && to.tabletServer() && (f.A == f.B+1 || f.B == f.A+1) {
+			fromAll = false // between neighbouring rows it shows where the cut runs
+		}
 		if !ok || !known || crowded || walled || fromAll && to.Kind != trace.Master && to.Kind != trace.Member && !client {
 			continue
 		}

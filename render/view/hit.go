@@ -25,7 +25,7 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 			if !area.Contains(at) {
 				continue
 			}
-		} else if d > max(p.Radius+plateOutset, hitRadius) {
+		} else if d > max(p.Radius+plateOutset, hitRadius) && !layout.OnShelf(p.Node, at) {
 			continue
 		}
 		if d < nearest {
@@ -48,4 +48,13 @@ func (m *Model) Hit(layout Layout, at draw.Point) Target {
 		}
 	}
 	return hit
+}
+
+// OnShelf reports whether a point lies on a master's disk or memory.
+func (l Layout) OnShelf(master trace.NodeID, at draw.Point) bool {
+	if !l.isKudu() || l.finding != nil {
+		return false
+	}
+	spot := l.plan.Spot(master)
+	return spot != nil && (spot.Disk.Contains(at) || spot.Memory.Contains(at))
 }

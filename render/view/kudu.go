@@ -139,7 +139,7 @@ func (n *node) troubles() (lines []string) {
 	}
 	switch {
 	case n.stale:
-		lines = append(lines, "stale leader")
+		lines = append(lines, "stale")
 	case n.process == trace.Running && (n.role == trace.Candidate || n.role == trace.PreCandidate):
 		lines = append(lines, "seeks votes")
 	case n.machine.ClockOff():

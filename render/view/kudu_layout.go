@@ -25,7 +25,7 @@ func (m *Model) HasTabletServers() bool {
 
 // LearnScale is the function LearnScale for this model: the picture with tablet servers can be magnified more.
 func (m *Model) LearnScale(stage draw.Point) float32 {
-	const roomyServers, roomyMasters = 7, 4
+	const roomyServers, roomyMasters, roomyTablets = 7, 4, 8
 	state := m.State()
 	if !m.HasTabletServers() {
 		return LearnScale(stage)
@@ -38,7 +38,7 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 	case m.Brief != nil && !crowded:
 		const column = 46
 		width = min(width, plan.KuduHalfWidth+column*float32(max(0, len(state.AllTablets().All)-2)))
-	case crowded || len(state.AllTablets().All) > matrix.FewTablets:
+	case crowded || len(state.AllTablets().All) > roomyTablets:
 		width, height = plan.Width, plan.Height
 	}
 	return max(1, float32(math.Floor(float64(min(stage.X/width, stage.Y/height))*16))/16)
@@ -94,11 +94,7 @@ func (m *Model) chooseShelves() *master.Choice {
 		focus.Subjects = slices.Concat(focus.Subjects, m.Brief.subjects)
 		return master.ChooseBriefly(m.State(), m.group(), focus)
 	}
-	var clicked trace.NodeID
-	if slices.Index(focus.Nodes, m.Selected) == 0 {
-		clicked = m.Selected
-	}
-	return master.Choose(m.State(), m.group(), focus, clicked)
+	return master.Choose(m.State(), m.group(), focus, m.Selected)
 }
 
 // clientsOnStage returns the clients that have a place. Of too many, the one that acted last stands for the crowd.

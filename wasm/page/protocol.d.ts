@@ -911,6 +911,7 @@ export interface Target {
   peer?: string;
   message?: number;
   text?: string;
+  shelf?: boolean;
 }
 
 export interface Term {

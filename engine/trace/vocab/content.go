@@ -53,9 +53,17 @@ type Unfinished struct {
 }
 
 // WriteEntry returns the EntryName of a write to a tablet.
-func WriteEntry(rows int) string { return "write " + trace.Counted(rows, "row") }
+func WriteEntry(added, overwritten int) string {
+	switch {
+	case overwritten == 0:
+		return "write " + trace.Counted(added, "row")
+	case added == 0:
+		return "overwrite " + trace.Counted(overwritten, "row")
+	}
+	return "write " + trace.Counted(added, "row") + ", overwrite " + strconv.Itoa(overwritten)
+}
 
-// RowsOfEntry returns how many rows the entry with this name writes, 0 if it is no write.
+// RowsOfEntry returns how many rows the entry with this name adds, 0 if it is no write.
 func RowsOfEntry(name string) int {
 	count, _, _ := strings.Cut(strings.TrimPrefix(name, "write "), " ")
 	rows, _ := strconv.Atoi(count)

@@ -130,6 +130,9 @@ var stopLabels = map[claim.Kind]string{
 	claim.NoSpace:            "database full",
 	claim.NoSpaceEndUnlogged: "database full",
 	claim.Defragmented:       "defragments",
+
+	claim.AlterCompleted:         "alter of {table} done",
+	claim.NowTabletCampaignFails: "cannot win an election",
 }
 
 // Caption writes the sentence of a stop. The error that a claim quotes is left out if the stop shows its line.

@@ -79,7 +79,11 @@ func (r *Reporter) read(t *trace.Trace, id trace.EventID) {
 		} else {
 			r.main = id
 		}
-	case trace.Command, trace.Start, trace.Crash, trace.Wipe, trace.Pause, trace.Resume:
+	case trace.Wipe:
+		if e.Group == 0 { // the whole disk, and not one replica
+			r.main, r.turn, r.aside = id, id, trace.NoEvent
+		}
+	case trace.Command, trace.Start, trace.Crash, trace.Pause, trace.Resume:
 		r.main, r.turn, r.aside = id, id, trace.NoEvent
 		if e.Kind == trace.Crash { // a client forgets what it has asked for
 			r.open = slices.DeleteFunc(r.open, func(invoke trace.EventID) bool { return t.Events[invoke].Node == e.Node })

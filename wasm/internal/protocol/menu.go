@@ -6,6 +6,7 @@ type Target struct {
 	Peer    string `json:"peer,omitempty"`
 	Message int    `json:"message,omitempty"` // the number of its send event
 	Text    string `json:"text,omitempty"`    // what a part of a diagram shows
+	Shelf   bool   `json:"shelf,omitempty"`   // the disk or the memory of the node, which a menu would cover
 }
 
 // Action is an entry of a menu. Its command is the verb and, of each argument that has a value, prefix and value.

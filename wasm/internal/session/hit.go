@@ -21,13 +21,13 @@ func (d *Display) Hit(x, y float32) (target protocol.Target) {
 		}
 	}
 	at := draw.Point{X: d.folded(x) / scale, Y: y / scale}
-	if layout.Diagram.Contains(at) {
+	hit := m.Hit(layout, at)
+	if layout.Diagram.Contains(at) && (hit.Node == 0 || !layout.Pictured()) {
 		return protocol.Target{Text: m.DiagramAt(layout, at)}
 	}
-	hit := m.Hit(layout, at)
 	switch {
 	case hit.Node != 0:
-		return protocol.Target{Node: t.Node(hit.Node).ID}
+		return protocol.Target{Node: t.Node(hit.Node).ID, Shelf: layout.OnShelf(hit.Node, at)}
 	case !own || d.run.fromLogs: // the run beside this one has other messages, and logs have no inspector
 		return target
 	case hit.Message == trace.NoEvent:

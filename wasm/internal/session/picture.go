@@ -53,14 +53,17 @@ func (d *Display) compose() {
 	m := &p.model
 	m.Brief = d.brief
 	m.Alone, m.Pointed, m.ActiveClientsOnly = true, p.pointed, !d.run.Scene.Sandbox
+	if m.HasTabletServers() { // a click opens a master until the next stop, and closes no other
+		m.Selected = d.selection()
+		if d.chosen == nil {
+			m.Focus, _ = lessonFocus(d.run, d.player)
+		}
+	}
 	if d.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
 		if len(m.State().NodesOf(trace.TabletServer)) > 0 {
 			m.Focus.Diagram = query.MapDiagram
 		}
-	}
-	if d.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.MapDiagram {
-		m.Focus.Nodes = withOtherMasters(m.Focus.Nodes, m.State().MastersByLeadership(m.Group))
 	}
 	if b, _ := d.player.Branch(); n > 0 && !d.run.growing() {
 		m.About = &b.Stops[n-1]
@@ -76,15 +79,6 @@ func (d *Display) compose() {
 	d.player.SetPace(d.matters)
 	p.layOut(d.roomBesideLanes(n))
 }
-
-// withOtherMasters keeps the other masters open beside a node that was clicked, so that a failover can be watched.
-func withOtherMasters(clicked, masters []trace.NodeID) []trace.NodeID {
-	others := slices.DeleteFunc(masters, func(n trace.NodeID) bool { return slices.Contains(clicked, n) })
-	return slices.Concat(clicked, others)
-}
-
-// ownLogs reports whether a run is of logs that no scene tells.
-func (r *runData) ownLogs() bool { return r.fromLogs && r.Scene.ID == "" }
 
 // matters reports whether time slows down for a message. The player asks while it moves, before the model has followed.
 func (d *Display) matters(send trace.EventID) bool {

@@ -5,8 +5,9 @@
 
 /** @param {Lesson} lesson */
 function howToAct(lesson) {
-  const anywhere = "Click a node to pause or crash it. Drag a line between nodes to cut the network";
-  return lesson.adds_servers ? `${anywhere}.` : `${anywhere}, or from the client to a node to ask that one.`;
+  return lesson.adds_servers
+    ? "Click a node to crash or restart it. By default a dead server's replicas are replaced after five minutes; a wiped one's, when it restarts."
+    : "Click a node to pause or crash it. Drag a line between nodes to cut the network, or from the client to a node to ask that one.";
 }
 
 /** @param {Sentence | null | undefined} sentence */

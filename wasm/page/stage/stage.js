@@ -63,7 +63,7 @@ export class Stage {
   }
 
   click(event) {
-    const { node, peer, message, text } = this.hit(event);
+    const { node, peer, message, text, shelf } = this.hit(event);
     if (text) {
       const picture = (s) => [s.version, s.event, s.diagram, s.show, s.selected].join(), now = picture(this.simulator.query("place"));
       return this.toast.sayWhile((state) => picture(state) === now, text);
@@ -73,7 +73,7 @@ export class Stage {
     if (!node && learning() && !this.simulator.query("place").selected) this.toast.say("Nothing is there. Click a node, a link or a message.");
     this.act({ type: "select", node: peer ? "" : node });
     this.menu.close();
-    if (node) this.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });
+    if (node && !shelf) this.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });
   }
 
   // openSelected opens the menu of the selected node from the keyboard.

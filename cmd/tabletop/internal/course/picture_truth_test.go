@@ -80,7 +80,7 @@ func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
 			if l.Run.Scene.ID == "recover-dead-master" && strings.Contains(stop.Caption, "is stale") {
 				m := l.toStop(l.model(), i+1)
 				leads := trace.Role(m.Cursor.Node(l.Story.Trace.Lookup("M1")).In(m.Group).Role.V) == trace.Leader
-				assert.Equal(t, leads, slices.Contains(pictureOf(m, desktop).words(), "stale leader"), l.name())
+				assert.Equal(t, leads, slices.Contains(pictureOf(m, desktop).words(), "stale"), l.name())
 				found++
 			}
 		}

@@ -230,9 +230,9 @@ const exampleCaptions = `tabletop.ready.then(() => new Promise((resolve) => {
 	}).observe(box, {childList: true});
 }))`
 
-func TestTheFrontPageShowsAWrongAnswerInPlainWords(t *testing.T) {
+func TestTheFrontPageShowsTheRebuildInPlainWords(t *testing.T) {
 	t.Parallel()
-	stop := runOf(t, "why-replicate").Stops[5]
+	stop := runOf(t, "soft-state").Stops[5]
 	p := learner(t, "", 1280, 720)
 	p.sees("#hero-caption", stop.Caption)
 	p.prefers("prefers-reduced-motion", "no-preference")
@@ -243,7 +243,7 @@ func TestTheFrontPageShowsAWrongAnswerInPlainWords(t *testing.T) {
 	p.run(beforeEachPage(`addEventListener("DOMContentLoaded", () => (globalThis.example = `+exampleCaptions+`))`), chromedp.Reload(),
 		chromedp.Evaluate(`example`, &seen, awaited))
 	assert.Equal(t, []string{stop.Watch, stop.Caption}, seen.Captions)
-	t.Logf("the wrong answer came after %.0f ms", seen.Ms)
+	t.Logf("the memory was rebuilt after %.0f ms", seen.Ms)
 	assert.Less(t, seen.Ms, 8000.0)
 	assert.NotRegexp(t, raftsWords, stop.Watch+p.text("#front header"))
 	p.quiet()

@@ -67,6 +67,7 @@ func (s Spot) draw(pen *paint.Pen, name string) {
 		name = paint.ClientName(name)
 		pen.List.Rect(s.Box, s.Box.Dy()/2, style)
 	default:
+		style.Fill = draw.Solid(draw.Rule) // closed: a light row would be a server without replicas
 		pen.List.Rect(s.Box, 6, style)
 	}
 	pen.Write(s.Box, text, name)

@@ -67,7 +67,12 @@ func (c *content) addEntries(group trace.GroupID) {
 	}
 	c.say("log")
 	last := [...]uint64{inFull: 10, namesOnly: 4, countsOnly: 1}[c.detail]
+	showsDropped := log.Truncated.To > 0 && c.Now-c.Trace().TimeOf(log.Truncated.Event) < droppedStays
 	for _, e := range log.Entries(0) {
+		if showsDropped && e.Index >= log.Truncated.From {
+			c.addDropped(log)
+			showsDropped = false
+		}
 		isSubject := c.About(c.entry(e))
 		if e.Index+last <= log.Last && !isSubject {
 			continue
@@ -81,12 +86,16 @@ func (c *content) addEntries(group trace.GroupID) {
 		}
 		c.add(item, c.entry(e))
 	}
-	if log.Truncated.To > 0 && c.Now-c.Trace().TimeOf(log.Truncated.Event) < droppedStays {
-		dropped := log.TruncatedEntry()
-		dropped.Index = math.MaxUint64 // another entry has its index now
-		item := piece.Item{Words: dropped.Name, Frame: piece.DashedFrame, Struck: true}
-		c.add(item, c.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: c.node})
+	if showsDropped {
+		c.addDropped(log)
 	}
+}
+
+func (c *content) addDropped(log query.Log) {
+	dropped := log.TruncatedEntry()
+	dropped.Index = math.MaxUint64 // another entry has its index now
+	item := piece.Item{Words: dropped.Name, Frame: piece.DashedFrame, Struck: true}
+	c.add(item, c.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: c.node})
 }
 
 // addInbox adds the last message that a master has read since its pause, and the next one.

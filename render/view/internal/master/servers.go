@@ -73,6 +73,8 @@ func (c *content) serverItem(index int, withMissing bool) piece.Item {
 		item.Words += " ✓"
 	case c.detail == inFull && !item.Struck:
 		item.Tablets = c.reportedBy(index, withMissing && c.leads())
+	case !item.Struck && len(c.reportedBy(index, false)) > 0:
+		item.Words += " ✓"
 	}
 	return item
 }

@@ -25,8 +25,9 @@ func (choice *Choice) Draw(p *panel.Panels) {
 
 func (choice *Choice) drawMaster(p *panel.Panels, spot plan.Spot) {
 	open, disk, memory := choice.Open[spot.Node], choice.disk, choice.memory
+	var moreOnDisk, moreInMemory topics
 	if spot.Node == choice.clicked && !p.Logged() {
-		disk, memory = disk|leaders, memory|servers
+		moreOnDisk, moreInMemory = leaders, servers
 	}
 	process, _ := p.Process(spot.Node)
 	c := content{Panels: p, node: spot.Node, shelf: trace.Disk}
@@ -42,7 +43,9 @@ func (choice *Choice) drawMaster(p *panel.Panels, spot plan.Spot) {
 
 	inside := drawDisk(p.Pen, spot.Disk, c.outline(draw.Panel, process))
 	if open.Disk {
-		c.draw(inside, disk)
+		c.draw(inside, disk, moreOnDisk)
+	} else if p.Logged() { // it must not look empty
+		p.Pen.Write(inside, paint.Centred(paint.Small(draw.Muted)), "…")
 	} else {
 		c.drawSmallTablets(inside)
 	}
@@ -54,7 +57,7 @@ func (choice *Choice) drawMaster(p *panel.Panels, spot plan.Spot) {
 	case process == trace.Crashed:
 		p.Pen.Write(spot.Memory, paint.Centred(paint.Strong(draw.AlarmGlyph)), "lost")
 	case open.Memory:
-		c.draw(inside, memory)
+		c.draw(inside, memory, moreInMemory)
 	default:
 		c.drawSmallServers(inside)
 	}
@@ -72,7 +75,15 @@ func DrawLog(p *panel.Panels, node trace.NodeID, group trace.GroupID, area draw.
 	c.fill(area, func() { c.addEntries(group) })
 }
 
-func (c *content) draw(area draw.Rect, shown topics) {
+// draw draws some topics, and more if all have room in full.
+func (c *content) draw(area draw.Rect, shown, more topics) {
+	if more != 0 {
+		c.items, c.things, c.detail, c.width = nil, nil, inFull, area.Dx()
+		c.collect(shown | more)
+		if _, fits := piece.Arrange(area, c.items); fits {
+			shown |= more
+		}
+	}
 	c.fill(area, func() {
 		c.collect(shown)
 		switch {

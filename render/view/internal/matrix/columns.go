@@ -53,7 +53,7 @@ type tableSpan struct {
 const (
 	leastPitch, mostPitch = 7, 64
 	mergedPitch           = 40 // has room for a count
-	numberedPitch         = 22 // has room for a number, and for rows
+	numberedPitch         = 19 // has room for a number, and for rows
 	tableGap              = 12
 	healths               = 3
 )
@@ -232,6 +232,7 @@ func foldTables(tables []table, room, gap float32) []table {
 	rest.tablets = make([]tablet, 0, rest.counts.Tablets)
 	for _, t := range tables[keep:] {
 		rest.tablets = append(rest.tablets, t.tablets...)
+		rest.leaderless = rest.leaderless || t.leaderless
 		rest.size += t.size
 		rest.atLeast = rest.atLeast || t.atLeast
 		rest.counts.Unavailable += t.counts.Unavailable
@@ -246,7 +247,7 @@ func (m *Matrix) place() {
 	if len(m.tables) == 1 || !m.merged {
 		m.pitch = min(m.pitch, 2*mostPitch)
 	}
-	if all := m.key.tablets; !m.merged && m.hues.count > 0 && len(all.All) <= FewTablets { // leaves room for later ones
+	if all := m.key.tablets; !m.merged && m.hues.count > 0 && len(all.All) <= fewTablets { // leaves room for later ones
 		gaps := m.gap() * float32(len(all.Tables())-1)
 		m.pitch = min(m.pitch, max(numberedPitch, (m.Grid.Dx()-gaps)/float32(len(all.All))))
 	}

@@ -82,7 +82,6 @@ func nameStyle(ink draw.Token) draw.TextStyle {
 func absence(in Instant, server trace.NodeID) []string {
 	t, state := in.Trace(), in.Node(server)
 	process, known := in.Process(server)
-	_, cutOff := query.CutOff(t, in.Faults, server)
 	word, since := "", state.Process.Source
 	switch cell, unreached := query.Find(t, state, trace.Memory, vocab.KeyUnreached); {
 	case known && process == trace.Crashed && t.ShutDown(since):
@@ -97,7 +96,7 @@ func absence(in Instant, server trace.NodeID) []string {
 		word, since = "missed", cell.Source
 	case !known && !in.Logged():
 		return []string{paint.Unstarted, "spare"}
-	case cutOff:
+	case in.cutOff(server):
 		return []string{"cut off"}
 	default:
 		return nil
@@ -209,6 +208,9 @@ func (m *Matrix) drawHeading(p *paint.Pen, in Instant, t tableSpan, right float3
 	case healthy && in.Logged() && !in.ServersLog():
 		p.Write(title, paint.Strong(draw.Text), name)
 		p.Write(status, paint.Small(draw.Muted), "health not logged", "")
+	case healthy && t.leaderless:
+		p.Write(title, paint.Strong(draw.Text), name)
+		p.Write(status, paint.Small(draw.Muted), "all replicas run", "all run", "")
 	case healthy:
 		p.Write(title, paint.Strong(draw.Text), name)
 		p.Write(status, paint.Small(draw.Muted), t.status()...)

@@ -64,6 +64,7 @@ type cacheKey struct {
 	nodes         int
 	area          draw.Rect
 	strip         bool
+	commands      int // so far; one may have cut a link
 }
 
 const (
@@ -72,8 +73,8 @@ const (
 	stripHigh, stripRoom  = 16, 44
 	leastRow, mostRow     = 22, 74
 	rowGap                = 5
-	// FewTablets is up to how many tablets in a whole run each keeps its column from beginning to end.
-	FewTablets  = 12
+	// fewTablets is up to how many tablets in a whole run each keeps its column from beginning to end.
+	fewTablets  = 12
 	narrowWidth = 560
 )
 
@@ -88,6 +89,7 @@ func Arrange(in Instant, area draw.Rect, before *Matrix) *Matrix {
 		area:    area,
 		strip:   in.Strip,
 	}
+	key.commands, _ = slices.BinarySearch(in.Trace().Commands(), in.Event()+1)
 	if hasFewTablets(in) { // the replicas of a deleted tablet go without a change of its status
 		key.change = in.Event()
 	}
@@ -109,16 +111,17 @@ type tablet struct {
 
 // table is one at the instant.
 type table struct {
-	name    string
-	others  int  // how many tables it stands for, if more than one
-	alone   bool // it stands for all
-	counts  query.TableCounts
-	size    int
-	atLeast bool
-	tablets []tablet
+	name       string
+	others     int  // how many tables it stands for, if more than one
+	alone      bool // it stands for all
+	counts     query.TableCounts
+	size       int
+	atLeast    bool
+	leaderless bool // a tablet has no known leader
+	tablets    []tablet
 }
 
-func hasFewTablets(in Instant) bool { return !in.Logged() && len(in.AllTablets().All) <= FewTablets }
+func hasFewTablets(in Instant) bool { return !in.Logged() && len(in.AllTablets().All) <= fewTablets }
 
 func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 	e, few := in.Event(), hasFewTablets(in)
@@ -131,8 +134,12 @@ func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 				status.Replicas = leftOver(in, history)
 			}
 			if len(status.Replicas) > 0 {
+				t.leaderless = t.leaderless || status.Leader() == 0
 				t.tablets = append(t.tablets, tablet{TabletHistory: history, TabletStatus: status})
 			}
+		}
+		if len(in.Faults) > 0 && !in.Logged() {
+			t.applyCuts(in)
 		}
 		if len(t.tablets) > 0 {
 			tables = append(tables, t)

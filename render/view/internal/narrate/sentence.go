@@ -53,6 +53,8 @@ func Sentence(t *trace.Trace, id trace.EventID) string {
 	switch {
 	case e.Kind == trace.Crash && query.Absent(t, trace.Crashed, e.At):
 		told = "$node is " + paint.Unstarted
+	case e.Kind == trace.Wipe && e.Group != 0 && e.Node != 0 && t.Node(e.Node).Kind == trace.TabletServer:
+		told = "$node deletes a replica"
 	case t.ShutDown(id):
 		told = "$node shuts down"
 	case e.Kind == trace.Crash && text == vocab.PoweredOff:

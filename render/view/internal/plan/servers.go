@@ -141,7 +141,7 @@ func (p *Plan) mastersOnTop() {
 	needed := matrixHeadings + serverPitch*min(float32(p.ServerCount), 4) + lane
 	both := paint.Round(max(closedHeight+12, min(2*(shelfHeight-4), bottom-needed-shelvesTop-shelfGap)))
 	if p.ServerCount <= 3 { // so few can do with lower rows, but a shelf cannot do without its lines
-		both = max(both, min(124, size.Y-250))
+		both = max(both, min(124, size.Y-285))
 	}
 	p.Space = between(0, shelvesTop+both+shelfGap, max(spaceWidth, size.X*0.36), bottom)
 	if len(p.Members) == 0 {
