@@ -21,6 +21,10 @@ func (c *content) addVoters() {
 		return
 	}
 	view, config := m.Views[own], c.cell(vocab.KeyConfig)
+	if c.detail == countsOnly && len(view.Config.Voters) > 0 {
+		c.say(trace.Counted(len(view.Config.Voters), "voter"), config)
+		return
+	}
 	if len(view.Config.Voters) > 0 {
 		c.say("voters", config)
 	}
