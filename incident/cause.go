@@ -133,6 +133,9 @@ func (c *causes) faultsOf(cause report.Cause, s report.Span) (all []fault) {
 					all = append(all, c.handover(n, from)...)
 				}
 				add("crash", "restart", "", n)
+				if cause.Wiped && c.trace.Node(n).Kind == trace.Master {
+					all = append(all, fault{at: (from + c.at(s.To)) / 2, verb: "wipe", nodes: []trace.NodeID{n}, source: Inferred})
+				}
 			}
 		}
 	}

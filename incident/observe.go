@@ -71,9 +71,14 @@ func (r *reader) observe(w span, faults []fault) (o Observed) {
 		if i == 0 && !g.elected {
 			led.from = w.from
 		}
+		for _, f := range faults {
+			if f.verb == "crash" && f.touches(g.node) && f.until > g.from { // it does not lead when it starts again
+				led.to = min(led.to, f.from)
+			}
+		}
 		o.Leaderless -= max(0, led.to-led.from)
 		for _, f := range faults {
-			if (f.verb == "pause" || f.verb == "crash") && f.touches(g.node) {
+			if f.verb == "pause" && f.touches(g.node) {
 				o.Leaderless += max(0, min(led.to, f.until)-max(led.from, f.from))
 			}
 		}

@@ -71,7 +71,7 @@ func (a *Assessment) NoCures() string {
 	case !a.Fit.Good() && a.Fit.count(Differs) > 0:
 		return "The fit is poor, so no cure is judged: the simulation lacks something that mattered, or the cause is another."
 	case !a.Fit.Good():
-		return "No cure is judged: the fault had no effect that could be compared."
+		return "No cure is judged: nothing that the simulation can compare was changed by the fault."
 	case len(a.Cures) < 2:
 		return "None of the cures that the simulator knows bears on this cause."
 	}

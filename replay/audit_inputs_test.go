@@ -26,7 +26,7 @@ import (
 // auditedFolders returns the folders of all test inputs that are logs.
 func auditedFolders(t *testing.T) (all []string) {
 	patterns := []string{"testdata/*", "testdata/public/*", "testdata/incidents/*", "testdata/kudu-pauses/*", "../scenes/recorded/*"}
-	for _, below := range []string{"captures/*/*", "cases/*/*", "cases/claims/*/*", "trials/kudu/*"} {
+	for _, below := range []string{"captures/*/*", "cases/*/*", "cases/claims/*/*", "trials/kudu/*", "trials/kudu-operations/*", "trials/kudu-1.18/*"} {
 		patterns = append(patterns, "capturetest/_recorded/"+below)
 	}
 	for _, pattern := range patterns {
@@ -169,6 +169,7 @@ func TestAuditOfAllInputs(t *testing.T) {
 			require.NoError(t, trace.Write(&file, whole.Trace))
 			saved := read(t, []captured{{"t.ndjson", file.Bytes()}}, options()).Report
 			assert.Equal(t, whole.Report.Incidents, saved.Incidents, "saved as a trace")
+			assert.Equal(t, whole.Report.AtEnd, saved.AtEnd, "saved as a trace")
 			saved.Pauses, saved.Downtimes = whole.Report.Pauses, whole.Report.Downtimes // events have no bounds
 			assert.Empty(t, audited(saved, whole.Report, all), "saved as a trace")
 		})

@@ -53,7 +53,7 @@ func TestFindingsOfTheRecordings(t *testing.T) {
 			counts{"late-term": 3, "late-line": 3, "late-election": 3, "election-storm": 4}},
 		{"captures/kudu/run3-verbose", "two pauses of leaders", counts{"late-term": 2, "late-line": 2, "late-election": 2}},
 		{"captures/kudu/run4-migrate", "m2 lost its disks and came back at its address; m1 and m3 stood at once",
-			counts{"identity-changed": 1, "burnt-term": 1}},
+			counts{"identity-changed": 1, "maintenance": 7, "burnt-term": 1}},
 		{"captures/etcd/run1", "six pauses of leaders; m2 had caught up by a heartbeat before it read the last call. m1 was killed and seen " +
 			"inactive by both others for 4 s; at the end m1 went first and m2 before m3",
 			counts{"late-term": 6, "late-line": 5, "peer-view": 5}},

@@ -83,7 +83,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 		names = nodes.ReplaceLetters()
 	}
 	causes := cause.Find(known, pauses)
-	t, refs := tracegen.Build(lettered, facts, campaigns, calls, causes.Unreached(known))
+	t, refs := tracegen.Build(lettered, known, campaigns, calls, causes.Absences)
 	named := t
 	if names != nil {
 		named = t.Renamed(names)
@@ -92,7 +92,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 	// 9. Claims: who led when, and the findings, most of which are views of that and of the causes. Each is checked.
 	in := analyze.Input{Record: known, Pauses: pauses, Causes: causes, Generations: generations, Trace: named, Refs: refs,
 		Leadership: leadership.Build(known, pauses, campaigns, leaders.Evidence)}
-	in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At))
+	in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At), facts)
 	in.Checker = verify.New(known, in.Leadership.Leaders)
 	made := &inference{
 		Input:     in,

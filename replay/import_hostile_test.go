@@ -49,8 +49,9 @@ func TestANodeOfVeryManyGroupsIsCutToWhatCanBeReadBack(t *testing.T) {
 	require.NoError(t, trace.Write(&file, m.Trace))
 	_, err := trace.Read(strings.NewReader(file.String()))
 	require.NoError(t, err)
-	require.Equal(t, []string{"more than 6000 raft groups of one node: 11000 left out"}, m.Report.Limits)
-	require.Len(t, m.Report.Leaders, 6000)
+	require.Equal(t, []string{"more than 12000 raft groups of one node: 5000 left out"}, m.Report.Limits)
+	require.Len(t, m.Report.Leaders, 12000)
+	require.Contains(t, m.Report.Summary[0], "5000 tablets were left out")
 }
 
 // More nodes and groups than a trace can hold are left out, and the report says how many.

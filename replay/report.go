@@ -15,6 +15,7 @@ import (
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/endstate"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/incidents"
 	"tabletop/replay/internal/logfile"
@@ -308,6 +309,7 @@ type inference struct {
 	omitted   timeline.Omitted
 	words     *words.Writer
 	calls     []incidents.Call
+	endStates []endstate.State
 }
 
 // finish returns the import, with its report, cut to the bounds that were asked for.
@@ -321,6 +323,7 @@ func (m *inference) finish(t *trace.Trace, stageNodes []roster.Node, o Options) 
 		}
 	}
 	done.Report = m.report(done)
+	m.addEndStates(&done.Report)
 	if m.conclude(done, o); len(m.Roster.Nodes) == 0 {
 		return done, whyNothing(m.Roster.Logs)
 	}

@@ -31,6 +31,7 @@ func (m *inference) conclude(done *Import, o Options) {
 		Tables:     m.Tables,
 		Findings:   m.Findings,
 		Calls:      m.calls,
+		Ends:       m.endStates,
 	}
 	all := slices.DeleteFunc(incidents.Tie(&in), func(n *incidents.Incident) bool {
 		return n.To < window.From || n.From > window.To
@@ -47,15 +48,15 @@ func (m *inference) conclude(done *Import, o Options) {
 	}
 	m.addIncidents(r, worst, m.newStopTeller(done, in, all, o))
 	done.Headlines = m.headlines(summary.Of(&summary.Input{
-		Input:         in,
-		Window:        window,
-		Incidents:     all,
-		Warnings:      m.Unexplained,
-		Incomplete:    m.Incomplete,
-		GroupsLeftOut: m.omitted != timeline.Omitted{},
-		Clusters:      r.Clusters,
-		Linearizable:  r.Linearizable,
-		Lines:         r.Lines,
+		Input:          in,
+		Window:         window,
+		Incidents:      all,
+		Warnings:       m.Unexplained,
+		Incomplete:     m.Incomplete,
+		TabletsLeftOut: m.omitted.Groups + m.omitted.Replicas,
+		Clusters:       r.Clusters,
+		Linearizable:   r.Linearizable,
+		Lines:          r.Lines,
 	}))
 	r.Withheld = m.withheld()
 	done.withDissent()
@@ -243,7 +244,7 @@ func joinedSpans(a, b []report.Span) (all []report.Span) {
 
 func (m *inference) causeReport(f *cause.Fault) report.Cause {
 	k := report.Cause{Kind: f.Cause, Nodes: m.ids(f.Had()), Evidence: report.Inferred, Refs: m.refReports(f.Lines), SyncUS: trace.Time(f.Sync), Reason: f.Reason,
-		Candidates: f.Candidates, Injected: f.Injected}
+		Candidates: f.Candidates, Injected: f.Injected, Wiped: f.Wipe != nil}
 	if f.Stated() {
 		k.Evidence = report.Stated
 	}

@@ -14,8 +14,9 @@ func (m *inference) tableReports() []report.Table {
 			Cluster: table.Cluster,
 			Name:    table.Name,
 			Tablets: table.Size,
-			AtLeast: !table.SizeKnown,
+			AtLeast: table.AtLeast,
 			Health:  m.healthOf(table),
+			Unknown: m.unknownOf(table),
 		})
 	}
 	return all
@@ -37,6 +38,20 @@ func (m *inference) healthOf(table *query.TableHistory) []report.TableHealth {
 			all = append(all, report.TableHealth{From: stamp(at), UnderReplicated: c.UnderReplicated, Unavailable: c.Unavailable})
 		}
 		before = c
+	}
+	return all
+}
+
+func (m *inference) unknownOf(table *query.TableHistory) (all []report.Interval) {
+	open := false
+	for _, c := range table.Counts {
+		switch unknown := c.Unknown > 0; {
+		case unknown && !open:
+			all = append(all, report.Interval{From: stamp(m.Tables.At(c.Since))})
+		case !unknown && open:
+			all[len(all)-1].To = new(stamp(m.Tables.At(c.Since)))
+		}
+		open = c.Unknown > 0
 	}
 	return all
 }

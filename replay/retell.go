@@ -78,7 +78,8 @@ func (done *Import) ofTrace(skipped []source.Skipped, o Options) error {
 	known, pauses := retold.Evidence(t, origin, done.logs, done.refs)
 	m := &inference{origin: origin, skipped: skipped, Result: analyze.Result{Checked: check.CheckBy(t, agreeing(t), check.Shown(t))},
 		Input: analyze.Input{Record: known, Pauses: pauses, Causes: cause.OfTrace(known, pauses), Leadership: leadership.Build(known, pauses, nil, nil)}}
-	m.Tables = tables.Read(t, done.refs, origin)
+	m.Tables = tables.Read(t, done.refs, origin, nil)
+	m.Tables.Unexplained = nil // a trace does not keep the lines that would show a plan
 	for _, f := range m.Checked.Findings {
 		m.Findings = append(m.Findings, analyze.OfChecker(f, origin, done.refs))
 	}
@@ -92,6 +93,7 @@ func (done *Import) ofTrace(skipped []source.Skipped, o Options) error {
 			r.Files[i].Nodes = append(r.Files[i].Nodes, n.ID)
 		}
 	}
+	m.addEndStates(r)
 	if restored, err := done.restore(o); restored || err != nil {
 		return err
 	}

@@ -30,6 +30,7 @@ type stored struct {
 	Leaders  []report.Leader   `json:"leaders,omitempty"`
 	Withheld []report.Withheld `json:"withheld,omitempty"`
 	Stops    [][]report.Stop   `json:"stops,omitempty"` // of each incident
+	AtEnd    []report.EndState `json:"at_end,omitempty"`
 }
 
 type storedFinding struct {
@@ -52,6 +53,7 @@ func (m *Import) store() {
 	r := &m.Report
 	s := stored{Version: storedVersion, TraceHash: r.TraceHash, Incidents: r.Incidents, Headlines: m.Headlines, Settings: m.settings, Unlogged: m.unlogged}
 	s.Leaders, s.Withheld, s.Stops = r.Leaders, r.Withheld, report.StopsOf(r.Incidents)
+	s.AtEnd = r.AtEnd
 	for _, n := range r.Nodes {
 		s.Names = append(s.Names, n.Name)
 	}
@@ -99,6 +101,9 @@ func (m *Import) restore(o Options) (bool, error) {
 		for i, name := range s.Names {
 			r.Nodes[i].Name = name
 		}
+	}
+	if len(s.AtEnd) == r.Clusters {
+		r.AtEnd = s.AtEnd
 	}
 	if s.Leaders != nil {
 		r.Leaders = s.Leaders

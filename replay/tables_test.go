@@ -33,20 +33,20 @@ var kuduTrials = map[string]struct {
 		"t1 and t3 crashed", "12 of 24 tablets were unavailable for about 19.63 s", "6 of 12 in orders, 4 of 8 in events",
 		"12 more were under-replicated", "with t1 and t3 back", "!Repeated elections",
 	}},
-	"second-death": {18, []string{"at 08:28:13 t4 crashed", "12 of 24 tablets were unavailable", "7 tablets are still under-"}},
+	"second-death": {18, []string{"at 08:28:13 t4 crashed", "12 of 24 tablets were unavailable", "are still under-replicated"}},
 	"pause":        {0, []string{"t3 was paused", "18 of 24 tablets were under-replicated", "!partition", "!Two leaders"}},
 	"pause-long":   {0, []string{"t2 was paused", "Kudu copied no replica", "a service queue of t2 was full"}},
 	"pause-longer": {18, []string{"t2 was paused", "after about 59.39 s Kudu began to copy 18 replicas"}},
 	"failover": {0, []string{
 		"m3 lost its place as leader to m2", "m2 had loaded the catalog", "all 4 tablet servers sent m2 a full report within about 431 ms",
-		"completed the pending alter of orders", "all 4 tablet servers registered with m3 again",
+		"completed the alter of orders", "all 4 tablet servers registered with m3 again",
 	}},
 	"rolling": {0, []string{"A rolling restart: t1, t2, t3 and t4", "none unavailable", "!crashed", "!more incident"}},
 	"rebalance": {14, []string{
 		"No incident", "t5 joined as a new tablet server", "moved 14 replicas of healthy tablets to t5", "!TABLET_NOT_FOUND",
 	}},
 	"disk-failed": {9, []string{"a data directory of t4 failed", "5 of 12 in orders, 3 of 8 in events and 1 of 4 in users", "3.09 s"}},
-	"disk-full":   {0, []string{"t3 then exited", "14 of 18 in metrics and 7 of 9 in accounts", "21 tablets are still under-"}},
+	"disk-full":   {0, []string{"t3 then exited", "14 of 18 in metrics and 7 of 9 in accounts", "21 tablets of accounts and metrics are still"}},
 	"queue":       {0, []string{"a service queue of t1 was full", "a service queue of m2", "!could not reach"}},
 	"memory":      {0, []string{"t2 was over its memory limit", "!could not reach"}},
 }

@@ -69,6 +69,7 @@ func summarizeReplay(w io.Writer, m *replay.Import, o replay.Options) {
 		say(w, "%s\n", line)
 	}
 	writeTimelines(w, r)
+	writeEndStates(w, r)
 	writeWithheld(w, r)
 	say(w, "\n%s\n", readWords(r))
 	for _, limit := range r.Limits {

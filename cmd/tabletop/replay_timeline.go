@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"tabletop/replay/report"
@@ -53,4 +54,19 @@ func writeWithheld(w io.Writer, r report.Report) {
 		}
 	}
 	held(w, shown)
+}
+
+// writeEndStates says how each cluster stands when its logs end, unless the summary has.
+func writeEndStates(w io.Writer, r report.Report) {
+	for _, end := range r.AtEnd {
+		told := slices.ContainsFunc(r.Summary, func(line string) bool { return strings.Contains(line, end.Text) })
+		hasServers := slices.ContainsFunc(r.Nodes, func(n report.Node) bool { return n.Cluster == end.Cluster })
+		switch {
+		case told || !hasServers:
+		case r.Clusters > 1:
+			say(w, "\nCluster %d: %s\n", end.Cluster, end.Text)
+		default:
+			say(w, "\n%s\n", end.Text)
+		}
+	}
 }

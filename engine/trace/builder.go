@@ -197,6 +197,11 @@ func (b *Builder) ForgetField(n NodeID, g GroupID, f Field) {
 	}
 }
 
+// ForgetProcess records that it is no longer known whether a node's process runs.
+func (b *Builder) ForgetProcess(n NodeID) {
+	b.change(Change{Node: n, Field: FieldProcess, Forget: true})
+}
+
 // SetProcess records a new process state, caused by the last event.
 func (b *Builder) SetProcess(n NodeID, p Process) {
 	b.change(Change{Node: n, Field: FieldProcess, Value: uint64(p)})

@@ -100,11 +100,11 @@ func TestReadLimits(t *testing.T) {
 	require.ErrorContains(t, err, "line 1: node 2: expected a cluster less than 65535")
 
 	var cells strings.Builder
-	for i := range 1<<15 + 1 {
+	for i := range 1<<16 + 1 {
 		fmt.Fprintf(&cells, `,{"field":"cell","shelf":"disk","key":"%d","value":""}`, i)
 	}
 	_, err = trace.Read(strings.NewReader(header + `{"at":1,"kind":"note","node":"A","changes":[` + cells.String()[1:] + `]}`))
-	require.ErrorContains(t, err, "line 2: change 32769: expected at most 32768")
+	require.ErrorContains(t, err, "line 2: change 65537: expected at most 65536")
 }
 
 func TestWriteReportsTheWriter(t *testing.T) {

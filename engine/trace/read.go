@@ -37,7 +37,7 @@ func Begins(text []byte) bool {
 
 // maxHeld bounds how many groups and cells of one node a file may set: every one of them is looked at again whenever
 // another is added.
-const maxHeld = 1 << 15
+const maxHeld = 1 << 16
 
 // LineError is a line of a file that breaks a rule of the format.
 type LineError struct {

@@ -10,6 +10,8 @@ type config struct {
 	addresses      string // uuid=host:port …
 	index          uint64 // of its entry in the log; 0 for the first one, which has none
 	whole          bool   // its text has an end
+	replacing      bool   // a member is marked to be replaced
+	unsafe         bool   // it was forced, or descends from one that was
 	text           string // what it was read from
 }
 
@@ -68,6 +70,8 @@ func (p *parser) readConfig(m *cursor, c *config) bool {
 				return false
 			}
 			c.index = n
+		case m.lit("unsafe_config_change: true"):
+			c.unsafe = true
 		case m.lit("OBSOLETE_local: "), m.lit("local: "), m.lit("unsafe_config_change: "):
 			if _, ok := m.id(); !ok {
 				return false
@@ -90,6 +94,7 @@ func (p *parser) readPeer(m *cursor, c *config, addresses []byte) []byte {
 		return nil
 	}
 	id := p.intern(peer.id)
+	c.replacing = c.replacing || peer.replace
 	if peer.voter {
 		c.voters = append(c.voters, id)
 	} else {
@@ -104,7 +109,7 @@ func (p *parser) readPeer(m *cursor, c *config, addresses []byte) []byte {
 // peer is a RaftPeerPB.
 type peer struct {
 	id, host, port []byte
-	voter          bool
+	voter, replace bool
 }
 
 func (r *peer) address() []byte {
@@ -127,6 +132,8 @@ func (r *peer) read(m *cursor) bool {
 			var kind []byte
 			kind, ok = m.id()
 			r.voter = string(kind) == "VOTER"
+		case m.lit("replace: true"):
+			r.replace = true
 		case m.lit("host: "):
 			r.host, ok = m.quoted()
 		case m.lit("port: "):
@@ -188,6 +195,7 @@ func (p *parser) membersOf(c *config, told bool) {
 	}
 	st := p.statement(text.Members)
 	st.Yes, st.No, st.Text, st.Index, st.Told = c.voters, c.others, c.addresses, c.index, told
+	st.Replacing = c.replacing
 	p.add(st)
 }
 

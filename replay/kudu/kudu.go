@@ -32,6 +32,7 @@ package kudu
 import (
 	"bytes"
 	"cmp"
+	"regexp"
 
 	"tabletop/replay/internal/clean"
 	"tabletop/replay/internal/message"
@@ -279,6 +280,7 @@ func withoutReplica(msg []byte) []byte {
 // How the lines begin that say something without a header.
 const (
 	fileCreated = "Log file created at: "
+	signalled   = "*** SIG"
 	noSuchTable = `Bad status: Not found: Unable to open table: the table does not exist: table_name: "`
 )
 
@@ -294,6 +296,7 @@ func (p *parser) preamble(line []byte) {
 		}
 	}
 	p.answered(line)
+	p.signalled(line)
 	p.cut = p.scan.Cut()
 	p.counted()
 }
@@ -327,6 +330,8 @@ func (p *parser) say() {
 		p.dies("fatal: ")
 	case p.h.severity == 'E' && s.main:
 		p.dies("")
+	case p.h.severity == 'W' && s.says != nil:
+		p.answersAsOther()
 	}
 }
 
@@ -341,9 +346,24 @@ func (p *parser) dull(m cursor, n int) {
 
 func (p *parser) dies(how string) {
 	st := p.statement(text.Dies)
-	st.Text = p.Keep(text.WithoutMiddle(append([]byte(how), p.h.msg...), maxText))
+	st.Text = p.Keep(text.WithoutMiddle(append([]byte(how), withoutDump(withoutReplica(p.h.msg))...), maxText))
 	p.add(st)
 }
+
+// withoutDump returns an error without the last sentences, if those only list identities.
+func withoutDump(msg []byte) []byte {
+	at := anyUUID.FindIndex(msg)
+	if at == nil {
+		return msg
+	}
+	end := bytes.LastIndex(msg[:at[0]], []byte(". "))
+	if end < 0 || bytes.Contains(msg[end:], []byte("rror")) {
+		return msg
+	}
+	return msg[:end]
+}
+
+var anyUUID = regexp.MustCompile(`[\["][0-9a-f]{32}`)
 
 // statement returns a statement of the line that the parser is at.
 func (p *parser) statement(k text.Kind) text.Statement {
@@ -351,13 +371,21 @@ func (p *parser) statement(k text.Kind) text.Statement {
 		Node: p.node, Group: p.group, Length: -1}
 }
 
-func (p *parser) add(st text.Statement) { p.sink.State(st) }
+// toolID is the name under which the command-line tool poses as a leader when it forces a configuration.
+const toolID = "kudu-tools"
+
+func (p *parser) add(st text.Statement) {
+	if st.Peer == toolID {
+		st.Peer = ""
+	}
+	p.sink.State(st)
+}
 
 // State adds a statement of the line that the parser is at, of the replica that its prefix names unless the statement does.
 func (p *parser) State(st says) {
 	st.At, st.Offset, st.Line, st.Writer, st.Key = p.h.at, p.offset, p.number, p.writer, p.key
 	st.Node, st.Group = cmp.Or(st.Node, p.node), cmp.Or(st.Group, p.group)
-	p.sink.State(st)
+	p.add(st)
 }
 
 // Field returns nil: glog's lines have none.
@@ -387,7 +415,8 @@ func (p *parser) body() []byte {
 
 // mute reports whether lines without a header are whole, and none of those that preamble takes in.
 func mute(lines []byte) bool {
-	return bytes.HasSuffix(lines, []byte{'\n'}) && !bytes.Contains(lines, []byte(fileCreated)) && !bytes.Contains(lines, []byte(noSuchTable))
+	return bytes.HasSuffix(lines, []byte{'\n'}) && !bytes.Contains(lines, []byte(fileCreated)) && !bytes.Contains(lines, []byte(noSuchTable)) &&
+		!bytes.Contains(lines, []byte(signalled))
 }
 
 // bodyLine returns what stands behind words at the beginning of one of the first lines of the body.

@@ -20,7 +20,7 @@ func (p *parser) sysCatalog(m cursor) {
 }
 
 var sysCatalogMessages = syntax.Table(
-	row(known, says{Kind: text.LeaderIs, Text: "New leader"}, "SysCatalogTable state changed. Reason: New leader*. Latest consensus state: *").Then((*parser).stateChanged),
+	row(known, says{Kind: text.LeaderIs, Text: text.NewLeader}, "SysCatalogTable state changed. Reason: New leader*. Latest consensus state: *").Then((*parser).stateChanged),
 	row(known, says{Kind: text.LeaderIs}, "SysCatalogTable state changed. Reason: <text>. Latest consensus state: *").Then((*parser).stateChanged),
 	row(known, says{}, "SysCatalogTable state changed. Reason: *").Then((*parser).cutShort),
 	row(known, says{Kind: text.RoleIs, Role: trace.Leader}, "This master's current role is: LEADER*"),
@@ -46,7 +46,9 @@ func (p *parser) catalogManager(m cursor) {
 	case p.h.severity == 'W' && message.Contains(m.b, text.FailedChange): // "Aborted: an error occurred while updating the sys-catalog: …", with any status
 		p.State(says{Text: p.Keep(m.b), Length: -1})
 	case !bytes.HasPrefix(m.b, []byte("T ")):
-		_ = catalogMessages.Read(p, m.b) || loaderMessages.Read(p, m.b)
+		if !catalogMessages.Read(p, m.b) && !loaderMessages.Read(p, m.b) {
+			p.inTable(says{Kind: text.Called, Length: -1})
+		}
 	case !p.who(&m):
 	case m.lit(reportedState):
 		p.reported(whole, m)
@@ -69,16 +71,23 @@ var catalogMessages = syntax.Table(
 	row(known, says{Text: text.LoadsCatalog}, "Loading table and tablet metadata into memory*"),
 	row(known, says{Reason: text.ReasonCatalogLoaded, Text: "has loaded the catalog"}, "Initializing in-progress tserver states*"),
 	row(known, says{Text: "initiated: $1 master"}, "Initiating ChangeConfig request to <id> master <address>*"),
-	row(known, says{Text: "completed: $1 master"}, "Successfully completed master ChangeConfig request to <id> master <address>*"),
+	row(known, says{Reason: text.ReasonMasterAdded, Text: "completed: add master"},
+		"Successfully completed master ChangeConfig request to add master <address>*"),
+	row(known, says{Reason: text.ReasonMasterRemoved, Text: "completed: remove master"},
+		"Successfully completed master ChangeConfig request to remove master <address>*"),
 	row(known, says{Text: "failed: $1 master"}, "ChangeConfig request failed to <id> master <address>*"),
+	row(known, says{Reason: text.ReasonNoSpareServer, Text: "finds no server for a new replica"},
+		"ChangeConfig:*no extra replica candidate found for tablet <group>*",
+		"*no extra replica candidate found for tablet <group>*").Then((*parser).withTable),
 	row(known, says{Text: "$0"}, "ChangeConfig:* RPC for tablet <group>*"),
 	row(known, says{}, "TS <peer><at><:|><text>").Then(func(p *parser, st says) {
+		if bytes.HasSuffix(p.h.msg, []byte("successfully deleted")) {
+			st.Reason = text.ReasonPeerAnswers
+		}
 		if st.PeerAddress != "" {
 			p.withTable(st)
 		}
 	}),
-	row(known, says{Reason: text.ReasonNoSpareServer, Text: "finds no server for a new replica"},
-		"*no extra replica candidate found for tablet <group>*").Then((*parser).withTable),
 )
 
 // loaderMessages are those of tablet_loader.cc, which catalog_manager.cc wrote in older releases.
@@ -95,23 +104,30 @@ func (p *parser) withTable(st says) {
 // inTable reads "tablet 5e1f… (table orders [id=959d…])", which a server writes as "(DEFAULT_TABLE table=orders [id=…".
 func (p *parser) inTable(st says) {
 	m := cursor{p.h.msg, p.Open}
-	if !m.skip("tablet ") {
+	for m.skip("tablet ") {
+		id, ok := p.identity(&m)
+		if !ok || !m.lit(" (") || !m.skip("table") || !m.lit("=") && !m.lit(" ") {
+			continue
+		}
+		st.Group = id
+		p.namesTable(st, m)
 		return
 	}
-	id, ok := p.identity(&m)
-	if !ok || !m.lit(" (") || !m.skip("table") || !m.lit("=") && !m.lit(" ") {
-		return
-	}
-	if name, whole := m.to(" [id="); whole {
-		table, _ := m.id()
-		st.Group, st.Text, st.Index = id, p.intern(named(name)), message.Hash(0, table)
+}
+
+// namesTable reads "orders [id=959d…]". The statement's Index stands for the id.
+func (p *parser) namesTable(st says, m cursor) {
+	name, whole := m.to(" [id=")
+	table, ok := m.id()
+	if whole && ok {
+		st.Text, st.Index = p.intern(named(name)), message.Hash(0, table)
 		p.State(st)
 	}
 }
 
 // leaderMessages are the master's own lines with a prefix.
 var leaderMessages = syntax.Table(
-	row(known, says{Text: text.DeletesTablet + "$2"}, ": Sending DeleteTablet* tablet <id>*"),
+	row(known, says{Text: text.DeletesTablet + "$2"}, ": Sending DeleteTablet for * of tablet <id>*"),
 	row(known, says{Kind: text.Catalog, Text: "altered "}, ": * alter complete (version <index>*").Then((*parser).ofTable),
 )
 
@@ -123,6 +139,9 @@ func (p *parser) ofTable(st says) {
 	}
 	st.Text = p.Keep(append([]byte(st.Text), named(name)...))
 	p.State(st)
+	if st.Kind == text.Catalog { // after a rename, no line about a tablet need have the new name
+		p.namesTable(says{Kind: text.Called, Group: trace.SysCatalog, Length: -1}, cursor{b: p.Values[1]})
+	}
 }
 
 // named returns as much of a table's name as every line about the table shows.
@@ -222,8 +241,10 @@ func (p *parser) reported(whole, m cursor) {
 func (p *parser) placed(diff []byte, c *config) {
 	st := p.statement(text.Note)
 	st.Node, st.Text, st.Yes, st.No = "", text.Placed, c.voters, c.others
+	st.Peer, st.Index, st.Replacing = p.node, c.index, c.replacing
+	st.Unsafe = c.unsafe && bytes.Count(diff, []byte(" evicted")) > 1 // any other change takes one member at a time
 	if bytes.HasPrefix(diff, []byte("term changed from 0 to ")) && bytes.Contains(diff, []byte("leader changed from <none> to ")) {
-		st.Peer, st.Text = p.node, text.Runs
+		st.Text = text.Runs
 	}
 	p.add(st)
 }
@@ -238,6 +259,8 @@ var serviceMessages = syntax.Table(
 	row(known, says{}, voteRequest+"*").Then((*parser).cutShort),
 	row(known, says{Reason: text.ReasonCreatesReplica, Text: "creates a tablet$2"},
 		"Processing CreateTablet for tablet <group>*").Then((*parser).withTable),
+	row(known, says{Reason: text.ReasonTableDropped, Text: "deletes a tablet$2(Table deleted$3"},
+		"Processing DeleteTablet for tablet <group>*(Table deleted*"),
 	row(known, says{Text: "deletes a tablet$2"}, "Processing DeleteTablet for tablet <group>*"),
 	row(known, says{Text: "asked to start an election"}, "Received Run Leader Election RPC*"),
 	row(known, says{Text: "asked to step down"}, "Received LeaderStepDown RPC*"),

@@ -35,6 +35,9 @@ func (p *parser) opened(st says) {
 
 // starts states the start of a process, with its version if its flags do not fill the message.
 func (p *parser) starts(st says) {
+	if _, byTool := p.bodyLine("--master_address_add_new_master="); byTool {
+		st.Reason = text.ReasonStartedByTool
+	}
 	version, whole := p.bodyLine("kudu ")
 	if whole {
 		st.Text = p.Keep(append([]byte(st.Text+", Kudu "), version...))
@@ -44,6 +47,45 @@ func (p *parser) starts(st says) {
 		timers.Reason, timers.Index = text.ReasonConfigured, uint64(beat)
 		timers.Length = int64(math.Round(beat * p.flagValue("--leader_failure_max_missed_heartbeat_periods=", 3)))
 		p.add(timers)
+	}
+}
+
+// signalled reads what a process writes to standard error as a signal ends it: "*** SIGSEGV (@0x100e) received by PID".
+// The line has no time, so it gets that of the last header.
+func (p *parser) signalled(line []byte) {
+	m := cursor{b: line}
+	if !m.lit(signalled) || p.sink.Headers == 0 {
+		return
+	}
+	name, ok := m.id()
+	if !ok || !m.skip(" received by PID ") {
+		return
+	}
+	p.add(says{
+		At:      p.sink.Latest(),
+		Undated: true,
+		Offset:  p.offset,
+		Line:    p.number,
+		Key:     message.Hash(0, line),
+		Length:  -1,
+		Reason:  text.ReasonSignal,
+		Text:    "SIG" + string(name),
+	})
+}
+
+// answersAsOther reads the error of a server that is called by a UUID which it does not have. Both sides may log it.
+func (p *parser) answersAsOther() {
+	m := cursor{p.h.msg, p.Open}
+	if !m.skip("Wrong destination UUID requested. Local UUID: ") {
+		return
+	}
+	has, ok := p.identity(&m)
+	if !ok || !m.lit(". Requested UUID: ") {
+		return
+	}
+	called, ok := p.identity(&m)
+	if ok {
+		p.State(says{Kind: text.Moved, Reason: text.ReasonAnswersAsOther, Peer: has, Yes: []string{called}, Length: -1})
 	}
 }
 
@@ -81,7 +123,7 @@ var tabletMessages = syntax.Table(
 	row(known, says{Reason: text.ReasonServesCopy, Text: "$0"},
 		"Beginning new tablet copy session on tablet <group> from peer <peer>*"),
 	row(known, says{Reason: text.ReasonServedCopy, Text: "$0"},
-		"ending tablet copy session * on tablet <group> with peer <peer>*"),
+		"<e|E>nding tablet copy session * on tablet <group> with peer <peer>*"),
 )
 
 // storageMessages tell of directories and log segments that cannot be used. The torn end of the last segment is no failure, and has other words.

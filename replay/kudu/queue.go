@@ -1,6 +1,7 @@
 package kudu
 
 import (
+	"bytes"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -22,14 +23,17 @@ var queueMessages = syntax.Table(
 	row(known, says{}, "Queue going to NON_LEADER mode.*").Then((*parser).queue),
 	row(known, says{Kind: text.PeerSilent}, "Leader has been unable to successfully communicate with peer <peer>* (<length>*",
 		"Leader has been unable to successfully communicate with peer <peer>*"),
-	row(known, says{Text: "connected to new peer"}, "Connected to new peer"+tracked).Then((*parser).tracked),
-	row(known, says{Text: "peer's log does not match"}, "Got LMP mismatch error from peer"+tracked).Then((*parser).tracked),
+	row(known, says{Reason: text.ReasonPeerAnswers, Text: "connected to new peer"},
+		"Connected to new peer"+tracked).Then((*parser).tracked),
+	row(known, says{Reason: text.ReasonPeerAnswers, Text: "peer's log does not match"},
+		"Got LMP mismatch error from peer"+tracked).Then((*parser).tracked),
 	row(known, says{Kind: text.HearsTerm}, "Peer responded invalid term"+tracked).Then((*parser).tracked),
 	row(known, says{Text: "peer needs a copy of the tablet"}, "Peer needs tablet copy"+tracked).Then((*parser).tracked),
 	row(known, says{}, "Peer <responded invalid term|needs tablet copy>: *").Skip(),
 	row(known, says{Reason: text.ReasonPeerReplicaFailed, Text: "peer has failed"},
 		"The tablet replica hosted on peer <peer> has failed*"),
-	row(known, says{Text: "peer$2"}, "<Peer|The logs necessary to catch up peer|The tablet replica hosted on peer> <peer>*"),
+	row(known, says{Reason: text.ReasonLogCollected, Text: "peer$2"}, "The logs necessary to catch up peer <peer>*"),
+	row(known, says{Text: "peer$2"}, "<Peer|The tablet replica hosted on peer> <peer>*"),
 )
 
 func (p *parser) queue(st says) {
@@ -56,8 +60,16 @@ const unsent = " -> Peer <peer><at>: Couldn't send request to peer "
 
 var peerMessages = syntax.Table(
 	row(known, says{Kind: text.Unreachable}, "Error getting permanent uuid from config peer <address><why>"),
+	// The error code is that of the last answer, and stays when no more come.
+	row(known, says{Kind: text.Unreachable}, unsent+"*Error code: *. Status: <Network error|Timed out>: *").Then(func(p *parser, st says) {
+		_, status, _ := bytes.Cut(p.Values[0], []byte(". Status: "))
+		p.why(&st, status)
+		p.State(st)
+	}),
 	row(known, says{Kind: text.Unreachable, Reason: text.ReasonReplicaAbsent, Text: "error: TABLET_NOT_$4"},
 		unsent+"*Error code: TABLET_NOT_<id>*"),
+	row(known, says{Kind: text.Unreachable, Reason: text.ReasonReplicaAbsent, Text: "error: WRONG_SERVER_UUID"},
+		unsent+"*Error code: WRONG_SERVER_UUID*"),
 	row(known, says{Kind: text.Unreachable, Text: "error: $4"}, unsent+"*Error code: <id>*"),
 	row(known, says{Kind: text.Unreachable}, unsent+"*Status: <why>", unsent+"<id><why>"),
 	row(known, says{Text: "unable to start tablet copy on peer: $3"}, " -> Peer <peer>*: <u|U>nable to start Tablet Copy on peer: *"),

@@ -134,9 +134,15 @@ var raftMessages = syntax.Table(
 
 	row(known, says{Reason: text.ReasonMemoryLimit, Text: "$0"}, "Rejecting consensus request: Soft memory limit exceeded*"),
 	row(known, says{Kind: text.RefusesOld}, "Rejecting Update request from peer <peer> for earlier term <term>. Current term is <index>*"),
-	row(known, says{Text: "refuses an update: log matching property violated"}, "Refusing update from remote peer <peer>: Log matching property violated*"),
+	row(known, says{Reason: text.ReasonPeerAnswers, Text: "refuses an update: log matching property violated"},
+		"Refusing update from remote peer <peer>: Log matching property violated*"),
 	row(known, says{Text: "signals the peer to start an election"}, "Signalling peer <peer>*"),
 	row(known, says{Text: "received request to $1"}, "Received request to *"),
+	row(known, says{Unsafe: true, Text: "an operator forces a new configuration"},
+		"PROCEEDING WITH UNSAFE CONFIG CHANGE ON THIS SERVER, COMMITTED CONFIG: *NEW CONFIG: *").Then(func(p *parser, st says) {
+		p.members(cursor{b: p.Values[1]}, false)
+		p.State(st)
+	}),
 )
 
 // becomes takes the term from the prefix, and whether the replica is a learner.

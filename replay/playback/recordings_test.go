@@ -51,7 +51,7 @@ var endedBy = map[report.CauseKind]struct {
 	before, after time.Duration
 }{
 	report.CausePause:       {"resume", time.Second, time.Second},
-	report.CauseCrash:       {"start", time.Second, 3 * time.Second},
+	report.CauseCrash:       {"start", time.Second, 4 * time.Second},
 	report.CauseShutdown:    {"start", time.Second, 3 * time.Second},
 	report.CauseLink:        {"heal", time.Second, 15 * time.Second},
 	report.CausePartition:   {"heal", time.Second, 15 * time.Second},

@@ -99,6 +99,7 @@ type Cause struct {
 	Candidates []CauseKind `json:"candidates,omitempty"`
 	// Injected says that Jepsen's nemesis did it. A node that no log knows is given by the nemesis's name for it.
 	Injected bool `json:"injected,omitempty"`
+	Wiped    bool `json:"wiped,omitempty"` // its node came back with an empty disk
 	// Parts are the faults of an incident that has several, each with its own nodes and times. The fields above are then those of the one
 	// that decided, with the nodes and times of all of its kind.
 	Parts []Cause `json:"parts,omitempty"`

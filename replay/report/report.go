@@ -23,6 +23,7 @@ import (
 type Report struct {
 	Summary   []string   `json:"summary"`   // the answer in at most six lines
 	Incidents []Incident `json:"incidents"` // in order of time; empty for a healthy cluster
+	AtEnd     []EndState `json:"at_end"`    // of each cluster
 	Files     []File     `json:"files"`
 	Clusters  int        `json:"clusters"`
 	Nodes     []Node     `json:"nodes"`
@@ -48,6 +49,15 @@ type Report struct {
 	Caveats        []Caveat    `json:"caveats,omitempty"`
 	Events         int         `json:"events"`
 	TraceHash      string      `json:"trace_hash"`
+}
+
+// EndState is how a cluster stands when its logs end, whatever time was asked for.
+type EndState struct {
+	Cluster    int      `json:"cluster"`
+	Leader     *string  `json:"leader"`     // the id of a node, of Kudu a master; nil if none is known to lead
+	Leaderless *bool    `json:"leaderless"` // nil where the logs cannot tell, and without raft
+	Down       []string `json:"down"`       // the nodes whose processes have ended
+	Text       string   `json:"text"`
 }
 
 // Stall is a step of Raft that did not happen although the network allowed it.

@@ -43,6 +43,7 @@ func (r *Report) Within(since, until *int64, end int64) {
 	for i := range r.Tables {
 		health := &r.Tables[i].Health
 		*health = slices.DeleteFunc(*health, func(h TableHealth) bool { return !shows(h.From, h.To) })
+		r.Tables[i].Unknown = slices.DeleteFunc(r.Tables[i].Unknown, func(u Interval) bool { return !shows(u.From, u.To) })
 	}
 	r.Copies = slices.DeleteFunc(r.Copies, func(c Copy) bool { return !shows(c.From, cmp.Or(c.To, &c.From)) })
 	places := map[int]int{} // of the findings that stay
@@ -85,6 +86,9 @@ func (r *Report) times() (all []*string) {
 	for _, table := range r.Tables {
 		for i := range table.Health {
 			all = append(all, &table.Health[i].From, table.Health[i].To)
+		}
+		for i := range table.Unknown {
+			all = append(all, &table.Unknown[i].From, table.Unknown[i].To)
 		}
 	}
 	for i := range r.Copies {

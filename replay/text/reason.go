@@ -148,6 +148,16 @@ const (
 	ReasonCatalogLoaded
 	ReasonNoSpareServer // a master finds no server for a new replica of Group
 	ReasonLoadsTablet   // of Called: a master loads its whole catalog
+
+	ReasonPeerAnswers    // Note: Peer has answered, or has called
+	ReasonLogCollected   // Note: the leader no longer has the entries that Peer needs
+	ReasonMasterAdded    // Note: Peer was added to the masters
+	ReasonMasterRemoved  // Note: Peer was removed from them
+	ReasonTableDropped   // Note: the table of Group was dropped
+	ReasonCallerGone     // Warning: a caller had given up by the time that its connection was served
+	ReasonSignal         // Note: the process is ended by the signal Text
+	ReasonStartedByTool  // of Start: `kudu master add` runs this process, and stops it when it has caught up
+	ReasonAnswersAsOther // of Moved: a call to Yes was answered by Peer
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

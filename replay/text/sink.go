@@ -11,6 +11,8 @@ type Sink struct {
 	Statements []Statement
 	// Profile is that of the system that wrote the lines.
 	Profile Profile
+	// Previous is the piece before this one of a rotated log, nil for none. It is set for Profile.Complete.
+	Previous *Sink
 	// Lines counts all lines, Headers those that the dialect knows as its own, Cut those that had no end or were too long.
 	Lines, Headers, Cut int
 	// Yearless says that the stamps lie in the year 0, Zoned that they carry a zone, Local that some of them do not.

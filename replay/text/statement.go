@@ -57,6 +57,10 @@ type Statement struct {
 	Undated bool
 	// Now says that the role begins with this line; without it RoleIs tells only what the role is.
 	Now bool
+	// Replacing says that a configuration marks a member to be replaced, as an operator's move of a replica does.
+	Replacing bool
+	// Unsafe says that an operator has just forced a configuration on Group, without a majority.
+	Unsafe bool
 	// Ahead is how many entries a voter's log has beyond the candidate's, up to 255, where both end in the same term.
 	Ahead uint8
 	Won   bool // the election was won, the vote was granted
@@ -106,6 +110,9 @@ const (
 	Unreplied   = "timed out (SENT)"              // it was sent the call in time
 	Unanswered  = "connected, but not answered"   // its machine accepts connections, and its process says nothing on them: it stands still
 )
+
+// NewLeader is the text of a LeaderIs in which a master of Kudu has just heard from Peer.
+const NewLeader = "New leader"
 
 // Led is why a voter of Kudu denies its vote who still has a leader.
 const Led = "a leader is believed to be alive"

@@ -203,6 +203,7 @@ var causes = []struct {
 	{ReasonCertificate, []string{"x509: ", "tls: ", "certificate verify failed", "certificate expired", "sslhandshakeexception", "ssl handshake",
 		"tls handshake error", "certpathvalidatorexception", "certificateexpiredexception"}},
 	{ReasonClockDifference, []string{"clock drift", "clock difference", "clock skew", "clock considered unsynchronized", "clock unsynchronized"}},
+	{ReasonCallerGone, []string{"blockingwrite error: write error: broken pipe"}},
 	{ReasonExpelled, []string{"permanently removed from the cluster"}},
 	{ReasonOtherCluster, []string{"cluster id mismatch", "clustername mismatch"}},
 	{ReasonCorrupt, []string{"etcdserver: corrupt cluster"}},

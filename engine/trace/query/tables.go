@@ -13,6 +13,7 @@ type TableCounts struct {
 	Since                        trace.EventID
 	Tablets                      int // that the trace shows
 	UnderReplicated, Unavailable int
+	Unknown                      int
 }
 
 // Health returns that of the table's worst tablet.
@@ -31,6 +32,9 @@ func (c *TableCounts) add(s TabletStatus, n int) {
 		return
 	}
 	c.Tablets += n
+	if s.Unknown {
+		c.Unknown += n
+	}
 	switch s.Health {
 	case UnderReplicated:
 		c.UnderReplicated += n
@@ -48,6 +52,8 @@ type TableHistory struct {
 	// Size is how many tablets it had at most. Unless SizeKnown, it may have had more, of which no log tells.
 	Size      int
 	SizeKnown bool
+	// AtLeast says that more of its tablets may have suffered than Counts has.
+	AtLeast bool
 
 	unseen int // of Size, the tablets that the trace never shows
 }
@@ -109,6 +115,7 @@ func (h *TableHistory) count() {
 	for _, tablet := range h.Tablets {
 		h.Size = max(h.Size, tablet.tableSize)
 		h.SizeKnown = h.SizeKnown || tablet.tableSize > 0 || tablet.Number > 0
+		h.AtLeast = h.AtLeast || tablet.incomplete
 		var before TabletStatus
 		for _, s := range tablet.Statuses {
 			step := TableCounts{Since: s.Since}
@@ -127,6 +134,7 @@ func (h *TableHistory) count() {
 		now.Tablets += step.Tablets
 		now.UnderReplicated += step.UnderReplicated
 		now.Unavailable += step.Unavailable
+		now.Unknown += step.Unknown
 		if i+1 < len(steps) && steps[i+1].Since == step.Since || now == last {
 			continue
 		}
@@ -134,5 +142,6 @@ func (h *TableHistory) count() {
 		h.Counts, last = append(h.Counts, now), now
 		h.Size = max(h.Size, now.Tablets)
 	}
+	h.AtLeast = h.AtLeast || !h.SizeKnown
 	h.unseen = max(0, h.Size-len(h.Tablets))
 }

@@ -24,8 +24,8 @@ type tabletReader struct {
 	names     map[string]vocab.TabletName
 	byNode    map[string]trace.NodeID // by cluster and name, and by cluster and id
 	nodesRead int
-	processes map[trace.NodeID]trace.Process
-	unreached map[trace.NodeID]bool
+	processes map[trace.NodeID]ReplicaStatus // what each server's process makes of its replicas
+	unreached map[trace.NodeID]ReplicaStatus // and what the logs of the others do
 	hosted    map[trace.NodeID][]*tabletState
 	changed   []*tabletState // by the event at hand
 	offered   []offer        // likewise
@@ -54,12 +54,13 @@ type offer struct {
 
 // holder is a server that has, had or should have a replica.
 type holder struct {
-	server trace.NodeID
-	phase  vocab.ReplicaPhase // empty if no cell tells
-	role   trace.Role
-	term   uint64
-	config tabletConfig // from logs
-	copy   *TabletCopy  // that is under way
+	server   trace.NodeID
+	phase    vocab.ReplicaPhase // empty if no cell tells
+	unlogged bool               // only others tell of it
+	role     trace.Role
+	term     uint64
+	config   tabletConfig // from logs
+	copy     *TabletCopy  // that is under way
 }
 
 func newTabletReader() *tabletReader {
@@ -69,8 +70,8 @@ func newTabletReader() *tabletReader {
 		byID:      map[string]*tabletState{},
 		names:     map[string]vocab.TabletName{},
 		byNode:    map[string]trace.NodeID{},
-		processes: map[trace.NodeID]trace.Process{},
-		unreached: map[trace.NodeID]bool{},
+		processes: map[trace.NodeID]ReplicaStatus{},
+		unreached: map[trace.NodeID]ReplicaStatus{},
 		hosted:    map[trace.NodeID][]*tabletState{},
 	}
 }
@@ -164,7 +165,7 @@ func (r *tabletReader) beginCopy(t *tabletState, h *holder, source trace.NodeID,
 func (r *tabletReader) readChange(c trace.Change) {
 	switch c.Field {
 	case trace.FieldProcess:
-		r.processes[c.Node] = trace.Process(c.Value)
+		r.processes[c.Node] = processStatus(c)
 		r.touchAll(c.Node)
 	case trace.FieldRole, trace.FieldTerm:
 		t := r.tablet(c.Node, c.Group)
@@ -181,10 +182,32 @@ func (r *tabletReader) readChange(c trace.Change) {
 		if c.Shelf == trace.Disk {
 			r.readCell(c)
 		} else if c.Group == 0 && r.t.Text(c.Key) == vocab.KeyUnreached {
-			r.unreached[c.Node] = c.Field == trace.FieldCell
+			r.unreached[c.Node] = r.reachStatus(c)
 			r.touchAll(c.Node)
 		}
 	}
+}
+
+func processStatus(c trace.Change) ReplicaStatus {
+	switch {
+	case c.Forget:
+		return ServerUnknown
+	case trace.Process(c.Value) == trace.Crashed:
+		return ServerDown
+	case trace.Process(c.Value) == trace.Paused:
+		return ServerPaused
+	}
+	return ReplicaRuns
+}
+
+func (r *tabletReader) reachStatus(c trace.Change) ReplicaStatus {
+	switch {
+	case c.Field == trace.FieldCellGone:
+		return ReplicaRuns
+	case r.t.Text(trace.StringID(c.Value)) == vocab.PerhapsBack:
+		return ServerUnknown
+	}
+	return ServerUnreached
 }
 
 func (r *tabletReader) readCell(c trace.Change) {
@@ -209,7 +232,11 @@ func (r *tabletReader) readCell(c trace.Change) {
 	case vocab.KeyTable:
 		if table, ok := vocab.ParseTableOf(text); ok {
 			t.Table, t.tableSize, r.tables = table.Name, table.Tablets, nil
+			t.incomplete = table.Incomplete
 		}
+	case vocab.KeyDropped:
+		t.deleted = true
+		r.touch(t)
 	case vocab.KeyConfig:
 		if config, ok := vocab.ParseConfig(text); ok {
 			r.adopt(t, r.configOf(t, config))
@@ -240,7 +267,7 @@ func (r *tabletReader) readReplica(t *tabletState, c trace.Change, text string) 
 	h, state := r.holder(t, c.Node), vocab.ParseReplicaState(text)
 	if c.Field == trace.FieldCellGone {
 		state.Phase = vocab.ReplicaTombstone
-		if e := &r.t.Events[c.Event]; e.Kind == trace.Wipe && e.Group == 0 { // lost with its disk, and not deleted
+		if e := &r.t.Events[c.Event]; (e.Kind == trace.Wipe || e.Kind == trace.Crash) && e.Group == 0 { // lost with its disk, and not deleted
 			state.Phase = vocab.ReplicaFailed
 		}
 	}
@@ -253,7 +280,7 @@ func (r *tabletReader) readReplica(t *tabletState, c trace.Change, text string) 
 	case state.Phase == vocab.ReplicaDeleted:
 		t.deleted = true
 	}
-	h.phase, h.copy = state.Phase, nil
+	h.phase, h.copy, h.unlogged = state.Phase, nil, state.Witness != ""
 }
 
 func (r *tabletReader) readAnnotation(a trace.Annotation) {
@@ -324,7 +351,8 @@ func (r *tabletReader) finishEvent(id trace.EventID) {
 		t.changed = false
 		now := r.status(t, id)
 		before, _ := t.At(id)
-		if now.Health != before.Health || now.Partial != before.Partial || !slices.Equal(now.Replicas, before.Replicas) {
+		same := now.Health == before.Health && now.Partial == before.Partial && now.Unknown == before.Unknown
+		if !same || !slices.Equal(now.Replicas, before.Replicas) {
 			t.Statuses = append(t.Statuses, now)
 			r.changes.set(id, struct{}{})
 			r.tables = nil
@@ -336,6 +364,7 @@ func (r *tabletReader) finishEvent(id trace.EventID) {
 func (r *tabletReader) status(t *tabletState, id trace.EventID) TabletStatus {
 	s := TabletStatus{Since: id, Wanted: t.wanted, Partial: t.wanted == 0}
 	leader, highest, stored := -1, uint64(0), false
+	logged, doubtful := false, false
 	for _, h := range t.holders {
 		replica, member := r.replica(t, h)
 		if !member {
@@ -344,6 +373,8 @@ func (r *tabletReader) status(t *tabletState, id trace.EventID) TabletStatus {
 		if h.role == trace.Leader && replica.Status == ReplicaRuns && h.term >= highest {
 			leader, highest = len(s.Replicas), h.term
 		}
+		logged = logged || !h.unlogged
+		doubtful = doubtful || replica.Status == ServerUnknown
 		stored = stored || h.phase != vocab.ReplicaTombstone
 		s.Replicas = append(s.Replicas, replica)
 	}
@@ -367,6 +398,8 @@ func (r *tabletReader) status(t *tabletState, id trace.EventID) TabletStatus {
 		s.Health = Unavailable
 	case running < of:
 		s.Health = UnderReplicated
+	default:
+		s.Unknown = doubtful || !logged
 	}
 	return s
 }
@@ -382,19 +415,17 @@ func (r *tabletReader) replica(t *tabletState, h *holder) (_ TabletReplica, memb
 		replica.Source = h.copy.Source
 	}
 	switch {
-	case r.processes[h.server] == trace.Crashed:
-		replica.Status = ServerDown
-	case r.processes[h.server] == trace.Paused:
-		replica.Status = ServerPaused
-	case r.unreached[h.server]:
-		replica.Status = ServerUnreached
+	case r.processes[h.server] != ReplicaRuns:
+		replica.Status = r.processes[h.server]
+	case r.unreached[h.server] != ReplicaRuns:
+		replica.Status = r.unreached[h.server]
 	case h.phase == vocab.ReplicaStarting:
 		replica.Status = ReplicaStarting
 	case h.phase == vocab.ReplicaCopying:
 		replica.Status = ReplicaCopying
 	case h.phase == vocab.ReplicaFailed:
 		replica.Status = ReplicaFailed
-	case h.phase == vocab.ReplicaTombstone, h.phase == "" && !replica.Voter:
+	case h.phase == vocab.ReplicaTombstone, h.phase == vocab.ReplicaAbsent, h.phase == "" && !replica.Voter:
 		replica.Status = ReplicaMissing
 	}
 	return replica, replica.Voter || joins || slices.Contains(t.config.nonVoters, h.server)

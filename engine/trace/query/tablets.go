@@ -7,7 +7,8 @@ import (
 	"tabletop/engine/trace/vocab"
 )
 
-// Health is what Kudu's ksck would say of a tablet.
+// Health is nearly what Kudu's ksck would say of a tablet. But ksck calls one that is being copied recovering, and
+// counts one whose replicas disagree about its configuration as unavailable.
 type Health uint8
 
 // The healths, the worst last. A tablet without a running majority is Unavailable. Otherwise it is UnderReplicated if a
@@ -35,6 +36,7 @@ const (
 	ReplicaCopying
 	ReplicaFailed
 	ReplicaMissing // the configuration has it, and its server does not
+	ServerUnknown  // no log tells whether it runs. It counts as running, so Health is a lower bound
 )
 
 // TabletReplica is a member of a tablet's raft group.
@@ -54,6 +56,8 @@ type TabletStatus struct {
 	Replicas []TabletReplica // by server; none once it is deleted
 	// Partial says that its configuration is not known, so it may have more replicas. Those are taken to run.
 	Partial bool
+	// Unknown says that nothing is known to be wrong with it, but that no log would show that either.
+	Unknown bool
 }
 
 // Voters returns how many of the tablet's voters run, and how many it has or should have.
@@ -63,7 +67,7 @@ func (s TabletStatus) Voters() (running, of int) {
 			continue
 		}
 		of++
-		if r.Status == ReplicaRuns {
+		if r.Status == ReplicaRuns || r.Status == ServerUnknown {
 			running++
 		}
 	}
@@ -91,7 +95,8 @@ type TabletHistory struct {
 	Statuses         []TabletStatus
 	Copies           []*TabletCopy
 
-	tableSize int // as a cell declares it, 0 if none does
+	tableSize  int  // as a cell declares it, 0 if none does
+	incomplete bool // likewise
 }
 
 // At returns the tablet's status behind an event, and whether it existed then.

@@ -12,6 +12,12 @@ const KeyTable = "table"
 // KeyUnreached is the key of a cell that a tablet server has while, by their logs, the others cannot reach it.
 const KeyUnreached = "not reached"
 
+// PerhapsBack is the text of that cell once no log would show that the server is reached again.
+const PerhapsBack = "no log tells whether it is back"
+
+// KeyDropped is the key of a cell in a tablet's group which says that it was dropped, though replicas may be left.
+const KeyDropped = "dropped"
+
 // ReportedAll is the text of a Server cell, from logs, once that server has sent the leading master a full report.
 const ReportedAll = "reported all"
 
@@ -22,13 +28,21 @@ const FetchLabel = "fetch "
 type TableOf struct {
 	Name    string
 	Tablets int // 0 if it is not known
+	// Incomplete says that the logs might not show it if one of those tablets suffered.
+	Incomplete bool
 }
+
+const incomplete = " partly logged"
 
 func (t TableOf) String() string {
 	if t.Tablets == 0 {
 		return "a tablet of " + t.Name
 	}
-	return "1 of " + strconv.Itoa(t.Tablets) + " tablets of " + t.Name
+	count := strconv.Itoa(t.Tablets)
+	if t.Incomplete {
+		count += incomplete
+	}
+	return "1 of " + count + " tablets of " + t.Name
 }
 
 // ParseTableOf reads a TableOf.
@@ -38,8 +52,9 @@ func ParseTableOf(text string) (TableOf, bool) {
 	}
 	rest, begins := strings.CutPrefix(text, "1 of ")
 	count, name, found := strings.Cut(rest, " tablets of ")
+	count, partly := strings.CutSuffix(count, incomplete)
 	tablets, err := strconv.ParseUint(count, 10, 31)
-	return TableOf{Name: name, Tablets: int(tablets)}, begins && found && err == nil
+	return TableOf{Name: name, Tablets: int(tablets), Incomplete: partly}, begins && found && err == nil
 }
 
 // ReplicaPhase is what a replica's server has made of it.
@@ -51,6 +66,7 @@ const (
 	ReplicaStarting  ReplicaPhase = "starting" // its server has started, and has not opened it yet
 	ReplicaCopying   ReplicaPhase = "copying"
 	ReplicaFailed    ReplicaPhase = "failed"
+	ReplicaAbsent    ReplicaPhase = "never created" // its server was down when the tablet was made
 	ReplicaTombstone ReplicaPhase = tombstone
 	ReplicaDeleted   ReplicaPhase = "deleted" // with its table or partition
 )
@@ -59,13 +75,20 @@ const (
 type ReplicaState struct {
 	Phase  ReplicaPhase
 	Source string // the name of the server from which it is being copied, if that is known
+	// Witness is whose log tells of a stored replica, if its own server has none.
+	Witness string
 }
+
+const reportedTo = "as reported to "
 
 const copyingFrom = string(ReplicaCopying) + " from "
 
 func (s ReplicaState) String() string {
 	if s.Source != "" {
 		return copyingFrom + s.Source
+	}
+	if s.Witness != "" {
+		return reportedTo + s.Witness
 	}
 	return string(s.Phase)
 }
@@ -75,8 +98,11 @@ func ParseReplicaState(text string) ReplicaState {
 	if source, ok := strings.CutPrefix(text, copyingFrom); ok {
 		return ReplicaState{Phase: ReplicaCopying, Source: source}
 	}
+	if witness, ok := strings.CutPrefix(text, reportedTo); ok {
+		return ReplicaState{Phase: ReplicaStored, Witness: witness}
+	}
 	switch phase := ReplicaPhase(text); phase {
-	case ReplicaStarting, ReplicaCopying, ReplicaFailed, ReplicaTombstone, ReplicaDeleted:
+	case ReplicaStarting, ReplicaCopying, ReplicaFailed, ReplicaAbsent, ReplicaTombstone, ReplicaDeleted:
 		return ReplicaState{Phase: phase}
 	}
 	return ReplicaState{Phase: ReplicaStored}

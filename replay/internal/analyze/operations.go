@@ -1,6 +1,8 @@
 package analyze
 
 import (
+	"slices"
+
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
@@ -14,15 +16,15 @@ import (
 )
 
 var (
-	registers      = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonRegisters })
 	tabletFacts    = evidence.Where(func(f *timeline.Fact) bool { return check.OfGroup(timeline.GroupOf(f.Statement.Group)) != "" })
 	replicaReasons = map[text.Reason]bool{text.ReasonCopyBegins: true, text.ReasonCreatesReplica: true}
 )
 
-// tabletOperations tells what operators did to Kudu's tablet servers.
+// tabletOperations tells what operators did to Kudu's nodes.
 func (j *pass) tabletOperations() {
 	for n, p := range roster.ByNode(j.Roster.Nodes) {
 		if p.Kind != trace.TabletServer {
+			j.masterChanges(n)
 			continue
 		}
 		for _, m := range j.Maintenance(n) {
@@ -42,6 +44,45 @@ func (j *pass) tabletOperations() {
 	j.explainAbsentReplicas()
 }
 
+func (j *pass) masterChanges(n roster.NodeIndex) {
+	for _, f := range j.Reported(roster.None, n, evidence.MasterChanges) {
+		says := claim.New(claim.Added).Of(n).During(f.At, f.At).By(f.Ref)
+		if f.Statement.Reason == text.ReasonMasterRemoved {
+			says.Kind = claim.TakenOut
+		}
+		j.add(check.Maintenance, says).Routine = true
+	}
+}
+
+var forcings = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Unsafe })
+
+// forcedConfigs tells of the tablets that an operator gave a configuration without a majority, as one finding while
+// they follow each other.
+func (j *pass) forcedConfigs(n roster.NodeIndex) {
+	if members := j.Members(n); len(members) == 0 || members[0] != n { // once for each cluster
+		return
+	}
+	apart := func(before, next *timeline.Fact) bool { return next.At.Sub(before.At) > episodeGap }
+	for _, lines := range j.InCluster(n, forcings).Split(apart) {
+		says, tablets := claim.New(claim.ConfigForced).By(lines.Telling()...), map[string]bool{}
+		for _, f := range lines {
+			if tablets[f.Statement.Group] {
+				continue
+			}
+			tablets[f.Statement.Group] = true
+			server := f.Node
+			if f.Peer != roster.None { // it has reported that to a master
+				server = f.Peer
+			}
+			if !slices.Contains(says.Nodes, server) {
+				says.Nodes = append(says.Nodes, server)
+			}
+			says = says.During(lines[0].At, f.At).Shown(f.At + threshold.WakeWindow)
+		}
+		j.add(check.JoinPhase, says.With("count", claim.Counted(len(tablets))))
+	}
+}
+
 var absentReplicas = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonReplicaAbsent })
 
 // explainAbsentReplicas accounts for the warnings with which each copy begins: a leader finds that a new member has no
@@ -59,14 +100,14 @@ func (j *pass) explainAbsentReplicas() {
 // newServer tells of one that started without replicas when its cluster had tablets already.
 func (j *pass) newServer(n roster.NodeIndex) {
 	started, older := j.First(n), j.InCluster(n, tabletFacts).First()
-	if !j.Unstarted(n, started-threshold.StartBanner) || older == nil || started.Sub(older.At) < threshold.TooLate {
+	if !j.Unstarted(n, started-threshold.StartBanner) || len(j.Wipes(n)) > 0 || older == nil || started.Sub(older.At) < threshold.TooLate {
 		return
 	}
 	first := j.Stated(n, tabletFacts).First()
 	if first != nil && !replicaReasons[first.Statement.Reason] || j.About(n).Before(started).Find(timeline.MissesPeer) != nil {
 		return
 	}
-	if f := j.Reported(roster.None, n, registers).From(started).First(); f != nil {
+	if f := j.Reported(roster.None, n, evidence.Registrations).From(started).First(); f != nil {
 		j.add(check.Maintenance, claim.New(claim.ServerAdded).Of(n).During(f.At, f.At).By(f.Ref)).Routine = true
 	}
 }

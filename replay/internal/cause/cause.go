@@ -27,9 +27,11 @@ type Fault struct {
 	Others     claim.Nodes // the larger side of a partition
 	Links      []pair
 	Injected   bool
-	Holds      bool  // it is a state that nothing repeats: if it is open, it held until the logs end
-	Sync       int64 // the median of a slow disk
-	Notice     int64 // for how long before it was down a node had said that it stops
+	Holds      bool            // it is a state that nothing repeats: if it is open, it held until the logs end
+	Wipe       *evidence.Wipe  // its node came back with an empty disk
+	Whole      *corrected.Span // see evidence.Stop
+	Sync       int64           // the median of a slow disk
+	Notice     int64           // for how long before it was down a node had said that it stops
 	Reason     string
 	Advice     claim.Advice // zero where there is no usual next step
 	Candidates claim.Causes
@@ -38,6 +40,7 @@ type Fault struct {
 	Parts      []Fault         // of each node, if several had it at once
 
 	samples evidence.Series // the lines of a slow disk
+	alone   bool            // what is said of it does not hold for another node that failed with it
 	stops   bool            // it makes its node stop, so that is no shutdown of its own
 	recurs  int64           // the same fault within this time is one with several spans
 }
@@ -56,6 +59,8 @@ const (
 type Result struct {
 	Faults []Fault // by their beginnings
 	Stops  []Stop
+	// Absences are the times in which nodes of Kudu took no part, as far as only others tell of them.
+	Absences []Absence
 	// Outsiders are the nodes that only a nemesis names. Their indexes follow those of the roster.
 	Outsiders []roster.Node
 	// Teardown is when the members of a cluster began to end together, at the end of its logs.
@@ -105,11 +110,15 @@ func Find(r *evidence.Record, pauses *pause.Result) *Result {
 	for n := range roster.ByNode(r.Roster.Nodes) {
 		f.moved(n)
 	}
+	f.absences()
+	f.wipes()
 	f.unloggedStops()
 	f.network()
+	f.silences()
 	f.merge()
 	f.nemesis()
 	f.statedErrors()
+	f.cutOffServers()
 	return f.result()
 }
 

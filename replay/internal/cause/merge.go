@@ -71,6 +71,9 @@ func simultaneous(first, next *Fault) bool {
 	if len(first.Details) > 0 || len(first.Spans)+len(next.Spans) > 2 || first.Role == Noted || !near || other.From.At >= one.To.At || first.Shares(next.Nodes) {
 		return false
 	}
+	if first.alone || next.alone {
+		return false
+	}
 	if len(first.Parts) == 0 {
 		first.Parts = []Fault{*first}
 	}
@@ -124,10 +127,13 @@ func (f *Fault) Each() []Fault {
 
 // Claims returns what is said of some faults, which are in the order of time. Alike ones are told as one claim about all their nodes,
 // if that leaves its length true of each.
-func Claims(faults []*Fault) (all claim.Claims) {
+// If they are to be dated, they must have begun together too.
+func Claims(faults []*Fault, dated bool) (all claim.Claims) {
 	for _, fault := range faults {
 		for _, f := range fault.Each() {
-			i := slices.IndexFunc(all, func(c claim.Claim) bool { return alike(&c, &f) })
+			i := slices.IndexFunc(all, func(c claim.Claim) bool {
+				return alike(&c, &f) && (!dated || distance(c.Span().From, f.Span().From) <= together)
+			})
 			if i < 0 {
 				all = append(all, f.Claim)
 				continue
@@ -147,6 +153,9 @@ func alike(c *claim.Claim, f *Fault) bool {
 	a, b := c.Span(), f.Span()
 	if c.Kind != f.Kind || len(c.Spans)+len(f.Spans) > 2 || len(f.Details) > 0 || f.Injected || f.Cause == report.CauseSlowDisk || a.Open != b.Open ||
 		(a.From.Bound == claim.Lower) != (b.From.Bound == claim.Lower) {
+		return false
+	}
+	if f.Wipe != nil || c.Value("wiped") != nil || c.Value("signal") != f.Value("signal") || c.Value("quiesced") != f.Value("quiesced") {
 		return false
 	}
 	near := max(together, a.Length().US/50)

@@ -51,7 +51,7 @@ func (f *finder) findCalm(of roster.NodeIndex) {
 		start.At <= first.At && first.At.Sub(start.At) < founding && len(f.InCluster(of, evidence.Campaigning).Before(start.At)) == 0 {
 		f.Founded[cluster] = first.At
 		own := f.Stated(first.Node, configurations).Until(start.At + threshold.StartupTime)
-		if len(own) > 0 && len(own[0].Statement.Yes) == 1 && own[0].At < first.At { // it began alone, as Vault does
+		if len(own) > 0 && len(own[0].Statement.Yes) == 1 && own[0].At < first.At && !f.Node(of).OfKudu() { // it began alone, as Vault does
 			grown := slices.MaxFunc(own, func(a, b *timeline.Fact) int { return len(a.Statement.Yes) - len(b.Statement.Yes) })
 			if !f.Started(first.Node, first.At, grown.At) {
 				f.Founded[cluster] = max(first.At, grown.At)
@@ -112,6 +112,9 @@ func (f *finder) processes(n roster.NodeIndex) {
 		if leave := f.Stated(n, leaving).Within(f.Corrected(n, s.Process.From), s.Last).First(); leave != nil {
 			fault = Planned(claim.New(claim.LeftCluster).Of(n).During(leave.At, s.Last).By(leave.Ref), true)
 			gone = leave.At
+		} else if says, planned := f.plannedMasterStop(n, s); planned {
+			fault = Planned(says.Over(span), span.Open && says.Kind == claim.StoppedByTool)
+			fault.Holds = true
 		} else if f.Sealed(n, s.Last+1) && s.Process.Died == nil { // it took no part before or after
 			fault.Role = Noted
 		}
@@ -131,7 +134,7 @@ func (f *finder) processes(n roster.NodeIndex) {
 // endOfProcess returns the fault of one stop, and from when on the node took no part.
 func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gone corrected.Time) {
 	fault, gone := f.howItEnded(n, s), s.Last
-	from := claim.Moment{At: s.Last, Bound: claim.Lower} // it may have run on in silence
+	from := claim.Moment{At: f.RanUntil(n, &s), Bound: claim.Lower} // it may have run on in silence
 	said := f.Stated(n, stopping).Within(f.Corrected(n, s.Process.From), s.Last).Split(func(before, next *timeline.Fact) bool {
 		return next.At.Sub(before.At) > threshold.ShutdownTime/2
 	})
@@ -149,7 +152,7 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 	if p := f.pauses.At(n, from.At+1); p != nil && p.Killed {
 		from = claim.Moment{At: p.To, Bound: claim.Noticed}
 	}
-	if fault.Kind == claim.Crashed && from.Bound != claim.Lower {
+	if fault.Kind == claim.Crashed && from.Bound != claim.Lower && s.Whole == nil {
 		fault.recurs = threshold.StartBanner // a loop of crashes
 	}
 
@@ -165,6 +168,7 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 		}
 	}
 	fault.Claim, fault.Holds = fault.Of(n).Over(span), true
+	fault.Whole = s.Whole
 	return fault, gone
 }
 
@@ -191,12 +195,8 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 	case l.Killed:
 		return Fault{Claim: claim.New(claim.Crashed), Cause: report.CauseCrash}
 	}
-	ended := corrected.Span{From: s.Last, To: s.Last}
-	if s.Missed != nil { // an idle server's last line may be older than the preparation
-		ended.To = s.Missed.At
-	}
-	if line, ok := f.Prepared(n, ended); ok { // Kudu logs no stop at its usual level
-		return Fault{Claim: claim.New(claim.StoppedAsPrepared).By(line).Known(claim.Inferred), Cause: report.CauseShutdown}
+	if fault, ok := f.explainedEnd(n, s); ok {
+		return fault
 	}
 	if last && !f.wouldShowShutdown(n, s) {
 		return f.lost(n, f.Node(n).End.At, claim.At(s.Last))

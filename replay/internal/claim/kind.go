@@ -281,8 +281,43 @@ const (
 	CatalogLoaded
 	ServersReported
 	ServersRegistered
-	AlterCompleted
-	AlterNotCompleted
+	ChangeCompleted
+	ChangeNotCompleted
+	ChangeWaited
+	TableDropped
+	Terminated
+	DiedOfSignal
+	StoppedByTool
+	StoppedAfterRemoval
+	CameBackEmpty
+	StoppedAnswering
+	AllStopped
+	ConfigForced
+	LogCollected
+	ReplicasReplaced
+	CopiedUnexplained
+	TabletsUncovered
+	TabletsLeftOut
+	LedWithoutServers
+
+	// How a cluster stands when its logs end, and what keeps it from recovering.
+	AtEnd
+	EndLeads
+	EndNoLeader
+	EndLeaderUnknown
+	EndNoneDown
+	EndUnreached
+	EndPerhapsBack
+	EndTablets
+	EndTabletsUnknown
+	LacksMasters
+	LacksVote
+	LacksServers
+	LacksMajority
+	LacksOnlyReplica
+	LacksSpareServer
+	HeldInMaintenance
+	AwaitsReplacement
 
 	// The stops of an incident. Each tells what the picture shows at one instant.
 	NowBefore
@@ -319,6 +354,9 @@ const (
 	NowElected
 	NowHandedOver
 	NowLeaderless
+	NowNoMajority
+	NowCopies
+	NowSilent
 	NowRefused
 	NowStepsDown
 	NowWrongAnswer

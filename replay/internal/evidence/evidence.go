@@ -46,6 +46,7 @@ type node struct {
 	lost       []election.Leadership // those that ended, by their ends
 	stops      []Stop
 	seals      []Seal
+	wipes      []Wipe
 	views      []*PeerView
 	down       timeline.Spans
 	filtered   bool // its logs have warnings only
@@ -82,6 +83,10 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 		r.findEnd(n)
 		r.findStops(n, unattributed)
 	}
+	for _, c := range r.clusters {
+		r.findWholeStops(c.members)
+	}
+	r.findWipes()
 	return r
 }
 

@@ -54,12 +54,12 @@ func maintenanceIn(lines Series, begins text.Reason) (all []Maintenance) {
 	return all
 }
 
-// Prepared returns the line by which a node had been prepared to be stopped, if it was within a time.
-func (r *Record) Prepared(n roster.NodeIndex, during corrected.Span) (logfile.Ref, bool) {
+// Prepared returns how a node had been prepared to be stopped, if it was within a time.
+func (r *Record) Prepared(n roster.NodeIndex, during corrected.Span) (Maintenance, bool) {
 	for _, m := range r.Maintenance(n) {
 		if m.From <= during.To && during.From <= m.To {
-			return m.Lines[0], true
+			return m, true
 		}
 	}
-	return logfile.NoLine, false
+	return Maintenance{}, false
 }

@@ -2,7 +2,6 @@ package evidence
 
 import (
 	"math"
-	"slices"
 	"sort"
 
 	"tabletop/replay/internal/corrected"
@@ -21,6 +20,8 @@ type Stop struct {
 	// MayHaveStopped says that its last words may be among lines of which nothing tells whose they are, or that were filtered out.
 	MayHaveStopped bool
 	StartMissing   bool // the next process started at Next or before
+	// Whole is set if all nodes with logs were down together: from the last line of any, to the first start.
+	Whole *corrected.Span
 }
 
 // Gone returns from when on the process is known not to have run. A killed one may have been idle for long after its last line.
@@ -152,7 +153,7 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 		announced = announced || (f.Kind == text.PeerDown || f.Kind == text.Phase) && f.Statement.Reason == text.ReasonShutdown
 		switch {
 		case r.Filtered(f.Node): // it would not say that the node is back
-		case timeline.ShowsPeerRan(f), roster.Registers(f.Statement):
+		case r.ShowsUp(f):
 			ended, missed, runs, back = nil, nil, true, back || f.At-text.MinGap > from
 		case !runs, r.Sealed(n, f.At):
 		case ended != nil:
@@ -168,21 +169,10 @@ func (r *Record) seenDeadAfter(n roster.NodeIndex, from corrected.Time) (ended *
 		return nil, back
 	}
 	ceased := r.Node(missed.Node).Profile.RepeatsFailures && r.Last(missed.Node).Sub(missed.At) >= 3*r.Timers(n).FailureRepeat
-	if ceased && !r.evictedAfter(n, missed) {
+	if ceased && !r.WouldShowRestart(n) {
 		return nil, back
 	}
 	return ended, back
-}
-
-// evictedAfter reports whether a node that missed another in a raft group went on to a configuration without it. Then
-// it has no reason to call it again.
-func (r *Record) evictedAfter(n roster.NodeIndex, missed *timeline.Fact) bool {
-	id := r.Node(n).ID
-	soon := r.Own(missed.Node).Within(missed.At-threshold.TooLate, missed.At.Add(3*r.Timers(n).FailureRepeat))
-	return soon.Find(func(f *timeline.Fact) bool {
-		st := f.Statement
-		return f.Kind == text.Members && st.Group == missed.Statement.Group && !slices.Contains(st.Yes, id) && !slices.Contains(st.No, id)
-	}) != nil
 }
 
 // HangsUp reports whether a node says that a peer, or its machine, has ended a connection or refuses one.

@@ -22,16 +22,16 @@ type survey struct {
 // lines show.
 func complete(logs []*text.Sink) {
 	all := &survey{servers: newDirectory(), lease: defaultLease, winners: map[uint64]string{}}
+	for _, pieces := range rotations(logs) {
+		resolveSeals(pieces)
+	}
 	for _, log := range logs {
-		resolveSeals(log)
 		log.Statements = withoutOtherRegions(log.Statements)
 		all.read(log)
 	}
 	all.servers.learnHosts(logs)
-	for _, log := range logs {
-		log.Profile.OmitsStops = !slices.ContainsFunc(log.Statements, isBeyondRaft)
-		log.Profile.Timeouts = all.timeouts().Or(log.Profile.Timeouts)
-		log.Statements = all.completed(log)
+	for _, pieces := range rotations(logs) {
+		all.completePieces(pieces)
 	}
 	for _, log := range logs {
 		for i := range log.Statements {
@@ -86,15 +86,49 @@ type completion struct {
 
 type introduction struct{ server, writer string }
 
-func (s *survey) completed(log *text.Sink) []says {
+// rotations returns the pieces of each log, the oldest first.
+func rotations(logs []*text.Sink) (all [][]*text.Sink) {
+	next := map[*text.Sink]*text.Sink{}
+	for _, log := range logs {
+		next[log.Previous] = log
+	}
+	for _, log := range logs {
+		if log.Previous != nil {
+			continue
+		}
+		var pieces []*text.Sink
+		for ; log != nil; log = next[log] {
+			pieces = append(pieces, log)
+		}
+		all = append(all, pieces)
+	}
+	return all
+}
+
+func anyStatement(pieces []*text.Sink, wanted func(says) bool) bool {
+	return slices.ContainsFunc(pieces, func(log *text.Sink) bool { return slices.ContainsFunc(log.Statements, wanted) })
+}
+
+// completePieces completes one log. What a server has said in one piece holds in the next.
+func (s *survey) completePieces(pieces []*text.Sink) {
 	c := &completion{
 		survey:       s,
 		names:        s.servers.clone(),
 		introduced:   map[introduction]bool{},
-		warningsOnly: !log.Info,
+		warningsOnly: !slices.ContainsFunc(pieces, func(log *text.Sink) bool { return log.Info }),
 		met:          map[string]string{},
 	}
+	omitsStops := !anyStatement(pieces, isBeyondRaft)
 	writers := map[uint64]*serverState{}
+	for _, log := range pieces {
+		log.Profile.OmitsStops = omitsStops
+		log.Profile.Timeouts = s.timeouts().Or(log.Profile.Timeouts)
+		log.Statements = c.completed(log, writers)
+	}
+}
+
+func (c *completion) completed(log *text.Sink, writers map[uint64]*serverState) []says {
+	first := len(c.out)
 	for _, st := range log.Statements {
 		writer := log.Writer(&st)
 		startsAgain := st.Text == vaultJoins && !log.Profile.OmitsStops
@@ -108,7 +142,7 @@ func (s *survey) completed(log *text.Sink) []says {
 		c.meets(st, writers[writer].self)
 		c.introduce(st, writers[writer].self)
 	}
-	return c.out
+	return slices.Clip(c.out[first:])
 }
 
 func (c *completion) keep(st says) { c.out = append(c.out, st) }

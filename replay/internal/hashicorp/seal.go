@@ -47,9 +47,20 @@ type vaultProcess struct {
 
 // resolveSeals makes a stop of each seal with which a process ended, and marks with ReasonSealed the starts after which
 // one had to be unsealed.
-func resolveSeals(log *text.Sink) {
-	hasOutput := slices.ContainsFunc(log.Statements, func(st says) bool { return st.Group == banner })
+func resolveSeals(pieces []*text.Sink) {
+	hasOutput := anyStatement(pieces, func(st says) bool { return st.Group == banner })
 	processes := map[uint64]*vaultProcess{}
+	for _, log := range pieces {
+		resolveSealsIn(log, processes, hasOutput)
+	}
+	for _, log := range pieces {
+		log.Statements = slices.DeleteFunc(log.Statements, func(st says) bool {
+			return st.Group == banner || st.Group == shuttingDown || st.Group == uninitialized
+		})
+	}
+}
+
+func resolveSealsIn(log *text.Sink, processes map[uint64]*vaultProcess, hasOutput bool) {
 	for i := range log.Statements {
 		st := &log.Statements[i]
 		writer := log.Writer(st)
@@ -79,14 +90,11 @@ func resolveSeals(log *text.Sink) {
 			}
 		case st.Group == shuttingDown:
 			p.shuttingDown = true
-			if p.seal != nil && st.Line-p.seal.Line <= overtaken {
+			if p.seal != nil && p.seal.Line <= st.Line && st.Line-p.seal.Line <= overtaken {
 				makeStop(p.seal)
 			}
 		}
 	}
-	log.Statements = slices.DeleteFunc(log.Statements, func(st says) bool {
-		return st.Group == banner || st.Group == shuttingDown || st.Group == uninitialized
-	})
 }
 
 func makeStop(seal *says) {

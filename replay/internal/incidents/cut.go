@@ -46,6 +46,7 @@ func (c *cluster) cut() {
 	c.joinLostQuorums(of)
 	c.ofServer = c.faultsByServer()
 	c.joinLostTablets(of)
+	c.joinMissingMasters(of)
 
 	c.incidents = slices.DeleteFunc(c.incidents, func(n *Incident) bool { return len(n.Faults) == 0 })
 	for _, n := range c.incidents {
@@ -61,7 +62,7 @@ func (c *cluster) joinSequels(of grouping) {
 	for i, f := range c.faults {
 		for _, before := range c.faults[max(0, i-threshold.MaxNames):i] {
 			switch {
-			case leftSealed(before, f):
+			case leftSealed(before, f), stoppedTogether(before, f), failedWhenEmpty(before, f):
 				of.join(of[before], f)
 			case sameError(before, f):
 				of.join(of[before], f)

@@ -13,6 +13,7 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/leadership"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
@@ -53,6 +54,8 @@ func (c *cluster) standInForCause(n *Incident) {
 		n.Cause.Lines = c.Findings[n.Told].Claim.Lines
 	case len(n.Gaps) > 0:
 		n.Cause.Lines = n.Gaps[0].Lines
+	case len(n.copies) > 0:
+		n.Cause.Claim = n.Cause.By(n.copies[0].Line)
 	case len(n.Changes) > 0:
 		n.Cause.Lines = n.Changes[0].Lines
 	}
@@ -71,7 +74,7 @@ func (c *cluster) missingLogs(n *Incident) claim.Claim {
 		return claim.Claim{}
 	}
 	during := corrected.Span{From: n.From, To: min(n.To, n.From+threshold.LateReport)}
-	lacking, from := c.Evidence.Uncovered(n.Cause.Nodes, during)
+	lacking, from := c.Evidence.Uncovered(n.Suffered(), during)
 	if len(lacking) == 0 && n.Cause.Kind != claim.Stopped && n.Cause.Kind != claim.EndedAfterError {
 		lacking, from = c.Evidence.Uncovered(c.Evidence.Peers(n.Cause.Nodes[0]), during)
 	}
@@ -98,10 +101,11 @@ func (c *cluster) headline(n *Incident, causes claim.Claims) claim.Claim {
 	if began, _ := when.(claim.Moment); len(n.Changes) > 0 && n.Changes[0].To() < began.At-threshold.TooLate/2 && n.beginningIsEstimated() {
 		when = claim.Moment{At: n.Changes[0].To(), Bound: claim.Upper}
 	}
-	leader := c.leadership(n)
-	if n.Harm != nil {
-		leader = append(leader, c.suffered(n))
+	if causes[0].Kind == claim.AllStopped {
+		when = causes[0].Span().From
 	}
+	harms := c.harms(n)
+	leader := append(c.leadership(n), harms...)
 	var last claim.Claims
 	switch {
 	case n.Cause.Kind == claim.Unrecognised:
@@ -119,20 +123,40 @@ func (c *cluster) headline(n *Incident, causes claim.Claims) claim.Claim {
 		causes = slices.Concat(causes[:shown-1], claim.Claims{more})
 	}
 
-	if n.Harm != nil {
+	if c.ofKudu(n) {
 		causes = withLaterTimes(causes)
 	}
-	if n.quorum == nil || len(n.Gaps) == 0 {
+	if n.quorum == nil || len(n.Gaps) == 0 || slices.ContainsFunc(n.Faults, inWholeStop) {
 		return claim.New(claim.Dated).With("when", when).With("what", slices.Concat(causes, leader, c.suffering(n), last))
 	}
 	longest := slices.MaxFunc(n.Gaps, byLength).Span()
+	if c.ofKudu(n) && causes[0].From() < n.Gaps[0].From()-lead {
+		causes = slices.Clone(causes)
+		causes[0] = claim.New(claim.Dated).With("when", causes[0].Span().From).With("what", causes[0])
+	}
 	return claim.New(claim.LostQuorum).
 		With("when", claim.If(!longest.Open, n.Gaps[0].Span().From)).
 		With("leaderless", leaderless(n.Gaps)).
-		With("causes", slices.Concat(causes, c.changes(n), c.suffering(n)))
+		With("causes", slices.Concat(causes, c.changes(n), harms, c.suffering(n)))
 }
 
-// withLaterTimes dates the causes that began well after the first. For tablets the time between two faults decides.
+// harms says what an incident did to Kudu's tables, and what an operator risked to repair that.
+func (c *cluster) harms(n *Incident) claim.Claims {
+	all := claim.Claims{missingMasters(n), c.waited(n), c.withoutServers(n)}
+	if n.Harm != nil {
+		all = append(all, c.suffered(n))
+	} else if len(n.copies) > 0 {
+		all = append(all, tables.Copying(claim.CopiedUnexplained, n.copies))
+	}
+	return said(append(all, c.forced(n))...)
+}
+
+// said returns the claims that have a kind.
+func said(all ...claim.Claim) claim.Claims {
+	return slices.DeleteFunc(all, func(says claim.Claim) bool { return says.Kind == claim.None })
+}
+
+// withLaterTimes dates the causes that began well after the first. For Kudu the time between two faults decides.
 func withLaterTimes(causes claim.Claims) claim.Claims {
 	causes = slices.Clone(causes)
 	for i, says := range causes {
@@ -178,7 +202,7 @@ func otherExits(n *Incident) claim.Claims {
 
 // causes says what went wrong, and which of the nodes led.
 func (c *cluster) causes(n *Incident) claim.Claims {
-	all := cause.Claims(n.Faults)
+	all := c.causeClaims(n)
 	if n.Cause.Kind == claim.Unrecognised {
 		all[0] = all[0].With("logsMissing", claim.Flag(n.Missing.Kind != claim.None))
 		all[0].Lines = nil // they are those of its effects
@@ -187,7 +211,7 @@ func (c *cluster) causes(n *Incident) claim.Claims {
 		return all
 	}
 	for i := range all {
-		if all[i].Kind == claim.SealedAfterStart { // a new process does not lead
+		if all[i].Kind == claim.SealedAfterStart || all[i].Kind == claim.AllStopped { // a new process does not lead
 			continue
 		}
 		if i == 0 && len(n.Changes) > 0 && n.Changes[0].From() < all[i].From()+lead {

@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/leadership"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/threshold"
 )
 
@@ -22,7 +23,7 @@ type effect struct {
 	tail     int64 // for how long after its end a fault still explains it
 	alarming bool  // if nothing explains it, it is an incident of its own
 	open     bool  // the logs show no end
-	ofLeader bool  // it is a change of leader, or a time without one
+	ofLeader bool  // it is a change of leader or of replicas, or a time without a leader
 	addTo    func(*Incident)
 }
 
@@ -38,6 +39,8 @@ func (c *cluster) effects() (all []effect) {
 	for _, i := range c.findings {
 		if n := incidentOf[c.Findings[i].Fault]; n != nil {
 			c.addFinding(n, i)
+		} else if n := c.repairedBy(&c.Findings[i]); n != nil {
+			c.addFinding(n, i)
 		} else {
 			all = append(all, c.findingEffect(i))
 		}
@@ -51,6 +54,9 @@ func (c *cluster) effects() (all []effect) {
 	}
 	for gap := range c.gaps {
 		all = append(all, gapEffect(gap))
+	}
+	for _, copied := range c.copies {
+		all = append(all, copyEffect(copied))
 	}
 	for _, call := range c.calls {
 		if call.GaveUp {
@@ -66,6 +72,9 @@ func (c *cluster) addFinding(n *Incident, i int) {
 	n.Findings = append(n.Findings, i)
 	if check.Contradicts(f.Kind) {
 		n.Wrong++
+	}
+	if f.Claim.Kind == claim.ConfigForced {
+		n.forcings++
 	}
 	if f.Claim.Kind == claim.ReportedDrops {
 		n.Drops = append(n.Drops, f.Claim)
@@ -129,6 +138,18 @@ func gapEffect(gap *leadership.Gap) effect {
 		e.tail = threshold.LateReport
 	}
 	return e
+}
+
+// copyEffect is alarming, as Kudu copies a replica without a plan only when it has lost one.
+func copyEffect(copied tables.Copy) effect {
+	return effect{
+		Span:     copied.Span,
+		nodes:    claim.Nodes{copied.Target},
+		tail:     tail,
+		alarming: true,
+		ofLeader: true,
+		addTo:    func(n *Incident) { n.copies = append(n.copies, copied) },
+	}
 }
 
 func callEffect(call Call) effect {

@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/endstate"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/leadership"
 	"tabletop/replay/internal/logfile"
@@ -46,8 +47,13 @@ type Incident struct {
 	// Recovery says how those tablets fared, and SoftState what masters rebuilt. Each may have no kind.
 	Recovery, SoftState claim.Claim
 
-	quorum *leadership.Gap // that its faults lost together
-	spells []*tables.Spell
+	// Obstacles are the harms of it that last when the logs end.
+	Obstacles []endstate.Obstacle
+
+	copies   []tables.Copy   // of tablets that no line shows to have suffered
+	forcings int             // its findings of forced configurations
+	quorum   *leadership.Gap // that its faults lost together
+	spells   []*tables.Spell
 }
 
 // Call is an operation of a client.
@@ -70,7 +76,8 @@ type Input struct {
 	Leadership *leadership.Timeline
 	Tables     *tables.Result
 	Findings   []analyze.Finding
-	Calls      []Call // by time
+	Calls      []Call           // by time
+	Ends       []endstate.State // by cluster
 }
 
 // cluster is the input that is about one cluster, while its incidents are made.
@@ -85,6 +92,7 @@ type cluster struct {
 	incidents  []*Incident
 	spans      []span
 	spells     []*tables.Spell
+	copies     []tables.Copy
 	ofServer   map[roster.NodeIndex][]*cause.Fault
 }
 
@@ -112,6 +120,10 @@ func Tie(in *Input) (all []*Incident) {
 	for _, s := range in.Tables.Spells {
 		of(s.Tablet.Cluster).spells = append(of(s.Tablet.Cluster).spells, s)
 	}
+	for _, copied := range in.Tables.Unexplained {
+		c := of(copied.Tablet.Cluster)
+		c.copies = append(c.copies, copied)
+	}
 	for _, call := range in.Calls {
 		of(call.Cluster).calls = append(of(call.Cluster).calls, call)
 	}
@@ -125,6 +137,7 @@ func Tie(in *Input) (all []*Incident) {
 		c.cut()
 		c.assignSpells()
 		c.assignEffects()
+		c.assignObstacles()
 		for _, n := range c.incidents {
 			c.describe(n)
 		}
@@ -138,8 +151,11 @@ func Tie(in *Input) (all []*Incident) {
 func ByHarm(a, b *Incident) int {
 	return cmp.Or(
 		cmp.Compare(b.Wrong, a.Wrong),
+		cmp.Compare(min(1, b.lastingOutages()), min(1, a.lastingOutages())),
+		cmp.Compare(b.forcings, a.forcings),
 		cmp.Compare(len(b.Failed), len(a.Failed)),
 		cmp.Compare(b.Harm.Count(query.Unavailable), a.Harm.Count(query.Unavailable)),
+		cmp.Compare(min(1, len(b.Obstacles)), min(1, len(a.Obstacles))),
 		cmp.Compare(b.leaderless(), a.leaderless()),
 		cmp.Compare(b.weight(), a.weight()),
 		cmp.Compare(min(1, b.lostLeaders()), min(1, a.lostLeaders())),
@@ -196,6 +212,9 @@ func (n *Incident) Advice() claim.Advice {
 	advice := n.Cause.Advice
 	for _, f := range n.Faults {
 		advice = cmp.Or(advice, f.Advice)
+	}
+	for _, o := range n.Obstacles {
+		advice = cmp.Or(advice, o.Advice)
 	}
 	return advice
 }

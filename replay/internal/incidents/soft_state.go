@@ -2,7 +2,6 @@ package incidents
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
@@ -22,10 +21,9 @@ func ofReason(reasons ...text.Reason) *evidence.Filter {
 }
 
 var (
-	catalogLoads  = ofReason(text.ReasonCatalogLoaded)
-	fullReports   = ofReason(text.ReasonFullReport, text.ReasonReportRequested)
-	registrations = ofReason(text.ReasonRegisters)
-	catalogWork   = evidence.OfKind(text.Catalog)
+	catalogLoads = ofReason(text.ReasonCatalogLoaded)
+	fullReports  = ofReason(text.ReasonFullReport, text.ReasonReportRequested)
+	catalogWork  = evidence.OfKind(text.Catalog)
 )
 
 // rebuiltWithin is for how long after an election or a start lines are taken to be of the rebuilding. A master presumes
@@ -38,12 +36,13 @@ func (c *cluster) softState(n *Incident) (all claim.Claims) {
 		change := n.Changes[len(n.Changes)-1]
 		if leader := change.Nodes[1]; c.Nodes[leader].Kind == trace.Master {
 			elected := change.To()
-			all = append(all, c.catalogLoaded(leader, elected), c.reported(leader, elected), c.pendingAlter(leader, n.From, elected))
+			all = append(all, c.catalogLoaded(leader, elected), c.reported(leader, elected))
+			all = append(all, c.changesAcross(leader, n.From, elected)...)
 		}
 	}
 	for _, f := range n.Faults {
 		for _, node := range f.Had() {
-			if c.Nodes[node].Kind != trace.Master || !f.Holds || f.Span().Open {
+			if c.Nodes[node].Kind != trace.Master || inWholeStop(f) && len(all) > 0 || !f.Holds || f.Span().Open {
 				continue
 			}
 			if started, ok := c.Evidence.Start(node, f.To()+threshold.TooLate); ok && started > f.From() {
@@ -76,7 +75,7 @@ func (c *cluster) reported(leader roster.NodeIndex, elected corrected.Time) clai
 // registered says which servers registered with a master that had started. Its own log tells that.
 func (c *cluster) registered(master roster.NodeIndex, started corrected.Time) claim.Claim {
 	heard := func(server roster.NodeIndex) *timeline.Fact {
-		return c.Evidence.Reported(master, server, registrations).Within(started, started+rebuiltWithin).First()
+		return c.Evidence.Reported(master, server, evidence.Registrations).Within(started, started+rebuiltWithin).First()
 	}
 	return c.byServers(claim.New(claim.ServersRegistered).Of(master), started, heard, func(roster.NodeIndex) roster.NodeIndex {
 		return master
@@ -107,7 +106,7 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, did func(ros
 			never = append(never, server)
 		}
 	}
-	if len(lines)+len(never) == 0 {
+	if len(lines) == 0 && (len(never) == 0 || len(unknown) > 0 || says.Kind == claim.ServersRegistered) {
 		return claim.Claim{}
 	}
 	says = says.During(since, since).
@@ -116,33 +115,11 @@ func (c *cluster) byServers(says claim.Claim, since corrected.Time, did func(ros
 		With("never", never).
 		With("unknown", unknown)
 	if len(lines) == 0 {
-		return says.With("none", claim.Flag(true))
+		return says.With("none", claim.Flag(true)).Shown(since + together)
 	}
 	last := slices.MaxFunc(lines, func(a, b *timeline.Fact) int { return int(a.At.Sub(b.At)) })
 	delay := c.Evidence.Elapsed(says.Nodes[0], since, last.Node, max(since, last.At))
 	return says.During(last.At, last.At).By(last.Ref).
 		With("delay", delay).
 		Shown(last.At + threshold.CallLatency) // the master has read it by then
-}
-
-// pendingAlter says what became of the first alter that was asked for around a failover.
-func (c *cluster) pendingAlter(leader roster.NodeIndex, from, elected corrected.Time) claim.Claim {
-	const soon = 5_000_000 // a client that waited for a leader has found it by then
-	work := c.Evidence.InCluster(leader, catalogWork)
-	for _, asked := range work.Within(from-rebuiltWithin, elected+soon) {
-		table, isAlter := strings.CutPrefix(asked.Statement.Text, "alter ")
-		if !isAlter {
-			continue
-		}
-		done := work.From(asked.At).Find(func(f *timeline.Fact) bool { return f.Statement.Text == "altered "+table })
-		says := claim.New(claim.AlterCompleted).Of(asked.Node).With("table", claim.Quote(table))
-		switch {
-		case done == nil && asked.At >= from-soon: // one that only renames leaves no line when it is done
-			return says.As(claim.AlterNotCompleted).During(asked.At, asked.At).By(asked.Ref)
-		case done != nil && done.At >= elected:
-			return says.Of(done.Node).During(done.At, done.At).By(done.Ref, asked.Ref).
-				With("delay", c.Evidence.Elapsed(leader, elected, done.Node, done.At))
-		}
-	}
-	return claim.Claim{}
 }

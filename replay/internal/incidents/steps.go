@@ -37,7 +37,7 @@ func (c *cluster) clusterSteps(n *Incident) (all []Step) {
 	seen := map[string]bool{}
 	for _, i := range n.Findings {
 		f := &c.Findings[i]
-		if n.Harm != nil && OfOneTablet(f) {
+		if n.Harm != nil && OfOneTablet(f) || Slight(f) {
 			continue
 		}
 		if Matters(f) && !check.Contradicts(f.Kind) && !seen[f.Kind] && !n.Repeats(f) {
@@ -46,6 +46,9 @@ func (c *cluster) clusterSteps(n *Incident) (all []Step) {
 		}
 	}
 	all = append(all, c.tabletSteps(n)...)
+	for _, says := range said(c.waited(n), c.forced(n), c.withoutServers(n)) {
+		all = append(all, Step{Kind: report.StepCluster, Claim: says})
+	}
 	rebuilt, _ := n.SoftState.Value("parts").(claim.Claims)
 	for _, says := range rebuilt {
 		all = append(all, Step{Kind: report.StepCluster, Claim: says, About: report.AboutSoftState})
@@ -54,11 +57,18 @@ func (c *cluster) clusterSteps(n *Incident) (all []Step) {
 	return all
 }
 
+// Slight reports whether a finding is a slow sync or two, as any busy machine has.
+func Slight(f *analyze.Finding) bool { return f.Kind == check.SlowDisk && !Alarming(f) }
+
 // Repeats reports whether a finding says no more than the cause of its incident.
 func (n *Incident) Repeats(f *analyze.Finding) bool {
 	switch {
 	case slices.Contains(n.Faults, f.Fault):
 		return true
+	case f.Claim.Kind == claim.ConfigForced:
+		return true
+	case f.Kind == check.IdentityChanged:
+		return slices.ContainsFunc(n.Faults, func(k *cause.Fault) bool { return k.Wipe != nil && k.Shares(f.Claim.Nodes) })
 	case f.Kind == check.PeerView:
 		return n.Cause.Kind != claim.Unrecognised
 	case f.Kind == check.DoubtfulPause:

@@ -13,6 +13,7 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/report"
@@ -40,6 +41,10 @@ func (c *cluster) faultBehind(server roster.NodeIndex, at corrected.Time) *cause
 	var latest *cause.Fault
 	for _, f := range c.ofServer[server] {
 		if f.From() > at+lead {
+			noticedLate := f.Span().From.Bound == claim.Upper && f.From() < at+threshold.LateReport
+			if noticedLate && (latest == nil || latest.To() < at-lead) {
+				return f
+			}
 			break
 		}
 		if latest == nil || f.Role == cause.Explains && f.From() <= at || latest.To() < at-lead {
@@ -49,10 +54,10 @@ func (c *cluster) faultBehind(server roster.NodeIndex, at corrected.Time) *cause
 	return latest
 }
 
-// joinLostTablets joins the faults that together cost a tablet its majority.
+// joinLostTablets joins the faults that together cost a tablet its majority, or two replicas.
 func (c *cluster) joinLostTablets(of grouping) {
 	for _, s := range c.spells {
-		if s.Health != query.Unavailable || c.Causes.Calm(c.number, s.From) {
+		if s.Health != query.Unavailable && len(s.Lost) < 2 || c.Causes.Calm(c.number, s.From) {
 			continue
 		}
 		var first *cause.Fault
@@ -91,6 +96,9 @@ func (c *cluster) assignSpells() {
 		}
 		n.spells = append(n.spells, s)
 		n.To = max(n.To, s.To)
+		if s.From < n.From-lead && n.beginningIsEstimated() {
+			n.From = s.From
+		}
 	}
 	for _, n := range c.incidents {
 		n.Harm = c.Tables.HarmOf(n.spells)
@@ -98,7 +106,7 @@ func (c *cluster) assignSpells() {
 }
 
 // suffered says what an incident did to tablets. A server's peers miss it within a heartbeat, but the masters only
-// much later, and of a process that nobody missed only the last line is known.
+// much later, and a process that nobody missed is known to be down only as the next one starts.
 func (c *cluster) suffered(n *Incident) claim.Claim { return n.Harm.Suffered(c.began(n)) }
 
 func (c *cluster) began(n *Incident) claim.Bound {
@@ -109,8 +117,8 @@ func (c *cluster) began(n *Incident) claim.Bound {
 	case len(lost) == 0:
 	case !slices.ContainsFunc(c.Evidence.Members(lost[0]), logged), c.beginsWithLogs(n, lost[0]):
 		return claim.Noticed
-	case n.Faults[0].Span().From.Bound == claim.Lower:
-		return claim.Lower
+	case n.Faults[0].Span().From.Bound == claim.Upper, n.Faults[0].Span().From.Bound == claim.Lower:
+		return claim.Noticed
 	}
 	return claim.About
 }
@@ -142,8 +150,10 @@ func (c *cluster) recovery(n *Incident) claim.Claim {
 	if n.Harm == nil {
 		return claim.Claim{}
 	}
-	parts := claim.Claims{c.elections(n), c.copied(n), c.noSpare(n), n.Harm.Outcome()}
-	parts = slices.DeleteFunc(parts, func(says claim.Claim) bool { return says.Kind == claim.None })
+	parts := said(c.elections(n), n.Harm.Dropped(), c.logCollected(n), c.copied(n))
+	if outcome := n.Harm.Outcome(); outcome.Kind != claim.TabletsNotRecovered || len(n.Obstacles) == 0 { // else those tell it
+		parts = append(parts, said(c.noSpare(n), outcome)...)
+	}
 	if len(parts) == 0 {
 		return claim.Claim{}
 	}
@@ -161,6 +171,9 @@ func (c *cluster) copied(n *Incident) claim.Claim {
 	if says := n.Harm.Copied(c.began(n)); says.Kind != claim.None || len(n.spells[0].Lost) == 0 {
 		return says
 	}
+	if says := n.Harm.Replaced(); says.Kind != claim.None || len(n.copies) > 0 {
+		return says
+	}
 	others := slices.DeleteFunc(c.Evidence.Peers(n.spells[0].Lost[0]), func(server roster.NodeIndex) bool {
 		return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Shares(claim.Nodes{server}) })
 	})
@@ -176,7 +189,29 @@ func (c *cluster) copied(n *Incident) claim.Claim {
 			}
 		}
 	}
-	return claim.New(claim.NothingCopied).Of(others...).During(n.From, n.To).With("exempt", exempt)
+	return claim.New(claim.NothingCopied).Of(others...).During(n.From, n.To).With("exempt", claim.If(len(n.Obstacles) == 0, exempt))
+}
+
+var logsCollected = ofReason(text.ReasonLogCollected)
+
+// logCollected says why Kudu gave up a lost server early.
+func (c *cluster) logCollected(n *Incident) claim.Claim {
+	for _, server := range n.spells[0].Lost {
+		if f := c.Evidence.Reported(roster.None, server, logsCollected).Within(n.From, n.To).First(); f != nil {
+			return claim.New(claim.LogCollected).Of(server).During(f.At, f.At).By(f.Ref)
+		}
+	}
+	return claim.Claim{}
+}
+
+// forced says that an operator forced the configurations of tablets. It has no kind if none did.
+func (c *cluster) forced(n *Incident) claim.Claim {
+	for _, i := range n.Findings {
+		if says := c.Findings[i].Claim; says.Kind == claim.ConfigForced {
+			return says
+		}
+	}
+	return claim.Claim{}
 }
 
 // noSpare says that a master found no server for a new replica.
@@ -196,12 +231,9 @@ func (c *cluster) tabletSteps(n *Incident) (all []Step) {
 	if n.Harm == nil {
 		return nil
 	}
-	suffered := c.suffered(n)
-	elections := c.elections(n)
-	for _, says := range []claim.Claim{suffered, elections, n.Harm.Copied(c.began(n)), c.noSpare(n), n.Harm.Outcome()} {
-		if says.Kind != claim.None {
-			all = append(all, Step{Kind: report.StepCluster, Claim: says, About: report.AboutTablets})
-		}
+	copied := n.Harm.Copied(c.began(n))
+	for _, says := range said(c.suffered(n), c.elections(n), n.Harm.Dropped(), c.logCollected(n), copied, c.noSpare(n), n.Harm.Outcome()) {
+		all = append(all, Step{Kind: report.StepCluster, Claim: says, About: report.AboutTablets})
 	}
 	return all
 }
@@ -214,4 +246,20 @@ func OfOneTablet(f *analyze.Finding) bool {
 
 var ofElections = []string{
 	check.ElectionStorm, check.DualLeader, check.StaleLeader, check.BurntTerm, check.LostQuorum, check.LeaderDeposed,
+}
+
+// repairedBy returns the incident whose unavailable tablets an operator forced, nil if a finding is of nothing like that.
+func (c *cluster) repairedBy(f *analyze.Finding) *Incident {
+	if f.Claim.Kind != claim.ConfigForced {
+		return nil
+	}
+	ended := func(s *tables.Spell) bool {
+		return len(s.Lost) > 1 && f.Claim.Span().Overlaps(s.From-lead, s.To)
+	}
+	for _, n := range c.incidents {
+		if slices.ContainsFunc(n.spells, ended) {
+			return n
+		}
+	}
+	return nil
 }

@@ -125,6 +125,9 @@ func (c *cluster) indexSpans() {
 				if s.Open && f.Holds { // a condition lasts until it is seen to end
 					held.To = timeline.Forever
 				}
+				if f.Wipe != nil && c.Nodes[f.Wipe.Node].Kind == trace.Master {
+					held.To = max(held.To, f.Wipe.Votes)
+				}
 				c.spans = append(c.spans, span{Span: held, fault: f, of: n})
 			}
 		}

@@ -1,5 +1,5 @@
-// Package ksck reads the saved output of `kudu cluster ksck`, for the names and sizes of tables. What it says of health
-// is left aside, as it does not tell when it ran.
+// Package ksck reads the saved output of `kudu cluster ksck`, as text or JSON: the names and sizes of tables, and the
+// servers of tablets. What it says of health is left aside, as it does not tell when it ran.
 package ksck
 
 import (
@@ -15,8 +15,14 @@ import (
 
 // Report is what one run of ksck tells of tables.
 type Report struct {
-	Tables map[string]string // by the id of a tablet. Only --ksck_format=plain_full lists the healthy ones
-	Sizes  map[string]int    // how many tablets each table has
+	Tablets []Tablet       // the concise text lists only those that are not healthy
+	Sizes   map[string]int // how many tablets each table has
+}
+
+// Tablet is where ksck found one.
+type Tablet struct {
+	ID, Table string
+	Voters    []string // the UUIDs of their servers
 }
 
 // ErrNoTables is the error of output in which no table is named.
@@ -24,15 +30,16 @@ var ErrNoTables = errors.New("this output of ksck names no table, and is set asi
 	"save it with `kudu cluster ksck --ksck_format=plain_full`")
 
 var (
-	heading    = regexp.MustCompile(`(?m)^\s*(Master Summary|Tablet Server Summary|Tablet Summary|Summary by table)\s*$`)
-	tabletLine = regexp.MustCompile(`Tablet ([0-9a-f]{32}) of table '(.+)' (?:is |'s )`)
+	heading     = regexp.MustCompile(`(?m)^\s*(Master Summary|Tablet Server Summary|Tablet Summary|Summary by table)\s*$`)
+	tabletLine  = regexp.MustCompile(`Tablet ([0-9a-f]{32}) of table '(.+?)' ?(?:is |'s )`)
+	replicaLine = regexp.MustCompile(`^\s*([0-9a-f]{32})(?: \(\S+\))?: `)
 )
 
 // Begins reports whether the beginning of a file is like ksck's output.
 func Begins(sample []byte) bool {
 	// Every log is asked, and the expression alone would try each of its lines.
 	hasHeading := bytes.Contains(sample, []byte("Summary")) && heading.Match(sample)
-	return hasHeading || tabletLine.Match(sample)
+	return hasHeading || beginsJSON(sample) || tabletLine.Match(sample)
 }
 
 // longestName is how much of a table's name the lines of logs are read for.
@@ -40,7 +47,26 @@ const longestName = 200
 
 // Read reads ksck's output.
 func Read(from io.Reader) (*Report, error) {
-	r := &Report{Tables: map[string]string{}, Sizes: map[string]int{}}
+	buffered := bufio.NewReaderSize(from, 64<<10)
+	head, _ := buffered.Peek(buffered.Size()) // an error comes again with the next read
+	r := &Report{Sizes: map[string]int{}}
+	var err error
+	if at := jsonStart.FindIndex(head); at != nil {
+		_, _ = buffered.Discard(at[0] + bytes.IndexByte(head[at[0]:], '{'))
+		err = r.readJSON(buffered)
+	} else {
+		err = r.readText(buffered)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if len(r.Tablets)+len(r.Sizes) == 0 {
+		return nil, ErrNoTables
+	}
+	return r, nil
+}
+
+func (r *Report) readText(from io.Reader) error {
 	lines := bufio.NewScanner(from)
 	lines.Buffer(nil, 1<<20)
 	sizeColumn := -1 // while in the summary by table
@@ -48,7 +74,13 @@ func Read(from io.Reader) (*Report, error) {
 		line := lines.Bytes()
 		if bytes.Contains(line, []byte(" of table '")) {
 			if m := tabletLine.FindSubmatch(line); m != nil {
-				r.Tables[string(m[1])] = name(string(m[2]))
+				r.Tablets = append(r.Tablets, Tablet{ID: string(m[1]), Table: name(string(m[2]))})
+			}
+			continue
+		}
+		if m := replicaLine.FindSubmatch(line); m != nil && len(r.Tablets) > 0 {
+			if tablet := &r.Tablets[len(r.Tablets)-1]; !bytes.Contains(line, []byte("[NONVOTER]")) {
+				tablet.Voters = append(tablet.Voters, string(m[1]))
 			}
 			continue
 		}
@@ -67,13 +99,7 @@ func Read(from io.Reader) (*Report, error) {
 			}
 		}
 	}
-	if err := lines.Err(); err != nil {
-		return nil, err
-	}
-	if len(r.Tables)+len(r.Sizes) == 0 {
-		return nil, ErrNoTables
-	}
-	return r, nil
+	return lines.Err()
 }
 
 func name(s string) string { return strings.TrimSpace(s[:min(len(s), longestName)]) }

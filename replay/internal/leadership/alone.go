@@ -32,12 +32,21 @@ func (g *Group) findAlone() {
 		var spans []corrected.Span
 		for _, v := range voters {
 			for _, run := range broken[v].Split(apart) {
-				spans = append(spans, corrected.Span{From: run[0].At, To: run.Last().At})
+				span := corrected.Span{From: run[0].At, To: run.Last().At}
+				end := g.r.Node(v).End
+				if end != nil && end.At <= span.To || g.r.LostVote(v, span.To) && g.r.LostVote(v, g.end) { // it does not come back
+					spans = append(spans, corrected.Span{From: span.From, To: min(l.To, g.end)})
+					break
+				}
+				spans = append(spans, span)
 			}
 		}
 		for _, s := range overlapping(spans, (len(voters)+1)/2) {
 			var away claim.Nodes
 			says := claim.New(claim.NoMajority).Of(l.Node).In(g.Group).Over(claim.Span{From: claim.Moment{At: s.From, Bound: claim.Noticed}, To: claim.At(s.To)})
+			if s.To == g.end && !l.Ended {
+				says = says.Over(claim.Unended(says.Span().From, s.To))
+			}
 			for _, f := range g.failed.Within(s.From, s.To) {
 				if f.Node == l.Node {
 					says.Lines, away = append(says.Lines, f.Ref), append(away, f.Peer)

@@ -192,6 +192,12 @@ var (
 // not to have run. An etcd candidate writes down each answer, so none written is none if it waited for an election timeout, or gave up.
 func (g *Group) silent(k *election.Campaign, voter roster.NodeIndex, end corrected.Time, gaveUp bool) (logfile.Ref, bool) {
 	start, facts := g.Start(k), g.r.Facts
+	if g.r.LostVote(k.Node, start.At) { // it is no member, so its campaigns tell nothing of the others
+		return logfile.NoLine, false
+	}
+	if g.r.LostVote(voter, start.At) {
+		return start.Ref, true
+	}
 	m := k.Voter(voter)
 	if voter == k.Node || m != nil && (m.Heard >= 0 && (m.Granted || facts[m.Heard].Kind == text.HearsVote) || m.Answered >= 0 && facts[m.Answered].At <= end || m.Received >= 0 && facts[m.Received].At <= end) ||
 		g.r.Reported(voter, k.Node, answers).Within(start.At, end).Find(func(f *timeline.Fact) bool { return f.Statement.Pre == k.Pre }) != nil { // a lease makes etcd ignore calls

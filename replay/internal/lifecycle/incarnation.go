@@ -5,7 +5,9 @@ package lifecycle
 import (
 	"cmp"
 	"math"
+	"path"
 	"sort"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
@@ -100,6 +102,9 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 		p, r := &c.Nodes[f.Node], &l.runs[f.Node]
 		if !r.seen && f.Kind != text.Start {
 			p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
+		} else if !r.seen && l.wroteBefore(f) {
+			p.Incarnations = append(p.Incarnations, roster.Incarnation{From: p.First, To: p.Last})
+			r.seen, r.last = true, p.First
 		}
 		l.otherFile(f)
 		l.unannounced(f)
@@ -161,6 +166,27 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 		}
 	}
 	return l.inferred
+}
+
+// wroteBefore reports whether another process of a node wrote before the one that starts with a fact. The rotated log of
+// an idle server may state nothing.
+func (l *tracker) wroteBefore(start *timeline.Fact) bool {
+	p, number := &l.Nodes[start.Node], l.numbers[start.Ref.Log]
+	if number != 0 {
+		for log, first := range p.FirstInLog {
+			if other := l.numbers[log]; other != 0 && other != number && first < start.Raw && l.sameProgram(log, int(start.Ref.Log)) {
+				return true
+			}
+		}
+		return false
+	}
+	return p.OfKudu() && start.Raw-p.First > threshold.StartBanner
+}
+
+// sameProgram reports whether glog has named two logs after one program. A tool opens a server's directories too.
+func (l *tracker) sameProgram(a, b int) bool {
+	program, _, _ := strings.Cut(path.Base(l.Logs[a].Path), ".")
+	return strings.HasPrefix(path.Base(l.Logs[b].Path), program+".")
 }
 
 // bootPending reports whether the lines of a boot can only be those of the next process.
@@ -258,7 +284,7 @@ func (l *tracker) starts(f *timeline.Fact) {
 		f.At, f.Raw = f.At.Add(-(f.Raw - woke)), woke
 	}
 	l.begun[at] = true
-	if banner := len(p.Incarnations) == 1 && !p.Incarnations[0].Started && f.Raw-p.First < threshold.StartBanner && !r.voted; r.seen && !banner {
+	if banner := len(p.Incarnations) == 1 && !p.Incarnations[0].Started && f.Raw-p.First < threshold.StartBanner && !r.voted; r.seen && (!banner || l.wroteBefore(f)) {
 		l.restarts(f.Node, f.Raw, last)
 	} else {
 		p.Incarnations = append(p.Incarnations[:0], roster.Incarnation{From: f.Raw, To: p.Last, Started: true})
@@ -278,8 +304,15 @@ func (r *processState) begin() {
 // markWipes finds the crashes behind which a node came back as another. Facts are in the order of time.
 func markWipes(ro *roster.Roster, facts []timeline.Fact) {
 	was, crashed := make([]string, len(ro.Nodes)), make([]*timeline.Fact, len(ro.Nodes))
+	newUUIDs := timeline.NewUUIDs(ro, facts) // the rotated log before it may not name the old one
 	for i := range facts {
 		f := &facts[i]
+		if len(newUUIDs) > 0 && newUUIDs[0].Ref == f.Ref {
+			if c := crashed[f.Node]; c != nil && newUUIDs[0].Node == f.Node {
+				c.Wiped = true
+			}
+			newUUIDs = newUUIDs[1:]
+		}
 		if f.InferredKind == trace.Crash {
 			crashed[f.Node] = f
 		}

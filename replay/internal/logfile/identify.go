@@ -6,7 +6,9 @@ import (
 	"io"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"tabletop/engine/calls"
 	"tabletop/engine/trace"
@@ -14,6 +16,7 @@ import (
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/ksck"
 	"tabletop/replay/source"
+	"tabletop/replay/text"
 )
 
 // A file is told by a sample of its lines. Where the first one has none that is known, as in a journal that several programs
@@ -68,7 +71,7 @@ func (r *reader) identify(l *Log, first []byte) {
 	for from := int64(len(first)); ; {
 		b, _ := sample(l.Entry, from) // what cannot be read has no known line
 		if len(b) == 0 || from > searched && !l.Entry.Random() {
-			l.Err = refusal(first)
+			l.Err, l.unrecognized = refusal(first), utf8.Valid(first)
 			return
 		}
 		if len(bytes.TrimSpace(b)) > 0 && r.recognize(l, b) {
@@ -117,6 +120,24 @@ func (r *reader) recognize(l *Log, sample []byte) bool {
 	h, err := read(l.Path, io.NewSectionReader(l.Entry, 0, max(l.Entry.Size, 1<<40)))
 	l.Dialect, l.History, l.Err = nil, &h, err
 	return true
+}
+
+// shareDialects gives a piece of a rotated log that has no telling line the dialect of another piece.
+func shareDialects(logs []*Log) {
+	for _, set := range RotationSets(logs) {
+		known := slices.IndexFunc(set, func(i int) bool { return logs[i].Dialect != nil })
+		for _, i := range set {
+			if known < 0 || !logs[i].unrecognized {
+				continue
+			}
+			dialect, sink := logs[set[known]].Dialect, text.NewSink()
+			first, _ := sample(logs[i].Entry, 0) // it has been read before
+			dialect.Parse(text.Region{Bytes: first, Own: len(first), First: true}, sink)
+			if sink.Headers > 0 {
+				logs[i].Dialect, logs[i].Err = dialect, nil
+			}
+		}
+	}
 }
 
 // readMembers reads a file that gives nodes their names, and reports whether it is one or is meant to be.

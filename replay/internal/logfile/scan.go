@@ -17,25 +17,26 @@ import (
 
 // Log is one file, or one member of an archive, as a dialect has read it.
 type Log struct {
-	Path        string
-	Entry       *source.Entry
-	Dialect     Dialect // nil for what no dialect knows
-	Sink        *text.Sink
-	Statements  []text.Statement
-	IDs         []string // of the nodes whose lines it holds
-	Err         error
-	History     *history.History // of clients, for a file that is one
-	Jepsen      bool             // it is Jepsen's; History is nil for the checker's result and for a KeyCopy
-	JepsenValid *bool            // the verdict of the checker's result, nil for none
-	KeyCopy     bool             // it is skipped, since it only repeats one key of a Jepsen history
-	Repeated    int              // how many of its lines only repeat others
-	Legend      []history.Member // the letters that a ticket has for nodes
-	Members     []history.Member // names of nodes, for a file that gives them
-	IsKsck      bool
-	Ksck        *ksck.Report // nil if it is none, or names no table
-	Trace       bool         // it is one that was written earlier
-	Calls       bool         // it is a file of calls, which is read alone as a Trace is
-	TraceLines  []int32      // of a trace: the lines that are not empty
+	Path         string
+	Entry        *source.Entry
+	Dialect      Dialect // nil for what no dialect knows
+	Sink         *text.Sink
+	Statements   []text.Statement
+	IDs          []string // of the nodes whose lines it holds
+	Err          error
+	History      *history.History // of clients, for a file that is one
+	Jepsen       bool             // it is Jepsen's; History is nil for the checker's result and for a KeyCopy
+	JepsenValid  *bool            // the verdict of the checker's result, nil for none
+	KeyCopy      bool             // it is skipped, since it only repeats one key of a Jepsen history
+	Repeated     int              // how many of its lines only repeat others
+	Legend       []history.Member // the letters that a ticket has for nodes
+	Members      []history.Member // names of nodes, for a file that gives them
+	unrecognized bool             // it is text, of which no dialect knows a line
+	IsKsck       bool
+	Ksck         *ksck.Report // nil if it is none, or names no table
+	Trace        bool         // it is one that was written earlier
+	Calls        bool         // it is a file of calls, which is read alone as a Trace is
+	TraceLines   []int32      // of a trace: the lines that are not empty
 	// year is that of stamps without one, zone how far ahead of UTC stamps without one are.
 	year                 int
 	zone                 int64
@@ -169,6 +170,13 @@ func (r *reader) complete() {
 			l.Sink.Statements, bySystem[l.Profile().System] = l.Statements, append(bySystem[l.Profile().System], l.Sink)
 		}
 	}
+	for _, set := range RotationSets(r.logs) {
+		for k := 1; k < len(set); k++ {
+			if l, before := r.logs[set[k]], r.logs[set[k-1]]; l.Profile().Complete != nil && l.Kind() == before.Kind() {
+				l.Sink.Previous = before.Sink
+			}
+		}
+	}
 	for _, sinks := range bySystem {
 		sinks[0].Profile.Complete(sinks)
 	}
@@ -290,6 +298,7 @@ type reader struct {
 func Open(files []source.File, o Options) ([]*Log, []source.Skipped) {
 	r := reader{Options: o}
 	r.open(files)
+	shareDialects(r.logs)
 	skipKeyCopies(r.logs)
 	preferHistories(r.logs)
 	separateJepsen(r.logs)

@@ -25,7 +25,7 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 			found.Killed[last] = stop.Last
 		} else if ok { // its peers notice it some milliseconds later, and it led no longer than it lived
 			found.Killed[last] = max(s.lo, killed-threshold.WakeWindow)
-		} else if gone := s.missedAt(); gone > s.lo {
+		} else if gone := max(s.missedAt(), r.RanUntil(n, &stop)); gone > s.lo {
 			found.Killed[last] = gone
 		}
 		if !ok || killed.Sub(s.lo) < threshold.ShortestPause || s.start.hi == stop.Next {

@@ -226,7 +226,7 @@ func (s *silence) proved(missed corrected.Time, still int64) bool {
 			s.pause.Doubt = Lossy
 		}
 	case s.pause.Witnesses == 0 || called && !s.ignoresWinner() || !s.wasReplaced() || unreached && !s.calledAtOnce():
-		return false
+		return logged && s.acceptedLate()
 	case unreached, s.missedByOther(s.node, s.lo-threshold.StormWindow, s.lo): // it wrote since: it heard others and was not heard
 		s.pause.Doubt = CutOff
 	}

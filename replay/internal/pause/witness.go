@@ -11,6 +11,7 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/warning"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -252,4 +253,22 @@ func (s *silence) didNotCampaign() bool {
 		}
 	}
 	return false
+}
+
+// acceptedLate reports whether a call to the node timed out, and it broke its silence by finding connections whose
+// callers had given up. Its machine had accepted those, so it was not cut off.
+func (s *silence) acceptedLate() bool {
+	call := s.meanwhile().Find(func(f *timeline.Fact) bool {
+		timedOut := f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReplyTimeout
+		return timedOut && f.Statement.Length >= s.timers.Negotiation && f.Began() >= s.lo
+	})
+	atWaking := func(b warning.Burst) bool { return s.hi <= b.From && b.From <= s.hi+threshold.WakeWindow }
+	found := func(g *warning.Group) bool { return g.Node == s.node && slices.ContainsFunc(g.Bursts, atWaking) }
+	if call == nil || !slices.ContainsFunc(s.Warnings.Stating(text.ReasonCallerGone), found) {
+		return false
+	}
+	s.pause.Refs = append(s.pause.Refs, call.Ref)
+	s.start.hi = min(s.start.hi, call.Began())
+	s.start.guess = s.start.hi
+	return true
 }

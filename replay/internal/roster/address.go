@@ -158,7 +158,7 @@ func (c *resolver) moved() {
 		all = append(all, c.movedWithinLog(i)...)
 		for k := range l.Statements {
 			st := &l.Statements[k]
-			if st.Kind != text.Moved || len(st.Yes) != 1 {
+			if st.Kind != text.Moved || len(st.Yes) != 1 || st.Reason == text.ReasonAnswersAsOther {
 				continue
 			}
 			all = append(all, st)

@@ -46,9 +46,32 @@ func (c *resolver) join() {
 	for i, l := range c.Logs {
 		c.joinMentioned(strays[i], l.IDs)
 	}
+	c.joinByAddress()
 	c.joinUnnamed()
 	c.kindsOfUnnamed()
 	c.number()
+}
+
+// joinByAddress puts tablet servers into the cluster of the masters that they call. They know those only by their
+// addresses, so one that several nodes have tells nothing.
+func (c *resolver) joinByAddress() {
+	masters := map[string][]NodeIndex{}
+	for n, p := range ByNode(c.Nodes) {
+		if p.Kind == trace.Master && p.Address != "" {
+			masters[p.Address] = append(masters[p.Address], n)
+		}
+	}
+	for i, l := range c.Logs {
+		for k := 0; k < len(l.Statements) && len(masters) > 0; k++ {
+			st := &l.Statements[k]
+			if st.Peer != "" || len(masters[st.PeerAddress]) != 1 {
+				continue
+			}
+			if caller, ok := c.Index[c.owner(i, st)]; ok {
+				c.unite(caller, masters[st.PeerAddress][0])
+			}
+		}
+	}
 }
 
 // joinMentioned puts nodes into the cluster of those that wrote the log in which they are mentioned, if these are of one. Where

@@ -115,6 +115,7 @@ type resolver struct {
 	home        map[string]string           // id to its address
 	unnamed     map[string]bool             // the ids that are made of a path or a prefix
 	peersByHost map[string]map[string]bool  // the ids that lines mention, by their first label; made when first needed
+	called      map[string]string           // see calledAt
 	placeNames  map[string]string           // by id: the path or prefix by which a node was found that no line names
 }
 
@@ -139,6 +140,7 @@ func Build(logs []*logfile.Log) *Roster {
 	c.nameWriters(unnamed)
 	c.attempts()
 	c.addresses()
+	c.newUUIDs()
 	c.moved()
 	c.addNodes()
 	c.addressesFromPeers()
@@ -207,7 +209,7 @@ func (c *resolver) prefixes() {
 // pieces gives a piece of a rotated log that names nobody the node of the others: of those of the same process, which a
 // name of glog holds, else of all. Pieces of a log of several nodes share its threads instead.
 func (c *resolver) pieces() {
-	for _, set := range logfile.RotationSets(c.Logs) {
+	for _, set := range c.logSets() {
 		processes := map[int][]int{}
 		for _, i := range set {
 			if process := source.Process(c.Logs[i].Path); process != 0 {
@@ -298,7 +300,7 @@ func (c *resolver) copies() {
 	}
 	for i, j := range best {
 		// Of stamps in milliseconds some lines of two nodes are alike.
-		if keys := c.Logs[i].Sink; keys.Exact || 2*shared[pair{i, j}] >= len(keys.Keys) {
+		if keys := c.Logs[i].Sink; (keys.Exact || 2*shared[pair{i, j}] >= len(keys.Keys)) && !c.ofOtherProcesses(i, j) {
 			c.give(i, c.single[j])
 		}
 	}
@@ -476,3 +478,6 @@ func mentioned(st *text.Statement) []string {
 	}
 	return append(append(all, st.Yes...), st.No...)
 }
+
+// OfKudu reports whether the node is a master or a tablet server, with or without a log.
+func (p *Node) OfKudu() bool { return p.Kind == trace.Master || p.Kind == trace.TabletServer }

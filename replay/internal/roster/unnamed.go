@@ -68,7 +68,7 @@ func (c *resolver) namedBy(log int, writers []uint64) (ids []string) {
 // one holds copies of the other's lines.
 func (c *resolver) unnamedLogs(taken []unnamedWriter) (all []unnamedWriter) {
 	seen := map[uint64]int{} // by the key of a line: 1 + its writer
-	for _, set := range logfile.RotationSets(c.Logs) {
+	for _, set := range c.logSets() {
 		set = slices.DeleteFunc(set, func(i int) bool {
 			return len(c.Logs[i].IDs) > 0 || c.Logs[i].Sink.Headers == 0 || c.Logs[i].Dialect == nil || c.ofTool(i) ||
 				slices.ContainsFunc(taken, func(u unnamedWriter) bool { return u.logs[0] == i })
@@ -93,6 +93,9 @@ func (c *resolver) unnamedLogs(taken []unnamedWriter) (all []unnamedWriter) {
 // ofTool reports whether a log is that of another program on a node's machine: it lies beside a log that names its node, and glog has
 // named it after a process that is no server, as for `kudu master add`; or it says nothing of a server, and that node is alone there.
 func (c *resolver) ofTool(log int) bool {
+	if c.ofOtherProgram(log) {
+		return true
+	}
 	folder, name := path.Split(c.Logs[log].Path)
 	beside, elsewhere := map[string]bool{}, false
 	for _, l := range c.Logs {
@@ -113,7 +116,7 @@ func (c *resolver) copied(logs []int, seen map[uint64]int, writers []unnamedWrit
 		l := c.Logs[i]
 		for _, k := range l.Sink.Keys {
 			at := seen[k] - 1
-			if at < 0 {
+			if at < 0 || c.ofOtherProcesses(i, writers[at].logs[0]) {
 				continue
 			}
 			other := c.Logs[writers[at].logs[0]]
@@ -234,7 +237,7 @@ func (c *resolver) identityOf(u unnamedWriter) (id string, ok bool) {
 		id = address.FindString(u.place)
 	}
 	if id == "" {
-		id = c.peerOnHost(u.place)
+		id = cmp.Or(c.peerOnHost(u.place), c.serverOnHost(u.logs[0]))
 	}
 	for _, l := range c.Logs {
 		for _, m := range l.Members {

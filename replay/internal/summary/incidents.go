@@ -74,14 +74,27 @@ func (c *cluster) rollingRestart() (Line, bool) {
 }
 
 // nextStep says what is usually done about the failure of an incident, or else which logs would tell its cause.
-func nextStep(n *incidents.Incident) []Line {
-	switch {
-	case n.Advice() != 0:
-		return []Line{{Says: claim.New(claim.NextStep).With("advice", n.Advice())}}
-	case n.Missing.Kind != claim.None:
-		return []Line{{Says: n.Missing}}
+func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
+	advice := n.Advice()
+	if len(c.atEnd()) > 0 {
+		advice = cmp.Or(advice, c.Ends[c.number].Obstacles[0].Advice)
 	}
-	return nil
+	if advice != 0 {
+		all = append(all, Line{Says: claim.New(claim.NextStep).With("advice", advice)})
+	}
+	if n.Missing.Kind != claim.None && (advice == 0 || len(n.Obstacles) > 0) {
+		all = append(all, Line{Says: n.Missing})
+	}
+	return all
+}
+
+// atEnd says how the cluster stands when its logs end, if a harm lasts then.
+func (c *cluster) atEnd() []Line {
+	end := &c.Ends[c.number]
+	if len(end.Obstacles) == 0 || c.Evidence.End(c.members[0]) > c.Window.To {
+		return nil
+	}
+	return []Line{{Says: end.Says, At: new(c.Evidence.End(c.members[0]))}}
 }
 
 // explanation says why an incident came about, where its headline cannot: by two leaders, or by the lines that are
@@ -111,6 +124,8 @@ func (c *cluster) explanation(n *incidents.Incident) (all []Line) {
 // error.
 func mayExplain(l unusual.Line, n *incidents.Incident) bool {
 	switch kind := n.Cause.Cause; {
+	case n.Cause.Holds && n.Cause.Kind == claim.LostContact, n.Cause.Kind == claim.StoppedAnswering, n.Cause.Wipe != nil:
+		// What others write of a node that is gone is an effect.
 	case kind == report.CauseUnknown && n.Cause.Reason == "":
 		return l.Error || !l.Known
 	case kind == report.CauseError, kind == report.CauseMaintenance:

@@ -110,7 +110,7 @@ func byKind(findings []*analyze.Finding) (kinds [][]*analyze.Finding) {
 func (c *cluster) oneOf(all []*analyze.Finding) Line {
 	f := slices.MaxFunc(all, func(a, b *analyze.Finding) int { return cmp.Compare(a.To-a.From, b.To-b.From) })
 	more := claim.Counted(len(all) - 1)
-	if c.Incomplete[f.Kind] || c.GroupsLeftOut && check.OfGroup(f.Group) != "" {
+	if c.Incomplete[f.Kind] || c.TabletsLeftOut > 0 && check.OfGroup(f.Group) != "" {
 		more.Bound = claim.Lower
 	}
 	likeTicket := f.Kind == check.DualLeader && f.Group == trace.SysCatalog && len(c.wrong) == 0
@@ -190,7 +190,10 @@ func (c *cluster) lostBefore(l election.Leadership) (roster.NodeIndex, bool) {
 
 // plannedOperations tells those that did no harm, as far as the files show.
 func (c *cluster) plannedOperations() []Line {
-	const most = 2
+	const most = 3
+	c.planned = slices.DeleteFunc(c.planned, func(f *analyze.Finding) bool { // these are steps of another one
+		return f.Claim.Kind == claim.StoppedByTool || f.Claim.Kind == claim.StoppedAfterRemoval
+	})
 	if len(c.planned) == 0 {
 		return nil
 	}

@@ -25,14 +25,14 @@ const MaxLines = 6
 // Input is what is to be summed up: the incidents, findings, operations and warnings of the time that was asked for.
 type Input struct {
 	incidents.Input
-	Window        corrected.Span
-	Incidents     []*incidents.Incident
-	Warnings      []*warning.Group // that no finding explains
-	Incomplete    map[string]bool  // the kinds of findings of which there are more than are listed
-	GroupsLeftOut bool             // there were too many raft groups to read all
-	Clusters      int
-	Linearizable  *bool
-	Lines         report.Lines
+	Window         corrected.Span
+	Incidents      []*incidents.Incident
+	Warnings       []*warning.Group // that no finding explains
+	Incomplete     map[string]bool  // the kinds of findings of which there are more than are listed
+	TabletsLeftOut int              // as there were too many raft groups to read all
+	Clusters       int
+	Linearizable   *bool
+	Lines          report.Lines
 }
 
 // Line is a sentence of the summary.
@@ -81,7 +81,10 @@ func Of(in *Input) (all []Line) {
 		return cmp.Or(b.incidents[0].Wrong-a.incidents[0].Wrong, len(b.incidents[0].Failed)-len(a.incidents[0].Failed))
 	})
 	for _, c := range clusters {
-		for _, line := range c.summarize() {
+		for i, line := range c.summarize() {
+			if i == 0 && in.TabletsLeftOut > 0 && len(c.members) > 0 && in.Nodes[c.members[0]].OfKudu() {
+				line.Says = claim.New(claim.TabletsLeftOut).With("what", line.Says).With("count", claim.Counted(in.TabletsLeftOut))
+			}
 			line.Cluster = c.number
 			all = append(all, line)
 		}
@@ -175,13 +178,17 @@ func (c *cluster) summarize() []Line {
 	case len(c.incidents) > 0:
 		main := c.incidents[0]
 		left.incidents = c.incidents[1:]
-		lines = slices.Concat(lines, []Line{headline(main)}, linesOf(main.Recovery), c.clients(main), nextStep(main), c.explanation(main))
+		lines = slices.Concat(lines, []Line{headline(main)}, linesOf(main.Recovery), c.clients(main))
+		lines = slices.Concat(lines, c.atEnd(), c.nextStep(main), c.explanation(main))
 		lines = lines[:min(len(lines), MaxLines-min(1, left.size()))]
 		lines = slices.Concat(lines, c.tell(left, MaxLines-len(lines)), c.consequence(main), linesOf(main.SoftState))
 	case len(lines) == 0 && left.size() == 0 && c.quiet():
 		lines = c.allWell()
 	default:
 		return c.withoutIncident(append(lines, c.clients(none)...), left)
+	}
+	if len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() { // each start and each new table has its warnings
+		c.warnings = slices.DeleteFunc(c.warnings, c.isPassing)
 	}
 	lines = slices.Concat(lines, c.plannedOperations(), c.unexplained(1))
 	return lines[:min(len(lines), MaxLines)]

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/incidents"
 	"tabletop/replay/internal/roster"
@@ -70,4 +71,20 @@ func (c *cluster) unexplained(room int) (all []Line) {
 		all = append(all, lineOf(says))
 	}
 	return all
+}
+
+// isPassing reports whether some warnings are too few to matter, or follow from a fault that lasts.
+func (c *cluster) isPassing(w *warning.Group) bool {
+	const many = 10
+	st := c.Evidence.Roster.Logs[w.Refs[0].Log].StatementAt(int(w.Refs[0].Line))
+	ofServer := w.Node != roster.None && c.Nodes[w.Node].Kind == trace.TabletServer
+	if ofServer && st != nil && st.Kind == text.Unreachable && st.Peer == "" && st.PeerAddress != "" {
+		if _, isNode := c.Evidence.Roster.ByName[roster.NameKey{Cluster: c.number, Name: st.PeerAddress}]; !isNode {
+			return false // nothing else tells of a master that no line gives a UUID
+		}
+	}
+	lasts := func(n *incidents.Incident) bool {
+		return (n.Cause.Span().Open && n.Cause.Holds || len(n.Obstacles) > 0) && n.From <= w.Span().To
+	}
+	return !w.Error && (w.Count < many || slices.ContainsFunc(c.incidents, lasts))
 }

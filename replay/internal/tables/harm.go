@@ -9,6 +9,7 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 )
 
 // Harm is what some spells did together. It makes the claims about them.
@@ -63,10 +64,46 @@ func (h *Harm) Suffered(began claim.Bound) claim.Claim {
 		With("count", count).
 		With("total", claim.If(total.Bound == claim.Exact, total)).
 		With("unavailable", claim.Flag(health == query.Unavailable)).
-		With("uneven", claim.Flag(!even && began == claim.About)).
+		With("uneven", claim.Flag(!even && during.Length().Bound == claim.About)).
+		With("lasting", claim.If(during.Open && h.lasting(health) < count.N, claim.Counted(h.lasting(health)))).
 		Shown(h.lastHit(health)).
 		With("tables", h.byTable(health)).
 		With("lesser", claim.If(others > 0, claim.Count{N: others, Bound: total.Bound}))
+}
+
+// lasting counts the tablets that have a health when the logs end.
+func (h *Harm) lasting(health query.Health) (n int) {
+	for _, s := range h.spells {
+		if s.Open && s.Health == health {
+			n++
+		}
+	}
+	return n
+}
+
+// Replaced counts the tablets that recovered without a replica that they had lost. The claim has no kind if none did.
+func (h *Harm) Replaced() (says claim.Claim) {
+	count := 0
+	for _, s := range h.spells {
+		if s.Replaced && s.Recovered {
+			count++
+			says = claim.New(claim.ReplicasReplaced).During(s.To, s.To).By(s.Line).With("count", claim.Counted(count))
+		}
+	}
+	return says
+}
+
+// Dropped tells of the tablets that were dropped while they suffered. The claim has no kind if none was.
+func (h *Harm) Dropped() claim.Claim {
+	dropped := slices.DeleteFunc(slices.Clone(h.spells), func(s *Spell) bool { return !s.Deleted })
+	if len(dropped) == 0 {
+		return claim.Claim{}
+	}
+	last := slices.MaxFunc(dropped, func(a, b *Spell) int { return cmp.Compare(a.To, b.To) })
+	oneTable := !slices.ContainsFunc(dropped, func(s *Spell) bool { return s.Tablet.Table != last.Tablet.Table })
+	return claim.New(claim.TableDropped).During(last.To, last.To).By(last.Line).Shown(last.To+threshold.PromptRead).
+		With("count", claim.Counted(len(dropped))).
+		With("table", claim.If(oneTable, claim.Quote(last.Tablet.Table)))
 }
 
 // lastHit returns when the last tablet began to have a health for the first time.
@@ -85,12 +122,15 @@ func (h *Harm) total() (count claim.Count) {
 	for _, table := range h.tables {
 		size := table.SizeAt(h.spells[0].event)
 		count.N += size
-		if size > 0 && !table.SizeKnown {
+		if size > 0 && table.AtLeast {
 			count.Bound = claim.Lower
 		}
 	}
 	return count
 }
+
+// Bound says whether more tablets may have suffered.
+func (h *Harm) Bound() claim.Bound { return h.total().Bound }
 
 // longest returns the longest time for which one tablet had at least a health, and whether all others had it about
 // as long.
@@ -101,6 +141,12 @@ func (h *Harm) longest(health query.Health, began claim.Bound) (longest claim.Sp
 			continue
 		}
 		span := claim.Span{From: claim.Moment{At: s.From, Bound: began}, To: claim.At(s.To)}
+		if s.Late {
+			span.From.Bound = claim.Noticed
+		}
+		if s.Uncovered {
+			span.To.Bound = claim.Lower
+		}
 		if before, ok := stretches[s.Tablet]; ok && before.To.At == s.From {
 			span.From = before.From
 		}
@@ -114,6 +160,9 @@ func (h *Harm) longest(health query.Health, began claim.Bound) (longest claim.Sp
 	}
 	even = true
 	for _, span := range stretches {
+		if span.From.Bound == claim.Noticed && !longest.Open { // that one may have been the longest
+			longest.From.Bound = claim.Noticed
+		}
 		even = even && 10*span.Length().US >= 9*longest.Length().US
 	}
 	return longest, even
@@ -219,7 +268,7 @@ func (h *Harm) Outcome() claim.Claim {
 	for _, s := range h.spells {
 		last[s.Tablet] = s
 	}
-	var open, unavailable, overtaken int
+	var open, unavailable, overtaken, uncovered int
 	var back claim.Nodes
 	end, line := corrected.Time(h.spells[0].From), logfile.NoLine
 	for _, s := range h.spells {
@@ -230,6 +279,8 @@ func (h *Harm) Outcome() claim.Claim {
 			unavailable++
 		case s.Open:
 			open++
+		case s.Uncovered:
+			uncovered++
 		case !s.Recovered:
 			overtaken++
 		case !s.Replaced && len(s.Copies) == 0:
@@ -244,10 +295,13 @@ func (h *Harm) Outcome() claim.Claim {
 		return claim.New(claim.TabletsNotRecovered).During(end, end).
 			With("unavailable", claim.Counted(unavailable)).
 			With("underReplicated", claim.Counted(open))
+	case uncovered > 0:
+		return claim.New(claim.TabletsUncovered).During(end, end).With("count", claim.Counted(uncovered))
 	case overtaken > 0, line == logfile.NoLine && end == h.spells[0].From:
 		return claim.Claim{}
 	}
 	back = slices.DeleteFunc(back, func(n roster.NodeIndex) bool { return n == roster.None })
 	return claim.New(claim.TabletsRecovered).During(end, end).By(line).
+		With("unseen", claim.Flag(slices.ContainsFunc(h.spells, func(s *Spell) bool { return s.Unseen }))).
 		With("back", claim.Nodes(slices.Compact(slices.Sorted(slices.Values(back)))))
 }

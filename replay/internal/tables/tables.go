@@ -13,13 +13,15 @@ import (
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
 )
 
 // Result is the tablets of an import.
 type Result struct {
 	*query.Tablets
 	Spells []*Spell // by their beginnings
-	Moves  []Copy   // the copies of tablets that were healthy, likewise
+	// Moves and Unexplained are the copies of tablets that were healthy, likewise. Only of a move a line shows the plan.
+	Moves, Unexplained []Copy
 
 	t      *trace.Trace
 	refs   []logfile.Ref
@@ -36,14 +38,20 @@ type Spell struct {
 	Lost   claim.Nodes
 	Latest roster.NodeIndex
 	Line   logfile.Ref // that ended it
-	// Recovered says that the tablet was healthy when it ended, and Replaced that a lost server was no member then.
+	// Recovered says that the tablet was healthy when it ended, and Replaced that a lost server was evicted.
 	Recovered, Replaced bool
+	Late                bool      // no log covers the time before it, so it may have begun earlier
+	Unseen              bool      // it recovered as far as others tell, but none of its servers has a log
+	Uncovered           bool      // it ended as no log told of it any more
 	Deleted             bool      // that ended it
 	Election            *Election // in which another server took the place of a lost leader, nil if none did
 	Copies              []Copy
 
 	event trace.EventID // with which it began
 }
+
+// Last returns the tablet's status when the logs end.
+func (s *Spell) Last() query.TabletStatus { return s.Tablet.Statuses[len(s.Tablet.Statuses)-1] }
 
 // Election is when a tablet had a new leader.
 type Election struct {
@@ -61,15 +69,40 @@ type Copy struct {
 }
 
 // Read reads the tablets of a trace. Refs has the line of each event.
-func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time) *Result {
+func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []timeline.Fact) *Result {
 	r := &Result{Tablets: new(query.TabletReader).Read(t), t: t, refs: refs, origin: origin}
 	for _, tablet := range r.All {
 		r.follow(tablet)
 	}
 	slices.SortStableFunc(r.Spells, func(a, b *Spell) int { return cmp.Compare(a.From, b.From) })
-	slices.SortStableFunc(r.Moves, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
+	slices.SortStableFunc(r.Unexplained, func(a, b Copy) int { return cmp.Compare(a.From, b.From) })
+	r.findMoves(facts)
 	return r
 }
+
+// findMoves finds the copies that began while a configuration marked a replica to be replaced.
+func (r *Result) findMoves(facts []timeline.Fact) {
+	marked := map[string][]corrected.Time{} // by tablet
+	for i := range facts {
+		if st := facts[i].Statement; st != nil && st.Replacing {
+			marked[st.Group] = append(marked[st.Group], facts[i].At)
+		}
+	}
+	var rest []Copy
+	for _, c := range r.Unexplained {
+		const queued = 3_600_000_000 // a server makes only a few copies at once
+		near := func(at corrected.Time) bool { return c.From-queued <= at && at <= c.To+threshold.LateReport }
+		if slices.ContainsFunc(marked[r.ID(c.Tablet)], near) {
+			r.Moves = append(r.Moves, c)
+		} else {
+			rest = append(rest, c)
+		}
+	}
+	r.Unexplained = rest
+}
+
+// ID returns a tablet's, as logs have it.
+func (r *Result) ID(tablet *query.TabletHistory) string { return r.t.Group(tablet.Group) }
 
 // At returns the time of an event.
 func (r *Result) At(e trace.EventID) corrected.Time { return r.origin.Add(int64(r.t.Events[e].At)) }
@@ -94,7 +127,7 @@ func (r *Result) CopyOf(c *query.TabletCopy) Copy {
 // lostIn returns the servers of a status whose voters do not run.
 func lostIn(s query.TabletStatus) (lost claim.Nodes) {
 	for _, replica := range s.Replicas {
-		if replica.Voter && replica.Status != query.ReplicaRuns {
+		if replica.Voter && replica.Status != query.ReplicaRuns && replica.Status != query.ServerUnknown {
 			lost = append(lost, node(replica.Server))
 		}
 	}
@@ -109,11 +142,18 @@ func (r *Result) follow(tablet *query.TabletHistory) {
 	leader := roster.None
 	for _, s := range tablet.Statuses {
 		next := r.nextSpell(open, before, s)
+		if open != nil && len(s.Replicas) > 0 && len(evicted(before, s)) > 0 {
+			open.Replaced = true
+		}
 		if open != nil && next != open {
 			r.end(open, s)
 		}
 		if next != nil && next != open {
 			next.Tablet = tablet
+			next.Replaced = open != nil && open.Replaced
+			next.Late = before.Unknown || slices.ContainsFunc(before.Replicas, func(r query.TabletReplica) bool {
+				return r.Status == query.ServerUnknown
+			})
 			r.Spells = append(r.Spells, next)
 		}
 		if now := node(s.Leader()); now != roster.None {
@@ -167,14 +207,14 @@ func evicted(before, now query.TabletStatus) (all claim.Nodes) {
 func (r *Result) end(spell *Spell, s query.TabletStatus) {
 	spell.To, spell.Open, spell.Line = r.At(s.Since), false, r.refs[s.Since]
 	spell.Deleted = len(s.Replicas) == 0
-	spell.Recovered = s.Health == query.Healthy && !spell.Deleted
-	for _, lost := range spell.Lost {
-		member := func(r query.TabletReplica) bool { return node(r.Server) == lost }
-		spell.Replaced = spell.Replaced || spell.Recovered && !slices.ContainsFunc(s.Replicas, member)
-	}
+	spell.Uncovered = slices.ContainsFunc(s.Replicas, func(r query.TabletReplica) bool {
+		return r.Status == query.ServerUnknown && slices.Contains(spell.Lost, node(r.Server))
+	})
+	spell.Unseen = s.Unknown
+	spell.Recovered = s.Health == query.Healthy && !spell.Deleted && !spell.Uncovered
 }
 
-// placeCopies gives each copy of a tablet to the spell in which it began. The others are moves.
+// placeCopies gives each copy of a tablet to the spell in which it began.
 func (r *Result) placeCopies(tablet *query.TabletHistory, spells []*Spell) {
 	for _, c := range tablet.Copies {
 		told := r.CopyOf(c)
@@ -183,7 +223,7 @@ func (r *Result) placeCopies(tablet *query.TabletHistory, spells []*Spell) {
 		if i := slices.IndexFunc(spells, during); i >= 0 {
 			spells[i].Copies = append(spells[i].Copies, told)
 		} else {
-			r.Moves = append(r.Moves, told)
+			r.Unexplained = append(r.Unexplained, told)
 		}
 	}
 }

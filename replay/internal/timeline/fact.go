@@ -185,9 +185,9 @@ func limitGroups(facts []Fact) (kept []Fact, beyond int) {
 	return kept, beyond
 }
 
-// MaxReplicas is how many raft groups of one node are told apart. Each takes up to four cells, and trace.Read, by which
-// the page gets an import, refuses a node with more than 32,768.
-const MaxReplicas = 6000
+// MaxReplicas is how many raft groups of one node are told apart. Each takes up to five cells, and trace.Read, by which
+// the page gets an import, refuses a node with more than 65,536.
+const MaxReplicas = 12_000
 
 // limitReplicas drops the facts of groups that are too many for one of their nodes, in the order of time. Those of the other replicas
 // go too: they would tell of a peer that says nothing.
@@ -295,15 +295,6 @@ func MarksPeer(f *Fact) (down, up bool) {
 // PeerAnswered reports whether a call failed because its peer, which ran, refused it.
 func PeerAnswered(f *Fact) bool {
 	return f.Statement != nil && (f.Statement.Reason == text.ReasonRefusesCalls || f.Statement.Reason == text.ReasonReplicaAbsent)
-}
-
-// CreatesTable returns the table that a master of Kudu is asked to create, or has created.
-func CreatesTable(f *Fact) (name string, ok bool) {
-	if f.Kind != text.Catalog {
-		return "", false
-	}
-	verb, name, named := strings.Cut(f.Statement.Text, " ")
-	return name, named && (verb == "create" || verb == "created")
 }
 
 // Says reports whether a fact is a node's own statement of a kind.

@@ -77,15 +77,15 @@ func (n *emitter) remembers(f *timeline.Fact) {
 	case reason == text.ReasonLoadsTable:
 		n.hasTable(f, strings.TrimPrefix(words, text.LoadsTable), "loaded")
 	case reason == text.ReasonTabletPlaced:
-		n.placed(f, f.Statement.Group)
+		n.followConfig(f)
 	case reason == text.ReasonTabletRuns:
-		n.placed(f, f.Statement.Group)
+		n.followConfig(f)
 		if _, known := n.b.Cell(n.ids[f.Node], n.catalog(), trace.Memory, serverCell+n.name(f.Peer)); !known {
 			n.hasServer(f, "registered") // else it would not have been listened to
 		}
 		n.runsTablet(f)
 	case reason == text.ReasonTabletDeleted:
-		n.placed(f, strings.TrimPrefix(words, text.DeletesTablet))
+		n.drop(n.tablets.byID[strings.TrimPrefix(words, text.DeletesTablet)], f.At)
 		if d := n.catalogOf(f.Node).asked[f.Thread()]; d.verb == "delete" {
 			n.lacksTable(f, d.table)
 		}

@@ -12,6 +12,7 @@ import (
 	"tabletop/replay/history"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/paxos"
@@ -45,7 +46,9 @@ type emitter struct {
 	catalogs      map[roster.NodeIndex]*catalogLog        // by node
 	registrations map[*timeline.Fact]*registration        // by what either side says
 	tablets       *tablets
-	holders       map[string][]roster.NodeIndex // by tablet: the nodes that have it, of those without logs
+	known         *evidence.Record
+	mayHaveEnded  map[roster.NodeIndex]bool // that is why its process is not known, if it is not
+	lostIDs       map[string]bool           // those that wiped servers had, so far
 }
 
 type sending struct{ call, answer trace.EventID }
@@ -71,8 +74,8 @@ func newEmitter(b *trace.Builder, origin corrected.Time, c *roster.Roster, facts
 		sends: map[*timeline.VoteExchange]sending{}, refusals: map[int]int{}, hears: map[int]trace.EventID{},
 		calls: map[*history.Operation]trace.EventID{},
 		asked: byLine(calls), ballots: paxos.BallotNumbers(calls, c), kept: map[kept]uint64{},
-		catalogs: map[roster.NodeIndex]*catalogLog{}, registrations: registrations(facts), holders: map[string][]roster.NodeIndex{}}
-	n.tablets = gatherTablets(c, facts)
+		catalogs: map[roster.NodeIndex]*catalogLog{}, registrations: registrations(facts),
+		mayHaveEnded: map[roster.NodeIndex]bool{}, lostIDs: map[string]bool{}}
 	for i := range roster.ByNode(c.Nodes) {
 		p := &c.Nodes[i]
 		n.ids = append(n.ids, b.AddNode(trace.Node{ID: p.ID, Name: p.Name, Kind: p.Kind, Cluster: p.Cluster, History: p.History}))
@@ -209,7 +212,7 @@ func (n *emitter) stated(i int, f *timeline.Fact) {
 	}
 	st := f.Statement
 	e := trace.Event{Cause: trace.NoEvent, Term: term32(st.Term)}
-	if f.Peer != roster.None {
+	if f.Peer != roster.None && st.Reason != text.ReasonTabletPlaced { // that is about all servers of a tablet
 		e.Peer = n.ids[f.Peer]
 	}
 	switch f.Kind {

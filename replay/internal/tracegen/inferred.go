@@ -7,8 +7,10 @@ import (
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 )
 
@@ -17,8 +19,7 @@ func (n *emitter) inferred(f *timeline.Fact) {
 	node := n.ids[f.Node]
 	switch f.InferredKind {
 	case trace.Crash:
-		n.emit(f, trace.Event{Kind: trace.Crash, Cause: trace.NoEvent}, f.Detail.Words)
-		n.b.SetProcess(node, trace.Crashed)
+		n.crash(f)
 		if f.Ends { // its roles are those of the end of the logs
 			n.b.ForgetCells(node)
 			return
@@ -53,6 +54,30 @@ func (n *emitter) inferred(f *timeline.Fact) {
 			n.forget(node, f.Detail.Group)
 		}
 	}
+}
+
+// crash ends a process. One that nobody missed may have run on in silence, so it is drawn as down only from when that is
+// known.
+func (n *emitter) crash(f *timeline.Fact) {
+	node, stop := n.ids[f.Node], n.known.StopBefore(f.Node, f.At)
+	if f.Ends || stop == nil || stop.Next == timeline.Forever || stop.DownBy().Sub(f.At) <= threshold.CauseEstimate {
+		n.emit(f, trace.Event{Kind: trace.Crash, Cause: trace.NoEvent}, f.Detail.Words)
+		n.b.SetProcess(node, trace.Crashed)
+		return
+	}
+	n.emit(f, trace.Event{Kind: trace.Crash, Cause: trace.NoEvent}, "now or later")
+	n.b.ForgetProcess(node)
+	n.mayHaveEnded[f.Node] = true
+	n.expectNote(f.Node, stop.DownBy(), "is down by now", func() { n.b.SetProcess(node, trace.Crashed) })
+}
+
+// expectNote has a note come at a moment, with the changes that it makes.
+func (n *emitter) expectNote(node roster.NodeIndex, at corrected.Time, words string, change func()) {
+	f := timeline.Fact{At: max(at, n.origin), Node: node, Provenance: trace.Inferred, Ref: logfile.NoLine}
+	n.expect(f.At, func() {
+		n.emit(&f, trace.Event{Kind: trace.Note, Cause: trace.NoEvent}, words)
+		change()
+	})
 }
 
 // leads reports whether a node believes to lead a group.
@@ -96,9 +121,10 @@ func (n *emitter) operation(f *timeline.Fact) {
 }
 
 // Build writes facts, which are in their final order, as a trace that begins with the first. It also returns each event's line.
-func Build(ro *roster.Roster, facts []timeline.Fact, campaigns []election.Campaign, calls []*timeline.PaxosCall,
+func Build(ro *roster.Roster, known *evidence.Record, campaigns []election.Campaign, calls []*timeline.PaxosCall,
 	absences []cause.Absence,
 ) (*trace.Trace, []logfile.Ref) {
+	facts := known.Facts
 	header := trace.Header{Producer: "tabletop replay", Origin: trace.Origin{Known: true, YearKnown: true, ZoneKnown: true}}
 	for _, l := range slices.Backward(ro.Logs) {
 		header.Origin.YearKnown = header.Origin.YearKnown && (l.YearKnown || len(l.IDs) == 0)
@@ -113,7 +139,9 @@ func Build(ro *roster.Roster, facts []timeline.Fact, campaigns []election.Campai
 	}
 	b := trace.NewBuilder(header)
 	n := newEmitter(b, corrected.Time(header.Origin.At), ro, facts, campaigns, calls)
+	n.known, n.tablets = known, gatherTablets(known, absences)
 	n.expectAbsences(absences)
+	n.expectWipes()
 	n.emitAll()
 	return b.Trace(), n.refs
 }

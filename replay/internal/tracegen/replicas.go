@@ -5,11 +5,11 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
-	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
 )
@@ -39,7 +39,8 @@ func (n *emitter) assumeReplicas(first *timeline.Fact) {
 		words := "has " + trace.Counted(len(tablets), "replica") + ", as later lines show"
 		n.emit(&f, trace.Event{Kind: trace.Note, Cause: trace.NoEvent}, words)
 		for _, t := range tablets {
-			n.setReplica(server, t, vocab.ReplicaState{Phase: vocab.ReplicaStored})
+			t.members = t.holders
+			n.setReplica(server, t, n.stored(server, "others"))
 			if t.configured {
 				n.b.SetCell(n.ids[server], n.b.Group(t.id), trace.Disk, votersCell, n.voterList(t.holders))
 			}
@@ -71,6 +72,26 @@ func (n *emitter) followReplica(f *timeline.Fact, told bool) {
 	} else if told && f.Kind == text.Members {
 		n.nameTable(f.Node, t)
 	}
+	if told && f.Kind == text.Members {
+		n.followConfig(f)
+	}
+	if f.Statement.Reason == text.ReasonTableDropped && t.table != nil && !t.dropped {
+		for _, sibling := range t.table.tablets {
+			n.drop(sibling, f.At)
+		}
+	}
+}
+
+// drop ends a tablet that was dropped. A server that is down keeps its replica, and nobody needs it.
+func (n *emitter) drop(t *tablet, at corrected.Time) {
+	if t == nil || t.dropped || len(t.members) == 0 {
+		return
+	}
+	t.dropped = true
+	if n.dropUnlogged(t) || t.deletedBy != 0 && t.deletedBy.Sub(at) < threshold.TooLate { // a replica's own line will tell
+		return
+	}
+	n.b.SetCell(n.ids[t.members[0]], n.b.Group(t.id), trace.Disk, vocab.KeyDropped, "by the masters")
 }
 
 // replicaAfter returns whose replica a fact tells of and what it says of it, None if it tells of none. Of a server
@@ -97,12 +118,12 @@ func (n *emitter) replicaAfter(f *timeline.Fact, t *tablet) (roster.NodeIndex, v
 	case st.Reason == text.ReasonServesCopy && peerUnlogged:
 		return f.Peer, vocab.ReplicaState{Phase: vocab.ReplicaCopying, Source: n.name(f.Node)}
 	case st.Reason == text.ReasonServedCopy && peerUnlogged:
-		return f.Peer, is(vocab.ReplicaStored)
-	case st.Reason == text.ReasonPeerReplicaFailed && peerUnlogged:
+		return f.Peer, n.stored(f.Peer, n.name(f.Node))
+	case st.Reason == text.ReasonPeerReplicaFailed && peerUnlogged && !n.lostIDs[st.Peer]:
 		return f.Peer, is(vocab.ReplicaFailed)
 
 	case f.Kind == text.Members:
-		if phase := n.replica(f.Node, t).Phase; phase == "" || phase == vocab.ReplicaStarting {
+		if phase := n.replica(f.Node, t).Phase; phase == "" || phase == vocab.ReplicaStarting || phase == vocab.ReplicaAbsent {
 			return f.Node, is(vocab.ReplicaStored)
 		}
 	}
@@ -131,28 +152,13 @@ func (n *emitter) restartReplicas(server roster.NodeIndex) {
 			n.b.SetCell(n.ids[server], c.Group, trace.Disk, key, string(vocab.ReplicaTombstone))
 		}
 	}
-}
-
-// expectAbsences marks the servers that others cannot reach, for as long as that lasts.
-func (n *emitter) expectAbsences(all []cause.Absence) {
-	note := func(server roster.NodeIndex, at corrected.Time, words string) {
-		f := timeline.Fact{At: at, Node: server, Provenance: trace.Inferred, Ref: logfile.NoLine}
-		n.emit(&f, trace.Event{Kind: trace.Note, Cause: trace.NoEvent}, words)
+	if len(n.roster.Nodes[server].FormerIDs) > 0 { // it may have had them on the disk that it lost
+		return
 	}
-	for _, a := range all {
-		from := max(a.From, n.origin)
-		n.expect(from, func() {
-			note(a.Node, from, "the other servers cannot reach it")
-			n.b.SetCell(n.ids[a.Node], 0, trace.Memory, vocab.KeyUnreached, "by the other servers")
-		})
-		if a.To == timeline.Forever {
-			continue
+	for _, t := range n.tablets.all {
+		if t.created && !t.dropped && slices.Contains(t.members, server) && n.replica(server, t).Phase == "" {
+			n.setReplica(server, t, vocab.ReplicaState{Phase: vocab.ReplicaAbsent})
 		}
-		to := max(from, a.To)
-		n.expect(to, func() {
-			note(a.Node, to, "the other servers no longer miss it")
-			n.b.RemoveCell(n.ids[a.Node], 0, trace.Memory, vocab.KeyUnreached)
-		})
 	}
 }
 
@@ -174,10 +180,10 @@ func (n *emitter) setReplica(server roster.NodeIndex, t *tablet, state vocab.Rep
 
 // nameTable says once which table a tablet is of.
 func (n *emitter) nameTable(server roster.NodeIndex, t *tablet) {
-	if t.table == "" || t.named {
+	if t.table == nil || t.named || !n.tablets.healthTold {
 		return
 	}
 	t.named = true
-	table := vocab.TableOf{Name: t.table, Tablets: n.tablets.sizes[tableKey{t.cluster, t.table}]}
+	table := vocab.TableOf{Name: t.table.name, Tablets: t.table.size, Incomplete: t.table.incomplete}
 	n.b.SetCell(n.ids[server], n.b.Group(t.id), trace.Disk, vocab.KeyTable, table.String())
 }

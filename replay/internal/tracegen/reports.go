@@ -1,11 +1,8 @@
 package tracegen
 
 import (
-	"slices"
-
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
-	"tabletop/replay/internal/format"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -87,29 +84,5 @@ func (n *emitter) readsReport(sent *timeline.Fact, call trace.EventID) {
 // runs reports whether a node's process is not known to be paused or gone.
 func (n *emitter) runs(nodeIndex roster.NodeIndex) bool {
 	process, ok := n.b.Node(n.ids[nodeIndex]).Process.Get()
-	return !ok || trace.Process(process) == trace.Running
-}
-
-// placed shows a tablet on the servers that have it now, as far as they have no log of their own to tell that.
-func (n *emitter) placed(f *timeline.Fact, tablet string) {
-	var now []roster.NodeIndex
-	for _, id := range slices.Concat(f.Statement.Yes, f.Statement.No) {
-		if i, ok := n.roster.Index[id]; ok && !n.roster.Nodes[i].HasLines {
-			now = append(now, i)
-		}
-	}
-	before := n.holders[tablet]
-	if len(now)+len(before) == 0 {
-		return // and perhaps no group of those that are told apart
-	}
-	group, key := n.b.Group(tablet), vocab.Replica.Key(format.TabletID(tablet))
-	for _, i := range before {
-		if !slices.Contains(now, i) {
-			n.b.RemoveCell(n.ids[i], group, trace.Disk, key)
-		}
-	}
-	for _, i := range now {
-		n.b.SetCell(n.ids[i], group, trace.Disk, key, "as reported to "+n.name(f.Node))
-	}
-	n.holders[tablet] = now
+	return !ok && !n.mayHaveEnded[nodeIndex] || ok && trace.Process(process) == trace.Running
 }

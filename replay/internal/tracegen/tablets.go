@@ -1,9 +1,14 @@
 package tracegen
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/cause"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/ksck"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
@@ -12,106 +17,124 @@ import (
 // tablets is what all logs together tell of Kudu's tablets. A line may name a tablet's table or its servers long after
 // they are needed, so this is gathered before any event is written.
 type tablets struct {
+	roster  *roster.Roster
+	all     []*tablet // in the order in which lines name them
 	byID    map[string]*tablet
+	tables  map[uint64]*table // by their ids
 	older   map[int][]*tablet // by cluster: those that were made before the logs begin
-	sizes   map[tableKey]int  // of the tables of which all tablets are known
 	fullLog []bool            // by node: it has a log, and not only of warnings
-}
-
-type tableKey struct {
-	cluster int
-	name    string
+	// serversLogged says that some tablet server has one, and healthTold that a line could tell of a tablet's health.
+	serversLogged, healthTold bool
 }
 
 type tablet struct {
-	id, table string
-	tableID   uint64
+	id        string
+	table     *table // nil if that is not known
 	cluster   int
-	created   bool // in the time of the logs
-	loaded    bool // a master named it as it loaded its whole catalog
+	created   bool           // in the time of the logs
+	loaded    bool           // a master named it as it loaded its whole catalog
+	deletedBy corrected.Time // when a server first deleted it for good, 0 if none did
 	// holders are the servers that had it first. They are all of them if a configuration is known.
 	holders    []roster.NodeIndex
 	configured bool
-	named      bool // the trace has its table
+
+	// These follow the trace as it is written.
+	members        []roster.NodeIndex
+	voters         []string
+	index          uint64 // of that configuration
+	named, dropped bool
 }
 
-func gatherTablets(ro *roster.Roster, facts []timeline.Fact) *tablets {
-	all := &tablets{byID: map[string]*tablet{}, older: map[int][]*tablet{}, sizes: map[tableKey]int{}}
-	for n, p := range roster.ByNode(ro.Nodes) {
-		all.fullLog = append(all.fullLog, p.HasLines && !ro.WarningsOnly(n))
-	}
-	var inOrder []*tablet
-	createdTables := map[tableKey]bool{}
-	lastNames := map[uint64]string{} // by the id of a table
-	for i := range facts {
-		f := &facts[i]
-		if f.Statement == nil || !all.fullLog[f.Node] && ro.Nodes[f.Node].HasLines { // warnings tell of no recovery
-			continue
-		}
-		cluster := ro.Nodes[f.Node].Cluster
-		if name, ok := timeline.CreatesTable(f); ok {
-			createdTables[tableKey{cluster, name}] = true
-		}
-		id := f.Statement.Group
-		if id == "" || id == trace.SysCatalog || !ro.Nodes[f.Node].Profile.TabletServers && !f.Statement.Told {
-			continue
-		}
-		if all.byID[id] == nil {
-			all.byID[id] = &tablet{id: id, cluster: cluster}
-			inOrder = append(inOrder, all.byID[id])
-		}
-		all.byID[id].take(ro, f)
-		if f.Statement.NamesTable() {
-			lastNames[f.Statement.Index] = f.Statement.Text
+func gatherTablets(known *evidence.Record, absences []cause.Absence) *tablets {
+	ro := known.Roster
+	all := &tablets{roster: ro, byID: map[string]*tablet{}, tables: map[uint64]*table{}, older: map[int][]*tablet{}}
+	for n := range roster.ByNode(ro.Nodes) {
+		all.fullLog = append(all.fullLog, known.FullLog(n))
+		if ro.Nodes[n].Kind == trace.TabletServer {
+			missed := slices.ContainsFunc(absences, func(a cause.Absence) bool { return a.Node == n })
+			all.serversLogged = all.serversLogged || known.FullLog(n)
+			all.healthTold = all.healthTold || known.FullLog(n) || missed || len(known.Wipes(n)) > 0
 		}
 	}
-	for _, t := range inOrder {
-		if t.table != "" {
-			t.table = lastNames[t.tableID]
+	var requests creations
+	for i := range known.Facts {
+		f := &known.Facts[i]
+		if f.Statement == nil || !all.fullLog[f.Node] || !ro.Nodes[f.Node].Profile.TabletServers { // warnings tell of no recovery
+			continue
 		}
-		if !t.created && len(t.holders) > 0 {
+		requests.take(f, all.take(f))
+	}
+	requests.assign()
+	all.addKsck()
+	for _, t := range all.all {
+		if !t.created && len(t.holders) > 0 && all.healthTold {
 			all.older[t.cluster] = append(all.older[t.cluster], t)
 		}
 	}
-	all.nameAndCount(ro, inOrder, createdTables)
+	all.countTables(absences)
+	all.tellTablesApart()
 	return all
 }
 
-// take takes in a fact about the tablet.
-func (t *tablet) take(ro *roster.Roster, f *timeline.Fact) {
-	st := f.Statement
-	if st.NamesTable() {
-		t.table, t.tableID = st.Text, st.Index
-		t.loaded = t.loaded || st.Reason == text.ReasonLoadsTablet
-		return
+func (all *tablets) tablet(id string, cluster int) *tablet {
+	if all.byID[id] == nil {
+		all.byID[id] = &tablet{id: id, cluster: cluster}
+		all.all = append(all.all, all.byID[id])
 	}
+	return all.byID[id]
+}
+
+// take takes in a fact, and returns the tablet that it is about, nil for none.
+func (all *tablets) take(f *timeline.Fact) *tablet {
+	st := f.Statement
+	var named *table
+	if st.NamesTable() {
+		named = all.table(st.Index, st.Text, f.At)
+	}
+	if st.Group == "" || st.Group == trace.SysCatalog {
+		return nil
+	}
+	t := all.tablet(st.Group, all.roster.Nodes[f.Node].Cluster)
+	t.table = cmp.Or(named, t.table)
+	t.loaded = t.loaded || st.Reason == text.ReasonLoadsTablet
 	// A tablet has its first leader soon after it is made, whichever of these lines the logs have.
 	firstElection := f.Kind == text.Stands && st.Term == 1
 	if st.Reason == text.ReasonCreatesReplica || st.Reason == text.ReasonTabletRuns || firstElection {
 		t.created = true
 	}
-	if t.configured {
-		return
+	if st.Reason == text.ReasonReplicaDeleted {
+		t.deletedBy = cmp.Or(t.deletedBy, f.At)
 	}
-	switch {
-	case f.Kind == text.Members:
-		t.configured = true
+	if !t.configured {
+		t.findHolders(all.roster, f)
+	}
+	return t
+}
+
+func (t *tablet) findHolders(ro *roster.Roster, f *timeline.Fact) {
+	switch st := f.Statement; {
+	case timeline.HasConfig(f):
 		joins := func(n roster.NodeIndex) bool { return slices.Contains(st.No, ro.Nodes[n].ID) }
 		t.holders = slices.DeleteFunc(t.holders, joins)
 		if len(st.Yes)%2 == 1 { // else a change is under way, and one that was just evicted may be among the holders
 			t.holders = nil
 		}
-		for _, id := range st.Yes {
-			if n, ok := ro.Index[id]; ok {
-				t.addHolder(ro, n)
-			}
-		}
+		t.configure(ro, st.Yes)
 	case st.Reason == text.ReasonReplicaFailed, st.Reason == text.ReasonReplicaAbsent:
 		t.addHolder(ro, f.Node)
 	case st.Reason == text.ReasonPeerReplicaFailed, f.Kind == text.PeerSilent, f.Kind == text.Unreachable, timeline.IsRaft(f.Kind):
 		t.addHolder(ro, f.Node)
 		t.addHolder(ro, f.Peer)
 	}
+}
+
+func (t *tablet) configure(ro *roster.Roster, voters []string) {
+	for _, id := range voters {
+		if n, ok := ro.Index[id]; ok {
+			t.addHolder(ro, n)
+		}
+	}
+	t.configured = len(voters) > 0
 }
 
 func (t *tablet) addHolder(ro *roster.Roster, n roster.NodeIndex) {
@@ -122,45 +145,50 @@ func (t *tablet) addHolder(ro *roster.Roster, n roster.NodeIndex) {
 	}
 }
 
-// nameAndCount adds the names that saved output of ksck gives, and finds the tables of which all tablets are known.
-func (all *tablets) nameAndCount(ro *roster.Roster, inOrder []*tablet, createdTables map[tableKey]bool) {
-	counts, whole := map[tableKey]int{}, map[tableKey]bool{}
-	for _, t := range inOrder {
-		listed := 0
-		for _, l := range ro.Logs {
-			if l.Ksck == nil {
+// addKsck adds what saved output of ksck tells of tables and of the tablets whose servers no line gives.
+func (all *tablets) addKsck() {
+	for _, l := range all.roster.Logs {
+		if l.Ksck == nil {
+			continue
+		}
+		byName := map[string]*table{} // as ksck has them, which may have run before or after a rename
+		for _, listed := range l.Ksck.Tablets {
+			if t := all.byID[listed.ID]; t != nil && t.table != nil {
+				byName[listed.Table] = t.table
+			}
+		}
+		for _, listed := range l.Ksck.Tablets {
+			t := all.place(listed)
+			if t == nil || t.table != nil {
 				continue
 			}
-			if t.table == "" {
-				t.table = l.Ksck.Tables[t.id]
+			if byName[listed.Table] == nil {
+				byName[listed.Table] = &table{name: listed.Table}
 			}
-			listed = max(listed, l.Ksck.Sizes[t.table])
+			t.table = byName[listed.Table]
 		}
-		k := tableKey{t.cluster, t.table}
-		if t.created || len(t.holders) > 0 || t.loaded {
-			counts[k]++
-		}
-		all.sizes[k] = max(all.sizes[k], listed)
-		// Without the request, a new tablet may be a new partition of a table that has older ones.
-		madeInLogs := t.created && (createdTables[k] || len(all.older[t.cluster]) == 0)
-		whole[k] = whole[k] || t.loaded || madeInLogs && all.serversLogged(ro, t.cluster)
-	}
-	for k, count := range counts {
-		if whole[k] {
-			all.sizes[k] = max(all.sizes[k], count)
-		}
+		all.takeSizes(l.Ksck, byName)
 	}
 }
 
-// serversLogged reports whether each tablet of a cluster would be in some log: it takes three servers without one to
-// hide a tablet.
-func (all *tablets) serversLogged(ro *roster.Roster, cluster int) bool {
-	const replicas = 3
-	unlogged := 0
-	for n, p := range roster.ByNode(ro.Nodes) {
-		if p.Cluster == cluster && p.Kind == trace.TabletServer && !all.fullLog[n] {
-			unlogged++
+// place returns a tablet that ksck lists, nil if the logs know neither it nor its servers. Ksck may have run long after
+// the logs end, so its servers count only where no line contradicts them.
+func (all *tablets) place(listed ksck.Tablet) *tablet {
+	var servers []roster.NodeIndex
+	for _, id := range listed.Voters {
+		if n, ok := all.roster.Index[id]; ok {
+			servers = append(servers, n)
 		}
 	}
-	return unlogged < replicas
+	t := all.byID[listed.ID]
+	noRoom := t == nil && len(all.all) >= timeline.MaxReplicas
+	if len(servers) == 0 || len(servers) < len(listed.Voters) || noRoom || listed.ID == "" || listed.ID == trace.SysCatalog {
+		return t
+	}
+	t = all.tablet(listed.ID, all.roster.Nodes[servers[0]].Cluster)
+	contradicts := func(n roster.NodeIndex) bool { return !slices.Contains(servers, n) }
+	if !t.configured && !slices.ContainsFunc(t.holders, contradicts) {
+		t.configure(all.roster, listed.Voters)
+	}
+	return t
 }

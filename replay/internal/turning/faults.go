@@ -1,6 +1,7 @@
 package turning
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/trace"
@@ -20,16 +21,17 @@ import (
 // presentKinds has the faults that a stop tells in its own words. Any other keeps the sentence of the report, whose
 // doubts must not be lost.
 var presentKinds = map[claim.Kind]claim.Kind{
-	claim.Paused:      claim.NowPaused,
-	claim.Crashed:     claim.NowCrashed,
-	claim.ShutDown:    claim.NowShutDown,
-	claim.Sealed:      claim.NowSealed,
-	claim.SlowSync:    claim.NowSlowDisk,
-	claim.SlowDisk:    claim.NowSlowDisk,
-	claim.SlowMachine: claim.NowSlowMachine,
-	claim.CutOff:      claim.NowCutOff,
-	claim.Split:       claim.NowSplit,
-	claim.LinkFailed:  claim.NowLinkFailed,
+	claim.Paused:           claim.NowPaused,
+	claim.Crashed:          claim.NowCrashed,
+	claim.ShutDown:         claim.NowShutDown,
+	claim.StoppedAnswering: claim.NowSilent,
+	claim.Sealed:           claim.NowSealed,
+	claim.SlowSync:         claim.NowSlowDisk,
+	claim.SlowDisk:         claim.NowSlowDisk,
+	claim.SlowMachine:      claim.NowSlowMachine,
+	claim.CutOff:           claim.NowCutOff,
+	claim.Split:            claim.NowSplit,
+	claim.LinkFailed:       claim.NowLinkFailed,
 }
 
 // addFaults adds the beginning and the end of the fault that decided, and of the first few others.
@@ -56,12 +58,33 @@ func (s *search) addFaults() {
 		}
 		beginning.need = need
 		s.add(beginning)
-		if !f.Span().Open && f.To() > f.From() {
-			end := s.end(f)
+		for _, part := range endingTogether(f) {
+			end := s.end(part)
 			end.Place, end.need = last(end.Place, beginning.Place), need
 			s.add(end)
 		}
 	}
+}
+
+// endingTogether divides a fault that several nodes had into those that ended at about one time. Told as one, a node
+// would start again after it was elected.
+func endingTogether(f *cause.Fault) (all []*cause.Fault) {
+	parts := slices.Clone(f.Each())
+	if !f.Holds {
+		parts = []cause.Fault{*f}
+	}
+	slices.SortStableFunc(parts, func(a, b cause.Fault) int { return cmp.Compare(a.To(), b.To()) })
+	for _, part := range parts {
+		switch last := len(all) - 1; {
+		case part.Span().Open || part.To() <= part.From():
+		case last >= 0 && part.To().Sub(all[last].To()) < threshold.CauseEstimate:
+			all[last].Parts = append(all[last].Each(), part)
+			all[last].Nodes = slices.Concat(all[last].Nodes, part.Nodes)
+		default:
+			all = append(all, &part)
+		}
+	}
+	return all
 }
 
 // noticeablyLater is how much later than its estimated beginning the picture may show a fault without a word on that.
@@ -78,7 +101,7 @@ func stopsProcess(f *cause.Fault) bool {
 	case report.CausePause, report.CauseCrash, report.CauseShutdown, report.CauseUnknown:
 		return !isOfNetwork(f) && f.Reason != report.Sealed
 	}
-	return f.Kind == claim.Exited || f.Kind == claim.FailedToStart
+	return f.Kind == claim.Exited || f.Kind == claim.FailedToStart || f.Cause == report.CauseMaintenance && f.Holds
 }
 
 func (s *search) beginning(f *cause.Fault) Point {
@@ -98,7 +121,7 @@ func (s *search) beginning(f *cause.Fault) Point {
 		if contact, ok := s.firstContact(f, f.Spans[0]); ok && !f.Injected {
 			p.Second = &contact.Ref
 		}
-	case f.Cause == report.CauseSlowDisk: // its line is written when the sync is over
+	case f.Cause == report.CauseSlowDisk, f.Kind == claim.StoppedAnswering: // its line is written when the wait is over
 	default:
 		if fact := s.factOf(f.Lines); fact != nil && f.Spans[0].Overlaps(fact.At, fact.At) {
 			p.Place = s.placeOfLine(fact.Ref, fact.At)
@@ -183,8 +206,12 @@ func (s *search) stopEvent(n roster.NodeIndex, span claim.Span) (trace.EventID, 
 	if d := s.drawnAfter(s.placeAt(span.From.At).After, n); d.stopped() {
 		return d.process.Source, true
 	}
+	until := span.To.At
+	if span.From.Bound != claim.Lower {
+		until = min(until, span.From.At+threshold.LateReport)
+	}
 	stopped := func(v uint64) bool { return trace.Process(v) != trace.Running }
-	return s.firstChange(n, trace.FieldProcess, span.From.At, min(span.To.At, span.From.At+threshold.LateReport), stopped)
+	return s.firstChange(n, trace.FieldProcess, span.From.At, until, stopped)
 }
 
 // runEvent returns the resume or start of a node with which a span ends.
@@ -214,7 +241,8 @@ func (s *search) end(f *cause.Fault) Point {
 	lastSpan := func(spans []claim.Span) claim.Span { return spans[len(spans)-1] }
 	says := claim.New(claim.NowOver).Of(f.Had()...)
 	says.Spans = f.Spans
-	p := Point{Place: s.placeAt(f.To()), Phase: trace.PhaseReturn, Subjects: s.subjects(f.Had()...)}
+	says = says.With("wiped", claim.Flag(f.Wipe != nil))
+	p := Point{Place: s.placeAt(s.backAt(f)), Phase: trace.PhaseReturn, Subjects: s.subjects(f.Had()...)}
 	runs := s.processEvents(f, lastSpan, s.runEvent)
 	switch {
 	case len(runs) > 0:
@@ -241,6 +269,16 @@ func (s *search) end(f *cause.Fault) Point {
 		s.returned[n] = p.Place
 	}
 	return p
+}
+
+// backAt returns when a fault is known to be over. Of an absence that is the next sign of its node, however late.
+func (s *search) backAt(f *cause.Fault) corrected.Time {
+	for _, a := range s.Causes.Absences {
+		if f.Shares(claim.Nodes{a.Node}) && a.Known == f.To() && a.To != timeline.Forever {
+			return a.To
+		}
+	}
+	return f.To()
 }
 
 // endKind returns what is said when a fault ends that stops no process of the trace.
@@ -308,7 +346,7 @@ func (s *search) firstContact(f *cause.Fault, span claim.Span) (first evidence.C
 
 // linesAt returns the lines with which a fault ends: of its own nodes, else those of others about them.
 func (s *search) linesAt(f *cause.Fault) (all []logfile.Ref) {
-	at := f.To()
+	at := s.backAt(f)
 	nodes := slices.DeleteFunc(slices.Clone(f.Had()), func(n roster.NodeIndex) bool { return !s.inTrace(n) })
 	for _, n := range nodes {
 		all = append(all, s.Evidence.Own(n).Within(at, at).Lines()...)

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/logfile"
@@ -144,6 +145,7 @@ func (s *search) firstChange(n roster.NodeIndex, field trace.Field, from, to cor
 type drawn struct {
 	process            trace.Value
 	role, term, leader trace.Value
+	unreached          bool // others get no answer from it
 }
 
 // drawnAfter returns how the picture has a node behind an event.
@@ -156,6 +158,9 @@ func (s *search) drawnAfter(e trace.EventID, n roster.NodeIndex) drawn {
 	s.cursor.Seek(e)
 	state := s.cursor.Node(nodeID(n))
 	d.process = state.Process
+	d.unreached = e != trace.NoEvent && slices.ContainsFunc(s.Causes.Absences, func(a cause.Absence) bool {
+		return a.Node == n && a.From <= s.timeOf(e) && s.timeOf(e) < a.Known
+	})
 	if g := state.In(s.cluster.group); g != nil {
 		d.role, d.term, d.leader = g.Role, g.Term, g.Leader
 	}

@@ -26,14 +26,21 @@ func (s *search) addStep(says claim.Claim, phase trace.Phase, diagram query.Diag
 	s.add(p)
 }
 
-// addRebuilding adds what masters rebuilt in memory.
+// addRebuilding adds what masters rebuilt in memory, and what went wrong meanwhile.
 func (s *search) addRebuilding() {
 	diagram := query.NoDiagram
 	if slices.ContainsFunc(s.cluster.servers, func(n roster.NodeIndex) bool { return !s.isVoter(n) && s.Nodes[n].HasLines }) {
 		diagram = query.MapDiagram // only the logs of tablet servers tell of reports
 	}
 	for _, step := range s.incident.Steps {
-		if step.About == report.AboutSoftState {
+		switch kind := step.Claim.Kind; {
+		case kind == claim.LedWithoutServers:
+			s.addStep(step.Claim, trace.PhaseHarm, diagram, important)
+		case kind == claim.ChangeWaited, kind == claim.ConfigForced:
+			s.addStep(step.Claim, trace.PhaseHarm, query.NoDiagram, essential)
+		case kind == claim.ChangeCompleted && step.Value("pending") != claim.Flag(true):
+			s.addStep(step.Claim, trace.PhaseRebuilt, diagram, optional)
+		case step.About == report.AboutSoftState && step.Value("none") == nil:
 			s.addStep(step.Claim, trace.PhaseRebuilt, diagram, useful)
 		}
 	}
@@ -135,7 +142,7 @@ func (s *search) addFindings() {
 	for _, i := range n.Findings {
 		f := &s.Findings[i]
 		told := seen[f.Kind] || n.Repeats(f) || check.Contradicts(f.Kind) || slices.Contains(toldByOthers, f.Kind)
-		if i != n.Told && (told || !incidents.Matters(f) || incidents.OfOneTablet(f)) {
+		if i != n.Told && (told || !incidents.Matters(f) || incidents.OfOneTablet(f) || incidents.Slight(f)) {
 			continue
 		}
 		seen[f.Kind] = true

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
@@ -19,15 +20,23 @@ import (
 // addCampaigns adds the first campaign, and the last one of the node that campaigned most often in vain.
 func (s *search) addCampaigns() {
 	for _, g := range s.Leadership.Groups {
-		if g.Cluster != s.incident.Cluster || !g.Main() {
+		if g.Cluster != s.incident.Cluster || !g.Main() || !s.concernsVoters() {
 			continue
 		}
 		all := g.CampaignsWithin(s.began.At, s.incident.To)
+		all = slices.DeleteFunc(slices.Clone(all), func(k *election.Campaign) bool { return s.Evidence.LostVote(k.Node, g.Start(k).At) })
 		if len(all) > 0 {
 			s.addFirstCampaign(g, all[0])
 			s.addVainCampaigns(g, all)
 		}
 	}
+}
+
+// concernsVoters reports whether an incident is not only of tablet servers, which have no say in who leads the masters.
+func (s *search) concernsVoters() bool {
+	return slices.ContainsFunc(s.incident.Faults, func(f *cause.Fault) bool {
+		return len(f.Nodes) == 0 || slices.ContainsFunc(f.Nodes, func(n roster.NodeIndex) bool { return s.Nodes[n].Kind != trace.TabletServer })
+	})
 }
 
 func (s *search) addFirstCampaign(g *leadership.Group, k *election.Campaign) {
@@ -95,6 +104,10 @@ func (s *search) addGaps() {
 		}
 	}
 	if gap == nil {
+		return
+	}
+	if gap.Kind == claim.NoMajority {
+		s.add(Point{Place: s.placeAt(gap.From()), Phase: trace.PhaseHarm, Says: gap.As(claim.NowNoMajority), need: essential})
 		return
 	}
 	middle := gap.From().Add(gap.To().Sub(gap.From()) / 2)
@@ -172,7 +185,7 @@ func (s *search) addStepDowns() {
 		event := &s.Trace.Events[e]
 		node := nodeIndex(event.Node)
 		mayEnd := event.Kind == trace.StepDown || event.Kind == trace.TermAdvanced || event.Kind == trace.Note
-		if !mayEnd || event.Group != s.cluster.group || event.Prov == trace.Inferred {
+		if !mayEnd || !s.concernsVoters() || event.Group != s.cluster.group || event.Prov == trace.Inferred {
 			continue
 		}
 		if _, hadFault := s.returned[node]; !hadFault && s.timeOf(e) > s.nextFault {

@@ -35,7 +35,7 @@ func (s *search) addBefore() {
 			place = s.justBefore(Place{At: s.timeOf(d.process.Source), After: d.process.Source})
 		}
 	}
-	place = s.whileSurelyRunning(place)
+	place = s.whileLeading(s.whileSurelyRunning(place))
 	if place.After < s.cluster.first {
 		return
 	}
@@ -63,6 +63,22 @@ func (s *search) whileSurelyRunning(p Place) Place {
 		}
 	}
 	return earlier
+}
+
+// whileLeading moves a place back to the last sign of a leader that the incident's first fault hit.
+func (s *search) whileLeading(p Place) Place {
+	if s.leaderAfter(p.After, anyLeader) != roster.None {
+		return p
+	}
+	for _, g := range s.Leadership.Groups {
+		if g.Cluster != s.incident.Cluster || !g.Main() || g.GapAt(p.At) != nil {
+			continue
+		}
+		if l := g.Latest(p.At); l != nil && !l.SteppedDown && l.To <= p.At && s.incident.Faults[0].Shares(claim.Nodes{l.Node}) {
+			return s.placeAt(max(l.From, l.To-1))
+		}
+	}
+	return p
 }
 
 // justBefore returns a place before another one, and before what is inferred along with that. Where the trace begins
@@ -104,7 +120,7 @@ func (s *search) addEnd() {
 	logsEnd := s.placeAt(max(s.timeOf(s.cluster.last), s.Leadership.End(n.Cluster), s.Evidence.End(s.anyNode())))
 	if !recovered && s.isOpen() {
 		kind = claim.NowUnended
-		if logsEnd.At <= s.horizon {
+		if logsEnd.At <= s.horizon || len(n.Obstacles) > 0 {
 			place = last(place, logsEnd)
 		}
 	}
@@ -114,7 +130,7 @@ func (s *search) addEnd() {
 	if place.At >= logsEnd.At-threshold.ReorderWindow {
 		kind, place = claim.NowLogsEnd, last(place, logsEnd)
 	}
-	if i := slices.IndexFunc(n.Faults, func(f *cause.Fault) bool { return s.lastsUnseen(f, place) }); i >= 0 && !recovered {
+	if i := slices.IndexFunc(n.Faults, func(f *cause.Fault) bool { return s.lastsUnseen(f, place) }); i >= 0 && n.Harm == nil {
 		s.addUnended(n.Faults[i], place)
 		return
 	}
@@ -142,7 +158,7 @@ func (s *search) anyNode() roster.NodeIndex { return nodeIndex(s.Trace.Events[s.
 // isOpen reports whether the logs show no end of a fault, or of a time without a leader.
 func (s *search) isOpen() bool {
 	n := s.incident
-	return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Span().Open }) ||
+	return len(n.Obstacles) > 0 || slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Span().Open }) ||
 		slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open })
 }
 
@@ -167,7 +183,7 @@ func (s *search) rejoined(from Place) Place {
 	return place
 }
 
-func runs(_ roster.NodeIndex, d drawn) bool { return !d.stopped() }
+func runs(_ roster.NodeIndex, d drawn) bool { return !d.stopped() && !d.unreached }
 
 // state is what a picture says of a whole cluster.
 type state struct {
@@ -196,6 +212,9 @@ func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
 		return
 	}
 	says := claim.New(kind).With("state", now.parts).With("ofTablets", claim.Flag(ofTablets)).By(line)
+	if kind == claim.NowLogsEnd && len(s.incident.Obstacles) > 0 {
+		says = says.With("obstacle", s.incident.Obstacles[0].Claim).With("ofTablets", nil)
+	}
 	s.add(Point{Place: place, Phase: phase, Says: says, Subjects: s.subjects(now.subjects...), Silence: now.silence})
 }
 
@@ -228,7 +247,7 @@ func (s *search) raftState(place Place, phase trace.Phase) (now state) {
 	var followers claim.Nodes
 	for _, n := range s.cluster.servers {
 		d := s.drawnAfter(place.After, n)
-		if n == leader || d.stopped() || !d.has(trace.Follower) || d.follows() != leader || s.Evidence.Sealed(n, place.At) {
+		if n == leader || !runs(n, d) || !d.has(trace.Follower) || d.follows() != leader || s.Evidence.Sealed(n, place.At) {
 			continue
 		}
 		followers = append(followers, n)
@@ -247,8 +266,11 @@ func (s *search) raftState(place Place, phase trace.Phase) (now state) {
 // addProcesses says which nodes do not run. It names those that do only if there is nothing else to say.
 func (s *search) addProcesses(now *state, place Place) {
 	byProcess := map[trace.Process]claim.Nodes{}
+	var unreached claim.Nodes
 	for _, n := range s.cluster.servers {
-		if d := s.drawnAfter(place.After, n); d.process.Known() {
+		if d := s.drawnAfter(place.After, n); d.unreached && !d.stopped() {
+			unreached = append(unreached, n)
+		} else if d.process.Known() {
 			byProcess[trace.Process(d.process.V)] = append(byProcess[trace.Process(d.process.V)], n)
 		}
 	}
@@ -262,6 +284,9 @@ func (s *search) addProcesses(now *state, place Place) {
 	}
 	tell(trace.Crashed, claim.NowDown)
 	tell(trace.Paused, claim.NowStillPaused)
+	if len(unreached) > 0 {
+		now.parts = append(now.parts, claim.New(claim.EndUnreached).Of(unreached...))
+	}
 }
 
 // lineOfState returns the line that has made a state, else the last one that shows a node of the incident at work.

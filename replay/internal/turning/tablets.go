@@ -25,24 +25,26 @@ func (s *search) tabletsAt(p Place) (all tablets) {
 			all.Tablets += table.SizeAt(p.After)
 			all.Unavailable += counts.Unavailable
 			all.UnderReplicated += counts.UnderReplicated
-			all.partial = all.partial || !table.SizeKnown
+			all.Unknown += counts.Unknown
+			all.partial = all.partial || table.AtLeast
 		}
 	}
 	return all
 }
 
 func (t tablets) claim() claim.Claim {
-	total := claim.Counted(t.Tablets)
-	if t.partial && t.Health() != query.Healthy {
-		total.Bound = claim.Lower
+	bound := claim.Exact
+	if t.partial {
+		bound = claim.Lower
 	}
 	return claim.New(claim.NowTablets).
-		With("total", total).
+		With("total", claim.Counted(t.Tablets)).
+		With("unknown", claim.Flag(t.Unknown > 0)).
 		With("several", claim.Flag(t.Tablets > 1)).
 		With("partial", claim.Flag(t.partial)).
-		With("unavailable", claim.Counted(t.Unavailable)).
+		With("unavailable", claim.Count{N: t.Unavailable, Bound: bound}).
 		With("anyUnavailable", claim.Flag(t.Unavailable > 0)).
-		With("underReplicated", claim.Counted(t.UnderReplicated))
+		With("underReplicated", claim.Count{N: t.UnderReplicated, Bound: bound})
 }
 
 // addTablets adds the steps about tablets. How they end is told by the last point.
@@ -54,7 +56,10 @@ func (s *search) addTablets() {
 			s.addSuffering(step.Claim)
 		case step.Claim.Kind == claim.TabletsElected:
 			s.addStep(step.Claim, trace.PhaseElection, query.TabletsDiagram, important)
-		case step.Claim.Kind == claim.ReplicasCopied, step.Claim.Kind == claim.NoSpareServer:
+		case step.Claim.Kind == claim.ReplicasCopied:
+			count, _ := step.Value("count").(claim.Count)
+			s.addStep(step.As(claim.NowCopies).With("several", claim.Flag(count.N > 1)), trace.PhaseRebuilt, query.TabletsDiagram, important)
+		case step.Claim.Kind == claim.NoSpareServer, step.Claim.Kind == claim.TableDropped, step.Claim.Kind == claim.LogCollected:
 			s.addStep(step.Claim, trace.PhaseRebuilt, query.TabletsDiagram, important)
 		}
 	}

@@ -8,7 +8,9 @@ const (
 	lasting = "[{once} for {length}][ {spans:times} within {extent}]"
 	away    = "[{closed}[{once}{!startFailed} and {nodes:was|were} down for {length}]][ {spans:times} within " +
 		"{extent}][{open}, " +
-		"and the logs show no restart]"
+		"and the logs show no restart]" + emptied
+	emptied = "[{wiped}, and came back with an empty disk and a new UUID]"
+	notBack = "[{closed}[ for {lasted}][{!lasted} for {length}]][{open}, and the logs do not show {nodes:it|them} back]"
 	fits    = " (the cause is unknown: {candidates} would fit)"
 	orPause = "[{mayBePause}; it may have been paused instead]"
 	often   = "[ {count:times} within {extent}]"
@@ -26,8 +28,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.EndedAfterError: "{nodes} stopped running after an error" + away + fits + ": {error}",
 	claim.Exited:          "{nodes} exited with an error" + lastWords,
 	claim.FailedToStart:   "{nodes} failed to start" + lastWords,
-	claim.LostContact: "others lost their connections to {nodes}[{closed} for {length}][{open}, and the logs do not " +
-		"show {nodes:it|them} back]" +
+	claim.LostContact: "others lost their connections to {nodes}" + notBack + "[{wiped}, and it came back with a new UUID]" +
 		"[{single}; it has no line {lastLine:after}]" + fits,
 	claim.NeverAnswered: "{nodes}[{single} was added[{learner} as a learner] {added} and] " +
 		"{open:never answered|did not answer}[{closed} for {length}]: " +

@@ -29,7 +29,7 @@ var findingSentences = map[claim.Kind]string{
 		"[; {candidates} began {candidates:an election|elections}]; when there was a leader again is not in the logs",
 	claim.WarningsOnly:          "they have warnings only",
 	claim.LoggedNoLeader:        "{nodes} logged again and again that there is no leader",
-	claim.NoMajority:            "{node} was leader{group} without a majority for {length}",
+	claim.NoMajority:            "{node} was leader{group} without a majority[{closed} for {length}][{open} until the logs end]",
 	claim.NotRunning:            were + " not running[{partly} for part of that time]",
 	claim.Resigned:              "{node} stepped down because it could not reach a majority",
 	claim.Unanswered:            "{nodes} campaigned {count:times} and got no answer from a majority of {voters}",

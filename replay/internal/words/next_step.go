@@ -9,6 +9,8 @@ const (
 	etcdDocs      = "https://etcd.io/docs/v3.5/op-guide/"
 	kuduDocs      = "https://kudu.apache.org/docs/"
 	cassandraDocs = "https://cassandra.apache.org/doc/latest/cassandra/"
+
+	deadMasterDocs = kuduDocs + "administration.html#_recovering_from_a_dead_kudu_master_in_a_multi_master_deployment"
 )
 
 var (
@@ -88,6 +90,45 @@ var nextSteps = map[claim.Kind]report.NextStep{
 		Link: kuduDocs + "administration.html#ksck",
 	},
 
+	claim.LacksMajority: {
+		Text: "Run `kudu cluster ksck` to see which servers the unavailable tablets need, and bring those back. " +
+			"A forced repair can lose writes, so keep a copy of the replicas that are left before you follow that procedure.",
+		Link: kuduDocs + "administration.html#tablet_majority_down_recovery",
+	},
+	claim.LacksOnlyReplica: {
+		Text: "Run `kudu cluster ksck` to see which tablets have a single replica. " +
+			"Only their server with its disks, or a backup, can bring their rows back.",
+		Link: kuduDocs + "administration.html#ksck",
+	},
+	claim.LacksSpareServer: {
+		Text: "Run `kudu cluster ksck` to see which server is missing. Bring it back, or add a tablet server.",
+		Link: kuduDocs + "administration.html#adding_tablet_servers",
+	},
+	claim.HeldInMaintenance: {
+		Text: "Run `kudu cluster ksck` to see whether the server is still down and in maintenance mode. " +
+			"Bring it back, or end that mode so that Kudu copies its replicas elsewhere.",
+		Link: kuduDocs + "administration.html#minimizing_cluster_disruption_during_temporary_single_ts_downtime",
+	},
+	claim.AwaitsReplacement: {
+		Text: "Run `kudu cluster ksck` to see how the tablets are now. " +
+			"With a leading master and a spare server, Kudu usually copies a lost replica anew after five minutes.",
+		Link: kuduDocs + "administration.html#ksck",
+	},
+	claim.LacksMasters: {
+		Text: "Run `kudu cluster ksck` to see which masters answer, and bring back those that still have their data. " +
+			"Keep a copy of every master's directories before you follow the procedure for a dead master.",
+		Link: deadMasterDocs,
+	},
+	claim.LacksVote: {
+		Text: "Run `kudu cluster ksck` to see the masters' UUIDs. Keep a copy of the other masters' directories, " +
+			"and follow the procedure for a dead master: it is removed first, and then added again.",
+		Link: deadMasterDocs,
+	},
+	claim.LacksServers: {
+		Text: "Run `kudu cluster ksck` to see which servers the leader knows. " +
+			"Check that the tablet servers run, and that their --tserver_master_addrs names every master.",
+		Link: kuduDocs + "administration.html#migrate_to_multi_master",
+	},
 	claim.Sealed: {
 		Text: "Run `vault status` against each server. If one is still sealed, and nobody meant it to be, unseal it. " +
 			"With auto-unseal, look in its log for why the key could not be fetched.",

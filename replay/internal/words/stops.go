@@ -26,14 +26,17 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowRunning:     "{nodes} {nodes:runs|run}",
 	claim.NowDown:        "{nodes} {nodes:is|are} down",
 	claim.NowStillPaused: "{nodes} {nodes:is|are} paused",
-	claim.NowTablets: "[{!unavailable}{!underReplicated}{total:the one tablet|all}[{several} {total:tablet}]" +
-		"[{partial} that the logs name] {total:is|are} healthy]" +
-		"[{unavailable} of {total:tablet} {unavailable:is|are} unavailable[ and {underReplicated} under-replicated]]" +
-		"[{!unavailable}{underReplicated} of {total:tablet} {underReplicated:is|are} under-replicated]",
+	claim.NowTablets: "[{!unavailable}{!underReplicated}[{!unknown}{total:the one tablet|all}[{several} {total:tablet}]" +
+		"[{partial} that the logs name] {total:is|are} healthy][{unknown}no tablet is known to suffer]]" +
+		"[{unavailable}[{!partial} of {total:tablet}][{partial} {unavailable:tablet|tablets}] {unavailable:is|are} " +
+		"unavailable[ and {underReplicated} under-replicated]]" +
+		"[{!unavailable}{underReplicated}[{!partial} of {total:tablet}][{partial} {underReplicated:tablet|tablets}] " +
+		"{underReplicated:is|are} under-replicated]",
 
 	claim.NowPaused: "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
 	claim.NowCrashed: "{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
 		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral,
+	claim.NowSilent:   "{nodes} {nodes:does|do} not answer from here on, as a later line shows" + fits,
 	claim.NowShutDown: "{nodes} {nodes:has|have} shut down in order" + firstOfSeveral,
 	claim.NowStopping: "{nodes} {nodes:is|are} told to stop",
 	claim.NowSealed:   "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
@@ -57,8 +60,10 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowHandedOver: "{peer} has handed over to {node}, which leads[ term {term}]",
 	claim.NowLeaderless: "the cluster has no leader[{closed} for {length}][{open}, and the logs show none later]" +
 		"[: {candidate} campaigns in vain]",
-	claim.NowRefused:   "{node} refuses {peer}, which still writes to it as leader of term {term}",
-	claim.NowStepsDown: "{node} steps down as leader[ of term {term}][, {delay} after it woke]",
+	claim.NowNoMajority: "{node} still leads, but has no majority and can commit nothing",
+	claim.NowCopies:     "Kudu copies {count:replica}[{several} in all] to {nodes}[, beginning {wait} after the fault]",
+	claim.NowRefused:    "{node} refuses {peer}, which still writes to it as leader of term {term}",
+	claim.NowStepsDown:  "{node} steps down as leader[ of term {term}][, {delay} after it woke]",
 
 	claim.NowAcknowledged:  "a client's “{operation}” is acknowledged",
 	claim.NowAsks:          "a client asks “{operation}”, while {leaders} both believe that they lead",
@@ -69,8 +74,8 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowWakes: "{nodes} {nodes:wakes|wake}[ as {asLeader:leader|follower} in term {term}]" + lastOfSeveral,
 	claim.NowWakesAsLeader: "{node} wakes[{inferred} (inferred)] and still believes that it leads[ term {oldTerm}], " +
 		"but {peer} leads[ term {term}][{!term} too]",
-	claim.NowStarts:       "{nodes} {nodes:starts|start} again" + lastOfSeveral,
-	claim.NowHeardAgain:   "{nodes} {nodes:is|are} heard from again",
+	claim.NowStarts:       "{nodes} {nodes:starts|start} again[{wiped}, with an empty disk and a new UUID]" + lastOfSeveral,
+	claim.NowHeardAgain:   "{nodes} {nodes:is|are} heard from again[{wiped}, with a new UUID]",
 	claim.NowHealed:       "messages get through again[ between {ends}][{!ends} to and from {nodes}]" + lastOfSeveral,
 	claim.NowUnsealed:     "{nodes} {nodes:is|are} unsealed, and {nodes:takes|take} part again",
 	claim.NowLastSlowSync: "{node} logs the last sign of a slow {ofDisk:disk|disk or machine} in this incident",
@@ -108,7 +113,7 @@ var stopNotes = map[claim.Kind]string{
 	claim.NowWakes:         "[It does not know yet that {replaced:tablet} that it led {replaced:has another leader|have other leaders}.]",
 	claim.NowLastSlowSync:  "Only a write shows that a disk is slow. It may have stayed so for longer.",
 	claim.NowAfter:         howHealthIsKnown,
-	claim.NowLogsEnd:       howHealthIsKnown,
+	claim.NowLogsEnd:       "[{obstacle}.]" + howHealthIsKnown,
 	claim.NowAcknowledged:  "From now on every answer must take that into account.",
 	claim.NowWrongAnswer:   "{why}.[{serverUnknown} The client's line does not say who answered.]",
 	claim.NowUndatedAnswer: "The line has no time of its own. It is placed by the lines around it.",
@@ -124,6 +129,7 @@ var stopLabels = map[claim.Kind]string{
 	claim.NowCampaignsInVain: "{count:campaign}",
 	claim.CatalogLoaded:      "catalog loaded",
 	claim.NowStopping:        "stopping",
+	claim.NowSilent:          "does not answer",
 	claim.NowSlowMachine:     "late heartbeats",
 	claim.NowSealed:          "sealed",
 	claim.SealedAfterStart:   "sealed",
@@ -131,7 +137,9 @@ var stopLabels = map[claim.Kind]string{
 	claim.NoSpaceEndUnlogged: "database full",
 	claim.Defragmented:       "defragments",
 
-	claim.AlterCompleted:         "alter of {table} done",
+	claim.ChangeCompleted:        "{verb} of {table} done",
+	claim.NowNoMajority:          "no majority",
+	claim.LedWithoutServers:      "knows no server",
 	claim.NowTabletCampaignFails: "cannot win an election",
 }
 

@@ -21,7 +21,7 @@ type column struct {
 
 // cell counts the replicas that the tablets of a column have in a row.
 type cell struct {
-	leading, following, learning, copying, stopped, failed int
+	leading, following, learning, copying, stopped, failed, unknown int
 }
 
 func (c cell) runs() int { return c.leading + c.following }
@@ -30,6 +30,8 @@ func (c *cell) add(r query.TabletReplica) {
 	switch {
 	case r.Status == query.ReplicaFailed, r.Status == query.ReplicaMissing && r.Voter:
 		c.failed++
+	case r.Status == query.ServerUnknown:
+		c.unknown++
 	case r.Status == query.ReplicaCopying, !r.Voter && r.Status != query.ReplicaRuns: // it is meant to get a copy
 		c.copying++
 	case r.Status != query.ReplicaRuns:
@@ -235,6 +237,7 @@ func foldTables(tables []table, room, gap float32) []table {
 		rest.leaderless = rest.leaderless || t.leaderless
 		rest.size += t.size
 		rest.atLeast = rest.atLeast || t.atLeast
+		rest.counts.Unknown += t.counts.Unknown
 		rest.counts.Unavailable += t.counts.Unavailable
 		rest.counts.UnderReplicated += t.counts.UnderReplicated
 	}

@@ -92,6 +92,8 @@ func absence(in Instant, server trace.NodeID) []string {
 		word = "silent"
 	case known && process == trace.Paused:
 		word = "paused"
+	case unreached && cell.Text == vocab.PerhapsBack:
+		return []string{"unknown"}
 	case unreached:
 		word, since = "missed", cell.Source
 	case !known && !in.Logged():
@@ -170,6 +172,9 @@ func (t table) status() []string {
 	health, count := t.counts.Health(), t.counts.Unavailable
 	if t.counts.Tablets == 0 {
 		return []string{"deleted"}
+	}
+	if health == query.Healthy && t.counts.Unknown > 0 {
+		return []string{"health unknown", "unknown", "?"}
 	}
 	if health == query.Healthy {
 		return []string{"healthy", "ok"}
@@ -260,6 +265,9 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 		mark, count = legend.ReplicaFailed, cell.failed
 	case cell.stopped > 0:
 		mark, count = legend.ReplicaStopped, cell.stopped
+	case cell.unknown > 0:
+		p.Write(m.box(c, row), paint.Centred(paint.Strong(draw.Muted)), "?")
+		return
 	case count == 0:
 		mark, count = legend.ReplicaCopying, cell.copying+cell.learning
 	case cell.following == 0 && c.health != query.Unavailable: // without a majority it leads in name only

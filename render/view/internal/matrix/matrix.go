@@ -126,7 +126,7 @@ func hasFewTablets(in Instant) bool { return !in.Logged() && len(in.AllTablets()
 func (m *Matrix) tabletsAt(in Instant) (tables []table) {
 	e, few := in.Event(), hasFewTablets(in)
 	for _, h := range in.AllTablets().Tables() {
-		t := table{name: h.Name, counts: h.At(e), size: h.SizeAt(e), atLeast: !h.SizeKnown}
+		t := table{name: h.Name, counts: h.At(e), size: h.SizeAt(e), atLeast: h.AtLeast}
 		t.tablets = make([]tablet, 0, t.counts.Tablets)
 		for _, history := range h.Tablets {
 			status, exists := history.At(e)

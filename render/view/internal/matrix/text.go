@@ -75,7 +75,11 @@ func history(in Instant, t tablet) string {
 			leader = s.Leader()
 		}
 	}
-	text := name + " is " + t.Health.String() + ", on " + strings.Join(servers, ", ") + "."
+	health := t.Health.String()
+	if t.Unknown {
+		health = "of unknown health"
+	}
+	text := name + " is " + health + ", on " + strings.Join(servers, ", ") + "."
 	if len(told) > most {
 		told = append([]string{"…"}, told[len(told)-most:]...)
 	}
@@ -94,6 +98,7 @@ var statusWords = [...]string{
 	query.ReplicaCopying:  " copies it",
 	query.ReplicaFailed:   "'s replica fails",
 	query.ReplicaMissing:  " has no replica",
+	query.ServerUnknown:   " may or may not run",
 }
 
 // changes says what is new in a status. Leader is the last one before it.

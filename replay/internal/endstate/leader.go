@@ -1,0 +1,142 @@
+package endstate
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/election"
+	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/leadership"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/text"
+)
+
+// findLeader finds who leads, and says that. It says nothing of a system without leaders.
+func (c *cluster) findLeader() claim.Claims {
+	if c.group == nil && c.Evidence.Node(c.Evidence.Logged(c.members[0])[0]).Profile.AddressIsIdentity {
+		return nil
+	}
+	says := claim.New(claim.EndLeaderUnknown).With("masters", claim.Flag(c.ofKudu()))
+	_, noMajority := c.missingVoters()
+	last := c.lastLeader()
+	if last == nil {
+		c.Leader = c.actingMaster()
+	} else if c.leadsOn(last) {
+		c.Leader = last.Node
+	}
+	switch {
+	case c.Leader != roster.None:
+		c.Leaderless = new(false)
+		says = says.As(claim.EndLeads).Of(c.Leader).With("alone", claim.Flag(noMajority))
+	case c.noneLeads(last):
+		c.Leaderless, says.Kind = new(true), claim.EndNoLeader
+	}
+	return claim.Claims{says}
+}
+
+var leadersWork = evidence.Where(func(f *timeline.Fact) bool {
+	callsFollower := evidence.CallFailed(f) && f.Statement.Group == trace.SysCatalog
+	return callsFollower || f.Kind == text.Catalog || f.Kind == text.Note && timeline.HasConfig(f)
+})
+
+// actingMaster returns the master that last did what only the leader does, if nothing has changed since. Its election
+// may be older than the logs.
+func (c *cluster) actingMaster() roster.NodeIndex {
+	f := c.Evidence.InCluster(c.members[0], leadersWork).Last()
+	if f == nil || c.isMissing(f.Node) || !c.Evidence.Covers(f.Node, c.end) || c.Evidence.Started(f.Node, f.At, c.end) {
+		return roster.None
+	}
+	stoppedLeading := func(later *timeline.Fact) bool { return later.Node == f.Node && later.Kind == text.StepsDown }
+	if c.group != nil && c.group.Raft.After(f.At).Find(stoppedLeading) != nil {
+		return roster.None
+	}
+	return f.Node
+}
+
+func (c *cluster) lastLeader() *election.Leadership {
+	if c.group == nil {
+		return nil
+	}
+	return c.group.Latest(timeline.Forever)
+}
+
+// openGap returns the time without a leader that the logs end in, nil if there is none.
+func (c *cluster) openGap() *leadership.Gap {
+	if c.group == nil || len(c.group.Gaps) == 0 {
+		return nil
+	}
+	if last := &c.group.Gaps[len(c.group.Gaps)-1]; last.Span().Open {
+		return last
+	}
+	return nil
+}
+
+// leadsOn reports whether nothing shows the end of a leadership, although some log would.
+func (c *cluster) leadsOn(l *election.Leadership) bool {
+	if c.isMissing(l.Node) || slices.Contains(c.perhapsBack, l.Node) || c.openGap() != nil || l.SteppedDown {
+		return false
+	}
+	if c.Evidence.Covers(l.Node, c.end) {
+		return !c.Evidence.Started(l.Node, l.From, c.end) && (!l.Ended || !l.Own || l.To >= c.Evidence.Last(l.Node))
+	}
+	// Without its log, a follower must have run ever since it found that leader, and not have campaigned.
+	for _, found := range slices.Backward(c.group.Follows.From(l.From - threshold.TooLate)) {
+		ranOn := c.Evidence.Covers(found.Node, c.end) && !c.isMissing(found.Node) && !c.Evidence.Started(found.Node, found.At, c.end)
+		if found.Peer == l.Node && ranOn {
+			return len(c.Evidence.Stated(found.Node, evidence.Campaigning).After(found.At)) == 0
+		}
+	}
+	return false
+}
+
+// noneLeads reports whether each voter is down, or has a log that would show it leading.
+func (c *cluster) noneLeads(last *election.Leadership) bool {
+	gap := c.openGap()
+	if gap != nil && gap.Kind == claim.NoLeader {
+		return true
+	}
+	voters, known := c.voters()
+	for _, n := range voters {
+		wouldShow := c.Evidence.Covers(n, c.end) && !c.Evidence.Excerpt(n) && (last != nil || gap != nil)
+		mayLeadUnheard := last != nil && last.Node == n && !last.Ended && !slices.Contains(c.unreached, n)
+		if !slices.Contains(c.Down, n) && (!wouldShow || mayLeadUnheard) {
+			return false
+		}
+	}
+	return known || len(voters) > 1
+}
+
+// voters returns those of the group that matters most, and whether a configuration lists them.
+func (c *cluster) voters() (all claim.Nodes, known bool) {
+	for _, n := range c.members {
+		if c.Evidence.Node(n).Kind != trace.TabletServer && c.Evidence.Removal(n, c.end) == nil {
+			all = append(all, n)
+		}
+	}
+	if c.group == nil || len(all) == 0 {
+		return all, false
+	}
+	member := all[0]
+	if last := c.lastLeader(); last != nil {
+		member = last.Node
+	}
+	if listed := c.group.Voters(member, c.end); len(listed) > 0 {
+		return listed, true
+	}
+	return all, false
+}
+
+// missingVoters returns those that take no part, and whether the others are known to be no majority.
+func (c *cluster) missingVoters() (missing claim.Nodes, noMajority bool) {
+	voters, known := c.voters()
+	for _, n := range voters {
+		if c.isMissing(n) {
+			missing = append(missing, n)
+		}
+	}
+	const usual = 3 // without a configuration, an idle voter may be in no line
+	return missing, (known || len(voters) >= usual) && 2*len(missing) >= len(voters)
+}

@@ -1,0 +1,50 @@
+package ksck
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"regexp"
+)
+
+// jsonStart finds the object, which may stand behind the warnings that ksck writes to standard error.
+var jsonStart = regexp.MustCompile(`(?m)^\x{feff}?\s*\{\s*"(errors|(master|tserver|tablet|table)_summaries)"`)
+
+func beginsJSON(sample []byte) bool {
+	return bytes.Contains(sample, []byte(`_summaries"`)) && jsonStart.Match(sample)
+}
+
+// readJSON reads the formats json_compact and json_pretty. Their partition keys may be invalid UTF-8, which is ignored.
+func (r *Report) readJSON(from io.Reader) error {
+	var output struct {
+		Tablets []struct {
+			ID       string `json:"id"`
+			Table    string `json:"table_name"`
+			Replicas []struct {
+				Server string `json:"ts_uuid"`
+				Voter  bool   `json:"is_voter"`
+			} `json:"replicas"`
+		} `json:"tablet_summaries"`
+		Tables []struct {
+			Name    string `json:"name"`
+			Tablets int32  `json:"total_tablets"`
+		} `json:"table_summaries"`
+	}
+	if err := json.NewDecoder(from).Decode(&output); err != nil {
+		return fmt.Errorf("this JSON of ksck is damaged, and is set aside: %w", err)
+	}
+	for _, listed := range output.Tablets {
+		tablet := Tablet{ID: listed.ID, Table: name(listed.Table)}
+		for _, replica := range listed.Replicas {
+			if replica.Voter {
+				tablet.Voters = append(tablet.Voters, replica.Server)
+			}
+		}
+		r.Tablets = append(r.Tablets, tablet)
+	}
+	for _, table := range output.Tables {
+		r.Sizes[name(table.Name)] = max(0, int(table.Tablets))
+	}
+	return nil
+}

@@ -1,0 +1,225 @@
+package replay_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"tabletop/replay"
+	"tabletop/replay/report"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// eachRecording runs a test on the logs of recorded clusters of all systems, with their report.
+func eachRecording(t *testing.T, test func(t *testing.T, logs []captured, whole report.Report)) {
+	t.Parallel()
+	recorded := regexp.MustCompile(`/(captures|trials/kudu[^/]*|cases/field|cases/hashicorp|incidents|recorded)/`)
+	for _, dir := range auditedFolders(t) {
+		if !recorded.MatchString(dir) || !isVaried(dir) {
+			continue
+		}
+		t.Run(dir, func(t *testing.T) {
+			t.Parallel()
+			in := inputOf(t, dir)
+			if whole, err := in.ofServers(); err == nil && len(whole.Report.Nodes) > 0 {
+				test(t, withoutHistory(in.files), whole.Report)
+			}
+		})
+	}
+}
+
+// nodeFault is one time of a cause, at one node.
+type nodeFault struct {
+	node string
+	kind report.CauseKind
+	report.Span
+}
+
+func nodeFaults(r report.Report) (all []nodeFault) {
+	for _, n := range r.Incidents {
+		causes := n.Cause.Parts
+		if len(causes) == 0 {
+			causes = []report.Cause{n.Cause}
+		}
+		for _, cause := range causes {
+			for _, node := range cause.Nodes {
+				for _, span := range cause.Spans {
+					all = append(all, nodeFault{node, cause.Kind, span})
+				}
+			}
+		}
+	}
+	return all
+}
+
+func beginnings(r report.Report) (all []string) {
+	for _, f := range nodeFaults(r) {
+		all = append(all, fmt.Sprint(f.From[:len("2006-01-02T15:04:05.0")], " ", f.kind, " ", f.node))
+	}
+	slices.Sort(all)
+	return all
+}
+
+// quietLines have, for each way to begin a line, a routine one with the layout of its time.
+var quietLines = []struct{ like, layout, line string }{
+	{`I\d{8} `, "20060102 15:04:05.000000", "I%s 999 maintenance_manager.cc:392] Scheduling FlushMRSOp"},
+	{`I\d{4} `, "0102 15:04:05.000000", "I%s 999 maintenance_manager.cc:392] Scheduling FlushMRSOp"},
+	{`\{"level"`, "2006-01-02T15:04:05.000000Z", `{"level":"info","ts":"%s","caller":"mvcc/index.go:214","msg":"compact tree index"}`},
+	{`\S+ \S+ I \| `, "2006-01-02 15:04:05.000000", "%s I | mvcc: store.index: compact 7"},
+	{`INFO  \[`, "2006-01-02 15:04:05,000", "INFO  [IndexSummaryManager:1] %s IndexSummaryManager.java:77 - Redistributing"},
+	{`\S+Z \[INFO\]`, "2006-01-02T15:04:05.000Z", "%s [INFO]  agent: Synced node info"},
+	{`\{"@level"`, "2006-01-02T15:04:05.000000Z", `{"@level":"info","@message":"Synced node info","@module":"agent","@timestamp":"%s"}`},
+}
+
+// withQuietMinutes lets each node that runs at the end write a routine line every minute.
+func withQuietMinutes(t *testing.T, logs []captured, r report.Report) []captured {
+	latest, end := map[string]report.File{}, ""
+	for _, f := range r.Files {
+		if f.Last == nil || len(f.Nodes) != 1 || f.OnlyWarnings {
+			continue
+		}
+		end = max(end, *f.Last)
+		if was, ok := latest[f.Nodes[0]]; !ok || *f.Last > *was.Last {
+			latest[f.Nodes[0]] = f
+		}
+	}
+	for _, id := range r.AtEnd[0].Down {
+		delete(latest, id)
+	}
+	for _, f := range nodeFaults(r) {
+		if f.Open && f.kind == report.CauseUnknown {
+			delete(latest, f.node)
+		}
+	}
+	longer := slices.Clone(logs)
+	for _, f := range latest {
+		last, err := time.Parse(time.RFC3339Nano, end)
+		require.NoError(t, err)
+		i := slices.IndexFunc(longer, func(c captured) bool { return c.name == f.Path })
+		for _, quiet := range quietLines {
+			if i < 0 || !regexp.MustCompile("(?m)^"+quiet.like).Match(logs[i].data) {
+				continue
+			}
+			for minute := range time.Duration(10) {
+				at := last.Add((minute + 1) * time.Minute).Format(quiet.layout)
+				longer[i].data = fmt.Appendf(slices.Clip(longer[i].data), quiet.line+"\n", at)
+			}
+			break
+		}
+	}
+	return longer
+}
+
+func TestTenQuietMinutesChangeNoCause(t *testing.T) {
+	eachRecording(t, func(t *testing.T, logs []captured, whole report.Report) {
+		longer := read(t, withQuietMinutes(t, logs, whole), options()).Report
+		// Members that were stopped as the recording ended are an incident once another one runs on.
+		stoppedAtEnd := func(fault string) bool {
+			isDown := func(id string) bool { return strings.HasSuffix(fault, id) }
+			return !slices.Contains(beginnings(whole), fault) && slices.ContainsFunc(whole.AtEnd[0].Down, isDown)
+		}
+		assert.ElementsMatch(t, beginnings(whole), slices.DeleteFunc(beginnings(longer), stoppedAtEnd))
+		for _, id := range whole.AtEnd[0].Down {
+			if slices.ContainsFunc(whole.Files, func(f report.File) bool { return slices.Contains(f.Nodes, id) }) {
+				assert.Contains(t, longer.AtEnd[0].Down, id, "its log shows no restart")
+			}
+		}
+	})
+}
+
+var beginsRecord = regexp.MustCompile(`(?m)^([IWEF]\d{4}|\{"|INFO |WARN |DEBUG |\d{4}-\d\d-\d\d)`)
+
+func TestARotationChangesNothing(t *testing.T) {
+	eachRecording(t, func(t *testing.T, logs []captured, whole report.Report) {
+		random := rand.New(rand.NewPCG(uint64(whole.Events), 1))
+		rotated := eachLog(logs, func(c captured) []captured {
+			records := beginsRecord.FindAllIndex(c.data, -1)
+			if len(records) < 2 || !strings.Contains(c.name, ".log") {
+				return []captured{c}
+			}
+			at := records[1+random.IntN(len(records)-1)][0]
+			return []captured{{c.name + ".1", c.data[:at]}, {c.name, c.data[at:]}}
+		})
+		r := read(t, rotated, options()).Report
+		assert.Len(t, r.Nodes, len(whole.Nodes))
+		assert.Equal(t, nodeFaults(whole), nodeFaults(r))
+		assert.Equal(t, whole.Tables, r.Tables)
+		assert.Equal(t, whole.AtEnd, r.AtEnd)
+		assert.Equal(t, whole.TraceHash, r.TraceHash)
+	})
+}
+
+// stronger returns what a report on some logs says beyond that on all of them.
+func stronger(t *testing.T, part, whole report.Report) (all []string) {
+	at := func(stamp string) time.Time {
+		parsed, err := time.Parse(time.RFC3339Nano, stamp)
+		require.NoError(t, err)
+		return parsed
+	}
+	const slack = 4 * time.Second
+	latestID := map[string]string{}
+	for _, n := range whole.Nodes {
+		for _, id := range append([]string{n.ID}, n.FormerIDs...) {
+			latestID[id] = n.ID
+		}
+	}
+	for _, f := range nodeFaults(part) {
+		same := func(o nodeFault) bool {
+			meets := at(o.From).Add(-slack).Before(at(f.To)) && (o.Open || at(f.From).Add(-slack).Before(at(o.To)))
+			killedAsPlanned := f.kind == report.CauseCrash && o.kind == report.CauseShutdown && len(whole.Tables) > 0
+			return o.node == latestID[f.node] && meets && (o.kind == f.kind || killedAsPlanned)
+		}
+		stoppedAtEnd := f.Open && slices.Contains(whole.AtEnd[0].Down, f.node)
+		stated := f.kind == report.CauseError || f.kind == report.CauseSlowDisk // another log may show that it was an effect
+		if f.kind != report.CauseUnknown && !stated && !stoppedAtEnd && !slices.ContainsFunc(nodeFaults(whole), same) {
+			all = append(all, fmt.Sprint(f))
+		}
+	}
+	for _, table := range part.Tables {
+		for _, h := range table.Health {
+			from, fits := at(h.From), false
+			under, unavailable := countsAt(t, part.Tables, from.Add(slack))
+			for then := from; then.Before(from.Add(2*slack)) && !fits; then = then.Add(slack / 8) {
+				mostUnder, mostUnavailable := countsAt(t, whole.Tables, then)
+				fits = unavailable <= mostUnavailable && under+unavailable <= mostUnder+mostUnavailable
+			}
+			if !fits {
+				all = append(all, fmt.Sprintf("%d under-replicated and %d unavailable after %s", under, unavailable, h.From))
+			}
+		}
+	}
+	for _, end := range part.AtEnd {
+		leader := whole.AtEnd[0].Leader
+		if end.Leader != nil && leader != nil && *end.Leader != *leader && len(whole.AtEnd) == 1 {
+			all = append(all, end.Text)
+		}
+	}
+	return all
+}
+
+func TestRemovingALogOnlyWeakensWhatIsSaid(t *testing.T) {
+	eachRecording(t, func(t *testing.T, logs []captured, whole report.Report) {
+		for _, left := range whole.Nodes {
+			rest := slices.DeleteFunc(slices.Clone(logs), func(c captured) bool {
+				return slices.ContainsFunc(whole.Files, func(f report.File) bool {
+					return f.Path == c.name && slices.Equal(f.Nodes, []string{left.ID})
+				})
+			})
+			if part, err := replay.Read(sources(rest), options()); err == nil {
+				assert.Empty(t, part.Report.Withheld, "without %s", left.Name)
+				assert.Empty(t, stronger(t, part.Report, whole), "without %s", left.Name)
+			}
+		}
+	})
+}
+
+func TestAllLogsSayMoreThanTheMasters(t *testing.T) {
+	logs := kuduOperation(t, "kill-late")
+	assert.NotEmpty(t, stronger(t, reportOf(t, logs), reportOf(t, ofNodes(logs, "m?"))))
+}
