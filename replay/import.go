@@ -83,7 +83,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 		names = nodes.ReplaceLetters()
 	}
 	causes := cause.Find(known, pauses)
-	t, refs := tracegen.Build(lettered, known, campaigns, calls, causes.Absences)
+	t, refs := tracegen.Build(lettered, known, campaigns, calls, causes.Absences, left)
 	named := t
 	if names != nil {
 		named = t.Renamed(names)

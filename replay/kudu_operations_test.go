@@ -59,7 +59,7 @@ var kuduOperations = []kuduAnswer{
 	{
 		folder: "cold", incidents: 1,
 		summary: []string{"At 04:55:43 (UTC assumed) the whole cluster was stopped"},
-		stops:   []string{"Before the incident, m2 leads term 1, followed by m1 and m3.", "m1, m2 and m3 start again"},
+		stops:   []string{"Before the incident, all 6 tablets are healthy.", "m1, m2 and m3 start again"},
 	},
 	{
 		folder: "ddl-pause", incidents: 1,
@@ -87,6 +87,8 @@ var kuduOperations = []kuduAnswer{
 	},
 	{folder: "wiped-while-idle", since: "21:31:32", incidents: 2, summary: []string{"At 21:31:37 (UTC assumed) t3", "an empty disk and a new UUID"}},
 	{folder: "all-killed", incidents: 2, summary: []string{"the whole cluster was stopped", "10 of 10 tablets were unavailable for at least"}},
+	{folder: "only-master-killed", incidents: 1, summary: []string{"m1 crashed", "the only master is missing"}},
+	{folder: "only-master-paused", incidents: 2, summary: []string{"the leader m1 was paused for at least 17.5"}},
 	{folder: "rotated-with-warnings", incidents: 1, summary: []string{"with t1 and t3 back"}},
 }
 

@@ -24,14 +24,15 @@ import (
 func (m *inference) conclude(done *Import, o Options) {
 	r, window := &done.Report, m.window(done, o)
 	in := incidents.Input{
-		Nodes:      slices.Concat(m.Roster.Nodes, m.Causes.Outsiders),
-		Evidence:   m.Record,
-		Causes:     m.Causes,
-		Leadership: m.Leadership,
-		Tables:     m.Tables,
-		Findings:   m.Findings,
-		Calls:      m.calls,
-		Ends:       m.endStates,
+		Nodes:          slices.Concat(m.Roster.Nodes, m.Causes.Outsiders),
+		Evidence:       m.Record,
+		Causes:         m.Causes,
+		Leadership:     m.Leadership,
+		Tables:         m.Tables,
+		Findings:       m.Findings,
+		Calls:          m.calls,
+		Ends:           m.endStates,
+		TabletsLeftOut: m.omitted.Groups + m.omitted.Replicas,
 	}
 	all := slices.DeleteFunc(incidents.Tie(&in), func(n *incidents.Incident) bool {
 		return n.To < window.From || n.From > window.To
@@ -48,15 +49,14 @@ func (m *inference) conclude(done *Import, o Options) {
 	}
 	m.addIncidents(r, worst, m.newStopTeller(done, in, all, o))
 	done.Headlines = m.headlines(summary.Of(&summary.Input{
-		Input:          in,
-		Window:         window,
-		Incidents:      all,
-		Warnings:       m.Unexplained,
-		Incomplete:     m.Incomplete,
-		TabletsLeftOut: m.omitted.Groups + m.omitted.Replicas,
-		Clusters:       r.Clusters,
-		Linearizable:   r.Linearizable,
-		Lines:          r.Lines,
+		Input:        in,
+		Window:       window,
+		Incidents:    all,
+		Warnings:     m.Unexplained,
+		Incomplete:   m.Incomplete,
+		Clusters:     r.Clusters,
+		Linearizable: r.Linearizable,
+		Lines:        r.Lines,
 	}))
 	r.Withheld = m.withheld()
 	done.withDissent()

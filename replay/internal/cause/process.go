@@ -67,6 +67,9 @@ func (f *finder) findCalm(of roster.NodeIndex) {
 			running++
 		}
 	}
+	if f.Node(of).OfKudu() && running > len(ends) { // the others complain once, and then are silent for a minute
+		return
+	}
 	slices.SortFunc(ends, func(a, b *roster.ProcessEnd) int { return cmp.Compare(b.At, a.At) })
 	next := f.End(of)
 	for _, end := range ends {

@@ -31,6 +31,9 @@ func (c *cluster) describe(n *Incident) {
 	n.Missing = c.missingLogs(n)
 	causes := c.causes(n)
 	n.Headline = c.headline(n, causes)
+	if c.ofKudu(n) {
+		n.Headline = c.WithLeftOut(n.Headline)
+	}
 	n.Recovery = c.recovery(n)
 	if parts := c.softState(n); len(parts) > 0 {
 		n.SoftState = claim.New(claim.SoftState).With("parts", parts).During(parts[0].From(), parts[0].From()).By(parts[0].Lines...)

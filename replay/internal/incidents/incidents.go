@@ -78,6 +78,16 @@ type Input struct {
 	Findings   []analyze.Finding
 	Calls      []Call           // by time
 	Ends       []endstate.State // by cluster
+	// TabletsLeftOut counts the raft groups that were too many to read.
+	TabletsLeftOut int
+}
+
+// WithLeftOut adds to a headline that tablets were left out, if any were and it does not say so yet.
+func (in *Input) WithLeftOut(headline claim.Claim) claim.Claim {
+	if in.TabletsLeftOut == 0 || headline.Kind == claim.TabletsLeftOut {
+		return headline
+	}
+	return claim.New(claim.TabletsLeftOut).With("what", headline).With("count", claim.Counted(in.TabletsLeftOut))
 }
 
 // cluster is the input that is about one cluster, while its incidents are made.

@@ -9,7 +9,7 @@ import (
 )
 
 // jsonStart finds the object, which may stand behind the warnings that ksck writes to standard error.
-var jsonStart = regexp.MustCompile(`(?m)^\x{feff}?\s*\{\s*"(errors|(master|tserver|tablet|table)_summaries)"`)
+var jsonStart = regexp.MustCompile(`(?m)^\x{feff}?\s*\{\s*"(errors|master_\w+|\w+_summaries)"`)
 
 func beginsJSON(sample []byte) bool {
 	return bytes.Contains(sample, []byte(`_summaries"`)) && jsonStart.Match(sample)

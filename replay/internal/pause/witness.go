@@ -255,8 +255,8 @@ func (s *silence) didNotCampaign() bool {
 	return false
 }
 
-// acceptedLate reports whether a call to the node timed out, and it broke its silence by finding connections whose
-// callers had given up. Its machine had accepted those, so it was not cut off.
+// acceptedLate reports whether the node broke its silence by finding connections whose callers had given up. Its machine
+// had accepted those, so it was not cut off. A call to it must have timed out, or its own retries have stopped meanwhile.
 func (s *silence) acceptedLate() bool {
 	call := s.meanwhile().Find(func(f *timeline.Fact) bool {
 		timedOut := f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReplyTimeout
@@ -264,11 +264,17 @@ func (s *silence) acceptedLate() bool {
 	})
 	atWaking := func(b warning.Burst) bool { return s.hi <= b.From && b.From <= s.hi+threshold.WakeWindow }
 	found := func(g *warning.Group) bool { return g.Node == s.node && slices.ContainsFunc(g.Bursts, atWaking) }
+	due := s.lo.Add(s.timers.FailureRepeat)
+	if call != nil {
+		due = call.Began()
+	} else if s.owed() {
+		call = s.Stated(s.node, failingAtOnce).Within(s.hi, s.hi.Add(s.timers.FailureRepeat)).First()
+	}
 	if call == nil || !slices.ContainsFunc(s.Warnings.Stating(text.ReasonCallerGone), found) {
 		return false
 	}
 	s.pause.Refs = append(s.pause.Refs, call.Ref)
-	s.start.hi = min(s.start.hi, call.Began())
+	s.start.hi = min(s.start.hi, due)
 	s.start.guess = s.start.hi
 	return true
 }

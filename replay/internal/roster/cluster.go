@@ -47,6 +47,7 @@ func (c *resolver) join() {
 		c.joinMentioned(strays[i], l.IDs)
 	}
 	c.joinByAddress()
+	c.joinMasterless()
 	c.joinUnnamed()
 	c.kindsOfUnnamed()
 	c.number()
@@ -70,6 +71,39 @@ func (c *resolver) joinByAddress() {
 			if caller, ok := c.Index[c.owner(i, st)]; ok {
 				c.unite(caller, masters[st.PeerAddress][0])
 			}
+		}
+	}
+}
+
+// joinMasterless puts tablet servers that name no master into the cluster of the only masters that there are. Once they
+// have registered, neither side need log the other.
+func (c *resolver) joinMasterless() {
+	masters, addresses := None, map[string]bool{}
+	for n, p := range ByNode(c.Nodes) {
+		if !p.OfKudu() {
+			continue
+		}
+		twoClusters := p.Address != "" && addresses[p.Address] || p.Kind == trace.Master && masters != None && masters != c.root(n)
+		if twoClusters {
+			return
+		}
+		addresses[p.Address] = true
+		if p.Kind == trace.Master {
+			masters = c.root(n)
+		}
+	}
+	namesMaster := func(st text.Statement) bool {
+		return st.Reason == text.ReasonFindsMaster || st.Reason == text.ReasonReportRequested
+	}
+	ofOthers := map[NodeIndex]bool{} // by root
+	for i, l := range c.Logs {
+		if n, ok := c.Index[c.single[i]]; ok && masters != None && slices.ContainsFunc(l.Statements, namesMaster) {
+			ofOthers[c.root(n)] = true
+		}
+	}
+	for n, p := range ByNode(c.Nodes) {
+		if p.Kind == trace.TabletServer && masters != None && !ofOthers[c.root(n)] {
+			c.unite(n, masters)
 		}
 	}
 }

@@ -334,7 +334,7 @@ func (c *resolver) kindsOfUnnamed() {
 	}
 	for i := range c.Nodes {
 		p := &c.Nodes[i]
-		if !p.Unnamed || !p.Profile.TabletServers || p.Kind != trace.Member {
+		if !p.Profile.TabletServers || p.Kind != trace.Member {
 			continue
 		}
 		p.Kind = trace.TabletServer

@@ -25,14 +25,13 @@ const MaxLines = 6
 // Input is what is to be summed up: the incidents, findings, operations and warnings of the time that was asked for.
 type Input struct {
 	incidents.Input
-	Window         corrected.Span
-	Incidents      []*incidents.Incident
-	Warnings       []*warning.Group // that no finding explains
-	Incomplete     map[string]bool  // the kinds of findings of which there are more than are listed
-	TabletsLeftOut int              // as there were too many raft groups to read all
-	Clusters       int
-	Linearizable   *bool
-	Lines          report.Lines
+	Window       corrected.Span
+	Incidents    []*incidents.Incident
+	Warnings     []*warning.Group // that no finding explains
+	Incomplete   map[string]bool  // the kinds of findings of which there are more than are listed
+	Clusters     int
+	Linearizable *bool
+	Lines        report.Lines
 }
 
 // Line is a sentence of the summary.
@@ -82,8 +81,8 @@ func Of(in *Input) (all []Line) {
 	})
 	for _, c := range clusters {
 		for i, line := range c.summarize() {
-			if i == 0 && in.TabletsLeftOut > 0 && len(c.members) > 0 && in.Nodes[c.members[0]].OfKudu() {
-				line.Says = claim.New(claim.TabletsLeftOut).With("what", line.Says).With("count", claim.Counted(in.TabletsLeftOut))
+			if i == 0 && len(c.members) > 0 && in.Nodes[c.members[0]].OfKudu() {
+				line.Says = in.WithLeftOut(line.Says)
 			}
 			line.Cluster = c.number
 			all = append(all, line)

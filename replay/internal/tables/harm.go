@@ -129,6 +129,9 @@ func (h *Harm) total() (count claim.Count) {
 	return count
 }
 
+// Began returns when the first tablet suffered.
+func (h *Harm) Began() corrected.Time { return h.spells[0].From }
+
 // Bound says whether more tablets may have suffered.
 func (h *Harm) Bound() claim.Bound { return h.total().Bound }
 
@@ -284,7 +287,7 @@ func (h *Harm) Outcome() claim.Claim {
 		case !s.Recovered:
 			overtaken++
 		case !s.Replaced && len(s.Copies) == 0:
-			back = append(back, s.Lost...)
+			back = append(back, s.Back...)
 		}
 		if s.To >= end {
 			end, line = s.To, s.Line

@@ -37,6 +37,7 @@ type Spell struct {
 	// Lost are the servers whose replicas did not run, and Latest is the one among them that was lost last.
 	Lost   claim.Nodes
 	Latest roster.NodeIndex
+	Back   claim.Nodes // those of them whose replicas ran when it ended
 	Line   logfile.Ref // that ended it
 	// Recovered says that the tablet was healthy when it ended, and Replaced that a lost server was evicted.
 	Recovered, Replaced bool
@@ -150,7 +151,7 @@ func (r *Result) follow(tablet *query.TabletHistory) {
 		}
 		if next != nil && next != open {
 			next.Tablet = tablet
-			next.Replaced = open != nil && open.Replaced
+			next.Replaced = open != nil && open.Replaced || len(evicted(before, s)) > 0
 			next.Late = before.Unknown || slices.ContainsFunc(before.Replicas, func(r query.TabletReplica) bool {
 				return r.Status == query.ServerUnknown
 			})
@@ -210,6 +211,11 @@ func (r *Result) end(spell *Spell, s query.TabletStatus) {
 	spell.Uncovered = slices.ContainsFunc(s.Replicas, func(r query.TabletReplica) bool {
 		return r.Status == query.ServerUnknown && slices.Contains(spell.Lost, node(r.Server))
 	})
+	for _, replica := range s.Replicas {
+		if replica.Status == query.ReplicaRuns && slices.Contains(spell.Lost, node(replica.Server)) {
+			spell.Back = append(spell.Back, node(replica.Server))
+		}
+	}
 	spell.Unseen = s.Unknown
 	spell.Recovered = s.Health == query.Healthy && !spell.Deleted && !spell.Uncovered
 }

@@ -122,7 +122,7 @@ func (n *emitter) operation(f *timeline.Fact) {
 
 // Build writes facts, which are in their final order, as a trace that begins with the first. It also returns each event's line.
 func Build(ro *roster.Roster, known *evidence.Record, campaigns []election.Campaign, calls []*timeline.PaxosCall,
-	absences []cause.Absence,
+	absences []cause.Absence, left timeline.Omitted,
 ) (*trace.Trace, []logfile.Ref) {
 	facts := known.Facts
 	header := trace.Header{Producer: "tabletop replay", Origin: trace.Origin{Known: true, YearKnown: true, ZoneKnown: true}}
@@ -140,6 +140,9 @@ func Build(ro *roster.Roster, known *evidence.Record, campaigns []election.Campa
 	b := trace.NewBuilder(header)
 	n := newEmitter(b, corrected.Time(header.Origin.At), ro, facts, campaigns, calls)
 	n.known, n.tablets = known, gatherTablets(known, absences)
+	if left != (timeline.Omitted{}) {
+		n.tablets.forgetSizes()
+	}
 	n.expectAbsences(absences)
 	n.expectWipes()
 	n.emitAll()

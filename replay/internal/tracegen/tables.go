@@ -170,3 +170,12 @@ func (all *tablets) tellTablesApart() {
 		}
 	}
 }
+
+// forgetSizes makes all counts bounds, as some tablets were left out.
+func (all *tablets) forgetSizes() {
+	for _, t := range all.all {
+		if t.table != nil {
+			t.table.size = 0
+		}
+	}
+}

@@ -29,6 +29,9 @@ func (s *search) addBefore() {
 	if s.incident.From < first.At {
 		first = s.placeAt(s.incident.From)
 	}
+	if harm := s.incident.Harm; harm != nil && harm.Began() < first.At {
+		first = s.placeAt(harm.Began())
+	}
 	place := s.justBefore(first)
 	for _, n := range s.incident.Faults[0].Had() { // of several that stopped together, the point is at the last
 		if d := s.drawnAfter(place.After, n); d.stopped() && stopsProcess(s.incident.Faults[0]) {
@@ -50,6 +53,9 @@ func (s *search) addBefore() {
 func (s *search) whileSurelyRunning(p Place) Place {
 	first := s.points[0]
 	if first.Says.Kind != claim.NowCrashed || first.At.Sub(s.incident.From) <= noticeablyLater {
+		return p
+	}
+	if s.incident.Faults[0].Whole != nil { // the incident begins when they were last known to run
 		return p
 	}
 	heard := s.Evidence.Own(first.Says.Nodes[0]).Until(p.At).Last()
@@ -212,10 +218,24 @@ func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
 		return
 	}
 	says := claim.New(kind).With("state", now.parts).With("ofTablets", claim.Flag(ofTablets)).By(line)
+	says = says.With("noticedLate", claim.Flag(s.incident.Faults[0].Span().From.Bound == claim.Upper))
+	p := Point{Place: place, Phase: phase, Says: says, Subjects: s.subjects(now.subjects...), Silence: now.silence}
 	if kind == claim.NowLogsEnd && len(s.incident.Obstacles) > 0 {
-		says = says.With("obstacle", s.incident.Obstacles[0].Claim).With("ofTablets", nil)
+		s.showObstacle(&p)
 	}
-	s.add(Point{Place: place, Phase: phase, Says: says, Subjects: s.subjects(now.subjects...), Silence: now.silence})
+	s.add(p)
+}
+
+// showObstacle says at the last point why the cluster has not recovered. It prefers a reason that the picture lacks.
+func (s *search) showObstacle(p *Point) {
+	shown := s.incident.Obstacles[0].Claim
+	for _, o := range s.incident.Obstacles {
+		if o.Kind == claim.LacksVote || o.Kind == claim.LacksServers {
+			shown, p.Marked, p.Subjects = o.Claim, &o.Claim, s.subjects(o.Nodes...)
+			break
+		}
+	}
+	p.Says = p.Says.With("obstacle", shown).With("ofTablets", nil)
 }
 
 // tabletsState shows tablets that still suffer by the lines of the fault, and those that a resume has healed by its silence.

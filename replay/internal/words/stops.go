@@ -13,7 +13,7 @@ const (
 
 // stopSentences are the patterns of an incident's stops. They are in the present, as each tells of its picture.
 var stopSentences = map[claim.Kind]string{
-	claim.NowBefore:        "before the incident, {state:, and }",
+	claim.NowBefore:        "before [{noticedLate}the first sign of ]the incident, {state:, and }",
 	claim.NowAfter:         "after the incident, {state:, and }",
 	claim.NowLogsEnd:       "when the logs end, {state:, and }",
 	claim.NowNextBegun:     "the next incident has already begun: {state:, and }",
@@ -140,6 +140,9 @@ var stopLabels = map[claim.Kind]string{
 	claim.ChangeCompleted:        "{verb} of {table} done",
 	claim.NowNoMajority:          "no majority",
 	claim.LedWithoutServers:      "knows no server",
+	claim.LacksServers:           "knows no server",
+	claim.LacksVote:              "has no vote",
+	claim.NowStarts:              "[{wiped}empty disk]",
 	claim.NowTabletCampaignFails: "cannot win an election",
 }
 
