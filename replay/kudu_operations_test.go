@@ -23,16 +23,20 @@ import (
 
 // kuduAnswer is what must be said of a recording of real Kudu. A text that begins with ! must not be there.
 type kuduAnswer struct {
-	folder    string
-	only      string // a pattern for the folders of the nodes whose logs are given; empty for all
-	since     string // the time of day at which the logs were rotated
-	ksck      string // its saved output
-	incidents int
-	summary   []string
-	stops     []string // of the main incident, in this order
+	folder       string
+	only         string // a pattern for the folders of the nodes whose logs are given; empty for all
+	since        string // the time of day at which the logs were rotated
+	early, until string // a pattern for the nodes whose logs were collected early, and the time of day of that
+	ksck         string // its saved output
+	incidents    int
+	summary      []string
+	stops        []string // of the main incident, in this order
 }
 
 var kuduOperations = []kuduAnswer{
+	{folder: "kill-late", early: "t?", until: "05:12:12", incidents: 1, summary: []string{"replaced the lost replicas of 7", "!still"}},
+	{folder: "kill-late", early: "t1", until: "05:12:12", incidents: 1, summary: []string{"copy 7 replicas", "!still"}},
+	{folder: "kill-late", only: "?3", incidents: 1, summary: []string{"began to copy at least"}},
 	{folder: "kill-late", incidents: 1, summary: []string{"t2 crashed", "7 of 10 tablets were under-", "copy 7 replicas", "!Planned"}},
 	{
 		folder: "unsafe", incidents: 1,
@@ -104,7 +108,7 @@ var kudu118 = []kuduAnswer{
 	{folder: "ksck-json", ksck: "pretty.json", summary: []string{"9 of 9 tablets", "2 of 2 in impala::shop.events"}},
 	{folder: "slow-copy", summary: []string{"3 of 4 tablets were under-replicated for about 25.9"}},
 	{folder: "wal-error", summary: []string{"Failed to read log index for op 1", "Input/output error", "!Status: OK"}},
-	{folder: "leader-alone", summary: []string{"bring those back", "can lose writes", "#tablet_majority_down_recovery"}},
+	{folder: "leader-alone", summary: []string{"bring back those", "can lose writes", "#tablet_majority_down_recovery"}},
 	{folder: "log-collected", summary: []string{"leaders had collected the log that t2 needed"}},
 }
 
@@ -125,6 +129,16 @@ func (c kuduAnswer) check(t *testing.T, below string) {
 		since, err := time.Parse(time.TimeOnly, c.since)
 		require.NoError(t, err)
 		logs = eachLog(logs, func(log captured) []captured { return []captured{linesBetween(log, since, since.Add(time.Hour))} })
+	}
+	if c.early != "" {
+		until, err := time.Parse(time.TimeOnly, c.until)
+		require.NoError(t, err)
+		logs = eachLog(logs, func(log captured) []captured {
+			if early, _ := path.Match(c.early, path.Dir(log.name)); early {
+				log = linesBetween(log, until.Add(-time.Hour), until)
+			}
+			return []captured{log}
+		})
 	}
 	if c.ksck != "" {
 		saved, err := os.ReadFile(capturetest.Path(t, below+"ksck/"+c.ksck))
@@ -220,6 +234,7 @@ func TestHowAClusterStandsAtTheEnd(t *testing.T) {
 		{"trials/kudu-operations/grow-kill", "?[23]", "leader m2, leaderless false, down [m1]"},
 		{"trials/kudu-operations/paused-for-good", "*", "leader m1, leaderless false, down []"},
 		{"trials/kudu-operations/cold", "*", "leader m3, leaderless false, down []"},
+		{"cases/advice/cassandra-disk-failure", "*", "leader , leaderless null, down [n2]"},
 		{"cases/claims/open-outage/all-die", "*", "leader , leaderless true, down [elm fir oak]"},
 	} {
 		r := reportOf(t, ofNodes(inputOf(t, capturetest.Path(t, c.folder)).files, c.only))
@@ -238,4 +253,21 @@ func TestHowAClusterStandsAtTheEnd(t *testing.T) {
 		got := fmt.Sprintf("leader %s, leaderless %s, down %v", names[*cmp.Or(end.Leader, new(""))], leaderless, down)
 		assert.Equal(t, c.want, got, "%s of %s", c.only, c.folder)
 	}
+}
+
+func TestNoLeaderIsNamedAfterTheMastersLogsEnd(t *testing.T) {
+	firstProcesses := slices.DeleteFunc(kuduOperation(t, "cold"), func(c captured) bool {
+		return strings.HasPrefix(c.name, "m") && strings.Contains(c.name, "-045554")
+	})
+	end := reportOf(t, firstProcesses).AtEnd[0]
+	assert.Nil(t, end.Leader)
+	assert.Contains(t, end.Text, "the logs of m1, m2 and m3 end earlier")
+}
+
+func TestALogThatEndsWithAShutdownShowsNoPartition(t *testing.T) {
+	logs := slices.Clone(inputOf(t, capturetest.Path(t, "cases/field/rolling-3.6")).files)
+	m1 := &logs[slices.IndexFunc(logs, func(c captured) bool { return c.name == "m1.log" })]
+	closed := bytes.Index(m1.data, []byte("closed etcd server"))
+	m1.data = m1.data[:closed+bytes.IndexByte(m1.data[closed:], '\n')+1]
+	assertSays(t, strings.Join(reportOf(t, logs).Summary, "\n"), []string{"m1", "shut down", "!cut off"})
 }

@@ -194,7 +194,7 @@ func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timelin
 			fault.Candidates = append(fault.Candidates, report.CauseCrash) // of its machine
 		}
 	}
-	span := claim.Unended(claim.Moment{At: a.From, Bound: f.boundOfBeginning(n, c, absent)}, c.lines.Last().At)
+	span := claim.Unended(claim.Moment{At: a.From, Bound: f.boundOfBeginning(c, absent)}, c.lines.Last().At)
 	fault.Claim = fault.By(c.lines[0].Ref)
 	if c.back != nil {
 		span.Open = false
@@ -209,16 +209,19 @@ func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timelin
 	f.add(fault, n)
 }
 
-// boundOfBeginning says whether a node was missed at once. A master calls a tablet server only now and then, and a node
-// that was away itself has not called at all.
-func (f *finder) boundOfBeginning(n roster.NodeIndex, c *failedCalls, absent []timeline.Spans) claim.Bound {
+// boundOfBeginning says whether a node was missed at once. A node that was away itself has not called at all.
+func (f *finder) boundOfBeginning(c *failedCalls, absent []timeline.Spans) claim.Bound {
 	first := c.lines[0]
-	seldomCalled := f.Node(first.Node).Kind == trace.Master && f.Node(n).Kind == trace.TabletServer
 	_, wasAway := absent[first.Node].Open(c.begun, c.begun-threshold.ClusterRestart)
-	if first.Kind != text.HangsUp && (seldomCalled || wasAway) {
+	if f.seldomMade(first) || first.Kind != text.HangsUp && wasAway {
 		return claim.Upper
 	}
 	return claim.Noticed
+}
+
+// seldomMade reports whether a failed call is a master's to a tablet server, which it calls only now and then.
+func (f *finder) seldomMade(call *timeline.Fact) bool {
+	return call.Kind != text.HangsUp && f.Node(call.Node).Kind == trace.Master && f.Node(call.Peer).Kind == trace.TabletServer
 }
 
 // wouldShowReturn reports whether an absence lasted from its last complaint to its end: a line would show the node's

@@ -151,6 +151,9 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 	case s.Missed != nil:
 		from, gone = claim.Moment{At: s.Missed.At, Bound: claim.Noticed}, s.Missed.At
 		fault.Claim = fault.By(s.Missed.Ref)
+		if call := f.About(n).From(gone).First(); call != nil && f.seldomMade(call) && gone.Sub(s.Last) > together {
+			from.Bound = claim.Upper
+		}
 	}
 	if p := f.pauses.At(n, from.At+1); p != nil && p.Killed {
 		from = claim.Moment{At: p.To, Bound: claim.Noticed}
@@ -290,6 +293,9 @@ func (f *finder) unloggedStops() {
 		span := claim.Span{From: claim.Moment{At: b.First, Bound: claim.Noticed}, To: claim.Moment{At: b.Until, Bound: claim.About}}
 		if b.Open {
 			span = claim.Unended(span.From, b.Until)
+			if quiet, wroteAgain := f.Silence(n, b.Until); wroteAgain && f.Filtered(b.To) {
+				span.Open, span.To = false, claim.Moment{At: quiet.To, Bound: claim.Upper}
+			}
 		}
 		if all := stops[n]; len(all) == 0 || b.Begun > all[len(all)-1].To() {
 			fault := f.lost(n, b.First, nil)

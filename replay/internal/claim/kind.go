@@ -310,6 +310,8 @@ const (
 	EndPerhapsBack
 	EndTablets
 	EndTabletsUnknown
+	EndLogsEarly
+	EndCutOff
 	LacksMasters
 	LacksVote
 	LacksServers

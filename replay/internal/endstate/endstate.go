@@ -22,7 +22,8 @@ type State struct {
 	Leader     roster.NodeIndex // None if none is known to lead
 	Leaderless *bool            // nil where the logs cannot tell
 	Down       claim.Nodes
-	Obstacles  []Obstacle // the gravest first
+	Obstacles  []Obstacle  // the gravest first
+	Early      claim.Nodes // of Kudu, whose logs end before the others
 	Says       claim.Claim
 }
 
@@ -51,7 +52,7 @@ type cluster struct {
 	group   *leadership.Group // that matters most, nil without raft
 	// These take no part, though their processes are not known to have ended.
 	unreached, sealed, lostVote claim.Nodes
-	perhapsBack                 claim.Nodes
+	perhapsBack, cutOff         claim.Nodes
 }
 
 // Of returns the state of each of so many clusters.
@@ -95,7 +96,13 @@ func (c *cluster) find() {
 	c.Obstacles = append(outages, slices.DeleteFunc(c.Obstacles, func(o Obstacle) bool { return o.Outage })...)
 	var told claim.Claims
 	for _, o := range c.Obstacles {
-		told = append(told, o.Claim)
+		if o.Kind != claim.LacksMasters || c.Leader == roster.None { // else it is said of the leader
+			told = append(told, o.Claim)
+		}
+	}
+	c.Early = slices.DeleteFunc(slices.Clone(c.members), func(n roster.NodeIndex) bool { return !c.endsEarly(n) })
+	if len(c.Early) > 0 {
+		told = append(told, claim.New(claim.EndLogsEarly).Of(c.Early...))
 	}
 	c.Says = c.Says.With("obstacles", append(told, c.unknownTablets()...))
 }
@@ -135,8 +142,15 @@ func (c *cluster) findMissing() {
 
 // listAfter returns the list in which a fault without an end leaves a node, nil for none.
 func (c *cluster) listAfter(f *cause.Fault, n roster.NodeIndex) *claim.Nodes {
-	if !f.Span().Open || int(n) >= len(c.Evidence.Roster.Nodes) {
+	switch {
+	case int(n) >= len(c.Evidence.Roster.Nodes):
 		return nil
+	case f.Kind == claim.DiskPolicy && c.heldDown(n):
+		return &c.Down
+	case !f.Span().Open:
+		return nil
+	case f.Kind == claim.CutOff && (c.heldDown(n) || c.end.Sub(f.To()) < threshold.CauseEstimate):
+		return &c.cutOff
 	}
 	since := corrected.Span{From: f.From() + threshold.ShutdownTime, To: c.end}
 	heard := c.Evidence.About(n).After(f.To()).Find(c.Evidence.ShowsUp) != nil
@@ -169,6 +183,7 @@ func (c *cluster) tellMissing() (all claim.Claims) {
 	}
 	tell(claim.NowDown, c.Down)
 	tell(claim.EndUnreached, c.unreached)
+	tell(claim.EndCutOff, c.cutOff)
 	tell(claim.NowSealed, c.sealed)
 	tell(claim.EndPerhapsBack, c.perhapsBack)
 	if len(all) == 0 {
@@ -179,4 +194,17 @@ func (c *cluster) tellMissing() (all claim.Claims) {
 
 func (c *cluster) isMissing(n roster.NodeIndex) bool {
 	return slices.Contains(slices.Concat(c.Down, c.unreached, c.sealed, c.lostVote), n)
+}
+
+// heldDown reports whether another member holds a node to be down when the logs end.
+func (c *cluster) heldDown(n roster.NodeIndex) bool {
+	open := func(v *evidence.PeerView) bool { return v.Down.Peer == n && v.End == evidence.Open }
+	return slices.ContainsFunc(c.members, func(m roster.NodeIndex) bool {
+		return c.Evidence.Covers(m, c.end) && slices.ContainsFunc(c.Evidence.PeerViews(m), open)
+	})
+}
+
+// endsEarly reports whether a node may still run, and its log does not tell what it does.
+func (c *cluster) endsEarly(n roster.NodeIndex) bool {
+	return c.Evidence.EndsEarly(n) && !slices.Contains(c.Down, n)
 }

@@ -51,7 +51,7 @@ func (c *cluster) obstaclesOfTablets() (all []Obstacle) {
 	running, allKnown := c.runningServers()
 	byReason := map[claim.Kind][]*tables.Spell{}
 	for _, s := range c.Tables.Spells {
-		if !s.Open || s.Tablet.Cluster != c.number {
+		if !s.Open || s.Tablet.Cluster != c.number || c.lostSightOf(s) {
 			continue
 		}
 		at, wasRefused := refused[c.Tables.ID(s.Tablet)]
@@ -116,13 +116,15 @@ func (c *cluster) obstacle(reason claim.Kind, spells []*tables.Spell) Obstacle {
 	for _, name := range slices.Sorted(maps.Keys(names)) {
 		named = append(named, claim.Quote(name))
 	}
-	wiped := !slices.ContainsFunc(lost, func(n roster.NodeIndex) bool { return len(c.Evidence.Wipes(n)) == 0 || c.isMissing(n) })
+	emptied := slices.DeleteFunc(slices.Clone(lost), func(n roster.NodeIndex) bool {
+		return len(c.Evidence.Wipes(n)) == 0 || c.isMissing(n)
+	})
 	unavailable := spells[0].Health == query.Unavailable
 	says := claim.New(claim.EndTablets).Of(lost...).
 		With("count", claim.Count{N: len(spells), Bound: c.Tables.HarmOf(spells).Bound()}).
 		With("tables", claim.If(!names[""] && len(names) <= mostTables, named)).
 		With("unavailable", claim.Flag(unavailable)).
-		With("why", claim.New(reason).Of(lost...).With("wiped", claim.Flag(wiped)))
+		With("why", claim.New(reason).Of(lost...).With("wiped", claim.Flag(len(emptied) == len(lost))).With("emptied", emptied))
 	return Obstacle{Claim: says, Advice: claim.Advice(reason), Outage: unavailable}
 }
 
@@ -133,8 +135,25 @@ func (c *cluster) unknownTablets() claim.Claims {
 			count += table.Counts[len(table.Counts)-1].Unknown
 		}
 	}
+	for _, s := range c.Tables.Spells {
+		if s.Open && s.Tablet.Cluster == c.number && c.lostSightOf(s) {
+			count++
+		}
+	}
 	if count == 0 {
 		return nil
 	}
 	return claim.Claims{claim.New(claim.EndTabletsUnknown).With("count", claim.Counted(count))}
+}
+
+// lostSightOf reports whether the logs of all replicas that a tablet had left have ended.
+func (c *cluster) lostSightOf(s *tables.Spell) (ended bool) {
+	for _, replica := range s.Last().Replicas {
+		server := roster.NodeIndex(replica.Server - 1)
+		if replica.Status == query.ReplicaRuns && c.Evidence.Covers(server, c.end) {
+			return false
+		}
+		ended = ended || c.endsEarly(server)
+	}
+	return ended
 }

@@ -85,6 +85,7 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 	}
 	for _, c := range r.clusters {
 		r.findWholeStops(c.members)
+		r.findEarlyEnds(c.logged)
 	}
 	r.findWipes()
 	return r

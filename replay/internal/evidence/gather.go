@@ -101,6 +101,9 @@ func (g *gatherer) contact(l Link, f *timeline.Fact) {
 
 // failure takes in a line in which a node says that it does not hear a peer. The node then holds that view of it.
 func (g *gatherer) failure(l Link, f *timeline.Fact, view *PeerView) {
+	if g.mayBeStart(l, f) {
+		return
+	}
 	profile, reason := &g.Node(f.Node).Profile, f.Statement.Reason
 	loss := Loss{Link: l, At: f.At, Begun: f.At, Since: f.At - threshold.LateReport, Ref: f.Ref,
 		Closed: reason == text.ReasonConnectionEnded || reason == text.ReasonDialRefused || reason == text.ReasonCallRefused}

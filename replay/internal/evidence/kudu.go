@@ -175,3 +175,12 @@ func (r *Record) WithoutServers(master roster.NodeIndex, elected corrected.Time)
 	}
 	return during, during.Length().US >= heartbeats
 }
+
+// mayBeStart reports whether a call failed a moment after the first warnings of both its ends. Masters refuse each other
+// as they start, and a log of warnings does not show a start.
+func (r *Record) mayBeStart(l Link, f *timeline.Fact) bool {
+	justBegun := func(n roster.NodeIndex) bool {
+		return r.Node(n).OfKudu() && r.Filtered(n) && r.First(n) < f.At && f.At.Sub(r.First(n)) < threshold.CauseEstimate
+	}
+	return justBegun(l.From) && justBegun(l.To)
+}

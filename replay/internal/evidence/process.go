@@ -100,7 +100,11 @@ func (r *Record) findStops(n roster.NodeIndex, unattributed [][]int64) {
 	for i, process := range all {
 		s := Stop{Process: process, Last: r.Corrected(n, process.End()), Next: timeline.Forever}
 		next := int64(math.MaxInt64)
+		back := r.About(n).After(s.Last + text.MinGap).Find(r.ShowsUp)
 		switch last := i == len(all)-1; {
+		case last && process.Stopped && back != nil && r.Node(n).Profile.PeerStreams:
+			// The log of its next process is missing, and its peers do not say that it stopped.
+			s.Next, s.StartMissing = back.At, true
 		case !last && all[i+1].Started:
 			next, s.Next, s.StartMissing = all[i+1].From, r.Corrected(n, all[i+1].From), all[i+1].StartMissing
 			s.Last = min(s.Last, s.Next)

@@ -128,7 +128,7 @@ func (c *cluster) began(n *Incident) claim.Bound {
 func (c *cluster) elections(n *Incident) claim.Claim {
 	lost := n.spells[0].Lost
 	unlogged := func(server roster.NodeIndex) bool {
-		return !c.Nodes[server].HasLines && !slices.Contains(lost, server)
+		return c.unlogged(server) && !slices.Contains(lost, server)
 	}
 	if n.Harm.Count(query.Unavailable) > 0 || len(lost) == 0 || slices.ContainsFunc(c.Evidence.Peers(lost[0]), unlogged) {
 		return n.Harm.Elections(claim.Lower)
@@ -166,9 +166,30 @@ func (c *cluster) recovery(n *Incident) claim.Claim {
 	return says
 }
 
+func (c *cluster) unlogged(server roster.NodeIndex) bool {
+	return !c.Evidence.FullLog(server) || c.Evidence.EndsEarly(server)
+}
+
+// countCopies tells those of an incident. Both ends log a copy, so some may be missing where two servers lack their logs.
+func (c *cluster) countCopies(n *Incident) claim.Claim {
+	says := n.Harm.Copied(c.began(n))
+	count, found := says.Value("count").(claim.Count)
+	if !found {
+		return says
+	}
+	unlogged := slices.DeleteFunc(c.Evidence.Peers(says.Nodes[0]), func(server roster.NodeIndex) bool {
+		end := c.Nodes[server].End
+		return !c.unlogged(server) || end != nil && end.At < says.From()
+	})
+	if len(unlogged) > 1 {
+		count.Bound = claim.Lower
+	}
+	return says.With("count", count)
+}
+
 // copied tells an incident's copies, or that there was none if the logs of the servers that ran would show one.
 func (c *cluster) copied(n *Incident) claim.Claim {
-	if says := n.Harm.Copied(c.began(n)); says.Kind != claim.None || len(n.spells[0].Lost) == 0 {
+	if says := c.countCopies(n); says.Kind != claim.None || len(n.spells[0].Lost) == 0 {
 		return says
 	}
 	if says := n.Harm.Replaced(); says.Kind != claim.None || len(n.copies) > 0 {
@@ -231,7 +252,7 @@ func (c *cluster) tabletSteps(n *Incident) (all []Step) {
 	if n.Harm == nil {
 		return nil
 	}
-	copied := n.Harm.Copied(c.began(n))
+	copied := c.countCopies(n)
 	for _, says := range said(c.suffered(n), c.elections(n), n.Harm.Dropped(), c.logCollected(n), copied, c.noSpare(n), n.Harm.Outcome()) {
 		all = append(all, Step{Kind: report.StepCluster, Claim: says, About: report.AboutTablets})
 	}

@@ -315,9 +315,16 @@ func (g *Group) explain(gap *Gap, s stretch) {
 		With("count", claim.Counted(len(l.candidates))).
 		With("voters", l.voters).
 		Of(l.candidates...))
-	add(len(l.silent) > 0, claim.New(claim.DidNotAnswer).
-		With("error", g.whyUnanswered(l.silent, l.at, s.to.At)).
-		Of(l.silent...))
+	var silent, wiped claim.Nodes
+	for _, v := range l.silent {
+		if g.r.LostVote(v, l.at) && !g.r.Down(v, l.at) {
+			wiped = append(wiped, v)
+		} else {
+			silent = append(silent, v)
+		}
+	}
+	add(len(silent) > 0, claim.New(claim.DidNotAnswer).With("error", g.whyUnanswered(silent, l.at, s.to.At)).Of(silent...))
+	add(len(wiped) > 0, claim.New(claim.LacksVote).Of(wiped...))
 	add(len(unlogged) > 0, claim.New(claim.NoLogOf).Of(unlogged...))
 	add(len(gap.Why) == 0 && l.stated != nil, claim.New(claim.LoggedNoLeader).Of(l.stated...))
 	if l.resigned != nil && g.r.Filtered(l.resigned[0]) {

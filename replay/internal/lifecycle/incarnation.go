@@ -159,13 +159,18 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 			last, r := &incarnations[len(incarnations)-1], &l.runs[n]
 			last.Died, last.Stopped, last.Drained = r.died, r.stopped, r.drained
 		}
-		for i := range c.Nodes[n].Incarnations { // a process that wrote on for long has caught its error
-			if p := &c.Nodes[n].Incarnations[i]; p.Died != nil && p.To-p.Died.At > threshold.LateReport {
-				p.Died = nil
-			}
-		}
+		forgetCaughtErrors(c.Nodes[n].Incarnations)
 	}
 	return l.inferred
+}
+
+// forgetCaughtErrors takes back the fatal error of each process that wrote on for long after it.
+func forgetCaughtErrors(all []roster.Incarnation) {
+	for i := range all {
+		if p := &all[i]; p.Died != nil && p.To-p.Died.At > threshold.LateReport {
+			p.Died = nil
+		}
+	}
 }
 
 // wroteBefore reports whether another process of a node wrote before the one that starts with a fact. The rotated log of

@@ -76,7 +76,7 @@ func (c *cluster) rollingRestart() (Line, bool) {
 // nextStep says what is usually done about the failure of an incident, or else which logs would tell its cause.
 func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	advice := n.Advice()
-	if len(c.atEnd()) > 0 {
+	if len(c.atEnd()) > 0 && len(c.Ends[c.number].Obstacles) > 0 {
 		advice = cmp.Or(advice, c.Ends[c.number].Obstacles[0].Advice)
 	}
 	if advice != 0 {
@@ -88,10 +88,10 @@ func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	return all
 }
 
-// atEnd says how the cluster stands when its logs end, if a harm lasts then.
+// atEnd says how the cluster stands when its logs end, if a harm lasts then or some logs end early.
 func (c *cluster) atEnd() []Line {
 	end := &c.Ends[c.number]
-	if len(end.Obstacles) == 0 || c.Evidence.End(c.members[0]) > c.Window.To {
+	if len(end.Obstacles)+len(end.Early) == 0 || c.Evidence.End(c.members[0]) > c.Window.To {
 		return nil
 	}
 	return []Line{{Says: end.Says, At: new(c.Evidence.End(c.members[0]))}}

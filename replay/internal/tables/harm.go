@@ -132,6 +132,16 @@ func (h *Harm) total() (count claim.Count) {
 // Began returns when the first tablet suffered.
 func (h *Harm) Began() corrected.Time { return h.spells[0].From }
 
+// OutageBegan returns when the first tablet was unavailable, if one was.
+func (h *Harm) OutageBegan() (corrected.Time, bool) {
+	for _, s := range h.spells {
+		if s.Health == query.Unavailable {
+			return s.From, true
+		}
+	}
+	return 0, false
+}
+
 // Bound says whether more tablets may have suffered.
 func (h *Harm) Bound() claim.Bound { return h.total().Bound }
 
@@ -273,6 +283,7 @@ func (h *Harm) Outcome() claim.Claim {
 	}
 	var open, unavailable, overtaken, uncovered int
 	var back claim.Nodes
+	var led corrected.Time
 	end, line := corrected.Time(h.spells[0].From), logfile.NoLine
 	for _, s := range h.spells {
 		switch {
@@ -289,6 +300,7 @@ func (h *Harm) Outcome() claim.Claim {
 		case !s.Replaced && len(s.Copies) == 0:
 			back = append(back, s.Back...)
 		}
+		led = max(led, s.Led)
 		if s.To >= end {
 			end, line = s.To, s.Line
 		}
@@ -305,6 +317,7 @@ func (h *Harm) Outcome() claim.Claim {
 	}
 	back = slices.DeleteFunc(back, func(n roster.NodeIndex) bool { return n == roster.None })
 	return claim.New(claim.TabletsRecovered).During(end, end).By(line).
+		With("led", claim.If(led > end, claim.At(led))).
 		With("unseen", claim.Flag(slices.ContainsFunc(h.spells, func(s *Spell) bool { return s.Unseen }))).
 		With("back", claim.Nodes(slices.Compact(slices.Sorted(slices.Values(back)))))
 }

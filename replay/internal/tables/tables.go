@@ -47,6 +47,7 @@ type Spell struct {
 	Deleted             bool      // that ended it
 	Election            *Election // in which another server took the place of a lost leader, nil if none did
 	Copies              []Copy
+	Led                 corrected.Time // when it had a leader again, if that was soon after it recovered
 
 	event trace.EventID // with which it began
 }
@@ -161,11 +162,19 @@ func (r *Result) follow(tablet *query.TabletHistory) {
 			if spell := cmp.Or(next, open); spell != nil && slices.Contains(spell.Lost, leader) && now != leader {
 				spell.Election = cmp.Or(spell.Election, &Election{r.At(s.Since), r.refs[s.Since]})
 			}
+			if last := len(r.Spells) - 1; last >= first && r.awaitsLeader(r.Spells[last], s) {
+				r.Spells[last].Led = r.At(s.Since)
+			}
 			leader = now
 		}
 		open, before = next, s
 	}
 	r.placeCopies(tablet, r.Spells[first:])
+}
+
+// awaitsLeader reports whether a tablet had no leader from its recovery until a status soon after.
+func (r *Result) awaitsLeader(spell *Spell, s query.TabletStatus) bool {
+	return spell.Recovered && spell.Led == 0 && r.At(s.Since).Sub(spell.To) < threshold.ClusterRestart
 }
 
 // nextSpell returns the spell that a tablet is in with a new status: the open one, a new one, or nil.

@@ -145,6 +145,7 @@ func Build(ro *roster.Roster, known *evidence.Record, campaigns []election.Campa
 	}
 	n.expectAbsences(absences)
 	n.expectWipes()
+	n.expectEarlyEnds()
 	n.emitAll()
 	return b.Trace(), n.refs
 }

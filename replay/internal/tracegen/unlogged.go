@@ -117,3 +117,24 @@ func (n *emitter) expectWipes() {
 		}
 	}
 }
+
+// expectEarlyEnds has each server whose log ends early go on as one without a log.
+func (n *emitter) expectEarlyEnds() {
+	for server, p := range roster.ByNode(n.roster.Nodes) {
+		if !p.OfKudu() || !n.hasFullLog(server) || !n.known.EndsEarly(server) {
+			continue
+		}
+		n.expectNote(server, n.known.Last(server)+1, "its log ends here", func() {
+			n.tablets.fullLog[server] = false
+			n.forget(n.ids[server], "")
+			for _, t := range n.tablets.all {
+				if !slices.Contains(t.members, server) {
+					continue
+				}
+				if phase := n.replica(server, t).Phase; phase == vocab.ReplicaStored || phase == vocab.ReplicaStarting {
+					n.setReplica(server, t, n.stored(server, "others"))
+				}
+			}
+		})
+	}
+}

@@ -53,6 +53,7 @@ func (s *search) addTablets() {
 		switch {
 		case step.About != report.AboutTablets, step.Kind == report.StepCause:
 		case step.Claim.Kind == claim.TabletsSuffered:
+			s.addFirstOutage(step.Claim)
 			s.addSuffering(step.Claim)
 		case step.Claim.Kind == claim.TabletsElected:
 			s.addStep(step.Claim, trace.PhaseElection, query.TabletsDiagram, important)
@@ -62,6 +63,20 @@ func (s *search) addTablets() {
 		case step.Claim.Kind == claim.NoSpareServer, step.Claim.Kind == claim.TableDropped, step.Claim.Kind == claim.LogCollected:
 			s.addStep(step.Claim, trace.PhaseRebuilt, query.TabletsDiagram, important)
 		}
+	}
+}
+
+// addFirstOutage adds the tablets that were unavailable long before the worst moment, so that a later fault is not
+// taken for their cause.
+func (s *search) addFirstOutage(suffered claim.Claim) {
+	began, found := s.incident.Harm.OutageBegan()
+	if !found || suffered.ShownAt.Sub(began) < 2*threshold.CauseEstimate {
+		return
+	}
+	place := last(s.began, s.placeAt(began+threshold.PromptRead))
+	if now := s.tabletsAt(place); now.Unavailable > 0 {
+		says := now.claim().By(s.Refs[s.Tables.LastChange(place.After)]).By(s.incident.Cause.Lines...)
+		s.add(Point{Place: place, Phase: trace.PhaseHarm, Says: says, need: important})
 	}
 }
 

@@ -91,7 +91,8 @@ var nextSteps = map[claim.Kind]report.NextStep{
 	},
 
 	claim.LacksMajority: {
-		Text: "Run `kudu cluster ksck` to see which servers the unavailable tablets need, and bring those back. " +
+		Text: "Run `kudu cluster ksck` to see which servers the unavailable tablets need, " +
+			"and bring back those that still have their data. " +
 			"A forced repair can lose writes, so keep a copy of the replicas that are left before you follow that procedure.",
 		Link: kuduDocs + "administration.html#tablet_majority_down_recovery",
 	},

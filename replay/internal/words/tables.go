@@ -20,7 +20,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.NothingCopied: "Kudu copied no replica[, and it does not replace {exempt} while in maintenance mode]",
 	claim.ExitFollowed:  "{node} then exited with an error[{open}, and the logs show no restart]",
 	claim.NoSpareServer: "{node} found no server for a new replica",
-	claim.TabletsRecovered: "[{!unseen}the last of these tablets was healthy again {to}]" +
+	claim.TabletsRecovered: "[{!unseen}the last of these tablets was healthy again [{led}][{!led}{to}]]" +
 		"[{unseen}none of these tablets is known to have suffered {to:after}][, with {back} back]",
 	claim.TabletsNotRecovered: "when the logs end {to}, [{unavailable:tablet} {unavailable:is|are} still unavailable" +
 		"[ and {underReplicated} under-replicated]]" +
@@ -73,11 +73,13 @@ var tableSentences = map[claim.Kind]string{
 	claim.EndPerhapsBack:   "no log tells whether {nodes} {nodes:is|are} back",
 	claim.EndTablets: "{count:tablet}[ of {tables}] {count:is|are} still {unavailable:unavailable|under-replicated}" +
 		"{why}",
+	claim.EndLogsEarly:      "the {nodes:log|logs} of {nodes} {nodes:ends|end} earlier",
+	claim.EndCutOff:         "{nodes} {nodes:is|are} still cut off",
 	claim.EndTabletsUnknown: "the health of {count:tablet} is unknown",
 	claim.LacksMasters:      "{only:the only master is missing|too few masters are left for a majority}",
 	claim.LacksVote:         "{nodes} {nodes:has|have} no vote, as the other masters know only {nodes:its old UUID|their old UUIDs}",
 	claim.LacksServers:      "no tablet server has registered with {node}",
-	claim.LacksMajority:     ", and Kudu cannot repair a tablet that has no majority",
+	claim.LacksMajority:     ", and Kudu cannot repair a tablet that has no majority[ (the replicas on {emptied} were lost with {emptied:its disk|their disks})]",
 	claim.LacksOnlyReplica:  ", with a single replica that {wiped:was lost with the disk of|is on} {nodes}",
 	claim.LacksSpareServer:  ", and there is no spare server to copy to",
 	claim.HeldInMaintenance: ", and Kudu does not replace {nodes} while in maintenance mode",

@@ -295,6 +295,9 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 // copyShown is for how long a copy is drawn at least. That of a small tablet takes milliseconds.
 const copyShown trace.Time = 1_000_000
 
+// copyRecalled is for how long after that a stop still shows it.
+const copyRecalled trace.Time = 10_000_000
+
 // drawCopies draws an arrow from the source of each copy to its target, and the replica on its way.
 func (m *Matrix) drawCopies(p *paint.Pen, in Instant) {
 	type way struct {
@@ -310,7 +313,7 @@ func (m *Matrix) drawCopies(p *paint.Pen, in Instant) {
 		if c.Completed != trace.NoEvent {
 			lasts = max(lasts, t.TimeOf(c.Completed)-began)
 		}
-		sinceStop := in.Since != trace.NoEvent && c.Began > in.Since
+		sinceStop := in.Since != trace.NoEvent && c.Began > in.Since && in.Now-began < lasts+copyRecalled
 		if in.Now-began > lasts && !sinceStop || c.Source == 0 {
 			continue
 		}
