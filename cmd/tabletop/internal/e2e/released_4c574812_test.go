@@ -31,6 +31,7 @@ func TestReleasedScenesKeepTheirDefaultVariantAndSeed(t *testing.T) {
 		Seed    uint64
 	}
 	readJSON(t, releasedFifth+"defaults.json", &defaults)
+	readJSON(t, releasedSixth+"defaults.json", &defaults) // the scenes that were added since
 	require.NotEmpty(t, defaults)
 	for id, want := range defaults {
 		sc, err := scenes.Find(id)
@@ -60,9 +61,14 @@ func TestReleasedStopsKeepTheirQuotedLines(t *testing.T) {
 	var files map[string][]any
 	readJSON(t, releasedFifth+"stops.json", &files)
 	require.Len(t, files, 2)
+	keepsStops(t, releasedFifth, files)
+}
+
+// keepsStops opens files of a release in the page, and compares the state at each stop.
+func keepsStops(t *testing.T, dir string, files map[string][]any) {
 	p := learner(t, "#scene=why-replicate", 1280, 720)
 	for name, stops := range files {
-		text := readText(t, releasedFifth+name)
+		text := readText(t, dir+name)
 		require.Empty(t, p.do(fmt.Sprintf(`{type: "open", files: [{name: %q, text: %q}]}`, name, text)))
 		if p.is(`tabletop.state().screen === "incident"`) {
 			require.Empty(t, p.do(`{type: "next"}`))

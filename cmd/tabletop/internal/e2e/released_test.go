@@ -23,9 +23,10 @@ const (
 	releasedThird  = "testdata/e6fb5be/"
 	releasedFourth = "testdata/beda305/"
 	releasedFifth  = "testdata/4c574812/"
+	releasedSixth  = "testdata/6955af67/"
 )
 
-var releases = []string{released, releasedLater, releasedThird, releasedFourth, releasedFifth}
+var releases = []string{released, releasedLater, releasedThird, releasedFourth, releasedFifth, releasedSixth}
 
 // corrected maps the hashes of released runs that had a wrong result to today's.
 var corrected = map[string]string{
