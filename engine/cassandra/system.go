@@ -1,12 +1,3 @@
-// Package cassandra is a Cassandra ring with lightweight transactions: gossip, failure detection, and both versions of Paxos.
-//
-// Every node has its own view of the ring and computes a key's replicas from that, which is what CASSANDRA-17461 turns on. A row is
-// one value under an integer key. Ballots are numbered as they are made, which is their order where all clocks agree. Not modelled:
-// clock skew, hints, Paxos repair, virtual nodes and data centres.
-//
-//	s := cassandra.New(kernel, recorder, cassandra.Options{Nodes: []cassandra.Member{{ID: "node1"}}, Clients: []string{"client"},
-//		ReplicationFactor: 1, Paxos: cassandra.V2, Machine: cassandra.Idle(), WriteTimeout: 2e6, ContentionTimeout: 1e6})
-//	s.Start()
 package cassandra
 
 import (

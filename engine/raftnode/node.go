@@ -1,13 +1,3 @@
-// Package raftnode runs one member of one raft group: go.etcd.io/raft's RawNode with its storage, its Ready loop, Kudu's or
-// etcd's timing, Kudu's rules for changes of the configuration, and the read modes.
-//
-// It never sends a byte, sets a timer or reads a clock by itself: all of that is its Host's. It is the only package that
-// imports raft. It touches no global, so nodes of different simulations may run in different goroutines.
-//
-//	disk := raftnode.NewDisk([]trace.NodeID{a, b, c})
-//	n := raftnode.Start(disk, raftnode.Options{ID: a, Heartbeat: 500_000, PreVote: true}, host, trace.NoEvent)
-//	answer, ok := n.Handle(b, request) // an RPC of a peer
-//	n.Fire(raftnode.Timer{Kind: raftnode.ElectionTimer})
 package raftnode
 
 import (

@@ -1,5 +1,15 @@
-package history
-
+// Package history reads what clients did: an NDJSON file beside the logs, in our own form or in that of the etcd captures,
+// the register history of a Jepsen test, and members.json, which gives nodes their names.
+//
+// Operations are evidence; every other line is kept as a mark for the viewer. The package never judges an answer and
+// never guesses one: an operation whose effect is not known stays open. A line that does not parse is an error with its
+// number, and the others are read all the same.
+//
+//	h, err := history.Read("client.ndjson", file)
+//	h.Operations[0].Text   // "open table-3"
+//	h.Operations[0].Result // "NotFound"
+//	h.Errors[0].Error()    // client.ndjson:17: begin "yesterday": expected a time as in 2026-11-21T05:04:17.879670Z
+//
 // # Corner cases of Jepsen and Maelstrom
 //
 // All calls must fit one row of the table in docs/histories.md. Another :f, a V that is a pair, or a read of a
@@ -40,3 +50,4 @@ package history
 // window cut it off.
 //
 // Jepsen's operations may be maps or tagged records: alone, in a vector, or in the :history of a map of up to 1 MiB.
+package history

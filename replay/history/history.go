@@ -1,14 +1,3 @@
-// Package history reads what clients did: an NDJSON file beside the logs, in our own form or in that of the etcd captures,
-// the register history of a Jepsen test, and members.json, which gives nodes their names.
-//
-// Operations are evidence; every other line is kept as a mark for the viewer. The package never judges an answer and
-// never guesses one: an operation whose effect is not known stays open. A line that does not parse is an error with its
-// number, and the others are read all the same.
-//
-//	h, err := history.Read("client.ndjson", file)
-//	h.Operations[0].Text   // "open table-3"
-//	h.Operations[0].Result // "NotFound"
-//	h.Errors[0].Error()    // client.ndjson:17: begin "yesterday": expected a time as in 2026-11-21T05:04:17.879670Z
 package history
 
 import (

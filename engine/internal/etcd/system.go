@@ -1,5 +1,3 @@
-// Package etcd is a key-value store on raft, as etcd 3.5 and later: members that forward writes and confirm reads by ReadIndex,
-// a Ready loop that waits for its disk, and clients. Leases, watches, snapshots and changes of members are not modelled.
 package etcd
 
 import (

@@ -1,5 +1,3 @@
-// Package align is the fifth stage of an import. It estimates the nodes' clocks from pairs of lines of which one caused the other,
-// corrects the facts, and tells later stages how far two times may be trusted.
 package align
 
 import (

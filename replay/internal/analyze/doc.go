@@ -1,5 +1,8 @@
-package analyze
-
+// Package analyze is the stage of an import that lists findings. Some are views of the causes and of the leadership timeline; the others
+// are what single lines show beside them. An analyzer makes claims, and infers no fault of its own.
+//
+// As in go/analysis, an analyzer has a name and a sentence of documentation. analyzers.go lists them all.
+//
 // # Adding a finding
 //
 // The model is handovers in replay/internal/analyze/leader_change.go. A fault that can cause an incident belongs in
@@ -13,3 +16,4 @@ package analyze
 //     analyzer alone in the tests of package replay.
 //
 // If no statement carries what you need, add a Reason and have the dialect set it. Do not match a statement's Text.
+package analyze

@@ -1,7 +1,3 @@
-// Package analyze is the stage of an import that lists findings. Some are views of the causes and of the leadership timeline; the others
-// are what single lines show beside them. An analyzer makes claims, and infers no fault of its own.
-//
-// As in go/analysis, an analyzer has a name and a sentence of documentation. analyzers.go lists them all.
 package analyze
 
 import (

@@ -1,5 +1,7 @@
-package cause
-
+// Package cause is the stage of an import that says what went wrong: which processes ended or were paused, which disks were slow, which
+// links were cut, which errors were stated. Each rule is a function of package evidence. What a log states comes before what is inferred,
+// and where the evidence fits several causes the fault is of the unknown kind.
+//
 // # Rules for all systems
 //
 // Faults of nodes are found first, because they explain what their links lost.
@@ -32,3 +34,4 @@ package cause
 // the cause shutdown and the reason sealed. A wait for unsealing after a restart belongs to that restart's incident.
 // Vault also seals when it is shut down, and only its standard output tells the two apart. Without that output, a seal
 // after which the server writes nothing until its next start counts as a shutdown.
+package cause

@@ -1,5 +1,6 @@
-package evidence
-
+// Package evidence is the one index of what the logs demonstrate: which time each node's logs cover, when it acted, when its processes
+// began and ended, who led, and which messages got through. It names no cause. Every later stage asks it, and keeps no index of its own.
+//
 // # What counts as evidence
 //
 //   - Did a node run? It wrote a line, answered a client or was heard by another node. Its log grew. It was the leader,
@@ -30,3 +31,4 @@ package evidence
 //   - Kudu: a process starts and ends at once, while another keeps logging: It is no restart.
 //   - Kudu: the role in a line: It is the role before the change that the line reports.
 //   - several nodes in one stream, without a prefix: A line that names no node is left out, and the report says so.
+package evidence

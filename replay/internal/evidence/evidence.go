@@ -1,5 +1,3 @@
-// Package evidence is the one index of what the logs demonstrate: which time each node's logs cover, when it acted, when its processes
-// began and ended, who led, and which messages got through. It names no cause. Every later stage asks it, and keeps no index of its own.
 package evidence
 
 import (

@@ -1,5 +1,3 @@
-// Package incidents is the stage of an import that ties each fault to its effects: findings, changes of leader, times without one, and
-// the operations that failed. It cuts incidents as an engineer would, and infers no fault of its own.
 package incidents
 
 import (

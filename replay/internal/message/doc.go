@@ -1,5 +1,12 @@
-package message
-
+// Package message is how every dialect reads what a line says: by a table, of which each row has a pattern, what a line that fits it
+// states, and the versions that are known to log it.
+//
+//	row("3.4+", text.Statement{Kind: text.SlowDisk}, "slow fdatasync | took=<length>")
+//
+// A pattern must fit the whole message. In it * is anything, as little as possible, <term> is a Hole, and <lost|won> is either word.
+// Behind " | " stands a field of a structured line, and its hole; a field may be missing. In the statement's Text, $0 is the message and
+// $1 the value of the first hole or star.
+//
 // # Adding a message
 //
 // Each built-in dialect reads messages by a table. A row has the versions that log a message, what it states, and its
@@ -19,3 +26,4 @@ package message
 //   - A claim.Kind, with its sentence and next step in package words.
 //   - An entry in failures in cause/stated_failure.go.
 //   - A row in counted in verify/lines.go if the sentence has a count, which otherwise goes unchecked.
+package message

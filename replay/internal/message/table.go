@@ -1,11 +1,3 @@
-// Package message is how every dialect reads what a line says: by a table, of which each row has a pattern, what a line that fits it
-// states, and the versions that are known to log it.
-//
-//	row("3.4+", text.Statement{Kind: text.SlowDisk}, "slow fdatasync | took=<length>")
-//
-// A pattern must fit the whole message. In it * is anything, as little as possible, <term> is a Hole, and <lost|won> is either word.
-// Behind " | " stands a field of a structured line, and its hole; a field may be missing. In the statement's Text, $0 is the message and
-// $1 the value of the first hole or star.
 package message
 
 import (

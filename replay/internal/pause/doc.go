@@ -1,5 +1,6 @@
-package pause
-
+// Package pause decides which silences of a node were pauses, from what the node wrote on waking, what others missed, and what it failed
+// to do. Each rule is a function of one silence and of package evidence.
+//
 // A silence is a pause if the node did not run in it, and one of these holds:
 //
 //   - On resuming it logs a pause, a late timer, or a request that was queued since before the silence.
@@ -13,3 +14,4 @@ package pause
 //
 // A leader ran while a follower kept ignoring calls for votes, and a call that lay unread meanwhile was held up by the
 // network. If a held-up network or a slow disk explains the lines as well, the node only "may have been" paused.
+package pause

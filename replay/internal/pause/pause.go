@@ -1,5 +1,3 @@
-// Package pause decides which silences of a node were pauses, from what the node wrote on waking, what others missed, and what it failed
-// to do. Each rule is a function of one silence and of package evidence.
 package pause
 
 import (

@@ -1,6 +1,3 @@
-// Package roster is the second stage of an import. It finds who wrote which line, which identities are one node, the nodes' names
-// and clusters, and the clients of histories. Later stages refer to a node by its place in Roster.Nodes, and fill in its incarnations
-// and its unexplained silences.
 package roster
 
 import (

@@ -1,5 +1,3 @@
-// Package tables is the stage of an import that says how Kudu's tablets fared. It is a view of query.Tablets, in
-// corrected time and with the lines behind it, and infers nothing of its own.
 package tables
 
 import (

@@ -1,5 +1,3 @@
-// Package unusual finds the lines around an incident that a reader with grep would stop at: those whose template is new there, or far
-// more frequent than elsewhere in their node's log. It knows no dialect, so it also finds what no rule does.
 package unusual
 
 import (

@@ -1,5 +1,9 @@
-package verify
-
+// Package verify checks each claim against the logs before it is said. Its rules are general, and use none of the stages
+// that infer: they look at a claim and at the index of what lines state.
+//
+// A claim that fails is withheld, and its lines are quoted in its place. That is always a bug in the stage that made it,
+// so tests expect that nothing is withheld.
+//
 // The rules that a claim must pass, by their names:
 //
 //   - value: No figure of the sentence is missing.
@@ -10,3 +14,4 @@ package verify
 //   - running: A node wrote nothing while it is said to be down or paused.
 //   - leader: It agrees with the table of leaders, and nobody leads after its process has ended.
 //   - coverage: If it says that something did not happen, full logs cover that time.
+package verify

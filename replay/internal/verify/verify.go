@@ -1,8 +1,3 @@
-// Package verify checks each claim against the logs before it is said. Its rules are general, and use none of the stages
-// that infer: they look at a claim and at the index of what lines state.
-//
-// A claim that fails is withheld, and its lines are quoted in its place. That is always a bug in the stage that made it,
-// so tests expect that nothing is withheld.
 package verify
 
 import (

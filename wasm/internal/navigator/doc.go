@@ -1,5 +1,6 @@
-package navigator
-
+// Package navigator is the page without the browser. It holds the one screen.Screen that is shown and the learner's
+// answers, takes every intent, and hands those that concern the run to a session.Session.
+//
 // # The page around the navigator
 //
 // wasm/page/app.js wires the parts. A part gets its collaborators in its constructor, sends intents with act, and is
@@ -12,8 +13,8 @@ package navigator
 //   - Counts run in a worker for each core, eight at most. A knob's runs end at their verdict. If a worker dies, the
 //     page says so and counts by itself.
 //   - Ebitengine's canvas lies behind the page, and input goes through the DOM, so that the canvas cannot trap the
-//     keyboard. Nothing is drawn while nothing moves. Where WebGL is emulated, frames are drawn off screen, or the
-//     browser would wait for them.
+//     keyboard. Nothing is drawn while nothing moves. Where WebGL is emulated, the frames of a motion are drawn off
+//     screen, or the browser would wait for each. It does wait for the frame that belongs to a new caption.
 //   - The front page is plain links over an open lesson, so that window.tabletop works at any address.
 //   - Offline, runtime/program.js caches the two Go programs and the recorded logs (recordings.zip) by their hash, and
 //     the service worker all else. tabletop.html answers the page's fetches from itself, and its policy allows no
@@ -23,3 +24,4 @@ package navigator
 //
 //   - tabletop-layout has the choice of layout, as {"version":1,"details":true}.
 //   - tabletop-finds has the last ten finds of a search, in version 1; see wasm/page/explore/kept.js.
+package navigator

@@ -1,5 +1,3 @@
-// Package navigator is the page without the browser. It holds the one screen.Screen that is shown and the learner's
-// answers, takes every intent, and hands those that concern the run to a session.Session.
 package navigator
 
 import (

@@ -1,5 +1,6 @@
-package screen
-
+// Package screen says which screens the page has, and what Step and Back do on each. It runs nothing: an Outline tells
+// it what is open, and package navigator carries out the Move that it returns.
+//
 // # Adding a screen
 //
 // A card after a lesson's last stop takes four files. The model is Remember.
@@ -13,3 +14,4 @@ package screen
 // exists. Add the screen to the orders in navigator/walk_test.go, which walks it in every lesson and reopens it from
 // its address. If it needs data that the page lacks, add that to protocol.View in navigator/view.go. One that shows
 // another run needs a case in the navigator's show.
+package screen

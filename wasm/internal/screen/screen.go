@@ -1,5 +1,3 @@
-// Package screen says which screens the page has, and what Step and Back do on each. It runs nothing: an Outline tells
-// it what is open, and package navigator carries out the Move that it returns.
 package screen
 
 import (

@@ -1,5 +1,5 @@
-package longtest
-
+// Package longtest keeps slow tests out of a plain go test. The product never imports it.
+//
 // # Browser tests
 //
 // Where Step and Back lead is tested without a browser, in wasm/internal/navigator. Browser tests are for rendering and
@@ -23,3 +23,4 @@ package longtest
 // Tests in cmd/tabletop/internal/course hold the built-in lessons to their pictures: each subject is drawn and marked
 // at five sizes, a room can read every stop, and a listed lesson asks a question, keeps its nodes in place and lets the
 // learner act. They also check that the core lessons use no term of the glossary before they explain it.
+package longtest

@@ -1,4 +1,3 @@
-// Package longtest keeps slow tests out of a plain go test. The product never imports it.
 package longtest
 
 import (
