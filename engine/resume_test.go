@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -50,7 +51,7 @@ func TestWhoIsReadFirstDecidesTheStaleAnswer(t *testing.T) {
 
 func TestTheFirstSenderIsReadFirstAndNoOtherStarves(t *testing.T) {
 	requests := map[string]string{"kudu": "open-table t masters=A", "etcd": "put x 1 at=A", "cassandra": "read 0 at=A"}
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		name := rapid.SampledFrom([]string{"kudu", "etcd", "cassandra"}).Draw(t, "system")
 		system, err := FindSystem(name)
 		require.NoError(t, err)

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/incident/internal/etcdconf"
 	"tabletop/replay"
@@ -94,7 +95,7 @@ func withTimers(version replay.Version, heartbeat, election trace.Time) *Inciden
 
 func TestAdvisedTimersKeepEtcdsRules(t *testing.T) {
 	flags := regexp.MustCompile(`^--heartbeat-interval=(\d+) --election-timeout=(\d+)$`)
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		in := withTimers(replay.Version{}, trace.Time(rapid.IntRange(0, 12_000).Draw(t, "beat")), trace.Time(rapid.IntRange(0, 60_000).Draw(t, "timeout")))
 		require.True(t, etcdconf.Timers{Heartbeat: in.Heartbeat, Election: in.Timeout}.Valid())
 		for _, v := range in.variants() {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/source"
@@ -60,7 +61,7 @@ func TestImportsOfMutatedLogs(t *testing.T) {
 			sets = append(sets, set)
 		}
 	}
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		set := slices.Clone(sets[rapid.IntRange(0, len(sets)-1).Draw(t, "set")])
 		var files, reversed []source.File
 		for i := range set {

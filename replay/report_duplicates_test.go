@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/kudu"
@@ -16,7 +17,7 @@ import (
 
 // The sieve only spares work: lines are counted as if each of them had gone into a map.
 func TestDuplicatesAreCountedAsByAMap(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		var logs []*logfile.Log
 		want := 0
 		type line struct {

@@ -9,12 +9,13 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/scenes/internal/search"
 )
 
 func TestAScheduleIsAFunctionOfItsSeed(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		seed := rapid.Uint64Range(1, 1<<53-1).Draw(t, "seed")
 		o := ScheduleOptions{Steps: rapid.IntRange(0, 80).Draw(t, "steps"),
 			Masters: rapid.SampledFrom([]int{0, 2, 3, 5, 9}).Draw(t, "masters"),

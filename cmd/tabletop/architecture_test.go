@@ -91,8 +91,8 @@ func table() map[string]row {
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
 		"cmd/tabletop/internal/course": {11, nil}, "cmd/tabletop/internal/lab": {11, nil},
 		"cmd/tabletop/internal/site": {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
-		"cmd/tabletop": {13, []string{"golang.org/x/term"}}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
-		"engine/sweeptest":               {0, nil},
+		"cmd/tabletop": {13, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
+		"engine/sweeptest":               {0, []string{"pgregory.net/rapid"}},
 		"cmd/tabletop/internal/longtest": {0, nil},
 	}
 	for _, stage := range stages() {

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -32,7 +33,7 @@ func count(v int, o trace.Operation) (after int, ok bool) {
 }
 
 func TestACounterClimbsAsInSomeOrder(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		for range 30 {
 			requireClimbs(t)
 		}

@@ -10,6 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -73,7 +74,7 @@ func answered(before map[string]bool, o trace.Operation) (map[string]bool, strin
 }
 
 func TestLinearizableIsWhatEveryOrderSays(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		var lines []line
 		for range rapid.IntRange(0, 6).Draw(t, "operations") {
 			l := line{

@@ -12,6 +12,7 @@ import (
 	"pgregory.net/rapid"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -95,26 +96,30 @@ func (r reference) draw(t *rapid.T) (lines []line) {
 
 func TestShortcutsAgreeWithPorcupine(t *testing.T) {
 	for _, r := range references() {
-		t.Run(r.name, rapid.MakeCheck(func(t *rapid.T) {
-			lines := r.draw(t)
-			want := r.linearizable(lines)
-			require.Equal(t, fmt.Sprint(want), verdict(check.Linearizable(history(lines...))), "%v", lines)
-			require.False(t, want && check.OutcomeOfOperations(history(lines...)) == check.Anomaly, "%v", lines)
-		}))
+		t.Run(r.name, func(t *testing.T) {
+			sweeptest.Check(t, func(t *rapid.T) {
+				lines := r.draw(t)
+				want := r.linearizable(lines)
+				require.Equal(t, fmt.Sprint(want), verdict(check.Linearizable(history(lines...))), "%v", lines)
+				require.False(t, want && check.OutcomeOfOperations(history(lines...)) == check.Anomaly, "%v", lines)
+			})
+		})
 	}
 }
 
 func TestAnUnknownVerbNeverFlipsTheVerdict(t *testing.T) {
 	for _, r := range references() {
-		t.Run(r.name, rapid.MakeCheck(func(t *rapid.T) {
-			lines := r.draw(t)
-			want := r.linearizable(lines)
-			for range 3 {
-				l := &lines[rapid.IntRange(0, len(lines)-1).Draw(t, "hidden")]
-				l.op = "x" + l.op
-				require.NotEqual(t, fmt.Sprint(!want), verdict(check.Linearizable(history(lines...))), "%v", lines)
-				require.False(t, want && check.OutcomeOfOperations(history(lines...)) == check.Anomaly, "%v", lines)
-			}
-		}))
+		t.Run(r.name, func(t *testing.T) {
+			sweeptest.Check(t, func(t *rapid.T) {
+				lines := r.draw(t)
+				want := r.linearizable(lines)
+				for range 3 {
+					l := &lines[rapid.IntRange(0, len(lines)-1).Draw(t, "hidden")]
+					l.op = "x" + l.op
+					require.NotEqual(t, fmt.Sprint(!want), verdict(check.Linearizable(history(lines...))), "%v", lines)
+					require.False(t, want && check.OutcomeOfOperations(history(lines...)) == check.Anomaly, "%v", lines)
+				}
+			})
+		})
 	}
 }

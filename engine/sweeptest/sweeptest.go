@@ -1,5 +1,5 @@
-// Package sweeptest decides how much of a large sweep a test runs. The sample is fixed, so a test gives the same result
-// every time. It is small by default, larger with TABLETOP_LONG=1, and everything with TABLETOP_LONG=all.
+// Package sweeptest decides which cases a sweep or a property test runs. They are fixed, so a test gives the same result
+// every time. A sweep's sample is small by default, larger with TABLETOP_LONG=1, and everything with TABLETOP_LONG=all.
 //
 // It is for this module's tests only; the product never imports it.
 package sweeptest

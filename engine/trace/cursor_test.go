@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 )
 
@@ -102,7 +103,7 @@ func (s slow) equal(t *rapid.T, c *trace.Cursor) {
 }
 
 func TestSeekIsReplayFromTheStart(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		tr := random(t, 900)
 		c := tr.Cursor()
 		for range 6 {

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
@@ -106,7 +107,7 @@ func TestSoftStateIsReadable(t *testing.T) {
 		tr := softState(tablets).Trace()
 		for _, size := range []draw.Point{{X: 860, Y: 396}, {X: 1500, Y: 756}, {X: 604, Y: 534}, {X: 390, Y: 330}} {
 			layout := view.NewLayout(size, tr, 0)
-			rapid.Check(t, func(t *rapid.T) {
+			sweeptest.Check(t, func(t *rapid.T) {
 				m := view.Model{Cursor: tr.Cursor(), At: trace.Time(rapid.Int64Range(0, int64(tr.End())).Draw(t, "at"))}
 				if rapid.Bool().Draw(t, "reporting") {
 					m.At = trace.Time(rapid.Int64Range(2_999_900, 3_000_200).Draw(t, "moment"))

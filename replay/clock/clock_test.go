@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/clock"
 )
 
@@ -99,7 +100,7 @@ func system(t *rapid.T) (truth, []clock.Edge) {
 }
 
 func TestBoundsAreTruthful(t *testing.T) {
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		planted, edges := system(t)
 		f := clock.Estimate(len(planted.offset), edges, 0, clock.Options{})
 		require.Empty(t, f.Steps)
@@ -184,7 +185,7 @@ func constantFits(edges []clock.Edge) bool {
 
 func TestBoundIsWhatEveryCornerSays(t *testing.T) {
 	compared := 0
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		const span = 1_000_000
 		edges := []clock.Edge{{From: 0, To: 1, Sent: 0, Received: 300}, {From: 0, To: 1, Sent: span - 300, Received: span},
 			{From: 1, To: 0, Sent: 0, Received: 300}, {From: 1, To: 0, Sent: span - 300, Received: span}}

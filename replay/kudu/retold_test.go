@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/kudu"
 	"tabletop/replay/text"
 )
@@ -28,7 +29,7 @@ func TestWhatIsToldAgainIsLeftOutTheSame(t *testing.T) {
 		passed += leftOut(t, lines)
 	}
 	for range map[bool]int{false: 1, true: 5}[testing.Short()] { // rapid then makes a fifth of its checks, too few for the count below
-		rapid.Check(t, property)
+		sweeptest.Check(t, property)
 	}
 	require.Greater(t, passed, 100)
 }

@@ -5,12 +5,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
+
+	"tabletop/engine/sweeptest"
 )
 
 // A line that follows the one before it is counted as if it had gone the way of all others.
 func TestHeaderTakesAShortcutToTheSamePlace(t *testing.T) {
 	steps := rapid.SampledFrom([]int64{1, 1, 1, 7, 7, 0, -3, MinGap - 1, MinGap, -jump, -jump - 1, 3 * jump})
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		fast, slow := NewSink(), NewSink()
 		fast.Stacked = rapid.Bool().Draw(t, "stacked")
 		slow.Stacked = fast.Stacked

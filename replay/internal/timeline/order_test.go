@@ -4,17 +4,19 @@ import (
 	"cmp"
 	"slices"
 	"testing"
-	"testing/quick"
 
 	"github.com/stretchr/testify/require"
+	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
 )
 
 func TestSortIsAStableSortByTimeAndNode(t *testing.T) {
 	nodes := &roster.Roster{Nodes: []roster.Node{{Rank: 1}, {Rank: 0}}}
-	require.NoError(t, quick.Check(func(times []uint8) bool {
+	sweeptest.Check(t, func(t *rapid.T) {
+		times := rapid.SliceOfN(rapid.Uint8(), 0, 50).Draw(t, "times")
 		var facts []Fact
 		for i, at := range times {
 			facts = append(facts, Fact{At: corrected.Time(at % 8), Node: roster.NodeIndex(at / 128), Raw: int64(i)})
@@ -22,6 +24,6 @@ func TestSortIsAStableSortByTimeAndNode(t *testing.T) {
 		want := slices.Clone(facts)
 		slices.SortStableFunc(want, func(a, b Fact) int { return cmp.Or(cmp.Compare(a.At, b.At), cmp.Compare(b.Node, a.Node)) })
 		Sort(facts, nodes)
-		return slices.Equal(want, facts)
-	}, nil))
+		require.Equal(t, want, facts)
+	})
 }

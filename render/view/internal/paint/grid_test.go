@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"pgregory.net/rapid"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/render/draw"
 )
 
@@ -20,7 +21,7 @@ func TestGridAgreesWithScan(t *testing.T) {
 		return draw.Box(place.Draw(t, "x"), place.Draw(t, "y"), side.Draw(t, "w"), side.Draw(t, "h"))
 	})
 	var g grid
-	rapid.Check(t, func(t *rapid.T) {
+	sweeptest.Check(t, func(t *rapid.T) {
 		g.reset()
 		taken := rapid.SliceOf(box).Draw(t, "taken")
 		for _, r := range taken {
