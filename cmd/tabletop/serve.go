@@ -21,6 +21,9 @@ import (
 // ports is how many ports above the wanted one are tried when it is taken.
 const ports = 50
 
+// failureNotice is how long the server outlives a failed build, so that an open page, or one that is opening, learns why.
+const failureNotice = 3 * time.Second
+
 func serve(args []string, s streams) error {
 	fs := flags("serve")
 	o := serverFlags(fs)
@@ -61,17 +64,19 @@ func serverFlags(fs *flag.FlagSet) *serveOptions {
 	return &o
 }
 
-// servePage serves the page until it is interrupted. The only line on standard output is the URL, which ends in the path from mount.
+// servePage serves the page until it is interrupted or its build fails. It answers while the page is being built.
+// The only line on standard output is the URL, which ends in the path from mount.
 func servePage(s streams, o *serveOptions, mount func(*site.Page) (http.Handler, string, error)) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	page, err := site.Load(ctx, s.err)
-	if ctx.Err() != nil {
+	page, err := site.Start(ctx, s.err)
+	if err != nil && ctx.Err() != nil {
 		return nil
 	}
 	if err != nil {
 		return err
 	}
+	defer page.Close()
 	pages, path, err := mount(page)
 	if err != nil {
 		return err
@@ -86,19 +91,25 @@ func servePage(s streams, o *serveOptions, mount func(*site.Page) (http.Handler,
 		openBrowser(url, s)
 	}
 	server := &http.Server{Handler: pages, ReadHeaderTimeout: 10 * time.Second}
-	failed := make(chan error, 1)
-	go func() { failed <- server.Serve(l) }()
+	failed := make(chan error, 2)
+	go func() { failed <- fmt.Errorf("serve: %w", server.Serve(l)) }()
+	go func() {
+		err := page.Built()
+		if err != nil {
+			time.Sleep(failureNotice)
+			failed <- err
+		}
+	}()
 	select {
-	case err := <-failed:
-		return fmt.Errorf("serve: %w", err)
+	case err = <-failed:
 	case <-ctx.Done():
 	}
 	last, cancel := context.WithTimeout(context.Background(), 2*time.Second)
 	defer cancel()
-	if err := server.Shutdown(last); err != nil {
-		return server.Close()
+	if server.Shutdown(last) != nil {
+		_ = server.Close() // a request hangs
 	}
-	return nil
+	return err
 }
 
 func splitAddr(command, addr string) (host string, port int, err error) {

@@ -7,6 +7,7 @@ import { applyLayout, applyTheme, takeThemeOfAddress } from "./lib/look.js";
 import { renderLearn, wantsLearn } from "./lib/learning.js";
 import { listenToDeck } from "./present/deck.js";
 import { watchIdleness } from "./present/idle.js";
+import { servedWhileBuilding, waitForSimulator, waitForWorker, whyTheWorkerIsLate } from "./runtime/build.js";
 import { keepForOffline } from "./runtime/program.js";
 import { viewedFiles } from "./runtime/viewed.js";
 
@@ -74,9 +75,12 @@ async function start() {
     const code = import("./app.js");
     // told below, when the simulator has come
     code.catch(() => {});
-    const go = await load(showProgress);
+    await waitForSimulator(showProgress);
+    // After a build the bar stays full: loading from this machine takes only a moment.
+    const go = await load(servedWhileBuilding() ? () => showProgress(1, "Starting…") : showProgress);
     const [{ createApp }] = await Promise.all([code, addFonts(go)]);
     app = createApp(go, front, await extra);
+    followWorkerBuild();
     await app.start(() => viewedFiles(showProgress));
     performance.mark("interactive");
     opened();
@@ -85,6 +89,17 @@ async function start() {
     waiting.error = String(error?.message ?? error);
     showFailure(waiting.error);
     failed(error instanceof Error ? error : new Error(waiting.error));
+  }
+}
+
+// followWorkerBuild tells why a page that opens with logs has not started yet, and of a build that fails late.
+async function followWorkerBuild() {
+  if (!whyTheWorkerIsLate()) return;
+  showProgress(1, `Starting… ${whyTheWorkerIsLate()}`);
+  try {
+    await waitForWorker();
+  } catch (error) {
+    app?.alert(`Logs and sweeps will not work: ${error.message}`);
   }
 }
 

@@ -3,6 +3,7 @@
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { isLog } from "../runtime/archive.js";
+import { whyTheWorkerIsLate } from "../runtime/build.js";
 import { yieldToBrowser } from "../runtime/renderer.js";
 import { exampleNamed } from "./examples.js";
 
@@ -205,7 +206,8 @@ export class Loader {
     const notice = element("opening");
     notice.hidden = !this.simulator.lesson;
     const cancel = button("Cancel", () => this.archive.cancel());
-    fill(notice, el("p", {}, `Loading the logs of “${title}”…`), el("progress", { "aria-label": "Loading" }), cancel);
+    const words = `Loading the logs of “${title}”… ${whyTheWorkerIsLate()}`.trim();
+    fill(notice, el("p", {}, words), el("progress", { "aria-label": "Loading" }), cancel);
     const reading = (this.recorded = this.archive.recorded(folder, undefined, name));
     try {
       return await reading;
@@ -236,12 +238,14 @@ export class Loader {
    * @param {(progress: (done: number, all: number) => void) => Promise<number>} read
    */
   async reading(name, read) {
-    const words = `Reading ${name}`, say = () => this.toast.say(words, { name: "Cancel", run: () => this.archive.cancel() });
-    say();
+    const words = `Reading ${name}`, cancel = { name: "Cancel", run: () => this.archive.cancel() };
+    const late = whyTheWorkerIsLate();
+    if (late) this.toast.sayUntilReplaced(`Waiting to read ${name}. ${late}`, cancel);
+    else this.toast.say(words, cancel);
     try {
       return await read((done, all) => {
         // something else was said meanwhile
-        if (this.toast.words !== words) say();
+        if (this.toast.words !== words) this.toast.say(words, cancel);
         this.toast.progress(`: ${Math.round((100 * done) / Math.max(all, 1))} %`);
       });
     } finally {

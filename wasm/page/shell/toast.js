@@ -22,6 +22,12 @@ export class Toast {
     this.later();
   }
 
+  // sayUntilReplaced is for a wait of unknown length.
+  sayUntilReplaced(text, action) {
+    this.say(text, action);
+    clearTimeout(this.timer);
+  }
+
   // sayWhile takes the words away as soon as a state comes for which they no longer hold.
   sayWhile(holds, text) {
     this.say(text);

@@ -11,15 +11,22 @@ import (
 	"tabletop/cmd/tabletop/internal/wasmbuild"
 )
 
-// Load builds the page from the checkout that the command runs in, or else from the sources in the binary.
-func Load(ctx context.Context, progress io.Writer) (*Page, error) {
+// Start begins to build the page from the checkout that the command runs in, or else from the sources in the binary.
+// The page can be served at once, and must be closed. To be written it needs [Load].
+func Start(ctx context.Context, progress io.Writer) (*Page, error) {
 	builder, sources := wasmbuild.New(progress), tabletop.Sources()
 	if builder.Checkout != "" {
 		sources = os.DirFS(builder.Checkout)
 	}
-	programs, err := builder.Build(ctx, sources)
+	job, err := builder.Start(ctx, sources)
 	if err != nil {
 		return nil, err
 	}
-	return Assemble(sources, programs)
+	page, err := Assemble(sources, wasmbuild.Programs{Runtime: job.Runtime})
+	if err != nil {
+		job.Stop()
+		return nil, err
+	}
+	page.job = job
+	return page, nil
 }

@@ -15,8 +15,8 @@ import (
 //go:embed page.gob
 var packaged []byte
 
-// Load returns the page inside the binary.
-func Load(context.Context, io.Writer) (*Page, error) {
+// Start returns the page inside the binary.
+func Start(context.Context, io.Writer) (*Page, error) {
 	var p Page
 	return &p, gob.NewDecoder(bytes.NewReader(packaged)).Decode(&p)
 }

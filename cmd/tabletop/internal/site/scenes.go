@@ -49,7 +49,7 @@ func (p *Page) WithScenes(dir string) (with *Page, problems []string, err error)
 }
 
 func (p *Page) with(own offered) (with *Page, err error) {
-	with = &Page{Files: maps.Clone(p.Files), Inline: p.Inline, own: own}
+	with = &Page{Files: maps.Clone(p.Files), Inline: p.Inline, own: own, job: p.job}
 	maps.Copy(with.Files, own.files)
 	if own.course != nil {
 		with.Files[packedCourse], err = json.Marshal(own.course)

@@ -25,6 +25,7 @@ const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval';
 type server struct {
 	files  map[string][]byte
 	viewed map[string]source.File
+	job    job // nil for a finished page
 }
 
 // Handler serves the page with the scene files and the course of a directory, if one is named, and follows their changes. It returns
@@ -41,7 +42,7 @@ func (p *Page) Handler(scenesDir string) (h http.Handler, problems []string, err
 
 func (p *Page) server() (*server, error) {
 	files, err := p.listed()
-	return &server{files: files, viewed: map[string]source.File{}}, err
+	return &server{files: files, viewed: map[string]source.File{}, job: p.job}, err
 }
 
 // ServeHTTP serves one file; anything else does not exist.
@@ -68,6 +69,9 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if f, ok := s.viewed[name]; ok {
 		h.Set("Cache-Control", "no-store") // no copy of a log stays in the browser's cache
 		http.ServeContent(w, r, "", time.Time{}, io.NewSectionReader(f, 0, f.Size))
+		return
+	}
+	if s.serveFromJob(w, r, name) {
 		return
 	}
 	body, ok := s.files[name]

@@ -138,7 +138,7 @@ func (s *single) page(open Opening) (string, error) {
 		allowed = append(allowed, "'sha256-"+base64.StdEncoding.EncodeToString(sum[:])+"'")
 		return "<" + tag + attributes + ">" + content + "</" + tag + ">"
 	}
-	page := regexp.MustCompile(`(?m)^<link rel="preload".*\n`).ReplaceAllString(open.readable(text), "")
+	page := preloadLine.ReplaceAllString(open.readable(text), "")
 	page = regexp.MustCompile(`<link rel="stylesheet" href="([^"]+)">`).ReplaceAllStringFunc(page, func(link string) string {
 		return inline("style", "", string(s.Files[strings.Split(link, `"`)[3]]))
 	})

@@ -29,13 +29,14 @@ const (
 // largeFiles are gzipped in a Page. The page fetches each when it needs it, and keeps it for a visit without a network.
 var largeFiles = []string{"main.wasm", "worker.wasm", recordings}
 
-// Page is the finished page. Its fields are exported for encoding/gob, in which a packaged binary carries it.
+// Page is the page with all its files. Its fields are exported for encoding/gob, in which a packaged binary carries it.
 type Page struct {
 	Files  map[string][]byte // by path relative to index.html; largeFiles are gzipped
 	Inline map[string][]byte // the two scripts without any import, for the page in one file
 	Author map[string][]byte // what follows a served directory, by path as in Files; no other site has it
 
 	own offered // the user's scenes
+	job job     // has the two programs in place of Files; nil for a finished page
 }
 
 // Assemble makes the page of its sources and its compiled programs. The fonts are in the wasm; their licences lie beside it.

@@ -11,7 +11,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 )
@@ -49,7 +48,7 @@ func (p *Page) static() (map[string][]byte, error) {
 		delete(files, name)
 	}
 	// The programs have a version of their own, so that a changed lesson does not make a whole class fetch them again.
-	page := regexp.MustCompile(`(?m)^<link rel="preload".*\n`).ReplaceAll(files["index.html"], nil)
+	page := preloadLine.ReplaceAll(files["index.html"], nil)
 	files["index.html"] = bytes.Replace(page, []byte("<html "), fmt.Appendf(nil, `<html data-programs="%s" `, version(programs)), 1)
 	kept := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool { return strings.HasPrefix(name, "assets/") })
 	var digests []string

@@ -6,7 +6,6 @@ import (
 	"compress/gzip"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -14,8 +13,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"sync/atomic"
-	"time"
 
 	"tabletop/wasm/tune"
 )
@@ -35,14 +32,8 @@ func buildFlags() []string {
 	return flags
 }
 
-func (b *Builder) fill(ctx context.Context, dir string, tools Toolchain) error {
-	script, err := os.ReadFile(filepath.Join(tools.GOROOT, "lib", "wasm", "wasm_exec.js"))
-	if err != nil {
-		return fmt.Errorf("take wasm_exec.js from the Go installation: %w", err)
-	}
-	if err := os.WriteFile(filepath.Join(dir, "wasm_exec.js"), script, 0o644); err != nil {
-		return err
-	}
+// compilePrograms offers each program as soon as it is compiled, and then writes the build into a directory.
+func (b *Builder) compilePrograms(ctx context.Context, j *Job, dir string, tools Toolchain) error {
 	tmp, err := os.MkdirTemp("", "tabletop-")
 	if err != nil {
 		return err
@@ -52,24 +43,33 @@ func (b *Builder) fill(ctx context.Context, dir string, tools Toolchain) error {
 	if err != nil {
 		return err
 	}
-	for _, p := range programs() {
-		wasm := filepath.Join(dir, p.file)
-		if err := b.Compile(ctx, tools, wasm, p.path, "-overlay="+overlay); err != nil {
+	programs := []compilation{
+		{out: filepath.Join(tmp, MainFile), path: "./wasm", flags: []string{"-overlay=" + overlay}, progress: j.advance},
+		{out: filepath.Join(tmp, WorkerFile), path: "./wasm/worker", flags: []string{"-overlay=" + overlay}},
+	}
+	for _, c := range programs {
+		err := b.compile(ctx, tools, c)
+		if err != nil {
 			return err
 		}
-		if err := b.compress(wasm); err != nil {
+		packed, err := compress(c.out, gzip.BestSpeed) // the best compression would keep the browser waiting for seconds
+		if err != nil {
+			return err
+		}
+		j.publish(filepath.Base(c.out), packed)
+	}
+	for _, c := range programs {
+		packed, err := compress(c.out, gzip.BestCompression)
+		if err != nil {
+			return err
+		}
+		j.publish(filepath.Base(c.out), packed)
+		err = os.WriteFile(filepath.Join(dir, filepath.Base(c.out)+".gz"), packed, 0o644)
+		if err != nil {
 			return err
 		}
 	}
-	return nil
-}
-
-// program is one of the two that run in the browser.
-type program struct{ file, path string }
-
-// programs are the page's own, and the worker that reads logs, which a page fetches when it needs it.
-func programs() []program {
-	return []program{{"main.wasm", "./wasm"}, {"worker.wasm", "./wasm/worker"}}
+	return os.WriteFile(filepath.Join(dir, runtimeFile), j.Runtime, 0o644)
 }
 
 // noMethodsByName writes, into dir, an overlay for `go build` without the one place that asks for a method by a name known only
@@ -98,29 +98,41 @@ func noMethodsByName(dir string, tools Toolchain) (overlay string, err error) {
 	return overlay, os.WriteFile(overlay, text, 0o644)
 }
 
+// compilation is a package that is to become a program in WebAssembly.
+type compilation struct {
+	out, path string
+	flags     []string
+	progress  func(share float64) // nil if nobody follows it
+}
+
 // Compile writes a package as a program in WebAssembly. With a version of Go that package tune does not know it is half as fast.
-func (b *Builder) Compile(ctx context.Context, tools Toolchain, out, path string, flags ...string) error {
-	args := slices.Concat([]string{"build", "-v"}, flags, buildFlags())
-	tunes := tools.tunes()
-	if !tunes {
-		args = append(args, "-ldflags=-s -w") // else tuning needs the names, and omits them
+func (b *Builder) Compile(ctx context.Context, tools Toolchain, out, path string) error {
+	return b.compile(ctx, tools, compilation{out: out, path: path})
+}
+
+func (b *Builder) compile(ctx context.Context, tools Toolchain, c compilation) error {
+	flags := slices.Concat(c.flags, buildFlags())
+	if !tools.tunes() {
+		flags = append(flags, "-ldflags=-s -w") // else tuning needs the names, and omits them
 	}
-	cmd := exec.CommandContext(ctx, "go", append(args, "-o", out, path)...)
-	cmd.Dir = b.Checkout
-	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm")
-	cmd.Env = append(cmd.Env, b.env...)
+	var shares map[string]float64
+	progress := func(float64) {}
+	if c.progress != nil {
+		shares, progress = b.packageShares(ctx, c.path, flags), c.progress
+	}
+	cmd := b.goForWasm(ctx, slices.Concat([]string{"build", "-v"}, flags, []string{"-o", c.out, c.path}))
 	pipe, err := cmd.StderrPipe()
 	if err != nil {
 		return err
 	}
-	var at atomic.Value
-	at.Store("finding what is to be compiled")
-	stop := b.report(&at)
-	defer stop()
 	if err := cmd.Start(); err != nil {
 		return fmt.Errorf("build the wasm: %w", err)
 	}
-	complaint := watchBuild(pipe, &at)
+	compiled := 0.0
+	complaint := watchBuild(pipe, func(path string) {
+		progress(compiledShare * compiled) // a package is named when its compilation begins
+		compiled += shares[path]
+	})
 	if err := cmd.Wait(); err != nil {
 		if ctx.Err() != nil {
 			return ctx.Err()
@@ -130,11 +142,18 @@ func (b *Builder) Compile(ctx context.Context, tools Toolchain, out, path string
 		}
 		return fmt.Errorf("build the wasm: %w", err)
 	}
-	if !tunes {
+	progress(linkedShare)
+	if !tools.tunes() {
 		return nil
 	}
-	at.Store("tuning the wasm")
-	return tuneFile(out)
+	return tuneFile(c.out)
+}
+
+func (b *Builder) goForWasm(ctx context.Context, args []string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir = b.Checkout
+	cmd.Env = slices.Concat(os.Environ(), []string{"GOOS=js", "GOARCH=wasm"}, b.env)
+	return cmd
 }
 
 func tuneFile(path string) error {
@@ -149,9 +168,8 @@ func tuneFile(path string) error {
 }
 
 // watchBuild follows `go build -v`: it prints the packages it compiles, and what it complains of below a # line.
-func watchBuild(r io.Reader, at *atomic.Value) (complaint string) {
+func watchBuild(r io.Reader, onPackage func(path string)) (complaint string) {
 	lines := bufio.NewScanner(r)
-	packages := 0
 	for lines.Scan() {
 		line := lines.Text()
 		switch {
@@ -159,52 +177,26 @@ func watchBuild(r io.Reader, at *atomic.Value) (complaint string) {
 		case strings.ContainsAny(line, ": "):
 			complaint = line
 		default:
-			packages++
-			at.Store(fmt.Sprintf("compiling, %d packages so far, now %s", packages, line))
+			onPackage(line)
 		}
 	}
 	return complaint
 }
 
-// report prints one line a second that says how long the build has run and what it is doing, until stopped.
-func (b *Builder) report(at *atomic.Value) (stop func()) {
-	done, ended := make(chan struct{}), make(chan struct{})
-	began := time.Now()
-	go func() {
-		defer close(ended)
-		tick := time.NewTicker(time.Second)
-		defer tick.Stop()
-		for {
-			select {
-			case <-done:
-				return
-			case <-tick.C:
-				fmt.Fprintf(b.progress, "building the page (1 to 3 minutes the first time): %d s, %s\n",
-					int(time.Since(began).Seconds()), at.Load())
-			}
-		}
-	}()
-	return func() { close(done); <-ended }
-}
-
-func (b *Builder) compress(path string) error {
-	var at atomic.Value
-	at.Store("compressing the wasm")
-	defer b.report(&at)()
+// compress returns a file gzipped.
+func compress(path string, level int) ([]byte, error) {
 	data, err := os.ReadFile(path)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	var packed bytes.Buffer
-	z, err := gzip.NewWriterLevel(&packed, gzip.BestCompression)
+	z, err := gzip.NewWriterLevel(&packed, level)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if _, err := z.Write(data); err != nil {
-		return err
+		return nil, err
 	}
-	if err := z.Close(); err != nil {
-		return err
-	}
-	return errors.Join(os.WriteFile(path+".gz", packed.Bytes(), 0o644), os.Remove(path))
+	err = z.Close()
+	return packed.Bytes(), err
 }

@@ -23,7 +23,7 @@ type Builder struct {
 	progress io.Writer
 }
 
-// New returns a builder for the working directory. It writes a line a second to progress while it compiles.
+// New returns a builder for the working directory. While it compiles, it tells progress how far it is.
 func New(progress io.Writer) *Builder {
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -38,68 +38,94 @@ type Programs struct {
 	Runtime      []byte // wasm_exec.js
 }
 
-// Build returns the programs of the sources, from the cache if it has them. In a checkout, sources are its files.
-func (b *Builder) Build(ctx context.Context, sources fs.FS) (Programs, error) {
+const runtimeFile = "wasm_exec.js"
+
+// Start begins to build the programs of the sources, unless the cache has them. In a checkout, sources are its files.
+// The caller must wait for the job or stop it.
+func (b *Builder) Start(ctx context.Context, sources fs.FS) (*Job, error) {
 	hash, err := sourceHash(sources)
 	if err != nil {
-		return Programs{}, err
+		return nil, err
 	}
 	if _, err := exec.LookPath("go"); err != nil {
 		return b.anyCached(hash)
 	}
 	if b.Checkout != "" {
-		return b.build(ctx, hash)
+		return b.start(ctx, hash, func() {})
 	}
 	dir, err := os.MkdirTemp("", "tabletop-sources-")
 	if err != nil {
-		return Programs{}, fmt.Errorf("unpack the sources: %w", err)
+		return nil, fmt.Errorf("unpack the sources: %w", err)
 	}
-	defer os.RemoveAll(dir)
+	removeSources := func() { _ = os.RemoveAll(dir) }
 	if err := unpack(sources, dir); err != nil {
-		return Programs{}, fmt.Errorf("unpack the sources: %w", err)
+		removeSources()
+		return nil, fmt.Errorf("unpack the sources: %w", err)
 	}
 	unpacked := *b
 	unpacked.Checkout, unpacked.env = dir, []string{"GOWORK=off"} // the user's workspace does not list this directory
-	return unpacked.build(ctx, hash)
+	return unpacked.start(ctx, hash, removeSources)
 }
 
 // anyCached returns a build of these sources by whichever toolchain.
-func (b *Builder) anyCached(hash string) (Programs, error) {
+func (b *Builder) anyCached(hash string) (*Job, error) {
 	dirs, _ := fs.Glob(os.DirFS(b.cache), hash+"-*") // the pattern is well-formed
 	for _, dir := range dirs {
 		if p, err := readBuild(filepath.Join(b.cache, dir)); err == nil {
-			return p, nil
+			return finishedJob(p), nil
 		}
 	}
-	return Programs{}, errNoGo
+	return nil, errNoGo
 }
 
-func (b *Builder) build(ctx context.Context, hash string) (Programs, error) {
+// start calls release when it no longer needs the checkout.
+func (b *Builder) start(ctx context.Context, hash string, release func()) (*Job, error) {
 	tools, err := b.Toolchain(ctx)
 	if err != nil {
-		return Programs{}, err
+		release()
+		return nil, err
 	}
 	tools.warn(b.progress)
-	defer b.sweep()
 	dir := filepath.Join(b.cache, hash+"-"+tools.hash())
 	if p, err := readBuild(dir); err == nil {
-		return p, nil
+		release()
+		b.sweep()
+		return finishedJob(p), nil
 	}
+	runtime, err := os.ReadFile(filepath.Join(tools.GOROOT, "lib", "wasm", runtimeFile))
+	if err != nil {
+		release()
+		return nil, fmt.Errorf("take wasm_exec.js from the Go installation: %w", err)
+	}
+	j := newJob(runtime)
+	ctx, j.cancel = context.WithCancel(ctx)
+	go func() {
+		defer j.cancel()
+		stopReport := report(b.progress, j)
+		err := b.buildIntoCache(ctx, j, dir, tools)
+		stopReport(err)
+		release()
+		j.end(err)
+	}()
+	return j, nil
+}
+
+func (b *Builder) buildIntoCache(ctx context.Context, j *Job, dir string, tools Toolchain) error {
+	defer b.sweep()
 	// A cache cleaner may have left part of a build.
 	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(b.cache, 0o755)); err != nil {
-		return Programs{}, fmt.Errorf("make the build cache: %w", err)
+		return fmt.Errorf("make the build cache: %w", err)
 	}
 	tmp, err := os.MkdirTemp(b.cache, "building-")
 	if err != nil {
-		return Programs{}, fmt.Errorf("make the build cache: %w", err)
+		return fmt.Errorf("make the build cache: %w", err)
 	}
 	defer os.RemoveAll(tmp)
-	if err := b.fill(ctx, tmp, tools); err != nil {
-		return Programs{}, err
+	if err := b.compilePrograms(ctx, j, tmp, tools); err != nil {
+		return err
 	}
-	p, err := readBuild(tmp)
 	_ = os.Rename(tmp, dir) // fails if another process was faster
-	return p, err
+	return nil
 }
 
 // readBuild reads a build and marks it as used.
@@ -110,7 +136,7 @@ func readBuild(dir string) (Programs, error) {
 		errs = append(errs, err)
 		return data
 	}
-	p := Programs{Main: read("main.wasm.gz"), Worker: read("worker.wasm.gz"), Runtime: read("wasm_exec.js")}
+	p := Programs{Main: read(MainFile + ".gz"), Worker: read(WorkerFile + ".gz"), Runtime: read(runtimeFile)}
 	now := time.Now()
 	_ = os.Chtimes(dir, now, now) // if that fails it is only rebuilt sooner
 	return p, errors.Join(errs...)

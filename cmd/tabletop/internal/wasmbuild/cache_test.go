@@ -51,11 +51,13 @@ func TestAWholeCachedBuildNeedsNoGo(t *testing.T) {
 	dir := filepath.Join(b.cache, hash+"-any")
 	require.NoError(t, os.Mkdir(dir, 0o755))
 	for _, name := range []string{"main.wasm.gz", "worker.wasm.gz", "wasm_exec.js"} {
-		_, err := b.Build(t.Context(), tabletop.Sources())
+		_, err := b.Start(t.Context(), tabletop.Sources())
 		require.ErrorIs(t, err, errNoGo)
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(name), 0o600))
 	}
-	p, err := b.Build(t.Context(), tabletop.Sources())
+	job, err := b.Start(t.Context(), tabletop.Sources())
+	require.NoError(t, err)
+	p, err := job.Wait()
 	require.NoError(t, err)
 	require.NoError(t, os.RemoveAll(dir))
 	assert.Equal(t, "worker.wasm.gz", string(p.Worker), "a served build survives a sweep")

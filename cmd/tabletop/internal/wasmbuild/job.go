@@ -1,0 +1,118 @@
+package wasmbuild
+
+import (
+	"context"
+	"sync"
+)
+
+// The two programs that run in the browser. The page fetches the worker only when it needs it.
+const (
+	MainFile   = "main.wasm"
+	WorkerFile = "worker.wasm"
+)
+
+// Job is a build that may still be under way. Each program can be had as soon as it is compiled.
+type Job struct {
+	Runtime []byte // wasm_exec.js
+
+	cancel context.CancelFunc
+	ended  chan struct{}
+	ready  map[string]chan struct{} // by file; closed when programs has it
+
+	mu       sync.Mutex
+	programs map[string][]byte // gzip
+	share    float64
+	err      error
+}
+
+// Status is how far a job is.
+type Status struct {
+	Percent      int  // of the work until the page's own program is ready; it never falls
+	Main, Worker bool // whether that program is ready
+	Err          error
+}
+
+func newJob(runtime []byte) *Job {
+	return &Job{
+		Runtime:  runtime,
+		cancel:   func() {},
+		ended:    make(chan struct{}),
+		ready:    map[string]chan struct{}{MainFile: make(chan struct{}), WorkerFile: make(chan struct{})},
+		programs: map[string][]byte{},
+	}
+}
+
+// finishedJob returns the job of a build that was in the cache.
+func finishedJob(p Programs) *Job {
+	j := newJob(p.Runtime)
+	j.publish(MainFile, p.Main)
+	j.publish(WorkerFile, p.Worker)
+	j.end(nil)
+	return j
+}
+
+// Status returns how far the job is now.
+func (j *Job) Status() Status {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	s := Status{Percent: int(100 * j.share), Err: j.err}
+	_, s.Main = j.programs[MainFile]
+	_, s.Worker = j.programs[WorkerFile]
+	if s.Main {
+		s.Percent = 100
+	}
+	return s
+}
+
+// Program waits for [MainFile] or [WorkerFile], and returns it gzipped.
+func (j *Job) Program(ctx context.Context, file string) ([]byte, error) {
+	select {
+	case <-j.ready[file]:
+	case <-j.ended:
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	program, ok := j.programs[file]
+	if !ok {
+		return nil, j.err
+	}
+	return program, nil
+}
+
+// Wait waits until the job has ended and left its result in the cache.
+func (j *Job) Wait() (Programs, error) {
+	<-j.ended
+	return Programs{Main: j.programs[MainFile], Worker: j.programs[WorkerFile], Runtime: j.Runtime}, j.err
+}
+
+// Stop breaks the job off, and waits until it has removed its temporary files.
+func (j *Job) Stop() {
+	j.cancel()
+	<-j.ended
+}
+
+// publish offers a program, or a better compression of one that is offered already.
+func (j *Job) publish(file string, packed []byte) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	_, offered := j.programs[file]
+	j.programs[file] = packed
+	if !offered {
+		close(j.ready[file])
+	}
+}
+
+func (j *Job) advance(share float64) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.share = max(j.share, share)
+}
+
+func (j *Job) end(err error) {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	j.err = err
+	close(j.ended)
+}

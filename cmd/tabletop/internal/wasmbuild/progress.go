@@ -1,0 +1,113 @@
+package wasmbuild
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+)
+
+// With an empty cache, this much of a program's time has passed when its last package is compiled, and when it is linked.
+const (
+	compiledShare = 0.85
+	linkedShare   = 0.9
+)
+
+// packageShares returns the packages that a build has to compile, each with its share of their source text.
+// It returns none if the go command fails: the build will say why.
+func (b *Builder) packageShares(ctx context.Context, path string, flags []string) map[string]float64 {
+	args := slices.Concat([]string{"list", "-deps", "-json=ImportPath,Dir,GoFiles,Stale"}, flags, []string{path})
+	listed, err := b.goForWasm(ctx, args).Output()
+	if err != nil {
+		return nil
+	}
+	shares, total := map[string]float64{}, 0.0
+	for packages := json.NewDecoder(bytes.NewReader(listed)); packages.More(); {
+		var p struct {
+			ImportPath, Dir string
+			GoFiles         []string
+			Stale           bool
+		}
+		err := packages.Decode(&p)
+		if err != nil {
+			return nil
+		}
+		if p.Stale {
+			shares[p.ImportPath] = float64(sizeOfFiles(p.Dir, p.GoFiles))
+			total += shares[p.ImportPath]
+		}
+	}
+	for path := range shares {
+		shares[path] /= max(total, 1)
+	}
+	return shares
+}
+
+func sizeOfFiles(dir string, names []string) (size int64) {
+	for _, name := range names {
+		info, err := os.Stat(filepath.Join(dir, name))
+		if err == nil {
+			size += info.Size()
+		}
+	}
+	return size
+}
+
+// report says once a second how far a job is, until it is stopped. On a terminal it rewrites one line, so that the
+// page's address stays in sight above it.
+func report(w io.Writer, j *Job) (stop func(err error)) {
+	const rewrittenLine = "\r%-78s"
+	format := "%s\n"
+	if isTerminal(w) {
+		format = rewrittenLine
+	}
+	began, ticker := time.Now(), time.NewTicker(time.Second)
+	result, stopped := make(chan error), make(chan struct{})
+	go func() {
+		defer close(stopped)
+		defer ticker.Stop()
+		for {
+			select {
+			case <-ticker.C:
+				fmt.Fprintf(w, format, progressLine(j.Status(), time.Since(began)))
+			case err := <-result:
+				if err == nil {
+					fmt.Fprintf(w, format, fmt.Sprintf("built the page in %.0f s", time.Since(began).Seconds()))
+				}
+				if format == rewrittenLine {
+					fmt.Fprintln(w)
+				}
+				return
+			}
+		}
+	}()
+	return func(err error) {
+		result <- err
+		<-stopped
+	}
+}
+
+func progressLine(s Status, elapsed time.Duration) string {
+	state := fmt.Sprintf("%d %% of the simulator", s.Percent)
+	switch {
+	case s.Worker:
+		state = "all is compiled, now saving it for the next start"
+	case s.Main:
+		state = "the simulator is ready, now the reader of logs"
+	}
+	return fmt.Sprintf("building the page: %.0f s, %s", elapsed.Seconds(), state)
+}
+
+func isTerminal(w io.Writer) bool {
+	file, ok := w.(*os.File)
+	if !ok {
+		return false
+	}
+	info, err := file.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}
