@@ -16,9 +16,6 @@ import (
 // statFrames is over how many pictures the figures go.
 const statFrames = 64
 
-// canvasPause is the least time between two pictures painted by the processor.
-const canvasPause = 100 * time.Millisecond
-
 // canvas paints the stage with the processor, into a two-dimensional canvas of the page.
 type canvas struct {
 	page          *page
@@ -26,7 +23,6 @@ type canvas struct {
 	list          draw.List
 	width, height float64
 	ratio         float64
-	dirty         bool
 	pixels        js.Value
 	took          []float64 // milliseconds of the last pictures
 	frames        int
@@ -36,7 +32,7 @@ func newCanvas(p *page) *canvas {
 	return &canvas{page: p, painter: raster.New(p.palette), ratio: 1}
 }
 
-func (c *canvas) wake() { c.dirty = true }
+func (c *canvas) wake() {} // it paints every frame that is asked for
 
 func (c *canvas) resize(width, height, ratio float64) {
 	c.width, c.height, c.ratio = width, height, ratio
@@ -46,13 +42,14 @@ func (c *canvas) resize(width, height, ratio float64) {
 func (c *canvas) paintWith(p assets.Palette) { c.painter = raster.New(p) }
 
 func (c *canvas) run() error {
-	for range time.Tick(canvasPause) {
-		if (c.page.tick() || c.dirty) && c.width > 0 {
-			c.dirty = false
+	c.page.host.Get("frames").Set("drawFrame", js.FuncOf(func(js.Value, []js.Value) any {
+		defer c.page.recover()
+		if c.width > 0 {
 			c.paint()
 		}
-	}
-	return nil
+		return nil
+	}))
+	select {}
 }
 
 func (c *canvas) paint() {

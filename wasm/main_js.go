@@ -25,7 +25,7 @@ import (
 
 // picture is what paints the stage: the graphics card, or the processor where there is none.
 type picture interface {
-	// run paints until the page is left.
+	// run paints whenever the page asks for a frame, until it is left.
 	run() error
 	// wake says that the stage must be painted again.
 	wake()
@@ -68,6 +68,7 @@ func main() {
 func (p *page) object() js.Value {
 	object := js.Global().Get("Object").New()
 	object.Set("call", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.call(args[0].String()) }))
+	object.Set("tick", js.FuncOf(func(js.Value, []js.Value) any { return p.tick() }))
 	object.Set("state", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.state()) }))
 	object.Set("place", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.navigator.Place()) }))
 	p.addQueries(object)
@@ -132,7 +133,7 @@ func pixelsOf(picture *image.RGBA) any {
 
 // previewed carries out an intent in the front page's own session, and returns its place. An empty text ends that session.
 func (p *page) previewed(intent string) string {
-	defer p.picture.wake()
+	defer p.wake()
 	if intent == "" {
 		p.preview = nil
 		return "null"
@@ -163,7 +164,7 @@ func (p *page) count() bool {
 	end, shown := now()+sliceMicros, p.session.Run()
 	ran := p.navigator.Count(func() bool { return now() < end })
 	if p.session.Run() != shown { // another run has become the typical one
-		p.picture.wake()
+		p.wake()
 	}
 	return ran
 }
@@ -267,7 +268,7 @@ func (p *page) call(text string) (answer string) {
 	}
 	reply := p.navigator.Ask([]byte(text))
 	if !p.navigator.KeptPicture() {
-		p.picture.wake()
+		p.wake()
 	}
 	return encode(reply)
 }
@@ -295,7 +296,6 @@ func (p *page) arrange(text string) bool {
 		p.shown().Display.SetScreen(x.Screen)
 		p.shown().Display.Arrange(draw.Point{X: x.Stage.W, Y: x.Stage.H}, draw.Box(x.Lanes.X, x.Lanes.Y, x.Lanes.W, x.Lanes.H))
 		p.picture.resize(x.Width, x.Height, x.Ratio)
-	case x.Type == "repaint":
 	case x.Type == "theme":
 		if palette, known := assets.Theme(x.Theme); known {
 			p.palette = palette
@@ -304,20 +304,24 @@ func (p *page) arrange(text string) bool {
 	default:
 		return false
 	}
-	p.picture.wake()
+	p.wake()
 	return true
 }
 
-// tick lets time pass, tells the page when the picture changed, and reports that.
+// wake tells the page that the stage must be drawn again. The page decides when.
+func (p *page) wake() {
+	p.picture.wake()
+	p.host.Get("frames").Call("invalidate")
+}
+
+// tick lets time pass, and reports whether the page's state has changed, which the front page's example never does.
 func (p *page) tick() bool {
-	if p.preview != nil {
-		return p.preview.Tick(now())
-	}
-	if !p.session.Tick(now()) {
+	defer p.recover()
+	if !p.shown().Tick(now()) {
 		return false
 	}
-	p.host.Call("onChange")
-	return true
+	p.wake()
+	return p.preview == nil
 }
 
 // recover turns the end of the program into words on the page, which keeps its first step readable.

@@ -11,11 +11,10 @@ import (
 
 // screen paints the stage with the graphics card.
 type screen struct {
-	page   *page
-	game   *ebitengine.Game
-	dirty  bool
-	moving bool
-	ratio  float32
+	page  *page
+	game  *ebitengine.Game
+	dirty bool
+	ratio float32
 }
 
 func newScreen(p *page) *screen {
@@ -33,33 +32,21 @@ func (s *screen) run() error { return ebitengine.Run(s.game) }
 
 // frame writes the stage into the list when time or the person changed it.
 func (s *screen) frame(l *draw.List, _, _ float32) bool {
-	changed := s.page.tick() || s.dirty
-	s.dirty = false
-	s.pace()
-	if !changed {
+	if !s.dirty {
 		return false
 	}
+	s.dirty = false
 	l.Reset()
 	s.page.shown().Display.Draw(l)
 	return true
 }
 
-// pace lets frames come by themselves only while something moves.
-func (s *screen) pace() {
-	moving := s.page.shown().Moving()
-	if moving != s.moving {
-		s.moving = moving
-		s.game.Playing(moving)
-	}
-}
-
 func (s *screen) wake() {
 	s.dirty = true
-	s.pace()
 	s.game.Wake()
 }
 
-// resize leaves the size to Ebitengine, which watches it itself.
+// resize leaves the size to Ebitengine, which reads it from the page.
 func (s *screen) resize(_, _, ratio float64) { s.ratio = float32(ratio) }
 
 func (s *screen) paintWith(p assets.Palette) { s.game.SetPalette(p) }

@@ -53,17 +53,18 @@ import { Toast } from "./shell/toast.js";
 import { Caption } from "./stage/caption.js";
 import { Diagram } from "./stage/diagram.js";
 import { Stage } from "./stage/stage.js";
+import { CaptionAndPicture } from "./stage/together.js";
 import { Scrubber } from "./transport/scrubber.js";
 import { Tape } from "./transport/tape.js";
 import { Transport } from "./transport/transport.js";
 import { Counter } from "./trial/counter.js";
 import { CurePanel } from "./trial/cure.js";
 import { KnobPanel } from "./trial/knob.js";
-import { StalePicture } from "./trial/stalepicture.js";
 
 // createApp builds the page and returns what boot.js needs of it. Extra are the scene files that the server was given.
 export function createApp(go, front, extra) {
   const host = globalThis.tabletopHost;
+  const { frames } = host;
   const refresh = () => renderer.refresh();
   const openScene = (id) => loader.openScene(id).then(startSandbox);
   const inspect = (event) => inspector.show(event);
@@ -72,7 +73,7 @@ export function createApp(go, front, extra) {
   const simulator = new Simulator({ go, onIntent: heard });
   const archive = new Archive(go);
   const addressBar = new AddressBar({ simulator, front });
-  const renderer = new Renderer({ simulator, host, onNewLesson: () => markLines(undefined),
+  const renderer = new Renderer({ simulator, frames, onNewLesson: () => markLines(undefined),
     onRendered: (state) => addressBar.update(state) });
   const toast = new Toast({ act });
   const menu = new Menu({ simulator });
@@ -100,7 +101,8 @@ export function createApp(go, front, extra) {
   const finds = new Finds({ simulator, toast, loader, share, searchAgain: (asked, cure) => search.again(asked, cure) });
   const keys = new Keys({ simulator, act, toast, tabs, actions, inspect, diagram, sweep, share, opener, presenter, lastStop, markLines });
   const logPane = new LogPane({ simulator, act, archive });
-  const stage = new Stage({ simulator, act, refresh, toast, menu, actions, inspect, aim: (client, server) => handsOn.aim(client, server), webgl: host.webgl });
+  const stage = new Stage({ simulator, act, refresh, toast, menu, actions, inspect, frames,
+    aim: (client, server) => handsOn.aim(client, server), webgl: host.webgl });
 
   // where the rows of findings and of a summary lead
   const goTo = {
@@ -126,24 +128,24 @@ export function createApp(go, front, extra) {
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search });
   const bar = new LearnBar({ simulator, act, menu, tabs, share });
   const census = new Census({ simulator });
-  const stalePicture = new StalePicture({ painted, onShown: () => renderer.schedule() });
   const busy = () => archive.busy || rehearsal.trial?.running || search.dialog.open || sweep.sweep?.running;
 
   renderer.parts = [
     archive, bar, keys,
     new IncidentScreen({ simulator, act, archive, share, rehearsal, goTo }),
     new StopEditor({ simulator, act, share, toast }),
-    front, new Hero({ simulator, reduced: host.reduced, resized: () => stage.resized() }), lastStop, presenter,
+    front, new Hero({ simulator, frames, reduced: host.reduced, resized: () => stage.resized() }), lastStop, presenter,
     new Header({ simulator, act, archive, tabs, share, presenter, keys, openScene, onLayout: () => bar.tellLayout() }),
-    new Caption(),
     new Tape({ act }),
     new Onward(services),
     new DrillChecks({ act }),
     new Transport({ act }),
-    new DecisionPanel({ act }), new KnobPanel({ act }), new CurePanel({ act }), stalePicture, inbox,
-    stage, lessonPane, text, handsOn, new Card(services), new ProgressBar({ act }),
+    new DecisionPanel({ act }), new KnobPanel({ act }), new CurePanel({ act }), inbox,
+    stage, lessonPane,
+    new CaptionAndPicture({ writers: [new Caption(), text], frames }),
+    handsOn, new Card(services), new ProgressBar({ act }),
     new Scrubber({ simulator, act }),
-    new Counter({ simulator, toast, stalePicture, changed: () => renderer.schedule(), changedIdly: () => census.render(), busy }),
+    new Counter({ simulator, toast, changed: () => renderer.schedule(), changedIdly: () => census.render(), busy }),
     new NodePane({ simulator, act, refresh, archive, actions }),
     new ChecksPane({ simulator, refresh, goTo }),
     new SetupPane({ act, opener, share, sweep, search }),
@@ -167,12 +169,6 @@ export function createApp(go, front, extra) {
       refresh();
       return undefined;
     }
-  }
-
-  // painted resolves when the stage shows the present state, however long that takes.
-  function painted() {
-    simulator.call({ type: "repaint" }); // this state may have been painted already
-    return host.nextPicture();
   }
 
   // heard does the browser's part of an intent, whoever has sent it.
@@ -222,7 +218,7 @@ export function createApp(go, front, extra) {
     presenter.resume();
     started = true;
     classroom.followLink();
-    host.onChange = () => renderer.schedule();
+    frames.run({ tick: () => go.tick(), onMoved: refresh });
     host.onFailure = broken;
     window.addEventListener("hashchange", () => links.follow());
     document.body.classList.remove("starting");
@@ -231,5 +227,6 @@ export function createApp(go, front, extra) {
     await renderer.painted();
   }
 
-  return { start, started: () => started, state: () => simulator.state(), perform, openScene };
+  return { start, started: () => started, state: () => simulator.state(), perform, openScene,
+    alert: (words) => toast.alert(words) };
 }

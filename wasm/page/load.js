@@ -1,6 +1,6 @@
 // Fetches the simulator, shows how far it is, and starts it. The answer is the object through which Go is called.
 
-import { prepareStage } from "./runtime/host.js";
+import { prepareStage, startWithFrames } from "./runtime/host.js";
 import { compilable, fetchProgram } from "./runtime/program.js";
 
 const megabyte = 1 << 20;
@@ -26,18 +26,12 @@ function run(go, instance) {
       memory: instance.exports.mem, // for benchmarks
       attach: (object) => resolve(object),
       fail: (why) => {
+        host.frames.stop();
         reject(new Error(why));
         host.onFailure(why);
       },
     });
-    const { requestAnimationFrame, addEventListener } = globalThis;
-    // Ebitengine takes these when it starts
-    if (host.aside) {
-      globalThis.requestAnimationFrame = (paint) => host.aside.next(paint);
-      globalThis.addEventListener = (type, call, options) => addEventListener(type, type === "resize" ? () => host.aside.resize(call) : call, options);
-    }
-    const ended = go.run(instance);
-    Object.assign(globalThis, { requestAnimationFrame, addEventListener });
+    const ended = startWithFrames(host, () => go.run(instance));
     ended.then(
       () => globalThis.tabletopHost.fail("the simulator ended"),
       (error) => globalThis.tabletopHost.fail(String(error)),

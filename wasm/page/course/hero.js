@@ -5,6 +5,7 @@ import { fill, setText } from "../lib/dom.js";
 import { withNames } from "../learn/names.js";
 
 /** @import { Intent, State } from "../protocol.js" */
+/** @import { Frames } from "../runtime/frames.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 
 const [pollMs, readMs] = [200, 5000];
@@ -23,11 +24,13 @@ export class Hero {
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
+   * @param {Frames} needs.frames
    * @param {boolean} needs.reduced whether the viewer asks for little motion
    * @param {() => void} needs.resized tells the simulator where the canvas lies
    */
-  constructor({ simulator, reduced, resized }) {
+  constructor({ simulator, frames, reduced, resized }) {
     this.simulator = simulator;
+    this.frames = frames;
     this.reduced = this.paused = reduced;
     this.resized = resized;
     element("hero-pause").addEventListener("click", () => {
@@ -79,7 +82,10 @@ export class Hero {
   /** @param {State} state */
   show(state) {
     const box = element("hero-caption"), caption = state.moving ? this.watch : state.caption;
-    if (caption !== this.caption) fill(box, ...withNames(caption, state, []));
+    if (caption !== this.caption) {
+      fill(box, ...withNames(caption, state, []));
+      this.frames.catchUp();
+    }
     this.caption = caption;
     element("hero-pause").hidden = false;
     setText(element("hero-pause"), this.paused ? "Play the example" : "Pause the example");

@@ -1,14 +1,10 @@
 // Where there is no graphics card the processor paints the stage, which takes longer than a frame, and the browser waits for it
 // whenever it puts the page together: nothing answers meanwhile. There the stage is painted aside, and fetched when it is done.
 
-const nextFrame = requestAnimationFrame.bind(globalThis);
-
 export class Aside {
   // Pictures are shown by paint, as painter in host.js returns it.
   constructor(paint) {
     this.paint = paint;
-    // counts pictures that were shown, and frames in which there was none to paint
-    this.turn = 0;
   }
 
   // take has all that is meant for the canvas of a context painted into a buffer.
@@ -61,53 +57,28 @@ export class Aside {
     this.reading = { width, height, done: gl.fenceSync(gl.SYNC_GPU_COMMANDS_COMPLETE, 0) };
   }
 
-  // next calls back for the next picture when the one before is shown.
-  next(call) {
-    return nextFrame((now) => {
-      const { gl, reading } = this;
-      if (reading && gl.getSyncParameter(reading.done, gl.SYNC_STATUS) === gl.UNSIGNALED) return this.next(call);
-      if (reading) return setTimeout(() => this.fetch(call).catch((error) => globalThis.tabletopHost.fail(String(error)))); // a frame has enough to do
-      this.turn++;
-      call(now);
-    });
+  // busy reports whether a picture is still being painted.
+  get busy() {
+    const { gl, reading } = this;
+    return reading !== undefined && gl.getSyncParameter(reading.done, gl.SYNC_STATUS) === gl.UNSIGNALED;
   }
 
-  // fetch shows what is painted, and stops when it has kept the page busy for some milliseconds, as before its code is compiled.
-  async fetch(call) {
+  // show shows the latest picture, if there is a new one. It blocks while that is being painted.
+  show() {
+    if (!this.reading) return;
     const { gl, reading: { width, height, done } } = this, size = 4 * width * height;
     if (this.picture?.length !== size) Object.assign(this, { bytes: new Uint8ClampedArray(size), picture: new Uint8ClampedArray(size) });
     const { bytes, picture } = this;
     gl.deleteSync(done);
     this.copying(() => gl.getBufferSubData(gl.PIXEL_PACK_BUFFER, 0, bytes));
     this.reading = undefined;
-    for (let y = 0, began = performance.now(); y < height; y++) {
-      turn(bytes, (height - 1 - y) * width, picture, y * width, width);
-      if (y % 32 || performance.now() - began < 6) continue;
-      await new Promise((resolve) => setTimeout(resolve));
-      began = performance.now();
-    }
+    for (let y = 0; y < height; y++) turn(bytes, (height - 1 - y) * width, picture, y * width, width);
     if (!gl.isContextLost()) this.paint(picture, width, height);
-    this.turn++;
-    this.resized?.();
-    this.resized = undefined;
-    setTimeout(call, 0, performance.now());
-  }
-
-  // resize calls back that the page has another size once the picture under way is shown. Ebitengine paints at once then, and to
-  // paint each step of a window that is drawn larger would take seconds more than the drawing.
-  resize(call) {
-    if (this.reading) this.resized = call;
-    else call();
   }
 
   // clear takes away the picture, which is not of what there is to be seen any more.
   clear() {
     this.paint(new Uint8ClampedArray(4), 1, 1);
-  }
-
-  // shown resolves when the page has the picture of what there is to be seen now.
-  async shown() {
-    for (const last = this.turn + 2; this.turn < last;) await new Promise(nextFrame);
   }
 }
 

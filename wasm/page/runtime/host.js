@@ -5,7 +5,11 @@
 
 import { $, el } from "../lib/dom.js";
 import { Aside } from "./aside.js";
+import { Frames } from "./frames.js";
 import { drawLetter, letterWidth } from "./letters.js";
+
+// Without WebGL the page's own thread paints, and must have time left for the viewer.
+const rasterIntervalMs = 100;
 
 // prepareStage must run before Go does. It returns what Go may call.
 export function prepareStage() {
@@ -18,12 +22,26 @@ export function prepareStage() {
   borrowBody(picture, aside);
   watchPixelRatio();
   const webgl = card !== undefined;
-  const nextPicture = () => aside?.shown() ?? new Promise((resolve) => {
-    if (webgl) requestAnimationFrame(resolve);
-    else picture.addEventListener("painted", resolve, { once: true });
-  });
-  return { onChange() {}, onFailure() {}, paint: painter(picture), nextPicture, letterWidth, drawLetter, webgl, aside,
+  const frames = new Frames({ picture, aside, intervalMs: webgl ? 0 : rasterIntervalMs });
+  return { onFailure() {}, paint: painter(picture), frames, letterWidth, drawLetter, webgl,
     reduced: matchMedia("(prefers-reduced-motion: reduce)").matches };
+}
+
+// startWithFrames calls start, in which Ebitengine takes the browser's functions that would have it draw. It gets others,
+// so that it draws only when frames says so.
+export function startWithFrames({ frames, webgl }, start) {
+  const { requestAnimationFrame, addEventListener, ResizeObserver } = globalThis;
+  globalThis.requestAnimationFrame = (draw) => (frames.drawFrame = draw);
+  globalThis.addEventListener = (type, call, options) => {
+    if (type !== "resize") addEventListener(type, call, options);
+    else if (webgl) frames.resizeCanvas = call;
+  };
+  globalThis.ResizeObserver = undefined;
+  try {
+    return start();
+  } finally {
+    Object.assign(globalThis, { requestAnimationFrame, addEventListener, ResizeObserver });
+  }
 }
 
 function borrowBody(picture, aside) {
@@ -52,7 +70,6 @@ function painter(picture) {
     }
     if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
     canvas.getContext("2d").putImageData(new ImageData(pixels, width, height), 0, 0);
-    picture.dispatchEvent(new Event("painted"));
   };
 }
 

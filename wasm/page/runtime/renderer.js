@@ -1,6 +1,7 @@
 // The render loop: it hands the simulator's state to each part of the page in turn.
 
 /** @import { State, View } from "../protocol.js" */
+/** @import { Frames } from "./frames.js" */
 /** @import { ShownLesson, Simulator } from "./simulator.js" */
 
 /**
@@ -9,7 +10,6 @@
  * @property {(state: State, lesson: ShownLesson, view: View) => void} [settle] runs after all parts have rendered,
  *   for what needs the page's layout
  */
-/** @typedef {{shown: () => Promise<void>}} Aside */
 
 /** Lets the browser do what waits, so that long work is cut where it can be. */
 export const yieldToBrowser = () => new Promise((resolve) => setTimeout(resolve));
@@ -23,13 +23,13 @@ export class Renderer {
   /**
    * @param {object} needs
    * @param {Simulator} needs.simulator
-   * @param {{aside?: Aside}} needs.host
+   * @param {Frames} needs.frames
    * @param {() => void} needs.onNewLesson
    * @param {(state: State) => void} needs.onRendered
    */
-  constructor({ simulator, host, onNewLesson, onRendered }) {
+  constructor({ simulator, frames, onNewLesson, onRendered }) {
     this.simulator = simulator;
-    this.host = host;
+    this.frames = frames;
     this.onNewLesson = onNewLesson;
     this.onRendered = onRendered;
   }
@@ -52,12 +52,14 @@ export class Renderer {
   /** Refreshes for something large: the browser does what waits before, and between the parts. */
   async refreshInSteps() {
     this.dirty = true;
+    this.frames.hold(); // until the caption is written
     try {
       const steps = this.steps();
       do await yieldToBrowser();
       while (!steps.next().done);
     } finally {
       this.dirty = false;
+      this.frames.catchUp();
       this.schedule(); // of what has changed meanwhile
     }
   }
@@ -84,8 +86,7 @@ export class Renderer {
 
   /** Resolves after the next paint, or soon in a hidden tab, where nothing is painted. */
   painted() {
-    const { aside } = this.host;
-    const next = aside ? aside.shown() : new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-    return Promise.race([next, new Promise((resolve) => setTimeout(resolve, aside && !document.hidden ? 2000 : 400))]);
+    const limitMs = document.hidden ? 400 : 2000;
+    return Promise.race([this.frames.shown(), new Promise((resolve) => setTimeout(resolve, limitMs))]);
   }
 }

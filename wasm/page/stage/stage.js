@@ -8,7 +8,7 @@ import { currentLayout, magnified } from "../lib/look.js";
 import { watchDrags } from "./wall.js";
 
 export class Stage {
-  constructor({ simulator, act, refresh, toast, menu, actions, inspect, aim, webgl }) {
+  constructor({ simulator, act, refresh, toast, menu, actions, inspect, frames, aim, webgl }) {
     this.simulator = simulator;
     this.act = act;
     this.toast = toast;
@@ -27,14 +27,13 @@ export class Stage {
     });
     watchDrags({ simulator, toast, actions, aim }, this.box, () => this.scale);
     this.lanes = new Lanes({ simulator, act, inspect, resized: () => this.resized() });
-    const sizes = new ResizeObserver(() => {
+    frames.watchSizes([$("picture"), this.box, this.lanes.box], () => {
       this.resized();
       if (this.cure) refresh(); // the width decides whether both of its runs are shown
     });
-    for (const part of [$("picture"), this.box, this.lanes.box]) sizes.observe(part);
     // on another screen pixels may have another size
     window.addEventListener("resize", () => this.resized());
-    if (!webgl) this.notice("No WebGL 2: at most ten pictures a second.").classList.add("fades");
+    if (!webgl) this.notice("No WebGL 2: motion has ten pictures a second.").classList.add("fades");
   }
 
   // resized tells how large the canvas is, and where stage and lanes lie on it, in the pixels that it is drawn in.

@@ -5,7 +5,6 @@ import { Workers } from "./workers.js";
 /** @import { Job, State } from "../protocol.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 /** @import { Toast } from "../shell/toast.js" */
-/** @import { StalePicture } from "./stalepicture.js" */
 
 /** Between two slices of its own counting the page has time for the viewer. */
 const restMs = 16;
@@ -25,15 +24,13 @@ export class Counter {
    * @param {object} needs
    * @param {Simulator} needs.simulator
    * @param {Toast} needs.toast
-   * @param {StalePicture} needs.stalePicture
    * @param {() => void} needs.changed
    * @param {() => void} needs.changedIdly is told of a count that nobody waits for
    * @param {() => boolean} needs.busy whether other work is to come before such a count
    */
-  constructor({ simulator, toast, stalePicture, changed, changedIdly, busy }) {
+  constructor({ simulator, toast, changed, changedIdly, busy }) {
     this.simulator = simulator;
     this.toast = toast;
-    this.stalePicture = stalePicture;
     this.changed = changed;
     this.changedIdly = changedIdly;
     this.busy = busy;
@@ -47,18 +44,13 @@ export class Counter {
     this.goOn();
   }
 
-  /** Counting waits for the picture, with which it would compete for the processor. */
-  get mayCount() {
-    return !this.simulator.stopped && !this.stalePicture.hidden;
-  }
-
   /** @param {Job[]} running */
   nextJob(running) {
     return this.simulator.query("nextJob", JSON.stringify(running));
   }
 
   goOn() {
-    if (!this.mayCount) return;
+    if (this.simulator.stopped) return;
     while (!this.failed && this.workers.hasRoom) {
       const job = this.nextJob(this.workers.jobs);
       if (!job || job.idle) return;
@@ -91,7 +83,7 @@ export class Counter {
 
   countHere() {
     this.slice = 0;
-    if (this.workers.warm || !this.mayCount || !this.simulator.query("count")) return;
+    if (this.workers.warm || this.simulator.stopped || !this.simulator.query("count")) return;
     this.changed();
     this.goOn();
   }

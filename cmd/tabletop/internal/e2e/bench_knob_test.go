@@ -30,7 +30,7 @@ const knobTimes = `(async () => {
 		const moved = performance.now();
 		slider.value = value;
 		slider.dispatchEvent(new Event("input"));
-		await (tabletopHost.aside?.shown() ?? new Promise(requestAnimationFrame));
+		await tabletopHost.frames.shown();
 		drags.push(performance.now() - moved);
 	}
 	times.drag = drags.sort((a, b) => a - b)[drags.length >> 1];

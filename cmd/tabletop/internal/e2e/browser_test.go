@@ -193,7 +193,7 @@ func (p *tab) shot(name string) {
 		return
 	}
 	var picture []byte
-	p.run(chromedp.Evaluate(`Promise.all([document.fonts.ready, globalThis.tabletopHost?.aside?.shown()]).then(() => true)`, nil, awaited), chromedp.CaptureScreenshot(&picture))
+	p.run(chromedp.Evaluate(`Promise.all([document.fonts.ready, globalThis.tabletopHost?.frames.shown()]).then(() => true)`, nil, awaited), chromedp.CaptureScreenshot(&picture))
 	require.NoError(p.t, os.MkdirAll(dir, 0o755))
 	require.NoError(p.t, os.WriteFile(filepath.Join(dir, name+".png"), picture, 0o644))
 }

@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
 	"github.com/stretchr/testify/require"
 )
 
@@ -61,26 +60,4 @@ func TestThePageSaysThatAWorkerHasDiedAndCountsOn(t *testing.T) {
 	p.ready()
 	p.sees("#alert", "the worker crashed")
 	p.seesCount("changed")
-}
-
-// stallPainting keeps the emulated graphics card from finishing a picture, until the test lets it.
-const stallPainting = `{
-	const gl = WebGL2RenderingContext.prototype, status = gl.getSyncParameter;
-	gl.getSyncParameter = () => gl.UNSIGNALED;
-	globalThis.finishPainting = () => { gl.getSyncParameter = status; };
-}`
-
-func TestACureIsNeverShownWithThePreviousPicture(t *testing.T) {
-	t.Parallel()
-	const pictureIsSeen = `document.querySelector("#picture").checkVisibility({visibilityProperty: true})`
-	p := learner(t, "?present#scene=kudu-3266&cure=retry", 1280, 720)
-	p.until(pictureIsSeen)
-	p.run(chromedp.Evaluate(stallPainting, nil), chromedp.KeyEvent(kb.PageDown))
-	p.seesCure("read-index")
-	require.False(t, p.is(pictureIsSeen))
-	require.True(t, p.is(`tabletop.state().cure.changed.bad.length === 0`), "it draws first, and then counts")
-
-	p.run(chromedp.Evaluate(`finishPainting()`, nil))
-	p.until(pictureIsSeen + ` && tabletop.state().cure.changed.bad.length > 0`)
-	p.quiet()
 }

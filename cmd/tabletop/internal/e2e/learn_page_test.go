@@ -222,7 +222,7 @@ func TestEveryStopFitsInLearn(t *testing.T) {
 	t.Parallel()
 	p := learner(t, "#scene=kudu-3266", 1280, 720)
 	// Layout is all that is looked at, so nothing waits for a picture.
-	p.run(chromedp.Evaluate(`tabletopHost.aside = {shown: async () => {}, next() {}, resize() {}}`, nil))
+	p.run(chromedp.Evaluate(`Object.assign(tabletopHost.frames, {drawFrame() {}, resizeCanvas() {}}) && true`, nil))
 	for _, size := range [][2]int64{{1280, 720}, {1920, 1080}, {390, 844}, {844, 390}} {
 		p.run(chromedp.EmulateViewport(size[0], size[1]))
 		for _, sc := range scenes.Outlines() {

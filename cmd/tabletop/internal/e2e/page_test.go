@@ -458,7 +458,7 @@ func phoneLanes(t *testing.T, p *tab) {
 	before = p.state().AtUs
 	tap(200, 60)
 	p.until(fmt.Sprintf(`tabletop.state().at_us < %d`, before))
-	assert.Greater(t, p.state().AtUs, before/3, "it is magnified about the cursor")
+	assert.Greater(t, p.state().AtUs, before/2, "it is magnified about the cursor")
 	tap(330, 12)
 	p.until(`tabletop.state().selected === "C"`)
 	p.run(chromedp.EmulateViewport(844, 390)) // turned
@@ -469,7 +469,7 @@ func phoneLanes(t *testing.T, p *tab) {
 func idle(t *testing.T, browser context.Context, base string) {
 	p := openTab(t, browser, base, "#scene=kudu-3266&at=2", 1280, 720)
 	p.ready()
-	p.run(chromedp.Evaluate(`document.fonts.ready.then(() => tabletopHost.aside?.shown())`, nil, awaited))
+	p.run(chromedp.Evaluate(`document.fonts.ready.then(() => tabletopHost.frames.shown())`, nil, awaited))
 	p.until(`(() => { const n = tabletop.state().frame.frames; const was = window.seen; window.seen = n; window.same = n === was ? (window.same ?? 0) + 1 : 0; return window.same > 20; })()`)
 	var drawn int
 	p.run(chromedp.Evaluate(`new Promise((done) => { const from = tabletop.state().frame.frames; let left = 30; const next = () => left-- ? requestAnimationFrame(next) : done(tabletop.state().frame.frames - from); next(); })`, &drawn, awaited))

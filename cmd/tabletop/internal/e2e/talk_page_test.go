@@ -123,7 +123,7 @@ func BenchmarkTalk(b *testing.B) {
 		var ms float64
 		room.run(chromedp.Evaluate(`(async (began) => {
 			document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "PageDown", bubbles: true}));
-			await tabletopHost.nextPicture();
+			await tabletopHost.frames.shown();
 			return performance.now() - began;
 		})(performance.now())`, &ms, awaited))
 		b.ReportMetric(ms, lesson+":ms")

@@ -1,0 +1,177 @@
+// Decides when the stage is drawn, so that the browser never paints a caption with another picture than its own.
+//
+// When time moves the picture, the words wait for it: the page is rendered once the frame is shown. When the words or
+// the stage's size change first, as after a key, the browser waits: the frame is drawn and shown just before it paints.
+
+/** @import { Aside } from "./aside.js" */
+
+const animationFrame = () => new Promise((resolve) => requestAnimationFrame(resolve));
+
+export class Frames {
+  /** The simulator's state has changed since the last frame was drawn. */
+  outdated = true;
+  /** Time has moved the simulator's state since the page was last rendered. */
+  moved = false;
+  /** A frame must be shown before the browser paints. */
+  due = false;
+  held = false;
+  stopped = false;
+  drawnCount = 0;
+  shownCount = 0;
+  drawnAt = -Infinity;
+  canvasSize = "";
+  layout = "";
+
+  // What draws the stage sets these two.
+  drawFrame = () => {};
+  /** @type {(() => void) | undefined} fits the canvas to the picture's size, and draws */
+  resizeCanvas;
+
+  /** @type {HTMLElement[]} */
+  boxes = [];
+  onResize = () => {};
+  onMoved = () => {};
+  /** Its callback is the last script to run before the browser paints. */
+  beforePaint = new ResizeObserver(() => this.showPresentState());
+
+  /**
+   * @param {object} needs
+   * @param {HTMLElement} needs.picture holds the canvas
+   * @param {Aside | undefined} needs.aside
+   * @param {number} needs.intervalMs the least time between two frames of a motion
+   */
+  constructor({ picture, aside, intervalMs }) {
+    this.picture = picture;
+    this.aside = aside;
+    this.intervalMs = intervalMs;
+  }
+
+  /**
+   * Draws frames until it is stopped.
+   * @param {object} needs
+   * @param {() => boolean} needs.tick lets time pass, and reports whether the page has to be rendered
+   * @param {() => void} needs.onMoved renders the page
+   */
+  async run({ tick, onMoved }) {
+    this.onMoved = onMoved;
+    while (true) {
+      await animationFrame();
+      if (this.stopped) return;
+      try {
+        this.advance(tick);
+      } catch (error) {
+        reportError(error); // a part that fails to render must not end all motion
+      }
+    }
+  }
+
+  stop() {
+    this.stopped = true;
+    this.beforePaint.disconnect();
+  }
+
+  /**
+   * @param {HTMLElement[]} boxes whose sizes the picture depends on
+   * @param {() => void} onResize tells the simulator of them
+   */
+  watchSizes(boxes, onResize) {
+    this.boxes = boxes;
+    this.onResize = onResize;
+    for (const box of boxes) this.beforePaint.observe(box);
+  }
+
+  /** The simulator calls this when the stage has to be drawn again. */
+  invalidate() {
+    this.outdated = true;
+  }
+
+  /** Keeps the picture as it is until the next call of catchUp. */
+  hold() {
+    this.held = true;
+    this.picture.classList.add("held");
+  }
+
+  /** Has the present state shown before the browser paints again, however long that takes. */
+  catchUp() {
+    const isBehind = this.held || this.outdated || this.shownCount < this.drawnCount;
+    this.held = false;
+    this.picture.classList.remove("held");
+    if (!isBehind || this.due || this.stopped) return;
+    this.due = true;
+    // An observer reports an element that is new to it, even if its size has not changed.
+    this.beforePaint.unobserve(document.documentElement);
+    this.beforePaint.observe(document.documentElement);
+  }
+
+  /** Resolves when the browser has painted the picture of the present state. */
+  async shown() {
+    const wanted = this.drawnCount + (this.outdated ? 1 : 0);
+    await animationFrame();
+    do await animationFrame();
+    while (this.shownCount < wanted && !this.stopped);
+  }
+
+  /** @param {() => boolean} tick */
+  advance(tick) {
+    if (this.held) return;
+    if (this.measure() !== this.layout) {
+      this.invalidate();
+      this.catchUp();
+    }
+    if (this.due) {
+      this.renderMotion();
+      return;
+    }
+    if (this.aside?.busy) return;
+    this.show();
+    const tooEarly = performance.now() - this.drawnAt < this.intervalMs;
+    if (tooEarly || this.due) return;
+    this.moved = tick();
+    this.draw();
+    if (!this.aside) this.show();
+  }
+
+  showPresentState() {
+    this.due = true; // what is rendered from here on must not ask for another turn
+    try {
+      if (this.held) return;
+      this.renderMotion();
+      const layout = this.measure();
+      if (layout !== this.layout) this.onResize();
+      this.layout = layout;
+      this.draw();
+      this.show();
+    } finally {
+      this.due = false;
+    }
+  }
+
+  measure() {
+    return this.boxes.map((box) => `${box.clientWidth}x${box.clientHeight}`).join();
+  }
+
+  /** A frame that is still being painted aside is dropped for the new one. */
+  draw() {
+    const size = `${document.body.clientWidth}x${document.body.clientHeight}`; // host.js gives the body the picture's
+    const resize = size !== this.canvasSize && this.resizeCanvas;
+    if (!this.outdated && !resize) return;
+    this.outdated = false;
+    this.canvasSize = size;
+    this.drawnCount++;
+    this.drawnAt = performance.now();
+    if (resize) resize();
+    else this.drawFrame();
+  }
+
+  show() {
+    this.aside?.show();
+    this.shownCount = this.drawnCount;
+    this.renderMotion();
+  }
+
+  renderMotion() {
+    if (!this.moved) return;
+    this.moved = false;
+    this.onMoved();
+  }
+}
