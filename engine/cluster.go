@@ -211,7 +211,7 @@ func (c *Cluster) verb(cmd Command) (sim.Verb, error) {
 		for _, v := range c.verbs {
 			names = append(names, v.Name)
 		}
-		return sim.Verb{}, fmt.Errorf("unknown command %q: want one of %s", cmd.Verb, strings.Join(names, ", "))
+		return sim.Verb{}, &UnknownVerbError{Verb: cmd.Verb, Known: names}
 	}
 	v := c.verbs[i]
 	if n := len(cmd.Args); n < v.Args[0] || v.Args[1] >= 0 && n > v.Args[1] {

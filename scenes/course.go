@@ -104,3 +104,6 @@ func (s *Scene) contents() (c course.Contents) {
 	}
 	return c
 }
+
+// MaxFileBytes is the most that a course file or a scene file may have.
+const MaxFileBytes = maxFile

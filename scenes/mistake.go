@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"tabletop/engine"
 	"tabletop/scenes/internal/proofread"
 )
 
@@ -18,6 +19,15 @@ func (m Mistake) Brief() string {
 	}
 	what, _, _ := strings.Cut(m.Text, ": want ")
 	return what + ": did you mean " + m.Nearest + "?"
+}
+
+// whole is Brief, followed by all that was expected.
+func (m Mistake) whole() string {
+	_, expected, hasList := strings.Cut(m.Text, ": want ")
+	if m.Nearest == "" || !hasList {
+		return m.Brief()
+	}
+	return m.Brief() + " Otherwise want " + expected
 }
 
 func (m Mistake) placed(text string) string { return fmt.Sprintf("%s:%d: %s", m.File, m.Line, text) }
@@ -53,10 +63,21 @@ func ErrorLines(err error) (lines []string) {
 	for _, m := range all {
 		lines = append(lines, m.placed(m.Brief()))
 	}
-	if first := all[0]; first.Nearest != "" && strings.Contains(first.Text, ": want ") {
-		lines[0] = first.placed(first.Text + "; did you mean " + first.Nearest + "?")
-	}
+	lines[0] = all[0].placed(all[0].whole())
 	return lines
+}
+
+// WithNearestVerb adds to the refusal of a mistyped command the verb that was probably meant. It leaves other errors alone.
+func WithNearestVerb(err error) error {
+	unknown, ok := errors.AsType[*engine.UnknownVerbError](err)
+	if !ok {
+		return err
+	}
+	nearest := proofread.Nearest(unknown.Verb, unknown.Known)
+	if nearest == "" {
+		return err
+	}
+	return errors.New(Mistake{Text: err.Error(), Nearest: nearest}.whole())
 }
 
 // IDOf returns the id of the scene that an error of Parse is about, empty if the file has none above its first mistake.

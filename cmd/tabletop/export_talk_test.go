@@ -92,3 +92,11 @@ func TestALessonThatFailsIsShippedWithAWarning(t *testing.T) {
 		assert.Equal(t, warns, strings.Contains(stderr, "is not as documented"), stderr)
 	}
 }
+
+func TestTheRefusalOfALargeCourseNamesTheFileAndTheLimit(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "large.course")
+	require.NoError(t, os.WriteFile(file, bytes.Repeat([]byte("#####\n"), 1e6), 0o644))
+	status, _, stderr := call("export", file, "--to", "handout", "--out", "-")
+	assert.Equal(t, exitFail, status)
+	assert.Equal(t, "tabletop: "+file+": the file has 6000000 bytes: want at most 262144\n", stderr)
+}

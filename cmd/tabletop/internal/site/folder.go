@@ -12,11 +12,7 @@ import (
 	"tabletop/scenes"
 )
 
-const (
-	courseExtension = ".course"
-	// mostBytes is more than a scene may have. A larger file is not read, as the directory is read twice a second.
-	mostBytes = 1 << 20
-)
+const courseExtension = ".course"
 
 // ownFile is a scene file or a course file as it lies on the disk.
 type ownFile struct {
@@ -51,9 +47,9 @@ func readSmall(path string) ([]byte, error) {
 	case err != nil:
 		return nil, err
 	case !info.Mode().IsRegular():
-		return nil, errors.New("is not a regular file")
-	case info.Size() > mostBytes:
-		return nil, fmt.Errorf("has %d bytes: too many for a scene or a course", info.Size())
+		return nil, errors.New("it is not a regular file")
+	case info.Size() > scenes.MaxFileBytes: // it is not read, as the directory is read twice a second
+		return nil, fmt.Errorf("the file has %d bytes: want at most %d", info.Size(), scenes.MaxFileBytes)
 	}
 	return os.ReadFile(path)
 }

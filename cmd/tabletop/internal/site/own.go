@@ -2,6 +2,8 @@ package site
 
 import (
 	"errors"
+	"fmt"
+	"io/fs"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -28,8 +30,11 @@ type Talk struct {
 // ReadTalk reads a course file, or else returns its mistakes. Of the files beside it, only those that it names matter.
 func ReadTalk(file string) (talk Talk, problems []string, err error) {
 	text, err := readSmall(file)
+	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
+		err = pathErr.Err
+	}
 	if err != nil {
-		return talk, nil, err
+		return talk, nil, fmt.Errorf("%s: %w", file, err)
 	}
 	beside, err := readFolder(filepath.Dir(file))
 	files := slices.DeleteFunc(beside, func(f ownFile) bool {
