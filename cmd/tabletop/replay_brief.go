@@ -6,6 +6,7 @@ import (
 	"io"
 	"os"
 	"regexp"
+	"runtime"
 	"strconv"
 	"strings"
 
@@ -21,7 +22,7 @@ func tellReplay(w io.Writer, m *replay.Import, f replayFlags) {
 	o.Since, o.Until = f.options.Since, f.options.Until
 	if file := terminalOf(w); file != nil {
 		o.Alone = !f.full
-		o.Colour = os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb"
+		o.Colour = os.Getenv("NO_COLOR") == "" && os.Getenv("TERM") != "dumb" && enableColour(file)
 		width, _, err := term.GetSize(int(file.Fd()))
 		if err == nil && width > 0 {
 			o.Width = width
@@ -45,7 +46,26 @@ func terminalOf(w io.Writer) *os.File {
 	return nil
 }
 
-var plainArgument = regexp.MustCompile(`^[\w./:+=,@-]+$`)
+var (
+	plainArgument        = regexp.MustCompile(`^[\w./:+=,@-]+$`)
+	plainWindowsArgument = regexp.MustCompile(`^[\w./:\\-]+$`)
+)
+
+// quoteArgument writes a path as the shells of an operating system take it.
+func quoteArgument(path, goos string) string {
+	if goos != "windows" {
+		if plainArgument.MatchString(path) {
+			return path
+		}
+		return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+	}
+	if plainWindowsArgument.MatchString(path) {
+		return path
+	}
+	// cmd.exe knows only double quotes. A name cannot contain one, but a backslash before the last would escape it.
+	trailingBackslashes := path[len(strings.TrimRight(path, `\`)):]
+	return `"` + path + trailingBackslashes + `"`
+}
 
 // watchCommand returns the command that opens some files on the page. Standard input cannot be read again.
 func watchCommand(paths []string) string {
@@ -54,10 +74,7 @@ func watchCommand(paths []string) string {
 		if path == "-" {
 			return ""
 		}
-		if !plainArgument.MatchString(path) {
-			path = "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
-		}
-		words = append(words, path)
+		words = append(words, quoteArgument(path, runtime.GOOS))
 	}
 	return strings.Join(append(words, "--open"), " ")
 }
