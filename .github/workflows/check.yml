@@ -4,6 +4,11 @@ name: Check
 on:
   pull_request:
   workflow_call:
+    inputs:
+      long:
+        description: TABLETOP_LONG. With "all" every sweep runs whole, and the API is compared with every release.
+        type: string
+        default: "1"
   workflow_dispatch:
 
 permissions:
@@ -26,3 +31,5 @@ jobs:
       # Git refuses a checkout, and Firefox a home, that belongs to another user.
       - run: chown -R "$(id -u):$(id -g)" . "$HOME"
       - run: .ci/run
+        env:
+          TABLETOP_LONG: ${{ inputs.long || '1' }}

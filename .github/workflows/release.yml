@@ -10,6 +10,8 @@ permissions:
 jobs:
   check:
     uses: ./.github/workflows/check.yml
+    with:
+      long: all
 
   release:
     needs: check
