@@ -46,10 +46,10 @@ func TestTheManualsLinksLeadSomewhere(t *testing.T) {
 
 func TestTheManualsExamplesAreWhatIsPrinted(t *testing.T) {
 	t.Parallel()
-	example, shown := regexp.MustCompile(`\n    \$ tabletop ((?:run|explore) .*?)(?: --out \S+)?\n((?:    .*\n)+)`), 0
+	example, shown := regexp.MustCompile(`\n    \$ tabletop ((?:run|explore|replay) .*?)(?: --out \S+)?\n((?:    .*\n)+)`), 0
 	for _, text := range manual(t) {
 		for _, m := range example.FindAllStringSubmatch(text, -1) {
-			_, stdout, _ := call(strings.Fields(m[1])...)
+			_, stdout, _ := call(strings.Fields(strings.Replace(m[1], " scenes/", " ../../scenes/", 1))...)
 			for line := range strings.Lines(m[2]) {
 				assert.Contains(t, stdout, strings.TrimPrefix(line, "    "), m[1])
 			}

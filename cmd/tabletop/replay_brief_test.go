@@ -33,10 +33,23 @@ func TestATicketNeedsNoIncident(t *testing.T) {
 	assert.Contains(t, ticket, "No incident")
 }
 
-func TestTheReadmeShowsTheBrief(t *testing.T) {
-	readme, err := os.ReadFile("../../README.md")
+func TestAPathIsQuotedForTheShell(t *testing.T) {
+	for _, c := range []struct{ goos, path, want string }{
+		{"linux", "logs/m1", "logs/m1"},
+		{"linux", `Zoë's logs\m1`, `'Zoë'\''s logs\m1'`},
+		{"windows", `C:\logs\m1`, `C:\logs\m1`},
+		{"windows", `Zoë's logs\m1`, `"Zoë's logs\m1"`},
+		{"windows", `my logs\`, `"my logs\\"`},
+		{"windows", `a,b`, `"a,b"`},
+	} {
+		assert.Equal(t, c.want, quoteArgument(c.path, c.goos), c.goos)
+	}
+}
+
+func TestTheManualShowsTheBrief(t *testing.T) {
+	page, err := os.ReadFile("../../docs/incidents.md")
 	assert.NoError(t, err)
 	_, short, _ := call("replay", "../../scenes/recorded/kudu-3266-recorded", "--brief")
 	opening, _, _ := strings.Cut(short, "Watch it:")
-	assert.Contains(t, string(readme), opening)
+	assert.Contains(t, string(page), opening)
 }
