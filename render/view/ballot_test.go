@@ -1,6 +1,7 @@
 package view_test
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,12 +13,12 @@ import (
 
 // Paxos has ballots where raft has terms: they are never called a term. A replica says what it has agreed to.
 func TestBallots(t *testing.T) {
-	b := trace.NewBuilder(trace.Header{})
+	b := trace.NewBuilder(trace.Header{System: "cassandra"})
 	one, two := b.AddNode(trace.Node{ID: "A", Kind: trace.Member}), b.AddNode(trace.Node{ID: "B", Kind: trace.Member})
 	for _, n := range []trace.NodeID{one, two} {
 		b.Emit(trace.Event{Kind: trace.Start, Node: n, Cause: trace.NoEvent})
 		b.SetProcess(n, trace.Running)
-		b.SetCell(n, 0, trace.Disk, "promised", "ballot 7 for key=2")
+		b.SetCell(n, 0, trace.Disk, "promised", "ballot 7 for key=0")
 		b.SetCell(n, 0, trace.Disk, "accepted", "v=2 (key=1, ballot 6)")
 	}
 	b.SetCell(two, 0, trace.Disk, "committed", "v=2 (key=1, ballot 6)")
@@ -41,4 +42,6 @@ func TestBallots(t *testing.T) {
 	var l draw.List
 	m.Stage(&l, layout)
 	require.NotContains(t, written(&l), "term")
+	require.Equal(t, 2, strings.Count(written(&l), "promised\nballot 7\n"), "in both nodes")
+	require.Contains(t, written(&l), "prepare ballot 5", "on the way")
 }

@@ -138,8 +138,10 @@ func (s *scene) carry(p *paint.Pen, v *moving, panels *panel.Panels) bool {
 	}
 	slot, fills := panels.Place(c.Slot)
 	fills = fills && (v.form == sheet || !s.model.isSubject(v.send)) // a subject stays in sight, but a report must be seen to land
+	// A report is larger than its place, so one that the viewer looks at would hide what the memory has there.
+	hidesMemory := v.form == sheet && s.singlesOut(v.send)
 	switch at := along(v.done); {
-	case fills && v.held && !s.atStop(): // it waits in its place to be read
+	case fills && v.held && !s.atStop() && !hidesMemory: // it waits in its place to be read
 		v.at = slot
 	case s.still(v):
 		box, room := s.settle(p, panels, v, func(shift float32) draw.Rect {

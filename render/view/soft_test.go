@@ -126,6 +126,18 @@ func TestSoftStateIsReadable(t *testing.T) {
 	}
 }
 
+func TestAReportThatHasJustArrivedLeavesTheMemoryReadable(t *testing.T) {
+	tr, size := softState(3).Trace(), draw.Point{X: 860, Y: 396}
+	for _, arrival := range []trace.Time{3_000_100, 3_000_120} {
+		m := view.Model{Cursor: tr.Cursor(), At: arrival, Selected: tr.Lookup("M1")}
+		m.Cursor.SeekTime(arrival)
+		var l draw.List
+		m.Stage(&l, view.NewLayout(size, tr, 0))
+		require.Contains(t, written(&l), "no news")
+		require.Empty(t, drawtest.Unreadable(&l, size))
+	}
+}
+
 // TestOnlyWhatAMasterKnows: the question is the master's own, and nobody else's lens shows it.
 func TestOnlyWhatAMasterKnows(t *testing.T) {
 	const question = "“Who leads tablet 54d4?”"
