@@ -70,8 +70,10 @@ func kindOfStep(p turning.Point) report.StepKind {
 func (m *inference) excerpt(line logfile.Ref, cluster int) (text string) {
 	log := m.Roster.Logs[line.Log]
 	record := log.Record(int(line.Line))
-	phrases := quote.Operation(record)
-	if log.Dialect != nil {
+	var phrases []trace.Phrase
+	if log.Dialect == nil {
+		phrases = quote.Operation(record)
+	} else {
 		if m.names[cluster] == nil {
 			m.names[cluster] = quote.NamesOf(m.Roster.Nodes, cluster)
 		}
