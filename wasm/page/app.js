@@ -200,6 +200,13 @@ export function createApp(go, front, extra) {
       refresh();
       await renderer.painted();
     }
+    return state();
+  }
+
+  // state is window.tabletop.state. A frame that is still being painted holds back its words, and a script that reads the
+  // state and then the page must find them in agreement.
+  function state() {
+    frames.renderMotion();
     return simulator.state();
   }
 
@@ -227,6 +234,6 @@ export function createApp(go, front, extra) {
     await renderer.painted();
   }
 
-  return { start, started: () => started, state: () => simulator.state(), perform, openScene,
+  return { start, started: () => started, state, perform, openScene,
     alert: (words) => toast.alert(words) };
 }

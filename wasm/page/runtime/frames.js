@@ -169,6 +169,7 @@ export class Frames {
     this.renderMotion();
   }
 
+  /** Renders the page if time has moved the state since it was rendered. */
   renderMotion() {
     if (!this.moved) return;
     this.moved = false;

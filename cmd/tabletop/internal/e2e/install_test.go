@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -30,6 +31,15 @@ func output(t *testing.T, cmd *exec.Cmd) string {
 	return strings.TrimSpace(string(out))
 }
 
+// isBuilding reports whether a build is under way in the page's cache that an environment names.
+func isBuilding(env []string) bool {
+	return slices.ContainsFunc(env, func(variable string) bool {
+		cache, isCache := strings.CutPrefix(variable, "XDG_CACHE_HOME=")
+		unfinished, _ := filepath.Glob(filepath.Join(cache, "tabletop", "building-*"))
+		return isCache && len(unfinished) > 0
+	})
+}
+
 // doesEverything uses a binary from an empty folder.
 func doesEverything(t *testing.T, browser context.Context, binary string, env []string) {
 	empty := t.TempDir()
@@ -38,6 +48,7 @@ func doesEverything(t *testing.T, browser context.Context, binary string, env []
 	p.press("#step")
 	p.seesStop(1)
 	p.quiet()
+	eventually(t, "the end of the server's build", func() bool { return !isBuilding(env) })
 	assert.NotContains(t, output(t, inFolder(empty, env, binary, "bundle", "--out", "site")), "building", "the page is built once")
 	assert.FileExists(t, filepath.Join(empty, "site", "main.wasm"))
 	output(t, inFolder(empty, env, binary, "export", "kudu-3266", "--to", "html", "--at", "2", "--out", "page.html"))

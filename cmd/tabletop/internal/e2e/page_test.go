@@ -455,10 +455,11 @@ func phoneLanes(t *testing.T, p *tab) {
 		p.run(chromedp.Evaluate(fmt.Sprintf(`(({x, y}) => ({X: x + %d, Y: y + %d}))(document.querySelector("#lanes").getBoundingClientRect())`, x, y), &at))
 		p.run(chromedp.MouseClickXY(at.X, at.Y))
 	}
-	before = p.state().AtUs
+	before, stop := p.state().AtUs, p.state().Step
 	tap(200, 60)
 	p.until(fmt.Sprintf(`tabletop.state().at_us < %d`, before))
-	assert.Greater(t, p.state().AtUs, before/2, "it is magnified about the cursor")
+	// The axis squeezes the five quiet seconds before this stop, so the distance is counted in stops.
+	assert.GreaterOrEqual(t, p.state().Step, stop-1, "it is magnified about the cursor")
 	tap(330, 12)
 	p.until(`tabletop.state().selected === "C"`)
 	p.run(chromedp.EmulateViewport(844, 390)) // turned

@@ -49,7 +49,9 @@ type textPanel struct {
 const textsOfAStep = `new Promise((resolve) => {
 	const [text, caption, note, ask] = ["text", "caption", "note", "ask"].map((id) => document.getElementById(id)), seen = [];
 	const look = (changes) => {
-		const {moving} = tabletop.state(), written = changes.some((c) => c.target === caption && c.type === "childList");
+		const {moving} = tabletop.state(); // which may render the page
+		if (seen.length) changes.push(...observer.takeRecords());
+		const written = changes.some((c) => c.target === caption && c.type === "childList");
 		const now = {caption: caption.textContent, note: note.textContent, asks: !ask.hidden, moving, set: [caption.offsetWidth, getComputedStyle(caption).fontSize].join(),
 			spoken: written && !caption.querySelector("[aria-hidden]") ? caption.textContent : ""};
 		if (written || !seen.length || now.asks !== seen.at(-1).asks || now.set !== seen.at(-1).set) seen.push(now);
