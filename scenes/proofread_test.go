@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -126,7 +127,7 @@ func TestTheFirstLineOfAnErrorIsTheOneThatParseGives(t *testing.T) {
 		_, body, _ := strings.Cut(string(source), "\n")
 		_, err = Parse("x.scene", []byte("\n"+body))
 		lines := ErrorLines(err)
-		first, _, _ := strings.Cut(lines[0], "; did you mean ")
+		first := regexp.MustCompile(`did you mean \S+\? Otherwise `).ReplaceAllString(lines[0], "")
 		assert.Equal(t, err.Error(), first, path)
 		assert.Empty(t, lines[1:], path)
 	}

@@ -467,7 +467,7 @@ func (r *runner) act() error {
 		r.acts = r.acts[1:]
 		r.acted = max(r.cluster.Now(), 1)
 		if err := r.do(a.Command); err != nil {
-			return &UsageError{err.Error()}
+			return &UsageError{WithNearestVerb(err).Error()}
 		}
 	}
 	return nil

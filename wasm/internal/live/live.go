@@ -106,7 +106,7 @@ func (r *Run) Do(c engine.Command) (err error) {
 	if r.guarded(func() { err = r.cluster.Do(c) }); err == nil {
 		r.record(c, before)
 	}
-	return err
+	return scenes.WithNearestVerb(err)
 }
 
 func (r *Run) record(c engine.Command, before int) {

@@ -7,7 +7,6 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/player"
-	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -83,7 +82,6 @@ func (s *Session) Ask(source []byte) error {
 func (s *Session) Do(x protocol.Intent) error {
 	s.notice = ""
 	if err := s.attempt(x); err != nil {
-		err = scenes.WithNearestVerb(err)
 		s.err = err.Error()
 		return err
 	}
