@@ -44,17 +44,29 @@ func TestTheManualsLinksLeadSomewhere(t *testing.T) {
 	}
 }
 
+// argumentsAtTheRoot expands the paths of a command line as a shell in the repository's root would.
+func argumentsAtTheRoot(line string) (args []string) {
+	for word := range strings.FieldsSeq(line) {
+		paths, _ := filepath.Glob("../../" + word)
+		if len(paths) == 0 || !strings.Contains(word, "/") {
+			paths = []string{word}
+		}
+		args = append(args, paths...)
+	}
+	return args
+}
+
 func TestTheManualsExamplesAreWhatIsPrinted(t *testing.T) {
 	t.Parallel()
 	example, shown := regexp.MustCompile(`\n    \$ tabletop ((?:run|explore|replay) .*?)(?: --out \S+)?\n((?:    .*\n)+)`), 0
 	for _, text := range manual(t) {
 		for _, m := range example.FindAllStringSubmatch(text, -1) {
-			_, stdout, _ := call(strings.Fields(strings.Replace(m[1], " scenes/", " ../../scenes/", 1))...)
+			_, stdout, _ := call(argumentsAtTheRoot(m[1])...)
 			for line := range strings.Lines(m[2]) {
 				assert.Contains(t, stdout, strings.TrimPrefix(line, "    "), m[1])
 			}
 			shown++
 		}
 	}
-	assert.Equal(t, 2, shown)
+	assert.Equal(t, 3, shown)
 }
