@@ -168,6 +168,7 @@ func faultsIn(t *trace.Trace) (all []string) {
 }
 
 func TestRoundTrip(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	for _, scene := range scenes.Catalogue() {
 		if scene.Kind == scenes.Recorded || scene.System != "kudu" || scene.Sandbox {

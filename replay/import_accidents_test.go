@@ -87,6 +87,7 @@ func TestRestartsAmongAccidents(t *testing.T) {
 // A log may be rotated between any two lines: also between a count of votes and what came of it, a candidacy and the
 // leader whom it names, the first lines of a process and the one that says it starts.
 func TestCutAtEveryLine(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	all := accidents(t, each)
 	want := read(t, all, options())
 	for i, c := range all {

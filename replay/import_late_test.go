@@ -35,6 +35,7 @@ func TestLogBeginsLate(t *testing.T) {
 
 // Wherever a log begins, no clock is called wrong that was never set, and no pause is told that was not there or not as long.
 func TestNothingIsMadeUpBeforeALogBegins(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	for _, dir := range []string{"begun-late", "masters", "etcd-accidents"} {
 		dir = filepath.Join("testdata", dir)
 		all, stopped := capturedBelow(t, dir), stops(truth(t, dir))

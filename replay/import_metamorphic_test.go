@@ -147,6 +147,7 @@ func headers(b []byte) (at []int) {
 
 // The same bytes give the same trace and the same report, however they were packed, cut and ordered.
 func TestThePackingDoesNotMatter(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	for name, all := range recordings(t) {
 		t.Run(name, func(t *testing.T) {
 			want := read(t, all, options())

@@ -28,6 +28,7 @@ func mixedLogs(seed uint64, from []captured) []captured {
 }
 
 func TestLinesInAnyOrderAndAtAnyNodeAreRead(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	folders := append(auditedFolders(t), "kudu/testdata", "etcd/testdata/plays", "cassandra/testdata/logs")
 	cases, err := os.ReadDir("testdata/advice")

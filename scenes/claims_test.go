@@ -70,6 +70,7 @@ func TestElectionsOfKudu(t *testing.T) {
 // The viewer may choose another seed. But for what is a race, which the anomalies are, it tells the same story, with the same
 // answers to its questions: in few runs another master than the script's is the first to lead.
 func TestOtherSeedsTellTheSameStory(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	n := seedsOf(10, 100)
 	for _, s := range simulations() {

@@ -8,10 +8,12 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes"
 )
 
 func TestFromLogsToASweep(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	file := filepath.Join(t.TempDir(), "incident.scene")
 	status, _, stderr := call("export", "../../scenes/recorded/kudu-3266-recorded", "--to", "scene", "--out", file)
 	require.Equal(t, exitOK, status, stderr)

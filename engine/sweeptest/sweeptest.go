@@ -8,10 +8,19 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"os"
+	"testing"
 )
 
 // Whole reports whether sweeps run whole.
 func Whole() bool { return os.Getenv("TABLETOP_LONG") == "all" }
+
+// SkipInShortRun leaves a sweep to the runs with TABLETOP_LONG. It is for one that takes seconds even as a sample.
+func SkipInShortRun(t testing.TB) {
+	t.Helper()
+	if growth() == 1 {
+		t.Skip("a slow sweep: set TABLETOP_LONG=1")
+	}
+}
 
 // growth is how many times as large as in the short run a sample is.
 func growth() int {

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/check"
+	"tabletop/engine/sweeptest"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -85,6 +86,7 @@ func showsEnd(played *trace.Trace, cause report.Cause, truth []done) bool {
 }
 
 func TestEveryRecordingPlaysToItsRecovery(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	all, ends, quoted := recordings(t), 0, 0
 	require.GreaterOrEqual(t, len(all), 40)
 	for _, dir := range all {

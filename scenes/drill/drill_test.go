@@ -186,6 +186,7 @@ func (known trials) bad(t *testing.T, a drill.Answer, variant string, first uint
 }
 
 func TestAChangeCalledHelpfulHelpsWithOtherSeedsToo(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	runs, others, known := 10, 10, trials{}
 	if sweeptest.Whole() {

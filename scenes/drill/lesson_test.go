@@ -62,6 +62,7 @@ func diagnoses(r *scenes.Run) (fits []string) {
 }
 
 func TestTheChecksOfALessonsIncidentFitOnlyItsCause(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	causesOf := map[string]map[drill.Cause]bool{}
 	for seed := uint64(1); seed <= seeds(); seed++ {
@@ -108,6 +109,7 @@ func TestTheUsefulChangeHelpsInEachIncidentOfTheLessons(t *testing.T) {
 }
 
 func TestNoOtherChangeHelpsWithoutAReason(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	const runs = 20
 	known := trials{}

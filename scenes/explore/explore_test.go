@@ -221,6 +221,7 @@ func TestASearchForWrongAnswersNeedsRequests(t *testing.T) {
 }
 
 func TestTheCountOfOtherSeedsIsThatOfTheFile(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	s := search(t, "sandbox", options("", "split", ""))
 	told := story(t, s, 1)
@@ -239,6 +240,7 @@ func TestTheCountOfOtherSeedsIsThatOfTheFile(t *testing.T) {
 }
 
 func TestAConditionIsFoundBehindTheScenesOwnScript(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	for _, c := range []struct{ scene, find, faults string }{
 		{"challenge-stale-answer", "two-leaders since start", "pause"},

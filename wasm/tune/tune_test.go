@@ -13,6 +13,8 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/sweeptest"
 )
 
 // mazes writes functions whose jumps lead anywhere: into loops, out of several at once, and across each other.
@@ -77,6 +79,7 @@ func printed(t *testing.T, program []byte) []string {
 }
 
 func TestATunedProgramDoesTheSame(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	program := trial(t, "")
 	tuned, err := Program(program)
 	require.NoError(t, err)

@@ -57,6 +57,7 @@ func TestSeedsThatAreCountedTwiceCountOnce(t *testing.T) {
 
 // Step picks a lesson's cures by one run of each.
 func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	for _, sc := range scenes.Outlines() {
 		sampled := sc.ID == "kudu-3266" || sc.ID == "cassandra-17461" || sweeptest.Takes(sc.ID, 12)

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"tabletop/engine/sweeptest"
 	"tabletop/scenes/drill"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
@@ -97,6 +98,7 @@ func TestChecksAreMadeInAnyOrderAndTheCauseIsNamedAtAnyTime(t *testing.T) {
 }
 
 func TestTheUsefulChangeIsNamedAfterAUselessOne(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	for address, want := range map[string]string{
 		"drill&seed=1&cause=pause&node=A&change=restart":                   "What helps: Restart C.",

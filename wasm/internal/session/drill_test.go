@@ -59,6 +59,7 @@ func tellAll(t *testing.T, s *Session, tell func(where, text string)) {
 }
 
 func TestTheDrillsFaultIsToldNowhereUntilItIsRevealed(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	marks := regexp.MustCompile(`(?i).{0,60}(paus|crash|frozen|isolat|\bcut\b|partition|\bsplit\b|slow.disk|\bsync|\bstall|pending write|SIG[A-Z]{4}).{0,60}`)
 	quick := regexp.MustCompile(`(?i)paus|crash|frozen|isolat|cut|partition|split|slow.disk|sync|stall|pending write|sig`)

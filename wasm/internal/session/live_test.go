@@ -203,6 +203,7 @@ func TestARunStopsAtItsLimitAndIsKept(t *testing.T) {
 }
 
 func TestEveryLessonCanBeTakenOverAndResumed(t *testing.T) {
+	sweeptest.SkipInShortRun(t)
 	t.Parallel()
 	for _, sc := range scenes.Catalogue() {
 		if sc.Kind == scenes.Recorded || sc.Sandbox || sc.IsDrill() {
