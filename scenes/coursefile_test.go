@@ -21,7 +21,7 @@ func TestACourseKeepsTheOrderOfItsFile(t *testing.T) {
 func TestTheMistakesOfACourse(t *testing.T) {
 	for text, want := range map[string][]string{
 		"version 1\nlesson hard-soft\nleson raft-electoin\nlesson hard-soft\nlesson sandbox\nkudu-3266\ntitle\nlesson nothing-like-it\nversion 1": {
-			`x:3: unknown key "leson": did you mean lesson? Otherwise want version, title or lesson`,
+			`x:3: unknown key "leson": did you mean lesson? (want version, title or lesson)`,
 			`x:3: unknown lesson "raft-electoin": did you mean raft-election?`,
 			`x:4: hard-soft stands in line 2 already: want each lesson once`,
 			`x:5: sandbox is a sandbox, which has no end: want a lesson or a challenge`,

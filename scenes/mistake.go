@@ -27,7 +27,7 @@ func (m Mistake) whole() string {
 	if m.Nearest == "" || !hasList {
 		return m.Brief()
 	}
-	return m.Brief() + " Otherwise want " + expected
+	return m.Brief() + " (want " + expected + ")"
 }
 
 func (m Mistake) placed(text string) string { return fmt.Sprintf("%s:%d: %s", m.File, m.Line, text) }
@@ -67,7 +67,8 @@ func ErrorLines(err error) (lines []string) {
 	return lines
 }
 
-// WithNearestVerb adds to the refusal of a mistyped command the verb that was probably meant. It leaves other errors alone.
+// WithNearestVerb refuses a mistyped command with the verb that was probably meant, in place of the list of them all.
+// It leaves other errors alone.
 func WithNearestVerb(err error) error {
 	unknown, ok := errors.AsType[*engine.UnknownVerbError](err)
 	if !ok {
@@ -77,7 +78,7 @@ func WithNearestVerb(err error) error {
 	if nearest == "" {
 		return err
 	}
-	return errors.New(Mistake{Text: err.Error(), Nearest: nearest}.whole())
+	return errors.New(Mistake{Text: err.Error(), Nearest: nearest}.Brief())
 }
 
 // IDOf returns the id of the scene that an error of Parse is about, empty if the file has none above its first mistake.

@@ -127,7 +127,7 @@ func TestTheFirstLineOfAnErrorIsTheOneThatParseGives(t *testing.T) {
 		_, body, _ := strings.Cut(string(source), "\n")
 		_, err = Parse("x.scene", []byte("\n"+body))
 		lines := ErrorLines(err)
-		first := regexp.MustCompile(`did you mean \S+\? Otherwise `).ReplaceAllString(lines[0], "")
+		first := regexp.MustCompile(`did you mean \S+\? \((want .*)\)$`).ReplaceAllString(lines[0], "$1")
 		assert.Equal(t, err.Error(), first, path)
 		assert.Empty(t, lines[1:], path)
 	}

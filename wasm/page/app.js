@@ -30,7 +30,7 @@ import { FilesPane } from "./logs/filespane.js";
 import { LogPane } from "./logs/logpane.js";
 import { AddressBar } from "./open/addressbar.js";
 import { Links } from "./open/links.js";
-import { Loader } from "./open/loader.js";
+import { anyLog, Loader } from "./open/loader.js";
 import { Opener } from "./open/opener.js";
 import { scriptedIntent } from "./open/scripted.js";
 import { handToDeck } from "./present/deck.js";
@@ -234,6 +234,6 @@ export function createApp(go, front, extra) {
     await renderer.painted();
   }
 
-  return { start, started: () => started, state, perform, openScene,
+  return { start, started: () => started, state, perform, openScene, anyLog,
     alert: (words) => toast.alert(words) };
 }

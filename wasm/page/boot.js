@@ -3,7 +3,7 @@
 import { $, el } from "./lib/dom.js";
 import { Front } from "./course/front.js";
 import { addFonts, load } from "./load.js";
-import { applyLayout, applyTheme, takeThemeOfAddress } from "./lib/look.js";
+import { applyLayout, applyTheme, chooseTheme, currentTheme, takeThemeOfAddress } from "./lib/look.js";
 import { renderLearn, wantsLearn } from "./lib/learning.js";
 import { listenToDeck } from "./present/deck.js";
 import { watchIdleness } from "./present/idle.js";
@@ -44,19 +44,27 @@ introduceLink();
 const front = new Front();
 addEventListener("hashchange", () => { // the app does this once it runs
   if (app?.started()) return;
-  if (location.hash !== "#log") front.cover(front.wanted());
+  front.cover(front.wanted());
   introduceLink();
 });
 $("sandbox").addEventListener("click", () => {
   $("stage").focus(); // now: by the time the scene is open, the viewer may have moved on to another control
   ready.then(() => app.openScene("sandbox"), () => {});
 });
-$("front-theme").addEventListener("click", () => $("theme").click());
+$("front-theme").addEventListener("click", () => {
+  if (app) {
+    $("theme").click();
+    return;
+  }
+  chooseTheme(currentTheme() === "light" ? "dark" : "light");
+  applyTheme();
+});
 
 // introduceLink tells of the lesson that the address leads to, in place of the one that index.html tells of.
 function introduceLink() {
   const fields = new URLSearchParams(location.hash.slice(1));
-  const name = fields.has("results") ? "Your results" : fields.get("file") ?? fields.get("scene");
+  const place = fields.has("results") ? "Your results" : fields.has("log") && "Your logs";
+  const name = place || (fields.get("file") ?? fields.get("scene"));
   const introduced = $("first").querySelector("h1")?.dataset.scene; // none on a page that was made for its own files
   if (!name || !introduced || name === introduced) return;
   const card = document.querySelector(`[data-story][data-scene="${CSS.escape(name)}"]`);
@@ -81,7 +89,13 @@ async function start() {
     const [{ createApp }] = await Promise.all([code, addFonts(go)]);
     app = createApp(go, front, await extra);
     followWorkerBuild();
-    await app.start(() => viewedFiles(showProgress));
+    const viewed = viewedFiles(showProgress);
+    const opensLogs = await viewed.then(app.anyLog, () => false); // the app tells why files could not be fetched
+    if (opensLogs && whyTheWorkerIsLate()) {
+      showProgress(1, whyTheWorkerIsLate());
+      await waitForWorker();
+    }
+    await app.start(() => viewed);
     performance.mark("interactive");
     opened();
     keepForOffline(document.documentElement.dataset.programs);

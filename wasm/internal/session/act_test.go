@@ -8,11 +8,11 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-func TestAMistypedVerbIsToldTheNearestOneFirst(t *testing.T) {
+func TestAMistypedVerbIsToldTheNearestOne(t *testing.T) {
 	for _, intent := range []string{"command", "act"} {
 		s := opened(t)
-		assert.ErrorContains(t, s.Do(protocol.Intent{Type: intent, Text: "puase A"}),
-			`unknown command "puase": did you mean pause? Otherwise want one of pause, resume,`)
+		assert.EqualError(t, s.Do(protocol.Intent{Type: intent, Text: "puase A"}),
+			`unknown command "puase": did you mean pause?`)
 		assert.ErrorContains(t, s.Do(protocol.Intent{Type: intent, Text: "explode A"}),
 			`unknown command "explode": want one of pause, resume,`)
 	}

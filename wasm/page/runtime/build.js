@@ -25,7 +25,7 @@ export const whyTheWorkerIsLate = () => (workerIsBuilt ? "" : "The reader of log
  */
 export async function waitForSimulator(progress) {
   await pollUntil((status) => {
-    progress(status.percent / 100, `Compiling the simulator: ${status.percent} %. It starts by itself.`);
+    progress(status.percent / 100, `Compiling the simulator: ${status.percent}\u00a0%. It starts by itself.`);
     return status.main;
   });
 }

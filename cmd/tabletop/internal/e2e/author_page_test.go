@@ -94,7 +94,7 @@ func TestATrainersCourse(t *testing.T) {
 	saveInto(t, dir, "my.course", "version 1\nlesson raft-partiton\nlesson my-stale-red\n")
 	status, _, stderr := call(t, "bundle", "--scenes", dir, "--out", out)
 	require.Equal(t, 1, status)
-	assert.Regexp(t, `my.course:2: .*did you mean raft-partition\? Otherwise want .*\n.*my.course:3: .*did you mean my-stale-read\?\n`, stderr)
+	assert.Regexp(t, `my.course:2: .*did you mean raft-partition\? \(want .*\n.*my.course:3: .*did you mean my-stale-read\?\n`, stderr)
 	assert.NoFileExists(t, out+"/index.html")
 
 	course := []string{"raft-partition", "my-stale-read", "why-replicate"}

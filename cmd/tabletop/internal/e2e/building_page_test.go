@@ -29,7 +29,7 @@ exec %q "$@"
 `
 
 // serveWithEmptyCache prepares a server that has to build the page, and returns the folder of its gates.
-func serveWithEmptyCache(t *testing.T) (cmd *exec.Cmd, gates string) {
+func serveWithEmptyCache(t *testing.T, args ...string) (cmd *exec.Cmd, gates string) {
 	if runtime.GOOS != "linux" {
 		t.Skip("it moves the page's cache as Linux does")
 	}
@@ -37,7 +37,7 @@ func serveWithEmptyCache(t *testing.T) (cmd *exec.Cmd, gates string) {
 	require.NoError(t, err)
 	gates = t.TempDir()
 	require.NoError(t, os.WriteFile(filepath.Join(gates, "go"), fmt.Appendf(nil, gatedGo, realGo), 0o700))
-	cmd = command(t, "serve")
+	cmd = command(t, args...)
 	cmd.Env = append(cmd.Environ(),
 		"PATH="+gates+string(os.PathListSeparator)+os.Getenv("PATH"),
 		"XDG_CACHE_HOME="+t.TempDir(),
@@ -48,7 +48,7 @@ func serveWithEmptyCache(t *testing.T) (cmd *exec.Cmd, gates string) {
 func TestTheFrontPageIsReadDuringTheBuildAndComesAliveByItself(t *testing.T) {
 	t.Parallel()
 	browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
-	cmd, gates := serveWithEmptyCache(t)
+	cmd, gates := serveWithEmptyCache(t, "serve")
 	base := serving(t, cmd)
 	answer, err := http.Get(base)
 	require.NoError(t, err)
@@ -60,6 +60,11 @@ func TestTheFrontPageIsReadDuringTheBuildAndComesAliveByItself(t *testing.T) {
 	p.sees("#loading", "Compiling the simulator")
 	p.shot("building-front")
 	require.True(t, p.is(`window.neverReloaded = true`))
+	p.press("#front-theme")
+	p.holds(`document.documentElement.dataset.theme === "light"`)
+	p.press(`#front nav [href="#log"]`)
+	p.sees("#first h1", "Your logs")
+	p.is(`(location.hash = "#course") !== ""`)
 	p.press("#start")
 	p.sees("#loading", "Compiling the simulator")
 
@@ -82,10 +87,15 @@ func TestTheFrontPageIsReadDuringTheBuildAndComesAliveByItself(t *testing.T) {
 func TestAFailedBuildIsShownAndEndsTheCommand(t *testing.T) {
 	t.Parallel()
 	const complaint = "wasm/main_js.go:1:1: <b>syntax</b> error"
-	for program, place := range map[string]string{"wasm": "#loading", "worker": "#alert"} {
-		t.Run(program, func(t *testing.T) {
+	for name, c := range map[string]struct{ args, program, shownIn string }{
+		"simulator": {"serve", "wasm", "#loading"},
+		"talk":      {"serve --scenes " + root + "/docs/talk", "wasm", "#loading"},
+		"worker":    {"serve", "worker", "#alert"},
+		"logs":      {"view " + root + "/scenes/recorded/kudu-3266-recorded", "worker", "#loading"},
+	} {
+		t.Run(name, func(t *testing.T) {
 			browser := context.WithValue(sharedBrowser(t), newcomer{}, true)
-			cmd, gates := serveWithEmptyCache(t)
+			cmd, gates := serveWithEmptyCache(t, strings.Fields(c.args)...)
 			var stderr strings.Builder
 			cmd.Args, cmd.Stderr = append(cmd.Args, "--addr", "127.0.0.1:0"), &stderr
 			stdout, err := cmd.StdoutPipe()
@@ -97,13 +107,13 @@ func TestAFailedBuildIsShownAndEndsTheCommand(t *testing.T) {
 
 			p := person{openTab(t, browser, strings.TrimSpace(base), "", 1280, 720), "mouse"}
 			p.sees("#loading", "Compiling the simulator")
-			if program == "worker" {
+			if c.program == "worker" {
 				saveInto(t, gates, "wasm", "")
-				p.ready()
+				p.until(`document.querySelector("#loading").textContent.includes("reader of logs")`)
 			}
-			saveInto(t, gates, program, complaint+"\n")
-			p.sees(place, complaint)
-			p.shot("building-failed-" + program)
+			saveInto(t, gates, c.program, complaint+"\n")
+			p.sees(c.shownIn, complaint)
+			p.shot("building-failed-" + name)
 			assert.Error(t, cmd.Wait())
 			assert.Equal(t, 1, cmd.ProcessState.ExitCode())
 			assert.Contains(t, stderr.String(), "tabletop: build the wasm: "+complaint+"\n")

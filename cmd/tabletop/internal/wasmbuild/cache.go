@@ -23,7 +23,7 @@ type Builder struct {
 	progress io.Writer
 }
 
-// New returns a builder for the working directory. While it compiles, it tells progress how far it is.
+// New returns a builder for the working directory. While a job is waited for, progress is told how far it is.
 func New(progress io.Writer) *Builder {
 	cache, err := os.UserCacheDir()
 	if err != nil {
@@ -98,12 +98,11 @@ func (b *Builder) start(ctx context.Context, hash string, release func()) (*Job,
 		return nil, fmt.Errorf("take wasm_exec.js from the Go installation: %w", err)
 	}
 	j := newJob(runtime)
+	j.progress, j.began = b.progress, time.Now()
 	ctx, j.cancel = context.WithCancel(ctx)
 	go func() {
 		defer j.cancel()
-		stopReport := report(b.progress, j)
 		err := b.buildIntoCache(ctx, j, dir, tools)
-		stopReport(err)
 		release()
 		j.end(err)
 	}()

@@ -2,7 +2,9 @@ package wasmbuild
 
 import (
 	"context"
+	"io"
 	"sync"
+	"time"
 )
 
 // The two programs that run in the browser. The page fetches the worker only when it needs it.
@@ -15,9 +17,11 @@ const (
 type Job struct {
 	Runtime []byte // wasm_exec.js
 
-	cancel context.CancelFunc
-	ended  chan struct{}
-	ready  map[string]chan struct{} // by file; closed when programs has it
+	progress io.Writer // nil for a build from the cache
+	began    time.Time
+	cancel   context.CancelFunc
+	ended    chan struct{}
+	ready    map[string]chan struct{} // by file; closed when programs has it
 
 	mu       sync.Mutex
 	programs map[string][]byte // gzip
@@ -81,8 +85,11 @@ func (j *Job) Program(ctx context.Context, file string) ([]byte, error) {
 	return program, nil
 }
 
-// Wait waits until the job has ended and left its result in the cache.
+// Wait waits until the job has ended and left its result in the cache. Meanwhile it reports the job's progress.
 func (j *Job) Wait() (Programs, error) {
+	if j.progress != nil {
+		j.report()
+	}
 	<-j.ended
 	return Programs{Main: j.programs[MainFile], Worker: j.programs[WorkerFile], Runtime: j.Runtime}, j.err
 }

@@ -58,37 +58,26 @@ func sizeOfFiles(dir string, names []string) (size int64) {
 	return size
 }
 
-// report says once a second how far a job is, until it is stopped. On a terminal it rewrites one line, so that the
+// report says once a second how far the job is, until it has ended. On a terminal it rewrites one line, so that the
 // page's address stays in sight above it.
-func report(w io.Writer, j *Job) (stop func(err error)) {
-	const rewrittenLine = "\r%-78s"
+func (j *Job) report() {
 	format := "%s\n"
-	if isTerminal(w) {
-		format = rewrittenLine
+	if isTerminal(j.progress) {
+		format = "\r%-78s"
+		defer fmt.Fprintln(j.progress)
 	}
-	began, ticker := time.Now(), time.NewTicker(time.Second)
-	result, stopped := make(chan error), make(chan struct{})
-	go func() {
-		defer close(stopped)
-		defer ticker.Stop()
-		for {
-			select {
-			case <-ticker.C:
-				fmt.Fprintf(w, format, progressLine(j.Status(), time.Since(began)))
-			case err := <-result:
-				if err == nil {
-					fmt.Fprintf(w, format, fmt.Sprintf("built the page in %.0f s", time.Since(began).Seconds()))
-				}
-				if format == rewrittenLine {
-					fmt.Fprintln(w)
-				}
-				return
+	ticker := time.NewTicker(time.Second)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-ticker.C:
+			fmt.Fprintf(j.progress, format, progressLine(j.Status(), time.Since(j.began)))
+		case <-j.ended:
+			if j.err == nil {
+				fmt.Fprintf(j.progress, format, fmt.Sprintf("built the page in %.0f s", time.Since(j.began).Seconds()))
 			}
+			return
 		}
-	}()
-	return func(err error) {
-		result <- err
-		<-stopped
 	}
 }
 
