@@ -36,8 +36,9 @@ func eachWholeInput(t *testing.T, test func(t *testing.T, logs []captured, whole
 func tells(r report.Report, fault report.Cause) bool {
 	cited := func(ref report.Ref) bool { return slices.Contains(fault.Refs, ref) }
 	for _, other := range faultsOf(r) {
-		if other.Kind == fault.Kind || other.Wiped && strings.Contains(fault.Reason, "Wrong destination UUID") ||
-			slices.ContainsFunc(other.Refs, cited) {
+		wiped := other.Wiped || slices.ContainsFunc(other.Parts, func(part report.Cause) bool { return part.Wiped })
+		tellsTheWipe := wiped && strings.Contains(fault.Reason, "Wrong destination UUID")
+		if other.Kind == fault.Kind || tellsTheWipe || slices.ContainsFunc(other.Refs, cited) {
 			return true
 		}
 	}
@@ -67,6 +68,9 @@ func TestACutThatHoldsAFaultIsNotCalledHealthy(t *testing.T) {
 			require.NoError(t, to.UnmarshalText([]byte(n.To)))
 			for range seeds(2) {
 				inside := from.Add(time.Duration(random.Int64N(int64(to.Sub(from)) + 1)))
+				if len(n.Cause.Nodes) == len(whole.Nodes) {
+					inside = from // nobody logs while all are down, so a later cut would hold only a cluster that starts
+				}
 				left := random.IntN(2 * len(logs)) // in half of the cuts a log is missing too
 				var cut []captured
 				for i, c := range logs {
