@@ -85,14 +85,17 @@ func (p *parser) show(l line, text string) error {
 func (p *parser) without(at int, text string) error {
 	for word := range strings.FieldsSeq(text) {
 		omit, ok := map[string]query.Omitted{"timeouts": query.OmitTimeouts, "versions": query.OmitVersions, "ring": query.OmitRing,
-			"votes": query.OmitVotes, "servers": query.OmitServers}[word]
+			"votes": query.OmitVotes, "servers": query.OmitServers, "catalog": query.OmitCatalog}[word]
 		if !ok {
-			return p.errorf(at, "without %q: want timeouts, versions, ring, votes or servers", word)
+			return p.errorf(at, "without %q: want timeouts, versions, ring, votes, servers or catalog", word)
 		}
 		p.scene.omit |= omit
 	}
 	return nil
 }
+
+// Omitted returns what all pictures of the scene leave out.
+func (s *Scene) Omitted() query.Omitted { return s.omit }
 
 // focus returns what a stop shows. The last show line for the variant counts; one that names no node
 // is about the node of the stop's conditions.

@@ -40,19 +40,13 @@ func table() map[string]row {
 	)
 	rows := map[string]row{
 		"engine/trace": {0, nil}, "render/draw": {0, nil}, "assets": {0, nil}, "wasm/tune": {0, nil},
-		"engine/trace/vocab": {1, nil}, "engine/trace/query": {2, nil}, "render/view/internal/legend": {0, nil}, "render/view/internal/paint": {1, nil},
-		"render/view/internal/lanes": {3, nil}, "render/view/internal/kudu": {3, nil}, "render/view/internal/cassandra": {3, nil},
-		"render/view/internal/diagram": {4, nil}, "render/view/internal/plan": {2, nil}, "render/view/internal/panel": {5, nil},
-		"render/view/internal/piece": {3, nil}, "render/view/internal/subject": {4, nil},
-		"render/view/internal/facts":      {6, nil},
-		"render/view/internal/silhouette": {2, nil}, "render/view/internal/narrate": {3, nil}, "render/view/internal/machine": {3, nil}, "render/view/internal/remark": {4, nil}, "render/view/internal/payload": {6, nil},
+		"engine/trace/vocab": {1, nil}, "engine/trace/query": {2, nil},
 
 		"engine/catalog": {4, nil}, "engine/check": {4, []string{porcupine}},
 		"engine/calls/internal/callfile": {1, nil}, "engine/calls/internal/rules": {2, nil}, "engine/calls/internal/infer": {2, nil},
 		"engine/calls/internal/progress": {2, nil}, "engine/calls": {5, nil},
 		"replay/text": {3, nil}, "replay/internal/stamp": {3, nil}, "replay/internal/message": {4, nil}, "replay/internal/jsonscan": {4, nil}, "replay/internal/clean": {3, nil}, "replay/source/unpack": {4, []string{compress, "github.com/mikelolasagasti/xz"}}, "replay/clock": {4, nil},
-		"render/view/internal/master": {6, nil},
-		"render/view/internal/matrix": {4, nil},
+
 		"replay/internal/severity":    {0, nil},
 		"cmd/tabletop/internal/brief": {12, []string{"github.com/mattn/go-runewidth", "github.com/mitchellh/go-wordwrap"}},
 		"replay/internal/ksck":        {0, nil},
@@ -61,7 +55,7 @@ func table() map[string]row {
 
 		// A source yields the regions of replay/text.
 		"replay/source": {5, nil}, "replay/kudu": {5, nil}, "replay/etcd": {5, nil},
-		"replay/cassandra": {5, nil}, "replay/internal/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil}, "render/view": {7, nil},
+		"replay/cassandra": {5, nil}, "replay/internal/hashicorp": {7, nil}, "replay/history": {5, nil}, "replay/report": {5, nil},
 		"cmd/tabletop/internal/letters": {0, []string{image, freetype}},
 		"render/draw/glyph":             {5, []string{image, freetype}}, "render/draw/drawtest": {4, nil},
 
@@ -74,7 +68,7 @@ func table() map[string]row {
 
 		"render/slide": {8, nil}, "render/export": {9, nil}, "render/postmortem": {9, nil}, "replay/formats": {8, nil}, "replay/playback": {6, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
-		"scenes/drill": {8, nil}, "scenes/impact": {0, nil}, "render/view/internal/finding": {6, nil},
+		"scenes/drill": {8, nil}, "scenes/impact": {0, nil},
 
 		"scenes/internal/proofread": {0, nil}, "scenes/internal/glossary": {0, nil}, "scenes/internal/course": {1, nil},
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
@@ -98,6 +92,9 @@ func table() map[string]row {
 	for _, stage := range stages() {
 		rows[stage] = rows["replay"]
 	}
+	for _, step := range viewSteps() {
+		rows[step] = row{7, nil}
+	}
 	return rows
 }
 
@@ -108,6 +105,21 @@ func stages() (all []string) {
 		all = append(all, "replay/internal/"+name)
 	}
 	return append(all, "replay")
+}
+
+// viewSteps are the packages that make a frame, which share a layer. Each may import only those before it.
+func viewSteps() (all []string) {
+	const (
+		tools    = "legend paint piece cassandra "
+		shown    = "shown kudu/content "
+		placed   = "route plan kudu/matrix kudu/layout "
+		worded   = "machine narrate spoken diagram "
+		painting = "board silhouette remark subject panel facts payload finding traffic pointer group kudu lanes"
+	)
+	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting) {
+		all = append(all, "render/view/internal/"+name)
+	}
+	return append(all, "render/view")
 }
 
 const module = "tabletop"
@@ -202,6 +214,10 @@ func TestImportsPointDownwards(t *testing.T) {
 			case slices.Contains(stages(), from) && slices.Contains(stages(), to):
 				if slices.Index(stages(), to) > slices.Index(stages(), from) {
 					found = append(found, fmt.Sprintf("%s imports %s, a later stage", from, to))
+				}
+			case slices.Contains(viewSteps(), from) && slices.Contains(viewSteps(), to):
+				if slices.Index(viewSteps(), to) > slices.Index(viewSteps(), from) {
+					found = append(found, fmt.Sprintf("%s imports %s, a later step of a frame", from, to))
 				}
 			case own && rows[to].layer >= r.layer:
 				found = append(found, fmt.Sprintf("%s (layer %d) imports %s (layer %d): imports point downwards only",

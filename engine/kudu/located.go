@@ -18,7 +18,7 @@ type located struct {
 }
 
 // locationsLimit is how long a client may go by what a master has told it (table_locations_ttl_ms).
-const locationsLimit = 300_000_000
+const locationsLimit = vocab.LocationsLast
 
 // firstStep returns an operation's first request. One on rows goes to a tablet server at once where the client still knows
 // all the tablets that it needs.

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
 )
@@ -29,9 +30,17 @@ func shrunk(size draw.Point, scale float32) draw.Point {
 // rasterized once.
 const scaleSteps = 32
 
-// scaleFor returns the magnification at which a stage has at least a width and a height.
+// margin is the part of a stage's height that stays free on every side.
+const margin = 0.03
+
+func withinMargin(stage draw.Point) draw.Rect {
+	return paint.Inset(draw.Rect{Max: stage}, paint.Ceil(margin*stage.Y))
+}
+
+// scaleFor returns the magnification at which a stage has at least a width and a height within its margin.
 func scaleFor(stage draw.Point, width, height float32) float32 {
-	return max(1, float32(math.Floor(float64(min(stage.X/width, stage.Y/height))*scaleSteps))/scaleSteps)
+	room := withinMargin(stage)
+	return max(1, float32(math.Floor(float64(min(room.Dx()/width, room.Dy()/height))*scaleSteps))/scaleSteps)
 }
 
 // forRoom raises a magnification until labels have the size that the model asks for, as far as a width remains.
@@ -49,15 +58,28 @@ func LearnScale(stage draw.Point) float32 {
 
 // LearnScale is the function LearnScale for this model, whose cluster may need more room or less.
 func (m *Model) LearnScale(stage draw.Point) float32 {
-	const roomyMembers = 4
-	scale := LearnScale(stage)
-	switch {
-	case m.HasTabletServers():
-		scale = m.kuduScale(stage)
-	case len(m.nodesOf(m.cluster(), trace.Master, trace.Member)) > roomyMembers:
+	const roomyMembers, leastWidth = 4, 480
+	scale, cluster := LearnScale(stage), m.cluster()
+	switch members := len(m.nodesOf(cluster, trace.Master, trace.Member)); {
+	case m.isKudu(cluster):
+		servers, tablets := m.serversAndTablets(cluster)
+		least := kudulayout.Least(stage, members, servers, tablets)
+		scale = scaleFor(stage, least.X, least.Y)
+	case members > roomyMembers:
 		scale = min(scale, scaleFor(stage, plan.NarrowWidth, plan.TallHeight))
 	}
-	return m.forRoom(scale, stage, plan.KuduHalfWidth)
+	return m.forRoom(scale, stage, leastWidth)
+}
+
+// BriefLayout lays out the model's Brief on a stage, and returns by how much it is to be magnified. It reports false
+// without one, and for what only the whole picture can draw.
+func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool) {
+	ofTablets := m.Focus.Diagram == query.TabletsDiagram || m.Focus.Tablet != "" && !m.State().HasRing()
+	if m.Brief == nil || ofTablets || m.isKudu(m.cluster()) {
+		return l, 0, false
+	}
+	scale = m.forRoom(scaleFor(stage, plan.BriefWidth, plan.BriefHeight), stage, plan.BriefLeastWidth)
+	return m.layOut(shrunk(stage, scale), choices{cluster: m.cluster(), brief: true}), scale, true
 }
 
 // LearnLayout lays out the picture for the model's focus, at a size that is not magnified.
@@ -67,24 +89,19 @@ func (m *Model) LearnLayout(size draw.Point) Layout {
 
 func (m *Model) layOut(size draw.Point, c choices) Layout {
 	l := Layout{Size: size, Phone: size.X <= paint.PhoneWidth, choices: c}
-	r := plan.Request{
-		Size:     size,
-		Members:  m.nodesOf(c.cluster, trace.Master, trace.Member),
-		Rank:     m.rank,
-		Footnote: c.unfocused || m.Name != "" || m.lens() || m.inOtherClusters(c.cluster) > 0,
+	footnote := c.unfocused || m.Name != "" || m.lens() || m.inOtherClusters(c.cluster) > 0
+	if m.isKudu(c.cluster) {
+		m.layOutKudu(&l, footnote)
+		return l
 	}
-	if m.hasTabletServers(c.cluster) {
-		m.planKudu(&l, r)
-	} else {
-		l.plan = plan.New(m.request(r, c))
-	}
-	l.plan.Without(m.leavesOut)
-	l.list(m.Cursor.Trace())
+	members := m.nodesOf(c.cluster, trace.Master, trace.Member)
+	l.group = plan.New(m.planRequest(plan.Request{Area: withinMargin(size), Members: members, Rank: m.rank, Footnote: footnote}, c))
+	l.listGroup(m.Cursor.Trace())
 	return l
 }
 
-// request chooses the arrangement of a cluster without tablet servers.
-func (m *Model) request(r plan.Request, c choices) plan.Request {
+// planRequest chooses the arrangement of a raft group or a ring.
+func (m *Model) planRequest(r plan.Request, c choices) plan.Request {
 	state, f := m.State(), m.focus()
 	r.Clients, r.Crowd = m.clientsOnStage(c, plan.MostClients)
 	r.Brief = c.brief
@@ -92,6 +109,7 @@ func (m *Model) request(r plan.Request, c choices) plan.Request {
 	case m.showsFinding():
 	case state.HasRing():
 		r.Kind, r.Members = plan.Ring, m.inRingOrder(r.Members)
+		r.WithoutCuts = c.brief && !m.Brief.aboutLink()
 	case c.brief || c.stateless:
 	case f.Diagram == query.ValuesDiagram || f.Diagram == query.NoDiagram && state.HasValues():
 		r.Kind, r.Values = plan.Rows, plan.ValuesAlone
@@ -124,8 +142,9 @@ func (m *Model) cluster() int {
 }
 
 func (m *Model) nodesOf(cluster int, kinds ...trace.NodeKind) []trace.NodeID {
-	elsewhere := func(n trace.NodeID) bool { return m.Cursor.Trace().Node(n).Cluster != cluster }
-	return slices.DeleteFunc(m.State().NodesOf(kinds...), elsewhere)
+	request := m.request()
+	notShown := func(n trace.NodeID) bool { return m.Cursor.Trace().Node(n).Cluster != cluster || request.LeavesOut(n) }
+	return slices.DeleteFunc(m.State().NodesOf(kinds...), notShown)
 }
 
 func (m *Model) inOtherClusters(cluster int) (nodes int) {
@@ -171,23 +190,11 @@ func (m *Model) clientsOnStage(c choices, most int) (clients []trace.NodeID, cro
 	if len(clients) <= most || m.showsFinding() {
 		return clients, 0
 	}
-	for _, n := range []trace.NodeID{m.Selected, m.lastClient()} {
+	request := m.request()
+	for _, n := range []trace.NodeID{m.Selected, request.LastClient(clients)} {
 		if slices.Contains(clients, n) {
 			return []trace.NodeID{n}, len(clients)
 		}
 	}
 	return clients[:1], len(clients)
-}
-
-// leavesOut reports whether the focus is to be drawn without a node, because it names only others of that kind.
-func (m *Model) leavesOut(n trace.NodeID) bool {
-	t, named := m.Cursor.Trace(), m.Focus.Nodes
-	return m.Focus.Only && !slices.Contains(named, n) && slices.ContainsFunc(named, func(o trace.NodeID) bool { return t.Node(o).Kind == t.Node(n).Kind })
-}
-
-func (m *Model) group() trace.GroupID {
-	if m.Group == 0 && len(m.Cursor.Trace().Groups()) > 0 {
-		return 1
-	}
-	return m.Group
 }

@@ -13,7 +13,7 @@ import (
 
 // TestOneOfManyClients: of clients that have no room for a pill each, the one that acted last is on the stage with what it was told.
 func TestOneOfManyClients(t *testing.T) {
-	f := newFixture(3, 17)
+	f := newGroup(3, 17)
 	f.start("A", "B", "C")
 	tr := f.Trace()
 	clients := tr.Nodes()[3:]
@@ -60,7 +60,7 @@ func TestAnInferredPauseSaysSo(t *testing.T) {
 		words string
 		dash  bool
 	}{{trace.Inferred, "Paused, inferred", true}, {trace.Logged, "Paused", false}} {
-		f := newFixture(3, 0)
+		f := newGroup(3, 0)
 		f.start("A", "B", "C")
 		f.lead(1000, "A", 7, "3513", "B", "C")
 		f.Emit(trace.Event{At: 2000, Kind: trace.Pause, Node: f.node["A"], Prov: c.prov, Cause: trace.NoEvent})

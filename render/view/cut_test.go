@@ -59,7 +59,7 @@ func TestFaultyLinks(t *testing.T) {
 		var l draw.List
 		m.Stage(&l, layout)
 		require.Empty(t, drawtest.Unreadable(&l, layout.Size))
-		require.Equal(t, steps[i].off != "", strings.Contains(written(&l), "Cut off"), steps[i].command)
+		require.Equal(t, steps[i].off != "", strings.Contains(written(&l), "cut off"), steps[i].command)
 		m.Mode, m.Selected = view.Belief, tr.Lookup("A")
 		require.NotContains(t, strings.Join(m.Sentences(layout), "\n"), "link", "nobody knows")
 		m.Mode, m.Selected = view.Omniscient, 0
@@ -88,7 +88,7 @@ func TestNotStarted(t *testing.T) {
 		at     trace.Time
 		logged bool
 		words  string
-	}{{0, false, "not started"}, {1000, false, "Crashed"}, {0, true, "Crashed"}} {
+	}{{0, false, "not started"}, {1000, false, "crashed"}, {0, true, "crashed"}} {
 		f := &fixture{Builder: trace.NewBuilder(trace.Header{Origin: trace.Origin{Known: c.logged}}), node: map[string]trace.NodeID{}}
 		f.group = f.Group("")
 		for _, id := range []string{"A", "B", "C"} {
@@ -106,9 +106,9 @@ func TestNotStarted(t *testing.T) {
 		l := view.NewLanes(tr, 1, nil)
 		m.Lanes(&lanes, l, draw.Box(0, 0, 1280, 172), view.Zoom{})
 		absent := c.words == "not started"
-		require.Equal(t, absent, strings.Contains(written(&lanes), c.words))
+		require.Equal(t, absent, strings.Contains(written(&lanes), "not started"))
 		require.Equal(t, !absent, strings.Contains(written(&lanes), "crashed"))
-		require.Equal(t, absent, strings.Contains(strings.Join(l.Sentences(0), "\n"), c.words))
+		require.Equal(t, absent, strings.Contains(strings.Join(l.Sentences(0), "\n"), "not started"))
 		var told []string
 		for e := range trace.EventID(len(tr.Events)) {
 			told = append(told, view.Sentence(tr, e))

@@ -1,7 +1,6 @@
 package view
 
 import (
-	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/diagram"
@@ -10,23 +9,8 @@ import (
 	"tabletop/render/view/internal/subject"
 )
 
-// focus is what is to be looked at. The belief lens has its own diagram.
-func (m *Model) focus() query.Focus {
-	if m.lens() {
-		return query.Focus{Diagram: query.BeliefsDiagram, Nodes: []trace.NodeID{m.Selected}}
-	}
-	return m.Focus
-}
-
 // HasDiagram reports whether the focus asks for the nodes' state, which NewLayout has no room for.
 func (m *Model) HasDiagram() bool { return m.focus().Diagram != query.NoDiagram }
-
-func (m *Model) since() trace.EventID {
-	if m.Since == nil {
-		return trace.NoEvent
-	}
-	return *m.Since
-}
 
 // DiagramText returns the diagram in sentences, for screen readers; nil without one.
 func (m *Model) DiagramText(layout Layout) (lines []string) {
@@ -48,12 +32,12 @@ func (m *Model) DiagramAt(layout Layout, at draw.Point) string {
 		return m.matrixOf(layout).Describe(m.matrixInstant(layout), at)
 	}
 	m.Stage(&draw.List{}, layout)
-	panels := &m.memory().scene.panels
-	thing, found := panels.Under(at)
+	drawn := &m.kept.board
+	thing, found := drawn.Under(at)
 	if !found {
 		return ""
 	}
-	return subject.Describe(panels.State, panels.Group(), thing)
+	return subject.Describe(drawn.State, drawn.Group(), thing)
 }
 
 // LegendEntry says what a mark looks like and what it means.

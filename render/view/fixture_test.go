@@ -13,12 +13,17 @@ type fixture struct {
 	node  map[string]trace.NodeID
 }
 
-func newFixture(masters, clients int) *fixture {
+func newFixture(masters, clients int) *fixture { return fixtureOf(trace.Master, masters, clients) }
+
+// newGroup returns a fixture of a raft group that is not Kudu's.
+func newGroup(members, clients int) *fixture { return fixtureOf(trace.Member, members, clients) }
+
+func fixtureOf(kind trace.NodeKind, masters, clients int) *fixture {
 	f := &fixture{Builder: trace.NewBuilder(trace.Header{Producer: "test"}), node: map[string]trace.NodeID{}}
 	f.group = f.Group("00000000000000000000000000000000")
 	for i := range masters {
 		id := string(rune('A' + i))
-		f.node[id] = f.AddNode(trace.Node{ID: id, Kind: trace.Master})
+		f.node[id] = f.AddNode(trace.Node{ID: id, Kind: kind})
 	}
 	for i := range clients {
 		id := "client"
@@ -136,7 +141,7 @@ func staleLeader() (*fixture, trace.EventID) {
 
 // election is the moment after a leader crashed: B asks for votes, C has granted its own, D and E wait.
 func election(masters int) *fixture {
-	f := newFixture(masters, 1)
+	f := newGroup(masters, 1)
 	ids := []string{"A", "B", "C", "D", "E"}[:masters]
 	f.start(ids...)
 	f.lead(100_000, "A", 2, "17", ids[1:]...)

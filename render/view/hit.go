@@ -13,49 +13,77 @@ type Target struct {
 	Message trace.EventID // its send event, NoEvent for none
 }
 
+// hitRadius is how far from its middle a small thing can be hit.
+const hitRadius = 22
+
 // Hit returns what lies under a point. Targets are at least 44 px wide; of two, the nearer counts.
 func (m *Model) Hit(layout Layout, at draw.Point) Target {
 	layout = m.suited(layout)
-	hit := Target{Message: trace.NoEvent}
-	nearest := float32(1e9)
+	hit, nearest := Target{Message: trace.NoEvent}, float32(1e9)
 	for _, p := range layout.Places {
-		d := paint.Distance(p.At, at)
-		if p.Radius == 0 {
-			area := layout.area(p)
-			more := max(0, hitRadius-(area.Max.Y-area.Min.Y)/2)
-			area.Min.Y, area.Max.Y = area.Min.Y-more, area.Max.Y+more
-			if !area.Contains(at) {
-				continue
-			}
-		} else if d > max(p.Radius+plateOutset, hitRadius) && !layout.OnShelf(p.Node, at) {
-			continue
-		}
-		if d < nearest {
+		if d := paint.Distance(p.At, at); layout.hits(p, at) && d < nearest {
 			hit.Node, nearest = p.Node, d
 		}
 	}
-	if layout.isKudu() && m.Wall && layout.Diagram.Contains(at) { // in logs a click there asks for a tablet's history
+	if layout.kudu != nil && m.Wall && layout.Diagram.Contains(at) { // in logs a click there asks for a tablet's history
 		return Target{Message: trace.NoEvent}
 	}
 	m.Stage(&draw.List{}, layout) // a message stands where the words leave room for it
-	s := &m.memory().scene
-	thing, found := s.panels.Under(at)
-	if found && thing.Kind == query.MessageSubject {
+	if thing, found := m.kept.board.Under(at); found && thing.Kind == query.MessageSubject {
 		return Target{Message: thing.Event}
 	}
-	for _, v := range s.moving {
-		if d := paint.Distance(v.at, at); d <= hitRadius && d < nearest && v.form != broken && (!v.inColumn || s.allMessages()) {
-			hit, nearest = Target{Message: v.send}, d
+	for _, trip := range m.kept.routes.Trips {
+		d := paint.Distance(trip.At, at)
+		if d <= hitRadius && d < nearest && (!trip.Shortcut || m.kept.frame.AllMessages) {
+			hit, nearest = Target{Message: trip.Send}, d
 		}
 	}
 	return hit
 }
 
+func (l *Layout) hits(p Place, at draw.Point) bool {
+	box := l.box(p)
+	if box.Empty() {
+		return paint.Distance(p.At, at) <= max(p.Radius+4, hitRadius)
+	}
+	more := max(0, hitRadius-box.Dy()/2)
+	return draw.Rect{Min: box.Min.Add(0, -more), Max: box.Max.Add(0, more)}.Contains(at)
+}
+
 // OnShelf reports whether a point lies on a master's disk or memory.
 func (l Layout) OnShelf(master trace.NodeID, at draw.Point) bool {
-	if !l.isKudu() || l.plan.NoShelves {
+	if l.kudu == nil {
 		return false
 	}
-	spot := l.plan.Spot(master)
-	return spot != nil && (spot.Disk.Contains(at) || spot.Memory.Contains(at))
+	place := l.kudu.Master(master)
+	return place != nil && (place.Disk.Contains(at) || place.Memory.Contains(at))
+}
+
+// QueuedAt returns the unread message drawn nearest to a point, NoEvent if none is near.
+func (m *Model) QueuedAt(layout Layout, at draw.Point) trace.EventID {
+	m.Stage(&draw.List{}, layout) // a stack stands where the words leave room for it
+	found, nearest := trace.NoEvent, float32(hitRadius)
+	for _, unread := range m.kept.board.Unread {
+		if d := paint.Distance(paint.Centre(unread.Box), at); d < nearest {
+			found, nearest = unread.Send, d
+		}
+	}
+	return found
+}
+
+// LinkAt returns the ends of the link under a point, zeros for none. A link can be hit where its line or its fault is
+// drawn, and between two masters.
+func (m *Model) LinkAt(layout Layout, at draw.Point) (a, b trace.NodeID) {
+	layout = m.suited(layout)
+	m.read(layout)
+	m.place(layout)
+	for _, cut := range m.kept.routes.Cuts {
+		if paint.Distance(cut.At, at) < hitRadius {
+			return cut.A, cut.B
+		}
+	}
+	if layout.kudu != nil {
+		return layout.kudu.LinkAt(at)
+	}
+	return layout.group.LinkAt(at)
 }

@@ -6,7 +6,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/master"
+	kudulayout "tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/plan"
 )
@@ -45,11 +45,12 @@ type Layout struct {
 	Diagram draw.Rect
 
 	choices
-	plan *plan.Plan
-	// index holds where the place of each node stands in Places, counted from 1; the masters come first.
-	index   []int
-	shelves *master.Choice // what the masters show beside tablet servers
-	gliding bool           // the nodes are on their way to their places
+	// One of these two has the places.
+	group *plan.Plan
+	kudu  *kudulayout.Layout
+
+	foot    draw.Rect
+	leftOut int // members that have no place
 }
 
 // choices are what a layout is asked for, apart from what its model says.
@@ -77,24 +78,41 @@ func unfocusedLayout(size draw.Point, t *trace.Trace, c choices) Layout {
 	return m.layOut(size, c)
 }
 
-// suited fills in what a layout could not know without a model, such as which masters are open.
+// suited fills in what a layout could not know without a model.
 func (m *Model) suited(l Layout) Layout {
-	if l.plan != nil && !l.unfocused {
+	if l.Pictured() && !l.unfocused {
 		return l
 	}
 	return m.layOut(l.Size, l.choices)
 }
 
 // Pictured reports whether the layout has been made, which the zero value has not.
-func (l Layout) Pictured() bool { return l.plan != nil }
+func (l Layout) Pictured() bool { return l.group != nil || l.kudu != nil }
 
-// list takes the places from the plan.
-func (l *Layout) list(t *trace.Trace) {
-	l.index = make([]int, len(t.Nodes())+1)
-	for i, s := range l.plan.Spots {
+// listGroup takes the places from the plan of a raft group or a ring.
+func (l *Layout) listGroup(t *trace.Trace) {
+	l.foot, l.leftOut = l.group.Foot, l.group.LeftOut
+	for _, s := range l.group.Spots {
 		l.Places = append(l.Places, Place{Node: s.Node, Kind: t.Node(s.Node).Kind, At: s.At, Radius: s.Radius, Words: sideOf(s)})
-		l.index[s.Node] = i + 1
 		l.Diagram = paint.Union(l.Diagram, paint.Union(s.Panel, s.Values))
+	}
+}
+
+// listKudu takes the places from the layout of a Kudu cluster.
+func (l *Layout) listKudu() {
+	l.foot, l.leftOut = l.kudu.Foot, l.kudu.LeftOut
+	for _, m := range l.kudu.Masters {
+		words := Below
+		if m.Align == draw.Left {
+			words = RightOf
+		}
+		l.Places = append(l.Places, Place{Node: m.Node, Kind: trace.Master, At: m.At, Radius: m.Radius, Words: words})
+	}
+	for _, s := range l.kudu.Servers {
+		l.Places = append(l.Places, Place{Node: s.Node, Kind: trace.TabletServer, At: s.At, Words: Silent})
+	}
+	for _, c := range l.kudu.Clients {
+		l.Places = append(l.Places, Place{Node: c.Node, Kind: trace.Client, At: paint.Centre(c.Name), Words: LeftOf})
 	}
 }
 
@@ -112,47 +130,29 @@ func sideOf(s plan.Spot) Side {
 	return Below
 }
 
-// place returns where a node stands.
-func (l *Layout) place(n trace.NodeID) (Place, bool) {
-	if int(n) >= len(l.index) || l.index[n] == 0 { // a node that joined later has none
-		return Place{}, false
+// box returns the area of a node that is drawn as a box, and an empty one for a round node.
+func (l *Layout) box(p Place) draw.Rect {
+	switch {
+	case l.kudu == nil:
+		return l.group.Spot(p.Node).Box
+	case p.Kind == trace.Master:
+		return l.kudu.Master(p.Node).Box
+	case p.Kind == trace.Client:
+		return l.kudu.Client(p.Node).Box
 	}
-	return l.Places[l.index[n]-1], true
-}
-
-// area returns the box of a client or a tablet server.
-func (l *Layout) area(p Place) draw.Rect { return l.plan.Spot(p.Node).Box }
-
-// bounds returns the rectangle around a node.
-func (l *Layout) bounds(p Place) draw.Rect {
-	if p.Radius == 0 {
-		return paint.Inset(l.area(p), -4)
-	}
-	return paint.Inset(draw.Rect{Min: p.At, Max: p.At}, -p.Radius-2)
+	return l.kudu.Server(p.Node).Box
 }
 
 // Glide returns a layout with its nodes a part of the way from where another layout has them, so that nobody loses track of
 // them when the subject changes. Their state is drawn once they have arrived.
 func (l Layout) Glide(from Layout, part float32) Layout {
-	if l.plan == nil || from.plan == nil || l.isKudu() || part >= 1 {
+	if l.group == nil || from.group == nil || part >= 1 {
 		return l
 	}
-	if !slices.ContainsFunc(l.plan.Spots, func(s plan.Spot) bool { was := from.plan.Spot(s.Node); return was != nil && was.At != s.At }) {
-		return l
-	}
-	p := *l.plan
-	p.Spots, l.Places, l.plan, l.gliding = slices.Clone(p.Spots), slices.Clone(l.Places), &p, true
-	part = part * part * (3 - 2*part)
-	for i := range p.Spots {
-		s := &p.Spots[i]
-		was := from.plan.Spot(s.Node)
-		if was == nil {
-			continue
-		}
-		if s.At, s.Radius = paint.Between(was.At, s.At, part), was.Radius+(s.Radius-was.Radius)*part; s.Radius == 0 {
-			s.Box = draw.Rect{Min: paint.Between(was.Box.Min, s.Box.Min, part), Max: paint.Between(was.Box.Max, s.Box.Max, part)}
-		}
-		l.Places[i].At, l.Places[i].Radius = s.At, paint.Round(s.Radius)
+	l.group = l.group.Glide(from.group, part)
+	l.Places = slices.Clone(l.Places)
+	for i, s := range l.group.Spots {
+		l.Places[i].At, l.Places[i].Radius = s.At, s.Radius
 	}
 	return l
 }

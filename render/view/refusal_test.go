@@ -13,10 +13,10 @@ import (
 
 func TestAClientSaysAnErrorInWholeWords(t *testing.T) {
 	for name, want := range map[string]string{
-		"REPLICATION_FACTOR_TOO_HIGH":     "Too few servers.",
-		"EVEN_REPLICATION_FACTOR":         "An even number of replicas.",
-		"TOO_MANY_TABLETS":                "Too many tablets.",
-		"CATALOG_MANAGER_NOT_INITIALIZED": "The master is not ready.",
+		"REPLICATION_FACTOR_TOO_HIGH":     "too few servers",
+		"EVEN_REPLICATION_FACTOR":         "an even number of replicas",
+		"TOO_MANY_TABLETS":                "too many tablets",
+		"CATALOG_MANAGER_NOT_INITIALIZED": "the master is not ready",
 	} {
 		f := newFixture(3, 1)
 		f.start("A", "B", "C")

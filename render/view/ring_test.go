@@ -16,7 +16,7 @@ import (
 func TestARingFitsItsStage(t *testing.T) {
 	for members := 4; members <= 8; members++ {
 		for clients := range 2 {
-			f := newFixture(members, clients)
+			f := newGroup(members, clients)
 			var all []string
 			for i := range members {
 				all = append(all, string(rune('A'+i)))

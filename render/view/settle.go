@@ -13,9 +13,9 @@ func (m *Model) Settle() {
 	switch {
 	case to == trace.NoEvent:
 		to = query.Started(t)
-	case to == m.about() && m.At == t.TimeOf(to):
+	case to == orNone(m.About) && m.At == t.TimeOf(to):
 		to = afterReport(t, to-m.Focus.Moved)
-		if to == m.about() {
+		if to == orNone(m.About) {
 			return
 		}
 		if m.Focus.Moved != 0 {

@@ -15,7 +15,7 @@ import (
 // throng is five masters, led by A in term 7, and a client with so many messages under way at 20 ms, the first of them
 // from a leader of term 6.
 func throng(messages int) *fixture {
-	f := newFixture(5, 1)
+	f := newGroup(5, 1)
 	ids := []string{"A", "B", "C", "D", "E", "client"}
 	f.start(ids[:5]...)
 	f.lead(1000, "A", 7, "3513", ids[1:5]...)

@@ -39,7 +39,7 @@ func TestALeaderIsStaleOnlyOnceALaterOneWasElected(t *testing.T) {
 	tr := f.Trace()
 	for at, stale := range map[trace.Time]bool{2e6: false, 4e6: true, 6e6: true} {
 		stage, _ := wordsAt(tr, at, view.Model{})
-		assert.Equal(t, stale, strings.Contains(stage, "STALE"), "stage at %d", at)
+		assert.Equal(t, stale, strings.Contains(stage, "stale"), "stage at %d", at)
 		interval, _ := view.NewLanes(tr, 1, nil).At(f.node["A"], at)
 		assert.Equal(t, stale, interval.Stale, "lanes at %d", at)
 	}
@@ -53,14 +53,14 @@ func TestAnAnswerIsShownWithItsOwnRequest(t *testing.T) {
 	wrong := f.event(3e6, trace.Return, "client", "B", "NotFound", 0, open)
 	f.event(3e6, trace.Invoke, "client", "", "open v", 0, trace.NoEvent)
 	f.event(6e6, trace.Return, "client", "A", "OK", 0, create)
-	for at, words := range map[trace.Time]string{2.5e6: "open u", 3e6: "“No u here.”\nWrong answer", 4e6: "open v", 6e6: "t is created."} {
+	for at, words := range map[trace.Time]string{2.5e6: "open u", 3e6: "Wrong answer:\n“there is no u”", 4e6: "open v", 6e6: "t created"} {
 		stage, _ := wordsAt(f.Trace(), at, view.Model{Illegal: map[trace.EventID]bool{wrong: true}})
 		assert.Contains(t, stage, words)
 	}
 }
 
 func TestStageAndLanesGiveOneNumberForWhatStillLasts(t *testing.T) {
-	f := newFixture(3, 0)
+	f := newGroup(3, 0)
 	f.start("A", "B", "C")
 	f.event(1e6, trace.Command, "", "", "split A", 0, trace.NoEvent)
 	f.process(2e6, trace.Pause, "B")
@@ -74,7 +74,7 @@ func TestStageAndLanesGiveOneNumberForWhatStillLasts(t *testing.T) {
 }
 
 func TestLogsAreEmptyBeforeTheNodesStart(t *testing.T) {
-	f := newFixture(3, 0)
+	f := newGroup(3, 0)
 	f.lead(100, "A", 1, "1", "B", "C")
 	stage, _ := wordsAt(f.Trace(), 0, view.Model{Focus: query.Focus{Diagram: query.LogDiagram}})
 	assert.Contains(t, stage, "its log is empty")
@@ -82,7 +82,7 @@ func TestLogsAreEmptyBeforeTheNodesStart(t *testing.T) {
 }
 
 func TestEntriesOfOneTermAndIndexKeepTheirOwnCommands(t *testing.T) {
-	f := newFixture(2, 0)
+	f := newGroup(2, 0)
 	f.start("A", "B")
 	for i, node := range []string{"A", "B"} {
 		entry := trace.Event{At: 10, Kind: trace.Append, Node: f.node[node], Group: f.group, Index: 1, Term: 1, Prov: trace.Inferred, Cause: trace.NoEvent}

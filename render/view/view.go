@@ -1,6 +1,13 @@
 // Package view turns an instant of a trace into a display list: the nodes with their state and their messages on the
 // stage, the space-time lanes, and the same content as text for screen readers. It also says what lies under a point.
 //
+// A frame is made in three steps, and each depends only on those before it:
+//
+//	               for every system   a raft group or a ring   Kudu
+//	what is shown  shown                                       kudu/content
+//	where it goes  route              plan                     kudu/layout
+//	its painting   traffic, pointer   group                    kudu
+//
 // It never changes a trace, keeps no state between frames, reads no clock and knows no renderer: equal arguments give
 // equal lists.
 //
@@ -15,10 +22,14 @@ package view
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/draw"
 	"tabletop/render/player"
-	"tabletop/render/view/internal/matrix"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/matrix"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/pointer"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
 )
 
 // Mode says whose view is drawn.
@@ -37,9 +48,11 @@ type Model struct {
 	At trace.Time
 	// Group is the raft group whose roles and terms are drawn; 0 means the first.
 	Group trace.GroupID
-	// Selected is the node with the focus ring, 0 for none.
+	// Selected is the node that the viewer has picked, 0 for none.
 	Selected trace.NodeID
-	// Inspected is the send of the message with a ring around it, nil for none.
+	// Opened is the master whose log the viewer has opened, 0 for none.
+	Opened trace.NodeID
+	// Inspected is the send of the message that the viewer has picked, nil for none.
 	Inspected *trace.EventID
 	Mode      Mode
 	// Focus is what to look at.
@@ -60,8 +73,8 @@ type Model struct {
 	ActiveClientsOnly bool
 	// AllMessages also draws the messages that a learner is spared, such as heartbeats.
 	AllMessages bool
-	// LeastLabel is the smallest size of text on the stage, for a picture that a room is to read. Nothing is dimmed then,
-	// and what has no room is left out unless it is a subject. With 0 the stage's size decides.
+	// LeastLabel is the smallest size of text on the stage, for a picture that a room is to read. What has no room is
+	// then left out unless it is a subject. With 0 the stage's size decides.
 	LeastLabel float32
 	// Name stands below the picture where two stages are drawn beside each other, or where the trace leaves something out.
 	Name string
@@ -95,10 +108,18 @@ type Model struct {
 
 // kept is what a frame leaves to the next one: buffers, and an index of the trace. Neither changes what is drawn.
 type kept struct {
-	matrix *matrix.Matrix
-	scene  scene
-	pen    paint.Pen
-	index  query.Index
+	index   query.Index
+	history shown.History
+
+	stage   []trace.NodeID
+	flights []shown.Flight
+	frame   shown.Frame
+	world   content.World
+	matrix  *matrix.Matrix
+	routes  route.Routes
+	pen     paint.Pen
+	board   board.Board
+	marks   []pointer.Mark
 }
 
 // memory returns the room that earlier frames made.
@@ -118,12 +139,54 @@ func (m *Model) showsFinding() bool { return m.Focus.Omit&query.OmitState != 0 &
 // RoomLabel is the part of a screen's or a slide's height that a label needs to be read from the last row.
 const RoomLabel = 0.0281
 
-// Stage draws the stage into a list.
-func (m *Model) Stage(l *draw.List, layout Layout) {
-	s, p := m.scene(layout), &m.memory().pen
-	p.Reset(l, layout.Size)
-	s.draw(p)
-}
-
 // State returns the trace at the cursor, to be asked about logs, members and beliefs.
 func (m *Model) State() query.State { return m.memory().index.At(m.Cursor) }
+
+// request returns what is to be shown, but for the flights.
+func (m *Model) request() shown.Request {
+	history := &m.memory().history
+	history.Follow(m.Cursor.Trace())
+	r := shown.Request{
+		State:         m.State(),
+		History:       history,
+		At:            m.At,
+		Group:         m.group(),
+		Focus:         m.Focus,
+		About:         orNone(m.About),
+		Since:         orNone(m.Since),
+		Inspected:     orNone(m.Inspected),
+		Selected:      m.Selected,
+		Lens:          m.lens(),
+		Illegal:       m.Illegal,
+		Logged:        m.Wall,
+		AllMessages:   m.AllMessages,
+		ReducedMotion: m.ReducedMotion,
+	}
+	r.Logged = r.Logged || r.State.Logged()
+	if m.HasTabletServers() {
+		r.Rerank = content.Rerank
+	}
+	return r
+}
+
+func orNone(e *trace.EventID) trace.EventID {
+	if e == nil {
+		return trace.NoEvent
+	}
+	return *e
+}
+
+func (m *Model) group() trace.GroupID {
+	if m.Group == 0 && len(m.Cursor.Trace().Groups()) > 0 {
+		return 1
+	}
+	return m.Group
+}
+
+// focus is what is to be looked at. The belief lens has its own diagram.
+func (m *Model) focus() query.Focus {
+	if m.lens() {
+		return query.Focus{Diagram: query.BeliefsDiagram, Nodes: []trace.NodeID{m.Selected}}
+	}
+	return m.Focus
+}

@@ -221,10 +221,10 @@ func TestHit(t *testing.T) {
 	for _, p := range layout.Places {
 		require.Equal(t, p.Node, m.Hit(layout, p.At).Node)
 	}
-	require.Equal(t, view.Target{Message: trace.NoEvent}, m.Hit(layout, draw.Point{X: 600, Y: 30}))
+	require.Equal(t, view.Target{Message: trace.NoEvent}, m.Hit(layout, draw.Point{X: 800, Y: 20}))
 	var l draw.List
 	m.Stage(&l, layout)
-	label := slices.IndexFunc(l.Ops, func(op draw.Op) bool { return op.String == "heartbeat" })
+	label := slices.IndexFunc(l.Ops, func(op draw.Op) bool { return op.String == "I lead term 4" })
 	hit := m.Hit(layout, l.Ops[label].At)
 	require.Equal(t, trace.Heartbeat, tr.Events[hit.Message].Kind)
 	require.Zero(t, hit.Node)

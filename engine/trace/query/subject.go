@@ -91,6 +91,7 @@ const (
 	OmitIdleServers                     // tablet servers that have no logs, unless the focus is about them
 	OmitVotes                           // the messages of elections, unless a stop is about them
 	OmitServers                         // all tablet servers
+	OmitCatalog                         // all that is Kudu's: the masters are drawn as the members of any raft group
 )
 
 // Started returns the event by which the processes of a simulation have started, NoEvent if it does not begin with that.

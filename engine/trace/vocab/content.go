@@ -75,3 +75,6 @@ func ChangesTable(name string) bool {
 	verb, _, _ := strings.Cut(name, " ")
 	return verb == "create" || verb == "delete" || verb == "rename" || verb == "alter"
 }
+
+// LocationsLast is how long a client goes by the tablet locations that a master has told it (table_locations_ttl_ms).
+const LocationsLast = 300_000_000

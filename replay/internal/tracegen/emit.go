@@ -336,7 +336,7 @@ func (n *emitter) votes(i int, f *timeline.Fact, e trace.Event) {
 	}
 	if f.Statement.Pre && f.Statement.Won {
 		e.Kind = trace.Note
-		n.emit(f, e, "would vote for "+n.name(f.Peer)+" in term "+format.Number(term))
+		n.emit(f, e, vocab.PreVoteNote(n.name(f.Peer), term))
 	} else {
 		n.emit(f, e, n.said(f))
 	}

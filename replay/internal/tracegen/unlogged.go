@@ -101,7 +101,7 @@ func (n *emitter) expectAbsences(all []cause.Absence) {
 func (n *emitter) expectWipes() {
 	for server, p := range roster.ByNode(n.roster.Nodes) {
 		for _, wipe := range n.known.Wipes(server) {
-			n.expectNote(server, wipe.At, "has a new UUID, so its disk was empty", func() {
+			n.expectNote(server, wipe.At, vocab.NewUUIDNote, func() {
 				for _, id := range p.FormerIDs {
 					if id == wipe.ID {
 						break

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
@@ -103,7 +104,7 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 			var list draw.List
 			n.session.Display.Draw(&list)
 			leastSize, most := float32(16), 15
-			if len(sc.Servers) > 0 { // the whole cluster stays in sight: its names and headings alone are 12
+			if sc.System == "kudu" && sc.Omitted()&query.OmitCatalog == 0 { // the whole cluster stays in sight
 				leastSize, most = 15, 27
 			}
 			var labels [2][]string
@@ -114,7 +115,9 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 				assert.GreaterOrEqual(t, op.Text.Size, leastSize, "%s %s: %s", sc.ID, change.ID, op.String)
 				assert.NotContains(t, op.String, "…", "%s %s", sc.ID, change.ID)
 				side := int(op.At.X / 640)
-				labels[side] = append(labels[side], op.String)
+				if !slices.Contains(labels[side], op.String) { // the masters show the same
+					labels[side] = append(labels[side], op.String)
+				}
 			}
 			for _, side := range labels {
 				require.NotEmpty(t, side)

@@ -124,11 +124,11 @@ func TestACheckDrawsOnlyTheNodesAndWhatItHasFound(t *testing.T) {
 		s.Display.Draw(&l)
 		var words []string
 		for _, op := range l.Ops {
-			if op.String != "" {
+			if op.String != "" && op.String != "?" { // which stands in each disk and memory
 				words = append(words, op.String)
 			}
 		}
-		assert.Equal(t, append([]string{"A", "B", "C", "Client"}, found...), words)
+		assert.Equal(t, append([]string{"A", "B", "C", "masters", "disk", "memory", "Client"}, found...), words)
 		assert.Len(t, s.Display.DiagramText(), len(found))
 	}
 }

@@ -16,6 +16,7 @@ import (
 // attention is what the viewer has asked to look at, in place of what the stops say.
 type attention struct {
 	chosen     *query.Show // nil: follow the lesson
+	opened     bool        // the selected master was clicked on its disk or its memory
 	selectedAt int         // the stop at which the selected node was selected; at any other the stop's own subject counts
 }
 
@@ -38,7 +39,8 @@ func (d *Display) chooseDiagram(text string) error {
 	return nil
 }
 
-func (d *Display) selectNode(id string) error {
+// selectNode selects a node, or none. With open a master also shows its log.
+func (d *Display) selectNode(id string, open bool) error {
 	if id == "" {
 		d.model.Selected, d.model.Mode = 0, view.Omniscient
 		return nil
@@ -52,7 +54,7 @@ func (d *Display) selectNode(id string) error {
 		}
 		return fmt.Errorf("unknown node %q; valid: %s", id, strings.Join(ids, ", "))
 	}
-	d.model.Selected, d.selectedAt = n, d.player.StopInSight()
+	d.model.Selected, d.selectedAt, d.opened = n, d.player.StopInSight(), open
 	return nil
 }
 
@@ -83,7 +85,8 @@ func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.Ev
 	case run.growing() && run.Stops[n-1].Line == 0: // taken over: the diagram stays, and follows the leader
 		for _, stop := range slices.Backward(run.Stops[:n]) {
 			if stop.Line != 0 {
-				if f = stop.Focus(); f.Diagram == query.BeliefsDiagram { // they were one node's, at one moment
+				f = stop.Focus()
+				if f.Diagram == query.BeliefsDiagram && !showsCatalog(run) { // they were one node's, at one moment
 					if f.Diagram = query.LogDiagram; vocab.TraitsOf(run.Trace).Ring {
 						f.Diagram = query.RingDiagram
 					}
@@ -98,6 +101,11 @@ func lessonFocus(run *runData, p *player.Player) (f query.Focus, since *trace.Ev
 	return run.Stops[n-1].Focus(), since
 }
 
+// showsCatalog reports whether a run is drawn as Kudu, whose masters show their disks and memories by themselves.
+func showsCatalog(run *runData) bool {
+	return vocab.TraitsOf(run.Trace).Catalog && run.Scene.Omitted()&query.OmitCatalog == 0
+}
+
 // selection returns the node that was selected at this stop, 0 for none.
 func (d *Display) selection() trace.NodeID {
 	if d.selectedAt != d.player.StopInSight() {
@@ -110,6 +118,7 @@ func (d *Display) selection() trace.NodeID {
 func (d *Display) look(p *pane) {
 	run := p.run
 	f, since := lessonFocus(run, p.player)
+	f.Omit |= run.Scene.Omitted() & query.OmitCatalog        // also where there is no stop to say so
 	if run.Scene.Sandbox && vocab.TraitsOf(run.Trace).Ring { // it has no stops to ask for its picture
 		f.Diagram = query.RingDiagram
 	}

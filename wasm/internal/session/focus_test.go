@@ -111,9 +111,8 @@ func TestManyTabletsAreCounted(t *testing.T) {
 }
 
 func TestALogEntryTellsItsTermUnderThePointer(t *testing.T) {
-	v := lesson(t, "kudu-3266", "")
-	v.stop(8)
-	v.do(protocol.Intent{Type: "show", Text: "log"})
+	v := lesson(t, "raft-partition", "")
+	v.stop(6)
 	var told []string
 	for x := float32(380); x < 860; x += 10 {
 		told = append(told, v.Display.Hit(x, v.State().Nodes[2].Y).Text)

@@ -64,7 +64,7 @@ func TestMessagesAndLinksCanBeHit(t *testing.T) {
 		inLanes = inLanes || v.Display.LaneMessage(x, 585) > 0
 	}
 	assert.True(t, inLanes)
-	assert.True(t, hits[protocol.Target{Node: "A", Peer: "C"}])
+	assert.True(t, hits[protocol.Target{Node: "A", Peer: "B"}])
 	queued := map[bool]bool{}
 	for _, m := range v.Display.Messages() {
 		queued[m.Queued] = queued[m.Queued] || hits[protocol.Target{Message: m.ID}]

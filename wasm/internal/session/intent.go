@@ -61,7 +61,7 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"inspect": (*Session).inspect,
 		"motion":  (*Session).motion,
 		"zoom":    func(s *Session, x protocol.Intent) error { return s.Display.magnify(x) },
-		"select":  func(s *Session, x protocol.Intent) error { return s.Display.selectNode(x.Node) },
+		"select":  func(s *Session, x protocol.Intent) error { return s.Display.selectNode(x.Node, x.On) },
 		"show":    func(s *Session, x protocol.Intent) error { return s.Display.chooseDiagram(x.Text) },
 		"belief":  func(s *Session, x protocol.Intent) error { s.Display.showBelief(x.On); return nil },
 		"marks":   func(s *Session, x protocol.Intent) error { s.Display.showMarks(x.On); return nil },

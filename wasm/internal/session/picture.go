@@ -65,21 +65,14 @@ func (d *Display) pictureModel(p *pane) *view.Model {
 	p.picture.model = p.model
 	m, n := &p.picture.model, p.player.StopInSight()
 	m.AllMessages, m.LeastLabel = !d.learning(), d.leastLabel
-	m.Brief = d.brief
-	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
-	if m.HasTabletServers() && m.Mode != view.Belief { // a click opens a master until the next stop, and closes no other
-		if d.selection() == 0 {
-			m.Selected = 0
-		}
-		if d.chosen == nil {
-			m.Focus, _ = lessonFocus(p.run, p.player)
-		}
+	if d.half.paired {
+		m.Brief = d.brief
 	}
-	if p.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
+	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
+	if showsCatalog(p.run) || m.HasTabletServers() {
+		d.lookAtKudu(p, m)
+	} else if p.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
-		if len(m.State().NodesOf(trace.TabletServer)) > 0 {
-			m.Focus.Diagram = query.MapDiagram
-		}
 	}
 	if b, _ := p.player.Branch(); n > 0 && !p.run.growing() {
 		m.About = &b.Stops[n-1]
@@ -90,14 +83,30 @@ func (d *Display) pictureModel(p *pane) *view.Model {
 		moveToStop(m, p.run, stop)
 		m.Focus.Subjects, m.Since = nil, m.About
 	}
-	if d.learning() && d.brief == nil && p.picture.recalled == 0 && p.restsAtRace() { // the racers are what there is to see
-		m.Brief = view.NewBrief(m.Focus)
-	}
 	byStops := d.learning() || d.player.Unit() == player.UnitStop
 	if byStops && !p.run.growing() && !p.run.Scene.Sandbox {
 		m.Settle()
 	}
 	return m
+}
+
+// lookAtKudu leaves a Kudu picture its stop's focus, whatever is selected. A click opens a master's log until the next stop.
+func (d *Display) lookAtKudu(p *pane, m *view.Model) {
+	if m.Mode != view.Belief && d.selection() == 0 {
+		m.Selected = 0
+	}
+	if d.opened {
+		m.Opened = d.selection()
+	}
+	if d.chosen != nil {
+		return
+	}
+	if m.Mode != view.Belief {
+		m.Focus, _ = lessonFocus(p.run, p.player)
+	}
+	if p.run.Scene.Sandbox && m.Focus.Diagram == query.NoDiagram && m.HasTabletServers() {
+		m.Focus.Diagram = query.MapDiagram
+	}
 }
 
 // stopOfStory returns, while a lesson stands at its opening, the last of the stops that its story tells instead.
@@ -107,11 +116,6 @@ func (p *pane) stopOfStory() int {
 		return 0
 	}
 	return p.run.Path()[0] - 1
-}
-
-func (p *pane) restsAtRace() bool {
-	d, stop := p.run.Decision()
-	return d != nil && d.Race && !p.run.growing() && !p.player.Moving() && p.player.StopNumber() == stop && p.player.StopInSight() == stop
 }
 
 // Recall draws a stop, wherever the player stands. With 0 the picture follows the player again.

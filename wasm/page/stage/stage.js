@@ -71,7 +71,7 @@ export class Stage {
     if (message) return this.inspect(message);
     if (!node && this.closesMenu) return; // the node's diagram, which the menu has covered, stays
     if (!node && learning() && !this.simulator.query("place").selected) this.toast.say("Nothing is there. Click a node, a link or a message.");
-    this.act({ type: "select", node: peer ? "" : node });
+    this.act({ type: "select", node: peer ? "" : node, on: Boolean(shelf) });
     this.menu.close();
     if (node && !shelf) this.actions.open({ node, peer }, { x: event.clientX, y: event.clientY });
   }

@@ -1,6 +1,7 @@
 package course
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -38,8 +39,8 @@ func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
 		{"default", 5, "M2", trace.Memory, "replicas/*", "1 ts-1"},
 		{"default", 8, "M2", trace.Memory, "replicas/*", "lost"},
 		{"default", 8, "M1", trace.Memory, "replicas/*", "1 ?"},
-		{"default", 10, "M1", trace.Disk, "table/*", "purchases v1 1"},
-		{"default", 10, "M2", trace.Disk, "table/*", "orders v0 1"},
+		{"default", 10, "M1", trace.Disk, "table/*", "purchases v1"},
+		{"default", 10, "M2", trace.Disk, "table/*", "orders v0"},
 		{"full-report", 9, "M1", trace.Memory, "replicas/*", "1 ts-1"},
 		{"persist-tservers", 9, "M1", trace.Disk, "server/*", "ts-1 ts-2 ts-3"},
 		{"default", 9, "M1", trace.Disk, "server/*", "no servers"},
@@ -50,16 +51,15 @@ func TestTwoMastersShowWhoKnewTheLeader(t *testing.T) {
 	}
 }
 
-func TestAClickOpensAMasterAndMovesNoNode(t *testing.T) {
+func TestAClickOpensAMastersLogAndMovesNoNode(t *testing.T) {
 	l := lessonNamed(t, "kudu-server-dies")
 	m := l.toStop(l.model(), 1)
 	before := pictureOf(m, desktop)
-	m.Selected = l.Story.Trace.Lookup("M2")
-	m.Focus.Nodes = []trace.NodeID{m.Selected}
+	m.Opened = l.Story.Trace.Lookup("M2")
 	after := pictureOf(m, desktop)
 	assert.Equal(t, before.Places, after.Places)
-	assert.Equal(t, 1, strings.Count(strings.Join(before.words(), " "), "ts-2"))
-	assert.Greater(t, strings.Count(strings.Join(after.words(), " "), "ts-2"), 1)
+	assert.NotContains(t, before.words(), "log")
+	assert.Contains(t, after.words(), "log")
 }
 
 func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
@@ -72,21 +72,31 @@ func TestAReportTravelsFromItsServerIntoTheMemory(t *testing.T) {
 	require.Len(t, early, 1)
 	require.Len(t, late, 1)
 	assert.Greater(t, early[0].X, memory.Max.X+100)
-	assert.True(t, memory.Contains(late[0]))
+	assert.True(t, memory.Contains(late[0].Add(0, -16)), "the card above the words")
 }
 
-func TestRowsThatAreNotYetAppliedAreDashed(t *testing.T) {
-	l := lessonNamed(t, "kudu-basics")
-	for stop, wantDashed := range map[int]int{7: 10, 10: 0} {
-		var rows, dashed int
-		for _, op := range pictureOf(l.toStop(l.model(), stop), desktop).Ops {
-			if op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.Ink {
-				rows++
-				dashed += min(1, int(op.Style.Dash.On))
-			}
+// rows counts the rows on all replicas, and those of them that are dashed.
+func (p *picture) rows() (all, dashed int) {
+	for _, op := range p.Ops {
+		if op.Kind == draw.PolylineOp && op.Style.Stroke.Token == draw.Ink {
+			all++
+			dashed += min(1, int(op.Style.Dash.On))
 		}
-		assert.Equal(t, []int{30, wantDashed}, []int{rows, dashed}, "ten rows on three servers, stop %d", stop)
 	}
+	return all, dashed
+}
+
+func TestRowsAreDashedUntilTheyAreCommittedAndSolidOnceTheClientIsTold(t *testing.T) {
+	l := lessonNamed(t, "kudu-basics")
+	m, mostDashed := l.toStop(l.model(), 7), 0
+	all, dashed := pictureOf(m, desktop).rows()
+	assert.Equal(t, []int{30, 0}, []int{all, dashed}, "ten rows on three servers")
+	for e := l.Story.Stops[5].Event; e < l.Story.Stops[6].Event; e++ {
+		seek(m, e)
+		_, dashed := pictureOf(m, desktop).rows()
+		mostDashed = max(mostDashed, dashed)
+	}
+	assert.Positive(t, mostDashed)
 }
 
 func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
@@ -94,7 +104,9 @@ func TestAStopWithTabletServersHasFewLabelsAndNoErrorCode(t *testing.T) {
 		m := l.model()
 		for i := 0; i < len(l.Story.Stops) && len(l.Run.Scene.Servers) > 0 && !l.Run.Scene.Unlisted; i++ {
 			labels := pictureOf(l.toStop(m, i+1), desktop).wordsWhere(func(op draw.Op) bool { return len(op.String) > 1 })
-			assert.LessOrEqual(t, len(labels), 33, "%s, stop %d", l.name(), i+1)
+			slices.Sort(labels)
+			labels = slices.Compact(labels) // the masters show the same
+			assert.LessOrEqual(t, len(labels), 29, "%s, stop %d", l.name(), i+1)
 			assert.NotRegexp(t, `[A-Z]_[A-Z]|[a-z][A-Z]`, strings.Join(labels, " "), "%s, stop %d", l.name(), i+1)
 		}
 	}
@@ -112,5 +124,5 @@ func TestAPartitionIsMarkedOnItsLinksAndCrossesNoMemory(t *testing.T) {
 	require.Empty(t, unmarked(m, desktop))
 
 	marks := m.Marked(pictureOf(m, desktop).Layout)
-	assert.Less(t, marks[0].Box.Max.X, marks[1].Box.Min.X)
+	assert.Greater(t, marks[0].Box.Min.X, marks[1].Box.Max.X)
 }

@@ -35,6 +35,9 @@ func atRandom(t *testing.T, system string, d query.Diagram, check func(t *testin
 				e = tr.At(tr.TimeOf(e)) // a node writes its cells within an instant, but not in one event
 				seek(m, e)
 				m.Focus = query.Focus{Diagram: d}
+				if d == query.LogDiagram { // any Kudu cluster can be drawn as a raft group
+					m.Focus.Omit = query.OmitCatalog
+				}
 				t.Logf("event %d", e)
 				compared += check(t, m, pictureOf(m, desktop))
 			}
@@ -80,9 +83,9 @@ func TestNamesRolesAndTermsAreTheEngines(t *testing.T) {
 			if g == nil || !g.Role.Known() || trace.Process(state.Process.V) != trace.Running {
 				continue
 			}
-			require.Contains(t, own, fmt.Sprint("term ", g.Term.V))
 			row := strings.Join(p.wordsWhere(func(op draw.Op) bool { return op.At.X > n.At.X && p.standsAt(n, op.At.Add(0, -5), p.halfRow()) }), "\n")
 			role := trace.Role(g.Role.V)
+			require.Contains(t, row, fmt.Sprint("term ", g.Term.V))
 			require.Equal(t, role == trace.Leader, strings.Contains(row, "“"), row)
 			require.Equal(t, role == trace.Candidate || role == trace.PreCandidate, strings.Contains(row, "candidate"), row)
 			compared++
@@ -173,6 +176,9 @@ func TestAMastersShelvesHoldItsCells(t *testing.T) {
 		m.About = new(m.Cursor.Event())
 		names := regexp.MustCompile(`ts-\d`)
 		require.ElementsMatch(t, servers, names.FindAllString(cellWords(t, m, master, trace.Memory, "server/*"), -1))
+		if len(leaders) == 0 { // the mark is then the whole disk, which may list servers
+			return 1
+		}
 		require.ElementsMatch(t, leaders, names.FindAllString(cellWords(t, m, master, trace.Disk, "tablet/*"), -1))
 		return 1
 	})

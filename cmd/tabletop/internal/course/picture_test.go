@@ -169,14 +169,14 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		words []string
 	}{
 		{"kudu-basics", 7, []string{"ask ts-2", "5 rows", "✓ 10 rows written"}},
-		{"kudu-server-dies", 8, []string{"write timed out at tablet 2", "2 rows", "1/3"}},
+		{"kudu-server-dies", 8, []string{"✗ write timed out at tablet 2", "2 rows", "1/3"}},
 		{"soft-state", 2, []string{"orders", "lost", "crashed"}},
-		{"soft-state", 4, []string{"cannot create: 0 of 3 servers known"}},
+		{"soft-state", 4, []string{"✗ cannot create:", "0 of 3 servers known"}},
 		{"soft-state", 5, []string{"full report"}},
 		{"kudu-1353", 7, []string{"?", "looks only here", "never looks here", "lost"}},
 		{"kudu-1353", 8, []string{"no news", "so asks for none"}},
-		{"kudu-1353", 10, []string{"rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
-		{"kudu-3266", 8, []string{"Wrong answer", "STALE", "lacks table-1", "Client: open table-1", "C: term is 2", "“table-1 is created.”"}},
+		{"kudu-1353", 10, []string{"✗ rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
+		{"kudu-3266", 8, []string{"✗ Wrong answer:", "stale: term 1", "no table-1", "Is there a table-1?", "was told by B:", "“table-1 is created.”"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
 		{"cassandra-17461", 7, []string{"1. chooses whom to ask", "prepare ballot 3", "not asked", "The echo is too late"}},
 	} {

@@ -22,19 +22,19 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		has, lacks []string
 	}{
 		{"kudu-basics", 3, []string{"orders", "1", "2"}, []string{"full report"}},
-		{"kudu-basics", 5, []string{"ts-2 leads it", "?"}, nil},
+		{"kudu-basics", 5, []string{"ts-2 leads it"}, nil},
 		{"kudu-basics", 8, []string{"thinks that ts-3 is alive", "down"}, []string{"no news", "✓ 10 rows written"}},
-		{"hard-soft", 4, []string{"schema ?"}, nil},
-		{"hard-soft", 5, []string{"full report"}, []string{"no news", "schema ?"}},
-		{"recover-dead-master", 3, []string{"no tables"}, nil},
-		{"recover-dead-master", 9, []string{"lacks table-1", "Wrong answer: there is no table-1"}, nil},
+		{"hard-soft", 4, []string{"?"}, nil},
+		{"hard-soft", 5, []string{"full report"}, []string{"no news", "?"}},
+		{"recover-dead-master", 3, []string{"empty"}, nil},
+		{"recover-dead-master", 9, []string{"no table-1", "✗ Wrong answer:", "“there is no table-1”"}, nil},
 		{"one-to-three", 3, []string{"M2: no vote", "log: empty"}, nil},
 		{"one-to-three", 4, []string{"✓ M2 added"}, []string{"M2: no vote"}},
 		{"kudu-1353", 9, []string{"asks to rename orders"}, []string{"OK"}},
-		{"kudu-1353-recorded", 6, []string{"t1 reported", "t1: full report", "events"}, []string{"?"}},
-		{"failover", 6, []string{"connect", "not waited for", "?"}, nil},
+		{"kudu-1353-recorded", 6, []string{"t1 ✓", "t1: full report", "events"}, nil},
+		{"failover", 6, []string{"connect: not waited for"}, nil},
 		{"failover", 7, []string{"full report"}, []string{"?"}},
-		{"failover", 9, []string{"✓ invoices created", "lacks invoices"}, nil},
+		{"failover", 9, []string{"✓ invoices created", "no invoices"}, nil},
 		{"alter-delete-through-failover", 3, []string{"orders v1", "v0"}, nil},
 		{"alter-delete-through-failover", 7, []string{"no tables", "orders v1", "delete orders", "deleted"}, nil},
 		{"why-replicate", 2, []string{"x = 1", "on its disk, out of reach"}, nil},
@@ -48,7 +48,7 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		{"paxos-basics", 3, []string{"a quorum"}, []string{"too few"}},
 		{"cassandra-17461", 4, []string{"unknown to node1"}, []string{"drops some"}},
 		{"cassandra-17461", 5, []string{"node1 counts it as down"}, []string{"unknown to node1"}},
-		{"kudu-3266-log", 5, []string{"none known", "in fact B leads"}, nil},
+		{"kudu-3266-log", 5, []string{"follows none", "term 6"}, nil},
 		{"first-start", 1, nil, []string{"negotiate"}},
 		{"first-start", 2, []string{"M2: id known"}, []string{"negotiate"}},
 		{"cassandra-17461", 1, []string{"key 0"}, nil},
@@ -70,7 +70,7 @@ func TestALogOfNoTabletSaysSo(t *testing.T) {
 	l := lessonNamed(t, "kudu-basics")
 	m := l.toStop(l.model(), 7)
 	m.Focus = query.Focus{Diagram: query.LogDiagram, Tablet: "ordrs #1"}
-	assert.Contains(t, pictureOf(m, desktop).words(), "No tablet ordrs #1")
+	assert.Contains(t, pictureOf(m, desktop).words(), "No tablet is known by the name ordrs #1")
 }
 
 func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
@@ -80,7 +80,7 @@ func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
 			if l.Run.Scene.ID == "recover-dead-master" && strings.Contains(stop.Caption, "is stale") {
 				m := l.toStop(l.model(), i+1)
 				leads := trace.Role(m.Cursor.Node(l.Story.Trace.Lookup("M1")).In(m.Group).Role.V) == trace.Leader
-				assert.Equal(t, leads, slices.Contains(pictureOf(m, desktop).words(), "stale"), l.name())
+				assert.Equal(t, leads, strings.Contains(strings.Join(pictureOf(m, desktop).words(), " "), "stale"), l.name())
 				found++
 			}
 		}
@@ -90,7 +90,9 @@ func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
 
 func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
 	l := lessonNamed(t, "cassandra-17461-recorded")
-	p := pictureOf(l.toStop(l.model(), 5), desktop)
+	m := l.toStop(l.model(), 5)
+	m.Focus.Subjects = nil // or only they would be drawn
+	p := pictureOf(m, desktop)
 	crossed := func(name string) bool {
 		node := p.Places[slices.IndexFunc(p.members(), func(n view.Place) bool { return l.Story.Trace.Node(n.Node).Name == name })]
 		return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
@@ -126,7 +128,7 @@ func TestTablesWithoutRoomAreCounted(t *testing.T) {
 	l := lessonNamed(t, "kudu-3266-recorded")
 	for width := float32(340); width < 700; width += 10 {
 		words := strings.Join(pictureOf(l.toStop(l.model(), 7), draw.Point{X: width, Y: 500}).words(), " ")
-		assert.Regexp(t, `table-3|\d tables|\d more`, words, width)
+		assert.Regexp(t, `table-3|\d tables|\+\d`, words, width)
 	}
 }
 

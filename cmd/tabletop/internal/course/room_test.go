@@ -102,7 +102,7 @@ func TestARoomCanReadEveryStop(t *testing.T) {
 }
 
 func TestTheChecksForARoomCatchWhatItCannotRead(t *testing.T) {
-	l := lessonNamed(t, "kudu-3266")
+	l := lessonNamed(t, "kudu-1353")
 	p := pictureOf(l.toStop(l.model(), 8), l.presented(draw.Point{X: 1024, Y: 768}))
 	assert.NotEmpty(t, tooSmall(&p.List, leastShare*768/p.scale))
 	var faint draw.List

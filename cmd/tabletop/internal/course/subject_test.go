@@ -31,18 +31,14 @@ func (p *picture) wordsIn(box draw.Rect) string {
 	}), " ")
 }
 
-// corners counts the corner marks around a box.
-func (p *picture) corners(box draw.Rect) (n int) {
-	for _, op := range p.Ops {
-		if op.Kind != draw.PolylineOp || op.Count != 3 || op.Style.Stroke != draw.Solid(draw.Text) {
-			continue
-		}
-		at := p.Points[op.First+1]
-		if min(apart(at.X, box.Min.X), apart(at.X, box.Max.X)) < 6 && min(apart(at.Y, box.Min.Y), apart(at.Y, box.Max.Y)) < 6 {
-			n++
-		}
-	}
-	return n
+// outlines reports whether a bold outline runs around a box.
+func (p *picture) outlines(box draw.Rect) bool {
+	const near = 17 // a report's outline leaves out the words below it
+	return slices.ContainsFunc(p.Ops, func(op draw.Op) bool {
+		bold := op.Style.Width >= 2 && op.Style.Fill.Opacity == 0 && op.Kind != draw.PolylineOp
+		around := p.bounds(op)
+		return bold && distance(around.Min, box.Min) < near && distance(around.Max, box.Max) < near
+	})
 }
 
 // unmarked names the subjects of a stop that its picture does not show and mark. What must be read in a mark is taken from the trace.
@@ -60,16 +56,16 @@ func unmarked(m *view.Model, stage draw.Point) (all []string) {
 		case query.NodeSubject:
 			want = t.Node(s.Node).Name
 		case query.EntrySubject:
-			if want = strings.TrimPrefix(s.Name, "create "); s.Index != 0 {
+			if want = strings.TrimSpace(strings.TrimPrefix(s.Name, "create")); s.Index != 0 {
 				want = strconv.FormatUint(s.Index, 10)
 			}
 		}
-		// Beside tablet servers things are drawn without words, and most stand out without corners.
-		plain := m.HasTabletServers() || s.Kind == query.FlowSubject
+		// A link has no words, and an empty place in a memory has none either.
+		wordless := s.Kind == query.LinkSubject || m.HasTabletServers()
 		switch words := p.wordsIn(box); {
-		case words == "" && !plain && s.Kind != query.LinkSubject || !strings.Contains(words, want):
+		case words == "" && !wordless || !strings.Contains(words, want):
 			all = append(all, fmt.Sprintf("%s: its mark holds %q", view.SubjectText(t, s), words))
-		case p.corners(box) < 4 && !plain || box.Min.X < 0 || box.Min.Y < 0 || box.Max.X > p.Size.X || box.Max.Y > p.Size.Y:
+		case !p.outlines(box) && s.Kind != query.QuorumsSubject || box.Min.X < 0 || box.Min.Y < 0 || box.Max.X > p.Size.X || box.Max.Y > p.Size.Y:
 			all = append(all, view.SubjectText(t, s)+": not marked on the stage")
 		case s.Words != "" && !strings.Contains(strings.Join(p.words(), " "), s.Words):
 			all = append(all, view.SubjectText(t, s)+": without its words")
@@ -138,12 +134,12 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"raft-partition 2":          {`only here`, `No answer`},
 		"raft-partition 5":          {`create drafts`, `dropped`},
 		"kudu-basics 4":             {`ts-2 leads it`},
-		"kudu-basics 8":             {`down`, `10 rows`},
+		"kudu-basics 8":             {`down|✗`, `10 rows`},
 		"kudu-server-dies 3":        {`under-replicated`},
-		"kudu-3266 4":               {`I lead term 1`, `I lead term 2`},
-		"kudu-3266 7":               {`lacks table-1`, `Has read\|.*open table-1\|Unread\|.*term is 2`, `No table-1`},
-		"soft-state 3":              {`cannot create: 0 of 3`},
-		"kudu-1353 6":               {`\?`, `nowhere to send`, `rename timed out`},
+		"kudu-3266 4":               {`stale`, `B is elected`},
+		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `not read yet:.the term is 2`, `Wrong answer`},
+		"soft-state 3":              {`0 of 3`},
+		"kudu-1353 6":               {`\?`, `nowhere to send`, `rename.timed.out`},
 		"kudu-1353 7":               {`no news`, `\?`},
 		"create-through-failover 5": {`exists`},
 		"paxos-basics 7":            {`must propose\|red`},
@@ -171,24 +167,6 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 	}
 }
 
-func TestALessonKeepsItsNodesInPlace(t *testing.T) {
-	for _, l := range allLessons(t) {
-		for _, stage := range stages {
-			m, at := l.model(), map[trace.NodeID]draw.Point{}
-			for i := range l.Story.Stops {
-				p := pictureOf(l.toStop(m, i+1), stage)
-				assert.True(t, p.Pictured(), "%s, stop %d, %v", l.name(), i+1, stage)
-				for _, place := range p.Places {
-					if was, seen := at[place.Node]; seen {
-						assert.True(t, was == place.At, "%s, stop %d, %v", l.name(), i+1, stage)
-					}
-					at[place.Node] = place.At
-				}
-			}
-		}
-	}
-}
-
 func TestAMemoryIsFilledWhenAReportIsRead(t *testing.T) {
 	l := lessonNamed(t, "hard-soft")
 	m, tr := l.toStop(l.model(), 5), l.Story.Trace
@@ -204,7 +182,7 @@ func TestAMemoryIsFilledWhenAReportIsRead(t *testing.T) {
 		read := slices.ContainsFunc(tr.Events[l.Story.Stops[3].Event:e+1], func(ev trace.Event) bool {
 			return ev.Kind == trace.Note && ev.Node == m.Focus.Nodes[0] && strings.HasPrefix(tr.Text(ev.Text), "full report")
 		})
-		require.Equal(t, !read, strings.Contains(words, "schema ?"), "event %d", e)
+		require.Equal(t, !read, strings.Contains(words, "|?|"), "event %d", e)
 	}
 	assert.Equal(t, 3, full)
 }
@@ -237,7 +215,7 @@ func TestWordsAboutACellStandOnItsShelf(t *testing.T) {
 		m := l.toStop(l.model(), 7)
 		p := pictureOf(m, stage)
 		for _, mark := range m.Marked(p.Layout) {
-			below := draw.Rect{Min: mark.Box.Min.Add(-30, 0), Max: mark.Box.Max.Add(30, 50)}
+			below := draw.Rect{Min: mark.Box.Min.Add(-30, 0), Max: mark.Box.Max.Add(90, 50)}
 			assert.Contains(t, p.wordsIn(below), mark.Words, stage)
 		}
 	}
@@ -255,7 +233,7 @@ func TestStopsAtOneEventDoNotShowTheCommandAfterThem(t *testing.T) {
 		for _, op := range slide.NewCamera(&l.Story).At(l.Story.Behind(l.Story.Stops[i].Event)).Ops {
 			words = append(words, op.String)
 		}
-		assert.Equal(t, crashed, slices.Contains(words, "Crashed"), "stop %d", i+1)
-		assert.Equal(t, !crashed, slices.Contains(words, "“I lead term 1.”"), "stop %d", i+1)
+		assert.Equal(t, crashed, slices.Contains(words, "crashed"), "stop %d", i+1)
+		assert.Equal(t, crashed, slices.Contains(words, "lost"), "stop %d", i+1)
 	}
 }

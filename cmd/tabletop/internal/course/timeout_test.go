@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view"
 	"tabletop/scenes"
@@ -43,7 +44,7 @@ wait 12s
 // arcs returns the part of a circle that each node's timeout is drawn with, at a time.
 func arcs(m *view.Model, last trace.EventID, at trace.Time) map[trace.NodeID]float32 {
 	m.Cursor.Seek(last)
-	m.At = at
+	m.At, m.Focus.Omit = at, query.OmitCatalog
 	p, all := pictureOf(m, desktop), map[trace.NodeID]float32{}
 	for _, op := range p.Ops {
 		for _, place := range p.Places {

@@ -1,14 +1,162 @@
 package kudu
 
 import (
+	"fmt"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
-// Rebuilding returns how far a leader's soft state has come, false once it is whole or where nothing says so.
-func Rebuilding(t *trace.Trace, n *trace.NodeState) (vocab.Rebuilt, bool) {
-	cell, _ := query.Find(t, n, trace.Memory, vocab.KeyRebuilt)
-	r, ok := vocab.ParseRebuilt(cell.Text)
-	return r, ok && r.Known < r.Of
+func (s *shelf) addMemory(m content.Master) {
+	s.absenceInk = draw.Muted
+	switch {
+	case s.Frame.Finding():
+		s.absence = "?"
+	case m.Process == trace.Crashed:
+		s.absence, s.absenceInk = "lost", draw.AlarmGlyph
+	case s.Frame.Logged:
+		s.absence = "?"
+	case !m.Started:
+	case m.Leads():
+		s.absence = "no tables"
+	case s.Matrix == nil:
+		s.absence = "only a leader loads tables"
+	}
+	unknown := draw.Muted // only a leader needs to know
+	if m.Leads() {
+		unknown = draw.AlarmGlyph
+	}
+	s.addTables(m.Memory.Tables)
+	s.addLacks(m.Memory.Lacks, unknown)
+	s.addLeaders(m.Memory.Leaders, unknown)
+	s.addReported(m.Memory.Reported, unknown)
+	if m.Memory.FullReports != nil {
+		s.addFullReports(*m.Memory.FullReports)
+	}
+	if m.Memory.Lease != nil {
+		s.addLease(*m.Memory.Lease)
+	}
+	s.addServers(m.Memory.Servers)
+}
+
+// addLeaders adds whom a master takes for the leader of each tablet.
+func (s *shelf) addLeaders(tablets []content.Tablet, unknown draw.Token) {
+	if s.detail == countsOnly && len(tablets) > 2 {
+		s.say(trace.Counted(len(tablets), "tablet"), s.cell(vocab.Replicas.Key("*")))
+		return
+	}
+	for i, t := range tablets {
+		item := piece.Item{About: s.tabletMark(t), Crown: s.detail <= closeUp || len(tablets) == 1, Words: t.Leader}
+		item.NewLine = i == 0 && s.detail == inFull
+		if t.Leader == "" {
+			item.Words, item.Ink = "?", unknown
+		}
+		s.add(item, s.cell(vocab.Tablet.Key(t.Tablet)), s.cell(vocab.Replicas.Key(t.Tablet)))
+	}
+}
+
+// addReported adds what was reported of each tablet: its schema version, or where that does not matter, that it was.
+func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
+	rebuilt := s.cell(vocab.KeyRebuilt)
+	if s.detail == countsOnly && len(tablets) > 2 {
+		count := vocab.Rebuilt{Of: len(tablets)}
+		for _, t := range tablets {
+			if t.Version != query.NoVersion {
+				count.Known++
+			}
+		}
+		s.say(count.String(), rebuilt, s.cell(vocab.Reported.Key("*")))
+		return
+	}
+	if len(tablets) > 0 && !s.World.Versions && s.detail == inFull {
+		s.say("reported", rebuilt)
+	}
+	for i, t := range tablets {
+		item := piece.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail <= closeUp && s.World.Versions}
+		switch {
+		case !s.World.Versions:
+			item.About.Unreported = t.Version == query.NoVersion
+		case t.Version == query.NoVersion:
+			item.Words, item.Ink = "?", unknown
+		default:
+			item.Words = t.Version.String()
+		}
+		s.add(item, s.cell(vocab.Reported.Key(t.Tablet)), rebuilt)
+	}
+}
+
+// addFullReports adds why a master asks for no full report: it remembers having had them.
+func (s *shelf) addFullReports(r content.FullReports) {
+	words := "had full reports"
+	switch {
+	case r.Count == 0:
+		words = "no full report"
+	case s.detail < marksOnly && r.OneTerm:
+		words = fmt.Sprintf("full reports in term %d", r.Term)
+	case s.detail >= packed:
+		words = "had reports"
+	}
+	s.say(words, query.Subject{Kind: query.FullReportsSubject, Node: s.node})
+}
+
+// addLease tells how a lease stands by its holder's clock.
+func (s *shelf) addLease(lease query.Lease) {
+	item := piece.Item{Words: "lease over", Frame: piece.DashedFrame, Stretch: true, NewLine: true}
+	if lease.Left > 0 {
+		item.Words, item.Frame = "lease: "+paint.Elapsed(lease.Left)+" left", piece.SolidFrame
+	}
+	if item.Width() > s.width && lease.Left > 0 {
+		item.Words = "lease holds"
+	}
+	item.Tight = item.Width() > s.width
+	s.addBelow(item)
+}
+
+// addServers adds a place for each tablet server. It is empty until the server registers. Servers that need more than
+// two lines are counted.
+func (s *shelf) addServers(servers []content.Server) {
+	var items []piece.Item
+	var all []query.Subject
+	var widest float32
+	known := 0
+	for _, server := range servers {
+		item := piece.Item{Words: server.Name, Frame: piece.SolidFrame, Struck: server.PresumedDown, Stretch: true, Tight: true}
+		if server.HasReported {
+			item.Words += " ✓"
+		}
+		widest = max(widest, item.Width())
+		switch {
+		case server.PresumedDown:
+		case server.Known:
+			known++
+		case s.Frame.Logged: // it may have registered before the log begins
+			item.Words, item.Frame, item.Ink = "?", piece.DashedFrame, draw.Muted
+		default:
+			item.Words, item.Frame = "", piece.DashedFrame
+		}
+		items, all = append(items, item), append(all, s.cell(vocab.Server.Key(server.Name)))
+	}
+	inLine := max(1, int((s.width+entryGap)/(widest+entryGap)))
+	if len(items) > 2*inLine || len(items) > inLine && s.detail >= namesOnly {
+		words := fmt.Sprintf("%d of %d servers", known, len(servers))
+		if s.Frame.Logged {
+			words = trace.Counted(known, "server")
+		}
+		if paint.Measure(paint.Strong(0), words) > s.width {
+			words = trace.Counted(known, "server")
+		}
+		if known > 0 || !s.Frame.Logged {
+			s.addBelow(piece.Item{Words: words, Ink: draw.Muted, NewLine: true, Stretch: true}, all...)
+		}
+		return
+	}
+	for i, item := range items {
+		item.NewLine, item.MinWidth = i%inLine == 0, widest
+		s.addBelow(item, all[i])
+	}
 }

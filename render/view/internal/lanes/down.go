@@ -42,7 +42,7 @@ func (l *Lanes) lying(m *Instant, area draw.Rect, shapes *draw.List) laneFrame {
 	}
 	z := place(l.whole.X(m.At)-width/2, width)
 	f := laneFrame{Lanes: l, model: m, area: lies, zoom: z, axis: l.Axis(lies, z), left: lies.Min.X + laneLeft, right: area.Max.Y - downRest,
-		pen: &paint.Pen{List: shapes, Size: lies.Max}}
+		pen: &paint.Pen{List: shapes, Area: penArea(lies)}}
 	high, others := area.Max.X-paint.Edge-area.Min.X-downTimes, float32(len(l.rows)-l.clients)
 	f.narrow = min(downClient, high/2/float32(max(1, l.clients)))
 	f.pitch = (high - f.narrow*float32(l.clients)) / max(1, others)
@@ -55,7 +55,7 @@ func (l *Lanes) lying(m *Instant, area draw.Rect, shapes *draw.List) laneFrame {
 func (m *Instant) down(list *draw.List, l *Lanes, area draw.Rect) legend.Set {
 	var shapes draw.List
 	f := l.lying(m, area, &shapes)
-	p := &paint.Pen{List: list, Size: area.Max}
+	p := &paint.Pen{List: list, Area: penArea(area)}
 	f.windows()
 	f.tick = func(y float32, text string) bool { return f.tickBeside(p, area, y, text) }
 	f.plateBeside(p, area)

@@ -31,7 +31,7 @@ func (m *Instant) Draw(list *draw.List, l *Lanes, area draw.Rect, z Zoom) legend
 		return m.down(list, l, area)
 	}
 	f := laneFrame{Lanes: l, model: m, area: area, zoom: z, axis: l.Axis(area, z), left: area.Min.X + laneLeft,
-		right: area.Max.X - paint.Margin, pen: &paint.Pen{List: list, Size: area.Max}}
+		right: area.Max.X - paint.Margin, pen: &paint.Pen{List: list, Area: penArea(area)}}
 	f.narrow, f.pitch = l.pitches(area)
 	f.bottom = min(area.Max.Y, f.top(len(l.rows)))
 	f.cursor = paint.Round(float32(f.axis.X(m.At)))
@@ -433,4 +433,9 @@ func (f *laneFrame) addToLegend(v Interval) {
 	if v.GuessedRole || v.GuessedProcess && v.Process == trace.Paused {
 		f.pen.Marks.Add(legend.LaneInferred)
 	}
+}
+
+// penArea returns what the lanes' words keep within.
+func penArea(area draw.Rect) draw.Rect {
+	return paint.Inset(draw.Rect{Max: area.Max}, paint.Edge/2+1)
 }

@@ -124,7 +124,8 @@ func (f *laneFrame) plate(base float32) {
 	text := f.clock(float64(f.model.At), digits)
 	s := draw.TextStyle{Font: draw.MonoSemi, Size: textSize, Align: draw.Center, Color: draw.Solid(draw.Background)}
 	span := max(60, paint.Ceil(paint.Width(s.Font, s.Size, text))+16)
-	box := draw.Box(f.pen.Within(f.cursor-span/2, span), f.area.Min.Y+3, span, 18)
+	left := paint.Round(max(paint.Edge, min(f.cursor-span/2, f.area.Max.X-paint.Edge-span)))
+	box := draw.Box(left, f.area.Min.Y+3, span, 18)
 	f.pen.List.Rect(box, 3, draw.Style{Fill: draw.Solid(draw.Text)})
 	f.pen.List.Text(draw.Point{X: (box.Min.X + box.Max.X) / 2, Y: base}, text, s)
 	f.pen.Take(box)

@@ -10,7 +10,6 @@ type Mark uint8
 // The marks, in the order in which a legend lists them.
 const (
 	Leader Mark = iota
-	StaleLeader
 	Follower
 	Learner
 	PreCandidate
@@ -26,6 +25,7 @@ const (
 	Subject
 	BelievedLeader
 	Mistaken
+	Ballot
 	Report
 	Message
 	Unread
@@ -66,7 +66,6 @@ type Entry struct{ Shape, Meaning string }
 func (m Mark) Entry() Entry {
 	return [marks]Entry{
 		Leader:         {"Hexagon", "believes that it leads"},
-		StaleLeader:    {"Torn hexagon", "believes that it leads, but a later leader was elected"},
 		Follower:       {"Disc", "a follower"},
 		Learner:        {"Small disc", "receives the log, but has no vote"},
 		PreCandidate:   {"Dashed ring", "asks whether it would win an election"},
@@ -79,9 +78,10 @@ func (m Mark) Entry() Entry {
 		PowerCut:       {"Power sign", "its power was cut: what its disk had not synced is gone too"},
 		SlowDisk:       {"Disk on a node", "its disk is slow or stalls; the ring around it closes as a sync goes on"},
 		WrongClock:     {"Clock on a node", "its clock runs at a wrong rate, stands still, or is behind"},
-		Subject:        {"Corners", "what to look at"},
+		Subject:        {"Bold outline", "what to look at"},
 		BelievedLeader: {"Outlined hexagon", "whom the node of the lens takes for the leader"},
 		Mistaken:       {"Cross in a ring", "the node of the lens is wrong about this one"},
+		Ballot:         {"Disc beside a master", "its vote in the last election: given, refused or not heard"},
 		Report:         {"Parallelogram in the lanes", "a tablet server's report"},
 		Message:        {"Label or dot between nodes", "a message"},
 		Unread:         {"Stack", "messages that have arrived and are not read yet"},
@@ -92,7 +92,7 @@ func (m Mark) Entry() Entry {
 		ReplicaFollows: {"Filled square", "follower"},
 		ReplicaStopped: {"Empty square", "a replica that does not run"},
 		ReplicaFailed:  {"Square with a cross", "a replica that has failed"},
-		ReplicaCopying: {"Dashed square", "a new replica; an arrow shows where its copy comes from"},
+		ReplicaCopying: {"Dashed square", "a new replica, which has no vote yet"},
 		Committed:      {"Filled entry", "committed"},
 		Uncommitted:    {"Dashed entry", "not committed"},
 		Unsynced:       {"Hatched entry", "not yet on disk"},

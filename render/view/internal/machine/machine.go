@@ -6,8 +6,8 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
-	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/shown"
 )
 
 // Machine is a node's disk and clock at an instant.
@@ -18,9 +18,7 @@ type Machine struct {
 }
 
 // Of reads a node's machine.
-func Of(s query.State, n trace.NodeID, now trace.Time) Machine {
-	return Machine{s.Disk(n), s.Clock(n, now), now}
-}
+func Of(n *shown.Node) Machine { return Machine{Disk: n.Disk, Clock: n.Clock, Now: n.Frame.Now()} }
 
 // SlowDisk reports whether the disk is slow, stalls, or is about to.
 func (m Machine) SlowDisk() bool { return m.Disk != query.Disk{} }
@@ -77,18 +75,6 @@ func (m Machine) ClockWordings() []string {
 		return []string{"Clock " + offset}
 	}
 	return nil
-}
-
-// Words returns the one thing to say where there is room for a few words only, nil for nothing. A slow sync comes first.
-func (m Machine) Words() []paint.Word {
-	all := m.ClockWordings()
-	if all == nil || m.Disk.Syncing {
-		all = m.DiskWordings()
-	}
-	if all == nil {
-		return nil
-	}
-	return []paint.Word{paint.Say(draw.SansSemi, draw.Text, all[len(all)-1])}
 }
 
 // Sentences tells all of it, each sentence with a space before it.

@@ -14,15 +14,15 @@ import (
 // Pen writes to a display list and remembers where words stand.
 type Pen struct {
 	List  *draw.List
-	Size  draw.Point
+	Area  draw.Rect // that words keep within
 	taken grid
 	Lines []Segment  // that words should not cross
 	Marks legend.Set // that were drawn
 }
 
 // Reset takes up another list and keeps the memory of the last one's words.
-func (p *Pen) Reset(l *draw.List, size draw.Point) {
-	p.List, p.Size, p.Lines, p.Marks = l, size, p.Lines[:0], 0
+func (p *Pen) Reset(l *draw.List, area draw.Rect) {
+	p.List, p.Area, p.Lines, p.Marks = l, area, p.Lines[:0], 0
 	p.taken.reset()
 }
 
@@ -32,16 +32,16 @@ type Segment struct{ From, To draw.Point }
 // Crossed reports whether a rectangle is crossed by one of the lines.
 func (p *Pen) Crossed(r draw.Rect) bool {
 	for _, s := range p.Lines {
-		if s.crosses(r) {
+		if s.Crosses(r) {
 			return true
 		}
 	}
 	return false
 }
 
-// crosses reports whether no line parts the segment from the rectangle: none that is upright, none that is level, and none
+// Crosses reports whether no line parts the segment from the rectangle: none that is upright, none that is level, and none
 // along the segment.
-func (s Segment) crosses(r draw.Rect) bool {
+func (s Segment) Crosses(r draw.Rect) bool {
 	width, height := r.Max.X-r.Min.X, r.Max.Y-r.Min.Y // as all that follows, twice what it stands for
 	dx, dy := s.To.X-s.From.X, s.To.Y-s.From.Y
 	x, y := s.From.X+s.To.X-r.Min.X-r.Max.X, s.From.Y+s.To.Y-r.Min.Y-r.Max.Y
@@ -50,9 +50,9 @@ func (s Segment) crosses(r draw.Rect) bool {
 
 func (p *Pen) Take(r draw.Rect) { p.taken.add(r) }
 
-// Free reports whether a rectangle lies on the canvas and on no words or nodes.
+// Free reports whether a rectangle lies in the area and on no words or nodes.
 func (p *Pen) Free(r draw.Rect) bool {
-	if r.Min.X < Edge/2 || r.Min.Y < Edge/2 || r.Max.X > p.Size.X-Edge/2 || r.Max.Y > p.Size.Y-Edge/2 {
+	if r.Min.X < p.Area.Min.X-1 || r.Min.Y < p.Area.Min.Y-1 || r.Max.X > p.Area.Max.X+1 || r.Max.Y > p.Area.Max.Y+1 {
 		return false
 	}
 	return !p.taken.covers(r)
@@ -95,6 +95,11 @@ func TermWords(term uint64) string { return "term " + strconv.FormatUint(term, 1
 
 // Link is the style of a line that only joins things. It is thin, but has enough contrast for a projector.
 func Link() draw.Style { return draw.Style{Stroke: draw.Fade(draw.Muted, 0.7), Width: strokeRule} }
+
+// LineToCut is the style of the line along which the learner is to cut the network.
+func LineToCut() draw.Style {
+	return draw.Style{Stroke: draw.Solid(draw.Text), Width: 3, Dash: draw.Dash{On: 3, Off: 10}, Round: true}
+}
 
 func Width(font draw.Font, size float32, text string) float32 {
 	return assets.Width(int(font), size, text)
@@ -224,9 +229,9 @@ func (p *Pen) Label(left, top float32, words []Word) {
 	p.Take(box)
 }
 
-// Within moves a span of a width so that it lies on the canvas.
+// Within moves a span of a width so that it lies in the area.
 func (p *Pen) Within(left, span float32) float32 {
-	return Round(max(Edge, min(left, p.Size.X-Edge-span)))
+	return Round(max(p.Area.Min.X, min(left, p.Area.Max.X-span)))
 }
 
 func Ceil(x float32) float32  { return float32(math.Ceil(float64(x))) }

@@ -8,6 +8,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
 )
 
 const sampleHigh, sampleWide = 14, 22
@@ -34,7 +35,8 @@ func (p *Panels) keys() []key {
 		{mark: legend.Timer, words: "election timeout"},
 	}
 	return slices.DeleteFunc(all, func(k key) bool {
-		return !p.Pen.Marks.Has(k.mark) || k.mark == legend.Quorum &&
+		isWritten := k.mark == legend.OutdatedValue && p.Plan.Values == plan.ValuesAlone
+		return isWritten || !p.Pen.Marks.Has(k.mark) || k.mark == legend.Quorum &&
 			!slices.ContainsFunc(p.ring.Quorums, func(q query.Quorum) bool { return len(q.Nodes) > 0 && q.Reached() != k.dashed })
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
@@ -19,19 +20,6 @@ const (
 	termHigh            = 14 // of the words above the first entry of each term
 	mostEntries         = 12
 )
-
-// Group returns the raft group whose logs are shown, 0 for a tablet that no server has.
-func (p *Panels) Group() trace.GroupID {
-	if p.Tablet == "" {
-		return p.Main
-	}
-	for _, t := range p.HostedTablets() {
-		if t.Tablet == p.Tablet || t.String() == p.Tablet {
-			return t.Group
-		}
-	}
-	return 0
-}
 
 // column is an index that all logs draw at the same place.
 type column struct {
@@ -142,7 +130,7 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 	for _, c := range columns {
 		box := draw.Box(corner.X+c.box.Min.X, corner.Y+c.box.Min.Y, c.box.Dx(), entryHigh)
 		if !c.earlier && !c.dropped {
-			p.slots[Slot{Node: s.Node, Kind: EntrySlot, Index: c.index}] = paint.Centre(box)
+			p.AddSlot(board.Slot{Node: s.Node, Kind: board.EntrySlot, Index: c.index}, paint.Centre(box))
 		}
 		switch {
 		case c.earlier && log.Last > 0:
@@ -156,7 +144,7 @@ func (p *Panels) drawLog(s plan.Spot, log query.Log, columns []column) {
 		case len(entries) > 0 && entries[0].Index == c.index:
 			if beginsLine := c.box.Min.X == 0; (entries[0].Term != term || beginsLine) && !p.termsInside {
 				term = entries[0].Term
-				above := draw.Box(box.Min.X+2, box.Min.Y-termHigh-1, box.Dx()+1, termHigh)
+				above := draw.Box(box.Min.X+2, box.Min.Y-termHigh-2, box.Dx()+1, termHigh)
 				p.write(above, paint.Small(draw.Muted), paint.TermWords(term))
 			}
 			piece.Entry(p.Pen, box, p.named(entries[0]), disk.Pending(c.index))

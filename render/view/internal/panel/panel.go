@@ -8,70 +8,25 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/matrix"
+	"tabletop/render/view/internal/board"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
 )
 
-// Panels is what is to be drawn, and at which instant.
+// Panels draws the state of a raft group or a ring on a board.
 type Panels struct {
-	query.State
-	query.Focus
-	Plan  *plan.Plan
-	Pen   *paint.Pen
-	Main  trace.GroupID // the group of the masters or members
-	Now   trace.Time
-	Since trace.EventID // the stop before; NoEvent for none
+	*board.Board
+	Plan *plan.Plan
 
 	Believer trace.NodeID // the only node whose state is drawn, 0 for all
 
-	Matrix   *matrix.Matrix // of the tablet servers, nil without any
-	Versions bool           // schema versions are drawn
-
-	slots       map[Slot]draw.Point
-	drawn       []drawn
 	termsInside bool       // of entries, as there is no room above them
 	ring        query.Ring // read once for a frame
 }
 
-// Slot is a place in a node's state that a message can fill, or that it comes from.
-type Slot struct {
-	Node   trace.NodeID
-	Kind   SlotKind
-	Index  uint64 // of an entry
-	Server string
-}
-
-// SlotKind says what goes into a slot.
-type SlotKind uint8
-
-// The kinds of slot.
-const (
-	EntrySlot SlotKind = iota
-	AcceptedSlot
-	RowSlot
-	ServerSlot // in a master's memory
-	ValueSlot  // behind a member's values
-)
-
-// Place returns where a slot was drawn.
-func (p *Panels) Place(s Slot) (draw.Point, bool) {
-	at, ok := p.slots[s]
-	return at, ok
-}
-
-// AddSlot notes where a slot was drawn.
-func (p *Panels) AddSlot(s Slot, at draw.Point) {
-	if p.slots == nil {
-		p.slots = map[Slot]draw.Point{}
-	}
-	p.slots[s] = at
-}
-
 // Draw draws the state of all nodes.
 func (p *Panels) Draw() {
-	p.slots = map[Slot]draw.Point{}
 	switch {
 	case p.Plan.Kind == plan.Ring:
 		p.drawAcceptors()

@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
@@ -49,7 +50,7 @@ func (p *Panels) DrawRing() {
 		}
 		if points != nil {
 			outline := piece.Quorum(p.Pen, q, points, p.Plan.Spots[0].Radius+6+5*float32(i))
-			p.Drew(query.Subject{Kind: query.QuorumsSubject}, p.Pen.Bounds(&p.Pen.List.Ops[len(p.Pen.List.Ops)-1]))
+			p.DrewBold(query.Subject{Kind: query.QuorumsSubject}, draw.Bounds(outline))
 			for k, from := range outline { // labels keep off it
 				p.Pen.Lines = append(p.Pen.Lines, paint.Segment{From: from, To: outline[(k+1)%len(outline)]})
 			}
@@ -137,7 +138,7 @@ const AcceptorHigh = 3*piece.ChipHigh + 6
 
 // DrewAcceptor reports whether a node's state was drawn.
 func (p *Panels) DrewAcceptor(n trace.NodeID) bool {
-	_, drawn := p.slots[Slot{Node: n, Kind: RowSlot}]
+	_, drawn := p.Place(board.Slot{Node: n, Kind: board.RowSlot})
 	return drawn
 }
 
@@ -160,10 +161,10 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) float32
 	p.Drew(shelf(s.Node, trace.Disk), box)
 	for i, family := range []vocab.Family{vocab.Promised, vocab.Accepted, vocab.Committed} {
 		line := draw.Box(box.Min.X+8, box.Min.Y+3+float32(i)*row, box.Dx()-10, row)
-		p.Drew(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-6, row-4))
+		p.Drew(cell(s.Node, trace.Disk, family.Key(key)), draw.Box(line.Min.X, line.Min.Y+2, line.Dx()-2, row-4))
 		p.Pen.Write(line, paint.Small(draw.Muted), [...]string{"promised", "accepted", "its row"}[i])
 		if line.Min.X += label - 8; i > 0 {
-			p.slots[Slot{Node: s.Node, Kind: AcceptedSlot + SlotKind(i-1)}] = line.Min.Add(22, row/2)
+			p.AddSlot(board.Slot{Node: s.Node, Kind: board.AcceptedSlot + board.SlotKind(i-1)}, line.Min.Add(22, row/2))
 		}
 		piece.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, {Value: n.Committed.Value, Source: n.Committed.Source}}[i])
 	}

@@ -9,6 +9,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
 	"tabletop/render/view/internal/plan"
@@ -167,7 +168,7 @@ func (p *Panels) drawHeld(n trace.NodeID, area draw.Rect, values []held, z tileS
 		}
 		next = draw.Point{X: min(box.Max.X+z.gap+2*z.text, area.Max.X), Y: paint.Centre(box).Y}
 	}
-	p.slots[Slot{Node: n, Kind: ValueSlot}] = next
+	p.AddSlot(board.Slot{Node: n, Kind: board.ValueSlot}, next)
 	if last := len(boxes) - 1; last >= 0 && last == len(values)-1 && p.Plan.Values == plan.ValuesAlone {
 		box := boxes[last]
 		if beside := (draw.Rect{Min: draw.Point{X: box.Max.X + 12, Y: box.Min.Y}, Max: draw.Point{X: area.Max.X, Y: box.Max.Y}}); values[last].Outdated {

@@ -1,4 +1,4 @@
-// Package payload says what a message carries in the picture, and draws that: an entry, a vote, a report's replicas, a value.
+// Package payload says what a message carries in the picture, and draws that: an entry, a vote, a value.
 package payload
 
 import (
@@ -11,21 +11,25 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/board"
 	"tabletop/render/view/internal/paint"
-	"tabletop/render/view/internal/panel"
-	"tabletop/render/view/internal/piece"
-	"tabletop/render/view/internal/plan"
 )
 
-// Payload is what a message carries, as the picture draws it.
+// Payload is what a message carries, ready to be drawn.
 type Payload struct {
-	words   string
-	entry   *query.Entry
+	Size draw.Point
+	Slot board.Slot // where it goes; of no node if it changes nothing that is drawn
+	// Draw draws it into a box, framed in a colour.
+	Draw func(b *board.Board, box draw.Rect, line draw.Token) board.Shape
+}
+
+// Content is what a message says: words, perhaps with a value of Paxos, or else an entry or a written value.
+type Content struct {
+	Words   string
+	Entry   *query.Entry
 	written *query.Value
 	value   string
-	card    *card      // in place of all the above
-	Slot    panel.Slot // where it goes; of no node if it changes nothing that is drawn
+	slot    board.Slot
 }
 
 const (
@@ -35,72 +39,63 @@ const (
 
 // message is one whose payload is read.
 type message struct {
-	*panel.Panels
-	trace *trace.Trace
-	send  trace.EventID
-	event *trace.Event
-	text  string
+	*board.Board
+	trace       *trace.Trace
+	send        trace.EventID
+	event       *trace.Event
+	text        string
+	valuesAlone bool
 }
 
-// Of returns what a message carries. The panels are those of the picture that it travels in.
-func Of(panels *panel.Panels, send trace.EventID) Payload {
-	t := panels.Trace()
-	return message{panels, t, send, &t.Events[send], vocab.WithoutVerb(t.Text(t.Events[send].Text))}.payload()
+// Of returns what a message says. ValuesAlone tells that the picture has the members' values and no logs.
+func Of(b *board.Board, send trace.EventID, valuesAlone bool) Content {
+	t := b.Trace()
+	e := &t.Events[send]
+	text := vocab.WithoutVerb(t.Text(e.Text))
+	return message{Board: b, trace: t, send: send, event: e, text: text, valuesAlone: valuesAlone}.content()
 }
 
-// Reworded returns the payload with other words.
-func (c Payload) Reworded(reword func(own string) string) Payload {
-	c.words = reword(c.words)
-	return c
-}
-
-func (v message) payload() Payload {
-	if out, ok := v.ofTablets(); ok {
-		return out
-	}
+func (v message) content() Content {
 	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
-	out, kind := Payload{words: paint.Asked(plainResult(v.WithTabletNames(v.text)))}, vocab.KindOf(v.trace, request)
+	out, kind := Content{Words: paint.Asked(plainResult(v.WithTabletNames(v.text)))}, vocab.KindOf(v.trace, request)
 	if request.Group == 0 && !kind.IsReport() { // only raft votes
 		kind = vocab.OtherMessage
 	}
 	switch catalog := vocab.TraitsOf(v.trace).Catalog; {
 	case e.Kind == trace.Refusal:
-		out.words = "✗ " + out.words
+		out.Words = "✗ " + out.Words
 	case e.Kind == trace.Answer && kind == vocab.Append:
-		out.words = "✓ stored"
+		out.Words = "✓ stored"
 	case e.Kind == trace.Answer && (kind == vocab.Vote || kind == vocab.PreVote):
-		out.words = "✓ " + kind.String()
+		out.Words = "✓ " + kind.String()
 	case kind == vocab.Vote || kind == vocab.PreVote:
-		out.words = kind.String() + "?"
+		out.Words = kind.String() + "?"
 	case kind == vocab.Append:
 		if entries := v.LogAt(max(v.send, min(v.Event(), v.trace.At(e.At))), e.Node, e.Group).Entries(e.Index); len(entries) > 0 && entries[0].Index == e.Index {
-			if v.Plan.Kind == plan.Kudu { // where a colour means a tablet, and not a term
-				return Payload{words: entries[0].Name}
-			}
-			out.entry, out.Slot = &entries[0], panel.Slot{Node: e.Peer, Kind: panel.EntrySlot, Index: e.Index}
-			if v.Plan.Values == plan.ValuesAlone {
+			out.Entry, out.slot = &entries[0], board.Slot{Node: e.Peer, Kind: board.EntrySlot, Index: e.Index}
+			if v.valuesAlone {
 				return v.written(entries, out)
 			}
 		}
 	case v.Diagram == query.ValuesDiagram && vocab.ChecksRead(v.trace.Text(request.Text)):
-		if out.words = "anything newer?"; e.Kind == trace.Answer {
-			out.words = "✓ checked"
+		if out.Words = "anything newer?"; e.Kind == trace.Answer {
+			out.Words = "✓ checked"
 		}
 	case e.Kind == trace.Heartbeat:
-		out.words = "heartbeat"
+		out.Words = "heartbeat"
 	case catalog && e.Kind == trace.Answer && v.trace.Text(request.Text) == vocab.IdentityLabel:
-		out.words = "my uuid: " + out.words
+		out.Words = "my uuid: " + out.Words
 	case e.Kind == trace.Answer && v.trace.Node(e.Peer).Kind == trace.Client && v.pollsAfter():
-		out.words = "begun, not yet done"
+		out.Words = "begun, not yet done"
 	case e.Kind == trace.Answer && v.trace.Node(e.Peer).Kind == trace.Client && v.readKey() != "":
 		read := query.Value{Key: v.readKey(), Text: v.text}
-		if out.words = read.String(); v.Diagram == query.ValuesDiagram {
+		if out.Words = read.String(); v.Diagram == query.ValuesDiagram {
 			out.written = &read
 		}
 	case v.HasRing():
 		return v.paxos()
 	}
-	out.words = paint.Clip(out.words, 30)
+	out.Words = paint.Clip(out.Words, 30)
 	return out
 }
 
@@ -123,18 +118,18 @@ func plainResult(text string) string {
 }
 
 // written returns an append as it is drawn where no log is: it goes to its receiver's values, and without terms it is just a value.
-func (v message) written(entries []query.Entry, entry Payload) Payload {
+func (v message) written(entries []query.Entry, entry Content) Content {
 	value, writes := query.WrittenValue(entries[0])
-	if entry.Slot = (panel.Slot{}); writes {
-		entry.Slot = panel.Slot{Node: v.event.Peer, Kind: panel.ValueSlot}
+	if entry.slot = (board.Slot{}); writes {
+		entry.slot = board.Slot{Node: v.event.Peer, Kind: board.ValueSlot}
 	}
 	if v.Diagram != query.ValuesDiagram {
 		return entry
 	}
 	if writes {
-		return Payload{written: &value, Slot: entry.Slot}
+		return Content{written: &value, slot: entry.slot}
 	}
-	return Payload{words: paint.Clip(entries[0].Name, 30)}
+	return Content{Words: paint.Clip(entries[0].Name, 30)}
 }
 
 // readKey returns the key whose value an answer to a client is, "" for any other answer.
@@ -171,65 +166,23 @@ func (v message) pollsAfter() bool {
 	return false
 }
 
-func (v message) paxos() (out Payload) {
+func (v message) paxos() (out Content) {
 	e := v.event
 	step, value := vocab.CarriedValue(v.text)
-	out.words, out.value = paint.Clip(step, 24), value
+	out.Words, out.value = paint.Clip(step, 24), value
 	if _, refused := vocab.ParseNotApplied(v.text); refused && value != "" { // the value is the one that was applied
-		out.words = "refused: already"
+		out.Words = "refused: already"
 	}
-	out.words = strings.Replace(out.words, vocab.ResultNoRow, "not found", 1)
+	out.Words = strings.Replace(out.Words, vocab.ResultNoRow, "not found", 1)
 	switch _, accepted, _ := query.Acceptor(v.trace, v.Node(e.Node), ""); {
 	case step == vocab.ProposeLabel:
-		out.Slot = panel.Slot{Node: e.Peer, Kind: panel.AcceptedSlot}
+		out.slot = board.Slot{Node: e.Peer, Kind: board.AcceptedSlot}
 	case step == vocab.CommitLabel:
-		out.Slot = panel.Slot{Node: e.Peer, Kind: panel.RowSlot}
+		out.slot = board.Slot{Node: e.Peer, Kind: board.RowSlot}
 	case step == vocab.PrepareLabel && e.Term != 0:
-		out.words += " ballot " + strconv.Itoa(int(e.Term))
+		out.Words += " ballot " + strconv.Itoa(int(e.Term))
 	case step == vocab.PromiseLabel && accepted.Source != trace.NoEvent && accepted.Source < v.send && accepted.Value != vocab.NoChange:
-		out.words, out.value = promiseWithValue, accepted.Value
+		out.Words, out.value = promiseWithValue, accepted.Value
 	}
 	return out
-}
-
-// Size returns the room that Draw needs.
-func (c Payload) Size() draw.Point {
-	if c.card != nil {
-		return c.card.size()
-	}
-	if c.entry != nil {
-		return draw.Point{X: piece.EntryWidth(*c.entry), Y: payloadHigh + 2}
-	}
-	if c.written != nil {
-		return draw.Point{X: piece.ValueWidth(c.written.String()), Y: payloadHigh + 2}
-	}
-	wide := paint.Measure(paint.Strong(0), c.words) + 2*payloadPadding
-	if c.value != "" {
-		wide += piece.ValueWidth(c.value) + 2
-	}
-	return draw.Point{X: paint.Ceil(wide), Y: payloadHigh}
-}
-
-// Draw draws the payload into a box, framed in a colour.
-func (c Payload) Draw(p *paint.Pen, box draw.Rect, line draw.Token) {
-	p.Marks.Add(legend.Message)
-	if c.card != nil {
-		c.card.draw(p, box, line)
-		return
-	}
-	if c.entry != nil {
-		piece.Entry(p, box, *c.entry, false)
-		return
-	}
-	if c.written != nil {
-		p.Mark(legend.Value, box, draw.Muted)
-		p.Write(paint.Inset(box, 2), paint.Centred(paint.Strong(draw.Background)), paint.Clip(c.written.String(), piece.LongestValue))
-		return
-	}
-	p.List.Rect(box, payloadHigh/2, draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(line), Width: 2})
-	x := box.Min.X + payloadPadding
-	x += p.Write(draw.Box(x, box.Min.Y, box.Dx(), box.Dy()), paint.Strong(draw.Text), c.words) + 5
-	if c.value != "" {
-		piece.Value(p, draw.Box(x, box.Min.Y+3, piece.ValueWidth(c.value), payloadHigh-6), c.value)
-	}
 }

@@ -28,14 +28,14 @@ type Item struct {
 	Ink      draw.Token // of the words; the zero value is draw.Text
 	Struck   bool
 	NewLine  bool    // it begins a line
+	Stretch  bool    // it may grow to fill its line, and then has its words in the middle
+	Tight    bool    // its frame needs hardly any padding
 	MinWidth float32 // so that a list of items lines up
 }
 
 const (
-	itemPadding, itemGap = 5, 3
-	crownWidth           = 17
-	minLinePitch         = 18
-	maxLinePitch         = 24
+	itemPadding, itemGap = 4, 3
+	crownWidth           = 15
 )
 
 // Width returns how wide the item wants to be.
@@ -49,31 +49,44 @@ func (it Item) widthWithoutWords() float32 {
 		width += TabletSize
 	}
 	if it.About != nil && it.Words != "" {
-		width += 2 * itemGap
+		width += itemGap + 1
 	}
 	if it.Crown {
 		width += crownWidth
 	}
 	if it.Frame != NoFrame {
-		width += 2 * itemPadding
+		width += 2 * it.padding()
 	}
 	return width
+}
+
+func (it Item) padding() float32 {
+	if it.Tight {
+		return 1.5
+	}
+	return itemPadding
 }
 
 // Draw draws the item into a box. Its words are shortened if the box is too narrow.
 func (it Item) Draw(p *paint.Pen, box draw.Rect) {
 	at := draw.Point{X: box.Min.X, Y: paint.Centre(box).Y}
 	if it.Frame != NoFrame {
-		style := draw.Style{Fill: draw.Solid(draw.Raise), Stroke: draw.Solid(draw.Hair), Width: 1}
+		style := draw.Style{Fill: draw.Solid(draw.Rule)}
 		if it.Frame == DashedFrame {
-			style.Fill, style.Dash = draw.Color{}, paint.Dashed
+			style = draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1, Dash: paint.Dashed}
+		}
+		if it.Frame == DashedFrame && it.Ink == draw.AlarmGlyph {
+			style.Stroke, style.Width = draw.Solid(draw.Alarm), paint.StrokeChip
 		}
 		p.List.Rect(box, 4, style)
-		at.X += itemPadding
+		at.X += it.padding()
+	}
+	if it.Stretch {
+		at.X += max(0, box.Dx()-it.widthWithoutWords()-paint.Measure(paint.Strong(0), it.Words)) / 2
 	}
 	if it.About != nil {
 		it.About.Draw(p, at.Add(TabletSize/2, 0), TabletSize)
-		at.X += TabletSize + 2*itemGap
+		at.X += TabletSize + itemGap + 1
 	}
 	if it.Crown {
 		p.Crown(at.Add(6, 0), 0.75, draw.Text)
@@ -89,31 +102,4 @@ func (it Item) Draw(p *paint.Pen, box draw.Rect) {
 		tablet.Draw(p, at.Add(TabletSize/2, 0), TabletSize)
 		at.X += TabletSize + itemGap
 	}
-}
-
-// Arrange breaks items into lines, and centres them as a block in an area. It returns the boxes of as many as have
-// room, and whether all fit whole.
-func Arrange(area draw.Rect, items []Item) (boxes []draw.Rect, fits bool) {
-	var x, line, widest float32
-	fits = true
-	for _, it := range items {
-		width := min(it.Width(), area.Dx())
-		if x > 0 && (it.NewLine || x+width > area.Dx()) {
-			if (line+2)*minLinePitch > area.Dy() {
-				break
-			}
-			x, line = 0, line+1
-		}
-		fits = fits && width == it.Width()
-		boxes = append(boxes, draw.Box(x, line, width, 1))
-		widest = max(widest, x+width)
-		x += width + itemGap + 1
-	}
-	pitch := max(minLinePitch, min(maxLinePitch, float32(int(area.Dy()/(line+1)))))
-	height := max(minLinePitch-1, pitch-itemGap)
-	corner := paint.Centre(area).Add(-widest/2, -(line*pitch+height)/2)
-	for i, box := range boxes {
-		boxes[i] = draw.Box(paint.Round(corner.X+box.Min.X), paint.Round(corner.Y+box.Min.Y*pitch), box.Dx(), height)
-	}
-	return boxes, fits && len(boxes) == len(items)
 }

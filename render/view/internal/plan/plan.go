@@ -1,5 +1,5 @@
-// Package plan lays out the picture: where each node stands, and which room beside it its state has. It knows sizes and
-// numbers of nodes, and nothing of their state.
+// Package plan lays out a raft group or a Paxos ring: where each node stands, which room beside it its state has, and
+// which ways the messages take.
 package plan
 
 import (
@@ -17,7 +17,6 @@ type Kind uint8
 const (
 	Bare Kind = iota // a raft group, with no state beside its nodes
 	Rows             // a raft group, each member in a row of its own with its state
-	Kudu             // masters, and tablet servers as rows with a column for each tablet
 	Ring
 )
 
@@ -28,7 +27,7 @@ const (
 	CrowdedWidth, TallHeight = 1024, 384
 	// A stage that is smaller than this shows only a part of the picture.
 	LeastWidth, LeastHeight = 300, 200
-	NarrowWidth             = 536
+	NarrowWidth             = 520
 	WideFrom                = 720
 )
 
@@ -49,28 +48,23 @@ const MostClients = 3
 type Request struct {
 	Kind             Kind
 	Brief            bool // of a Ring, or else Bare
-	Size             draw.Point
+	Area             draw.Rect
 	Members, Clients []trace.NodeID // the members of a ring in the order of their tokens
 	TallState        bool           // in Rows: the state needs the second line of the status
 	Values           Values
 	Crowd            int // how many clients there are where one stands for all, else 0
 
-	Footnote bool // a line is kept free below the picture
+	WithoutCuts bool // faulty links have no marks
+	Footnote    bool // a line is kept free below the picture
 	// Rank decides which members keep a place where not all have room: the lowest first.
 	Rank func(trace.NodeID) int
-
-	// The rest is for Kudu.
-	ServerCount, Tablets int // to leave room for
-	Open                 map[trace.NodeID]Opening
-	LargeShelves         bool // an open shelf takes the room that a closed one leaves
-	NoShelves            bool // the masters are drawn without disk and memory
 }
 
 // Spot is where a node stands.
 type Spot struct {
 	Node   trace.NodeID
 	At     draw.Point
-	Radius float32 // 0 for a client or a server, which fills its Box
+	Radius float32 // 0 for a client, which fills its Box
 	Box    draw.Rect
 	Band   draw.Rect  // ties a node to its state
 	Status draw.Rect  // for its role and its process; of a client, for what it was told
@@ -79,24 +73,20 @@ type Spot struct {
 	Panel  draw.Rect  // for its state
 	Values draw.Rect  // for its values
 	Tie    draw.Point // where a line from the node meets a state that stands apart from it; zero for none
-
-	Disk, Memory draw.Rect // of a master in Kudu
 }
 
 // Plan is a stage laid out.
 type Plan struct {
 	Request
-	Spots   []Spot    // members, servers, clients
-	Legend  draw.Rect // empty where there is no room
-	Foot    draw.Rect // for the footnote
-	LeftOut int       // members that have no place
-	Compact bool      // they stand in two arcs, with at most a line of state each
+	Size    draw.Point // that the arrangements fill, with their own margins
+	Spots   []Spot     // members, clients
+	Legend  draw.Rect  // empty where there is no room
+	Foot    draw.Rect  // for the footnote
+	LeftOut int        // members that have no place
+	Compact bool       // they stand in two arcs, with at most a line of state each
 	// Middle is the centre of a ring, and Radii are its half axes.
 	Middle, Radii draw.Point
-	// In Kudu, Matrix is the area of the tablet servers, and Servers are those with a row of their own there. Messages
-	// travel in Space.
-	Matrix, Space draw.Rect
-	Servers       []trace.NodeID
+	Gliding       bool // the nodes are on their way to their places
 	// Walls is where a partition is drawn, clear of clients and words.
 	Walls draw.Rect
 }
@@ -113,28 +103,28 @@ const (
 // New lays a stage out. Members that are too many for the arrangement that is asked for stand closer together, and
 // those that have no room even so are left out.
 func New(r Request) *Plan {
-	r.Size = draw.Point{X: max(r.Size.X, LeastWidth), Y: max(r.Size.Y, LeastHeight)}
 	p := empty(r)
 	if len(r.Members) > p.capacity() {
 		r.Footnote = true
 		p = empty(r)
-		p.keep(p.capacity())
+		p.Members, p.LeftOut = Keep(p.Members, p.capacity(), p.Rank)
 	}
 	p.Rank = nil // it would keep its model alive
-	if r.Kind == Kudu {
-		p.kudu()
-		return p
+	if roomy := *p; roomy.arrange() {
+		p = &roomy
+	} else {
+		p.compact()
 	}
-	roomy := *p
-	if roomy.arrange() {
-		return &roomy
-	}
-	p.compact()
+	p.move(r.Area.Min.Add(p.shortenRows()/2-ownMargin.X, -ownMargin.Y))
 	return p
 }
 
+// ownMargin is what every arrangement leaves free anyway, so it may lie outside the area.
+var ownMargin = draw.Point{X: 4, Y: 2}
+
 func empty(r Request) *Plan {
 	p := &Plan{Request: r}
+	p.Size.X, p.Size.Y = max(r.Area.Dx()+2*ownMargin.X, LeastWidth), max(r.Area.Dy()+2*ownMargin.Y, LeastHeight)
 	if r.Footnote {
 		p.Size.Y -= line
 		p.Foot = draw.Box(margin, p.Size.Y, p.Size.X-2*margin, line-2)
@@ -157,29 +147,15 @@ func (p *Plan) arrange() bool {
 }
 
 // capacity returns how many members can have a place.
-func (p *Plan) capacity() int {
-	switch {
-	case p.Kind != Kudu:
-		return 2 * int(p.compactArea().Dy()/compactPitch)
-	case p.MastersAbove():
-		return int(p.Size.X / (2*minMasterRadius + 4))
-	}
-	return int((p.Size.Y - line) / (2*minMasterRadius + 4))
-}
+func (p *Plan) capacity() int { return 2 * int(p.compactArea().Dy()/compactPitch) }
 
-// keep leaves out all but so many members. Those that stay keep their order.
-func (p *Plan) keep(count int) {
-	ranked := slices.Clone(p.Members)
-	slices.SortStableFunc(ranked, func(a, b trace.NodeID) int { return p.Rank(a) - p.Rank(b) })
-	p.LeftOut = max(0, len(ranked)-count)
-	kept := ranked[:len(ranked)-p.LeftOut]
-	p.Members = slices.DeleteFunc(p.Members, func(n trace.NodeID) bool { return !slices.Contains(kept, n) })
-}
-
-// Without takes nodes off the stage. The others stay where they are, so that these can come later.
-func (p *Plan) Without(left func(trace.NodeID) bool) {
-	p.Spots = slices.DeleteFunc(p.Spots, func(s Spot) bool { return left(s.Node) })
-	p.Members, p.Servers, p.Clients = slices.DeleteFunc(p.Members, left), slices.DeleteFunc(p.Servers, left), slices.DeleteFunc(p.Clients, left)
+// Keep returns so many members of the lowest ranks, in the order that they had, and how many it left out.
+func Keep(members []trace.NodeID, count int, rank func(trace.NodeID) int) (kept []trace.NodeID, leftOut int) {
+	ranked := slices.Clone(members)
+	slices.SortStableFunc(ranked, func(a, b trace.NodeID) int { return rank(a) - rank(b) })
+	leftOut = max(0, len(ranked)-count)
+	ranked = ranked[:len(ranked)-leftOut]
+	return slices.DeleteFunc(members, func(n trace.NodeID) bool { return !slices.Contains(ranked, n) }), leftOut
 }
 
 // Spot returns where a node stands, nil if it is not on the stage.

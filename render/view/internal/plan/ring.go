@@ -21,11 +21,11 @@ const stateHeight = 98
 // ring puts the members on the ring itself, and their state outside of it.
 func (p *Plan) ring() bool {
 	n := len(p.Members)
-	if p.upright() && n <= 4 && p.Size.Y >= 450 {
+	if p.upright() && n <= 4 && p.Size.Y >= 424 {
 		p.uprightRing()
 		return true
 	}
-	if p.upright() && n > 4 && n <= 6 && p.Size.Y >= 450 && p.Size.X < NarrowWidth {
+	if p.upright() && n > 4 && n <= 6 && p.Size.Y >= 424 && p.Size.X < NarrowWidth {
 		p.crowdedRing()
 		return true
 	}
@@ -77,7 +77,7 @@ func (p *Plan) ring() bool {
 // narrowRing has the states in a column at each side of the ring, and the clients along the top.
 func (p *Plan) narrowRing() bool {
 	const radius, state, top = 28, 96, pillHigh + 20
-	n, wide, bottom := len(p.Members), min(204, p.Size.X*0.28), p.Size.Y-4
+	n, wide, bottom := len(p.Members), min(204, p.Size.X*0.3), p.Size.Y-4
 	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top + bottom) / 2}
 	p.Radii = draw.Point{X: 1, Y: min(150, (bottom-top)/2-radius-8)}
 	if n == 4 {
@@ -116,20 +116,21 @@ func (p *Plan) narrowRing() bool {
 
 // uprightRing has the state of the upper members above the ring, and that of the others below it.
 func (p *Plan) uprightRing() {
-	const radius, state = 28, 96
-	top, bottom := float32(pillHigh+26), p.Size.Y-4
+	const radius, state = 26, 96
+	top, bottom := float32(pillHigh+22), p.Size.Y-2
 	p.Middle = draw.Point{X: p.Size.X / 2, Y: (top + bottom) / 2}
 	p.Radii = draw.Point{X: p.Size.X * 0.36, Y: min(130, (bottom-top)/2-state-radius)}
 	if len(p.Members) == 4 { // which stand at the corners
-		p.Radii.Y *= 1.35
+		p.Radii.Y *= 1.41
 	}
 	for i, id := range p.Members {
 		s := Spot{Node: id, At: p.OnRing(float32(i)), Radius: radius}
-		left, y := max(6, min(s.At.X-92, p.Size.X-190)), s.At.Y+radius+2
+		width := min(184, p.Size.X/2-6)
+		left, y := max(4, min(s.At.X-width/2, p.Size.X-4-width)), s.At.Y+radius+2
 		if s.At.Y < p.Middle.Y+1 {
 			y = s.At.Y - radius - 4 - state
 		}
-		s.Status, s.Panel = draw.Box(left, y, 184, line+2), draw.Box(left, y+line+2, 184, state-line-2)
+		s.Status, s.Panel = draw.Box(left, y, width, line+2), draw.Box(left, y+line+2, width, state-line-2)
 		p.Spots = append(p.Spots, s)
 	}
 	p.clientRow()

@@ -11,11 +11,11 @@ import (
 func (p *Plan) rows() bool {
 	size, n := p.Size, len(p.Members)
 	area := between(margin, 4, size.X-margin, size.Y-4)
-	if p.wide() && p.Kind == Rows { // on a low stage it shares the last row, if that has room
-		p.Legend = between(size.X*0.53, size.Y-line-2, size.X-margin, size.Y-2)
-		if size.Y >= max(Height+line, 76*float32(n)) {
-			area.Max.Y -= line
-		}
+	if p.wide() && p.Kind == Rows && n > 3 { // so many rows need all the height
+		p.Legend = between(margin, size.Y-3*line-4, size.X*0.24, size.Y-2)
+	} else if p.wide() && p.Kind == Rows { // in a row it would seem to be about that node
+		p.Legend = between(size.X*0.3, size.Y-line-2, size.X-margin, size.Y-2)
+		area.Max.Y -= line
 	}
 	if p.wide() && p.Kind == Bare { // the corner below the node at the right
 		p.Legend = between(size.X*0.72, size.Y-2-line, size.X-margin, size.Y-2)
@@ -32,22 +32,24 @@ func (p *Plan) rows() bool {
 	}
 	radius := min(40, pitch/2-4)
 	left, right, clients := size.X*0.285, size.X*0.475, size.X*0.172
+	var inset float32 // of the clients
 	switch bare := p.Kind == Bare && n <= 3; {
 	case p.upright():
 		radius = min(radius, 34)
-		if left, right = margin+radius, margin+radius+size.X*0.19; bare {
+		if left, right = margin+radius+4, margin+radius+size.X*0.19; bare {
 			right = size.X - margin - radius - 30
 		}
 	case !p.wide():
 		radius, clients = min(radius, 34), 116
 		if left, right = clients+radius+20+max(0, size.X-600)/2, clients+radius+110+max(0, size.X-600)/2; bare {
-			right = size.X - 170
+			left, right, inset = left+40, size.X-130, 36
 		}
 	case bare:
-		left, right = size.X*0.40, size.X*0.66
+		left, right, inset = size.X*0.44, size.X*0.73, size.X*0.09
 	}
 	if len(p.Clients) == 0 && !p.upright() {
-		left, right = left-clients/2, right-clients/2
+		freed := clients/2 + min(inset, 54)
+		left, right = left-freed, right-freed
 	}
 	if n == 1 && p.Values == ValuesAlone { // its values stand right beside it
 		if p.wide() {
@@ -68,7 +70,7 @@ func (p *Plan) rows() bool {
 	if p.upright() {
 		p.clientRow()
 	} else {
-		p.clientColumn(between(margin, area.Min.Y, clients, area.Max.Y))
+		p.clientColumn(between(margin+inset, area.Min.Y, clients+inset, area.Max.Y))
 	}
 	return true
 }

@@ -1,118 +1,135 @@
 package plan
 
 import (
-	"slices"
-
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
 )
 
-// Way returns the path of a message in the Kudu arrangement. It leads through the free space, and over no other node.
-func (p *Plan) Way(from, to trace.NodeID) []draw.Point {
-	order := func(n trace.NodeID) int { return slices.IndexFunc(p.Spots, func(s Spot) bool { return s.Node == n }) }
-	if order(from) > order(to) {
-		way := p.Way(to, from)
-		slices.Reverse(way)
+const (
+	laneOffset = 8 // requests and answers run beside each other
+	mostLinked = 7
+)
+
+// HasLinks reports whether the idle links between the members are drawn. Those of many would be all there is to see.
+func (p *Plan) HasLinks() bool { return len(p.Members) <= mostLinked }
+
+// LinkAt returns the ends of the link that lies nearest to a point, zeros if none is near.
+func (p *Plan) LinkAt(at draw.Point) (a, b trace.NodeID) {
+	nearest := float32(14)
+	for i := 0; i < len(p.Members) && p.HasLinks(); i++ {
+		to := p.Spots[i]
+		for _, from := range p.Spots[:i] {
+			if d := (paint.Segment{From: from.At, To: to.At}).Distance(at); d < nearest {
+				a, b, nearest = from.Node, to.Node, d
+			}
+		}
+	}
+	return a, b
+}
+
+type ways struct {
+	*Plan
+	frame *shown.Frame
+}
+
+// Ways returns the ways of a frame's messages.
+func (p *Plan) Ways(f *shown.Frame) route.Map { return ways{Plan: p, frame: f} }
+
+func (ways) Shortcut(*shown.Message) (route.Way, bool) { return nil, false }
+
+// CutAt leaves a partition to its wall, and keeps out of the middle of a ring, where links cross and words stand.
+func (w ways) CutAt(fault shown.Fault) (part float32, marked bool) {
+	switch {
+	case fault.Verb == vocab.Split:
+		return 0.5, false
+	case w.Kind == Ring:
+		return 0.78, !w.WithoutCuts
+	}
+	return 0.5, true
+}
+
+// Way bends a client's way around any member that it would lead through.
+func (w ways) Way(sender, receiver trace.NodeID, reply bool) route.Way {
+	from, to := w.Spot(sender), w.Spot(receiver)
+	switch {
+	case to.Radius == 0 && w.passesRace(to, from):
+		return w.pastRace(to, from).Reversed()
+	case from.Radius == 0 && w.passesRace(from, to):
+		return w.pastRace(from, to)
+	}
+	way, ofClient := route.Way{from.At, to.At}, from.Radius == 0 || to.Radius == 0
+	if ofClient {
+		way = w.bend(from, to)
+	}
+	last := len(way) - 1
+	way[0], way[last] = from.edge(paint.Direction(way[0], way[1])), to.edge(paint.Direction(way[last], way[last-1]))
+	if !ofClient && !reply {
 		return way
 	}
-	a, b := p.Spot(from), p.Spot(to) // masters come before servers, and servers before clients
-	switch {
-	case slices.Contains(p.Members, to):
-		return p.betweenMasters(a, b, order(to)-order(from) > 1)
-	case slices.Contains(p.Members, from) && p.MastersAbove():
-		return p.downFromMaster(a, b)
-	case slices.Contains(p.Members, from):
-		return p.rightFromMaster(a, b)
-	case slices.Contains(p.Servers, to):
-		return curve(a.leftEdge(), a.leftEdge().Add(-36, 0), b.leftEdge().Add(-36, 0), b.leftEdge())
+	d, side := paint.Direction(way[0], way[last]), float32(laneOffset)
+	if !ofClient {
+		side = -side
 	}
-	start, end := a.leftEdge(), p.clientPort(b, 8)
-	corner := draw.Point{X: end.X, Y: start.Y}
-	return curve(start, paint.Between(start, corner, 0.85), paint.Between(end, corner, 0.85), end)
+	for i := range way {
+		way[i] = way[i].Add(d.Y*side, -d.X*side)
+	}
+	return way
 }
 
-func (s *Spot) leftEdge() draw.Point { return draw.Point{X: s.Box.Min.X - 1, Y: paint.Centre(s.Box).Y} }
+const clearOfRace = 13
 
-// clientPort returns where messages leave a client, on the side that faces the middle of the stage.
-func (p *Plan) clientPort(client *Spot, aside float32) draw.Point {
-	switch {
-	case p.MastersAbove():
-		return client.Box.Min.Add(16, -1)
-	case client.At.Y > p.Size.Y/2:
-		return draw.Point{X: client.At.X + aside, Y: client.Box.Min.Y - 1}
+// passesRace reports whether a coordinator's race is drawn between it and a client.
+func (w ways) passesRace(client, node *Spot) bool {
+	if w.Compact || w.Brief || w.Kind != Ring || node.Radius == 0 {
+		return false
 	}
-	return draw.Point{X: client.At.X + aside, Y: client.Box.Max.Y + 1}
+	between := client.At.X <= node.Panel.Min.X && client.At.Y >= node.At.Y && node.Align == draw.Right
+	_, races := w.frame.State.EchoRace(node.Node)
+	return between && races && node.Status.Min.Y-clearOfRace >= w.Area.Min.Y
 }
 
-// betweenMasters is an arc on the side that has no shelves. Without shelves it has room for words.
-func (p *Plan) betweenMasters(a, b *Spot, passesOther bool) []draw.Point {
-	out, reach := draw.Point{X: -1}, (a.At.X-a.Radius-7)*0.6
-	if p.MastersAbove() {
-		out, reach = draw.Point{Y: -1}, 4
-	}
-	if p.NoShelves {
-		out, reach = draw.Point{X: -out.X, Y: -out.Y}, 80
-	}
-	if passesOther {
-		reach *= 2.1
-	}
-	start, end := a.At.Add(out.X*a.Radius, out.Y*a.Radius), b.At.Add(out.X*b.Radius, out.Y*b.Radius)
-	return curve(start, start.Add(out.X*reach, out.Y*reach), end.Add(out.X*reach, out.Y*reach), end)
+// pastRace leads over the coordinator's state.
+func (w ways) pastRace(client, node *Spot) route.Way {
+	y, up := node.Status.Min.Y-clearOfRace, draw.Point{Y: -1}
+	return route.Way{client.edge(up), {X: client.At.X, Y: y}, {X: node.At.X, Y: y}, node.edge(up)}
 }
 
-// spread returns how far from the middle of a memory's side the way of a server ends, so that arrows stay apart.
-func (p *Plan) spread(server int, side float32) float32 {
-	count := float32(len(p.Servers))
-	return (float32(server) - (count-1)/2) * min(24, (side-8)/count)
+// bend leads a path around the first member in its way: above it, or beside it if the path is steep.
+func (w ways) bend(from, to *Spot) route.Way {
+	a, b := from.At, to.At
+	d := paint.Direction(a, b)
+	for _, s := range w.Spots {
+		if s.Node == from.Node || s.Node == to.Node || s.Radius == 0 {
+			continue
+		}
+		along := (s.At.X-a.X)*d.X + (s.At.Y-a.Y)*d.Y
+		off := (s.At.X-a.X)*d.Y - (s.At.Y-a.Y)*d.X
+		berth := s.Radius + 4 + laneOffset
+		switch {
+		case along <= 0 || along >= paint.Distance(a, b) || paint.Abs(off) > berth:
+		case paint.Abs(d.Y) <= paint.Abs(d.X):
+			return route.Way{a, s.At.Add(0, -berth-6), b}
+		case off*d.Y > 0: // the member stands at the right of the path
+			return route.Way{a, s.At.Add(-berth, 0), b}
+		default:
+			return route.Way{a, s.At.Add(berth, 0), b}
+		}
+	}
+	return route.Way{a, b}
 }
 
-func (p *Plan) rightFromMaster(master, other *Spot) []draw.Point {
-	start := draw.Point{X: master.Memory.Max.X + 5, Y: master.At.Y}
-	if p.NoShelves {
-		start.X = master.At.X + master.Radius + 4
+// edge returns where a path in a direction leaves a node.
+func (s *Spot) edge(d draw.Point) draw.Point {
+	if s.Radius != 0 {
+		return s.At.Add(d.X*(s.Radius+1), d.Y*(s.Radius+1))
 	}
-	server := slices.Index(p.Servers, other.Node)
-	if server >= 0 {
-		start.Y += p.spread(server, master.Memory.Dy())
-		bend, end := draw.Point{X: p.Space.Min.X + 8, Y: start.Y}, other.leftEdge()
-		pull := (end.X - bend.X) * 0.3
-		return slices.Insert(curve(bend, bend.Add(pull, 0), end.Add(-2.8*pull, 0), end), 0, start)
+	if (d.Y > 0 || d.X > 0.3) && s.Align == draw.Center { // a client's words stand above and below it
+		return draw.Point{X: s.Box.Max.X + laneOffset, Y: s.At.Y}
 	}
-	bend, end := draw.Point{X: p.Space.Min.X + 8, Y: start.Y}, p.clientPort(other, -8)
-	if paint.Abs(start.Y-other.At.Y) < 2*kuduPillHeight { // too near to turn towards the pill's long side
-		end = other.leftEdge()
-		pull := (end.X - bend.X) / 2
-		return slices.Insert(curve(bend, bend.Add(pull, 0), end.Add(-pull, 0), end), 0, start)
-	}
-	corner := draw.Point{X: end.X, Y: start.Y}
-	return slices.Insert(curve(bend, paint.Between(bend, corner, 0.7), paint.Between(end, corner, 0.7), end), 0, start)
-}
-
-// downFromMaster leads along below the masters, and down the left edge.
-func (p *Plan) downFromMaster(master, other *Spot) []draw.Point {
-	start := draw.Point{X: paint.Centre(master.Memory).X, Y: master.Memory.Max.Y + 1}
-	if p.NoShelves {
-		start = master.At.Add(0, master.Radius+4)
-	}
-	lane, gutter := p.Matrix.Min.Y-6, float32(10)
-	if !slices.Contains(p.Servers, other.Node) {
-		end := p.clientPort(other, 0)
-		start.X += 12
-		return []draw.Point{start, {X: start.X, Y: lane + 4}, {X: end.X, Y: lane + 4}, end}
-	}
-	end := other.leftEdge()
-	return []draw.Point{start, {X: start.X, Y: lane}, {X: gutter, Y: lane}, {X: gutter, Y: end.Y}, end}
-}
-
-// curve returns points on a cubic Bézier curve.
-func curve(a, b, c, d draw.Point) []draw.Point {
-	const pieces = 16
-	points := make([]draw.Point, pieces+1, pieces+2)
-	for i := range points {
-		t := float32(i) / pieces
-		ab, bc, cd := paint.Between(a, b, t), paint.Between(b, c, t), paint.Between(c, d, t)
-		points[i] = paint.Between(paint.Between(ab, bc, t), paint.Between(bc, cd, t), t)
-	}
-	return points
+	reach := 1 / max(paint.Abs(d.X)/(s.Box.Dx()/2), paint.Abs(d.Y)/(s.Box.Dy()/2))
+	return s.At.Add(d.X*reach, d.Y*reach)
 }

@@ -134,7 +134,8 @@ func Set(p *paint.Pen, area draw.Rect, align draw.Align, all []Remark) (rest []R
 			case r.Chip:
 				p.Chip(left, top, r.Words, r.Alarm)
 			default:
-				if p.Line(left, top, r.Words); r.Meter {
+				p.Label(left, top, r.Words)
+				if r.Meter {
 					drawMeter(p, left+r.size().X, top, r.Done)
 				}
 				p.Take(draw.Box(left, top, r.size().X, paint.LineHeight))

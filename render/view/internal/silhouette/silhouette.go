@@ -17,7 +17,6 @@ const (
 	FillInset   = 7  // the fill ends this far inside the radius
 	RingInset   = 2
 	PlateOutset = 4 // the background plate that keeps links off a node
-	FocusGap    = 5.5
 
 	strokeLeader                             = 4
 	sizeLetter, sizeLetters, sizeLetterPhone = 22, 20, 19
@@ -52,12 +51,9 @@ type Figure struct {
 	InGroup bool // it is in a raft group
 	Role    trace.Role
 	Term    uint32
-	Known   bool // the term is
-	Stale   bool
+	Known   bool    // the term is
 	Timer   float32 // what is left of the election timer, 0 to 1; negative when stopped
 	Votes   []Vote  // of a candidate
-
-	Selected bool
 }
 
 // Draw draws the figure on a plate that hides the links behind it.
@@ -66,13 +62,9 @@ func (n *Figure) Draw(p *paint.Pen) {
 	shape := n.Role
 	n.plate(p, r+PlateOutset)
 	n.addToLegend(&p.Marks)
-	if n.Selected {
-		p.List.Circle(at, r+FocusGap, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Text),
-			Width: paint.StrokeArc})
-	}
 	switch {
 	case !n.Born:
-		p.List.Circle(at, r-FillInset, paint.Link())
+		p.List.Circle(at, r-RingInset, paint.Link())
 		n.Letter(p, draw.Muted, 8)
 		return
 	case n.Process == trace.Crashed:
@@ -84,11 +76,7 @@ func (n *Figure) Draw(p *paint.Pen) {
 	default:
 		n.follower(p)
 	}
-	if n.Process == trace.Paused {
-		n.badge(p)
-	}
 	n.machineBadges(p)
-	n.termLabel(p)
 }
 
 // fill returns how the node's silhouette is filled: its term, hatched while paused.
@@ -139,14 +127,10 @@ func (n *Figure) plate(p *paint.Pen, r float32) {
 func (n *Figure) leader(p *paint.Pen) {
 	at, r := n.At, n.Radius
 	body := r - FillInset
-	if n.Stale {
-		n.torn(p)
-	} else {
-		n.ring(p, paint.Hexagon(at, r-RingInset))
-		p.List.Polygon(n.fill(), paint.Hexagon(at, body)...)
-		if n.second() {
-			p.List.Polygon(n.innerStyle(), paint.Hexagon(at, body-5)...)
-		}
+	n.ring(p, paint.Hexagon(at, r-RingInset))
+	p.List.Polygon(n.fill(), paint.Hexagon(at, body)...)
+	if n.second() {
+		p.List.Polygon(n.innerStyle(), paint.Hexagon(at, body-5)...)
 	}
 	p.Crown(at.Add(0, -17*r/FullRadius), 0.9*r/FullRadius, n.ink())
 	n.Letter(p, n.ink(), 8)
@@ -161,40 +145,8 @@ func (n *Figure) ring(p *paint.Pen, points []draw.Point) {
 		s.Stroke = draw.Solid(draw.Text)
 	}
 	for range 2 {
-		if n.Stale {
-			p.List.Polyline(s, points...)
-		} else {
-			p.List.Polygon(s, points...)
-		}
+		p.List.Polygon(s, points...)
 		s.Stroke = draw.Solid(draw.NodeLine)
-	}
-}
-
-// torn draws a leader whose term has passed: cut along a zig-zag at 60 % of the right half, its ring open there.
-func (n *Figure) torn(p *paint.Pen) {
-	at, r := n.At, n.Radius
-	const half, slope, teeth = 0.8660254, 0.5773503, 6
-	rim := r - RingInset
-	x := 0.42 * half * rim
-	n.ring(p, []draw.Point{at.Add(x, -rim+slope*x), at.Add(0, -rim), at.Add(-half*rim, -rim/2), at.Add(-half*rim, rim/2),
-		at.Add(0, rim), at.Add(x, rim-slope*x)})
-	body := r - FillInset
-	cut, tooth := 0.6*half*body, body/10
-	top := -body + slope*cut
-	points := []draw.Point{at.Add(0, -body), at.Add(cut, top)}
-	for i := 1; i < 2*teeth; i++ {
-		dx := cut - tooth
-		if i%2 == 0 {
-			dx = cut + tooth
-		}
-		points = append(points, at.Add(dx, top*(1-float32(i)/teeth)))
-	}
-	points = append(points, at.Add(cut, -top), at.Add(0, body), at.Add(-half*body, body/2), at.Add(-half*body, -body/2))
-	p.List.Polygon(n.fill(), points...)
-	if n.second() {
-		b, inner := body-5, cut-tooth-4
-		p.List.Polyline(n.innerStyle(), at.Add(inner, -b+slope*inner), at.Add(0, -b), at.Add(-half*b, -b/2),
-			at.Add(-half*b, b/2), at.Add(0, b), at.Add(inner, b-slope*inner))
 	}
 }
 
@@ -291,16 +243,6 @@ func (n *Figure) crashed(p *paint.Pen) {
 	}
 }
 
-// badge marks a paused node.
-func (n *Figure) badge(p *paint.Pen) {
-	r := n.Radius
-	at := n.At.Add(0.8*r, -0.66*r)
-	size := float32(11)
-	p.List.Circle(at, size+2, draw.Style{Fill: draw.Solid(draw.Background)})
-	p.List.Circle(at, size, draw.Style{Fill: draw.Solid(draw.Muted)})
-	p.Pause(at, draw.Background)
-}
-
 // Letter writes the node's id, its baseline the given distance below the centre of a node of full size.
 func (n *Figure) Letter(p *paint.Pen, color draw.Token, below float32) {
 	text, size := n.Name, float32(sizeLetter)
@@ -327,17 +269,6 @@ func shortName(name string, width float32) string {
 	return name
 }
 
-// termLabel writes the term across the lower edge. It has a ground of its own, as it is wider than a small node.
-func (n *Figure) termLabel(p *paint.Pen) {
-	if !n.Known || n.Process == trace.Crashed {
-		return
-	}
-	style, words := paint.Centred(paint.Strong(draw.Text)), paint.TermWords(uint64(n.Term))
-	box := paint.Around(n.At.Add(0, paint.Round(max(15, 0.56*n.Radius))), paint.Ceil(paint.Measure(style, words))+8, 16)
-	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: 1})
-	p.WriteAndTake(box, style, words)
-}
-
 // addToLegend adds the marks of the node's silhouette.
 func (n *Figure) addToLegend(marks *legend.Set) {
 	switch {
@@ -346,8 +277,6 @@ func (n *Figure) addToLegend(marks *legend.Set) {
 	case n.Process == trace.Crashed:
 		marks.Add(legend.Crashed)
 		return
-	case n.Stale:
-		marks.Add(legend.StaleLeader)
 	case !n.InGroup && n.Role != trace.Leader:
 		marks.Add(legend.Member)
 	case n.InGroup || n.Role == trace.Leader:

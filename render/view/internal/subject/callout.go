@@ -10,8 +10,9 @@ import (
 
 const calloutLine = 14
 
-// Callout sets words at the free place that is nearest to a box, with a line to it. They keep within an area if it has
-// room, on two lines if need be.
+// Callout sets words at the free place that is nearest to a box, with a line to it unless that would cross other
+// words. They keep within an area if it has
+// room, on several lines if need be.
 func Callout(p *paint.Pen, at, within draw.Rect, words string) {
 	style, lines := paint.Centred(paint.Strong(draw.Background)), []string{words}
 	size := calloutSize(p, lines)
@@ -20,13 +21,15 @@ func Callout(p *paint.Pen, at, within draw.Rect, words string) {
 	if at.Dx() < 3*size.X || !p.Free(box) { // else there is room within it
 		box = beside(p, at, within, size)
 		if !within.Empty() && !encloses(within, box) {
-			wrapped := paint.Wrap(style, words, size.X/2)
+			wrapped := paint.Wrap(style, words, min(size.X*0.6, within.Dx()-26))
 			narrow := beside(p, at, within, calloutSize(p, wrapped))
-			if len(wrapped) == 2 && encloses(within, narrow) && p.Free(narrow) {
+			if len(wrapped) <= 3 && encloses(within, narrow) && p.Free(narrow) {
 				box, lines = narrow, wrapped
 			}
 		}
-		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip}, nearest(box, paint.Centre(at)), nearest(at, paint.Centre(box)))
+		if from, to := nearest(box, paint.Centre(at)), nearest(at, paint.Centre(box)); clearBetween(p, from, to) {
+			p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: paint.StrokeChip}, from, to)
+		}
 	}
 	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Text)})
 	for i, line := range lines {
@@ -40,7 +43,7 @@ func calloutSize(p *paint.Pen, lines []string) draw.Point {
 	for _, line := range lines {
 		widest = max(widest, paint.Measure(paint.Strong(0), line))
 	}
-	return draw.Point{X: min(p.Size.X-2*paint.Edge, paint.Ceil(widest)+12), Y: float32(len(lines))*calloutLine + 8}
+	return draw.Point{X: min(p.Area.Dx(), paint.Ceil(widest)+12), Y: float32(len(lines))*calloutLine + 8}
 }
 
 func encloses(area, box draw.Rect) bool { return area.Contains(box.Min) && area.Contains(box.Max) }
@@ -54,9 +57,9 @@ func Beside(p *paint.Pen, at draw.Rect, size draw.Point) draw.Rect {
 func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 	const step, onLine, outside = 6, 40, 200
 	middle := paint.Centre(at)
-	best, least := draw.Box(p.Within(middle.X-size.X/2, size.X), max(paint.Edge, at.Min.Y-size.Y), size.X, size.Y), float32(1e6)
-	for y := float32(paint.Edge / 2); y+size.Y < p.Size.Y; y += step / 2 {
-		for x := float32(paint.Edge / 2); x+size.X < p.Size.X; x += step {
+	best, least := draw.Box(p.Within(middle.X-size.X/2, size.X), max(p.Area.Min.Y, at.Min.Y-size.Y), size.X, size.Y), float32(1e6)
+	for y := p.Area.Min.Y + 1; y+size.Y < p.Area.Max.Y; y += step / 2 {
+		for x := p.Area.Min.X + 1; x+size.X < p.Area.Max.X; x += step {
 			box := draw.Box(x, y, size.X, size.Y)
 			across, down := max(0, at.Min.X-box.Max.X, box.Min.X-at.Max.X), max(0, at.Min.Y-box.Max.Y, box.Min.Y-at.Max.Y)
 			centre := paint.Centre(box)
@@ -70,6 +73,9 @@ func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 			if p.Crossed(box) {
 				cost += onLine
 			}
+			if cost < least && !clearBetween(p, nearest(box, middle), nearest(at, centre)) {
+				cost += outside
+			}
 			if cost < least {
 				best, least = box, cost
 			}
@@ -78,26 +84,24 @@ func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 	return best
 }
 
+// clearBetween reports whether a line between two things would cross no words.
+func clearBetween(p *paint.Pen, from, to draw.Point) bool {
+	const step = 5
+	length := paint.Distance(from, to)
+	for along := float32(step); along < length-step; along += step {
+		if !p.Free(paint.Around(paint.Between(from, to, along/length), 1, 1)) {
+			return false
+		}
+	}
+	return true
+}
+
 func nearest(r draw.Rect, to draw.Point) draw.Point {
 	return draw.Point{X: max(r.Min.X, min(to.X, r.Max.X)), Y: max(r.Min.Y, min(to.Y, r.Max.Y))}
 }
 
-// Below sets words at the lower edge of a box, and reports whether there was room.
-func Below(p *paint.Pen, box draw.Rect, words string) bool {
-	style := paint.Centred(paint.Strong(draw.Background))
-	width := paint.Ceil(paint.Measure(style, words)) + 12
-	label := draw.Box(p.Within(paint.Centre(box).X-width/2, width), box.Max.Y-6, width, paint.LineHeight)
-	if box.Empty() || !p.Free(paint.Inset(label, 4)) {
-		return false
-	}
-	p.List.Rect(label, label.Dy()/2, draw.Style{Fill: draw.Solid(draw.Text)})
-	p.Write(label, style, words)
-	p.Take(label)
-	return true
-}
-
 // DrawChips sets chips at the free place that is nearest to a box, and returns where they are. They stand in a row if
-// that has room, and otherwise in a column.
+// that has room, and otherwise in a column, in their short wordings if need be.
 func DrawChips(p *paint.Pen, near draw.Rect, chips []piece.Chip) draw.Rect {
 	const gap, border = 3, 4
 	row, column := draw.Point{X: -gap, Y: piece.ChipHigh}, draw.Point{Y: -gap}
@@ -109,6 +113,12 @@ func DrawChips(p *paint.Pen, near draw.Rect, chips []piece.Chip) draw.Rect {
 	inRow := p.Free(box)
 	if !inRow {
 		box = Beside(p, near, column.Add(2*border, 2*border))
+	}
+	if !p.Free(box) && chips[0].Short != "" {
+		for i := range chips {
+			chips[i].Text, chips[i].Short = chips[i].Short, ""
+		}
+		return DrawChips(p, near, chips)
 	}
 	box = paint.Inset(box, border)
 	p.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background)})

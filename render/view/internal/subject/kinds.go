@@ -12,8 +12,7 @@ import (
 
 // kind is how all arrangements treat one kind of subject.
 type kind struct {
-	place   string // where it is, in words
-	travels bool   // it is between nodes, or has come from there
+	place string // where it is, in words
 	// chips are drawn for it wherever the arrangement has no place of its own for it. Without them, words at its node
 	// tell of it.
 	chips func(query.State, trace.GroupID, query.Subject) []piece.Chip
@@ -21,10 +20,10 @@ type kind struct {
 
 var kinds = map[query.SubjectKind]kind{
 	query.NodeSubject:        {place: "{node}"},
-	query.MessageSubject:     {place: "what {node} sends", travels: true},
-	query.AnswerSubject:      {place: "what {node} is told", travels: true},
-	query.LinkSubject:        {place: "the link between {node} and {peer}", travels: true},
-	query.FlowSubject:        {place: "what {node} sends to {peer}", travels: true},
+	query.MessageSubject:     {place: "what {node} sends"},
+	query.AnswerSubject:      {place: "what {node} is told"},
+	query.LinkSubject:        {place: "the link between {node} and {peer}"},
+	query.FlowSubject:        {place: "what {node} sends to {peer}"},
 	query.EntrySubject:       {place: "the log of {node}"},
 	query.DroppedSubject:     {place: "the log of {node}"},
 	query.CellSubject:        {place: "the {shelf} of {node}"},
@@ -35,9 +34,6 @@ var kinds = map[query.SubjectKind]kind{
 	query.RaceSubject:        {place: "what {node} does first", chips: raceSteps},
 	query.NoLeaderSubject:    {place: "the time without a leader", chips: leaderGap},
 }
-
-// Travels reports whether a subject is between nodes, or has come from there.
-func Travels(s query.Subject) bool { return kinds[s.Kind].travels }
 
 // Chips returns those that show a subject by themselves, nil if its kind has none.
 func Chips(state query.State, group trace.GroupID, s query.Subject) []piece.Chip {

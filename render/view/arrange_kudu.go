@@ -1,0 +1,109 @@
+package view
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/view/internal/kudu/content"
+	kudulayout "tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/kudu/matrix"
+	"tabletop/render/view/internal/paint"
+)
+
+// isKudu reports whether a cluster is drawn as Kudu. A lesson about raft alone leaves the catalog out, and has its
+// masters drawn as the members of any raft group.
+func (m *Model) isKudu(cluster int) bool {
+	ofKudu := func(n trace.Node) bool {
+		return n.Cluster == cluster && (n.Kind == trace.Master || n.Kind == trace.TabletServer)
+	}
+	isMember := func(n trace.Node) bool { return n.Cluster == cluster && n.Kind == trace.Member }
+	nodes := m.Cursor.Trace().Nodes()
+	asRaft := m.Focus.Omit&query.OmitCatalog != 0 || m.Focus.Diagram == query.ValuesDiagram && !m.hasTabletServers(cluster)
+	return slices.ContainsFunc(nodes, ofKudu) && !slices.ContainsFunc(nodes, isMember) && !asRaft
+}
+
+// HasTabletServers reports whether the model's picture has tablet servers.
+func (m *Model) HasTabletServers() bool { return m.hasTabletServers(m.cluster()) }
+
+func (m *Model) hasTabletServers(cluster int) bool {
+	isServer := func(n trace.Node) bool { return n.Kind == trace.TabletServer && n.Cluster == cluster }
+	return slices.ContainsFunc(m.Cursor.Trace().Nodes(), isServer) && !m.omitsServers()
+}
+
+// omitsServers reports whether there is nothing to tell of the tablet servers, and the focus lets them be left out.
+func (m *Model) omitsServers() bool {
+	f := m.Focus
+	if f.Omit&query.OmitCatalog != 0 {
+		return true
+	}
+	if f.Omit&query.OmitServers != 0 {
+		return f.Diagram != query.MapDiagram && f.Diagram != query.TabletsDiagram && f.Tablet == ""
+	}
+	if f.Omit&query.OmitIdleServers == 0 || f.Diagram != query.NoDiagram || f.Tablet != "" {
+		return false
+	}
+	return !m.State().ServersLog() && !slices.ContainsFunc(m.State().NodesOf(trace.TabletServer), m.isAbout)
+}
+
+// serversAndTablets returns how many the picture leaves room for.
+func (m *Model) serversAndTablets(cluster int) (servers, tablets int) {
+	const forLogs = 5 // tablets whose room the log of one needs
+	if !m.hasTabletServers(cluster) {
+		return 0, 0
+	}
+	servers, tablets = len(m.nodesOf(cluster, trace.TabletServer)), len(m.State().AllTablets().All)
+	switch {
+	case m.showsFinding(): // their number may give the incident away
+		return servers, 1
+	case content.ShowsTabletLog(m.Focus):
+		return servers, max(tablets, forLogs)
+	}
+	return servers, tablets
+}
+
+func (m *Model) layOutKudu(l *Layout, footnote bool) {
+	r := kudulayout.Request{Area: withinMargin(l.Size), Masters: m.nodesOf(l.cluster, trace.Master), Footnote: footnote, Rank: m.rank}
+	r.Servers, r.Tablets = m.serversAndTablets(l.cluster)
+	r.Clients, r.Crowd = m.clientsOnStage(l.choices, kudulayout.MostClients)
+	l.kudu = kudulayout.New(r)
+	if arranged := m.matrixOf(*l); arranged != nil {
+		for _, row := range arranged.Rows {
+			if row.Server != 0 {
+				l.kudu.Servers = append(l.kudu.Servers, kudulayout.Server{Node: row.Server, Box: row.Box, At: paint.Centre(row.Head)})
+			}
+		}
+		if m.showsTablets(*l) {
+			l.Diagram = arranged.Columns()
+		}
+	}
+	l.listKudu()
+}
+
+// showsTablets reports whether a layout has the matrix of tablet servers by tablets.
+func (m *Model) showsTablets(l Layout) bool {
+	return l.kudu != nil && !l.kudu.Matrix.Empty() && !m.showsFinding() && !m.lens()
+}
+
+func (m *Model) matrixInstant(l Layout) matrix.Instant {
+	t, event := m.Cursor.Trace(), m.Cursor.Event()
+	return matrix.Instant{
+		State:    m.State(),
+		Now:      max(m.At, t.TimeOf(event)),
+		Wall:     m.Wall,
+		Begins:   m.Begins,
+		Cluster:  l.cluster,
+		Selected: m.Selected,
+		Faults:   query.LinkFaults(t, event),
+	}
+}
+
+// matrixOf returns the matrix of a Kudu layout, nil if that has no tablet servers.
+func (m *Model) matrixOf(l Layout) *matrix.Matrix {
+	if l.kudu.Matrix.Empty() {
+		return nil
+	}
+	kept := m.memory()
+	kept.matrix = matrix.Arrange(m.matrixInstant(l), l.kudu.Matrix, kept.matrix)
+	return kept.matrix
+}

@@ -1,0 +1,127 @@
+package view
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/group"
+	"tabletop/render/view/internal/kudu"
+	"tabletop/render/view/internal/kudu/content"
+	kudulayout "tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/pointer"
+	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/spoken"
+)
+
+// Stage draws the stage into a list.
+func (m *Model) Stage(l *draw.List, layout Layout) {
+	layout = m.suited(layout)
+	m.read(layout)
+	m.place(layout)
+	m.paint(l, layout)
+}
+
+// Sentences returns what the stage shows as one sentence per node, open operation and message.
+func (m *Model) Sentences(layout Layout) []string {
+	layout = m.suited(layout)
+	m.read(layout)
+	m.place(layout)
+	return spoken.Sentences(&m.kept.frame, &m.kept.routes)
+}
+
+// read is the first step of a frame: what is shown.
+func (m *Model) read(layout Layout) {
+	k, request := m.memory(), m.request()
+	request.AllMessages = m.AllMessages || layout.unfocused
+	k.flights, k.stage = k.flights[:0], k.stage[:0]
+	for _, flight := range m.Flights {
+		k.flights = append(k.flights, shown.Flight{Send: flight.Send, Progress: flight.Progress})
+	}
+	for _, p := range layout.Places {
+		k.stage = append(k.stage, p.Node)
+	}
+	request.Flights = k.flights
+	k.frame.Read(request, k.stage, layout.group != nil && layout.group.Gliding)
+	switch {
+	case layout.kudu != nil:
+		k.world.Read(&k.frame, content.Options{Opened: m.Opened, WithServers: !layout.kudu.Matrix.Empty()})
+	case layout.brief:
+		k.frame.ThinOut(layout.group.Kind == plan.Ring)
+	}
+}
+
+// place is the second step: where the messages go. The nodes have their places in the layout.
+func (m *Model) place(layout Layout) {
+	k := m.kept
+	if layout.kudu != nil {
+		k.routes.Place(&k.frame, kudulayout.Ways{Layout: layout.kudu, Frame: &k.frame, Matrix: m.matrixOf(layout)})
+	} else {
+		k.routes.Place(&k.frame, layout.group.Ways(&k.frame))
+	}
+}
+
+// paint is the third step.
+func (m *Model) paint(l *draw.List, layout Layout) {
+	k, f := m.kept, &m.kept.frame
+	k.pen.Reset(l, withinMargin(layout.Size))
+	k.board = board.Board{State: f.State, Focus: m.focus(), Pen: &k.pen, Main: f.Group, Now: f.Now(), Since: f.Since}
+	var cutOff []trace.NodeID
+	if m.CutTargets {
+		cutOff = m.Targets
+	}
+	point := func(picture pointer.Picture) {
+		pointer.CrossOut(f, &k.board)
+		k.marks = pointer.Point(f, &k.board, picture, m.Targets, m.Pointed)
+	}
+	m.writeFootnote(layout)
+	if layout.kudu != nil {
+		picture := &kudu.Picture{Frame: f, World: &k.world, Layout: layout.kudu, Routes: &k.routes, Board: &k.board, CutOff: cutOff}
+		picture.Matrix, picture.Instant = m.matrixOf(layout), m.matrixInstant(layout)
+		picture.Instant.Versions = k.world.Versions
+		picture.Paint()
+		point(picture)
+	} else {
+		picture := &group.Picture{Frame: f, Plan: layout.group, Routes: &k.routes, Board: &k.board, CutOff: cutOff}
+		if layout.brief {
+			picture.Compared = m.Brief.subjects
+		}
+		picture.Paint()
+		point(picture)
+		picture.PaintLegend()
+	}
+	for _, trip := range k.routes.Trips {
+		if trip.Send == f.Inspected {
+			pointer.Outline(&k.board, trip.Subject(), trip.At)
+		}
+	}
+}
+
+// writeFootnote says whose view the picture is, and what it has no room for.
+func (m *Model) writeFootnote(layout Layout) {
+	p, box, name := &m.kept.pen, layout.foot, m.Name
+	if m.lens() {
+		name = "What " + narrate.Name(m.Cursor.Trace(), m.Selected) + " believes"
+	}
+	note := narrate.Footnote(layout.leftOut, m.inOtherClusters(layout.cluster), m.Hint)
+	room := box
+	room.Max.X -= min(paint.Measure(paint.Small(0), note)+paint.WordGap+1, box.Dx()/2)
+	if name != "" {
+		box.Min.X += p.WriteAndTake(room, paint.Strong(draw.Text), name) + paint.WordGap
+	}
+	p.WriteAndTake(box, paint.Small(draw.Muted), note)
+}
+
+// Prominence returns how much of a learner's attention a message deserves under the model's focus.
+func (m *Model) Prominence(send trace.EventID) query.Prominence {
+	request := m.request()
+	return request.Prominence(send)
+}
+
+// Absent reports whether a process has not been started: a script of a simulation says so by a crash at its very beginning.
+func Absent(t *trace.Trace, p trace.Process, since trace.Time) bool {
+	return query.Absent(t, p, since)
+}

@@ -1,0 +1,95 @@
+// Package finding draws what one check has found between the nodes: arrows with counts. The nodes are then drawn
+// without their state, as anything more would give away what the viewer has not checked.
+package finding
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/subject"
+)
+
+// Flows is what nodes have sent each other, with the ways.
+type Flows []flow
+
+type flow struct {
+	query.Subject
+	way route.Way
+}
+
+// Of returns the flows that a frame is about.
+func Of(f *shown.Frame, ways route.Map) (all Flows) {
+	for _, s := range f.Subjects() {
+		if s.Kind == query.FlowSubject && f.OnStage(s.Node) && f.OnStage(s.Peer) {
+			all = append(all, flow{Subject: s, way: ways.Way(s.Node, s.Peer, false)})
+		}
+	}
+	return all
+}
+
+// DrawArrows tells the fates apart by shape as well as by colour: a head, a cross, or a dotted line without an end.
+func (all Flows) DrawArrows(b *board.Board) {
+	const head = 10
+	for _, f := range all {
+		shaft, tip := f.way.UpTo(f.way.Length()-head), f.way[len(f.way)-1]
+		neck := shaft[len(shaft)-1]
+		line := draw.Style{Stroke: draw.Solid(ink(f.Fate)), Width: paint.StrokeLink}
+		switch f.Fate {
+		case query.Delivered:
+			shape := []draw.Point{{X: head}, {Y: head / 2}, {Y: -head / 2}}
+			b.Pen.List.Polygon(draw.Style{Fill: line.Stroke}, paint.Turned(neck, paint.Direction(neck, tip), shape)...)
+		case query.Failed:
+			line.Dash = paint.Dashed
+			b.Pen.Cross(paint.Midpoint(neck, tip), head/2, paint.StrokeLink, ink(f.Fate))
+		case query.NotSent:
+			line.Dash = draw.Dash{On: 2, Off: 5}
+		}
+		b.Pen.List.Polyline(line, shaft...)
+		b.Pen.Lines = append(b.Pen.Lines, paint.Segment{From: shaft[len(shaft)-2], To: tip})
+	}
+}
+
+// DrawLabels writes each flow's words on its arrow, away from the end at which several arrows meet.
+func (all Flows) DrawLabels(b *board.Board) {
+	for _, f := range all {
+		style := paint.Centred(paint.Strong(ink(f.Fate)))
+		width := paint.Measure(style, f.Words) + 10
+		parts := []float32{0.45, 0.35, 0.55, 0.25, 0.65, 0.75}
+		if b.Trace().Node(f.Node).Kind == trace.TabletServer {
+			parts = append([]float32{(width/2 + 8) / f.way.Length()}, parts...)
+		}
+		var box draw.Rect
+		for _, part := range parts {
+			at, _ := f.way.At(f.way.Length() * part)
+			box = draw.Box(b.Pen.Within(at.X-width/2, width), at.Y-paint.RowHeight/2, width, paint.RowHeight)
+			if b.Pen.Free(box) {
+				break
+			}
+		}
+		if !b.Pen.Free(box) {
+			middle, _ := f.way.At(f.way.Length() / 2)
+			box = subject.Beside(b.Pen, draw.Rect{Min: middle, Max: middle}, draw.Point{X: width, Y: paint.RowHeight})
+		}
+		b.Pen.List.Rect(box, 5, draw.Style{Fill: draw.Solid(draw.Background), Stroke: style.Color, Width: 1})
+		b.Pen.Write(box, style, f.Words)
+		b.Pen.Take(box)
+		b.DrewShape(f.Subject, board.Shape{Box: box, Outline: func(bold draw.Style) {
+			bold.Stroke = style.Color // which tells the fate
+			b.Pen.List.Rect(box, 5, bold)
+		}})
+	}
+}
+
+func ink(fate query.Fate) draw.Token {
+	switch fate {
+	case query.Failed:
+		return draw.AlarmGlyph
+	case query.NotSent:
+		return draw.Muted
+	}
+	return draw.Text
+}

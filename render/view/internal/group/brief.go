@@ -1,0 +1,67 @@
+package group
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/view/internal/facts"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/remark"
+	"tabletop/render/view/internal/shown"
+)
+
+// writeBriefly writes at each node only what the compared stops are about.
+func (g *Picture) writeBriefly() {
+	for i := range g.Frame.Clients {
+		c := &g.Frame.Clients[i]
+		c.AnticipateAnswer()
+		g.writeRequest(c)
+	}
+	for i := range g.Frame.Nodes {
+		n, spot := &g.Frame.Nodes[i], g.Plan.Spot(g.Frame.Nodes[i].ID)
+		about := facts.Of(g.panels, g.Compared, n.ID, spot.Status.Dx())
+		remark.Set(g.pen, spot.Status, spot.Align, slices.Concat(briefFault(n), about, g.briefRemarks(n, len(about) > 0)))
+	}
+	aboutOutcome := func(s query.Subject) bool {
+		return s.Kind != query.MessageSubject && s.Kind != query.NodeSubject && s.Kind != query.LinkSubject
+	}
+	if g.Plan.Kind == plan.Ring && slices.ContainsFunc(g.Compared, aboutOutcome) {
+		g.panels.DrawVerdict()
+	}
+}
+
+func briefFault(n *shown.Node) []remark.Remark {
+	switch {
+	case !n.Started:
+		return []remark.Remark{quiet(narrate.Unstarted(n))}
+	case n.Process != trace.Running:
+		return []remark.Remark{quiet(n.Process.String())}
+	}
+	return nil
+}
+
+// briefRemarks says what is wrong with a node's machine. Of a node that a stop is about, it adds the author's words,
+// its lease, and its role unless there is something better to say.
+func (g *Picture) briefRemarks(n *shown.Node, hasFacts bool) []remark.Remark {
+	f := g.Frame
+	if !n.Started || n.Process == trace.Crashed {
+		return nil
+	}
+	all := append(clockRemark(n), diskRemark(n)...)
+	isSubject := func(s query.Subject) bool { return s.Kind == query.NodeSubject && s.Node == n.ID }
+	if i := slices.IndexFunc(f.Subjects(), isSubject); i >= 0 && f.Subjects()[i].Words != "" {
+		all, hasFacts = append(all, strong(f.Subjects()[i].Words)), true
+	}
+	if !g.focuses(n) && !slices.ContainsFunc(g.Compared, isSubject) {
+		return all
+	}
+	if lease, ok := f.State.Lease(n.ID, f.Group, f.Now()); ok && (n.Leads() || lease.Left <= 0) {
+		return append(all, facts.Lease(g.pen, lease, g.Plan.Spot(n.ID).Status.Dx()))
+	}
+	if !hasFacts && n.Raft != nil {
+		all = append(all, remark.Remark{Bubble: narrate.Belief(n)})
+	}
+	return all
+}

@@ -1,0 +1,85 @@
+package group
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/machine"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/silhouette"
+)
+
+// drawNode draws a node without its words and its state.
+func (g *Picture) drawNode(n *shown.Node) {
+	spot, m := g.Plan.Spot(n.ID), machine.Of(n)
+	figure := &silhouette.Figure{
+		Name:     n.Name,
+		At:       spot.At,
+		Radius:   spot.Radius,
+		Born:     n.Started,
+		Process:  n.Process,
+		Guessed:  n.Inferred,
+		Ended:    n.ShutDown,
+		PowerCut: n.PowerCut,
+		SlowDisk: m.SlowDisk(),
+		ClockOff: m.ClockOff(),
+		Synced:   n.Disk.Progress(g.Frame.Now()),
+		InGroup:  n.Raft != nil,
+		Role:     n.Role,
+		Term:     n.Term,
+		Known:    n.TermKnown && !n.IsBallot,
+		Timer:    n.Timeout,
+	}
+	if g.Plan.Brief {
+		figure.Timer = -1
+	}
+	if n.Role == trace.Candidate {
+		figure.Votes = votesOf(n)
+	}
+	if n.Stranger() {
+		opinion, _ := n.Opinion()
+		figure.DrawBelieved(g.pen, opinion, n.TakenForLeader())
+	} else {
+		figure.Draw(g.pen)
+	}
+	g.drewNode(spot)
+}
+
+func (g *Picture) drewNode(spot *plan.Spot) {
+	box := paint.Around(spot.At, 2*spot.Radius+2, 2*spot.Radius+2)
+	ring := func(style draw.Style) { g.pen.List.Circle(spot.At, spot.Radius+silhouette.PlateOutset, style) }
+	g.pen.Take(box)
+	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: spot.Node}, board.Shape{Box: box, Outline: ring})
+}
+
+// votesOf returns a candidate's votes in the order of the members, as far as events since its campaign tell.
+func votesOf(candidate *shown.Node) (votes []silhouette.Vote) {
+	f := candidate.Frame
+	config, _ := f.State.Config(candidate.ID, f.Group)
+	tally, _ := f.State.Votes(candidate.ID, f.Group)
+	for _, voter := range f.Nodes {
+		isVoter := func(m vocab.Member) bool { return m.Node == f.Trace().Node(voter.ID).ID }
+		if len(f.Trace().Annotations()) > 0 && !slices.ContainsFunc(config.Voters, isVoter) {
+			continue
+		}
+		vote := silhouette.Awaited
+		for _, id := range f.History.Between(voter.ID, shown.Elections, candidate.Raft.Role.Source, f.State.Event()) {
+			if e := &f.Trace().Events[id]; e.Peer == candidate.ID && e.Kind == trace.Vote {
+				vote = silhouette.Granted
+			} else if e.Peer == candidate.ID && e.Kind == trace.VoteDenied {
+				vote = silhouette.Refused
+			}
+		}
+		if voter.ID == candidate.ID || slices.Contains(tally.Have, voter.ID) {
+			vote = silhouette.Held
+		}
+		votes = append(votes, vote)
+	}
+	return votes
+}

@@ -1,0 +1,98 @@
+package group
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/panel"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/remark"
+	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/traffic"
+)
+
+// writeStatuses writes at each node what it is and says.
+func (g *Picture) writeStatuses() {
+	f := g.Frame
+	var ring query.Ring
+	if g.Plan.Kind == plan.Ring {
+		ring = g.panels.ViewedRing()
+	}
+	for i := range f.Clients {
+		g.writeRequest(&f.Clients[i])
+	}
+	for i := range f.Nodes {
+		n, spot := &f.Nodes[i], *g.Plan.Spot(f.Nodes[i].ID)
+		all := raftRemarks(n)
+		if g.Plan.Kind == plan.Ring {
+			all, spot.Status = g.ringRemarks(n, ring), g.ringStatus(spot)
+			g.Board.Drew(g.panels.Seen(ring, n.ID), paint.Inset(spot.Status, 1))
+		}
+		all = append(g.sideRemark(n), all...)
+		if n.Stranger() {
+			all = []remark.Remark{quiet(narrate.Opinion(n))}
+		}
+		rest := remark.Set(g.pen, spot.Status, spot.Align, all)
+		if rest != nil && !spot.More.Empty() && g.pen.Free(paint.Inset(spot.More, 2)) {
+			remark.Set(g.pen, spot.More, draw.Left, rest)
+		}
+	}
+	for i := range f.Nodes { // these take what room the words leave
+		spot := g.Plan.Spot(f.Nodes[i].ID)
+		g.traffic.DrawUnread(&f.Nodes[i], spot.At.Add(-spot.Radius-traffic.UnreadWidth-8, 0))
+	}
+	g.writeCrowd()
+}
+
+// ringStatus moves the words of a node that has no Paxos state beside it up to that node.
+func (g *Picture) ringStatus(spot plan.Spot) draw.Rect {
+	status := spot.Status
+	if g.panels.DrewAcceptor(spot.Node) || g.Plan.Compact {
+		return status
+	}
+	top := min(status.Min.Y, spot.Panel.Min.Y)
+	bottom := max(status.Max.Y, min(spot.Panel.Max.Y, spot.Panel.Min.Y+panel.AcceptorHigh))
+	return draw.Box(status.Min.X, max(top, min(spot.At.Y-status.Dy()/2, bottom-status.Dy())), status.Dx(), status.Dy())
+}
+
+func (g *Picture) ringRemarks(n *shown.Node, ring query.Ring) (all []remark.Remark) {
+	words, alarm := g.panels.Standing(ring, n.ID)
+	toldByOthers := !n.Started && alarm && g.panels.Logged() // logs can tell of a node before it has a line of its own
+	if process := processRemark(n); process != nil && !toldByOthers {
+		return process
+	}
+	if last := len(ring.Quorums) - 1; last >= 0 && ring.Quorums[last].Coordinator == n.ID {
+		all = append(all, strong("coordinator"))
+		if value := proposes(n); value != "" {
+			all = []remark.Remark{strong("must propose"), {Value: value}}
+		}
+	}
+	if alarm {
+		r := remark.Plain(draw.SansSemi, draw.AlarmGlyph, words)
+		r.Shorter = []string{strings.Replace(words, " counts it as ", " thinks: ", 1)}
+		all = append(all, r)
+	} else if words != "" {
+		all = append(all, quiet(words))
+	}
+	return all
+}
+
+// proposes returns the value that a coordinator has just decided on: it proposes it within this instant. It is "" for none.
+func proposes(n *shown.Node) string {
+	t, now := n.Frame.Trace(), n.Frame.State.Event()
+	if now < 0 || t.Events[now].Kind != trace.Note {
+		return ""
+	}
+	for _, e := range t.Events[now+1 : t.At(t.TimeOf(now))+1] {
+		step, value := vocab.CarriedValue(vocab.WithoutVerb(t.Text(e.Text)))
+		if e.Node == n.ID && step == vocab.ProposeLabel {
+			return value
+		}
+	}
+	return ""
+}

@@ -1,0 +1,96 @@
+package group
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/remark"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
+)
+
+// drawWalls draws partitions, and the line along which the learner is to make one.
+func (g *Picture) drawWalls() {
+	var split, toCut [][2]trace.NodeID
+	for _, f := range g.Frame.Faults {
+		if f.Verb == vocab.Split && !g.Plan.Compact { // there the sides may alternate, so words say whom a node reaches
+			split = append(split, [2]trace.NodeID{f.A, f.B})
+		}
+	}
+	borders := g.Plan.Borders(split)
+	for _, b := range borders {
+		g.drawWall(b)
+	}
+	if len(borders) > 0 && g.Frame.FaultsInferred() {
+		g.labelInferred(borders[0])
+	}
+	for _, target := range g.CutOff {
+		for _, other := range g.Plan.Members {
+			if !slices.Contains(g.CutOff, other) && !g.Frame.Lens {
+				toCut = append(toCut, [2]trace.NodeID{target, other})
+			}
+		}
+	}
+	for _, b := range g.Plan.Borders(toCut) {
+		g.pen.List.Polyline(paint.LineToCut(), b.From, b.To)
+	}
+}
+
+func (g *Picture) drawWall(along paint.Segment) {
+	g.pen.Lines = append(g.pen.Lines, along)
+	g.pen.Marks.Add(legend.Wall)
+	g.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, along.From, along.To)
+	g.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, along.From, along.To)
+}
+
+// drawPieceOfWall marks a single link that lets nothing through.
+func (g *Picture) drawPieceOfWall(cut route.Cut) {
+	const half = 15
+	across := draw.Point{X: cut.Toward.Y * half, Y: -cut.Toward.X * half}
+	g.drawWall(paint.Segment{From: cut.At.Add(across.X, across.Y), To: cut.At.Add(-across.X, -across.Y)})
+}
+
+// labelInferred writes on a wall that it is inferred, near the end that lies higher.
+func (g *Picture) labelInferred(along paint.Segment) {
+	if along.To.Y < along.From.Y {
+		along.From, along.To = along.To, along.From
+	}
+	style := paint.Centred(paint.Small(draw.Text))
+	at, width := paint.Between(along.From, along.To, 0.15), paint.Measure(style, narrate.InferredCut)+12
+	box := draw.Box(g.pen.Within(at.X-width/2, width), at.Y-paint.LineHeight/2, width, paint.LineHeight)
+	g.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+	g.pen.WriteAndTake(box, style, narrate.InferredCut)
+}
+
+// sideRemark says whom a node still reaches, if a partition that has no wall leaves it without a majority.
+func (g *Picture) sideRemark(n *shown.Node) []remark.Remark {
+	f := g.Frame
+	if !g.Plan.Compact || len(f.Faults) == 0 {
+		return nil
+	}
+	var reached []string
+	members := 0
+	for _, other := range f.State.NodesOf(trace.Master, trace.Member) {
+		if f.Trace().Node(other).Cluster != f.Trace().Node(n.ID).Cluster {
+			continue
+		}
+		members++
+		if other != n.ID && !f.Severed(n.ID, other) {
+			reached = append(reached, narrate.Name(f.Trace(), other))
+		}
+	}
+	if len(reached) == 0 || 2*(len(reached)+1) > members { // one that is alone is called cut off
+		return nil
+	}
+	words := "Reaches only " + strings.Join(reached, ", ")
+	if f.FaultsInferred() {
+		words = "Inferred: reaches only " + strings.Join(reached, ", ")
+	}
+	return []remark.Remark{remark.Plain(draw.SansSemi, draw.AlarmGlyph, words)}
+}

@@ -1,0 +1,53 @@
+package kudu
+
+import (
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/payload"
+	"tabletop/render/view/internal/piece"
+)
+
+// card is a message about tablets, which are drawn in it as they are everywhere else.
+type card struct {
+	lines   []piece.Item
+	caption string // below a report or a copy, which has the shape of its server
+}
+
+const (
+	mostTablets   = 4 // in one message; more are counted
+	cardLine      = 19
+	captionHeight = 15
+)
+
+func (c card) payload() payload.Payload {
+	size := draw.Point{X: paint.Measure(paint.Small(0), c.caption) + 4, Y: float32(len(c.lines))*cardLine + 5}
+	for _, item := range c.lines {
+		size.X = max(size.X, item.Width()+14)
+	}
+	if c.caption != "" {
+		size.Y += captionHeight
+	}
+	return payload.Payload{Size: size, Draw: c.draw}
+}
+
+func (c card) draw(b *board.Board, box draw.Rect, line draw.Token) board.Shape {
+	p, whole := b.Pen, box
+	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(line), Width: paint.StrokeChip}
+	radius := float32(10)
+	p.Marks.Add(legend.Message)
+	if c.caption != "" {
+		box.Max.Y, radius = box.Max.Y-captionHeight, 4
+		text := paint.Centred(paint.Small(draw.Text))
+		middle := draw.Point{X: paint.Centre(box).X, Y: box.Max.Y + captionHeight/2 + 1}
+		below := paint.Around(middle, paint.Measure(text, c.caption)+4, captionHeight-1)
+		p.List.Rect(below, 2, draw.Style{Fill: draw.Solid(draw.Background)})
+		p.Write(below, text, c.caption)
+	}
+	p.List.Rect(box, radius, style)
+	for i, item := range c.lines {
+		item.Draw(p, draw.Box(box.Min.X+7, box.Min.Y+2.5+float32(i)*cardLine, box.Dx()-14, cardLine))
+	}
+	return board.Shape{Box: whole, Outline: b.Rounded(box, radius).Outline}
+}

@@ -1,0 +1,154 @@
+package kudu
+
+import (
+	"slices"
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/silhouette"
+)
+
+const clientRadius = 14
+
+func (k *Picture) drawClient(c content.Client) {
+	place, process := k.Layout.Client(c.ID), c.Process
+	if k.Frame.Finding() {
+		process = trace.Running
+	}
+	style, ink := silhouette.BoxStyle(k.pen, process)
+	k.pen.List.Rect(place.Box, clientRadius, style)
+	k.pen.Take(place.Box)
+	k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, k.Board.Rounded(place.Box, clientRadius))
+	k.writeClientName(c, place.Name, ink)
+
+	chip := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
+	drawChip(k.pen, place.Memory, chip, process == trace.Crashed)
+	memory := &shelf{Picture: k, node: c.ID, kind: trace.Memory}
+	memory.fill(paint.Inset(place.Memory, 4), func() { memory.addClient(c) })
+	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, chipRadius))
+	if c.HasOutcome {
+		k.drawOutcome(c, place)
+	} else {
+		k.Board.DrewShape(c.Answer(), k.Board.Rounded(place.Memory, chipRadius))
+	}
+}
+
+func (k *Picture) writeClientName(c content.Client, area draw.Rect, ink draw.Token) {
+	style := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizeBubble, Align: draw.Center, Color: draw.Solid(ink)}
+	name, all := narrate.Name(k.Frame.Trace(), c.ID), k.Layout.Crowd
+	switch crowd := "1 of " + strconv.Itoa(all); {
+	case all == 0:
+		k.pen.Write(area, style, name)
+	case area.Dy() < 2*paint.LineHeight:
+		k.pen.Write(area, style, name+", "+crowd, name)
+	default:
+		middle := paint.Centre(area).Y
+		k.pen.Write(draw.Box(area.Min.X, middle-paint.LineHeight, area.Dx(), paint.LineHeight), style, name)
+		k.pen.Write(draw.Box(area.Min.X, middle, area.Dx(), paint.LineHeight), paint.Centred(paint.Small(draw.Muted)), crowd, "")
+	}
+}
+
+// addClient shows where a client sends rows. Where it knows of none, or has been contradicted, it shows what it was told.
+func (s *shelf) addClient(c content.Client) {
+	s.absenceInk = draw.Muted
+	switch {
+	case s.Frame.Finding() || c.Stranger():
+		s.absence = "?"
+	case c.ShowsTold():
+		s.addTold(c.Told)
+	case c.Locations != nil:
+		s.addLocations(c.Locations)
+	case s.Frame.Logged:
+		s.absence = "?"
+	}
+}
+
+func (s *shelf) addTold(then *shown.Client) {
+	t, heading := s.Frame.Trace(), "was told:"
+	if by := t.Events[then.Return].Peer; by != 0 && s.detail == inFull {
+		heading = "was told by " + narrate.Name(t, by) + ":"
+	}
+	says := paint.Quoted(narrate.Says(then))
+	lines := paint.Wrap(paint.Strong(0), says, s.width)
+	if len(lines) == 1 {
+		s.add(piece.Item{Words: heading, Ink: draw.Muted, NewLine: true, Stretch: true})
+	}
+	for _, line := range lines {
+		s.add(piece.Item{Words: line, NewLine: true, Stretch: true})
+	}
+}
+
+func (s *shelf) addLocations(all []content.Locations) {
+	for _, l := range all {
+		cell := s.cell(vocab.Locations.Key(l.Table))
+		if l.Tablets == nil || s.detail >= namesOnly {
+			s.add(piece.Item{Words: "where " + l.Table + " is", NewLine: true, Stretch: true}, cell)
+			continue
+		}
+		for _, t := range l.Tablets {
+			item := piece.Item{About: s.mark(t.TabletName), Words: t.Leader}
+			if s.detail == inFull {
+				item.Words, item.NewLine = "ask "+t.Leader, true
+			}
+			s.add(item, cell)
+		}
+	}
+}
+
+// drawOutcome writes beside a client what it waits for, or how its request has ended.
+func (k *Picture) drawOutcome(c content.Client, place *layout.Client) {
+	waits := c.Return == trace.NoEvent
+	speaks := func(m shown.Message) bool { return m.Event.Node == c.ID && !m.Wordless && !m.Faint }
+	if waits && k.Frame.AtStop() && slices.ContainsFunc(k.Frame.Messages, speaks) { // its request says it
+		return
+	}
+	wordings, failed := narrate.Outcome(k.Frame.Trace(), c.Invoke, c.Return)
+	line, ink, sign := draw.Muted, draw.Text, ""
+	switch {
+	case waits:
+		line, ink = draw.Hair, draw.Muted
+	case c.Wrong():
+		wordings = []string{"Wrong answer: " + paint.Quoted(wordings[0]), "Wrong answer"}
+		fallthrough
+	case failed:
+		line, ink, sign = draw.Alarm, draw.AlarmGlyph, "✗ "
+	}
+	room := place.Outcome
+	var pill piece.Pill
+	for _, words := range wordings {
+		pill = piece.NewPill(sign+words, room.Dx())
+		if pill.Size.Y <= room.Dy()+2 {
+			break
+		}
+	}
+	box := draw.Box(room.Max.X-pill.Size.X, room.Min.Y, pill.Size.X, pill.Size.Y)
+	if room.Min.Y > place.Box.Max.Y {
+		box = draw.Box(paint.Round(paint.Centre(room).X-pill.Size.X/2), room.Min.Y, pill.Size.X, pill.Size.Y)
+	}
+	box = paint.Around(paint.Centre(box).Add(0, min(0, k.pen.Area.Max.Y-box.Max.Y)), box.Dx(), box.Dy())
+	pill.Draw(k.pen, box, line, ink)
+	k.pen.Take(box)
+	if !waits {
+		k.Board.DrewShape(c.Answer(), pillShape(k.Board, box, line))
+	}
+}
+
+// pillShape keeps the colour of alarm in a bold outline.
+func pillShape(b *board.Board, box draw.Rect, line draw.Token) board.Shape {
+	return board.Shape{Box: box, Outline: func(bold draw.Style) {
+		if line == draw.Alarm {
+			bold.Stroke = draw.Solid(line)
+		}
+		b.Pen.List.Rect(box, piece.PillRadius, bold)
+	}}
+}

@@ -1,0 +1,138 @@
+package content
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/shown"
+)
+
+// Client is one with what it remembers. All of that follows from the answers that it got.
+type Client struct {
+	*shown.Client
+	// HasOutcome says that its last request is news: it waits, or it has ended since the stop before.
+	HasOutcome bool
+	// Told is the client as it was when a master last confirmed a change to a table, nil for never.
+	Told      *shown.Client
+	Locations []Locations
+}
+
+// Locations is where a client sends the rows of a table.
+type Locations struct {
+	Table   string
+	Tablets []Tablet
+	// Leaders is all that a trace from a file tells, in which messages have no content.
+	Leaders string
+}
+
+// locationsKey stands for all that a client's locations are made from.
+type locationsKey struct {
+	trace             *trace.Trace
+	client            trace.NodeID
+	cells             int
+	newest, lastWrite trace.EventID
+}
+
+func (w *World) readClient(c *shown.Client) Client {
+	f, client := c.Frame, Client{Client: c}
+	if c.Stranger() || f.Finding() {
+		return client
+	}
+	c.AnticipateAnswer()
+	waits := c.Return == trace.NoEvent
+	client.HasOutcome = c.Invoke != trace.NoEvent && (waits || c.Return > f.Since)
+	if c.Process != trace.Crashed {
+		client.Told, client.Locations = client.lastConfirmed(), w.locationsOf(c)
+	}
+	remembered := client.ShowsTold() && client.Told.Return == c.Return
+	if c.Invoke != trace.NoEvent && about(f, c.ID, query.AnswerSubject) && !remembered {
+		client.HasOutcome = true
+	}
+	return client
+}
+
+// ShowsTold reports whether what the client was told matters more than where it sends rows.
+func (c Client) ShowsTold() bool { return c.Told != nil && (c.Locations == nil || c.Wrong()) }
+
+// lastConfirmed prefers a change to the table that the client asks about now, as an answer may contradict that.
+func (c Client) lastConfirmed() (told *shown.Client) {
+	const mostCalls = 64
+	if c.Invoke == trace.NoEvent {
+		return nil
+	}
+	t := c.Frame.Trace()
+	operation := func(invoke trace.EventID) (verb string, names []string) {
+		o := trace.ParseOperation(t.Text(t.Events[invoke].Text))
+		return o.Verb, append(strings.Fields(o.Target), "")
+	}
+	_, asked := operation(c.Invoke)
+	calls := c.Frame.History.UpTo(c.ID, shown.Calls, c.Frame.State.Event())
+	for _, id := range slices.Backward(calls[max(0, len(calls)-mostCalls):]) {
+		e := &t.Events[id]
+		if e.Kind != trace.Return || t.Text(e.Text) != vocab.ResultOK || id == c.Return && c.HasOutcome {
+			continue
+		}
+		verb, names := operation(e.Cause)
+		if !vocab.ChangesTable(verb) {
+			continue
+		}
+		then := &shown.Client{Frame: c.Frame, ID: c.ID, Invoke: e.Cause, Return: id}
+		if c.HasOutcome && slices.Contains(names, asked[0]) {
+			return then
+		}
+		if told == nil {
+			told = then
+		}
+	}
+	return told
+}
+
+func (w *World) locationsOf(c *shown.Client) []Locations {
+	const mostKept = 8
+	f := c.Frame
+	var cells []query.Cell
+	key := locationsKey{trace: f.Trace(), client: c.ID, lastWrite: f.History.Last(c.ID, shown.RowCalls, f.State.Event())}
+	for cell := range query.Cells(f.Trace(), f.State.Node(c.ID), trace.Memory, vocab.Locations) {
+		if f.Now()-f.Trace().TimeOf(cell.Source) < vocab.LocationsLast {
+			cells, key.cells, key.newest = append(cells, cell), key.cells+1, max(key.newest, cell.Source)
+		}
+	}
+	if len(cells) == 0 {
+		return nil
+	}
+	all, kept := w.locations[key] // messages are slow to describe
+	if kept {
+		return all
+	}
+	for _, cell := range cells {
+		all = append(all, readLocations(c, cell))
+	}
+	if w.locations == nil || len(w.locations) >= mostKept {
+		w.locations = map[locationsKey][]Locations{}
+	}
+	w.locations[key] = all
+	return all
+}
+
+// readLocations starts from a master's answer. Where the client has since turned to another replica, it keeps to that.
+func readLocations(c *shown.Client, cell query.Cell) Locations {
+	const mostRequests = 64
+	f, t := c.Frame, c.Frame.Trace()
+	l := Locations{Table: cell.Name, Leaders: strings.TrimPrefix(cell.Text, "led by ")}
+	for _, info := range vocab.ContentOf(t, query.MessageOf(t, cell.Source)).Tablets {
+		l.Tablets = append(l.Tablets, Tablet{TabletName: f.State.TabletName(info.Tablet), Leader: info.Leader})
+	}
+	slices.SortFunc(l.Tablets, func(a, b Tablet) int { return a.Number - b.Number })
+	requests := f.History.Between(c.ID, shown.RowCalls, cell.Source, f.State.Event())
+	for _, send := range requests[max(0, len(requests)-mostRequests):] {
+		for _, info := range vocab.ContentOf(t, send).Tablets {
+			if i := slices.IndexFunc(l.Tablets, func(known Tablet) bool { return known.Tablet == info.Tablet }); i >= 0 {
+				l.Tablets[i].Leader = t.Node(t.Events[send].Peer).Name
+			}
+		}
+	}
+	return l
+}

@@ -1,0 +1,152 @@
+package content
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/shown"
+)
+
+// Disk is a master's hard state.
+type Disk struct {
+	// Wiped says that it was lost, and has not been filled again.
+	Wiped  bool
+	Tables []Table
+	Lacks  []string
+	// Changes are the changes to tables that are stored in its log, and not yet applied. One counts as committed once
+	// any master knows that it is.
+	Changes []query.Entry
+
+	// The rest is there only where it matters.
+	Servers     []Server
+	ServersSeen bool // the list of servers matters, even if there is none
+	Voters      []Voter
+	Log         query.Log
+	LogEntries  bool // the entries matter
+	LogExtent   bool // which entries are still there matters
+}
+
+// Voter is a member in a master's configuration, or one that it wants to have there.
+type Voter struct {
+	Member   vocab.Member
+	Standing query.Standing
+	Promoted bool // it has no vote here, but the news that it has one is on its way
+}
+
+func (r masterReader) readDisk() Disk {
+	f := r.Frame
+	d := Disk{Wiped: Wiped(r.Node), Tables: r.tables(trace.Disk), Log: f.State.Log(r.ID, f.Group)}
+	for _, t := range r.tablets() {
+		i := slices.IndexFunc(d.Tables, func(table Table) bool { return table.Name == t.StoredTable })
+		if i < 0 {
+			continue
+		}
+		if r.versions {
+			d.Tables[i].Version = t.Disk
+		}
+		if r.WithServers {
+			tablet := Tablet{TabletName: t.TabletName, Pending: t.State != vocab.Running, Leader: t.Leader}
+			d.Tables[i].Tablets = append(d.Tables[i].Tablets, tablet)
+		}
+	}
+	d.LogEntries = r.ID == r.Opened || f.Focus.Diagram == query.LogDiagram && f.Focus.Tablet == "" ||
+		about(f, r.ID, query.EntrySubject, query.DroppedSubject)
+	d.LogExtent = aboutCell(f, r.ID, vocab.KeyLastEntry)
+	if !d.LogEntries {
+		d.Changes = r.unappliedChanges(d)
+	}
+	if len(d.Changes) == 0 {
+		d.Lacks = r.lacks(trace.Disk)
+	}
+	d.ServersSeen = r.known.StoresServers || slices.ContainsFunc(f.Focus.Subjects, r.isStoredServer)
+	for _, s := range r.known.Servers {
+		if s.Stored {
+			d.Servers = append(d.Servers, Server{Name: f.Trace().Node(s.Node).Name, Known: true})
+		}
+	}
+	aboutVoters := aboutCell(f, r.ID, vocab.KeyConfig) || aboutCell(f, r.ID, string(vocab.UUID))
+	if aboutVoters || f.Focus.Diagram == query.MembersDiagram && f.Focus.Tablet == "" {
+		d.Voters = r.voters()
+	}
+	return d
+}
+
+func (r masterReader) isStoredServer(s query.Subject) bool {
+	isCell := s.Kind == query.CellSubject && s.Node == r.ID && s.Shelf == trace.Disk
+	return isCell && strings.HasPrefix(s.Name, string(vocab.Server))
+}
+
+func (r masterReader) unappliedChanges(d Disk) (changes []query.Entry) {
+	f := r.Frame
+	for _, e := range d.Log.Entries(d.Log.Applied + 1) {
+		created, creates := strings.CutPrefix(e.Name, "create ")
+		isStored := func(t Table) bool { return creates && t.Name == created }
+		if !vocab.ChangesTable(e.Name) || slices.ContainsFunc(d.Tables, isStored) {
+			continue
+		}
+		e.Committed = e.Committed || !f.Lens && Committed(f.State, f.Group, e)
+		changes = append(changes, e)
+	}
+	return changes
+}
+
+// Committed reports whether any member of a group knows that an entry is committed. A follower hears of that only with
+// the next message, but it is one of the majority that has the entry.
+func Committed(state query.State, g trace.GroupID, e query.Entry) bool {
+	return slices.ContainsFunc(state.Hosts(g), func(n trace.NodeID) bool {
+		log := state.Log(n, g)
+		if log.Commit < e.Index {
+			return false
+		}
+		entries := log.Entries(e.Index)
+		return len(entries) > 0 && entries[0].EntryID == e.EntryID
+	})
+}
+
+func (r masterReader) voters() (all []Voter) {
+	state, group := r.Frame.State, r.Frame.Group
+	m := state.Membership(group)
+	own := slices.IndexFunc(m.Views, func(v query.View) bool { return v.Node == r.ID })
+	if own < 0 {
+		return nil
+	}
+	view := m.Views[own]
+	for i, standing := range view.Standings {
+		settled := standing == query.UUIDKnown && len(view.Config.Voters) > 0
+		if standing == query.Unlisted || standing == query.Removed || settled {
+			continue
+		}
+		member := m.Members[i].Member
+		promoted := standing == query.NonVoter && slices.Contains(state.LatestConfig(group).Voters, member)
+		all = append(all, Voter{Member: member, Standing: standing, Promoted: promoted})
+	}
+	return all
+}
+
+// Wiped reports whether a master has lost its disk, and has not taken part in its group since.
+func Wiped(n *shown.Node) bool {
+	f := n.Frame
+	// Logs tell of a new UUID a moment after the start that it was made for.
+	until := f.State.Event()
+	if f.Logged && n.Runs() {
+		until = trace.EventID(len(f.Trace().Events))
+		if later := f.History.Between(n.ID, shown.Lifecycle, f.State.Event(), until); len(later) > 0 {
+			until = later[0] - 1
+		}
+	}
+	wipe := f.History.Last(n.ID, shown.Wipes, until)
+	if wipe == trace.NoEvent {
+		return false
+	}
+	if !f.Logged {
+		return f.State.Log(n.ID, f.Group).Last == 0
+	}
+	start := f.History.Last(n.ID, shown.Lifecycle, wipe)
+	return !slices.ContainsFunc(f.History.Between(n.ID, shown.Elections, start, f.State.Event()), func(id trace.EventID) bool {
+		e := &f.Trace().Events[id]
+		return e.Kind == trace.LeaderKnown || e.Kind == trace.Elected || e.Kind == trace.Vote && e.Peer != n.ID
+	})
+}

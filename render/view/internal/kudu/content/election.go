@@ -1,0 +1,214 @@
+package content
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/shown"
+)
+
+// Election is how the masters' last campaign stands, and whether they still have a majority.
+type Election struct {
+	// Candidate is 0 where no campaign is to be seen. There are no ballots then.
+	Candidate trace.NodeID
+	PreVote   bool
+	Won, Lost bool
+	Ballots   map[trace.NodeID]Ballot
+	Votes     int
+	// Voters and Needed are 0 where the configuration is not known.
+	Voters, Needed int
+	// Able counts the voters that may still vote: all but those that are known to be down, paused or without their disk.
+	Able int
+}
+
+// Ballot is what has become of the request for one master's vote.
+type Ballot uint8
+
+// The ballots.
+const (
+	NotLogged Ballot = iota
+	Granted
+	Refused
+	Silent
+	LostDisk // it is no longer the voter that the others know
+	NoVoter
+)
+
+// MajorityLost reports whether too few voters are left to elect a leader or to commit anything.
+func (e Election) MajorityLost() bool { return e.Able < e.Needed }
+
+// Counted reports whether every ballot is known.
+func (e Election) Counted() bool {
+	for _, b := range e.Ballots {
+		if b == NotLogged {
+			return false
+		}
+	}
+	return e.Needed > 0
+}
+
+// electionShown is for how long a campaign stays in sight while the masters have a leader.
+const electionShown trace.Time = 300_000
+
+func readElection(f *shown.Frame) (e Election) {
+	campaign := lastCampaign(f)
+	config := f.State.LatestConfig(f.Group)
+	e.Voters, e.Able = len(config.Voters), len(config.Voters)
+	if e.Voters > 0 {
+		e.Needed = config.Majority()
+	}
+	for i := range f.Members {
+		n := &f.Nodes[i]
+		if isVoter(n, config) && (n.Started && n.Process != trace.Running && !n.Doubtful || lostVote(n)) {
+			e.Able--
+		}
+	}
+	if campaign == trace.NoEvent {
+		return e
+	}
+	began := &f.Trace().Events[campaign]
+	ended := campaign
+	for _, id := range f.History.Between(began.Node, shown.Elections, campaign, f.State.Event()) {
+		switch later := &f.Trace().Events[id]; {
+		case later.Kind == trace.Elected:
+			e.Won, ended = true, id
+		case later.Kind == trace.ElectionLost:
+			e.Lost, ended = true, id
+		case later.Kind == trace.StepDown && e.Won, later.Kind == trace.LeaderKnown && later.Peer != began.Node:
+			return Election{Voters: e.Voters, Needed: e.Needed, Able: e.Able}
+		}
+	}
+	if !isNews(f, began.Node, ended, e) {
+		return Election{Voters: e.Voters, Needed: e.Needed, Able: e.Able}
+	}
+	e.Candidate, e.PreVote = began.Node, began.Kind == trace.PreCampaign
+	e.count(f, campaign, config)
+	return e
+}
+
+func (e *Election) count(f *shown.Frame, campaign trace.EventID, config vocab.Config) {
+	e.Ballots = map[trace.NodeID]Ballot{}
+	for i := range f.Members {
+		n := &f.Nodes[i]
+		ballot := ballotOf(n, campaign, config)
+		if ballot == NoVoter && !n.Runs() {
+			continue
+		}
+		e.Ballots[n.ID] = ballot
+		if ballot == Granted {
+			e.Votes++
+		}
+	}
+}
+
+// isNews reports whether a campaign is to be seen. While no leader works it always is. Otherwise it is for a moment,
+// and at the next stop if that is about its candidate and about nothing that the ballots would distract from.
+func isNews(f *shown.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
+	if !f.OnlySubjects() {
+		recent := f.Now()-f.Trace().TimeOf(ended) < electionShown
+		return (recent || !e.Won && !hasLeader(f)) && (f.Focus.Omit&query.OmitVotes == 0 || e.MajorityLost())
+	}
+	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
+	switch {
+	case !e.Won && !hasLeader(f) && (f.Focus.Omit&query.OmitVotes == 0 || e.MajorityLost()):
+		return true
+	case aboutMore || ended <= f.Since || !e.Won && f.Focus.Diagram == query.MapDiagram:
+		return false
+	}
+	return about(f, candidate, query.NodeSubject)
+}
+
+func hasLeader(f *shown.Frame) bool {
+	return slices.ContainsFunc(f.Nodes[:f.Members], func(n shown.Node) bool {
+		_, cutOff := n.CutOff()
+		return n.Leads() && n.Runs() && !n.Stale() && !cutOff
+	})
+}
+
+// lastCampaign returns the event that began the last campaign of a master that still runs. One that was won counts
+// until a later one begins. A master without a vote counts only if no other has campaigned, as it cannot win.
+func lastCampaign(f *shown.Frame) trace.EventID {
+	elected := trace.NoEvent
+	last := map[bool]trace.EventID{false: trace.NoEvent, true: trace.NoEvent} // by whether the master has a vote
+	for i := range f.Members {
+		n := &f.Nodes[i]
+		elected = max(elected, lastOf(n, trace.NoEvent, trace.Elected))
+		if n.Runs() {
+			started := f.History.Last(n.ID, shown.Lifecycle, f.State.Event())
+			hasVote := !lostVote(n)
+			last[hasVote] = max(last[hasVote], lastOf(n, started, trace.PreCampaign, trace.Campaign))
+		}
+	}
+	if latest := last[true]; latest > elected {
+		return latest
+	}
+	if latest := last[false]; latest > elected {
+		return latest
+	}
+	if elected == trace.NoEvent {
+		return elected
+	}
+	winner := f.Node(f.Trace().Events[elected].Node)
+	if !winner.Runs() || !winner.Leads() {
+		return trace.NoEvent
+	}
+	return lastOf(winner, f.History.Last(winner.ID, shown.Lifecycle, elected), trace.Campaign)
+}
+
+// lastOf returns a master's last event of some kinds behind another event, or NoEvent.
+func lastOf(n *shown.Node, behind trace.EventID, kinds ...trace.Kind) trace.EventID {
+	f := n.Frame
+	for _, id := range slices.Backward(f.History.Between(n.ID, shown.Elections, behind, f.State.Event())) {
+		if e := &f.Trace().Events[id]; e.Group == f.Group && slices.Contains(kinds, e.Kind) {
+			return id
+		}
+	}
+	return trace.NoEvent
+}
+
+func isVoter(n *shown.Node, config vocab.Config) bool {
+	id := n.Frame.Trace().Node(n.ID).ID
+	return slices.ContainsFunc(config.Voters, func(m vocab.Member) bool { return m.Node == id })
+}
+
+// lostVote reports whether the others still list a master with a disk that it has lost.
+func lostVote(n *shown.Node) bool {
+	f := n.Frame
+	if f.Logged {
+		return Wiped(n)
+	}
+	if f.History.Last(n.ID, shown.Wipes, f.State.Event()) == trace.NoEvent {
+		return false
+	}
+	return slices.ContainsFunc(f.Nodes[:f.Members], func(other shown.Node) bool {
+		return other.ID != n.ID && f.State.ListsFormer(other.ID, n.ID, f.Group)
+	})
+}
+
+func ballotOf(voter *shown.Node, campaign trace.EventID, config vocab.Config) Ballot {
+	f, t := voter.Frame, voter.Frame.Trace()
+	began := &t.Events[campaign]
+	switch {
+	case len(config.Voters) > 0 && !isVoter(voter, config):
+		return NoVoter
+	case lostVote(voter):
+		return LostDisk
+	case voter.ID == began.Node:
+		return Granted
+	}
+	for _, id := range f.History.Between(voter.ID, shown.Elections, campaign, f.State.Event()) {
+		switch e := &t.Events[id]; {
+		case e.Peer != began.Node:
+		case began.Kind == trace.Campaign && e.Kind == trace.Vote, began.Kind == trace.PreCampaign && shown.GrantsPreVote(t, e):
+			return Granted
+		case e.Kind == trace.VoteDenied && (e.Term == began.Term || !f.Logged):
+			return Refused
+		}
+	}
+	if !f.Logged || voter.Started && voter.Process != trace.Running {
+		return Silent
+	}
+	return NotLogged
+}

@@ -1,0 +1,141 @@
+package content
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/shown"
+)
+
+// explanation is messages that are shown because of what came of them.
+type explanation struct {
+	sends            []trace.EventID
+	failed, wordless bool
+}
+
+// explain adds to a frame the messages that led to what it shows, and decides which messages have words.
+func (w *World) explain(f *shown.Frame) {
+	var all []explanation
+	for _, c := range w.Clients {
+		if c.showsRequest() {
+			all = append(all, c.request())
+		}
+	}
+	if f.AtStop() {
+		all = append(all, explanation{sends: loggedReports(f)}, explanation{sends: inboxes(f)})
+	}
+	for _, e := range all {
+		for _, send := range e.sends {
+			f.Feature(send)
+		}
+	}
+	for i := range f.Messages {
+		m := &f.Messages[i]
+		explains := slices.IndexFunc(all, func(e explanation) bool { return slices.Contains(e.sends, m.Send) })
+		named := slices.ContainsFunc(f.Subjects(), func(s query.Subject) bool { return s.Includes(m.Subject()) })
+		if m.Form == shown.Refusal && !m.OfClient { // it is news of a term or a vote, and no failure
+			m.Form = shown.Answer
+		}
+		switch {
+		case named, f.SinglesOut(m.Send):
+		case explains >= 0:
+			const mostLabelled = 4
+			m.Failed, m.Wordless = all[explains].failed, all[explains].wordless || len(all[explains].sends) > mostLabelled
+		case m.Arrived && f.Trace().Node(m.Event.Peer).Kind == trace.Client: // the outcome tells it
+			m.Wordless, m.Faint = true, slices.ContainsFunc(all, func(e explanation) bool { return len(e.sends) > 0 })
+		case m.Arrived && m.Form == shown.Report, WithinTablet(f, m): // a report that has arrived is in the memory
+			m.Wordless = true
+		}
+		if f.AtStop() && f.Still(m) || explains >= 0 && m.Arrived {
+			m.Done = restingPlace(f.Trace(), m)
+		}
+	}
+}
+
+// restingPlace has a message rest near its tablet server, where the ways are far apart.
+func restingPlace(t *trace.Trace, m *shown.Message) float32 {
+	switch from, to := t.Node(m.Event.Node).Kind, t.Node(m.Event.Peer).Kind; {
+	case from == to:
+		return 0.5
+	case from == trace.TabletServer:
+		return 0
+	case to == trace.TabletServer, to == trace.Master:
+		return 1
+	}
+	return 0
+}
+
+// showsRequest reports whether a client's request is drawn with its outcome: at a stop that is about that, and in a run
+// without stops until the next command.
+func (c Client) showsRequest() bool {
+	f := c.Frame
+	if !c.HasOutcome || c.Return == trace.NoEvent || f.Logged {
+		return false
+	}
+	if f.About != trace.NoEvent || len(f.Focus.Subjects) > 0 {
+		return f.AtStop() && about(f, c.ID, query.AnswerSubject)
+	}
+	commands := f.Trace().Commands()
+	next, _ := slices.BinarySearch(commands, c.Return)
+	isLatest := next == len(commands) || commands[next] > f.State.Event()
+	return isLatest && !f.AllMessages && len(f.Flights) == 0
+}
+
+// request returns the messages that an operation's outcome came from. Those of rows are the last with rows for each
+// tablet. Of an operation that timed out they are the requests that it did not get past, and of any other its answer.
+func (c Client) request() (e explanation) {
+	t := c.Frame.Trace()
+	step, _ := query.UnfinishedStep(t, c.Return)
+	e.failed, e.wordless = step != vocab.UnknownStep, step == vocab.FindingMaster || step == vocab.AskingMaster
+	var tablets []string
+	var asked []trace.NodeID
+	for id := min(c.Return, c.Frame.State.Event()); id > c.Invoke; id-- {
+		sent := &t.Events[id]
+		if !sent.Kind.IsSend() || sent.Peer == 0 || sent.Node != c.ID && sent.Peer != c.ID {
+			continue
+		}
+		ofServer := t.Node(sent.Node).Kind == trace.TabletServer || t.Node(sent.Peer).Kind == trace.TabletServer
+		switch asks := sent.Kind == trace.Request; {
+		case step == vocab.AskingTablet && asks && ofServer, step == vocab.AskingMaster && asks && !ofServer:
+			e.sends = []trace.EventID{id}
+			return e
+		case step == vocab.FindingMaster && asks && !ofServer && !slices.Contains(asked, sent.Peer):
+			asked, e.sends = append(asked, sent.Peer), append(e.sends, id)
+		case step == vocab.UnknownStep && ofServer:
+			content := vocab.ContentOf(t, id)
+			if content.Rows > 0 && !slices.Contains(tablets, content.Tablets[0].Tablet) {
+				tablets, e.sends = append(tablets, content.Tablets[0].Tablet), append(e.sends, id)
+			}
+		}
+	}
+	if read := &t.Events[c.Return-1]; len(e.sends) == 0 && !e.failed && read.Kind == trace.Receive && read.Node == c.ID {
+		return explanation{sends: []trace.EventID{read.Cause}, wordless: true, failed: c.Wrong()}
+	}
+	return e
+}
+
+// loggedReports returns the reports that have filled a memory since the stop before. Stops of logs name no messages.
+func loggedReports(f *shown.Frame) (sends []trace.EventID) {
+	if !f.Logged || f.Focus.Diagram != query.MapDiagram || len(f.Focus.Nodes) == 0 {
+		return nil
+	}
+	for cell := range query.Cells(f.Trace(), f.State.Node(f.Focus.Nodes[0]), trace.Memory, vocab.Server) {
+		if send := query.MessageOf(f.Trace(), cell.Source); cell.Source > f.Since && send != trace.NoEvent {
+			sends = append(sends, send)
+		}
+	}
+	return sends
+}
+
+// inboxes returns, for each inbox that the stop is about, the last message that was read and the next that waits.
+func inboxes(f *shown.Frame) (sends []trace.EventID) {
+	for _, s := range f.Subjects() {
+		if s.Kind == query.InboxSubject {
+			in, _ := f.State.Inbox(s.Node)
+			sends = slices.Concat(sends, in.Read[max(0, len(in.Read)-1):], in.Waiting[:min(1, len(in.Waiting))])
+		}
+	}
+	return sends
+}

@@ -1,0 +1,65 @@
+package content
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/shown"
+)
+
+// Rerank gives the prominence of a message that is no subject, beside tablet servers. Raft is known by now, so its
+// messages recede unless they ask for votes or carry rows, or logs are shown. So does what servers tell a master whose
+// memory is not the point.
+func Rerank(r *shown.Request, send trace.EventID, p query.Prominence) query.Prominence {
+	t := r.Trace()
+	e := &t.Events[send]
+	from, to := t.Node(e.Node).Kind, t.Node(e.Peer).Kind
+	var matters bool
+	switch {
+	case from == trace.TabletServer && to == from && p != query.Shown:
+		return query.Hidden
+	case p != query.Shown:
+		return p
+	case from == trace.Client || to == trace.Client || r.Logged:
+		matters = true
+	case from == trace.TabletServer && to == from:
+		matters = r.Focus.Tablet != "" || CarriesRows(r.State, send)
+	case from == to:
+		aboutTablets := r.Focus.Diagram == query.MapDiagram || r.Focus.Diagram == query.TabletsDiagram
+		matters = !aboutTablets || shown.IsOfElection(t, send)
+	case from == trace.Master:
+		matters = e.Kind == trace.Request
+	default:
+		watched := func(s query.Subject) bool { return s.Node == e.Peer && s.Shelf == trace.Memory }
+		followed := e.Peer == r.State.DefaultSubject(r.Group) || slices.ContainsFunc(r.Focus.Subjects, watched)
+		matters = followed && e.Kind != trace.Answer && r.Focus.Diagram != query.TabletsDiagram
+	}
+	if matters {
+		return query.Shown
+	}
+	return query.Faint
+}
+
+// CarriesRows reports whether a message between the replicas of a tablet brings rows.
+func CarriesRows(state query.State, send trace.EventID) bool {
+	t := state.Trace()
+	e := &t.Events[send]
+	if e.Kind != trace.Request || vocab.KindOf(t, e) != vocab.Append {
+		return false
+	}
+	entries := state.LogAt(t.At(e.At), e.Node, e.Group).Entries(e.Index)
+	return len(entries) > 0 && vocab.RowsOfEntry(entries[0].Name) > 0
+}
+
+// WithinTablet reports whether a message keeps to the band that joins a tablet's replicas. It leaves that band, and gets
+// words, only when it is looked at.
+func WithinTablet(f *shown.Frame, m *shown.Message) bool {
+	isServer := func(n trace.NodeID) bool { return f.Trace().Node(n).Kind == trace.TabletServer }
+	lookedAt := f.IsSubject(m.Send) || f.SinglesOut(m.Send) || ShowsTabletLog(f.Focus)
+	return isServer(m.Event.Node) && isServer(m.Event.Peer) && !f.Crowded && !lookedAt
+}
+
+// ShowsTabletLog reports whether the servers show their logs of one tablet, in place of their replicas.
+func ShowsTabletLog(f query.Focus) bool { return f.Diagram == query.LogDiagram && f.Tablet != "" }

@@ -1,0 +1,82 @@
+// Package content says what a picture of Kudu shows: what each master has on disk and in memory, what each client
+// remembers, how an election stands, and which tablets are being copied. It knows no places and no words.
+package content
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/shown"
+)
+
+// World is what Kudu adds to a frame.
+type World struct {
+	Masters  []Master
+	Clients  []Client
+	Election Election
+	Copies   []Copy
+	// Versions says that schema versions matter, on replicas and in reports too.
+	Versions bool
+
+	locations map[locationsKey][]Locations
+}
+
+// Options is what the viewer has chosen, beyond the frame's focus.
+type Options struct {
+	// Opened is the master whose log the viewer has opened, 0 for none.
+	Opened trace.NodeID
+	// WithServers says that the tablet servers are in the picture.
+	WithServers bool
+}
+
+// Read fills a world for a frame. It also adds to the frame the messages that explain what it shows.
+func (w *World) Read(f *shown.Frame, o Options) {
+	*w = World{Masters: w.Masters[:0], Clients: w.Clients[:0], locations: w.locations}
+	maps := make([]query.ReplicaMap, f.Members)
+	for i := range maps {
+		switch id := f.Nodes[i].ID; {
+		case f.Finding():
+		case f.Logged: // logs tell nothing of a master's tablets, and may have thousands
+			maps[i].Servers = f.State.KnownServers(id, f.Group)
+		default:
+			maps[i] = f.State.ReplicaMap(id, f.Group)
+		}
+	}
+	w.Versions = versionsMatter(f, maps)
+	for i := range maps {
+		r := masterReader{Node: &f.Nodes[i], known: maps[i], Options: o, versions: w.Versions}
+		w.Masters = append(w.Masters, r.read())
+	}
+	for i := range f.Clients {
+		w.Clients = append(w.Clients, w.readClient(&f.Clients[i]))
+	}
+	if f.Finding() || f.Lens {
+		return
+	}
+	w.Election = readElection(f)
+	if o.WithServers {
+		w.Copies = readCopies(f)
+	}
+	w.explain(f)
+}
+
+// versionsMatter holds for the whole of a run with an alter. Kudu 0.7 has more important things in memory, so there it
+// holds only from the alter on.
+func versionsMatter(f *shown.Frame, maps []query.ReplicaMap) bool {
+	if f.Focus.Omit&query.OmitVersions != 0 || f.Logged {
+		return false
+	}
+	altered := func(t query.Tablet) bool { return t.Disk > 0 || t.Highest > 0 }
+	for i, m := range maps {
+		if f.History.Altered && !m.MapsLeaders || slices.ContainsFunc(m.Tablets, altered) || aboutReports(f, f.Nodes[i].ID) {
+			return true
+		}
+	}
+	return false
+}
+
+func aboutReports(f *shown.Frame, master trace.NodeID) bool {
+	return aboutCell(f, master, string(vocab.Reported)) || aboutCell(f, master, vocab.KeyRebuilt)
+}

@@ -1,0 +1,217 @@
+package kudu
+
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/piece"
+)
+
+func (s *shelf) addDisk(m content.Master) {
+	d := m.Disk
+	s.absence, s.absenceInk = "no tables", draw.Muted
+	switch {
+	case s.Frame.Finding(), !m.Started && s.Frame.Logged:
+		s.absence = "?"
+		return
+	case d.Wiped:
+		s.absence, s.absenceInk = "empty", draw.AlarmGlyph
+		return
+	case !m.Started:
+		s.absence = ""
+		return
+	case s.Frame.Logged: // they do not tell which of its tables a master has stored
+		s.absence = "catalog"
+	}
+	s.addTables(d.Tables)
+	s.addChanges(d.Changes)
+	s.addLacks(d.Lacks, draw.AlarmGlyph)
+	if d.LogEntries && d.Log.Known {
+		s.addEntries(d.Log)
+	}
+	if d.LogExtent {
+		extent := piece.Item{Words: "log: " + piece.LogExtent(d.Log).Text, Ink: draw.Muted, NewLine: true}
+		if s.detail > inFull {
+			extent.Words = strings.Replace(extent.Words, "entries ", "", 1)
+		}
+		s.addBelow(extent, s.cell(vocab.KeyLastEntry))
+	}
+	s.addVoters(d.Voters)
+	if d.ServersSeen && len(d.Servers) == 0 {
+		s.addBelow(piece.Item{Words: "no servers", Ink: draw.Muted, NewLine: true}, s.cell(vocab.Server.Key("*")))
+	}
+	s.addServers(d.Servers)
+}
+
+func (s *shelf) addTables(tables []content.Table) {
+	unlisted := 0
+	for _, table := range tables {
+		if s.detail == countsOnly && len(tables) > 1 && !s.Board.About(s.cell(vocab.Table.Key(table.Name))) {
+			unlisted++
+		} else {
+			s.addTable(table)
+		}
+	}
+	if unlisted > 0 && unlisted < len(tables) {
+		s.add(piece.Item{Words: "+" + strconv.Itoa(unlisted), Ink: draw.Muted})
+	} else if unlisted > 0 {
+		s.add(piece.Item{Words: trace.Counted(unlisted, "table"), Frame: piece.SolidFrame, Stretch: true})
+	}
+}
+
+func (s *shelf) addTable(table content.Table) {
+	item := s.tableItem(table.Name)
+	if table.Version != query.NoVersion && s.detail < namesOnly {
+		if versioned := s.tableItem(table.Name + " " + table.Version.String()); versioned.Width() <= s.width {
+			item = versioned
+		}
+	}
+	if len(table.Tablets) > 0 {
+		item.NewLine = s.detail < packed
+	}
+	things := []query.Subject{s.cell(vocab.Table.Key(table.Name))}
+	if s.detail >= namesOnly {
+		for _, t := range table.Tablets {
+			things = append(things, s.cell(vocab.Tablet.Key(t.Tablet)))
+		}
+		s.add(item, things...)
+		return
+	}
+	s.add(item, things...)
+	for i, t := range table.Tablets {
+		tablet := piece.Item{About: s.tabletMark(t), NewLine: i == 0 && s.detail == inFull}
+		isSubject := s.Board.About(s.cell(vocab.Tablet.Key(t.Tablet)))
+		if t.Leader != "" && (s.detail < marksOnly || isSubject) {
+			tablet.Crown, tablet.Words = s.detail == inFull || len(table.Tablets) == 1 && isSubject, t.Leader
+		}
+		s.add(tablet, s.cell(vocab.Tablet.Key(t.Tablet)))
+	}
+}
+
+func (s *shelf) tableItem(name string) piece.Item {
+	item := piece.Item{Words: name, Frame: piece.SolidFrame, Stretch: true, NewLine: s.detail == inFull}
+	item.Tight = item.Width() > s.width
+	return item
+}
+
+func (s *shelf) tabletMark(t content.Tablet) *piece.Tablet {
+	mark := s.mark(t.TabletName)
+	mark.Pending = t.Pending
+	return mark
+}
+
+// addChanges draws a table that is stored but not yet applied like any other once it is committed, and dashed before.
+func (s *shelf) addChanges(changes []query.Entry) {
+	for _, e := range changes {
+		name, creates := strings.CutPrefix(e.Name, "create ")
+		item, things := s.tableItem(name), []query.Subject{s.entry(e)}
+		if creates {
+			things = append(things, s.cell(vocab.Table.Key(name)))
+		} else if item.Width() > s.width || s.detail > closeUp {
+			item.Words, _, _ = strings.Cut(e.Name, " ")
+		}
+		if !e.Committed {
+			item.Frame = piece.DashedFrame
+		}
+		s.add(item, things...)
+	}
+}
+
+func (s *shelf) addLacks(names []string, ink draw.Token) {
+	for _, name := range names {
+		item := s.tableItem("no " + name)
+		item.Frame, item.Ink = piece.DashedFrame, ink
+		s.add(item, s.cell(vocab.Table.Key(name)))
+	}
+}
+
+func (s *shelf) addVoters(voters []content.Voter) {
+	config, count := s.cell(vocab.KeyConfig), 0
+	for _, v := range voters {
+		if v.Standing == query.Voter {
+			count++
+		}
+	}
+	if s.detail >= namesOnly && count > 0 {
+		s.addBelow(piece.Item{Words: trace.Counted(count, "voter"), Ink: draw.Muted, NewLine: true}, config)
+		return
+	}
+	if count > 0 && s.detail < packed {
+		s.addBelow(piece.Item{Words: "voters", Ink: draw.Muted, NewLine: true}, config)
+	}
+	for i, v := range voters {
+		name := s.Board.MemberNames([]vocab.Member{v.Member})[0]
+		chip, _ := piece.Member(name, v.Standing)
+		item := piece.Item{Words: chip.Text, Ink: chip.Ink, Frame: piece.SolidFrame, NewLine: i == 0 && s.detail == packed}
+		if v.Standing == query.NonVoter || v.Standing == query.UUIDMissing {
+			item.Frame = piece.DashedFrame
+		}
+		if v.Promoted {
+			item.Words = name
+		}
+		s.addBelow(item, config, s.cell(vocab.UUID.Key(v.Member.Node)))
+	}
+}
+
+func (s *shelf) entry(e query.Entry) query.Subject {
+	return query.Subject{Kind: query.EntrySubject, Node: s.node, Index: e.Index, Name: e.Name}
+}
+
+// addEntries adds the end of a log. An entry that no client asked for has only its index.
+func (s *shelf) addEntries(log query.Log) {
+	const droppedStays = 10_000_000
+	if !log.Known {
+		s.say("entries not logged")
+		return
+	}
+	last := [...]uint64{inFull: 8, closeUp: 5, marksOnly: 3, packed: 2, namesOnly: 1, countsOnly: 1}[s.detail]
+	if s.detail < namesOnly {
+		s.addBelow(piece.Item{Words: "log", Ink: draw.Muted, NewLine: true})
+	}
+	showsDropped := log.Truncated.To > 0 && s.Frame.Now()-s.Frame.Trace().TimeOf(log.Truncated.Event) < droppedStays
+	for _, e := range log.Entries(0) {
+		if showsDropped && e.Index >= log.Truncated.From {
+			s.addDropped(log)
+			showsDropped = false
+		}
+		isSubject := s.Board.About(s.entry(e))
+		if e.Index+last <= log.Last && !isSubject {
+			continue
+		}
+		item := piece.Item{Words: strconv.FormatUint(e.Index, 10), Frame: piece.SolidFrame, Ink: draw.Muted}
+		if isSubject || vocab.ChangesTable(e.Name) || vocab.RowsOfEntry(e.Name) > 0 {
+			item.Words, item.Ink = item.Words+" "+e.Name, draw.Text
+		}
+		if !e.Committed {
+			item.Frame = piece.DashedFrame
+		}
+		s.addBelow(s.shortened(item), s.entry(e))
+	}
+	if showsDropped {
+		s.addDropped(log)
+	}
+}
+
+// shortened leaves the verb out of an entry that is too wide for the shelf, and at last all but its index.
+func (s *shelf) shortened(entry piece.Item) piece.Item {
+	if entry.Width() > s.width {
+		entry.Words, entry.Tight = strings.Replace(entry.Words, "create ", "", 1), true
+	}
+	if entry.Width() > s.width && !entry.Struck {
+		entry.Words, _, _ = strings.Cut(entry.Words, " ")
+	}
+	return entry
+}
+
+func (s *shelf) addDropped(log query.Log) {
+	dropped := log.TruncatedEntry()
+	dropped.Index = math.MaxUint64 // another entry has its index now
+	item := piece.Item{Words: dropped.Name, Frame: piece.DashedFrame, Struck: true}
+	s.addBelow(s.shortened(item), s.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: s.node})
+}

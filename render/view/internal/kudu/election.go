@@ -1,0 +1,151 @@
+package kudu
+
+import (
+	"fmt"
+
+	"tabletop/engine/trace"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/subject"
+)
+
+const ballotRadius = 11
+
+// drawElection draws each master's ballot at its side, and says what they come to.
+func (k *Picture) drawElection() {
+	for _, m := range k.World.Masters {
+		if ballot, asked := k.World.Election.Ballots[m.ID]; asked {
+			k.drawBallot(m, ballot)
+		}
+	}
+	wordings, ink := k.verdict()
+	if wordings == nil || len(k.Layout.Masters) == 0 {
+		return
+	}
+	style, space := paint.Centred(paint.Strong(ink)), k.Layout.Space
+	lines := paint.Wrap(style, wordings[0], space.Dx()-12)
+	size := draw.Point{Y: float32(len(lines))*layout.StatusLine + 4}
+	for _, line := range lines {
+		size.X = max(size.X, paint.Measure(style, line)+6)
+	}
+	box := k.placeVerdict(size)
+	if !k.pen.Free(box) {
+		return
+	}
+	k.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+	for i, line := range lines {
+		k.pen.Write(draw.Box(box.Min.X, box.Min.Y+2+float32(i)*layout.StatusLine, box.Dx(), layout.StatusLine), style, line)
+	}
+	k.pen.Take(box)
+}
+
+// placeVerdict prefers the room above the first ballot, and else takes that above a later one.
+func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
+	var box draw.Rect
+	for _, m := range k.Layout.Masters {
+		box = draw.Box(m.Box.Max.X+9, m.Remark.Min.Y-size.Y-3, size.X, size.Y)
+		if k.Layout.Upright {
+			box = draw.Box(k.Layout.Space.Min.X, m.Remark.Max.Y+4, size.X, size.Y)
+		}
+		if k.pen.Free(box) {
+			return box
+		}
+	}
+	return subject.Beside(k.pen, paint.Around(k.Layout.Masters[0].Ballot, 1, 1), size)
+}
+
+// verdict says how the election stands, nil for nothing to say. Of logs it counts only if they tell of every ballot.
+func (k *Picture) verdict() ([]string, draw.Token) {
+	e := k.World.Election
+	candidate := narrate.Name(k.Frame.Trace(), e.Candidate)
+	count := fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed)
+	switch {
+	case e.Candidate == 0 && e.MajorityLost() && e.Able > 0:
+		return []string{fmt.Sprintf("No majority: %d of %d left, %d needed", e.Able, e.Voters, e.Needed)}, draw.AlarmGlyph
+	case e.Candidate == 0:
+		return nil, 0
+	case e.Won && e.Needed > 0 && e.Votes >= e.Needed:
+		return []string{candidate + " is elected: " + count}, draw.Text
+	case e.Won:
+		return []string{candidate + " is elected"}, draw.Text
+	case e.MajorityLost() && e.Counted():
+		return []string{"No leader: " + count}, draw.AlarmGlyph
+	case e.MajorityLost():
+		return []string{fmt.Sprintf("No leader: %d of %d left, %d needed", e.Able, e.Voters, e.Needed)}, draw.AlarmGlyph
+	case e.Counted():
+		return []string{candidate + " has " + count}, draw.Text
+	case e.Lost:
+		return []string{candidate + " is not elected"}, draw.Text
+	}
+	return []string{candidate + " asks for votes"}, draw.Text
+}
+
+func (k *Picture) drawBallot(m content.Master, ballot content.Ballot) {
+	place := k.Layout.Master(m.ID)
+	at := place.Ballot
+	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: paint.StrokeChip}
+	sign, signInk, ink := "–", draw.Muted, draw.Muted
+	switch ballot {
+	case content.Granted:
+		style.Fill, style.Stroke = draw.Solid(draw.Text), draw.Solid(draw.Text)
+		sign, signInk, ink = "✓", draw.Background, draw.Text
+	case content.Refused, content.LostDisk:
+		style.Stroke = draw.Solid(draw.Alarm)
+		sign, signInk, ink = "✗", draw.AlarmGlyph, draw.AlarmGlyph
+	case content.NotLogged:
+		style.Dash, sign = paint.Dashed, "?"
+	default:
+		style.Dash = paint.Dashed
+	}
+	from := draw.Point{X: min(at.X, place.Box.Max.X), Y: min(at.Y, place.Box.Max.Y)}
+	k.pen.Marks.Add(legend.Ballot)
+	k.pen.List.Polyline(draw.Style{Stroke: style.Stroke, Width: paint.StrokeChip, Dash: style.Dash}, from, at)
+	k.pen.List.Circle(at, ballotRadius, style)
+	disc := paint.Around(at, 2*ballotRadius, 2*ballotRadius)
+	k.pen.Write(disc, paint.Centred(paint.Strong(signInk)), sign)
+	k.pen.Take(disc)
+
+	text := paint.Strong(ink)
+	var lines []string
+	for _, words := range k.ballotWordings(m, ballot) {
+		lines = paint.Wrap(text, words, place.Remark.Dx())
+		if len(lines) <= 2 {
+			break
+		}
+	}
+	top := at.Y - float32(len(lines))*layout.StatusLine/2
+	for i, line := range lines {
+		width := paint.Measure(text, line)
+		box := draw.Box(place.Remark.Min.X, top+float32(i)*layout.StatusLine, width+1, layout.StatusLine)
+		if width <= place.Remark.Dx() && k.pen.Free(paint.Inset(box, 1)) {
+			k.pen.List.Rect(box, 2, draw.Style{Fill: draw.Solid(draw.Background)})
+			k.pen.WriteAndTake(box, text, line)
+		}
+	}
+}
+
+func (k *Picture) ballotWordings(m content.Master, ballot content.Ballot) []string {
+	e := k.World.Election
+	candidate := narrate.Name(k.Frame.Trace(), e.Candidate)
+	switch {
+	case ballot == content.Granted && m.ID == e.Candidate:
+		return []string{"votes for itself", "own vote"}
+	case ballot == content.Granted && e.PreVote:
+		return []string{"would vote for " + candidate, "would vote"}
+	case ballot == content.Granted:
+		return []string{"votes for " + candidate, "votes"}
+	case ballot == content.Refused:
+		return []string{"refuses its vote", "refuses"}
+	case ballot == content.LostDisk:
+		return []string{"has no vote: its disk was lost", "has no vote"}
+	case ballot == content.NoVoter:
+		return []string{"has no vote"}
+	case ballot == content.NotLogged:
+		return []string{"not logged"}
+	}
+	return []string{"no answer"}
+}

@@ -1,0 +1,213 @@
+package kudu
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
+)
+
+// detail says how much is drawn of each thing. A shelf takes the most that has room.
+type detail uint8
+
+const (
+	inFull     detail = iota
+	closeUp           // things share lines
+	marksOnly         // a tablet is only its mark
+	packed            // and tables share lines too
+	namesOnly         // there are no tablets
+	countsOnly        // but for subjects
+)
+
+// shelf is a disk or a memory while it is filled. Tables stand at its top and servers at its bottom, so that neither
+// moves when the other changes.
+type shelf struct {
+	*Picture
+	node   trace.NodeID
+	kind   trace.Shelf
+	detail detail
+	width  float32
+
+	top, bottom []entry
+	// absence says why there is nothing at the top.
+	absence    string
+	absenceInk draw.Token
+}
+
+// entry is an item with what it stands for.
+type entry struct {
+	piece.Item
+	things []query.Subject
+}
+
+func (s *shelf) add(item piece.Item, things ...query.Subject) {
+	s.top = append(s.top, entry{Item: item, things: things})
+}
+
+func (s *shelf) addBelow(item piece.Item, things ...query.Subject) {
+	s.bottom = append(s.bottom, entry{Item: item, things: things})
+}
+
+// say adds quiet words on a line of their own.
+func (s *shelf) say(words string, things ...query.Subject) {
+	s.add(piece.Item{Words: words, Ink: draw.Muted, NewLine: true}, things...)
+}
+
+func (s *shelf) cell(key string) query.Subject {
+	return query.Subject{Kind: query.CellSubject, Node: s.node, Shelf: s.kind, Name: key}
+}
+
+const (
+	leastPitch, mostPitch = 16.5, 26
+	entryGap              = 3
+	noteLine              = 16
+)
+
+// fill draws what collect adds, in as much detail as an area has room for. The author's words for a subject on the
+// shelf stand in it too, unless they would leave room for little else.
+func (s *shelf) fill(area draw.Rect, collect func()) {
+	s.width = area.Dx()
+	room := max(1, int(area.Dy()/leastPitch))
+	noted, note := s.note()
+	var top, bottom [][]entry
+	fits := func(least detail, noteLines int) bool {
+		for s.detail = inFull; s.detail <= least; s.detail++ {
+			s.top, s.bottom, s.absence = nil, nil, ""
+			collect()
+			top, bottom = breakLines(s.top, s.width), breakLines(s.bottom, s.width)
+			if len(top)+len(bottom)+noteLines <= room && !slices.ContainsFunc(s.top, s.tooWide) {
+				return true
+			}
+		}
+		return false
+	}
+	leastBesideNote := packed
+	if s.kind == trace.Memory { // which loses only the names of its servers then
+		leastBesideNote = namesOnly
+	}
+	if note == nil || !fits(leastBesideNote, len(note)) {
+		noted, note = nil, nil
+		fits(countsOnly, 0)
+	}
+	bottom = bottom[:min(len(bottom), max(room-min(1, len(top)), 0))]
+	if left := room - len(bottom); len(top) > left {
+		top = top[:left]
+		last := top[left-1]
+		last[len(last)-1].Words += "…"
+	}
+	pitch := min(mostPitch, area.Dy()/float32(min(room, max(3, len(top)+len(bottom)+len(note)))))
+	y := area.Min.Y + 1
+	for _, line := range top {
+		s.drawLine(line, draw.Box(area.Min.X, y, area.Dx(), max(leastPitch-1, pitch-entryGap)))
+		y += pitch
+	}
+	end := area.Max.Y
+	for _, line := range slices.Backward(bottom) {
+		end -= pitch
+		height := max(leastPitch-1, pitch-entryGap)
+		s.drawLine(line, draw.Box(area.Min.X, end+pitch-height, area.Dx(), height))
+	}
+	free := draw.Rect{Min: draw.Point{X: area.Min.X, Y: y - 1}, Max: draw.Point{X: area.Max.X, Y: end + 1}}
+	s.annotated = append(s.annotated, noted...)
+	s.fillMiddle(free, note)
+}
+
+// tooWide reports whether less detail would help an entry. The name of a table is cut short whatever the detail.
+func (s *shelf) tooWide(e entry) bool { return e.Width() > s.width && !e.Tight }
+
+// fillMiddle writes why the shelf is empty, and the author's words.
+func (s *shelf) fillMiddle(free draw.Rect, note []string) {
+	noteHeight := float32(len(note)) * noteLine
+	if s.absence != "" && len(s.top) == 0 && free.Dy() >= noteHeight+noteLine {
+		height := free.Dy() - noteHeight
+		s.writeCentred(draw.Box(free.Min.X, free.Min.Y, free.Dx(), height), s.absence, s.absenceInk)
+		free.Min.Y += height
+	}
+	if note == nil {
+		return
+	}
+	style, width := paint.Centred(paint.Strong(draw.Background)), float32(0)
+	for _, line := range note {
+		width = max(width, paint.Measure(style, line)+14)
+	}
+	box := paint.Around(paint.Centre(free), min(width, free.Dx()+8), noteHeight)
+	s.pen.List.Rect(box, noteLine/2, draw.Style{Fill: draw.Solid(draw.Text)})
+	for i, line := range note {
+		s.pen.Write(draw.Box(box.Min.X, box.Min.Y+float32(i)*noteLine, box.Dx(), noteLine), style, line)
+	}
+}
+
+// note returns the subjects on the shelf that have words, and the lines of those.
+func (s *shelf) note() (noted []query.Subject, lines []string) {
+	for _, about := range s.Frame.Subjects() {
+		if kind, onShelf := content.ShelfOf(about); onShelf && kind == s.kind && about.Node == s.node && about.Words != "" {
+			noted, lines = append(noted, about), append(lines, paint.Wrap(paint.Strong(0), about.Words, s.width+5)...)
+		}
+	}
+	if slices.ContainsFunc(lines, func(line string) bool { return paint.Measure(paint.Strong(0), line) > s.width+5 }) {
+		return nil, nil
+	}
+	return noted, lines
+}
+
+func breakLines(entries []entry, width float32) (lines [][]entry) {
+	var x float32
+	for _, e := range entries {
+		if len(lines) == 0 || e.NewLine || x+e.Width() > width {
+			lines, x = append(lines, nil), 0
+		}
+		lines[len(lines)-1] = append(lines[len(lines)-1], e)
+		x += e.Width() + entryGap
+	}
+	return lines
+}
+
+// drawLine widens the entries that may stretch, so that they fill the line.
+func (s *shelf) drawLine(line []entry, area draw.Rect) {
+	spare, stretching := area.Dx()+entryGap, float32(0)
+	for _, e := range line {
+		spare -= e.Width() + entryGap
+		if e.Stretch {
+			stretching++
+		}
+	}
+	x, gap := area.Min.X, float32(entryGap)
+	if stretching == 0 && len(line) > 1 {
+		gap += max(0, min(6, spare/float32(len(line))))
+	}
+	for _, e := range line {
+		width := min(e.Width(), area.Dx())
+		if e.Stretch && spare > 0 {
+			width += spare / stretching
+		}
+		box := draw.Box(paint.Round(x), paint.Round(area.Min.Y), paint.Round(width), float32(int(area.Dy())))
+		e.Draw(s.pen, box)
+		s.drew(e, box)
+		x += width + gap
+	}
+}
+
+func (s *shelf) drew(e entry, box draw.Rect) {
+	for _, thing := range e.things {
+		shape := board.Shape{Box: paint.Inset(box, 1)}
+		if e.Frame != piece.NoFrame && s.Board.About(thing) {
+			shape.Outline = func(bold draw.Style) {
+				bold.Width--
+				if e.Ink == draw.AlarmGlyph {
+					bold.Stroke, bold.Dash = draw.Solid(draw.Alarm), paint.Dashed
+				}
+				s.pen.List.Rect(box, 4, bold)
+			}
+		}
+		s.Board.DrewShape(thing, shape)
+		if server, ok := vocab.Server.Name(thing.Name); ok && s.kind == trace.Memory {
+			s.Board.AddSlot(board.Slot{Node: s.node, Kind: board.ServerSlot, Server: server}, paint.Centre(box))
+		}
+	}
+}

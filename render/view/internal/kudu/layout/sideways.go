@@ -1,0 +1,119 @@
+package layout
+
+import (
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// sideways puts the masters in rows at the left. At the right are the tablet servers, with the clients above them.
+func (l *Layout) sideways(r Request) {
+	const widestClient = 330
+	area := r.Area
+	masters, space, right := widths(r)
+	area.Min.X += (area.Dx() - masters - space - right) / 2
+	area.Max.X = area.Min.X + masters + space + right
+	l.Space = between(area.Min.X+masters, area.Min.Y, area.Max.X-right, area.Max.Y)
+	if right == 0 { // the masters stand near the middle, and their messages use what is left
+		l.Space.Max.X = r.Area.Max.X
+	}
+	l.masterRows(r, between(area.Min.X, area.Min.Y, l.Space.Min.X, area.Max.Y))
+
+	column := between(area.Max.X-right, area.Min.Y, area.Max.X, area.Max.Y)
+	for i, n := range r.Clients {
+		if r.Servers == 0 {
+			height := column.Dy() / float32(len(r.Clients))
+			own := draw.Box(column.Min.X, column.Min.Y+float32(i)*height, right, height)
+			l.Clients = append(l.Clients, clientAlone(n, own, right))
+			continue
+		}
+		c := clientRow(n, draw.Box(column.Min.X, column.Min.Y, min(column.Dx(), widestClient), clientHeight))
+		c.Outcome = between(l.Space.Min.X+gap, c.Box.Min.Y, c.Box.Min.X-16, c.Box.Max.Y)
+		l.Clients = append(l.Clients, c)
+		column.Min.Y += clientHeight + padding
+	}
+	if r.Servers > 0 {
+		l.Matrix = column
+	}
+}
+
+// widths divides the stage between the masters, the free space and what stands at the right.
+func widths(r Request) (masters, space, right float32) {
+	const fewTablets, leastSpace, widestSpace = 4, 124, 330
+	whole := r.Area.Dx()
+	masters, space = 440, min(250, max(leastSpace, 0.42*whole-125))
+	switch {
+	case r.Servers > 0 && r.Tablets <= fewTablets:
+		right = min(216, max(144, 0.26*whole))
+	case r.Servers > 0:
+		right = max(0.33*whole, min(210, 0.4*whole))
+	case len(r.Clients) > 0:
+		masters, right = 380, min(160, max(128, 0.26*whole))
+	default:
+		return min(380, whole-2*leastSpace), 0.1 * whole, 0
+	}
+	if len(r.Masters) == 0 {
+		return 0, leastSpace, whole - leastSpace
+	}
+	masters = min(masters, whole-space-right)
+	return masters, min(widestSpace, whole-masters-right), right
+}
+
+func (l *Layout) masterRows(r Request, area draw.Rect) {
+	const highest = 132
+	count := float32(len(r.Masters))
+	pitch := float32(int(min(highest, (area.Dy()-HeadingHeight+gap)/max(1, count))))
+	top := paint.Centre(area).Y - (pitch*count-gap-HeadingHeight)/2
+	for i, n := range r.Masters {
+		y := top + float32(i)*pitch
+		m := masterRow(between(area.Min.X, y, area.Max.X, y+pitch-gap))
+		m.Node = n
+		m.Ballot = draw.Point{X: m.Box.Max.X + 24, Y: paint.Centre(m.Box).Y}
+		m.Remark = between(m.Ballot.X+17, m.Ballot.Y-StatusLine, l.Space.Max.X-padding, m.Ballot.Y+StatusLine)
+		l.Masters = append(l.Masters, m)
+	}
+}
+
+// masterRow puts the figure at the left of the shelves, or above them in a box that is narrow and high.
+func masterRow(box draw.Rect) Master {
+	const narrow, high = 300, 100
+	m := Master{Box: box}
+	shelves := between(box.Min.X+padding, box.Min.Y+padding, box.Max.X-padding-pins, box.Max.Y-padding)
+	if box.Dx() < narrow && box.Dy() >= high {
+		shelves.Min.Y = m.figureAbove()
+	} else {
+		shelves.Min.X = m.figureAtLeft()
+	}
+	diskEnd := shelves.Min.X + (shelves.Dx()-gap-pins)/2
+	m.Disk = between(shelves.Min.X, shelves.Min.Y, diskEnd, shelves.Max.Y)
+	m.Memory = between(diskEnd+gap+pins, shelves.Min.Y, shelves.Max.X, shelves.Max.Y)
+	if m.Status.Max.X > m.Disk.Min.X { // it keeps clear of the band between the disks
+		m.Status.Min.X = m.Memory.Min.X
+	}
+	return m
+}
+
+// figureAbove places the figure in the top left corner with the status beside it, and returns where they end.
+func (m *Master) figureAbove() (bottom float32) {
+	m.Radius, m.Align = 17, draw.Left
+	m.At = m.Box.Min.Add(padding+m.Radius, padding-1+m.Radius)
+	m.Status = between(m.At.X+m.Radius+2, m.At.Y-StatusLine, m.Box.Max.X-2, m.At.Y+StatusLine)
+	return m.At.Y + m.Radius + 1
+}
+
+// figureAtLeft places the figure with the status below it, or beside it in a low box, and returns where they end.
+func (m *Master) figureAtLeft() (right float32) {
+	const largest, low, words = 23, 72, 2 * StatusLine
+	box := m.Box
+	width := min(92, max(58, paint.Round(box.Dx()*0.4-50)))
+	if box.Dy() < low {
+		m.Radius, m.Align = min(largest-3, box.Dy()/2-3), draw.Left
+		m.At = draw.Point{X: box.Min.X + padding + m.Radius, Y: paint.Centre(box).Y}
+		m.Status = between(m.At.X+m.Radius+2, m.At.Y-StatusLine, m.At.X+m.Radius+min(width, 68), m.At.Y+StatusLine)
+		return m.Status.Max.X
+	}
+	m.Radius, m.Align = min(largest, paint.Round((box.Dy()-words-11)/2)), draw.Center
+	spare := box.Dy() - 2*m.Radius - words - 2
+	m.At = draw.Point{X: box.Min.X + width/2, Y: paint.Round(box.Min.Y + spare*0.55 + m.Radius)}
+	m.Status = between(box.Min.X+2, m.At.Y+m.Radius+2, box.Min.X+width-2, m.At.Y+m.Radius+2+words)
+	return box.Min.X + width
+}

@@ -1,0 +1,178 @@
+package layout
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/matrix"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
+)
+
+// Ways is the ways of a frame's messages. They lead through the free space, and over no node.
+type Ways struct {
+	*Layout
+	Frame  *shown.Frame
+	Matrix *matrix.Matrix // nil without tablet servers
+}
+
+// Shortcut keeps a message between the replicas of a tablet on their band.
+func (w Ways) Shortcut(m *shown.Message) (route.Way, bool) {
+	if !content.WithinTablet(w.Frame, m) {
+		return nil, false
+	}
+	var ends route.Way
+	for _, server := range []trace.NodeID{m.Event.Node, m.Event.Peer} {
+		for tablet, box := range w.Matrix.Replicas(server) {
+			if tablet.Group == m.Event.Group {
+				ends = append(ends, paint.Centre(box))
+			}
+		}
+	}
+	if len(ends) != 2 || ends[0] == ends[1] {
+		return nil, !w.Frame.AllMessages
+	}
+	return ends, true
+}
+
+// CutAt marks a link to a tablet server just beside the server, as further on several ways meet. Of a server that is
+// cut off from all others, the links to its neighbours and to the masters are enough.
+func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
+	const beside = 24
+	a, b := w.serverIndex(fault.A), w.serverIndex(fault.B)
+	if a >= 0 && b >= 0 {
+		fromAll := fault.Verb == vocab.Isolate || fault.Verb == vocab.Split
+		return 0.5, !fromAll || a == b+1 || b == a+1
+	}
+	near := min(0.5, beside/max(1, w.Way(fault.A, fault.B, false).Length()))
+	switch {
+	case a >= 0:
+		return near, true
+	case b >= 0:
+		return 1 - near, true
+	}
+	return 0.5, true
+}
+
+func (l *Layout) serverIndex(n trace.NodeID) int {
+	return slices.IndexFunc(l.Servers, func(s Server) bool { return s.Node == n })
+}
+
+func (l *Layout) masterIndex(n trace.NodeID) int {
+	return slices.IndexFunc(l.Masters, func(m Master) bool { return m.Node == n })
+}
+
+// order has the masters before the servers, and those before the clients.
+func (l *Layout) order(n trace.NodeID) int {
+	if i := l.masterIndex(n); i >= 0 {
+		return i
+	}
+	if i := l.serverIndex(n); i >= 0 {
+		return len(l.Masters) + i
+	}
+	return len(l.Masters) + len(l.Servers) + slices.IndexFunc(l.Clients, func(c Client) bool { return c.Node == n })
+}
+
+// Way gives the two directions between two nodes ways of their own.
+func (l *Layout) Way(from, to trace.NodeID, _ bool) route.Way {
+	if l.order(from) > l.order(to) {
+		return l.way(to, from, 1).Reversed()
+	}
+	return l.way(from, to, 0)
+}
+
+// way leads from a node to one later in the order. Back is 1 for the way on which messages come from that one.
+func (l *Layout) way(a, b trace.NodeID, back float32) route.Way {
+	master, apart := l.Master(a), float32(l.order(b)-l.order(a))
+	switch {
+	case l.Master(b) != nil:
+		return l.betweenMasters(master, l.Master(b), apart, back)
+	case master != nil && l.Server(b) != nil:
+		return l.toServer(master, l.serverIndex(b), back)
+	case master != nil:
+		return l.toClient(master, l.Client(b), back)
+	case l.Server(b) != nil:
+		return l.arcAtLeft(l.Server(a).door(0.6), l.Server(b).door(0.4), 92+34*apart+16*back)
+	case l.Server(a) != nil && l.Upright:
+		return l.downToClient(l.Server(a).door(0.6-0.25*back), l.Client(b), 0.62)
+	case l.Server(a) != nil:
+		box := l.Client(b).Box
+		reach := 96 + 26*float32(l.serverIndex(a))
+		return l.arcAtLeft(l.Server(a).door(0.6-0.25*back), draw.Point{X: box.Min.X - 1, Y: box.Max.Y - 9}, reach)
+	}
+	return l.arcAtLeft(leftEdge(l.Client(a).Box, 0.5), leftEdge(l.Client(b).Box, 0.5), 60)
+}
+
+func leftEdge(box draw.Rect, part float32) draw.Point {
+	return draw.Point{X: box.Min.X - 1, Y: box.Min.Y + part*box.Dy()}
+}
+
+func (s *Server) door(part float32) draw.Point { return leftEdge(s.Box, part) }
+
+// door returns a point on the side of a master that faces the free space, a part of the way along that side.
+func (l *Layout) door(m *Master, part float32) draw.Point {
+	if l.Upright {
+		return draw.Point{X: m.Box.Min.X + part*m.Box.Dx(), Y: m.Box.Max.Y + 1}
+	}
+	return draw.Point{X: m.Box.Max.X + 1, Y: m.Box.Min.Y + part*m.Box.Dy()}
+}
+
+func (l *Layout) arcAtLeft(from, to draw.Point, reach float32) route.Way {
+	reach = min(reach, l.Space.Dx())
+	return route.Curve(from, from.Add(-reach, 0), to.Add(-reach, 0), to)
+}
+
+func (l *Layout) betweenMasters(a, b *Master, apart, back float32) route.Way {
+	from, to := l.door(a, 0.86-0.2*back), l.door(b, 0.6+0.2*back)
+	out := draw.Point{X: min(44+52*apart+36*back, l.Space.Dx()*(0.85+0.2*back))}
+	if l.Upright && l.Matrix.Empty() {
+		out = draw.Point{Y: min(24+18*apart+14*back, l.Space.Dy())}
+	} else if l.Upright {
+		out = draw.Point{Y: min(18+6*apart+6*back, lane)}
+	}
+	return route.Curve(from, from.Add(out.X, out.Y), to.Add(out.X, out.Y), to)
+}
+
+func (l *Layout) toServer(m *Master, server int, back float32) route.Way {
+	spread := (float32(server) + 0.5) / float32(len(l.Servers)) // so that the arrows stay apart
+	end := l.Servers[server].door(0.6 - 0.2*back)
+	if l.Upright {
+		start := l.door(m, 0.75-0.5*spread)
+		y, x := start.Y+lane-8-12*spread, l.Space.Min.X+14-12*spread
+		return route.Rounded(start, draw.Point{X: start.X, Y: y}, draw.Point{X: x, Y: y}, draw.Point{X: x, Y: end.Y}, end)
+	}
+	start := l.door(m, 0.52+0.46*spread)
+	across := end.X - start.X
+	return route.Curve(start, start.Add(across*0.42, 0), end.Add(-across*0.85, 0), end)
+}
+
+func (l *Layout) toClient(m *Master, c *Client, back float32) route.Way {
+	start := l.door(m, 0.42-0.24*back)
+	switch {
+	case l.Upright && l.Matrix.Empty():
+		part := (float32(l.masterIndex(m.Node))+0.3+0.4*(1-back))/float32(len(l.Masters))*0.7 + 0.15
+		end := draw.Point{X: c.Box.Min.X + part*c.Box.Dx(), Y: c.Box.Min.Y - 1}
+		down := (end.Y - start.Y) / 2
+		return route.Curve(start, start.Add(0, down), end.Add(0, -down), end)
+	case l.Upright:
+		return l.downToClient(start, c, 0.2)
+	}
+	end := leftEdge(c.Box, 0.23)
+	if l.Matrix.Empty() {
+		end = leftEdge(c.Box, 0.62-0.24*back)
+	}
+	across := (end.X - start.X) * 0.6
+	aside := (back - 0.5) * max(-24, min((end.Y-start.Y)/3, 24)) // keeps the two directions apart on a slope
+	return route.Curve(start, start.Add(across+aside, 0), end.Add(aside-across, 0), end)
+}
+
+// downToClient leads down an upright stage, a part of the way across its free space.
+func (l *Layout) downToClient(start draw.Point, c *Client, part float32) route.Way {
+	x, end := l.Space.Min.X+part*l.Space.Dx(), leftEdge(c.Box, 0.23)
+	turn := draw.Point{X: start.X, Y: max(start.Y, l.Space.Min.Y+lane-6)}
+	return route.Rounded(start, turn, draw.Point{X: x, Y: turn.Y}, draw.Point{X: x, Y: end.Y}, end)
+}

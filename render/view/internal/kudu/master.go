@@ -1,0 +1,260 @@
+package kudu
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/machine"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/silhouette"
+	"tabletop/render/view/internal/subject"
+)
+
+const boxRadius = 8
+
+func (k *Picture) drawMasters() {
+	for _, m := range k.World.Masters {
+		place := k.Layout.Master(m.ID)
+		k.pen.List.Rect(place.Box, boxRadius, k.boxStyle(m))
+		k.pen.Take(place.Box)
+		k.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: m.ID}, k.Board.Rounded(place.Box, boxRadius))
+	}
+	k.drawBand()
+	for _, m := range k.World.Masters {
+		place := k.Layout.Master(m.ID)
+		figure := silhouette.Figure{Name: m.Name, At: place.At, Radius: place.Radius, Born: true}
+		switch {
+		case m.Stranger():
+			opinion, _ := m.Opinion()
+			figure.DrawBelieved(k.pen, opinion, m.TakenForLeader())
+			k.writeCentred(paint.Union(place.Disk, place.Memory), narrate.Opinion(m.Node), draw.Muted)
+			continue
+		case !k.Frame.Finding():
+			figure.Born, figure.Process, figure.Role = m.Started, m.Process, m.Role
+			k.writeStatus(m, place)
+		}
+		figure.DrawPlain(k.pen)
+		k.drawShelves(m, place)
+	}
+	k.writeHeadings()
+}
+
+func (k *Picture) boxStyle(m content.Master) draw.Style {
+	process := m.Process
+	switch {
+	case k.Frame.Finding():
+		process = trace.Running
+	case m.Stranger():
+		opinion, _ := m.Opinion()
+		style, _ := silhouette.BelievedStyle(opinion)
+		style.Width = 1
+		return style
+	case !m.Started:
+		return draw.Style{Fill: draw.Solid(draw.Background), Stroke: paint.Link().Stroke, Width: 1, Dash: draw.Dash{On: 2, Off: 4}}
+	}
+	style, _ := silhouette.BoxStyle(k.pen, process)
+	return style
+}
+
+// drawBand joins the disks of neighbours, which hold the same catalog. It is broken where their link is cut.
+func (k *Picture) drawBand() {
+	masters := k.Layout.Masters
+	for i := 1; i < len(masters) && !k.Frame.Lens; i++ {
+		a, b := masters[i-1], masters[i]
+		bothExist := k.Frame.Logged || k.Frame.Finding() || k.Frame.Node(a.Node).Started && k.Frame.Node(b.Node).Started
+		if cut := k.Frame.Severed(a.Node, b.Node) && !k.Frame.Finding(); bothExist && !cut {
+			style := draw.Style{Stroke: draw.Solid(draw.Hair), Width: 7}
+			k.pen.List.Polyline(style, paint.Centre(a.Disk), paint.Centre(b.Disk))
+		}
+	}
+}
+
+func (k *Picture) writeHeadings() {
+	style := paint.Centred(paint.Strong(draw.Muted))
+	for i, m := range k.Layout.Masters {
+		above := func(part draw.Rect, bottom, height float32, wordings ...string) {
+			k.pen.WriteAndTake(draw.Box(part.Min.X, bottom-height, part.Dx(), height), style, wordings...)
+		}
+		switch {
+		case k.Layout.Upright && m.Memory.Min.Y-m.Disk.Max.Y >= layout.ShelfHeading-1 && !k.Frame.Node(m.Node).Stranger():
+			style = paint.Centred(paint.Small(draw.Muted))
+			above(m.Disk, m.Disk.Min.Y, layout.ShelfHeading, "disk")
+			above(m.Memory, m.Memory.Min.Y, layout.ShelfHeading, "memory")
+		case !k.Layout.Upright && i == 0:
+			above(draw.Box(m.Box.Min.X, 0, m.Disk.Min.X-m.Box.Min.X, 1), m.Box.Min.Y-2, layout.HeadingHeight-2, "masters", "")
+			above(m.Disk, m.Box.Min.Y-2, layout.HeadingHeight-2, "disk")
+			above(m.Memory, m.Box.Min.Y-2, layout.HeadingHeight-2, "memory")
+		}
+	}
+}
+
+// statusLine is one thing that is said of a master, in ever shorter wordings.
+type statusLine struct {
+	wordings []string
+	ink      draw.Token
+}
+
+func (k *Picture) writeStatus(m content.Master, place *layout.Master) {
+	lines := k.status(m, place.Status.Dx())
+	lines = lines[:min(len(lines), int(place.Status.Dy()/layout.StatusLine))]
+	top := place.Status.Min.Y
+	if place.Align == draw.Left {
+		top = paint.Centre(place.Status).Y - float32(len(lines))*layout.StatusLine/2
+	}
+	for i, line := range lines {
+		style := paint.Strong(line.ink)
+		style.Align = place.Align
+		box := draw.Box(place.Status.Min.X, top+float32(i)*layout.StatusLine, place.Status.Dx(), layout.StatusLine)
+		k.pen.Write(box, style, line.wordings...)
+	}
+}
+
+// status returns what is said of a master, the most important first.
+func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
+	say := func(ink draw.Token, wordings ...string) {
+		lines = append(lines, statusLine{wordings: wordings, ink: ink})
+	}
+	_, cutOff := m.CutOff()
+	inferred := m.Inferred && m.Process != trace.Running && !m.Doubtful && !m.ShutDown
+	switch {
+	case !m.Started && k.Frame.Logged:
+		say(draw.Muted, "no log yet", "no log")
+		return lines
+	case !m.Started:
+		say(draw.Muted, paint.Unstarted, "spare")
+		return lines
+	case m.Process == trace.Paused && m.Doubtful:
+		say(draw.Text, "silent")
+	case m.Process == trace.Crashed && m.ShutDown:
+		say(draw.Muted, "shut down", "stopped")
+	case m.Process == trace.Crashed && m.PowerCut:
+		say(draw.AlarmGlyph, "power cut", "down")
+	case m.Process == trace.Crashed:
+		say(draw.AlarmGlyph, "crashed", "down")
+	case m.Process == trace.Paused:
+		say(draw.Text, "paused")
+	case cutOff:
+		say(draw.AlarmGlyph, "cut off")
+		inferred = k.Frame.FaultsInferred()
+	case m.Restarted():
+		say(draw.Text, "restarted", "back")
+	case m.Role == trace.Candidate || m.Role == trace.PreCandidate || k.asksForVotes(m.ID):
+		say(draw.Text, "candidate", "asks")
+	}
+	if inferred {
+		lines[0].wordings = append(lines[0].wordings, "down?")
+		say(draw.Muted, "(inferred)", "inferred")
+	}
+	switch term := paint.TermWords(uint64(m.Term)); {
+	case m.Process == trace.Crashed:
+	case m.LostVote && k.World.Election.Candidate == 0: // else its ballot says so
+		say(draw.AlarmGlyph, "has no vote", "no vote")
+	case m.Stale() && paint.Measure(paint.Strong(0), "stale: "+term) <= width:
+		say(draw.AlarmGlyph, "stale: "+term)
+	case m.Stale():
+		say(draw.AlarmGlyph, "stale")
+		say(draw.Muted, term)
+	case m.TermKnown && m.Term > 0:
+		say(draw.Muted, term)
+	}
+	if wordings := k.believedLeader(m); wordings != nil {
+		say(draw.Muted, wordings...)
+	}
+	return lines
+}
+
+// believedLeader says whom a follower takes for the leader, where the viewer looks at its beliefs.
+func (k *Picture) believedLeader(m content.Master) []string {
+	focus := k.Board.Focus
+	lookedAt := focus.Diagram == query.BeliefsDiagram && slices.Contains(focus.Nodes, m.ID)
+	if !lookedAt || m.Leads() || m.Process == trace.Crashed || m.Raft == nil || !m.Raft.Leader.Known() {
+		return nil
+	}
+	if leader, follows := m.BelievedLeader(); follows && leader != m.ID {
+		return []string{"follows " + narrate.Name(k.Frame.Trace(), leader), "follows"}
+	}
+	return []string{"follows none", ""}
+}
+
+func (k *Picture) asksForVotes(n trace.NodeID) bool {
+	return k.World.Election.Candidate == n && !k.World.Election.Won
+}
+
+// drawBesideMaster draws what stands in the free space at a master's side, where that has room.
+func (k *Picture) drawBesideMaster(m content.Master) {
+	if k.Frame.Finding() || m.Stranger() {
+		return
+	}
+	place := k.Layout.Master(m.ID)
+	for _, s := range k.Frame.Subjects() { // words without room on their shelf need the nearest place
+		if _, onShelf := content.ShelfOf(s); onShelf && s.Node == m.ID && s.Words != "" && !slices.Contains(k.annotated, s) {
+			k.callOut(place.Box, s.Words)
+			k.annotated = append(k.annotated, s)
+		}
+	}
+	if m.Stuck != nil {
+		k.drawStuckTask(m, place)
+	}
+	k.traffic.DrawUnread(m.Node, place.Ballot.Add(-12, 0))
+	for _, wordings := range [][]string{machine.Of(m.Node).ClockWordings(), machine.Of(m.Node).DiskWordings()} {
+		if wordings == nil {
+			continue
+		}
+		words := wordings[len(wordings)-1]
+		size := draw.Point{X: paint.Measure(paint.Strong(0), words) + 4, Y: paint.LineHeight}
+		box := subject.Beside(k.pen, paint.Around(place.Ballot.Add(-22, 0), 1, 1), size)
+		k.pen.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+		k.pen.WriteAndTake(box, paint.Centred(paint.Strong(draw.Text)), words)
+	}
+}
+
+// drawStuckTask draws the message that a master cannot send.
+func (k *Picture) drawStuckTask(m content.Master, place *layout.Master) {
+	const line, padding = 17, 4
+	verb, _, _ := strings.Cut(m.Stuck.What, " ")
+	item := piece.Item{About: k.mark(k.Board.TabletName(m.Stuck.Tablet())), Words: verb + " is stuck", Ink: draw.AlarmGlyph}
+	why := "nowhere to send"
+	if m.Stuck.Obstacle == vocab.NoSpareServer {
+		item.Words, why = "needs a copy", "no spare server"
+	}
+	size := draw.Point{X: max(item.Width(), paint.Measure(paint.Strong(0), why)) + 2*padding + 1, Y: 2 * (line + padding)}
+	box := draw.Box(place.Box.Max.X+4, place.Box.Max.Y-size.Y, size.X, size.Y)
+	if k.Layout.Upright {
+		box = draw.Box(k.pen.Within(place.Box.Min.X+24, size.X), place.Box.Max.Y+4, size.X, size.Y)
+	}
+	if !k.pen.Free(paint.Inset(box, 1)) {
+		box = subject.Beside(k.pen, place.Box, size)
+	}
+	k.pen.List.Rect(box, 8, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Alarm), Width: paint.StrokeChip})
+	inside := paint.Inset(box, padding)
+	item.Draw(k.pen, draw.Box(inside.Min.X, inside.Min.Y, inside.Dx(), line))
+	k.pen.Write(draw.Box(inside.Min.X, inside.Min.Y+line, inside.Dx(), line), paint.Strong(draw.AlarmGlyph), why)
+	k.pen.Take(box)
+	task := query.Subject{Kind: query.CellSubject, Node: m.ID, Shelf: trace.Memory, Name: vocab.Tasks.Key(m.Stuck.What)}
+	k.Board.DrewShape(task, k.Board.Rounded(box, 8))
+}
+
+// writeCentred sets words in the middle of an area, on as many lines as they need.
+func (k *Picture) writeCentred(area draw.Rect, words string, ink draw.Token) {
+	const pitch = 16
+	style := paint.Centred(paint.Strong(ink))
+	if ink == draw.Muted {
+		style = paint.Centred(paint.Small(ink))
+	}
+	lines := paint.Wrap(style, words, area.Dx())
+	if float32(len(lines))*pitch > max(pitch, area.Dy()+2) {
+		return
+	}
+	top := paint.Centre(area).Y - float32(len(lines))*pitch/2
+	for i, line := range lines {
+		k.pen.Write(draw.Box(area.Min.X, top+float32(i)*pitch, area.Dx(), pitch), style, line)
+	}
+}

@@ -1,0 +1,154 @@
+package matrix
+
+import (
+	"iter"
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
+)
+
+// Replicas yields the tablets that have a column of their own, each with its place in a server's row.
+func (m *Matrix) Replicas(server trace.NodeID) iter.Seq2[*query.TabletHistory, draw.Rect] {
+	return func(yield func(*query.TabletHistory, draw.Rect) bool) {
+		row := m.row(server)
+		for _, t := range m.tables {
+			for _, c := range t.columns {
+				if c.count == 1 && c.cells[row] != (cell{}) && !yield(c.first.TabletHistory, m.box(c, row)) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// box returns the place of a column's replica in a row. It leaves room for a crown above it.
+func (m *Matrix) box(c *column, row int) draw.Rect {
+	within := m.Rows[row].Box
+	width, height := min(22, m.pitch*0.76), min(22, within.Dy()*0.6)
+	if m.numbered {
+		width, height = min(46, m.pitch*0.76), min(42, max(within.Dy()*0.7, min(within.Dy()-2, 15)))
+	}
+	at := draw.Point{X: c.left + m.pitch/2, Y: paint.Centre(within).Y + min(2, (within.Dy()-height)/2-1)}
+	return paint.Around(at, paint.Round(width), paint.Round(height))
+}
+
+func (m *Matrix) markOf(c *column) piece.Tablet {
+	if m.merged {
+		return piece.Tablet{}
+	}
+	return m.Mark(c.first.TabletName)
+}
+
+// drawColumnHead draws a tablet's number, and the line that joins its replicas into a raft group.
+func (m *Matrix) drawColumnHead(p *paint.Pen, c *column) {
+	mark := m.markOf(c)
+	color, _ := mark.Colors()
+	head := draw.Point{X: c.left + m.pitch/2, Y: m.Grid.Min.Y - statusHigh/2}
+	bottom := head.Y
+	for row := range c.cells {
+		if c.cells[row] != (cell{}) {
+			bottom = m.box(c, row).Min.Y
+		}
+	}
+	p.List.Rect(draw.Box(head.X-1.5, head.Y, 3, bottom-head.Y), 0, draw.Style{Fill: draw.Fade(color, 0.55)})
+	mark.Draw(p, head, statusHigh-2)
+}
+
+// drawReplica draws a replica in the colour of its tablet: pale if it does not run, and dashed until it has a vote.
+func drawReplica(p *paint.Pen, state legend.Mark, box draw.Rect, color draw.Token) {
+	filled := draw.Style{Fill: draw.Solid(color)}
+	hollow := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Fade(draw.Hair, 0.7), Width: 1}
+	radius := paint.Round(min(box.Dx(), box.Dy()) / 7)
+	p.Marks.Add(state)
+	switch state {
+	case legend.ReplicaLeads:
+		scale := min(0.85, box.Dx()/17, box.Dy()/26)
+		filled.Stroke, filled.Width = draw.Solid(draw.Text), min(2, box.Dx()/10)
+		p.List.Rect(box, radius, filled)
+		p.Crown(draw.Point{X: max(paint.Centre(box).X, box.Max.X-10), Y: box.Min.Y - 5*scale - 1}, scale, draw.Text)
+	case legend.ReplicaFollows:
+		p.List.Rect(box, radius, filled)
+	case legend.ReplicaCopying:
+		hollow.Stroke, hollow.Dash = draw.Solid(draw.Text), paint.Dashed
+		p.List.Rect(box, radius, hollow)
+	default:
+		p.List.Rect(box, radius, hollow)
+	}
+	if state == legend.ReplicaFailed {
+		p.Cross(paint.Centre(box), min(box.Dx(), box.Dy())/4, 2, draw.AlarmGlyph)
+	}
+}
+
+// replicaData returns what a simulated server has of a tablet on its disk, and whether it has anything.
+func replicaData(in Instant, server trace.NodeID, tablet string) (vocab.ReplicaData, bool) {
+	cell, _ := query.Find(in.Trace(), in.Node(server), trace.Disk, vocab.Replica.Key(tablet))
+	data, ok := vocab.ParseReplicaData(cell.Text)
+	return data, ok && !data.Tombstone
+}
+
+// drawStored draws a replica with what its server has of it.
+func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, row int, state legend.Mark) {
+	server, box := m.Rows[row].Server, m.box(c, row)
+	color, ink := m.markOf(c).Colors()
+	data, stored := replicaData(in, server, c.first.Tablet)
+	if !stored && state == legend.ReplicaFollows { // the others have created theirs first
+		state = legend.ReplicaCopying
+	} else if !stored && state == legend.ReplicaStopped {
+		state = legend.ReplicaFailed
+	}
+	drawReplica(p, state, box, color)
+	if !stored {
+		return
+	}
+	rowColor := draw.Solid(ink)
+	if state != legend.ReplicaLeads && state != legend.ReplicaFollows {
+		rowColor, ink = draw.Solid(color), draw.Muted
+	}
+	text := paint.Centred(paint.Strong(ink))
+	if in.Versions {
+		p.Write(box, text, data.Version.String(), "")
+		return
+	}
+	log, committed, waiting := in.Log(server, c.first.Group), data.Rows, 0
+	for _, e := range log.Entries(log.Applied + 1) {
+		if rows := vocab.RowsOfEntry(e.Name); rows > 0 && content.Committed(in.State, c.first.Group, e) {
+			committed += rows
+		} else {
+			waiting += rows
+		}
+	}
+	if !drawRows(p, box, committed, waiting, rowColor) {
+		count := strconv.Itoa(committed)
+		if waiting > 0 {
+			count += "+" + strconv.Itoa(waiting)
+		}
+		p.Write(box, text, count, "…")
+	}
+}
+
+// drawRows stacks a line for each row, dashed until it is committed. It reports false if they have no room.
+func drawRows(p *paint.Pen, box draw.Rect, committed, waiting int, color draw.Color) bool {
+	pitch := min(7, (box.Dy()-4)/float32(max(1, committed+waiting)))
+	if pitch < 3 {
+		return false
+	}
+	for i := range committed + waiting {
+		line := draw.Style{Stroke: color, Width: pitch * 0.45}
+		if i >= committed {
+			line.Dash = draw.Dash{On: (box.Dx() - 10) / 4.4, Off: (box.Dx() - 10) / 6.3}
+		}
+		y := box.Max.Y - 2 - (float32(i)+0.5)*pitch
+		from, to := draw.Point{X: box.Min.X + 5, Y: y}, draw.Point{X: box.Max.X - 5, Y: y}
+		edge := draw.Style{Stroke: draw.Solid(draw.NodeLine), Width: pitch * 0.65, Dash: line.Dash} // for a light ground
+		p.List.Polyline(edge, from, to)
+		p.List.Polyline(line, from, to)
+	}
+	return true
+}

@@ -1,0 +1,135 @@
+package kudu
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/payload"
+	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/shown"
+)
+
+// payload returns what a message carries: a card if it is about tablets, and otherwise words.
+func (k *Picture) payload(m *shown.Message) payload.Payload {
+	c, isCard := k.cardOf(m)
+	if !isCard {
+		words := narrate.AuthorsWords(k.Frame, m.Send, k.wordsOf(m))
+		return payload.Content{Words: words}.Payload(max(120, k.Layout.Space.Dx()-24))
+	}
+	if words := narrate.AuthorsWords(k.Frame, m.Send, ""); words != "" {
+		c.lines = append(c.lines, piece.Item{Words: strings.TrimPrefix(words, ": ")})
+	}
+	carried := c.payload()
+	if m.Form == shown.Report {
+		carried.Slot = board.Slot{Node: m.Event.Peer, Kind: board.ServerSlot, Server: k.Frame.Trace().Node(m.Event.Node).Name}
+	}
+	return carried
+}
+
+func (k *Picture) wordsOf(m *shown.Message) string {
+	t, said := k.Frame.Trace(), payload.Of(k.Board, m.Send, false)
+	words := said.Words
+	switch table, opens := strings.CutPrefix(m.Text, "open "); {
+	case said.Entry != nil: // here a colour means a tablet, and not a term
+		words = said.Entry.Name
+	case opens && m.Form == shown.Call && m.OfClient:
+		words = "Is there a " + paint.Clip(table, 20) + "?"
+	case m.Event.Kind == trace.Refusal && strings.HasPrefix(m.Text, "term is "):
+		words = "the " + m.Text
+	case m.Form == shown.Heartbeat && m.Event.Term != 0 && t.Node(m.Event.Node).Kind == trace.Master:
+		words = "I lead " + paint.TermWords(uint64(m.Event.Term))
+	}
+	isInbox := func(s query.Subject) bool { return s.Kind == query.InboxSubject && s.Node == m.Event.Peer }
+	if to := k.Frame.Node(m.Event.Peer); to != nil && slices.Contains(to.Unread, m.Send) && slices.ContainsFunc(k.Frame.Subjects(), isInbox) {
+		return "not read yet: " + words
+	}
+	return words
+}
+
+// cardOf returns the card of a report, of rows, of locations or of a master's task.
+func (k *Picture) cardOf(m *shown.Message) (card, bool) {
+	if k.Matrix == nil {
+		return card{}, false
+	}
+	t := k.Frame.Trace()
+	said := vocab.ContentOf(t, m.Send)
+	tablets := slices.SortedFunc(slices.Values(said.Tablets), func(a, b vocab.TabletInfo) int { return k.markOf(a).Hue - k.markOf(b).Hue })
+	if m.Form == shown.Report {
+		return k.report(m, tablets), true
+	}
+	if len(tablets) == 0 {
+		return card{}, false
+	}
+	item := piece.Item{About: k.markOf(tablets[0]), Words: trace.Counted(said.Rows, "row")}
+	switch sender, receiver := t.Node(m.Event.Node).Kind, t.Node(m.Event.Peer).Kind; {
+	case sender == trace.Master && receiver == trace.Client:
+		return k.locations(tablets), true
+	case sender == trace.Master:
+		task, _, _ := strings.Cut(m.Text, " "+tablets[0].Tablet)
+		item = piece.Item{Words: strings.TrimSuffix(task, " tablet"), Tablets: []piece.Tablet{*item.About}}
+	case sender == trace.Client && said.Rows == 0:
+		item.Words = "read"
+	}
+	return card{lines: []piece.Item{item}}, true
+}
+
+func (k *Picture) markOf(t vocab.TabletInfo) *piece.Tablet {
+	return k.mark(k.Board.TabletName(t.Tablet))
+}
+
+func (k *Picture) locations(tablets []vocab.TabletInfo) (c card) {
+	if len(tablets) > mostTablets {
+		return card{lines: []piece.Item{{Words: trace.Counted(len(tablets), "location")}}}
+	}
+	for _, t := range tablets {
+		item := piece.Item{About: k.markOf(t), Words: "ask " + t.Leader}
+		if t.Leader == "" {
+			item.Words = "no leader"
+		}
+		c.lines = append(c.lines, item)
+	}
+	return c
+}
+
+// report returns a small picture of a server, with the tablets that it tells of.
+func (k *Picture) report(m *shown.Message, tablets []vocab.TabletInfo) card {
+	const leastWidth = 60 // so that an empty report looks empty
+	t := k.Frame.Trace()
+	kind, server := vocab.KindOf(t, m.Event), t.Node(m.Event.Node).Name
+	item, caption := piece.Item{Words: server, MinWidth: leastWidth}, kind.String()
+	_, described := t.Message(m.Send)
+	switch {
+	case kind == vocab.EmptyReport:
+		caption = "no news"
+	case !described: // what it carries is not known, so it must not look empty
+		return card{lines: []piece.Item{{Words: server + ": " + caption}}}
+	case kind == vocab.Register && len(tablets) > 0:
+		caption = vocab.FullReport.String()
+	case kind == vocab.Report && len(tablets) == 1 && tablets[0].Leader != "":
+		caption = tablets[0].Leader + " leads it"
+	}
+	if k.World.Versions && len(tablets) == 1 {
+		caption = kind.String() + ": " + tablets[0].Version.String()
+	}
+	if len(tablets) > mostTablets {
+		item.Words += ": " + trace.Counted(len(tablets), "tablet")
+		tablets = nil
+	}
+	for _, tablet := range tablets {
+		item.Tablets = append(item.Tablets, *k.markOf(tablet))
+	}
+	if rows := k.Layout.Servers; len(rows) > 1 && rows[1].At.Y-rows[0].At.Y < 2*cardLine { // it would reach the next one's row
+		item.MinWidth, item.Words = 0, server+": "+caption
+		if item.Width() > k.Layout.Space.Dx()-30 {
+			item.Tablets = nil
+		}
+		caption = ""
+	}
+	return card{lines: []piece.Item{item}, caption: caption}
+}

@@ -1,0 +1,71 @@
+package kudu
+
+import (
+	"math"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/kudu/content"
+	"tabletop/render/view/internal/kudu/layout"
+	"tabletop/render/view/internal/paint"
+)
+
+// drawShelves draws a master's disk and its memory.
+func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
+	style := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
+	if !m.Started && !k.Frame.Finding() {
+		style.Stroke = paint.Link().Stroke
+	}
+	diskStyle := style
+	if m.Disk.Wiped {
+		diskStyle.Stroke, diskStyle.Width = draw.Solid(draw.Alarm), paint.StrokeLink
+	}
+	cylinder := func(style draw.Style) { drawCylinder(k.pen, place.Disk, style) }
+	cylinder(diskStyle)
+	disk := &shelf{Picture: k, node: m.ID, kind: trace.Disk}
+	disk.fill(draw.Rect{Min: place.Disk.Min.Add(4, 2*rimOf(place.Disk)+2), Max: place.Disk.Max.Add(-4, -4)}, func() { disk.addDisk(m) })
+	k.Board.DrewShape(disk.subject(), board.Shape{Box: place.Disk, Outline: cylinder})
+
+	drawChip(k.pen, place.Memory, style, m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged)
+	memory := &shelf{Picture: k, node: m.ID, kind: trace.Memory}
+	memory.fill(paint.Inset(place.Memory, 4), func() { memory.addMemory(m) })
+	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, chipRadius))
+}
+
+func (s *shelf) subject() query.Subject {
+	return query.Subject{Kind: query.ShelfSubject, Node: s.node, Shelf: s.kind}
+}
+
+func rimOf(disk draw.Rect) float32 { return min(4, disk.Dy()/12) }
+
+func drawCylinder(p *paint.Pen, box draw.Rect, style draw.Style) {
+	const steps = 12
+	rim := rimOf(box)
+	half := func(y, direction float32) (points []draw.Point) {
+		for i := range steps + 1 {
+			sin, cos := math.Sincos(math.Pi * float64(i) / steps)
+			x := paint.Centre(box).X + direction*float32(cos)*box.Dx()/2
+			points = append(points, draw.Point{X: x, Y: y + direction*float32(sin)*rim})
+		}
+		return points
+	}
+	p.List.Polygon(style, append(half(box.Min.Y+rim, -1), half(box.Max.Y-rim, 1)...)...)
+	p.List.Polyline(draw.Style{Stroke: style.Stroke, Width: min(style.Width, paint.StrokeChip)}, half(box.Min.Y+rim, 1)...)
+}
+
+const chipRadius = 4
+
+// drawChip draws a memory. One without power has no pins.
+func drawChip(p *paint.Pen, box draw.Rect, style draw.Style, off bool) {
+	pins := max(2, int(box.Dy()/16))
+	if off {
+		style.Stroke, style.Dash, pins = draw.Solid(draw.Hair), paint.Dashed, 0
+	}
+	for i := range pins {
+		y := box.Min.Y + box.Dy()*float32(i+1)/float32(pins+1)
+		p.List.Rect(draw.Box(box.Min.X-4, y-1.5, box.Dx()+8, 3), 0, draw.Style{Fill: style.Stroke})
+	}
+	p.List.Rect(box, chipRadius, style)
+}

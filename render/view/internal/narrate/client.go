@@ -1,0 +1,82 @@
+package narrate
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/shown"
+)
+
+// Text returns the operation or the result of a client's event. A logged one stays as it was written.
+func Text(f *shown.Frame, id trace.EventID) string {
+	text := f.Trace().Text(f.Trace().Events[id].Text)
+	if f.Logged {
+		return text
+	}
+	return vocab.ShortResult(text)
+}
+
+// Says returns what a client concludes from its last answer, empty while it waits.
+func Says(c *shown.Client) string {
+	if c.Return == trace.NoEvent {
+		return ""
+	}
+	f := c.Frame
+	operation, result := Text(f, c.Invoke), Text(f, c.Return)
+	verb, what, _ := strings.Cut(operation, " ")
+	table, _, _ := strings.Cut(what, " ")
+	if told, ok := Conclusion(f.Traits, operation, result); ok {
+		return told
+	}
+	switch traits := f.Traits; {
+	case what == "" || !traits.Catalog && !traits.Ring && !f.Logged: // the words below are those of tables and rows
+		return paint.Clip(result, 24)
+	case result == vocab.ResultNotFound:
+		return "No " + paint.Clip(table, 14) + " here."
+	case result == vocab.ResultAlreadyPresent:
+		return paint.Clip(what, 14) + " exists."
+	case result == vocab.ResultTimedOut:
+		return "No answer in time."
+	case result == vocab.ResultTooFewServers:
+		return "Too few servers."
+	case result == vocab.ResultConfigurationError:
+		return "No leader there."
+	case result == vocab.ResultOK && verb == "create":
+		return paint.Clip(what, 12) + " is created."
+	case result == vocab.ResultOK && verb == "open":
+		return "I have " + paint.Clip(what, 14) + "."
+	case traits.Ballots && result == vocab.ResultNoRow:
+		return "There is no row."
+	case verb == "add-master" && result == vocab.ResultUnrecoverable:
+		return paint.Clip(table, 12) + " cannot catch up."
+	case traits.Ballots && refusedFor(result) != "":
+		return "Refused: already " + paint.Clip(refusedFor(result), 8)
+	case result == vocab.ResultOK && traits.Catalog && doneWords[verb] != "":
+		return paint.Clip(table, 12) + " " + doneWords[verb] + "."
+	case traits.Catalog && !f.Logged && Refusal(result) != "":
+		why := Refusal(result)
+		return strings.ToUpper(why[:1]) + why[1:] + "."
+	}
+	const most = 24
+	if len(verb)+len(": ")+len(result) > most || verb == "insert" || verb == "cas" { // what it was told matters more than what it asked for
+		return paint.Clip(result, most)
+	}
+	return verb + ": " + result
+}
+
+// doneWords follow the name of a table or a master when an operation on it has succeeded.
+var doneWords = map[string]string{
+	"alter": "is altered", "rename": "is renamed", "delete": "is deleted", "write": "has the rows",
+	"add-master": "is added", "remove-master": "is removed",
+}
+
+// refusedFor returns the row that made a conditional write fail, empty for any other result.
+func refusedFor(result string) string {
+	if _, refused := vocab.ParseNotApplied(result); !refused {
+		return ""
+	}
+	_, row := vocab.CarriedValue(result)
+	return row
+}

@@ -1,0 +1,181 @@
+package narrate
+
+import (
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/cassandra"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/shown"
+)
+
+// Name returns a node's name as the picture writes it, empty for no node.
+func Name(t *trace.Trace, id trace.NodeID) string {
+	if id == 0 || int(id) > len(t.Nodes()) {
+		return ""
+	}
+	return paint.ClientName(t.Node(id).Name)
+}
+
+// Unstarted is what is said of a node without a process. Logs do not tell what was before their first line, but those
+// of masters may tell that it has registered.
+func Unstarted(n *shown.Node) string {
+	f := n.Frame
+	if !f.Logged {
+		return paint.Unstarted
+	}
+	var knownTo []string
+	for _, master := range f.Nodes[:f.Members] {
+		_, registered := query.Find(f.Trace(), master.State, trace.Memory, vocab.Server.Key(n.Name))
+		if registered && n.Kind == trace.TabletServer {
+			knownTo = append(knownTo, master.Name)
+		}
+	}
+	switch len(knownTo) {
+	case 0:
+		return "nothing known yet"
+	case 1:
+		return "known to " + knownTo[0]
+	}
+	return "known to " + trace.Counted(len(knownTo), "master")
+}
+
+// Belief returns what a node says of itself, empty when it says nothing. It never says what the node cannot know.
+func Belief(n *shown.Node) string {
+	t := n.Frame.Trace()
+	leader, hasLeader := n.BelievedLeader()
+	switch roleKnown := n.Raft != nil && n.Raft.Role.Known(); {
+	case !n.Started || n.Process == trace.Crashed:
+		return ""
+	case !roleKnown && query.MayRunPaxos(t, n.ID):
+		return cassandra.Says(t, n.State)
+	case !roleKnown:
+		return ""
+	case n.Role == trace.Leader && !n.TermKnown: // logs may tell the role alone
+		return "I lead."
+	case n.Role == trace.Leader:
+		return "I lead " + paint.TermWords(uint64(n.Term)) + "."
+	case n.Role == trace.Candidate:
+		return "Vote for me."
+	case n.Role == trace.PreCandidate:
+		return "Could I win?"
+	case !n.Raft.Leader.Known():
+		return ""
+	case !hasLeader || leader == n.ID: // which has just stepped down
+		return "I know no leader."
+	}
+	return "I follow " + Name(t, leader) + "."
+}
+
+// Opinion says what the node whose lens is on holds of another, empty for nothing.
+func Opinion(of *shown.Node) string {
+	f := of.Frame
+	switch opinion, since := of.Opinion(); {
+	case opinion == query.Unaware && of.Kind == trace.Master:
+		return "not a member"
+	case opinion == query.Unaware:
+		return "unknown"
+	case opinion == query.PresumedDown:
+		return "counts as down"
+	case opinion == query.PresumedAlive && (f.Logged || query.MayRunPaxos(f.Trace(), of.ID)):
+		return "counts as up"
+	case since != trace.NoEvent:
+		return "heard " + paint.Elapsed(max(0, f.Now()-f.Trace().TimeOf(since))) + " ago"
+	}
+	return ""
+}
+
+// InferredCut is what is said of a cut that no line of the logs states.
+const InferredCut = "cut, inferred"
+
+// Fault says what is wrong with a link.
+func Fault(t *trace.Trace, f shown.Fault) string {
+	switch {
+	case f.Severed && f.Inferred:
+		return InferredCut
+	case f.Severed:
+		return "cut"
+	case f.Verb == vocab.Cut:
+		return "cut from " + Name(t, f.A) + " to " + Name(t, f.B)
+	case f.Verb == vocab.Filter:
+		first, _, more := strings.Cut(f.Value, ",")
+		if more {
+			first += " +" + strconv.Itoa(strings.Count(f.Value, ","))
+		}
+		return "drops " + first
+	case f.Verb == vocab.Delay:
+		return "delays " + f.Value
+	case f.Verb == vocab.Drop:
+		return "loses " + f.Value
+	}
+	return "clogged"
+}
+
+// FaultLabel returns the word beside the mark of a faulty link. The mark of a cut needs none, unless that is inferred.
+func FaultLabel(f shown.Fault) string {
+	switch {
+	case f.Severed && f.Inferred:
+		return InferredCut
+	case f.Blocks():
+		return ""
+	case f.Verb == vocab.Delay:
+		return "slow"
+	case f.Verb == vocab.Drop:
+		return "loses"
+	}
+	return "clogged"
+}
+
+// AuthorsWords returns the label of a message with the words that its stop has for it. A quotation takes the place of
+// the message's own words, and other words follow them.
+func AuthorsWords(f *shown.Frame, send trace.EventID, own string) string {
+	for _, s := range f.Focus.Subjects {
+		switch {
+		case s.Kind != query.MessageSubject || s.Event != send || s.Words == "":
+		case strings.HasPrefix(s.Words, "“"):
+			return s.Words
+		case f.AtStop():
+			return own + ": " + s.Words
+		}
+	}
+	return own
+}
+
+// Replicas says in how many tablets a server has a role and how many it leads, empty for none.
+func Replicas(server *shown.Node) string {
+	var all, led int
+	for i := range server.State.Groups {
+		role, known := server.State.Groups[i].Role.Get()
+		if known {
+			all++
+		}
+		if known && trace.Role(role) == trace.Leader {
+			led++
+		}
+	}
+	switch {
+	case all == 0:
+		return ""
+	case led > 0:
+		return "leads " + strconv.Itoa(led) + " of " + strconv.Itoa(all)
+	}
+	return trace.Counted(all, "tablet")
+}
+
+// Footnote counts the nodes that a picture leaves out, and ends with a hint if there is one.
+func Footnote(withoutRoom, inOtherClusters int, hint string) string {
+	var notes []string
+	if withoutRoom > 0 {
+		notes = append(notes, trace.Counted(withoutRoom, "more node")+" not shown")
+	}
+	if inOtherClusters > 0 {
+		notes = append(notes, trace.Counted(inOtherClusters, "node")+" in other clusters")
+	}
+	if hint != "" {
+		notes = append(notes, hint)
+	}
+	return strings.Join(notes, " · ")
+}

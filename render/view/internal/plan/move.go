@@ -1,0 +1,69 @@
+package plan
+
+import (
+	"slices"
+
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// move shifts all that is laid out.
+func (p *Plan) move(by draw.Point) {
+	rects := []*draw.Rect{&p.Legend, &p.Foot, &p.Walls}
+	for i := range p.Spots {
+		s := &p.Spots[i]
+		rects = append(rects, &s.Box, &s.Band, &s.Status, &s.More, &s.Panel, &s.Values)
+		s.At = s.At.Add(by.X, by.Y)
+		if s.Tie != (draw.Point{}) {
+			s.Tie = s.Tie.Add(by.X, by.Y)
+		}
+	}
+	for _, r := range rects {
+		if *r != (draw.Rect{}) {
+			*r = draw.Rect{Min: r.Min.Add(by.X, by.Y), Max: r.Max.Add(by.X, by.Y)}
+		}
+	}
+	p.Middle = p.Middle.Add(by.X, by.Y)
+}
+
+// shortenRows ends the rows that hold only values where those do, and returns the width that this frees.
+func (p *Plan) shortenRows() (freed float32) {
+	const valuesWidth = 270
+	if p.Values != ValuesAlone || p.Compact {
+		return 0
+	}
+	end := p.Spots[0].Values.Min.X + valuesWidth
+	freed = max(0, p.Spots[0].Band.Max.X-8-end)
+	for i := range p.Members {
+		s := &p.Spots[i]
+		for _, r := range []*draw.Rect{&s.Status, &s.More, &s.Panel, &s.Values} {
+			r.Max.X = min(r.Max.X, end)
+		}
+		s.Band.Max.X -= freed
+	}
+	p.Legend.Max.X -= freed
+	return freed
+}
+
+// Glide returns the plan with its nodes a part of the way from where another plan has them. It returns the plan itself
+// if no node moves.
+func (p *Plan) Glide(from *Plan, part float32) *Plan {
+	moves := func(s Spot) bool {
+		was := from.Spot(s.Node)
+		return was != nil && was.At != s.At
+	}
+	if !slices.ContainsFunc(p.Spots, moves) {
+		return p
+	}
+	glided := *p
+	glided.Spots, glided.Gliding = slices.Clone(p.Spots), true
+	part = part * part * (3 - 2*part)
+	for i := range glided.Spots {
+		s := &glided.Spots[i]
+		if was := from.Spot(s.Node); was != nil {
+			s.At, s.Radius = paint.Between(was.At, s.At, part), paint.Round(was.Radius+(s.Radius-was.Radius)*part)
+			s.Box = draw.Rect{Min: paint.Between(was.Box.Min, s.Box.Min, part), Max: paint.Between(was.Box.Max, s.Box.Max, part)}
+		}
+	}
+	return &glided
+}

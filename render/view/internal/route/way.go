@@ -1,0 +1,83 @@
+package route
+
+import (
+	"slices"
+
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+)
+
+// Way is a path of straight pieces.
+type Way []draw.Point
+
+// Length returns how long the way is.
+func (w Way) Length() (sum float32) {
+	for i := 1; i < len(w); i++ {
+		sum += paint.Distance(w[i-1], w[i])
+	}
+	return sum
+}
+
+// At returns the point at a length, and the direction in which the way comes there.
+func (w Way) At(length float32) (at, toward draw.Point) {
+	for len(w) > 2 {
+		piece := paint.Distance(w[0], w[1])
+		if piece >= length && piece > 0 {
+			break
+		}
+		w, length = w[1:], length-piece
+	}
+	toward = paint.Direction(w[0], w[1])
+	return w[0].Add(toward.X*length, toward.Y*length), toward
+}
+
+// UpTo returns the way's beginning of a length.
+func (w Way) UpTo(length float32) Way {
+	begun := Way{w[0]}
+	for i := 1; i < len(w); i++ {
+		piece := paint.Distance(w[i-1], w[i])
+		if piece >= length {
+			return append(begun, paint.Between(w[i-1], w[i], length/piece))
+		}
+		length -= piece
+		begun = append(begun, w[i])
+	}
+	return begun
+}
+
+// Reversed turns the way round in place, and returns it.
+func (w Way) Reversed() Way {
+	slices.Reverse(w)
+	return w
+}
+
+// Curve returns a cubic Bézier curve from a to d.
+func Curve(a, b, c, d draw.Point) Way {
+	const pieces = 20
+	w := make(Way, pieces+1)
+	for i := range w {
+		t := float32(i) / pieces
+		ab, bc, cd := paint.Between(a, b, t), paint.Between(b, c, t), paint.Between(c, d, t)
+		w[i] = paint.Between(paint.Between(ab, bc, t), paint.Between(bc, cd, t), t)
+	}
+	return w
+}
+
+// Rounded returns the way through some points, with its corners rounded.
+func Rounded(points ...draw.Point) Way {
+	const radius, pieces = 14, 5
+	points = slices.Compact(points)
+	w := Way{points[0]}
+	for i := 1; i+1 < len(points); i++ {
+		corner := points[i]
+		towards := func(other draw.Point) draw.Point {
+			return paint.Between(corner, other, min(0.45, radius/paint.Distance(corner, other)))
+		}
+		from, to := towards(points[i-1]), towards(points[i+1])
+		for k := range pieces + 1 {
+			t := float32(k) / pieces
+			w = append(w, paint.Between(paint.Between(from, corner, t), paint.Between(corner, to, t), t))
+		}
+	}
+	return append(w, points[len(points)-1])
+}

@@ -1,0 +1,112 @@
+package shown
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Topic is a kind of event that a frame looks back for.
+type Topic uint8
+
+// The topics.
+const (
+	Calls     Topic = iota // a client begins or ends an operation
+	Lifecycle              // a process starts or crashes
+	Elections              // a master or member campaigns, votes, wins, loses, steps down or learns who leads
+	Wipes                  // a node has lost its disk
+	RowCalls               // a client sends a request to a tablet server
+	topics
+)
+
+// History lists each node's events by topic, so that no frame has to search the trace. The zero value is ready.
+type History struct {
+	trace  *trace.Trace
+	read   int
+	events [][topics][]trace.EventID // by node
+	// Altered says that a client alters a table anywhere in the trace.
+	Altered bool
+}
+
+// Follow reads what is new in a trace. It starts over on one that does not extend the last.
+func (h *History) Follow(t *trace.Trace) {
+	if !t.Extends(h.trace) {
+		*h = History{}
+	}
+	h.trace = t
+	for len(h.events) <= len(t.Nodes()) {
+		h.events = append(h.events, [topics][]trace.EventID{})
+	}
+	for ; h.read < len(t.Events); h.read++ {
+		e := &t.Events[h.read]
+		if topic, listed := topicOf(t, e); listed {
+			h.events[e.Node][topic] = append(h.events[e.Node][topic], trace.EventID(h.read))
+		}
+		if e.Kind == trace.Invoke && !h.Altered {
+			verb := trace.ParseOperation(t.Text(e.Text)).Verb
+			h.Altered = verb == "alter" || verb == "rename"
+		}
+	}
+}
+
+func topicOf(t *trace.Trace, e *trace.Event) (topic Topic, listed bool) {
+	if e.Node == 0 {
+		return 0, false
+	}
+	switch e.Kind {
+	case trace.Invoke:
+		return Calls, true
+	case trace.Return:
+		return Calls, e.Cause >= 0
+	case trace.Start, trace.Crash:
+		return Lifecycle, true
+	case trace.Wipe:
+		return Wipes, true
+	case trace.PreCampaign, trace.Campaign, trace.Elected, trace.ElectionLost, trace.StepDown, trace.Vote, trace.VoteDenied:
+		return Elections, true
+	case trace.LeaderKnown:
+		return Elections, e.Peer != 0
+	case trace.Request:
+		return RowCalls, e.Peer != 0 && t.Node(e.Node).Kind == trace.Client && t.Node(e.Peer).Kind == trace.TabletServer
+	case trace.Answer:
+		return Elections, e.Term != 0 && t.Node(e.Node).Kind == trace.Master && GrantsPreVote(t, e)
+	case trace.Note:
+		if t.Text(e.Text) == vocab.NewUUIDNote {
+			return Wipes, true
+		}
+		return Elections, e.Peer != 0 && e.Term != 0 // what a line says about another voter in a term
+	}
+	return 0, false
+}
+
+// GrantsPreVote reports whether an event says that its node would vote for its peer.
+func GrantsPreVote(t *trace.Trace, e *trace.Event) bool {
+	if e.Kind == trace.Note {
+		return vocab.IsPreVoteNote(t.Text(e.Text))
+	}
+	return e.Kind == trace.Answer && vocab.KindOf(t, e) == vocab.PreVote
+}
+
+// UpTo returns a node's events of a topic up to and including an event, the earliest first. They must not be changed.
+func (h *History) UpTo(n trace.NodeID, topic Topic, last trace.EventID) []trace.EventID {
+	all := h.events[n][topic]
+	end, _ := slices.BinarySearch(all, last+1)
+	return all[:end]
+}
+
+// Between is UpTo for the events behind a first one.
+func (h *History) Between(n trace.NodeID, topic Topic, behind, last trace.EventID) []trace.EventID {
+	all := h.UpTo(n, topic, last)
+	start, _ := slices.BinarySearch(all, behind+1)
+	return all[start:]
+}
+
+// Last returns a node's last event of a topic up to an event, or NoEvent.
+func (h *History) Last(n trace.NodeID, topic Topic, last trace.EventID) trace.EventID {
+	all := h.UpTo(n, topic, last)
+	if len(all) == 0 {
+		return trace.NoEvent
+	}
+	return all[len(all)-1]
+}

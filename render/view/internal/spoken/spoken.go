@@ -1,0 +1,79 @@
+// Package spoken says in sentences what a frame shows, for screen readers.
+package spoken
+
+import (
+	"strconv"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
+)
+
+// Sentences returns one for each node, operation, faulty link and message.
+func Sentences(f *shown.Frame, routes *route.Routes) (all []string) {
+	t := f.Trace()
+	for i := range f.Nodes {
+		all = append(all, node(&f.Nodes[i]))
+	}
+	for i := range f.Clients {
+		if c := &f.Clients[i]; c.Invoke != trace.NoEvent && !c.Stranger() {
+			all = append(all, client(c))
+		}
+	}
+	for _, fault := range f.Faults {
+		if fault.Verb == vocab.Split && !f.Finding() {
+			all = append(all, link(t, fault))
+		}
+	}
+	for _, cut := range routes.Cuts {
+		if cut.Verb != vocab.Split {
+			all = append(all, link(t, cut.Fault))
+		}
+	}
+	for _, trip := range routes.Trips {
+		all = append(all, message(f, trip.Message))
+	}
+	return all
+}
+
+func link(t *trace.Trace, f shown.Fault) string {
+	return "The link between " + narrate.Name(t, f.A) + " and " + narrate.Name(t, f.B) + ": " + narrate.Fault(t, f) + "."
+}
+
+func message(f *shown.Frame, m *shown.Message) string {
+	t, text := f.Trace(), m.Text
+	if vocab.KindOf(t, m.Event) == vocab.EmptyReport {
+		text = "heartbeat with an empty report"
+	}
+	if text == "" {
+		text = m.Event.Kind.String()
+	}
+	text += " from " + narrate.Name(t, m.Event.Node) + " to " + narrate.Name(t, m.Event.Peer)
+	if m.Arrived {
+		text += " has just arrived"
+	} else {
+		text += " is under way"
+	}
+	if m.Event.Term != 0 && !f.ValuesOnly() {
+		text += ", " + paint.OrderWord(m.Event.Group) + " " + strconv.Itoa(int(m.Event.Term))
+	}
+	if m.Stale && !f.ValuesOnly() {
+		text += ", older than its receiver's term"
+	}
+	return text + "."
+}
+
+func client(c *shown.Client) string {
+	name, operation := narrate.Name(c.Frame.Trace(), c.ID), narrate.Text(c.Frame, c.Invoke)
+	if c.Return == trace.NoEvent {
+		return name + " waits for: " + operation + "."
+	}
+	text := name + " asked: " + operation + ", and was told: " + narrate.Text(c.Frame, c.Return) + "."
+	if c.Wrong() {
+		text += " That is a wrong answer."
+	}
+	return text
+}

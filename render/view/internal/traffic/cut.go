@@ -1,0 +1,50 @@
+package traffic
+
+import (
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/legend"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+)
+
+// DrawCuts marks the faulty links. They come before all words, so that a mark stays where it is. An arrangement says
+// with blocked how a link looks that lets nothing through.
+func (t *Painter) DrawCuts(blocked func(route.Cut)) {
+	p := t.Board.Pen
+	for _, cut := range t.Routes.Cuts {
+		switch line := (draw.Style{Stroke: draw.Solid(draw.Text), Width: 2, Round: true}); {
+		case cut.Blocks():
+			blocked(cut)
+		case cut.Verb == vocab.Delay:
+			p.List.Circle(cut.At, 9, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})
+			p.List.Polyline(line, cut.At.Add(0, -5), cut.At, cut.At.Add(4, 2))
+		default:
+			p.Marks.Add(legend.FaultyLink)
+			p.List.Circle(cut.At, 11, draw.Style{Fill: draw.Solid(draw.Background)})
+			p.Cross(cut.At, 5.5, 2.6, draw.Text)
+		}
+		box := paint.Around(cut.At, 22, 22)
+		p.Take(box)
+		t.Board.DrewShape(query.Subject{Kind: query.LinkSubject, Node: cut.A, Peer: cut.B}, t.Board.Rounded(box, 11))
+	}
+}
+
+// labelCuts says what is wrong with each link, where there is room.
+func (t *Painter) labelCuts() {
+	p, style := t.Board.Pen, paint.Centred(paint.Small(draw.Text))
+	for _, cut := range t.Routes.Cuts {
+		words := narrate.FaultLabel(cut.Fault)
+		width := paint.Measure(style, words) + 4
+		for _, aside := range []draw.Point{{Y: -22}, {Y: 22}, {X: width/2 + 14}, {X: -width/2 - 14}} {
+			box := paint.Around(cut.At.Add(aside.X, aside.Y), width, paint.LineHeight)
+			if words != "" && p.Free(box) {
+				p.List.Rect(box, 4, draw.Style{Fill: draw.Solid(draw.Background)})
+				p.WriteAndTake(box, style, words)
+				break
+			}
+		}
+	}
+}

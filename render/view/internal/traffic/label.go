@@ -1,0 +1,81 @@
+package traffic
+
+import (
+	"slices"
+
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/subject"
+)
+
+// Label is something of a size that travels on a way.
+type Label struct {
+	Way  route.Way
+	Size draw.Point
+}
+
+// along returns where the label's middle is after a part of its way. At both ends it keeps clear of the nodes.
+func (l Label) along(part float32) draw.Point {
+	length := l.Way.Length()
+	clearAt := func(end float32) float32 {
+		_, d := l.Way.At(end)
+		half := min(l.Size.X/2/max(paint.Abs(d.X), 0.01), l.Size.Y/2/max(paint.Abs(d.Y), 0.01))
+		return min(length/2, arrowHead+4+half)
+	}
+	first, last := clearAt(0), length-clearAt(length)
+	at, _ := l.Way.At(first + (last-first)*part)
+	return at
+}
+
+func (l Label) around(p *paint.Pen, at draw.Point) draw.Rect {
+	top := max(p.Area.Min.Y, min(at.Y-l.Size.Y/2, p.Area.Max.Y-l.Size.Y))
+	return draw.Box(p.Within(at.X-l.Size.X/2, l.Size.X), paint.Round(top), l.Size.X, l.Size.Y)
+}
+
+// Moving returns the box of a label that has come a part of its way.
+func (t *Painter) Moving(l Label, part float32) draw.Rect {
+	return l.around(t.Board.Pen, l.along(part))
+}
+
+// Settle returns a free place for a label near a part of its way. It prefers one that no other way leads through, where
+// the label would seem to belong to that. A label that is needed always gets a place.
+func (t *Painter) Settle(l Label, part float32, needed bool) (box draw.Rect, found bool) {
+	const onOtherWay = 40
+	p, least := t.Board.Pen, float32(1e6)
+	across, up := l.Size.X*0.45, l.Size.Y*0.45 // so that it still touches its way
+	for _, aside := range []draw.Point{{}, {X: -across / 2}, {X: across / 2}, {Y: -up}, {Y: up}, {X: -across}, {X: across}, {Y: -30}, {Y: 30}} {
+		for _, shift := range []float32{0, 0.12, -0.12, 0.25, -0.25, 0.37, -0.37, 0.5, -0.5, 0.62, -0.62, 0.75, -0.75, 1, -1} {
+			cost := 30*paint.Abs(shift) + 40*paint.Abs(aside.X)/l.Size.X + 1.6*paint.Abs(aside.Y)
+			if cost >= least {
+				continue
+			}
+			tried := l.around(p, l.along(max(0, min(part+shift, 1))).Add(aside.X, aside.Y))
+			if !p.Free(paint.Inset(tried, -1)) {
+				continue
+			}
+			if t.onOtherWay(tried, l.Way) {
+				cost += onOtherWay
+			}
+			if cost < least {
+				box, least, found = tried, cost, true
+			}
+		}
+	}
+	if !found && needed {
+		at := l.along(part)
+		return subject.Beside(p, draw.Rect{Min: at, Max: at}, l.Size), true
+	}
+	return box, found
+}
+
+func (t *Painter) onOtherWay(box draw.Rect, own route.Way) bool {
+	return slices.ContainsFunc(t.ways, func(way route.Way) bool {
+		for i := 1; i < len(way) && &way[0] != &own[0]; i++ {
+			if (paint.Segment{From: way[i-1], To: way[i]}).Crosses(box) {
+				return true
+			}
+		}
+		return false
+	})
+}
