@@ -52,6 +52,8 @@ func (r request) sentence(findings []check.Finding) string {
 	switch {
 	case r.Verb == "list":
 		return begun + ", and got it."
+	case !wrong && w.done != "" && r.succeeded() && r.askedNoMaster():
+		return begun + ", and " + w.done + ". It needed no master: it already knew where the tablets are."
 	case !wrong && w.done != "" && r.succeeded():
 		return begun + ", and " + w.done + "."
 	case !wrong:
@@ -64,6 +66,15 @@ func (r request) sentence(findings []check.Finding) string {
 
 func (r request) usesRows() bool {
 	return vocab.TraitsOf(r.t).Catalog && (r.Verb == "write" || r.Verb == "scan")
+}
+
+// askedNoMaster reports whether a request for rows has ended without a message to any master.
+func (r request) askedNoMaster() bool {
+	toMaster := func(e trace.Event) bool {
+		return e.Node == r.Client && e.Kind == trace.Request && e.Peer != 0 && r.t.Node(e.Peer).Kind == trace.Master
+	}
+	isSimulated := !r.t.Header.Origin.Known // logs do not have every message
+	return isSimulated && r.usesRows() && !slices.ContainsFunc(r.t.Events[r.Invoke:r.End], toMaster)
 }
 
 // failedStep says at which step a request for rows timed out, empty for any other end.

@@ -1,12 +1,16 @@
 package session
 
-import "tabletop/render/draw"
+import (
+	"tabletop/render/draw"
+	"tabletop/render/view"
+)
 
 // half makes a display one of the two of a cure. That of the change draws both.
 type half struct {
 	paired   bool
-	original *Display // nil in the original's own
-	turned   bool     // a narrow stage shows the original
+	original *Display    // nil in the original's own
+	brief    *view.Brief // what both draw
+	turned   bool        // a narrow stage shows the original
 }
 
 // leastPairWidth is the narrowest stage that has room for two pictures.

@@ -65,9 +65,7 @@ func (d *Display) pictureModel(p *pane) *view.Model {
 	p.picture.model = p.model
 	m, n := &p.picture.model, p.player.StopInSight()
 	m.AllMessages, m.LeastLabel = !d.learning(), d.leastLabel
-	if d.half.paired {
-		m.Brief = d.brief
-	}
+	m.Brief = d.half.brief
 	m.Pointed, m.ActiveClientsOnly = p.picture.pointed, !p.run.Scene.Sandbox
 	if showsCatalog(p.run) || m.HasTabletServers() {
 		d.lookAtKudu(p, m)
@@ -79,7 +77,7 @@ func (d *Display) pictureModel(p *pane) *view.Model {
 	}
 	if stop := p.picture.recalled; stop > 0 && stop <= len(p.run.Stops) {
 		moveToStop(m, p.run, stop)
-	} else if stop := p.stopOfStory(); stop > 0 && d.learning() && d.brief == nil {
+	} else if stop := p.stopOfStory(); stop > 0 && d.learning() && !d.inTrial {
 		moveToStop(m, p.run, stop)
 		m.Focus.Subjects, m.Since = nil, m.About
 	}
@@ -136,7 +134,7 @@ func moveToStop(m *view.Model, run *runData, stop int) {
 
 // markTargets marks the nodes that the learner is to act on, or the one that has solved a challenge.
 func (d *Display) markTargets(m *view.Model) {
-	if turn := d.turn(); turn != nil && d.brief == nil {
+	if turn := d.turn(); turn != nil && !d.inTrial {
 		m.Targets, m.CutTargets = d.targets(turn), d.dragged(turn)
 	} else if e := d.run.solved; d.run.solver != 0 && e <= m.Cursor.Event() {
 		m.Targets = []trace.NodeID{d.run.solver}
@@ -156,7 +154,7 @@ func (d *Display) roomBesideLanes(stop int) draw.Point {
 	if d.picture.lanes = (draw.Rect{}); d.half.paired {
 		return d.halfSize()
 	}
-	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.leastLabel > 0 || d.run.growing() || d.brief != nil {
+	if stop == 0 || !d.run.Stops[stop-1].Lanes() || d.size.X < leastWidth || d.leastLabel > 0 || d.run.growing() || d.inTrial {
 		return d.size
 	}
 	left, height := d.size.X*nodesShare/lanesScale, min(d.lanes.Height()*1.4, d.size.Y/lanesScale)

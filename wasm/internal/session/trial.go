@@ -40,7 +40,6 @@ func (s *Session) ShowKnob(o scenes.Options) error {
 		return err
 	}
 	s.EndTrial()
-	s.Display.brief = view.NewBrief(compare.KnobFocus(run.Run)...)
 	s.showTrial(run, o, run.KnobStop(), false)
 	return nil
 }
@@ -66,8 +65,8 @@ func (s *Session) ShowPair(o PairOptions) (compare.Pair, error) {
 	own := &s.Display
 	s.original = &Session{Display: Display{size: own.size, leastLabel: own.leastLabel, reducedMotion: own.reducedMotion, half: half{paired: true}}}
 	own.half = half{paired: true, original: &s.original.Display, turned: o.OriginalInFront}
-	own.brief = view.NewBrief(pair.Original.Focus(), pair.Changed.Focus())
-	s.original.Display.brief = own.brief
+	own.half.brief = view.NewBrief(pair.Original.Focus(), pair.Changed.Focus())
+	s.original.Display.half.brief = own.half.brief
 	s.original.showTrial(original, o.Original, pair.Original.Stop, o.Animate && (o.OriginalInFront || own.ShowsBoth()))
 	s.showTrial(changed, o.Changed, pair.Changed.Stop, o.Animate && (!o.OriginalInFront || own.ShowsBoth()))
 	return pair, nil
@@ -75,7 +74,7 @@ func (s *Session) ShowPair(o PairOptions) (compare.Pair, error) {
 
 // showTrial shows a run at a stop, and with animate the step that leads there.
 func (s *Session) showTrial(run *scriptedRun, o scenes.Options, stop int, animate bool) {
-	s.compared, s.Display.learn = "", true
+	s.compared, s.Display.learn, s.Display.inTrial = "", true, true
 	s.start(run, o)
 	s.Display.attention, s.Display.model.Selected = attention{}, 0
 	s.player.SetUnit(player.UnitStop)
@@ -91,11 +90,11 @@ func (s *Session) showTrial(run *scriptedRun, o scenes.Options, stop int, animat
 
 // EndTrial has the run of a knob or a cure stand alone, as a lesson with that change.
 func (s *Session) EndTrial() {
-	if s.Display.brief == nil {
+	if !s.Display.inTrial {
 		return
 	}
 	s.original = nil
 	s.Display.half = half{}
-	s.Display.brief = nil
+	s.Display.inTrial = false
 	s.Display.followAtOnce()
 }

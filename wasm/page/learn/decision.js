@@ -27,7 +27,6 @@ export class DecisionPanel {
     const hadFocus = this.box.contains(document.activeElement);
     this.box.hidden = !open;
     document.body.classList.toggle("with-decision", !!open);
-    document.body.classList.toggle("with-racers", !!open?.race);
     fill(this.box, ...(open ? this.content(open) : []));
     if (hadFocus && !open) element("step").focus();
   }
@@ -38,11 +37,8 @@ export class DecisionPanel {
     if (!race) return [heading, el("ul", {}, ...ways.map((way) => this.choice(way)))];
     const [first, second] = ways.toSorted((a, b) => Number(b.chosen) - Number(a.chosen));
     const swap = () => this.act({ type: "decide", variant: second.variant });
-    return [
-      heading,
-      el("ol", {}, racer(first, 1, swap), racer(second, 2, swap)),
-      el("p", {}, "Click one to swap them. Step plays this order."),
-    ];
+    heading.append(" ", el("span", {}, "Click one to swap them. Step plays this order."));
+    return [heading, el("ol", {}, racer(first, 1, swap), racer(second, 2, swap))];
   }
 
   /** @param {Way} way */

@@ -7,7 +7,6 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
-	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/remark"
@@ -25,7 +24,7 @@ func (g *Picture) drawWalls() {
 	}
 	borders := g.Plan.Borders(split)
 	for _, b := range borders {
-		g.drawWall(b)
+		g.pen.Wall(b)
 	}
 	if len(borders) > 0 && g.Frame.FaultsInferred() {
 		g.labelInferred(borders[0])
@@ -42,18 +41,11 @@ func (g *Picture) drawWalls() {
 	}
 }
 
-func (g *Picture) drawWall(along paint.Segment) {
-	g.pen.Lines = append(g.pen.Lines, along)
-	g.pen.Marks.Add(legend.Wall)
-	g.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, along.From, along.To)
-	g.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, along.From, along.To)
-}
-
 // drawPieceOfWall marks a single link that lets nothing through.
 func (g *Picture) drawPieceOfWall(cut route.Cut) {
 	const half = 15
 	across := draw.Point{X: cut.Toward.Y * half, Y: -cut.Toward.X * half}
-	g.drawWall(paint.Segment{From: cut.At.Add(across.X, across.Y), To: cut.At.Add(-across.X, -across.Y)})
+	g.pen.Wall(paint.Segment{From: cut.At.Add(across.X, across.Y), To: cut.At.Add(-across.X, -across.Y)})
 }
 
 // labelInferred writes on a wall that it is inferred, near the end that lies higher.

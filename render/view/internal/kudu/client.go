@@ -99,6 +99,8 @@ func (s *shelf) addLocations(all []content.Locations) {
 			item := piece.Item{About: s.mark(t.TabletName), Words: t.Leader}
 			if s.detail == inFull {
 				item.Words, item.NewLine = "ask "+t.Leader, true
+			} else if s.detail == closeUp {
+				item.Words = "→ " + t.Leader
 			}
 			s.add(item, cell)
 		}

@@ -22,12 +22,12 @@ func (k *Picture) drawElection() {
 			k.drawBallot(m, ballot)
 		}
 	}
-	wordings, ink := k.verdict()
-	if wordings == nil || len(k.Layout.Masters) == 0 {
+	words, ink := k.verdict()
+	if words == "" || len(k.Layout.Masters) == 0 {
 		return
 	}
 	style, space := paint.Centred(paint.Strong(ink)), k.Layout.Space
-	lines := paint.Wrap(style, wordings[0], space.Dx()-12)
+	lines := paint.Wrap(style, words, space.Dx()-12)
 	size := draw.Point{Y: float32(len(lines))*layout.StatusLine + 4}
 	for _, line := range lines {
 		size.X = max(size.X, paint.Measure(style, line)+6)
@@ -58,30 +58,30 @@ func (k *Picture) placeVerdict(size draw.Point) draw.Rect {
 	return subject.Beside(k.pen, paint.Around(k.Layout.Masters[0].Ballot, 1, 1), size)
 }
 
-// verdict says how the election stands, nil for nothing to say. Of logs it counts only if they tell of every ballot.
-func (k *Picture) verdict() ([]string, draw.Token) {
+// verdict says how the election stands, empty for nothing to say. Of logs it counts only if they tell of every ballot.
+func (k *Picture) verdict() (string, draw.Token) {
 	e := k.World.Election
 	candidate := narrate.Name(k.Frame.Trace(), e.Candidate)
 	count := fmt.Sprintf("%s, %d needed", trace.Counted(e.Votes, "vote"), e.Needed)
 	switch {
 	case e.Candidate == 0 && e.MajorityLost() && e.Able > 0:
-		return []string{fmt.Sprintf("No majority: %d of %d left, %d needed", e.Able, e.Voters, e.Needed)}, draw.AlarmGlyph
+		return fmt.Sprintf("No majority: %d of %d left, %d needed", e.Able, e.Voters, e.Needed), draw.AlarmGlyph
 	case e.Candidate == 0:
-		return nil, 0
+		return "", 0
 	case e.Won && e.Needed > 0 && e.Votes >= e.Needed:
-		return []string{candidate + " is elected: " + count}, draw.Text
+		return candidate + " is elected: " + count, draw.Text
 	case e.Won:
-		return []string{candidate + " is elected"}, draw.Text
+		return candidate + " is elected", draw.Text
 	case e.MajorityLost() && e.Counted():
-		return []string{"No leader: " + count}, draw.AlarmGlyph
+		return "No leader: " + count, draw.AlarmGlyph
 	case e.MajorityLost():
-		return []string{fmt.Sprintf("No leader: %d of %d left, %d needed", e.Able, e.Voters, e.Needed)}, draw.AlarmGlyph
+		return fmt.Sprintf("No leader: %d of %d left, %d needed", e.Able, e.Voters, e.Needed), draw.AlarmGlyph
 	case e.Counted():
-		return []string{candidate + " has " + count}, draw.Text
+		return candidate + " has " + count, draw.Text
 	case e.Lost:
-		return []string{candidate + " is not elected"}, draw.Text
+		return candidate + " is not elected", draw.Text
 	}
-	return []string{candidate + " asks for votes"}, draw.Text
+	return candidate + " asks for votes", draw.Text
 }
 
 func (k *Picture) drawBallot(m content.Master, ballot content.Ballot) {

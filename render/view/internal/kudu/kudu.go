@@ -48,7 +48,11 @@ type Picture struct {
 func (k *Picture) Paint() {
 	k.pen = k.Board.Pen
 	k.traffic = &traffic.Painter{Frame: k.Frame, Board: k.Board, Routes: k.Routes, Payload: k.payload}
-	flows := finding.Of(k.Frame, layout.Ways{Layout: k.Layout, Frame: k.Frame, Matrix: k.Matrix})
+	ways := layout.Ways{Layout: k.Layout, Frame: k.Frame, Matrix: k.Matrix}
+	flows := finding.Of(k.Frame, ways)
+	if wall, found := ways.Wall(); found && !k.Frame.Finding() {
+		k.drawWall(wall)
+	}
 	if k.Matrix != nil {
 		k.drawServers()
 	}
@@ -75,7 +79,18 @@ func (k *Picture) Paint() {
 	flows.DrawLabels(k.Board)
 }
 
-// drawCross marks a link that lets nothing through. There is no room for a wall between the links.
+// drawWall draws a partition between the masters. It stands for all their links that it cuts.
+func (k *Picture) drawWall(wall paint.Segment) {
+	k.pen.Wall(wall)
+	end := paint.Around(wall.To.Add(min(0, wall.From.X-wall.To.X)/16, 0), 16, 16)
+	for _, f := range k.Frame.Faults {
+		if f.Verb == vocab.Split && k.Layout.Master(f.A) != nil && k.Layout.Master(f.B) != nil {
+			k.Board.Drew(query.Subject{Kind: query.LinkSubject, Node: f.A, Peer: f.B}, end)
+		}
+	}
+}
+
+// drawCross marks a single link that lets nothing through.
 func (k *Picture) drawCross(cut route.Cut) {
 	k.pen.Marks.Add(legend.FaultyLink)
 	k.pen.List.Circle(cut.At, 7, draw.Style{Fill: draw.Solid(draw.Background)})
@@ -87,13 +102,8 @@ func (k *Picture) drawLineToCut() {
 		if slices.Contains(k.CutOff, k.Layout.Masters[i-1].Node) == slices.Contains(k.CutOff, k.Layout.Masters[i].Node) {
 			continue
 		}
-		gap := k.Layout.Gap(i)
-		middle := paint.Centre(gap)
-		from, to := draw.Point{X: gap.Min.X + 2, Y: middle.Y}, draw.Point{X: gap.Max.X + 60, Y: middle.Y}
-		if k.Layout.Upright {
-			from, to = draw.Point{X: middle.X, Y: gap.Min.Y + 2}, draw.Point{X: middle.X, Y: gap.Max.Y + 30}
-		}
-		k.pen.List.Polyline(paint.LineToCut(), from, to)
+		line := k.Layout.Between(i)
+		k.pen.List.Polyline(paint.LineToCut(), line.From, line.To)
 	}
 }
 

@@ -22,6 +22,8 @@ func (s *shelf) addMemory(m content.Master) {
 	case s.Frame.Logged:
 		s.absence = "?"
 	case !m.Started:
+	case m.Leads() && len(m.Disk.Tables) > 0:
+		s.absence = "not loaded yet"
 	case m.Leads():
 		s.absence = "no tables"
 	case s.Matrix == nil:
@@ -143,14 +145,12 @@ func (s *shelf) addServers(servers []content.Server) {
 	}
 	inLine := max(1, int((s.width+entryGap)/(widest+entryGap)))
 	if len(items) > 2*inLine || len(items) > inLine && s.detail >= namesOnly {
-		words := fmt.Sprintf("%d of %d servers", known, len(servers))
-		if s.Frame.Logged {
-			words = trace.Counted(known, "server")
-		}
-		if paint.Measure(paint.Strong(0), words) > s.width {
-			words = trace.Counted(known, "server")
+		wordings := []string{fmt.Sprintf("%d of %d servers", known, len(servers)), trace.Counted(known, "server"), fmt.Sprint(known, " ts")}
+		if s.Frame.Logged { // they may not tell of all
+			wordings = wordings[1:]
 		}
 		if known > 0 || !s.Frame.Logged {
+			words := paint.Fit(paint.Strong(0), s.width, wordings...)
 			s.addBelow(piece.Item{Words: words, Ink: draw.Muted, NewLine: true, Stretch: true}, all...)
 		}
 		return

@@ -36,6 +36,8 @@ func (k *Picture) wordsOf(m *shown.Message) string {
 	t, said := k.Frame.Trace(), payload.Of(k.Board, m.Send, false)
 	words := said.Words
 	switch table, opens := strings.CutPrefix(m.Text, "open "); {
+	case said.Entry != nil && said.Entry.Name == vocab.NoOp && k.Board.Diagram != query.LogDiagram: // it only tells who leads
+		words = "I lead " + paint.TermWords(said.Entry.Term)
 	case said.Entry != nil: // here a colour means a tablet, and not a term
 		words = said.Entry.Name
 	case opens && m.Form == shown.Call && m.OfClient:

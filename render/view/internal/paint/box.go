@@ -28,14 +28,19 @@ func Centred(s draw.TextStyle) draw.TextStyle {
 
 func Measure(s draw.TextStyle, text string) float32 { return Width(s.Font, s.Size, text) }
 
-// Write sets the first of some wordings that fits into a box, else the last one shortened, and returns its width.
-func (p *Pen) Write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
-	var text string
+// Fit returns the first of some wordings that is no wider than a room, and else the last.
+func Fit(s draw.TextStyle, room float32, wordings ...string) (text string) {
 	for _, text = range wordings {
-		if Measure(s, text) <= box.Dx() {
+		if Measure(s, text) <= room {
 			break
 		}
 	}
+	return text
+}
+
+// Write sets the first of some wordings that fits into a box, else the last one shortened, and returns its width.
+func (p *Pen) Write(box draw.Rect, s draw.TextStyle, wordings ...string) float32 {
+	text := Fit(s, box.Dx(), wordings...)
 	words := Fitting([]Word{{Text: Clip(text, 160), Font: s.Font, Size: s.Size}}, box.Dx())
 	if text == "" || len(words) == 0 {
 		return 0

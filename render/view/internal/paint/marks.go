@@ -34,3 +34,11 @@ func (p *Pen) Mark(m legend.Mark, box draw.Rect, color draw.Token) {
 		p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.AlarmGlyph), Width: 2}, draw.Point{X: box.Min.X - 2, Y: at.Y}, draw.Point{X: box.Max.X + 2, Y: at.Y})
 	}
 }
+
+// Wall draws a partition of the network.
+func (p *Pen) Wall(along Segment) {
+	p.Lines = append(p.Lines, along)
+	p.Marks.Add(legend.Wall)
+	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Rule), Width: 8, Round: true}, along.From, along.To)
+	p.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Text), Width: 8, Dash: draw.Dash{On: 2, Off: 6}}, along.From, along.To)
+}

@@ -43,7 +43,7 @@ func (w *World) readClient(c *shown.Client) Client {
 	}
 	c.AnticipateAnswer()
 	waits := c.Return == trace.NoEvent
-	client.HasOutcome = c.Invoke != trace.NoEvent && (waits || c.Return > f.Since)
+	client.HasOutcome = c.Invoke != trace.NoEvent && (waits || c.Return > f.Since && !overtaken(c))
 	if c.Process != trace.Crashed {
 		client.Told, client.Locations = client.lastConfirmed(), w.locationsOf(c)
 	}
@@ -52,6 +52,19 @@ func (w *World) readClient(c *shown.Client) Client {
 		client.HasOutcome = true
 	}
 	return client
+}
+
+// overtaken reports whether a fault or a repair has come since a client's answer, in a run without stops. Beside that
+// change the outcome would seem to be a result of it.
+func overtaken(c *shown.Client) bool {
+	f := c.Frame
+	if f.About != trace.NoEvent {
+		return false
+	}
+	commands := f.Trace().Commands()
+	next, _ := slices.BinarySearch(commands, c.Return)
+	changed := func(n shown.Node) bool { return n.State.Process.Source > c.Return }
+	return next < len(commands) && commands[next] <= f.State.Event() || slices.ContainsFunc(f.Nodes, changed)
 }
 
 // ShowsTold reports whether what the client was told matters more than where it sends rows.

@@ -103,21 +103,17 @@ func (e *Election) count(f *shown.Frame, campaign trace.EventID, config vocab.Co
 	}
 }
 
-// isNews reports whether a campaign is to be seen. While no leader works it always is. Otherwise it is for a moment,
-// and at the next stop if that is about its candidate and about nothing that the ballots would distract from.
+// isNews reports whether a campaign is to be seen. An open one always is while no leader works, and in a run without
+// stops. Any other is for a moment, and at the next stop if that is about its candidate and about nothing that the ballots would distract from.
 func isNews(f *shown.Frame, candidate trace.NodeID, ended trace.EventID, e Election) bool {
-	if !f.OnlySubjects() {
-		recent := f.Now()-f.Trace().TimeOf(ended) < electionShown
-		return (recent || !e.Won && !hasLeader(f)) && (f.Focus.Omit&query.OmitVotes == 0 || e.MajorityLost())
-	}
 	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
-	switch {
-	case !e.Won && !hasLeader(f) && (f.Focus.Omit&query.OmitVotes == 0 || e.MajorityLost()):
+	isThePoint := !aboutMore && ended > f.Since && about(f, candidate, query.NodeSubject)
+	open := !e.Won && (f.About == trace.NoEvent || !hasLeader(f))
+	recent := !f.OnlySubjects() && f.Now()-f.Trace().TimeOf(ended) < electionShown
+	if (open || recent) && (f.Focus.Omit&query.OmitVotes == 0 || e.MajorityLost()) {
 		return true
-	case aboutMore || ended <= f.Since || !e.Won && f.Focus.Diagram == query.MapDiagram:
-		return false
 	}
-	return about(f, candidate, query.NodeSubject)
+	return isThePoint && (e.Won || !hasLeader(f) || f.Focus.Diagram != query.MapDiagram)
 }
 
 func hasLeader(f *shown.Frame) bool {

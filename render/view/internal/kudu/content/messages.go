@@ -43,7 +43,7 @@ func (w *World) explain(f *shown.Frame) {
 		case explains >= 0:
 			const mostLabelled = 4
 			m.Failed, m.Wordless = all[explains].failed, all[explains].wordless || len(all[explains].sends) > mostLabelled
-		case m.Arrived && f.Trace().Node(m.Event.Peer).Kind == trace.Client: // the outcome tells it
+		case m.Arrived && w.hasBeenTold(m): // the outcome tells it
 			m.Wordless, m.Faint = true, slices.ContainsFunc(all, func(e explanation) bool { return len(e.sends) > 0 })
 		case m.Arrived && m.Form == shown.Report, WithinTablet(f, m): // a report that has arrived is in the memory
 			m.Wordless = true
@@ -52,6 +52,11 @@ func (w *World) explain(f *shown.Frame) {
 			m.Done = restingPlace(f.Trace(), m)
 		}
 	}
+}
+
+// hasBeenTold reports whether a message has ended the last request of a client.
+func (w *World) hasBeenTold(m *shown.Message) bool {
+	return slices.ContainsFunc(w.Clients, func(c Client) bool { return c.ID == m.Event.Peer && c.Return > m.Send })
 }
 
 // restingPlace has a message rest near its tablet server, where the ways are far apart.
@@ -68,7 +73,7 @@ func restingPlace(t *trace.Trace, m *shown.Message) float32 {
 }
 
 // showsRequest reports whether a client's request is drawn with its outcome: at a stop that is about that, and in a run
-// without stops until the next command.
+// without stops for as long as the outcome is.
 func (c Client) showsRequest() bool {
 	f := c.Frame
 	if !c.HasOutcome || c.Return == trace.NoEvent || f.Logged {
@@ -77,10 +82,7 @@ func (c Client) showsRequest() bool {
 	if f.About != trace.NoEvent || len(f.Focus.Subjects) > 0 {
 		return f.AtStop() && about(f, c.ID, query.AnswerSubject)
 	}
-	commands := f.Trace().Commands()
-	next, _ := slices.BinarySearch(commands, c.Return)
-	isLatest := next == len(commands) || commands[next] > f.State.Event()
-	return isLatest && !f.AllMessages && len(f.Flights) == 0
+	return !f.AllMessages && len(f.Flights) == 0
 }
 
 // request returns the messages that an operation's outcome came from. Those of rows are the last with rows for each

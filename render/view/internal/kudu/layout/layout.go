@@ -152,8 +152,18 @@ func find[T any](all []T, is func(T) bool) *T {
 	return nil
 }
 
-// Gap returns the room between a master and the one before it.
-func (l *Layout) Gap(i int) draw.Rect {
+// Between returns the line between a master and the one before it, which reaches into the free space.
+func (l *Layout) Between(i int) paint.Segment {
+	gap := l.gap(i)
+	middle := paint.Centre(gap)
+	if l.Upright {
+		return paint.Segment{From: draw.Point{X: middle.X, Y: gap.Min.Y + padding}, To: draw.Point{X: middle.X, Y: gap.Max.Y + 4}}
+	}
+	return paint.Segment{From: draw.Point{X: gap.Min.X + padding, Y: middle.Y}, To: draw.Point{X: gap.Max.X + 56, Y: middle.Y}}
+}
+
+// gap returns the room between a master and the one before it.
+func (l *Layout) gap(i int) draw.Rect {
 	before, own := l.Masters[i-1].Box, l.Masters[i].Box
 	if l.Upright {
 		return between(before.Max.X, own.Min.Y, own.Min.X, own.Max.Y)
@@ -164,7 +174,7 @@ func (l *Layout) Gap(i int) draw.Rect {
 // LinkAt returns the masters between which a point lies, zeros for none.
 func (l *Layout) LinkAt(at draw.Point) (a, b trace.NodeID) {
 	for i := 1; i < len(l.Masters); i++ {
-		if paint.Inset(l.Gap(i), -padding).Contains(at) {
+		if paint.Inset(l.gap(i), -padding).Contains(at) {
 			return l.Masters[i-1].Node, l.Masters[i].Node
 		}
 	}

@@ -74,7 +74,7 @@ func (l *Layout) masterColumns(r Request, area draw.Rect) {
 		m := masterColumn(between(x, area.Min.Y, x+pitch-gap, area.Max.Y))
 		m.Node = n
 		m.Ballot = draw.Point{X: m.Box.Min.X + 14, Y: m.Box.Max.Y + lane/2 + 1}
-		m.Remark = between(m.Ballot.X+15, m.Ballot.Y-StatusLine, m.Box.Max.X+gap, m.Ballot.Y+StatusLine)
+		m.Remark = between(m.Ballot.X+15, m.Ballot.Y-StatusLine, min(m.Box.Max.X+gap, area.Max.X), m.Ballot.Y+StatusLine)
 		l.Masters = append(l.Masters, m)
 	}
 }
@@ -95,6 +95,6 @@ func masterColumn(box draw.Rect) Master {
 	}
 	height := (box.Max.Y - padding - top - heading) / 2
 	m.Disk = between(box.Min.X+padding, top, box.Max.X-padding, top+height+3)
-	m.Memory = between(box.Min.X+2+pins, m.Disk.Max.Y+heading, box.Max.X-2-pins, box.Max.Y-padding)
+	m.Memory = between(box.Min.X+1+pins, m.Disk.Max.Y+heading, box.Max.X-1-pins, box.Max.Y-padding)
 	return m
 }

@@ -43,6 +43,9 @@ func (w Ways) Shortcut(m *shown.Message) (route.Way, bool) {
 // cut off from all others, the links to its neighbours and to the masters are enough.
 func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 	const beside = 24
+	if _, walled := w.Wall(); walled && fault.Verb == vocab.Split && w.Master(fault.A) != nil && w.Master(fault.B) != nil {
+		return 0.5, false
+	}
 	a, b := w.serverIndex(fault.A), w.serverIndex(fault.B)
 	if a >= 0 && b >= 0 {
 		fromAll := fault.Verb == vocab.Isolate || fault.Verb == vocab.Split
@@ -56,6 +59,24 @@ func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 		return 1 - near, true
 	}
 	return 0.5, true
+}
+
+// Wall returns the line between two neighbouring masters that a partition runs along. It reports false if there is no
+// partition, or if its sides alternate. Their links are then marked one by one.
+func (w Ways) Wall() (wall paint.Segment, found bool) {
+	for i := 1; i < len(w.Masters); i++ {
+		splits := func(f shown.Fault) bool {
+			return f.Verb == vocab.Split && f.Links(w.Masters[i-1].Node, w.Masters[i].Node)
+		}
+		if !slices.ContainsFunc(w.Frame.Faults, splits) {
+			continue
+		}
+		if found || w.Frame.FaultsInferred() { // the mark of a link can say that it is inferred
+			return wall, false
+		}
+		wall, found = w.Between(i), true
+	}
+	return wall, found
 }
 
 func (l *Layout) serverIndex(n trace.NodeID) int {
