@@ -31,7 +31,7 @@ type Focus struct {
 	ValuesStyle
 	// The rest is for the picture.
 	Subjects []Subject
-	Dim      bool // all that is no subject recedes
+	Dim      bool // a scene asks to dim what is no subject; the picture points with an outline instead
 	Inbox    bool // beliefs come with the inbox of a node that was paused
 	Omit     Omitted
 	// Moved is how many events after its own a stop stands, because it shares that one with another stop or follows one that was missed.
