@@ -3,6 +3,9 @@
 package subject
 
 import (
+	"cmp"
+	"slices"
+
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/piece"
@@ -58,10 +61,22 @@ func beside(p *paint.Pen, at, within draw.Rect, size draw.Point) draw.Rect {
 	const step, onLine, outside = 6, 40, 200
 	middle := paint.Centre(at)
 	best, least := draw.Box(p.Within(middle.X-size.X/2, size.X), max(p.Area.Min.Y, at.Min.Y-size.Y), size.X, size.Y), float32(1e6)
+	var rows []float32
 	for y := p.Area.Min.Y + 1; y+size.Y < p.Area.Max.Y; y += step / 2 {
+		rows = append(rows, y)
+	}
+	apart := func(y float32) float32 { return max(0, at.Min.Y-y-size.Y, y-at.Max.Y) }
+	slices.SortStableFunc(rows, func(a, b float32) int { return cmp.Compare(apart(a), apart(b)) })
+	for _, y := range rows {
+		if apart(y) >= least { // and so are all further rows
+			break
+		}
 		for x := p.Area.Min.X + 1; x+size.X < p.Area.Max.X; x += step {
 			box := draw.Box(x, y, size.X, size.Y)
-			across, down := max(0, at.Min.X-box.Max.X, box.Min.X-at.Max.X), max(0, at.Min.Y-box.Max.Y, box.Min.Y-at.Max.Y)
+			across, down := max(0, at.Min.X-box.Max.X, box.Min.X-at.Max.X), apart(y)
+			if across+down >= least {
+				continue
+			}
 			centre := paint.Centre(box)
 			cost := across + down + min(paint.Abs(centre.X-middle.X), paint.Abs(centre.Y-middle.Y))/4
 			if !encloses(within, box) {

@@ -1,0 +1,35 @@
+package course
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/render/draw"
+	"tabletop/scenes"
+)
+
+// BenchmarkStop draws the stops of a lesson in turn, each a few times, as a page does that rests there.
+func BenchmarkStop(b *testing.B) {
+	const framesAtAStop = 20
+	for _, id := range []string{"kudu-3266", "kudu-1353", "kudu-server-dies", "lease-clock", "raft-partition"} {
+		sc, err := scenes.Find(id)
+		require.NoError(b, err)
+		l, err := Play(sc, scenes.Options{})
+		require.NoError(b, err)
+		b.Run(id, func(b *testing.B) {
+			var list draw.List
+			m, frame := l.model(), 0
+			b.ReportAllocs()
+			for b.Loop() {
+				if frame%framesAtAStop == 0 {
+					l.toStop(m, 1+frame/framesAtAStop%len(l.Story.Stops))
+				}
+				layout, _ := m.Fit(desktop)
+				list.Reset()
+				m.Stage(&list, layout)
+				frame++
+			}
+		})
+	}
+}
