@@ -93,7 +93,7 @@ func TestTheKnobAndTheCuresCountTheSameRuns(t *testing.T) {
 
 func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 	t.Parallel()
-	number := regexp.MustCompile(`^(t?\d+|\?)$`) // a term in its node, or an index in its entry
+	number := regexp.MustCompile(`^([t#]?\d+|\?)$`) // a term in its node, or an index in its entry
 	for _, sc := range scenes.Catalogue() {
 		if sc.Kind == scenes.Recorded || sc.Sandbox {
 			continue

@@ -136,6 +136,12 @@ func (k *Picture) drawOutcome(c content.Client, place *layout.Client) {
 	box := draw.Box(room.Max.X-pill.Size.X, room.Min.Y, pill.Size.X, pill.Size.Y)
 	if room.Min.Y > place.Box.Max.Y {
 		box = draw.Box(paint.Round(paint.Centre(room).X-pill.Size.X/2), room.Min.Y, pill.Size.X, pill.Size.Y)
+	} else if c.AskedServer() { // it lies on the way to the servers, and not on that to the masters
+		top := max(room.Min.Y, room.Max.Y+3-pill.Size.Y)
+		if !k.Layout.Upright && len(k.Layout.Clients) == 1 {
+			top = room.Max.Y + 6
+		}
+		box = draw.Box(box.Min.X, top, pill.Size.X, pill.Size.Y)
 	}
 	box = paint.Around(paint.Centre(box).Add(0, min(0, k.pen.Area.Max.Y-box.Max.Y)), box.Dx(), box.Dy())
 	pill.Draw(k.pen, box, line, ink)

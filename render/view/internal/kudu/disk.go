@@ -67,7 +67,8 @@ func (s *shelf) addTables(tables []content.Table) {
 
 func (s *shelf) addTable(table content.Table) {
 	item := s.tableItem(table.Name)
-	if table.Version != query.NoVersion && s.detail < namesOnly {
+	const roomForVersions = 100 // on a narrower disk only short names would have one
+	if table.Version != query.NoVersion && s.detail < namesOnly && s.width >= roomForVersions {
 		if versioned := s.tableItem(table.Name + " " + table.Version.String()); versioned.Width() <= s.width {
 			item = versioned
 		}
@@ -170,7 +171,10 @@ func (s *shelf) addEntries(log query.Log) {
 		s.say("entries not logged")
 		return
 	}
-	last := [...]uint64{inFull: 8, closeUp: 5, marksOnly: 3, packed: 2, namesOnly: 1, countsOnly: 1}[s.detail]
+	last := [...]uint64{inFull: 3, closeUp: 2, marksOnly: 2, packed: 1, namesOnly: 1, countsOnly: 1}[s.detail]
+	if s.Layout.Master(s.node) == nil && s.detail < marksOnly { // a server's row has room for nothing else
+		last *= 3
+	}
 	if s.detail < namesOnly {
 		s.addBelow(piece.Item{Words: "log", Ink: draw.Muted, NewLine: true})
 	}
@@ -184,7 +188,7 @@ func (s *shelf) addEntries(log query.Log) {
 		if e.Index+last <= log.Last && !isSubject {
 			continue
 		}
-		item := piece.Item{Words: strconv.FormatUint(e.Index, 10), Frame: piece.SolidFrame, Ink: draw.Muted}
+		item := piece.Item{Words: "#" + strconv.FormatUint(e.Index, 10), Frame: piece.SolidFrame, Ink: draw.Muted}
 		if isSubject || vocab.ChangesTable(e.Name) || vocab.RowsOfEntry(e.Name) > 0 {
 			item.Words, item.Ink = item.Words+" "+e.Name, draw.Text
 		}

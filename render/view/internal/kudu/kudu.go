@@ -56,6 +56,7 @@ func (k *Picture) Paint() {
 	if k.Matrix != nil {
 		k.drawServers()
 	}
+	k.drawBandAroundCuts()
 	for _, cut := range k.Routes.Cuts {
 		k.pen.List.Polyline(paint.Link(), cut.Way...)
 	}

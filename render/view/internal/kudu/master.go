@@ -77,6 +77,21 @@ func (k *Picture) drawBand() {
 	}
 }
 
+// drawBandAroundCuts joins two masters that still reach each other, although those between them are cut off from both.
+func (k *Picture) drawBandAroundCuts() {
+	masters := k.Layout.Masters
+	for i := 2; i < len(masters) && !k.Frame.Finding(); i++ {
+		before := i - 1
+		for before >= 0 && k.Frame.Severed(masters[before].Node, masters[i].Node) {
+			before--
+		}
+		if before >= 0 && before < i-1 && k.Frame.Severed(masters[before].Node, masters[before+1].Node) {
+			way := k.Layout.Way(masters[i].Node, masters[before].Node, false) // the outer of their two ways
+			k.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 5}, way...)
+		}
+	}
+}
+
 func (k *Picture) writeHeadings() {
 	style := paint.Centred(paint.Strong(draw.Muted))
 	for i, m := range k.Layout.Masters {

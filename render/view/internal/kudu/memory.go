@@ -112,7 +112,8 @@ func (s *shelf) addLease(lease query.Lease) {
 	if lease.Left > 0 {
 		item.Words, item.Frame = "lease: "+paint.Elapsed(lease.Left)+" left", piece.SolidFrame
 	}
-	if item.Width() > s.width && lease.Left > 0 {
+	const roomForTime = 126 // on a narrower memory only some times would be told
+	if s.width < roomForTime && lease.Left > 0 {
 		item.Words = "lease holds"
 	}
 	item.Tight = item.Width() > s.width

@@ -67,6 +67,11 @@ func overtaken(c *shown.Client) bool {
 	return next < len(commands) && commands[next] <= f.State.Event() || slices.ContainsFunc(f.Nodes, changed)
 }
 
+// AskedServer reports whether the client's last operation has turned to a tablet server.
+func (c Client) AskedServer() bool {
+	return c.Frame.History.Last(c.ID, shown.RowCalls, c.Frame.State.Event()) > c.Invoke
+}
+
 // ShowsTold reports whether what the client was told matters more than where it sends rows.
 func (c Client) ShowsTold() bool { return c.Told != nil && (c.Locations == nil || c.Wrong()) }
 
@@ -82,10 +87,10 @@ func (c Client) lastConfirmed() (told *shown.Client) {
 		return o.Verb, append(strings.Fields(o.Target), "")
 	}
 	_, asked := operation(c.Invoke)
-	calls := c.Frame.History.UpTo(c.ID, shown.Calls, c.Frame.State.Event())
+	calls := c.Frame.History.UpTo(c.ID, shown.Calls, max(c.Return, c.Frame.State.Event()))
 	for _, id := range slices.Backward(calls[max(0, len(calls)-mostCalls):]) {
 		e := &t.Events[id]
-		if e.Kind != trace.Return || t.Text(e.Text) != vocab.ResultOK || id == c.Return && c.HasOutcome {
+		if e.Kind != trace.Return || t.Text(e.Text) != vocab.ResultOK {
 			continue
 		}
 		verb, names := operation(e.Cause)

@@ -52,7 +52,9 @@ func (e Election) Counted() bool {
 // electionShown is for how long a campaign stays in sight while the masters have a leader.
 const electionShown trace.Time = 300_000
 
-func readElection(f *shown.Frame) (e Election) {
+// readElection leaves out a campaign that does not matter to a working leader while a client's request is shown. Its
+// ballots would seem to be about that request.
+func readElection(f *shown.Frame, requestShown bool) (e Election) {
 	campaign := lastCampaign(f)
 	config := f.State.LatestConfig(f.Group)
 	e.Voters, e.Able = len(config.Voters), len(config.Voters)
@@ -80,7 +82,7 @@ func readElection(f *shown.Frame) (e Election) {
 			return Election{Voters: e.Voters, Needed: e.Needed, Able: e.Able}
 		}
 	}
-	if !isNews(f, began.Node, ended, e) {
+	if !isNews(f, began.Node, ended, e) || requestShown && hasLeader(f) {
 		return Election{Voters: e.Voters, Needed: e.Needed, Able: e.Able}
 	}
 	e.Candidate, e.PreVote = began.Node, began.Kind == trace.PreCampaign

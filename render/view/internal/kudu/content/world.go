@@ -55,7 +55,7 @@ func (w *World) Read(f *shown.Frame, o Options) {
 	if f.Finding() || f.Lens {
 		return
 	}
-	w.Election = readElection(f)
+	w.Election = readElection(f, slices.ContainsFunc(w.Clients, Client.showsRequest))
 	if o.WithServers {
 		w.Copies = readCopies(f)
 	}

@@ -57,6 +57,8 @@ func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 		return near, true
 	case b >= 0:
 		return 1 - near, true
+	case fault.Verb == vocab.Split || fault.Verb == vocab.Isolate: // near the side that is cut off, and clear of links that hold
+		return 0.3, true
 	}
 	return 0.5, true
 }
@@ -119,7 +121,7 @@ func (l *Layout) way(a, b trace.NodeID, back float32) route.Way {
 	case l.Server(b) != nil:
 		return l.arcAtLeft(l.Server(a).door(0.6), l.Server(b).door(0.4), 92+34*apart+16*back)
 	case l.Server(a) != nil && l.Upright:
-		return l.downToClient(l.Server(a).door(0.6-0.25*back), l.Client(b), 0.62)
+		return l.downToClient(l.Server(a).door(0.6-0.25*back), l.Client(b), 0.62, 0.8)
 	case l.Server(a) != nil:
 		box := l.Client(b).Box
 		reach := 96 + 26*float32(l.serverIndex(a))
@@ -180,7 +182,7 @@ func (l *Layout) toClient(m *Master, c *Client, back float32) route.Way {
 		down := (end.Y - start.Y) / 2
 		return route.Curve(start, start.Add(0, down), end.Add(0, -down), end)
 	case l.Upright:
-		return l.downToClient(start, c, 0.2)
+		return l.downToClient(start, c, 0.2, 0.23)
 	}
 	end := leftEdge(c.Box, 0.23)
 	if l.Matrix.Empty() {
@@ -191,9 +193,10 @@ func (l *Layout) toClient(m *Master, c *Client, back float32) route.Way {
 	return route.Curve(start, start.Add(across+aside, 0), end.Add(aside-across, 0), end)
 }
 
-// downToClient leads down an upright stage, a part of the way across its free space.
-func (l *Layout) downToClient(start draw.Point, c *Client, part float32) route.Way {
-	x, end := l.Space.Min.X+part*l.Space.Dx(), leftEdge(c.Box, 0.23)
+// downToClient leads down an upright stage, a part of the way across its free space, to a part of the way down
+// the client's edge.
+func (l *Layout) downToClient(start draw.Point, c *Client, part, door float32) route.Way {
+	x, end := l.Space.Min.X+part*l.Space.Dx(), leftEdge(c.Box, door)
 	turn := draw.Point{X: start.X, Y: max(start.Y, l.Space.Min.Y+lane-6)}
 	return route.Rounded(start, turn, draw.Point{X: x, Y: turn.Y}, draw.Point{X: x, Y: end.Y}, end)
 }

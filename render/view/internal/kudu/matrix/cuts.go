@@ -22,6 +22,12 @@ func (in Instant) cutOff(server trace.NodeID) bool {
 	return fromMasters || len(servers) > 1 && !slices.ContainsFunc(servers, reaches)
 }
 
+// onlyCutOff reports whether a server runs, and is cut off.
+func (in Instant) onlyCutOff(server trace.NodeID) bool {
+	process, known := in.Process(server)
+	return known && process == trace.Running && in.cutOff(server)
+}
+
 // applyCuts corrects a table's health for the cut links of a simulation, of which a tablet's status knows nothing.
 func (t *table) applyCuts(in Instant) {
 	t.counts.Unavailable, t.counts.UnderReplicated = 0, 0

@@ -37,6 +37,8 @@ func (m *Matrix) Draw(p *paint.Pen, in Instant) {
 	}
 	if below := m.margin(m.below-2, belowHigh); m.merged {
 		p.Write(below, paint.Small(draw.Muted), "tablets")
+	} else if suffers && len(in.Faults) > 0 { // a replica that is cut off runs, but does not count
+		p.Write(below, paint.Small(draw.Muted), "replicas in touch", "in touch", "")
 	} else if suffers {
 		p.Write(below, paint.Small(draw.Muted), "replicas run", "running", "run")
 	}
@@ -124,7 +126,7 @@ func (m *Matrix) drawRow(p *paint.Pen, in Instant, r Row) {
 	process, _ := in.Process(r.Server)
 	if process == trace.Paused {
 		style.Hatch = draw.Fade(draw.Muted, 0.2)
-	} else if away != nil {
+	} else if away != nil && !in.onlyCutOff(r.Server) {
 		style.Fill, style.Dash = draw.Solid(draw.Background), paint.Dashed
 	}
 	p.List.Rect(r.Box, 7, style)

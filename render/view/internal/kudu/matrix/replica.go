@@ -102,6 +102,8 @@ func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, row int, state 
 		state = legend.ReplicaCopying
 	} else if !stored && state == legend.ReplicaStopped {
 		state = legend.ReplicaFailed
+	} else if state == legend.ReplicaStopped && in.onlyCutOff(server) {
+		state = legend.ReplicaFollows
 	}
 	drawReplica(p, state, box, color)
 	if !stored {
