@@ -136,7 +136,7 @@ func (ev lessonEvidence) knowledgeStop(t *trace.Trace) Stop {
 
 func leads(server string) string {
 	if server == "" {
-		return "no leader"
+		return "names no server"
 	}
 	return server + " leads"
 }

@@ -51,7 +51,7 @@ func diagnoses(r *scenes.Run) (fits []string) {
 		for cause, holds := range map[drill.Cause]bool{
 			drill.PausedLeader:  stale && len(senders("Messages from "+id, query.NotSent)) == 2,
 			drill.CutOffLeader:  stale && len(senders("Messages from "+id, query.Failed)) == 2,
-			drill.MissingReport: hangs && allRun && says("The leader's memory", id, "memory: no leader"),
+			drill.MissingReport: hangs && allRun && says("The leader's memory", id, "memory: names no server"),
 		} {
 			if holds {
 				fits = append(fits, fmt.Sprint(cause, " ", id))

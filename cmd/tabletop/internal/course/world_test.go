@@ -31,6 +31,25 @@ func TestAnElectionShowsWhoVotedAndHowManyAreNeeded(t *testing.T) {
 	assert.NotRegexp(t, "vote|needed|No leader", stageWords(afterScript(t, "crash M2"+after)), "the leader has its majority")
 }
 
+func TestEveryElectedMasterHasAMajorityOfBallots(t *testing.T) {
+	elections := 0
+	for _, l := range allLessons(t) {
+		m, tr := l.model(), l.Story.Trace
+		if m.Wall || l.Run.Scene.System != "kudu" || l.Run.Scene.Omitted()&query.OmitCatalog != 0 {
+			continue
+		}
+		for id, e := range tr.Events {
+			if e.Kind == trace.Elected && e.Group == m.Group {
+				seek(m, trace.EventID(id))
+				m.About = new(trace.EventID(id))
+				assert.Regexp(t, `is elected: \d+ votes?, \d+.needed`, stageWords(m), "%s, event %d", l.name(), id)
+				elections++
+			}
+		}
+	}
+	assert.Greater(t, elections, 100)
+}
+
 func TestLogsShowALostMajorityOnlyOnceItIsLost(t *testing.T) {
 	l := recording(t, "../../../../replay/capturetest/_recorded/trials/kudu-operations/master-wiped-kill")
 	m := l.model()

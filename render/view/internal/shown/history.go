@@ -70,7 +70,7 @@ func topicOf(t *trace.Trace, e *trace.Event) (topic Topic, listed bool) {
 	case trace.Request:
 		return RowCalls, e.Peer != 0 && t.Node(e.Node).Kind == trace.Client && t.Node(e.Peer).Kind == trace.TabletServer
 	case trace.Answer:
-		return Elections, e.Term != 0 && t.Node(e.Node).Kind == trace.Master && GrantsPreVote(t, e)
+		return Elections, e.Term != 0 && t.Node(e.Node).Kind == trace.Master && (GrantsPreVote(t, e) || GrantsVote(t, e))
 	case trace.Note:
 		if t.Text(e.Text) == vocab.NewUUIDNote {
 			return Wipes, true
@@ -86,6 +86,12 @@ func GrantsPreVote(t *trace.Trace, e *trace.Event) bool {
 		return vocab.IsPreVoteNote(t.Text(e.Text))
 	}
 	return e.Kind == trace.Answer && vocab.KindOf(t, e) == vocab.PreVote
+}
+
+// GrantsVote reports whether an event says that its node votes for its peer. A node that has voted for the same peer in
+// the term before may have only the answer to show for it.
+func GrantsVote(t *trace.Trace, e *trace.Event) bool {
+	return e.Kind == trace.Vote || e.Kind == trace.Answer && vocab.KindOf(t, e) == vocab.Vote
 }
 
 // UpTo returns a node's events of a topic up to and including an event, the earliest first. They must not be changed.

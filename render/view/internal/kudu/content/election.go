@@ -111,7 +111,7 @@ func isNews(f *shown.Frame, candidate trace.NodeID, ended trace.EventID, e Elect
 	aboutMore := slices.ContainsFunc(f.Focus.Subjects, func(s query.Subject) bool { return s.Kind != query.NodeSubject })
 	isThePoint := !aboutMore && ended > f.Since && about(f, candidate, query.NodeSubject)
 	open := !e.Won && (f.About == trace.NoEvent || !hasLeader(f))
-	recent := !f.OnlySubjects() && f.Now()-f.Trace().TimeOf(ended) < electionShown
+	recent := !f.OnlySubjects() && !(e.Won && aboutMore) && f.Now()-f.Trace().TimeOf(ended) < electionShown
 	if (open || recent) && (f.Focus.Omit&query.OmitVotes == 0 || e.MajorityLost()) {
 		return true
 	}
@@ -196,14 +196,20 @@ func ballotOf(voter *shown.Node, campaign trace.EventID, config vocab.Config) Ba
 	case voter.ID == began.Node:
 		return Granted
 	}
+	grants, refused := shown.GrantsVote, false
+	if began.Kind == trace.PreCampaign {
+		grants = shown.GrantsPreVote
+	}
 	for _, id := range f.History.Between(voter.ID, shown.Elections, campaign, f.State.Event()) {
-		switch e := &t.Events[id]; {
-		case e.Peer != began.Node:
-		case began.Kind == trace.Campaign && e.Kind == trace.Vote, began.Kind == trace.PreCampaign && shown.GrantsPreVote(t, e):
+		e := &t.Events[id]
+		if e.Peer == began.Node && grants(t, e) {
 			return Granted
-		case e.Kind == trace.VoteDenied && (e.Term == began.Term || !f.Logged):
-			return Refused
 		}
+		// A late request for a pre-vote may be refused before the vote is granted.
+		refused = refused || e.Peer == began.Node && e.Kind == trace.VoteDenied && (e.Term == began.Term || !f.Logged)
+	}
+	if refused {
+		return Refused
 	}
 	if !f.Logged || voter.Started && voter.Process != trace.Running {
 		return Silent
