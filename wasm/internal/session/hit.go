@@ -62,21 +62,26 @@ func (d *Display) Lane(x, y float32) (node string, at trace.Time) {
 	return "", at
 }
 
-// Split returns the command for a line drawn across the stage, "" if all servers are on one side of it.
+// Split returns the command for a line drawn across the stage, "" if all servers are on one side of it. Kudu's masters
+// stand in one line, so none could part the middle one from both others. A stroke through a master cuts that one off.
 func (d *Display) Split(from, to draw.Point) string {
 	if d.half.paired {
 		return ""
 	}
 	var left, right []string
+	var masterAtLeft, masterAtRight bool
 	_, layout, scale := d.onStage()
 	for _, p := range layout.Places {
 		switch {
 		case p.Kind == trace.Client:
 		case (to.X-from.X)*(p.At.Y*scale-from.Y) < (to.Y-from.Y)*(p.At.X*scale-d.folded(from.X)):
-			left = append(left, d.run.Trace.Node(p.Node).ID)
+			left, masterAtLeft = append(left, d.run.Trace.Node(p.Node).ID), masterAtLeft || p.Kind == trace.Master
 		default:
-			right = append(right, d.run.Trace.Node(p.Node).ID)
+			right, masterAtRight = append(right, d.run.Trace.Node(p.Node).ID), masterAtRight || p.Kind == trace.Master
 		}
+	}
+	if master := d.masterAt((from.X+to.X)/2, (from.Y+to.Y)/2); master != "" && !(masterAtLeft && masterAtRight) {
+		return "split " + master
 	}
 	if len(right) < len(left) {
 		left = right
@@ -85,4 +90,13 @@ func (d *Display) Split(from, to draw.Point) string {
 		return ""
 	}
 	return "split " + strings.Join(left, " ")
+}
+
+// masterAt returns the id of the master under a point of the stage, "" for none.
+func (d *Display) masterAt(x, y float32) string {
+	hit, t := d.Hit(x, y), d.run.Trace
+	if hit.Node == "" || hit.Peer != "" || t.Node(t.Lookup(hit.Node)).Kind != trace.Master {
+		return ""
+	}
+	return hit.Node
 }

@@ -35,7 +35,7 @@ export function watchDrags({ simulator, toast, actions, aim }, stage, scale) {
     if (simulator.finished) toast.say("This is a recording: its network cannot be cut.", undefined);
     else if (learning() && simulator.query("place").nodes.some((n) => n.id === first && n.kind === "client")) aim(first, last);
     else if (command) actions.command(command);
-    else toast.say("To partition the cluster, drag a line with servers on both sides.", undefined);
+    else toast.say("To partition the cluster, drag a line with servers on both sides, or through one master.", undefined);
   };
   stage.addEventListener("pointerdown", (event) => {
     cancel();

@@ -68,6 +68,9 @@ func (p person) cutOff(id string) {
 	}
 	at := p.place(id)
 	x, y, dx, dy := (2*at[0]+others[0])/3, (2*at[1]+others[1])/3, (others[1]-at[1])/4, (at[0]-others[0])/4
+	if inOneColumn := others[0] == at[0]; inOneColumn { // as in Kudu, where a stroke through a master cuts it off
+		x, y, dx, dy = at[0]+150, at[1], 0, 50
+	}
 	p.stroke([2]float64{x - dx, y - dy}, [2]float64{x, y}, [2]float64{x + dx, y + dy})
 }
 
