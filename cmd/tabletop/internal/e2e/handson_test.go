@@ -90,7 +90,7 @@ func (p person) cutOffB() {
 	if xOfA, _ := p.nodeOnStage("A"); xOfA == x { // the masters stand in a column
 		p.stroke([2]float64{x + 40, y - 40}, [2]float64{x + 40, y}, [2]float64{x + 40, y + 40})
 	} else {
-		p.stroke([2]float64{x - 20, y + 40}, [2]float64{x + 20, y + 40}, [2]float64{x + 60, y + 40})
+		p.stroke([2]float64{x - 40, y + 40}, [2]float64{x + 20, y + 40}, [2]float64{x + 80, y + 40})
 	}
 	p.until(`tabletop.state().caption.includes("B is cut off")`)
 }
