@@ -102,7 +102,7 @@ func TestCaptionsOfTheEchoRaceAreStruckWhereTheyAreFalse(t *testing.T) {
 	s := find(t, "cassandra-17461")
 	for caption, o := range map[string]Options{
 		"Nobody asks node4":        {Settings: set("echo", "ahead")},
-		"the client tries again":   {Variant: "v2-retry", Settings: set("echo", "ahead")},
+		"bob tries again":          {Variant: "v2-retry", Settings: set("echo", "ahead")},
 		"Both inserts are applied": {Variant: "v1", Settings: set("speculative-retry", "99p")},
 	} {
 		stops := run(t, s, o).Stops

@@ -41,6 +41,9 @@ func (r *Run) Decision() (d *Decision, stop int) {
 	return nil, 0
 }
 
+// HasDecision reports whether the lesson has a turning point.
+func (s *Scene) HasDecision() bool { return s.decision != nil }
+
 // decide reads "[order :] TEXT".
 func (p *parser) decide(l line, text string) error {
 	text, race := strings.CutPrefix(text, "order :")
@@ -76,6 +79,9 @@ func (p *parser) way(text string) error {
 		return fmt.Errorf("want the default variant first: %s", p.scene.DefaultVariant)
 	}
 	for _, above := range p.scene.script {
+		if above.race != nil { // it only watches the run
+			continue
+		}
 		if above.in(id) != above.in(p.scene.DefaultVariant) || above.stop == d.stop && !above.in(id) {
 			return fmt.Errorf("line %d is not for both %s and the default variant: want the same script up to here", above.at, id)
 		}

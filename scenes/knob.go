@@ -29,6 +29,8 @@ type Knob struct {
 
 	at   int // line number in the file
 	stop int // line of the stop that shows its effect
+	// since is the mark from which its values count, and sinceText what happens there. Without one, that is where the race begins.
+	since, sinceText string
 }
 
 // RealCount is how many runs of a real cluster went wrong at one value of a knob.
@@ -37,7 +39,7 @@ type RealCount struct {
 	Bad, Runs int
 }
 
-// mostValues keeps the bars of a knob wide enough for a phone.
+// mostValues keeps the values of a knob far enough apart for a finger.
 const mostValues = 16
 
 // Options returns the options of a run at one of the knob's values. They do not depend on what a viewer has set, because the knob's
@@ -53,6 +55,15 @@ func (k *Knob) Value(text string) (string, error) {
 		return k.Values[i], nil
 	}
 	return "", usage("the knob %s has no value %q: want one of %s", k.Key, text, strings.Join(k.Values, ", "))
+}
+
+// Durations returns its values as times.
+func (k *Knob) Durations() []trace.Time {
+	all := make([]trace.Time, len(k.Values))
+	for i, value := range k.Values {
+		all[i], _ = trace.ParseDuration(value) // the parser wrote it
+	}
+	return all
 }
 
 // RealAt returns what a real cluster did at a value, if that was measured.
@@ -141,7 +152,7 @@ func knobValues(words []string) (all []trace.Time, err error) {
 	return all, nil
 }
 
-// belowKnob reads a line "caption", "with", "cost" or "real".
+// belowKnob reads a line "caption", "with", "since", "cost" or "real".
 func (p *parser) belowKnob(key, text string) error {
 	k := p.openKnob
 	if k == nil {
@@ -164,6 +175,11 @@ func (p *parser) belowKnob(key, text string) error {
 		}
 		_, err := p.scene.settings(Variant{}, k.With)
 		return err
+	case "since":
+		k.since, k.sinceText = strings.TrimSpace(before), words
+		if !p.marked(k.since) || words == "" {
+			return errors.New("want MARK : TEXT, with a mark above")
+		}
 	case "cost":
 		if strings.TrimSpace(before) != "failover" || words == "" {
 			return errors.New("want failover : TEXT")
@@ -218,6 +234,15 @@ func (r *Run) KnobStop() int {
 		return n
 	}
 	return 1 + slices.IndexFunc(r.Stops, func(s Stop) bool { return s.Line == r.Scene.Knob.stop })
+}
+
+// KnobRace is Race, with its times counted from where the knob's values count.
+func (r *Run) KnobRace() (Race, bool) {
+	race, found := r.Race()
+	if k := r.Scene.Knob; k != nil && k.since != "" {
+		race.Origin, race.Began = k.sinceText, r.marks[k.since]
+	}
+	return race, found
 }
 
 // KnobFollowsChanges reports whether the knob's runs have one of the changes switched on. A learner meets that first.

@@ -197,6 +197,8 @@ func (p *parser) header(at int, text string) error {
 		p.scene.Remember = append(p.scene.Remember, value)
 	case key == "without":
 		return p.without(at, value)
+	case key == "name":
+		return p.at(line{at: at}, key, p.displayName(value))
 	case key == "happened":
 		p.scene.Happened = append(p.scene.Happened, value)
 	case key == "kind" && value == Recorded:

@@ -2,68 +2,217 @@ package scenes
 
 import (
 	"errors"
+	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 )
+
+// Race is the two racers of a run, and what came of their order.
+type Race struct {
+	Origin   string // what happened when it began, empty if the scene does not say
+	Began    trace.Time
+	Racers   [2]Racer
+	Outcomes []RaceOutcome // in order; there are several if a request is repeated
+}
 
 // Racer is one of the two things whose order decides how a run ends. It can go wrong if the first one wins.
 type Racer struct {
 	Text  string
 	Event trace.EventID // by which it had happened, NoEvent if it never does
+	At    trace.Time
 }
 
-// watchedRacer is a Racer in a run under way.
-type watchedRacer struct {
-	Racer
-	conditions []condition
-	from       trace.EventID // the last event before its line
+// RaceOutcome is something that came of a race.
+type RaceOutcome struct {
+	Text  string
+	Bad   bool
+	Event trace.EventID
 }
 
-// racer reads "CONDITION : TEXT".
-func (p *parser) racer(text string) (*expect, error) {
-	above := 0
-	for _, l := range p.scene.script {
-		if l.racer != nil && p.sees(l) {
-			above++
+// Race returns that of the run, and false if its scene names no two racers.
+func (r *Run) Race() (Race, bool) {
+	if len(r.Racers) != 2 {
+		return Race{}, false
+	}
+	race := r.race
+	race.Racers = [2]Racer(r.Racers)
+	return race, true
+}
+
+// Winner returns the index of the racer that happened first, and false if neither happened.
+func (r Race) Winner() (int, bool) {
+	risky, safe := r.Racers[0], r.Racers[1]
+	switch {
+	case safe.Event == trace.NoEvent:
+		return 0, risky.Event != trace.NoEvent
+	case risky.Event == trace.NoEvent, safe.At < risky.At, safe.At == risky.At && safe.Event < risky.Event:
+		return 1, true
+	}
+	return 0, true
+}
+
+// Length returns the time from the beginning to the last racer that happened.
+func (r Race) Length() (length trace.Time) {
+	for _, racer := range r.Racers {
+		if racer.Event != trace.NoEvent {
+			length = max(length, racer.At-r.Began)
 		}
 	}
-	if above >= 2 {
+	return length
+}
+
+// Decided returns the event by which the racers and the first outcome have happened, as far as they do.
+func (r Race) Decided() trace.EventID {
+	last := max(r.Racers[0].Event, r.Racers[1].Event)
+	if len(r.Outcomes) > 0 {
+		last = max(last, r.Outcomes[0].Event)
+	}
+	return last
+}
+
+// raceLine is a line "race", "racer" or "outcome".
+type raceLine struct {
+	expect
+	kind    raceLineKind
+	leaseOf string // the node whose lease ends, in place of conditions
+}
+
+type raceLineKind uint8
+
+const (
+	originLine raceLineKind = iota
+	racerLine
+	goodOutcomeLine
+	badOutcomeLine
+)
+
+// raceLine reads what follows one of the three words.
+func (p *parser) raceLine(key, text string) (l *raceLine, err error) {
+	switch key {
+	case "race":
+		l, err = p.origin(text)
+	case "racer":
+		l, err = p.racer(text)
+	default:
+		l, err = p.raceOutcome(text)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return l, p.placeholders(l.text)
+}
+
+func (p *parser) racersAbove() (count int) {
+	for _, l := range p.scene.script {
+		if l.race != nil && l.race.kind == racerLine && p.sees(l) {
+			count++
+		}
+	}
+	return count
+}
+
+// origin reads "TEXT".
+func (p *parser) origin(text string) (*raceLine, error) {
+	if text == "" || p.racersAbove() > 0 {
+		return nil, errors.New("race: want TEXT, which says what has just happened, above the two lines racer")
+	}
+	return &raceLine{expect: expect{text: text}, kind: originLine}, nil
+}
+
+// racer reads "CONDITION : TEXT" or "lease-ends NODE : TEXT".
+func (p *parser) racer(text string) (*raceLine, error) {
+	if p.racersAbove() >= 2 {
 		return nil, errors.New("racer: there are two above: want no more in a variant")
+	}
+	before, words := claim(text)
+	if node, ofLease := strings.CutPrefix(before, "lease-ends "); ofLease && words != "" {
+		node = strings.TrimSpace(node)
+		return &raceLine{expect: expect{text: words}, kind: racerLine, leaseOf: node}, p.known(node)
 	}
 	racer, err := p.expect("racer", text)
 	if err != nil {
 		return nil, err
 	}
-	return racer, p.placeholders(racer.text)
+	return &raceLine{expect: *racer, kind: racerLine}, nil
 }
 
-func (r *runner) startRacer(racer *expect) {
+// raceOutcome reads "good|bad CONDITION : TEXT".
+func (p *parser) raceOutcome(text string) (*raceLine, error) {
+	tone, rest, _ := strings.Cut(text, " ")
+	kind, known := map[string]raceLineKind{"good": goodOutcomeLine, "bad": badOutcomeLine}[tone]
+	if !known {
+		return nil, errors.New("outcome: want good or bad, then CONDITION : TEXT")
+	}
+	outcome, err := p.expect("outcome", strings.TrimSpace(rest))
+	if err != nil {
+		return nil, err
+	}
+	return &raceLine{expect: *outcome, kind: kind}, nil
+}
+
+// watchedLine is a raceLine in a run under way.
+type watchedLine struct {
+	*raceLine
+	from  trace.EventID // the last event before it
+	began trace.Time
+	met   trace.EventID // NoEvent until then
+	lease trace.NodeID
+}
+
+func (w watchedLine) isOutcome() bool { return w.kind == goodOutcomeLine || w.kind == badOutcomeLine }
+
+func (r *runner) startWatching(l *raceLine) {
 	if r.hunted {
 		return
 	}
-	r.racers = append(r.racers, watchedRacer{
-		Racer:      Racer{Text: racer.text, Event: trace.NoEvent},
-		conditions: racer.conditions,
-		from:       trace.EventID(r.cluster.Record().Len() - 1),
-	})
+	last := trace.EventID(r.cluster.Record().Len() - 1)
+	watched := watchedLine{raceLine: l, from: last, began: r.cluster.Now(), met: trace.NoEvent}
+	if l.leaseOf != "" {
+		watched.lease, _ = r.resolve(l.leaseOf) // 0 if nobody has the role, and then no lease ends
+	}
+	r.race = append(r.race, watched)
 }
 
-// watchRacers notes those that have happened in the last step.
-func (r *runner) watchRacers() {
-	for i := range r.racers {
-		racer := &r.racers[i]
-		if racer.Event == trace.NoEvent && r.judgeAll(racer.conditions) == met {
-			racer.Event = trace.EventID(r.cluster.Record().Len() - 1)
+// watchRace notes what has happened in the last step.
+func (r *runner) watchRace() {
+	for i := range r.race {
+		l := &r.race[i]
+		if l.met == trace.NoEvent && l.conditions != nil && r.judgeAll(l.conditions) == met {
+			l.met = trace.EventID(r.cluster.Record().Len() - 1)
 		}
 	}
 }
 
-// racers fills their texts in as things stood when the race began.
-func (r filler) racers(t *trace.Trace, watched []watchedRacer) (all []Racer) {
-	for _, racer := range watched {
-		cursor := t.Cursor()
-		cursor.Seek(racer.from)
-		all = append(all, Racer{Text: r.filled(cursor, racer.Text), Event: racer.Event})
+// closeOutcomes is called before a command. Once the race has an outcome, what later commands bring is not its doing.
+func (r *runner) closeOutcomes() {
+	hasHappened := func(l watchedLine) bool { return l.isOutcome() && l.met != trace.NoEvent }
+	if slices.ContainsFunc(r.race, hasHappened) {
+		r.race = slices.DeleteFunc(r.race, func(l watchedLine) bool { return l.isOutcome() && !hasHappened(l) })
 	}
-	return all
+}
+
+// fillRace gives a run its race, with the texts filled in as things stood when that began.
+func (r filler) fillRace(run *Run, watched []watchedLine) {
+	if len(watched) == 0 {
+		return
+	}
+	t, cursor := run.Trace, run.Trace.Cursor()
+	run.race.Began = watched[0].began
+	for _, l := range watched {
+		cursor.Seek(l.from)
+		text := r.filled(cursor, l.text)
+		switch {
+		case l.kind == originLine:
+			run.race.Origin, run.race.Began = text, l.began
+		case l.kind == racerLine && l.leaseOf != "":
+			event, at := leaseEnd(cursor, l.lease, r.group, l.began)
+			run.Racers = append(run.Racers, Racer{Text: text, Event: event, At: at})
+		case l.kind == racerLine:
+			run.Racers = append(run.Racers, Racer{Text: text, Event: l.met, At: max(l.began, t.TimeOf(l.met))})
+		case l.met != trace.NoEvent:
+			run.race.Outcomes = append(run.race.Outcomes, RaceOutcome{Text: text, Bad: l.kind == badOutcomeLine, Event: l.met})
+		}
+	}
+	slices.SortStableFunc(run.race.Outcomes, func(a, b RaceOutcome) int { return int(a.Event - b.Event) })
 }

@@ -52,6 +52,8 @@ type Run struct {
 	names    map[string]trace.NodeID // as the script left them
 	marks    map[string]trace.Time
 	passages []passage
+
+	race Race // without its racers
 }
 
 // Action is a command at its exact place in a run.
@@ -202,7 +204,7 @@ type runner struct {
 	passed       map[string]PassedMark
 	names        map[string]trace.NodeID // given by let
 	roles        Roles
-	racers       []watchedRacer
+	race         []watchedLine
 	stops        []Stop
 	aims         [][]aim // of each stop
 	expectations []Expectation
@@ -287,6 +289,7 @@ func (r *runner) line(l line) error {
 		if err := r.act(); err != nil {
 			return err
 		}
+		r.closeOutcomes()
 		r.asked, r.eventually = r.cluster.Record().Len(), l.command.Verb == "open-table-eventually"
 		turn := r.turn(l)
 		if err := r.do(r.bound(*l.command)); err == nil && turn != nil {
@@ -312,8 +315,8 @@ func (r *runner) line(l line) error {
 		return r.reach(*l.until)
 	case l.let != nil:
 		r.giveRole(l.let)
-	case l.racer != nil:
-		r.startRacer(l.racer)
+	case l.race != nil:
+		r.startWatching(l.race)
 	case l.mark != "":
 		r.mark(l.mark)
 	case l.expect != nil:
@@ -360,7 +363,7 @@ func (r *runner) reach(p engine.Position) error {
 	err := r.until(p.At-1, func() bool { return false })
 	for err == nil && r.cluster.StepTowards(p) {
 		r.quiz.watch(r)
-		r.watchRacers()
+		r.watchRace()
 	}
 	return err
 }
@@ -437,7 +440,7 @@ func (r *runner) until(limit trace.Time, done func() bool) error {
 	for {
 		asked := b.Len()
 		r.quiz.watch(r)
-		r.watchRacers()
+		r.watchRace()
 		if done() {
 			return nil
 		}
@@ -532,7 +535,8 @@ func (r *runner) finish(seed uint64) *Run {
 	run := &Run{Scene: r.scene, Variant: r.variant, Seed: seed, Settings: r.settings, Trace: t, Stops: r.stops,
 		Expectations: r.expectations, Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings),
 		Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: trace.Hash(t)}
-	run.Roles, run.Racers = r.roles, texts.racers(t, r.racers)
+	run.Roles = r.roles
+	texts.fillRace(run, r.race)
 	run.noteMoves()
 	run.Bad = r.wentWrong(run.Outcome)
 	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)

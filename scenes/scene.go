@@ -56,6 +56,7 @@ type Scene struct {
 	decision       *decision
 	unlisted       []Variant
 	omit           query.Omitted
+	names          *query.Names
 	custom         *engine.System // given to ParseWith
 }
 

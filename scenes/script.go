@@ -22,7 +22,7 @@ type line struct {
 	mark     string
 	let      *let
 	expect   *expect
-	racer    *expect
+	race     *raceLine
 	count    *expect // hunts count the runs in which it holds
 	bad      bool    // and calls those runs bad
 	stop     *stop
@@ -88,7 +88,7 @@ type prose struct {
 const (
 	belowStop   = "caption note watch show point dim ask option because reason instead skip decide way"
 	scriptWords = belowStop + " wait until mark let stop expect count bad end your-turn may-time-out knob with real cost " +
-		"racer never for " +
+		"race racer lease-ends outcome good never for " +
 		"and not within since after to from by or of otherwise only lanes inbox " + otherFollower
 )
 
@@ -112,7 +112,7 @@ func (p *parser) script(at int, text string) error {
 		rest = strings.TrimSpace(rest)
 	}
 	p.present = l.variants
-	if key == "with" || key == "real" || key == "cost" && p.openKnob != nil || key == "caption" && p.openKnob != nil {
+	if key == "with" || key == "real" || p.openKnob != nil && (key == "cost" || key == "caption" || key == "since") {
 		return p.at(l, key, p.belowKnob(key, rest))
 	}
 	p.openKnob = nil
@@ -141,7 +141,7 @@ func (p *parser) script(at int, text string) error {
 // isOlderVerb reports whether a system has a verb with the name of one of the script's newer words. Its scenes are older
 // than those, and mean the verb.
 func (p *parser) isOlderVerb(word string) bool {
-	isNewer := word == "skip" || word == "decide" || word == "way"
+	isNewer := slices.Contains([]string{"skip", "decide", "way", "race", "outcome"}, word)
 	return isNewer && p.scene.custom != nil && p.cluster.HasVerb(word)
 }
 
@@ -208,6 +208,9 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 			return fmt.Errorf("a recorded scene commands nothing: want stop, mark, let or expect")
 		}
 	}
+	if p.isOlderVerb(key) {
+		return p.command(l, key, rest)
+	}
 	switch key {
 	case "wait":
 		if conditions, ok := strings.CutPrefix(rest, "for "); ok {
@@ -227,8 +230,8 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 		l.let, err = p.let(rest)
 	case "expect":
 		l.expect, err = p.expect(key, rest)
-	case "racer":
-		l.racer, err = p.racer(rest)
+	case "race", "racer", "outcome":
+		l.race, err = p.raceLine(key, rest)
 	case "count", "bad":
 		l.bad = key == "bad"
 		l.count, err = p.expect(key, rest)
@@ -243,13 +246,18 @@ func (p *parser) action(l *line, key, rest string) (err error) {
 		p.last, p.lasts = l.stop, l.variants
 		err = p.awaited(l.stop, rest)
 	default:
-		var c engine.Command
-		if c, err = engine.ParseCommand(strings.TrimSpace(key + " " + rest)); err == nil {
-			err = p.cluster.Validate(p.bound(c))
-		}
-		l.command = &c
+		err = p.command(l, key, rest)
 	}
 	return err
+}
+
+func (p *parser) command(l *line, verb, rest string) error {
+	c, err := engine.ParseCommand(strings.TrimSpace(verb + " " + rest))
+	l.command = &c
+	if err != nil {
+		return err
+	}
+	return p.cluster.Validate(p.bound(c))
 }
 
 // awaited reads "CONDITION [within DURATION]".

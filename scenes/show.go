@@ -31,13 +31,14 @@ type shown struct {
 	subjectCount int
 	dim, inbox   bool
 	omit         query.Omitted
+	names        *query.Names
 	drawn, moved trace.EventID // the event whose picture it has, and how far behind that it stands
 }
 
 // Focus returns what the stage shows large at the stop. Its first node is Node.
 func (s Stop) Focus() query.Focus {
 	return query.Focus{Diagram: s.shown.diagram, Tablet: s.shown.tablet, Nodes: s.shown.nodes[:s.shown.count], ValuesStyle: s.shown.style,
-		Subjects: s.shown.subjects[:s.shown.subjectCount], Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit, Moved: s.shown.moved}
+		Subjects: s.shown.subjects[:s.shown.subjectCount], Dim: s.shown.dim, Inbox: s.shown.inbox, Omit: s.shown.omit, Names: s.shown.names, Moved: s.shown.moved}
 }
 
 // Lanes reports whether time is the stop's point, so that even the Learn layout shows the lanes.
@@ -51,7 +52,7 @@ func (r *Run) noteMoves() {
 }
 
 func (s *Stop) look(f query.Focus, lanes bool) {
-	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, drawn: s.Event, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit}
+	s.shown = shown{diagram: f.Diagram, tablet: f.Tablet, style: f.ValuesStyle, drawn: s.Event, lanes: lanes, dim: f.Dim, inbox: f.Inbox, omit: f.Omit, names: f.Names}
 	s.shown.count = copy(s.shown.nodes[:], f.Nodes)
 	s.Node = s.shown.nodes[0]
 }
@@ -110,7 +111,7 @@ func (s *Scene) focus(at *stop, variant string, resolve func(string) (trace.Node
 			f.Inbox = show.inbox
 		}
 	}
-	f.Omit = s.omit
+	f.Omit, f.Names = s.omit, s.names
 	f.Dim = slices.ContainsFunc(at.dims, func(variants []string) bool { return (line{variants: variants}).in(variant) })
 	if len(f.Nodes) > 0 {
 		return f, lanes

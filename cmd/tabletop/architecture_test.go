@@ -76,8 +76,8 @@ func table() map[string]row {
 		"scenes": {9, []string{txtar}}, "engine/protocol": {9, nil},
 		"incident/internal/etcdconf": {9, nil},
 		"incident":                   {10, nil}, "wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
-		"wasm/internal/inbox": {10, nil},
-		"wasm/internal/menu":  {11, nil}, "wasm/internal/inspect": {11, nil}, "wasm/internal/session": {12, nil},
+		"wasm/internal/inbox": {10, nil}, "wasm/internal/strip": {11, nil},
+		"wasm/internal/menu": {11, nil}, "wasm/internal/inspect": {11, nil}, "wasm/internal/session": {12, nil},
 		"wasm/internal/screen": {0, nil}, "wasm/internal/address": {11, nil}, "wasm/internal/seeds": {11, nil},
 		"wasm/internal/course": {13, nil}, "wasm/internal/navigator": {14, nil},
 		"wasm": {15, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
@@ -114,7 +114,7 @@ func viewSteps() (all []string) {
 		shown    = "shown kudu/content "
 		placed   = "route plan kudu/matrix kudu/layout "
 		worded   = "machine narrate spoken diagram "
-		painting = "board silhouette remark subject panel facts payload finding traffic pointer group kudu lanes"
+		painting = "board silhouette remark subject panel facts payload finding traffic pointer group coordinator kudu lanes"
 	)
 	for name := range strings.FieldsSeq(tools + shown + placed + worded + painting) {
 		all = append(all, "render/view/internal/"+name)

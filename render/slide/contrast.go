@@ -1,10 +1,10 @@
 package slide
 
 import (
-	"strconv"
 	"strings"
 
 	"tabletop/assets"
+	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/view"
 )
@@ -30,9 +30,13 @@ type Words struct{ Sentence, Note, Source string }
 type Curve struct {
 	Still
 	Words
-	Heading, Label string // of the bars, and of their values
+	Heading, Label string // of the curve, and of its values
 	Bars           []Bar
-	Chosen         int // the bar of the run
+	Chosen         int  // the value of the run
+	Race           Race // of the run
+	// CostName says what each value costs, where that is a second curve.
+	CostName string
+	Costs    []trace.Time
 }
 
 // Bar is the runs at one value. RealRuns is 0 where no real cluster was measured.
@@ -53,6 +57,7 @@ type Side struct {
 	Title, Heading string
 	Bad            []bool // of each seed
 	Costs          []Cost
+	Race           Race // takes the place of the seeds
 }
 
 // Cost is a figure, and which part it is of the highest one in the same unit.
@@ -87,33 +92,6 @@ func (w Words) write(l *draw.List, c *Camera) *draw.List {
 	return &c.list
 }
 
-// Frame draws the curve.
-func (c *Curve) Frame() *draw.List {
-	const top, base, left = 420, 566, 40
-	const high = base - top - 50
-	l := &draw.List{}
-	camera := c.stage(l, draw.Box(0, 0, ContrastWidth, top))
-	l.Text(draw.Point{X: left, Y: top + 18}, c.Heading, style(draw.SansSemi, contrastLabel, draw.Text, draw.Left))
-	l.Text(draw.Point{X: ContrastWidth - left, Y: top + 18}, c.Label+" "+c.Bars[c.Chosen].Value, style(draw.SansMedium, contrastLabel, draw.Text, draw.Right))
-	pitch := float32(ContrastWidth-2*left) / float32(len(c.Bars))
-	for i, bar := range c.Bars {
-		x, height := left+(float32(i)+0.5)*pitch, max(2, high*float32(bar.Bad)/float32(max(1, bar.Runs)))
-		fill, text := draw.Fade(draw.AlarmGlyph, 0.5), style(draw.SansMedium, contrastLabel, draw.Muted, draw.Center)
-		if i == c.Chosen {
-			fill, text = draw.Solid(draw.AlarmGlyph), style(draw.SansBold, contrastLabel, draw.Text, draw.Center)
-		}
-		l.Rect(draw.Box(x-0.3*pitch, base-height, 0.6*pitch, height), 2, draw.Style{Fill: fill})
-		l.Text(draw.Point{X: x, Y: base - height - 6}, strconv.Itoa(bar.Bad), text)
-		l.Text(draw.Point{X: x, Y: base + 22}, bar.Value, text)
-		if bar.RealRuns > 0 {
-			at := draw.Point{X: x + 0.3*pitch, Y: base - high*float32(bar.RealBad)/float32(bar.RealRuns)}
-			l.Polygon(draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Text), Width: 2}, at.Add(0, -7), at.Add(7, 0), at.Add(0, 7), at.Add(-7, 0))
-			l.Text(at.Add(11, 5), "real", style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))
-		}
-	}
-	return c.write(l, camera)
-}
-
 // Frame draws the pair.
 func (p *Pair) Frame() *draw.List {
 	const half, top, bottom, margin = ContrastWidth / 2, 40, 464, 24
@@ -129,9 +107,14 @@ func (p *Pair) Frame() *draw.List {
 	return p.write(l, camera)
 }
 
-// figures draws a dot for each seed, a cross if it is bad, and a bar for each cost.
+// figures draws the race, or else a dot for each seed and a cross if it is bad, and a bar for each cost.
 func (s Side) figures(l *draw.List, box draw.Rect) {
 	const columns, row, labelWidth, figureWidth = 50, 11, 300, 110
+	costs := box.Min.Add(0, 100)
+	if len(s.Race.Racers) > 0 {
+		box.Min.Y, s.Bad = s.Race.draw(l, box), nil
+		costs.Y = box.Min.Y + 42
+	}
 	l.Text(box.Min.Add(0, 20), fitted(s.Heading, draw.SansBold, contrastLabel, box.Dx()), style(draw.SansBold, contrastLabel, draw.Text, draw.Left))
 	for i, bad := range s.Bad {
 		at := box.Min.Add((float32(i%columns)+0.5)*box.Dx()/columns, 36+float32(i/columns)*row)
@@ -144,7 +127,7 @@ func (s Side) figures(l *draw.List, box draw.Rect) {
 		l.Polyline(cross, at.Add(-4, 4), at.Add(4, -4))
 	}
 	for i, cost := range s.Costs {
-		at, width := box.Min.Add(0, 100+float32(i)*24), max(2, cost.Part*(box.Dx()-labelWidth-figureWidth))
+		at, width := costs.Add(0, float32(i)*24), max(2, cost.Part*(box.Dx()-labelWidth-figureWidth))
 		l.Text(at, fitted(cost.Label, draw.SansMedium, contrastLabel, labelWidth-6), style(draw.SansMedium, contrastLabel, draw.Muted, draw.Left))
 		l.Rect(draw.Box(at.X+labelWidth, at.Y-11, width, 12), 2, draw.Style{Fill: draw.Solid(draw.Muted)})
 		l.Text(at.Add(labelWidth+width+8, 0), cost.Figure, style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))

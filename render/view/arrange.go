@@ -65,6 +65,8 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 		servers, tablets := m.serversAndTablets(cluster)
 		least := kudulayout.Least(stage, members, servers, tablets)
 		scale = scaleFor(stage, least.X, least.Y)
+	case m.showsCoordinator() && stage.X < plan.Width && stage.X > stage.Y:
+		scale = scaleFor(stage, plan.CoordinatorWidth, plan.CoordinatorHeight)
 	case members > roomyMembers:
 		scale = min(scale, scaleFor(stage, plan.NarrowWidth, plan.TallHeight))
 	}
@@ -75,7 +77,7 @@ func (m *Model) LearnScale(stage draw.Point) float32 {
 // without one, and for what only the whole picture can draw.
 func (m *Model) BriefLayout(stage draw.Point) (l Layout, scale float32, ok bool) {
 	ofTablets := m.Focus.Diagram == query.TabletsDiagram || m.Focus.Tablet != "" && !m.State().HasRing()
-	if m.Brief == nil || ofTablets || m.isKudu(m.cluster()) {
+	if m.Brief == nil || ofTablets || m.showsCoordinator() || m.isKudu(m.cluster()) {
 		return l, 0, false
 	}
 	scale = m.forRoom(scaleFor(stage, plan.BriefWidth, plan.BriefHeight), stage, plan.BriefLeastWidth)
@@ -107,6 +109,9 @@ func (m *Model) planRequest(r plan.Request, c choices) plan.Request {
 	r.Brief = c.brief
 	switch {
 	case m.showsFinding():
+	case m.showsCoordinator() && !c.unfocused:
+		isCoordinator := func(n trace.NodeID) bool { return n == f.Nodes[0] }
+		r.Kind, r.Members = plan.Coordinator, slices.Insert(slices.DeleteFunc(r.Members, isCoordinator), 0, f.Nodes[0])
 	case state.HasRing():
 		r.Kind, r.Members = plan.Ring, m.inRingOrder(r.Members)
 		r.WithoutCuts = c.brief && !m.Brief.aboutLink()
@@ -119,6 +124,16 @@ func (m *Model) planRequest(r plan.Request, c choices) plan.Request {
 		r.Kind, r.TallState = plan.Rows, f.Inbox || m.lens()
 	}
 	return r
+}
+
+// showsCoordinator reports whether the focus asks for that picture, and the cluster fits it. Else its ring is drawn.
+func (m *Model) showsCoordinator() bool {
+	f := m.focus()
+	if f.Diagram != query.CoordinatorDiagram || len(f.Nodes) == 0 || m.showsFinding() || !m.State().HasRing() {
+		return false
+	}
+	members := m.nodesOf(m.cluster(), trace.Member)
+	return slices.Contains(members, f.Nodes[0]) && len(members) > 1 && len(members) <= 1+plan.MostBesideCoordinator
 }
 
 func (m *Model) inRingOrder(members []trace.NodeID) (ordered []trace.NodeID) {

@@ -5,6 +5,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/coordinator"
 	"tabletop/render/view/internal/group"
 	"tabletop/render/view/internal/kudu"
 	"tabletop/render/view/internal/kudu/content"
@@ -60,7 +61,7 @@ func (m *Model) place(layout Layout) {
 	if layout.kudu != nil {
 		k.routes.Place(&k.frame, kudulayout.Ways{Layout: layout.kudu, Frame: &k.frame, Matrix: m.matrixOf(layout)})
 	} else {
-		k.routes.Place(&k.frame, layout.group.Ways(&k.frame))
+		k.routes.Place(&k.frame, layout.group.Ways())
 	}
 }
 
@@ -78,13 +79,18 @@ func (m *Model) paint(l *draw.List, layout Layout) {
 		k.marks = pointer.Point(f, &k.board, picture, m.Targets, m.Pointed)
 	}
 	m.writeFootnote(layout)
-	if layout.kudu != nil {
+	switch {
+	case layout.kudu != nil:
 		picture := &kudu.Picture{Frame: f, World: &k.world, Layout: layout.kudu, Routes: &k.routes, Board: &k.board, CutOff: cutOff}
 		picture.Matrix, picture.Instant = m.matrixOf(layout), m.matrixInstant(layout)
 		picture.Instant.Versions = k.world.Versions
 		picture.Paint()
 		point(picture)
-	} else {
+	case layout.group.Kind == plan.Coordinator:
+		picture := &coordinator.Picture{Frame: f, Plan: layout.group, Routes: &k.routes, Board: &k.board}
+		picture.Paint()
+		point(picture)
+	default:
 		picture := &group.Picture{Frame: f, Plan: layout.group, Routes: &k.routes, Board: &k.board, CutOff: cutOff}
 		if layout.brief {
 			picture.Compared = m.Brief.subjects

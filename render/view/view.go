@@ -6,7 +6,7 @@
 //	               for every system   a raft group or a ring   Kudu
 //	what is shown  shown                                       kudu/content
 //	where it goes  route              plan                     kudu/layout
-//	its painting   traffic, pointer   group                    kudu
+//	its painting   traffic, pointer   group, coordinator       kudu
 //
 // It never changes a trace, keeps no state between frames, reads no clock and knows no renderer: equal arguments give
 // equal lists.

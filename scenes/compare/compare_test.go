@@ -192,7 +192,7 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 		{"kudu-3266", "no-prevote", 5, 8, "all the same"},
 		{"kudu-1353", "full-report", 8, 8, "full reports tell M1"},
 		{"kudu-1353", "hard-state", 9, 9, "on its disk"},
-		{"cassandra-17461", "v2-wait", 7, 7, "waits for the echo"},
+		{"cassandra-17461", "v2-wait", 7, 9, "waits for the echo"},
 		{"etcd-slow-disk", "long-timeout", 5, 5, "outlasts the stall"},
 		{"recover-dead-master", "copy", 5, 6, "begins too late"},
 		{"raft-partition", "check-quorum", 6, 6, "steps down while it is still cut off"},

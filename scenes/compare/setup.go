@@ -100,7 +100,7 @@ func KnobFocus(run *scenes.Run) []query.Focus {
 	own := Side{Run: run, Stop: run.KnobStop()}.Focus()
 	all := []query.Focus{own}
 	for _, o := range trace.Operations(run.Trace) {
-		if own.Diagram != query.RingDiagram { // whose clients take the room of the race
+		if own.Diagram != query.RingDiagram { // which has little room for clients
 			all = append(all, query.Focus{Nodes: []trace.NodeID{o.Client}})
 		}
 	}

@@ -18,7 +18,6 @@ import { IncidentScreen } from "./incident/screen.js";
 import { LearnBar } from "./learn/bar.js";
 import { HandsOn } from "./learn/handson.js";
 import { DecisionPanel } from "./learn/decision.js";
-import { InboxPanel } from "./learn/inbox.js";
 import { ProgressBar } from "./learn/progressbar.js";
 import { LearnText } from "./learn/text.js";
 import { LessonPane } from "./lesson/lessonpane.js";
@@ -36,6 +35,7 @@ import { scriptedIntent } from "./open/scripted.js";
 import { handToDeck } from "./present/deck.js";
 import { LastStop } from "./present/laststop.js";
 import { Presenter } from "./present/presenter.js";
+import { RaceStrip } from "./race/strip.js";
 import { Rehearsal } from "./rehearse/rehearsal.js";
 import { Sweep } from "./rehearse/sweep.js";
 import { Archive } from "./runtime/archive.js";
@@ -59,7 +59,6 @@ import { Tape } from "./transport/tape.js";
 import { Transport } from "./transport/transport.js";
 import { Counter } from "./trial/counter.js";
 import { CurePanel } from "./trial/cure.js";
-import { KnobPanel } from "./trial/knob.js";
 
 // createApp builds the page and returns what boot.js needs of it. Extra are the scene files that the server was given.
 export function createApp(go, front, extra) {
@@ -92,8 +91,7 @@ export function createApp(go, front, extra) {
     onKey: (event) => keys.key(event), command: (line) => actions.command(line), hit: (point) => stage.hit(point) });
   const share = new Share({ simulator, archive, toast, menu, presenter, saveRehearsal: () => rehearsal.save() });
   const diagram = new Diagram({ simulator, act, menu });
-  const inbox = new InboxPanel({ act, command: (line) => actions.command(line) });
-  const actions = new Actions({ simulator, act, toast, menu, diagram, share, inspect, inbox });
+  const actions = new Actions({ simulator, act, toast, menu, diagram, share, inspect });
   const inspector = new Inspector({ simulator, act, tabs, actions });
   const rehearsal = new Rehearsal({ simulator, act, refresh, archive, addressBar, toast, share, attempt: (work) => loader.attempt(work), openSweep: () => sweep.open() });
   const sweep = new Sweep({ simulator, act, addressBar, toast, rehearsal });
@@ -124,7 +122,7 @@ export function createApp(go, front, extra) {
   lessonPane.quiz.onAnswer = (state, lesson, stop, guess) => front.results.guessed(state, lesson, stop, guess);
   const classroom = new Classroom({ simulator, front, share });
   const services = { simulator, act, front, finds, rehearsal };
-  const text = new LearnText({ services, inbox, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
+  const text = new LearnText({ services, lines, quiz: lessonPane.quiz, glossary: lessonPane.glossary });
   const handsOn = new HandsOn({ simulator, act, refresh, toast, actions, share, text, inspect, openScene, search });
   const bar = new LearnBar({ simulator, act, menu, tabs, share });
   const census = new Census({ simulator });
@@ -140,7 +138,7 @@ export function createApp(go, front, extra) {
     new Onward(services),
     new DrillChecks({ act }),
     new Transport({ act }),
-    new DecisionPanel({ act }), new KnobPanel({ act }), new CurePanel({ act }), inbox,
+    new DecisionPanel({ act }), new RaceStrip({ act, command: (line) => actions.command(line) }), new CurePanel({ act }),
     stage, lessonPane,
     new CaptionAndPicture({ writers: [new Caption(), text], frames }),
     handsOn, new Card(services), new ProgressBar({ act }),

@@ -120,6 +120,7 @@ export interface Changes {
   offered: Change[];
   worse: Change[];
   conditions: string;
+  otherwise: Share | null;
 }
 
 export interface Choice {
@@ -329,6 +330,10 @@ export interface Guide {
   overdue: boolean;
 }
 
+export interface Handle {
+  first: number | null;
+}
+
 export interface HuntReport {
   scene: string;
   variant: string;
@@ -352,20 +357,6 @@ export interface HuntReport {
   wall_us: number;
   measures: MeasuresReport;
   durations?: Record<string, Distribution | null>;
-}
-
-export interface Inbox {
-  node: string;
-  rows: InboxRow[];
-  blocks: boolean;
-  ask: string;
-}
-
-export interface InboxRow {
-  sender: string;
-  text: string;
-  detail: string;
-  request: boolean;
 }
 
 export interface Inspection {
@@ -435,6 +426,9 @@ export interface Knob {
   caption: string;
   conditions: string;
   bad_name: string;
+  real_name?: string;
+  with?: string;
+  other_roles?: string;
   cost_name?: string;
   of: number;
   sentence: string;
@@ -446,6 +440,15 @@ export interface Knob {
 export interface Knot {
   at_us: number;
   x: number;
+}
+
+export interface Lane {
+  text: string;
+  place: number;
+  when: string;
+  happened: boolean;
+  first: boolean;
+  beyond: boolean;
 }
 
 export interface Lanes {
@@ -650,6 +653,11 @@ export interface OptionReport {
   right: boolean;
 }
 
+export interface Outcome {
+  text: string;
+  bad: boolean;
+}
+
 export interface Pair {
   original: Side;
   changed: Side;
@@ -659,6 +667,8 @@ export interface Pair {
   price: string;
   assumes: string;
   conditions: string;
+  arranged: string;
+  other_roles: string;
   shown: string;
   chosen: boolean;
   of: number;
@@ -694,17 +704,14 @@ export interface QuestionReport {
 }
 
 export interface Race {
-  title: string;
-  racers: Racer[];
+  question: string;
+  origin: string;
+  lanes: Lane[];
+  outcomes: Outcome[];
   sentence: string;
-  other: string;
-}
-
-export interface Racer {
-  text: string;
-  when: string;
-  happened: boolean;
-  risky: boolean;
+  handle: Handle | null;
+  values: number[];
+  ask: string;
 }
 
 export interface Rebuilt {
@@ -823,6 +830,8 @@ export interface Side {
   share: string;
   bad: boolean[];
   costs: Spent[];
+  race: Race | null;
+  otherwise: Share | null;
 }
 
 export interface Spent {
@@ -976,8 +985,8 @@ export interface Variant {
 }
 
 export interface View {
-  inbox: Inbox | null;
   race: Race | null;
+  has_race: boolean;
   learn: boolean;
   switchable: boolean;
   step: boolean;

@@ -85,3 +85,13 @@ func (s State) readsBallot(id trace.EventID) bool {
 	sent := &events[events[id].Cause]
 	return sent.Term != 0 && sent.Kind != trace.Request
 }
+
+// InTime reports whether the coordinator has read the echo's reply by an event, and had not chosen before.
+func (r EchoRace) InTime(by trace.EventID) bool {
+	return r.Alive != trace.NoEvent && r.Alive <= by && (r.Chosen == trace.NoEvent || r.Alive < r.Chosen)
+}
+
+// TooLate reports whether the coordinator has chosen by an event, and had not read the echo's reply before.
+func (r EchoRace) TooLate(by trace.EventID) bool {
+	return r.Chosen != trace.NoEvent && r.Chosen <= by && (r.Alive == trace.NoEvent || r.Chosen < r.Alive)
+}

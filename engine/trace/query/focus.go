@@ -19,8 +19,10 @@ const (
 	MembersDiagram Diagram = "members"
 	BeliefsDiagram Diagram = "beliefs"
 	RingDiagram    Diagram = "ring"
-	TabletsDiagram Diagram = "tablets" // tablet servers by tablets
-	ValuesDiagram  Diagram = "values"  // Learn then leaves out roles, terms and logs
+	// CoordinatorDiagram is a request on a ring, between its client and the replicas.
+	CoordinatorDiagram Diagram = "coordinator"
+	TabletsDiagram     Diagram = "tablets" // tablet servers by tablets
+	ValuesDiagram      Diagram = "values"  // Learn then leaves out roles, terms and logs
 )
 
 // Focus is what a viewer is to look at.
@@ -34,6 +36,7 @@ type Focus struct {
 	Dim      bool // a scene asks to dim what is no subject; the picture points with an outline instead
 	Inbox    bool // beliefs come with the inbox of a node that was paused
 	Omit     Omitted
+	Names    *Names
 	// Moved is how many events after its own a stop stands, because it shares that one with another stop or follows one that was missed.
 	Moved trace.EventID
 }
@@ -46,7 +49,7 @@ type ValuesStyle struct {
 
 // Opening returns what is shown before a first stop with this focus: the same arrangement, with nothing to look at yet.
 func (f Focus) Opening() Focus {
-	if !f.Only && f.Diagram != MapDiagram { // these arrange the nodes by those that they name
+	if !f.Only && f.Diagram != MapDiagram && f.Diagram != CoordinatorDiagram { // these arrange the nodes by those that they name
 		f.Nodes = nil
 	}
 	f.Tablet, f.Subjects, f.Dim, f.Moved = "", nil, false, 0
@@ -69,9 +72,9 @@ func ParseShow(text string) (Show, error) {
 	switch s.Diagram {
 	case "nodes":
 		s.Diagram = NoDiagram
-	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram, ValuesDiagram, TabletsDiagram:
+	case MapDiagram, LogDiagram, MembersDiagram, BeliefsDiagram, RingDiagram, CoordinatorDiagram, ValuesDiagram, TabletsDiagram:
 	default:
-		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs, ring, values, tablets or nodes", words[0])
+		return s, fmt.Errorf("unknown diagram %q: want map, log, members, beliefs, ring, coordinator, values, tablets or nodes", words[0])
 	}
 	if s.Diagram == ValuesDiagram {
 		if s.WithLeader = slices.Equal(names[max(0, len(names)-2):], []string{"with", "leader"}); s.WithLeader {

@@ -33,7 +33,6 @@ type Item struct {
 	Connects bool
 	// Discovers says that the client asks several nodes who leads, and may then take its Request to another.
 	Discovers bool
-	Count     int // of the sender's unread messages
 }
 
 // Inbox is what waits for a node.
@@ -58,19 +57,17 @@ func At(c *trace.Cursor, node trace.NodeID) Inbox {
 			i = len(in.Items)
 			in.Items = append(in.Items, item)
 		}
-		item.Count = in.Items[i].Count + 1
 		if item.Kind >= in.Items[i].Kind {
 			in.Items[i] = item
 		}
-		in.Items[i].Count = item.Count
 		in.Blocks = in.Blocks || item.Kind == Request && IsOnlyCall(t, f.Send)
 	}
 	return in
 }
 
-// Choices returns the items that are worth putting first: news and requests, and behind them the rest. Mere handshakes
+// choices returns the items that are worth putting first: news and requests, and behind them the rest. Mere handshakes
 // are among them only where nothing else waits.
-func (in Inbox) Choices() []Item {
+func (in Inbox) choices() []Item {
 	var weighty, rest []Item
 	for _, item := range in.Items {
 		if item.Kind >= HigherTerm {
@@ -84,6 +81,20 @@ func (in Inbox) Choices() []Item {
 	}
 	return append(weighty, rest...)
 }
+
+// Racers returns at most two items: the request, if one waits, and of the others those with the most to say.
+func (in Inbox) Racers() []Item {
+	all := slices.Clone(in.choices())
+	slices.SortStableFunc(all, func(a, b Item) int { return int(b.Kind) - int(a.Kind) })
+	if request, waits := in.Request(); waits {
+		all = slices.DeleteFunc(all, func(item Item) bool { return item.Sender == request.Sender })
+		all = slices.Insert(all, 0, request)
+	}
+	return all[:min(len(all), 2)]
+}
+
+// IsChoice reports whether a client waits for the node alone, and something else could be read before its request.
+func (in Inbox) IsChoice() bool { return in.Blocks && len(in.Racers()) == 2 }
 
 // Request returns the latest request that waits.
 func (in Inbox) Request() (latest Item, found bool) {

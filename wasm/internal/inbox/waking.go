@@ -150,6 +150,30 @@ func (w Waking) Rival() (Reading, bool) {
 	return w.find(func(r Reading) bool { return r.Invoke != w.Invoke && w.Matters(r.Item) })
 }
 
+// Racers returns the inbox's racers as they were read. The Event of one that was not is NoEvent. Whoever was put first or
+// brought the news is among them.
+func (w Waking) Racers() []Reading {
+	var all []Reading
+	for _, item := range w.Inbox.Racers() {
+		all = append(all, w.readingOf(item))
+	}
+	decisive, found := w.News()
+	if i := slices.IndexFunc(w.Items, func(item Item) bool { return item.Sender == w.First }); !found && i >= 0 {
+		decisive, found = w.readingOf(w.Items[i]), true
+	}
+	if found && len(all) == 2 && all[0].Sender != decisive.Sender {
+		all[1] = decisive
+	}
+	return all
+}
+
+func (w Waking) readingOf(item Item) Reading {
+	if read, found := w.find(func(r Reading) bool { return r.Sender == item.Sender }); found {
+		return read
+	}
+	return Reading{Item: item, Event: trace.NoEvent}
+}
+
 // Unread returns the items that the node has not come to. A mere handshake may have nothing behind it, and is left out.
 func (w Waking) Unread() []Item {
 	return slices.DeleteFunc(slices.Clone(w.Items), func(item Item) bool {

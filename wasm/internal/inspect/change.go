@@ -16,24 +16,47 @@ type Change struct {
 	End   trace.EventID // the last of what the node did at that instant, when its messages are on the wire
 }
 
-// NextChange returns the first change that ends behind an event, in the raft group that is shown.
-func NextChange(t *trace.Trace, group trace.GroupID, behind trace.EventID) (Change, bool) {
+// Changes says which changes count.
+type Changes struct {
+	Group trace.GroupID // the raft group that is shown
+	// OutcomesOnly leaves out the steps on the way to a new leader or to an answer, as a lesson's stops do.
+	OutcomesOnly bool
+}
+
+func (c Changes) has(t *trace.Trace, id trace.EventID) bool {
+	e := &t.Events[id]
+	if !c.OutcomesOnly || e.Group != 0 && e.Group != c.Group {
+		return weight(t, c.Group, id) > 0
+	}
+	switch e.Kind {
+	case trace.Ready:
+		return true
+	case trace.Elected: // a master serves only when it is ready
+		return !vocab.TraitsOf(t).Catalog
+	case trace.Truncate, trace.StepDown, trace.Invoke, trace.Return, trace.Start, trace.Resume, trace.Pause, trace.Crash, trace.Wipe, trace.Command:
+		return weight(t, c.Group, id) > 0
+	}
+	return false
+}
+
+// Next returns the first change that ends behind an event.
+func (c Changes) Next(t *trace.Trace, behind trace.EventID) (Change, bool) {
 	for e := behind + 1; int(e) < len(t.Events); e++ {
-		if weight(t, group, e) > 0 {
-			return changeAround(t, group, e), true
+		if c.has(t, e) {
+			return changeAround(t, c.Group, e), true
 		}
 	}
 	return Change{}, false
 }
 
-// LastChange returns the last change that ends at or before an event. It looks no further back than another one.
-func LastChange(t *trace.Trace, group trace.GroupID, by, behind trace.EventID) (Change, bool) {
+// Last returns the last change that ends at or before an event. It looks no further back than another one.
+func (c Changes) Last(t *trace.Trace, by, behind trace.EventID) (Change, bool) {
 	for e := by; e > behind; e-- {
-		if weight(t, group, e) == 0 {
+		if !c.has(t, e) {
 			continue
 		}
-		if c := changeAround(t, group, e); c.End <= by {
-			return c, true
+		if change := changeAround(t, c.Group, e); change.End <= by {
+			return change, true
 		}
 	}
 	return Change{}, false

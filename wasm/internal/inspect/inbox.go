@@ -7,52 +7,33 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/inbox"
-	"tabletop/wasm/internal/protocol"
 )
 
-// Inbox words what waits for a paused node.
-func Inbox(state query.State, in inbox.Inbox) *protocol.Inbox {
-	t := state.Trace()
-	out := &protocol.Inbox{Node: t.Node(in.Node).ID, Rows: []protocol.InboxRow{}, Blocks: in.Blocks}
-	for _, item := range in.Choices() {
-		row := protocol.InboxRow{Sender: t.Node(item.Sender).ID, Text: itemText(state, item)}
-		row.Request = item.Kind == inbox.Request
-		switch {
-		case item.Kind == inbox.Handshake:
-		case item.Connects:
-			row.Detail = "is connecting to send this"
-		case item.Count > 1:
-			row.Detail = fmt.Sprintf("one of %d messages", item.Count)
-		}
-		out.Rows = append(out.Rows, row)
-	}
-	return out
+// ItemText words what a sender has for a node, with the sender's name.
+func ItemText(state query.State, item inbox.Item) string {
+	return nameOf(state.Trace(), item.Sender) + ": " + ItemWords(state, item)
 }
 
-func itemText(state query.State, item inbox.Item) string {
+// ItemWords returns what the sender says.
+func ItemWords(state query.State, item inbox.Item) string {
 	t := state.Trace()
-	sender := nameOf(t, item.Sender)
-	switch item.Kind {
-	case inbox.Handshake:
-		return sender + " has tried to connect"
-	case inbox.Leads:
-		return fmt.Sprintf("%s: I lead term %d", sender, item.Term)
-	case inbox.HigherTerm:
-		if kind := t.Events[item.Send].Kind; kind == trace.Answer || kind == trace.Refusal {
-			sender += " answers"
-		}
-		return fmt.Sprintf("%s: the term is %d", sender, item.Term)
-	case inbox.Request:
-		if item.Discovers {
-			return sender + ": " + vocab.DiscoveryLabel
-		}
-		return sender + ": " + requestAt(t, item.Invoke).spoken()
+	switch e := &t.Events[item.Send]; {
+	case item.Kind == inbox.Handshake:
+		return "may I connect?"
+	case item.Kind == inbox.Leads:
+		return fmt.Sprintf("I lead term %d", item.Term)
+	case item.Kind == inbox.HigherTerm:
+		return fmt.Sprintf("the term is %d", item.Term)
+	case item.Kind == inbox.Request && item.Discovers:
+		return vocab.DiscoveryLabel
+	case item.Kind == inbox.Request:
+		return requestAt(t, item.Invoke).spoken()
+	case e.Kind == trace.Request && vocab.KindOf(t, e) == vocab.PreVote:
+		return "would you vote for me?"
 	}
-	if e := &t.Events[item.Send]; e.Kind == trace.Request && vocab.KindOf(t, e) == vocab.PreVote {
-		return sender + ": would you vote for me?"
-	}
-	return sender + ": " + state.WithTabletNames(vocab.WithoutVerb(t.Text(t.Events[item.Send].Text)))
+	return state.WithTabletNames(vocab.WithoutVerb(t.Text(t.Events[item.Send].Text)))
 }
 
 // spoken returns a request in the client's own words.
@@ -70,40 +51,32 @@ func (r request) spoken() string {
 	return r.Op
 }
 
-// Waking words what a node has read since it woke.
-func Waking(state query.State, w inbox.Waking) *protocol.Race {
+// Wakes names the beginning of a node's race.
+func Wakes(t *trace.Trace, node trace.NodeID) string { return nameOf(t, node) + " wakes" }
+
+// Waking words the race of a node that has woken. Illegal has the answers that were wrong.
+func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) scenes.Race {
 	t := state.Trace()
-	out := &protocol.Race{Title: "What " + nameOf(t, w.Node) + " reads, in order", Racers: []protocol.Racer{}}
-	for _, r := range w.Read {
-		if !w.Matters(r.Item) {
-			continue
-		}
-		out.Racers = append(out.Racers, protocol.Racer{
-			Text:     itemText(state, r.Item),
-			When:     trace.Duration(t.TimeOf(r.Event)-t.TimeOf(w.Resume)) + " after it woke",
-			Happened: true,
-			Risky:    r.Kind == inbox.Request,
-		})
+	race := scenes.Race{Origin: Wakes(t, w.Node), Began: t.TimeOf(w.Resume)}
+	race.Racers[0].Event, race.Racers[1].Event = trace.NoEvent, trace.NoEvent
+	for i, r := range w.Racers() {
+		race.Racers[i] = scenes.Racer{Text: ItemText(state, r.Item), Event: r.Event, At: t.TimeOf(r.Event)}
 	}
-	for _, item := range w.Unread() {
-		if !w.Matters(item) {
-			continue
-		}
-		when := "not read yet"
-		if item.Invoke == w.Invoke && w.Answer != trace.NoEvent {
-			when = "the client no longer waits for this"
-		}
-		out.Racers = append(out.Racers, protocol.Racer{
-			Text:  itemText(state, item),
-			When:  when,
-			Risky: item.Kind == inbox.Request,
-		})
+	if w.Answer != trace.NoEvent && t.Events[w.Answer].Kind == trace.Return {
+		race.Outcomes = []scenes.RaceOutcome{{Text: requestAt(t, w.Answer).outcome(), Bad: illegal[w.Answer], Event: w.Answer}}
 	}
-	out.Sentence = RaceSentence(t, w)
-	if other := w.Other(); other != 0 {
-		out.Other = t.Node(other).ID
+	return race
+}
+
+// outcome says in a few words how a request has ended.
+func (r request) outcome() string {
+	switch claim := r.claim(); {
+	case claim != "":
+		return "The client is told that " + claim
+	case r.Result == vocab.ResultConfigurationError:
+		return "The client is refused"
 	}
-	return out
+	return "The request fails"
 }
 
 // RaceSentence says whether a node read a request or something else first, and by how much. It is empty until the
@@ -124,7 +97,7 @@ func RaceSentence(t *trace.Trace, w inbox.Waking) string {
 				return fmt.Sprintf("%s read %s before the news of term %d.", node, request, item.Term)
 			}
 		}
-		if len(w.Choices()) < 2 {
+		if len(w.Racers()) < 2 {
 			return ""
 		}
 		return node + " read " + request + " first."
@@ -142,4 +115,16 @@ func RaceSentence(t *trace.Trace, w inbox.Waking) string {
 		sentence += " So it had stepped down."
 	}
 	return sentence
+}
+
+// InboxQuestion asks what a paused node is to read first, or says why there is no choice.
+func InboxQuestion(t *trace.Trace, in inbox.Inbox) string {
+	node := nameOf(t, in.Node)
+	switch len(in.Racers()) {
+	case 0:
+		return "Nothing waits for " + node + " so far."
+	case 1:
+		return node + " reads nothing until it wakes."
+	}
+	return "What does " + node + " read first when it wakes?"
 }

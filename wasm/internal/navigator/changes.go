@@ -140,6 +140,7 @@ func (n *Navigator) describeChanges() *protocol.Changes {
 		Fixes:      len(n.cures()) > 0,
 		Original:   n.describeChange(n.scene().DefaultVariant),
 		Conditions: n.conditionsOfChanges(),
+		Otherwise:  n.shareOtherwise(n.scene().DefaultVariant),
 		Offered:    describe(offered),
 		Worse:      describe(worse),
 	}

@@ -45,8 +45,8 @@ func TestKnobsKeepTheLessonsRolesAndTheirRacersAgreeWithTheOutcome(t *testing.T)
 				stop := run.KnobStop() - 1
 				drawn := run.StopEvents()[stop] - run.Stops[stop].Focus().Moved
 				assert.Contains(t, taught, leaders(run, drawn), value)
-				if race := n.View().Race; race != nil {
-					assert.Equal(t, run.Bad, race.Racers[0].Risky, "%s, seed %d: %v", value, run.Seed, race)
+				if race := n.View().Race; len(race.Lanes) > 0 {
+					assert.Equal(t, run.Bad, race.Lanes[0].First, "%s, seed %d: %v", value, run.Seed, race)
 				}
 			}
 			for _, value := range sc.Knob.Values {
@@ -100,12 +100,19 @@ func TestACureHasFewLabelsThatARoomCanRead(t *testing.T) {
 		}
 		for _, change := range sc.Changes() {
 			n := learning(t, sc.ID+"&cure="+change.ID)
-			n.session.Display.Arrange(draw.Point{X: 1280, Y: 398}, draw.Rect{})
+			stage := draw.Point{X: 1280, Y: 398}
+			if n.Place().Cure.Changed.Race != nil {
+				stage.Y = 388
+			}
+			n.session.Display.Arrange(stage, draw.Rect{})
 			var list draw.List
 			n.session.Display.Draw(&list)
 			leastSize, most := float32(16), 15
 			if sc.System == "kudu" && sc.Omitted()&query.OmitCatalog == 0 { // the whole cluster stays in sight
 				leastSize, most = 15, 27
+			}
+			if n.Place().Diagram == string(query.CoordinatorDiagram) {
+				leastSize, most = 15, 22
 			}
 			var labels [2][]string
 			for _, op := range list.Ops {

@@ -50,6 +50,10 @@ func (n *Navigator) changesDemand(variants []string) seeds.Demand {
 	d := seeds.Demand{Scene: n.scene(), Runs: compare.PairRuns}
 	for _, variant := range append([]string{d.Scene.DefaultVariant}, variants...) {
 		d.Options = append(d.Options, n.optionsOfChange(variant, 0))
+		showsBothShares := n.shown.Kind == screen.Cure || variant == d.Scene.DefaultVariant
+		if showsBothShares && n.conditionsOfChanges() != "" {
+			d.Options = append(d.Options, n.optionsWith(variant, 0))
+		}
 	}
 	return d
 }

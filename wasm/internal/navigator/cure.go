@@ -54,6 +54,16 @@ func (n *Navigator) countsOf(variant string) compare.Counts {
 	return n.counter.Of(n.scene(), n.optionsOfChange(variant, 0), compare.PairRuns)
 }
 
+// shareOtherwise returns the share of bad runs under the lesson's own settings. It is nil where changes are counted
+// under those anyway.
+func (n *Navigator) shareOtherwise(variant string) *protocol.Share {
+	if n.conditionsOfChanges() == "" {
+		return nil
+	}
+	counts := n.counter.Of(n.scene(), n.optionsWith(variant, 0), compare.PairRuns)
+	return &protocol.Share{Runs: len(counts), Bad: counts.Bad()}
+}
+
 func (n *Navigator) describeCure() *protocol.Pair {
 	pair, sc := n.trial.pair, n.scene()
 	before, after := n.countsOf(sc.DefaultVariant), n.countsOf(n.shown.Variant)
@@ -68,6 +78,8 @@ func (n *Navigator) describeCure() *protocol.Pair {
 			Share:    share,
 			Bad:      badSeeds(counts),
 			Costs:    []protocol.Spent{},
+
+			Otherwise: n.shareOtherwise(of.Run.Variant.ID),
 		}
 	}
 	prices, price := pair.Prices(before, after)
@@ -80,10 +92,13 @@ func (n *Navigator) describeCure() *protocol.Pair {
 		Price:      price,
 		Assumes:    pair.Changed.Run.Variant.Assumes,
 		Conditions: cmp.Or(pair.Original.OtherRoles(n.trial.roles), n.conditionsOfChanges()),
+		Arranged:   compare.LowerFirst(n.conditionsOfChanges()),
+		OtherRoles: pair.Original.OtherRoles(n.trial.roles),
 		Shown:      n.shownSide(),
 		Chosen:     n.shown.Seed != 0,
 		Of:         compare.PairRuns,
 	}
+	out.Original.Race, out.Changed.Race = racesOfCure(pair.Original.Run, pair.Changed.Run)
 	if n.session.Status().Rehearsal { // its own title could be taken to mean the logs
 		out.Original.Title = "Simulated without a change"
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -94,13 +93,15 @@ func (n *Navigator) describeKnob() *protocol.Knob {
 		Chosen:     n.shown.Seed != 0,
 		Other:      n.countsAt(n.shown.Value).FirstIn(n.trial.roles, !run.Bad),
 		CostName:   k.FailoverText,
+		RealName:   k.RealText,
+		With:       k.WithText,
 	}
-	otherRoles := compare.Side{Run: run, Stop: run.KnobStop()}.OtherRoles(n.trial.roles)
-	out.Conditions = strings.TrimSpace(otherRoles + " " + out.Conditions)
+	out.OtherRoles = compare.Side{Run: run, Stop: run.KnobStop()}.OtherRoles(n.trial.roles)
+	out.Conditions = strings.TrimSpace(out.OtherRoles + " " + out.Conditions)
 	var all []compare.Counts
-	for _, value := range k.Values {
+	for i, d := range k.Durations() {
+		value := k.Values[i]
 		counts := n.countsAt(value)
-		d, _ := trace.ParseDuration(value) // the parser wrote it
 		bar := protocol.Bar{Value: value, Label: trace.Duration(d), Runs: len(counts), Bad: counts.Bad()}
 		if real, ok := k.RealAt(value); ok {
 			bar.Real = &protocol.Share{Runs: real.Runs, Bad: real.Bad}
@@ -112,28 +113,5 @@ func (n *Navigator) describeKnob() *protocol.Knob {
 		all = append(all, counts)
 	}
 	out.BadName = compare.BadName(run.Scene, k.Variant, all...)
-	return out
-}
-
-// describeRacers puts a run's racers in their order. It is nil for a scene that names none.
-func describeRacers(run *scenes.Run) *protocol.Race {
-	if len(run.Racers) != 2 {
-		return nil
-	}
-	risky, safe := run.Racers[0], run.Racers[1]
-	order := []scenes.Racer{risky, safe}
-	if safe.Event != trace.NoEvent && (risky.Event == trace.NoEvent || safe.Event < risky.Event) {
-		slices.Reverse(order)
-	}
-	out := &protocol.Race{Title: "What happens first"}
-	for i, racer := range order {
-		row := protocol.Racer{Text: racer.Text, Happened: racer.Event != trace.NoEvent, Risky: racer == risky}
-		if !row.Happened {
-			row.When = "not in this run"
-		} else if i > 0 {
-			row.When = trace.Duration(run.Trace.TimeOf(racer.Event)-run.Trace.TimeOf(order[0].Event)) + " later"
-		}
-		out.Racers = append(out.Racers, row)
-	}
 	return out
 }

@@ -16,6 +16,7 @@ func (n *Navigator) outline() screen.Outline {
 	o := screen.Outline{Shown: n.shown, Answers: n.answers, Run: status.Run, Ending: n.ending(status), Layout: n.layout}
 	o.Run.Tried = n.shown.Kind == screen.Stop && slices.Contains(n.answers.Tried, n.session.Run().Variant.ID)
 	o.Layout.Details = !n.learning()
+	o.Run.AwaitsOrder, o.Run.Ordered = n.session.AwaitsOrder()
 	o.Part = n.outlineOfPart()
 	o.Layout.Narrow = !n.session.Display.ShowsBoth()
 	return o
@@ -85,6 +86,8 @@ func (n *Navigator) press(x protocol.Intent) error {
 	case screen.StepByChange:
 		step.Unit = "change"
 		return n.forward(step)
+	case screen.Wake:
+		return n.forward(n.session.Waking(x.Animate))
 	case screen.StepByUnit:
 		return n.forward(step)
 	case screen.FinishStep:

@@ -32,6 +32,7 @@ type Navigator struct {
 	wrong       map[variantOf]bool  // whether its run with the scene's own seed is bad
 	drillTrials map[drill.Answer]*scenes.Scene
 	counter     seeds.Counter
+	ways        racingWays
 
 	reply       protocol.Reply // to the intent that is being carried out
 	err         string         // of the last intent
@@ -67,6 +68,7 @@ var handlers = map[string]handler{
 	"cure":     {do: (*Navigator).cure, needsRun: true},
 	"try":      {do: (*Navigator).try, needsRun: true},
 	"decide":   {do: (*Navigator).decide, needsRun: true},
+	"order":    {do: (*Navigator).order, needsRun: true},
 	"guess":    {do: (*Navigator).guess, needsRun: true},
 	"check":    {do: (*Navigator).check, needsRun: true},
 	"choose":   {do: (*Navigator).choose, needsRun: true},

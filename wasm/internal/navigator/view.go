@@ -51,6 +51,8 @@ func (n *Navigator) View() protocol.View {
 		Progress:   o.Progress(n.lessonPath()),
 		Path:       n.lessonPath(),
 		Decision:   n.describeDecision(),
+		Race:       n.describeRace(),
+		HasRace:    n.scene().Knob != nil || n.scene().HasDecision(),
 		Closing:    n.describeClosing(),
 		Guesses:    map[int]int{},
 		Incident:   cmp.Or(n.shown.Incident, o.Run.MainIncident),
@@ -70,14 +72,6 @@ func (n *Navigator) View() protocol.View {
 	}
 	if n.shown.Kind == screen.Changes {
 		out.Changes = n.describeChanges()
-	}
-	if n.shown.Kind == screen.Knob {
-		out.Race = describeRacers(n.session.Run())
-	}
-	if out.Learn && (n.shown.Kind == screen.Live || n.shown.Kind == screen.Stop) {
-		if out.Race = n.session.Waking(); out.Race == nil {
-			out.Inbox = n.session.Inbox()
-		}
 	}
 	return out
 }

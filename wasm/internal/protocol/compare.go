@@ -14,12 +14,15 @@ type Knob struct {
 	Caption    string `json:"caption"`    // asks the learner to drag, empty for none
 	Conditions string `json:"conditions"` // how its runs differ from the lesson's, and what the real counts are of
 	BadName    string `json:"bad_name"`
-	CostName   string `json:"cost_name,omitempty"` // of what each value costs, where that is charted
-	Of         int    `json:"of"`                  // how many runs a bar has when it is complete
-	Sentence   string `json:"sentence"`            // of the run that is shown
-	Bad        bool   `json:"bad"`                 // that run
-	Chosen     bool   `json:"chosen"`              // by the viewer, in place of a typical one
-	Other      uint64 `json:"other"`               // the seed of a run that ended otherwise, 0 for none so far
+	RealName   string `json:"real_name,omitempty"`   // of the cluster whose counts some bars have
+	With       string `json:"with,omitempty"`        // the part of the conditions that holds for every count
+	OtherRoles string `json:"other_roles,omitempty"` // the part that holds for the run that is shown
+	CostName   string `json:"cost_name,omitempty"`   // of what each value costs, where that is charted
+	Of         int    `json:"of"`                    // how many runs a bar has when it is complete
+	Sentence   string `json:"sentence"`              // of the run that is shown
+	Bad        bool   `json:"bad"`                   // that run
+	Chosen     bool   `json:"chosen"`                // by the viewer, in place of a typical one
+	Other      uint64 `json:"other"`                 // the seed of a run that ended otherwise, 0 for none so far
 }
 
 // Bar is how many of the first seeds go wrong at one value of a knob.
@@ -45,12 +48,14 @@ type Pair struct {
 	Sentence   string `json:"sentence"`
 	Parts      int    `json:"parts"` // the first stop at which the runs differ, 0 for none
 	Parting    string `json:"parting"`
-	Price      string `json:"price"`      // empty while it is not known
-	Assumes    string `json:"assumes"`    // the part of the price that no run measures
-	Conditions string `json:"conditions"` // how these runs differ from the lesson's
-	Shown      string `json:"shown"`      // both, or on a narrow stage original or changed
-	Chosen     bool   `json:"chosen"`     // the seed is the viewer's choice, and not the lesson's
-	Of         int    `json:"of"`         // how many runs a side has when it is complete
+	Price      string `json:"price"`       // empty while it is not known
+	Assumes    string `json:"assumes"`     // the part of the price that no run measures
+	Conditions string `json:"conditions"`  // how these runs differ from the lesson's
+	Arranged   string `json:"arranged"`    // the part of the conditions that holds for every count
+	OtherRoles string `json:"other_roles"` // and for the runs that are shown
+	Shown      string `json:"shown"`       // both, or on a narrow stage original or changed
+	Chosen     bool   `json:"chosen"`      // the seed is the viewer's choice, and not the lesson's
+	Of         int    `json:"of"`          // how many runs a side has when it is complete
 }
 
 // Side is one of the two runs of a Pair, and the first seeds of its variant.
@@ -63,6 +68,9 @@ type Side struct {
 	Share    string  `json:"share"`
 	Bad      []bool  `json:"bad"` // of each seed, from 1
 	Costs    []Spent `json:"costs"`
+	Race     *Race   `json:"race"`
+	// Otherwise is the share of bad runs without what the pair has arranged, nil if that is nothing.
+	Otherwise *Share `json:"otherwise"`
 }
 
 // Spent is one side's figure of a measure or a price that the scene names.

@@ -4,8 +4,8 @@ import "tabletop/wasm/internal/screen"
 
 // View is what the page needs beside the State to render its screen. Unlike the State, it depends on the layout.
 type View struct {
-	Inbox *Inbox `json:"inbox"` // nil unless the learner can wake a node
-	Race  *Race  `json:"race"`  // of a waking or a knob, in place of an inbox
+	Race    *Race `json:"race"`
+	HasRace bool  `json:"has_race"` // on some screen of the lesson, so that the stage has one size on all
 
 	Learn      bool            `json:"learn"`
 	Switchable bool            `json:"switchable"` // between Learn and Details
@@ -70,6 +70,7 @@ type Changes struct {
 	Worse    []Change `json:"worse"` // make a failure graver, and are not offered as fixes
 	// Conditions says how the counted runs differ from the lesson's.
 	Conditions string `json:"conditions"`
+	Otherwise  *Share `json:"otherwise"` // the share of bad runs without a change, and without those conditions
 }
 
 // Change is a variant, and what came of it if it was tried.

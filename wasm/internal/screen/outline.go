@@ -25,6 +25,8 @@ type Run struct {
 	Moving         bool
 	Rehearsal      bool // it simulates an incident, whose screen lists its cures
 	Tried          bool // it is the whole run of a change that the learner has tried
+	AwaitsOrder    bool // it stands where the learner chooses what a paused node reads first
+	Ordered        bool // and they have chosen
 	MainIncident   int  // of logs, 0 for none
 }
 

@@ -22,6 +22,7 @@ const (
 	SkipToStop          // past the stops between
 	StepByChange        // to the next thing that matters, where there is no script
 	StepByUnit          // the one that the viewer has chosen in Details
+	Wake                // resume a paused node, which reads in the order that the learner has set
 	FinishStep          // complete the movement that is under way
 	ExitToDeck          // turn the page of the slide deck around this one
 	ExitToLogs          // return to the logs that a simulation was made from
@@ -44,7 +45,7 @@ type row struct {
 // table is what Step and Back do on each screen.
 var table = map[Kind]row{
 	Stop:     {ofRun, stepInLesson, backInLesson},
-	Live:     {ofRun, stepInRun, backInRun},
+	Live:     {ofRun, stepInLiveRun, backInRun},
 	Trace:    {ofRun, stepInRun, backInRun},
 	Incident: {ofRun, stepFromIncident, backFromIncident},
 	Watch:    {ofRun, stepInWatch, backInWatch},
@@ -96,6 +97,17 @@ func stepInRun(o Outline) Move {
 		return stay(o)
 	}
 	return throughRun(o)
+}
+
+// stepInLiveRun does not run past a choice, as the request that waits there would time out.
+func stepInLiveRun(o Outline) Move {
+	switch {
+	case o.Layout.Details || !o.Run.AwaitsOrder:
+		return stepInRun(o)
+	case o.Run.Ordered:
+		return Move{Action: Wake}
+	}
+	return stay(o)
 }
 
 func backInRun(o Outline) Move {

@@ -14,22 +14,22 @@ const unitChange = "change"
 // stepToChange goes to the next or the last thing that matters.
 func (s *Session) stepToChange(x protocol.Intent) {
 	s.player.Stop() // completes a step under way
-	here, group := s.player.Cursor().Event(), s.Display.model.Group
+	here, changes := s.player.Cursor().Event(), s.Display.changes()
 	if x.Type == "back" {
-		c, ok := inspect.LastChange(s.Trace(), group, here-1, trace.NoEvent)
+		c, ok := changes.Last(s.Trace(), here-1, trace.NoEvent)
 		if !ok {
 			c.End = trace.NoEvent
 		}
 		s.player.SeekEvent(c.End)
 		return
 	}
-	next, found := inspect.NextChange(s.Trace(), group, here)
+	next, found := changes.Next(s.Trace(), here)
 	if !found {
 		seen := len(s.Trace().Events)
 		s.grow(func(r *liveRun) bool {
 			r.runUntil(func() bool {
 				if events := len(r.engine.Events()); events > seen {
-					next, found = inspect.NextChange(r.engine.Trace(), group, numbered(seen))
+					next, found = changes.Next(r.engine.Trace(), numbered(seen))
 					seen = events
 				}
 				return found
@@ -39,10 +39,21 @@ func (s *Session) stepToChange(x protocol.Intent) {
 	}
 	if !found {
 		next.End, s.notice = numbered(len(s.Trace().Events)), "For 10 s nothing was stored, committed or answered."
+		if changes.OutcomesOnly {
+			s.notice = "For 10 s no leader changed, and no request was answered."
+		}
+	}
+	if choice, comes := firstChoice(s.Trace(), here, next.End); comes {
+		next.End, s.notice = choice, ""
 	}
 	if s.player.StepTo(next.End); !x.Animate {
 		s.player.Stop()
 	}
+}
+
+// changes returns those that Learn steps by and tells. A challenge has the size of step of a lesson.
+func (d *Display) changes() inspect.Changes {
+	return inspect.Changes{Group: d.model.Group, OutcomesOnly: d.run.Scene.Challenge != nil}
 }
 
 // narration remembers the last changes, so that a frame looks only at what is new.
@@ -65,7 +76,7 @@ func (d *Display) latest() *protocol.Latest {
 	const reach = 100 // events of one node at one instant, which may have been under way
 	oldest, newest := max(trace.NoEvent, n.scanned-reach), true
 	for by := here; by > oldest && here != n.scanned; newest = false {
-		c, ok := inspect.LastChange(t, d.model.Group, by, oldest)
+		c, ok := d.changes().Last(t, by, oldest)
 		if !ok {
 			break
 		}

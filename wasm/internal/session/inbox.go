@@ -1,12 +1,12 @@
 package session
 
 import (
+	"errors"
 	"slices"
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
 	"tabletop/wasm/internal/inbox"
-	"tabletop/wasm/internal/inspect"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -36,19 +36,6 @@ func (s *Session) shownInbox() (shown inbox.Inbox, found bool) {
 
 func isPaused(c *trace.Cursor, node trace.NodeID) bool {
 	return trace.Process(c.Node(node).Process.V) == trace.Paused
-}
-
-// Inbox describes what waits for a paused node, nil if the learner can wake none.
-func (s *Session) Inbox() *protocol.Inbox {
-	in, found := s.shownInbox()
-	if !found {
-		return nil
-	}
-	out := inspect.Inbox(s.Display.model.State(), in)
-	if _, asked := in.Request(); !asked {
-		out.Ask = s.askingCommand(out.Node)
-	}
-	return out
 }
 
 // asking keeps a command for as long as the run is the same, because making it reads the whole trace.
@@ -107,9 +94,13 @@ func (s *Session) play(x protocol.Intent) error {
 	return nil
 }
 
-// hold stops the run until the learner's next action.
-func (s *Session) hold(protocol.Intent) error {
-	s.pacing = pacing{held: true, wasPlaying: s.player.Playing() || s.pacing.wasPlaying}
+// hold stops the run until the learner's next action, and asks what a paused node is to read first. Option is their
+// answer: the lane that is to come first.
+func (s *Session) hold(x protocol.Intent) error {
+	if x.Option != nil && *x.Option != 0 && *x.Option != 1 {
+		return errors.New("hold: option is the lane that is to come first: 0 or 1")
+	}
+	s.pacing = pacing{held: true, asks: true, first: x.Option, wasPlaying: s.player.Playing() || s.pacing.wasPlaying}
 	s.player.Stop()
 	return nil
 }

@@ -72,6 +72,12 @@ func (d *Display) pictureModel(p *pane) *view.Model {
 	} else if p.run.Scene.Sandbox && d.chosen == nil && m.Focus.Diagram == query.NoDiagram && m.Group != 0 {
 		m.Focus.Diagram = query.LogDiagram
 	}
+	if p.run.Scene.Challenge != nil && d.learning() { // it has its lesson's picture
+		m.Focus.Omit |= p.run.Scene.Omitted()
+	}
+	if p.run.growing() && d.learning() && !p.player.Playing() && !p.player.Moving() {
+		showRacers(m)
+	}
 	if b, _ := p.player.Branch(); n > 0 && !p.run.growing() {
 		m.About = &b.Stops[n-1]
 	}

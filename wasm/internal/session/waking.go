@@ -1,6 +1,7 @@
 package session
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -17,6 +18,8 @@ import (
 // node, or to show a waking. That takes a few milliseconds, most of them without a message on the wire.
 type pacing struct {
 	held       bool
+	asks       bool            // what a paused node is to read first
+	first      *int            // the lane that the learner has put first, nil for none
 	wasPlaying bool            // the next action lets the run go on
 	ahead      []trace.EventID // where the waking is still to rest
 	restsUntil int64           // wall clock; 0 while the player moves
@@ -110,27 +113,17 @@ func (s *Session) lastWaking() (inbox.Waking, bool) {
 	return w, wakes && (asked || w.First != 0)
 }
 
-// Waking describes the order in which a node reads what has waited for it. It is nil once the run has gone on.
-func (s *Session) Waking() *protocol.Race {
-	actions := s.actionsSoFar()
-	if s.player.Playing() || len(actions) == 0 || s.player.At() > actions[len(actions)-1].At+longestWaking {
-		return nil
-	}
-	if w, ok := s.lastWaking(); ok {
-		return inspect.Waking(s.Display.model.State(), w)
-	}
-	return nil
-}
-
-// reorder gives the last resume again, with another sender first. The order before is kept in its branch.
+// reorder gives the last resume again, with another sender first, or with the one that Node names. The order before is
+// kept in its branch.
 func (s *Session) reorder(x protocol.Intent) error {
 	w, ok := s.lastWaking()
-	if !ok || w.Other() == 0 {
+	t := s.Trace()
+	first := cmp.Or(t.Lookup(x.Node), w.Other())
+	if !ok || first == 0 {
 		return errors.New("reorder: the last action has woken no node that had two senders to choose from")
 	}
-	t := s.Trace()
 	s.player.Stop()
-	x.Text = "resume " + t.Node(w.Node).ID + " first=" + t.Node(w.Other()).ID
+	x.Text = resumeCommand(t, w.Node, first)
 	return s.actAt(live.Cursor{Events: int(w.Resume), At: t.TimeOf(w.Resume)}, x)
 }
 

@@ -4,7 +4,6 @@ import { button, element } from "../lib/controls.js";
 import { learning } from "../lib/learning.js";
 import { askArguments, commandLine, commandOf } from "./prompt.js";
 
-/** @import { InboxPanel } from "../learn/inbox.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Menu } from "../shell/menu.js" */
 /** @import { Share } from "../shell/share.js" */
@@ -29,10 +28,8 @@ export class Actions {
    * @param {Diagram} needs.diagram
    * @param {Share} needs.share
    * @param {(event?: number) => void} needs.inspect
-   * @param {InboxPanel} needs.inbox
    */
-  constructor({ simulator, act, toast, menu, diagram, share, inspect, inbox }) {
-    this.inbox = inbox;
+  constructor({ simulator, act, toast, menu, diagram, share, inspect }) {
     this.simulator = simulator;
     this.act = act;
     this.toast = toast;
@@ -170,7 +167,11 @@ export class Actions {
     const items = this.simulator.query("common", node).map((s) => ({ name: s.label, verb: s.verb, title: s.help, on: !s.unavailable, why: s.unavailable,
       key: this.simulator.query("isTurn", s.command) ? "your turn" : "", run: () => this.command(s.command) }));
     const resume = items.findIndex((item) => item.verb === "resume" && live);
-    const chooseFirst = { name: "Choose what it reads first", on: true, run: () => this.inbox.open(node) };
+    const askForOrder = () => {
+      this.act({ type: "select", node });
+      this.act({ type: "hold" });
+    };
+    const chooseFirst = { name: "Choose what it reads first", on: true, run: askForOrder };
     if (resume >= 0) items.splice(resume + 1, 0, chooseFirst);
     if (!turn?.nodes.includes(node)) return items;
     const own = items.find((item) => item.key) ??

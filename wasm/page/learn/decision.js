@@ -1,4 +1,4 @@
-// A lesson's turning point. The learner picks a way, or puts two racers in order, and Step then plays what comes of it.
+// A lesson's turning point that is not about time: a button for each way. An order is set on the strip instead.
 
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
@@ -21,7 +21,7 @@ export class DecisionPanel {
    * @param {View} view
    */
   render(_state, _lesson, { decision }) {
-    const open = decision?.open ? decision : null;
+    const open = decision?.open && !decision.race ? decision : null;
     if (JSON.stringify(open) === this.shown) return;
     this.shown = JSON.stringify(open);
     const hadFocus = this.box.contains(document.activeElement);
@@ -32,13 +32,8 @@ export class DecisionPanel {
   }
 
   /** @param {Decision} decision */
-  content({ text, race, ways }) {
-    const heading = el("h2", {}, el("small", {}, "You decide "), text);
-    if (!race) return [heading, el("ul", {}, ...ways.map((way) => this.choice(way)))];
-    const [first, second] = ways.toSorted((a, b) => Number(b.chosen) - Number(a.chosen));
-    const swap = () => this.act({ type: "decide", variant: second.variant });
-    heading.append(" ", el("span", {}, "Click one to swap them. Step plays this order."));
-    return [heading, el("ol", {}, racer(first, 1, swap), racer(second, 2, swap))];
+  content({ text, ways }) {
+    return [el("h2", {}, el("small", {}, "You decide "), text), el("ul", {}, ...ways.map((way) => this.choice(way)))];
   }
 
   /** @param {Way} way */
@@ -49,26 +44,13 @@ export class DecisionPanel {
 }
 
 /**
- * @param {Way} way
- * @param {number} place
- * @param {() => unknown} swap
- */
-function racer({ variant, text }, place, swap) {
-  const row = button("", swap, { "class": "way", "data-way": variant, "data-key": variant });
-  // With the pointer captured, a drag ends in a click too.
-  row.addEventListener("pointerdown", (event) => row.setPointerCapture(event.pointerId));
-  row.append(el("b", {}, `${place} `), el("span", {}, text), el("i", { "aria-hidden": "true" }, "↕"));
-  return el("li", {}, row);
-}
-
-/**
  * Returns the button that tries another way, once the learner is past a decision. Of two, it plays the other at once.
  * @param {Decision} decision
  * @param {Dispatch} act
  */
-export function otherWay({ race, ways }, act) {
+export function otherWay({ ways }, act) {
   const ofTwo = ways.length === 2;
   const { variant } = ofTwo && ways[0].chosen ? ways[1] : ways[0];
-  const name = ofTwo ? `Try the other ${race ? "order" : "way"}` : "Choose again";
+  const name = ofTwo ? "Try the other way" : "Choose again";
   return button(name, () => act({ type: "decide", variant, on: ofTwo }), { class: "big", id: "other-way" });
 }

@@ -5,6 +5,7 @@ import { el, fill, setText, withLinks } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
 import { lessonLink } from "../open/taught.js";
+import { wakingWords } from "../race/strip.js";
 import { screens, showsRun } from "../screens/table.js";
 import { stopWords, watchWords } from "./lessonwords.js";
 import { liveWords } from "./livewords.js";
@@ -16,7 +17,6 @@ import { Overflow } from "./overflow.js";
 /** @import { Lines } from "../lines/lines.js" */
 /** @import { Lesson, State, Stop, View } from "../protocol.js" */
 /** @import { Services } from "../screens/table.js" */
-/** @import { InboxPanel } from "./inbox.js" */
 /**
  * @typedef {object} Words
  * @property {string} caption
@@ -51,16 +51,14 @@ export class LearnText {
   /**
    * @param {object} needs
    * @param {Services} needs.services
-   * @param {InboxPanel} needs.inbox
    * @param {Lines} needs.lines
    * @param {Quiz} needs.quiz
    * @param {Glossary} needs.glossary
    */
-  constructor({ services, inbox, lines, quiz, glossary }) {
+  constructor({ services, lines, quiz, glossary }) {
     const { simulator } = services;
     this.services = services;
     this.simulator = simulator;
-    this.inbox = inbox;
     this.lines = lines;
     this.quiz = quiz;
     this.glossary = glossary;
@@ -86,7 +84,7 @@ export class LearnText {
     const underWay = (state.moving || state.in_sight > state.step) && !state.live && !state.leaving;
     this.heading = underWay ? { version: state.version, stop: this.headsFor(state, lesson) } : undefined;
     const words = screens[state.screen].words?.({ ...this.services, state, lesson, view }) ??
-      this.inbox.words(state, view) ?? this.ofRun(state, lesson);
+      wakingWords(state, view) ?? this.ofRun(state, lesson);
     const shown = JSON.stringify([state.scene, words]), fresh = shown !== this.shown;
     element("caption").setAttribute("aria-live", state.live && state.playing ? "off" : "polite"); // nobody can listen as fast as a run plays
     if (fresh) this.write(words, state, lesson);

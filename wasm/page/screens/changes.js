@@ -64,11 +64,12 @@ export const changes = {
  * @param {Change} original
  */
 function baseline({ state, lesson, view, act }, { variant, counting, verdict, share, bad }) {
+  const { conditions, otherwise } = /** @type {Changes} */ (view.changes);
   const watch = button("Watch it", () => act({ type: "try", variant }), { class: "link", "data-variant": variant });
   return el("div", { class: "baseline" },
     el("p", {}, el("b", {}, "Without a change: "), variantOf(lesson, variant).text, " ", variant !== state.variant && watch),
     el("p", {}, counting && "Counting…", !!verdict && el("strong", { class: bad && "bad" }, `${verdict} ${share}`),
-      " ", el("small", {}, view.changes?.conditions)));
+      " ", conditions, !!otherwise?.runs && !counting && ` Without that, ${otherwise.bad} of ${otherwise.runs} go wrong.`));
 }
 
 /**

@@ -2,8 +2,8 @@
 
 import { variantName } from "../lib/format.js";
 import { currentLayout } from "../lib/look.js";
+import { barWords } from "../race/curve.js";
 import { sideCount } from "../trial/cure.js";
-import { barWords } from "../trial/knob.js";
 import { variantOf } from "./changes.js";
 
 /** @import { Side } from "../protocol.js" */
@@ -15,12 +15,11 @@ export const knob = {
 
   words({ state: { knob } }) {
     if (!knob) return undefined;
-    const { conditions, sentence, caption } = knob;
-    if (currentLayout()) return { caption: sentence, below: conditions, note: [conditions] };
-    if (!caption) return { caption: sentence, note: [conditions] };
+    const { sentence, caption } = knob;
+    if (currentLayout() || !caption) return { caption: sentence, note: [] };
     const counted = knob.bars.some((bar) => bar.value === knob.value && bar.runs === knob.of);
     const which = knob.chosen ? "Another run" : counted ? "A typical run" : "One run";
-    return { caption, note: [`${which}: ${sentence}`, conditions] };
+    return { caption, note: [`${which}: ${sentence} ${knob.other_roles ?? ""}`] };
   },
 
   notes({ state: { knob } }) {
@@ -29,7 +28,7 @@ export const knob = {
     return { title: knob.sentence, notes: [
       `${knob.label} ${bar.label}. ${knob.bad_name}: ${barWords(bar)}.`,
       knob.conditions,
-      "Each bar is the share of bad runs at one value. The picture shows a typical run.",
+      "The curve is the share of bad runs at each value. The picture shows a typical run.",
     ] };
   },
 
@@ -43,19 +42,21 @@ const counted = (side) => `${side.title}. ${sideCount(side)}.`;
 export const cure = {
   words({ state, view: { coming }, rehearsal }) {
     if (!state.cure) return undefined;
-    const { original, changed, shown, sentence, parting, price, assumes, conditions } = state.cure;
+    const { original, changed, shown, sentence, parting, price, assumes, arranged, other_roles } = state.cure;
+    const conditions = [arranged && `Arranged: ${arranged}`, other_roles].filter(Boolean).join(" ");
     if (state.moving) {
       const both = `Two runs: “${original.title}” and “${changed.title}”.`;
       const one = `The run “${shown === "original" ? original.title : changed.title}”.`;
       return { caption: shown === "both" ? both : one, note: [], watch: true };
     }
     const next = `Next: the same run with “${changed.title}”.`;
-    if (shown === "original") return { caption: original.sentence, note: [conditions, next] };
+    if (shown === "original") return { caption: original.sentence, below: currentLayout() ? conditions : undefined, note: [conditions, next] };
     const verdict = rehearsal.verdict(state);
     if (verdict) return { caption: verdict, note: [`${sentence} ${price}`] };
     const ahead = coming?.screen === "cure" ? "Step shows another change." : "";
     const note = [price, conditions || parting, ahead].filter(Boolean).join(" ");
-    return { caption: sentence, below: currentLayout() ? assumes : undefined, note: [note] };
+    const forRoom = [assumes, conditions].filter(Boolean).join(" ");
+    return { caption: sentence, below: currentLayout() ? forRoom : undefined, note: [note] };
   },
 
   notes({ state: { cure, variant }, lesson }) {

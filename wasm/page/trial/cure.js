@@ -1,7 +1,8 @@
-// What stands around the two pictures of a cure: a title above each, and below it the seeds as dots and the price.
+// What stands around the two pictures of a cure: a title above each, and below it the race, the seeds as dots and the price.
 
 import { element } from "../lib/controls.js";
 import { el, fill, setText } from "../lib/dom.js";
+import { footRow, laneRow } from "../race/lanes.js";
 
 /** @import { Pair, Side, State } from "../protocol.js" */
 /** @import { Dispatch } from "../runtime/simulator.js" */
@@ -15,7 +16,11 @@ export function sideCount(side) {
 }
 
 /** @param {Side} side */
-const afterBadName = ({ bad, share }) => `: ${bad.length ? share : "counting…"}`;
+function afterBadName({ bad, share, otherwise }) {
+  if (!bad.length) return ": counting…";
+  if (!otherwise) return `: ${share}`;
+  return `: ${share} if arranged, else ${otherwise.runs === bad.length ? otherwise.bad : "…"}`;
+}
 
 /** One of the two runs. */
 class Half {
@@ -25,9 +30,11 @@ class Half {
   count = el("strong", {}, this.badName, this.share);
   dots = el("div", { class: "dots", role: "listbox", tabindex: 0, "aria-orientation": "horizontal" });
   costs = el("dl", { class: "costs" });
-  under = el("div", { class: "under" }, el("p", {}, this.count, el("span", { class: "how" }, "Choose a run to see it")), this.dots, this.costs);
+  race = el("div", { class: "race", role: "img" });
+  under = el("div", { class: "under" }, this.race, el("p", {}, this.count, el("span", { class: "how" }, "Choose a run to see it")), this.dots, this.costs);
   counted = "";
   priced = "";
+  raced = "";
   seed = 0;
 
   /**
@@ -79,6 +86,16 @@ class Half {
     if (dot) this.dots.setAttribute("aria-activedescendant", dot.id);
     else this.dots.removeAttribute("aria-activedescendant");
     this.showCosts(side);
+    this.showRace(side);
+  }
+
+  /** @param {Side} side */
+  showRace({ race }) {
+    if (JSON.stringify(race) === this.raced) return;
+    this.raced = JSON.stringify(race);
+    this.race.hidden = !race;
+    this.race.setAttribute("aria-label", race?.sentence ?? "");
+    fill(this.race, ...(race ? [...race.lanes.map(laneRow), footRow(race)] : []));
   }
 
   /**
@@ -137,6 +154,7 @@ export class CurePanel {
     if (!cure && this.box.contains(document.activeElement)) element("step").focus();
     this.box.hidden = !cure;
     document.body.classList.toggle("with-cure", !!cure);
+    document.body.classList.toggle("cure-of-race", !!cure?.changed.race);
     if (!cure) return;
     this.box.classList.toggle("both", cure.shown === "both");
     for (const half of this.halves) half.render(cure, state.seed);

@@ -15,7 +15,7 @@ import (
 
 // Curve counts the runs at each value of a scene's knob, and shows a typical one at the value given.
 func Curve(sc *scenes.Scene, value string) (*slide.Curve, error) {
-	k, curve := sc.Knob, &slide.Curve{Label: sc.Knob.Label}
+	k, curve := sc.Knob, &slide.Curve{Label: sc.Knob.Label, CostName: sc.Knob.FailoverText}
 	shown, all := k.Options(value), []compare.Counts{}
 	taught, err := sc.Result(scenes.Options{})
 	if err != nil {
@@ -31,6 +31,7 @@ func Curve(sc *scenes.Scene, value string) (*slide.Curve, error) {
 		}
 		d, _ := trace.ParseDuration(v) // the parser wrote it
 		real, _ := k.RealAt(v)
+		curve.Costs = append(curve.Costs, counts.Failover())
 		curve.Bars = append(curve.Bars, slide.Bar{Value: trace.Duration(d), Bad: counts.Bad(), Runs: len(counts), RealBad: real.Bad, RealRuns: real.Runs})
 	}
 	lesson, err := Play(sc, shown)
@@ -38,6 +39,7 @@ func Curve(sc *scenes.Scene, value string) (*slide.Curve, error) {
 		return nil, err
 	}
 	run := lesson.Run
+	curve.Race = slideRace(run.KnobRace())
 	curve.Still, curve.Heading = still(run, run.KnobStop()), fmt.Sprintf("%s in %d runs", compare.BadName(sc, k.Variant, all...), compare.KnobRuns)
 	curve.Words = slide.Words{Sentence: compare.Sentence(run, run.KnobStop()), Note: compare.Conditions(k), Source: run.Heading()}
 	return curve, nil
@@ -61,14 +63,55 @@ func Pairs(sc *scenes.Scene, lesson scenes.Options, changes ...string) (all []*s
 		if err := cmp.Or(errCount, errWithout, errWith); err != nil {
 			return nil, err
 		}
-		all = append(all, pairOf(compare.NewPair(without, with), before, after, conditions))
+		pair := pairOf(compare.NewPair(without, with), before, after, conditions)
+		if conditions != "" {
+			if err := addSharesOtherwise(pair, sc, lesson, variant); err != nil {
+				return nil, err
+			}
+		}
+		all = append(all, pair)
 	}
 	return all, nil
 }
 
+// addSharesOtherwise says of counts that they are arranged, and what they are under the lesson's own settings.
+func addSharesOtherwise(pair *slide.Pair, sc *scenes.Scene, lesson scenes.Options, change string) error {
+	for i, variant := range []string{sc.DefaultVariant, change} {
+		lesson.Variant = variant
+		counts, err := compare.Count(sc, lesson, 1, compare.PairRuns)
+		if err != nil {
+			return err
+		}
+		pair.Sides[i].Heading += fmt.Sprintf(" if arranged, else %d", counts.Bad())
+	}
+	return nil
+}
+
+func slideRace(race scenes.Race, found bool) (out slide.Race) {
+	if !found {
+		return out
+	}
+	out.Origin = race.Origin
+	winner, _ := race.Winner()
+	for i, racer := range race.Racers {
+		lane := slide.Racer{Text: racer.Text, Happened: racer.Event != trace.NoEvent, First: i == winner}
+		if lane.Happened {
+			lane.After = racer.At - race.Began
+		}
+		out.Racers = append(out.Racers, lane)
+	}
+	for _, outcome := range race.Outcomes {
+		out.Outcomes = append(out.Outcomes, outcome.Text)
+	}
+	return out
+}
+
 func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *slide.Pair {
 	prices, price := p.Prices(before, after)
-	note := strings.TrimSpace(price + " " + cmp.Or(conditions, p.Parting()))
+	note := strings.TrimSpace(price + " " + p.Parting())
+	if conditions != "" { // first, as a slide drops the sentences that it has no room for
+		note = strings.TrimSpace("Arranged: " + compare.LowerFirst(conditions) + " " + price)
+	}
 	out := &slide.Pair{Words: slide.Words{Sentence: p.Sentence(), Note: note, Source: p.Changed.Run.Heading()}}
 	for i, side := range []compare.Side{p.Original, p.Changed} {
 		both, run := []compare.Counts{before, after}, side.Run
@@ -77,7 +120,7 @@ func pairOf(p compare.Pair, before, after compare.Counts, conditions string) *sl
 		if badName != "" {
 			heading = badName + ": " + heading
 		}
-		s := slide.Side{Still: still(run, side.Stop), Title: side.Title(), Heading: heading}
+		s := slide.Side{Still: still(run, side.Stop), Title: side.Title(), Heading: heading, Race: slideRace(run.Race())}
 		s.Brief = view.NewBrief(p.Original.Focus(), p.Changed.Focus())
 		for _, r := range counts {
 			s.Bad = append(s.Bad, r.Bad)

@@ -91,9 +91,9 @@ func TestTheExportsOfAKnobAndACureDrawWhatWasCounted(t *testing.T) {
 	curve, err := Curve(sc, "10ms")
 	require.NoError(t, err)
 	assert.Equal(t, slide.Bar{Value: "10 ms", Bad: 94, Runs: 100, RealBad: 29, RealRuns: 30}, curve.Bars[curve.Chosen])
-	assert.Subset(t, texts(curve.Frame()), []string{"Timeouts in 100 runs", "94", "real", "not asked"})
+	assert.Subset(t, texts(curve.Frame()), []string{"Timeouts in 100 runs", "94 at 10 ms", "real", "not asked"})
 	pairs, err := Pairs(sc, scenes.Options{}, "v2-wait")
 	require.NoError(t, err)
 	assert.Subset(t, texts(pairs[0].Frame()), []string{"Timeouts: 69 of 200 runs", "Timeouts: none in 200 runs",
-		"1. chooses", "2. chooses"})
+		"bob times out", "bob is told “already red”"})
 }

@@ -178,7 +178,7 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		{"kudu-1353", 10, []string{"✗ rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
 		{"kudu-3266", 8, []string{"✗ Wrong answer:", "stale: term 1", "no table-1", "Is there a table-1?", "was told by B:", "“table-1 is created.”"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
-		{"cassandra-17461", 7, []string{"1. chooses whom to ask", "prepare ballot 3", "not asked", "The echo is too late"}},
+		{"cassandra-17461", 7, []string{"asks node2 and node3", "believes node4 is down", "not asked", "not read yet: I am up", "bob"}},
 	} {
 		l := lessonNamed(t, c.scene)
 		assert.Subset(t, pictureOf(l.toStop(l.model(), c.stop), desktop).words(), c.words, "%s, stop %d", c.scene, c.stop)

@@ -46,16 +46,17 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		{"paxos-late-proposal", 5, []string{"✗ refuse to accept", "ballot 2"}, nil},
 		{"raft-replication", 3, []string{"not committed, as far as it knows"}, nil},
 		{"paxos-basics", 3, []string{"a quorum"}, []string{"too few"}},
-		{"cassandra-17461", 4, []string{"unknown to node1"}, []string{"drops some"}},
-		{"cassandra-17461", 5, []string{"node1 counts it as down"}, []string{"unknown to node1"}},
+		{"cassandra-17461", 4, []string{"has not heard of node4"}, []string{"drops some"}},
+		{"cassandra-17461", 5, []string{"believes node4 is down"}, []string{"has not heard of node4", "2 promises, 2 needed"}},
 		{"kudu-3266-log", 5, []string{"follows none", "term 6"}, nil},
 		{"first-start", 1, nil, []string{"negotiate"}},
 		{"first-start", 2, []string{"M2: id known"}, []string{"negotiate"}},
-		{"cassandra-17461", 1, []string{"key 0"}, nil},
+		{"cassandra-17461", 9, []string{"1 promise, 2 needed", "timed out"}, []string{"believes node4 is down"}},
+		{"cassandra-both-writes", 1, []string{"key 0"}, nil},
 		{"cassandra-17461-v1", 1, []string{"unknown to node1"}, []string{"key 0"}},
 		{"cassandra-17461-v1", 4, []string{"node1's proposal", "node4's proposal"}, nil},
-		{"cassandra-17461-recorded", 2, nil, []string{"chooses whom to ask"}},
-		{"cassandra-17461-recorded", 5, []string{"The echo is too late"}, nil},
+		{"cassandra-17461-recorded", 2, nil, []string{"empty", "1 promise"}},
+		{"cassandra-17461-recorded", 5, []string{"learned too late that node4 is up"}, nil},
 	} {
 		l := lessonNamed(t, c.scene)
 		words := pictureOf(l.toStop(l.model(), c.stop), desktop).words()
@@ -91,7 +92,7 @@ func TestTheOldLeaderIsStaleWhileItHasNotHeardOfTheTransfer(t *testing.T) {
 func TestAMessageThatLogsTellToBeDroppedEndsInACross(t *testing.T) {
 	l := lessonNamed(t, "cassandra-17461-recorded")
 	m := l.toStop(l.model(), 5)
-	m.Focus.Subjects = nil // or only they would be drawn
+	m.Focus.Diagram, m.Focus.Subjects = query.RingDiagram, nil // or only they would be drawn
 	p := pictureOf(m, desktop)
 	crossed := func(name string) bool {
 		node := p.Places[slices.IndexFunc(p.members(), func(n view.Place) bool { return l.Story.Trace.Node(n.Node).Name == name })]

@@ -145,7 +145,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"paxos-basics 7":            {`must propose\|red`},
 		"paxos-basics 6":            {`its row\|red`, `Refused:.already.red`},
 		"cassandra-both-writes 3":   {`accepted\|blue.*its row\|red`, `share no node`},
-		"cassandra-17461 3":         {`timed out`, `the.only.promise`},
+		"cassandra-17461 3":         {`timed out`, `1 promise, 2 needed`, `not asked`},
 	}
 	for _, id := range scenes.CorePath() {
 		l := lessonNamed(t, id)

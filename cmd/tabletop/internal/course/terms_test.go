@@ -120,7 +120,7 @@ var explainedAt = map[string][2]string{
 	"commit in Cassandra":      {"paxos-basics 5", "to put “red” into the row"},
 	"ring in Cassandra":        {"cassandra-both-writes 1", "decides who keeps a row"},
 	"gossip in Cassandra":      {"cassandra-both-writes 2", "pass news on to each other"},
-	"echo in Cassandra":        {"cassandra-17461 0", "that node4 is alive"},
+	"echo in Cassandra":        {"cassandra-17461 0", "that node4 is up"},
 }
 
 // usedEarly returns the terms that are used before the place that explains them.

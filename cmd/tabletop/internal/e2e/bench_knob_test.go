@@ -14,7 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 )
 
-// knobTimes opens the knob, and measures when it has its first bar and all of them, the longest wait of the page meanwhile, and the
+// knobTimes opens the knob, and measures when it has its first points and all of them, the longest wait of the page meanwhile, and the
 // median time from a move of the slider to its picture.
 const knobTimes = `(async () => {
 	const began = performance.now(), bars = () => tabletop.state().knob.bars, times = {stall: 0};
@@ -25,11 +25,10 @@ const knobTimes = `(async () => {
 		if (bars().every((bar) => bar.runs)) times.first ??= performance.now() - began;
 	}
 	times.all = performance.now() - began;
-	const slider = document.querySelector("#knob-slider"), drags = [];
-	for (let value = 1; value <= Number(slider.max); value++) {
+	const slider = document.querySelector("#race [role=slider]"), drags = [];
+	for (let value = 1; value <= Number(slider.ariaValueMax); value++) {
 		const moved = performance.now();
-		slider.value = value;
-		slider.dispatchEvent(new Event("input"));
+		slider.dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowRight"}));
 		await tabletopHost.frames.shown();
 		drags.push(performance.now() - moved);
 	}

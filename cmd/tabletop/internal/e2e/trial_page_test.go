@@ -17,12 +17,11 @@ import (
 
 const knobCounted = `tabletop.state().knob?.bars.every((bar) => bar.runs === 100)`
 
-// dragKnob drags the slider from its thumb to the middle of a bar.
-func (p person) dragKnob(bar int) {
-	var at [3]float64
-	p.run(chromedp.Evaluate(fmt.Sprintf(`(([from, to, slider]) => [from.x + from.width / 2, to.x + to.width / 2, slider.y + slider.height / 2])(
-		["#knob .bars .on", "#knob .bars > :nth-child(%d)", "#knob-slider"].map((s) => document.querySelector(s).getBoundingClientRect()))`, bar+1), &at))
-	p.stroke([2]float64{at[0], at[2]}, [2]float64{(at[0] + at[1]) / 2, at[2]}, [2]float64{at[1], at[2]})
+// dragKnob drags the slider to one of its values.
+func (p person) dragKnob(value int) {
+	var place float64
+	p.run(chromedp.Evaluate(fmt.Sprintf(`Number(document.querySelectorAll("#race .notch")[%d].style.getPropertyValue("--place"))`, value), &place))
+	p.dragHandle(place)
 }
 
 func (p person) seesKnobRun(bad bool) {
@@ -52,13 +51,13 @@ func TestAKnobIsDragged(t *testing.T) {
 			p := learner(t, "#scene=kudu-3266&at=10", size[0], size[1])
 			p.device = device
 			lesson := p.state().TraceHash
-			p.holds(`!("knob" in tabletop.state()) && !document.querySelector("input[type=range]:not(#speed)")`)
+			p.holds(`!("knob" in tabletop.state()) && !document.querySelector("#race [role=slider]")`)
 			p.press("#step")
 			p.until(knobCounted)
 			p.seesKnobRun(true)
 
 			if device == "keyboard" {
-				p.typeInto("#knob-slider", strings.Repeat(kb.ArrowRight, 4))
+				p.typeInto("#race [role=slider]", strings.Repeat(kb.ArrowRight, 4))
 			} else {
 				p.dragKnob(4)
 			}
@@ -68,7 +67,7 @@ func TestAKnobIsDragged(t *testing.T) {
 			require.Equal(t, exitOK, status, stderr)
 			var hunted struct{ Anomalies int }
 			require.NoError(t, json.Unmarshal([]byte(stdout), &hunted))
-			assert.Equal(t, fmt.Sprintf("20 ms. Wrong answers: %d of 100 runs", hunted.Anomalies), p.attribute("#knob-slider", "aria-valuetext"))
+			assert.Equal(t, fmt.Sprintf("20 ms. Wrong answers: %d of 100 runs", hunted.Anomalies), p.attribute("#race [role=slider]", "aria-valuetext"))
 
 			p.press("#other-run")
 			p.seesKnobRun(true)
@@ -142,7 +141,7 @@ func TestAPhoneShowsTheRunsOfACureInTurn(t *testing.T) {
 
 func TestARoomIsGivenNoInstructions(t *testing.T) {
 	t.Parallel()
-	const noInstructions = `!/\b(Drag|Click|Choose|Try it|press Step|Next)\b/.test([...document.querySelectorAll("#text, #knob, #cure, #closing")].map((e) => e.checkVisibility() ? e.innerText : "").join(" "))`
+	const noInstructions = `!/\b(Drag|Click|Choose|Try it|press Step|Next)\b/.test([...document.querySelectorAll("#text, #cure, #closing")].map((e) => e.checkVisibility() ? e.innerText : "").join(" "))`
 	sc := runOf(t, "kudu-3266").Scene
 	p := learner(t, "?present#scene=kudu-3266&at=3", 1920, 1080)
 	p.seesState("#turn", "turn.text")
@@ -162,15 +161,15 @@ func TestARoomIsGivenNoInstructions(t *testing.T) {
 	p.holds(`!!document.querySelector('#closing a[href="#scene=kudu-3266-recorded"]')`)
 	require.Empty(t, p.do(`{type: "knob"}`))
 	p.dragKnob(3)
-	p.until(`tabletop.state().knob.value === "15ms" && document.activeElement.id !== "knob-slider"`)
+	p.until(`tabletop.state().knob.value === "15ms" && document.activeElement.id !== "race-handle"`)
 	p.run(chromedp.KeyEvent(kb.PageDown))
 	p.until(slides[1])
 	p.quiet()
 }
 
 // trialIsCut lists the parts of a knob's or a cure's screen that cannot be seen whole.
-const trialIsCut = `[...document.querySelectorAll("#caption, #step, #knob-slider, #knob label, #knob h2, #cure .title, #cure strong, #cure .dots, #cure dd")].filter((part) => {
-	const box = part.getBoundingClientRect(), within = (part.closest("#text, #knob, #cure") ?? document.body).getBoundingClientRect();
+const trialIsCut = `[...document.querySelectorAll("#caption, #step, #race .race-row, #cure .race, #cure .title, #cure .under > p strong, #cure .dots, #cure dd")].filter((part) => {
+	const box = part.getBoundingClientRect(), within = (part.closest("#text, #cure") ?? document.body).getBoundingClientRect();
 	return part.checkVisibility() && (box.top < within.top - 1 || box.bottom > within.bottom + 1 || box.right > innerWidth + 1);
 }).map((part) => part.id || part.textContent)`
 

@@ -38,7 +38,7 @@ func (d *Diagram) Text() (lines []string) {
 		lines = d.valuesText()
 	case query.BeliefsDiagram:
 		lines = d.beliefsText()
-	case query.RingDiagram:
+	case query.RingDiagram, query.CoordinatorDiagram:
 		lines = d.ringText()
 	}
 	return bounded(lines, mostLines+2)

@@ -11,7 +11,7 @@ func (d *Diagram) ring() query.Ring {
 	if len(d.Nodes) > 0 {
 		viewer = d.Nodes[0]
 	}
-	return d.Ring(viewer, d.Tablet, d.Now)
+	return d.Names.InRing(d.Ring(viewer, d.Tablet, d.Now))
 }
 
 // movement says that a node joins or leaves in the viewer's ring, "" for neither.

@@ -21,7 +21,7 @@ func (g *Picture) drawClient(c *shown.Client) {
 	style, ink := silhouette.BoxStyle(g.pen, c.Process)
 	text := draw.TextStyle{Font: draw.SansSemi, Size: paint.SizePill, Align: draw.Center, Color: draw.Solid(ink)}
 	g.pen.List.Rect(box, box.Dy()/2, style)
-	g.pen.Write(paint.Inset(box, 2), text, narrate.Name(g.Frame.Trace(), c.ID))
+	g.pen.Write(paint.Inset(box, 2), text, narrate.Caller(c))
 	g.pen.Take(box)
 	g.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: c.ID}, g.Board.Rounded(box, box.Dy()/2))
 }

@@ -130,7 +130,7 @@ func believesLinked(a, b *shown.Node) bool {
 
 // paintFinding draws the nodes without their state, and what a check has found between them.
 func (g *Picture) paintFinding() {
-	flows := finding.Of(g.Frame, g.Plan.Ways(g.Frame))
+	flows := finding.Of(g.Frame, g.Plan.Ways())
 	if len(flows) == 0 {
 		g.drawLinks()
 	}

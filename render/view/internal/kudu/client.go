@@ -32,14 +32,14 @@ func (k *Picture) drawClient(c content.Client) {
 	k.writeClientName(c, place.Name, ink)
 
 	chip := draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Muted), Width: 1.25}
-	drawChip(k.pen, place.Memory, chip, process == trace.Crashed)
+	piece.Memory(k.pen, place.Memory, chip, process == trace.Crashed)
 	memory := &shelf{Picture: k, node: c.ID, kind: trace.Memory}
 	memory.fill(paint.Inset(place.Memory, 4), func() { memory.addClient(c) })
-	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, chipRadius))
+	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
 	if c.HasOutcome {
 		k.drawOutcome(c, place)
 	} else {
-		k.Board.DrewShape(c.Answer(), k.Board.Rounded(place.Memory, chipRadius))
+		k.Board.DrewShape(c.Answer(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
 	}
 }
 

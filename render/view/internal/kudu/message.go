@@ -20,7 +20,8 @@ func (k *Picture) payload(m *shown.Message) payload.Payload {
 	c, isCard := k.cardOf(m)
 	if !isCard {
 		words := narrate.AuthorsWords(k.Frame, m.Send, k.wordsOf(m))
-		return payload.Content{Words: words}.Payload(max(120, k.Layout.Space.Dx()-24))
+		room := min(k.Layout.Space.Dx()-24, k.pen.Area.Dx()*0.45) // on a phone two must have room side by side
+		return payload.Content{Words: words}.Payload(max(120, room))
 	}
 	if words := narrate.AuthorsWords(k.Frame, m.Send, ""); words != "" {
 		c.lines = append(c.lines, piece.Item{Words: strings.TrimPrefix(words, ": ")})

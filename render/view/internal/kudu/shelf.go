@@ -10,6 +10,7 @@ import (
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/layout"
 	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/piece"
 )
 
 // drawShelves draws a master's disk and its memory.
@@ -28,10 +29,10 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 	disk.fill(draw.Rect{Min: place.Disk.Min.Add(4, 2*rimOf(place.Disk)+2), Max: place.Disk.Max.Add(-4, -4)}, func() { disk.addDisk(m) })
 	k.Board.DrewShape(disk.subject(), board.Shape{Box: place.Disk, Outline: cylinder})
 
-	drawChip(k.pen, place.Memory, style, m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged)
+	piece.Memory(k.pen, place.Memory, style, m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged)
 	memory := &shelf{Picture: k, node: m.ID, kind: trace.Memory}
 	memory.fill(paint.Inset(place.Memory, 4), func() { memory.addMemory(m) })
-	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, chipRadius))
+	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
 }
 
 func (s *shelf) subject() query.Subject {
@@ -53,19 +54,4 @@ func drawCylinder(p *paint.Pen, box draw.Rect, style draw.Style) {
 	}
 	p.List.Polygon(style, append(half(box.Min.Y+rim, -1), half(box.Max.Y-rim, 1)...)...)
 	p.List.Polyline(draw.Style{Stroke: style.Stroke, Width: min(style.Width, paint.StrokeChip)}, half(box.Min.Y+rim, 1)...)
-}
-
-const chipRadius = 4
-
-// drawChip draws a memory. One without power has no pins.
-func drawChip(p *paint.Pen, box draw.Rect, style draw.Style, off bool) {
-	pins := max(2, int(box.Dy()/16))
-	if off {
-		style.Stroke, style.Dash, pins = draw.Solid(draw.Hair), paint.Dashed, 0
-	}
-	for i := range pins {
-		y := box.Min.Y + box.Dy()*float32(i+1)/float32(pins+1)
-		p.List.Rect(draw.Box(box.Min.X-4, y-1.5, box.Dx()+8, 3), 0, draw.Style{Fill: style.Stroke})
-	}
-	p.List.Rect(box, chipRadius, style)
 }

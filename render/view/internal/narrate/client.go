@@ -1,6 +1,7 @@
 package narrate
 
 import (
+	"cmp"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -15,7 +16,16 @@ func Text(f *shown.Frame, id trace.EventID) string {
 	if f.Logged {
 		return text
 	}
-	return vocab.ShortResult(text)
+	return f.Focus.Names.InText(vocab.ShortResult(text))
+}
+
+// Caller returns a client's name, which a scene may change with what it asks for.
+func Caller(c *shown.Client) string {
+	t := c.Frame.Trace()
+	if c.Invoke == trace.NoEvent {
+		return Name(t, c.ID)
+	}
+	return cmp.Or(c.Frame.Focus.Names.Caller(t.Text(t.Events[c.Invoke].Text)), Name(t, c.ID))
 }
 
 // Says returns what a client concludes from its last answer, empty while it waits.

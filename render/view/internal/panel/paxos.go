@@ -17,7 +17,7 @@ import (
 // ViewedRing returns the ring as the subject sees it.
 func (p *Panels) ViewedRing() query.Ring {
 	if p.ring.Nodes == nil {
-		p.ring = p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now)
+		p.ring = p.Names.InRing(p.Ring(append(slices.Clip(p.Nodes), 0)[0], p.Tablet, p.Now))
 		if p.Believer != 0 { // no node sees what the others have accepted
 			p.ring.Quorums = nil
 		}
@@ -91,14 +91,10 @@ func (p *Panels) drawAcceptors() {
 			continue
 		}
 		holds := max(n.Promised.Source, n.Accepted.Source, n.Committed.Source) != trace.NoEvent
-		below := s.Panel
 		isReplica := r.Natural == nil || slices.Contains(r.Natural, n.Node) || slices.Contains(r.Pending, n.Node)
 		// Where no line tells of a replica's state, empty cells would say that it has none.
 		if holds || isReplica && !p.Logged() {
-			below.Min.Y = p.drawAcceptor(*s, n, r.Key) + 4
-		}
-		if race, ok := p.EchoRace(n.Node); ok && n.Node == r.Viewer {
-			p.drawRace(n.Node, race, below)
+			p.drawAcceptor(*s, n, r.Key)
 		}
 	}
 	p.DrawVerdict()
@@ -142,11 +138,12 @@ func (p *Panels) DrewAcceptor(n trace.NodeID) bool {
 	return drawn
 }
 
-// drawAcceptor draws what a replica has on disk for the key, and returns where that ends.
-func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) float32 {
+// drawAcceptor draws what a replica has on disk for the key.
+func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) {
 	const row, label = piece.ChipHigh, 74
 	if p.Plan.Compact {
-		return p.drawLatest(s, n, key)
+		p.drawLatest(s, n, key)
+		return
 	}
 	box := draw.Box(s.Panel.Min.X, s.Panel.Min.Y, min(s.Panel.Dx(), 210), AcceptorHigh)
 	if s.Align == draw.Right {
@@ -168,11 +165,10 @@ func (p *Panels) drawAcceptor(s plan.Spot, n query.RingNode, key string) float32
 		}
 		piece.PaxosCell(p.Pen, line, [...]query.PaxosCell{n.Promised, n.Accepted, {Value: n.Committed.Value, Source: n.Committed.Source}}[i])
 	}
-	return box.Max.Y
 }
 
-// drawLatest draws only what a replica has stored last for the key, and returns where that ends.
-func (p *Panels) drawLatest(s plan.Spot, n query.RingNode, key string) float32 {
+// drawLatest draws only what a replica has stored last for the key.
+func (p *Panels) drawLatest(s plan.Spot, n query.RingNode, key string) {
 	words, family, latest := "its row", vocab.Committed, query.PaxosCell{Value: n.Committed.Value, Source: n.Committed.Source}
 	if n.Accepted.Source > n.Committed.Source && n.Accepted.Value != vocab.NoChange {
 		words, family, latest = "accepted", vocab.Accepted, n.Accepted
@@ -184,7 +180,6 @@ func (p *Panels) drawLatest(s plan.Spot, n query.RingNode, key string) float32 {
 	p.Pen.Take(line)
 	line.Min.X += p.Pen.Write(line, paint.Small(draw.Muted), words) + paint.TagGap
 	piece.PaxosCell(p.Pen, line, latest)
-	return line.Max.Y
 }
 
 // DrawVerdict writes inside the ring whose ring it is, and what the two quorums come to.
@@ -208,7 +203,7 @@ func (p *Panels) DrawVerdict() {
 		}
 	}
 	boxes := make([]draw.Rect, len(lines))
-	for _, up := range []float32{1, 2, 3} { // on a small ring nodes or the race can be in the way
+	for _, up := range []float32{1, 2, 3} { // on a small ring nodes can be in the way
 		for i, l := range lines {
 			span := min(paint.Measure(paint.Strong(0), l.Text)+8, max(1.7*p.Plan.Radii.X, 130))
 			boxes[i] = draw.Box(p.Plan.Middle.X-span/2, p.Plan.Middle.Y+(float32(i)-up)*paint.LineHeight, span, paint.LineHeight)

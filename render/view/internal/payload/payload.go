@@ -184,5 +184,6 @@ func (v message) paxos() (out Content) {
 	case step == vocab.PromiseLabel && accepted.Source != trace.NoEvent && accepted.Source < v.send && accepted.Value != vocab.NoChange:
 		out.Words, out.value = promiseWithValue, accepted.Value
 	}
+	out.value = v.Names.Value(out.value)
 	return out
 }

@@ -52,7 +52,8 @@ func (p *Plan) Glide(from *Plan, part float32) *Plan {
 		was := from.Spot(s.Node)
 		return was != nil && was.At != s.At
 	}
-	if !slices.ContainsFunc(p.Spots, moves) {
+	changesShapes := (p.Kind == Coordinator) != (from.Kind == Coordinator)
+	if changesShapes || !slices.ContainsFunc(p.Spots, moves) {
 		return p
 	}
 	glided := *p

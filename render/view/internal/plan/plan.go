@@ -18,6 +18,7 @@ const (
 	Bare Kind = iota // a raft group, with no state beside its nodes
 	Rows             // a raft group, each member in a row of its own with its state
 	Ring
+	Coordinator // of a request on a ring; it is the first member
 )
 
 // The sizes that the arrangements are made for. A stage below WideFrom gets the narrow ones.
@@ -138,6 +139,8 @@ func (p *Plan) arrange() bool {
 	switch {
 	case len(p.Members) == 0 || len(p.Members) > mostInRows:
 		return false
+	case p.Kind == Coordinator:
+		return p.coordinator()
 	case p.Brief:
 		return p.brief()
 	case p.Kind == Ring:

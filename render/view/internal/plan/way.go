@@ -33,11 +33,15 @@ func (p *Plan) LinkAt(at draw.Point) (a, b trace.NodeID) {
 
 type ways struct {
 	*Plan
-	frame *shown.Frame
 }
 
-// Ways returns the ways of a frame's messages.
-func (p *Plan) Ways(f *shown.Frame) route.Map { return ways{Plan: p, frame: f} }
+// Ways returns the ways that messages take.
+func (p *Plan) Ways() route.Map {
+	if p.Kind == Coordinator {
+		return coordinatorWays{Plan: p}
+	}
+	return ways{Plan: p}
+}
 
 func (ways) Shortcut(*shown.Message) (route.Way, bool) { return nil, false }
 
@@ -55,12 +59,6 @@ func (w ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 // Way bends a client's way around any member that it would lead through.
 func (w ways) Way(sender, receiver trace.NodeID, reply bool) route.Way {
 	from, to := w.Spot(sender), w.Spot(receiver)
-	switch {
-	case to.Radius == 0 && w.passesRace(to, from):
-		return w.pastRace(to, from).Reversed()
-	case from.Radius == 0 && w.passesRace(from, to):
-		return w.pastRace(from, to)
-	}
 	way, ofClient := route.Way{from.At, to.At}, from.Radius == 0 || to.Radius == 0
 	if ofClient {
 		way = w.bend(from, to)
@@ -78,24 +76,6 @@ func (w ways) Way(sender, receiver trace.NodeID, reply bool) route.Way {
 		way[i] = way[i].Add(d.Y*side, -d.X*side)
 	}
 	return way
-}
-
-const clearOfRace = 13
-
-// passesRace reports whether a coordinator's race is drawn between it and a client.
-func (w ways) passesRace(client, node *Spot) bool {
-	if w.Compact || w.Brief || w.Kind != Ring || node.Radius == 0 {
-		return false
-	}
-	between := client.At.X <= node.Panel.Min.X && client.At.Y >= node.At.Y && node.Align == draw.Right
-	_, races := w.frame.State.EchoRace(node.Node)
-	return between && races && node.Status.Min.Y-clearOfRace >= w.Area.Min.Y
-}
-
-// pastRace leads over the coordinator's state.
-func (w ways) pastRace(client, node *Spot) route.Way {
-	y, up := node.Status.Min.Y-clearOfRace, draw.Point{Y: -1}
-	return route.Way{client.edge(up), {X: client.At.X, Y: y}, {X: node.At.X, Y: y}, node.edge(up)}
 }
 
 // bend leads a path around the first member in its way: above it, or beside it if the path is steep.

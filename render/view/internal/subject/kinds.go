@@ -1,9 +1,6 @@
 package subject
 
 import (
-	"slices"
-	"strconv"
-
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/render/draw"
@@ -31,7 +28,7 @@ var kinds = map[query.SubjectKind]kind{
 	query.InboxSubject:       {place: "what {node} reads"},
 	query.FullReportsSubject: {place: "which full reports {node} remembers"},
 	query.QuorumsSubject:     {place: "who takes part in each write"},
-	query.RaceSubject:        {place: "what {node} does first", chips: raceSteps},
+	query.RaceSubject:        {place: "what {node} does first"},
 	query.NoLeaderSubject:    {place: "the time without a leader", chips: leaderGap},
 }
 
@@ -55,30 +52,4 @@ func leaderGap(state query.State, group trace.GroupID, _ query.Subject) []piece.
 		piece.Dashed("no leader: "+trace.Duration(t.TimeOf(gap.Elected)-t.TimeOf(gap.Ended)), draw.Alarm, draw.AlarmGlyph),
 		piece.Filled(name(t, t.Events[gap.Elected].Node) + " leads"),
 	}
-}
-
-// raceSteps shows the two things that a coordinator has to do, numbered as far as they are done.
-func raceSteps(state query.State, _ trace.GroupID, s query.Subject) (chips []piece.Chip) {
-	race, found := state.EchoRace(s.Node)
-	if !found {
-		return nil
-	}
-	done := func(e trace.EventID) bool { return e != trace.NoEvent && e <= state.Event() }
-	steps := []struct {
-		words, short string
-		event        trace.EventID
-	}{{"chooses whom to ask", "chooses", race.Chosen}, {"reads the echo reply", "reads the echo", race.Alive}}
-	if done(race.Alive) && (!done(race.Chosen) || race.Alive < race.Chosen) {
-		slices.Reverse(steps)
-	}
-	for i, step := range steps {
-		chip, number := piece.Dashed(step.words, draw.Hair, draw.Muted), ""
-		if done(step.event) {
-			number = strconv.Itoa(i+1) + ". "
-			chip = piece.Filled(number + step.words)
-		}
-		chip.Short = number + step.short
-		chips = append(chips, chip)
-	}
-	return chips
 }

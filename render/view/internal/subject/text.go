@@ -67,10 +67,26 @@ func Watch(t *trace.Trace, subjects []query.Subject) string {
 
 // Tell says how a subject stands, for one that the picture has no place for.
 func Tell(state query.State, s query.Subject) string {
-	if s.Kind != query.CellSubject {
-		return Text(state.Trace(), s)
+	switch s.Kind {
+	case query.CellSubject:
+		return paint.Clip(cellText(state, s), 44)
+	case query.RaceSubject:
+		return raceText(state, s.Node)
 	}
-	return paint.Clip(cellText(state, s), 44)
+	return Text(state.Trace(), s)
+}
+
+// raceText says how the race between an echo and the choice of replicas stands.
+func raceText(state query.State, coordinator trace.NodeID) string {
+	switch race, races := state.EchoRace(coordinator); {
+	case !races:
+		return "waits for no echo"
+	case race.InTime(state.Event()):
+		return "read the echo reply in time"
+	case race.TooLate(state.Event()):
+		return "chose before the echo reply"
+	}
+	return "has yet to choose whom to ask"
 }
 
 func cellText(state query.State, s query.Subject) string {

@@ -1,0 +1,50 @@
+package query
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// Attempt is a coordinator's latest ballot, as far as the coordinator itself knows of it.
+type Attempt struct {
+	Asked    []trace.NodeID
+	Promises int // that it has read
+	Needed   int // 0 if that is not logged
+	// Abandoned says that it has learned of another replica since, and has yet to choose whom to ask anew.
+	Abandoned bool
+}
+
+// Attempt returns the latest ballot of a ring's key, and false unless the ring's viewer coordinates that.
+func (s State) Attempt(r Ring) (Attempt, bool) {
+	if len(r.Quorums) == 0 || r.Quorums[len(r.Quorums)-1].Coordinator != r.Viewer {
+		return Attempt{}, false
+	}
+	latest := r.Quorums[len(r.Quorums)-1]
+	race, races := s.EchoRace(r.Viewer)
+	return Attempt{
+		Asked:     latest.Asked,
+		Promises:  s.promisesRead(r.Viewer, latest.Ballot),
+		Needed:    latest.Needed,
+		Abandoned: races && (race.Chosen == trace.NoEvent || race.Chosen > s.Event()),
+	}, true
+}
+
+func (s State) promisesRead(coordinator trace.NodeID, ballot uint32) int {
+	const reach = 2000 // events that a frame may search
+	t := s.Trace()
+	var from []trace.NodeID
+	for id := s.Event(); id >= max(0, s.Event()-reach); id-- {
+		e := &t.Events[id]
+		if e.Kind != trace.Receive || e.Node != coordinator || e.Cause < 0 || slices.Contains(from, e.Peer) {
+			continue
+		}
+		sent := &t.Events[e.Cause]
+		if sent.Kind == trace.Answer && sent.Term == ballot && strings.HasPrefix(t.Text(sent.Text), vocab.PromiseLabel) {
+			from = append(from, e.Peer)
+		}
+	}
+	return len(from)
+}

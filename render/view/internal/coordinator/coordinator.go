@@ -1,0 +1,254 @@
+// Package coordinator paints one request on a Paxos ring as its coordinator sees it: what it believes, whom it asks and
+// how many promises it has, between the client that waits and the replicas with their rows.
+package coordinator
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
+	"tabletop/render/draw"
+	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/narrate"
+	"tabletop/render/view/internal/paint"
+	"tabletop/render/view/internal/payload"
+	"tabletop/render/view/internal/piece"
+	"tabletop/render/view/internal/plan"
+	"tabletop/render/view/internal/pointer"
+	"tabletop/render/view/internal/route"
+	"tabletop/render/view/internal/shown"
+	"tabletop/render/view/internal/silhouette"
+	"tabletop/render/view/internal/subject"
+	"tabletop/render/view/internal/traffic"
+)
+
+// Picture is one frame. The first member of its plan is the coordinator.
+type Picture struct {
+	Frame  *shown.Frame
+	Plan   *plan.Plan
+	Routes *route.Routes
+	Board  *board.Board
+
+	pen             *paint.Pen
+	ring            query.Ring
+	attempt         query.Attempt
+	race            query.EchoRace
+	attempts, races bool
+}
+
+const boxRadius = 8
+
+// The labels of the messages by which a node checks that another is up.
+const echo, echoReply = "echo", "echo reply"
+
+// Paint draws all but the pointer.
+func (c *Picture) Paint() {
+	f, own := c.Frame, c.Plan.Members[0]
+	c.pen = c.Board.Pen
+	c.ring = f.Focus.Names.InRing(f.State.Ring(own, f.Focus.Tablet, f.Now()))
+	c.attempt, c.attempts = f.State.Attempt(c.ring)
+	c.race, c.races = f.State.EchoRace(own)
+
+	messages := &traffic.Painter{Frame: f, Board: c.Board, Routes: c.Routes, Payload: c.payload}
+	for _, cut := range c.Routes.Cuts {
+		c.pen.List.Polyline(draw.Style{Stroke: draw.Solid(draw.Hair), Width: 2, Dash: draw.Dash{On: 1, Off: 6}, Round: true}, cut.Way...)
+	}
+	messages.DrawWays()
+	c.drawCoordinator(c.Plan.Spot(own))
+	for _, n := range c.ring.Nodes {
+		if spot := c.Plan.Spot(n.Node); spot != nil && n.Node != own {
+			c.drawReplica(n, spot)
+		}
+	}
+	if !slices.ContainsFunc(c.Plan.Members[1:], func(id trace.NodeID) bool { return !c.isReplica(id) }) && !c.Plan.Legend.Empty() {
+		heading := c.Plan.Legend
+		heading.Min.X = heading.Max.X - max(paint.Measure(plain(), "replicas of the row")+2, c.Plan.Spots[1].Box.Dx())
+		c.pen.WriteAndTake(heading, paint.Centred(plain()), "replicas of the row")
+	}
+	for i := range f.Clients {
+		c.drawClient(&f.Clients[i])
+		if c.waitsForCoordinator(&f.Clients[i]) {
+			messages.DrawArrow(c.Plan.Ways().Way(f.Clients[i].ID, own, false), draw.Muted)
+		}
+	}
+	messages.DrawCuts(c.drawCut)
+	messages.DrawMessages()
+}
+
+func plain() draw.TextStyle {
+	style := paint.Strong(draw.Muted)
+	style.Font = draw.SansMedium
+	return style
+}
+
+func (s statement) style() draw.TextStyle {
+	if s.alarm {
+		return paint.Centred(paint.Strong(draw.AlarmGlyph))
+	}
+	return paint.Centred(paint.Strong(draw.Text))
+}
+
+// payload leaves out ballots and accepted values, which play no part here.
+func (c *Picture) payload(m *shown.Message) payload.Payload {
+	content := payload.Of(c.Board, m.Send, false)
+	switch {
+	case m.Text == vocab.PrepareLabel:
+		content.Words = m.Text
+	case strings.HasPrefix(m.Text, vocab.PromiseLabel) && m.Form == shown.Answer:
+		content = payload.Content{Words: "✓ " + vocab.PromiseLabel}
+	case m.Text == echo:
+		content.Words = "Are you up?"
+	case m.Text == echoReply && slices.Contains(c.Frame.Node(m.Event.Peer).Unread, m.Send):
+		content.Words = "not read yet: I am up"
+	case m.Text == echoReply:
+		content.Words = "I am up"
+	}
+	content.Words = narrate.AuthorsWords(c.Frame, m.Send, content.Words)
+	room := c.Plan.Spots[1].Box.Min.X - c.Plan.Spots[0].Box.Max.X
+	return content.Payload(max(room-24, 108))
+}
+
+func (c *Picture) drawCut(cut route.Cut) {
+	c.pen.List.Circle(cut.At, 10, draw.Style{Fill: draw.Solid(draw.Background)})
+	c.pen.Cross(cut.At, 6, 3, draw.AlarmGlyph)
+	beside := cut.At.Add(paint.Abs(cut.Toward.Y)*26, paint.Abs(cut.Toward.X)*paint.LineHeight)
+	label := paint.Around(beside, paint.Measure(plain(), "cut")+2, paint.LineHeight)
+	if narrate.FaultLabel(cut.Fault) == "" && c.pen.Free(label) {
+		c.pen.WriteAndTake(label, plain(), "cut")
+	}
+}
+
+func (c *Picture) drawBox(id trace.NodeID, box draw.Rect, radius float32, process trace.Process) (ink draw.Token) {
+	style, ink := silhouette.BoxStyle(c.pen, process)
+	c.pen.List.Rect(box, radius, style)
+	c.pen.Take(box)
+	c.Board.DrewShape(query.Subject{Kind: query.NodeSubject, Node: id}, c.Board.Rounded(box, radius))
+	return ink
+}
+
+func (c *Picture) drawCoordinator(spot *plan.Spot) {
+	n := c.Frame.Node(spot.Node)
+	ink := c.drawBox(n.ID, spot.Box, boxRadius, n.Process)
+	head := draw.Box(spot.Panel.Min.X, spot.Box.Min.Y+6, spot.Panel.Dx(), paint.LineHeight)
+	head.Min.X += c.pen.Write(head, paint.Strong(ink), n.Name) + paint.WordGap
+	c.pen.Write(head, plain(), "coordinator", "")
+
+	piece.Memory(c.pen, spot.Panel, draw.Style{Fill: draw.Solid(draw.Background), Stroke: draw.Solid(draw.Hair), Width: paint.StrokeChip}, n.Process == trace.Crashed)
+	memory := c.Board.Rounded(spot.Panel, piece.MemoryRadius)
+	c.Board.DrewShape(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Memory}, memory)
+	c.Board.DrewShape(query.Subject{Kind: query.RaceSubject, Node: n.ID}, memory)
+	if n.Process == trace.Crashed {
+		return
+	}
+	c.writeAll(paint.Inset(spot.Panel, 4), c.memory())
+	count := c.count()
+	c.pen.Write(spot.Status, count.style(), count.words)
+}
+
+// writeAll sets statements below each other in the middle of an area, as many as have room.
+func (c *Picture) writeAll(area draw.Rect, all []statement) {
+	const pitch, gap = 17, 8
+	var lines []statement
+	var tops []float32
+	var height float32
+	for _, s := range all {
+		wrapped := paint.Wrap(s.style(), s.words, area.Dx())
+		if height+float32(len(wrapped))*pitch > area.Dy() {
+			break
+		}
+		for _, words := range wrapped {
+			lines, tops = append(lines, statement{words: words, alarm: s.alarm}), append(tops, height)
+			height += pitch
+		}
+		height += gap
+	}
+	top := area.Min.Y + (area.Dy()-height+gap)/2
+	for i, line := range lines {
+		c.pen.Write(draw.Box(area.Min.X, top+tops[i], area.Dx(), pitch), line.style(), line.words)
+	}
+}
+
+func (c *Picture) drawReplica(replica query.RingNode, spot *plan.Spot) {
+	n := c.Frame.Node(replica.Node)
+	ink := c.drawBox(n.ID, spot.Box, boxRadius, n.Process)
+	inner := draw.Box(spot.Box.Min.X+7, spot.At.Y-piece.ChipHigh/2, spot.Box.Dx()-13, piece.ChipHigh)
+	row := inner
+	row.Min.X += c.pen.Write(inner, paint.Strong(ink), n.Name) + 5
+	row.Min.X = max(row.Min.X, row.Max.X-84)
+	c.Board.DrewShape(query.Subject{Kind: query.ShelfSubject, Node: n.ID, Shelf: trace.Disk}, c.Board.Rounded(row, 5))
+	c.Board.AddSlot(board.Slot{Node: n.ID, Kind: board.RowSlot}, paint.Centre(row))
+	switch {
+	case replica.Committed.Source != trace.NoEvent:
+		piece.Value(c.pen, row, replica.Committed.Value)
+	case c.Frame.Logged: // no line says that it has none
+		c.pen.Write(row, paint.Centred(plain()), "?")
+	default:
+		c.pen.List.Rect(row, 5, draw.Style{Stroke: draw.Solid(draw.Hair), Width: 1, Dash: paint.Dashed})
+		c.pen.Write(row, paint.Centred(plain()), "empty", "–")
+	}
+	standing := c.standing(replica)
+	c.pen.WriteAndTake(spot.Status, standing.style(), standing.words)
+}
+
+func (c *Picture) drawClient(client *shown.Client) {
+	spot := c.Plan.Spot(client.ID)
+	ink := c.drawBox(client.ID, spot.Box, spot.Box.Dy()/2, client.Process)
+	c.pen.Write(paint.Inset(spot.Box, 2), paint.Centred(paint.Strong(ink)), narrate.Caller(client))
+	if client.Invoke == trace.NoEvent {
+		return
+	}
+	area := spot.Status
+	if client.Return == trace.NoEvent {
+		c.writeWish(client, area, spot.Align)
+		return
+	}
+	told := piece.NewPill(narrate.Says(client), area.Dx())
+	box := draw.Box(area.Min.X+(area.Dx()-told.Size.X)*float32(spot.Align)/2, area.Min.Y, told.Size.X, told.Size.Y)
+	line, words := draw.Muted, draw.Text
+	if _, failed := vocab.ParseException(c.Frame.Trace().Text(c.Frame.Trace().Events[client.Return].Text)); failed || client.Wrong() {
+		line, words = draw.Alarm, draw.AlarmGlyph
+	}
+	told.Draw(c.pen, box, line, words)
+	c.pen.Take(box)
+	c.Board.DrewShape(client.Answer(), c.Board.Rounded(box, piece.PillRadius))
+}
+
+// waitsForCoordinator reports whether the coordinator has a client's request, and no message between them is drawn.
+func (c *Picture) waitsForCoordinator(client *shown.Client) bool {
+	ofClient := func(m shown.Message) bool { return m.Event.Node == client.ID || m.Event.Peer == client.ID }
+	if client.Invoke == trace.NoEvent || client.Return != trace.NoEvent || slices.ContainsFunc(c.Frame.Messages, ofClient) {
+		return false
+	}
+	events := c.Frame.Trace().Events[client.Invoke : c.Frame.State.Event()+1]
+	return slices.ContainsFunc(events, func(e trace.Event) bool {
+		return e.Kind == trace.Receive && e.Node == c.ring.Viewer && e.Peer == client.ID
+	})
+}
+
+// writeWish says what a client waits for.
+func (c *Picture) writeWish(client *shown.Client, area draw.Rect, align draw.Align) {
+	_, value := vocab.CarriedValue(narrate.Text(c.Frame, client.Invoke))
+	words, width := "waits", float32(0)
+	if value != "" {
+		words, width = "wants", piece.ValueWidth(value)+5
+	}
+	whole := paint.Measure(plain(), words) + width + 1
+	box := draw.Box(area.Min.X+(area.Dx()-whole)*float32(align)/2, area.Min.Y, whole, piece.ChipHigh)
+	c.pen.Take(box)
+	box.Min.X += c.pen.Write(box, plain(), words) + 5
+	if value != "" {
+		piece.Value(c.pen, box, value)
+	}
+}
+
+// HasPlaceFor is part of pointer.Picture.
+func (c *Picture) HasPlaceFor(query.Subject) bool { return true }
+
+// Annotate is part of pointer.Picture.
+func (c *Picture) Annotate(mark pointer.Mark, words string) {
+	if mark.Kind != query.MessageSubject { // which has them on it
+		subject.Callout(c.pen, mark.Box, draw.Rect{}, words)
+	}
+}

@@ -1,0 +1,52 @@
+package scenes
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace"
+)
+
+func TestMistakesInARaceOrAName(t *testing.T) {
+	source := string(read("cassandra-17461.scene"))
+	for _, c := range [][3]string{
+		{"race  node1 starts again", "race", "race: want TEXT"},
+		{"outcome bad", "outcome", "want good or bad"},
+		{"outcome bad", "[v2] racer", "there are two above"},
+		{"racer noted node1 node4 is up since second", "racer lease-ends nobody", "nobody"},
+		{"since    echo", "since    nowhere", "with a mark above"},
+		{"value v1=1 : red", "value v1=1", "want value WORD : WORD"},
+		{"value v1=1 : red", "colour v1=1 : red", "want value WORD : WORD"},
+	} {
+		require.Contains(t, source, c[0])
+		_, err := Parse("x.scene", []byte(strings.Replace(source, c[0], c[1], 1)))
+		assert.ErrorContains(t, err, c[2])
+	}
+}
+
+func TestALeaseEndsLaterByTheTimeThatItsClockHasMissed(t *testing.T) {
+	sc := find(t, "lease-clock")
+	ends := func(stop string) trace.Time {
+		race, found := run(t, sc, sc.Knob.Options(stop)).KnobRace()
+		require.True(t, found)
+		return race.Racers[1].At - race.Began
+	}
+	assert.InDelta(t, 1_100_000, ends("0s"), 250_000, "the lease of 1.35 s was renewed at most a heartbeat before")
+	assert.InDelta(t, 1_000_000, ends("1s")-ends("0s"), 1000)
+}
+
+func TestNamesAndRaceLinesLeaveTheRunAlone(t *testing.T) {
+	sc := find(t, "cassandra-17461")
+	var plain strings.Builder
+	for line := range strings.Lines(sc.Text) {
+		if !strings.HasPrefix(line, "name ") && !strings.HasPrefix(line, "outcome ") && !strings.Contains(line, "] racer ") {
+			plain.WriteString(line)
+		}
+	}
+	bare, err := Parse("x.scene", []byte(plain.String()))
+	require.NoError(t, err)
+	assert.Equal(t, run(t, sc, Options{}).Hash, run(t, bare, Options{}).Hash)
+}

@@ -1,0 +1,134 @@
+package session
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+	"tabletop/render/view"
+	"tabletop/wasm/internal/inbox"
+	"tabletop/wasm/internal/inspect"
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/strip"
+)
+
+// Race returns the strip of a live run: what waits for a paused node while the learner decides, and then the order in
+// which the node reads it. It is nil at other times.
+func (s *Session) Race() *protocol.Race {
+	if w, shown := s.shownWaking(); shown {
+		race := inspect.Waking(s.Display.model.State(), w, s.run.data().illegal)
+		out := strip.Timed(race, strip.AxisFor(race), s.Event())
+		for i, racer := range race.Racers[:len(out.Lanes)] {
+			if racer.Event == trace.NoEvent {
+				out.Lanes[i].When = "not read so far"
+			}
+		}
+		if winner, found := race.Winner(); found && len(out.Lanes) == 2 {
+			out.Handle = &protocol.Handle{First: &winner}
+		}
+		return out
+	}
+	in, asked := s.askedInbox()
+	if !asked {
+		return nil
+	}
+	var texts []string
+	for _, item := range in.Racers() {
+		texts = append(texts, inspect.ItemText(s.Display.model.State(), item))
+	}
+	t := s.Trace()
+	out := strip.Untimed(inspect.Wakes(t, in.Node), texts, s.pacing.first)
+	out.Question = inspect.InboxQuestion(t, in)
+	if _, waits := in.Request(); !waits {
+		out.Ask = s.askingCommand(t.Node(in.Node).ID)
+	}
+	return out
+}
+
+// Event returns the last one that the player has passed.
+func (s *Session) Event() trace.EventID { return s.player.Cursor().Event() }
+
+// shownWaking returns the waking that the learner's last action has begun, until the run goes on. It is whole, also where
+// the player is still within it.
+func (s *Session) shownWaking() (inbox.Waking, bool) {
+	w, wakes := s.lastWaking()
+	if !wakes {
+		return w, false
+	}
+	t := s.Trace()
+	end := t.TimeOf(w.Resume) + longestWaking
+	if s.player.Playing() || s.player.At() > end {
+		return w, false
+	}
+	return inbox.Wake(t, w.Resume, t.At(end)), true
+}
+
+// askedInbox returns the inbox that the learner is asked about: time stands still, and a client waits or they have opened it.
+func (s *Session) askedInbox() (inbox.Inbox, bool) {
+	if s.player.Playing() {
+		return inbox.Inbox{}, false
+	}
+	in, found := s.shownInbox()
+	return in, found && (in.Blocks || s.pacing.asks)
+}
+
+// AwaitsOrder reports whether the learner is asked which of two things a paused node reads first, and whether they have answered.
+func (s *Session) AwaitsOrder() (awaits, ordered bool) {
+	in, asked := s.askedInbox()
+	awaits = asked && len(in.Racers()) == 2
+	return awaits, awaits && s.pacing.first != nil
+}
+
+// Ordering returns the intent that puts a lane of the strip first. The strip must have a handle.
+func (s *Session) Ordering(lane int, animate bool) protocol.Intent {
+	if w, shown := s.shownWaking(); shown {
+		return protocol.Intent{Type: "reorder", Node: s.Trace().Node(w.Racers()[lane].Sender).ID, Animate: animate}
+	}
+	return protocol.Intent{Type: "hold", Option: &lane}
+}
+
+// Waking returns the intent that wakes the node whose order the learner has set.
+func (s *Session) Waking(animate bool) protocol.Intent {
+	in, _ := s.askedInbox()
+	first := in.Racers()[*s.pacing.first].Sender
+	return protocol.Intent{Type: "act", Text: resumeCommand(s.Trace(), in.Node, first), Animate: animate}
+}
+
+func resumeCommand(t *trace.Trace, node, first trace.NodeID) string {
+	return "resume " + t.Node(node).ID + " first=" + t.Node(first).ID
+}
+
+// showRacers has a picture show the two messages that wait at a paused node, where the learner is to order them.
+func showRacers(m *view.Model) {
+	t, now := m.Cursor.Trace(), m.Cursor.Event()
+	for i := range t.Nodes() {
+		node := trace.NodeID(i + 1)
+		if !isPaused(m.Cursor, node) {
+			continue
+		}
+		in := inbox.At(m.Cursor, node)
+		if !in.IsChoice() {
+			continue
+		}
+		m.About, m.At, m.Focus.Subjects = &now, t.TimeOf(now), nil
+		for _, item := range in.Racers() {
+			words := "“" + inspect.ItemWords(m.State(), item) + "”"
+			m.Focus.Subjects = append(m.Focus.Subjects, query.Subject{Kind: query.MessageSubject, Node: item.Sender, Peer: node, Event: item.Send, Words: words})
+		}
+		return
+	}
+}
+
+// firstChoice returns the first event of a step at which a message makes a paused node's inbox a choice.
+func firstChoice(t *trace.Trace, behind, upTo trace.EventID) (trace.EventID, bool) {
+	c := t.Cursor()
+	for id := behind + 1; id <= upTo; id++ {
+		e := &t.Events[id]
+		if e.Kind != trace.Arrive {
+			continue
+		}
+		c.Seek(id)
+		if isPaused(c, e.Node) && inbox.At(c, e.Node).IsChoice() {
+			return id, true
+		}
+	}
+	return trace.NoEvent, false
+}
