@@ -8,7 +8,7 @@ import (
 )
 
 // leaseEnd returns when a node's lease first runs out by its own clock, from a cursor on. No event marks that, so it
-// also returns the first one after it, and NoEvent if the lease outlasts the run.
+// also returns the first one after it, and NoEvent if the lease outlasts the run. Only a run with details records leases.
 func leaseEnd(c *trace.Cursor, node trace.NodeID, group trace.GroupID, from trace.Time) (trace.EventID, trace.Time) {
 	var index query.Index
 	t := c.Trace()

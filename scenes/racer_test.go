@@ -6,8 +6,6 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
-
-	"tabletop/engine/trace"
 )
 
 func TestMistakesInARaceOrAName(t *testing.T) {
@@ -29,10 +27,12 @@ func TestMistakesInARaceOrAName(t *testing.T) {
 
 func TestALeaseEndsLaterByTheTimeThatItsClockHasMissed(t *testing.T) {
 	sc := find(t, "lease-clock")
-	ends := func(stop string) trace.Time {
-		race, found := run(t, sc, sc.Knob.Options(stop)).KnobRace()
+	ends := func(stop string) int64 {
+		o := sc.Knob.Options(stop)
+		o.Details = true
+		race, found := run(t, sc, o).KnobRace()
 		require.True(t, found)
-		return race.Racers[1].At - race.Began
+		return int64(race.Racers[1].At - race.Began)
 	}
 	assert.InDelta(t, 1_100_000, ends("0s"), 250_000, "the lease of 1.35 s was renewed at most a heartbeat before")
 	assert.InDelta(t, 1_000_000, ends("1s")-ends("0s"), 1000)
