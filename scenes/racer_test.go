@@ -11,7 +11,7 @@ import (
 func TestMistakesInARaceOrAName(t *testing.T) {
 	source := string(read("cassandra-17461.scene"))
 	for _, c := range [][3]string{
-		{"race  node1 starts again", "race", "race: want TEXT"},
+		{"race  A new round begins", "race", "race: want TEXT"},
 		{"outcome bad", "outcome", "want good or bad"},
 		{"outcome bad", "[v2] racer", "there are two above"},
 		{"racer noted node1 node4 is up since second", "racer lease-ends nobody", "nobody"},

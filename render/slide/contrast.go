@@ -57,7 +57,8 @@ type Side struct {
 	Title, Heading string
 	Bad            []bool // of each seed
 	Costs          []Cost
-	Race           Race // takes the place of the seeds
+	Otherwise      string // goes on from the heading, where its runs are arranged
+	Race           Race   // takes the place of the seeds
 }
 
 // Cost is a figure, and which part it is of the highest one in the same unit.
@@ -114,6 +115,10 @@ func (s Side) figures(l *draw.List, box draw.Rect) {
 	if len(s.Race.Racers) > 0 {
 		box.Min.Y, s.Bad = s.Race.draw(l, box), nil
 		costs.Y = box.Min.Y + 42
+	}
+	if s.Otherwise != "" { // it takes a line of the seeds' room
+		l.Text(box.Min.Add(0, 41), s.Otherwise, style(draw.SansMedium, contrastLabel, draw.Text, draw.Left))
+		s.Bad, costs.Y = nil, box.Min.Y+63
 	}
 	l.Text(box.Min.Add(0, 20), fitted(s.Heading, draw.SansBold, contrastLabel, box.Dx()), style(draw.SansBold, contrastLabel, draw.Text, draw.Left))
 	for i, bad := range s.Bad {

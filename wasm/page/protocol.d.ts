@@ -656,6 +656,7 @@ export interface OptionReport {
 export interface Outcome {
   text: string;
   bad: boolean;
+  later: boolean;
 }
 
 export interface Pair {

@@ -24,6 +24,8 @@ type Waking struct {
 	Read   []Reading     // in order, one for each sender
 	Invoke trace.EventID // of the request that waited, else of the first one that came later; NoEvent for none
 	Answer trace.EventID // that ended it, NoEvent for none
+
+	askedWhoLeads trace.EventID // when the node first read that question of a client, NoEvent if it has not
 }
 
 // Wake follows a node from its resume up to an event, or to its next pause or crash.
@@ -31,7 +33,7 @@ func Wake(t *trace.Trace, resume, by trace.EventID) Waking {
 	c := t.Cursor()
 	c.Seek(resume)
 	w := Waking{Inbox: At(c, t.Events[resume].Node), Resume: resume, First: t.Events[resume].Peer}
-	w.Invoke, w.Answer = trace.NoEvent, trace.NoEvent
+	w.Invoke, w.Answer, w.askedWhoLeads = trace.NoEvent, trace.NoEvent, trace.NoEvent
 	if request, waits := w.Request(); waits {
 		w.Invoke = request.Invoke
 	}
@@ -82,6 +84,9 @@ func (w *Waking) noteRequest(atResume *trace.Cursor, read trace.EventID) {
 	t := atResume.Trace()
 	send := t.Events[read].Cause
 	invoke := operationOf(t, send)
+	if w.askedWhoLeads == trace.NoEvent && invoke != trace.NoEvent && vocab.RoutineOf(t, send) == vocab.Discovery {
+		w.askedWhoLeads = read
+	}
 	if w.Invoke == trace.NoEvent && invoke > w.Resume {
 		w.Invoke = invoke
 	}
@@ -168,8 +173,12 @@ func (w Waking) Racers() []Reading {
 }
 
 func (w Waking) readingOf(item Item) Reading {
-	if read, found := w.find(func(r Reading) bool { return r.Sender == item.Sender }); found {
-		return read
+	read, found := w.find(func(r Reading) bool { return r.Sender == item.Sender })
+	switch {
+	case item.Discovers: // what else the client has asked since is not what waited
+		return Reading{Item: item, Event: w.askedWhoLeads}
+	case found:
+		return Reading{Item: item, Event: read.Event}
 	}
 	return Reading{Item: item, Event: trace.NoEvent}
 }

@@ -30,6 +30,8 @@ func ItemWords(state query.State, item inbox.Item) string {
 		return vocab.DiscoveryLabel
 	case item.Kind == inbox.Request:
 		return requestAt(t, item.Invoke).spoken()
+	case e.Kind == trace.Heartbeat: // as the picture calls it
+		return "heartbeat"
 	case e.Kind == trace.Request && vocab.KindOf(t, e) == vocab.PreVote:
 		return "would you vote for me?"
 	}
@@ -62,7 +64,9 @@ func Waking(state query.State, w inbox.Waking, illegal map[trace.EventID]bool) s
 	for i, r := range w.Racers() {
 		race.Racers[i] = scenes.Racer{Text: ItemText(state, r.Item), Event: r.Event, At: t.TimeOf(r.Event)}
 	}
-	if w.Answer != trace.NoEvent && t.Events[w.Answer].Kind == trace.Return {
+	request, _ := w.Request()
+	answered := w.Answer != trace.NoEvent && t.Events[w.Answer].Kind == trace.Return
+	if answered && (!request.Discovers || t.Events[w.Answer].Peer == w.Node) { // another node's answer is not this race's doing
 		race.Outcomes = []scenes.RaceOutcome{{Text: requestAt(t, w.Answer).outcome(), Bad: illegal[w.Answer], Event: w.Answer}}
 	}
 	return race

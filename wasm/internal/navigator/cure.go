@@ -98,7 +98,7 @@ func (n *Navigator) describeCure() *protocol.Pair {
 		Chosen:     n.shown.Seed != 0,
 		Of:         compare.PairRuns,
 	}
-	out.Original.Race, out.Changed.Race = racesOfCure(pair.Original.Run, pair.Changed.Run)
+	out.Original.Race, out.Changed.Race = racesOfCure(pair.Original, pair.Changed)
 	if n.session.Status().Rehearsal { // its own title could be taken to mean the logs
 		out.Original.Title = "Simulated without a change"
 	}

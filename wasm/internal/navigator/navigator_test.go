@@ -24,7 +24,7 @@ func TestTheQuestionTellsOnlyOfChangesThatWereTried(t *testing.T) {
 	assert.Equal(t, protocol.Change{Variant: "retry", Tried: true, Counting: true}, n.View().Changes.Offered[0])
 	countAll(t, n)
 	assert.Equal(t, []protocol.Change{
-		{Variant: "retry", Tried: true, Verdict: "Still wrong answers", Share: "in 160 of 200 runs", Bad: true},
+		{Variant: "retry", Tried: true, Verdict: "Wrong first answers", Share: "in 160 of 200 runs", Bad: true},
 		{Variant: "read-index", Tried: true, Verdict: "No wrong answers", Share: "in 200 runs", Cures: true},
 		{Variant: "clock-lease"},
 	}, n.View().Changes.Offered[:3])

@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/scenes"
+	"tabletop/scenes/compare"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 	"tabletop/wasm/internal/strip"
@@ -41,19 +42,24 @@ func raceOfKnob(run *scenes.Run) *protocol.Race {
 
 // racesOfCure returns the strips of two runs, on the same axis unless that would hide the order of one.
 // They are nil unless both runs have a race.
-func racesOfCure(original, changed *scenes.Run) (without, with *protocol.Race) {
-	before, hadRace := original.Race()
-	after, hasRace := changed.Race()
+func racesOfCure(original, changed compare.Side) (without, with *protocol.Race) {
+	before, hadRace := original.Run.Race()
+	after, hasRace := changed.Run.Race()
 	if !hadRace || !hasRace {
 		return nil, nil
 	}
 	const mostTimesLonger = 5
-	lay := func(race scenes.Race, run *scenes.Run) *protocol.Race {
+	lay := func(race scenes.Race, side compare.Side) *protocol.Race {
 		axis, own := strip.AxisFor(before, after), strip.AxisFor(race)
 		if axis > mostTimesLonger*own {
 			axis = own
 		}
-		return strip.Timed(race, axis, lastEvent(run))
+		out := strip.Timed(race, axis, lastEvent(side.Run))
+		for i, outcome := range race.Outcomes {
+			t := side.Run.Trace
+			out.Outcomes[i].Later = side.Stop == 0 || t.TimeOf(outcome.Event) > t.TimeOf(side.Run.Stops[side.Stop-1].Event)
+		}
+		return out
 	}
 	return lay(before, original), lay(after, changed)
 }
@@ -72,13 +78,20 @@ func (n *Navigator) raceOfDecision() *protocol.Race {
 	}
 	var out *protocol.Race
 	if race, found := run.Race(); found {
-		out = strip.Timed(race, ways.axis, n.session.Event())
+		now := n.session.Event()
+		if status.InSight > stop { // a stop's picture has all that happens at its instant
+			now = run.Trace.At(run.Trace.TimeOf(now))
+		}
+		out = strip.Timed(race, ways.axis, now)
 		out.Handle = &protocol.Handle{First: &first}
 	} else {
 		out = strip.Untimed("", []string{d.Ways[0].Text, d.Ways[1].Text}, &first)
 	}
 	if status.InSight == stop {
 		out.Question = d.Text
+	}
+	if ways.endAlike {
+		out.Handle, out.Question = nil, ""
 	}
 	return out
 }
@@ -99,6 +112,7 @@ type racingWays struct {
 	of       *scenes.Run // for which this holds
 	variants [2]string   // by the lane that each is to put first
 	axis     strip.Axis
+	endAlike bool // with this seed and these settings, the same racer wins in both
 }
 
 // waysOfRace runs the way that was not taken too. Its times tell which way is which, and keep the axis the same in both.
@@ -124,6 +138,8 @@ func (n *Navigator) waysOfRace(d *scenes.Decision) racingWays {
 	if safeWins[0] && !safeWins[1] {
 		n.ways.variants[0], n.ways.variants[1] = n.ways.variants[1], n.ways.variants[0]
 	}
+	_, hasRacers := run.Race()
+	n.ways.endAlike = hasRacers && safeWins[0] == safeWins[1]
 	n.ways.axis = strip.AxisFor(races[:]...)
 	return n.ways
 }

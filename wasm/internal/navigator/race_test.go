@@ -83,3 +83,11 @@ func TestAnArrangedCountStandsBesideTheLessonsOwn(t *testing.T) {
 	assert.Contains(t, cure.Arranged, "still connected")
 	assert.Nil(t, learning(t, "cassandra-17461&cure=v2-wait").Place().Cure.Original.Otherwise)
 }
+
+func TestASeedWhoseWaysEndAlikeOffersNoChoice(t *testing.T) {
+	n := learning(t, "cassandra-17461&seed=4&at=6")
+	assert.True(t, n.View().Race.Lanes[1].First)
+	assert.Nil(t, n.View().Race.Handle)
+	do(t, n, next)
+	assert.Contains(t, n.Place().Caption, "It asks node4 too")
+}

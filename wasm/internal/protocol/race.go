@@ -24,8 +24,9 @@ type Lane struct {
 
 // Outcome is something that came of a race.
 type Outcome struct {
-	Text string `json:"text"`
-	Bad  bool   `json:"bad"`
+	Text  string `json:"text"`
+	Bad   bool   `json:"bad"`
+	Later bool   `json:"later"` // than the picture, in a run that is shown whole
 }
 
 // Handle stands on the first lane, and sends the intent order.

@@ -19,9 +19,10 @@ type Display struct {
 	half      half
 	narration narration
 	attention
-	size          draw.Point // of the stage, CSS pixels
-	area          draw.Rect  // of the lanes on the canvas that they share with the stage; empty where they have no room
-	leastLabel    float32    // see view.Model
+	asked         trace.NodeID // the paused node whose order the learner has asked to set, 0 for none
+	size          draw.Point   // of the stage, CSS pixels
+	area          draw.Rect    // of the lanes on the canvas that they share with the stage; empty where they have no room
+	leastLabel    float32      // see view.Model
 	zoom          view.Zoom
 	horizon       trace.Time // of the live run whose lanes were made last
 	seen          trace.Time // up to when the viewer has seen the run

@@ -89,6 +89,11 @@ func (s *Session) Do(x protocol.Intent) error {
 	if !keepsPacing(x) {
 		s.pacing = pacing{}
 	}
+	s.Display.asked = 0
+	if s.pacing.asks {
+		in, _ := s.shownInbox()
+		s.Display.asked = in.Node
+	}
 	if s.isOpen() {
 		s.review()
 		if s.Display.follow(); !x.Animate {

@@ -76,7 +76,7 @@ func (d *Display) pictureModel(p *pane) *view.Model {
 		m.Focus.Omit |= p.run.Scene.Omitted()
 	}
 	if p.run.growing() && d.learning() && !p.player.Playing() && !p.player.Moving() {
-		showRacers(m)
+		showRacers(m, d.asked)
 	}
 	if b, _ := p.player.Branch(); n > 0 && !p.run.growing() {
 		m.About = &b.Stops[n-1]

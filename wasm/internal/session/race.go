@@ -15,7 +15,11 @@ import (
 func (s *Session) Race() *protocol.Race {
 	if w, shown := s.shownWaking(); shown {
 		race := inspect.Waking(s.Display.model.State(), w, s.run.data().illegal)
-		out := strip.Timed(race, strip.AxisFor(race), s.Event())
+		axis := strip.AxisFor(race)
+		if race.Racers[1].Event == trace.NoEvent { // leave room for it
+			axis *= 3
+		}
+		out := strip.Timed(race, axis, s.Event())
 		for i, racer := range race.Racers[:len(out.Lanes)] {
 			if racer.Event == trace.NoEvent {
 				out.Lanes[i].When = "not read so far"
@@ -97,7 +101,8 @@ func resumeCommand(t *trace.Trace, node, first trace.NodeID) string {
 }
 
 // showRacers has a picture show the two messages that wait at a paused node, where the learner is to order them.
-func showRacers(m *view.Model) {
+// Asked is the node at which they have chosen to, 0 for none.
+func showRacers(m *view.Model, asked trace.NodeID) {
 	t, now := m.Cursor.Trace(), m.Cursor.Event()
 	for i := range t.Nodes() {
 		node := trace.NodeID(i + 1)
@@ -105,13 +110,16 @@ func showRacers(m *view.Model) {
 			continue
 		}
 		in := inbox.At(m.Cursor, node)
-		if !in.IsChoice() {
+		if !in.IsChoice() && (node != asked || len(in.Racers()) < 2) {
 			continue
 		}
 		m.About, m.At, m.Focus.Subjects = &now, t.TimeOf(now), nil
 		for _, item := range in.Racers() {
-			words := "“" + inspect.ItemWords(m.State(), item) + "”"
-			m.Focus.Subjects = append(m.Focus.Subjects, query.Subject{Kind: query.MessageSubject, Node: item.Sender, Peer: node, Event: item.Send, Words: words})
+			racer := query.Subject{Kind: query.MessageSubject, Node: item.Sender, Peer: node, Event: item.Send}
+			if item.Connects { // only a handshake waits, which would not tell what it is for
+				racer.Words = "“" + inspect.ItemWords(m.State(), item) + "”"
+			}
+			m.Focus.Subjects = append(m.Focus.Subjects, racer)
 		}
 		return
 	}

@@ -18,20 +18,21 @@ export function barWords({ bad, runs, real }) {
 const seconds = (us) => `${(us / 1e6).toFixed(1)}\u00a0s`;
 
 /** @param {Bar} bar */
-export const costWords = ({ cost_us }) => (cost_us ? seconds(cost_us) : "longer than the runs last");
+export const costWords = ({ cost_us }) => (cost_us ? seconds(cost_us) : "off the scale");
 
 /**
  * Returns a line with its points. It joins only neighbours, since nothing is known of what lies between others.
  * @param {string} kind
  * @param {Heights} heights
  * @param {number[]} places
+ * @param {number} [chosen] the point that is marked
  */
-function curve(kind, heights, places) {
+function curve(kind, heights, places, chosen) {
   let path = "";
   const points = heights.map((height, i) => {
     if (height === undefined) return false;
     path += `${heights[i - 1] === undefined ? "M" : "L"}${places[i]} ${1 - height}`;
-    return at(el("i", {}), places[i], height);
+    return at(el("i", { class: i === chosen && "chosen" }), places[i], height);
   });
   const line = svg("svg", { viewBox: "0 0 1 1", preserveAspectRatio: "none" }, svg("path", { d: path }));
   return el("div", { class: `curve ${kind}` }, line, ...points);
@@ -51,12 +52,10 @@ function at(element, place, height) {
 const scale = (top) => el("div", { class: "scale" }, el("span", {}, top), el("span", {}, "0"));
 
 /**
- * Returns the figure at the chosen value.
+ * Returns the figure at the chosen value. It stands behind the last value, where it covers no curve.
  * @param {string} text
- * @param {number} place
- * @param {number} height
  */
-const reading = (text, place, height) => at(el("b", { class: height > 0.5 ? "reading high" : "reading" }, text), place, height);
+const reading = (text) => el("b", { class: "reading" }, text);
 
 /**
  * @param {Knob} knob
@@ -74,9 +73,9 @@ function shareRow({ bars, of, bad_name, real_name, with: conditions }, places, c
     !!real_name && el("span", { class: "real-key" }, ` Real: ${real_name}`),
   ], [
     scale("100\u00a0%"),
-    curve(counting ? "share counting" : "share", shares, places),
+    curve(counting ? "share counting" : "share", shares, places, chosen),
     curve("real", real, places),
-    runs > 0 && reading(`${bad} of ${runs}`, places[chosen], bad / runs),
+    runs > 0 && reading(`${bad} of\u00a0${runs}`),
   ]);
 }
 
@@ -91,8 +90,8 @@ function costRow({ bars, of, cost_name = "" }, places, chosen) {
   const heights = costs.map((cost) => (cost ? cost / highest : undefined));
   return row("plot price", [el("b", {}, cost_name)], [
     scale(highest > 1 ? seconds(highest) : ""),
-    curve("price", heights, places),
-    bars[chosen].runs === of && reading(costWords(bars[chosen]), places[chosen], heights[chosen] ?? 1),
+    curve("price", heights, places, chosen),
+    bars[chosen].runs === of && reading(costWords(bars[chosen])),
   ]);
 }
 

@@ -35,7 +35,10 @@ export function laneRow({ text, place, when, happened, first, beyond }) {
 
 /** @param {Race} race */
 export function footRow({ origin, outcomes }) {
-  const told = outcomes.map(({ text, bad }, i) => el("strong", { class: bad && "bad" }, i > 0 && el("small", {}, " then "), bad && "✗ ", text));
+  const told = outcomes.map(({ text, bad, later }, i) => {
+    const when = i > 0 ? " then " : later && "later ";
+    return el("strong", { class: bad && "bad" }, !!when && el("small", {}, when), bad && "✗ ", text);
+  });
   return el("div", { class: "race-foot" },
     el("span", { class: "origin" }, origin),
     el("p", { class: "outcomes" }, ...told),

@@ -54,7 +54,7 @@ export const cure = {
     const verdict = rehearsal.verdict(state);
     if (verdict) return { caption: verdict, note: [`${sentence} ${price}`] };
     const ahead = coming?.screen === "cure" ? "Step shows another change." : "";
-    const note = [price, conditions || parting, ahead].filter(Boolean).join(" ");
+    const note = [price, conditions || (!changed.race && parting), ahead].filter(Boolean).join(" ");
     const forRoom = [assumes, conditions].filter(Boolean).join(" ");
     return { caption: sentence, below: currentLayout() ? forRoom : undefined, note: [note] };
   },

@@ -19,7 +19,7 @@ export function sideCount(side) {
 function afterBadName({ bad, share, otherwise }) {
   if (!bad.length) return ": counting…";
   if (!otherwise) return `: ${share}`;
-  return `: ${share} if arranged, else ${otherwise.runs === bad.length ? otherwise.bad : "…"}`;
+  return `: ${share} if arranged${otherwise.runs === bad.length ? `, ${otherwise.bad || "none"} if not` : ""}`;
 }
 
 /** One of the two runs. */

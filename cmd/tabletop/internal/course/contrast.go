@@ -82,7 +82,8 @@ func addSharesOtherwise(pair *slide.Pair, sc *scenes.Scene, lesson scenes.Option
 		if err != nil {
 			return err
 		}
-		pair.Sides[i].Heading += fmt.Sprintf(" if arranged, else %d", counts.Bad())
+		pair.Sides[i].Heading = strings.TrimSuffix(pair.Sides[i].Heading, "runs") + "arranged runs"
+		pair.Sides[i].Otherwise = fmt.Sprintf("and %d of %d normal ones", counts.Bad(), len(counts))
 	}
 	return nil
 }
