@@ -101,7 +101,7 @@ func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
 		}
 	}
 	for _, l := range r.GraveLines {
-		if l.Level == report.LevelFatal && l.Text != "" && !quoted[l.Ref] {
+		if l.Level == report.LevelFatal && l.Program == "" && l.Text != "" && !quoted[l.Ref] {
 			quoted[l.Ref] = true
 			out.WriteString("- **Fatal, in the same logs**")
 			writeQuote(out, cite, l.Quote)

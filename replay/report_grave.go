@@ -6,6 +6,7 @@ import (
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/grave"
+	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/summary"
 	"tabletop/replay/internal/words"
@@ -23,6 +24,7 @@ func (m *inference) addGraveLines(done *Import, sum *summary.Input) {
 		told := report.GraveLine{Level: l.Level, Count: l.Count}
 		told.Quote = report.Quote{Ref: m.refReport(l.Ref), Stamp: l.Stamp, Text: l.Text}
 		log := m.Roster.Logs[l.Ref.Log]
+		told.Program = logfile.OtherProgram(log, m.Roster.Logs)
 		if log.Profile().TabletServers && l.Level.AtEnd() || strings.Contains(l.Text, "Bad status: ") {
 			told.NextStep = words.NextStep(cause.KuduStartAdvice(l.Text))
 		}

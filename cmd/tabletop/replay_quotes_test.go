@@ -26,6 +26,8 @@ var printedQuotes = map[string]*regexp.Regexp{
 	"ticket unusual": regexp.MustCompile(`Unusual:\*\* (?P<text>.*) \((?P<file>\S+):(?P<line>\d+)\)`),
 }
 
+var shortenedID = regexp.MustCompile(`[0-9a-f]{8}…`)
+
 func terminalAndTickets(t *testing.T, dir string) (printed, folder string) {
 	status, printed, stderr := call("replay", dir)
 	require.Zero(t, status, stderr)
@@ -63,7 +65,8 @@ func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
 				if strings.HasPrefix(record, "ERROR") { // Java's exception is on the next line
 					record += "\n" + lines[number]
 				}
-				assert.Subset(t, word.FindAllString(record, -1), word.FindAllString(part("text"), -1), "%s: %s", dir, m[0])
+				quoted := shortenedID.ReplaceAllString(part("text"), "")
+				assert.Subset(t, word.FindAllString(record, -1), word.FindAllString(quoted, -1), "%s: %s", dir, m[0])
 				compared[form]++
 			}
 		}

@@ -8,6 +8,7 @@ var gossipMessages = syntax.Table(
 	row(known, says{Kind: text.PeerDown, Text: "is now DOWN"}, "<InetAddress|Node> <peer> is now DOWN"),
 	row(known, says{Kind: text.PeerUp, Text: "marking as alive"}, "marking as alive <peer>"),
 	row(known, says{Kind: text.PeerDown, Text: "marking as down"}, "marking as down <peer>", "marking <peer> as DOWN*"),
+	row(known, says{Kind: text.PeerDown, Reason: text.ReasonShutdown, Text: "shutdown"}, "Convicting <peer> with status shutdown *"),
 	row(known, says{Kind: text.PeerDown, Reason: text.ReasonConvicted, Text: "convicting"}, "Convicting <peer> with status *"),
 	row(known, says{Kind: text.PeerDown, Reason: text.ReasonShutdown, Text: "shutdown"}, "Marked <peer> as shutdown"),
 	jumpsToShutdown,

@@ -23,6 +23,7 @@ var processMessages = syntax.Table(
 	row(known, says{Text: "$0"}, "Exception in thread *").Then((*reader).exception),
 	row(known, says{Kind: text.Dies, Text: "$0"}, "JVM state determined to be unstable*", "Exception encountered during startup*").Then((*reader).exception),
 	row(known, says{Kind: text.Dies, Reason: text.ReasonStartFailed, Text: "$0"}, "Exiting due to error while processing commit log during initialization*",
+		"Exiting forcefully due to file system exception on startup*",
 		"Cannot start node if *", "Detected unreadable sstables *", "Has no permission to create directory *", "Insufficient permissions on directory *",
 		"Fatal <exception during initialization|configuration error>*").Then((*reader).exception),
 	row(known, says{Reason: text.ReasonDiskPolicy, Text: "$0"}, "Stopping transports as disk_failure_policy is *"),

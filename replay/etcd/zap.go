@@ -17,11 +17,14 @@ type Zap struct{}
 // ID returns "etcd-zap".
 func (Zap) ID() string { return "etcd-zap" }
 
-// Score returns how many lines of the sample are zap's.
+// Score returns how many lines of the sample are zap's. Those of etcd's client library do not count: any program may have it.
 func (Zap) Score(sample []byte) int {
 	n := 0
 	for s := text.NewScanner(text.Region{Bytes: sample, Own: len(sample), First: true}); s.Next(); {
 		var l zapLine
+		if ofClient(s.Line()) {
+			continue
+		}
 		if l.holds(s.Line()) {
 			n++
 		} else if _, ok := l.columns(s.Line()); ok {
@@ -29,6 +32,10 @@ func (Zap) Score(sample []byte) int {
 		}
 	}
 	return n
+}
+
+func ofClient(line []byte) bool {
+	return bytes.Contains(line, []byte("retry_interceptor.go:")) || bytes.Contains(line, []byte(`"logger":"etcd-client"`))
 }
 
 // Parse states what the region's lines say, also those of the other forms that etcd has.

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"math/bits"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -25,6 +26,25 @@ type header struct {
 func (h *header) compiled() bool {
 	return strings.HasSuffix(h.site.file, ".cc") || strings.HasSuffix(h.site.file, ".h")
 }
+
+// showsKudu reports whether the line comes from a source file of Kudu's, or speaks of Kudu or its things.
+func (h *header) showsKudu() bool {
+	switch h.site.file {
+	case "log.cc", "master.cc", "flags.cc": // other programs have these too
+	case "hybrid_clock.cc", "builtin_ntp.cc", "system_ntp.cc", "system_unsync_time.cc", "server_base.cc", "maintenance_manager.cc",
+		"log_block_manager.cc", "file_block_manager.cc", "fs_report.cc", "diskrowset.cc", "delta_tracker.cc", "mvcc.cc", "log_cache.cc",
+		"time_manager.cc", "op_tracker.cc", "transaction_tracker.cc", "op_driver.cc", "scanners.cc", "result_tracker.cc",
+		"txn_system_client.cc", "txn_status_manager.cc", "hms_notification_log_listener.cc", "auto_rebalancer.cc", "token_signer.cc":
+		return true
+	default:
+		if reader(h.site.file) != nil {
+			return true
+		}
+	}
+	return kuduWords.Match(h.msg[:min(len(h.msg), 256)])
+}
+
+var kuduWords = regexp.MustCompile(`(?i)kudu|tablet|\bP [0-9a-f]{32}|^Master@`)
 
 // headers reads headers. A log has many lines of one second and many from one place in the source: what those bytes mean is
 // worked out once, so that most of a header is compared and not read.

@@ -1,8 +1,9 @@
 // Package kudu reads the lines that Apache Kudu's servers write through glog, from 1.0 to 1.17.
 //
 // Each header line of a file is counted and dated; those whose text says something about raft, the catalog, the process
-// or its disk become statements, in the words of replay/text. A line speaks for itself alone: nothing is remembered from
-// line to line, so that a file may be cut anywhere between two lines. The package never decides what a line proves, never
+// or its disk become statements, in the words of replay/text. A line speaks for itself alone, so that a file may be
+// cut anywhere between two lines. The exceptions are a master that joins, an error without a header, and the writers
+// of files that were joined. The package never decides what a line proves, never
 // joins the logs of two nodes and never guesses a year.
 //
 //	sink := text.NewSink()
@@ -45,27 +46,29 @@ type Dialect struct{}
 // ID returns the dialect's name in reports.
 func (Dialect) ID() string { return "kudu-glog" }
 
-// Score counts the lines that only Kudu, or another program in C++ with glog, writes.
+// Score counts the lines that have glog's form and come from C++, if one of them shows that it is Kudu's: many programs log so.
 func (Dialect) Score(sample []byte) int {
-	n := 0
 	var r headers
 	var h header
-	for len(sample) > 0 {
-		line, rest, _ := bytes.Cut(sample, []byte{'\n'})
-		sample = rest
-		line = line[:min(len(line), text.MaxLine)]
+	own, preambles, others, ofKudu := 0, 0, 0, false
+	for line := range bytes.Lines(sample) {
+		line = bytes.TrimSuffix(line[:min(len(line), text.MaxLine)], []byte{'\n'})
 		switch {
-		case isPreamble(line), isDiagnostic(line), fromManager(line, nil) != nil:
-			n++
-		case r.read(line, &h) && h.compiled():
-			n++
+		case isPreamble(line):
+			preambles++
+		case isDiagnostic(line), fromManager(line, nil) != nil:
+			own, ofKudu = own+1, true
+		case !r.read(line, &h) && !r.read(line[max(0, foreign(line)):], &h):
+		case h.compiled():
+			own, ofKudu = own+1, ofKudu || h.showsKudu()
 		default:
-			if at := foreign(line); at > 0 && r.read(line[at:], &h) && h.compiled() {
-				n++
-			}
+			others++
 		}
 	}
-	return n
+	if isEmptyFile := own+others == 0; !ofKudu && !isEmptyFile {
+		return 0
+	}
+	return own + preambles
 }
 
 // isDiagnostic reports whether a line is of the file that servers keep their measures in, beside their logs: nothing in it
@@ -120,6 +123,11 @@ type parser struct {
 	writer uint64
 	key    uint64
 	message.Match
+	// informed says that the last header was of level info.
+	informed bool
+	// joining says that a master has begun to join its cluster, and has not started its server again.
+	joining bool
+
 	// cut says that the line is cut short.
 	cut bool
 	// last says that no other header follows in the line, so that the lines behind it belong to this one.
@@ -141,6 +149,7 @@ func (p *parser) begin(r text.Region, s *text.Sink) {
 	} else if p.retold == nil || r.First || p.sink != s { // what another log has told is news in this one
 		p.retold = &retold{}
 	}
+	p.joining = p.joining && !r.First && p.sink == s
 	p.sink, p.scan, p.behind = s, *text.NewScanner(r), 0
 	if len(p.strings) > maxStrings {
 		clear(p.strings)
@@ -243,7 +252,10 @@ func (p *parser) headed() {
 	p.writer = p.h.tid
 	if len(p.prefix) > 0 {
 		p.writer = writerOf(p.prefix, p.h.tid)
+	} else if p.sink.Files > 0 { // each file is told apart as if it had a prefix
+		p.writer = uint64(p.sink.Files)<<32 | p.h.tid&(1<<32-1)
 	}
+	p.informed = p.h.severity == 'I'
 	p.key = p.h.key()
 	p.sink.Yearless = p.sink.Yearless || p.h.yearless
 	if !p.sink.Info {
@@ -296,6 +308,9 @@ func (p *parser) preamble(line []byte) {
 	if bytes.IndexByte(head, 'L') >= 0 { // most have none, which takes less to see than that the words are missing
 		start := max(0, bytes.Index(head, []byte(fileCreated)))
 		if at, ok := created(line[start:]); ok {
+			if start == 0 && p.sink.Headers > 0 {
+				p.sink.Files++
+			}
 			p.add(text.Statement{At: at, Kind: text.FileDate, Offset: p.offset, Line: p.number, Length: -1, Told: start > 0,
 				Key: message.Hash(0, line)})
 		}
@@ -303,6 +318,7 @@ func (p *parser) preamble(line []byte) {
 	p.sink.Inspect(line, p.number, false)
 	p.answered(line)
 	p.signalled(line)
+	p.toolFailed(line)
 	p.cut = p.scan.Cut()
 	p.counted()
 }
@@ -328,6 +344,7 @@ func (p *parser) answered(line []byte) {
 func (p *parser) say() {
 	s := p.h.site
 	p.node, p.group = "", ""
+	p.sink.OfMaster = p.sink.OfMaster || s.master
 	if s.says != nil {
 		s.says(p, cursor{p.h.msg, p.Open})
 	}

@@ -3,6 +3,7 @@ package kudu
 import (
 	"bytes"
 	"math"
+	"regexp"
 	"strconv"
 
 	"tabletop/replay/internal/message"
@@ -18,12 +19,21 @@ var processMessages = syntax.Table(
 	row(known, says{Kind: text.Boot}, "Enabled <unsafe|experimental> flag: *"),
 	row(known, says{Kind: text.Named}, "<Opened local filesystem:|Generated new instance metadata in path> *").Then((*parser).opened),
 	row(known, says{Kind: text.Named}, "RPC server started. Bound to: <address>*").Then(func(p *parser, st says) {
-		st.Text, st.PeerAddress = st.PeerAddress, ""
+		st.Text, st.PeerAddress, p.joining = st.PeerAddress, "", false
 		p.State(st)
 	}),
-	row(known, says{Kind: text.Stop}, "<Master|TabletServer>@* shutting down*"),
-	row(known, says{Text: "shutdown complete"}, "<Master|TabletServer>@* shutdown complete*"),
+	row(known, says{}, "Detected that this master * is joining an existing cluster*").Then(func(p *parser, _ says) { p.joining = true }),
+	row(known, says{Kind: text.Stop}, "<Master|TabletServer>@* shutting down*").Then((*parser).stops),
+	row(known, says{Text: "shutdown complete"}, "<Master|TabletServer>@* shutdown complete*").Then((*parser).stops),
 )
+
+// stops states a shutdown, but not that of a master which joins: it stops its server, copies the catalog, and serves again,
+// all in one process.
+func (p *parser) stops(st says) {
+	if !p.joining {
+		p.State(st)
+	}
+}
 
 func (p *parser) opened(st says) {
 	line, _ := p.bodyLine(`uuid: "`)
@@ -70,6 +80,30 @@ func (p *parser) signalled(line []byte) {
 		Length:  -1,
 		Reason:  text.ReasonSignal,
 		Text:    "SIG" + string(name),
+	})
+}
+
+// statusCode is how a Status begins that is not OK.
+var statusCode = regexp.MustCompile(`^(?:Not found|Corruption|Not implemented|Invalid argument|IO error|Already present|Runtime error|` +
+	`Network error|Illegal state|Not authorized|Aborted|Remote error|Service unavailable|Timed out|Uninitialized|Configuration error|Incomplete|End of file): `)
+
+// toolFailed reads the error with which `kudu master run` and `kudu tserver run` end, as in Kudu's Docker image. It has no
+// header. Behind a warning such a line is the rest of that message.
+func (p *parser) toolFailed(line []byte) {
+	const longestCode = len("Configuration error: ")
+	if !p.informed || p.sink.Headers == 0 || !bytes.Contains(line[:min(len(line), longestCode)], []byte(": ")) || !statusCode.Match(line) {
+		return
+	}
+	p.add(says{
+		At:     p.sink.Latest(),
+		Kind:   text.Dies,
+		Offset: p.offset,
+		Line:   p.number,
+		Writer: p.writer,
+		Key:    message.Hash(0, line),
+		Length: -1,
+		Reason: text.ReasonStartFailed,
+		Text:   message.LastWords(withoutDump(line)),
 	})
 }
 

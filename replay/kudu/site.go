@@ -18,6 +18,8 @@ type site struct {
 	retells retelling
 	// main says that it is in a server's main(), which writes an error only where it returns it: "RunMasterServer() failed: …".
 	main bool
+	// master says that only a master runs its code.
+	master bool
 	// dull is how the last message began that said nothing: what begins alike says nothing either, whatever stands behind it and in
 	// whichever log.
 	dull []byte
@@ -102,6 +104,7 @@ func newSite(name string) *site {
 		return nil
 	}
 	s := &site{name: name, file: file, key: message.Hash(0, []byte(name))}
+	s.master = file == "catalog_manager.cc" || file == "sys_catalog.cc" || file == "ts_manager.cc" || strings.HasPrefix(file, "master_")
 	switch file {
 	case "master_main.cc", "tablet_server_main.cc":
 		s.main = true

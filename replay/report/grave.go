@@ -7,6 +7,8 @@ type GraveLine struct {
 	Count int       `json:"count"` // in the one log that has most
 	// NextStep is advice for a line that belongs to no incident.
 	NextStep *NextStep `json:"next_step,omitempty"`
+	// Program names the container that wrote it, if that is none of the servers.
+	Program string `json:"program,omitempty"`
 }
 
 // LineLevel says why a line is grave.

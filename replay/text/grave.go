@@ -17,11 +17,15 @@ type GraveLine struct {
 // maxGrave is how many templates are kept of either level. The last one counts all that come after it.
 const maxGrave = 200
 
-// Inspect takes note of a line of the region if it is fatal, or an error that is no header. A dialect calls it for each
+// Inspect takes note of a line of the region if it is fatal, an error that is no header, or a mark of omission.
+// A dialect calls it for each
 // line that it does not know, and for each header that may be fatal. Only a brief sink takes notice.
 func (s *Sink) Inspect(line []byte, number int, isHeader bool) {
 	if !s.Brief {
 		return
+	}
+	if !isHeader {
+		s.noteOmission(line)
 	}
 	level := severity.Of(line)
 	counted := isHeader || bytes.HasPrefix(line, []byte("  | ")) // by Error; hclog goes on with a record so

@@ -1,6 +1,9 @@
 package text
 
-import "bytes"
+import (
+	"bytes"
+	"regexp"
+)
 
 // MaxPrefix is how far into a line a dialect looks for its header, behind what other programs have put in front.
 const MaxPrefix = 512
@@ -26,6 +29,7 @@ func (s *Sink) Prefixed(writer uint64, prefix []byte) {
 //	[pod/etcd-1/etcd]    kubectl logs --prefix
 //	May 06 10:00:00 host etcd[700]:
 //	host:                pdsh
+//	host
 func SourceOf(prefix []byte) []byte {
 	words := bytes.Fields(AfterTimes(prefix))
 	switch {
@@ -40,9 +44,13 @@ func SourceOf(prefix []byte) []byte {
 		if host := words[0][:len(words[0])-1]; !isLevel(host) {
 			return host
 		}
+	case len(words) == 1 && hostName.Match(words[0]) && !isLevel(words[0]):
+		return words[0]
 	}
 	return nil
 }
+
+var hostName = regexp.MustCompile(`^[a-zA-Z][a-zA-Z0-9.-]*$`)
 
 // isLevel reports whether a word is a level or a stream, which change from line to line of one writer.
 func isLevel(word []byte) bool {

@@ -39,6 +39,13 @@ type Sink struct {
 	// writer: each begins where stamps jump back, at the lines of Stacks, and its writers are told apart from the others'.
 	Stacked bool
 	Stacks  []int
+	// Files counts the headings with which a program begins a log file, behind the first header: each is of another file
+	// that was appended.
+	Files int
+	// OfMaster says that some lines are of a kind that only a master writes.
+	OfMaster bool
+	// Omissions are the marks that say that lines were left out, each as the stamp of the header before it.
+	Omissions []int64
 	// Sources are the hosts, pods or files that prefixes name, by writer; empty for a prefix that names none.
 	Sources map[uint64]string
 	// Warnings are the lines of level warn and above, by template.

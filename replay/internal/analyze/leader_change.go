@@ -51,7 +51,9 @@ func (j *pass) lastStepDown(g *leadership.Group, after corrected.Time) {
 		rival, lines := roster.None, []logfile.Ref{f.Ref}
 		switch {
 		case f.Says(text.HearsTerm) && f.Statement.Term == 0: // only a leader of hashicorp/raft logs that
-			rival = f.Peer
+			if !statedOtherReason(g.Raft[:i], f.Node) {
+				rival = f.Peer
+			}
 		case f.Says(text.StepsDown) && f.Statement.Reason == text.NoReason:
 			if lost := lostElection(g.Raft[i:], f.Statement.Term+1); lost != nil {
 				rival, lines = lost.Node, append(lines, lost.Ref)
@@ -69,6 +71,20 @@ func (j *pass) lastStepDown(g *leadership.Group, after corrected.Time) {
 			return
 		}
 	}
+}
+
+// statedOtherReason reports whether a node's last step-down among some lines gives its own reason, and it has not led since.
+func statedOtherReason(lines evidence.Series, n roster.NodeIndex) bool {
+	for _, f := range slices.Backward(lines) {
+		switch {
+		case f.Node != n:
+		case f.Says(text.RoleIs) && f.Statement.Role == trace.Leader:
+			return false
+		case f.Says(text.StepsDown) && f.Statement.Reason != text.NoReason:
+			return true
+		}
+	}
+	return false
 }
 
 // lostElection returns the line, soon after the first of some, in which a candidate says that it has lost a term.

@@ -128,7 +128,7 @@ func (f *finder) processes(n roster.NodeIndex) {
 			Stop:     s,
 			Node:     n,
 			Span:     span,
-			Abrupt:   !s.Process.Stopped && !s.Process.ReportedOnly && !s.MayHaveStopped && !f.Filtered(n),
+			Abrupt:   !s.Process.Stopped && !s.Process.ReportedOnly && !s.MayHaveStopped && !f.Filtered(n) && !f.HoleAt(n, s.Last+1),
 			Unlogged: fault.Kind == claim.LostContact || fault.Kind == claim.HandedOverAndStopped,
 		})
 	}
@@ -225,7 +225,7 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 			}
 		}
 	}
-	if l.ReportedOnly || s.MayHaveStopped || f.Filtered(n) || !l.Started && l.To-l.From < threshold.ShutdownTime {
+	if l.ReportedOnly || s.MayHaveStopped || f.Filtered(n) || f.HoleAt(n, s.Last+1) || !l.Started && l.To-l.From < threshold.ShutdownTime {
 		return Fault{Claim: claim.New(claim.Stopped), Cause: report.CauseUnknown, Candidates: crashOrShutdown}
 	}
 	return Fault{Claim: claim.New(claim.Crashed).Known(claim.Absent), Cause: report.CauseCrash}

@@ -22,6 +22,10 @@ const (
 	NeedsPermission
 	NeedsMasterList
 	NeedsMetadata
+	NeedsSpace
+	NeedsTimeServers
+	NeedsMasterRecovery
+	NeedsMasterNames
 	CalledByOtherUUID
 	AddedBeforeItRan
 	RefusedWithError

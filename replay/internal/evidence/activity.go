@@ -38,7 +38,7 @@ func (r *Record) Filtered(n roster.NodeIndex) bool { return r.nodes[n].filtered 
 // Covers reports whether a node's log would have a line about something that it did at a moment. An idle node writes nothing, so a log
 // is taken to reach to the end of its cluster's logs, unless others show that it does not.
 func (r *Record) Covers(n roster.NodeIndex, at corrected.Time) bool {
-	if !r.Node(n).HasLines || r.Filtered(n) || at < r.First(n) {
+	if !r.Node(n).HasLines || r.Filtered(n) || at < r.First(n) || r.HoleAt(n, at) {
 		return false
 	}
 	return at <= r.Last(n) || !r.nodes[n].outlived && at <= r.End(n)

@@ -32,6 +32,9 @@ func (r *Record) lacks(n roster.NodeIndex, during corrected.Span) (corrected.Tim
 	if !r.Node(n).HasLines || r.Filtered(n) || r.Excerpt(n) {
 		return during.From, true
 	}
+	if hole, found := r.Hole(n, during); found {
+		return max(during.From, hole.From), true
+	}
 	idle := r.coverage(n).idle
 	if r.Unstarted(n, during.From) {
 		if r.missedBeforeStart(n, during.From) {

@@ -47,7 +47,8 @@ type node struct {
 	wipes      []Wipe
 	views      []*PeerView
 	down       timeline.Spans
-	filtered   bool // its logs have warnings only
+	holes      []corrected.Span // in which lines were left out
+	filtered   bool             // its logs have warnings only
 	coverage   *coverage
 	outlived   bool // others heard from it well after its last line: its log was collected early
 }
@@ -68,6 +69,7 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 		if r.nodes[n] = (node{reads: reads[n], asked: asked, filtered: ro.WarningsOnly(n)}); p.Kind == trace.Client {
 			continue
 		}
+		r.nodes[n].holes = r.findHoles(n)
 		if c.members = append(c.members, n); p.HasLines {
 			c.logged, c.end = append(c.logged, n), max(cmp.Or(c.end, Dawn), r.Last(n))
 		}

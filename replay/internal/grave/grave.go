@@ -72,10 +72,13 @@ func (in Input) noted(number int32, l *logfile.Log) (all []Line) {
 
 var alarming = regexp.MustCompile(`(?i)panic|fatal|error|warn|exception|fail`)
 
-// ofUnknownText reads a file of no known format. Beside logs, only what is fatal counts: it may be anything at all.
+// ofUnknownText reads a file of no known format. Beside logs, only what is fatal counts, and nothing in a document.
 func (in Input) ofUnknownText(number int32, l *logfile.Log) (all []Line) {
 	const mostKinds = 1000
 	alone := len(in.Evidence.Roster.Nodes) == 0
+	if !alone && l.IsDocument() {
+		return nil
+	}
 	known := map[string]int{}
 	for i, raw := range l.UnknownLines() {
 		line := Line{Ref: logfile.Ref{Log: number, Line: int32(i)}}

@@ -61,6 +61,9 @@ func (r *reader) identify(l *Log, first []byte) {
 	if ksck.Begins(first) && !ofReplica.Match(first) && l.readKsck(first) {
 		return
 	}
+	if sections := sectionsOf(l.Entry, first); len(sections) > 1 && r.recognizeSections(l, sections) {
+		return
+	}
 	if r.recognize(l, first) {
 		l.Legend = legendIn(first)
 		return

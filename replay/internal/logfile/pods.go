@@ -4,6 +4,7 @@ import (
 	"errors"
 	"path"
 	"slices"
+	"strings"
 
 	"tabletop/replay/text"
 )
@@ -19,10 +20,20 @@ func (r *reader) skipOtherContainers() {
 		}
 	}
 	for _, l := range r.logs {
-		if l.Dialect != nil && l.Entry.OfPod && len(servers) > 0 && !servers[container(l)] {
+		if (l.Dialect != nil || l.unrecognized) && l.Entry.OfPod && len(servers) > 0 && !servers[container(l)] {
 			l.Dialect, l.Statements, l.Sink, l.Err = nil, nil, text.NewSink(), errOtherContainer
 		}
 	}
+}
+
+// OtherProgram returns the name of the container that a log is of, if that is no server and others are. It is empty otherwise.
+func OtherProgram(l *Log, all []*Log) string {
+	isServer := func(other *Log) bool { return other.Dialect != nil }
+	sameContainer := func(other *Log) bool { return isServer(other) && container(other) == container(l) }
+	if !l.Entry.OfPod || !slices.ContainsFunc(all, isServer) || slices.ContainsFunc(all, sameContainer) {
+		return ""
+	}
+	return path.Base(strings.TrimSuffix(container(l), "/logs"))
 }
 
 func container(l *Log) string {

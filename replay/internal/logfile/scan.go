@@ -32,6 +32,7 @@ type Log struct {
 	Legend       []history.Member // the letters that a ticket has for nodes
 	Members      []history.Member // names of nodes, for a file that gives them
 	unrecognized bool             // it is text, of which no dialect knows a line
+	foreign      []section        // of other programs, which the dialect does not get
 	IsKsck       bool
 	Ksck         *ksck.Report // nil if it is none, or names no table
 	Trace        bool         // it is one that was written earlier
@@ -144,8 +145,7 @@ func (r *reader) progress() func(int64) {
 func (l *Log) scan(o Options, d *scratch, progress func(int64)) {
 	l.Sink.Brief, l.Sink.Cache = true, d.cache
 	err := l.Entry.Scan(o.RegionSize, &d.window, func(p source.Piece) {
-		l.Sink.Begin(p.Offset)
-		l.Dialect.Parse(p.Region, l.Sink)
+		l.parse(p)
 		l.Sink.Keys, l.Sink.Statements = expect(l.Sink.Keys, p, l.Entry.Size, 1<<22), expect(l.Sink.Statements, p, l.Entry.Size, 0)
 		progress(int64(p.Own))
 	})

@@ -5,12 +5,19 @@ import (
 	"cmp"
 	"io"
 	"iter"
+	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	"tabletop/replay/internal/format"
 	"tabletop/replay/text"
 )
+
+// IsDocument reports whether a file is named as a manifest, a configuration or a text for people, which may quote any line.
+func (l *Log) IsDocument() bool {
+	return slices.Contains([]string{".yaml", ".yml", ".md", ".html", ".xml", ".toml", ".conf", ".properties", ".sh"}, path.Ext(l.Path))
+}
 
 // UnknownLines yields the first lines of a text that nothing else reads, with their numbers from 0. Each is cut short
 // where no reason could still be going on.

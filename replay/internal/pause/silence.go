@@ -64,6 +64,8 @@ func candidates(r *evidence.Record, n roster.NodeIndex) (all, uneventful []text.
 	for _, g := range silences {
 		if s := r.Span(n, g); s.To.Sub(s.From) < threshold.ShortestPause || starting(r, n, s) || opens[g.To] || r.Sealed(n, s.From+1) {
 			continue
+		} else if r.HoleAt(n, s.From+1) && len(delays.Within(s.To, s.To+statedWithin)) == 0 { // only a line can tell of a pause there
+			uneventful = append(uneventful, g)
 		} else if next := stated.From(s.From).First(); next != nil && next.At <= s.To+threshold.WakeWindow || len(delays.Within(s.To, s.To+statedWithin)) > 0 {
 			all = append(all, g)
 		} else {

@@ -18,7 +18,8 @@ func (c *resolver) join() {
 		for k := range l.Statements {
 			st := &l.Statements[k]
 			by, known := c.Index[c.teller(i, st)]
-			if known && !st.Told && (st.Group == trace.SysCatalog || st.Reason == text.ReasonMasterStartFailed) {
+			ofMaster := st.Group == trace.SysCatalog || st.Reason == text.ReasonMasterStartFailed || c.single[i] != "" && l.Sink.OfMaster
+			if known && !st.Told && ofMaster {
 				c.Nodes[by].Kind = trace.Master
 			}
 			at := by

@@ -183,7 +183,8 @@ func (c *resolver) attribute(i int) {
 }
 
 // prefixes gives a thread that names nobody the node of the others behind the same prefix, as in the output of several
-// processes that docker compose joins, if they all name the same one. The upper half of a writer is its prefix, 0 for none.
+// processes that docker compose joins, if they all name the same one. The upper half of a writer is its prefix, 0 for none,
+// or in files that were joined the number of its file.
 func (c *resolver) prefixes() {
 	for i, l := range c.Logs {
 		if l.Sink == nil || c.single[i] != "" || len(l.IDs) == 0 {
@@ -196,7 +197,7 @@ func (c *resolver) prefixes() {
 			several[w>>32] = several[w>>32] || ok && have != id
 		}
 		for w := range l.Sink.Writers {
-			if id := nodes[w>>32]; w>>32 != 0 && id != "" && !several[w>>32] && c.writers[i][w] == "" {
+			if id := nodes[w>>32]; (w>>32 != 0 || l.Sink.Files > 0) && id != "" && !several[w>>32] && c.writers[i][w] == "" {
 				c.writers[i][w] = id
 			}
 		}

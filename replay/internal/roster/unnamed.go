@@ -340,7 +340,9 @@ func (c *resolver) kindsOfUnnamed() {
 		}
 		p.Kind = trace.TabletServer
 		for log := range p.FirstInLog {
-			if strings.Contains(p.ID+path.Base(c.Logs[log].Path), "master") || c.single[log] != "" && slices.ContainsFunc(c.Logs[log].Statements, ofMaster) {
+			l := c.Logs[log]
+			writesAsMaster := c.single[log] != "" && (l.Sink.OfMaster || slices.ContainsFunc(l.Statements, ofMaster))
+			if writesAsMaster || strings.Contains(p.ID+path.Base(l.Path), "master") {
 				p.Kind = trace.Master
 			}
 		}

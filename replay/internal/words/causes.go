@@ -120,11 +120,15 @@ var causeSentences = map[claim.Kind]string{
 	claim.AddedBeforeItRan: "{node} was added as a voter[{closed} {length} before it first answered]" +
 		"[{open} and did not answer], so {leader} had no majority",
 
-	claim.NeedsClock:        "its clock is not synchronized",
-	claim.NeedsHolePunching: "its file system cannot punch holes",
-	claim.NeedsPermission:   "it lacks a permission",
-	claim.NeedsMasterList:   "its list of masters is not the one on disk",
-	claim.NeedsMetadata:     "some of its files are missing, or left over",
+	claim.NeedsClock:          "its clock is not synchronized",
+	claim.NeedsHolePunching:   "its file system cannot punch holes",
+	claim.NeedsSpace:          "its disk is full",
+	claim.NeedsTimeServers:    "its clock is not synchronized",
+	claim.NeedsMasterRecovery: "its consensus metadata is empty, or not that of its cluster",
+	claim.NeedsMasterNames:    "its list of masters is not the one on disk",
+	claim.NeedsPermission:     "it lacks a permission",
+	claim.NeedsMasterList:     "its list of masters is not the one on disk",
+	claim.NeedsMetadata:       "some of its files are missing, or left over",
 
 	claim.Sealed:           were + " sealed" + untilUnsealed,
 	claim.SealedAfterStart: "{nodes} started sealed[{closed} and stayed so]" + untilUnsealed,

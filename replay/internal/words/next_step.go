@@ -98,6 +98,24 @@ var nextSteps = map[claim.Kind]report.NextStep{
 		Text: "Run `df -T` on each data directory. Kudu needs a file system that can punch holes, such as ext4 or XFS.",
 		Link: kuduDocs + "troubleshooting.html#req_hole_punching",
 	},
+	claim.NeedsSpace: {
+		Text: "Run `df` on the path in the error, and make room there. Delete none of Kudu's data or WAL files by hand.",
+		Link: kuduDocs + "administration.html#disk_full_recovery",
+	},
+	claim.NeedsTimeServers: {
+		Text: "Run `ntpdate -q` on that host for each of --builtin_ntp_servers, to see whether it can reach them.",
+		Link: kuduDocs + "troubleshooting.html#ntp",
+	},
+	claim.NeedsMasterRecovery: {
+		Text: "Run `kudu cluster ksck` to see whether the other masters have a leader. " +
+			"Keep a copy of their directories, and follow the procedure for a dead master: it is removed first, and then added again.",
+		Link: deadMasterDocs,
+	},
+	claim.NeedsMasterNames: {
+		Text: "Run `kudu cluster ksck`, and compare the masters with --master_addresses. " +
+			"If their hosts have new names, keep a copy of their directories, and follow the section on changing the masters' host names.",
+		Link: kuduDocs + "administration.html",
+	},
 	claim.NeedsPermission: {
 		Text: "Run `namei -l` on the path in the error, and check that the user who runs Kudu has access to it.",
 		Link: kuduDocs + "configuration.html#directory_configuration",

@@ -127,7 +127,7 @@ func (w *writer) withoutIncident() {
 	told := w.about(report.TopicOverview, report.TopicQuiet, report.TopicFinding)
 	isQuiet := len(w.about(report.TopicQuiet)) > 0
 	switch {
-	case slices.ContainsFunc(w.report.GraveLines, isFatal):
+	case slices.ContainsFunc(w.report.GraveLines, isFatalOfServer):
 		told = append([]string{"These files have a fatal error."}, w.about(report.TopicOverview, report.TopicFinding)...)
 		isQuiet = false
 	case len(told) > 0:
@@ -141,7 +141,7 @@ func (w *writer) withoutIncident() {
 		w.endState()
 		w.gap()
 	}
-	if isQuiet && !slices.ContainsFunc(w.untoldLines(), isNotAtEnd) {
+	if isQuiet && !slices.ContainsFunc(w.untoldLines(), isNotAtEnd) && !slices.ContainsFunc(w.untoldLines(), isFatal) {
 		w.countLines(w.untoldLines())
 	} else {
 		w.graveLines("Gravest lines")

@@ -14,6 +14,8 @@ import (
 
 func isFatal(l report.GraveLine) bool { return l.Level == report.LevelFatal }
 
+func isFatalOfServer(l report.GraveLine) bool { return isFatal(l) && l.Program == "" }
+
 func isNotAtEnd(l report.GraveLine) bool { return !l.Level.AtEnd() }
 
 // isUnexplainedDeath reports whether a log has a fatal line that no finding rests on.
@@ -93,8 +95,10 @@ func (w *writer) graveLines(heading string) {
 		if l.Count > 1 {
 			quote.aside += fmt.Sprintf(" and %d similar", l.Count-1)
 		}
-		if isFatal(l) {
+		if isFatalOfServer(l) {
 			quote.style, quote.aside = red, "fatal, "+quote.aside
+		} else if isFatal(l) {
+			w.add(row{label: stampLabel(""), text: "Another program, " + trace.Visible(l.Program) + ", has a fatal error:"})
 		}
 		w.add(quote)
 	}

@@ -1,0 +1,97 @@
+package logfile
+
+import (
+	"bufio"
+	"bytes"
+	"io"
+	"regexp"
+
+	"tabletop/replay/source"
+	"tabletop/replay/text"
+)
+
+// heading is the line with which tail and minikube logs begin each file or program.
+var heading = regexp.MustCompile(`(?m)^(?:\* )?==> (.+) <==\r?$`)
+
+// section is the bytes of a file from one heading to the next.
+type section struct{ from, to int64 }
+
+// sectionsOf returns those of a file that has a heading in its first sample, and none for any other.
+func sectionsOf(e *source.Entry, first []byte) (all []section) {
+	if e.Size < 0 || !bytes.Contains(first, []byte("==> ")) || !heading.Match(first) {
+		return nil
+	}
+	lines := bufio.NewReaderSize(io.NewSectionReader(e, 0, e.Size), sampleSize)
+	all = []section{{}}
+	for at, beginsLine := int64(0), true; ; {
+		line, err := lines.ReadSlice('\n')
+		if beginsLine && at > 0 && bytes.Contains(line[:min(len(line), 8)], []byte("==> ")) && heading.Match(line) {
+			all = append(all, section{from: at})
+		}
+		at += int64(len(line))
+		all[len(all)-1].to, beginsLine = at, err == nil
+		if err != nil && err != bufio.ErrBufferFull {
+			return all
+		}
+	}
+}
+
+// recognizeSections gives a file the dialect that knows most lines at the beginnings of its sections, and sets aside the
+// sections of other programs. It reports false if no dialect knows any.
+func (r *reader) recognizeSections(l *Log, sections []section) bool {
+	samples := make([][]byte, len(sections))
+	for i, s := range sections {
+		b, _ := sample(l.Entry, s.from) // what cannot be read has no known line
+		samples[i] = b[:min(int64(len(b)), s.to-s.from)]
+	}
+	most := 0
+	for _, d := range r.Dialects {
+		score := 0
+		for _, b := range samples {
+			score += d.Score(b)
+		}
+		if score > most {
+			l.Dialect, most = d, score
+		}
+	}
+	for i, b := range samples {
+		if most > 0 && !r.sameSystem(l.Dialect, b) {
+			l.foreign = append(l.foreign, sections[i])
+		}
+	}
+	return most > 0
+}
+
+// sameSystem reports whether a sample has a line of a dialect's system, in any of its forms.
+func (r *reader) sameSystem(own Dialect, sample []byte) bool {
+	for _, d := range r.Dialects {
+		if d.Score(sample) > 0 && (d.ID() == own.ID() || systemIn(d, sample) == systemIn(own, sample)) {
+			return true
+		}
+	}
+	return false
+}
+
+// parse has the dialect read a piece of the log, apart from the sections of other programs, whose lines are only counted.
+func (l *Log) parse(p source.Piece) {
+	end := p.Offset + int64(p.Own)
+	for _, s := range l.foreign {
+		if s.to <= p.Offset || s.from >= end {
+			continue
+		}
+		from, to := max(s.from, p.Offset)-p.Offset, min(s.to, end)-p.Offset
+		l.parseRegion(p.Offset, text.Region{Bytes: p.Bytes[:from], Own: int(from), First: p.First, Last: true})
+		for lines := text.NewScanner(text.Region{Bytes: p.Bytes[from:], Own: int(to - from)}); lines.Next(); {
+			l.Sink.Lines++
+		}
+		p.Offset, p.Bytes, p.Own, p.First = p.Offset+to, p.Bytes[to:], p.Own-int(to), false
+	}
+	l.parseRegion(p.Offset, p.Region)
+}
+
+func (l *Log) parseRegion(offset int64, r text.Region) {
+	if r.Own > 0 {
+		l.Sink.Begin(offset)
+		l.Dialect.Parse(r, l.Sink)
+	}
+}
