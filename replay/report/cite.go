@@ -13,9 +13,13 @@ const shortPath = 32
 
 // Citer returns one for the files of a report.
 func (r *Report) Citer() Citer {
+	quoted := map[string]bool{}
+	for _, line := range r.GraveLines {
+		quoted[line.File] = true
+	}
 	read := Report{}
 	for _, f := range r.Files {
-		if f.Dialect != "unknown" || r.Clusters == 0 {
+		if f.Dialect != "unknown" || r.Clusters == 0 || quoted[f.Path] {
 			read.Files = append(read.Files, f)
 		}
 	}

@@ -39,7 +39,7 @@ func TestAReloadAndTheBrowsersBackKeepTheScreenAndItsAnswers(t *testing.T) {
 	p.reload()
 	p.holds(`document.querySelector("#ask input:checked").value === "2"`)
 	p.stepToScreen("changes")
-	p.press(`[data-variant="retry"]`)
+	p.press(`[data-variant="check-quorum"]`)
 	p.press("#back")
 	p.press("#home")
 	p.press("#my-results")
@@ -51,7 +51,7 @@ func TestAReloadAndTheBrowsersBackKeepTheScreenAndItsAnswers(t *testing.T) {
 	p.run(chromedp.Evaluate(`history.back()`, nil))
 	p.until(`tabletop.state().screen === "front"`)
 	p.run(chromedp.Evaluate(`history.back()`, nil))
-	p.sees(`[data-variant="retry"]`, "Still wrong answers")
+	p.sees(`[data-variant="check-quorum"]`, "Still wrong answers")
 	p.sees(`[data-variant="read-index"]`, "Try it")
 	p.quiet()
 }
