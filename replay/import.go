@@ -70,7 +70,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 
 	// 7. Evidence, and the pauses that it shows, which in turn move some of those ends.
 	known := evidence.Gather(nodes, clocks, facts, leaders.Calls)
-	pauses := pause.Find(known)
+	pauses := pause.Find(known, pause.Rules())
 	facts = lifecycle.SettleEnds(nodes, clocks, facts, leaders.Evidence, pauses.Killed, pauses.Still)
 
 	// 8. Causes, and the trace. The order of the facts is final from here on, so campaigns can refer to their places.
@@ -82,7 +82,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 	if !o.StageNames {
 		names = nodes.ReplaceLetters()
 	}
-	causes := cause.Find(known, pauses)
+	causes := cause.Find(known, pauses, cause.Rules())
 	t, refs := tracegen.Build(lettered, known, campaigns, calls, causes.Absences, left)
 	named := t
 	if names != nil {

@@ -5,7 +5,7 @@ import "tabletop/replay/text"
 // Profile returns what Kudu's logs allow to infer.
 func Profile() text.Profile {
 	return text.Profile{Title: "Kudu",
-		System: "kudu", ElectionsAtInfo: true, TabletServers: true, AddressesInConfigs: true, RepeatsFailures: true,
+		System: "kudu", LogsTerms: true, ElectionsAtInfo: true, TabletServers: true, AddressesInConfigs: true, RepeatsFailures: true,
 		TimersNeedNoDisk: true, NamesLostLeader: true,
 		Timeouts: text.Timeouts{
 			LeaderFailure: 1_500_000,

@@ -53,6 +53,8 @@ type Profile struct {
 	MissesPeersInTime bool
 	// LogsChangesOnce: a change of members is logged when it is made, and not again by a process that starts.
 	LogsChangesOnce bool
+	// LogsTerms: a node logs each change of its term.
+	LogsTerms bool
 	// TimersNeedNoDisk: a timer that is late cannot have waited for a slow disk.
 	TimersNeedNoDisk bool
 }

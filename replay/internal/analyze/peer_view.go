@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/check"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -83,7 +84,7 @@ func (j *pass) viewed(v *view, to corrected.Time) {
 	switch {
 	case last != nil && j.passing(v, to):
 	case !j.Node(n).Profile.PeerStreams && (acrossCut(n) || acrossCut(peer)):
-	case j.Filtered(n): // its log does not say when the other one was back
+	case j.Coverage(n).Level == coverage.Warnings: // its log does not say when the other one was back
 		says = says.As(claim.SawDownUnlogged).During(from, from)
 		if last != nil {
 			says = says.With("atMost", claim.AtMost(to.Sub(from))).With("ended", claim.Flag(true))

@@ -56,7 +56,7 @@ func (f *finder) absences() {
 func (f *finder) silences() {
 	absent := spansOf(f.absent)
 	for n, p := range roster.ByNode(f.Roster.Nodes) {
-		if !p.OfKudu() || !f.FullLog(n) {
+		if !p.OfKudu() {
 			continue
 		}
 		for _, c := range f.failedCallsIn(f.About(n).Within(f.First(n), f.Last(n)), f.First(n), absent) {
@@ -69,8 +69,8 @@ func (f *finder) silences() {
 			}
 			start, started := f.Start(n, c.begun)
 			starting := started && f.Own(n).Within(start, c.begun).Find(inRaft) == nil // it listens before it serves
-			silent := !c.ended && c.back != nil && !f.Wrote(n, during)
-			if silent && !starting && f.showAbsence(n, c) && !slices.ContainsFunc(f.Faults, explains) {
+			silent := !c.ended && c.back != nil && !f.Wrote(n, during) && f.covered(n, during)
+			if silent && !starting && f.showAbsence(n, c) && !slices.ContainsFunc(f.Faults, explains) && !slices.ContainsFunc(f.out.faults, explains) {
 				f.addAbsence(n, c, absent)
 			}
 		}
@@ -180,8 +180,8 @@ func (f *finder) addAbsence(n roster.NodeIndex, c *failedCalls, absent []timelin
 	if f.wouldShowReturn(a) && !witnessWasAway || a.To.Sub(a.Known) < together {
 		a.Known = a.To
 	}
-	f.Absences = append(f.Absences, a)
-	f.absent[n] = append(f.absent[n], corrected.Span{From: a.From - threshold.TooLate, To: a.To})
+	f.out.absences = append(f.out.absences, a)
+	f.addAbsent(n, a.From-threshold.TooLate, a.To)
 
 	fault := f.lost(n, a.From, nil)
 	if preparation, prepared := f.Prepared(n, corrected.Span{From: a.From, To: a.From}); prepared && c.ended {
@@ -238,7 +238,7 @@ func (f *finder) wouldShowReturn(a Absence) bool {
 }
 
 // cutOffServers adds the absences of tablet servers that ran, and were cut off from the others.
-func (f *finder) cutOffServers() {
+func (f *known) cutOffServers() {
 	for i := range f.Faults {
 		fault := &f.Faults[i]
 		if fault.Role != Explains || fault.Injected || fault.Cause != report.CausePartition {

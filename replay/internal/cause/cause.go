@@ -7,8 +7,6 @@ import (
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/evidence"
-	"tabletop/replay/internal/lifecycle"
-	"tabletop/replay/internal/pause"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/verify"
@@ -36,10 +34,11 @@ type Fault struct {
 	Findings   []claim.Finding // that tell it in a report's list
 	Parts      []Fault         // of each node, if several had it at once
 
-	samples evidence.Series // the lines of a slow disk
-	alone   bool            // what is said of it does not hold for another node that failed with it
-	stops   bool            // it makes its node stop, so that is no shutdown of its own
-	recurs  int64           // the same fault within this time is one with several spans
+	samples  evidence.Series // the lines of a slow disk
+	verbatim bool            // a line states it as it is told: it is joined with no other, and outranks guesses
+	alone    bool            // what is said of it does not hold for another node that failed with it
+	stops    bool            // it makes its node stop, so that is no shutdown of its own
+	recurs   int64           // the same fault within this time is one with several spans
 }
 
 // Role says what a fault is to an incident.
@@ -86,77 +85,6 @@ func (r *Result) Verify(k *verify.Checker) {
 			}
 		}
 	}
-}
-
-// finder is the search for faults.
-type finder struct {
-	*evidence.Record
-	Result
-	pauses *pause.Result
-	absent [][]corrected.Span // by node: when it did not run
-	slow   [][]corrected.Span // by node: when its disk was slow
-}
-
-// Find finds the faults of all clusters. Those of nodes come first, as they explain what their links lost.
-func Find(r *evidence.Record, pauses *pause.Result) *Result {
-	f := ofProcesses(r, pauses)
-	for n := range roster.ByNode(r.Roster.Nodes) {
-		f.collections(n)
-		f.disks(n)
-	}
-	for n := range roster.ByNode(r.Roster.Nodes) {
-		f.moved(n)
-	}
-	f.absences()
-	f.wipes()
-	f.unloggedStops()
-	f.earlyAdditions()
-	f.network()
-	f.silences()
-	f.merge()
-	f.nemesis()
-	f.statedErrors()
-	f.cutOffServers()
-	return f.result()
-}
-
-// OfTrace is Find for the evidence of a trace, which tells of pauses and of the ends of processes only.
-func OfTrace(r *evidence.Record, pauses *pause.Result) *Result {
-	f := ofProcesses(r, pauses)
-	f.merge()
-	return f.result()
-}
-
-func ofProcesses(r *evidence.Record, pauses *pause.Result) *finder {
-	nodes := len(r.Roster.Nodes)
-	f := &finder{Record: r, pauses: pauses, absent: make([][]corrected.Span, nodes), slow: make([][]corrected.Span, nodes),
-		Result: Result{Teardown: map[int]corrected.Time{}, Founded: map[int]corrected.Time{}}}
-	for _, members := range lifecycle.ByCluster(r.Roster) {
-		f.findCalm(members[0])
-	}
-	for n := range roster.ByNode(r.Roster.Nodes) {
-		f.processes(n)
-		f.seals(n)
-		f.paused(n)
-	}
-	return f
-}
-
-func (f *finder) result() *Result {
-	slices.SortStableFunc(f.Faults, byBeginning)
-	return &f.Result
-}
-
-// add takes up a fault of some nodes. In a teardown it is only noted.
-func (f *finder) add(fault Fault, nodes ...roster.NodeIndex) {
-	if len(nodes) > 0 {
-		fault.Nodes = slices.Sorted(slices.Values(nodes))
-	}
-	fault.Cluster = f.Node(fault.Nodes[0]).Cluster
-	if at, ok := f.Teardown[fault.Cluster]; ok && fault.From() >= at {
-		fault.Role = Noted
-	}
-	f.Faults = append(f.Faults, described(fault))
 }
 
 // described gives a fault's claim the values that its fields have.
@@ -213,7 +141,7 @@ func spansOf(byNode [][]corrected.Span) []timeline.Spans {
 // Had returns the nodes that had a fault. An error names the peers that its node could not reach too, and a planned operation the
 // member that it was for.
 func (f *Fault) Had() claim.Nodes {
-	if f.Cause == report.CauseMaintenance || f.Kind == claim.Unreached || f.Kind == claim.UnreachedByTLS || f.Kind == claim.PeerClockOff {
+	if f.Cause == report.CauseMaintenance || f.Kind == claim.Unreached || f.Kind == claim.RefusedByPeers || f.Kind == claim.UnreachedByTLS || f.Kind == claim.PeerClockOff {
 		return f.Nodes[:1]
 	}
 	return f.Nodes

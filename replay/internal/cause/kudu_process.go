@@ -57,11 +57,14 @@ func (f *finder) plannedMasterStop(n roster.NodeIndex, s evidence.Stop) (claim.C
 
 // wipes marks the stops after which a server had an empty disk. Where no log shows the stop, the new UUID does.
 func (f *finder) wipes() {
+	f.out.revised = map[int]Fault{}
 	for n := range roster.ByNode(f.Roster.Nodes) {
 		for _, wipe := range f.Wipes(n) {
-			if stop := f.stopBefore(wipe); stop != nil {
+			if i := f.stopBefore(wipe); i >= 0 {
+				stop := f.Faults[i]
 				stop.Claim = stop.With("wiped", claim.Flag(true)).By(wipe.Ref)
 				stop.Wipe, stop.alone, stop.recurs = &wipe, true, 0
+				f.out.revised[i] = stop
 				continue
 			}
 			by := claim.Moment{At: wipe.At, Bound: claim.Upper}
@@ -71,13 +74,14 @@ func (f *finder) wipes() {
 	}
 }
 
-// stopBefore returns the fault that ended as a node came back with an empty disk, nil if there is none.
-func (f *finder) stopBefore(wipe evidence.Wipe) (last *Fault) {
+// stopBefore returns the place of the fault that ended as a node came back with an empty disk, -1 if there is none.
+func (f *finder) stopBefore(wipe evidence.Wipe) int {
+	last := -1
 	for i := range f.Faults {
 		stop := &f.Faults[i]
 		endedThen := stop.From() < wipe.At && wipe.At.Sub(stop.To()) < threshold.BootTime
 		if stop.Holds && stop.Nodes[0] == wipe.Node && endedThen {
-			last = stop
+			last = i
 		}
 	}
 	return last

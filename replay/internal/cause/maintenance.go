@@ -30,14 +30,20 @@ func (f *finder) maintenance() {
 	for n := range roster.ByNode(f.Roster.Nodes) {
 		for _, says := range f.operations(n, defragmenting, text.ReasonDefragments) {
 			says.Kind = claim.Defragmented
-			f.add(Planned(says, says.To().Sub(says.From()) >= threshold.TooLate))
+			f.addPlanned(says, says.To().Sub(says.From()) >= threshold.TooLate)
 		}
 		for _, says := range f.operations(n, snapshots, text.ReasonSendsSnapshot) {
 			if says.Kind = claim.SentSnapshot; len(says.Nodes) > 1 {
-				f.add(Planned(says, false))
+				f.addPlanned(says, false)
 			}
 		}
 	}
+}
+
+func (f *finder) addPlanned(says claim.Claim, incident bool) {
+	fault := Planned(says, incident)
+	fault.verbatim = true
+	f.add(fault)
 }
 
 // operations pairs the lines in which a node begins something with those in which it ends that, for each peer. One without an end lasts

@@ -7,7 +7,6 @@ import (
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
@@ -46,7 +45,7 @@ func (f *finder) earlyAdditions() {
 		}
 		says := claim.New(claim.AddedBeforeItRan).Of(n).Over(span).By(added.Ref, lost.Ref).Known(claim.Inferred).
 			With("leader", claim.Nodes{lost.Node})
-		f.absent[n] = append(f.absent[n], corrected.Span{From: span.From.At, To: span.To.At})
+		f.addAbsent(n, span.From.At, span.To.At)
 		f.add(Fault{Claim: says, Cause: report.CauseMaintenance})
 	}
 }
@@ -55,8 +54,8 @@ func (f *finder) earlyAdditions() {
 func (f *finder) wrongIdentities() {
 	for _, c := range f.complaints(text.ReasonWrongIdentity) {
 		calledItself := strings.HasPrefix(c.sample, "Invalid argument") // a caller has its own words in front
-		known := slices.ContainsFunc(f.Faults, func(k Fault) bool { return k.Shares(c.Nodes) })
-		if calledItself && !known {
+		told := slices.ContainsFunc(slices.Concat(f.Faults, f.out.faults), func(k Fault) bool { return k.Shares(c.Nodes) })
+		if calledItself && !told {
 			f.stated(check.PeerError, c.claim(claim.CalledByOtherUUID), c.sample)
 		}
 	}

@@ -13,13 +13,14 @@ import (
 const together = 2 * threshold.TooLate
 
 // merge makes one fault of those that several nodes had at once, and then of those that came again.
-func (f *finder) merge() {
-	f.Faults = merged(merged(merged(f.Faults, simultaneous), recurring), interleaved)
-	for i := range f.Faults {
-		if fault := &f.Faults[i]; len(fault.samples) > 0 {
+func (f *known) merge(faults []Fault) []Fault {
+	faults = merged(merged(merged(faults, simultaneous), recurring), interleaved)
+	for i := range faults {
+		if fault := &faults[i]; len(fault.samples) > 0 {
 			f.describeDisk(fault)
 		}
 	}
+	return faults
 }
 
 // interleaved is of slow disks that share a node, and one of which begins within the time of the other. Told apart,

@@ -44,7 +44,7 @@ func (f *finder) moved(n roster.NodeIndex) {
 		span := claim.Span{From: claim.Moment{At: missed.At, Bound: claim.Noticed}, To: claim.Moment{At: back, Bound: claim.About}}
 		says := claim.New(claim.CameBackElsewhere).Over(span).By(missed.Ref, seen.Ref).
 			With("address", claim.Quote(seen.Statement.PeerAddress))
-		f.absent[n] = append(f.absent[n], corrected.Span{From: missed.At - threshold.TooLate, To: seen.At})
+		f.addAbsent(n, missed.At-threshold.TooLate, seen.At)
 		f.add(Fault{Claim: says, Cause: report.CauseUnknown, Candidates: crashOrShutdown}, n)
 	}
 }

@@ -14,7 +14,7 @@ import (
 	"tabletop/replay/report"
 )
 
-// nemesis adds what Jepsen's nemesis did. That is stated, so it replaces what was inferred of the same time.
+// nemesis adds what Jepsen's nemesis did.
 func (f *finder) nemesis() {
 	var injected []Fault
 	for i, l := range f.Roster.Logs {
@@ -38,11 +38,7 @@ func (f *finder) nemesis() {
 			injected = append(injected, described(f.injected(i, done, max(len(known), len(named)))))
 		}
 	}
-	f.Faults = append(slices.DeleteFunc(f.Faults, func(inferred Fault) bool {
-		return !inferred.Stated() && slices.ContainsFunc(injected, func(o Fault) bool {
-			return o.Cluster == inferred.Cluster && o.From()-together <= inferred.From() && inferred.From() <= o.To()
-		})
-	}), injected...)
+	f.out.faults = injected
 }
 
 // named returns the nodes that a nemesis names, in order.
@@ -50,12 +46,12 @@ func (f *finder) named(cluster int, names ...string) (all claim.Nodes) {
 	for _, name := range names {
 		n, ok := f.Roster.Named(name, cluster)
 		if !ok {
-			i := slices.IndexFunc(f.Outsiders, func(o roster.Node) bool { return o.ID == name })
-			if i < 0 && len(f.Outsiders) < roster.MaxNodes {
-				f.Outsiders = append(f.Outsiders, roster.Node{ID: name, Name: name, Cluster: cluster})
+			i := slices.IndexFunc(f.out.outsiders, func(o roster.Node) bool { return o.ID == name })
+			if i < 0 && len(f.out.outsiders) < roster.MaxNodes {
+				f.out.outsiders = append(f.out.outsiders, roster.Node{ID: name, Name: name, Cluster: cluster})
 			}
 			if n = roster.NodeIndex(len(f.Roster.Nodes) + i); i < 0 {
-				n += roster.NodeIndex(len(f.Outsiders))
+				n += roster.NodeIndex(len(f.out.outsiders))
 			}
 		}
 		all = append(all, n)

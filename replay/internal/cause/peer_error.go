@@ -22,8 +22,8 @@ type callsTo struct {
 	reason  string
 }
 
-// peerErrors finds nodes that state why they cannot reach a peer, in whatever words. Of the faults so far, so many are not stated errors.
-func (f *finder) peerErrors(earlier int) {
+// peerErrors finds nodes that state why they cannot reach a peer, in whatever words.
+func (f *finder) peerErrors() {
 	absent := spansOf(f.absent)
 	for n := range roster.ByNode(f.Roster.Nodes) {
 		var reasons []string
@@ -41,7 +41,7 @@ func (f *finder) peerErrors(earlier int) {
 			injected := func(k Fault) bool {
 				return k.Injected && k.Shares(fault.Nodes) && k.Span().Overlaps(fault.From(), fault.To()+together)
 			}
-			if f.Calm(fault.Cluster, fault.From()) && f.Calm(fault.Cluster, fault.To()) || slices.ContainsFunc(f.Faults[:earlier], injected) {
+			if f.Calm(fault.Cluster, fault.From()) && f.Calm(fault.Cluster, fault.To()) || slices.ContainsFunc(f.Faults, injected) {
 				fault.Role = Noted
 			}
 		}

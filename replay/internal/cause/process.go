@@ -14,7 +14,6 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
-	"tabletop/replay/internal/warning"
 	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
@@ -41,7 +40,7 @@ var elections = evidence.Where(func(f *timeline.Fact) bool {
 
 // findCalm finds when a node's cluster was founded, and whether its members were ended at the end of the logs: all shut down in turn, or
 // killed at once, so that the logs end too. The last one has nobody to miss it. Where a member ran on for longer, that was an outage.
-func (f *finder) findCalm(of roster.NodeIndex) {
+func (f *known) findCalm(of roster.NodeIndex) {
 	cluster, elected := f.Node(of).Cluster, f.InCluster(of, elections)
 	founding := int64(threshold.StartupTime)
 	if len(f.Logged(of)) < len(f.Members(of)) { // one without a log may have led in between
@@ -106,7 +105,7 @@ func (f *finder) processes(n roster.NodeIndex) {
 		if fault.Kind != claim.FailedToStart {
 			downSince = fault.Began()
 		} else if previous >= 0 { // the node was not back at the start before
-			f.Faults[previous].Claim = f.Faults[previous].With("startFailed", claim.Flag(true))
+			f.out.faults[previous].Claim = f.out.faults[previous].With("startFailed", claim.Flag(true))
 			fault.Claim = fault.With("downSince", downSince)
 		}
 		if s.Process.Died != nil {
@@ -121,14 +120,14 @@ func (f *finder) processes(n roster.NodeIndex) {
 		} else if f.Sealed(n, s.Last+1) && s.Process.Died == nil { // it took no part before or after
 			fault.Role = Noted
 		}
-		previous = len(f.Faults)
+		previous = len(f.out.faults)
 		f.add(fault)
-		f.absent[n] = append(f.absent[n], corrected.Span{From: gone, To: s.Next})
-		f.Result.Stops = append(f.Result.Stops, Stop{
+		f.addAbsent(n, gone, s.Next)
+		f.out.stops = append(f.out.stops, Stop{
 			Stop:     s,
 			Node:     n,
 			Span:     span,
-			Abrupt:   !s.Process.Stopped && !s.Process.ReportedOnly && !s.MayHaveStopped && !f.Filtered(n) && !f.HoleAt(n, s.Last+1),
+			Abrupt:   !s.Process.Stopped && !s.Process.ReportedOnly && !s.MayHaveStopped && f.Coverage(n).HasEnd(s.Last),
 			Unlogged: fault.Kind == claim.LostContact || fault.Kind == claim.HandedOverAndStopped,
 		})
 	}
@@ -176,59 +175,6 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 	fault.Claim, fault.Holds = fault.Of(n).Over(span), true
 	fault.Whole = s.Whole
 	return fault, gone
-}
-
-var crashOrShutdown = claim.Causes{report.CauseCrash, report.CauseShutdown}
-
-// howItEnded tells a crash from a shutdown. That no line says that a process stops counts only where the log would have that line.
-func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
-	l, last := s.Process, s.Next == timeline.Forever
-	switch {
-	case l.Died != nil:
-		says := claim.New(claim.Exited).By(l.Died.Ref).With("error", claim.Quote(l.Died.Words))
-		fault := Fault{Claim: says, Cause: report.CauseError, Reason: l.Died.Words, recurs: again}
-		if l.Died.At > l.To { // the journal tells of it, not the process
-			fault.Cause = report.CauseCrash
-		}
-		if l.Died.Starting || l.Started && l.Died.At-l.From < threshold.StartupTime && f.Own(n).Within(f.Corrected(n, l.From), s.Last).Find(takesPart) == nil {
-			if fault.Kind = claim.FailedToStart; f.Node(n).Profile.StartupChecks {
-				fault.Advice = claim.Advice(fault.Kind)
-			}
-		}
-		if f.Node(n).OfKudu() {
-			fault.Advice = KuduStartAdvice(l.Died.Words)
-			fault.Claim = fault.With("why", claim.New(claim.Kind(fault.Advice)))
-		}
-		return fault
-	case l.Stopped, l.Drained:
-		return Fault{Claim: claim.New(claim.ShutDown), Cause: report.CauseShutdown}
-	case l.Killed:
-		return Fault{Claim: claim.New(claim.Crashed), Cause: report.CauseCrash}
-	}
-	if fault, ok := f.explainedEnd(n, s); ok {
-		return fault
-	}
-	if last && !f.wouldShowShutdown(n, s) {
-		return f.lost(n, f.Node(n).End.At, claim.At(s.Last))
-	}
-	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate
-	if line, ok := f.Warnings.LastError(n, s.Last); ok && !f.Node(n).Profile.OmitsStops {
-		message := f.Warnings.Quote(line)
-		aboutPeer := outlived && warning.Symptom(message)
-		if !aboutPeer {
-			return Fault{
-				Claim:      claim.New(claim.EndedAfterError).By(line).With("error", claim.Quote(message)),
-				Cause:      report.CauseUnknown,
-				Reason:     message,
-				Candidates: claim.Causes{report.CauseError, report.CauseCrash},
-				recurs:     again,
-			}
-		}
-	}
-	if l.ReportedOnly || s.MayHaveStopped || f.Filtered(n) || f.HoleAt(n, s.Last+1) || !l.Started && l.To-l.From < threshold.ShutdownTime {
-		return Fault{Claim: claim.New(claim.Stopped), Cause: report.CauseUnknown, Candidates: crashOrShutdown}
-	}
-	return Fault{Claim: claim.New(claim.Crashed).Known(claim.Absent), Cause: report.CauseCrash}
 }
 
 // takesPart reports whether a node heard of another one, led, or said that its start was complete.
@@ -330,7 +276,7 @@ func (f *finder) unloggedStops() {
 	}
 	for _, n := range slices.Sorted(maps.Keys(stops)) {
 		for _, s := range stops[n] {
-			f.absent[n] = append(f.absent[n], corrected.Span{From: s.From() - threshold.TooLate, To: s.To()})
+			f.addAbsent(n, s.From()-threshold.TooLate, s.To())
 			f.add(s, n)
 		}
 	}

@@ -2,7 +2,6 @@ package cause
 
 import (
 	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/report"
@@ -15,7 +14,7 @@ const promptUnsealing = 5_000_000
 // seals adds the times in which a server of Vault was sealed.
 func (f *finder) seals(n roster.NodeIndex) {
 	for _, s := range f.Seals(n) {
-		f.absent[n] = append(f.absent[n], corrected.Span{From: s.From, To: s.To})
+		f.addAbsent(n, s.From, s.To)
 
 		span := claim.Between(s.From, s.To)
 		var advice claim.Advice

@@ -22,7 +22,7 @@ import (
 func (f *finder) paused(n roster.NodeIndex) {
 	for _, p := range f.pauses.Of(n) {
 		fault := Fault{Claim: p.Claim(), Cause: report.CausePause}
-		f.absent[n] = append(f.absent[n], corrected.Span{From: p.From.Add(-min(p.FromBound, together)), To: p.To})
+		f.addAbsent(n, p.From.Add(-min(p.FromBound, together)), p.To)
 		switch {
 		case p.Garbage && !p.Doubtful(), p.Doubtful() && p.Evidence == report.ByStatement: // see collections; or it may have been starting, or idle
 			continue
@@ -117,7 +117,7 @@ func (f *finder) disks(n roster.NodeIndex) {
 			fault.Role, fault.recurs = Noted, notedWithin
 		}
 		if f.add(fault, n); fault.Role != Noted {
-			f.slow[n] = append(f.slow[n], corrected.Span{From: fault.From(), To: fault.To()})
+			f.out.slow = append(f.out.slow, nodeSpan{n, corrected.Span{From: fault.From(), To: fault.To()}})
 		}
 	}
 }
@@ -143,7 +143,7 @@ func interval(beats evidence.Series) int64 {
 
 // extendBeats makes a run of late heartbeats go on through the slow syncs that interrupt it, so that its figures are
 // those of the whole run. It reports false if the run began earlier, and so is told already.
-func (f *finder) extendBeats(fault *Fault) bool {
+func (f *known) extendBeats(fault *Fault) bool {
 	if len(fault.Nodes) != 1 {
 		return true
 	}
@@ -170,7 +170,7 @@ func (f *finder) extendBeats(fault *Fault) bool {
 }
 
 // describeDisk gives a slow disk the figures of all its lines, and its finding.
-func (f *finder) describeDisk(fault *Fault) {
+func (f *known) describeDisk(fault *Fault) {
 	const often, worth = 3, 500_000 // less than half an election timeout troubles no follower
 	fault.samples = nil
 	for _, n := range fault.Nodes { // with the shorter ones in between, which alone would only be noted
@@ -214,7 +214,7 @@ var lateBeats = evidence.Where(func(f *timeline.Fact) bool {
 })
 
 // hasShorterDelays reports whether a fault's nodes logged late heartbeats in its time that are too short to be counted.
-func (f *finder) hasShorterDelays(fault *Fault) bool {
+func (f *known) hasShorterDelays(fault *Fault) bool {
 	all := 0
 	for _, n := range fault.Nodes {
 		all += len(f.Stated(n, lateBeats).Within(fault.From(), fault.To()))

@@ -2,7 +2,6 @@ package cause
 
 import (
 	"math"
-	"slices"
 
 	"tabletop/engine/check"
 	"tabletop/replay/internal/claim"
@@ -18,14 +17,17 @@ import (
 	"tabletop/replay/text"
 )
 
-// statedErrors adds the causes that warnings state. Such a cause replaces what was inferred of the network of the same nodes and time.
-func (f *finder) statedErrors() {
-	inferred := len(f.Faults)
+// The causes that warnings state.
+
+func (f *finder) removedMembers() {
 	for _, c := range f.complaints(text.ReasonExpelled) {
 		fault := f.stated(check.MemberRemoved, c.claim(claim.Removed), "it was removed from the cluster")
 		fault.Holds, fault.stops, fault.Advice = true, true, claim.Advice(claim.Removed)
 		f.plannedRemoval(fault)
 	}
+}
+
+func (f *finder) failedHandshakes() {
 	for _, c := range f.complaints(text.ReasonCertificate) {
 		if len(c.Nodes) == 1 { // a handshake with no known peer may be that of any client
 			f.stated(check.TLSFailure, c.claim(claim.HandshakeFailed), c.sample).Role = Passive
@@ -33,6 +35,9 @@ func (f *finder) statedErrors() {
 			f.stated(check.TLSFailure, c.claim(claim.UnreachedByTLS), c.sample)
 		}
 	}
+}
+
+func (f *finder) clockDifferences() {
 	for _, c := range f.complaints(text.ReasonClockDifference) {
 		says := c.claim(claim.ClockOff)
 		if len(c.Nodes) > 1 && c.most > 0 {
@@ -42,28 +47,16 @@ func (f *finder) statedErrors() {
 		}
 		f.stated(check.ClockDifference, says, c.sample).Role = Passive
 	}
-	f.wrongIdentities()
-	f.clusterMismatches()
-	f.noSpace()
-	f.corruption()
-	f.statedFailures(inferred)
-	f.maintenance()
-	f.peerErrors(inferred)
-	f.repeatedErrors()
-	stated := slices.Clone(f.Faults[inferred:])
-	f.Faults = append(slices.DeleteFunc(f.Faults[:inferred], func(k Fault) bool {
-		guessed := len(k.Others)+len(k.Links)+len(k.Candidates) > 0 && !k.Injected || k.Kind == claim.NeverAnswered
-		return (guessed || k.Cause == report.CauseShutdown) && slices.ContainsFunc(stated, func(s Fault) bool {
-			return s.Role == Explains && (guessed || s.stops) && k.Shares(s.Findings[0].Nodes) && k.Span().Overlaps(s.From(), s.To()+together)
-		})
-	}), stated...)
 }
 
 // stated takes up an error, and returns its fault. Its lines are repeated while it lasts, and none tells of its end.
 func (f *finder) stated(name string, says claim.Claim, reason string) *Fault {
 	says.Spans = []claim.Span{claim.Unended(claim.At(says.From()), says.To())}
-	f.Faults = append(f.Faults, Fault{Claim: says, Cause: report.CauseError, Cluster: f.Node(says.Nodes[0]).Cluster, Reason: reason, Findings: []claim.Finding{{Claim: says, Name: name}}})
-	return &f.Faults[len(f.Faults)-1]
+	f.out.faults = append(f.out.faults, Fault{
+		Claim: says, Cause: report.CauseError, Cluster: f.Node(says.Nodes[0]).Cluster, Reason: reason,
+		Findings: []claim.Finding{{Claim: says, Name: name}}, verbatim: true,
+	})
+	return &f.out.faults[len(f.out.faults)-1]
 }
 
 // complaint is all that a node says of one cause, and of one peer or of none.

@@ -50,8 +50,8 @@ var failing = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Kind == text.Note && failures[f.Statement.Reason].says != claim.None
 })
 
-// statedFailures adds a fault for each run of a node's lines that state one failure. Of the faults so far, so many are not stated errors.
-func (f *finder) statedFailures(earlier int) {
+// statedFailures adds a fault for each run of a node's lines that state one failure.
+func (f *finder) statedFailures() {
 	for n := range roster.ByNode(f.Roster.Nodes) {
 		byReason := map[text.Reason]evidence.Series{}
 		for _, l := range f.Stated(n, failing) {
@@ -59,13 +59,13 @@ func (f *finder) statedFailures(earlier int) {
 		}
 		for _, reason := range slices.Sorted(maps.Keys(byReason)) {
 			for _, lines := range byReason[reason].Split(func(before, next *timeline.Fact) bool { return next.At.Sub(before.At) > again }) {
-				f.statedFailure(n, lines, earlier)
+				f.statedFailure(n, lines)
 			}
 		}
 	}
 }
 
-func (f *finder) statedFailure(n roster.NodeIndex, lines evidence.Series, earlier int) {
+func (f *finder) statedFailure(n roster.NodeIndex, lines evidence.Series) {
 	first, rule := lines[0], failures[lines[0].Statement.Reason]
 	words, says := first.Statement.Text, claim.New(rule.says).Of(n).During(first.At, lines.Last().At).By(lines.Telling()...)
 	if thrown := f.Own(n).Within(first.At-threshold.PromptRead, first.At).Find(isDiskError); thrown != nil && rule.course == disabling {
@@ -81,8 +81,8 @@ func (f *finder) statedFailure(n roster.NodeIndex, lines evidence.Series, earlie
 	case passing:
 		fault.Role, fault.Spans[0] = Passive, says.Span()
 	case symptom: // one that is logged once, or soon after another fault, is only a finding
-		if len(lines) == 1 || slices.ContainsFunc(f.Faults[:earlier], func(k Fault) bool {
-			return k.Cluster == fault.Cluster && k.Role == Explains && k.Cause != report.CauseUnknown && k.Span().Overlaps(fault.From()-threshold.ShutdownTime, fault.From())
+		if len(lines) == 1 || slices.ContainsFunc(f.Faults, func(k Fault) bool {
+			return !k.verbatim && k.Cluster == fault.Cluster && k.Role == Explains && k.Cause != report.CauseUnknown && k.Span().Overlaps(fault.From()-threshold.ShutdownTime, fault.From())
 		}) {
 			fault.Role = Noted
 		}

@@ -29,6 +29,7 @@ const (
 	CalledByOtherUUID
 	AddedBeforeItRan
 	RefusedWithError
+	RefusedByPeers
 	LostContact
 	NeverAnswered
 	Paused

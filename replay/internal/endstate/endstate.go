@@ -206,5 +206,5 @@ func (c *cluster) heldDown(n roster.NodeIndex) bool {
 
 // endsEarly reports whether a node may still run, and its log does not tell what it does.
 func (c *cluster) endsEarly(n roster.NodeIndex) bool {
-	return c.Evidence.EndsEarly(n) && !slices.Contains(c.Down, n)
+	return c.Evidence.Coverage(n).EndsEarly && !slices.Contains(c.Down, n)
 }

@@ -79,7 +79,8 @@ func (c *cluster) leadsOn(l *election.Leadership) bool {
 	if c.isMissing(l.Node) || slices.Contains(c.perhapsBack, l.Node) || c.openGap() != nil || l.SteppedDown {
 		return false
 	}
-	if c.Evidence.Covers(l.Node, c.end) {
+	justElected := c.end.Sub(l.From) < threshold.CauseEstimate
+	if justElected || c.Evidence.Covers(l.Node, c.end) {
 		return !c.Evidence.Started(l.Node, l.From, c.end) && (!l.Ended || !l.Own || l.To >= c.Evidence.Last(l.Node))
 	}
 	// Without its log, a follower must have run ever since it found that leader, and not have campaigned.
@@ -100,7 +101,7 @@ func (c *cluster) noneLeads(last *election.Leadership) bool {
 	}
 	voters, known := c.voters()
 	for _, n := range voters {
-		wouldShow := c.Evidence.Covers(n, c.end) && !c.Evidence.Excerpt(n) && (last != nil || gap != nil)
+		wouldShow := c.Evidence.Covers(n, c.end) && (last != nil || gap != nil)
 		mayLeadUnheard := last != nil && last.Node == n && !last.Ended && !slices.Contains(c.unreached, n)
 		if !slices.Contains(c.Down, n) && (!wouldShow || mayLeadUnheard) {
 			return false

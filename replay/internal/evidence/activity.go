@@ -32,18 +32,6 @@ func (r *Record) Last(n roster.NodeIndex) corrected.Time { return r.Corrected(n,
 // End returns when the last line of a node's cluster was written.
 func (r *Record) End(n roster.NodeIndex) corrected.Time { return r.clusters[r.Node(n).Cluster].end }
 
-// Filtered reports whether a node's logs have warnings only, so that what they lack proves nothing.
-func (r *Record) Filtered(n roster.NodeIndex) bool { return r.nodes[n].filtered }
-
-// Covers reports whether a node's log would have a line about something that it did at a moment. An idle node writes nothing, so a log
-// is taken to reach to the end of its cluster's logs, unless others show that it does not.
-func (r *Record) Covers(n roster.NodeIndex, at corrected.Time) bool {
-	if !r.Node(n).HasLines || r.Filtered(n) || at < r.First(n) || r.HoleAt(n, at) {
-		return false
-	}
-	return at <= r.Last(n) || !r.nodes[n].outlived && at <= r.End(n)
-}
-
 // Acted reports whether a node demonstrably ran at some moment within a time: it wrote a line or answered a client.
 func (r *Record) Acted(n roster.NodeIndex, during corrected.Span) bool {
 	return r.Wrote(n, during) || r.LastAnswer(n, during) != 0

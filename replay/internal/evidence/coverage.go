@@ -1,22 +1,38 @@
 package evidence
 
 import (
-	"slices"
-
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/roster"
-	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 )
 
-// That something did not happen can only be said of a time that full logs cover.
+// Coverage returns what a node's logs cover. One that only a nemesis names has none.
+func (r *Record) Coverage(n roster.NodeIndex) *coverage.Coverage {
+	if int(n) >= len(r.coverage) {
+		return &coverage.Coverage{}
+	}
+	return &r.coverage[n]
+}
+
+// FullLog reports whether a node has logs, and they were not filtered.
+func (r *Record) FullLog(n roster.NodeIndex) bool { return r.Coverage(n).Level == coverage.AllLines }
+
+// Filtered reports whether a node's logs have only some of its lines, so that what they lack proves nothing.
+func (r *Record) Filtered(n roster.NodeIndex) bool { return r.Node(n).HasLines && !r.FullLog(n) }
+
+// Covers reports whether a node's log would have a line about something that it did at a moment.
+func (r *Record) Covers(n roster.NodeIndex, at corrected.Time) bool {
+	c := r.Coverage(n)
+	return at >= c.Lines.From && c.Has(coverage.AllLines, corrected.Span{From: at, To: at})
+}
 
 // Uncovered returns those of some nodes that have no full log of a time, and from when on the first of them lacks one.
 func (r *Record) Uncovered(nodes []roster.NodeIndex, during corrected.Span) (lacking claim.Nodes, from corrected.Time) {
 	from = during.To
 	for _, n := range nodes {
-		if at, lacks := r.lacks(n, during); lacks {
+		if at, lacks := r.Coverage(n).Lacks(coverage.AllLines, during); lacks {
 			lacking = append(lacking, n)
 			from = min(from, at)
 		}
@@ -24,68 +40,24 @@ func (r *Record) Uncovered(nodes []roster.NodeIndex, during corrected.Span) (lac
 	return lacking, from
 }
 
-// lacks reports whether a node has no full log of a time, and from when on.
-func (r *Record) lacks(n roster.NodeIndex, during corrected.Span) (corrected.Time, bool) {
-	if int(n) >= len(r.nodes) { // only a nemesis names it
-		return during.From, true
+// settleReach corrects how far a node's logs reach by what is known of its processes. If one that was running already
+// failed to reach it before its first start, it was a member before, and its earlier log is missing.
+func (r *Record) settleReach(n roster.NodeIndex) {
+	c := r.Coverage(n)
+	if c.Level == coverage.NoLines {
+		return
 	}
-	if !r.Node(n).HasLines || r.Filtered(n) || r.Excerpt(n) {
-		return during.From, true
+	if end := r.Node(n).End; end != nil {
+		c.EndWithProcess(end.At)
 	}
-	if hole, found := r.Hole(n, during); found {
-		return max(during.From, hole.From), true
+	if !r.Unstarted(n, c.Lines.From-1) {
+		return
 	}
-	idle := r.coverage(n).idle
-	if r.Unstarted(n, during.From) {
-		if r.missedBeforeStart(n, during.From) {
-			return during.From, true
+	for _, f := range r.About(n).Before(c.Lines.From) {
+		if timeline.MissesPeer(f) && !r.Unstarted(f.Node, r.First(f.Node)-1) {
+			c.Reach.From = f.At + 1
 		}
-	} else if r.First(n).Sub(during.From) > idle {
-		return during.From, true
 	}
-	if end := r.Node(n).End; end != nil && end.At.Sub(r.Last(n)) <= idle { // there is no more to log
-		return 0, false
-	}
-	if r.nodes[n].outlived {
-		idle = 0
-	}
-	return max(during.From, r.Last(n)), during.To.Sub(r.Last(n)) > idle
-}
-
-// missedBeforeStart reports whether a node's log begins with a start, and one that was running already had failed to
-// reach it. Then it was a member before, and its earlier log is missing.
-func (r *Record) missedBeforeStart(n roster.NodeIndex, from corrected.Time) bool {
-	return slices.ContainsFunc(r.About(n).From(from).Before(r.First(n)), func(f *timeline.Fact) bool {
-		return timeline.MissesPeer(f) && !r.Unstarted(f.Node, r.First(f.Node)-1)
-	})
-}
-
-// Excerpt reports whether a node's logs seem to have been filtered for a word.
-func (r *Record) Excerpt(n roster.NodeIndex) bool { return r.coverage(n).excerpt }
-
-// coverage is what a node's lines tell of how complete its logs are.
-type coverage struct {
-	excerpt bool
-	// idle is how far beyond its first and last line a log is taken to reach. An idle node writes nothing, so that is
-	// as long as it was ever silent in between.
-	idle int64
-}
-
-// coverage is found when it is first asked for, as it reads the files again.
-func (r *Record) coverage(n roster.NodeIndex) *coverage {
-	if known := r.nodes[n].coverage; known != nil {
-		return known
-	}
-	p := r.Node(n)
-	c := &coverage{excerpt: len(p.FirstInLog) > 0, idle: threshold.StartupTime}
-	for log := range p.FirstInLog {
-		c.excerpt = c.excerpt && r.Roster.Logs[log].CommonWord() != ""
-	}
-	for _, s := range p.Silences {
-		c.idle = max(c.idle, s.To-s.From)
-	}
-	r.nodes[n].coverage = c
-	return c
 }
 
 // Peers returns the servers of a node's cluster that are of its kind: masters do not vote with tablet servers.

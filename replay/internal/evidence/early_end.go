@@ -14,9 +14,6 @@ import (
 // An idle node of Kudu writes nothing, so its log is taken to reach to the end of the others. These rules find the logs
 // that do not, because a line is missing that the node would have written.
 
-// EndsEarly reports whether a node's log lacks what the node did after its last line.
-func (r *Record) EndsEarly(n roster.NodeIndex) bool { return r.nodes[n].outlived }
-
 func (r *Record) findEarlyEnds(logged []roster.NodeIndex) {
 	for _, kind := range []trace.NodeKind{trace.Master, trace.TabletServer} {
 		var nodes []roster.NodeIndex
@@ -27,7 +24,7 @@ func (r *Record) findEarlyEnds(logged []roster.NodeIndex) {
 			}
 			missing := min(r.unloggedAct(n), r.missingComplaint(n))
 			if missing != timeline.Forever {
-				r.nodes[n].outlived = true
+				r.Coverage(n).EndEarly()
 			}
 			nodes = append(nodes, n)
 			lastLine, firstMissing = max(lastLine, r.Last(n)), min(firstMissing, missing)
@@ -35,7 +32,7 @@ func (r *Record) findEarlyEnds(logged []roster.NodeIndex) {
 		// If no log of this kind of node goes on, they were collected together.
 		for _, n := range nodes {
 			if firstMissing != timeline.Forever && lastLine < firstMissing && r.Node(n).End == nil {
-				r.nodes[n].outlived = true
+				r.Coverage(n).EndEarly()
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/align"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/lifecycle"
 	"tabletop/replay/internal/roster"
@@ -26,6 +27,7 @@ type Record struct {
 	Leaderships []election.Leadership // by their beginnings
 
 	nodes    []node
+	coverage []coverage.Coverage
 	clusters []cluster
 	contacts map[Link][]Contact // by time
 	groups   map[election.GroupKey][]election.Leadership
@@ -47,10 +49,6 @@ type node struct {
 	wipes      []Wipe
 	views      []*PeerView
 	down       timeline.Spans
-	holes      []corrected.Span // in which lines were left out
-	filtered   bool             // its logs have warnings only
-	coverage   *coverage
-	outlived   bool // others heard from it well after its last line: its log was collected early
 }
 
 type cluster struct {
@@ -62,14 +60,13 @@ type cluster struct {
 // Gather collects the evidence from facts that have their corrected times and their inferred leaders.
 func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, reads [][]election.VoteRead) *Record {
 	r := &Record{Roster: ro, Clocks: clocks, Warnings: warning.Gather(ro, clocks), nodes: make([]node, len(ro.Nodes)),
-		clusters: make([]cluster, len(ro.Nodes)), contacts: map[Link][]Contact{}}
+		clusters: make([]cluster, len(ro.Nodes)), contacts: map[Link][]Contact{}, coverage: coverage.Find(ro, clocks, facts)}
 	for n, p := range roster.ByNode(ro.Nodes) {
 		c := &r.clusters[p.Cluster]
 		asked := slices.SortedFunc(slices.Values(reads[n]), func(a, b election.VoteRead) int { return cmp.Compare(a.Sent, b.Sent) })
-		if r.nodes[n] = (node{reads: reads[n], asked: asked, filtered: ro.WarningsOnly(n)}); p.Kind == trace.Client {
+		if r.nodes[n] = (node{reads: reads[n], asked: asked}); p.Kind == trace.Client {
 			continue
 		}
-		r.nodes[n].holes = r.findHoles(n)
 		if c.members = append(c.members, n); p.HasLines {
 			c.logged, c.end = append(c.logged, n), max(cmp.Or(c.end, Dawn), r.Last(n))
 		}
@@ -86,6 +83,9 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 	for _, c := range r.clusters {
 		r.findWholeStops(c.members)
 		r.findEarlyEnds(c.logged)
+	}
+	for n := range roster.ByNode(ro.Nodes) {
+		r.settleReach(n)
 	}
 	r.findWipes()
 	return r

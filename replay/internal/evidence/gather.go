@@ -94,8 +94,9 @@ func (g *gatherer) contact(l Link, f *timeline.Fact) {
 	if all := g.contacts[l]; len(all) == 0 || f.Kind == text.PeerUp || f.At.Sub(all[len(all)-1].At) > threshold.ReorderWindow {
 		g.contacts[l] = append(all, Contact{f.At, f.Ref})
 	}
-	if p := g.Node(l.From); p.HasLines && f.Kind != text.LeaderIs && f.At.Sub(g.Last(l.From)) > threshold.LinesAfterStop {
-		g.nodes[l.From].outlived = g.nodes[l.From].outlived || f.Kind == text.HearsVote || f.Kind == text.PeerUp
+	wouldBeLogged := f.Kind == text.HearsVote || f.Kind == text.PeerUp
+	if wouldBeLogged && g.Node(l.From).HasLines && f.At.Sub(g.Last(l.From)) > threshold.LinesAfterStop {
+		g.Coverage(l.From).EndEarly()
 	}
 }
 

@@ -21,9 +21,6 @@ func (r *Record) ShowsUp(f *timeline.Fact) bool {
 	return timeline.ShowsPeerUp(f)
 }
 
-// FullLog reports whether a node has a log, and not only of warnings.
-func (r *Record) FullLog(n roster.NodeIndex) bool { return r.Node(n).HasLines && !r.Filtered(n) }
-
 // WouldShowRestart reports whether some log would have a line if a node of Kudu started again: its own, or one of the
 // other side of a registration that runs until the logs end.
 func (r *Record) WouldShowRestart(n roster.NodeIndex) bool {
@@ -163,7 +160,7 @@ func (r *Record) WithoutServers(master roster.NodeIndex, elected corrected.Time)
 	const heartbeats = 5_000_000 // a server calls each master once a second
 	started, ok := r.Start(master, elected)
 	hasServers := len(r.Peers(master)) < len(r.Members(master)) || len(r.Stated(master, loadedTables)) > 0 // a new cluster has none
-	if !ok || !hasServers || !r.FullLog(master) || r.Excerpt(master) {
+	if !ok || !hasServers || !r.FullLog(master) {
 		return claim.Span{}, false
 	}
 	during := claim.Unended(claim.At(elected), r.End(master))

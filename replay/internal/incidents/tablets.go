@@ -166,7 +166,7 @@ func (c *cluster) recovery(n *Incident) claim.Claim {
 }
 
 func (c *cluster) unlogged(server roster.NodeIndex) bool {
-	return !c.Evidence.FullLog(server) || c.Evidence.EndsEarly(server)
+	return !c.Evidence.FullLog(server) || c.Evidence.Coverage(server).EndsEarly
 }
 
 // countCopies tells those of an incident. Both ends log a copy, so some may be missing where two servers lack their logs.

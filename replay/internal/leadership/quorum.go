@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/logfile"
@@ -289,7 +290,7 @@ func (g *Group) explain(gap *Gap, s stretch) {
 	var unlogged claim.Nodes
 	for _, v := range l.voters {
 		p := g.r.Node(v)
-		uncovered += numeric.Bit(!g.r.Down(v, l.at) && (!p.HasLines || l.at < g.r.First(v) || l.at > g.r.Last(v)))
+		uncovered += numeric.Bit(!g.r.Down(v, l.at) && !g.logsAt(v, l.at))
 		if !p.HasLines && len(l.candidates) > 0 && slices.Contains(l.silent, v) { // it may be the candidate that was cut off
 			unlogged = append(unlogged, v)
 		}
@@ -327,7 +328,7 @@ func (g *Group) explain(gap *Gap, s stretch) {
 	add(len(wiped) > 0, claim.New(claim.LacksVote).Of(wiped...))
 	add(len(unlogged) > 0, claim.New(claim.NoLogOf).Of(unlogged...))
 	add(len(gap.Why) == 0 && l.stated != nil, claim.New(claim.LoggedNoLeader).Of(l.stated...))
-	if l.resigned != nil && g.r.Filtered(l.resigned[0]) {
+	if l.resigned != nil && g.r.Coverage(l.resigned[0]).Level == coverage.Warnings {
 		g.explainUnlogged(gap, s)
 	}
 }
@@ -354,11 +355,25 @@ func (g *Group) explainUnlogged(gap *Gap, s stretch) {
 // mayLeadOn reports whether the last leader that anybody followed has no log of that time and is not known to have ended, and no majority
 // campaigned against it.
 func (g *Group) mayLeadOn(l *lack, noticed claim.Nodes) bool {
+	if last := g.Latest(l.at); last != nil && !last.SteppedDown && g.inHole(last.Node, l.at) {
+		return true
+	}
 	f := g.Follows.Before(l.at).Last()
 	if f == nil || len(distinct(noticed)) > len(l.voters)/2 {
 		return false
 	}
 	return !g.r.Node(f.Peer).HasLines || g.r.Last(f.Peer) < l.at && g.r.Node(f.Peer).End == nil
+}
+
+// logsAt reports whether a node has lines before and after a moment, and nothing shows that some are missing there.
+func (g *Group) logsAt(n roster.NodeIndex, at corrected.Time) bool {
+	c := g.r.Coverage(n)
+	return c.Level != coverage.NoLines && c.Lines.From <= at && at <= c.Lines.To && !g.inHole(n, at)
+}
+
+func (g *Group) inHole(n roster.NodeIndex, at corrected.Time) bool {
+	_, found := g.r.Coverage(n).Hole(corrected.Span{From: at, To: at})
+	return found
 }
 
 // whyUnanswered returns the reason that the failed calls to all of some peers state in a time, if it is one and the same.

@@ -5,11 +5,11 @@ import (
 
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -70,33 +70,36 @@ func (s *silence) frozen(since corrected.Time) (some bool) {
 // clusterResumed looks for the leader's late heartbeats where the node woke with its whole cluster. One that ran would have logged within the
 // stream timeout that it had lost the others. That a stream timed out at that moment tells the pause from a slow disk of the leader. A log that
 // begins with that moment does not show that its node was silent.
-func (s *silence) clusterResumed() {
+func (s *silence) clusterResumed() sign {
 	f := s.atWaking(s.InCluster(s.node, late)).Find(func(f *timeline.Fact) bool { return f.Statement.Length > s.timers.Stream })
-	if f == nil || !wouldBeMissed(f) || s.First(s.node) >= s.hi || s.pause.Evidence == report.ByStatement || len(s.atWaking(s.InCluster(s.node, timedOut))) == 0 {
-		return
+	if f == nil || !wouldBeMissed(f) || len(s.atWaking(s.InCluster(s.node, timedOut))) == 0 {
+		return sign{}
 	}
-	if p, due := &s.pause, f.At.Add(-f.Statement.Length); s.lo <= due+threshold.WakeWindow && s.frozen(due) {
-		p.Evidence, p.Whole, p.Doubt, p.Witnesses, p.Refs = report.ByLateness, true, Certain, 0, append(p.Refs, f.Ref)
-		s.start.late(f, due)
-		s.start.lo, s.start.hi = max(s.lo, s.start.lo-threshold.WakeWindow), s.start.hi+threshold.WakeWindow // they fell asleep as they woke: not all at once
+	due := f.At.Add(-f.Statement.Length)
+	if s.lo > due+threshold.WakeWindow || !s.frozen(due) {
+		return sign{}
 	}
+	start := whenDue(f, due) // they fell asleep as they woke: not all at once
+	start = window{lo: start.lo - threshold.WakeWindow, hi: start.hi + threshold.WakeWindow, guess: due}
+	return sign{proof: byLateness, whole: true, refs: []logfile.Ref{f.Ref}, start: start}
 }
 
 // resumedWithOthers looks at whether a node of Kudu woke with others. A call that lay with one of them shows that it slept, and so did those
 // who miss a leader at the same moment. Where several leaders are missed at once, which write too, the network may also have held back
 // everything. One leader alone may be to blame: it could hear and not be heard.
-func (s *silence) resumedWithOthers() {
+func (s *silence) resumedWithOthers() sign {
 	missing, lay := s.atWaking(s.missingLeaders()), s.atWaking(s.InCluster(s.node, stuck))
-	if s.pause.Evidence != "" || len(missing)+len(lay) == 0 || !s.frozen(s.hi.Add(-s.timers.LeaderFailure)) {
-		return
+	if len(missing)+len(lay) == 0 || !s.frozen(s.hi.Add(-s.timers.LeaderFailure)) {
+		return sign{}
 	}
+	found := sign{proof: bySilence, start: window{hi: s.hi.Add(-s.timers.LeaderFailure), guess: latest}}
 	missed, slept := map[roster.NodeIndex]int{}, map[roster.NodeIndex]bool{} // leaders by how many miss them
 	told := map[evidence.Link]bool{}                                         // a server misses one in many tablets
 	for _, f := range missing {
 		if miss := (evidence.Link{From: f.Peer, To: f.Node}); len(s.atWaking(s.Own(f.Peer))) > 0 {
 			missed[f.Peer] += numeric.Bit(!told[miss])
 			if told[miss], slept[f.Node] = true, true; f.Node == s.node {
-				s.pause.Refs = append(s.pause.Refs, f.Ref)
+				found.refs = append(found.refs, f.Ref)
 			}
 		}
 	}
@@ -109,32 +112,34 @@ func (s *silence) resumedWithOthers() {
 	}
 	all := !slices.ContainsFunc(s.Logged(s.node), func(n roster.NodeIndex) bool { return s.isPeer(n) && !slept[n] && missed[n] < 2 })
 	if calls == 0 && len(missed) < 2 || !slept[s.node] && !all {
-		return
+		return sign{}
 	}
-	switch s.pause.Evidence = report.BySilence; {
+	switch {
 	case !slept[s.node]:
-		s.pause.Doubt = Bystander
+		found.doubt = Bystander
 	case calls == 0:
-		s.pause.Doubt = AllHeldBack
+		found.doubt = AllHeldBack
 	}
-	s.start.hi = min(s.start.hi, s.hi.Add(-s.timers.LeaderFailure))
-	if s.start.guess = s.start.hi; all {
-		s.fellAsleepTogether(lay)
+	if all {
+		found.start = s.fellAsleepTogether(found.start, lay)
 	}
+	return found
 }
 
-// fellAsleepTogether narrows the beginning by the last lines of the node's peers, and by the calls that lay with them.
-func (s *silence) fellAsleepTogether(lay evidence.Series) {
+// fellAsleepTogether narrows a window by the last lines of the node's peers, and by the calls that lay with them.
+func (s *silence) fellAsleepTogether(w window, lay evidence.Series) window {
+	w.lo = s.last
 	for _, n := range s.Logged(s.node) {
 		if own, ok := s.Silence(n, s.hi-threshold.WakeWindow); ok && s.isPeer(n) {
-			s.start.lo = max(s.start.lo, own.From-threshold.WakeWindow)
+			w.lo = max(w.lo, own.From-threshold.WakeWindow)
 		}
 	}
 	for _, f := range lay {
-		if began := f.At.Add(-f.Statement.Length); s.isPeer(f.Node) && began >= s.start.lo {
-			s.start = window{max(s.start.lo, began-threshold.WakeWindow), min(s.start.hi, began+threshold.WakeWindow), began}
+		if began := f.At.Add(-f.Statement.Length); s.isPeer(f.Node) && began >= w.lo {
+			w = w.within(window{lo: began - threshold.WakeWindow, hi: began + threshold.WakeWindow, guess: began})
 		}
 	}
+	return w
 }
 
 // shareWholePauses gives a pause of a whole cluster to the members that had nothing to log when they woke.

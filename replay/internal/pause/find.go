@@ -15,7 +15,7 @@ import (
 )
 
 // Find finds the pauses, with how exactly their ends are known. It leaves to each node the times in which it is not known to have run.
-func Find(r *evidence.Record) *Result {
+func Find(r *evidence.Record, rules []Rule) *Result {
 	nodes := len(r.Roster.Nodes)
 	found := &Result{Killed: map[timeline.Stamp]corrected.Time{}, Awake: map[timeline.Instant]int64{}, of: make([][]Pause, nodes)}
 	left, uneventful := make([][]text.Gap, nodes), make([][]text.Gap, nodes)
@@ -26,17 +26,20 @@ func Find(r *evidence.Record) *Result {
 		for n := range roster.ByNode(left) {
 			left[n] = slices.DeleteFunc(left[n], func(g text.Gap) bool {
 				s := newSilence(r, found, n, g)
-				if again && !s.readsLate() || !s.judge() {
+				if again && !s.readsLate() {
 					return false
 				}
-				found.of[n] = append(found.of[n], s.pause)
-				return true
+				p, paused := s.judge(rules)
+				if paused {
+					found.of[n] = append(found.of[n], p)
+				}
+				return paused
 			})
 		}
 	}
 	found.shareWholePauses(r)
 	for n := range roster.ByNode(left) {
-		unexplained := slices.DeleteFunc(left[n], func(g text.Gap) bool { s := newSilence(r, found, n, g); return s.cutOff() })
+		unexplained := slices.DeleteFunc(left[n], func(g text.Gap) bool { return newSilence(r, found, n, g).cutOff() })
 		r.Node(n).Unexplained = joined(slices.Concat(unexplained, uneventful[n], idleTimes(r, n)))
 		found.of[n] = append(found.of[n], found.untilKilled(r, n)...)
 		found.complete(r, n)

@@ -6,7 +6,6 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -19,8 +18,8 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 			continue
 		}
 		s, last := newSilence(r, found, n, text.Gap{From: l.To, To: l.To}), timeline.Stamp{Node: n, Raw: l.To}
-		s.hi, s.start.hi = stop.Next, stop.Next
-		killed, ok := s.killedAt()
+		s.lo, s.hi = s.last, stop.Next
+		killed, silentBy, ok := s.killedAt()
 		if l.Died != nil {
 			found.Killed[last] = stop.Last
 		} else if ok { // its peers notice it some milliseconds later, and it led no longer than it lived
@@ -28,27 +27,30 @@ func (found *Result) untilKilled(r *evidence.Record, n roster.NodeIndex) (all []
 		} else if gone := max(s.missedAt(), r.RanUntil(n, &stop)); gone > s.lo {
 			found.Killed[last] = gone
 		}
-		if !ok || killed.Sub(s.lo) < threshold.ShortestPause || s.start.hi == stop.Next {
+		if !ok || killed.Sub(s.lo) < threshold.ShortestPause || silentBy == stop.Next || !r.Coverage(n).HasEnd(s.last) {
 			continue
 		}
-		s.hi, s.pause.To, s.pause.Evidence, s.pause.Killed, found.Killed[last] = killed, killed, report.BySilence, true, killed
-		s.witnesses()
-		s.pause.begins(s.start)
-		all = append(all, s.pause)
+		s.hi, found.Killed[last] = killed, killed
+		s.witnesses, s.campaign = s.whoMissed()
+		hung := sign{proof: bySilence, start: window{lo: s.last, hi: silentBy, guess: earliest}}
+		p := s.pause(hung.and(s.missedByPeers()))
+		p.To, p.Killed = killed, true
+		all = append(all, p)
 	}
 	return all
 }
 
-// killedAt returns when connections to the silent node ended, false if they did not, and narrows the window in which it fell silent by the
-// calls that it had not answered.
-func (s *silence) killedAt() (corrected.Time, bool) {
+// killedAt returns when connections to the silent node ended, false if they did not, and since when it had not answered
+// a call.
+func (s *silence) killedAt() (killed, silentBy corrected.Time, ok bool) {
+	silentBy = s.hi
 	for _, f := range s.About(s.node).After(s.lo).Before(s.hi) {
 		var waited int64
 		switch {
 		case f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonDialRefused: // so does a machine that has lost power and booted
-			return 0, false
+			return 0, 0, false
 		case f.Kind == text.HangsUp, evidence.HangsUp(f):
-			return f.At, true
+			return f.At, silentBy, true
 		case f.Kind == text.Stands:
 		case streamTimedOut(f):
 			waited = s.timers.Stream - s.timers.StreamHeartbeat
@@ -59,9 +61,9 @@ func (s *silence) killedAt() (corrected.Time, bool) {
 		default:
 			continue
 		}
-		s.start.hi = min(s.start.hi, max(s.lo, f.At.Add(-waited)))
+		silentBy = min(silentBy, max(s.lo, f.At.Add(-waited)))
 	}
-	return 0, false
+	return 0, 0, false
 }
 
 // missedAt returns when the silent node was gone, if its machine refused a connection later. It cannot have been gone for longer than others

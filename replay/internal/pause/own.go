@@ -1,113 +1,143 @@
 package pause
 
 import (
-	"cmp"
-	"sync"
+	"slices"
 
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
 // How long after a silence a line may still tell of it. A failure detector is asked by one thread, which may wake seconds after others.
 const toldWithin, statedWithin = 2_000_000, 5_000_000
 
-// readOwnLines looks at what the node itself wrote when it woke.
-func (s *silence) readOwnLines() {
-	noticed := sync.OnceValue(s.noticed)
-	for _, f := range s.Own(s.node).Within(s.hi, s.hi+statedWithin) {
-		if f.Raw < s.gap.To || f.Raw > s.gap.To+toldWithin && f.Statement.Reason != text.ReasonFailureDetector || f.Statement.Length < threshold.ShortestDelay {
+// delay is a line in which the node says on waking that something took as long as most of the silence.
+type delay struct {
+	*timeline.Fact
+	began corrected.Time // whatever time its clock was set to meanwhile
+	// overstated says that it states a pause that began before the silence.
+	overstated bool
+}
+
+// delays returns those of the silence.
+func (s *silence) delays() (all []delay) {
+	for _, f := range s.Stated(s.node, delayed).Within(s.hi, s.hi+statedWithin) {
+		length, told := f.Statement.Length, s.Corrected(s.node, f.Raw)
+		inTime := f.Raw <= s.gap.To+toldWithin || f.Statement.Reason == text.ReasonFailureDetector
+		if f.Raw < s.gap.To || !inTime || length < threshold.ShortestDelay {
 			continue
 		}
-		if s.tells(f, noticed) {
-			s.pause.Refs = append(s.pause.Refs, f.Ref)
+		d := delay{Fact: f, began: told.Add(-length)}
+		overlap := min(s.hi, told).Sub(max(s.last, d.began))
+		// A stated pause is overstated by up to a round of gossip. One without the silence never was: Cassandra's
+		// failure detector counts from the start of its process, and calls that a pause when it is first asked.
+		d.overstated = f.Kind == text.Paused && overlap < length-s.timers.Overstatement()
+		ranMeanwhile := (f.Kind == text.Late || f.Kind == text.SlowDisk) &&
+			s.Wrote(s.node, corrected.Span{From: d.began + threshold.PromptRead, To: s.last})
+		switch {
+		case ranMeanwhile:
+		case f.Kind == text.Paused && GossipHeldUp(s.Record, s.node, d.began, told) != nil:
+		case f.Kind == text.SlowDisk && f.Raw-s.gap.To >= threshold.ShortestDelay: // one that a pause held up ends at once
+		case d.overstated && !mayBePause(f, overlap):
+		case overlap < length*8/10 && overlap < s.hi.Sub(s.last)*8/10:
+		default:
+			all = append(all, d)
 		}
 	}
-	var longest *timeline.Fact // of the delays that are too short to prove a pause: if there was one, it tells when that began
+	return all
+}
+
+// ofDelays takes together what the delays of some kinds show.
+func (s *silence) ofDelays(shows func(delay) sign, kinds ...text.Kind) (all sign) {
+	for _, d := range s.delays() {
+		if slices.Contains(kinds, d.Kind) {
+			found := shows(d)
+			found.refs = []logfile.Ref{d.Ref}
+			all = all.and(found)
+		}
+	}
+	return all
+}
+
+func (s *silence) statedPauses() sign { return s.ofDelays(s.statedPause, text.Paused) }
+
+func (s *silence) statedPause(d delay) sign {
+	found := sign{proof: byStatement, garbage: d.Statement.Reason == text.ReasonGarbage}
+	lo := max(s.last, d.began)
+	switch {
+	case d.overstated: // it may have begun at any time of the silence
+		found.doubt, found.start.guess = Idle, earliest
+	case d.Statement.Reason != text.ReasonFailureDetector: // a collection's length is exact, and it is told somewhat later
+		found.start = window{lo: d.began.Add(-s.timers.GCReport), hi: lo, guess: d.began}
+	default:
+		hi := min(s.hi, d.began.Add(s.timers.Gossip))
+		if hi < lo {
+			hi = d.began.Add(s.timers.Overstatement())
+		}
+		found.start = window{lo: lo, hi: hi, guess: halfway}
+	}
+	return found
+}
+
+func (s *silence) lateTimers() sign { return s.ofDelays(s.lateTimer, text.Late) }
+
+func (s *silence) lateTimer(d delay) sign {
+	found := sign{start: whenDue(d.Fact, d.began)}
+	alone := len(s.Logged(s.node)) == 1
+	switch {
+	case s.Node(s.node).Profile.TimersNeedNoDisk || s.noticed():
+		found.proof = byLateness
+	case !wouldBeMissed(d.Fact) || !alone && !s.frozen(d.began):
+	case s.allPatient(d.Fact):
+		found.proof, found.whole = byLateness, true
+	case alone || s.Roster.PeerHasWarningsOnly(s.node):
+		found.proof, found.doubt = byLateness, SlowDisk
+	default:
+		found.proof, found.doubt = byLateness, Unnoticed
+	}
+	return found
+}
+
+// whenDue returns where a pause began by what was due at a moment at which the node slept already, and had been done
+// once before.
+func whenDue(f *timeline.Fact, due corrected.Time) window {
+	w := window{hi: due, guess: latest}
+	if f.Statement.Index > 0 {
+		w.lo = due.Add(-int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval)))
+	}
+	return w
+}
+
+func (s *silence) heldUpCalls() sign { return s.ofDelays(s.heldUpCall, text.Stuck, text.SlowDisk) }
+
+func (s *silence) heldUpCall(d delay) sign {
+	found := sign{start: window{lo: d.began, guess: earliest}}
+	if d.Kind == text.Stuck || s.noticed() {
+		found.proof = byLateness
+	}
+	if d.Statement.Reason == text.ReasonQueued { // the node was awake as it took the call in
+		found.start.hi = d.began + threshold.WakeWindow
+	}
+	return found
+}
+
+func (s *silence) shortDelay() sign {
+	var longest *timeline.Fact
 	for _, f := range s.waking() {
-		if d := f.Statement.Length; f.Kind == text.Late && text.MinGap <= d && d < threshold.ShortestDelay && (longest == nil || d > longest.Statement.Length) {
+		length := f.Statement.Length
+		short := f.Kind == text.Late && text.MinGap <= length && length < threshold.ShortestDelay
+		if short && (longest == nil || length > longest.Statement.Length) {
 			longest = f
 		}
 	}
-	if longest != nil && len(s.pause.Refs) == 0 {
-		s.start.late(longest, s.Corrected(s.node, longest.Raw).Add(-longest.Statement.Length))
+	if longest == nil || len(s.delays()) > 0 {
+		return sign{}
 	}
-}
-
-// tells takes in a line that states a length, and reports whether that is of the silence.
-func (s *silence) tells(f *timeline.Fact, noticed func() bool) bool {
-	p, length, told := &s.pause, f.Statement.Length, s.Corrected(s.node, f.Raw)
-	began := told.Add(-length) // whatever time its clock was set to meanwhile
-	overlap := min(s.hi, told).Sub(max(s.lo, began))
-	// A stated pause is overstated by up to a round of gossip; one without the silence never was: Cassandra's failure detector counts
-	// from the start of its process, and calls that a pause when it is first asked.
-	doubtful := f.Kind == text.Paused && overlap < length-s.timers.Overstatement()
-	switch {
-	case f.Kind == text.Paused && GossipHeldUp(s.Record, s.node, began, told) != nil,
-		(f.Kind == text.Late || f.Kind == text.SlowDisk) && s.Wrote(s.node, corrected.Span{From: began + threshold.PromptRead, To: s.lo}), // it ran while it waited
-		f.Kind == text.SlowDisk && f.Raw-s.gap.To >= threshold.ShortestDelay,                                                              // a sync that a pause held up ends as the node wakes
-		doubtful && !mayBePause(f, overlap), overlap < length*8/10 && overlap < s.hi.Sub(s.lo)*8/10:
-		return false
-	}
-	switch f.Kind {
-	case text.Paused:
-		p.Evidence, p.Doubt, p.Garbage = report.ByStatement, Certain, p.Garbage || f.Statement.Reason == text.ReasonGarbage
-		if doubtful {
-			p.Doubt = Idle
-		}
-		s.start.stated(f, began, doubtful, s.timers)
-	case text.Late: // it was due when the node slept already
-		if noticed() || s.Node(s.node).Profile.TimersNeedNoDisk {
-			p.Evidence = cmp.Or(p.Evidence, report.ByLateness)
-		} else if alone := len(s.Logged(s.node)) == 1; wouldBeMissed(f) && (alone || s.frozen(began)) {
-			p.Evidence, p.Whole, p.Doubt = cmp.Or(p.Evidence, report.ByLateness), p.Whole || s.allPatient(f), Unnoticed
-			if p.Whole {
-				p.Doubt = Certain
-			} else if alone || s.Roster.PeerHasWarningsOnly(s.node) {
-				p.Doubt = SlowDisk
-			}
-		}
-		s.start.late(f, began)
-	case text.Stuck, text.SlowDisk: // it was under way when the node fell asleep
-		if f.Kind == text.Stuck || noticed() {
-			p.Evidence = cmp.Or(p.Evidence, report.ByLateness)
-		}
-		s.start.lo = max(s.start.lo, began)
-		if s.start.guess = s.start.lo; f.Statement.Reason == text.ReasonQueued { // the node was awake as it took the call in
-			s.start.hi = min(s.start.hi, began+threshold.WakeWindow)
-		}
-	default:
-		return false
-	}
-	return true
-}
-
-// stated narrows a window by a pause that a node states, which began at a moment by its count.
-func (w *window) stated(f *timeline.Fact, began corrected.Time, doubtful bool, t *text.Timeouts) {
-	switch w.guess = w.lo; {
-	case doubtful: // it may have begun at any time of the silence
-	case f.Statement.Reason != text.ReasonFailureDetector: // a collection of garbage, whose length is exact, and which is told somewhat later
-		w.lo, w.hi, w.guess = max(w.lo, began.Add(-t.GCReport)), max(w.lo, began), began
-	default:
-		w.lo = max(w.lo, began)
-		if w.hi = min(w.hi, began.Add(t.Gossip)); w.hi < w.lo {
-			w.hi = began.Add(t.Overstatement())
-		}
-		w.guess = w.lo.Add(w.hi.Sub(w.lo) / 2)
-	}
-}
-
-// late narrows a window by what was due at a moment at which its node slept already, and had been done once before.
-func (w *window) late(f *timeline.Fact, due corrected.Time) {
-	if f.Statement.Index > 0 {
-		w.lo = max(w.lo, due.Add(-int64(min(f.Statement.Index, threshold.MaxHeartbeatInterval))))
-	}
-	w.hi = min(w.hi, due)
-	w.guess = w.hi
+	return sign{start: whenDue(longest, s.Corrected(s.node, longest.Raw).Add(-longest.Statement.Length))}
 }
 
 var holdingGossip = evidence.Where(func(f *timeline.Fact) bool {
@@ -125,28 +155,6 @@ func GossipHeldUp(r *evidence.Record, n roster.NodeIndex, from, to corrected.Tim
 // recording of DSE a node says so after 49 minutes of silence.
 func mayBePause(f *timeline.Fact, silent int64) bool {
 	return f.Statement.Reason == text.ReasonFailureDetector && silent >= threshold.StartupTime && silent >= f.Statement.Length*9/10
-}
-
-// mayBeStartup reports whether a pause that only a failure detector states may be the time that its process took to start. In a log
-// that was cut or filtered the lines of that start are missing, and leave a silence.
-func (s *silence) mayBeStartup() (byDetector bool) {
-	const loaded = 10_000_000 // the detector counts from when its class is loaded: 1.4 s after the first line was recorded
-	p := &s.pause
-	since, started := s.Start(s.node, s.hi)
-	if !started {
-		since = s.First(s.node)
-	}
-	if p.Evidence != report.ByStatement || p.Garbage || p.Witnesses > 0 || s.start.guess.Sub(since) >= loaded || p.To.Sub(s.start.guess) >= threshold.StartupTime {
-		return false
-	}
-	for _, f := range s.Own(s.node).Within(since, s.hi+threshold.ShortestPause) {
-		if f.Raw <= s.gap.From && (f.Kind == text.PeerUp || f.Kind == text.PeerDown || f.Statement.Reason == text.ReasonStartupComplete) {
-			return false
-		} else if f.Kind == text.Paused {
-			byDetector = f.Statement.Reason == text.ReasonFailureDetector
-		}
-	}
-	return byDetector
 }
 
 // heardNothing reports whether the node says that it had not heard a peer for most of the silence.

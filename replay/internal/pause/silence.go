@@ -1,42 +1,37 @@
 package pause
 
 import (
-	"cmp"
-	"slices"
-
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
-	"tabletop/replay/report"
 	"tabletop/replay/source"
 	"tabletop/replay/text"
 )
 
-// silence is a time in which a node wrote nothing, while it is judged.
+// silence is a time in which a node wrote nothing. Rules read it, and do not change it.
 type silence struct {
 	*evidence.Record
 	found  *Result // so far
 	node   roster.NodeIndex
 	gap    text.Gap // by its own clock
-	lo, hi corrected.Time
 	timers *text.Timeouts
+	// last is the line before it, and hi the one that ends it. From lo on the node surely wrote nothing, however the
+	// stamp of its last line was rounded.
+	last, lo, hi corrected.Time
 
-	pause Pause  // what is known of it, should it be one
-	start window // where that began
+	witnesses evidence.Series // the first line of each peer that missed the node
+	campaign  *timeline.Fact  // the first for its place, nil if there was none
 }
 
-// window is where a pause began: from lo to hi, most likely at guess.
-type window struct{ lo, hi, guess corrected.Time }
-
-func newSilence(r *evidence.Record, found *Result, n roster.NodeIndex, g text.Gap) silence {
+func newSilence(r *evidence.Record, found *Result, n roster.NodeIndex, g text.Gap) *silence {
 	span := r.Span(n, g)
-	return silence{Record: r, found: found, node: n, gap: g, lo: span.From, hi: span.To, timers: r.Timers(n),
-		pause: Pause{Node: n, first: g.From, last: g.To, To: span.To, ToBound: threshold.WakeWindow},
-		start: window{span.From, span.To, span.From.Add(span.To.Sub(span.From) / 2)}}
+	s := &silence{Record: r, found: found, node: n, gap: g, timers: r.Timers(n), last: span.From, hi: span.To}
+	s.lo = s.last.Add(r.Resolutions[timeline.Instant{Node: n, At: s.last}])
+	s.witnesses, s.campaign = s.whoMissed()
+	return s
 }
 
 // waking returns what the node wrote as it broke the silence.
@@ -64,8 +59,6 @@ func candidates(r *evidence.Record, n roster.NodeIndex) (all, uneventful []text.
 	for _, g := range silences {
 		if s := r.Span(n, g); s.To.Sub(s.From) < threshold.ShortestPause || starting(r, n, s) || opens[g.To] || r.Sealed(n, s.From+1) {
 			continue
-		} else if r.HoleAt(n, s.From+1) && len(delays.Within(s.To, s.To+statedWithin)) == 0 { // only a line can tell of a pause there
-			uneventful = append(uneventful, g)
 		} else if next := stated.From(s.From).First(); next != nil && next.At <= s.To+threshold.WakeWindow || len(delays.Within(s.To, s.To+statedWithin)) > 0 {
 			all = append(all, g)
 		} else {
@@ -149,97 +142,4 @@ func laterProcesses(r *evidence.Record, n roster.NodeIndex) map[int64]bool {
 var events = evidence.Where(func(f *timeline.Fact) bool { return f.Kind != text.Slow })
 var delayed = evidence.OfKind(text.Paused, text.Late, text.Stuck, text.SlowDisk)
 
-// judge reports whether a silence was a pause: the node itself explains it afterwards, or others noticed it and it shows that it did not run.
-func (s *silence) judge() bool {
-	p := &s.pause
-	if f := s.About(s.node).After(max(s.lo, s.hi-threshold.TooLate)).Before(s.hi).Find(refusesOld); f != nil {
-		p.To = f.At // others saw it awake before its own next line
-	}
-	s.readOwnLines()
-	s.lo = s.surelySilent()
-	missed := s.witnesses()
-	still := max(s.slept(missed), s.abandoned(), s.leased())
-	s.clusterResumed()
-	s.resumedWithOthers()
-	if (p.Evidence == "" || p.Doubtful()) && s.didNotCampaign() {
-		p.Evidence, p.Doubt = cmp.Or(p.Evidence, report.BySilence), Certain
-	}
-	if p.Evidence == "" && !s.proved(missed, still) {
-		return false
-	}
-	if ran := s.lastRan(); ran > s.start.lo {
-		if s.start.lo, s.start.hi = ran, max(s.start.hi, ran); s.hi.Sub(ran) < threshold.ShortestPause {
-			return false
-		}
-	}
-	if !p.Doubtful() && s.mayBeStartup() {
-		p.Doubt = Starting
-	}
-	for _, r := range s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.WakeWindow) {
-		if s.lo < r.Sent && r.Sent < s.hi-threshold.WakeWindow { // it lay unread since
-			s.start.hi = min(s.start.hi, r.Sent)
-		}
-	}
-	p.begins(s.start)
-	return true
-}
-
 func refusesOld(f *timeline.Fact) bool { return f.Kind == text.RefusesOld }
-
-// surelySilent returns from when on the node wrote nothing, however the stamp of its last line was rounded.
-func (s *silence) surelySilent() corrected.Time {
-	return s.lo.Add(s.Resolutions[timeline.Instant{Node: s.node, At: s.lo}])
-}
-
-// lastRan returns until when the node demonstrably ran within the silence. A pause that its own log states is not judged by others, and one
-// that its own lateness shows only by its clients. Their clock is not aligned, so it counts only where it contradicts the estimate.
-func (s *silence) lastRan() corrected.Time {
-	if s.pause.Evidence == report.ByStatement {
-		return evidence.Dawn
-	}
-	estimate := max(s.start.lo, min(s.start.guess, s.start.hi))
-	ran := cmp.Or(s.LastAnswer(s.node, corrected.Span{From: estimate + threshold.PromptRead, To: s.hi - threshold.PromptRead}), evidence.Dawn)
-	switch {
-	case s.pause.Evidence != report.BySilence:
-		return ran
-	case s.Grew(s.node, s.hi):
-		return s.hi
-	}
-	return max(ran, s.followed())
-}
-
-// proved reports whether what the node did not do in the silence, and what it read after it, shows that it did not run.
-func (s *silence) proved(missed corrected.Time, still int64) bool {
-	if s.Filtered(s.node) { // who writes warnings only is silent for no reason
-		return false
-	}
-	s.pause.Evidence = report.BySilence
-	logged := s.gap.From >= s.Node(s.node).First // else it may have missed others before, and its log begins later
-	if logged && (s.hung() || s.missedButInactive() || s.missedDeadline()) {
-		return true
-	}
-	asked := s.Asked(s.node, s.lo, s.hi)
-	unreached := slices.ContainsFunc(asked, func(r election.VoteRead) bool { return r.Unsent })
-	called := slices.ContainsFunc(asked, func(r election.VoteRead) bool { return !r.Unsent }) // what became of that tells more than a lost place
-	switch {
-	case still >= threshold.ShortestDelay, still > 0 && missed < s.hi, logged && missed <= s.hi.Add(-s.timers.LeaderFailure) && s.overdue(),
-		logged && missed <= s.hi.Add(-s.timers.Call) && s.wasReplaced():
-		if still < 2*s.timers.LeaderFailure && s.troubled() {
-			s.pause.Doubt = Lossy
-		}
-	case s.pause.Witnesses == 0 || called && !s.ignoresWinner() || !s.wasReplaced() || unreached && !s.calledAtOnce():
-		return logged && s.acceptedLate()
-	case unreached, s.missedByOther(s.node, s.lo-threshold.StormWindow, s.lo): // it wrote since: it heard others and was not heard
-		s.pause.Doubt = CutOff
-	}
-	s.held(missed, still)
-	return true
-}
-
-// begins has a pause begin within a window.
-func (p *Pause) begins(start window) {
-	start.hi = max(start.lo, start.hi)
-	p.From = max(start.lo, min(start.guess, start.hi))
-	p.FromBound = max(p.From.Sub(start.lo), start.hi.Sub(p.From))
-	p.Least = p.From == start.hi && p.FromBound >= threshold.TooLate
-}

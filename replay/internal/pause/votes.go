@@ -13,15 +13,16 @@ import (
 	"tabletop/replay/text"
 )
 
-// slept returns how long calls for the node's vote lay before it read them all when it woke, 0 if that is not what happened.
+// queuedVotes finds that requests for the node's vote lay until it read them all when it woke.
 // Who was cut off gets them one by one, as each sender tries again; and a sender that was cut off reaches nobody, then some
 // before others. So those who first missed the node must be among the senders.
-func (s *silence) slept(missed corrected.Time) (still int64) {
+func (s *silence) queuedVotes() sign {
 	const others = 500_000 // after the first to miss a leader
 	if s.lingered() {
-		return 0
+		return sign{}
 	}
-	first, earliest, deaf, overdue, profile := s.hi, s.hi, s.heardNothing(), s.overdue(), &s.Node(s.node).Profile
+	missed, still := s.missed(), int64(0)
+	first, since, deaf, overdue, profile := s.hi, s.hi, s.heardNothing(), s.overdue(), &s.Node(s.node).Profile
 	off, bound := s.HalfWidth(s.node, s.gap.To)
 	ran := s.followed()
 	for _, r := range s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.RetryTime) {
@@ -29,22 +30,41 @@ func (s *silence) slept(missed corrected.Time) (still int64) {
 		switch {
 		case r.Sent < s.lo, r.Sent > s.hi-threshold.WakeWindow, !heard, outside(s.Record, s.node, r.Group, s.hi):
 		case r.Sent < ran-threshold.PromptRead: // it lay while the node ran, so the network held it back
-			return 0
+			return sign{}
 		case r.Read > s.hi+threshold.PromptRead, r.Read > s.hi+threshold.WakeWindow && !profile.TabletServers:
-			return 0
+			return sign{}
 		case r.Read > s.hi+threshold.WakeWindow: // a server with many tablets has many calls to read
 		case r.Led && !profile.VotersIgnoreCalls && !s.vacant(r.Group, r.Sent): // only its sender missed the leader, and was cut off
 		default:
-			first, earliest, still = min(first, r.Sent), min(earliest, max(s.lo, r.Since)), max(still, r.Late())
+			first, since, still = min(first, r.Sent), min(since, max(s.lo, r.Since)), max(still, r.Late())
 		}
 	}
-	if missed < s.hi && earliest > missed+others {
-		return 0
+	if missed < s.hi && since > missed+others {
+		return sign{}
 	}
-	if s.start.hi = min(s.start.hi, first); missed == election.Never && s.pause.Evidence == "" && still > 0 {
-		s.start.guess = first
+	found := s.ofStillTime(still)
+	found.start.hi = first
+	if still > 0 {
+		found.start.guess = first
 	}
-	return still
+	return found
+}
+
+// ofStillTime returns what it shows that the node demonstrably did nothing for some time. A short time counts only if
+// others missed it too.
+func (s *silence) ofStillTime(still int64) sign {
+	if still < threshold.ShortestDelay && (still <= 0 || s.missed() >= s.hi) {
+		return sign{}
+	}
+	return s.stoodStill(still)
+}
+
+// stoodStill returns the sign of a pause, with the doubts that the network leaves.
+func (s *silence) stoodStill(still int64) sign {
+	if still < 2*s.timers.LeaderFailure && s.troubled() {
+		return sign{proof: bySilence, doubt: Lossy}
+	}
+	return s.unlessHeldBack(still)
 }
 
 var granting = evidence.Where(func(f *timeline.Fact) bool { return f.Kind == text.Votes && f.Statement.Won })
@@ -108,42 +128,42 @@ func (s *silence) ignored() (first *timeline.Fact, read int, sent evidence.Serie
 	return first, read, s.Stated(first.Peer, kind).Until(s.hi + threshold.WakeWindow)
 }
 
-// abandoned returns for how long a member of etcd had no leader and did not campaign, 0 if it may have run: one that ran would have within
+// outlivedLeader finds that a member of etcd had no leader and did not campaign: one that ran would have within
 // two election timeouts. When it wakes it still thinks that it has that leader, and ignores what that one has sent since as a candidate. Calls
 // of one sender are read in their order, so the last of several tells how long ago it gave up, whatever the clocks say.
-func (s *silence) abandoned() int64 {
+func (s *silence) outlivedLeader() sign {
 	first, read, all := s.ignored()
 	if read < 2 { // by the second call twice the time has passed after which a member campaigns, whatever that is set to
-		return 0
+		return sign{}
 	}
 	for _, l := range s.Lost(first.Peer, s.lo, s.hi) {
 		sent := all.After(l.To)
 		if l.Group == first.Statement.Group && l.Term == first.Statement.Index && len(sent) >= read && min(sent[read-1].At.Sub(l.To), s.hi.Sub(s.lo)) >= s.Patience(s.node) {
-			s.start.hi = min(s.start.hi, sent[len(sent)-read].At)
-			s.start.guess = s.start.hi
-			return sent[read-1].At.Sub(l.To)
+			found := s.ofStillTime(sent[read-1].At.Sub(l.To))
+			found.start = window{hi: sent[len(sent)-read].At, guess: latest}
+			return found
 		}
 	}
-	return 0
+	return sign{}
 }
 
-// leased returns for how much longer a member of etcd had had no leader than it believed when it woke and ignored a call because it had just
+// oldLease finds that a member of etcd had had no leader for longer than it believed when it woke and ignored a call because it had just
 // heard of one: that had stepped down for want of a majority, or been killed, and what it had sent before was read late.
-func (s *silence) leased() int64 {
+func (s *silence) oldLease() sign {
 	first, read, sent := s.ignored()
 	if first == nil {
-		return 0
+		return sign{}
 	}
 	timeout := s.Timeout(s.node)
 	heard := timeout                                                            // how long ago at most it had heard of its leader
 	if _, beat := s.Configured(s.node); beat > 0 && first.Statement.Ticks > 0 { // "lease is not expired (remaining ticks: 9)"
 		heard = max(0, min(timeout-int64(first.Statement.Ticks-1)*beat, timeout))
 	} else if len(sent) < read || s.hi.Sub(sent[len(sent)-read].At) < threshold.WakeWindow {
-		return 0
+		return sign{}
 	}
 	leader := s.leader(first.Statement.Group, s.hi)
 	if leader == nil || leader.Node == s.node || leader.Term != first.Statement.Index {
-		return 0
+		return sign{}
 	}
 	ended := leader.To
 	if !leader.Resigned {
@@ -151,17 +171,19 @@ func (s *silence) leased() int64 {
 	}
 	still := s.hi.Sub(ended) - heard
 	if ended < s.lo || still < threshold.ShortestDelay {
-		return 0
+		return sign{}
 	}
-	if s.start.hi = min(s.start.hi, s.hi.Add(-still)); leader.Resigned { // for want of answers
-		if s.start.guess = ended.Add(-timeout); s.peers() <= 3 { // neither of the others had answered since
-			s.start.hi = min(s.start.hi, s.start.guess)
+	start := window{hi: s.hi.Add(-still)}
+	if leader.Resigned { // for want of answers
+		start.guess = ended.Add(-timeout)
+		if s.peers() <= 3 { // neither of the others had answered since
+			start.hi = min(start.hi, start.guess)
 		}
 	}
 	if off, bound := s.HalfWidth(s.node, first.Raw); !bound || still-off < threshold.ShortestDelay {
-		return 0
+		return sign{start: start}
 	}
-	return still
+	return s.ofStillTime(still).and(sign{start: start})
 }
 
 // killed returns when others than the silent node saw the connections of a member of etcd end with its process; never if that is not known.
@@ -189,27 +211,28 @@ func (s *silence) killed(n roster.NodeIndex) corrected.Time {
 	return election.Never
 }
 
-// held marks a pause of a member of etcd that a network which holds data back, as TCP does behind a lost packet, explains as well: the
+// unlessHeldBack doubts a pause of a member of etcd that a network which holds data back, as TCP does behind a lost packet, explains as well: the
 // member finds the same calls at once when that ends. Only time tells the two apart. Whoever misses a leader has not heard it for an
 // election timeout, less a tick of a tenth; a member that runs then campaigns, or steps down if it led, at the latest two timeouts after
 // it last heard of the others. Where another still heard the leader only one link may be to blame: then it runs on, and who cannot
 // reach it calls again within two timeouts.
-func (s *silence) held(missed corrected.Time, still int64) {
-	p, timeout := &s.pause, s.Timeout(s.node)*11/10
-	if !s.Node(s.node).Profile.LeadersResign || p.Doubtful() {
-		return
+func (s *silence) unlessHeldBack(still int64) sign {
+	found, timeout := sign{proof: bySilence}, s.Timeout(s.node)*11/10
+	if !s.Node(s.node).Profile.LeadersResign {
+		return found
 	}
-	p.Unread, p.Patience = max(still, s.hi.Sub(missed)), timeout
+	found.unread, found.patience = max(still, s.hi.Sub(s.missed())), timeout
 	led := s.lo // the last call that another one ignored at once; one who wakes as well ignores the very last as if it had just come
 	for _, r := range s.Reads(s.node, s.hi-threshold.ReorderWindow, s.hi+threshold.WakeWindow) {
 		if r.Led && led < r.Sent && r.Sent < s.hi-threshold.PromptRead {
-			led, p.Unread, p.Patience = r.Sent, s.hi.Sub(r.Sent), s.Patience(s.node)
+			led, found.unread, found.patience = r.Sent, s.hi.Sub(r.Sent), s.Patience(s.node)
 		}
 	}
-	if p.Unread < p.Patience && !slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+replacedWithin), func(l election.Leadership) bool {
+	if found.unread < found.patience && !slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+replacedWithin), func(l election.Leadership) bool {
 		next := successor(s.Record, l, s.lo, s.hi)
 		return next != nil && s.hi.Sub(next.From) >= timeout
 	}) {
-		p.Doubt = HeldBack
+		found.doubt = HeldBack
 	}
+	return found
 }

@@ -8,11 +8,11 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/warning"
-	"tabletop/replay/report"
 	"tabletop/replay/text"
 )
 
@@ -24,30 +24,75 @@ var missing = evidence.Where(timeline.MissesPeer)
 // noticed reports whether others missed the node while it was silent, or had taken its place when it woke: in a process that runs a disk
 // may be slow, and a leader that waits for it is late with its heartbeats as well.
 func (s *silence) noticed() bool {
-	lo := s.surelySilent()
-	return len(s.Reported(roster.None, s.node, missing).After(lo).Until(s.hi+threshold.WakeWindow)) > 0 ||
-		slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+threshold.WakeWindow), func(l election.Leadership) bool { return l.From < lo && !l.Resigned })
+	return len(s.Reported(roster.None, s.node, missing).After(s.lo).Until(s.hi+threshold.WakeWindow)) > 0 ||
+		slices.ContainsFunc(s.Lost(s.node, s.hi, s.hi+threshold.WakeWindow), func(l election.Leadership) bool { return l.From < s.lo && !l.Resigned })
 }
 
-// witnesses counts those who missed the node while it was silent, and returns when the first of them campaigned for its place.
-func (s *silence) witnesses() (missed corrected.Time) {
-	who, missed := map[roster.NodeIndex]bool{}, election.Never
+// whoMissed returns the first line of each peer that missed the node while it was silent, and the first campaign for
+// its place.
+func (s *silence) whoMissed() (witnesses evidence.Series, campaign *timeline.Fact) {
+	var seen map[roster.NodeIndex]bool
 	for _, f := range s.Reported(roster.None, s.node, missing).After(s.lo).Until(s.hi + threshold.WakeWindow) {
-		if !who[f.Node] {
-			who[f.Node], s.pause.Refs = true, append(s.pause.Refs, f.Ref)
+		if seen == nil {
+			seen = map[roster.NodeIndex]bool{}
 		}
-		if f.Kind != text.Stands || missed != election.Never || s.steppedDown(f) {
-			continue
+		if !seen[f.Node] {
+			seen[f.Node], witnesses = true, append(witnesses, f)
 		}
-		missed = f.At.Add(f.Blur())
-		if s.start.hi = min(s.start.hi, missed); s.pause.Evidence != report.ByStatement {
-			if s.start.guess = f.At.Add(-s.timers.LeaderFailure); s.Node(s.node).Profile.NamesLostLeader { // it may have called once more until then
-				s.start.guess = s.start.guess.Add(s.timers.Heartbeat)
-			}
+		if campaign == nil && f.Kind == text.Stands && !s.steppedDown(f) {
+			campaign = f
 		}
 	}
-	s.pause.Witnesses = len(who)
-	return missed
+	return witnesses, campaign
+}
+
+// missed returns when the first peer campaigned for the node's place, Never if none did.
+func (s *silence) missed() corrected.Time {
+	if s.campaign == nil {
+		return election.Never
+	}
+	return s.campaign.At.Add(s.campaign.Blur())
+}
+
+func (s *silence) missedByPeers() sign {
+	found := sign{refs: s.witnesses.Lines()}
+	if s.campaign == nil {
+		return found
+	}
+	found.start = window{hi: s.missed(), guess: s.campaign.At.Add(-s.timers.LeaderFailure)}
+	if s.Node(s.node).Profile.NamesLostLeader { // it may have called once more until then
+		found.start.guess = found.start.guess.Add(s.timers.Heartbeat)
+	}
+	return found
+}
+
+func (s *silence) missedAndOverdue() sign {
+	if s.missed() > s.hi.Add(-s.timers.LeaderFailure) || !s.overdue() {
+		return sign{}
+	}
+	return s.stoodStill(0)
+}
+
+func (s *silence) replacedWithoutComplaint() sign {
+	if s.missed() > s.hi.Add(-s.timers.Call) || !s.wasReplaced() {
+		return sign{}
+	}
+	return s.stoodStill(0)
+}
+
+func (s *silence) replacedUnasked() sign {
+	asked := s.Asked(s.node, s.lo, s.hi)
+	unreached := slices.ContainsFunc(asked, func(r election.VoteRead) bool { return r.Unsent })
+	// What became of a request that was sent tells more than a lost place.
+	called := slices.ContainsFunc(asked, func(r election.VoteRead) bool { return !r.Unsent })
+	if len(s.witnesses) == 0 || called && !s.ignoresWinner() || !s.wasReplaced() || unreached && !s.calledAtOnce() {
+		return sign{}
+	}
+	wroteWhileMissed := s.missedByOther(s.node, s.lo-threshold.StormWindow, s.lo) // it heard others and was not heard
+	if unreached || wroteWhileMissed {
+		return sign{proof: bySilence, doubt: CutOff}
+	}
+	return s.unlessHeldBack(0)
 }
 
 // steppedDown reports whether the node is missed as leader because it had stepped down.
@@ -97,45 +142,19 @@ func (s *silence) leader(group string, at corrected.Time) *election.Leadership {
 	return nil
 }
 
-// followed returns until when others show that the silent member of etcd led: one learnt that it does, or ran and did not give it up.
-func (s *silence) followed() corrected.Time {
-	at := s.lo
-	if !s.Node(s.node).Profile.FollowersLogLeader {
-		return at
-	}
-	for _, f := range s.meanwhile() {
-		if f.Kind == text.LeaderIs && showsPeerRan(s.Record, f) {
-			at = f.At
-		}
-	}
-	for _, m := range s.Logged(s.node)[:min(len(s.Logged(s.node)), threshold.MaxVoters)] {
-		if last := s.Stated(m, ignoring).After(s.lo).Before(s.hi).Last(); last != nil {
-			before := s.Stated(m, ignoring).After(s.lo).Until(last.At.Add(-s.Patience(m))).Last() // one line may be that of a member that woke
-			if before != nil && s.Follows(m, before.At) == s.node {
-				at = max(at, before.At)
-			}
-		}
-	}
-	return at
-}
-
-var ignoring = evidence.Where(election.IgnoresVoteRequest)
-
-// missedButInactive reports whether a silent member of etcd was missed, and did none of what one that runs does then. Where a stream from it
+// missedButInactive finds that a silent member of etcd was missed, and did none of what one that runs does then. Where a stream from it
 // timed out its own do as well, and if that was to its leader, it campaigns before. It also does where none of the others can reach it.
-func (s *silence) missedButInactive() bool {
+func (s *silence) missedButInactive() sign {
 	who, others := map[roster.NodeIndex]bool{}, len(s.Logged(s.node))-1
 	if !s.Node(s.node).Profile.PeerStreams || others >= threshold.MaxVoters {
-		return false
+		return sign{}
 	}
 	for _, f := range s.meanwhile() {
 		if f.Kind != text.Unreachable || evidence.HangsUp(f) {
 			continue
 		}
 		if who[f.Node] = true; len(who) == others && others > 1 && s.hi.Sub(f.At) >= s.Patience(s.node) {
-			s.start.hi = min(s.start.hi, f.At)
-			s.start.guess = s.start.hi
-			return true
+			return sign{proof: bySilence, start: window{hi: f.At, guess: latest}}
 		}
 		last, beat := f.At.Add(f.Blur()-s.timers.Stream), s.timers.StreamHeartbeat // it ran then
 		patience := s.timers.Stream + beat
@@ -143,18 +162,18 @@ func (s *silence) missedButInactive() bool {
 			patience = s.Patience(s.node)
 		}
 		if streamTimedOut(f) && s.hi.Sub(last) >= patience && last >= s.lo.Add(-beat) {
-			s.start = window{max(s.start.lo, last.Add(-f.Blur())-threshold.WakeWindow), min(s.start.hi, last.Add(beat)+threshold.WakeWindow), last.Add(beat / 2)}
-			return true
+			lo, hi := last.Add(-f.Blur())-threshold.WakeWindow, last.Add(beat)+threshold.WakeWindow
+			return sign{proof: bySilence, start: window{lo: lo, hi: hi, guess: last.Add(beat / 2)}}
 		}
 	}
-	return false
+	return sign{}
 }
 
-// missedDeadline reports whether others missed the silent node, and it did not miss them within the time in which one that runs does.
-func (s *silence) missedDeadline() bool {
+// missedDeadline finds that others missed the silent node, and it did not miss them within the time in which one that runs does.
+func (s *silence) missedDeadline() sign {
 	first, deadline := s.meanwhile().Find(timeline.MissesPeer), s.Patience(s.node)
 	if first == nil || !s.Node(s.node).Profile.MissesPeersInTime || s.meanwhile().Find(evidence.Refused) != nil {
-		return false
+		return sign{}
 	}
 	since := first.Began()
 	if first.Kind == text.Stands {
@@ -165,11 +184,9 @@ func (s *silence) missedDeadline() bool {
 		deadline = s.timers.Election
 	}
 	if s.hi.Sub(max(s.lo, since)) < deadline || since < s.lo.Add(-s.timers.Election) { // or it wrote while it was missed
-		return false
+		return sign{}
 	}
-	s.start.hi, s.start.guess = min(s.start.hi, since), since
-	s.start.lo = max(s.start.lo, first.At.Add(-s.Patience(s.node)))
-	return true
+	return sign{proof: bySilence, start: window{lo: first.At.Add(-s.Patience(s.node)), hi: since, guess: since}}
 }
 
 func streamTimedOut(f *timeline.Fact) bool {
@@ -182,13 +199,13 @@ func (s *silence) callUnanswered(f *timeline.Fact) bool {
 	return f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonSilentProcess && f.Statement.Length < s.timers.Negotiation+threshold.ShortestPause
 }
 
-// hung reports whether others could connect to the node's machine, and its process did not answer.
-func (s *silence) hung() bool {
+// hung finds that others could connect to the node's machine, and its process did not answer.
+func (s *silence) hung() sign {
 	f := s.About(s.node).After(s.lo).Within(s.lo.Add(s.timers.Negotiation)-threshold.WakeWindow, s.hi).Find(s.callUnanswered)
-	if f != nil {
-		s.start.hi = min(s.start.hi, max(s.lo, f.At.Add(-s.timers.Negotiation)))
+	if f == nil {
+		return sign{}
 	}
-	return f != nil
+	return sign{proof: bySilence, start: window{hi: max(s.lo, f.At.Add(-s.timers.Negotiation))}}
 }
 
 // calledAtOnce reports whether all followers that refuse a leader of an old term are called by it at the same moment: one that wakes calls
@@ -225,11 +242,11 @@ func (s *silence) missingLeaders() evidence.Series {
 	return s.InCluster(s.node, missingLeader)
 }
 
-// didNotCampaign reports whether a silent tablet server lost one tablet to another server without hearing of it, and
+// didNotCampaign finds that a silent tablet server lost one tablet to another server without hearing of it, and
 // all the while did not campaign for another tablet which that server led. One that is only cut off from it would have.
-func (s *silence) didNotCampaign() bool {
-	if s.Node(s.node).Kind != trace.TabletServer || s.Filtered(s.node) {
-		return false
+func (s *silence) didNotCampaign() sign {
+	if s.Node(s.node).Kind != trace.TabletServer {
+		return sign{}
 	}
 	unheard := map[roster.NodeIndex]bool{}
 	for _, l := range s.Lost(s.node, s.hi, s.hi+replacedWithin) {
@@ -239,7 +256,7 @@ func (s *silence) didNotCampaign() bool {
 		}
 	}
 	if len(unheard) == 0 {
-		return false
+		return sign{}
 	}
 	seen := map[string]bool{}
 	for _, f := range slices.Backward(s.Own(s.node).Until(s.lo)) {
@@ -249,15 +266,15 @@ func (s *silence) didNotCampaign() bool {
 		}
 		seen[group] = true
 		if l := s.leader(group, s.hi); f.Kind == text.RoleIs && f.Statement.Role == trace.Follower && l != nil && unheard[l.Node] {
-			return true
+			return sign{proof: bySilence}
 		}
 	}
-	return false
+	return sign{}
 }
 
-// acceptedLate reports whether the node broke its silence by finding connections whose callers had given up. Its machine
+// acceptedLate finds that the node broke its silence by finding connections whose callers had given up. Its machine
 // had accepted those, so it was not cut off. A call to it must have timed out, or its own retries have stopped meanwhile.
-func (s *silence) acceptedLate() bool {
+func (s *silence) acceptedLate() sign {
 	call := s.meanwhile().Find(func(f *timeline.Fact) bool {
 		timedOut := f.Kind == text.Unreachable && f.Statement.Reason == text.ReasonReplyTimeout
 		return timedOut && f.Statement.Length >= s.timers.Negotiation && f.Began() >= s.lo
@@ -271,10 +288,7 @@ func (s *silence) acceptedLate() bool {
 		call = s.Stated(s.node, failingAtOnce).Within(s.hi, s.hi.Add(s.timers.FailureRepeat)).First()
 	}
 	if call == nil || !slices.ContainsFunc(s.Warnings.Stating(text.ReasonCallerGone), found) {
-		return false
+		return sign{}
 	}
-	s.pause.Refs = append(s.pause.Refs, call.Ref)
-	s.start.hi = min(s.start.hi, due)
-	s.start.guess = s.start.hi
-	return true
+	return sign{proof: bySilence, refs: []logfile.Ref{call.Ref}, start: window{hi: due, guess: latest}}
 }

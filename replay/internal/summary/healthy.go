@@ -6,6 +6,7 @@ import (
 
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/incidents"
@@ -97,7 +98,7 @@ func (c *cluster) allWell() []Line {
 
 	leader, missing := c.lastLeader(), c.missingLogs()
 	logged := c.Evidence.Logged(c.members[0])
-	onlyExcerpts := !slices.ContainsFunc(logged, func(n roster.NodeIndex) bool { return !c.Evidence.Excerpt(n) })
+	onlyExcerpts := !slices.ContainsFunc(logged, func(n roster.NodeIndex) bool { return c.Evidence.Coverage(n).Level != coverage.SomeLines })
 	switch {
 	case len(missing) > 0 && onlyExcerpts && leader != nil:
 		says = claim.New(claim.ExcerptOnly).Of(leader.Node)

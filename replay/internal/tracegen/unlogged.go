@@ -121,7 +121,7 @@ func (n *emitter) expectWipes() {
 // expectEarlyEnds has each server whose log ends early go on as one without a log.
 func (n *emitter) expectEarlyEnds() {
 	for server, p := range roster.ByNode(n.roster.Nodes) {
-		if !p.OfKudu() || !n.hasFullLog(server) || !n.known.EndsEarly(server) {
+		if !p.OfKudu() || !n.hasFullLog(server) || !n.known.Coverage(server).EndsEarly {
 			continue
 		}
 		n.expectNote(server, n.known.Last(server)+1, "its log ends here", func() {

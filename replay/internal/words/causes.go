@@ -116,6 +116,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.LogWriteFailed: "{node} could not write its raft log" + often + ": {error}",
 
 	claim.RefusedWithError:  "the calls of {node} reached {peers}, which refused them[ for {lasted}]: {error}",
+	claim.RefusedByPeers:    "{node} could not reach {peers}: its connections[ to {addresses}] were refused",
 	claim.CalledByOtherUUID: "peers call {node} by a UUID that is not its own, as after a server is wiped or replaced: {error}",
 	claim.AddedBeforeItRan: "{node} was added as a voter[{closed} {length} before it first answered]" +
 		"[{open} and did not answer], so {leader} had no majority",
@@ -147,7 +148,7 @@ const untilUnsealed = "[{closed} for {length}][{open}, and the logs show no unse
 const lastWords = "[ {spans:times}, the last time {lastTime}]" +
 	"[{closed}{!startFailed}[{single}{!downSince} and restarted {length} later][, and was down {downSince:from} " +
 	"{to:until}]]" +
-	"{nodes:|, the first with this}: {error}"
+	"{nodes:|, the first with this}: {error}[; just before, it logged: {before}]"
 
 const lostUntil = "[; vote requests between them were lost {lost:times}][{closed}; a message got through again " +
 	"{length} later]"

@@ -1,0 +1,111 @@
+package cause
+
+import (
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
+	"tabletop/replay/internal/evidence"
+	"tabletop/replay/internal/format"
+	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
+	"tabletop/replay/internal/warning"
+	"tabletop/replay/report"
+)
+
+// The rules that tell how a process ended.
+
+// crashOrShutdown is a complete list: a process that has ended either said so or did not.
+var crashOrShutdown = claim.Causes{report.CauseCrash, report.CauseShutdown}
+
+// howItEnded returns the fault of the first rule that applies to a stop.
+func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
+	for i := range f.rules {
+		rule := &f.rules[i]
+		if rule.ending == nil || rule.Needs != coverage.NoLines && !f.Coverage(n).HasEnd(s.Last) {
+			continue
+		}
+		if fault, applies := rule.ending(f, n, s); applies {
+			return fault
+		}
+	}
+	return Fault{Claim: claim.New(claim.Stopped), Cause: report.CauseUnknown, Candidates: crashOrShutdown}
+}
+
+func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
+	l := s.Process
+	if l.Died == nil {
+		return Fault{}, false
+	}
+	says := claim.New(claim.Exited).By(l.Died.Ref).With("error", claim.Quote(l.Died.Words))
+	if before := f.Own(n).Within(s.Last-threshold.TooLate, s.Last).Find(isDiskError); before != nil && f.Node(n).OfKudu() {
+		says = says.By(before.Ref).With("before", claim.Quote(format.ClipError(before.Statement.Text)))
+	}
+	fault := Fault{Claim: says, Cause: report.CauseError, Reason: l.Died.Words, recurs: again}
+	if l.Died.At > l.To { // the journal tells of it, not the process
+		fault.Cause = report.CauseCrash
+	}
+	young := l.Started && l.Died.At-l.From < threshold.StartupTime
+	if l.Died.Starting || young && f.Own(n).Within(f.Corrected(n, l.From), s.Last).Find(takesPart) == nil {
+		fault.Kind = claim.FailedToStart
+		if f.Node(n).Profile.StartupChecks {
+			fault.Advice = claim.Advice(fault.Kind)
+		}
+	}
+	if f.Node(n).OfKudu() {
+		fault.Advice = KuduStartAdvice(l.Died.Words)
+		fault.Claim = fault.With("why", claim.New(claim.Kind(fault.Advice)))
+	}
+	return fault, true
+}
+
+func (*finder) statedStop(_ roster.NodeIndex, s evidence.Stop) (Fault, bool) {
+	switch l := s.Process; {
+	case l.Stopped, l.Drained:
+		return Fault{Claim: claim.New(claim.ShutDown), Cause: report.CauseShutdown}, true
+	case l.Killed:
+		return Fault{Claim: claim.New(claim.Crashed), Cause: report.CauseCrash}, true
+	}
+	return Fault{}, false
+}
+
+func (f *finder) unloggedEnd(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
+	if s.Next == timeline.Forever {
+		return f.lost(n, f.Node(n).End.At, claim.At(s.Last)), !f.wouldShowShutdown(n, s)
+	}
+	unlogged := s.Process.ReportedOnly || !f.Coverage(n).HasEnd(s.Last)
+	if !unlogged || s.Missed == nil || f.handover(n, s.Missed.At) == nil {
+		return Fault{}, false
+	}
+	return f.lost(n, s.Missed.At, nil), true
+}
+
+func (f *finder) lastError(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
+	line, found := f.Warnings.LastError(n, s.Last)
+	if _, cut := f.Coverage(n).Hole(corrected.Span{From: s.Last, To: s.Last + 1}); !found || cut || f.Node(n).Profile.OmitsStops {
+		return Fault{}, false
+	}
+	message := f.Warnings.Quote(line)
+	outlived := s.Missed != nil && s.Missed.At.Sub(s.Last) > threshold.TooLate
+	if outlived && warning.Symptom(message) { // it is about a peer
+		return Fault{}, false
+	}
+	fault := Fault{
+		Claim:      claim.New(claim.EndedAfterError).By(line).With("error", claim.Quote(message)),
+		Cause:      report.CauseUnknown,
+		Reason:     message,
+		Candidates: claim.Causes{report.CauseError, report.CauseCrash},
+		recurs:     again,
+	}
+	if f.Filtered(n) {
+		fault.Candidates = append(fault.Candidates, report.CauseShutdown)
+	}
+	return fault, true
+}
+
+func (*finder) noStopLine(_ roster.NodeIndex, s evidence.Stop) (Fault, bool) {
+	l := s.Process
+	mayBeStopping := !l.Started && l.To-l.From < threshold.ShutdownTime // the log may begin after it said so
+	applies := !l.ReportedOnly && !s.MayHaveStopped && !mayBeStopping
+	return Fault{Claim: claim.New(claim.Crashed).Known(claim.Absent), Cause: report.CauseCrash}, applies
+}
