@@ -38,14 +38,14 @@ func TestAPartOfTheLogsSaysNothingFalse(t *testing.T) {
 		"only the old leader's log":       {"hashicorp/isolate-consul", "", []string{"s3.log"}, []string{"knew of no leader for at most 17.59 s"}},
 		"no line names the winner":        {"hashicorp/kill-consul", "raft", nil, []string{"s2 leads 4", "a crash or a shutdown would fit"}},
 		"Vault begins and is joined":      {"hashicorp/partial-vault", "raft", nil, []string{"0 restarts", "!crash", "!elected again"}},
-		"the shutdown is filtered out":    {"hashicorp/stop-vault", "raft", nil, []string{"1 restarts", "At 17:00:34", "a crash or a shutdown would fit", "!crashed"}},
+		"the shutdown is filtered out":    {"hashicorp/stop-vault", "raft", nil, []string{"1 restarts", "At 17:00:34", "probably stopped on purpose", "!crashed"}},
 		"no pre-vote is decided":          {"hashicorp/pause-vault", "", []string{"s2.log"}, []string{"!went back"}},
 		"a handover in JSON":              {"hashicorp/stop-vault", "", nil, []string{"3 nodes", "!dual-leader", "!stale-leader"}},
 		"warnings of a join and a stop":   {"hashicorp/stop-vault", warnings, nil, []string{"At 17:00:34", "!At 17:00:11"}},
 		"warnings of a join and a cut":    {"hashicorp/partial-vault", warnings, nil, []string{"At 16:58:35", "!At 16:58:12"}},
 		"warnings of a kill":              {"hashicorp/kill-consul", warnings, nil, []string{"did not answer", "!ever ran"}},
 		"another member raised the alarm": {"field/quota-3.5", "", []string{"m2.log"}, []string{"the database of m1 reached its quota", "!No incident"}},
-		"peers stop in order":             {"field/rolling-3.6", "", []string{"m1.log"}, []string{"m3 was probably stopped on purpose", "a crash or a shutdown would fit", "!a bad link"}},
+		"peers stop in order":             {"field/rolling-3.6", "", []string{"m1.log"}, []string{"m3 was probably stopped on purpose", "may have crashed or been shut down", "!a bad link"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := read(t, part(t, c.folder, c.pattern, c.logs...), options()).Report

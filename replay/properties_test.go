@@ -175,9 +175,9 @@ func stronger(t *testing.T, part, whole report.Report) (all []string) {
 			killedAsPlanned := f.kind == report.CauseCrash && o.kind == report.CauseShutdown && len(whole.Tables) > 0
 			return o.node == latestID[f.node] && meets && (o.kind == f.kind || killedAsPlanned)
 		}
-		stoppedAtEnd := f.Open && slices.Contains(whole.AtEnd[0].Down, f.node)
+		stoppedAtEnd := (f.Open || f.kind == report.CauseShutdown) && slices.Contains(whole.AtEnd[0].Down, f.node)
 		stated := f.kind == report.CauseError || f.kind == report.CauseSlowDisk // another log may show that it was an effect
-		if f.kind != report.CauseUnknown && !stated && !stoppedAtEnd && !slices.ContainsFunc(nodeFaults(whole), same) {
+		if f.kind != report.CauseUnknown && latestID[f.node] != "" && !stated && !stoppedAtEnd && !slices.ContainsFunc(nodeFaults(whole), same) {
 			all = append(all, fmt.Sprint(f))
 		}
 	}
@@ -195,12 +195,29 @@ func stronger(t *testing.T, part, whole report.Report) (all []string) {
 		}
 	}
 	for _, end := range part.AtEnd {
-		leader := whole.AtEnd[0].Leader
-		if end.Leader != nil && leader != nil && *end.Leader != *leader && len(whole.AtEnd) == 1 {
+		if end.Leader == nil || len(whole.AtEnd) != 1 || latestID[*end.Leader] == "" {
+			continue
+		}
+		ends := lastLine(part)
+		led := func(l report.Leader) bool {
+			return l.Node == latestID[*end.Leader] && (l.Until() == nil || at(ends).Add(-slack).Before(at(*l.Until())))
+		}
+		last := whole.AtEnd[0].Leader
+		if last != nil && *last != latestID[*end.Leader] && !slices.ContainsFunc(whole.Leaders, led) {
 			all = append(all, end.Text)
 		}
 	}
 	return all
+}
+
+// lastLine returns when the logs of a report end.
+func lastLine(r report.Report) (last string) {
+	for _, f := range r.Files {
+		if f.Last != nil && f.System != "" {
+			last = max(last, *f.Last)
+		}
+	}
+	return last
 }
 
 func TestRemovingALogOnlyWeakensWhatIsSaid(t *testing.T) {

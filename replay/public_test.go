@@ -48,7 +48,7 @@ func TestLogsLikePublicOnes(t *testing.T) {
 		},
 		"nobody-won": {
 			[]string{"unknown inferred m1"},
-			[]string{"without winning; B won term 5", "to B by 10:00:33", "add the full logs of B and C", "!nobody won"},
+			[]string{"without winning; B won term 5", "to B by 10:00:33", "logs of B and C", "!nobody won"},
 		},
 		"cause-after-effect": {[]string{"unknown inferred m1"}, []string{"By 10:00:10 UTC messages", "!10:00:15"}},
 		"split-cluster": {

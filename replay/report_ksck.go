@@ -16,6 +16,10 @@ func (m *inference) ksckAlone() (all []report.Headline) {
 		if l.Ksck == nil || len(m.Roster.Nodes) > 0 {
 			continue
 		}
+		if hosts := l.Ksck.Unavailable; len(hosts) > 0 {
+			says := claim.New(claim.KsckUnanswered).With("count", claim.Counted(len(hosts))).With("hosts", quotes(hosts))
+			all = append(all, report.Headline{Text: m.words.Sentence(says), Topic: report.TopicFinding})
+		}
 		for _, health := range []string{"unavailable", "conflicted", "under-replicated", "recovering"} {
 			tablets := slices.DeleteFunc(slices.Clone(l.Ksck.Tablets), func(t ksck.Tablet) bool { return t.Health != health })
 			if len(tablets) > 0 {
@@ -24,6 +28,13 @@ func (m *inference) ksckAlone() (all []report.Headline) {
 		}
 	}
 	return all[:min(len(all), summary.MaxLines)]
+}
+
+func quotes(names []string) (all claim.List) {
+	for _, name := range names {
+		all = append(all, claim.Quote(name))
+	}
+	return all
 }
 
 // ksckFound sums up some tablets of equal health.
@@ -35,12 +46,7 @@ func ksckFound(tablets []ksck.Tablet) claim.Claim {
 			hosts[host] = true
 		}
 	}
-	listed := func(names map[string]bool) (all claim.List) {
-		for _, name := range slices.Sorted(maps.Keys(names)) {
-			all = append(all, claim.Quote(name))
-		}
-		return all
-	}
+	listed := func(names map[string]bool) claim.List { return quotes(slices.Sorted(maps.Keys(names))) }
 	return claim.New(claim.KsckFound).
 		With("count", claim.Counted(len(tablets))).
 		With("health", claim.Quote(tablets[0].Health)).

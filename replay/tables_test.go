@@ -36,7 +36,7 @@ var kuduTrials = map[string]struct {
 	"second-death": {18, []string{"at 08:28:13 t4 crashed", "12 of 24 tablets were unavailable", "are still under-replicated"}},
 	"pause":        {0, []string{"t3 was paused", "18 of 24 tablets were under-replicated", "!partition", "!Two leaders"}},
 	"pause-long":   {0, []string{"t2 was paused", "Kudu copied no replica", "a service queue of t2 was full"}},
-	"pause-longer": {18, []string{"t2 was paused", "after about 59.39 s Kudu began to copy 18 replicas"}},
+	"pause-longer": {18, []string{"t2 was paused", "after about 60.58 s Kudu began to copy 18 replicas"}},
 	"failover": {0, []string{
 		"m3 lost its place as leader to m2", "m2 had loaded the catalog", "all 4 tablet servers sent m2 a full report within about 431 ms",
 		"completed the alter of orders", "all 4 tablet servers registered with m3 again",

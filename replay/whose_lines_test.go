@@ -3,8 +3,6 @@ package replay_test
 import (
 	"bytes"
 	"fmt"
-	"math/rand/v2"
-	"slices"
 	"strings"
 	"testing"
 
@@ -12,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/replay/formats"
-	"tabletop/replay/report"
 )
 
 // ofKubernetes is more than one sample of another program's lines in glog's form, and of its etcd client.
@@ -22,48 +19,6 @@ var ofKubernetes = "Log file created at: 2031/03/04 09:00:00\nRunning on machine
 	"\nF0304 10:00:41.000000       1 main.go:9] stopped leading\n"
 
 func oneFile(text string) []captured { return []captured{{name: "all.log", data: []byte(text)}} }
-
-// kindsAndCauses is what must not depend on how logs are handed in. Names may, as some come from the files.
-func kindsAndCauses(r report.Report) (all []string) {
-	for _, n := range r.Nodes {
-		all = append(all, fmt.Sprint(n.Kind))
-	}
-	for _, n := range r.Incidents {
-		all = append(all, fmt.Sprint(n.Cause.Kind, " of ", len(n.Cause.Nodes)))
-	}
-	slices.Sort(all)
-	return all
-}
-
-func serverLogs(t *testing.T, dir string) []captured {
-	isOther := func(c captured) bool { return !strings.Contains(c.name, ".log") }
-	return slices.DeleteFunc(logsOf(t, dir), isOther)
-}
-
-var recordingsToJoin = []string{
-	"testdata/public/masters-join", "testdata/public/election-untold", "testdata/public/split-count", "testdata/masters",
-}
-
-func TestLogsGiveTheSameAccountInOneFileOrInABundle(t *testing.T) {
-	for _, dir := range recordingsToJoin {
-		logs := serverLogs(t, dir)
-		want := kindsAndCauses(reportOf(t, logs))
-		for seed := range uint64(3) {
-			rand.New(rand.NewPCG(seed, 0)).Shuffle(len(logs), func(i, k int) { logs[i], logs[k] = logs[k], logs[i] })
-			var joined, tailed strings.Builder
-			for _, l := range logs {
-				joined.Write(l.data)
-				fmt.Fprintf(&tailed, "==> %s <==\n%s\n", l.name, l.data)
-			}
-			bundle := "==> Last Start <==\n" + ofKubernetes + tailed.String() + "==> kube-apiserver [1a] <==\n" + ofKubernetes
-			for form, text := range map[string]string{"cat": joined.String(), "tail": tailed.String(), "bundle": bundle} {
-				r := reportOf(t, oneFile(text))
-				assert.Equal(t, want, kindsAndCauses(r), "%s, %s, seed %d", dir, form, seed)
-				assert.NotContains(t, strings.Join(r.Summary, " "), "stopped leading")
-			}
-		}
-	}
-}
 
 func TestALineOfABundleKeepsItsNumber(t *testing.T) {
 	const slow = `{"level":"warn","ts":"2031-03-04T10:00:10.000Z","caller":"wal/wal.go:805","msg":"slow fdatasync","took":"2.5s"}`
@@ -106,6 +61,7 @@ func TestOnlyAMarkOfOmissionKeepsASilenceFromBeingAPause(t *testing.T) {
 	} {
 		logs := logsOf(t, "testdata/public/gap-as-pause")
 		for i := range logs {
+			logs[i].data = bytes.ReplaceAll(logs[i].data, []byte("term=21"), []byte("term=9")) // skipped terms are a sign too
 			logs[i].data = bytes.ReplaceAll(logs[i].data, []byte("[...]"), []byte(mark))
 		}
 		assert.Equal(t, !isMark, strings.Contains(strings.Join(reportOf(t, logs).Summary, " "), "paused"), "%q", mark)

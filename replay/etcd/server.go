@@ -76,8 +76,10 @@ var zapMessages = syntax.Table(
 	row("3.4+", says{Kind: text.PeerUp, Text: "$0"}, "peer became active"+local+" | peer-id=<peer> | remote-peer-id=<peer>"),
 	row("3.4+", says{Kind: text.PeerUp, Text: "$0"}, "established TCP streaming connection with remote peer"+local+" | remote-peer-id=<peer>").Then((*parser).stream),
 	row("3.4+", says{Kind: text.Unreachable}, "peer <became inactive (message send to peer failed)|deactivated again> | peer-id=<peer>"+local,
-		"lost TCP streaming connection with remote peer | remote-peer-id=<peer>"+local, "prober detected unhealthy status | remote-peer-id=<peer>"+local,
+		"lost TCP streaming connection with remote peer | remote-peer-id=<peer>"+local,
 		"failed to reach the peer URL | remote-member-id=<peer>"+local).Then((*parser).unreachable),
+	row("3.4+", says{Kind: text.Unreachable, Probe: true},
+		"prober detected unhealthy status | remote-peer-id=<peer>"+local).Then((*parser).unreachable),
 	row("3.4+", says{Reason: text.ReasonClockDifference, Text: "clock drift of the peer: $2"}, "prober found high clock drift | remote-peer-id=<peer> | clock-drift=<drift>"),
 )
 
@@ -123,8 +125,11 @@ var capnslogMessages = syntax.Table(
 	row("3.2–3.4", says{Kind: text.Slow}, "<read-only|request> * took too long (<length>) to execute").Then((*parser).slowSentence),
 
 	row("3.1–3.4", says{Kind: text.PeerUp, Text: "$0"}, "peer <peer> became active*", "established a TCP streaming connection with peer <peer>*"),
-	row("3.1–3.4", says{Kind: text.Unreachable}, "peer <peer> became inactive*", "<lost the TCP streaming connection with|health check for> peer <peer>*",
+	row("3.1–3.4", says{Kind: text.Unreachable}, "peer <peer> became inactive*", "lost the TCP streaming connection with peer <peer>*",
 		"failed to <dial|read|write> <peer>*").Then(func(p *parser, st says) { p.failed(st, p.Values[0]) }),
+	row("3.1–3.4", says{Kind: text.Unreachable, Probe: true},
+		"health check for peer <peer>*").Then(func(p *parser, st says) { p.failed(st, p.Values[0]) }),
+	row("3.4", says{Reason: text.ReasonDisarmed, Text: "alarm disarmed"}, "alarm disarmed *"),
 	row("3.1–3.4", says{Reason: text.ReasonClockDifference, Text: "$0"}, "the clock difference against peer <peer> is too high [<drift> *"),
 )
 

@@ -278,7 +278,7 @@ func twinServer(t *testing.T, l twinLine) []text.Statement {
 		} else if why == "" {
 			why = l.msg
 		}
-		return one(text.Statement{Kind: text.Unreachable, Node: local, Peer: peer, Text: cut(why)})
+		return one(text.Statement{Kind: text.Unreachable, Node: local, Peer: peer, Text: cut(why), Probe: strings.HasPrefix(l.msg, "prober")})
 	}
 	if strings.HasPrefix(l.msg, "leader failed to send out heartbeat") {
 		return one(text.Statement{Kind: text.Late, Peer: peer, Length: l.length(t, "exceeded-duration"), Index: uint64(l.length(t, "expected-duration")),

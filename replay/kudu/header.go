@@ -31,7 +31,7 @@ func (h *header) compiled() bool {
 func (h *header) showsKudu() bool {
 	switch h.site.file {
 	case "log.cc", "master.cc", "flags.cc": // other programs have these too
-	case "hybrid_clock.cc", "builtin_ntp.cc", "system_ntp.cc", "system_unsync_time.cc", "server_base.cc", "maintenance_manager.cc",
+	case "hybrid_clock.cc", "builtin_ntp.cc", "system_ntp.cc", "system_unsync_time.cc", "maintenance_manager.cc",
 		"log_block_manager.cc", "file_block_manager.cc", "fs_report.cc", "diskrowset.cc", "delta_tracker.cc", "mvcc.cc", "log_cache.cc",
 		"time_manager.cc", "op_tracker.cc", "transaction_tracker.cc", "op_driver.cc", "scanners.cc", "result_tracker.cc",
 		"txn_system_client.cc", "txn_status_manager.cc", "hms_notification_log_listener.cc", "auto_rebalancer.cc", "token_signer.cc":

@@ -126,7 +126,8 @@ type parser struct {
 	// informed says that the last header was of level info.
 	informed bool
 	// joining says that a master has begun to join its cluster, and has not started its server again.
-	joining bool
+	joining      bool
+	afterHeading bool // "Log file created at" stands since the last header
 
 	// cut says that the line is cut short.
 	cut bool
@@ -249,7 +250,11 @@ func (p *parser) counted() {
 
 // headed counts the header that the parser is at.
 func (p *parser) headed() {
-	p.writer = p.h.tid
+	const otherFile = 1_000_000 // the lines of one process are milliseconds out of order
+	if len(p.prefix) == 0 && p.sink.Headers > 0 && p.h.at < p.sink.Latest()-otherFile && !p.afterHeading {
+		p.sink.Files++
+	}
+	p.writer, p.afterHeading = p.h.tid, false
 	if len(p.prefix) > 0 {
 		p.writer = writerOf(p.prefix, p.h.tid)
 	} else if p.sink.Files > 0 { // each file is told apart as if it had a prefix
@@ -310,6 +315,7 @@ func (p *parser) preamble(line []byte) {
 		if at, ok := created(line[start:]); ok {
 			if start == 0 && p.sink.Headers > 0 {
 				p.sink.Files++
+				p.afterHeading = true
 			}
 			p.add(text.Statement{At: at, Kind: text.FileDate, Offset: p.offset, Line: p.number, Length: -1, Told: start > 0,
 				Key: message.Hash(0, line)})

@@ -22,6 +22,8 @@ var processMessages = syntax.Table(
 		st.Text, st.PeerAddress, p.joining = st.PeerAddress, "", false
 		p.State(st)
 	}),
+	// A first start says the same. It is the reason only where the process then fails.
+	row("1.7", says{Reason: text.ReasonDiskError, Text: "$0"}, "Could not load existing FS layout: *"),
 	row(known, says{}, "Detected that this master * is joining an existing cluster*").Then(func(p *parser, _ says) { p.joining = true }),
 	row(known, says{Kind: text.Stop}, "<Master|TabletServer>@* shutting down*").Then((*parser).stops),
 	row(known, says{Text: "shutdown complete"}, "<Master|TabletServer>@* shutdown complete*").Then((*parser).stops),
@@ -63,7 +65,7 @@ func (p *parser) starts(st says) {
 // signalled reads what a process writes to standard error as a signal ends it: "*** SIGSEGV (@0x100e) received by PID".
 // The line has no time, so it gets that of the last header.
 func (p *parser) signalled(line []byte) {
-	m := cursor{b: line}
+	m := cursor{b: line[max(0, bytes.Index(line[:min(len(line), maxPrefix)], []byte(signalled))):]}
 	if !m.lit(signalled) || p.sink.Headers == 0 {
 		return
 	}
@@ -71,7 +73,10 @@ func (p *parser) signalled(line []byte) {
 	if !ok || !m.skip(" received by PID ") {
 		return
 	}
+	digits, _, _ := bytes.Cut(m.b, []byte{' '})
+	process, _ := strconv.ParseUint(string(digits), 10, 32) // which is also the number of its first thread
 	p.add(says{
+		Writer:  p.writer>>32<<32 | process,
 		At:      p.sink.Latest(),
 		Undated: true,
 		Offset:  p.offset,

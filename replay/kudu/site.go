@@ -147,7 +147,7 @@ func reader(file string) func(*parser, cursor) {
 	case "log.cc", "consensus_meta.cc":
 		return (*parser).disk
 	case "fs_manager.cc", "rpc_server.cc", "master_runner.cc", "tablet_server_runner.cc", "master_main.cc",
-		"tablet_server_main.cc", "master.cc", "tablet_server.cc", "flags.cc":
+		"tablet_server_main.cc", "master.cc", "tablet_server.cc", "flags.cc", "server_base.cc":
 		return anywhere(processMessages)
 	case "dir_manager.cc", "data_dirs.cc", "log_util.cc", "log_reader.cc":
 		return anywhere(storageMessages)

@@ -269,8 +269,13 @@ func agree(t *testing.T, name string, log []byte) int {
 		n += len(want)
 	}
 	for tid, lines := range writers {
-		require.NotNil(t, s.Writers[tid], "%s: thread %d", name, tid)
-		require.Equal(t, lines, s.Writers[tid].Lines, "%s: thread %d", name, tid)
+		got := 0
+		for writer, activity := range s.Writers { // the upper half tells joined files apart
+			if uint32(writer) == uint32(tid) {
+				got += activity.Lines
+			}
+		}
+		require.Equal(t, lines, got, "%s: thread %d", name, tid)
 	}
 	at := map[int]int64{}
 	for _, m := range own {

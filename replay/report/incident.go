@@ -102,7 +102,7 @@ type Cause struct {
 	SyncUS trace.Time `json:"sync_us,omitempty"`
 	// Reason is the error as the log has it, for CauseError and for a crash by an error; or GarbageCollection, or Sealed.
 	Reason string `json:"reason,omitempty"`
-	// Candidates are the causes that fit the evidence, for CauseUnknown.
+	// Candidates are causes that fit the evidence, for CauseUnknown. Others may fit too.
 	Candidates []CauseKind `json:"candidates,omitempty"`
 	// Injected says that Jepsen's nemesis did it. A node that no log knows is given by the nemesis's name for it.
 	Injected bool `json:"injected,omitempty"`

@@ -88,7 +88,7 @@ const (
 	ReasonTimedOut     // Slow: Count requests timed out
 	ReasonDropped      // Slow: Count messages were dropped, of the type that Text begins with
 	ReasonConfigured   // Note: the node's election timeout is Length, its heartbeats are Index apart, or Text is its version; it is no event
-	ReasonDisarmed     // Warning: an alarm was disarmed
+	ReasonDisarmed     // Warning or Note: an alarm was disarmed
 	ReasonReplicates   // PeerUp: the leader that writes has reached its follower
 
 	// Notes of planned operations.
@@ -204,6 +204,7 @@ func whyUnreachable(why string) Reason {
 	case strings.HasSuffix(why, "connection refused"):
 		return ReasonDialRefused
 	case strings.HasSuffix(strings.TrimSuffix(why, ")"), "EOF"), strings.HasSuffix(why, "connection reset by peer"),
+		strings.HasSuffix(why, "broken pipe)"),
 		strings.Contains(why, "failed to find local node"): // a member of etcd that stops has dropped its peers
 		return ReasonConnectionEnded
 	}

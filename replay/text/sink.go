@@ -39,8 +39,8 @@ type Sink struct {
 	// writer: each begins where stamps jump back, at the lines of Stacks, and its writers are told apart from the others'.
 	Stacked bool
 	Stacks  []int
-	// Files counts the headings with which a program begins a log file, behind the first header: each is of another file
-	// that was appended.
+	// Files counts the files that were appended to the first. Each begins with a program's heading, or where stamps jump
+	// back.
 	Files int
 	// OfMaster says that some lines are of a kind that only a master writes.
 	OfMaster bool
@@ -205,7 +205,7 @@ func (s *Sink) Overlaps(o *Sink) bool {
 
 // part returns the part that a line of a time belongs to.
 func (s *Sink) part(at int64, line int) *Part {
-	if n := len(s.Parts); n > 0 && at >= s.Parts[n-1].end-jump {
+	if n := len(s.Parts); n > 0 && at >= s.Parts[n-1].end-jump && !s.beginsAgain(at) {
 		return &s.Parts[n-1]
 	}
 	if len(s.Parts) > 0 && s.Stacked {
@@ -215,6 +215,14 @@ func (s *Sink) part(at int64, line int) *Part {
 		s.Parts = append(s.Parts, Part{From: line})
 	}
 	return &s.Parts[len(s.Parts)-1]
+}
+
+// beginsAgain reports whether a stamp goes back to where a short part began. Servers are started together, and a quiet
+// one may write for less than a second.
+func (s *Sink) beginsAgain(at int64) bool {
+	const slightly, banner = jump / 10, 20
+	part := &s.Parts[len(s.Parts)-1]
+	return s.Stacked && !s.Coarse && part.Lines > banner && at < part.end-slightly && at < part.First+slightly
 }
 
 func (s *Sink) activity(id uint64) *Activity {

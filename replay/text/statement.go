@@ -49,8 +49,10 @@ type Statement struct {
 	Ticks int32
 	// Stream says that the line is about a stream that is kept open to Peer, and is opened again under the same name.
 	Stream bool
-	Role   trace.Role
-	Pre    bool // of a pre-election
+	// Probe says that the line reports the last result of a check that runs now and then, which may be old.
+	Probe bool
+	Role  trace.Role
+	Pre   bool // of a pre-election
 	// Told says that the line is another node's, about Node: as a Kudu master's line about a tablet that Node reported.
 	Told bool
 	// Undated says that the line is no header: At is that of the header before it, which may be another node's, or counts from that.

@@ -7,6 +7,7 @@ import (
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/pause"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/text"
 )
@@ -94,14 +95,16 @@ func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, asked bool, p
 	case p != nil:
 		kind, from = check.DoubtfulPause, p.From
 		says.Kind = claim.PausedOrAlone
+	case start > began:
+		says.Kind = claim.PauseCountsFromStart
+	case l.Started && began.Sub(start) < threshold.CauseEstimate: // its detector was loaded then
+		says = says.As(claim.NeverSilent).With("fromStart", claim.Flag(true))
 	case asked && clockSet: // the failure detector goes by a clock that nobody sets
 		kind = check.DoubtfulPause
 		says.Kind = claim.PauseHidden
 	case asked:
 		kind = check.DoubtfulPause
 		says = says.As(claim.PausedOrClockSet).With("setBack", claim.AtLeast(hidden))
-	case start > began:
-		says.Kind = claim.PauseCountsFromStart
 	default:
 		says = says.As(claim.NeverSilent).With("fromStart", claim.Flag(l.Started && start > began.Add(-2*length)))
 	}

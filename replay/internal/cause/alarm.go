@@ -19,6 +19,7 @@ import (
 
 var (
 	full          = evidence.Where(func(f *timeline.Fact) bool { return f.Says(text.Full) })
+	disarming     = reasons(text.ReasonDisarmed)
 	processStarts = evidence.OfKind(text.Start)
 	defragmented  = evidence.Where(func(f *timeline.Fact) bool { return f.Statement.Reason == text.ReasonDefragmented })
 )
@@ -38,6 +39,10 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 	for n, p := range roster.ByNode(f.Roster.Nodes) {
 		for _, l := range f.Stated(n, raised) {
 			lines[p.Cluster] = append(lines[p.Cluster], alarmLine{l.At, n, l.Peer, l.Ref, *l.Statement})
+		}
+		for _, l := range f.Stated(n, disarming) {
+			at := corrected.Span{From: l.At, To: l.At}
+			disarmed[p.Cluster] = append(disarmed[p.Cluster], warning.Burst{Span: at, Count: 1, First: l.Ref})
 		}
 	}
 	for _, g := range f.Warnings.Stating(refuses) { // the line that raised the alarm may be long gone

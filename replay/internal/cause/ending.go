@@ -1,6 +1,8 @@
 package cause
 
 import (
+	"strings"
+
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/coverage"
@@ -11,6 +13,7 @@ import (
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/warning"
 	"tabletop/replay/report"
+	"tabletop/replay/text"
 )
 
 // The rules that tell how a process ended.
@@ -38,7 +41,9 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 		return Fault{}, false
 	}
 	says := claim.New(claim.Exited).By(l.Died.Ref).With("error", claim.Quote(l.Died.Words))
-	if before := f.Own(n).Within(s.Last-threshold.TooLate, s.Last).Find(isDiskError); before != nil && f.Node(n).OfKudu() {
+	// Kudu takes a directory that it cannot read for a first start, and then fails on one that is as it should be.
+	before := f.Own(n).Within(s.Last-threshold.TooLate, s.Last).Find(isDiskError)
+	if before != nil && f.Node(n).OfKudu() && strings.Contains(l.Died.Words, "new FS layout") {
 		says = says.By(before.Ref).With("before", claim.Quote(format.ClipError(before.Statement.Text)))
 	}
 	fault := Fault{Claim: says, Cause: report.CauseError, Reason: l.Died.Words, recurs: again}
@@ -103,9 +108,12 @@ func (f *finder) lastError(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	return fault, true
 }
 
-func (*finder) noStopLine(_ roster.NodeIndex, s evidence.Stop) (Fault, bool) {
+func (f *finder) noStopLine(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	l := s.Process
-	mayBeStopping := !l.Started && l.To-l.From < threshold.ShutdownTime // the log may begin after it said so
+	// A short log may begin after the process said that it stops. A handover needs no pre-vote.
+	preVote := func(v *timeline.Fact) bool { return v.Says(text.Votes) && v.Statement.Pre }
+	voted := f.Node(n).Profile.PeerStreams && f.Own(n).Until(s.Last).Find(preVote) != nil
+	mayBeStopping := !l.Started && l.To-l.From < threshold.ShutdownTime && !voted
 	applies := !l.ReportedOnly && !s.MayHaveStopped && !mayBeStopping
 	return Fault{Claim: claim.New(claim.Crashed).Known(claim.Absent), Cause: report.CauseCrash}, applies
 }

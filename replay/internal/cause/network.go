@@ -243,7 +243,11 @@ func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*failure) {
 
 // proven reports whether a failure is the network's: both of its ends ran. A log of warnings does not tell one failure from the next.
 func (c *cut) proven(b *failure) bool {
-	return b.sure() && !c.silent(b.From) && !c.silent(b.To) && !c.Filtered(b.To)
+	hole := func(n roster.NodeIndex) bool {
+		_, found := c.Coverage(n).Hole(corrected.Span{From: b.Begun, To: b.Until})
+		return found
+	}
+	return b.sure() && !c.silent(b.From) && !c.silent(b.To) && !c.Filtered(b.To) && !hole(b.From) && !hole(b.To)
 }
 
 // coincidence reports whether a failure may have a cause of its own. A leader that had lost one follower long before steps down as soon as
@@ -299,8 +303,8 @@ func (c *cut) unknown(failures []*failure, nodes ...roster.NodeIndex) {
 	if len(all) > threshold.MaxVoters || slices.ContainsFunc(all, c.silent) {
 		fault.Candidates = append(fault.Candidates, report.CausePause)
 	}
-	if slices.ContainsFunc(all, func(n roster.NodeIndex) bool { return !c.Covers(n, fault.To()) }) {
-		fault.Candidates = append(fault.Candidates, report.CauseCrash)
+	if lacking, _ := c.Uncovered(all, corrected.Span{From: fault.From(), To: fault.To()}); len(lacking) > 0 {
+		fault.Candidates = slices.Compact(append(fault.Candidates, report.CausePause, report.CauseCrash, report.CauseShutdown))
 	}
 	c.add(fault, nodes...)
 }

@@ -194,7 +194,7 @@ func (f *finder) handover(n roster.NodeIndex, at corrected.Time) *timeline.Fact 
 func (f *finder) wouldShowShutdown(n roster.NodeIndex, s evidence.Stop) bool {
 	const recent = 120_000_000
 	p, at := f.Node(n), f.Node(n).End.At
-	if !f.Covers(n, at) || f.handover(n, at) != nil {
+	if c := f.Coverage(n); !c.HasEnd(s.Last) || c.EndsEarly && at > c.Lines.To || f.handover(n, at) != nil {
 		return false
 	}
 	led := f.Led(n, "", evidence.Dawn, at-threshold.TooLate)

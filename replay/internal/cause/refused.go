@@ -18,15 +18,19 @@ var refusedCalls = evidence.Where(func(f *timeline.Fact) bool {
 	return f.Says(text.Unreachable) && f.Peer != roster.None && (f.Statement.Reason == text.ReasonDialRefused || evidence.Refused(f))
 })
 
-// refusedByPeers finds a node whose log ends in vain campaigns while peers refuse its connections. That is the nearest
-// cause, even if no line tells why they refuse.
+// refusedByPeers finds a node whose connections are still refused when its log ends, and that has no leader or tells
+// of nothing else. That is the nearest cause, even if no line tells why the peers refuse.
 func (f *finder) refusedByPeers(n roster.NodeIndex) {
-	campaign := f.Stated(n, evidence.Campaigning).Last()
-	if campaign == nil || f.Node(n).Kind == trace.TabletServer {
+	last := f.Stated(n, refusedCalls).Last()
+	if last == nil || f.Last(n).Sub(last.At) > threshold.LateReport || f.Calm(f.Node(n).Cluster, last.At) {
 		return
 	}
-	since := campaign.At - threshold.LateReport
-	if len(f.Led(n, campaign.Statement.Group, since, timeline.Forever)) > 0 || f.Calm(f.Node(n).Cluster, campaign.At) {
+	since := last.At - threshold.LateReport
+	campaign := f.Stated(n, evidence.Campaigning).From(since).Last()
+	leaderless := campaign != nil && f.Node(n).Kind != trace.TabletServer &&
+		len(f.Led(n, campaign.Statement.Group, since, timeline.Forever)) == 0
+	nothingElse := len(f.Faults) == 0 && 2*len(f.Stated(n, refusedCalls)) > f.Records(n)
+	if !leaderless && !nothingElse {
 		return
 	}
 	var first evidence.Series // of each peer
@@ -47,7 +51,7 @@ func (f *finder) refusedByPeers(n roster.NodeIndex) {
 			addresses = append(addresses, claim.Quote(address))
 		}
 	}
-	says = says.During(first[0].At, f.Stated(n, refusedCalls).Last().At).By(first.Lines()...).
+	says = says.During(first[0].At, last.At).By(first.Lines()...).
 		With("peers", says.Nodes[1:]).
 		With("addresses", claim.If(len(addresses) == len(first), addresses))
 	f.stated(check.PeerError, says, "connection refused")

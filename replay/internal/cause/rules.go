@@ -33,7 +33,7 @@ func Rules() []Rule {
 			Doc: "Others lost a process when its log had ended. If it had just handed over, it was stopped on purpose."},
 		{Name: "last-error", ending: (*finder).lastError,
 			Doc: "A process ends right after an error."},
-		{Name: "no-stop-line", ending: (*finder).noStopLine, Needs: coverage.AllLines,
+		{Name: "no-stop-line", ending: (*finder).noStopLine, Needs: coverage.Excerpt,
 			Doc: "A process that ends without saying so has crashed."},
 
 		{Name: "process-ends", find: eachNode((*finder).processes), ofTraces: true,
@@ -58,7 +58,7 @@ func Rules() []Rule {
 			Doc: "A leader lost its majority to a voter that was added before it ran."},
 		{Name: "network", find: (*finder).network,
 			Doc: "Messages were lost, and no fault of a node explains that."},
-		{Name: "silent", find: (*finder).silences, Needs: coverage.AllLines,
+		{Name: "silent", find: (*finder).silences, Needs: coverage.Excerpt,
 			Doc: "A node of Kudu neither answered nor wrote for a while."},
 		{Name: "nemesis", find: (*finder).nemesis,
 			Doc: "Jepsen's nemesis says what it did."},
@@ -84,7 +84,9 @@ func Rules() []Rule {
 		{Name: "peer-error", find: (*finder).peerErrors,
 			Doc: "A node states why it cannot reach a peer."},
 		{Name: "refused", find: eachNode((*finder).refusedByPeers),
-			Doc: "A node has no leader, and its peers refuse its connections."},
+			Doc: "Peers refuse the connections of a node that has no leader, or that logs little else."},
+		{Name: "late-heartbeats", find: eachNode((*finder).onlyLateHeartbeats),
+			Doc: "Most of a leader's log is late heartbeats."},
 		{Name: "repeated-error", find: (*finder).repeatedErrors,
 			Doc: "Most of a log is one error, and nothing else is known."},
 	}

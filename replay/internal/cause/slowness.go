@@ -221,3 +221,24 @@ func (f *known) hasShorterDelays(fault *Fault) bool {
 	}
 	return all > len(fault.samples)
 }
+
+// onlyLateHeartbeats sums up a log that tells of little else, however short the delays are. Somebody picked those
+// lines, or they are all that is wrong.
+func (f *finder) onlyLateHeartbeats(n roster.NodeIndex) {
+	const often, linesEach = 3, 2 // etcd's text form adds "server is likely overloaded" to each
+	lines := f.Stated(n, lateBeats)
+	_, beats := split(lines)
+	told := func(k Fault) bool {
+		return k.Shares(claim.Nodes{n}) && (k.Role != Noted || len(k.samples) >= len(lines))
+	}
+	if len(beats) < often || 2*linesEach*len(lines) <= f.Records(n) || slices.ContainsFunc(f.Faults, told) {
+		return
+	}
+	says := claim.New(claim.LateHeartbeats).Of(n).During(beats[0].At, beats.Last().At).By(beats.Telling()...).
+		With("count", claim.Counted(len(beats))).
+		With("longest", claim.Exactly(beats.Longest().Statement.Length))
+	f.add(Fault{
+		Claim: says, Cause: report.CauseSlowDisk, Role: Passive, verbatim: true,
+		Findings: []claim.Finding{{Claim: says, Name: check.SlowDisk}},
+	})
+}

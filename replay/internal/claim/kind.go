@@ -253,6 +253,7 @@ const (
 	FatalLine
 	WokeAsLeader
 	KsckFound
+	KsckUnanswered
 	LinesRead
 	MoreLines
 	NoIncident

@@ -1,4 +1,4 @@
-// Package clean takes out of a text what terminals, grep, editors and log rotation have added, before any format reads it. Every
+// Package clean takes out of a text what terminals, mail programs, grep, editors and log rotation have added, before any format reads it. Every
 // line keeps its number.
 package clean
 
@@ -13,6 +13,7 @@ import (
 type Plan struct {
 	carriageReturns bool // end the lines
 	grep            grepForm
+	wrapping        wrapping
 }
 
 // Inspect looks at pieces of a text, of which the first is its beginning, and reports whether the text needs cleaning.
@@ -31,7 +32,10 @@ func Inspect(pieces ...[]byte) (p Plan, needed bool) {
 		}
 	}
 	p.grep = grepFormOf(lines)
-	needed = p.carriageReturns || p.grep != notGrepped || len(pieces[0]) > 0 && pieces[0][0] == 0
+	if !p.carriageReturns {
+		p.wrapping = wrappingOf(head)
+	}
+	needed = p.carriageReturns || p.wrapping.width > 0 || p.grep != notGrepped || len(pieces[0]) > 0 && pieces[0][0] == 0
 	for _, piece := range pieces {
 		needed = needed || decorated(piece)
 	}
@@ -87,7 +91,7 @@ func appendVisible(out, b []byte) []byte {
 // Reader returns the clean text of r.
 func (p Plan) Reader(r io.Reader) io.Reader {
 	const buffer = 256 << 10
-	return &reader{Plan: p, in: bufio.NewReaderSize(r, buffer)}
+	return &reader{Plan: p, in: bufio.NewReaderSize(p.wrapping.reader(r), buffer)}
 }
 
 type reader struct {

@@ -22,6 +22,7 @@ const (
 	NoLines   Level = iota
 	SomeLines       // a filter picked them, as grep does
 	Warnings        // all of level warn and above
+	Excerpt         // a few on one topic, as in a ticket: they follow each other, but show nothing around them
 	AllLines
 )
 
@@ -34,6 +35,7 @@ const (
 	Seam                     // one piece of a log ends, and the next one begins much later
 	TermSkipped              // the term rose, and no line says why
 	UnloggedTerm             // others saw the node campaign or lead in a term of which it has no line
+	UnloggedVote             // others got a vote from the node in the middle of its silence
 	NoWriter                 // there are lines of which nothing tells whose they are
 )
 
@@ -67,7 +69,8 @@ func (c *Coverage) Lacks(level Level, during corrected.Span) (from corrected.Tim
 	if c.Level < level || during.From < c.Reach.From {
 		return during.From, true
 	}
-	if hole, found := c.Hole(during); found {
+	// Lines without a writer are there, so they matter only to whoever needs the node to have written nothing.
+	if hole, found := c.Hole(during); found && (hole.Sign != NoWriter || level > Warnings) {
 		return max(during.From, hole.From), true
 	}
 	return max(during.From, c.Lines.To), during.To > c.Reach.To
@@ -86,7 +89,7 @@ func (c *Coverage) Hole(during corrected.Span) (Hole, bool) {
 // writer are no obstacle, as a stop among them is looked for.
 func (c *Coverage) HasEnd(lastLine corrected.Time) bool {
 	hole, found := c.Hole(corrected.Span{From: lastLine, To: lastLine + 1})
-	return c.Level == AllLines && (!found || hole.Sign == NoWriter)
+	return c.Level >= Excerpt && (!found || hole.Sign == NoWriter)
 }
 
 // EndEarly notes that the logs tell nothing after their last line.

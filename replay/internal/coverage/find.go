@@ -32,6 +32,7 @@ func Find(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact) []Cove
 	}
 	f.linesWithoutWriter()
 	f.terms(facts)
+	f.unloggedVotes(facts)
 	for n := range f.all {
 		f.all[n].Holes = joined(f.all[n].Holes)
 	}
@@ -55,15 +56,17 @@ func (f *finder) extent(n roster.NodeIndex) Coverage {
 }
 
 func (f *finder) level(n roster.NodeIndex) Level {
-	filtered := len(f.Nodes[n].FirstInLog) > 0
+	filtered, oneTopic := len(f.Nodes[n].FirstInLog) > 0, len(f.Nodes[n].FirstInLog) > 0
 	for log := range f.Nodes[n].FirstInLog {
-		filtered = filtered && f.Logs[log].CommonWord() != ""
+		filtered, oneTopic = filtered && f.Logs[log].Filtered, oneTopic && f.Logs[log].OneTopic
 	}
 	switch {
 	case f.WarningsOnly(n):
 		return Warnings
 	case filtered:
 		return SomeLines
+	case oneTopic:
+		return Excerpt
 	}
 	return AllLines
 }
@@ -95,6 +98,16 @@ func silenceAt(p *roster.Node, stamp int64) (text.Gap, bool) {
 	return text.Gap{}, false
 }
 
+// silenceAround is silenceAt for a corrected time.
+func (f *finder) silenceAround(n roster.NodeIndex, at corrected.Time) (text.Gap, bool) {
+	all := f.Nodes[n].Silences
+	i := sort.Search(len(all), func(i int) bool { return f.clocks.Corrected(n, all[i].To) >= at })
+	if i < len(all) && f.clocks.Corrected(n, all[i].From) < at {
+		return all[i], true
+	}
+	return text.Gap{}, false
+}
+
 // marks finds the places where somebody says that they have left lines out.
 func (f *finder) marks(n roster.NodeIndex) {
 	p := &f.Nodes[n]
@@ -115,6 +128,9 @@ func (f *finder) seams(n roster.NodeIndex) {
 	var pieces []corrected.Span // by the node's own clock
 	for log := range p.FirstInLog {
 		l := f.Logs[log]
+		if len(l.BackSteps) > 0 { // its stamps are out of order for another reason
+			return
+		}
 		for _, part := range l.Sink.Parts {
 			pieces = append(pieces, corrected.Span{From: corrected.Time(l.Stamp(part.First)), To: corrected.Time(l.Stamp(part.Last))})
 		}
@@ -124,7 +140,7 @@ func (f *finder) seams(n roster.NodeIndex) {
 	}
 	within := timeline.NewSpans(pieces)
 	var between []text.Gap
-	longest := int64(threshold.ShortestPause)
+	longest := int64(threshold.StartupTime) // a file may also be rotated as a node wakes
 	for _, s := range p.Silences {
 		if _, inPiece := within.Open(corrected.Time(s.From), corrected.Time(s.To-1)); inPiece {
 			longest = max(longest, s.To-s.From)

@@ -114,3 +114,27 @@ func (f *finder) unloggedTerm(own []term, line *timeline.Fact) {
 		f.add(n, from, to, UnloggedTerm)
 	}
 }
+
+// unloggedVotes finds the silences in which others got a node's vote, as each vote has a line at both ends. A candidate
+// that has just been silent itself may read what lay since before.
+func (f *finder) unloggedVotes(facts []timeline.Fact) {
+	const margin = threshold.CauseEstimate
+	for i := range facts {
+		line := &facts[i]
+		if !line.Says(text.HearsVote) || line.Peer == roster.None || line.Peer == line.Node {
+			continue
+		}
+		voter := &f.Nodes[line.Peer]
+		if !voter.HasLines || !voter.Profile.LogsTerms {
+			continue
+		}
+		s, silent := f.silenceAround(line.Peer, line.At-margin)
+		if !silent || f.clocks.Corrected(line.Peer, s.To) < line.At+margin {
+			continue
+		}
+		own, woke := silenceAt(&f.Nodes[line.Node], line.Raw-threshold.WakeWindow)
+		if !woke || own.To-own.From < margin {
+			f.add(line.Peer, s.From, s.To, UnloggedVote)
+		}
+	}
+}

@@ -5,6 +5,8 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
+	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/leadership"
@@ -39,14 +41,15 @@ func (c *cluster) findLeader() claim.Claims {
 
 var leadersWork = evidence.Where(func(f *timeline.Fact) bool {
 	callsFollower := evidence.CallFailed(f) && f.Statement.Group == trace.SysCatalog
-	return callsFollower || f.Kind == text.Catalog || f.Kind == text.Note && timeline.HasConfig(f)
+	sendsHeartbeats := f.Kind == text.Late && f.Statement.Reason == text.ReasonHeartbeat
+	return callsFollower || sendsHeartbeats || f.Kind == text.Catalog || f.Kind == text.Note && timeline.HasConfig(f)
 })
 
 // actingMaster returns the master that last did what only the leader does, if nothing has changed since. Its election
 // may be older than the logs.
 func (c *cluster) actingMaster() roster.NodeIndex {
 	f := c.Evidence.InCluster(c.members[0], leadersWork).Last()
-	if f == nil || c.isMissing(f.Node) || !c.Evidence.Covers(f.Node, c.end) || c.Evidence.Started(f.Node, f.At, c.end) {
+	if f == nil || c.isMissing(f.Node) || !c.holdsToEnd(f.Node, f.At) || c.Evidence.Started(f.Node, f.At, c.end) {
 		return roster.None
 	}
 	stoppedLeading := func(later *timeline.Fact) bool { return later.Node == f.Node && later.Kind == text.StepsDown }
@@ -54,6 +57,13 @@ func (c *cluster) actingMaster() roster.NodeIndex {
 		return roster.None
 	}
 	return f.Node
+}
+
+// holdsToEnd reports whether what a node's line stated at a moment is known to hold when the logs end: its log would
+// show a change, or they end just then.
+func (c *cluster) holdsToEnd(n roster.NodeIndex, stated corrected.Time) bool {
+	since := corrected.Span{From: max(stated, c.Evidence.Coverage(n).Lines.From), To: c.end}
+	return c.end.Sub(stated) < threshold.CauseEstimate || c.Evidence.Coverage(n).Has(coverage.Excerpt, since)
 }
 
 func (c *cluster) lastLeader() *election.Leadership {
@@ -79,8 +89,7 @@ func (c *cluster) leadsOn(l *election.Leadership) bool {
 	if c.isMissing(l.Node) || slices.Contains(c.perhapsBack, l.Node) || c.openGap() != nil || l.SteppedDown {
 		return false
 	}
-	justElected := c.end.Sub(l.From) < threshold.CauseEstimate
-	if justElected || c.Evidence.Covers(l.Node, c.end) {
+	if c.holdsToEnd(l.Node, l.From) {
 		return !c.Evidence.Started(l.Node, l.From, c.end) && (!l.Ended || !l.Own || l.To >= c.Evidence.Last(l.Node))
 	}
 	// Without its log, a follower must have run ever since it found that leader, and not have campaigned.
@@ -101,7 +110,7 @@ func (c *cluster) noneLeads(last *election.Leadership) bool {
 	}
 	voters, known := c.voters()
 	for _, n := range voters {
-		wouldShow := c.Evidence.Covers(n, c.end) && (last != nil || gap != nil)
+		wouldShow := c.Evidence.Covers(n, c.end) && c.Evidence.Coverage(n).Level == coverage.AllLines && (last != nil || gap != nil)
 		mayLeadUnheard := last != nil && last.Node == n && !last.Ended && !slices.Contains(c.unreached, n)
 		if !slices.Contains(c.Down, n) && (!wouldShow || mayLeadUnheard) {
 			return false

@@ -17,7 +17,7 @@ func (r *Record) Coverage(n roster.NodeIndex) *coverage.Coverage {
 }
 
 // FullLog reports whether a node has logs, and they were not filtered.
-func (r *Record) FullLog(n roster.NodeIndex) bool { return r.Coverage(n).Level == coverage.AllLines }
+func (r *Record) FullLog(n roster.NodeIndex) bool { return r.Coverage(n).Level >= coverage.Excerpt }
 
 // Filtered reports whether a node's logs have only some of its lines, so that what they lack proves nothing.
 func (r *Record) Filtered(n roster.NodeIndex) bool { return r.Node(n).HasLines && !r.FullLog(n) }
@@ -25,7 +25,7 @@ func (r *Record) Filtered(n roster.NodeIndex) bool { return r.Node(n).HasLines &
 // Covers reports whether a node's log would have a line about something that it did at a moment.
 func (r *Record) Covers(n roster.NodeIndex, at corrected.Time) bool {
 	c := r.Coverage(n)
-	return at >= c.Lines.From && c.Has(coverage.AllLines, corrected.Span{From: at, To: at})
+	return at >= c.Lines.From && c.Has(coverage.Excerpt, corrected.Span{From: at, To: at})
 }
 
 // Uncovered returns those of some nodes that have no full log of a time, and from when on the first of them lacks one.

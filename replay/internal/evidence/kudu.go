@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
@@ -160,7 +161,7 @@ func (r *Record) WithoutServers(master roster.NodeIndex, elected corrected.Time)
 	const heartbeats = 5_000_000 // a server calls each master once a second
 	started, ok := r.Start(master, elected)
 	hasServers := len(r.Peers(master)) < len(r.Members(master)) || len(r.Stated(master, loadedTables)) > 0 // a new cluster has none
-	if !ok || !hasServers || !r.FullLog(master) {
+	if !ok || !hasServers || r.Coverage(master).Level != coverage.AllLines {
 		return claim.Span{}, false
 	}
 	during := claim.Unended(claim.At(elected), r.End(master))

@@ -146,7 +146,9 @@ func (r *Record) selected(only *Filter, s scope) Series {
 	return index[s]
 }
 
-func isAboutPeer(f *timeline.Fact) bool { return f.Peer != roster.None && f.Peer != f.Node }
+func isAboutPeer(f *timeline.Fact) bool {
+	return f.Peer != roster.None && f.Peer != f.Node && !f.Misleading
+}
 
 // Own returns all facts of a node.
 func (r *Record) Own(n roster.NodeIndex) Series { return r.nodes[n].own }

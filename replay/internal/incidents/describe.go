@@ -80,7 +80,8 @@ func (c *cluster) missingLogs(n *Incident) claim.Claim {
 	}
 	during := corrected.Span{From: n.From, To: min(n.To, n.From+threshold.LateReport)}
 	lacking, from := c.Evidence.Uncovered(n.Suffered(), during)
-	if len(lacking) == 0 && n.Cause.Kind != claim.Stopped && n.Cause.Kind != claim.EndedAfterError {
+	haveLogs := !slices.ContainsFunc(lacking, func(m roster.NodeIndex) bool { return !c.Evidence.Node(m).HasLines })
+	if haveLogs && n.Cause.Kind != claim.Stopped && n.Cause.Kind != claim.EndedAfterError {
 		lacking, from = c.Evidence.Uncovered(c.Evidence.Peers(n.Cause.Nodes[0]), during)
 	}
 	if len(lacking) == 0 {
@@ -204,11 +205,23 @@ func otherExits(n *Incident) claim.Claims {
 	return nil
 }
 
+// nearestCause returns the reason that a leader stated for stepping down, nil if none did.
+func nearestCause(n *Incident) claim.Value {
+	for _, gap := range n.Gaps {
+		for _, why := range gap.Why {
+			if why.Kind == claim.Resigned {
+				return why
+			}
+		}
+	}
+	return nil
+}
+
 // causes says what went wrong, and which of the nodes led.
 func (c *cluster) causes(n *Incident) claim.Claims {
 	all := c.causeClaims(n)
 	if n.Cause.Kind == claim.Unrecognised {
-		all[0] = all[0].With("logsMissing", claim.Flag(n.Missing.Kind != claim.None))
+		all[0] = all[0].With("logsMissing", claim.Flag(n.Missing.Kind != claim.None)).With("nearest", nearestCause(n))
 		all[0].Lines = nil // they are those of its effects
 	}
 	if errorRank(n.Cause) >= 0 {

@@ -2,10 +2,12 @@ package ksck
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
 	"regexp"
+	"slices"
 )
 
 // jsonStart finds the object, which may stand behind the warnings that ksck writes to standard error.
@@ -15,18 +17,33 @@ func beginsJSON(sample []byte) bool {
 	return bytes.Contains(sample, []byte(`_summaries"`)) && jsonStart.Match(sample)
 }
 
+// healthWords are those of the text for the values of the JSON.
+var healthWords = map[string]string{
+	"HEALTHY": "healthy", "RECOVERING": "recovering", "UNDER_REPLICATED": "under-replicated",
+	"UNAVAILABLE": "unavailable", "CONSENSUS_MISMATCH": "conflicted",
+}
+
 // readJSON reads the formats json_compact and json_pretty. Their partition keys may be invalid UTF-8, which is ignored.
 func (r *Report) readJSON(from io.Reader) error {
+	type server struct {
+		Address string `json:"address"`
+		Health  string `json:"health"`
+	}
 	var output struct {
 		Tablets []struct {
 			ID       string `json:"id"`
 			Table    string `json:"table_name"`
+			Health   string `json:"health"`
 			Replicas []struct {
-				Server string `json:"ts_uuid"`
-				Voter  bool   `json:"is_voter"`
+				Address string `json:"ts_address"`
+				State   string `json:"state"`
+				Server  string `json:"ts_uuid"`
+				Voter   bool   `json:"is_voter"`
 			} `json:"replicas"`
 		} `json:"tablet_summaries"`
-		Tables []struct {
+		Masters []server `json:"master_summaries"`
+		Servers []server `json:"tserver_summaries"`
+		Tables  []struct {
 			Name    string `json:"name"`
 			Tablets int32  `json:"total_tablets"`
 		} `json:"table_summaries"`
@@ -35,13 +52,21 @@ func (r *Report) readJSON(from io.Reader) error {
 		return fmt.Errorf("this JSON of ksck is damaged, and is set aside: %w", err)
 	}
 	for _, listed := range output.Tablets {
-		tablet := Tablet{ID: listed.ID, Table: name(listed.Table)}
+		tablet := Tablet{ID: listed.ID, Table: name(listed.Table), Health: healthWords[listed.Health]}
 		for _, replica := range listed.Replicas {
 			if replica.Voter {
 				tablet.Voters = append(tablet.Voters, replica.Server)
 			}
+			if replica.Voter && replica.State != "" && replica.State != "RUNNING" {
+				tablet.Failing = append(tablet.Failing, name(cmp.Or(replica.Address, replica.Server)))
+			}
 		}
 		r.Tablets = append(r.Tablets, tablet)
+	}
+	for _, s := range slices.Concat(output.Masters, output.Servers) {
+		if s.Health == "UNAVAILABLE" {
+			r.Unavailable = append(r.Unavailable, name(s.Address))
+		}
 	}
 	for _, table := range output.Tables {
 		r.Sizes[name(table.Name)] = max(0, int(table.Tablets))

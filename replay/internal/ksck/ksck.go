@@ -18,13 +18,15 @@ import (
 type Report struct {
 	Tablets []Tablet       // the concise text lists only those that are not healthy
 	Sizes   map[string]int // how many tablets each table has
+	// Unavailable are the addresses of the masters and tablet servers that did not answer.
+	Unavailable []string
 }
 
 // Tablet is where ksck found one.
 type Tablet struct {
 	ID, Table string
 	Voters    []string // the UUIDs of their servers
-	// Health is ksck's word for it, and Failing are the hosts whose replicas do not run. Only the text has them.
+	// Health is ksck's word for it, and Failing are the hosts whose replicas do not run.
 	Health  string
 	Failing []string
 }
@@ -64,7 +66,7 @@ func Read(from io.Reader) (*Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(r.Tablets)+len(r.Sizes) == 0 {
+	if len(r.Tablets)+len(r.Sizes)+len(r.Unavailable) == 0 {
 		return nil, ErrNoTables
 	}
 	return r, nil
@@ -96,6 +98,8 @@ func (r *Report) readText(from io.Reader) error {
 			cells[i] = strings.TrimSpace(cells[i])
 		}
 		switch column := slices.Index(cells, "Total Tablets"); {
+		case sizeColumn < 0 && len(cells) > 2 && cells[2] == "UNAVAILABLE":
+			r.Unavailable = append(r.Unavailable, name(cells[1]))
 		case column > 0:
 			sizeColumn = column
 		case len(cells) == 1 && !strings.HasPrefix(cells[0], "-") && cells[0] != "":

@@ -68,7 +68,7 @@ func FuzzRead(f *testing.F) {
 		if err != nil {
 			return
 		}
-		require.NotZero(t, len(r.Tablets)+len(r.Sizes))
+		require.NotZero(t, len(r.Tablets)+len(r.Sizes)+len(r.Unavailable))
 		for table, size := range r.Sizes {
 			require.LessOrEqual(t, len(table), 200)
 			require.GreaterOrEqual(t, size, 0)

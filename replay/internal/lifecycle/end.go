@@ -52,6 +52,7 @@ func AddLosses(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, g
 func SettleEnds(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence, killed map[timeline.Stamp]corrected.Time, still []timeline.Spans) []timeline.Fact {
 	moveCrashes(facts, killed)
 	facts = append(extendByEvidence(ro, clocks, facts, heard, still), addEnds(ro)...)
+	facts = append(facts, endsUnwitnessed(ro, facts, heard)...)
 	discountPausedWitnesses(ro, clocks, facts, still)
 	return facts
 }

@@ -110,6 +110,8 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 		l.unannounced(f)
 		if r.bootedWithoutBanner(f) {
 			l.booted(f.Node)
+		} else if l.backWithoutStart(f) {
+			l.headless(f.Node, f.Raw, r.last)
 		} else if r.diesAgain(f) {
 			l.headless(f.Node, resumed(p, r.died.At, f.Raw), r.last)
 		}

@@ -10,6 +10,7 @@ import (
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 )
 
@@ -85,4 +86,19 @@ func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []ti
 		f.At = min(f.At, last+1)
 		f.Raw = int64(f.At)
 	}
+}
+
+// endsUnwitnessed finds leaders without a log that were found dead long after anybody last followed them, as by a
+// member that was down itself in between. They are known to have led only until then.
+func endsUnwitnessed(ro *roster.Roster, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) (inferred []timeline.Fact) {
+	for _, l := range election.Leaderships(facts) {
+		p, told := &ro.Nodes[l.Node], heard[timeline.LeaderClaim{Node: l.Node, Group: l.Group, Term: l.Term}]
+		if p.HasLines || p.End == nil || told == nil || l.To != p.End.At || !p.Profile.FollowersLogLeader {
+			continue
+		}
+		if last := max(l.From, told.Until(nil)); p.End.At.Sub(last) > threshold.ClusterRestart {
+			inferred = append(inferred, told.EndFact(last))
+		}
+	}
+	return inferred
 }

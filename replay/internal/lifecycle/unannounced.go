@@ -2,6 +2,8 @@ package lifecycle
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
@@ -84,11 +86,17 @@ func (o *priorProcess) heard(f *timeline.Fact) {
 	case timeline.ShowsPeerRan(f):
 		o.first = cmp.Or(o.first, f.At)
 		o.missed, o.failed = 0, false
-	case timeline.MissesPeer(f) && (o.first > 0 || f.Kind == text.PeerDown || ofTablet(f)): // that is said only of one that was known
+	case timeline.MissesPeer(f) && (o.first > 0 || wasKnown(f)):
 		if o.failed = o.failed || f.Kind != text.Stands; o.missed == 0 {
 			o.missed = f.At
 		}
 	}
+}
+
+// wasKnown reports whether a line misses a peer in a way that is only said of one that had run.
+func wasKnown(f *timeline.Fact) bool {
+	streamBroke := f.Statement.Stream && strings.HasPrefix(f.Statement.Text, "failed to read ")
+	return f.Kind == text.PeerDown || streamBroke || ofTablet(f)
 }
 
 // ofTablet reports whether a fact is about a tablet of Kudu. Only a server that has run is given a replica.
@@ -158,4 +166,18 @@ func (l *tracker) ranBefore(n roster.NodeIndex, fresh *priorProcess) {
 	p.Incarnations = append([]roster.Incarnation{{From: began, To: ended - 1, ReportedOnly: true}}, p.Incarnations...)
 	l.inferred = append(l.inferred, timeline.Fact{At: corrected.Time(ended), Raw: ended, Node: n, Peer: roster.None, InferredKind: trace.Crash, First: true, Detail: endedBy(false),
 		Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
+}
+
+// backWithoutStart reports whether a member takes part again after it said that it stops, in a log from which the lines
+// of its start may have been taken out.
+func (l *tracker) backWithoutStart(f *timeline.Fact) bool {
+	r, log := &l.runs[f.Node], l.Logs[f.Ref.Log]
+	takesPart := timeline.IsRaft(f.Kind) || f.Kind == text.PeerUp
+	if !r.stopped || r.boots > 0 || !takesPart || f.Raw-r.last < threshold.TooLate {
+		return false
+	}
+	between := func(mark int64) bool {
+		return r.last-threshold.LinesAfterStop <= log.Stamp(mark) && log.Stamp(mark) < f.Raw
+	}
+	return slices.ContainsFunc(log.Sink.Omissions, between) || log.Filtered || log.OneTopic
 }

@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"bytes"
 	"io"
-	"regexp"
 	"slices"
 	"sort"
 	"strings"
@@ -56,62 +55,4 @@ func (l *Log) isHeader(line []byte, s *text.Sink) bool {
 	s.Reset()
 	l.Dialect.Parse(text.Region{Bytes: line, Own: len(line), First: true, Last: true}, s)
 	return s.Headers > 0
-}
-
-var (
-	word       = regexp.MustCompile(`[a-z]{4,}`)
-	loggerName = regexp.MustCompile(`^[\w./-]+: `)
-)
-
-// CommonWord returns a word that each line of a short log has, as after grep. It is empty if there is none. A word of the
-// header does not count, so it must be in the message of most lines.
-func (l *Log) CommonWord() string {
-	if l.commonWord == nil { // each of the log's nodes asks, and there may be thousands
-		l.commonWord = new(l.findCommonWord())
-	}
-	return *l.commonWord
-}
-
-func (l *Log) findCommonWord() string {
-	const short, enough = 1 << 20, 16
-	if l.Dialect == nil || l.Entry.Size <= 0 || l.Entry.Size > short {
-		return ""
-	}
-	b := make([]byte, l.Entry.Size)
-	n, _ := l.Entry.ReadAt(b, 0) // what could be read is enough
-	var messages []string
-	tried, sink := 0, text.NewSink()
-	for line := range bytes.Lines(b[:n]) {
-		if tried++; len(messages) == enough || tried > 8*enough {
-			break
-		}
-		if line = bytes.TrimSpace(line); l.isHeader(line, sink) {
-			message, _ := Message(string(line))
-			messages = append(messages, strings.ToLower(loggerName.ReplaceAllString(message, "")))
-		}
-	}
-	if len(messages) == 0 {
-		return ""
-	}
-	common := word.FindAllString(messages[0], -1)
-	for line := range strings.Lines(string(b[:n])) {
-		if lower := strings.ToLower(strings.TrimSpace(line)); lower != "" {
-			common = slices.DeleteFunc(common, func(w string) bool { return !strings.Contains(lower, w) })
-		}
-		if len(common) == 0 {
-			return ""
-		}
-	}
-	for _, w := range common {
-		having := 0
-		for _, message := range messages {
-			if strings.Contains(message, w) {
-				having++
-			}
-		}
-		if 2*having > len(messages) {
-			return w
-		}
-	}
-	return ""
 }

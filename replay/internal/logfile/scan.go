@@ -46,8 +46,8 @@ type Log struct {
 	rolls  bool
 	begins int64
 	// SoleWriter is the node that alone names itself in it, empty if none does or several do.
-	SoleWriter string
-	commonWord *string // nil until it is asked for
+	SoleWriter         string
+	OneTopic, Filtered bool // see markFiltered
 	// BackSteps are where its node's clock was set back, in order; behind is by how much it had been when the log began.
 	BackSteps     []BackStep
 	behind        int64
@@ -313,6 +313,7 @@ func Parse(logs []*Log, o Options) {
 	r.skipOtherContainers()
 	r.complete()
 	r.stamps()
+	markFiltered(logs)
 }
 
 // profileOf returns the profile that a dialect has set, else the fallback's for the system that its ID names, with all timeouts.

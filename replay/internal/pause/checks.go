@@ -2,6 +2,7 @@ package pause
 
 import (
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/threshold"
@@ -60,6 +61,13 @@ func (s *silence) followed() corrected.Time {
 }
 
 var ignoring = evidence.Where(election.IgnoresVoteRequest)
+
+func (s *silence) mayBeFiltered(v verdict) sign {
+	if v.proof != bySilence || s.Coverage(s.node).Level > coverage.SomeLines {
+		return sign{}
+	}
+	return sign{doubt: CutOff}
+}
 
 // mayBeStartup is for logs that were cut or filtered, in which the lines of a start are missing and leave a silence.
 func (s *silence) mayBeStartup(v verdict) sign {

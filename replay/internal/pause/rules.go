@@ -21,7 +21,7 @@ type Rule struct {
 
 // Rules returns all rules. Of two that guess when a pause began, the later one counts, unless a line states it.
 func Rules() []Rule {
-	const some, warnings, all = coverage.SomeLines, coverage.Warnings, coverage.AllLines
+	const some, warnings, all = coverage.SomeLines, coverage.Warnings, coverage.Excerpt
 	return []Rule{
 		{Name: "stated", find: (*silence).statedPauses,
 			Doc: "It logs that it was paused."},
@@ -66,6 +66,8 @@ func Rules() []Rule {
 			Doc: "It ran if its raft log grew meanwhile."},
 		{Name: "followed", check: (*silence).wasFollowed,
 			Doc: "A leader ran while a follower kept ignoring vote requests."},
+		{Name: "filtered", check: (*silence).mayBeFiltered,
+			Doc: "In a filtered log, lines that were read late show a pause only if the node says that it was late."},
 		{Name: "startup", check: (*silence).mayBeStartup,
 			Doc: "A pause that only a failure detector states may be the time that its process took to start."},
 		{Name: "unread-call", check: (*silence).unreadCall,

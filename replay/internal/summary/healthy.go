@@ -98,7 +98,10 @@ func (c *cluster) allWell() []Line {
 
 	leader, missing := c.lastLeader(), c.missingLogs()
 	logged := c.Evidence.Logged(c.members[0])
-	onlyExcerpts := !slices.ContainsFunc(logged, func(n roster.NodeIndex) bool { return c.Evidence.Coverage(n).Level != coverage.SomeLines })
+	onlyExcerpts := !slices.ContainsFunc(logged, func(n roster.NodeIndex) bool {
+		level := c.Evidence.Coverage(n).Level
+		return level != coverage.SomeLines && level != coverage.Excerpt
+	})
 	switch {
 	case len(missing) > 0 && onlyExcerpts && leader != nil:
 		says = claim.New(claim.ExcerptOnly).Of(leader.Node)

@@ -32,6 +32,7 @@ type Fact struct {
 	InferredKind trace.Kind // what is inferred, for facts without a statement
 	First        bool       // goes before what the node states at the same time
 	Ends         bool       // what is known of the node's roles ends here
+	Misleading   bool       // it says that a call failed, and that tells nothing of its peer
 	Wiped        bool       // a crash: the node came back as another, without what was on its disk
 }
 
@@ -215,6 +216,7 @@ type Omitted struct{ Groups, Replicas int }
 func Gather(c *roster.Roster) (facts []Fact, left Omitted) {
 	facts, left.Groups = limitGroups(statedFacts(c))
 	facts, left.Replicas = limitReplicas(facts)
+	markMisleading(facts, c)
 	return facts, left
 }
 
@@ -333,7 +335,7 @@ func ShowsPeerRan(f *Fact) bool {
 func MissesPeer(f *Fact) bool {
 	switch f.Kind {
 	case text.Unreachable:
-		return !PeerAnswered(f)
+		return !PeerAnswered(f) && !f.Misleading
 	case text.Stands, text.PeerSilent, text.PeerDown:
 		return true
 	}

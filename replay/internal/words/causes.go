@@ -9,32 +9,34 @@ const (
 	away    = "[{closed}[{once}{!startFailed} and {nodes:was|were} down for {length}]][ {spans:times} within " +
 		"{extent}][{open}, " +
 		"and the logs show no restart]" + emptied
-	emptied = "[{wiped}, and came back with an empty disk and a new UUID]"
-	notBack = "[{closed}[ for {lasted}][{!lasted} for {length}]][{open}, and the logs do not show {nodes:it|them} back]"
-	fits    = " (the cause is unknown: {candidates} would fit)"
-	orPause = "[{mayBePause}; it may have been paused instead]"
-	often   = "[ {count:times} within {extent}]"
+	emptied      = "[{wiped}, and came back with an empty disk and a new UUID]"
+	notBack      = "[{closed}[ for {lasted}][{!lasted} for {length}]][{open}, and the logs do not show {nodes:it|them} back]"
+	fits         = " (the cause is unknown: {candidates} would fit)" // only for a list that is complete
+	unknownCause = " (the cause is unknown)"
+	orPause      = "[{mayBePause}; it may have been paused instead]"
+	often        = "[ {count:times} within {extent}]"
 )
 
 // causeSentences are the patterns of faults, and of what shows them.
 var causeSentences = map[claim.Kind]string{
-	claim.Unrecognised: "{logsMissing:these logs do not show the cause|no cause was recognised}",
-	claim.Crashed:      "{nodes} crashed or {nodes:was|were} killed" + away,
-	claim.ShutDown:     were + " shut down in order" + away,
+	claim.Unrecognised: "[{nearest}, and {logsMissing:these logs do not show why|no cause of that was recognised}]" +
+		"[{!nearest}{logsMissing:these logs do not show the cause|no cause was recognised}]",
+	claim.Crashed:  "{nodes} crashed or {nodes:was|were} killed" + away,
+	claim.ShutDown: were + " shut down in order" + away,
 	claim.HandedOverAndStopped: "{nodes} was probably stopped on purpose: it closed its connections right after a " +
 		"handover[{closed}, and answered again {length} later]",
 	claim.WasDown:         "{node} was down",
 	claim.Stopped:         "{nodes} stopped running" + away + fits,
-	claim.EndedAfterError: "{nodes} stopped running after an error" + away + fits + ": {error}",
+	claim.EndedAfterError: "{nodes} stopped running after an error" + away + " (no line says that this ended it): {error}",
 	claim.Exited:          "{nodes} exited with an error" + lastWords,
 	claim.FailedToStart:   "{nodes} failed to start[{once}{open}, as {why}]" + lastWords,
 	claim.LostContact: "others lost their connections to {nodes}" + notBack + "[{wiped}, and it came back with a new UUID]" +
-		"[{single}; it has no line {lastLine:after}]" + fits,
+		"[{single}; it has no line {lastLine:after}] (the cause is unknown: {nodes:it|they} may have crashed or been shut down)",
 	claim.NeverAnswered: "{nodes}[{single} was added[{learner} as a learner] {added} and] " +
 		"{open:never answered|did not answer}[{closed} for {length}]: " +
 		"no line shows that {nodes:it|they} {open:ever ran|ran before}",
 	claim.Paused: were + " paused" + lasting,
-	claim.Silent: were + " silent" + lasting + fits,
+	claim.Silent: were + " silent" + lasting + " (the cause is unknown: {nodes:it|they} may have been paused)",
 	claim.Collected: "{node} {paused:was paused for|logged a garbage collection of} {longest}[{paused} by a " +
 		"garbage collection]",
 	claim.CollectedOften: "{node} {paused:was paused by garbage collection: it logged|logged} {count} " +
@@ -55,8 +57,8 @@ var causeSentences = map[claim.Kind]string{
 	claim.OneLink:             "the link between {nodes}",
 	claim.Links:               "the links {links}",
 	claim.Link:                "{node}–{peer}",
-	claim.MessagesLost:        "messages to or from {nodes} were lost" + lasting + fits,
-	claim.MessagesLostBetween: "messages between {nodes} were lost" + lasting + fits,
+	claim.MessagesLost:        "messages to or from {nodes} were lost" + lasting + unknownCause,
+	claim.MessagesLostBetween: "messages between {nodes} were lost" + lasting + unknownCause,
 	claim.UnreadCall:          "{node} asked {peer} for its vote, and {peer} did not get the request" + lostUntil,
 	claim.MissedLeader:        "{peer} stopped hearing from {node}, which was still leader" + lostUntil,
 	claim.MissedQuorum:        "{peer} stepped down, as {node} did not answer" + lostUntil,
@@ -116,7 +118,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.LogWriteFailed: "{node} could not write its raft log" + often + ": {error}",
 
 	claim.RefusedWithError:  "the calls of {node} reached {peers}, which refused them[ for {lasted}]: {error}",
-	claim.RefusedByPeers:    "{node} could not reach {peers}: its connections[ to {addresses}] were refused",
+	claim.RefusedByPeers:    "{node} could not reach {peers}, which refused its connections[ to {addresses}]",
 	claim.CalledByOtherUUID: "peers call {node} by a UUID that is not its own, as after a server is wiped or replaced: {error}",
 	claim.AddedBeforeItRan: "{node} was added as a voter[{closed} {length} before it first answered]" +
 		"[{open} and did not answer], so {leader} had no majority",

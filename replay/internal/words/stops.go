@@ -36,7 +36,7 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowPaused: "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
 	claim.NowCrashed: "{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
 		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral,
-	claim.NowSilent:   "{nodes} {nodes:does|do} not answer from here on, as a later line shows" + fits,
+	claim.NowSilent:   "{nodes} {nodes:does|do} not answer from here on, as a later line shows" + unknownCause,
 	claim.NowShutDown: "{nodes} {nodes:has|have} shut down in order" + firstOfSeveral,
 	claim.NowStopping: "{nodes} {nodes:is|are} told to stop",
 	claim.NowSealed:   "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",

@@ -62,7 +62,8 @@ var summarySentences = map[claim.Kind]string{
 	claim.FatalLine: "the logs have a fatal error: {text}",
 	claim.KsckFound: "according to ksck, {count:tablet} of {tables} {count:is|are} {health}" +
 		"[, with replicas not running on {hosts}]",
-	claim.NoFinding: "No finding[. {read}]",
+	claim.KsckUnanswered: "according to ksck, {hosts} {count:does|do} not answer",
+	claim.NoFinding:      "No finding[. {read}]",
 	claim.LinesRead: "{records} of {lines:line} {records:is a log record|are log records}, and {understood} of " +
 		"those {understood:tells|tell} something new of elections, processes, peers or slowness",
 	claim.MoreLines: "And {count:more line}: give the logs of one cluster to see them",

@@ -32,7 +32,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.StoppedByTool:       "`kudu master add` stopped the new master {node}[{open}, and the logs show no restart]",
 	claim.StoppedAfterRemoval: "{node} stopped after its removal",
 	claim.CameBackEmpty:       "{node} came back with a new UUID, so its disk was empty",
-	claim.StoppedAnswering:    "{nodes} stopped answering" + notBack + emptied + fits,
+	claim.StoppedAnswering:    "{nodes} stopped answering" + notBack + emptied + unknownCause,
 	claim.InMaintenanceMode:   "{node} was put into maintenance mode[{closed} for {length}]",
 	claim.Quiesced:            "{node} was told to give up the tablets that it led (quiescing)",
 	claim.ServerAdded:         "{node} joined as a new tablet server",

@@ -1,0 +1,207 @@
+package replay_test
+
+import (
+	"bytes"
+	"fmt"
+	"math/rand/v2"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/assert"
+
+	"tabletop/engine/sweeptest"
+	"tabletop/replay"
+	"tabletop/replay/report"
+)
+
+// These tests handle the recordings of every system as people do.
+
+// gistOfCluster is what must not depend on how logs are handed in. Names may, as some come from the files.
+func gistOfCluster(r report.Report) (all []string) {
+	for _, n := range r.Nodes {
+		all = append(all, "node "+n.Kind+" "+n.ID)
+	}
+	for _, f := range nodeFaults(r) {
+		all = append(all, fmt.Sprint(f.kind, " of ", f.node))
+	}
+	for _, end := range r.AtEnd {
+		if end.Leader != nil {
+			all = append(all, "leader "+*end.Leader)
+		}
+		for _, node := range end.Down {
+			all = append(all, "down "+node)
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
+// split returns the servers' logs, and the other files.
+func split(files []captured, whole report.Report) (logs, others []captured) {
+	for _, c := range files {
+		if slices.ContainsFunc(whole.Files, func(f report.File) bool { return f.Path == c.name && f.System != "" }) {
+			logs = append(logs, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	return logs, others
+}
+
+func concatenated(logs []captured, piece func(captured) string) []captured {
+	var all strings.Builder
+	for _, c := range logs {
+		all.WriteString(strings.TrimSuffix(piece(c), "\n") + "\n")
+	}
+	return oneFile(all.String())
+}
+
+func rewritten(logs []captured, change func([]byte) []byte) (all []captured) {
+	for _, c := range logs {
+		all = append(all, captured{c.name, change(c.data)})
+	}
+	return all
+}
+
+// folded breaks lines as a terminal does, or at blanks as a mail program does.
+func folded(log []byte, width int, atBlanks bool) (out []byte) {
+	for line := range bytes.Lines(log) {
+		for len(line) > width+1 {
+			end, next := width, width
+			if atBlanks {
+				if end = bytes.LastIndexByte(line[:width+1], ' '); end <= 0 {
+					end = bytes.IndexByte(line[1:], ' ') + 1
+				}
+				if next = end + 1; end == 0 {
+					break
+				}
+			}
+			out, line = append(append(out, line[:end]...), '\n'), line[next:]
+		}
+		out = append(out, line...)
+	}
+	return out
+}
+
+const manifest = "apiVersion: v1\nkind: Event\nmessage: 'fatal error: the probe failed'\n"
+
+// handled returns ways to hand in all lines of some logs.
+func handled(logs []captured, random *rand.Rand) map[string][]captured {
+	logs = slices.Clone(logs)
+	random.Shuffle(len(logs), func(i, k int) { logs[i], logs[k] = logs[k], logs[i] })
+	slices.SortStableFunc(logs, func(a, b captured) int { // a shell lists the files of one server in order
+		if path.Dir(a.name) == "." {
+			return 0
+		}
+		return strings.Compare(a.name, b.name)
+	})
+	headed := func(c captured) string { return fmt.Sprintf("==> %s <==\n%s", c.name, c.data) }
+	behindHost := func(c captured) string {
+		host, _, _ := strings.Cut(strings.TrimSuffix(c.name, ".log"), "/")
+		return string(prefixed(c.data, host+": "))
+	}
+	foreign := func(name string) []captured { return []captured{{name, []byte(ofKubernetes)}} }
+	width := 100 + random.IntN(100)
+	return map[string][]captured{
+		"cat":               concatenated(logs, func(c captured) string { return string(c.data) }),
+		"tail":              concatenated(logs, headed),
+		"behind host names": concatenated(logs, behindHost),
+		"in a bundle":       concatenated(slices.Concat(foreign("Last Start"), logs, foreign("kube-apiserver [1a]")), headed),
+		"among other files": slices.Concat(logs, foreign("kubelet.log"), []captured{{"events.yaml", []byte(manifest)}}),
+		"wrapped":           rewritten(logs, func(b []byte) []byte { return folded(b, width, false) }),
+		"wrapped at blanks": rewritten(logs, func(b []byte) []byte { return folded(b, width, true) }),
+	}
+}
+
+// namedByPath reports whether only its folder tells who wrote some log of Kudu.
+func namedByPath(r report.Report) bool {
+	const uuid = 32
+	return len(r.Tables) > 0 && slices.ContainsFunc(r.Nodes, func(n report.Node) bool { return len(n.ID) < uuid })
+}
+
+func TestAllLinesGiveTheSameAccountHoweverTheyAreHandedIn(t *testing.T) {
+	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
+		logs, others := split(files, whole)
+		for seed := range sweeptest.Size[uint64](1, 3) {
+			for how, changed := range handled(logs, rand.New(rand.NewPCG(seed, 92))) {
+				m, _ := replay.Read(sources(append(changed, others...)), options())
+				if len(changed) == 1 && namedByPath(whole) { // which is lost in one file
+					assert.Empty(t, contradictions(t, m.Report, whole), "%s, seed %d", how, seed)
+					continue
+				}
+				assert.Equal(t, gistOfCluster(whole), gistOfCluster(m.Report), "%s, seed %d", how, seed)
+			}
+		}
+	})
+}
+
+// cutOut returns a log without the lines of a time, and with a mark in their place.
+func cutOut(c captured, from, to time.Time, mark string) captured {
+	before := linesBetween(c, from.Truncate(24*time.Hour), from).data
+	upTo := linesBetween(c, from.Truncate(24*time.Hour), to).data
+	if len(upTo) == len(before) {
+		return c
+	}
+	return captured{c.name, slices.Concat(before, []byte(mark), c.data[len(upTo):])}
+}
+
+func grepped(log []byte, pattern string) []byte {
+	fits := regexp.MustCompile(pattern)
+	return bytes.Join(slices.DeleteFunc(slices.Collect(bytes.Lines(log)), func(line []byte) bool { return !fits.Match(line) }), nil)
+}
+
+// thinned returns ways to hand in some lines of some logs.
+func thinned(t *testing.T, logs []captured, whole report.Report, random *rand.Rand) map[string][]captured {
+	faults := nodeFaults(whole)
+	around := *whole.Files[slices.IndexFunc(whole.Files, func(f report.File) bool { return f.First != nil })].First
+	if len(faults) > 0 {
+		around = faults[random.IntN(len(faults))].From
+	}
+	at, err := time.Parse(time.RFC3339Nano, around)
+	assert.NoError(t, err)
+	from := at.Add(time.Duration(random.IntN(20_000)-10_000) * time.Millisecond)
+	to := from.Add(time.Duration(1000+random.IntN(15_000)) * time.Millisecond)
+	server, _, _ := strings.Cut(logs[random.IntN(len(logs))].name, "/")
+	when := from.Format(" from 15:04:05.000") + to.Format(" to 15:04:05.000")
+
+	all := map[string][]captured{}
+	for _, c := range logs {
+		cut := cutOut(c, from, to, "[...]\n")
+		all["marked"+when] = append(all["marked"+when], cut)
+		if !strings.HasPrefix(c.name, server) {
+			cut = c
+		}
+		all["marked in "+server+when] = append(all["marked in "+server+when], cut)
+	}
+	patterns := []string{"raft", "(?i)leader", "(?i)elect|term", "(?i)error|warn|^[WE][0-9]", "(?i)fail|leader|down"}
+	pattern := patterns[random.IntN(len(patterns))]
+	all["grep "+pattern] = rewritten(logs, func(b []byte) []byte { return grepped(b, pattern) })
+	return all
+}
+
+// contradictions returns what a report on some lines says against that on all of them.
+func contradictions(t *testing.T, part, whole report.Report) []string {
+	part.Tables = nil // a cut may hide that a tablet recovered, which the report says
+	all := stronger(t, part, whole)
+	if len(whole.Incidents) > 0 && len(whole.AtEnd) == 1 && strings.Contains(part.Summary[0], "No incident") {
+		all = append(all, part.Summary[0])
+	}
+	return all
+}
+
+func TestSomeLinesSayNothingThatAllLinesContradict(t *testing.T) {
+	eachRecording(t, func(t *testing.T, files []captured, whole report.Report) {
+		logs, others := split(files, whole)
+		for seed := range sweeptest.Size[uint64](1, 4) {
+			for how, changed := range thinned(t, logs, whole, rand.New(rand.NewPCG(seed, uint64(whole.Events)))) {
+				if m, err := replay.Read(sources(append(changed, others...)), options()); err == nil {
+					assert.Empty(t, contradictions(t, m.Report, whole), "%s, seed %d", how, seed)
+				}
+			}
+		}
+	})
+}
