@@ -31,7 +31,18 @@ var ErrNothing = errors.New("no node found in any file: expected logs of Kudu, e
 
 // Read makes a trace of files. It fails with ErrNothing when no file yields a node; the Import then holds the report.
 func Read(files []source.File, o Options) (*Import, error) {
-	return read(files, o, analyze.All(), runAnalyzers)
+	return read(files, o, allRules(), runAnalyzers)
+}
+
+// rules are the tables by which an import infers.
+type rules struct {
+	pauses    []pause.Rule
+	causes    []cause.Rule
+	analyzers []*analyze.Analyzer
+}
+
+func allRules() rules {
+	return rules{pauses: pause.Rules(), causes: cause.Rules(), analyzers: analyze.All()}
 }
 
 // runAnalyzers is a variable so that tests can let an analyzer's panic fail them.
@@ -39,7 +50,7 @@ var runAnalyzers analysis = analyze.RunRecovering
 
 type analysis func(analyze.Input, []*analyze.Analyzer) analyze.Result
 
-func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run analysis) (*Import, error) {
+func read(files []source.File, o Options, by rules, run analysis) (*Import, error) {
 	// 1. Log files: what each is, and what its lines state.
 	logs, skipped := logfile.Open(files, o.reading())
 	if l := loneTrace(logs); l != nil {
@@ -70,7 +81,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 
 	// 7. Evidence, and the pauses that it shows, which in turn move some of those ends.
 	known := evidence.Gather(nodes, clocks, facts, leaders.Calls)
-	pauses := pause.Find(known, pause.Rules())
+	pauses := pause.Find(known, by.pauses)
 	facts = lifecycle.SettleEnds(nodes, clocks, facts, leaders.Evidence, pauses.Killed, pauses.Still)
 
 	// 8. Causes, and the trace. The order of the facts is final from here on, so campaigns can refer to their places.
@@ -82,7 +93,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 	if !o.StageNames {
 		names = nodes.ReplaceLetters()
 	}
-	causes := cause.Find(known, pauses, cause.Rules())
+	causes := cause.Find(known, pauses, by.causes)
 	t, refs := tracegen.Build(lettered, known, campaigns, calls, causes.Absences, left)
 	named := t
 	if names != nil {
@@ -96,7 +107,7 @@ func read(files []source.File, o Options, analyzers []*analyze.Analyzer, run ana
 	in.Checker = verify.New(known, in.Leadership.Leaders)
 	made := &inference{
 		Input:     in,
-		Result:    run(in, analyzers),
+		Result:    run(in, by.analyzers),
 		campaigns: campaigns,
 		origin:    corrected.Time(t.Header.Origin.At),
 		skipped:   skipped,

@@ -89,7 +89,13 @@ func isDiagnostic(line []byte) bool {
 
 // Parse reads the lines that the region owns.
 func (Dialect) Parse(r text.Region, s *text.Sink) {
+	title := s.Profile.Title
 	s.Profile = Profile()
+	// YugabyteDB began as a fork, and still has many of Kudu's messages. Its errors name their source.
+	const yugabyte, sample = "YugabyteDB", 64 << 10
+	if title == yugabyte || r.First && bytes.Contains(r.Bytes[:min(len(r.Bytes), sample)], []byte(" (yb/")) {
+		s.Profile.Title = yugabyte
+	}
 	p, ok := s.Cache.(*parser)
 	if !ok {
 		p = &parser{headers: headers{sites: sites{reader: reader}}}

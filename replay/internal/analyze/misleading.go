@@ -68,6 +68,8 @@ func (j *pass) falsePauses(n roster.NodeIndex) {
 	}
 }
 
+var boots = evidence.OfKind(text.Boot)
+
 // statedPause judges a pause that a process states, which may have asked its failure detector before, and which may be a pause.
 func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, asked bool, p *pause.Pause) {
 	n, length, told := f.Node, f.Statement.Length, j.Corrected(f.Node, f.Raw)
@@ -75,6 +77,7 @@ func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, asked bool, p
 	longest := j.LongestSilence(n, max(began, start), told)
 	hidden := length - j.Timers(n).Overstatement() - longest // of the pause, what no silence accounts for
 	clockSet := j.MayHideSilence(n, began, told)
+	boot := j.Stated(n, boots).Within(began-threshold.CauseEstimate, began).Last()
 	heldUp := pause.GossipHeldUp(j.Record, n, began, told)
 
 	kind, from := check.FalsePause, max(j.Facts[0].At, began)
@@ -98,6 +101,9 @@ func (j *pass) statedPause(f *timeline.Fact, l roster.Incarnation, asked bool, p
 	case start > began:
 		says.Kind = claim.PauseCountsFromStart
 	case l.Started && began.Sub(start) < threshold.CauseEstimate: // its detector was loaded then
+		says = says.As(claim.NeverSilent).With("fromStart", claim.Flag(true))
+	case boot != nil: // the log lacks the line that says that it starts
+		says = says.With("sinceStart", claim.Exactly(told.Sub(boot.At)))
 		says = says.As(claim.NeverSilent).With("fromStart", claim.Flag(true))
 	case asked && clockSet: // the failure detector goes by a clock that nobody sets
 		kind = check.DoubtfulPause

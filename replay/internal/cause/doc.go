@@ -15,9 +15,6 @@
 //
 // # Kudu
 //
-// A silent server was paused, and not cut off, if it lost a tablet to another server and did not campaign for any that
-// this server led.
-//
 // Work is told as planned only if a line shows the plan: maintenance mode, quiescing, a new server, a replica that is
 // marked to be moved, or a master that is added or removed. A forced configuration is told with its risk of lost
 // writes.

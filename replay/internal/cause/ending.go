@@ -44,7 +44,7 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	// Kudu takes a directory that it cannot read for a first start, and then fails on one that is as it should be.
 	before := f.Own(n).Within(s.Last-threshold.TooLate, s.Last).Find(isDiskError)
 	if before != nil && f.Node(n).OfKudu() && strings.Contains(l.Died.Words, "new FS layout") {
-		says = says.By(before.Ref).With("before", claim.Quote(format.ClipError(before.Statement.Text)))
+		says = says.By(before.Ref).With("error", claim.Quote(format.ClipError(before.Statement.Text)))
 	}
 	fault := Fault{Claim: says, Cause: report.CauseError, Reason: l.Died.Words, recurs: again}
 	if l.Died.At > l.To { // the journal tells of it, not the process

@@ -138,7 +138,7 @@ func (f *finder) endOfProcess(n roster.NodeIndex, s evidence.Stop) (_ Fault, gon
 	fault, gone := f.howItEnded(n, s), s.Last
 	from := claim.Moment{At: f.RanUntil(n, &s), Bound: claim.Lower} // it may have run on in silence
 	said := f.Stated(n, stopping).Within(f.Corrected(n, s.Process.From), s.Last).Split(func(before, next *timeline.Fact) bool {
-		return next.At.Sub(before.At) > threshold.ShutdownTime/2
+		return next.At.Sub(before.At) > threshold.ShutdownTime
 	})
 	switch {
 	case fault.Cause == report.CauseShutdown && len(said) > 0:

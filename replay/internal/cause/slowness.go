@@ -228,10 +228,9 @@ func (f *finder) onlyLateHeartbeats(n roster.NodeIndex) {
 	const often, linesEach = 3, 2 // etcd's text form adds "server is likely overloaded" to each
 	lines := f.Stated(n, lateBeats)
 	_, beats := split(lines)
-	told := func(k Fault) bool {
-		return k.Shares(claim.Nodes{n}) && (k.Role != Noted || len(k.samples) >= len(lines))
-	}
-	if len(beats) < often || 2*linesEach*len(lines) <= f.Records(n) || slices.ContainsFunc(f.Faults, told) {
+	_, long := split(f.Stated(n, waiting)) // the rule for slow disks tells those
+	told := func(k Fault) bool { return k.Shares(claim.Nodes{n}) && k.Role != Noted }
+	if len(beats) < often || len(long) >= often || 2*linesEach*len(lines) <= f.Records(n) || slices.ContainsFunc(f.Faults, told) {
 		return
 	}
 	says := claim.New(claim.LateHeartbeats).Of(n).During(beats[0].At, beats.Last().At).By(beats.Telling()...).

@@ -105,7 +105,7 @@ func (f *finder) repeatedErrors() {
 	const often, lasting = 3, 8_000_000
 	known := map[int]bool{}
 	for _, k := range f.Faults {
-		known[k.Cluster] = known[k.Cluster] || k.Role != Noted || len(k.Findings) > 0
+		known[k.Cluster] = known[k.Cluster] || k.Role != Noted || len(k.Findings) > 0 || len(k.samples) >= often
 	}
 	for _, g := range f.Warnings.Groups {
 		if g.Node == roster.None || g.Count < often || g.Template == text.OtherWarnings || known[f.Node(g.Node).Cluster] ||

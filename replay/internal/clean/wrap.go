@@ -105,6 +105,9 @@ func (w wrapping) goesOn(line, next []byte) bool {
 // join appends the next piece of a line, of which last is the piece before.
 func (w wrapping) join(whole, last, next []byte) []byte {
 	brokenInWord := w.inWords && len(last) >= w.width
+	if !w.inWords { // a paste may be indented
+		next = bytes.TrimLeft(next, " ")
+	}
 	if !brokenInWord && !bytes.HasSuffix(last, []byte{' '}) {
 		whole = append(whole, ' ')
 	}

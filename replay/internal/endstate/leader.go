@@ -52,7 +52,10 @@ func (c *cluster) actingMaster() roster.NodeIndex {
 	if f == nil || c.isMissing(f.Node) || !c.holdsToEnd(f.Node, f.At) || c.Evidence.Started(f.Node, f.At, c.end) {
 		return roster.None
 	}
-	stoppedLeading := func(later *timeline.Fact) bool { return later.Node == f.Node && later.Kind == text.StepsDown }
+	stoppedLeading := func(later *timeline.Fact) bool {
+		follows := later.Kind == text.RoleIs && later.Statement.Role != trace.Leader
+		return later.Node == f.Node && (later.Kind == text.StepsDown || later.Kind == text.HearsTerm || follows)
+	}
 	if c.group != nil && c.group.Raft.After(f.At).Find(stoppedLeading) != nil {
 		return roster.None
 	}
@@ -87,6 +90,10 @@ func (c *cluster) openGap() *leadership.Gap {
 // leadsOn reports whether nothing shows the end of a leadership, although some log would.
 func (c *cluster) leadsOn(l *election.Leadership) bool {
 	if c.isMissing(l.Node) || slices.Contains(c.perhapsBack, l.Node) || c.openGap() != nil || l.SteppedDown {
+		return false
+	}
+	laterTerm := func(f *timeline.Fact) bool { return l.Term > 0 && timeline.OwnTerm(f) > l.Term }
+	if !c.Evidence.Covers(l.Node, c.end) && c.group.Raft.From(l.From).Find(laterTerm) != nil {
 		return false
 	}
 	if c.holdsToEnd(l.Node, l.From) {

@@ -10,9 +10,7 @@
 //   - Was a message lost? A vote request left no line at the voter. A follower gave up a leader that went on leading. A
 //     connection broke, a call failed, a peer was marked as down.
 //
-// "No incident", "nobody won", "remained leader" and "led throughout" need logs that cover their time. The log of each
-// node concerned must reach to within a minute of that time, or to within its own longest silence. A log does not count
-// if all of its lines share a word, because it was probably filtered.
+// Package coverage says where a missing line is evidence too.
 //
 // # Misleading lines
 //

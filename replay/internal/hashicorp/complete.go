@@ -27,6 +27,7 @@ func complete(logs []*text.Sink) {
 	}
 	for _, log := range logs {
 		log.Statements = withoutOtherRegions(log.Statements)
+		unifyOwnAddresses(log)
 		all.read(log)
 	}
 	all.servers.learnHosts(logs)

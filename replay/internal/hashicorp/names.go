@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/text"
 )
 
@@ -106,4 +107,24 @@ func (d directory) rename(st *says) bool {
 		}
 	}
 	return true
+}
+
+// unifyOwnAddresses is for a server whose gossip advertises the loopback address, and whose raft does not. The first member that a
+// starting server hears of is itself.
+func unifyOwnAddresses(log *text.Sink) {
+	joined := slices.IndexFunc(log.Statements, func(st says) bool { return st.Kind == text.PeerUp && st.Group == ofAnyAgent })
+	follows := slices.IndexFunc(log.Statements, func(st says) bool { return st.Kind == text.RoleIs })
+	if len(log.Sources) > 1 || joined < 0 || follows < 0 {
+		return
+	}
+	self, raft := log.Statements[joined], log.Statements[follows]
+	atStart := max(self.At, raft.At)-log.Parts[0].First < threshold.CauseEstimate
+	if !atStart || !strings.Contains(raft.Node, ":") {
+		return
+	}
+	for i := range log.Statements {
+		if st := &log.Statements[i]; st.Kind == text.Called && strings.HasPrefix(self.Peer, st.Text) && strings.HasPrefix(st.PeerAddress, "127.") {
+			st.PeerAddress = raft.Node
+		}
+	}
 }

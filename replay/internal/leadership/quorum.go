@@ -299,7 +299,7 @@ func (g *Group) explain(gap *Gap, s stretch) {
 		}
 	}
 	gap.Voters, gap.Routine = l.voters, s.open && g.Planned(l.voters, l.at) // a cluster that was started again had an outage all the same
-	if len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
+	if len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
 		gap.Kind = claim.KnewNoLeader
 		if s.paused { // the paused leader still knew itself as leader
 			gap.Kind = claim.NoLeaderSeen
@@ -363,6 +363,16 @@ func (g *Group) mayLeadOn(l *lack, noticed claim.Nodes) bool {
 		return false
 	}
 	return !g.r.Node(f.Peer).HasLines || g.r.Last(f.Peer) < l.at && g.r.Node(f.Peer).End == nil
+}
+
+// resignedAlone reports whether a leader lost a majority of which no line lists the members, and no other node has a log
+// of that time. It cannot know whether the others found a leader.
+func (g *Group) resignedAlone(l *lack) bool {
+	if len(l.voters) > 0 || len(l.resigned) == 0 {
+		return false
+	}
+	witness := func(n roster.NodeIndex) bool { return n != l.resigned[0] && (g.logsAt(n, l.at) || g.r.Down(n, l.at)) }
+	return !slices.ContainsFunc(g.r.Peers(l.resigned[0]), witness)
 }
 
 // logsAt reports whether a node has lines before and after a moment, and nothing shows that some are missing there.

@@ -290,6 +290,11 @@ func (l *tracker) starts(f *timeline.Fact) {
 	if woke := p.LastSilenceEnd(f.Raw); woke > last && f.Raw-woke < threshold.WakeWindow/2 { // it may write a line before that one; a restart took 73 ms
 		f.At, f.Raw = f.At.Add(-(f.Raw - woke)), woke
 	}
+	// What a process writes after it has stopped and long been silent is the beginning of the next one.
+	if woke := p.LastSilenceEnd(f.Raw); r.stopped && f.Raw-woke < threshold.StartBanner && p.SilenceUntil(woke) > threshold.StartBanner {
+		f.At, f.Raw = f.At.Add(woke-f.Raw), woke
+		last = min(last, woke-p.SilenceUntil(woke))
+	}
 	l.begun[at] = true
 	if banner := len(p.Incarnations) == 1 && !p.Incarnations[0].Started && f.Raw-p.First < threshold.StartBanner && !r.voted; r.seen && (!banner || l.wroteBefore(f)) {
 		l.restarts(f.Node, f.Raw, last)

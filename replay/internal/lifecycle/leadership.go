@@ -93,7 +93,7 @@ func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []ti
 func endsUnwitnessed(ro *roster.Roster, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) (inferred []timeline.Fact) {
 	for _, l := range election.Leaderships(facts) {
 		p, told := &ro.Nodes[l.Node], heard[timeline.LeaderClaim{Node: l.Node, Group: l.Group, Term: l.Term}]
-		if p.HasLines || p.End == nil || told == nil || l.To != p.End.At || !p.Profile.FollowersLogLeader {
+		if p.HasLines || p.End == nil || told == nil || l.To < p.End.At-1 || !ro.Nodes[told.First.Node].Profile.FollowersLogLeader {
 			continue
 		}
 		if last := max(l.From, told.Until(nil)); p.End.At.Sub(last) > threshold.ClusterRestart {

@@ -179,5 +179,5 @@ func (l *tracker) backWithoutStart(f *timeline.Fact) bool {
 	between := func(mark int64) bool {
 		return r.last-threshold.LinesAfterStop <= log.Stamp(mark) && log.Stamp(mark) < f.Raw
 	}
-	return slices.ContainsFunc(log.Sink.Omissions, between) || log.Filtered || log.OneTopic
+	return log.Filtered || slices.ContainsFunc(log.Sink.Omissions, between)
 }

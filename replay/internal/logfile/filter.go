@@ -83,9 +83,12 @@ func (l *Log) hasCommonWord(log []byte) bool {
 
 // searchedWords are what people search the logs of a cluster for.
 var searchedWords = []string{
-	"raft", "consensus", "leader", "elect", "term", "vote", "candidate", "heartbeat", "quorum", "gossip",
+	"raft", "consensus", "term", "leader", "elect", "vote", "candidate", "heartbeat", "quorum", "gossip",
 	"down", "error", "warn", "fatal", "fail", "timeout", "timed out", "slow", "too long", "pause", "refused", "lost",
 }
+
+// inEveryRaftLine has the bits of the first three, which a few lines that follow each other may well share.
+const inEveryRaftLine = 0b111
 
 // wordSets tells lines apart by the searched words that they have, with a bit for each.
 type wordSets struct {
@@ -127,16 +130,17 @@ func (s *wordSets) add(log []byte) {
 func (s *wordSets) fewPickAll() bool {
 	fewest := [...]int{1: 30, 2: 30, 3: 60} // lines, by the number of words
 	const varied = 6                        // kinds of lines: where all are alike, the word may be part of their format
-	if len(s.kinds) < varied || !s.callers {
-		return false
-	}
+	const few = 8
 	picksAll := func(words uint32) bool {
 		for has := range s.kinds {
 			if has&words == 0 {
 				return false
 			}
 		}
-		return s.lines >= fewest[bits.OnesCount32(words)]
+		if bits.OnesCount32(words) == 1 && words&inEveryRaftLine == 0 {
+			return s.lines >= few
+		}
+		return s.lines >= fewest[bits.OnesCount32(words)] && len(s.kinds) >= varied && s.callers
 	}
 	for a := range searchedWords {
 		for b := range a + 1 {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"tabletop/engine/trace"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
@@ -64,13 +63,6 @@ func (s *silence) missedByPeers() sign {
 		found.start.guess = found.start.guess.Add(s.timers.Heartbeat)
 	}
 	return found
-}
-
-func (s *silence) missedAndOverdue() sign {
-	if s.missed() > s.hi.Add(-s.timers.LeaderFailure) || !s.overdue() {
-		return sign{}
-	}
-	return s.stoodStill(0)
 }
 
 func (s *silence) replacedWithoutComplaint() sign {
@@ -240,36 +232,6 @@ func (s *silence) missingLeaders() evidence.Series {
 		return nil
 	}
 	return s.InCluster(s.node, missingLeader)
-}
-
-// didNotCampaign finds that a silent tablet server lost one tablet to another server without hearing of it, and
-// all the while did not campaign for another tablet which that server led. One that is only cut off from it would have.
-func (s *silence) didNotCampaign() sign {
-	if s.Node(s.node).Kind != trace.TabletServer {
-		return sign{}
-	}
-	unheard := map[roster.NodeIndex]bool{}
-	for _, l := range s.Lost(s.node, s.hi, s.hi+replacedWithin) {
-		next := successor(s.Record, l, s.lo, s.hi)
-		if l.Own && l.From < s.hi && next != nil && s.hi.Sub(next.From) >= s.Patience(s.node) {
-			unheard[next.Node] = true
-		}
-	}
-	if len(unheard) == 0 {
-		return sign{}
-	}
-	seen := map[string]bool{}
-	for _, f := range slices.Backward(s.Own(s.node).Until(s.lo)) {
-		group := f.Statement.Group
-		if seen[group] || f.Kind != text.RoleIs && f.Kind != text.Stop {
-			continue
-		}
-		seen[group] = true
-		if l := s.leader(group, s.hi); f.Kind == text.RoleIs && f.Statement.Role == trace.Follower && l != nil && unheard[l.Node] {
-			return sign{proof: bySilence}
-		}
-	}
-	return sign{}
 }
 
 // acceptedLate finds that the node broke its silence by finding connections whose callers had given up. Its machine

@@ -321,6 +321,7 @@ func (c *resolver) peerOnHost(host string) string {
 // there is but one: whoever hands in logs together wants to see them together. Those are writers that no line names, and
 // that mention nobody or have warnings only.
 func (c *resolver) joinUnnamed() {
+	c.joinWritersOfOneLog()
 	size, shown := map[NodeIndex]int{}, map[NodeIndex]bool{}
 	for i := range ByNode(c.Nodes) {
 		size[c.root(i)]++
@@ -349,6 +350,23 @@ func (c *resolver) joinUnnamed() {
 		}
 		if len(clusters[system]) == 1 {
 			c.unite(i, clusters[system][0])
+		}
+	}
+}
+
+// joinWritersOfOneLog makes one cluster of the hosts whose lines somebody has merged, where no line says who they are.
+func (c *resolver) joinWritersOfOneLog() {
+	for _, l := range c.Logs {
+		first := None
+		for _, id := range l.IDs {
+			n, known := c.Index[id]
+			if !known || !c.unnamed[id] {
+				continue
+			}
+			if first == None {
+				first = n
+			}
+			c.unite(n, first)
 		}
 	}
 }

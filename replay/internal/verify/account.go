@@ -6,6 +6,7 @@ import (
 
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -87,13 +88,17 @@ func (k *Checker) ledWhileDown(c *claim.Claim) bool {
 	return known && last.Sub(gone) > threshold.TooLate
 }
 
-// covered requires full logs of the nodes about which a claim denies something.
+// covered requires that the logs have the lines on whose absence a claim rests.
 func (k *Checker) covered(c *claim.Claim) verdict {
 	if !k.known(c) || len(c.Spans) == 0 {
 		return notCompared
 	}
 	var concerned []roster.NodeIndex
 	switch {
+	case c.Kind == claim.Paused && c.Basis != claim.Stated:
+		return verdictOf(!slices.ContainsFunc(c.Nodes, func(n roster.NodeIndex) bool { return k.omitted(n, c.Spans) }))
+	case c.Kind == claim.Crashed && c.Basis == claim.Absent:
+		return verdictOf(!slices.ContainsFunc(c.Nodes, func(n roster.NodeIndex) bool { return !k.hasEnds(n, c.Spans) }))
 	case c.Kind == claim.NoIncident, c.Kind == claim.LedThroughout, c.Kind == claim.Healthy:
 		concerned = k.r.Members(c.Nodes[0])
 	case c.Kind == claim.RemainedLeader, c.Kind == claim.NothingCopied:
@@ -106,4 +111,21 @@ func (k *Checker) covered(c *claim.Claim) verdict {
 	}
 	lacking, _ := k.r.Uncovered(concerned, corrected.Span{From: c.From(), To: c.To()})
 	return verdictOf(len(lacking) == 0)
+}
+
+// omitted reports whether lines of a node were taken out in the middle of some times.
+func (k *Checker) omitted(n roster.NodeIndex, spans []claim.Span) bool {
+	return slices.ContainsFunc(spans, func(s claim.Span) bool {
+		middle := s.From.At.Add(s.To.At.Sub(s.From.At) / 2)
+		hole, found := k.r.Coverage(n).Hole(corrected.Span{From: middle, To: middle})
+		return found && hole.Sign != coverage.NoWriter
+	})
+}
+
+// hasEnds reports whether a node's logs would show it if it had said that it stops before each of some times.
+func (k *Checker) hasEnds(n roster.NodeIndex, spans []claim.Span) bool {
+	return !slices.ContainsFunc(spans, func(s claim.Span) bool {
+		stop := k.r.StopBefore(n, s.To.At-1)
+		return stop != nil && !k.r.Coverage(n).HasEnd(stop.Last)
+	})
 }

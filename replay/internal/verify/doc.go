@@ -13,5 +13,5 @@
 //   - order: A cause is not later than its effect.
 //   - running: A node wrote nothing while it is said to be down or paused.
 //   - leader: It agrees with the table of leaders, and nobody leads after its process has ended.
-//   - coverage: If it says that something did not happen, full logs cover that time.
+//   - coverage: If it rests on a missing line, as a pause, a crash and "no fault" do, the logs would have that line.
 package verify

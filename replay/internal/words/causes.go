@@ -150,7 +150,7 @@ const untilUnsealed = "[{closed} for {length}][{open}, and the logs show no unse
 const lastWords = "[ {spans:times}, the last time {lastTime}]" +
 	"[{closed}{!startFailed}[{single}{!downSince} and restarted {length} later][, and was down {downSince:from} " +
 	"{to:until}]]" +
-	"{nodes:|, the first with this}: {error}[; just before, it logged: {before}]"
+	"{nodes:|, the first with this}: {error}"
 
 const lostUntil = "[; vote requests between them were lost {lost:times}][{closed}; a message got through again " +
 	"{length} later]"
