@@ -2,6 +2,7 @@ package replay_test
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"path"
@@ -87,6 +88,46 @@ func folded(log []byte, width int, atBlanks bool) (out []byte) {
 	return out
 }
 
+// foldedKeepingBlanks breaks a line after its last blank, or in a word that is too long.
+func foldedKeepingBlanks(log []byte, width int) (out []byte) {
+	for line := range bytes.Lines(log) {
+		for len(line) > width+1 {
+			end := cmp.Or(bytes.LastIndexByte(line[:width], ' ')+1, width)
+			out, line = append(append(out, line[:end]...), '\n'), line[end:]
+		}
+		out = append(out, line...)
+	}
+	return out
+}
+
+// inChunks joins logs as pdsh does, some records of each host at a time.
+func inChunks(logs []captured, behindHost func(captured) string) []captured {
+	const chunk = 20
+	var hosts [][]string
+	for _, c := range logs {
+		lines := slices.Collect(strings.Lines(behindHost(c)))
+		host, _, _ := strings.Cut(behindHost(c), ":")
+		if i := slices.IndexFunc(hosts, func(h []string) bool { return len(h) > 0 && strings.HasPrefix(h[0], host+":") }); i >= 0 {
+			hosts[i] = append(hosts[i], lines...)
+		} else {
+			hosts = append(hosts, lines)
+		}
+	}
+	var all strings.Builder
+	for len(hosts) > 0 {
+		end := min(chunk, len(hosts[0]))
+		for end < len(hosts[0]) && !clockOfLine.MatchString(hosts[0][end]) {
+			end++
+		}
+		all.WriteString(strings.Join(hosts[0][:end], ""))
+		if rest := hosts[0][end:]; len(rest) > 0 {
+			hosts = append(hosts, rest)
+		}
+		hosts = hosts[1:]
+	}
+	return oneFile(all.String())
+}
+
 const manifest = "apiVersion: v1\nkind: Event\nmessage: 'fatal error: the probe failed'\n"
 
 // handled returns ways to hand in all lines of some logs.
@@ -107,13 +148,16 @@ func handled(logs []captured, random *rand.Rand) map[string][]captured {
 	foreign := func(name string) []captured { return []captured{{name, []byte(ofKubernetes)}} }
 	width := 100 + random.IntN(100)
 	return map[string][]captured{
-		"cat":               concatenated(logs, func(c captured) string { return string(c.data) }),
-		"tail":              concatenated(logs, headed),
-		"behind host names": concatenated(logs, behindHost),
-		"in a bundle":       concatenated(slices.Concat(foreign("Last Start"), logs, foreign("kube-apiserver [1a]")), headed),
-		"among other files": slices.Concat(logs, foreign("kubelet.log"), []captured{{"events.yaml", []byte(manifest)}}),
-		"wrapped":           rewritten(logs, func(b []byte) []byte { return folded(b, width, false) }),
-		"wrapped at blanks": rewritten(logs, func(b []byte) []byte { return folded(b, width, true) }),
+		"cat":                concatenated(logs, func(c captured) string { return string(c.data) }),
+		"tail":               concatenated(logs, headed),
+		"behind host names":  concatenated(logs, behindHost),
+		"in a bundle":        concatenated(slices.Concat(foreign("Last Start"), logs, foreign("kube-apiserver [1a]")), headed),
+		"among other files":  slices.Concat(logs, foreign("kubelet.log"), []captured{{"events.yaml", []byte(manifest)}}),
+		"interleaved":        inChunks(logs, behindHost),
+		"wrapped by fold -s": rewritten(logs, func(b []byte) []byte { return foldedKeepingBlanks(b, width) }),
+		"wrapped and quoted": rewritten(logs, func(b []byte) []byte { return prefixed(folded(b, width, false), "> ") }),
+		"wrapped":            rewritten(logs, func(b []byte) []byte { return folded(b, width, false) }),
+		"wrapped at blanks":  rewritten(logs, func(b []byte) []byte { return folded(b, width, true) }),
 	}
 }
 
@@ -143,7 +187,8 @@ func TestAllLinesGiveTheSameAccountHoweverTheyAreHandedIn(t *testing.T) {
 func cutOut(c captured, from, to time.Time, mark string) captured {
 	before := linesBetween(c, from.Truncate(24*time.Hour), from).data
 	upTo := linesBetween(c, from.Truncate(24*time.Hour), to).data
-	if len(upTo) == len(before) {
+	nothingLeft := len(headers(before)) == 0 && len(upTo) == len(c.data) // such a file would be nobody's
+	if len(upTo) == len(before) || nothingLeft {
 		return c
 	}
 	return captured{c.name, slices.Concat(before, []byte(mark), c.data[len(upTo):])}
@@ -168,25 +213,41 @@ func thinned(t *testing.T, logs []captured, whole report.Report, random *rand.Ra
 	server, _, _ := strings.Cut(logs[random.IntN(len(logs))].name, "/")
 	when := from.Format(" from 15:04:05.000") + to.Format(" to 15:04:05.000")
 
+	marks := []string{"[...]\n", "--\n", "--- 8< ---\n", "# skipped some lines\n"}
+	mark := marks[random.IntN(len(marks))]
+
 	all := map[string][]captured{}
 	for _, c := range logs {
-		cut := cutOut(c, from, to, "[...]\n")
+		cut := cutOut(c, from, to, mark)
 		all["marked"+when] = append(all["marked"+when], cut)
 		if !strings.HasPrefix(c.name, server) {
 			cut = c
 		}
 		all["marked in "+server+when] = append(all["marked in "+server+when], cut)
 	}
-	patterns := []string{"raft", "(?i)leader", "(?i)elect|term", "(?i)error|warn|^[WE][0-9]", "(?i)fail|leader|down"}
+	patterns := []string{"raft", "(?i)leader", "(?i)elect|term", "(?i)error|warn|^[WE][0-9]", "(?i)fail|leader|down", "(?i)peer", "(?i)leader|elect"}
 	pattern := patterns[random.IntN(len(patterns))]
-	all["grep "+pattern] = rewritten(logs, func(b []byte) []byte { return grepped(b, pattern) })
+	picked := rewritten(logs, func(b []byte) []byte { return grepped(b, pattern) })
+	const fewest = 16 // lines: any words may pick fewer by chance, so those are not taken for filtered
+	if bytes.Count(concatenated(picked, func(c captured) string { return string(c.data) })[0].data, []byte{'\n'}) >= fewest {
+		all["grep "+pattern] = picked
+	}
 	return all
 }
 
 // contradictions returns what a report on some lines says against that on all of them.
 func contradictions(t *testing.T, part, whole report.Report) []string {
-	part.Tables = nil // a cut may hide that a tablet recovered, which the report says
 	all := stronger(t, part, whole)
+	for _, end := range part.AtEnd {
+		sameEnd := len(whole.AtEnd) == 1 && lastLine(part)[:len("2006-01-02T15:04:05")] == lastLine(whole)[:len("2006-01-02T15:04:05")]
+		leaderless := end.Leaderless != nil && *end.Leaderless && whole.AtEnd[0].Leader != nil
+		runs := func(id string) bool {
+			return slices.ContainsFunc(whole.Nodes, func(n report.Node) bool { return n.ID == id }) && !slices.Contains(whole.AtEnd[0].Down, id)
+		}
+		if sameEnd && (leaderless || slices.ContainsFunc(end.Down, runs)) {
+			all = append(all, end.Text)
+		}
+	}
 	if len(whole.Incidents) > 0 && len(whole.AtEnd) == 1 && strings.Contains(part.Summary[0], "No incident") {
 		all = append(all, part.Summary[0])
 	}

@@ -103,7 +103,10 @@ func read(files []source.File, o Options, by rules, run analysis) (*Import, erro
 	// 9. Claims: who led when, and the findings, most of which are views of that and of the causes. Each is checked.
 	in := analyze.Input{Record: known, Pauses: pauses, Causes: causes, Generations: generations, Trace: named, Refs: refs,
 		Leadership: leadership.Build(known, pauses, campaigns, leaders.Evidence)}
-	in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At), facts)
+	in.Tables = tables.Unknown(t)
+	if len(known.CutTabletServers()) == 0 {
+		in.Tables = tables.Read(t, refs, corrected.Time(t.Header.Origin.At), facts)
+	}
 	in.Checker = verify.New(known, in.Leadership.Leaders)
 	made := &inference{
 		Input:     in,

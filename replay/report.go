@@ -120,6 +120,9 @@ func (m *inference) limits() (all []string) {
 		all = append(all, "skipped "+trace.Counted(copies, "file")+" under independent/: the whole Jepsen history has the operations of each key")
 	}
 	all = slices.Concat(all, m.Roster.WarningsOnlyLimits(), m.Roster.UnattributedLimits())
+	if cut := m.CutTabletServers(); len(cut) > 0 {
+		all = append(all, m.words.Text(claim.New(claim.TabletsNotTold).Of(cut...)))
+	}
 	for _, limit := range m.Limits {
 		all = append(all, m.words.Text(limit))
 	}

@@ -57,7 +57,9 @@ func TestAStartThatFailsUnderTheKuduToolIsRead(t *testing.T) {
 // The same silence without the mark is taken for a pause, which shows that the mark is what prevents it.
 func TestOnlyAMarkOfOmissionKeepsASilenceFromBeingAPause(t *testing.T) {
 	for mark, isMark := range map[string]bool{
-		"[...]": true, "...": true, "…": true, "<snip>": true, "[... 120 lines omitted ...]": true, "": false, "\t... 12 more": false,
+		"[...]": true, "...": true, "…": true, "<snip>": true, "[... 120 lines omitted ...]": true,
+		"--": true, "--- 8< ---": true, "-- cut --": true, "# skipped some lines": true,
+		"--log_dir=/srv/removed": false, "----------": false, "": false, "\t... 12 more": false,
 	} {
 		logs := logsOf(t, "testdata/public/gap-as-pause")
 		for i := range logs {

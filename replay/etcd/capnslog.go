@@ -44,7 +44,7 @@ func (p *parser) capnslog(line []byte) {
 	if l.start > 0 {
 		who = message.Writer(line[:l.start])
 	}
-	p.Sink.Info = true // that old a member has no level for its log but debug
+	p.Sink.Info = p.Sink.Info || !l.warns && !l.notice
 	p.header(l.stamp, who, message.Key(l.stamp.At, l.rest), l.start)
 	if l.warns || bytes.HasPrefix(l.message, []byte("rejected connection ")) { // etcd 3.3 has that at level info
 		p.Warn(l.fatal, l.message, nil)
@@ -69,6 +69,7 @@ type capnslogLine struct {
 	rest          []byte // behind the stamp
 	part, message []byte // of "raft: newRaft …"
 	fatal         bool   // its process ends by it
+	notice        bool   // its level is between info and warning
 	warns         bool   // its level is warning or above
 }
 
@@ -109,7 +110,8 @@ func stampedAt(line []byte, i int) (capnslogLine, bool) {
 	if !ok || s.Zoned {
 		return capnslogLine{}, false
 	}
-	l := capnslogLine{start: start, stamp: s, rest: line[start+size:], fatal: line[i-1] == 'C', warns: isWarning(line[i-1])}
+	l := capnslogLine{start: start, stamp: s, rest: line[start+size:], fatal: line[i-1] == 'C', warns: isWarning(line[i-1]),
+		notice: line[i-1] == 'N'}
 	c := cursor{line[i+3:]}
 	if l.part, ok = c.until(": "); ok {
 		l.message = c.b

@@ -8,7 +8,11 @@ const second = 1_000_000
 func (s *Sink) Within(at int64, writer, key uint64, offset int64, line int) (from, blur int64) {
 	s.Coarse = true
 	from = at
-	if last := s.Latest(); len(s.Parts) > 0 && from < last && last < from+second+jump { // else its clock was set back
+	last := s.Latest()
+	if own := s.Writers[writer+uint64(len(s.Stacks))]; own != nil && len(s.Sources) > 1 { // the line before may be another host's
+		last = own.end
+	}
+	if len(s.Parts) > 0 && from < last && last < from+second+jump { // else its clock was set back
 		from = last // of the next second if that line has overtaken this one
 	}
 	s.header(from, at, writer, key, offset, line)

@@ -46,6 +46,8 @@ type Sink struct {
 	OfMaster bool
 	// Omissions are the marks that say that lines were left out, each as the stamp of the header before it.
 	Omissions []int64
+	// OmitsHead says that such a mark stands before the first header.
+	OmitsHead bool
 	// Sources are the hosts, pods or files that prefixes name, by writer; empty for a prefix that names none.
 	Sources map[uint64]string
 	// Warnings are the lines of level warn and above, by template.
@@ -68,6 +70,7 @@ type Sink struct {
 	// oldest and newest are the first and the latest stamp as the lines have them, which may be corrected in Parts later.
 	oldest, newest int64
 	late           []uint64 // a bit for each of Keys: its stamp is not later than all before
+	lastWriter     uint64
 	recent         [32]writer
 	memory         *memory // of a brief sink
 	warnings       warnings
@@ -132,7 +135,7 @@ func (s *Sink) Header(at int64, writer, key uint64, offset int64, line int) {
 	// Nearly every line follows the one before it, and needs none of the rest.
 	part := &s.Parts[len(s.Parts)-1]
 	s.Headers++
-	s.newest, part.To = at, s.before+line
+	s.newest, part.To, s.lastWriter = at, s.before+line, writer
 	s.Keys = s.Keys[:n+1]
 	s.Keys[n] = stamped(key, at)
 	part.extend(at)
@@ -161,9 +164,10 @@ func (s *Sink) header(at, stamp int64, writer, key uint64, offset int64, line in
 	}
 	s.Keys = append(s.Keys, stamped(key, stamp))
 	offset, line = s.begins+offset, s.before+line
-	part := s.part(at, line)
+	part := s.part(at, line, writer)
 	part.To = line
 	part.Touch(at)
+	s.lastWriter = writer
 	s.activity(writer + uint64(len(s.Stacks))).Touch(at)
 	if offset >= s.nextMark {
 		s.Marks, s.nextMark = append(s.Marks, Mark{offset, line, at}), offset+MarkEvery
@@ -204,11 +208,12 @@ func (s *Sink) Overlaps(o *Sink) bool {
 }
 
 // part returns the part that a line of a time belongs to.
-func (s *Sink) part(at int64, line int) *Part {
+func (s *Sink) part(at int64, line int, writer uint64) *Part {
 	if n := len(s.Parts); n > 0 && at >= s.Parts[n-1].end-jump && !s.beginsAgain(at) {
 		return &s.Parts[n-1]
 	}
-	if len(s.Parts) > 0 && s.Stacked {
+	otherHost := writer != s.lastWriter && len(s.Sources) > 0 // its prefix tells it apart
+	if len(s.Parts) > 0 && s.Stacked && !otherHost {
 		s.Stacks = append(s.Stacks, line)
 	}
 	if len(s.Parts) < MaxParts {

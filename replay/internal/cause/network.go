@@ -5,6 +5,7 @@ import (
 
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -243,11 +244,9 @@ func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*failure) {
 
 // proven reports whether a failure is the network's: both of its ends ran. A log of warnings does not tell one failure from the next.
 func (c *cut) proven(b *failure) bool {
-	hole := func(n roster.NodeIndex) bool {
-		_, found := c.Coverage(n).Hole(corrected.Span{From: b.Begun, To: b.Until})
-		return found
-	}
-	return b.sure() && !c.silent(b.From) && !c.silent(b.To) && !c.Filtered(b.To) && !hole(b.From) && !hole(b.To)
+	// A start or a stop that is missing from any log may explain it.
+	omitted := c.AnyOmits(b.To, corrected.Span{From: b.Begun - threshold.ShutdownTime, To: b.Until})
+	return b.sure() && !c.silent(b.From) && !c.silent(b.To) && !c.Filtered(b.To) && !omitted && c.Coverage(b.From).Level != coverage.SomeLines
 }
 
 // coincidence reports whether a failure may have a cause of its own. A leader that had lost one follower long before steps down as soon as

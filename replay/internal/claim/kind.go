@@ -318,6 +318,7 @@ const (
 	CopiedUnexplained
 	TabletsUncovered
 	TabletsLeftOut
+	TabletsNotTold
 	LedWithoutServers
 
 	// How a cluster stands when its logs end, and what keeps it from recovering.

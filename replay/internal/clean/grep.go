@@ -111,8 +111,6 @@ func isDigit(c byte) bool { return c >= '0' && c <= '9' }
 func (f grepForm) appendBare(out, line []byte) []byte {
 	p, ok := f.cut(line)
 	switch {
-	case f != notGrepped && string(line) == groupSeparator:
-		return out
 	case !ok:
 		return append(out, line...)
 	case len(p.file) > 0:

@@ -12,9 +12,11 @@ import (
 
 // wrapping is how a terminal or a mail program has broken the long lines of a text. The zero value is none.
 type wrapping struct {
-	width   int
-	record  *regexp.Regexp // the beginning of one
-	inWords bool           // lines were broken at the width, and not at the blank before it
+	width       int
+	record      *regexp.Regexp // the beginning of one
+	quote       []byte         // with which a mail program begins each line
+	keepsBlanks bool           // a line that was broken at a blank ends with it
+	inWords     bool           // lines were broken at the width, and not at the blank before it
 }
 
 // The widths that are taken for wrapping. Servers write longer lines, so a text without any was narrowed.
@@ -35,12 +37,12 @@ var exception = regexp.MustCompile(`^(?:Caused by: |<[A-Z]|\t|\s\s+(?:at|@) |(?:
 // wrappingOf looks at the beginning of a text.
 func wrappingOf(head []byte) wrapping {
 	var lines [][]byte
-	w, bare, prefixed := wrapping{record: bareRecord}, 0, 0
+	w, bare, prefixed := wrapping{record: bareRecord, quote: quoteOf(head)}, 0, 0
 	for line := range bytes.Lines(head) {
 		if !bytes.HasSuffix(line, []byte{'\n'}) && len(lines) > 0 && len(line) < narrowest/2 { // it may be a header that was cut
 			break
 		}
-		line = bytes.TrimRight(line, "\r\n")
+		line = w.bare(line)
 		if bytes.Contains(bytes.TrimSpace(line), []byte{' '}) { // a long word may stand out
 			w.width = max(w.width, utf8.RuneCount(line))
 		}
@@ -60,12 +62,13 @@ func wrappingOf(head []byte) wrapping {
 		return wrapping{}
 	}
 
-	var broken, twice int
+	var broken, twice, blanks int
 	full := map[string]bool{} // by their ends, as the longest record may just be repeated
 	for i := 0; i+1 < len(lines); i++ {
 		if !w.goesOn(lines[i], lines[i+1]) {
 			continue
 		}
+		blanks += numeric.Bit(bytes.HasSuffix(lines[i], []byte{' '}) && len(lines[i]) < w.width)
 		if w.fills(lines[i]) {
 			full[string(lines[i][len(lines[i])-narrowest/2:])] = true
 		} else if 4*len(lines[i]) > 3*w.width {
@@ -74,13 +77,28 @@ func wrappingOf(head []byte) wrapping {
 		twice += numeric.Bit(i > 0 && w.record.Match(lines[i-1]) && w.goesOn(lines[i-1], lines[i]))
 	}
 	const many = 3
-	w.inWords = len(full) > max(1, 2*broken)
+	w.keepsBlanks = blanks >= many && 2*blanks > broken
+	w.inWords = len(full) > max(1, 2*broken) && !w.keepsBlanks
 	// A record may have a second line of its own, but not one that begins where its first would be too long.
-	atBlanks := twice > 0 || broken >= many || w.width <= mailWidth && broken+len(full) > 0
+	atBlanks := twice > 0 || broken >= many || w.keepsBlanks || w.width <= mailWidth && broken+len(full) > 0
 	if !w.inWords && !atBlanks {
 		return wrapping{}
 	}
 	return w
+}
+
+// quoteOf returns the mark of a quoted mail if nearly all lines have it.
+func quoteOf(head []byte) []byte {
+	const mark = "> "
+	if 10*bytes.Count(head, []byte("\n"+mark)) < 8*bytes.Count(head, []byte{'\n'}) {
+		return nil
+	}
+	return []byte(mark)
+}
+
+// bare returns a line without its end and its quote.
+func (w wrapping) bare(line []byte) []byte {
+	return bytes.TrimPrefix(bytes.TrimRight(line, "\r\n"), w.quote)
 }
 
 func (w wrapping) fills(line []byte) bool {
@@ -95,6 +113,9 @@ func (w wrapping) goesOn(line, next []byte) bool {
 	if w.inWords {
 		return len(line) >= w.width-1 // a blank at its end may have been dropped
 	}
+	if w.keepsBlanks {
+		return len(line) >= w.width || bytes.HasSuffix(line, []byte{' '})
+	}
 	if exception.Match(next) {
 		return false
 	}
@@ -104,8 +125,8 @@ func (w wrapping) goesOn(line, next []byte) bool {
 
 // join appends the next piece of a line, of which last is the piece before.
 func (w wrapping) join(whole, last, next []byte) []byte {
-	brokenInWord := w.inWords && len(last) >= w.width
-	if !w.inWords { // a paste may be indented
+	brokenInWord := (w.inWords || w.keepsBlanks) && len(last) >= w.width
+	if !w.inWords && !w.keepsBlanks { // a paste may be indented
 		next = bytes.TrimLeft(next, " ")
 	}
 	if !brokenInWord && !bytes.HasSuffix(last, []byte{' '}) {
@@ -148,7 +169,7 @@ func (u *unwrapper) advance() {
 
 func (u *unwrapper) nextRecord() {
 	const mostPieces = 1 << 10
-	bare := func(line []byte) []byte { return bytes.TrimRight(line, "\r\n") }
+	bare := u.bare
 	ends := func(line []byte) int { return bytes.Count(line, []byte{'\n'}) }
 
 	last := u.ahead

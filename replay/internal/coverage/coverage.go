@@ -11,6 +11,7 @@ import (
 	"sort"
 
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 )
 
@@ -88,8 +89,18 @@ func (c *Coverage) Hole(during corrected.Span) (Hole, bool) {
 // HasEnd reports whether the logs would have it if a process had said that it stops after a line. Lines without a
 // writer are no obstacle, as a stop among them is looked for.
 func (c *Coverage) HasEnd(lastLine corrected.Time) bool {
-	hole, found := c.Hole(corrected.Span{From: lastLine, To: lastLine + 1})
-	return c.Level >= Excerpt && (!found || hole.Sign == NoWriter)
+	return c.Level >= Excerpt && !c.Omits(corrected.Span{From: lastLine - threshold.ShutdownTime, To: lastLine + 1})
+}
+
+// Omits reports whether lines of a time are missing, other than those without a writer.
+func (c *Coverage) Omits(during corrected.Span) bool {
+	for hole, found := c.Hole(during); found; hole, found = c.Hole(during) {
+		if hole.Sign != NoWriter {
+			return true
+		}
+		during.From = hole.To
+	}
+	return false
 }
 
 // EndEarly notes that the logs tell nothing after their last line.

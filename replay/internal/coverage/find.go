@@ -55,10 +55,13 @@ func (f *finder) extent(n roster.NodeIndex) Coverage {
 	return Coverage{Level: f.level(n), Lines: lines, Reach: reach}
 }
 
+// manyMarks are left by grep with context, or by somebody who picked lines as it does.
+const manyMarks = 3
+
 func (f *finder) level(n roster.NodeIndex) Level {
 	filtered, oneTopic := len(f.Nodes[n].FirstInLog) > 0, len(f.Nodes[n].FirstInLog) > 0
 	for log := range f.Nodes[n].FirstInLog {
-		filtered, oneTopic = filtered && f.Logs[log].Filtered, oneTopic && f.Logs[log].OneTopic
+		filtered, oneTopic = filtered && (f.Logs[log].Filtered || len(f.Logs[log].Sink.Omissions) >= manyMarks), oneTopic && f.Logs[log].OneTopic
 	}
 	switch {
 	case f.WarningsOnly(n):
@@ -111,8 +114,11 @@ func (f *finder) silenceAround(n roster.NodeIndex, at corrected.Time) (text.Gap,
 // marks finds the places where somebody says that they have left lines out.
 func (f *finder) marks(n roster.NodeIndex) {
 	p := &f.Nodes[n]
-	for log := range p.FirstInLog {
+	for log, first := range p.FirstInLog {
 		l := f.Logs[log]
+		if l.Sink.OmitsHead && first > p.First {
+			f.add(n, first-2, first, Marked)
+		}
 		for _, after := range l.Sink.Omissions {
 			if at := l.Stamp(after); at >= p.First {
 				f.add(n, at, at+text.MinGap, Marked)

@@ -15,6 +15,7 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/internal/timeline"
 )
 
 // State is a cluster when its logs end.
@@ -127,6 +128,8 @@ func (c *cluster) findMissing() {
 		case c.Evidence.Removal(n, c.end) != nil && end == nil:
 		case end != nil && end.Drained:
 			c.unreached = append(c.unreached, n)
+		case end != nil && c.mayBeBackUnseen(n, end):
+			c.perhapsBack = append(c.perhapsBack, n)
 		case end != nil:
 			c.Down = append(c.Down, n)
 		case c.Evidence.Sealed(n, c.end):
@@ -138,6 +141,23 @@ func (c *cluster) findMissing() {
 			c.lostVote = append(c.lostVote, n)
 		}
 	}
+}
+
+// mayBeBackUnseen reports whether a node that ended may have started again in lines that are missing.
+func (c *cluster) mayBeBackUnseen(n roster.NodeIndex, end *roster.ProcessEnd) bool {
+	since := corrected.Span{From: end.At, To: c.end}
+	if c.Evidence.Coverage(n).Omits(since) {
+		return true
+	}
+	if c.Evidence.AnyOmits(n, since) {
+		return c.Evidence.About(n).From(c.end-threshold.CauseEstimate).Find(timeline.MissesPeer) == nil
+	}
+	return c.Evidence.Filtered(n) && c.end.Sub(end.At) > threshold.ShutdownTime && !c.missedLately(n)
+}
+
+// missedLately reports whether others still miss a node when the logs end, or would have logged its return.
+func (c *cluster) missedLately(n roster.NodeIndex) bool {
+	return c.heldDown(n) || c.Evidence.About(n).From(c.end-threshold.ShutdownTime).Find(timeline.MissesPeer) != nil
 }
 
 // listAfter returns the list in which a fault without an end leaves a node, nil for none.
@@ -157,7 +177,7 @@ func (c *cluster) listAfter(f *cause.Fault, n roster.NodeIndex) *claim.Nodes {
 	if heard || c.Evidence.Wrote(n, since) && f.Kind != claim.Paused {
 		return nil
 	}
-	lasts := f.Holds || !c.ofKudu() && c.end.Sub(f.To()) < threshold.ShutdownTime
+	lasts := f.Holds || !c.ofKudu() && c.end.Sub(f.To()) < threshold.ShutdownTime && c.missedLately(n)
 	var list *claim.Nodes
 	switch f.Kind {
 	case claim.LostContact, claim.ShutDown, claim.HandedOverAndStopped, claim.StoppedAsPrepared:
@@ -169,7 +189,7 @@ func (c *cluster) listAfter(f *cause.Fault, n roster.NodeIndex) *claim.Nodes {
 	default:
 		return nil
 	}
-	if !lasts {
+	if !lasts || c.Evidence.AnyOmits(n, corrected.Span{From: f.To(), To: c.end}) && !c.heldDown(n) {
 		return &c.perhapsBack
 	}
 	return list

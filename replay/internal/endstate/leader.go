@@ -66,7 +66,9 @@ func (c *cluster) actingMaster() roster.NodeIndex {
 // show a change, or they end just then.
 func (c *cluster) holdsToEnd(n roster.NodeIndex, stated corrected.Time) bool {
 	since := corrected.Span{From: max(stated, c.Evidence.Coverage(n).Lines.From), To: c.end}
-	return c.end.Sub(stated) < threshold.CauseEstimate || c.Evidence.Coverage(n).Has(coverage.Excerpt, since)
+	logs := c.Evidence.Coverage(n)
+	wouldShow := c.Evidence.FullLog(n) && c.end <= logs.Reach.To && !logs.Omits(since)
+	return wouldShow || c.end.Sub(stated) < threshold.CauseEstimate
 }
 
 func (c *cluster) lastLeader() *election.Leadership {
@@ -92,6 +94,10 @@ func (c *cluster) leadsOn(l *election.Leadership) bool {
 	if c.isMissing(l.Node) || slices.Contains(c.perhapsBack, l.Node) || c.openGap() != nil || l.SteppedDown {
 		return false
 	}
+	// A term that is worked out from the lines before it may be wrong after a hole.
+	if !c.Evidence.Node(l.Node).Profile.LogsTerms && c.Evidence.AnyOmits(l.Node, corrected.Span{From: l.From, To: c.end}) {
+		return false
+	}
 	laterTerm := func(f *timeline.Fact) bool { return l.Term > 0 && timeline.OwnTerm(f) > l.Term }
 	if !c.Evidence.Covers(l.Node, c.end) && c.group.Raft.From(l.From).Find(laterTerm) != nil {
 		return false
@@ -101,7 +107,7 @@ func (c *cluster) leadsOn(l *election.Leadership) bool {
 	}
 	// Without its log, a follower must have run ever since it found that leader, and not have campaigned.
 	for _, found := range slices.Backward(c.group.Follows.From(l.From - threshold.TooLate)) {
-		ranOn := c.Evidence.Covers(found.Node, c.end) && !c.isMissing(found.Node) && !c.Evidence.Started(found.Node, found.At, c.end)
+		ranOn := c.Evidence.Covers(found.Node, c.end) && c.holdsToEnd(found.Node, found.At) && !c.isMissing(found.Node) && !c.Evidence.Started(found.Node, found.At, c.end)
 		if found.Peer == l.Node && ranOn {
 			return len(c.Evidence.Stated(found.Node, evidence.Campaigning).After(found.At)) == 0
 		}
@@ -116,6 +122,14 @@ func (c *cluster) noneLeads(last *election.Leadership) bool {
 		return true
 	}
 	voters, known := c.voters()
+	since := corrected.Span{From: evidence.Dawn, To: c.end}
+	if last != nil {
+		since.From = last.From
+	}
+	running := slices.ContainsFunc(voters, func(n roster.NodeIndex) bool { return !slices.Contains(c.Down, n) })
+	if running && c.Evidence.AnyOmits(voters[0], since) { // an election may be among the missing lines
+		return false
+	}
 	for _, n := range voters {
 		wouldShow := c.Evidence.Covers(n, c.end) && c.Evidence.Coverage(n).Level == coverage.AllLines && (last != nil || gap != nil)
 		mayLeadUnheard := last != nil && last.Node == n && !last.Ended && !slices.Contains(c.unreached, n)

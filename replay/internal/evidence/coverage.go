@@ -1,6 +1,9 @@
 package evidence
 
 import (
+	"slices"
+
+	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/coverage"
@@ -38,6 +41,24 @@ func (r *Record) Uncovered(nodes []roster.NodeIndex, during corrected.Span) (lac
 		}
 	}
 	return lacking, from
+}
+
+// AnyOmits reports whether lines of a time are missing from the logs of a node or of one of its peers. What one node
+// did is often known only from the lines of another.
+func (r *Record) AnyOmits(n roster.NodeIndex, during corrected.Span) bool {
+	return slices.ContainsFunc(r.clusters[r.Node(n).Cluster].holed, func(m roster.NodeIndex) bool {
+		return r.Node(m).Kind == r.Node(n).Kind && r.Coverage(m).Omits(during)
+	})
+}
+
+// CutTabletServers returns those from whose logs lines are missing in the middle.
+func (r *Record) CutTabletServers() (all claim.Nodes) {
+	for n, p := range roster.ByNode(r.Roster.Nodes) {
+		if p.Kind == trace.TabletServer && r.Coverage(n).Omits(corrected.Span{From: Dawn, To: timeline.Forever}) {
+			all = append(all, n)
+		}
+	}
+	return all
 }
 
 // settleReach corrects how far a node's logs reach by what is known of its processes. If one that was running already

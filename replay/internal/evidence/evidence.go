@@ -52,6 +52,7 @@ type node struct {
 }
 
 type cluster struct {
+	holed              []roster.NodeIndex // those whose logs have holes
 	members, logged    []roster.NodeIndex
 	timeout, heartbeat int64 // where a member states them
 	end                corrected.Time
@@ -66,6 +67,9 @@ func Gather(ro *roster.Roster, clocks *align.Clocks, facts []timeline.Fact, read
 		asked := slices.SortedFunc(slices.Values(reads[n]), func(a, b election.VoteRead) int { return cmp.Compare(a.Sent, b.Sent) })
 		if r.nodes[n] = (node{reads: reads[n], asked: asked}); p.Kind == trace.Client {
 			continue
+		}
+		if len(r.coverage[n].Holes) > 0 {
+			c.holed = append(c.holed, n)
 		}
 		if c.members = append(c.members, n); p.HasLines {
 			c.logged, c.end = append(c.logged, n), max(cmp.Or(c.end, Dawn), r.Last(n))

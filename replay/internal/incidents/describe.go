@@ -131,7 +131,8 @@ func (c *cluster) headline(n *Incident, causes claim.Claims) claim.Claim {
 	if c.ofKudu(n) {
 		causes = withLaterTimes(causes)
 	}
-	if n.quorum == nil || len(n.Gaps) == 0 || slices.ContainsFunc(n.Faults, inWholeStop) {
+	// A minority cannot know whether the others went on without it.
+	if n.quorum == nil || n.quorum.Kind == claim.KnewNoLeader || len(n.Gaps) == 0 || slices.ContainsFunc(n.Faults, inWholeStop) {
 		return claim.New(claim.Dated).With("when", when).With("what", slices.Concat(causes, leader, c.suffering(n), last))
 	}
 	longest := slices.MaxFunc(n.Gaps, byLength).Span()

@@ -299,7 +299,7 @@ func (g *Group) explain(gap *Gap, s stretch) {
 		}
 	}
 	gap.Voters, gap.Routine = l.voters, s.open && g.Planned(l.voters, l.at) // a cluster that was started again had an outage all the same
-	if len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
+	if len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.omitted(s) || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
 		gap.Kind = claim.KnewNoLeader
 		if s.paused { // the paused leader still knew itself as leader
 			gap.Kind = claim.NoLeaderSeen
@@ -365,6 +365,15 @@ func (g *Group) mayLeadOn(l *lack, noticed claim.Nodes) bool {
 	return !g.r.Node(f.Peer).HasLines || g.r.Last(f.Peer) < l.at && g.r.Node(f.Peer).End == nil
 }
 
+// omitted reports whether lines are missing within a stretch, among which an election may have been.
+func (g *Group) omitted(s stretch) bool {
+	during := corrected.Span{From: s.from.At, To: s.to.At}
+	if s.open { // a leader that was elected shortly before may be unknown
+		during.From -= threshold.StormWindow
+	}
+	return len(s.nodes) > 0 && g.r.AnyOmits(s.nodes[0], during)
+}
+
 // resignedAlone reports whether a leader lost a majority of which no line lists the members, and no other node has a log
 // of that time. It cannot know whether the others found a leader.
 func (g *Group) resignedAlone(l *lack) bool {
@@ -378,7 +387,7 @@ func (g *Group) resignedAlone(l *lack) bool {
 // logsAt reports whether a node has lines before and after a moment, and nothing shows that some are missing there.
 func (g *Group) logsAt(n roster.NodeIndex, at corrected.Time) bool {
 	c := g.r.Coverage(n)
-	return c.Level != coverage.NoLines && c.Lines.From <= at && at <= c.Lines.To && !g.inHole(n, at)
+	return c.Level >= coverage.Warnings && c.Lines.From <= at && at <= c.Lines.To && !g.inHole(n, at)
 }
 
 func (g *Group) inHole(n roster.NodeIndex, at corrected.Time) bool {

@@ -41,6 +41,7 @@ type process struct {
 // processState is what was seen of a node's process so far.
 type processState struct {
 	seen, stopped bool
+	stoppedAt     int64 // the last line that says so
 	drained       bool  // by `nodetool drain`, behind which the process runs on
 	number        int   // of the process
 	started, last int64 // the line that says that it starts, and its last one
@@ -128,6 +129,7 @@ func findIncarnations(facts []timeline.Fact, c *roster.Roster, numbers []int) (i
 			r.drained = true
 		case f.Kind == text.Stop && f.Ref.Log == r.startLine.Log && f.Ref.Line < r.startLine.Line: // of the process before, by a clock that was then set back
 		case f.Kind == text.Stop && f.Statement.Group == "": // with a group only that replica ends
+			r.stoppedAt = f.Raw
 			r.stopped, r.boots, r.silence = true, 0, 0 // what booted before is what stops
 		case f.OfGossip(text.ReasonGossipStarted): // from which others will say that it has restarted
 			r.fresh = nil

@@ -168,16 +168,18 @@ func (l *tracker) ranBefore(n roster.NodeIndex, fresh *priorProcess) {
 		Ref: logfile.Ref{Log: -1, Line: 0}, Provenance: trace.Inferred})
 }
 
-// backWithoutStart reports whether a member takes part again after it said that it stops, in a log from which the lines
-// of its start may have been taken out.
+// backWithoutStart reports whether a node writes again after it said that it stops, in a log from which the lines of its
+// start may have been taken out.
 func (l *tracker) backWithoutStart(f *timeline.Fact) bool {
 	r, log := &l.runs[f.Node], l.Logs[f.Ref.Log]
-	takesPart := timeline.IsRaft(f.Kind) || f.Kind == text.PeerUp
-	if !r.stopped || r.boots > 0 || !takesPart || f.Raw-r.last < threshold.TooLate {
+	ofThatProcess := f.Kind == text.Stop || f.Kind == text.Dies || f.Kind == text.Start || f.Kind == text.Boot
+	if !r.stopped || r.drained || r.boots > 0 || ofThatProcess || f.Raw-r.last < threshold.TooLate {
 		return false
 	}
-	between := func(mark int64) bool {
-		return r.last-threshold.LinesAfterStop <= log.Stamp(mark) && log.Stamp(mark) < f.Raw
-	}
-	return log.Filtered || slices.ContainsFunc(log.Sink.Omissions, between)
+	marked := slices.ContainsFunc(log.Sink.Omissions, func(mark int64) bool {
+		return r.stoppedAt-threshold.TooLate <= log.Stamp(mark) && log.Stamp(mark) < f.Raw
+	})
+	takesPart := timeline.IsRaft(f.Kind) || f.Kind == text.PeerUp || f.Raw-r.stoppedAt > threshold.ShutdownTime
+	longAfter := f.Raw-r.stoppedAt > 2*threshold.ShutdownTime && l.Nodes[f.Node].Profile.PeerStreams // no stop takes so long
+	return marked || longAfter || takesPart && (log.Filtered || log.WarningsOnly())
 }

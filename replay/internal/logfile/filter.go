@@ -83,12 +83,15 @@ func (l *Log) hasCommonWord(log []byte) bool {
 
 // searchedWords are what people search the logs of a cluster for.
 var searchedWords = []string{
-	"raft", "consensus", "term", "leader", "elect", "vote", "candidate", "heartbeat", "quorum", "gossip",
+	"raft", "consensus", "term", "peer", "member", "leader", "elect", "vote", "candidate", "heartbeat", "quorum", "gossip",
 	"down", "error", "warn", "fatal", "fail", "timeout", "timed out", "slow", "too long", "pause", "refused", "lost",
 }
 
 // inEveryRaftLine has the bits of the first three, which a few lines that follow each other may well share.
 const inEveryRaftLine = 0b111
+
+// inMostLines has those of the next two. With another word they would pick much of any log.
+const inMostLines = 0b11000
 
 // wordSets tells lines apart by the searched words that they have, with a bit for each.
 type wordSets struct {
@@ -137,10 +140,14 @@ func (s *wordSets) fewPickAll() bool {
 				return false
 			}
 		}
-		if bits.OnesCount32(words) == 1 && words&inEveryRaftLine == 0 {
-			return s.lines >= few
+		count := bits.OnesCount32(words)
+		switch {
+		case words&inMostLines != 0 && count > 1:
+			return false
+		case words&inEveryRaftLine == 0:
+			return s.lines >= few+4*(count-1)
 		}
-		return s.lines >= fewest[bits.OnesCount32(words)] && len(s.kinds) >= varied && s.callers
+		return s.lines >= fewest[count] && len(s.kinds) >= varied && s.callers
 	}
 	for a := range searchedWords {
 		for b := range a + 1 {

@@ -63,7 +63,8 @@ func (s *silence) followed() corrected.Time {
 var ignoring = evidence.Where(election.IgnoresVoteRequest)
 
 func (s *silence) mayBeFiltered(v verdict) sign {
-	if v.proof != bySilence || s.Coverage(s.node).Level > coverage.SomeLines {
+	whole := s.Coverage(s.node).Level > coverage.SomeLines && !s.AnyOmits(s.node, corrected.Span{From: v.start.likeliest(), To: s.hi + threshold.WakeWindow})
+	if v.proof != bySilence || whole {
 		return sign{}
 	}
 	return sign{doubt: CutOff}

@@ -63,7 +63,7 @@ func Rules() []Rule {
 		{Name: "followed", check: (*silence).wasFollowed,
 			Doc: "A leader ran while a follower kept ignoring vote requests."},
 		{Name: "filtered", check: (*silence).mayBeFiltered,
-			Doc: "In a filtered log, lines that were read late show a pause only if the node says that it was late."},
+			Doc: "Where its log is filtered or a peer's lacks lines, only the node's own word shows a pause beyond doubt."},
 		{Name: "startup", check: (*silence).mayBeStartup,
 			Doc: "A pause that only a failure detector states may be the time that its process took to start."},
 		{Name: "unread-call", check: (*silence).unreadCall,

@@ -132,7 +132,7 @@ func (c *resolver) copied(logs []int, seen map[uint64]int, writers []unnamedWrit
 
 // nameWriters gives each unnamed writer an identity.
 func (c *resolver) nameWriters(bySource []unnamedWriter) {
-	byPath := c.unnamedLogs(bySource)
+	byPath := c.withoutOnlyMembersLeft(c.unnamedLogs(bySource))
 	c.shorten(byPath)
 	c.preferPrefixes(byPath, bySource)
 	for _, u := range append(bySource, byPath...) {
@@ -237,7 +237,7 @@ func (c *resolver) identityOf(u unnamedWriter) (id string, ok bool) {
 		id = address.FindString(u.place)
 	}
 	if id == "" {
-		id = cmp.Or(c.peerOnHost(u.place), c.serverOnHost(u.logs[0]), c.onlyMemberLeft(u))
+		id = cmp.Or(c.peerOnHost(u.place), c.serverOnHost(u.logs[0]))
 	}
 	for _, l := range c.Logs {
 		for _, m := range l.Members {
@@ -256,41 +256,6 @@ func (c *resolver) identityOf(u unnamedWriter) (id string, ok bool) {
 		}
 	}
 	return id, id != ""
-}
-
-// onlyMemberLeft returns the one member that a writer of etcd can be: a configuration lists all that it names as peers,
-// and just one more, which has no log.
-func (c *resolver) onlyMemberLeft(u unnamedWriter) string {
-	if u.writers != nil || !c.Logs[u.logs[0]].Profile().PeerStreams {
-		return ""
-	}
-	peers, members := map[string]bool{}, map[string]bool{}
-	for i, l := range c.Logs {
-		if !l.Sink.Overlaps(c.Logs[u.logs[0]].Sink) {
-			continue
-		}
-		for k := range l.Statements {
-			switch st := &l.Statements[k]; {
-			case slices.Contains(u.logs, i) && st.Peer != "":
-				peers[st.Peer] = true
-			case st.Reason == text.ReasonMemberRemoved:
-				members[st.Peer] = true
-			case st.Kind == text.Members && len(st.Yes) > 0:
-				for _, id := range st.Yes {
-					members[id] = true
-				}
-			}
-		}
-	}
-	hasLog := func(id string) bool {
-		return slices.ContainsFunc(c.Logs, func(l *logfile.Log) bool { return slices.Contains(l.IDs, id) })
-	}
-	left := slices.DeleteFunc(slices.Collect(maps.Keys(members)), func(id string) bool { return peers[id] || hasLog(id) })
-	stranger := slices.ContainsFunc(slices.Collect(maps.Keys(peers)), func(id string) bool { return !members[id] })
-	if len(peers) == 0 || stranger || len(left) != 1 {
-		return ""
-	}
-	return left[0]
 }
 
 // peerOnHost returns the one node without a log that others call by a host's name, with or without its domain.

@@ -80,6 +80,11 @@ func Read(t *trace.Trace, refs []logfile.Ref, origin corrected.Time, facts []tim
 	return r
 }
 
+// Unknown returns the result for logs that cannot tell of any tablet.
+func Unknown(t *trace.Trace) *Result {
+	return &Result{Tablets: new(query.TabletReader).Read(&trace.Trace{Header: t.Header}), t: t}
+}
+
 // findMoves finds the copies that began while a configuration marked a replica to be replaced.
 func (r *Result) findMoves(facts []timeline.Fact) {
 	marked := map[string][]corrected.Time{} // by tablet

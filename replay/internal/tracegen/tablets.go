@@ -22,7 +22,7 @@ type tablets struct {
 	byID    map[string]*tablet
 	tables  map[uint64]*table // by their ids
 	older   map[int][]*tablet // by cluster: those that were made before the logs begin
-	fullLog []bool            // by node: it has a log, and not only of warnings
+	fullLog []bool            // by node: it has a log that was not filtered
 	// serversLogged says that some tablet server has one, and healthTold that a line could tell of a tablet's health.
 	serversLogged, healthTold bool
 }
@@ -55,6 +55,10 @@ func gatherTablets(known *evidence.Record, absences []cause.Absence) *tablets {
 			all.serversLogged = all.serversLogged || known.FullLog(n)
 			all.healthTold = all.healthTold || known.FullLog(n) || missed || len(known.Wipes(n)) > 0
 		}
+	}
+	if len(known.CutTabletServers()) > 0 { // each change of a tablet is logged once, so a missing one falsifies all that follows
+		all.healthTold = false
+		return all
 	}
 	var requests creations
 	for i := range known.Facts {

@@ -6,7 +6,6 @@ import (
 
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
@@ -117,8 +116,7 @@ func (k *Checker) covered(c *claim.Claim) verdict {
 func (k *Checker) omitted(n roster.NodeIndex, spans []claim.Span) bool {
 	return slices.ContainsFunc(spans, func(s claim.Span) bool {
 		middle := s.From.At.Add(s.To.At.Sub(s.From.At) / 2)
-		hole, found := k.r.Coverage(n).Hole(corrected.Span{From: middle, To: middle})
-		return found && hole.Sign != coverage.NoWriter
+		return k.r.Coverage(n).Omits(corrected.Span{From: middle, To: middle})
 	})
 }
 

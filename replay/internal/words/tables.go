@@ -75,6 +75,7 @@ var tableSentences = map[claim.Kind]string{
 		"{why}",
 	claim.EndLogsEarly:      "the {nodes:log|logs} of {nodes} {nodes:ends|end} earlier",
 	claim.EndCutOff:         "{nodes} {nodes:is|are} still cut off",
+	claim.TabletsNotTold:    "lines are missing from the {nodes:log|logs} of {nodes}, so the health of tablets is unknown",
 	claim.EndTabletsUnknown: "the health of {count:tablet} is unknown",
 	claim.LacksMasters:      "{only:the only master is missing|too few masters are left for a majority}",
 	claim.LacksVote:         "{nodes} {nodes:has|have} no vote, as the other masters know only {nodes:its old UUID|their old UUIDs}",
