@@ -225,7 +225,10 @@ func thinned(t *testing.T, logs []captured, whole report.Report, random *rand.Ra
 		}
 		all["marked in "+server+when] = append(all["marked in "+server+when], cut)
 	}
-	patterns := []string{"raft", "(?i)leader", "(?i)elect|term", "(?i)error|warn|^[WE][0-9]", "(?i)fail|leader|down", "(?i)peer", "(?i)leader|elect"}
+	patterns := []string{
+		"raft", "(?i)leader", "(?i)elect|term",
+		"(?i)error|warn|^[WE][0-9]", "(?i)fail|leader|down", "(?i)peer", "(?i)leader|elect",
+	}
 	pattern := patterns[random.IntN(len(patterns))]
 	picked := rewritten(logs, func(b []byte) []byte { return grepped(b, pattern) })
 	const fewest = 16 // lines: any words may pick fewer by chance, so those are not taken for filtered

@@ -177,7 +177,8 @@ func stronger(t *testing.T, part, whole report.Report) (all []string) {
 		}
 		stoppedAtEnd := (f.Open || f.kind == report.CauseShutdown) && slices.Contains(whole.AtEnd[0].Down, f.node)
 		stated := f.kind == report.CauseError || f.kind == report.CauseSlowDisk // another log may show that it was an effect
-		if f.kind != report.CauseUnknown && latestID[f.node] != "" && !stated && !stoppedAtEnd && !slices.ContainsFunc(nodeFaults(whole), same) {
+		definite := f.kind != report.CauseUnknown && latestID[f.node] != ""
+		if definite && !stated && !stoppedAtEnd && !slices.ContainsFunc(nodeFaults(whole), same) {
 			all = append(all, fmt.Sprint(f))
 		}
 	}

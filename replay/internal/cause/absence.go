@@ -70,7 +70,10 @@ func (f *finder) silences() {
 			start, started := f.Start(n, c.begun)
 			starting := started && f.Own(n).Within(start, c.begun).Find(inRaft) == nil // it listens before it serves
 			silent := !c.ended && c.back != nil && !f.Wrote(n, during) && f.covered(n, during)
-			if silent && !starting && f.showAbsence(n, c) && !slices.ContainsFunc(f.Faults, explains) && !slices.ContainsFunc(f.out.faults, explains) {
+			if !silent || starting || !f.showAbsence(n, c) {
+				continue
+			}
+			if !slices.ContainsFunc(f.Faults, explains) && !slices.ContainsFunc(f.out.faults, explains) {
 				f.addAbsence(n, c, absent)
 			}
 		}

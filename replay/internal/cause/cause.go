@@ -141,7 +141,8 @@ func spansOf(byNode [][]corrected.Span) []timeline.Spans {
 // Had returns the nodes that had a fault. An error names the peers that its node could not reach too, and a planned operation the
 // member that it was for.
 func (f *Fault) Had() claim.Nodes {
-	if f.Cause == report.CauseMaintenance || f.Kind == claim.Unreached || f.Kind == claim.RefusedByPeers || f.Kind == claim.UnreachedByTLS || f.Kind == claim.PeerClockOff {
+	aboutPeers := []claim.Kind{claim.Unreached, claim.RefusedByPeers, claim.UnreachedByTLS, claim.PeerClockOff}
+	if f.Cause == report.CauseMaintenance || slices.Contains(aboutPeers, f.Kind) {
 		return f.Nodes[:1]
 	}
 	return f.Nodes

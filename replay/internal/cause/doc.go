@@ -1,5 +1,6 @@
 // Package cause is the stage of an import that says what went wrong: which processes ended or were paused, which disks were slow, which
-// links were cut, which errors were stated. Rules has the table, and only combine joins what they find. What a log states comes before what is inferred,
+// links were cut, which errors were stated. Rules has the table, and only combine joins what they find.
+// What a log states comes before what is inferred,
 // and where the evidence fits several causes the fault is of the unknown kind.
 //
 // # Rules for all systems

@@ -246,7 +246,8 @@ func (c *cut) partitions(sides [][]roster.NodeIndex) (rest []*failure) {
 func (c *cut) proven(b *failure) bool {
 	// A start or a stop that is missing from any log may explain it.
 	omitted := c.AnyOmits(b.To, corrected.Span{From: b.Begun - threshold.ShutdownTime, To: b.Until})
-	return b.sure() && !c.silent(b.From) && !c.silent(b.To) && !c.Filtered(b.To) && !omitted && c.Coverage(b.From).Level != coverage.SomeLines
+	filtered := c.Filtered(b.To) || c.Coverage(b.From).Level == coverage.SomeLines
+	return b.sure() && !c.silent(b.From) && !c.silent(b.To) && !filtered && !omitted
 }
 
 // coincidence reports whether a failure may have a cause of its own. A leader that had lost one follower long before steps down as soon as

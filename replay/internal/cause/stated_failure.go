@@ -82,7 +82,8 @@ func (f *finder) statedFailure(n roster.NodeIndex, lines evidence.Series) {
 		fault.Role, fault.Spans[0] = Passive, says.Span()
 	case symptom: // one that is logged once, or soon after another fault, is only a finding
 		if len(lines) == 1 || slices.ContainsFunc(f.Faults, func(k Fault) bool {
-			return !k.verbatim && k.Cluster == fault.Cluster && k.Role == Explains && k.Cause != report.CauseUnknown && k.Span().Overlaps(fault.From()-threshold.ShutdownTime, fault.From())
+			explains := !k.verbatim && k.Role == Explains && k.Cause != report.CauseUnknown
+			return explains && k.Cluster == fault.Cluster && k.Span().Overlaps(fault.From()-threshold.ShutdownTime, fault.From())
 		}) {
 			fault.Role = Noted
 		}

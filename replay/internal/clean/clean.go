@@ -1,5 +1,5 @@
-// Package clean takes out of a text what terminals, mail programs, grep, editors and log rotation have added, before any format reads it. Every
-// line keeps its number.
+// Package clean takes out of a text what terminals, mail programs, grep, editors and log rotation have added, before any
+// format reads it. Every line keeps its number.
 package clean
 
 import (

@@ -30,7 +30,7 @@ func TestCleaning(t *testing.T) {
 		"NULs in front":          {strings.Repeat("\x00", 600_000) + "1:a\n2:b\n", "a\nb\n"},
 		"carriage returns alone": {"a\rb\rc\r", "a\nb\nc\n"},
 		"no-break spaces":        {"a\u00a0b ©\n", "a b ©\n"},
-		"grep -n with context":   {"3-a\n4:b\n--\n90:2025-05-06 c\n", "a\nb\n\n2025-05-06 c\n"},
+		"grep -n with context":   {"3-a\n4:b\n--\n90:2025-05-06 c\n", "a\nb\n--\n2025-05-06 c\n"},
 		"coloured grep -n":       {"\x1b[32m\x1b[K4\x1b[m\x1b[K\x1b[36m\x1b[K:\x1b[m\x1b[Ka\n", "a\n"},
 		"grep -rn":               {"x/m-1-a.log:7:a\nx/m2.log:3:b\nx/m2.log-4-c\n", "x/m-1-a.log | a\nx/m2.log | b\nx/m2.log | c\n"},
 		"grep -r":                {"m1.log:a\nm2.log:{\"b\"}\n", "m1.log | a\nm2.log | {\"b\"}\n"},

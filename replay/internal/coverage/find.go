@@ -61,7 +61,9 @@ const manyMarks = 3
 func (f *finder) level(n roster.NodeIndex) Level {
 	filtered, oneTopic := len(f.Nodes[n].FirstInLog) > 0, len(f.Nodes[n].FirstInLog) > 0
 	for log := range f.Nodes[n].FirstInLog {
-		filtered, oneTopic = filtered && (f.Logs[log].Filtered || len(f.Logs[log].Sink.Omissions) >= manyMarks), oneTopic && f.Logs[log].OneTopic
+		l := f.Logs[log]
+		filtered = filtered && (l.Filtered || len(l.Sink.Omissions) >= manyMarks)
+		oneTopic = oneTopic && l.OneTopic
 	}
 	switch {
 	case f.WarningsOnly(n):

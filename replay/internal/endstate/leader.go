@@ -107,7 +107,8 @@ func (c *cluster) leadsOn(l *election.Leadership) bool {
 	}
 	// Without its log, a follower must have run ever since it found that leader, and not have campaigned.
 	for _, found := range slices.Backward(c.group.Follows.From(l.From - threshold.TooLate)) {
-		ranOn := c.Evidence.Covers(found.Node, c.end) && c.holdsToEnd(found.Node, found.At) && !c.isMissing(found.Node) && !c.Evidence.Started(found.Node, found.At, c.end)
+		covered := c.Evidence.Covers(found.Node, c.end) && c.holdsToEnd(found.Node, found.At)
+		ranOn := covered && !c.isMissing(found.Node) && !c.Evidence.Started(found.Node, found.At, c.end)
 		if found.Peer == l.Node && ranOn {
 			return len(c.Evidence.Stated(found.Node, evidence.Campaigning).After(found.At)) == 0
 		}

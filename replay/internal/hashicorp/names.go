@@ -123,7 +123,9 @@ func unifyOwnAddresses(log *text.Sink) {
 		return
 	}
 	for i := range log.Statements {
-		if st := &log.Statements[i]; st.Kind == text.Called && strings.HasPrefix(self.Peer, st.Text) && strings.HasPrefix(st.PeerAddress, "127.") {
+		st := &log.Statements[i]
+		namesSelf := st.Kind == text.Called && st.Text != "" && strings.HasPrefix(self.Peer, st.Text)
+		if namesSelf && strings.HasPrefix(st.PeerAddress, "127.") {
 			st.PeerAddress = raft.Node
 		}
 	}

@@ -299,7 +299,8 @@ func (g *Group) explain(gap *Gap, s stretch) {
 		}
 	}
 	gap.Voters, gap.Routine = l.voters, s.open && g.Planned(l.voters, l.at) // a cluster that was started again had an outage all the same
-	if len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.omitted(s) || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
+	linesMissing := len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.omitted(s)
+	if linesMissing || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
 		gap.Kind = claim.KnewNoLeader
 		if s.paused { // the paused leader still knew itself as leader
 			gap.Kind = claim.NoLeaderSeen

@@ -293,7 +293,8 @@ func (l *tracker) starts(f *timeline.Fact) {
 		f.At, f.Raw = f.At.Add(-(f.Raw - woke)), woke
 	}
 	// What a process writes after it has stopped and long been silent is the beginning of the next one.
-	if woke := p.LastSilenceEnd(f.Raw); r.stopped && f.Raw-woke < threshold.StartBanner && p.SilenceUntil(woke) > threshold.StartBanner {
+	woke := p.LastSilenceEnd(f.Raw)
+	if r.stopped && f.Raw-woke < threshold.StartBanner && p.SilenceUntil(woke) > threshold.StartBanner {
 		f.At, f.Raw = f.At.Add(woke-f.Raw), woke
 		last = min(last, woke-p.SilenceUntil(woke))
 	}

@@ -90,7 +90,9 @@ func discountPausedWitnesses(ro *roster.Roster, clocks *align.Clocks, facts []ti
 
 // endsUnwitnessed finds leaders without a log that were found dead long after anybody last followed them, as by a
 // member that was down itself in between. They are known to have led only until then.
-func endsUnwitnessed(ro *roster.Roster, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence) (inferred []timeline.Fact) {
+func endsUnwitnessed(
+	ro *roster.Roster, facts []timeline.Fact, heard map[timeline.LeaderClaim]*timeline.LeaderEvidence,
+) (inferred []timeline.Fact) {
 	for _, l := range election.Leaderships(facts) {
 		p, told := &ro.Nodes[l.Node], heard[timeline.LeaderClaim{Node: l.Node, Group: l.Group, Term: l.Term}]
 		if p.HasLines || p.End == nil || told == nil || l.To < p.End.At-1 || !ro.Nodes[told.First.Node].Profile.FollowersLogLeader {

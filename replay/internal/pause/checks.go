@@ -63,7 +63,8 @@ func (s *silence) followed() corrected.Time {
 var ignoring = evidence.Where(election.IgnoresVoteRequest)
 
 func (s *silence) mayBeFiltered(v verdict) sign {
-	whole := s.Coverage(s.node).Level > coverage.SomeLines && !s.AnyOmits(s.node, corrected.Span{From: v.start.likeliest(), To: s.hi + threshold.WakeWindow})
+	during := corrected.Span{From: v.start.likeliest(), To: s.hi + threshold.WakeWindow}
+	whole := s.Coverage(s.node).Level > coverage.SomeLines && !s.AnyOmits(s.node, during)
 	if v.proof != bySilence || whole {
 		return sign{}
 	}

@@ -113,7 +113,7 @@ func TestTheReasonOfAnUnknownFatalLineIsInTheBrief(t *testing.T) {
 		for range 4 {
 			files := filesIn(t, folder)
 			names := slices.DeleteFunc(slices.Sorted(maps.Keys(files)), func(name string) bool {
-				return strings.HasSuffix(name, "json") || strings.HasSuffix(name, ".xz") || strings.HasSuffix(name, ".yaml")
+				return strings.HasSuffix(name, "json") || slices.Contains([]string{".xz", ".zip", ".yaml"}, filepath.Ext(name))
 			})
 			if len(names) == 0 {
 				continue
