@@ -29,7 +29,7 @@ func Find(r *evidence.Record, rules []Rule) *Result {
 				if again && !s.readsLate() {
 					return false
 				}
-				p, paused := s.judge(rules)
+				p, paused := s.observed().judge(rules)
 				if paused {
 					found.of[n] = append(found.of[n], p)
 				}

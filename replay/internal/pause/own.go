@@ -23,8 +23,8 @@ type delay struct {
 	overstated bool
 }
 
-// delays returns those of the silence.
-func (s *silence) delays() (all []delay) {
+// findDelays returns those of the silence.
+func (s *silence) findDelays() (all []delay) {
 	for _, f := range s.Stated(s.node, delayed).Within(s.hi, s.hi+statedWithin) {
 		length, told := f.Statement.Length, s.Corrected(s.node, f.Raw)
 		inTime := f.Raw <= s.gap.To+toldWithin || f.Statement.Reason == text.ReasonFailureDetector
@@ -53,7 +53,7 @@ func (s *silence) delays() (all []delay) {
 
 // ofDelays takes together what the delays of some kinds show.
 func (s *silence) ofDelays(shows func(delay) sign, kinds ...text.Kind) (all sign) {
-	for _, d := range s.delays() {
+	for _, d := range s.delays {
 		if slices.Contains(kinds, d.Kind) {
 			found := shows(d)
 			found.refs = []logfile.Ref{d.Ref}
@@ -134,7 +134,7 @@ func (s *silence) shortDelay() sign {
 			longest = f
 		}
 	}
-	if longest == nil || len(s.delays()) > 0 {
+	if longest == nil || len(s.delays) > 0 {
 		return sign{}
 	}
 	return sign{start: whenDue(longest, s.Corrected(s.node, longest.Raw).Add(-longest.Statement.Length))}

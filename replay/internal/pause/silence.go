@@ -22,6 +22,7 @@ type silence struct {
 	// stamp of its last line was rounded.
 	last, lo, hi corrected.Time
 
+	delays    []delay
 	witnesses evidence.Series // the first line of each peer that missed the node
 	campaign  *timeline.Fact  // the first for its place, nil if there was none
 }
@@ -30,8 +31,14 @@ func newSilence(r *evidence.Record, found *Result, n roster.NodeIndex, g text.Ga
 	span := r.Span(n, g)
 	s := &silence{Record: r, found: found, node: n, gap: g, timers: r.Timers(n), last: span.From, hi: span.To}
 	s.lo = s.last.Add(r.Resolutions[timeline.Instant{Node: n, At: s.last}])
-	s.witnesses, s.campaign = s.whoMissed()
 	return s
+}
+
+// observed returns the silence with what several rules read. Most silences are never judged, so that is found late.
+func (s silence) observed() *silence {
+	s.witnesses, s.campaign = s.whoMissed()
+	s.delays = s.findDelays()
+	return &s
 }
 
 // waking returns what the node wrote as it broke the silence.
