@@ -120,6 +120,15 @@ func (m *inference) limits() (all []string) {
 		all = append(all, "skipped "+trace.Counted(copies, "file")+" under independent/: the whole Jepsen history has the operations of each key")
 	}
 	all = slices.Concat(all, m.Roster.WarningsOnlyLimits(), m.Roster.UnattributedLimits())
+	var unidentified claim.Nodes
+	for n := range roster.ByNode(m.Roster.Nodes) {
+		if m.Roster.MayBeAnother(n) {
+			unidentified = append(unidentified, n)
+		}
+	}
+	if len(unidentified) > 0 {
+		all = append(all, m.words.Text(claim.New(claim.MayBeListedTwice).Of(unidentified...)))
+	}
 	if cut := m.CutTabletServers(); len(cut) > 0 {
 		all = append(all, m.words.Text(claim.New(claim.TabletsNotTold).Of(cut...)))
 	}
@@ -211,7 +220,7 @@ func (m *inference) nodes(origin corrected.Time) []report.Node {
 			continue
 		}
 		r := report.Node{ID: p.ID, Name: p.Name, Kind: p.Kind.String(), Cluster: p.Cluster, Address: p.Address,
-			FormerIDs: append([]string{}, p.FormerIDs...)}
+			FormerIDs: append([]string{}, p.FormerIDs...), Unidentified: m.Roster.MayBeAnother(i)}
 		if k := p.Rank; k < len(m.Fit.Lines) && m.Fit.Lines[k].Evidence != clock.None {
 			l := m.Fit.LineAt(k, int64(max(origin, begins[p.Cluster]))) // that may be before the first line by which clocks were judged
 			r.Pairs = l.Edges

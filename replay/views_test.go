@@ -34,3 +34,25 @@ func TestALeaderIsNotCarriedAcrossItsOnlyWitnessesDowntime(t *testing.T) {
 	require.NotNil(t, last.Until())
 	assert.Less(t, *last.Until(), "2026-12-30T11:05:06") // it stepped down then
 }
+
+func TestTheLongestTimeWithoutServiceComesFirst(t *testing.T) {
+	for view, want := range map[string]string{
+		"8123-all": "there was no leader from 11:05:06", // and not an election of a second
+		"8105-all": "refused writes for 28.23 s",
+	} {
+		assert.Contains(t, reportOf(t, logsOf(t, "testdata/views/"+view)).Summary[0], want)
+	}
+}
+
+func TestAWriterThatMayBeListedTwiceIsMarked(t *testing.T) {
+	unidentified := func(view string) (names []string) {
+		for _, n := range reportOf(t, logsOf(t, "testdata/views/"+view)).Nodes {
+			if n.Unidentified {
+				names = append(names, n.Name)
+			}
+		}
+		return names
+	}
+	assert.Len(t, unidentified("9202-late"), 2)
+	assert.Empty(t, unidentified("8149-late"))
+}

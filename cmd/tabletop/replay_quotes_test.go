@@ -42,6 +42,35 @@ func terminalAndTickets(t *testing.T, dir string) (printed, folder string) {
 	return printed, imported.Report.CommonFolder()
 }
 
+var timeOfDay = regexp.MustCompile(`\d\d:\d\d:\d\d`)
+
+// recordAt returns a line with those that continue it, such as Java's exception or the rest of a wrapped record.
+func recordAt(lines []string, number int) string {
+	end := number
+	for end < len(lines) && !timeOfDay.MatchString(lines[end]) {
+		end++
+	}
+	return strings.Join(lines[number-1:end], "\n")
+}
+
+// citedFile returns the one file below folder that a citation means. A long path is cited without its middle.
+func citedFile(t *testing.T, folder, cited string) string {
+	head, tail, shortened := strings.Cut(cited, "…")
+	if !shortened {
+		return filepath.Join(folder, cited)
+	}
+	var matches []string
+	require.NoError(t, filepath.WalkDir(folder, func(path string, _ os.DirEntry, err error) error {
+		slashed := filepath.ToSlash(path)
+		if strings.Contains(slashed, "/"+head) && strings.HasSuffix(slashed, tail) {
+			matches = append(matches, path)
+		}
+		return err
+	}))
+	require.Len(t, matches, 1, cited)
+	return matches[0]
+}
+
 // The audit in package replay checks the report of every input. This checks what is printed of it.
 func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
 	t.Parallel()
@@ -49,22 +78,19 @@ func TestAPrintedQuoteIsInTheLineThatItCites(t *testing.T) {
 	require.NoError(t, err)
 	word, compared := regexp.MustCompile(`[[:alpha:]]+|\d+`), map[string]int{}
 	for _, dir := range folders {
-		if filepath.Base(dir) == "ksck-alone" { // it is no log
+		isNoLog, isZipped := filepath.Base(dir) == "ksck-alone", filepath.Base(dir) == "start-pause-doubted"
+		if isNoLog || isZipped {
 			continue
 		}
 		printed, folder := terminalAndTickets(t, dir)
 		for form, pattern := range printedQuotes {
 			for _, m := range pattern.FindAllStringSubmatch(printed, -1) {
 				part := func(name string) string { return m[pattern.SubexpIndex(name)] }
-				file, err := os.ReadFile(filepath.Join(folder, strings.ReplaceAll(part("file"), `\`, "")))
+				file, err := os.ReadFile(citedFile(t, folder, strings.ReplaceAll(part("file"), `\`, "")))
 				require.NoError(t, err)
 				number, err := strconv.Atoi(part("line"))
 				require.NoError(t, err)
-				lines := strings.Split(string(file), "\n")
-				record := lines[number-1]
-				if strings.HasPrefix(record, "ERROR") { // Java's exception is on the next line
-					record += "\n" + lines[number]
-				}
+				record := recordAt(strings.Split(string(file), "\n"), number)
 				quoted := shortenedID.ReplaceAllString(part("text"), "")
 				assert.Subset(t, word.FindAllString(record, -1), word.FindAllString(quoted, -1), "%s: %s", dir, m[0])
 				compared[form]++

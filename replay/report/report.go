@@ -113,10 +113,12 @@ type Node struct {
 	Cluster   int      `json:"cluster"`
 	Address   string   `json:"address"`
 	FormerIDs []string `json:"former_ids"`
-	OffsetUS  *float64 `json:"offset_us"`
-	DriftPPM  *float64 `json:"drift_ppm"`
-	BoundUS   *float64 `json:"bound_us"`
-	Pairs     int      `json:"pairs"`
+	// Unidentified says that no line tells who wrote its log, so it may be one of the nodes that have none.
+	Unidentified bool     `json:"unidentified,omitempty"`
+	OffsetUS     *float64 `json:"offset_us"`
+	DriftPPM     *float64 `json:"drift_ppm"`
+	BoundUS      *float64 `json:"bound_us"`
+	Pairs        int      `json:"pairs"`
 }
 
 // Leader is a time in which a node believed to lead.

@@ -319,6 +319,7 @@ const (
 	TabletsUncovered
 	TabletsLeftOut
 	TabletsNotTold
+	MayBeListedTwice
 	LedWithoutServers
 
 	// How a cluster stands when its logs end, and what keeps it from recovering.

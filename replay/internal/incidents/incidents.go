@@ -166,6 +166,7 @@ func ByHarm(a, b *Incident) int {
 		cmp.Compare(min(1, b.lastingOutages()), min(1, a.lastingOutages())),
 		cmp.Compare(b.forcings, a.forcings),
 		cmp.Compare(len(b.Failed), len(a.Failed)),
+		cmp.Compare(b.withoutService(), a.withoutService()),
 		cmp.Compare(b.Harm.Count(query.Unavailable), a.Harm.Count(query.Unavailable)),
 		cmp.Compare(min(1, len(b.Obstacles)), min(1, len(a.Obstacles))),
 		cmp.Compare(b.leaderless(), a.leaderless()),
@@ -173,6 +174,22 @@ func ByHarm(a, b *Incident) int {
 		cmp.Compare(min(1, b.lostLeaders()), min(1, a.lostLeaders())),
 		cmp.Compare(b.To.Sub(b.From), a.To.Sub(a.From)),
 	)
+}
+
+// withoutService returns for how long clients could not be served: there was no leader, or writes were refused. Time in
+// which only some tablets were unavailable counts by their share. An election takes less time than clients wait.
+func (n *Incident) withoutService() int64 {
+	const election = 5_000_000
+	longest := n.leaderless()
+	for _, f := range n.Faults {
+		if f.Kind == claim.NoSpace || f.Kind == claim.Corrupt {
+			longest = max(longest, f.To().Sub(f.From()))
+		}
+	}
+	if longest < election {
+		longest = 0
+	}
+	return max(longest, n.Harm.Unavailability())
 }
 
 // leaderless returns for how long there was no leader. A time without an end may have gone on for long.

@@ -298,7 +298,9 @@ func (g *Group) explain(gap *Gap, s stretch) {
 			l.silent = append(slices.Clip(l.silent), v)
 		}
 	}
-	gap.Voters, gap.Routine = l.voters, s.open && g.Planned(l.voters, l.at) // a cluster that was started again had an outage all the same
+	// A cluster that was started again had an outage all the same.
+	restarted := slices.ContainsFunc(l.voters, func(v roster.NodeIndex) bool { return g.r.Started(v, l.at, g.r.End(v)) })
+	gap.Voters, gap.Routine = l.voters, s.open && !restarted && g.Planned(l.voters, l.at)
 	linesMissing := len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.omitted(s)
 	if linesMissing || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
 		gap.Kind = claim.KnewNoLeader

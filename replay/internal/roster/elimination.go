@@ -67,3 +67,17 @@ func (c *resolver) onlyMemberLeft(u unnamedWriter, unnamed int) string {
 	}
 	return left[0]
 }
+
+// MayBeAnother reports whether a node is known only by its file, and others name a node like it that has no log.
+func (c *Roster) MayBeAnother(n NodeIndex) bool {
+	p := &c.Nodes[n]
+	if !p.Unnamed {
+		return false
+	}
+	for i := range c.Nodes {
+		if other := &c.Nodes[i]; !other.HasLines && other.Cluster == p.Cluster && other.Kind == p.Kind {
+			return true
+		}
+	}
+	return false
+}

@@ -129,6 +129,19 @@ func (h *Harm) total() (count claim.Count) {
 	return count
 }
 
+// Unavailability returns for how long a tablet of the cluster was unavailable on average.
+func (h *Harm) Unavailability() (us int64) {
+	if h == nil {
+		return 0
+	}
+	for _, s := range h.spells {
+		if s.Health == query.Unavailable {
+			us += s.To.Sub(s.From)
+		}
+	}
+	return us / int64(max(1, len(h.worst), h.total().N))
+}
+
 // Began returns when the first tablet suffered.
 func (h *Harm) Began() corrected.Time { return h.spells[0].From }
 

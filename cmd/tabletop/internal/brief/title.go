@@ -106,10 +106,11 @@ func (w *writer) windowIsEmpty() bool {
 func (w *writer) members() string {
 	const shortList = 30
 	var names, parts []string
-	counts := map[string]int{}
+	counts, doubtful := map[string]int{}, false
 	for _, n := range w.nodes() {
 		names = append(names, n.Name)
 		counts[n.Kind]++
+		doubtful = doubtful || n.Unidentified
 	}
 	count := func(kind trace.NodeKind, what string) {
 		if counts[kind.String()] > 0 {
@@ -120,6 +121,10 @@ func (w *writer) members() string {
 	count(trace.TabletServer, "tablet server")
 	slices.Sort(names)
 	switch list := strings.Join(names, ", "); {
+	case doubtful && len(parts) > 0: // one may be counted twice
+		return "up to " + strings.Join(parts, " and ")
+	case doubtful:
+		return "up to " + trace.Counted(len(names), "node")
 	case len(parts) > 0:
 		return strings.Join(parts, " and ")
 	case len(list) <= shortList:
