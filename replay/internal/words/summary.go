@@ -62,10 +62,10 @@ var summarySentences = map[claim.Kind]string{
 	claim.FatalLine: "the logs have a fatal error: {text}",
 	claim.KsckFound: "according to ksck, {count:tablet} of {tables} {count:is|are} {health}" +
 		"[, with replicas not running on {hosts}]",
-	claim.KsckUnanswered:   "according to ksck, {hosts} {count:does|do} not answer",
+	claim.KsckUnanswered: "according to ksck, {hosts} {count:does|do} not answer",
 	claim.MayBeListedTwice: "no line gives the {nodes:id|ids} of {nodes}, " +
 		"so {nodes:it|they} may also be listed as {nodes:a node|nodes} without a log",
-	claim.NoFinding:        "No finding[. {read}]",
+	claim.NoFinding: "No finding[. {read}]",
 	claim.LinesRead: "{records} of {lines:line} {records:is a log record|are log records}, and {understood} of " +
 		"those {understood:tells|tell} something new of elections, processes, peers or slowness",
 	claim.MoreLines: "And {count:more line}: give the logs of one cluster to see them",
