@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
@@ -57,16 +58,23 @@ func (c *causes) refusal(cause report.Cause) error {
 	return nil
 }
 
-const nothingToRehearse = "there is nothing to rehearse: "
+// refusal is why there is nothing to rehearse. Each is an ErrNothing.
+type refusal string
 
-// unplayable is a cause that the engine does not model.
-type unplayable string
+func (r refusal) Error() string { return "there is nothing to rehearse: " + string(r) }
 
-func (u unplayable) Error() string {
-	return nothingToRehearse + "the simulator cannot play " + string(u)
+func (refusal) Is(target error) bool { return target == ErrNothing }
+
+// unplayable refuses a cause that the engine does not model.
+func unplayable(cause string) error { return refusal("the simulator cannot play " + cause) }
+
+// reasonOf returns an error's words, and of a refusal only its reason.
+func reasonOf(err error) string {
+	if r, ok := errors.AsType[refusal](err); ok {
+		return string(r)
+	}
+	return err.Error()
 }
-
-func (unplayable) Is(target error) bool { return target == ErrNothing }
 
 // faults returns those of all incidents that can be played, by time.
 func (c *causes) faults() (all []fault) {

@@ -184,10 +184,10 @@ func TestTicket(t *testing.T) {
 	logs := trueCauses(t, "slow-leader-3.7")
 	a, n := assess(t, logs, 2), &logs.Report.Incidents[1]
 	n.Headline = "<img src=x> [a](http://b) @all | `c`\n# d"
-	n.Steps = []report.Step{{Kind: report.StepClients, Text: "*8* failed.", Refs: []report.Ref{{File: "a_b.log", Line: 3}}}}
+	n.Steps = []report.Step{{Kind: report.StepClients, Text: "*8* failed.", Key: true, Refs: []report.Ref{{File: "a_b.log", Line: 3}}}}
 	text := Ticket(&logs.Report, 1, a, nil)
 	assert.True(t, strings.HasPrefix(text, "## \\<img src=x\\> \\[a\\](http\\://b) \\@all \\| \\`c\\` \\# d\n"), text)
-	assert.Contains(t, text, `- **Clients:** \*8\* failed. (a\_b.log:3)`)
+	assert.Contains(t, text, `- \*8\* failed. (a\_b.log:3)`)
 	assert.Contains(t, text, "simulated, not measured")
 	assert.Regexp(t, "\\| election timeout 5 s \\| worse .* `--heartbeat-interval=100 --election-timeout=5000` \\|", text)
 	assert.Contains(t, Ticket(&logs.Report, 1, nil, ErrUnknown), "Not simulated: the simulator cannot play an unknown cause.")

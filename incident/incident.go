@@ -119,8 +119,8 @@ type Options struct {
 
 // Why nothing can be rehearsed. Other errors of Find are about size.
 var (
-	ErrSystem  = errors.New("only logs of Kudu's masters and of etcd can be rehearsed, and these show neither")
-	ErrNothing = errors.New("there is nothing to rehearse: the logs show no pause, crash or cut in that time")
+	ErrSystem        = errors.New("only logs of Kudu's masters and of etcd can be rehearsed, and these show neither")
+	ErrNothing error = refusal("the logs show no pause, crash or cut in that time")
 	// ErrUnknown is an ErrNothing too.
 	ErrUnknown error = unplayable("an unknown cause")
 	// errTiming is an ErrNothing too. A cure that works with etcd's timers would say nothing of these.

@@ -2,11 +2,9 @@ package incident
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
 
 	"tabletop/replay/report"
 )
@@ -81,46 +79,10 @@ func (a *Assessment) NoCures() string {
 // Ticket writes an incident of a report as Markdown, by its index. It has the table if there is an assessment, else whyNone, which may be nil.
 func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
 	n, out := r.Incidents[index], &strings.Builder{}
-	fmt.Fprintf(out, "## %s\n\nFrom %s to %s UTC, as Tabletop read the logs.\n\n", markdown(n.Headline), wholeSeconds(n.From), wholeSeconds(n.To))
-	labels := map[report.StepKind]string{report.StepCause: "Cause (" + n.Cause.Evidence + ")", report.StepCluster: "Then", report.StepClients: "Clients"}
-	if n.Cause.Kind == report.CauseUnknown {
-		labels[report.StepCause] = "Cause (unknown)"
-	} else if len(n.Cause.Parts) > 0 { // each says how it is known
-		labels[report.StepCause] = "Cause"
-	}
-	cite, quoted := r.Citer(), map[report.Ref]bool{}
-	for _, s := range n.Timeline() {
-		fmt.Fprintf(out, "- %s %s", strings.TrimSpace(timeOfDay(s.At)+" **"+labels[s.Kind]+":**"), markdown(s.Text))
-		if s.Quote != nil && !quoted[s.Quote.Ref] {
-			quoted[s.Quote.Ref] = true
-			writeQuote(out, cite, *s.Quote)
-		} else if len(s.Refs) > 0 {
-			fmt.Fprintf(out, " (%s)\n", markdown(cite.Lines(s.Refs)))
-		} else {
-			out.WriteString("\n")
-		}
-	}
-	for _, l := range r.GraveLines {
-		if l.Level == report.LevelFatal && l.Program == "" && l.Text != "" && !quoted[l.Ref] {
-			quoted[l.Ref] = true
-			out.WriteString("- **Fatal, in the same logs**")
-			writeQuote(out, cite, l.Quote)
-		}
-	}
-	if n.NextStep != nil {
-		fmt.Fprintf(out, "- **Usual next step:** %s See %s\n", withCommands(n.NextStep.Text), link(n.NextStep.Link))
-	}
-	if n.Missing != nil {
-		fmt.Fprintf(out, "- **Missing:** %s\n", markdown(n.Missing.Text))
-	}
-	for _, l := range n.Unusual {
-		if !slices.ContainsFunc(l.Refs, func(ref report.Ref) bool { return quoted[ref] || slices.Contains(n.Cause.Refs, ref) }) {
-			fmt.Fprintf(out, "- **Unusual:** %s (%s)\n", markdown(l.Text), markdown(cite.Lines(l.Refs)))
-		}
-	}
+	writeAccount(out, r.Account(index), r.Citer())
 	if a == nil {
 		if whyNone != nil {
-			fmt.Fprintf(out, "\nNot simulated: %s.\n", markdown(strings.TrimPrefix(whyNone.Error(), nothingToRehearse)))
+			fmt.Fprintf(out, "\nNot simulated: %s.\n", markdown(reasonOf(whyNone)))
 		}
 		return out.String()
 	}
@@ -187,69 +149,4 @@ func (a *Assessment) partCompared(n report.Incident) string {
 	}
 	return fmt.Sprintf("Only part of the incident is compared: the recorded figures are those from %s to %s.",
 		timeOfDay(report.Stamp(int64(compared.from))), timeOfDay(report.Stamp(int64(compared.to))))
-}
-
-func timeOfDay(stamp string) string {
-	_, clock, _ := strings.Cut(wholeSeconds(stamp), " ")
-	return markdown(clock)
-}
-
-var (
-	plainCommand = regexp.MustCompile(`^[\w -]+$`)
-	plainLink    = regexp.MustCompile(`^https://[\w./#-]+$`)
-)
-
-// withCommands is markdown for advice, whose commands stay code.
-func withCommands(text string) string {
-	parts := strings.Split(text, "`")
-	for i, part := range parts {
-		if i%2 == 1 && i < len(parts)-1 && plainCommand.MatchString(part) {
-			parts[i] = "`" + part + "`"
-		} else {
-			parts[i] = markdown(part)
-		}
-	}
-	return strings.Join(parts, "")
-}
-
-// link is markdown for the link of some advice, which stays one.
-func link(address string) string {
-	if plainLink.MatchString(address) {
-		return address
-	}
-	return markdown(address)
-}
-
-func wholeSeconds(stamp string) string {
-	stamp, _, _ = strings.Cut(stamp, ".")
-	return strings.Replace(strings.TrimPrefix(stamp, "0000-"), "T", " ", 1)
-}
-
-func (t Table) markdown(out *strings.Builder) {
-	for i, row := range append([][]string{t.Head}, t.Rows...) {
-		for k, cell := range row {
-			if cell = markdown(cell); i > 0 && t.Head[k] == "flag" && cell != "" {
-				cell = "`" + row[k] + "`" // no text of a log is in it
-			}
-			out.WriteString("| " + cell + " ")
-		}
-		if out.WriteString("|\n"); i == 0 {
-			out.WriteString(strings.Repeat("|---", len(row)) + "|\n")
-		}
-	}
-}
-
-// markdown keeps a text from becoming markup, a link, a mention or another line.
-func markdown(text string) string {
-	var out strings.Builder
-	for i, r := range text {
-		switch {
-		case !unicode.IsPrint(r):
-			r = ' '
-		case strings.ContainsRune("\\`*_[]<>|#~&!@$", r), strings.HasPrefix(text[i:], "://"), r == '.' && strings.HasSuffix(strings.ToLower(text[:i]), "www"):
-			out.WriteByte('\\')
-		}
-		out.WriteRune(r)
-	}
-	return out.String()
 }

@@ -194,14 +194,14 @@ func TestTheAuditCatchesPlantedFaults(t *testing.T) {
 				r.Findings[i].Text = strings.Replace(f.Text, "3 slow requests", "4 slow requests", 1)
 			}
 		}},
-		"two numbers for one fact": {"cases/field/kill-two-3.5", "is elsewhere", func(r *report.Report) {
-			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "at least 8.05 s", "at least 9 s", 1)
+		"two numbers for one fact": {"cases/hashicorp/kill-consul", "is elsewhere", func(r *report.Report) {
+			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "at least 16 s", "at least 17 s", 1)
 		}},
 		"a time an hour late": {"cases/field/kill-two-3.5", "is outside of its incident", func(r *report.Report) {
 			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "At 16:", "At 17:", 1)
 		}},
 		"a length times ten": {"cases/hashicorp/kill-consul", "is longer than its incident", func(r *report.Report) {
-			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "13.88 s", "138.8 s", 1)
+			r.Incidents[0].Headline = strings.Replace(r.Incidents[0].Headline, "13 s", "130 s", 1)
 		}},
 		"an inference that is not marked": {"cases/hashicorp/kill-consul", "not marked", func(r *report.Report) {
 			r.Incidents[0].Headline = strings.ReplaceAll(r.Incidents[0].Headline, " (inferred)", "")

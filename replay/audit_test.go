@@ -2,6 +2,7 @@ package replay_test
 
 import (
 	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -207,7 +208,7 @@ func (a *audit) incident(n report.Incident) {
 	}
 	for _, m := range figures.FindAllStringSubmatch(strings.ReplaceAll(n.Headline, "the leader ", ""), -1) {
 		a.compared["same figure"] += min(1, len(elsewhere[m[1]+m[3]+m[5]]))
-		if others := elsewhere[m[1]+m[3]+m[5]]; others != nil && n.Cause.Reason != report.GarbageCollection && !slices.Contains(others, m[2]+m[4]+m[6]) {
+		if others := elsewhere[m[1]+m[3]+m[5]]; others != nil && n.Cause.Reason != report.GarbageCollection && !slices.ContainsFunc(others, roundsTo(m[2]+m[4]+m[6])) {
 			a.wrong("%q is elsewhere %q", m[0], others)
 		}
 	}
@@ -219,6 +220,22 @@ func (a *audit) incident(n report.Incident) {
 	}
 	for _, u := range n.Unusual {
 		a.cited(u.Refs)
+	}
+}
+
+var figure = regexp.MustCompile(`^(\D*)([\d.]+) (\w+)$`)
+
+// roundsTo accepts a figure of which another one keeps the bound, the unit and the first two digits.
+func roundsTo(rounded string) func(string) bool {
+	return func(exact string) bool {
+		r, e := figure.FindStringSubmatch(rounded), figure.FindStringSubmatch(exact)
+		if r == nil || e == nil || r[1] == "" || r[1] != e[1] || r[3] != e[3] {
+			return rounded == exact
+		}
+		x, _ := strconv.ParseFloat(r[2], 64)
+		y, _ := strconv.ParseFloat(e[2], 64)
+		staysTrue := r[1] == "about " || r[1] == "at least " && x <= y || r[1] == "at most " && x >= y
+		return staysTrue && math.Abs(x-y) <= math.Pow(10, math.Floor(math.Log10(y))-1)
 	}
 }
 
@@ -239,6 +256,9 @@ var recounted = []struct{ kind, figure, line string }{
 	{"election-storm", `campaigned (\d+) times`, `became (pre-)?candidate`},
 	{"cut-off", `campaigned (\d+) times`, `became (pre-)?candidate`},
 }
+
+// countsTimeouts reports whether a finding counts slow requests apart, because they failed.
+func countsTimeouts(f report.Finding) bool { return strings.Contains(f.Text, "timed out at") }
 
 func (a *audit) finding(f report.Finding) {
 	a.cited(f.Refs)
@@ -262,7 +282,7 @@ func (a *audit) finding(f report.Finding) {
 		least := lines
 		if strings.Contains(c.line, "candidate") { // a pre-election that is won and its election are one, and the last may have been answered
 			least = lines/2 - len(f.Nodes)
-		} else if len(a.Pauses)+len(a.Downtimes) > 0 {
+		} else if len(a.Pauses)+len(a.Downtimes) > 0 || slices.ContainsFunc(a.Findings, countsTimeouts) {
 			least = 1
 		}
 		a.counts(f.Text, c.figure, least, lines)

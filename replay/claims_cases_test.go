@@ -20,7 +20,7 @@ func account(r report.Report) string {
 		for _, s := range n.Steps {
 			all = append(all, s.Text)
 		}
-		all = append(all, n.Headline, fmt.Sprint("open ", n.Cause.Spans[len(n.Cause.Spans)-1].Open))
+		all = append(all, n.Headline, n.Harm, n.Because, fmt.Sprint("open ", n.Cause.Spans[len(n.Cause.Spans)-1].Open))
 	}
 	return strings.Join(all, "\n")
 }
@@ -46,14 +46,14 @@ func TestOnlyWhatTheLinesShowIsClaimed(t *testing.T) {
 	for folder, c := range map[string]caseRow{
 		"planned-stop": {[]string{"shutdown inferred oak"}, []string{"oak was probably stopped on purpose", "oak handed its place as leader to elm at 09:10:00"},
 			[]string{"!crash", "!could not reach"}},
-		"stated-cause/defragment": {[]string{"maintenance stated oak"}, []string{"oak defragmented its database, and served nothing for 2.4 s (a planned operation)"},
+		"stated-cause/defragment": {[]string{"maintenance stated oak"}, []string{"oak served nobody for 2.4 s, because oak defragmented its database (a planned operation)"},
 			[]string{"12 slow requests", "!no cause was recognised"}},
 		"stated-cause/failed-start": {[]string{"error stated A"}, []string{"failed to start 3 times", "snitch's data center (north) differs from previous data center (south)",
 			"Usual next step", "https://cassandra.apache.org/"}, []string{"!crashed"}},
 		"stated-cause/heartbeat": {[]string{"error stated tserver"}, []string{"heartbeats to a master that does not lead", "master is no longer the leader"}, []string{"!healthy"}},
-		"open-outage/all-die": {[]string{"error stated elm fir oak"}, []string{"there was no leader from 09:08:31 UTC on (the logs show no end)", "elm, fir and oak exited with an error"},
+		"open-outage/all-die": {[]string{"error stated elm fir oak"}, []string{"there was no leader from 09:08:31 on (the logs show no end)", "elm, fir and oak exited with an error"},
 			[]string{"open true", "!800 ms", "!crash"}},
-		"open-outage/two-members": {[]string{"unknown inferred B"}, []string{"At 09:00:40 (UTC assumed) others lost their connections to B", "for at least 7.3 s (the logs show no end)"},
+		"open-outage/two-members": {[]string{"unknown inferred B"}, []string{"because others lost their connections to B", "for at least 7.3 s (the logs show no end)"},
 			[]string{"!09:00:39", "!stopped running"}},
 		"pause-dropped":      {[]string{"pause stated A B C"}, []string{"A, B and C were paused for about 10 min"}, []string{"!no finding explains"}},
 		"never-ran/learner":  {[]string{"unknown inferred A"}, []string{"added as a learner at 09:01:40 and never answered"}, []string{"!stopped running", "!crash"}},
@@ -69,11 +69,11 @@ func TestOnlyWhatTheLinesShowIsClaimed(t *testing.T) {
 
 func TestWhatOperatorsMeet(t *testing.T) {
 	for folder, c := range map[string]caseRow{
-		"defrag-3.5": {[]string{"maintenance stated m1"}, []string{"m1 defragmented its database, and served nothing for 6.59 s"}, []string{"!healthy", "!paused"}},
-		"kill-two-3.5": {[]string{"crash inferred m1 m3"}, []string{"the cluster lost its quorum, and there was no leader for at least 8.76 s", "m1 crashed", "the leader m3 crashed"},
+		"defrag-3.5": {[]string{"maintenance stated m1"}, []string{"m1 served nobody for 6.59 s, because m1 defragmented its database"}, []string{"!healthy", "!paused"}},
+		"kill-two-3.5": {[]string{"crash inferred m1 m3"}, []string{"The cluster lost its quorum, and there was no leader for at least 8.7 s", "m1 crashed", "the leader m3 crashed"},
 			nil},
-		"loss-3.6":  {[]string{"partition inferred m2"}, []string{"the network between the leader m2 and the others failed"}, []string{"!paused", "!lost its quorum"}},
-		"quota-3.5": {[]string{"error stated m1"}, []string{"reached its quota", "disarmed, which the logs do not show"}, []string{"open true"}},
+		"loss-3.6":  {[]string{"partition inferred m2"}, []string{"The network between the leader m2 and the others failed"}, []string{"!paused", "!lost its quorum"}},
+		"quota-3.5": {[]string{"error stated m1"}, []string{"reached its quota", "the cluster still refuses writes"}, []string{"open true"}},
 		"rolling-3.6": {[]string{"shutdown stated m1", "shutdown stated m2", "shutdown stated m3"}, []string{"shut down in order and restarted, one after the other"},
 			[]string{"!nothing failed"}},
 	} {
@@ -93,7 +93,7 @@ func TestWhatOperatorsMeet(t *testing.T) {
 				assert.Equal(t, gaveUp, failed, "each failed operation is in an incident")
 				if folder == "rolling-3.6" {
 					assert.NotRegexp(t, "Two leaders|Stale leader|warning", strings.Join(r.Summary, "\n"))
-					assert.Equal(t, with == "logs", strings.Contains(r.Summary[0], "what clients saw is unknown"))
+					assert.Equal(t, with == "logs", strings.Contains(strings.Join(r.Summary, "\n"), "what clients saw is unknown"))
 				}
 			})
 		}
@@ -106,7 +106,7 @@ func TestAnAlarmLastsUntilItIsDisarmed(t *testing.T) {
 	r := read(t, files, options()).Report
 	require.Len(t, r.Incidents, 1)
 	assert.False(t, r.Incidents[0].Cause.Spans[0].Open)
-	assert.Contains(t, r.Summary[0], "until the NOSPACE alarm was disarmed")
+	assert.Contains(t, r.Summary[0], "the cluster refused writes for 59.52 s")
 }
 
 // A line that no rule knows is quoted if it is new around the incident, and not if the log has it all the time.
@@ -130,7 +130,7 @@ func TestUnusualLines(t *testing.T) {
 	require.NotEmpty(t, r.Incidents[0].Unusual)
 	assert.Equal(t, "rebalancing shard 300", r.Incidents[0].Unusual[0].Text)
 	assert.Equal(t, []report.Ref{{File: "m.log", Line: 301}}, r.Incidents[0].Unusual[0].Refs)
-	assert.Contains(t, r.Summary[1], `logged "rebalancing shard 300"`)
+	assert.Contains(t, r.Summary[2], `logged "rebalancing shard 300"`)
 	assert.NotContains(t, fmt.Sprint(r.Incidents[0].Unusual), "snapshot")
 	assert.NotContains(t, fmt.Sprint(read(t, log(true), options()).Report.Incidents), "rebalancing")
 }
@@ -174,7 +174,7 @@ func TestLogsThatEndOrBeginInAnOutage(t *testing.T) {
 	}
 	caseRow{[]string{"crash inferred m1 m3"}, []string{"The cluster lost its quorum", "the logs show no end"}, []string{"!No incident"}}.check(t, between(0, 60))
 	assert.NotContains(t, account(read(t, between(55, 120), options()).Report), "No incident")
-	caseRow{[]string{"crash inferred m1 m3"}, []string{"m1 crashed or was killed and was down for at least 12.04 s", "m3 crashed or was killed and was down for at most"},
+	caseRow{[]string{"crash inferred m1 m3"}, []string{"m1 crashed or was killed and was down for at least 12 s", "m3 crashed or was killed and was down for at most"},
 		nil}.check(t, []captured{all[0], all[2]})
 
 	o := options()

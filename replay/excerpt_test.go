@@ -19,7 +19,7 @@ func TestFewLines(t *testing.T) {
 	}
 	for name, c := range map[string]struct{ log, want, not string }{
 		"no leader to the end": {log: raft("became leader at term 7") + raft("stepped down to follower since quorum is not active") +
-			raft("became follower at term 7") + warn + `"serving /health false; no leader"}`, want: "A knew of no leader from 10:01:02 UTC on, for at least 8 min (the logs show no end)"},
+			raft("became follower at term 7") + warn + `"serving /health false; no leader"}`, want: "A knew of no leader from 10:01:02 on, for at least 8 min (the logs show no end)"},
 		"a cause in warnings alone": {log: warn + `"rejected connection","error":"remote error: tls: bad certificate"}`, want: "finding tls-failure"},
 		"a cause at level info": {log: `2025-05-06 10:00:00.100000 I | embed: rejected connection from "10.0.0.9:4445" (error "tls: bad certificate")`,
 			want: "finding tls-failure"},

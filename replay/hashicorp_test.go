@@ -13,11 +13,11 @@ import (
 
 func TestConsulAndVaultUnderFaults(t *testing.T) {
 	for folder, c := range map[string]caseRow{
-		"isolate-consul": {[]string{"partition inferred s3"}, []string{"the leader s3 was cut off from the others for about 20.", "lost its place as leader to s2"}, []string{"!paused"}},
+		"isolate-consul": {[]string{"partition inferred s3"}, []string{"the leader s3 was cut off from the others for about 20 s", "lost its place as leader to s2"}, []string{"!paused"}},
 		"kill-consul":    {[]string{"crash inferred s1"}, []string{"the leader s1 crashed", "there was no leader"}, []string{"1 restarts"}},
 		"quiet-consul":   {nil, []string{"No incident: s3 led throughout"}, []string{"3 nodes in 1 clusters, 0 restarts", "!finding "}},
 		"pause-vault":    {[]string{"pause inferred s1"}, []string{"the leader s1 was paused", "s1 in term 3, s3 in term 4"}, []string{"!cut off"}},
-		"partial-vault":  {[]string{"link inferred s1 s2"}, []string{"the link between s1 and s2 failed for about 25.", "s1 remained leader", "pre-elections for term 4"}, nil},
+		"partial-vault":  {[]string{"link inferred s1 s2"}, []string{"the link between s1 and s2 failed for about 25 s", "s1 remained leader", "pre-elections for term 4"}, nil},
 		"stop-vault":     {[]string{"shutdown stated s1"}, []string{"s1 was shut down in order", "handed its place as leader to s2"}, []string{"!crash", "!elected again"}},
 	} {
 		t.Run(folder, func(t *testing.T) { c.check(t, logsOf(t, capturetest.Path(t, "cases/hashicorp/"+folder))) })

@@ -92,6 +92,7 @@ func essence(t testing.TB, m *replay.Import) string {
 	for i := range r.Findings {
 		r.Findings[i].Refs = nil
 	}
+	r.States = statesWithoutRefs(r.States)
 	r.Incidents = slices.Clone(r.Incidents)
 	for i := range r.Incidents {
 		n := r.Incidents[i] // its words may tell of such a finding
@@ -411,4 +412,24 @@ func TestThreadsBehindAPrefix(t *testing.T) {
 		require.Len(t, lines, 1)
 		require.Equal(t, c.want, lines[0].Node)
 	}
+}
+
+func statesWithoutRefs(all []report.States) []report.States {
+	all = slices.Clone(all)
+	for i := range all {
+		s := &all[i]
+		s.Nodes, s.Outages = slices.Clone(s.Nodes), slices.Clone(s.Outages)
+		// A wrong answer may have no time of its own.
+		s.Outages = slices.DeleteFunc(s.Outages, func(o report.Outage) bool { return o.Kind == report.OutageWrongAnswers })
+		for k := range s.Outages {
+			s.Outages[k].Refs = nil
+		}
+		for k := range s.Nodes {
+			s.Nodes[k].Intervals = slices.Clone(s.Nodes[k].Intervals)
+			for j := range s.Nodes[k].Intervals {
+				s.Nodes[k].Intervals[j].Refs = nil
+			}
+		}
+	}
+	return all
 }

@@ -35,14 +35,14 @@ func TestIncidentsOfMadeUpLogs(t *testing.T) {
 		headline string
 		words    []string
 	}{
-		"phantom-leader/five": {[]string{"partition inferred m4 m5"}, "m1 lost its place as leader and was elected again",
+		"phantom-leader/five": {[]string{"partition inferred m4 m5"}, "m1 was elected again",
 			[]string{"a1 leads 2", "a1 leads 7", "!d4 leads", "!leads 5", "made m1 step down as leader of term 2", "!made m4 step down"}},
 		"partition-as-pause/five": {[]string{"partition inferred m4 m5"}, "m4 and m5 against m1, m2 and m3", []string{"!paused"}},
 		"join-never-ends":         {nil, "These logs show no fault", []string{"joined the ring in 6.1 s", "!had not finished"}},
 		"partition-not-told/nemesis": {[]string{"partition stated n1 n2"},
-			"the nemesis split n1 and n2 from n3, n4 and n5 for 7 s; 1 client operation timed out", nil},
-		"partition-not-told/two-and-three":   {[]string{"partition inferred m1 m2"}, "m2 and the leader m1 against m3, m4 and m5, until 09:00:40", []string{"!more like it"}},
-		"event-not-told/leader-lost-to-disk": {[]string{"slow-disk stated m1"}, "the disk of the leader m1 took 12.1 s for a sync; m1 lost its place as leader to A at 09:00:33", nil},
+			"1 client operation timed out, because the nemesis split n1 and n2 from n3, n4 and n5 for 7 s", nil},
+		"partition-not-told/two-and-three":   {[]string{"partition inferred m1 m2"}, "m2 and the leader m1 against m3, m4 and m5", []string{"!more like it"}},
+		"event-not-told/leader-lost-to-disk": {[]string{"slow-disk stated m1"}, "m1 lost its place as leader to A at 09:00:33 (UTC assumed), because the disk of the leader m1 took 12.1 s", nil},
 		"event-not-told/rolling-restart": {[]string{"shutdown stated A", "shutdown stated B", "shutdown stated C"},
 			"A, B and C were shut down in order and restarted, one after the other", []string{"what clients saw is unknown", "!nothing failed", "!Seen as down"}},
 		"stated-cause/kudu-negotiation":               {[]string{"error stated ts1"}, "unable to find SASL plugin", nil},
@@ -100,7 +100,7 @@ func TestAnIncidentHasWhatARehearsalNeeds(t *testing.T) {
 		assert.Equal(t, report.StepClients, n.Steps[len(n.Steps)-1].Kind, n.Headline)
 		assert.NotEmpty(t, n.Steps[len(n.Steps)-1].Refs, n.Headline)
 	}
-	assert.Contains(t, r.Summary[1], fmt.Sprintf("%d of %d client operations failed", failed, len(r.Operations)), "each belongs to one incident")
+	assert.Contains(t, r.Summary[2], fmt.Sprintf("%d of %d client operations failed", failed, len(r.Operations)), "each belongs to one incident")
 }
 
 func TestKindsOfCutsOfTheNemesis(t *testing.T) {

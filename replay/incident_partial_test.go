@@ -50,7 +50,7 @@ func TestHeadlinesOfPartialLogs(t *testing.T) {
 			starts(2, 0) + knows(2, s+9, a, 2) + closed(2, 90*s) + refused(2, 90*s+500_000) + knows(2, 91*s+9, b, 3)},
 			"the leader m0 crashed", "No incident"},
 		"a silent process": {[]string{starts(0, 0) + leads(0, s, 2) + strings.Replace(starts(0, 90*s), "term 1", "term 2", 1) + knows(0, 90*s+200_000, b, 3)},
-			"After 12:00:01 UTC the leader m0 crashed or was killed and was down for at most 89 s (inferred); m0 lost its place as leader to A by 12:01:30", "At 12"},
+			"m0 lost its place as leader to A by 12:01:30 UTC, because the leader m0 crashed or was killed and was down for at most 89 s (inferred)", "At 12"},
 		"two silent processes": {[]string{starts(0, 0) + leads(0, s, 2) + starts(0, 90*s), starts(1, 0) + knows(1, s+9, a, 2) + starts(1, 90*s)},
 			"were down for at most", "about"},
 		"a peer without a log": {[]string{knows(1, s, a, 2) + closed(1, 20*s) + refused(1, 25*s) + refused(1, 30*s) + refused(1, 35*s)},

@@ -139,18 +139,18 @@ func TestRepeatsAreOneEntry(t *testing.T) {
 	require.Len(t, texts(r, "slow-requests"), 3)
 	require.Contains(t, texts(r, "slow-requests")[0], "300 slow requests within 1 h 40 min: 100 ms to 900 ms, median 500 ms")
 	require.Empty(t, r.Warnings)
-	require.Len(t, r.Summary, 2)
+	require.Len(t, r.Summary, 3)
 }
 
 func TestTheAnswerComesFirst(t *testing.T) {
 	for path, want := range map[string][]string{
 		"kudu/run1-3266": {"clients got 12 wrong answers", "The first wrong answer came at 05:05:08", "m1 lost its place as leader to m2", "This is KUDU-3266."},
-		"kudu/run2-ddl":  {"the leader m2 was paused", "11 of 12 client operations got an answer", "2 crashes of m1 and t2", "these files show no wrong answer"},
+		"kudu/run2-ddl":  {"the leader m2 was paused", "11 of 12 client operations got an answer", "2 crashes of m1 and t2", "both claimed to lead"},
 	} {
 		summary := read(t, capturedBelow(t, capturetest.Path(t, "captures/"+path)), options()).Report.Summary
 		require.LessOrEqual(t, len(summary), 6)
 		require.Contains(t, summary[0], want[0], "the headline")
-		require.Contains(t, summary[1], want[1], "what clients suffered in all")
+		require.Contains(t, summary[2], want[1], "what clients suffered in all")
 		for _, words := range want {
 			require.Contains(t, strings.Join(summary, "\n"), words)
 		}

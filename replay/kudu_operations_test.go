@@ -62,7 +62,7 @@ var kuduOperations = []kuduAnswer{
 	},
 	{
 		folder: "cold", incidents: 1,
-		summary: []string{"At 04:55:43 (UTC assumed) the whole cluster was stopped"},
+		summary: []string{"because the whole cluster was stopped"},
 		stops:   []string{"Before the incident, all 6 tablets are healthy.", "m1, m2 and m3 start again"},
 	},
 	{
@@ -87,17 +87,17 @@ var kuduOperations = []kuduAnswer{
 	{
 		folder: "paused-for-good", incidents: 2,
 		summary: []string{"t2 stopped answering", "1 of 13 tablets was unavailable until the logs end", "m2 and t2 do not answer", "!Planned"},
-		stops:   []string{"t2 does not answer from here on", "elected new leaders"},
+		stops:   []string{"t2 does not answer by now", "elected new leaders"},
 	},
-	{folder: "wiped-while-idle", since: "21:31:32", incidents: 2, summary: []string{"At 21:31:37 (UTC assumed) t3", "an empty disk and a new UUID"}},
+	{folder: "wiped-while-idle", since: "21:31:32", incidents: 2, summary: []string{"At 21:31:37 (UTC assumed), at least 5 tablets", "an empty disk and a new UUID"}},
 	{folder: "all-killed", incidents: 2, summary: []string{"the whole cluster was stopped", "10 of 10 tablets were unavailable for at least"}},
 	{folder: "only-master-killed", incidents: 1, summary: []string{"m1 crashed", "the only master is missing"}},
-	{folder: "only-master-paused", incidents: 2, summary: []string{"the leader m1 was paused for at least 17.5"}},
+	{folder: "only-master-paused", incidents: 2, summary: []string{"the leader m1 was paused for at least 17 s"}},
 	{folder: "rotated-with-warnings", incidents: 1, summary: []string{"with t1 and t3 back"}},
 }
 
 var kudu118 = []kuduAnswer{
-	{folder: "unsafe-repair", summary: []string{"t1 and t2 crashed", "2 of 2 tablets were unavailable for about 17.9", "operator forced"}},
+	{folder: "unsafe-repair", summary: []string{"t1 and t2 crashed", "2 of 2 tablets were unavailable for about 18 s", "operator forced"}},
 	{folder: "one-replica-rotated", ksck: "one-replica.txt", summary: []string{"1 of 12 tablets was unavailable", "in scratch), and 5 more"}},
 	{folder: "one-replica-rotated", summary: []string{"at least 5 tablets were under-replicated"}},
 	{folder: "one-replica", only: "?[1345]", summary: []string{"1 of 12 tablets was unavailable", "in scratch), and 5 more"}},
@@ -106,7 +106,7 @@ var kudu118 = []kuduAnswer{
 	{folder: "crash-in-maintenance", summary: []string{"t2 died of SIGSEGV while in maintenance mode"}},
 	{folder: "ksck-json", ksck: "compact.json", summary: []string{"9 of 9 tablets", "2 of 2 in impala::shop.events"}},
 	{folder: "ksck-json", ksck: "pretty.json", summary: []string{"9 of 9 tablets", "2 of 2 in impala::shop.events"}},
-	{folder: "slow-copy", summary: []string{"3 of 4 tablets were under-replicated for about 25.9"}},
+	{folder: "slow-copy", summary: []string{"3 of 4 tablets were under-replicated for about 26 s"}},
 	{folder: "wal-error", summary: []string{"Failed to read log index for op 1", "Input/output error", "!Status: OK"}},
 	{folder: "leader-alone", summary: []string{"bring back those", "can lose writes", "#tablet_majority_down_recovery"}},
 	{folder: "log-collected", summary: []string{"leaders had collected the log that t2 needed"}},

@@ -49,7 +49,8 @@ func TestAMemberThatStopsAsItIsRemovedWasMeantTo(t *testing.T) {
 		return []captured{removes, {"b.log", []byte(zap(2, member(1)+" became follower at term 2") +
 			zapAt("warn", at, "server error", `,"error":"the member has been permanently removed from the cluster"`))}}
 	}
-	caseRow{[]string{"maintenance stated B"}, []string{"B was removed from the cluster (a planned operation)"}, nil}.check(t, told(100*s+5))
+	planned := caseRow{summary: []string{"No incident"}}.check(t, told(100*s+5))
+	assert.Contains(t, planned.AtEnd[0].State, "B has been removed from the cluster")
 	caseRow{[]string{"error stated B"}, []string{"B cannot run"}, nil}.check(t, told(900*s))
 }
 

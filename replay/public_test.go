@@ -29,7 +29,7 @@ func TestLogsLikePublicOnes(t *testing.T) {
 		"misquote":    {[]string{"unknown inferred m1"}, []string{"(120.5ms) to execute. (m1.log:12)", "4 requests timed out"}},
 		"election-untold": {
 			[]string{"slow-disk stated m2 m3", "slow-disk stated m1", "slow-disk stated m1"},
-			[]string{"the leader m1 took 1.7 s for a sync; m1 lost its place as leader to m2 at 10:02:40"},
+			[]string{"m1 lost its place as leader to m2 at 10:02:40 UTC, because the disk of the leader m1 took 1.7 s"},
 		},
 		"start-boundary": {
 			[]string{"shutdown stated 192.0.2.1", "shutdown stated 192.0.2.1", "error stated 192.0.2.1"},
@@ -40,7 +40,7 @@ func TestLogsLikePublicOnes(t *testing.T) {
 		},
 		"restart-as-cut": {
 			[]string{"unknown inferred oak"},
-			[]string{"the leader oak went away", "another address", "a restart", "!partition", "!messages"},
+			[]string{"The leader oak went away", "another address", "a restart", "!partition", "!messages"},
 		},
 		"newer-term": {
 			[]string{"error stated 192.0.2.2"},
@@ -50,11 +50,11 @@ func TestLogsLikePublicOnes(t *testing.T) {
 			[]string{"unknown inferred m1"},
 			[]string{"without winning; B won term 5", "to B by 10:00:33", "logs of B and C", "!nobody won"},
 		},
-		"cause-after-effect": {[]string{"unknown inferred m1"}, []string{"By 10:00:10 UTC messages", "!10:00:15"}},
+		"cause-after-effect": {[]string{"unknown inferred m1"}, []string{"m1 knew of no leader from 10:00:10 UTC on, because messages", "!10:00:15"}},
 		"split-cluster": {
 			[]string{"unknown inferred oak"},
 			[]string{
-				"the leader oak could not reach a majority (ash, elm, fir.example and yew.example did not answer)",
+				"The leader oak could not reach a majority (ash, elm, fir.example and yew.example did not answer)",
 				"ash and elm began elections", "is not in the logs", "!Cluster", "!one error",
 			},
 		},
@@ -145,7 +145,7 @@ func TestALeaderThatIsLostWithoutItsLogIsAnIncident(t *testing.T) {
 	all := logsOf(t, "testdata/public/election-untold")
 	r := reportOf(t, slices.DeleteFunc(all, func(c captured) bool { return c.name != "m2.log" }))
 	assert.NotContains(t, strings.Join(r.Summary, "\n"), "No incident")
-	lost := slices.IndexFunc(r.Incidents, func(n report.Incident) bool { return strings.Contains(n.Headline, "A lost its place") })
+	lost := slices.IndexFunc(r.Incidents, func(n report.Incident) bool { return strings.Contains(n.Headline, "m2 took over from A") })
 	require.GreaterOrEqual(t, lost, 0)
 	assert.Equal(t, report.CauseUnknown, r.Incidents[lost].Cause.Kind)
 	require.NotNil(t, r.Incidents[lost].Missing)
@@ -181,10 +181,10 @@ func TestRecordingsWithOneLogLeftOut(t *testing.T) {
 	}{
 		{"cases/hashicorp/kill-consul", "s2.log", []string{"s1 lost its place as leader to s2 by 16:57:43"}},
 		{"cases/hashicorp/stop-vault", "s1.log", []string{"s2 was elected at 17:00:34", "!No finding"}},
-		{"cases/hashicorp/pause-vault", "s3.log", []string{"these logs show no running leader", "!s1 knew of no leader"}},
+		{"cases/hashicorp/pause-vault", "s3.log", []string{"These logs show no running leader", "!s1 knew of no leader"}},
 		{"captures/etcd-faults/flap-3.4", "m1.log", []string{"!remained leader"}},
 		{"captures/etcd-faults/flap-3.4", "m2.log", []string{"without winning", "!believed it was leader"}},
-		{"captures/etcd-faults/kill-pause-3.4", "m1.log", []string{"By 09:30:33", "!At 09:30:34"}},
+		{"captures/etcd-faults/kill-pause-3.4", "m1.log", []string{"lost its place as leader to m3 at 09:30:33", "!At 09:30:34"}},
 	} {
 		t.Run(c.folder+" without "+c.without, func(t *testing.T) {
 			logs := withoutHistory(logsOf(t, capturetest.Path(t, c.folder)))

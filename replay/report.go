@@ -2,6 +2,7 @@ package replay
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -15,13 +16,13 @@ import (
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/election"
-	"tabletop/replay/internal/endstate"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/incidents"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
 	"tabletop/replay/internal/quote"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/states"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
 	"tabletop/replay/internal/words"
@@ -161,10 +162,10 @@ func (m *inference) files() []report.File {
 				f.Error = f.Errors[0] + "; and " + trace.Counted(n-1, "more line")
 			}
 		case f.Dialect == logfile.Unknown:
-			f.Error = logfile.UnknownFormat
+			f.Error, f.Problem = logfile.ErrUnknownFormat.Error(), report.ProblemUnknownFormat
 		}
 		if l.Err != nil {
-			f.Error = l.Err.Error()
+			f.Error, f.Problem = l.Err.Error(), problemOf(l.Err)
 		}
 		shown := map[string]bool{}
 		for _, id := range l.IDs {
@@ -185,6 +186,16 @@ func (m *inference) files() []report.File {
 		all = append(all, f)
 	}
 	return withUnread(all, m.skipped)
+}
+
+func problemOf(err error) report.Problem {
+	switch {
+	case errors.Is(err, logfile.ErrEmpty):
+		return report.ProblemEmpty
+	case errors.Is(err, logfile.ErrUnknownFormat):
+		return report.ProblemUnknownFormat
+	}
+	return ""
 }
 
 // spanned returns when the first and the last of a history's lines were, nil when none has a time.
@@ -325,7 +336,7 @@ type inference struct {
 	words     *words.Writer
 	calls     []incidents.Call
 	names     map[int]quote.Names // by cluster, made when they are needed
-	endStates []endstate.State
+	states    []states.Cluster
 }
 
 // finish returns the import, with its report, cut to the bounds that were asked for.
@@ -339,7 +350,7 @@ func (m *inference) finish(t *trace.Trace, stageNodes []roster.Node, o Options) 
 		}
 	}
 	done.Report = m.report(done)
-	m.addEndStates(&done.Report)
+	m.addStates(&done.Report)
 	if m.conclude(done, o); len(m.Roster.Nodes) == 0 {
 		return done, whyNothing(m.Roster.Logs)
 	}

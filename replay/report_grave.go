@@ -1,8 +1,10 @@
 package replay
 
 import (
+	"slices"
 	"strings"
 
+	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/grave"
@@ -38,5 +40,15 @@ func (m *inference) addGraveLines(done *Import, sum *summary.Input) {
 			fatal.Cluster = m.Node(writer).Cluster
 		}
 		sum.Fatal = append(sum.Fatal, fatal)
+		if told.Program == "" && !m.explains(l.Ref) {
+			m.states[fatal.Cluster].End.Doubt()
+			done.Report.AtEnd[fatal.Cluster] = m.endReport(fatal.Cluster)
+		}
 	}
+}
+
+// explains reports whether a fatal line is accounted for: a finding rests on it, or the ends of processes are known.
+func (m *inference) explains(line logfile.Ref) bool {
+	cites := func(f analyze.Finding) bool { return slices.Contains(f.Claim.Lines, line) }
+	return len(m.states) == 0 || len(m.Causes.Stops) > 0 || slices.ContainsFunc(m.Findings, cites)
 }

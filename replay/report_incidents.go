@@ -31,7 +31,7 @@ func (m *inference) conclude(done *Import, o Options) {
 		Tables:         m.Tables,
 		Findings:       m.Findings,
 		Calls:          m.calls,
-		Ends:           m.endStates,
+		States:         m.states,
 		TabletsLeftOut: m.omitted.Groups + m.omitted.Replicas,
 	}
 	ofAllTime := incidents.Tie(&in)
@@ -58,6 +58,7 @@ func (m *inference) conclude(done *Import, o Options) {
 		Clusters:     r.Clusters,
 		Linearizable: r.Linearizable,
 		Lines:        r.Lines,
+		Fits:         m.words.Zoned().Rounding().Fits,
 	}
 	if done.made != nil {
 		m.addGraveLines(done, sum)
@@ -103,7 +104,7 @@ func (m *inference) headlines(lines []summary.Line) (all []report.Headline) {
 	var w *words.Writer
 	for i, l := range lines {
 		if i == 0 || l.Cluster != lines[i-1].Cluster {
-			w = m.words.Zoned()
+			w = m.words.Zoned().Rounding()
 		}
 		says, _ := m.Checker.Checked(l.Says)
 		h := report.Headline{Cluster: l.Cluster, Text: w.Sentence(says), Refs: m.refReports(l.Lines), Alarm: l.Alarm}
@@ -174,7 +175,8 @@ func (m *inference) incidentReport(n *incidents.Incident) report.Incident {
 		Cluster:          n.Cluster,
 		From:             stamp(n.From),
 		To:               stamp(n.To),
-		Headline:         m.words.Zoned().Sentence(n.Headline),
+		Headline:         m.words.Zoned().Rounding().Sentence(n.Headline),
+		Title:            m.words.Rounding().Sentence(n.Title),
 		Cause:            m.causesReport(n),
 		Findings:         append([]int{}, n.Findings...),
 		Main:             n.Main,
@@ -192,6 +194,10 @@ func (m *inference) incidentReport(n *incidents.Incident) report.Incident {
 		}
 	}
 	told.Because = m.words.Rounding().Sentence(n.Because)
+	told.Quotes = m.words.QuotesError(n.Because)
+	if n.TwoLeaders.Kind != claim.None {
+		told.TwoLeaders = m.words.Rounding().Sentence(n.TwoLeaders)
+	}
 	if n.Because.Kind == claim.WokeAsLeader && m.Node(n.Cause.Nodes[0]).Kind == trace.Master {
 		told.KnownAs = "KUDU-3266"
 	}
@@ -255,21 +261,7 @@ func (m *inference) causeReport(f *cause.Fault) report.Cause {
 		k.Links = append(k.Links, [2]string{m.ids(l[:1])[0], m.ids(l[1:])[0]})
 	}
 	for _, s := range f.Spans {
-		k.Spans = append(k.Spans, report.Span{
-			From:        stamp(s.From.At),
-			To:          stamp(s.To.At),
-			Open:        s.Open,
-			FromBoundUS: trace.Time(s.From.Off),
-			FromBound:   boundReports[s.From.Bound],
-			ToBound:     boundReports[s.To.Bound],
-		})
+		k.Spans = append(k.Spans, spanReport(s))
 	}
 	return k
-}
-
-var boundReports = map[claim.Bound]report.Bound{
-	claim.About:   report.About,
-	claim.Lower:   report.OrLater,
-	claim.Upper:   report.OrEarlier,
-	claim.Noticed: report.OrEarlier,
 }

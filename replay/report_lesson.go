@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/trace"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/incidents"
+	"tabletop/replay/internal/states"
 	"tabletop/replay/report"
 )
 
@@ -27,6 +28,8 @@ func (m *inference) lessonOn(n *incidents.Incident) string {
 	switch {
 	case found(check.ElectorateMismatch):
 		return "cassandra-17461"
+	case slices.ContainsFunc(n.Obstacles, func(o states.Obstacle) bool { return o.Kind == claim.LacksVote }):
+		return "recover-dead-master"
 	case n.Harm != nil, ofServer && stopped:
 		return "kudu-server-dies"
 	case !hasRaft && stopped:

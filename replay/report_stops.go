@@ -54,9 +54,9 @@ func (s *stopTeller) stops(n *incidents.Incident, points []turning.Point, amongW
 	if !s.wanted || !amongWorst && !s.early[n] {
 		return nil
 	}
-	for _, p := range points {
+	for i, p := range points {
 		stop := report.Stop{At: stamp(p.At), Ahead: s.ahead(p.Place, n.Cluster), Note: s.words.Note(p.Says)}
-		stop.Phase, stop.Diagram = p.Phase, string(p.Diagram)
+		stop.Phase, stop.Diagram, stop.Minor = p.Phase, string(p.Diagram), turning.Minor(points, i)
 		stop.Lines = s.lines(p, n.Cluster)
 		stop.Caption = s.words.Caption(p.Says, len(stop.Lines) > 0)
 		for _, about := range p.Subjects {
@@ -96,7 +96,7 @@ func (s *stopTeller) lines(p turning.Point, cluster int) (all []trace.LogLine) {
 	if p.Silence != nil {
 		all = s.quoter.aroundSilence(p.Silence.Node, p.Silence.At)
 	}
-	if len(all) == 2 || len(p.Says.Lines) == 0 {
+	if len(all) == 2 || len(p.Says.Lines) == 0 || p.Unproven {
 		return all
 	}
 	refs := p.Says.Lines[:1:1]

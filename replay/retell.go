@@ -93,7 +93,8 @@ func (done *Import) ofTrace(skipped []source.Skipped, o Options) error {
 			r.Files[i].Nodes = append(r.Files[i].Nodes, n.ID)
 		}
 	}
-	m.addEndStates(r)
+	m.Causes.Faults = append(m.Causes.Faults, storedFaults(done, m.Roster.Index)...)
+	m.addStates(r)
 	if restored, err := done.restore(o); restored || err != nil {
 		return err
 	}

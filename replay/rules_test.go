@@ -54,6 +54,7 @@ var pauseExamples = map[string]example{
 	"log-grew":         {"shared:cases/logs/partition-as-pause", "testdata/frozen"},
 	"followed":         {"testdata/etcd-held", "testdata/frozen"},
 	"filtered":         {"grep:elect|term:" + recorded + "cases/field/loss-3.6", kudu3266},
+	"defragmented":     {"testdata/views/9313-all", "testdata/frozen"},
 	"unread-call":      {"testdata/rules/unread-call", etcdCut},
 	"startup":          {"testdata/rules/startup", publicDir + "drops-untold"},
 }
@@ -89,6 +90,7 @@ var causeExamples = map[string]example{
 	"maintenance":        {recorded + "cases/claims/stated-cause/defragment", etcdSlow},
 	"peer-error":         {publicDir + "refusal-as-unreachable", kuduKill},
 	"refused":            {publicDir + "refused-peers-no-cause", etcdKills},
+	"unanswered-reads":   {"testdata/views/8129-all", etcdCut},
 	"late-heartbeats":    {publicDir + "late-heartbeats", etcdSlow},
 	"repeated-error":     {publicDir + "master-as-tablet-server", etcdLink},
 }

@@ -12,7 +12,7 @@ func TestSealsLeavesAndRegions(t *testing.T) {
 	for folder, c := range map[string]caseRow{
 		"vault-sealed-leader": {
 			causes:  []string{"shutdown stated s1"},
-			summary: []string{"At 10:01:40 UTC the leader s1 was sealed for 20 s"},
+			summary: []string{"because the leader s1 was sealed for 20 s"},
 			words:   []string{"0 restarts", "!believed", "!paused", "!shut down"},
 		},
 		"vault-restart-sealed": {
@@ -22,12 +22,12 @@ func TestSealsLeavesAndRegions(t *testing.T) {
 		},
 		"consul-disk-full": {
 			causes:  []string{"error stated 10.0.0.1"},
-			summary: []string{"could not write its raft log", "no space left on device", "lost its place as leader"},
+			summary: []string{"could not write its raft log", "no space left on device", "10.0.0.2 took over"},
 			words:   []string{"!next step"},
 		},
 		"consul-leave": {
 			causes:  []string{"maintenance stated s1"},
-			summary: []string{"At 10:01:40 UTC s1 left the cluster (a planned operation)"},
+			summary: []string{"because s1 left the cluster (a planned operation)"},
 		},
 		"nomad-other-region": {
 			summary: []string{"No incident: s1.eu led throughout"},

@@ -14,7 +14,7 @@ import (
 func TestFailuresThatLookedLikeRestarts(t *testing.T) {
 	for folder, c := range map[string]caseRow{
 		"etcd-corrupt": {[]string{"shutdown stated m2", "error stated m2"},
-			[]string{"the data of m2 differs from that of m1", "the logs do not show it disarmed", "op-guide/data_corruption"}, []string{"open true"}},
+			[]string{"the data of m2 differs from that of m1", "refused writes from 16:29:56 UTC until the logs end", "op-guide/data_corruption"}, []string{"open true"}},
 		"cassandra-disk-failure": {[]string{"error stated B"}, []string{"disk_failure_policy", "No space left on device", "Usual next step"},
 			[]string{"its failure policy had stopped the gossip", "!an operator", "!shut down"}},
 	} {
@@ -48,9 +48,9 @@ func TestStatedFailures(t *testing.T) {
 		"a defragmentation of": {etcd("failed to defragment", `,"error":"no space left on device"`), etcd("finished defragment"), "etcd.io"},
 		"refused to change the cluster's members": {etcd("rejecting member add request; not enough healthy members"),
 			etcd("rejecting HTTP request to prevent DNS rebinding attacks"), "etcd.io"},
-		"rejecting remove member": {old("reconfigure breaks active quorum, rejecting remove member 91bc3c398fb3c146"), old("applied a change"), "etcd.io"},
-		"a corruption alarm that": {etcd("alarm raised", `,"alarm":"CORRUPT"`), etcd("alarm raised", `,"alarm":"NONE"`), "etcd.io"},
-		"differs from that of":    {old("hash 1 at revision 9 from member 91bc3c398fb3c146, expected hash 2"), old("finished peer corruption check"), "etcd.io"},
+		"rejecting remove member":   {old("reconfigure breaks active quorum, rejecting remove member 91bc3c398fb3c146"), old("applied a change"), "etcd.io"},
+		"logged a corruption alarm": {etcd("alarm raised", `,"alarm":"CORRUPT"`), etcd("alarm raised", `,"alarm":"NONE"`), "etcd.io"},
+		"differs from that of":      {old("hash 1 at revision 9 from member 91bc3c398fb3c146, expected hash 2"), old("finished peer corruption check"), "etcd.io"},
 
 		"failed: Directory /data/1 marked": {kudu("E", "dir_manager.cc", "Directory /data/1 marked as failed"), kudu("I", "dir_manager.cc", "Directory /data/1 opened"), "kudu.apache.org"},
 		"was full: Insufficient disk space": {kudu("W", "dir_manager.cc", "Insufficient disk space under path /data/1: will retry after 10 seconds"),

@@ -31,6 +31,7 @@ type stored struct {
 	Withheld   []report.Withheld  `json:"withheld,omitempty"`
 	Stops      [][]report.Stop    `json:"stops,omitempty"` // of each incident
 	AtEnd      []report.EndState  `json:"at_end,omitempty"`
+	States     []report.States    `json:"states,omitempty"`
 	GraveLines []report.GraveLine `json:"grave_lines,omitempty"` // of the ends of processes
 }
 
@@ -54,7 +55,7 @@ func (m *Import) store() {
 	r := &m.Report
 	s := stored{Version: storedVersion, TraceHash: r.TraceHash, Incidents: r.Incidents, Headlines: m.Headlines, Settings: m.settings, Unlogged: m.unlogged}
 	s.Leaders, s.Withheld, s.Stops = r.Leaders, r.Withheld, report.StopsOf(r.Incidents)
-	s.AtEnd = r.AtEnd
+	s.AtEnd, s.States = r.AtEnd, r.States
 	s.GraveLines = slices.DeleteFunc(slices.Clone(r.GraveLines), func(l report.GraveLine) bool { return !l.Level.AtEnd() })
 	for _, n := range r.Nodes {
 		s.Names = append(s.Names, n.Name)
@@ -77,7 +78,7 @@ func (m *Import) store() {
 			m.Trace.Header.Report = b
 			return
 		}
-		s.Leaders, s.Stops = nil, nil // the events and the steps tell nearly the same
+		s.Leaders, s.Stops, s.States = nil, nil, nil // the events and the steps tell nearly the same
 	}
 	r.Limits = append(r.Limits, "there are too many incidents and findings for a trace to keep: read again, it tells only of pauses and crashes")
 }
@@ -107,6 +108,9 @@ func (m *Import) restore(o Options) (bool, error) {
 	}
 	if len(s.AtEnd) == r.Clusters {
 		r.AtEnd = s.AtEnd
+	}
+	if s.States != nil {
+		r.States = s.States
 	}
 	if s.Leaders != nil {
 		r.Leaders = s.Leaders
@@ -164,6 +168,11 @@ func (s *stored) check(m *Import) error {
 		to, heard := *cmp.Or(l.To, &l.From), *cmp.Or(l.HeardUntil, &l.From)
 		if outside(l.Cluster, clusters) || !isTime(l.From) || !isTime(to) || !isTime(heard) {
 			return fmt.Errorf("leader %d", i+1)
+		}
+	}
+	for _, states := range s.States {
+		if outside(states.Cluster, clusters) || !isTime(states.From) || !isTime(states.To) {
+			return fmt.Errorf("the states of cluster %d", states.Cluster)
 		}
 	}
 	if s.Incidents == nil || slices.ContainsFunc(s.Asked, func(c storedCall) bool { return outside(c.Operation, len(m.Report.Operations)) }) ||

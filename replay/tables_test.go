@@ -26,26 +26,26 @@ var kuduTrials = map[string]struct {
 }{
 	"quiet": {0, []string{"No incident"}},
 	"kill": {18, []string{
-		"18 of 24 tablets were under-replicated for up to about 18.49 s", "9 of 12 in orders", "7 tablets elected new leaders",
+		"18 of 24 tablets were under-replicated for up to about 18 s", "9 of 12 in orders", "7 tablets elected new leaders",
 		"copy 18 replicas to t1, t3 and t4", "healthy again at 14:56:43", "!remained leader",
 	}},
 	"majority": {0, []string{
-		"t1 and t3 crashed", "12 of 24 tablets were unavailable for about 19.63 s", "6 of 12 in orders, 4 of 8 in events",
+		"t1 and t3 crashed", "12 of 24 tablets were unavailable for about 20 s", "6 of 12 in orders, 4 of 8 in events",
 		"12 more were under-replicated", "with t1 and t3 back", "!Repeated elections",
 	}},
-	"second-death": {18, []string{"at 08:28:13 t4 crashed", "12 of 24 tablets were unavailable", "are still under-replicated"}},
+	"second-death": {18, []string{"when t4 crashed or was killed (inferred), 12 tablets lost their majority", "12 of 24 tablets were unavailable", "are still under-replicated"}},
 	"pause":        {0, []string{"t3 was paused", "18 of 24 tablets were under-replicated", "!partition", "!Two leaders"}},
 	"pause-long":   {0, []string{"t2 was paused", "Kudu copied no replica", "a service queue of t2 was full"}},
 	"pause-longer": {18, []string{"t2 was paused", "after about 60.58 s Kudu began to copy 18 replicas"}},
 	"failover": {0, []string{
-		"m3 lost its place as leader to m2", "m2 had loaded the catalog", "all 4 tablet servers sent m2 a full report within about 431 ms",
+		"m3 lost its place as leader to m2", "m2 had loaded the catalog", "all 4 tablet servers sent m2 a full report within about 430 ms",
 		"completed the alter of orders", "all 4 tablet servers registered with m3 again",
 	}},
 	"rolling": {0, []string{"A rolling restart: t1, t2, t3 and t4", "none unavailable", "!crashed", "!more incident"}},
 	"rebalance": {14, []string{
 		"No incident", "t5 joined as a new tablet server", "moved 14 replicas of healthy tablets to t5", "!TABLET_NOT_FOUND",
 	}},
-	"disk-failed": {9, []string{"a data directory of t4 failed", "5 of 12 in orders, 3 of 8 in events and 1 of 4 in users", "3.09 s"}},
+	"disk-failed": {9, []string{"a data directory of t4 failed", "5 of 12 in orders, 3 of 8 in events and 1 of 4 in users", "3.1 s"}},
 	"disk-full":   {0, []string{"t3 then exited", "14 of 18 in metrics and 7 of 9 in accounts", "21 tablets of accounts and metrics are still"}},
 	"queue":       {0, []string{"a service queue of t1 was full", "a service queue of m2", "!could not reach"}},
 	"memory":      {0, []string{"t2 was over its memory limit", "!could not reach"}},
@@ -261,7 +261,7 @@ func TestSavedKsckOutputNamesTables(t *testing.T) {
 	ksck, err := os.ReadFile(capturetest.Path(t, "trials/kudu/majority") + "/ksck-before.txt")
 	require.NoError(t, err)
 	r := reportOf(t, append(slices.Clone(cut), captured{"saved.txt", ksck}))
-	assertSays(t, r.Summary[0], []string{"12 of 24 tablets were unavailable", "6 of 12 in orders"})
+	assertSays(t, r.Incidents[0].Harm, []string{"12 of 24 tablets were unavailable", "6 of 12 in orders"})
 
 	r = reportOf(t, append(cut, captured{"saved.txt", ksck[:300]}))
 	broken := r.Files[slices.IndexFunc(r.Files, func(f report.File) bool { return f.Path == "saved.txt" })]

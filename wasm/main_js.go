@@ -102,6 +102,7 @@ func (p *page) object() js.Value {
 		go write(args[0], p.session.WritePostMortem)
 		return nil
 	}))
+	object.Set("account", js.FuncOf(func(_ js.Value, args []js.Value) any { return encode(p.session.Account(args[0].Int())) }))
 	object.Set("faces", js.FuncOf(func(js.Value, []js.Value) any { return encode(faces()) }))
 	object.Set("font", js.FuncOf(func(_ js.Value, args []js.Value) any { return given("Uint8Array", assets.Font(args[0].Int())) }))
 	return object

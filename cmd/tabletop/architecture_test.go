@@ -101,7 +101,7 @@ func table() map[string]row {
 // stages are the packages of an import, which share a layer. Each may import those before it, and nothing else of that layer.
 func stages() (all []string) {
 	for name := range strings.FieldsSeq("corrected format threshold logfile roster timeline claim words election align lifecycle warning coverage evidence verify pause retold " +
-		"cause leadership paxos tracegen tables analyze unusual grave endstate incidents turning quote summary") {
+		"cause leadership paxos tracegen tables analyze unusual grave states incidents turning quote summary") {
 		all = append(all, "replay/internal/"+name)
 	}
 	return append(all, "replay")

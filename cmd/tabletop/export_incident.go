@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -49,7 +50,7 @@ func writePostMortem(w io.Writer, x *exported) error {
 		return usagef("export: a handout is made of a scene or of an incident: %s has neither", x.story.Title)
 	}
 	x.sayWhatItHolds()
-	return postmortem.Write(w, x.story.Title, x.story.Trace)
+	return postmortem.Write(w, filepath.Base(x.story.Title), x.story.Trace)
 }
 
 func (x *exported) sayWhatItHolds() {

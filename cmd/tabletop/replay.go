@@ -160,7 +160,7 @@ func setAside(files []report.File) (paths []string) {
 
 // isNoLog reports whether a file could be read, and holds nothing for us. One that is damaged may be a log that matters.
 func isNoLog(f report.File) bool {
-	return f.Dialect == "unknown" && (strings.HasPrefix(f.Error, "unknown format") || f.Error == "it is empty")
+	return f.Problem == report.ProblemUnknownFormat || f.Problem == report.ProblemEmpty
 }
 
 // badLines names the lines of a history that could not be read: an operation may be missing from it.

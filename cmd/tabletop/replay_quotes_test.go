@@ -19,11 +19,10 @@ import (
 
 // printedQuotes are the ways in which the terminal and a ticket put a quote beside its line.
 var printedQuotes = map[string]*regexp.Regexp{
-	"timeline":       regexp.MustCompile(`(?m)^      (?P<file>\S+):(?P<line>\d+): (?P<text>.*)`),
-	"summary":        regexp.MustCompile(`that no finding explains.*?: (?P<text>.*) \((?P<file>\S+):(?P<line>\d+)`),
-	"warning":        regexp.MustCompile(`, (?:once|the first time): (?P<text>.*)\n +(?P<file>\S+):(?P<line>\d+)`),
-	"ticket":         regexp.MustCompile(`\((?P<file>\S+):(?P<line>\d+)[^()\n]*\)\n  > (?P<text>.*)`),
-	"ticket unusual": regexp.MustCompile(`Unusual:\*\* (?P<text>.*) \((?P<file>\S+):(?P<line>\d+)\)`),
+	"timeline": regexp.MustCompile(`(?m)^      (?P<file>\S+):(?P<line>\d+): (?P<text>.*)`),
+	"summary":  regexp.MustCompile(`that no finding explains.*?: (?P<text>.*) \((?P<file>\S+):(?P<line>\d+)`),
+	"warning":  regexp.MustCompile(`, (?:once|the first time): (?P<text>.*)\n +(?P<file>\S+):(?P<line>\d+)`),
+	"ticket":   regexp.MustCompile(`\((?P<file>\S+):(?P<line>\d+)[^()\n]*\)\n  > (?P<text>.*)`),
 }
 
 var shortenedID = regexp.MustCompile(`[0-9a-f]{8}…`)

@@ -12,6 +12,8 @@ type Lesson struct {
 	Stops []Stop `json:"stops"` // by ascending event
 	// Summary tells the whole of an incident in one sentence.
 	Summary string `json:"summary,omitempty"`
+	// Account is that of an incident, as package report writes it. Earlier releases have none.
+	Account json.RawMessage `json:"account,omitempty"`
 	// Wrong are the answers that the report on the logs calls wrong. It knows the clocks, and the trace does not.
 	Wrong []EventID `json:"wrong,omitempty"`
 	// Excerpt says that the trace begins in the middle of the clients' history, so that its answers cannot be judged.

@@ -11,6 +11,8 @@ type TurningPoint struct {
 	Subjects []StopSubject `json:"subjects"`          // the first matters most
 	Diagram  string        `json:"diagram,omitempty"` // map or tablets, else the nodes alone are drawn
 	Lines    []LogLine     `json:"lines,omitempty"`
+	// Minor says that it adds little to the stop before, so that a post-mortem passes over it.
+	Minor bool `json:"minor,omitempty"`
 }
 
 // Phase is the part of an incident that a stop belongs to.

@@ -1,6 +1,6 @@
-// Package postmortem writes the stops of a trace as one page that needs no other file and runs no script: each stop with
-// its picture, its sentence, its log lines and its author's note. The page also holds the events of that time, so that
-// Tabletop can open it again.
+// Package postmortem writes an incident as a web page that needs no other file and runs no script. It opens with the
+// incident's account, which prints as one sheet. The stops follow, each with its picture, its sentence, its log lines
+// and its author's note. The page also holds the events of that time, so that Tabletop can open it again.
 //
 //	err = postmortem.Write(w, "3 files", playback.Trace)
 //	ndjson, err := postmortem.Trace(saved)
@@ -18,6 +18,7 @@ import (
 	"tabletop/assets"
 	"tabletop/engine/trace"
 	"tabletop/render/slide"
+	"tabletop/replay/report"
 )
 
 //go:embed postmortem.css
@@ -40,16 +41,19 @@ func Write(w io.Writer, source string, t *trace.Trace) error {
 `)
 	p.element("title", "", t.Header.Lesson.Title)
 	p.raw("<style>\n" + styles + "</style>\n</head>\n<body>\n<main>\n")
+	p.raw(`<header>`)
 	p.element("h1", "", t.Header.Lesson.Title)
 	p.element("p", "small", source+" · "+story.When(t.TimeOf(story.Stops[0].Event)))
 	p.element("p", "summary", story.Summary)
-	for i := range story.Stops {
-		if err := p.stop(&story, i); err != nil {
-			return err
-		}
+	if account := report.ReadAccount(t.Header.Lesson.Account); account != nil {
+		p.account(account, t)
 	}
 	p.element("p", "small", "Made by Tabletop from logs. What is marked as inferred is stated by no line. "+
 		"The times of stops are corrected for the nodes' clocks; those of lines are as logged.")
+	p.raw("</header>")
+	if err := p.stops(&story, t.Header.Lesson); err != nil {
+		return err
+	}
 	p.raw("</main>\n")
 	if err := p.embed(t); err != nil {
 		return err
@@ -78,6 +82,23 @@ func (p *page) element(tag, class, text string) {
 	p.raw(">")
 	p.text(text)
 	p.raw("</" + tag + ">")
+}
+
+// stops passes over those that add little to the one before. They keep their numbers and their sentences.
+func (p *page) stops(story *slide.Story, lesson *trace.Lesson) error {
+	for i, stop := range lesson.Stops {
+		if isPassedOver(stop) {
+			p.element("p", "minor", fmt.Sprintf("%d. %s", i+1, stop.Caption))
+		} else if err := p.stop(story, i); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func isPassedOver(stop trace.Stop) bool {
+	edited := stop.Reworded || stop.Remark != ""
+	return stop.Turn != nil && stop.Turn.Minor && !edited
 }
 
 func (p *page) stop(story *slide.Story, i int) error {

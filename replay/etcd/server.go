@@ -16,7 +16,6 @@ const (
 	local     = " | local-member-id=<node>"
 	removed   = "the member has been permanently removed from the cluster"
 	notJoined = "could not announce itself to its cluster"
-	readIndex = "waiting for ReadIndex response"
 	outOfDate = "ignored out-of-date read index response"
 
 	defragments, defragEnded = "begins to defragment its database", "has defragmented its database"
@@ -69,7 +68,7 @@ var zapMessages = syntax.Table(
 	row("3.4+", says{Kind: text.Late, Reason: text.ReasonHeartbeat, Text: "heartbeat"},
 		"leader failed to send out heartbeat on time* | to=<peer> | exceeded-duration=<length> | expected-duration=<interval>"),
 	row("3.4+", says{Kind: text.Slow}, "apply request took too long").Then((*parser).slowRequest),
-	row("3.4+", says{Kind: text.Slow, Text: readIndex}, "waiting for ReadIndex response took too long, retrying | retry-timeout=<length>",
+	row("3.4+", says{Kind: text.Slow, Text: text.ReadIndex}, "waiting for ReadIndex response took too long, retrying | retry-timeout=<length>",
 		"timed out waiting for read index response (local node might have slow network) | timeout=<length>"),
 	row("3.4+", says{Text: outOfDate}, outOfDate+"*"),
 
@@ -113,13 +112,13 @@ var capnslogMessages = syntax.Table(
 	row("3.3–3.4", says{Reason: text.ReasonCorrupt, Text: "$0"}, "hash <n> at revision <n> from member <peer>, expected hash *", "alarm CORRUPT raised by peer *"),
 	row("3.1–3.4", says{Reason: text.ReasonChangeRefused, Text: "$0"},
 		"<not enough started members|not healthy for reconfigure|reconfigure breaks active quorum>, rejecting *"),
-	row("3.1–3.4", says{Kind: text.Full}, "applying raft message exceeded backend quota*"),
+	row("3.1–3.4", says{Kind: text.Full}, "applying raft message exceeded backend quota*", "alarm NOSPACE raised by peer <peer>"),
 
 	row("3.1–3.4", says{Kind: text.SlowDisk}, "sync duration of <length>,*"),
 	row("3.1–3.4", says{Kind: text.Late, Reason: text.ReasonHeartbeat, Text: "heartbeat"},
 		"failed to send out heartbeat on time (exceeded the <interval> timeout for <length>, to <peer>*",
 		"failed to send out heartbeat on time (exceeded the <interval> timeout for <length>)*").Then(func(p *parser, st says) { st.Index *= 2; p.State(st) }),
-	row("3.1–3.4", says{Kind: text.Slow, Length: -1, Text: readIndex}, "timed out waiting for read index response*"),
+	row("3.1–3.4", says{Kind: text.Slow, Length: -1, Text: text.ReadIndex}, "timed out waiting for read index response*"),
 	row("3.1–3.4", says{Text: outOfDate}, outOfDate+"*"),
 	row("3.1–3.3", says{Kind: text.Slow, Text: "apply entries"}, "apply entries took too long [<length> *"),
 	row("3.2–3.4", says{Kind: text.Slow}, "<read-only|request> * took too long (<length>) to execute").Then((*parser).slowSentence),

@@ -54,5 +54,5 @@ func TestATicketsOwnLettersNameItsServers(t *testing.T) {
 	const paused = "eb86b1c4913647fc927d576f744c3d27"
 	m := read(t, fileOf("pasted text", append([]byte("A="+paused+"\nA=3978845170a24b80a8903036a6e97382\n"), text...)))
 	assert.Contains(t, m.Report.Incidents[1].Headline, "the leader A was paused")
-	assert.Contains(t, m.Report.Incidents[1].Headline, "A lost its place as leader to B", "a letter is given once")
+	assert.Contains(t, m.Report.Incidents[1].TwoLeaders, "A and B both claimed to lead", "a letter is given once")
 }

@@ -10,6 +10,7 @@ package playback
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"tabletop/engine/trace"
@@ -24,6 +25,8 @@ type Source struct {
 	Incidents []report.Incident        // of all clusters
 	GaveUp    map[uint64]report.GaveUp // by the Index of an operation's Invoke
 	Wrong     []trace.EventID          // the answers that findings call so
+	// Report has the same incidents. With it a playback carries their account, and names files without their common folder.
+	Report *report.Report
 }
 
 // Playback is a trace that carries its lesson.
@@ -45,7 +48,23 @@ func (s Source) Incident(index int) Playback {
 	began := s.Trace.Header.Origin.At + int64(s.timeOf(n.From))
 	lesson.Title, lesson.Summary = "Incident at "+trace.TimeOfDay(began)[:len("15:04:05")], n.Headline
 	lesson.Stops[len(lesson.Stops)-1].Scene = n.Scene
+	if s.Report != nil {
+		lesson.Account = s.Report.Account(index).Stored()
+		shortenPaths(lesson, s.Report.CommonFolder())
+	}
 	return p
+}
+
+// shortenPaths leaves out a folder, which says nothing to those who get a post-mortem, and may name its author.
+func shortenPaths(lesson *trace.Lesson, folder string) {
+	for i := range lesson.Stops {
+		turn := *lesson.Stops[i].Turn
+		turn.Lines = slices.Clone(turn.Lines)
+		for k := range turn.Lines {
+			turn.Lines[k].File = strings.TrimPrefix(turn.Lines[k].File, folder)
+		}
+		lesson.Stops[i].Turn = &turn
+	}
 }
 
 // The order of what is inserted at one place. A stop shows what else happens there.

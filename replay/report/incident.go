@@ -13,14 +13,20 @@ type Incident struct {
 	// From and To bound the cause and its effects.
 	From     string `json:"from"`
 	To       string `json:"to"`
-	Headline string `json:"headline"` // one sentence
-	// Harm and Because are its two halves, as sentences. Harm is empty if nothing is known to have suffered beyond the fault,
-	// and both are in traces of earlier releases.
-	Harm     string `json:"harm,omitempty"`
-	Because  string `json:"because,omitempty"`
-	Rank     int    `json:"rank,omitempty"` // by harm, from 1
-	Cause    Cause  `json:"cause"`
-	Findings []int  `json:"findings"` // indexes into Report.Findings
+	Headline string `json:"headline"` // one sentence of at most 30 words, beside an error that it quotes
+	// Title names it in a list, by its harm and its cause and without its time.
+	Title string `json:"title,omitempty"`
+	// Harm says who could not be served, and Because why. Harm is empty if nothing is known to have suffered beyond the
+	// fault, and both are in traces of earlier releases.
+	Harm    string `json:"harm,omitempty"`
+	Because string `json:"because,omitempty"`
+	// Quotes says that Because has the words of the cause's first line.
+	Quotes bool `json:"quotes,omitempty"`
+	// TwoLeaders says whether both could lead, where two nodes claimed to.
+	TwoLeaders string `json:"two_leaders,omitempty"`
+	Rank       int    `json:"rank,omitempty"` // by harm, from 1
+	Cause      Cause  `json:"cause"`
+	Findings   []int  `json:"findings"` // indexes into Report.Findings
 	// Main marks the incident of each cluster that hurt clients most. The summary opens with it.
 	Main bool `json:"main"`
 	// Steps are its turning points by kind: the cause, then what it did to the cluster, then what clients suffered.

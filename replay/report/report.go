@@ -24,6 +24,7 @@ type Report struct {
 	Summary   []string   `json:"summary"`   // the answer in at most six lines
 	Incidents []Incident `json:"incidents"` // in order of time; empty for a healthy cluster
 	AtEnd     []EndState `json:"at_end"`    // of each cluster
+	States    []States   `json:"states"`    // of each cluster that has logs
 	Files     []File     `json:"files"`
 	Clusters  int        `json:"clusters"`
 	Nodes     []Node     `json:"nodes"`
@@ -97,6 +98,8 @@ type File struct {
 	YearKnown bool     `json:"year_known"`
 	ZoneKnown bool     `json:"zone_known"`
 	Error     string   `json:"error"`
+	// Problem is the kind of Error, for the two that are common. It is empty for any other.
+	Problem Problem `json:"problem,omitempty"`
 	// System is the name of the one that wrote it, empty if it is no log.
 	System string `json:"system,omitempty"`
 	// OnlyWarnings says that a log of etcd or Kudu has no line below level warn.
@@ -104,6 +107,15 @@ type File struct {
 	// Errors are the lines of a history that do not parse; Error tells the first of them.
 	Errors []string `json:"errors,omitempty"`
 }
+
+// Problem says why nothing was read of a file.
+type Problem string
+
+// The problems.
+const (
+	ProblemEmpty         Problem = "empty"
+	ProblemUnknownFormat Problem = "unknown-format"
+)
 
 // Node is a node. OffsetUS, DriftPPM and BoundUS are nil without evidence.
 type Node struct {

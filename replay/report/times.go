@@ -46,6 +46,9 @@ func (r *Report) Within(since, until *int64, end int64) {
 		r.Tables[i].Unknown = slices.DeleteFunc(r.Tables[i].Unknown, func(u Interval) bool { return !shows(u.From, u.To) })
 	}
 	r.Copies = slices.DeleteFunc(r.Copies, func(c Copy) bool { return !shows(c.From, cmp.Or(c.To, &c.From)) })
+	for i := range r.States {
+		r.States[i].within(since, until)
+	}
 	places := map[int]int{} // of the findings that stay
 	for i, f := range r.Findings {
 		if shows(f.From, &f.To) {
@@ -90,6 +93,9 @@ func (r *Report) times() (all []*string) {
 		for i := range table.Unknown {
 			all = append(all, &table.Unknown[i].From, table.Unknown[i].To)
 		}
+	}
+	for i := range r.States {
+		all = append(all, r.States[i].times()...)
 	}
 	for i := range r.Copies {
 		all = append(all, &r.Copies[i].From, r.Copies[i].To)

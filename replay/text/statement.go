@@ -102,6 +102,9 @@ const Forced = "forced to go on as a cluster of its own, without the others"
 // Removed is the note that Peer was taken out of the configuration of an etcd cluster.
 const Removed = "removed member"
 
+// ReadIndex is what was Slow where a member of etcd waited for its leader to confirm a read.
+const ReadIndex = "waiting for ReadIndex response"
+
 // LeftByGossip is why a Peer of Consul or Nomad is down that has announced that it leaves the cluster.
 const LeftByGossip = "gossip: left"
 

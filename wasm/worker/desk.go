@@ -116,8 +116,13 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 	}
 	logs.GaveUp, logs.Stops, logs.Quotes = made.GaveUp(), report.StopsOf(r.Incidents), quotes(made, x.Scene)
 	for _, f := range r.Files {
-		logs.Files = append(logs.Files, report.File{Dialect: f.Dialect, Nodes: f.Nodes})
+		logs.Files = append(logs.Files, report.File{Path: f.Path, Dialect: f.Dialect, Nodes: f.Nodes})
 	}
+	logs.Nodes, logs.States, logs.AtEnd, logs.GraveLines = r.Nodes, r.States, r.AtEnd, r.GraveLines
+	for _, c := range r.Copies {
+		logs.Copies = append(logs.Copies, report.Copy{Target: c.Target, From: c.From, To: c.To})
+	}
+	r.States = nil // the page draws the charts that the session makes of them
 	told := workerproto.Report{Report: r, Accidents: r.Accidents(), Places: places(made), Headlines: made.Headlines}
 	return encode(workerproto.Imported{Report: told, Logs: logs}), b.Bytes()
 }

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"runtime/debug"
@@ -56,7 +57,8 @@ func (d *desk) ticket(x rehearsalRequest) (any, error) {
 		return nil, err
 	}
 	if x.Why != "" {
-		err = errors.New(x.Why)
+		_, err = incident.OfLogs(d.made, -1, incident.Options{Incident: number})
+		err = cmp.Or(err, errors.New(x.Why)) // else the simulation failed
 	}
 	return map[string]string{"text": incident.Ticket(&d.made.Report, number-1, x.Assessment, err)}, nil
 }

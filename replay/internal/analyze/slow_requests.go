@@ -49,7 +49,7 @@ func (j *pass) slowRequests() {
 			for end < len(lines) && lines[end].says.Reason == lines[0].says.Reason && lines[end].at.Sub(lines[end-1].at) <= episodeGap {
 				end++
 			}
-			j.slowEpisode(n, lines[:end], requestsBetween(waited, lines[0], lines[end-1]))
+			j.slowEpisode(n, lines[:end], adjoining(waited, lines[0], lines[end-1]))
 			lines = lines[end:]
 		}
 	}
@@ -59,13 +59,23 @@ func byVerbAndTime(a, b slowLine) int {
 	return cmp.Or(cmp.Compare(a.says.Reason, b.says.Reason), cmp.Compare(a.at, b.at))
 }
 
-// requestsBetween counts those of some lines, in that order, from one line to another.
-func requestsBetween(lines []slowLine, first, last slowLine) (requests int) {
-	i, _ := slices.BinarySearchFunc(lines, first, byVerbAndTime)
-	for ; i < len(lines) && byVerbAndTime(lines[i], last) <= 0; i++ {
-		requests += lines[i].requests()
+// adjoining returns those of some lines, which are in that order, that belong to the episode from one line to another.
+func adjoining(lines []slowLine, first, last slowLine) []slowLine {
+	const soon = threshold.LateReport
+	from, _ := slices.BinarySearchFunc(lines, first, byVerbAndTime)
+	follows := func(before, next slowLine) bool {
+		return before.says.Reason == next.says.Reason && next.at.Sub(before.at) < soon
 	}
-	return requests
+	to := from
+	for to < len(lines) && (byVerbAndTime(lines[to], last) <= 0 || follows(last, lines[to])) {
+		last.at = max(last.at, lines[to].at)
+		to++
+	}
+	for from > 0 && follows(lines[from-1], first) {
+		first = lines[from-1]
+		from--
+	}
+	return lines[from:to]
 }
 
 // outages returns for each cluster when one of its nodes was paused, or down until it restarted.
@@ -132,8 +142,8 @@ func (j *pass) withCounted(n roster.NodeIndex, stated []slowLine) (all []slowLin
 }
 
 // slowEpisode tells some lines with one verb. It rests on the slowest and on the first line of each template, so that it accounts for all.
-// So many other requests of that time waited while a node was paused or down.
-func (j *pass) slowEpisode(n roster.NodeIndex, lines []slowLine, beside int) {
+// The other requests of that time waited while a node was paused or down.
+func (j *pass) slowEpisode(n roster.NodeIndex, lines, waited []slowLine) {
 	const often, first = 3, 10
 	worst := slices.MaxFunc(lines, func(a, b slowLine) int { return cmp.Compare(a.length, b.length) })
 	refs, requests, seen, took := []logfile.Ref{worst.ref}, 0, map[uint16]bool{}, make([]int64, 0, len(lines))
@@ -148,10 +158,16 @@ func (j *pass) slowEpisode(n roster.NodeIndex, lines []slowLine, beside int) {
 	if requests < often && worst.says.Reason != text.ReasonDropped {
 		return
 	}
+	beside, longestBeside := 0, int64(0)
+	for _, l := range waited {
+		beside, longestBeside = beside+l.requests(), max(longestBeside, l.length)
+	}
 	from, to := lines[0].at, lines[len(lines)-1].at
 	says := claim.New(claim.SlowRequests).Of(n).During(from, to).By(refs...).
 		With("count", claim.Counted(requests)).
 		With("beside", claim.Counted(beside)).
+		With("longestBeside", claim.Exactly(longestBeside)).
+		With("inAll", claim.Counted(requests+beside)).
 		With("longest", claim.Exactly(worst.length))
 	if st := lines[0].says; st.Count > 0 {
 		says = says.As(reportedAs(st.Reason)).

@@ -57,6 +57,9 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 			fault.Advice = claim.Advice(fault.Kind)
 		}
 	}
+	if strings.Contains(l.Died.Words, "tocommit(") && f.OfEtcdServer(n) {
+		fault.Advice = claim.Advice(claim.NeedsRaftLog)
+	}
 	if f.Node(n).OfKudu() {
 		fault.Advice = KuduStartAdvice(l.Died.Words)
 		fault.Claim = fault.With("why", claim.New(claim.Kind(fault.Advice)))

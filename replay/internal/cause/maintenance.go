@@ -94,5 +94,7 @@ func (f *finder) plannedRemoval(fault *Fault) {
 		fault.Cause = report.CauseMaintenance
 		fault.Reason = ""
 		fault.Advice = 0
+		fault.Claim, fault.Holds = fault.During(min(removal.At, fault.From()), fault.To()), false // it is no member any more
+		fault.Findings[0].Routine = true
 	}
 }

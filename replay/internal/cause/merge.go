@@ -156,7 +156,7 @@ func alike(c *claim.Claim, f *Fault) bool {
 		(a.From.Bound == claim.Lower) != (b.From.Bound == claim.Lower) {
 		return false
 	}
-	if f.Wipe != nil || c.Value("wiped") != nil || c.Value("signal") != f.Value("signal") || c.Value("quiesced") != f.Value("quiesced") {
+	if f.Kind == claim.ShutDownSlowly || f.Wipe != nil || c.Value("wiped") != nil || c.Value("signal") != f.Value("signal") || c.Value("quiesced") != f.Value("quiesced") {
 		return false
 	}
 	near := max(together, a.Length().US/50)

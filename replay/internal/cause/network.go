@@ -174,11 +174,12 @@ func (c *cut) gather() {
 }
 
 // window returns the time in which a working link tells what kind of cut it was. Later the links come back one by one, as TCP retries.
+// It doubles its waits, so a cut may have been over since the middle of a failure.
 func (c *cut) window() corrected.Span {
 	within := corrected.Span{From: c.at, To: c.at.Add(max(noticed, c.Timers(c.fresh[0].To).Campaign))}
 	for _, b := range c.fresh {
 		if !b.Open {
-			within.To = min(within.To, max(c.at, b.Until-threshold.TooLate))
+			within.To = min(within.To, max(c.at, min(b.Until-threshold.TooLate, b.Begun.Add(b.Until.Sub(b.Begun)/2))))
 		}
 	}
 	return corrected.Span{From: within.From - threshold.ReorderWindow, To: within.To + threshold.PromptRead}

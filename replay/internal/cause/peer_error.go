@@ -70,6 +70,8 @@ func (f *finder) lastingFailures(n roster.NodeIndex, absent []timeline.Spans) (a
 			}
 		} else if evidence.Overloaded(l) && len(f.Stated(l.Peer, overloads).Within(l.At-again, l.At+again)) > 0 {
 			continue // its own lines tell that
+		} else if evidence.AnsweredWithError(l) && f.Started(l.Peer, l.At-threshold.ClusterRestart, l.At) {
+			continue // it listens before it serves
 		} else if _, away := absent[l.Peer].Open(l.At, l.At-threshold.TooLate); away {
 			continue
 		}

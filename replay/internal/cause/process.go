@@ -120,6 +120,9 @@ func (f *finder) processes(n roster.NodeIndex) {
 		} else if f.Sealed(n, s.Last+1) && s.Process.Died == nil { // it took no part before or after
 			fault.Role = Noted
 		}
+		if fault.Kind == claim.ShutDown && fault.Notice > slowShutdown && f.Node(n).Profile.PeerStreams {
+			fault = fromNotice(fault)
+		}
 		previous = len(f.out.faults)
 		f.add(fault)
 		f.addAbsent(n, gone, s.Next)
@@ -131,6 +134,18 @@ func (f *finder) processes(n roster.NodeIndex) {
 			Unlogged: fault.Kind == claim.LostContact || fault.Kind == claim.HandedOverAndStopped,
 		})
 	}
+}
+
+// slowShutdown is longer than a member of etcd takes to hand over and to close, unless it waits for its clients.
+const slowShutdown = 4_000_000
+
+// fromNotice makes a shutdown begin when the process said that it stops. It serves nobody while it lingers.
+func fromNotice(fault Fault) Fault {
+	span := fault.Span()
+	span.From = fault.Began()
+	fault.Claim = fault.As(claim.ShutDownSlowly).Over(span).With("lingered", claim.Exactly(fault.Notice))
+	fault.Notice, fault.alone = 0, true
+	return fault
 }
 
 // endOfProcess returns the fault of one stop, and from when on the node took no part.
@@ -238,6 +253,9 @@ func (f *finder) unloggedStops() {
 	for _, b := range f.failures() {
 		n := b.closedBy
 		if n == roster.None || b.count() < 2 && !b.lasts() || !b.announced && f.ran(n, &b) {
+			continue
+		}
+		if !b.announced && !b.Open && b.Until.Sub(b.First) < threshold.WakeWindow { // no process restarts so fast
 			continue
 		}
 		span := claim.Span{From: claim.Moment{At: b.First, Bound: claim.Noticed}, To: claim.Moment{At: b.Until, Bound: claim.About}}

@@ -85,6 +85,8 @@ func Rules() []Rule {
 			Doc: "A node states why it cannot reach a peer."},
 		{Name: "refused", find: eachNode((*finder).refusedByPeers),
 			Doc: "Peers refuse the connections of a node that has no leader, or that logs little else."},
+		{Name: "unanswered-reads", find: eachNode((*finder).unansweredReads),
+			Doc: "A member of etcd hears its leader, and its own requests to it time out."},
 		{Name: "late-heartbeats", find: eachNode((*finder).onlyLateHeartbeats),
 			Doc: "Most of a leader's log is late heartbeats."},
 		{Name: "repeated-error", find: (*finder).repeatedErrors,

@@ -15,6 +15,9 @@ type Claim struct {
 	// ShownAt is the moment at which a picture shows it best, 0 if that is its beginning.
 	ShownAt corrected.Time
 
+	// Short asks for the few words that a headline has room for, where its kind has such a wording.
+	Short bool
+
 	Kind  Kind
 	Basis Basis
 	Nodes Nodes  // the one that it is about first
@@ -55,6 +58,20 @@ func New(kind Kind) Claim { return Claim{Kind: kind} }
 // As returns the claim with another kind.
 func (c Claim) As(kind Kind) Claim {
 	c.Kind = kind
+	return c
+}
+
+// Shortened returns the claim, and those that it consists of, in their short wordings.
+func (c Claim) Shortened() Claim {
+	c.Short = true
+	for _, v := range c.values {
+		switch part := v.value.(type) {
+		case Claim:
+			c = c.With(v.name, part.Shortened())
+		case Brief:
+			c = c.With(v.name, Brief{part.Shortened()})
+		}
+	}
 	return c
 }
 

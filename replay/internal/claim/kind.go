@@ -11,6 +11,7 @@ const (
 	Unrecognised
 	Crashed
 	ShutDown
+	ShutDownSlowly
 	HandedOverAndStopped
 	Stopped
 	WasDown // a row of the table of restarts, which gives no cause
@@ -96,6 +97,8 @@ const (
 	Planned
 	Defragmented
 	SentSnapshot
+	LeaderDidNotAnswer
+	NeedsRaftLog
 
 	// Findings, and their parts.
 	Leads
@@ -218,6 +221,20 @@ const (
 	LineSays
 	Dated
 	LostQuorum
+	Fitted
+	HarmBecause
+	InDetail
+	Chain
+	ChainOfErrors
+	OtherFaults
+	VotersLeft
+	MajoritiesLost
+	CannotVote
+	TwoLeaders
+	WritesRefused
+	AnsweredNoRead
+	ServedNobody
+	TimedOutAt
 	Gist
 	MoreFaults
 	RemainedLeader
@@ -334,6 +351,12 @@ const (
 	EndTabletsUnknown
 	EndLogsEarly
 	EndCutOff
+	EndServesNobody
+	EndRemoved
+	EndAfterFatalLine
+	EndWritesRefused
+	LacksVoters
+	LacksSpareVoter
 	LacksMasters
 	LacksVote
 	LacksServers
@@ -362,6 +385,7 @@ const (
 	NowTablets
 	NowPaused
 	NowCrashed
+	NowAllSilent
 	NowShutDown
 	NowStopping
 	NowSealed

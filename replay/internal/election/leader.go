@@ -32,6 +32,8 @@ type leaderInference struct {
 	resigned map[Replica]bool                    // it stepped down for want of a majority
 	misses   map[int]int64                       // by cluster: two election timeouts of etcd's, within which a member stands that misses its leader
 	heads    map[term]roster.NodeIndex           // the one leader of a term: who says so himself, or else whom others name first
+
+	statesTerm map[roster.NodeIndex]bool // some line of its own gives its term
 }
 
 // term is one of a group of a cluster.
@@ -60,6 +62,7 @@ func inferFromClaims(facts []timeline.Fact, calls [][]VoteRead, c *roster.Roster
 	h := &leaderInference{roster: c, clock: clock, calls: calls, places: map[timeline.LeaderClaim]int{}, led: map[GroupKey]uint64{}, known: map[GroupKey]uint64{}, stood: map[CampaignKey]corrected.Time{},
 		denied: map[timeline.LeaderClaim]bool{}, shown: map[timeline.LeaderClaim]bool{}, heads: map[term]roster.NodeIndex{}, follows: map[Replica]int{}, groups: map[roster.NodeIndex][]string{}, stands: map[Replica]bool{},
 		misses: map[int]int64{}, latest: map[Replica]int{}, since: map[roster.NodeIndex]*timeline.Fact{}, serves: map[Replica]uint64{}, resigned: map[Replica]bool{}}
+	h.statesTerm = map[roster.NodeIndex]bool{}
 	for i := range facts {
 		if f := &facts[i]; f.Statement != nil {
 			h.hear(f, GroupKey{c.Nodes[f.Node].Cluster, f.Statement.Group})
@@ -79,16 +82,30 @@ func inferFromClaims(facts []timeline.Fact, calls [][]VoteRead, c *roster.Roster
 			continue
 		}
 		inferred = append(inferred, leads(t.First, t.LeaderClaim, t.When(t.First)))
-		if t.Term < h.known[group] || t.First.Kind == text.Stands && c.Nodes[t.First.Node].Profile.MissesPeersInTime { // it is known only by being missed
+		overtaken := t.Term < h.known[group] && !h.leadsOnUnaware(t, group)
+		if overtaken || t.First.Kind == text.Stands && c.Nodes[t.First.Node].Profile.MissesPeersInTime { // it is known only by being missed
 			inferred = append(inferred, t.EndFact(t.Until(nil)))
 		}
 	}
 	return inferred, heard
 }
 
+// leadsOnUnaware reports whether a leader's own log goes on without a word of the higher terms, in which nobody led.
+// A member that is cut off raises its term alone.
+func (h *leaderInference) leadsOnUnaware(t *timeline.LeaderEvidence, group GroupKey) bool {
+	n := &h.roster.Nodes[t.Node]
+	if !n.HasLines || !n.Profile.FollowersLogLeader || h.statesTerm[t.Node] || h.led[group] > t.Term {
+		return false
+	}
+	return h.clock(t.Node, n.First) <= t.First.At && h.clock(t.Node, n.Last) > t.Until(nil).Add(2*t.Timeout)
+}
+
 // hear takes in what a statement shows of others.
 func (h *leaderInference) hear(f *timeline.Fact, t GroupKey) {
 	h.known[t] = max(h.known[t], timeline.OwnTerm(f))
+	if timeline.OwnTerm(f) > 0 {
+		h.statesTerm[f.Node] = true
+	}
 	w, won := timeline.WinOf(f)
 	if won {
 		h.led[t] = max(h.led[t], w.Term)

@@ -142,13 +142,9 @@ func leftSealed(stop, f *cause.Fault) bool {
 
 // gaps yields the times in which the cluster had no leader, or its leader no majority.
 func (c *cluster) gaps(yield func(*leadership.Gap) bool) {
-	for _, g := range c.groups {
-		for _, some := range [][]leadership.Gap{g.Gaps, g.Alone} {
-			for i := range some {
-				if gap := &some[i]; gap.Outage() && !c.Causes.Calm(c.number, gap.From()) && !yield(gap) {
-					return
-				}
-			}
+	for _, o := range c.state().Outages {
+		if o.Gap != nil && !yield(o.Gap) {
+			return
 		}
 	}
 }

@@ -12,8 +12,10 @@ import (
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/leadership"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/states"
 	"tabletop/replay/internal/tables"
 	"tabletop/replay/internal/threshold"
+	"tabletop/replay/report"
 )
 
 // effect is something that a fault may explain.
@@ -55,6 +57,13 @@ func (c *cluster) effects() (all []effect) {
 	for gap := range c.gaps {
 		all = append(all, gapEffect(gap))
 	}
+	for _, o := range c.state().Outages {
+		if n := incidentOf[o.Fault]; n != nil {
+			n.Outages = append(n.Outages, o)
+		} else if o.What == report.OutageMember && o.Fault == nil {
+			all = append(all, outageEffect(o))
+		}
+	}
 	for _, copied := range c.copies {
 		all = append(all, copyEffect(copied))
 	}
@@ -73,6 +82,8 @@ func (c *cluster) addFinding(n *Incident, i int) {
 	if check.Contradicts(f.Kind) {
 		n.Wrong++
 	}
+	n.timedOut = n.timedOut || isOfTimeouts(f.Claim.Kind)
+	n.alarming = n.alarming || Alarming(f)
 	if f.Claim.Kind == claim.ConfigForced {
 		n.forcings++
 	}
@@ -138,6 +149,21 @@ func gapEffect(gap *leadership.Gap) effect {
 		e.tail = threshold.LateReport
 	}
 	return e
+}
+
+// outageEffect is explained by what held as the first request waited in vain.
+func outageEffect(o states.Outage) effect {
+	return effect{
+		Span:     corrected.Span{From: o.From(), To: min(o.To(), o.From()+tail)},
+		nodes:    o.Nodes,
+		tail:     tail,
+		alarming: true,
+		open:     o.Span().Open,
+		addTo: func(n *Incident) {
+			n.Outages = append(n.Outages, o)
+			n.To = max(n.To, o.To())
+		},
+	}
 }
 
 // copyEffect is alarming, as Kudu copies a replica without a plan only when it has lost one.

@@ -5,21 +5,18 @@ import (
 	"maps"
 	"slices"
 
-	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
-	"tabletop/replay/internal/endstate"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/leadership"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/states"
 	"tabletop/replay/internal/tables"
-	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/unusual"
 	"tabletop/replay/internal/verify"
-	"tabletop/replay/report"
 )
 
 // Incident is one cause, or several that lost a quorum together, with what that did to a cluster and its clients.
@@ -37,11 +34,18 @@ type Incident struct {
 	Told           int          // the finding that stands for an unknown cause, or -1
 	Drops          claim.Claims // the reports of dropped messages
 	Headline       claim.Claim
+	Title          claim.Claim // names it in a list
 	Missing        claim.Claim // which logs would settle an unknown cause; without a kind if none would
 	Unusual        []unusual.Line
 
-	// Damage and Because are the two halves of the headline. Damage may have no kind.
+	// Damage says who could not be served, and may have no kind. Because says why. The headline has both in short.
 	Damage, Because claim.Claim
+	// Course is what became of the leader and of clients' operations, as far as Damage does not say that.
+	Course claim.Claims
+	// TwoLeaders says what it meant that two nodes claimed to lead. It has no kind if none did.
+	TwoLeaders claim.Claim
+	// Outages are those that are no gaps, and not of tablets or requests.
+	Outages []states.Outage
 	// TabletEvents and MasterEvents are what happened to Kudu's tables and to its catalog.
 	TabletEvents, MasterEvents claim.Claims
 
@@ -50,12 +54,14 @@ type Incident struct {
 	Recovery, SoftState claim.Claim
 
 	// Obstacles are the harms of it that last when the logs end.
-	Obstacles []endstate.Obstacle
+	Obstacles []states.Obstacle
 
 	copies   []tables.Copy   // of tablets that no line shows to have suffered
 	forcings int             // its findings of forced configurations
 	quorum   *leadership.Gap // that its faults lost together
 	spells   []*tables.Spell
+	alarming bool // it has an effect that a healthy cluster has not
+	timedOut bool // servers logged that requests did
 }
 
 // Call is an operation of a client.
@@ -79,14 +85,14 @@ type Input struct {
 	Tables     *tables.Result
 	Findings   []analyze.Finding
 	Calls      []Call           // by time
-	Ends       []endstate.State // by cluster
+	States     []states.Cluster // by cluster
 	// TabletsLeftOut counts the raft groups that were too many to read.
 	TabletsLeftOut int
 }
 
 // WithLeftOut adds to a headline that tablets were left out, if any were and it does not say so yet.
 func (in *Input) WithLeftOut(headline claim.Claim) claim.Claim {
-	if in.TabletsLeftOut == 0 || headline.Kind == claim.TabletsLeftOut {
+	if in.TabletsLeftOut == 0 || headline.Kind == claim.TabletsLeftOut || headline.Kind == claim.Fitted {
 		return headline
 	}
 	return claim.New(claim.TabletsLeftOut).With("what", headline).With("count", claim.Counted(in.TabletsLeftOut))
@@ -106,6 +112,14 @@ type cluster struct {
 	spells     []*tables.Spell
 	copies     []tables.Copy
 	ofServer   map[roster.NodeIndex][]*cause.Fault
+}
+
+// state returns the cluster over time. One that only clients or a nemesis tell of has none.
+func (c *cluster) state() *states.Cluster {
+	if c.number >= len(c.States) {
+		return &states.Cluster{}
+	}
+	return &c.States[c.number]
 }
 
 // Tie returns the incidents of all clusters, in order of time.
@@ -153,86 +167,21 @@ func Tie(in *Input) (all []*Incident) {
 		for _, n := range c.incidents {
 			c.describe(n)
 		}
-		all = append(all, c.incidents...)
+		all = append(all, slices.DeleteFunc(c.incidents, (*Incident).isHarmless)...)
 	}
 	slices.SortStableFunc(all, func(a, b *Incident) int { return cmp.Compare(a.From, b.From) })
 	return all
 }
 
-// ByHarm orders incidents, the worst first.
-func ByHarm(a, b *Incident) int {
-	return cmp.Or(
-		cmp.Compare(b.Wrong, a.Wrong),
-		cmp.Compare(min(1, b.lastingOutages()), min(1, a.lastingOutages())),
-		cmp.Compare(b.forcings, a.forcings),
-		cmp.Compare(len(b.Failed), len(a.Failed)),
-		cmp.Compare(b.withoutService(), a.withoutService()),
-		cmp.Compare(b.Harm.Count(query.Unavailable), a.Harm.Count(query.Unavailable)),
-		cmp.Compare(min(1, len(b.Obstacles)), min(1, len(a.Obstacles))),
-		cmp.Compare(b.leaderless(), a.leaderless()),
-		cmp.Compare(b.weight(), a.weight()),
-		cmp.Compare(min(1, b.lostLeaders()), min(1, a.lostLeaders())),
-		cmp.Compare(b.To.Sub(b.From), a.To.Sub(a.From)),
-	)
-}
-
-// withoutService returns for how long clients could not be served: there was no leader, or writes were refused. Time in
-// which only some tablets were unavailable counts by their share. An election takes less time than clients wait.
-func (n *Incident) withoutService() int64 {
-	const election = 5_000_000
-	longest := n.leaderless()
-	for _, f := range n.Faults {
-		if f.Kind == claim.NoSpace || f.Kind == claim.Corrupt {
-			longest = max(longest, f.To().Sub(f.From()))
-		}
-	}
-	if longest < election {
-		longest = 0
-	}
-	return max(longest, n.Harm.Unavailability())
-}
-
-// leaderless returns for how long there was no leader. A time without an end may have gone on for long.
-func (n *Incident) leaderless() (sum int64) {
-	for _, g := range n.Gaps {
-		sum += g.To().Sub(g.From())
-		if g.Span().Open {
-			sum += threshold.StartupTime
-		}
-	}
-	return sum
-}
-
-// lostLeaders counts the changes of leader that were no handover.
-func (n *Incident) lostLeaders() (count int) {
-	for _, change := range n.Changes {
-		if !change.HandedOver {
-			count++
-		}
-	}
-	return count
-}
-
-// weight ranks the kinds of causes: a stated error, any other known fault, an unknown one, and what somebody meant.
-func (n *Incident) weight() int {
-	switch kind := n.Cause.Cause; {
-	case n.Cause.Role == cause.Passive, kind == report.CauseUnknown:
-		return 1
-	case kind == report.CauseError, n.Advice() == claim.Advice(claim.Sealed): // somebody must act
-		return 3
-	case kind == report.CauseShutdown, kind == report.CauseMaintenance:
-		return 0
-	}
-	return 2
-}
-
 // Verify checks what is said of an incident. What fails gives way to its lines.
 func (n *Incident) Verify(k *verify.Checker) {
 	n.Headline, _ = k.Checked(n.Headline)
+	n.Title, _ = k.Checked(n.Title)
 	n.Recovery, _ = k.Checked(n.Recovery)
 	n.SoftState, _ = k.Checked(n.SoftState)
 	n.Damage, _ = k.Checked(n.Damage)
 	n.Because, _ = k.Checked(n.Because)
+	n.TwoLeaders, _ = k.Checked(n.TwoLeaders)
 }
 
 // Advice returns that for the cause that decided, or else for another one. It is zero if none has any.

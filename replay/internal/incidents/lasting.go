@@ -6,10 +6,11 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
-	"tabletop/replay/internal/endstate"
 	"tabletop/replay/internal/leadership"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/states"
 	"tabletop/replay/internal/tables"
+	"tabletop/replay/report"
 )
 
 // The harms that last when the logs end.
@@ -19,7 +20,8 @@ func (c *cluster) lastFaults(nodes claim.Nodes) (all []*cause.Fault) {
 	left := slices.Clone(nodes)
 	for _, f := range slices.Backward(c.faults) {
 		had := func(n roster.NodeIndex) bool { return slices.Contains(f.Had(), n) }
-		if (f.Holds || f.Wipe != nil) && slices.ContainsFunc(left, had) {
+		mayLast := f.Holds || f.Span().Open || f.Wipe != nil
+		if mayLast && slices.ContainsFunc(left, had) {
 			all = append(all, f)
 			left = slices.DeleteFunc(left, had)
 		}
@@ -28,16 +30,9 @@ func (c *cluster) lastFaults(nodes claim.Nodes) (all []*cause.Fault) {
 	return all
 }
 
-func (c *cluster) obstacles() []endstate.Obstacle {
-	if c.number >= len(c.Ends) {
-		return nil
-	}
-	return c.Ends[c.number].Obstacles
-}
-
 // joinMissingMasters joins the faults that together leave the masters without a majority for good.
 func (c *cluster) joinMissingMasters(of grouping) {
-	for _, o := range c.obstacles() {
+	for _, o := range c.state().End.Obstacles {
 		if o.Kind != claim.LacksMasters {
 			continue
 		}
@@ -50,7 +45,7 @@ func (c *cluster) joinMissingMasters(of grouping) {
 
 // assignObstacles gives each to the incidents that have led to it.
 func (c *cluster) assignObstacles() {
-	for _, o := range c.obstacles() {
+	for _, o := range c.state().End.Obstacles {
 		faults := c.lastFaults(o.Nodes)
 		for _, n := range c.incidents {
 			if c.ledTo(n, o, faults) {
@@ -60,7 +55,7 @@ func (c *cluster) assignObstacles() {
 	}
 }
 
-func (c *cluster) ledTo(n *Incident, o endstate.Obstacle, faults []*cause.Fault) bool {
+func (c *cluster) ledTo(n *Incident, o states.Obstacle, faults []*cause.Fault) bool {
 	switch o.Kind {
 	case claim.EndTablets:
 		return slices.ContainsFunc(n.spells, func(s *tables.Spell) bool {
@@ -75,7 +70,7 @@ func (c *cluster) ledTo(n *Incident, o endstate.Obstacle, faults []*cause.Fault)
 	return slices.ContainsFunc(faults, func(f *cause.Fault) bool { return slices.Contains(n.Faults, f) })
 }
 
-// lastingOutages counts those of Kudu, and the times without a leader that have no end.
+// lastingOutages counts those that have no end.
 func (n *Incident) lastingOutages() (count int) {
 	for _, o := range n.Obstacles {
 		if o.Outage {
@@ -87,12 +82,17 @@ func (n *Incident) lastingOutages() (count int) {
 			count++
 		}
 	}
+	for _, o := range n.Outages {
+		if o.What == report.OutageWritesRefused && o.Span().Open {
+			count++
+		}
+	}
 	return count
 }
 
 // missingMasters says that they have no majority at the end, unless a time without a leader tells that.
 func missingMasters(n *Incident) claim.Claim {
-	i := slices.IndexFunc(n.Obstacles, func(o endstate.Obstacle) bool { return o.Kind == claim.LacksMasters })
+	i := slices.IndexFunc(n.Obstacles, func(o states.Obstacle) bool { return o.Kind == claim.LacksMasters })
 	if i < 0 || slices.ContainsFunc(n.Gaps, func(g *leadership.Gap) bool { return g.Span().Open }) {
 		return claim.Claim{}
 	}

@@ -106,7 +106,14 @@ func (c *cluster) assignSpells() {
 
 // suffered says what an incident did to tablets. A server's peers miss it within a heartbeat, but the masters only
 // much later, and a process that nobody missed is known to be down only as the next one starts.
-func (c *cluster) suffered(n *Incident) claim.Claim { return n.Harm.Suffered(c.began(n)) }
+func (c *cluster) suffered(n *Incident) claim.Claim {
+	says := n.Harm.Suffered(c.began(n))
+	if i := slices.IndexFunc(n.Faults, inWholeStop); i >= 0 && !says.Span().Open { // they served until the last line of any log
+		silent := n.Faults[i].Whole.From
+		says = says.With("atMost", claim.If(says.From().Sub(silent) > threshold.TooLate, claim.AtMost(says.To().Sub(silent))))
+	}
+	return says
+}
 
 func (c *cluster) began(n *Incident) claim.Bound {
 	logged := func(node roster.NodeIndex) bool {

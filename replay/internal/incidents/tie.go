@@ -120,8 +120,11 @@ func (c *cluster) indexSpans() {
 			if f.Role != cause.Explains {
 				continue
 			}
-			for _, s := range f.Spans {
+			for i, s := range f.Spans {
 				held := corrected.Span{From: s.From.At, To: s.To.At}
+				if i == 0 { // a leader hands over before its process ends
+					held.From = f.Began().At
+				}
 				if s.Open && f.Holds { // a condition lasts until it is seen to end
 					held.To = timeline.Forever
 				}

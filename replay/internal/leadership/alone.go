@@ -6,6 +6,7 @@ import (
 
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
+	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/timeline"
@@ -15,45 +16,66 @@ import (
 // ever confirmed.
 func (g *Group) findAlone() {
 	for _, l := range g.Leaders {
-		broken := map[roster.NodeIndex]evidence.Series{}
+		var failed evidence.Series
 		for _, f := range g.failed.Within(l.From, l.To) {
 			if f.Node == l.Node {
-				broken[f.Peer] = append(broken[f.Peer], f)
+				failed = append(failed, f)
 			}
 		}
-		if len(broken) == 0 {
-			continue
+		otherVoters := func(before, next *timeline.Fact) bool {
+			return !slices.Equal(g.Voters(l.Node, before.At), g.Voters(l.Node, next.At))
 		}
-		// A leader owes a line for each few failures; a follower that started meanwhile may have been reached.
-		apart := func(before, next *timeline.Fact) bool {
-			return next.At.Sub(before.At) >= 2*g.r.Timers(l.Node).FailureRepeat || g.r.Started(next.Peer, before.At, next.At)
-		}
-		voters := g.Voters(l.Node, g.failed.From(l.From)[0].At)
-		var spans []corrected.Span
-		for _, v := range voters {
-			for _, run := range broken[v].Split(apart) {
-				span := corrected.Span{From: run[0].At, To: run.Last().At}
-				end := g.r.Node(v).End
-				if end != nil && end.At <= span.To || g.r.LostVote(v, span.To) && g.r.LostVote(v, g.end) { // it does not come back
-					spans = append(spans, corrected.Span{From: span.From, To: min(l.To, g.end)})
-					break
-				}
-				spans = append(spans, span)
+		parts := failed.Split(otherVoters)
+		for i, part := range parts {
+			until := min(l.To, g.end)
+			if i+1 < len(parts) {
+				until = part.Last().At
 			}
+			g.addAlone(l, part, until)
 		}
-		for _, s := range overlapping(spans, (len(voters)+1)/2) {
-			var away claim.Nodes
-			says := claim.New(claim.NoMajority).Of(l.Node).In(g.Group).Over(claim.Span{From: claim.Moment{At: s.From, Bound: claim.Noticed}, To: claim.At(s.To)})
-			if s.To == g.end && !l.Ended {
-				says = says.Over(claim.Unended(says.Span().From, s.To))
+	}
+}
+
+// addAlone takes the failed calls of a leader in a time in which its voters stayed the same.
+func (g *Group) addAlone(l election.Leadership, failed evidence.Series, until corrected.Time) {
+	broken := map[roster.NodeIndex]evidence.Series{}
+	for _, f := range failed {
+		broken[f.Peer] = append(broken[f.Peer], f)
+	}
+	// A leader owes a line for each few failures; a follower that started meanwhile may have been reached.
+	apart := func(before, next *timeline.Fact) bool {
+		return next.At.Sub(before.At) >= 2*g.r.Timers(l.Node).FailureRepeat || g.r.Started(next.Peer, before.At, next.At)
+	}
+	voters := g.Voters(l.Node, failed[0].At)
+	var spans []corrected.Span
+	for _, v := range voters {
+		for _, run := range broken[v].Split(apart) {
+			span := corrected.Span{From: run[0].At, To: run.Last().At}
+			end := g.r.Node(v).End
+			if end != nil && end.At <= span.To || g.r.LostVote(v, span.To) && g.r.LostVote(v, g.end) { // it does not come back
+				spans = append(spans, corrected.Span{From: span.From, To: until})
+				break
 			}
-			for _, f := range g.failed.Within(s.From, s.To) {
-				if f.Node == l.Node {
-					says.Lines, away = append(says.Lines, f.Ref), append(away, f.Peer)
-				}
+			// Nor does it before its next start. One failure is only the gap in a restart.
+			stop := g.r.StopBefore(v, span.From)
+			if len(run) > 1 && stop != nil && span.To < stop.Next && stop.Next < until {
+				span.To = stop.Next
 			}
-			g.Alone = append(g.Alone, Gap{says, l.Node, claim.Claims{claim.New(claim.CouldNotReach).Of(away...)}, voters, g.Planned(voters, s.From)})
+			spans = append(spans, span)
 		}
+	}
+	for _, s := range overlapping(spans, (len(voters)+1)/2) {
+		var away claim.Nodes
+		says := claim.New(claim.NoMajority).Of(l.Node).In(g.Group).
+			Over(claim.Span{From: claim.Moment{At: s.From, Bound: claim.Noticed}, To: claim.At(s.To)})
+		if s.To == g.end && !l.Ended {
+			says = says.Over(claim.Unended(says.Span().From, s.To))
+		}
+		for _, f := range failed.Within(s.From, s.To) {
+			says.Lines, away = append(says.Lines, f.Ref), append(away, f.Peer)
+		}
+		why := claim.Claims{claim.New(claim.CouldNotReach).Of(away...)}
+		g.Alone = append(g.Alone, Gap{Claim: says, Leader: l.Node, Why: why, Voters: voters, Routine: g.Planned(voters, s.From)})
 	}
 }
 

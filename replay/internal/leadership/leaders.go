@@ -6,7 +6,9 @@ import (
 	"tabletop/replay/internal/election"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/timeline"
+	"tabletop/replay/text"
 )
 
 // leaderClaims says who believed to lead which group, when, in the order of the beginnings.
@@ -52,6 +54,9 @@ func leaderClaim(r *evidence.Record, l election.Leadership) claim.Claim {
 	if !l.Elected {
 		from.Bound = claim.Upper
 	}
+	if lost, ok := lostByAll(r, l); ok {
+		return says.Over(claim.Span{From: from, To: claim.Moment{At: lost, Bound: claim.Lower}})
+	}
 	switch {
 	case !l.Ended, l.Lost && l.To > r.End(l.Node): // it led until the logs end
 		return says.Over(claim.Unended(from, r.End(l.Node)))
@@ -74,6 +79,29 @@ func leaderClaim(r *evidence.Record, l election.Leadership) claim.Claim {
 	says = says.Over(claim.Span{From: from, To: claim.Moment{At: own, Bound: claim.Lower}})
 	return says.With("heard", claim.If(l.Heard && heard > own, claim.Moment{At: heard, Bound: claim.Lower}))
 }
+
+// lostByAll returns until when a cluster's leader without a log is known to have led, if each member with a log has
+// campaigned since it last found that leader.
+func lostByAll(r *evidence.Record, l election.Leadership) (heard corrected.Time, lost bool) {
+	if l.Ended && l.To <= r.End(l.Node) || r.Node(l.Node).HasLines || l.Group != "" {
+		return 0, false
+	}
+	heard = l.From
+	for _, n := range r.Logged(l.Node) {
+		found := r.Reported(n, l.Node, findings).From(l.From - threshold.TooLate).Last()
+		if found == nil {
+			continue
+		}
+		campaign := r.Stated(n, evidence.Campaigning).After(found.At).First()
+		if campaign == nil {
+			return 0, false
+		}
+		heard, lost = max(heard, campaign.At.Add(-r.Patience(n))), true
+	}
+	return heard, lost
+}
+
+var findings = evidence.OfKind(text.LeaderIs)
 
 // lastLine returns when the process of a node that ran at a moment wrote its last line, or that moment if it wrote on.
 func lastLine(r *evidence.Record, n roster.NodeIndex, at corrected.Time) (last corrected.Time, known bool) {

@@ -144,7 +144,9 @@ func (g *Group) addLeader(l election.Leadership, heard *timeline.LeaderEvidence)
 	}
 	sign := evidence.Dawn
 	if heard != nil {
-		if sign = heard.Until(g.pauses.Still); !l.Own {
+		sign = heard.Until(g.pauses.Still)
+		wouldStateEnd := !l.Ended && g.r.FullLog(l.Node) && g.r.Node(l.Node).Profile.FollowersLogLeader
+		if !l.Own && !wouldStateEnd {
 			l.To = min(l.To, sign)
 		}
 	}

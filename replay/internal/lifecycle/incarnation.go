@@ -286,7 +286,7 @@ func (l *tracker) starts(f *timeline.Fact) {
 	last := r.last
 	if f.Raw-r.boots < threshold.BootTime && r.thread == f.Statement.Writer {
 		f.At, f.Raw, last = f.At.Add(-(f.Raw - r.boots)), r.boots, r.before
-	} else if first, ok := p.FirstInLog[at.Log]; ok && !l.begun[at] && f.Raw-first < threshold.StartBanner {
+	} else if first, ok := p.FirstInLog[at.Log]; ok && !l.begun[at] && !r.stopped && f.Raw-first < threshold.StartBanner {
 		f.At, f.Raw = f.At.Add(-(f.Raw - first)), first
 	}
 	if woke := p.LastSilenceEnd(f.Raw); woke > last && f.Raw-woke < threshold.WakeWindow/2 { // it may write a line before that one; a restart took 73 ms
@@ -299,7 +299,9 @@ func (l *tracker) starts(f *timeline.Fact) {
 		last = min(last, woke-p.SilenceUntil(woke))
 	}
 	l.begun[at] = true
-	if banner := len(p.Incarnations) == 1 && !p.Incarnations[0].Started && f.Raw-p.First < threshold.StartBanner && !r.voted; r.seen && (!banner || l.wroteBefore(f)) {
+	firstProcess := len(p.Incarnations) == 1 && !p.Incarnations[0].Started
+	banner := firstProcess && f.Raw-p.First < threshold.StartBanner && !r.voted && !r.stopped
+	if r.seen && (!banner || l.wroteBefore(f)) {
 		l.restarts(f.Node, f.Raw, last)
 	} else {
 		p.Incarnations = append(p.Incarnations[:0], roster.Incarnation{From: f.Raw, To: p.Last, Started: true})

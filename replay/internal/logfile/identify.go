@@ -2,6 +2,7 @@ package logfile
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"path"
@@ -173,8 +174,8 @@ func (l *Log) readKsck(sample []byte) bool {
 	return true
 }
 
-// UnknownFormat begins the error of a file that nothing reads.
-const UnknownFormat = "unknown format: expected a log of Kudu, etcd or Cassandra, a client history or a trace"
+// ErrUnknownFormat begins the error of a file that nothing reads.
+var ErrUnknownFormat = errors.New("unknown format: expected a log of Kudu, etcd or Cassandra, a client history or a trace")
 
 var cassandraConsole = regexp.MustCompile(`(?m)^ ?(INFO|WARN|ERROR|DEBUG) +\d\d:\d\d:\d\d[ ,]`)
 
@@ -186,7 +187,7 @@ func refusal(sample []byte) error {
 	case len(first) == 0:
 		begins = "It begins with empty lines"
 	case cassandraConsole.Match(sample):
-		return fmt.Errorf("%s. This looks like Cassandra's console output, which has no dates: give its system.log instead. %s", UnknownFormat, begins)
+		return fmt.Errorf("%w. This looks like Cassandra's console output, which has no dates: give its system.log instead. %s", ErrUnknownFormat, begins)
 	}
-	return fmt.Errorf("%s. Also read: logs of Consul, Vault and Nomad servers that have a line of raft, Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm). %s", UnknownFormat, begins)
+	return fmt.Errorf("%w. Also read: logs of Consul, Vault and Nomad servers that have a line of raft, Jepsen register histories, and etcd's raft lines in other programs' logs (Dgraph, Docker swarm). %s", ErrUnknownFormat, begins)
 }

@@ -242,7 +242,7 @@ func (r *reader) open(files []source.File) {
 		l := &Log{Path: entries[i].Path, Entry: &entries[i], Sink: r.Sink()}
 		b, err := sample(l.Entry, 0)
 		if l.Err = err; errors.Is(err, io.EOF) && len(b) == 0 {
-			l.Err = errEmpty
+			l.Err = ErrEmpty
 		} else if err == nil {
 			r.identify(l, b)
 		}
@@ -250,7 +250,8 @@ func (r *reader) open(files []source.File) {
 	}
 }
 
-var errEmpty = errors.New("it is empty")
+// ErrEmpty is that of a file without a line.
+var ErrEmpty = errors.New("it is empty")
 
 // errNotAlone says why a trace is left out: its nodes are named, its clocks repaired, it has been judged already.
 var errNotAlone = errors.New("is a trace: only one is read at a time, and none together with logs")

@@ -110,3 +110,18 @@ func (s *silence) unreadCall(verdict) (found sign) {
 	}
 	return found
 }
+
+var defragmentations = evidence.Where(func(f *timeline.Fact) bool {
+	reason := f.Statement.Reason
+	return reason == text.ReasonDefragments || reason == text.ReasonDefragmented || reason == text.ReasonDefragEnded
+})
+
+// defragmented counts a silence in which a member says that it did so. Its raft loop waits for the database meanwhile.
+func (s *silence) defragmented(verdict) sign {
+	lines := s.Stated(s.node, defragmentations)
+	began, ended := lines.Until(s.lo).Last(), lines.After(s.lo).First()
+	if began == nil || began.Statement.Reason != text.ReasonDefragments || ended == nil || ended.At > s.hi+threshold.TooLate {
+		return sign{}
+	}
+	return sign{ranUntil: s.hi}
+}

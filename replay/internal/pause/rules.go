@@ -62,6 +62,8 @@ func Rules() []Rule {
 			Doc: "It ran if its raft log grew meanwhile."},
 		{Name: "followed", check: (*silence).wasFollowed,
 			Doc: "A leader ran while a follower kept ignoring vote requests."},
+		{Name: "defragmented", check: (*silence).defragmented,
+			Doc: "It ran while it says that it defragmented its database."},
 		{Name: "filtered", check: (*silence).mayBeFiltered,
 			Doc: "Where its log is filtered or a peer's lacks lines, only the node's own word shows a pause beyond doubt."},
 		{Name: "startup", check: (*silence).mayBeStartup,

@@ -1,8 +1,11 @@
 package roster
 
 import (
+	"cmp"
 	"maps"
+	"regexp"
 	"slices"
+	"strings"
 
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/text"
@@ -20,7 +23,7 @@ func (c *resolver) withoutOnlyMembersLeft(writers []unnamedWriter) []unnamedWrit
 	for again := true; again; { // each one that is found leaves fewer for the others
 		again = false
 		for k, u := range writers {
-			id := c.onlyMemberLeft(u, len(writers))
+			id := cmp.Or(c.memberOnOwnHost(u), c.onlyMemberLeft(u, len(writers)))
 			if id == "" {
 				continue
 			}
@@ -31,7 +34,81 @@ func (c *resolver) withoutOnlyMembersLeft(writers []unnamedWriter) []unnamedWrit
 			break
 		}
 	}
+	if len(writers) > 1 {
+		c.forgetLikelyWriters(writers)
+	}
 	return writers
+}
+
+var connection = regexp.MustCompile(`tcp ([\d.]+):\d+->([\d.]+):\d+`)
+
+// memberOnOwnHost returns the one member without a log that others reach on a writer's host, empty if there is none.
+// The error of a connection names the hosts of both its ends.
+func (c *resolver) memberOnOwnHost(u unnamedWriter) string {
+	own, onHost := map[string]bool{}, map[string][]string{}
+	for i, l := range c.Logs {
+		for k := 0; k < len(l.Statements) && l.Profile().PeerStreams; k++ {
+			st := &l.Statements[k]
+			if st.Kind != text.Unreachable || st.Peer == "" || !strings.Contains(st.Text, "->") {
+				continue
+			}
+			switch ends := connection.FindStringSubmatch(st.Text); {
+			case ends == nil:
+			case ends[1] == ends[2]: // several members share it
+				return ""
+			case slices.Contains(u.logs, i):
+				own[ends[1]] = true
+			case !slices.Contains(onHost[ends[2]], st.Peer):
+				onHost[ends[2]] = append(onHost[ends[2]], st.Peer)
+			}
+		}
+	}
+	for host := range own {
+		if ids := onHost[host]; len(own) == 1 && len(ids) == 1 && !c.hasLog(ids[0]) {
+			return ids[0]
+		}
+	}
+	return ""
+}
+
+func (c *resolver) hasLog(id string) bool {
+	return slices.ContainsFunc(c.Logs, func(l *logfile.Log) bool { return slices.Contains(l.IDs, id) })
+}
+
+// forgetLikelyWriters drops the members without a log that are most likely some of the writers, and so would be counted
+// twice. It drops only those of whom nothing is said but that they connected or raised an alarm.
+func (c *resolver) forgetLikelyWriters(writers []unnamedWriter) {
+	mentions, matters := map[string][]*text.Statement{}, map[string]bool{}
+	namedBy := map[string]map[int]bool{} // the writers that speak of it as of a peer
+	for i, l := range c.Logs {
+		writer := slices.IndexFunc(writers, func(u unnamedWriter) bool { return slices.Contains(u.logs, i) })
+		for k := 0; k < len(l.Statements) && l.Profile().PeerStreams; k++ {
+			st := &l.Statements[k]
+			connects := st.Kind == text.PeerUp || st.Kind == text.Connects || st.Kind == text.Accepts
+			for _, id := range mentioned(st) {
+				mentions[id] = append(mentions[id], st)
+				matters[id] = matters[id] || !connects && st.Kind != text.Full
+				if namedBy[id] == nil {
+					namedBy[id] = map[int]bool{}
+				}
+				if writer >= 0 && st.Kind != text.Full { // every member logs an alarm, its own too
+					namedBy[id][writer] = true
+				}
+			}
+		}
+	}
+	maps.DeleteFunc(mentions, func(id string, _ []*text.Statement) bool { return c.hasLog(id) })
+	for id, all := range mentions {
+		if len(mentions) > len(writers) || matters[id] || len(namedBy[id]) == len(writers) {
+			continue
+		}
+		for _, st := range all {
+			st.Peer = ""
+			if st.Kind != text.Full {
+				st.Kind = text.Note
+			}
+		}
+	}
 }
 
 // onlyMemberLeft returns the one member that a writer can be, of so many without a name. It is empty if there is none.
@@ -56,9 +133,7 @@ func (c *resolver) onlyMemberLeft(u unnamedWriter, unnamed int) string {
 			}
 		}
 	}
-	unlogged := slices.DeleteFunc(slices.Sorted(maps.Keys(members)), func(id string) bool {
-		return slices.ContainsFunc(c.Logs, func(l *logfile.Log) bool { return slices.Contains(l.IDs, id) })
-	})
+	unlogged := slices.DeleteFunc(slices.Sorted(maps.Keys(members)), c.hasLog)
 	// Without a list of the members, the writer may be one that nobody names.
 	allNamed := listed || len(unlogged) == unnamed && len(members) > 2
 	left := slices.DeleteFunc(unlogged, func(id string) bool { return peers[id] })

@@ -33,22 +33,33 @@ func linesOf(says claim.Claim) []Line {
 
 var starts = evidence.OfKind(text.Start)
 
-// rollingRestart tells in one line of several nodes that were restarted in turn, if that is all that happened.
-func (c *cluster) rollingRestart() (Line, bool) {
+// isOrderlyRestart reports whether an incident is one node that was stopped and started, and needs no attention.
+func isOrderlyRestart(n *incidents.Incident) bool {
+	stopped := n.Cause.Kind == claim.ShutDown || n.Cause.Kind == claim.StoppedAsPrepared
+	restartOfOne := stopped && !n.Cause.Span().Open && len(n.Suffered()) <= 1
+	return restartOfOne && n.Advice() == 0 && n.Wrong == 0 && n.Harm.Count(query.Unavailable) == 0
+}
+
+// rollingRestart tells in one line of several nodes that were restarted in turn, and returns the other incidents. The
+// line has no kind if there was none.
+func (c *cluster) rollingRestart() (rolling Line, others []*incidents.Incident) {
 	const hour = 3_600_000_000
-	all := slices.SortedFunc(slices.Values(c.incidents), func(a, b *incidents.Incident) int {
-		return cmp.Compare(a.From, b.From)
-	})
+	var all []*incidents.Incident
+	for _, n := range c.incidents {
+		if isOrderlyRestart(n) {
+			all = append(all, n)
+		} else {
+			others = append(others, n)
+		}
+	}
+	slices.SortFunc(all, func(a, b *incidents.Incident) int { return cmp.Compare(a.From, b.From) })
 	says := claim.New(claim.RollingRestart)
 	var tally incidents.Tally
 	prepared, underReplicated := true, 0
 	for i, n := range all {
-		stopped := n.Cause.Kind == claim.ShutDown || n.Cause.Kind == claim.StoppedAsPrepared
-		restartOfOne := stopped && !n.Cause.Span().Open && len(n.Suffered()) <= 1
-		needsAttention := n.Advice() != 0 || n.Wrong > 0 || n.Harm.Count(query.Unavailable) > 0
 		outOfTurn := i > 0 && (n.Cause.From() < all[i-1].Cause.To() || n.From.Sub(all[i-1].To) > hour)
-		if !restartOfOne || needsAttention || outOfTurn {
-			return Line{}, false
+		if outOfTurn {
+			return Line{}, c.incidents
 		}
 		says.Nodes = append(says.Nodes, n.Cause.Nodes...)
 		says.Lines = append(says.Lines, n.Cause.Lines...)
@@ -58,7 +69,7 @@ func (c *cluster) rollingRestart() (Line, bool) {
 		underReplicated = max(underReplicated, n.Harm.Count(query.UnderReplicated))
 	}
 	if !slices.ContainsFunc(says.Nodes, func(n roster.NodeIndex) bool { return n != says.Nodes[0] }) {
-		return Line{}, false
+		return Line{}, c.incidents
 	}
 
 	own := c.Evidence.Stated(says.Nodes[0], starts)
@@ -70,14 +81,14 @@ func (c *cluster) rollingRestart() (Line, bool) {
 		}
 	}
 	says = says.With("prepared", claim.Flag(prepared)).With("underReplicated", claim.Counted(underReplicated))
-	return lineOf(says.With("counts", tally.Claims()).With("noHistory", claim.Flag(len(c.calls) == 0))), true
+	return lineOf(says.With("counts", tally.Claims()).With("noHistory", claim.Flag(len(c.calls) == 0))), others
 }
 
 // nextStep says what is usually done about the failure of an incident, or else which logs would tell its cause.
 func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	advice := n.Advice()
-	if len(c.atEnd()) > 0 && len(c.Ends[c.number].Obstacles) > 0 {
-		advice = cmp.Or(advice, c.Ends[c.number].Obstacles[0].Advice)
+	if obstacles := c.States[c.number].End.Obstacles; c.showsEnd() && len(obstacles) > 0 {
+		advice = cmp.Or(advice, obstacles[0].Advice)
 	}
 	if advice != 0 {
 		all = append(all, Line{Says: claim.New(claim.NextStep).With("advice", advice)})
@@ -88,13 +99,30 @@ func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
 	return all
 }
 
-// atEnd says how the cluster stands when its logs end, if a harm lasts then or some logs end early.
-func (c *cluster) atEnd() []Line {
-	end := &c.Ends[c.number]
-	if len(end.Obstacles)+len(end.Early) == 0 || c.Evidence.End(c.members[0]) > c.Window.To {
+// inDetail says what the headline of an incident has no room for, how its tablets recovered, and how the cluster stands
+// when its logs end.
+func (c *cluster) inDetail(n *incidents.Incident) []Line {
+	line := Line{At: &n.From}
+	parts := n.BeyondHeadline(c.Fits)
+	if n.TwoLeaders.Kind != claim.None && n.Wrong == 0 { // else see explanation
+		parts = append(parts, n.TwoLeaders)
+	}
+	if n.Recovery.Kind != claim.None {
+		line, parts = lineOf(n.Recovery), append(parts, n.Recovery)
+	}
+	if c.showsEnd() {
+		parts = append(parts, c.States[c.number].End.Says)
+	}
+	if len(parts) == 0 {
 		return nil
 	}
-	return []Line{{Says: end.Says, At: new(c.Evidence.End(c.members[0]))}}
+	line.Says = claim.New(claim.InDetail).With("parts", parts)
+	return []Line{line}
+}
+
+// showsEnd reports whether the time that was asked for has the end of the cluster's logs.
+func (c *cluster) showsEnd() bool {
+	return len(c.States[c.number].Nodes) > 0 && c.Evidence.End(c.members[0]) <= c.Window.To
 }
 
 // explanation says why an incident came about, where its headline cannot: by two leaders, or by the lines that are
@@ -167,7 +195,9 @@ func (c *cluster) consequence(n *incidents.Incident) []Line {
 			}
 		}
 		if len(all) > 0 {
-			return []Line{c.oneOf(all)}
+			line := c.oneOf(all)
+			line.minor = true
+			return []Line{line}
 		}
 	}
 	return nil

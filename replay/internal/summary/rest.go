@@ -114,10 +114,13 @@ func (c *cluster) oneOf(all []*analyze.Finding) Line {
 		more.Bound = claim.Lower
 	}
 	likeTicket := f.Kind == check.DualLeader && f.Group == trace.SysCatalog && len(c.wrong) == 0
-	return lineOf(f.Claim.Wrapped(claim.OneOf, "what", incidents.Gist(f)).Known(claim.Stated).
+	line := lineOf(f.Claim.Wrapped(claim.OneOf, "what", incidents.Gist(f)).Known(claim.Stated).
 		With("title", claim.Quote(check.Title(f.Kind))).
 		With("more", more).
 		With("likeTicket", claim.Flag(likeTicket)))
+	slowness := f.Kind == check.SlowDisk || f.Kind == check.SlowRequests
+	line.minor = len(c.incidents) > 0 && slowness && !incidents.Alarming(f)
+	return line
 }
 
 func changesLine(all claim.Claims) Line {

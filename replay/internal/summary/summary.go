@@ -33,6 +33,8 @@ type Input struct {
 	Clusters     int
 	Linearizable *bool
 	Lines        report.Lines
+	// Fits reports whether a claim has few enough words to open a summary.
+	Fits func(claim.Claim) bool
 }
 
 // Line is a sentence of the summary.
@@ -42,10 +44,16 @@ type Line struct {
 	Lines   []logfile.Ref
 	Cluster int
 	Alarm   bool // a client was misled
+
+	beside bool // it tells of other incidents than the main one
+	minor  bool // it adds little to the account of an incident, or to another line
 }
 
 // Topic returns what a line adds to the incidents.
 func (l Line) Topic() report.Topic {
+	if l.minor {
+		return ""
+	}
 	says := l.Says
 	if says.Kind == claim.TabletsLeftOut {
 		says, _ = says.Value("what").(claim.Claim)
@@ -53,7 +61,12 @@ func (l Line) Topic() report.Topic {
 	switch says.Kind {
 	case claim.NoIncident, claim.NoFaultSeen, claim.ExcerptOnly, claim.LedThroughout, claim.Healthy:
 		return report.TopicQuiet
-	case claim.RollingRestart, claim.NotLinearizable:
+	case claim.RollingRestart:
+		if l.beside {
+			return report.TopicFinding
+		}
+		return report.TopicOverview
+	case claim.NotLinearizable:
 		return report.TopicOverview
 	case claim.OneOf, claim.Also, claim.Changes, claim.AlsoPlanned:
 		return report.TopicFinding
@@ -102,15 +115,28 @@ func Of(in *Input) (all []Line) {
 		return cmp.Or(b.incidents[0].Wrong-a.incidents[0].Wrong, len(b.incidents[0].Failed)-len(a.incidents[0].Failed))
 	})
 	for _, c := range clusters {
-		for i, line := range c.summarize() {
-			if i == 0 && len(c.members) > 0 && in.Nodes[c.members[0]].OfKudu() {
-				line.Says = in.WithLeftOut(line.Says)
-			}
+		for _, line := range c.withShortOpening(c.summarize()) {
 			line.Cluster = c.number
 			all = append(all, line)
 		}
 	}
 	return all
+}
+
+// withShortOpening puts the gist of the first line in front of it, if it is too long for a headline.
+func (c *cluster) withShortOpening(lines []Line) []Line {
+	if len(lines) == 0 {
+		return nil
+	}
+	if len(c.members) > 0 && c.Nodes[c.members[0]].OfKudu() {
+		lines[0].Says = c.WithLeftOut(lines[0].Says)
+	}
+	if lines[0].Says.Kind == claim.Fitted || c.Fits(lines[0].Says) {
+		return lines
+	}
+	gist := lines[0]
+	gist.Says, gist.minor = claim.New(claim.Fitted).With("choices", claim.Claims{gist.Says.Shortened()}), true
+	return slices.Insert(lines, 0, gist)[:min(len(lines)+1, MaxLines)]
 }
 
 func (in *Input) shows(from, to corrected.Time) bool {
@@ -195,16 +221,22 @@ func (c *cluster) summarize() []Line {
 	}
 	left := rest{findings: byKind(c.findings), changes: c.looseChanges()}
 	none := &incidents.Incident{}
-	rolling, isRolling := c.rollingRestart()
+	rolling, others := c.rollingRestart()
+	isRolling := rolling.Says.Kind != claim.None
 	switch {
-	case isRolling:
+	case isRolling && len(others) == 0:
 		lines = slices.Concat(lines, []Line{rolling}, c.clients(none))
 		lines = append(lines, c.tell(left, MaxLines-len(lines))...)
 	case len(c.incidents) > 0:
 		main := c.incidents[0]
 		left.incidents = c.incidents[1:]
-		lines = slices.Concat(lines, []Line{headline(main)}, linesOf(main.Recovery), c.clients(main))
-		lines = slices.Concat(lines, c.atEnd(), c.nextStep(main), c.explanation(main))
+		lines = slices.Concat(lines, []Line{headline(main)}, c.inDetail(main), c.clients(main))
+		lines = slices.Concat(lines, c.nextStep(main), c.explanation(main))
+		if isRolling {
+			left.incidents = slices.DeleteFunc(others, func(n *incidents.Incident) bool { return n == main })
+			rolling.beside = true
+			lines = append(lines[:min(len(lines), MaxLines-1-min(1, left.size()))], rolling)
+		}
 		lines = lines[:min(len(lines), MaxLines-min(1, left.size()))]
 		lines = slices.Concat(lines, c.tell(left, MaxLines-len(lines)), c.consequence(main), linesOf(main.SoftState))
 	case len(lines) == 0 && left.size() == 0 && c.quiet():

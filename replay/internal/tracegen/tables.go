@@ -18,6 +18,7 @@ import (
 type table struct {
 	name      string // its last one
 	first     string
+	former    []string
 	namedAt   corrected.Time // since when it has that name, as far as lines show
 	requested bool           // a master's log has the request that made it
 	tablets   []*tablet
@@ -26,17 +27,29 @@ type table struct {
 	incomplete bool
 }
 
-// table returns the table with an id, which a line calls by a name.
-func (all *tablets) table(id uint64, name string, at corrected.Time) *table {
+// table returns the one that a line calls by a name. A master that wakes still uses the name that it knew, so only a
+// rename takes a table back to a former one.
+func (all *tablets) table(f *timeline.Fact) *table {
+	id, name := f.Statement.Index, f.Statement.Text
 	t := all.tables[id]
 	if t == nil {
-		t = &table{first: name}
+		t = &table{first: name, name: name, namedAt: f.At}
 		all.tables[id] = t
 	}
-	if t.name != name {
-		t.name, t.namedAt = name, at
+	if t.name != name && !slices.Contains(t.former, name) {
+		t.former = append(t.former, t.name)
+		t.name, t.namedAt = name, f.At
 	}
 	return t
+}
+
+// allowRename lets the table that a request renames take its new name, though it had that before.
+func (all *tablets) allowRename(change timeline.TableChange) {
+	for _, t := range all.tables {
+		if t.name == change.Table {
+			t.former = slices.DeleteFunc(t.former, func(name string) bool { return name == change.NewName })
+		}
+	}
 }
 
 // creation is a request for a table or a partition, with the new tablets that a master heard of before the next one.

@@ -91,9 +91,12 @@ func (all *tablets) tablet(id string, cluster int) *tablet {
 // take takes in a fact, and returns the tablet that it is about, nil for none.
 func (all *tablets) take(f *timeline.Fact) *tablet {
 	st := f.Statement
+	if change := timeline.TableChangeOf(f); change.Verb == timeline.Rename {
+		all.allowRename(change)
+	}
 	var named *table
 	if st.NamesTable() {
-		named = all.table(st.Index, st.Text, f.At)
+		named = all.table(f)
 	}
 	if st.Group == "" || st.Group == trace.SysCatalog {
 		return nil

@@ -111,6 +111,11 @@ func (s *search) beginning(f *cause.Fault) Point {
 	}
 	stops := s.processEvents(f, func(spans []claim.Span) claim.Span { return spans[0] }, s.stopEvent)
 	switch {
+	case len(stops) > 0 && f.Kind == claim.Crashed && f.Whole != nil && f.Whole.To.Sub(f.Whole.From) > threshold.CauseEstimate:
+		// The trace can place these crashes only where the next processes start.
+		p.Place, p.Silence = s.placeAt(f.Whole.From), s.silenceAfter(slices.Max(stops))
+		p.Says = f.As(claim.NowAllSilent).With("restart", claim.At(f.Whole.To))
+		return p
 	case len(stops) > 0:
 		p.Place = s.placeOf(slices.Max(stops))
 		if !f.Stated() {
@@ -290,7 +295,7 @@ func endKind(f *cause.Fault) claim.Kind {
 		return claim.NowLastSlowSync
 	case f.Cause == report.CauseMaintenance, f.Cause == report.CauseError && f.Holds:
 		return claim.NowOver
-	case f.Cause == report.CauseError, f.Reason == report.GarbageCollection:
+	case f.Cause == report.CauseError, f.Reason == report.GarbageCollection, f.Kind == claim.LeaderDidNotAnswer:
 		return claim.NowLastSign
 	}
 	return claim.NowHeardAgain
@@ -300,6 +305,9 @@ func endKind(f *cause.Fault) claim.Kind {
 func (s *search) runsAgain(e trace.EventID, says claim.Claim) Point {
 	node := nodeIndex(s.Trace.Events[e].Node)
 	p := Point{Place: s.placeOf(e), Phase: trace.PhaseReturn, Subjects: s.subjects(says.Nodes...)}
+	if wipe := s.wipeAt(node, s.timeOf(e)); wipe != nil && says.Value("wiped") == claim.Flag(true) {
+		says = says.By(wipe.Ref).With("noVote", claim.Flag(s.Evidence.LostVote(node, wipe.At)))
+	}
 	says = says.By(s.Refs[e])
 	if s.Trace.Events[e].Prov == trace.Inferred {
 		says = says.Known(claim.Inferred)
@@ -325,6 +333,16 @@ func (s *search) runsAgain(e trace.EventID, says claim.Claim) Point {
 		p.Says = p.Says.With("asLeader", claim.Flag(own.has(trace.Leader))).With("term", own.termValue())
 	}
 	return p
+}
+
+// wipeAt returns the one that a node's process logged which started at a moment, nil if there is none.
+func (s *search) wipeAt(n roster.NodeIndex, start corrected.Time) *evidence.Wipe {
+	wipes := s.Evidence.Wipes(n)
+	i := slices.IndexFunc(wipes, func(w evidence.Wipe) bool { return start <= w.At && w.At < start+threshold.StartupTime })
+	if i < 0 {
+		return nil
+	}
+	return &wipes[i]
 }
 
 // firstContact returns the first line which shows that a message crossed a fault of the network after one of its spans.

@@ -204,6 +204,9 @@ func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
 	var now state
 	ofTablets := s.diagram == query.TabletsDiagram && s.tabletsAt(place).Tablets > 0
 	switch {
+	case ofTablets && phase == trace.PhaseBefore && s.noticedLate():
+		now = s.tabletsState(place, phase)
+		now.parts[0] = now.parts[0].With("unknown", claim.Flag(true))
 	case ofTablets:
 		now = s.tabletsState(place, phase)
 	case s.cluster.group != 0:
@@ -218,12 +221,18 @@ func (s *search) addState(place Place, phase trace.Phase, kind claim.Kind) {
 		return
 	}
 	says := claim.New(kind).With("state", now.parts).With("ofTablets", claim.Flag(ofTablets)).By(line)
-	says = says.With("noticedLate", claim.Flag(s.incident.Faults[0].Span().From.Bound == claim.Upper))
+	says = says.With("noticedLate", claim.Flag(s.noticedLate()))
 	p := Point{Place: place, Phase: phase, Says: says, Subjects: s.subjects(now.subjects...), Silence: now.silence}
 	if kind == claim.NowLogsEnd && len(s.incident.Obstacles) > 0 {
 		s.showObstacle(&p)
 	}
 	s.add(p)
+}
+
+// noticedLate reports whether the incident's first fault may have begun well before its first sign.
+func (s *search) noticedLate() bool {
+	first := s.incident.Faults[0]
+	return first.Span().From.Bound == claim.Upper || first.Kind == claim.StoppedAnswering
 }
 
 // showObstacle says at the last point why the cluster has not recovered. It prefers a reason that the picture lacks.
@@ -309,6 +318,13 @@ func (s *search) addProcesses(now *state, place Place) {
 	}
 }
 
+// anyRuns reports whether a server with a log runs at a place.
+func (s *search) anyRuns(p Place) bool {
+	return slices.ContainsFunc(s.cluster.servers, func(n roster.NodeIndex) bool {
+		return s.Nodes[n].HasLines && !s.drawnAfter(p.After, n).stopped()
+	})
+}
+
 // lineOfState returns the line that has made a state, else the last one that shows a node of the incident at work.
 func (s *search) lineOfState(now state, place Place, phase trace.Phase) logfile.Ref {
 	if len(now.lines) > 0 {
@@ -320,7 +336,8 @@ func (s *search) lineOfState(now state, place Place, phase trace.Phase) logfile.
 		}
 	}
 	for _, n := range slices.Concat(s.incident.Cause.Had(), s.cluster.servers) {
-		if !s.inTrace(n) {
+		longGone := phase == trace.PhaseEnd && s.drawnAfter(place.After, n).stopped()
+		if !s.inTrace(n) || longGone && s.anyRuns(place) {
 			continue
 		}
 		until := place.At

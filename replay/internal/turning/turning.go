@@ -16,6 +16,7 @@ import (
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/threshold"
 	"tabletop/replay/internal/verify"
+	"tabletop/replay/text"
 )
 
 // MaxPoints is how many points an incident has at most.
@@ -37,6 +38,9 @@ type Point struct {
 	// Quotable says that its first line shows it. No one line shows a silence or a state, nor does one from long before.
 	Quotable bool
 
+	// Unproven says that its first line is not even worth a look: it is only the first of a process.
+	Unproven bool
+
 	need need
 }
 
@@ -51,6 +55,18 @@ func Key(points []Point) (places []int) {
 	}
 	slices.SortStableFunc(places, func(a, b int) int { return cmp.Compare(points[a].need, points[b].need) })
 	return places[:min(len(places), most)]
+}
+
+// Minor reports whether a point adds little to the one before: it is routine, it only shows how the fault before it
+// was noticed, or the picture has not changed. The first and the last never do.
+func Minor(points []Point, i int) bool {
+	p := &points[i]
+	if i == 0 || i == len(points)-1 || p.need == essential {
+		return false
+	}
+	routine := p.need == optional || p.need == useful && p.Phase == trace.PhaseRebuilt
+	noticesFault := p.Says.Kind == claim.NowUnreached && points[i-1].Phase == trace.PhaseFault
+	return routine || noticesFault || p.After == points[i-1].After
 }
 
 // Place is an instant of the trace. Events of one time may lie on both sides of it.
@@ -197,6 +213,8 @@ func (s *search) add(p Point) {
 		p.Diagram = s.diagram
 	}
 	p.Says.Lines = slices.DeleteFunc(slices.Clone(p.Says.Lines), func(line logfile.Ref) bool { return line.Log < 0 })
+	fact := s.factOf(p.Says.Lines)
+	p.Unproven = fact != nil && fact.Kind == text.Start && p.Phase == trace.PhaseHarm
 	p.Quotable = s.isQuotable(p)
 	if p.Says.Kind != claim.Withheld && s.Checker.Passes(p.Says) {
 		s.points = append(s.points, p)
@@ -205,10 +223,15 @@ func (s *search) add(p Point) {
 
 func (s *search) isQuotable(p Point) bool {
 	switch p.Says.Kind {
-	case claim.NowStarts, claim.NowTabletsUnled: // the line is just the first of a process or a replica
+	case claim.NowStarts: // the line is just the first of a process, unless it has the new UUID
+		return p.Says.Value("wiped") == claim.Flag(true) && len(p.Says.Lines) > 1
+	case claim.NowTabletsUnled:
 		return false
 	}
 	fact := s.factOf(p.Says.Lines)
+	if fact != nil && fact.Kind == text.Start {
+		return false
+	}
 	longBefore := fact != nil && fact.Statement != nil && p.Phase != trace.PhaseFault && p.At.Sub(fact.At) > 2*threshold.CauseEstimate
 	return p.Silence == nil && p.Second == nil && p.Phase != trace.PhaseEnd && !longBefore
 }

@@ -13,8 +13,15 @@ import (
 
 // The rules that compare claims with each other, and with the time that the logs cover.
 
-// causeFirst requires that the time with which a sentence opens is not later than what it goes on to tell.
+// causeFirst requires that the time with which a sentence opens is not later than what it goes on to tell, and that a
+// harm was not over before its cause began.
 func (*Checker) causeFirst(c *claim.Claim) verdict {
+	harms, _ := c.Value("harms").(claim.Claims)
+	faults, _ := c.Value("faults").(claim.Claims)
+	if len(harms) > 0 && len(faults) > 0 && len(harms[0].Spans) > 0 && len(faults[0].Spans) > 0 {
+		began := faults[0].Span().From
+		return verdictOf(began.Bound != claim.Exact || began.At <= harms[0].To()+threshold.ShutdownTime)
+	}
 	when, dated := c.Value("when").(claim.Moment)
 	clauses, _ := c.Value("what").(claim.Claims)
 	if !dated || len(clauses) < 2 {

@@ -23,6 +23,8 @@ var causeSentences = map[claim.Kind]string{
 		"[{!nearest}{logsMissing:these logs do not show the cause|no cause was recognised}]",
 	claim.Crashed:  "{nodes} crashed or {nodes:was|were} killed" + away,
 	claim.ShutDown: were + " shut down in order" + away,
+	claim.ShutDownSlowly: "{nodes} was told to stop and took {lingered} to end[{closed}, so it was out for {length}]" +
+		"[{open}, and the logs show no restart]",
 	claim.HandedOverAndStopped: "{nodes} was probably stopped on purpose: it closed its connections right after a " +
 		"handover[{closed}, and answered again {length} later]",
 	claim.WasDown:         "{node} was down",
@@ -136,6 +138,9 @@ var causeSentences = map[claim.Kind]string{
 	claim.Sealed:           were + " sealed" + untilUnsealed,
 	claim.SealedAfterStart: "{nodes} started sealed[{closed} and stayed so]" + untilUnsealed,
 	claim.LeftCluster:      "{node} left the cluster",
+
+	claim.LeaderDidNotAnswer: "{node} ran, and got no answer from the leader {leader}" + unknownCause,
+	claim.NeedsRaftLog:       "its raft log lacks entries that it had acknowledged",
 
 	claim.Planned: "{operation} (a planned operation)",
 	claim.Defragmented: "{node} {open:began to defragment|defragmented} its database[{closed}, and served nothing " +

@@ -9,7 +9,7 @@ const (
 	statesPause  = "{node} says it was paused for {stated}"
 	silentOr     = "{nodes} {nodes:was|were} silent for {length}: either {nodes:it was|they were} paused, or "
 	lateBeats    = "{node} was leader, was silent for {length} and then logged that its heartbeats were late"
-	besideOutage = "[; and {beside} more while a node was paused or down]"
+	besideOutage = "[; and {beside} more[, of up to {longestBeside},] while a node was paused or down: {inAll} in all]"
 	phases       = "[: {phases}][{morePhases}; more phases followed][{seenUp}]"
 	noLeaderFor  = "[{open} {from:from} on[, for {notable}] (the logs show no end)][{closed} for {length}[ and " +
 		"{atMost}]]"

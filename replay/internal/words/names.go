@@ -64,3 +64,6 @@ func distinctParts(names [][]string) (all []string) {
 	}
 	return each(names, func(name []string) string { return cmp.Or(strings.TrimRight(strings.Join(name, ""), "./_-"), "?") })
 }
+
+// Name returns the one by which sentences call a node.
+func (w *Writer) Name(n roster.NodeIndex) string { return w.names[n] }

@@ -48,6 +48,26 @@ var nextSteps = map[claim.Kind]report.NextStep{
 			"Keep a copy of its data directory, and follow the procedure for adding a new member.",
 		Link: etcdDocs + "runtime-configuration/",
 	},
+	claim.NeedsRaftLog: {
+		Text: "Run `etcdctl member list` on another member. A member that has lost its data cannot come back under its old id. " +
+			"Keep a copy of its data directory, and follow the procedure for replacing a failed machine: it is removed first.",
+		Link: etcdDocs + "runtime-configuration/#replace-a-failed-machine",
+	},
+	claim.LacksVoters: {
+		Text: "Run `etcdctl endpoint status` against each member, and bring back those that still have their data. " +
+			"Only if a majority is lost for good, keep a copy of every data directory and follow the procedure for disaster recovery.",
+		Link: etcdDocs + "recovery/",
+	},
+	claim.LacksSpareVoter: {
+		Text: "Run `etcdctl endpoint status` against each member to see which is missing, and bring it back before any other is stopped. " +
+			"If its data is lost, keep a copy with `etcdctl snapshot save` and follow the procedure for replacing it.",
+		Link: etcdDocs + "runtime-configuration/#replace-a-failed-machine",
+	},
+	claim.LeaderDidNotAnswer: {
+		Text: "Run `etcdctl endpoint health` against that member. From its host, check that the peer ports of the others " +
+			"can be reached, and from theirs that its own can.",
+		Link: etcdDocs + "failures/",
+	},
 	claim.DefragFailed: {
 		Text: "Run `df` on that member's data directory: defragmenting needs room for a second copy of the database. " +
 			"Keep a copy with `etcdctl snapshot save` before you try again.",
@@ -131,6 +151,11 @@ var nextSteps = map[claim.Kind]report.NextStep{
 		Link: kuduDocs + "troubleshooting.html#disk_issues",
 	},
 
+	claim.EndUnreached: {
+		Text: "Run `ps` on the host that does not answer: its process may only hang, or be cut off. " +
+			"Then `kudu cluster ksck` shows what still needs it. Leave its directories as they are.",
+		Link: kuduDocs + "administration.html#ksck",
+	},
 	claim.LacksMajority: {
 		Text: "Run `kudu cluster ksck` to see which servers the unavailable tablets need, " +
 			"and bring back those that still have their data. " +

@@ -8,7 +8,7 @@ import (
 )
 
 var (
-	looksFirst = regexp.MustCompile("^Run `(etcdctl (alarm list|member list|endpoint status --cluster)|kudu cluster ksck|nodetool status|vault status|df|df -T|ls|namei -l|chronyc tracking|ntpdate -q|free|iostat -x)`")
+	looksFirst = regexp.MustCompile("^Run `(etcdctl (alarm list|member list|endpoint status( --cluster)?|endpoint health)|kudu cluster ksck|nodetool status|vault status|df|df -T|ls|ps|namei -l|chronyc tracking|ntpdate -q|free|iostat -x)`")
 	discards   = regexp.MustCompile(`(?i)compact|remove|replac|procedure for (a failed|changing)`)
 	keepsCopy  = regexp.MustCompile(`(?i)keep a copy`)
 )

@@ -36,10 +36,11 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowPaused: "{nodes} {nodes:is|are} paused[{once}{closed} for {length}]" + firstOfSeveral,
 	claim.NowCrashed: "{nodes} [{!earlier}{nodes:crashes or is|crash or are} killed]" +
 		"[{earlier}{nodes:has|have} crashed or been killed by now]" + firstOfSeveral,
-	claim.NowSilent:   "{nodes} {nodes:does|do} not answer from here on, as a later line shows" + unknownCause,
-	claim.NowShutDown: "{nodes} {nodes:has|have} shut down in order" + firstOfSeveral,
-	claim.NowStopping: "{nodes} {nodes:is|are} told to stop",
-	claim.NowSealed:   "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
+	claim.NowAllSilent: "all logs fall silent: {nodes} crash or are killed between now and their restart {restart}",
+	claim.NowSilent:    "{nodes} {nodes:does|do} not answer by now, as a later line shows" + unknownCause,
+	claim.NowShutDown:  "{nodes} {nodes:has|have} shut down in order" + firstOfSeveral,
+	claim.NowStopping:  "{nodes} {nodes:is|are} told to stop",
+	claim.NowSealed:    "{nodes} {nodes:is|are} sealed, and {nodes:takes|take} no part in raft",
 	claim.NowSlowDisk: "the {nodes:disk|disks} of {nodes} {nodes:is|are} slow: a sync takes up to {longest}" +
 		orPause,
 	claim.NowSlowMachine: "the disk or the machine of {nodes} is slow: its heartbeats are late by up to {longest}" +
@@ -74,7 +75,7 @@ var stopSentences = map[claim.Kind]string{
 	claim.NowWakes: "{nodes} {nodes:wakes|wake}[ as {asLeader:leader|follower} in term {term}]" + lastOfSeveral,
 	claim.NowWakesAsLeader: "{node} wakes[{inferred} (inferred)] and still believes that it leads[ term {oldTerm}], " +
 		"but {peer} leads[ term {term}][{!term} too]",
-	claim.NowStarts:       "{nodes} {nodes:starts|start} again[{wiped}, with an empty disk and a new UUID]" + lastOfSeveral,
+	claim.NowStarts:       "{nodes} {nodes:starts|start} again[{wiped}, with an empty disk and a new UUID[{noVote}, and so without a vote]]" + lastOfSeveral,
 	claim.NowHeardAgain:   "{nodes} {nodes:is|are} heard from again[{wiped}, with a new UUID]",
 	claim.NowHealed:       "messages get through again[ between {ends}][{!ends} to and from {nodes}]" + lastOfSeveral,
 	claim.NowUnsealed:     "{nodes} {nodes:is|are} unsealed, and {nodes:takes|take} part again",
@@ -90,9 +91,10 @@ const howHealthIsKnown = "[{ofTablets}No line states the health of a tablet. It 
 
 // stopNotes say how a stop is known, or what it means.
 var stopNotes = map[claim.Kind]string{
-	claim.NowPaused:  whatSilenceShows,
-	claim.Silent:     whatSilenceShows,
-	claim.NowCrashed: "A process that is killed cannot say so. Its lines just end, so the time is an estimate.",
+	claim.NowPaused:    whatSilenceShows,
+	claim.Silent:       whatSilenceShows,
+	claim.NowAllSilent: "A process that is killed cannot say so, and here no other was left to miss it.",
+	claim.NowCrashed:   "A process that is killed cannot say so. Its lines just end, so the time is an estimate.",
 
 	claim.NowSlowDisk:   "Such a line is written only when the sync is over.",
 	claim.NowCutOff:     "No line states a cut. Both sides ran on, and missed each other.",
@@ -108,7 +110,8 @@ var stopNotes = map[claim.Kind]string{
 	claim.NowLeaderless:    "[{why}.]",
 	claim.NowStepsDown:     "[{why}.]",
 	claim.NowWakesAsLeader: "A pause leaves memory as it was, so {node} knows nothing of the election.",
-	claim.NowStarts:        "The new process lacks all that the old one had only in memory.",
+	claim.NowStarts: "[{!wiped}The new process lacks all that the old one had only in memory.]" +
+		"[{wiped}It has lost all its data, and the others do not know its new UUID.]",
 
 	claim.NowWakes:         "[It does not know yet that {replaced:tablet} that it led {replaced:has another leader|have other leaders}.]",
 	claim.NowLastSlowSync:  "Only a write shows that a disk is slow. It may have stayed so for longer.",

@@ -6,6 +6,8 @@ import (
 	"tabletop/replay/internal/claim"
 )
 
+const forOrFrom = "[{closed} for {length}][{open} {from:from} until the logs end]"
+
 const restOfHealthy = "; {clients}[; {stopped} stopped at the end of the logs]" +
 	"[, with {changesAtEnd:change} of leader]"
 
@@ -13,10 +15,26 @@ const restOfHealthy = "; {clients}[; {stopped} stopped at the end of the logs]" 
 var summarySentences = map[claim.Kind]string{
 	claim.Withheld: "a statement[ about {nodes}] is withheld, as it failed its check[: its lines say " +
 		"{quotes: and }]",
-	claim.WithheldBecause:   "a statement[ about {nodes}]: {failure}",
-	claim.LineSays:          `"{text}"`,
-	claim.Dated:             "[{when} ]{what}",
-	claim.LostQuorum:        "[{when} ]the cluster lost its quorum, and {leaderless}: {causes}",
+	claim.WithheldBecause: "a statement[ about {nodes}]: {failure}",
+	claim.LineSays:        `"{text}"`,
+	claim.Dated:           "[{when} ]{what}",
+	claim.LostQuorum:      "the cluster lost its quorum, and {leaderless}",
+	claim.Fitted:          "{choices:fit}",
+	claim.HarmBecause:     "[{when}, ]{harms:, and }[{unknown:;|, because} {faults: and }][; {course}]",
+	claim.InDetail:        "{parts:sentences}",
+	claim.Chain:           "[{before}; ]when {fault}, {result}[; later {later: and }]",
+	claim.ChainOfErrors:   "{result}: {what}",
+	claim.OtherFaults:     "there {count:was|were} {count:other fault}",
+	claim.VotersLeft:      "{count} of {total:voter} {count:was|were} left",
+	claim.MajoritiesLost:  "{count:tablet} lost {count:its|their} majority",
+	claim.CannotVote:      "{node} came back with an empty disk and could not vote",
+	claim.TwoLeaders: "{node} and {peer} both claimed to lead for {length}[{paused}, most of it while {node} was paused]. " +
+		"[Their terms differed ({oldTerm} and {term}), so only {peer} could commit writes" +
+		"[{misled}, but {node} could still answer reads]][{!oldTerm}Both claimed term {term}, which Raft must never allow]",
+	claim.WritesRefused:     "the cluster refused writes[{!endUnlogged}" + forOrFrom + "][{endUnlogged} {from:from} on" + endUnlogged + "]",
+	claim.AnsweredNoRead:    "reads timed out at {nodes}" + forOrFrom,
+	claim.ServedNobody:      "{nodes} served nobody for {length}",
+	claim.TimedOutAt:        "{count:request} timed out at {nodes}",
 	claim.Gist:              "{brief}",
 	claim.MoreFaults:        "and {count:more fault}",
 	claim.RemainedLeader:    "{node} remained leader",

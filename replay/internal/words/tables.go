@@ -8,7 +8,7 @@ const byServers = "[{!none}; {never} never did][; whether {unknown} did is not i
 // tableSentences are the patterns about Kudu's tables, tablet servers and soft state.
 var tableSentences = map[claim.Kind]string{
 	claim.TabletsSuffered: "[{count} of {total:tablet}][{!total}{count:tablet}] {count:was|were} " +
-		"{unavailable:unavailable|under-replicated}[{open}{!lasting} until the logs end][{closed} for {uneven:up to |}{length}]" +
+		"{unavailable:unavailable|under-replicated}[{open}{!lasting} until the logs end][{closed} for {uneven:up to |}{length}[ and {atMost}]]" +
 		"[ ({tables})][, {lasting} of them until the logs end][, and {lesser} more {lesser:was|were} under-replicated]",
 	claim.TabletsOfTable:   "{count}[ of {total}] in {table}",
 	claim.TabletsOfNoTable: "{count} in tables that no line names",
@@ -74,6 +74,12 @@ var tableSentences = map[claim.Kind]string{
 	claim.EndTablets: "{count:tablet}[ of {tables}] {count:is|are} still {unavailable:unavailable|under-replicated}" +
 		"{why}",
 	claim.EndLogsEarly:      "the {nodes:log|logs} of {nodes} {nodes:ends|end} earlier",
+	claim.EndServesNobody:   "reads still time out at {nodes}",
+	claim.EndWritesRefused:  "the cluster still refuses writes",
+	claim.LacksVoters:       "{only:the only member is missing|too few members are left for a majority}",
+	claim.LacksSpareVoter:   "one more failure would leave {masters:the masters|the cluster} without a majority",
+	claim.EndRemoved:        "{nodes} {nodes:has|have} been removed from the cluster",
+	claim.EndAfterFatalLine: "the state is unknown: a fatal line may have ended a process",
 	claim.EndCutOff:         "{nodes} {nodes:is|are} still cut off",
 	claim.TabletsNotTold:    "lines are missing from the {nodes:log|logs} of {nodes}, so the health of tablets is unknown",
 	claim.EndTabletsUnknown: "the health of {count:tablet} is unknown",

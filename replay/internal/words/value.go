@@ -67,11 +67,22 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 			text = strings.TrimSuffix(step.Text, ".") + " (" + step.Link + ")"
 		}
 	case claim.Claims:
-		text = strings.Join(each(v, w.Text), cmp.Or(form, "; "))
+		text = w.claims(v, form)
 	case claim.List:
 		text = list(each(v, func(item claim.Value) string { text, _ := w.value(item, ""); return text }), "and")
 	}
 	return text, text != ""
+}
+
+// claims writes some as clauses, with a form as what stands between them, or as sentences, or the one that fits.
+func (w *Writer) claims(all claim.Claims, form string) string {
+	switch form {
+	case "fit":
+		return w.fit(all)
+	case "sentences":
+		return strings.Join(each(all, w.Sentence), " ")
+	}
+	return strings.Join(each(all, w.Text), cmp.Or(form, "; "))
 }
 
 // each writes some items, and leaves out those without words.

@@ -1,6 +1,7 @@
 // Package words puts claims into words. It is the only stage that writes a time, a length or a count, and writes each with its bound.
 //
-// Each kind of claim has a pattern, in causes.go, findings.go, summary.go, tables.go or stops.go:
+// Each kind of claim has a pattern, in causes.go, findings.go, summary.go, tables.go or stops.go. Some have a shorter one
+// in headline.go.
 //
 //   - {longest} is the value of that name. Some names, such as {nodes} and {length}, are parts of every claim: see part.
 //   - A form may follow a colon. {nodes:was|were} chooses by number or by a flag, {count:times} and {count:sync} count,
@@ -10,6 +11,7 @@
 package words
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -23,13 +25,15 @@ import (
 
 // Writer writes the claims of one import.
 type Writer struct {
-	names          []string
-	nameBeginnings map[string]bool   // their first words, which keep their case
-	shorten        *strings.Replacer // for the names in quoted text
-	oneDay         bool              // so that a time needs no date
-	zone           string
-	rounds         bool   // what is only estimated, to two digits
-	pending        string // the zone, until a moment has been written with it
+	names           []string
+	nameBeginnings  map[string]bool   // their first words, which keep their case
+	shorten         *strings.Replacer // for the names in quoted text
+	oneDay          bool              // so that a time needs no date
+	zone            string
+	rounds          bool // what is only estimated, to two digits
+	severalClusters bool
+	skipsErrors     bool   // to count the words that are not quoted
+	pending         string // the zone, until a moment has been written with it
 }
 
 // New returns a writer for some nodes, of which the shortest distinct names are used.
@@ -39,6 +43,7 @@ func New(nodes []roster.Node, oneDay, zoneKnown bool) *Writer {
 	for _, name := range w.names {
 		w.nameBeginnings[firstWord(name)] = name != roster.ThisNode && name != roster.ThisMaster
 	}
+	w.severalClusters = slices.ContainsFunc(nodes, func(n roster.Node) bool { return n.Cluster > 0 })
 	if !zoneKnown {
 		w.zone = " (UTC assumed)"
 	}
@@ -59,7 +64,12 @@ func (w Writer) Rounding() *Writer {
 }
 
 // Text writes a claim as a clause.
-func (w *Writer) Text(c claim.Claim) string { return w.clause(pattern(c.Kind), c) }
+func (w *Writer) Text(c claim.Claim) string {
+	if short, ok := shortSentences[c.Kind]; ok && c.Short {
+		return w.clause(short, c)
+	}
+	return w.clause(pattern(c.Kind), c)
+}
 
 func (w *Writer) clause(pattern string, c claim.Claim) string {
 	text, _ := w.fill(pattern, &c)
@@ -130,6 +140,9 @@ func (w *Writer) placeholder(inner string, c *claim.Claim) (text string, known b
 		scratch := *w // nothing is written, so the zone stays pending
 		_, known = scratch.value(field(c, negated), "")
 		return "", !known
+	}
+	if w.skipsErrors && (name == "error" || name == "text") {
+		return "", true
 	}
 	v := field(c, name)
 	if v == nil && strings.Contains(form, "|") { // a flag that was not set

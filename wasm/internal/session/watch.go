@@ -44,6 +44,7 @@ func (s *Session) watch(x protocol.Intent) error {
 func (r *importedRun) playbackOf(number int) (playback.Playback, bool) {
 	c, cluster := r.capture, r.logs.cluster
 	source := playback.Source{Trace: r.Trace, Cluster: cluster, Incidents: c.Incidents, GaveUp: c.GaveUp, Wrong: c.Illegal[cluster]}
+	source.Report = c.ForAccounts()
 	switch {
 	case number == 0:
 		return source.Copies(c.Quotes[cluster])
@@ -67,6 +68,19 @@ func (r *importedRun) playing(played playback.Playback) *importedRun {
 	}
 	watched.original = played.Trace.Header.Lesson
 	return watched.withLesson(watched.original)
+}
+
+// Account returns that of an incident of the logs that are shown, by its number. For any other number it is that of the
+// cluster without one. It is nil if no logs are shown.
+func (s *Session) Account(number int) *report.Account {
+	r, ok := s.run.(*importedRun)
+	switch {
+	case !ok || r.capture == nil:
+		return nil
+	case r.hasIncident(number):
+		return new(r.capture.ForAccounts().Account(number - 1))
+	}
+	return new(r.capture.ForAccounts().QuietAccount(r.logs.cluster))
 }
 
 // HasIncident reports whether the cluster that is shown has the incident of a number in its report, from 1.

@@ -49,15 +49,20 @@ type Line struct {
 
 // Logs are what the worker made of log files, beside their trace.
 type Logs struct {
-	Name         string            `json:"name"`  // of the files, for who looks at them
-	Files        []report.File     `json:"files"` // of each its dialect and its nodes
-	Findings     []report.Finding  `json:"findings"`
-	Incidents    []report.Incident `json:"incidents"`
-	Linearizable *bool             `json:"linearizable"`
-	Caveats      []report.Caveat   `json:"caveats,omitempty"`
-	Hash         string            `json:"trace_hash"`
-	Marks        []Mark            `json:"marks"`
-	Warnings     []Burst           `json:"warnings"`
+	Name         string             `json:"name"`  // of the files, for who looks at them
+	Files        []report.File      `json:"files"` // of each its path, its dialect and its nodes
+	Findings     []report.Finding   `json:"findings"`
+	Incidents    []report.Incident  `json:"incidents"`
+	Nodes        []report.Node      `json:"nodes"`
+	States       []report.States    `json:"states"`
+	AtEnd        []report.EndState  `json:"at_end"`
+	GraveLines   []report.GraveLine `json:"grave_lines"`
+	Copies       []report.Copy      `json:"copies"` // of each its target and its times
+	Linearizable *bool              `json:"linearizable"`
+	Caveats      []report.Caveat    `json:"caveats,omitempty"`
+	Hash         string             `json:"trace_hash"`
+	Marks        []Mark             `json:"marks"`
+	Warnings     []Burst            `json:"warnings"`
 	// Illegal are the wrong answers by cluster, as events of its own part of the trace.
 	Illegal map[int][]trace.EventID `json:"illegal"`
 	// GaveUp has the operations that ended without a definite answer, by the Index of their Invoke.
@@ -66,6 +71,20 @@ type Logs struct {
 	Stops [][]report.Stop `json:"stops"`
 	// Quotes are the lines at the stops of a recorded scene, or of tablet copies: by cluster, and by the events of its own part.
 	Quotes map[int]map[trace.EventID][]trace.LogLine `json:"quotes"`
+}
+
+// ForAccounts returns as much of the report as the accounts of its incidents need.
+func (l *Logs) ForAccounts() *report.Report {
+	return &report.Report{
+		Files:      l.Files,
+		Clusters:   len(l.AtEnd),
+		Nodes:      l.Nodes,
+		Incidents:  l.Incidents,
+		States:     l.States,
+		AtEnd:      l.AtEnd,
+		GraveLines: l.GraveLines,
+		Copies:     l.Copies,
+	}
 }
 
 // Mark is a line of a client history that is no operation, by the whole import's clock.

@@ -1,32 +1,44 @@
-// An incident's timeline: a sentence for each turning point, and below it on request the lines that it rests on.
+// The sentences of an incident's account, and below each on request the lines that it rests on.
 
 import { button } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 
-/** @import { Incident, Ref, Report } from "./report.js" */
+/** @import { Account, Incident, Ref, Report } from "./report.js" */
 /** @typedef {(refs: Ref[]) => Promise<(Ref & {text: string})[]>} Reader */
 
 const mostUnusual = 3, mostLines = 20;
 
 /**
- * @param {Report} report
+ * Tells the harm, the cause, the end state, the gravest lines and the next step.
+ * @param {Account} account
  * @param {Incident} incident
  * @param {Reader} read
  */
-export function evidence(report, incident, read) {
-  const { cause } = incident, known = cause.kind !== "unknown";
-  const steps = timeline(incident).flatMap((step) => {
-    const how = step.kind === "cause" && known && !cause.parts ? cause.evidence : "";
-    return [el("dt", {}, step.at.slice(11, 19)), row([step.text], step.refs, how, read)];
+export function parts(account, { cause }, read) {
+  const known = cause.kind !== "unknown" && !cause.parts; // of several causes, each says how it is known
+  const rows = account.parts.flatMap((part) => {
+    const how = part.kind === "cause" && known ? cause.evidence : "";
+    return [el("dt", {}, part.label), row([part.text], part.refs ?? null, how, read)];
   });
-  const ofCauses = new Set(report.incidents.flatMap((n) => n.cause.refs ?? []).map((ref) => `${ref.file}:${ref.line}`));
-  const fatal = (report.grave_lines ?? [])
-    .filter((line) => line.level === "fatal" && line.text && !ofCauses.has(`${line.file}:${line.line}`))
+  const missing = account.missing ? [el("dd", {}, account.missing)] : [];
+  const quoted = (/** @type {boolean} */ fatal) => (account.lines ?? [])
+    .filter((line) => line.text && (line.level === "fatal") === fatal)
     .map((line) => row([el("code", {}, line.text)], [line], "", read));
-  const unusual = (incident.unusual ?? []).map((line) =>
-    row([`${report.nodes.find((n) => n.id === line.node)?.name ?? line.node}: `, el("code", {}, line.text)], line.refs, "", read));
-  return el("dl", {}, ...steps, ...section("Fatal", fatal, mostUnusual), ...section("Next", nextStep(incident), 1),
-    ...section("Unusual", unusual, known ? 0 : mostUnusual));
+  return el("dl", {}, ...rows,
+    ...section("Fatal", quoted(true), mostUnusual),
+    ...section("Logged", quoted(false), mostUnusual),
+    ...section("Next step", [...nextStep(account), ...missing], 2));
+}
+
+/**
+ * Tells the turning points that matter most. The stage plays all.
+ * @param {Account} account
+ * @param {Reader} read
+ */
+export function timeline({ steps = [] }, read) {
+  const rows = steps.flatMap((step) => [el("dt", {}, step.at.slice(11, 19)), row([step.text], step.refs, "", read)]);
+  return rows.length > 0 && el("section", { class: "turns" }, el("h2", {}, "Timeline"),
+    el("div", { class: "evidence" }, el("dl", {}, ...rows)));
 }
 
 /**
@@ -41,23 +53,20 @@ export function gravestLines(report, read) {
 }
 
 /**
- * Returns the turning points that matter most. The stage plays all. Traces of earlier releases have no numbers for them.
- * @param {Incident} incident
- */
-function timeline({ steps }) {
-  const key = steps.filter((step) => step.key).sort((a, b) => (a.stop ?? 0) - (b.stop ?? 0));
-  return key.length ? key : [...steps].sort((a, b) => a.at.localeCompare(b.at));
-}
-
-/**
  * A saved trace brings its own report, so its link is followed only to the documentation of a system that is read.
- * @param {Incident} incident
+ * @param {Account} account
  */
 function nextStep({ next_step: step }) {
   if (!step) return [];
   const known = /^https:\/\/(etcd\.io|(kudu|cassandra)\.apache\.org|developer\.hashicorp\.com)\//.test(step.link);
-  return [el("dd", {}, step.text, " ", known && el("a", { class: "link", href: step.link, target: "_blank", rel: "noreferrer" }, "documentation"))];
+  return [el("dd", {}, ...withCommands(step.text), " ", known && el("a", { class: "link", href: step.link, target: "_blank", rel: "noreferrer" }, "documentation"))];
 }
+
+/**
+ * Sets what stands in backticks as code.
+ * @param {string} text
+ */
+const withCommands = (text) => text.split("`").map((part, i) => (i % 2 ? el("code", {}, part) : part));
 
 /**
  * @param {string} label
@@ -68,7 +77,6 @@ function section(label, rows, shown) {
   if (!rows.length) return [];
   const rest = rows.slice(shown), fold = (/** @type {boolean} */ open) => rest.forEach((folded) => (folded.hidden = !open));
   fold(false);
-  if (!shown) return [el("dt", {}, label), el("dd", {}, disclosure(`${rest.length} other line${rest.length > 1 ? "s" : ""} around then`, fold)), ...rows];
   if (rest.length) rows[shown - 1].lastElementChild?.before(" ", disclosure(`and ${rest.length} more`, fold));
   return [el("dt", {}, label), ...rows];
 }

@@ -5,9 +5,9 @@ import { el, fill } from "../lib/dom.js";
 import { since, thousands, when } from "../lib/format.js";
 import { lessonLink } from "../open/taught.js";
 import { cureSection } from "../rehearse/tables.js";
-import { evidence, gravestLines } from "./evidence.js";
+import { chart } from "./chart.js";
+import { gravestLines, parts, timeline } from "./evidence.js";
 import { hours } from "./hours.js";
-import { lanes } from "./lanes.js";
 
 /** @import { GoTo } from "../logs/goto.js" */
 /** @import { Lesson, State, View } from "../protocol.js" */
@@ -16,9 +16,7 @@ import { lanes } from "./lanes.js";
 /** @import { Archive } from "../runtime/archive.js" */
 /** @import { Dispatch, Simulator } from "../runtime/simulator.js" */
 /** @import { Share } from "../shell/share.js" */
-/** @import { Incident, Report } from "./report.js" */
-
-const mostOthers = 50;
+/** @import { Account, Incident, Report } from "./report.js" */
 
 export class IncidentScreen {
   screen = element("incident");
@@ -71,9 +69,11 @@ export class IncidentScreen {
       this.tabled = "";
     }
     if (shown !== this.shown) {
-      const told = incident ? this.tell(lesson, report, incident) : healthy(lesson, report, this.act);
+      /** @type {Account} */
+      const account = JSON.parse(this.simulator.go.account(number));
+      const told = incident ? this.tell(account, incident) : healthy(lesson, report, account, this.act);
       fill(this.screen, el("div", {}, ...told, !incident && gravestLines(report, this.read), hours(lesson, report),
-        otherVerdict(report), unread(report), this.others(lesson, report, incident)));
+        otherVerdict(report), unread(report), this.others(lesson, account)));
       this.screen.scrollTop = 0;
     }
     if (appears || shown !== this.shown) this.screen.focus({ preventScroll: true });
@@ -82,18 +82,23 @@ export class IncidentScreen {
   }
 
   /**
-   * @param {Lesson} lesson
-   * @param {Report} report
+   * @param {Account} account
    * @param {Incident} incident
    */
-  tell(lesson, report, incident) {
-    const watch = () => this.act({ type: "watch", step: report.incidents.indexOf(incident) + 1 }) && element("step").focus();
+  tell(account, incident) {
+    const watch = () => this.act({ type: "watch", step: account.number }) && element("step").focus();
     const copy = async () => this.trial && this.share.copy(await this.trial.ticket, "Copied as Markdown.");
-    return [headline(incident.headline),
-      el("div", { class: "evidence" }, evidence(report, incident, this.read),
-        el("p", {}, button("Watch it", watch, { class: "big main" }), button("Copy for a ticket", copy, { class: "big" }),
-          lessonLink(incident, this.simulator.catalogue, { class: "taught" }))),
-      lanes(lesson, report, incident), this.helps];
+    const buttons = el("p", {},
+      button("Watch it", watch, { class: "big main" }),
+      button("Copy for a ticket", copy, { class: "big" }),
+      lessonLink(incident, this.simulator.catalogue, { class: "taught" }));
+    return [
+      headline(incident.headline),
+      el("div", { class: "evidence" }, parts(account, incident, this.read), buttons),
+      chart(account.chart),
+      this.helps,
+      timeline(account, this.read),
+    ];
   }
 
   showCures() {
@@ -105,20 +110,23 @@ export class IncidentScreen {
 
   /**
    * @param {Lesson} lesson
-   * @param {Report} report
-   * @param {Incident} [shown]
+   * @param {Account} account
    */
-  others(lesson, report, shown) {
-    const all = report.incidents.filter((n) => n !== shown), left = all.length - mostOthers;
-    const mains = all.filter((n) => n.main).slice(0, mostOthers), kept = new Set([...mains, ...all.filter((n) => !n.main)].slice(0, mostOthers));
-    const choose = (/** @type {Incident} */ n) => {
-      if (n.cluster !== lesson.cluster) this.goTo.cluster(lesson.variants[n.cluster].id);
-      this.act({ type: "screen", screen: "incident", step: report.incidents.indexOf(n) + 1 });
-    };
-    return all.length > 0 && el("section", { class: "others" }, el("h2", {}, shown ? "Other incidents" : "Incidents of other clusters"),
-      el("ul", {}, ...all.filter((n) => kept.has(n)).map((n) => el("li", {}, el("button", { type: "button", onclick: () => choose(n) },
-        el("time", {}, n.cluster === lesson.cluster ? when(lesson, since(lesson, n.from)).slice(0, -4) : lesson.variants[n.cluster].text), n.headline)))),
-      left > 0 && el("p", { class: "muted" }, `and ${thousands(left)} more, which tabletop replay lists`));
+  others(lesson, { number, others = [], more = 0 }) {
+    if (!others.length) return false;
+    const items = others.map((n) => {
+      const own = n.cluster === lesson.cluster;
+      const choose = () => {
+        if (!own) this.goTo.cluster(lesson.variants[n.cluster].id);
+        this.act({ type: "screen", screen: "incident", step: n.number });
+      };
+      const where = own ? when(lesson, since(lesson, n.from)).slice(0, -4) : lesson.variants[n.cluster].text;
+      return el("li", {}, el("button", { type: "button", onclick: choose }, el("time", {}, where), n.text));
+    });
+    return el("section", { class: "others" },
+      el("h2", {}, number ? "Other incidents" : "Incidents of other clusters"),
+      el("ul", {}, ...items),
+      more > 0 && el("p", { class: "muted" }, `and ${thousands(more)} more, which tabletop replay lists`));
   }
 }
 
@@ -126,9 +134,10 @@ export class IncidentScreen {
  * Tells of a cluster without an incident, in the summary's first line. The others matter only if something was found.
  * @param {Lesson} lesson
  * @param {Report} report
+ * @param {Account} account
  * @param {Dispatch} act
  */
-function healthy(lesson, report, act) {
+function healthy(lesson, report, account, act) {
   const [first, ...rest] = (report.headlines ?? []).filter((h) => h.cluster === lesson.cluster).map((h) => h.text);
   const own = new Set(report.nodes.filter((n) => n.cluster === lesson.cluster).map((n) => n.id));
   const copied = (report.copies ?? []).some((c) => own.has(c.target));
@@ -137,17 +146,11 @@ function healthy(lesson, report, act) {
   return [headline(first ?? "These logs show no incident."),
     ...told.map((text) => el("p", { class: "also" }, text)),
     copied && el("p", { class: "also" }, button("Watch the copies", watch, { class: "big main" })),
-    lanes(lesson, report)];
+    chart(account.chart)];
 }
 
-/**
- * Of a long headline the cause and what clients suffered stand out: its first clause and its last.
- * @param {string} text
- */
-function headline(text) {
-  const [, first = text, middle, last] = text.match(/^([^;]* lost its quorum.*?: |.*?; )(.*; )(.*)$/s) ?? [];
-  return el("h1", { class: text.length > 100 && "long" }, first, middle && el("span", {}, middle), last);
-}
+/** @param {string} text */
+const headline = (text) => el("h1", { class: text.length > 100 && "long" }, text);
 
 /** @param {Report} report */
 function otherVerdict(report) {
@@ -157,6 +160,6 @@ function otherVerdict(report) {
 
 /** @param {Report} report */
 function unread(report) {
-  const paths = report.files.filter((f) => f.error && f.error !== "it is empty").map((f) => f.path);
+  const paths = report.files.filter((f) => f.error && f.problem !== "empty").map((f) => f.path);
   return paths.length > 0 && el("p", { class: "muted unread" }, `Not read: ${paths.slice(0, 5).join(", ")}${paths.length > 5 ? " and more" : ""}. Details says why, under Files.`);
 }

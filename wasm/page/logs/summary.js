@@ -46,7 +46,7 @@ export function whose({ places }, nodes) {
 function doubts(report, nodes) {
   const here = report.files.filter((f) => f.first && f.nodes.some((id) => nodes.has(id)));
   const adrift = here.filter((f) => f.zone_known === false && f.dialect !== "trace").length;
-  const unread = report.files.filter((f) => f.error && f.error !== "it is empty").map((f) => f.path);
+  const unread = report.files.filter((f) => f.error && f.problem !== "empty").map((f) => f.path);
   const off = report.raw_clocks ? [] : [...nodes.values()].filter((n) => Math.abs(n.offset_us) >= 1e6);
   return [
     whose(report, nodes),

@@ -1,9 +1,8 @@
-// Package brief writes the part of a report that fits one screen: the harm, its cause, the state at the end, the nodes
-// over time, the turning points and the gravest lines. It chooses and arranges, and finds nothing of its own.
+// Package brief lays out the account of an incident on one screen of a terminal: the harm, its cause, the state at the
+// end, the chart, the turning points and the gravest lines. It finds nothing of its own.
 package brief
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,23 +36,21 @@ type writer struct {
 	headlines []report.Headline
 	cite      report.Citer
 	cluster   int
-	incident  *report.Incident // nil if there is none
-	// quoted are the lines whose words stand in the brief so far.
-	quoted map[report.Ref]bool
+	account   report.Account
 }
 
 // Text returns the brief of a report. It is empty if no file was read, and none has a grave line.
 func Text(r *report.Report, headlines []report.Headline, o Options) string {
 	o.Width = max(MinWidth, min(o.Width, MaxWidth))
-	w := &writer{sheet: sheet{Options: o}, report: r, headlines: headlines, cite: r.Citer(), quoted: map[report.Ref]bool{}}
+	w := &writer{sheet: sheet{Options: o}, report: r, headlines: headlines, cite: r.Citer()}
 	w.choose()
 	switch {
 	case r.Clusters == 0:
 		w.unread()
-	case w.incident == nil && w.windowIsEmpty():
+	case w.account.Number == 0 && w.windowIsEmpty():
 		w.title()
 		w.add(row{text: "These logs have no line in the time that was asked for.", style: strong})
-	case w.incident == nil:
+	case w.account.Number == 0:
 		w.withoutIncident()
 	default:
 		w.withIncident()
@@ -62,33 +59,19 @@ func Text(r *report.Report, headlines []report.Headline, o Options) string {
 	return strings.Join(w.lines, "\n")
 }
 
-// ranked returns the places of the incidents, the worst first. Earlier releases marked only the main ones.
-func (w *writer) ranked() (places []int) {
-	all := w.report.Incidents
-	for _, main := range []bool{true, false} {
-		for i := range all {
-			if all[i].Main == main {
-				places = append(places, i)
-			}
-		}
-	}
-	slices.SortStableFunc(places, func(a, b int) int { return all[a].Rank - all[b].Rank })
-	return places
-}
-
 func (w *writer) choose() {
 	switch {
 	case w.Incident > 0:
-		w.incident = &w.report.Incidents[w.Incident-1]
+		w.account = w.report.Account(w.Incident - 1)
 	case len(w.report.Incidents) > 0:
-		w.incident = &w.report.Incidents[w.ranked()[0]]
+		w.account = w.report.Account(w.report.Ranked()[0])
 	case len(w.headlines) > 0:
 		amiss := slices.IndexFunc(w.headlines, func(h report.Headline) bool { return h.Topic == report.TopicFinding })
-		w.cluster = w.headlines[max(0, amiss)].Cluster
+		w.account = w.report.QuietAccount(w.headlines[max(0, amiss)].Cluster)
+	default:
+		w.account = w.report.QuietAccount(0)
 	}
-	if w.incident != nil {
-		w.cluster = w.incident.Cluster
-	}
+	w.cluster = w.account.Cluster
 }
 
 // about returns the cluster's headlines on some topics, in the order of those.
@@ -138,7 +121,7 @@ func (w *writer) withoutIncident() {
 	}
 	w.opening(told)
 	if !isQuiet {
-		w.endState()
+		w.parts()
 		w.gap()
 	}
 	if isQuiet && !slices.ContainsFunc(w.untoldLines(), isNotAtEnd) && !slices.ContainsFunc(w.untoldLines(), isFatal) {
@@ -163,17 +146,15 @@ func (w *writer) opening(sentences []string) {
 }
 
 func (w *writer) withIncident() {
-	n := w.incident
 	w.title()
 	w.gap()
 	if w.Incident == 0 {
 		w.opening(w.about(report.TopicOverview))
 		w.gap()
 	}
-	w.harmAndCause()
-	w.endState()
+	w.parts()
 	w.gap()
-	w.strip()
+	w.chart()
 	w.gap()
 	w.timeline()
 	w.gap()
@@ -181,7 +162,7 @@ func (w *writer) withIncident() {
 	w.gap()
 	w.others()
 	w.gap()
-	w.labelled("Known as:", n.KnownAs)
+	w.labelled("Known as:", w.account.KnownAs)
 	w.advice()
 	if cells.StringWidth(w.Watch) <= w.Width-labelWidth {
 		w.labelled("Watch it:", w.Watch)
@@ -191,47 +172,23 @@ func (w *writer) withIncident() {
 	w.closing()
 }
 
-func (w *writer) harmAndCause() {
-	n := w.incident
-	cause := row{text: cmp.Or(n.Because, n.Headline), style: strong}
-	if n.Harm != "" {
-		w.add(row{text: n.Harm, style: strong})
-		cause.label, cause.style = cells.FillRight("  Cause", labelWidth), plain
-		if n.Cause.Evidence == report.Inferred && n.Cause.Kind != report.CauseUnknown {
-			cause.label = cells.FillRight("  Likely cause", labelWidth)
+// parts sets off the first, which is the harm if there was any.
+func (w *writer) parts() {
+	for i, part := range w.account.Parts {
+		told := row{label: cells.FillRight("  "+part.Label, labelWidth), text: part.Text}
+		if i == 0 && part.Kind != report.PartEnd {
+			told.label, told.style = "", strong
 		}
-	}
-	if w.causeIsQuoted() && len(n.Cause.Refs) > 0 {
-		cause.aside = w.cite.Lines(n.Cause.Refs[:1])
-	}
-	w.add(cause)
-}
-
-// causeIsQuoted reports whether the sentence of the cause has the words of its line.
-func (w *writer) causeIsQuoted() bool {
-	n := w.incident
-	isName := n.Cause.Reason == report.GarbageCollection || n.Cause.Reason == report.Sealed
-	return n.Cause.Reason != "" && !isName && says(n.Because, n.Cause.Reason)
-}
-
-func (w *writer) endState() {
-	if slices.ContainsFunc(w.report.GraveLines, w.isUnexplainedDeath) {
-		w.labelled("  At the end", "Unknown: a fatal line may have ended a process.")
-		return
-	}
-	for _, end := range w.report.AtEnd {
-		if end.Cluster == w.cluster && len(w.nodes()) > 0 {
-			w.labelled("  At the end", cmp.Or(end.State, end.Text))
+		if part.Quotes {
+			told.aside = w.cite.Lines(part.Refs[:min(1, len(part.Refs))])
 		}
+		w.add(told)
 	}
 }
 
 // timeline tells the turning points that matter most, each with the line that shows it.
 func (w *writer) timeline() {
-	steps := w.incident.Timeline()
-	if w.incident.Because != "" { // earlier releases marked none
-		steps = slices.DeleteFunc(steps, func(s report.Step) bool { return !s.Key })
-	}
+	steps := w.account.Steps
 	layout := "15:04:05  "
 	if slices.ContainsFunc(steps, func(s report.Step) bool { return s.Quote != nil && len(s.Quote.Stamp) > len(time.TimeOnly) }) {
 		layout = "15:04:05.0"
@@ -242,91 +199,53 @@ func (w *writer) timeline() {
 		if step.Kind == report.StepClients {
 			told.style = red
 		}
-		repeatsStep := w.opensWith(step.Text)
 		if step.Quote == nil {
-			if repeatsStep { // only its time is news
-				told.text = oneLine(step.Text, w.Width-len(when))
-			}
 			w.add(told)
 			continue
 		}
 		told.aside = w.cite.Lines([]report.Ref{step.Quote.Ref})
 		quote := row{label: strings.Repeat(" ", len(when)), text: w.quoteOf(step), quote: true, style: faint}
-		repeatsLine := w.opensWith(step.Quote.Text) || w.quoted[step.Quote.Ref]
-		switch {
-		case repeatsStep && repeatsLine && len(steps) == 1:
-		case repeatsLine:
-			w.add(told)
-		case repeatsStep:
-			quote.label, quote.aside = when, told.aside
-			if len(steps) == 1 {
-				quote.label = stampLabel(step.Quote.Stamp)
-			}
-			w.add(quote)
-		default:
-			if w.height(told) > w.height(row{label: when, text: step.Text}) {
-				told.aside, quote.aside = "", told.aside
-			}
-			w.add(told)
-			w.add(quote)
+		if w.height(told) > w.height(row{label: when, text: step.Text}) {
+			told.aside, quote.aside = "", told.aside
 		}
-		w.quoted[step.Quote.Ref] = true
+		w.add(told)
+		w.add(quote)
 	}
 }
 
-// others lists the next worst incidents in a line each, and what else was found.
+// others lists the next worst incidents, and what else was found.
 func (w *writer) others() {
-	const most = 4
-	all := w.report.Incidents
-	places := slices.DeleteFunc(w.ranked(), func(i int) bool { return &all[i] == w.incident })
-	if len(places) > 0 {
+	const most, mostFindings = 4, 2
+	all := w.account.Others
+	if len(all) > 0 {
 		w.add(row{text: "Other incidents, the worst first (--incident N)", style: strong})
 	}
-	for _, i := range places[:min(len(places), most)] {
-		n := all[i]
-		label := fmt.Sprintf("%3d  %s  ", i+1, w.clock(n.From, "15:04:05"))
+	for _, n := range all[:min(len(all), most)] {
+		label := fmt.Sprintf("%3d  %s  ", n.Number, w.clock(n.From, "15:04:05"))
 		if n.Cluster != w.cluster {
 			label += fmt.Sprintf("cluster %d: ", n.Cluster)
 		}
-		text := cmp.Or(n.Because, n.Headline)
-		if n.Cause.Kind == report.CauseUnknown && len(n.Cause.Candidates) == 0 {
-			text = cmp.Or(n.Harm, text)
-		}
-		harm := ""
-		if n.WrongAnswers > 0 {
-			harm = trace.Counted(n.WrongAnswers, "wrong answer")
-		} else if n.FailedOperations > 0 {
-			harm = trace.Counted(n.FailedOperations, "failed request")
-		}
-		w.add(row{label: label, text: oneLine(text, w.Width-len(label+"  "+harm)), aside: harm})
+		w.add(row{label: label, text: oneLine(n.Text, 3*(w.Width-len(label))/2)})
 	}
-	if more := len(places) - most; more > 0 {
+	if more := len(all) + w.account.More - most; more > 0 {
 		w.add(row{label: "     ", text: fmt.Sprintf("and %d more", more)})
 	}
 	w.gap()
-	found := slices.DeleteFunc(w.about(report.TopicFinding), func(text string) bool {
-		isTold := func(s report.Step) bool { return s.Key && says(text, s.Text) }
-		return says(text, w.incident.Harm) || slices.ContainsFunc(w.incident.Steps, isTold)
-	})
-	for _, text := range found[:min(len(found), 2)] {
-		w.add(row{text: text})
+	found := 0
+	for _, h := range w.headlines {
+		isStep := func(s report.Step) bool { return len(h.Refs) > 0 && slices.Contains(s.Refs, h.Refs[0]) }
+		if h.Cluster == w.cluster && h.Topic == report.TopicFinding && found < mostFindings && !slices.ContainsFunc(w.account.Steps, isStep) {
+			w.add(row{text: h.Text})
+			found++
+		}
 	}
 }
 
 // advice says what to do, and which logs to add.
 func (w *writer) advice() {
-	var step *report.NextStep
-	missing := strings.Join(w.about(report.TopicMissing), " ")
-	if n := w.incident; n != nil {
-		step, missing = n.NextStep, cmp.Or(n.Missing, &report.MissingLogs{}).Text
-	}
-	for _, end := range w.report.AtEnd {
-		if end.Cluster == w.cluster {
-			step = cmp.Or(step, end.NextStep)
-		}
-	}
-	for _, line := range w.report.GraveLines {
-		step = cmp.Or(step, line.NextStep)
+	step, missing := w.account.NextStep, w.account.Missing
+	if w.account.Number == 0 {
+		missing = strings.Join(w.about(report.TopicMissing), " ")
 	}
 	if step == nil {
 		w.labelled("Next step:", missing)

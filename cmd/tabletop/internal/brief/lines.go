@@ -18,33 +18,8 @@ func isFatalOfServer(l report.GraveLine) bool { return isFatal(l) && l.Program =
 
 func isNotAtEnd(l report.GraveLine) bool { return !l.Level.AtEnd() }
 
-// isUnexplainedDeath reports whether a log has a fatal line that no finding rests on.
-func (w *writer) isUnexplainedDeath(l report.GraveLine) bool {
-	inLog := func(f report.File) bool { return f.Path == l.File }
-	knowsEnds := len(w.report.Ends)+len(w.report.Restarts) > 0
-	return isFatal(l) && !knowsEnds && slices.ContainsFunc(w.files(), inLog) && !w.isCited(l)
-}
-
 func (w *writer) isCited(l report.GraveLine) bool {
 	return slices.ContainsFunc(w.report.Findings, func(f report.Finding) bool { return slices.Contains(f.Refs, l.Ref) })
-}
-
-// says reports whether a sentence has all the words of another, but for numbers and ids.
-func says(sentence, other string) bool {
-	words := strings.ToLower(text.Likeness(other))
-	return words != "" && strings.Contains(strings.ToLower(text.Likeness(sentence)), words)
-}
-
-// opensWith reports whether the harm or the cause has said something. They leave out the few words in front of an error.
-func (w *writer) opensWith(sentence string) bool {
-	const fewWords = 12
-	n := w.incident
-	if n == nil {
-		return false
-	}
-	addsLittle := len(strings.Fields(sentence)) <= len(strings.Fields(n.Cause.Reason))+fewWords
-	repeatsQuote := w.causeIsQuoted() && says(sentence, strings.TrimPrefix(n.Cause.Reason, "fatal: "))
-	return says(n.Harm, sentence) || says(n.Because, sentence) || repeatsQuote && addsLittle
 }
 
 // quoteOf returns the excerpt of a step's line, or all of it where that may hold a reason.
@@ -57,21 +32,14 @@ func (w *writer) quoteOf(step report.Step) string {
 	return cmp.Or(step.Excerpt, step.Quote.Text)
 }
 
-// untoldLines returns the grave lines that the brief lacks so far. Where no cause is known, unusual lines may have it.
+// untoldLines returns the grave lines that the brief lacks so far.
 func (w *writer) untoldLines() []report.GraveLine {
-	all := slices.Clone(w.report.GraveLines)
-	if n := w.incident; n != nil && n.Cause.Kind == report.CauseUnknown {
-		for _, u := range n.Unusual {
-			known := slices.ContainsFunc(all, func(l report.GraveLine) bool { return says(l.Text, u.Text) })
-			if len(u.Refs) > 0 && !known {
-				quote := report.Quote{Ref: u.Refs[0], Stamp: parsed(u.At).Format(time.TimeOnly), Text: u.Text}
-				all = append(all, report.GraveLine{Quote: quote})
-			}
-		}
+	if w.account.Number > 0 {
+		return w.account.Lines
 	}
 	isQuiet := len(w.about(report.TopicQuiet)) > 0
-	return slices.DeleteFunc(all, func(l report.GraveLine) bool {
-		return w.quoted[l.Ref] || w.opensWith(l.Text) || isQuiet && l.Level == report.LevelWarning && w.isCited(l)
+	return slices.DeleteFunc(slices.Clone(w.report.GraveLines), func(l report.GraveLine) bool {
+		return isQuiet && l.Level == report.LevelWarning && w.isCited(l)
 	})
 }
 

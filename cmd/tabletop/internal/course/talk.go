@@ -106,6 +106,7 @@ func PlayIncident(logs *replay.Import, index int) *trace.Trace {
 		Cluster:   cluster,
 		Incidents: logs.Report.Incidents,
 		GaveUp:    logs.GaveUp(),
+		Report:    &logs.Report,
 		Wrong:     logs.Illegal()[cluster],
 	}
 	if played.Trace.Clusters() > 1 {

@@ -1,0 +1,37 @@
+package brief
+
+import (
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/report"
+)
+
+var stylesOfTones = map[report.Tone]style{
+	report.ToneCalm:    faint,
+	report.ToneLeads:   green,
+	report.ToneTrouble: yellow,
+	report.ToneOut:     red,
+	report.ToneHarm:    red,
+}
+
+// chart draws that of the account, unless it has nothing to compare.
+func (w *writer) chart() {
+	c := w.account.Chart
+	if c == nil || len(c.Lanes) < 2 {
+		return
+	}
+	indent := len("  15:04:05.0  ")
+	names := make([]string, len(c.Lanes))
+	for i, lane := range c.Lanes {
+		names[i] = "  " + lastCells(trace.Visible(lane.Name), w.Width/4) + "  "
+		indent = max(indent, cells.StringWidth(names[i]))
+	}
+	drawn := c.Text(w.Width-indent, func(tone report.Tone, signs string) string { return w.styled(stylesOfTones[tone], signs) })
+	margin := strings.Repeat(" ", indent)
+	w.lines = append(w.lines, margin+w.styled(faint, drawn.Axis))
+	for i, lane := range drawn.Lanes {
+		w.lines = append(w.lines, cells.FillRight(names[i], indent)+lane)
+	}
+	w.add(row{label: margin, text: drawn.Legend, style: faint})
+}

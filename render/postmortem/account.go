@@ -1,0 +1,168 @@
+package postmortem
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/replay/report"
+)
+
+// The first sheet. It is made of lists and a table with their styles inline, as mail and wikis keep those when pasted.
+
+func (p *page) account(a *report.Account, t *trace.Trace) {
+	p.raw(`<ul class="parts">`)
+	for _, part := range a.Parts {
+		p.item(part.Label+":", part.Text)
+	}
+	p.item("Known as:", a.KnownAs)
+	if step := a.NextStep; step != nil {
+		p.item("Next step:", step.Text+" See "+step.Link)
+	}
+	p.item("Missing:", a.Missing)
+	p.raw("</ul>")
+	if a.Chart != nil {
+		p.chart(a.Chart)
+	}
+
+	p.timeline(t)
+	if len(a.Others) > 0 {
+		p.raw("<h3>Other incidents, the worst first</h3><ul>")
+		for _, n := range a.Others {
+			p.item(timeOfDay(n.From), n.Text)
+		}
+		if a.More > 0 {
+			p.element("li", "", fmt.Sprintf("and %d more", a.More))
+		}
+		p.raw("</ul>")
+	}
+}
+
+// timeline lists the stops between the first and the last, whose states the parts and the chart have.
+func (p *page) timeline(t *trace.Trace) {
+	var stops []trace.Stop
+	for _, stop := range t.Header.Lesson.Stops {
+		isState := stop.Turn != nil && (stop.Turn.Phase == trace.PhaseBefore || stop.Turn.Phase == trace.PhaseEnd)
+		if !isState && !isPassedOver(stop) {
+			stops = append(stops, stop)
+		}
+	}
+	if len(stops) == 0 {
+		return
+	}
+	p.raw("<h3>Timeline</h3><ul>")
+	for _, stop := range stops {
+		text := stop.Caption
+		if stop.Reworded {
+			text += " (in the author's words)"
+		}
+		p.item(timeOfDay(report.Stamp(report.Origin(t)+int64(t.TimeOf(stop.Event)))), text)
+	}
+	p.raw("</ul>")
+}
+
+// item writes one of a list, and nothing for an empty text. What stands in backticks is code.
+func (p *page) item(label, text string) {
+	if text == "" {
+		return
+	}
+	p.raw("<li>")
+	p.element("b", "", label)
+	p.raw(" ")
+	parts := strings.Split(text, "`")
+	for i, part := range parts {
+		if i%2 == 1 && i < len(parts)-1 {
+			p.element("code", "", part)
+		} else {
+			p.text(part)
+		}
+	}
+	p.raw("</li>")
+}
+
+func timeOfDay(stamp string) string {
+	_, clock, _ := strings.Cut(stamp, "T")
+	clock, _, _ = strings.Cut(clock, ".")
+	return clock
+}
+
+// fills are the background and the text colour of each tone. Each bar has its words too, or the legend has them.
+var fills = map[report.Tone][2]string{
+	report.ToneCalm:    {"#EEF1F5", "#4A5568"},
+	report.ToneLeads:   {"#BFE8D8", "#10151F"},
+	report.ToneTrouble: {"#FFE3A3", "#10151F"},
+	report.ToneOut:     {"#3B4457", "#FFFFFF"},
+	report.ToneHarm:    {"#B93C0B", "#FFFFFF"},
+}
+
+func (p *page) chart(c *report.Chart) {
+	p.raw(`<table class="chart" style="width:100%;border-spacing:0 3px;font-size:9pt">`)
+	for _, lane := range c.Lanes {
+		p.raw(`<tr><th style="width:16%;text-align:left">`)
+		p.text(lane.Name)
+		p.raw(`</th><td><table style="width:100%;table-layout:fixed;border-spacing:0"><tr>`)
+		at := 0
+		for _, bar := range lane.Bars {
+			if bar.From > at {
+				p.cell(bar.From-at, [2]string{"transparent", "inherit"}, "")
+			}
+			p.bar(bar)
+			at = bar.To
+		}
+		if at < report.ChartWidth {
+			p.cell(report.ChartWidth-at, [2]string{"transparent", "inherit"}, "")
+		}
+		p.raw("</tr></table></td></tr>")
+	}
+	p.raw(`<tr><td></td><td><table style="width:100%;table-layout:fixed;color:#4A5568"><tr>`)
+	for i, align := range []string{"left", "center", "right"} {
+		p.raw(`<td style="text-align:` + align + `">`)
+		p.text(c.Axis[i])
+		p.raw("</td>")
+	}
+	p.raw("</tr></table></td></tr></table>")
+	p.element("p", "small", unlabelled(c))
+}
+
+// fits reports whether a bar has room for its words on paper.
+func fits(bar report.Bar) bool {
+	const perLetter = 11 // of the chart's width
+	return bar.To-bar.From >= perLetter*(len(bar.Label)+1)
+}
+
+func (p *page) bar(bar report.Bar) {
+	words := ""
+	if fits(bar) {
+		words = bar.Label
+	}
+	p.cell(bar.To-bar.From, fills[bar.Look.Tone()], words)
+}
+
+func (p *page) cell(width int, fill [2]string, words string) {
+	p.raw(fmt.Sprintf(`<td style="width:%.1f%%;height:15pt;padding:0;text-indent:3pt;overflow:hidden;white-space:nowrap;`+
+		`background:%s;color:%s">`, 100*float64(max(0, width))/report.ChartWidth, fill[0], fill[1]))
+	p.text(words)
+	p.raw("</td>")
+}
+
+// unlabelled names the bars of faults and harms that are too short for their words.
+func unlabelled(c *report.Chart) string {
+	var all []string
+	for _, lane := range c.Lanes {
+		var words []string
+		for _, bar := range lane.Bars {
+			calm := bar.Look.Tone() == report.ToneCalm || bar.Look.Tone() == report.ToneLeads
+			if !calm && !fits(bar) && !slices.Contains(words, bar.Look.Meaning()) {
+				words = append(words, bar.Look.Meaning())
+			}
+		}
+		if len(words) > 0 {
+			all = append(all, lane.Name+" ("+strings.Join(words, ", ")+")")
+		}
+	}
+	if len(all) == 0 {
+		return ""
+	}
+	return "Bars too short for their words: " + strings.Join(all, "; ") + "."
+}

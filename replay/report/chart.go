@@ -1,0 +1,293 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// Chart is a cluster's states around an incident, ready to be drawn.
+type Chart struct {
+	From  string `json:"from"`
+	To    string `json:"to"`
+	Lanes []Lane `json:"lanes"`
+	// Axis has the times of its beginning, its middle and its end.
+	Axis [3]string `json:"axis"`
+}
+
+// Lane is the cluster, its clients, a table or a node.
+type Lane struct {
+	Name string `json:"name"`
+	// Bars are by their beginnings, and do not overlap. Where there is none, nothing is known or nothing was amiss.
+	Bars []Bar `json:"bars"`
+}
+
+// Bar is a time in a lane, in thousandths of the chart's.
+type Bar struct {
+	From     int    `json:"from"`
+	To       int    `json:"to"`
+	Look     Look   `json:"look"`
+	Tone     Tone   `json:"tone"`
+	Label    string `json:"label,omitempty"`
+	Inferred bool   `json:"inferred,omitempty"`
+	// Leads says that a node led while it had the trouble that Look shows.
+	Leads bool `json:"leads,omitempty"`
+}
+
+// ChartWidth is that of a chart, in the unit of its bars.
+const ChartWidth = 1000
+
+// The most lanes of each kind.
+const mostNodeLanes, mostTableLanes = 7, 4
+
+func timeOf(stamp string) time.Time {
+	at, _ := time.Parse(time.RFC3339Nano, stamp) // the import has written or checked it
+	return at
+}
+
+// plot is a chart while it is made.
+type plot struct {
+	from, to time.Time
+	states   *States
+}
+
+// chart draws the time around an incident, or for nil all the time. It is nil if there would be nothing to see.
+func (r *Report) chart(cluster int, n *Incident) *Chart {
+	states := r.StatesOf(cluster)
+	if states == nil {
+		return nil
+	}
+	p := plot{from: timeOf(states.From), to: timeOf(states.To), states: states}
+	if n != nil {
+		from, to := timeOf(n.From), timeOf(n.To)
+		margin := max(10*time.Second, to.Sub(from)/4)
+		p.from = slices.MaxFunc([]time.Time{p.from, from.Add(-margin)}, time.Time.Compare)
+		p.to = slices.MinFunc([]time.Time{p.to, to.Add(margin)}, time.Time.Compare)
+	}
+	if p.to.Sub(p.from) < time.Second {
+		return nil
+	}
+	lanes := slices.Concat(p.serviceLanes(), p.tableLanes(), []Lane{p.copyLane(r.Copies)}, p.nodeLanes(n))
+	lanes = slices.DeleteFunc(lanes, func(l Lane) bool { return len(l.Bars) == 0 })
+	if len(lanes) == 0 {
+		return nil
+	}
+	return &Chart{From: Stamp(p.from.UnixMicro()), To: Stamp(p.to.UnixMicro()), Lanes: lanes, Axis: p.axis()}
+}
+
+func (p *plot) axis() [3]string {
+	layout := time.TimeOnly
+	if p.to.Sub(p.from) > 12*time.Hour {
+		layout = "01-02 15:04"
+	}
+	return [3]string{p.from.Format(layout), p.from.Add(p.to.Sub(p.from) / 2).Format(layout), p.to.Format(layout)}
+}
+
+// canvas has the bar of each thousandth of a lane.
+type canvas [ChartWidth]*Bar
+
+// paint puts a bar over those that look less grave. However short its time, it is seen.
+func (p *plot) paint(c *canvas, s Span, bar Bar) {
+	from, to := timeOf(s.From), timeOf(s.To)
+	if s.Open {
+		to = p.to
+	}
+	if from.After(p.to) || to.Before(p.from) || to.Equal(p.from) && from.Before(to) {
+		return
+	}
+	place := func(at time.Time) int {
+		return int(ChartWidth * max(0, min(1, at.Sub(p.from).Seconds()/p.to.Sub(p.from).Seconds())))
+	}
+	first := min(place(from), ChartWidth-1)
+	for i := first; i < max(first+1, place(to)); i++ {
+		if c[i] == nil || c[i].Look.gravity() <= bar.Look.gravity() {
+			c[i] = &bar
+		}
+	}
+}
+
+func (c *canvas) lane(name string) Lane {
+	lane := Lane{Name: name, Bars: []Bar{}}
+	for i, bar := range c {
+		switch {
+		case bar == nil:
+		case i > 0 && c[i-1] != nil && *c[i-1] == *bar:
+			lane.Bars[len(lane.Bars)-1].To = i + 1
+		default:
+			placed := *bar
+			placed.From, placed.To = i, i+1
+			lane.Bars = append(lane.Bars, placed)
+		}
+	}
+	return lane
+}
+
+var looksOfOutages = map[OutageKind]Look{
+	OutageNoLeader:        LookNoLeader,
+	OutageNoMajority:      LookNoMajority,
+	OutageWritesRefused:   LookWritesRefused,
+	OutageNoLeaderKnown:   LookKnowsNoLeader,
+	OutageMember:          LookServesNobody,
+	OutageUnavailable:     LookUnavailable,
+	OutageUnderReplicated: LookUnderReplicated,
+	OutageFailedRequests:  LookFailed,
+	OutageWrongAnswers:    LookWrong,
+}
+
+func barOf(look Look) Bar { return Bar{Look: look, Tone: look.Tone(), Label: look.Meaning()} }
+
+func (p *plot) serviceLanes() []Lane {
+	var clients, cluster canvas
+	for _, o := range p.states.Outages {
+		switch o.Kind {
+		case OutageFailedRequests, OutageWrongAnswers:
+			p.paint(&clients, o.Span, barOf(looksOfOutages[o.Kind]))
+		case OutageNoLeader, OutageNoMajority, OutageWritesRefused:
+			p.paint(&cluster, o.Span, barOf(looksOfOutages[o.Kind]))
+		}
+	}
+	name := "cluster"
+	if slices.ContainsFunc(p.states.Nodes, func(n NodeStates) bool { return n.TabletServer }) {
+		name = "masters"
+	}
+	return []Lane{clients.lane("clients"), cluster.lane(name)}
+}
+
+// tableLanes has one for each of the tables that suffered most, and one for all others.
+func (p *plot) tableLanes() (lanes []Lane) {
+	byTable, unavailable := map[string][]Outage{}, map[string]int{}
+	var names []string
+	for _, o := range p.states.Outages {
+		ofTablets := o.Kind == OutageUnavailable || o.Kind == OutageUnderReplicated
+		if !ofTablets || timeOf(o.From).After(p.to) || timeOf(o.To).Before(p.from) {
+			continue
+		}
+		if byTable[o.Table] == nil {
+			names = append(names, o.Table)
+		}
+		byTable[o.Table] = append(byTable[o.Table], o)
+		if o.Kind == OutageUnavailable {
+			unavailable[o.Table] = max(unavailable[o.Table], o.Count)
+		}
+	}
+	slices.SortFunc(names, func(a, b string) int { return cmp.Or(unavailable[b]-unavailable[a], cmp.Compare(a, b)) })
+	var rest canvas
+	for i, name := range names {
+		own, c := i < mostTableLanes-1 || len(names) == mostTableLanes, &rest
+		if own {
+			c = &canvas{}
+		}
+		for _, o := range byTable[name] {
+			bar := barOf(looksOfOutages[o.Kind])
+			if own && o.Total >= o.Count {
+				bar.Label = fmt.Sprintf("%d of %d %s", o.Count, o.Total, bar.Label)
+			} else if own {
+				bar.Label = fmt.Sprintf("at least %d %s", o.Count, bar.Label)
+			}
+			p.paint(c, o.Span, bar)
+		}
+		if own {
+			lanes = append(lanes, c.lane(cmp.Or(name, "tablets")))
+		}
+	}
+	return append(lanes, rest.lane(fmt.Sprintf("%d more tables", len(names)-len(lanes))))
+}
+
+func (p *plot) copyLane(copies []Copy) Lane {
+	own := map[string]bool{}
+	for _, n := range p.states.Nodes {
+		own[n.Node] = true
+	}
+	var c canvas
+	for _, copied := range copies {
+		if own[copied.Target] {
+			p.paint(&c, Span{From: copied.From, To: *cmp.Or(copied.To, &copied.From)}, barOf(LookCopied))
+		}
+	}
+	return c.lane("copies")
+}
+
+// nodeLanes has those of the nodes that had the incident's faults, and of as many that vote as there is room for.
+func (p *plot) nodeLanes(n *Incident) (lanes []Lane) {
+	var faulty, others []NodeStates
+	onlyServers := !slices.ContainsFunc(p.states.Nodes, func(node NodeStates) bool { return !node.TabletServer })
+	for _, node := range p.states.Nodes {
+		had := func(k Cause) bool { return slices.Contains(k.Nodes, node.Node) }
+		if n != nil && (had(n.Cause) || slices.ContainsFunc(n.Cause.Parts, had)) {
+			faulty = append(faulty, node)
+		} else if !node.TabletServer || onlyServers {
+			others = append(others, node)
+		}
+	}
+	nodes := slices.Concat(faulty, others)
+	nodes = nodes[:min(len(nodes), mostNodeLanes)]
+	slices.SortStableFunc(nodes, func(a, b NodeStates) int {
+		switch {
+		case a.TabletServer && !b.TabletServer:
+			return 1
+		case b.TabletServer && !a.TabletServer:
+			return -1
+		}
+		return cmp.Or(len(a.Name)-len(b.Name), cmp.Compare(a.Name, b.Name))
+	})
+	for _, node := range nodes {
+		lanes = append(lanes, p.nodeLane(node))
+	}
+	return lanes
+}
+
+func (p *plot) nodeLane(node NodeStates) Lane {
+	var c canvas
+	for _, i := range node.Intervals {
+		if bar := barOfInterval(i); bar.Look != "" {
+			p.paint(&c, i.Span, bar)
+		}
+	}
+	for _, o := range p.states.Outages {
+		if slices.Contains(o.Nodes, node.Node) {
+			p.paint(&c, o.Span, barOf(looksOfOutages[o.Kind]))
+		}
+	}
+	return c.lane(node.Name)
+}
+
+var looksOfStates = map[NodeState]Look{
+	StateServing: LookServing,
+	StateLeading: LookLeads,
+	StateCutOff:  LookCutOff,
+	StateNoVote:  LookNoVote,
+	StateSealed:  LookSealed,
+	StateSilent:  LookSilent,
+	StateHung:    LookPaused,
+	StateDown:    LookDown,
+	StateRemoved: LookRemoved,
+}
+
+var looksOfTroubles = map[CauseKind]Look{
+	CauseSlowDisk: LookSlowDisk,
+	CauseLink:     LookBadLink,
+	CauseError:    LookError,
+	CauseUnknown:  LookUnknownFault,
+}
+
+// barOfInterval has no look where the state is unknown.
+func barOfInterval(i StateInterval) Bar {
+	bar := barOf(cmp.Or(looksOfTroubles[i.Trouble], looksOfStates[i.State]))
+	bar.Inferred = i.Inferred && bar.Look != LookUnknownFault
+	switch {
+	case bar.Look == LookLeads && i.Inferred:
+		return barOf(LookPresumablyLeads)
+	case bar.Look == LookLeads && i.Term > 0:
+		bar.Label = fmt.Sprintf("leads term %d", i.Term)
+	case bar.Look != LookLeads:
+		bar.Leads = i.State == StateLeading
+	}
+	if bar.Leads {
+		bar.Label = "leads, " + bar.Label
+	}
+	if bar.Inferred {
+		bar.Label += " (inferred)"
+	}
+	return bar
+}
