@@ -142,8 +142,8 @@ func (c *Challenge) Guided() bool { return len(c.guide) > 0 }
 
 // Goal watches a cluster that goes on behind the script of a challenge.
 type Goal struct {
-	judge *runner
-	start trace.EventID // the last event of the script
+	runner *runner
+	start  trace.EventID // the last event of the script
 	*attempt
 }
 
@@ -152,10 +152,10 @@ func (r *Run) Goal(cluster *engine.Cluster) *Goal {
 	if r.Scene.Challenge == nil {
 		return nil
 	}
-	judge := newRunner(r.Scene, r.Variant, r.Settings, cluster)
-	judge.names, judge.marks = r.names, r.marks
+	runner := newRunner(r.Scene, r.Variant, r.Settings, cluster)
+	runner.names, runner.marks = r.names, r.marks
 	start := trace.EventID(len(r.Trace.Events) - 1)
-	return &Goal{judge, start, &attempt{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}}
+	return &Goal{runner, start, &attempt{began: r.End.At, acted: start, holding: make([]bool, len(r.Scene.Challenge.failures))}}
 }
 
 // Reached reports whether the cluster meets the goal now, and returns what the scene says of that.
@@ -163,7 +163,7 @@ func (g *Goal) Reached() (text string, ok bool) {
 	if g.last() <= g.start {
 		return "", false
 	}
-	for _, s := range g.judge.scene.Challenge.solutions {
+	for _, s := range g.runner.scene.Challenge.solutions {
 		if g.all(s.conditions, g.start) {
 			return s.text, true
 		}

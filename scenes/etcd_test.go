@@ -13,7 +13,7 @@ import (
 // counts when its sockets' content is lost.
 func TestTheWhatIfsUnderEtcdsTimers(t *testing.T) {
 	t.Parallel()
-	source, err := files.ReadFile("kudu-3266.scene")
+	source, err := files.ReadFile("lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	variants := "-- variants --\n"
 	for _, pre := range []string{"true", "false"} {

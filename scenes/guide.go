@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/scenes/internal/condition"
+
 	"tabletop/engine"
 	"tabletop/engine/trace"
 )
@@ -75,14 +77,14 @@ type attempt struct {
 
 // Advice returns where the run is in the challenge's guide, and false if there is none or the run is through it.
 func (g *Goal) Advice() (Advice, bool) {
-	guide := g.judge.scene.Challenge.guide
+	guide := g.runner.scene.Challenge.guide
 	if g.step >= len(guide) {
 		return Advice{}, false
 	}
 	s := guide[g.step]
 	a := Advice{Text: s.text, Step: g.step, Verb: s.verb, Word: s.word}
-	if id, err := g.judge.resolve(s.node); s.node != "" && err == nil {
-		a.Node = g.judge.cluster.Record().Info(id).ID
+	if id, err := g.runner.resolve(s.node); s.node != "" && err == nil {
+		a.Node = g.runner.cluster.Record().Info(id).ID
 	}
 	return a, true
 }
@@ -98,17 +100,17 @@ func (g *Goal) Commanded(c engine.Command) {
 	g.acted = g.last()
 }
 
-func (g *Goal) last() trace.EventID { return trace.EventID(g.judge.cluster.Record().Len() - 1) }
+func (g *Goal) last() trace.EventID { return trace.EventID(g.runner.cluster.Record().Len() - 1) }
 
-func (g *Goal) advance() { g.step, g.began = g.step+1, g.judge.cluster.Now() }
+func (g *Goal) advance() { g.step, g.began = g.step+1, g.runner.cluster.Now() }
 
-func (g *Goal) all(conditions []condition, since trace.EventID) bool {
-	return !slices.ContainsFunc(conditions, func(c condition) bool { return !g.judge.holds(c, since) })
+func (g *Goal) all(conditions []condition.Condition, since trace.EventID) bool {
+	return g.runner.judge.HoldSince(conditions, since)
 }
 
 // Follow goes on in the guide if what it waits for has come. It returns why the attempt has failed, if that came true just now.
 func (g *Goal) Follow() (failure string) {
-	c := g.judge.scene.Challenge
+	c := g.runner.scene.Challenge
 	if g.last() <= g.start {
 		return ""
 	}
@@ -125,9 +127,9 @@ func (g *Goal) Follow() (failure string) {
 	for i, f := range c.failures {
 		held := g.holding[i]
 		if g.holding[i] = g.all(f.conditions, g.acted); g.holding[i] && !held && failure == "" {
-			cursor := g.judge.cluster.Record().Snapshot(g.judge.cluster.Now()).Cursor()
+			cursor := g.runner.cluster.Record().Snapshot(g.runner.cluster.Now()).Cursor()
 			cursor.Seek(g.last())
-			failure = filler{g.judge.names, g.judge.marks, g.judge.cluster.Group()}.filled(cursor, f.text)
+			failure = filler{g.runner.names, g.runner.marks, g.runner.cluster.Group()}.filled(cursor, f.text)
 		}
 	}
 	return failure
@@ -140,12 +142,12 @@ func (g *Goal) advisesNeedlessResume() bool {
 	if !ok || a.Verb != "resume" {
 		return false
 	}
-	node, err := g.judge.cluster.Resolve(a.Node)
-	return err == nil && trace.Process(g.judge.cluster.Record().Node(node).Process.V) == trace.Running
+	node, err := g.runner.cluster.Resolve(a.Node)
+	return err == nil && trace.Process(g.runner.cluster.Record().Node(node).Process.V) == trace.Running
 }
 
 // Overdue reports whether the guide has waited in vain.
 func (g *Goal) Overdue() bool {
 	a, ok := g.Advice()
-	return ok && a.Verb == "" && g.judge.cluster.Now()-g.began > awaited
+	return ok && a.Verb == "" && g.runner.cluster.Now()-g.began > awaited
 }

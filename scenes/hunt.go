@@ -64,7 +64,7 @@ func (s *Scene) Measure(o Options) (Sample, error) {
 
 // ended returns the trace of a run that is over.
 func (r *runner) ended() *trace.Trace {
-	r.leadership.catchUp(r.cluster.Record(), r.cluster.Group())
+	r.leaderless, r.newLeaders = r.judge.Leaderless(0), r.judge.NewLeaders() // the record cannot be read afterwards
 	return r.cluster.Record().Trace()
 }
 
@@ -92,7 +92,7 @@ func (r *runner) sample(t *trace.Trace, seed uint64) Sample {
 	s.AsDocumented = r.variant.documented(r.stops, r.broken, s.Outcome, s.Linearizable)
 	if r.cluster.Group() != 0 {
 		s.measure(t, r.cluster.Group(), ops)
-		s.Leaderless, s.NewLeaders = []trace.Time{r.leadership.leaderless(0, r.cluster.Now())}, r.leadership.afterFault
+		s.Leaderless, s.NewLeaders = []trace.Time{r.leaderless}, r.newLeaders
 	}
 	for _, m := range r.scene.system().Measures {
 		s.addDurations(m.Key, r.cluster.Durations(m.Key))
@@ -147,8 +147,9 @@ func (s *Scene) runner(o Options, outline bool) (*runner, uint64, error) {
 }
 
 func newRunner(s *Scene, v Variant, settings []trace.Setting, cluster *engine.Cluster) *runner {
-	return &runner{scene: s, variant: v, settings: settings, cluster: cluster, marks: map[string]trace.Time{}, names: map[string]trace.NodeID{},
-		lookout: lookout{}, ready: map[trace.NodeID]uint64{}, readyAt: map[trace.NodeID]trace.EventID{}}
+	r := &runner{scene: s, variant: v, settings: settings, cluster: cluster, marks: map[string]trace.Time{}, names: map[string]trace.NodeID{}}
+	r.judge = r.newJudge()
+	return r
 }
 
 // failover is a leader's first silence and what followed.

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/scenes/internal/condition"
 )
 
 // The ticket names four ways out. What each does was predicted from how 0.7 works, before any was run: the event that
@@ -43,17 +44,17 @@ func TestWhatEachProposalOfKUDU1353Does(t *testing.T) {
 			require.Equal(t, c.outcome, run.Outcome, "seed %d", run.Seed)
 			require.True(t, run.AsDocumented, "seed %d", run.Seed)
 			for _, text := range c.happens {
-				require.Equal(t, met, r.judgeLine(t, text), text)
+				require.Equal(t, condition.Met, r.judgeLine(t, text), text)
 			}
 			for _, text := range c.never {
-				require.Equal(t, pending, r.judgeLine(t, text), text)
+				require.Equal(t, condition.Pending, r.judgeLine(t, text), text)
 			}
 		})
 	}
 }
 
 // judgeLine judges a condition of the script's language at the end of a run, messages since M1 leads again.
-func (r *runner) judgeLine(t *testing.T, text string) verdict {
+func (r *runner) judgeLine(t *testing.T, text string) condition.Verdict {
 	p := &parser{scene: r.scene, cluster: r.cluster}
 	p.scene.script = append(p.scene.script, line{mark: "led"})
 	if text[:4] != "cell" {
@@ -61,7 +62,7 @@ func (r *runner) judgeLine(t *testing.T, text string) verdict {
 	}
 	all, err := p.conditions(text)
 	require.NoError(t, err)
-	return r.judgeAll(all)
+	return r.judge.VerdictOfAll(all)
 }
 
 func TestTheSoftStateOfALeaderIsRebuiltFromReports(t *testing.T) {

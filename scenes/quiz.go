@@ -6,6 +6,8 @@ import (
 	"sort"
 	"strings"
 
+	"tabletop/scenes/internal/condition"
+
 	"tabletop/engine/trace"
 )
 
@@ -20,8 +22,8 @@ type question struct {
 }
 
 type option struct {
-	conditions []condition // none: when no other option holds
-	never      bool        // it denies that something can happen, which no single run shows
+	conditions []condition.Condition // none: when no other option holds
+	never      bool                  // it denies that something can happen, which no single run shows
 	text       string
 	because    []prose
 }
@@ -163,13 +165,6 @@ type asked struct {
 	limit   trace.Time // 0: the next stop decides
 }
 
-// witness tells what a run has done so far.
-type witness interface {
-	events() []trace.Event
-	holds(c condition, since trace.EventID) bool // operations count when they were answered since then
-	metByAll([]condition) trace.EventID
-}
-
 // ask opens the question that a stop has in a variant and returns it, nil if there is none.
 func (z *quiz) ask(s *stop, variant string, at trace.EventID, now trace.Time) *Question {
 	for _, q := range s.questions {
@@ -190,9 +185,9 @@ func (z *quiz) ask(s *stop, variant string, at trace.EventID, now trace.Time) *Q
 }
 
 // watch decides the questions that have a time of their own, behind each event.
-func (z *quiz) watch(w witness) {
+func (z *quiz) watch(j *condition.Judge) {
 	z.open = slices.DeleteFunc(z.open, func(a *asked) bool {
-		events := w.events()
+		events := j.Run.Events()
 		if a.limit == 0 || len(events) == 0 {
 			return false
 		}
@@ -200,30 +195,29 @@ func (z *quiz) watch(w witness) {
 			a.decide(nil, trace.EventID(late-1))
 			return true
 		}
-		holding := a.holding(w)
+		holding := a.holding(j)
 		if len(holding) > 0 {
-			a.decide(holding, w.metByAll(a.of.options[holding[0]].conditions))
+			a.decide(holding, j.MetBy(a.of.options[holding[0]].conditions))
 		}
 		return len(holding) > 0
 	})
 }
 
 // close decides the questions that wait for this stop, or at the end of the run for nothing any more.
-func (z *quiz) close(w witness, at trace.EventID, end bool) {
+func (z *quiz) close(j *condition.Judge, at trace.EventID, end bool) {
 	z.open = slices.DeleteFunc(z.open, func(a *asked) bool {
 		if a.limit > 0 && !end {
 			return false
 		}
-		a.decide(a.holding(w), at)
+		a.decide(a.holding(j), at)
 		return true
 	})
 }
 
 // holding returns which of the options hold now.
-func (a *asked) holding(w witness) (all []int) {
+func (a *asked) holding(j *condition.Judge) (all []int) {
 	for i, o := range a.of.options {
-		if len(o.conditions) > 0 &&
-			!slices.ContainsFunc(o.conditions, func(c condition) bool { return !w.holds(c, a.asked) }) {
+		if len(o.conditions) > 0 && j.HoldSince(o.conditions, a.asked) {
 			all = append(all, i)
 		}
 	}

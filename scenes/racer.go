@@ -178,7 +178,7 @@ func (r *runner) startWatching(l *raceLine) {
 func (r *runner) watchRace() {
 	for i := range r.race {
 		l := &r.race[i]
-		if l.met == trace.NoEvent && l.conditions != nil && r.judgeAll(l.conditions) == met {
+		if l.met == trace.NoEvent && l.conditions != nil && r.meets(l.conditions) {
 			l.met = trace.EventID(r.cluster.Record().Len() - 1)
 		}
 	}

@@ -4,6 +4,8 @@ import (
 	"errors"
 	"slices"
 	"strings"
+
+	"tabletop/scenes/internal/condition"
 )
 
 // reason is a stop's sentence on why a run ends as it does. It is told only of a run that meets its conditions, and the stop.
@@ -36,7 +38,7 @@ func (p *parser) reason(l line, key, text string) (err error) {
 // where the run did the other thing, without the author's words at its subjects: those tell what did not happen.
 func (r *runner) explain(s *stop, out *Stop) []aim {
 	i := slices.IndexFunc(s.reasons, func(why reason) bool {
-		return (line{variants: why.variants}).in(r.variant.ID) && why.instead != out.Occurred && r.judgeAll(why.conditions) == met
+		return (line{variants: why.variants}).in(r.variant.ID) && why.instead != out.Occurred && r.meets(why.conditions)
 	})
 	if i >= 0 {
 		out.Reason = s.reasons[i].text
@@ -45,7 +47,7 @@ func (r *runner) explain(s *stop, out *Stop) []aim {
 		return s.aims(r.variant.ID, r.resolve)
 	}
 	other := stop{conditions: s.reasons[i].conditions}
-	out.shown.drawn = r.metByAll(other.conditions)
+	out.shown.drawn = r.judge.MetBy(other.conditions)
 	wordless := slices.DeleteFunc(s.aims(r.variant.ID, r.resolve), func(a aim) bool { return a.words != "" || a.of != nil })
 	return append(wordless, other.aims(r.variant.ID, r.resolve)...)
 }
@@ -68,7 +70,7 @@ func (r *Run) SameStop(other *Run, n int) bool {
 	return a.Occurred == b.Occurred && slices.Equal(r.Scene.conditionsAt(a.Line), other.Scene.conditionsAt(b.Line))
 }
 
-func (s *Scene) conditionsAt(number int) []condition {
+func (s *Scene) conditionsAt(number int) []condition.Condition {
 	if i := slices.IndexFunc(s.script, func(l line) bool { return l.at == number }); i >= 0 {
 		return s.script[i].conditions()
 	}

@@ -3,6 +3,8 @@ package scenes
 import (
 	"fmt"
 
+	"tabletop/scenes/internal/condition"
+
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 )
@@ -16,7 +18,6 @@ type reel struct {
 	trace   *trace.Trace
 	cursor  *trace.Cursor
 	group   trace.GroupID
-	ops     []trace.Operation
 	marks   map[string]trace.Time
 	names   map[string]trace.NodeID
 	reached trace.EventID // where the last line was done
@@ -24,7 +25,7 @@ type reel struct {
 	aims    [][]aim // of each stop
 	expects []Expectation
 	broken  int
-	lookout lookout
+	judge   *condition.Judge
 	quiz    quiz
 	variant string
 }
@@ -43,9 +44,10 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 	if t.Clusters() > 1 || variant.cluster > 0 {
 		t, _ = t.OfCluster(variant.cluster)
 	}
-	r := &reel{scene: s, trace: t, cursor: t.Cursor(), ops: trace.Operations(t), marks: map[string]trace.Time{},
-		names: map[string]trace.NodeID{}, reached: trace.NoEvent, lookout: lookout{}, variant: variant.ID}
+	r := &reel{scene: s, trace: t, cursor: t.Cursor(), marks: map[string]trace.Time{},
+		names: map[string]trace.NodeID{}, reached: trace.NoEvent, variant: variant.ID}
 	r.group = t.MainGroup()
+	r.judge = &condition.Judge{Run: r, Recorded: true}
 	for _, l := range s.script {
 		if !l.in(variant.ID) {
 			continue
@@ -60,7 +62,7 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 	report := check.Check(t)
 	run := &Run{Scene: s, Variant: variant, Settings: []trace.Setting{}, Trace: t, Stops: r.stops, Expectations: r.expects,
 		Findings: report.Findings, Outcome: check.OutcomeOf(t, report.Findings), Linearizable: report.Linearizable, Caveats: report.Caveats, Hash: hash}
-	if len(r.ops) == 0 {
+	if len(trace.Operations(t)) == 0 {
 		run.Linearizable = new(true) // nobody was told anything
 	}
 	run.noteMoves()
@@ -72,27 +74,27 @@ func (s *Scene) Play(t *trace.Trace, variantID string) (*Run, error) {
 func (r *reel) rest() {
 	for last := trace.EventID(len(r.trace.Events) - 1); len(r.quiz.open) > 0 && r.cursor.Event() < last; {
 		r.cursor.Seek(r.cursor.Event() + 1)
-		r.quiz.watch(r)
+		r.quiz.watch(r.judge)
 	}
-	r.quiz.close(r, r.cursor.Event(), true)
+	r.quiz.close(r.judge, r.cursor.Event(), true)
 }
 
 func (r *reel) line(l line) error {
 	switch {
 	case l.mark != "":
-		r.marks[l.mark] = r.now()
+		r.marks[l.mark] = r.Now()
 	case l.let != nil:
-		id, err := r.resolve(l.let.node)
+		id, err := r.Resolve(l.let.node)
 		if err != nil {
 			return fmt.Errorf("line %d: %w", l.at, err)
 		}
 		r.names[l.let.name] = id
 	case l.expect != nil:
-		ok, err := r.all(l.expect.conditions)
+		ok, err := r.meets(l.expect.conditions)
 		if err != nil {
 			return fmt.Errorf("line %d: %w", l.at, err)
 		}
-		r.expects = append(r.expects, Expectation{l.expect.text, ok, r.now(), -1})
+		r.expects = append(r.expects, Expectation{l.expect.text, ok, r.Now(), -1})
 		if !ok {
 			r.broken++
 		}
@@ -102,16 +104,16 @@ func (r *reel) line(l line) error {
 	return nil
 }
 
-func (r *reel) now() trace.Time { return r.trace.TimeOf(r.cursor.Event()) }
+func (r *reel) Now() trace.Time { return r.trace.TimeOf(r.cursor.Event()) }
 
 // stop goes on to the first event behind which all conditions hold.
 func (r *reel) stop(s *stop) error {
-	limit, last := r.now()+s.within, trace.EventID(len(r.trace.Events)-1)
+	limit, last := r.Now()+s.within, trace.EventID(len(r.trace.Events)-1)
 	ok := false
 	for {
 		var err error
-		r.quiz.watch(r)
-		if ok, err = r.all(s.conditions); err != nil {
+		r.quiz.watch(r.judge)
+		if ok, err = r.meets(s.conditions); err != nil {
 			return fmt.Errorf("line %d: %w", s.at, err)
 		}
 		next := r.cursor.Event() + 1
@@ -123,29 +125,20 @@ func (r *reel) stop(s *stop) error {
 	r.reached = r.cursor.Event()
 	stop := Stop{Event: r.cursor.Event(), Caption: s.caption, Note: told(s.note, r.variant), Watch: told(s.watch, r.variant), Occurred: ok}
 	stop.Skipped = ok && s.skippedIn(r.variant)
-	stop.look(r.scene.focus(s, r.variant, r.resolve))
-	r.quiz.close(r, stop.Event, false)
+	stop.look(r.scene.focus(s, r.variant, r.Resolve))
+	r.quiz.close(r.judge, stop.Event, false)
 	if ok {
-		stop.Question = r.quiz.ask(s, r.variant, stop.Event, r.now())
+		stop.Question = r.quiz.ask(s, r.variant, stop.Event, r.Now())
 	} else {
 		stop.Instead = "the logs do not show it"
 	}
 	r.expects = append(r.expects, Expectation{OK: ok, stop: len(r.stops)})
-	r.stops, r.aims = append(r.stops, stop), append(r.aims, s.aims(r.variant, r.resolve))
+	r.stops, r.aims = append(r.stops, stop), append(r.aims, s.aims(r.variant, r.Resolve))
 	return nil
 }
 
-func (r *reel) all(conditions []condition) (bool, error) {
-	for _, c := range conditions {
-		if ok, err := r.judge(c, r.reached); err != nil || !ok {
-			return false, err
-		}
-	}
-	return true, nil
-}
-
-// resolve finds a node by a name that a let has given, its own name or its id.
-func (r *reel) resolve(name string) (trace.NodeID, error) {
+// Resolve finds a node by a name that a let has given, its own name or its id.
+func (r *reel) Resolve(name string) (trace.NodeID, error) {
 	if id, ok := r.names[name]; ok {
 		return id, nil
 	}
@@ -157,79 +150,28 @@ func (r *reel) resolve(name string) (trace.NodeID, error) {
 	return 0, fmt.Errorf("%s: the logs tell of no such node", name)
 }
 
-func (r *reel) events() []trace.Event { return r.trace.Events[:r.cursor.Event()+1] }
-
-func (r *reel) metByAll([]condition) trace.EventID { return r.cursor.Event() }
-
-// holds reports whether a condition of a question is met at the cursor; nodes that the logs do not tell of meet none.
-func (r *reel) holds(c condition, since trace.EventID) bool {
-	ok, err := r.judge(c, since)
-	return ok && err == nil
-}
-
-// judge judges a condition at the cursor, an operation by its answers since an event.
-func (r *reel) judge(c condition, since trace.EventID) (bool, error) {
-	if c.not {
-		c.not = false
-		ok, err := r.judge(c, since)
-		return !ok, err
-	}
-	if c.kind == "answered" {
-		return r.answered(c, since)
-	}
-	what := sought{condition: c}
-	var err error
-	if what.node, err = r.resolve(c.node); err != nil {
-		return false, err
-	}
-	if c.peer != "" {
-		if what.peer, err = r.resolve(c.peer); err != nil {
-			return false, err
+// meets reports whether conditions hold at the cursor, with the answers since the last stop. It is an error to name a node of
+// which the logs do not tell.
+func (r *reel) meets(all []condition.Condition) (bool, error) {
+	for _, c := range all {
+		for _, name := range []string{c.Node, c.Peer} {
+			if name == "" {
+				continue
+			}
+			if _, err := r.Resolve(name); err != nil {
+				return false, err
+			}
 		}
 	}
-	n := r.cursor.Node(what.node)
-	if c.happens() {
-		return r.saw(what), nil
-	}
-	switch c.kind {
-	case "ready":
-		what.kind = "elected" // logs tell of no loaded catalog
-		return r.saw(what), nil
-	case "process":
-		return n.Process.Known() && trace.Process(n.Process.V).String() == c.want, nil
-	case "cell":
-		_, ok := c.reads(n, r.trace.Text)
-		return ok, nil
-	}
-	g := n.In(r.group)
-	return g != nil && g.Role.Known() && trace.Role(g.Role.V).String() == c.want, nil
+	return r.judge.HoldSince(all, r.reached), nil
 }
 
-// saw reports whether what is sought has happened since its mark.
-func (r *reel) saw(what sought) bool {
-	what.group = r.group
-	return r.lookout.first(what, r.events(), r.trace.Text, r.marks[what.mark]) != trace.NoEvent
-}
+// These show the recording up to the cursor to the judge of conditions.
 
-// answered reports whether an operation was answered since an event.
-func (r *reel) answered(c condition, since trace.EventID) (bool, error) {
-	var by, to trace.NodeID
-	var err error
-	if c.node != "" {
-		if by, err = r.resolve(c.node); err != nil {
-			return false, err
-		}
-	}
-	if c.peer != "" {
-		if to, err = r.resolve(c.peer); err != nil {
-			return false, err
-		}
-	}
-	for _, o := range r.ops {
-		if begins(o.Op, c.op) && !o.Open() && o.End > since && o.End <= r.cursor.Event() &&
-			(c.want == "" || o.Result == c.want) && (by == 0 || o.Server == by) && (to == 0 || o.Client == to) {
-			return true, nil
-		}
-	}
-	return false, nil
-}
+func (r *reel) Events() []trace.Event                { return r.trace.Events[:r.cursor.Event()+1] }
+func (r *reel) Node(n trace.NodeID) *trace.NodeState { return r.cursor.Node(n) }
+func (r *reel) Nodes() []trace.Node                  { return r.trace.Nodes() }
+func (r *reel) Text(id trace.StringID) string        { return r.trace.Text(id) }
+func (r *reel) Trace() *trace.Trace                  { return r.trace }
+func (r *reel) Group() trace.GroupID                 { return r.group }
+func (r *reel) Mark(name string) trace.Time          { return r.marks[name] }

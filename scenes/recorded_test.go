@@ -43,3 +43,43 @@ stop LAST
 		require.Equal(t, documented, r.AsDocumented, last)
 	}
 }
+
+func TestARecordingIsJudgedByTheSameConditions(t *testing.T) {
+	for _, c := range []struct {
+		scene, variant, condition string
+		occurs                    bool
+	}{
+		{"kudu-3266", "default", "wrong-answer", true},
+		{"kudu-3266", "read-index", "wrong-answer", false},
+		{"kudu-3266", "default", "two-leaders since start", true},
+		{"raft-election", "default", "two-leaders since start", false},
+		{"raft-election", "default", "elections 2 since start", true},
+		{"raft-election", "default", "elections 9 since start", false},
+		{"kudu-server-dies", "default", "tablets copying", true},
+		{"kudu-basics", "default", "tablets copying", false},
+	} {
+		t.Run(c.scene+" "+c.variant+" "+c.condition, func(t *testing.T) {
+			logs := run(t, find(t, c.scene), Options{Variant: c.variant}).Trace
+			s, err := Parse("recorded.scene", []byte(recordedHead+"stop "+c.condition+" within 10m\n  caption  It is so.\n"))
+			require.NoError(t, err)
+			r, err := s.Play(logs, "")
+			require.NoError(t, err)
+			require.Equal(t, c.occurs, r.Stops[0].Occurred)
+			require.Equal(t, c.occurs, int(r.Stops[0].Event) < len(logs.Events)-1, "it stops where the condition comes true")
+		})
+	}
+
+	_, err := Parse("recorded.scene", []byte(recordedHead+"expect leaderless 1s since start : Nobody led.\n"))
+	require.ErrorContains(t, err, "leaderless: a recorded scene cannot ask for it")
+}
+
+const recordedHead = `-- scene --
+id recorded
+title Recorded
+system kudu
+kind recorded
+-- variants --
+default clean linearizable As it was.
+-- script --
+mark start
+`

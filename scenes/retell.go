@@ -171,7 +171,7 @@ func (w *scriptWriter) keepLesson(lesson *Run) {
 			w.reach(p.from)
 		} else { // a stop is shown at the event that met it, which can be well before the script judged it
 			w.reach(parting)
-			if w.runner.judgeAll(p.line.conditions()) != met {
+			if !w.runner.meets(p.line.conditions()) {
 				return
 			}
 		}

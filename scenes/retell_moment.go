@@ -4,12 +4,14 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/scenes/internal/condition"
+
 	"tabletop/engine/trace"
 )
 
 // candidate is a condition that may stand for a moment.
 type candidate struct {
-	condition
+	condition.Condition
 	text  string
 	early bool // it was decided before the moment, so that a stop cannot simply wait for it
 }
@@ -36,7 +38,7 @@ func (w *scriptWriter) narrate(m Moment) {
 	if c.early {
 		w.reach(w.runner.cluster.Position())
 	}
-	if c.mark != "" {
+	if c.Mark != "" {
 		w.do("mark " + mark)
 	}
 	w.do("stop " + c.text)
@@ -53,9 +55,9 @@ func (w *scriptWriter) candidates(texts []string, mark string) (all []candidate)
 	p := &parser{scene: &scene, cluster: w.runner.cluster}
 	for _, text := range texts {
 		text = strings.Join(strings.Fields(text), " ")
-		c, err := p.condition(text)
+		c, err := condition.Parse(text, p.scope())
 		if err == nil && !strings.Contains(text, " and ") && !strings.Contains(text, " within ") {
-			all = append(all, candidate{condition: c, text: text})
+			all = append(all, candidate{Condition: c, text: text})
 		}
 	}
 	return all
@@ -66,14 +68,14 @@ func (w *scriptWriter) choose(all []candidate, event trace.EventID, mark string)
 	r := w.runner
 	cannotWait := w.at != r.cluster.Position() || w.run.Trace.TimeOf(event) > w.at.At+patience
 	r.mark(mark)
-	clear(r.lookout) // a moment that got no stop has used the same mark
-	for more := true; more && len(r.events()) <= int(event); more = r.cluster.StepTowards(w.run.End) {
+	r.judge.ForgetMarks() // a moment that got no stop has used the same mark
+	for more := true; more && r.cluster.Record().Len() <= int(event); more = r.cluster.StepTowards(w.run.End) {
 		for i := range all {
-			all[i].early = all[i].early || r.judge(all[i].condition) != pending
+			all[i].early = all[i].early || r.judge.Verdict(all[i].Condition) != condition.Pending
 		}
 	}
 	for _, c := range all {
-		if r.judge(c.condition) == met {
+		if r.judge.Verdict(c.Condition) == condition.Met {
 			c.early = c.early || cannotWait
 			return c, true
 		}

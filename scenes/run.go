@@ -2,14 +2,14 @@ package scenes
 
 import (
 	"fmt"
-	"iter"
 	"slices"
 	"strings"
+
+	"tabletop/scenes/internal/condition"
 
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/query"
 )
 
 // MaxSeed is the largest seed: the largest whole number that a browser's numbers hold exactly.
@@ -191,7 +191,6 @@ func (s *Scene) settings(v Variant, given []trace.Setting) ([]trace.Setting, err
 // runner executes a script on a cluster.
 type runner struct {
 	scene        *Scene
-	tablets      query.TabletReader
 	variant      Variant
 	settings     []trace.Setting
 	cluster      *engine.Cluster
@@ -212,32 +211,13 @@ type runner struct {
 	bad          bool // a line "bad" has held
 	refused      []Refusal
 	broken       int // expectations, stops apart, that did not hold
-	ops          []operation
-	reached      trace.EventID           // the last event when the line above the present stops was done
-	eventually   bool                    // the last command asks again by itself
-	asked        int                     // events before the last command
-	ready        map[trace.NodeID]uint64 // the term a node has last loaded the catalog for
-	readyAt      map[trace.NodeID]trace.EventID
-	scanned      int
-	returns      int // operations that have ended
-	lastReturn   trace.EventID
-	answerCheck  answerCheck
-	leadership   leadership
-	lookout      lookout
+	judge        *condition.Judge
+	leaderless   trace.Time // of a run that has ended
+	newLeaders   int
 	quiz         quiz
 	hunted       bool // nobody is there to be told or asked anything
 
 	endsAtVerdict bool
-}
-
-// operation is what the runner knows of a client's operation.
-type operation struct {
-	text   string
-	client trace.NodeID
-	invoke trace.EventID
-	end    trace.EventID
-	result string
-	server trace.NodeID
 }
 
 // aftermath is how long a run goes on behind the last command given by hand.
@@ -261,7 +241,7 @@ func (r *runner) play() error {
 	if err := r.afterwards(); err != nil {
 		return err
 	}
-	r.quiz.close(r, trace.EventID(r.cluster.Record().Len()-1), true)
+	r.quiz.close(r.judge, trace.EventID(r.cluster.Record().Len()-1), true)
 	return nil
 }
 
@@ -282,7 +262,7 @@ func (r *runner) afterwards() error {
 
 func (r *runner) line(l line) error {
 	if l.stop == nil {
-		defer func() { r.reached = trace.EventID(r.cluster.Record().Len() - 1) }()
+		defer func() { r.judge.Reached = trace.EventID(r.cluster.Record().Len() - 1) }()
 	}
 	switch {
 	case l.command != nil:
@@ -290,7 +270,8 @@ func (r *runner) line(l line) error {
 			return err
 		}
 		r.closeOutcomes()
-		r.asked, r.eventually = r.cluster.Record().Len(), l.command.Verb == "open-table-eventually"
+		r.judge.Request.From = trace.EventID(r.cluster.Record().Len())
+		r.judge.Request.Repeats = l.command.Verb == "open-table-eventually"
 		turn := r.turn(l)
 		if err := r.do(r.bound(*l.command)); err == nil && turn != nil {
 			r.stops[len(r.stops)-1].Turn = turn
@@ -320,13 +301,13 @@ func (r *runner) line(l line) error {
 	case l.mark != "":
 		r.mark(l.mark)
 	case l.expect != nil:
-		ok := r.judgeAll(l.expect.conditions) == met
+		ok := r.meets(l.expect.conditions)
 		if !ok {
 			r.broken++
 		}
 		r.expectations = append(r.expectations, Expectation{l.expect.text, ok, r.cluster.Now(), -1})
 	case l.count != nil:
-		holds := r.judgeAll(l.count.conditions) == met
+		holds := r.meets(l.count.conditions)
 		r.counts, r.bad = append(r.counts, Count{l.count.text, map[bool]int{true: 1}[holds]}), r.bad || l.bad && holds
 	case l.stop != nil:
 		return r.stop(l.stop)
@@ -362,18 +343,18 @@ func (r *runner) do(c engine.Command) error {
 func (r *runner) reach(p engine.Position) error {
 	err := r.until(p.At-1, func() bool { return false })
 	for err == nil && r.cluster.StepTowards(p) {
-		r.quiz.watch(r)
+		r.quiz.watch(r.judge)
 		r.watchRace()
 	}
 	return err
 }
 
 // await runs until the conditions of a stop are decided, or its time is over.
-func (r *runner) await(s *stop) (verdict, error) {
-	v := r.judgeAll(s.conditions)
+func (r *runner) await(s *stop) (condition.Verdict, error) {
+	v := r.judge.VerdictOfAll(s.conditions)
 	err := r.until(r.cluster.Now()+s.within, func() bool {
-		v = r.judgeAll(s.conditions)
-		return v != pending
+		v = r.judge.VerdictOfAll(s.conditions)
+		return v != condition.Pending
 	})
 	return v, err
 }
@@ -384,20 +365,20 @@ func (r *runner) stop(s *stop) error {
 		return err
 	}
 	if r.hunted {
-		r.stops = append(r.stops, Stop{Occurred: v == met})
+		r.stops = append(r.stops, Stop{Occurred: v == condition.Met})
 		return nil
 	}
 	at := trace.EventID(r.cluster.Record().Len() - 1)
-	if v == met {
-		at = min(at, r.metByAll(s.conditions))
+	if v == condition.Met {
+		at = min(at, r.judge.MetBy(s.conditions))
 	}
-	r.expectations = append(r.expectations, Expectation{OK: v == met, stop: len(r.stops)})
-	stop := Stop{Line: s.at, Event: at, Caption: s.caption, Note: told(s.note, r.variant.ID), Watch: told(s.watch, r.variant.ID), Occurred: v == met}
+	r.expectations = append(r.expectations, Expectation{OK: v == condition.Met, stop: len(r.stops)})
+	stop := Stop{Line: s.at, Event: at, Caption: s.caption, Note: told(s.note, r.variant.ID), Watch: told(s.watch, r.variant.ID), Occurred: v == condition.Met}
 	stop.look(r.scene.focus(s, r.variant.ID, r.resolve))
 	if !stop.Occurred {
-		stop.Instead = r.insteadOf(s.conditions)
+		stop.Instead = r.judge.Instead(s.conditions)
 	}
-	r.quiz.close(r, at, false)
+	r.quiz.close(r.judge, at, false)
 	if stop.Occurred {
 		stop.Question = r.quiz.ask(s, r.variant.ID, at, r.cluster.Now())
 		stop.Decision = r.scene.decisionAt(s, r.variant.ID)
@@ -439,7 +420,7 @@ func (r *runner) until(limit trace.Time, done func() bool) error {
 	b := r.cluster.Record()
 	for {
 		asked := b.Len()
-		r.quiz.watch(r)
+		r.quiz.watch(r.judge)
 		r.watchRace()
 		if done() {
 			return nil
@@ -476,60 +457,14 @@ func (r *runner) act() error {
 	return nil
 }
 
-// begins reports whether an operation's text begins with the words of a condition, in which * stands for any characters.
-func begins(text, words string) bool {
-	if strings.Contains(words, "*") {
-		return matches(words, text) || matches(words+" *", text)
-	}
-	return text == words || strings.HasPrefix(text, words) && text[len(words)] == ' '
-}
-
-// operations goes through the operations that a condition speaks of and the last command began, or the last one before it
-// if it began none, from the last to the first.
-func (r *runner) operations(c condition) iter.Seq[*operation] {
-	r.scan()
-	return func(yield func(*operation) bool) {
-		first := true
-		for i := len(r.ops) - 1; i >= 0; i-- {
-			o := &r.ops[i]
-			if !begins(o.text, c.op) || c.peer != "" && !r.isNode(o.client, c.peer) || !first && int(o.invoke) < r.asked {
-				continue
-			}
-			if first = false; !yield(o) {
-				return
-			}
-		}
-	}
-}
-
-// scan takes note of the operations and of who is ready to serve, as far as the run has come.
-func (r *runner) scan() {
-	b := r.cluster.Record()
-	for events := b.Events(); r.scanned < len(events); r.scanned++ {
-		e := events[r.scanned]
-		switch e.Kind {
-		case trace.Ready:
-			r.ready[e.Node], r.readyAt[e.Node] = uint64(e.Term), trace.EventID(r.scanned)
-		case trace.Invoke:
-			r.ops = append(r.ops, operation{text: b.Text(e.Text), client: e.Node, invoke: trace.EventID(r.scanned), end: trace.NoEvent})
-		case trace.Return:
-			r.returns, r.lastReturn = r.returns+1, trace.EventID(r.scanned)
-			for i := range r.ops {
-				if r.ops[i].invoke == e.Cause {
-					r.ops[i].end, r.ops[i].result, r.ops[i].server = trace.EventID(r.scanned), b.Text(e.Text), e.Peer
-				}
-			}
-		}
-	}
-}
-
 func (r *runner) finish(seed uint64) *Run {
+	asked := r.judge.HasOperations()
 	t := r.cluster.Record().Trace()
 	texts := filler{r.names, r.marks, r.cluster.Group()}
 	texts.fill(t, r.stops, r.aims, r.expectations)
 	inOrder(r.stops)
 	report := check.Check(t)
-	if len(r.ops) == 0 && report.Linearizable == nil {
+	if !asked && report.Linearizable == nil {
 		report.Linearizable = new(true) // nobody was told anything
 	}
 	run := &Run{Scene: r.scene, Variant: r.variant, Seed: seed, Settings: r.settings, Trace: t, Stops: r.stops,

@@ -19,6 +19,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace/query"
+	"tabletop/scenes/internal/condition"
 	"tabletop/scenes/internal/course"
 )
 
@@ -100,13 +101,13 @@ func (e *UsageError) Error() string { return e.message }
 
 func usage(format string, args ...any) error { return &UsageError{fmt.Sprintf(format, args...)} }
 
-//go:embed *.scene
+//go:embed lessons/*.scene
 var files embed.FS
 
 // Outlines returns the scenes that come with the program as a list shows them, in the order in which they are taught: without
 // variants and script, for to read a script takes a cluster to try it on, and a page that starts has no time for a dozen.
 func Outlines() []*Scene {
-	entries, err := files.ReadDir(".")
+	entries, err := files.ReadDir("lessons")
 	if err != nil {
 		panic("scenes: " + err.Error())
 	}
@@ -125,7 +126,7 @@ func Outlines() []*Scene {
 }
 
 func read(name string) []byte {
-	source, err := files.ReadFile(name)
+	source, err := files.ReadFile("lessons/" + name)
 	if err != nil {
 		panic("scenes: " + err.Error()) // each lies in a file with its id
 	}
@@ -195,8 +196,9 @@ func (s *Scene) Steps() int {
 
 // traced reports whether the variant's script asks for what only a whole trace tells.
 func (s *Scene) traced(variant string) bool {
+	isTraced := func(c condition.Condition) bool { return c.Traced }
 	i := slices.IndexFunc(s.script, func(l line) bool {
-		return l.in(variant) && (l.end || slices.ContainsFunc(l.conditions(), condition.traced))
+		return l.in(variant) && (l.end || slices.ContainsFunc(l.conditions(), isTraced))
 	})
 	return i >= 0 && !s.script[i].end
 }

@@ -144,7 +144,7 @@ func TestWithoutTheCauseThereIsNoAnomaly(t *testing.T) {
 	require.Zero(t, seeds(t, s, Options{Settings: set("client-delay", "2s")}, n), "a client that comes later")
 	require.Zero(t, seeds(t, s, Options{Variant: "read-index"}, n))
 
-	source, err := files.ReadFile("kudu-3266.scene")
+	source, err := files.ReadFile("lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	const pause = "\nyour-turn pause first : Make the leader fall silent, without a crash.\n"
 	require.Contains(t, string(source), pause)
@@ -253,7 +253,7 @@ func TestScenesStandInTheOrderOfTeaching(t *testing.T) {
 func FuzzParse(f *testing.F) {
 	for _, s := range []string{"kudu-3266.scene", "kudu-3266-recovered.scene", "cassandra-17461.scene", "sandbox-cassandra.scene", "challenge-lost-entry.scene",
 		"raft-election.scene"} {
-		source, err := files.ReadFile(s)
+		source, err := files.ReadFile("lessons/" + s)
 		require.NoError(f, err)
 		f.Add(source)
 	}

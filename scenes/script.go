@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/scenes/internal/condition"
+
 	"tabletop/engine"
 	"tabletop/engine/trace"
 )
@@ -34,7 +36,7 @@ func (l line) in(variant string) bool {
 }
 
 // conditions returns what the line waits for or judges.
-func (l line) conditions() []condition {
+func (l line) conditions() []condition.Condition {
 	switch {
 	case l.expect != nil:
 		return l.expect.conditions
@@ -59,13 +61,13 @@ type let struct {
 }
 
 type expect struct {
-	conditions []condition
+	conditions []condition.Condition
 	text       string
 }
 
 type stop struct {
 	at         int // line number in the file
-	conditions []condition
+	conditions []condition.Condition
 	within     trace.Time
 	caption    string
 	note       []prose
@@ -284,12 +286,12 @@ func (p *parser) expect(key, rest string) (*expect, error) {
 }
 
 // claim cuts "CONDITION : TEXT" at the first colon between spaces, else at the first: a cell's text may have one.
-func claim(text string) (condition, words string) {
-	condition, words, ok := strings.Cut(text, " : ")
+func claim(text string) (conditions, words string) {
+	conditions, words, ok := strings.Cut(text, " : ")
 	if !ok {
-		condition, words, _ = strings.Cut(text, ":")
+		conditions, words, _ = strings.Cut(text, ":")
 	}
-	return condition, strings.TrimSpace(words)
+	return conditions, strings.TrimSpace(words)
 }
 
 // let reads "NAME = NODE [or NODE]".

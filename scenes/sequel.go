@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 
+	"tabletop/scenes/internal/condition"
+
 	"tabletop/engine"
 	"tabletop/engine/trace"
 )
@@ -15,7 +17,7 @@ const startMark = "start"
 // script would. It keeps an outline only, unless the script or the goal asks for more.
 type Sequel struct {
 	runner *runner
-	goal   []condition
+	goal   []condition.Condition
 }
 
 // Sequels returns a function that runs the script with a seed, and may be called from several goroutines. The goal is empty, or
@@ -36,7 +38,7 @@ func (s *Scene) Sequels(o Options, goal string) (func(seed uint64) (*Sequel, err
 	if !p.marked(startMark) {
 		extended.script = append(slices.Clip(s.script), line{mark: startMark})
 	}
-	var conditions []condition
+	var conditions []condition.Condition
 	if goal != "" {
 		if conditions, err = p.conditions(goal); err != nil {
 			return nil, &UsageError{err.Error()}
@@ -80,11 +82,9 @@ func (q *Sequel) Let(name, role string) trace.NodeID {
 func (q *Sequel) Until(limit trace.Time, done func() bool) error { return q.runner.until(limit, done) }
 
 // Met reports whether there is a goal, and it holds now.
-func (q *Sequel) Met() bool { return len(q.goal) > 0 && q.runner.judgeAll(q.goal) == met }
+func (q *Sequel) Met() bool { return len(q.goal) > 0 && q.runner.meets(q.goal) }
 
 // Leaderless returns how long there was no working leader since a time, as the condition of that name counts it.
 func (q *Sequel) Leaderless(since trace.Time) trace.Time {
-	r := q.runner
-	r.leadership.catchUp(r.cluster.Record(), r.cluster.Group())
-	return r.leadership.leaderless(since, r.cluster.Now())
+	return q.runner.judge.Leaderless(since)
 }

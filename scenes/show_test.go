@@ -15,7 +15,7 @@ import (
 )
 
 func withShow(t *testing.T, line string) (*Scene, error) {
-	file, err := os.ReadFile("kudu-3266.scene")
+	file, err := os.ReadFile("lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	source := string(file)
 	require.Contains(t, source, "show     beliefs leader with inbox")

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/scenes/internal/condition"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
@@ -24,7 +26,7 @@ type point struct {
 	name       string // how that of a message or an entry begins; the key of a cell
 	since      string // the mark before which no message counts, empty for none
 	words      string
-	of         *condition // nil where the author has named it
+	of         *condition.Condition // nil where the author has named it
 }
 
 // pointForms lists what may follow the word point.
@@ -112,23 +114,21 @@ func (s *stop) pointsIn(variant string) []point {
 	return slices.DeleteFunc(slices.Clone(s.points), func(p point) bool { return !(line{variants: p.variants}).in(variant) })
 }
 
-// point returns what a condition matches. Of one that is turned round, or about no single thing, that is its node.
-func (c *condition) point() point {
-	p := point{kind: query.NodeSubject, node: c.node, of: c}
+// pointOf returns what a condition matches. Of one that is turned round, or about no single thing, that is its node.
+func pointOf(c *condition.Condition) point {
+	if c.Not || c.Subject == query.NoSubject {
+		return point{kind: query.NodeSubject, node: c.Node, of: c}
+	}
+	p := point{kind: c.Subject, node: c.Node, of: c}
 	switch {
-	case c.not:
-	case c.kind == "sent":
-		p.kind, p.peer, p.name = query.MessageSubject, c.peer, c.op
-	case c.kind == "received":
-		p.kind, p.node, p.peer, p.name = query.MessageSubject, c.peer, c.node, c.op
-	case c.kind == "cell":
-		p.kind, p.shelf, p.name = query.CellSubject, c.shelf, c.key
-	case c.kind == "appended":
-		p.kind = query.EntrySubject
-	case c.kind == "truncated":
-		p.kind = query.DroppedSubject
-	case c.kind == "answered" || c.kind == wrongAnswer:
-		p.kind, p.node = query.AnswerSubject, c.peer
+	case c.Name == condition.Received:
+		p.node, p.peer, p.name = c.Peer, c.Node, c.Text
+	case c.Subject == query.MessageSubject:
+		p.peer, p.name = c.Peer, c.Text
+	case c.Subject == query.CellSubject:
+		p.shelf, p.name = c.Shelf, c.Key
+	case c.Subject == query.AnswerSubject:
+		p.node = c.Peer
 	}
 	return p
 }
@@ -143,7 +143,7 @@ type aim struct {
 func (s *stop) aims(variant string, resolve func(string) (trace.NodeID, error)) (all []aim) {
 	points := s.pointsIn(variant)
 	for i := 0; len(s.pointsIn(variant)) == 0 && i < len(s.conditions); i++ {
-		points = append(points, s.conditions[i].point())
+		points = append(points, pointOf(&s.conditions[i]))
 	}
 	for _, p := range points {
 		a := aim{point: p}
@@ -164,7 +164,7 @@ func (r filler) subjects(c *trace.Cursor, s *Stop, aims []aim, before trace.Even
 		subject.Words = r.filled(c, a.words)
 		switch {
 		case !found || slices.Contains(fresh, subject):
-		case a.of == nil || made > before && !a.of.not:
+		case a.of == nil || made > before && !a.of.Not:
 			fresh = append(fresh, subject)
 		case !slices.Contains(older, subject):
 			older = append(older, subject)
@@ -193,9 +193,9 @@ func (r filler) find(c *trace.Cursor, a aim) (s query.Subject, made trace.EventI
 		if a.from == 0 || a.of != nil && t.Node(a.from).Kind == trace.Client {
 			return s, 0, false
 		}
-		if g := c.Node(a.from).In(r.group); a.of != nil && a.of.kind == "role" && g != nil {
+		if g := c.Node(a.from).In(r.group); a.of != nil && a.of.Name == condition.Role && g != nil {
 			return s, g.Role.Source, true
-		} else if a.of != nil && a.of.kind == "process" {
+		} else if a.of != nil && a.of.Name == condition.Process {
 			return s, c.Node(a.from).Process.Source, true
 		}
 	case query.MessageSubject:
@@ -206,7 +206,7 @@ func (r filler) find(c *trace.Cursor, a aim) (s query.Subject, made trace.EventI
 		return findCell(c, a, s)
 	case query.EntrySubject:
 		if s.Name = a.name; a.of != nil {
-			e := lookout{}.first(sought{condition: *a.of, node: a.from, group: r.group}, t.Events[:c.Event()+1], t.Text, r.marks[a.of.mark])
+			e := a.of.FirstEvent(c, r.marks[a.of.Mark], a.from, 0, r.group)
 			if e == trace.NoEvent {
 				return s, e, false
 			}
@@ -222,16 +222,17 @@ func (r filler) findMessage(c *trace.Cursor, a aim) (s query.Subject, made trace
 	if made = send; a.of == nil {
 		for ; send >= 0; send-- {
 			e := t.Events[send]
-			if (sought{condition: condition{kind: "sent", op: a.name}, node: cmp.Or(a.from, e.Node), peer: a.to}).is(e, t.Text) {
+			between := (a.from == 0 || e.Node == a.from) && (a.to == 0 || e.Peer == a.to)
+			if between && e.Kind.IsSend() && strings.HasPrefix(t.Text(e.Text), a.name) {
 				break
 			}
 		}
 	} else {
-		want := sought{condition: *a.of, node: a.from, peer: a.to}
-		if a.of.kind == "received" {
-			want.node, want.peer = a.to, a.from
+		node, peer := a.from, a.to
+		if a.of.Name == condition.Received {
+			node, peer = peer, node
 		}
-		made = lookout{}.first(want, t.Events[:c.Event()+1], t.Text, r.marks[a.of.mark])
+		made = a.of.FirstEvent(c, r.marks[a.of.Mark], node, peer, r.group)
 		send = query.MessageOf(t, made)
 	}
 	if send < 0 || t.Events[send].At < r.marks[a.since] || t.Events[send].Node == t.Events[send].Peer { // what a node tells itself has no way to be drawn on
@@ -245,7 +246,7 @@ func findAnswer(c *trace.Cursor, a aim) (s query.Subject, made trace.EventID, fo
 	t := c.Trace()
 	var last *trace.Operation
 	for _, o := range trace.Operations(t) {
-		fits := a.of == nil || a.of.kind == wrongAnswer || begins(o.Op, a.of.op) && (a.of.want == "" || matches(a.of.want, o.Result))
+		fits := a.of == nil || a.of.FitsAnswer(o)
 		sent := answerSent(t, o)
 		if fits && !o.Open() && (a.from == 0 || o.Client == a.from) && (o.End <= c.Event() || sent == c.Event()) && (last == nil || o.End > last.End) {
 			last = &o
@@ -272,15 +273,15 @@ func answerSent(t *trace.Trace, o trace.Operation) trace.EventID {
 
 // findCell returns the cells that a key names. Those that are absent are a subject too, on their usual shelf unless one is named.
 func findCell(c *trace.Cursor, a aim, s query.Subject) (_ query.Subject, made trace.EventID, found bool) {
-	t, want := c.Trace(), condition{key: a.name, shelf: a.shelf}
-	cells := want.cells(c.Node(a.from), t.Text)
+	t := c.Trace()
+	cells := condition.Cells(c.Node(a.from), a.shelf, a.name, t.Text)
 	if prefix, _, several := strings.Cut(a.name, "*"); several {
 		s.Name = prefix + "*"
 	} else {
 		s.Name = a.name
 	}
-	if a.of != nil && a.of.want != absent {
-		if cells = slices.DeleteFunc(cells, func(cell trace.Cell) bool { return !matches(a.of.want, t.Text(cell.Text)) }); len(cells) == 1 {
+	if a.of != nil && a.of.Want != condition.Absent {
+		if cells = slices.DeleteFunc(cells, func(cell trace.Cell) bool { return !condition.Matches(a.of.Want, t.Text(cell.Text)) }); len(cells) == 1 {
 			s.Name = t.Text(cells[0].Key)
 		}
 	}

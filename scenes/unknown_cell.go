@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 
+	"tabletop/scenes/internal/condition"
+
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
 	"tabletop/scenes/internal/proofread"
@@ -36,7 +38,7 @@ func unknownCells(t *trace.Trace, aims [][]aim) (all []UnknownCell) {
 		if keys == nil {
 			keys = cellKeys(t)
 		}
-		if !slices.ContainsFunc(keys, func(key string) bool { return matches(a.name, key) }) {
+		if !slices.ContainsFunc(keys, func(key string) bool { return condition.Matches(a.name, key) }) {
 			all = append(all, UnknownCell{Line: a.line, Key: a.name, Nearest: proofread.Nearest(a.name, keys)})
 		}
 	}

@@ -43,7 +43,7 @@ func (r *runner) verdictIsKnown(rest []*line) bool {
 	case slices.ContainsFunc(rest, func(l *line) bool { return l.let != nil }):
 		return false
 	case r.scene.BadText(r.variant.ID) == "":
-		return r.misled()
+		return r.judge.Misled()
 	}
 	return r.bad || !slices.ContainsFunc(rest, func(l *line) bool { return l.bad })
 }

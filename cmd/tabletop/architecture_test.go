@@ -72,7 +72,7 @@ func table() map[string]row {
 
 		"scenes/internal/proofread": {0, nil}, "scenes/internal/glossary": {0, nil}, "scenes/internal/course": {1, nil},
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
-		"engine": {8, nil},
+		"engine": {8, nil}, "scenes/internal/condition": {8, nil},
 		"scenes": {9, []string{txtar}}, "engine/protocol": {9, nil},
 		"incident/internal/etcdconf": {9, nil},
 		"incident":                   {10, nil}, "wasm/internal/workerproto": {6, nil}, "wasm/internal/protocol": {10, nil}, "wasm/internal/live": {10, nil},
@@ -258,7 +258,8 @@ func allowed(p string, by []string) bool {
 // pure reports whether a package must give the same result for the same input on every machine.
 func pure(own string) bool {
 	switch own {
-	case "engine", "replay", "render/draw", "render/view", "render/player", "wasm/internal/live", "scenes/explore", "scenes/compare", "scenes/internal/search":
+	case "engine", "replay", "render/draw", "render/view", "render/player", "wasm/internal/live", "scenes/explore", "scenes/compare", "scenes/internal/search",
+		"scenes/internal/condition":
 		return true
 	case "replay/capturetest", "engine/sweeptest": // only tests import them
 		return false

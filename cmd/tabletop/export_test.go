@@ -19,7 +19,7 @@ import (
 func TestExportTellsItsInputsApart(t *testing.T) {
 	dir := t.TempDir()
 	in := func(name string) string { return filepath.Join(dir, name) }
-	scene, err := os.ReadFile("../../scenes/failover.scene")
+	scene, err := os.ReadFile("../../scenes/lessons/failover.scene")
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(in("mine"), scene, 0o600))
 	status, _, stderr := call("run", "failover", "--trace", in("trace"))

@@ -29,7 +29,7 @@ func kinds(t *testing.T) (dir string, file map[string]string) {
 	recorded := filepath.Join("..", "..", "scenes", "recorded")
 	ticket, err := os.ReadFile(filepath.Join(recorded, "kudu-3266-log", "ticket.log"))
 	require.NoError(t, err)
-	scene, err := os.ReadFile(filepath.Join("..", "..", "scenes", "kudu-3266.scene"))
+	scene, err := os.ReadFile(filepath.Join("..", "..", "scenes", "lessons", "kudu-3266.scene"))
 	require.NoError(t, err)
 	trace := filepath.Join(dir, "a")
 	status, _, stderr := call("run", "kudu-3266", "--trace", trace)

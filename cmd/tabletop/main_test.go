@@ -164,7 +164,7 @@ func TestRunAndReadBack(t *testing.T) {
 
 // TestRunFile runs a copy of a scene from a file: it must be the very same run.
 func TestRunFile(t *testing.T) {
-	source, err := os.ReadFile("../../scenes/kudu-3266.scene")
+	source, err := os.ReadFile("../../scenes/lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	file := filepath.Join(t.TempDir(), "mine.scene")
 	require.NoError(t, os.WriteFile(file, source, 0o600))

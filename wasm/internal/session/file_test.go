@@ -152,7 +152,7 @@ func TestForeignTrace(t *testing.T) {
 
 // TestOfferedScenes: what the server was given replaces nothing.
 func TestOfferedScenes(t *testing.T) {
-	builtIn, err := os.ReadFile("../../../scenes/kudu-3266.scene")
+	builtIn, err := os.ReadFile("../../../scenes/lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	s := opened(t)
 	known := len(s.Library.catalogue)

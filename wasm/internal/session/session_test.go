@@ -245,7 +245,7 @@ func TestStateHasTheContractsFields(t *testing.T) {
 }
 
 func TestOwnSceneFile(t *testing.T) {
-	source, err := os.ReadFile("../../../scenes/kudu-3266.scene")
+	source, err := os.ReadFile("../../../scenes/lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	s := opened(t)
 	want := s.State().TraceHash

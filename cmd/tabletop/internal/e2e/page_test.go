@@ -509,7 +509,7 @@ func brokenWasm(t *testing.T, browser context.Context) {
 func TestPageWithoutWebGL(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	source, err := os.ReadFile(root + "/scenes/kudu-3266.scene")
+	source, err := os.ReadFile(root + "/scenes/lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	mine := bytes.Replace(source, []byte("kudu-3266"), []byte("my-own"), 1)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "mine.scene"), mine, 0o600))

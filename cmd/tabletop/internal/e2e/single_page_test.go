@@ -55,7 +55,7 @@ func TestExportedPages(t *testing.T) {
 	browser := startBrowser(t)
 	dir := t.TempDir()
 	in := func(name string) string { return filepath.Join(dir, name) }
-	scene, err := os.ReadFile(root + "/scenes/failover.scene")
+	scene, err := os.ReadFile(root + "/scenes/lessons/failover.scene")
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(in("mine.scene"), []byte(strings.Replace(string(scene), "failover", "mine", 1)), 0o600))
 	status, _, stderr := call(t, "run", "failover", "--seed", "1", "--trace", in("run & <b>.ndjson"))

@@ -82,7 +82,7 @@ func TestSite(t *testing.T) {
 
 // TestOwnScenes: what cannot be offered is named, one line each, and takes nobody's place.
 func TestOwnScenes(t *testing.T) {
-	source, err := os.ReadFile("../../../../scenes/kudu-3266.scene")
+	source, err := os.ReadFile("../../../../scenes/lessons/kudu-3266.scene")
 	require.NoError(t, err)
 	text := func(id string) []byte {
 		return regexp.MustCompile(`(?m)^id +kudu-3266\n`).ReplaceAll(source, []byte(id))

@@ -1,0 +1,221 @@
+package condition
+
+import (
+	"iter"
+	"maps"
+	"slices"
+	"strings"
+
+	"tabletop/engine/check"
+	"tabletop/engine/trace"
+)
+
+// Request is the last command of a script, whose answers a stop waits for.
+type Request struct {
+	From    trace.EventID // the first event after it
+	Repeats bool          // it asks again by itself until it gets OK
+	Readers int           // how many clients open a table, one after the other
+}
+
+// operation is what is known of a client's operation.
+type operation struct {
+	text   string
+	client trace.NodeID
+	number uint64 // among its client's
+	invoke trace.EventID
+	end    trace.EventID // NoEvent while it is open
+	result string
+	server trace.NodeID
+}
+
+func (j *Judge) noteCall(e *trace.Event, id trace.EventID) {
+	op := operation{text: j.Run.Text(e.Text), client: e.Node, number: e.Index, invoke: id, end: trace.NoEvent}
+	j.operations = append(j.operations, op)
+}
+
+// noteAnswer finds the call as [trace.Operations] does: by the answer's cause, or else by the client's number for it.
+func (j *Judge) noteAnswer(e *trace.Event, id trace.EventID) {
+	j.answers.count, j.answers.last = j.answers.count+1, id
+	op := j.latest(func(op *operation) bool { return op.invoke == e.Cause })
+	if op == nil {
+		op = j.latest(func(op *operation) bool { return op.client == e.Node && op.number == e.Index })
+	}
+	if op != nil && op.end == trace.NoEvent {
+		op.end, op.result, op.server = id, j.Run.Text(e.Text), e.Peer
+	}
+}
+
+func (j *Judge) latest(fits func(*operation) bool) *operation {
+	for i := len(j.operations) - 1; i >= 0; i-- {
+		if fits(&j.operations[i]) {
+			return &j.operations[i]
+		}
+	}
+	return nil
+}
+
+// isNode reports whether a name stands for a node. An empty one stands for any.
+func (j *Judge) isNode(node trace.NodeID, name string) bool {
+	if name == "" {
+		return true
+	}
+	named, err := j.Run.Resolve(name)
+	return err == nil && named == node
+}
+
+func (j *Judge) speaksOf(c *Condition, op *operation) bool {
+	return begins(op.text, c.Text) && j.isNode(op.client, c.Peer)
+}
+
+func (j *Judge) endedAsWanted(c *Condition, op *operation) bool {
+	return op.end != trace.NoEvent && (c.Want == "" || Matches(c.Want, op.result)) && j.isNode(op.server, c.Node)
+}
+
+// FitsAnswer reports whether an operation and its result are those that a condition names. Any fits one that names none.
+func (c *Condition) FitsAnswer(o trace.Operation) bool {
+	return c.Text == "" || begins(o.Op, c.Text) && (c.Want == "" || Matches(c.Want, o.Result))
+}
+
+// requested yields the operations that a condition speaks of and the last request began, from the last to the first.
+// If it began none, that is the last one before it.
+func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
+	j.scan()
+	return func(yield func(*operation) bool) {
+		first := true
+		for i := len(j.operations) - 1; i >= 0; i-- {
+			op := &j.operations[i]
+			if !first && op.invoke < j.Request.From {
+				return
+			}
+			if !j.speaksOf(c, op) {
+				continue
+			}
+			first = false
+			if !yield(op) {
+				return
+			}
+		}
+	}
+}
+
+// wanted returns the requested operation that ended as a condition says, or nil.
+func (j *Judge) wanted(c *Condition) *operation {
+	for op := range j.requested(c) {
+		if j.endedAsWanted(c, op) {
+			return op
+		}
+	}
+	return nil
+}
+
+func (j *Judge) isAnswered(c *Condition) bool { return j.wanted(c) != nil }
+
+// mayBeAnswered reports whether another answer to the last request is still to come.
+func (j *Judge) mayBeAnswered(c *Condition) bool {
+	begun, gotOK := 0, false
+	for op := range j.requested(c) {
+		if op.end == trace.NoEvent {
+			return true
+		}
+		begun++
+		gotOK = gotOK || op.result == "OK"
+	}
+	expected := 1
+	if strings.HasPrefix(c.Text, "open ") {
+		expected = max(1, j.Request.Readers)
+	}
+	return begun < expected || j.Request.Repeats && !gotOK
+}
+
+func (j *Judge) wasAnsweredSince(c *Condition, since trace.EventID) bool {
+	j.scan()
+	fits := func(op *operation) bool { return op.end > since && j.speaksOf(c, op) && j.endedAsWanted(c, op) }
+	return j.latest(fits) != nil
+}
+
+// answerBy returns the event in which the client was told. If the server has changed its mind since it answered, it is the
+// event in which it did, because a caption speaks of what it believed then.
+func (j *Judge) answerBy(c *Condition) trace.EventID {
+	op := j.wanted(c)
+	if op == nil {
+		return j.processBy(c)
+	}
+	if op.server == 0 || j.Outline {
+		return op.end
+	}
+	sent := j.sentBy(op)
+	if g := j.Run.Node(op.server).In(j.Run.Group()); g != nil && g.Role.Source >= sent { // a tablet server has no role
+		return sent
+	}
+	return op.end
+}
+
+// sentBy returns the server's last message to the client before the client was told.
+func (j *Judge) sentBy(op *operation) trace.EventID {
+	events := j.Run.Events()
+	for i := op.end - 1; i > op.invoke; i-- {
+		if e := &events[i]; e.Kind.IsSend() && e.Node == op.server && e.Peer == events[op.end].Node {
+			return i
+		}
+	}
+	return op.end
+}
+
+func (j *Judge) insteadOfAnswer(c *Condition) string {
+	for op := range j.requested(c) {
+		switch {
+		case op.end == trace.NoEvent:
+			return c.Text + " has no answer yet"
+		case op.server == 0:
+			return c.Text + " ended without an answer: " + op.result
+		}
+		return j.name(op.server) + " answered " + c.Text + ": " + op.result
+	}
+	return c.Text + " was never asked"
+}
+
+// answerCheck is what the checker last said. It reads the whole history, so it is asked only after another answer.
+type answerCheck struct {
+	count, checked int
+	last           trace.EventID // the latest answer
+	wrong          bool
+	wrongAt        trace.EventID // the latest answer when it found a wrong one
+}
+
+// HasOperations reports whether any client has asked anything.
+func (j *Judge) HasOperations() bool {
+	j.scan()
+	return len(j.operations) > 0
+}
+
+// soFar returns the trace without the events that a recording has yet to come to.
+func (j *Judge) soFar() *trace.Trace {
+	t := *j.Run.Trace()
+	t.Events = j.Run.Events()
+	return &t
+}
+
+// Misled reports whether two answers so far contradict each other.
+func (j *Judge) Misled() bool {
+	j.scan()
+	if a := &j.answers; !a.wrong && a.checked < a.count {
+		a.wrong = check.OutcomeOfOperations(trace.Operations(j.soFar())) == check.Anomaly
+		a.checked, a.wrongAt = a.count, a.last
+	}
+	return j.answers.wrong
+}
+
+// firstWrongAnswer returns the event in which a client was first misled. Where the checker blames no single answer, it
+// is the one that revealed the contradiction.
+func (j *Judge) firstWrongAnswer(*Condition) trace.EventID {
+	t := j.Run.Trace()
+	blamed := slices.Collect(maps.Keys(check.Illegal(t, check.Findings(t))))
+	return slices.Min(append(blamed, j.answers.wrongAt))
+}
+
+func (j *Judge) insteadOfWrongAnswer(c *Condition) string {
+	if c.Not {
+		return "an answer was wrong"
+	}
+	return "no answer was wrong"
+}

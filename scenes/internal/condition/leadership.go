@@ -1,0 +1,187 @@
+package condition
+
+import (
+	"sort"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// leadership follows who leads the masters, from the events that an outline of a run keeps. A leader works while it is the one
+// elected last, runs, and has uncut links to enough running masters for a majority.
+type leadership struct {
+	seen       int
+	masters    []masterState // by node
+	cut        map[[2]trace.NodeID]bool
+	leader     trace.NodeID
+	term       uint32
+	elections  []trace.EventID
+	overlaps   []trace.EventID // elections during which an earlier leader still believed that it led
+	faulted    bool
+	afterFault int    // elections
+	gaps       []span // without a working leader, since the first election; the last may be open
+}
+
+type masterState struct{ member, runs, leads bool }
+
+// InMainGroup reports whether a node of a system on raft is of the kind that elects the leader.
+func InMainGroup(n trace.Node) bool { return n.Kind == trace.Master || n.Kind == trace.Member }
+
+type span struct{ from, to trace.Time }
+
+// stillOpen is the end of a span that goes on.
+const stillOpen = -1
+
+// catchUp reads the events that are new.
+func (l *leadership) catchUp(b Run) {
+	group := b.Group()
+	if l.masters == nil {
+		l.masters, l.cut = make([]masterState, 1+len(b.Nodes())), map[[2]trace.NodeID]bool{}
+	}
+	for events := b.Events(); l.seen < len(events); l.seen++ {
+		e := &events[l.seen]
+		switch m := &l.masters[e.Node]; {
+		case e.Kind == trace.Start, e.Kind == trace.Resume:
+			m.member, m.runs = InMainGroup(b.Nodes()[e.Node-1]), true
+		case e.Kind == trace.Pause:
+			m.runs = false
+		case e.Kind == trace.Crash: // one that is to join later is stopped at time 0
+			*m = masterState{member: m.member && e.At > 0}
+		case e.Kind == trace.Command:
+			l.changeLinks(b, b.Text(e.Text))
+		case e.Kind == trace.StepDown && e.Group == group:
+			m.leads = false
+		case e.Kind == trace.Elected && e.Group == group:
+			l.elect(e, trace.EventID(l.seen))
+		default:
+			continue
+		}
+		l.faulted = l.faulted || e.Kind == trace.Pause || e.Kind == trace.Crash || e.Kind == trace.Command
+		last := len(l.gaps) - 1
+		open := last >= 0 && l.gaps[last].to == stillOpen
+		works := l.leader == 0 || l.works()
+		if open && works {
+			l.gaps[last].to = e.At
+		} else if !open && !works {
+			l.gaps = append(l.gaps, span{e.At, stillOpen})
+		}
+	}
+}
+
+func (l *leadership) elect(e *trace.Event, id trace.EventID) {
+	if e.Term > l.term {
+		if l.leader != e.Node && l.masters[l.leader].leads {
+			l.overlaps = append(l.overlaps, id)
+		}
+		l.leader, l.term, l.elections = e.Node, e.Term, append(l.elections, id)
+		if l.faulted {
+			l.afterFault++
+		}
+	}
+	l.masters[e.Node].leads = true
+}
+
+func (l *leadership) works() bool {
+	members, reached := 0, 0
+	for i, m := range l.masters {
+		if !m.member {
+			continue
+		}
+		members++
+		n := trace.NodeID(i)
+		if m.runs && !l.cut[[2]trace.NodeID{l.leader, n}] && !l.cut[[2]trace.NodeID{n, l.leader}] {
+			reached++
+		}
+	}
+	return l.masters[l.leader].leads && l.masters[l.leader].runs && 2*reached > members
+}
+
+func (l *leadership) changeLinks(b Run, text string) {
+	c, ok := vocab.ParseLinkCommand(text)
+	if !ok {
+		return
+	}
+	named := make([]bool, len(l.masters))
+	for i, n := range b.Nodes() {
+		for _, id := range c.Nodes {
+			named[i+1] = named[i+1] || n.ID == id
+		}
+	}
+	for from := range named {
+		for to := range named {
+			link, both := [2]trace.NodeID{trace.NodeID(from), trace.NodeID(to)}, from != to && named[from] && named[to]
+			switch c.Verb {
+			case vocab.Isolate, vocab.Split:
+				l.cut[link] = l.cut[link] || named[from] != named[to]
+			case vocab.Partition, vocab.Cut, vocab.Clog:
+				l.cut[link] = l.cut[link] || both
+			case vocab.HealLink, vocab.Unclog:
+				l.cut[link] = l.cut[link] && !both
+			case vocab.Heal:
+				l.cut[link] = false
+			}
+		}
+	}
+}
+
+// Leaderless returns how long there has been no working leader since a time.
+func (j *Judge) Leaderless(since trace.Time) (sum trace.Time) {
+	j.leadership.catchUp(j.Run)
+	for _, g := range j.leadership.gaps {
+		if g.to == stillOpen {
+			g.to = j.Run.Now()
+		}
+		sum += max(0, g.to-max(g.from, since))
+	}
+	return sum
+}
+
+// NewLeaders returns how many were elected after the first fault.
+func (j *Judge) NewLeaders() int {
+	j.leadership.catchUp(j.Run)
+	return j.leadership.afterFault
+}
+
+func (j *Judge) wasLeaderless(c *Condition) bool {
+	return j.Leaderless(j.Run.Mark(c.Mark)) >= trace.Time(c.least)
+}
+
+func (j *Judge) insteadOfLeaderless(c *Condition) string {
+	return "there was no working leader for " + trace.Duration(j.Leaderless(j.Run.Mark(c.Mark)))
+}
+
+// sinceMark returns those of some events that are not before a condition's mark.
+func (j *Judge) sinceMark(c *Condition, all []trace.EventID) []trace.EventID {
+	events, since := j.Run.Events(), j.Run.Mark(c.Mark)
+	return all[sort.Search(len(all), func(i int) bool { return events[all[i]].At >= since }):]
+}
+
+// lastElection returns the last of the elections that a condition waits for, or NoEvent.
+func (j *Judge) lastElection(c *Condition) trace.EventID {
+	j.leadership.catchUp(j.Run)
+	if held := j.sinceMark(c, j.leadership.elections); int64(len(held)) >= c.least {
+		return held[c.least-1]
+	}
+	return trace.NoEvent
+}
+
+func (j *Judge) insteadOfElections(c *Condition) string {
+	held := j.sinceMark(c, j.leadership.elections)
+	return "the " + j.Members + " have elected " + trace.Counted(len(held), "new leader")
+}
+
+// firstOverlap returns the first election during which another node still believed that it led, or NoEvent.
+func (j *Judge) firstOverlap(c *Condition) trace.EventID {
+	j.leadership.catchUp(j.Run)
+	if overlaps := j.sinceMark(c, j.leadership.overlaps); len(overlaps) > 0 {
+		return overlaps[0]
+	}
+	return trace.NoEvent
+}
+
+func (j *Judge) insteadOfTwoLeaders(c *Condition) string {
+	if c.Not {
+		return "a leader was elected while another still believed that it led"
+	}
+	return "no leader was elected while another still believed that it led"
+}
