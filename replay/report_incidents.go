@@ -148,6 +148,7 @@ func (m *Import) withDissent() {
 
 // present cuts the report to the bounds that were asked for, and writes the summary with its first log lines.
 func (m *Import) present(o Options) {
+	m.Report.AddOverviews(m.Headlines)
 	r := &m.Report
 	m.narrow(o)
 	r.Restamp(unyeared)

@@ -21,6 +21,10 @@ func TestMisleadingLinesOfEtcd(t *testing.T) {
 		"9308-one-m3": {"!lost their connections"}, // the streams that a member finds closed as it wakes
 		"9326-one-m1": {"it is unknown who leads"}, // the only log is of a member that has stopped
 		"9330-all":    {"m2 was told to stop", "m4 and m5 are still cut off", "m1 leads"},
+		"9342-all":    {"m3 has been removed", "!m3 is down"}, // etcd 3.4's text names no member where it has caught up
+		"9369-all":    {"the link between m1 and m2 still fails"},
+		"9372-early":  {"lost its quorum", "When m1 and m3 were shut down"}, // the logs end in the outage
+		"9372-one-m3": {"was elected again by 01:45:34; these logs do not show the cause"},
 		"9345-late":   {"3 nodes"},                   // of two, nothing is said but that they connected
 		"9355-all":    {"!while other links worked"}, // one link is back before the other
 		"9311-late":   {"3 nodes"},                   // all log the alarm of one, and none says who it is
@@ -57,6 +61,8 @@ func TestTheLongestTimeWithoutServiceComesFirst(t *testing.T) {
 	for view, want := range map[string]string{
 		"8123-all": "There was no leader from 11:05:06", // and not an election of a second
 		"8105-all": "refused writes for 28.99 s",
+		"9355-all": "m1 lost its place as leader", // and not the crash of a follower
+		"9373-all": "m3 exited with an error",
 	} {
 		assert.Contains(t, reportOf(t, logsOf(t, "testdata/views/"+view)).Summary[0], want)
 	}

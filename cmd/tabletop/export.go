@@ -179,7 +179,7 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	case f.out == "":
 		return f, nil, usagef("export: --out FILE is missing; - is the standard output")
 	}
-	f.reading.StageNames = !f.rehearses() && f.to != "ndjson"
+	f.reading.StageNames = !f.rehearses() && f.to != "ndjson" && f.to != "handout"
 	f.reading.Stops = f.followsStops() || f.to == "ndjson"
 	var known bool
 	if f.theme, known = assets.Theme(*theme); !known {

@@ -43,7 +43,7 @@ func Write(w io.Writer, source string, t *trace.Trace) error {
 	p.raw("<style>\n" + styles + "</style>\n</head>\n<body>\n<main>\n")
 	p.raw(`<header>`)
 	p.element("h1", "", t.Header.Lesson.Title)
-	p.element("p", "small", source+" · "+story.When(t.TimeOf(story.Stops[0].Event)))
+	p.element("p", "small", source+" · from "+story.When(t.TimeOf(story.Stops[0].Event)))
 	p.element("p", "summary", story.Summary)
 	if account := report.ReadAccount(t.Header.Lesson.Account); account != nil {
 		p.account(account, t)

@@ -91,7 +91,8 @@ var capnslogMessages = syntax.Table(
 	row("3.1–3.4", says{Kind: text.Stop, Text: "$0"}, "skipped leadership transfer*"),
 	row("3.1–3.4", says{Kind: text.Stop, Reason: text.ReasonExpelled, Text: "removed from the cluster"}, removed+"*"),
 
-	row("3.1–3.4", says{Kind: text.Named}, "name = <text>", "published {Name:<text> ClientURLs:[*"),
+	row("3.1–3.4", says{Kind: text.Named}, "name = <text>"),
+	row("3.1–3.4", says{Kind: text.Named, Reason: text.ReasonPublished}, "published {Name:<text> ClientURLs:[*"),
 	row("3.1–3.4", says{Reason: text.ReasonNotJoined, Length: -1, Text: notJoined}, "publish error: *"),
 	row("3.1–3.4", says{}, "initial advertise peer URLs = *").Then(func(p *parser, _ says) { p.addresses("", false, p.Values[1]) }),
 	// It may be the member that writes, which does not show.

@@ -14,22 +14,41 @@ import (
 // faultCommands returns the faults of links and disks as the commands that a simulation has for them. Those of the
 // cluster's other incidents are drawn too, since they may overlap with this one.
 func (s Source) faultCommands() (all []insertion) {
+	var causes []report.Cause
 	for _, n := range s.Incidents {
-		if n.Cluster != s.Cluster {
-			continue
+		switch {
+		case n.Cluster != s.Cluster:
+		case len(n.Cause.Parts) == 0:
+			causes = append(causes, n.Cause)
+		default:
+			causes = append(causes, n.Cause.Parts...)
 		}
-		causes := n.Cause.Parts
-		if len(causes) == 0 {
-			causes = []report.Cause{n.Cause}
-		}
-		for _, k := range causes {
-			begin, end := s.commandsOf(k)
-			for _, span := range k.Spans {
-				all = append(all, s.commands(begin, s.timeOf(span.From), k)...)
-				if !span.Open {
-					all = append(all, s.commands(end, s.endOf(span, k), k)...)
-				}
+	}
+	links := slices.DeleteFunc(slices.Clone(causes), func(k report.Cause) bool { return k.Kind != report.CauseLink })
+	for _, k := range causes {
+		begin, end := s.commandsOf(k)
+		for _, span := range k.Spans {
+			all = append(all, s.commands(begin, s.timeOf(span.From), k)...)
+			if span.Open {
+				continue
 			}
+			at := s.endOf(span, k)
+			all = append(all, s.commands(end, at, k)...)
+			if k.Kind == report.CausePartition {
+				all = append(all, s.cutAgain(links, at)...)
+			}
+		}
+	}
+	return all
+}
+
+// cutAgain keeps the links cut that still fail when a partition heals.
+func (s Source) cutAgain(links []report.Cause, at trace.Time) (all []insertion) {
+	holds := func(span report.Span) bool { return s.timeOf(span.From) < at && (span.Open || at < s.timeOf(span.To)) }
+	for _, k := range links {
+		if slices.ContainsFunc(k.Spans, holds) {
+			begin, _ := s.commandsOf(k)
+			all = append(all, s.commands(begin, at, k)...)
 		}
 	}
 	return all

@@ -42,6 +42,7 @@ type PartKind string
 
 // The kinds of parts, in their order.
 const (
+	PartOverview   PartKind = "overview"
 	PartHarm       PartKind = "harm"
 	PartCause      PartKind = "cause"
 	PartTwoLeaders PartKind = "two-leaders"
@@ -70,6 +71,15 @@ func (r *Report) Ranked() (indexes []int) {
 	}
 	slices.SortStableFunc(indexes, func(a, b int) int { return r.Incidents[a].Rank - r.Incidents[b].Rank })
 	return indexes
+}
+
+// AddOverviews gives each main incident the headline that sums up its cluster, where there is one.
+func (r *Report) AddOverviews(headlines []Headline) {
+	for _, h := range headlines {
+		if main := r.MainIncident(h.Cluster); main >= 0 && h.Topic == TopicOverview && r.Incidents[main].Overview == "" {
+			r.Incidents[main].Overview = h.Text
+		}
+	}
 }
 
 // Account returns that of an incident, by its index.
@@ -122,6 +132,9 @@ func (r *Report) accountOf(cluster, index int) Account {
 }
 
 func (n *Incident) parts() (all []Part) {
+	if n.Overview != "" {
+		all = append(all, Part{Kind: PartOverview, Label: "Overview", Text: n.Overview})
+	}
 	if n.Harm != "" {
 		all = append(all, Part{Kind: PartHarm, Label: "Harm", Text: n.Harm})
 	}

@@ -22,6 +22,8 @@ type Incident struct {
 	Because string `json:"because,omitempty"`
 	// Quotes says that Because has the words of the cause's first line.
 	Quotes bool `json:"quotes,omitempty"`
+	// Overview sums up the cluster better than this, its main incident, does: it is one step of a rolling restart, say.
+	Overview string `json:"overview,omitempty"`
 	// TwoLeaders says whether both could lead, where two nodes claimed to.
 	TwoLeaders string `json:"two_leaders,omitempty"`
 	Rank       int    `json:"rank,omitempty"` // by harm, from 1

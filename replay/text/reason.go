@@ -33,6 +33,9 @@ const (
 	ReasonHeartbeat       // a leader's heartbeat was late
 	ReasonQueued          // a call lay from the moment in which it had arrived
 
+	// Named.
+	ReasonPublished // through raft, so the member has caught up
+
 	// Phase, of the node itself or of Peer. The first five have the step behind ": " in Text.
 	ReasonJoining
 	ReasonFinishesJoining // as every start does

@@ -75,7 +75,10 @@ func (f *finder) alarms(raised *evidence.Filter, refuses text.Reason, tell func(
 			}
 			says.Nodes = slices.Compact(slices.Sorted(slices.Values(says.Nodes)))
 			fault := tell(says.Over(span), all[:len(all)-len(left)])
-			fault.Spans[0], fault.Holds, fault.Advice = span, true, claim.Advice(fault.Kind) // its finding shares the span
+			fault.Spans[0], fault.Holds = span, true // its finding shares the span
+			if span.Open {
+				fault.Advice = claim.Advice(fault.Kind)
+			}
 		}
 	}
 }

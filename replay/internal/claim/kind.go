@@ -351,6 +351,7 @@ const (
 	EndTabletsUnknown
 	EndLogsEarly
 	EndCutOff
+	EndLinkFails
 	EndServesNobody
 	EndRemoved
 	EndAfterFatalLine

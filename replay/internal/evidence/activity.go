@@ -137,7 +137,7 @@ func (r *Record) Elapsed(early roster.NodeIndex, from corrected.Time, late roste
 // Writer returns the node that wrote a line with a statement, None where nothing tells.
 func (r *Record) Writer(line logfile.Ref) roster.NodeIndex {
 	if line.Log >= 0 {
-		if st := r.Roster.Logs[line.Log].StatementAt(int(line.Line)); st != nil {
+		if st := r.Roster.Logs[line.Log].OwnStatementAt(int(line.Line)); st != nil {
 			if n, ok := r.Roster.Index[r.Roster.Owner(int(line.Log), st)]; ok {
 				return n
 			}

@@ -31,9 +31,9 @@ func ByHarm(a, b *Incident) int {
 		cmp.Compare(numeric.Bit(b.cannotStart()), numeric.Bit(a.cannotStart())),
 		cmp.Compare(numeric.Bit(b.failedRequests()), numeric.Bit(a.failedRequests())),
 		cmp.Compare(min(1, len(b.Obstacles)), min(1, len(a.Obstacles))),
+		cmp.Compare(numeric.Bit(slices.ContainsFunc(b.Faults, isExit)), numeric.Bit(slices.ContainsFunc(a.Faults, isExit))),
 		cmp.Compare(b.leaderless(), a.leaderless()),
 		cmp.Compare(b.weight(), a.weight()),
-		cmp.Compare(min(1, b.lostLeaders()), min(1, a.lostLeaders())),
 		cmp.Compare(b.To.Sub(b.From), a.To.Sub(a.From)),
 	)
 }
@@ -93,13 +93,17 @@ func (n *Incident) lostLeaders() (count int) {
 	return count
 }
 
-// weight ranks the kinds of causes: a stated error, any other known fault, an unknown one, and what somebody meant.
+// weight ranks a stated error, a lost leader, any other known fault, an unknown one, and what somebody meant.
 func (n *Incident) weight() int {
 	switch kind := n.Cause.Cause; {
-	case n.Cause.Role == cause.Passive, kind == report.CauseUnknown:
+	case n.Cause.Role == cause.Passive:
 		return 1
 	case kind == report.CauseError, n.Advice() == claim.Advice(claim.Sealed): // somebody must act
+		return 4
+	case n.lostLeaders() > 0:
 		return 3
+	case kind == report.CauseUnknown:
+		return 1
 	case kind == report.CauseShutdown, kind == report.CauseMaintenance:
 		return 0
 	}

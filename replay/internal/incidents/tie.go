@@ -199,9 +199,23 @@ func (c *cluster) mayCostLeader(s span, e effect) bool {
 	if len(e.nodes) == 0 || s.fault.Kind == claim.Unrecognised || s.fault.Injected {
 		return true
 	}
+	if c.hitOnlyFollower(s, e) {
+		return false
+	}
 	return slices.ContainsFunc(s.fault.Nodes, func(n roster.NodeIndex) bool {
 		return c.Nodes[n].Kind == c.Nodes[e.nodes[0]].Kind
 	})
+}
+
+// hitOnlyFollower reports whether a fault is the end of one follower's process, which leaves a majority. If the leader has
+// no log of that time, it was lost for a reason that is not known.
+func (c *cluster) hitOnlyFollower(s span, e effect) bool {
+	const voters = 3
+	ended := s.fault.Cause == report.CauseShutdown || s.fault.Cause == report.CauseCrash
+	if !ended || len(s.fault.Nodes) > 1 || s.fault.Shares(e.nodes) || s.of.quorum != nil || len(c.state().Members) < voters {
+		return false
+	}
+	return !c.Nodes[e.nodes[0]].HasLines
 }
 
 // beginningIsEstimated reports whether an incident's first fault may have begun well before it showed.

@@ -300,7 +300,7 @@ func (g *Group) explain(gap *Gap, s stretch) {
 	}
 	// A cluster that was started again had an outage all the same.
 	restarted := slices.ContainsFunc(l.voters, func(v roster.NodeIndex) bool { return g.r.Started(v, l.at, g.r.End(v)) })
-	gap.Voters, gap.Routine = l.voters, s.open && !restarted && g.Planned(l.voters, l.at)
+	gap.Voters, gap.Routine = l.voters, s.open && !restarted && g.Planned(l.voters, l.at) && !g.failsClients(l.voters, l.at)
 	linesMissing := len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.omitted(s)
 	if linesMissing || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
 		gap.Kind = claim.KnewNoLeader
@@ -334,6 +334,15 @@ func (g *Group) explain(gap *Gap, s stretch) {
 	if l.resigned != nil && g.r.Coverage(l.resigned[0]).Level == coverage.Warnings {
 		g.explainUnlogged(gap, s)
 	}
+}
+
+// failsClients reports whether one of some voters runs on to the end of the logs, and cannot answer its clients after a
+// moment. Nobody is ending such a cluster.
+func (g *Group) failsClients(voters claim.Nodes, since corrected.Time) bool {
+	return slices.ContainsFunc(voters, func(v roster.NodeIndex) bool {
+		later := func(reads claim.Claim) bool { return reads.To() > since }
+		return g.r.Node(v).End == nil && slices.ContainsFunc(g.r.UnansweredReads(v), later)
+	})
 }
 
 // explainUnlogged tells what warnings alone show of a leader that resigned: whom it missed, and who campaigned next.

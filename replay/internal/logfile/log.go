@@ -71,5 +71,16 @@ func (l *Log) StatementAt(line int) *text.Statement {
 	return nil
 }
 
+// OwnStatementAt returns the first statement of a line that is not only what its writer was told, nil if it made none.
+func (l *Log) OwnStatementAt(line int) *text.Statement {
+	i, _ := slices.BinarySearchFunc(l.Statements, line, func(st text.Statement, line int) int { return cmp.Compare(st.Line, line) })
+	for ; i < len(l.Statements) && l.Statements[i].Line == line; i++ {
+		if !l.Statements[i].Told {
+			return &l.Statements[i]
+		}
+	}
+	return nil
+}
+
 // NoLine stands for the line of what no line states.
 var NoLine = Ref{Log: -1}

@@ -9,6 +9,7 @@ import (
 	"tabletop/replay/internal/coverage"
 	"tabletop/replay/internal/evidence"
 	"tabletop/replay/internal/roster"
+	"tabletop/replay/internal/threshold"
 	"tabletop/replay/report"
 )
 
@@ -45,7 +46,7 @@ func (c *cluster) readEnd() {
 	}
 
 	end.Obstacles = c.obstacles()
-	told = append(told, c.lastingOutages()...)
+	told = slices.Concat(told, c.lastingOutages(), c.failingLinks())
 	for _, o := range end.Obstacles {
 		saidOfLeader := o.lacksMajority() && end.Leader != roster.None
 		if !saidOfLeader {
@@ -124,6 +125,17 @@ func (c *cluster) lastingOutages() claim.Claims {
 	for _, o := range c.Outages {
 		if o.What == report.OutageWritesRefused && o.Span().Open {
 			return claim.Claims{o.As(claim.EndWritesRefused)}
+		}
+	}
+	return nil
+}
+
+// failingLinks tells of the last fault of links that still holds between nodes which take part.
+func (c *cluster) failingLinks() claim.Claims {
+	for _, f := range slices.Backward(c.faults) {
+		holds := f.Span().Open && c.end.Sub(f.To()) < threshold.CauseEstimate
+		if f.Kind == claim.LinkFailed && holds && !slices.ContainsFunc(f.Nodes, c.isMissing) {
+			return claim.Claims{f.As(claim.EndLinkFails).With("oneLink", claim.Flag(len(f.Links) == 1))}
 		}
 	}
 	return nil

@@ -59,6 +59,7 @@ func (f *Fact) Began() corrected.Time { return f.At.Add(-max(0, f.Statement.Leng
 // CaughtUp reports whether a node says that it takes part: an etcd member publishes its name through raft, behind all that was before.
 func CaughtUp(f *Fact) bool {
 	return f.Kind == text.Named && f.Statement.Node != "" && !strings.Contains(f.Statement.Text, ":") ||
+		f.Statement.Reason == text.ReasonPublished ||
 		f.Kind == text.Phase && f.Statement.Reason == text.ReasonStartupComplete
 }
 

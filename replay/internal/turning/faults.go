@@ -108,6 +108,10 @@ func (s *search) beginning(f *cause.Fault) Point {
 	p := Point{Place: s.placeAt(f.From()), Phase: trace.PhaseFault, Says: f.Claim, Subjects: s.subjectsOf(f)}
 	if kind, ok := presentKinds[f.Kind]; ok {
 		p.Says = f.As(kind).With("oneLink", claim.Flag(len(f.Links) == 1))
+	} else if ended := endingTogether(f); len(ended) > 1 { // a length is told, which must hold for each node
+		span := ended[0].Span()
+		span.From, span.To.Bound = f.Span().From, claim.Lower
+		p.Says = f.Over(span)
 	}
 	stops := s.processEvents(f, func(spans []claim.Span) claim.Span { return spans[0] }, s.stopEvent)
 	switch {
@@ -176,16 +180,24 @@ func (s *search) isVoter(n roster.NodeIndex) bool {
 
 // factOf returns the fact of the first of some lines, nil if that has none.
 func (s *search) factOf(lines []logfile.Ref) *timeline.Fact {
-	if len(lines) == 0 {
+	at, dated := s.timeOfLine(lines)
+	if !dated {
 		return nil
+	}
+	near := s.Evidence.Own(s.Evidence.Writer(lines[0])).Within(at-threshold.TooLate, at+threshold.TooLate)
+	return near.Find(func(f *timeline.Fact) bool { return f.Ref == lines[0] })
+}
+
+// timeOfLine returns when the first of some lines was written.
+func (s *search) timeOfLine(lines []logfile.Ref) (at corrected.Time, dated bool) {
+	if len(lines) == 0 {
+		return 0, false
 	}
 	writer := s.Evidence.Writer(lines[0])
 	if writer == roster.None {
-		return nil
+		return 0, false
 	}
-	at := s.Evidence.Corrected(writer, s.Evidence.Roster.Logs[lines[0].Log].StatementAt(int(lines[0].Line)).At)
-	near := s.Evidence.Own(writer).Within(at-threshold.TooLate, at+threshold.TooLate)
-	return near.Find(func(f *timeline.Fact) bool { return f.Ref == lines[0] })
+	return s.Evidence.Corrected(writer, s.Evidence.Roster.Logs[lines[0].Log].StatementAt(int(lines[0].Line)).At), true
 }
 
 // processEvents returns an event for each node of a fault whose process the trace stops in one of its spans.

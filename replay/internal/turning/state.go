@@ -38,7 +38,7 @@ func (s *search) addBefore() {
 			place = s.justBefore(Place{At: s.timeOf(d.process.Source), After: d.process.Source})
 		}
 	}
-	place = s.whileLeading(s.whileSurelyRunning(place))
+	place = s.beforeNewTerm(s.whileLeading(s.whileSurelyRunning(place)))
 	if place.After < s.cluster.first {
 		return
 	}
@@ -82,6 +82,23 @@ func (s *search) whileLeading(p Place) Place {
 		}
 		if l := g.Latest(p.At); l != nil && !l.SteppedDown && l.To <= p.At && s.incident.Faults[0].Shares(claim.Nodes{l.Node}) {
 			return s.placeAt(max(l.From, l.To-1))
+		}
+	}
+	return p
+}
+
+// beforeNewTerm moves a place back to before the incident's first election. Lines with stamps in whole seconds put that
+// before the fault which caused it.
+func (s *search) beforeNewTerm(p Place) Place {
+	const second = 1_000_000
+	if len(s.incident.Changes) == 0 || s.incident.Changes[0].To() > p.At+second {
+		return p
+	}
+	oldTerm := s.drawnAfter(s.placeAt(p.At-second).After, s.incident.Changes[0].Nodes[0]).term
+	for e := range s.within(s.cluster.changes, p.At-second, p.At) {
+		term := s.drawnAfter(e, nodeIndex(s.Trace.Events[e].Node)).term
+		if e <= p.After && oldTerm.Known() && term.V > oldTerm.V {
+			return s.justBefore(Place{At: s.timeOf(e), After: e})
 		}
 	}
 	return p

@@ -38,7 +38,7 @@ type Point struct {
 	// Quotable says that its first line shows it. No one line shows a silence or a state, nor does one from long before.
 	Quotable bool
 
-	// Unproven says that its first line is not even worth a look: it is only the first of a process.
+	// Unproven says that its first line is not even worth a look: it is only the first of a process, or old.
 	Unproven bool
 
 	need need
@@ -58,10 +58,10 @@ func Key(points []Point) (places []int) {
 }
 
 // Minor reports whether a point adds little to the one before: it is routine, it only shows how the fault before it
-// was noticed, or the picture has not changed. The first and the last never do.
+// was noticed, or the picture has not changed. A fault, the first and the last never do.
 func Minor(points []Point, i int) bool {
 	p := &points[i]
-	if i == 0 || i == len(points)-1 || p.need == essential {
+	if i == 0 || i == len(points)-1 || p.need == essential || p.Phase == trace.PhaseFault {
 		return false
 	}
 	routine := p.need == optional || p.need == useful && p.Phase == trace.PhaseRebuilt
@@ -214,7 +214,7 @@ func (s *search) add(p Point) {
 	}
 	p.Says.Lines = slices.DeleteFunc(slices.Clone(p.Says.Lines), func(line logfile.Ref) bool { return line.Log < 0 })
 	fact := s.factOf(p.Says.Lines)
-	p.Unproven = fact != nil && fact.Kind == text.Start && p.Phase == trace.PhaseHarm
+	p.Unproven = p.Phase == trace.PhaseHarm && (fact != nil && fact.Kind == text.Start || s.citesOldLine(p))
 	p.Quotable = s.isQuotable(p)
 	if p.Says.Kind != claim.Withheld && s.Checker.Passes(p.Says) {
 		s.points = append(s.points, p)
@@ -232,8 +232,14 @@ func (s *search) isQuotable(p Point) bool {
 	if fact != nil && fact.Kind == text.Start {
 		return false
 	}
-	longBefore := fact != nil && fact.Statement != nil && p.Phase != trace.PhaseFault && p.At.Sub(fact.At) > 2*threshold.CauseEstimate
+	longBefore := p.Phase != trace.PhaseFault && s.citesOldLine(p)
 	return p.Silence == nil && p.Second == nil && p.Phase != trace.PhaseEnd && !longBefore
+}
+
+// citesOldLine reports whether a point's first line was written well before it.
+func (s *search) citesOldLine(p Point) bool {
+	at, dated := s.timeOfLine(p.Says.Lines)
+	return dated && p.At.Sub(at) > 2*threshold.CauseEstimate
 }
 
 // subjects returns the first few of some nodes that the trace has.

@@ -80,6 +80,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.LacksSpareVoter:   "one more failure would leave {masters:the masters|the cluster} without a majority",
 	claim.EndRemoved:        "{nodes} {nodes:has|have} been removed from the cluster",
 	claim.EndAfterFatalLine: "the state is unknown: a fatal line may have ended a process",
+	claim.EndLinkFails:      "{links} still {oneLink:fails|fail}",
 	claim.EndCutOff:         "{nodes} {nodes:is|are} still cut off",
 	claim.TabletsNotTold:    "lines are missing from the {nodes:log|logs} of {nodes}, so the health of tablets is unknown",
 	claim.EndTabletsUnknown: "the health of {count:tablet} is unknown",

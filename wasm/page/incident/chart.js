@@ -43,7 +43,8 @@ function chooseLabelled(bars) {
   const chosen = new Map();
   const widthOf = (/** @type {Bar} */ b) => perLetter * (b.label.length + 1);
   for (const b of ordered) {
-    const begins = Math.max(0, Math.min(b.from, 100 * percent - widthOf(b)));
+    const overflows = b.from + widthOf(b) > 100 * percent; // then its words end where it ends
+    const begins = overflows && b.to >= widthOf(b) ? b.to - widthOf(b) : b.from;
     const collides = [...chosen].some(([other, at]) => at < begins + widthOf(b) && begins < at + widthOf(other));
     if (!collides) chosen.set(b, begins);
   }

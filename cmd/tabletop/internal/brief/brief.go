@@ -148,10 +148,6 @@ func (w *writer) opening(sentences []string) {
 func (w *writer) withIncident() {
 	w.title()
 	w.gap()
-	if w.Incident == 0 {
-		w.opening(w.about(report.TopicOverview))
-		w.gap()
-	}
 	w.parts()
 	w.gap()
 	w.chart()

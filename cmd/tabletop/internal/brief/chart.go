@@ -18,7 +18,7 @@ var stylesOfTones = map[report.Tone]style{
 // chart draws that of the account, unless it has nothing to compare.
 func (w *writer) chart() {
 	c := w.account.Chart
-	if c == nil || len(c.Lanes) < 2 {
+	if c == nil || len(c.Lanes) < 2 && len(w.report.Nodes) < 2 {
 		return
 	}
 	indent := len("  15:04:05.0  ")

@@ -109,10 +109,25 @@ func PlayIncident(logs *replay.Import, index int) *trace.Trace {
 		Report:    &logs.Report,
 		Wrong:     logs.Illegal()[cluster],
 	}
+	played.Trace = played.Trace.Renamed(namesInReport(logs))
 	if played.Trace.Clusters() > 1 {
 		played.Trace, _ = played.Trace.OfCluster(cluster)
 	}
 	return played.Incident(index).Trace
+}
+
+// namesInReport returns what the report calls the nodes of the trace, which may have only letters for them.
+func namesInReport(logs *replay.Import) (names []string) {
+	for _, n := range logs.Trace.Nodes() {
+		name := n.Name
+		for _, reported := range logs.Report.Nodes {
+			if reported.ID == n.ID && reported.Cluster == n.Cluster {
+				name = reported.Name
+			}
+		}
+		names = append(names, name)
+	}
+	return names
 }
 
 // find returns one of the user's own scenes, or else a built-in one.

@@ -141,7 +141,7 @@ func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 	inferred := m.Inferred && m.Process != trace.Running && !m.Doubtful && !m.ShutDown
 	switch {
 	case !m.Started && k.Frame.Logged:
-		say(draw.Muted, "no log yet", "no log")
+		say(draw.Muted, "no log now", "no log")
 		return lines
 	case !m.Started:
 		say(draw.Muted, paint.Unstarted, "spare")
