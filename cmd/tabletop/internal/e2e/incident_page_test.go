@@ -56,8 +56,8 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 	p.accessible()
 
 	p.press(`.evidence dd button`)
-	p.sees(".cited", "slow fdatasync")
-	p.holds(`document.querySelector(".cited").scrollWidth <= document.querySelector(".cited").clientWidth`)
+	p.sees(".cited:not([hidden])", "slow fdatasync")
+	p.holds(`document.querySelector(".cited:not([hidden])").scrollWidth <= document.querySelector(".cited:not([hidden])").clientWidth`)
 	p.press(`[data-key="Copy for a ticket"]`)
 	p.until(`/^## .*disk[^]*simulated, not measured[^]*--election-timeout=5000/.test(copied)`)
 
