@@ -30,6 +30,12 @@ type Series course.Series
 // CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
 func CorePath() []string { return course.CorePath() }
 
+// CoreChapter is a part of the core path.
+type CoreChapter = course.CoreChapter
+
+// CoreChapters returns the core path in its parts.
+func CoreChapters() []CoreChapter { return course.CoreChapters() }
+
 // EarlierCorePaths returns lists of lessons. Who has done all of one has finished the course of an earlier release.
 func EarlierCorePaths() [][]string { return course.EarlierCorePaths() }
 

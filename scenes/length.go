@@ -46,6 +46,8 @@ func (s *Scene) PathLength() int {
 func (s *Scene) Minutes() int {
 	const wordsPerMinute, wordsPerPicture, minutesToSolve = 150, 38, 5
 	switch {
+	case s.taught != nil:
+		return s.taught.Minutes()
 	case s.IsDrill():
 		return minutesToSolve * int(s.DrillSet().CourseSeeds())
 	case s.Challenge != nil:
@@ -55,11 +57,15 @@ func (s *Scene) Minutes() int {
 	for _, stop := range s.path() {
 		texts = append(texts, stop.texts(s.DefaultVariant)...)
 	}
-	for _, change := range s.Changes() {
+	for _, lead := range s.LeadsTo {
+		texts = append(texts, lead.Text)
+	}
+	changes := slices.DeleteFunc(s.Changes(), func(v Variant) bool { return s.Cure() != "" && v.ID != s.Cure() })
+	for _, change := range changes {
 		texts = append(texts, change.Text)
 	}
-	pictures := len(s.path()) + min(2, len(s.Changes()))
-	if s.Knob != nil {
+	pictures := len(s.path()) + min(2, len(changes))
+	if s.KnobIsOnPath() {
 		pictures += 2
 	}
 	words := len(strings.Fields(strings.Join(texts, " "))) + pictures*wordsPerPicture

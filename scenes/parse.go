@@ -100,6 +100,7 @@ func parse(name string, source []byte, systems []engine.System, excused map[proo
 	}
 	err := p.complete(at)
 	p.scene.setAside()
+	p.scene.taught = p.scene.withOpening()
 	return p.scene, err
 }
 
@@ -135,7 +136,8 @@ func (p *parser) complete(at int) error {
 	case len(p.scene.script) == 0 && !p.scene.Sandbox:
 		return p.errorf(at, "the script is empty: want a command, a wait, a stop or an expectation")
 	}
-	return cmp.Or(p.captioned(), p.completeChallenge(), p.completeKnob(), p.completeDecision(), p.completeQuantities())
+	return cmp.Or(p.captioned(), p.completeChallenge(), p.completeKnob(), p.completeDecision(), p.completeQuantities(),
+		p.completeTeaching())
 }
 
 // identified reports a scene without an id or a title.
@@ -182,7 +184,8 @@ func (p *parser) header(at int, text string) error {
 	value = strings.TrimSpace(value)
 	field := map[string]*string{"id": &p.scene.ID, "title": &p.scene.Title, "system": &p.scene.System,
 		"source": &p.scene.Source, "story": &p.scene.Story, "recording": &p.scene.Recording,
-		"question": &p.scene.Question, "next": &p.scene.Next, "today": &p.scene.Today}[key]
+		"question": &p.scene.Question, "next": &p.scene.Next, "today": &p.scene.Today,
+		"opens": &p.scene.Opens, "cure": &p.scene.cure}[key]
 	switch {
 	case value == "":
 		return p.errorf(at, "%q has no value", key)
@@ -199,6 +202,8 @@ func (p *parser) header(at int, text string) error {
 		return p.without(at, value)
 	case key == "name":
 		return p.at(line{at: at}, key, p.displayName(value))
+	case key == "leads-to":
+		return p.at(line{at: at}, key, p.leadsTo(value))
 	case key == "happened":
 		p.scene.Happened = append(p.scene.Happened, value)
 	case key == "kind" && value == Recorded:
@@ -216,7 +221,7 @@ func (p *parser) header(at int, text string) error {
 		}
 		p.scene.Seed = seed
 	default:
-		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, happened, today, without, recording, seed, mode or kind", key)
+		return p.errorf(at, "unknown key %q: want id, title, system, source, question, story, remember, next, leads-to, happened, today, opens, cure, without, recording, seed, mode or kind", key)
 	}
 	return nil
 }

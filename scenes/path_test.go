@@ -75,3 +75,34 @@ func TestMistakesInADecision(t *testing.T) {
 		assert.ErrorContains(t, err, c[2])
 	}
 }
+
+func TestALessonNamesOnlyVariantsAndLessonsThatExist(t *testing.T) {
+	for _, sc := range Catalogue() {
+		for _, lead := range sc.LeadsTo {
+			assert.Equal(t, lead.Scene, find(t, lead.Scene).ID)
+		}
+	}
+
+	source := string(read("create-through-failover.scene"))
+	for _, c := range [][3]string{
+		{"opens     today", "opens     default", `opens "default": want a variant other than the first`},
+		{"opens     today", "opens     tomorrow", `opens "tomorrow": want a variant other than the first`},
+		{"cure      result-cache", "cure      today", `cure "today": want a variant other than the one that the lesson opens with`},
+		{"cure      result-cache", "leads-to  soft-state", "leads-to: want the id of a lesson, a colon and a sentence"},
+	} {
+		_, err := Parse("x.scene", []byte(strings.Replace(source, c[0], c[1], 1)))
+		assert.ErrorContains(t, err, c[2])
+	}
+}
+
+// The claims of kudu-422 hold whatever the seed, and its three masters are the twin in which they do not.
+func TestWhatStopsWithTheOnlyMaster(t *testing.T) {
+	sc := find(t, "kudu-422")
+	for seed := range uint64(40) {
+		for variant, bad := range map[string]bool{"default": true, "three-masters": false} {
+			r := run(t, sc, Options{Variant: variant, Seed: seed + 1})
+			assert.True(t, r.AsDocumented, "%s %d", variant, seed+1)
+			assert.Equal(t, bad, r.Bad, "%s %d", variant, seed+1)
+		}
+	}
+}

@@ -48,6 +48,8 @@ type Scene struct {
 	Sandbox        bool       // the page runs on after the script, for as long as it is played
 	Remember       []string   // what the lesson ends with, a sentence each
 	Next           string     // the problem that it leaves to the next lesson, empty for none
+	LeadsTo        []Lead     // the problems that it leaves to other lessons
+	Opens          string     // the variant that the course opens, empty for the default one
 	Happened       []string   // tickets, tests and versions: a paragraph each for the closing card
 	Today          string     // what the system's current version does, empty if the scene does not say
 	Challenge      *Challenge // nil for a lesson or a free sandbox
@@ -55,6 +57,8 @@ type Scene struct {
 	Text           string     // the file that it was read from
 	script         []line
 	decision       *decision
+	cure           string
+	taught         *Scene // see AsTaught
 	unlisted       []Variant
 	omit           query.Omitted
 	names          *query.Names
@@ -149,7 +153,9 @@ func (s *Scene) whole() *Scene {
 	if err != nil {
 		panic("scenes: " + err.Error()) // a test parses them all
 	}
-	sc.Chapter, sc.Unlisted = s.Chapter, s.Unlisted
+	for _, form := range []*Scene{sc, sc.AsTaught()} {
+		form.Chapter, form.Unlisted = s.Chapter, s.Unlisted
+	}
 	return sc
 }
 

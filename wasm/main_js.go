@@ -91,6 +91,9 @@ func (p *page) object() js.Value {
 	object.Set("stopPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		return pixelsOf(p.session.StopPicture(args[0].Int(), p.palette))
 	}))
+	object.Set("lessonPicture", js.FuncOf(func(_ js.Value, args []js.Value) any {
+		return pixelsOf(p.session.LessonPicture(args[0].String(), float32(args[1].Float()), p.palette))
+	}))
 	object.Set("preview", js.FuncOf(func(_ js.Value, args []js.Value) any { return p.previewed(args[0].String()) }))
 	object.Set("previewPlace", js.FuncOf(func(js.Value, []js.Value) any { return encode(p.shown().Place()) }))
 	object.Set("trace", js.FuncOf(func(_ js.Value, args []js.Value) any {

@@ -158,7 +158,7 @@ func (p Pair) Sentence() string {
 // with the same leaders and answers may still differ in their times and messages.
 func (p Pair) Parting() string {
 	switch {
-	case p.Parts == 0 || p.Parts >= p.Changed.Stop:
+	case p.Parts == 0 || p.Parts >= min(p.Original.Stop, p.Changed.Stop):
 		return ""
 	case p.Parts == 1:
 		return "The runs differ from the first stop."

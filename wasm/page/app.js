@@ -6,6 +6,7 @@ import { followDrafts } from "./author/load.js";
 import { Classroom } from "./course/classroom.js";
 import { loadOwnCourse } from "./course/own.js";
 import { Hero } from "./course/hero.js";
+import { Pictures } from "./course/pictures.js";
 import { ChecksPane } from "./details/checkspane.js";
 import { Inspector } from "./details/inspector.js";
 import { NodePane } from "./details/nodepane.js";
@@ -141,7 +142,7 @@ export function createApp(go, front, extra) {
     new DecisionPanel({ act }), new RaceStrip({ act, command: (line) => actions.command(line) }), new CurePanel({ act }),
     stage, lessonPane,
     new CaptionAndPicture({ writers: [new Caption(), text], frames }),
-    handsOn, new Card(services), new ProgressBar({ act }),
+    handsOn, new Card(services), new Pictures({ simulator }), new ProgressBar({ act }),
     new Scrubber({ simulator, act }),
     new Counter({ simulator, toast, changed: () => renderer.schedule(), changedIdly: () => census.render(), busy }),
     new NodePane({ simulator, act, refresh, archive, actions }),

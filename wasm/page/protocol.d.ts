@@ -68,7 +68,8 @@ export interface CatalogueEntry {
   unlisted: boolean;
   system_title: string;
   core: number;
-  series: number;
+  idea: string;
+  opens: string;
   challenge: boolean;
   recording: string;
 }
@@ -136,6 +137,8 @@ export interface Clock {
 export interface Closing {
   stop: number;
   what_if: string;
+  changes: boolean;
+  knob: boolean;
 }
 
 export interface Coming {
@@ -164,6 +167,7 @@ export interface CourseResults {
   changed: string[];
   left: CatalogueEntry[];
   further: CatalogueEntry[];
+  ideas: CatalogueEntry[];
   problem: string;
 }
 
@@ -462,6 +466,11 @@ export interface Latest {
   text: string;
 }
 
+export interface Lead {
+  scene: string;
+  text: string;
+}
+
 export interface Leaving {
   variant: string;
   seed: number;
@@ -484,6 +493,7 @@ export interface Lesson {
   question: string;
   next: string;
   happened: string[];
+  leads_to: Lead[];
   today: string;
   intro: string;
   source: string;
@@ -976,6 +986,7 @@ export interface Turn {
   nodes: string[];
   drag: boolean;
   command: string;
+  hinted: boolean;
 }
 
 export interface Variant {

@@ -23,7 +23,7 @@ func Chapters() []Chapter {
 		{"Famous failures of Raft", []string{"raft-figure-8", "etcd-rejoin", "etcd-rejoin-recorded", "etcd-flaky-link", "etcd-flaky-link-recorded",
 			"raft-livelock", "etcd-slow-disk", "etcd-slow-disk-recorded"}},
 		{"Hard and soft state", []string{"soft-state", "hard-soft", "kudu-1353", "kudu-1353-recorded", "kudu-1374"}},
-		{"Several masters", []string{"first-start", "failover", "create-through-failover", "alter-delete-through-failover",
+		{"Several masters", []string{"kudu-422", "first-start", "failover", "create-through-failover", "alter-delete-through-failover",
 			"wrong-master-write", "one-to-three", "recover-dead-master"}},
 		{"Paxos on a Cassandra ring", []string{"paxos-basics", "paxos-late-proposal", "cassandra-both-writes",
 			"cassandra-17461", "cassandra-range-movement", "cassandra-17461-v1", "cassandra-17461-v2",
@@ -35,14 +35,46 @@ func Chapters() []Chapter {
 	}
 }
 
-// CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
-func CorePath() []string {
-	return []string{
-		"why-replicate", "raft-election", "raft-replication", "raft-partition",
-		"kudu-basics", "kudu-server-dies", "kudu-3266", "challenge-stale-answer", "soft-state", "kudu-1353",
-		"create-through-failover",
-		"paxos-basics", "cassandra-both-writes", "cassandra-17461",
+// CoreChapter is a part of the core path.
+type CoreChapter struct {
+	Title, Intro string
+	Scenes       []string // in order, with each challenge after its lesson
+	Further      []string // lessons beside the path that go on from it
+}
+
+// CoreChapters returns the core path as the front page shows it.
+func CoreChapters() []CoreChapter {
+	return []CoreChapter{
+		{
+			Title:  "Copies and a leader",
+			Intro:  "Why data is kept three times, and how Raft keeps the copies the same.",
+			Scenes: []string{"why-replicate", "raft-election", "raft-replication", "raft-partition"},
+		},
+		{
+			Title:  "Kudu's tablets and masters",
+			Intro:  "A real database that is built from many raft groups, and what stops when a part of it dies.",
+			Scenes: []string{"kudu-basics", "kudu-server-dies", "kudu-422"},
+		},
+		{
+			Title:   "What several masters had to solve",
+			Intro:   "Another master can take over. These are the things that went wrong when one did.",
+			Scenes:  []string{"kudu-3266", "challenge-stale-answer", "soft-state", "kudu-1353", "create-through-failover"},
+			Further: []string{"one-to-three", "recover-dead-master"},
+		},
+		{
+			Title:  "Agreeing without a leader",
+			Intro:  "How Cassandra uses Paxos, and what happens when its nodes disagree on who takes part.",
+			Scenes: []string{"paxos-basics", "cassandra-both-writes", "cassandra-17461"},
+		},
 	}
+}
+
+// CorePath returns the ids of the lessons that a newcomer takes, in order, with each challenge after its lesson.
+func CorePath() (ids []string) {
+	for _, c := range CoreChapters() {
+		ids = append(ids, c.Scenes...)
+	}
+	return ids
 }
 
 // EarlierCorePaths returns what the courses of earlier releases had in common. Who has done one of these lists
@@ -54,6 +86,11 @@ func EarlierCorePaths() [][]string {
 	return [][]string{
 		slices.Concat(common, []string{"cassandra-17461"}),                // 564a4c5 and e6fb5be
 		slices.Concat(common, []string{"cassandra-both-writes", "drill"}), // beda305 and 4c574812
+		{ // 6955af67
+			"why-replicate", "raft-election", "raft-replication", "raft-partition", "kudu-basics", "kudu-server-dies", "kudu-3266",
+			"challenge-stale-answer", "soft-state", "kudu-1353", "create-through-failover",
+			"paxos-basics", "cassandra-both-writes", "cassandra-17461",
+		},
 	}
 }
 
@@ -73,7 +110,7 @@ type Series struct {
 // SeveralMasters returns the series on what it took to give Kudu more than one master.
 func SeveralMasters() Series {
 	return Series{"Kudu gets several masters: the story of KUDU-422",
-		[]string{"create-through-failover", "one-to-three", "recover-dead-master"}}
+		[]string{"kudu-422", "create-through-failover", "one-to-three", "recover-dead-master"}}
 }
 
 // Place returns the chapter of a scene and where it stands in the catalogue; a scene in no chapter stands last.

@@ -16,7 +16,7 @@ type Course struct {
 	all     entries
 	chosen  bool    // by a trainer
 	usual   entries // the user's own scenes and the core path
-	others  entries // as the catalogue has them, which keeps a series together
+	others  entries // as the catalogue has them
 }
 
 // New returns a trainer's choice of a catalogue, and without one the usual course.
@@ -30,7 +30,9 @@ func New(catalogue entries, chosen []string) Course {
 	slices.SortStableFunc(c.usual, func(a, b protocol.CatalogueEntry) int { return cmp.Compare(a.Core, b.Core) })
 	for _, id := range chosen {
 		if i := indexOf(catalogue, id); i >= 0 {
-			c.lessons = append(c.lessons, catalogue[i])
+			e := catalogue[i]
+			e.Opens = "" // a course file names the default variant
+			c.lessons = append(c.lessons, e)
 		}
 	}
 	c.chosen = len(c.lessons) > 0

@@ -33,6 +33,7 @@ func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 		Changed: []string{},
 		Left:    entries{},
 		Further: c.further(r.Done),
+		Ideas:   entries{},
 	}
 	path := scenes.PathOf(r.Done)
 	for _, e := range c.lessons {
@@ -43,6 +44,9 @@ func (c Course) Results(r Stored, find Finder) protocol.CourseResults {
 		score := &out.Lessons
 		if e.Challenge {
 			score = &out.Challenges
+		}
+		if e.Idea != "" && !e.Challenge {
+			out.Ideas = append(out.Ideas, e)
 		}
 		score.Of++
 		if slices.Contains(r.Done, e.ID) {

@@ -175,12 +175,12 @@ func sent(s query.State, id trace.EventID) string {
 	from, to, asks := nameOf(t, e.Node), nameOf(t, e.Peer), e.Kind == trace.Request
 	label := s.WithTabletNames(vocab.WithoutVerb(t.Text(e.Text)))
 	switch kind := vocab.KindOf(t, request); {
-	case t.Node(e.Peer).Kind == trace.Client && e.Kind == trace.Refusal:
-		return fmt.Sprintf("%s tells %s that it could not do it.", from, to)
-	case t.Node(e.Peer).Kind == trace.Client:
+	case t.Node(e.Peer).Kind == trace.Client: // "not found" is a refusal too, so only the result tells what it was
 		return fmt.Sprintf("%s sends %s its answer.", from, to)
 	case e.Kind == trace.Refusal:
 		return fmt.Sprintf("%s says no to %s.", from, to)
+	case (kind == vocab.PreVote || kind == vocab.Vote) && asks && campaignIsOver(s, e):
+		return fmt.Sprintf("An old request of %s for a vote goes out to %s only now.", from, to)
 	case kind == vocab.PreVote && asks:
 		return fmt.Sprintf("%s asks whether %s would vote for it.", from, to)
 	case kind == vocab.PreVote:
@@ -203,6 +203,12 @@ func sent(s query.State, id trace.EventID) string {
 		return fmt.Sprintf("%s sends “%s” to %s.", from, label, to)
 	}
 	return fmt.Sprintf("%s answers %s: “%s”.", from, to, label)
+}
+
+// campaignIsOver reports whether the sender of a request for a vote leads by now. Such a request has waited for a connection.
+func campaignIsOver(s query.State, request *trace.Event) bool {
+	own := s.Node(request.Node).In(request.Group)
+	return own != nil && trace.Role(own.Role.V) == trace.Leader && s.Trace().TimeOf(own.Role.Source) < request.At
 }
 
 // happened tells an event that is neither a message nor of a request.

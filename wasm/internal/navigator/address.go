@@ -53,6 +53,9 @@ func (n *Navigator) byPartAlone(a address.Address) address.Address {
 // Link reads an address. The page fetches the files that it names, opens its run, and then sends the intent "address".
 func Link(fragment string) protocol.Link {
 	a, problems := address.Parse(fragment)
+	if a.Screen.Kind == screen.Cure && a.Screen.Variant == a.Open.Variant { // a change is set against the default variant
+		a.Open.Variant = ""
+	}
 	return protocol.Link{Open: a.Open, Placed: a.Seek != nil || a.Screen != screen.Screen{}, Problems: problems}
 }
 
@@ -96,6 +99,12 @@ func (n *Navigator) goToAddress(x protocol.Intent) error {
 
 // takeAnswers holds the answers of an address to the same rules as a click.
 func (n *Navigator) takeAnswers(a screen.Answers) error {
+	// Earlier releases offered as a change the variant that the course now opens.
+	isOpening := func(variant string) bool { return variant == n.scene().Opens && variant == n.scene().DefaultVariant }
+	a.Tried = slices.DeleteFunc(a.Tried, isOpening)
+	if isOpening(a.Chosen) {
+		a.Chosen = ""
+	}
 	n.answers = screen.Answers{Chosen: a.Chosen}
 	for _, stop := range slices.Sorted(maps.Keys(a.Guesses)) {
 		if err := n.guess(protocol.Intent{Step: &stop, Option: new(a.Guesses[stop])}); err != nil {

@@ -33,7 +33,7 @@ func (n *Navigator) isListed() bool {
 // changesOrOnlyOne returns the card of changes. Where that would offer no choice, it returns the one other variant.
 func (n *Navigator) changesOrOnlyOne() screen.Screen {
 	status, sc := n.session.Status(), n.scene()
-	if !status.Scripted || n.ending(status).Asks || len(sc.Variants) < 2 {
+	if !status.Scripted || n.ending(status).Asks || len(sc.Variants) < 2 || sc.Cure() != "" && len(sc.Changes()) > 1 {
 		return screen.Screen{Kind: screen.Changes}
 	}
 	return screen.Screen{Kind: screen.Cure, Variant: append(sc.Changes(), sc.Variants[1])[0].ID}

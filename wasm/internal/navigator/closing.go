@@ -6,19 +6,12 @@ import (
 	"tabletop/wasm/internal/protocol"
 )
 
-// recalledStop returns the stop whose picture the closing card shows: the last on the path that says why the run ends
-// as it does, or else the last of all. It is 0 on other screens.
+// recalledStop returns the stop whose picture the closing card shows. It is 0 on other screens.
 func (n *Navigator) recalledStop() int {
 	if !n.shown.Kind.IsClosingCard() || n.scene().IsDrill() {
 		return 0
 	}
-	run := n.session.Run()
-	for _, stop := range slices.Backward(run.Path()) {
-		if run.Stops[stop-1].Reason != "" {
-			return stop
-		}
-	}
-	return run.PathEnd()
+	return n.session.Run().DecisiveStop()
 }
 
 // describeClosing returns nil unless the closing card is shown.
@@ -30,5 +23,8 @@ func (n *Navigator) describeClosing() *protocol.Closing {
 	if changes := o.Ending.Changes; len(changes) == 1 && !slices.Contains(o.ChangesOnTheWay(), changes[0]) {
 		out.WhatIf = changes[0]
 	}
+	sc := n.scene()
+	out.Changes = sc.Cure() != "" && len(sc.Changes()) > 1
+	out.Knob = sc.Knob != nil && !sc.KnobIsOnPath()
 	return out
 }

@@ -24,8 +24,7 @@ func TestEachLessonLeadsToTheNextAndTheLastToTheResults(t *testing.T) {
 	}
 	assert.Equal(t, scenes.CorePath(), chain("why-replicate", 100))
 	assert.True(t, n.course.After("cassandra-17461").EndsCourse)
-	series := scenes.SeveralMasters().Scenes[1:] // the first is on the core path
-	assert.Equal(t, series, chain(series[0], len(series)))
+	assert.Equal(t, "recover-dead-master", n.course.After("one-to-three").Next.ID)
 	assert.True(t, n.course.After("why-replicate").Announced)
 
 	chosen := []string{"why-replicate", "hard-soft"}
@@ -43,7 +42,7 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 		"guesses": [{"scene": "kudu-3266", "stop": 7, "option": 2}, {"scene": "hard-soft", "stop": 2, "option": 2},
 			{"scene": "gone", "stop": 1, "option": 0}],
 		"drills": [{"seed": 7, "cause": "crash", "node": "A", "change": "restart"}]}`)
-	assert.Equal(t, protocol.Score{Got: 1, Of: 13}, got.Lessons)
+	assert.Equal(t, protocol.Score{Got: 1, Of: 14}, got.Lessons)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 1}, got.Challenges)
 	assert.Equal(t, protocol.Score{Got: 1, Of: 2}, got.Guesses)
 	assert.Equal(t, protocol.Score{Got: 0, Of: 1}, got.Drills)
@@ -61,13 +60,17 @@ func TestResultsCountTheCourseAndNameWhatToRevisit(t *testing.T) {
 	assert.Empty(t, finished.Revisit)
 	assert.Equal(t, "lease-clock", finished.Further[0].ID)
 
-	earlier, err := json.Marshal(class.Result{Done: scenes.EarlierCorePaths()[1]})
-	require.NoError(t, err)
-	assert.Empty(t, n.Results(string(earlier)).Left, "a finished course stays finished")
+	assert.Len(t, finished.Ideas, 14)
+
+	for _, path := range scenes.EarlierCorePaths() {
+		earlier, err := json.Marshal(class.Result{Done: path})
+		require.NoError(t, err)
+		assert.Empty(t, n.Results(string(earlier)).Left, "a finished course stays finished")
+	}
 
 	damaged := n.Results(`{"done": ["soft-state"], "guesses": [{"scene": "hard-soft", "stop": 2, "option": "2"}]}`)
 	assert.NotEmpty(t, damaged.Problem)
-	assert.Equal(t, []protocol.Score{{Got: 1, Of: 13}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
+	assert.Equal(t, []protocol.Score{{Got: 1, Of: 14}, {}}, []protocol.Score{damaged.Lessons, damaged.Guesses})
 	assert.Equal(t, []string{"front"}, pressAll(t, n, "previous"))
 }
 
@@ -88,4 +91,40 @@ func TestALearnerAndTheirTrainerSeeTheSameScore(t *testing.T) {
 	require.NoError(t, err)
 	got := visit(t, desktop, "#results").Results(string(stored))
 	assert.Equal(t, protocol.Score{Got: row.Right, Of: row.Guesses}, got.Guesses)
+}
+
+func TestTheCourseOpensALessonWithItsVictim(t *testing.T) {
+	n := learning(t, "kudu-1353")
+	assert.Equal(t, "today", n.course.After("kudu-1353").Next.Opens)
+
+	follow(t, n, "#scene=create-through-failover&variant=today&at=6", nil)
+	assert.Contains(t, n.Place().Caption, "already exists")
+	assert.True(t, n.Lesson().Original, "so that guesses count")
+	do(t, n, next)
+	cure := n.Place().Cure
+	require.NotNil(t, cure)
+	assert.Equal(t, []string{"today", "result-cache"}, []string{cure.Original.Variant, cure.Changed.Variant})
+
+	reloaded := visit(t, desktop, n.Address().String())
+	assert.Equal(t, placeOf(n), placeOf(reloaded))
+
+	for _, released := range []string{"&cure=today", "&variant=today&cure=today&tried=today"} {
+		cure := visit(t, desktop, "#scene=create-through-failover"+released).Place().Cure
+		require.NotNil(t, cure, released)
+		assert.Equal(t, []string{"default", "today"}, []string{cure.Original.Variant, cure.Changed.Variant}, released)
+	}
+
+	do(t, n, protocol.Intent{Type: "course", List: []string{"kudu-1353", "create-through-failover"}})
+	assert.Empty(t, n.course.After("kudu-1353").Next.Opens, "a trainer's course has the default variant")
+}
+
+func TestATurnIsMarkedOnlyAfterAHint(t *testing.T) {
+	n := learning(t, "kudu-422&at=1")
+	assert.False(t, n.Place().Turn.Hinted)
+	do(t, n, protocol.Intent{Type: "hint"})
+	assert.True(t, n.Place().Turn.Hinted)
+	do(t, n, next)
+	assert.Contains(t, n.Do(protocol.Intent{Type: "hint"}).Error, "not the learner's turn")
+
+	assert.True(t, visit(t, present, "#scene=kudu-422&at=1").Place().Turn.Hinted, "a room cannot ask")
 }

@@ -35,7 +35,7 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 	if !status.Scripted {
 		return e
 	}
-	if sc.Knob != nil {
+	if sc.KnobIsOnPath() || sc.Knob != nil && n.shown.Kind == screen.Knob {
 		e.KnobValues = sc.Knob.Values
 		e.KnobLater = sc.KnobFollowsChanges()
 	}
@@ -43,11 +43,20 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 		e.Changes = cures
 		return e
 	}
+	cure := sc.Cure()
+	triesOthers := n.shown.Kind == screen.Changes || n.answers.Chosen != "" && n.answers.Chosen != cure
+	if cure != "" && !triesOthers {
+		e.Changes, e.Cures = []string{cure}, []string{cure}
+		return e
+	}
 	e.Asks = len(sc.Changes()) > 1 || n.isListed() && len(sc.Changes()) > 0
 	if n.shown.Kind.EndsLesson() || !e.Asks { // before a card of changes, nothing depends on what takes a run of each variant
 		offered, worse := n.changes()
 		e.Changes = append(offered, worse...)
 		e.Cures = n.cures()
+	}
+	if cure != "" { // whatever else is tried, the lesson ends with it
+		e.Cures = []string{cure}
 	}
 	return e
 }

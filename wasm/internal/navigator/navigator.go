@@ -106,6 +106,7 @@ func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 		n.err = n.reply.Error
 	}
 	n.session.Display.SetLearn(n.learning())
+	n.session.Display.AlwaysHint(n.layout.Present)
 	n.session.Display.Recall(n.recalledStop())
 	return n.reply
 }
@@ -161,7 +162,7 @@ func (n *Navigator) forward(x protocol.Intent) error {
 // keepsScreen reports whether an intent of the session leaves the run and its place alone.
 func (n *Navigator) keepsScreen(x protocol.Intent) bool {
 	switch x.Type {
-	case "point", "motion", "stop", "offer", "speed", "faster", "slower":
+	case "point", "hint", "motion", "stop", "offer", "speed", "faster", "slower":
 		return true
 	case "edit-stop", "drop-stop", "restore-stops": // the incident stays the one that is watched
 		return true

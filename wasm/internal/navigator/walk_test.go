@@ -76,7 +76,9 @@ func walk(t *testing.T, sc *scenes.Scene, d device) {
 	const lesson = `(stop )+((knob )*(changes )?(cure )*|changes (cure )+(knob )+)remember (course-end )?`
 	const drill = `(drill-check )+drill-cause (drill-node drill-change drill-trial )?(drill-solution )+remember (course-end )?`
 	assert.Regexp(t, "^("+lesson+"|"+drill+")$", kinds)
-	if n.session.Status().Scripted {
+	if cure := n.scene().Cure(); cure != "" {
+		assert.Equal(t, []string{cure}, n.answers.Tried)
+	} else if n.session.Status().Scripted {
 		assert.Subset(t, n.answers.Tried, n.cures())
 	}
 
@@ -110,7 +112,9 @@ func TestWhereStepLeadsInAnEnding(t *testing.T) {
 		{"a whole run", desktop, "kudu-3266&variant=clock-lease&chosen=clock-lease", "", "stop, changes, cure clock-lease"},
 		{"a room's vote", present, "kudu-3266", "check-quorum", "cure retry, cure read-index, cure clock-lease, cure no-prevote"},
 		{"a released link", desktop, "kudu-3266&cure=no-prevote&run=7", "", "cure read-index, cure clock-lease"},
-		{"a released end", desktop, "kudu-1353&at=e2994", "", "changes, cure full-report, cure hard-state, cure shipped, knob 0s"},
+		{"a released end", desktop, "kudu-1353&at=e2994", "", "cure hard-state"},
+		{"another proposal", desktop, "kudu-1353", "full-report", "cure hard-state"},
+		{"a released knob", desktop, "kudu-1353&knob=300ms", "", ""},
 		{"nothing to cure", desktop, "raft-partition&at=8", "", ""},
 		{"one run at a time", phone, "why-replicate&at=7", "", "cure ask-majority original, cure ask-majority changed"},
 		{"a room", present, "kudu-3266&knob=15ms", "",

@@ -18,6 +18,7 @@ type Lesson struct {
 	Question     string                `json:"question"` // that the lesson answers, empty for none
 	Next         string                `json:"next"`     // the problem that it leaves to the next lesson, empty for none
 	Happened     []string              `json:"happened"` // in the real system, a paragraph each
+	LeadsTo      []Lead                `json:"leads_to"`
 	Today        string                `json:"today"`
 	Intro        string                `json:"intro"`
 	Source       string                `json:"source"`
@@ -186,9 +187,16 @@ type CatalogueEntry struct {
 	Unlisted    bool   `json:"unlisted"`     // no other lesson leads to it
 	SystemTitle string `json:"system_title"` // its name as people write it
 	Core        int    `json:"core"`         // its place on the core path, from 1; 0 for a scene beside it
-	Series      int    `json:"series"`       // its place in the series on several masters, from 1; 0 for a scene outside it
+	Idea        string `json:"idea"`         // the first thing that it says to remember
+	Opens       string `json:"opens"`        // the variant that the core path opens, empty for the default one
 	// Challenge tells an exercise from a lesson.
 	Challenge bool `json:"challenge"`
 	// Recording is the id of the scene that has the same fault in real logs, empty for none.
 	Recording string `json:"recording"`
+}
+
+// Lead is a problem that a lesson leaves to another one.
+type Lead struct {
+	Scene string `json:"scene"`
+	Text  string `json:"text"`
 }

@@ -81,6 +81,7 @@ type Turn struct {
 	Nodes   []string `json:"nodes"`
 	Drag    bool     `json:"drag"` // a line across the stage gives it
 	Command string   `json:"command"`
+	Hinted  bool     `json:"hinted"` // its nodes are marked
 }
 
 // Latest is the last thing that was sent, stored, committed or answered.

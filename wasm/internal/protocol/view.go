@@ -45,6 +45,10 @@ type Way struct {
 type Closing struct {
 	Stop   int    `json:"stop"`    // whose picture is shown, 0 for none
 	WhatIf string `json:"what_if"` // a variant that Step has not led through, empty for none
+	// Changes says that Step has shown only one of several.
+	Changes bool `json:"changes"`
+	// Knob says that there is one, to which Step has not led.
+	Knob bool `json:"knob"`
 }
 
 // Coming is the screen that Step leads to.
@@ -120,6 +124,7 @@ type CourseResults struct {
 	Changed    []string         `json:"changed"` // the titles of lessons in which a guessed question has changed
 	Left       []CatalogueEntry `json:"left"`    // of the course
 	Further    []CatalogueEntry `json:"further"` // beyond it
+	Ideas      []CatalogueEntry `json:"ideas"`   // the course's lessons that have one
 	Problem    string           `json:"problem"` // why the stored results cannot be read
 }
 

@@ -8,6 +8,7 @@ import (
 	"tabletop/render/draw"
 	"tabletop/render/player"
 	"tabletop/render/view"
+	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -24,10 +25,12 @@ type Display struct {
 	area          draw.Rect    // of the lanes on the canvas that they share with the stage; empty where they have no room
 	leastLabel    float32      // see view.Model
 	zoom          view.Zoom
-	horizon       trace.Time // of the live run whose lanes were made last
-	seen          trace.Time // up to when the viewer has seen the run
-	marked        bool       // the marks of the client history are shown
-	inTrial       bool       // a knob or a cure is shown, whose stop asks nothing of the learner
+	horizon       trace.Time   // of the live run whose lanes were made last
+	seen          trace.Time   // up to when the viewer has seen the run
+	marked        bool         // the marks of the client history are shown
+	inTrial       bool         // a knob or a cure is shown, whose stop asks nothing of the learner
+	hinted        *scenes.Turn // for which the learner has asked how
+	alwaysHints   bool
 	reducedMotion bool
 }
 

@@ -52,6 +52,7 @@ func handlers() map[string]func(*Session, protocol.Intent) error {
 		"try":        (*Session).try,
 		"learn":      (*Session).learn,
 		"point":      (*Session).point,
+		"hint":       (*Session).hint,
 
 		"set":     (*Session).set,
 		"seed":    (*Session).seed,

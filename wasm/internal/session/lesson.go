@@ -33,6 +33,10 @@ func (s *Session) Lesson() protocol.Lesson {
 		Names: namesOf(r), Do: []string{}, Acts: b.describeActs(),
 		Stops: []protocol.Stop{}, Variants: []protocol.Variant{}, Settings: []protocol.Setting{},
 	}
+	out.LeadsTo = []protocol.Lead{}
+	for _, lead := range sc.LeadsTo {
+		out.LeadsTo = append(out.LeadsTo, protocol.Lead(lead))
+	}
 	traits := vocab.TraitsOf(r.Trace)
 	out.Traits = protocol.Traits{Raft: traits.Raft, Ballots: traits.Ballots, Ring: traits.Ring, Catalog: traits.Catalog, Disks: traits.Disks, Clocks: traits.Clocks}
 	out.AddsNodes = sc.Sandbox && s.Menus().AddsNodes()

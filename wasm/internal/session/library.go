@@ -80,7 +80,7 @@ func (l *Library) findInFile(id, file string) (*scenes.Scene, error) {
 // fileOf returns the file that a scene was opened from, empty if there was none.
 func (l *Library) fileOf(sc *scenes.Scene) string {
 	for _, e := range l.catalogue {
-		if e.Scene == sc {
+		if e.Scene == sc || e.AsTaught() == sc {
 			return e.file
 		}
 	}
@@ -159,7 +159,8 @@ func (l *Library) Entries() []protocol.CatalogueEntry {
 		out = append(out, protocol.CatalogueEntry{ID: e.ID, Heading: words, Kind: e.Kind, InCourse: e.InCourse(),
 			Unlisted: e.Unlisted, Own: e.Chapter == "", File: e.file,
 			System: e.System, SystemTitle: cmp.Or(system.Title, e.System), Core: 1 + slices.Index(scenes.CorePath(), e.ID), Challenge: e.Challenge != nil,
-			Series: 1 + slices.Index(scenes.SeveralMasters().Scenes, e.ID), Title: e.Title, Source: e.Source, Recording: e.Recording, Chapter: cmp.Or(e.Chapter, "Your scenes")})
+			Opens: e.Opens, Idea: cmp.Or(e.Remember...),
+			Title: e.Title, Source: e.Source, Recording: e.Recording, Chapter: cmp.Or(e.Chapter, "Your scenes")})
 	}
 	return out
 }

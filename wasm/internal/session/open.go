@@ -81,6 +81,9 @@ func (s *Session) openScene(sc *scenes.Scene, o scenes.Options) error {
 		return err
 	}
 	o.Details = true
+	if o.Variant == sc.Opens {
+		sc = sc.AsTaught()
+	}
 	if sc.IsDrill() {
 		return s.openDrill(sc, o)
 	}

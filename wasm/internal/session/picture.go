@@ -140,7 +140,7 @@ func moveToStop(m *view.Model, run *runData, stop int) {
 
 // markTargets marks the nodes that the learner is to act on, or the one that has solved a challenge.
 func (d *Display) markTargets(m *view.Model) {
-	if turn := d.turn(); turn != nil && !d.inTrial {
+	if turn := d.turn(); turn != nil && !d.inTrial && d.isHinted(turn) {
 		m.Targets, m.CutTargets = d.targets(turn), d.dragged(turn)
 	} else if e := d.run.solved; d.run.solver != 0 && e <= m.Cursor.Event() {
 		m.Targets = []trace.NodeID{d.run.solver}

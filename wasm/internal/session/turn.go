@@ -1,6 +1,7 @@
 package session
 
 import (
+	"errors"
 	"slices"
 
 	"tabletop/engine"
@@ -26,12 +27,34 @@ func (d *Display) describeTurn() *protocol.Turn {
 	if turn == nil {
 		return nil
 	}
-	out := &protocol.Turn{Text: turn.Text, Command: turn.Command.String(), Nodes: []string{}, Drag: d.dragged(turn)}
+	out := &protocol.Turn{Text: turn.Text, Command: turn.Command.String(), Nodes: []string{}, Drag: d.dragged(turn), Hinted: d.isHinted(turn)}
 	for _, n := range d.targets(turn) {
 		out.Nodes = append(out.Nodes, d.run.Trace.Node(n).ID)
 	}
 	return out
 }
+
+// hint shows how the learner's turn is taken.
+func (s *Session) hint(protocol.Intent) error {
+	turn := s.Display.turn()
+	if turn == nil {
+		return errors.New("hint: it is not the learner's turn")
+	}
+	s.Display.hinted = turn
+	return nil
+}
+
+// AlwaysHint shows how each turn is taken without being asked, as a room cannot ask.
+func (d *Display) AlwaysHint(on bool) {
+	if d.alwaysHints != on {
+		d.alwaysHints = on
+		if !d.isEmpty() {
+			d.followAtOnce()
+		}
+	}
+}
+
+func (d *Display) isHinted(turn *scenes.Turn) bool { return d.alwaysHints || d.hinted == turn }
 
 // targets returns the nodes to act on for a turn. A request names none: it is given at the client.
 func (d *Display) targets(turn *scenes.Turn) []trace.NodeID {

@@ -18,6 +18,7 @@ const everything = "All actions";
 
 export class Actions {
   keepScript = false;
+  seen = { branch: "", until: 0 };
 
   /**
    * @param {object} needs
@@ -55,15 +56,35 @@ export class Actions {
     if (!this.act({ type: scripted ? "command" : "act", text })) return false;
     if (!scripted && !before.live) {
       if (learning()) this.act({ type: "play", on: true });
-      this.toast.say("You have taken over: the script has stopped.", { name: "Keep the script running", run: () => {
-        this.keepScript = true;
-        if (this.act({ type: "lesson" })) this.command(text);
-      } });
+      this.sayTakenOver(text, learning() && !!before.turn);
       this.toast.undoes = this.simulator.query("place").branch;
-    } else if (before.live && before.at_us < before.live.present_us) {
+    } else if (before.live && this.wentBack(before)) {
       this.toast.say("You acted in the past. What came after is kept in the branch before.", undefined);
     }
     return true;
+  }
+
+  /**
+   * @param {string} text the command that has stopped the script
+   * @param {boolean} atTurn whether the lesson had asked for another one
+   */
+  sayTakenOver(text, atTurn) {
+    if (atTurn) {
+      this.toast.say("The lesson makes another move here. See where yours leads.", { name: "Try again", run: () => this.act({ type: "lesson" }) });
+      return;
+    }
+    this.toast.say("You have taken over: the script has stopped.", { name: "Keep the script running", run: () => {
+      this.keepScript = true;
+      if (this.act({ type: "lesson" })) this.command(text);
+    } });
+  }
+
+  /**
+   * Reports whether the viewer has seen more of this branch. The run itself may be ahead of what Step has shown.
+   * @param {State} state
+   */
+  wentBack({ scene, branch, at_us }) {
+    return this.seen.branch === `${scene} ${branch}` && at_us < this.seen.until;
   }
 
   /** @param {Target} target */
@@ -152,7 +173,7 @@ export class Actions {
   }
 
   /**
-   * Returns what a learner is offered first on a node. At their turn, or at a decision, that is only what fits it.
+   * Returns what a learner is offered first on a node. At a decision, or after a hint at their turn, that is only what fits it.
    * @param {State} state
    * @param {Target} target
    * @returns {Item[]}
@@ -176,7 +197,8 @@ export class Actions {
     if (!turn?.nodes.includes(node)) return items;
     const own = items.find((item) => item.key) ??
       { name: turn.command, key: "your turn", on: true, run: () => this.act({ type: "next" }) };
-    return [own];
+    if (turn.hinted) return [own];
+    return [...new Set([...items, own])].map((item) => ({ ...item, key: "" }));
   }
 
   /**
@@ -184,6 +206,7 @@ export class Actions {
    * @param {Lesson} lesson
    */
   render(state, lesson) {
+    if (!this.wentBack(state)) this.seen = { branch: `${state.scene} ${state.branch}`, until: state.at_us };
     element("tools").hidden = false;
     element("actions").hidden = this.simulator.finished;
     element("why").hidden = lesson.recorded || (!state.step && !state.between);

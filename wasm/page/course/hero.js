@@ -8,7 +8,7 @@ import { withNames } from "../learn/names.js";
 /** @import { Frames } from "../runtime/frames.js" */
 /** @import { Simulator } from "../runtime/simulator.js" */
 
-const [pollMs, readMs] = [200, 5000];
+const [pollMs, readMs] = [200, 3000];
 
 export class Hero {
   running = false;
@@ -16,10 +16,11 @@ export class Hero {
   caption = "";
   restedMs = 0;
   timer = 0;
-  // The site writes into the page which step is played, and what to watch on the way.
+  // The site writes into the page which steps are played.
   scene = element("hero-caption").dataset.scene;
-  stop = Number(element("hero-caption").dataset.stop);
-  watch = element("hero-caption").textContent;
+  /** @type {{stop: number, watch: string}[]} */
+  steps = JSON.parse(element("hero-caption").dataset.steps ?? "[]");
+  playing = 0; // the place of one of them
 
   /**
    * @param {object} needs
@@ -56,7 +57,9 @@ export class Hero {
     if (this.running) {
       element("hero").append(element("picture"));
       for (const intent of [{ type: "learn", on: true }, { type: "motion", reduced: this.reduced }, { type: "open", scene: this.scene }]) this.ask(intent);
-      this.show(this.paused ? this.ask({ type: "seek", step: this.stop }) : this.play());
+      this.playing = 0;
+      this.restedMs = 0;
+      this.show(this.ask({ type: "seek", step: this.steps[0].stop }));
       this.timer = setInterval(() => this.tick(), pollMs);
     } else {
       element("stage").before(element("picture"));
@@ -65,10 +68,13 @@ export class Hero {
     this.resized();
   }
 
-  /** Starts the step just behind the stop before, whose picture has words that a visitor does not know yet. */
+  /** Starts the next step. After the last one, the failure comes again. */
   play() {
+    this.playing = (this.playing + 1) % this.steps.length;
     this.restedMs = 0;
-    this.ask({ type: "seek", event: this.ask({ type: "seek", step: this.stop - 1 }).event + 1 });
+    const { stop } = this.steps[this.playing];
+    if (this.playing === 0) return this.ask({ type: "seek", step: stop });
+    this.ask({ type: "seek", step: stop - 1 });
     return this.ask({ type: "step", animate: true });
   }
 
@@ -81,7 +87,7 @@ export class Hero {
 
   /** @param {State} state */
   show(state) {
-    const box = element("hero-caption"), caption = state.moving ? this.watch : state.caption;
+    const box = element("hero-caption"), caption = state.moving ? this.steps[this.playing].watch : state.caption;
     if (caption !== this.caption) {
       fill(box, ...withNames(caption, state, []));
       this.frames.catchUp();

@@ -104,15 +104,6 @@ export class LearnBar {
     if (example) return `Example · ${example.title}`;
     if (lesson.trace && !lesson.carried) return `Your logs · ${variant?.text}`;
     const namesVariant = variant && variant !== lesson.variants[0] && !state.leaving;
-    return [this.placeInSeries(state), lesson.title, namesVariant && variantName(variant)].filter(Boolean).join(" · ");
-  }
-
-  /**
-   * Returns words such as "Part 3 of 7", and none for a lesson that stands alone, as the first of a series does.
-   * @param {State} state
-   */
-  placeInSeries(state) {
-    const { catalogue } = this.simulator, place = catalogue.find((entry) => entry.id === state.scene)?.series;
-    return place && place > 1 ? `Part ${place} of ${catalogue.filter((entry) => entry.series).length}` : "";
+    return [lesson.title, namesVariant && variantName(variant)].filter(Boolean).join(" · ");
   }
 }

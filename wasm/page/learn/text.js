@@ -1,6 +1,6 @@
 // The one text of the Learn layout: caption, note and what is asked.
 
-import { element } from "../lib/controls.js";
+import { button, element } from "../lib/controls.js";
 import { el, fill, setText, withLinks } from "../lib/dom.js";
 import { instant } from "../lib/format.js";
 import { learning } from "../lib/learning.js";
@@ -29,11 +29,12 @@ import { Overflow } from "./overflow.js";
  */
 
 /**
- * Names the node to click, since the picture also marks what the stop is about.
+ * Names the node to click only after a hint, and then in words too, since the picture also marks what the stop is about.
  * @param {NonNullable<State["turn"]>} turn
  * @param {State} state
  */
-function howToAct({ drag, nodes }, state) {
+function howToAct({ drag, nodes, hinted }, state) {
+  if (!hinted) return drag ? "Drag a line to cut the network, or press Step." : "Click a node to act on it, or press Step.";
   if (drag) return "Drag along the dotted line, or press Step.";
   const names = state.nodes.filter(({ id }) => nodes.includes(id)).map(({ name }) => name);
   return names.length ? `Click ${names.join(" or ")}, or press Step.` : "Press Step.";
@@ -150,13 +151,27 @@ export class LearnText {
     if (this.quiz.box.parentNode !== box) box.append(this.quiz.box);
     if (JSON.stringify(turn) !== this.turn) {
       this.turn = JSON.stringify(turn);
-      const how = turn ? howToAct(turn, state) : "";
-      fill(element("turn"), ...(turn ? [el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)), el("p", {}, how)] : []));
+      const hadFocus = element("turn").contains(document.activeElement);
+      fill(element("turn"), ...(turn ? this.turnCard(turn, state, lesson) : []));
+      if (hadFocus) element("step").focus();
     }
     const silent = !!state.live || !!this.heading || !showsRun(state) || (!turn && !this.quiz.box.firstChild);
     if (silent && box.contains(document.activeElement)) element("step").focus();
     if (box.hidden !== silent) this.overflow.changed();
     box.hidden = silent;
     if (fresh || !this.heading) element("text").classList.toggle("asks", !silent);
+  }
+
+  /**
+   * @param {NonNullable<State["turn"]>} turn
+   * @param {State} state
+   * @param {Lesson} lesson
+   */
+  turnCard(turn, state, lesson) {
+    const hint = !turn.hinted && button("Hint", () => this.services.act({ type: "hint" }), { class: "link", id: "turn-hint" });
+    return [
+      el("p", { class: "lead" }, el("span", { class: "k" }, "Your turn"), ...withNames(turn.text, state, lesson.names)),
+      el("p", {}, howToAct(turn, state), " ", hint),
+    ];
   }
 }

@@ -7,6 +7,22 @@ import { el } from "../lib/dom.js";
 /** @param {string} id */
 export const sceneLink = (id) => `#scene=${encodeURIComponent(id)}`;
 
+/** @param {CatalogueEntry} entry of a course */
+export const courseLink = ({ id, opens }) => sceneLink(id) + (opens ? `&variant=${encodeURIComponent(opens)}` : "");
+
+/**
+ * Lists the problems that a lesson leaves to others, each with a link to its lesson.
+ * @param {CatalogueEntry[]} catalogue
+ * @param {Lesson} lesson
+ */
+export function leads(catalogue, lesson) {
+  const item = (/** @type {Lesson["leads_to"][number]} */ { scene, text }) => {
+    const entry = catalogue.find(({ id }) => id === scene);
+    return el("li", {}, text, " ", entry && el("a", { href: courseLink(entry) }, entry.title));
+  };
+  return lesson.leads_to.length > 0 && el("ul", { class: "leads" }, ...lesson.leads_to.map(item));
+}
+
 /** @param {Lesson} lesson */
 export const remember = (lesson) => lesson.remember.length > 0 &&
   el("div", { class: "remember" }, el("h3", {}, "What to remember"), el("ul", {}, ...lesson.remember.map((text) => el("li", {}, text))));
@@ -59,7 +75,7 @@ export function recording(catalogue, state) {
  * @param {Onward} onward
  */
 export function onwardLink({ next, ends_course }) {
-  if (next) return { href: sceneLink(next.id), name: next.challenge ? "Challenge" : "Next lesson" };
+  if (next) return { href: courseLink(next), name: next.challenge ? "Challenge" : "Next lesson" };
   return ends_course ? { href: "#results", name: "Your results" } : { href: "#course", name: "All lessons" };
 }
 

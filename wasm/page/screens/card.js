@@ -58,6 +58,7 @@ export class Card {
  * @param {ChildNode} fresh
  */
 function update(shown, fresh) {
+  if (shown instanceof HTMLCanvasElement && fresh instanceof HTMLCanvasElement) return; // its size was set as it was drawn
   const alike = shown.cloneNode().isEqualNode(fresh.cloneNode()) && shown.childNodes.length === fresh.childNodes.length;
   if (alike) [...fresh.childNodes].forEach((child, i) => update(shown.childNodes[i], child));
   else shown.replaceWith(fresh);

@@ -1,7 +1,7 @@
 // A lesson's closing card: its decisive picture, what to remember, and what happened in the real system. The text below
 // it says what comes next.
 
-import { logsOfSource, recording, source } from "../lesson/ending.js";
+import { leads, logsOfSource, recording, source } from "../lesson/ending.js";
 import { button } from "../lib/controls.js";
 import { el } from "../lib/dom.js";
 import { variantName } from "../lib/format.js";
@@ -38,12 +38,17 @@ function realSystem({ state, lesson, view, act, simulator: { catalogue } }) {
   const variant = view.closing?.what_if;
   const whatIf = !!variant && el("p", {}, "What if: ",
     button(variantName(variantOf(lesson, variant)), () => act({ type: "cure", variant, on: true }), { "class": "link", "data-variant": variant }));
+  const link = (/** @type {string} */ name, /** @type {Parameters<typeof act>[0]} */ intent) => button(name, () => act(intent), { class: "link" });
+  const changes = !!view.closing?.changes && link("Try the other changes", { type: "screen", screen: "changes" });
+  const knob = !!view.closing?.knob && link("Drag the timing", { type: "knob" });
   return [
     lesson.happened.length > 0 && el("h3", { class: "history" }, "In the real system"),
     ...lesson.happened.map((text) => el("p", { class: "history" }, text)),
+    leads(catalogue, lesson),
     !!lesson.today && el("p", {}, el("b", {}, "Today: "), lesson.today),
     el("div", { class: "links" },
-      source(lesson.source), recording(catalogue, state) || logsOfSource(catalogue, state, lesson), whatIf),
+      source(lesson.source), recording(catalogue, state) || logsOfSource(catalogue, state, lesson), whatIf,
+      (changes || knob) && el("p", {}, changes, changes && knob && " · ", knob)),
   ];
 }
 

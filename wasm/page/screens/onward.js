@@ -1,7 +1,7 @@
 // The buttons beside Step that lead out of a screen: to the next lesson, or to a whole run.
 
 import { otherWay } from "../learn/decision.js";
-import { onwardLink, sceneLink } from "../lesson/ending.js";
+import { courseLink, onwardLink } from "../lesson/ending.js";
 import { button, element } from "../lib/controls.js";
 import { el, fill } from "../lib/dom.js";
 import { nextIncident } from "./drill.js";
@@ -72,7 +72,7 @@ const link = (href, name, main) => el("a", { class: main ? "big main" : "big", "
 /** @param {View} view */
 function nextLesson({ onward }) {
   const { href, name } = onwardLink(onward);
-  return [onward.lesson && link(sceneLink(onward.lesson.id), "Skip it", false), link(href, name, true)];
+  return [onward.lesson && link(courseLink(onward.lesson), "Skip it", false), link(href, name, true)];
 }
 
 /**

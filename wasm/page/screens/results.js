@@ -1,6 +1,7 @@
 // The learner's own results, on which the course ends: the scores, what to revisit, where to go on, and the link.
 
-import { sceneLink } from "../lesson/ending.js";
+import { lessonPicture } from "../course/pictures.js";
+import { courseLink, sceneLink } from "../lesson/ending.js";
 import { button } from "../lib/controls.js";
 import { el, setText } from "../lib/dom.js";
 
@@ -16,12 +17,13 @@ export const results = {
   title: "Your results",
   words: () => ({ caption: "Your results stay in this browser, unless you send the link.", note: [] }),
 
-  card({ simulator, front }) {
+  card({ simulator, front, state }) {
     front.results.read(); // another tab may have added to them
     front.progress.merge();
     const graded = simulator.query("results", front.results.json(front.progress));
     return el("div", { class: "course-results" },
-      el("h2", { class: "point" }, heading(graded)),
+      state.screen === "course-end" && ideas(graded),
+      el("h2", { class: "point", id: "score" }, heading(graded)),
       !!graded.problem && el("p", { class: "bad" }, graded.problem),
       el("ul", { class: "scores" },
         score(graded.lessons, "lessons done"),
@@ -31,6 +33,25 @@ export const results = {
       el("div", { class: "columns" }, answers(graded), onward(graded), link(front)));
   },
 };
+
+/**
+ * Recalls what each lesson of the course has taught.
+ * @param {CourseResults} graded
+ */
+function ideas({ ideas: lessons }) {
+  const item = (/** @type {CourseResults["ideas"][number]} */ entry) =>
+    el("li", {}, lessonPicture(entry.id), el("a", { href: courseLink(entry) }, entry.title), el("p", {}, entry.idea));
+  const toScore = button("Skip to your score", () => document.getElementById("score")?.scrollIntoView(), { class: "link" });
+  return lessons.length > 0 && el("div", { class: "ideas" },
+    el("header", {}, el("h2", { class: "point" }, "What the course has shown"), toScore),
+    el("ol", {}, ...lessons.map(item)));
+}
+
+/**
+ * Puts an answer in quotation marks, unless it has its own.
+ * @param {string} text
+ */
+const quoted = (text) => (/[“”]/.test(text) ? text : `“${text}”`);
 
 /** @param {CourseResults} graded */
 function heading({ left, lessons }) {
@@ -66,8 +87,8 @@ function byLesson(questions) {
     return el("li", {},
       el("a", { href: sceneLink(scene) + (stop ? `&at=${stop}` : "") }, title),
       ...own.map(({ question, answer, mistake }) => el("p", {},
-        mistake ? `${question} You expected: “${mistake}” ` : `${question} `,
-        el("span", {}, `The answer: “${answer}”`))));
+        mistake ? `${question} You expected: ${quoted(mistake)} ` : `${question} `,
+        el("span", {}, `The answer: ${quoted(answer)}`))));
   });
 }
 
@@ -80,7 +101,7 @@ function onward({ left, further }) {
   return el("section", { id: "go-on" },
     el("h3", {}, "What to do next"),
     el("ul", {},
-      ...entries.map(({ id, title, challenge }) => item(sceneLink(id), challenge ? `Challenge: ${title}` : title)),
+      ...entries.map((entry) => item(courseLink(entry), entry.challenge ? `Challenge: ${entry.title}` : entry.title)),
       more > 0 && el("li", {}, el("p", {}, `and ${more} more of the course`)),
       item(sceneLink("drill-kudu"), "Find a hidden fault in the Kudu drill"),
       item(sceneLink("sandbox"), "Break a cluster in the sandbox"),

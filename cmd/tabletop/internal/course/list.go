@@ -21,6 +21,10 @@ var listTemplate string
 type Entry struct {
 	*scenes.Scene
 	inCourse bool
+	// Variant is the one that its link opens, empty for the default one.
+	Variant string
+	// Pictured says that its card has room for the picture of its decisive stop.
+	Pictured bool
 }
 
 // Counts reports whether the scene is among those of which the page says how many are done.
@@ -62,16 +66,35 @@ type group struct {
 	Entries []Entry
 }
 
-// List writes the front page's scenes as HTML: the user's own, as they are why the site was made; the core path; the series;
-// and the other cases of the catalogue, folded by system. A chosen course takes the place of the first three. Only the
-// first two count as the course, or else the chosen one.
+// chapter is a part of the core path.
+type chapter struct {
+	Title, Intro     string
+	Entries, Further []Entry
+}
+
+func chaptersOf(catalogue []*scenes.Scene) (all []chapter, ids []string) {
+	for _, c := range scenes.CoreChapters() {
+		entries := inOrder(catalogue, c.Scenes, true)
+		for i, e := range entries {
+			entries[i] = Entry{Scene: e.AsTaught(), inCourse: true, Variant: e.Opens, Pictured: e.Challenge == nil}
+		}
+		all = append(all, chapter{Title: c.Title, Intro: c.Intro, Entries: entries, Further: inOrder(catalogue, c.Further, false)})
+		ids = slices.Concat(ids, c.Scenes, c.Further)
+	}
+	return all, ids
+}
+
+// List writes the front page's scenes as HTML: the user's own, as they are why the site was made; the chapters of the
+// core path; and the other cases of the catalogue, folded by system. The first two count as the course, unless a chosen
+// one takes their place.
 func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error) {
 	var page struct {
-		Own, Core, Unlisted []Entry
-		Earlier             [][]string
-		Course              *scenes.Course
-		Chosen, Series      group
-		Others              []group
+		Own, Unlisted []Entry
+		Chapters      []chapter
+		Earlier       [][]string
+		Course        *scenes.Course
+		Chosen        group
+		Others        []group
 	}
 	var listed []string
 	if chosen != nil {
@@ -79,11 +102,7 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 		page.Course = chosen
 		page.Chosen = group{cmp.Or(chosen.Title, "The course"), inOrder(slices.Concat(own, catalogue), listed, true)}
 	} else {
-		core, series := scenes.CorePath(), scenes.SeveralMasters()
-		listed = slices.Concat(core, series.Scenes)
-		page.Core = inOrder(catalogue, core, true)
-		series.Scenes = slices.DeleteFunc(series.Scenes, func(id string) bool { return slices.Contains(core, id) })
-		page.Series = group{series.Title, inOrder(catalogue, series.Scenes, false)}
+		page.Chapters, listed = chaptersOf(catalogue)
 		page.Earlier = scenes.EarlierCorePaths()
 	}
 	if len(page.Chosen.Entries) == 0 && chosen != nil && !chosen.Talk { // none of its files can be read yet
@@ -91,7 +110,7 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 	}
 	for _, sc := range own {
 		if !slices.Contains(listed, sc.ID) {
-			page.Own = append(page.Own, Entry{sc, chosen == nil})
+			page.Own = append(page.Own, Entry{Scene: sc, inCourse: chosen == nil})
 		}
 	}
 	for _, sc := range catalogue {
@@ -121,7 +140,7 @@ func List(own, catalogue []*scenes.Scene, chosen *scenes.Course) ([]byte, error)
 func inOrder(catalogue []*scenes.Scene, ids []string, inCourse bool) (entries []Entry) {
 	for _, id := range ids {
 		if i := slices.IndexFunc(catalogue, func(sc *scenes.Scene) bool { return sc.ID == id }); i >= 0 {
-			entries = append(entries, Entry{catalogue[i], inCourse})
+			entries = append(entries, Entry{Scene: catalogue[i], inCourse: inCourse})
 		}
 	}
 	return entries

@@ -136,6 +136,8 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-basics 4":             {`ts-2 leads it`},
 		"kudu-basics 8":             {`down|✗`, `10 rows`},
 		"kudu-server-dies 3":        {`under-replicated`},
+		"kudu-422 2":                {`1 row.written`, `crashed`},
+		"kudu-422 3":                {`timed.out`},
 		"kudu-3266 4":               {`stale`, `B is elected`},
 		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `not read yet:.the term is 2`, `Wrong answer`},
 		"soft-state 3":              {`0 of 3`},

@@ -31,6 +31,7 @@ func (p person) walk(want *scenes.Run) {
 		var marked []string
 		p.run(chromedp.Evaluate(`tabletop.state().turn.nodes`, &marked))
 		require.NotEmpty(p.t, marked, stop.Turn.Text)
+		p.press("#turn-hint")
 		p.stroke(p.place(marked[0]))
 		p.sees("#menu button", "your turn")
 		p.press("#menu button")

@@ -222,48 +222,6 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 	p.quiet()
 }
 
-// exampleCaptions lists the captions of the front page's example up to its first result, and how long that took.
-const exampleCaptions = `tabletop.ready.then(() => new Promise((resolve) => {
-	const box = document.querySelector("#hero-caption"), captions = [box.textContent];
-	new MutationObserver(() => {
-		captions.push(box.textContent);
-		resolve({captions, ms: performance.now() - performance.getEntriesByName("interactive")[0].startTime});
-	}).observe(box, {childList: true});
-}))`
-
-func TestTheFrontPageShowsTheRebuildInPlainWords(t *testing.T) {
-	t.Parallel()
-	stop := runOf(t, "soft-state").Stops[5]
-	p := learner(t, "", 1280, 720)
-	p.sees("#hero-caption", stop.Caption)
-	p.prefers("prefers-reduced-motion", "no-preference")
-	var seen struct {
-		Captions []string
-		Ms       float64
-	}
-	p.run(beforeEachPage(`addEventListener("DOMContentLoaded", () => (globalThis.example = `+exampleCaptions+`))`), chromedp.Reload(),
-		chromedp.Evaluate(`example`, &seen, awaited))
-	assert.Equal(t, []string{stop.Watch, stop.Caption}, seen.Captions)
-	t.Logf("the memory was rebuilt after %.0f ms", seen.Ms)
-	assert.Less(t, seen.Ms, 8000.0)
-	assert.NotRegexp(t, raftsWords, stop.Watch+p.text("#front header"))
-	p.quiet()
-}
-
-func TestASeriesIsNumbered(t *testing.T) {
-	t.Parallel()
-	series := scenes.SeveralMasters()
-	p := learner(t, "", 1280, 720)
-	p.sees("#series h2", series.Title)
-	var listed []string
-	p.run(chromedp.Evaluate(`[...document.querySelectorAll("#series ol .card")].map((e) => e.dataset.scene)`, &listed))
-	assert.Equal(t, series.Scenes[1:], listed, "the first is on the core path")
-	p.press("#series .card")
-	p.sees("#title", fmt.Sprintf("Part 2 of %d", len(series.Scenes)))
-	require.Empty(t, p.do(`{type: "open", scene: "hard-soft"}`))
-	assert.NotRegexp(t, `\d of \d`, p.text("#title"))
-}
-
 // described is all that a screen reader is told of the picture.
 const described = `[...document.querySelectorAll("#twin, #lanes-twin, #diagram-text, #pane-inspect")].filter((e) => e.checkVisibility()).map((e) => e.innerText).join(" ")`
 

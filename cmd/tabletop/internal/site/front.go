@@ -2,6 +2,7 @@ package site
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"html"
 	"maps"
@@ -14,10 +15,13 @@ import (
 
 const (
 	// firstScene is what the page opens where its address names no other, and what index.html introduces.
-	firstScene = "kudu-3266"
-	// The front page plays the step that leads to this stop: reports fill a master's memory.
-	exampleScene, exampleStop = "soft-state", 6
+	firstScene   = "kudu-3266"
+	exampleScene = "soft-state"
 )
+
+// exampleStops are the steps that the front page plays in turn: the masters crash, come back with empty memories and
+// refuse a table, and the servers' reports rebuild what was lost.
+var exampleStops = []int{2, 3, 4, 6}
 
 // listed returns the page's files, with what index.html says of the lessons in the place of its markers. The words are the scenes'
 // own, so they stay the same when the simulator has come.
@@ -55,7 +59,7 @@ func withOwnHeading(page string, c *scenes.Course) string {
 	return stockHeading.ReplaceAllLiteralString(page, `<hgroup id="front-heading"><h1>`+title+`</h1><p>`+intro+`</p></hgroup>`)
 }
 
-// exampleCaption returns the caption of the front page's example: which step to play, and what to watch meanwhile.
+// exampleCaption returns the caption of the front page's example: which steps to play, what to watch in each, and the words of the first.
 func exampleCaption() (string, error) {
 	sc, err := scenes.Find(exampleScene)
 	if err != nil {
@@ -65,5 +69,15 @@ func exampleCaption() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return fmt.Sprintf(`<p id="hero-caption" data-scene="%s" data-stop="%d">%s</p>`, exampleScene, exampleStop, html.EscapeString(run.Stops[exampleStop-1].Watch)), nil
+	type step struct {
+		Stop  int    `json:"stop"`
+		Watch string `json:"watch"`
+	}
+	var steps []step
+	for _, stop := range exampleStops {
+		steps = append(steps, step{Stop: stop, Watch: run.Stops[stop-1].Watch})
+	}
+	listed, err := json.Marshal(steps)
+	return fmt.Sprintf(`<p id="hero-caption" data-scene="%s" data-steps="%s">%s</p>`,
+		exampleScene, html.EscapeString(string(listed)), html.EscapeString(run.Stops[exampleStops[0]-1].Caption)), err
 }

@@ -159,6 +159,8 @@ func (k *Picture) status(m content.Master, width float32) (lines []statusLine) {
 	case cutOff:
 		say(draw.AlarmGlyph, "cut off")
 		inferred = k.Frame.FaultsInferred()
+	case m.Restarted() && m.StartedEmpty():
+		say(draw.Text, "new")
 	case m.Restarted():
 		say(draw.Text, "restarted", "back")
 	case m.Role == trace.Candidate || m.Role == trace.PreCandidate || k.asksForVotes(m.ID):

@@ -103,7 +103,9 @@ func (s *shelf) addFullReports(r content.FullReports) {
 	case s.detail >= packed:
 		words = "had reports"
 	}
-	s.say(words, query.Subject{Kind: query.FullReportsSubject, Node: s.node})
+	item := piece.Item{Words: words, Frame: piece.SolidFrame, Stretch: true, NewLine: true}
+	item.Tight = item.Width() > s.width
+	s.add(item, query.Subject{Kind: query.FullReportsSubject, Node: s.node})
 }
 
 // addLease tells how a lease stands by its holder's clock.

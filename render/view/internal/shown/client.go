@@ -68,7 +68,7 @@ func (c *Client) AnticipateAnswer() {
 func (c *Client) Before() (Client, bool) {
 	before := *c
 	for _, id := range slices.Backward(c.Frame.History.UpTo(c.ID, Calls, c.Return-1)) {
-		if e := &c.Frame.Trace().Events[id]; e.Kind == trace.Return {
+		if e := &c.Frame.Trace().Events[id]; e.Kind == trace.Return && e.Peer != 0 { // else nobody answered
 			before.Invoke, before.Return = e.Cause, id
 			return before, true
 		}

@@ -192,6 +192,13 @@ func (n *Node) HasBacklog() bool {
 	return n.Process == trace.Paused || resumed && slices.Min(n.Unread) < since
 }
 
+// StartedEmpty reports whether the node's disk was wiped before its present process began.
+func (n *Node) StartedEmpty() bool {
+	events, start := n.Frame.Trace().Events, n.State.Process.Source
+	crash := max(0, n.Frame.History.Last(n.ID, Lifecycle, start-1))
+	return slices.ContainsFunc(events[crash:start], func(e trace.Event) bool { return e.Kind == trace.Wipe && e.Node == n.ID })
+}
+
 // Restarted reports whether the node has come back from a crash since the stop before.
 func (n *Node) Restarted() bool {
 	f, start := n.Frame, n.State.Process.Source

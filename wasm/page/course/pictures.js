@@ -1,0 +1,61 @@
+// The pictures of lessons, on the front page and on the course's last screen. The simulator runs a lesson to draw it,
+// so each is made only when it comes into sight, and one at a time.
+
+import { el } from "../lib/dom.js";
+import { paint } from "../present/remote.js";
+
+/** @import { Simulator } from "../runtime/simulator.js" */
+
+/** The page has its turn for so long between two pictures. */
+const pauseMs = 30;
+const widestPixels = 900;
+
+/** @param {string} id of a lesson */
+export const lessonPicture = (id) => el("canvas", { "data-picture": id, "aria-hidden": "true" });
+
+export class Pictures {
+  /** @type {Set<HTMLCanvasElement>} */
+  inSight = new Set();
+  /** @type {WeakMap<HTMLCanvasElement, string | undefined>} the theme in which each was drawn */
+  drawn = new WeakMap();
+  timer = 0;
+  observer = new IntersectionObserver((entries) => this.notice(entries), { rootMargin: "200px" });
+
+  /** @param {{simulator: Simulator}} needs */
+  constructor({ simulator }) {
+    this.simulator = simulator;
+    new MutationObserver(() => this.drawSoon()).observe(document.documentElement, { attributeFilter: ["data-theme"] });
+  }
+
+  /** @param {{screen: string}} state */
+  render({ screen }) {
+    if (screen !== "front" && screen !== "course-end") return;
+    for (const canvas of document.querySelectorAll("canvas[data-picture]")) this.observer.observe(canvas);
+  }
+
+  /** @param {IntersectionObserverEntry[]} entries */
+  notice(entries) {
+    for (const { target, isIntersecting } of entries) {
+      const canvas = /** @type {HTMLCanvasElement} */ (target);
+      if (isIntersecting) this.inSight.add(canvas);
+      else this.inSight.delete(canvas);
+      if (!canvas.isConnected) this.observer.unobserve(canvas);
+    }
+    this.drawSoon();
+  }
+
+  drawSoon() {
+    this.timer ||= setTimeout(() => this.drawNext(), pauseMs);
+  }
+
+  drawNext() {
+    this.timer = 0;
+    const { theme } = document.documentElement.dataset;
+    const canvas = [...this.inSight].find((c) => this.drawn.get(c) !== theme);
+    if (!canvas || this.simulator.stopped) return;
+    this.drawn.set(canvas, theme);
+    const pixels = Math.min(widestPixels, Math.round(canvas.clientWidth * Math.max(2, devicePixelRatio)));
+    paint(canvas, this.simulator.go.lessonPicture(canvas.dataset.picture ?? "", pixels));
+    this.drawSoon();
+  }
+}
