@@ -51,7 +51,7 @@ export class Pictures {
   drawNext() {
     this.timer = 0;
     const { theme } = document.documentElement.dataset;
-    const canvas = [...this.inSight].find((c) => this.drawn.get(c) !== theme);
+    const canvas = [...this.inSight].find((c) => this.drawn.get(c) !== theme && c.clientWidth > 0);
     if (!canvas || this.simulator.stopped) return;
     this.drawn.set(canvas, theme);
     const pixels = Math.min(widestPixels, Math.round(canvas.clientWidth * Math.max(2, devicePixelRatio)));

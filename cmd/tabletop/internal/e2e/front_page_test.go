@@ -71,7 +71,7 @@ func TestAWrongMoveAtATurnPlaysOut(t *testing.T) {
 	p.stroke(p.place("ts-1"))
 	p.press(`#menu button[data-verb="crash"]`)
 	p.until(`tabletop.state().screen === "live" && tabletop.state().nodes.some((n) => n.id === "ts-1" && n.process === "crashed")`)
-	p.press(`#toast [data-key="Try again"]`)
+	p.press(`[data-key="Back to the lesson"]`)
 	p.sees("#turn", "Take away the catalog.")
 
 	p.stroke(p.place("M1"))
