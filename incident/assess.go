@@ -2,6 +2,7 @@ package incident
 
 import (
 	"slices"
+	"strings"
 
 	"tabletop/scenes"
 	"tabletop/scenes/impact"
@@ -16,6 +17,10 @@ type Assessment struct {
 	Caveat string
 	// Basis says from which version and timers the cures start, and which of them are assumed.
 	Basis string
+	// Scope says which part of a large cluster or of a long incident is simulated. It is empty if that is all of it.
+	Scope string
+	// WhyNoCure says why no cure bears on the cause, if none does.
+	WhyNoCure string
 
 	in      *Incident
 	choice  choice
@@ -25,6 +30,10 @@ type Assessment struct {
 
 // Runs is how many runs of each variant a table can afford in a browser. A run's cost grows with its length and its clients.
 func (in *Incident) Runs() int {
+	if in.hasTablets() {
+		const budget, least, most = 24_000, 3, 20 // in heartbeats of tablets
+		return min(max(budget/max(1, int(in.End/in.Heartbeat)*in.Placement.tablets()), least), most)
+	}
 	const budget, least, most = 24_000, 20, 200 // in heartbeats and requests that each member handles
 	work := int(in.End/in.Heartbeat) * (len(in.Members) + 10*len(in.Servers)) / 3
 	for _, l := range in.Workloads {
@@ -37,7 +46,10 @@ func (in *Incident) Runs() int {
 // wrong answers are too rare to judge by. It tells progress, if that is not nil, how many runs are done.
 func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment, error) {
 	cures := slices.DeleteFunc(in.variants(), func(v variant) bool { return !v.bears })
-	m := &meter{all: len(cures) * seeds, tell: progress}
+	m := &meter{tell: progress}
+	for _, v := range cures {
+		m.all += v.runs(seeds)
+	}
 	defer m.finish()
 	a, recorded, err := in.assessFit(seeds, m)
 	if err != nil || !a.Fit.Good() {
@@ -51,24 +63,61 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 			return nil, err
 		}
 	}
-	a.Cures, a.Basis = []Cure{newCure(cures[0], recorded)}, in.basis()
+	if !in.KeyValue && wrong == 0 && !in.Recording.WrongAnswers && !in.expectsWrongAnswer() {
+		cures = slices.DeleteFunc(cures, func(v variant) bool { return v.id == readIndex || v.id == clockLease })
+	}
+	a.Cures, a.Basis, a.Scope = []Cure{in.newCure(cures[0], recorded)}, in.basis(cures), in.scope()
+	if len(cures) == 1 {
+		a.WhyNoCure = in.whyNoCure()
+	}
 	if in.clientsAreAssumed() {
 		a.Caveat = "Without a client history, requests are those of an assumed client at each member, which waits " + seconds(in.Patience) + " for an answer."
 	} else if !in.Recording.History && a.Cures[0].WrongAnswers > 0 {
 		a.Caveat = "Without a client history, wrong answers are those of an assumed client that still asks the old leader. None was recorded."
 	}
+	if a.Caveat != "" { // its figures are of requests that nobody recorded
+		a.Cures[0].Change = "no change made"
+	}
 	for _, v := range cures[1:] {
-		runs, _, err := in.simulate(a.scene, v.id, "", seeds, m)
+		runs, _, err := in.simulate(a.scene, v.id, "", v.runs(seeds), m)
 		if err != nil {
 			return nil, err
 		}
-		c := newCure(v, runs)
+		c := in.newCure(v, runs)
 		c.Effect = c.against(a.Cures[0])
 		a.Cures = append(a.Cures, c)
 	}
-	order := []Effect{"", Helps, HelpsThisTime, TradeOff, TooRare, NoChange, Worse}
+	order := []Effect{"", Helps, HelpsPartly, HelpsThisTime, TradeOff, TooRare, NoChange, Worse}
 	slices.SortStableFunc(a.Cures, func(a, b Cure) int { return slices.Index(order, a.Effect) - slices.Index(order, b.Effect) })
 	return a, nil
+}
+
+// runs returns how often a variant is run, given how often the cluster as it was is.
+func (v variant) runs(seeds int) int {
+	if v.byChance {
+		return 2 * seeds
+	}
+	return seeds
+}
+
+// hasLongRuns reports whether a run costs too much to search hundreds of them for one that tells the recorded story.
+func (in *Incident) hasLongRuns() bool { return in.KeyValue || in.hasTablets() }
+
+func (in *Incident) scope() string {
+	var sentences []string
+	if in.hasTablets() && in.Placement.reduction() != "" {
+		sentences = append(sentences, in.Placement.reduction())
+	}
+	if !in.Recording.Uncut {
+		sentences = append(sentences, "Long times in which nothing happened are cut short, so the simulated times may be too.")
+	}
+	if in.Recording.Repaired {
+		sentences = append(sentences, "The simulation ends where tablets were repaired by force.")
+	}
+	if slices.ContainsFunc(in.Causes, func(c Cause) bool { return c.Silent }) {
+		sentences = append(sentences, "The logs do not show why a node fell silent. It is simulated as paused.")
+	}
+	return strings.Join(sentences, " ")
 }
 
 // faultlessRuns is how often the scene is run without its faults. Such runs hardly differ.
@@ -127,7 +176,7 @@ func (in *Incident) simulate(scene *scenes.Scene, variant, goal string, seeds in
 			return nil, nil, err
 		}
 		met = append(met, run.Met())
-		runs = append(runs, in.observeRun(run.Cluster()))
+		runs = append(runs, in.observeRun(run.Cluster(), variant))
 		m.step()
 	}
 	return runs, met, nil

@@ -41,8 +41,9 @@ func (c *causes) readWhoWasAsked(unlogged []string) {
 
 // refusal says why a cause cannot be played, nil if it can.
 func (c *causes) refusal(cause report.Cause) error {
+	isUnknown := cause.Kind == report.CauseUnknown && !c.fellSilent(cause) && !c.ended(cause)
 	switch {
-	case cause.Kind == report.CauseUnknown || len(cause.Nodes) == 0 || slices.Contains(c.nodes(cause.Nodes...), 0):
+	case isUnknown || len(cause.Nodes) == 0 || slices.Contains(c.nodes(cause.Nodes...), 0):
 		return ErrUnknown
 	case cause.Kind == report.CauseError:
 		return unplayable("an error that a log states")
@@ -58,22 +59,32 @@ func (c *causes) refusal(cause report.Cause) error {
 	return nil
 }
 
-// refusal is why there is nothing to rehearse. Each is an ErrNothing.
+// noFault is ErrNothing itself.
+type noFault struct{}
+
+const noFaultShown = "the logs show no pause, crash or cut in that time"
+
+func (noFault) Error() string { return "there is nothing to rehearse: " + noFaultShown }
+
+// refusal is why an incident cannot be rehearsed. Each is an ErrNothing.
 type refusal string
 
-func (r refusal) Error() string { return "there is nothing to rehearse: " + string(r) }
+func (r refusal) Error() string { return "this incident cannot be rehearsed, because " + string(r) }
 
 func (refusal) Is(target error) bool { return target == ErrNothing }
 
 // unplayable refuses a cause that the engine does not model.
 func unplayable(cause string) error { return refusal("the simulator cannot play " + cause) }
 
-// reasonOf returns an error's words, and of a refusal only its reason.
-func reasonOf(err error) string {
+// WhyNot says in a sentence why an incident has no rehearsal, given the error of making one.
+func WhyNot(err error) string {
+	reason := err.Error()
 	if r, ok := errors.AsType[refusal](err); ok {
-		return string(r)
+		reason = string(r)
+	} else if errors.Is(err, ErrNothing) {
+		reason = noFaultShown
 	}
-	return err.Error()
+	return "This incident cannot be rehearsed, because " + reason + "."
 }
 
 // faults returns those of all incidents that can be played, by time.
@@ -84,7 +95,12 @@ func (c *causes) faults() (all []fault) {
 				continue
 			}
 			for _, s := range part.Spans {
-				all = append(all, c.faultsOf(part, s)...)
+				for _, f := range c.faultsOf(part, s) {
+					f.incident = i + 1
+					f.planned, f.inMaintenance = part.Kind == report.CauseShutdown, part.InMaintenance
+					f.silent = c.fellSilent(part)
+					all = append(all, f)
+				}
 			}
 		}
 	}
@@ -131,18 +147,19 @@ func (c *causes) faultsOf(cause report.Cause, s report.Span) (all []fault) {
 		add("split", "heal", "", nodes...)
 	default:
 		for _, n := range nodes {
-			switch cause.Kind {
-			case report.CauseSlowDisk:
+			switch {
+			case cause.Kind == report.CauseSlowDisk:
 				add(slowDisk, fastDisk, duration(max(1000, cause.SyncUS/1000*1000)), n)
-			case report.CausePause:
+			case cause.Kind == report.CausePause || c.fellSilent(cause):
 				add("pause", "resume", "", n)
 			default:
 				if cause.Kind == report.CauseShutdown {
 					all = append(all, c.handover(n, from)...)
 				}
 				add("crash", "restart", "", n)
-				if cause.Wiped && c.trace.Node(n).Kind == trace.Master {
-					all = append(all, fault{at: (from + c.at(s.To)) / 2, verb: "wipe", nodes: []trace.NodeID{n}, source: Inferred})
+				wipe := map[trace.NodeKind]string{trace.Master: "wipe", trace.TabletServer: wipeServer}[c.trace.Node(n).Kind]
+				if cause.Wiped && wipe != "" {
+					all = append(all, fault{at: (from + c.at(s.To)) / 2, verb: wipe, nodes: []trace.NodeID{n}, source: Inferred})
 				}
 			}
 		}
@@ -164,19 +181,28 @@ func (c *causes) handover(n trace.NodeID, at trace.Time) []fault {
 	return nil
 }
 
-// choose sets the window: the one that is asked for, else the incident's own time with the faults that are close to it.
-func (c *causes) choose(all []fault, o Options) error {
+// choose sets the window: the one that is asked for, else the incident's own time. It returns the faults that may bear on that.
+func (c *causes) choose(all []fault, o Options) ([]fault, error) {
 	n := &c.report.Incidents[o.Incident-1]
 	if err := c.refusal(n.Cause); err != nil {
-		return err
+		return nil, err
 	}
-	if c.Number, c.Kind, c.window = o.Incident, n.Cause.Kind, c.asked(o); o.Since == nil && o.Until == nil {
+	c.Number, c.Kind = o.Incident, n.Cause.Kind
+	own := len(slices.DeleteFunc(slices.Clone(all), func(f fault) bool { return f.incident != o.Incident }))
+	switch {
+	case o.Since != nil || o.Until != nil:
+		c.window = c.asked(o)
+	case c.KeyValue || own == 0 || own > 2*usualFaults:
 		core := c.extent(n)
 		if core.to > core.from+2*reach {
 			core.to = core.from + 2*reach
 			c.remark(Unmodelled, fmt.Sprintf("what came after the first %s of the incident", trace.Duration(2*reach)))
 		}
 		c.window = around(all, core)
+	default:
+		all = c.ownFaults(all, o.Incident)
+		c.Recording.Losses = n.Losses
+		c.window = c.ownWindow(all, o.Incident)
 	}
 	for _, other := range c.report.Incidents {
 		unplayable := slices.ContainsFunc(parts(other.Cause), func(part report.Cause) bool { return c.refusal(part) != nil })
@@ -184,5 +210,5 @@ func (c *causes) choose(all []fault, o Options) error {
 			c.remark(Unmodelled, "another incident in that time, whose cause cannot be played")
 		}
 	}
-	return nil
+	return all, nil
 }

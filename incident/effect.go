@@ -68,6 +68,9 @@ func (r *reader) readEffects(f check.Finding, all []fault) {
 	}
 	until := r.settled(all)
 	for i, reign := range r.reigns {
+		if r.hasTablets() && !r.touchesMembers() { // the masters' elections are another incident's
+			break
+		}
 		if reign.from > r.window.from && reign.from <= until && (i > 0 || reign.elected) && r.names[reign.node] != "" {
 			r.Elections = append(r.Elections, Election{reign.from, r.names[reign.node]})
 		}
@@ -78,6 +81,9 @@ func (r *reader) readEffects(f check.Finding, all []fault) {
 // settled returns until when what happens is an effect of the window's faults. An election may come behind the window.
 func (r *reader) settled(all []fault) trace.Time {
 	until := r.window.to
+	if r.hasTablets() { // its window has the time to settle
+		return until
+	}
 	for _, c := range r.Causes {
 		if c.Client == "" {
 			until = max(until, c.At+4*r.electionTimeout())
@@ -102,6 +108,10 @@ func (r *reader) readRemarks() {
 			continue
 		}
 		if r.hasVerb(slowDisk, handOver) && (f.Kind == check.SlowDisk || f.Kind == check.Handover) || r.KeyValue && f.Kind == check.SlowRequests {
+			continue
+		}
+		isPlayed := f.Kind == check.IdentityChanged && r.hasVerb("wipe", wipeServer) || r.hasTablets() && !r.ofMembers(f)
+		if isPlayed {
 			continue
 		}
 		if what := unmodelled[f.Kind]; what != "" {

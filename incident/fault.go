@@ -20,6 +20,9 @@ type fault struct {
 	bound       trace.Time // by how much at may be off
 	moved       trace.Time // by how much a pause begins before its estimate
 	from, until trace.Time // in force
+	incident    int        // of the report, from 1
+
+	planned, inMaintenance, silent, aside bool // as in Cause
 }
 
 // never is the end of a fault that nothing undoes.
@@ -62,7 +65,7 @@ func paired(all []fault) []fault {
 }
 
 func (f fault) ends(o fault) bool {
-	ofProcess := o.verb == "pause" || o.verb == "crash" || o.verb == "wipe"
+	ofProcess := o.verb == "pause" || o.verb == "crash" || o.verb == "wipe" || o.verb == wipeServer
 	if f.verb == fastDisk || o.verb == slowDisk {
 		return f.verb == fastDisk && o.verb == slowDisk && o.touches(f.nodes...)
 	}
@@ -143,6 +146,10 @@ func (r *reader) commanded(e trace.Event) (f fault) {
 func (r *reader) causesOf(faults []fault) (all []Cause) {
 	for _, f := range faults {
 		c := Cause{At: max(f.at, r.window.from), Verb: f.verb, Value: f.value, Source: f.source, Leads: r.names[r.leaderAt(max(f.at, r.window.from))]}
+		c.Planned, c.InMaintenance, c.Silent, c.Aside = f.planned, f.inMaintenance, f.silent, f.aside
+		if f.silent {
+			r.remark(Assumed, "that a node which fell silent for an unknown reason was paused")
+		}
 		for _, n := range f.nodes {
 			c.Nodes = append(c.Nodes, r.names[n])
 		}

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/report"
 	"tabletop/scenes"
 )
 
@@ -31,6 +32,12 @@ func (in *Incident) settings(c choice) []trace.Setting {
 		return append([]trace.Setting{{Key: "heartbeat-interval", Value: duration(in.Heartbeat)}, {Key: "election-timeout", Value: duration(in.electionTimeout())},
 			{Key: "machine", Value: c.machine}, {Key: "rtt"}}, raft...)
 	}
+	if in.hasTablets() {
+		raft = append(raft, trace.Setting{Key: "considered-failed", Value: duration(in.Placement.consideredFailed())},
+			trace.Setting{Key: "tablet-call-timeout", Value: duration(pausedCallTimeout)},
+			trace.Setting{Key: "tablet-open-time", Value: duration(in.Placement.OpenTime)},
+			trace.Setting{Key: "tablet-copy-time", Value: duration(in.Placement.CopyTime)})
+	}
 	return append([]trace.Setting{
 		{Key: "heartbeat-interval", Value: duration(in.Heartbeat)}, {Key: "machine", Value: c.machine}, {Key: "client", Value: "connected"}, {Key: "rtt"}, {Key: "sockets"},
 		either("profile", in.Etcd, "etcd", "kudu"), {Key: "read", Value: in.Read},
@@ -42,23 +49,17 @@ func (in *Incident) file(c choice) string {
 	s := &script{Incident: in, choice: c, out: &strings.Builder{}}
 	_, expected := in.expectation()
 	title := "A fault"
-	if in.Kind != "" && !in.expectsWrongAnswer() {
+	if in.Kind == report.CauseUnknown {
+		title = "a node that stopped answering"
+	} else if in.Kind != "" && !in.expectsWrongAnswer() {
 		title = strings.NewReplacer("link", "bad link", "-", " ").Replace(string(in.Kind))
 	} else if in.Finding.Kind != "" {
 		title = check.Title(in.Finding.Kind)
 	}
 	s.line("-- scene --\nid      incident\ntitle   Simulation: %s\nsystem  %s\nsource  %s", strings.ToLower(title), in.system().Name, in.origin())
 	s.line("story   This is a simulation of an incident. It repeats the faults at their times, and the engine decides what follows. In the recording %s.", expected)
-	s.line("seed    %d\n\n-- cluster --", cmp.Or(c.seed, 1))
-	for kind, nodes := range [][]Node{in.Members, in.Servers, in.Clients} {
-		names := []string{[]string{in.system().Kinds[0].Name, "servers", "clients"}[kind] + " "}
-		for _, n := range nodes {
-			names = append(names, n.Name)
-		}
-		if len(nodes) > 0 {
-			s.line("%s", strings.Join(names, " "))
-		}
-	}
+	s.line("seed    %d", cmp.Or(c.seed, 1))
+	s.cluster()
 	s.line("\n-- variants --")
 	for _, v := range in.variants() {
 		s.line("%-15s  %s  %s", v.id, cmp.Or(c.endings[v.id], "clean linearizable"), strings.TrimSpace(v.settings+"  "+v.text))
@@ -77,6 +78,20 @@ func (in *Incident) file(c choice) string {
 	s.write()
 	s.line("\n-- notes --\n%s", strings.Join(in.notes(c), "\n"))
 	return s.out.String()
+}
+
+// cluster writes the section of that name.
+func (s *script) cluster() {
+	s.line("\n-- cluster --")
+	for kind, nodes := range [][]Node{s.Members, s.Servers, s.Clients} {
+		names := []string{[]string{s.system().Kinds[0].Name, "servers", "clients"}[kind] + " "}
+		for _, n := range nodes {
+			names = append(names, n.Name)
+		}
+		if len(nodes) > 0 {
+			s.line("%s", strings.Join(names, " "))
+		}
+	}
 }
 
 // parse returns the scene of a choice.
@@ -100,6 +115,9 @@ func (in *Incident) notes(c choice) (lines []string) {
 			"that a client waits " + trace.Duration(in.Patience) + " for an answer"},
 		Unmodelled: {"load, disks and clocks"},
 	}
+	if in.hasTablets() {
+		own[Assumed] = []string{"a quiet machine"}
+	}
 	if in.KeyValue {
 		own[Assumed][0] = "a quiet machine"
 		beat := sourceOf(in.Stated.Heartbeat)
@@ -113,7 +131,7 @@ func (in *Incident) notes(c choice) (lines []string) {
 	if in.Etcd && !in.KeyValue {
 		own[Unmodelled] = append(own[Unmodelled], "etcd itself: Kudu's masters stand in, with etcd's raft timers, and a follower serves no reads")
 	}
-	if !c.byRole && !in.KeyValue {
+	if !c.byRole && !in.hasLongRuns() {
 		own[Assumed] = append(own[Assumed], "that faults go to the same nodes by name, as the engine did not come to the logged roles")
 	}
 	if c.fit != nil {
@@ -121,6 +139,9 @@ func (in *Incident) notes(c choice) (lines []string) {
 	}
 	for _, source := range []Source{Logged, Inferred, Assumed, Unmodelled} {
 		lines = append(lines, string(source)+": "+cmp.Or(strings.Join(append(own[source], in.Remarks[source]...), "; "), "nothing")+".")
+	}
+	if in.hasTablets() && in.Placement.reduction() != "" {
+		lines = append(lines, in.Placement.reduction())
 	}
 	if in.named {
 		return lines
@@ -133,7 +154,7 @@ func (in *Incident) faultCounts(source Source) (all []string) {
 	var verbs []string
 	counts := map[string]int{}
 	for _, c := range in.Causes {
-		if c.Client == "" && c.Verb != fastDisk && c.Source == source {
+		if c.Client == "" && c.Verb != fastDisk && !c.Silent && c.Source == source {
 			if counts[c.Verb]++; counts[c.Verb] == 1 {
 				verbs = append(verbs, c.Verb)
 			}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/replay/report"
 )
 
 // Fit says how well the scene's default variant does what was logged.
@@ -99,6 +100,7 @@ func (f Fit) Advice() string {
 // measure is one way to compare a run with the recording.
 type measure struct {
 	what     string
+	recorded string // in the account's words; empty to word it as the runs are
 	close    func(o Observed) bool
 	words    func(runs []Observed) string // of what is typical of them
 	decisive bool
@@ -161,16 +163,21 @@ func wrongAnswers(o Observed) bool     { return o.WrongAnswers }
 //	time without a leader            half, or 1.5 election timeouts
 //	campaigns heard during a cut     half, or 4
 //	failed requests at each member   half, or 3
-func (in *Incident) measures(c choice) []measure {
+//	tablets that suffered            a quarter of them
+//	for how long they did            30 %, or 4 s
+func (in *Incident) measures(c choice) (all []measure) {
 	was := in.Recording
-	all := []measure{counted("elections", elections, was.Observed, 34, 0)}
+	if in.hasTablets() {
+		if all = in.tabletMeasures(); !in.touchesMembers() {
+			return all
+		}
+	}
+	all = append(all, counted("elections", elections, was.Observed, 34, 0))
 	if was.Leader {
 		all = append(all, happened("the leader changed", leaderChanged, was.Observed))
 	}
-	if was.Leader && was.Uncut {
-		// Logs tell the start of a fault to about an election timeout, and etcd 3.4 stamps elections in whole seconds.
-		all = append(all, measure{what: "time without a leader", close: func(o Observed) bool { return near(o.Leaderless, was.Leaderless, 50, 3*in.electionTimeout()/2) },
-			words: func(runs []Observed) string { return seconds(typical(runs, leaderless)) }})
+	if m, ok := in.timeWithoutLeader(); ok {
+		all = append(all, m)
 	}
 	if in.KeyValue && was.Votes && was.Uncut && in.hasVerb("partition", "split") {
 		heard := counted("campaigns heard during the cut", func(o Observed) int { return o.Heard }, was.Observed, 50, 4)
@@ -186,6 +193,34 @@ func (in *Incident) measures(c choice) []measure {
 		all = append(all, wrong)
 	}
 	return all
+}
+
+// timeWithoutLeader compares that with the account's figure, or else with what the recording shows.
+func (in *Incident) timeWithoutLeader() (measure, bool) {
+	const what, percent = "time without a leader", 50
+	// Logs tell the start of a fault to about an election timeout, and etcd 3.4 stamps elections in whole seconds.
+	was, slack := in.Recording, 3*in.electionTimeout()/2
+	if loss, told := was.lossOfLeader(); told && !in.hasVerb("partition", "split") {
+		m := lastedAs(what, loss, withoutLeader, percent, slack)
+		if loss.Kind == report.OutageNoMajority {
+			m.what += " that has a majority"
+		}
+		m.decisive = true
+		return m, in.canCompare(loss)
+	}
+	return measure{what: what,
+		close: func(o Observed) bool { return near(o.Leaderless, was.Leaderless, percent, slack) },
+		words: func(runs []Observed) string { return in.typicalWithoutLeader(runs).String() },
+	}, was.Leader && was.Uncut
+}
+
+func withoutLeader(o Observed) Stretch { return Stretch{Length: o.Leaderless, Open: o.EndsLeaderless} }
+
+// typicalWithoutLeader is never open for etcd, whose leader may come and go until the end.
+func (in *Incident) typicalWithoutLeader(runs []Observed) Stretch {
+	s := typicalStretch(runs, withoutLeader)
+	s.Open = s.Open && !in.KeyValue
+	return s
 }
 
 // sufferers compares the failed requests at each member. Those that no fault names stand for one another, since any may be elected,
@@ -226,7 +261,7 @@ func (in *Incident) sufferers(c choice) measure {
 // evidence if most runs without the faults are close to the recording too.
 func (in *Incident) judge(measures []measure, runs, faultless []Observed) (all [mostObservations]Observation) {
 	for i, m := range measures {
-		o := Observation{What: m.what, Recorded: m.words([]Observed{in.Recording.Observed}), Simulated: m.words(runs),
+		o := Observation{What: m.what, Recorded: cmp.Or(m.recorded, m.words([]Observed{in.Recording.Observed})), Simulated: m.words(runs),
 			Holds: countRuns(runs, m.close), Runs: len(runs), Verdict: Matches, Decisive: m.decisive}
 		if o.Holds*cmp.Or(m.oneIn, usuallyOneIn) < o.Runs {
 			o.Verdict = Differs

@@ -168,7 +168,7 @@ func TestHashicorpsTimingIsNotPlayed(t *testing.T) {
 	logs := logsAnd(t, dir, dir+"/s1.log", dir+"/s2.log", dir+"/s3.log")
 	_, err := OfLogs(logs, -1, Options{})
 	assert.ErrorIs(t, err, ErrNothing)
-	assert.Contains(t, Ticket(&logs.Report, 0, nil, err), "Not simulated: the simulator cannot play the timing of hashicorp/raft, so no cures are offered.")
+	assert.Contains(t, Ticket(&logs.Report, 0, nil, err), "This incident cannot be rehearsed, because the simulator cannot play the timing of hashicorp/raft.")
 }
 
 func TestNamesOfTheLogsStayWords(t *testing.T) {
@@ -190,5 +190,5 @@ func TestTicket(t *testing.T) {
 	assert.Contains(t, text, `- \*8\* failed. (a\_b.log:3)`)
 	assert.Contains(t, text, "simulated, not measured")
 	assert.Regexp(t, "\\| election timeout 5 s \\| worse .* `--heartbeat-interval=100 --election-timeout=5000` \\|", text)
-	assert.Contains(t, Ticket(&logs.Report, 1, nil, ErrUnknown), "Not simulated: the simulator cannot play an unknown cause.")
+	assert.Contains(t, Ticket(&logs.Report, 1, nil, ErrUnknown), "This incident cannot be rehearsed, because the simulator cannot play an unknown cause.")
 }

@@ -36,7 +36,8 @@ type Incident struct {
 	Begins      trace.Time       // the time of the trace at which the scene starts
 	End         trace.Time
 	Members     []Node
-	Servers     []Node // tablet servers, if a fault touches one
+	Servers     []Node     // tablet servers, if a fault touches one
+	Placement   *Placement // of Kudu's replicas; nil if the logs do not show it
 	Clients     []Node
 	Workloads   []Workload // of etcd's clients, in their order
 	Leader      string     // at the start; empty if the faults begin before the first election
@@ -91,6 +92,10 @@ type Cause struct {
 	Client string   // of an operation; empty for a fault
 	Leads  string   // the member that was leader then
 	Source Source
+	// Planned says that an operator stopped the node, and InMaintenance that Kudu was told not to replace its replicas meanwhile.
+	Planned, InMaintenance bool
+	Silent                 bool // the node stopped answering for an unknown reason, which is played as a pause
+	Aside                  bool // it is a master's fault in another incident, which is played only since tablets need a master
 }
 
 // Election is a new leader, which the scene expects and does not command.
@@ -120,11 +125,11 @@ type Options struct {
 // Why nothing can be rehearsed. Other errors of Find are about size.
 var (
 	ErrSystem        = errors.New("only logs of Kudu's masters and of etcd can be rehearsed, and these show neither")
-	ErrNothing error = refusal("the logs show no pause, crash or cut in that time")
+	ErrNothing error = noFault{}
 	// ErrUnknown is an ErrNothing too.
 	ErrUnknown error = unplayable("an unknown cause")
 	// errTiming is an ErrNothing too. A cure that works with etcd's timers would say nothing of these.
-	errTiming error = unplayable("the timing of hashicorp/raft, so no cures are offered")
+	errTiming error = unplayable("the timing of hashicorp/raft")
 )
 
 // reader holds a trace of one cluster while it is read.
@@ -138,10 +143,16 @@ type reader struct {
 	ops            []trace.Operation
 	wrong          map[trace.EventID]bool // answers
 	names          map[trace.NodeID]string
-	window         span // of the trace
-	recorded       span // the time of the trace in which the real cluster is observed
-	partial        bool // a member's log is missing
-	assumedClients bool // the clients are assumed
+	window         span       // of the trace
+	recorded       span       // the time of the trace in which the real cluster is observed
+	end            trace.Time // of the logs, which may be after their last event
+	partial        bool       // a member's log is missing
+	assumedClients bool       // the clients are assumed
+
+	tablets          query.TabletReader
+	placed           []recordedTablet // those of the scene
+	servers          []trace.NodeID   // of Placement
+	consideredFailed trace.Time       // as logged
 }
 
 type span struct{ from, to trace.Time }
@@ -167,7 +178,7 @@ func Find(t *trace.Trace, findings []check.Finding, o Options) (*Incident, error
 }
 
 func newReader(t *trace.Trace, findings []check.Finding, o Options) (*reader, error) {
-	r := &reader{trace: t, findings: findings, group: t.MainGroup(), ops: trace.Operations(t), wrong: check.Illegal(t, findings),
+	r := &reader{trace: t, end: t.End(), findings: findings, group: t.MainGroup(), ops: trace.Operations(t), wrong: check.Illegal(t, findings),
 		names: map[trace.NodeID]string{},
 		Incident: &Incident{Patience: cmp.Or(min(o.Patience, longestPatience), longestPatience), Remarks: map[Source][]string{}, IDs: map[string]string{},
 			Simulated: !slices.ContainsFunc(t.Events, func(e trace.Event) bool { return e.Prov != trace.Simulated })}}
@@ -189,6 +200,10 @@ func (r *reader) read(all []fault, o Options) (*Incident, error) {
 		r.readWorkloads()
 	} else {
 		r.readOperations(faults)
+	}
+	if r.hasTablets() {
+		r.readDrops()
+		r.remarkPlacement()
 	}
 	r.readRecording(all)
 	r.readRemarks()
@@ -271,7 +286,29 @@ func (in *Incident) system() engine.System {
 
 // hasLoggedTablets reports whether the trace is of logs that show tablets.
 func (r *reader) hasLoggedTablets() bool {
-	return r.trace.Header.Origin.Known && len(new(query.TabletReader).Read(r.trace).All) > 0
+	return r.trace.Header.Origin.Known && !r.Simulated && len(r.tablets.Read(r.trace).All) > 0
+}
+
+// chooseServers returns the tablet servers of the scene, which has none unless a fault touches one.
+func (r *reader) chooseServers(faults []fault) ([]trace.NodeID, error) {
+	all := ofKind(r.trace, trace.TabletServer)
+	if r.hasLoggedTablets() {
+		r.readPlacement(faults)
+	}
+	touchesMembers := slices.ContainsFunc(faults, func(f fault) bool { return f.touches(r.members...) })
+	switch {
+	case len(all) == 0:
+		return nil, nil
+	case !r.touchesServers(faults):
+		r.remark(Unmodelled, "the tablet servers, which no fault touched")
+		return nil, nil
+	case r.Placement != nil:
+		return r.servers, nil
+	case !r.Simulated && !touchesMembers:
+		return nil, errNoPlacement
+	}
+	r.remark(Unmodelled, "the tablets, and so what the faults did to tables")
+	return all, nil
 }
 
 // nameNodes gives new names to the members, and to the tablet servers if a fault touches one.
@@ -281,17 +318,10 @@ func (r *reader) nameNodes(faults []fault) error {
 	for _, kind := range system.Kinds {
 		most[kind.Name] = kind.Most
 	}
-	members, servers := slices.DeleteFunc(slices.Clone(r.members), r.joinsLater), ofKind(r.trace, trace.TabletServer)
-	if !slices.ContainsFunc(faults, func(f fault) bool { return f.touches(servers...) }) {
-		if len(servers) > 0 {
-			r.remark(Unmodelled, "the tablet servers, which no fault touched")
-		}
-		servers = nil
-	} else if r.hasLoggedTablets() && !slices.ContainsFunc(faults, func(f fault) bool { return f.touches(members...) }) {
-		return unplayable("faults of tablet servers alone, as it would have none of their tablets. " +
-			"The lesson kudu-server-dies shows what they do")
-	} else {
-		r.remark(Unmodelled, "the tablets, and so what the faults did to tables")
+	members := slices.DeleteFunc(slices.Clone(r.members), r.joinsLater)
+	servers, err := r.chooseServers(faults)
+	if err != nil {
+		return err
 	}
 	switch {
 	case len(members) > system.Kinds[0].Most:
@@ -304,7 +334,7 @@ func (r *reader) nameNodes(faults []fault) error {
 		r.Members = append(r.Members, Node{r.names[n], r.trace.Node(n).Name})
 	}
 	for i, n := range servers {
-		r.names[n] = fmt.Sprintf("ts-%d", i+1)
+		r.names[n] = serverName(i)
 		r.Servers = append(r.Servers, Node{r.names[n], r.trace.Node(n).Name})
 	}
 	for n, name := range r.names {

@@ -121,8 +121,9 @@ func ofCluster(logs *replay.Import, cluster int, o Options) (*Incident, error) {
 	told := &causes{reader: r, report: &logs.Report, cluster: cluster, origin: logs.Origin + int64(begins)}
 	told.leadersOfReport()
 	told.readWhoWasAsked(logs.Unlogged())
-	all := told.faults()
-	if err := told.choose(all, o); err != nil {
+	r.consideredFailed = logs.ConsideredFailed(cluster, since(logs.Origin, logs.Report.Incidents[o.Incident-1].From))
+	all, err := told.choose(told.faults(), o)
+	if err != nil {
 		return nil, err
 	}
 	in, err := r.read(all, o)

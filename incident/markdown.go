@@ -45,7 +45,9 @@ func wholeSeconds(stamp string) string {
 func (t Table) markdown(out *strings.Builder) {
 	for i, row := range append([][]string{t.Head}, t.Rows...) {
 		for k, cell := range row {
-			if cell = markdown(cell); i > 0 && t.Head[k] == "flag" && cell != "" {
+			if cell = markdown(cell); plainLink.MatchString(row[k]) && t.Head[k] == "flag" {
+				cell = row[k]
+			} else if i > 0 && t.Head[k] == "flag" && cell != "" {
 				cell = "`" + row[k] + "`" // no text of a log is in it
 			}
 			out.WriteString("| " + cell + " ")

@@ -14,6 +14,13 @@ import (
 func (in *Incident) Named() *Incident {
 	named, names, taken := *in, map[string]string{"": ""}, map[string]bool{}
 	all := []*[]Node{&named.Members, &named.Servers, &named.Clients}
+	if in.Placement != nil {
+		named.Placement = new(*in.Placement)
+		all[1] = &named.Placement.Servers
+	}
+	if in.hasTablets() { // these have the addresses
+		named.Placement.Servers = in.Servers
+	}
 	for _, nodes := range all {
 		*nodes = slices.Clone(*nodes)
 		for i := range *nodes {
@@ -25,6 +32,10 @@ func (in *Incident) Named() *Incident {
 			names[n.Name], n.Name, taken[name] = name, name, true
 		}
 	}
+	if in.hasTablets() {
+		named.Servers = named.Placement.Servers
+	}
+	tables := named.nameTables()
 	named.Leader, named.named, named.IDs = names[in.Leader], true, map[string]string{}
 	for name, id := range in.IDs {
 		named.IDs[names[name]] = id
@@ -33,6 +44,9 @@ func (in *Incident) Named() *Incident {
 	for i := range named.Causes {
 		c := &named.Causes[i]
 		c.Client, c.Leads, c.Nodes = names[c.Client], names[c.Leads], slices.Clone(c.Nodes)
+		if c.Verb == deleteTable {
+			c.Value = tables[c.Value]
+		}
 		for k, n := range c.Nodes {
 			c.Nodes[k] = names[n]
 		}
@@ -44,6 +58,24 @@ func (in *Incident) Named() *Incident {
 		named.Workloads[i].At = names[l.At]
 	}
 	return &named
+}
+
+// nameTables gives the tables the names of the logs, and returns those by the former ones.
+func (in *Incident) nameTables() map[string]string {
+	if in.Placement == nil {
+		return nil
+	}
+	names, taken := map[string]string{}, map[string]bool{}
+	in.Placement.Tables = slices.Clone(in.Placement.Tables)
+	for i := range in.Placement.Tables {
+		table := &in.Placement.Tables[i]
+		name := cmp.Or(word(table.Was), table.Name)
+		for taken[name] || strings.HasPrefix(name, "table-") || name == "no-wait" {
+			name = "_" + name
+		}
+		names[table.Name], table.Name, taken[name] = name, name, true
+	}
+	return names
 }
 
 // word makes one word of a name, without the address that addAddresses put behind it.

@@ -2,11 +2,13 @@ package incident
 
 import (
 	"slices"
+	"sort"
 
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
+	"tabletop/replay/report"
 )
 
 // Observed is what came of an incident, recorded or simulated. No line of a script commands any of it.
@@ -15,8 +17,11 @@ type Observed struct {
 	LeaderChanged bool // another member led
 	SteppedDown   bool // a leader gave up, whether or not the next was elected in time to be observed
 	ElectionDue   bool // the last leader crashed or gave up, and the next was not elected in time to be observed
-	// Leaderless is the time in which the member elected last was paused or down, or had stepped down.
-	Leaderless trace.Time
+	// Leaderless is the time in which the member elected last was paused or down, or had stepped down. A master of Kudu does not step
+	// down without a majority, so that time counts too.
+	Leaderless     trace.Time
+	EndsLeaderless bool
+	Tablets        []TabletHarm // if the scene has the recorded ones
 	// Heard counts the campaigns that, during a cut, reached a member which the cut does not name. It tells one bad link from an isolated node.
 	Heard        int
 	Failed       []int // requests without a definite answer, by client of the scene
@@ -34,6 +39,8 @@ type Recording struct {
 	// Leader says that the first leader is known, Votes that every member's log is there, History that clients' answers are, and
 	// Uncut that no time was left out of the scene.
 	Leader, Votes, History, Uncut bool
+	Losses                        []report.Loss // as the account has them
+	Repaired                      bool          // it ends where an operator forced a repair
 }
 
 func (o Observed) failures() (n int) {
@@ -54,7 +61,7 @@ func (o Observed) neededElections() int {
 // observe reads the members' part of an observation off the trace.
 func (r *reader) observe(w span, faults []fault) (o Observed) {
 	first := r.leaderAt(w.from)
-	o.Leaderless = w.to - w.from
+	o.Leaderless, o.EndsLeaderless = r.leaderless(w, faults)
 	for i, g := range r.reigns {
 		if g.from > w.from && g.from <= w.to && (i > 0 || g.elected) {
 			o.Elections, o.LeaderChanged = o.Elections+1, o.LeaderChanged || g.node != first
@@ -67,24 +74,68 @@ func (r *reader) observe(w span, faults []fault) (o Observed) {
 				return f.verb == "crash" && f.touches(g.node) && g.from <= f.from && f.from <= w.to
 			})
 		}
-		led := span{max(g.from, w.from), min(g.until, w.to)}
-		if i == 0 && !g.elected {
-			led.from = w.from
-		}
-		for _, f := range faults {
-			if f.verb == "crash" && f.touches(g.node) && f.until > g.from { // it does not lead when it starts again
-				led.to = min(led.to, f.from)
-			}
-		}
-		o.Leaderless -= max(0, led.to-led.from)
-		for _, f := range faults {
-			if f.verb == "pause" && f.touches(g.node) {
-				o.Leaderless += max(0, min(led.to, f.until)-max(led.from, f.from))
-			}
-		}
 	}
 	o.Heard = r.campaignsHeard(w, faults)
 	return o
+}
+
+// leaderless sums the times without a working leader, and reports whether there is none at the end.
+func (r *reader) leaderless(w span, faults []fault) (sum trace.Time, atEnd bool) {
+	changes := []trace.Time{w.from, w.to}
+	for _, g := range r.reigns {
+		changes = append(changes, g.from, g.until)
+	}
+	for _, f := range faults {
+		changes = append(changes, f.from, f.until)
+	}
+	for _, op := range r.ops {
+		if addsMaster(op) {
+			changes = append(changes, op.Return)
+		}
+	}
+	changes = slices.DeleteFunc(changes, func(at trace.Time) bool { return at < w.from || at > w.to })
+	changes = slices.Compact(slices.Sorted(slices.Values(changes)))
+	for i, at := range changes[:len(changes)-1] {
+		if atEnd = !r.hasWorkingLeader(at, faults); atEnd {
+			sum += changes[i+1] - at
+		}
+	}
+	return sum, atEnd
+}
+
+func (r *reader) hasWorkingLeader(at trace.Time, faults []fault) bool {
+	i := sort.Search(len(r.reigns), func(i int) bool { return r.reigns[i].from > at }) - 1
+	if i < 0 && len(r.reigns) > 0 && !r.reigns[0].elected {
+		i = 0
+	}
+	if i < 0 || r.reigns[i].until <= at {
+		return false
+	}
+	leader, absent := r.reigns[i], map[trace.NodeID]bool{}
+	for _, f := range faults {
+		if f.from > at || len(f.nodes) != 1 || !f.touches(r.members...) {
+			continue
+		}
+		if f.verb == "crash" && f.touches(leader.node) && f.until > leader.from { // it does not lead when it starts again
+			return false
+		}
+		isStopped := (f.verb == "crash" || f.verb == "pause") && at < f.until
+		if isStopped || f.verb == "wipe" && !r.addedAgain(f, at) {
+			absent[f.nodes[0]] = true
+		}
+	}
+	return !absent[leader.node] && (r.KeyValue || 2*len(absent) < len(r.members))
+}
+
+func addsMaster(op trace.Operation) bool {
+	return op.Verb == "add-master" && op.Result == vocab.ResultOK
+}
+
+// addedAgain reports whether a wiped master is a member again at some time.
+func (r *reader) addedAgain(wipe fault, at trace.Time) bool {
+	return slices.ContainsFunc(r.ops, func(op trace.Operation) bool {
+		return addsMaster(op) && op.Target == r.trace.Node(wipe.nodes[0]).ID && wipe.at < op.Return && op.Return <= at
+	})
 }
 
 // campaignsHeard counts for each candidate the requests that the member read which read most of them. Logs have the answer, and a run
@@ -119,8 +170,12 @@ func failed(o trace.Operation) bool {
 
 // readRecording observes the real cluster from the first fault until it has settled, the next fault begins, or the logs end.
 func (r *reader) readRecording(all []fault) {
-	w := span{r.window.from, min(r.trace.End(), r.settled(all))}
-	r.Recording = Recording{Observed: r.observe(w, all), From: w.from, To: w.to, Leader: r.leaderAt(w.from) != 0, Votes: !r.partial, Uncut: true}
+	w := span{r.window.from, min(r.end, r.settled(all))}
+	r.Recording = Recording{Observed: r.observe(w, all), From: w.from, To: w.to, Leader: r.leaderAt(w.from) != 0, Votes: !r.partial, Uncut: true,
+		Losses: r.Recording.Losses, Repaired: r.Recording.Repaired}
+	if r.hasTablets() {
+		r.Recording.Tablets = r.recordedHarm(w)
+	}
 	r.recorded = w
 	r.Recording.Failed = make([]int, len(r.Clients))
 	for _, o := range r.ops {
@@ -142,20 +197,30 @@ func (r *reader) readRecording(all []fault) {
 func (in *Incident) clientsAreAssumed() bool { return in.KeyValue && !in.Recording.History }
 
 // observeRun observes a run of the scene in the same time as the recording.
-func (in *Incident) observeRun(cluster *engine.Cluster) Observed {
+func (in *Incident) observeRun(cluster *engine.Cluster, variant string) Observed {
 	t := cluster.Record().Trace()
-	r := &reader{Incident: in, trace: t, group: cluster.Group()}
-	for _, m := range in.Members {
-		r.members = append(r.members, t.Lookup(m.Name))
+	r := &reader{Incident: in, trace: t, group: cluster.Group(), members: ofKind(t, trace.Master), ops: trace.Operations(t)}
+	if in.KeyValue {
+		r.members = ofKind(t, trace.Member)
 	}
 	r.readReigns()
 	// The first fault is given at From, and a handover may follow in the same instant.
 	w := span{in.Recording.From - 1, in.Recording.To}
-	o, ops := r.observe(w, paired(r.recordedFaults())), trace.Operations(t)
+	if variant == waitForKsck { // its planned stop comes later
+		w.to = t.End()
+	}
+	o, ops := r.observe(w, paired(r.recordedFaults())), r.ops
+	if in.hasTablets() {
+		o.Tablets = in.simulatedHarm(t, w)
+	}
+	if in.hasTablets() && !in.touchesMembers() { // what the masters suffered belongs to another incident
+		o = Observed{Tablets: o.Tablets}
+	}
 	o.Failed = make([]int, len(in.Clients))
 	for _, op := range ops {
 		i := slices.IndexFunc(in.Clients, func(c Node) bool { return c.Name == t.Node(op.Client).ID })
-		if failed(op) && op.Call <= w.to {
+		// An assumed client of Kudu asks once or twice, only to find a wrong answer.
+		if failed(op) && op.Call <= w.to && (in.KeyValue || in.Recording.History) {
 			o.Failed[i]++
 		}
 		if in.clientsAreAssumed() && op.Call <= w.to && (failed(op) || op.Return-op.Call > slowRequest) {

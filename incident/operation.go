@@ -39,6 +39,9 @@ func (r *reader) readOperations(faults []fault) {
 	if r.Leader == "" {
 		return
 	}
+	if r.hasTablets() && !r.touchesMembers() { // operations on the catalog tell nothing of tablets
+		return
+	}
 	if len(within) == 0 {
 		r.probe(faults)
 		return
@@ -133,7 +136,7 @@ func (r *reader) probe(faults []fault) {
 	const most, moment = 3, 100_000
 	probes := 0
 	for _, f := range faults {
-		if undoes(f.verb) || !f.touches(r.leaderAt(f.at)) || f.at < r.window.from || probes == most {
+		if undoes(f.verb) || !f.touches(r.leaderAt(f.at)) || f.at < r.window.from || probes == most || r.hasTablets() {
 			continue
 		}
 		probes++

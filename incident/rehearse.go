@@ -38,7 +38,7 @@ func (a *Assessment) Rehearsal() (Rehearsal, error) {
 	in, c, samples := a.in, a.choice, slices.Clone(a.closest)
 	byDeviation := func(a, b scenes.Sample) int { return in.deviation(a) - in.deviation(b) }
 	slices.SortStableFunc(samples, func(a, b scenes.Sample) int { return cmp.Or(a.Failed-b.Failed, byDeviation(a, b)) })
-	if in.KeyValue { // its runs are long, and what is observed of them says enough
+	if in.hasLongRuns() { // what is observed of them says enough
 		samples = samples[:1]
 	} else {
 		samples = samples[:min(len(samples), trialSeeds)]
@@ -85,7 +85,7 @@ func (in *Incident) hitsLoggedNodes(s scenes.Sample) bool {
 
 // calibrate settles what the logs leave open. It takes the first choice with which some seed tells the whole story, else the nearest one.
 func (in *Incident) calibrate() (best choice, scene *scenes.Scene, err error) {
-	if in.KeyValue {
+	if in.hasLongRuns() {
 		// A link or a disk belongs to its machine. Other faults follow the leader, if the recording shows that they did.
 		best = choice{machine: "idle", byRole: !in.hasVerb("partition", slowDisk) &&
 			slices.ContainsFunc(in.Causes, func(c Cause) bool { return c.hitsLeader() && c.Leads != in.Leader })}

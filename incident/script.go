@@ -16,13 +16,28 @@ type script struct {
 	choice
 	out     *strings.Builder
 	now     trace.Time
-	move    trace.Time        // when clients turn to another member, in the variant of that cure; 0 for never
+	offered []variant
+	planned []plannedLines    // by time
 	called  map[string]string // what the script calls a member at present
 	hit     map[string]bool   // members under a fault, who keep their names
 	lets    int
 	changed bool // the leader was hit, so who leads is up to the engine from here on
 	claims  int
 	effects []effect
+}
+
+// plannedLines are those of a cure, which stand between the recorded causes.
+type plannedLines struct {
+	at    trace.Time
+	write func()
+}
+
+func (s *script) plan(at trace.Time, write func()) {
+	s.planned = append(s.planned, plannedLines{at, write})
+}
+
+func (s *script) offers(id string) bool {
+	return slices.ContainsFunc(s.offered, func(v variant) bool { return v.id == id })
 }
 
 // effect is a claim about something that was logged at a time.
@@ -35,16 +50,24 @@ func (s *script) line(format string, args ...any) { fmt.Fprintf(s.out, format+"\
 
 func (s *script) write() {
 	s.called, s.hit, s.effects = map[string]string{}, map[string]bool{}, s.loggedEffects()
+	s.offered = s.variants()
 	if s.Leader != "" {
 		s.line("lead %s", s.Leader)
 		s.stop("ready "+s.Leader+" within 1s", "{"+s.Leader+"} leads. This is a simulation, made from "+s.origin()+".")
-		if !s.KeyValue {
+		if !s.KeyValue && (!s.hasTablets() || s.Recording.History) {
 			s.line("create-table %s by=%s%s", firstTable, s.Clients[0].Name, s.replicas())
 		}
 	}
+	if s.hasTablets() {
+		s.createTables()
+		s.showPlacement()
+	}
 	s.workloads()
-	if slices.ContainsFunc(s.variants(), func(v variant) bool { return v.id == otherMember }) {
-		s.move = s.Recording.From + s.moveAfter()
+	if s.offers(otherMember) {
+		s.plan(s.Recording.From+s.moveAfter(), s.moveClients)
+	}
+	if s.offers(replaceMaster) && !s.faultless {
+		s.planReplacement()
 	}
 	marked := false
 	for _, c := range s.Causes {
@@ -68,6 +91,12 @@ func (s *script) write() {
 	}
 	s.until(s.End)
 	s.claimEffects(s.End)
+	if s.offers(waitForKsck) {
+		s.stopLater()
+	}
+	if s.hasTablets() {
+		s.stop("process "+s.Clients[0].Name+" running within 0s", "This is how the tablets are at the end.")
+	}
 	condition, text := s.expectation()
 	s.line("%sexpect %s : %s", s.prefix(), condition, text)
 	s.line("count %s : the logged finding", condition)
@@ -81,11 +110,16 @@ func (in *Incident) origin() string {
 }
 
 func (s *script) until(at trace.Time) {
-	if move := s.move; move > 0 && move <= at {
-		s.move = 0
-		s.until(move)
-		s.moveClients()
+	for len(s.planned) > 0 && s.planned[0].at <= at {
+		next := s.planned[0]
+		s.planned = s.planned[1:]
+		s.advance(next.at)
+		next.write()
 	}
+	s.advance(at)
+}
+
+func (s *script) advance(at trace.Time) {
 	if at > s.now {
 		s.line("until %s", duration(at))
 		s.now = at
@@ -114,7 +148,7 @@ func (s *script) operation(c Cause) {
 // allBut limits a line to the other variants.
 func (s *script) allBut(id string) string {
 	var others []string
-	for _, v := range s.variants() {
+	for _, v := range s.offered {
 		if v.id != id {
 			others = append(others, v.id)
 		}
@@ -134,6 +168,9 @@ func (s *script) prefix() string {
 func (s *script) stop(condition, caption string) {
 	s.line("%sstop %s", s.prefix(), condition)
 	s.line("  caption  %s", caption)
+	if s.hasTablets() {
+		s.line("  show     tablets")
+	}
 }
 
 func (s *script) claimEffects(upTo trace.Time) {
@@ -159,16 +196,20 @@ func (in *Incident) expectsWrongAnswer() bool { return check.Contradicts(in.Find
 
 // expectation is the logged finding as a condition, and in words.
 func (in *Incident) expectation() (condition, text string) {
+	loss, lostLeader := in.Recording.lossOfLeader()
 	switch f := in.Finding; {
 	case in.expectsWrongAnswer():
 		return "wrong-answer", "a client gets a wrong answer"
+	case in.hasTablets():
+		return in.expectedHealth()
+	case lostLeader && loss.LeastUS > 3*in.electionTimeout():
+		return leaderlessFor(loss.LeastUS)
 	case in.KeyValue && len(in.Elections) > 0: // what the other findings mean in a run depends on the fault that is commanded
 		return fmt.Sprintf("elections %d since start", len(in.Elections)), "a leader is elected at least " + times(len(in.Elections))
 	case f.Kind == check.DualLeader || f.Kind == check.StaleLeader:
 		return "two-leaders since start", "two nodes believe at once that they lead"
 	case f.Kind == check.LostQuorum && f.Length >= 2000:
-		half := min(f.Length, longestGap) / 2000 * 1000
-		return "leaderless " + duration(half) + " since start", "there is no working leader for " + trace.Duration(half) + " or more (half the logged time)"
+		return leaderlessFor(f.Length)
 	case f.Kind == check.LeaderDeposed && len(in.Elections) == 0:
 		return "elections 1 since start", "the leader is deposed"
 	case len(in.Elections) > 0:
@@ -177,6 +218,11 @@ func (in *Incident) expectation() (condition, text string) {
 		return "leaderless 1ms since start", "there is a time without a working leader"
 	}
 	return "not elections 1 since start", "no other leader is elected"
+}
+
+// leaderlessFor expects half of a logged time without a leader, since a run's elections take their own time.
+func leaderlessFor(logged trace.Time) (condition, text string) {
+	return "leaderless " + duration(min(logged, longestGap)/2000*1000) + " since start", "the cluster is left without a working leader"
 }
 
 func times(n int) string {
@@ -204,11 +250,15 @@ func (s *script) fault(c Cause) {
 	case fastDisk:
 		s.line("%s %s 0s", slowDisk, words[1])
 	default:
-		s.line("%s", strings.TrimSpace(strings.Join(append(words, c.Value), " ")))
+		variants := ""
+		if cure := s.leftOutIn(c); cure != "" {
+			variants = s.allBut(cure)
+		}
+		s.command(variants, c, strings.Join(append(words[1:], c.Value), " "))
 	}
 	condition, caption := "process "+s.Clients[0].Name+" running", "A fault of the network: "+strings.Join(slices.Concat([]string{c.Verb}, shown), " ")+"."
 	if told, ok := map[string][2]string{"pause": {"paused", "is paused"}, "resume": {"running", "is resumed"}, "crash": {"crashed", "stops"},
-		"restart": {"running", "starts again"}, "wipe": {"crashed", "loses its disk"}}[c.Verb]; ok {
+		"restart": {"running", "starts again"}, "wipe": {"crashed", "loses its disk"}, wipeServer: {"crashed", "loses its disk"}}[c.Verb]; ok {
 		condition, caption = "process "+words[1]+" "+told[0], shown[0]+" "+told[1]+"."
 	} else if c.Verb == "split" {
 		caption = "The network cuts " + strings.Join(shown, " and ") + " off from the other servers."
@@ -223,7 +273,9 @@ func (s *script) fault(c Cause) {
 	} else if undoes(c.Verb) {
 		caption = "The network heals."
 	}
-	if c.Source == Inferred {
+	if c.Silent && !undoes(c.Verb) {
+		caption = shown[0] + " falls silent. Why is unknown; here it is paused."
+	} else if c.Source == Inferred {
 		caption += " That is inferred: no log line says so."
 	}
 	s.stop(condition+" within 0s", caption)

@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -37,15 +38,36 @@ func (a *Assessment) Figures() Table {
 		}
 	}
 	column("wrong answers", func(c Cure) int { return c.WrongAnswers }, func(c Cure) string { return percent(c.WrongAnswers, c.Runs) + " of runs" })
-	if slices.ContainsFunc(a.Cures, func(c Cure) bool { return c.Elections > 1 }) {
-		column("elections", func(c Cure) int { return c.Elections }, func(c Cure) string { return strconv.Itoa(c.Elections) })
-	} else {
+	switch {
+	case !slices.ContainsFunc(a.Cures, func(c Cure) bool { return c.Variant != asRecorded && !slices.Contains(ofOperators, c.Variant) }):
+		// After a crash an election is no harm.
+	case slices.ContainsFunc(a.Cures, func(c Cure) bool { return c.Elections > 1 }):
+		column("elections held or due", func(c Cure) int { return c.Elections }, func(c Cure) string { return strconv.Itoa(c.Elections) })
+	default:
 		column("leader lost", func(c Cure) int { return c.LeaderLost }, func(c Cure) string { return percent(c.LeaderLost, c.Runs) + " of runs" })
 	}
-	column("no leader for", func(c Cure) int { return int(c.Leaderless / 100_000) }, func(c Cure) string { return seconds(c.Leaderless) })
+	column("tablets unavailable", func(c Cure) int { return c.Tablets.Most }, unavailableTablets)
+	column("unavailable for", func(c Cure) int { return int(c.Tablets.Unavailable.Length) }, func(c Cure) string { return c.Tablets.Unavailable.String() })
+	if len(a.Cures) > 0 && a.Cures[0].Tablets.Outages == 0 {
+		column("under-replicated for", func(c Cure) int { return int(c.Tablets.Short.Length) }, func(c Cure) string { return c.Tablets.Short.String() })
+	}
+	column("no leader for", func(c Cure) int { return int(c.Leaderless / 100_000) },
+		func(c Cure) string { return Stretch{Length: c.Leaderless, Open: c.EndsLeaderless}.String() })
 	column("failed requests", func(c Cure) int { return c.Failed }, func(c Cure) string { return strconv.Itoa(c.Failed) })
 	column("failed or over "+seconds(slowRequest), func(c Cure) int { return c.Slow }, func(c Cure) string { return strconv.Itoa(c.Slow) })
 	return t
+}
+
+func unavailableTablets(c Cure) string {
+	f := c.Tablets
+	count := strconv.Itoa(f.Most)
+	if f.Fewest < f.Most {
+		count = fmt.Sprintf("%d to %d", f.Fewest, f.Most)
+	}
+	if f.Fewest == 0 && f.Most > 0 {
+		count += fmt.Sprintf("; none in %d of %d runs", c.Runs-f.Outages, c.Runs)
+	}
+	return count
 }
 
 // Table returns the cures with their figures, effects, costs and flags.
@@ -53,14 +75,18 @@ func (a *Assessment) Table() Table {
 	t := a.Figures()
 	t.Head = slices.Concat([]string{"change", "effect"}, t.Head, []string{"runs", "cost", "flag"})
 	for i, c := range a.Cures {
-		t.Rows[i] = slices.Concat([]string{c.Change, string(c.Effect)}, t.Rows[i], []string{strconv.Itoa(c.Runs), c.Cost, c.Flag})
+		t.Rows[i] = slices.Concat([]string{c.Change, string(c.Effect)}, t.Rows[i], []string{strconv.Itoa(c.Runs), c.Cost, cmp.Or(c.Flag, c.Link)})
 	}
 	return t
 }
 
 // Remarks returns what must stand below the table of cures.
 func (a *Assessment) Remarks() []string {
-	return slices.DeleteFunc([]string{a.Basis, a.Caveat}, func(text string) bool { return text == "" })
+	verdict := "None of these changes would have helped."
+	if slices.ContainsFunc(a.Cures, func(c Cure) bool { return c.Effect != "" && c.Effect != NoChange && c.Effect != Worse }) {
+		verdict = ""
+	}
+	return slices.DeleteFunc([]string{verdict, a.Scope, a.Basis, a.Caveat}, func(text string) bool { return text == "" })
 }
 
 // NoCures says why the table has no cure, and is empty if it has one.
@@ -71,7 +97,7 @@ func (a *Assessment) NoCures() string {
 	case !a.Fit.Good():
 		return "No cure is judged: nothing that the simulation can compare was changed by the fault."
 	case len(a.Cures) < 2:
-		return "None of the cures that the simulator knows bears on this cause."
+		return strings.TrimSpace(a.WhyNoCure + " " + a.Scope)
 	}
 	return ""
 }
@@ -82,7 +108,7 @@ func Ticket(r *report.Report, index int, a *Assessment, whyNone error) string {
 	writeAccount(out, r.Account(index), r.Citer())
 	if a == nil {
 		if whyNone != nil {
-			fmt.Fprintf(out, "\nNot simulated: %s.\n", markdown(reasonOf(whyNone)))
+			fmt.Fprintf(out, "\n%s\n", markdown(WhyNot(whyNone)))
 		}
 		return out.String()
 	}
@@ -131,7 +157,7 @@ func writeQuote(out *strings.Builder, cite report.Citer, q report.Quote) {
 func (a *Assessment) comparesOthers(r *report.Report, index int) bool {
 	for i, n := range r.Incidents {
 		isOther := i != index && n.Cluster == r.Incidents[index].Cluster
-		if isOther && a.in != nil && since(0, n.From) < a.in.compared.to && since(0, n.To) > a.in.compared.from {
+		if isOther && a.in != nil && len(a.in.Recording.Losses) == 0 && since(0, n.From) < a.in.compared.to && since(0, n.To) > a.in.compared.from {
 			return true
 		}
 	}
@@ -140,7 +166,7 @@ func (a *Assessment) comparesOthers(r *report.Report, index int) bool {
 
 // partCompared says of which time the recorded figures are, if that is not all of an incident.
 func (a *Assessment) partCompared(n report.Incident) string {
-	if a.in == nil || a.in.compared == (span{}) {
+	if a.in == nil || a.in.compared == (span{}) || len(a.in.Recording.Losses) > 0 {
 		return ""
 	}
 	compared := a.in.compared

@@ -2,6 +2,7 @@ package incident
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -55,7 +56,10 @@ func sourceOf(stated trace.Time) Source {
 }
 
 // basis says from which version and timers the cures start, and which of them no log states.
-func (in *Incident) basis() string {
+func (in *Incident) basis(cures []variant) string {
+	if !in.KeyValue && !slices.ContainsFunc(cures[1:], func(v variant) bool { return !slices.Contains(ofOperators, v.id) }) {
+		return in.basisOfTablets(cures)
+	}
 	system, node, of := "Kudu", "master", map[Source][]string{}
 	if in.KeyValue {
 		system, node = "etcd", "member"
@@ -82,4 +86,20 @@ func (in *Incident) basis() string {
 		sentences = append(sentences, "Assumed, and not read from the logs: "+strings.Join(of[Assumed], ", ")+". Check that before you use a flag.")
 	}
 	return strings.Join(append(sentences, "All "+node+"s need the same flags."), " ")
+}
+
+// basisOfTablets says on which wait and which time for a copy the cures rest, if any does.
+func (in *Incident) basisOfTablets(cures []variant) string {
+	if !slices.ContainsFunc(cures, func(v variant) bool { return v.id == spareServer || v.id == earlierReplacement }) {
+		return ""
+	}
+	p := in.Placement
+	wait := "The tablet servers logged that a silent replica is replaced after " + trace.Duration(p.consideredFailed()) + "."
+	if p.ConsideredFailed == 0 {
+		wait = "No log says when a silent replica is replaced, so Kudu's default of " + trace.Duration(p.consideredFailed()) + " is assumed."
+	}
+	if p.CopyTime == 0 {
+		return wait + " A simulated copy takes no time, whereas that of a large tablet takes minutes."
+	}
+	return wait + " A simulated copy takes " + trace.Duration(p.CopyTime) + ", as the longest logged one did."
 }

@@ -11,12 +11,35 @@ import (
 
 // The extent of a scene, in microseconds.
 const (
-	leadIn     = 2e6   // before the first fault, in which a leader is elected and a table created
 	calm       = 3e6   // faults that are closer than this belong to one incident
 	reach      = 60e6  // of an incident, on either side of its finding
-	longestGap = 30e6  // a longer time in which nothing is done is cut to this
+	longestGap = 30e6  // a longer time in which nothing is done is cut to this, if only Kudu's masters run
 	longest    = 600e6 // of a whole scene, which is run a thousand times
 )
+
+// leadIn is the time before the first fault, in which a leader is elected and tables are created.
+func (in *Incident) leadIn() trace.Time {
+	if in.hasTablets() {
+		return serversRegistered + 10*in.Heartbeat
+	}
+	return 2e6
+}
+
+// longestGap is to what a longer time is cut in which nothing is done.
+func (in *Incident) longestGap() trace.Time {
+	switch {
+	case in.KeyValue: // its clients go on meanwhile, and their failures are counted
+		return 2 * reach
+	case in.hasTablets():
+		return longestGapOfTablets(in.Placement.ConsideredFailed, in.Placement.CopyTime)
+	}
+	return longestGap
+}
+
+// longestGapOfTablets leaves Kudu the time to give up on a server, even a paused one, and to copy its tablets.
+func longestGapOfTablets(consideredFailed, copyTime trace.Time) trace.Time {
+	return max(cmp.Or(consideredFailed, usualConsideredFailed), pausedCallTimeout) + copyTime + longestGap
+}
 
 // How many faults a scene has at most: around a finding, and in a window that was asked for.
 const usualFaults, mostFaults = 24, 200
@@ -118,7 +141,7 @@ func (r *reader) retime() error {
 		return ErrNothing
 	}
 	if r.Leader != "" {
-		r.Begins = r.window.from - leadIn
+		r.Begins = r.window.from - r.leadIn()
 	}
 	times := []*trace.Time{&r.Finding.At, &r.Recording.From, &r.Recording.To}
 	for i := range r.Causes {
@@ -128,10 +151,7 @@ func (r *reader) retime() error {
 		times = append(times, &r.Elections[i].At)
 	}
 	slices.SortStableFunc(times, func(a, b *trace.Time) int { return cmp.Compare(*a, *b) })
-	before, skipped, longestGap := r.Begins, trace.Time(0), trace.Time(longestGap)
-	if r.KeyValue { // its clients go on meanwhile, and their failures are counted
-		longestGap = 2 * reach
-	}
+	before, skipped, longestGap := r.Begins, trace.Time(0), r.longestGap()
 	for _, at := range times {
 		if gap := *at - before; gap > longestGap {
 			skipped += gap - longestGap
@@ -141,7 +161,15 @@ func (r *reader) retime() error {
 		before, *at = max(before, *at), max(0, *at-r.Begins-skipped)/1000*1000
 		r.End = *at
 	}
-	r.End += r.Patience
+	longest := trace.Time(longest)
+	if r.hasTablets() { // it is run less often
+		longest *= 3
+	}
+	if r.hasTablets() && !r.Recording.History {
+		r.End += 1e6
+	} else {
+		r.End += r.Patience
+	}
 	if faults > mostFaults || r.End > longest {
 		return fmt.Errorf("that time is too long to rehearse, with %s in %s: choose at most %d in %s", trace.Counted(faults, "fault"),
 			trace.Duration(r.End), mostFaults, trace.Duration(longest))

@@ -37,6 +37,8 @@ type setting struct {
 	Node   trace.NodeID `json:"node"`
 	At     int64        `json:"at"` // microseconds since 1970
 	Starts bool         `json:"starts"`
+	// ConsideredFailed is Kudu's follower_unavailable_considered_failed_sec.
+	ConsideredFailed trace.Time `json:"considered_failed_us,omitempty"`
 }
 
 // settings returns those lines in the order of time, without the repetitions of one process.
@@ -45,7 +47,11 @@ func (m *inference) settings() (all []setting) {
 	for i := range m.Facts {
 		f := &m.Facts[i]
 		if c, ok := statedConfiguration(f); ok && (f.Kind == text.Start || c != last[f.Node]) {
-			last[f.Node], all = c, append(all, setting{c, trace.NodeID(f.Node + 1), logfile.Shown(int64(f.At)), f.Kind == text.Start})
+			s := setting{Configuration: c, Node: trace.NodeID(f.Node + 1), At: logfile.Shown(int64(f.At)), Starts: f.Kind == text.Start}
+			if f.Statement.Reason == text.ReasonConfigured {
+				s.ConsideredFailed = trace.Time(f.Statement.Count) * 1_000_000
+			}
+			last[f.Node], all = c, append(all, s)
 		}
 	}
 	return all
@@ -59,6 +65,18 @@ func (m *Import) ElectionTimeout(cluster int) (timeout trace.Time) {
 		}
 	}
 	return timeout
+}
+
+// ConsideredFailed returns how long a cluster's tablet servers waited for a silent replica, as the last one that started before
+// a time of the trace logged it. It is 0 if none did.
+func (m *Import) ConsideredFailed(cluster int, at trace.Time) (wait trace.Time) {
+	for _, s := range m.settings {
+		node := m.Trace.Node(s.Node)
+		if node.Kind == trace.TabletServer && node.Cluster == cluster && trace.Time(s.At-m.Origin) <= at {
+			wait = cmp.Or(s.ConsideredFailed, wait)
+		}
+	}
+	return wait
 }
 
 // Configuration returns what was in force in a cluster at a time of the trace. Later starts count only where no earlier line

@@ -204,6 +204,12 @@ func (m *inference) incidentReport(n *incidents.Incident) report.Incident {
 	}
 	if n.Damage.Kind != claim.None {
 		told.Harm = m.words.Rounding().Sentence(n.Damage)
+		told.Losses = m.losses(n.Damage)
+	}
+	for _, says := range n.MasterEvents {
+		if says.Kind == claim.ConfigForced {
+			told.ForcedAfterUS = trace.Time(says.From().Sub(n.From))
+		}
 	}
 	for _, l := range n.Unusual {
 		refs := m.refReports([]logfile.Ref{l.Ref})
@@ -252,6 +258,8 @@ func joinedSpans(a, b []report.Span) (all []report.Span) {
 func (m *inference) causeReport(f *cause.Fault) report.Cause {
 	k := report.Cause{Kind: f.Cause, Nodes: m.ids(f.Had()), Evidence: report.Inferred, Refs: m.refReports(f.Lines), SyncUS: trace.Time(f.Sync), Reason: f.Reason,
 		Candidates: f.Candidates, Injected: f.Injected, Wiped: f.Wipe != nil}
+	stoppedInMaintenance := f.Kind == claim.StoppedAsPrepared && f.Value("quiesced") != claim.Flag(true)
+	k.InMaintenance = stoppedInMaintenance || f.Value("inMaintenance") == claim.Flag(true)
 	if f.Stated() {
 		k.Evidence = report.Stated
 	}

@@ -93,7 +93,7 @@ func (x *exported) assess() (*incident.Incident, *incident.Assessment, error) {
 		}
 	}
 	runs := in.Runs()
-	if !in.KeyValue { // Kudu's runs are short, and its wrong answers may be rare
+	if !in.KeyValue && len(in.Servers) == 0 { // runs of Kudu's masters are short, and their wrong answers may be rare
 		runs = min(incident.Seeds, 5*runs)
 	}
 	a, err := in.Assess(cmp.Or(x.runs, runs), progress)

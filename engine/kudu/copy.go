@@ -5,12 +5,14 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/netsim"
+	"tabletop/engine/proc"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
 )
 
 // Tablet copy: how a server that was added to a tablet's group comes by its replica. The leader's update finds no replica
-// there; so it has the server fetch one from itself. The copy is one message here, whatever it holds.
+// there; so it has the server fetch one from itself. The copy is one message here, whatever it holds, and
+// then takes Options.CopyTime.
 type (
 	startCopy   struct{ tablet string } // to the new member, from the leader, which is the source
 	fetchTablet struct{ tablet string } // to the source
@@ -64,6 +66,27 @@ func (s *TabletServer) copyOut(in *netsim.Message, f fetchTablet, at trace.Event
 // fetched ends a fetch that was answered, be it with a refusal, or failed. The leader asks again where there is no replica.
 func (s *TabletServer) fetched(call uint64) {
 	maps.DeleteFunc(s.copying, func(_ string, of uint64) bool { return of == call })
+}
+
+// receiveCopy puts a fetched replica on disk when the time of a copy has passed.
+func (s *TabletServer) receiveCopy(d *tabletDisk, call uint64) {
+	if s.options.CopyTime == 0 {
+		s.fetched(call)
+		s.copied(d)
+		return
+	}
+	s.arriving = append(s.arriving, d)
+	s.process.Arm(proc.Timer{Kind: copyTimer, Arg: call}, s.process.Local()+s.options.CopyTime)
+}
+
+// endCopy completes the oldest copy, since all take equally long.
+func (s *TabletServer) endCopy() {
+	d := s.arriving[0]
+	s.arriving = s.arriving[1:]
+	delete(s.copying, d.tablet)
+	s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Note, Node: s.id, Group: d.group, Cause: trace.NoEvent},
+		"tablet "+s.tablets.of(d.tablet)+" is copied")
+	s.copied(d)
 }
 
 // copied puts a fetched replica on disk and opens it. What the member promised before it was evicted, the copy keeps.

@@ -29,6 +29,9 @@ type (
 type roster struct {
 	masters []trace.NodeID
 	first   trace.NodeID // who is to lead before any other, 0 for whoever wins
+
+	placements  map[string]tablePlacement // by table
+	maintenance []trace.NodeID            // tablet servers whose replicas are not replaced
 }
 
 // follow keeps the list after an operation of the administrator. A master that cannot be caught up is a member all the

@@ -48,6 +48,8 @@ type order struct {
 	until   trace.Time     // tried again until then; 0 for once
 	tries   int
 	every   bool // by every client
+
+	placement tablePlacement // of a table that it creates
 }
 
 // step is one request of an operation.

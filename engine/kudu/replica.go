@@ -1,6 +1,7 @@
 package kudu
 
 import (
+	"cmp"
 	"encoding/json"
 	"slices"
 
@@ -59,7 +60,7 @@ type entry struct {
 func (r *replica) open(cause trace.EventID) {
 	o := r.server.options
 	r.raft = raftnode.Start(r.tabletDisk.raft, raftnode.Options{ID: r.server.id, Group: r.group, Heartbeat: o.Heartbeat,
-		UpdateTimeout: o.UpdateTimeout, PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, Etcd: o.Etcd,
+		UpdateTimeout: cmp.Or(o.TabletCallTimeout, o.UpdateTimeout), PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, Etcd: o.Etcd,
 		Generation: r.server.generations[r.server.id],
 		Random:     r.elections, Phases: r.phases, Record: r.server.record, Clock: r.server.process}, r, cause)
 	r.config = r.raft.Members().Index
@@ -169,7 +170,8 @@ func (r *replica) examine(peer trace.NodeID) {
 		state = raftnode.FailedUnrecoverable
 	}
 	r.trackUnknown(peer, state)
-	silent := state >= raftnode.Failed
+	// In Kudu it is the master that overlooks the failed replicas of a server in maintenance mode.
+	silent := state >= raftnode.Failed && !slices.Contains(r.server.roster.maintenance, peer)
 	name, health := r.server.uuid(peer), "healthy"
 	i := slices.Index(r.failed, name)
 	switch {

@@ -188,11 +188,6 @@ func (m *Master) beat(in *netsim.Message, a heartbeatAnswer, at trace.EventID) {
 	m.rpc.Reply(in, kind, name, 0, a, at)
 }
 
-// place has the catalog choose servers for a tablet's replicas. It reports false when there are too few.
-func (m *Master) place(t catalog.Table, tablet catalog.Tablet) ([]string, bool) {
-	return m.choose(t.Replicas, t, tablet)
-}
-
 // newcomer has the catalog choose a server for one more replica of a tablet, none when there is none to spare.
 func (m *Master) newcomer(id string) string {
 	tablet, _ := m.image.Tablet(id)

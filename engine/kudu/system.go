@@ -45,6 +45,13 @@ type Options struct {
 	LoseSockets    bool // a resume resets the process's connections
 	// ConsideredFailed is follower_unavailable_considered_failed_sec, 300 s.
 	ConsideredFailed trace.Time
+	// TabletCallTimeout replaces UpdateTimeout between tablet servers, unless it is 0. A leader does not judge a follower while
+	// a call to it is under way.
+	TabletCallTimeout trace.Time
+	// CopyTime is how long the copy of a tablet takes, beside its messages.
+	CopyTime trace.Time
+	// OpenTime is how long a tablet server that starts again takes to open its replicas.
+	OpenTime trace.Time
 	// PresumedDead is tserver_unresponsive_timeout_ms; 0 is its default of 60 s.
 	PresumedDead trace.Time
 	// RPCTimeout is how long a client waits for one answer, 10 s in the C++ client. The Java client has no such limit: it
@@ -99,7 +106,7 @@ type environment struct {
 // New returns a cluster whose processes have not started.
 func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	env := environment{kernel: k, record: record, group: record.Group(trace.SysCatalog), writes: catalog.Decoder{},
-		servers: directory{}, tablets: tabletNames{}, roster: &roster{}}
+		servers: directory{}, tablets: tabletNames{}, roster: &roster{placements: map[string]tablePlacement{}}}
 	env.identities = newIdentities()
 	for n := len(o.Clients); n > 0 && n < o.Readers; n++ {
 		o.Clients = append(slices.Clip(o.Clients), fmt.Sprintf("%s-%d", o.Clients[0], n+1))

@@ -41,6 +41,7 @@ type TabletServer struct {
 	beats    []*beat
 	copying  map[string]uint64 // calls that fetch tablets
 	deleted  map[string]bool   // tablets that are not to be fetched any more
+	arriving []*tabletDisk     // copies that take their time, the oldest first
 	cause    trace.EventID     // the event being handled
 }
 
@@ -50,6 +51,7 @@ const (
 	replicaTimers = rpc.OwnTimers + iota*8
 	openTimer
 	beatTimer
+	copyTimer
 )
 
 const peerBits = 32
@@ -80,7 +82,7 @@ func (s *TabletServer) Start(cause trace.EventID) {
 		s.record.SetCell(s.id, 0, trace.Memory, vocab.Master.Key(s.record.Info(m).ID), unknown)
 	}
 	for _, d := range s.disks {
-		s.host(d)
+		s.host(d, s.options.OpenTime)
 	}
 	for _, b := range s.beats {
 		b.begin(cause)
@@ -91,16 +93,17 @@ func (s *TabletServer) Start(cause trace.EventID) {
 func (s *TabletServer) Crash() {
 	s.rpc.Forget()
 	s.replicas, s.byTablet, s.byGroup, s.beats, s.copying, s.deleted = nil, nil, nil, nil, nil, nil
+	s.arriving = nil
 }
 
-// host begins to open a replica that is on disk.
-func (s *TabletServer) host(d *tabletDisk) {
+// host begins to open a replica that is on disk, which takes some time beyond the machine's service time.
+func (s *TabletServer) host(d *tabletDisk, takes trace.Time) {
 	r := &replica{tabletDisk: d, server: s, slot: uint64(len(s.replicas)), born: s.rpc.Calls()}
 	s.replicas = append(s.replicas, r)
 	s.byTablet[d.tablet], s.byGroup[d.group] = r, r
 	r.show()
 	if !d.tombstone {
-		s.process.Arm(proc.Timer{Kind: openTimer, Arg: r.slot}, s.process.Local()+s.options.Machine.Service.Draw(s.opening))
+		s.process.Arm(proc.Timer{Kind: openTimer, Arg: r.slot}, s.process.Local()+takes+s.options.Machine.Service.Draw(s.opening))
 	}
 }
 
@@ -136,6 +139,8 @@ func (s *TabletServer) Fire(t proc.Timer) {
 		s.rpc.Fire(t)
 	case t.Kind == beatTimer:
 		s.beats[t.Arg].begin(s.beats[t.Arg].cause)
+	case t.Kind == copyTimer:
+		s.endCopy()
 	case t.Kind == openTimer:
 		if r := s.replicas[t.Arg]; r != nil && !r.tombstone {
 			r.open(s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Ready, Node: s.id, Group: r.group,
@@ -149,11 +154,11 @@ func (s *TabletServer) Fire(t proc.Timer) {
 }
 
 func (s *TabletServer) answered(in *netsim.Message, at trace.EventID) {
-	s.fetched(in.Call)
 	if c, ok := in.Body.(tabletCopy); ok {
-		s.copied(c.disk)
+		s.receiveCopy(c.disk, in.Call)
 		return
 	}
+	s.fetched(in.Call)
 	if in.Group == 0 {
 		if b := s.beating(in.Call); b != nil {
 			b.answered(in, at)
@@ -337,7 +342,7 @@ func (s *TabletServer) keep(d *tabletDisk) {
 	d.elections = s.kernel.Stream("elections " + s.name + " " + d.tablet)
 	d.phases = s.kernel.Stream("heartbeats " + s.name + " " + d.tablet)
 	s.disks = append(s.disks, d)
-	s.host(d)
+	s.host(d, 0)
 }
 
 // drop lets go of a replica and its disk.
@@ -374,7 +379,7 @@ func (s *TabletServer) remove(in *netsim.Message, t catalog.Task, at trace.Event
 	if t.Tombstone {
 		r.tombstone, r.rows = true, nil
 		s.disks = append(s.disks, r.tabletDisk)
-		s.host(r.tabletDisk)
+		s.host(r.tabletDisk, 0)
 	} else {
 		s.deleted[r.tablet] = true
 	}

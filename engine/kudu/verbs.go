@@ -30,8 +30,8 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 func (s *System) requests() []sim.Verb {
 	one := [2]int{1, 1}
 	return []sim.Verb{
-		s.client(sim.Verb{Name: "create-table", Usage: "NAME [SCHEMA] [hash=N] [range=FROM:TO]… [replicas=N]",
-			Help: "a client creates a table", Args: [2]int{1, -1}, Use: createUse}, createOrder),
+		s.client(sim.Verb{Name: "create-table", Usage: "NAME [SCHEMA] [hash=N] [range=FROM:TO]… [replicas=N] [on=TSERVER,…]…",
+			Help: "a client creates a table", Args: [2]int{1, -1}, Use: createUse}, s.createOrder),
 		s.client(sim.Verb{Name: "alter-table", Usage: "NAME CHANGE",
 			Help: "a client changes a table: rename-to NAME, add-column NAME TYPE, drop-column NAME, rename-column NAME NAME, add-range FROM:TO or drop-range FROM:TO",
 			Args: [2]int{2, -1}}, alterOrder),
@@ -111,6 +111,9 @@ func (s *System) begin(what order, c *Client, cause trace.EventID) error {
 		if len(rows.keys) > 0 {
 			s.nextKey = max(s.nextKey, slices.Max(rows.keys)+1)
 		}
+	}
+	if creates {
+		s.roster.placements[created.Name] = what.placement
 	}
 	if creates && s.options.ResultCache {
 		created.by = fmt.Sprintf("%s/%d", c.name, c.numbers+1)
@@ -225,7 +228,7 @@ func (a *arguments) order(text string, body any) order {
 }
 
 // createOrder creates a table with the schema of the tickets' tests unless another is given.
-func createOrder(a *arguments) (order, error) {
+func (s *System) createOrder(a *arguments) (order, error) {
 	schema, err := catalog.ParseSchema(cmp.Or(strings.Join(a.words[1:], " "), "key INT32"))
 	if err != nil {
 		return order{}, err
@@ -237,6 +240,10 @@ func createOrder(a *arguments) (order, error) {
 	if c.Replicas, err = a.number("replicas", 3); err != nil {
 		return order{}, err
 	}
+	placed, err := s.placement(a, c)
+	if err != nil {
+		return order{}, err
+	}
 	for len(a.options) > 0 && a.options[0][0] == "range" {
 		r, err := catalog.ParseRange(a.options[0][1])
 		if err != nil {
@@ -244,7 +251,9 @@ func createOrder(a *arguments) (order, error) {
 		}
 		c.Ranges, a.options = append(c.Ranges, r), a.options[1:]
 	}
-	return a.order("create "+c.Name, createTable{CreateTable: c}), nil
+	what := a.order("create "+c.Name, createTable{CreateTable: c})
+	what.placement = placed
+	return what, nil
 }
 
 func alterOrder(a *arguments) (order, error) {

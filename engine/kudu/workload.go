@@ -29,7 +29,7 @@ func startWorkload(k *sim.Kernel, s *System) {
 		return what
 	}
 	open := func(a *arguments) (order, error) { return a.order("open "+a.words[0], openTable{a.words[0]}), nil }
-	w := &workload{kernel: k, interval: s.options.Workload, next: -1, create: must(createOrder, "load-a")}
+	w := &workload{kernel: k, interval: s.options.Workload, next: -1, create: must(s.createOrder, "load-a")}
 	if body := w.create.body.(createTable); len(s.servers) < body.Replicas {
 		body.Replicas = 1
 		w.create.body = body

@@ -58,6 +58,7 @@ func (p *parser) starts(st says) {
 		timers, beat := p.statement(text.Note), 1000*p.flagValue("--raft_heartbeat_interval_ms=", 500)
 		timers.Reason, timers.Index = text.ReasonConfigured, uint64(beat)
 		timers.Length = int64(math.Round(beat * p.flagValue("--leader_failure_max_missed_heartbeat_periods=", 3)))
+		timers.Count = int64(p.flagValue("--follower_unavailable_considered_failed_sec=", 300))
 		p.add(timers)
 	}
 }

@@ -20,6 +20,10 @@ type Incident struct {
 	// fault, and both are in traces of earlier releases.
 	Harm    string `json:"harm,omitempty"`
 	Because string `json:"because,omitempty"`
+	// Losses are the figures of Harm that a simulation can be compared with. Traces of earlier releases have none.
+	Losses []Loss `json:"losses,omitempty"`
+	// ForcedAfterUS is how long after From an operator forced a configuration on tablets, 0 if none did.
+	ForcedAfterUS trace.Time `json:"forced_after_us,omitempty"`
 	// Quotes says that Because has the words of the cause's first line.
 	Quotes bool `json:"quotes,omitempty"`
 	// Overview sums up the cluster better than this, its main incident, does: it is one step of a rolling restart, say.
@@ -48,6 +52,17 @@ type Incident struct {
 	Scene string `json:"scene,omitempty"`
 	// Stops are its turning points, if the import was asked for them. A saved trace keeps them beside its incidents.
 	Stops []Stop `json:"-"`
+}
+
+// Loss is the longest time in which tablets were unavailable or under-replicated, or the cluster had no working leader.
+type Loss struct {
+	Kind  OutageKind `json:"kind"`
+	Count int        `json:"count"` // of tablets, or of the times without a leader
+	// It lasted for about LeastUS, or up to MostUS where the logs give that bound. Lasted says so as Harm does.
+	LeastUS trace.Time `json:"least_us"`
+	MostUS  trace.Time `json:"most_us,omitempty"`
+	Lasted  string     `json:"lasted"`
+	Open    bool       `json:"open,omitempty"` // until the logs end
 }
 
 // MissingLogs are the nodes that have no full log of an incident, and from when on one is wanted.
@@ -115,6 +130,8 @@ type Cause struct {
 	// Injected says that Jepsen's nemesis did it. A node that no log knows is given by the nemesis's name for it.
 	Injected bool `json:"injected,omitempty"`
 	Wiped    bool `json:"wiped,omitempty"` // its node came back with an empty disk
+	// InMaintenance says that the masters had its tablet server in maintenance mode.
+	InMaintenance bool `json:"in_maintenance,omitempty"`
 	// Parts are the faults of an incident that has several, each with its own nodes and times. The fields above are then those of the one
 	// that decided, with the nodes and times of all of its kind.
 	Parts []Cause `json:"parts,omitempty"`

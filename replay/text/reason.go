@@ -90,7 +90,7 @@ const (
 	ReasonStartFailed  // Dies: before the start was complete
 	ReasonTimedOut     // Slow: Count requests timed out
 	ReasonDropped      // Slow: Count messages were dropped, of the type that Text begins with
-	ReasonConfigured   // Note: the node's election timeout is Length, its heartbeats are Index apart, or Text is its version; it is no event
+	ReasonConfigured   // Note: the node's election timeout is Length, its heartbeats are Index apart, or Text is its version; it is no event. Kudu replaces a replica after Count seconds
 	ReasonDisarmed     // Warning or Note: an alarm was disarmed
 	ReasonReplicates   // PeerUp: the leader that writes has reached its follower
 

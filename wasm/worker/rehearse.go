@@ -17,8 +17,9 @@ type rehearsalRequest struct {
 	AtUS       *trace.Time          `json:"at_us"`  // instead: when a finding began
 	Incident   *incident.Incident   `json:"incident"`
 	Assessment *incident.Assessment `json:"assessment"`
-	Why        string               `json:"why"`   // there is no assessment
-	Named      bool                 `json:"named"` // the scene has the names of the logs
+	Why        string               `json:"why"`     // there is no assessment
+	Named      bool                 `json:"named"`   // the scene has the names of the logs
+	Sandbox    bool                 `json:"sandbox"` // it ends before the first fault
 }
 
 // rehearse answers the requests about incidents. The desk that has the logs reads one off them. To assess it takes long, so the page
@@ -32,11 +33,17 @@ func (d *desk) rehearse(kind, request string, progress func(done, all int64)) (a
 	case ofLogs && d.made == nil:
 		return nil, errors.New("no logs are open")
 	case kind == "incident":
-		return incident.OfLogs(d.made, x.Cluster, incident.Options{Around: x.AtUS, Incident: x.Number})
+		in, err := incident.OfLogs(d.made, x.Cluster, incident.Options{Around: x.AtUS, Incident: x.Number})
+		if err != nil {
+			return nil, errors.New(incident.WhyNot(err))
+		}
+		return in, nil
 	case kind == "ticket":
 		return d.ticket(x)
 	case x.Incident == nil:
 		return nil, errors.New(kind + ": an incident is expected")
+	case x.Sandbox:
+		return map[string]string{"text": x.Incident.Named().Sandbox()}, nil
 	}
 	defer debug.SetGCPercent(debug.SetGCPercent(lazyCollection))
 	tell := func(done, all int) { progress(int64(done), int64(all)) }
@@ -67,7 +74,7 @@ func (d *desk) ticket(x rehearsalRequest) (any, error) {
 func scene(x rehearsalRequest, progress func(done, all int)) (any, error) {
 	in, runs := x.Incident, x.Incident.Runs()
 	if x.Named {
-		if in = in.Named(); in.KeyValue {
+		if in = in.Named(); in.KeyValue || len(in.Servers) > 0 {
 			runs = max(3, runs/10)
 		}
 	}

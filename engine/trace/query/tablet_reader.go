@@ -215,9 +215,8 @@ func (r *tabletReader) readCell(c trace.Change) {
 	if c.Field == trace.FieldCell {
 		text = r.t.Text(trace.StringID(c.Value))
 	}
-	if id, ok := vocab.Tablet.Name(key); ok && r.byID[id] != nil && vocab.ParseTabletRow(text).State.Gone() {
-		r.byID[id].deleted = true
-		r.touch(r.byID[id])
+	if id, ok := vocab.Tablet.Name(key); ok && r.byID[id] != nil {
+		r.readRow(r.byID[id], vocab.ParseTabletRow(text), c.Event)
 	}
 	t := r.tablet(c.Node, c.Group)
 	if t == nil {
@@ -249,6 +248,16 @@ func (r *tabletReader) readCell(c trace.Change) {
 		h := r.holder(t, c.Node)
 		h.config.index, _ = strconv.ParseUint(text, 10, 64)
 		r.offered = append(r.offered, offer{t, h})
+	}
+}
+
+// readRow reads what a master stores of a tablet. A run without annotations has its first configuration nowhere else.
+func (r *tabletReader) readRow(t *tabletState, row vocab.TabletRow, id trace.EventID) {
+	if row.State.Gone() {
+		t.deleted = true
+		r.touch(t)
+	} else if t.wanted == 0 && r.t.Events[id].Prov == trace.Simulated {
+		r.adopt(t, tabletConfig{voters: r.servers(t, row.Voters)})
 	}
 }
 

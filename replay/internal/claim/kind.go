@@ -241,6 +241,7 @@ const (
 	ElectedAgainOften
 	ChangedOften
 	LongestOfGaps
+	Lasted
 	WrongAnswers
 	CallsFailed
 	CallsFailedAt

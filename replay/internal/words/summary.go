@@ -41,6 +41,7 @@ var summarySentences = map[claim.Kind]string{
 	claim.ElectedAgainOften: "{node} lost its place as leader and was elected again {count:times}",
 	claim.ChangedOften:      "the leader changed {count:times}",
 	claim.LongestOfGaps:     "{gap}, the longest of {count} such times",
+	claim.Lasted:            "[{open}until the logs end][{closed}{uneven:up to |}{length}[ and {atMost}]]",
 	claim.WrongAnswers:      "clients got {count:wrong answer}[{notFound}: a table that had been created “does not exist”]",
 	claim.WokeAsLeader:      "{pause}, and woke still believing that it led",
 	claim.CallsFailed:       "{count:client operation}[ at {node}] {timedOut:timed out|failed}",

@@ -142,7 +142,7 @@ var kinds = []*Kind{
 		onlySimulated: true, // logs do not state which links are cut
 	},
 	{
-		Name: "tablets", arguments: "healthy|under-replicated|unavailable|copying", read: (*reader).tablets,
+		Name: "tablets", arguments: "healthy|under-replicated|unavailable|copying [since MARK]", read: (*reader).tablets,
 		holds: (*Judge).tabletsAre, instead: (*Judge).insteadOfTablets,
 		Traced: true,
 	},

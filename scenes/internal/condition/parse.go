@@ -277,6 +277,13 @@ func (r *reader) leaderless(words []string) error {
 
 func (r *reader) tablets(words []string) error {
 	known := []string{query.Healthy.String(), query.UnderReplicated.String(), query.Unavailable.String(), copying}
+	looksBack := len(words) > 1 && (words[0] == query.UnderReplicated.String() || words[0] == query.Unavailable.String())
+	if looksBack {
+		var err error
+		if words, err = r.since(words); err != nil {
+			return err
+		}
+	}
 	if len(words) != 1 || !slices.Contains(known, words[0]) {
 		return r.malformed()
 	}

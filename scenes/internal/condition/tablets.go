@@ -19,7 +19,27 @@ func (j *Judge) tabletsNow() (worst query.Health, copied bool) {
 	return worst, copied
 }
 
+// tabletsWere reports whether any tablet has had the wanted health since the condition's mark.
+func (j *Judge) tabletsWere(c *Condition) bool {
+	t := j.Run.Trace()
+	marked := t.At(j.Run.Mark(c.Mark))
+	for _, tablet := range j.tablets.Read(t).All {
+		for _, status := range slices.Backward(tablet.Statuses) {
+			if status.Since <= j.last() && status.Health.String() == c.Want {
+				return true
+			}
+			if status.Since <= marked {
+				break
+			}
+		}
+	}
+	return false
+}
+
 func (j *Judge) tabletsAre(c *Condition) bool {
+	if c.Mark != "" {
+		return j.tabletsWere(c)
+	}
 	worst, copied := j.tabletsNow()
 	return c.Want == worst.String() || c.Want == copying && copied
 }
@@ -27,6 +47,10 @@ func (j *Judge) tabletsAre(c *Condition) bool {
 func (j *Judge) insteadOfTablets(c *Condition) string {
 	worst, copied := j.tabletsNow()
 	switch {
+	case c.Mark != "" && j.tabletsWere(c):
+		return "a tablet has been " + c.Want
+	case c.Mark != "":
+		return "no tablet has been " + c.Want
 	case c.Want == copying && copied:
 		return "a tablet is being copied"
 	case c.Want == copying:

@@ -21,6 +21,8 @@ import { hours } from "./hours.js";
 export class IncidentScreen {
   screen = element("incident");
   helps = el("section", { class: "helps" });
+  sandbox = button("Open as a sandbox", () => this.trial && this.rehearsal.openSandbox(this.trial),
+    { class: "big", title: "Simulate this cluster as it was just before the incident, and break it yourself" });
   /** @type {Trial | undefined} */
   trial;
   rendered = false;
@@ -91,6 +93,7 @@ export class IncidentScreen {
     const buttons = el("p", {},
       button("Watch it", watch, { class: "big main" }),
       button("Copy for a ticket", copy, { class: "big" }),
+      this.sandbox,
       lessonLink(incident, this.simulator.catalogue, { class: "taught" }));
     return [
       headline(incident.headline),
@@ -104,6 +107,7 @@ export class IncidentScreen {
   showCures() {
     const { trial } = this;
     if (!trial) return;
+    this.sandbox.hidden = !trial.incident;
     if (trial.status !== this.tabled) fill(this.helps, ...cureSection(trial, (variant) => this.rehearsal.watch(trial, variant)));
     this.tabled = trial.status;
   }

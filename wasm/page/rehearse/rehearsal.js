@@ -106,6 +106,18 @@ export class Rehearsal {
     });
   }
 
+  /**
+   * Opens the incident's cluster as a sandbox.
+   * @param {Trial} trial
+   */
+  openSandbox(trial) {
+    return this.attempt(async () => {
+      const text = await trial.sandbox();
+      this.addressBar.leaves = true;
+      this.act({ type: "open", files: [{ name: "incident-sandbox.scene", text }] });
+    });
+  }
+
   /** @param {string} variant */
   besideRecording(variant) {
     if (this.opened) this.watch(this.opened.trial, variant, false);

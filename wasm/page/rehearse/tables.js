@@ -12,19 +12,31 @@ import { thousands } from "../lib/format.js";
  * @param {(variant: string) => void} watch
  */
 export function cureSection(trial, watch) {
-  const { result } = trial, runs = result?.assessment.Cures?.[0].Runs;
+  const { result } = trial;
   /** @type {(...parts: (string | HTMLElement)[]) => HTMLElement} */
   const head = (...parts) => el("header", {}, el("h2", {}, "What would have helped?"), el("p", { role: "status" }, ...parts));
   if (trial.running) {
     return [head("Simulating the incident and its cures. ", trial.progress, " ", button("Cancel", () => trial.cancel(), { class: "link" }))];
   }
   if (trial.status === "cancelled") return [head("Cancelled. ", button("Simulate again", () => trial.again(), { class: "link" }))];
-  if (!result) return [head(`Not simulated: ${trial.why.replace("there is nothing to rehearse: ", "")}.`)];
-  return [head(`${runs ? `Simulated, ${thousands(runs)} runs each. ` : ""}${result.summary}`),
+  if (!result) return [head(trial.why)];
+  return [head(`${runsEach(result)}${result.summary}`),
     result.no_cures ? el("p", { class: "also" }, result.no_cures, " ", button("Watch the simulation", () => watch("default"), { class: "link" })) : cures(result, watch),
     ...(result.no_cures ? [] : [el("p", { class: "muted" }, result.remarks.join(" "))]),
     el("details", { open: !result.good }, el("summary", {}, "The fit, and what the simulation assumes"), ...fit(result))];
 }
+
+/** @param {Result} result */
+function runsEach({ assessment }) {
+  const runs = (assessment.Cures ?? []).map((cure) => cure.Runs);
+  if (!runs.length) return "";
+  const fewest = Math.min(...runs), most = Math.max(...runs);
+  return `Simulated, ${fewest < most ? `${thousands(fewest)} to ` : ""}${thousands(most)} runs each. `;
+}
+
+/** @param {string} address of the system's own manual */
+const procedure = (address) =>
+  el("a", { href: address, target: "_blank", rel: "noopener noreferrer", onclick: (/** @type {Event} */ event) => event.stopPropagation() }, "Kudu's procedure");
 
 /**
  * @param {Result} result
@@ -35,7 +47,8 @@ function cures({ assessment, figures }, watch) {
   return el("table", { class: "remedies" }, el("thead", {}, el("tr", {}, ...["change", "effect", ...head, "cost"].map((text) => el("th", { scope: "col" }, text)),
     el("th", { scope: "col" }, el("span", { class: "sr" }, "a run")))),
   el("tbody", {}, ...(assessment.Cures ?? []).map((cure, i) => el("tr", { onclick: () => getSelection()?.isCollapsed && watch(cure.Variant) }, // else somebody copies the flag
-    el("th", { scope: "row" }, cure.Change, cure.Flag && el("code", {}, ...cure.Flag.split(" ").flatMap((word, k) => [k ? " " : "", el("span", {}, word)]))),
+    el("th", { scope: "row" }, cure.Change, cure.Flag && el("code", {}, ...cure.Flag.split(" ").flatMap((word, k) => [k ? " " : "", el("span", {}, word)])),
+      cure.Link && procedure(cure.Link)),
     el("td", { class: "effect" }, el("strong", { class: { helps: "good", worse: "bad" }[cure.Effect] ?? "muted" }, cure.Effect)),
     ...head.map((name, k) => el("td", { "data-head": name }, figures.rows?.[i]?.[k])),
     el("td", { class: "cost" }, cure.Cost),

@@ -5,7 +5,7 @@ import { Desk } from "../runtime/archive.js";
 
 /** @import { Archive } from "../runtime/archive.js" */
 /** @typedef {{head: string[] | null, rows: (string[] | null)[] | null}} Table */
-/** @typedef {{Variant: string, Change: string, Flag: string, Cost: string, Runs: number, Effect: string}} Cure */
+/** @typedef {{Variant: string, Change: string, Flag: string, Link: string, Cost: string, Runs: number, Effect: string}} Cure */
 /**
  * @typedef {object} Result
  * @property {{Cures: Cure[] | null, Notes: string[]}} assessment
@@ -64,6 +64,7 @@ export class Trial {
       this.incident ??= (await this.logs.ask({ type: "incident", ...this.choice })).answer;
       if (!this.running) return this.changed();
       this.desk = new Desk();
+      this.changed();
       this.result = (await this.desk.ask({ type: "assess", incident: this.incident }, [], (done = 0, all = 1) => {
         this.progress.value = done / all;
       })).answer;
@@ -102,6 +103,14 @@ export class Trial {
       this.named = undefined;
       throw error;
     }));
+  }
+
+  /**
+   * Returns the text of a sandbox that stands just before the first fault. It takes no run, so it need not wait for the cures.
+   * @returns {Promise<string>}
+   */
+  async sandbox() {
+    return (await this.logs.ask({ type: "rehearse", incident: this.incident, sandbox: true })).answer.text;
   }
 
   /**

@@ -1,0 +1,54 @@
+package incident
+
+import (
+	"strings"
+)
+
+// Sandbox writes a scene that ends just before the first fault, and runs on from there: the recorded cluster, to be broken by hand.
+func (in *Incident) Sandbox() string {
+	whole := *in
+	if in.Placement != nil {
+		whole.Servers = in.Placement.Servers
+	}
+	whole.Clients = []Node{{Name: client}}
+	s := &script{Incident: &whole, out: &strings.Builder{}}
+	s.line("-- scene --\nid      incident-sandbox\ntitle   Sandbox: your cluster\nsystem  %s\nsource  %s\nmode    sandbox", in.system().Name, in.origin())
+	s.line("story   This is a simulation of your cluster, just before the incident. Click a node to break it.")
+	s.cluster()
+	s.line("\n-- variants --\ndefault  clean  linearizable  %s", in.firstFault())
+	s.line("\n-- settings --")
+	for _, set := range whole.settings(choice{machine: "idle"}) {
+		s.line("%s %s", set.Key, set.Value)
+	}
+	for _, kind := range in.system().Kinds {
+		if strings.HasPrefix(kind.Count.Key, "spare-") { // so that nodes can be added
+			s.line("%s", kind.Count.Key)
+		}
+	}
+	s.line("\n-- script --")
+	if in.Leader != "" {
+		s.line("lead %s", in.Leader)
+	}
+	if whole.hasTablets() {
+		s.until(serversRegistered)
+		for _, table := range in.Placement.Tables {
+			s.line("%s", in.Placement.create(table, table.Replicas))
+		}
+	}
+	s.until(whole.leadIn())
+	s.line("\n-- notes --\nThe nodes, the leader and the timers are those of the rehearsal. The data are not: the simulation starts empty.")
+	if whole.hasTablets() && in.Placement.reduction() != "" {
+		s.line("%s", in.Placement.reduction())
+	}
+	return s.out.String()
+}
+
+// firstFault says what to do in order to repeat how the incident began.
+func (in *Incident) firstFault() string {
+	for _, c := range in.Causes {
+		if c.Verb == "crash" || c.Verb == "pause" {
+			return "Just before the incident. To begin it as it began, " + c.Verb + " " + c.Nodes[0] + "."
+		}
+	}
+	return "Just before the incident. Click a node to break it or its links."
+}

@@ -1,0 +1,107 @@
+package incident
+
+import (
+	"slices"
+	"strings"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/query"
+)
+
+// The lines of a script that are about Kudu's tablets, and about what an operator does in a cure.
+
+// Verbs of Kudu.
+const wipeServer, deleteTable = "wipe-server", "delete-table"
+
+// serversRegistered is by when the tablet servers have registered with the first leader.
+const serversRegistered = 3e6
+
+// createTables repeats the recorded placement.
+func (s *script) createTables() {
+	s.until(serversRegistered)
+	for _, table := range s.Placement.Tables {
+		raised := raisedReplicas(table)
+		if raised == table.Replicas || !s.offers(moreReplicas) {
+			s.line("%s", s.Placement.create(table, table.Replicas))
+			continue
+		}
+		s.line("%s%s", s.allBut(moreReplicas), s.Placement.create(table, table.Replicas))
+		s.line("[%s] %s", moreReplicas, s.Placement.create(table, raised))
+	}
+}
+
+// showPlacement is the last stop before the first fault.
+func (s *script) showPlacement() {
+	s.until(s.Recording.From - 500_000)
+	s.stop("tablets healthy within 0s", "The tablets are healthy, and their replicas are where the logs show them.")
+}
+
+// expectedHealth is the worst that tablets were in the recording, as a condition and in words.
+func (in *Incident) expectedHealth() (condition, text string) {
+	switch in.Recording.worstHealth() {
+	case query.Unavailable:
+		return "tablets unavailable since start", "some tablets are unavailable"
+	case query.UnderReplicated:
+		return "tablets under-replicated since start and not tablets unavailable since start", "some tablets are under-replicated"
+	}
+	return "not tablets under-replicated since start", "no tablet loses a replica"
+}
+
+// leftOutIn returns the cure that does without a recorded command, "" if all have it.
+func (s *script) leftOutIn(c Cause) string {
+	if dead, _, _ := s.deadMaster(); s.offers(replaceMaster) && c.At > dead.At && slices.Contains(c.Nodes, dead.node) {
+		return replaceMaster
+	}
+	if !s.offers(waitForKsck) {
+		return ""
+	}
+	if stop, _ := s.untimelyStop(); stop.At <= c.At && c.At <= stop.until && slices.Contains(c.Nodes, stop.node) {
+		return waitForKsck
+	}
+	return ""
+}
+
+// planReplacement has an operator replace the dead master, once the others have had time to elect a leader.
+func (s *script) planReplacement() {
+	const toElect, toCommit = 6e6, 1e6
+	dead, _, _ := s.deadMaster()
+	command := func(after trace.Time, verbs ...string) {
+		s.plan(dead.At+after, func() {
+			for _, verb := range verbs {
+				s.line("[%s] %s %s", replaceMaster, verb, s.name(dead.node, Cause{Verb: "restart"}))
+			}
+		})
+	}
+	if dead.Verb == "pause" {
+		command(toElect, "crash")
+	}
+	command(toElect, "wipe", "remove-master")
+	command(toElect+toCommit, "restart")
+	command(toElect+2*toCommit, "add-master")
+}
+
+// stopLater makes up for the planned stop that waited, at the end of the script.
+func (s *script) stopLater() {
+	stop, _ := s.untimelyStop()
+	if !s.recoversFromOthers(stop) {
+		return
+	}
+	only := "[" + waitForKsck + "] "
+	s.line("%swait for tablets healthy within %s", only, duration(s.longestGap()))
+	s.command(only, stop.Cause, stop.node)
+	s.line("%swait %s", only, duration(stop.until-stop.At))
+	s.command(only, Cause{Verb: "restart", InMaintenance: stop.InMaintenance}, stop.node)
+	s.line("%swait %s", only, duration(s.Placement.OpenTime+5e6))
+}
+
+// command writes a fault or its end, with the maintenance mode around it.
+func (s *script) command(variants string, c Cause, arguments string) {
+	arguments = strings.TrimSpace(arguments)
+	if c.InMaintenance && c.Verb == "crash" {
+		s.line("%senter-maintenance %s", variants, arguments)
+	}
+	s.line("%s%s", variants, strings.TrimSpace(c.Verb+" "+arguments))
+	if c.InMaintenance && c.Verb == "restart" {
+		s.line("%sexit-maintenance %s", variants, arguments)
+	}
+}

@@ -1,0 +1,50 @@
+package replay
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/replay/internal/claim"
+	"tabletop/replay/report"
+)
+
+// losses takes the figures from the claims that word an incident's harm, so that a rehearsal is compared with what is told.
+func (m *inference) losses(damage claim.Claim) (all []report.Loss) {
+	harms, _ := damage.Value("what").(claim.Claims)
+	for _, says := range harms {
+		if inner, ok := says.Value("leaderless").(claim.Claim); ok {
+			says = inner
+		}
+		count, counted := says.Value("count").(claim.Count)
+		if inner, ok := says.Value("gap").(claim.Claim); ok {
+			says = inner
+		}
+		loss := report.Loss{Kind: kindOfLoss(says), Count: 1, LeastUS: trace.Time(says.Span().Length().US), Open: says.Span().Open}
+		if loss.Kind == "" {
+			continue
+		}
+		if counted {
+			loss.Count = count.N
+		}
+		if most, ok := says.Value("atMost").(claim.Length); ok {
+			loss.MostUS = trace.Time(most.US)
+		}
+		says.Kind = claim.Lasted
+		loss.Lasted = m.words.Rounding().Text(says)
+		all = append(all, loss)
+	}
+	return all
+}
+
+func kindOfLoss(says claim.Claim) report.OutageKind {
+	switch says.Kind {
+	case claim.NoLeader:
+		return report.OutageNoLeader
+	case claim.NoMajority:
+		return report.OutageNoMajority
+	case claim.TabletsSuffered:
+		if says.Value("unavailable") == claim.Flag(true) {
+			return report.OutageUnavailable
+		}
+		return report.OutageUnderReplicated
+	}
+	return ""
+}
