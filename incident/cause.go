@@ -192,7 +192,7 @@ func (c *causes) choose(all []fault, o Options) ([]fault, error) {
 	switch {
 	case o.Since != nil || o.Until != nil:
 		c.window = c.asked(o)
-	case c.KeyValue || own == 0 || own > 2*usualFaults:
+	case c.KeyValue || n.WrongAnswers > 0 || own == 0 || own > 2*usualFaults: // a wrong answer can turn on the very next fault
 		core := c.extent(n)
 		if core.to > core.from+2*reach {
 			core.to = core.from + 2*reach

@@ -125,7 +125,7 @@ func (c *Client) annotateTimeout(o *operation) {
 	}
 	unfinished := vocab.Unfinished{Step: vocab.AskingMaster}
 	switch {
-	case o.leader == 0 && o.step.server == "":
+	case o.leader == 0 && o.step.server == "" && !o.found:
 		unfinished.Step = vocab.FindingMaster
 	case len(o.parts) > 0:
 		unfinished = vocab.Unfinished{Step: vocab.AskingTablet, Tablet: c.tablets.peek(o.parts[0].location.Tablet)}

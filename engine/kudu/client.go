@@ -169,7 +169,7 @@ func (c *Client) answered(m *netsim.Message, at trace.EventID) {
 	}
 	if r.leader {
 		o.asked = nil
-		o.leader = m.From
+		o.leader, o.found = m.From, true
 		c.believe(o, m.From)
 		c.send(o, at)
 		return

@@ -19,6 +19,7 @@ type operation struct {
 	deadline trace.Time
 	attempts int          // how often the first request was sent
 	leader   trace.NodeID // believed
+	found    bool         // at some time a master has said that it leads
 
 	// The request under way. What is not for a tablet server is for the leading master.
 	step    step

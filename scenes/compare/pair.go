@@ -2,7 +2,6 @@ package compare
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"unicode"
 
@@ -158,10 +157,10 @@ func (p Pair) Sentence() string {
 // with the same leaders and answers may still differ in their times and messages.
 func (p Pair) Parting() string {
 	switch {
-	case p.Parts == 0 || p.Parts >= min(p.Original.Stop, p.Changed.Stop):
+	case p.Parts == 0 || p.Parts >= min(p.Original.Stop, p.Changed.Stop)-1: // the step before leads up to what is shown
 		return ""
 	case p.Parts == 1:
 		return "The runs differ from the first stop."
 	}
-	return fmt.Sprintf("The runs already differ at stop %d.", p.Parts)
+	return "The change also alters some earlier steps."
 }

@@ -108,11 +108,16 @@ func (c *cluster) assignSpells() {
 // much later, and a process that nobody missed is known to be down only as the next one starts.
 func (c *cluster) suffered(n *Incident) claim.Claim {
 	says := n.Harm.Suffered(c.began(n))
-	if i := slices.IndexFunc(n.Faults, inWholeStop); i >= 0 && !says.Span().Open { // they served until the last line of any log
-		silent := n.Faults[i].Whole.From
-		says = says.With("atMost", claim.If(says.From().Sub(silent) > threshold.TooLate, claim.AtMost(says.To().Sub(silent))))
+	lastServed := says.From()
+	if i := slices.IndexFunc(n.Faults, inWholeStop); i >= 0 { // they served until the last line of any log
+		lastServed = n.Faults[i].Whole.From
+	} else if n.Faults[0].Span().From.Bound == claim.Lower {
+		lastServed = n.Faults[0].From()
 	}
-	return says
+	if says.Span().Open || says.From().Sub(lastServed) <= threshold.TooLate {
+		return says
+	}
+	return says.With("atMost", claim.AtMost(says.To().Sub(lastServed)))
 }
 
 func (c *cluster) began(n *Incident) claim.Bound {

@@ -1,6 +1,7 @@
 package navigator
 
 import (
+	"cmp"
 	"errors"
 
 	"tabletop/engine/trace"
@@ -48,11 +49,11 @@ func racesOfCure(original, changed compare.Side) (without, with *protocol.Race) 
 	if !hadRace || !hasRace {
 		return nil, nil
 	}
-	const mostTimesLonger = 5
+	const mostTimesLonger = 12
 	lay := func(race scenes.Race, side compare.Side) *protocol.Race {
 		axis, own := strip.AxisFor(before, after), strip.AxisFor(race)
 		if axis > mostTimesLonger*own {
-			axis = own
+			axis, race.Origin = own, cmp.Or(race.Origin, "The race begins")+" (larger scale)"
 		}
 		out := strip.Timed(race, axis, lastEvent(side.Run))
 		for i, outcome := range race.Outcomes {

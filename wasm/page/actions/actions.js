@@ -196,7 +196,7 @@ export class Actions {
     if (resume >= 0) items.splice(resume + 1, 0, chooseFirst);
     if (!turn?.nodes.includes(node)) return items;
     const own = items.find((item) => item.key) ??
-      { name: turn.command, key: "your turn", on: true, run: () => this.act({ type: "next" }) };
+      { name: commandName(turn.command, turn.nodes, node), key: "your turn", on: true, run: () => this.act({ type: "next" }) };
     if (turn.hinted) return [own];
     return [...new Set([...items, own])].map((item) => ({ ...item, key: "" }));
   }
@@ -218,3 +218,16 @@ export class Actions {
 
 /** @param {Target} target */
 const nameOf = ({ node, peer, message }) => (peer ? `Link ${node} → ${peer}` : node ?? (message ? "Message" : "Cluster"));
+
+/**
+ * Words a command for the menu of one of its nodes: "Forget node4".
+ * @param {string} command
+ * @param {string[]} nodes that it names
+ * @param {string} node whose menu it is
+ */
+function commandName(command, nodes, node) {
+  const [verb, ...words] = command.split(" ");
+  const actor = nodes.includes(words[0]) ? words.shift() : node;
+  const text = [verb.replaceAll("-", " "), ...words].join(" ");
+  return actor === node ? text[0].toUpperCase() + text.slice(1) : `${actor}: ${text}`;
+}

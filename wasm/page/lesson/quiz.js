@@ -35,7 +35,8 @@ export class Quiz {
       (!lesson.stops[stop - 1].decides && (stop === state.step || view.path.includes(stop)));
     const isCurrent = (q) => q.stop <= state.step && state.step <= Math.max(q.stop, this.answerStop(q, lesson));
     const answerIsLeftOut = (q) => this.path.includes(q.stop) && this.answerStop(q, lesson) > this.path.at(-1);
-    const asked = lesson.trace ? [] : state.questions.filter((q) => isCurrent(q) && isAsked(q) && !answerIsLeftOut(q));
+    const stripTakesRoom = view.learn && view.race;
+    const asked = lesson.trace || stripTakesRoom ? [] : state.questions.filter((q) => isCurrent(q) && isAsked(q) && !answerIsLeftOut(q));
     // which counts from 0, as traces do
     const decided = (q) => state.event > q.event;
     const shown = JSON.stringify([lesson.version, learning(), state.step, asked.map((q) => [q.stop, decided(q)])]);

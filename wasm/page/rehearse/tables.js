@@ -36,7 +36,7 @@ function runsEach({ assessment }) {
 
 /** @param {string} address of the system's own manual */
 const procedure = (address) =>
-  el("a", { href: address, target: "_blank", rel: "noopener noreferrer", onclick: (/** @type {Event} */ event) => event.stopPropagation() }, "Kudu's procedure");
+  el("a", { href: address, target: "_blank", rel: "noopener noreferrer", onclick: (/** @type {Event} */ event) => event.stopPropagation() }, "How to do it");
 
 /**
  * @param {Result} result

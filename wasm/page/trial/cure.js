@@ -19,6 +19,8 @@ export function sideCount(side) {
 function afterBadName({ bad, share, otherwise }) {
   if (!bad.length) return ": counting…";
   if (!otherwise) return `: ${share}`;
+  const neverBad = otherwise.runs === bad.length && !otherwise.bad && !bad.some(Boolean);
+  if (neverBad) return `: ${share}, arranged or not`;
   return `: ${share} if arranged${otherwise.runs === bad.length ? `, ${otherwise.bad || "none"} if not` : ""}`;
 }
 

@@ -137,7 +137,6 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"kudu-basics 8":             {`down|✗`, `10 rows`},
 		"kudu-server-dies 3":        {`under-replicated`},
 		"kudu-422 2":                {`1 row.written`, `crashed`},
-		"kudu-422 3":                {`timed.out`},
 		"kudu-3266 4":               {`stale`, `B is elected`},
 		"kudu-3266 7":               {`no table-1`, `Is there a.table-1`, `not read yet:.the term is 2`, `Wrong answer`},
 		"soft-state 3":              {`0 of 3`},
@@ -148,6 +147,7 @@ func TestWhatDecidesAQuestionIsDrawnByTheStopThatRevealsIt(t *testing.T) {
 		"paxos-basics 6":            {`its row\|red`, `Refused:.already.red`},
 		"cassandra-both-writes 3":   {`accepted\|blue.*its row\|red`, `share no node`},
 		"cassandra-17461 3":         {`timed out`, `1 promise, 2 needed`, `not asked`},
+		"cassandra-17461 4":         {`(?i)are you up|echo`},
 	}
 	for _, id := range scenes.CorePath() {
 		l := lessonNamed(t, id)

@@ -2,6 +2,7 @@ package kudu
 
 import (
 	"fmt"
+	"slices"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -94,16 +95,19 @@ func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
 
 // addFullReports adds why a master asks for no full report: it remembers having had them.
 func (s *shelf) addFullReports(r content.FullReports) {
-	words := "had full reports"
-	switch {
-	case r.Count == 0:
-		words = "no full report"
-	case s.detail < marksOnly && r.OneTerm:
-		words = fmt.Sprintf("full reports in term %d", r.Term)
-	case s.detail >= packed:
-		words = "had reports"
+	wordings := []string{"had full reports", "had reports"}
+	if r.Count == 0 {
+		wordings = []string{"no full report"}
+	} else if r.OneTerm {
+		wordings = slices.Insert(wordings, 0, fmt.Sprintf("full reports in term %d", r.Term))
 	}
-	item := piece.Item{Words: words, Frame: piece.SolidFrame, Stretch: true, NewLine: true}
+	item := piece.Item{Frame: piece.SolidFrame, Stretch: true, NewLine: true}
+	for _, words := range wordings {
+		item.Words = words
+		if item.Width() <= s.width {
+			break
+		}
+	}
 	item.Tight = item.Width() > s.width
 	s.add(item, query.Subject{Kind: query.FullReportsSubject, Node: s.node})
 }

@@ -285,6 +285,12 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 		return
 	}
 	box := m.box(c, row)
+	if m.numbered && count > 1 { // a plain one would look like a replica without rows
+		color, ink := m.markOf(c).Colors()
+		drawReplica(p, mark, box, color)
+		p.Write(box, paint.Centred(paint.Strong(ink)), "×"+strconv.Itoa(count), "")
+		return
+	}
 	if count != c.count && m.Rows[row].Server != 0 && m.pitch >= mergedPitch {
 		label := strconv.Itoa(count)
 		wide := paint.Measure(paint.Small(draw.Muted), label)
