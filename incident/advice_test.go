@@ -71,7 +71,7 @@ func TestWhatTheCuresStartFrom(t *testing.T) {
 	} {
 		in := ofLogs(t, logsBelow(t, capturetest.Path(t, c.dir), c.replace...), Options{})
 		assert.Equal(t, c.flag, variantOf(t, in, c.variant).flag, name)
-		assert.Contains(t, in.basis(), c.basis, name)
+		assert.Contains(t, in.basis(in.variants()), c.basis, name)
 	}
 }
 

@@ -31,7 +31,7 @@ type Assessment struct {
 // Runs is how many runs of each variant a table can afford in a browser. A run's cost grows with its length and its clients.
 func (in *Incident) Runs() int {
 	if in.hasTablets() {
-		const budget, least, most = 24_000, 3, 20 // in heartbeats of tablets
+		const budget, least, most = 12_000, 3, 10 // in heartbeats of tablets
 		return min(max(budget/max(1, int(in.End/in.Heartbeat)*in.Placement.tablets()), least), most)
 	}
 	const budget, least, most = 24_000, 20, 200 // in heartbeats and requests that each member handles
@@ -95,7 +95,7 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 // runs returns how often a variant is run, given how often the cluster as it was is.
 func (v variant) runs(seeds int) int {
 	if v.byChance {
-		return 2 * seeds
+		return 3 * seeds
 	}
 	return seeds
 }

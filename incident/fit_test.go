@@ -122,13 +122,13 @@ func TestALeaderThatSteppedDownIsLostBeforeTheNextIsElected(t *testing.T) {
 	r := &reader{Incident: &Incident{}, trace: &trace.Trace{}, reigns: []reign{{0, 5e6, 1, true}, {12e6, never, 2, true}}}
 	deposed, calm := r.observe(span{1e6, 10e6}, nil), r.observe(span{1e6, 4e6}, nil)
 	assert.Zero(t, deposed.Elections)
-	assert.Equal(t, 1, newCure(variant{}, []Observed{deposed, calm}).LeaderLost)
+	assert.Equal(t, 1, new(Incident).newCure(variant{}, []Observed{deposed, calm}).LeaderLost)
 }
 
 func TestAnElectionThatACrashMadeInevitableIsNoHarmWhenItComesSooner(t *testing.T) {
 	observe := func(verb string, reigns ...reign) Cure {
 		r := &reader{Incident: &Incident{}, trace: &trace.Trace{}, reigns: reigns}
-		return newCure(variant{}, []Observed{r.observe(span{1e6, 10e6}, []fault{{verb: verb, nodes: []trace.NodeID{1}, from: 1e6, until: 9e6}})})
+		return new(Incident).newCure(variant{}, []Observed{r.observe(span{1e6, 10e6}, []fault{{verb: verb, nodes: []trace.NodeID{1}, from: 1e6, until: 9e6}})})
 	}
 	stays, replaced := []reign{{0, never, 1, true}}, []reign{{0, 9e6, 1, true}, {9.1e6, never, 2, true}}
 	assert.Equal(t, 1, observe("crash", stays...).LeaderLost)

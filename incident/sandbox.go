@@ -47,8 +47,8 @@ func (in *Incident) Sandbox() string {
 func (in *Incident) firstFault() string {
 	for _, c := range in.Causes {
 		if c.Verb == "crash" || c.Verb == "pause" {
-			return "Just before the incident. To begin it as it began, " + c.Verb + " " + c.Nodes[0] + "."
+			return "This simulates your cluster before the incident. To repeat its first fault, " + c.Verb + " " + c.Nodes[0] + "."
 		}
 	}
-	return "Just before the incident. Click a node to break it or its links."
+	return "This simulates your cluster before the incident. Click a node to break it or its links."
 }

@@ -46,6 +46,8 @@ func (m *inference) lessonOn(n *incidents.Incident) string {
 		return "etcd-rejoin"
 	case n.Cause.Cause == report.CausePartition:
 		return "raft-partition"
+	case stopped && named && m.Node(n.Cause.Nodes[0]).Kind == trace.Master && found(check.LostQuorum):
+		return "kudu-422"
 	case n.SoftState.Kind != claim.None:
 		return "soft-state"
 	case len(n.Changes) > 0 || len(n.Gaps) > 0:

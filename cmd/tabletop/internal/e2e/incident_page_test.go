@@ -95,7 +95,7 @@ func TestIncidentScreenOnAPhone(t *testing.T) {
 	files, err := filepath.Glob(ring + "/*")
 	require.NoError(t, err)
 	p.drop(files...)
-	p.sees(".helps", "Not simulated")
+	p.sees(".helps", "This incident cannot be rehearsed, because")
 	p.inSight("#incident h1")
 	p.holds(`(e => e.scrollWidth <= e.clientWidth)(document.querySelector("#incident"))`)
 	p.quiet()

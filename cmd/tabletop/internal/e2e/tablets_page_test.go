@@ -1,6 +1,8 @@
 package e2e
 
 import (
+	"context"
+	"path"
 	"path/filepath"
 	"testing"
 
@@ -11,7 +13,7 @@ import (
 
 // kuduRecording returns the logs of real tablet servers and their masters, and the file that names them.
 func kuduRecording(t testing.TB, name string) []string {
-	dir := capturetest.Path(t, "trials/kudu/"+name)
+	dir := capturetest.Path(t, path.Join("trials/kudu", name))
 	logs, err := filepath.Glob(filepath.Join(dir, "*", "*.gz"))
 	require.NoError(t, err)
 	return append(logs, filepath.Join(dir, "members.json"))
@@ -23,10 +25,36 @@ func TestAnOutageOfTablesOnThePage(t *testing.T) {
 	p.drop(kuduRecording(t, "majority")...)
 	p.sees("#incident h1", "12 of 24 tablets were unavailable")
 	p.sees("#incident .time", "6 of 12 unavailable")
-	p.sees("#incident .helps", "Not simulated")
 	p.press(`#incident [data-key="Watch it"]`)
 	p.until(`tabletop.state().diagram === "tablets"`)
 	p.shot("tablets-outage")
+}
+
+func TestTheCuresOfLostTabletServersAndTheirSandbox(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=kudu-3266", 1280, 720)
+	p.drop(kuduRecording(t, "../kudu-cures/one-replica")...)
+	p.until(tableShown)
+	p.sees(".remedies", "3 replicas instead of 1")
+	p.sees(".remedies", "set_replication_factor")
+	p.shot("tablets-cures")
+	p.press(`#incident [data-key="Open as a sandbox"]`)
+	p.until(`tabletop.state().scene === "incident-sandbox"`)
+	p.sees("#text", "crash t2")
+	p.shot("tablets-sandbox")
+}
+
+// BenchmarkCuresOfTablets is the time from dropping the logs of 5 servers with 20 tablets to the table of cures.
+func BenchmarkCuresOfTablets(b *testing.B) {
+	files, browser := kuduRecording(b, "../kudu-cures/three-die"), context.WithValue(startBrowser(b), newcomer{}, true)
+	for b.Loop() {
+		b.StopTimer()
+		p := openTab(b, browser, sharedServer(b), "#scene=kudu-3266", 1280, 720)
+		p.ready()
+		b.StartTimer()
+		p.drop(files...)
+		p.until(tableShown)
+	}
 }
 
 func TestARebalanceOnThePage(t *testing.T) {

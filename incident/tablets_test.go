@@ -1,0 +1,227 @@
+package incident
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/trace/query"
+	"tabletop/replay"
+	"tabletop/replay/capturetest"
+	"tabletop/replay/formats"
+	"tabletop/replay/report"
+	"tabletop/replay/source"
+	"tabletop/scenes"
+)
+
+// kuduLogs reads the logs of some nodes of a recording of Kudu, chosen by a pattern for their folders.
+func kuduLogs(t testing.TB, name, nodes string) *replay.Import {
+	t.Helper()
+	dir := capturetest.Path(t, "trials/"+name)
+	paths, err := filepath.Glob(filepath.Join(dir, nodes, "*INFO.*"))
+	require.NoError(t, err)
+	var files []source.File
+	for _, path := range append(paths, filepath.Join(dir, "members.json")) {
+		files = append(files, fileAt(t, path))
+	}
+	logs, err := replay.Read(files, formats.All())
+	require.NoError(t, err)
+	return logs
+}
+
+func assessKudu(t *testing.T, name string) (*replay.Import, *Assessment) {
+	t.Helper()
+	logs := kuduLogs(t, name, "*")
+	a, err := ofLogs(t, logs, Options{}).Assess(seeds(3, 10), nil)
+	require.NoError(t, err)
+	return logs, a
+}
+
+func effects(a *Assessment) map[string]Effect {
+	all := map[string]Effect{}
+	for _, c := range a.Cures[1:] {
+		all[c.Variant] = c.Effect
+	}
+	return all
+}
+
+func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
+	t.Parallel()
+	for name, want := range map[string]map[string]Effect{
+		"kudu-cures/one-replica":             {moreReplicas: Helps},
+		"kudu-cures/late-replacement":        {moreReplicas: Helps, earlierReplacement: Helps},
+		"kudu-cures/no-spare":                {moreReplicas: Helps, spareServer: Helps},
+		"kudu-cures/three-die":               {moreReplicas: Worse},
+		"kudu-cures/stop-while-one-hangs":    {moreReplicas: HelpsPartly, waitForKsck: HelpsPartly},
+		"kudu-operations/master-wiped-kill":  {moreMasters: Helps, replaceMaster: Helps},
+		"kudu-operations/followers-down":     {moreMasters: Helps},
+		"kudu-operations/only-master-killed": {moreMasters: Helps},
+		"kudu-operations/unsafe":             {moreReplicas: Helps},
+		"kudu-operations/cold":               {},
+		"kudu/failover":                      {},
+		"kudu/rolling":                       {},
+		// Both last longer than Kudu is told to wait. It replaces nothing for the short pause, and does for the long one.
+		"kudu/pause-long":   {},
+		"kudu/pause-longer": {},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			_, a := assessKudu(t, name)
+			require.True(t, a.Fit.Good(), "%v", a.Fit.Observations())
+			assert.Equal(t, want, effects(a))
+			assert.Equal(t, len(want) == 0, a.NoCures() != "")
+			for _, c := range a.Cures[1:] {
+				assert.NotEmpty(t, c.Cost, c.Variant)
+				assert.NotEmpty(t, c.Flag+c.Link, c.Variant)
+				assert.Zero(t, c.Failed, "no client was recorded")
+			}
+		})
+	}
+}
+
+func TestPredictedCuresAreWhatRealKuduDid(t *testing.T) {
+	t.Parallel()
+	for name, variant := range map[string]string{
+		"one-replica": moreReplicas, "late-replacement": earlierReplacement, "no-spare": spareServer, "three-die": moreReplicas,
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			_, a := assessKudu(t, "kudu-cures/"+name)
+			measured := 0
+			for _, n := range kuduLogs(t, "kudu-cures/"+name+"-cured", "*").Report.Incidents {
+				if loss, told := (Recording{Losses: n.Losses}).loss(report.OutageUnavailable); told {
+					measured += loss.Count
+				}
+			}
+			predicted := cureOf(t, a, variant).Tablets
+			assert.Equal(t, []int{measured, measured}, []int{predicted.Fewest, predicted.Most})
+			assert.NotEqual(t, measured, a.Cures[0].Tablets.Most)
+		})
+	}
+}
+
+func TestARehearsalOfTabletsWithoutItsFaultsOrWithOthersDoesNotFit(t *testing.T) {
+	t.Parallel()
+	logs := kuduLogs(t, "kudu-cures/late-replacement", "*")
+	for name, spoil := range map[string]func(*Incident){
+		"healthy": func(in *Incident) {
+			for i := range in.Causes {
+				in.Causes[i].Verb = "heartbeat"
+			}
+		},
+		"another server": func(in *Incident) { in.Causes[0].Nodes = []string{"ts-3"} },
+		"back sooner":    func(in *Incident) { in.Causes[2].At = in.Causes[1].At + 2e6 },
+	} {
+		in := ofLogs(t, logs, Options{})
+		spoil(in)
+		a, err := in.Assess(2, nil)
+		require.NoError(t, err, name)
+		assert.False(t, a.Fit.Good(), "%s: %v", name, a.Fit.Observations())
+		assert.Empty(t, a.Cures, name)
+	}
+}
+
+func TestTheFitHasTheFiguresOfTheAccount(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"kudu-cures/no-spare", "kudu-operations/followers-down"} {
+		logs, a := assessKudu(t, name)
+		compared := 0
+		for _, o := range a.Fit.Observations() {
+			if o.Decisive {
+				compared++
+				assert.Contains(t, logs.Report.Incidents[0].Harm, o.Recorded)
+			}
+		}
+		assert.Positive(t, compared, name)
+		lasted := a.Fit.Observations()[len(a.Fit.Observations())-1].Simulated
+		assert.Contains(t, a.Figures().Rows[0], lasted, "the table has the figure of the fit")
+	}
+}
+
+func TestASceneOfTabletsHidesNamesAndRunsAsItSays(t *testing.T) {
+	t.Parallel()
+	in := ofLogs(t, kuduLogs(t, "kudu-cures/stop-while-one-hangs", "*"), Options{})
+	sent, err := json.Marshal(in) // as between the page's workers
+	require.NoError(t, err)
+	var received Incident
+	require.NoError(t, json.Unmarshal(sent, &received))
+
+	r, scene := rehearse(t, &received, 2)
+	assert.Subset(t, r.Variants, []string{asRecorded, readIndex, clockLease, moreReplicas, waitForKsck})
+	assert.NotRegexp(t, `cache|ledger|\bt[1-4]\b|127\.0`, r.Text)
+	assert.Contains(t, r.Text, "falls silent. Why is unknown")
+	for _, variant := range []string{asRecorded, moreReplicas, waitForKsck} {
+		run, err := scene.Run(scenes.Options{Variant: variant})
+		require.NoError(t, err)
+		assert.False(t, slices.ContainsFunc(run.Expectations, func(e scenes.Expectation) bool { return !e.OK }), variant)
+	}
+	named, _ := rehearse(t, received.Named(), 2)
+	assert.Contains(t, named.Text, "create-table ledger replicas=1 hash=2 on=t")
+}
+
+func TestASandboxHasTheRecordedClusterBeforeItsFirstFault(t *testing.T) {
+	t.Parallel()
+	for name, tablets := range map[string]int{"kudu-cures/three-die": 20, "kudu-operations/followers-down": 6} {
+		in := ofLogs(t, kuduLogs(t, name, "*"), Options{}).Named()
+		scene, err := scenes.Parse("sandbox.scene", []byte(in.Sandbox()))
+		require.NoError(t, err)
+		require.True(t, scene.Sandbox)
+		run, err := scene.Run(scenes.Options{})
+		require.NoError(t, err)
+
+		var want, got []string
+		for _, table := range in.Placement.Tables {
+			for _, tablet := range table.Tablets {
+				var servers []string
+				for _, i := range slices.Sorted(slices.Values(tablet.Servers)) {
+					servers = append(servers, in.Placement.Servers[i].Name)
+				}
+				want = append(want, strings.Join(servers, " "))
+			}
+		}
+		for _, tablet := range new(query.TabletReader).Read(run.Trace).All {
+			status := tablet.Statuses[len(tablet.Statuses)-1]
+			assert.Equal(t, query.Healthy, status.Health)
+			var servers []string
+			for _, n := range votersOf(status) {
+				servers = append(servers, run.Trace.Node(n).Name)
+			}
+			got = append(got, strings.Join(servers, " "))
+		}
+		assert.Len(t, got, tablets)
+		assert.ElementsMatch(t, want, got)
+	}
+}
+
+func TestPartialLogsOfTabletServersAreRefusedPlainly(t *testing.T) {
+	t.Parallel()
+	logs := kuduLogs(t, "kudu-cures/no-spare", "t?")
+	_, err := OfLogs(logs, -1, Options{})
+	require.Error(t, err)
+	ticket := Ticket(&logs.Report, 0, nil, err)
+	assert.Contains(t, ticket, "tablets were unavailable")
+	assert.Contains(t, ticket, "This incident cannot be rehearsed, because ")
+}
+
+func BenchmarkCuresOfTablets(b *testing.B) {
+	in, err := OfLogs(kuduLogs(b, "kudu-cures/three-die", "*"), -1, Options{})
+	require.NoError(b, err)
+	for b.Loop() {
+		_, err := in.Assess(in.Runs(), nil)
+		require.NoError(b, err)
+	}
+}
+
+func fileAt(t testing.TB, path string) source.File {
+	t.Helper()
+	content, err := os.ReadFile(path)
+	require.NoError(t, err)
+	return source.File{Name: path, Size: int64(len(content)), ReaderAt: bytes.NewReader(content)}
+}
