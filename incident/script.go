@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -34,6 +35,7 @@ type plannedLines struct {
 
 func (s *script) plan(at trace.Time, write func()) {
 	s.planned = append(s.planned, plannedLines{at, write})
+	slices.SortStableFunc(s.planned, func(a, b plannedLines) int { return cmp.Compare(a.at, b.at) })
 }
 
 func (s *script) offers(id string) bool {
@@ -53,7 +55,9 @@ func (s *script) write() {
 	s.offered = s.variants()
 	if s.Leader != "" {
 		s.line("lead %s", s.Leader)
-		s.stop("ready "+s.Leader+" within 1s", "{"+s.Leader+"} leads. This is a simulation, made from "+s.origin()+".")
+		if !s.hasTablets() {
+			s.stop("ready "+s.Leader+" within 1s", "{"+s.Leader+"} leads. This is a simulation, made from "+s.origin()+".")
+		}
 		if !s.KeyValue && (!s.hasTablets() || s.Recording.History) {
 			s.line("create-table %s by=%s%s", firstTable, s.Clients[0].Name, s.replicas())
 		}
@@ -68,6 +72,9 @@ func (s *script) write() {
 	}
 	if s.offers(replaceMaster) && !s.faultless {
 		s.planReplacement()
+	}
+	if len(s.operatorCures()) > 0 {
+		s.plan(s.worstMoment(), s.showWorst)
 	}
 	marked := false
 	for _, c := range s.Causes {
@@ -100,6 +107,9 @@ func (s *script) write() {
 	condition, text := s.expectation()
 	s.line("%sexpect %s : %s", s.prefix(), condition, text)
 	s.line("count %s : the logged finding", condition)
+	if len(s.operatorCures()) > 0 {
+		s.line("bad %s", s.badRun())
+	}
 }
 
 func (in *Incident) origin() string {

@@ -1,6 +1,7 @@
 package incident
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -33,7 +34,7 @@ func (s *script) createTables() {
 // showPlacement is the last stop before the first fault.
 func (s *script) showPlacement() {
 	s.until(s.Recording.From - 500_000)
-	s.stop("tablets healthy within 0s", "The tablets are healthy, and their replicas are where the logs show them.")
+	s.stop("tablets healthy within 0s", "This is a simulation. The replicas are where the logs show them.")
 }
 
 // expectedHealth is the worst that tablets were in the recording, as a condition and in words.
@@ -45,6 +46,44 @@ func (in *Incident) expectedHealth() (condition, text string) {
 		return "tablets under-replicated since start and not tablets unavailable since start", "some tablets are under-replicated"
 	}
 	return "not tablets under-replicated since start", "no tablet loses a replica"
+}
+
+// worstMoment is when a cure is best seen: an election's time after most nodes are absent, or at the end if that is all the harm.
+func (in *Incident) worstMoment() trace.Time {
+	if in.hasTablets() && in.Recording.worstHealth() != query.Unavailable && !in.touchesMembers() {
+		return in.Recording.To
+	}
+	all := in.absences(slices.Concat(in.Members, in.Servers))
+	all = slices.DeleteFunc(all, func(a absence) bool { return a.Aside })
+	for _, a := range all {
+		together := absentAt(all, a.At)
+		if len(together) == mostAbsent(all) {
+			firstBack := slices.MinFunc(together, func(a, b absence) int { return cmp.Compare(a.until, b.until) }).until
+			return min(a.At+4*in.electionTimeout(), (a.At+firstBack)/2/1000*1000, in.Recording.To)
+		}
+	}
+	return in.Recording.To
+}
+
+// showWorst is the stop at which an operator's cures are set against the incident.
+func (s *script) showWorst() {
+	s.stop("process "+s.Clients[0].Name+" running within 0s", "This is how the cluster is at its worst.")
+	s.line("  [%s] reason  This is how the cluster is at its worst.", asRecorded)
+	for _, v := range s.operatorCures() {
+		s.line("  [%s] reason  %s", v.id, v.text)
+	}
+}
+
+// badRun is what the page counts beside an operator's cure: a condition, and its name.
+func (in *Incident) badRun() string {
+	switch {
+	case in.hasTablets() && in.Recording.worstHealth() == query.Unavailable:
+		return "tablets unavailable since start : Unavailable tablets"
+	case !in.touchesMembers():
+		return "not tablets healthy : Under-replicated at the end"
+	}
+	outage := duration(3 * in.electionTimeout())
+	return "leaderless " + outage + " since start : No master for " + trace.Duration(3*in.electionTimeout())
 }
 
 // leftOutIn returns the cure that does without a recorded command, "" if all have it.

@@ -49,7 +49,7 @@ export const cure = {
       const one = `The run “${shown === "original" ? original.title : changed.title}”.`;
       return { caption: shown === "both" ? both : one, note: [], watch: true };
     }
-    const next = `Next: the same run with “${changed.title}”.`;
+    const next = `Next: a run with “${changed.title}”.`;
     if (shown === "original") return { caption: original.sentence, below: currentLayout() ? conditions : undefined, note: [conditions, next] };
     const verdict = rehearsal.verdict(state);
     if (verdict) return { caption: verdict, note: [`${sentence} ${price}`] };

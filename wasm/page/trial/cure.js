@@ -21,7 +21,7 @@ function afterBadName({ bad, share, otherwise }) {
   if (!otherwise) return `: ${share}`;
   const neverBad = otherwise.runs === bad.length && !otherwise.bad && !bad.some(Boolean);
   if (neverBad) return `: ${share}, arranged or not`;
-  return `: ${share} if arranged${otherwise.runs === bad.length ? `, ${otherwise.bad || "none"} if not` : ""}`;
+  return `: ${share} if arranged${otherwise.runs === bad.length ? `, and ${otherwise.bad || "none"} otherwise` : ""}`;
 }
 
 /** One of the two runs. */

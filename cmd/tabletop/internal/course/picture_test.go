@@ -168,12 +168,12 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		stop  int
 		words []string
 	}{
-		{"kudu-basics", 7, []string{"asked here first", "5 rows", "✓ 10 rows written"}},
+		{"kudu-basics", 7, []string{"5 rows", "✓ 10 rows written"}},
 		{"kudu-server-dies", 8, []string{"✗ write timed out at tablet 2", "2 rows", "1/3"}},
 		{"soft-state", 2, []string{"orders", "lost", "crashed"}},
 		{"soft-state", 4, []string{"✗ cannot create:", "0 of 3 servers known"}},
 		{"soft-state", 5, []string{"full report"}},
-		{"kudu-1353", 7, []string{"?", "full reports in term 1", "never looks here", "lost"}},
+		{"kudu-1353", 7, []string{"?", "full reports in term 1", "not used", "lost"}},
 		{"kudu-1353", 8, []string{"no news", "so asks for none"}},
 		{"kudu-1353", 10, []string{"✗ rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
 		{"kudu-3266", 8, []string{"✗ Wrong answer:", "stale: term 1", "no table-1", "Is there a table-1?", "was told by B:", "“table-1 is created.”"}},

@@ -280,17 +280,11 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 	if count == 0 {
 		return
 	}
-	if m.numbered && m.Rows[row].Server != 0 {
-		m.drawStored(p, in, c, row, mark)
+	if server := m.storingServer(c, row); m.numbered && server != 0 {
+		m.drawStored(p, in, c, server, m.box(c, row), mark)
 		return
 	}
 	box := m.box(c, row)
-	if m.numbered && count > 1 { // a plain one would look like a replica without rows
-		color, ink := m.markOf(c).Colors()
-		drawReplica(p, mark, box, color)
-		p.Write(box, paint.Centred(paint.Strong(ink)), "×"+strconv.Itoa(count), "")
-		return
-	}
 	if count != c.count && m.Rows[row].Server != 0 && m.pitch >= mergedPitch {
 		label := strconv.Itoa(count)
 		wide := paint.Measure(paint.Small(draw.Muted), label)
@@ -300,4 +294,12 @@ func (m *Matrix) drawCell(p *paint.Pen, in Instant, c *column, row int) {
 	}
 	color, _ := m.markOf(c).Colors()
 	drawReplica(p, mark, box, color)
+}
+
+// storingServer returns the server whose data a cell shows. Where all servers are one row, the tablet's leader stands for them.
+func (m *Matrix) storingServer(c *column, row int) trace.NodeID {
+	if len(m.Rows) == 1 && m.Rows[row].Server == 0 {
+		return c.first.Leader()
+	}
+	return m.Rows[row].Server
 }

@@ -94,8 +94,7 @@ func replicaData(in Instant, server trace.NodeID, tablet string) (vocab.ReplicaD
 }
 
 // drawStored draws a replica with what its server has of it.
-func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, row int, state legend.Mark) {
-	server, box := m.Rows[row].Server, m.box(c, row)
+func (m *Matrix) drawStored(p *paint.Pen, in Instant, c *column, server trace.NodeID, box draw.Rect, state legend.Mark) {
 	color, ink := m.markOf(c).Colors()
 	data, stored := replicaData(in, server, c.first.Tablet)
 	if !stored && state == legend.ReplicaFollows { // the others have created theirs first
