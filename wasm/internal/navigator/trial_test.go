@@ -58,8 +58,8 @@ func TestACureDrawsBothRunsOrOneInTurn(t *testing.T) {
 	assert.Contains(t, cure.Price, "read takes")
 	require.Len(t, places("✗ Wrong answer:"), 1)
 	assert.Less(t, places("✗ Wrong answer:")[0], float32(640))
-	require.Len(t, places("“Do I still lead?”"), 1)
-	assert.Greater(t, places("“Do I still lead?”")[0], float32(640))
+	require.Len(t, places("“C, do I lead?”"), 1)
+	assert.Greater(t, places("“C, do I lead?”")[0], float32(640))
 	assert.Contains(t, n.session.Display.DiagramText(), "With the change:")
 
 	n.session.Display.Arrange(draw.Point{X: 390, Y: 440}, draw.Rect{})
