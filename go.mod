@@ -16,6 +16,7 @@ require (
 	github.com/mikelolasagasti/xz v1.0.1
 	github.com/mitchellh/go-wordwrap v1.0.1
 	github.com/stretchr/testify v1.12.1
+	github.com/yuin/goldmark v1.8.7
 	go.etcd.io/raft/v3 v3.7.0
 	golang.org/x/image v0.47.0
 	golang.org/x/sys v0.50.0

@@ -75,8 +75,9 @@ func (in *Incident) Assess(seeds int, progress func(done, all int)) (*Assessment
 	} else if !in.Recording.History && a.Cures[0].WrongAnswers > 0 {
 		a.Caveat = "Without a client history, wrong answers are those of an assumed client that still asks the old leader. None was recorded."
 	}
+	a.Cures[0].Change += " (simulated)"
 	if a.Caveat != "" { // its figures are of requests that nobody recorded
-		a.Cures[0].Change = "no change made"
+		a.Cures[0].Change = "no change (simulated)"
 	}
 	for _, v := range cures[1:] {
 		runs, _, err := in.simulate(a.scene, v.id, "", v.runs(seeds), m)

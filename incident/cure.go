@@ -26,12 +26,13 @@ const goodSync = 10_000
 
 // variant is the cluster with one change.
 type variant struct {
-	id, settings, text string
-	change, flag, cost string // for the table
-	link               string // to the system's procedure, where no flag does it
-	byChance           bool   // it leaves the placement of replicas to chance, so it needs more runs
-	price              string // the quantity that the scene measures for it, empty for none
-	bears              bool   // on the incident's cause, so that the table has it
+	id, settings, text       string
+	change, flag, cost       string // for the table
+	link                     string // to the system's procedure, where no flag does it
+	byChance                 bool   // it leaves the placement of replicas to chance, so it needs more runs
+	moreMasters, moreServers int    // that it adds
+	price                    string // the quantity that the scene measures for it, empty for none
+	bears                    bool   // on the incident's cause, so that the table has it
 }
 
 // variants returns the cluster as it was, and the known cures.

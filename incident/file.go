@@ -3,6 +3,7 @@ package incident
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"tabletop/engine/check"
@@ -46,7 +47,7 @@ func (in *Incident) settings(c choice) []trace.Setting {
 
 // file writes the scene.
 func (in *Incident) file(c choice) string {
-	s := &script{Incident: in, choice: c, out: &strings.Builder{}}
+	s := &script{Incident: in, choice: c, out: &strings.Builder{}, offered: in.variants()}
 	_, expected := in.expectation()
 	title := "A fault"
 	if in.Kind == report.CauseUnknown {
@@ -74,6 +75,9 @@ func (in *Incident) file(c choice) string {
 	for _, set := range in.settings(c) {
 		s.line("%s", strings.TrimSpace(fmt.Sprintf("%-18s  %s", set.Key, set.Value)))
 	}
+	if masters, servers := s.addedNodes(); len(masters)+len(servers) > 0 { // only their cures have them
+		s.line("master-count %d\ntablet-servers %d", len(in.Members), len(in.Servers))
+	}
 	s.line("\n-- script --")
 	s.write()
 	s.line("\n-- notes --\n%s", strings.Join(in.notes(c), "\n"))
@@ -83,7 +87,8 @@ func (in *Incident) file(c choice) string {
 // cluster writes the section of that name.
 func (s *script) cluster() {
 	s.line("\n-- cluster --")
-	for kind, nodes := range [][]Node{s.Members, s.Servers, s.Clients} {
+	masters, servers := s.addedNodes()
+	for kind, nodes := range [][]Node{slices.Concat(s.Members, masters), slices.Concat(s.Servers, servers), s.Clients} {
 		names := []string{[]string{s.system().Kinds[0].Name, "servers", "clients"}[kind] + " "}
 		for _, n := range nodes {
 			names = append(names, n.Name)

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/replay/report"
 )
 
 // Fit says how well the scene's default variant does what was logged.
@@ -173,7 +172,7 @@ func (in *Incident) measures(c choice) (all []measure) {
 		}
 	}
 	all = append(all, counted("elections", elections, was.Observed, 34, 0))
-	if was.Leader {
+	if was.Leader && !in.hasTablets() {
 		all = append(all, happened("the leader changed", leaderChanged, was.Observed))
 	}
 	if m, ok := in.timeWithoutLeader(); ok {
@@ -201,10 +200,8 @@ func (in *Incident) timeWithoutLeader() (measure, bool) {
 	// Logs tell the start of a fault to about an election timeout, and etcd 3.4 stamps elections in whole seconds.
 	was, slack := in.Recording, 3*in.electionTimeout()/2
 	if loss, told := was.lossOfLeader(); told && !in.hasVerb("partition", "split") {
-		m := lastedAs(what, loss, withoutLeader, percent, slack)
-		if loss.Kind == report.OutageNoMajority {
-			m.what += " that has a majority"
-		}
+		const closerPercent = 30 // the account has bounds of its own
+		m := lastedAs("time without a working leader", loss, withoutLeader, closerPercent, slack)
 		m.decisive = true
 		return m, in.canCompare(loss)
 	}

@@ -162,6 +162,9 @@ func (r Recording) lossOfTablets(health query.Health) report.Loss {
 
 // lastedAs compares a length with a loss: both must have no end, or it must be close to some length within the loss's bounds.
 func lastedAs(what string, loss report.Loss, of func(Observed) Stretch, percent, slack trace.Time) measure {
+	if !loss.Open {
+		what += " (to within " + seconds(max(slack, max(loss.LeastUS, loss.MostUS)*percent/100)) + ")"
+	}
 	return measure{what: what, recorded: loss.Lasted,
 		close: func(o Observed) bool {
 			got := of(o)

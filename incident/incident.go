@@ -302,6 +302,8 @@ func (r *reader) chooseServers(faults []fault) ([]trace.NodeID, error) {
 	case !r.touchesServers(faults):
 		r.remark(Unmodelled, "the tablet servers, which no fault touched")
 		return nil, nil
+	case r.Placement != nil && r.mayHideOutage():
+		return nil, errSomeTablets
 	case r.Placement != nil:
 		return r.servers, nil
 	case !r.Simulated && !touchesMembers:

@@ -49,8 +49,20 @@ func whyNoSystem(r *report.Report) error {
 	if slices.ContainsFunc(r.Files, func(f report.File) bool { return strings.HasPrefix(f.Dialect, "etcd-") }) {
 		return noRaftLines{}
 	}
+	if slices.ContainsFunc(r.Nodes, func(n report.Node) bool { return n.Kind == trace.TabletServer.String() }) {
+		return noMasters{}
+	}
 	return ErrSystem
 }
+
+// noMasters is ErrSystem for logs of Kudu's tablet servers alone.
+type noMasters struct{}
+
+func (noMasters) Error() string {
+	return "these logs show no master of Kudu: add the logs of the masters"
+}
+
+func (noMasters) Unwrap() error { return ErrSystem }
 
 // Chosen returns the number, from 1, of the incident that options ask for: else the one of their time that hurt clients most.
 func Chosen(logs *replay.Import, cluster int, o Options) (number int, err error) {

@@ -1,8 +1,10 @@
 package incident
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
@@ -12,6 +14,7 @@ import (
 // What an operator of Kudu can do against lost servers and masters. A scene has each only if it bears on the cause.
 const (
 	moreReplicas       = "more-replicas"
+	noSingleReplicas   = "no-single-replicas"
 	spareServer        = "spare-server"
 	earlierReplacement = "earlier-replacement"
 	waitForKsck        = "wait-for-ksck"
@@ -19,7 +22,7 @@ const (
 	moreMasters        = "more-masters"
 )
 
-var ofOperators = []string{moreReplicas, spareServer, earlierReplacement, waitForKsck, replaceMaster, moreMasters}
+var ofOperators = []string{moreReplicas, noSingleReplicas, spareServer, earlierReplacement, waitForKsck, replaceMaster, moreMasters}
 
 const kuduManual = "https://kudu.apache.org/docs/administration.html"
 
@@ -38,7 +41,7 @@ func (in *Incident) operatorCures() (all []variant) {
 		cures = append(cures, in.moreMasters, in.replaceMaster)
 	}
 	if in.hasTablets() && !in.allServersStop() {
-		cures = append(cures, in.moreReplicas, in.spareServer, in.earlierReplacement, in.waitForKsck)
+		cures = append(cures, in.moreReplicas, in.noSingleReplicas, in.spareServer, in.earlierReplacement, in.waitForKsck)
 	}
 	for _, cure := range cures {
 		if v, bears := cure(); bears {
@@ -69,12 +72,13 @@ func (in *Incident) moreMasters() (variant, bool) {
 	more := have + 1 + have%2
 	lostMajority, wouldKeepIt := 2*absent >= have, 2*absent < more
 	return variant{
-		id:       moreMasters,
-		settings: fmt.Sprintf("master-count=%d", more),
-		text:     fmt.Sprintf("The cluster has %d masters, and the same ones fail.", more),
-		change:   fmt.Sprintf("%d masters instead of %d", more, have),
-		cost:     trace.Counted(more-have, "more machine") + ", if they do not fail with the others",
-		link:     kuduManual + "#migrate_to_multi_master",
+		id:          moreMasters,
+		settings:    fmt.Sprintf("master-count=%d", more),
+		moreMasters: more - have,
+		text:        fmt.Sprintf("The cluster has %d masters, and the same ones fail.", more),
+		change:      fmt.Sprintf("%d masters instead of %d", more, have),
+		cost:        trace.Counted(more-have, "more machine") + ", if they do not fail with the others",
+		link:        kuduManual + "#migrate_to_multi_master",
 	}, lostMajority && wouldKeepIt && more <= mostVoters && !in.allServersStop()
 }
 
@@ -98,47 +102,84 @@ func (in *Incident) replaceMaster() (variant, bool) {
 	}, found
 }
 
-// raisedReplicas returns the replication factor of a table under the cure: higher if one of its tablets was unavailable.
-func raisedReplicas(table PlacedTable) int {
+// replicasIn returns the replication factor of a table in a variant. A cure raises that of a table which had an unavailable tablet.
+func replicasIn(variant string, table PlacedTable) int {
 	wasUnavailable := slices.ContainsFunc(table.Tablets, func(t PlacedTablet) bool { return t.Worst == query.Unavailable })
-	if raised := table.Replicas + 1 + table.Replicas%2; wasUnavailable && raised <= mostVoters {
+	raises := variant == moreReplicas || variant == noSingleReplicas && table.Replicas == 1
+	if raised := table.Replicas + 1 + table.Replicas%2; raises && wasUnavailable && raised <= mostVoters {
 		return raised
 	}
 	return table.Replicas
 }
 
-func (in *Incident) moreReplicas() (variant, bool) {
-	var changes []string
-	most := 0
+// raisedFactors returns the replication factors that a variant gives to tables which had a lower one.
+func (in *Incident) raisedFactors(variant string) (all []int) {
 	for _, table := range in.Placement.Tables {
-		raised := raisedReplicas(table)
+		if raised := replicasIn(variant, table); raised > table.Replicas {
+			all = append(all, raised)
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(all)))
+}
+
+func (in *Incident) moreReplicas() (variant, bool) { return in.withReplicas(moreReplicas) }
+
+// noSingleReplicas is the cheaper part of moreReplicas, where that has two.
+func (in *Incident) noSingleReplicas() (variant, bool) {
+	v, bears := in.withReplicas(noSingleReplicas)
+	return v, bears && len(in.raisedFactors(moreReplicas)) > 1
+}
+
+func (in *Incident) withReplicas(id string) (variant, bool) {
+	factors := in.raisedFactors(id)
+	if len(factors) == 0 {
+		return variant{}, false
+	}
+	v := variant{
+		id:       id,
+		text:     "The tables that lost a tablet have more replicas, which the master places.",
+		change:   "two more replicas",
+		cost:     "disk space and writes for two more copies of " + in.raisedTables(id),
+		flag:     "kudu table set_replication_factor MASTERS TABLE FACTOR",
+		byChance: true,
+	}
+	if len(factors) == 1 {
+		v.change = fmt.Sprintf("%d replicas instead of %d", factors[0], factors[0]-2)
+		v.flag = strings.Replace(v.flag, "FACTOR", strconv.Itoa(factors[0]), 1)
+	}
+	if id == noSingleReplicas {
+		v.text = "The tables that lost a tablet's only replica have three, which the master places."
+	}
+	if lacking := slices.Max(factors) - len(in.Servers); lacking > 0 {
+		v = in.withServers(v, lacking)
+	}
+	return v, true
+}
+
+// raisedTables names the tables that a variant gives more replicas, as the logs do. A scene file has no costs, and so none of these names.
+func (in *Incident) raisedTables(variant string) string {
+	var names []string
+	for _, table := range in.Placement.Tables {
+		raised := replicasIn(variant, table)
 		if raised == table.Replicas {
 			continue
 		}
-		most = max(most, raised)
-		changes = append(changes, fmt.Sprintf("%d replicas instead of %d", raised, table.Replicas))
+		name := cmp.Or(table.Was, "tables that no line names")
+		if len(in.raisedFactors(variant)) > 1 {
+			name += fmt.Sprintf(" (%d in all)", raised)
+		}
+		names = append(names, name)
 	}
-	changes = slices.Compact(slices.Sorted(slices.Values(changes)))
-	v := variant{
-		id:       moreReplicas,
-		text:     "The tables that lost a tablet have more replicas, which the master places.",
-		change:   strings.Join(changes, ", and "),
-		cost:     "disk space and writes for two more copies of each table that lost a tablet",
-		flag:     fmt.Sprintf("kudu table set_replication_factor MASTERS TABLE %d", most),
-		byChance: true,
+	if in.Placement.reduction() != "" {
+		names = append(names, "any other table that lost a tablet")
 	}
-	if len(changes) > 1 {
-		v.flag = "kudu table set_replication_factor MASTERS TABLE FACTOR"
-	}
-	if lacking := most - len(in.Servers); lacking > 0 {
-		v = in.withServers(v, lacking)
-	}
-	return v, most > 0
+	return strings.Join(names, ", ")
 }
 
 // withServers adds empty tablet servers to a cure that needs them.
 func (in *Incident) withServers(v variant, more int) variant {
 	v.settings = strings.TrimSpace(fmt.Sprintf("%s tablet-servers=%d", v.settings, len(in.Servers)+more))
+	v.moreServers = more
 	v.change += ", with " + trace.Counted(more, "more server")
 	return v
 }
@@ -187,24 +228,27 @@ func (in *Incident) timeToReplace(a absence) trace.Time {
 func (in *Incident) spareServer() (variant, bool) {
 	waitedInVain := func(a absence) bool { return in.lacksSpare(a) && in.timeToReplace(a) > in.Placement.consideredFailed() }
 	return variant{
-		id:       spareServer,
-		settings: fmt.Sprintf("tablet-servers=%d", len(in.Servers)+1),
-		text:     "One more tablet server runs, which can take the replicas of a lost one.",
-		change:   "a spare tablet server",
-		cost:     "one more machine",
-		link:     kuduManual + "#adding_tablet_servers",
+		id:          spareServer,
+		settings:    fmt.Sprintf("tablet-servers=%d", len(in.Servers)+1),
+		moreServers: 1,
+		text:        "One more tablet server runs, which can take the replicas of a lost one.",
+		change:      "a spare tablet server",
+		cost:        "one more machine",
+		link:        kuduManual + "#adding_tablet_servers",
 	}, slices.ContainsFunc(in.replaceable(), waitedInVain)
 }
 
 func (in *Incident) earlierReplacement() (variant, bool) {
 	const shortest, longest = 5e6, 60e6
+	if in.Recording.worstHealth() != query.Unavailable { // a short wait has its own dangers, and nothing was lost by the long one
+		return variant{}, false
+	}
 	was := in.Placement.consideredFailed()
 	for _, a := range in.replaceable() {
 		available := in.timeToReplace(a)
-		cameBack := a.until != never && a.At+available == a.until // and no other fault made it matter
 		wait := min(max(available/3/1e6*1e6, shortest), longest)
 		isMendedInTime := was+in.Placement.CopyTime < available
-		if cameBack || available < timeToAct || wait >= was || isMendedInTime {
+		if available < timeToAct || wait >= was || isMendedInTime {
 			continue
 		}
 		v := variant{

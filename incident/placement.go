@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/replay/report"
 )
 
 // How much of a cluster a scene has at most, so that it can be run many times.
@@ -42,6 +43,15 @@ type PlacedTablet struct {
 
 var errNoPlacement = refusal("the logs do not show on which servers the tablets had their replicas. " +
 	"Add the logs of the tablet servers, from their start")
+
+var errSomeTablets = refusal("the logs show only some of the tablets, and others may have been unavailable. " +
+	"Add the logs of all nodes, from their start")
+
+// mayHideOutage reports whether the tablets that the logs show stayed available, while there may be others.
+func (r *reader) mayHideOutage() bool {
+	loss, told := r.Recording.loss(report.OutageUnderReplicated)
+	return told && loss.AtLeast
+}
 
 // hasTablets reports whether the scene has the recorded tablets. It does if a fault touches a tablet server.
 func (in *Incident) hasTablets() bool { return in.Placement != nil && len(in.Servers) > 0 }
@@ -236,7 +246,7 @@ func (p *Placement) reduction() string {
 	if p.tablets() == p.AllTablets && len(p.Servers) == p.AllServers {
 		return ""
 	}
-	return fmt.Sprintf("The simulation has %d of the cluster's %s, the worst hit first, and %d of its %s. Its counts are of those.",
+	return fmt.Sprintf("The simulation has %d of the %s that the logs show, the worst hit first, and %d of the %s. Its counts are of those.",
 		p.tablets(), trace.Counted(p.AllTablets, "tablet"), len(p.Servers), trace.Counted(p.AllServers, "tablet server"))
 }
 

@@ -52,7 +52,6 @@ func (s *script) line(format string, args ...any) { fmt.Fprintf(s.out, format+"\
 
 func (s *script) write() {
 	s.called, s.hit, s.effects = map[string]string{}, map[string]bool{}, s.loggedEffects()
-	s.offered = s.variants()
 	if s.Leader != "" {
 		s.line("lead %s", s.Leader)
 		if !s.hasTablets() {

@@ -2,6 +2,8 @@ package incident
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -21,13 +23,17 @@ const serversRegistered = 3e6
 func (s *script) createTables() {
 	s.until(serversRegistered)
 	for _, table := range s.Placement.Tables {
-		raised := raisedReplicas(table)
-		if raised == table.Replicas || !s.offers(moreReplicas) {
-			s.line("%s", s.Placement.create(table, table.Replicas))
-			continue
+		byFactor := map[int][]string{}
+		for _, v := range s.offered {
+			byFactor[replicasIn(v.id, table)] = append(byFactor[replicasIn(v.id, table)], v.id)
 		}
-		s.line("%s%s", s.allBut(moreReplicas), s.Placement.create(table, table.Replicas))
-		s.line("[%s] %s", moreReplicas, s.Placement.create(table, raised))
+		for _, factor := range slices.Sorted(maps.Keys(byFactor)) {
+			variants := ""
+			if len(byFactor) > 1 {
+				variants = "[" + strings.Join(byFactor[factor], ",") + "] "
+			}
+			s.line("%s%s", variants, s.Placement.create(table, factor))
+		}
 	}
 }
 
@@ -41,9 +47,9 @@ func (s *script) showPlacement() {
 func (in *Incident) expectedHealth() (condition, text string) {
 	switch in.Recording.worstHealth() {
 	case query.Unavailable:
-		return "tablets unavailable since start", "some tablets are unavailable"
+		return "tablets unavailable since start", "some tablets become unavailable"
 	case query.UnderReplicated:
-		return "tablets under-replicated since start and not tablets unavailable since start", "some tablets are under-replicated"
+		return "tablets under-replicated since start and not tablets unavailable since start", "some tablets become under-replicated"
 	}
 	return "not tablets under-replicated since start", "no tablet loses a replica"
 }
@@ -143,4 +149,22 @@ func (s *script) command(variants string, c Cause, arguments string) {
 	if c.InMaintenance && c.Verb == "restart" {
 		s.line("%sexit-maintenance %s", variants, arguments)
 	}
+}
+
+// addedNodes names the masters and servers that cures add, where the engine's own names could be taken for the user's.
+func (s *script) addedNodes() (masters, servers []Node) {
+	if !s.named || s.KeyValue {
+		return nil, nil
+	}
+	var more variant
+	for _, v := range s.offered {
+		more.moreMasters, more.moreServers = max(more.moreMasters, v.moreMasters), max(more.moreServers, v.moreServers)
+	}
+	var added []Node
+	for i := 1; len(added) < more.moreMasters+more.moreServers; i++ {
+		if name := fmt.Sprintf("new%d", i); !hasNode(slices.Concat(s.Members, s.Servers), name) {
+			added = append(added, Node{Name: name})
+		}
+	}
+	return added[:more.moreMasters], added[more.moreMasters:]
 }

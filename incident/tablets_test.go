@@ -27,8 +27,10 @@ func kuduLogs(t testing.TB, name, nodes string) *replay.Import {
 	dir := capturetest.Path(t, "trials/"+name)
 	paths, err := filepath.Glob(filepath.Join(dir, nodes, "*INFO.*"))
 	require.NoError(t, err)
+	members, err := filepath.Glob(filepath.Join(dir, "members.json"))
+	require.NoError(t, err)
 	var files []source.File
-	for _, path := range append(paths, filepath.Join(dir, "members.json")) {
+	for _, path := range append(paths, members...) {
 		files = append(files, fileAt(t, path))
 	}
 	logs, err := replay.Read(files, formats.All())
@@ -59,7 +61,7 @@ func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
 		"kudu-cures/late-replacement":        {moreReplicas: Helps, earlierReplacement: Helps},
 		"kudu-cures/no-spare":                {moreReplicas: Helps, spareServer: Helps},
 		"kudu-cures/three-die":               {moreReplicas: Worse},
-		"kudu-cures/stop-while-one-hangs":    {moreReplicas: HelpsPartly, waitForKsck: HelpsPartly},
+		"kudu-cures/stop-while-one-hangs":    {moreReplicas: HelpsPartly, noSingleReplicas: HelpsPartly, waitForKsck: HelpsPartly},
 		"kudu-operations/master-wiped-kill":  {moreMasters: Helps, replaceMaster: Helps},
 		"kudu-operations/followers-down":     {moreMasters: Helps},
 		"kudu-operations/only-master-killed": {moreMasters: Helps},
@@ -164,6 +166,7 @@ func TestASceneOfTabletsHidesNamesAndRunsAsItSays(t *testing.T) {
 	}
 	named, _ := rehearse(t, received.Named(), 2)
 	assert.Contains(t, named.Text, "create-table ledger replicas=1 hash=2 on=t")
+	assert.Contains(t, named.Text, "t4 new1")
 }
 
 func TestASandboxHasTheRecordedClusterBeforeItsFirstFault(t *testing.T) {
@@ -207,7 +210,10 @@ func TestPartialLogsOfTabletServersAreRefusedPlainly(t *testing.T) {
 	require.Error(t, err)
 	ticket := Ticket(&logs.Report, 0, nil, err)
 	assert.Contains(t, ticket, "tablets were unavailable")
-	assert.Contains(t, ticket, "This incident cannot be rehearsed, because ")
+	assert.Contains(t, ticket, "This incident cannot be rehearsed, because these logs show no master")
+
+	_, err = OfLogs(kuduLogs(t, "kudu-1.18/one-replica-rotated", "*"), -1, Options{})
+	assert.ErrorIs(t, err, errSomeTablets)
 }
 
 func BenchmarkCuresOfTablets(b *testing.B) {

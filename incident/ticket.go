@@ -51,7 +51,7 @@ func (a *Assessment) Figures() Table {
 	if len(a.Cures) > 0 && a.Cures[0].Tablets.Outages == 0 {
 		column("under-replicated for", func(c Cure) int { return int(c.Tablets.Short.Length) }, func(c Cure) string { return c.Tablets.Short.String() })
 	}
-	column("no leader for", func(c Cure) int { return int(c.Leaderless / 100_000) },
+	column("no working leader for", func(c Cure) int { return int(c.Leaderless / 100_000) },
 		func(c Cure) string { return Stretch{Length: c.Leaderless, Open: c.EndsLeaderless}.String() })
 	column("failed requests", func(c Cure) int { return c.Failed }, func(c Cure) string { return strconv.Itoa(c.Failed) })
 	column("failed or over "+seconds(slowRequest), func(c Cure) int { return c.Slow }, func(c Cure) string { return strconv.Itoa(c.Slow) })
@@ -61,13 +61,13 @@ func (a *Assessment) Figures() Table {
 func unavailableTablets(c Cure) string {
 	f := c.Tablets
 	count := strconv.Itoa(f.Most)
-	if f.Fewest < f.Most {
-		count = fmt.Sprintf("%d to %d", f.Fewest, f.Most)
+	switch {
+	case f.Fewest == f.Most:
+		return count
+	case f.Fewest == 0:
+		return fmt.Sprintf("up to %d, in %d of %d runs", f.Most, f.Outages, c.Runs)
 	}
-	if f.Fewest == 0 && f.Most > 0 {
-		count += fmt.Sprintf("; none in %d of %d runs", c.Runs-f.Outages, c.Runs)
-	}
-	return count
+	return fmt.Sprintf("%d to %d", f.Fewest, f.Most)
 }
 
 // Table returns the cures with their figures, effects, costs and flags.

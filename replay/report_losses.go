@@ -22,7 +22,7 @@ func (m *inference) losses(damage claim.Claim) (all []report.Loss) {
 			continue
 		}
 		if counted {
-			loss.Count = count.N
+			loss.Count, loss.AtLeast = count.N, count.Bound == claim.Lower
 		}
 		if most, ok := says.Value("atMost").(claim.Length); ok {
 			loss.MostUS = trace.Time(most.US)

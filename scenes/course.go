@@ -1,8 +1,11 @@
 package scenes
 
 import (
+	"bytes"
+	"encoding/binary"
 	"fmt"
 	"slices"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"tabletop/scenes/internal/course"
@@ -14,10 +17,20 @@ type Course course.Course
 // CoursePart is a card, a lesson or an incident in a course.
 type CoursePart = course.Part
 
+// What a card of a talk has below its heading.
+type (
+	Card      = course.Card
+	CardBlock = course.CardBlock
+	CardItem  = course.CardItem
+	CardSpan  = course.CardSpan
+	CardImage = course.CardImage
+)
+
 // PackedCourse is a course with all that the page needs to show it without a wait.
 type PackedCourse struct {
 	Course
 	Incidents map[int]string                 // the traces of the parts with logs, by their lines
+	Cards     map[int]Card                   // of the cards with a text or an image, by their lines
 	Counts    map[string]map[string][]Result // of the first seeds, by lesson and variant
 }
 
@@ -65,6 +78,7 @@ func ParseCourse(name string, source []byte, among []*Scene) (*Course, error) {
 
 // ParseCourseWithLogs is ParseCourse that also checks each part with logs. readLogs returns how many stops its incident has.
 func ParseCourseWithLogs(name string, source []byte, among []*Scene, readLogs func(CoursePart) (int, error)) (*Course, error) {
+	source = fromUTF16(source)
 	switch {
 	case len(source) > maxFile:
 		text := fmt.Sprintf("the file has %d bytes: want at most %d", len(source), maxFile)
@@ -104,11 +118,40 @@ func (s *Scene) contents() (c course.Contents) {
 			continue
 		}
 		c.Stops++
+		asks := slices.ContainsFunc(l.stop.questions, func(q *question) bool { return len(q.variants) == 0 || slices.Contains(q.variants, s.DefaultVariant) })
+		if asks || s.decision != nil && s.decision.stop == l.stop {
+			c.Asking = append(c.Asking, c.Stops)
+		}
 		if l.stop.skippedIn(s.DefaultVariant) {
 			c.Skipped = append(c.Skipped, c.Stops)
 		}
 	}
 	return c
+}
+
+// StopLines returns the line of each stop of the default variant, as Stop.Line has it.
+func (s *Scene) StopLines() (all []int) {
+	for _, l := range s.script {
+		if l.stop != nil && l.in(s.DefaultVariant) {
+			all = append(all, l.stop.at)
+		}
+	}
+	return all
+}
+
+// fromUTF16 converts a text that begins with the byte order mark of UTF-16, as Windows writes it.
+func fromUTF16(source []byte) []byte {
+	var order binary.ByteOrder = binary.LittleEndian
+	if bytes.HasPrefix(source, []byte{0xfe, 0xff}) {
+		order = binary.BigEndian
+	} else if !bytes.HasPrefix(source, []byte{0xff, 0xfe}) {
+		return source
+	}
+	var units []uint16
+	for rest := source[2:]; len(rest) >= 2; rest = rest[2:] {
+		units = append(units, order.Uint16(rest))
+	}
+	return []byte(string(utf16.Decode(units)))
 }
 
 // MaxFileBytes is the most that a course file or a scene file may have.

@@ -111,7 +111,7 @@ func exportRun(args []string, s streams) error {
 	if err != nil {
 		return err
 	}
-	if len(targets) == 1 && path.Ext(targets[0]) == ".course" {
+	if len(targets) == 1 && strings.EqualFold(path.Ext(targets[0]), ".course") {
 		return f.exportTalk(targets[0], s)
 	}
 	if f.to == slidesForm {

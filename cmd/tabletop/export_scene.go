@@ -41,7 +41,9 @@ func writeScene(w io.Writer, x *exported) error {
 	for _, remark := range a.Remarks() {
 		say(x.progress, "\n%s\n", remark)
 	}
-	say(x.progress, "\nTo try more: tabletop hunt FILE --sweep variant=%s\n", strings.Join(r.Variants, ","))
+	if in.Placement == nil || len(in.Servers) == 0 { // a sweep counts no tablets
+		say(x.progress, "\nTo try more: tabletop hunt FILE --sweep variant=%s\n", strings.Join(r.Variants, ","))
+	}
 	return nil
 }
 

@@ -33,7 +33,7 @@ const (
 // GIF writes the story as an animation that rests at every stop as long as its caption takes to read. That of a lesson
 // begins at its first stop.
 func GIF(w io.Writer, s *slide.Story, p assets.Palette) error {
-	f := &film{camera: slide.NewCamera(s), painter: raster.New(p)}
+	f := &film{camera: slide.NewCamera(s), painter: raster.New(p), scale: 1}
 	f.colors = choose(s, f.painter, p)
 	f.out.Config = image.Config{ColorModel: f.colors.palette, Width: slide.Width, Height: slide.Height}
 	stops := s.Stops
@@ -63,14 +63,14 @@ func GIF(w io.Writer, s *slide.Story, p assets.Palette) error {
 
 // Clip writes the step that leads to a stop as an animation that plays once, for a slide of its own.
 func Clip(w io.Writer, s *slide.Story, stop int, p assets.Palette, captions bool) error {
-	const firstHold = 60
+	const firstHold, scale = 60, 2 // as large as the picture of a slide
 	s = withWordsOf(*s, stop)
-	f, height := &film{camera: slide.NewCamera(s), painter: raster.New(p)}, slide.Height
+	f, height := &film{camera: slide.NewCamera(s), painter: raster.New(p), scale: scale}, slide.Height
 	if !captions {
 		f.camera, height = slide.NewStageCamera(s)
 	}
 	f.colors = choose(s, f.painter, p)
-	f.out.Config = image.Config{ColorModel: f.colors.palette, Width: slide.Width, Height: height}
+	f.out.Config = image.Config{ColorModel: f.colors.palette, Width: scale * slide.Width, Height: scale * height}
 	f.out.LoopCount = -1
 	f.camera.Player.SeekStop(stop - 1)
 	f.shoot(firstHold)
@@ -119,6 +119,7 @@ type film struct {
 	out     gif.GIF
 	last    *image.Paletted
 	now     int64
+	scale   int
 }
 
 // move goes to the next stop, with a frame for every instant on the way.
@@ -139,7 +140,7 @@ func (f *film) move() {
 
 // shoot adds a frame. Only what has changed since the last one is in it; a frame without a change makes the last one longer.
 func (f *film) shoot(delay int) {
-	whole := f.colors.reduce(f.painter.Render(f.camera.Frame(), slide.Width, f.out.Config.Height, 1))
+	whole := f.colors.reduce(f.painter.Render(f.camera.Frame(), slide.Width, f.out.Config.Height/f.scale, float32(f.scale)))
 	changed := whole
 	if f.last != nil {
 		changed = difference(f.last, whole)

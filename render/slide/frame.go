@@ -198,7 +198,9 @@ func (c *Camera) foot() {
 	right := muted
 	right.Font, right.Align = draw.MonoMedium, draw.Right
 	place := c.story.When(c.Player.At())
-	if n := len(c.story.Stops); n > 0 {
+	if c.story.Number != "" {
+		place = c.story.Number
+	} else if n := len(c.story.Stops); n > 0 {
 		place = fmt.Sprintf("%d/%d   %s", c.Player.StopNumber(), n, place)
 	}
 	c.list.Text(draw.Point{X: Width - frameMargin, Y: footTop + 14}, place, right)

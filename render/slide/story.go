@@ -24,6 +24,8 @@ import (
 type Story struct {
 	Trace *trace.Trace
 	Title string // of the lesson, or the name of the files
+	// Number is that of a slide in a talk, such as "7/27". It stands in the place of the stop's own.
+	Number string
 	// Opening is said before the first stop.
 	Opening string
 	// Says is said at every place instead, where whoever shows the story knows better than its stops.

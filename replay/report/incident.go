@@ -56,8 +56,9 @@ type Incident struct {
 
 // Loss is the longest time in which tablets were unavailable or under-replicated, or the cluster had no working leader.
 type Loss struct {
-	Kind  OutageKind `json:"kind"`
-	Count int        `json:"count"` // of tablets, or of the times without a leader
+	Kind    OutageKind `json:"kind"`
+	Count   int        `json:"count"`              // of tablets, or of the times without a leader
+	AtLeast bool       `json:"at_least,omitempty"` // the logs may not show all tablets
 	// It lasted for about LeastUS, or up to MostUS where the logs give that bound. Lasted says so as Harm does.
 	LeastUS trace.Time `json:"least_us"`
 	MostUS  trace.Time `json:"most_us,omitempty"`

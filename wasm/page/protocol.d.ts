@@ -54,6 +54,36 @@ export interface Branch {
   at_us: number;
 }
 
+export interface Card {
+  blocks: CardBlock[];
+  image: CardImage | null;
+}
+
+export interface CardBlock {
+  spans: CardSpan[];
+  code: string;
+  items: CardItem[];
+  numbered: boolean;
+  first: number;
+}
+
+export interface CardImage {
+  url: string;
+  description: string;
+}
+
+export interface CardItem {
+  blocks: CardBlock[];
+}
+
+export interface CardSpan {
+  text: string;
+  strong: boolean;
+  emphasis: boolean;
+  code: boolean;
+  link: string;
+}
+
 export interface CatalogueEntry {
   id: string;
   heading: string;
@@ -633,6 +663,12 @@ export interface Node {
   y: number;
 }
 
+export interface Offer {
+  text: string;
+  variant: string;
+  chosen: boolean;
+}
+
 export interface Onward {
   next: CatalogueEntry | null;
   lesson: CatalogueEntry | null;
@@ -699,6 +735,12 @@ export interface Progress {
   stops: number;
   after: Screen[];
   at: number;
+}
+
+export interface Prompt {
+  text: string;
+  stop: number;
+  choices: Offer[];
 }
 
 export interface QuestionReport {
@@ -950,6 +992,9 @@ export interface Talk {
   crosses: boolean;
   subtitle: string;
   note: string;
+  is_card: boolean[];
+  cures: Offer[];
+  card: Card | null;
 }
 
 export interface Target {
@@ -999,6 +1044,8 @@ export interface Variant {
 export interface View {
   race: Race | null;
   has_race: boolean;
+  prompt: Prompt | null;
+  unasked: number[];
   learn: boolean;
   switchable: boolean;
   step: boolean;

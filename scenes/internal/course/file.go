@@ -2,8 +2,8 @@ package course
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -15,14 +15,18 @@ type Course struct {
 	Title   string   // empty for none
 	Lessons []string // ids of scenes
 	Intro   string   // stands below the title, empty for none
-	Talk    bool     // it is of version 2, in which Step always leads from one part to the next
-	Parts   []Part
+	Talk    bool     // it is of version 2 or later, in which Step always leads from one part to the next
+	// NamesPrompts says that it is of version 3 or later, in which a room sees only the questions that a part names.
+	NamesPrompts bool
+	Parts        []Part
 }
 
 // The versions of the format. A file names its own, so that a later format is refused and not misread.
 const (
-	courseVersion = "1"
-	talkVersion   = "2"
+	courseVersion = 1 + iota
+	talkVersion
+	stageVersion
+	latestVersion = stageVersion
 )
 
 // Known is a scene that a course file can name.
@@ -36,35 +40,31 @@ type Known struct {
 type Contents struct {
 	Stops   int
 	Skipped []int // the stops that the whole lesson passes over
+	Asking  []int // the stops that have a question or a decision
 	Cures   []string
 }
 
 // Parse reads the text of a course file, whose lessons are among these scenes. It returns a course, or else its mistakes.
 func Parse(name, source string, among []Known, readLogs LogReader) (*Course, proofread.Mistakes) {
-	r := &courseReader{file: name, among: among, lines: map[string]int{}, readLogs: readLogs}
-	r.course.Talk = namesTalkVersion.MatchString(source)
-	for i, text := range strings.Split(source, "\n") {
-		words := strings.Fields(text)
-		if comment := slices.IndexFunc(words, func(word string) bool { return word == "#" }); comment >= 0 {
-			words = words[:comment]
+	r := &courseReader{file: name, among: among, lines: map[string]int{}, readLogs: readLogs, version: latestVersion}
+	lines := readLines(source, r.ids())
+	if i := slices.IndexFunc(lines, func(l line) bool { return l.key == "version" && l.value != "" }); i >= 0 {
+		named, _, _ := strings.Cut(strings.TrimLeft(lines[i].value, ": "), " ")
+		r.version, _ = strconv.Atoi(named)
+		if r.version < courseVersion || r.version > latestVersion { // its other lines may be right for that version
+			text := fmt.Sprintf("version %q: want 1 to %d, which this release of Tabletop reads", named, latestVersion)
+			return nil, proofread.Mistakes{{File: name, Line: lines[i].number, Text: text}}
 		}
-		if len(words) == 0 || strings.HasPrefix(words[0], "#") {
-			continue
-		}
-		r.at = i + 1
-		if words[0] == "version" && len(words) > 1 && words[1] != courseVersion && words[1] != talkVersion {
-			// Its other lines may be right for that version.
-			return nil, proofread.Mistakes{{File: name, Line: r.at,
-				Text: fmt.Sprintf("version %q: want %s or %s, which this release of Tabletop reads", words[1],
-					courseVersion, talkVersion)}}
-		}
-		if r.line(words[0], strings.Join(words[1:], " ")); len(r.mistakes) > proofread.MostMistakes {
+	}
+	r.course.Talk, r.course.NamesPrompts = r.version >= talkVersion, r.version >= stageVersion
+	for _, l := range lines {
+		r.at = l.number
+		r.line(l)
+		if len(r.mistakes) > proofread.MostMistakes {
 			return nil, proofread.Limited(r.mistakes)
 		}
 	}
-	if r.at = 1; r.lines["version"] == 0 {
-		r.wrong("", "the course has no version: want a line %q", "version "+courseVersion)
-	}
+	r.at = 1
 	if r.lines["lesson"]+r.lines["logs"]+r.lines["card"] == 0 {
 		r.wrong("", "the course has no lesson: want a line such as %q", "lesson "+CorePath()[0])
 	}
@@ -75,12 +75,11 @@ func Parse(name, source string, among []Known, readLogs LogReader) (*Course, pro
 	return &r.course, nil
 }
 
-var namesTalkVersion = regexp.MustCompile(`(?m)^\s*version[ \t]+` + talkVersion + `\b`)
-
 type courseReader struct {
 	readLogs LogReader
-	stops    int   // that the last part has, -1 if that is not known
-	skipped  []int // of those
+	stops    int      // that the last part has, -1 if that is not known
+	contents Contents // of its lesson
+	version  int
 	file     string
 	among    []Known
 	at       int            // the line that is being read
@@ -93,16 +92,30 @@ func (r *courseReader) wrong(nearest, format string, args ...any) {
 	r.mistakes = append(r.mistakes, proofread.Mistake{File: r.file, Line: r.at, Text: fmt.Sprintf(format, args...), Nearest: nearest})
 }
 
-func (r *courseReader) line(key, value string) {
-	keys, want := []string{"version", "title", "lesson"}, "version, title or lesson"
-	talkKeys := []string{"intro", "card", "logs", "caption", "note"}
-	if r.course.Talk {
-		keys, want = append(keys, talkKeys...), "version, title, intro, card, lesson, logs, caption or note"
-	} else if slices.Contains(talkKeys, key) || key == "lesson" && strings.Contains(value, "=") {
-		r.wrong("", "this line needs %q", "version "+talkVersion)
+func (r *courseReader) ids() (all []string) {
+	for _, sc := range r.among {
+		all = append(all, sc.ID)
+	}
+	return all
+}
+
+// neededVersion returns the first version that has a line, 0 if none has.
+func neededVersion(l line) int {
+	if l.key == "lesson" && strings.Contains(l.value, "=") {
+		return talkVersion
+	}
+	return max(0, slices.IndexFunc(keysByVersion, func(keys []string) bool { return slices.Contains(keys, l.key) }))
+}
+
+func (r *courseReader) line(l line) {
+	key, value := l.key, l.value
+	if needed := neededVersion(l); needed > r.version {
+		r.wrong("", "this line needs \"version %d\"", needed)
 		r.lines[key] = r.at
 		return
 	}
+	keys := slices.Concat(keysByVersion[:r.version+1]...)
+	want := strings.Join(keys[:len(keys)-1], ", ") + " or " + keys[len(keys)-1]
 	if !slices.Contains(keys, key) {
 		meant := proofread.Nearest(key, keys)
 		if slices.ContainsFunc(r.among, func(sc Known) bool { return sc.ID == key }) {
@@ -115,9 +128,18 @@ func (r *courseReader) line(key, value string) {
 		}
 		key = meant
 	}
+	if key == "title" && r.isPartTitle(l) && !strings.ContainsFunc(value, unicode.IsControl) {
+		r.partTitle(value)
+		return
+	}
+	if strings.HasPrefix(l.raw, ":") && key != "caption" && key != "note" { // as in "title: The outage"
+		value = strings.TrimLeft(value, ": ")
+	}
 	before := r.lines[key]
 	r.lines[key] = r.at
 	switch {
+	case key == "text" && !strings.ContainsFunc(value, unicode.IsControl):
+		r.text(l.raw)
 	case value == "":
 		r.wrong("", "%q has no value", key)
 	case strings.ContainsFunc(value, unicode.IsControl):
@@ -130,6 +152,10 @@ func (r *courseReader) line(key, value string) {
 		r.logs(value)
 	case key == "caption" || key == "note":
 		r.words(key, value)
+	case key == "image":
+		r.image(value)
+	case key == "ask":
+		r.ask(value)
 	case before > 0:
 		r.wrong("", "%s stands in line %d already: want it once", key, before)
 	case key == "title":
@@ -144,12 +170,10 @@ func (r *courseReader) lesson(id string) {
 	if r.course.Talk {
 		id, options, _ = strings.Cut(id, " ")
 	}
+	ids := r.ids()
+	id = asListed(id, ids)
 	part := r.begin(Part{Lesson: id})
-	r.options(part, strings.Fields(options), "stops", "cures")
-	var ids []string
-	for _, sc := range r.among {
-		ids = append(ids, sc.ID)
-	}
+	r.options(part, options, "stops", "cures")
 	switch i, before := slices.Index(ids, id), r.lines["lesson "+id]; {
 	case i < 0:
 		r.wrong(proofread.Nearest(id, ids),

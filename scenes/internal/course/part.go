@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io/fs"
-	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -24,6 +23,13 @@ type Part struct {
 	Cures    []string
 	// Captions and Notes are the author's own, by the number of a stop or the id of a cure. A card's are under "".
 	Captions, Notes map[string]string
+	// Titles are the author's own, by the id of a cure. That of the part is under "".
+	Titles map[string]string
+	Asks   []int  // the stops whose question or decision a room is shown
+	Text   string // of a card, in Markdown
+	// Image is the path of a card's image below the course's folder, which is named in ImageLine.
+	Image, ImageDescription string
+	ImageLine               int
 }
 
 // LogReader reads the incident of a part, and returns how many stops it has.
@@ -52,16 +58,17 @@ func ParseStops(text string) (stops []int, err error) {
 
 // begin adds a part even if its line is wrong, so that the captions below it are not blamed too.
 func (r *courseReader) begin(p Part) *Part {
-	p.Line, r.stops, r.skipped = r.at, -1, nil
+	p.Line, r.stops, r.contents = r.at, -1, Contents{}
 	r.course.Parts = append(r.course.Parts, p)
 	return &r.course.Parts[len(r.course.Parts)-1]
 }
 
-func (r *courseReader) options(p *Part, words []string, valid ...string) {
+func (r *courseReader) options(p *Part, text string, valid ...string) {
 	seen := map[string]bool{}
-	for _, word := range words {
+	for word := range strings.FieldsSeq(plainOptions(text)) {
 		var err error
 		name, value, _ := strings.Cut(word, "=")
+		name = strings.ToLower(name)
 		switch {
 		case !slices.Contains(valid, name):
 			r.wrong(proofread.Nearest(name, valid), "unknown option %q: want %s=…", word, strings.Join(valid, "=… or "))
@@ -90,9 +97,11 @@ func (r *courseReader) checkLesson(p *Part, sc Known) {
 	}
 	contents := sc.Contents()
 	r.checkStops(p, sc.ID, contents.Stops)
-	r.skipped = contents.Skipped
+	r.contents = contents
 	cures := contents.Cures
 	for i, cure := range p.Cures {
+		cure = asListed(cure, cures)
+		p.Cures[i] = cure
 		switch {
 		case len(cures) == 0:
 			r.wrong("", "%s has no cures", sc.ID)
@@ -117,12 +126,12 @@ func (r *courseReader) checkStops(p *Part, what string, stops int) {
 }
 
 // pathAndOptions lets a path have blanks.
-var pathAndOptions = regexp.MustCompile(`^(.*?)((?: \w+=\S*)*)$`)
+var pathAndOptions = regexp.MustCompile(`^(.*?)((?: \w+ ?= ?[\w.]*(?: ?[-–—−,] ?\d+)*\S*)*)$`)
 
 func (r *courseReader) logs(value string) {
 	halves := pathAndOptions.FindStringSubmatch(value)
-	p := r.begin(Part{Logs: path.Clean(strings.ReplaceAll(strings.Trim(halves[1], `"`), `\`, "/"))})
-	r.options(p, strings.Fields(halves[2]), "incident", "stops")
+	p := r.begin(Part{Logs: plainPath(halves[1])})
+	r.options(p, halves[2], "incident", "stops")
 	if !fs.ValidPath(p.Logs) {
 		r.wrong("", "%q is outside the course's folder: want a path below it", halves[1])
 		return
@@ -143,16 +152,15 @@ func (r *courseReader) logs(value string) {
 
 // words reads a caption or a note for the part above. Several notes on one stop are its paragraphs.
 func (r *courseReader) words(key, value string) {
-	if len(r.course.Parts) == 0 {
-		r.wrong("", "this %s belongs to nothing: want it below a card, a lesson or logs", key)
+	p := r.lastPart(key, "a card, a lesson or logs")
+	if p == nil {
 		return
 	}
-	p := &r.course.Parts[len(r.course.Parts)-1]
 	place, text, _ := strings.Cut(value, ":")
 	if p.Card != "" {
 		place, text = "", strings.TrimPrefix(value, ":")
 	}
-	place, text = strings.TrimSpace(place), strings.TrimSpace(text)
+	place, text = asListed(strings.TrimSpace(place), p.Cures), strings.TrimSpace(text)
 	if p.Notes == nil {
 		p.Captions, p.Notes = map[string]string{}, map[string]string{}
 	}
@@ -161,9 +169,9 @@ func (r *courseReader) words(key, value string) {
 	switch {
 	case text == "":
 		r.wrong("", "this %s has no text: want %q", key, key+" STOP : TEXT")
-	case isCure && key == "caption":
-		r.wrong("", "a cure's caption comes from its runs: want a note for %s", place)
-	case p.Stops == nil && slices.Contains(r.skipped, stop):
+	case isCure && key == "caption" && r.version < stageVersion:
+		r.wrong("", "the caption of a cure needs \"version %d\"", stageVersion)
+	case p.Stops == nil && slices.Contains(r.contents.Skipped, stop):
 		r.wrong("", "%s passes over stop %d: want it named in stops= on line %d", p.Lesson, stop, p.Line)
 	case p.Card == "" && !isCure && !r.shows(p, place):
 		r.wrong("", "line %d shows no stop %.40q", p.Line, place)

@@ -34,7 +34,7 @@ func (n *Navigator) decide(x protocol.Intent) error {
 func (n *Navigator) describeDecision() *protocol.Decision {
 	run, status := n.session.Run(), n.session.Status()
 	d, stop := run.Decision()
-	if d == nil || n.shown.Kind != screen.Stop || !n.learning() || status.Stop < stop || status.Moving {
+	if d == nil || n.shown.Kind != screen.Stop || !n.learning() || status.Stop < stop || status.Moving || !n.mayAsk(stop) {
 		return nil
 	}
 	out := &protocol.Decision{Text: d.Text, Race: d.Race, Open: status.InSight == stop}

@@ -26,7 +26,7 @@ func (n *Navigator) ending(status session.Status) (e screen.Ending) {
 	if !status.Lesson {
 		return e
 	}
-	sc, cures := n.scene(), n.part().Cures
+	sc, cures := n.scene(), n.chosenCures()
 	if n.chosenStops() != nil {
 		return screen.Ending{Changes: cures}
 	}
@@ -71,6 +71,9 @@ func (n *Navigator) press(x protocol.Intent) error {
 		if x.Type == "next" && x.Animate {
 			return nil
 		}
+	}
+	if x.Type == "previous" && n.returnsFromWhatIf(x.Unit) {
+		return n.returnToStop()
 	}
 	o, step := n.outline(), protocol.Intent{Type: "step", Unit: x.Unit, Animate: x.Animate}
 	o.Part.Endless = n.isEndless() && (x.Unit == "stop" || n.layout.Present)

@@ -17,14 +17,15 @@ import (
 
 // Navigator carries out intents. One that fails leaves screen and answers as they were.
 type Navigator struct {
-	session *session.Session
-	shown   screen.Screen
-	answers screen.Answers
-	layout  screen.Layout // as the viewer has chosen it
-	trial   *trial        // nil unless a knob or a cure is shown
-	aside   *setAside
-	choice  address.Choice
-	packed  scenes.PackedCourse // zero without a course of a trainer's
+	session  *session.Session
+	shown    screen.Screen
+	answers  screen.Answers
+	layout   screen.Layout // as the viewer has chosen it
+	trial    *trial        // nil unless a knob or a cure is shown
+	aside    *setAside
+	choice   address.Choice
+	onlyPart bool                // the address names one part of a talk, beyond which an embed does not go
+	packed   scenes.PackedCourse // zero without a course of a trainer's
 
 	course      course.Course
 	lessons     []string            // of a trainer's course
@@ -106,7 +107,7 @@ func (n *Navigator) Do(x protocol.Intent) protocol.Reply {
 		n.err = n.reply.Error
 	}
 	n.session.Display.SetLearn(n.learning())
-	n.session.Display.AlwaysHint(n.layout.Present)
+	n.session.Display.AlwaysHint(n.layout.Present && !n.showsOnlyChosen())
 	n.session.Display.Recall(n.recalledStop())
 	return n.reply
 }

@@ -69,7 +69,7 @@ func racesOfCure(original, changed compare.Side) (without, with *protocol.Race) 
 func (n *Navigator) raceOfDecision() *protocol.Race {
 	run, status := n.session.Run(), n.session.Status()
 	d, stop := run.Decision()
-	if d == nil || !d.Race || status.Stop < stop || status.InSight > lastStopOfRace(run, stop) {
+	if d == nil || !d.Race || !n.mayAsk(stop) || status.Stop < stop || status.InSight > lastStopOfRace(run, stop) {
 		return nil
 	}
 	ways := n.waysOfRace(d)

@@ -42,11 +42,23 @@ func (n *Navigator) chosenStops() []int {
 	if stops == nil {
 		stops = n.part().Stops
 	}
+	if stops != nil && n.takesOtherWay() {
+		stops = stopsOfWay(n.lessonRun(), stops)
+	}
 	end, _ := slices.BinarySearch(stops, len(n.lessonRun().Stops)+1) // another variant may have fewer
 	if end == 0 {
 		return nil
 	}
 	return stops[:end:end]
+}
+
+// chosenCures returns those of the part, unless a link ends the part before its last stop.
+func (n *Navigator) chosenCures() []string {
+	p := n.part()
+	if n.choice.Stops != nil && p.Stops != nil && slices.Max(n.choice.Stops) < slices.Max(p.Stops) {
+		return nil
+	}
+	return p.Cures
 }
 
 func (n *Navigator) pathEnd() int {
@@ -62,12 +74,31 @@ func (n *Navigator) isEndless() bool {
 	return n.shown.Kind == screen.Live && (n.scene().Sandbox || n.layout.Deck)
 }
 
+// returnsFromWhatIf reports whether Back leaves what a speaker has improvised. A clicker has no other key for that.
+func (n *Navigator) returnsFromWhatIf(unit string) bool {
+	presents := n.layout.Present || n.layout.Deck
+	byClicker := unit == "stop" || n.partNumber() > 0
+	return presents && byClicker && n.shown.Kind == screen.Live && !n.scene().Sandbox
+}
+
+// returnToStop goes back to the stop at which the lesson was taken over.
+func (n *Navigator) returnToStop() error {
+	if err := n.forward(protocol.Intent{Type: "lesson"}); err != nil {
+		return err
+	}
+	if err := n.forward(protocol.Intent{Type: "select"}); err != nil {
+		return err
+	}
+	return n.playInto(n.session.Status().Stop, false)
+}
+
 func (n *Navigator) outlineOfPart() screen.Part {
 	number := n.partNumber()
 	walks := number > 0 && (n.packed.Talk && (n.choice.Part > 0 || !n.layout.Embed) || n.layout.Present && !n.layout.Deck)
+	walks = walks && !(n.onlyPart && (n.layout.Embed || n.layout.Deck))
 	return screen.Part{
 		Stops:       n.chosenStops(),
-		Cures:       n.part().Cures,
+		Cures:       n.chosenCures(),
 		InTalk:      walks,
 		HasNext:     walks && number < len(n.packed.Parts),
 		HasPrevious: walks && number > 1,
@@ -130,11 +161,16 @@ func (n *Navigator) showLastScreen() error {
 func (n *Navigator) takeChoice(a *address.Address) error {
 	number, parts := a.Choice.Part, n.packed.Parts
 	n.choice = address.Choice{Theme: a.Choice.Theme, Stops: a.Choice.Stops}
+	// A talk's file opens at its first part, and an address that is written on the way has a place.
+	n.onlyPart = number > 0 && a.Choice.Stops != nil || number > 1 && a.Seek == nil && a.Screen.Kind == ""
 	namesRun := a.Open.Scene != "" || a.Open.File != ""
 	switch {
 	case !namesRun && (number > 0 || len(parts) > 0 && (n.layout.Present || n.layout.Embed)):
 		if err := n.enter(cmp.Or(number, 1), false); err != nil {
 			return err
+		}
+		if n.shown.Kind != screen.Card {
+			n.choice.Stops = a.Choice.Stops
 		}
 	case number > 0 && number <= len(parts) && n.isOfOpenScene(parts[number-1]):
 		n.choice.Part = number

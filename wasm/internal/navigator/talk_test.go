@@ -85,3 +85,78 @@ func TestAWhatIfTellsOfAMajorityThatCannotMeet(t *testing.T) {
 		assert.Equal(t, isLost, strings.Contains(string(news), "Too few voters can reach"), "%s", news)
 	}
 }
+
+func TestARoomIsAskedOnlyWhereATalkSaysSo(t *testing.T) {
+	prompts := func(text, layout string) (stops []int, turns int) {
+		n := withCourse(t, text, layout, "#part=1")
+		for range 5 {
+			view, place := n.View(), n.Place()
+			if view.Prompt != nil {
+				stops = append(stops, place.Step)
+			}
+			if place.Turn != nil {
+				turns++
+			}
+			assert.Equal(t, view.Prompt != nil && place.Step == 7, view.Decision != nil && view.Decision.Open)
+			do(t, n, protocol.Intent{Type: "next"})
+		}
+		return stops, turns
+	}
+	const lesson = "lesson kudu-3266 stops=4-8\n"
+	for _, c := range []struct {
+		text, layout string
+		want         []int
+		hasTurns     bool
+	}{
+		{lesson, "present", nil, false},
+		{lesson + "ask 4", "present", []int{4}, false},
+		{lesson + "ask 7", "embed", []int{7}, false},
+		{lesson, "", []int{4, 7}, true},
+		{"version 2\n" + lesson, "present", []int{4, 7}, true},
+	} {
+		stops, turns := prompts(c.text, c.layout)
+		assert.Equal(t, c.want, stops, "%q %s", c.text, c.layout)
+		assert.Equal(t, c.hasTurns, turns > 0, "%q %s", c.text, c.layout)
+	}
+}
+
+func TestATalkFollowsTheStoryOnEitherWay(t *testing.T) {
+	const talk = "lesson soft-state stops=3-4,6-7\n ask 3\n caption 4 : Refused.\n caption 7 : Created.\n note 7 : Done.\ncard End\n"
+	for way, refusals := range map[string]int{"default": 1, "ask-later": 0} {
+		n := withCourse(t, talk, "present", "#part=1")
+		do(t, n, protocol.Intent{Type: "decide", Variant: way, On: true})
+		var captions []string
+		note := ""
+		for n.Place().Screen == "stop" {
+			captions, note = append(captions, n.Place().Caption), n.View().Talk.Note
+			do(t, n, protocol.Intent{Type: "next"})
+		}
+		require.Len(t, captions, 2+refusals, way)
+		assert.Equal(t, refusals == 1, captions[0] == "Refused.", way)
+		assert.Equal(t, "Created.", captions[len(captions)-1], way)
+		assert.Equal(t, "Done.", note, way)
+	}
+}
+
+func TestPageUpReturnsFromAWhatIf(t *testing.T) {
+	n := withCourse(t, "lesson kudu-3266 stops=4-8\n caption 6 : Ours.\n", "present", "#part=1&at=6")
+	do(t, n, protocol.Intent{Type: "act", Text: "crash B"}, protocol.Intent{Type: "next"}, protocol.Intent{Type: "next"})
+	require.EqualValues(t, "live", n.Place().Screen)
+	do(t, n, protocol.Intent{Type: "previous", Unit: "stop"})
+	assert.EqualValues(t, "stop", n.Place().Screen)
+	assert.Equal(t, "Ours.", n.Place().Caption)
+}
+
+func TestAnEmbedKeepsToItsPartOfATalk(t *testing.T) {
+	const talk = "card A\nlesson kudu-3266 stops=4-8 cures=retry\n caption 5 : Ours.\ncard B\n"
+	for address, presses := range map[string]int{"#part=2&stops=5-6": 1, "#part=2": 5, "#part=3": 0} {
+		n := withCourse(t, talk, "embed", address)
+		do(t, n, protocol.Intent{Type: "layout", Text: "embed", On: true})
+		assert.Equal(t, presses == 1, n.Place().Caption == "Ours.", address)
+		assert.Equal(t, protocol.PreviousSlide, n.Do(protocol.Intent{Type: "previous"}).Exit, address)
+		for range presses {
+			assert.Empty(t, n.Do(protocol.Intent{Type: "next"}).Exit, address)
+		}
+		assert.Equal(t, protocol.NextSlide, n.Do(protocol.Intent{Type: "next"}).Exit, address)
+	}
+}

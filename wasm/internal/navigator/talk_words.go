@@ -10,14 +10,14 @@ import (
 	"tabletop/wasm/internal/screen"
 )
 
-// ownCaption returns the author's caption of a stop, or nothing. It was written for the documented run, and might be
-// false of any other.
+// ownCaption returns the author's caption of a stop, or nothing. It was written for the documented run. So it holds
+// for a stop that another way of the decision shares, and might be false of any other run.
 func (n *Navigator) ownCaption(stop int) string {
-	caption, run := n.part().Captions[strconv.Itoa(stop)], n.session.Run()
+	caption, run := n.part().Captions[strconv.Itoa(n.numberInTalk(stop))], n.session.Run()
 	if caption == "" || stop > len(run.Stops) {
 		return ""
 	}
-	isOther := n.part().Logs == "" && run.Variant.ID != run.Scene.DefaultVariant
+	isOther := n.part().Logs == "" && run.Variant.ID != run.Scene.DefaultVariant && !n.takesOtherWay()
 	if isOther || stop > 0 && !run.Stops[stop-1].Occurred {
 		return ""
 	}
@@ -27,6 +27,7 @@ func (n *Navigator) ownCaption(stop int) string {
 // Lesson describes the open run, with the captions of the talk that shows it.
 func (n *Navigator) Lesson() protocol.Lesson {
 	out := n.session.Lesson()
+	out.Title = cmp.Or(n.part().Titles[""], out.Title)
 	out.Question = cmp.Or(n.ownCaption(0), out.Question)
 	for i := range out.Stops {
 		out.Stops[i].Caption = cmp.Or(n.ownCaption(i+1), out.Stops[i].Caption)
@@ -41,8 +42,20 @@ func (n *Navigator) withOwnWords(out *protocol.State) {
 	case n.shown.Kind == screen.Stop && !out.Between:
 		out.Caption = cmp.Or(n.ownCaption(out.Step), out.Caption)
 	}
+	if n.showsOnlyChosen() {
+		out.Turn = nil
+	}
 	if stops := n.chosenStops(); stops != nil && !slices.Contains(stops, out.Step+1) {
 		out.Turn = nil // what would come of it is left out
+	}
+}
+
+// withOwnCureWords gives a cure the author's title, and their caption unless the viewer has chosen another run.
+func (n *Navigator) withOwnCureWords(out *protocol.Pair) {
+	p := n.part()
+	out.Changed.Title = cmp.Or(p.Titles[n.shown.Variant], out.Changed.Title)
+	if !out.Chosen {
+		out.Sentence = cmp.Or(p.Captions[n.shown.Variant], out.Sentence)
 	}
 }
 
@@ -58,15 +71,27 @@ func (n *Navigator) describeTalk(step screen.Move) *protocol.Talk {
 		if part.Lesson != "" {
 			title = n.course.Title(part.Lesson)
 		}
-		out.Outline = append(out.Outline, title)
+		out.Outline = append(out.Outline, cmp.Or(part.Titles[""], title))
+		out.IsCard = append(out.IsCard, part.Card != "")
 	}
+	for _, v := range n.scene().Variants {
+		if slices.Contains(p.Cures, v.ID) {
+			out.Cures = append(out.Cures, protocol.Offer{Variant: v.ID, Text: cmp.Or(p.Titles[v.ID], v.Title, v.ID), Chosen: v.ID == n.shown.Variant})
+		}
+	}
+	slices.SortFunc(out.Cures, func(a, b protocol.Offer) int {
+		return slices.Index(p.Cures, a.Variant) - slices.Index(p.Cures, b.Variant)
+	})
 	switch n.shown.Kind {
 	case screen.Card:
 		out.Subtitle, out.Note = p.Captions[""], p.Notes[""]
+		if card, has := n.packed.Cards[p.Line]; has {
+			out.Card = &card
+		}
 	case screen.Cure:
 		out.Note = p.Notes[n.shown.Variant]
 	case screen.Stop, screen.Live:
-		out.Note = p.Notes[strconv.Itoa(n.session.Status().Stop)]
+		out.Note = p.Notes[strconv.Itoa(n.numberInTalk(n.session.Status().Stop))]
 	}
 	return out
 }

@@ -33,6 +33,7 @@ func (n *Navigator) withScreen(out protocol.State) protocol.State {
 		out.Knob = n.describeKnob()
 	case n.shown.Kind == screen.Cure:
 		out.Cure = n.describeCure()
+		n.withOwnCureWords(out.Cure)
 	case n.scene().IsDrill():
 		out.Drill = n.describeDrill()
 	}
@@ -52,7 +53,9 @@ func (n *Navigator) View() protocol.View {
 		Path:       n.lessonPath(),
 		Decision:   n.describeDecision(),
 		Race:       n.describeRace(),
-		HasRace:    n.scene().Knob != nil || n.scene().HasDecision(),
+		HasRace:    n.hasStrip(),
+		Prompt:     n.describePrompt(),
+		Unasked:    n.unaskedStops(),
 		Closing:    n.describeClosing(),
 		Guesses:    map[int]int{},
 		Incident:   cmp.Or(n.shown.Incident, o.Run.MainIncident),

@@ -44,6 +44,10 @@ func (d declarations) typeOf(t reflect.Type) string {
 	case reflect.Map:
 		return "Record<string, " + d.typeOf(t.Elem()) + ">"
 	case reflect.Struct:
+		if _, begun := d[t.Name()]; begun { // a type may contain itself
+			return t.Name()
+		}
+		d[t.Name()] = ""
 		text := "\nexport interface " + t.Name() + " {\n"
 		for f := range t.Fields() {
 			text += "  " + strings.Replace(f.Tag.Get("json"), ",omitempty", "?", 1) + ": " + d.typeOf(f.Type) + ";\n"

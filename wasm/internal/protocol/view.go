@@ -1,11 +1,16 @@
 package protocol
 
-import "tabletop/wasm/internal/screen"
+import (
+	"tabletop/scenes"
+	"tabletop/wasm/internal/screen"
+)
 
 // View is what the page needs beside the State to render its screen. Unlike the State, it depends on the layout.
 type View struct {
-	Race    *Race `json:"race"`
-	HasRace bool  `json:"has_race"` // on some screen of the lesson, so that the stage has one size on all
+	Race    *Race   `json:"race"`
+	HasRace bool    `json:"has_race"` // on some screen of the lesson, so that the stage has one size on all
+	Prompt  *Prompt `json:"prompt"`
+	Unasked []int   `json:"unasked"` // the stops whose questions a talk leaves out
 
 	Learn      bool            `json:"learn"`
 	Switchable bool            `json:"switchable"` // between Learn and Details
@@ -146,10 +151,27 @@ type Graded struct {
 
 // Talk is the place in a trainer's course.
 type Talk struct {
-	Title    string   `json:"title"`
-	Outline  []string `json:"outline"`  // the title of each part
-	Part     int      `json:"part"`     // that is shown, from 1; 0 for none
-	Crosses  bool     `json:"crosses"`  // Step leads to the next part
-	Subtitle string   `json:"subtitle"` // of a card
-	Note     string   `json:"note"`     // for the presenter alone
+	Title    string       `json:"title"`
+	Outline  []string     `json:"outline"`  // the title of each part
+	Part     int          `json:"part"`     // that is shown, from 1; 0 for none
+	Crosses  bool         `json:"crosses"`  // Step leads to the next part
+	Subtitle string       `json:"subtitle"` // of a card
+	Note     string       `json:"note"`     // for the presenter alone
+	IsCard   []bool       `json:"is_card"`  // of each part
+	Cures    []Offer      `json:"cures"`    // of the part that is shown
+	Card     *scenes.Card `json:"card"`     // what a card has below its heading, if anything
+}
+
+// Prompt is the question or the decision that is put at a stop.
+type Prompt struct {
+	Text    string  `json:"text"`
+	Stop    int     `json:"stop"` // of a question; 0 for a decision
+	Choices []Offer `json:"choices"`
+}
+
+// Offer is an answer to a question, a way of a decision, or a cure.
+type Offer struct {
+	Text    string `json:"text"`
+	Variant string `json:"variant"` // empty for an answer
+	Chosen  bool   `json:"chosen"`
 }

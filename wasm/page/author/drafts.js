@@ -150,7 +150,7 @@ export class Drafts {
   listed(scene) {
     const all = this.front.wanted() || this.awaited, inTalk = /[#&]part=/.test(location.hash);
     return this.files.filter((file) => file.mistakes.length &&
-      (all || (inTalk && file.name.endsWith(".course")) || (file.text && file.id === scene)));
+      (all || (inTalk && file.name.toLowerCase().endsWith(".course")) || (file.text && file.id === scene)));
   }
 
   /** @param {string | null} scene */

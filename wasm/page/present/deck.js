@@ -17,8 +17,8 @@ export function listenToDeck() {
   });
   document.addEventListener("keydown", ({ key }) => { // a lesson that has not loaded must not hold up the talk
     if (!inDeck() || !document.body.classList.contains("starting")) return;
-    if (key === "PageDown" || key === "ArrowRight") handToDeck("next");
-    if (key === "PageUp" || key === "ArrowLeft") handToDeck("prev");
+    if (["PageDown", "ArrowRight", "ArrowDown"].includes(key)) handToDeck("next");
+    if (["PageUp", "ArrowLeft", "ArrowUp"].includes(key)) handToDeck("prev");
   });
   // A deck that opens on this slide has said so before anybody listened. After "sync" it tells the frames of its slide again.
   if (inDeck()) tellDeck("sync");

@@ -5,6 +5,7 @@ import { el, fill, paragraphs } from "../lib/dom.js";
 import { addFonts } from "../load.js";
 import { sceneLink } from "../lesson/ending.js";
 import { announce, notesOf } from "../screens/table.js";
+import { cardBody } from "../screens/titlecard.js";
 import { liveWords } from "../learn/livewords.js";
 import { Remote, control, paint } from "./remote.js";
 
@@ -12,7 +13,7 @@ import { Remote, control, paint } from "./remote.js";
 /** @import { Services } from "../screens/table.js" */
 /** @import { Toast } from "../shell/toast.js" */
 /** @import { LastStop } from "./laststop.js" */
-/** @import { Lesson, State, View } from "../protocol.js" */
+/** @import { Lesson, Prompt, State, View } from "../protocol.js" */
 
 /** Where a reload finds the window, and when the talk began. */
 const storageKey = "tabletop-presenter";
@@ -174,7 +175,7 @@ export class Presenter {
     if (!this.isOpen) return;
     const said = notesOf({ ...this.services(), state, lesson, view });
     const caption = state.live ? liveWords(state, lesson, 0).caption : (!state.event && lesson.question) || state.caption;
-    const shown = JSON.stringify([state.version, state.step, state.moving, caption, said, view.coming, view.talk]);
+    const shown = JSON.stringify([state.version, state.step, state.moving, caption, said, view.coming, view.talk, view.prompt]);
     if (shown === this.shown) return;
     this.shown = shown;
     const improvised = !!state.live || state.branch !== "main";
@@ -182,7 +183,8 @@ export class Presenter {
     const title = state.screen === "card" ? view.talk?.title : lesson.title;
     const place = said || improvised ? title : `${title} · stop ${state.step} of ${state.steps}`;
     const notes = said ? said.notes.flatMap(paragraphs) : improvised ? [] : notesOfStop(state, lesson);
-    fill(this.now, el("small", {}, place), el("h1", {}, said?.title ?? caption), own, ...notes);
+    fill(this.now, el("small", {}, place), el("h1", {}, said?.title ?? caption), !!view.prompt && this.prompt(view.prompt, state),
+      !!view.talk?.card && cardBody(view.talk.card), own, ...notes);
 
     const ahead = improvised || said ? 0 : nextStop(state, lesson, view);
     fill(this.next, ...(improvised && !said ? this.improvising() : this.coming(ahead, state, lesson, view)));
@@ -195,9 +197,23 @@ export class Presenter {
     };
   }
 
+  /**
+   * Shows what the room is asked, and takes its answer.
+   * @param {Prompt} prompt
+   * @param {State} state
+   */
+  prompt({ text, stop, choices }, state) {
+    const question = state.questions.find((q) => q.stop === stop);
+    const buttons = choices.map((choice, option) => {
+      const answer = () => this.act(stop ? { type: "guess", step: stop, option } : { type: "decide", variant: choice.variant, on: true });
+      return control(choice.text + (option === question?.answer ? " ✓" : ""), answer, { "aria-pressed": String(choice.chosen) });
+    });
+    return el("aside", { id: "prompt" }, el("b", {}, `Ask: ${text}`), el("div", {}, ...buttons), ...paragraphs(question?.because ?? ""));
+  }
+
   improvising() {
     const { place } = this.lastStop;
-    return [el("small", {}, "Improvising"), place && el("h2", {}, `Backspace returns to stop ${place.step} of “${place.title}”.`)];
+    return [el("small", {}, "Improvising"), place && el("h2", {}, `Page Up or Backspace returns to stop ${place.step} of “${place.title}”.`)];
   }
 
   /**
@@ -225,12 +241,15 @@ export class Presenter {
    * @param {View} view
    */
   renderOutline(state, lesson, { talk, path }) {
-    const stops = el("ol", {}, ...(state.screen === "stop" ? path : []).map((step) => el("li", { value: step },
-      control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
-        { "aria-current": String(step === state.step) }))));
-    const parts = talk?.outline.map((title, i) => el("li", {},
+    const stops = el("ol", {}, ...(state.screen === "stop" || state.screen === "cure" ? path : []).map((step) => el("li", { value: step },
+      control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: state.cure ? "leave" : "seek", step }),
+        { "aria-current": String(step === state.step && !state.cure) }))));
+    const cures = el("ul", {}, ...(talk?.cures ?? []).map(({ text, variant, chosen }) => el("li", {},
+      control(text, () => this.act({ type: "cure", variant }), { "aria-current": String(chosen) }))));
+    const isBelowCard = (/** @type {number} */ i) => !talk?.is_card[i] && talk?.is_card.slice(0, i).includes(true);
+    const parts = talk?.outline.map((title, i) => el("li", { class: isBelowCard(i) && "below-card" },
       control(title, () => this.act({ type: "part", step: i + 1 }), { "aria-current": String(i + 1 === talk.part), "data-part": i + 1 }),
-      i + 1 === talk.part && stops));
+      i + 1 === talk.part && stops, i + 1 === talk.part && cures));
     fill(this.outline, parts ? el("ul", {}, ...parts) : stops);
     [...this.outline.querySelectorAll("[aria-current=true]")].at(-1)?.scrollIntoView({ block: "nearest" });
   }
@@ -252,11 +271,8 @@ function nextStop(state, lesson, view) {
  * @param {Lesson} lesson
  */
 function notesOfStop(state, lesson) {
-  const stop = lesson.stops[state.step - 1], asked = state.questions.find((q) => q.stop === state.step);
-  return [...paragraphs(stop ? (stop.occurred && stop.note) || "" : lesson.story),
-    asked && el("aside", {}, el("b", {}, `Ask: ${asked.text}`),
-      el("ol", {}, ...asked.options.map((o, i) => el("li", {}, o.text, i === asked.answer && el("b", {}, " ✓")))),
-      ...paragraphs(asked.because))];
+  const stop = lesson.stops[state.step - 1];
+  return paragraphs(stop ? (stop.occurred && stop.note) || "" : lesson.story);
 }
 
 /** @returns {{version: number, name: string, began: number, geometry: string} | null} */

@@ -134,7 +134,7 @@ export class Rehearsal {
    */
   verdict({ rehearsal, variant }) {
     const cure = rehearsal && this.opened?.trial.result?.assessment.Cures?.find(({ Variant }) => Variant === variant);
-    return cure ? `Judged over all runs: ${cure.Effect}.` : "";
+    return cure ? `Judged over ${cure.Runs} runs: ${cure.Effect}.` : "";
   }
 
   tell() {

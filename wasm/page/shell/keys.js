@@ -66,6 +66,8 @@ function table(needs, help, blank) {
     [["Shift+←"], "previous role change", send({ type: "back", unit: "role change" })],
     [["PgDn"], "next stop", send({ type: "next", unit: "stop" }), "stops"],
     [["PgUp"], "previous stop", send({ type: "previous", unit: "stop" }), "stops"],
+    [["↓"], "next stop", send({ type: "next", unit: "stop" }), "room"],
+    [["↑"], "previous stop", send({ type: "previous", unit: "stop" }), "room"],
     [["Ctrl+→"], "one second on", () => shift({ simulator, act }, 1e6)],
     [["Ctrl+←"], "one second back", () => shift({ simulator, act }, -1e6)],
     [["Home"], "to the start, all in view", send({ type: "reset" })],
@@ -110,7 +112,7 @@ function table(needs, help, blank) {
 /** @type {Partial<Record<Screen, string[]>>} These screens are pages of text, which the other keys scroll. */
 const keysOfPages = {
   "front": ["O", "T", "?", "S", "Ctrl+Enter", "F5"],
-  "card": ["T", "?", "S", "Ctrl+Enter", "F5", "→", "←", "PgDn", "PgUp", "B", ".", "Esc"],
+  "card": ["T", "?", "S", "Ctrl+Enter", "F5", "→", "←", "PgDn", "PgUp", "↓", "↑", "B", ".", "Esc"],
   "incident": ["O", "T", "?", "G", "→"],
   "results": ["O", "T", "?", "←"],
   "course-end": ["O", "T", "?", "G", "←", "PgUp"],
@@ -151,8 +153,11 @@ export class Keys {
 
   /** @param {boolean} on */
   blank(on) {
+    if (inDeck()) { // it can also end the pause by a button, of which the lesson would not hear
+      tellDeck("togglePause");
+      return;
+    }
     this.blanked = on;
-    if (inDeck()) tellDeck("togglePause");
     document.body.classList.toggle("blank", on);
   }
 
@@ -226,7 +231,7 @@ export class Keys {
 /** @param {KeyboardEvent} event */
 function nameOf(event) {
   /** @type {Record<string, string>} */
-  const named = { ArrowRight: "→", ArrowLeft: "←", PageDown: "PgDn", PageUp: "PgUp", " ": "Space", Escape: "Esc" };
+  const named = { ArrowRight: "→", ArrowLeft: "←", ArrowDown: "↓", ArrowUp: "↑", PageDown: "PgDn", PageUp: "PgUp", " ": "Space", Escape: "Esc" };
   const letter = /^[a-z]$/i.test(event.key);
   const name = named[event.key] ?? (letter ? event.key.toUpperCase() : event.key);
   if (event.ctrlKey || event.metaKey) return `Ctrl+${name}`;

@@ -26,8 +26,10 @@ import (
 type Slide struct {
 	Title, Text string
 	Lines       []trace.LogLine
+	Card        scenes.Card
 	name        string // for its files
 	note        string // the speaker's
+	prompt      string // what the room is asked there
 
 	story *slide.Story
 	stop  int
@@ -39,43 +41,57 @@ func SlidesOf(c *scenes.PackedCourse, own []*scenes.Scene) (all []Slide, err err
 	for _, p := range c.Parts {
 		switch {
 		case p.Card != "":
-			all = append(all, Slide{Title: p.Card, Text: p.Captions[""], name: "card", note: p.Notes[""]})
+			all = append(all, Slide{Title: p.Card, Text: p.Captions[""], Card: c.Cards[p.Line], name: "card", note: p.Notes[""]})
 		case p.Logs != "":
 			t, err := trace.Read(strings.NewReader(c.Incidents[p.Line]))
 			if err != nil {
 				return nil, err
 			}
-			all = append(all, StopSlides(slide.OfLesson(path.Base(p.Logs), t), nil, p)...)
+			all = append(all, StopSlides(slide.OfLesson(cmp.Or(p.Titles[""], path.Base(p.Logs)), t), nil, p)...)
 		default:
-			some, err := lessonSlides(p, own)
+			some, err := lessonSlides(p, own, c.NamesPrompts)
 			if err != nil {
 				return nil, err
 			}
 			all = append(all, some...)
 		}
 	}
+	for i := range all {
+		if s := &all[i]; s.story != nil {
+			s.story = new(*s.story)
+			s.story.Number = fmt.Sprintf("%d/%d", i+1, len(all))
+		}
+	}
 	return all, nil
 }
 
-func lessonSlides(p scenes.CoursePart, own []*scenes.Scene) ([]Slide, error) {
+func lessonSlides(p scenes.CoursePart, own []*scenes.Scene, namesPrompts bool) ([]Slide, error) {
 	sc, err := find(own, p.Lesson)
 	if err != nil {
 		return nil, err
 	}
 	if sc.Sandbox || sc.IsDrill() {
-		return []Slide{{Title: sc.Title, Text: sc.Story, name: "card"}}, nil
+		return []Slide{{Title: cmp.Or(p.Titles[""], sc.Title), Text: sc.Story, name: "card"}}, nil
 	}
 	lesson, err := Play(sc, scenes.Options{})
 	if err != nil {
 		return nil, err
 	}
+	lesson.Story.Title = cmp.Or(p.Titles[""], sc.Heading())
 	all := StopSlides(lesson.Story, lesson.Run, p)
+	for i := range all {
+		if namesPrompts && !slices.Contains(p.Asks, all[i].stop) {
+			all[i].prompt = ""
+		}
+	}
 	if cures := curesOf(p, sc); len(cures) > 0 {
 		pairs, err := Pairs(sc, scenes.Options{}, cures...)
 		if err != nil {
 			return nil, err
 		}
 		for i, pair := range pairs {
+			pair.Sentence = cmp.Or(p.Captions[cures[i]], pair.Sentence)
+			pair.Sides[1].Title = cmp.Or(p.Titles[cures[i]], pair.Sides[1].Title)
 			all = append(all, Slide{Title: pair.Sentence, Text: pair.Note, name: "cure", note: p.Notes[cures[i]], cure: pair})
 		}
 	}
@@ -103,6 +119,9 @@ func StopSlides(story slide.Story, run *scenes.Run, p scenes.CoursePart) (all []
 			s.Title, s.Text = cmp.Or(told.Instead, told.Caption), ""
 			s.name, s.story, s.stop = "stop-"+key, &story, stop
 			s.addGrounds(run)
+			if run != nil && p.Captions[key] != "" { // the lesson's note goes on from the lesson's caption
+				s.Text = ""
+			}
 		}
 		all = append(all, s)
 	}
@@ -118,8 +137,10 @@ func (s *Slide) addGrounds(run *scenes.Run) {
 	}
 	stop := run.Stops[s.stop-1]
 	s.Text = stop.Note
-	if q := stop.Question; q != nil && q.Answer >= 0 {
-		s.note = strings.TrimSpace(s.note + "\nAsk: " + q.Text + " Answer: " + q.Options[q.Answer])
+	if d := stop.Decision; d != nil {
+		s.prompt = "Ask: " + d.Text + " The next slides show: " + d.Ways[0].Text
+	} else if q := stop.Question; q != nil && q.Answer >= 0 {
+		s.prompt = "Ask: " + q.Text + " Answer: " + q.Options[q.Answer]
 	}
 }
 
@@ -128,6 +149,12 @@ func (s Slide) IsCard() bool { return s.story == nil && s.cure == nil }
 
 func (s Slide) writePicture(w io.Writer, p assets.Palette, captions bool) error {
 	switch {
+	case s.Card.Blocks != nil || s.Card.Image != nil:
+		body, err := bodyOf(s.Card)
+		if err != nil {
+			return err
+		}
+		return png.Encode(w, slide.CardWithBody(s.Title, s.Text, body, p))
 	case s.IsCard():
 		return png.Encode(w, slide.Card(s.Title, s.Text, p))
 	case s.cure != nil:
@@ -152,7 +179,7 @@ func WriteSlides(dir string, all []Slide, p assets.Palette, captions bool) error
 	var notes strings.Builder
 	for i, s := range all {
 		name := fmt.Sprintf("%03d-%s", i+1, s.name)
-		notes.WriteString(strings.TrimSpace(name+"\n"+s.Title+"\n"+strings.TrimSpace(s.Text+"\n"+s.note)) + "\n\n")
+		notes.WriteString(strings.TrimSpace(name+"\n"+s.Title+"\n"+strings.TrimSpace(s.Text+"\n"+strings.TrimSpace(s.note+"\n"+s.prompt))) + "\n\n")
 		var picture, clip bytes.Buffer
 		err := s.writePicture(&picture, p, captions)
 		err = cmp.Or(err, os.WriteFile(filepath.Join(dir, name+".png"), picture.Bytes(), 0o644))
@@ -178,5 +205,9 @@ func WriteTalkHandout(w io.Writer, c *scenes.PackedCourse, all []Slide) error {
 		return dataURL(out.Bytes()), err
 	}
 	page := map[string]any{"Title": cmp.Or(c.Title, "The course"), "Intro": c.Intro, "Slides": all}
-	return template.Must(template.New("talk").Funcs(template.FuncMap{"picture": picture}).Parse(printTemplate+talkTemplate)).Execute(w, page)
+	if len(all) > 0 && all[0].IsCard() && all[0].Title == c.Title {
+		page["CardHasTitle"] = true
+	}
+	image := func(i *scenes.CardImage) template.URL { return template.URL(i.URL) } // readImage has made it
+	return template.Must(template.New("talk").Funcs(template.FuncMap{"picture": picture, "image": image}).Parse(printTemplate+talkTemplate)).Execute(w, page)
 }

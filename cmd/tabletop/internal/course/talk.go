@@ -22,7 +22,7 @@ import (
 	"tabletop/scenes/compare"
 )
 
-// Pack reads a course file with the logs that it names below its folder.
+// Pack reads a course file with the logs and images that it names below its folder.
 func Pack(dir, name, text string, among []*scenes.Scene) (*scenes.PackedCourse, error) {
 	incidents := map[int]string{}
 	c, err := scenes.ParseCourseWithLogs(name, []byte(text), among, func(p scenes.CoursePart) (int, error) {
@@ -42,7 +42,11 @@ func Pack(dir, name, text string, among []*scenes.Scene) (*scenes.PackedCourse, 
 	if err != nil {
 		return nil, err
 	}
-	return &scenes.PackedCourse{Course: *c, Incidents: incidents}, nil
+	cards, err := packCards(dir, name, c.Parts)
+	if err != nil {
+		return nil, err
+	}
+	return &scenes.PackedCourse{Course: *c, Incidents: incidents, Cards: cards}, nil
 }
 
 // postMortemOf returns the post-mortem that a part names, or that of the incident in its logs.

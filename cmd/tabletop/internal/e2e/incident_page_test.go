@@ -69,7 +69,7 @@ func TestFromDroppedLogsToWhatWouldHaveHelped(t *testing.T) {
 
 	p.press(`[data-key="watch-longer-timeout"]`)
 	p.until(`tabletop.state().cure?.changed.variant === "longer-timeout" && "learn" in document.documentElement.dataset`)
-	p.sees("#caption", "Judged over all runs: ")
+	p.sees("#caption", "Judged over ")
 	p.sees("#note", "five times as long")
 	p.shot("incident-cure")
 	p.press("#back")

@@ -33,7 +33,7 @@ func TestRehearsalAndSweep(t *testing.T) {
 	p.stepTo("A client gets a wrong answer.")
 	p.shot("rehearsal")
 	p.press("#fit")
-	assert.Regexp(t, `200 runs each.*as recorded[1-9]\d* % of runs.*Inferred: .*A is m1`, p.text("#rehearsal"))
+	assert.Regexp(t, `200 runs each.*as recorded \(simulated\)[1-9]\d* % of runs.*Inferred: .*A is m1`, p.text("#rehearsal"))
 
 	p.press(`[data-key="What decides it?"]`)
 	// After the first cell the workers get no more, or the sweep might end before the click that cancels it.

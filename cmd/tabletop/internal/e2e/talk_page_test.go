@@ -49,7 +49,7 @@ func TestTheTalkIsGivenByTwoKeys(t *testing.T) {
 			if place == "kudu-3266 6" {
 				room.run(chromedp.KeyEvent("2x"))
 				room.sees("#text", "Only 1 of 3 voters runs")
-				room.run(chromedp.KeyEvent(kb.Backspace))
+				room.run(chromedp.KeyEvent(map[string]string{kb.PageDown: kb.PageUp, kb.PageUp: kb.Backspace}[key]))
 				room.until(`!tabletop.state().live && tabletop.state().step === 6`)
 			}
 			room.run(chromedp.KeyEvent(key))
@@ -99,6 +99,41 @@ func TestThePresenterWindowActsAndSurvivesAReload(t *testing.T) {
 	room.sees("#text", "Only 1 of 3 voters runs")
 	notes.run(chromedp.KeyEvent(kb.Backspace))
 	notes.sees("#now .own", "If somebody asks")
+}
+
+func TestBothWindowsShowTheSameOnEitherWay(t *testing.T) {
+	t.Parallel()
+	room := openTalk(t)
+	room.run(chromedp.KeyEvent("s"))
+	notes, _ := presenterOf(room, "")
+	for way, ending := range map[string]string{"1": "For the client, the table is gone", "2": "steps down"} {
+		notes.press(`[data-part="4"]`)
+		for range 3 {
+			room.until(`!tabletop.state().moving`)
+			notes.sees("#now h1", room.text("#caption"))
+			room.holds(`!document.querySelector("#ask fieldset, #turn p") && document.querySelector("#race").hidden`)
+			notes.holds(`!document.querySelector("#prompt")`)
+			room.run(chromedp.KeyEvent(kb.ArrowDown))
+		}
+		room.sees("#race h2", "What reaches A first")
+		notes.sees("#prompt", room.text("#race h2"))
+		room.shot("talk decision")
+		notes.shot("talk presenter decision")
+		notes.press("#prompt button:nth-child(" + way + ")")
+		room.sees("#caption", ending)
+		notes.sees("#now h1", ending)
+		notes.run(chromedp.KeyEvent(kb.PageDown))
+		room.until(`tabletop.state().cure !== null && !tabletop.state().moving`)
+		notes.sees("#now h1", room.text("#caption"))
+	}
+	notes.press(`[data-part="7"]`)
+	for _, window := range []person{room, notes} {
+		window.sees(".card-body li strong", "majority")
+		window.until(`document.querySelector(".card-body img").naturalWidth > 0`)
+	}
+	room.shot("talk last card")
+	room.accessible()
+	room.alone()
 }
 
 func TestATalkIsPreviewedAsItIsWritten(t *testing.T) {

@@ -29,7 +29,7 @@ func readFolder(dir string) (files []ownFile, err error) {
 	for _, e := range entries {
 		name := e.Name()
 		beside := strings.HasPrefix(name, ".#") || strings.HasPrefix(name, "._") // Emacs and macOS put these beside a file
-		if !slices.Contains([]string{".txtar", ".scene", ".txt", courseExtension}, filepath.Ext(name)) || e.IsDir() || beside {
+		if !slices.Contains([]string{".txtar", ".scene", ".txt", courseExtension}, strings.ToLower(filepath.Ext(name))) || e.IsDir() || beside {
 			continue
 		}
 		text, err := readSmall(filepath.Join(dir, name))
@@ -54,7 +54,7 @@ func readSmall(path string) ([]byte, error) {
 	return os.ReadFile(path)
 }
 
-func (f ownFile) isCourse() bool { return filepath.Ext(f.name) == courseExtension }
+func (f ownFile) isCourse() bool { return strings.EqualFold(filepath.Ext(f.name), courseExtension) }
 
 func (f ownFile) scene() (*scenes.Scene, error) {
 	if f.unread != "" {

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -36,6 +37,7 @@ func ReadTalk(file string) (talk Talk, problems []string, err error) {
 	if err != nil {
 		return talk, nil, fmt.Errorf("%s: %w", file, err)
 	}
+	withoutZeros := bytes.ReplaceAll(text, []byte{0}, nil) // which finds a lesson's id in UTF-16 too
 	beside, err := readFolder(filepath.Dir(file))
 	files := slices.DeleteFunc(beside, func(f ownFile) bool {
 		sc, err := f.scene()
@@ -43,7 +45,7 @@ func ReadTalk(file string) (talk Talk, problems []string, err error) {
 		if err == nil {
 			id = sc.ID
 		}
-		return id == "" || !regexp.MustCompile(`(?m)^\s*lesson\s+`+regexp.QuoteMeta(id)+`(\s|$)`).Match(text)
+		return id == "" || !regexp.MustCompile(`(?mi)^\s*lesson:?\s+`+regexp.QuoteMeta(id)+`(\s|$)`).Match(withoutZeros)
 	})
 	own := (&lastGood{}).offer(append(files, ownFile{dir: filepath.Dir(file), name: filepath.Base(file), text: string(text)}))
 	return Talk{Course: own.course, Scenes: own.scenes}, own.problems, err

@@ -18,7 +18,7 @@ import (
 
 // contentPolicy lets the page load its own files and run its own wasm, and nothing else: logs cannot leave the machine
 // even if a lesson's text tried to make them.
-const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self'; " +
+const contentPolicy = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data:; " +
 	"font-src 'self'; connect-src 'self'; worker-src 'self'; object-src 'none'; base-uri 'none'; form-action 'none'"
 
 // server answers the requests of the page.

@@ -42,7 +42,7 @@ func mistakesOf(f ownFile, err error) []mistake {
 		if m.Line >= 1 && m.Line <= len(lines) {
 			shown.Source = strings.TrimSpace(lines[m.Line-1])
 		}
-		if strings.HasSuffix(f.name, ".course") && strings.HasPrefix(shown.Source, "note") { // the page may be on a projector
+		if f.isCourse() && strings.HasPrefix(strings.ToLower(shown.Source), "note") { // the page may be on a projector
 			shown.Source = "note …"
 		}
 		all = append(all, shown)

@@ -184,7 +184,9 @@ func (t table) status() []string {
 	if t.atLeast {
 		whole = "at least " + n + " " + health.String()
 	}
-	return []string{whole, n + " " + health.String(), health.String(), n + " of " + strconv.Itoa(t.size), n}
+	// A bare count would be read with the word of the next table.
+	short := map[query.Health]string{query.Unavailable: "✗", query.UnderReplicated: "!"}[health]
+	return []string{whole, n + " " + health.String(), health.String(), short + " " + n, short}
 }
 
 const titleGap = 4

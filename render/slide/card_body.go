@@ -1,0 +1,112 @@
+package slide
+
+import (
+	"image"
+	"regexp"
+	"strings"
+
+	scaling "golang.org/x/image/draw"
+
+	"tabletop/assets"
+	"tabletop/render/draw"
+	"tabletop/render/raster"
+)
+
+// CardBody is what a card has below its heading.
+type CardBody struct {
+	Lines []CardLine
+	Image image.Image // nil for none
+}
+
+// CardLine is a paragraph, or an item of a list.
+type CardLine struct {
+	Depth  int    // of lists
+	Marker string // of an item
+	Spans  []CardSpan
+}
+
+// CardSpan is some text in one face.
+type CardSpan struct {
+	Text       string
+	Bold, Code bool
+}
+
+func (s CardSpan) font() draw.Font {
+	switch {
+	case s.Code:
+		return draw.MonoMedium
+	case s.Bold:
+		return draw.SansBold
+	}
+	return draw.Sans
+}
+
+// CardWithBody returns a slide with a heading at its top. An image stands beside the text, which is as large as fits.
+func CardWithBody(title, subtitle string, body CardBody, p assets.Palette) *image.RGBA {
+	const margin, gap, titleSize, subtitleSize, lineHeight = 56, 28, 36, 22, 1.3
+	var l draw.List
+	top := float32(margin) / 2
+	for _, line := range wrapped(title, titleSize, Width-2*margin) {
+		top += titleSize * lineHeight
+		l.Text(draw.Point{X: margin, Y: top}, line, style(draw.SansMedium, titleSize, draw.Text, draw.Left))
+	}
+	for _, line := range wrapped(subtitle, subtitleSize, Width-2*margin) {
+		top += subtitleSize * lineHeight
+		l.Text(draw.Point{X: margin, Y: top}, line, style(draw.SansMedium, subtitleSize, draw.Muted, draw.Left))
+	}
+	ofText := draw.Box(margin, top+gap, Width-2*margin, Height-margin/2-top-gap)
+	ofImage := ofText
+	if body.Image != nil && len(body.Lines) > 0 {
+		ofText.Max.X, ofImage.Min.X = (Width-gap)/2, (Width+gap)/2
+	}
+	size := float32(28)
+	for size > 10 && writeLines(&draw.List{}, body.Lines, ofText, size) > ofText.Max.Y {
+		size--
+	}
+	writeLines(&l, body.Lines, ofText, size)
+	picture := raster.Render(&l, p, Width, Height, scale)
+	if body.Image != nil {
+		scaling.CatmullRom.Scale(picture, pixelsFor(body.Image.Bounds(), ofImage), body.Image, body.Image.Bounds(), scaling.Over, nil)
+	}
+	return picture
+}
+
+// pixelsFor returns where an image fills a box without being distorted.
+func pixelsFor(of image.Rectangle, box draw.Rect) image.Rectangle {
+	factor := min(box.Dx()/float32(of.Dx()), box.Dy()/float32(of.Dy()))
+	width, height := factor*float32(of.Dx()), factor*float32(of.Dy())
+	left := box.Min.X + (box.Dx()-width)/2
+	return image.Rect(int(scale*left), int(scale*box.Min.Y), int(scale*(left+width)), int(scale*(box.Min.Y+height)))
+}
+
+// unbroken finds words, blanks and the ends of lines. A very long word comes in pieces, so that it can be wrapped.
+var unbroken = regexp.MustCompile(`\n|[^\S\n]+|\S{1,24}`)
+
+// writeLines wraps lines into a box, and returns where they end.
+func writeLines(l *draw.List, lines []CardLine, box draw.Rect, size float32) (bottom float32) {
+	at := box.Min
+	for _, line := range lines {
+		left := box.Min.X + 1.3*size*float32(line.Depth)
+		at = draw.Point{X: left, Y: at.Y + size}
+		if line.Marker != "" {
+			l.Text(at.Add(-0.35*size, 0), line.Marker, style(draw.Sans, size, draw.Muted, draw.Right))
+		}
+		for _, span := range line.Spans {
+			for _, word := range unbroken.FindAllString(span.Text, -1) {
+				width := assets.Width(int(span.font()), size, word)
+				isBlank := strings.TrimSpace(word) == ""
+				if word == "\n" || !isBlank && at.X > left && at.X+width > box.Max.X {
+					at = draw.Point{X: left, Y: at.Y + 1.3*size}
+				}
+				if !isBlank {
+					l.Text(at, word, style(span.font(), size, draw.Text, draw.Left))
+				}
+				if word != "\n" {
+					at.X += width
+				}
+			}
+		}
+		at.Y += 0.7 * size
+	}
+	return at.Y
+}

@@ -1,0 +1,93 @@
+package course
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"tabletop/scenes/internal/proofread"
+)
+
+// line is a key with its value, however they were typed.
+type line struct {
+	number     int
+	key, value string // the key in lower case, and the value with single blanks
+	raw        string // what follows the key, as typed
+	indented   bool
+}
+
+// keysByVersion has the keys that each version adds.
+var keysByVersion = [][]string{
+	1: {"version", "title", "lesson"},
+	2: {"intro", "card", "logs", "caption", "note"},
+	3: {"text", "image", "ask"},
+}
+
+// keysOfProse may go on in the next line.
+var keysOfProse = []string{"intro", "caption", "note", "text"}
+
+// keyAndRest reads a colon that clings to the key as the beginning of the value.
+var keyAndRest = regexp.MustCompile(`^\s*([^\s:]+|\S+)(.*)$`)
+
+// readLines leaves out comments, and joins a wrapped sentence.
+func readLines(source string, lessons []string) (all []line) {
+	keys := slices.Concat(keysByVersion...)
+	lastIndent, mayGoOn := 0, false
+	for i, text := range strings.Split(source, "\n") {
+		words := withoutComment(text)
+		if len(words) == 0 {
+			mayGoOn = false
+			continue
+		}
+		halves := keyAndRest.FindStringSubmatch(text)
+		if halves == nil { // it begins with a blank that the pattern does not know
+			halves = []string{text, words[0], strings.Join(words[1:], " ")}
+		}
+		l := line{number: i + 1, key: strings.ToLower(halves[1]), raw: halves[2], value: strings.Join(withoutComment("- " + halves[2])[1:], " ")}
+		indent := len(text) - len(strings.TrimLeft(text, " \t"))
+		l.indented = indent > 0
+
+		isMistypedKey := proofread.Nearest(l.key, keys) != "" && (!l.indented || strings.Contains(text, ":")) || slices.Contains(lessons, l.key)
+		if mayGoOn && !slices.Contains(keys, l.key) && (indent > lastIndent || !isMistypedKey) {
+			before := &all[len(all)-1]
+			before.value += " " + strings.Join(words, " ")
+			before.raw += " " + strings.TrimSpace(text)
+			continue
+		}
+		all = append(all, l)
+		lastIndent, mayGoOn = indent, slices.Contains(keysOfProse, l.key)
+	}
+	return all
+}
+
+func withoutComment(text string) []string {
+	words := strings.Fields(text)
+	if len(words) > 0 && strings.HasPrefix(words[0], "#") {
+		return nil
+	}
+	if comment := slices.Index(words, "#"); comment >= 0 {
+		return words[:comment]
+	}
+	return words
+}
+
+var (
+	longDashes      = strings.NewReplacer("–", "-", "—", "-", "−", "-", "‑", "-")
+	blanksInOptions = regexp.MustCompile(` ?([=,]) ?`)
+	blanksInRange   = regexp.MustCompile(`(\d) ?- ?(\d)`)
+)
+
+// plainOptions turns "Stops = 4 – 5, 8" into "stops=4-5,8".
+func plainOptions(text string) string {
+	text = blanksInOptions.ReplaceAllString(longDashes.Replace(text), "$1")
+	return blanksInRange.ReplaceAllString(text, "$1-$2")
+}
+
+// asListed returns the one of some names that a word is in another case, or else the word.
+func asListed(word string, names []string) string {
+	i := slices.IndexFunc(names, func(name string) bool { return strings.EqualFold(name, word) })
+	if i < 0 || slices.Contains(names, word) {
+		return word
+	}
+	return names[i]
+}

@@ -1,0 +1,72 @@
+package navigator
+
+import (
+	"slices"
+
+	"tabletop/wasm/internal/protocol"
+	"tabletop/wasm/internal/screen"
+)
+
+// showsOnlyChosen reports whether a room sees a talk that says itself where to ask.
+func (n *Navigator) showsOnlyChosen() bool {
+	return n.packed.NamesPrompts && n.isOpen() && n.partNumber() > 0 && (n.layout.Present || n.layout.Embed)
+}
+
+// mayAsk reports whether the question or the decision of a stop is shown.
+func (n *Navigator) mayAsk(stop int) bool {
+	return !n.showsOnlyChosen() || slices.Contains(n.part().Asks, n.numberInTalk(stop))
+}
+
+// unaskedStops returns those whose question a talk leaves out.
+func (n *Navigator) unaskedStops() []int {
+	all := []int{}
+	for i, stop := range n.session.Run().Stops {
+		if stop.Question != nil && !n.mayAsk(i+1) {
+			all = append(all, i+1)
+		}
+	}
+	return all
+}
+
+// hasStrip reports whether any screen of what is shown has the strip of a race, for which the page keeps room.
+func (n *Navigator) hasStrip() bool {
+	sc := n.scene()
+	if !n.showsOnlyChosen() {
+		return sc.Knob != nil || sc.HasDecision()
+	}
+	d, stop := n.lessonRun().Decision()
+	return sc.Knob != nil && n.chosenStops() == nil || d != nil && n.mayAsk(stop)
+}
+
+// describePrompt returns what the viewer is asked at this stop, nil for nothing. The presenter window shows the same.
+func (n *Navigator) describePrompt() *protocol.Prompt {
+	if d := n.describeDecision(); d != nil && d.Open {
+		out := &protocol.Prompt{Text: d.Text}
+		for _, way := range d.Ways {
+			if d.Race {
+				way.Text = "First: " + way.Text
+			}
+			out.Choices = append(out.Choices, protocol.Offer{Text: way.Text, Variant: way.Variant})
+		}
+		return out
+	}
+	run, status := n.session.Run(), n.session.Status()
+	stop := status.Stop
+	if n.shown.Kind != screen.Stop || stop < 1 || status.Moving || run.Stops[stop-1].Question == nil || !n.mayAsk(stop) {
+		return nil
+	}
+	if n.learning() && (run.Stops[stop-1].Decision != nil || n.describeRace() != nil) {
+		return nil
+	}
+	question := run.Stops[stop-1].Question
+	isAnswered := question.Decided <= run.Stops[min(max(n.pathEnd(), stop), len(run.Stops))-1].Event
+	if n.learning() && !isAnswered && !n.showsOnlyChosen() { // its answer comes behind the last stop that is shown
+		return nil
+	}
+	guess, guessed := n.answers.Guesses[stop]
+	out := &protocol.Prompt{Text: question.Text, Stop: stop}
+	for i, option := range question.Options {
+		out.Choices = append(out.Choices, protocol.Offer{Text: option, Chosen: guessed && guess == i})
+	}
+	return out
+}

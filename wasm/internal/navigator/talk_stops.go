@@ -1,0 +1,59 @@
+package navigator
+
+import (
+	"slices"
+
+	"tabletop/scenes"
+)
+
+// A talk names stops by their numbers in the default variant. Another way of the lesson's decision has other numbers,
+// so its stops are known by their lines in the scene's file.
+
+// takesOtherWay reports whether a part of a course is shown with a way that is not the default one.
+func (n *Navigator) takesOtherWay() bool {
+	run := n.lessonRun()
+	d, _ := run.Decision()
+	return n.part().Lesson != "" && d != nil && run.Variant.ID != run.Scene.DefaultVariant && d.Has(run.Variant.ID)
+}
+
+// numberInTalk returns the number by which the talk knows a stop of the lesson's run, -1 if only this way has the stop.
+func (n *Navigator) numberInTalk(stop int) int {
+	run := n.lessonRun()
+	if !n.takesOtherWay() || stop < 1 || stop > len(run.Stops) {
+		return stop
+	}
+	if i := slices.Index(run.Scene.StopLines(), run.Stops[stop-1].Line); i >= 0 {
+		return i + 1
+	}
+	return -1
+}
+
+// stopsOfWay returns the stops of another way that stand for those which a talk has chosen.
+func stopsOfWay(run *scenes.Run, chosen []int) (stops []int) {
+	usual := run.Scene.StopLines()
+	numberOf := func(stop scenes.Stop) int { return 1 + slices.Index(usual, stop.Line) }
+	if slices.Contains(chosen, 0) {
+		stops = append(stops, 0)
+	}
+	before := 0 // the last stop that both ways have
+	for i, stop := range run.Stops {
+		if number := numberOf(stop); number > 0 {
+			before = number
+			if slices.Contains(chosen, number) {
+				stops = append(stops, i+1)
+			}
+			continue
+		}
+		after := len(usual) + 1
+		if next := slices.IndexFunc(run.Stops[i:], func(s scenes.Stop) bool { return numberOf(s) > 0 }); next >= 0 {
+			after = numberOf(run.Stops[i+next])
+		}
+		// A stop of this way alone is shown if the talk goes on from the stop before the ways part.
+		goesThrough := slices.ContainsFunc(chosen, func(number int) bool { return before < number && number < after }) ||
+			slices.Contains(chosen, before) && slices.Max(chosen) > before
+		if goesThrough && !stop.Skipped {
+			stops = append(stops, i+1)
+		}
+	}
+	return stops
+}
