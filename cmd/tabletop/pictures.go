@@ -6,5 +6,5 @@ package main
 //go:generate go run . export ../../engine/calls/testdata/vote-for-older-log.ndjson --to png --out ../../docs/own-raft.png
 //go:generate go run . export kudu-3266 --variant read-index --to cure --theme light --out ../../docs/cure.png
 //go:generate go run . export raft-partition --at 5 --to png --theme light --out ../../docs/talk.png
-//go:generate go run . export kudu-3266 --variant read-index --to cure --out ../../docs/talk/read-index.png
+//go:generate go run . export kudu-3266 --at 8 --to png --out ../../docs/talk/stale-answer.png
 //go:generate go run . export ../../scenes/recorded/example-lost-tablets --to png --theme light --out ../../docs/incident.png

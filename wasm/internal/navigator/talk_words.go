@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strconv"
 
+	"tabletop/scenes"
+	"tabletop/scenes/compare"
 	"tabletop/wasm/internal/protocol"
 	"tabletop/wasm/internal/screen"
 )
@@ -76,7 +78,8 @@ func (n *Navigator) describeTalk(step screen.Move) *protocol.Talk {
 	}
 	for _, v := range n.scene().Variants {
 		if slices.Contains(p.Cures, v.ID) {
-			out.Cures = append(out.Cures, protocol.Offer{Variant: v.ID, Text: cmp.Or(p.Titles[v.ID], v.Title, v.ID), Chosen: v.ID == n.shown.Variant})
+			title := cmp.Or(p.Titles[v.ID], compare.Side{Run: &scenes.Run{Variant: v}}.Title())
+			out.Cures = append(out.Cures, protocol.Offer{Variant: v.ID, Text: title, Chosen: v.ID == n.shown.Variant})
 		}
 	}
 	slices.SortFunc(out.Cures, func(a, b protocol.Offer) int {

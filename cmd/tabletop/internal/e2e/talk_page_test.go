@@ -122,9 +122,13 @@ func TestBothWindowsShowTheSameOnEitherWay(t *testing.T) {
 		notes.press("#prompt button:nth-child(" + way + ")")
 		room.sees("#caption", ending)
 		notes.sees("#now h1", ending)
-		notes.run(chromedp.KeyEvent(kb.PageDown))
-		room.until(`tabletop.state().cure !== null && !tabletop.state().moving`)
-		notes.sees("#now h1", room.text("#caption"))
+		for room.is(`tabletop.state().screen === "stop"`) {
+			room.until(`!tabletop.state().moving`)
+			notes.sees("#now h1", room.text("#caption"))
+			notes.run(chromedp.KeyEvent(kb.PageDown))
+		}
+		room.sees("#caption", "Check-quorum does not help")
+		notes.sees("#now h1", "Check-quorum does not help")
 	}
 	notes.press(`[data-part="7"]`)
 	for _, window := range []person{room, notes} {
