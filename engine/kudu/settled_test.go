@@ -38,7 +38,7 @@ func (s *stress) name() string { return nameTable(int(s.Below(nameTables))) }
 // ask has a client do what a script says, with a connection of its own or one that it has.
 func (s *stress) ask(text string) trace.EventID {
 	words := strings.Fields(text)
-	read := map[string]func(*arguments) (order, error){"create-table": createOrder, "alter-table": alterOrder,
+	read := map[string]func(*arguments) (order, error){"create-table": new(System).createOrder, "alter-table": alterOrder,
 		"delete-table": deleteOrder, "scan": scanOrder, "open-table": func(a *arguments) (order, error) {
 			return order{text: "open " + a.words[0], body: openTable{a.words[0]}}, nil
 		}}[words[0]]

@@ -1,6 +1,7 @@
 package slide
 
 import (
+	"slices"
 	"strings"
 
 	"tabletop/assets"
@@ -98,7 +99,12 @@ func (p *Pair) Frame() *draw.List {
 	const half, top, bottom, margin = ContrastWidth / 2, 40, 464, 24
 	l := &draw.List{}
 	var camera *Camera
+	var longest trace.Time
+	for _, racer := range slices.Concat(p.Sides[0].Race.Racers, p.Sides[1].Race.Racers) {
+		longest = max(longest, racer.After)
+	}
 	for i, side := range p.Sides {
+		side.Race.length = longest
 		left := float32(i * half)
 		camera = side.stage(l, draw.Box(left, top, half, bottom-top))
 		l.Text(draw.Point{X: left + margin, Y: 30}, fitted(side.Title, draw.SansBold, contrastLabel, half-2*margin), style(draw.SansBold, contrastLabel, draw.Text, draw.Left))

@@ -14,6 +14,8 @@ type Race struct {
 	Origin   string
 	Racers   []Racer
 	Outcomes []string
+
+	length trace.Time // of its axis, if that is shared with another race
 }
 
 // Racer is a lane of a Race.
@@ -59,7 +61,7 @@ func (a axis) lane(l *draw.List, y float32, r Racer) {
 // draw sets the lanes and the outcomes into a box, and returns where they end.
 func (r Race) draw(l *draw.List, box draw.Rect) float32 {
 	const labelRoom = 130
-	a := axis{names: box.Min.X, right: box.Max.X - labelRoom}
+	a := axis{names: box.Min.X, right: box.Max.X - labelRoom, length: r.length}
 	for _, racer := range r.Racers {
 		a.left = max(a.left, box.Min.X+min(box.Dx()*0.55, assets.Width(int(draw.SansSemi), contrastLabel, racer.Text)+16))
 		a.length = max(a.length, racer.After)

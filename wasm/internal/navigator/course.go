@@ -18,6 +18,7 @@ func (n *Navigator) chooseCourse(x protocol.Intent) error {
 		return fmt.Errorf("course: %w", err)
 	}
 	n.lessons, n.packed = x.List, packed
+	clear(n.takenWays)
 	n.choice.Part = min(n.choice.Part, len(packed.Parts))
 	n.readCourse()
 	return nil

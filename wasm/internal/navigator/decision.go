@@ -24,6 +24,7 @@ func (n *Navigator) decide(x protocol.Intent) error {
 		return err
 	}
 	n.answers.Guesses = guesses
+	n.takenWays[n.partNumber()] = x.Variant
 	if err := n.playInto(stop, false); err != nil || !x.On {
 		return err
 	}

@@ -17,15 +17,16 @@ import (
 
 // Navigator carries out intents. One that fails leaves screen and answers as they were.
 type Navigator struct {
-	session  *session.Session
-	shown    screen.Screen
-	answers  screen.Answers
-	layout   screen.Layout // as the viewer has chosen it
-	trial    *trial        // nil unless a knob or a cure is shown
-	aside    *setAside
-	choice   address.Choice
-	onlyPart bool                // the address names one part of a talk, beyond which an embed does not go
-	packed   scenes.PackedCourse // zero without a course of a trainer's
+	session   *session.Session
+	shown     screen.Screen
+	answers   screen.Answers
+	layout    screen.Layout // as the viewer has chosen it
+	trial     *trial        // nil unless a knob or a cure is shown
+	aside     *setAside
+	choice    address.Choice
+	onlyPart  bool                // the address names one part of a talk, beyond which an embed does not go
+	takenWays map[int]string      // the variant that the room has decided on, by the number of a part
+	packed    scenes.PackedCourse // zero without a course of a trainer's
 
 	course      course.Course
 	lessons     []string            // of a trainer's course
@@ -49,6 +50,7 @@ func New(s *session.Session) *Navigator {
 		wrong:       map[variantOf]bool{},
 		drillTrials: map[drill.Answer]*scenes.Scene{},
 		counter:     seeds.Counter{},
+		takenWays:   map[int]string{},
 	}
 }
 

@@ -120,6 +120,10 @@ func (n *Navigator) enter(number int, atEnd bool) error {
 	}
 	p := n.packed.Parts[number-1]
 	open := protocol.Intent{Type: "open", Scene: p.Lesson}
+	if !atEnd { // who comes back into a part finds it as it was shown, and who begins it again decides again
+		delete(n.takenWays, number)
+	}
+	open.Variant = n.takenWays[number]
 	switch {
 	case p.Card != "":
 		n.returnToLesson()

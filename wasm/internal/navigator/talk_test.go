@@ -135,6 +135,8 @@ func TestATalkFollowsTheStoryOnEitherWay(t *testing.T) {
 		assert.Equal(t, refusals == 1, captions[0] == "Refused.", way)
 		assert.Equal(t, "Created.", captions[len(captions)-1], way)
 		assert.Equal(t, "Done.", note, way)
+		do(t, n, protocol.Intent{Type: "previous"})
+		assert.Equal(t, way, n.Place().Variant)
 	}
 }
 

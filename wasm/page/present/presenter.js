@@ -241,9 +241,9 @@ export class Presenter {
    * @param {View} view
    */
   renderOutline(state, lesson, { talk, path }) {
-    const stops = el("ol", {}, ...(state.screen === "stop" || state.screen === "cure" ? path : []).map((step) => el("li", { value: step },
-      control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: state.cure ? "leave" : "seek", step }),
-        { "aria-current": String(step === state.step && !state.cure) }))));
+    const stops = el("ol", {}, ...(state.screen === "stop" ? path : []).map((step) => el("li", { value: step },
+      control(lesson.stops[step - 1]?.caption ?? lesson.question, () => this.act({ type: "seek", step }),
+        { "aria-current": String(step === state.step) }))));
     const cures = el("ul", {}, ...(talk?.cures ?? []).map(({ text, variant, chosen }) => el("li", {},
       control(text, () => this.act({ type: "cure", variant }), { "aria-current": String(chosen) }))));
     const isBelowCard = (/** @type {number} */ i) => !talk?.is_card[i] && talk?.is_card.slice(0, i).includes(true);

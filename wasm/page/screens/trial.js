@@ -70,8 +70,9 @@ export const cure = {
     ] };
   },
 
-  announce({ lesson }, coming) {
+  announce({ lesson, view }, coming) {
+    const inTalk = view.talk?.cures?.find(({ variant }) => variant === coming.variant);
     const variant = lesson.variants.find((v) => v.id === coming.variant);
-    return { title: `A change: ${variantName(variant ?? { id: coming.variant })}`, notes: [variant?.text ?? ""] };
+    return { title: `A change: ${inTalk?.text ?? variantName(variant ?? { id: coming.variant })}`, notes: [variant?.text ?? ""] };
   },
 };

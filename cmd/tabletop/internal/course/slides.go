@@ -24,6 +24,7 @@ import (
 
 // Slide is one screen of a talk: a stop, a cure, or else a card.
 type Slide struct {
+	Heading     string // of the part that it begins, if the author has named that or it is of logs
 	Title, Text string
 	Lines       []trace.LogLine
 	Card        scenes.Card
@@ -39,6 +40,7 @@ type Slide struct {
 // SlidesOf returns those of a course.
 func SlidesOf(c *scenes.PackedCourse, own []*scenes.Scene) (all []Slide, err error) {
 	for _, p := range c.Parts {
+		first := len(all)
 		switch {
 		case p.Card != "":
 			all = append(all, Slide{Title: p.Card, Text: p.Captions[""], Card: c.Cards[p.Line], name: "card", note: p.Notes[""]})
@@ -54,6 +56,11 @@ func SlidesOf(c *scenes.PackedCourse, own []*scenes.Scene) (all []Slide, err err
 				return nil, err
 			}
 			all = append(all, some...)
+		}
+		if p.Logs != "" && first < len(all) {
+			all[first].Heading = cmp.Or(p.Titles[""], path.Base(p.Logs)) + " (from real logs)"
+		} else if p.Lesson != "" && first < len(all) {
+			all[first].Heading = p.Titles[""]
 		}
 	}
 	for i := range all {
