@@ -13,7 +13,7 @@ import (
 
 // What was shown before a fault by hand stays as it was: a crash or a pause at a stop changes nothing of it nor of those before.
 func TestFaultLeavesWhatCameBefore(t *testing.T) {
-	late := map[string]int{"kudu-1374": 3, "first-start": 1} // left: the script looks at these only some time after they came true
+	late := map[string]int{"kudu-1374": 3, "first-start": 1, "kudu-422": 2} // left: the script looks at these only some time after they came true
 	for _, s := range Catalogue() {
 		if s.Kind == Recorded || s.Sandbox || s.IsDrill() {
 			continue

@@ -42,7 +42,7 @@ func TestATalksMistakesAreReportedTogether(t *testing.T) {
 		{"lesson raft-partition stops=2-50", "there is no stop 50"},
 		{"caption 1 : x", "shows no stop"},
 		{"lesson kudu-3266 cures=read-indx", "unknown cure"},
-		{"caption read-indx : x", "a cure's caption comes from its runs"},
+		{"caption read-indx : x", `needs "version 3"`},
 		{"lesson etcd-flaky-link at=4", "unknown option"},
 		{"note 1 : x", "passes over stop 1"},
 		{"logs ../other", "outside the course's folder"},
@@ -78,7 +78,7 @@ func TestSlidesHaveAPictureAndAClipOfEachStop(t *testing.T) {
 	clip, err := gif.DecodeAll(bytes.NewReader(packed))
 	require.NoError(t, err)
 	assert.Greater(t, len(clip.Image), 5)
-	assert.Equal(t, 420, clip.Config.Height)
+	assert.Equal(t, []int{1920, 840}, []int{clip.Config.Width, clip.Config.Height})
 }
 
 func TestALessonThatFailsIsShippedWithAWarning(t *testing.T) {

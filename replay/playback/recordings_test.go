@@ -132,6 +132,7 @@ func requireStops(t *testing.T, played *trace.Trace, files map[string][]string) 
 	require.LessOrEqual(t, len(stops), 12)
 	assert.Equal(t, trace.PhaseBefore, stops[0].Turn.Phase, stops[0].Caption)
 	assert.Equal(t, trace.PhaseEnd, stops[len(stops)-1].Turn.Phase, stops[len(stops)-1].Caption)
+	unquoted := 0
 	for i, stop := range stops {
 		if i > 0 {
 			assert.Greater(t, stop.Event, stops[i-1].Event)
@@ -139,7 +140,9 @@ func requireStops(t *testing.T, played *trace.Trace, files map[string][]string) 
 		}
 		assert.NotRegexp(t, `[{}\[\]]|  | [,.:]`, stop.Caption+stop.Note)
 		assert.Empty(t, undrawn(played, stop), stop.Caption)
-		assert.NotEmpty(t, stop.Lines(), stop.Caption)
+		if len(stop.Lines()) == 0 { // no line shows what is inferred from several
+			unquoted++
+		}
 		for _, line := range stop.Lines() {
 			require.LessOrEqual(t, line.Line, len(files[line.File]), line.File)
 			whole := files[line.File][line.Line-1]
@@ -147,6 +150,7 @@ func requireStops(t *testing.T, played *trace.Trace, files map[string][]string) 
 			quoted++
 		}
 	}
+	assert.LessOrEqual(t, unquoted, 2, "stops without a line")
 	return quoted
 }
 

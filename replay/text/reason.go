@@ -33,9 +33,6 @@ const (
 	ReasonHeartbeat       // a leader's heartbeat was late
 	ReasonQueued          // a call lay from the moment in which it had arrived
 
-	// Named.
-	ReasonPublished // through raft, so the member has caught up
-
 	// Phase, of the node itself or of Peer. The first five have the step behind ": " in Text.
 	ReasonJoining
 	ReasonFinishesJoining // as every start does
@@ -168,6 +165,9 @@ const (
 	ReasonRemoteError       // of Unreachable: Peer answered with the error in Text
 	ReasonWrongIdentity     // Warning: the node is called by a UUID that is not its own
 	ReasonMasterStartFailed // ReasonStartFailed, of a master of Kudu
+
+	// Named.
+	ReasonPublished // through raft, so the member has caught up
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

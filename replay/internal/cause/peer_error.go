@@ -83,7 +83,8 @@ func (f *finder) lastingFailures(n roster.NodeIndex, absent []timeline.Spans) (a
 	}
 	return slices.DeleteFunc(all, func(calls evidence.Series) bool {
 		_, everHeard := heard[calls[0].Peer]
-		return calls.Extent().US < while && (everHeard || f.Last(n).Sub(calls.Last().At) >= while)
+		mayBeStarting := evidence.AnsweredWithError(calls[0]) && strings.Contains(f.Warnings.Quote(calls[0].Ref), " not registered on ")
+		return calls.Extent().US < while && (everHeard || mayBeStarting || f.Last(n).Sub(calls.Last().At) >= while)
 	})
 }
 

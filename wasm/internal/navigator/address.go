@@ -53,7 +53,8 @@ func (n *Navigator) byPartAlone(a address.Address) address.Address {
 // Link reads an address. The page fetches the files that it names, opens its run, and then sends the intent "address".
 func Link(fragment string) protocol.Link {
 	a, problems := address.Parse(fragment)
-	if a.Screen.Kind == screen.Cure && a.Screen.Variant == a.Open.Variant { // a change is set against the default variant
+	// A change is set against the default variant. But commands belong to the run in which they were given.
+	if a.Screen.Kind == screen.Cure && a.Screen.Variant == a.Open.Variant && len(a.Open.Acts) == 0 {
 		a.Open.Variant = ""
 	}
 	return protocol.Link{Open: a.Open, Placed: a.Seek != nil || a.Screen != screen.Screen{}, Problems: problems}

@@ -174,7 +174,7 @@ func TestDecisiveStopsTellTheirPointWithoutTheCaption(t *testing.T) {
 		{"soft-state", 4, []string{"✗ cannot create:", "0 of 3 servers known"}},
 		{"soft-state", 5, []string{"full report"}},
 		{"kudu-1353", 7, []string{"?", "full reports in term 1", "not used", "lost"}},
-		{"kudu-1353", 8, []string{"no news", "so asks for none"}},
+		{"kudu-1353", 8, []string{"no news", "full reports in term 1"}},
 		{"kudu-1353", 10, []string{"✗ rename timed out", "nowhere to send", "purchases v1", "tablet of orders"}},
 		{"kudu-3266", 8, []string{"✗ Wrong answer:", "stale: term 1", "no table-1", "Is there a table-1?", "was told by B:", "“table-1 is created.”"}},
 		{"paxos-basics", 8, []string{"promise; I accepted", "must propose", "red"}},
