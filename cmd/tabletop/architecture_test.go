@@ -66,7 +66,7 @@ func table() map[string]row {
 		"engine/raftnode": {6, []string{raft, protobuf}}, "replay": {6, nil},
 		"render/raster": {6, []string{image, freetype}}, "render/mesh": {6, []string{image, freetype}},
 
-		"render/slide": {8, nil}, "render/export": {9, nil}, "render/postmortem": {9, nil}, "replay/formats": {8, nil}, "replay/playback": {6, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
+		"render/slide": {8, []string{image}}, "render/export": {9, nil}, "render/postmortem": {9, nil}, "replay/formats": {8, nil}, "replay/playback": {6, nil}, "engine/kudu": {7, nil}, "engine/cassandra": {7, nil}, "render/ebitengine": {7, []string{ebiten}},
 
 		"scenes/drill": {8, nil}, "scenes/impact": {0, nil},
 
@@ -83,7 +83,7 @@ func table() map[string]row {
 		"wasm": {15, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
-		"cmd/tabletop/internal/course": {11, nil}, "cmd/tabletop/internal/lab": {11, nil},
+		"cmd/tabletop/internal/course": {11, []string{"github.com/yuin/goldmark"}}, "cmd/tabletop/internal/lab": {11, nil},
 		"cmd/tabletop/internal/site": {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {13, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
 		"engine/sweeptest":               {0, []string{"pgregory.net/rapid"}},

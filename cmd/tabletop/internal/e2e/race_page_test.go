@@ -103,7 +103,7 @@ func TestBothSidesOfEachRaceAreTakenAndReopened(t *testing.T) {
 			}{
 				{"kudu-3266", 7, [2]int{1, 2}, [2]string{"no table-1", "table-1 exists"}},
 				{"cassandra-17461", 6, [2]int{2, 3}, [2]string{"bob times out", "already red"}},
-				{"soft-state", 3, [2]int{1, 2}, [2]string{"is refused", "is created"}},
+				{"soft-state", 3, [2]int{1, 2}, [2]string{"Refused at first", "is created"}},
 			} {
 				require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, race.scene)))
 				for _, lane := range []int{1, 0} {
