@@ -58,7 +58,7 @@ func knobs() map[string]struct {
 	}
 	return map[string]knob{
 		"kudu-3266":        {"answers from its old memory", "gives no stale answer", true},
-		"cassandra-17461":  {"the order times out", "It asks node4 too", false},
+		"cassandra-17461":  {"the order times out", "it asks node4 too", false},
 		"kudu-server-dies": {"lose their majority", "copied in time", true},
 		"soft-state":       {"knows too few servers", "the table is created", true},
 		"kudu-1353":        {"It has to wait", "sent at once", true},
@@ -186,7 +186,7 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 		parts, stop    int
 		sentence       string
 	}{
-		{"kudu-3266", "read-index", 8, 8, "A waits for a majority"},
+		{"kudu-3266", "read-index", 8, 8, "A first asks a majority"},
 		{"kudu-3266", "clock-lease", 8, 8, "lease of A ran out"},
 		{"kudu-3266", "check-quorum", 0, 8, "does not help"},
 		{"kudu-3266", "no-prevote", 5, 8, "all the same"},

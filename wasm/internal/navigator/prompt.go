@@ -31,11 +31,13 @@ func (n *Navigator) unaskedStops() []int {
 // hasStrip reports whether any screen of what is shown has the strip of a race, for which the page keeps room.
 func (n *Navigator) hasStrip() bool {
 	sc := n.scene()
+	knobIsAside := sc.Knob != nil && !sc.KnobIsOnPath() && n.lessonRun().Variant.ID != sc.Knob.Variant && n.shown.Kind != screen.Knob
+	hasKnob := sc.Knob != nil && !knobIsAside
 	if !n.showsOnlyChosen() {
-		return sc.Knob != nil || sc.HasDecision()
+		return hasKnob || sc.HasDecision()
 	}
 	d, stop := n.lessonRun().Decision()
-	return sc.Knob != nil && n.chosenStops() == nil || d != nil && n.mayAsk(stop)
+	return hasKnob && n.chosenStops() == nil || d != nil && n.mayAsk(stop)
 }
 
 // describePrompt returns what the viewer is asked at this stop, nil for nothing. The presenter window shows the same.

@@ -89,5 +89,5 @@ func TestASeedWhoseWaysEndAlikeOffersNoChoice(t *testing.T) {
 	assert.True(t, n.View().Race.Lanes[1].First)
 	assert.Nil(t, n.View().Race.Handle)
 	do(t, n, next)
-	assert.Contains(t, n.Place().Caption, "It asks node4 too")
+	assert.Contains(t, n.Place().Caption, "it asks node4 too")
 }

@@ -30,6 +30,16 @@ func AxisOfKnob(values []trace.Time) Axis { return Axis(max(1, values[len(values
 // Place returns where on the axis a time lies.
 func (a Axis) Place(after trace.Time) float64 { return max(0, min(1, float64(after)/float64(a))) }
 
+// label words a time. On an axis of milliseconds it keeps to that unit, so that two lanes can be compared.
+func (a Axis) label(after trace.Time) string {
+	const tenth, millisecond trace.Time = 100, 1000
+	tenths := (after + tenth/2) / tenth
+	if trace.Time(a) >= millisecond && tenths > 0 && tenths < 10 {
+		return fmt.Sprintf("0.%d ms", tenths)
+	}
+	return trace.Duration(after)
+}
+
 // Timed lays out a race as it stands at an event.
 func Timed(race scenes.Race, axis Axis, now trace.EventID) *protocol.Race {
 	out := Empty(cmp.Or(race.Origin, "The race begins"))
@@ -38,7 +48,7 @@ func Timed(race scenes.Race, axis Axis, now trace.EventID) *protocol.Race {
 		lane := protocol.Lane{Text: racer.Text, Place: 1, When: "not in this run", Beyond: true}
 		if racer.Event != trace.NoEvent {
 			after := racer.At - race.Began
-			lane.Place, lane.When, lane.Beyond = axis.Place(after), trace.Duration(after), after > trace.Time(axis)
+			lane.Place, lane.When, lane.Beyond = axis.Place(after), axis.label(after), after > trace.Time(axis)
 			lane.Happened, lane.First = racer.Event <= now, i == winner
 		}
 		if racer.Text != "" {

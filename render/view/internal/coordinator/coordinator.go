@@ -142,14 +142,29 @@ func (c *Picture) drawCoordinator(spot *plan.Spot) {
 	if n.Process == trace.Crashed {
 		return
 	}
-	c.writeAll(paint.Inset(spot.Panel, 4), c.memory())
+	inside, beliefs := paint.Inset(spot.Panel, 4), c.memory()
+	replicas := c.ownReplicas()
+	withReplicas := append([]statement{replicas}, beliefs...)
+	if replicas.words != "" && heightOf(withReplicas, inside.Dx()) <= inside.Dy() {
+		beliefs = withReplicas
+	}
+	c.writeAll(inside, beliefs)
 	count := c.count()
 	c.pen.Write(spot.Status, count.style(), count.words)
 }
 
+// The height of a statement's line, and the room between two statements.
+const pitch, gap = 17, 8
+
+func heightOf(all []statement, width float32) (height float32) {
+	for _, s := range all {
+		height += float32(len(paint.Wrap(s.style(), s.words, width)))*pitch + gap
+	}
+	return height - gap
+}
+
 // writeAll sets statements below each other in the middle of an area, as many as have room.
 func (c *Picture) writeAll(area draw.Rect, all []statement) {
-	const pitch, gap = 17, 8
 	var lines []statement
 	var tops []float32
 	var height float32

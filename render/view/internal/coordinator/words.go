@@ -34,6 +34,14 @@ func (c *Picture) memory() (all []statement) {
 	return all
 }
 
+// ownReplicas says which nodes keep the row by the coordinator's ring. It has no words where that is not known.
+func (c *Picture) ownReplicas() statement {
+	if c.ring.Natural == nil {
+		return statement{}
+	}
+	return statement{words: "replicas: " + strings.Join(c.names(c.ring.Natural), ", ")}
+}
+
 func (c *Picture) belief(of query.RingNode) (statement, bool) {
 	name, now := narrate.Name(c.Frame.Trace(), of.Node), c.Frame.State.Event()
 	raced := c.races && c.race.Peer == of.Node
@@ -83,9 +91,8 @@ func (c *Picture) isReplica(id trace.NodeID) bool {
 	return slices.Contains(c.Frame.State.Ring(id, c.ring.Key, c.Frame.Now()).Natural, id)
 }
 
-// list names some nodes, and the coordinator last.
-func (c *Picture) list(nodes []trace.NodeID) string {
-	var names []string
+// names names some nodes, and the coordinator last.
+func (c *Picture) names(nodes []trace.NodeID) (names []string) {
 	for _, id := range nodes {
 		if id != c.ring.Viewer {
 			names = append(names, narrate.Name(c.Frame.Trace(), id))
@@ -94,6 +101,12 @@ func (c *Picture) list(nodes []trace.NodeID) string {
 	if slices.Contains(nodes, c.ring.Viewer) {
 		names = append(names, "itself")
 	}
+	return names
+}
+
+// list joins the names as a sentence does.
+func (c *Picture) list(nodes []trace.NodeID) string {
+	names := c.names(nodes)
 	if len(names) < 2 {
 		return strings.Join(append(names, "nobody")[:1], "")
 	}

@@ -114,6 +114,8 @@ func (k *Picture) report(m *shown.Message, tablets []vocab.TabletInfo) card {
 		return card{lines: []piece.Item{{Words: server + ": " + caption}}}
 	case kind == vocab.Register && len(tablets) > 0:
 		caption = vocab.FullReport.String()
+	case kind == vocab.Report && len(tablets) == 1 && tablets[0].Leader == server:
+		caption = "I lead it"
 	case kind == vocab.Report && len(tablets) == 1 && tablets[0].Leader != "":
 		caption = tablets[0].Leader + " leads it"
 	}

@@ -31,8 +31,18 @@ func (k *Picture) drawShelves(m content.Master, place *layout.Master) {
 
 	piece.Memory(k.pen, place.Memory, style, m.Process == trace.Crashed && !k.Frame.Finding() || !m.Started && !k.Frame.Logged)
 	memory := &shelf{Picture: k, node: m.ID, kind: trace.Memory}
-	memory.fill(paint.Inset(place.Memory, 4), func() { memory.addMemory(m) })
+	memory.fill(insideMemory(place.Memory), func() { memory.addMemory(m) })
 	k.Board.DrewShape(memory.subject(), k.Board.Rounded(place.Memory, piece.MemoryRadius))
+}
+
+// insideMemory returns the room for what a memory holds. A narrow one has thinner margins, so that three servers share a line.
+func insideMemory(box draw.Rect) draw.Rect {
+	const narrow = 110
+	inside := paint.Inset(box, 4)
+	if box.Dx() < narrow {
+		inside.Min.X, inside.Max.X = box.Min.X+2, box.Max.X-2
+	}
+	return inside
 }
 
 func (s *shelf) subject() query.Subject {

@@ -51,7 +51,8 @@ func (p *Plan) coordinator() bool {
 }
 
 func (p *Plan) uprightCoordinator() {
-	const high = coordinatorHigh - 40
+	const forTheRest = 270 // the clients, the replicas and the messages between
+	high := max(coordinatorHigh-40, min(coordinatorHigh-16, p.Size.Y-forTheRest))
 	top := pillHigh + 8 + p.Size.Y*0.06
 	p.addCoordinator(draw.Box(p.Size.X*0.1, paint.Round(top), p.Size.X*0.8, high))
 	others := p.Members[1:]

@@ -45,6 +45,7 @@ func (w *World) explain(f *shown.Frame) {
 			m.Failed, m.Wordless = all[explains].failed, all[explains].wordless || len(all[explains].sends) > mostLabelled
 		case m.Arrived && w.hasBeenTold(m): // the outcome tells it
 			m.Wordless, m.Faint = true, slices.ContainsFunc(all, func(e explanation) bool { return len(e.sends) > 0 })
+		case m.Form == shown.Report && f.AtStop() && len(f.Messages) == 1: // nothing else explains a lone arrow
 		case m.Arrived && m.Form == shown.Report, WithinTablet(f, m): // a report that has arrived is in the memory
 			m.Wordless = true
 		}

@@ -15,7 +15,8 @@ const (
 
 // upright puts the masters side by side at the top. Below them are the tablet servers, and the clients at the bottom.
 func (l *Layout) upright(r Request) {
-	const lowest, roomy, highest, highestAlone = 104, 150, 260, 220 // of a master
+	const lowest, roomy, ample, highest, highestAlone = 104, 150, 215, 260, 220 // of a master
+	const labelledRow = 30                                                      // the height at which each server has its message beside it
 	area := r.Area
 	clients := float32(len(r.Clients)) * (clientHeight + padding)
 	height := min(highestAlone, max(area.Dy()-190, min(roomy, area.Dy()-160)))
@@ -25,6 +26,7 @@ func (l *Layout) upright(r Request) {
 	case r.Servers > 0:
 		beside := func(rows int) float32 { return area.Dy() - clients - lane - matrixHeadings - leastRow*float32(rows) }
 		height = max(lowest, min(roomy, beside(2)), min(highest, beside(min(r.Servers, 5))))
+		height = max(min(height, ample), height-float32(r.Servers)*(labelledRow-leastRow))
 	case len(r.Clients) == 0:
 		area.Min.Y += (area.Dy() - height - 2*lane) / 2
 	}
