@@ -126,7 +126,7 @@ func (s *shelf) fillMiddle(free draw.Rect, note []string) {
 	noteHeight := float32(len(note)) * noteLine
 	if s.absence != "" && len(s.top) == 0 && free.Dy() >= noteHeight+noteLine {
 		height := free.Dy() - noteHeight
-		s.writeCentred(draw.Box(free.Min.X, free.Min.Y, free.Dx(), height), s.absence, s.absenceInk)
+		s.writeCentred(draw.Box(free.Min.X+2, free.Min.Y, free.Dx()-4, height), s.absence, s.absenceInk)
 		free.Min.Y += height
 	}
 	if note == nil {
