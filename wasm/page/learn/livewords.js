@@ -44,5 +44,6 @@ export function liveWords(state, lesson, hints) {
   const untouched = state.live?.sandbox && !lesson.do.length;
   const caption = main || (state.live?.sandbox ? lesson.intro : state.latest?.text ?? state.caption);
   if (news?.main.wrong) return { caption, note: more, tone: "bad" };
-  return { caption, note: [...more, stopped || (untouched && lesson.story) || (more.length ? "" : howToAct(lesson))] };
+  const help = state.live?.sandbox ? howToAct(lesson) : "You have left the lesson, and this run is your own. Click a node to act on it.";
+  return { caption, note: [...more, stopped || (untouched && lesson.story) || (more.length ? "" : help)] };
 }

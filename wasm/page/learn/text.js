@@ -34,7 +34,7 @@ import { Overflow } from "./overflow.js";
  * @param {State} state
  */
 function howToAct({ drag, nodes, hinted }, state) {
-  if (!hinted) return drag ? "Drag a line to cut the network, or press Step." : "Click a node to act on it, or press Step.";
+  if (!hinted) return drag ? "Drag a line to cut the network, or press Step." : "Choose a node to act on, or press Step.";
   if (drag) return "Drag along the dotted line, or press Step.";
   const names = state.nodes.filter(({ id }) => nodes.includes(id)).map(({ name }) => name);
   return names.length ? `Click ${names.join(" or ")}, or press Step.` : "Press Step.";

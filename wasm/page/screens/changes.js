@@ -68,7 +68,7 @@ function baseline({ state, lesson, view, act }, { variant, counting, verdict, sh
   const watch = button("Watch it", () => act({ type: "try", variant }), { class: "link", "data-variant": variant });
   return el("div", { class: "baseline" },
     el("p", {}, el("b", {}, "Without a change: "), variantOf(lesson, variant).text, " ", variant !== state.variant && watch),
-    el("p", {}, counting && "Counting…", !!verdict && el("strong", { class: bad && "bad" }, `${verdict} ${share}`),
+    el("p", {}, counting && "Counting…", !!verdict && el("strong", { class: bad && "bad" }, `${verdict} ${share}.`),
       " ", conditions, !!otherwise?.runs && !counting && ` Without that, ${otherwise.bad} of ${otherwise.runs} go wrong.`));
 }
 

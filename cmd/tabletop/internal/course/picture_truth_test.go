@@ -50,6 +50,8 @@ func TestStopsAgreeWithTheirCaptions(t *testing.T) {
 		{"cassandra-17461", 5, []string{"believes node4 is down"}, []string{"has not heard of node4", "2 promises, 2 needed"}},
 		{"cassandra-17461", 6, []string{"replicas: node2, node3, node4"}, nil},
 		{"kudu-basics", 7, []string{"ask ts-2", "5 rows"}, nil},
+		{"kudu-3266", 9, []string{"left over"}, nil},
+		{"kudu-1353", 2, []string{"“Full report”"}, []string{"register"}},
 		{"kudu-1353", 5, []string{"I lead it", "not told"}, nil},
 		{"kudu-3266-log", 5, []string{"follows none", "term 6"}, nil},
 		{"first-start", 1, nil, []string{"negotiate"}},

@@ -108,6 +108,7 @@ var explainedAt = map[string][2]string{
 	"hard state":               {"soft-state 1", "keeps on disk"},
 	"soft state":               {"soft-state 1", "keeps only in memory"},
 	"schema":                   {"create-through-failover 6", "list of columns"},
+	"schema version":           {"kudu-1353 9", "counts a table's alters"},
 	"alter":                    {"kudu-1353 0", "is called an alter"},
 	"Paxos":                    {"paxos-basics 0", "a set of rules called Paxos"},
 	"quorum":                   {"paxos-basics 3", "also called a quorum"},
@@ -120,7 +121,7 @@ var explainedAt = map[string][2]string{
 	"commit in Cassandra":      {"paxos-basics 5", "to put “red” into the row"},
 	"ring in Cassandra":        {"cassandra-both-writes 1", "decides who keeps a row"},
 	"gossip in Cassandra":      {"cassandra-both-writes 2", "pass news on to each other"},
-	"echo in Cassandra":        {"cassandra-17461 0", "that node4 is up"},
+	"echo in Cassandra":        {"cassandra-17461 0", "a check that a node is up"},
 }
 
 // usedEarly returns the terms that are used before the place that explains them.

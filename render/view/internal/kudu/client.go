@@ -107,6 +107,26 @@ func (s *shelf) addLocations(all []content.Locations) {
 	}
 }
 
+// drawWaysBack gives an answered request to a tablet server a head at the client's end too. The outcome lies on that
+// way, and would otherwise seem to travel to the server.
+func (k *Picture) drawWaysBack() {
+	const length = 24
+	for _, c := range k.World.Clients {
+		if !c.HasOutcome || c.Return == trace.NoEvent {
+			continue
+		}
+		if _, failed := narrate.Outcome(k.Frame.Trace(), c.Invoke, c.Return); failed {
+			continue
+		}
+		for _, trip := range k.Routes.Trips {
+			toServer := trip.Event.Node == c.ID && k.Layout.Server(trip.Event.Peer) != nil
+			if toServer && trip.Arrived && k.Frame.Features(trip.Send) {
+				k.traffic.DrawArrow(trip.Way.UpTo(length).Reversed(), draw.Muted)
+			}
+		}
+	}
+}
+
 // drawOutcome writes beside a client what it waits for, or how its request has ended.
 func (k *Picture) drawOutcome(c content.Client, place *layout.Client) {
 	waits := c.Return == trace.NoEvent

@@ -61,6 +61,7 @@ func (k *Picture) Paint() {
 		k.pen.List.Polyline(paint.Link(), cut.Way...)
 	}
 	k.traffic.DrawWays()
+	k.drawWaysBack()
 	k.drawCopyWays()
 	flows.DrawArrows(k.Board)
 	k.drawMasters()

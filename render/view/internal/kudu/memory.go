@@ -35,6 +35,9 @@ func (s *shelf) addMemory(m content.Master) {
 		unknown = draw.AlarmGlyph
 	}
 	s.addTables(m.Memory.Tables)
+	if len(s.top) > 0 && !m.Leads() && !s.Frame.Logged {
+		s.markLeftOver()
+	}
 	s.addLacks(m.Memory.Lacks, unknown)
 	s.addLeaders(m.Memory.Leaders, unknown)
 	s.addReported(m.Memory.Reported, unknown)
@@ -45,6 +48,16 @@ func (s *shelf) addMemory(m content.Master) {
 		s.addLease(*m.Memory.Lease)
 	}
 	s.addServers(m.Memory.Servers)
+}
+
+// markLeftOver dims the tables that a follower still has in its memory from when it led.
+func (s *shelf) markLeftOver() {
+	for i := range s.top {
+		s.top[i].Ink = draw.Muted
+	}
+	if s.detail == inFull && s.Matrix == nil { // with tablet servers the line is needed for them
+		s.add(piece.Item{Words: "left over", Ink: draw.Muted, NewLine: true, Stretch: true})
+	}
 }
 
 // addLeaders adds whom a master takes for the leader of each tablet.
@@ -95,7 +108,7 @@ func (s *shelf) addReported(tablets []content.Tablet, unknown draw.Token) {
 
 // addFullReports adds why a master asks for no full report: it remembers having had them.
 func (s *shelf) addFullReports(r content.FullReports) {
-	wordings := []string{"had full reports", "had reports"}
+	wordings := []string{"had full reports", "full reports"}
 	if r.Count == 0 {
 		wordings = []string{"no full report"}
 	} else if r.OneTerm {

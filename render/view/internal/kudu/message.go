@@ -8,6 +8,7 @@ import (
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/board"
+	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/payload"
@@ -23,8 +24,11 @@ func (k *Picture) payload(m *shown.Message) payload.Payload {
 		room := min(k.Layout.Space.Dx()-24, k.pen.Area.Dx()*0.45) // on a phone two must have room side by side
 		return payload.Content{Words: words}.Payload(max(120, room))
 	}
-	if words := narrate.AuthorsWords(k.Frame, m.Send, ""); words != "" {
-		c.lines = append(c.lines, piece.Item{Words: strings.TrimPrefix(words, ": ")})
+	words := narrate.AuthorsWords(k.Frame, m.Send, "")
+	if added, follows := strings.CutPrefix(words, ": "); follows {
+		c.lines = append(c.lines, piece.Item{Words: added})
+	} else if words != "" { // a quotation
+		c = card{lines: []piece.Item{{Words: words}}}
 	}
 	carried := c.payload()
 	if m.Form == shown.Report {
@@ -107,7 +111,11 @@ func (k *Picture) report(m *shown.Message, tablets []vocab.TabletInfo) card {
 	kind, server := vocab.KindOf(t, m.Event), t.Node(m.Event.Node).Name
 	item, caption := piece.Item{Words: server, MinWidth: leastWidth}, kind.String()
 	_, described := t.Message(m.Send)
+	hasTable := func(master content.Master) bool { return len(master.Disk.Tables)+len(master.Memory.Tables) > 0 }
+	noTables := !k.Frame.Logged && !slices.ContainsFunc(k.World.Masters, hasTable)
 	switch {
+	case kind == vocab.EmptyReport && noTables: // there is nothing to have news of
+		caption = "heartbeat"
 	case kind == vocab.EmptyReport:
 		caption = "no news"
 	case !described: // what it carries is not known, so it must not look empty

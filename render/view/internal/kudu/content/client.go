@@ -47,6 +47,9 @@ func (w *World) readClient(c *shown.Client) Client {
 	if c.Process != trace.Crashed {
 		client.Told, client.Locations = client.lastConfirmed(), w.locationsOf(c)
 	}
+	if client.Locations == nil && client.HasOutcome && about(f, c.ID, query.ShelfSubject) {
+		client.Locations = client.lookedUp()
+	}
 	remembered := client.ShowsTold() && client.Told.Return == c.Return
 	if c.Invoke != trace.NoEvent && about(f, c.ID, query.AnswerSubject) && !remembered {
 		client.HasOutcome = true
@@ -133,6 +136,21 @@ func (w *World) locationsOf(c *shown.Client) []Locations {
 	}
 	w.locations[key] = all
 	return all
+}
+
+// lookedUp returns the locations that a client which remembers none has got for its last operation.
+func (c Client) lookedUp() []Locations {
+	f, t := c.Frame, c.Frame.Trace()
+	requests := f.History.Between(c.ID, shown.RowCalls, c.Invoke, f.State.Event())
+	if len(requests) == 0 {
+		return nil
+	}
+	table, _, _ := strings.Cut(trace.ParseOperation(t.Text(t.Events[c.Invoke].Text)).Target, " ")
+	answer := query.Cell{Name: table, Source: t.Events[requests[0]].Cause}
+	if l := readLocations(c.Client, answer); l.Tablets != nil {
+		return []Locations{l}
+	}
+	return nil
 }
 
 // readLocations starts from a master's answer. Where the client has since turned to another replica, it keeps to that.
