@@ -196,13 +196,14 @@ func TestOnAPhoneTheStageKeepsItsSize(t *testing.T) {
 	for _, c := range []struct {
 		width, height int64
 		stage         string
-	}{{390, 844, "390x470"}, {844, 390, "554x390"}} {
+		withServers   string
+	}{{390, 844, "390x470", "390x500"}, {844, 390, "554x390", "554x390"}} {
 		p.run(chromedp.EmulateViewport(c.width, c.height))
-		for _, id := range []string{"hard-soft", "kudu-3266"} {
-			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, id)))
+		for _, lesson := range []struct{ id, stage string }{{"hard-soft", c.withServers}, {"kudu-3266", c.stage}} {
+			require.Empty(t, p.do(fmt.Sprintf(`{type: "open", scene: %q}`, lesson.id)))
 			for step := range p.state().Steps + 1 {
 				require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", step: %d}`, step)))
-				p.holds(fmt.Sprintf(`%s === %q`, stageSize, c.stage))
+				p.holds(fmt.Sprintf(`%s === %q`, stageSize, lesson.stage))
 			}
 		}
 		p.run(chromedp.KeyEvent(kb.PageDown + kb.PageDown))
