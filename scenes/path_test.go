@@ -19,7 +19,7 @@ func TestTheCorePathHasAllFourTicketsAndTakesAboutAnHour(t *testing.T) {
 		minutes += s.Minutes()
 	}
 	assert.Subset(t, sources, []string{"KUDU-3266", "KUDU-1353", "KUDU-422", "CASSANDRA-17461"})
-	assert.InDelta(t, 55, minutes, 10)
+	assert.InDelta(t, 55, minutes, 5)
 }
 
 func TestAQuestionComesOneStepBeforeItsAnswer(t *testing.T) {
