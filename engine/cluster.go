@@ -143,7 +143,7 @@ func (c *Cluster) understand(cmd Command) (sim.Verb, error) {
 		what, all := strings.CutSuffix(what, "…")
 		n := 1
 		if all {
-			n = len(left)
+			n = beforeOptions(v.Usage, left)
 		}
 		for _, arg := range left[:n] {
 			if err := c.checkArgument(cmd, what, arg); err != nil {

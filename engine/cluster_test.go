@@ -83,7 +83,7 @@ func TestRefusedCommandsSayWhy(t *testing.T) {
 	for text, want := range map[string]string{
 		"explode A":            `unknown command "explode": want one of pause, resume,`,
 		"pause":                "pause: want pause NODE",
-		"pause A B":            "want pause NODE",
+		"isolate A B":          "want isolate NODE",
 		"pause X":              `unknown node "X": want one of A, B, C, client, leader, old-leader, paused`,
 		"pause leader":         "nobody leads now",
 		"resume A":             "A is not paused",

@@ -15,15 +15,15 @@ import (
 
 // faults returns the verbs that any cluster knows: what happens to processes and to the network between them.
 func (c *Cluster) faults() []sim.Verb {
-	node := [2]int{1, 1}
+	node, nodes := [2]int{1, 1}, [2]int{1, -1}
 	return withUses([]sim.Verb{
-		{Name: "pause", Usage: "NODE", Help: "stop the process where it stands (SIGSTOP)", Args: node,
-			Do: c.process("is not running", (*proc.Process).Pause)},
+		{Name: "pause", Usage: "NODE…", Help: "stop the process where it stands (SIGSTOP)", Args: nodes,
+			Do: c.process("is not running", (*proc.Process).Pause, trace.Running)},
 		c.resumeVerb(),
-		{Name: "crash", Usage: "NODE", Help: "end the process; its disk stays (SIGKILL)", Args: node,
-			Do: c.process("has crashed already", (*proc.Process).Crash)},
-		{Name: "restart", Usage: "NODE", Help: "start a crashed process on its disk", Args: node,
-			Do: c.process("has not crashed", (*proc.Process).Restart)},
+		{Name: "crash", Usage: "NODE…", Help: "end the process; its disk stays (SIGKILL)", Args: nodes,
+			Do: c.process("has crashed already", (*proc.Process).Crash, trace.Running, trace.Paused)},
+		{Name: "restart", Usage: "NODE…", Help: "start a crashed process on its disk", Args: nodes,
+			Do: c.process("has not crashed", (*proc.Process).Restart, trace.Crashed)},
 		{Name: "isolate", Usage: "NODE", Help: "cut a node off from all others", Args: node, Do: c.isolate},
 		{Name: "partition", Usage: "NODE NODE", Help: "cut the link between two nodes", Args: [2]int{2, 2},
 			Do: c.links(vocab.Partition, 2, func(l *netsim.Link, _ string) error { l.Cut = true; return nil })},
@@ -46,19 +46,6 @@ func (c *Cluster) faults() []sim.Verb {
 		{Name: "annotate", Usage: "TEXT", Help: "write a note into the trace", Args: [2]int{0, -1},
 			Do: func(args []string, _ trace.EventID) error { c.Note(trace.Note, strings.Join(args, " ")); return nil }},
 	})
-}
-
-func (c *Cluster) process(otherwise string, do func(*proc.Process, trace.EventID) bool) func([]string, trace.EventID) error {
-	return func(args []string, cause trace.EventID) error {
-		id, err := c.Resolve(args[0])
-		if err != nil {
-			return err
-		}
-		if !do(c.system.Process(id), cause) {
-			return fmt.Errorf("%s %s", c.record.Info(id).Name, otherwise)
-		}
-		return nil
-	}
 }
 
 // Note records something that happened to no process: a fault of the network, a command that was refused.

@@ -31,7 +31,7 @@ func (c *Cluster) diskFaults() []sim.Verb {
 				return "The disk of " + args[0] + " will not stall."
 			}},
 		{Name: "power-off", Usage: "MEMBER", Help: "a crash that also loses what the disk has not synced", Args: [2]int{1, 1},
-			Do: c.process("has crashed already", (*proc.Process).PowerOff)},
+			Do: c.process("has crashed already", (*proc.Process).PowerOff, trace.Running, trace.Paused)},
 	}
 }
 
@@ -53,7 +53,7 @@ func (c *Cluster) clockFaults() []sim.Verb {
 				return "The clock of " + args[0] + " now runs at " + args[1] + " of the normal rate."
 			}},
 		{Name: "suspend", Usage: "NODE", Help: "a pause in which the node's clock stands still, as of a frozen virtual machine; resume ends it", Args: [2]int{1, 1},
-			Do: c.process("is not running", (*proc.Process).Suspend)},
+			Do: c.process("is not running", (*proc.Process).Suspend, trace.Running)},
 	}
 }
 

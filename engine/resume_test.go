@@ -94,8 +94,8 @@ func TestMistakesInAResume(t *testing.T) {
 		"resume A first=nobody":     `unknown node "nobody": want one of A, B, C, client`,
 		"resume A first=A":          "A is the node that is resumed",
 		"resume A first=paused":     "A is the node that is resumed",
-		"resume A first=":           "want resume NODE [first=SENDER]",
-		"resume A client":           "want resume NODE [first=SENDER]",
+		"resume A first=":           "want resume NODE… [first=SENDER]",
+		"resume A client":           "is not paused",
 		"resume B first=client":     "B is not paused",
 		"resume A first=old-leader": "no leader has been followed",
 	} {
