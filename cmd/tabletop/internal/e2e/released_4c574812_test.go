@@ -32,6 +32,7 @@ func TestReleasedScenesKeepTheirDefaultVariantAndSeed(t *testing.T) {
 	}
 	readJSON(t, releasedFifth+"defaults.json", &defaults)
 	readJSON(t, releasedSixth+"defaults.json", &defaults) // the scenes that were added since
+	readJSON(t, releasedSeventh+"defaults.json", &defaults)
 	require.NotEmpty(t, defaults)
 	for id, want := range defaults {
 		sc, err := scenes.Find(id)

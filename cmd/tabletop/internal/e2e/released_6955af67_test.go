@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"context"
+	"fmt"
 	"maps"
 	"os"
 	"path/filepath"
@@ -18,25 +19,42 @@ import (
 // packedCourse is the block of an exported talk that holds its parts, its words and the traces of its logs.
 var packedCourse = regexp.MustCompile(`<script type="text/plain" id="file:extra/course\.json"[^>]*>[^<]+</script>`)
 
+// shownToTheRoom tells whether a talk asks something, and what its card has below the heading.
+const shownToTheRoom = `(() => {
+	const visible = (selector) => [...document.querySelectorAll(selector)].filter((e) => e.checkVisibility());
+	return {
+		asks: visible("#ask label, #race-handle, #decision .way").length > 0,
+		markup: visible("#closing .card-text :is(li, code, strong, a)").map((e) => e.localName + ": " + e.textContent),
+		images: visible("#closing .card-body img").map((e) => ({description: e.alt, width: e.naturalWidth})),
+	};
+})()`
+
 // A talk names incidents and stops by their numbers, so a caption fits only as long as those keep their events.
 func TestAReleasedTalkKeepsItsStopsAndCaptions(t *testing.T) {
 	t.Parallel()
+	keepsTalk(t, releasedSixth)
+}
+
+// keepsTalk presents a release's talk, both exported anew and as that release exported it.
+func keepsTalk(t *testing.T, release string) {
 	browser := context.WithValue(startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), newcomer{}, true)
 	dir := t.TempDir()
-	status, _, stderr := call(t, "export", releasedSixth+"talk/outages.course", "--to", "html", "--out", dir+"/today.html")
+	status, _, stderr := call(t, "export", release+"talk/outages.course", "--to", "html", "--out", dir+"/today.html")
 	require.Equal(t, exitOK, status, stderr)
 
-	// exported-talk.html is the release's export without its programs, which are too large to keep.
-	today, exported := readText(t, dir+"/today.html"), packedCourse.FindString(readText(t, releasedSixth+"exported-talk.html"))
+	// exported-talk.html has the course of the release's export, but not its programs, which are too large to keep.
+	today, exported := readText(t, dir+"/today.html"), packedCourse.FindString(readText(t, release+"exported-talk.html"))
 	require.NotEmpty(t, exported)
 	require.Regexp(t, packedCourse, today)
 	require.NoError(t, os.WriteFile(dir+"/released.html", []byte(packedCourse.ReplaceAllLiteralString(today, exported)), 0o600))
 
 	var places []struct {
 		State   map[string]any
-		Caption string // the speaker's
+		Caption string         // the speaker's
+		Title   string         // the speaker's name for this part
+		Shown   map[string]any // the value of shownToTheRoom
 	}
-	readJSON(t, releasedSixth+"talk.json", &places)
+	readJSON(t, release+"talk.json", &places)
 	require.NotEmpty(t, places)
 	for _, name := range []string{"today.html", "released.html"} {
 		t.Run(name, func(t *testing.T) {
@@ -54,6 +72,11 @@ func TestAReleasedTalkKeepsItsStopsAndCaptions(t *testing.T) {
 				} else {
 					room.sees("#caption", want.Caption)
 				}
+				room.until(fmt.Sprintf(`document.body.innerText.includes(%q)`, want.Title))
+				room.until(`[...document.querySelectorAll("#closing img")].every((image) => image.complete)`)
+				var shown any
+				room.run(chromedp.Evaluate(shownToTheRoom, &shown))
+				keeps(t, "shown", want.Shown, shown)
 				require.Empty(t, room.do(`{type: "next"}`))
 			}
 			room.alone()
@@ -93,13 +116,18 @@ func TestReleasedLinksKeepTheirChosenStops(t *testing.T) {
 // reports.json has the grades of the link.
 func TestReleasedGuessesWithQuestionIDsGiveTheSameRowOfAClass(t *testing.T) {
 	t.Parallel()
+	keepsGuesses(t, releasedSixth)
+}
+
+// keepsGuesses makes a result link of what a release stored, and compares its grades with those of the release's link.
+func keepsGuesses(t *testing.T, release string) {
 	var storage map[string]string
-	readJSON(t, releasedSixth+"results.json", &storage)
+	readJSON(t, release+"results.json", &storage)
 	require.Contains(t, storage["tabletop-results"], `"question_id":"q1-`)
 	p := openWithStorage(t, sharedBrowser(t), storage, "")
 	p.click("#my-results")
 	var link string
 	p.run(chromedp.Value("#result-link", &link, chromedp.ByQuery))
-	assert.Equal(t, classOf(t, strings.TrimSpace(readText(t, releasedSixth+"result-link.txt"))), classOf(t, link))
+	assert.Equal(t, classOf(t, strings.TrimSpace(readText(t, release+"result-link.txt"))), classOf(t, link))
 	p.quiet()
 }

@@ -18,15 +18,18 @@ import (
 
 // These folders hold what the releases wrote. Their files are never written again.
 const (
-	released       = "testdata/d374058/"
-	releasedLater  = "testdata/564a4c5/"
-	releasedThird  = "testdata/e6fb5be/"
-	releasedFourth = "testdata/beda305/"
-	releasedFifth  = "testdata/4c574812/"
-	releasedSixth  = "testdata/6955af67/"
+	released        = "testdata/d374058/"
+	releasedLater   = "testdata/564a4c5/"
+	releasedThird   = "testdata/e6fb5be/"
+	releasedFourth  = "testdata/beda305/"
+	releasedFifth   = "testdata/4c574812/"
+	releasedSixth   = "testdata/6955af67/"
+	releasedSeventh = "testdata/5e0a983e/"
 )
 
-var releases = []string{released, releasedLater, releasedThird, releasedFourth, releasedFifth, releasedSixth}
+var releases = []string{
+	released, releasedLater, releasedThird, releasedFourth, releasedFifth, releasedSixth, releasedSeventh,
+}
 
 // corrected maps the hashes of released runs that had a wrong result to today's.
 var corrected = map[string]string{
@@ -156,11 +159,17 @@ func openWithStorage(t *testing.T, browser context.Context, storage map[string]s
 
 func TestReleasedProgressKeepsItsMeaning(t *testing.T) {
 	t.Parallel()
+	for _, dir := range []string{releasedLater, releasedSeventh} {
+		t.Run(dir, func(t *testing.T) { keepsProgress(t, dir) })
+	}
+}
+
+func keepsProgress(t *testing.T, dir string) {
 	var progress struct {
 		Storage   map[string]string
 		FrontPage any `json:"front_page"`
 	}
-	readJSON(t, releasedLater+"progress.json", &progress)
+	readJSON(t, dir+"progress.json", &progress)
 	p := openWithStorage(t, sharedBrowser(t), progress.Storage, "")
 	var got any
 	p.run(chromedp.Evaluate(`({done: [...document.querySelectorAll(".card.done")].map((card) => card.dataset.scene),
