@@ -10,8 +10,10 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/engine/internal/inject"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 )
 
 // Config says what to run.
@@ -68,12 +70,28 @@ func New(c Config) (*Cluster, error) {
 	if entry.Traits.Raft {
 		cluster.group = cluster.record.Group(entry.Group)
 	}
-	cluster.verbs = slices.Concat(cluster.faults(), cluster.system.Verbs(cluster.Resolve), cluster.messageVerbs(), withUses(cluster.machineFaults()))
+	cluster.verbs = cluster.allVerbs()
 	if err := cluster.checkOperations(); err != nil {
 		return nil, err
 	}
 	cluster.system.Start()
 	return cluster, nil
+}
+
+// allVerbs returns the general faults and the system's own verbs. Menus and searches depend on their order.
+func (c *Cluster) allVerbs() []sim.Verb {
+	faults := &inject.Cluster{
+		Kernel: c.kernel, Record: c.record, Traits: &c.entry.Traits,
+		Network: c.system.Network(), Process: c.system.Process, Resolve: c.Resolve, HasRole: c.HasRole,
+	}
+	annotate := sim.Verb{Name: "annotate", Usage: "TEXT", Help: "write a note into the trace", Args: [2]int{0, -1},
+		Do: func(args []string, _ trace.EventID) error { c.Note(trace.Note, strings.Join(args, " ")); return nil }}
+	return slices.Concat(
+		faults.Verbs(fault.Process, fault.Network),
+		[]sim.Verb{annotate},
+		c.system.Verbs(c.Resolve),
+		faults.Verbs(fault.Message, fault.Disk, fault.Clock),
+	)
 }
 
 // checkOperations refuses an operation whose name two commands have: a scene would get the first, which may be a fault.
@@ -160,6 +178,17 @@ func (c *Cluster) understand(cmd Command) (sim.Verb, error) {
 	return v, c.checkServer(v, cmd)
 }
 
+// beforeOptions counts the arguments before the first one that the usage lists as an option, such as first=B.
+func beforeOptions(usage string, args []string) int {
+	for i, arg := range args {
+		key, _, hasValue := strings.Cut(arg, "=")
+		if hasValue && strings.Contains(usage, "["+key+"=") {
+			return i
+		}
+	}
+	return len(args)
+}
+
 // checkServer checks the member that the option at= names.
 func (c *Cluster) checkServer(v sim.Verb, cmd Command) error {
 	for _, arg := range cmd.Args {
@@ -178,7 +207,7 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 	case "DURATION":
 		_, err = trace.ParseDuration(arg)
 	case "PERCENT":
-		err = setShare(new(int), arg)
+		_, err = fault.ParseShare(arg)
 	case "NODE", "MASTER", "TSERVER", "MEMBER", "SENDER", "RECEIVER":
 		if c.HasRole(arg) {
 			return nil
@@ -204,8 +233,10 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 func (c *Cluster) verb(cmd Command) (sim.Verb, error) {
 	i := slices.IndexFunc(c.verbs, func(v sim.Verb) bool { return v.Name == cmd.Verb })
 	if i < 0 {
-		if err := c.notModelled(cmd.Verb); err != nil {
-			return sim.Verb{}, err
+		if row := fault.Named(cmd.Verb); row != nil {
+			if what := inject.Unmodelled(row, &c.entry.Traits); what != "" {
+				return sim.Verb{}, fmt.Errorf("%s: system %s does not model %s", cmd.Verb, c.entry.Name, what)
+			}
 		}
 		names := make([]string, 0, len(c.verbs))
 		for _, v := range c.verbs {
@@ -231,11 +262,27 @@ func (c *Cluster) Do(cmd Command) error {
 	}
 	first := c.last() + 1
 	err = v.Do(cmd.Args, trace.NoEvent)
-	if c.last() >= first && c.record.Events()[first].Kind == trace.Command {
+	if c.record.Detailed() && c.last() >= first && c.record.Events()[first].Kind == trace.Command {
 		c.record.Explain(first, nil, "%s", c.whatHappened(v, first))
 	}
 	return err
 }
+
+// whatHappened narrates a command that a verb has written into the trace.
+func (c *Cluster) whatHappened(v sim.Verb, command trace.EventID) string {
+	noted := c.record.Text(c.record.Events()[command].Text)
+	if v.Done == nil {
+		return "“" + noted + "” is carried out."
+	}
+	return v.Done(strings.Fields(noted)[1:])
+}
+
+// Note records something that happened to no process: a fault of the network, a command that was refused.
+func (c *Cluster) Note(kind trace.Kind, text string) {
+	c.record.EmitText(trace.Event{At: c.Now(), Kind: kind, Cause: trace.NoEvent}, text)
+}
+
+func (c *Cluster) last() trace.EventID { return trace.EventID(c.record.Len() - 1) }
 
 // HasVerb reports whether the cluster knows a verb.
 func (c *Cluster) HasVerb(name string) bool {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	faults "tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/incident/internal/etcdconf"
 	"tabletop/scenes/impact"
@@ -72,11 +73,14 @@ func (in *Incident) readCures() []variant {
 }
 
 func (in *Incident) electionCures() []variant {
-	network := in.hasVerb("partition", "split", "isolate", "cut")
+	network := slices.ContainsFunc(in.Causes, func(c Cause) bool {
+		row := faults.Named(c.Verb)
+		return row != nil && row.Effect == faults.Cuts && !row.Ends
+	})
 	all := []variant{{id: "no-prevote", settings: "prevote=false", text: "Without pre-vote, which the cluster had: what did it prevent?"}}
 	if !in.PreVote {
 		all[0] = in.preVoteCure()
-		all[0].bears = (network || in.hasVerb("pause", slowDisk)) && in.touchesMembers()
+		all[0].bears = (network || in.hasVerb(faults.Pause, slowDisk)) && in.touchesMembers()
 	}
 	if !in.CheckQuorum {
 		all = append(all, variant{id: "check-quorum", settings: "check-quorum=true", text: "A leader that hears from no majority steps down.",
@@ -91,7 +95,7 @@ func (in *Incident) electionCures() []variant {
 		all = append(all, v)
 	}
 	if v, ok := in.timeoutCure("shorter-timeout", "half as long", was/2); ok && in.KeyValue {
-		v.bears = elected && !in.hasVerb("partition", slowDisk, handOver) && slices.ContainsFunc(in.Causes, Cause.hitsLeader)
+		v.bears = elected && !in.hasVerb(faults.Partition, slowDisk, handOver) && slices.ContainsFunc(in.Causes, Cause.hitsLeader)
 		all = append(all, v)
 	}
 	return all
@@ -146,14 +150,14 @@ func (in *Incident) hasVerb(verbs ...string) bool {
 
 // outlasts reports whether the leaders were paused, and each time for longer than a timeout.
 func (in *Incident) outlasts(timeout trace.Time) bool {
-	pauses := slices.DeleteFunc(in.absences(in.Members), func(a absence) bool { return a.Verb != "pause" || !a.hitsLeader() })
+	pauses := slices.DeleteFunc(in.absences(in.Members), func(a absence) bool { return a.Verb != faults.Pause || !a.hitsLeader() })
 	return len(pauses) > 0 && !slices.ContainsFunc(pauses, func(a absence) bool { return a.until-a.At <= timeout })
 }
 
 // onlyStops reports whether all faults end processes, which waiting longer cannot cure.
 func (in *Incident) onlyStops() bool {
 	return !slices.ContainsFunc(in.Causes, func(c Cause) bool {
-		return c.Client == "" && !undoes(c.Verb) && c.Verb != "crash" && c.Verb != handOver
+		return c.Client == "" && !undoes(c.Verb) && c.Verb != faults.Crash && c.Verb != handOver
 	})
 }
 

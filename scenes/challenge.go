@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 )
 
 // Challenge makes a sandbox an exercise: its script sets the cluster up, and the learner has to reach a goal with some of the commands.
@@ -25,16 +26,10 @@ type Challenge struct {
 // otherForms returns the verbs that do what a verb does, only to more or fewer links, or repeatedly. A learner who may cut links
 // one by one expects to cut them with one drag too.
 func otherForms(verb string) []string {
-	switch verb {
-	case "cut":
-		return []string{"partition", "split", "isolate"}
-	case "partition":
-		return []string{"split", "isolate"}
-	case "heal":
-		return []string{"heal-link"}
-	case "heal-link":
-		return []string{"heal"}
-	case "open-table":
+	if row := fault.Named(verb); row != nil {
+		return row.OtherForms
+	}
+	if verb == "open-table" {
 		return []string{"open-table-eventually"}
 	}
 	return nil

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/scenes/internal/condition"
-
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
+	"tabletop/scenes/internal/condition"
 )
 
 // guideStep is a line "do" or "await" of a challenge. Together they are one way to solve it.
@@ -139,7 +139,7 @@ func (g *Goal) Follow() (failure string) {
 // in another order, or has cut it off in place of a pause.
 func (g *Goal) advisesNeedlessResume() bool {
 	a, ok := g.Advice()
-	if !ok || a.Verb != "resume" {
+	if !ok || a.Verb != fault.Resume {
 		return false
 	}
 	node, err := g.runner.cluster.Resolve(a.Node)

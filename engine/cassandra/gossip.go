@@ -6,6 +6,7 @@ import (
 	"tabletop/engine/netsim"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -188,7 +189,7 @@ func (n *node) markDown(id trace.NodeID, cause trace.EventID, text string) {
 
 // echo asks a node whether it is alive. A lost one is sent again only when gossip next brings news of that node.
 func (n *node) echo(id trace.NodeID, cause trace.EventID) {
-	n.ask(id, echoRequest, plain("echo"), 0, cause, func(r response) {
+	n.ask(id, echoRequest, plain(label.Echo), 0, cause, func(r response) {
 		e := n.endpoint(id)
 		if r.body == nil || e.alive || !e.known || e.status == vocab.StatusLeft {
 			return

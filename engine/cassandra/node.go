@@ -7,6 +7,7 @@ import (
 	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -151,7 +152,7 @@ func (n *node) Receive(m *netsim.Message, at trace.EventID) {
 	case e.verb%2 == 1:
 		n.receiveResponse(m, e, at)
 	case e.verb == echoRequest:
-		n.respond(r, plain("echo reply"))
+		n.respond(r, plain(label.EchoReply))
 	case e.verb == clientQuery:
 		n.coordinate(r, e.body.(*query))
 	case e.verb == streamRequest:

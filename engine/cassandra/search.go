@@ -5,6 +5,7 @@ import (
 
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 )
 
 // How a search gives the verbs. The ring changes only on request: the model has no Paxos repair, without which that is unsafe in
@@ -38,7 +39,7 @@ func (s *System) Hints() sim.Hints {
 			Text: "A coordinator starts again if a replica that answers knows that its ring is old."}}
 	} else if s.options.ReplicationFactor >= 3 {
 		h.AnswersHold = &sim.Guarantee{Because: "Under Paxos v2 a coordinator starts again if a replica that answers knows that its ring is old.",
-			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "paxos", Value: "v1"}}, Faults: []string{"forget", "partition"},
+			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "paxos", Value: "v1"}}, Faults: []string{"forget", fault.Partition},
 				Text: "A coordinator trusts its own ring, even if that is old."}}}
 	}
 	return h

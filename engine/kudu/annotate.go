@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -93,7 +94,7 @@ func (m *Master) tableChange(t catalog.Table) string {
 	i := slices.IndexFunc(m.rows.Tables, func(have catalog.Table) bool { return have.ID == t.ID })
 	switch {
 	case i < 0:
-		return "create " + t.Name
+		return label.Operation{Verb: label.Create, Object: t.Name}.String()
 	case t.State == catalog.TableRemoved:
 		return "delete " + t.Name
 	case t.Name != m.rows.Tables[i].Name:

@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -56,7 +57,7 @@ func (c *Client) locate(o *operation, table string, tablets []catalog.Location) 
 	if len(leaders) > 5 {
 		text = fmt.Sprintf("%d servers", len(leaders))
 	}
-	c.record.SetCell(c.id, 0, trace.Memory, vocab.Locations.Key(table), "led by "+text)
+	c.record.SetCell(c.id, 0, trace.Memory, vocab.Locations.Key(table), label.Locations{Leaders: text}.String())
 }
 
 // leaderless reports whether a master does not know who leads one of the tablets: there is nobody to ask yet.

@@ -1,12 +1,12 @@
 package kudu
 
 import (
-	"fmt"
 	"strconv"
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/raftnode"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 )
 
 // operation is one call of the client's API: one request or several, each with its retries.
@@ -182,7 +182,7 @@ func (o *operation) part() (step, string) {
 	rows := o.body.(useRows)
 	switch {
 	case len(o.parts) == 0 && rows.scan:
-		return step{}, fmt.Sprintf("%d rows", o.count)
+		return step{}, label.RowCount(o.count).String()
 	case len(o.parts) == 0:
 		return step{}, catalog.OK.String()
 	}

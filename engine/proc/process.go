@@ -17,6 +17,7 @@ import (
 	"tabletop/engine/netsim"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 )
 
 // Program is what a process runs. Its methods are called while the process is running, one at a time.
@@ -247,7 +248,7 @@ func (p *Process) crash(text string, cause trace.EventID) (at trace.EventID, ali
 			p.drop(m)
 		}
 		if s.peer != p.ID {
-			p.reset(s.conn, s.peer, 0, "connection reset", at)
+			p.reset(s.conn, s.peer, 0, label.ConnectionReset, at)
 		}
 	}
 	clear(p.queues)

@@ -4,6 +4,7 @@ import (
 	"tabletop/engine/netsim"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 )
 
 // The kinds of a process's kernel events.
@@ -37,7 +38,7 @@ func (p *Process) Arrive(m *netsim.Message) {
 		drop := p.network.Drop(m)
 		p.explainDrop(drop)
 		if (m.Kind == trace.Request || m.Kind == trace.Heartbeat) && m.From != p.ID {
-			p.reset(m.Conn, m.From, m.Call, "connection refused", drop)
+			p.reset(m.Conn, m.From, m.Call, label.ConnectionRefused, drop)
 		}
 		return
 	}
@@ -197,7 +198,7 @@ func (p *Process) loseSockets(cause trace.EventID) {
 		for _, m := range s.waiting {
 			p.drop(m)
 		}
-		p.reset(s.conn, s.peer, 0, "connection reset", cause)
+		p.reset(s.conn, s.peer, 0, label.ConnectionReset, cause)
 		s.waiting = []*netsim.Message{{From: s.peer, To: p.ID, Conn: s.conn, Kind: trace.Refusal, Body: Reset{},
 			Sent: trace.NoEvent}}
 	}

@@ -7,6 +7,7 @@ import (
 	pb "go.etcd.io/raft/v3/raftpb"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -256,7 +257,7 @@ func (a Answer) Describe(r Request) (kind trace.Kind, name string, term uint32) 
 	term = uint32(m.GetTerm())
 	switch {
 	case m.GetTerm() > r.Message.GetTerm():
-		return trace.Refusal, "term is " + utoa(m.GetTerm()), term
+		return trace.Refusal, label.TermIs(m.GetTerm()).String(), term
 	case m.GetReject() && m.GetType() == pb.MsgAppResp:
 		return trace.Refusal, "log does not match", term
 	case m.GetReject():

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/scenes"
@@ -129,7 +130,7 @@ func (x examination) sent(answer trace.EventID) trace.EventID {
 
 func (x examination) powerCut(from, to trace.EventID) bool {
 	return slices.ContainsFunc(x.Journal, func(a scenes.Action) bool {
-		return a.Command.Verb == "power-off" && a.Before > int(from) && a.Before <= int(to)
+		return a.Command.Verb == fault.PowerOff && a.Before > int(from) && a.Before <= int(to)
 	})
 }
 

@@ -16,6 +16,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/scenes"
 	"tabletop/scenes/internal/search"
 )
@@ -131,7 +132,7 @@ func (s *Search) goal() string {
 func (s *Search) Faults() (all []Fault) {
 	for _, v := range s.table.Faults {
 		all = append(all, Fault{v.Name, v.Family})
-		if v.Name == "pause" && s.table.ChoosesFirst {
+		if v.Name == fault.Pause && s.table.ChoosesFirst {
 			all = append(all, Fault{search.ResumeFirst, v.Family})
 		}
 	}

@@ -3,6 +3,7 @@ package etcd
 import (
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 )
 
 // uses says how a search gives the verbs, by name. A serializable get is not drawn, because it may be stale by design.
@@ -29,7 +30,7 @@ func (s *System) Hints() sim.Hints {
 	}
 	if o.CheckQuorum && o.PreVote {
 		h.LeaderHolds = &sim.Guarantee{Because: "A leader that hears from no majority steps down, and a node that cannot win deposes nobody.",
-			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "check-quorum", Value: "false"}}, Faults: []string{"cut"},
+			Weaker: []sim.Weakening{{Settings: []trace.Setting{{Key: "check-quorum", Value: "false"}}, Faults: []string{fault.Cut},
 				Text: "A leader stays although it hears from no majority."}}}
 	}
 	if !o.CheckQuorum {

@@ -2,7 +2,6 @@ package query
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/vocab"
@@ -246,7 +245,7 @@ func (s State) tableBeliefs(n trace.NodeID, g trace.GroupID) []Belief {
 	held, actual := s.Tables(n, shelf), s.Tables(latest, trace.Disk)
 	log := s.Log(n, g)
 	for _, e := range log.Entries(log.Applied + 1) { // its log is on its disk too, and it has only not heard of the commit yet
-		if table, creates := strings.CutPrefix(e.Name, "create "); creates && shelf == trace.Disk && slices.Contains(without(actual, held), table) {
+		if table, creates := e.Operation().CreatedTable(); creates && shelf == trace.Disk && slices.Contains(without(actual, held), table) {
 			held = append(held, table)
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -14,6 +15,10 @@ type LinkFault struct {
 	Value   string
 	Severed bool          // it carries nothing, either way
 	Since   trace.EventID // the command
+
+	Effect     fault.Effect
+	AroundNode bool // the command named A, and has changed its links to other nodes too
+	Wall       bool // the link crosses the line between the two sides of a partition
 }
 
 // Links reports whether the link is that between two nodes.
@@ -21,48 +26,24 @@ func (f LinkFault) Links(a, b trace.NodeID) bool { return f.A == a && f.B == b |
 
 // LinkFaults returns the faulty links behind an event. Simulations and the playback of an incident have the commands that tell of them.
 func LinkFaults(t *trace.Trace, behind trace.EventID) (all []LinkFault) {
+	var state fault.State
 	for _, id := range t.Commands() {
 		if id > behind {
 			break
 		}
-		if c, ok := vocab.ParseLinkCommand(t.Text(t.Events[id].Text)); ok {
-			all = applyLinkCommand(t, all, c, id)
+		state.Read(t.Text(t.Events[id].Text), id, t.Nodes())
+	}
+	for _, f := range state.Faulty {
+		if f.Verb.Effect == fault.Duplicates { // Such a link still carries all that is sent.
+			continue
 		}
+		all = append(all, LinkFault{
+			A: f.From, B: f.To, Verb: vocab.LinkVerb(f.Verb.Name), Value: f.Value, Since: f.Since,
+			Severed: f.Verb.Effect == fault.Cuts && f.BothWays,
+			Effect:  f.Verb.Effect, AroundNode: f.Verb.AroundNodes(), Wall: f.Verb.Wall,
+		})
 	}
 	return all
-}
-
-func applyLinkCommand(t *trace.Trace, all []LinkFault, c vocab.LinkCommand, id trace.EventID) []LinkFault {
-	f := LinkFault{Verb: c.Verb, Value: c.Value, Since: id}
-	switch c.Verb {
-	case vocab.Heal:
-		return nil
-	case vocab.Duplicate:
-		return all
-	case vocab.Isolate, vocab.Split:
-		for _, name := range c.Nodes {
-			for i, other := range t.Nodes() {
-				if !slices.Contains(c.Nodes, other.ID) && (c.Verb == vocab.Isolate || other.Kind != trace.Client) {
-					f.A, f.B, f.Severed = t.Lookup(name), trace.NodeID(i+1), true
-					all = append(all, f)
-				}
-			}
-		}
-		return all
-	case vocab.Unclog:
-		f.Verb = vocab.Clog
-	}
-	f.A, f.B = t.Lookup(c.Nodes[0]), t.Lookup(c.Nodes[1])
-	if c.Verb == vocab.Filter { // filters add up
-		return append(all, f)
-	}
-	replaced := func(o LinkFault) bool { return o.Links(f.A, f.B) && (o.Verb == f.Verb || c.Verb == vocab.HealLink) }
-	f.Severed = c.Verb == vocab.Partition ||
-		c.Verb == vocab.Cut && slices.ContainsFunc(all, func(o LinkFault) bool { return replaced(o) && (o.Severed || o.A != f.A) })
-	if all = slices.DeleteFunc(all, replaced); c.Verb == vocab.HealLink || c.Verb == vocab.Unclog || c.Zero() {
-		return all
-	}
-	return append(all, f)
 }
 
 // CutOff returns since when a node has reached no master or member but itself, false if it reaches one.

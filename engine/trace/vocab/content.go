@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 )
 
 // Content is what a simulated Kudu message says about tablets. It is the Content of a trace.Message.
@@ -72,8 +73,7 @@ func RowsOfEntry(name string) int {
 
 // ChangesTable reports whether the catalog's entry with this name carries out a client's request.
 func ChangesTable(name string) bool {
-	verb, _, _ := strings.Cut(name, " ")
-	return verb == "create" || verb == "delete" || verb == "rename" || verb == "alter"
+	return label.ParseOperation(name).Verb.ChangesTable()
 }
 
 // LocationsLast is how long a client goes by the tablet locations that a master has told it (table_locations_ttl_ms).

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 )
 
 // The texts of a Pause in which the node's clock stands still, and of a Crash that loses what was not synced.
@@ -19,9 +20,9 @@ type MachineVerb string
 
 // The verbs.
 const (
-	SlowDisk  MachineVerb = "slow-disk"  // every sync takes the duration; 0 ends it
-	StallDisk MachineVerb = "stall-disk" // the next sync takes the duration
-	ClockRate MachineVerb = "clock-rate"
+	SlowDisk  MachineVerb = fault.SlowDisk  // every sync takes the duration; 0 ends it
+	StallDisk MachineVerb = fault.StallDisk // the next sync takes the duration
+	ClockRate MachineVerb = fault.ClockRate
 )
 
 // MachineCommand is the text of a Command event that changes a disk or a clock: "slow-disk A 500ms", "clock-rate A 50%".

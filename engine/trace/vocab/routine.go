@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 )
 
 // The labels of requests that only prepare another one.
@@ -34,7 +35,7 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 	e := &t.Events[send]
 	request := &t.Events[RequestOf(t, send)]
 	if request.Kind == trace.Heartbeat {
-		if e.Kind == trace.Refusal && strings.HasPrefix(t.Text(e.Text), "connection ") {
+		if e.Kind == trace.Refusal && endsConnection(t.Text(e.Text)) {
 			return Closing
 		}
 		if e.Kind == trace.Refusal && e.Term > request.Term { // it deposes a leader
@@ -44,7 +45,7 @@ func RoutineOf(t *trace.Trace, send trace.EventID) Routine {
 	}
 	label := t.Text(request.Text)
 	switch {
-	case e == request && e.Kind == trace.Refusal && strings.HasPrefix(label, "connection "):
+	case e == request && e.Kind == trace.Refusal && endsConnection(label):
 		return Closing
 	case e.Kind == trace.Answer && KindOf(t, request).IsReport():
 		return Keepalive
@@ -78,4 +79,8 @@ func RequestOf(t *trace.Trace, send trace.EventID) trace.EventID {
 		}
 	}
 	return send
+}
+
+func endsConnection(refusal string) bool {
+	return label.ParseRefusal(refusal).Reason == label.NoConnection
 }

@@ -4,15 +4,15 @@ import (
 	"sort"
 
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/vocab"
+	"tabletop/engine/trace/fault"
 )
 
 // leadership follows who leads the masters, from the events that an outline of a run keeps. A leader works while it is the one
-// elected last, runs, and has uncut links to enough running masters for a majority.
+// elected last, runs, and reaches a majority of running masters over links that are neither cut nor clogged.
 type leadership struct {
 	seen       int
 	masters    []masterState // by node
-	cut        map[[2]trace.NodeID]bool
+	links      fault.State
 	leader     trace.NodeID
 	term       uint32
 	elections  []trace.EventID
@@ -36,7 +36,7 @@ const stillOpen = -1
 func (l *leadership) catchUp(b Run) {
 	group := b.Group()
 	if l.masters == nil {
-		l.masters, l.cut = make([]masterState, 1+len(b.Nodes())), map[[2]trace.NodeID]bool{}
+		l.masters = make([]masterState, 1+len(b.Nodes()))
 	}
 	for events := b.Events(); l.seen < len(events); l.seen++ {
 		e := &events[l.seen]
@@ -48,7 +48,7 @@ func (l *leadership) catchUp(b Run) {
 		case e.Kind == trace.Crash: // one that is to join later is stopped at time 0
 			*m = masterState{member: m.member && e.At > 0}
 		case e.Kind == trace.Command:
-			l.changeLinks(b, b.Text(e.Text))
+			l.links.Read(b.Text(e.Text), trace.EventID(l.seen), b.Nodes())
 		case e.Kind == trace.StepDown && e.Group == group:
 			m.leads = false
 		case e.Kind == trace.Elected && e.Group == group:
@@ -89,39 +89,11 @@ func (l *leadership) works() bool {
 		}
 		members++
 		n := trace.NodeID(i)
-		if m.runs && !l.cut[[2]trace.NodeID{l.leader, n}] && !l.cut[[2]trace.NodeID{n, l.leader}] {
+		if m.runs && !l.links.Blocked(l.leader, n) && !l.links.Blocked(n, l.leader) {
 			reached++
 		}
 	}
 	return l.masters[l.leader].leads && l.masters[l.leader].runs && 2*reached > members
-}
-
-func (l *leadership) changeLinks(b Run, text string) {
-	c, ok := vocab.ParseLinkCommand(text)
-	if !ok {
-		return
-	}
-	named := make([]bool, len(l.masters))
-	for i, n := range b.Nodes() {
-		for _, id := range c.Nodes {
-			named[i+1] = named[i+1] || n.ID == id
-		}
-	}
-	for from := range named {
-		for to := range named {
-			link, both := [2]trace.NodeID{trace.NodeID(from), trace.NodeID(to)}, from != to && named[from] && named[to]
-			switch c.Verb {
-			case vocab.Isolate, vocab.Split:
-				l.cut[link] = l.cut[link] || named[from] != named[to]
-			case vocab.Partition, vocab.Cut, vocab.Clog:
-				l.cut[link] = l.cut[link] || both
-			case vocab.HealLink, vocab.Unclog:
-				l.cut[link] = l.cut[link] && !both
-			case vocab.Heal:
-				l.cut[link] = false
-			}
-		}
-	}
 }
 
 // Leaderless returns how long there has been no working leader since a time.

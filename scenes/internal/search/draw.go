@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -302,22 +303,22 @@ func (d *drawing) giveFault(s Step) {
 
 // invert gives the fault that one node has to all of its peers, so that it comes back alone, with what it knew before.
 func (d *drawing) invert(unit int) {
-	fault := d.script.Steps[unit]
-	if len(fault.Nodes) != 1 {
+	step := d.script.Steps[unit]
+	if len(step.Nodes) != 1 {
 		return
 	}
 	c := d.player.Cluster()
-	id, _ := c.Resolve(fault.Named()[0]) // it has taken the fault
+	id, _ := c.Resolve(step.Named()[0]) // it has taken the fault
 	for i, n := range c.Record().Nodes() {
 		if trace.NodeID(i+1) != id && n.Kind == c.Record().Info(id).Kind {
-			fault.Unit = len(d.script.Steps)
-			d.giveFault(fault.Renamed(func(string) string { return n.ID }))
+			step.Unit = len(d.script.Steps)
+			d.giveFault(step.Renamed(func(string) string { return n.ID }))
 		}
 	}
 }
 
 func (d *drawing) recover(i int) {
-	if d.ChoosesFirst && d.active[i].Verb == "resume" {
+	if d.ChoosesFirst && d.active[i].Verb == fault.Resume {
 		d.active[i] = d.withFirst(d.active[i])
 	}
 	d.give(d.active[i])

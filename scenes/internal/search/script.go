@@ -12,6 +12,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 )
 
 // Script is what is done to a cluster behind the end of its scene's script. Times count from there.
@@ -69,7 +70,7 @@ const firstArgument = " first={2}"
 
 // ChoosesFirst reports whether the step is a resume whose second value is the sender that is served first.
 func (s Step) ChoosesFirst() bool {
-	return s.Verb == "resume" && strings.HasSuffix(s.Args, firstArgument)
+	return s.Verb == fault.Resume && strings.HasSuffix(s.Args, firstArgument)
 }
 
 // Named returns the nodes that the step names.

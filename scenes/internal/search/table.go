@@ -8,6 +8,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 )
 
 // Verb is a verb that a search can give.
@@ -42,7 +43,7 @@ func NewTable(c *engine.Cluster, faults []string) (Table, error) {
 		}
 	}
 	if t.ChoosesFirst = slices.Contains(faults, ResumeFirst); t.ChoosesFirst {
-		faults = append(slices.Clip(faults), "pause")
+		faults = append(slices.Clip(faults), fault.Pause)
 	}
 	var offered []string
 	understood := []string{ResumeFirst}

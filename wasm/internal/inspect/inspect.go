@@ -95,10 +95,20 @@ func step(t *trace.Trace, id trace.EventID) protocol.Step {
 	return s
 }
 
+// isCommanded reports whether an event is a command, or the direct effect of one on a process. Its reason, if it has
+// one, narrates the whole command.
+func isCommanded(e trace.Event) bool {
+	switch e.Kind {
+	case trace.Pause, trace.Resume, trace.Crash, trace.Start:
+		return e.Prov == trace.Simulated && e.Cause == trace.NoEvent
+	}
+	return e.Kind == trace.Command
+}
+
 // Caption tells an event to somebody who has not seen those just before it.
 func Caption(t *trace.Trace, id trace.EventID) string {
 	switch e := t.Events[id]; {
-	case e.Kind == trace.Command && t.Reason(id).Rule != "":
+	case isCommanded(e) && t.Reason(id).Rule != "":
 		return t.Reason(id).Rule
 	case e.Node == 0:
 	case e.Kind == trace.Ready && !vocab.TraitsOf(t).Raft:

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 )
@@ -170,10 +171,10 @@ func (r request) wording() wording {
 		return wording{thing, "to say when " + thing + " is ready", "", thing + " is ready"}
 	case "write":
 		n, _ := strconv.Atoi(words[1]) // the verb has checked it
-		return wording{thing, "to write " + trace.Counted(n, "row") + " to " + thing, "the write is stored", "the write is stored"}
+		return wording{thing, "to write " + trace.Counted(int(n), "row") + " to " + thing, "the write is stored", "the write is stored"}
 	case "scan":
-		n, _ := strconv.Atoi(strings.TrimSuffix(r.Result, " rows")) // only an answer that counts is told in these words
-		return wording{thing, "to count the rows of " + thing, "", thing + " has " + trace.Counted(n, "row")}
+		n, _ := label.ParseRowCount(r.Result) // only an answer that counts is told in these words
+		return wording{thing, "to count the rows of " + thing, "", thing + " has " + trace.Counted(int(n), "row")}
 	case "list":
 		return wording{thing, "for a list of the " + cmp.Or(thing, "tables"), "", "it has the list"}
 	case "add-master":

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
@@ -23,7 +24,7 @@ func (t Table) needed(id string, have []protocol.Shortcut) (all []protocol.Short
 		if !needed || ofClient && (a.Submenu == "Process" || a.Submenu == "Links") || slices.ContainsFunc(have, func(s protocol.Shortcut) bool { return s.Verb == a.Verb }) {
 			continue
 		}
-		if a.Verb == "pause" || a.Verb == "resume" { // the one that can be given is among the shortcuts
+		if a.Verb == fault.Pause || a.Verb == fault.Resume { // the one that can be given is among the shortcuts
 			continue
 		}
 		open := slices.IndexFunc(a.Args, func(arg protocol.Argument) bool { return arg.Label != "" && !arg.Optional })
@@ -54,7 +55,7 @@ func (t Table) Advised(a scenes.Advice) (protocol.Shortcut, bool) {
 		}
 	}
 	for i := range all {
-		if all[i].Verb == "resume" && a.Word != "" { // the inbox offers this, and no menu
+		if all[i].Verb == fault.Resume && a.Word != "" { // the inbox offers this, and no menu
 			all[i].Command += " first=" + a.Word
 		}
 	}

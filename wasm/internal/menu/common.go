@@ -8,8 +8,8 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
-	"tabletop/engine/trace/vocab"
 	"tabletop/wasm/internal/protocol"
 )
 
@@ -27,18 +27,18 @@ func (t Table) Common(id string) []protocol.Shortcut {
 		return all
 	}
 	offered := t.For(protocol.Target{Node: id})
-	for _, verbs := range [][]string{{"pause", "resume"}, {"crash", "restart"}, {"wipe-server"}} {
+	for _, verbs := range [][]string{{fault.Pause, fault.Resume}, {fault.Crash, fault.Restart}, {"wipe-server"}} {
 		i := slices.IndexFunc(offered, func(a protocol.Action) bool { return slices.Contains(verbs, a.Verb) && a.Unavailable == "" })
 		if i >= 0 {
 			all = append(all, shortcut(offered[i], offered[i].Label))
 		}
 	}
 	cutOff := slices.ContainsFunc(query.LinkFaults(tr, t.Cursor.Event()), func(f query.LinkFault) bool {
-		return f.Severed && (f.A == node || f.B == node && f.Verb != vocab.Split)
+		return f.Severed && (f.A == node || f.B == node && !f.Wall)
 	})
-	if heal, ok := t.action("heal", protocol.Target{}); ok && cutOff {
+	if heal, ok := t.action(fault.Heal, protocol.Target{}); ok && cutOff {
 		all = append(all, shortcut(heal, "Reconnect all nodes"))
-	} else if split, ok := t.action("split", protocol.Target{Node: id}); ok {
+	} else if split, ok := t.action(fault.Split, protocol.Target{Node: id}); ok {
 		split.Args = split.Args[:1]
 		all = append(all, shortcut(split, split.Label))
 	}
@@ -137,7 +137,7 @@ func (t Table) AddNode(which sim.Shortcut) (commands []string, why string) {
 			continue
 		}
 		if a.Unavailable != "" {
-			commands = []string{"restart " + n.ID}
+			commands = []string{fault.Restart + " " + n.ID}
 		}
 		return append(commands, shortcut(a, "").Command), ""
 	}

@@ -27,7 +27,8 @@ func (t Table) Complete(line string) protocol.Completion {
 		out.Usage = o.Name + " " + o.Usage
 		for _, p := range following(o.Usage, len(done)-1) {
 			for _, c := range t.argument(o, p, "").Choices {
-				if c.Value != "" && (p.key == "" || !strings.Contains(line[:start], " "+p.prefix())) {
+				namedAlready := p.repeats && slices.Contains(done[1:], c.Value)
+				if c.Value != "" && !namedAlready && (p.key == "" || !strings.Contains(line[:start], " "+p.prefix())) {
 					offer(p.prefix()+c.Value, p.prefix()+c.Label)
 				}
 			}
@@ -39,11 +40,8 @@ func (t Table) Complete(line string) protocol.Completion {
 // following returns the parameters that may come after so many arguments.
 func following(usage string, given int) []parameter {
 	all := parameters(usage)
-	switch {
-	case given < len(all) && !all[given].optional:
+	if given < len(all) && !all[given].optional {
 		return all[given : given+1]
-	case strings.HasSuffix(usage, "…"):
-		return all[len(all)-1:]
 	}
-	return slices.DeleteFunc(all, func(p parameter) bool { return !p.optional })
+	return slices.DeleteFunc(all, func(p parameter) bool { return !p.optional && !p.repeats })
 }

@@ -24,15 +24,16 @@ type Table struct {
 	Challenge *scenes.Challenge // nil for none
 }
 
-// parameter is a word of a usage: NODE, [SCHEMA] or [by=CLIENT].
+// parameter is a word of a usage: NODE, NODE…, [SCHEMA] or [by=CLIENT].
 type parameter struct {
 	kind, key string
 	optional  bool
+	repeats   bool
 }
 
 func parameters(usage string) (all []parameter) {
 	for word := range strings.FieldsSeq(usage) {
-		p := parameter{kind: strings.Trim(word, "[],…"), optional: word[0] == '['}
+		p := parameter{kind: strings.Trim(word, "[],…"), optional: word[0] == '[', repeats: strings.HasSuffix(word, "…")}
 		if key, kind, ok := strings.Cut(p.kind, "="); ok {
 			p.key, p.kind = key, kind
 		}

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/wasm/internal/inbox"
 	"tabletop/wasm/internal/protocol"
 )
@@ -14,7 +15,7 @@ import (
 // that a client waits for, else the one that was paused last.
 func (s *Session) shownInbox() (shown inbox.Inbox, found bool) {
 	c := s.player.Cursor()
-	if !s.run.data().growing() || s.tree.scene.Challenge.Refuses(engine.Command{Verb: "resume"}) != nil {
+	if !s.run.data().growing() || s.tree.scene.Challenge.Refuses(engine.Command{Verb: fault.Resume}) != nil {
 		return shown, false
 	}
 	for i := range s.Trace().Nodes() {

@@ -2,6 +2,7 @@ package session
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
 	"tabletop/render/view"
 	"tabletop/wasm/internal/inbox"
@@ -97,7 +98,7 @@ func (s *Session) Waking(animate bool) protocol.Intent {
 }
 
 func resumeCommand(t *trace.Trace, node, first trace.NodeID) string {
-	return "resume " + t.Node(node).ID + " first=" + t.Node(first).ID
+	return fault.Resume + " " + t.Node(node).ID + " first=" + t.Node(first).ID
 }
 
 // showRacers has a picture show the two messages that wait at a paused node, where the learner is to order them.

@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
 	"tabletop/scenes"
 	"tabletop/wasm/internal/protocol"
 )
@@ -73,7 +74,7 @@ func (d *Display) dragged(turn *scenes.Turn) bool {
 }
 
 // divides reports whether a command is one that a line across the stage stands for.
-func divides(c engine.Command) bool { return c.Verb == "split" || c.Verb == "isolate" }
+func divides(c engine.Command) bool { return c.Verb == fault.Split || c.Verb == fault.Isolate }
 
 // IsTurn reports whether a command is the one that the learner is asked to give, in any of its forms.
 func (d *Display) IsTurn(text string) bool {
@@ -98,7 +99,14 @@ func (d *Display) IsTurn(text string) bool {
 		}
 		return same == 0 || other == 0
 	}
-	if want.Verb == "partition" {
+	row := fault.Named(want.Verb)
+	namesOnlyNodes := len(turn.Nodes) == len(want.Args)
+	if row != nil && row.Args.MoreNodes && namesOnlyNodes {
+		// A menu acts on one node, so any of the turn's nodes stands for all of them.
+		isOther := func(node string) bool { return !slices.Contains(want.Args, node) }
+		return len(given.Args) > 0 && !slices.ContainsFunc(given.Args, isOther)
+	}
+	if want.Verb == fault.Partition {
 		return slices.Equal(slices.Sorted(slices.Values(given.Args)), slices.Sorted(slices.Values(want.Args)))
 	}
 	return slices.Equal(given.Args, want.Args)

@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/calls/internal/callfile"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -253,7 +254,7 @@ func (b *builder) handle(c *callfile.Call) {
 	kind, label := trace.Answer, "ok"
 	switch vote := c.Kind == callfile.Vote || c.Kind == callfile.PreVote; {
 	case c.Outcome != callfile.Accepted && c.ReplyTerm > c.Term:
-		kind, label = trace.Refusal, "term is "+itoa(c.ReplyTerm)
+		kind, label = trace.Refusal, termIs(c.ReplyTerm)
 	case c.Outcome == callfile.Refused && vote:
 		kind, label = trace.Refusal, "vote denied"
 	case c.Outcome == callfile.Refused:
@@ -269,3 +270,5 @@ func (b *builder) handle(c *callfile.Call) {
 	}
 	b.Sends[c][callfile.Handled] = b.message(trace.Event{Kind: kind, Term: uint32(term), Cause: b.cause}, c.To, c.From, label, c.Returned)
 }
+
+func termIs(term int64) string { return label.TermIs(uint64(term)).String() }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
@@ -39,9 +40,6 @@ type Picture struct {
 }
 
 const boxRadius = 8
-
-// The labels of the messages by which a node checks that another is up.
-const echo, echoReply = "echo", "echo reply"
 
 // Paint draws all but the pointer.
 func (c *Picture) Paint() {
@@ -98,11 +96,11 @@ func (c *Picture) payload(m *shown.Message) payload.Payload {
 		content.Words = m.Text
 	case strings.HasPrefix(m.Text, vocab.PromiseLabel) && m.Form == shown.Answer:
 		content = payload.Content{Words: "✓ " + vocab.PromiseLabel}
-	case m.Text == echo:
+	case m.Text == label.Echo:
 		content.Words = "Are you up?"
-	case m.Text == echoReply && slices.Contains(c.Frame.Node(m.Event.Peer).Unread, m.Send):
+	case m.Text == label.EchoReply && slices.Contains(c.Frame.Node(m.Event.Peer).Unread, m.Send):
 		content.Words = "not read yet: I am up"
-	case m.Text == echoReply:
+	case m.Text == label.EchoReply:
 		content.Words = "I am up"
 	}
 	content.Words = narrate.AuthorsWords(c.Frame, m.Send, content.Words)

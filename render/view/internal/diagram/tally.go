@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -35,17 +34,19 @@ func (d *Diagram) tallies(g trace.GroupID) (all []query.Tally) {
 func (d *Diagram) tallyWords(t query.Tally, g trace.GroupID) []string {
 	count := fmt.Sprintf("%d of %d", len(t.Have), t.Voters)
 	short := fmt.Sprintf("%s has %s votes in term %d", d.name(t.Node), count, t.Term)
+	brief := short
 	switch t.Kind {
 	case query.PreVotes:
 		short = fmt.Sprintf("%s has %s pre-votes for term %d", d.name(t.Node), count, t.Term)
+		brief = short
 	case query.Acknowledgements:
+		brief = fmt.Sprintf("%s has %s acks for entry %d", d.name(t.Node), count, t.Index)
 		short = fmt.Sprintf("%s has %s acknowledgements for entry %d", d.name(t.Node), count, t.Index)
 	}
 	verdict := ": a majority"
 	if !t.Reached() {
 		verdict = fmt.Sprintf(": it needs %d", t.Majority)
 	}
-	brief := strings.Replace(short, "acknowledgements", "acks", 1)
 	names := d.names(t.Have)
 	for i, voter := range t.Have {
 		if d.ListsFormer(t.Node, voter, g) {

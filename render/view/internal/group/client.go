@@ -2,7 +2,6 @@ package group
 
 import (
 	"strconv"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -47,7 +46,7 @@ func (g *Picture) writeRequest(c *shown.Client) {
 	spot, operation := g.Plan.Spot(c.ID), narrate.Text(g.Frame, c.Invoke)
 	var value string
 	if g.Frame.Traits.Ballots {
-		operation, value = vocab.CarriedValue(operation)
+		_, value = vocab.CarriedValue(operation)
 	}
 	switch says := narrate.Says(c); {
 	case c.Return == trace.NoEvent && value != "":
@@ -55,7 +54,7 @@ func (g *Picture) writeRequest(c *shown.Client) {
 		area.Max.Y = min(area.Max.Y, area.Min.Y+2*paint.ChipHeight)
 		remark.Set(g.pen, area, spot.Align, []remark.Remark{remark.Plain(draw.SansMedium, draw.Muted, "wants"), {Value: value}})
 	case c.Return == trace.NoEvent:
-		g.writeAtClient(spot, paint.Small(draw.Muted), "waits: "+paint.Asked(operation), false)
+		g.writeAtClient(spot, paint.Small(draw.Muted), "waits: "+paint.Asked(narrate.Operation(g.Frame, c.Invoke)), false)
 	default:
 		if value != "" && says == vocab.ResultApplied {
 			says = paint.Clip(value, 8) + " is applied"
@@ -94,10 +93,7 @@ func (g *Picture) writeAtClient(spot *plan.Spot, style draw.TextStyle, text stri
 
 // writeToldBefore writes above a client what it was told before its last answer, if that was about the same thing.
 func (g *Picture) writeToldBefore(c *shown.Client, spot *plan.Spot) {
-	target := func(invoke trace.EventID) string {
-		first, _, _ := strings.Cut(trace.ParseOperation(narrate.Text(g.Frame, invoke)).Target, " ")
-		return first
-	}
+	target := func(invoke trace.EventID) string { return narrate.Operation(g.Frame, invoke).Object }
 	before, found := c.Before()
 	if !found || target(before.Invoke) != target(c.Invoke) || spot.Align != draw.Center || g.Plan.Brief {
 		return

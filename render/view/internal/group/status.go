@@ -1,7 +1,7 @@
 package group
 
 import (
-	"strings"
+	"cmp"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -61,7 +61,7 @@ func (g *Picture) ringStatus(spot plan.Spot) draw.Rect {
 }
 
 func (g *Picture) ringRemarks(n *shown.Node, ring query.Ring) (all []remark.Remark) {
-	words, alarm := g.panels.Standing(ring, n.ID)
+	words, short, alarm := g.panels.Standing(ring, n.ID)
 	toldByOthers := !n.Started && alarm && g.panels.Logged() // logs can tell of a node before it has a line of its own
 	if process := processRemark(n); process != nil && !toldByOthers {
 		return process
@@ -74,7 +74,7 @@ func (g *Picture) ringRemarks(n *shown.Node, ring query.Ring) (all []remark.Rema
 	}
 	if alarm {
 		r := remark.Plain(draw.SansSemi, draw.AlarmGlyph, words)
-		r.Shorter = []string{strings.Replace(words, " counts it as ", " thinks: ", 1)}
+		r.Shorter = []string{cmp.Or(short, words)}
 		all = append(all, r)
 	} else if words != "" {
 		all = append(all, quiet(words))

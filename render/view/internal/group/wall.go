@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/narrate"
 	"tabletop/render/view/internal/paint"
@@ -18,7 +17,7 @@ import (
 func (g *Picture) drawWalls() {
 	var split, toCut [][2]trace.NodeID
 	for _, f := range g.Frame.Faults {
-		if f.Verb == vocab.Split && !g.Plan.Compact { // there the sides may alternate, so words say whom a node reaches
+		if f.Wall && !g.Plan.Compact { // there the sides may alternate, so words say whom a node reaches
 			split = append(split, [2]trace.NodeID{f.A, f.B})
 		}
 	}

@@ -3,7 +3,6 @@ package kudu
 import (
 	"math"
 	"strconv"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -38,7 +37,7 @@ func (s *shelf) addDisk(m content.Master) {
 	if d.LogExtent {
 		extent := piece.Item{Words: "log: " + piece.LogExtent(d.Log).Text, Ink: draw.Muted, NewLine: true}
 		if s.detail > inFull {
-			extent.Words = strings.Replace(extent.Words, "entries ", "", 1)
+			extent.Words = "log: " + piece.ShortLogExtent(d.Log).Text
 		}
 		s.addBelow(extent, s.cell(vocab.KeyLastEntry))
 	}
@@ -110,12 +109,12 @@ func (s *shelf) tabletMark(t content.Tablet) *piece.Tablet {
 // addChanges draws a table that is stored but not yet applied like any other once it is committed, and dashed before.
 func (s *shelf) addChanges(changes []query.Entry) {
 	for _, e := range changes {
-		name, creates := strings.CutPrefix(e.Name, "create ")
-		item, things := s.tableItem(name), []query.Subject{s.entry(e)}
+		name, creates := e.Operation().CreatedTable()
+		item, things := s.tableItem(shortName(e)), []query.Subject{s.entry(e)}
 		if creates {
 			things = append(things, s.cell(vocab.Table.Key(name)))
 		} else if item.Width() > s.width || s.detail > closeUp {
-			item.Words, _, _ = strings.Cut(e.Name, " ")
+			item.Words = string(e.Operation().Verb)
 		}
 		if !e.Committed {
 			item.Frame = piece.DashedFrame
@@ -188,27 +187,36 @@ func (s *shelf) addEntries(log query.Log) {
 		if e.Index+last <= log.Last && !isSubject {
 			continue
 		}
-		item := piece.Item{Words: "#" + strconv.FormatUint(e.Index, 10), Frame: piece.SolidFrame, Ink: draw.Muted}
-		if isSubject || vocab.ChangesTable(e.Name) || vocab.RowsOfEntry(e.Name) > 0 {
-			item.Words, item.Ink = item.Words+" "+e.Name, draw.Text
+		index := "#" + strconv.FormatUint(e.Index, 10)
+		item, shorter := piece.Item{Words: index, Frame: piece.SolidFrame, Ink: draw.Muted}, index
+		if isSubject || e.Operation().Verb.ChangesTable() || vocab.RowsOfEntry(e.Name) > 0 {
+			item.Words, item.Ink = index+" "+e.Name, draw.Text
+			shorter = index + " " + shortName(e)
 		}
 		if !e.Committed {
 			item.Frame = piece.DashedFrame
 		}
-		s.addBelow(s.shortened(item), s.entry(e))
+		s.addBelow(s.shortened(item, shorter, index), s.entry(e))
 	}
 	if showsDropped {
 		s.addDropped(log)
 	}
 }
 
-// shortened leaves the verb out of an entry that is too wide for the shelf, and at last all but its index.
-func (s *shelf) shortened(entry piece.Item) piece.Item {
-	if entry.Width() > s.width {
-		entry.Words, entry.Tight = strings.Replace(entry.Words, "create ", "", 1), true
+// shortName calls an entry that creates a table by that table alone.
+func shortName(e query.Entry) string {
+	if table, creates := e.Operation().CreatedTable(); creates {
+		return table
 	}
-	if entry.Width() > s.width && !entry.Struck {
-		entry.Words, _, _ = strings.Cut(entry.Words, " ")
+	return e.Name
+}
+
+// shortened tries ever shorter wordings for an entry that is too wide for the shelf.
+func (s *shelf) shortened(entry piece.Item, wordings ...string) piece.Item {
+	for _, words := range wordings {
+		if entry.Width() > s.width {
+			entry.Words, entry.Tight = words, true
+		}
 	}
 	return entry
 }
@@ -217,5 +225,5 @@ func (s *shelf) addDropped(log query.Log) {
 	dropped := log.TruncatedEntry()
 	dropped.Index = math.MaxUint64 // another entry has its index now
 	item := piece.Item{Words: dropped.Name, Frame: piece.DashedFrame, Struck: true}
-	s.addBelow(s.shortened(item), s.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: s.node})
+	s.addBelow(s.shortened(item, shortName(dropped)), s.entry(dropped), query.Subject{Kind: query.DroppedSubject, Node: s.node})
 }

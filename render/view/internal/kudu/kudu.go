@@ -86,7 +86,7 @@ func (k *Picture) drawWall(wall paint.Segment) {
 	k.pen.Wall(wall)
 	end := paint.Around(wall.To.Add(min(0, wall.From.X-wall.To.X)/16, 0), 16, 16)
 	for _, f := range k.Frame.Faults {
-		if f.Verb == vocab.Split && k.Layout.Master(f.A) != nil && k.Layout.Master(f.B) != nil {
+		if f.Wall && k.Layout.Master(f.A) != nil && k.Layout.Master(f.B) != nil {
 			k.Board.Drew(query.Subject{Kind: query.LinkSubject, Node: f.A, Peer: f.B}, end)
 		}
 	}

@@ -2,7 +2,6 @@ package kudu
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -236,7 +235,7 @@ func (k *Picture) drawBesideMaster(m content.Master) {
 // drawStuckTask draws the message that a master cannot send.
 func (k *Picture) drawStuckTask(m content.Master, place *layout.Master) {
 	const line, padding = 17, 4
-	verb, _, _ := strings.Cut(m.Stuck.What, " ")
+	verb := string(m.Stuck.Verb())
 	item := piece.Item{About: k.mark(k.Board.TabletName(m.Stuck.Tablet())), Words: verb + " is stuck", Ink: draw.AlarmGlyph}
 	why := "nowhere to send"
 	if m.Stuck.Obstacle == vocab.NoSpareServer {

@@ -2,9 +2,11 @@ package kudu
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/board"
@@ -24,11 +26,10 @@ func (k *Picture) payload(m *shown.Message) payload.Payload {
 		room := min(k.Layout.Space.Dx()-24, k.pen.Area.Dx()*0.45) // on a phone two must have room side by side
 		return payload.Content{Words: words}.Payload(max(120, room))
 	}
-	words := narrate.AuthorsWords(k.Frame, m.Send, "")
-	if added, follows := strings.CutPrefix(words, ": "); follows {
-		c.lines = append(c.lines, piece.Item{Words: added})
-	} else if words != "" { // a quotation
+	if words, quoted := narrate.StopsWords(k.Frame, m.Send); quoted {
 		c = card{lines: []piece.Item{{Words: words}}}
+	} else if words != "" {
+		c.lines = append(c.lines, piece.Item{Words: words})
 	}
 	carried := c.payload()
 	if m.Form == shown.Report {
@@ -40,15 +41,15 @@ func (k *Picture) payload(m *shown.Message) payload.Payload {
 func (k *Picture) wordsOf(m *shown.Message) string {
 	t, said := k.Frame.Trace(), payload.Of(k.Board, m.Send, false)
 	words := said.Words
-	switch table, opens := strings.CutPrefix(m.Text, "open "); {
+	switch asked, refusal := m.Operation(), m.Refusal(); {
 	case said.Entry != nil && said.Entry.Name == vocab.NoOp && k.Board.Diagram != query.LogDiagram: // it only tells who leads
 		words = "I lead " + paint.TermWords(said.Entry.Term)
 	case said.Entry != nil: // here a colour means a tablet, and not a term
 		words = said.Entry.Name
-	case opens && m.Form == shown.Call && m.OfClient:
-		words = "Is there a " + paint.Clip(table, 20) + "?"
-	case m.Event.Kind == trace.Refusal && strings.HasPrefix(m.Text, "term is "):
-		words = "the " + m.Text
+	case asked.Verb == label.Open && m.Form == shown.Call && m.OfClient:
+		words = "Is there a " + paint.Clip(asked.Target(), 20) + "?"
+	case refusal.Reason == label.HigherTerm:
+		words = "the term is " + strconv.FormatUint(refusal.Term, 10)
 	case m.Form == shown.Heartbeat && m.Event.Term != 0 && t.Node(m.Event.Node).Kind == trace.Master:
 		words = "I lead " + paint.TermWords(uint64(m.Event.Term))
 	}
@@ -78,8 +79,8 @@ func (k *Picture) cardOf(m *shown.Message) (card, bool) {
 	case sender == trace.Master && receiver == trace.Client:
 		return k.locations(tablets), true
 	case sender == trace.Master:
-		task, _, _ := strings.Cut(m.Text, " "+tablets[0].Tablet)
-		item = piece.Item{Words: strings.TrimSuffix(task, " tablet"), Tablets: []piece.Tablet{*item.About}}
+		task := m.Task(tablets[0].Tablet)
+		item = piece.Item{Words: strings.TrimSpace(string(task.Verb) + " " + task.Part), Tablets: []piece.Tablet{*item.About}}
 	case sender == trace.Client && said.Rows == 0:
 		item.Words = "read"
 	}

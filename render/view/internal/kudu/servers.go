@@ -2,7 +2,6 @@ package kudu
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
@@ -65,14 +64,15 @@ func (k *Picture) drawBelievedServers() {
 		}
 		opinion, _ := n.Opinion()
 		outline, ink := silhouette.BelievedStyle(opinion)
-		words := narrate.Opinion(n)
+		words, short := narrate.OpinionWordings(n)
 		if !n.Stranger() {
 			outline.Dash, ink, words = draw.Dash{}, draw.Text, narrate.Replicas(n)
+			short = words
 		}
 		k.pen.List.Rect(row.Box, serverRadius, outline)
 		k.pen.Write(row.Head, paint.Centred(paint.Strong(ink)), n.Name)
 		room := draw.Box(row.Box.Min.X+6, row.Box.Min.Y, row.Box.Dx()-row.Head.Dx(), row.Box.Dy())
-		k.pen.Write(room, paint.Small(draw.Muted), words, strings.TrimPrefix(words, "counts as "), strings.TrimPrefix(words, "heard "))
+		k.pen.Write(room, paint.Small(draw.Muted), words, short)
 		k.pen.Take(row.Box)
 	}
 }

@@ -176,8 +176,8 @@ func (f *laneFrame) wordsDown(p *paint.Pen, row int) {
 		case v.Stale:
 			words = "stale"
 		}
-		lasted, _ := f.lasted(v.From, span, to)
-		lines := []string{words, strings.TrimSuffix(lasted, inAll)} // a column has no room for more
+		length, _, _ := f.shownLength(v.From, span, to)
+		lines := []string{words, paint.Elapsed(length)} // a column has no room for more
 		if v.Process == trace.Crashed {
 			lines = lines[:1]
 		}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
@@ -376,7 +377,9 @@ func (l *Lanes) Sentences(ahead trace.Time) []string {
 
 // told returns an operation and its result, empty while it is open, as the client put them.
 func (l *Lanes) told(o operation) (op, result string) {
-	op = paint.Asked(trace.ParseOperation(l.trace.Text(l.trace.Events[o.invoke].Text)).Op)
+	asked := label.OperationOf(l.trace, o.invoke)
+	asked.Value = "" // A lane names the operation without what it writes.
+	op = paint.Asked(asked)
 	if o.end != trace.NoEvent {
 		result = vocab.ShortResult(l.trace.Text(l.trace.Events[o.end].Text))
 	}

@@ -64,22 +64,29 @@ func (f *laneFrame) labels(row int) {
 	})
 }
 
-const inAll = " in all"
-
 // lasted says how long a span is, and where its measure ends. A span that the cursor is in is measured up to the cursor, as on the
 // stage, and one that goes on unseen up to what has been seen. Logs are read for the whole length, so there it stays and says so.
 func (f *laneFrame) lasted(from, span trace.Time, to float32) (string, float32) {
+	length, right, includesFuture := f.shownLength(from, span, to)
+	if includesFuture {
+		return paint.Elapsed(length) + " in all", right
+	}
+	return paint.Elapsed(length), right
+}
+
+// shownLength returns how much of an interval the lanes measure, and where that part ends on the screen.
+func (f *laneFrame) shownLength(from, span trace.Time, to float32) (length trace.Time, right float32, includesFuture bool) {
 	end, m := from+span, f.model
 	inside := from <= m.At && m.At < end
 	switch {
 	case inside && m.Wall && m.Ahead == 0:
-		return paint.Elapsed(span) + inAll, to
+		return span, to, true
 	case inside:
 		end = m.At
 	case m.Ahead > 0 && end > m.Ahead:
 		end = max(from, m.Ahead-1)
 	}
-	return paint.Elapsed(end - from), min(to, f.x(end))
+	return end - from, min(to, f.x(end)), false
 }
 
 func laneStyle(color draw.Token) draw.TextStyle {

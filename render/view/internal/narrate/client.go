@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/shown"
@@ -17,6 +18,11 @@ func Text(f *shown.Frame, id trace.EventID) string {
 		return text
 	}
 	return f.Focus.Names.InText(vocab.ShortResult(text))
+}
+
+// Operation returns what a client has asked for, with the names that the scene gives to values.
+func Operation(f *shown.Frame, invoke trace.EventID) label.Operation {
+	return label.ParseOperation(Text(f, invoke))
 }
 
 // Caller returns a client's name, which a scene may change with what it asks for.
@@ -34,9 +40,8 @@ func Says(c *shown.Client) string {
 		return ""
 	}
 	f := c.Frame
-	operation, result := Text(f, c.Invoke), Text(f, c.Return)
-	verb, what, _ := strings.Cut(operation, " ")
-	table, _, _ := strings.Cut(what, " ")
+	operation, result := Operation(f, c.Invoke), Text(f, c.Return)
+	verb, table, what := operation.Verb, operation.Object, operation.Target()
 	if told, ok := Conclusion(f.Traits, operation, result); ok {
 		return told
 	}
@@ -53,13 +58,13 @@ func Says(c *shown.Client) string {
 		return "Too few servers."
 	case result == vocab.ResultConfigurationError:
 		return "No leader there."
-	case result == vocab.ResultOK && verb == "create":
+	case result == vocab.ResultOK && verb == label.Create:
 		return paint.Clip(what, 12) + " is created."
-	case result == vocab.ResultOK && verb == "open":
+	case result == vocab.ResultOK && verb == label.Open:
 		return "I have " + paint.Clip(what, 14) + "."
 	case traits.Ballots && result == vocab.ResultNoRow:
 		return "There is no row."
-	case verb == "add-master" && result == vocab.ResultUnrecoverable:
+	case verb == label.AddMaster && result == vocab.ResultUnrecoverable:
 		return paint.Clip(table, 12) + " cannot catch up."
 	case traits.Ballots && refusedFor(result) != "":
 		return "Refused: already " + paint.Clip(refusedFor(result), 8)
@@ -70,16 +75,16 @@ func Says(c *shown.Client) string {
 		return strings.ToUpper(why[:1]) + why[1:] + "."
 	}
 	const most = 24
-	if len(verb)+len(": ")+len(result) > most || verb == "insert" || verb == "cas" { // what it was told matters more than what it asked for
+	if len(verb)+len(": ")+len(result) > most || verb == label.Insert || verb == label.CompareAndSet { // what it was told matters more than what it asked for
 		return paint.Clip(result, most)
 	}
-	return verb + ": " + result
+	return string(verb) + ": " + result
 }
 
 // doneWords follow the name of a table or a master when an operation on it has succeeded.
-var doneWords = map[string]string{
-	"alter": "is altered", "rename": "is renamed", "delete": "is deleted", "write": "has the rows",
-	"add-master": "is added", "remove-master": "is removed",
+var doneWords = map[label.Verb]string{
+	label.Alter: "is altered", label.Rename: "is renamed", label.Delete: "is deleted", label.Write: "has the rows",
+	label.AddMaster: "is added", label.RemoveMaster: "is removed",
 }
 
 // refusedFor returns the row that made a conditional write fail, empty for any other result.

@@ -2,23 +2,21 @@ package narrate
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/paint"
 )
 
 // Conclusion returns what a client concludes from the result of an operation on a register. It reports false if the system has not
 // declared what the operation does, or the result is none of that effect's.
-func Conclusion(traits *trace.Traits, operation, result string) (string, bool) {
-	o := trace.ParseOperation(operation)
-	i := slices.IndexFunc(traits.Operations, func(m trace.OperationModel) bool { return m.Verb == o.Verb })
-	words := strings.Fields(o.Target)
-	if i < 0 || len(words) == 0 || slices.Contains(traits.Operations[i].Refusals, result) {
+func Conclusion(traits *trace.Traits, o label.Operation, result string) (string, bool) {
+	i := slices.IndexFunc(traits.Operations, func(m trace.OperationModel) bool { return m.Verb == string(o.Verb) })
+	if i < 0 || o.Object == "" || slices.Contains(traits.Operations[i].Refusals, result) {
 		return "", false
 	}
-	key, short := paint.Clip(words[0], 10), func(value string) string { return paint.Clip(value, 10) }
+	key, short := paint.Clip(o.Object, 10), func(value string) string { return paint.Clip(value, 10) }
 	switch effect := traits.Operations[i].Effect; {
 	case result == vocab.ResultTimedOut:
 		return "No answer in time.", true
@@ -32,8 +30,8 @@ func Conclusion(traits *trace.Traits, operation, result string) (string, bool) {
 		return key + " = " + short(o.Value) + " is stored.", true
 	case effect == trace.Deletes && result == vocab.ResultOK:
 		return key + " is deleted.", true
-	case effect == trace.Swaps && result == vocab.ResultApplied && len(words) == 3:
-		return key + " = " + short(words[2]) + " is stored.", true
+	case effect == trace.Swaps && result == vocab.ResultApplied && len(o.Arguments) == 2:
+		return key + " = " + short(o.Arguments[1]) + " is stored.", true
 	case effect == trace.Swaps && result == vocab.ResultNotApplied:
 		return key + " is not changed.", true
 	}

@@ -5,6 +5,8 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/cassandra"
@@ -72,20 +74,27 @@ func Belief(n *shown.Node) string {
 
 // Opinion says what the node whose lens is on holds of another, empty for nothing.
 func Opinion(of *shown.Node) string {
+	full, _ := OpinionWordings(of)
+	return full
+}
+
+// OpinionWordings returns the Opinion in full, and for where room is short.
+func OpinionWordings(of *shown.Node) (full, short string) {
 	f := of.Frame
 	switch opinion, since := of.Opinion(); {
 	case opinion == query.Unaware && of.Kind == trace.Master:
-		return "not a member"
+		return "not a member", "not a member"
 	case opinion == query.Unaware:
-		return "unknown"
+		return "unknown", "unknown"
 	case opinion == query.PresumedDown:
-		return "counts as down"
+		return "counts as down", "down"
 	case opinion == query.PresumedAlive && (f.Logged || query.MayRunPaxos(f.Trace(), of.ID)):
-		return "counts as up"
+		return "counts as up", "up"
 	case since != trace.NoEvent:
-		return "heard " + paint.Elapsed(max(0, f.Now()-f.Trace().TimeOf(since))) + " ago"
+		ago := paint.Elapsed(max(0, f.Now()-f.Trace().TimeOf(since))) + " ago"
+		return "heard " + ago, ago
 	}
-	return ""
+	return "", ""
 }
 
 // InferredCut is what is said of a cut that no line of the logs states.
@@ -98,17 +107,17 @@ func Fault(t *trace.Trace, f shown.Fault) string {
 		return InferredCut
 	case f.Severed:
 		return "cut"
-	case f.Verb == vocab.Cut:
+	case f.Effect == fault.Cuts:
 		return "cut from " + Name(t, f.A) + " to " + Name(t, f.B)
-	case f.Verb == vocab.Filter:
-		first, _, more := strings.Cut(f.Value, ",")
-		if more {
-			first += " +" + strconv.Itoa(strings.Count(f.Value, ","))
+	case f.Effect == fault.Filters:
+		types := label.ParseFilter(f.Value)
+		if len(types) > 1 {
+			return "drops " + types[0] + " +" + strconv.Itoa(len(types)-1)
 		}
-		return "drops " + first
-	case f.Verb == vocab.Delay:
+		return "drops " + types[0]
+	case f.Effect == fault.Delays:
 		return "delays " + f.Value
-	case f.Verb == vocab.Drop:
+	case f.Effect == fault.Loses:
 		return "loses " + f.Value
 	}
 	return "clogged"
@@ -121,9 +130,9 @@ func FaultLabel(f shown.Fault) string {
 		return InferredCut
 	case f.Blocks():
 		return ""
-	case f.Verb == vocab.Delay:
+	case f.Effect == fault.Delays:
 		return "slow"
-	case f.Verb == vocab.Drop:
+	case f.Effect == fault.Loses:
 		return "loses"
 	}
 	return "clogged"
@@ -132,16 +141,28 @@ func FaultLabel(f shown.Fault) string {
 // AuthorsWords returns the label of a message with the words that its stop has for it. A quotation takes the place of
 // the message's own words, and other words follow them.
 func AuthorsWords(f *shown.Frame, send trace.EventID, own string) string {
+	words, quoted := StopsWords(f, send)
+	switch {
+	case quoted:
+		return words
+	case words != "":
+		return own + ": " + words
+	}
+	return own
+}
+
+// StopsWords returns the words that the stop has for a message, if any, and whether they are a quotation.
+func StopsWords(f *shown.Frame, send trace.EventID) (words string, quoted bool) {
 	for _, s := range f.Focus.Subjects {
 		switch {
 		case s.Kind != query.MessageSubject || s.Event != send || s.Words == "":
 		case strings.HasPrefix(s.Words, "“"):
-			return s.Words
+			return s.Words, true
 		case f.AtStop():
-			return own + ": " + s.Words
+			return s.Words, false
 		}
 	}
-	return own
+	return "", false
 }
 
 // Replicas says in how many tablets a server has a role and how many it leads, empty for none.

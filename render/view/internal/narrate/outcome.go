@@ -3,9 +3,9 @@ package narrate
 import (
 	"fmt"
 	"strconv"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/paint"
@@ -13,36 +13,29 @@ import (
 
 // Outcome says how a request of a Kudu client stands, in ever shorter wordings. End is NoEvent while it waits.
 func Outcome(t *trace.Trace, invoke, end trace.EventID) (wordings []string, failed bool) {
-	o := trace.ParseOperation(t.Text(t.Events[invoke].Text))
-	target, argument, _ := strings.Cut(o.Target, " ")
-	verb := strings.TrimSuffix(o.Verb, "-master")
-	switch verb {
-	case "scan":
-		verb = "read"
-	case "created", "altered":
-		verb = "check"
-	}
+	o := label.OperationOf(t, invoke)
+	verb, target := verbWord(o.Verb), o.Object
 	if end == trace.NoEvent {
 		return []string{"asks to " + verb + " " + target, "waits"}, false
 	}
 	result := t.Text(t.Events[end].Text)
-	rows, err := strconv.Atoi(strings.TrimSuffix(result, " rows"))
+	rows, counted := label.ParseRowCount(result)
 	switch {
-	case verb == "read" && err == nil:
-		return []string{"✓ " + trace.Counted(rows, "row") + " read"}, false
+	case (o.Verb == label.Scan || o.Verb == label.Read) && counted:
+		return []string{"✓ " + trace.Counted(int(rows), "row") + " read"}, false
 	case result == vocab.ResultOK:
-		return []string{"✓ " + success(verb, paint.Clip(target, 20), argument), "✓ done"}, false
+		return []string{"✓ " + success(o), "✓ done"}, false
 	case result == vocab.ResultTimedOut:
 		return []string{verb + " timed out" + unfinished(t, end), verb + " timed out"}, true
 	case result == vocab.ResultNotFound:
 		return []string{"there is no " + target, "not found"}, true
-	case result == vocab.ResultAlreadyPresent && verb == "create":
+	case result == vocab.ResultAlreadyPresent && o.Verb == label.Create:
 		return []string{target + " exists already", "exists already"}, true
 	case result == vocab.ResultTooFewServers:
 		return tooFewServers(t, end, target), true
 	case Refusal(result) != "":
 		return []string{verb + " failed: " + Refusal(result), Refusal(result)}, true
-	case verb == "list":
+	case o.Verb == label.List:
 		return []string{"✓ " + result}, false
 	}
 	return []string{verb + ": " + result}, true // from a history, as it was written
@@ -67,23 +60,39 @@ var refusals = map[string]string{
 	"Gone":                            "the table was deleted",
 }
 
-func success(verb, target, argument string) string {
-	rows, err := strconv.Atoi(argument)
+// verbWord returns the word that follows "asks to".
+func verbWord(verb label.Verb) string {
 	switch verb {
-	case "write":
-		if err == nil {
-			return trace.Counted(rows, "row") + " written"
-		}
-	case "rename":
-		return "renamed to " + argument
-	case "open":
-		return target + " found"
-	case "check":
-		return target + " is ready"
-	case "create", "delete", "remove", "add", "alter":
-		return target + " " + strings.TrimSuffix(verb, "e") + "ed"
+	case label.Scan:
+		return "read"
+	case label.IsCreated, label.IsAltered:
+		return "check"
+	case label.AddMaster:
+		return "add"
+	case label.RemoveMaster:
+		return "remove"
 	}
-	return verb + " done"
+	return string(verb)
+}
+
+// successWords follow the name of a table or a master.
+var successWords = map[label.Verb]string{
+	label.Open: "found", label.IsCreated: "is ready", label.IsAltered: "is ready",
+	label.Create: "created", label.Delete: "deleted", label.Alter: "altered",
+	label.AddMaster: "added", label.RemoveMaster: "removed",
+}
+
+func success(o label.Operation) string {
+	if rows, ok := o.RowsWritten(); ok {
+		return trace.Counted(rows, "row") + " written"
+	}
+	if name, ok := o.NewName(); ok {
+		return "renamed to " + name
+	}
+	if words, ok := successWords[o.Verb]; ok {
+		return paint.Clip(o.Object, 20) + " " + words
+	}
+	return verbWord(o.Verb) + " done"
 }
 
 func unfinished(t *trace.Trace, end trace.EventID) string {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/paint"
@@ -74,7 +75,7 @@ func Sentence(t *trace.Trace, id trace.EventID) string {
 		told = "$node answers $peer with an error: “$text”$of"
 	case e.Kind == trace.LeaderKnown && e.Peer == 0:
 		told = "$node knows of no leader$in"
-	case e.Kind == trace.Timer && strings.HasSuffix(text, "timer"):
+	case e.Kind == trace.Timer && label.NamesTimer(text):
 		told = "$node's $text runs out"
 	case e.Kind == trace.Return && e.Cause >= 0:
 		told = "$node's “$operation” returns “$text”"

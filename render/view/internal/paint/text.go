@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 )
 
 // Clip shortens text to a number of runes, the last of them an ellipsis.
@@ -58,25 +59,28 @@ func OrderWord(g trace.GroupID) string {
 	return "term"
 }
 
+// IsUnnamedClient reports whether a client is called by its kind, as the only one of a scene is.
+func IsUnnamedClient(name string) bool { return strings.EqualFold(name, trace.Client.String()) }
+
 // ClientName writes the name of an only client as a word.
 func ClientName(name string) string {
-	if strings.EqualFold(name, "client") {
+	if IsUnnamedClient(name) {
 		return "Client"
 	}
 	return name
 }
 
 // Asked writes an operation as it is to be read: of a table's two names the first one is the old one.
-func Asked(text string) string {
-	switch words := strings.Fields(text); {
-	case len(words) == 3 && words[0] == "rename":
-		return words[1] + " → " + words[2]
-	case len(words) == 3 && words[0] == "get" && words[2] == "serializable":
-		return "get " + words[1] + " from one copy"
-	case len(words) > 3 && words[0] == "alter" && words[2] == "add-column":
-		return "add a column to " + words[1]
+func Asked(o label.Operation) string {
+	switch newName, renames := o.NewName(); {
+	case renames:
+		return o.Object + " → " + newName
+	case o.Serializable():
+		return "get " + o.Object + " from one copy"
+	case o.AddsColumn():
+		return "add a column to " + o.Object
 	}
-	return text
+	return o.String()
 }
 
 const Unstarted = "not started"

@@ -63,24 +63,24 @@ func (p *Panels) Seen(r query.Ring, id trace.NodeID) query.Subject {
 	return cell(r.Viewer, trace.Memory, vocab.Sees.Key(p.Trace().Node(id).Name))
 }
 
-// Standing says what a node is in the subject's ring, "" for an ordinary replica.
-func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words string, alarm bool) {
+// Standing says what a node is in the subject's ring, "" for an ordinary replica. Short is a shorter wording, if any.
+func (p *Panels) Standing(r query.Ring, id trace.NodeID) (words, short string, alarm bool) {
 	n, viewer := r.Nodes[slices.IndexFunc(r.Nodes, func(n query.RingNode) bool { return n.Node == id })], p.name(r.Viewer)
 	switch {
 	case n.Opinion == query.Unaware || r.Natural != nil && n.Seen == "" && n.Opinion != query.PresumedDown:
-		return "unknown to " + viewer, true
+		return "unknown to " + viewer, "", true
 	case n.Seen == vocab.StatusLeft:
-		return "has left the ring", false
+		return "has left the ring", "", false
 	case n.Opinion == query.PresumedDown:
-		return viewer + " counts it as down", true
+		return viewer + " counts it as down", viewer + " thinks: down", true
 	case (p.Diagram == query.BeliefsDiagram && r.Natural == nil || p.About(p.Seen(r, id))) && n.Opinion == query.PresumedAlive && id != r.Viewer:
-		return viewer + " counts it as up", false
+		return viewer + " counts it as up", "", false
 	case slices.Contains(r.Pending, id):
-		return "a pending replica", false
+		return "a pending replica", "", false
 	case r.Natural != nil && !slices.Contains(r.Natural, id):
-		return "not a replica", false
+		return "not a replica", "", false
 	}
-	return "", false
+	return "", "", false
 }
 
 func (p *Panels) drawAcceptors() {

@@ -2,12 +2,12 @@
 package payload
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
@@ -57,7 +57,7 @@ func Of(b *board.Board, send trace.EventID, valuesAlone bool) Content {
 
 func (v message) content() Content {
 	e, request := v.event, &v.trace.Events[vocab.RequestOf(v.trace, v.send)]
-	out, kind := Content{Words: paint.Asked(plainResult(v.WithTabletNames(v.text)))}, vocab.KindOf(v.trace, request)
+	out, kind := Content{Words: plainLabel(v.WithTabletNames(v.text))}, vocab.KindOf(v.trace, request)
 	if request.Group == 0 && !kind.IsReport() { // only raft votes
 		kind = vocab.OtherMessage
 	}
@@ -106,15 +106,18 @@ var plainWords = map[string]string{
 	vocab.HandshakeLabel:       "connect",
 }
 
-// plainResult puts words in place of the names that programs give to results.
-func plainResult(text string) string {
-	if strings.HasPrefix(text, "connection ") {
+// plainLabel puts words in place of the names that programs give to operations and results.
+func plainLabel(text string) string {
+	if words, known := plainWords[text]; known {
+		return words
+	}
+	switch refusal := label.ParseRefusal(text); refusal.Reason {
+	case label.NoConnection:
 		return "no connection"
+	case label.ErrorCode:
+		return strings.ToLower(strings.ReplaceAll(refusal.Text, "_", " "))
 	}
-	if plainWords[text] == "" && strings.Contains(text, "_") && text == strings.ToUpper(text) {
-		return strings.ToLower(strings.ReplaceAll(text, "_", " "))
-	}
-	return cmp.Or(plainWords[text], text)
+	return paint.Asked(label.ParseOperation(text))
 }
 
 // written returns an append as it is drawn where no log is: it goes to its receiver's values, and without terms it is just a value.
@@ -141,14 +144,13 @@ func (v message) readKey() string {
 	if request == trace.NoEvent || v.text == vocab.ResultNotFound || v.text == vocab.ResultTimedOut || v.text == vocab.ResultUnavailable {
 		return ""
 	}
-	o := trace.ParseOperation(v.trace.Text(v.trace.Events[request].Text))
+	o := label.OperationOf(v.trace, request)
 	if !slices.ContainsFunc(vocab.TraitsOf(v.trace).Operations, func(m trace.OperationModel) bool {
-		return m.Verb == o.Verb && m.Effect == trace.Reads && !slices.Contains(m.Refusals, v.text)
+		return m.Verb == string(o.Verb) && m.Effect == trace.Reads && !slices.Contains(m.Refusals, v.text)
 	}) {
 		return ""
 	}
-	key, _, _ := strings.Cut(o.Target, " ")
-	return key
+	return o.Object
 }
 
 // pollsAfter reports whether an answer only tells a client that its change has begun, so that it goes on to ask whether it is done.

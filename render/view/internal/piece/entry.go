@@ -78,7 +78,7 @@ func Lack(p *paint.Pen, box draw.Rect, e query.Entry, alarm bool) {
 		line, ink = draw.Alarm, draw.AlarmGlyph
 	}
 	words := []string{"lacks entry " + indexOf(e), "lacks " + indexOf(e), "–"}
-	if table, creates := strings.CutPrefix(e.Name, "create "); creates { // who misses any other entry may well have the table
+	if table, creates := e.Operation().CreatedTable(); creates { // who misses any other entry may well have the table
 		words = slices.Insert(words, 0, "lacks "+table)
 	}
 	p.List.Rect(paint.Inset(box, 0.75), 4, draw.Style{Stroke: draw.Solid(line), Width: 1, Dash: draw.Dash{On: 2, Off: 3}})

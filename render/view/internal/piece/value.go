@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
@@ -46,5 +47,8 @@ func shortValue(value string) string {
 	if value == vocab.NoChange {
 		return vocab.NoOp
 	}
-	return strings.TrimSuffix(value, " proposal")
+	if proposal, ok := label.ParseProposal(value); ok {
+		return proposal.Proposer + "'s"
+	}
+	return value
 }

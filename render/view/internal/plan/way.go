@@ -2,7 +2,6 @@ package plan
 
 import (
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/paint"
 	"tabletop/render/view/internal/route"
@@ -48,7 +47,7 @@ func (ways) Shortcut(*shown.Message) (route.Way, bool) { return nil, false }
 // CutAt leaves a partition to its wall, and keeps out of the middle of a ring, where links cross and words stand.
 func (w ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 	switch {
-	case fault.Verb == vocab.Split:
+	case fault.Wall:
 		return 0.5, false
 	case w.Kind == Ring:
 		return 0.78, !w.WithoutCuts

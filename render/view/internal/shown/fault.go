@@ -2,11 +2,11 @@ package shown
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
-	"tabletop/engine/trace/vocab"
 )
 
 // Fault is a link that does not carry all that is sent.
@@ -24,29 +24,28 @@ func (f *Frame) readFaults() {
 }
 
 // Blocks reports whether the fault lets no message through, or none of some kinds.
-func (f Fault) Blocks() bool { return f.Severed || f.Verb == vocab.Cut || f.Verb == vocab.Filter }
+func (f Fault) Blocks() bool { return f.Effect == fault.Cuts || f.Effect == fault.Filters }
 
 // FaultsInferred reports whether any faulty link is inferred.
 func (f *Frame) FaultsInferred() bool {
-	return slices.ContainsFunc(f.Faults, func(fault Fault) bool { return fault.Inferred })
+	return slices.ContainsFunc(f.Faults, func(link Fault) bool { return link.Inferred })
 }
 
 // Severed reports whether the link between two nodes carries nothing.
 func (f *Frame) Severed(a, b trace.NodeID) bool {
-	return slices.ContainsFunc(f.Faults, func(fault Fault) bool { return fault.Severed && fault.Links(a, b) })
+	return slices.ContainsFunc(f.Faults, func(link Fault) bool { return link.Severed && link.Links(a, b) })
 }
 
 // Blocking returns the fault that keeps a message from being read, or nil. A filter drops it only on arrival.
 func (f *Frame) Blocking(m *Message) *Fault {
 	for i := range f.Faults {
-		fault := &f.Faults[i]
-		if !fault.Links(m.Event.Node, m.Event.Peer) || !fault.Blocks() {
+		link := &f.Faults[i]
+		if !link.Links(m.Event.Node, m.Event.Peer) || !link.Blocks() {
 			continue
 		}
-		step, _, _ := strings.Cut(m.Text, " ")
-		filters := fault.Verb == vocab.Filter && fault.A == m.Event.Node && fault.Since < m.Send
-		if f.Lost(m) || filters && slices.Contains(strings.Split(fault.Value, ","), step) {
-			return fault
+		filters := link.Effect == fault.Filters && link.A == m.Event.Node && link.Since < m.Send
+		if f.Lost(m) || filters && label.ParseFilter(link.Value).Discards(m.Text) {
+			return link
 		}
 	}
 	return nil

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -44,8 +45,8 @@ func (h *History) Follow(t *trace.Trace) {
 			h.events[e.Node][topic] = append(h.events[e.Node][topic], trace.EventID(h.read))
 		}
 		if e.Kind == trace.Invoke && !h.Altered {
-			verb := trace.ParseOperation(t.Text(e.Text)).Verb
-			h.Altered = verb == "alter" || verb == "rename"
+			verb := label.ParseOperation(t.Text(e.Text)).Verb
+			h.Altered = verb == label.Alter || verb == label.Rename
 		}
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 )
@@ -157,3 +158,17 @@ func (f *Frame) ThinOut(ring bool) {
 		}
 	}
 }
+
+// Operation returns what a client's request asks for.
+func (m *Message) Operation() label.Operation { return label.ParseOperation(m.Text) }
+
+// Refusal returns why a request is refused. It is the zero value for any other message.
+func (m *Message) Refusal() label.Refusal {
+	if m.Event.Kind != trace.Refusal {
+		return label.Refusal{}
+	}
+	return label.ParseRefusal(m.Text)
+}
+
+// Task returns what a master's request asks a server to do with a tablet.
+func (m *Message) Task(tablet string) label.Task { return label.ParseTask(m.Text, tablet) }

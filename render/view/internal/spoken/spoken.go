@@ -24,12 +24,12 @@ func Sentences(f *shown.Frame, routes *route.Routes) (all []string) {
 		}
 	}
 	for _, fault := range f.Faults {
-		if fault.Verb == vocab.Split && !f.Finding() {
+		if fault.Wall && !f.Finding() {
 			all = append(all, link(t, fault))
 		}
 	}
 	for _, cut := range routes.Cuts {
-		if cut.Verb != vocab.Split {
+		if !cut.Wall {
 			all = append(all, link(t, cut.Fault))
 		}
 	}

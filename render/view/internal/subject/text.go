@@ -16,7 +16,7 @@ import (
 func name(t *trace.Trace, n trace.NodeID) string {
 	if n == 0 {
 		return "a node"
-	} else if strings.EqualFold(t.Node(n).Name, "client") {
+	} else if paint.IsUnnamedClient(t.Node(n).Name) {
 		return "the client"
 	}
 	return t.Node(n).Name

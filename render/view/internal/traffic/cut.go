@@ -1,8 +1,8 @@
 package traffic
 
 import (
+	"tabletop/engine/trace/fault"
 	"tabletop/engine/trace/query"
-	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/legend"
 	"tabletop/render/view/internal/narrate"
@@ -18,7 +18,7 @@ func (t *Painter) DrawCuts(blocked func(route.Cut)) {
 		switch line := (draw.Style{Stroke: draw.Solid(draw.Text), Width: 2, Round: true}); {
 		case cut.Blocks():
 			blocked(cut)
-		case cut.Verb == vocab.Delay:
+		case cut.Effect == fault.Delays:
 			p.List.Circle(cut.At, 9, draw.Style{Fill: draw.Solid(draw.Background), Stroke: line.Stroke, Width: 2})
 			p.List.Polyline(line, cut.At.Add(0, -5), cut.At, cut.At.Add(4, 2))
 		default:

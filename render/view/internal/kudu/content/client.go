@@ -2,9 +2,9 @@ package content
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 	"tabletop/render/view/internal/shown"
@@ -85,23 +85,20 @@ func (c Client) lastConfirmed() (told *shown.Client) {
 		return nil
 	}
 	t := c.Frame.Trace()
-	operation := func(invoke trace.EventID) (verb string, names []string) {
-		o := trace.ParseOperation(t.Text(t.Events[invoke].Text))
-		return o.Verb, append(strings.Fields(o.Target), "")
-	}
-	_, asked := operation(c.Invoke)
+	table := label.OperationOf(t, c.Invoke).Object
 	calls := c.Frame.History.UpTo(c.ID, shown.Calls, max(c.Return, c.Frame.State.Event()))
 	for _, id := range slices.Backward(calls[max(0, len(calls)-mostCalls):]) {
 		e := &t.Events[id]
 		if e.Kind != trace.Return || t.Text(e.Text) != vocab.ResultOK {
 			continue
 		}
-		verb, names := operation(e.Cause)
-		if !vocab.ChangesTable(verb) {
+		change := label.OperationOf(t, e.Cause)
+		if !change.Verb.ChangesTable() {
 			continue
 		}
 		then := &shown.Client{Frame: c.Frame, ID: c.ID, Invoke: e.Cause, Return: id}
-		if c.HasOutcome && slices.Contains(names, asked[0]) {
+		aboutTable := table == "" || change.Object == table || slices.Contains(change.Arguments, table)
+		if c.HasOutcome && aboutTable {
 			return then
 		}
 		if told == nil {
@@ -145,7 +142,7 @@ func (c Client) lookedUp() []Locations {
 	if len(requests) == 0 {
 		return nil
 	}
-	table, _, _ := strings.Cut(trace.ParseOperation(t.Text(t.Events[c.Invoke].Text)).Target, " ")
+	table := label.OperationOf(t, c.Invoke).Object
 	answer := query.Cell{Name: table, Source: t.Events[requests[0]].Cause}
 	if l := readLocations(c.Client, answer); l.Tablets != nil {
 		return []Locations{l}
@@ -157,7 +154,7 @@ func (c Client) lookedUp() []Locations {
 func readLocations(c *shown.Client, cell query.Cell) Locations {
 	const mostRequests = 64
 	f, t := c.Frame, c.Frame.Trace()
-	l := Locations{Table: cell.Name, Leaders: strings.TrimPrefix(cell.Text, "led by ")}
+	l := Locations{Table: cell.Name, Leaders: label.ParseLocations(cell.Text).Leaders}
 	for _, info := range vocab.ContentOf(t, query.MessageOf(t, cell.Source)).Tablets {
 		l.Tablets = append(l.Tablets, Tablet{TabletName: f.State.TabletName(info.Tablet), Leader: info.Leader})
 	}

@@ -82,9 +82,9 @@ func (r masterReader) isStoredServer(s query.Subject) bool {
 func (r masterReader) unappliedChanges(d Disk) (changes []query.Entry) {
 	f := r.Frame
 	for _, e := range d.Log.Entries(d.Log.Applied + 1) {
-		created, creates := strings.CutPrefix(e.Name, "create ")
+		created, creates := e.Operation().CreatedTable()
 		isStored := func(t Table) bool { return creates && t.Name == created }
-		if !vocab.ChangesTable(e.Name) || slices.ContainsFunc(d.Tables, isStored) {
+		if !e.Operation().Verb.ChangesTable() || slices.ContainsFunc(d.Tables, isStored) {
 			continue
 		}
 		e.Committed = e.Committed || !f.Lens && Committed(f.State, f.Group, e)

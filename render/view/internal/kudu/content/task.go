@@ -2,6 +2,7 @@ package content
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/label"
 	"tabletop/engine/trace/query"
 	"tabletop/engine/trace/vocab"
 )
@@ -65,3 +66,6 @@ func ReadTasks(t *trace.Trace, n *trace.NodeState, group trace.GroupID) (tasks T
 	}
 	return tasks
 }
+
+// Verb returns what the task does to its tablet.
+func (t Task) Verb() label.Verb { return label.ParseTask(t.What, t.Tablet()).Verb }

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
-	"tabletop/engine/trace/vocab"
 	"tabletop/render/draw"
 	"tabletop/render/view/internal/kudu/content"
 	"tabletop/render/view/internal/kudu/matrix"
@@ -43,13 +42,12 @@ func (w Ways) Shortcut(m *shown.Message) (route.Way, bool) {
 // cut off from all others, the links to its neighbours and to the masters are enough.
 func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 	const beside = 24
-	if _, walled := w.Wall(); walled && fault.Verb == vocab.Split && w.Master(fault.A) != nil && w.Master(fault.B) != nil {
+	if _, walled := w.Wall(); walled && fault.Wall && w.Master(fault.A) != nil && w.Master(fault.B) != nil {
 		return 0.5, false
 	}
 	a, b := w.serverIndex(fault.A), w.serverIndex(fault.B)
 	if a >= 0 && b >= 0 {
-		fromAll := fault.Verb == vocab.Isolate || fault.Verb == vocab.Split
-		return 0.5, !fromAll || a == b+1 || b == a+1
+		return 0.5, !fault.AroundNode || a == b+1 || b == a+1
 	}
 	near := min(0.5, beside/max(1, w.Way(fault.A, fault.B, false).Length()))
 	switch {
@@ -57,7 +55,7 @@ func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 		return near, true
 	case b >= 0:
 		return 1 - near, true
-	case fault.Verb == vocab.Split || fault.Verb == vocab.Isolate: // near the side that is cut off, and clear of links that hold
+	case fault.AroundNode: // near the side that is cut off, and clear of links that hold
 		return 0.3, true
 	}
 	return 0.5, true
@@ -68,7 +66,7 @@ func (w Ways) CutAt(fault shown.Fault) (part float32, marked bool) {
 func (w Ways) Wall() (wall paint.Segment, found bool) {
 	for i := 1; i < len(w.Masters); i++ {
 		splits := func(f shown.Fault) bool {
-			return f.Verb == vocab.Split && f.Links(w.Masters[i-1].Node, w.Masters[i].Node)
+			return f.Wall && f.Links(w.Masters[i-1].Node, w.Masters[i].Node)
 		}
 		if !slices.ContainsFunc(w.Frame.Faults, splits) {
 			continue

@@ -1,0 +1,42 @@
+package netsim
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/fault"
+)
+
+// Apply changes links because of a command, whose value must be valid. Call Release afterwards to deliver what a link
+// that is no longer clogged has kept.
+func (n *Network) Apply(change fault.Change, command trace.EventID) {
+	if change.HealsAll {
+		n.Heal()
+	}
+	for _, l := range change.Links {
+		n.Link(l.From, l.To).apply(change, command)
+		if l.BothWays {
+			n.Link(l.To, l.From).apply(change, command)
+		}
+	}
+}
+
+func (l *Link) apply(change fault.Change, command trace.EventID) {
+	beginsLoss := !change.Ends && (change.Effect == fault.Cuts || change.Effect == fault.Loses)
+	if beginsLoss && !l.Cut {
+		l.Fault = command
+	}
+	// A verb that ends an effect may have no value, for which the parsers return zero.
+	switch change.Effect {
+	case fault.AnyEffect:
+		*l = Link{}
+	case fault.Cuts:
+		l.Cut = !change.Ends
+	case fault.Clogs:
+		l.Clogged = !change.Ends
+	case fault.Delays:
+		l.Delay, _ = trace.ParseDuration(change.Value)
+	case fault.Loses:
+		l.Lose, _ = fault.ParseShare(change.Value)
+	case fault.Duplicates:
+		l.Duplicate, _ = fault.ParseShare(change.Value)
+	}
+}

@@ -1,0 +1,104 @@
+package fault
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// LinkCommand is a command that changes the network, as a trace records it: "delay A B 200ms".
+type LinkCommand struct {
+	Verb  *Verb
+	Nodes []string // ids
+	Value string   // a duration, a percentage, or the messages that a filter discards
+}
+
+// LinkCommand divides a verb's arguments into nodes and a value. It reports false if their number is wrong.
+func (v *Verb) LinkCommand(args []string) (LinkCommand, bool) {
+	least, most := v.Args.Count()
+	tooMany := most >= 0 && len(args) > most
+	if v.Target != Network || len(args) < least || tooMany {
+		return LinkCommand{}, false
+	}
+	if v.Args.Value {
+		last := len(args) - 1
+		return LinkCommand{Verb: v, Nodes: args[:last], Value: args[last]}, true
+	}
+	return LinkCommand{Verb: v, Nodes: args}, true
+}
+
+// ParseLinkCommand reads the text of a Command event. It reports false for a command that does not change the network.
+func ParseLinkCommand(text string) (LinkCommand, bool) {
+	words := strings.Fields(text)
+	if len(words) == 0 {
+		return LinkCommand{}, false
+	}
+	v := Named(words[0])
+	if v == nil {
+		return LinkCommand{}, false
+	}
+	return v.LinkCommand(words[1:])
+}
+
+func (c LinkCommand) String() string {
+	words := append([]string{c.Verb.Name}, c.Nodes...)
+	if c.Value != "" {
+		words = append(words, c.Value)
+	}
+	return strings.Join(words, " ")
+}
+
+// Change is what a command does to the network.
+type Change struct {
+	HealsAll bool // whether every link becomes healthy; then the other fields are unset
+	Links    []Link
+	Effect   Effect
+	Ends     bool   // whether the effect is removed from the links
+	Value    string // as in LinkCommand
+}
+
+// Change works out what the command does to the links between some nodes. It ignores a name that is none of theirs,
+// which a trace from another program may have.
+func (c LinkCommand) Change(all []trace.Node) Change {
+	if c.Verb.Links == nil {
+		return Change{HealsAll: true}
+	}
+	var named []trace.NodeID
+	for _, name := range c.Nodes {
+		id := trace.NodeID(1 + slices.IndexFunc(all, func(n trace.Node) bool { return n.ID == name }))
+		if id != 0 && !slices.Contains(named, id) {
+			named = append(named, id)
+		}
+	}
+	change := Change{Effect: c.Verb.Effect, Ends: c.Verb.Ends || IsZero(c.Value), Value: c.Value}
+	if len(named) >= c.Verb.Args.Nodes {
+		change.Links = c.Verb.Links(named, all)
+	}
+	return change
+}
+
+// ParseShare reads a percentage such as "20%", and returns it in parts per million.
+func ParseShare(value string) (int, error) {
+	digits, ok := strings.CutSuffix(value, "%")
+	percent, err := strconv.Atoi(digits)
+	if !ok || err != nil || percent < 0 || percent > 100 {
+		return 0, fmt.Errorf("%q is not a share: want one such as 20%%", value)
+	}
+	return percent * 10_000, nil
+}
+
+// IsZero reports whether a command's value is a duration or a share of zero, which ends a fault.
+func IsZero(value string) bool {
+	if value == "" {
+		return false
+	}
+	if strings.HasSuffix(value, "%") {
+		share, err := ParseShare(value)
+		return err == nil && share == 0
+	}
+	duration, err := trace.ParseDuration(value)
+	return err == nil && duration == 0
+}

@@ -1,0 +1,60 @@
+package fault
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// Effect is what a faulty link does to messages. A link can have several effects, which begin and end independently.
+type Effect uint8
+
+// The effects.
+const (
+	AnyEffect  Effect = iota // stands for all of the following, in a verb that ends them
+	Cuts                     // every message is lost
+	Clogs                    // messages wait until the effect ends
+	Delays                   // messages take longer
+	Loses                    // a share of the messages is lost
+	Duplicates               // a share of the messages arrives twice
+	Filters                  // the receiver discards some types of message
+)
+
+// Link is the way from one node to another, and the way back too if BothWays is set.
+type Link struct {
+	From, To trace.NodeID
+	BothWays bool
+}
+
+// carries reports whether the link includes the way from one node to another.
+func (l Link) carries(from, to trace.NodeID) bool {
+	forth := l.From == from && l.To == to
+	back := l.From == to && l.To == from
+	return forth || back && l.BothWays
+}
+
+// The functions below are the values of Verb.Links.
+
+func bothWays(named []trace.NodeID, _ []trace.Node) []Link {
+	return []Link{{From: named[0], To: named[1], BothWays: true}}
+}
+
+func firstToSecond(named []trace.NodeID, _ []trace.Node) []Link {
+	return []Link{{From: named[0], To: named[1]}}
+}
+
+func withEveryoneElse(named []trace.NodeID, all []trace.Node) (links []Link) {
+	for _, node := range named {
+		for i := range all {
+			if other := trace.NodeID(i + 1); !slices.Contains(named, other) {
+				links = append(links, Link{From: node, To: other, BothWays: true})
+			}
+		}
+	}
+	return links
+}
+
+func withOtherServers(named []trace.NodeID, all []trace.Node) []Link {
+	toClient := func(l Link) bool { return all[l.To-1].Kind == trace.Client }
+	return slices.DeleteFunc(withEveryoneElse(named, all), toClient)
+}

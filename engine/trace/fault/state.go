@@ -1,0 +1,95 @@
+package fault
+
+import (
+	"slices"
+
+	"tabletop/engine/trace"
+)
+
+// FaultyLink is a link with one effect, and the command that caused it.
+type FaultyLink struct {
+	Link
+	Verb  *Verb
+	Value string
+	Since trace.EventID
+}
+
+// State follows the commands of a trace, and knows which links are faulty. The zero value is a healthy network.
+type State struct {
+	Faulty []FaultyLink // in the order of their commands
+}
+
+// Read takes in the text of the next Command event. It ignores commands that do not change the network.
+func (s *State) Read(text string, event trace.EventID, all []trace.Node) {
+	command, ok := ParseLinkCommand(text)
+	if !ok {
+		return
+	}
+	change := command.Change(all)
+	if change.HealsAll {
+		s.Faulty = nil
+	}
+	for _, link := range change.Links {
+		f := FaultyLink{Link: link, Verb: command.Verb, Value: command.Value, Since: event}
+		switch {
+		case change.Ends:
+			s.end(link, change.Effect)
+		case change.Effect == Cuts:
+			s.addCut(f)
+		case change.Effect == Filters: // Each filter discards further types of message.
+			s.Faulty = append(s.Faulty, f)
+		default: // A new value replaces the old one.
+			s.end(link, change.Effect)
+			s.Faulty = append(s.Faulty, f)
+		}
+	}
+}
+
+// end removes an effect from a link. A fault on both ways stays on the way that the link does not include.
+func (s *State) end(link Link, effect Effect) {
+	kept := s.Faulty[:0]
+	for _, f := range s.Faulty {
+		matches := effect == AnyEffect || effect == f.Verb.Effect
+		endsForth := matches && link.carries(f.From, f.To)
+		endsBack := matches && link.carries(f.To, f.From)
+		staysBack := f.BothWays && !endsBack
+		switch {
+		case !endsForth:
+			f.BothWays = staysBack
+			kept = append(kept, f)
+		case staysBack:
+			f.Link = Link{From: f.To, To: f.From}
+			kept = append(kept, f)
+		}
+	}
+	s.Faulty = kept
+}
+
+// addCut lists a cut. The cuts of different verbs stay side by side, because each is drawn in its own way. But two
+// one-way cuts in opposite directions become one cut of both ways, and a cut that is repeated keeps its first time.
+func (s *State) addCut(cut FaultyLink) {
+	for i, old := range s.Faulty {
+		if old.Verb.Effect != Cuts {
+			continue
+		}
+		// Isolating B does not repeat isolating A, although both cut the link between them.
+		sameOrigin := old.Verb == cut.Verb && (old.From == cut.From || !cut.Verb.AroundNodes())
+		covered := old.carries(cut.From, cut.To) && (old.BothWays || !cut.BothWays)
+		if sameOrigin && covered {
+			return
+		}
+		if opposite := (Link{From: cut.To, To: cut.From}); !cut.BothWays && old.Link == opposite {
+			cut.BothWays = true
+			s.Faulty = slices.Delete(s.Faulty, i, i+1)
+			break
+		}
+	}
+	s.Faulty = append(s.Faulty, cut)
+}
+
+// Blocked reports whether the way from one node to another is cut or clogged.
+func (s *State) Blocked(from, to trace.NodeID) bool {
+	return slices.ContainsFunc(s.Faulty, func(f FaultyLink) bool {
+		return (f.Verb.Effect == Cuts || f.Verb.Effect == Clogs) && f.carries(from, to)
+	})
+}

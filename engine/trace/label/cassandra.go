@@ -1,0 +1,37 @@
+package label
+
+import (
+	"slices"
+	"strings"
+)
+
+// The labels with which a Cassandra node checks that another is up.
+const (
+	Echo      = "echo"
+	EchoReply = "echo reply"
+)
+
+// Proposal stands for a value of Paxos of which the logs tell only who proposed it: "node4's proposal".
+type Proposal struct{ Proposer string }
+
+const proposalSuffix = "'s proposal"
+
+func (p Proposal) String() string { return p.Proposer + proposalSuffix }
+
+// ParseProposal reads a Proposal. It reports false for a value that is known.
+func ParseProposal(value string) (Proposal, bool) {
+	proposer, ok := strings.CutSuffix(value, proposalSuffix)
+	return Proposal{Proposer: proposer}, ok
+}
+
+// Filter lists the types of message that the command filter discards: "prepare,commit".
+type Filter []string
+
+// ParseFilter reads a Filter, which has at least one entry.
+func ParseFilter(value string) Filter { return strings.Split(value, ",") }
+
+// Discards reports whether the filter applies to a message with this label.
+func (f Filter) Discards(message string) bool {
+	step, _, _ := strings.Cut(message, " ")
+	return slices.Contains(f, step)
+}

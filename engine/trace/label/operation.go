@@ -1,0 +1,118 @@
+// Package label gives operations, refusals and other labels of a trace as typed values.
+//
+// A trace stores them as text, which is part of its format and of its hash. This package is where that text is taken
+// apart, so that code which draws or narrates never matches words.
+package label
+
+import (
+	"strconv"
+	"strings"
+
+	"tabletop/engine/trace"
+)
+
+// Verb says what an operation does. A system or a client's history may have verbs beside those below.
+type Verb string
+
+// The verbs that readers tell apart.
+const (
+	Create        Verb = "create"
+	Open          Verb = "open"
+	Alter         Verb = "alter"
+	Rename        Verb = "rename"
+	Delete        Verb = "delete"
+	List          Verb = "list"
+	IsCreated     Verb = "created" // asks whether a Create is done
+	IsAltered     Verb = "altered" // asks whether an Alter is done
+	AddMaster     Verb = "add-master"
+	RemoveMaster  Verb = "remove-master"
+	Write         Verb = "write"
+	Scan          Verb = "scan"
+	Read          Verb = "read"
+	Get           Verb = "get"
+	Insert        Verb = "insert"
+	CompareAndSet Verb = "cas"
+)
+
+// ChangesTable reports whether the verb changes a table's entry in the catalog.
+func (v Verb) ChangesTable() bool { return v == Create || v == Delete || v == Rename || v == Alter }
+
+// Operation is what a client asks for, such as "rename orders sales" or "put k = v". The request that carries it and
+// the log entry that stores it have labels of the same form.
+type Operation struct {
+	Verb      Verb
+	Object    string   // the table, key or master; empty for none
+	Arguments []string // the words after the object
+	Value     string   // what is written, where the label has " = "
+}
+
+// ParseOperation reads an operation. Any text is one, though its verb may mean nothing to the caller.
+func ParseOperation(text string) Operation {
+	written := trace.ParseOperation(text)
+	o := Operation{Verb: Verb(written.Verb), Value: written.Value}
+	object, rest, hasArguments := strings.Cut(written.Target, " ")
+	o.Object = object
+	if hasArguments {
+		o.Arguments = strings.Split(rest, " ")
+	}
+	return o
+}
+
+// OperationOf returns the operation that an Invoke begins or a Request carries.
+func OperationOf(t *trace.Trace, id trace.EventID) Operation {
+	return ParseOperation(t.Text(t.Events[id].Text))
+}
+
+func (o Operation) String() string {
+	text := string(o.Verb)
+	if target := o.Target(); target != "" {
+		text += " " + target
+	}
+	if o.Value != "" {
+		text += " = " + o.Value
+	}
+	return text
+}
+
+// Target returns the object with its arguments. In a real log, that may be the name of one table with spaces in it.
+func (o Operation) Target() string {
+	if len(o.Arguments) == 0 {
+		return o.Object
+	}
+	return o.Object + " " + strings.Join(o.Arguments, " ")
+}
+
+// CreatedTable returns the table of a Create, and false for any other operation.
+func (o Operation) CreatedTable() (string, bool) {
+	if o.Verb != Create || o.Object == "" {
+		return "", false
+	}
+	return o.Target(), true
+}
+
+// NewName returns the name that a Rename gives its table, and false for any other operation.
+func (o Operation) NewName() (string, bool) {
+	if o.Verb != Rename || len(o.Arguments) != 1 {
+		return "", false
+	}
+	return o.Arguments[0], true
+}
+
+// RowsWritten returns how many rows a Write has, and false for an operation that does not count any.
+func (o Operation) RowsWritten() (int, bool) {
+	if o.Verb != Write || len(o.Arguments) != 1 {
+		return 0, false
+	}
+	rows, err := strconv.Atoi(o.Arguments[0])
+	return rows, err == nil
+}
+
+// AddsColumn reports whether the operation is an Alter that adds a column.
+func (o Operation) AddsColumn() bool {
+	return o.Verb == Alter && len(o.Arguments) > 1 && o.Arguments[0] == "add-column"
+}
+
+// Serializable reports whether the operation is a Get that one member may answer from its own copy.
+func (o Operation) Serializable() bool {
+	return o.Verb == Get && len(o.Arguments) == 1 && o.Arguments[0] == "serializable"
+}
