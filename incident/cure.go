@@ -30,6 +30,7 @@ type variant struct {
 	id, settings, text       string
 	change, flag, cost       string // for the table
 	link                     string // to the system's procedure, where no flag does it
+	changesMasters           bool   // that procedure adds or replaces one
 	byChance                 bool   // it leaves the placement of replicas to chance, so it needs more runs
 	moreMasters, moreServers int    // that it adds
 	price                    string // the quantity that the scene measures for it, empty for none
@@ -62,7 +63,7 @@ func (in *Incident) readCures() []variant {
 		change: "confirm each read with a majority", cost: "a round trip for each read; needs a change of code",
 		price: "quickest-read", bears: wrong}
 	if in.KeyValue {
-		index.settings, index.change, index.flag, index.cost = "", "only linearizable reads", "etcdctl get --consistency=l", "a round trip to a majority for each read"
+		index.settings, index.change, index.flag, index.cost = "", "only linearizable reads", "etcdctl get KEY --consistency=l", "a round trip to a majority for each read"
 		if in.Read == readIndex {
 			index.text = "Every read is confirmed by a majority, as in the default variant."
 		}
@@ -107,6 +108,7 @@ func (in *Incident) preVoteCure() variant {
 	switch version := in.Stated.Version; {
 	case !in.KeyValue: // Kudu does not start with an experimental flag that is not unlocked
 		v.flag = "--unlock_experimental_flags --raft_enable_pre_election=true"
+		v.cost += "; the flags belong on every master"
 	case version.Before(preVoteSince()):
 		v.cost = fmt.Sprintf("etcd %s has none: upgrade to %s, which has it on by default, or to %s and turn it on", version, preVoteByDefault(), preVoteSince())
 	default:
@@ -118,7 +120,7 @@ func (in *Incident) preVoteCure() variant {
 // timeoutCure returns the variant with another election timeout, false if the system or the engine would not start with it.
 func (in *Incident) timeoutCure(id, how string, timeout trace.Time) (variant, bool) {
 	v, was := variant{id: id}, in.electionTimeout()
-	var lease string
+	var remark string
 	if in.KeyValue {
 		old := etcdconf.Timers{Heartbeat: in.Heartbeat, Election: was}
 		t := old.WithElection(timeout)
@@ -129,18 +131,19 @@ func (in *Incident) timeoutCure(id, how string, timeout trace.Time) (variant, bo
 			v.settings += " heartbeat-interval=" + duration(t.Heartbeat)
 		}
 		if t.ShortestLease() > old.ShortestLease() {
-			lease = "; the shortest lease grows from " + trace.Duration(old.ShortestLease()) + " to " + trace.Duration(t.ShortestLease())
+			remark = "; the shortest lease grows from " + trace.Duration(old.ShortestLease()) + " to " + trace.Duration(t.ShortestLease())
 		}
 	} else { // Kudu's timeout is a number of heartbeat intervals
 		v.settings = "heartbeat-interval=" + duration(in.Heartbeat*timeout/was)
 		v.flag = fmt.Sprintf("--raft_heartbeat_interval_ms=%d", cmp.Or(in.Stated.Heartbeat, in.Heartbeat)*timeout/was/1000)
+		remark = "; the flag belongs on every master"
 	}
 	v.text, v.change = "The election timeout is "+how+": "+trace.Duration(timeout)+".", "election timeout "+trace.Duration(timeout)
 	v.cost = "a stall of " + trace.Duration(timeout) + " can start an election"
 	if timeout > was {
 		v.cost = "at best only outlasts this fault: a longer one brings the failure back; a crash takes " + how + " to notice"
 	}
-	v.cost += lease
+	v.cost += remark
 	return v, true
 }
 

@@ -56,8 +56,9 @@ type Incident struct {
 	Recording   Recording
 	IDs         map[string]string // of the trace's nodes, by their names in the scene; an assumed client has none
 
-	named    bool // by the logs
-	compared span // when the recording was, in microseconds since 1970; zero for a bare trace
+	mastersRecovered bool // as the end of the logs shows
+	named            bool // by the logs
+	compared         span // when the recording was, in microseconds since 1970; zero for a bare trace
 }
 
 // Node is a node's name in the scene, and what the trace calls it. Only the former is written.

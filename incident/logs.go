@@ -20,7 +20,12 @@ func OfLogs(logs *replay.Import, cluster int, o Options) (*Incident, error) {
 	number, err := Chosen(logs, cluster, o)
 	if err == nil {
 		o.Incident = number
-		return ofCluster(logs, logs.Report.Incidents[number-1].Cluster, o)
+		cluster = logs.Report.Incidents[number-1].Cluster
+		in, err := ofCluster(logs, cluster, o)
+		if err == nil {
+			in.mastersRecovered = mastersRecovered(&logs.Report, cluster)
+		}
+		return in, err
 	}
 	for c := range logs.Trace.Clusters() {
 		if t, _ := check.OfCluster(logs.Trace, nil, c); cluster < 0 || c == cluster {

@@ -12,7 +12,7 @@ func timeOfDay(stamp string) string {
 }
 
 var (
-	plainCommand = regexp.MustCompile(`^[\w -]+$`)
+	plainCommand = regexp.MustCompile(`^[\w =,.-]+$`)
 	plainLink    = regexp.MustCompile(`^https://[\w./#-]+$`)
 )
 

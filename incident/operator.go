@@ -46,7 +46,7 @@ func (in *Incident) operatorCures() (all []variant) {
 	for _, cure := range cures {
 		if v, bears := cure(); bears {
 			v.bears = true
-			all = append(all, v)
+			all = append(all, in.withPrecondition(v))
 		}
 	}
 	return all
@@ -77,8 +77,10 @@ func (in *Incident) moreMasters() (variant, bool) {
 		moreMasters: more - have,
 		text:        fmt.Sprintf("The cluster has %d masters, and the same ones fail.", more),
 		change:      fmt.Sprintf("%d masters instead of %d", more, have),
-		cost:        trace.Counted(more-have, "more machine") + ", if they do not fail with the others",
-		link:        kuduManual + "#migrate_to_multi_master",
+		cost: trace.Counted(more-have, "more machine") + ", if they do not fail with the others; " +
+			"add them one at a time in every version of Kudu, as new masters that start together can form a majority with an empty catalog",
+		changesMasters: true,
+		link:           kuduManual + "#migrate_to_multi_master",
 	}, lostMajority && wouldKeepIt && more <= mostVoters && !in.allServersStop()
 }
 
@@ -94,11 +96,12 @@ func (in *Incident) deadMaster() (dead, next absence, found bool) {
 func (in *Incident) replaceMaster() (variant, bool) {
 	_, _, found := in.deadMaster()
 	return variant{
-		id:     replaceMaster,
-		text:   "The master that was lost first is removed and added again, before the next one fails.",
-		change: "replace the lost master in time",
-		cost:   "an alert, and an operator who is done before the next master fails",
-		link:   kuduManual + "#_recovering_from_a_dead_kudu_master_in_a_multi_master_deployment",
+		id:             replaceMaster,
+		text:           "The master that was lost first is removed and added again, before the next one fails.",
+		change:         "replace the lost master in time",
+		cost:           "an alert, and an operator who is done before the next master fails, as it is safe only while a majority runs",
+		changesMasters: true,
+		link:           kuduManual + "#_recovering_from_a_dead_kudu_master_in_a_multi_master_deployment",
 	}, found
 }
 
@@ -136,10 +139,11 @@ func (in *Incident) withReplicas(id string) (variant, bool) {
 		return variant{}, false
 	}
 	v := variant{
-		id:       id,
-		text:     "The tables that lost a tablet have more replicas, which the master places.",
-		change:   "two more replicas",
-		cost:     "disk space and writes for two more copies of " + in.raisedTables(id),
+		id:     id,
+		text:   "The tables that lost a tablet have more replicas, which the master places.",
+		change: "two more replicas",
+		cost: "disk space and writes for two more copies of " + in.raisedTables(id) +
+			"; the command needs Kudu 1.16 or later, and repairs no tablet that has lost its majority",
 		flag:     "kudu table set_replication_factor MASTERS TABLE FACTOR",
 		byChance: true,
 	}
@@ -256,7 +260,7 @@ func (in *Incident) earlierReplacement() (variant, bool) {
 			settings: "considered-failed=" + duration(wait),
 			text:     "Kudu gives up on a silent replica after " + trace.Duration(wait) + ".",
 			change:   "replace a silent replica after " + trace.Duration(wait),
-			cost:     "a restart that takes longer has all tablets of its server copied",
+			cost:     "a restart that takes longer has all tablets of its server copied; the flag belongs on every tablet server",
 			flag:     fmt.Sprintf("--follower_unavailable_considered_failed_sec=%d", wait/1e6),
 			byChance: true,
 		}

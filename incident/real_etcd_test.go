@@ -79,7 +79,7 @@ func followAdvice(t *testing.T, in *Incident) {
 	own, tried := etcdconf.Timers{Heartbeat: in.Heartbeat, Election: in.Timeout}.Flags(), 0
 	for _, v := range in.variants() {
 		if request, ok := strings.CutPrefix(v.flag, "etcdctl "); ok {
-			_, err := askEtcd(t, own, request+" key")
+			_, err := askEtcd(t, own, request)
 			assert.NoError(t, err)
 		} else if v.flag != "" {
 			printed, err := askEtcd(t, own+" "+v.flag, "lease grant 1") // an operator adds them to those that were there

@@ -81,7 +81,9 @@ func TestKuduIsOfferedOnlyTheCuresThatBearOnTheCause(t *testing.T) {
 			assert.Equal(t, len(want) == 0, a.NoCures() != "")
 			for _, c := range a.Cures[1:] {
 				assert.NotEmpty(t, c.Cost, c.Variant)
-				assert.NotEmpty(t, c.Flag+c.Link, c.Variant)
+				if c.Flag+c.Link == "" {
+					assert.Contains(t, c.Cost, "delete nothing", c.Variant)
+				}
 				assert.Zero(t, c.Failed, "no client was recorded")
 			}
 		})
