@@ -10,7 +10,7 @@ import (
 func TestAdviceAccusesNoHealthyMember(t *testing.T) {
 	cassandra := caseRow{
 		causes:  []string{"error stated B"},
-		summary: []string{"Run `nodetool status`", "keep a copy", "nodetool repair --full", "gc_grace_seconds", "#replacing-a-dead-node"},
+		summary: []string{"Run `nodetool status KEYSPACE`", "keep a copy", "nodetool repair --full", "gc_grace_seconds", "delete nothing"},
 	}
 	for folder, c := range map[string]caseRow{
 		"etcd-leader-corrupt": {
@@ -27,7 +27,7 @@ func TestAdviceAccusesNoHealthyMember(t *testing.T) {
 		},
 		"etcd-3.6-disarmed": {
 			causes:  []string{"error stated m1"},
-			summary: []string{"does not log when an alarm ends", "Run `etcdctl alarm list`"},
+			summary: []string{"does not log when an alarm ends", "Run `etcdctl alarm list "},
 			words:   []string{"!refuses writes"},
 		},
 		"cassandra-dead-disk":       cassandra,

@@ -46,12 +46,12 @@ var kuduOperations = []kuduAnswer{
 	{folder: "unsafe", only: "m?", incidents: 1, summary: []string{"at least 5 tablets were unavailable", "on 5 tablets", "!healthy again"}},
 	{
 		folder: "master-wiped-kill", incidents: 1,
-		summary: []string{"there was no leader from 05:00:39", "no master leads", "m1 has no vote", "#_recovering_from_a_dead"},
+		summary: []string{"there was no leader from 05:00:39", "no master leads", "m1 has no vote", "delete nothing", "!#_recovering_from_a_dead"},
 		stops:   []string{"m1 starts again, with an empty disk", "m3 crashes", "The cluster has no leader"},
 	},
 	{
 		folder: "master-wiped", incidents: 1,
-		summary: []string{"only supports adding one master at a time", "m2 is down", "removed first, and then added again"},
+		summary: []string{"only supports adding one master at a time", "m2 is down", "#_recovering_from_a_dead"},
 		stops:   []string{"with an empty disk", "m2 failed to start", "m2 is down"},
 	},
 	{folder: "grow", summary: []string{"No incident", "m2 was added", "m3 was added", "m2 was removed", "!crashed"}},
@@ -108,7 +108,7 @@ var kudu118 = []kuduAnswer{
 	{folder: "ksck-json", ksck: "pretty.json", summary: []string{"9 of 9 tablets", "2 of 2 in impala::shop.events"}},
 	{folder: "slow-copy", summary: []string{"3 of 4 tablets were under-replicated for about 26 s"}},
 	{folder: "wal-error", summary: []string{"Failed to read log index for op 1", "Input/output error", "!Status: OK"}},
-	{folder: "leader-alone", summary: []string{"bring back those", "can lose writes", "#tablet_majority_down_recovery"}},
+	{folder: "leader-alone", summary: []string{"Bring back those", "can lose writes", "!#tablet_majority_down_recovery"}},
 	{folder: "log-collected", summary: []string{"leaders had collected the log that t2 needed"}},
 }
 

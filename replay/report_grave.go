@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"tabletop/replay/internal/advice"
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
@@ -11,7 +12,6 @@ import (
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/summary"
-	"tabletop/replay/internal/words"
 	"tabletop/replay/report"
 )
 
@@ -28,7 +28,7 @@ func (m *inference) addGraveLines(done *Import, sum *summary.Input) {
 		log := m.Roster.Logs[l.Ref.Log]
 		told.Program = logfile.OtherProgram(log, m.Roster.Logs)
 		if log.Profile().TabletServers && l.Level.AtEnd() || strings.Contains(l.Text, "Bad status: ") {
-			told.NextStep = words.NextStep(cause.KuduStartAdvice(l.Text))
+			told.NextStep = m.stepAfterError(l.Text, quoter.writer(l.Ref))
 		}
 		done.Report.GraveLines = append(done.Report.GraveLines, told)
 		if l.Level != report.LevelFatal || l.Text == "" || log.Dialect == nil {
@@ -45,6 +45,16 @@ func (m *inference) addGraveLines(done *Import, sum *summary.Input) {
 			done.Report.AtEnd[fatal.Cluster] = m.endReport(fatal.Cluster)
 		}
 	}
+}
+
+// stepAfterError returns the advice for the last error of a Kudu server, which is None if it is not known.
+func (m *inference) stepAfterError(message string, server roster.NodeIndex) *report.NextStep {
+	situation := cause.KuduStart(message)
+	if server != roster.None {
+		situation.Nodes = claim.Nodes{server}
+		situation = m.states[m.Node(server).Cluster].End.Assess(situation)
+	}
+	return advice.NextStep(situation)
 }
 
 // explains reports whether a fatal line is accounted for: a finding rests on it, or the ends of processes are known.

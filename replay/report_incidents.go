@@ -7,6 +7,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/advice"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
@@ -62,6 +63,10 @@ func (m *inference) conclude(done *Import, o Options) {
 	}
 	if done.made != nil {
 		m.addGraveLines(done, sum)
+	}
+	for i, told := range r.Incidents { // only now, since a fatal line can put the cluster's state in doubt
+		situation := worst[told.Rank-1].Situation()
+		r.Incidents[i].NextStep = advice.NextStep(m.states[told.Cluster].End.Assess(situation))
 	}
 	done.Headlines = append(m.headlines(summary.Of(sum)), m.ksckAlone()...)
 	r.Withheld = m.withheld()
@@ -184,7 +189,6 @@ func (m *inference) incidentReport(n *incidents.Incident) report.Incident {
 		FailedOperations: len(n.Failed),
 		WrongAnswers:     n.Wrong,
 		Unusual:          []report.Unusual{},
-		NextStep:         words.NextStep(n.Advice()),
 		Scene:            m.lessonOn(n),
 	}
 	if since, ok := n.Missing.Value("since").(claim.Moment); ok {

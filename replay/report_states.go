@@ -2,11 +2,11 @@ package replay
 
 import (
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/advice"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
 	"tabletop/replay/internal/states"
-	"tabletop/replay/internal/words"
 	"tabletop/replay/report"
 )
 
@@ -43,9 +43,7 @@ func (m *inference) endReport(cluster int) report.EndState {
 		Down:       m.ids(end.Down),
 		Text:       m.words.Sentence(end.Says),
 		State:      m.words.Sentence(end.Says.With("untimed", claim.Flag(true))),
-	}
-	if len(end.Obstacles) > 0 {
-		told.NextStep = words.NextStep(end.Obstacles[0].Advice)
+		NextStep:   advice.NextStep(end.Situation()),
 	}
 	if end.Leader != roster.None {
 		told.Leader = new(m.Node(end.Leader).ID)

@@ -84,6 +84,7 @@ var causeExamples = map[string]example{
 	"clock-difference":   {recorded + "cases/claims/export-panic", etcdQuiet},
 	"wrong-uuid":         {publicDir + "wrong-uuid", "testdata/wiped"},
 	"cluster-id":         {"shared:cases/logs/stated-cause/cluster-id", etcdCut},
+	"second-catalog":     {nextStepDir + "two-new-masters", recorded + "trials/kudu-operations/grow-kill"},
 	"no-space":           {"testdata/views/8105-one-m1", etcdSlow},
 	"corruption":         {"testdata/advice", "testdata/views/8105-one-m1"},
 	"stated-failure":     {recorded + "trials/kudu/disk-full", kuduKill},

@@ -17,7 +17,7 @@ func TestSealsLeavesAndRegions(t *testing.T) {
 		},
 		"vault-restart-sealed": {
 			causes:  []string{"crash inferred s2"},
-			summary: []string{"was down for at least 2 s", "started sealed, and the logs show no unsealing", "Run `vault status`"},
+			summary: []string{"was down for at least 2 s", "started sealed, and the logs show no unsealing", "Run `vault status -address=URL`"},
 			words:   []string{"1 restarts", "!twice", "!no restart"},
 		},
 		"consul-disk-full": {
@@ -82,7 +82,7 @@ func TestAutopilotRemovesAServerByItsID(t *testing.T) {
 
 func TestOneLogOfASealOrALeave(t *testing.T) {
 	waiting := logsOf(t, "testdata/advice/vault-restart-sealed")[1:2]
-	assertSays(t, account(read(t, waiting, options()).Report), []string{"the logs show no unsealing", "Run `vault status`"})
+	assertSays(t, account(read(t, waiting, options()).Report), []string{"the logs show no unsealing", "Run `vault status -address=URL`"})
 
 	peer := logsOf(t, "testdata/advice/consul-leave")[1:2]
 	assertSays(t, account(read(t, peer, options()).Report), []string{"s1 left the cluster", "!shut down"})

@@ -14,7 +14,7 @@ import (
 func TestFailuresThatLookedLikeRestarts(t *testing.T) {
 	for folder, c := range map[string]caseRow{
 		"etcd-corrupt": {[]string{"shutdown stated m2", "error stated m2"},
-			[]string{"the data of m2 differs from that of m1", "refused writes from 16:29:56 UTC until the logs end", "op-guide/data_corruption"}, []string{"open true"}},
+			[]string{"the data of m2 differs from that of m1", "refused writes from 16:29:56 UTC until the logs end", "delete nothing"}, []string{"open true"}},
 		"cassandra-disk-failure": {[]string{"error stated B"}, []string{"disk_failure_policy", "No space left on device", "Usual next step"},
 			[]string{"its failure policy had stopped the gossip", "!an operator", "!shut down"}},
 	} {

@@ -1,26 +1,44 @@
 package replay
 
 import (
+	"net/url"
 	"strings"
 
-	"tabletop/replay/internal/words"
+	"tabletop/replay/internal/advice"
 	"tabletop/replay/report"
 )
 
-const withdrawnAdvice = "Replay the original logs again before you act. " +
+const withdrawnAdvice = "Replay the original logs again before you act, and delete nothing. " +
 	"An earlier release stored this report, and its advice has been withdrawn."
 
 // withdrawAdvice replaces the stored next steps that are no longer given. Following some of them could lose data.
 func (s *stored) withdrawAdvice() {
 	for i := range s.Incidents {
-		step := s.Incidents[i].NextStep
-		if step == nil || words.IsNextStep(step.Text) {
-			continue
+		s.withdraw(s.Incidents[i].NextStep)
+	}
+	for _, end := range s.AtEnd {
+		s.withdraw(end.NextStep)
+	}
+	for _, line := range s.GraveLines {
+		s.withdraw(line.NextStep)
+	}
+}
+
+// withdraw also takes back the link, since that leads to the same procedure. The system's home page takes its place.
+func (s *stored) withdraw(step *report.NextStep) {
+	if step == nil || advice.IsCurrent(*step) {
+		return
+	}
+	old := *step
+	*step = report.NextStep{Text: withdrawnAdvice}
+	link, err := url.Parse(old.Link)
+	if err == nil && link.Host != "" {
+		step.Link = "https://" + link.Host + "/"
+	}
+	for i := range s.Headlines {
+		before, after, found := strings.Cut(s.Headlines[i].Text, strings.TrimSuffix(old.Text, "."))
+		if found {
+			s.Headlines[i].Text = before + strings.TrimSuffix(step.Text, ".") + strings.Replace(after, old.Link, step.Link, 1)
 		}
-		for k := range s.Headlines {
-			h := &s.Headlines[k]
-			h.Text = strings.Replace(h.Text, strings.TrimSuffix(step.Text, "."), strings.TrimSuffix(withdrawnAdvice, "."), 1)
-		}
-		s.Incidents[i].NextStep = &report.NextStep{Text: withdrawnAdvice, Link: step.Link}
 	}
 }

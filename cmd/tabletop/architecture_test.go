@@ -84,7 +84,7 @@ func table() map[string]row {
 		"wasm": {15, []string{ebiten}}, "wasm/worker": {13, nil}, "scenes/class": {12, nil},
 
 		"": {0, nil}, "cmd/tabletop/internal/wasmbuild": {10, nil}, "cmd/tabletop/internal/logfs": {10, nil}, "cmd/tabletop/internal/hunt": {10, nil},
-		"cmd/tabletop/internal/course": {11, []string{"github.com/yuin/goldmark"}}, "cmd/tabletop/internal/lab": {11, nil},
+		"cmd/tabletop/internal/course": {11, []string{"github.com/yuin/goldmark", "github.com/bep/imagemeta", "golang.org/x/image"}}, "cmd/tabletop/internal/lab": {11, nil},
 		"cmd/tabletop/internal/site": {12, []string{"github.com/evanw/esbuild"}}, "cmd/tabletop/internal/bench": {11, nil},
 		"cmd/tabletop": {13, []string{"golang.org/x/term", "golang.org/x/sys"}}, "cmd/tabletop/release": {13, nil}, "cmd/tabletop/internal/e2e": {13, nil},
 		"engine/sweeptest":               {0, []string{"pgregory.net/rapid"}},
@@ -101,7 +101,7 @@ func table() map[string]row {
 
 // stages are the packages of an import, which share a layer. Each may import those before it, and nothing else of that layer.
 func stages() (all []string) {
-	for name := range strings.FieldsSeq("corrected format threshold logfile roster timeline claim words election align lifecycle warning coverage evidence verify pause retold " +
+	for name := range strings.FieldsSeq("corrected format threshold logfile roster timeline claim advice words election align lifecycle warning coverage evidence verify pause retold " +
 		"cause leadership paxos tracegen tables analyze unusual grave states incidents turning quote summary") {
 		all = append(all, "replay/internal/"+name)
 	}

@@ -131,6 +131,8 @@ type parser struct {
 	message.Match
 	// informed says that the last header was of level info.
 	informed bool
+	// continues says that the lines below the last header belong to its message: it is fatal, or ends with a colon.
+	continues bool
 	// joining says that a master has begun to join its cluster, and has not started its server again.
 	joining      bool
 	afterHeading bool // "Log file created at" stands since the last header
@@ -267,6 +269,7 @@ func (p *parser) headed() {
 		p.writer = uint64(p.sink.Files)<<32 | p.h.tid&(1<<32-1)
 	}
 	p.informed = p.h.severity == 'I'
+	p.continues = !p.informed && (p.h.severity == 'F' || bytes.HasSuffix(p.h.msg, []byte{':'}))
 	p.key = p.h.key()
 	p.sink.Yearless = p.sink.Yearless || p.h.yearless
 	if !p.sink.Info {
@@ -441,8 +444,9 @@ func (p *parser) body() []byte {
 
 // mute reports whether lines without a header are whole, and none of those that preamble takes in.
 func mute(lines []byte) bool {
+	last := lines[bytes.LastIndexByte(bytes.TrimRight(lines, "\r\n"), '\n')+1:]
 	return bytes.HasSuffix(lines, []byte{'\n'}) && !bytes.Contains(lines, []byte(fileCreated)) && !bytes.Contains(lines, []byte(noSuchTable)) &&
-		!bytes.Contains(lines, []byte(signalled))
+		!bytes.Contains(lines, []byte(signalled)) && !isStatus(last)
 }
 
 // bodyLine returns what stands behind words at the beginning of one of the first lines of the body.

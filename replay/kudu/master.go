@@ -70,6 +70,8 @@ var catalogMessages = syntax.Table(
 	row(known, says{Text: text.LoadsTable}, "Loaded metadata for table *").Then((*parser).ofTable),
 	row(known, says{Text: text.LoadsCatalog}, "Loading table and tablet metadata into memory*"),
 	row(known, says{Reason: text.ReasonCatalogLoaded, Text: "has loaded the catalog"}, "Initializing in-progress tserver states*"),
+	row(known, says{Reason: text.ReasonClusterIDGenerated, Text: "cluster ID $1"}, "Generated new cluster ID: <id>").Then((*parser).clusterID),
+	row(known, says{Reason: text.ReasonClusterIDLoaded, Text: "cluster ID $1"}, "Loaded cluster ID: <id>").Then((*parser).clusterID),
 	row(known, says{Text: "initiated: $1 master"}, "Initiating ChangeConfig request to <id> master <address>*"),
 	row(known, says{Reason: text.ReasonMasterAdded, Text: "completed: add master"},
 		"Successfully completed master ChangeConfig request to add master <address>*"),
@@ -89,6 +91,14 @@ var catalogMessages = syntax.Table(
 		}
 	}),
 )
+
+// clusterID states only a whole ID. One that was cut short would pass for that of another catalog.
+func (p *parser) clusterID(st says) {
+	const digits = 32
+	if len(p.Values[1]) == digits {
+		p.State(st)
+	}
+}
 
 // loaderMessages are those of tablet_loader.cc, which catalog_manager.cc wrote in older releases.
 var loaderMessages = syntax.Table(

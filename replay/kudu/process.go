@@ -3,7 +3,6 @@ package kudu
 import (
 	"bytes"
 	"math"
-	"regexp"
 	"strconv"
 
 	"tabletop/replay/internal/message"
@@ -86,30 +85,6 @@ func (p *parser) signalled(line []byte) {
 		Length:  -1,
 		Reason:  text.ReasonSignal,
 		Text:    "SIG" + string(name),
-	})
-}
-
-// statusCode is how a Status begins that is not OK.
-var statusCode = regexp.MustCompile(`^(?:Not found|Corruption|Not implemented|Invalid argument|IO error|Already present|Runtime error|` +
-	`Network error|Illegal state|Not authorized|Aborted|Remote error|Service unavailable|Timed out|Uninitialized|Configuration error|Incomplete|End of file): `)
-
-// toolFailed reads the error with which `kudu master run` and `kudu tserver run` end, as in Kudu's Docker image. It has no
-// header. Behind a warning such a line is the rest of that message.
-func (p *parser) toolFailed(line []byte) {
-	const longestCode = len("Configuration error: ")
-	if !p.informed || p.sink.Headers == 0 || !bytes.Contains(line[:min(len(line), longestCode)], []byte(": ")) || !statusCode.Match(line) {
-		return
-	}
-	p.add(says{
-		At:     p.sink.Latest(),
-		Kind:   text.Dies,
-		Offset: p.offset,
-		Line:   p.number,
-		Writer: p.writer,
-		Key:    message.Hash(0, line),
-		Length: -1,
-		Reason: text.ReasonStartFailed,
-		Text:   message.LastWords(withoutDump(line)),
 	})
 }
 

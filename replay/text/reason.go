@@ -168,6 +168,10 @@ const (
 
 	// Named.
 	ReasonPublished // through raft, so the member has caught up
+
+	// Notes of a master of Kudu, whose Text names the cluster ID in its catalog. They are no events.
+	ReasonClusterIDGenerated
+	ReasonClusterIDLoaded
 )
 
 // CommonReason returns the reason that one of this package's texts stands for, or the wording of a socket's error.

@@ -28,7 +28,8 @@ type Fault struct {
 	Sync       int64           // the median of a slow disk
 	Notice     int64           // for how long before it was down a node had said that it stops
 	Reason     string
-	Advice     claim.Advice // zero where there is no usual next step
+	Advice     claim.Advice     // zero where there is no usual next step
+	Shows      claim.Conditions // the preconditions of advice that its own lines meet
 	Candidates claim.Causes
 	Details    claim.Claims    // what shows it
 	Findings   []claim.Finding // that tell it in a report's list
@@ -118,6 +119,11 @@ func (f *Fault) Began() claim.Moment {
 	at := f.Span().From
 	at.At = at.At.Add(-f.Notice)
 	return at
+}
+
+// Situation returns what the fault itself tells about the next step.
+func (f *Fault) Situation() claim.Situation {
+	return claim.Situation{Advice: f.Advice, Nodes: f.Nodes, Shown: f.Shows}
 }
 
 // Stated reports whether a line says what the cause was.

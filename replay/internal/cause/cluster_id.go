@@ -90,3 +90,18 @@ func mostInvolved(all []refusal) roster.NodeIndex {
 	}
 	return most
 }
+
+// secondCatalogs finds masters of Kudu with different cluster IDs. Unlike etcd's members, they do not refuse each other.
+func (f *finder) secondCatalogs() {
+	checked := map[int]bool{}
+	for n, node := range roster.ByNode(f.Roster.Nodes) {
+		if !node.OfKudu() || checked[node.Cluster] {
+			continue
+		}
+		checked[node.Cluster] = true
+		if says, found := f.SecondCatalog(n); found {
+			fault := f.stated(check.ClusterMismatch, says, "a second catalog")
+			fault.Holds, fault.Advice = true, claim.Advice(claim.SecondCatalog)
+		}
+	}
+}

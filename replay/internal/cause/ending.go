@@ -1,6 +1,7 @@
 package cause
 
 import (
+	"regexp"
 	"strings"
 
 	"tabletop/replay/internal/claim"
@@ -35,6 +36,10 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 	return Fault{Claim: claim.New(claim.Stopped), Cause: report.CauseUnknown, Candidates: crashOrShutdown}
 }
 
+// damagedFile matches the errors with which Cassandra exits if it cannot use an SSTable or its commit log.
+var damagedFile = regexp.MustCompile(
+	`file system exception|CorruptSSTable|FS(Read|Write)Error|processing commit log|CommitLog(Read|Replay)Exception`)
+
 func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	l := s.Process
 	if l.Died == nil {
@@ -57,11 +62,15 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 			fault.Advice = claim.Advice(fault.Kind)
 		}
 	}
+	if f.Node(n).Profile.StartupChecks && damagedFile.MatchString(l.Died.Words) {
+		fault.Advice = claim.Advice(claim.DiskPolicy)
+	}
 	if strings.Contains(l.Died.Words, "tocommit(") && f.OfEtcdServer(n) {
 		fault.Advice = claim.Advice(claim.NeedsRaftLog)
 	}
 	if f.Node(n).OfKudu() {
-		fault.Advice = KuduStartAdvice(l.Died.Words)
+		start := KuduStart(l.Died.Words)
+		fault.Advice, fault.Shows = start.Advice, start.Shown
 		fault.Claim = fault.With("why", claim.New(claim.Kind(fault.Advice)))
 	}
 	return fault, true

@@ -73,6 +73,8 @@ func Rules() []Rule {
 			Doc: "A server of Kudu says that it is taken for another."},
 		{Name: "cluster-id", find: (*finder).clusterMismatches,
 			Doc: "Nodes refuse each other, as they belong to different clusters."},
+		{Name: "second-catalog", find: (*finder).secondCatalogs,
+			Doc: "The masters of one Kudu cluster log different cluster IDs."},
 		{Name: "no-space", find: (*finder).noSpace,
 			Doc: "A database reached its quota."},
 		{Name: "corruption", find: (*finder).corruption,

@@ -27,6 +27,9 @@ const (
 	NeedsTimeServers
 	NeedsMasterRecovery
 	NeedsMasterNames
+	NeedsMastersAdded
+	NeedsMastersRemoved
+	NeedsPort
 	CalledByOtherUUID
 	AddedBeforeItRan
 	RefusedWithError
@@ -67,6 +70,8 @@ const (
 	PeerClockOff
 	OtherCluster
 	DifferentClusters
+	SecondCatalog
+	EndSecondCatalog
 	PeerOfOtherCluster
 	NoSpace
 	RepeatedError

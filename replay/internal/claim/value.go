@@ -54,7 +54,6 @@ type (
 	Quote  string             // words of a log, or of the checker
 	Flag   bool               // chooses between two wordings
 	Causes []report.CauseKind // any of which fits
-	Advice Kind               // the usual next step after a fault of that kind
 	Claims []Claim            // the clauses of a sentence
 	List   []Value            // the items of an enumeration
 	Brief  struct{ Claim }    // only the first sentence of a claim
@@ -70,7 +69,6 @@ func (Number) value() {}
 func (Quote) value()  {}
 func (Flag) value()   {}
 func (Causes) value() {}
-func (Advice) value() {}
 func (List) value()   {}
 
 // If returns a value if a condition holds, and else none.

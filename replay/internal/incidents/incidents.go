@@ -184,16 +184,22 @@ func (n *Incident) Verify(k *verify.Checker) {
 	n.TwoLeaders, _ = k.Checked(n.TwoLeaders)
 }
 
-// Advice returns that for the cause that decided, or else for another one. It is zero if none has any.
-func (n *Incident) Advice() claim.Advice {
-	advice := n.Cause.Advice
+// Situation returns that of the cause that decided, or else of another fault or an obstacle for which there is advice.
+func (n *Incident) Situation() claim.Situation {
+	if n.Cause.Advice != 0 {
+		return n.Cause.Situation()
+	}
 	for _, f := range n.Faults {
-		advice = cmp.Or(advice, f.Advice)
+		if f.Advice != 0 {
+			return f.Situation()
+		}
 	}
 	for _, o := range n.Obstacles {
-		advice = cmp.Or(advice, o.Advice)
+		if o.Advice != 0 {
+			return o.Situation()
+		}
 	}
-	return advice
+	return claim.Situation{}
 }
 
 // Suffered returns the nodes that had the cause that decided, or one of its kind.

@@ -64,6 +64,8 @@ func (c *cluster) ledTo(n *Incident, o states.Obstacle, faults []*cause.Fault) b
 	case claim.LacksServers:
 		says := c.withoutServers(n)
 		return says.Span().Open
+	case claim.EndSecondCatalog:
+		return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Kind == claim.SecondCatalog })
 	case claim.LacksVote:
 		return slices.ContainsFunc(n.Faults, func(f *cause.Fault) bool { return f.Wipe != nil && f.Shares(o.Nodes) })
 	}

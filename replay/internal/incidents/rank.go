@@ -98,7 +98,7 @@ func (n *Incident) weight() int {
 	switch kind := n.Cause.Cause; {
 	case n.Cause.Role == cause.Passive:
 		return 1
-	case kind == report.CauseError, n.Advice() == claim.Advice(claim.Sealed): // somebody must act
+	case kind == report.CauseError, n.Situation().Advice == claim.Advice(claim.Sealed): // somebody must act
 		return 4
 	case n.lostLeaders() > 0:
 		return 3

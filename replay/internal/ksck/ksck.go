@@ -20,6 +20,7 @@ type Report struct {
 	Sizes   map[string]int // how many tablets each table has
 	// Unavailable are the addresses of the masters and tablet servers that did not answer.
 	Unavailable []string
+	IsJSON      bool
 }
 
 // Tablet is where ksck found one.
@@ -33,7 +34,7 @@ type Tablet struct {
 
 // ErrNoTables is the error of output in which no table is named.
 var ErrNoTables = errors.New("this output of ksck names no table, and is set aside: " +
-	"save it with `kudu cluster ksck --ksck_format=plain_full`")
+	"save it with `kudu cluster ksck MASTERS --ksck_format=plain_full`")
 
 var (
 	heading     = regexp.MustCompile(`(?m)^\s*(Master Summary|Tablet Server Summary|Tablet Summary|Summary by table)\s*$`)
@@ -59,6 +60,7 @@ func Read(from io.Reader) (*Report, error) {
 	var err error
 	if at := jsonStart.FindIndex(head); at != nil {
 		_, _ = buffered.Discard(at[0] + bytes.IndexByte(head[at[0]:], '{'))
+		r.IsJSON = true
 		err = r.readJSON(buffered)
 	} else {
 		err = r.readText(buffered)

@@ -23,7 +23,8 @@ func (l *Log) IsDocument() bool {
 // where no reason could still be going on.
 func (l *Log) UnknownLines() iter.Seq2[int, []byte] {
 	return func(yield func(int, []byte) bool) {
-		if !l.unrecognized && !l.IsKsck || l.Dialect != nil {
+		readAsJSON := l.Ksck != nil && l.Ksck.IsJSON // its lines are no messages
+		if !l.unrecognized && !l.IsKsck || l.Dialect != nil || readAsJSON {
 			return
 		}
 		lines := bufio.NewReaderSize(io.NewSectionReader(l.Entry, 0, searched), sampleSize)

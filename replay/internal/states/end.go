@@ -21,17 +21,22 @@ type End struct {
 	Obstacles  []Obstacle  // the gravest first
 	Early      claim.Nodes // of Kudu, whose logs end before the others
 	Says       claim.Claim
+
+	cluster *cluster // nil for one without logs
+	doubted bool
 }
 
 // Doubt withdraws what is said of the end, because of a fatal line that nothing accounts for.
 func (e *End) Doubt() {
 	e.Leader, e.Leaderless = roster.None, nil
+	e.doubted = true
 	e.Says = e.Says.With("first", nil).With("obstacles", nil).With("state", claim.Claims{claim.New(claim.EndAfterFatalLine)})
 }
 
 // readEnd says what holds at the last instant.
 func (c *cluster) readEnd() {
 	end := &c.End
+	end.cluster = c
 	end.Down = c.endingAs(report.StateDown)
 	state := slices.Concat(c.tellLeader(), c.tellAbsent())
 	last := len(state) - 1

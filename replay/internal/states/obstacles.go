@@ -24,6 +24,11 @@ type Obstacle struct {
 	Outage bool // some requests cannot succeed
 }
 
+// Situation returns what the obstacle itself tells about the next step.
+func (o *Obstacle) Situation() claim.Situation {
+	return claim.Situation{Advice: o.Advice, Nodes: o.Nodes}
+}
+
 func (o *Obstacle) lacksMajority() bool {
 	return o.Kind == claim.LacksMasters || o.Kind == claim.LacksVoters
 }
@@ -73,6 +78,9 @@ func (c *cluster) obstaclesOfVoters() []Obstacle {
 func (c *cluster) obstaclesOfMasters() (all []Obstacle) {
 	add := func(says claim.Claim, outage bool) {
 		all = append(all, Obstacle{Claim: says, Advice: claim.Advice(says.Kind), Outage: outage})
+	}
+	if says, found := c.Evidence.SecondCatalog(c.Members[0]); found {
+		all = append(all, Obstacle{Claim: says.As(claim.EndSecondCatalog), Advice: claim.Advice(says.Kind), Outage: true})
 	}
 	hasVote := func(n roster.NodeIndex) bool { // one that is down will have none when it is back
 		return !c.Evidence.LostVote(n, c.end) || c.last(n).State == report.StateRemoved

@@ -37,7 +37,7 @@ var starts = evidence.OfKind(text.Start)
 func isOrderlyRestart(n *incidents.Incident) bool {
 	stopped := n.Cause.Kind == claim.ShutDown || n.Cause.Kind == claim.StoppedAsPrepared
 	restartOfOne := stopped && !n.Cause.Span().Open && len(n.Suffered()) <= 1
-	return restartOfOne && n.Advice() == 0 && n.Wrong == 0 && n.Harm.Count(query.Unavailable) == 0
+	return restartOfOne && n.Situation().Advice == 0 && n.Wrong == 0 && n.Harm.Count(query.Unavailable) == 0
 }
 
 // rollingRestart tells in one line of several nodes that were restarted in turn, and returns the other incidents. The
@@ -86,14 +86,15 @@ func (c *cluster) rollingRestart() (rolling Line, others []*incidents.Incident) 
 
 // nextStep says what is usually done about the failure of an incident, or else which logs would tell its cause.
 func (c *cluster) nextStep(n *incidents.Incident) (all []Line) {
-	advice := n.Advice()
-	if obstacles := c.States[c.number].End.Obstacles; c.showsEnd() && len(obstacles) > 0 {
-		advice = cmp.Or(advice, obstacles[0].Advice)
+	end := &c.States[c.number].End
+	situation := end.Assess(n.Situation())
+	if situation.Advice == 0 && c.showsEnd() {
+		situation = end.Situation()
 	}
-	if advice != 0 {
-		all = append(all, Line{Says: claim.New(claim.NextStep).With("advice", advice)})
+	if situation.Advice != 0 {
+		all = append(all, Line{Says: claim.New(claim.NextStep).With("advice", situation)})
 	}
-	if n.Missing.Kind != claim.None && (advice == 0 || len(n.Obstacles) > 0) {
+	if n.Missing.Kind != claim.None && (situation.Advice == 0 || len(n.Obstacles) > 0) {
 		all = append(all, Line{Says: n.Missing})
 	}
 	return all

@@ -549,4 +549,7 @@ func (n *emitter) words(f *timeline.Fact) string {
 }
 
 // withoutEvent are the notes that only the report needs.
-var withoutEvent = []text.Reason{text.ReasonConfigured, text.ReasonUnknownCandidate, text.ReasonPeerBootstraps}
+var withoutEvent = []text.Reason{
+	text.ReasonConfigured, text.ReasonUnknownCandidate, text.ReasonPeerBootstraps,
+	text.ReasonClusterIDGenerated, text.ReasonClusterIDLoaded,
+}

@@ -80,6 +80,7 @@ var causeSentences = map[claim.Kind]string{
 	claim.PeerClockOff: "{node} says" + often + " that the clock of {peer} is [{varies}up to ]{offset} off " +
 		"its own",
 	claim.OtherCluster:       "{node} has another cluster id than {peers}, and they refuse each other",
+	claim.SecondCatalog:      "{nodes} {new:began|loaded} a second catalog, with {new:a new|another} cluster ID",
 	claim.DifferentClusters:  "{nodes} have different cluster ids and refuse each other",
 	claim.PeerOfOtherCluster: "{node} and a peer belong to different clusters and refuse each other: {error}",
 	claim.NoSpace: "the database of {nodes} reached its quota[ of {quota}][{open}: the cluster refuses writes until " +
@@ -131,6 +132,9 @@ var causeSentences = map[claim.Kind]string{
 	claim.NeedsTimeServers:    "its clock is not synchronized",
 	claim.NeedsMasterRecovery: "its consensus metadata is empty, or not that of its cluster",
 	claim.NeedsMasterNames:    "its list of masters is not the one on disk",
+	claim.NeedsMastersAdded:   "it was given more masters than its disk lists",
+	claim.NeedsMastersRemoved: "it was given fewer masters than its disk lists",
+	claim.NeedsPort:           "its port is taken",
 	claim.NeedsPermission:     "it lacks a permission",
 	claim.NeedsMasterList:     "its list of masters is not the one on disk",
 	claim.NeedsMetadata:       "some of its files are missing, or left over",

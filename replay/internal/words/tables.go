@@ -86,6 +86,7 @@ var tableSentences = map[claim.Kind]string{
 	claim.EndTabletsUnknown: "the health of {count:tablet} is unknown",
 	claim.LacksMasters:      "{only:the only master is missing|too few masters are left for a majority}",
 	claim.LacksVote:         "{nodes} {nodes:has|have} no vote, as the other masters know only {nodes:its old UUID|their old UUIDs}",
+	claim.EndSecondCatalog:  "{nodes} {nodes:has|have} a second catalog[, and the {new:original|other} one is on {keepers}]",
 	claim.LacksServers:      "no tablet server has registered with {node}",
 	claim.LacksMajority:     ", and Kudu cannot repair a tablet that has no majority[ (the replicas on {emptied} were lost with {emptied:its disk|their disks})]",
 	claim.LacksOnlyReplica:  ", with a single replica that {wiped:was lost with the disk of|is on} {nodes}",

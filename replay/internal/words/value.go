@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/replay/internal/advice"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/logfile"
 	"tabletop/replay/internal/numeric"
@@ -62,8 +63,8 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 		text = brief(w.Text(v.Claim))
 	case claim.Causes:
 		text = list(each(v, func(k report.CauseKind) string { return causeNames[k][numeric.Bit(form == "plural")] }), "or")
-	case claim.Advice:
-		if step := NextStep(v); step != nil {
+	case claim.Situation:
+		if step := advice.NextStep(v); step != nil {
 			text = strings.TrimSuffix(step.Text, ".") + " (" + step.Link + ")"
 		}
 	case claim.Claims:

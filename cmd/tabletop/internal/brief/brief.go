@@ -163,7 +163,7 @@ func (w *writer) withIncident() {
 	if cells.StringWidth(w.Watch) <= w.Width-labelWidth {
 		w.labelled("Watch it:", w.Watch)
 	} else {
-		w.labelled("Watch it:", "tabletop view --open, with the same files")
+		w.labelled("Watch it:", "tabletop view LOGS --open")
 	}
 	w.closing()
 }
@@ -247,8 +247,8 @@ func (w *writer) advice() {
 		w.labelled("Next step:", missing)
 		return
 	}
-	w.labelled("Next step:", step.Text)
-	w.link(step.Link)
+	w.withCommands("Next step:", step.Text)
+	w.unbroken(step.Link)
 	w.labelled("", missing)
 }
 

@@ -75,6 +75,7 @@ func TestBriefs(t *testing.T) {
 }
 
 func TestEveryBriefFitsItsScreen(t *testing.T) {
+	linkOrCommand := regexp.MustCompile("^(https://\\S+|`[^`]+`[.,]?)\n")
 	colour := regexp.MustCompile("\x1b\\[\\d+m")
 	for _, folder := range inputs(t) {
 		m := imported(filesIn(t, folder))
@@ -82,7 +83,9 @@ func TestEveryBriefFitsItsScreen(t *testing.T) {
 		for _, width := range []int{MinWidth, 80, MaxWidth} {
 			text := Text(&m.Report, m.Headlines, Options{Width: width})
 			for line := range strings.Lines(text) {
-				assert.LessOrEqual(t, cells.StringWidth(line), width, line)
+				if !linkOrCommand.MatchString(line) {
+					assert.LessOrEqual(t, cells.StringWidth(line), width, line)
+				}
 			}
 			assert.Equal(t, text, colour.ReplaceAllString(Text(&m.Report, m.Headlines, Options{Width: width, Colour: true}), ""))
 		}
@@ -146,5 +149,28 @@ func TestControlCharactersStayText(t *testing.T) {
 		text := briefOf(imported(map[string]string{"a\x1b[2J.log": fmt.Sprintf(line+"\n", hostile)}))
 		assert.Contains(t, text, "漢字")
 		assert.False(t, strings.ContainsAny(text, "\x1b\a\u009b\u202e\b"), text)
+	}
+}
+
+func TestLinksAndCommandsStayInOnePiece(t *testing.T) {
+	for _, folder := range []string{"one-of-three", "only-master"} {
+		m := imported(filesIn(t, root+"replay/testdata/next-step/"+folder))
+		step := m.Report.Account(m.Report.Ranked()[0]).NextStep
+		require.NotNil(t, step)
+		for width := MinWidth; width <= MaxWidth; width++ {
+			text := Text(&m.Report, m.Headlines, Options{Width: width})
+			for _, piece := range append(regexp.MustCompile("`.*?`").FindAllString(step.Text, -1), step.Link) {
+				require.Contains(t, text, piece)
+			}
+		}
+	}
+}
+
+func TestTheJSONOfKsckIsNotQuoted(t *testing.T) {
+	files := filesIn(t, root+"replay/capturetest/_recorded/trials/kudu-1.18/ksck")
+	for name, quoted := range map[string]bool{"compact.json": false, "pretty.json": false, "renamed.txt": true} {
+		text := briefOf(imported(map[string]string{name: files[name]}))
+		assert.Contains(t, text, "According to ksck, 9 tablets")
+		assert.Equal(t, quoted, strings.Contains(text, "│"), text)
 	}
 }

@@ -1,6 +1,7 @@
 package brief
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/mattn/go-runewidth"
@@ -110,13 +111,35 @@ func lastCells(text string, width int) string {
 	return text
 }
 
-// link adds an address in one piece, so that it can be clicked. If it is too long for that, it leads to the whole page.
-func (s *sheet) link(address string) {
-	if cells.StringWidth(address) > s.Width {
-		address, _, _ = strings.Cut(address, "#")
+// unbroken adds a line that is to be clicked or copied. It gives up its indentation to fit, and if that is not enough
+// the terminal wraps it, which keeps it in one piece.
+func (s *sheet) unbroken(text string) {
+	text = trace.Visible(strings.Join(strings.Fields(text), " "))
+	indent := max(0, min(labelWidth, s.Width-cells.StringWidth(text)))
+	s.lines = append(s.lines, strings.Repeat(" ", indent)+text)
+}
+
+// wordOrCommand takes a command in backticks for one word.
+var wordOrCommand = regexp.MustCompile("(?:`[^`]*`|\\S)+")
+
+// withCommands is like labelled, but breaks no command, so that each can be copied as it stands.
+func (s *sheet) withCommands(label, text string) {
+	var lines []string
+	for _, word := range wordOrCommand.FindAllString(text, -1) {
+		last := len(lines) - 1
+		if last >= 0 && cells.StringWidth(lines[last]+" "+word) <= s.Width-labelWidth {
+			lines[last] += " " + word
+		} else {
+			lines = append(lines, word)
+		}
 	}
-	indent := max(0, min(labelWidth, s.Width-cells.StringWidth(address)))
-	s.add(row{label: strings.Repeat(" ", indent), text: address})
+	for i, line := range lines {
+		if i == 0 {
+			s.labelled(label, line)
+		} else {
+			s.unbroken(line)
+		}
+	}
 }
 
 const labelWidth = len("  Likely cause  ")
