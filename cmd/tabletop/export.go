@@ -132,7 +132,7 @@ func exportRun(args []string, s streams) error {
 	if x.place, err = f.place(&x.story); err != nil {
 		return usagef("export: --at %v", err)
 	}
-	defer warnOfLackingLetters(s.err)
+	defer warnOfLackingLetters(s.err, "svg")
 	return writeOut(f.out, s.out, func(w io.Writer) error { return all[i].write(w, x) })
 }
 

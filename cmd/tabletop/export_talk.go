@@ -49,7 +49,7 @@ func (f *exportFlags) exportTalk(file string, s streams) error {
 	if err != nil {
 		return err
 	}
-	defer warnOfLackingLetters(s.err)
+	defer warnOfLackingLetters(s.err, "html")
 	if f.to == slidesForm {
 		return f.writeSlides(slides, s)
 	}
@@ -87,7 +87,7 @@ func (f *exportFlags) exportStops(targets []string, s streams) error {
 	if len(x.story.Stops) == 0 {
 		return usagef("export: slides show stops: %s has none", x.story.Title)
 	}
-	defer warnOfLackingLetters(s.err)
+	defer warnOfLackingLetters(s.err, "svg")
 	return f.writeSlides(course.StopSlides(x.story, x.scene, scenes.CoursePart{}), s)
 }
 
@@ -99,8 +99,11 @@ func (f *exportFlags) writeSlides(slides []course.Slide, s streams) error {
 	return course.WriteSlides(f.out, slides, f.theme, !f.noCaptions)
 }
 
-// warnBeforeShipping runs each variant of the user's own scenes, and says which of them fail.
+// warnBeforeShipping runs each variant of the user's own scenes, and says which of them fail. It checks the cards too.
 func warnBeforeShipping(w io.Writer, own site.Talk) {
+	for _, warning := range course.CardWarnings(own.Course) {
+		say(w, "tabletop: warning: %s\n", warning)
+	}
 	for _, sc := range own.Scenes {
 		for _, v := range sc.Variants {
 			lesson, err := course.Play(sc, scenes.Options{Variant: v.ID})

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"image"
-	_ "image/jpeg" // so that a card's image can be one
 	"io/fs"
 	"os"
 	"strconv"
@@ -43,6 +42,20 @@ func packCards(dir, name string, parts []scenes.CoursePart) (map[int]scenes.Card
 	return cards, nil
 }
 
+// CardWarnings tells of what the cards of a course, which may be nil, do not show as their author expects.
+func CardWarnings(c *scenes.PackedCourse) (all []string) {
+	if c == nil {
+		return nil
+	}
+	for _, p := range c.Parts {
+		for _, file := range markdown(p.Text).images() {
+			all = append(all, fmt.Sprintf("the card in line %d shows only the description of the Markdown image %q: "+
+				"put it in a line `image FILE : DESCRIPTION` instead", p.Line, file))
+		}
+	}
+	return all
+}
+
 // readImage returns an image below a folder as a data URL. No link may lead out of that folder.
 func readImage(dir, name string) (string, error) {
 	root, err := os.OpenRoot(dir)
@@ -70,8 +83,9 @@ func readImage(dir, name string) (string, error) {
 	if max(size.Width, size.Height) > mostImageSide {
 		return "", fmt.Errorf("the image has %d by %d pixels: want at most %d each way", size.Width, size.Height, mostImageSide)
 	}
-	if _, _, err := image.Decode(bytes.NewReader(content)); err != nil {
-		return "", fmt.Errorf("the image is damaged: %w", err)
+	content, err = cleanImage(content)
+	if err != nil {
+		return "", err
 	}
 	return "data:image/" + format + ";base64," + base64.StdEncoding.EncodeToString(content), nil
 }
@@ -100,9 +114,11 @@ func linesOf(blocks []scenes.CardBlock, depth int, marker string) (all []slide.C
 		if block.Code != "" {
 			line.Spans = []slide.CardSpan{{Text: block.Code, Code: true}}
 		}
-		for _, span := range block.Spans {
+		for i, span := range block.Spans {
 			line.Spans = append(line.Spans, slide.CardSpan{Text: span.Text, Bold: span.Strong || span.Emphasis, Code: span.Code})
-			if span.Link != "" && !strings.Contains(span.Link, strings.TrimSpace(span.Text)) { // a picture cannot be clicked
+			endsLink := span.Link != "" && (i+1 == len(block.Spans) || block.Spans[i+1].Link != span.Link)
+			_, address, _ := strings.Cut(span.Link, "://")
+			if endsLink && !strings.Contains(span.Text, address) { // a picture cannot be clicked
 				line.Spans = append(line.Spans, slide.CardSpan{Text: " (" + span.Link + ")"})
 			}
 		}

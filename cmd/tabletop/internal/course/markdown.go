@@ -19,7 +19,22 @@ type markdown []byte
 // parseMarkdown reads paragraphs, lists, code, emphasis and links. A heading is a bold paragraph, and HTML stays as it was typed.
 func parseMarkdown(source string) []scenes.CardBlock {
 	m := markdown(source)
-	return m.blocks(goldmark.New(goldmark.WithExtensions(extension.Linkify)).Parser().Parse(text.NewReader(m)))
+	return m.blocks(m.parse())
+}
+
+func (m markdown) parse() ast.Node {
+	return goldmark.New(goldmark.WithExtensions(extension.Linkify)).Parser().Parse(text.NewReader(m))
+}
+
+// images returns the files of those that are written in Markdown, which a card does not show.
+func (m markdown) images() (files []string) {
+	_ = ast.Walk(m.parse(), func(node ast.Node, entering bool) (ast.WalkStatus, error) { // it returns no error of its own
+		if image, ok := node.(*ast.Image); ok && entering {
+			files = append(files, string(image.Destination))
+		}
+		return ast.WalkContinue, nil
+	})
+	return files
 }
 
 func (m markdown) blocks(parent ast.Node) (all []scenes.CardBlock) {
@@ -63,7 +78,7 @@ func (m markdown) spans(parent ast.Node, outer scenes.CardSpan) (all []scenes.Ca
 		case *ast.AutoLink:
 			span.Text, span.Link = string(node.Label(m)), webAddress(node.URL(m))
 		case *ast.Link:
-			span.Link = webAddress(util.UnescapePunctuations(node.Destination))
+			span.Link = webAddress(unescaped(node.Destination))
 		case *ast.CodeSpan:
 			span.Code = true
 		case *ast.Emphasis:
@@ -83,12 +98,16 @@ func (m markdown) spans(parent ast.Node, outer scenes.CardSpan) (all []scenes.Ca
 func (m markdown) plain(node *ast.Text) string {
 	value := node.Value(m)
 	if !node.IsRaw() {
-		value = util.ResolveEntityNames(util.ResolveNumericReferences(util.UnescapePunctuations(value)))
+		value = unescaped(value)
 	}
 	if node.SoftLineBreak() || node.HardLineBreak() {
 		return string(value) + "\n"
 	}
 	return string(value)
+}
+
+func unescaped(typed []byte) []byte {
+	return util.ResolveEntityNames(util.ResolveNumericReferences(util.UnescapePunctuations(typed)))
 }
 
 // webAddress returns an address of http or https, and nothing for any other.
