@@ -30,6 +30,7 @@ const (
 	Scan          Verb = "scan"
 	Read          Verb = "read"
 	Get           Verb = "get"
+	Put           Verb = "put"
 	Insert        Verb = "insert"
 	CompareAndSet Verb = "cas"
 )

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
@@ -17,7 +15,8 @@ import (
 // request is a client's operation as far as it has come. All that a learner reads of one is worded here.
 type request struct {
 	trace.Operation
-	t *trace.Trace
+	what label.Operation
+	t    *trace.Trace
 }
 
 // requestAt returns the request that an event begins or ends, as it stands at that event.
@@ -30,7 +29,7 @@ func requestAt(t *trace.Trace, id trace.EventID) request {
 	if o.Client, o.Invoke = e.Node, invoke; id != invoke {
 		o.End, o.Server, o.Result = id, e.Peer, t.Text(e.Text)
 	}
-	return request{o, t}
+	return request{Operation: o, what: label.OperationOf(t, invoke), t: t}
 }
 
 // sentence says who asked whom for what, and how that ended. Of a wrong answer it names the one among the findings that it contradicts.
@@ -51,7 +50,7 @@ func (r request) sentence(findings []check.Finding) string {
 	}
 	other, wrong := r.contradicted(findings)
 	switch {
-	case r.Verb == "list":
+	case r.what.Verb == label.List:
 		return begun + ", and got it."
 	case !wrong && w.done != "" && r.succeeded() && r.askedNoMaster():
 		return begun + ", and " + w.done + ". It needed no master: it already knew where the tablets are."
@@ -66,7 +65,7 @@ func (r request) sentence(findings []check.Finding) string {
 }
 
 func (r request) usesRows() bool {
-	return vocab.TraitsOf(r.t).Catalog && (r.Verb == "write" || r.Verb == "scan")
+	return vocab.TraitsOf(r.t).Catalog && (r.what.Verb == label.Write || r.what.Verb == label.Scan)
 }
 
 // askedNoMaster reports whether a request for rows has ended without a message to any master.
@@ -89,7 +88,7 @@ func (r request) failedStep() string {
 		return "found no leading master to ask where the tablets are"
 	case step == vocab.AskingMaster:
 		return "the master did not say in time where the tablets are"
-	case step == vocab.AskingTablet && r.Verb == "write":
+	case step == vocab.AskingTablet && r.what.Verb == label.Write:
 		return fmt.Sprintf("tablet %d did not confirm it in time, so it may or may not have happened", tablet.Number)
 	case step == vocab.AskingTablet:
 		return fmt.Sprintf("no leader of tablet %d answered in time", tablet.Number)
@@ -118,7 +117,7 @@ func answersIn(t *trace.Trace, f check.Finding) []trace.EventID {
 // asked names the server that answered, or else whom the client turned to at first: its later tries would change the sentence while
 // it is read.
 func (r request) asked() string {
-	if r.Server != 0 && !(r.Verb == "scan" && r.t.Node(r.Server).Kind == trace.TabletServer) { // each has only some rows
+	if r.Server != 0 && !(r.what.Verb == label.Scan && r.t.Node(r.Server).Kind == trace.TabletServer) { // each has only some rows
 		return nameOf(r.t, r.Server)
 	}
 	var peers []trace.NodeID
@@ -151,51 +150,51 @@ type wording struct {
 
 func (r request) wording() wording {
 	const stored = "it is stored"
-	words := append(strings.Fields(r.Target), "", "", "")
-	thing := words[0]
+	arguments := append(slices.Clone(r.what.Arguments), "", "") // A history may lack some.
+	thing := r.what.Object
 	if vocab.TraitsOf(r.t).Ring { // its keys are bare numbers
 		thing = "key " + thing
 	}
-	switch r.Verb {
-	case "create":
+	switch r.what.Verb {
+	case label.Create:
 		return wording{thing, "to create " + thing, stored, thing + " is created"}
-	case "open":
+	case label.Open:
 		return wording{thing, "whether " + thing + " exists", "", thing + " exists"}
-	case "delete":
+	case label.Delete:
 		return wording{thing, "to delete " + thing, "it is deleted", thing + " is deleted"}
-	case "rename":
-		return wording{thing, "to rename " + thing + " to " + words[1], "the new name is stored", thing + " is renamed to " + words[1]}
-	case "alter":
+	case label.Rename:
+		return wording{thing, "to rename " + thing + " to " + arguments[0], "the new name is stored", thing + " is renamed to " + arguments[0]}
+	case label.Alter:
 		return wording{thing, "to change " + thing, "the change is stored", thing + " is changed"}
-	case "created", "altered":
+	case label.IsCreated, label.IsAltered:
 		return wording{thing, "to say when " + thing + " is ready", "", thing + " is ready"}
-	case "write":
-		n, _ := strconv.Atoi(words[1]) // the verb has checked it
-		return wording{thing, "to write " + trace.Counted(int(n), "row") + " to " + thing, "the write is stored", "the write is stored"}
-	case "scan":
+	case label.Write:
+		n, _ := r.what.RowsWritten() // the verb has checked it
+		return wording{thing, "to write " + trace.Counted(n, "row") + " to " + thing, "the write is stored", "the write is stored"}
+	case label.Scan:
 		n, _ := label.ParseRowCount(r.Result) // only an answer that counts is told in these words
 		return wording{thing, "to count the rows of " + thing, "", thing + " has " + trace.Counted(int(n), "row")}
-	case "list":
+	case label.List:
 		return wording{thing, "for a list of the " + cmp.Or(thing, "tables"), "", "it has the list"}
-	case "add-master":
+	case label.AddMaster:
 		return wording{thing, "to add " + thing + " as a master", "it is added", thing + " is added"}
-	case "remove-master":
+	case label.RemoveMaster:
 		return wording{thing, "to remove the master " + thing, "it is removed", thing + " is removed"}
-	case "get", "read":
-		if words[1] != "" {
+	case label.Get, label.Read:
+		if arguments[0] != "" {
 			return wording{thing, "for its own copy of " + thing, "", thing + " is " + r.Result}
 		}
 		return wording{thing, "for " + thing, "", thing + " is " + r.Result}
-	case "put":
+	case label.Put:
 		return wording{thing, "to set " + thing + " to " + r.Value, stored, thing + " is set to " + r.Value}
-	case "insert":
-		return wording{thing, "to set " + thing + " to " + words[1] + " if it is empty", stored, thing + " was empty and is now " + words[1]}
-	case "cas":
-		old := words[1]
+	case label.Insert:
+		return wording{thing, "to set " + thing + " to " + arguments[0] + " if it is empty", stored, thing + " was empty and is now " + arguments[0]}
+	case label.CompareAndSet:
+		old := arguments[0]
 		if old == vocab.ResultNotFound {
 			old = "empty"
 		}
-		return wording{thing, "to set " + thing + " to " + words[2] + " if it is " + old, stored, thing + " was " + old + " and is now " + words[2]}
+		return wording{thing, "to set " + thing + " to " + arguments[1] + " if it is " + old, stored, thing + " was " + old + " and is now " + arguments[1]}
 	}
 	return wording{thing, "for “" + r.Op + "”", "it is done", "it is done"}
 }
@@ -210,11 +209,12 @@ func (r request) succeeded() bool {
 // claim says what an answer tells of the data, empty if it tells nothing.
 func (r request) claim() string {
 	w := r.wording()
+	_, countsRows := label.ParseRowCount(r.Result)
 	row, otherRow := vocab.ParseNotApplied(r.Result)
 	switch {
 	case r.Result == vocab.ResultNotFound, r.Result == vocab.ResultNoRow, row == vocab.ResultNoRow:
 		return "there is no " + w.thing
-	case r.Result == vocab.ResultAlreadyPresent && r.Verb == "rename":
+	case r.Result == vocab.ResultAlreadyPresent && r.what.Verb == label.Rename:
 		return "the new name is taken"
 	case r.Result == vocab.ResultAlreadyPresent:
 		return w.thing + " exists already"
@@ -222,7 +222,7 @@ func (r request) claim() string {
 		return w.thing + " is " + row + " and stays so"
 	case r.Result == vocab.ResultNotApplied:
 		return w.thing + " is something else and stays so"
-	case r.succeeded(), r.Verb == "get", r.Verb == "read", r.Verb == "scan" && strings.HasSuffix(r.Result, " rows"), r.Verb == "list" && r.Server != 0:
+	case r.succeeded(), r.what.Verb == label.Get, r.what.Verb == label.Read, r.what.Verb == label.Scan && countsRows, r.what.Verb == label.List && r.Server != 0:
 		return w.fact
 	}
 	return ""

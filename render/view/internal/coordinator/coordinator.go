@@ -4,7 +4,6 @@ package coordinator
 
 import (
 	"slices"
-	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
@@ -94,7 +93,7 @@ func (c *Picture) payload(m *shown.Message) payload.Payload {
 	switch {
 	case m.Text == vocab.PrepareLabel:
 		content.Words = m.Text
-	case strings.HasPrefix(m.Text, vocab.PromiseLabel) && m.Form == shown.Answer:
+	case m.IsPromise():
 		content = payload.Content{Words: "✓ " + vocab.PromiseLabel}
 	case m.Text == label.Echo:
 		content.Words = "Are you up?"

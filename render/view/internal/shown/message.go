@@ -2,6 +2,7 @@ package shown
 
 import (
 	"slices"
+	"strings"
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/label"
@@ -172,3 +173,8 @@ func (m *Message) Refusal() label.Refusal {
 
 // Task returns what a master's request asks a server to do with a tablet.
 func (m *Message) Task(tablet string) label.Task { return label.ParseTask(m.Text, tablet) }
+
+// IsPromise reports whether the message grants a prepare of Paxos.
+func (m *Message) IsPromise() bool {
+	return m.Form == Answer && strings.HasPrefix(m.Text, vocab.PromiseLabel)
+}
