@@ -14,6 +14,7 @@ import (
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/fault"
+	"tabletop/engine/trace/vocab"
 )
 
 // Config says what to run.
@@ -150,6 +151,12 @@ func (c *Cluster) understand(cmd Command) (sim.Verb, error) {
 	if err != nil {
 		return v, err
 	}
+	if v.TakesReplica {
+		namesReplica, err := c.checkReplicaForm(v, cmd)
+		if namesReplica || err != nil {
+			return v, err
+		}
+	}
 	left := cmd.Args
 	for what := range strings.FieldsSeq(v.Usage) {
 		if len(left) == 0 {
@@ -209,6 +216,9 @@ func (c *Cluster) checkArgument(cmd Command, what, arg string) (err error) {
 	case "PERCENT":
 		_, err = fault.ParseShare(arg)
 	case "NODE", "MASTER", "TSERVER", "MEMBER", "SENDER", "RECEIVER":
+		if replica, ok := vocab.ParseReplicaName(arg); ok {
+			return c.checkReplicaAsNode(cmd, what, replica)
+		}
 		if c.HasRole(arg) {
 			return nil
 		}
@@ -245,6 +255,9 @@ func (c *Cluster) verb(cmd Command) (sim.Verb, error) {
 		return sim.Verb{}, &UnknownVerbError{Verb: cmd.Verb, Known: names}
 	}
 	v := c.verbs[i]
+	if v.TakesReplica {
+		return v, nil // checkReplicaForm counts its arguments, and can name both of its forms.
+	}
 	if n := len(cmd.Args); n < v.Args[0] || v.Args[1] >= 0 && n > v.Args[1] {
 		return sim.Verb{}, fmt.Errorf("%s: want %s", cmd, strings.TrimSpace(v.Name+" "+v.Usage))
 	}

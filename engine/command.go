@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Command is one thing a scene or a person does to a cluster. Its text prints and parses back: "pause A".
@@ -18,7 +19,7 @@ const mayTimeOut = "may-time-out"
 
 // ParseCommand reads a command's text. Whether the verb exists is known by the cluster it is given to.
 func ParseCommand(text string) (Command, error) {
-	words := strings.Fields(text)
+	words := vocab.Arguments(text)
 	may := len(words) > 0 && words[0] == mayTimeOut
 	if may {
 		words = words[1:]

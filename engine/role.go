@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // The roles that stand for a node.
@@ -36,7 +37,12 @@ func (c *Cluster) HasRole(name string) bool {
 // Resolve finds a node by its id, or by its role now: leader, the last elected node that still believes to lead;
 // old-leader, who was elected before it; paused, the node that was paused last and still is; last-candidate, who began the latest
 // campaign; first-follower and second-follower, the members beside the one that was elected last, in the order of the cluster.
+// The name of a replica, such as "leader of orders #1", stands for its server.
 func (c *Cluster) Resolve(name string) (trace.NodeID, error) {
+	if replica, ok := vocab.ParseReplicaName(name); ok {
+		server, _, err := c.FindReplica(replica)
+		return server, err
+	}
 	c.scan()
 	switch {
 	case !c.HasRole(name):

@@ -71,6 +71,8 @@ func Knobs() []Setting {
 			"one more client that keeps opening, renaming, writing and scanning a table of its own: every 2 s, or every 250 ms"},
 		{"timeout-spread", "duration", "", nil,
 			"with profile=etcd: by how much a master's random election timeout can exceed the shortest, in whole heartbeat-intervals; empty: by nine"},
+		{"timeout-marks-failed", "bool", "true", []string{"true", "false"},
+			"a client leaves a tablet's leader after a request to it has timed out; false is the C++ client before KUDU-1034, and the Java client of 1.17"},
 	}
 }
 
@@ -162,10 +164,11 @@ func (s Settings) kudu() (kudu.Options, error) {
 		LoseSockets: s.Get("sockets") == "reset", Behaviour: s.behaviour(), SerialDiscovery: s.Get("discovery") == "serial",
 		ResultCache: s.Get("result-cache") == "true", ConsideredFailed: s.Duration("considered-failed"),
 		TabletCallTimeout: s.Duration("tablet-call-timeout"), CopyTime: s.Duration("tablet-copy-time"),
-		OpenTime:     s.Duration("tablet-open-time"),
-		PresumedDead: s.Duration(vocab.UnresponsiveSetting),
-		Workload:     map[string]trace.Time{"light": 2_000_000, "busy": 250_000}[s.Get("workload")],
-		RPCTimeout:   s.Duration("rpc-timeout")}, nil
+		OpenTime:          s.Duration("tablet-open-time"),
+		PresumedDead:      s.Duration(vocab.UnresponsiveSetting),
+		Workload:          map[string]trace.Time{"light": 2_000_000, "busy": 250_000}[s.Get("workload")],
+		KeepsSilentLeader: s.Get("timeout-marks-failed") == "false",
+		RPCTimeout:        s.Duration("rpc-timeout")}, nil
 }
 
 // behaviour returns what the version does, changed by what is set by itself.

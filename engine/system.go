@@ -26,6 +26,11 @@ type System struct {
 	// Group names the main raft group of a system with the trait Raft. Its members have roles and terms, and its failovers are measured.
 	Group    string
 	Measures []Measure
+	// Cells and Messages are the keys and names that its nodes can have, so that a scene can be warned of a mistyped one.
+	// A * at the end stands for any text. If a list is empty, such names are not checked.
+	Cells, Messages []string
+	// PlantedFaults are the values of settings with which the system is meant to violate Raft's safety.
+	PlantedFaults []trace.Setting
 	// New adds the nodes to the trace, and returns the cluster before its processes start. The configuration has every setting.
 	New func(*sim.Kernel, *trace.Builder, Config) (Model, error)
 

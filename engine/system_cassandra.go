@@ -32,6 +32,8 @@ func cassandraSystem() System {
 		Roles:      []string{paused},
 		Measures: []Measure{{cassandra.LearnToAlive, "learning of a node to marking it alive"},
 			{cassandra.PrepareToPrepare, "prepare to the prepare after a mismatch"}},
+		Cells:    cassandraCells(),
+		Messages: cassandraMessages(),
 		check: func(c Config) error {
 			_, err := cassandraOptions(c)
 			return err

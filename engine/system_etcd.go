@@ -24,9 +24,12 @@ func etcdSystem() System {
 			{Name: "clients", Most: mostClients, NameOf: func(i int) string { return "client-" + strconv.Itoa(i+2) },
 				Count: countSetting("client-count", 1, 1, 4, "how many clients there are; one can have several requests under way")},
 		},
-		Settings:   etcdSettings(),
-		Operations: []Operation{{"put", 1, false}, {"get", 1, false}, {"cas", 1, true}, {"delete", 1, false}},
-		Roles:      []string{leader, oldLeader, paused},
+		Settings:      etcdSettings(),
+		Operations:    []Operation{{"put", 1, false}, {"get", 1, false}, {"cas", 1, true}, {"delete", 1, false}},
+		Roles:         []string{leader, oldLeader, paused},
+		Cells:         etcdCells(),
+		Messages:      etcdMessages(),
+		PlantedFaults: []trace.Setting{{Key: "sync", Value: "after-ack"}},
 		check: func(c Config) error {
 			_, err := etcdOptions(c)
 			return err

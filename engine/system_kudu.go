@@ -35,10 +35,13 @@ func kuduSystem() System {
 		Settings: Knobs(),
 		Operations: []Operation{{Verb: "create", Targets: 1}, {Verb: "open", Targets: 1}, {Verb: "alter", Targets: 1}, {Verb: "rename", Targets: 2},
 			{Verb: "delete", Targets: 1}, {Verb: "list"}, {Verb: "write", Targets: 1}, {Verb: "scan", Targets: 1, Phrase: true},
-			{Verb: "locate", Targets: 1}, {Verb: "add-master", Targets: 1}, {Verb: "remove-master", Targets: 1}},
-		Roles: []string{leader, oldLeader, paused},
-		Group: trace.SysCatalog,
-		New:   startKudu,
+			{Verb: "locate", Targets: 1}, {Verb: "add-master", Targets: 1}, {Verb: "remove-master", Targets: 1},
+			{Verb: "created", Targets: 1}, {Verb: "altered", Targets: 1}},
+		Roles:    []string{leader, oldLeader, paused},
+		Group:    trace.SysCatalog,
+		Cells:    kuduCells(),
+		Messages: kuduMessages(),
+		New:      startKudu,
 	}
 }
 

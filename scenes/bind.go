@@ -6,6 +6,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // bind returns a command with a node's id in place of each name that has one, be it an argument or the value of at= or first=, and
@@ -15,6 +16,11 @@ func bind(c engine.Command, settings []trace.Setting, node func(name string) (id
 	for i, arg := range c.Args {
 		if k := slices.IndexFunc(settings, func(s trace.Setting) bool { return strings.HasPrefix(arg, "$") && s.Key == arg[1:] }); k >= 0 {
 			c.Args[i] = settings[k].Value
+		}
+		if replica, ok := vocab.ParseReplicaName(arg); ok {
+			if id, isNamed := node(replica.Node); isNamed {
+				c.Args[i] = vocab.ReplicaName{Node: id, Tablet: replica.Tablet}.String()
+			}
 		}
 		name := strings.TrimPrefix(strings.TrimPrefix(arg, "at="), "first=")
 		if id, ok := node(name); ok {

@@ -9,6 +9,49 @@ import (
 	"tabletop/engine/trace"
 )
 
+// Deviation is the first reason for which a run of a hunt is not as documented.
+type Deviation struct {
+	Kind DeviationKind `json:"kind"`
+	Line int           `json:"line"`           // of the scene's file, which expects otherwise
+	Stop int           `json:"stop,omitempty"` // that was missed, counted from 1
+}
+
+// DeviationKind says what went otherwise.
+type DeviationKind string
+
+// The kinds of Deviation.
+const (
+	MissedStop           DeviationKind = "stop"
+	BrokenExpectation    DeviationKind = "expectation"
+	OtherOutcome         DeviationKind = "outcome"
+	OtherLinearizability DeviationKind = "linearizability"
+	ViolatedSafety       DeviationKind = "safety"
+)
+
+// deviation returns why a run that has ended so is not as documented, or the zero value if it is.
+func (r *runner) deviation(outcome check.Outcome, linearizable *bool) Deviation {
+	switch {
+	case r.firstUnmet != Deviation{}:
+		return r.firstUnmet
+	case outcome != r.variant.Outcome:
+		return Deviation{Kind: OtherOutcome, Line: r.variant.at}
+	case !r.variant.accepts(linearizable):
+		return Deviation{Kind: OtherLinearizability, Line: r.variant.at}
+	}
+	return Deviation{}
+}
+
+// unexpectedViolations returns the findings that violate Raft's safety. A variant that declares an anomaly, or that runs
+// with a planted fault, is expected to have some.
+func (r *runner) unexpectedViolations(findings []check.Finding) []check.Finding {
+	system := r.scene.system()
+	isOn := func(fault trace.Setting) bool { return system.Value(r.config.Settings, fault.Key) == fault.Value }
+	if r.variant.Outcome == check.Anomaly || slices.ContainsFunc(system.PlantedFaults, isOn) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(findings), func(f check.Finding) bool { return !f.ViolatesSafety() })
+}
+
 // Deviations says why a run is not as documented, and is empty if it is. Each sentence names the line of the scene's file
 // that expects otherwise, what happened, and what the author can do. They quote the scene, so escape them as its other text.
 func (r *Run) Deviations() []string {
@@ -19,6 +62,11 @@ func (r *Run) Deviations() []string {
 		return []string{fmt.Sprintf("The incident of seed %d does not go as the drill plans it; take another seed.", r.Seed)}
 	}
 	all := r.unmetLines()
+	if len(r.violations) > 0 {
+		first := r.violations[0]
+		all = append(all, fmt.Sprintf("Line %d declares no anomaly, but Raft's safety is violated at %s: %s (%s).",
+			r.Variant.at, trace.Duration(first.To), first.Text, first.Kind))
+	}
 	if r.Outcome != r.Variant.Outcome {
 		all = append(all, r.otherOutcome())
 	}

@@ -16,11 +16,12 @@ type Sample struct {
 	Outcome      check.Outcome
 	Linearizable *bool
 	AsDocumented bool
-	Failed       int      // expectations that did not hold
-	Missed       int      // stops that did not occur
-	Refused      int      // commands
-	Timeouts     int      // operations, whatever the outcome
-	Hit          []string // the ids of the nodes that pauses, crashes and commands of the network named, in order
+	Deviation    Deviation // the zero value if the run is as documented
+	Failed       int       // expectations that did not hold
+	Missed       int       // stops that did not occur
+	Refused      int       // commands
+	Timeouts     int       // operations, whatever the outcome
+	Hit          []string  // the ids of the nodes that pauses, crashes and commands of the network named, in order
 	Counts       []Count
 	Measures
 }
@@ -89,7 +90,8 @@ func (r *runner) sample(t *trace.Trace, seed uint64) Sample {
 			}
 		}
 	}
-	s.AsDocumented = r.variant.documented(r.stops, r.broken, s.Outcome, s.Linearizable)
+	s.Deviation = r.deviation(s.Outcome, s.Linearizable)
+	s.AsDocumented = s.Deviation == Deviation{}
 	if r.cluster.Group() != 0 {
 		s.measure(t, r.cluster.Group(), ops)
 		s.Leaderless, s.NewLeaders = []trace.Time{r.leaderless}, r.newLeaders
@@ -110,7 +112,11 @@ func (s *Scene) Judge(o Options) (Sample, []check.Finding, error) {
 		return Sample{}, nil, err
 	}
 	t := r.ended()
-	return r.sample(t, seed), check.Invariants(t), nil
+	sample, violations := r.sample(t, seed), check.Invariants(t)
+	if sample.AsDocumented && len(r.unexpectedViolations(violations)) > 0 {
+		sample.AsDocumented, sample.Deviation = false, Deviation{Kind: ViolatedSafety, Line: r.variant.at}
+	}
+	return sample, violations, nil
 }
 
 // runner returns the runner of a run that has not begun.

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // resolve finds a node by a name that a let has given, else as the cluster does.
@@ -19,7 +20,24 @@ func (r *runner) resolve(name string) (trace.NodeID, error) {
 		}
 		return id, nil
 	}
+	if replica, ok := vocab.ParseReplicaName(name); ok {
+		server, _, err := r.findReplica(replica)
+		return server, err
+	}
 	return r.cluster.Resolve(name)
+}
+
+// findReplica finds a replica whose server may be named by a let.
+func (r *runner) findReplica(name vocab.ReplicaName) (trace.NodeID, trace.GroupID, error) {
+	if id := r.names[name.Node]; id != 0 {
+		name.Node = r.cluster.Record().Info(id).ID
+	}
+	return r.cluster.FindReplica(name)
+}
+
+func (r *runner) tabletGroup(name vocab.ReplicaName) trace.GroupID {
+	_, group, _ := r.findReplica(name) // The judge reports the error when it resolves the same name.
+	return group
 }
 
 // otherFollower is a role that only a let can use: a running master that does not lead, one without a name if there is any.
@@ -69,6 +87,8 @@ func (r *runner) newJudge() *condition.Judge {
 		Outline: record.Outline(),
 		Members: r.scene.system().Kinds[0].Name,
 		Request: condition.Request{Readers: engine.Settings(r.settings).Int("clients")},
+
+		TabletGroup: r.tabletGroup,
 	}
 }
 

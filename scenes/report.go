@@ -22,6 +22,7 @@ type Report struct {
 	Expectations []ExpectReport    `json:"expectations"`
 	Refused      []RefusalReport   `json:"refused"`
 	UnknownCells []UnknownCell     `json:"unknown_cells,omitempty"`
+	Warnings     []Warning         `json:"warnings,omitempty"`
 	Findings     []FindingReport   `json:"findings"`
 	Questions    []QuestionReport  `json:"questions"`
 	Events       int               `json:"events"`
@@ -41,6 +42,8 @@ type OperationReport struct {
 	// Of an open operation of a client history: how it ended for its client, "timed out" or "failed", and after how long.
 	GaveUp   string     `json:"gave_up,omitempty"`
 	WaitedUS trace.Time `json:"waited_us,omitempty"`
+	// Tablet is the number of the tablet that a write of a workload is for.
+	Tablet int `json:"tablet,omitempty"`
 }
 
 // ExpectReport is an expectation, judged.
@@ -154,7 +157,7 @@ func (r *Run) Report() Report {
 		report.Expectations = append(report.Expectations, ExpectReport{e.Text, e.OK, e.At})
 		report.SimUS = max(report.SimUS, e.At) // nothing may happen in the time before it
 	}
-	report.UnknownCells = r.UnknownCells
+	report.UnknownCells, report.Warnings = r.UnknownCells, r.Warnings
 	for _, c := range r.Refused {
 		report.Refused = append(report.Refused, RefusalReport{c.At, c.Command, c.Why})
 	}
@@ -188,7 +191,7 @@ func Operations(t *trace.Trace) []OperationReport {
 	reports := []OperationReport{}
 	for _, o := range trace.Operations(t) {
 		report := OperationReport{Client: t.Node(o.Client).Name, Op: o.Verb, Target: o.Target, Server: name(t, o.Server),
-			CallUS: o.Call, Result: o.Result}
+			CallUS: o.Call, Result: o.Result, Tablet: o.Tablet}
 		if !o.Open() {
 			report.ReturnUS = &o.Return
 		}

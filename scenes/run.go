@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -35,6 +36,7 @@ type Run struct {
 	Expectations []Expectation
 	Refused      []Refusal
 	UnknownCells []UnknownCell
+	Warnings     []Warning // in the order of their lines
 	Findings     []check.Finding
 	Outcome      check.Outcome
 	Linearizable *bool          // nil: unknown
@@ -52,6 +54,8 @@ type Run struct {
 	names    map[string]trace.NodeID // as the script left them
 	marks    map[string]trace.Time
 	passages []passage
+
+	violations []check.Finding // of Raft's safety, unless the variant expects them
 
 	race Race // without its racers
 }
@@ -210,7 +214,9 @@ type runner struct {
 	counts       []Count
 	bad          bool // a line "bad" has held
 	refused      []Refusal
-	broken       int // expectations, stops apart, that did not hold
+	broken       int       // expectations, stops apart, that did not hold
+	firstUnmet   Deviation // the first stop or expectation that did not hold
+	warnings     []Warning
 	judge        *condition.Judge
 	leaderless   trace.Time // of a run that has ended
 	newLeaders   int
@@ -290,8 +296,7 @@ func (r *runner) line(l line) error {
 		}
 		return r.until(from+d, func() bool { return false })
 	case l.waitFor != nil:
-		_, err := r.await(l.waitFor)
-		return err
+		return r.waitFor(l.waitFor)
 	case l.until != nil:
 		return r.reach(*l.until)
 	case l.let != nil:
@@ -304,6 +309,7 @@ func (r *runner) line(l line) error {
 		ok := r.meets(l.expect.conditions)
 		if !ok {
 			r.broken++
+			r.firstUnmet = cmp.Or(r.firstUnmet, Deviation{Kind: BrokenExpectation, Line: l.at})
 		}
 		r.expectations = append(r.expectations, Expectation{l.expect.text, ok, r.cluster.Now(), -1})
 	case l.count != nil:
@@ -333,6 +339,7 @@ func (r *runner) mark(name string) {
 func (r *runner) do(c engine.Command) error {
 	a := Action{Position: r.cluster.Position(), Command: c, Before: r.cluster.Record().Len()}
 	err := r.cluster.Do(c)
+	r.judge.Request.Workload = r.cluster.HasTabletWorkload()
 	if a.After = r.cluster.Record().Len(); err == nil && !r.hunted {
 		r.journal = append(r.journal, a)
 	}
@@ -363,6 +370,9 @@ func (r *runner) stop(s *stop) error {
 	v, err := r.await(s)
 	if err != nil {
 		return err
+	}
+	if v != condition.Met {
+		r.firstUnmet = cmp.Or(r.firstUnmet, Deviation{Kind: MissedStop, Line: s.at, Stop: len(r.stops) + 1})
 	}
 	if r.hunted {
 		r.stops = append(r.stops, Stop{Occurred: v == condition.Met})
@@ -474,7 +484,9 @@ func (r *runner) finish(seed uint64) *Run {
 	texts.fillRace(run, r.race)
 	run.noteMoves()
 	run.Bad = r.wentWrong(run.Outcome)
-	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable)
+	run.violations = r.unexpectedViolations(report.Findings)
+	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable) && len(run.violations) == 0
+	run.Warnings = r.allWarnings(t)
 	if run.AsDocumented { // one that has left the story may lack any cell
 		run.UnknownCells = unknownCells(t, r.aims)
 	}

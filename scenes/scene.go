@@ -56,6 +56,7 @@ type Scene struct {
 	Knob           *Knob      // nil for none
 	Text           string     // the file that it was read from
 	script         []line
+	conditions     []writtenCondition // of all its lines, so that their names can be checked
 	decision       *decision
 	cure           string
 	taught         *Scene // see AsTaught

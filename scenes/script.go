@@ -10,6 +10,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // line is one line of a script: a command, a wait, a mark, an expectation or a stop.
@@ -90,7 +91,7 @@ type prose struct {
 const (
 	belowStop   = "caption note watch show point dim ask option because reason instead skip decide way"
 	scriptWords = belowStop + " wait until mark let stop expect count bad end your-turn may-time-out knob with real cost " +
-		"race racer lease-ends outcome good never for " +
+		"race racer lease-ends outcome good never for repeat " +
 		"and not within since after to from by or of otherwise only lanes inbox " + otherFollower
 )
 
@@ -130,11 +131,19 @@ func (p *parser) script(at int, text string) error {
 	if err := p.captioned(); err != nil {
 		return err
 	}
+	if key == "repeat" && !p.isOlderVerb(key) {
+		return p.repeat(l, rest)
+	}
+	return p.addLine(l, key, rest)
+}
+
+// addLine reads a line that does something, and adds it to the script.
+func (p *parser) addLine(l line, key, rest string) error {
 	if len(p.scene.script) >= maxLines {
-		return p.errorf(at, "the script has more than %d lines", maxLines)
+		return p.errorf(l.at, "the script has more than %d lines", maxLines)
 	}
 	if err := p.action(&l, key, strings.TrimSpace(rest)); err != nil {
-		return p.errorf(at, "%s", err)
+		return p.errorf(l.at, "%s", err)
 	}
 	p.scene.script = append(p.scene.script, l)
 	return nil
@@ -143,7 +152,7 @@ func (p *parser) script(at int, text string) error {
 // isOlderVerb reports whether a system has a verb with the name of one of the script's newer words. Its scenes are older
 // than those, and mean the verb.
 func (p *parser) isOlderVerb(word string) bool {
-	isNewer := slices.Contains([]string{"skip", "decide", "way", "race", "outcome"}, word)
+	isNewer := slices.Contains([]string{"skip", "decide", "way", "race", "outcome", "repeat"}, word)
 	return isNewer && p.scene.custom != nil && p.cluster.HasVerb(word)
 }
 
@@ -259,7 +268,17 @@ func (p *parser) command(l *line, verb, rest string) error {
 	if err != nil {
 		return err
 	}
-	return p.cluster.Validate(p.bound(c))
+	return p.validate(c)
+}
+
+// validate checks a command. Only a run tells which node a let names, so the command passes if it would with a master or
+// with a tablet server in that place.
+func (p *parser) validate(c engine.Command) error {
+	err := p.cluster.Validate(p.bound(c, p.firstOfKind(trace.Master)))
+	if err != nil && p.cluster.Validate(p.bound(c, p.firstOfKind(trace.TabletServer))) == nil {
+		return nil
+	}
+	return err
 }
 
 // awaited reads "CONDITION [within DURATION]".
@@ -296,7 +315,7 @@ func claim(text string) (conditions, words string) {
 
 // let reads "NAME = NODE [or NODE]".
 func (p *parser) let(text string) (*let, error) {
-	name, node, _ := strings.Cut(text, "=")
+	name, node, _ := strings.Cut(strings.Join(strings.Fields(text), " "), "=")
 	node, otherwise, _ := strings.Cut(node, " or ")
 	l := &let{strings.TrimSpace(name), strings.TrimSpace(node), strings.TrimSpace(otherwise)}
 	if l.name == "" || l.node == "" || len(strings.Fields(l.name)) != 1 || engine.IsRole(l.name) {
@@ -320,9 +339,9 @@ func (p *parser) let(text string) (*let, error) {
 }
 
 // bound returns a command with a node in place of each name that a let above has given, and the defaults of its settings.
-func (p *parser) bound(c engine.Command) engine.Command {
+func (p *parser) bound(c engine.Command, node string) engine.Command {
 	settings, _ := p.scene.settings(Variant{}, nil) // only given values can be wrong
-	return bind(c, settings, func(name string) (string, bool) { return p.cluster.Record().Nodes()[0].ID, p.named(name) })
+	return bind(c, settings, func(name string) (string, bool) { return node, p.named(name) })
 }
 
 // named reports whether a let above gives a name in each variant that the line being read is part of.
@@ -387,6 +406,9 @@ func (p *parser) placeholders(text string) error {
 
 // unprintable reports whether a name is a role that a finished run cannot look up: a let has to name its node.
 func (p *parser) unprintable(name string) bool {
+	if _, isReplica := vocab.ParseReplicaName(name); isReplica {
+		return true
+	}
 	return name == "paused" || strings.HasSuffix(name, "-follower") && !p.recorded() && p.cluster.HasRole(name) && !p.named(name)
 }
 

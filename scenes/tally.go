@@ -1,6 +1,7 @@
 package scenes
 
 import (
+	"cmp"
 	"slices"
 
 	"tabletop/engine/check"
@@ -22,6 +23,35 @@ type Tally struct {
 	Refusing                         int // runs in which a command was refused
 	Counts                           []Count
 	Measures                         Measures
+	Deviations                       []DeviatingRuns // in the order of their lines
+}
+
+// DeviatingRuns are the runs of a hunt that first deviated in the same way.
+type DeviatingRuns struct {
+	Deviation
+	Runs  int      `json:"runs"`
+	Seeds []uint64 `json:"seeds"` // the lowest 100
+}
+
+// mostSeeds is how many seeds a report lists.
+const mostSeeds = 100
+
+func lowestSeeds(lists ...[]uint64) []uint64 {
+	seeds := slices.Concat(lists...)
+	slices.Sort(seeds)
+	return append([]uint64{}, seeds[:min(mostSeeds, len(seeds))]...)
+}
+
+func (t *Tally) addDeviating(more DeviatingRuns) {
+	i, found := slices.BinarySearchFunc(t.Deviations, more, func(a, b DeviatingRuns) int {
+		return cmp.Or(cmp.Compare(a.Line, b.Line), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Stop, b.Stop))
+	})
+	if !found {
+		t.Deviations = slices.Insert(t.Deviations, i, DeviatingRuns{Deviation: more.Deviation})
+	}
+	same := &t.Deviations[i]
+	same.Runs += more.Runs
+	same.Seeds = lowestSeeds(same.Seeds, more.Seeds)
 }
 
 // Add counts a run.
@@ -49,6 +79,7 @@ func (t *Tally) Add(s Sample) {
 		t.AsDocumented++
 	} else {
 		t.Deviates++
+		t.addDeviating(DeviatingRuns{Deviation: s.Deviation, Runs: 1, Seeds: []uint64{s.Seed}})
 	}
 	t.ExpectationsFailed += s.Failed
 	t.Refusing += min(1, s.Refused)
@@ -82,6 +113,9 @@ func (t *Tally) Merge(o Tally) {
 	t.NotLinearizable += o.NotLinearizable
 	t.AsDocumented += o.AsDocumented
 	t.Deviates += o.Deviates
+	for _, runs := range o.Deviations {
+		t.addDeviating(runs)
+	}
 	t.ExpectationsFailed += o.ExpectationsFailed
 	t.Disagreements += o.Disagreements
 	t.AnomalySeeds = append(t.AnomalySeeds, o.AnomalySeeds...)
@@ -108,6 +142,8 @@ type HuntReport struct {
 	Deviates           int               `json:"deviates"`
 	ExpectationsFailed int               `json:"expectations_failed"`
 	AnomalySeeds       []uint64          `json:"anomaly_seeds"`
+	DeviatingSeeds     []uint64          `json:"deviating_seeds"`
+	Deviations         []DeviatingRuns   `json:"deviations,omitempty"`
 	TimedOut           int               `json:"timed_out"`              // runs with a timeout; Timeouts leaves out those with an anomaly
 	TimeoutSeed        uint64            `json:"timeout_seed,omitempty"` // the lowest
 	Disagreements      int               `json:"disagreements"`          // of outcome and linearizable
@@ -168,19 +204,21 @@ func (t *Tally) Report(s *Scene, o Options) (HuntReport, error) {
 	if err != nil {
 		return HuntReport{}, err
 	}
-	const most = 100
 	m := &t.Measures
-	seeds := slices.Sorted(slices.Values(t.AnomalySeeds))
 	r := HuntReport{Scene: s.ID, Variant: variant.ID, Settings: map[string]string{}, Runs: t.Runs, Anomalies: t.Anomalies,
 		Timeouts: t.Timeouts, Clean: t.Clean, NotLinearizable: t.NotLinearizable, AsDocumented: t.AsDocumented,
 		Deviates: t.Deviates, Disagreements: t.Disagreements, ExpectationsFailed: t.ExpectationsFailed,
-		AnomalySeeds: append([]uint64{}, seeds[:min(most, len(seeds))]...), Violations: t.Violations, Refusing: t.Refusing, Counts: t.Counts, TimedOut: t.TimedOut, TimedOutOperations: t.TimedOutOperations,
+		AnomalySeeds: lowestSeeds(t.AnomalySeeds), Violations: t.Violations, Refusing: t.Refusing, Counts: t.Counts, TimedOut: t.TimedOut, TimedOutOperations: t.TimedOutOperations,
 		TimeoutSeed: t.TimeoutSeed,
 		Measures: MeasuresReport{Failovers: len(m.Failovers), FailoverUS: Distribute(m.Failovers),
 			BurntFailovers: len(m.BurntFailovers), BurntFailoverUS: Distribute(m.BurntFailovers), BurntTerms: m.BurntTerms,
 			StepDownUS: Distribute(m.StepDowns), Reads: m.Reads, StaleReads: m.StaleReads,
 			StaleWindowUS: Distribute(m.StaleWindows), TwoDetected: m.Detected, LastToNoticeWon: m.LastWon,
 			LeaderlessUS: Distribute(m.Leaderless), NewLeaders: m.NewLeaders}}
+	r.Deviations, r.DeviatingSeeds = t.Deviations, []uint64{}
+	for _, runs := range t.Deviations {
+		r.DeviatingSeeds = lowestSeeds(r.DeviatingSeeds, runs.Seeds)
+	}
 	for _, measure := range s.system().Measures {
 		if d := Distribute(m.Durations[measure.Key]); d != nil {
 			if r.Durations == nil {

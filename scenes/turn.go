@@ -32,7 +32,7 @@ func (p *parser) turn(l *line, rest string) error {
 		return err
 	}
 	l.command, l.turn = &c, text
-	return p.cluster.Validate(p.bound(c))
+	return p.validate(c)
 }
 
 // turn returns what a command line hands to the last stop, nil for nothing. A stop keeps its first turn.

@@ -71,6 +71,7 @@ func table() map[string]row {
 
 		"scenes/drill": {8, nil}, "scenes/impact": {0, nil},
 
+		"scenes/internal/kudutest":  {0, nil},
 		"scenes/internal/proofread": {0, nil}, "scenes/internal/glossary": {0, nil}, "scenes/internal/course": {1, nil},
 		"scenes/internal/search": {9, nil}, "scenes/explore": {10, nil}, "scenes/compare": {10, nil}, "cmd/tabletop/internal/firstfail": {11, nil},
 		"engine": {8, nil}, "scenes/internal/condition": {8, nil},

@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"io"
+	"strconv"
+	"strings"
 	"time"
 
 	"tabletop/cmd/tabletop/internal/hunt"
@@ -105,6 +107,9 @@ func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	fmt.Fprintf(w, "  anomalies %s, time-outs %s, clean %s\n", share(r.Anomalies), share(r.Timeouts), share(r.Clean))
 	fmt.Fprintf(w, "  not linearizable %s, as documented %s, expectations failed %d\n", share(r.NotLinearizable),
 		share(r.AsDocumented), r.ExpectationsFailed)
+	for _, runs := range r.Deviations {
+		fmt.Fprintf(w, "  %s\n", deviationLine(runs))
+	}
 	for _, c := range r.Counts {
 		say(w, "  %s: %s\n", c.Text, share(c.Runs))
 	}
@@ -124,6 +129,30 @@ func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	for _, v := range r.Violations {
 		fmt.Fprintf(w, "  VIOLATED %s\n", v)
 	}
+}
+
+// deviationLine says how some runs deviated, and names their first seeds.
+func deviationLine(runs scenes.DeviatingRuns) string {
+	const mostListed = 8
+	what := map[scenes.DeviationKind]string{
+		scenes.MissedStop:           fmt.Sprintf("stop %d did not occur", runs.Stop),
+		scenes.BrokenExpectation:    "the expectation did not hold",
+		scenes.OtherOutcome:         "the outcome was not the declared one",
+		scenes.OtherLinearizability: "linearizability was not as declared",
+		scenes.ViolatedSafety:       "Raft's safety was violated",
+	}[runs.Kind]
+	var seeds []string
+	for _, seed := range runs.Seeds[:min(mostListed, len(runs.Seeds))] {
+		seeds = append(seeds, strconv.FormatUint(seed, 10))
+	}
+	if runs.Runs > len(seeds) {
+		seeds = append(seeds, "…")
+	}
+	noun := "seeds"
+	if runs.Runs == 1 {
+		noun = "seed"
+	}
+	return fmt.Sprintf("line %d: %s in %s (%s %s)", runs.Line, what, trace.Counted(runs.Runs, "run"), noun, strings.Join(seeds, ", "))
 }
 
 func distribution(w io.Writer, what string, d *scenes.Distribution) {

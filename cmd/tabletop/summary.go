@@ -46,6 +46,12 @@ func summarize(w io.Writer, run *scenes.Run) {
 	for _, c := range run.UnknownCells {
 		say(w, "     %s\n", c)
 	}
+	if len(run.Warnings) > 0 {
+		say(w, "\nWarnings\n")
+	}
+	for _, warning := range run.Warnings {
+		say(w, "     %s\n", warning.String())
+	}
 	operations(w, run.Trace)
 	findings(w, run.Findings)
 	lasted := trace.Duration(run.Trace.End())

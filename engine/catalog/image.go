@@ -15,6 +15,7 @@ type Image struct {
 	tablets  map[string]*tablet
 	reserved map[string]bool  // names of creates and renames in progress
 	ordered  map[string]int64 // when a tablet's replicas were ordered
+	states   []ServerState
 }
 
 type table struct {
@@ -50,7 +51,7 @@ const unreported = -1
 func Load(r Rows) *Image {
 	i := &Image{byID: map[string]*table{}, byName: map[string]*table{}, tablets: map[string]*tablet{},
 		reserved: map[string]bool{}, ordered: map[string]int64{}}
-	i.Commit(Write{Tables: r.Tables, Tablets: r.Tablets})
+	i.Commit(Write{Tables: r.Tables, Tablets: r.Tablets, States: r.States})
 	return i
 }
 
@@ -62,6 +63,7 @@ func (i *Image) Commit(w Write) {
 	for _, t := range w.Tablets {
 		i.commitTablet(t)
 	}
+	i.states = putStates(i.states, w.States)
 }
 
 func (i *Image) commitTable(row Table) {

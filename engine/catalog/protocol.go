@@ -20,7 +20,8 @@ type Replica struct {
 	Pending   bool      // its leader has appended another configuration, which is not committed yet
 	Failed    []string  // members that the leader has not heard from for too long; of its leader's report only
 	Unknown   []string  // voters that have not failed, but did not answer the leader's last call
-	// Unrecoverable are the failed voters that cannot come back, because their server has lost its disk.
+	// Unrecoverable are the failed voters that cannot come back, because their server has lost its disk or
+	// because they need entries that the leader's log no longer has.
 	Unrecoverable []string
 	Version       int // of the schema that the replica has
 }

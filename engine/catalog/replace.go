@@ -2,6 +2,21 @@ package catalog
 
 import "slices"
 
+// repair decides which change a tablet needs, from the report of its leader.
+func (i *Image) repair(r Replica, factor int) (Task, bool) {
+	task, needed := evictUnrecoverable(r)
+	if !needed {
+		task, needed = replace(r.Consensus, r.Failed, r.Unknown, factor)
+	}
+	if !needed || task.Kind != AddReplica {
+		return task, needed
+	}
+	// Maintenance mode only holds back additions. It does not protect a replica from eviction (ShouldAddReplica).
+	needsSuccessor := func(member string) bool { return slices.Contains(r.Failed, member) && !i.InMaintenance(member) }
+	kept := slices.DeleteFunc(r.Consensus.Members(), needsSuccessor)
+	return task, len(kept) < factor
+}
+
 // replace decides what a tablet's configuration lacks or has too much of, with health as its leader sees it: the 3-4-3
 // scheme, which adds a replica as non-voter, waits until the leader has promoted it, and only then evicts the failed one
 // (ShouldEvictReplica and ShouldAddReplica in quorum_util). Each change needs a healthy majority of the voters to commit it.

@@ -71,11 +71,7 @@ func (p *reporting) replica(t *tablet, r Replica) {
 	}
 	// 5. Members that are missing or too many, as the leader knows them.
 	if r.Consensus.Leader == p.server && !r.Pending {
-		task, ok := evictUnrecoverable(r)
-		if !ok {
-			task, ok = replace(r.Consensus, r.Failed, r.Unknown, of.Replicas)
-		}
-		if ok {
+		if task, ok := p.image.repair(r, of.Replicas); ok {
 			task.Tablet = t.ID
 			p.order(task)
 		}

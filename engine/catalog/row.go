@@ -91,11 +91,13 @@ type Write struct {
 	Cluster string   `json:"cluster,omitempty"` // the cluster's id, written once by its first leader
 	Master  string   `json:"master"`
 	Request uint64   `json:"request"`
+
+	States []ServerState `json:"states,omitempty"`
 }
 
 // Empty reports whether the write would change nothing: such a one never reaches the log.
 func (w Write) Empty() bool {
-	return len(w.Tables) == 0 && len(w.Tablets) == 0 && len(w.Servers) == 0 && w.Cluster == ""
+	return len(w.Tables)+len(w.Tablets)+len(w.Servers)+len(w.States) == 0 && w.Cluster == ""
 }
 
 // Encode returns the write as the data of a log entry.
@@ -144,6 +146,7 @@ type Rows struct {
 	Tablets []Tablet
 	Servers []string
 	Cluster string
+	States  []ServerState
 }
 
 // Apply applies a committed write.
@@ -157,6 +160,7 @@ func (r *Rows) Apply(w Write) {
 	for _, s := range w.Servers {
 		r.Servers = put(r.Servers, s, func(have string) bool { return have == s })
 	}
+	r.States = putStates(r.States, w.States)
 	if w.Cluster != "" {
 		r.Cluster = w.Cluster
 	}
@@ -164,7 +168,7 @@ func (r *Rows) Apply(w Write) {
 
 // Clone returns a copy that further writes to either do not change.
 func (r *Rows) Clone() Rows {
-	return Rows{slices.Clone(r.Tables), slices.Clone(r.Tablets), slices.Clone(r.Servers), r.Cluster}
+	return Rows{slices.Clone(r.Tables), slices.Clone(r.Tablets), slices.Clone(r.Servers), r.Cluster, slices.Clone(r.States)}
 }
 
 // put sets the row that is meant, or adds it.

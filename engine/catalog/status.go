@@ -21,6 +21,7 @@ const (
 	NetworkError
 	ConfigChanged // CAS_FAILED: the configuration is no longer the one that was meant
 	NotSupported
+	InvalidConfig // a tombstone refuses a copy from a deposed leader
 )
 
 // String returns the outcome as it stands in a client's history.
@@ -29,5 +30,5 @@ func (s Status) String() string {
 		"InvalidArgument", "TOO_MANY_TABLETS", "REPLICATION_FACTOR_TOO_HIGH", "EVEN_REPLICATION_FACTOR",
 		"TABLET_NOT_RUNNING", "TABLET_HAS_A_NEWER_SCHEMA",
 		"CATALOG_MANAGER_NOT_INITIALIZED", "NetworkError", "CAS_FAILED",
-		"NotSupported"}[s]
+		"NotSupported", "INVALID_CONFIG"}[s]
 }

@@ -95,7 +95,7 @@ func findings(t *trace.Trace, histories [][]trace.Operation, clocks Clocks, atWo
 	}
 	findings = append(findings, believed...)
 	findings = append(findings, elections(t, anew)...)
-	findings = append(findings, logs(t)...)
+	findings = append(findings, logs(t, anew)...)
 	slices.SortStableFunc(findings, func(a, b Finding) int {
 		return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.Kind, b.Kind))
 	})
@@ -106,10 +106,17 @@ func findings(t *trace.Trace, histories [][]trace.Operation, clocks Clocks, atWo
 // elections, logs and state machines.
 func Invariants(t *trace.Trace) []Finding {
 	believed, anew := beliefs(t, oneClock, throughout)
-	all := append(append(elections(t, anew), logs(t)...), believed...)
-	return slices.DeleteFunc(all, func(f Finding) bool {
-		return f.Kind == BurntTerm || f.Kind == DualLeader || f.Kind == StaleLeader
-	})
+	all := append(append(elections(t, anew), logs(t, anew)...), believed...)
+	return slices.DeleteFunc(all, func(f Finding) bool { return !f.ViolatesSafety() })
+}
+
+// ViolatesSafety reports whether the finding is one that no correct implementation of raft can produce.
+func (f Finding) ViolatesSafety() bool {
+	switch f.Kind {
+	case ElectionSafety, DoubleVote, TermRegression, LogMatching, LeaderCompleteness, StateMachineSafety:
+		return true
+	}
+	return false
 }
 
 // place is where things may be compared: a raft group within a cluster.

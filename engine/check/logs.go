@@ -3,6 +3,7 @@ package check
 import (
 	"fmt"
 	"maps"
+	"slices"
 
 	"tabletop/engine/trace"
 )
@@ -19,7 +20,7 @@ import (
 //
 // Terms and digests of zero are unknown and compared with nothing. Each rule reports the first violation of a node in a
 // group: what follows is usually its consequence.
-func logs(t *trace.Trace) []Finding {
+func logs(t *trace.Trace, anew renewals) []Finding {
 	s := &logbook{
 		trace: t, logs: map[believer]*nodeLog{}, first: map[slot]written{}, committed: map[slot]written{},
 		applied: map[slot]written{}, tops: map[place][]commit{}, elections: map[place]uint32{},
@@ -41,9 +42,7 @@ func logs(t *trace.Trace) []Finding {
 		case trace.Start: // what was applied before may have to be applied again
 			maps.DeleteFunc(s.orders, func(k believer, _ trace.EventID) bool { return k.node == e.Node })
 		case trace.Wipe:
-			maps.DeleteFunc(s.logs, func(k believer, _ *nodeLog) bool {
-				return k.node == e.Node && (e.Group == 0 || k.group == e.Group)
-			})
+			s.wipe(id, e, anew)
 		case trace.Elected:
 			s.elected(id, e, s.log(k))
 		}
@@ -129,6 +128,24 @@ func (s *logbook) log(k believer) *nodeLog {
 		s.logs[k] = l
 	}
 	return l
+}
+
+// wipe forgets the logs that a node has lost. A group that has lost its last disk begins again, and its new entries are not
+// compared with the old ones.
+func (s *logbook) wipe(id trace.EventID, e *trace.Event, anew renewals) {
+	isLost := func(k believer) bool { return k.node == e.Node && (e.Group == 0 || k.group == e.Group) }
+	maps.DeleteFunc(s.logs, func(k believer, _ *nodeLog) bool { return isLost(k) })
+	maps.DeleteFunc(s.orders, func(k believer, _ trace.EventID) bool { return isLost(k) })
+	for group, events := range anew {
+		if !slices.Contains(events, id) {
+			continue
+		}
+		for _, entries := range []map[slot]written{s.first, s.committed, s.applied} {
+			maps.DeleteFunc(entries, func(at slot, _ written) bool { return at.place == group })
+		}
+		delete(s.tops, group)
+		delete(s.elections, group)
+	}
 }
 
 // truncate removes entries from a node's log. None of them may be one that it knew to be committed.

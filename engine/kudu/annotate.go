@@ -84,6 +84,8 @@ func (m *Master) NameEntry(data []byte) string {
 		}
 		return [...]string{catalog.TabletPreparing: "add ", catalog.TabletCreating: "place ", catalog.TabletRunning: "update ",
 			catalog.TabletReplaced: "replace ", catalog.TabletDeleted: "delete "}[w.Tablets[0].State] + subject
+	case len(w.States) > 0:
+		return stateChange(w.States[0])
 	case len(w.Servers) > 0:
 		return "register " + w.Servers[0]
 	}

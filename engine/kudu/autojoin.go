@@ -169,7 +169,7 @@ func (m *Master) startOnCopy(from trace.NodeID, c catalogCopy, at trace.EventID)
 	m.disk, m.rows = c.disk, c.rows
 	m.record.EmitText(trace.Event{At: m.Now(), Kind: trace.Note, Node: m.id, Peer: from, Cause: at},
 		"the sys catalog is copied from "+m.record.Info(from).ID)
-	m.shelve(trace.Disk, catalog.Write{Tables: m.rows.Tables, Tablets: m.rows.Tablets, Cluster: m.rows.Cluster})
+	m.showDisk()
 	m.roster.follow(addMaster{m.id}, catalog.OK.String())
 	m.startRaft(at)
 }

@@ -24,6 +24,7 @@ func (m *Master) background() {
 	if m.rows.Cluster == "" && m.options.Behaviour.ClusterID {
 		m.write(func() catalog.Write { return catalog.Write{Cluster: m.newID()} }, func(catalog.Status, catalog.Write) {})
 	}
+	m.storeStates()
 	var tasks []catalog.Task
 	m.write(func() catalog.Write {
 		var w catalog.Write

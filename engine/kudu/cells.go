@@ -8,6 +8,12 @@ import (
 
 // What a master has on disk and in memory, as cells: what is on screen.
 
+// showDisk shows all rows that the master has on disk.
+func (m *Master) showDisk() {
+	rows := m.rows
+	m.shelve(trace.Disk, catalog.Write{Tables: rows.Tables, Tablets: rows.Tablets, Cluster: rows.Cluster, States: rows.States})
+}
+
 // shelve shows the rows of a write on a shelf.
 func (m *Master) shelve(s trace.Shelf, w catalog.Write) {
 	if m.record.Outline() {
@@ -23,6 +29,9 @@ func (m *Master) shelve(s trace.Shelf, w catalog.Write) {
 	}
 	for _, t := range w.Tablets {
 		m.record.SetCell(m.id, m.group, s, vocab.Tablet.Key(m.names.of(t.ID)), tabletText(t))
+	}
+	if s == trace.Disk {
+		m.showStates(w.States)
 	}
 	if w.Cluster != "" && s == trace.Disk {
 		m.record.SetCell(m.id, m.group, s, vocab.KeyClusterID, w.Cluster[:8])

@@ -30,8 +30,11 @@ type Client struct {
 	leader   trace.NodeID
 	located  map[string]located // by table
 	ops      []*operation
-	orders   []order // that begin later
-	result   string  // of the last operation
+	orders   []order   // that begin later
+	result   string    // of the last operation
+	workload *workload // nil if it has none
+
+	keepsSilentLeader bool
 }
 
 // The client's defaults: operations of administration end after 30 s, one RPC after 10 s.
@@ -45,13 +48,14 @@ const (
 	deadlineTimer = rpc.OwnTimers + iota
 	backoffTimer
 	orderTimer
+	restTimer // its Arg is a thread of the workload
 )
 
 func newClient(id trace.NodeID, o Options, env environment) *Client {
 	name := env.record.Info(id).ID
 	c := &Client{id: id, name: name, roster: env.roster, servers: env.servers, compares: o.Behaviour.ComparesSchemas,
 		located: map[string]located{}, serial: o.SerialDiscovery, timeout: cmp.Or(o.RPCTimeout, rpcTimeout), jitter: env.kernel.Stream("client " + name)}
-	c.tablets = env.tablets
+	c.tablets, c.keepsSilentLeader = env.tablets, o.KeepsSilentLeader
 	p := proc.New(env.kernel, env.network, env.record, id, o.process())
 	c.endpoint = newEndpoint(p, env.record, c)
 	return c
@@ -64,6 +68,7 @@ func (c *Client) Start(trace.EventID) {}
 func (c *Client) Crash() {
 	c.rpc.Forget()
 	c.ops, c.leader, c.located = nil, 0, map[string]located{}
+	c.workload = nil
 }
 
 // begin starts an operation. It reports false when the process is not running.
@@ -78,7 +83,8 @@ func (c *Client) begin(what order, cause trace.EventID) bool {
 	} else {
 		o.leader = c.leader
 	}
-	invoke := trace.Event{At: c.process.Now(), Kind: trace.Invoke, Node: c.id, Index: o.number, Cause: cause}
+	invoke := trace.Event{At: c.process.Now(), Kind: trace.Invoke, Node: c.id, Index: o.number, Cause: cause,
+		Term: uint32(what.tablet)}
 	if what.timeOut {
 		invoke.Digest = trace.MayTimeOut
 	}
@@ -135,8 +141,11 @@ func (c *Client) discover(o *operation, master trace.NodeID, cause trace.EventID
 		Body: connectToMaster{}}, o.session, c.patience(o), cause))
 }
 
-// patience bounds one RPC.
+// patience bounds one RPC. The C++ client gives a write all the time that its operation has left.
 func (c *Client) patience(o *operation) trace.Time {
+	if _, writes := o.step.body.(writeRows); writes && o.picksReplicas() {
+		return o.deadline - c.process.Local()
+	}
 	return min(c.timeout, o.deadline-c.process.Local())
 }
 
@@ -212,11 +221,13 @@ func (c *Client) backOff(o *operation, d trace.Time) {
 func (c *Client) concluded(o *operation, r reply, from trace.NodeID, at trace.EventID) {
 	o.sent = 0
 	switch {
+	case o.step.server != "" && o.picksReplicas() && r.status != catalog.OK:
+		c.retryAtReplica(o, r.status)
 	case o.step.server != "" && (r.status == catalog.NotTheLeader || r.status == catalog.NotFound):
 		c.again(o)
 	case r.status == catalog.NotTheLeader || r.status == catalog.NotInitialized:
 		c.find(o, at)
-	case r.status == catalog.ServiceUnavailable || r.status == catalog.TabletNotRunning || leaderless(r.locations):
+	case r.status == catalog.ServiceUnavailable || r.status == catalog.TabletNotRunning, leaderless(r.locations) && !o.picksReplicas():
 		o.resend = true
 		c.backOff(o, c.jitter.Between(10_000, 19_000)<<min(8, o.retries-1))
 	default:
@@ -247,12 +258,8 @@ func (c *Client) poll(o *operation) {
 
 // again asks anew where the rows are: the tablet server that was asked is not there, or does not lead.
 func (c *Client) again(o *operation) {
-	if rows := o.body.(useRows); !rows.remembers {
-		c.mislay(rows.table)
-	} else if c.tryNextReplica(o) {
-		return
-	}
-	o.step, o.count = o.first(), 0
+	c.mislay(o.body.(useRows).table)
+	o.step = o.first()
 	o.resend = true
 	c.backOff(o, c.jitter.Between(10_000, 19_000)<<min(8, o.retries-1))
 }
@@ -262,6 +269,11 @@ func (c *Client) failed(k rpc.Call, _ bool) {
 	o := c.by(id)
 	switch {
 	case o == nil:
+	case o.awaitsCachedReplica() && c.process.Local() >= o.deadline:
+		c.timeOut(o)
+	case o.awaitsCachedReplica() && o.picksReplicas():
+		o.sent = 0
+		c.retryAtReplica(o, catalog.NetworkError)
 	case id == o.sent && o.step.server != "":
 		o.sent = 0
 		c.again(o)
@@ -278,6 +290,10 @@ func (c *Client) Fire(t proc.Timer) {
 		c.rpc.Fire(t)
 		return
 	}
+	if t.Kind == restTimer {
+		c.workload.run(int(t.Arg), trace.NoEvent)
+		return
+	}
 	if t.Kind == orderTimer {
 		c.begin(c.orders[t.Arg], trace.NoEvent)
 		return
@@ -288,11 +304,14 @@ func (c *Client) Fire(t proc.Timer) {
 	}
 	o := c.ops[i]
 	if t.Kind == deadlineTimer {
-		c.finish(o, catalog.TimedOut.String(), 0)
+		c.timeOut(o)
 		return
 	}
 	resend := o.resend
 	o.resend = false
+	if o.step.server != "" && o.picksReplicas() {
+		c.pickAgain(o)
+	}
 	if resend {
 		c.ask(o, o.invoke)
 	} else {
@@ -313,6 +332,9 @@ func (c *Client) finish(o *operation, result string, server trace.NodeID) {
 	c.mislay(changedTable(o.body))
 	c.process.Disarm(proc.Timer{Kind: deadlineTimer, Arg: o.number})
 	c.process.Disarm(proc.Timer{Kind: backoffTimer, Arg: o.number})
+	if c.workload != nil {
+		c.workload.ended(o)
+	}
 	if result != catalog.OK.String() && c.process.Local() < o.until {
 		// ASSERT_EVENTUALLY sleeps 1, 2, 4 … ms, at most a second, between its tries.
 		what := o.order

@@ -2,6 +2,7 @@ package kudu
 
 import (
 	"maps"
+	"slices"
 
 	"tabletop/engine/catalog"
 	"tabletop/engine/netsim"
@@ -11,13 +12,27 @@ import (
 )
 
 // Tablet copy: how a server that was added to a tablet's group comes by its replica. The leader's update finds no replica
-// there; so it has the server fetch one from itself. The copy is one message here, whatever it holds, and
-// then takes Options.CopyTime.
+// there; so it has the server fetch one from itself. The copy is one message here, whatever it holds. If copies take time,
+// the server then makes a second call, which the source answers after Options.CopyTime. So a copy fails with its source.
 type (
-	startCopy   struct{ tablet string } // to the new member, from the leader, which is the source
-	fetchTablet struct{ tablet string } // to the source
-	tabletCopy  struct{ disk *tabletDisk }
+	startCopy struct { // to the new member, from the leader, which is the source
+		tablet string
+		term   uint64 // that the caller leads
+	}
+	fetchTablet  struct{ tablet string } // to the source
+	tabletCopy   struct{ disk *tabletDisk }
+	downloadRows struct { // to the source
+		tablet  string
+		applied uint64 // the last entry that the copy has applied; the source keeps its log from there on
+	}
 )
+
+// incomingCopy is a copy that a server has begun and not finished.
+type incomingCopy struct {
+	tablet string
+	call   uint64      // to the source
+	disk   *tabletDisk // nil until the source has answered the first call
+}
 
 // copyTimeout bounds the fetching.
 const copyTimeout = 30_000_000
@@ -29,23 +44,39 @@ func (r *replica) offer(member trace.NodeID, at trace.EventID) {
 	}
 	s := r.server
 	s.rpc.Call(&netsim.Message{To: member, Kind: trace.Request, Name: "copy " + s.tablets.of(r.tablet),
-		Body: startCopy{r.tablet}}, 0, copyTimeout, at)
+		Body: startCopy{tablet: r.tablet, term: r.raft.Term()}}, 0, copyTimeout, at)
+}
+
+func (s *TabletServer) isCopying(tablet string) bool {
+	return slices.ContainsFunc(s.incoming, func(c *incomingCopy) bool { return c.tablet == tablet })
 }
 
 // fetch begins to copy a tablet, in place of a tombstone if there is one. One that was deleted for good is not copied by
 // this process: where a table is deleted, the tablet's leader is often the last to learn of it.
 func (s *TabletServer) fetch(in *netsim.Message, c startCopy, at trace.EventID) {
-	if s.deleted[c.tablet] {
+	old := s.byTablet[c.tablet]
+	switch {
+	case s.deleted[c.tablet]:
 		s.refuse(in, catalog.NotFound, at)
-		return
-	}
-	if r := s.byTablet[c.tablet]; r != nil && !r.tombstone || s.copying[c.tablet] > 0 {
+	case old != nil && !old.tombstone, s.isCopying(c.tablet):
 		s.refuse(in, catalog.AlreadyPresent, at)
-		return
+	case old != nil && old.knowsLeaderAfter(c.term):
+		s.refuse(in, catalog.InvalidConfig, at)
+		s.explainReply(in.Sent, "%s refuses the copy. Its tombstone's last entry is of term %d, so the leader of term %d has been deposed.",
+			s.name, old.tabletDisk.raft.LastTerm(), c.term)
+	default:
+		call := s.rpc.Call(&netsim.Message{To: in.From, Kind: trace.Request, Name: vocab.FetchLabel + s.tablets.of(c.tablet),
+			Body: fetchTablet{c.tablet}}, 0, copyTimeout, at)
+		s.incoming = append(s.incoming, &incomingCopy{tablet: c.tablet, call: call})
+		s.done(in, "", at)
 	}
-	s.copying[c.tablet] = s.rpc.Call(&netsim.Message{To: in.From, Kind: trace.Request, Name: vocab.FetchLabel + s.tablets.of(c.tablet),
-		Body: fetchTablet{c.tablet}}, 0, copyTimeout, at)
-	s.done(in, "", at)
+}
+
+// knowsLeaderAfter reports whether a tombstone has stored an entry of a later term. A copy from that earlier term would
+// make it forget the entry, and two evicted replicas could then elect a leader of their own. The tombstone's current term
+// does not count, because an election that nobody wins raises that too (CheckLeaderTermNotLower, KUDU-1023).
+func (r *replica) knowsLeaderAfter(term uint64) bool {
+	return term < r.tabletDisk.raft.LastTerm() && !r.server.options.copiesFromAnyLeader
 }
 
 // copyOut answers with a copy of what is on disk. Who was evicted meanwhile gets none: its master would hold a replica that
@@ -63,30 +94,79 @@ func (s *TabletServer) copyOut(in *netsim.Message, f fetchTablet, at trace.Event
 		table: r.table, raft: r.tabletDisk.raft.Copy(nil), rows: maps.Clone(r.rows)}}, at)
 }
 
-// fetched ends a fetch that was answered, be it with a refusal, or failed. The leader asks again where there is no replica.
-func (s *TabletServer) fetched(call uint64) {
-	maps.DeleteFunc(s.copying, func(_ string, of uint64) bool { return of == call })
+// beginUpload keeps a request for a tablet's rows until the time of a copy has passed.
+func (s *TabletServer) beginUpload(in *netsim.Message) {
+	s.uploads = append(s.uploads, in)
+	s.uploadsBegun++
+	s.process.Arm(proc.Timer{Kind: copyTimer, Arg: s.uploadsBegun}, s.process.Local()+s.options.CopyTime)
 }
 
-// receiveCopy puts a fetched replica on disk when the time of a copy has passed.
-func (s *TabletServer) receiveCopy(d *tabletDisk, call uint64) {
-	if s.options.CopyTime == 0 {
-		s.fetched(call)
-		s.copied(d)
-		return
+// endUpload answers the oldest of those requests, since all take equally long.
+func (s *TabletServer) endUpload() {
+	request := s.uploads[0]
+	s.uploads = s.uploads[1:]
+	s.done(request, "", request.Sent)
+}
+
+// collectLog drops the applied part of a replica's log, except for the entries that a copy under way will need.
+func (r *replica) collectLog() {
+	s, last := r.server, r.raft.Applied()
+	for _, request := range s.uploads {
+		if upload := request.Body.(downloadRows); upload.tablet == r.tablet {
+			last = min(last, upload.applied)
+		}
 	}
-	s.arriving = append(s.arriving, d)
-	s.process.Arm(proc.Timer{Kind: copyTimer, Arg: call}, s.process.Local()+s.options.CopyTime)
+	r.tabletDisk.raft.Collect(last + 1)
+	s.note(r.group, vocab.CompactionNote(last), trace.NoEvent)
 }
 
-// endCopy completes the oldest copy, since all take equally long.
-func (s *TabletServer) endCopy() {
-	d := s.arriving[0]
-	s.arriving = s.arriving[1:]
-	delete(s.copying, d.tablet)
-	s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Note, Node: s.id, Group: d.group, Cause: trace.NoEvent},
-		"tablet "+s.tablets.of(d.tablet)+" is copied")
-	s.copied(d)
+// takeCopy removes and returns the copy that waits for a call, or nil if none does.
+func (s *TabletServer) takeCopy(call uint64) *incomingCopy {
+	i := slices.IndexFunc(s.incoming, func(c *incomingCopy) bool { return c.call == call })
+	if i < 0 {
+		return nil
+	}
+	c := s.incoming[i]
+	s.incoming = slices.Delete(s.incoming, i, i+1)
+	return c
+}
+
+// continueCopy takes the next step of a copy after an answer of its source.
+func (s *TabletServer) continueCopy(c *incomingCopy, answer *netsim.Message, at trace.EventID) {
+	if r := s.byTablet[c.tablet]; r != nil && !r.tombstone {
+		return // A master's order has created the replica meanwhile, and it may have acknowledged entries since.
+	}
+	fetched, isFetched := answer.Body.(tabletCopy)
+	switch {
+	case c.disk != nil:
+		s.note(c.disk.group, "tablet "+s.tablets.of(c.tablet)+" is copied", at)
+		s.copied(c.disk)
+	case !isFetched:
+		s.abortCopy(c, at)
+	case s.options.CopyTime == 0:
+		s.copied(fetched.disk)
+	default:
+		s.download(fetched.disk, answer.From, at)
+	}
+}
+
+// download begins the slow part of a copy. Until that ends, the disk has a tombstone, which is all that a crash leaves.
+func (s *TabletServer) download(d *tabletDisk, source trace.NodeID, at trace.EventID) {
+	request := &netsim.Message{To: source, Kind: trace.Request, Name: "download " + s.tablets.of(d.tablet),
+		Body: downloadRows{tablet: d.tablet, applied: d.raft.Applied()}}
+	call := s.rpc.Call(request, 0, s.options.CopyTime+copyTimeout, at)
+	s.incoming = append(s.incoming, &incomingCopy{tablet: d.tablet, call: call, disk: d})
+	if s.byTablet[d.tablet] == nil {
+		s.keep(&tabletDisk{tablet: d.tablet, group: d.group, table: d.table, raft: d.raft.Placeholder(), tombstone: true})
+	}
+}
+
+// abortCopy gives a copy up. The leader's next update finds no replica, so the leader offers another copy.
+func (s *TabletServer) abortCopy(c *incomingCopy, cause trace.EventID) {
+	s.note(s.record.Group(c.tablet), vocab.CopyFailedNote, cause)
+	if r := s.byTablet[c.tablet]; r != nil {
+		r.show()
+	}
 }
 
 // copied puts a fetched replica on disk and opens it. What the member promised before it was evicted, the copy keeps.

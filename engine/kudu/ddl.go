@@ -175,7 +175,7 @@ func (m *Master) createTable(in *netsim.Message, c createTable, at trace.EventID
 	}
 	m.write(func() catalog.Write {
 		var w catalog.Write
-		liveServers = len(m.alive())
+		liveServers = len(m.available())
 		limits := catalog.Limits{Alive: liveServers, PerServer: m.options.Behaviour.PerServer, Whole: m.options.whole()}
 		w, table, status = m.image.Create(c.CreateTable, limits, m.newID)
 		for i := range w.Tables {
@@ -263,7 +263,7 @@ func (m *Master) answerOpen(in *netsim.Message, at trace.EventID) {
 
 // locate is GetTableLocations.
 func (m *Master) locate(in *netsim.Message, name string, at trace.EventID) {
-	table, ok := m.image.Find(name)
+	table, ok := m.image.Table(m.tableID(name))
 	if !ok {
 		m.refuse(in, catalog.NotFound, at)
 		return

@@ -132,6 +132,9 @@ func catalogEntry(data []byte) string {
 	if len(w.Tablets) > 0 {
 		parts = append(parts, trace.Counted(len(w.Tablets), "tablet"))
 	}
+	for _, state := range w.States {
+		parts = append(parts, stateChange(state))
+	}
 	if w.Cluster != "" {
 		parts = append(parts, "cluster id")
 	}

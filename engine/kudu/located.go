@@ -1,6 +1,7 @@
 package kudu
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -14,7 +15,7 @@ import (
 // located is where the tablets of a table are, as a master has said: the client's meta cache. Rows need no master as long
 // as it holds.
 type located struct {
-	tablets []catalog.Location
+	tablets []*cachedTablet
 	until   trace.Time
 }
 
@@ -22,7 +23,7 @@ type located struct {
 const locationsLimit = vocab.LocationsLast
 
 // firstStep returns an operation's first request. One on rows goes to a tablet server at once where the client still knows
-// all the tablets that it needs.
+// the leaders of all the tablets that it needs.
 func (c *Client) firstStep(o *operation) step {
 	rows, ok := o.body.(useRows)
 	known := c.located[rows.table]
@@ -30,7 +31,9 @@ func (c *Client) firstStep(o *operation) step {
 		return o.first()
 	}
 	o.parts = rows.parts(known.tablets)
-	if len(o.parts) == 0 || !rows.covered(o.parts) {
+	lacksLeader := slices.ContainsFunc(o.parts, func(p part) bool { return p.location.Leader == "" })
+	if len(o.parts) == 0 || !rows.covered(o.parts) || lacksLeader {
+		o.parts = nil
 		return o.first()
 	}
 	next, _ := o.part()
@@ -39,17 +42,34 @@ func (c *Client) firstStep(o *operation) step {
 }
 
 // locate keeps where a table's tablets are for the client's later operations.
-func (c *Client) locate(o *operation, table string, tablets []catalog.Location) {
-	if o.session != 0 {
-		return
+func (c *Client) locate(o *operation, table string, locations []catalog.Location) []*cachedTablet {
+	remembers := o.session == 0
+	known := map[string]*cachedTablet{}
+	if remembers {
+		for _, t := range c.located[table].tablets {
+			known[t.Tablet] = t
+		}
 	}
-	c.located[table] = located{tablets, c.process.Local() + locationsLimit}
+	tablets := make([]*cachedTablet, len(locations))
+	for i, l := range locations {
+		// A known tablet is refreshed in place, because operations under way point to it.
+		tablets[i] = cmp.Or(known[l.Tablet], new(cachedTablet))
+		*tablets[i] = cachedTablet{Location: l}
+	}
+	if remembers {
+		c.located[table] = located{tablets, c.process.Local() + locationsLimit}
+		c.showLocations(table, locations)
+	}
+	return tablets
+}
+
+func (c *Client) showLocations(table string, tablets []catalog.Location) {
 	if c.record.Outline() {
 		return
 	}
 	var leaders []string
 	for _, t := range tablets {
-		leaders = append(leaders, t.Leader)
+		leaders = append(leaders, cmp.Or(t.Leader, unknown))
 	}
 	slices.Sort(leaders)
 	leaders = slices.Compact(leaders)

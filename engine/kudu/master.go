@@ -56,6 +56,8 @@ type Master struct {
 	tasks     []*task
 	changes   []changing
 	listings  []*listing
+	// storingStates is true while a write of the states of tablet servers is under way.
+	storingStates bool
 	// failsTasks has every task fail for good (catalog_manager_fail_ts_rpcs, a flag for tests that is set at run time).
 	failsTasks bool
 }
@@ -96,8 +98,9 @@ func newMaster(id trace.NodeID, peers []trace.NodeID, o Options, env environment
 
 // Start brings the master up on its disk.
 func (m *Master) Start(cause trace.EventID) {
+	m.foundIfAlone()
 	m.annotateIdentity()
-	m.shelve(trace.Disk, catalog.Write{Tables: m.rows.Tables, Tablets: m.rows.Tablets, Cluster: m.rows.Cluster})
+	m.showDisk()
 	if why := m.mistake(); why != "" {
 		m.doomed = why
 		m.settle()
@@ -120,6 +123,7 @@ func (m *Master) Crash() {
 	m.raft, m.image, m.readyTerm, m.loading, m.writing, m.reads = nil, nil, 0, 0, nil, nil
 	m.servers, m.replicas, m.tasks, m.changes, m.unmet, m.doomed = nil, nil, nil, nil, nil, ""
 	m.listings, m.failsTasks, m.joining = nil, false, nil
+	m.storingStates = false
 }
 
 // Receive handles a message.

@@ -30,8 +30,8 @@ type roster struct {
 	masters []trace.NodeID
 	first   trace.NodeID // who is to lead before any other, 0 for whoever wins
 
-	placements  map[string]tablePlacement // by table
-	maintenance []trace.NodeID            // tablet servers whose replicas are not replaced
+	placements     map[string]tablePlacement // by table
+	unstoredStates []*catalog.ServerState    // what the operator has asked for and no master has stored yet, the oldest first
 }
 
 // follow keeps the list after an operation of the administrator. A master that cannot be caught up is a member all the
@@ -185,6 +185,20 @@ func (m *Master) empty(cause trace.EventID) {
 	m.record.LoseDisk(m.id)
 }
 
+// foundIfAlone creates a new, empty catalog when a master without one is started as the only master
+// (SysCatalogTable::CreateNew).
+func (m *Master) foundIfAlone() {
+	masters := m.given
+	if len(masters) == 0 {
+		masters = m.roster.masters
+	}
+	isAlone := slices.Equal(masters, []trace.NodeID{m.id})
+	hasCatalog := m.disk.Members().Has(m.member()) || m.disk.LastTerm() > 0
+	if isAlone && !hasCatalog {
+		m.disk.Rewrite([]raftnode.Member{m.member()})
+	}
+}
+
 // copyFrom gives a crashed master a copy of another's sys catalog (local_replica copy_from_remote). One that lacks what
 // the master has acknowledged under its uuid is not taken: raft would count on entries that are lost (KUDU-1556).
 func (m *Master) copyFrom(other *Master, cause trace.EventID) error {
@@ -196,7 +210,7 @@ func (m *Master) copyFrom(other *Master, cause trace.EventID) error {
 	m.record.EmitText(trace.Event{At: m.Now(), Kind: trace.Note, Node: m.id, Peer: other.id, Cause: cause},
 		"the sys catalog is copied from "+other.name)
 	m.record.LoseDisk(m.id)
-	m.shelve(trace.Disk, catalog.Write{Tables: m.rows.Tables, Tablets: m.rows.Tablets, Cluster: m.rows.Cluster})
+	m.showDisk()
 	m.annotateIdentity()
 	m.disk.Annotate(m.record, m.id, m.group)
 	return nil
@@ -229,8 +243,8 @@ func (s *System) administration(resolve sim.Resolver) []sim.Verb {
 			Do: s.rewrite(resolve)},
 		{Name: "master-addresses", Usage: "MASTER MASTER…", Help: "the list of masters that a crashed master is started with; one that is no member yet joins them by itself",
 			Args: [2]int{2, -1}, Do: s.masterAddresses(resolve)},
-		{Name: "collect-log", Usage: "MASTER", Help: "a master drops the log that is applied to its catalog", Args: one,
-			Do: s.master(resolve, func(m *Master) { m.collect() })},
+		s.alsoForReplicas(sim.Verb{Name: "collect-log", Usage: "MASTER", Help: "a master drops the log that is applied to its catalog", Args: one,
+			Do: s.master(resolve, func(m *Master) { m.collect() })}, s.collectReplicaLog),
 	}
 }
 

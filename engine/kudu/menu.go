@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // Menus says how the verbs are offered to a viewer, by name.
@@ -28,6 +29,8 @@ func (s *System) Menus() map[string]sim.Menu {
 		"read-rows":           {Label: "Read the rows", Unavailable: running, Suggest: suggestExisting, Shortcut: sim.ReadRows.Always},
 		"add-server":          {Unavailable: crashed, Shortcut: sim.AddServer.Always},
 		"wipe-server":         {Label: "Wipe its disk"},
+		"workload":            {Unavailable: running, Suggest: suggestExisting},
+		"step-down":           {Unavailable: firstOf(running, o.leads)},
 		"heartbeat":           {Unavailable: running},
 		"campaign":            {Label: "Ask for votes now", Unavailable: firstOf(running, o.notLeader, o.member)},
 		"transfer-leadership": {Label: "Transfer leadership here", Unavailable: firstOf(running, o.notLeader, o.member, o.hasLeader)},
@@ -40,6 +43,9 @@ func (s *System) Menus() map[string]sim.Menu {
 	}
 	for _, name := range []string{"restore", "copy-catalog", "rewrite-config", "master-addresses"} {
 		all[name] = sim.Menu{Unavailable: crashed}
+	}
+	for _, name := range []string{addReplicaVerb, removeReplicaVerb, tombstoneReplicaVerb} {
+		all[name] = sim.Menu{Suggest: o.suggestReplicas}
 	}
 	return all
 }
@@ -90,6 +96,19 @@ func (o menus) leader(c *trace.Cursor) (leader trace.NodeID) {
 func (o menus) notLeader(c *trace.Cursor, node trace.NodeID) string {
 	g := c.Node(node).In(o.group)
 	return unless(g == nil || !g.Role.Known() || trace.Role(g.Role.V) != trace.Leader, c.Trace().Node(node).Name+" leads")
+}
+
+func (o menus) leads(c *trace.Cursor, node trace.NodeID) string {
+	return unless(o.notLeader(c, node) != "", "it does not lead")
+}
+
+// suggestReplicas names the first tablet of the latest table on each server, which shows how any replica is named.
+func (o menus) suggestReplicas(c *trace.Cursor, _ string) (names []string) {
+	tablet := vocab.TabletName{Table: suggestExisting(c, "TABLE")[0], Number: 1}
+	for _, server := range o.Servers {
+		names = append(names, vocab.ReplicaName{Node: server, Tablet: tablet}.String())
+	}
+	return names
 }
 
 func (o menus) hasLeader(c *trace.Cursor, _ trace.NodeID) string {

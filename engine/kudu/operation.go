@@ -1,6 +1,7 @@
 package kudu
 
 import (
+	"cmp"
 	"strconv"
 
 	"tabletop/engine/catalog"
@@ -33,8 +34,9 @@ type operation struct {
 	resend  bool     // the back-off ends with the same request, not with the search for a leader
 
 	// What earlier requests have found out.
-	parts []part
-	count int
+	parts  []part
+	count  int
+	sleeps int // after errors of replicas
 }
 
 // order is what a client is told to do.
@@ -51,6 +53,7 @@ type order struct {
 	every   bool // by every client
 
 	placement tablePlacement // of a table that it creates
+	tablet    int            // the number of the tablet that a write of a workload is for
 }
 
 // step is one request of an operation.
@@ -63,16 +66,17 @@ type step struct {
 
 // part is what an operation on rows has to do with one tablet.
 type part struct {
-	location catalog.Location
-	keys     []int64
-	tried    int // replicas that did not serve it
+	location  *cachedTablet
+	keys      []int64
+	followers []string // replicas that have answered this operation that they do not lead
 }
 
 // useRows is the order of an operation on rows: to write those with the given keys, or to count all.
 type useRows struct {
-	table string
-	keys  []int64
-	scan  bool
+	table   string
+	tableID string // empty if the table is looked up by its name
+	keys    []int64
+	scan    bool
 	// remembers says that the client goes by the locations that it knows, and tries each replica before it asks a master.
 	remembers bool
 }
@@ -80,7 +84,7 @@ type useRows struct {
 // first returns an operation's first request.
 func (o *operation) first() step {
 	if rows, ok := o.body.(useRows); ok {
-		return step{name: "where is " + rows.table + "?", body: locate{rows.table}, first: true}
+		return step{name: "where is " + rows.table + "?", body: locate{cmp.Or(rows.tableID, rows.table)}, first: true}
 	}
 	return step{name: o.text, body: o.body, first: true}
 }
@@ -130,8 +134,8 @@ func (c *Client) next(o *operation, r reply) (next step, result string) {
 		}
 	case locate:
 		if rows, ok := o.body.(useRows); ok && r.status == catalog.OK {
-			c.locate(o, rows.table, r.locations)
-			if o.parts = rows.parts(r.locations); !rows.covered(o.parts) {
+			o.parts, o.count = rows.parts(c.locate(o, rows.table, r.locations)), 0
+			if !rows.covered(o.parts) {
 				return step{}, catalog.NotFound.String() // "No tablet covering the requested range partition"
 			}
 			return o.part()
@@ -152,7 +156,7 @@ func (c *Client) next(o *operation, r reply) (next step, result string) {
 const gone = "Gone"
 
 // parts tells which rows are on which tablet.
-func (u useRows) parts(locations []catalog.Location) []part {
+func (u useRows) parts(locations []*cachedTablet) []part {
 	all := make([]part, 0, len(locations))
 	for _, l := range locations {
 		p := part{location: l}
@@ -186,7 +190,10 @@ func (o *operation) part() (step, string) {
 	case len(o.parts) == 0:
 		return step{}, catalog.OK.String()
 	}
-	p := o.parts[0]
+	p := &o.parts[0]
+	if p.pickLeader() == "" {
+		return o.first(), ""
+	}
 	if rows.scan {
 		return step{name: o.text, body: scanRows{p.location.Tablet}, server: p.location.Leader}, ""
 	}

@@ -40,6 +40,8 @@ type replica struct {
 	failed  []string          // members that are silent for too long, to a leader
 	unknown []string          // voters that have not failed, but did not answer its last call
 	wiped   []raftnode.Member // in whose place another server has answered
+	behind  []raftnode.Member // that need entries which this leader has collected
+	ledTerm uint64            // the last term that it has led since it was opened
 	waiting []proposal
 	applied uint64
 }
@@ -58,13 +60,17 @@ type entry struct {
 
 // open starts the raft node: the tablet has been bootstrapped.
 func (r *replica) open(cause trace.EventID) {
-	o := r.server.options
-	r.raft = raftnode.Start(r.tabletDisk.raft, raftnode.Options{ID: r.server.id, Group: r.group, Heartbeat: o.Heartbeat,
-		UpdateTimeout: cmp.Or(o.TabletCallTimeout, o.UpdateTimeout), PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, Etcd: o.Etcd,
-		Generation: r.server.generations[r.server.id],
-		Random:     r.elections, Phases: r.phases, Record: r.server.record, Clock: r.server.process}, r, cause)
+	r.raft = raftnode.Start(r.tabletDisk.raft, r.raftOptions(), r, cause)
 	r.config = r.raft.Members().Index
 	r.dirty()
+}
+
+func (r *replica) raftOptions() raftnode.Options {
+	o := r.server.options
+	return raftnode.Options{ID: r.server.id, Group: r.group, Heartbeat: o.Heartbeat,
+		UpdateTimeout: cmp.Or(o.TabletCallTimeout, o.UpdateTimeout), PreVote: o.PreVote, CheckQuorum: o.CheckQuorum, Etcd: o.Etcd,
+		Generation: r.server.generations[r.server.id],
+		Random:     r.elections, Phases: r.phases, Record: r.server.record, Clock: r.server.process}
 }
 
 // dirty has the masters told of the replica with the next heartbeats. It is called where Kudu's MarkTabletDirty is: a
@@ -93,7 +99,7 @@ func (r *replica) report() catalog.Replica {
 	}
 	out.Pending, out.Failed = r.raft.Pending(), slices.Clone(r.failed)
 	out.Unknown = slices.Clone(r.unknown)
-	for _, member := range r.wiped {
+	for _, member := range slices.Concat(r.wiped, r.behind) {
 		if r.raft.Members().Votes(member) {
 			out.Unrecoverable = append(out.Unrecoverable, r.server.uuid(member.Node()))
 		}
@@ -151,64 +157,6 @@ func (r *replica) memberOn(server trace.NodeID) raftnode.Member {
 	return r.server.member(server)
 }
 
-// noteWiped takes WRONG_SERVER_UUID for a failure that no waiting mends, as Kudu does.
-func (r *replica) noteWiped(server trace.NodeID) {
-	member := r.memberOn(server)
-	if member != r.server.member(server) && !slices.Contains(r.wiped, member) {
-		r.wiped = append(r.wiped, member)
-		r.dirty()
-	}
-}
-
-// examine notes that a peer's health has changed in its leader's eyes.
-func (r *replica) examine(peer trace.NodeID) {
-	if !r.leading {
-		return
-	}
-	state := r.raft.HealthOf(r.memberOn(peer), r.server.silence())
-	if slices.Contains(r.wiped, r.memberOn(peer)) {
-		state = raftnode.FailedUnrecoverable
-	}
-	r.trackUnknown(peer, state)
-	// In Kudu it is the master that overlooks the failed replicas of a server in maintenance mode.
-	silent := state >= raftnode.Failed && !slices.Contains(r.server.roster.maintenance, peer)
-	name, health := r.server.uuid(peer), "healthy"
-	i := slices.Index(r.failed, name)
-	switch {
-	case silent && i < 0:
-		r.failed, health = append(r.failed, name), "failed"
-	case !silent && i >= 0:
-		r.failed = slices.Delete(r.failed, i, i+1)
-	default:
-		return
-	}
-	r.server.mark(r.tablet, r.server.record.EmitText(trace.Event{At: r.Now(), Kind: trace.Note, Node: r.server.id, Peer: peer,
-		Group: r.group, Cause: r.raft.Cause()}, name+" is considered "+health))
-}
-
-// trackUnknown keeps the list of voters whose health is unknown. Kudu reports each change of it at once. The model
-// does so only where the master may be waiting for a healthy majority, in order to add or evict a replica.
-func (r *replica) trackUnknown(peer trace.NodeID, health raftnode.Health) {
-	name := r.server.uuid(peer)
-	i := slices.Index(r.unknown, name)
-	wasUnknown, isUnknown := i >= 0, health == raftnode.HealthUnknown
-	if wasUnknown == isUnknown {
-		return
-	}
-	members := r.raft.Members()
-	if isUnknown {
-		if members.Votes(r.memberOn(peer)) {
-			r.unknown = append(r.unknown, name)
-		}
-		return
-	}
-	r.unknown = slices.Delete(r.unknown, i, i+1)
-	needsChange := len(r.failed) > 0 || len(members.NonVoters) > 0 || len(members.Voters) != r.table.Replicas
-	if health == raftnode.Healthy && needsChange {
-		r.dirty()
-	}
-}
-
 // Arm sets a raft timer.
 func (r *replica) Arm(t raftnode.Timer, at trace.Time) { r.server.process.Arm(r.timer(t), at) }
 
@@ -222,7 +170,10 @@ func (r *replica) timer(t raftnode.Timer) proc.Timer {
 // Changed notes a leader that has become known, and another configuration. That a leader is lost is not told to anybody.
 func (r *replica) Changed() {
 	if leads := r.raft.Role() == trace.Leader; leads != r.leading {
-		r.leading, r.failed, r.unknown = leads, nil, nil
+		r.leading, r.failed, r.unknown, r.behind = leads, nil, nil, nil
+	}
+	if r.leading {
+		r.ledTerm = r.raft.Term()
 	}
 	leader, term, config := r.raft.Leader(), r.raft.Term(), r.raft.Members().Index
 	known := leader != 0 && (leader != r.leader || term != r.term)
@@ -248,6 +199,10 @@ func (r *replica) Apply(e raftnode.Entry) {
 		r.dirty()
 	}
 	r.settle(e.Index, e.Term)
+	// No entry of an earlier term can follow this one, so a deposed leader need not wait until the log is long enough.
+	for len(r.waiting) > 0 && r.waiting[0].term < e.Term {
+		r.settle(r.waiting[0].index, e.Term)
+	}
 }
 
 // settle answers who waits for an entry that is applied. A proposal in whose place another leader's was committed is
@@ -286,7 +241,8 @@ func (r *replica) ReadReady(uint64) {}
 // show writes down what is on disk.
 func (r *replica) show() {
 	s := r.server
-	if s.record.Outline() {
+	awaitsCopy := r.tombstone && s.isCopying(r.tablet) // The picture shows the copy until it ends.
+	if s.record.Outline() || awaitsCopy {
 		return
 	}
 	data := vocab.ReplicaData{Version: vocab.Version(r.table.Version), Rows: len(r.rows), Tombstone: r.tombstone}

@@ -1,8 +1,7 @@
 package kudu
 
 import (
-	"slices"
-
+	"tabletop/engine/catalog"
 	"tabletop/engine/sim"
 )
 
@@ -16,8 +15,8 @@ func (s *System) rowVerbs() []sim.Verb {
 	read := sim.Verb{Name: "read-rows", Usage: "TABLE", Args: one, Help: "a client that remembers locations counts the rows"}
 	return []sim.Verb{
 		s.client(write, func(a *arguments) (order, error) {
-			rows := useRows{table: a.words[0], keys: []int64{s.nextKey}, remembers: true}
-			return a.order("write "+rows.table+" 1", rows), nil
+			what := writeRowOrder(a.words[0], "", s.keys.next)
+			return a.order(what.text, what.body), nil
 		}),
 		s.client(read, func(a *arguments) (order, error) {
 			rows := useRows{table: a.words[0], scan: true, remembers: true}
@@ -26,28 +25,40 @@ func (s *System) rowVerbs() []sim.Verb {
 	}
 }
 
-// tryNextReplica takes another replica for the tablet's leader, as MetaCacheServerPicker does. It reports false when all
-// have been tried.
-func (c *Client) tryNextReplica(o *operation) bool {
-	p := &o.parts[0]
-	members := p.location.Members
-	p.tried++
-	if p.tried >= len(members) {
-		return false
-	}
-	p.location.Leader = members[(slices.Index(members, p.location.Leader)+1)%len(members)]
+// writeRowOrder writes one row. With the table's id the write finds the table even after a rename, as one to an open table does.
+func writeRowOrder(table, tableID string, key int64) order {
+	rows := useRows{table: table, tableID: tableID, keys: []int64{key}, remembers: true}
+	return order{text: "write " + table + " 1", body: rows}
+}
 
-	table := o.body.(useRows).table
-	if known, ok := c.located[table]; ok {
-		known.tablets = slices.Clone(known.tablets) // the master's answer has them too
-		for i := range known.tablets {
-			if known.tablets[i].Tablet == p.location.Tablet {
-				known.tablets[i] = p.location
-			}
-		}
-		c.located[table] = known
+// rowKeys are the keys that clients have been asked to write. A new row gets another key, so that rows can be counted.
+type rowKeys struct {
+	used map[int64]bool
+	next int64 // above every used key
+}
+
+func (k *rowKeys) use(keys ...int64) {
+	if k.used == nil {
+		k.used = map[int64]bool{}
 	}
-	o.step, _ = o.part()
-	c.send(o, max(o.heard, o.invoke))
-	return true
+	for _, key := range keys {
+		k.used[key] = true
+		k.next = max(k.next, key+1)
+	}
+}
+
+// newKeyIn takes the first unused key of a tablet, from a given key on. If its range is full, it returns a used key.
+func (k *rowKeys) newKeyIn(tablet catalog.Location, from int64) int64 {
+	found := from
+	for key := from; tablet.Range.All() || key < tablet.Range.To; key++ {
+		if !tablet.Holds(key) {
+			continue
+		}
+		found = key
+		if !k.used[key] {
+			break
+		}
+	}
+	k.use(found)
+	return found
 }

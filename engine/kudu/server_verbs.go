@@ -32,8 +32,8 @@ func (s *System) serverVerbs(resolve sim.Resolver) []sim.Verb {
 	return []sim.Verb{
 		verb("add-server", "a spare tablet server starts, and registers with the masters", (*TabletServer).add),
 		verb("wipe-server", "a tablet server is stopped and loses its disk: it restarts as a new one", (*TabletServer).wipe),
-		verb("enter-maintenance", "the replicas of a tablet server are not replaced while it is away", (*TabletServer).enterMaintenance),
-		verb("exit-maintenance", "a tablet server leaves maintenance mode", (*TabletServer).exitMaintenance),
+		verb("enter-maintenance", "a tablet server gets no new replicas, and its own are not replaced while it is away", s.enterMaintenance),
+		verb("exit-maintenance", "a tablet server leaves maintenance mode", s.exitMaintenance),
 		verb("heartbeat", "a tablet server sends its heartbeats now, and each second from then on", (*TabletServer).heartbeat),
 	}
 }
@@ -43,23 +43,6 @@ func (s *TabletServer) add(cause trace.EventID) error {
 		return fmt.Errorf("%s has been started before", s.name)
 	}
 	s.process.Restart(cause)
-	return nil
-}
-
-func (s *TabletServer) enterMaintenance(trace.EventID) error {
-	if slices.Contains(s.roster.maintenance, s.id) {
-		return fmt.Errorf("%s is in maintenance mode already", s.name)
-	}
-	s.roster.maintenance = append(s.roster.maintenance, s.id)
-	return nil
-}
-
-func (s *TabletServer) exitMaintenance(trace.EventID) error {
-	i := slices.Index(s.roster.maintenance, s.id)
-	if i < 0 {
-		return fmt.Errorf("%s is not in maintenance mode", s.name)
-	}
-	s.roster.maintenance = slices.Delete(s.roster.maintenance, i, i+1)
 	return nil
 }
 

@@ -21,6 +21,8 @@ type descriptor struct {
 	recent   int // replicas that were placed there lately, in thousandths; halved every minute
 	placed   trace.Time
 	reported bool // it has sent a full report: 0.7 never asks for another
+
+	owesFullReport bool // a maintenance has ended since its last full report
 }
 
 // A server that was not heard of for a minute is presumed dead (tserver_unresponsive_timeout_ms).
@@ -108,7 +110,7 @@ func (m *Master) heartbeat(in *netsim.Message, h tsHeartbeat, at trace.EventID) 
 // taking it in is the source of the cells that it fills; an empty report fills none.
 func (m *Master) report(in *netsim.Message, d *descriptor, h tsHeartbeat, at trace.EventID) {
 	if len(h.report.Tablets)+len(h.report.Removed) == 0 && !h.report.Full && !h.registers {
-		m.beat(in, heartbeatAnswer{leader: true, full: m.options.Behaviour.StickyReport && !d.reported}, at)
+		m.beat(in, heartbeatAnswer{leader: true, full: m.wantsFullReport(d)}, at)
 		return
 	}
 	var tasks []catalog.Task
@@ -121,6 +123,9 @@ func (m *Master) report(in *netsim.Message, d *descriptor, h tsHeartbeat, at tra
 			w.Servers = []string{h.server}
 		}
 		m.learn(h.report)
+		if h.report.Full {
+			d.owesFullReport = false
+		}
 		return w
 	}, done: func(s catalog.Status, _ catalog.Write) {
 		if s != catalog.OK {
@@ -128,7 +133,7 @@ func (m *Master) report(in *netsim.Message, d *descriptor, h tsHeartbeat, at tra
 			return
 		}
 		m.setReported(d, in.From, d.reported || h.report.Full)
-		m.beat(in, heartbeatAnswer{leader: true, full: m.options.Behaviour.StickyReport && !d.reported}, at)
+		m.beat(in, heartbeatAnswer{leader: true, full: m.wantsFullReport(d)}, at)
 		for _, t := range tasks {
 			m.start(t)
 		}
@@ -136,6 +141,10 @@ func (m *Master) report(in *netsim.Message, d *descriptor, h tsHeartbeat, at tra
 			m.altered()
 		}
 	}})
+}
+
+func (m *Master) wantsFullReport(d *descriptor) bool {
+	return d.owesFullReport || m.options.Behaviour.StickyReport && !d.reported
 }
 
 func reportText(r *catalog.Report) string {
@@ -202,7 +211,7 @@ func (m *Master) newcomer(id string) string {
 // choose has the catalog choose some of the live servers that are not members of a tablet yet.
 func (m *Master) choose(n int, t catalog.Table, tablet catalog.Tablet) ([]string, bool) {
 	var candidates []catalog.Candidate
-	for _, d := range m.alive() {
+	for _, d := range m.available() {
 		if !tablet.Consensus.Has(d.server) {
 			candidates = append(candidates, m.image.Candidate(d.server, d.replicas, m.recent(d), t, tablet))
 		}

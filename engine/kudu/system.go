@@ -69,6 +69,12 @@ type Options struct {
 	Behaviour   Behaviour
 	// Workload is the interval between the operations of a background client, 0 for no such client.
 	Workload trace.Time
+	// KeepsSilentLeader has a client keep a tablet's leader in its cache after a request to it has timed out. The C++ client
+	// did so before KUDU-1034, and the Java client of 1.17 still does.
+	KeepsSilentLeader bool
+
+	// copiesFromAnyLeader is a planted fault: a tombstone accepts a copy from a deposed leader.
+	copiesFromAnyLeader bool
 }
 
 // whole reports whether there are tablet servers. Without any, a table is created when its row is committed.
@@ -87,8 +93,10 @@ type System struct {
 	servers []*TabletServer
 	clients []*Client
 	roster  *roster
-	lenient bool  // what clients are asked to do now may end without an answer
-	nextKey int64 // above the key of every row that a client was asked to write
+	lenient bool // what clients are asked to do now may end without an answer
+	kernel  *sim.Kernel
+	chooser *leaderChooser
+	keys    rowKeys
 }
 
 type environment struct {
@@ -116,7 +124,7 @@ func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	}
 	nodes := len(o.Masters) + len(o.Joining) + len(o.Servers) + len(o.SpareServers) + len(o.Clients)
 	env.network = netsim.New(k, record, netsim.Options{Nodes: nodes, Latency: o.Machine.Wire})
-	s := &System{options: o, record: record, network: env.network, roster: env.roster}
+	s := &System{options: o, record: record, network: env.network, roster: env.roster, kernel: k}
 	masters := make([]trace.NodeID, 0, len(o.Masters))
 	for _, id := range o.Masters {
 		masters = append(masters, record.AddNode(trace.Node{ID: id, Kind: trace.Master}))
@@ -138,8 +146,10 @@ func New(k *sim.Kernel, record *trace.Builder, o Options) *System {
 	}
 	env.network.Describe = describer{env.tablets, env.group}.describe
 	if o.Workload > 0 {
-		startWorkload(k, s)
+		startCatalogLoad(k, s)
 	}
+	s.chooser = &leaderChooser{system: s}
+	s.chooser.proc = k.Own(s.chooser)
 	return s
 }
 
@@ -226,6 +236,21 @@ func (s *System) transfer(resolve sim.Resolver) func([]string, trace.EventID) er
 				refused = m.raft.Transfer(to)
 			}
 		})([]string{"leader"}, cause)
+		return cmp.Or(err, refused)
+	}
+}
+
+func (s *System) stepDown(resolve sim.Resolver) func([]string, trace.EventID) error {
+	return func(args []string, cause trace.EventID) error {
+		var refused error
+		err := s.master(resolve, func(m *Master) {
+			if m.raft.Role() != trace.Leader {
+				refused = fmt.Errorf("%s does not lead", m.name)
+				return
+			}
+			m.raft.StepDown()
+			m.settle()
+		})(args, cause)
 		return cmp.Or(err, refused)
 	}
 }

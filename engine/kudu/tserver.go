@@ -39,10 +39,12 @@ type TabletServer struct {
 	byTablet map[string]*replica
 	byGroup  map[trace.GroupID]*replica
 	beats    []*beat
-	copying  map[string]uint64 // calls that fetch tablets
+	incoming []*incomingCopy
 	deleted  map[string]bool   // tablets that are not to be fetched any more
-	arriving []*tabletDisk     // copies that take their time, the oldest first
+	uploads  []*netsim.Message // requests for the rows of a tablet, the oldest first
 	cause    trace.EventID     // the event being handled
+
+	uploadsBegun uint64 // gives each upload a timer of its own
 }
 
 // The timers of a tablet server. A raft timer's Arg is the replica's slot and the peer, so that those of two replicas
@@ -70,7 +72,7 @@ func (s *TabletServer) Start(cause trace.EventID) {
 	s.instance++
 	s.masters = slices.Clone(s.roster.masters)
 	s.byTablet, s.byGroup = map[string]*replica{}, map[trace.GroupID]*replica{}
-	s.copying, s.deleted = map[string]uint64{}, map[string]bool{}
+	s.deleted = map[string]bool{}
 	if s.options.Behaviour.HeartbeatAll {
 		for i, m := range s.masters {
 			s.beats = append(s.beats, newBeat(s, i, m))
@@ -92,8 +94,8 @@ func (s *TabletServer) Start(cause trace.EventID) {
 // Crash drops all memory.
 func (s *TabletServer) Crash() {
 	s.rpc.Forget()
-	s.replicas, s.byTablet, s.byGroup, s.beats, s.copying, s.deleted = nil, nil, nil, nil, nil, nil
-	s.arriving = nil
+	s.replicas, s.byTablet, s.byGroup, s.beats, s.incoming, s.deleted = nil, nil, nil, nil, nil, nil
+	s.uploads = nil
 }
 
 // host begins to open a replica that is on disk, which takes some time beyond the machine's service time.
@@ -128,6 +130,8 @@ func (s *TabletServer) Receive(in *netsim.Message, at trace.EventID) {
 		s.fetch(in, body, at)
 	case fetchTablet:
 		s.copyOut(in, body, at)
+	case downloadRows:
+		s.beginUpload(in)
 	}
 }
 
@@ -140,7 +144,7 @@ func (s *TabletServer) Fire(t proc.Timer) {
 	case t.Kind == beatTimer:
 		s.beats[t.Arg].begin(s.beats[t.Arg].cause)
 	case t.Kind == copyTimer:
-		s.endCopy()
+		s.endUpload()
 	case t.Kind == openTimer:
 		if r := s.replicas[t.Arg]; r != nil && !r.tombstone {
 			r.open(s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Ready, Node: s.id, Group: r.group,
@@ -154,11 +158,11 @@ func (s *TabletServer) Fire(t proc.Timer) {
 }
 
 func (s *TabletServer) answered(in *netsim.Message, at trace.EventID) {
-	if c, ok := in.Body.(tabletCopy); ok {
-		s.receiveCopy(c.disk, in.Call)
+	incoming := s.takeCopy(in.Call)
+	if incoming != nil {
+		s.continueCopy(incoming, in, at)
 		return
 	}
-	s.fetched(in.Call)
 	if in.Group == 0 {
 		if b := s.beating(in.Call); b != nil {
 			b.answered(in, at)
@@ -178,14 +182,19 @@ func (s *TabletServer) answered(in *netsim.Message, at trace.EventID) {
 		r.examine(in.From)
 		return
 	}
-	r.raft.Failed(in.Call, in.From, false)
-	if in.Body.(reply).status == catalog.NotFound {
+	needsCopy := in.Body.(reply).status == catalog.NotFound
+	r.raft.Refused(in.Call, in.From, needsCopy)
+	if needsCopy {
 		r.offer(in.From, at)
 	}
 }
 
 func (s *TabletServer) failed(c rpc.Call, timedOut bool) {
-	s.fetched(c.Request.Call)
+	incoming := s.takeCopy(c.Request.Call)
+	if incoming != nil {
+		s.abortCopy(incoming, s.cause)
+		return
+	}
 	if c.Request.Group == 0 {
 		if b := s.beating(c.Request.Call); b != nil {
 			b.failed(c, timedOut, s.cause)
@@ -254,9 +263,15 @@ func (s *TabletServer) consensus(in *netsim.Message, q raftnode.Request, at trac
 		return
 	}
 	r := s.byGroup[in.Group]
+	if r != nil && r.tombstone && q.AsksForVote() {
+		answer := raftnode.VoteAsTombstone(r.tabletDisk.raft, r.raftOptions(), r, q, at)
+		kind, name, term := answer.Describe(q)
+		s.rpc.Reply(in, kind, name, term, answer, at)
+		return
+	}
 	if r == nil || r.raft == nil {
 		status := catalog.NotFound
-		if r != nil && !r.tombstone {
+		if r != nil && (!r.tombstone || s.isCopying(r.tablet)) {
 			status = catalog.TabletNotRunning
 		}
 		s.refuse(in, status, at)
@@ -358,7 +373,7 @@ func (s *TabletServer) drop(r *replica) {
 func (s *TabletServer) remove(in *netsim.Message, t catalog.Task, at trace.EventID) {
 	r := s.byTablet[t.Tablet]
 	switch {
-	case s.copying[t.Tablet] > 0: // not there yet: the master asks again
+	case s.isCopying(t.Tablet): // not there yet: the master asks again
 		s.refuse(in, catalog.ServiceUnavailable, at)
 		return
 	case r == nil:
@@ -368,22 +383,27 @@ func (s *TabletServer) remove(in *netsim.Message, t catalog.Task, at trace.Event
 		s.refuse(in, catalog.ConfigChanged, at)
 		return
 	}
+	s.deleteReplica(r, t.Tombstone, at)
+	s.done(in, "", at)
+}
+
+// deleteReplica deletes a replica's data, and without a tombstone its term and its vote too.
+func (s *TabletServer) deleteReplica(r *replica, leaveTombstone bool, at trace.EventID) {
 	for _, p := range r.waiting {
 		s.refuse(p.from, catalog.NotFound, at)
 	}
-	if !t.Tombstone { // whoever has a replica here later has another log
+	if !leaveTombstone { // whoever has a replica here later has another log
 		s.record.Emit(trace.Event{At: s.process.Now(), Kind: trace.Wipe, Node: s.id, Group: r.group, Cause: at})
 	}
-	r.vanish(!t.Tombstone)
+	r.vanish(!leaveTombstone)
 	s.drop(r)
-	if t.Tombstone {
+	if leaveTombstone {
 		r.tombstone, r.rows = true, nil
 		s.disks = append(s.disks, r.tabletDisk)
 		s.host(r.tabletDisk, 0)
 	} else {
 		s.deleted[r.tablet] = true
 	}
-	s.done(in, "", at)
 }
 
 // reconfigure has a tablet's leader add a member, which is promoted when it has caught up, or evict one. The answer waits
@@ -439,4 +459,9 @@ func (s *TabletServer) done(in *netsim.Message, text string, cause trace.EventID
 
 func (s *TabletServer) refuse(in *netsim.Message, status catalog.Status, cause trace.EventID) {
 	s.rpc.Reply(in, trace.Refusal, status.String(), 0, reply{status: status}, cause)
+}
+
+// note records something that has happened to the server's replica of a tablet.
+func (s *TabletServer) note(tablet trace.GroupID, text string, cause trace.EventID) {
+	s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Note, Node: s.id, Group: tablet, Cause: cause}, text)
 }

@@ -15,15 +15,25 @@ import (
 // Verbs returns what can be asked of a Kudu cluster, beside the faults that any cluster knows.
 func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 	master := [2]int{1, 1}
-	return slices.Concat(append(s.requests(),
-		sim.Verb{Name: "campaign", Usage: "MASTER", Help: "a master starts an election now", Args: master, Use: campaignUse,
-			Do: s.master(resolve, func(m *Master) { m.raft.Campaign() })},
-		sim.Verb{Name: "lead", Usage: "MASTER", Help: "a master is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
-			Args: master, Do: s.lead(resolve)},
-		sim.Verb{Name: "fail-tasks", Usage: "MASTER", Help: "what a master asks of tablet servers fails for good from now on, until it is restarted",
-			Args: master, Do: s.master(resolve, func(m *Master) { m.failsTasks = true })},
-		sim.Verb{Name: "transfer-leadership", Usage: "MASTER", Help: "the leader hands over to a master", Args: master, Use: transferUse,
-			Do: s.transfer(resolve)}), s.administration(resolve), s.serverVerbs(resolve), s.rowVerbs())
+	campaign := sim.Verb{Name: "campaign", Usage: "MASTER", Help: "a master starts an election now", Args: master, Use: campaignUse,
+		Do: s.master(resolve, func(m *Master) { m.raft.Campaign() })}
+	lead := sim.Verb{Name: "lead", Usage: "MASTER", Help: "a master is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
+		Args: master, Do: s.lead(resolve)}
+	failTasks := sim.Verb{Name: "fail-tasks", Usage: "MASTER", Help: "what a master asks of tablet servers fails for good from now on, until it is restarted",
+		Args: master, Do: s.master(resolve, func(m *Master) { m.failsTasks = true })}
+	transfer := sim.Verb{Name: "transfer-leadership", Usage: "MASTER", Help: "the leader hands over to a master", Args: master, Use: transferUse,
+		Do: s.transfer(resolve)}
+	stepDown := sim.Verb{Name: "step-down", Usage: "MASTER", Help: "the leader becomes a follower at once, and names no successor",
+		Args: master, Do: s.stepDown(resolve)}
+	ofLeaders := []sim.Verb{
+		s.alsoForReplicas(campaign, s.campaignInTablet),
+		s.withReplicaForm(lead, s.chooser.choose),
+		failTasks,
+		s.alsoForReplicas(transfer, s.transferTablet),
+		s.alsoForReplicas(stepDown, s.stepDownInTablet),
+	}
+	return slices.Concat(s.requests(), ofLeaders, s.administration(resolve), s.serverVerbs(resolve), s.rowVerbs(),
+		s.replicaVerbs(), s.workloadVerbs())
 }
 
 // requests returns what clients can be told to do.
@@ -104,13 +114,14 @@ func (s *System) client(v sim.Verb, read func(*arguments) (order, error)) sim.Ve
 // begin has a client do what it is told, or every client: a single one at once; of several each 1 to 2 ms after the one
 // before, the first too, as the driver of the recorded clusters did.
 func (s *System) begin(what order, c *Client, cause trace.EventID) error {
+	if plan, ok := what.body.(workloadPlan); ok {
+		return s.startWorkload(c, plan, what, cause)
+	}
 	created, creates := what.body.(createTable)
 	what.fresh, what.timeOut = !s.options.Connected || creates, s.lenient
 	if rows, ok := what.body.(useRows); ok {
 		what.fresh = what.fresh && !rows.remembers
-		if len(rows.keys) > 0 {
-			s.nextKey = max(s.nextKey, slices.Max(rows.keys)+1)
-		}
+		s.keys.use(rows.keys...)
 	}
 	if creates {
 		s.roster.placements[created.Name] = what.placement

@@ -1,60 +1,192 @@
 package kudu
 
 import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+
 	"tabletop/engine/catalog"
+	"tabletop/engine/proc"
 	"tabletop/engine/sim"
 	"tabletop/engine/trace"
 )
 
-// WorkloadClient is the name of the client that runs the background workload.
-const WorkloadClient = "workload"
-
-// workload repeats a round of operations, one at a time. A round ends with the name it began with, so it recovers from any failure.
+// workload is an application that keeps using a table through one client. It has a thread that opens the table, and a
+// thread for each tablet that writes new rows to it. Each thread waits for its result, rests, and begins again. So the
+// opens show what a fault of the masters costs, and the writes show which tablets suffer.
 type workload struct {
-	kernel   *sim.Kernel
-	proc     sim.Proc
-	interval trace.Time
-	client   *Client
-	create   order
-	round    []order
-	next     int // in the round; -1 until the table exists
+	workloadPlan
+	system  *System
+	client  *Client
+	within  trace.Time     // the deadline of a write
+	masters []trace.NodeID // that the client knows of; none: all
+	threads []*workloadThread
 }
 
-func startWorkload(k *sim.Kernel, s *System) {
-	must := func(read func(*arguments) (order, error), words ...string) order {
-		what, err := read(&arguments{words: words, within: 5_000_000})
-		if err != nil {
-			panic("kudu: workload: " + err.Error())
+// workloadPlan is the body of the order to start a workload.
+type workloadPlan struct {
+	table string
+	rest  trace.Time // between the writes to one tablet
+}
+
+type workloadThread struct {
+	operation uint64 // the number of its latest operation
+
+	// The other fields are zero for the thread that opens the table.
+	tableID   string
+	number    int // of its tablet
+	partition catalog.Location
+	lastKey   int64
+}
+
+const (
+	defaultWriteRest     = 250_000
+	shortestWriteRest    = 10_000
+	defaultWriteDeadline = 5_000_000
+	openRest             = 1_000_000
+)
+
+func (s *System) workloadVerbs() []sim.Verb {
+	if !s.options.whole() {
+		return nil
+	}
+	start := sim.Verb{Name: "workload", Usage: "TABLE [every=DURATION]", Args: [2]int{1, 1},
+		Help: "a client keeps writing rows to each tablet of a table, and keeps opening the table"}
+	stop := sim.Verb{Name: "stop-workload", Help: "clients begin no further operations of their workloads", Do: s.stopWorkloads}
+	return []sim.Verb{s.client(start, workloadOrder), stop}
+}
+
+func workloadOrder(a *arguments) (order, error) {
+	plan := workloadPlan{table: a.words[0], rest: defaultWriteRest}
+	if i := slices.IndexFunc(a.options, func(option [2]string) bool { return option[0] == "every" }); i >= 0 {
+		text := a.options[i][1]
+		rest, err := trace.ParseDuration(text)
+		if err != nil || rest < shortestWriteRest {
+			return order{}, fmt.Errorf("every: %q: want a duration of at least 10ms", text)
 		}
-		return what
+		plan.rest = rest
+		a.options = slices.Delete(a.options, i, i+1)
 	}
-	open := func(a *arguments) (order, error) { return a.order("open "+a.words[0], openTable{a.words[0]}), nil }
-	w := &workload{kernel: k, interval: s.options.Workload, next: -1, create: must(s.createOrder, "load-a")}
-	if body := w.create.body.(createTable); len(s.servers) < body.Replicas {
-		body.Replicas = 1
-		w.create.body = body
-	}
-	if s.options.whole() {
-		w.round = []order{must(writeOrder, "load-a", "10"), must(scanOrder, "load-a")}
-	}
-	w.round = append(w.round, must(open, "load-a"), must(alterOrder, "load-a", "rename-to", "load-b"),
-		must(open, "load-b"), must(alterOrder, "load-b", "rename-to", "load-a"))
-	w.client, _ = s.caller(WorkloadClient) // New has added it
-	w.proc = k.Own(w)
-	k.Schedule(sim.Event{At: 2_000_000, Proc: w.proc}) // by then there is a leader, and tablet servers have registered
+	return a.order("", plan), nil
 }
 
-// Handle begins the next operation, unless one is under way.
-func (w *workload) Handle(e sim.Event) {
-	w.kernel.Schedule(sim.Event{At: e.At + w.interval, Proc: w.proc})
-	if len(w.client.ops) > 0 {
+// startWorkload gives a client a workload, in place of any that it has.
+func (s *System) startWorkload(c *Client, plan workloadPlan, given order, cause trace.EventID) error {
+	if c.process.State() != trace.Running {
+		return errors.New("the client is not running")
+	}
+	_, err := s.findTable(plan.table)
+	if err != nil && !s.isBeingCreated(plan.table) {
+		return err
+	}
+	c.stopWorkload()
+	c.workload = &workload{
+		workloadPlan: plan,
+		system:       s,
+		client:       c,
+		within:       cmp.Or(given.within, defaultWriteDeadline),
+		masters:      given.masters,
+		threads:      []*workloadThread{{}},
+	}
+	c.workload.run(0, cause)
+	return nil
+}
+
+// HasWorkload reports whether any client runs a workload.
+func (s *System) HasWorkload() bool {
+	return slices.ContainsFunc(s.clients, func(c *Client) bool { return c.workload != nil })
+}
+
+func (s *System) stopWorkloads([]string, trace.EventID) error {
+	if !s.HasWorkload() {
+		return errors.New("no client has a workload")
+	}
+	for _, c := range s.clients {
+		c.stopWorkload()
+	}
+	return nil
+}
+
+// stopWorkload lets the operations that are under way end by themselves.
+func (c *Client) stopWorkload() {
+	if c.workload == nil {
 		return
 	}
-	if last := w.client.result; w.next < 0 && last != catalog.OK.String() && last != catalog.AlreadyPresent.String() {
-		w.client.begin(w.create, trace.NoEvent)
+	for i := range c.workload.threads {
+		c.process.Disarm(proc.Timer{Kind: restTimer, Arg: uint64(i)})
+	}
+	c.workload = nil
+}
+
+// run begins the next operation of a thread.
+func (w *workload) run(index int, cause trace.EventID) {
+	thread := w.threads[index]
+	if thread.number == 0 {
+		w.begin(thread, order{text: "open " + w.table, body: openTable{w.table}}, cause)
+		w.addWriters(cause)
 		return
 	}
-	if next := max(w.next, 0); w.client.begin(w.round[next], trace.NoEvent) {
-		w.next = (next + 1) % len(w.round)
+	// The thread ends with its tablet. It goes on if the masters have lost the catalog, since the tablet still serves.
+	tablets := w.system.tabletsOf(thread.tableID)
+	if thread.number <= len(tablets) && tablets[thread.number-1].State.Gone() {
+		return
 	}
+	thread.lastKey = w.system.keys.newKeyIn(thread.partition, thread.lastKey)
+	write := writeRowOrder(w.table, thread.tableID, thread.lastKey)
+	write.within, write.tablet = w.within, thread.number
+	w.begin(thread, write, cause)
+}
+
+func (w *workload) begin(thread *workloadThread, what order, cause trace.EventID) {
+	what.timeOut, what.masters = true, w.masters
+	w.client.begin(what, cause)
+	thread.operation = w.client.numbers
+}
+
+// addWriters starts a thread for each tablet that has none yet. An application knows how its table is partitioned, so this
+// asks no master. The client still has to find out where the tablets are.
+func (w *workload) addWriters(cause trace.EventID) {
+	table, err := w.system.findTable(w.table)
+	if err != nil {
+		return
+	}
+	for i, tablet := range w.system.tabletsOf(table.ID) {
+		if slices.ContainsFunc(w.threads, func(t *workloadThread) bool { return t.partition.Tablet == tablet.ID }) {
+			continue
+		}
+		w.threads = append(w.threads, &workloadThread{
+			tableID:   table.ID,
+			number:    i + 1,
+			partition: catalog.Location{Tablet: tablet.ID, Range: tablet.Range, Bucket: tablet.Bucket, Buckets: table.Hash},
+			lastKey:   tablet.Range.From,
+		})
+		if w.threads[len(w.threads)-1].hasKeys() {
+			w.run(len(w.threads)-1, cause)
+		}
+	}
+}
+
+// hasKeys is false for a tablet whose range is so narrow that none of its keys falls into the tablet's bucket.
+func (t *workloadThread) hasKeys() bool {
+	for offset := range int64(max(1, t.partition.Buckets)) {
+		if t.partition.Holds(t.partition.Range.From + offset) {
+			return true
+		}
+	}
+	return false
+}
+
+// ended lets the thread rest whose operation has ended.
+func (w *workload) ended(o *operation) {
+	index := slices.IndexFunc(w.threads, func(t *workloadThread) bool { return t.operation == o.number })
+	if index < 0 {
+		return
+	}
+	rest := w.rest
+	if index == 0 {
+		rest = openRest
+	}
+	process := w.client.process
+	process.Arm(proc.Timer{Kind: restTimer, Arg: uint64(index)}, process.Local()+rest)
 }

@@ -175,6 +175,10 @@ func (n *Node) updated(call uint64, a Answer) {
 		n.release(p)
 	}
 	n.exchanged(p)
+	// After a copy, only the answer to an append tells the leader how far the peer's new log goes.
+	if !p.lost || a.Message.GetType() == pb.MsgAppResp {
+		p.needsCopy = false
+	}
 }
 
 // release sends what waited for the outstanding update.
@@ -207,6 +211,16 @@ func (n *Node) Failed(call uint64, to trace.NodeID, timedOut bool) {
 		n.raft.ReportUnreachable(uint64(p.id))
 		n.advance()
 	}
+}
+
+// Refused ends a call that the peer's server has answered with an error, because the member does not run there. Kudu counts
+// any answer as contact (PeerMessageQueue::UpdatePeerStatus), so a slow copy or a slow start never makes a peer failed.
+func (n *Node) Refused(call uint64, to trace.NodeID, needsCopy bool) {
+	if p := n.called(call, to); p != nil {
+		p.heard = n.Clock.Local()
+		p.needsCopy = p.needsCopy || needsCopy
+	}
+	n.Failed(call, to, false)
 }
 
 // called returns the peer that an update was for, nil when another one has taken the call's place.

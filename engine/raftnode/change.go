@@ -53,6 +53,14 @@ func (n *Node) ProposeChange(c Change, of uint64) (index uint64, err error) {
 	return index, nil
 }
 
+// CheckChange returns the Refusal that ProposeChange would give now, or nil if the change would be appended.
+func (n *Node) CheckChange(c Change) error {
+	if n.HandingOver() {
+		return HandingOver
+	}
+	return n.refusal(c, AnyConfig)
+}
+
 func (n *Node) refusal(c Change, of uint64) error {
 	members := n.disk.members
 	switch {

@@ -19,6 +19,8 @@ type Disk struct {
 	collected uint64 // the last entry that the log has lost to Collect
 	copied    bool   // and not started on yet
 	replaced  bool   // the copy took the place of another log
+
+	placeholder bool // it only holds the vote of a member whose first copy is not complete
 	pageCache
 }
 
@@ -38,7 +40,7 @@ func NewDisk[M trace.NodeID | Member](founders []M) *Disk {
 // when that is not lower, for it is the same member still, as where a tombstone is replaced in Kudu.
 func (d *Disk) Copy(over *Disk) *Disk {
 	c := &Disk{MemoryStorage: raft.NewMemoryStorage(), members: d.members, applied: d.applied, collected: d.collected,
-		copied: true, replaced: over != nil}
+		copied: true, replaced: over != nil && !over.placeholder}
 	last, _ := d.lastEntry()
 	term, _, commit := d.hard()
 	var vote uint64

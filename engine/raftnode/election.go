@@ -35,6 +35,7 @@ func (n *Node) lead() {
 func (n *Node) greet(p *peer) {
 	p.outstanding, p.held, p.acked, p.match, p.idle = false, nil, -forever, 0, false
 	p.heard, p.exchanges, p.received, p.next, p.lost = n.Clock.Local(), 0, 0, 0, false
+	p.unanswered, p.needsCopy = false, false
 	n.timing.armHeartbeat(p)
 }
 

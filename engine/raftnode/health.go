@@ -34,7 +34,7 @@ func (n *Node) HealthOf(m Member, silent trace.Time) Health {
 		return Healthy
 	case n.role != trace.Leader || p == nil:
 		return HealthUnknown
-	case p.lost:
+	case n.isBehindLog(p):
 		return FailedUnrecoverable
 	case n.Clock.Local()-p.heard > silent:
 		return Failed
@@ -42,6 +42,19 @@ func (n *Node) HealthOf(m Member, silent trace.Time) Health {
 		return HealthUnknown
 	}
 	return Healthy
+}
+
+// isBehindLog reports whether a peer needs an entry that the leader has collected. The leader knows this even of a peer
+// that is down, because it cannot read the entries for the next call.
+func (n *Node) isBehindLog(p *peer) bool {
+	if p.needsCopy || n.disk.collected == 0 {
+		return false
+	}
+	if p.unanswered {
+		n.measure(p)
+		return p.next <= n.disk.collected
+	}
+	return p.lost
 }
 
 // exchanged notes an answer of a peer. A non-voter has caught up, after its second answer, when with another batch of the

@@ -171,6 +171,7 @@ type peer struct {
 	received    uint64      // match as of its last answer, where that matters
 	next        uint64      // the entry it needs next, where that matters
 	lost        bool        // the log has lost that entry
+	needsCopy   bool        // it has answered that it has no log, so it will get a copy instead of old entries
 	last        *pb.Message // the last heartbeat, sent again while it says the same
 	held        []*pb.Message
 }
@@ -294,6 +295,21 @@ func (n *Node) Transfer(to trace.NodeID) error {
 	n.advance()
 	return nil
 }
+
+// StepDown makes a leader a follower at once, without a successor. As in Kudu, it moves to the next term and then waits
+// for two election timeouts, so that another member is likely to be elected.
+func (n *Node) StepDown() {
+	if n.role != trace.Leader {
+		return
+	}
+	// Raft has no call for this, but any message of a higher term has the same effect.
+	me := uint64(n.me)
+	n.step(&pb.Message{Type: pb.MsgAppResp.Enum(), From: &me, To: &me, Term: new(n.term + 1)})
+	n.timing.armElection(2 * n.timeout())
+}
+
+// isSoleVoter reports whether the member's own vote is a majority.
+func (n *Node) isSoleVoter() bool { return n.votes && len(n.disk.members.Voters) == 1 }
 
 // Campaign starts an election now, as when the failure detector fires. The detector is a one-shot timer: it starts anew
 // when the election is decided, which a frozen voter can put off for as long as the vote calls to it last.

@@ -111,6 +111,8 @@ func (n *Node) explainEvent(id trace.EventID, event trace.Event) {
 		n.Record.Explain(id, e.answers, "%s needs %d of %d voters. Refused or not reached: %s.", me, voters/2+1, voters, strings.Join(e.denials, ", "))
 	case trace.StepDown:
 		switch m := e.stepping; {
+		case m.GetFrom() == uint64(n.me):
+			n.Record.Explain(id, nil, "A command told %s to step down.", me)
 		case m.GetTerm() > uint64(event.Term):
 			n.Record.Explain(id, nil, "%s led term %d and hears of term %d from %s. A higher term ends a leadership.", me, event.Term,
 				m.GetTerm(), n.name(Member(m.GetFrom())))
@@ -123,6 +125,9 @@ func (n *Node) explainEvent(id trace.EventID, event trace.Event) {
 }
 
 func (n *Node) silence() string {
+	if n.isSoleVoter() && !n.Etcd {
+		return n.name(n.me) + " is the only voter, so no other member can be leading"
+	}
 	if n.evidence.update == trace.NoEvent {
 		return n.name(n.me) + " has heard from no leader since it started"
 	}

@@ -28,9 +28,13 @@ func (kuduTiming) campaignRule() (string, []trace.EventID) {
 }
 
 func (k kuduTiming) started() {
-	if n := k.n; n.term == 0 {
+	n := k.n
+	switch {
+	case n.isSoleVoter(): // There is no other leader to wait for (RaftConsensus::Start).
+		k.armElection(0)
+	case n.term == 0:
 		k.armElection(n.Random.Between(0, n.Heartbeat-1))
-	} else {
+	default:
 		k.armElection(n.Random.Around(k.timeout()))
 	}
 }

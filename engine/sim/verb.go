@@ -20,6 +20,8 @@ type Verb struct {
 	// Done says what has happened, from the arguments of the Command event that the verb recorded. It is nil for a verb that records none.
 	Done func(args []string) string
 	Use  Use
+	// TakesReplica says that the verb acts on one replica of a tablet if its argument names one: "lead ts-1 of orders #2".
+	TakesReplica bool
 }
 
 // Menu says how a verb is offered to a viewer. Without one it is still offered, by its name and usage. Its functions read a

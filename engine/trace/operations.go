@@ -33,6 +33,8 @@ type Operation struct {
 	Logged bool
 	// Model is what the system has declared of the verb, nil for nothing.
 	Model *OperationModel
+	// Tablet is the number of the tablet that a write of Kudu's workload is for, and 0 for any other operation.
+	Tablet int
 }
 
 // Open reports whether the operation was never answered.
@@ -47,7 +49,8 @@ func ParseOperation(text string) Operation {
 
 // Operations returns the operations of a trace in the order of their calls.
 //
-// An operation is an Invoke (Node: the client; Text: what; Index: the client's number for it; Digest: MayTimeOut or 0)
+// An operation is an Invoke (Node: the client; Text: what; Index: the client's number for it; Digest: MayTimeOut or 0;
+// Term: its Tablet)
 // and the Return that has it as its Cause, or that has its Node and Index (Peer: the server that answered; Text: the
 // result; Digest: how many attempts it took).
 func Operations(t *Trace) []Operation {
@@ -59,6 +62,7 @@ func Operations(t *Trace) []Operation {
 		case Invoke:
 			o := ParseOperation(t.Text(e.Text))
 			o.Client, o.Call, o.Invoke = e.Node, e.At, EventID(i)
+			o.Tablet = int(e.Term)
 			o.Model = t.Header.Traits.model(o.Verb)
 			o.MayTimeOut, o.Logged = e.Digest == MayTimeOut, e.Prov != Simulated
 			if numbers != nil {

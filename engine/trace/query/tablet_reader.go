@@ -86,6 +86,7 @@ func (r *tabletReader) readAll(t *trace.Trace) {
 	for ; r.events < len(t.Events); r.events++ {
 		id := trace.EventID(r.events)
 		r.readFetch(id, &t.Events[id])
+		r.readFailedCopies(&t.Events[id])
 		for _, c := range t.Changes(id) {
 			r.readChange(c)
 		}
@@ -152,6 +153,21 @@ func (r *tabletReader) readFetch(id trace.EventID, e *trace.Event) {
 	}
 	if name, ok := strings.CutPrefix(r.t.Text(e.Text), vocab.FetchLabel); ok && r.byID[name] != nil {
 		r.beginCopy(r.byID[name], r.holder(r.byID[name], e.Node), e.Peer, id)
+	}
+}
+
+// readFailedCopies ends the simulated copies that a server gives up, or loses in a crash.
+func (r *tabletReader) readFailedCopies(e *trace.Event) {
+	crashes := e.Kind == trace.Crash && e.Prov == trace.Simulated
+	givesUp := e.Kind == trace.Note && r.t.Text(e.Text) == vocab.CopyFailedNote
+	if !crashes && !givesUp {
+		return
+	}
+	for _, t := range r.hosted[e.Node] {
+		h := r.holder(t, e.Node)
+		if h.copy != nil && (crashes || t.Group == e.Group) {
+			h.phase, h.copy = vocab.ReplicaAbsent, nil
+		}
 	}
 }
 

@@ -52,6 +52,8 @@ const (
 	Locations Family = "tablets/"  // a table, in a client's cache
 	Value     Family = "key/"      // a key of a store: its value
 	Sees      Family = "sees "     // a Cassandra peer: a PeerState
+
+	ServerState Family = "state/" // a tablet server, in the catalog: InMaintenance
 )
 
 // Key returns the key of the family's cell about a name.
@@ -81,3 +83,6 @@ func ParseDirtyKey(key string) (master string, ok bool) {
 
 // Unknown is the text of a cell whose value nobody has told the node yet.
 const Unknown = "unknown"
+
+// InMaintenance is the text of a ServerState cell. A server in no special state has no such cell.
+const InMaintenance = "maintenance"

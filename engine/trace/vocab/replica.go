@@ -24,6 +24,9 @@ const ReportedAll = "reported all"
 // FetchLabel begins the label of the request with which a server fetches a copy of a tablet. The tablet's id follows.
 const FetchLabel = "fetch "
 
+// CopyFailedNote is the note with which a simulated server gives up a copy of the tablet that is the event's group.
+const CopyFailedNote = "the copy has failed"
+
 // TableOf is the table of a tablet: "1 of 12 tablets of orders", or "a tablet of orders" if their number is not known.
 type TableOf struct {
 	Name    string

@@ -15,6 +15,8 @@ type Request struct {
 	From    trace.EventID // the first event after it
 	Repeats bool          // it asks again by itself until it gets OK
 	Readers int           // how many clients open a table, one after the other
+	// Workload says that a client keeps asking by itself, so that any answer after the command counts.
+	Workload bool
 }
 
 // operation is what is known of a client's operation.
@@ -81,6 +83,10 @@ func (c *Condition) FitsAnswer(o trace.Operation) bool {
 func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 	j.scan()
 	return func(yield func(*operation) bool) {
+		if c.Mark != "" || j.Request.Workload {
+			j.eachRecent(c, yield)
+			return
+		}
 		first := true
 		for i := len(j.operations) - 1; i >= 0; i-- {
 			op := &j.operations[i]
@@ -94,6 +100,22 @@ func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 			if !yield(op) {
 				return
 			}
+		}
+	}
+}
+
+// eachRecent yields the operations that a condition speaks of, from the last to the first. It leaves out those that ended
+// before the condition's mark, or without a mark before the last request.
+func (j *Judge) eachRecent(c *Condition, yield func(*operation) bool) {
+	from := j.Request.From
+	if c.Mark != "" {
+		from = newSighting(j.Run.Events(), j.Run.Mark(c.Mark)).next
+	}
+	for i := len(j.operations) - 1; i >= 0; i-- {
+		op := &j.operations[i]
+		endedBefore := op.end != trace.NoEvent && op.end < from
+		if !endedBefore && j.speaksOf(c, op) && !yield(op) {
+			return
 		}
 	}
 }
@@ -112,6 +134,9 @@ func (j *Judge) isAnswered(c *Condition) bool { return j.wanted(c) != nil }
 
 // mayBeAnswered reports whether another answer to the last request is still to come.
 func (j *Judge) mayBeAnswered(c *Condition) bool {
+	if j.Request.Workload {
+		return true
+	}
 	begun, gotOK := 0, false
 	for op := range j.requested(c) {
 		if op.end == trace.NoEvent {
@@ -162,8 +187,11 @@ func (j *Judge) sentBy(op *operation) trace.EventID {
 }
 
 func (j *Judge) insteadOfAnswer(c *Condition) string {
+	unwanted := j.wanted(c) // It is nil unless the condition begins with "not".
 	for op := range j.requested(c) {
 		switch {
+		case unwanted != nil && op != unwanted:
+			continue
 		case op.end == trace.NoEvent:
 			return c.Text + " has no answer yet"
 		case op.server == 0:

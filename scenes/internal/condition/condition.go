@@ -72,12 +72,12 @@ const (
 // kinds is the table of conditions, in the order in which an error lists them.
 var kinds = []*Kind{
 	{
-		Name: "ready", arguments: "NODE [since MARK]", read: (*reader).member,
+		Name: "ready", arguments: "NODE [since MARK]", read: (*reader).ready,
 		state: (*Judge).isReady, madeBy: (*Judge).readyBy, instead: (*Judge).insteadOfState,
 		Concern: OfState,
 	},
 	{
-		Name: Role, arguments: "NODE ROLE", read: (*reader).role,
+		Name: Role, arguments: "NODE ROLE [of TABLE #N]", read: (*reader).role,
 		state: (*Judge).hasRole, madeBy: (*Judge).roleBy, instead: (*Judge).insteadOfState,
 		Concern: OfState,
 	},
@@ -97,7 +97,7 @@ var kinds = []*Kind{
 		Traced: true, Subject: query.CellSubject, Concern: OfState,
 	},
 	{
-		Name: Answered, arguments: "OPERATION [RESULT [by NODE]] [to CLIENT]", read: (*reader).answered,
+		Name: Answered, arguments: "OPERATION [RESULT [by NODE]] [to CLIENT] [since MARK]", read: (*reader).answered,
 		holds: (*Judge).isAnswered, madeBy: (*Judge).answerBy, instead: (*Judge).insteadOfAnswer, lasts: true,
 		Subject: query.AnswerSubject, Concern: OfWords,
 	},

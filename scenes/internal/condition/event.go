@@ -13,7 +13,7 @@ type sought struct {
 	kind       *Kind
 	text, mark string
 	node, peer trace.NodeID
-	group      trace.GroupID // the main one; messages may be of any
+	group      trace.GroupID // of an entry or a step-down; messages may be of any
 }
 
 // sighting is how far the search for an event has come.
@@ -69,7 +69,8 @@ func (j *Judge) saw(c *Condition) trace.EventID {
 	if err != nil {
 		return trace.NoEvent
 	}
-	s := sought{kind: c.Kind, text: c.Text, mark: c.Mark, node: node, group: j.Run.Group()}
+	group, _ := j.groupOf(c)
+	s := sought{kind: c.Kind, text: c.Text, mark: c.Mark, node: node, group: group}
 	if c.Peer != "" {
 		s.peer, err = j.Run.Resolve(c.Peer)
 		if err != nil {

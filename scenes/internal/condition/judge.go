@@ -3,6 +3,7 @@ package condition
 import (
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // Run is a simulation as far as it has come, or a recording up to some event. It only moves forward.
@@ -43,6 +44,8 @@ type Judge struct {
 	// Reached is the last event before the script came to its present stops.
 	Reached trace.EventID
 	Request Request
+	// TabletGroup returns the raft group of a replica's tablet, 0 if there is none now. A recording names no replicas.
+	TabletGroup func(vocab.ReplicaName) trace.GroupID
 
 	sightings  map[sought]*sighting
 	scanned    int
@@ -146,6 +149,14 @@ func (j *Judge) Instead(all []Condition) string {
 }
 
 func (j *Judge) nodeOf(c *Condition) (trace.NodeID, error) { return j.Run.Resolve(c.Node) }
+
+// groupOf returns the raft group that a condition is about: its tablet if it names a replica, and otherwise the main one.
+func (j *Judge) groupOf(c *Condition) (group trace.GroupID, isTablet bool) {
+	if replica, ok := vocab.ParseReplicaName(c.Node); ok {
+		return j.TabletGroup(replica), true
+	}
+	return j.Run.Group(), false
+}
 
 func (j *Judge) last() trace.EventID { return trace.EventID(len(j.Run.Events()) - 1) }
 

@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 )
 
 // Scope is what a condition may name at its place in a script.
@@ -42,7 +43,7 @@ func ParseAll(text string, scope Scope) (all []Condition, err error) {
 // Parse reads one condition.
 func Parse(text string, scope Scope) (Condition, error) {
 	r := reader{Scope: scope}
-	words := strings.Fields(text)
+	words := vocab.Arguments(text)
 	if len(words) > 1 && words[0] == "not" {
 		r.Not, words = true, words[1:]
 	}
@@ -118,6 +119,16 @@ func (r *reader) member(words []string) error {
 	return r.checkMember()
 }
 
+func (r *reader) ready(words []string) error {
+	if err := r.member(words); err != nil {
+		return err
+	}
+	if _, isReplica := vocab.ParseReplicaName(r.Node); isReplica {
+		return fmt.Errorf("ready: only a master loads the catalog: want role %s leader", r.Node)
+	}
+	return nil
+}
+
 // memberSince reads NODE since MARK.
 func (r *reader) memberSince(words []string) error {
 	if err := r.member(words); err != nil {
@@ -134,8 +145,12 @@ func (r *reader) role(words []string) error {
 		return r.malformed()
 	}
 	r.Node, r.Want = words[0], words[1]
-	if !slices.Contains([]string{"leader", "candidate", "pre-candidate", "follower"}, r.Want) {
-		return fmt.Errorf("unknown role %q: want leader, candidate, pre-candidate or follower", r.Want)
+	// In "role ts-1 leader of orders #1" the tablet follows the role, but it says which replica of ts-1 is meant.
+	if role, hasTablet := vocab.ParseReplicaName(r.Want); hasTablet {
+		r.Node, r.Want = vocab.ReplicaName{Node: r.Node, Tablet: role.Tablet}.String(), role.Node
+	}
+	if !slices.Contains([]string{"leader", "candidate", "pre-candidate", "follower", "learner"}, r.Want) {
+		return fmt.Errorf("unknown role %q: want leader, candidate, pre-candidate, follower or learner", r.Want)
 	}
 	return r.checkMember()
 }
@@ -193,6 +208,10 @@ func (r *reader) answered(words []string) error {
 		return fmt.Errorf("answered: %s: want its %s", operation.Verb, []string{"", "target", "name and its new name"}[n])
 	}
 	r.Text, words = strings.Join(words[:n+1], " "), words[n+1:]
+	words, err = r.since(words)
+	if err != nil {
+		return err
+	}
 	if i := slices.Index(words, "to"); i >= 0 {
 		if i != len(words)-2 {
 			return r.malformed()
@@ -276,14 +295,11 @@ func (r *reader) leaderless(words []string) error {
 }
 
 func (r *reader) tablets(words []string) error {
-	known := []string{query.Healthy.String(), query.UnderReplicated.String(), query.Unavailable.String(), copying}
-	looksBack := len(words) > 1 && (words[0] == query.UnderReplicated.String() || words[0] == query.Unavailable.String())
-	if looksBack {
-		var err error
-		if words, err = r.since(words); err != nil {
-			return err
-		}
+	words, err := r.since(words)
+	if err != nil {
+		return err
 	}
+	known := []string{query.Healthy.String(), query.UnderReplicated.String(), query.Unavailable.String(), copying}
 	if len(words) != 1 || !slices.Contains(known, words[0]) {
 		return r.malformed()
 	}

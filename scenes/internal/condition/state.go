@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // readiness is when a leader last became ready to serve.
@@ -13,25 +14,31 @@ type readiness struct {
 	at   trace.EventID
 }
 
-// role returns a node's role in the main group, empty if it has none or that is unknown.
-func (j *Judge) role(node trace.NodeID) string {
-	if g := j.Run.Node(node).In(j.Run.Group()); g != nil && g.Role.Known() {
+// role returns a node's role in a group, empty if it has none or that is unknown.
+func (j *Judge) role(node trace.NodeID, group trace.GroupID) string {
+	if g := j.Run.Node(node).In(group); g != nil && g.Role.Known() {
 		return trace.Role(g.Role.V).String()
 	}
 	return ""
 }
 
 // Leads reports whether a node believes that it leads the main group.
-func (j *Judge) Leads(node trace.NodeID) bool { return j.role(node) == trace.Leader.String() }
+func (j *Judge) Leads(node trace.NodeID) bool {
+	return j.role(node, j.Run.Group()) == trace.Leader.String()
+}
 
-func (j *Judge) hasRole(c *Condition, node trace.NodeID) bool { return j.role(node) == c.Want }
+func (j *Judge) hasRole(c *Condition, node trace.NodeID) bool {
+	group, _ := j.groupOf(c)
+	return j.role(node, group) == c.Want
+}
 
 func (j *Judge) roleBy(c *Condition) trace.EventID {
 	node, err := j.nodeOf(c)
 	if err != nil {
 		return j.last()
 	}
-	if g := j.Run.Node(node).In(j.Run.Group()); g != nil {
+	group, _ := j.groupOf(c)
+	if g := j.Run.Node(node).In(group); g != nil {
 		return g.Role.Source
 	}
 	return j.last()
@@ -77,8 +84,16 @@ func (j *Judge) insteadOfState(c *Condition) string {
 	node, _ := j.nodeOf(c)
 	n := j.Run.Node(node)
 	state := fmt.Sprintf("%s is %s", j.name(node), trace.Process(n.Process.V))
-	if role := j.role(node); role != "" {
-		return fmt.Sprintf("%s, %s in term %d", state, role, n.In(j.Run.Group()).Term.V)
+	group, isTablet := j.groupOf(c)
+	replica, _ := vocab.ParseReplicaName(c.Node)
+	role := j.role(node, group)
+	switch {
+	case isTablet && role == "":
+		return fmt.Sprintf("%s, and has no role in %s", state, replica.Tablet)
+	case isTablet:
+		return fmt.Sprintf("%s, %s of %s in term %d", state, role, replica.Tablet, n.In(group).Term.V)
+	case role != "":
+		return fmt.Sprintf("%s, %s in term %d", state, role, n.In(group).Term.V)
 	}
 	return state
 }
@@ -96,9 +111,19 @@ func Cells(n *trace.NodeState, shelf, key string, text func(trace.StringID) stri
 	return found
 }
 
+// cellsOf returns the cells that a condition names. If it names a replica, those are only the cells of that tablet.
+func (j *Judge) cellsOf(c *Condition, node trace.NodeID) []trace.Cell {
+	cells := Cells(j.Run.Node(node), c.Shelf, c.Key, j.Run.Text)
+	group, isTablet := j.groupOf(c)
+	if !isTablet {
+		return cells
+	}
+	return slices.DeleteFunc(cells, func(cell trace.Cell) bool { return cell.Group != group })
+}
+
 // findCell reports whether a node's cell reads as wanted, and the event that made it so. An absent cell has none.
 func (j *Judge) findCell(c *Condition, node trace.NodeID) (trace.EventID, bool) {
-	cells := Cells(j.Run.Node(node), c.Shelf, c.Key, j.Run.Text)
+	cells := j.cellsOf(c, node)
 	if c.Want == Absent {
 		return trace.NoEvent, len(cells) == 0
 	}
@@ -127,7 +152,7 @@ func (j *Judge) cellBy(c *Condition) trace.EventID {
 
 func (j *Judge) insteadOfCell(c *Condition) string {
 	node, _ := j.nodeOf(c)
-	cells := Cells(j.Run.Node(node), c.Shelf, c.Key, j.Run.Text)
+	cells := j.cellsOf(c, node)
 	if len(cells) == 0 {
 		return fmt.Sprintf("%s has no %s", j.name(node), c.Key)
 	}

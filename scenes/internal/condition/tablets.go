@@ -8,9 +8,10 @@ import (
 
 const copying = "copying"
 
+func isCopy(r query.TabletReplica) bool { return r.Status == query.ReplicaCopying }
+
 // tabletsNow returns the health of the worst tablet, and whether one is being copied.
 func (j *Judge) tabletsNow() (worst query.Health, copied bool) {
-	isCopy := func(r query.TabletReplica) bool { return r.Status == query.ReplicaCopying }
 	for _, tablet := range j.tablets.Read(j.Run.Trace()).All {
 		status, _ := tablet.At(j.last())
 		worst = max(worst, status.Health)
@@ -19,13 +20,24 @@ func (j *Judge) tabletsNow() (worst query.Health, copied bool) {
 	return worst, copied
 }
 
-// tabletsWere reports whether any tablet has had the wanted health since the condition's mark.
+// tabletsWere reports whether any tablet has been as wanted at some time since the condition's mark. To be healthy, all
+// tablets must have been so all the time.
 func (j *Judge) tabletsWere(c *Condition) bool {
+	switch c.Want {
+	case query.Healthy.String():
+		return !j.anyTabletWas(c.Mark, func(s query.TabletStatus) bool { return s.Health > query.Healthy })
+	case copying:
+		return j.anyTabletWas(c.Mark, func(s query.TabletStatus) bool { return slices.ContainsFunc(s.Replicas, isCopy) })
+	}
+	return j.anyTabletWas(c.Mark, func(s query.TabletStatus) bool { return s.Health.String() == c.Want })
+}
+
+func (j *Judge) anyTabletWas(mark string, fits func(query.TabletStatus) bool) bool {
 	t := j.Run.Trace()
-	marked := t.At(j.Run.Mark(c.Mark))
+	marked := t.At(j.Run.Mark(mark))
 	for _, tablet := range j.tablets.Read(t).All {
 		for _, status := range slices.Backward(tablet.Statuses) {
-			if status.Since <= j.last() && status.Health.String() == c.Want {
+			if status.Since <= j.last() && fits(status) {
 				return true
 			}
 			if status.Since <= marked {
@@ -46,7 +58,12 @@ func (j *Judge) tabletsAre(c *Condition) bool {
 
 func (j *Judge) insteadOfTablets(c *Condition) string {
 	worst, copied := j.tabletsNow()
+	wantsLastingHealth := c.Mark != "" && c.Want == query.Healthy.String()
 	switch {
+	case wantsLastingHealth && j.tabletsWere(c):
+		return "all tablets have stayed healthy"
+	case wantsLastingHealth:
+		return "a tablet has not stayed healthy"
 	case c.Mark != "" && j.tabletsWere(c):
 		return "a tablet has been " + c.Want
 	case c.Mark != "":

@@ -73,8 +73,12 @@ func (s *Session) show() {
 	s.revision++
 	s.offers = nil
 	s.Display.show(s.run.data(), s.player)
-	if r := s.run.data(); len(r.UnknownCells) > 0 && r.Scene.Chapter == "" { // its author may only ever look at the page
+	// The author of a scene that is not built in may only ever look at the page.
+	switch r := s.run.data(); {
+	case len(r.UnknownCells) > 0 && r.Scene.Chapter == "":
 		s.notice = "The scene, " + r.UnknownCells[0].String()
+	case len(r.Warnings) > 0 && r.Scene.Chapter == "":
+		s.notice = "The scene, " + r.Warnings[0].String()
 	}
 }
 

@@ -1,0 +1,262 @@
+package kudu
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"tabletop/engine/check"
+	"tabletop/engine/proc"
+	"tabletop/engine/sim"
+	"tabletop/engine/sweeptest"
+	"tabletop/engine/trace"
+)
+
+// absences is a run in which servers stay away for so long that a tablet can move twice before they return. A client keeps
+// writing meanwhile.
+type absences struct {
+	rig
+	random   *sim.Stream
+	isolated map[trace.NodeID]bool
+	written  map[uint64]writtenRow // by the number of the operation
+}
+
+type writtenRow struct {
+	tablet string
+	key    int64
+}
+
+func absenceSeeds() uint64 { return sweeptest.Size[uint64](8, 300) }
+
+func startAbsences(t *testing.T, seed uint64, copiesFromAnyLeader bool) *absences {
+	a := &absences{isolated: map[trace.NodeID]bool{}, written: map[uint64]writtenRow{}}
+	a.rig = startRig(t, seed, func(o *Options) {
+		servers(5, Version117())(o)
+		o.Masters = []string{"A"}
+		o.ConsideredFailed, o.PresumedDead = 3_000_000, 2_000_000
+		o.CopyTime = trace.Time(seed%2) * 500_000
+		o.copiesFromAnyLeader = copiesFromAnyLeader
+	})
+	a.random = a.k.Stream("absences")
+	a.until(4_000_000)
+	require.Equal(t, "OK", a.done("create-table", "t", "hash=6"))
+	plan := workloadPlan{table: "t", rest: 3_000_000}
+	require.NoError(t, a.startWorkload(a.clients[0], plan, order{within: 200_000}, trace.NoEvent))
+	threads := a.clients[0].workload.threads[1:]
+	a.step = func() {
+		for _, thread := range threads {
+			a.written[thread.operation] = writtenRow{tablet: thread.partition.Tablet, key: thread.lastKey}
+		}
+		a.k.Step()
+	}
+	return a
+}
+
+func comeBack(p *proc.Process) {
+	p.Restart(trace.NoEvent)
+	p.Resume(trace.NoEvent)
+}
+
+// play takes one server away for a long time, and others in turn meanwhile. Most of those absences are long enough for a
+// replacement too.
+func (a *absences) play() {
+	const longAbsences, shortAbsences = 3, 3
+	master := a.masters[0].process
+	for range longAbsences {
+		absent := a.serverOtherThan(nil)
+		a.takeAway(absent)
+		for range shortAbsences {
+			a.pass(1_000_000, 12_000_000)
+			other := a.serverOtherThan(absent)
+			a.takeAway(other)
+			if a.random.Below(6) == 0 {
+				master.Crash(trace.NoEvent)
+			}
+			a.pass(3_000_000, 12_000_000)
+			comeBack(master)
+			comeBack(other.process)
+			a.cutOff(other, false)
+		}
+		a.pass(1_000_000, 12_000_000)
+
+		// At first the server reaches only one other. Otherwise it would hear of a newer term before it could act.
+		comeBack(absent.process)
+		a.cutOff(absent, true)
+		other := a.serverOtherThan(absent)
+		a.network.Link(absent.id, other.id).Cut = false
+		a.network.Link(other.id, absent.id).Cut = false
+		if a.random.Below(4) > 0 {
+			master.Crash(trace.NoEvent)
+		}
+		a.pass(5_000_000, 12_000_000)
+		a.cutOff(absent, false)
+		comeBack(master)
+		a.pass(0, 5_000_000)
+	}
+}
+
+func (a *absences) pass(least, most trace.Time) {
+	a.until(a.k.Now() + a.random.Between(least, most))
+	a.collectSomeLogs()
+}
+
+func (a *absences) serverOtherThan(excluded *TabletServer) *TabletServer {
+	for {
+		s := a.servers[a.random.Below(int64(len(a.servers)))]
+		if s != excluded {
+			return s
+		}
+	}
+}
+
+func (a *absences) takeAway(s *TabletServer) {
+	switch a.random.Below(4) {
+	case 0:
+		s.process.Crash(trace.NoEvent)
+	case 1:
+		s.process.Pause(trace.NoEvent)
+	default:
+		a.cutOff(s, true)
+	}
+}
+
+func (a *absences) cutOff(s *TabletServer, cut bool) {
+	a.isolated[s.id] = cut
+	for i := range trace.NodeID(len(a.masters) + len(a.servers)) {
+		other := i + 1
+		a.network.Link(s.id, other).Cut = cut || a.isolated[other]
+		a.network.Link(other, s.id).Cut = cut || a.isolated[other]
+	}
+}
+
+func (a *absences) collectSomeLogs() {
+	for _, s := range a.servers {
+		for _, r := range s.replicas {
+			isOpen := r != nil && r.raft != nil && s.process.State() == trace.Running
+			if isOpen && a.random.Below(8) == 0 {
+				r.collectLog()
+			}
+		}
+	}
+}
+
+// hasMajority reports whether most voters of a tablet's newest configuration run and have their data.
+func (a *absences) hasMajority(tablet string) bool {
+	var newest *tabletDisk
+	var surviving []trace.NodeID
+	for _, s := range a.servers {
+		for _, d := range s.disks {
+			if d.tablet != tablet || d.tombstone {
+				continue
+			}
+			if newest == nil || d.raft.Members().Index > newest.raft.Members().Index {
+				newest = d
+			}
+			if s.process.State() == trace.Running {
+				surviving = append(surviving, s.id)
+			}
+		}
+	}
+	// A voter that the leader's log cannot catch up stores no further entry, in Kudu too.
+	if leader := a.tabletLeader(tablet); leader != nil {
+		surviving = slices.DeleteFunc(surviving, func(id trace.NodeID) bool { return slices.Contains(leader.behind, leader.memberOn(id)) })
+	}
+	votes, voters := 0, newest.raft.Members().Voters
+	for _, voter := range voters {
+		if slices.Contains(surviving, voter.Node()) {
+			votes++
+		}
+	}
+	return votes > len(voters)/2
+}
+
+func (a *absences) describe(tablet string) (text string) {
+	for _, s := range a.servers {
+		for _, d := range s.disks {
+			if d.tablet == tablet {
+				last, _ := d.raft.LastIndex()
+				text += fmt.Sprintf("\n%s (%s): tombstone %t, log %d.%d, applied %d, members %v",
+					s.name, s.process.State(), d.tombstone, d.raft.LastTerm(), last, d.raft.Applied(), d.raft.Members())
+			}
+		}
+		if r := s.byTablet[tablet]; r != nil && r.leading {
+			text += fmt.Sprintf(", reports %+v", r.report())
+		}
+	}
+	return text
+}
+
+func (a *absences) requireRecovered(tablet string) {
+	leader := a.tabletLeader(tablet)
+	require.NotNil(a.t, leader, "no leader: %s", a.describe(tablet))
+	report := leader.report()
+	require.Len(a.t, report.Consensus.Voters, 3, a.describe(tablet))
+	for _, voter := range report.Consensus.Voters {
+		r := a.serverNamed(voter).byTablet[tablet]
+		require.NotNil(a.t, r, a.describe(tablet))
+		require.Equal(a.t, leader.rows, r.rows, a.describe(tablet))
+	}
+}
+
+func TestLongAbsencesLoseNoRowAndEveryTabletWithAMajorityRecovers(t *testing.T) {
+	for seed := range absenceSeeds() {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			t.Parallel()
+			a := startAbsences(t, seed, false)
+			a.play()
+			a.do("stop-workload")
+
+			// First one server stays dead, and then it comes back too.
+			a.heal()
+			a.serverOtherThan(nil).process.Crash(trace.NoEvent)
+			for _, allRun := range []bool{false, true} {
+				a.until(a.k.Now() + 90_000_000)
+				for _, tablet := range a.masters[0].rows.Tablets {
+					if allRun || a.hasMajority(tablet.ID) {
+						a.requireRecovered(tablet.ID)
+					}
+				}
+				a.heal()
+			}
+
+			recorded := a.b.Trace()
+			require.Empty(t, check.Invariants(recorded))
+			acknowledged := 0
+			for _, op := range trace.Operations(recorded) {
+				if op.Verb == "write" && op.Result == "OK" {
+					acknowledged++
+					row := a.written[recorded.Events[op.Invoke].Index]
+					require.True(t, a.tabletLeader(row.tablet).rows[row.key], "%+v is lost", row)
+				}
+			}
+			require.Greater(t, acknowledged, 50)
+		})
+	}
+}
+
+func TestLongAbsencesFindTheRogueLeaderIfTombstonesAcceptAnyCopy(t *testing.T) {
+	caught := 0
+	for seed := range absenceSeeds() {
+		a := startAbsences(t, seed, true)
+		playUntilRaftPanics(a)
+		if len(check.Invariants(a.b.Trace())) > 0 {
+			caught++
+		}
+	}
+	t.Logf("%d of %d seeds violate Raft's safety", caught, absenceSeeds())
+	require.NotZero(t, caught)
+}
+
+// playUntilRaftPanics is for a tablet that has split into two groups. Raft panics when their logs meet.
+func playUntilRaftPanics(a *absences) {
+	defer func() {
+		reason := recover()
+		if reason != nil && !strings.HasPrefix(fmt.Sprint(reason), "raft: ") {
+			panic(reason)
+		}
+	}()
+	a.play()
+}

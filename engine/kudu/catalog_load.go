@@ -1,0 +1,61 @@
+package kudu
+
+import (
+	"tabletop/engine/catalog"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+)
+
+// WorkloadClient is the name of the client that runs the background workload.
+const WorkloadClient = "workload"
+
+// catalogLoad is the client that the setting "workload" adds. It repeats a round of operations on a table of its own, one at
+// a time. A round ends with the name it began with, so it recovers from any failure.
+type catalogLoad struct {
+	kernel   *sim.Kernel
+	proc     sim.Proc
+	interval trace.Time
+	client   *Client
+	create   order
+	round    []order
+	next     int // in the round; -1 until the table exists
+}
+
+func startCatalogLoad(k *sim.Kernel, s *System) {
+	must := func(read func(*arguments) (order, error), words ...string) order {
+		what, err := read(&arguments{words: words, within: 5_000_000})
+		if err != nil {
+			panic("kudu: workload: " + err.Error())
+		}
+		return what
+	}
+	open := func(a *arguments) (order, error) { return a.order("open "+a.words[0], openTable{a.words[0]}), nil }
+	w := &catalogLoad{kernel: k, interval: s.options.Workload, next: -1, create: must(s.createOrder, "load-a")}
+	if body := w.create.body.(createTable); len(s.servers) < body.Replicas {
+		body.Replicas = 1
+		w.create.body = body
+	}
+	if s.options.whole() {
+		w.round = []order{must(writeOrder, "load-a", "10"), must(scanOrder, "load-a")}
+	}
+	w.round = append(w.round, must(open, "load-a"), must(alterOrder, "load-a", "rename-to", "load-b"),
+		must(open, "load-b"), must(alterOrder, "load-b", "rename-to", "load-a"))
+	w.client, _ = s.caller(WorkloadClient) // New has added it
+	w.proc = k.Own(w)
+	k.Schedule(sim.Event{At: 2_000_000, Proc: w.proc}) // by then there is a leader, and tablet servers have registered
+}
+
+// Handle begins the next operation, unless one is under way.
+func (w *catalogLoad) Handle(e sim.Event) {
+	w.kernel.Schedule(sim.Event{At: e.At + w.interval, Proc: w.proc})
+	if len(w.client.ops) > 0 {
+		return
+	}
+	if last := w.client.result; w.next < 0 && last != catalog.OK.String() && last != catalog.AlreadyPresent.String() {
+		w.client.begin(w.create, trace.NoEvent)
+		return
+	}
+	if next := max(w.next, 0); w.client.begin(w.round[next], trace.NoEvent) {
+		w.next = (next + 1) % len(w.round)
+	}
+}

@@ -1,0 +1,123 @@
+package kudu
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/raftnode"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// leaderChooser carries out "lead NODE of TABLE #N". One request is not enough for that, because the tablet may still be
+// being created, or an election may be under way. So it acts as an operator would: it waits for a leader, asks that one to
+// hand over, and checks the result.
+type leaderChooser struct {
+	system  *System
+	proc    sim.Proc
+	choices []*leaderChoice
+	polling bool // its next event is scheduled
+}
+
+// leaderChoice is a replica that is to lead, and has not been elected yet.
+type leaderChoice struct {
+	name     vocab.ReplicaName
+	ledTerm  uint64 // the last term that it had led before it was chosen
+	deadline trace.Time
+}
+
+const choicePollInterval = 20_000
+
+// choose makes a replica the leader of its tablet as soon as that is possible.
+func (c *leaderChooser) choose(name vocab.ReplicaName) error {
+	s := c.system
+	choice := &leaderChoice{name: name, deadline: s.kernel.Now() + operationTimeout}
+	if s.isBeingCreated(name.Tablet.Table) && s.serverNamed(name.Node) != nil {
+		c.begin(choice)
+		return nil
+	}
+	named, err := s.findReplica(name)
+	if err != nil {
+		return err
+	}
+	if named.server.process.State() != trace.Running {
+		return fmt.Errorf("%s is not running", named.server.name)
+	}
+	leader := s.tabletLeader(named.tablet)
+	if leader != nil && !leader.raft.Members().Has(named.server.member(named.server.id)) {
+		return fmt.Errorf("%s has no replica of %s", named.server.name, name.Tablet)
+	}
+	choice.name = named.name
+	if r, err := named.running(); err == nil {
+		choice.ledTerm = r.ledTerm
+		if leader == nil {
+			r.raft.Because(trace.NoEvent)
+			r.raft.Campaign()
+		}
+	}
+	c.begin(choice)
+	return nil
+}
+
+func (c *leaderChooser) begin(choice *leaderChoice) {
+	c.cancel(choice.name.Tablet)
+	c.choices = append(c.choices, choice)
+	c.poll()
+}
+
+// cancel drops the choice for a tablet, because a later command asks for another leader.
+func (c *leaderChooser) cancel(tablet vocab.TabletName) {
+	c.choices = slices.DeleteFunc(c.choices, func(choice *leaderChoice) bool { return choice.name.Tablet == tablet })
+}
+
+// Handle polls again.
+func (c *leaderChooser) Handle(sim.Event) {
+	c.polling = false
+	c.poll()
+}
+
+func (c *leaderChooser) poll() {
+	c.choices = slices.DeleteFunc(c.choices, c.isOver)
+	for _, choice := range c.choices {
+		c.askForHandover(choice)
+	}
+	if len(c.choices) > 0 && !c.polling {
+		c.polling = true
+		kernel := c.system.kernel
+		kernel.Schedule(sim.Event{At: kernel.Now() + choicePollInterval, Proc: c.proc})
+	}
+}
+
+// isOver reports whether the replica has been elected, or is no longer waited for.
+func (c *leaderChooser) isOver(choice *leaderChoice) bool {
+	s := c.system
+	server := s.serverNamed(choice.name.Node)
+	if s.kernel.Now() >= choice.deadline || server.process.State() != trace.Running {
+		return true
+	}
+	tablet, err := s.findTablet(choice.name.Tablet)
+	r := server.byTablet[tablet]
+	if err != nil || r == nil {
+		return false
+	}
+	stillLeads := r == s.tabletLeader(tablet) && !r.raft.HandingOver()
+	return r.ledTerm > choice.ledTerm || stillLeads
+}
+
+func (c *leaderChooser) askForHandover(choice *leaderChoice) {
+	named, err := c.system.findReplica(choice.name)
+	if err != nil {
+		return
+	}
+	leader, err := c.system.runningLeader(named)
+	if err != nil || leader.raft.HandingOver() {
+		return
+	}
+	// A leader takes no writes while it hands over, so it is not asked to hand over to a replica that it cannot reach.
+	successor := named.server
+	if leader.raft.HealthOf(successor.member(successor.id), successor.silence()) == raftnode.Healthy {
+		leader.raft.Because(trace.NoEvent)
+		_ = leader.raft.Transfer(successor.id) // It is refused until a new replica has been promoted.
+	}
+}

@@ -1,0 +1,81 @@
+package kudu
+
+import (
+	"slices"
+
+	"tabletop/engine/raftnode"
+	"tabletop/engine/trace"
+)
+
+// A tablet's leader judges the health of the other replicas and reports it. The master decides what to do about it.
+
+// noteWiped takes WRONG_SERVER_UUID for a failure that no waiting mends, as Kudu does.
+func (r *replica) noteWiped(server trace.NodeID) {
+	member := r.memberOn(server)
+	if member != r.server.member(server) && !slices.Contains(r.wiped, member) {
+		r.wiped = append(r.wiped, member)
+		r.dirty()
+	}
+}
+
+// examine notes that a peer's health has changed in its leader's eyes.
+func (r *replica) examine(peer trace.NodeID) {
+	if !r.leading {
+		return
+	}
+	state := r.raft.HealthOf(r.memberOn(peer), r.server.silence())
+	r.trackBehind(r.memberOn(peer), state == raftnode.FailedUnrecoverable)
+	if slices.Contains(r.wiped, r.memberOn(peer)) {
+		state = raftnode.FailedUnrecoverable
+	}
+	r.trackUnknown(peer, state)
+	silent := state >= raftnode.Failed
+	name, health := r.server.uuid(peer), "healthy"
+	i := slices.Index(r.failed, name)
+	switch {
+	case silent && i < 0:
+		r.failed, health = append(r.failed, name), "failed"
+	case !silent && i >= 0:
+		r.failed = slices.Delete(r.failed, i, i+1)
+	default:
+		return
+	}
+	r.server.mark(r.tablet, r.server.record.EmitText(trace.Event{At: r.Now(), Kind: trace.Note, Node: r.server.id, Peer: peer,
+		Group: r.group, Cause: r.raft.Cause()}, name+" is considered "+health))
+}
+
+// trackBehind keeps the list of members that the log cannot catch up. The master evicts those without waiting.
+func (r *replica) trackBehind(member raftnode.Member, isBehind bool) {
+	i := slices.Index(r.behind, member)
+	switch {
+	case isBehind && i < 0:
+		r.behind = append(r.behind, member)
+		r.server.note(r.group, r.server.uuid(member.Node())+" is behind the collected log", r.raft.Cause())
+		r.dirty()
+	case !isBehind && i >= 0:
+		r.behind = slices.Delete(r.behind, i, i+1)
+	}
+}
+
+// trackUnknown keeps the list of voters whose health is unknown. Kudu reports each change of it at once. The model
+// does so only where the master may be waiting for a healthy majority, in order to add or evict a replica.
+func (r *replica) trackUnknown(peer trace.NodeID, health raftnode.Health) {
+	name := r.server.uuid(peer)
+	i := slices.Index(r.unknown, name)
+	wasUnknown, isUnknown := i >= 0, health == raftnode.HealthUnknown
+	if wasUnknown == isUnknown {
+		return
+	}
+	members := r.raft.Members()
+	if isUnknown {
+		if members.Votes(r.memberOn(peer)) {
+			r.unknown = append(r.unknown, name)
+		}
+		return
+	}
+	r.unknown = slices.Delete(r.unknown, i, i+1)
+	needsChange := len(r.failed) > 0 || len(members.NonVoters) > 0 || len(members.Voters) != r.table.Replicas
+	if health == raftnode.Healthy && needsChange {
+		r.dirty()
+	}
+}

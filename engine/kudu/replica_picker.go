@@ -1,0 +1,98 @@
+package kudu
+
+import (
+	"slices"
+
+	"tabletop/engine/catalog"
+	"tabletop/engine/trace"
+)
+
+// A long-lived client chooses the replica for a request by the rules of Kudu's C++ client (MetaCacheServerPicker::PickLeader
+// and RetriableRpc):
+//
+//  1. An operation begins at the cached leader. If the cache has none, the client asks a master first.
+//  2. A replica that cannot be reached is marked as failed, for that tablet only. So is one whose answer does not come
+//     before the operation's deadline (KUDU-1034).
+//  3. After an error the client sleeps briefly, and guesses that another replica leads. It leaves out the failed ones, and
+//     those that have refused this operation.
+//  4. When no replica is left, or a server does not have the tablet, it asks a master. The answer clears all marks, so it
+//     can send the client back to a leader that has failed.
+
+// cachedTablet is what a client believes of a tablet. Its operations share it, so each profits from what another finds out.
+type cachedTablet struct {
+	catalog.Location
+	failed []string
+}
+
+func (t *cachedTablet) markFailed(server string) {
+	t.failed = append(t.failed, server)
+	t.markFollower(server)
+}
+
+func (t *cachedTablet) markFollower(server string) {
+	if t.Leader == server {
+		t.Leader = ""
+	}
+}
+
+// markStale leaves no replica to try.
+func (t *cachedTablet) markStale() { t.Leader, t.Members = "", nil }
+
+// pickLeader returns the server to try next, or "" if a master has to be asked. A guess stays in the cache, so that the
+// next operation goes to the same server if this one succeeds.
+func (p *part) pickLeader() string {
+	t := p.location
+	if slices.Contains(p.followers, t.Leader) {
+		t.Leader = ""
+	}
+	for _, server := range t.Members {
+		isRuledOut := slices.Contains(t.failed, server) || slices.Contains(p.followers, server)
+		if t.Leader == "" && !isRuledOut {
+			t.Leader = server
+		}
+	}
+	return t.Leader
+}
+
+// picksReplicas reports whether an operation follows these rules.
+func (o *operation) picksReplicas() bool {
+	rows, ok := o.body.(useRows)
+	return ok && rows.remembers
+}
+
+// retryAtReplica draws the conclusion from a replica's error, and sleeps before the next attempt. The nth sleep of an
+// operation takes from n to n+4 ms (RpcRetrier::ComputeBackoff).
+func (c *Client) retryAtReplica(o *operation, status catalog.Status) {
+	p, server := &o.parts[0], o.step.server
+	switch status {
+	case catalog.NetworkError:
+		p.location.markFailed(server)
+	case catalog.NotFound:
+		p.location.markStale()
+	case catalog.NotTheLeader, catalog.TabletNotRunning:
+		p.followers = append(p.followers, server)
+		p.location.markFollower(server)
+	}
+	o.sleeps++
+	o.resend = true
+	c.backOff(o, trace.Time(o.sleeps)*1000+c.jitter.Between(0, 4000))
+}
+
+// pickAgain chooses where an operation goes after that sleep.
+func (c *Client) pickAgain(o *operation) {
+	o.step, _ = o.part()
+	o.leader = c.leader // Another operation may have found the leading master meanwhile.
+}
+
+// awaitsCachedReplica reports whether an operation waits for the answer of a replica that its client will remember.
+func (o *operation) awaitsCachedReplica() bool {
+	return o.session == 0 && o.sent != 0 && o.step.server != ""
+}
+
+// timeOut ends an operation at its deadline. A write may still take effect, because its request has been sent.
+func (c *Client) timeOut(o *operation) {
+	if o.awaitsCachedReplica() && !c.keepsSilentLeader {
+		o.parts[0].location.markFailed(o.step.server)
+	}
+	c.finish(o, catalog.TimedOut.String(), 0)
+}

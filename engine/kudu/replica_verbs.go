@@ -1,0 +1,167 @@
+package kudu
+
+import (
+	"fmt"
+	"strings"
+
+	"tabletop/engine/raftnode"
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// These commands stand for an operator's tools, such as "kudu tablet leader_step_down" and "kudu tablet change_config".
+// They reach a running server at once, whichever links are cut.
+
+// replicaCommand is what a verb does with the replica that it names.
+type replicaCommand func(namedReplica) error
+
+// onReplica finds the replica that a name stands for, and gives it a command.
+func (s *System) onReplica(name vocab.ReplicaName, do replicaCommand) error {
+	named, err := s.findReplica(name)
+	if err != nil {
+		return err
+	}
+	return do(named)
+}
+
+// alsoForReplicas lets a verb for masters take a replica in place of the master.
+func (s *System) alsoForReplicas(v sim.Verb, do replicaCommand) sim.Verb {
+	return s.withReplicaForm(v, func(name vocab.ReplicaName) error { return s.onReplica(name, do) })
+}
+
+func (s *System) withReplicaForm(v sim.Verb, onReplica func(vocab.ReplicaName) error) sim.Verb {
+	if !s.options.whole() {
+		return v
+	}
+	onMaster := v.Do
+	v.TakesReplica = true
+	v.Help += "; for a tablet, name a replica as in ts-1 of orders #1"
+	v.Do = func(args []string, cause trace.EventID) error {
+		if name, isReplica := vocab.ParseReplicaName(args[0]); isReplica {
+			return onReplica(name)
+		}
+		return onMaster(args, cause)
+	}
+	return v
+}
+
+// The verbs that only a replica takes.
+const (
+	addReplicaVerb       = "add-replica"
+	removeReplicaVerb    = "remove-replica"
+	tombstoneReplicaVerb = "tombstone-replica"
+)
+
+func (s *System) replicaVerbs() []sim.Verb {
+	if !s.options.whole() {
+		return nil
+	}
+	// The sentence has a place for the server and one for the tablet.
+	verb := func(verb string, do replicaCommand, help, sentence string) sim.Verb {
+		return sim.Verb{
+			Name: verb, Usage: "REPLICA", Help: help + "; name it as in ts-1 of orders #1", Args: [2]int{1, 1}, TakesReplica: true,
+			Do: func(args []string, _ trace.EventID) error {
+				name, _ := vocab.ParseReplicaName(args[0]) // The cluster has checked it.
+				return s.onReplica(name, do)
+			},
+			Done: func(args []string) string {
+				name, _ := vocab.ParseReplicaName(strings.Join(args, " "))
+				return fmt.Sprintf(sentence, name.Node, name.Tablet)
+			},
+		}
+	}
+	return []sim.Verb{
+		verb(addReplicaVerb, s.addReplica, "a tablet's leader adds a replica, which gets a vote when it has caught up",
+			"The leader is told to add %s to the members of %s."),
+		verb(removeReplicaVerb, s.removeReplica, "a tablet's leader evicts a replica",
+			"The leader is told to remove %s from the members of %s."),
+		verb(tombstoneReplicaVerb, s.tombstoneReplica, "a server deletes the data of a replica, which stays a member",
+			"%s is told to delete its replica of %s, and keeps a tombstone."),
+	}
+}
+
+func (s *System) noteCommand(verb string, n namedReplica) trace.EventID {
+	event := trace.Event{At: s.kernel.Now(), Kind: trace.Command, Cause: trace.NoEvent}
+	return s.record.EmitText(event, verb+" "+n.name.String())
+}
+
+func (s *System) campaignInTablet(n namedReplica) error {
+	r, err := n.running()
+	if err != nil {
+		return err
+	}
+	s.chooser.cancel(n.name.Tablet)
+	r.raft.Because(trace.NoEvent)
+	r.raft.Campaign()
+	return nil
+}
+
+func (s *System) transferTablet(to namedReplica) error {
+	leader, err := s.runningLeader(to)
+	if err != nil {
+		return err
+	}
+	if leader.server != to.server {
+		leader.raft.Because(trace.NoEvent)
+		err = leader.raft.Transfer(to.server.id)
+	}
+	if err == nil {
+		s.chooser.cancel(to.name.Tablet)
+	}
+	return err
+}
+
+func (s *System) stepDownInTablet(n namedReplica) error {
+	r, err := n.running()
+	if err != nil {
+		return err
+	}
+	if !r.leading {
+		return fmt.Errorf("%s does not lead %s", n.server.name, n.name.Tablet)
+	}
+	r.raft.Because(trace.NoEvent)
+	r.raft.StepDown()
+	return nil
+}
+
+func (s *System) collectReplicaLog(n namedReplica) error {
+	r, err := n.running()
+	if err != nil {
+		return err
+	}
+	r.collectLog()
+	return nil
+}
+
+func (s *System) tombstoneReplica(n namedReplica) error {
+	r, err := n.running()
+	if err != nil {
+		return err
+	}
+	const leaveTombstone = true
+	n.server.deleteReplica(r, leaveTombstone, s.noteCommand(tombstoneReplicaVerb, n))
+	return nil
+}
+
+func (s *System) addReplica(n namedReplica) error {
+	return s.changeMembers(addReplicaVerb, n, raftnode.Change{Kind: raftnode.AddNonVoter, Promote: true})
+}
+
+func (s *System) removeReplica(n namedReplica) error {
+	return s.changeMembers(removeReplicaVerb, n, raftnode.Change{Kind: raftnode.Remove})
+}
+
+func (s *System) changeMembers(verb string, n namedReplica, change raftnode.Change) error {
+	leader, err := s.runningLeader(n)
+	if err != nil {
+		return err
+	}
+	change.Member = leader.memberOn(n.server.id)
+	if err := leader.raft.CheckChange(change); err != nil {
+		return err
+	}
+	leader.raft.Because(s.noteCommand(verb, n))
+	_, err = leader.raft.ProposeChange(change, raftnode.AnyConfig)
+	return err
+}

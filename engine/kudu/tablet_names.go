@@ -1,0 +1,195 @@
+package kudu
+
+import (
+	"fmt"
+	"slices"
+
+	"tabletop/engine/catalog"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// A script names tablets and replicas as the picture does. It sees the whole cluster, so this needs no running master.
+
+// newestRows returns the catalog of the master that has applied the most entries.
+func (s *System) newestRows() *catalog.Rows {
+	newest := s.masters[0]
+	for _, m := range s.masters {
+		if m.disk.Applied() > newest.disk.Applied() {
+			newest = m
+		}
+	}
+	return &newest.rows
+}
+
+func (s *System) findTable(name string) (catalog.Table, error) {
+	for _, table := range s.newestRows().Tables {
+		if table.Name == name && table.State != catalog.TableRemoved {
+			return table, nil
+		}
+	}
+	return catalog.Table{}, fmt.Errorf("there is no table %s", name)
+}
+
+// isBeingCreated reports whether a client is waiting for the creation of a table.
+func (s *System) isBeingCreated(table string) bool {
+	for _, c := range s.clients {
+		for _, o := range c.ops {
+			if create, ok := o.body.(createTable); ok && create.Name == table {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// tabletsOf returns a table's tablets in the order of their numbers. A tablet that is gone keeps its number.
+func (s *System) tabletsOf(tableID string) (tablets []catalog.Tablet) {
+	for _, tablet := range s.newestRows().Tablets {
+		if tablet.Table == tableID {
+			tablets = append(tablets, tablet)
+		}
+	}
+	return tablets
+}
+
+// findTablet returns the id of the tablet that has a number in a table.
+func (s *System) findTablet(name vocab.TabletName) (string, error) {
+	table, err := s.findTable(name.Table)
+	if err != nil {
+		return "", err
+	}
+	tablets := s.tabletsOf(table.ID)
+	if name.Number < 1 || name.Number > len(tablets) {
+		return "", fmt.Errorf("there is no %s: the table has %s", name, trace.Counted(len(tablets), "tablet"))
+	}
+	tablet := tablets[name.Number-1]
+	if tablet.State.Gone() {
+		return "", fmt.Errorf("%s has been dropped or replaced", name)
+	}
+	return tablet.ID, nil
+}
+
+// tabletLeader returns the replica that believes that it leads a tablet, or nil. If several do, it is the one with the
+// highest term. Its server may be paused.
+func (s *System) tabletLeader(tablet string) (leader *replica) {
+	for _, server := range s.servers {
+		r := server.byTablet[tablet]
+		if r == nil || !r.leading {
+			continue
+		}
+		if leader == nil || r.raft.Term() > leader.raft.Term() {
+			leader = r
+		}
+	}
+	return leader
+}
+
+// tabletRoles can stand for the server in the name of a replica. The followers are the leader's other voters, in the order
+// of the cluster.
+var tabletRoles = []string{"leader", "first-follower", "second-follower"}
+
+// namedReplica is the server and the tablet that a name stands for. The server need not have a replica of that tablet.
+type namedReplica struct {
+	name   vocab.ReplicaName // with the server's id in place of a role
+	server *TabletServer
+	tablet string
+}
+
+func (s *System) serverNamed(name string) *TabletServer {
+	for _, server := range s.servers {
+		if server.name == name {
+			return server
+		}
+	}
+	return nil
+}
+
+// CheckReplica reports a name that could never stand for a replica in this cluster.
+func (s *System) CheckReplica(name vocab.ReplicaName) error {
+	if !s.options.whole() {
+		return fmt.Errorf("%s: the cluster has no tablet servers", name)
+	}
+	if s.serverNamed(name.Node) == nil && !slices.Contains(tabletRoles, name.Node) {
+		return fmt.Errorf("%q has no replica of a tablet: want a tablet server, leader, first-follower or second-follower", name.Node)
+	}
+	return nil
+}
+
+// FindReplica returns the server and the raft group that the name of a replica stands for now.
+func (s *System) FindReplica(name vocab.ReplicaName) (trace.NodeID, trace.GroupID, error) {
+	named, err := s.findReplica(name)
+	if err != nil {
+		return 0, 0, err
+	}
+	// Asking the trace for a group creates it, and a condition must not change the trace.
+	if named.server.founders[named.tablet] == nil {
+		return 0, 0, fmt.Errorf("%s has no replicas yet", name.Tablet)
+	}
+	return named.server.id, s.record.Group(named.tablet), nil
+}
+
+func (s *System) findReplica(name vocab.ReplicaName) (namedReplica, error) {
+	if err := s.CheckReplica(name); err != nil {
+		return namedReplica{}, err
+	}
+	tablet, err := s.findTablet(name.Tablet)
+	if err != nil {
+		return namedReplica{}, err
+	}
+	server := s.serverNamed(name.Node)
+	if server == nil {
+		voters := s.votersByRole(tablet)
+		place := slices.Index(tabletRoles, name.Node)
+		if len(voters) == 0 {
+			return namedReplica{}, fmt.Errorf("nobody leads %s now", name.Tablet)
+		}
+		if place >= len(voters) {
+			return namedReplica{}, fmt.Errorf("%s has no %s", name.Tablet, name.Node)
+		}
+		server = voters[place]
+	}
+	name.Node = server.name
+	return namedReplica{name: name, server: server, tablet: tablet}, nil
+}
+
+// votersByRole returns the server of a tablet's leader and then those of its followers, or none if nobody leads.
+func (s *System) votersByRole(tablet string) []*TabletServer {
+	leader := s.tabletLeader(tablet)
+	if leader == nil {
+		return nil
+	}
+	voters := []*TabletServer{leader.server}
+	for _, server := range s.servers {
+		if server != leader.server && leader.raft.Members().Votes(leader.memberOn(server.id)) {
+			voters = append(voters, server)
+		}
+	}
+	return voters
+}
+
+// running returns the replica if it can take a command now.
+func (n namedReplica) running() (*replica, error) {
+	r := n.server.byTablet[n.tablet]
+	switch {
+	case n.server.process.State() != trace.Running:
+		return nil, fmt.Errorf("%s is not running", n.server.name)
+	case r == nil || r.tombstone:
+		return nil, fmt.Errorf("%s has no replica of %s", n.server.name, n.name.Tablet)
+	case r.raft == nil:
+		return nil, fmt.Errorf("%s has not opened %s yet", n.server.name, n.name.Tablet)
+	}
+	return r, nil
+}
+
+// runningLeader returns the leader of a replica's tablet if it can take a command now.
+func (s *System) runningLeader(n namedReplica) (*replica, error) {
+	leader := s.tabletLeader(n.tablet)
+	if leader == nil {
+		return nil, fmt.Errorf("nobody leads %s now", n.name.Tablet)
+	}
+	if leader.server.process.State() != trace.Running {
+		return nil, fmt.Errorf("%s leads %s, and is not running", leader.server.name, n.name.Tablet)
+	}
+	return leader, nil
+}

@@ -1,0 +1,67 @@
+package engine
+
+import (
+	"fmt"
+
+	"tabletop/engine/sim"
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// tabletModel is a Model whose tables are divided into tablets, each with a raft group of its own.
+type tabletModel interface {
+	CheckReplica(vocab.ReplicaName) error
+	FindReplica(vocab.ReplicaName) (trace.NodeID, trace.GroupID, error)
+	HasWorkload() bool
+}
+
+// CheckReplica reports a name that could never stand for a replica. Whether its tablet exists is known only during a run.
+func (c *Cluster) CheckReplica(name vocab.ReplicaName) error {
+	model, ok := c.system.(tabletModel)
+	if !ok {
+		return fmt.Errorf("%s: %s has no tablets", name, c.entry.Name)
+	}
+	return model.CheckReplica(name)
+}
+
+// FindReplica returns the server and the raft group that the name of a replica stands for now.
+func (c *Cluster) FindReplica(name vocab.ReplicaName) (trace.NodeID, trace.GroupID, error) {
+	if err := c.CheckReplica(name); err != nil {
+		return 0, 0, err
+	}
+	return c.system.(tabletModel).FindReplica(name)
+}
+
+// HasTabletWorkload reports whether a client keeps writing to the tablets of a table.
+func (c *Cluster) HasTabletWorkload() bool {
+	model, ok := c.system.(tabletModel)
+	return ok && model.HasWorkload()
+}
+
+// checkReplicaForm checks a command whose verb takes a replica. It reports false if the command names a master instead.
+func (c *Cluster) checkReplicaForm(v sim.Verb, cmd Command) (namesReplica bool, err error) {
+	takesMaster := v.Usage == "MASTER"
+	if len(cmd.Args) == 1 {
+		if name, ok := vocab.ParseReplicaName(cmd.Args[0]); ok {
+			return true, c.CheckReplica(name)
+		}
+		id, err := c.Resolve(cmd.Args[0])
+		isServer := err == nil && c.record.Info(id).Kind == trace.TabletServer
+		if takesMaster && !isServer {
+			return false, nil
+		}
+	}
+	forms := v.Name + " TSERVER of TABLE #N, where N counts from 1"
+	if takesMaster {
+		forms = v.Name + " MASTER, or " + forms
+	}
+	return false, fmt.Errorf("%s: want %s", cmd, forms)
+}
+
+// checkReplicaAsNode checks a replica that a command names where its usage has a node.
+func (c *Cluster) checkReplicaAsNode(cmd Command, what string, name vocab.ReplicaName) error {
+	if what == "MASTER" {
+		return fmt.Errorf("%s: %s is not a master", cmd, name)
+	}
+	return c.CheckReplica(name)
+}

@@ -1,0 +1,85 @@
+package engine
+
+import (
+	"slices"
+
+	"tabletop/engine/catalog"
+	"tabletop/engine/trace/vocab"
+)
+
+// These are System.Cells and System.Messages of the built-in systems. A test in package scenes fails if a lesson or one of
+// Kudu's tests produces a name that is missing here.
+
+func anyOf(families ...vocab.Family) (keys []string) {
+	for _, family := range families {
+		keys = append(keys, family.Key("*"))
+	}
+	return keys
+}
+
+func raftCells() []string {
+	return append(anyOf(vocab.Heard), vocab.KeyTerm, vocab.KeyVote, vocab.KeyLastEntry, vocab.KeyRole, vocab.KeyLeader)
+}
+
+func kuduCells() []string {
+	return slices.Concat(raftCells(),
+		[]string{vocab.KeyConfig, vocab.KeyPendingConfig, vocab.KeyClusterID, vocab.KeyReady, vocab.KeyRebuilt, vocab.DirtyKey("")},
+		anyOf(vocab.UUID, vocab.Table, vocab.Tablet, vocab.Reported, vocab.Replicas, vocab.Server, vocab.ServerState, vocab.Tasks),
+		anyOf(vocab.Replica, vocab.Master, vocab.Dirty, vocab.Locations))
+}
+
+func etcdCells() []string {
+	return append(raftCells(), vocab.KeyPendingWrite, vocab.Value.Key("*"))
+}
+
+func cassandraCells() []string {
+	families := anyOf(vocab.Promised, vocab.Accepted, vocab.Committed, vocab.Row, vocab.Ring, vocab.Owners, vocab.Rounds, vocab.Sees)
+	return append(families, vocab.KeyToken, vocab.KeyGeneration, vocab.KeyPeers, vocab.KeyPhase)
+}
+
+func connectionMessages() []string { return []string{"connection refused", "connection reset"} }
+
+func raftMessages() []string {
+	return append(connectionMessages(), "heartbeat", "append *", "pre-vote", "vote", "lead now",
+		"ok", "term is *", "log does not match", "vote denied")
+}
+
+func kuduMessages() []string {
+	names := append(raftMessages(), vocab.HandshakeLabel, "wrong uuid", "just restarted", "leader is alive",
+		// Between clients and the cluster.
+		vocab.DiscoveryLabel, "LEADER", "FOLLOWER", "LEARNER", vocab.NotYetLabel, "create *", "open *", "alter *", "rename *", "delete *",
+		"list", "list masters", "created *", "altered *", "is *", "what is *", "where is *", "write *", "scan *",
+		"add-master *", "remove-master *",
+		// Among masters.
+		vocab.IdentityLabel, "which masters?", "your role?", "add me", "the sys catalog",
+		// Between masters and tablet servers.
+		"register", "report *", "full report", "not the leader", "ok, leader", "add replica *", "evict replica *",
+		// Among tablet servers.
+		"copy *", vocab.FetchLabel+"*", "tablet *", "download *")
+	for status := catalog.OK; status <= catalog.InvalidConfig; status++ {
+		names = append(names, status.String())
+	}
+	return names
+}
+
+func etcdMessages() []string {
+	return append(raftMessages(), vocab.ForwardLabel+"*", vocab.ReadIndexLabel, vocab.ReadIndexAnswer+"*", vocab.StillLeaderLabel,
+		"put *", "get *", "cas *", "delete *", "applied", vocab.ResultNotApplied,
+		vocab.ResultOK, vocab.ResultNotFound, vocab.ResultDropped, vocab.ResultUnavailable, vocab.ResultTimedOut)
+}
+
+func cassandraMessages() []string {
+	labels := []string{
+		"gossip", "echo", "stream",
+		// Between clients and coordinators.
+		"insert", "cas", "read", "applied", vocab.ResultNotApplied, "<not found>", "timed out", "unavailable", "result unknown",
+		// Between coordinators and replicas.
+		"prepare", "promise", "refuse to promise", "permit a read", "not a replica", "row",
+		"propose", "accept", "refuse to accept", "commit", "committed", "refresh", "refreshed", "refuse to refresh",
+	}
+	names := connectionMessages()
+	for _, label := range labels {
+		names = append(names, label+" *") // Cassandra's own name for the message follows, after any value.
+	}
+	return names
+}
