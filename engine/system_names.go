@@ -72,7 +72,8 @@ func cassandraMessages() []string {
 	labels := []string{
 		"gossip", "echo", "stream",
 		// Between clients and coordinators.
-		"insert", "cas", "read", "applied", vocab.ResultNotApplied, "<not found>", "timed out", "unavailable", "result unknown",
+		"insert", "cas", "read", "applied", vocab.ResultNotApplied, vocab.ResultNotApplied + ":", "<not found>",
+		"timed out", "unavailable", "result unknown",
 		// Between coordinators and replicas.
 		"prepare", "promise", "refuse to promise", "permit a read", "not a replica", "row",
 		"propose", "accept", "refuse to accept", "commit", "committed", "refresh", "refreshed", "refuse to refresh",
