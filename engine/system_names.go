@@ -55,7 +55,7 @@ func kuduMessages() []string {
 		// Between masters and tablet servers.
 		"register", "report *", "full report", "not the leader", "ok, leader", "add replica *", "evict replica *",
 		// Among tablet servers.
-		"copy *", vocab.FetchLabel+"*", "tablet *", "download *")
+		"copy *", vocab.FetchLabel+"*", "tablet *")
 	for status := catalog.OK; status <= catalog.InvalidConfig; status++ {
 		names = append(names, status.String())
 	}

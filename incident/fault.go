@@ -8,6 +8,7 @@ import (
 
 	"tabletop/engine"
 	"tabletop/engine/trace"
+	verbs "tabletop/engine/trace/fault"
 	"tabletop/engine/trace/vocab"
 )
 
@@ -36,7 +37,9 @@ func (f fault) touches(nodes ...trace.NodeID) bool {
 const slowDisk, fastDisk, handOver = "slow-disk", "fast-disk", "transfer-leadership"
 
 func undoes(verb string) bool {
-	return slices.Contains([]string{"resume", "restart", "heal", "heal-link", "unclog", fastDisk}, verb)
+	row := verbs.Named(verb)
+	endsLinkFault := row != nil && row.Ends
+	return endsLinkFault || slices.Contains([]string{verbs.Resume, verbs.Restart, fastDisk}, verb)
 }
 
 // paired sorts faults, and says of each from when until when it was in force.
@@ -75,7 +78,11 @@ func (f fault) ends(o fault) bool {
 	case "heal":
 		return !ofProcess
 	}
-	return !ofProcess && len(o.nodes) == 2 && o.touches(f.nodes[0]) && o.touches(f.nodes[1])
+	ended, begun := verbs.Named(f.verb).Effect, verbs.Named(o.verb)
+	endsItsEffect := begun != nil && (ended == verbs.AnyEffect || ended == begun.Effect)
+	isOtherNode := func(node trace.NodeID) bool { return !o.touches(node) }
+	hasSameNodes := len(o.nodes) == len(f.nodes) && !slices.ContainsFunc(f.nodes, isOtherNode)
+	return !ofProcess && endsItsEffect && hasSameNodes
 }
 
 // recordedFaults are those that have events. One that its node's state rules out is left out, as the engine would refuse it.

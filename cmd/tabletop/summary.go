@@ -92,6 +92,8 @@ func summarizeTrace(w io.Writer, t *trace.Trace, report check.Report) {
 
 func operations(w io.Writer, t *trace.Trace) {
 	all := trace.Operations(t)
+	threads, all := workloadThreads(all, t.End())
+	summarizeWorkload(w, t, threads)
 	if len(all) == 0 {
 		return
 	}
@@ -106,7 +108,7 @@ func operations(w io.Writer, t *trace.Trace) {
 		if !o.Open() {
 			took, result = trace.Duration(o.Return-o.Call), o.Result
 		}
-		say(table, "  %s\t%s\t%s\t%s\t%s\t%s\n", t.Node(o.Client).Name, o.Op, server, seconds(o.Call), took, result)
+		say(table, "  %s\t%s\t%s\t%s\t%s\t%s\n", t.Node(o.Client).Name, operationName(o), server, seconds(o.Call), took, result)
 	}
 	_ = table.Flush() // like every print here: a closed pipe ends the program anyway
 }

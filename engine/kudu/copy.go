@@ -12,26 +12,23 @@ import (
 )
 
 // Tablet copy: how a server that was added to a tablet's group comes by its replica. The leader's update finds no replica
-// there; so it has the server fetch one from itself. The copy is one message here, whatever it holds. If copies take time,
-// the server then makes a second call, which the source answers after Options.CopyTime. So a copy fails with its source.
+// there; so it has the server fetch one from itself. The copy is one message here, whatever it holds. It then takes
+// Options.CopyTime, and fails if its source crashes meanwhile, or cannot be reached at the end.
 type (
 	startCopy struct { // to the new member, from the leader, which is the source
 		tablet string
 		term   uint64 // that the caller leads
 	}
-	fetchTablet  struct{ tablet string } // to the source
-	tabletCopy   struct{ disk *tabletDisk }
-	downloadRows struct { // to the source
-		tablet  string
-		applied uint64 // the last entry that the copy has applied; the source keeps its log from there on
-	}
+	fetchTablet struct{ tablet string } // to the source
+	tabletCopy  struct{ disk *tabletDisk }
 )
 
 // incomingCopy is a copy that a server has begun and not finished.
 type incomingCopy struct {
 	tablet string
+	source trace.NodeID
 	call   uint64      // to the source
-	disk   *tabletDisk // nil until the source has answered the first call
+	disk   *tabletDisk // nil until the source has answered
 }
 
 // copyTimeout bounds the fetching.
@@ -67,7 +64,7 @@ func (s *TabletServer) fetch(in *netsim.Message, c startCopy, at trace.EventID) 
 	default:
 		call := s.rpc.Call(&netsim.Message{To: in.From, Kind: trace.Request, Name: vocab.FetchLabel + s.tablets.of(c.tablet),
 			Body: fetchTablet{c.tablet}}, 0, copyTimeout, at)
-		s.incoming = append(s.incoming, &incomingCopy{tablet: c.tablet, call: call})
+		s.incoming = append(s.incoming, &incomingCopy{tablet: c.tablet, source: in.From, call: call})
 		s.done(in, "", at)
 	}
 }
@@ -94,33 +91,21 @@ func (s *TabletServer) copyOut(in *netsim.Message, f fetchTablet, at trace.Event
 		table: r.table, raft: r.tabletDisk.raft.Copy(nil), rows: maps.Clone(r.rows)}}, at)
 }
 
-// beginUpload keeps a request for a tablet's rows until the time of a copy has passed.
-func (s *TabletServer) beginUpload(in *netsim.Message) {
-	s.uploads = append(s.uploads, in)
-	s.uploadsBegun++
-	s.process.Arm(proc.Timer{Kind: copyTimer, Arg: s.uploadsBegun}, s.process.Local()+s.options.CopyTime)
-}
-
-// endUpload answers the oldest of those requests, since all take equally long.
-func (s *TabletServer) endUpload() {
-	request := s.uploads[0]
-	s.uploads = s.uploads[1:]
-	s.done(request, "", request.Sent)
-}
-
 // collectLog drops the applied part of a replica's log, except for the entries that a copy under way will need.
 func (r *replica) collectLog() {
 	s, last := r.server, r.raft.Applied()
-	for _, request := range s.uploads {
-		if upload := request.Body.(downloadRows); upload.tablet == r.tablet {
-			last = min(last, upload.applied)
+	for _, target := range s.roster.servers {
+		for _, c := range target.incoming {
+			if c.source == s.id && c.tablet == r.tablet && c.disk != nil {
+				last = min(last, c.disk.raft.Applied())
+			}
 		}
 	}
 	r.tabletDisk.raft.Collect(last + 1)
 	s.note(r.group, vocab.CompactionNote(last), trace.NoEvent)
 }
 
-// takeCopy removes and returns the copy that waits for a call, or nil if none does.
+// takeCopy removes and returns the copy that began with a call, or nil if there is none.
 func (s *TabletServer) takeCopy(call uint64) *incomingCopy {
 	i := slices.IndexFunc(s.incoming, func(c *incomingCopy) bool { return c.call == call })
 	if i < 0 {
@@ -131,33 +116,53 @@ func (s *TabletServer) takeCopy(call uint64) *incomingCopy {
 	return c
 }
 
-// continueCopy takes the next step of a copy after an answer of its source.
-func (s *TabletServer) continueCopy(c *incomingCopy, answer *netsim.Message, at trace.EventID) {
-	if r := s.byTablet[c.tablet]; r != nil && !r.tombstone {
-		return // A master's order has created the replica meanwhile, and it may have acknowledged entries since.
-	}
+// receiveCopy handles the answer of a copy's source.
+func (s *TabletServer) receiveCopy(c *incomingCopy, answer *netsim.Message, at trace.EventID) {
+	old := s.byTablet[c.tablet]
 	fetched, isFetched := answer.Body.(tabletCopy)
 	switch {
-	case c.disk != nil:
-		s.note(c.disk.group, "tablet "+s.tablets.of(c.tablet)+" is copied", at)
-		s.copied(c.disk)
+	case old != nil && !old.tombstone:
+		// A master's order has created the replica meanwhile, and it may have acknowledged entries since.
 	case !isFetched:
 		s.abortCopy(c, at)
 	case s.options.CopyTime == 0:
 		s.copied(fetched.disk)
 	default:
-		s.download(fetched.disk, answer.From, at)
+		s.download(c, fetched.disk)
 	}
 }
 
 // download begins the slow part of a copy. Until that ends, the disk has a tombstone, which is all that a crash leaves.
-func (s *TabletServer) download(d *tabletDisk, source trace.NodeID, at trace.EventID) {
-	request := &netsim.Message{To: source, Kind: trace.Request, Name: "download " + s.tablets.of(d.tablet),
-		Body: downloadRows{tablet: d.tablet, applied: d.raft.Applied()}}
-	call := s.rpc.Call(request, 0, s.options.CopyTime+copyTimeout, at)
-	s.incoming = append(s.incoming, &incomingCopy{tablet: d.tablet, call: call, disk: d})
+func (s *TabletServer) download(c *incomingCopy, d *tabletDisk) {
+	c.disk = d
+	s.incoming = append(s.incoming, c)
+	s.process.Arm(proc.Timer{Kind: copyTimer, Arg: c.call}, s.process.Local()+s.options.CopyTime)
 	if s.byTablet[d.tablet] == nil {
 		s.keep(&tabletDisk{tablet: d.tablet, group: d.group, table: d.table, raft: d.raft.Placeholder(), tombstone: true})
+	}
+}
+
+// endDownload completes a copy whose time has passed.
+func (s *TabletServer) endDownload(c *incomingCopy) {
+	sourceRuns := slices.ContainsFunc(s.roster.servers, func(source *TabletServer) bool {
+		return source.id == c.source && source.process.State() == trace.Running
+	})
+	isCut := s.network.Link(s.id, c.source).Cut || s.network.Link(c.source, s.id).Cut
+	if !sourceRuns || isCut {
+		s.abortCopy(c, trace.NoEvent)
+		return
+	}
+	s.note(c.disk.group, "tablet "+s.tablets.of(c.tablet)+" is copied", trace.NoEvent)
+	s.copied(c.disk)
+}
+
+// abortDownloadsFrom gives up the copies from a server whose connection has broken.
+func (s *TabletServer) abortDownloadsFrom(source trace.NodeID, cause trace.EventID) {
+	for _, c := range slices.Clone(s.incoming) {
+		if c.source == source && c.disk != nil {
+			s.process.Disarm(proc.Timer{Kind: copyTimer, Arg: c.call})
+			s.abortCopy(s.takeCopy(c.call), cause)
+		}
 	}
 }
 

@@ -30,6 +30,7 @@ type roster struct {
 	masters []trace.NodeID
 	first   trace.NodeID // who is to lead before any other, 0 for whoever wins
 
+	servers        []*TabletServer           // the two ends of a slow copy look at each other, in place of a stream of data
 	placements     map[string]tablePlacement // by table
 	unstoredStates []*catalog.ServerState    // what the operator has asked for and no master has stored yet, the oldest first
 }

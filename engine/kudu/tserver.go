@@ -23,6 +23,7 @@ type TabletServer struct {
 	name    string
 	options Options
 	kernel  *sim.Kernel
+	network *netsim.Network
 	roster  *roster
 	masters []trace.NodeID // as the roster was at the start
 	servers directory
@@ -40,11 +41,9 @@ type TabletServer struct {
 	byGroup  map[trace.GroupID]*replica
 	beats    []*beat
 	incoming []*incomingCopy
-	deleted  map[string]bool   // tablets that are not to be fetched any more
-	uploads  []*netsim.Message // requests for the rows of a tablet, the oldest first
-	cause    trace.EventID     // the event being handled
+	deleted  map[string]bool // tablets that are not to be fetched any more
+	cause    trace.EventID   // the event being handled
 
-	uploadsBegun uint64 // gives each upload a timer of its own
 }
 
 // The timers of a tablet server. A raft timer's Arg is the replica's slot and the peer, so that those of two replicas
@@ -61,8 +60,9 @@ const peerBits = 32
 func newTabletServer(id trace.NodeID, o Options, env environment) *TabletServer {
 	name := env.record.Info(id).ID
 	s := &TabletServer{id: id, name: name, options: o, kernel: env.kernel, roster: env.roster, servers: env.servers,
-		identities: env.identities, tablets: env.tablets, opening: env.kernel.Stream("open " + name)}
+		network: env.network, identities: env.identities, tablets: env.tablets, opening: env.kernel.Stream("open " + name)}
 	s.endpoint = newEndpoint(proc.New(env.kernel, env.network, env.record, id, o.process()), env.record, s)
+	env.roster.servers = append(env.roster.servers, s)
 	return s
 }
 
@@ -95,7 +95,6 @@ func (s *TabletServer) Start(cause trace.EventID) {
 func (s *TabletServer) Crash() {
 	s.rpc.Forget()
 	s.replicas, s.byTablet, s.byGroup, s.beats, s.incoming, s.deleted = nil, nil, nil, nil, nil, nil
-	s.uploads = nil
 }
 
 // host begins to open a replica that is on disk, which takes some time beyond the machine's service time.
@@ -112,6 +111,9 @@ func (s *TabletServer) host(d *tabletDisk, takes trace.Time) {
 // Receive handles a message.
 func (s *TabletServer) Receive(in *netsim.Message, at trace.EventID) {
 	s.cause = at
+	if _, isReset := in.Body.(proc.Reset); isReset {
+		s.abortDownloadsFrom(in.From, at)
+	}
 	if s.rpc.Receive(in, at) {
 		return
 	}
@@ -130,8 +132,6 @@ func (s *TabletServer) Receive(in *netsim.Message, at trace.EventID) {
 		s.fetch(in, body, at)
 	case fetchTablet:
 		s.copyOut(in, body, at)
-	case downloadRows:
-		s.beginUpload(in)
 	}
 }
 
@@ -144,7 +144,7 @@ func (s *TabletServer) Fire(t proc.Timer) {
 	case t.Kind == beatTimer:
 		s.beats[t.Arg].begin(s.beats[t.Arg].cause)
 	case t.Kind == copyTimer:
-		s.endUpload()
+		s.endDownload(s.takeCopy(t.Arg))
 	case t.Kind == openTimer:
 		if r := s.replicas[t.Arg]; r != nil && !r.tombstone {
 			r.open(s.record.EmitText(trace.Event{At: s.process.Now(), Kind: trace.Ready, Node: s.id, Group: r.group,
@@ -160,7 +160,7 @@ func (s *TabletServer) Fire(t proc.Timer) {
 func (s *TabletServer) answered(in *netsim.Message, at trace.EventID) {
 	incoming := s.takeCopy(in.Call)
 	if incoming != nil {
-		s.continueCopy(incoming, in, at)
+		s.receiveCopy(incoming, in, at)
 		return
 	}
 	if in.Group == 0 {
@@ -271,7 +271,7 @@ func (s *TabletServer) consensus(in *netsim.Message, q raftnode.Request, at trac
 	}
 	if r == nil || r.raft == nil {
 		status := catalog.NotFound
-		if r != nil && (!r.tombstone || s.isCopying(r.tablet)) {
+		if r != nil && !r.tombstone {
 			status = catalog.TabletNotRunning
 		}
 		s.refuse(in, status, at)

@@ -37,6 +37,9 @@ type Operation struct {
 	Tablet int
 }
 
+// Tablet returns Operation.Tablet of the operation that an Invoke begins.
+func (e *Event) Tablet() int { return int(e.Term) }
+
 // Open reports whether the operation was never answered.
 func (o Operation) Open() bool { return o.End == NoEvent }
 
@@ -62,7 +65,7 @@ func Operations(t *Trace) []Operation {
 		case Invoke:
 			o := ParseOperation(t.Text(e.Text))
 			o.Client, o.Call, o.Invoke = e.Node, e.At, EventID(i)
-			o.Tablet = int(e.Term)
+			o.Tablet = e.Tablet()
 			o.Model = t.Header.Traits.model(o.Verb)
 			o.MayTimeOut, o.Logged = e.Digest == MayTimeOut, e.Prov != Simulated
 			if numbers != nil {

@@ -28,22 +28,29 @@ type operation struct {
 	end    trace.EventID // NoEvent while it is open
 	result string
 	server trace.NodeID
+
+	isWorkloadWrite bool
 }
 
 func (j *Judge) noteCall(e *trace.Event, id trace.EventID) {
 	op := operation{text: j.Run.Text(e.Text), client: e.Node, number: e.Index, invoke: id, end: trace.NoEvent}
+	op.isWorkloadWrite = e.Tablet() != 0
 	j.operations = append(j.operations, op)
 }
 
 // noteAnswer finds the call as [trace.Operations] does: by the answer's cause, or else by the client's number for it.
 func (j *Judge) noteAnswer(e *trace.Event, id trace.EventID) {
-	j.answers.count, j.answers.last = j.answers.count+1, id
 	op := j.latest(func(op *operation) bool { return op.invoke == e.Cause })
 	if op == nil {
 		op = j.latest(func(op *operation) bool { return op.client == e.Node && op.number == e.Index })
 	}
 	if op != nil && op.end == trace.NoEvent {
 		op.end, op.result, op.server = id, j.Run.Text(e.Text), e.Peer
+		j.ended = append(j.ended, *op)
+	}
+	// The checker does not judge rows, so the many writes of a workload cannot change its verdict.
+	if op == nil || !op.isWorkloadWrite {
+		j.answers.count, j.answers.last = j.answers.count+1, id
 	}
 }
 
@@ -83,7 +90,7 @@ func (c *Condition) FitsAnswer(o trace.Operation) bool {
 func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 	j.scan()
 	return func(yield func(*operation) bool) {
-		if c.Mark != "" || j.Request.Workload {
+		if j.countsAnyAnswer(c) {
 			j.eachRecent(c, yield)
 			return
 		}
@@ -104,24 +111,11 @@ func (j *Judge) requested(c *Condition) iter.Seq[*operation] {
 	}
 }
 
-// eachRecent yields the operations that a condition speaks of, from the last to the first. It leaves out those that ended
-// before the condition's mark, or without a mark before the last request.
-func (j *Judge) eachRecent(c *Condition, yield func(*operation) bool) {
-	from := j.Request.From
-	if c.Mark != "" {
-		from = newSighting(j.Run.Events(), j.Run.Mark(c.Mark)).next
-	}
-	for i := len(j.operations) - 1; i >= 0; i-- {
-		op := &j.operations[i]
-		endedBefore := op.end != trace.NoEvent && op.end < from
-		if !endedBefore && j.speaksOf(c, op) && !yield(op) {
-			return
-		}
-	}
-}
-
 // wanted returns the requested operation that ended as a condition says, or nil.
 func (j *Judge) wanted(c *Condition) *operation {
+	if j.countsAnyAnswer(c) {
+		return j.firstRecent(c)
+	}
 	for op := range j.requested(c) {
 		if j.endedAsWanted(c, op) {
 			return op
@@ -190,7 +184,7 @@ func (j *Judge) insteadOfAnswer(c *Condition) string {
 	unwanted := j.wanted(c) // It is nil unless the condition begins with "not".
 	for op := range j.requested(c) {
 		switch {
-		case unwanted != nil && op != unwanted:
+		case unwanted != nil && op.invoke != unwanted.invoke:
 			continue
 		case op.end == trace.NoEvent:
 			return c.Text + " has no answer yet"
@@ -198,6 +192,9 @@ func (j *Judge) insteadOfAnswer(c *Condition) string {
 			return c.Text + " ended without an answer: " + op.result
 		}
 		return j.name(op.server) + " answered " + c.Text + ": " + op.result
+	}
+	if j.countsAnyAnswer(c) {
+		return c.Text + " got no answer in that time"
 	}
 	return c.Text + " was never asked"
 }

@@ -50,6 +50,8 @@ type Judge struct {
 	sightings  map[sought]*sighting
 	scanned    int
 	operations []operation
+	ended      []operation          // in the order of their answers
+	unfitting  map[answerSearch]int // how many of those each search has ruled out
 	ready      map[trace.NodeID]readiness
 	answers    answerCheck
 	leadership leadership
@@ -88,7 +90,8 @@ func (j *Judge) VerdictOfAll(all []Condition) Verdict {
 func (j *Judge) HoldSince(all []Condition, since trace.EventID) bool {
 	for i := range all {
 		c := &all[i]
-		holds := c.Name == Answered && j.wasAnsweredSince(c, since) || c.Name != Answered && j.holdsNow(c)
+		countsFromEvent := c.Name == Answered && c.Mark == ""
+		holds := countsFromEvent && j.wasAnsweredSince(c, since) || !countsFromEvent && j.holdsNow(c)
 		if holds == c.Not {
 			return false
 		}

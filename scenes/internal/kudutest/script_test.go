@@ -64,6 +64,15 @@ expect cell M3 state/* absent : Nothing is stored without a majority.
 restart M2
 wait for cell M2 state/ts-1 maintenance and cell M3 state/ts-1 maintenance`,
 
+		"a copy is not needed while the log is whole": `mark down
+crash ts-4
+write orders 9
+wait 2s
+collect-log ts-2 of orders #1
+restart ts-4
+wait for cell ts-4 of orders #1 replica/* *, 3 rows
+expect not tablets copying since down and not tablets healthy since down : Only the leader's log counts.`,
+
 		"a master steps down": `mark asked
 step-down leader
 wait for steps-down M1 since asked and ready leader since asked`,

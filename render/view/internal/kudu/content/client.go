@@ -72,7 +72,27 @@ func overtaken(c *shown.Client) bool {
 
 // AskedServer reports whether the client's last operation has turned to a tablet server.
 func (c Client) AskedServer() bool {
-	return c.Frame.History.Last(c.ID, shown.RowCalls, c.Frame.State.Event()) > c.Invoke
+	return c.usesRows() && c.Frame.History.Last(c.ID, shown.RowCalls, c.Frame.State.Event()) > c.Invoke
+}
+
+func (c Client) usesRows() bool {
+	if c.Invoke == trace.NoEvent {
+		return false
+	}
+	verb := label.OperationOf(c.Frame.Trace(), c.Invoke).Verb
+	return verb == label.Write || verb == label.Scan
+}
+
+// mayOwn reports whether a message between the client and a tablet server can belong to its last operation. A client with
+// a workload has one under way for each tablet.
+func (c Client) mayOwn(send trace.EventID) bool {
+	t := c.Frame.Trace()
+	tablet := t.Events[c.Invoke].Tablet()
+	if tablet == 0 {
+		return c.usesRows()
+	}
+	isThatTablet := func(info vocab.TabletInfo) bool { return c.Frame.State.TabletName(info.Tablet).Number == tablet }
+	return slices.ContainsFunc(vocab.ContentOf(t, send).Tablets, isThatTablet)
 }
 
 // ShowsTold reports whether what the client was told matters more than where it sends rows.

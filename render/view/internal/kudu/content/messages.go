@@ -100,6 +100,9 @@ func (c Client) request() (e explanation) {
 			continue
 		}
 		ofServer := t.Node(sent.Node).Kind == trace.TabletServer || t.Node(sent.Peer).Kind == trace.TabletServer
+		if ofServer && !c.mayOwn(id) {
+			continue
+		}
 		switch asks := sent.Kind == trace.Request; {
 		case step == vocab.AskingTablet && asks && ofServer, step == vocab.AskingMaster && asks && !ofServer:
 			e.sends = []trace.EventID{id}

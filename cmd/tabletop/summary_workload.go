@@ -1,0 +1,99 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"text/tabwriter"
+
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// workloadThread is what one thread of a Kudu workload got: the writes to one tablet, or the opens of the table.
+type workloadThread struct {
+	first             trace.Operation
+	succeeded, failed int
+	longestWait       trace.Time // from a call to the next success, or to the end of the thread
+	waitingSince      trace.Time // the first call after the last success, or notWaiting
+}
+
+const notWaiting trace.Time = -1
+
+func tableOf(o trace.Operation) string {
+	table, _, _ := strings.Cut(o.Target, " ")
+	return table
+}
+
+func operationName(o trace.Operation) string {
+	if o.Tablet == 0 {
+		return o.Op
+	}
+	return fmt.Sprintf("%s %s", o.Verb, vocab.TabletName{Table: tableOf(o), Number: o.Tablet})
+}
+
+// workloadThreads counts the operations of workloads. It also returns the operations that are still worth a line each: the
+// script's own, and those of a workload that did not succeed.
+func workloadThreads(all []trace.Operation, end trace.Time) (threads []*workloadThread, listed []trace.Operation) {
+	type workload struct {
+		client trace.NodeID
+		table  string
+	}
+	runs := map[workload]bool{}
+	for _, o := range all {
+		if o.Tablet != 0 {
+			runs[workload{o.Client, tableOf(o)}] = true
+		}
+	}
+	for _, o := range all {
+		opensItsTable := o.Verb == "open" && o.MayTimeOut && runs[workload{o.Client, o.Target}]
+		ofWorkload := o.Tablet != 0 || opensItsTable
+		if !ofWorkload || o.Result != vocab.ResultOK {
+			listed = append(listed, o)
+		}
+		if !ofWorkload {
+			continue
+		}
+		i := slices.IndexFunc(threads, func(t *workloadThread) bool {
+			return t.first.Client == o.Client && t.first.Tablet == o.Tablet && t.first.Op == o.Op
+		})
+		if i < 0 {
+			i = len(threads)
+			threads = append(threads, &workloadThread{first: o, waitingSince: notWaiting})
+		}
+		threads[i].count(o, end)
+	}
+	return threads, listed
+}
+
+func (t *workloadThread) count(o trace.Operation, end trace.Time) {
+	if t.waitingSince == notWaiting {
+		t.waitingSince = o.Call
+	}
+	if !o.Open() {
+		end = o.Return
+	}
+	t.longestWait = max(t.longestWait, end-t.waitingSince)
+	switch {
+	case o.Result == vocab.ResultOK:
+		t.succeeded++
+		t.waitingSince = notWaiting
+	case !o.Open():
+		t.failed++
+	}
+}
+
+func summarizeWorkload(w io.Writer, t *trace.Trace, threads []*workloadThread) {
+	if len(threads) == 0 {
+		return
+	}
+	say(w, "\nWorkload (--json lists each success too)\n")
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	say(table, "  client\toperation\tsucceeded\tfailed\tlongest wait for a success\n")
+	for _, thread := range threads {
+		say(table, "  %s\t%s\t%d\t%d\t%s\n", t.Node(thread.first.Client).Name, operationName(thread.first),
+			thread.succeeded, thread.failed, trace.Duration(thread.longestWait))
+	}
+	_ = table.Flush() // A closed pipe ends the program anyway.
+}
