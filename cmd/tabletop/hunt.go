@@ -110,6 +110,9 @@ func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	for _, runs := range r.Deviations {
 		fmt.Fprintf(w, "  %s\n", deviationLine(runs))
 	}
+	if r.Refusing > 0 {
+		fmt.Fprintf(w, "  runs in which a command was refused: %s\n", share(r.Refusing))
+	}
 	for _, c := range r.Counts {
 		say(w, "  %s: %s\n", c.Text, share(c.Runs))
 	}

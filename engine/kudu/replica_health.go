@@ -44,6 +44,9 @@ func (r *replica) examine(peer trace.NodeID) {
 		Group: r.group, Cause: r.raft.Cause()}, name+" is considered "+health))
 }
 
+// Abandoned examines a peer that gets no more calls, and so would not be examined again.
+func (r *replica) Abandoned(peer trace.NodeID) { r.examine(peer) }
+
 // trackBehind keeps the list of members that the log cannot catch up. The master evicts those without waiting.
 func (r *replica) trackBehind(member raftnode.Member, isBehind bool) {
 	i := slices.Index(r.behind, member)

@@ -74,6 +74,10 @@ func (n *Node) heartbeat(p *peer) {
 	if !p.idle {
 		n.measure(p)
 	}
+	if host, ok := n.host.(Abandoner); ok && n.isBehindLog(p) {
+		host.Abandoned(p.id.Node())
+		return
+	}
 	if p.lost {
 		n.update(p, n.probe(p))
 		return

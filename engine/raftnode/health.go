@@ -44,6 +44,13 @@ func (n *Node) HealthOf(m Member, silent trace.Time) Health {
 	return Healthy
 }
 
+// Abandoner is a Host whose member, as a leader, sends nothing more to a peer that its log cannot catch up. Kudu's tablets
+// work so (PeerMessageQueue::RequestForPeer). Its masters keep asking, because an operator may copy the catalog by hand.
+type Abandoner interface {
+	// Abandoned is called in place of each heartbeat to that peer.
+	Abandoned(peer trace.NodeID)
+}
+
 // isBehindLog reports whether a peer needs an entry that the leader has collected. The leader knows this even of a peer
 // that is down, because it cannot read the entries for the next call.
 func (n *Node) isBehindLog(p *peer) bool {

@@ -29,8 +29,11 @@ func (kuduTiming) campaignRule() (string, []trace.EventID) {
 
 func (k kuduTiming) started() {
 	n := k.n
+	// A sole voter has no other leader to wait for (RaftConsensus::Start). Its very first start keeps the short random wait
+	// of every new member, on which the runs of stored scenes depend.
+	isFirstStart := n.term == 0 && n.Generation == 0
 	switch {
-	case n.isSoleVoter(): // There is no other leader to wait for (RaftConsensus::Start).
+	case n.isSoleVoter() && !isFirstStart:
 		k.armElection(0)
 	case n.term == 0:
 		k.armElection(n.Random.Between(0, n.Heartbeat-1))
