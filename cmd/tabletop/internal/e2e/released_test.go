@@ -37,6 +37,25 @@ var corrected = map[string]string{
 	"t1-a83b41c9909cc0569867f5bb2eeb7edc17bdb0d714d1d637d7250b00aed55eb9": "t1-0b355360e94235c2fee791352642b35eb2cdd667d06310fac77b357fcfb21f71",
 	// raft-election credited random timeouts while it ran on fixed ones.
 	"t1-07356f16e0b96fe1e15cab2c6d35c615a5f92eac11726696abd8658793018933": "t1-3cab5be211ac2a5925995288331b1807e1b9520fc686e843e50218b395deb8b2",
+	// Maintenance mode was a list that tablets' leaders read. Masters now store it in the catalog, which takes further events.
+	"t1-d8ad24c53a63ecbe5e9c0e895c9898050df0a6a2accfede34f923535f5832c8b": "t1-6265c95ea47cbd69f07d4e7deb311914a3b92a3abf075e1af7132181253787cf",
+	"t1-e8be57112689b90f02a4fd3955cb15a63344cb3845f088d0ee1362daa6b23db5": "t1-2d003531a75f6e775eaad5e9c7b26264e6ca6701ef455cadc435d5e01bca7eef",
+	"t1-a37fd9d4adbd67255d0fd08bdcaf034c965499f8d1f61d6cf154ae0aa58a48ee": "t1-027c78d1dd6976ab0dcbea992d86d47c7d65a314b17dd68ee02e3c6d8d0a9b03",
+	"t1-26684aa8d81dcaf583f55ee418cf8ebfbb843a5c9deb739cfdc3d0b6cdc7085d": "t1-66a65c24c9992fee18fff061665e06ebad093f0975ce2832644d41a6f759ea0f",
+}
+
+// releasedNumber is the value that a release gave to a field.
+type releasedNumber struct {
+	field string
+	value float64
+}
+
+// recounted has today's counts of events in those runs with maintenance mode, and the times of their last stops.
+var recounted = map[releasedNumber]float64{
+	{"events", 9694}: 9700, {"at_us", 73774185}: 73774828,
+	{"events", 22327}: 22354, {"at_us", 73761496}: 73762809,
+	{"events", 12291}: 12318, {"at_us", 73773485}: 73773434,
+	{"event", 6351}: 6414,
 }
 
 // reworded has the texts of a question that graded a guess at a race. Its options keep their order, and so their grades.
@@ -80,6 +99,9 @@ func keeps(t *testing.T, where string, want, got any) {
 			want = cmp.Or(reworded[want], want)
 		}
 		assert.Equal(t, cmp.Or(corrected[want], renamed[where], want), got, where)
+	case float64:
+		field := where[strings.LastIndex(where, ".")+1:]
+		assert.Equal(t, cmp.Or(recounted[releasedNumber{field, want}], want), got, where)
 	default:
 		assert.Equal(t, want, got, where)
 	}
