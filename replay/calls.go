@@ -52,7 +52,7 @@ func readCalls(logs []*logfile.Log, skipped []source.Skipped, o Options, l *logf
 	}
 	m.Unread(skipped)
 	m.tellCalls(l.Path)
-	m.store()
+	m.store(o)
 	m.present(o)
 	return m
 }

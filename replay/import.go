@@ -2,7 +2,9 @@ package replay
 
 import (
 	"errors"
+	"slices"
 
+	"tabletop/engine/trace"
 	"tabletop/replay/cassandra"
 	"tabletop/replay/etcd"
 	"tabletop/replay/internal/align"
@@ -118,7 +120,13 @@ func read(files []source.File, o Options, by rules, run analysis) (*Import, erro
 	}
 
 	// 10. Incidents, the summary, and the words for all of it.
-	return made.finish(t, lettered.Nodes, o)
+	hash, onStage := trace.Hash(t), lettered
+	if o.ReportNames && !slices.Equal(named.Nodes(), t.Nodes()) {
+		// Cells and the texts of events contain names too, so renaming the nodes would not be enough.
+		onStage = nodes.WithOneWordNames(lettered)
+		t, _ = tracegen.Build(onStage, known, campaigns, calls, causes.Absences, left)
+	}
+	return made.finish(t, hash, onStage.Nodes, o)
 }
 
 // reading returns the options that concern single files.

@@ -49,6 +49,10 @@ type Options struct {
 	// StageNames makes the report call nodes as the trace does, for a report that is shown beside the stage. Otherwise a node
 	// that its logs do not name is called by its file or address, where the trace has a letter.
 	StageNames bool
+	// ReportNames makes the trace and the stops call nodes as the report does, for showing people their own logs. The
+	// report's TraceHash stays that of the trace with letters, so that it does not depend on what the files are called.
+	// It has no effect together with StageNames.
+	ReportNames bool
 	// Stops gives the worst and the earliest incidents their turning points. That reads parts of the files again.
 	Stops bool
 	// Since and Until bound what is shown, in microseconds since 1970; nil for no bound.

@@ -32,10 +32,10 @@ import (
 )
 
 // report tells of an import, without the bounds that were asked for, its incidents and its summary.
-func (m *inference) report(done *Import) report.Report {
+func (m *inference) report(done *Import, hash string) report.Report {
 	r := report.Report{Files: m.files(), Nodes: m.nodes(m.origin), Elections: m.elections(), Pauses: m.pauses(), Ends: m.ends(), Incidents: []report.Incident{},
 		Withheld: []report.Withheld{},
-		Leaders:  m.leaders(), RawClocks: m.Raw, Events: len(done.Trace.Events), TraceHash: trace.Hash(done.Trace)}
+		Leaders:  m.leaders(), RawClocks: m.Raw, Events: len(done.Trace.Events), TraceHash: hash}
 	for _, p := range m.Roster.Nodes {
 		r.Clusters = max(r.Clusters, p.Cluster+1)
 	}
@@ -340,7 +340,7 @@ type inference struct {
 }
 
 // finish returns the import, with its report, cut to the bounds that were asked for.
-func (m *inference) finish(t *trace.Trace, stageNodes []roster.Node, o Options) (*Import, error) {
+func (m *inference) finish(t *trace.Trace, hash string, stageNodes []roster.Node, o Options) (*Import, error) {
 	t.Header.Origin.At = logfile.Shown(t.Header.Origin.At)
 	done := &Import{Trace: t, Origin: t.Header.Origin.At, YearKnown: t.Header.Origin.YearKnown, refs: m.Refs, logs: m.Roster.Logs, made: m, options: o.reading(), settings: m.settings()}
 	done.stageNodes = stageNodes
@@ -349,12 +349,12 @@ func (m *inference) finish(t *trace.Trace, stageNodes []roster.Node, o Options) 
 			done.unlogged = append(done.unlogged, p.ID)
 		}
 	}
-	done.Report = m.report(done)
+	done.Report = m.report(done, hash)
 	m.addStates(&done.Report)
 	if m.conclude(done, o); len(m.Roster.Nodes) == 0 {
 		return done, whyNothing(m.Roster.Logs)
 	}
-	done.store()
+	done.store(o)
 	*m = inference{origin: m.origin, Input: analyze.Input{Record: &evidence.Record{Clocks: m.Clocks, Roster: m.Roster, Warnings: m.Warnings}}} // the rest would only take memory
 	return done, nil
 }

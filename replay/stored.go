@@ -33,6 +33,8 @@ type stored struct {
 	AtEnd      []report.EndState  `json:"at_end,omitempty"`
 	States     []report.States    `json:"states,omitempty"`
 	GraveLines []report.GraveLine `json:"grave_lines,omitempty"` // of the ends of processes
+	// LetteredHash is the hash that the report gives, if the trace has the names of files in place of letters.
+	LetteredHash string `json:"lettered_hash,omitempty"`
 }
 
 type storedFinding struct {
@@ -50,11 +52,17 @@ type storedCall struct {
 const storedVersion = 1
 
 // store puts the incidents into the header of the trace. That is one line, so the lines that findings cite are cut if they do not fit.
-func (m *Import) store() {
+func (m *Import) store(o Options) {
 	const room = 12 << 20
 	r := &m.Report
 	s := stored{Version: storedVersion, TraceHash: r.TraceHash, Incidents: r.Incidents, Headlines: m.Headlines, Settings: m.settings, Unlogged: m.unlogged}
 	s.Leaders, s.Withheld, s.Stops = r.Leaders, r.Withheld, report.StopsOf(r.Incidents)
+	if o.ReportNames {
+		s.TraceHash = trace.Hash(m.Trace)
+	}
+	if s.TraceHash != r.TraceHash {
+		s.LetteredHash = r.TraceHash
+	}
 	s.AtEnd, s.States = r.AtEnd, r.States
 	s.GraveLines = slices.DeleteFunc(slices.Clone(r.GraveLines), func(l report.GraveLine) bool { return !l.Level.AtEnd() })
 	for _, n := range r.Nodes {
@@ -100,6 +108,7 @@ func (m *Import) restore(o Options) (bool, error) {
 	r.Incidents, r.Findings, m.Headlines, m.Findings = s.Incidents, []report.Finding{}, s.Headlines, nil
 	r.Withheld = append(r.Withheld, s.Withheld...)
 	r.GraveLines = s.GraveLines
+	r.TraceHash = cmp.Or(s.LetteredHash, r.TraceHash)
 	report.SetStops(r.Incidents, s.Stops)
 	if len(s.Names) == len(r.Nodes) {
 		for i, name := range s.Names {
@@ -138,7 +147,7 @@ func (m *Import) restore(o Options) (bool, error) {
 		}
 	}
 	if m.present(o); len(m.Trace.Header.Report) == 0 { // it was cut to the bounds
-		m.store()
+		m.store(o)
 	}
 	return true, nil
 }

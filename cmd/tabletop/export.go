@@ -179,7 +179,9 @@ func exportArgs(args []string) (exportFlags, []string, error) {
 	case f.out == "":
 		return f, nil, usagef("export: --out FILE is missing; - is the standard output")
 	}
-	f.reading.StageNames = !f.rehearses() && f.to != "ndjson" && f.to != "handout"
+	// People get the names that replay prints. Traces for other programs do not depend on what the files are called.
+	f.reading.StageNames = f.to == "shiviz" || f.to == "perfetto"
+	f.reading.ReportNames = !f.rehearses() && f.to != "ndjson"
 	f.reading.Stops = f.followsStops() || f.to == "ndjson"
 	var known bool
 	if f.theme, known = assets.Theme(*theme); !known {

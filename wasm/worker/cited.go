@@ -19,11 +19,11 @@ const longestCited = 2 << 10
 func (d *desk) cited(refs []report.Ref) []workerproto.Line {
 	lines := make([]workerproto.Line, len(refs))
 	for i, r := range refs {
-		lines[i] = workerproto.Line{File: r.File, Line: r.Line}
+		lines[i] = workerproto.Line{File: d.fullPath(r.File), Line: r.Line}
 	}
 	// The path of an archive's member begins with the archive's.
 	files := slices.DeleteFunc(slices.Clone(d.files), func(f source.File) bool {
-		return !slices.ContainsFunc(refs, func(r report.Ref) bool { return strings.HasPrefix(r.File, f.Name) })
+		return !slices.ContainsFunc(lines, func(l workerproto.Line) bool { return strings.HasPrefix(l.File, f.Name) })
 	})
 	entries, _ := source.Open(files, formats.All().Source)
 	for _, e := range entries {
@@ -38,6 +38,19 @@ func (d *desk) cited(refs []report.Ref) []workerproto.Line {
 		}
 	}
 	return lines
+}
+
+// fullPath returns the path under which a file was read. The stops of an incident leave out the folder that all files
+// have in common.
+func (d *desk) fullPath(file string) string {
+	if d.made == nil {
+		return file
+	}
+	r := &d.made.Report
+	if slices.ContainsFunc(r.Files, func(f report.File) bool { return f.Path == file }) {
+		return file
+	}
+	return r.CommonFolder() + file
 }
 
 // readLines fills in the text of lines, by their numbers.

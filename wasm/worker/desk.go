@@ -40,7 +40,8 @@ type desk struct {
 
 func (d *desk) options(x workerproto.Request, progress func(done, all int64)) replay.Options {
 	o := formats.All()
-	o.StageNames, o.Stops = true, true
+	o.ReportNames, o.Stops = true, true
+	o.StageNames = x.Type == "recorded" // the scripts of recorded lessons call nodes by their letters
 	o.Year, o.RawClocks, o.Progress = x.Year, x.Raw, progress
 	return o
 }
@@ -143,7 +144,12 @@ func gravest(r *report.Report) (text string) {
 func places(made *replay.Import) map[string]string {
 	all := made.Report.Places()
 	for _, n := range made.Report.Nodes {
-		if id := made.Trace.Lookup(n.ID); id != 0 && made.Trace.Node(id).Name != n.Name {
+		id := made.Trace.Lookup(n.ID)
+		if id == 0 {
+			continue
+		}
+		onStage := made.Trace.Node(id).Name
+		if onStage != n.Name && onStage != strings.ReplaceAll(n.Name, " ", "-") {
 			all[n.ID] = n.Name
 		}
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // People know their machines by the files that they collected, or by addresses, so a report uses those before letters.
-// A trace keeps the letters: they fit the stage, and its hash must not depend on what the files are called.
+// The trace that is hashed keeps the letters, because its hash must not depend on what the files are called.
 
 // longestName is how many bytes a name may have that no line gave.
 const longestName = 64
@@ -71,6 +71,21 @@ func (c *Roster) WithOwnNames() *Roster {
 	copied.Nodes = slices.Clone(c.Nodes)
 	return &copied
 }
+
+// WithOneWordNames returns a copy in which the names that replaced those of lettered have hyphens for blanks.
+// The cells of a trace list servers with blanks between them.
+func (c *Roster) WithOneWordNames(lettered *Roster) *Roster {
+	copied := c.WithOwnNames()
+	for i, node := range c.Nodes {
+		if node.Name != lettered.Nodes[i].Name {
+			copied.Nodes[i].Name = blank.ReplaceAllString(node.Name, "-")
+		}
+	}
+	copied.tellApart()
+	return copied
+}
+
+var blank = regexp.MustCompile(`[\s\p{Z}]`)
 
 // nameBy gives those of some names that tell a member from all others.
 func (c *Roster) nameBy(members []NodeIndex, names map[NodeIndex]string) {

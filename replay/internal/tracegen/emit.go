@@ -80,6 +80,9 @@ func newEmitter(b *trace.Builder, origin corrected.Time, c *roster.Roster, facts
 		p := &c.Nodes[i]
 		n.ids = append(n.ids, b.AddNode(trace.Node{ID: p.ID, Name: p.Name, Kind: p.Kind, Cluster: p.Cluster, History: p.History}))
 	}
+	for _, call := range calls { // they may hold the events of an earlier trace of the same facts
+		call.Call, call.Answer = trace.NoEvent, trace.NoEvent
+	}
 	for i := range campaigns {
 		k := &campaigns[i]
 		n.starts[k.Start] = i + 1

@@ -11,9 +11,11 @@ const percent = 10;
 export function chart(drawn) {
   if (!drawn) return false;
   const name = `The cluster and its nodes from ${drawn.axis[0]} to ${drawn.axis[2]}. ${drawn.lanes.map(inWords).join(" ")}`;
-  return el("figure", { class: "time states", role: "img", "aria-label": name },
+  const figure = el("figure", { class: "time states", role: "img", "aria-label": name },
     ...drawn.lanes.map(lane),
     el("p", { class: "axis" }, ...drawn.axis.map((time) => el("span", {}, time))));
+  figure.style.setProperty("--longest-name", String(Math.max(0, ...drawn.lanes.map((l) => l.name.length))));
+  return figure;
 }
 
 /** @param {Lane} drawn */
@@ -25,7 +27,9 @@ function inWords({ name, bars }) {
 /** @param {Lane} drawn */
 function lane({ name, bars }) {
   const labelled = chooseLabelled(bars);
-  return el("div", { class: "lane" }, el("b", { title: name }, name), el("div", {}, ...bars.map((b) => bar(b, labelled))));
+  return el("div", { class: "lane" },
+    el("b", { title: name }, el("bdi", {}, name)),
+    el("div", {}, ...bars.map((b) => bar(b, labelled))));
 }
 
 /**

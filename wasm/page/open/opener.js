@@ -28,7 +28,8 @@ export class Opener {
   }
 
   // show offers to open files, together with those that are shown if they are logs and that is wanted.
-  show(together) {
+  // A notice says why the dialog has opened by itself.
+  show(together, notice) {
     const box = $("opener");
     this.together = together;
     const pick = (folder) => {
@@ -42,11 +43,13 @@ export class Opener {
     const text = el("textarea", { rows: "5", "aria-label": "Paste log lines", placeholder: "or paste lines here, even with a ticket's text around them", spellcheck: "false" });
     const close = el("button", { type: "button", class: "small-btn", onclick: () => box.close() }, "Close");
     box.replaceChildren(el("div", { class: "head" }, el("h2", {}, together ? "Add logs" : "Open"), close),
+      notice ? el("p", { role: "alert" }, el("b", {}, notice)) : "",
       el("p", {}, "Logs of Kudu, etcd, Cassandra, Consul, Vault or Nomad, from one node or from all, compressed or not, " +
         "with a client history if there is one. Or a scene, a trace or a saved post-mortem. You can also drop files on the page."),
       el("p", { class: "faults" },
-        el("button", { type: "button", class: "small-btn main", onclick: () => pick(false) }, "Files…"),
-        el("button", { type: "button", class: "small-btn", onclick: () => pick(true) }, "A folder…")),
+        el("button", { type: "button", class: notice ? "small-btn" : "small-btn main", onclick: () => pick(false) }, "Files…"),
+        el("button", { type: "button", class: notice ? "small-btn main" : "small-btn", autofocus: !!notice, onclick: () => pick(true) },
+          "A folder…")),
       text,
       el("div", { class: "foot" }, el("span", { class: "small muted" }, "Everything stays in this browser. Nothing is sent anywhere."),
         el("button", { type: "button", class: "small-btn", disabled: true, onclick: () => this.pasted(text.value) }, "Read the text")),
@@ -67,9 +70,15 @@ export class Opener {
     const files = [];
     try {
       for (const entry of entries) await walk(entry, "", files);
-    } catch (error) {
-      this.toast.alert(`The folder cannot be read: ${error.message}`);
+    } catch {
+      // Chromium refuses dropped folders in a page that was opened from disk. The files that were read so far are not
+      // opened, because a part of the logs may tell another story than all of them.
+      return this.show(together, "The browser could not read the dropped folder. Press “A folder…” and choose it there.");
     }
+    if (files.length > mostFiles) {
+      return this.toast.alert(`The folder has more than ${mostFiles.toLocaleString("en")} files. Drop only the folders with the logs.`);
+    }
+    if (!files.length) return this.toast.alert("The folder contains no files.");
     this.openFiles(files, together);
   }
 
@@ -82,7 +91,7 @@ export class Opener {
 }
 
 async function walk(entry, path, files) {
-  if (files.length >= mostFiles) return;
+  if (files.length > mostFiles) return;
   if (entry.isFile) {
     const file = await new Promise((resolve, reject) => entry.file(resolve, reject));
     files.push(new File([file], path + file.name));

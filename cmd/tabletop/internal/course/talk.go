@@ -63,7 +63,7 @@ func postMortemOf(dir string, p scenes.CoursePart) (string, error) {
 		return string(page), err
 	}
 	o := formats.All()
-	o.StageNames, o.Stops = true, true
+	o.ReportNames, o.Stops = true, true
 	logs, err := replay.Read(files, o)
 	if err != nil {
 		return "", err

@@ -57,12 +57,11 @@ func answersInThePage(t *testing.T, browser context.Context, base string) {
 		files, _, err := logfs.Collect([]string{input}, nil)
 		require.NoError(t, err)
 		var paths []string
-		for _, f := range files {
+		for i, f := range files {
 			paths = append(paths, f.Name)
+			files[i].Name = filepath.Base(f.Name) // a browser does not tell the folder of a loose file
 		}
-		asOnThePage := formats.All()
-		asOnThePage.StageNames = true
-		imported, err := replay.Read(files, asOnThePage)
+		imported, err := replay.Read(files, formats.All())
 		logfs.Close(files)
 		p.drop(paths...)
 		if err != nil {

@@ -1,0 +1,136 @@
+package e2e
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/cdproto/dom"
+	"github.com/chromedp/cdproto/input"
+	cdppage "github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"tabletop/replay/capturetest"
+	"tabletop/replay/report"
+)
+
+// dropFolders drops paths through the browser, as a file manager does. A script cannot make the entry of a folder.
+func (p *tab) dropFolders(paths ...string) {
+	p.t.Helper()
+	const copying = 1
+	data := &input.DragData{Items: []*input.DragDataItem{}, Files: paths, DragOperationsMask: copying}
+	for _, event := range []input.DispatchDragEventType{input.DragEnter, input.DragOver, input.Drop} {
+		p.run(input.DispatchDragEvent(event, 400, 300, data))
+	}
+}
+
+// swappedServers copies the logs of a real Kudu, without members.json. The server that hangs is the first by its
+// address, but its logs are in the folder t3. The layout turns a server's name into the path of its logs.
+func swappedServers(t *testing.T, layout string) string {
+	recording := capturetest.Path(t, "trials/kudu-cures/stop-while-one-hangs")
+	dir := filepath.Join(t.TempDir(), "outage")
+	for from, to := range map[string]string{"m1": "m1", "t1": "t3", "t2": "t2", "t3": "t1", "t4": "t4"} {
+		logs := os.DirFS(filepath.Join(recording, from))
+		require.NoError(t, os.CopyFS(filepath.Join(dir, fmt.Sprintf(layout, to)), logs))
+	}
+	return dir
+}
+
+// seesTheTerminalsAccount compares the page with what replay says of the logs of swappedServers.
+func (p person) seesTheTerminalsAccount(t *testing.T, dir string) {
+	t.Helper()
+	status, stdout, stderr := call(t, "replay", dir, "--json")
+	require.Equal(t, exitOK, status, stderr)
+	var want report.Report
+	require.NoError(t, json.Unmarshal([]byte(stdout), &want))
+	headline := want.Incidents[want.MainIncident(0)].Headline
+	require.Contains(t, headline, "t3 stopped answering")
+
+	p.until(fmt.Sprintf(`[...document.querySelectorAll("h1")].some((h) => h.textContent === %q)`, headline))
+	assert.Equal(t, want.TraceHash, p.state().TraceHash)
+	for _, node := range want.Nodes {
+		p.holds(fmt.Sprintf(`tabletop.state().nodes.some((n) => n.id === %q && n.name === %q)`, node.ID, node.Name))
+	}
+}
+
+// readsEachLineInItsLog steps through the incident, and opens the main line of each stop among its neighbours.
+func (p person) readsEachLineInItsLog(t *testing.T) {
+	t.Helper()
+	require.Empty(t, p.do(`{type: "next"}`))
+	opened, captions := 0, ""
+	for stop := 1; stop <= p.state().Steps; stop++ {
+		if stop > 1 {
+			p.press("#step")
+		}
+		p.seesStop(stop)
+		captions += p.state().Caption + "\n"
+		if p.is(`tabletop.state().lines.length === 0`) {
+			continue
+		}
+		p.press("#lines [data-main] button")
+		p.until(`document.querySelectorAll("#raw-lines[open] li").length > 6`)
+		p.holds(`document.querySelector("#raw-lines [aria-current] code").textContent ===
+			tabletop.state().lines.find((line) => line.main).text.trim()`)
+		p.press("#raw-lines .head button")
+		opened++
+	}
+	assert.GreaterOrEqual(t, opened, 5)
+	assert.Contains(t, captions, "t3")
+	assert.NotRegexp(t, `\bT\d\b`, captions)
+}
+
+func TestADroppedFolderIsReadAsInTheTerminal(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ layout, dropped string }{
+		"one folder":             {layout: "%s", dropped: "."},
+		"several nested folders": {layout: "kudu-%s.example.org/var/log/kudu", dropped: "*"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := learner(t, "#scene=why-replicate", 1280, 720)
+			dir := swappedServers(t, c.layout)
+			paths, err := filepath.Glob(filepath.Join(dir, c.dropped))
+			require.NoError(t, err)
+			p.dropFolders(paths...)
+			p.seesTheTerminalsAccount(t, dir)
+			p.readsEachLineInItsLog(t)
+			p.quiet()
+		})
+	}
+}
+
+func TestADroppedFolderWithoutFilesIsReported(t *testing.T) {
+	t.Parallel()
+	p := learner(t, "#scene=why-replicate", 1280, 720)
+	p.dropFolders(t.TempDir())
+	p.sees("#alert", "contains no files")
+}
+
+func TestAPageOnDiskOffersThePickerForADroppedFolder(t *testing.T) {
+	t.Parallel()
+	browser := context.WithValue(startBrowser(t, chromedp.Flag("force-prefers-reduced-motion", true)), newcomer{}, true)
+	out, dir := t.TempDir(), swappedServers(t, "%s")
+	status, _, stderr := call(t, "bundle", "--out", out)
+	require.Equal(t, exitOK, status, stderr)
+	p := person{openTab(t, browser, "about:blank", "", 1280, 720), "mouse"}
+	p.base = "file://" + filepath.ToSlash(out) + "/tabletop.html"
+	p.run(beforeEachPage(unpainted), chromedp.Navigate(p.base), cdppage.SetInterceptFileChooserDialog(true))
+	p.ready()
+	pickers := make(chan *cdppage.EventFileChooserOpened, 1)
+	chromedp.ListenTarget(p.ctx, func(event any) {
+		if picker, ok := event.(*cdppage.EventFileChooserOpened); ok {
+			pickers <- picker
+		}
+	})
+
+	p.dropFolders(dir)
+	p.sees("#opener", "could not read the dropped folder")
+	p.press("#opener .main")
+	eventually(t, "the folder picker", func() bool { return len(pickers) > 0 })
+	p.run(dom.SetFileInputFiles([]string{dir}).WithBackendNodeID((<-pickers).BackendNodeID))
+	p.seesTheTerminalsAccount(t, dir)
+}
