@@ -47,7 +47,7 @@ func TestTwoEnginesTakeTurnsWithoutTouchingEachOther(t *testing.T) {
 	solo := func(seed uint64) string {
 		c := newCluster(t, seed)
 		for c.Now() < 5_000_000 {
-			c.Step()
+			require.True(t, c.Step())
 		}
 		return trace.Hash(c.Record().Trace())
 	}

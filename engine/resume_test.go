@@ -66,6 +66,7 @@ func TestTheFirstSenderIsReadFirstAndNoOtherStarves(t *testing.T) {
 		first := rapid.SampledFrom([]string{"B", "C", "client"}).Draw(t, "first")
 		sender, _ := c.Resolve(first)
 		waiting := c.system.Process(1).Unread()
+		require.NotEmpty(t, waiting)
 		ofSender := c.system.Network().Pending(sender, 1, waiting)
 		from := c.last()
 		c.script(t, "resume A first="+first)

@@ -137,7 +137,7 @@ func TestStatesAgreeWithTheEndAndTheIncidents(t *testing.T) {
 	outages := 0
 	for _, dir := range auditedFolders(t) {
 		whole, err := inputOf(t, dir).whole()
-		if err != nil {
+		if !hasServers(t, dir, whole, err) {
 			continue
 		}
 		assert.Empty(t, statesProblems(whole.Report), dir)

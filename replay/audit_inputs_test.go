@@ -93,6 +93,35 @@ func inputOf(t *testing.T, dir string) *input {
 	return in
 }
 
+// historiesAlone lists the audited folders that have no log of a server, by the ends of their paths.
+var historiesAlone = []string{"testdata/jepsen", "logs/jepsen-result-block", "logs/partition-not-told/nemesis"}
+
+// hasServers checks the import of an audited folder. None may fail, and only those in historiesAlone may lack servers.
+func hasServers(t *testing.T, dir string, m *replay.Import, err error) bool {
+	t.Helper()
+	require.NoError(t, err, dir)
+	isListed := func(end string) bool { return strings.HasSuffix(filepath.ToSlash(dir), end) }
+	if slices.ContainsFunc(historiesAlone, isListed) {
+		require.Empty(t, m.Report.Nodes, dir)
+		return false
+	}
+	require.NotEmpty(t, m.Report.Nodes, dir)
+	return true
+}
+
+// readPart imports what is left of logs that were cut, filtered or mixed at random. That may be too little to tell of
+// any node, so the caller must also read the whole logs, or count the parts that have nodes.
+func readPart(t *testing.T, files []captured) (m *replay.Import, hasNodes bool) {
+	t.Helper()
+	m, err := replay.Read(sources(files), options())
+	if err != nil {
+		require.ErrorIs(t, err, replay.ErrNothing)
+		return m, false
+	}
+	require.NotEmpty(t, m.Trace.Nodes())
+	return m, true
+}
+
 // isVaried reports whether a folder is among those whose logs are also cut, mixed and taken apart.
 func isVaried(dir string) bool { return sweeptest.Takes(filepath.Base(dir), 4) }
 
@@ -150,7 +179,7 @@ func TestAuditOfAllInputs(t *testing.T) {
 			in := inputOf(t, dir)
 			all := in.files
 			whole, err := in.whole()
-			if err != nil || len(whole.Report.Nodes) == 0 { // a history alone, or files that are refused
+			if !hasServers(t, dir, whole, err) {
 				return
 			}
 			result := runAudit(whole.Report, whole.Report, all)
@@ -162,7 +191,7 @@ func TestAuditOfAllInputs(t *testing.T) {
 			mu.Unlock()
 			if isVaried(dir) {
 				for how, files := range parts(all, whole) {
-					m, _ := replay.Read(sources(files), options()) // a part may have no line left
+					m, _ := readPart(t, files)
 					assert.Empty(t, audited(m.Report, m.Report, files), how)
 				}
 			}

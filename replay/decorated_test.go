@@ -16,7 +16,6 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/sweeptest"
-	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 )
@@ -142,7 +141,7 @@ func TestAnExcerptInventsNothing(t *testing.T) {
 		whole := read(t, logs, options()).Report
 		for seed := range sweeptest.Size[uint64](4, 240) {
 			part, how := excerpt(logs, rand.New(rand.NewPCG(seed, 1)))
-			m, _ := replay.Read(sources(part), options())
+			m, _ := readPart(t, part)
 			for _, f := range m.Report.Findings {
 				if slices.Contains(violations, f.Kind) && len(texts(whole, f.Kind)) == 0 {
 					t.Errorf("%s, seed %d, %s: %s: %s", path, seed, how, f.Kind, f.Text)

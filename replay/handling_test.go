@@ -15,7 +15,6 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/engine/sweeptest"
-	"tabletop/replay"
 	"tabletop/replay/report"
 )
 
@@ -172,7 +171,7 @@ func TestAllLinesGiveTheSameAccountHoweverTheyAreHandedIn(t *testing.T) {
 		logs, others := split(files, whole)
 		for seed := range sweeptest.Size[uint64](1, 3) {
 			for how, changed := range handled(logs, rand.New(rand.NewPCG(seed, 92))) {
-				m, _ := replay.Read(sources(append(changed, others...)), options())
+				m := read(t, append(changed, others...), options())
 				if len(changed) == 1 && namedByPath(whole) { // which is lost in one file
 					assert.Empty(t, contradictions(t, m.Report, whole), "%s, seed %d", how, seed)
 					continue
@@ -262,7 +261,8 @@ func TestSomeLinesSayNothingThatAllLinesContradict(t *testing.T) {
 		logs, others := split(files, whole)
 		for seed := range sweeptest.Size[uint64](1, 4) {
 			for how, changed := range thinned(t, logs, whole, rand.New(rand.NewPCG(seed, uint64(whole.Events)))) {
-				if m, err := replay.Read(sources(append(changed, others...)), options()); err == nil {
+				m, hasNodes := readPart(t, append(changed, others...))
+				if hasNodes {
 					assert.Empty(t, contradictions(t, m.Report, whole), "%s, seed %d", how, seed)
 				}
 			}

@@ -10,6 +10,7 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
@@ -113,18 +114,18 @@ func TestNamelessClientsOfTwoHistories(t *testing.T) {
 
 // What a log says stays text, whatever bytes it has.
 func TestOddBytes(t *testing.T) {
+	mostlyBinary := leads(0, masters, uuid(0), 1) + strings.Repeat("\xff", 100_000) + "\n" + leads(1, masters, uuid(1), 2)
 	for _, c := range []string{
 		dated(0, 1, masters, uuid(0), "[term 1 FOLLOWER]: Starting pre-election (<script>alert(1)</script>\x00\xff\xfe)"),
 		strings.Repeat("\x00", 4096) + "\n" + leads(0, masters, uuid(0), 1),
-		leads(0, masters, uuid(0), 1) + strings.Repeat("\xff", 100_000) + "\n" + leads(1, masters, uuid(1), 2),
+		mostlyBinary,
 		leads(0, masters, uuid(0), 1)[:120],
 		leads(0, masters, uuid(0), 1) + strings.Repeat("x", 3<<20),
 		leads(0, masters, uuid(0), 9) + leads(-3600e6, masters, uuid(0), 3) + leads(3600e6, masters, uuid(0), 2) + leads(1, masters, uuid(1), 1),
 	} {
-		m, err := replay.Read([]source.File{captured{"x.log", []byte(c)}.file()}, options())
-		if err != nil {
-			require.ErrorIs(t, err, replay.ErrNothing)
-		}
+		m, hasNodes := readPart(t, []captured{{"x.log", []byte(c)}})
+		isUnreadable := c == mostlyBinary
+		assert.Equal(t, isUnreadable, !hasNodes, "%d bytes: %s", len(c), m.Report.Files[0].Error)
 		b, err := json.Marshal(m.Report)
 		require.NoError(t, err)
 		require.True(t, utf8.Valid(b))

@@ -66,6 +66,7 @@ func read(t testing.TB, all []captured, o replay.Options) *replay.Import {
 	t.Helper()
 	m, err := replay.Read(sources(all), o)
 	require.NoError(t, err)
+	require.NotEmpty(t, m.Trace.Nodes(), "an import without an error has a node")
 	return m
 }
 

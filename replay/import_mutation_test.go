@@ -61,6 +61,7 @@ func TestImportsOfMutatedLogs(t *testing.T) {
 			sets = append(sets, set)
 		}
 	}
+	withEvents := 0
 	sweeptest.Check(t, func(t *rapid.T) {
 		set := slices.Clone(sets[rapid.IntRange(0, len(sets)-1).Draw(t, "set")])
 		var files, reversed []source.File
@@ -75,10 +76,16 @@ func TestImportsOfMutatedLogs(t *testing.T) {
 		a, errA := replay.Read(files, options())
 		b, errB := replay.Read(reversed, o)
 		require.Equal(t, errA, errB)
+		if errA != nil {
+			require.ErrorIs(t, errA, replay.ErrNothing)
+		} else if a.Report.Events > 0 {
+			withEvents++
+		}
 		one, err := json.Marshal(a.Report)
 		require.NoError(t, err)
 		two, err := json.Marshal(b.Report)
 		require.NoError(t, err)
 		require.JSONEq(t, string(one), string(two))
 	})
+	require.Positive(t, withEvents, "no mutated logs could be read")
 }

@@ -17,7 +17,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/replay"
 	"tabletop/replay/capturetest"
 	"tabletop/replay/report"
 	"tabletop/replay/source"
@@ -272,7 +271,7 @@ func TestAPartOfARecordingNeverContradictsItsTruth(t *testing.T) {
 					files[i] = linesBetween(files[i], from, to)
 				}
 			}
-			m, _ := replay.Read(sources(files), options())
+			m, _ := readPart(t, files)
 			requireSoundIncidents(t, m.Report)
 			for _, f := range causesOf(t, m.Report, names) {
 				if f.kind != report.CauseUnknown && !slices.ContainsFunc(c.faults, f.within) {

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"tabletop/engine/sweeptest"
-	"tabletop/replay"
 )
 
 // mixedLogs deals some lines of the given logs out to three files, so that nodes state what makes no sense together.
@@ -39,6 +38,7 @@ func TestLinesInAnyOrderAndAtAnyNodeAreRead(t *testing.T) {
 		}
 	}
 	seeds := sweeptest.Size[uint64](3, 60)
+	tried, readable := 0, 0
 	for _, folder := range folders {
 		if !isVaried(folder) {
 			continue
@@ -47,10 +47,13 @@ func TestLinesInAnyOrderAndAtAnyNodeAreRead(t *testing.T) {
 		require.NotEmpty(t, logs, folder)
 		for seed := range seeds {
 			assert.NotPanics(t, func() {
-				if _, err := replay.Read(sources(mixedLogs(seed, logs)), options()); err != nil {
-					assert.ErrorIs(t, err, replay.ErrNothing)
+				tried++
+				_, hasNodes := readPart(t, mixedLogs(seed, logs))
+				if hasNodes {
+					readable++
 				}
 			}, "%s, seed %d", folder, seed)
 		}
 	}
+	assert.Greater(t, readable, tried*3/4, "most mixtures still tell of a node")
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"tabletop/replay"
 	"tabletop/replay/report"
 )
 
@@ -25,7 +24,7 @@ func eachWholeInput(t *testing.T, test func(t *testing.T, logs []captured, whole
 			t.Parallel()
 			in := inputOf(t, dir)
 			whole, err := in.ofServers()
-			if err == nil && whole.Report.Clusters == 1 {
+			if hasServers(t, dir, whole, err) && whole.Report.Clusters == 1 {
 				test(t, withoutHistory(in.files), whole.Report)
 			}
 		})
@@ -48,7 +47,7 @@ func tells(r report.Report, fault report.Cause) bool {
 func TestAddingALogRemovesNoStatedCause(t *testing.T) {
 	eachWholeInput(t, func(t *testing.T, logs []captured, whole report.Report) {
 		for _, one := range logs {
-			alone, _ := replay.Read(sources([]captured{one}), options()) // a file may be no log
+			alone, _ := readPart(t, []captured{one}) // a file may be no log
 			for _, fault := range faultsOf(alone.Report) {
 				if fault.Evidence == report.Stated && fault.Kind != report.CauseUnknown {
 					assert.True(t, tells(whole, fault), "%s states %s at %v", one.name, fault.Kind, fault.Refs)
@@ -78,7 +77,7 @@ func TestACutThatHoldsAFaultIsNotCalledHealthy(t *testing.T) {
 						cut = append(cut, linesBetween(c, inside.Add(-margin), inside.Add(10*margin)))
 					}
 				}
-				part, _ := replay.Read(sources(cut), options()) // a cut may have no line
+				part, _ := readPart(t, cut) // a cut may have no line
 				assert.NotContains(t, strings.Join(part.Report.Summary, "\n"), "No incident",
 					"from %s, without log %d: %s", inside.Add(-margin), left, n.Headline)
 			}

@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"tabletop/replay"
 	"tabletop/replay/report"
 
 	"github.com/stretchr/testify/assert"
@@ -27,7 +26,8 @@ func eachRecording(t *testing.T, test func(t *testing.T, logs []captured, whole 
 		t.Run(dir, func(t *testing.T) {
 			t.Parallel()
 			in := inputOf(t, dir)
-			if whole, err := in.ofServers(); err == nil && len(whole.Report.Nodes) > 0 {
+			whole, err := in.ofServers()
+			if hasServers(t, dir, whole, err) {
 				test(t, withoutHistory(in.files), whole.Report)
 			}
 		})
@@ -229,7 +229,9 @@ func TestRemovingALogOnlyWeakensWhatIsSaid(t *testing.T) {
 					return f.Path == c.name && slices.Equal(f.Nodes, []string{left.ID})
 				})
 			})
-			if part, err := replay.Read(sources(rest), options()); err == nil {
+			serversLogs, _ := split(rest, whole)
+			if len(serversLogs) > 0 {
+				part := read(t, rest, options())
 				assert.Empty(t, part.Report.Withheld, "without %s", left.Name)
 				assert.Empty(t, stronger(t, part.Report, whole), "without %s", left.Name)
 			}

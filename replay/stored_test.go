@@ -71,6 +71,7 @@ func TestADamagedReportIsAnError(t *testing.T) {
 func FuzzStoredReport(f *testing.F) {
 	m, err := replay.Read(files(f, capturetest.Path(f, "cases/claims/open-outage/all-die"), nil), options())
 	require.NoError(f, err)
+	require.NotEmpty(f, m.Report.Incidents)
 	f.Add(m.Trace.Header.Report)
 	f.Add([]byte(`{"version":1}`))
 	f.Fuzz(func(t *testing.T, stored []byte) {

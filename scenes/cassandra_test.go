@@ -169,6 +169,7 @@ func TestTheExceptionsOfARefusedProposalAndOfALostCommit(t *testing.T) {
 func TestAPromiseDoesNotCountWhileTheRingIsChanging(t *testing.T) {
 	tally := hunt(t, cassandraCase(t, "v2-ring-window"), Options{}, seedsOf(100, 1000))
 	assert.Zero(t, tally.Anomalies+tally.NotLinearizable)
+	requireRan(t, run(t, cassandraCase(t, "v2-ring-window"), Options{}).Trace)
 }
 
 func TestWhatTheCassandraLessonsPredict(t *testing.T) {

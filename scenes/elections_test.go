@@ -55,6 +55,7 @@ func TestAHealthyFollowerRefusesNoAppend(t *testing.T) {
 	s := continued(t, "raft-replication", "heal", "wait 1s")
 	for seed := uint64(1); seed <= seedsOf(40, 1000); seed++ {
 		tr := run(t, s, Options{Seed: seed}).Trace
+		requireRan(t, tr)
 		for i, e := range tr.Events {
 			require.NotEqual(t, "log does not match", tr.Text(e.Text), "seed %d, event %d", seed, i)
 		}

@@ -28,6 +28,7 @@ func TestAQuestionComesOneStepBeforeItsAnswer(t *testing.T) {
 			continue
 		}
 		r := run(t, s, Options{})
+		require.True(t, r.AsDocumented, s.ID)
 		path, events := r.Path(), r.StopEvents()
 		for i, n := range path {
 			if stop := r.Stops[n-1]; stop.Question != nil && stop.Decision == nil {

@@ -242,6 +242,7 @@ func TestNoQuestionGradesAGuessAtARace(t *testing.T) {
 			continue
 		}
 		taught := run(t, s, Options{})
+		require.True(t, taught.AsDocumented, s.ID)
 		for seed := uint64(1); seed <= seedsOf(3, 30); seed++ {
 			for i, stop := range run(t, s, Options{Seed: seed}).Stops {
 				if q := stop.Question; q != nil && q.Answer >= 0 {

@@ -79,6 +79,7 @@ func TestWipesAtAnyMomentBreakNoRuleOfRaft(t *testing.T) {
 			commands = append(commands, fmt.Sprintf(verbs[random.IntN(len(verbs))], fmt.Sprint("ts-", 1+random.IntN(4))))
 		}
 		r := inKuduSandbox(t, seed+1, []string{"0s to 3ms", "0s to 600ms", "0s to 4s"}[seed%3], commands...)
+		requireRan(t, r.Trace)
 		for _, f := range r.Findings {
 			assert.NotContains(t, []string{"election-safety", "double-vote", "log-matching", "leader-completeness"}, f.Kind,
 				"seed %d: %s", seed, f.Text)

@@ -159,6 +159,7 @@ func TestWithoutTheCauseThereIsNoAnomaly(t *testing.T) {
 func TestEveryForkSharesItsPrefix(t *testing.T) {
 	s := find(t, "kudu-3266")
 	original := run(t, s, Options{})
+	requireRan(t, original.Trace)
 	every := 7
 	if os.Getenv("TABLETOP_LONG") != "" {
 		every = 1
@@ -281,4 +282,11 @@ func TestAFailoverIsThatOfTheMasters(t *testing.T) {
 			require.Greater(t, took[0], trace.Time(500_000), "a follower misses a few heartbeats first")
 		}
 	}
+}
+
+// requireRan fails if no node received a message. Such a run would pass every test that something bad does not happen.
+func requireRan(t *testing.T, tr *trace.Trace) {
+	t.Helper()
+	isReceipt := func(e trace.Event) bool { return e.Kind == trace.Receive }
+	require.True(t, slices.ContainsFunc(tr.Events, isReceipt), "no node received a message")
 }

@@ -26,7 +26,9 @@ func TestScenesRunSideBySide(t *testing.T) {
 	}
 	alone := make([]string, len(cases))
 	for i, c := range cases {
-		alone[i] = run(t, c.scene, c.options).Hash
+		r := run(t, c.scene, c.options)
+		requireRan(t, r.Trace)
+		alone[i] = r.Hash
 	}
 
 	const goroutines = 4

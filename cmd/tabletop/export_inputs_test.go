@@ -45,7 +45,11 @@ func testInputs(t *testing.T) (all []string) {
 func TestEveryInputGoesThroughEveryExport(t *testing.T) {
 	longtest.Only(t)
 	t.Parallel()
-	inputs := [][]string{{capturetest.Path(t, "cases/advice/etcd-slow-profile"), "--since", "2999-01-01T00:00:00Z"}} // a window without events
+	recording := capturetest.Path(t, "cases/advice/etcd-slow-profile")
+	inputs := [][]string{
+		{recording}, // which no export of logs may refuse
+		{recording, "--since", "2999-01-01T00:00:00Z"}, // a window without events
+	}
 	for _, input := range testInputs(t) {
 		if sweeptest.Takes(filepath.Base(input), 24) {
 			inputs = append(inputs, []string{input})
@@ -57,8 +61,11 @@ func TestEveryInputGoesThroughEveryExport(t *testing.T) {
 			for _, form := range forms() {
 				f, targets, err := exportArgs(append(input, "--to", form.name, "--out", "-"))
 				require.NoError(t, err)
+				needsAScene := form.name == "knob" || form.name == "cure"
+				mayRefuse := needsAScene || len(input) > 1 || input[0] != recording
 				x, err := f.read(targets, streams{in: strings.NewReader(""), out: &strings.Builder{}, err: &strings.Builder{}})
 				if err != nil {
+					require.True(t, mayRefuse, "%s: %v", form.name, err)
 					assert.NotEmpty(t, err.Error())
 					continue
 				}
@@ -67,7 +74,9 @@ func TestEveryInputGoesThroughEveryExport(t *testing.T) {
 				if form.name == "gif" { // it takes longest, and the sheet draws every stop
 					x.story.Stops = x.story.Stops[:min(1, len(x.story.Stops))]
 				}
-				if err := form.write(&written, x); err == nil {
+				err = form.write(&written, x)
+				require.True(t, err == nil || mayRefuse, "%s: %v", form.name, err)
+				if err == nil {
 					assert.Positive(t, written, form.name)
 				}
 			}

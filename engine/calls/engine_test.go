@@ -3,6 +3,7 @@ package calls_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -181,6 +182,8 @@ func TestTheEnginesCallsGiveNoFindingOrStallWhenRepliesComeVeryLate(t *testing.T
 	t.Parallel()
 	for seed := range schedules() {
 		r := judge(t, callsOf(faultyRun(t, seed+1, "2500ms")))
+		isReceipt := func(e trace.Event) bool { return e.Kind == trace.Receive }
+		require.True(t, slices.ContainsFunc(r.Trace.Events, isReceipt), "seed %d has calls", seed+1)
 		require.Empty(t, r.Findings, "seed %d", seed+1)
 		require.Empty(t, r.Stalls, "seed %d", seed+1)
 	}

@@ -106,6 +106,7 @@ func TestLanesEverywhere(t *testing.T) {
 			var l, again draw.List
 			m.Lanes(&l, lanes, area, z)
 			m.Lanes(&again, lanes, area, z)
+			require.NotEmpty(t, l.Ops)
 			require.Equal(t, l, again)
 			for _, op := range l.Ops {
 				if op.Kind == draw.TextOp {

@@ -61,6 +61,8 @@ func TestThrongAllocatesNothingPerMessage(t *testing.T) {
 	allocations := func(messages int) float64 {
 		m, layout := stage(messages)
 		var l draw.List
+		m.Stage(&l, layout)
+		require.NotEmpty(t, l.Ops)
 		return testing.AllocsPerRun(5, func() {
 			l.Reset()
 			m.Stage(&l, layout)

@@ -206,6 +206,7 @@ func TestEverySize(t *testing.T) {
 			layout := view.NewLayout(size, tr, 0)
 			var l draw.List
 			m.Stage(&l, layout)
+			require.NotEmpty(t, l.Ops)
 			for _, p := range layout.Places {
 				require.True(t, draw.Box(0, 0, size.X, size.Y).Contains(p.At), "%v in %v", p, size)
 			}

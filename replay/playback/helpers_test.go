@@ -42,6 +42,7 @@ func read(t *testing.T, files ...source.File) *replay.Import {
 	o.Stops, o.StageNames = true, true
 	m, err := replay.Read(files, o)
 	require.NoError(t, err)
+	require.NotEmpty(t, m.Trace.Nodes())
 	require.Empty(t, m.Report.Withheld)
 	return m
 }

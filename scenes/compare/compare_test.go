@@ -72,6 +72,9 @@ func TestTheBarsOfAKnobAreTheCountsOfAHunt(t *testing.T) {
 	for _, sc := range scenesWithAKnob() {
 		t.Run(sc.ID, func(t *testing.T) {
 			t.Parallel()
+			lesson, err := sc.Run(scenes.Options{})
+			require.NoError(t, err)
+			require.True(t, lesson.AsDocumented, "the counts of runs in which nothing happens would agree too")
 			for _, value := range sc.Knob.Values {
 				var tally scenes.Tally
 				o := sc.Knob.Options(value)

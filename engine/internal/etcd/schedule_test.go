@@ -3,6 +3,7 @@ package etcd_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -92,6 +93,8 @@ func TestAHuntSeesTheSameRunAsThePage(t *testing.T) {
 		detailed, err := s.Run(scenes.Options{Details: true})
 		require.NoError(t, err)
 		require.Equal(t, plain.Hash, detailed.Hash)
+		isReceipt := func(e trace.Event) bool { return e.Kind == trace.Receive }
+		require.True(t, slices.ContainsFunc(plain.Trace.Events, isReceipt), "the cluster ran")
 		for i, e := range detailed.Trace.Events {
 			if m, _ := detailed.Trace.Message(trace.EventID(i)); e.Kind.IsSend() {
 				require.NotEmpty(t, m.Type)

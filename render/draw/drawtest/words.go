@@ -15,7 +15,11 @@ func Ink(op draw.Op) draw.Rect {
 }
 
 // Unreadable names the words of a list that are smaller than 12 px, leave a canvas of a size, lie over others or under a box.
+// It also reports an empty list, so that a blank picture does not pass for a readable one.
 func Unreadable(l *draw.List, size draw.Point) (all []string) {
+	if len(l.Ops) == 0 {
+		return []string{"nothing is drawn"}
+	}
 	var texts []draw.Op
 	for _, op := range l.Ops {
 		if op.Kind == draw.RectOp && op.Style.Fill.Token != draw.None {

@@ -59,12 +59,14 @@ func TestSeedsThatAreCountedTwiceCountOnce(t *testing.T) {
 func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 	sweeptest.SkipInShortRun(t)
 	t.Parallel()
+	cures := 0
 	for _, sc := range scenes.Outlines() {
 		sampled := sc.ID == "kudu-3266" || sc.ID == "cassandra-17461" || sweeptest.Takes(sc.ID, 12)
 		if sc.Sandbox || sc.Kind == scenes.Recorded || !sampled {
 			continue
 		}
 		n := learning(t, sc.ID)
+		cures += len(n.cures())
 		for _, variant := range n.candidates() {
 			do(t, n, protocol.Intent{Type: "cure", Variant: variant})
 			countAll(t, n)
@@ -72,6 +74,7 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 			assert.Equal(t, counted == impact.Cures && !n.isLuck(variant), slices.Contains(n.cures(), variant), "%s %s", sc.ID, variant)
 		}
 	}
+	assert.Positive(t, cures)
 }
 
 func TestWorkersShareTheSeedsAndFinishInAnyOrder(t *testing.T) {

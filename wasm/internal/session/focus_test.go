@@ -90,11 +90,14 @@ func TestAnyDiagramCanBeDrawnAtAnyInstant(t *testing.T) {
 			node := nodes[random.IntN(len(nodes))].ID
 			for _, show := range []string{choices[random.IntN(len(choices))].Show, "map " + node, "log " + node, "members", "beliefs " + node, "log of nothing"} {
 				v.do(protocol.Intent{Type: "show", Text: show})
-				v.Display.Draw(&draw.List{})
+				var picture draw.List
+				v.Display.Draw(&picture)
+				require.NotEmpty(t, picture.Ops)
 				require.True(t, show == "nodes" || len(v.Display.DiagramText()) > 0, show)
 				v.Display.Hit(float32(random.IntN(1400)), float32(random.IntN(700)))
 			}
 		}
+		require.True(t, slices.ContainsFunc(v.Trace().Events, isReceipt), "the cluster ran")
 	}
 }
 

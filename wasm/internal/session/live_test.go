@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -117,6 +118,8 @@ func (v viewer) randomAction(random *rand.Rand) {
 func TestRandomActionsSeeksAndUndos(t *testing.T) {
 	t.Parallel()
 	seeds := sweeptest.Size[uint64](16, 400)
+	var withMessages atomic.Uint64
+	t.Cleanup(func() { require.Positive(t, withMessages.Load(), "no cluster ran") })
 	for seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
@@ -131,6 +134,7 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 			v, random := open(t, x), rand.New(rand.NewPCG(seed, 0))
 			v.Display.Arrange(draw.Point{X: 860, Y: 396}, draw.Box(0, 444, 1280, 172))
 			v.wait(trace.Time(random.Int64N(int64(v.Display.end()) + 1)))
+			ran := false
 			for range 80 {
 				switch n, events := random.IntN(24), len(v.Trace().Events); {
 				case n < 10:
@@ -148,9 +152,15 @@ func TestRandomActionsSeeksAndUndos(t *testing.T) {
 				}
 				v.do(protocol.Intent{Type: "inspect"})
 				v.Display.Inspection()
-				v.Display.Draw(&draw.List{})
+				var picture draw.List
+				v.Display.Draw(&picture)
+				require.NotEmpty(t, picture.Ops)
+				ran = ran || slices.ContainsFunc(v.Trace().Events, isReceipt)
 				require.Empty(t, check.Invariants(v.Trace()), v.SceneText())
 				require.True(t, !v.run.data().growing() || v.run.(*liveRun).engine.Stopped() == nil, v.SceneText())
+			}
+			if ran {
+				withMessages.Add(1)
 			}
 			v.reproduces()
 		})
@@ -288,3 +298,5 @@ func FuzzLinkAndCommandLine(f *testing.F) {
 		require.Equal(t, trace.Hash(v.Trace()), v.State().TraceHash)
 	})
 }
+
+func isReceipt(e trace.Event) bool { return e.Kind == trace.Receive }

@@ -69,6 +69,7 @@ func TestLearnSpeaksPlainlyInEverySandboxAndChallenge(t *testing.T) {
 				v.script("crash " + first)
 			}
 		}
+		require.True(t, slices.ContainsFunc(v.Trace().Events, isReceipt), "%s ran", sc.ID)
 		v.review()
 		for _, text := range v.news(from) {
 			assert.NotRegexp(t, jargon, text, sc.ID)

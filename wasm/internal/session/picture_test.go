@@ -149,6 +149,7 @@ func TestWriteAndReadWorkInEverySandbox(t *testing.T) {
 		do(t, s, protocol.Intent{Type: "seek", AtUs: new(begun + 20e6)})
 		require.Len(t, s.State().Operations, scripted+3, sc.ID)
 		for _, op := range s.State().Operations {
+			assert.NotNil(t, op.ReturnUS, sc.ID)
 			assert.NotRegexp(t, `(?i)not |NotFound|time`, op.Result, sc.ID)
 		}
 		actions := map[string]int{"sandbox-etcd": 6, "sandbox-kudu": 3}

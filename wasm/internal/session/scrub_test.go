@@ -25,6 +25,7 @@ func TestScrubbingStaysWithinEachStepOfTheCourse(t *testing.T) {
 				require.Equal(t, before.AtUs, end.AtUs, "%s: time passes on the way to stop %d", id, stop)
 				continue
 			}
+			require.True(t, s.run.data().Stops[stop-1].Occurred, "%s, stop %d", id, stop)
 			steps++
 			for part := range 10 {
 				share := float64(part) / 10

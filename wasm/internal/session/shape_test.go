@@ -62,9 +62,9 @@ func FuzzIntent(f *testing.F) {
 		x, err := ParseIntent(source)
 		if err == nil && x.Type != "open" && x.Type != "command" {
 			s := New()
-			if s.Do(protocol.Intent{Type: "open"}) == nil {
-				_ = s.Do(x) // an error is fine, a panic is not
-			}
+			require.NoError(t, s.Do(protocol.Intent{Type: "open"}))
+			require.True(t, s.run.data().AsDocumented)
+			_ = s.Do(x) // an error is fine, a panic is not
 		}
 	})
 }

@@ -79,6 +79,7 @@ func TestEveryBriefFitsItsScreen(t *testing.T) {
 	colour := regexp.MustCompile("\x1b\\[\\d+m")
 	for _, folder := range inputs(t) {
 		m := imported(filesIn(t, folder))
+		assert.Equal(t, isUnreadable(folder), len(m.Trace.Nodes()) == 0, folder)
 		assert.LessOrEqual(t, strings.Count(briefOf(m), "\n"), 46, folder)
 		for _, width := range []int{MinWidth, 80, MaxWidth} {
 			text := Text(&m.Report, m.Headlines, Options{Width: width})

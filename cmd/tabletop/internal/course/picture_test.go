@@ -96,6 +96,9 @@ func pictureOf(m *view.Model, stage draw.Point) *picture {
 	p := &picture{}
 	p.Layout, p.scale = m.Fit(stage)
 	m.Stage(&p.List, p.Layout)
+	if len(p.Ops) == 0 {
+		panic("nothing is drawn") // most tests look for what is wrong in a picture, and a blank one would pass them
+	}
 	return p
 }
 

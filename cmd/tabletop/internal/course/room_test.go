@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	"tabletop/assets"
+	"tabletop/engine/trace"
 	"tabletop/render/draw"
 	"tabletop/render/draw/drawtest"
 	"tabletop/render/slide"
@@ -116,6 +117,10 @@ func TestARoomCanReadEverySlide(t *testing.T) {
 		camera := slide.NewCamera(&l.Story)
 		for i, stop := range l.Story.Stops {
 			frame := camera.At(l.Story.Behind(stop.Event))
+			isNodeName := func(op draw.Op) bool {
+				return slices.ContainsFunc(l.Story.Trace.Nodes(), func(n trace.Node) bool { return n.Name == op.String })
+			}
+			assert.True(t, slices.ContainsFunc(frame.Ops, isNodeName), "%s, stop %d shows no node", l.name(), i+1)
 			l.assertNone(t, i+1, size, tooSmall(frame, leastShare*size.Y), drawtest.Unreadable(frame, size), faintLines(frame))
 		}
 	}
