@@ -183,8 +183,8 @@ func droppedStage(t *testing.T, p *tab) {
 	p.until(`document.querySelector("#caption").textContent.startsWith("Two leaders at once: ")`)
 	assert.Equal(t, "Summary", p.text("#tab-lesson"))
 	p.holds(`document.querySelector("#branch").parentElement.hidden`)
-	p.holds(`document.querySelector("#variant").selectedOptions[0].textContent === "Kudu: A, B, C"`)
-	assert.Contains(t, p.text("#pane-lesson"), "A was paused for about")
+	p.holds(`document.querySelector("#variant").selectedOptions[0].textContent === "Kudu: m1, m2, m3"`)
+	assert.Contains(t, p.text("#pane-lesson"), "m1 was paused for about")
 	assert.Contains(t, p.text("#pane-lesson"), "then logged that something was late")
 	p.holds(`document.querySelector("#pane-lesson .legend") && !document.querySelector("#unit option[value=stop]")`)
 	height := `Math.round(document.querySelector("#stage").getBoundingClientRect().height)`
