@@ -44,5 +44,6 @@ func importAll(t testing.TB, path string, keep func(name string) bool) *replay.I
 	t.Helper()
 	m, err := replay.Read(files(t, capturetest.Path(t, path), keep), options())
 	require.NoError(t, err)
+	require.NotEmpty(t, m.Trace.Nodes())
 	return m
 }

@@ -229,6 +229,7 @@ func TestTheYearDoesNotMatter(t *testing.T) {
 		dated.Year = 2016
 		want, err := replay.Read(logs, dated)
 		require.NoError(t, err)
+		require.NotEmpty(t, want.Report.Nodes, path)
 		got, err := replay.Read(logs, options())
 		require.NoError(t, err)
 		require.Equal(t, essence(t, want), strings.ReplaceAll(essence(t, got), `"0000-`, `"2016-`), path)

@@ -42,6 +42,7 @@ func TestEveryLineIsShownOnce(t *testing.T) {
 			lines += f.Matched
 		}
 	}
+	require.Positive(t, lines)
 	require.Len(t, seen, lines)
 }
 

@@ -5,6 +5,7 @@
 //
 //	{"type":"recorded","scene":"kudu-3266-log"}            → the report on a scene's logs in recordings.zip, and their trace
 //	{"type":"open","raw_clocks":true}                      → the same of files that were given, no stamp corrected
+//	{"type":"trace","cluster":0}                           → the trace of the open logs, to be saved
 //	{"type":"lines","at_us":1200,"before":60,"after":60}   → lines about a moment
 //	{"type":"cited","refs":[{"file":"a.log","line":7}]}    → these lines
 //	{"type":"incident","cluster":0,"number":1}             → what a scene of that incident is made from
@@ -20,6 +21,7 @@ package main
 import (
 	"bytes"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -62,6 +64,8 @@ func (d *desk) answer(text string, files []source.File, progress func(done, all 
 		return d.open(x, logs, progress)
 	case "open":
 		return d.open(x, files, progress)
+	case "trace":
+		return d.traceToSave(x, progress)
 	case "lines":
 		return d.lines(x), nil
 	case "cited":
@@ -126,6 +130,32 @@ func (d *desk) open(x workerproto.Request, files []source.File, progress func(do
 	r.States = nil // the page draws the charts that the session makes of them
 	told := workerproto.Report{Report: r, Accidents: r.Accidents(), Places: places(made), Headlines: made.Headlines}
 	return encode(workerproto.Imported{Report: told, Logs: logs}), b.Bytes()
+}
+
+// traceToSave returns the trace of a cluster as replay --trace writes it, so that it has the hash that the page shows.
+// If the trace on the stage has the names of files, the logs are read once more for that.
+func (d *desk) traceToSave(x workerproto.Request, progress func(done, all int64)) (answer string, ndjson []byte) {
+	if d.made == nil {
+		return failed(errors.New("no logs are open")), nil
+	}
+	t := d.made.Trace
+	if trace.Hash(t) != d.made.Report.TraceHash {
+		o := d.options(x, progress)
+		o.ReportNames = false
+		lettered, err := replay.Read(d.files, o)
+		if err != nil || lettered.Report.TraceHash != d.made.Report.TraceHash {
+			return failed(errors.New("the logs have changed or moved since they were read: open them again")), nil
+		}
+		t = lettered.Trace
+	}
+	if t.Clusters() > 1 {
+		t, _ = t.OfCluster(x.Cluster)
+	}
+	var b bytes.Buffer
+	if err := trace.Write(&b, t); err != nil {
+		return failed(err), nil
+	}
+	return "{}", b.Bytes()
 }
 
 // gravest returns what can be told of files that yield no node, to stand before the error.

@@ -72,10 +72,17 @@ export class Share {
   }
 
   trace() {
-    this.simulator.go.trace((bytes, error) => {
+    const name = `${this.name()}.ndjson`;
+    const written = (bytes, error) => {
       if (error) this.toast.alert(error);
-      else this.save(new Blob([bytes], { type: "application/x-ndjson" }), `${this.name()}.ndjson`);
-    });
+      else this.save(new Blob([bytes], { type: "application/x-ndjson" }), name);
+    };
+    const { recorded, trace, cluster } = this.simulator.lesson;
+    const showsOwnLogs = recorded && trace && this.archive.last.files.length > 0;
+    if (!showsOwnLogs) return this.simulator.go.trace(written);
+    this.toast.say("Writing the trace…");
+    this.archive.desk.ask({ ...this.archive.last.request, type: "trace", cluster })
+      .then((reply) => written(reply.trace), (error) => written(undefined, error.message));
   }
 
   // name is what a file is called: kudu-3266-read-index-seed-7.

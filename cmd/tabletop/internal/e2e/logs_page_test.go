@@ -142,7 +142,7 @@ func droppedLogs(t *testing.T, browser context.Context, base string) {
 	takeAlong(t, p, 1)
 	p.run(chromedp.Evaluate(`navigator.clipboard.writeText = async (text) => (window.copied = text)`, nil))
 	p.choose("what the logs tell")
-	p.until(`/^05:05:04.\d{3}  A was paused for about .*: it was silent;.*$/m.test(copied) && /^    m1.log:12, m3.log:5$/m.test(copied)`)
+	p.until(`/^05:05:04.\d{3}  m1 was paused for about .*: it was silent;.*$/m.test(copied) && /^    m1.log:12, m3.log:5$/m.test(copied)`)
 	require.Empty(t, p.do(fmt.Sprintf(`{type: "seek", event: %d}`, s.Events)))
 	p.click("#tab-log")
 	p.until(`document.querySelector("#pane-log").textContent.includes("<img src=x")`)
