@@ -32,6 +32,7 @@ func (r *runner) findReplica(name vocab.ReplicaName) (trace.NodeID, trace.GroupI
 	if id := r.names[name.Node]; id != 0 {
 		name.Node = r.cluster.Record().Info(id).ID
 	}
+	r.noteTablet(name.Tablet)
 	return r.cluster.FindReplica(name)
 }
 

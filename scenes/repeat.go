@@ -14,7 +14,7 @@ func (p *parser) repeat(l line, text string) error {
 	count, body, _ := strings.Cut(text, ":")
 	times, err := strconv.Atoi(strings.TrimSpace(count))
 	if err != nil || times < 1 || strings.TrimSpace(body) == "" {
-		return p.errorf(l.at, "repeat: want a number and lines, as in: repeat 3 : crash A ; wait 1s ; restart A")
+		return p.errorf(l.at, "repeat: want a number from 1 and lines, as in: repeat 3 : crash A ; wait 1s ; restart A")
 	}
 	for range times {
 		for repeated := range strings.SplitSeq(body, ";") {

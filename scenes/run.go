@@ -11,6 +11,7 @@ import (
 	"tabletop/engine"
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
 )
 
 // MaxSeed is the largest seed: the largest whole number that a browser's numbers hold exactly.
@@ -194,34 +195,35 @@ func (s *Scene) settings(v Variant, given []trace.Setting) ([]trace.Setting, err
 
 // runner executes a script on a cluster.
 type runner struct {
-	scene        *Scene
-	variant      Variant
-	settings     []trace.Setting
-	cluster      *engine.Cluster
-	config       engine.Config
-	journal      []Action
-	passages     []passage
-	acts         []engine.Act
-	acted        trace.Time // when the last act was carried out
-	marks        map[string]trace.Time
-	passed       map[string]PassedMark
-	names        map[string]trace.NodeID // given by let
-	roles        Roles
-	race         []watchedLine
-	stops        []Stop
-	aims         [][]aim // of each stop
-	expectations []Expectation
-	counts       []Count
-	bad          bool // a line "bad" has held
-	refused      []Refusal
-	broken       int       // expectations, stops apart, that did not hold
-	firstUnmet   Deviation // the first stop or expectation that did not hold
-	warnings     []Warning
-	judge        *condition.Judge
-	leaderless   trace.Time // of a run that has ended
-	newLeaders   int
-	quiz         quiz
-	hunted       bool // nobody is there to be told or asked anything
+	scene         *Scene
+	variant       Variant
+	settings      []trace.Setting
+	cluster       *engine.Cluster
+	config        engine.Config
+	journal       []Action
+	passages      []passage
+	acts          []engine.Act
+	acted         trace.Time // when the last act was carried out
+	marks         map[string]trace.Time
+	passed        map[string]PassedMark
+	names         map[string]trace.NodeID // given by let
+	roles         Roles
+	race          []watchedLine
+	stops         []Stop
+	aims          [][]aim // of each stop
+	expectations  []Expectation
+	counts        []Count
+	bad           bool // a line "bad" has held
+	refused       []Refusal
+	broken        int                       // expectations, stops apart, that did not hold
+	tabletExisted map[vocab.TabletName]bool // of those that conditions have asked for
+	firstUnmet    Deviation                 // the first stop or expectation that did not hold
+	warnings      []Warning
+	judge         *condition.Judge
+	leaderless    trace.Time // of a run that has ended
+	newLeaders    int
+	quiz          quiz
+	hunted        bool // nobody is there to be told or asked anything
 
 	endsAtVerdict bool
 }

@@ -9,6 +9,7 @@ import (
 
 	"tabletop/engine/trace"
 	"tabletop/engine/trace/query"
+	"tabletop/engine/trace/vocab"
 	"tabletop/scenes/internal/condition"
 	"tabletop/scenes/internal/proofread"
 )
@@ -40,7 +41,7 @@ func (r *runner) waitFor(s *stop) error {
 func (r *runner) allWarnings(t *trace.Trace) []Warning {
 	all := r.warnings
 	for _, c := range r.scene.conditions {
-		w := Warning{Line: c.line, Text: r.scene.impossibleName(c.Condition, t)}
+		w := Warning{Line: c.line, Text: cmp.Or(r.missingTablet(c.Condition), r.scene.impossibleName(c.Condition, t))}
 		if w.Text != "" && !slices.Contains(all, w) {
 			all = append(all, w)
 		}
@@ -49,7 +50,29 @@ func (r *runner) allWarnings(t *trace.Trace) []Warning {
 	return all
 }
 
-// impossibleName describes the cell or message of a condition if no node can have it, and is empty otherwise. The run alone
+// noteTablet remembers whether a tablet that a condition asks for exists. If it never does, "not" makes the condition hold.
+func (r *runner) noteTablet(tablet vocab.TabletName) {
+	servers := r.config.Of("servers")
+	if r.hunted || r.tabletExisted[tablet] || len(servers) == 0 {
+		return
+	}
+	if r.tabletExisted == nil {
+		r.tabletExisted = map[vocab.TabletName]bool{}
+	}
+	_, _, err := r.cluster.FindReplica(vocab.ReplicaName{Node: servers[0], Tablet: tablet})
+	r.tabletExisted[tablet] = err == nil
+}
+
+func (r *runner) missingTablet(c condition.Condition) string {
+	replica, _ := vocab.ParseReplicaName(c.Node)
+	existed, wasAskedFor := r.tabletExisted[replica.Tablet]
+	if existed || !wasAskedFor {
+		return ""
+	}
+	return fmt.Sprintf("there was no tablet %s when the script asked for it", replica.Tablet)
+}
+
+// impossibleName describes the cell, message or result of a condition if no node can have it, and is empty otherwise. The run alone
 // cannot tell, since a scene may rightly expect that something never happens. But what has occurred in it is possible.
 func (s *Scene) impossibleName(c condition.Condition, t *trace.Trace) string {
 	system := s.system()
@@ -68,13 +91,29 @@ func (s *Scene) impossibleName(c condition.Condition, t *trace.Trace) string {
 		if fitsAny(beginning, system.Messages) || fitsAny(beginning, messageNames(t)) || s.hasArgument(c.Text) {
 			return ""
 		}
-		var names []string
-		for _, name := range system.Messages {
-			names = append(names, strings.TrimRight(name, " *"))
+		return fmt.Sprintf("no node of %s can send a message %q%s", system.Title, c.Text, suggestion(c.Text, beginnings(system.Messages)))
+
+	case c.Subject == query.AnswerSubject && c.Want != "":
+		// A result can be any value that was stored, so only one that is close to a known answer counts as mistyped.
+		known := beginnings(system.Messages)
+		if fitsAny(c.Want, known) || s.hasArgument(c.Want) {
+			return ""
 		}
-		return fmt.Sprintf("no node of %s can send a message %q%s", system.Title, c.Text, suggestion(c.Text, names))
+		hint := suggestion(c.Want, known)
+		hasResult := func(o trace.Operation) bool { return condition.Matches(c.Want, o.Result) }
+		if hint != "" && !slices.ContainsFunc(trace.Operations(t), hasResult) {
+			return fmt.Sprintf("no operation has the result %q%s", c.Want, hint)
+		}
 	}
 	return ""
+}
+
+// beginnings returns names without the wildcards at their ends.
+func beginnings(names []string) (all []string) {
+	for _, name := range names {
+		all = append(all, strings.TrimRight(name, " *"))
+	}
+	return all
 }
 
 func fitsAny(pattern string, names []string) bool {

@@ -47,7 +47,10 @@ func TestALineThatCannotDoWhatItSaysGetsAWarning(t *testing.T) {
 		"expect not received M1 add* since m : x":          "is no wildcard",
 		"expect cell ts-1 replcia/* absent : x":            `can have a cell "replcia/*": did you mean replica/*?`,
 		"count cell ts-1 replica absent : x":               `can have a cell "replica"`,
+		"expect not role ts-1 leader of oders #1 : x":      "there was no tablet oders #1",
+		"expect not answered write t Timeout : x":          "did you mean TimedOut?",
 
+		"expect not answered write t TimedOut : x":   "",
 		"wait for ready M1":                          "",
 		"expect not sent M1 add replica since m : x": "",
 		"expect not sent M1 evict since m : x":       "",

@@ -119,7 +119,11 @@ func summarizeHunt(w io.Writer, sc *scenes.Scene, r scenes.HuntReport) {
 	m := r.Measures
 	distribution(w, "failover", m.FailoverUS)
 	distribution(w, "failover with burnt terms", m.BurntFailoverUS)
-	distribution(w, "time without a working leader", m.LeaderlessUS)
+	leaderless := "time without a working leader"
+	if len(sc.Servers) > 0 { // Tablets have leaders too, which this does not count.
+		leaderless += " among the masters"
+	}
+	distribution(w, leaderless, m.LeaderlessUS)
 	distribution(w, "resume to step-down", m.StepDownUS)
 	distribution(w, "resume to last stale answer", m.StaleWindowUS)
 	system, _ := engine.FindSystem(sc.System) // it has run

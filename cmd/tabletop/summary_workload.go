@@ -92,8 +92,12 @@ func summarizeWorkload(w io.Writer, t *trace.Trace, threads []*workloadThread) {
 	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
 	say(table, "  client\toperation\tsucceeded\tfailed\tlongest wait for a success\n")
 	for _, thread := range threads {
+		wait := trace.Duration(thread.longestWait)
+		if thread.waitingSince != notWaiting {
+			wait = fmt.Sprintf("at least %s; no call since %s has succeeded", wait, trace.Duration(thread.waitingSince))
+		}
 		say(table, "  %s\t%s\t%d\t%d\t%s\n", t.Node(thread.first.Client).Name, operationName(thread.first),
-			thread.succeeded, thread.failed, trace.Duration(thread.longestWait))
+			thread.succeeded, thread.failed, wait)
 	}
 	_ = table.Flush() // A closed pipe ends the program anyway.
 }

@@ -135,3 +135,14 @@ func (c *Client) annotateTimeout(o *operation) {
 	}
 	c.record.Annotate(c.id, 0, unfinished)
 }
+
+// annotateLeader tells the picture if an operation has changed the cached leader of its tablet.
+func (c *Client) annotateLeader(o *operation) {
+	if len(o.parts) == 0 || !c.record.Detailed() {
+		return
+	}
+	if t := o.parts[0].location; t.Leader != t.annotated {
+		t.annotated = t.Leader
+		c.record.Annotate(c.id, 0, vocab.CachedLeader{Tablet: c.tablets.peek(t.Tablet), Leader: t.Leader})
+	}
+}

@@ -160,6 +160,7 @@ func (c *Client) send(o *operation, cause trace.EventID) {
 	o.retries++
 	o.sent = c.rpc.Call(&netsim.Message{To: to, Kind: trace.Request, Name: o.step.name, Body: o.step.body}, o.session,
 		c.patience(o), cause)
+	c.annotateLeader(o)
 }
 
 // Receive handles a message.
@@ -324,6 +325,7 @@ func (c *Client) finish(o *operation, result string, server trace.NodeID) {
 		Digest: uint64(o.attempts), Cause: o.invoke}, result)
 	c.result = result
 	if result == vocab.ResultTimedOut {
+		c.annotateLeader(o)
 		c.annotateTimeout(o)
 	}
 	c.explainResult(end, o, server)

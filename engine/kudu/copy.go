@@ -34,7 +34,7 @@ type incomingCopy struct {
 // copyTimeout bounds the fetching.
 const copyTimeout = 30_000_000
 
-// offer has a member that has no replica fetch one.
+// offer tells a member without a replica to copy the tablet from this leader.
 func (r *replica) offer(member trace.NodeID, at trace.EventID) {
 	if !r.leading || !r.raft.Members().Has(r.server.member(member)) {
 		return
@@ -48,8 +48,8 @@ func (s *TabletServer) isCopying(tablet string) bool {
 	return slices.ContainsFunc(s.incoming, func(c *incomingCopy) bool { return c.tablet == tablet })
 }
 
-// fetch begins to copy a tablet, in place of a tombstone if there is one. One that was deleted for good is not copied by
-// this process: where a table is deleted, the tablet's leader is often the last to learn of it.
+// fetch begins to copy a tablet, in place of a tombstone if there is one. It refuses a tablet that this process has
+// deleted for good, because the tablet's leader is often the last to learn that its table was deleted.
 func (s *TabletServer) fetch(in *netsim.Message, c startCopy, at trace.EventID) {
 	old := s.byTablet[c.tablet]
 	switch {

@@ -54,7 +54,7 @@ func (c *Client) locate(o *operation, table string, locations []catalog.Location
 	for i, l := range locations {
 		// A known tablet is refreshed in place, because operations under way point to it.
 		tablets[i] = cmp.Or(known[l.Tablet], new(cachedTablet))
-		*tablets[i] = cachedTablet{Location: l}
+		*tablets[i] = cachedTablet{Location: l, annotated: l.Leader}
 	}
 	if remembers {
 		c.located[table] = located{tablets, c.process.Local() + locationsLimit}

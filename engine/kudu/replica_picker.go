@@ -21,7 +21,8 @@ import (
 // cachedTablet is what a client believes of a tablet. Its operations share it, so each profits from what another finds out.
 type cachedTablet struct {
 	catalog.Location
-	failed []string
+	failed    []string
+	annotated string // the leader that the picture knows of
 }
 
 func (t *cachedTablet) markFailed(server string) {
@@ -54,7 +55,7 @@ func (p *part) pickLeader() string {
 	return t.Leader
 }
 
-// picksReplicas reports whether an operation follows these rules.
+// picksReplicas reports whether an operation tries other replicas before it asks a master, as the C++ client does.
 func (o *operation) picksReplicas() bool {
 	rows, ok := o.body.(useRows)
 	return ok && rows.remembers
@@ -73,6 +74,7 @@ func (c *Client) retryAtReplica(o *operation, status catalog.Status) {
 		p.followers = append(p.followers, server)
 		p.location.markFollower(server)
 	}
+	c.annotateLeader(o)
 	o.sleeps++
 	o.resend = true
 	c.backOff(o, trace.Time(o.sleeps)*1000+c.jitter.Between(0, 4000))

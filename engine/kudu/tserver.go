@@ -271,7 +271,7 @@ func (s *TabletServer) consensus(in *netsim.Message, q raftnode.Request, at trac
 	}
 	if r == nil || r.raft == nil {
 		status := catalog.NotFound
-		if r != nil && !r.tombstone {
+		if r != nil && (!r.tombstone || s.isCopying(r.tablet)) {
 			status = catalog.TabletNotRunning
 		}
 		s.refuse(in, status, at)

@@ -24,7 +24,7 @@ type workload struct {
 	threads []*workloadThread
 }
 
-// workloadPlan is the body of the order to start a workload.
+// workloadPlan holds the arguments of the command "workload".
 type workloadPlan struct {
 	table string
 	rest  trace.Time // between the writes to one tablet
@@ -177,7 +177,7 @@ func (t *workloadThread) hasKeys() bool {
 	return false
 }
 
-// ended lets the thread rest whose operation has ended.
+// ended is called after each of the client's operations. If a thread began the operation, that thread now rests.
 func (w *workload) ended(o *operation) {
 	index := slices.IndexFunc(w.threads, func(t *workloadThread) bool { return t.operation == o.number })
 	if index < 0 {

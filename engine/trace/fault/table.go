@@ -167,7 +167,7 @@ var table = []*Verb{
 		Links: firstToSecond, Effect: Filters,
 	},
 
-	// In the sentence about a message, the last argument is "A message" or "The message “vote”".
+	// These sentences get one more argument, which describes the message: "A message", or "The message “vote”".
 	{
 		Name: DropMessage, Target: Message, Args: oneMessage, Label: "Drop",
 		Help: "lose one message, on the wire or in a socket",

@@ -54,7 +54,7 @@ type Verb struct {
 	Draw string
 	// Recovery is the command with which a search ends the fault.
 	Recovery string
-	// Family names the faults that a viewer allows together in a search.
+	// Family is the label under which the page's search lets the viewer switch this fault on or off, with similar ones.
 	Family string
 }
 

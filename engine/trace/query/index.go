@@ -87,6 +87,7 @@ type Index struct {
 	callers             map[trace.NodeID]bool
 	machines            map[trace.NodeID]history[machine]
 	longestTimeouts     map[trace.GroupID]trace.Time
+	clientCaches        clientCaches
 	hasValues           bool
 	cache               mapCache
 	tabletReader        TabletReader
@@ -209,6 +210,8 @@ func (x *Index) readAnnotation(a trace.Annotation) {
 		}
 	case vocab.EntryName:
 		x.entries[entryKey{a.Group, v.EntryID}] = v.Name
+	case vocab.CachedLeader:
+		x.clientCaches.note(a.Event, a.Node, v)
 	case vocab.Lease:
 		setIfChanged(&m.leases, a.Event, v)
 	case vocab.FullReportHad:

@@ -61,6 +61,9 @@ type holder struct {
 	term     uint64
 	config   tabletConfig // from logs
 	copy     *TabletCopy  // that is under way
+
+	// keepsTombstone is set only in simulations. Logs whose replicas are all tombstones may just lack those that moved away.
+	keepsTombstone bool
 }
 
 func newTabletReader() *tabletReader {
@@ -306,6 +309,8 @@ func (r *tabletReader) readReplica(t *tabletState, c trace.Change, text string) 
 		t.deleted = true
 	}
 	h.phase, h.copy, h.unlogged = state.Phase, nil, state.Witness != ""
+	isSimulated := r.t.Events[c.Event].Prov == trace.Simulated
+	h.keepsTombstone = isSimulated && c.Field == trace.FieldCell && state.Phase == vocab.ReplicaTombstone
 }
 
 func (r *tabletReader) readAnnotation(a trace.Annotation) {
@@ -400,7 +405,7 @@ func (r *tabletReader) status(t *tabletState, id trace.EventID) TabletStatus {
 		}
 		logged = logged || !h.unlogged
 		doubtful = doubtful || replica.Status == ServerUnknown
-		stored = stored || h.phase != vocab.ReplicaTombstone
+		stored = stored || h.phase != vocab.ReplicaTombstone || h.keepsTombstone
 		s.Replicas = append(s.Replicas, replica)
 	}
 	if t.deleted || !stored {

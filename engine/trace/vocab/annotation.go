@@ -47,6 +47,10 @@ func (n TabletName) String() string {
 	return n.Table + " #" + strconv.Itoa(n.Number)
 }
 
+// CachedLeader says that a client has changed its mind about a tablet's leader, without asking a master. An empty Leader
+// means that it knows none.
+type CachedLeader struct{ Tablet, Leader string }
+
 // FullReportHad is a master's note that a tablet server has sent it a full report, so that it need not ask for one.
 // Only masters that never ask twice have such notes. A Term of 0 drops the note.
 type FullReportHad struct {

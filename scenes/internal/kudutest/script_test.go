@@ -73,6 +73,14 @@ restart ts-4
 wait for cell ts-4 of orders #1 replica/* *, 3 rows
 expect not tablets copying since down and not tablets healthy since down : Only the leader's log counts.`,
 
+		"a tablet of tombstones is unavailable": `tombstone-replica ts-1 of orders #1
+tombstone-replica ts-2 of orders #1
+tombstone-replica ts-4 of orders #1
+wait 5s
+expect tablets unavailable : Its rows are lost.
+delete-table orders
+wait for answered delete orders OK and tablets healthy`,
+
 		"a master steps down": `mark asked
 step-down leader
 wait for steps-down M1 since asked and ready leader since asked`,

@@ -97,7 +97,9 @@ func (s *shelf) addLocations(all []content.Locations) {
 		}
 		for _, t := range l.Tablets {
 			item := piece.Item{About: s.mark(t.TabletName), Words: t.Leader}
-			if s.detail == inFull {
+			if t.Leader == "" {
+				item.Words, item.NewLine = "?", s.detail == inFull
+			} else if s.detail == inFull {
 				item.Words, item.NewLine = "ask "+t.Leader, true
 			} else if s.detail == closeUp {
 				item.Words = "→ " + t.Leader

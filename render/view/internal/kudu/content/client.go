@@ -30,10 +30,10 @@ type Locations struct {
 
 // locationsKey stands for all that a client's locations are made from.
 type locationsKey struct {
-	trace             *trace.Trace
-	client            trace.NodeID
-	cells             int
-	newest, lastWrite trace.EventID
+	trace              *trace.Trace
+	client             trace.NodeID
+	cells              int
+	newest, lastChange trace.EventID
 }
 
 func (w *World) readClient(c *shown.Client) Client {
@@ -43,7 +43,7 @@ func (w *World) readClient(c *shown.Client) Client {
 	}
 	c.AnticipateAnswer()
 	waits := c.Return == trace.NoEvent
-	client.HasOutcome = c.Invoke != trace.NoEvent && (waits || c.Return > f.Since && !overtaken(c))
+	client.HasOutcome = c.Invoke != trace.NoEvent && (waits || c.Return > f.Since && !overtaken(c) && !isBusyWithAnother(c))
 	if c.Process != trace.Crashed {
 		client.Told, client.Locations = client.lastConfirmed(), w.locationsOf(c)
 	}
@@ -68,6 +68,14 @@ func overtaken(c *shown.Client) bool {
 	next, _ := slices.BinarySearch(commands, c.Return)
 	changed := func(n shown.Node) bool { return n.State.Process.Source > c.Return }
 	return next < len(commands) && commands[next] <= f.State.Event() || slices.ContainsFunc(f.Nodes, changed)
+}
+
+// isBusyWithAnother reports whether the picture has a message of another operation of the client, as during a workload.
+// Beside that message the last outcome would seem to be its result.
+func isBusyWithAnother(c *shown.Client) bool {
+	return slices.ContainsFunc(c.Frame.Messages, func(m shown.Message) bool {
+		return m.Send > c.Return && (m.Event.Node == c.ID || m.Event.Peer == c.ID)
+	})
 }
 
 // AskedServer reports whether the client's last operation has turned to a tablet server.
@@ -132,7 +140,7 @@ func (w *World) locationsOf(c *shown.Client) []Locations {
 	const mostKept = 8
 	f := c.Frame
 	var cells []query.Cell
-	key := locationsKey{trace: f.Trace(), client: c.ID, lastWrite: f.History.Last(c.ID, shown.RowCalls, f.State.Event())}
+	key := locationsKey{trace: f.Trace(), client: c.ID, lastChange: f.State.LastCacheChange()}
 	for cell := range query.Cells(f.Trace(), f.State.Node(c.ID), trace.Memory, vocab.Locations) {
 		if f.Now()-f.Trace().TimeOf(cell.Source) < vocab.LocationsLast {
 			cells, key.cells, key.newest = append(cells, cell), key.cells+1, max(key.newest, cell.Source)
@@ -170,21 +178,19 @@ func (c Client) lookedUp() []Locations {
 	return nil
 }
 
-// readLocations starts from a master's answer. Where the client has since turned to another replica, it keeps to that.
+// readLocations starts from a master's answer. Where the client has since given up on a leader or guessed another,
+// that counts.
 func readLocations(c *shown.Client, cell query.Cell) Locations {
-	const mostRequests = 64
 	f, t := c.Frame, c.Frame.Trace()
 	l := Locations{Table: cell.Name, Leaders: label.ParseLocations(cell.Text).Leaders}
 	for _, info := range vocab.ContentOf(t, query.MessageOf(t, cell.Source)).Tablets {
 		l.Tablets = append(l.Tablets, Tablet{TabletName: f.State.TabletName(info.Tablet), Leader: info.Leader})
 	}
 	slices.SortFunc(l.Tablets, func(a, b Tablet) int { return a.Number - b.Number })
-	requests := f.History.Between(c.ID, shown.RowCalls, cell.Source, f.State.Event())
-	for _, send := range requests[max(0, len(requests)-mostRequests):] {
-		for _, info := range vocab.ContentOf(t, send).Tablets {
-			if i := slices.IndexFunc(l.Tablets, func(known Tablet) bool { return known.Tablet == info.Tablet }); i >= 0 {
-				l.Tablets[i].Leader = t.Node(t.Events[send].Peer).Name
-			}
+	for i, tablet := range l.Tablets {
+		leader, since := f.State.CachedLeader(c.ID, tablet.Tablet)
+		if since >= cell.Source {
+			l.Tablets[i].Leader = leader
 		}
 	}
 	return l

@@ -1,0 +1,40 @@
+package query
+
+import (
+	"tabletop/engine/trace"
+	"tabletop/engine/trace/vocab"
+)
+
+// clientCaches has the changes that Kudu's clients have made to their cached leaders without asking a master.
+type clientCaches struct {
+	leaders map[cachedTablet]history[string]
+	changes history[struct{}]
+}
+
+type cachedTablet struct {
+	client trace.NodeID
+	tablet string
+}
+
+func (c *clientCaches) note(event trace.EventID, client trace.NodeID, change vocab.CachedLeader) {
+	if c.leaders == nil {
+		c.leaders = map[cachedTablet]history[string]{}
+	}
+	key := cachedTablet{client: client, tablet: change.Tablet}
+	leaders := c.leaders[key]
+	leaders.set(event, change.Leader)
+	c.leaders[key] = leaders
+	c.changes.set(event, struct{}{})
+}
+
+// CachedLeader returns the leader that a client last guessed for a tablet, or "" if it last gave up on one. The event is
+// that of the change, and NoEvent if the client has made none.
+func (s State) CachedLeader(client trace.NodeID, tablet string) (leader string, since trace.EventID) {
+	return s.index.clientCaches.leaders[cachedTablet{client: client, tablet: tablet}].at(s.Event())
+}
+
+// LastCacheChange returns the latest event that CachedLeader can return.
+func (s State) LastCacheChange() trace.EventID {
+	_, since := s.index.clientCaches.changes.at(s.Event())
+	return since
+}
