@@ -54,10 +54,10 @@ func TestTwoEnginesTakeTurnsWithoutTouchingEachOther(t *testing.T) {
 	a, b := newCluster(t, 1), newCluster(t, 2)
 	for a.Now() < 5_000_000 || b.Now() < 5_000_000 {
 		if a.Now() < 5_000_000 {
-			a.Step()
+			require.True(t, a.Step())
 		}
 		if b.Now() < 5_000_000 {
-			b.Step()
+			require.True(t, b.Step())
 		}
 	}
 	require.Equal(t, solo(1), trace.Hash(a.Record().Trace()))

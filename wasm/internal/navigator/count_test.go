@@ -66,11 +66,13 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 			continue
 		}
 		n := learning(t, sc.ID)
-		cures += len(n.cures())
 		for _, variant := range n.candidates() {
 			do(t, n, protocol.Intent{Type: "cure", Variant: variant})
 			countAll(t, n)
 			counted := impact.Of(n.countsOf(n.scene().DefaultVariant).Bad(), n.countsOf(variant).Bad(), compare.PairRuns)
+			if counted == impact.Cures {
+				cures++
+			}
 			assert.Equal(t, counted == impact.Cures && !n.isLuck(variant), slices.Contains(n.cures(), variant), "%s %s", sc.ID, variant)
 		}
 	}
