@@ -66,6 +66,9 @@ func TestTheCuresThatStepShowsAreThoseThatTheCountsConfirm(t *testing.T) {
 			continue
 		}
 		n := learning(t, sc.ID)
+		lesson, err := n.scene().Run(scenes.Options{})
+		require.NoError(t, err)
+		require.True(t, lesson.AsDocumented, sc.ID)
 		for _, variant := range n.candidates() {
 			do(t, n, protocol.Intent{Type: "cure", Variant: variant})
 			countAll(t, n)
