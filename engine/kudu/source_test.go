@@ -29,11 +29,13 @@ func TestEveryCellNamesWhatHasSetIt(t *testing.T) {
 			servers(5, Version117())(o)
 			o.ConsideredFailed = 2_000_000
 		})
+		checked := 0
 		r.step = func() {
 			last := trace.EventID(r.b.Len() - 1)
 			before := r.setBy(last)
 			r.k.Step()
 			for cell := range r.setBy(last) {
+				checked++
 				require.Truef(t, before[cell], "seed %d: %s: is said to come from event %d", seed, cell, last)
 			}
 		}
@@ -43,5 +45,6 @@ func TestEveryCellNamesWhatHasSetIt(t *testing.T) {
 		r.disturb(r.k.Stream("faults"))
 		r.heal()
 		r.until(r.k.Now() + 5_000_000)
+		require.NotZero(t, checked)
 	}
 }

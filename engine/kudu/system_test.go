@@ -95,7 +95,7 @@ func TestANewLeaderIsNotReadyBeforeItHasLoaded(t *testing.T) {
 	r := newRig(t, func(o *Options) { o.Machine = proc.SlowBuild() })
 	seen := false
 	for r.k.Now() < 3_000_000 {
-		r.k.Step()
+		require.True(t, r.k.Step())
 		for _, m := range r.masters {
 			if m.raft.Role() == trace.Leader && m.readyTerm == 0 {
 				seen = true
