@@ -63,3 +63,18 @@ func TestFoldersNameTheTraceAsAListOfMembersDoes(t *testing.T) {
 		assert.Equal(t, report.StopsOf(want.Report.Incidents), report.StopsOf(got.Report.Incidents), prefix)
 	}
 }
+
+func TestFoldersThatABrowserHasNumberedNameNoNode(t *testing.T) {
+	t.Parallel()
+	files := withoutListOfMembers(logsOf(t, capturetest.Path(t, "trials/kudu-cures/stop-while-one-hangs")))
+	for i, c := range files {
+		if folder, file, _ := strings.Cut(c.name, "/"); len(folder) == 2 && folder[0] == 't' {
+			files[i].name = "kudu (" + folder[1:] + ")/" + file
+		}
+	}
+	var names []string
+	for _, node := range read(t, files, withReportNames()).Report.Nodes {
+		names = append(names, node.Name)
+	}
+	assert.Subset(t, names, []string{"m1", "127.0.0.21", "127.0.0.22"})
+}

@@ -95,7 +95,8 @@ func (s *Scene) impossibleName(c condition.Condition, t *trace.Trace) string {
 
 	case c.Subject == query.AnswerSubject && c.Want != "":
 		// A result can be any value that was stored, so only one that is close to a known answer counts as mistyped.
-		known := beginnings(system.Messages)
+		isAcknowledgement := func(name string) bool { return name == "ok" } // Only servers say it. A client is told "OK".
+		known := slices.DeleteFunc(beginnings(system.Messages), isAcknowledgement)
 		if fitsAny(c.Want, known) || s.hasArgument(c.Want) {
 			return ""
 		}

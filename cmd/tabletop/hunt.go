@@ -56,6 +56,19 @@ func huntScene(args []string, s streams) error {
 		return printJSON(s.out, report)
 	}
 	summarizeHunt(s.out, sc, report)
+	return warnOfFirstSeed(s.out, sc, f.Job)
+}
+
+// warnOfFirstSeed runs one seed again with its whole trace, because the runs of a hunt keep too little for warnings.
+func warnOfFirstSeed(w io.Writer, sc *scenes.Scene, job hunt.Job) error {
+	job.Options.Seed = job.From
+	run, err := sc.Run(job.Options)
+	if err != nil {
+		return asUsage(err)
+	}
+	for _, warning := range run.Warnings {
+		say(w, "  warning with seed %d, %s\n", job.From, warning.String())
+	}
 	return nil
 }
 

@@ -166,12 +166,17 @@ func (c *Roster) fileNames(members []NodeIndex) map[NodeIndex]string {
 	return names
 }
 
-// isName reports whether a part of a path can be the name of a machine: it is no date, process number or extension.
+// isName reports whether a part of a path can be the name of a machine: it is no date, process number or extension,
+// and no name that was only made to differ from another.
 func isName(part string) bool {
 	extensions := []string{"log", "txt", "json", "out", "gz", "xz", "zst", "bz2", "zip", "INFO", "WARNING", "ERROR"}
 	isNumber := strings.Trim(part, "0123456789-_:T") == ""
-	return !isNumber && !slices.Contains(extensions, part)
+	return !isNumber && !slices.Contains(extensions, part) && !renamedDuplicate.MatchString(part)
 }
+
+// renamedDuplicate is what a browser calls the second of two folders with the same name, such as "kudu (1)". The number
+// says nothing about the machine.
+var renamedDuplicate = regexp.MustCompile(` \(\d+\)$`)
 
 // soleFileName returns the name of the file of the only member that has logs, if that is like the name of a machine.
 func (c *Roster) soleFileName(n NodeIndex) string {

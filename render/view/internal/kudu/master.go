@@ -118,6 +118,10 @@ type statusLine struct {
 
 func (k *Picture) writeStatus(m content.Master, place *layout.Master) {
 	lines := k.status(m, place.Status.Dx())
+	// The figure shortens a long name, such as that of a host, so it is repeated whole where there is room.
+	if paint.Measure(paint.Strong(0), m.Name) > 2*place.Radius {
+		lines = append(lines, statusLine{wordings: []string{m.Name, ""}, ink: draw.Text})
+	}
 	lines = lines[:min(len(lines), int(place.Status.Dy()/layout.StatusLine))]
 	top := place.Status.Min.Y
 	if place.Align == draw.Left {
