@@ -26,7 +26,7 @@ import (
 // auditedFolders returns the folders of all test inputs that are logs.
 func auditedFolders(t *testing.T) (all []string) {
 	patterns := []string{"testdata/*", "testdata/public/*", "testdata/incidents/*", "testdata/kudu-pauses/*",
-		"testdata/rules/*", "testdata/views/*", "../scenes/recorded/*"}
+		"testdata/rules/*", "testdata/views/*", "testdata/next-step/*", "testdata/next-step/etcd/*", "../scenes/recorded/*"}
 	for _, below := range []string{"captures/*/*", "cases/*/*", "cases/claims/*/*", "trials/kudu/*", "trials/kudu-operations/*", "trials/kudu-1.18/*"} {
 		patterns = append(patterns, "capturetest/_recorded/"+below)
 	}

@@ -149,6 +149,20 @@ func (a *audit) hasLine(what, stamp string) {
 
 var saysThatItStops = regexp.MustCompile(`received signal; shutting down|received terminated signal|Announcing shutdown|marked as sealed`)
 
+// wasStopping reports whether a node said that it stops just before a moment, and had not started again since.
+func (a *audit) wasStopping(node string, at time.Duration) (stopping bool) {
+	for _, l := range a.lines[node] {
+		switch {
+		case l.at <= at-3*time.Second || l.at > at:
+		case saysThatItStops.MatchString(l.text):
+			stopping = true
+		case strings.Contains(l.text, "starting an etcd server"):
+			stopping = false
+		}
+	}
+	return stopping
+}
+
 func (a *audit) cause(k report.Cause) {
 	a.cited(k.Refs)
 	for _, s := range k.Spans {
@@ -166,9 +180,7 @@ func (a *audit) cause(k report.Cause) {
 			if !slices.ContainsFunc(a.Files, func(f report.File) bool { return slices.Contains(f.Nodes, node) && !f.OnlyWarnings }) {
 				a.wrong("%s is said to have crashed, but has no full log", node)
 			}
-			if slices.ContainsFunc(a.lines[node], func(l rawLine) bool {
-				return from-3*time.Second < l.at && l.at <= from && saysThatItStops.MatchString(l.text)
-			}) {
+			if a.wasStopping(node, from) {
 				a.wrong("%s is said to have crashed at %s, but said that it stops", node, s.From)
 			}
 		}

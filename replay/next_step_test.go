@@ -41,6 +41,7 @@ func allAdvice(r report.Report) string {
 
 func TestTheNextStepFitsWhatTheLogsShow(t *testing.T) {
 	t.Parallel()
+	const noRebuild = "!unsafe_rebuild"
 	const noReplacement = "!" + deadMasterLink
 	for name, c := range map[string]struct {
 		folder   string
@@ -48,13 +49,13 @@ func TestTheNextStepFitsWhatTheLogsShow(t *testing.T) {
 		from, to string // an expression, and what replaces it in every log
 		says     []string
 	}{
-		"the only master":   {folder: "only-master", says: []string{"delete nothing", "unsafe_rebuild", noReplacement}},
-		"one of three":      {folder: "one-of-three", says: []string{deadMasterLink, "every master's directories", "!second catalog"}},
+		"the only master":   {folder: "only-master", says: []string{"delete nothing", "unsafe_rebuild", "loses the cryptographic keys", noReplacement}},
+		"one of three":      {folder: "one-of-three", says: []string{deadMasterLink, "Bring back C if", "every master's directories", "!second catalog"}},
 		"only its own log":  {folder: "one-of-three", without: "m[12]", says: []string{"do not show that a majority", noReplacement}},
-		"a lost majority":   {folder: "two-of-three", says: []string{"without a majority, so delete nothing", noReplacement, "!#_removing"}},
+		"a lost majority":   {folder: "two-of-three", says: []string{"without a majority, so delete nothing", noReplacement, noRebuild, "!#_removing"}},
 		"a cut cluster ID":  {folder: "one-of-three", from: `(Loaded cluster ID: \w{9})\w+`, to: "$1", says: []string{"!second catalog"}},
-		"two new masters":   {folder: "two-new-masters", says: []string{"the original one is on A", "Delete nothing", noReplacement}},
-		"an unseen catalog": {folder: "one-of-three", without: "m3", says: []string{"may have the only copy", noReplacement}},
+		"two new masters":   {folder: "two-new-masters", says: []string{"the original one is on A", "Delete nothing", noRebuild, noReplacement}},
+		"an unseen catalog": {folder: "one-of-three", without: "m3", says: []string{"the same catalog as", "!only copy", noRebuild, noReplacement}},
 		"no cluster IDs":    {folder: "two-new-masters", from: `.*cluster ID.*\n`, says: []string{"delete nothing", noReplacement}},
 		"an old catalog": {
 			folder: "two-new-masters", from: "Generated new (cluster ID: dfb6)", to: "Loaded $1",
@@ -84,6 +85,11 @@ func TestTheNextStepFitsWhatTheLogsShow(t *testing.T) {
 
 		"a corrupt SSTable": {folder: "corrupt-sstable", says: []string{"nodetool repair --full", "delete nothing", "!#replacing"}},
 
+		"a full disk": {folder: "../../" + recorded + "trials/kudu/disk-full", says: []string{"Then start t3 again"}},
+		"a full disk, and the server runs on": {
+			folder: "../../" + recorded + "trials/kudu/disk-full", without: `m\d|t[124]|ksck|FATAL|stderr`, from: `(?s)\nF\d{4}.*`, to: "\n",
+			says: []string{"Make room", "!Then start"},
+		},
 		"a failed disk": {folder: "../../" + recorded + "trials/kudu/disk-failed", says: []string{"#disk_failure_recovery"}},
 		"a failed disk, and unknown tables": {
 			folder: "../../" + recorded + "trials/kudu/disk-failed", without: `m\d|ksck`,
@@ -94,12 +100,12 @@ func TestTheNextStepFitsWhatTheLogsShow(t *testing.T) {
 		"corruption, and a majority agrees": {
 			folder: "../advice/etcd-leader-corrupt", from: `(.*) became (?:leader|follower) at term 2(.*\n)`,
 			to:   "$1 switched to configuration voters=(11646767826930344353 12876550765177647794 14106333703424951235)$2$0",
-			says: []string{"data_corruption/#replace-member"},
+			says: []string{"data_corruption/#replace-member", "--rev=REVISION"},
 		},
 		"etcd with a majority":   {folder: "../views/9330-all", says: []string{"#replace-a-failed-machine"}},
 		"etcd without one":       {folder: "../views/8123-all", says: []string{"delete nothing", "!runtime-configuration"}},
 		"a removed member's log": {folder: "../views/8123-one-m3", says: []string{"delete nothing", "!runtime-configuration"}},
-		"a member that is back":  {folder: "../views/9373-all", says: []string{"runs when the logs end", "!runtime-configuration"}},
+		"a member that is back":  {folder: "../views/9373-all", says: []string{"running, so delete nothing", "!runtime-configuration"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			logs := logsOf(t, nextStepDir+c.folder)
@@ -114,6 +120,68 @@ func TestTheNextStepFitsWhatTheLogsShow(t *testing.T) {
 			assertSays(t, allAdvice(read(t, logs, options()).Report), c.says)
 		})
 	}
+}
+
+// The account of the worst incident is what the brief, the ticket and the page show first.
+func TestTheFirstAccountOfEtcdHasAStepThatFits(t *testing.T) {
+	t.Parallel()
+	const noProcedure, noStep = "!runtime-configuration", "!Run `"
+	leftOut := []string{"left out m2 and m3, which may have later writes", "delete nothing", noProcedure}
+	twoClusters := []string{"unknown who leads", "two clusters", "delete nothing", "!one more failure", noProcedure}
+	for input, says := range map[string][]string{
+		"healthy":  {" leads", noStep},
+		"single":   {"m1 leads", noStep},
+		"one-down": {"one more failure", "Bring back m3", "#replace-a-failed-machine"},
+		"removed":  {"m3 has been removed", "!may have writes", noStep},
+
+		"stale-follower":    leftOut,
+		"stale-follower/m1": leftOut,
+		"stale-forced":      leftOut,
+		"forced-plain":      leftOut,
+		"forced-rejoined":   {"m1 leads", "!later writes", noProcedure},
+
+		"own-plain":    twoClusters,
+		"own-down":     twoClusters,
+		"own-down/m3":  twoClusters,
+		"own-rejoined": {"!two clusters", "!No node leads", noStep},
+
+		"wiped-paused":  {"No node leads", "!one more failure", "delete nothing"},
+		"single-wal":    {"damaged files", "delete nothing", "!bring it back", "!refused writes"},
+		"removed/m3":    {"cannot come back", "delete nothing", "!bring back"},
+		"two-stopped":   {"was no leader", "delete nothing"},
+		"add-unstarted": {"No node leads", "was just added", "Delete nothing"},
+	} {
+		t.Run(input, func(t *testing.T) {
+			folder, member, _ := strings.Cut(input, "/")
+			ofOthers := func(f captured) bool { return !strings.Contains(f.name, member) }
+			r := read(t, slices.DeleteFunc(logsOf(t, nextStepDir+"etcd/"+folder), ofOthers), options()).Report
+			first := r.QuietAccount(0)
+			if len(r.Incidents) > 0 {
+				first = r.Account(r.Ranked()[0])
+			}
+			told := []string{first.Headline, r.AtEnd[0].State}
+			if first.NextStep != nil {
+				told = append(told, first.NextStep.Text, first.NextStep.Link)
+			}
+			assertSays(t, strings.Join(told, "\n"), says)
+			if slices.Contains(says, noProcedure) {
+				assertSays(t, allAdvice(r), []string{noProcedure})
+			}
+		})
+	}
+}
+
+func TestStoppingAMajorityJustBeforeTheLogsEndIsNoOutage(t *testing.T) {
+	later := regexp.MustCompile(`.*T09:09:[1-5].*\n`)
+	logs := rewritten(logsOf(t, nextStepDir+"etcd/two-stopped"), func(log []byte) []byte { return later.ReplaceAll(log, nil) })
+	assertSays(t, allAdvice(read(t, logs, options()).Report), []string{"shut down", "!was no leader"})
+}
+
+func TestAnOnlyMemberWithIntactFilesIsBroughtBack(t *testing.T) {
+	logs := rewritten(logsOf(t, nextStepDir+"etcd/single-wal"), func(log []byte) []byte {
+		return bytes.ReplaceAll(log, []byte("walpb: crc mismatch"), []byte("bind: address already in use"))
+	})
+	assertSays(t, allAdvice(read(t, logs, options()).Report), []string{"bring it back with that data", "!damaged"})
 }
 
 func TestWithdrawnAdviceLosesItsLinkEverywhere(t *testing.T) {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"tabletop/replay/internal/advice"
 	"tabletop/replay/internal/analyze"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
@@ -54,7 +53,7 @@ func (m *inference) stepAfterError(message string, server roster.NodeIndex) *rep
 		situation.Nodes = claim.Nodes{server}
 		situation = m.states[m.Node(server).Cluster].End.Assess(situation)
 	}
-	return advice.NextStep(situation)
+	return m.words.NextStep(situation)
 }
 
 // explains reports whether a fatal line is accounted for: a finding rests on it, or the ends of processes are known.

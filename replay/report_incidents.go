@@ -7,7 +7,6 @@ import (
 
 	"tabletop/engine/check"
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/advice"
 	"tabletop/replay/internal/cause"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
@@ -66,7 +65,7 @@ func (m *inference) conclude(done *Import, o Options) {
 	}
 	for i, told := range r.Incidents { // only now, since a fatal line can put the cluster's state in doubt
 		situation := worst[told.Rank-1].Situation()
-		r.Incidents[i].NextStep = advice.NextStep(m.states[told.Cluster].End.Assess(situation))
+		r.Incidents[i].NextStep = m.words.NextStep(m.states[told.Cluster].End.Assess(situation))
 	}
 	done.Headlines = append(m.headlines(summary.Of(sum)), m.ksckAlone()...)
 	r.Withheld = m.withheld()

@@ -2,7 +2,6 @@ package replay
 
 import (
 	"tabletop/engine/trace"
-	"tabletop/replay/internal/advice"
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/internal/corrected"
 	"tabletop/replay/internal/roster"
@@ -43,7 +42,7 @@ func (m *inference) endReport(cluster int) report.EndState {
 		Down:       m.ids(end.Down),
 		Text:       m.words.Sentence(end.Says),
 		State:      m.words.Sentence(end.Says.With("untimed", claim.Flag(true))),
-		NextStep:   advice.NextStep(end.Situation()),
+		NextStep:   m.words.NextStep(end.Situation()),
 	}
 	if end.Leader != roster.None {
 		told.Leader = new(m.Node(end.Leader).ID)

@@ -87,6 +87,7 @@ var capnslogMessages = syntax.Table(
 	row("3.1–3.4", says{Kind: text.Start, Text: "etcd $1"}, "etcd Version: *"),
 	row("3.1–3.4", says{Reason: text.ReasonConfigured}, "starting server... [version: <text>,*", "heartbeat = <interval>", "election = <length>"),
 	row("3.1–3.4", says{Text: "$0"}, "<starting|restarting> member <node>*"),
+	row("3.1–3.4", says{Text: text.Forced}, "forcing restart of member <node> in cluster *"),
 	row("3.1–3.4", says{Kind: text.Stop, Text: "signal: $1"}, "received * signal, shutting down*"),
 	row("3.1–3.4", says{Kind: text.Stop, Text: "$0"}, "skipped leadership transfer*"),
 	row("3.1–3.4", says{Kind: text.Stop, Reason: text.ReasonExpelled, Text: "removed from the cluster"}, removed+"*"),

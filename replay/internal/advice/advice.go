@@ -10,6 +10,7 @@ package advice
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"tabletop/replay/internal/claim"
 	"tabletop/replay/report"
@@ -22,6 +23,9 @@ type page struct {
 	// that discards no member's data and changes no membership.
 	safeIf []claim.Conditions
 }
+
+// theNodes stands for the names of a situation's nodes. A step has it at most once, in words that fit one node or several.
+const theNodes = "{nodes}"
 
 // remedy is what to do after looking.
 type remedy struct {
@@ -49,11 +53,11 @@ func (p *plan) step(r remedy) report.NextStep {
 func always(p page, text string) []remedy { return []remedy{{text: text, page: p}} }
 
 func planFor(k claim.Kind) *plan {
-	return cmp.Or(kuduPlans[k], masterPlans[k], etcdPlans[k], cassandraPlans[k], vaultPlans[k])
+	return cmp.Or(kuduPlans[k], masterPlans[k], etcdPlans[k], cassandraPlans[k], vaultPlans[k], leaderlessPlans[k])
 }
 
-// NextStep returns the advice for a situation, nil if there is none.
-func NextStep(s claim.Situation) *report.NextStep {
+// NextStep returns the advice for a situation, nil if there is none. It is given the names of the situation's nodes.
+func NextStep(s claim.Situation, names string) *report.NextStep {
 	p := planFor(claim.Kind(s.Advice))
 	if p == nil {
 		return nil
@@ -61,9 +65,12 @@ func NextStep(s claim.Situation) *report.NextStep {
 	if s.Shown.Has(claim.TwoCatalogs) { // every other repair trusts the leading master, which may have the wrong catalog
 		p = planFor(claim.SecondCatalog)
 	}
+	names = strings.ReplaceAll(names, "`", "'") // they come from the logs, and must not pass for a command
 	for _, r := range p.remedies {
 		if r.applies(s.Shown) {
-			return new(p.step(r))
+			step := p.step(r)
+			step.Text = strings.Replace(step.Text, theNodes, cmp.Or(names, "this server"), 1)
+			return &step
 		}
 	}
 	return nil
@@ -74,9 +81,18 @@ func NextStep(s claim.Situation) *report.NextStep {
 func IsCurrent(step report.NextStep) bool {
 	for kind := range claim.Kinds {
 		p := planFor(kind)
-		if p != nil && slices.ContainsFunc(p.remedies, func(r remedy) bool { return p.step(r) == step }) {
+		if p != nil && slices.ContainsFunc(p.remedies, func(r remedy) bool { return matches(p.step(r), step) }) {
 			return true
 		}
 	}
 	return false
+}
+
+// matches reports whether a step is a template with some names filled in.
+func matches(template, step report.NextStep) bool {
+	before, after, hasNames := strings.Cut(template.Text, theNodes)
+	if !hasNames {
+		return template == step
+	}
+	return template.Link == step.Link && strings.HasPrefix(step.Text, before) && strings.HasSuffix(step.Text, after)
 }

@@ -20,7 +20,10 @@ func stepsWithin(t *testing.T, most claim.Conditions) map[report.NextStep]bool {
 			continue
 		}
 		for shown := range claim.AllConditions + 1 {
-			step := NextStep(claim.Situation{Advice: claim.Advice(kind), Shown: shown & most})
+			if !most.Has(shown) {
+				continue
+			}
+			step := NextStep(claim.Situation{Advice: claim.Advice(kind), Shown: shown}, "`m1`")
 			require.NotNil(t, step, "every situation has a step")
 			all[*step] = true
 		}
@@ -32,7 +35,7 @@ func stepsWithin(t *testing.T, most claim.Conditions) map[report.NextStep]bool {
 // harmless lists the sections that discard no member's data and change no membership. Read one before you add it.
 var harmless = regexp.MustCompile(`(#(ksck|disk_full_recovery|directory_configuration|memory_limits|ntp|req_hole_punching|` +
 	`disk_issues|_changing_the_master_hostnames|space-quota|defragmentation|snapshot-backup|majority-failure|network-partition)|` +
-	`/(troubleshooting|repair|reading_logs)\.html|/seal)$`)
+	`/(troubleshooting|repair|reading_logs)\.html|/seal|raft\.github\.io/)$`)
 
 func riskySteps(t *testing.T, most claim.Conditions) (all []report.NextStep) {
 	for step := range stepsWithin(t, most) {
@@ -57,14 +60,15 @@ func TestNoProcedureWithoutItsPreconditions(t *testing.T) {
 func TestAWithheldProcedureGivesWayToDeletingNothing(t *testing.T) {
 	for kind := range claim.Kinds {
 		if p := planFor(kind); p != nil && len(p.remedies) > 1 {
-			step := NextStep(claim.Situation{Advice: claim.Advice(kind)})
+			step := NextStep(claim.Situation{Advice: claim.Advice(kind)}, "")
 			assert.Contains(t, strings.ToLower(step.Text), "delete nothing")
 		}
 	}
 }
 
 // looks has the commands that change nothing, with the arguments that each needs.
-const looks = `etcdctl (alarm list|member list|endpoint (status|health|hashkv)) --endpoints=ENDPOINTS?|` +
+const looks = `etcdctl (alarm list|member list|endpoint (status|health)) --endpoints=ENDPOINTS?( -w json)?|` +
+	`etcdctl endpoint hashkv --endpoints=ENDPOINTS --rev=REVISION|` +
 	`kudu (cluster ksck|table list) MASTERS|nodetool status( KEYSPACE)?|vault status -address=URL|` +
 	`(df|df -T|ls -la|namei -l) (DIRECTORY|PATH)|ps -e -o pid,stat,comm|ss -ltnp|chronyc tracking|ntptime|ntpdate -q SERVER|` +
 	`free|iostat -x`
@@ -77,6 +81,7 @@ func TestEachStepLooksFirstAndHasWholeCommands(t *testing.T) {
 		for _, command := range regexp.MustCompile("`[^`]*`").FindAllString(step.Text, -1) {
 			assert.Regexp(t, "^`("+looks+"|"+acts+")`$", command)
 		}
+		assert.NotContains(t, step.Text, theNodes)
 		assert.True(t, IsCurrent(step), step.Text)
 	}
 }

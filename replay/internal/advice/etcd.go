@@ -30,6 +30,12 @@ var (
 
 // keepMembers is what is left to say when no member can safely be replaced or added.
 var keepMembers = []remedy{{
+	when: claim.SingleVoter | claim.FilesDamaged,
+	text: "The only voting member cannot start with its damaged files, but they may hold the only copy of the " +
+		"data, so delete nothing. Keep a copy of its data directory, and check the disk. The last resort is to " +
+		"restore a snapshot into a new directory, which loses all later writes.",
+	page: majorityFailure,
+}, {
 	when: claim.SingleVoter | claim.MajorityLost,
 	text: "The cluster has a single voting member, so delete nothing. Keep a copy of its data " +
 		"directory, and bring it back with that data. The last resort is to restore a snapshot into a new " +
@@ -38,20 +44,20 @@ var keepMembers = []remedy{{
 }, {
 	when: claim.MajorityLost,
 	text: "No member can be removed or added without a majority, so delete nothing. Keep a copy of " +
-		"every data directory, and bring back the members that have their data. The last resort is to " +
-		"restore a snapshot into new directories, which loses all later writes.",
+		"every data directory, and bring back the current members whose data is intact. The last resort " +
+		"is to restore a snapshot into new directories, which loses all later writes.",
 	page: majorityFailure,
 }, {
 	text: "These logs do not show that a majority runs with the cluster's data, so delete nothing " +
-		"and change no members. Keep a copy of every data directory, bring back the members that have their " +
-		"data, and replay the logs of all members.",
+		"and change no members. Keep a copy of every data directory, check that the current members " +
+		"run, and replay the logs of all of them.",
 	page: snapshotBackup,
 }}
 
 // changeMembers returns a remedy for an absent member, with those for the cases in which it is needless or unsafe.
 func changeMembers(procedure page, text string) []remedy {
 	return append([]remedy{
-		{when: claim.RunsAgain, text: "This member runs when the logs end, so delete nothing.", page: snapshotBackup},
+		{when: claim.RunsAgain, text: "The logs end with {nodes} running, so delete nothing.", page: snapshotBackup},
 		{text: text, page: procedure},
 	}, keepMembers...)
 }
@@ -64,9 +70,9 @@ var afterNoSpace = &plan{
 }
 
 var afterCorruption = &plan{
-	look: "Run `etcdctl alarm list --endpoints=ENDPOINTS` and " +
-		"`etcdctl endpoint hashkv --endpoints=ENDPOINTS`, and compare the hashes at one revision: an alarm " +
-		"can name a healthy member.",
+	look: "Run `etcdctl alarm list --endpoints=ENDPOINTS` and `etcdctl endpoint status --endpoints=ENDPOINTS -w json`. " +
+		"With the lowest revision shown, compare the hashes of " +
+		"`etcdctl endpoint hashkv --endpoints=ENDPOINTS --rev=REVISION`: an alarm can name a healthy member.",
 	remedies: []remedy{{
 		text: "Keep a copy of every member's data directory. If a majority still runs and agrees, " +
 			"replace only the member that differs from it.",
@@ -83,6 +89,20 @@ var etcdPlans = map[claim.Kind]*plan{
 	claim.NoSpaceEndUnlogged: afterNoSpace,
 	claim.Corrupt:            afterCorruption,
 	claim.CorruptEndUnlogged: afterCorruption,
+	claim.EndLeftOut: {
+		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see which members answer.",
+		remedies: always(snapshotBackup,
+			"A start with --force-new-cluster left out {nodes}, which may have later writes than the forced "+
+				"member, so delete nothing and change no members yet. Keep a copy of every data directory, and check "+
+				"whether the forced cluster has your latest writes. Do not start that member with the flag again."),
+	},
+	claim.EndTwoClusters: {
+		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS -w json`, and compare the cluster ids and revisions.",
+		remedies: always(snapshotBackup,
+			"Either cluster may have writes that the other lacks, and a leader may be empty, so delete nothing and "+
+				"change no members yet. Keep a copy of every data directory, find out which cluster has your data, "+
+				"and keep clients away from the other."),
+	},
 	claim.Removed: {
 		look: "Run `etcdctl member list --endpoints=ENDPOINTS`. A removed member cannot come back with " +
 			"its old data.",
@@ -95,7 +115,7 @@ var etcdPlans = map[claim.Kind]*plan{
 		look: "Run `etcdctl member list --endpoints=ENDPOINTS`. A member that has lost its data cannot " +
 			"come back under its old id.",
 		remedies: changeMembers(replaceMember,
-			"If a majority still runs, keep a copy of this member's data directory, and follow the "+
+			"If a majority still runs, keep a copy of the data directory of {nodes}, and follow the "+
 				"procedure for replacing a failed machine: it is removed first."),
 	},
 	claim.LacksVoters: {
@@ -106,7 +126,7 @@ var etcdPlans = map[claim.Kind]*plan{
 		look: "Run `etcdctl endpoint status --endpoints=ENDPOINTS` to see which member is missing, and " +
 			"stop no other.",
 		remedies: changeMembers(replaceMember,
-			"Bring it back. Only if its data is lost and a majority still runs, keep a copy with "+
+			"Bring back {nodes}. Only if a member's data is lost or damaged and a majority still runs, keep a copy with "+
 				"`etcdctl snapshot save FILE --endpoints=ENDPOINT` and follow the procedure for replacing it."),
 	},
 	claim.LeaderDidNotAnswer: {

@@ -43,8 +43,8 @@ var (
 func copyReplicas(procedure page, text string) []remedy {
 	return []remedy{{
 		when: claim.MajorityLost,
-		text: "Kudu repairs nothing while the masters lack a majority. Bring back the masters and this " +
-			"server, and delete nothing.",
+		text: "Kudu repairs nothing while the masters lack a majority. Bring back the masters and " +
+			"{nodes}, and delete nothing.",
 		page: ksck,
 	}, {
 		text: text,
@@ -56,10 +56,19 @@ func copyReplicas(procedure page, text string) []remedy {
 	}}
 }
 
+var makeRoom = []remedy{{
+	when: claim.StillDown,
+	text: "Make room on that disk, but delete nothing among Kudu's data and WAL files. Then start {nodes} again.",
+	page: fullDisk,
+}, {
+	text: "Make room on that disk, but delete nothing among Kudu's data and WAL files.",
+	page: fullDisk,
+}}
+
 // kuduPlans are for the problems of tablets, and for those that any server of Kudu can have.
 var kuduPlans = map[claim.Kind]*plan{
 	claim.DirectoryFailed: {
-		look: "Run `kudu cluster ksck MASTERS` to see which tablets need this server.",
+		look: "Run `kudu cluster ksck MASTERS` to see which tablets need {nodes}.",
 		remedies: []remedy{{
 			text: "Wait until every tablet is healthy, and keep a copy of what can still be read. Then " +
 				"follow the procedure for a failed disk, which empties it.",
@@ -72,9 +81,8 @@ var kuduPlans = map[claim.Kind]*plan{
 		}},
 	},
 	claim.DirectoryFull: {
-		look: "Run `df DIRECTORY` on that directory, and `kudu cluster ksck MASTERS`.",
-		remedies: always(fullDisk,
-			"Make room on that disk. Delete none of Kudu's data or WAL files by hand."),
+		look:     "Run `df DIRECTORY` on that directory, and `kudu cluster ksck MASTERS`.",
+		remedies: makeRoom,
 	},
 	claim.CorruptSegment: {
 		look: "Run `kudu cluster ksck MASTERS`.",
@@ -115,9 +123,8 @@ var kuduPlans = map[claim.Kind]*plan{
 			"Kudu needs a file system that can punch holes, such as ext4 or XFS."),
 	},
 	claim.NeedsSpace: {
-		look: "Run `df PATH` on the path in the error.",
-		remedies: always(fullDisk,
-			"Make room there. Delete none of Kudu's data or WAL files by hand."),
+		look:     "Run `df PATH` on the path in the error.",
+		remedies: makeRoom,
 	},
 	claim.NeedsPermission: {
 		look: "Run `namei -l PATH` on the path in the error.",

@@ -21,19 +21,41 @@ var (
 	renameMasters = page{address: kuduAdministration + "#_changing_the_master_hostnames"}
 )
 
-const rebuildCatalog = " If the catalog cannot be brought back, the last resort (since Kudu 1.16) is to rebuild it " +
-	"in a new directory: `kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER...`, naming every tablet server."
+// rebuildCatalog ends only remedies that come after one for claim.CatalogElsewhere.
+const rebuildCatalog = " Only if no master and no backup has the catalog, rebuild it in a new directory (since Kudu 1.16): " +
+	"`kudu master unsafe_rebuild --fs_wal_dir=NEW_DIRECTORY TSERVER...`, naming every tablet server. " +
+	"That loses the cryptographic keys and the tables' IDs, owners, comments, configurations and replication factors. " +
+	"It can also lose tables that were being changed, and does not notice missing tablets."
+
+const (
+	keepMasters = " Keep a copy of every master's directories, and bring back those that have their data."
+
+	withoutMajority = "Kudu cannot replace {nodes} without a majority, so delete nothing." +
+		keepMasters
+
+	withTwoCatalogs = "Delete nothing and replace no master: one that is down may have the only real catalog. " +
+		"If tables are missing, stop the masters and keep a copy of every master's directories. Then start " +
+		"only those that had the tables, with their earlier directories and --master_addresses."
+)
 
 // forAbsentMaster are the remedies for a master that is down or has no vote.
 var forAbsentMaster = []remedy{{
 	when: claim.RunsAgain,
-	text: "This master runs when the logs end, so delete nothing.",
+	text: "The logs end with {nodes} running, so delete nothing.",
 	page: ksck,
 }, {
-	text: "Bring this master back if it has its data. If not, check that a majority still runs and " +
+	text: "Bring back {nodes} if the data is intact. If not, check that a majority still runs and " +
 		"that ksck lists your tables. Then keep a copy of every master's directories, and follow the " +
 		"procedure for a dead master, for one at a time.",
 	page: deadMaster,
+}, {
+	when: claim.CatalogElsewhere | claim.MajorityLost,
+	text: withoutMajority,
+	page: ksck,
+}, {
+	when: claim.CatalogElsewhere,
+	text: "These logs do not show that a majority runs with the same catalog as {nodes}, so delete nothing." + keepMasters,
+	page: ksck,
 }, {
 	when: claim.SingleVoter,
 	text: "The only master has the only catalog, so delete nothing. Keep a copy of its directories, " +
@@ -41,13 +63,11 @@ var forAbsentMaster = []remedy{{
 	page: ksck,
 }, {
 	when: claim.MajorityLost,
-	text: "No master can be replaced without a majority, so delete nothing. Keep a copy of every " +
-		"master's directories, and bring back those that have their data." + rebuildCatalog,
+	text: withoutMajority + rebuildCatalog,
 	page: ksck,
 }, {
 	text: "These logs do not show that a majority runs with the same catalog, so delete nothing: " +
-		"this master may have the only copy. Keep a copy of every master's directories, and bring back " +
-		"those that have their data." + rebuildCatalog,
+		"they show no copy other than on {nodes}." + keepMasters + rebuildCatalog,
 	page: ksck,
 }}
 
@@ -67,10 +87,10 @@ var masterPlans = map[claim.Kind]*plan{
 	},
 	claim.SecondCatalog: {
 		look: "Run `kudu table list MASTERS` to see whether your tables are missing.",
-		remedies: always(ksck,
-			"Delete nothing and replace no master: one that is down may have the only real catalog. "+
-				"If tables are missing, stop the masters and keep a copy of every master's directories. Then start "+
-				"only those that had the tables, with their earlier directories and --master_addresses."+rebuildCatalog),
+		remedies: []remedy{
+			{when: claim.CatalogElsewhere, text: withTwoCatalogs, page: ksck},
+			{text: withTwoCatalogs + rebuildCatalog, page: ksck},
+		},
 	},
 	claim.LacksServers: {
 		look: "Run `kudu cluster ksck MASTERS` to see which servers and tables the leader knows.",
@@ -82,22 +102,22 @@ var masterPlans = map[claim.Kind]*plan{
 	claim.NeedsMasterList: {
 		look: "Run `kudu cluster ksck MASTERS`, and compare the masters with --master_addresses.",
 		remedies: always(ksck,
-			"Start this master with the list that it last ran with, and delete nothing."),
+			"Start {nodes} with the list that it last ran with, and delete nothing."),
 	},
 	claim.NeedsMastersAdded: {
 		look: "Run `kudu cluster ksck MASTERS` with the on-disk list in the error.",
 		remedies: []remedy{{
 			when: claim.RunsAgain,
-			text: "This master runs when the logs end, so delete nothing. Add or remove masters only one at " +
+			text: "The logs end with {nodes} running, so delete nothing. Add or remove masters only one at " +
 				"a time, while ksck is healthy.",
 			page: ksck,
 		}, {
-			text: "Start this master with that list as --master_addresses. Once ksck is healthy, keep a " +
+			text: "Start {nodes} with that list as --master_addresses. Once ksck is healthy, keep a " +
 				"copy of every master's directories, and add the new masters one at a time, in every version of " +
 				"Kudu. Two that start together can form a majority with an empty catalog.",
 			page: addMasters,
 		}, {
-			text: "Start this master with that list as --master_addresses. Delete nothing, and start no new " +
+			text: "Start {nodes} with that list as --master_addresses. Delete nothing, and start no new " +
 				"master yet. Masters are added one at a time while a majority runs, and these logs do not show that " +
 				"one does.",
 			page: ksck,
@@ -107,15 +127,15 @@ var masterPlans = map[claim.Kind]*plan{
 		look: "Run `kudu cluster ksck MASTERS` with the on-disk list in the error.",
 		remedies: []remedy{{
 			when: claim.RunsAgain,
-			text: "This master runs when the logs end, so delete nothing. Add or remove masters only one at " +
+			text: "The logs end with {nodes} running, so delete nothing. Add or remove masters only one at " +
 				"a time, while ksck is healthy.",
 			page: ksck,
 		}, {
-			text: "Start this master with that list as --master_addresses. Once ksck is healthy, keep a " +
+			text: "Start {nodes} with that list as --master_addresses. Once ksck is healthy, keep a " +
 				"copy of every master's directories, and follow the procedure for removing masters, one at a time.",
 			page: removeMasters,
 		}, {
-			text: "Start this master with that list as --master_addresses. Removing a master needs a " +
+			text: "Start {nodes} with that list as --master_addresses. Removing a master needs a " +
 				"running majority, which these logs do not show, so delete nothing.",
 			page: ksck,
 		}},

@@ -40,6 +40,10 @@ func (f *finder) howItEnded(n roster.NodeIndex, s evidence.Stop) Fault {
 var damagedFile = regexp.MustCompile(
 	`file system exception|CorruptSSTable|FS(Read|Write)Error|processing commit log|CommitLog(Read|Replay)Exception`)
 
+// damagedEtcdFile matches the errors with which etcd exits if its WAL, its snapshot or its database is damaged.
+var damagedEtcdFile = regexp.MustCompile(
+	`crc mismatch|wal: (file not found|max entry size)|snap: snapshot file doesn't exist|invalid database`)
+
 func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	l := s.Process
 	if l.Died == nil {
@@ -68,6 +72,7 @@ func (f *finder) statedExit(n roster.NodeIndex, s evidence.Stop) (Fault, bool) {
 	if strings.Contains(l.Died.Words, "tocommit(") && f.OfEtcdServer(n) {
 		fault.Advice = claim.Advice(claim.NeedsRaftLog)
 	}
+	fault.Shows = claim.FilesDamaged.If(damagedEtcdFile.MatchString(l.Died.Words))
 	if f.Node(n).OfKudu() {
 		start := KuduStart(l.Died.Words)
 		fault.Advice, fault.Shows = start.Advice, start.Shown

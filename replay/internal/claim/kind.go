@@ -362,6 +362,10 @@ const (
 	EndRemoved
 	EndAfterFatalLine
 	EndWritesRefused
+	EndLeftOut
+	EndTwoClusters
+	LacksLeader
+	LacksLeadingMaster
 	LacksVoters
 	LacksSpareVoter
 	LacksMasters

@@ -27,6 +27,10 @@ const (
 	SingleVoter
 	// RunsAgain says that the nodes take part, so that there is nobody to replace.
 	RunsAgain
+	// StillDown says that the processes of the nodes have ended.
+	StillDown
+	// FilesDamaged says that one of the nodes is down because etcd found its files damaged.
+	FilesDamaged
 	// MajorityAgrees says that a majority of etcd's members have the same hash, and that the nodes are not among them.
 	MajorityAgrees
 	// OnlyMasterIntact says that a master has read its metadata, which list no other master. It is a majority as soon
@@ -34,6 +38,9 @@ const (
 	OnlyMasterIntact
 	// TwoCatalogs says that the masters have created a second catalog, so that their majority may lack the tables.
 	TwoCatalogs
+	// CatalogElsewhere says that a master other than the nodes has a catalog. If there are two catalogs, it says that
+	// some master has the original one.
+	CatalogElsewhere
 	// TabletsAvailable says that the tablets in the logs all have a majority.
 	TabletsAvailable
 	// TabletsElsewhere says that the logs have all tablets, and that each has a running majority without the nodes.

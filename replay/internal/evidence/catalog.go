@@ -67,5 +67,10 @@ func oldestCatalog(lines Series) (first *timeline.Fact, certain bool) {
 // MayHaveOlderCatalog reports whether the other masters created their catalog during the logs, and no line shows which
 // one a master has. They may have been added to it, and have outvoted it.
 func (r *Record) MayHaveOlderCatalog(master roster.NodeIndex) bool {
-	return r.InCluster(master, clusterIDs).Find(createsCatalog) != nil && len(r.Stated(master, clusterIDs)) == 0
+	return r.InCluster(master, clusterIDs).Find(createsCatalog) != nil && !r.ReadCatalog(master)
+}
+
+// ReadCatalog reports whether a master has logged which catalog it has.
+func (r *Record) ReadCatalog(master roster.NodeIndex) bool {
+	return len(r.Stated(master, clusterIDs)) > 0
 }

@@ -123,6 +123,8 @@ func sameError(a, b *cause.Fault) bool {
 	switch {
 	case isExit(a) && isExit(b):
 		return a.Nodes[0] == b.Nodes[0] && a.Reason == b.Reason
+	case isExit(b) && !a.Span().Open && a.To() < b.From(): // the error was over by then
+		return false
 	case isExit(a) || isExit(b):
 		return a.Nodes[0] == b.Nodes[0]
 	}

@@ -300,7 +300,12 @@ func (g *Group) explain(gap *Gap, s stretch) {
 	}
 	// A cluster that was started again had an outage all the same.
 	restarted := slices.ContainsFunc(l.voters, func(v roster.NodeIndex) bool { return g.r.Started(v, l.at, g.r.End(v)) })
-	gap.Voters, gap.Routine = l.voters, s.open && !restarted && g.Planned(l.voters, l.at) && !g.failsClients(l.voters, l.at)
+	// So had one whose other members were left running.
+	leftRunning := slices.ContainsFunc(l.candidates, func(v roster.NodeIndex) bool {
+		return g.r.Node(v).End == nil && g.r.Last(v).Sub(l.at) > threshold.RejoinTime
+	})
+	gap.Voters = l.voters
+	gap.Routine = s.open && !restarted && !leftRunning && g.Planned(l.voters, l.at) && !g.failsClients(l.voters, l.at)
 	linesMissing := len(l.voters) > 0 && uncovered > len(l.voters)/2 || g.resignedAlone(l) || g.omitted(s)
 	if linesMissing || g.mayLeadOn(l, s.nodes) || len(l.voters) == 0 && l.stated != nil {
 		gap.Kind = claim.KnewNoLeader

@@ -20,8 +20,10 @@ func (e *End) Assess(s claim.Situation) claim.Situation {
 	if c == nil || s.Advice == 0 {
 		return s
 	}
-	_, twoCatalogs := c.Evidence.SecondCatalog(c.Members[0])
-	s.Shown |= claim.TwoCatalogs.If(twoCatalogs)
+	if e.split.Kind != claim.None && !slices.Contains(aboutSpace, claim.Kind(s.Advice)) {
+		return e.Situation()
+	}
+	s.Shown |= c.conditionsOfCatalog(s.Nodes)
 	if e.doubted {
 		return s
 	}
@@ -30,16 +32,59 @@ func (e *End) Assess(s claim.Situation) claim.Situation {
 		claim.MajorityLost.If(voters.lacksMajority()) |
 		claim.SingleVoter.If(voters.listed && len(voters.all) == 1) |
 		claim.RunsAgain.If(len(s.Nodes) > 0 && every(s.Nodes, c.takesPart)) |
+		claim.StillDown.If(len(s.Nodes) > 0 && every(s.Nodes, c.isDown)) |
+		claim.FilesDamaged.If(slices.ContainsFunc(s.Nodes, c.exitedOnDamagedFile)) |
 		c.conditionsOfTablets(s.Nodes)
 	return s
 }
 
-// Situation returns that of the gravest obstacle. It has no advice if there is none.
+// aboutSpace lists the problems of etcd whose advice holds whichever members have the data.
+var aboutSpace = []claim.Kind{claim.NoSpace, claim.NoSpaceEndUnlogged, claim.DefragFailed}
+
+// Situation returns that of the gravest problem that lasts. It has no advice if there is none.
 func (e *End) Situation() claim.Situation {
-	if len(e.Obstacles) == 0 {
-		return claim.Situation{}
+	c := e.cluster
+	switch {
+	case e.split.Kind != claim.None:
+		return claim.Situation{Advice: claim.Advice(e.split.Kind), Nodes: e.split.Nodes}
+	case len(e.Obstacles) > 0 && e.Obstacles[0].Advice != 0:
+		return e.Assess(e.Obstacles[0].Situation())
+	case e.isLeaderless() && !c.Causes.Calm(c.number, c.end):
+		return e.Assess(claim.Situation{Advice: c.adviceWithoutLeader()})
 	}
-	return e.Assess(e.Obstacles[0].Situation())
+	return claim.Situation{}
+}
+
+func (c *cluster) adviceWithoutLeader() claim.Advice {
+	switch {
+	case c.ofKudu():
+		return claim.Advice(claim.LacksLeadingMaster)
+	case c.Evidence.OfEtcdServer(c.Members[0]):
+		return claim.Advice(claim.LacksLeader)
+	}
+	return claim.Advice(claim.EndNoLeader)
+}
+
+func (c *cluster) conditionsOfCatalog(nodes claim.Nodes) claim.Conditions {
+	second, found := c.Evidence.SecondCatalog(c.Members[0])
+	if found {
+		keepers, _ := second.Value("keepers").(claim.Nodes)
+		return claim.TwoCatalogs | claim.CatalogElsewhere.If(len(keepers) > 0)
+	}
+	hasCopy := func(n roster.NodeIndex) bool {
+		isOtherMaster := c.Evidence.Node(n).Kind == trace.Master && !slices.Contains(nodes, n)
+		keptItsDisk := c.Evidence.ReadCatalog(n) && len(c.Evidence.Wipes(n)) == 0
+		return isOtherMaster && (c.takesPart(n) || keptItsDisk)
+	}
+	return claim.CatalogElsewhere.If(slices.ContainsFunc(c.Members, hasCopy))
+}
+
+func (c *cluster) isDown(n roster.NodeIndex) bool { return c.last(n).State == report.StateDown }
+
+func (c *cluster) exitedOnDamagedFile(n roster.NodeIndex) bool {
+	return c.isDown(n) && slices.ContainsFunc(c.faults, func(f cause.Fault) bool {
+		return f.Shows.Has(claim.FilesDamaged) && f.Span().Open && slices.Contains(f.Nodes, n)
+	})
 }
 
 func every[T any](all []T, holds func(T) bool) bool {
@@ -73,14 +118,19 @@ func (c *cluster) hasDamagedData(n roster.NodeIndex) bool {
 	})
 }
 
+// wasSplit reports whether the members have had different cluster ids, or two leaders of one term.
+func (c *cluster) wasSplit() bool {
+	return slices.ContainsFunc(c.Findings, func(f analyze.Finding) bool {
+		return f.Cluster == c.number && (f.Kind == check.ElectionSafety || f.Kind == check.ClusterMismatch)
+	})
+}
+
 // majorityMayLackData looks for signs that the running voters have founded a cluster of their own. Some absent nodes
 // would then have the only real data.
 func (c *cluster) majorityMayLackData(absent claim.Nodes) bool {
-	showsSplit := func(f analyze.Finding) bool {
-		return f.Cluster == c.number && (f.Kind == check.ElectionSafety || f.Kind == check.ClusterMismatch)
-	}
 	lacksServers := func(o Obstacle) bool { return o.Kind == claim.LacksServers }
-	return slices.ContainsFunc(c.Findings, showsSplit) ||
+	return c.wasSplit() ||
+		c.lastForcedStart() != nil ||
 		slices.ContainsFunc(c.End.Obstacles, lacksServers) ||
 		slices.ContainsFunc(absent, c.Evidence.MayHaveOlderCatalog)
 }

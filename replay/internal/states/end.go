@@ -22,7 +22,8 @@ type End struct {
 	Early      claim.Nodes // of Kudu, whose logs end before the others
 	Says       claim.Claim
 
-	cluster *cluster // nil for one without logs
+	cluster *cluster    // nil for one without logs
+	split   claim.Claim // see findSplit
 	doubted bool
 }
 
@@ -33,10 +34,13 @@ func (e *End) Doubt() {
 	e.Says = e.Says.With("first", nil).With("obstacles", nil).With("state", claim.Claims{claim.New(claim.EndAfterFatalLine)})
 }
 
+func (e *End) isLeaderless() bool { return e.Leaderless != nil && *e.Leaderless }
+
 // readEnd says what holds at the last instant.
 func (c *cluster) readEnd() {
 	end := &c.End
 	end.cluster = c
+	end.split = c.findSplit()
 	end.Down = c.endingAs(report.StateDown)
 	state := slices.Concat(c.tellLeader(), c.tellAbsent())
 	last := len(state) - 1
@@ -44,6 +48,9 @@ func (c *cluster) readEnd() {
 	var told claim.Claims
 	if removed := c.endingAs(report.StateRemoved); len(removed) > 0 {
 		told = append(told, claim.New(claim.EndRemoved).Of(removed...))
+	}
+	if end.split.Kind != claim.None {
+		told = append(told, end.split)
 	}
 	if c.Causes.Calm(c.number, c.end) {
 		end.Says = end.Says.With("obstacles", told)
@@ -88,6 +95,8 @@ func (c *cluster) tellLeader() claim.Claims {
 	}
 	says := claim.New(claim.EndLeaderUnknown).With("masters", claim.Flag(c.ofKudu()))
 	switch {
+	case end.Leader != roster.None && end.split.Kind == claim.EndTwoClusters: // it may lead the one without the data
+		end.Leader = roster.None
 	case end.Leader != roster.None:
 		end.Leaderless = new(false)
 		says = says.As(claim.EndLeads).Of(end.Leader).With("alone", claim.Flag(c.electorate().lacksMajority()))
@@ -159,6 +168,9 @@ func (c *cluster) noneLeads() bool {
 	}
 	running := slices.ContainsFunc(voters.all, func(n roster.NodeIndex) bool { return !slices.Contains(c.End.Down, n) })
 	if running && c.Evidence.AnyOmits(voters.all[0], since) { // an election may be among the missing lines
+		return false
+	}
+	if running && c.wasSplit() { // the end of one side's leader says nothing of the other side
 		return false
 	}
 	for _, n := range voters.all {

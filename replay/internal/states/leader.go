@@ -187,8 +187,7 @@ func (c *cluster) leadsOn(l *election.Leadership) bool {
 	if c.isMissing(l.Node) || c.last(l.Node).missed || c.openGap() != nil || l.SteppedDown {
 		return false
 	}
-	isDown := func(n roster.NodeIndex) bool { return c.last(n).State == report.StateDown }
-	witnesses := slices.DeleteFunc(slices.Clone(c.Evidence.Logged(l.Node)), isDown)
+	witnesses := slices.DeleteFunc(slices.Clone(c.Evidence.Logged(l.Node)), c.isDown)
 	if len(witnesses) == 0 {
 		return false
 	}

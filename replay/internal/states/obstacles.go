@@ -63,10 +63,12 @@ func (c *cluster) obstaclesOfVoters() []Obstacle {
 	case c.Evidence.OfEtcdServer(c.Members[0]):
 		advice = claim.Advice(claim.LacksVoters)
 	}
+	// Voters that run are not yet a majority: they must also reach and accept each other.
+	majorityInDoubt := c.End.isLeaderless() || c.openGap() != nil || c.End.split.Kind == claim.EndTwoClusters
 	switch {
 	case voters.lacksMajority():
 		return []Obstacle{{Claim: says.With("only", claim.Flag(len(voters.all) == 1)), Advice: advice, Outage: true}}
-	case voters.lacksSpare():
+	case voters.lacksSpare() && !majorityInDoubt:
 		if advice == claim.Advice(claim.LacksVoters) {
 			advice = claim.Advice(claim.LacksSpareVoter)
 		}

@@ -93,4 +93,9 @@ var tableSentences = map[claim.Kind]string{
 	claim.LacksSpareServer:  ", and there is no spare server to copy to",
 	claim.HeldInMaintenance: ", and Kudu does not replace {nodes} while in maintenance mode",
 	claim.AwaitsReplacement: ", and not repaired yet",
+
+	claim.EndLeftOut:         "{nodes} may have writes that the forced cluster lacks",
+	claim.EndTwoClusters:     "there are two clusters with different ids",
+	claim.LacksLeader:        "no member leads",
+	claim.LacksLeadingMaster: "no master leads",
 }

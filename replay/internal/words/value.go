@@ -64,7 +64,7 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 	case claim.Causes:
 		text = list(each(v, func(k report.CauseKind) string { return causeNames[k][numeric.Bit(form == "plural")] }), "or")
 	case claim.Situation:
-		if step := advice.NextStep(v); step != nil {
+		if step := w.NextStep(v); step != nil {
 			text = strings.TrimSuffix(step.Text, ".") + " (" + step.Link + ")"
 		}
 	case claim.Claims:
@@ -73,6 +73,12 @@ func (w *Writer) value(v claim.Value, form string) (text string, known bool) {
 		text = list(each(v, func(item claim.Value) string { text, _ := w.value(item, ""); return text }), "and")
 	}
 	return text, text != ""
+}
+
+// NextStep returns the advice for a situation with the names of its nodes, or nil if there is none.
+func (w *Writer) NextStep(s claim.Situation) *report.NextStep {
+	names, _ := w.value(s.Nodes, "")
+	return advice.NextStep(s, names)
 }
 
 // claims writes some as clauses, with a form as what stands between them, or as sentences, or the one that fits.
