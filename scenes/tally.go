@@ -28,9 +28,9 @@ type Tally struct {
 
 // DeviatingRuns are the runs of a hunt that first deviated in the same way.
 type DeviatingRuns struct {
-	Deviation
-	Runs  int      `json:"runs"`
-	Seeds []uint64 `json:"seeds"` // the lowest 100
+	Deviation `json:"first"`
+	Runs      int      `json:"runs"`
+	Seeds     []uint64 `json:"seeds"` // the lowest 100
 }
 
 // mostSeeds is how many seeds a report lists.

@@ -194,7 +194,7 @@ func TestACureIsShownWhereItActsAndSaysWhy(t *testing.T) {
 		{"kudu-3266", "check-quorum", 0, 8, "does not help"},
 		{"kudu-3266", "no-prevote", 5, 8, "all the same"},
 		{"kudu-1353", "full-report", 8, 8, "full reports tell M1"},
-		{"kudu-1353", "hard-state", 9, 10, "on its disk"},
+		{"kudu-1353", "hard-state", 9, 10, "loaded from disk"},
 		{"cassandra-17461", "v2-wait", 7, 9, "waits for the echo"},
 		{"etcd-slow-disk", "long-timeout", 5, 5, "outlasts the stall"},
 		{"recover-dead-master", "copy", 5, 6, "begins too late"},

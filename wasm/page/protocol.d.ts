@@ -214,6 +214,18 @@ export interface Decision {
   ways: Way[];
 }
 
+export interface DeviatingRuns {
+  first: Deviation;
+  runs: number;
+  seeds: number[];
+}
+
+export interface Deviation {
+  kind: string;
+  line: number;
+  stop?: number;
+}
+
 export interface DiagramChoice {
   label: string;
   submenu: string;
@@ -381,6 +393,8 @@ export interface HuntReport {
   deviates: number;
   expectations_failed: number;
   anomaly_seeds: number[];
+  deviating_seeds: number[];
+  deviations?: DeviatingRuns[];
   timed_out: number;
   timeout_seed?: number;
   disagreements: number;
@@ -686,6 +700,7 @@ export interface OperationReport {
   result: string;
   gave_up?: string;
   waited_us?: number;
+  tablet?: number;
 }
 
 export interface Option {
