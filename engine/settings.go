@@ -72,7 +72,8 @@ func Knobs() []Setting {
 		{"timeout-spread", "duration", "", nil,
 			"with profile=etcd: by how much a master's random election timeout can exceed the shortest, in whole heartbeat-intervals; empty: by nine"},
 		{"timeout-marks-failed", "bool", "true", []string{"true", "false"},
-			"a client leaves a tablet's leader after a request to it has timed out; false is the C++ client before KUDU-1034, and the Java client of 1.17"},
+			"a client leaves a tablet's leader after a request to it has timed out; " +
+				"false is the C++ client before KUDU-1034, and the Java client of 1.17"},
 	}
 }
 

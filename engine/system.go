@@ -26,7 +26,8 @@ type System struct {
 	// Group names the main raft group of a system with the trait Raft. Its members have roles and terms, and its failovers are measured.
 	Group    string
 	Measures []Measure
-	// Cells and Messages are the keys and names that its nodes can have, so that a scene can be warned of a mistyped one.
+	// Cells lists the keys of the cells that the system's nodes can have, and Messages the names of the messages that they
+	// can send. A scene that uses any other name gets a warning.
 	// A * at the end stands for any text. If a list is empty, such names are not checked.
 	Cells, Messages []string
 	// PlantedFaults are the values of settings with which the system is meant to violate Raft's safety.

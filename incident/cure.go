@@ -63,7 +63,8 @@ func (in *Incident) readCures() []variant {
 		change: "confirm each read with a majority", cost: "a round trip for each read; needs a change of code",
 		price: "quickest-read", bears: wrong}
 	if in.KeyValue {
-		index.settings, index.change, index.flag, index.cost = "", "only linearizable reads", "etcdctl get KEY --consistency=l", "a round trip to a majority for each read"
+		index.settings, index.change = "", "only linearizable reads"
+		index.flag, index.cost = "etcdctl get KEY --consistency=l", "a round trip to a majority for each read"
 		if in.Read == readIndex {
 			index.text = "Every read is confirmed by a majority, as in the default variant."
 		}

@@ -46,7 +46,8 @@ func (m *inference) addGraveLines(done *Import, sum *summary.Input) {
 	}
 }
 
-// stepAfterError returns the advice for the last error of a Kudu server, which is None if it is not known.
+// stepAfterError returns the advice for the last error of a Kudu server.
+// The server is roster.None if the logs do not tell which one wrote the error.
 func (m *inference) stepAfterError(message string, server roster.NodeIndex) *report.NextStep {
 	situation := cause.KuduStart(message)
 	if server != roster.None {

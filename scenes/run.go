@@ -487,7 +487,7 @@ func (r *runner) finish(seed uint64) *Run {
 	run.noteMoves()
 	run.Bad = r.wentWrong(run.Outcome)
 	run.violations = r.unexpectedViolations(report.Findings)
-	run.AsDocumented = r.variant.documented(r.stops, r.broken, run.Outcome, run.Linearizable) && len(run.violations) == 0
+	run.AsDocumented = r.deviation(run.Outcome, run.Linearizable) == Deviation{} && len(run.violations) == 0
 	run.Warnings = r.allWarnings(t)
 	if run.AsDocumented { // one that has left the story may lack any cell
 		run.UnknownCells = unknownCells(t, r.aims)

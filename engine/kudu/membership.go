@@ -244,8 +244,9 @@ func (s *System) administration(resolve sim.Resolver) []sim.Verb {
 			Do: s.rewrite(resolve)},
 		{Name: "master-addresses", Usage: "MASTER MASTER…", Help: "the list of masters that a crashed master is started with; one that is no member yet joins them by itself",
 			Args: [2]int{2, -1}, Do: s.masterAddresses(resolve)},
-		s.alsoForReplicas(sim.Verb{Name: "collect-log", Usage: "MASTER", Help: "a master drops the log that is applied to its catalog", Args: one,
-			Do: s.master(resolve, func(m *Master) { m.collect() })}, s.collectReplicaLog),
+		s.alsoForReplicas(sim.Verb{Name: "collect-log", Usage: "MASTER", Args: one,
+			Help: "a master drops the log that is applied to its catalog",
+			Do:   s.master(resolve, func(m *Master) { m.collect() })}, s.collectReplicaLog),
 	}
 }
 

@@ -32,7 +32,8 @@ func (s *System) serverVerbs(resolve sim.Resolver) []sim.Verb {
 	return []sim.Verb{
 		verb("add-server", "a spare tablet server starts, and registers with the masters", (*TabletServer).add),
 		verb("wipe-server", "a tablet server is stopped and loses its disk: it restarts as a new one", (*TabletServer).wipe),
-		verb("enter-maintenance", "a tablet server gets no new replicas, and its own are not replaced while it is away", s.enterMaintenance),
+		verb("enter-maintenance", "a tablet server gets no new replicas, and its own are not replaced while it is away",
+			s.enterMaintenance),
 		verb("exit-maintenance", "a tablet server leaves maintenance mode", s.exitMaintenance),
 		verb("heartbeat", "a tablet server sends its heartbeats now, and each second from then on", (*TabletServer).heartbeat),
 	}

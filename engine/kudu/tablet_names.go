@@ -111,7 +111,8 @@ func (s *System) CheckReplica(name vocab.ReplicaName) error {
 		return fmt.Errorf("%s: the cluster has no tablet servers", name)
 	}
 	if s.serverNamed(name.Node) == nil && !slices.Contains(tabletRoles, name.Node) {
-		return fmt.Errorf("%q is not a tablet server of this cluster: want a tablet server, leader, first-follower or second-follower", name.Node)
+		return fmt.Errorf("%q is not a tablet server of this cluster: "+
+			"want a tablet server, leader, first-follower or second-follower", name.Node)
 	}
 	return nil
 }

@@ -17,12 +17,14 @@ func (s *System) Verbs(resolve sim.Resolver) []sim.Verb {
 	master := [2]int{1, 1}
 	campaign := sim.Verb{Name: "campaign", Usage: "MASTER", Help: "a master starts an election now", Args: master, Use: campaignUse,
 		Do: s.master(resolve, func(m *Master) { m.raft.Campaign() })}
-	lead := sim.Verb{Name: "lead", Usage: "MASTER", Help: "a master is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
+	lead := sim.Verb{Name: "lead", Usage: "MASTER",
+		Help: "a master is to lead: it starts an election now, and whoever leads already or wins it instead hands over",
 		Args: master, Do: s.lead(resolve)}
-	failTasks := sim.Verb{Name: "fail-tasks", Usage: "MASTER", Help: "what a master asks of tablet servers fails for good from now on, until it is restarted",
+	failTasks := sim.Verb{Name: "fail-tasks", Usage: "MASTER",
+		Help: "what a master asks of tablet servers fails for good from now on, until it is restarted",
 		Args: master, Do: s.master(resolve, func(m *Master) { m.failsTasks = true })}
-	transfer := sim.Verb{Name: "transfer-leadership", Usage: "MASTER", Help: "the leader hands over to a master", Args: master, Use: transferUse,
-		Do: s.transfer(resolve)}
+	transfer := sim.Verb{Name: "transfer-leadership", Usage: "MASTER", Help: "the leader hands over to a master",
+		Args: master, Use: transferUse, Do: s.transfer(resolve)}
 	stepDown := sim.Verb{Name: "step-down", Usage: "MASTER", Help: "the leader becomes a follower at once, and names no successor",
 		Args: master, Do: s.stepDown(resolve)}
 	ofLeaders := []sim.Verb{

@@ -10,7 +10,8 @@ import (
 
 // statusCode is how a Status begins that is not OK.
 var statusCode = regexp.MustCompile(`^(?:Not found|Corruption|Not implemented|Invalid argument|IO error|Already present|Runtime error|` +
-	`Network error|Illegal state|Not authorized|Aborted|Remote error|Service unavailable|Timed out|Uninitialized|Configuration error|Incomplete|End of file): `)
+	`Network error|Illegal state|Not authorized|Aborted|Remote error|Service unavailable|Timed out|` +
+	`Uninitialized|Configuration error|Incomplete|End of file): `)
 
 func isStatus(line []byte) bool {
 	const longestCode = len("Configuration error: ")

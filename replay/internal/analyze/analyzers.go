@@ -33,7 +33,8 @@ func All() []*Analyzer {
 		ofCauses("removed", "A member was told that it has been removed from its cluster.", check.MemberRemoved),
 		ofCauses("certificate", "A warning says that a TLS handshake failed.", check.TLSFailure),
 		ofCauses("clock-warning", "A warning says that a clock is off.", check.ClockDifference),
-		ofCauses("cluster-id", "A warning says that a peer belongs to another cluster, or Kudu's masters log different cluster IDs and so have two catalogs.", check.ClusterMismatch),
+		ofCauses("cluster-id", "A warning says that a peer belongs to another cluster, "+
+			"or Kudu's masters log different cluster IDs and so have two catalogs.", check.ClusterMismatch),
 		ofNodes("not-joined", "A member of etcd ran, but could not announce itself to its cluster.", (*pass).failedJoins, check.NotJoined),
 		ofCauses("peer-error", "A node states why it cannot reach a peer that is not known to be paused or down: for 10 s, or without ever having heard from it.", check.PeerError),
 		ofNodes("identity", "A node came back with another identity, or at another address.", (*pass).identities, check.IdentityChanged, check.AddressChanged),

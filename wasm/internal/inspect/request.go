@@ -163,7 +163,8 @@ func (r request) wording() wording {
 	case label.Delete:
 		return wording{thing, "to delete " + thing, "it is deleted", thing + " is deleted"}
 	case label.Rename:
-		return wording{thing, "to rename " + thing + " to " + arguments[0], "the new name is stored", thing + " is renamed to " + arguments[0]}
+		return wording{thing, "to rename " + thing + " to " + arguments[0], "the new name is stored",
+			thing + " is renamed to " + arguments[0]}
 	case label.Alter:
 		return wording{thing, "to change " + thing, "the change is stored", thing + " is changed"}
 	case label.IsCreated, label.IsAltered:
@@ -188,13 +189,15 @@ func (r request) wording() wording {
 	case label.Put:
 		return wording{thing, "to set " + thing + " to " + r.Value, stored, thing + " is set to " + r.Value}
 	case label.Insert:
-		return wording{thing, "to set " + thing + " to " + arguments[0] + " if it is empty", stored, thing + " was empty and is now " + arguments[0]}
+		return wording{thing, "to set " + thing + " to " + arguments[0] + " if it is empty", stored,
+			thing + " was empty and is now " + arguments[0]}
 	case label.CompareAndSet:
 		old := arguments[0]
 		if old == vocab.ResultNotFound {
 			old = "empty"
 		}
-		return wording{thing, "to set " + thing + " to " + arguments[1] + " if it is " + old, stored, thing + " was " + old + " and is now " + arguments[1]}
+		return wording{thing, "to set " + thing + " to " + arguments[1] + " if it is " + old, stored,
+			thing + " was " + old + " and is now " + arguments[1]}
 	}
 	return wording{thing, "for “" + r.Op + "”", "it is done", "it is done"}
 }
@@ -222,7 +225,9 @@ func (r request) claim() string {
 		return w.thing + " is " + row + " and stays so"
 	case r.Result == vocab.ResultNotApplied:
 		return w.thing + " is something else and stays so"
-	case r.succeeded(), r.what.Verb == label.Get, r.what.Verb == label.Read, r.what.Verb == label.Scan && countsRows, r.what.Verb == label.List && r.Server != 0:
+	case r.succeeded(), r.what.Verb == label.Get, r.what.Verb == label.Read,
+		r.what.Verb == label.Scan && countsRows,
+		r.what.Verb == label.List && r.Server != 0:
 		return w.fact
 	}
 	return ""

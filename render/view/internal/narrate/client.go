@@ -75,7 +75,9 @@ func Says(c *shown.Client) string {
 		return strings.ToUpper(why[:1]) + why[1:] + "."
 	}
 	const most = 24
-	if len(verb)+len(": ")+len(result) > most || verb == label.Insert || verb == label.CompareAndSet { // what it was told matters more than what it asked for
+	isTooLong := len(verb)+len(": ")+len(result) > most
+	isConditional := verb == label.Insert || verb == label.CompareAndSet
+	if isTooLong || isConditional { // What the client was told matters more than what it asked for.
 		return paint.Clip(result, most)
 	}
 	return string(verb) + ": " + result
